@@ -1,8 +1,8 @@
 # Partsize's tasks. CI runs the same ones.
 #
 #   make run           build the site and serve it; prints the address
-#   make test          every test; installs node and chromium through apt-get,
-#                      or says that it cannot (test-native needs only Go)
+#   make test          every test; installs node, chromium and webkit through
+#                      apt-get, or says that it cannot (test-native needs only Go)
 #   make lint          gofmt, vet, staticcheck (pinned in go.mod as a tool)
 #   make bench         the engine's benchmarks, and wasm against native
 #   make site          the static site, in dist/
@@ -42,12 +42,14 @@ test-wasm:
 	else echo "SKIPPED: the engine's tests in wasm"; fi
 
 # The site in a browser; e2e builds it. Without a browser the same. npm brings
-# axe-core; without it only the accessibility tests are left out, in CI nothing is.
+# axe-core; without it only the accessibility tests are left out, without WebKit
+# the one test in it, in CI nothing is.
 test-e2e:
 	@if chromium=$$(.ci/need.sh chromium); then \
 	  if [ -n "$$CI" ]; then .ci/need.sh npm >/dev/null || exit 1; fi; \
+	  .ci/need.sh webkit >/dev/null || [ -z "$$CI" ] || exit 1; \
 	  echo "cd e2e && go test ./..."; \
-	  cd e2e && CHROMIUM="$$chromium" go test -count=1 -timeout 30m ./...; \
+	  cd e2e && CHROMIUM="$$chromium" go test -count=1 -timeout 60m ./...; \
 	elif [ -n "$$CI" ]; then exit 1; \
 	else echo "SKIPPED: the browser tests"; fi
 
@@ -94,7 +96,7 @@ build/app.wasm: PROGRAM = ./cmd/wasm
 build/all.wasm: PROGRAM = ./cmd/wasm/all
 build/app.wasm build/all.wasm: $(SLIM) FORCE
 	! $(WASM) list -modfile=$(SLIM) -deps $(PROGRAM) | grep -xE 'net/.*|crypto.*|regexp|(text|html)/template'
-	$(WASM) build -modfile=$(SLIM) -buildvcs=false -trimpath -ldflags="-s -w" $(INLINE) -o $@ $(PROGRAM)
+	$(WASM) build -modfile=$(SLIM) -buildvcs=false -trimpath -ldflags=-w $(INLINE) -o $@ $(PROGRAM)
 
 # go-app without its server files: a copy in build/, never committed.
 $(SLIM): go.mod go.sum Makefile $(wildcard cmd/wasm/goapp/*.go cmd/wasm/goapp/*/*.go)
@@ -104,9 +106,10 @@ $(SLIM): go.mod go.sum Makefile $(wildcard cmd/wasm/goapp/*.go cmd/wasm/goapp/*/
 	  cp -R "$$src/pkg/app" "$$src/pkg/errors" build/slim/goapp/pkg/
 	chmod -R u+w build/slim
 	cd build/slim/goapp/pkg/app && rm http.go resource.go route.go crypto.go state.go *_test.go
-	cp cmd/wasm/goapp/stub.go cmd/wasm/goapp/pace.go build/slim/goapp/pkg/app/
+	cp cmd/wasm/goapp/stub.go cmd/wasm/goapp/pace.go cmd/wasm/goapp/made.go build/slim/goapp/pkg/app/
 	sed -i.old 's/engine\.Start(120)/engine.run()/' build/slim/goapp/pkg/app/app.go && \
 	  grep -q 'engine\.run()' build/slim/goapp/pkg/app/app.go
+	sed -i.old -e 's/) createElement(/) createElementAtOnce(/' -e 's/) createTextNode(/) createTextNodeAtOnce(/' build/slim/goapp/pkg/app/js_wasm.go
 	cp cmd/wasm/goapp/errors/plain.go build/slim/goapp/pkg/errors/
 	cp -R cmd/wasm/goapp/json cmd/wasm/goapp/url cmd/wasm/goapp/uuid build/slim/goapp/pkg/
 	sed -i.old -e 's|"encoding/json"|"$(GOAPP)/pkg/json"|' -e 's|"net/url"|"$(GOAPP)/pkg/url"|' \

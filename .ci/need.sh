@@ -1,7 +1,7 @@
 #!/bin/sh
-# need.sh TOOL prints the path of chromium, node or npm. If it is not there, it is
-# installed with apt-get where that may be done; else it says what to do and
-# fails. Everything but the path goes to standard error.
+# need.sh TOOL prints the path of chromium, webkit (its driver), node or npm. If it
+# is not there, it is installed with apt-get where that may be done; else it says
+# what to do and fails. Everything but the path goes to standard error.
 set -eu
 
 say() { echo "need.sh: $*" >&2; }
@@ -18,6 +18,10 @@ find_chromium() {
 	return 1
 }
 
+find_webkit() {
+	command -v Xvfb >/dev/null && command -v WebKitWebDriver
+}
+
 find_node() {
 	command -v node || command -v nodejs
 }
@@ -28,10 +32,11 @@ find_npm() {
 
 case "${1:-}" in
 chromium) package="chromium fonts-dejavu-core" what="the browser tests" hint="install Chromium or Chrome, or set CHROMIUM to its path" ;;
+webkit) package="webkit2gtk-driver xvfb fonts-dejavu-core" what="the test in WebKit" hint="install WebKitGTK's WebKitWebDriver, and Xvfb" ;;
 node) package=nodejs what="the engine's tests in wasm" hint="install Node.js 18 or later" ;;
 npm) package=npm what="the accessibility tests" hint="install npm" ;;
 *)
-	say "usage: need.sh chromium|node|npm"
+	say "usage: need.sh chromium|webkit|node|npm"
 	exit 2
 	;;
 esac

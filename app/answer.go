@@ -74,6 +74,7 @@ type reckoned struct {
 // part is a piece of a figure: plain, or one that opens its receipt.
 type part struct {
 	Text, Why string
+	Of        string // what it is told as, between its text and the figure's label; "": the unit stands for that
 	Code      bool
 }
 
@@ -144,13 +145,16 @@ func (r *Root) whys() []app.UI {
 }
 
 func (f *reckoned) draw() app.UI {
-	class := ""
+	class, told := "", ""
 	if f.Lead {
 		class = "class=lead"
 	}
+	if f.Value[0].Why != "" { // the numbers are told with it
+		told = "aria-hidden=true"
+	}
 	return el("div", at{class},
 		el("dt", nil, f.Label),
-		el("dd", at{"id=" + f.ID}, each(f.Value, f.part), " ", el("span", at{"class=u"}, f.Unit)),
+		el("dd", at{"id=" + f.ID}, each(f.Value, f.part), " ", el("span", at{"class=u", told}, f.Unit)),
 		el("dd", at{"class=cap"}, each(f.Caption, f.part)),
 	)
 }
@@ -159,7 +163,11 @@ func (f *reckoned) draw() app.UI {
 func (f *reckoned) part(p *part) app.UI {
 	switch {
 	case p.Why != "":
-		return whyButton(p.Text, p.Text+" "+f.Unit+", "+f.Label, p.Why)
+		of := p.Of
+		if of == "" && f.Unit != "" {
+			of = " " + f.Unit
+		}
+		return whyButton(p.Text, p.Text+of+", "+f.Label, p.Why)
 	case p.Code:
 		return el("code", nil, p.Text)
 	}
@@ -183,7 +191,7 @@ func (n *notice) draw() app.UI {
 }
 
 // inPlace are the settings that the sentence may name, in the order in which it does.
-var inPlace = [...]string{"retention.ms", "retention.bytes", "partitions", "replication.factor"}
+var inPlace = [...]string{"retention.ms", "retention.bytes", "partitions", "replication.factor", "disk"}
 
 // clauses parts the sentence at its numbers.
 func (s *state) clauses() (all []clause) {
@@ -223,7 +231,7 @@ func mark(words report.Words) (string, report.Words) {
 func (s *state) num(where, key string) *numView {
 	row, _, _ := calc.SettingOf(key)
 	v := &numView{ID: where + fieldID(key)[1:], Key: key, Text: s.input.Get(key), Locked: s.isLocked(key)}
-	v.Label = fmt.Sprintf(answerText.drag, row.Label, key)
+	v.Label = row.Label + ", " + key
 	if v.Says = report.Reading(&row, v.Text); v.Says == "" {
 		v.Says = v.Text
 	}
@@ -271,6 +279,9 @@ func (s *state) figures() []reckoned {
 	number, unit := report.Size(peak.Allocated.Bytes)
 	all := []reckoned{{ID: "peak", Lead: true, Label: text.peak, Value: []part{says(number)}, Unit: unit,
 		Caption: []part{says(fmt.Sprintf(text.firstAt, report.Clock(peak.Allocated.At, calc.Minute)))}}}
+	if full := report.FullDisk(a); full != "" {
+		all[0].Caption = []part{says(full)}
+	}
 	if a.Scenario.Log().Compact {
 		all[0].Label = text.peakStalled
 	}
@@ -286,7 +297,7 @@ func (s *state) figures() []reckoned {
 		low, high := report.Spans(ages.Readable.Low, ages.Readable.High)
 		oldest.Value = []part{{Text: high, Why: report.OfOldest}}
 		if counts.Deletions > 0 {
-			oldest.Caption = []part{says(text.leastAge), {Text: low, Why: report.OfYoungest}}
+			oldest.Caption = []part{says(text.leastAge), {Text: low, Why: report.OfYoungest, Of: ", " + strings.TrimSpace(text.leastAge)}}
 		}
 	}
 	copies := a.Scenario.Partitions() * a.Scenario.ReplicationFactor()
@@ -302,12 +313,16 @@ func (s *state) figures() []reckoned {
 		number, unit = report.Size(bound.OnDisk)
 		worst.Value, worst.Unit = []part{{Text: number, Why: report.OfBound}}, unit
 	}
+	open := answerText.openFiles
+	if counts.OpenFiles == 1 {
+		open = answerText.openFile
+	}
 	files := reckoned{ID: "segments", Label: text.segments, Value: []part{{Text: report.Number(counts.Segments), Why: report.OfSegments}},
-		Caption: []part{{Text: report.Number(counts.OpenFiles), Why: report.OfFiles}, says(answerText.openFiles + ", "),
-			{Text: report.Number(counts.MemoryMaps), Why: report.OfMaps}, says(answerText.maps)}}
+		Caption: []part{{Text: report.Number(counts.OpenFiles), Why: report.OfFiles, Of: strings.TrimRight(open, ", ")}, says(open),
+			{Text: report.Number(counts.MemoryMaps), Why: report.OfMaps, Of: answerText.maps}, says(answerText.maps)}}
 	u := t.AtPeak()
 	number, unit = report.Size(max(u.Allocated-u.AwaitingAllocated-u.Log, 0))
 	indexes := reckoned{ID: "indexes", Label: answerText.indexes, Value: []part{{Text: number, Why: report.OfIndexes}}, Unit: unit,
-		Caption: []part{says(answerText.allFiles), {Text: report.SizeText(peak.Apparent.Bytes), Why: report.OfLengths}}}
+		Caption: []part{says(answerText.allFiles), {Text: report.SizeText(peak.Apparent.Bytes), Why: report.OfLengths, Of: ", " + strings.TrimSuffix(answerText.allFiles, ": ")}}}
 	return append(all, steady, oldest, total, worst, files, indexes)
 }

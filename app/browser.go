@@ -212,6 +212,14 @@ func focusOn(id string) {
 	}
 }
 
+// leadTo brings a part of the page to the top, with its heading focused.
+func leadTo(heading string) {
+	if e, ok := element(heading); ok {
+		e.Call("focus", map[string]any{"preventScroll": true})
+		e.Call("scrollIntoView")
+	}
+}
+
 // nothingFocused reports whether no element has the focus, or one that is about to lose it.
 func nothingFocused() bool {
 	document := app.Window().Get("document")
@@ -228,6 +236,10 @@ func showPopover(id, source string) {
 			p.Call("hidePopover")
 		}
 		p.Call("showPopover", map[string]any{"source": by})
+		// On a phone it lies over the lower part of the page: not over what it is about.
+		if box := p.Call("getBoundingClientRect"); box.Get("left").Float() == 0 && by.Call("getBoundingClientRect").Get("bottom").Float() > box.Get("top").Float() {
+			by.Call("scrollIntoView")
+		}
 	}
 }
 

@@ -56,7 +56,7 @@ func (c *WhatIf) Render() app.UI {
 		))
 	}
 	body := []any{
-		el("h2", at{"id=h-change"}, timeText.change),
+		el("h2", nil, timeText.change),
 		el("p", at{"class=small"}, fmt.Sprintf(timeText.changeHint, v.Clock)),
 		el("div", at{"class=halves"}, fields),
 		el("p", at{"class=err", "id=change-bad"}, v.Problem),
@@ -67,8 +67,10 @@ func (c *WhatIf) Render() app.UI {
 			el("ol", at{"class=events"}, each(v.Change.Steps, changeStep)),
 			el("div", at{"class=row"}, button(timeText.changeKeep, c.onKeep), button(timeText.changeForget, c.onForget, "class=bare")),
 		)
+	} else {
+		body = append(body, el("p", nil, el("button", at{"type=button"}, timeText.changeTry))) // a press leaves the field, which takes what was typed
 	}
-	return el("section", at{"class=block", "id=change", "aria-labelledby=h-change"}, body...).On("click", c.onClick)
+	return el("section", at{"class=block", "id=change"}, body...).On("click", c.onClick)
 }
 
 func changeStep(s *report.ChangeStep) app.UI {
@@ -104,6 +106,7 @@ func (c *WhatIf) onChange(ctx app.Context, _ app.Event) {
 			sets = append(sets, row.key+"="+texts[i])
 		}
 	}
+	c.Page.refocus(ctx, input.Get("id").String()) // the button that follows goes
 	c.Page.put(ctx, changeKey, strings.Join(sets, " "))
 }
 
@@ -143,6 +146,9 @@ func changeTexts(sets string) (texts [2]string) {
 func (s *state) changed(yield func() bool) (v *changeView, ok bool) {
 	config := s.looks.At(s.at).Config()
 	v = &changeView{Clock: report.Clock(s.at, calc.Second), Now: [2]string{minus(config.RetentionMs.Text()), minus(config.RetentionBytes.Text())}}
+	if config.RetentionBytes > 0 {
+		v.Now[1] = report.SizeText(config.RetentionBytes)
+	}
 	sets := s.place.of(changeKey)
 	v.Texts = changeTexts(sets)
 	if sets == "" {

@@ -144,8 +144,9 @@ func fields(all []*clusterField) []app.UI {
 	return each(all, func(f **clusterField) app.UI { return &ClusterField{View: *f} })
 }
 
-// cards are the rows of a list, each with its fields and a way to remove it.
-func (f *ClusterForm) cards(rows [][]*clusterField, list, class string) []app.UI {
+// cards are the rows of a list, each with its fields and a way to remove it. They have an element of their own: what stands
+// after them stays when one goes, and keeps the focus.
+func (f *ClusterForm) cards(rows [][]*clusterField, list, class string) app.UI {
 	var all []app.UI
 	for i, row := range rows {
 		name := row[0].Text
@@ -153,10 +154,10 @@ func (f *ClusterForm) cards(rows [][]*clusterField, list, class string) []app.UI
 			name = row[0].Says[max(0, slices.Index(row[0].Words, name))]
 		}
 		all = append(all, el("div", at{"class=cells " + class, "role=group", "aria-label=" + attrText(name)}, fields(row[:1]),
-			el("button", at{"type=button", "class=bare remove", "aria-label=" + clusterText.remove + " " + attrText(name), "data-act=remove", "data-key=" + list, "data-value=" + digits(int64(i))}, clusterText.remove),
+			el("button", at{"type=button", "class=bare remove", "aria-label=" + clusterText.remove + ": " + attrText(name), "data-act=remove", "data-key=" + list, "data-value=" + digits(int64(i))}, clusterText.remove),
 			fields(row[1:])))
 	}
-	return all
+	return el("div", nil, all)
 }
 
 // defaults says what topics have that say nothing themselves.
@@ -164,13 +165,13 @@ func (f *ClusterForm) defaults() app.UI {
 	link := linkTo(f.Page.state.place.with(viewKey, ""), f.Page.state.input)
 	where := el("a", at{"href=#" + link}, text.view).On("click", func(_ app.Context, e app.Event) { goTo(e, link) }, app.EventScope(link))
 	if len(f.View.Defaults) == 0 {
-		return el("p", at{"class=cap"}, clusterText.defaultsNone+", ", where, ".")
+		return el("p", at{"class=cap"}, clusterText.defaultsNone, where, ".")
 	}
 	var codes []app.UI
 	for _, p := range f.View.Defaults {
 		codes = append(codes, el("code", nil, p.Key+"="+p.Value+" "))
 	}
-	return el("p", at{"class=cap"}, clusterText.defaults, codes, clusterText.defaultsWhere+" ", where)
+	return el("p", at{"class=cap"}, clusterText.defaults, codes, clusterText.defaultsWhere+" ", where, ".")
 }
 
 // paste takes what Kafka's tools print.

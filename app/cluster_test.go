@@ -88,6 +88,21 @@ func TestClusterDescription(t *testing.T) {
 	})
 }
 
+// A link to a cluster that cannot be worked out says so, and why, beside the fields that may be out of sight.
+func TestClusterThatCannotBe(t *testing.T) {
+	s := newState()
+	s.put(keySize, "1h")
+	_, _, ok := s.job()
+	require.False(t, ok)
+	a := s.clusterAnswer(nil, nil)
+	assert.Equal(t, clusterText.cannot, a.Sentence.String())
+	require.Len(t, a.Notices, 1)
+	assert.Contains(t, a.Notices[0].Words.String(), "h is a unit of time")
+	s.put(keySize, "1TiB")
+	s.job()
+	assert.Empty(t, s.clusterAnswer(nil, nil).Sentence, "it starts")
+}
+
 // Every kind of step is what the engine plays; what a new one says is right for the example, but for the replica's place.
 func TestClusterSteps(t *testing.T) {
 	require.Len(t, newSteps, len(stepKinds))

@@ -2,6 +2,9 @@ package app
 
 import (
 	"fmt"
+	"maps"
+	"slices"
+	"strings"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
@@ -15,16 +18,16 @@ import (
 func (r *Root) cluster() app.UI {
 	s := r.state
 	v := s.clusterScene()
-	return el("main", at{"class=page two", "id=answer", "tabindex=-1"},
-		el("div", at{"class=main a"},
+	return r.page([]piece{func() []any {
+		return []any{
 			el("h1", at{"class=vh"}, clusterText.heading),
 			r.spoken(),
 			s.clusterAnswer(r, v),
 			&ClusterDirs{Page: r, Scene: v, Link: s.fragment()},
-		),
-		&ClusterForm{Page: r, View: s.clusterForm()},
-		el("div", at{"class=main b"}, &ClusterTables{Page: r, Tables: s.clusterTables(v), Link: s.fragment()}),
-	)
+		}
+	}}, func(bool) app.UI { return &ClusterForm{Page: r, View: s.clusterForm()} }, func() []any {
+		return []any{&ClusterTables{Page: r, Tables: s.clusterTables(v), Link: s.fragment()}}
+	})
 }
 
 // clusterScene is what is shown. Where the page is only rendered it is worked out at once.
@@ -50,6 +53,8 @@ func (s *state) clusterAnswer(r *Root, v *scene.Scene) *ClusterAnswer {
 	a := &ClusterAnswer{Page: r, Notices: s.clusterNotices(), Old: s.cluster.behind()}
 	if v != nil {
 		a.Sentence, a.Figures = v.Sentence, v.Figures
+	} else if s.cluster.wrong() {
+		a.Sentence = plain("%s", clusterText.cannot)
 	}
 	return a
 }
@@ -96,7 +101,11 @@ func (s *state) clusterNotices() (all []notice) {
 	if c.problem != "" {
 		all = append(all, notice{Class: "err-line", Words: plain("%s", c.problem)})
 	}
-	if c.scene != nil {
+	if c.scene == nil { // of a link: its fields may be out of sight
+		for _, field := range slices.Sorted(maps.Keys(c.problems)) {
+			all = append(all, notice{Class: "bad", Words: plain("%s", c.problems[field])})
+		}
+	} else {
 		for _, p := range c.scene.Problems {
 			all = append(all, notice{Class: "bad", Words: plain("%s", p.Text)})
 		}
@@ -205,9 +214,9 @@ func (d *ClusterDirs) crumbs() app.UI {
 }
 
 // clusterAnchor is a link to a place within the cluster.
-func (r *Root) clusterAnchor(label, where string, from int) app.UI {
+func (r *Root) clusterAnchor(label, where string, from int, attributes ...string) app.UI {
 	link := r.state.clusterLink(where, from)
-	return el("a", at{"href=#" + link}, label).
+	return el("a", append(at{"href=#" + link}, attributes...), label).
 		On("click", func(_ app.Context, e app.Event) { r.state.cluster.focus = true; goTo(e, link) }, app.EventScope(link))
 }
 
@@ -230,7 +239,7 @@ func (d *ClusterDirs) rows() (all []app.UI) {
 	for i := range d.Scene.Rows {
 		row := &d.Scene.Rows[i]
 		if row.Group != "" {
-			all = append(all, el("h3", nil, row.Group, el("span", at{"class=cap"}, " "+row.GroupCap)))
+			all = append(all, el("h3", nil, row.Group, el("span", at{"class=cap"}, " · "+row.GroupCap)))
 		}
 		class := "class=dir"
 		if row.First {
@@ -238,7 +247,8 @@ func (d *ClusterDirs) rows() (all []app.UI) {
 		}
 		name := app.UI(el("span", nil, row.Label))
 		if len(d.Scene.Crumbs) < 3 {
-			name = d.Page.clusterAnchor(row.Label, row.Where, 0)
+			whole, _, _ := strings.Cut(row.Says, ": ") // with its broker: directories of one name are on all of them
+			name = d.Page.clusterAnchor(row.Label, row.Where, 0, "aria-label="+attrText(whole))
 		}
 		all = append(all, el("div", at{class}, name, app.Raw(barSVG(row)), el("span", at{"class=r"}, row.Right, el("span", at{"class=cap"}, row.Cap))))
 	}
@@ -308,8 +318,7 @@ func (t *ClusterTables) Render() app.UI {
 		if one.More != "" {
 			more = el("p", at{"class=cap"}, one.More)
 		}
-		id := fmt.Sprintf("cluster-table-%d", i)
-		all = append(all, el("section", at{"class=block", "aria-labelledby=" + id}, el("h2", at{"id=" + id}, one.Name), says, tableOf(t.Page, one), more))
+		all = append(all, el("section", at{"class=block"}, el("h2", nil, one.Name), says, tableOf(t.Page, one), more))
 	}
 	return el("div", at{"class=cluster-tables"}, all)
 }
@@ -324,7 +333,7 @@ func tableOf(r *Root, t *scene.Table) app.UI {
 	}
 	var head []any
 	for k := range t.Columns {
-		head = append(head, el("th", at{"scope=col", class(k)}, t.Columns[k].Label))
+		head = append(head, el("th", at{"scope=col", class(k), "data-label=" + t.Columns[k].Label}, t.Columns[k].Label))
 	}
 	var rows []any
 	for _, row := range t.Rows {
@@ -345,7 +354,7 @@ func tableOf(r *Root, t *scene.Table) app.UI {
 		}
 		rows = append(rows, el("tr", nil, cells...))
 	}
-	return el("div", at{"class=wrap", "tabindex=0", "role=region", "aria-label=" + t.Caption}, el("table", at{"class=data"},
+	return el("div", at{"class=wrap", "tabindex=0", "role=group", "aria-label=" + t.Caption}, el("table", at{"class=data"},
 		el("caption", at{"class=vh"}, t.Caption), el("thead", nil, el("tr", nil, head...)), el("tbody", nil, rows...)))
 }
 

@@ -87,7 +87,19 @@ func button(label string, h app.EventHandler, attributes ...string) app.UI {
 type action struct{ Label, Act, Key, Value string }
 
 func (a action) button(class string) app.UI {
-	return el("button", at{"type=button", "class=" + class, "data-act=" + a.Act, "data-key=" + a.Key, "data-value=" + a.Value}, a.Label)
+	return el("button", at{"type=button", "class=" + class, a.name(), "data-act=" + a.Act, "data-key=" + a.Key, "data-value=" + a.Value}, a.Label)
+}
+
+// name tells apart those that say the same of different settings: without the page around it a button has only its name.
+func (a action) name() string {
+	if a.Key == "" || a.Act != "set" && a.Act != "go" && a.Act != "reset" || strings.Contains(a.Label, a.Key) {
+		return ""
+	}
+	name := a.Label + ", " + a.Key
+	if !strings.Contains(a.Label, a.Value) {
+		name += "=" + a.Value
+	}
+	return "aria-label=" + visible(name)
 }
 
 func actionButtons(all []action, class string) []app.UI {

@@ -1,6 +1,8 @@
 package app
 
 import (
+	"strings"
+
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
 	"github.com/partsize/partsize/calc/report"
@@ -38,7 +40,7 @@ func (f *Findings) Render() app.UI {
 	if len(v.List) == 0 {
 		none = el("p", at{"class=small"}, text.noFindings)
 	}
-	return el("section", at{"class=block", "id=findings", "aria-labelledby=h-find"},
+	return el("section", at{"class=block", "id=findings"},
 		el("h2", at{"id=h-find", "tabindex=-1"}, v.Title),
 		none,
 		el("ul", at{"class=finds"}, each(v.List, (*findingView).draw)),
@@ -73,7 +75,11 @@ func (n *findingView) explained() any {
 		if i > 0 {
 			body = append(body, " · ")
 		}
-		body = append(body, el("a", at{"href=" + n.Links[i].URL, "target=_blank", "rel=noreferrer"}, n.Links[i].Text))
+		class, method, _ := strings.Cut(n.Links[i].Text, "#")
+		if method != "" {
+			class += "#"
+		}
+		body = append(body, el("a", at{"href=" + n.Links[i].URL, "target=_blank", "rel=noreferrer"}, class, el("span", nil, method))) // breaks before the method, if at all
 	}
 	return el("p", at{"class=cap links"}, body...)
 }

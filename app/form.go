@@ -9,6 +9,7 @@ type Form struct {
 	app.Compo
 	Page *Root
 	View *formView
+	Half bool // the other half follows a moment later
 }
 
 type formView struct {
@@ -46,6 +47,10 @@ type fieldView struct {
 // Render draws it. Events are heard here for all fields.
 func (f *Form) Render() app.UI {
 	v := f.View
+	sections := v.Sections
+	if f.Half {
+		sections = sections[:len(sections)/2]
+	}
 	var reset any
 	fills, label := el("div", at{"class=row"}, button(text.paste, f.onPaste, "id=paste-open"), f.presets()), text.resetAll
 	if f.Page.embedded != nil { // there it is the author who fills it
@@ -60,7 +65,7 @@ func (f *Form) Render() app.UI {
 			fills,
 		),
 		el("p", at{"class=cap"}, v.Summary+" ", reset),
-		each(v.Sections, func(s **sectionView) app.UI { return &Section{View: *s} }),
+		each(sections, func(s **sectionView) app.UI { return &Section{View: *s} }),
 	).On("input", f.onInput).On("click", f.onClick).On("keydown", f.onKey)
 }
 
@@ -81,7 +86,7 @@ func (f *Form) onInput(ctx app.Context, e app.Event) {
 	field := e.Get("target")
 	if field.Get("id").String() == "presets" {
 		f.Page.take(ctx, field.Get("value").String())
-		field.Set("value", "")
+		field.Set("selectedIndex", 0)
 		return
 	}
 	if name := field.Get("name"); name.Truthy() {
@@ -128,7 +133,7 @@ func (s *Section) Render() app.UI {
 	field := func(f **fieldView) app.UI { return &Field{View: *f} }
 	var more any
 	if len(v.More) > 0 {
-		more = el("details", at{"class=twin", "id=" + v.ID}, el("summary", nil, v.MoreSays), each(v.More, field))
+		more = el("details", at{"class=twin", "id=" + v.ID}, el("summary", nil, v.MoreSays, el("span", at{"class=vh"}, ", "+v.Title)), each(v.More, field))
 	}
 	return el("fieldset", nil, el("legend", nil, v.Title), each(v.Main, field), more)
 }
@@ -171,8 +176,10 @@ func (f *Field) Render() app.UI {
 		class += " locked"
 	}
 	key, id := "data-key="+v.Key, v.ID
-	var reset, err any
+	var mark, reset, err any = v.Mark, nil, nil
+	read := ""
 	if v.Reset {
+		mark, read = el("span", at{"id=" + id + "-mark"}, v.Mark), "id="+id+"-read"
 		reset = el("button", at{"type=button", "class=bare", "aria-label=" + text.reset + " " + v.Key, "data-act=reset", key}, text.reset)
 	}
 	if v.Problem != "" {
@@ -190,8 +197,9 @@ func (f *Field) Render() app.UI {
 		),
 		f.input(),
 		el("div", at{"class=says", "id=" + id + "-says"},
-			el("span", at{"class=mark"}, v.Mark, reset),
-			el("output", at{"for=" + id}, v.Reading),
+			el("span", at{"class=mark"}, mark, reset),
+			// No output: each would be read aloud with every key, and all of them with every preset.
+			el("span", at{read}, v.Reading),
 		),
 		err,
 	)
@@ -200,6 +208,9 @@ func (f *Field) Render() app.UI {
 func (f *Field) input() app.UI {
 	v := f.View
 	described := v.ID + "-says"
+	if v.Reset { // without the button in it
+		described = v.ID + "-mark " + v.ID + "-read"
+	}
 	if v.Problem != "" {
 		described = v.ID + "-err " + described
 	}

@@ -62,9 +62,13 @@ type pinnedView struct{ Peak, Of, Band, Findings string }
 
 // Render draws it. It repeats what stands above, so it is not read aloud.
 func (p *Pinned) Render() app.UI {
+	var findings any
+	if p.View.Findings != "" { // for fingers: the keyboard has the headings
+		findings = button(p.View.Findings, func(app.Context, app.Event) { leadTo("h-find") }, "class=bare", "tabindex=-1")
+	}
 	return el("p", at{"class=pinned", "aria-hidden=true"},
 		el("span", nil, el("b", nil, p.View.Peak), p.View.Of),
 		el("span", nil, p.View.Band),
-		el("span", nil, p.View.Findings),
+		findings,
 	)
 }

@@ -2,6 +2,8 @@ package app
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
@@ -23,24 +25,29 @@ type instantView struct {
 // Render draws it.
 func (n *Instant) Render() app.UI {
 	m := n.View.Moment
+	if m.Clock == "" {
+		return el("div", at{"class=pair w"}) // it follows
+	}
 	var none any
 	if len(m.Next) == 0 {
 		none = el("p", at{"class=small"}, text.noNext)
 	}
 	return el("div", at{"class=pair w"},
-		el("section", at{"class=block", "aria-labelledby=h-ls"},
-			el("h2", at{"id=h-ls"}, fmt.Sprintf(text.filesAt, m.Clock)),
+		el("section", at{"class=block"},
+			el("h2", nil, text.next),
+			none,
+			el("ol", at{"class=events"}, each(m.Next, upcoming)),
+		),
+		el("section", at{"class=block"},
+			el("h2", nil, fmt.Sprintf(text.filesAt, m.Clock)),
 			n.files(),
 			el("h3", nil, text.tools),
 			el("table", at{"class=data tools"},
 				el("caption", at{"class=vh"}, text.tools),
+				el("thead", at{"class=vh"}, el("tr", nil, el("th", at{"scope=col"}, text.colTool), el("th", at{"scope=col"}, timeText.colSize),
+					el("th", at{"scope=col", "class=wide"}, text.colExact), el("th", at{"scope=col"}, text.colCounts))),
 				el("tbody", nil, each(m.Tools, toolRow)),
 			),
-		),
-		el("section", at{"class=block", "aria-labelledby=h-next"},
-			el("h2", at{"id=h-next"}, text.next),
-			none,
-			el("ol", at{"class=events"}, each(m.Next, upcoming)),
 		),
 	).On("click", n.onClick)
 }
@@ -66,27 +73,61 @@ func upcoming(e *report.Upcoming) app.UI {
 
 func (n *Instant) files() app.UI {
 	m := n.View.Moment
+	if n.View.All {
+		return el("div", nil, app.Raw(listing(m)), el("p", nil, n.all()))
+	}
 	var heads []app.UI
 	for _, name := range [...]string{text.colBytes, text.colFile, text.colState} {
 		heads = append(heads, el("th", at{"scope=col"}, name))
-	}
-	var foot any
-	if n.View.All {
-		foot = el("tfoot", nil, el("tr", nil, el("td", at{"class=more", "colspan=3"}, n.all())))
 	}
 	return el("table", at{"class=files"},
 		el("caption", at{"class=cap mono"}, el("span", nil, text.filesCommand), el("span", nil, fmt.Sprintf(text.filesTotal, m.Total))),
 		el("thead", at{"class=vh"}, el("tr", nil, heads)),
 		el("tbody", nil, each(m.Files, n.file)),
-		foot,
 	)
 }
 
+// listing is the directory as text, as the terminal has it: thousands of rows of a table would hold up the browser.
+func listing(m *report.Moment) string {
+	size := func(f *report.File) string { return strings.ReplaceAll(f.Bytes, "\u202f", "") }
+	width := 0
+	for i := range m.Files {
+		width = max(width, len(size(&m.Files[i])))
+	}
+	var b strings.Builder
+	b.WriteString(`<pre class="files" tabindex="0" role="region" aria-label="` + text.filesCommand + `">` + text.filesCommand + "\n" + fmt.Sprintf(text.filesTotal, m.Total) + "\n")
+	for i := range m.Files {
+		f := &m.Files[i]
+		if f.Gap > 0 {
+			b.WriteString(strings.Repeat(" ", width) + " " + more(f) + "\n")
+			continue
+		}
+		line := strings.Repeat(" ", width-len(size(f))) + size(f) + " " + f.Zeros + f.Name
+		if f.Note != "" {
+			line += "  " + f.Note
+		}
+		b.WriteString(line + "\n")
+	}
+	return b.String() + "</pre>"
+}
+
+// more says how many segments a gap stands for.
+func more(f *report.File) string {
+	if f.State == report.Deleted {
+		return fmt.Sprintf(text.moreDeleted, report.Number(f.Gap))
+	}
+	return fmt.Sprintf(text.moreClosed, report.Number(f.Gap))
+}
+
 func (n *Instant) file(f *report.File) app.UI {
-	if f.Gap {
+	if f.Gap > 0 {
+		var all any
+		if rest := n.View.Moment.Files; f.State == report.Closed || !slices.ContainsFunc(rest, func(f report.File) bool { return f.Gap > 0 && f.State == report.Closed }) {
+			all = n.all() // once
+		}
 		return el("tr", nil,
 			el("td", at{"class=n"}, "…"),
-			el("th", at{"scope=row", "class=more", "colspan=2"}, fmt.Sprintf(text.more, report.Number(n.View.Moment.Hidden)), n.all()),
+			el("th", at{"scope=row", "class=more", "colspan=2"}, more(f), all),
 		)
 	}
 	class := ""
@@ -107,11 +148,14 @@ func (n *Instant) file(f *report.File) app.UI {
 	)
 }
 
-// all is the button that shows or hides the rest.
+// listID is where the button is that shows or hides the rest.
+const listID = "files-all"
+
+// all is that button.
 func (n *Instant) all() app.UI {
 	label := text.showFew
 	if !n.View.All {
 		label = fmt.Sprintf(text.showAll, report.Number(n.View.Moment.All))
 	}
-	return action{Label: label, Act: "list"}.button("bare")
+	return el("span", at{"id=" + listID, "tabindex=-1"}, action{Label: label, Act: "list"}.button("bare"))
 }

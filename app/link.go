@@ -17,7 +17,7 @@ const (
 	linkVersion = 1
 	linkLimit   = 64 << 10 // bytes of a fragment that are read
 
-	// lost stands for what was half an escape; see web/host.js.
+	// lost stands for what was half an escape; see web/program.js.
 	lost = "\ufffd"
 )
 
@@ -146,14 +146,17 @@ func writeLink(changed iter.Seq2[string, string]) string {
 // lost where people paste links.
 func escapeLink(b *strings.Builder, text string) {
 	const plain = "-._~!$'()*,;:@/?+"
-	for _, c := range []byte(text) {
-		switch {
-		case 'a' <= c && c <= 'z', 'A' <= c && c <= 'Z', '0' <= c && c <= '9', strings.IndexByte(plain, c) >= 0:
-			b.WriteByte(c)
-		default:
-			fmt.Fprintf(b, "%%%02X", c)
+	written := 0
+	for i := range len(text) {
+		c := text[i]
+		if 'a' <= c && c <= 'z' || '0' <= c && c <= '9' || 'A' <= c && c <= 'Z' || strings.IndexByte(plain, c) >= 0 {
+			continue
 		}
+		b.WriteString(text[written:i])
+		fmt.Fprintf(b, "%%%02X", c)
+		written = i + 1
 	}
+	b.WriteString(text[written:])
 }
 
 // unescapeLink is the reverse; ok is false for half an escape, or bytes that are no text.

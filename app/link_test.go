@@ -104,7 +104,7 @@ func TestBadLinksSaySo(t *testing.T) {
 	for fragment, says := range map[string]string{
 		"v=1&retention.ms=1d&segment.by":          "segment.by",
 		"v=1&retention.ms=%2":                     "breaks off",
-		"v=1&retention.ms=%EF%BF%BD":              "breaks off", // as web/host.js hands it over
+		"v=1&retention.ms=%EF%BF%BD":              "breaks off", // as web/program.js hands it over
 		"v=3&retention.ms=1d":                     "newer",
 		"v=one":                                   "version",
 		strings.Repeat("x", linkLimit) + "=1&y=2": "bytes",

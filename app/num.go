@@ -41,7 +41,7 @@ const (
 func (n *Num) Render() app.UI {
 	v := n.View
 	attributes := at{"type=text", "class=num", "role=spinbutton", "id=" + v.ID, "data-key=" + v.Key, "aria-label=" + v.Label, "aria-valuetext=" + v.Says,
-		"title=" + v.Label, "size=" + digits(int64(max(len(v.Text), 1))), "spellcheck=false", "autocomplete=off", "autocapitalize=off",
+		"title=" + answerText.drag, "size=" + digits(int64(max(len(v.Text), 1))), "spellcheck=false", "autocomplete=off", "autocapitalize=off",
 		"aria-invalid=" + onOff(v.Wrong), attrValue + v.Text}
 	if v.Hidden && n.Page.grab.id != v.ID { // what is held stays
 		attributes = append(attributes, "hidden=true")

@@ -1,7 +1,9 @@
 package app
 
 import (
+	"math"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -68,4 +70,33 @@ func TestEveryStateIsDrawn(t *testing.T) {
 		page := rendered(t, func(r *Root) { r.state.replace(inputOf(pairs...)) })
 		assert.Contains(t, page, `id="sentence"`, name)
 	}
+}
+
+// Names of limits do not lie on each other, however near the limits are.
+func TestLimitsHaveTheirNamesApart(t *testing.T) {
+	for _, disk := range []string{"1GiB", "1100MiB", "1300MiB", "950MiB"} {
+		s := newState()
+		for _, pair := range [][2]string{{"retention.bytes", "1GiB"}, {"horizon", "1d"}, {"disk", disk}} {
+			s.set(pair[0], pair[1])
+		}
+		names := regexp.MustCompile(`class="halo strong" x="([^"]*)" dx="[^"]*" y="([^"]*)" text-anchor="\w+">(?:retention|disk|reserve)`).FindAllStringSubmatch(detailSVG(s.drawing()), -1)
+		require.Len(t, names, 3, disk)
+		for i, a := range names {
+			for _, b := range names[:i] {
+				ay, _ := strconv.ParseFloat(a[2], 64)
+				by, _ := strconv.ParseFloat(b[2], 64)
+				assert.False(t, a[1] == b[1] && math.Abs(ay-by) < 13, "%s: %v, %v", disk, a, b)
+			}
+		}
+	}
+}
+
+// A disk that gets full is said beside the peak, in the line that stays in view, and as what was typed.
+func TestFullDiskIsSaidFirst(t *testing.T) {
+	s := newState()
+	s.set("disk", "100GB")
+	assert.Contains(t, s.figures()[0].Caption[0].Text, "disk full after 1\u00a0d")
+	assert.Equal(t, s.figures()[0].Caption[0].Text, s.pinned().Band)
+	clauses := s.clauses()
+	assert.Equal(t, "100GB", clauses[len(clauses)-2].Num.Text)
 }

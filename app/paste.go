@@ -2,11 +2,13 @@ package app
 
 import (
 	"fmt"
+	"html"
 	"slices"
 	"strings"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -15,8 +17,13 @@ import (
 // page meanwhile.
 const pasteLimit = 4 << 20
 
+// pasteShown is how much text the field takes. More would hold up the browser for seconds, not us: it is read at once, and not
+// shown.
+const pasteShown = 100_000
+
 // pasted is what became of a pasted text.
 type pasted struct {
+	before calc.Input // what the text was put into, for whichever topic
 	result *kafkaconf.Result
 	topic  string
 	wrong  string   // why nothing was read
@@ -28,45 +35,58 @@ type pasted struct {
 
 // takePaste reads a text and fills the form with it.
 func (s *state) takePaste(content string) {
-	s.paste = pasted{}
-	defer s.drop()
-	switch {
-	case strings.TrimSpace(content) == "":
-		s.paste.wrong = text.pasteEmpty
-		return
-	case len(content) > pasteLimit:
-		s.tooLong(len(content))
-		return
+	s.takeRead(readPaste(content, s.answer.Scenario.Version(), nil))
+}
+
+// pasteRead is what was read from a text, before it is put into the form.
+type pasteRead struct {
+	wrong  string
+	series *kafkaconf.Series
+	result *kafkaconf.Result
+}
+
+// readPaste reads a text. yield, which may be nil, is called now and then.
+func readPaste(content string, version calc.Version, yield func()) (p pasteRead) {
+	if strings.TrimSpace(content) == "" {
+		return pasteRead{wrong: text.pasteEmpty}
 	}
 	data := []byte(content)
+	var err error
 	if kafkaconf.Detect(data, "") == kafkaconf.FormatSeries {
-		s.takeSeries(content)
-		return
+		p.series, err = kafkaconf.ReadSeries(strings.NewReader(content), kafkaconf.SeriesOptions{})
+	} else {
+		p.result, err = kafkaconf.Parse(data, kafkaconf.Options{Version: version, Names: serviceNames, Yield: yield})
 	}
-	r, err := kafkaconf.Parse(data, kafkaconf.Options{Version: s.answer.Scenario.Version(), Names: serviceNames})
 	if err != nil {
-		s.paste.wrong = upper(err.Error()) + "."
-		return
+		return pasteRead{wrong: upper(err.Error()) + "."}
 	}
-	s.paste.result = r
-	if len(r.Read.Topics) > 1 {
-		s.paste.topic = r.Read.Topics[0].Name
-	}
-	s.applyPaste()
+	return p
 }
+
+// takeRead fills the form with what was read.
+func (s *state) takeRead(p pasteRead) {
+	s.paste = pasted{before: s.input, wrong: p.wrong, result: p.result}
+	defer s.dropPaste()
+	switch {
+	case p.series != nil:
+		s.takeSeries(p.series)
+	case p.result != nil:
+		if len(p.result.Read.Topics) > 1 {
+			s.paste.topic = p.result.Read.Topics[0].Name
+		}
+		s.applyPaste()
+	}
+}
+
+func (s *state) dropPaste() { s.views.paste = nil }
 
 func (s *state) tooLong(n int) {
 	s.paste = pasted{wrong: fmt.Sprintf(text.pasteTooLong, report.Number(int64(n)), report.Number(pasteLimit))}
-	s.drop()
+	s.dropPaste()
 }
 
-// takeSeries reads a traffic series.
-func (s *state) takeSeries(content string) {
-	series, err := kafkaconf.ReadSeries(strings.NewReader(content), kafkaconf.SeriesOptions{})
-	if err != nil {
-		s.paste.wrong = upper(err.Error()) + "."
-		return
-	}
+// takeSeries fills the form with a traffic series.
+func (s *state) takeSeries(series *kafkaconf.Series) {
 	in := s.input
 	for _, key := range []string{"produce", "produce.daily", "produce.weekly", "produce.growth"} {
 		in.Reset(key)
@@ -87,20 +107,23 @@ func (s *state) takeSeries(content string) {
 // applyPaste puts what was read into the form, for the chosen topic.
 func (s *state) applyPaste() {
 	r := s.paste.result
-	in := s.input
+	in := s.paste.before
 	if err := r.Apply(&in, s.paste.topic); err != nil {
 		s.paste.wrong = upper(err.Error()) + "."
 		return
 	}
 	s.paste.set = nil
 	for key, value := range in.Changed() {
-		if old, ok := s.input.Given(key); !ok || old != value {
+		if old, ok := s.paste.before.Given(key); !ok || old != value {
 			s.paste.set = append(s.paste.set, key)
 		}
 	}
 	switch n := len(s.paste.set); n {
 	case 0:
 		s.paste.read = fmt.Sprintf(text.pasteNothing, r.Format)
+		if r.Format == kafkaconf.FormatLogDirs {
+			s.paste.read = fmt.Sprintf(text.pasteSizes, r.Format, clusterText.view, clusterText.paste)
+		}
 	case 1:
 		s.paste.read = fmt.Sprintf(text.pasteRead1, r.Format)
 	default:
@@ -132,8 +155,7 @@ type pasteView struct {
 	Wrong, Read string
 	Set         []string
 	Look, Notes []string
-	Topics      []string
-	Topic       string
+	Topics      string // the choice of them, as HTML
 }
 
 // maxTopics is how many topics of a file are offered.
@@ -142,16 +164,33 @@ const maxTopics = 2000
 func (s *state) pasteView() *pasteView {
 	if s.views.paste == nil {
 		p := &s.paste
-		v := &pasteView{Wrong: p.wrong, Read: p.read, Set: p.set, Look: p.look, Notes: p.notes, Topic: p.topic}
+		v := &pasteView{Wrong: p.wrong, Read: p.read, Set: p.set, Look: p.look, Notes: p.notes}
 		if p.result != nil && len(p.result.Read.Topics) > 1 {
-			for _, t := range p.result.Read.Topics[:min(len(p.result.Read.Topics), maxTopics)] {
-				v.Topics = append(v.Topics, t.Name)
-			}
-			slices.Sort(v.Topics)
+			v.Topics = topicChoice(p.result.Read.Topics)
 		}
 		s.views.paste = v
 	}
 	return s.views.paste
+}
+
+// topicChoice is a select of topics, the first of them chosen: two thousand elements made one by one would hold up the browser.
+// It stays the same when another is chosen.
+func topicChoice(topics []kafkaconf.Topic) string {
+	names := make([]string, min(len(topics), maxTopics))
+	for i := range names {
+		names[i] = topics[i].Name
+	}
+	slices.Sort(names)
+	var b strings.Builder
+	b.WriteString(`<select id="paste-topic">`)
+	for _, name := range names {
+		b.WriteString("<option")
+		if name == topics[0].Name {
+			b.WriteString(" selected")
+		}
+		b.WriteString(">" + html.EscapeString(name) + "</option>")
+	}
+	return b.String() + "</select>"
 }
 
 // Paste is the dialog that takes a configuration.
@@ -165,11 +204,8 @@ type Paste struct {
 func (p *Paste) Render() app.UI {
 	v := p.View
 	var topics, wrong, read any
-	if len(v.Topics) > 0 {
-		topics = el("span", at{"class=row"},
-			el("label", at{"for=paste-topic"}, text.pasteTopic),
-			el("select", at{"id=paste-topic"}, each(v.Topics, func(name *string) app.UI { return option(*name, v.Topic) })).On("input", p.onTopic),
-		)
+	if v.Topics != "" {
+		topics = el("span", at{"class=row"}, el("label", at{"for=paste-topic"}, text.pasteTopic), app.Raw(v.Topics)).On("input", p.onTopic)
 	}
 	if v.Wrong != "" {
 		wrong = el("p", at{"class=notice err-line", "id=paste-wrong"}, v.Wrong)
@@ -185,7 +221,7 @@ func (p *Paste) Render() app.UI {
 		el("p", at{"class=small", "id=paste-help"}, text.pasteHelp),
 		el("label", at{"class=vh", "for=paste-text"}, text.pasteLabel),
 		el("textarea", at{"id=paste-text", "class=text mono", "rows=10", "spellcheck=false", "autocapitalize=off", "aria-describedby=paste-help"}).
-			On("paste", p.onPaste),
+			On("paste", p.onPaste).On("input", p.onEdit),
 		el("div", at{"class=row"}, button(text.pasteFill, p.onFill, "class=solid", "id=paste-fill"), topics),
 		el("div", at{"role=status", "class=paste-says"},
 			wrong, read, listOf(text.pasteUnknown, "paste-look", v.Look), listOf(text.pasteNotes, "paste-notes", v.Notes)),
@@ -212,40 +248,65 @@ func listOf(title, id string, lines []string) any {
 
 func (p *Paste) onClose(app.Context, app.Event) { closeDialog("paste") }
 
-// onPaste keeps a text that is far too long out of the field, where it would hold up the browser, not us.
-func (p *Paste) onPaste(ctx app.Context, e app.Event) {
+// onPaste reads a long text at once and keeps it out of the field.
+func (p *Paste) onPaste(_ app.Context, e app.Event) {
 	data := e.Get("clipboardData")
 	if !data.Truthy() {
 		return
 	}
 	content := data.Call("getData", "text")
-	if n := length(content); n > pasteLimit {
+	if length(content) > pasteShown {
 		e.PreventDefault()
-		p.Page.state.tooLong(n)
+		p.Page.read(content)
 	}
 }
 
-func (p *Paste) onFill(ctx app.Context, _ app.Event) {
+// onEdit forgets what was read of a text that is not there any more.
+func (p *Paste) onEdit(app.Context, app.Event) {
+	if s := p.Page.state; s.paste.result != nil {
+		s.paste = pasted{}
+		s.dropPaste()
+	}
+}
+
+func (p *Paste) onFill(app.Context, app.Event) {
 	if e, ok := element("paste-text"); ok {
-		value := e.Get("value")
-		if n := length(value); n > pasteLimit {
-			p.Page.state.tooLong(n)
-			return
-		}
-		p.Page.state.takePaste(value.String())
-		p.Page.changed(ctx)
+		p.Page.read(e.Get("value"))
 	}
 }
 
-func (p *Paste) onTopic(ctx app.Context, _ app.Event) {
-	p.Page.state.paste.topic = ctx.JSSrc().Get("value").String()
+// read fills the form with a text, which is read beside the page.
+func (r *Root) read(content app.Value) {
+	s := r.state
+	if n := length(content); n > pasteLimit {
+		s.tooLong(n)
+		return
+	}
+	given, version := content.String(), s.answer.Scenario.Version()
+	s.paste = pasted{read: text.pasteReading}
+	s.dropPaste()
+	s.reading++
+	turn := s.reading
+	r.aside(func() bool { return s.reading == turn }, func(yield func() bool) func() {
+		p := readPaste(given, version, func() { yield() })
+		return func() {
+			if s.reading == turn {
+				s.takeRead(p)
+				r.changed(r.ctx)
+			}
+		}
+	})
+}
+
+func (p *Paste) onTopic(ctx app.Context, e app.Event) {
+	p.Page.state.paste.topic = e.Get("target").Get("value").String()
 	p.Page.state.applyPaste()
 	p.Page.changed(ctx)
 }
 
 func (r *Root) openPaste() {
 	r.state.paste = pasted{}
-	r.state.drop()
+	r.state.dropPaste()
 	showDialog("paste")
 	focusOn("paste-text")
 }

@@ -205,9 +205,23 @@ func (v *Views) Render() app.UI {
 			page = one.name + ".html" // which is there without a program, too
 		}
 		links = append(links, el("a", at{"href=" + page + "#" + link, current}, one.label).
-			On("click", func(_ app.Context, e app.Event) { goTo(e, link) }, app.EventScope(link)))
+			On("click", func(_ app.Context, e app.Event) {
+				v.Page.writeAddress() // the way back leads to what was typed last
+				goTo(e, link)
+			}, app.EventScope(link)))
 	}
 	return el("nav", at{"class=views", "aria-label=" + text.views}, links...)
+}
+
+// OnMount gives the document the title of the view, which a link within the page does not.
+func (v *Views) OnMount(app.Context) { v.entitle() }
+
+// OnUpdate follows it.
+func (v *Views) OnUpdate(app.Context) { v.entitle() }
+
+func (v *Views) entitle() {
+	view := v.Page.state.place.view()
+	app.Window().Get("document").Set("title", Title(view.name, view.label))
 }
 
 // goTo follows a link within the page with a new entry in the reader's history. A click that opens another tab is left to

@@ -14,6 +14,7 @@ func TestPlaceIsInTheLink(t *testing.T) {
 	s := newState()
 	assert.True(t, s.follow("#v=1&view=elsewhere&retention.ms=1d"))
 	assert.Equal(t, "elsewhere", s.place.of(viewKey))
+	assert.Contains(t, s.notices()[0].Words.String(), "“elsewhere”")
 	assert.Empty(t, s.linkSays)
 	for key := range s.input.Unknown() {
 		assert.Fail(t, "the engine sees "+key)
@@ -22,6 +23,7 @@ func TestPlaceIsInTheLink(t *testing.T) {
 	assert.Empty(t, s.place.view().name, "a view that this version does not have is kept, and the partition is shown")
 
 	s.put(viewKey, "")
+	assert.Empty(t, s.notices())
 	assert.Equal(t, "v=1&retention.ms=1d", s.fragment())
 	s.undo()
 	assert.Equal(t, "v=1&view=elsewhere&retention.ms=1d", s.fragment())

@@ -22,7 +22,12 @@ const (
 	stepTime = 1_000
 )
 
-func (c *Cursor) onPlay(app.Context, app.Event) { c.Page.play(!c.Page.state.playing) }
+func (c *Cursor) onPlay(app.Context, app.Event) {
+	c.Page.play(!c.Page.state.playing)
+	if !c.Page.state.playing {
+		c.Page.tell(c)
+	}
+}
 
 // play begins or ends it. At the end of what is shown it begins anew.
 func (r *Root) play(on bool) {

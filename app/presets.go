@@ -1,6 +1,9 @@
 package app
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // preset is a scenario that people know, as a link.
 type preset struct{ name, link string }
@@ -35,6 +38,12 @@ func (s *state) named(name string) (link string, ok bool) {
 func (s *state) take(name string) {
 	if link, ok := s.named(name); ok {
 		read, _ := readLink(link)
+		if len(read.place) == 0 { // seen from where the reader is
+			read.place = s.place.with(atKey, "").with(recordKey, "").with(changeKey, "")
+		}
+		if sameInput(read.input, s.input) && slices.Equal(read.place, s.place) {
+			return // it is there: nothing to undo
+		}
 		s.remember("")
 		s.edited, s.linkSays = true, nil
 		s.goTo(was{read.input, read.place})

@@ -6,6 +6,7 @@ package app
 
 import (
 	"fmt"
+	"math"
 	"time"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
@@ -25,6 +26,8 @@ type Root struct {
 	here     bool        // it is
 	client   bool
 
+	opened string      // the name of the view that is drawn
+	pieces int         // how many of its pieces are
 	drawn  bool        // the state was drawn since it last settled on new input
 	late   []typedText // typed since, for the next frame
 	turn   int         // counts changes, to notice quiet
@@ -37,6 +40,8 @@ type Root struct {
 	grab      grab   // the number that is being dragged
 	theme     string // "", light, dark
 	announced string // what the live region says
+	told      int    // counts what else it is to say, to notice quiet
+	refuge    string // what takes the focus if what has it goes
 	help      string // the key whose help is open
 	share     sharing
 	update    bool
@@ -132,19 +137,59 @@ func (r *Root) Render() app.UI {
 	)
 }
 
+// page is a view: the answer with its picture, the settings beside it, and the rest. When another view is opened their pieces are
+// drawn one after the other, so that none holds up what the reader does.
+func (r *Root) page(answer []piece, settings func(half bool) app.UI, rest ...piece) app.UI {
+	switch now := r.state.place.view().name; {
+	case !r.here:
+		r.opened, r.pieces = now, math.MaxInt
+	case now != r.opened:
+		r.opened, r.pieces = now, 1
+	}
+	drawn := 0
+	draw := func(pieces ...piece) (all []any) {
+		for _, p := range pieces {
+			if drawn++; drawn <= r.pieces {
+				all = append(all, p()...)
+			}
+		}
+		return all
+	}
+	all := []any{el("div", at{"class=main a"}, draw(answer...)...)}
+	if drawn += 2; drawn-1 <= r.pieces { // the settings are two pieces
+		all = append(all, settings(drawn > r.pieces))
+	}
+	if more := draw(rest...); more != nil {
+		all = append(all, el("div", at{"class=main b"}, more...))
+	}
+	if drawn > r.pieces {
+		r.ctx.After(0, func(app.Context) { r.pieces++ })
+	}
+	return el("main", at{"class=page two", "id=answer", "tabindex=-1"}, all...)
+}
+
+// piece is a piece of a view, which makes what it shows when it is drawn.
+type piece func() []any
+
+func (r *Root) settings(half bool) app.UI { return &Form{Page: r, View: r.state.form(), Half: half} }
+
 // partition is the view of one partition.
 func (r *Root) partition() app.UI {
 	s, know := r.state, r.thought()
-	return el("main", at{"class=page two", "id=answer", "tabindex=-1"},
-		el("div", at{"class=main a"},
-			el("h1", at{"class=vh"}, text.heading),
-			r.spoken(),
-			r.cameFrom(),
-			&Answer{Page: r, View: s.answerView(), Receipt: s.receipt(report.OfPeak)},
-			&Time{Page: r, Chart: s.charts(), Cursor: s.cursor(), Film: s.film(), Table: s.table()},
-		),
-		&Form{Page: r, View: s.form()},
-		el("div", at{"class=main b"},
+	return r.page([]piece{
+		func() []any {
+			return []any{
+				el("h1", at{"class=vh"}, text.heading),
+				r.spoken(),
+				r.cameFrom(),
+				&Answer{Page: r, View: s.answerView(), Receipt: s.receipt(report.OfPeak)},
+			}
+		},
+		func() []any {
+			return []any{&Time{Page: r, Chart: s.charts(), Cursor: s.cursor(), Film: s.film(), Table: s.table(), Asked: s.pressed(know.stay)}}
+		},
+	}, r.settings, func() []any {
+		return []any{
 			el("div", at{"class=pair"},
 				el("div", at{"class=stack"},
 					&Findings{Page: r, View: s.findings()},
@@ -154,8 +199,8 @@ func (r *Root) partition() app.UI {
 				&Stay{Page: r, View: know.stay},
 			),
 			&Instant{Page: r, View: s.instant()},
-		),
-	)
+		}
+	})
 }
 
 // spoken is what is read aloud after a change; every view has it once.
@@ -168,7 +213,6 @@ func (r *Root) spoken() app.UI {
 func (r *Root) typed(ctx app.Context, key, value string) {
 	if r.drawn {
 		r.drawn = false
-		r.state.hasty = true
 		r.state.set(key, value)
 		r.state.prepare()
 	} else {
@@ -216,19 +260,41 @@ func (r *Root) changed(ctx app.Context) {
 		return
 	}
 	r.ctx.After(detailAfter, func(app.Context) {
-		if r.turn == turn {
-			r.state.detail()
-			if !r.state.inCluster() {
-				r.tryOut(r.ctx)
-			}
-			r.after(r.ctx)
+		if r.turn == turn { // what came late in a frame may have to be played, too
+			r.catchUp()
+			r.proceed(r.ctx)
 		}
+		r.detail(turn)
 	})
 	r.ctx.After(addressAfter, func(app.Context) {
 		if r.turn == turn {
 			r.writeAddress()
 		}
 	})
+}
+
+// detail lets the details follow one after the other, each drawn before the next, and then what takes longer.
+func (r *Root) detail(turn int) {
+	if r.turn != turn {
+		return
+	}
+	more := r.state.detail()
+	r.ctx.Defer(func(app.Context) {
+		r.catchFocus()
+		if more {
+			r.ctx.After(0, func(app.Context) { r.detail(turn) })
+		} else if r.state.work == nil {
+			r.refuge = ""
+		}
+	})
+	if more {
+		return
+	}
+	if !r.state.inCluster() {
+		r.tryOut(r.ctx)
+	}
+	r.after(r.ctx)
+	// From here on: a screen reader that is told of all that is drawn drops what comes with it.
 	r.ctx.After(announceAfter, func(app.Context) {
 		if r.turn == turn {
 			r.announced = r.state.spoken()
@@ -307,20 +373,21 @@ func (r *Root) closeHelp() {
 func (r *Root) look(f report.Focus) {
 	r.catchUp()
 	r.state.focusOn(f)
+	r.tell(nil)
 }
 
 func (r *Root) undo(ctx app.Context) {
 	r.catchUp()
 	r.state.undo()
 	r.changed(ctx)
-	refocus(ctx, "redo")
+	r.refocus(ctx, "redo")
 }
 
 func (r *Root) redo(ctx app.Context) {
 	r.catchUp()
 	r.state.redo()
 	r.changed(ctx)
-	refocus(ctx, "undo")
+	r.refocus(ctx, "undo")
 }
 
 // take shows a preset, or a link that was copied before.
@@ -362,10 +429,9 @@ func (r *Root) act(ctx app.Context, e app.Event) {
 			focusOn(fieldID(key))
 		}
 	case "rename":
-		if old, ok := r.state.input.Given(key); ok {
-			r.state.input.Reset(key)
-			r.set(ctx, value, old)
-		}
+		r.catchUp()
+		r.state.rename(key, value)
+		r.changed(ctx)
 	case "go":
 		focusOn(fieldID(key))
 	case "help":

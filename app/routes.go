@@ -16,6 +16,14 @@ func Pages() map[string]string {
 	return pages
 }
 
+// Title is the title of a view's page, in the browser's tab and read aloud before all else.
+func Title(view, label string) string {
+	if view == "" {
+		return text.title
+	}
+	return label + ": " + text.brand
+}
+
 // embedClass is the class of <html> in frames of other pages.
 const embedClass = "embed"
 

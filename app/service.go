@@ -118,7 +118,7 @@ func (s *state) serviceLines() []provider.ChartLine {
 		return nil
 	}
 	if a := s.atService(); a.own && len(a.defaults) == 0 && !a.wait {
-		return provider.ChartLines(a.request)
+		return a.lines
 	}
 	return nil
 }
@@ -136,11 +136,18 @@ func (s *state) pick(service, plan string) {
 
 // withKeys is a sentence of the rules, with the settings in it as keys.
 func withKeys(sentence string) (w report.Words) {
+	last := byte(' ')
 	for i, word := range strings.Split(sentence, " ") {
-		if i > 0 {
+		bare := strings.TrimRight(word, ".,;:)")
+		switch {
+		case i > 0 && last >= '0' && last <= '9' && bare != "" && (bare[0] > '9' || bare[0] == '%') && (len(bare) < 4 || strings.HasSuffix(bare, "/s")):
+			w = append(w, report.Word{Text: "\u00a0"}) // a number and its unit
+		case i > 0:
 			w = append(w, report.Word{Text: " "})
 		}
-		bare := strings.TrimRight(word, ".,;:)")
+		if word != "" {
+			last = word[len(word)-1]
+		}
 		key, _, _ := strings.Cut(strings.TrimLeft(bare, "("), "=")
 		if strings.Contains(key, ".") && isKey(key) {
 			open := word[:strings.Index(word, key)]

@@ -23,6 +23,9 @@ type atService struct {
 	decides  provider.Verdict
 	account  provider.Account
 	reserves bool
+	use      provider.Use // of what is reserved
+	uses     bool         // it is known
+	lines    []provider.ChartLine
 	disk     *provider.Disk
 	diskErr  error
 
@@ -81,9 +84,17 @@ func (s *state) serve(key string, a *atService, yield func() bool) bool {
 	if !a.finish(yield) {
 		return false
 	}
-	s.simulated = a.simulated
-	s.serving = serving{key: key, at: a}
+	s.served(key, a)
 	return true
+}
+
+// served takes what was found out. What was asked meanwhile is still to be answered.
+func (s *state) served(key string, a *atService) {
+	next := s.serving.next
+	if next == a {
+		next = nil
+	}
+	s.simulated, s.serving = a.simulated, serving{key: key, at: a, next: next}
 }
 
 // proceedService begins what takes long.
@@ -102,17 +113,20 @@ func (r *Root) proceedService() {
 	r.aside(wanted, func(yield func() bool) func() {
 		stopped := false
 		ok := a.finish(func() bool {
-			stopped = stopped || !yield()
+			stopped = !yield() || stopped
 			return !stopped
 		})
 		return func() {
 			if !ok || !wanted() {
 				return
 			}
-			s.simulated, s.serving = a.simulated, serving{key: key, at: a}
+			s.served(key, a)
 			if s.serviceKey() == key {
 				s.drop()
 				r.after(r.ctx)
+				if r.announced != "" { // that it is asked
+					r.announced = s.spoken()
+				}
 			}
 		}
 	})
@@ -128,21 +142,39 @@ func (s *state) asking() *atService {
 			a.note(calc.Problems(r.Set(o.Key, text))...)
 		}
 	}
-	var others []provider.Topic
-	others, a.listed = provider.ParseTopics(unpackTopics(s.place.of(topicsKey)))
-	others, a.internal = provider.Apart(others)
-	for i := range others { // all are simulated for as long as this topic
-		if _, given := others[i].Config.Given("horizon"); !given {
-			_ = others[i].Config.Set("horizon", s.shown.Get("horizon"))
-		}
-	}
-	r.Topics = append(r.Topics, others...)
-	a.others = len(others)
+	others := s.otherTopics()
+	a.listed, a.internal, a.others = others.problems, others.internal, len(others.topics)
+	r.Topics = append(r.Topics, others.topics...)
 	a.request = r
 	a.own = sameInput(r.Input(0), s.shown)
 	a.note(r.Problems()...)
 	a.relevant = r.Relevant()
 	return a
+}
+
+// otherTopics are the topics beside the page's own, as they were read last.
+type otherTopics struct {
+	text, horizon string // what they were read from
+	topics        []provider.Topic
+	problems      []*calc.FieldError
+	internal      []string
+}
+
+func (s *state) otherTopics() *otherTopics {
+	text, horizon := s.place.of(topicsKey), s.shown.Get("horizon")
+	if o := s.topicsRead; o != nil && o.text == text && o.horizon == horizon {
+		return o
+	}
+	o := &otherTopics{text: text, horizon: horizon}
+	o.topics, o.problems = provider.ParseTopics(unpackTopics(text))
+	o.topics, o.internal = provider.Apart(o.topics)
+	for i := range o.topics { // all are simulated for as long as this topic
+		if _, given := o.topics[i].Config.Given("horizon"); !given {
+			_ = o.topics[i].Config.Set("horizon", horizon)
+		}
+	}
+	s.topicsRead = o
+	return o
 }
 
 // note keeps the first problem of each key.
@@ -196,6 +228,8 @@ func (a *atService) finish(yield func() bool) bool {
 	a.verdicts, a.disk, a.diskErr = provider.CheckAndPlay(*r)
 	a.decides = provider.Decide(a.verdicts)
 	a.account, a.reserves = provider.NewAccount(*r)
+	a.use, a.uses = provider.ReservedUse(*r)
+	a.lines = provider.ChartLines(*r)
 	r.Yield = nil
 	return yield == nil || yield()
 }

@@ -47,7 +47,7 @@ func (s *state) serviceChart() *drawingView {
 	if a.nothing || a.answer == nil || a.disk != nil { // the disk that is played has the levels
 		return nil
 	}
-	p := report.PartitionLevels(a.answer, provider.ChartLines(a.request))
+	p := report.PartitionLevels(a.answer, a.lines)
 	v := &drawingView{Drawing: levelsSVG(&p), Levels: levelViews(&p), Heads: []string{text.colTime, text.colLog, text.colTotal, text.colWhat}}
 	v.Key = []keyView{{box("a-log"), text.keyLeast}, {box("a-swing"), fmt.Sprintf(text.keySwing, report.Span(p.Column))}}
 	if len(p.Levels) > 0 {
@@ -136,7 +136,7 @@ func (s *state) accountView() *accountView {
 	} else {
 		v.Bars, v.Key = s.bars(a)
 	}
-	if use, ok := provider.ReservedUse(a.request); ok {
+	if use := a.use; a.uses {
 		v.Says = append(v.Says, use.Sentence)
 	}
 	v.Metric = "ibm_eventstreams_instance_reserved_disk_space_percent"
@@ -154,17 +154,21 @@ func (s *state) accountView() *accountView {
 }
 
 func (v *accountView) topics(c *provider.Account) {
-	all := slices.Clone(c.Topics)
-	slices.SortStableFunc(all, func(a, b provider.Reserved) int { return int(min(max(b.Total-a.Total, -1), 1)) })
+	all := make([]int, len(c.Topics))
+	for i := range all {
+		all[i] = i
+	}
+	slices.SortStableFunc(all, func(a, b int) int { return int(min(max(c.Topics[b].Total-c.Topics[a].Total, -1), 1)) })
 	rest := calc.Bytes(0)
-	for i, d := range all {
+	for i, k := range all {
+		d := &c.Topics[k]
 		if i >= mostReserved {
 			rest += d.Total
 			continue
 		}
 		row := reservedView{Name: topicName(d.Topic), Partitions: report.Number(d.Partitions), Each: amount(d.Each), Total: amount(d.Total), Percent: "–", Fit: "–"}
 		if c.Known && d.Each < endless {
-			row.Percent, row.Fit = c.PercentOf(d), report.Number(c.Fit(d.Each))
+			row.Percent, row.Fit = c.PercentOf(*d), report.Number(c.Fit(d.Each))
 		}
 		if len(d.Ignored) > 0 {
 			row.Ignored = serviceText.ignored + strings.Join(d.Ignored, ", ")
@@ -233,7 +237,7 @@ func partitions(n int64) string {
 func (s *state) bars(a *atService) (string, []keyView) {
 	c := &a.account
 	simulated, of := calc.Bytes(0), serviceText.barPeak
-	if use, ok := provider.ReservedUse(a.request); ok {
+	if use := a.use; a.uses {
 		simulated = use.Simulated
 	} else if tr := a.request.Topics[0].Traffic; tr != nil {
 		simulated, of = report.Times(tr.Peak, max(a.request.Topics[0].Partitions, 1)), serviceText.barOne

@@ -84,7 +84,7 @@ func (r *Root) askAll(ctx app.Context) {
 	r.aside(wanted, func(yield func() bool) func() {
 		asked, stopped := *request, false
 		asked.Yield = func() bool {
-			stopped = stopped || !yield()
+			stopped = !yield() || stopped
 			return !stopped
 		}
 		rows := []serviceRow{}
@@ -132,8 +132,8 @@ func (t *ServiceTable) Render() app.UI {
 		wait = el("p", at{"class=small"}, serviceText.wait)
 	}
 	heads := []string{serviceText.colService, serviceText.colVerdict, serviceText.colRule, serviceText.colChange, serviceText.colSource}
-	return el("section", at{"class=block", "id=services", "aria-labelledby=h-all"},
-		el("div", at{"class=row split"}, el("h2", at{"id=h-all"}, serviceText.all), rulesLink()),
+	return el("section", at{"class=block", "id=services"},
+		el("div", at{"class=row split"}, el("h2", at{"id=h-services", "tabindex=-1"}, serviceText.all), rulesLink()),
 		wait,
 		el("table", at{"class=data lines-up svc"},
 			el("caption", at{"class=vh"}, serviceText.allCap),
@@ -151,9 +151,9 @@ func (t *ServiceTable) row(r *serviceRow) app.UI {
 		more = el("span", at{"class=cap"}, " "+fmt.Sprintf(serviceText.moreRules, r.More))
 	}
 	if s := r.Source; s != nil {
-		source = []app.UI{outside(s.URL, s.Title), app.Text(", " + s.Read), el("span", at{"class=cap"}, " "+string(s.Confidence))}
+		source = []app.UI{outside(s.URL, s.Title), app.Text(", " + day(s)), el("span", at{"class=cap"}, " "+string(s.Confidence))}
 	} else {
-		source = serviceText.none2
+		source = el("span", at{"class=wide"}, serviceText.none2)
 	}
 	return el("tr", nil,
 		el("th", at{"scope=row"}, action{r.Name, "pick", r.ID, r.Plan}.button("bare")),

@@ -35,7 +35,7 @@ func TestServiceReserves(t *testing.T) {
 	page := rendered(t, func(r *Root) { r.state = s })
 	for _, says := range []string{
 		"IBM Event Streams Enterprise: refused.", "PolicyViolation", "Set partitions to 32", "Buy 4TB of storage with 150 MB/s",
-		"ES_understanding_reserved_disk_usage", "read 2026-11-30", "2TiB", // the other reading of the unit
+		"ES_understanding_reserved_disk_usage", "read 2026‑11‑30", "2TiB", // the other reading of the unit
 		"At its peak this traffic takes", "ibm_eventstreams_instance_reserved_disk_space_percent",
 	} {
 		assert.Contains(t, page, says)
@@ -502,6 +502,19 @@ func TestServiceWaits(t *testing.T) {
 	s.put("cleanup.period", "")
 	s.set("disk", "300GB")
 	assert.True(t, a == s.atService(), "what is known is not asked again")
+
+	// The answer to what was asked first comes when something else is asked already.
+	s.set("disk", "210GB")
+	require.True(t, s.atService().wait)
+	key, first := s.serviceKey(), s.serving.next
+	require.True(t, first.finish(nil))
+	s.set("disk", "220GB")
+	require.True(t, s.atService().wait)
+	second := s.serving.next
+	s.served(key, first)
+	assert.True(t, second == s.serving.next, "that is still to be answered")
+	s.served(s.serviceKey(), second)
+	assert.Nil(t, s.serving.next)
 
 	s = newState()
 	s.client = true

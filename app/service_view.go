@@ -16,23 +16,26 @@ import (
 func (r *Root) service() app.UI {
 	s := r.state
 	d := s.serviceDetails()
-	return el("main", at{"class=page two", "id=answer", "tabindex=-1"},
-		el("div", at{"class=main a"},
+	return r.page([]piece{func() []any {
+		return []any{
 			el("h1", at{"class=vh"}, serviceText.heading),
 			r.spoken(),
 			&ServiceHead{Page: r, View: d.head, Warnings: &noticesView{s.notices()}},
 			&ServiceFinds{Page: r, View: d.finds},
-		),
-		&Form{Page: r, View: s.form()},
-		el("div", at{"class=main b"},
+		}
+	}}, r.settings, func() []any {
+		return []any{
 			&ServiceAccount{Page: r, View: d.account, Ask: d.ask, Topics: d.topics},
 			&ServiceDisk{Page: r, View: d.disk, Topics: d.topics},
 			&ServiceGrowth{Page: r, View: d.growth},
+		}
+	}, func() []any {
+		return []any{
 			&ServiceChart{View: d.chart},
 			&ServiceOthers{Page: r, View: d.others},
 			&ServiceTable{Page: r, View: s.servicesView()},
-		),
-	)
+		}
+	})
 }
 
 // serviceDetails is what the view draws.
@@ -263,7 +266,7 @@ type ServiceFinds struct {
 // Render draws them.
 func (f *ServiceFinds) Render() app.UI {
 	v := f.View
-	return el("section", at{"class=block", "id=findings", "aria-labelledby=h-find"},
+	return el("section", at{"class=block", "id=findings"},
 		el("div", at{"class=row split"}, el("h2", at{"id=h-find", "tabindex=-1"}, v.Title), rulesLink()),
 		el("ul", at{"class=finds"}, each(v.List, (*serviceFind).draw)),
 	).On("click", f.onClick)
@@ -298,8 +301,11 @@ func sourceOf(s *provider.Source) app.UI {
 	return el("p", at{class}, outside(s.URL, s.Title), " · "+sourceRead(s))
 }
 
+// day is when a source was read, on one line.
+func day(s *provider.Source) string { return strings.ReplaceAll(s.Read, "-", "\u2011") }
+
 func sourceRead(s *provider.Source) string {
-	says := fmt.Sprintf(serviceText.readOn, s.Read, s.Confidence)
+	says := fmt.Sprintf(serviceText.readOn, day(s), s.Confidence)
 	if s.Edition != "" {
 		says = s.Edition + " · " + says
 	}
@@ -334,7 +340,7 @@ func (d *Drawing) Render() app.UI {
 	if len(v.Rows) > 0 {
 		table = el("details", at{"class=twin", "id=" + d.ID + "-table"},
 			el("summary", nil, serviceText.tableOf),
-			el("div", at{"class=wrap", "tabindex=0", "role=region", "aria-label=" + serviceText.tableOf + " " + d.ID}, dataTable(serviceText.tableOf, v.Heads, v.Rows)),
+			el("div", at{"class=wrap", "tabindex=0", "role=group", "aria-label=" + serviceText.tableOf + " " + d.ID}, dataTable(serviceText.tableOf, v.Heads, v.Rows)),
 		)
 	}
 	return el("div", at{"class=legend"},
@@ -404,8 +410,8 @@ func (a *ServiceAccount) Render() app.UI {
 	if v.More != "" {
 		more = el("p", at{"class=small"}, v.More)
 	}
-	return el("section", at{"class=block", "id=account", "aria-labelledby=h-account"},
-		el("h2", at{"id=h-account"}, serviceText.account),
+	return el("section", at{"class=block", "id=account"},
+		el("h2", nil, serviceText.account),
 		app.Raw("<div>"+v.Bars+"</div>"),
 		el("ul", at{"class=key", "aria-label=" + text.key}, each(v.Key, func(k *keyView) app.UI { return el("li", nil, app.Raw(k.Swatch), k.Label) })),
 		each(v.Says, func(says *string) app.UI { return el("p", nil, *says) }),
@@ -432,7 +438,7 @@ func (a *ServiceAccount) receipt() app.UI {
 
 func (a *ServiceAccount) table() app.UI {
 	heads := []string{serviceText.topic, serviceText.partitions, serviceText.each2, serviceText.total, serviceText.percent, serviceText.more}
-	return el("div", at{"class=wrap", "tabindex=0", "role=region", "aria-label=" + serviceText.perTopic},
+	return el("div", at{"class=wrap", "tabindex=0", "role=group", "aria-label=" + serviceText.perTopic},
 		el("table", at{"class=data stacked"}, el("caption", at{"class=vh"}, serviceText.perTopic),
 			el("thead", nil, el("tr", nil, each(heads, func(h *string) app.UI { return el("th", at{"scope=col"}, *h) }))),
 			el("tbody", nil, each(a.View.Topics, func(t *reservedView) app.UI {
@@ -557,7 +563,7 @@ func (o *ServiceOthers) Render() app.UI {
 	if o.View == nil {
 		return el("div", at{"hidden=true"})
 	}
-	return el("section", at{"class=block", "aria-label=" + serviceText.others}, &ServiceTopics{Page: o.Page, View: o.View}).On("input", o.onInput)
+	return el("section", at{"class=block"}, &ServiceTopics{Page: o.Page, View: o.View}).On("input", o.onInput)
 }
 
 func (o *ServiceOthers) onInput(ctx app.Context, e app.Event) { o.Page.heard(ctx, e) }
@@ -576,7 +582,7 @@ func (d *ServiceDisk) Render() app.UI {
 	if v == nil {
 		return el("div", at{"hidden=true"})
 	}
-	body := []any{el("h2", at{"id=h-disk"}, serviceText.disk)}
+	body := []any{el("h2", nil, serviceText.disk)}
 	if v.Drawing == "" {
 		body = append(body, el("p", at{"class=notice"}, el("span", nil, v.Needs), actionButtons(v.Missing, "")))
 	} else {
@@ -588,7 +594,7 @@ func (d *ServiceDisk) Render() app.UI {
 			))
 	}
 	body = append(body, &ServiceTopics{Page: d.Page, View: d.Topics})
-	return el("section", at{"class=block", "id=disk", "aria-labelledby=h-disk"}, body...).On("input", d.onInput).On("click", d.onClick)
+	return el("section", at{"class=block", "id=disk"}, body...).On("input", d.onInput).On("click", d.onClick)
 }
 
 func (d *ServiceDisk) onInput(ctx app.Context, e app.Event) { d.Page.heard(ctx, e) }
@@ -625,13 +631,13 @@ func (g *ServiceGrowth) Render() app.UI {
 	if v == nil {
 		return el("div", at{"hidden=true"})
 	}
-	body := []any{el("h2", at{"id=h-growth"}, serviceText.growth), el("p", nil, v.Says)}
+	body := []any{el("h2", nil, serviceText.growth), el("p", nil, v.Says)}
 	if v.Drawing == "" {
 		body = append(body, el("div", at{"class=row"}, actionButtons(v.Ask, "")))
 	} else {
 		body = append(body, &Drawing{ID: "growth", View: &v.drawingView})
 	}
-	return el("section", at{"class=block", "id=growth", "aria-labelledby=h-growth"}, body...).On("click", g.onClick)
+	return el("section", at{"class=block", "id=growth"}, body...).On("click", g.onClick)
 }
 
 func (g *ServiceGrowth) onClick(ctx app.Context, e app.Event) { g.Page.act(ctx, e) }

@@ -21,25 +21,27 @@ type state struct {
 	stale    bool // nothing of what was typed can be shown: the answer is that of an earlier input
 	stopped  bool // the reader did not wait for what was typed; stale, too
 
-	answer  calc.Answer
-	looks   *report.Look // at the answer
-	focus   report.Focus
-	window  report.Window
-	chart   *report.Chart // of the window; nil: to be made
-	at      calc.Millis
-	moved   bool // the reader chose the moment; else it is the peak
-	listAll bool
-	patient bool // a reader waits, so that nothing may take long
-	hasty   bool // the reader types: details come when there is time
-	noFilm  bool // no film is shown below the chart
-	noForm  bool // no fields are shown
-	playing bool // the moment goes on by itself
-	moving  bool // the reader moves the moment: what takes long comes when it rests
+	answer   calc.Answer
+	looks    *report.Look // at the answer
+	focus    report.Focus
+	window   report.Window
+	chart    *report.Chart // of the window; nil: to be made
+	at       calc.Millis
+	moved    bool // the reader chose the moment; else it is the peak
+	listAll  bool
+	patient  bool // a reader waits, so that nothing may take long
+	hasty    bool // the scenario has just changed: details come when there is time
+	detailed int  // how many of them did already
+	noFilm   bool // no film is shown below the chart
+	noForm   bool // no fields are shown
+	playing  bool // the moment goes on by itself
+	moving   bool // the reader moves the moment: what takes long comes when it rests
 
 	linkSays    []string // what is wrong with the link
 	refused     bool     // the link was not read at all
 	edited      bool     // the reader changed something since the address was written
 	paste       pasted
+	reading     int          // counts texts that were given to be read
 	work        *work        // a long simulation under way
 	rough       bool         // the chart is drawn from the envelope, until its window was played
 	reel        *reel        // the film of the window; nil: to be made
@@ -58,7 +60,8 @@ type state struct {
 	simulated   simulated
 	serving     serving
 	topicList   *[]idName // of an instance, to choose from
-	client      bool      // it is in a browser, where nothing may take long
+	topicsRead  *otherTopics
+	client      bool // it is in a browser, where nothing may take long
 	services    services
 	levelRows   levelRows
 
@@ -135,6 +138,19 @@ func (s *state) reset(key string) {
 	s.settle()
 }
 
+// rename gives what was given for a key that is none to the one that was meant.
+func (s *state) rename(key, to string) {
+	value, ok := s.input.Given(key)
+	if !ok || s.isLocked(to) {
+		return
+	}
+	s.edited = true
+	s.remember("")
+	s.input.Reset(key)
+	_ = s.input.Set(to, value)
+	s.settle()
+}
+
 // clear goes back to the defaults, or to what a frame began with.
 func (s *state) clear() {
 	s.edited, s.linkSays = true, nil
@@ -156,12 +172,23 @@ func (s *state) replace(in calc.Input) {
 // stands in for it, so that the others still count.
 func (s *state) settle() {
 	s.work, s.stale, s.stopped = nil, false, false
+	if s.patient {
+		s.hold()
+	}
 	scenario, err := calc.NewScenario(s.input)
 	s.problems = calc.Problems(err)
 	shown := s.input
 	if err != nil {
 		shown = s.repaired(s.input, s.problems)
-		if scenario, err = calc.NewScenario(shown); err != nil {
+		if scenario, err = calc.NewScenario(shown); err != nil { // what is right by itself may not go together
+			more := slices.DeleteFunc(calc.Problems(err), func(p *calc.FieldError) bool {
+				return slices.ContainsFunc(s.problems, func(q *calc.FieldError) bool { return q.Key == p.Key })
+			})
+			s.problems = append(more, s.problems...)
+			shown = s.repaired(shown, more)
+			scenario, err = calc.NewScenario(shown)
+		}
+		if err != nil {
 			s.stale = true
 			s.drop()
 			return
@@ -196,6 +223,9 @@ func (s *state) repaired(in calc.Input, problems []*calc.FieldError) calc.Input 
 func (s *state) show(in calc.Input, a calc.Answer) {
 	s.shown, s.answer, s.stale, s.stopped, s.work = in, a, false, false, nil
 	s.looks = report.NewLook(a.Timeline)
+	if s.patient {
+		s.hold()
+	}
 	s.drop()
 	s.aim()
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -84,13 +85,14 @@ func TestUnknownKeysAreKeptAndReported(t *testing.T) {
 func TestDetailsFollow(t *testing.T) {
 	s := newState()
 	receipt, table, instant := s.receipt(report.OfPeak), s.table(), s.instant()
-	s.hasty = true
+	s.patient = true
 	s.set("retention.ms", "1d")
 	s.prepare()
 	assert.Same(t, receipt, s.receipt(report.OfPeak))
 	assert.Same(t, table, s.table())
 	assert.Same(t, instant, s.instant())
-	s.detail()
+	for s.detail() {
+	}
 	assert.NotEqual(t, receipt.Exactly, s.receipt(report.OfPeak).Exactly)
 	assert.NotSame(t, instant, s.instant())
 }
@@ -164,11 +166,23 @@ func TestPaste(t *testing.T) {
 	two := "Dynamic configs for topic a are:\n  retention.ms=3600000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=3600000}\n" +
 		"Dynamic configs for topic b are:\n  retention.ms=7200000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=7200000}\n"
 	s.takePaste(two)
-	assert.Equal(t, []string{"a", "b"}, s.pasteView().Topics)
+	assert.Equal(t, `<select id="paste-topic"><option selected>a</option><option>b</option></select>`, s.pasteView().Topics)
+	assert.Contains(t, topicChoice([]kafkaconf.Topic{{Name: "<b>"}}), "&lt;b&gt;")
 	assert.Equal(t, "3600000", s.fieldOf("retention.ms").Text)
 	s.paste.topic = "b"
 	s.applyPaste()
 	assert.Equal(t, "7200000", s.fieldOf("retention.ms").Text)
+
+	// Another topic has nothing of the one before.
+	s.takePaste("Topic:a PartitionCount:1 ReplicationFactor:1 Configs:retention.bytes=1000000000\nTopic:b PartitionCount:1 ReplicationFactor:1 Configs:retention.ms=60000\n")
+	s.paste.topic = "b"
+	s.applyPaste()
+	assert.Equal(t, "-1", s.fieldOf("retention.bytes").Text)
+	assert.Equal(t, "60000", s.fieldOf("retention.ms").Text)
+
+	// Sizes of a cluster say nothing of a partition's settings, but another view takes them.
+	s.takePaste(`{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/data","error":null,"partitions":[{"partition":"a-0","size":5,"offsetLag":0,"isFuture":false}]}]}]}`)
+	assert.Contains(t, s.paste.read, "which the view Cluster takes")
 }
 
 // A scenario that takes long is not simulated at once.
@@ -203,6 +217,48 @@ func TestUndoAndRedo(t *testing.T) {
 	s.undo()
 	s.set("horizon", "10d")
 	assert.Empty(t, s.history.future, "a new change ends what could be redone")
+}
+
+// A key that was meant otherwise takes its value along, also where that says nothing new, and undo brings back all that was.
+func TestRenameIsUndone(t *testing.T) {
+	for _, link := range []string{"v=1&retention.mss=1d", "v=1&retention.ms=1d&retention.mss=1d"} {
+		s := newState()
+		s.follow("#" + link)
+		require.NotEmpty(t, s.notices())
+		s.rename("retention.mss", "retention.ms")
+		assert.Equal(t, "v=1&retention.ms=1d", s.fragment())
+		assert.Empty(t, s.answerView().Notices)
+		s.undo()
+		assert.Equal(t, link, s.fragment())
+	}
+}
+
+// What cannot be simulated is said with its cause, whatever else is wrong, and with what the answer is that is shown: who
+// opens a link saw none before it.
+func TestWhatCannotBeSimulatedIsSaid(t *testing.T) {
+	said := func(s *state) (all []string) {
+		for _, n := range s.notices() {
+			all = append(all, n.Words.String())
+		}
+		return all
+	}
+	s := newState()
+	s.follow("#v=1&partitions=x&horizon=soon&producers=1GiB&disk=x&max.message.bytes=1")
+	assert.Equal(t, "This scenario cannot be simulated. What is shown is the answer at Kafka's defaults.", said(s)[0])
+	assert.Contains(t, said(s)[1], "above max.message.bytes=1")
+
+	s = newState()
+	s.set("delete.retention.ms", "1h")
+	require.Contains(t, said(s)[0], "not simulated")
+	s.follow("#v=1&max.message.bytes=1")
+	assert.Equal(t, "This scenario cannot be simulated. What is shown is the answer before.", said(s)[0])
+	assert.Len(t, said(s), 2, "what is said of the answer before is not said of this one")
+
+	// Where the rest goes together without it, that is shown.
+	s = newState()
+	s.follow("#v=1&partitions=x&remote.storage.enable=true&cleanup.policy=compact")
+	assert.False(t, s.stale)
+	assert.Len(t, s.problems, 2)
 }
 
 // Each preset is a scenario without problems that is simulated at once, and is what its name says.

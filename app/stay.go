@@ -30,7 +30,7 @@ func (s *Stay) Render() app.UI {
 	if s.View.Problem != "" {
 		invalid = "aria-invalid=true"
 	}
-	body := []any{el("h2", at{"id=h-why"}, text.stay),
+	body := []any{el("h2", at{"id=h-why", "tabindex=-1"}, text.stay),
 		el("div", nil,
 			el("label", at{"class=small", "for=record"}, timeText.record),
 			el("div", at{"class=row pick"},
@@ -50,7 +50,7 @@ func (s *Stay) Render() app.UI {
 	default:
 		body = append(body, s.body(v)...)
 	}
-	return el("section", at{"class=block", "id=why", "aria-labelledby=h-why"}, body...).On("click", s.onClick)
+	return el("section", at{"class=block", "id=why"}, body...).On("click", s.onClick)
 }
 
 func (s *Stay) body(v *report.Stay) []any {
@@ -64,7 +64,7 @@ func (s *Stay) body(v *report.Stay) []any {
 				return el("td", nil, strings.Replace(of(p), "d\u00a0", "d ", 1)) // a narrow column breaks after the day
 			}))
 		}
-		phases = el("div", at{"class=wrap", "tabindex=0", "role=region", "aria-label=" + timeText.phases}, el("table", at{"class=data", "id=phases"},
+		phases = el("div", at{"class=wrap", "tabindex=0", "role=group", "aria-label=" + timeText.phases}, el("table", at{"class=data", "id=phases"},
 			el("caption", at{"class=cap"}, timeText.phases),
 			el("thead", nil, el("tr", nil, el("td", nil), each(v.Phases, func(p *report.PhaseRow) app.UI { return el("th", at{"scope=col"}, p.Label) }))),
 			el("tbody", nil,
@@ -77,19 +77,26 @@ func (s *Stay) body(v *report.Stay) []any {
 	return []any{
 		el("div", nil,
 			el("label", at{"class=small", "for=which"}, text.stayWhich),
-			el("select", at{"id=which"}, each(v.Choices, func(c *report.Choice) app.UI {
-				selected := ""
-				if c.Base == v.Base {
-					selected = "SELECTED=selected"
-				}
-				return el("option", at{attrValue + digits(int64(c.Base)), selected}, c.Label)
-			})).On("input", s.onInput),
+			el("select", at{"id=which"}, chosenFirst(v)).On("input", s.onInput),
 		),
 		el("p", at{"id=stay-says"}, v.Answer),
 		facts,
 		phases,
 		el("ol", at{"class=chain"}, each(v.Steps, stayStep)),
 	}
+}
+
+// chosenFirst is the choices, the chosen one before the others. Were it now this option and now that while the moment moves, a
+// screen reader would take the choice for what the reader is at, and say no more of the slider.
+func chosenFirst(v *report.Stay) (all []app.UI) {
+	for _, chosen := range [...]bool{true, false} {
+		for _, c := range v.Choices {
+			if chosen == (c.Base == v.Base) {
+				all = append(all, el("option", at{attrValue + digits(int64(c.Base))}, c.Label))
+			}
+		}
+	}
+	return all
 }
 
 func stayStep(step *report.StayStep) app.UI {
@@ -151,6 +158,14 @@ func (s *state) askedBase() calc.Offset {
 		return s.thinks.stay.Stay.Base
 	}
 	return s.asked
+}
+
+// pressed is what is said right below the drawing of the segment that is outlined there: the whole answer is further down.
+func (s *state) pressed(v *stayView) *stayView {
+	if s.askedBase() < 0 {
+		return nil
+	}
+	return v
 }
 
 // ask explains another segment.

@@ -120,6 +120,19 @@ func besideLine(all []report.Limit, l report.Limit) float64 {
 	return -5
 }
 
+// limitNames writes the names of limits on the left; on the right where another name is in the way.
+func (s *svg) limitNames(all []report.Limit) {
+	for i, l := range all {
+		y, x, dx, anchor := l.Y+besideLine(all, l), "0", "6", "start"
+		for _, other := range all[:i] {
+			if by := other.Y + besideLine(all, other) - y; by > -13 && by < 13 {
+				x, dx, anchor = "100%", "-6", "end"
+			}
+		}
+		s.words(l.Key+" "+l.Bytes.String(), "class", "halo strong", "x", x, "dx", dx, "y", num(plotTop+y), "text-anchor", anchor)
+	}
+}
+
 // detailSVG draws the window.
 func detailSVG(c *report.Chart) string {
 	var s svg
@@ -157,8 +170,8 @@ func detailSVG(c *report.Chart) string {
 	for _, l := range p.Limits {
 		y := num(plotTop + l.Y)
 		s.tag("line", "class", "limit", "x2", "100%", "y1", y, "y2", y)
-		s.words(l.Key+" "+l.Bytes.String(), "class", "halo strong", "x", "0", "dx", "6", "y", num(plotTop+l.Y+besideLine(p.Limits, l)))
 	}
+	s.limitNames(p.Limits)
 	if k := p.Peak; k != nil {
 		s.tag("circle", "class", "a-index", "cx", percent(k.X), "cy", num(plotTop+k.Y), "r", "3")
 		if k.Left {
@@ -220,7 +233,10 @@ func filmSVG(c *report.Chart, f *report.Film, asked calc.Offset) string {
 	}
 	if r := f.Still; r != nil {
 		s.tag("rect", "class", "a-log", "x", "0", "y", num(filmTop+r.Y), "width", "100%", "height", num(r.Height))
-		s.words(r.Label, "x", "50%", "y", num(filmTop+r.Y+11), "text-anchor", "middle")
+		short, rest, _ := strings.Cut(r.Label, " ")
+		s.open("text", "x", "0", "dx", "6", "y", num(filmTop+r.Y+11)) // not in the middle, where the cursor is at first
+		s.b.WriteString(html.EscapeString(short) + `<tspan class="wide"> ` + html.EscapeString(rest) + "</tspan>")
+		s.close("text")
 	}
 	s.close("svg")
 	s.close("div")

@@ -2,7 +2,7 @@ package app
 
 // clusterText is every word of the cluster's view that is not Kafka's, the engine's or the scene's.
 var clusterText = struct {
-	view, heading, answer, settings, working, stop, stopped, old, waits                        string
+	view, heading, answer, settings, working, stop, stopped, old, waits, cannot                string
 	where, placement, timeShown, twin, key, keyFree, keyOver, keyBlock, skyHow                 string
 	kafka, byBytes, byLoad                                                                     string
 	brokers, dirs, size, topics, name, partitions, replicas, traffic, skew, own                string
@@ -17,7 +17,8 @@ var clusterText = struct {
 }{
 	view: "Cluster", heading: "Disk use of a Kafka cluster", answer: "Answer", settings: "The cluster",
 	working: "Working it out: %d %%.", stop: "Stop", stopped: "Stopped. ", old: "What is shown is the answer before.", waits: "Starting …",
-	where: "Where you are", placement: "Placement", timeShown: "Time shown", twin: "The bars as a table", key: "Key", keyFree: "free",
+	cannot: "This cluster cannot be worked out.",
+	where:  "Where you are", placement: "Placement", timeShown: "Time shown", twin: "The bars as a table", key: "Key", keyFree: "free",
 	keyOver: "more than the disk has", keyBlock: "a block is one replica; its length is its bytes",
 	skyHow: "The dashed line is the even share. Press a bar to open its directory, or use the list below.",
 	kafka:  "As Kafka", byBytes: "By bytes", byLoad: "By load",
@@ -32,7 +33,7 @@ var clusterText = struct {
 		"1 /data/a: broker and directory", "orders-0 1 /data/b 50MiB/s: on a broker, to a directory, throttled", "orders-0 2,3,4 50MiB/s: to brokers, throttled"},
 	limits: "Limits", ulimit: "Open files", maps: "Memory maps", seed: "Seed",
 	seedHelp: "of the controller's random numbers: another seed, another spread",
-	defaults: "Every topic has ", defaultsNone: "Every topic has Kafka's defaults", defaultsWhere: " as set in the Partition view.",
+	defaults: "Every topic has ", defaultsNone: "Every topic has Kafka's defaults. Others are set under ", defaultsWhere: "as set under",
 	paste: "From a real cluster", pasteLabel: "Output of Kafka's tools",
 	pasteHelp: "The output of kafka-topics.sh --describe and of kafka-log-dirs.sh --describe, or a description as partsize cluster reads it. It stays in this browser, is not stored, and is not in the link.",
 	pasteUse:  "Use it", pasteFile: "Choose files", pasted: "%s, %s", pastedNot: "What was pasted is not in the link: who opens it sees the form's cluster.",

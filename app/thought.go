@@ -12,6 +12,12 @@ import (
 type thought struct {
 	stay   *stayView
 	change *changeView
+	of     *calc.Timeline // that it is about
+}
+
+// unthought stands for what is not known yet.
+func (s *state) unthought() *thought {
+	return &thought{&stayView{Asked: s.place.of(recordKey), Wait: true}, &changeView{Texts: changeTexts(s.place.of(changeKey))}, nil}
 }
 
 // about is what a thought is about.
@@ -39,8 +45,8 @@ func (r *Root) thought() *thought {
 		d.thought, _ = s.think(nil)
 	default:
 		r.thinkAside()
-		if s.thinks == nil {
-			return &thought{&stayView{Wait: true}, &changeView{}}
+		if s.thinks == nil || s.thinks.of != s.answer.Timeline {
+			return s.unthought()
 		}
 		return s.thinks
 	}
@@ -68,10 +74,12 @@ func (r *Root) thinkAside() {
 }
 
 // aside does work beside the page, in slices: it calls yield often, which lets others go first from time to time, and
-// returns false once the work is not wanted any more. What work returns is done when it is over.
+// returns false once the work is not wanted any more. What work returns is done when it is over. It begins in a task of its own,
+// after what asked for it.
 func (r *Root) aside(wanted func() bool, work func(yield func() bool) (done func())) {
 	ctx := r.ctx
 	ctx.Async(func() {
+		breathe()
 		wait := newPause()
 		done := work(func() bool {
 			wait.now(nil)
@@ -83,7 +91,7 @@ func (r *Root) aside(wanted func() bool, work func(yield func() bool) (done func
 
 // think finds out what is known about the moment.
 func (s *state) think(yield func() bool) (t *thought, ok bool) {
-	t = &thought{&stayView{Asked: s.place.of(recordKey)}, nil}
+	t = &thought{&stayView{Asked: s.place.of(recordKey)}, nil, s.answer.Timeline}
 	record := calc.Offset(-1)
 	if t.stay.Asked != "" {
 		record, t.stay.Problem = report.Asked(&s.answer, s.looks, s.at, t.stay.Asked)

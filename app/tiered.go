@@ -39,20 +39,18 @@ func (r *Root) tiered() app.UI {
 	if !r.client {
 		s.checkNow()
 	}
-	return el("main", at{"class=page two", "id=answer", "tabindex=-1"},
-		el("div", at{"class=main a"},
-			el("h1", at{"class=vh"}, textTiered.heading),
-			r.spoken(),
-			&TieredAnswer{Page: r, View: s.tieredAnswer(), Meta: s.metadata()},
-			r.bothPlaces(),
-		),
-		&Form{Page: r, View: s.form()},
-		el("div", at{"class=main b"},
-			&Checking{Says: s.checking()},
-			&Metadata{Page: r, View: s.metadata()},
-			&Topics{Page: r, View: s.topics()},
-		),
-	)
+	return r.page([]piece{
+		func() []any {
+			return []any{
+				el("h1", at{"class=vh"}, textTiered.heading),
+				r.spoken(),
+				&TieredAnswer{Page: r, View: s.tieredAnswer(), Meta: s.metadata()},
+			}
+		},
+		func() []any { return []any{r.bothPlaces()} },
+	}, r.settings, func() []any {
+		return []any{&Checking{Says: s.checking()}, &Metadata{Page: r, View: s.metadata()}, &Topics{Page: r, View: s.topics()}}
+	})
 }
 
 // TieredAnswer is the sentence and the figures.
@@ -155,8 +153,8 @@ type NotTiered struct {
 
 // Render draws it.
 func (n *NotTiered) Render() app.UI {
-	return el("section", at{"class=block", "id=not-tiered", "aria-labelledby=h-off"},
-		el("h2", at{"id=h-off"}, n.View.Title),
+	return el("section", at{"class=block", "id=not-tiered"},
+		el("h2", nil, n.View.Title),
 		el("p", at{"class=lede"}, n.View.Says),
 		el("div", at{"class=row"}, actionButtons(n.View.Actions[:1], "solid"), actionButtons(n.View.Actions[1:], "")),
 	).On("click", n.onClick)
@@ -341,7 +339,7 @@ func (o *Outage) Render() app.UI {
 	if v.Problem != "" {
 		problem = el("p", at{"class=notice err-line", "id=outage-err"}, v.Problem)
 	} else if v.Reading != "" {
-		reading = el("output", at{"class=cap", "for=outage-from outage-to"}, v.Reading)
+		reading = el("span", at{"class=cap"}, v.Reading)
 	}
 	end := func(id, value string) app.UI {
 		invalid, described := "", ""
@@ -487,7 +485,7 @@ func (t *LaneTable) Render() app.UI {
 
 // wrapped is a table that scrolls by itself.
 func wrapped(label string, table app.UI) app.UI {
-	return el("div", at{"class=wrap", "tabindex=0", "role=region", "aria-label=" + label}, table)
+	return el("div", at{"class=wrap", "tabindex=0", "role=group", "aria-label=" + label}, table)
 }
 
 // headRow is the heads of columns; those from a place on but the last are of numbers.

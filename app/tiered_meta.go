@@ -59,8 +59,8 @@ func (m *Metadata) Render() app.UI {
 			),
 		)
 	}
-	return el("section", at{"class=block", "id=meta", "tabindex=-1", "aria-labelledby=h-meta"},
-		el("div", at{"class=row split"}, el("h2", at{"id=h-meta"}, textTiered.meta), sign),
+	return el("section", at{"class=block", "id=meta", "tabindex=-1"},
+		el("div", at{"class=row split"}, el("h2", nil, textTiered.meta), sign),
 		problems, would, found,
 	).On("input", m.onInput).On("click", m.onClick).On("keydown", m.onKey)
 }
@@ -220,8 +220,8 @@ func (t *Topics) Render() app.UI {
 	if v.Says != "" {
 		says = el("p", at{"class=small", "id=topics-says"}, v.Says)
 	}
-	return el("section", at{"class=block", "id=topics", "aria-labelledby=h-topics"},
-		el("h2", at{"id=h-topics"}, textTiered.topics),
+	return el("section", at{"class=block", "id=topics"},
+		el("h2", nil, textTiered.topics),
 		el("p", at{"class=cap"}, textTiered.topicsSays),
 		many,
 		el("div", at{"class=topic-rows"}, each(v.Rows, func(r *topicFields) app.UI { return &TopicRow{View: *r} })),

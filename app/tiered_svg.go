@@ -139,7 +139,7 @@ func (s *svg) laneFilm(f *report.LaneFilm) float64 {
 		s.words(text.filmNewest, "x", "48", "y", num(height-filmBottom-4), "text-anchor", "end")
 	}
 	s.close("svg")
-	s.open("svg", "height", num(height), "role", "img", "aria-label", textTiered.film+". "+textTiered.filmSays)
+	s.open("svg", "height", num(height), "role", "img", "aria-label", textTiered.film)
 	for i, row := range f.Rows {
 		y := filmTop + float64(i)*laneRow
 		for _, b := range row.Bars {

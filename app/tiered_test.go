@@ -67,8 +67,9 @@ func TestTieredWindowIsUndone(t *testing.T) {
 	s.redo()
 	assert.True(t, s.isTiered())
 	assert.Equal(t, whole, s.window)
-	s.take(presets[0].name)
-	assert.Equal(t, peak, s.window)
+	s.take(presets[3].name) // a preset is seen from where the reader is
+	assert.True(t, s.isTiered())
+	assert.Equal(t, report.Window{To: calc.Day}, s.window)
 }
 
 // What dangles is a part of its own in the drawing, in its key and in the table: what a restart at any time would catch, or what

@@ -192,7 +192,7 @@ func (s *state) laneCursor() *cursorView {
 	w, c := s.window, report.LaneCursorOf(s.looks, s.tiered.lanes, s.at)
 	return &cursorView{
 		Min: digits(int64(w.From)), Max: digits(int64(w.To)), At: digits(int64(s.at)), Step: digits(int64(w.Step())),
-		X: c.X, Y: c.Y, Height: v.Height, Clock: c.Clock, Readout: c.Readout,
+		X: c.X, Y: c.Y, Axis: report.UpHeight, Height: v.Height, Clock: c.Clock, Readout: c.Readout,
 	}
 }
 

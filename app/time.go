@@ -15,6 +15,7 @@ type Time struct {
 	Cursor *cursorView
 	Film   *filmView
 	Table  *tableView
+	Asked  *stayView // of the segment that was pressed; nil: none was
 }
 
 // filmView is the segments over time. It follows the chart a moment later.
@@ -49,6 +50,7 @@ type keyView struct{ Swatch, Label string }
 
 // cursorView is the moment.
 type cursorView struct {
+	Axis               float64 // how far below the top of the drawing its times stand
 	Min, Max, At, Step string
 	X, Y, Height       float64 // of the drawings that it lies over, in pixels; Y −1: not known yet
 	Clock              string
@@ -59,12 +61,18 @@ type cursorView struct {
 
 // Render draws it.
 func (t *Time) Render() app.UI {
+	var asked any
+	if v := t.Asked; v != nil && v.Stay != nil {
+		asked = el("p", at{"class=notice you", "id=asked"}, el("span", nil, v.Stay.Answer),
+			button(text.stay, func(app.Context, app.Event) { leadTo("h-why") }, "class=bare"))
+	}
 	return el("section", at{"class=block", "aria-labelledby=h-time"},
 		el("figure", nil,
 			&Chart{Page: t.Page, View: t.Chart},
 			&Film{View: t.Film},
 			&Cursor{Page: t.Page, View: t.Cursor},
 		),
+		asked,
 		&Legend{Chart: t.Chart, Film: t.Film},
 		&ChartTable{Page: t.Page, View: t.Table},
 		&FilmTable{Page: t.Page, View: t.Film},
@@ -164,7 +172,7 @@ func (c *Cursor) Render() app.UI {
 	v := c.View
 	x, top, bottom := percent(v.X), num(plotTop), num(v.Height-filmBottom)
 	line := func(class string) app.UI {
-		return shape("line", at{class, "x1=" + x, "x2=" + x, "y1=" + top, "y2=" + bottom})
+		return shape("line", at{class, "x1=" + x, "x2=" + x, "y1=" + top, "y2=" + bottom, "stroke-dasharray=" + num(v.Axis+4) + " 18 9999"}) // it would cross out the times below the axis
 	}
 	var dot any
 	if v.Y >= 0 {
@@ -185,7 +193,7 @@ func (c *Cursor) Render() app.UI {
 			),
 		).On("pointerdown", c.onDown).On("pointermove", c.onMove).On("pointerup", c.onUp).On("pointercancel", c.onCancel).On("wheel", c.onWheel),
 		el("div", at{"class=scrub"},
-			button(sign, c.onPlay, "id=play", "class=play", "aria-label="+play, "title="+play, "aria-pressed="+onOff(v.Playing)),
+			button(sign, c.onPlay, "id=play", "class=play", "aria-label="+timeText.play, "title="+play, "aria-pressed="+onOff(v.Playing)),
 			&Slider{Page: c.Page, ID: "at", Label: text.timeShown, Min: v.Min, Max: v.Max, Step: v.Step, At: v.At, Says: v.Clock},
 		),
 		el("div", at{"class=row split"},
@@ -208,9 +216,9 @@ func (c *Cursor) gestures() any {
 	return el("p", at{"class=cap", "id=gestures"}, timeText.gestures)
 }
 
-func (c *Cursor) onBack(app.Context, app.Event) { c.Page.state.step(false) }
-func (c *Cursor) onNext(app.Context, app.Event) { c.Page.state.step(true) }
-func (c *Cursor) onPeak(app.Context, app.Event) { c.Page.state.toPeak() }
+func (c *Cursor) onBack(app.Context, app.Event) { c.Page.state.step(false); c.Page.tell(c) }
+func (c *Cursor) onNext(app.Context, app.Event) { c.Page.state.step(true); c.Page.tell(c) }
+func (c *Cursor) onPeak(app.Context, app.Event) { c.Page.state.toPeak(); c.Page.tell(c) }
 
 // Legend says what the drawings' parts mean.
 type Legend struct {
@@ -240,7 +248,7 @@ type ChartTable struct {
 func (t *ChartTable) Render() app.UI {
 	return el("details", at{"class=twin", "id=chart-table"},
 		el("summary", nil, text.table),
-		el("div", at{"class=wrap", "tabindex=0", "role=region", "aria-label=" + text.table},
+		el("div", at{"class=wrap", "tabindex=0", "role=group", "aria-label=" + text.table},
 			chartTable(t.View, true),
 		),
 	).On("click", t.onClick)
@@ -296,7 +304,7 @@ func (t *FilmTable) Render() app.UI {
 		for _, name := range [...]string{timeText.colSegment, timeText.colSize, timeText.colFirst, timeText.colClosed, timeText.colPast, timeText.colDeleted, timeText.colGone} {
 			heads = append(heads, el("th", at{"scope=col"}, name))
 		}
-		body = el("div", at{"class=wrap", "tabindex=0", "role=region", "aria-label=" + timeText.filmTable}, el("table", at{"class=data"},
+		body = el("div", at{"class=wrap", "tabindex=0", "role=group", "aria-label=" + timeText.filmTable}, el("table", at{"class=data"},
 			el("caption", at{"class=vh"}, timeText.filmTable),
 			el("thead", nil, el("tr", nil, heads)),
 			el("tbody", nil, each(rows, func(r *report.LifeRow) app.UI {

@@ -53,6 +53,7 @@ func (s *state) drop() {
 func (s *state) dropMoment() {
 	s.views.cursor = nil
 	if s.hasty {
+		s.detailed = 0 // those that followed already are behind again
 		return
 	}
 	s.views.details.instant = nil
@@ -83,12 +84,50 @@ func (s *state) rest() {
 	s.views.details.thought = nil
 }
 
-// detail makes the details follow.
-func (s *state) detail() {
-	if s.hasty {
-		s.hasty = false
-		s.views.details, s.views.cursor, s.views.pin = details{}, nil, nil // the bar at the top has the number of findings
+// hold lets the details stay as they are until there is time for them; where there are none, something stands in for them.
+func (s *state) hold() {
+	s.hasty, s.detailed = true, 0
+	d := &s.views.details
+	if d.receipts == nil {
+		d.receipts = map[string]*receiptView{report.OfPeak: {}}
 	}
+	if d.film == nil {
+		d.film = &filmView{Says: timeText.working, Height: s.filmHeight, Wait: true}
+	}
+	if d.findings == nil {
+		d.findings = &findingsView{}
+	}
+	if d.instant == nil {
+		d.instant = &instantView{Moment: &report.Moment{}}
+	}
+	if d.thought == nil {
+		d.thought = s.unthought()
+	}
+	if d.table == nil {
+		d.table = &tableView{}
+	}
+}
+
+// followers are the details in the order in which they follow a change: each is made and drawn by itself, so that none of it
+// holds up what the reader does meanwhile.
+var followers = [...]func(s *state, d *details){
+	func(_ *state, d *details) { d.receipts = nil },
+	func(s *state, d *details) { d.film, s.views.cursor = nil, nil },  // the cursor is as high as both drawings
+	func(s *state, d *details) { d.findings, s.views.pin = nil, nil }, // the bar at the top has their number
+	func(_ *state, d *details) { d.instant, d.service = nil, nil },
+	func(_ *state, d *details) { d.thought = nil },
+	func(_ *state, d *details) { d.table = nil },
+}
+
+// detail lets the next of the details follow, and reports whether there are more.
+func (s *state) detail() (more bool) {
+	if !s.hasty {
+		return false
+	}
+	followers[s.detailed](s, &s.views.details)
+	s.detailed++
+	s.hasty = s.detailed < len(followers)
+	return s.hasty
 }
 
 // kept is the old one where the new one says the same.
@@ -136,6 +175,9 @@ func (s *state) notices() (all []notice) {
 	for _, says := range s.linkSays {
 		all = append(all, notice{Class: "warn", Words: plain("%s", says), Actions: []action{{Label: text.dismiss, Act: "forget"}}})
 	}
+	if name := s.place.of(viewKey); !slices.ContainsFunc(allViews(), func(v aView) bool { return v.name == name }) {
+		all = append(all, notice{Class: "warn", Words: plain(placeText.unknown, shorten(name)), Actions: []action{{Label: text.linkDrop, Act: "reset", Key: viewKey}}})
+	}
 	unknown := 0
 	for key, value := range s.input.Unknown() {
 		if unknown++; unknown > 10 {
@@ -153,7 +195,7 @@ func (s *state) notices() (all []notice) {
 		all = append(all, notice{Words: w.says})
 	}
 	if s.stale && !s.stopped {
-		all = append(all, notice{Class: "bad", Words: plain("%s", text.staleAnswer)})
+		all = append(all, notice{Class: "bad", Words: plain("%s", text.staleAnswer+s.before())})
 	}
 	for i, p := range s.problems {
 		if i == 3 && len(s.problems) > 4 {
@@ -165,6 +207,9 @@ func (s *state) notices() (all []notice) {
 		if last == "" {
 			last = s.shown.Get(rowKey(p.Key))
 		}
+		if last == "" {
+			last = text.defaultNothing
+		}
 		if s.stale {
 			n.Words = report.Words{{Text: p.Key, Code: true}, {Text: " " + p.Problem + "."}}
 		} else {
@@ -173,10 +218,10 @@ func (s *state) notices() (all []notice) {
 		all = append(all, n)
 	}
 	for _, n := range s.answer.NotFollowed {
-		if _, _, known := calc.SettingOf(n.Key); !known {
-			continue // said above
+		if _, _, known := calc.SettingOf(n.Key); !known || s.behind() {
+			continue // said above, or of what is not typed any more
 		}
-		all = append(all, notice{Class: "warn", Words: report.Words{{Text: text.notFollowed}, {Text: n.Key + "=" + shorten(n.Value), Code: true}, {Text: ": " + n.Why + "."}}})
+		all = append(all, notice{Class: "warn", Words: report.Words{{Text: n.Key + "=" + shorten(n.Value), Code: true}, {Text: ": " + n.Why + "."}}})
 	}
 	return all
 }
@@ -202,11 +247,17 @@ func (s *state) spoken() string {
 	if view.says != nil {
 		says = view.says(s)
 	}
-	switch n := len(s.problems); {
-	case n == 1:
-		says += " " + text.spokenProblem
-	case n > 1:
-		says += " " + fmt.Sprintf(text.spokenProblems, n)
+	if n := len(s.problems); n > 0 {
+		typed := s.problems[0]
+		for _, p := range s.problems {
+			if p.Key == s.history.last {
+				typed = p
+			}
+		}
+		says = sentence(typed, "") + " " + says
+		if n > 1 {
+			says += " " + fmt.Sprintf(text.spokenProblems, n)
+		}
 	}
 	return says
 }
@@ -220,6 +271,9 @@ func (s *state) pinned() *pinnedView {
 		if band, ok := s.answer.Timeline.Band(); ok {
 			numbers, unit := report.SizeRange(band.Allocated.Low, band.Allocated.High)
 			v.Band = fmt.Sprintf(text.pinnedBand, numbers+" "+unit)
+		}
+		if full := report.FullDisk(&s.answer); full != "" {
+			v.Band = full
 		}
 		s.views.pin = v
 	}
@@ -245,7 +299,7 @@ func (s *state) cursor() *cursorView {
 		}
 		s.views.cursor = &cursorView{
 			Min: digits(int64(w.From)), Max: digits(int64(w.To)), At: digits(int64(s.at)), Step: digits(int64(w.Step())),
-			X: c.X, Y: c.Y, Height: s.drawnHeight(), Clock: c.Clock, Readout: c.Readout,
+			X: c.X, Y: c.Y, Axis: report.DetailHeight, Height: s.drawnHeight(), Clock: c.Clock, Readout: c.Readout,
 			Playing: s.playing, Zoomed: w != report.Window{To: s.until()},
 		}
 	}

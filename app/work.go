@@ -85,10 +85,11 @@ func (s *state) toggleAll() {
 	s.look()
 }
 
-func (r *Root) zoom(times float64) { r.catchUp(); r.state.zoom(times) }
+func (r *Root) zoom(times float64) { r.catchUp(); r.state.zoom(times); r.tell(nil) }
 func (r *Root) shift(parts float64) {
 	r.catchUp()
 	r.state.own(r.state.window.Move(parts, r.state.until()))
+	r.tell(nil)
 }
 
 // onBrush moves the window to where the pointer is in an overview.

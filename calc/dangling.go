@@ -438,7 +438,7 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 		l.OK, l.Why = false, "no time is long enough for an outage that never ends: remote.outage.tolerated"
 	}
 	l.Terms = []TimeTerm{
-		{"the longest retention", max(longest, 0), "a segment of " + name + " stays until its newest record is older", []string{"retention.ms"}},
+		{"the longest retention", max(longest, 0), "a segment of " + name + " stays until its newest record is that old", []string{"retention.ms"}},
 		{"timestamps ahead of the clock", ahead, "a record may be stamped so far ahead, and ages from there", []string{"message.timestamp.after.max.ms"}},
 		{"the wait for the expiration task", beat, "it runs so often", []string{"remote.log.manager.task.interval.ms"}},
 		{"deletion and a retry", add(add(runs, runs), beat), "a run under way, the run itself, and one more beat when a deletion fails", []string{"remote.delete.latency"}},

@@ -212,7 +212,7 @@ func (r *resolver) steps(s *Scenario) []Step {
 		}
 	}
 	if r.soundGroups(Traffic, Records, Scenarios) && !r.trial {
-		s.work.keepRuns(steps)
+		s.work.kept = &keptRuns{steps: steps}
 	}
 	return steps
 }

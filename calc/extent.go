@@ -1,6 +1,9 @@
 package calc
 
-import "math"
+import (
+	"math"
+	"sync"
+)
 
 // total is about how much the traffic is: bytes, and calls to append.
 func (w *workload) total() (bytes, calls int64) {
@@ -317,17 +320,25 @@ func newRunAt(at Millis, a Append) runAt {
 // hourly curve of ten years, in 4 MiB.
 const fewRuns = 100_000
 
-// keepRuns notes the runs among the steps of a scenario if they are few.
-func (w *workload) keepRuns(steps []Step) {
+// keptRuns are the runs of a scenario if they are few, made when something first asks for them.
+type keptRuns struct {
+	steps []Step
+	once  sync.Once
+	few   []runAt
+	isFew bool
+}
+
+// keep makes the runs, or finds that they are too many.
+func (k *keptRuns) keep(w *workload) {
 	var few []runAt
-	c := cursor{src: w.newSource(steps)}
+	c := cursor{src: w.newSource(k.steps)}
 	for run, ok := c.take(); ok; run, ok = c.take() {
 		if len(few) == fewRuns {
 			return
 		}
 		few = append(few, run)
 	}
-	w.few, w.isFew = few, true
+	k.few, k.isFew = few, true
 }
 
 // cursor goes through the runs of a scenario and adds up their bytes.
@@ -341,8 +352,12 @@ type cursor struct {
 }
 
 func (s *Scenario) cursor() *cursor {
-	c := &cursor{few: s.work.few}
-	if !s.work.isFew {
+	c := &cursor{}
+	if k := s.work.kept; k != nil {
+		k.once.Do(func() { k.keep(s.work) })
+		c.few = k.few
+	}
+	if s.work.kept == nil || !s.work.kept.isFew {
 		c.src = s.work.newSource(s.steps)
 	}
 	c.advance()

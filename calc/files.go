@@ -20,6 +20,21 @@ type Directory struct {
 	LeaderEpochCheckpoint Bytes
 	PartitionMetadata     Bytes
 	Gone                  bool // the topic was deleted and its directory removed
+
+	Left, DeletedLeft Left // what a listing of the ends leaves out
+}
+
+// Left is how many segments a listing leaves out, and how many files they have.
+type Left struct{ Segments, Files int64 }
+
+// count is how many files there are.
+func (f *Files) count() (n int64) {
+	for _, b := range [...]Bytes{f.Log, f.Index, f.TimeIndex, f.TxnIndex, f.Snapshot} {
+		if b >= 0 {
+			n++
+		}
+	}
+	return n
 }
 
 // Usage is how much the log puts on disk at a time, each total named for the tool that reports it.
@@ -46,12 +61,12 @@ type Usage struct {
 
 // use adds up what is on disk now. It sets all of u but what is in the remote store.
 func (l *log) use(u *Usage) {
-	n := len(l.segments.items) - l.segments.head
+	n := l.segments.len()
 	if n == 0 {
 		*u = Usage{}
 		return
 	}
-	s := &l.segments.items[len(l.segments.items)-1]
+	s := l.segments.last()
 	index := max(s.txn, 0)
 	allocated := l.closedSum.allocated + l.waitSum.allocated + blocks(s.size) + blocks(index) + blocks(max(s.snapshot, 0)) + 4096 + 4096
 	if s.hasIndex {
@@ -125,7 +140,7 @@ func (s *Simulation) Parts() (p Parts) {
 		return p
 	}
 	for i := range n {
-		g := l.segments.at(i)
+		g := l.segments.get(i)
 		index, times := &p.Index, &p.TimeIndex
 		if i == n-1 {
 			index, times = &p.ActiveIndex, &p.ActiveTimes
@@ -145,23 +160,43 @@ func (s *Simulation) Parts() (p Parts) {
 	return p
 }
 
-// directory lists the files.
-func (l *log) directory() (d Directory) {
+// directory lists the files of the first and the last so many segments, and of as many that wait for removal.
+func (l *log) directory(first, last int) (d Directory) {
 	if l.segments.len() == 0 {
 		return Directory{Gone: true}
 	}
 	d.LeaderEpochCheckpoint, d.PartitionMetadata = l.epochFile, metadataFile
-	for _, s := range l.segments.all() {
-		d.Segments = append(d.Segments, Files{s.base, s.logFile(), s.indexFile(), s.timesFile(), s.txn, s.snapshot})
-	}
+	d.Segments, d.Left = filesOf(l.segments.len(), first, last, func(i int) (Files, int) {
+		s := l.segments.get(i)
+		return Files{s.base, s.logFile(), s.indexFile(), s.timesFile(), s.txn, s.snapshot}, l.segments.alike(i)
+	})
 	for _, s := range l.producers.strays {
 		d.Segments = append(d.Segments, Files{s.at, noFile, noFile, noFile, noFile, s.size})
 	}
-	for _, f := range l.deleted.all() {
-		d.Deleted = append(d.Deleted, Files{f.base, f.log, f.index, f.times, f.txn, f.snap})
-	}
+	d.Deleted, d.DeletedLeft = filesOf(l.deleted.len(), first, last, func(i int) (Files, int) {
+		f := l.deleted.at(i)
+		return Files{f.base, f.log, f.index, f.times, f.txn, f.snap}, 1
+	})
 	byBase := func(a, b *Files) int { return cmp.Compare(a.Base, b.Base) }
 	order.Sort(d.Segments, byBase)
 	order.Sort(d.Deleted, byBase)
 	return d
+}
+
+// filesOf are the files of the first and the last so many of n segments, and what is between them. files also tells how many
+// segments have as many files from one on.
+func filesOf(n, first, last int, files func(i int) (Files, int)) (all []Files, between Left) {
+	for i := 0; i < n; {
+		f, alike := files(i)
+		if i < first || i >= n-last {
+			all = append(all, f)
+			i++
+			continue
+		}
+		alike = min(alike, n-last-i)
+		between.Segments += int64(alike)
+		between.Files += int64(alike) * f.count()
+		i += alike
+	}
+	return all, between
 }

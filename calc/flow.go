@@ -12,22 +12,13 @@ type flow struct {
 	log *log
 	run *feed
 
-	at       Millis // of call 0
+	pattern         // of the segments that are filled and closed
 	stamped  Millis // the timestamp of call 0
-	num, den uint64 // call i comes floor(i·num/den) after call 0
 	size     Bytes  // of a call
-	first    int64  // call that begins segment 0
-	full     int64  // calls in a segment
-	gap      int64  // calls from one entry of the offset index to the next
 	last     int64  // calls that come before the stop
-	base     Offset // of segment 0
-	span     Offset // offsets in a segment
 	alive    int64  // producers of the run that are known once a segment is full
-	snapshot Bytes  // of a segment that is made here
 	held     Bytes  // snapshot of the segment that was active at the beginning
 	prealloc Bytes  // of the active segment
-	times    int64  // entries in the time index of a closed segment, unless these are uneven
-	uneven   bool   // closed segments differ in them, and are looked at one by one
 	unit     sums   // what a closed segment has
 
 	done int64 // calls made
@@ -129,8 +120,13 @@ func (w *flow) enter(r *runner, stop Millis) bool {
 	l, f := s.log, &s.feeds[0]
 	e, c, p := &f.even, &l.config, &l.producers
 	*w = flow{
-		sim: s, log: l, run: f, at: f.at, stamped: f.at + f.clock, num: uint64(f.IntervalNum), den: uint64(f.IntervalDen),
-		size: f.bytes, full: e.full, gap: e.gap, span: Offset(e.full * f.Records), done: f.done, groups: w.groups,
+		sim: s, log: l, run: f, stamped: f.at + f.clock, size: f.bytes, done: f.done, groups: w.groups,
+		pattern: pattern{
+			at: f.at, num: uint64(f.IntervalNum), den: uint64(f.IntervalDen), clock: f.clock,
+			full: e.full, gap: e.gap, entries: e.entries, stepped: e.stepped, span: Offset(e.full * f.Records),
+			bytes: f.bytes * Bytes(e.full), rest: f.bytes * Bytes(e.full-e.entries*e.gap),
+			interval: c.IndexIntervalBytes, capacity: c.SegmentIndexBytes,
+		},
 		front: r.front, onDisk: r.onDisk, now: l.now, halt: s.tasks.copying.at,
 		shift: l.epoch - min(c.RetentionMs, Never/2), sizeLimit: c.RetentionBytes, delay: c.FileDeleteDelayMs, bare: -1,
 	}
@@ -213,6 +209,7 @@ func (w *flow) measure(g *segment) {
 		allocated: blocks(log) + blocks(index) + blocks(stamps) + blocks(w.snapshot),
 	}
 	w.prealloc = g.prealloc
+	w.cut = w.prealloc > log
 	w.held = max(g.snapshot, 0)
 	files := c.SegmentIndexBytes/indexSlot*indexSlot + c.SegmentIndexBytes/timeSlot*timeSlot
 	w.other = sums{
@@ -300,12 +297,6 @@ func (w *flow) mayDelete(keep int64, now Millis) bool {
 	return keep < min(w.made, w.limit) && w.made != w.bare && now+w.delay > w.latest
 }
 
-// call is when a call comes.
-func (w *flow) call(i int64) Millis { return w.at + Millis(uint64(i)*w.num/w.den) }
-
-// begins is when the first call of a segment comes.
-func (w *flow) begins(k int64) Millis { return w.call(w.first + k*w.full) }
-
 // passExpiry passes over expiries of producers that find none, and is when the next is due, which may be the one that comes now.
 //
 //go:noinline
@@ -346,26 +337,6 @@ func (w *flow) tell() {
 		p.until = w.done
 	}
 	f.skipTo(w.done)
-}
-
-// timesOf is how many entries the time index of a closed segment has, which has one for each entry of the offset index and one
-// for the last call, where these have timestamps of their own.
-func (w *flow) timesOf(k int64) int64 {
-	e, from := &w.run.even, w.first+k*w.full
-	n := w.indexed(from, e.entries)
-	if e.entries == 0 || w.call(from+e.entries*e.gap) < w.call(from+w.full-1) {
-		n++
-	}
-	return n
-}
-
-// indexed is how many entries the time index has after so many of the offset index of a segment that begins with a call: one
-// for each, or one for every millisecond from the first to the last.
-func (w *flow) indexed(from, entries int64) int64 {
-	if w.run.even.stepped || entries == 0 {
-		return entries
-	}
-	return int64(w.call(from+entries*w.gap)-w.call(from+w.gap)) + 1
 }
 
 // total adds up what the counts do not tell.
@@ -646,41 +617,23 @@ func (w *flow) listSegments() {
 	e.base, e.from = w.base+w.span*Offset(w.made), w.first+w.made*w.full
 }
 
-// append adds the segments from a number on to the list. It is a loop without calls, because a checkpoint lists all of them.
+// append adds the segments from a number on to the list.
 func (w *flow) append(k int64) {
-	l, f, c := w.log, w.run, &w.log.config
-	n := int(w.made - k + 1)
-	if n <= 0 {
+	l, c := w.log, &w.log.config
+	if k > w.made {
 		return
 	}
-	l.segments.room(n)
-	at := len(l.segments.items)
-	l.segments.items = l.segments.items[:at+n]
 	jitters := min(c.SegmentJitterMs, c.SegmentMs) > 0
-	entries, from, num, den := f.even.entries, w.first+k*w.full, w.num, w.den
-	acc := w.size * Bytes(w.full-entries*w.gap)
-	begins := w.call(from)
-	for i := range l.segments.items[at:] {
-		g := &l.segments.items[at+i]
-		g.base, g.created, g.firstAt, g.firstTs, g.batchTs = w.base+w.span*Offset(k), begins, begins, begins+f.clock, begins+f.clock
-		g.interval, g.capacity, g.txn, g.snapshot = c.IndexIntervalBytes, c.SegmentIndexBytes, noFile, w.snapshot
-		g.hasIndex, g.hasTimes, g.closed = true, true, true
-		g.jitter, g.prealloc = 0, 0
-		g.size, g.entries, g.times, g.acc = w.unit.log, entries, w.times, acc
-		last := w.at + Millis(uint64(from+w.full-1)*num/den)
-		from += w.full
-		begins = w.at + Millis(uint64(from)*num/den)
-		g.mtime, g.maxTs, g.lastTime = last, last+f.clock, last+f.clock
-		if w.prealloc > g.size {
-			g.mtime = begins
-		}
+	if !jitters && w.made-k >= fewEven {
+		l.segments.follow(&w.pattern, k, w.made)
+		k = w.made
+	}
+	for ; k <= w.made; k++ {
+		g := l.segments.extend()
+		w.pattern.write(g, k)
 		if jitters {
 			g.jitter = l.drawJitter()
 		}
-		if w.uneven {
-			g.times = w.timesOf(k)
-		}
-		k++
 	}
 	g := l.segments.last()
 	g.closed, g.prealloc, g.lastTime = false, w.prealloc, NoTimestamp

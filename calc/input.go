@@ -415,11 +415,13 @@ func (s slot) number(text string) (int64, *FieldError) {
 	if s.synonym >= 0 {
 		unit = max(row.Inherits[s.synonym].Unit, 1)
 	}
-	if n, err := strconv.ParseInt(asciiMinus(trimmed), 10, 64); err == nil && n < 0 && row.negatives(s) {
-		if s.synonym >= 0 && row.Inherits[s.synonym].Retention {
-			return Unlimited, nil
+	if minus := asciiMinus(trimmed); strings.HasPrefix(minus, "-") && row.negatives(s) {
+		if n, err := strconv.ParseInt(minus, 10, 64); err == nil && n < 0 {
+			if s.synonym >= 0 && row.Inherits[s.synonym].Retention {
+				return Unlimited, nil
+			}
+			return n, nil
 		}
-		return n, nil
 	}
 	switch row.Kind {
 	case KindSize:

@@ -319,3 +319,27 @@ func TestTimelineIsOracle(t *testing.T) {
 		}
 	})
 }
+
+// What there are thousands of has no pointers: Go's collector would go through it all, and in a browser nothing else happens
+// meanwhile.
+func TestManyHaveNoPointers(t *testing.T) {
+	var pointers func(t reflect.Type) bool
+	pointers = func(t reflect.Type) bool {
+		switch t.Kind() {
+		case reflect.Struct:
+			for i := range t.NumField() {
+				if pointers(t.Field(i).Type) {
+					return true
+				}
+			}
+			return false
+		case reflect.Array:
+			return pointers(t.Elem())
+		}
+		return t.Kind() > reflect.Complex128
+	}
+	for _, one := range []any{segment{}, deletedFiles{}, RemoteSegment{}, remoteEvent{}, Bucket{}} {
+		assert.False(t, pointers(reflect.TypeOf(one)), "%T", one)
+	}
+	assert.True(t, pointers(reflect.TypeFor[Event]()), "it has a string")
+}

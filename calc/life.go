@@ -1,9 +1,6 @@
 package calc
 
-import (
-	"cmp"
-	"slices"
-)
+import "sort"
 
 // Life is where a segment stands in its life at an instant, for those who draw or explain it.
 type Life struct {
@@ -19,22 +16,34 @@ type Life struct {
 
 // Lives are the segments whose files are on disk: those that wait for removal first, then the log's, oldest first.
 func (s *Simulation) Lives() []Life {
+	all, _, _ := s.LivesBut(s.log.segments.len())
+	return all
+}
+
+// LivesBut is [Simulation.Lives] without those that are equal to the one before them but for their times, once there are so many
+// of the log. left is how many these are, and gap their place.
+func (s *Simulation) LivesBut(most int) (all []Life, gap, left int) {
 	l := s.log
-	all := make([]Life, 0, l.deleted.len()+l.segments.len())
+	n := l.segments.len()
+	all = make([]Life, 0, l.deleted.len()+min(n, most+l.segments.written()))
 	for _, d := range l.deleted.all() {
 		all = append(all, Life{Base: d.base, Bytes: d.size, First: d.firstAt, Deleted: true, Gone: d.made, Due: d.due})
 	}
-	for i := range l.segments.len() {
+	for i := 0; i < n; i++ {
+		if i >= most && i > 0 && l.segments.alike(i-1) > 1 {
+			gap, left = len(all), l.segments.alike(i)
+			i += left
+		}
 		all = append(all, l.life(i))
 	}
-	return all
+	return all, gap, left
 }
 
 // LifeOf is the segment of the log with a base offset; ok is false when there is none.
 func (s *Simulation) LifeOf(base Offset) (life Life, ok bool) {
 	l := s.log
-	i, ok := slices.BinarySearchFunc(l.segments.all(), base, func(g segment, o Offset) int { return cmp.Compare(g.base, o) })
-	if !ok {
+	i := sort.Search(l.segments.len(), func(i int) bool { return l.segments.get(i).base >= base })
+	if i == l.segments.len() || l.segments.get(i).base != base {
 		return Life{}, false
 	}
 	return l.life(i), true
@@ -42,7 +51,7 @@ func (s *Simulation) LifeOf(base Offset) (life Life, ok bool) {
 
 // life is where the i-th segment stands.
 func (l *log) life(i int) Life {
-	g := l.segments.at(i)
+	g := l.segments.get(i)
 	life := Life{Base: g.base, Bytes: g.size, First: g.firstAt, Newest: g.mtime, Active: i == l.segments.len()-1}
 	if g.maxTs >= 0 {
 		life.Newest = g.maxTs - l.epoch

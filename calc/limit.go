@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // checkRefusals finds traffic that Kafka refuses again and again, from the start or after a step.
@@ -89,8 +90,8 @@ const (
 func (r *resolver) checkEvents(s *Scenario) int64 {
 	most := int64(0)
 	refuse := func(key string, share eventShare, what string, n, limit int64) {
-		e := bad("", fmt.Sprintf("makes about %s %s within horizon=%s, above the %d that are simulated", roundCount(n), what,
-			s.horizon.Text(), limit))
+		e := bad("", fmt.Sprintf("makes about %s %s within horizon=%s, above the %s that are simulated", roundCount(n), what,
+			s.horizon.Text(), roundCount(limit)))
 		// What is written does for both limits, of which one is told.
 		enough := mulDivUp(max(share.value, 1), max(n, share.free), limit/2)
 		if live := max(share.live, share.freeLive); live > MaxSegments {
@@ -98,12 +99,12 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 		}
 		if share.value > 0 && share.value <= math.MaxInt64/2 && enough <= share.most {
 			nearest := settings[slotRow(share.key)].rounded(enough)
-			e.Hint = fmt.Sprintf("write %s or more, or shorten the horizon", nearest)
+			e.Hint = fmt.Sprintf("write %s or more, or %s", nearest, r.shorter(key, s.horizon, n, limit))
 			if key == share.key {
 				e.Nearest = nearest
 			}
 		} else {
-			e.Hint = "shorten the horizon, or lower the rate"
+			e.Hint = r.shorter(key, s.horizon, n, limit) + ", or lower the rate"
 		}
 		if key != share.key {
 			e.Problem = "with " + share.key + " " + e.Problem
@@ -155,6 +156,41 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 	return most
 }
 
+// shorter is the advice to shorten the horizon where a setting makes n of something, too many for a limit, with a horizon that
+// does for all limits if one is found.
+func (r *resolver) shorter(key string, horizon Millis, n, limit int64) string {
+	const advice = "shorten the horizon"
+	if r.trial {
+		return advice
+	}
+	from, _ := r.source(key)
+	enough := Millis(mulDiv(int64(horizon), limit/2, n))
+	for range 5 {
+		unit := Second
+		for _, u := range [...]Millis{Day, Hour, Minute} {
+			if enough >= u {
+				unit = u
+				break
+			}
+		}
+		text, in := (enough / unit * unit).Text(), r.in
+		if enough < unit || in.Set("horizon", text) != nil {
+			break
+		}
+		later := newResolver(in, every)
+		later.trial = true
+		later.scenario()
+		known := func(p problem) bool {
+			return p.err.Key != from && slices.ContainsFunc(r.problems, func(q problem) bool { return q.err.Key == p.err.Key })
+		}
+		if !slices.ContainsFunc(later.problems, func(p problem) bool { return !known(p) }) {
+			return advice + " to " + text
+		}
+		enough /= 4
+	}
+	return advice
+}
+
 // rounded is a round number at least n, as one would write it.
 func (s *Setting) rounded(n int64) string {
 	switch s.Kind {
@@ -184,7 +220,11 @@ func roundCount(n int64) string {
 	for n/scale >= 1000 {
 		scale *= 10
 	}
-	return strconv.FormatInt(n/scale*scale, 10)
+	n = n / scale * scale
+	if n < 1_000_000 {
+		return strconv.FormatInt(n, 10)
+	}
+	return strings.TrimRight(strings.TrimRight(fmt.Sprintf("%d.%06d", n/1_000_000, n%1_000_000), "0"), ".") + " million"
 }
 
 // eventShare is a part of the events, and the setting that makes them fewer when it is larger.

@@ -11,7 +11,7 @@ type log struct {
 	epoch   Millis // wall clock at time 0
 	now     Millis
 
-	segments   deque[segment] // oldest first, the active one last; never empty
+	segments   segments // never empty
 	logStart   Offset
 	localStart Offset
 	logEnd     Offset

@@ -137,6 +137,9 @@ func refuseForm(text, s string) *FieldError {
 
 // refuseSign explains a number that begins with a sign.
 func refuseSign(text, s string) *FieldError {
+	if isDigit(s[0]) {
+		return nil
+	}
 	for _, minus := range []string{"-", "−", "–", "—", "﹣", "－"} {
 		if after, ok := strings.CutPrefix(s, minus); ok {
 			if strings.TrimSpace(after) == "" {

@@ -889,7 +889,7 @@ func (o *oracle) directory() Directory {
 		}
 		return rows
 	}
-	return Directory{list(o.live()), list(o.deleted), o.epochFile(), 43, false}
+	return Directory{Segments: list(o.live()), Deleted: list(o.deleted), LeaderEpochCheckpoint: o.epochFile(), PartitionMetadata: 43}
 }
 
 func (o *oracle) usage() (u Usage) {

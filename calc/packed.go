@@ -66,6 +66,8 @@ func (p *packer) all(fields ...any) {
 			p.small((*uint8)(f))
 		case *RemoteState:
 			p.small((*uint8)(f))
+		case *cause:
+			p.small((*uint8)(f))
 		case *TimestampKind:
 			p.small((*uint8)(f))
 		case *Reason:
@@ -340,15 +342,32 @@ func (p *packer) log(l *log) {
 		p.all(&s.log, &s.apparent, &s.allocated, &s.index)
 	}
 	p.producers(&l.producers)
-	p.table(l.segments.len(), func(n int) { readQueue(&l.segments, n) }, func(i int) {
-		s := l.segments.at(i)
-		p.row(&s.base, &s.size, &s.firstTs, &s.batchTs, &s.maxTs, &s.created, &s.mtime, &s.firstAt, &s.jitter, &s.interval, &s.capacity,
-			&s.acc, &s.entries, &s.times, &s.lastTime, &s.prealloc, &s.snapshot, &s.txn, &s.hasIndex, &s.hasTimes, &s.closed)
-	})
+	p.segments(&l.segments)
 	p.table(l.deleted.len(), func(n int) { readQueue(&l.deleted, n) }, func(i int) {
 		d := l.deleted.at(i)
 		p.row(&d.base, &d.log, &d.index, &d.times, &d.txn, &d.snap, &d.size, &d.blocks, &d.snapBlocks, &d.due, &d.snapDue, &d.made, &d.firstAt)
 	})
+}
+
+func (p *packer) segments(l *segments) {
+	for _, written := range []*deque[segment]{&l.front, &l.back} {
+		p.table(written.len(), func(n int) { readQueue(written, n) }, func(i int) { p.segment(written.at(i)) })
+	}
+	p.all(&l.from, &l.to, &l.older)
+	if l.from == l.to {
+		return
+	}
+	if p.read {
+		l.even = &pattern{}
+	}
+	e := l.even
+	p.all(&e.at, &e.num, &e.den, &e.clock, &e.first, &e.full, &e.gap, &e.entries, &e.stepped, &e.times, &e.uneven, &e.base, &e.span, &e.bytes,
+		&e.rest, &e.snapshot, &e.cut, &e.interval, &e.capacity)
+}
+
+func (p *packer) segment(s *segment) {
+	p.row(&s.base, &s.size, &s.firstTs, &s.batchTs, &s.maxTs, &s.created, &s.mtime, &s.firstAt, &s.jitter, &s.interval, &s.capacity,
+		&s.acc, &s.entries, &s.times, &s.lastTime, &s.prealloc, &s.snapshot, &s.txn, &s.hasIndex, &s.hasTimes, &s.closed)
 }
 
 func (p *packer) config(c *LogConfig) {

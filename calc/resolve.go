@@ -123,7 +123,7 @@ func (r *resolver) settle() {
 
 // settleOne tries what one problem offers, and what is offered then.
 func (r *resolver) settleOne(e *FieldError, trials *int) {
-	first, because := e.Nearest, ""
+	first, because, other := e.Nearest, "", ""
 	for range 6 {
 		if *trials--; *trials < 0 {
 			break
@@ -131,15 +131,17 @@ func (r *resolver) settleOne(e *FieldError, trials *int) {
 		next := r.tried(e.Key, e.Nearest)
 		if next == nil {
 			if because != "" {
-				e.Hint = "write " + e.Nearest + ", since " + first + " " + because
+				e.Hint = "write " + e.Nearest + ", since " + first + " " + because + other
 			}
 			return
 		}
 		if because == "" {
 			because = next.Problem
 		}
-		if strings.Contains(e.Hint, e.Nearest) {
-			e.Hint = ""
+		if other == "" && strings.Contains(e.Hint, e.Nearest) {
+			if _, e.Hint, _ = strings.Cut(e.Hint, ", or "); e.Hint != "" { // the other way out
+				other = "; or " + e.Hint
+			}
 		}
 		if e.Nearest = next.Nearest; e.Nearest == "" {
 			if e.Hint == "" {
@@ -377,7 +379,7 @@ func (r *resolver) notFollowed(s *Scenario) []NotFollowed {
 		row := &settings[slots[g.slot].row]
 		key := slots[g.slot].key
 		switch {
-		case row.Key == "cleanup.policy" && s.log.Compact:
+		case row.Key == "cleanup.policy" && s.log.Compact && strings.Contains(strings.ToLower(g.text), "compact"): // the broker's may say otherwise
 			all = append(all, NotFollowed{key, g.text, "compaction is not simulated: the log is as large as if the cleaner never ran"})
 		case row.Key == "remote.storage.enable" && s.log.RemoteStorage:
 			all = append(all, NotFollowed{key, g.text, whyOneLeader})

@@ -101,11 +101,11 @@ func TestBadInput(t *testing.T) {
 		{"remote.storage.enable=true cleanup.policy=compact", "remote.storage.enable=true: a tiered topic cannot be compacted: Kafka refuses it"},
 		{"min.compaction.lag.ms=2h max.compaction.lag.ms=1h", "min.compaction.lag.ms=2h: is above max.compaction.lag.ms; write 1h"},
 
-		{"log.retention.check.interval.ms=1", "log.retention.check.interval.ms=1: makes about 2590000000 events within horizon=30d, above the 50000000 that are simulated"},
+		{"log.retention.check.interval.ms=1", "log.retention.check.interval.ms=1: makes about 2590 million events within horizon=30d, above the 50 million that are simulated"},
 		{"segment.ms=1 produce=1000/s linger.ms=0 horizon=1y", "segment.ms=1: makes about "},
 		{"burst.rate=1KiB/s burst.every=10 burst.for=5 horizon=1y", "burst.every=10: makes about "},
 		{"retention.ms=-1 horizon=10y produce=100MiB/s segment.bytes=10MiB", "segment.bytes=10MiB: makes about "},
-		{"retention.ms=-1 horizon=1y produce=100MiB/s segment.bytes=1GiB", "segment.bytes=1GiB: makes about 3320000 segments at a time"},
+		{"retention.ms=-1 horizon=1y produce=100MiB/s segment.bytes=1GiB", "segment.bytes=1GiB: makes about 3.32 million segments at a time"},
 		{"steps=1d|segment.bytes=1MiB horizon=1y produce=100MiB/s", "steps=1d segment.bytes=1MiB: with segment.bytes makes about "},
 	} {
 		in := Defaults()
@@ -244,6 +244,10 @@ func TestNotFollowed(t *testing.T) {
 	assert.Equal(t, "copied-to and copy-every do nothing without remote.storage.enable=true", s.NotFollowed()[0].Why)
 	s = scenario(t, "steps", "1h remote.storage.enable=true; 2h copied-to 5")
 	assert.Empty(t, s.NotFollowed())
+
+	s = scenario(t, "log.cleanup.policy", "delete", "cleanup.policy", "compact,delete")
+	require.Len(t, s.NotFollowed(), 1)
+	assert.Equal(t, "cleanup.policy", s.NotFollowed()[0].Key, "the broker's is not to blame")
 }
 
 // What is refused or accepted at the last millisecond, and many producers in a follower's fetches, must not make the model
@@ -323,6 +327,29 @@ func TestNearestDoesForEveryLimit(t *testing.T) {
 		require.NoError(t, in.Set(key, problems[0].Nearest))
 		_, err = NewScenario(in)
 		assert.NoError(t, err, "%s, mended", input)
+	}
+}
+
+// Where a shorter horizon is the way out, one is named that does.
+func TestShorterHorizonDoes(t *testing.T) {
+	for _, input := range []string{
+		"produce=1GiB/s segment.bytes=1MiB retention.ms=-1", "produce=1GiB/s segment.ms=1 horizon=3650d", "log.retention.check.interval.ms=1",
+		"produce=100MiB/s segment.index.bytes=1000 horizon=365d",
+		"segment.ms=1 producer.id.expiration.check.interval.ms=1", "log.retention.check.interval.ms=10 produce=1GiB/s steps=1h,segment.bytes=1MiB",
+	} {
+		in := Defaults()
+		for pair := range strings.FieldsSeq(input) {
+			key, value, _ := strings.Cut(pair, "=")
+			require.NoError(t, in.Set(key, strings.ReplaceAll(value, ",", " ")))
+		}
+		_, err := NewScenario(in)
+		require.Error(t, err, input)
+		_, shorter, found := strings.Cut(Problems(err)[0].Hint, "shorten the horizon to ")
+		require.True(t, found, "%s: %s", input, err)
+		shorter, _, _ = strings.Cut(shorter, ",")
+		require.NoError(t, in.Set("horizon", shorter))
+		_, err = NewScenario(in)
+		assert.NoError(t, err, "%s within %s", input, shorter)
 	}
 }
 

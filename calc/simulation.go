@@ -86,8 +86,23 @@ func (s *Simulation) use(u *Usage) {
 	}
 }
 
+// Oldest is the base offset of the oldest segment that is not deleted; −1 once the topic is gone. A deletion by the broker's check, and
+// nothing else, moves it on.
+func (s *Simulation) Oldest() Offset {
+	if s.log.segments.len() == 0 {
+		return -1
+	}
+	return s.log.segments.get(0).base
+}
+
 // Directory is what is in the partition's directory now.
-func (s *Simulation) Directory() Directory { return s.log.directory() }
+func (s *Simulation) Directory() Directory {
+	return s.log.directory(s.log.segments.len()+s.log.deleted.len(), 0)
+}
+
+// DirectoryEnds lists the files of the first and the last so many segments, and of as many of those that wait for removal. What
+// is between is counted.
+func (s *Simulation) DirectoryEnds(first, last int) Directory { return s.log.directory(first, last) }
 
 // Offsets are the log start offset, the local log start offset of a tiered log, the log end offset and the high
 // watermark.

@@ -59,8 +59,21 @@ type RemoteSegment struct {
 
 	id      int    // of the attempt to copy, from 0
 	firstAt Millis // when its first record was appended
-	why     Reason // for which it is deleted
+	why     cause  // for which it is deleted
 }
+
+// cause is a [Reason] without a pointer. There are as many remote segments as the horizon is long, and Go's collector would go
+// through them all, in a browser within one task.
+type cause uint8
+
+const (
+	byStart cause = iota + 1
+	byTime
+	bySize
+	copyFails
+)
+
+var causes = [...]Reason{byStart: ByLogStart, byTime: ByTime, bySize: BySize, copyFails: CopyFails}
 
 // remote is the state of the remote half.
 type remote struct {
@@ -447,7 +460,7 @@ func (s *Simulation) copyDone() {
 	g := &r.current
 	if r.broken || r.down(l.now) {
 		// What there may be of it is deleted, or will be once all older segments go.
-		g.Failed, g.Stored, g.State, g.why = true, 0, DeleteSegmentStarted, CopyFails
+		g.Failed, g.Stored, g.State, g.why = true, 0, DeleteSegmentStarted, copyFails
 		r.emit(l, RemoteDeleteStarted, g, CopyFails)
 		if r.down(l.now) {
 			r.segments.push(*g)
@@ -542,12 +555,12 @@ func (s *Simulation) beginExpiring() {
 		g := r.segments.at(i)
 		if g.State != DeleteSegmentStarted {
 			if g.End < l.logStart {
-				g.why = ByLogStart
+				g.why = byStart
 			} else if ms := l.config.RetentionMs; ms >= 0 && l.epoch+l.now >= ms && g.Newest < l.epoch+l.now-ms {
-				g.why, breach = ByTime, max(0, breach-g.Log)
+				g.why, breach = byTime, max(0, breach-g.Log)
 				start = max(start, g.End+1)
 			} else if breach > 0 && breach >= g.Log {
-				g.why, breach = BySize, breach-g.Log
+				g.why, breach = bySize, breach-g.Log
 				start = max(start, g.End+1)
 			} else {
 				break
@@ -576,7 +589,7 @@ func (s *Simulation) deleteNext() {
 		r.finished -= g.Log
 	}
 	g.State = DeleteSegmentStarted
-	r.emit(l, RemoteDeleteStarted, g, g.why)
+	r.emit(l, RemoteDeleteStarted, g, causes[g.why])
 	r.expirer.due = add(l.now, r.config.DeleteLatency)
 }
 
@@ -599,6 +612,9 @@ func (s *Simulation) deleteDone() {
 func (r *remote) nextDoomed() int {
 	if len(r.doomed) > 0 {
 		return slices.IndexFunc(r.segments.all(), func(g RemoteSegment) bool { return g.id == r.doomed[0] })
+	}
+	if r.doomedTo == 0 {
+		return -1 // no failed attempt's turn came: not to be looked for among thousands
 	}
 	return slices.IndexFunc(r.segments.all(), func(g RemoteSegment) bool {
 		return g.Failed && g.State == DeleteSegmentStarted && g.id < r.doomedTo

@@ -500,9 +500,9 @@ func (r *runner) passMark(now, halt, stop Millis) Millis {
 	return min(w.halt, stop, r.mark)
 }
 
-// kept is how many segments the simulation remembers: in the log, waiting for removal, and in the remote store.
+// kept is how many segments the simulation has written out: of the log, of those that wait for removal, and in the remote store.
 func (s *Simulation) kept() int {
-	n := s.log.segments.len() + s.log.deleted.len()
+	n := s.log.segments.written() + s.log.deleted.len()
 	if s.remote != nil {
 		n += s.remote.segments.len()
 	}

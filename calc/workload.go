@@ -37,8 +37,7 @@ type workload struct {
 
 	backlog backlog
 
-	few   []runAt // all runs of appends, when isFew
-	isFew bool
+	kept *keptRuns // nil: there is no telling
 }
 
 // backlog is what is appended before the producers begin.

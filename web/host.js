@@ -31,15 +31,7 @@ for (const name of ["localStorage", "sessionStorage"]) {
 // installs no service worker. Where the whole page has one, it is served by it.
 if (document.documentElement.classList.contains("embed")) delete Navigator.prototype.serviceWorker;
 
-// 2. BROKEN LINKS. Go refuses an address with half an escape in it, as of a link that was cut, and would end at once. It is
-// replaced by a replacement character before Go looks, at the start and before each step through the history; the page
-// then says what is wrong with the link.
-const mend = () => {
-  const whole = location.hash.replace(/%(?![0-9a-f]{2}).?/gi, "%EF%BF%BD");
-  if (whole !== location.hash) history.replaceState(history.state, "", location.pathname + location.search + whole);
-};
-mend();
-addEventListener("popstate", mend);
+// 2. BROKEN LINKS are mended by program.js, before Go looks at the address.
 
 // 3. CRASH. A panic ends the Go program: sliders still move, nothing follows.
 // The banner says so and offers to start again. The scenario is in the
@@ -189,8 +181,41 @@ const offer = (worker) => {
   registration.addEventListener("updatefound", () => watch(registration.installing));
 })();
 
+// Another tab may have let a new version in. Its files would not go with this program: the page then does without a worker.
+let replaced = false;
+try {
+  let { controller } = navigator.serviceWorker;
+  navigator.serviceWorker.addEventListener("controllerchange", () => {
+    replaced ||= !!controller;
+    controller = navigator.serviceWorker.controller;
+  });
+} catch {
+  // A frame without one: a sandbox refuses even to be asked.
+}
+
 // What the page may call.
 window.partsize = {
+  // make makes elements as cmd/wasm/goapp/made.go writes them down, and returns all of them.
+  make(orders) {
+    const words = orders.split("\0"), nodes = [];
+    let at = 0;
+    const word = () => words[at++], node = () => nodes[word()];
+    while (at < words.length - 1) {
+      switch (word()) {
+        case "element": nodes.push(document.createElement(word())); break;
+        case "elementNS": nodes.push(document.createElementNS(word(), word())); break;
+        case "text": nodes.push(document.createTextNode(word())); break;
+        case "first": nodes.push(node().firstChild); break;
+        case "attribute": node().setAttribute(word(), word()); break;
+        case "property": node()[word()] = word(); break;
+        case "flag": node()[word()] = word() !== ""; break;
+        case "child": node().append(node()); break;
+        case "remove": node().remove(); break;
+      }
+    }
+    return nodes;
+  },
+
   // store keeps a text in this browser, if it lets us.
   store(key, text) {
     try {
@@ -215,14 +240,13 @@ window.partsize = {
   // start. Where there is none at all the promise is rejected, and the page does
   // the work itself.
   async worker(part) {
+    if (replaced) throw new Error("the site's files are of another version");
     const at = (path) => new URL(path, document.baseURI).href;
-    let worker;
-    try {
-      worker = new Worker(at("web/worker.js"));
-    } catch {
-      const script = new Blob([`importScripts(${JSON.stringify(at("web/worker.js"))});`], { type: "text/javascript" });
-      worker = new Worker(URL.createObjectURL(script));
+    let script = at("web/worker.js");
+    if (origin === "null") {
+      script = URL.createObjectURL(new Blob([`importScripts(${JSON.stringify(script)});`], { type: "text/javascript" }));
     }
+    const worker = new Worker(script);
     const ready = new Promise((resolve, reject) => {
       worker.onmessage = ({ data }) => { if (data === "ready") resolve(worker); };
       worker.onerror = (event) => {

@@ -1,11 +1,28 @@
-// Which of the two programs the page runs, and the start of its download. The
+// What is wrong with the address, which of the two programs the page runs, and the start of its download. The
 // partition's is two thirds of the other, which has the other views as well and is
 // fetched when one of them is opened. It runs before all else, so that the
 // download does not wait for the style.
 "use strict";
 
 (() => {
+  // Go refuses an address with half an escape in it, as of a link that was cut, and would end at once. It is replaced by a
+  // replacement character before Go looks, at the start and before each step through the history; the page then says what
+  // is wrong with the link. One that was escaped as a whole on its way, or copied from a page's source, is as it was.
+  const broken = /%(?![0-9a-f]{2}).?/gi, lost = "%EF%BF%BD";
+  const mend = () => {
+    let whole = location.hash.replaceAll("&amp;", "&").replace(broken, lost);
+    try {
+      if (/^[^=]*%3D/i.test(whole)) whole = decodeURIComponent(whole).replace(broken, lost);
+    } catch {
+      // It is no text.
+    }
+    if (whole !== location.hash) history.replaceState(history.state, "", location.pathname + location.search + whole);
+  };
+  mend();
+  addEventListener("popstate", mend);
+
   if (new URLSearchParams(location.search).get("wasm") === "false") return;
+  if (location.hash.length > 1) document.documentElement.dataset.linked = ""; // what is rendered is not what the link says
   // A view has a page of its own, to be read before a program runs; what follows is
   // the whole page's, at the whole page's address.
   const { of } = document.documentElement.dataset;

@@ -84,7 +84,7 @@ func (r *reader) readDescribe(text string) {
 	d.several = strings.Count(text, "onfigs for topic ") > 1
 	r.places = map[string]int{}
 	number := 0
-	for line := range naturalLines(strings.TrimPrefix(text, byteOrderMark)) {
+	for line := range r.lines(text) {
 		number++
 		d.line(line, number)
 	}

@@ -27,7 +27,7 @@ func (r *reader) readIBMTopic(text string) {
 	r.places = map[string]int{}
 	at, names := "", false // the heading, and whether its columns have been named
 	number := 0
-	for line := range naturalLines(strings.TrimPrefix(text, byteOrderMark)) {
+	for line := range r.lines(text) {
 		number++
 		line = strings.TrimSpace(line)
 		if heading := ibmHeading(line); heading != "" {

@@ -80,6 +80,8 @@ type Options struct {
 	// Names are names under which a topic's settings may be written in the file, and Kafka's keys for them: a service's
 	// pages may have their own. In a file about a broker they stand for its default of the setting. nil: none.
 	Names map[string]string
+	// Yield is called now and then, so that others go first: a long file takes a while. nil: nobody waits.
+	Yield func()
 }
 
 // MaxSize is the most bytes that [Parse] takes. A describe of 10,000 topics with all their settings fits.
@@ -326,6 +328,24 @@ func naturalLines(text string) func(yield func(string) bool) {
 		l := logicalLines{text: text}
 		for l.text != "" {
 			if line, _ := l.natural(); !yield(line) {
+				return
+			}
+		}
+	}
+}
+
+// linesBetween is how many lines are read before [Options.Yield] is called again: some milliseconds in a browser.
+const linesBetween = 128
+
+// lines are the lines of the file, without what ends them.
+func (r *reader) lines(text string) func(yield func(string) bool) {
+	return func(yield func(string) bool) {
+		n := 0
+		for line := range naturalLines(strings.TrimPrefix(text, byteOrderMark)) {
+			if n++; n%linesBetween == 0 && r.options.Yield != nil {
+				r.options.Yield()
+			}
+			if !yield(line) {
 				return
 			}
 		}

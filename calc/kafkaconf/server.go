@@ -11,7 +11,11 @@ import (
 func (r *reader) readProperties(text string) {
 	var settings []given
 	places := map[string]int{}
+	n := 0
 	for p := range properties(text) {
+		if n++; n%linesBetween == 0 && r.options.Yield != nil {
+			r.options.Yield()
+		}
 		key := p.key
 		if after, marked := strings.CutPrefix(key, byteOrderMark); marked && p.line == 1 {
 			if after != "" && after[0] != '#' && after[0] != '!' {

@@ -62,7 +62,7 @@ func (r *reader) readTopics(text string) {
 	d := describeReader{reader: r, brokers: map[string][]given{}, topic: -1, lines: map[string]int{}, several: true}
 	first := map[string]int{} // line of a topic's header
 	number, skipped, at := 0, 0, 0
-	for line := range naturalLines(strings.TrimPrefix(text, byteOrderMark)) {
+	for line := range r.lines(text) {
 		number++
 		if strings.TrimSpace(line) == "" {
 			continue

@@ -68,17 +68,25 @@ func (r *Request) account(rule *Rule) Account {
 		a.Other, a.OtherText = otherwise, other
 	}
 	a.Topics = make([]Reserved, len(r.Topics))
-	sum := int64(0)
 	for i := range r.Topics {
 		a.Topics[i] = v.of(r, &r.Topics[i])
-		sum = plus(sum, int64(a.Topics[i].Total))
-		a.Endless = a.Endless || a.Topics[i].Each == noMost
 	}
 	if len(a.Topics) > 0 {
 		a.Topics[0].Terms = v.terms(r, &r.Topics[0])
 	}
-	a.Reserved = calc.Bytes(sum)
+	a.addUp()
 	return a
+}
+
+// addUp makes the sum of what is reserved for each topic.
+func (a *Account) addUp() {
+	sum := int64(0)
+	a.Endless = false
+	for i := range a.Topics {
+		sum = plus(sum, int64(a.Topics[i].Total))
+		a.Endless = a.Endless || a.Topics[i].Each == noMost
+	}
+	a.Reserved = calc.Bytes(sum)
 }
 
 // of is what is reserved for a topic, without its terms.
@@ -317,25 +325,26 @@ func (a *Account) delete(over calc.Bytes, keep string) (Fix, bool) {
 	if len(a.Topics) < 2 {
 		return Fix{}, false
 	}
-	var others []Reserved
-	for _, d := range a.Topics {
-		if d.Topic != "" && d.Topic != keep {
-			others = append(others, d)
+	others := make([]int, 0, len(a.Topics))
+	for i := range a.Topics {
+		if d := &a.Topics[i]; d.Topic != "" && d.Topic != keep {
+			others = append(others, i)
 		}
 	}
-	slices.SortStableFunc(others, func(x, y Reserved) int { return compare(int64(x.Total), int64(y.Total)) })
-	for _, d := range others {
-		if d.Total >= over {
+	slices.SortStableFunc(others, func(x, y int) int { return compare(int64(a.Topics[x].Total), int64(a.Topics[y].Total)) })
+	for _, i := range others {
+		if d := &a.Topics[i]; d.Total >= over {
 			return Fix{Text: fmt.Sprintf("delete topic %s, which frees %s", d.Topic, size(d.Total)), Delete: []string{d.Topic}}, true
 		}
 	}
 	sum, n := calc.Bytes(0), 0
 	var names, all []string
 	for i := len(others) - 1; i >= 0 && sum < over; i-- {
-		sum += others[i].Total
-		all = append(all, others[i].Topic)
+		d := &a.Topics[others[i]]
+		sum += d.Total
+		all = append(all, d.Topic)
 		if n++; n <= 5 {
-			names = append(names, others[i].Topic)
+			names = append(names, d.Topic)
 		}
 	}
 	if sum < over {

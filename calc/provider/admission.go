@@ -92,7 +92,7 @@ type operation struct {
 
 // admit is the service's answer to an instance as it would be after an operation on the topic t.
 func (a *Account) admit(after Request, t Topic, o operation) Admission {
-	b := after.account(a.rule)
+	b := a.with(&after, t)
 	d := Admission{Before: a.Reserved, After: b.Reserved, Limit: a.Limit, Over: b.Over(), Fit: a.Fit(o.each), Unverified: o.config}
 	d.Allowed = !a.Known || d.Over == 0 || d.After <= d.Before
 	share := fmt.Sprintf("%s %% of %s reserved, %s", b.Percent(), size(b.Storage), size(d.After))
@@ -114,6 +114,20 @@ func (a *Account) admit(after Request, t Topic, o operation) Admission {
 	d.Sentence += fmt.Sprintf(" %d more partitions like these fit.", d.Fit)
 	d.Fixes = b.waysFor(&after, &t, o.least)
 	return d
+}
+
+// with is the account after the topic t changed, or came as the last. The others are not reckoned again.
+func (a *Account) with(after *Request, t Topic) Account {
+	b := *a
+	b.req, b.Topics = after, make([]Reserved, len(after.Topics))
+	copy(b.Topics, a.Topics)
+	for i := range b.Topics {
+		if i >= len(a.Topics) || after.Topics[i].Name == t.Name {
+			b.Topics[i] = a.rule.Reservation.of(after, &after.Topics[i])
+		}
+	}
+	b.addUp()
+	return b
 }
 
 // waysFor is how to make an operation fit: smaller, with another topic gone, or with more storage. least is how many

@@ -54,11 +54,15 @@ const mostVerdicts = 20
 // noted, the first verdict is about all of them, unless no rule at all can be decided: [Accepted], or [Unknown] where a rule
 // that may be broken needs more input, as [Decide] has it. A rule that cannot be decided without more input gives [Unknown].
 func Check(r Request) []Verdict {
+	r.lacks = &lacks{}
 	s := r.service()
 	plan := r.Plan()
 	var all []Verdict
 	rules := 0
 	for i := range s.Rules {
+		if r.ended {
+			return []Verdict{{Service: s.ID, Plan: plan.ID, Effect: Unknown}}
+		}
 		rule := &s.Rules[i]
 		if !rule.holdsFor(plan.ID) || rule.If.Key != "" && r.amountOf(&Topic{}, rule.If.Key).text != rule.If.Value {
 			continue
@@ -140,8 +144,8 @@ func (r *Request) hold(rule *Rule) []Verdict {
 		}
 	default:
 		for i := range r.Topics {
-			if i%64 == 63 {
-				r.goOn()
+			if r.ended {
+				break
 			}
 			if t := &r.Topics[i]; r.about(rule.When, t) {
 				add(t, r.single(rule, t))

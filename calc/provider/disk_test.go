@@ -462,3 +462,21 @@ func TestCheckAndPlay(t *testing.T) {
 	assert.Error(t, err)
 	assert.Nil(t, none)
 }
+
+// A check that is not wanted any more gives something to decide by, wherever it ends.
+func TestCheckEnds(t *testing.T) {
+	text := ""
+	for i := range 1000 {
+		text += fmt.Sprintf("t%d 3 retention.bytes=5GiB\n", i)
+	}
+	topics, problems := ParseTopics(text)
+	require.Empty(t, problems)
+	for _, s := range Services() {
+		for after := range 4 {
+			r := Request{Service: s, Topics: topics}
+			calls := 0
+			r.Yield = func() bool { calls++; return calls <= after }
+			assert.NotPanics(t, func() { Decide(Check(r)); Rows(r, s) }, s.ID)
+		}
+	}
+}

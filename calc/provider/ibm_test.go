@@ -310,3 +310,31 @@ func TestEndlessReservation(t *testing.T) {
 		}
 	}
 }
+
+// Of an instance with several topics an operation changes one: what it leaves reserved is what the changed instance has anew.
+func TestAdmissionIsTheChangedInstance(t *testing.T) {
+	r := ibm(t, "storage=2TB")
+	anew := func(text string) calc.Bytes {
+		t.Helper()
+		topics, problems := ParseTopics(text)
+		require.Empty(t, problems)
+		r.Topics = topics
+		a, ok := NewAccount(r)
+		require.True(t, ok)
+		return a.Reserved
+	}
+	grown := anew("a 3 retention.bytes=5GiB;b 8 retention.bytes=6GiB;c 4 retention.bytes=7GiB")
+	more := anew("a 3 retention.bytes=5GiB;b 6 retention.bytes=6GiB;c 4 retention.bytes=7GiB;d 2 retention.bytes=1GiB")
+	less := anew("a 3 retention.bytes=5GiB;b 6 retention.bytes=2GiB;c 4 retention.bytes=7GiB")
+	anew("a 3 retention.bytes=5GiB;b 6 retention.bytes=6GiB;c 4 retention.bytes=7GiB")
+	a, _ := NewAccount(r)
+
+	d, err := a.AddPartitions("b", 2)
+	require.NoError(t, err)
+	assert.Equal(t, grown, d.After)
+	d, err = a.Configure("b", "retention.bytes", "2GiB")
+	require.NoError(t, err)
+	assert.Equal(t, less, d.After)
+	added, _ := ParseTopics("d 2 retention.bytes=1GiB")
+	assert.Equal(t, more, a.Create(added[0]).After)
+}

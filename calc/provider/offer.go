@@ -132,6 +132,22 @@ func (r *Request) missing(key string) string {
 
 // without names the topics without traffic, where there are several topics.
 func (r *Request) without() string {
+	if r.lacks == nil {
+		return r.lacking()
+	}
+	if !r.lacks.known {
+		r.lacks.text, r.lacks.known = r.lacking(), true
+	}
+	return r.lacks.text
+}
+
+// lacks is what [Request.without] found, which each of a thousand topics would find again.
+type lacks struct {
+	text  string
+	known bool
+}
+
+func (r *Request) lacking() string {
 	const most = 3
 	var names []string
 	n := 0

@@ -29,6 +29,9 @@ type Request struct {
 
 	options []calc.Pair // as given, in the order given
 	play    *play       // where the disk is kept once it was played; nil: nowhere
+	looked  int         // how many settings were looked at
+	ended   bool        // [Request.Yield] said so while they were
+	lacks   *lacks      // whose traffic is not known, for as long as nothing changes; nil: to be found each time
 }
 
 // play is the disk of a request.
@@ -36,6 +39,9 @@ type play struct {
 	disk *Disk
 	err  error
 }
+
+// looksBetween is how many settings are looked at before [Request.Yield] is asked again: a millisecond or two.
+const looksBetween = 512
 
 // goOn reports whether what takes long should go on.
 func (r *Request) goOn() bool { return r.Yield == nil || r.Yield() }
@@ -398,9 +404,11 @@ func (r *Request) daily(t *Topic) bool {
 
 // Default is what a topic has for a setting when nothing is given, where that is the service's and not Kafka's.
 func (r *Request) Default(key string) (text string, ok bool) {
-	for _, d := range r.Defaults() {
-		if d.Key == key {
-			return d.Value, true
+	for _, defaults := range [...][]calc.Pair{r.Plan().Defaults, r.service().Defaults} {
+		for i := range defaults {
+			if defaults[i].Key == key {
+				return defaults[i].Value, true
+			}
 		}
 	}
 	return "", false
@@ -409,6 +417,9 @@ func (r *Request) Default(key string) (text string, ok bool) {
 // number is a topic's setting as a number. A local limit of −2 is that of the whole log; unlimited is −1. ok is false
 // where the text cannot be read.
 func (r *Request) number(t *Topic, key string) (n int64, ok bool) {
+	if r.looked++; r.looked%looksBetween == 0 {
+		r.ended = !r.goOn() || r.ended // every rule looks at settings, some at those of each topic
+	}
 	row, _, known := calc.SettingOf(key)
 	if !known {
 		return 0, false
@@ -436,8 +447,10 @@ func parseSetting(row *calc.Setting, text string) (int64, error) {
 			return w.Value, nil
 		}
 	}
-	if n, err := strconv.ParseInt(trimmed, 10, 64); err == nil {
-		return n, nil
+	if last := len(trimmed) - 1; last >= 0 && trimmed[last] <= '9' { // else it has a unit, and an error is made for nothing
+		if n, err := strconv.ParseInt(trimmed, 10, 64); err == nil {
+			return n, nil
+		}
 	}
 	switch row.Kind {
 	case calc.KindSize, calc.KindLength:

@@ -45,6 +45,10 @@ func BindsOf(a *calc.Answer) (b Binds) {
 		b.By.figure("nothing yet")
 		b.By.say(": no segment is deleted in " + Span(t.Until()))
 	}
+	if by != "" && !cleaned && a.Bound.OK && a.Bound.Terms[1].Bytes > a.Bound.Terms[0].Bytes {
+		b.By.say(", but most is one segment, by ")
+		b.By.key(a.Bound.Terms[1].Keys[0])
+	}
 	if cleaned {
 		for _, term := range a.Compacted.Terms {
 			_, short, _ := cleanedPart(term.Keys[0])

@@ -96,7 +96,7 @@ func (c *Change) play(sim *calc.Simulation, until calc.Millis, yield func() bool
 		before := sim.Usage()
 		events := sim.StepBefore(until+1, true)
 		after := sim.Usage()
-		deleted, removed := int64(0), int64(0)
+		deleted, gone := int64(0), int64(0)
 		var why calc.Reason
 		for _, e := range events {
 			switch e.Kind {
@@ -111,7 +111,7 @@ func (c *Change) play(sim *calc.Simulation, until calc.Millis, yield func() bool
 				}
 				why = e.Reason
 			case calc.Remove:
-				if removed++; left[e.Base] {
+				if gone++; left[e.Base] {
 					delete(left, e.Base)
 				}
 			case calc.Stop:
@@ -135,8 +135,8 @@ func (c *Change) play(sim *calc.Simulation, until calc.Millis, yield func() bool
 			}
 			c.step(now, Closed, fmt.Sprintf("Check deletes %s, log −%s: consumers cannot read them any more%s", count(deleted, "segment"), SizeText(log), oldest(sim)), keyOf(why))
 		}
-		if removed > 0 && c.Deleted != calc.Never {
-			c.step(now, Deleted, fmt.Sprintf("Files of %s removed, disk −%s", count(removed, "segment"), SizeText(max(before.AwaitingAllocated-after.AwaitingAllocated, 0))), "file.delete.delay.ms")
+		if gone > 0 && c.Deleted != calc.Never {
+			c.step(now, Deleted, fmt.Sprintf("Files of %s removed, disk −%s", count(gone, "segment"), SizeText(removed(&before, &after))), "file.delete.delay.ms")
 			if len(left) == 0 && c.Back == calc.Never {
 				c.Back, c.then = now, sim.Played(now).Usage()
 			}

@@ -121,3 +121,23 @@ func TestChangeByHand(t *testing.T) {
 	c, _ = ChangeOf(&a, NewLook(a.Timeline), 12*calc.Hour, to, nil)
 	assert.Contains(t, c.Answer.String(), "Nothing is deleted any more")
 }
+
+// What removed files give back is theirs alone, also where they go in the instant in which a check deletes these or others.
+func TestRemovedFilesAreCounted(t *testing.T) {
+	for _, delay := range []string{"0", "1min", "5min"} {
+		a := defaults(t, "produce", "100MiB/s", "retention.ms", "10min", "horizon", "2h", "file.delete.delay.ms", delay, "steps", "1h retention.ms=5min")
+		var says []string
+		for _, s := range ChangesOf(&a)[0].Steps {
+			says = append(says, plainSpaces(s.What))
+		}
+		assert.Contains(t, says, "Files of 59 segments removed, disk -59.0 GiB", delay)
+		r, ok := RecordOf(&a, NewLook(a.Timeline), 0, nil)
+		require.True(t, ok)
+		assert.InDelta(t, int64(2*calc.GiB), int64(r.Freed), float64(20*calc.MiB), delay)
+		says = nil
+		for _, next := range MomentOf(NewLook(a.Timeline), Window{To: calc.Hour}, r.Back.At-1, false).Next {
+			says = append(says, plainSpaces(next.What))
+		}
+		assert.Contains(t, says, "Files of 2 deleted segments removed, disk -2.00 GiB", delay)
+	}
+}

@@ -68,7 +68,8 @@ const (
 	filmRows    = 384 // at most; beyond that every n-th segment is drawn
 	filmPattern = 24  // rows at most for patterns to be seen
 
-	maxFilm = 15_000 // events; more are a smear
+	maxFilm    = 15_000 // events; more are a smear
+	firstLives = 1000   // equal segments that are followed first; more if something happens to all of them
 )
 
 // span is a segment's life within the window; a time that is not in it is Never.
@@ -87,11 +88,12 @@ func FilmWith(look *Look, w Window, yield func() bool) (f Film, ok bool) {
 	if look.eventsIn(w) > maxFilm || !look.Approach(w.From, yield) {
 		return f, false
 	}
-	lives, ok := livesIn(look.At(w.From).Clone(), w, yield)
+	lives, left, ok := livesIn(look.At(w.From), w, firstLives, yield)
 	if !ok || len(lives) == 0 {
 		return f, false
 	}
 	moving, first, still := partStill(lives, w)
+	still += int64(left)
 	f.Every = max(int64((len(moving)+filmRows-1)/filmRows), 1)
 	pen := newFilmPen(&f, w, (len(moving)+int(f.Every)-1)/int(f.Every))
 	for i, l := range moving {
@@ -107,9 +109,31 @@ func FilmWith(look *Look, w Window, yield func() bool) (f Film, ok bool) {
 	}
 	f.Height = pen.y
 	f.Active, f.Closed, f.Past, f.Waiting = pen.active.String(), pen.closed.String(), pen.past.String(), pen.waiting.String()
-	f.Summary = fmt.Sprintf("The life of %s, oldest on top: written, closed, past retention, deleted and waiting for removal.",
-		count(int64(len(lives)), "segment"))
+	f.Summary = summary(lives, int64(left), w)
 	return f, true
+}
+
+// summary is what becomes of the segments within a window; to so many more nothing happens.
+func summary(lives []span, still int64, w Window) string {
+	var closed, deleted, gone int64
+	in := func(at calc.Millis) int64 {
+		if w.From <= at && at <= w.To {
+			return 1
+		}
+		return 0
+	}
+	for i := range lives {
+		closed += in(lives[i].closed)
+		deleted += in(lives[i].deleted)
+		gone += in(lives[i].ending)
+	}
+	return fmt.Sprintf("%s, oldest on top: %s closed in this time, %s deleted, and the files of %s removed.",
+		count(int64(len(lives))+still, "segment"), Number(closed), Number(deleted), Number(gone))
+}
+
+// moves reports whether something happens to the segment within a window.
+func (s *span) moves(w Window) bool {
+	return s.closed > w.From || s.past <= w.To || s.deleted <= w.To || s.ending <= w.To
 }
 
 // partStill parts the segments to which something happens within a window from those that only lie there: how many these
@@ -118,7 +142,7 @@ func partStill(lives []span, w Window) (moving []*span, first int, still int64) 
 	first = -1
 	for i := range lives {
 		l := &lives[i]
-		if l.closed > w.From || l.past <= w.To || l.deleted <= w.To || l.ending <= w.To {
+		if l.moves(w) {
 			moving = append(moving, l)
 			continue
 		}
@@ -227,10 +251,23 @@ func (f *Film) still(y float64, n int64) float64 {
 	return y + filmRow + 4
 }
 
-// livesIn are the lives of all segments that are on disk at some time in a window, played from its start.
-func livesIn(sim *calc.Simulation, w Window, yield func() bool) (all []span, ok bool) {
+// livesIn are the lives of the segments that are on disk at some time in a window, played from its start on a copy. Of many equal
+// ones those that only lie there are left out beyond the first so many, and counted.
+func livesIn(at *calc.Simulation, w Window, most int, yield func() bool) (all []span, left int, ok bool) {
+	for ; ; most *= 8 {
+		sim := at.Clone()
+		lives, gap, left := sim.LivesBut(most)
+		all, ok := livesOf(sim, lives, w, yield)
+		if !ok || left == 0 || !all[gap-1].moves(w) { // nor do the younger ones, then
+			return all, left, ok
+		}
+	}
+}
+
+// livesOf plays a window and notes what happens to the segments that are there at its start, and to those that come.
+func livesOf(sim *calc.Simulation, lives []calc.Life, w Window, yield func() bool) (all []span, ok bool) {
 	r := retention{config: sim.Config(), at: w.From, log: sim.Usage().Log}
-	for _, l := range sim.Lives() {
+	for _, l := range lives {
 		s := span{base: l.Base, bytes: l.Bytes, begin: min(l.First, w.From), closed: calc.Never, past: calc.Never, deleted: calc.Never,
 			ending: calc.Never, newest: l.Newest, active: l.Active}
 		switch {

@@ -150,10 +150,10 @@ func dump(a *calc.Answer, f Focus) string {
 	}
 	look := NewLook(a.Timeline)
 	m := MomentOf(look, w, a.Timeline.Peak().Allocated.At, false)
-	say("\n%s, total %s, %d files, %d segments hidden", plainSpaces(m.Clock), plainSpaces(m.Total), m.All, m.Hidden)
+	say("\n%s, total %s, %d files", plainSpaces(m.Clock), plainSpaces(m.Total), m.All)
 	for _, f := range m.Files {
-		if f.Gap {
-			say("  …")
+		if f.Gap > 0 {
+			say("  … %d segments", f.Gap)
 			continue
 		}
 		say("  %16s %s|%s %s", plainSpaces(f.Bytes), f.Zeros, f.Name, plainSpaces(f.Note))
@@ -215,7 +215,7 @@ func TestDrawingsAndDirectories(t *testing.T) {
 		at := w.At(rapid.Float64Range(0, 1).Draw(t, "at"))
 		look := NewLook(a.Timeline)
 		m := MomentOf(look, w, at, true)
-		if m.Hidden == 0 {
+		if !slices.ContainsFunc(m.Files, func(f File) bool { return f.Gap > 0 }) {
 			var sum int64
 			for _, f := range m.Files {
 				n, err := strconv.ParseInt(strings.ReplaceAll(f.Bytes, "\u202f", ""), 10, 64)
@@ -238,13 +238,36 @@ func TestDrawingsAndDirectories(t *testing.T) {
 	})
 }
 
+// However many segments there are, live ones or deleted ones whose files stay, few are listed, and each is counted.
+func TestDirectoriesAreShort(t *testing.T) {
+	for _, pairs := range [][]string{
+		{"segment.bytes", "1MiB", "horizon", "6h"},
+		{"segment.bytes", "1MiB", "horizon", "6h", "retention.ms", "0", "file.delete.delay.ms", "1d"},
+	} {
+		a := defaults(t, pairs...)
+		for all, most := range map[bool]int{false: 60, true: 7500} {
+			at := a.Timeline.Until()
+			m := MomentOf(NewLook(a.Timeline), Window{To: at}, at, all)
+			require.LessOrEqual(t, len(m.Files), most)
+			segments := int64(0)
+			for _, f := range m.Files {
+				if segments += f.Gap; strings.Contains(f.Name, ".log") {
+					segments++
+				}
+			}
+			require.Equal(t, m.Usage.OpenFiles, segments)
+		}
+	}
+}
+
 // Every segment's states follow each other, and add up to what the totals say at each instant.
 func TestFilmAgreesWithTheTotals(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a := random(t)
 		until := a.Timeline.Until()
 		w := Window{calc.Millis(rapid.Int64Range(0, int64(until)).Draw(t, "from")), until}
-		lives, ok := livesIn(a.Timeline.At(w.From), w, nil)
+		most := rapid.SampledFrom([]int{1, 10, firstLives}).Draw(t, "most")
+		lives, left, ok := livesIn(a.Timeline.At(w.From), w, most, nil)
 		if !ok {
 			return // too much happens
 		}
@@ -274,7 +297,7 @@ func TestFilmAgreesWithTheTotals(t *testing.T) {
 				there++
 			}
 		}
-		require.Equal(t, live, there, "at %d", at)
+		require.Equal(t, live, there+left, "at %d", at)
 		for e := range a.Timeline.Events(0, at) {
 			if e.Kind == calc.Replace {
 				return // files of one name replace each other
@@ -408,6 +431,8 @@ func TestClock(t *testing.T) {
 	assert.Equal(t, "592.7–593.9 GiB", numbers+" "+unit)
 	numbers, unit = SizeRange(0, 10)
 	assert.Equal(t, "0–10 B", numbers+" "+unit)
+	numbers, unit = SizeRange(3*calc.MiB+563*calc.KiB, 583*calc.MiB)
+	assert.Equal(t, "3.55–583 MiB", numbers+" "+unit, "far apart, and of one unit")
 }
 
 // Arrow keys go through values that the setting takes, up and down again.
@@ -445,7 +470,7 @@ func TestReadings(t *testing.T) {
 	for _, c := range []struct{ key, text, want string }{
 		{"retention.ms", "7d", "7 days · 604 800 000 ms"}, {"retention.ms", "168h", "7 days · 604 800 000 ms"}, {"retention.ms", "-1", "no limit"},
 		{"retention.ms", "unlimited", "no limit"}, {"retention.ms", "100", "100 ms"}, {"segment.bytes", "1GiB", "1 GiB · 1 073 741 824 B"},
-		{"segment.bytes", "100", "100 B"}, {"remote.log.manager.copy.max.bytes.per.second", "9223372036854775807", "no limit"}, {"produce", "1MiB/s", "1 MiB/s · 1 048 576 B/s"}, {"retention.ms", "soon", ""},
+		{"segment.bytes", "100", "100 B"}, {"remote.log.manager.copy.max.bytes.per.second", "9223372036854775807", "no limit"}, {"produce", "1MiB/s", "1 MiB/s · 1 048 576 B/s"}, {"produce", "1000B/s", "1000 B/s"}, {"retention.ms", "soon", ""},
 	} {
 		row, _, _ := calc.SettingOf(c.key)
 		assert.Equal(t, c.want, plainSpaces(Reading(&row, c.text)), "%s=%s", c.key, c.text)

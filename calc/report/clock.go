@@ -177,6 +177,10 @@ func SizeRange(low, high calc.Bytes) (numbers, unit string) {
 	}
 	if low > 0 && low < high/50 {
 		a, b := SizeText(low), inUnit(high, u, places)
+		if unitOf(low) == u {
+			a, _ = Size(low)
+			return a + "–" + b, sizes[u]
+		}
 		return a + space + "–" + space + b, sizes[u]
 	}
 	apart := float64(high-low) / float64(int64(1)<<(10*u))

@@ -9,13 +9,13 @@ func (w *Words) sayDisk(a *calc.Answer) {
 		return
 	}
 	w.say(" A disk of ")
+	*w = append(*w, Word{Text: SizeText(u.Size), Key: "disk"})
 	w.fullDisk(a)
 }
 
-// fullDisk goes on after: a disk of.
+// fullDisk goes on after the disk.
 func (w *Words) fullDisk(a *calc.Answer) {
 	u := a.Disk
-	w.say(SizeText(u.Size))
 	switch {
 	case u.Full.At != calc.Never:
 		w.say(" is ")
@@ -29,6 +29,14 @@ func (w *Words) fullDisk(a *calc.Answer) {
 		w.say(" has " + SizeText(u.Size-u.Most.Bytes) + " to spare")
 	}
 	w.say(".")
+}
+
+// FullDisk says of a scenario's disk that it gets full, and when; "" where it does not.
+func FullDisk(a *calc.Answer) string {
+	if a.Disk == nil || a.Disk.Full.At == calc.Never {
+		return ""
+	}
+	return "disk " + fullAfter(a.Disk)
 }
 
 func fullAfter(u *calc.DiskUse) string {
@@ -132,7 +140,7 @@ func WithTwice(in calc.Input, run func(calc.Scenario) (calc.Answer, bool)) (w Wo
 	if !ok || a.Disk == nil || a.Timeline.Err() != nil {
 		return nil
 	}
-	w.say("With twice the traffic a disk of ")
+	w.say("With twice the traffic the disk")
 	w.fullDisk(&a)
 	return w
 }

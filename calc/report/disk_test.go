@@ -113,7 +113,7 @@ func TestWithTwice(t *testing.T) {
 	var in calc.Input
 	require.NoError(t, in.Set("disk", "100GiB"))
 	says := plainSpaces(WithTwice(in, run).String())
-	assert.Regexp(t, `^With twice the traffic a disk of 100 GiB is full after 14 h.*, before anything is deleted\.$`, says)
+	assert.Regexp(t, `^With twice the traffic the disk is full after 14 h.*, before anything is deleted\.$`, says)
 
 	assert.Empty(t, WithTwice(calc.Input{}, run), "no disk")
 	assert.Empty(t, WithTwice(in, func(calc.Scenario) (calc.Answer, bool) { return calc.Answer{}, false }), "stopped")

@@ -224,6 +224,9 @@ func (f *finder) overshoot() {
 	case f.a.Disk != nil:
 		return // whether the volume is large enough is said of it
 	case all < 1<<60:
+		if n := f.a.Scenario.Partitions(); n > 1 {
+			says += " All " + count(n, "partition") + " on one disk need " + SizeText(all) + "."
+		}
 		fixes = append(fixes, Fix{"disk", roundUp(all / 5 * 6).Text()})
 	}
 	f.add(share > 20, "The disk needs more than retention.bytes", says, fixes...).because("retention.bytes", ruleDeletable)

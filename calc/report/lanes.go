@@ -785,11 +785,11 @@ func (w *Words) outage(t *calc.Timeline, e *calc.OutageEffect) {
 	switch {
 	case e.To == calc.Never:
 	case e.Back == calc.Never:
-		w.say("; it is not back to that within " + Span(t.Until()))
+		w.say("; it is not back to normal within " + Span(t.Until()))
 	default:
-		w.say(", and is back to that ")
+		w.say(", and is back to normal ")
 		w.figure(Span(e.Back - e.To))
-		w.say(" after the store is")
+		w.say(" after the store is up again")
 	}
 	w.say(".")
 }

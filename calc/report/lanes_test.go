@@ -110,7 +110,7 @@ func TestTieredSentence(t *testing.T) {
 	e := a.Timeline.OutageEffect(a.Scenario.Outages()[0])
 	says := TieredSentence(&a, &e).String()
 	assert.Contains(t, says, "down for 3\u00a0h")
-	assert.Contains(t, says, "times its most before, and is back to that")
+	assert.Contains(t, says, "times its most before, and is back to normal")
 	assert.Contains(t, TieredSentence(&a, nil).String(), "a record can be read for")
 	a = tieredAnswer(t, "steps", "30h remote-down")
 	e = a.Timeline.OutageEffect(a.Scenario.Outages()[0])

@@ -62,7 +62,10 @@ func LivesOf(f *calc.MetadataFinding) (l MetadataLives) {
 			end = max(end, at)
 		}
 	}
-	span := max(end-v.Started, calc.Second)
+	if end == v.Started { // neither ends within the play
+		end = max(f.Horizon, v.Started+calc.Second)
+	}
+	span := end - v.Started
 	w := Window{max(v.Started-span/50, 0), end + span/12}
 	l.Window, l.Times = w, timeTicks(w, 6)
 	bar := func(to *[]LifeBar, state LifeState, from, until calc.Millis, label string) {

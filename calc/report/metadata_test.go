@@ -98,3 +98,12 @@ func TestTrapsInWords(t *testing.T) {
 	assert.Contains(t, traps[0].Words.String(), "__remote_log_metadata: log.retention.bytes=1GiB.")
 	assert.False(t, traps[1].Warn, "MSK")
 }
+
+// A segment that stays beyond the play is drawn over all of it, not over the millisecond of its copy.
+func TestLivesWithoutAnEnd(t *testing.T) {
+	f := metadataFinding(t, "horizon", "1d")
+	l := LivesOf(&f)
+	require.True(t, l.OK)
+	assert.GreaterOrEqual(t, l.Window.To, calc.Day)
+	assert.Greater(t, l.Segment[0].Width, 90.0)
+}

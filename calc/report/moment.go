@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -10,15 +9,14 @@ import (
 
 // Moment is the log at an instant.
 type Moment struct {
-	At     calc.Millis
-	Clock  string
-	Usage  calc.Usage
-	Total  string // what ls calls the total: kibibytes in blocks
-	Files  []File
-	Hidden int64 // segments whose files are not in Files
-	All    int64 // files in the directory
-	Tools  []Tool
-	Next   []Upcoming
+	At    calc.Millis
+	Clock string
+	Usage calc.Usage
+	Total string // what ls calls the total: kibibytes in blocks
+	Files []File
+	All   int64 // files in the directory
+	Tools []Tool
+	Next  []Upcoming
 }
 
 // Cursor is an instant in a chart.
@@ -65,7 +63,7 @@ type File struct {
 	Name  string // the rest
 	State State
 	Note  string
-	Gap   bool // stands for the hidden ones
+	Gap   int64 // of how many segments the files are not listed here; 0: it is a file
 }
 
 // Tool is what a tool reports.
@@ -95,8 +93,12 @@ func MomentOf(l *Look, w Window, at calc.Millis, all bool) (m Moment) {
 	sim := l.At(at)
 	m.At, m.Usage = at, sim.Usage()
 	m.Clock = Clock(at, fineness(w))
-	d := sim.Directory()
-	m.directory(d, m.coming(sim.Clone(), l.t.Until(), len(d.Deleted)), all)
+	first, last := 1, 2
+	if all {
+		first, last = maxListed/2, maxListed/2
+	}
+	d := sim.DirectoryEnds(first, last)
+	m.directory(d, m.coming(sim.Clone(), l.t.Until(), len(d.Deleted)), first)
 	m.tools()
 	return m
 }
@@ -184,7 +186,7 @@ func (m *Moment) announce(e calc.Event, n int64, before, after calc.Usage) {
 		u.What = fmt.Sprintf("Check deletes %s, log −%s", count(n, "segment"), SizeText(max(before.Log-after.Log, 0)))
 	case calc.Remove:
 		u.State, u.Key = Deleted, "file.delete.delay.ms"
-		u.What = fmt.Sprintf("Files of %s removed, disk −%s", count(n, "deleted segment"), SizeText(max(before.AwaitingAllocated-after.AwaitingAllocated, 0)))
+		u.What = fmt.Sprintf("Files of %s removed, disk −%s", count(n, "deleted segment"), SizeText(removed(&before, &after)))
 	case calc.Reject:
 		u.What, u.Key = "Kafka refuses an append: "+string(e.Reason), ""
 	case calc.Stop:
@@ -218,6 +220,12 @@ func (m *Moment) announce(e calc.Event, n int64, before, after calc.Usage) {
 	m.Next = append(m.Next, u)
 }
 
+// removed is what the disk has back after a step that removed files. The same step may have deleted others, which wait from
+// then on, or with file.delete.delay.ms=0 these.
+func removed(before, after *calc.Usage) calc.Bytes {
+	return max(before.AwaitingAllocated-after.AwaitingAllocated, before.Allocated-after.Allocated, 0)
+}
+
 // keyOf is the setting that a reason names first, or "".
 func keyOf(r calc.Reason) string {
 	key, _, _ := strings.Cut(string(r), " ")
@@ -227,61 +235,41 @@ func keyOf(r calc.Reason) string {
 	return key
 }
 
-// directory lists the files in the order of ls. Of many live segments the oldest and the newest are listed.
-func (m *Moment) directory(d calc.Directory, removals map[calc.Offset]calc.Millis, all bool) {
+// directory lists the files in the order of ls, with a gap for those that the listing leaves out after the first so many segments.
+func (m *Moment) directory(d calc.Directory, removals map[calc.Offset]calc.Millis, first int) {
 	m.Total = Number(int64((m.Usage.Allocated + 1023) / 1024))
 	if d.Gone {
 		return
 	}
-	var live int64
-	for _, f := range d.Segments {
-		if f.Log >= 0 {
-			live++
+	for i, f := range d.Deleted {
+		if i == first {
+			m.gap(d.DeletedLeft, Deleted)
 		}
-		m.All += existing(f)
-	}
-	for _, f := range d.Deleted {
-		m.All += existing(f)
-	}
-	m.All += 2
-	first, last := int64(1), live-2
-	if all {
-		first, last = maxListed/2, live-maxListed/2
-	}
-	if last <= first {
-		first, last = live, live
-	}
-
-	rows := slices.Clone(d.Deleted)
-	for _, f := range rows {
 		note := ""
 		if at, ok := removals[f.Base]; ok {
 			note = "gone in" + space + Span(at-m.At)
 		}
 		m.list(f, ".deleted", Deleted, note)
 	}
-	var n int64
-	gap := -1
+	live := 0
 	for _, f := range d.Segments {
 		if f.Log >= 0 {
-			n++
+			live++
 		}
-		if n > first && n <= last {
-			if gap < 0 {
-				gap = len(m.Files)
-				m.Files = append(m.Files, File{Gap: true, State: Closed})
-			}
-			if f.Log >= 0 {
-				m.Hidden++
-			}
+	}
+	n := 0
+	for _, f := range d.Segments {
+		if f.Log < 0 {
+			m.list(f, "", Elsewise, "") // a snapshot alone
 			continue
 		}
-		switch {
-		case f.Log < 0:
-			m.list(f, "", Elsewise, "")
-		case n == live:
+		if n == first {
+			m.gap(d.Left, Closed)
+		}
+		switch n++; n {
+		case live:
 			m.list(f, "", Active, "active")
-		case n == 1:
+		case 1:
 			m.list(f, "", Closed, "closed, oldest")
 		default:
 			m.list(f, "", Closed, "closed")
@@ -289,18 +277,18 @@ func (m *Moment) directory(d calc.Directory, removals map[calc.Offset]calc.Milli
 	}
 	m.file(leaderEpochs, "", d.LeaderEpochCheckpoint, Elsewise, "")
 	m.file("partition.metadata", "", d.PartitionMetadata, Elsewise, "")
+	m.All += 2
+}
+
+// gap stands for files that are not listed.
+func (m *Moment) gap(left calc.Left, of State) {
+	if left.Segments > 0 {
+		m.Files = append(m.Files, File{Gap: left.Segments, State: of})
+		m.All += left.Files
+	}
 }
 
 const leaderEpochs = "leader-epoch-checkpoint"
-
-func existing(f calc.Files) (n int64) {
-	for _, b := range [...]calc.Bytes{f.Log, f.Index, f.TimeIndex, f.TxnIndex, f.Snapshot} {
-		if b >= 0 {
-			n++
-		}
-	}
-	return n
-}
 
 // list adds the files of a base offset, by name. The note stands beside the .log.
 func (m *Moment) list(f calc.Files, suffix string, s State, note string) {
@@ -317,6 +305,7 @@ func (m *Moment) list(f calc.Files, suffix string, s State, note string) {
 			said = note
 		}
 		m.file(base+file.ext+suffix, base, file.bytes, s, said)
+		m.All++
 	}
 }
 

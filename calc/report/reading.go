@@ -29,7 +29,7 @@ func Reading(s *calc.Setting, text string) string {
 		if r.Records() {
 			return r.String()
 		}
-		return r.String() + " · " + Number(r.PerSecond()) + space + "B/s"
+		return both(r.String(), Number(r.PerSecond())+space+"B/s")
 	case calc.KindVersion:
 		v, err := calc.ParseVersion(text)
 		if err != nil {

@@ -193,16 +193,21 @@ func diskReceipt(a *calc.Answer, at calc.Millis, u calc.Usage) (r Receipt) {
 	c := a.Scenario.Log()
 	last, ok := lastCheck(a, at)
 	since := u.Log - last.log
+	left, came, until, key, rule := "Left by the last check", "Came since that check", "; the next comes after", checkKey, ruleCheck
+	if b := a.Bound; b.OK && at-last.at > a.Scenario.Broker().RetentionCheckInterval {
+		// Later checks had nothing to delete.
+		left, came, until, key, rule = "Left by the last deletion", "Came since then", ", in which no whole segment could go:", b.Terms[1].Keys[0], ruleDeletable
+	}
 	switch {
 	case !ok || since < 0:
 		r.add("Live segments", "everything that came in "+Span(at), "produce", ruleAppend, int64(s.log))
 	case last.reason == calc.BySize && c.RetentionBytes >= 0 && last.log >= c.RetentionBytes:
 		r.add("Kept at all times", "", "retention.bytes", ruleBySize, int64(c.RetentionBytes))
 		r.add("Part of a segment above it", "only whole ones go:", "segment.bytes", ruleDeletable, int64(last.log-c.RetentionBytes))
-		r.add("Came since the check", Span(at-last.at)+" after the one at "+Clock(last.at, calc.Second)+"; the next comes after", checkKey, ruleCheck, int64(since))
+		r.add("Came since the check", Span(at-last.at)+" after the one at "+Clock(last.at, calc.Second)+until, key, rule, int64(since))
 	default:
-		r.add("Left by the last check", "at "+Clock(last.at, calc.Second)+"; whole segments, within", keyOf(last.reason), ruleOf(last.reason), int64(last.log))
-		r.add("Came since that check", "in "+Span(at-last.at)+"; the next comes after", checkKey, ruleCheck, int64(since))
+		r.add(left, "at "+Clock(last.at, calc.Second)+"; whole segments, within", keyOf(last.reason), ruleOf(last.reason), int64(last.log))
+		r.add(came, "in "+Span(at-last.at)+until, key, rule, int64(since))
 	}
 	if n := u.OpenFiles - u.Segments; s.wait > 0 {
 		r.add(count(n, "deleted segment"), "files stay for", "file.delete.delay.ms", ruleRemove, int64(s.wait))
@@ -327,16 +332,25 @@ func lastCheck(a *calc.Answer, at calc.Millis) (last check, ok bool) {
 	if first := t.Counts().FirstDeletion; first == calc.Never || first > at {
 		return last, false
 	}
-	// Most often it is near; else look further back.
-	for back := cycle(a); ; back *= 8 {
-		from := max(at-back, 0)
-		for e := range t.Events(from, at) {
-			if e.Kind == calc.Delete {
-				last, ok = check{at: e.At, reason: e.Reason}, true
-			}
+	// It is when the oldest segment became the one that it is. Most often that is near; else look further back.
+	oldest, low := t.At(at).Oldest(), at
+	var before *calc.Simulation // just after everything of low
+	for back := cycle(a); low > 0 && (before == nil || before.Oldest() == oldest); back *= 8 {
+		low = max(at-back, 0)
+		before = t.At(low)
+	}
+	for at > low+1 {
+		middle := low + (at-low)/2
+		sim := before.Clone()
+		if t.PlayOn(sim, low, middle, nil); sim.Oldest() == oldest {
+			at = middle
+		} else {
+			low, before = middle, sim
 		}
-		if ok || from == 0 {
-			break
+	}
+	for e := range t.Events(at, at) {
+		if e.Kind == calc.Delete {
+			last, ok = check{at: e.At, reason: e.Reason}, true
 		}
 	}
 	if !ok {

@@ -148,3 +148,14 @@ func TestAgeOfTheDefaults(t *testing.T) {
 	assert.LessOrEqual(t, r.Lines[2].Value, int64(5*calc.Minute))
 	assert.Equal(t, "https://github.com/apache/kafka/blob/4.3.1/core/src/main/scala/kafka/log/LogManager.scala", r.Lines[2].Rule.Source())
 }
+
+// Where later checks had nothing to delete, what grew since the last deletion is not put down to the time between two checks,
+// and it is said what decides.
+func TestSegmentThatIsKept(t *testing.T) {
+	a := defaults(t, "produce", "1B/s", "record.value", "10", "retention.ms", "1h")
+	r := ReceiptOf(&a, OfPeak)
+	require.GreaterOrEqual(t, len(r.Lines), 2)
+	assert.Equal(t, "Left by the last deletion", r.Lines[0].What)
+	assert.Equal(t, "segment.ms", r.Lines[1].Key)
+	assert.Equal(t, "time, by retention.ms, but most is one segment, by segment.ms", BindsOf(&a).By.String())
+}

@@ -165,7 +165,8 @@ func (p *pursuit) delete(sim *calc.Simulation) bool {
 				if p.dir = e.Kind == calc.DirGone; p.dir {
 					r.Freed = before.Allocated
 				} else {
-					r.Freed = max(before.AwaitingAllocated-near.Usage().AwaitingAllocated, 0)
+					after := near.Usage()
+					r.Freed = removed(&before, &after)
 				}
 			}
 		}

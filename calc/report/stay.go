@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -55,7 +56,14 @@ func StayOf(a *calc.Answer, look *Look, at calc.Millis, base, record calc.Offset
 		base = s.Fate.Base
 	}
 	sim := look.At(at).Clone()
-	lives := sim.Lives()
+	lives, gap, left := sim.LivesBut(asked + 1)
+	if l, there := sim.LifeOf(base); there && left > 0 && l.Base > lives[gap-1].Base {
+		if l.Base < lives[gap].Base {
+			lives = slices.Insert(lives, gap, l) // what comes before it is older, and keeps nothing
+		} else if !l.Active {
+			lives = sim.Lives()
+		}
+	}
 	if len(lives) == 0 && record < 0 && base < 0 {
 		return s, false
 	}

@@ -25,7 +25,6 @@ type options struct {
 }
 
 const (
-	title       = "Partsize: disk use of a Kafka partition"
 	description = "How many bytes an Apache Kafka partition puts on disk, when, and why."
 	ground      = "#fbfbf9" // --ground of web/style.css in light, for the frame of an installed page
 
@@ -106,6 +105,9 @@ func build(o options) (version string, err error) {
 func program(name string) ([]byte, error) {
 	module, err := os.ReadFile(name)
 	if err == nil {
+		module, _, err = dropUnused(module)
+	}
+	if err == nil {
 		module, err = packData(module)
 	}
 	if err != nil {
@@ -137,7 +139,7 @@ func generate(dir string, programs map[string][]byte) error {
 	app.Routes()
 	err := goapp.GenerateStaticWebsite(dir, &goapp.Handler{
 		Name:        "Partsize",
-		Title:       title,
+		Title:       app.Title("", ""),
 		Description: description,
 		Author:      "The Partsize authors",
 		Lang:        "en",
@@ -175,7 +177,7 @@ func generate(dir string, programs map[string][]byte) error {
 		return err
 	}
 	for view, label := range app.Pages() {
-		if err := rewrite(filepath.Join(dir, view+".html"), func(page []byte) ([]byte, error) { return fixView(page, view, label) }); err != nil {
+		if err := rewrite(filepath.Join(dir, view+".html"), func(page []byte) ([]byte, error) { return fixView(page, view, app.Title(view, label)) }); err != nil {
 			return err
 		}
 	}

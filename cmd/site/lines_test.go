@@ -17,13 +17,19 @@ import (
 func deepProgram(t *testing.T) (plain, packed []byte) {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "deep.wasm")
-	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", out, "./testdata/deep")
+	build := exec.Command("go", "build", "-ldflags=-w", "-o", out, "./testdata/deep")
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	said, err := build.CombinedOutput()
 	require.NoError(t, err, string(said))
 	plain, err = os.ReadFile(out)
 	require.NoError(t, err)
-	packed, err = packData(plain)
+	small, emptied, err := dropUnused(plain)
+	require.NoError(t, err)
+	for i, n := range emptied {
+		assert.NotZero(t, n, "Go has no %s any more: see unused.go", neverRun[i])
+	}
+	assert.Less(t, len(small), len(plain))
+	packed, err = packData(small)
 	require.NoError(t, err)
 	return plain, packed
 }

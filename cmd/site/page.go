@@ -39,13 +39,13 @@ func fixPage(rendered []byte) ([]byte, error) {
 }
 
 // fixView does the same for the page of another view, which says whose it is.
-func fixView(rendered []byte, view, label string) ([]byte, error) {
+func fixView(rendered []byte, view, title string) ([]byte, error) {
 	return fix(rendered, func(page, head *html.Node) {
 		setAttr(page, "data-of", view)
 		head.AppendChild(element(atom.Meta, "http-equiv", "Content-Security-Policy", "content", policy("'none'")))
 		for n := range head.Descendants() {
 			if n.Type == html.TextNode && n.Parent.DataAtom == atom.Title {
-				n.Data = label + ": Partsize"
+				n.Data = title
 			}
 		}
 	})
