@@ -15,7 +15,7 @@ import (
 // sentence is the answer as it is read: the words, and the numbers among them
 // that can be changed. The value after the key of a limit is for the hand only.
 const sentenceJS = `[...document.querySelector("#sentence").children]
-	.map((e) => (e.querySelector("input[data-key^=partitions],input[data-key^=replication]")?.value ?? "") + e.textContent).join("")`
+	.map((e) => (e.querySelector("input[data-key^=partitions],input[data-key^=replication],input[data-key=disk]:not([hidden])")?.value ?? "") + e.textContent).join("")`
 
 func (p *tab) sentence() string {
 	p.t.Helper()
@@ -221,7 +221,7 @@ func TestNumbersByTouch(t *testing.T) {
 func TestRunwayAtTwiceTheTraffic(t *testing.T) {
 	p := open(t, serve(t, "/x/").url+"#v=1&disk=100GiB")
 	p.ready()
-	p.waitFor(`document.querySelector("#notices").textContent.includes("With twice the traffic a disk of 100\u00a0GiB is full after 14\u00a0h")`)
+	p.waitFor(`document.querySelector("#notices").textContent.includes("With twice the traffic the disk is full after 14\u00a0h")`)
 	p.fill("disk", "unlimited")
 	p.waitFor(`!document.querySelector("#notices").textContent.includes("twice")`)
 }

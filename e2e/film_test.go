@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"testing"
 
@@ -39,6 +40,10 @@ func TestFilmIsTouched(t *testing.T) {
 	onDrawings[bool](p, `at(.5, 300, "pointerdown"); at(.5, 300, "pointerup"); return true;`)
 	p.waitFor(`document.querySelectorAll(".film .brush").length === 1`)
 	asked := p.value("#which")
+	// What is said of it stands below the drawing, and leads to the rest.
+	p.waitFor(`document.querySelector("#asked span")?.textContent === document.querySelector("#stay-says").textContent`)
+	p.click("#asked button")
+	p.waitFor(`document.activeElement.id === "h-why"`)
 	onDrawings[bool](p, `at(.05, 272, "pointerdown"); at(.05, 272, "pointerup"); return true;`)
 	p.waitFor(`document.querySelector("#which").value !== ` + quote(asked))
 	p.waitFor(`document.querySelectorAll(".film .brush").length === 1`)
@@ -122,36 +127,36 @@ func (p *tab) threadTime() func() float64 {
 	}
 }
 
-// From ten years to a second in steps, each without a stall. What a step takes is counted in processor time of the page's
-// thread, which another process cannot make longer.
+// From ten years to a second in steps, each without a stall: half of them take 50 ms at most. What a step takes is counted in
+// processor time of the page's thread, by how much slower the processor is, with the slices of 12 ms in which details follow.
 func TestZoomFromTenYearsToASecond(t *testing.T) {
-	p := open(t, serve(t, "/x/").url+"#v=1&produce=1MiB/s&horizon=3650d")
-	p.ready()
-	p.waitFor(`document.querySelector("#notices").textContent === ""`)
-	eval[bool](p, `document.querySelector("[data-focus=\"2\"]").click(), true`)
-	p.waitFor(`document.querySelector("#at").max > 3e11`)
-	busy := p.threadTime()
-	var all []float64
-	steps := 0
-	for ; steps < 80; steps++ {
-		before := busy()
-		span := onDrawings[float64](p, `
-			wheel(.37, 100, {deltaY: -120, ctrlKey: true});
-			await frame(); await frame(); await frame();
-			const [from, to] = span();
-			return to - from;`)
-		took := busy() - before
-		all = append(all, took)
-		t.Logf("%12.0f ms shown: %.1f ms", span, took)
-		if span <= 1000 {
-			break
+	s := serve(t, "/x/")
+	var worst float64
+	median := least(4, blocks, func() float64 {
+		p := open(t, s.url+"#v=1&produce=1MiB/s&horizon=3650d")
+		p.ready()
+		p.waitFor(`document.querySelector("#notices").textContent === ""`)
+		eval[bool](p, `document.querySelector("[data-focus=\"2\"]").click(), true`)
+		p.waitFor(`document.querySelector("#at").max > 3e11`)
+		busy := p.threadTime()
+		var all []float64
+		for span := math.Inf(1); span > 1000; {
+			require.Less(t, len(all), 80, "a second is never reached")
+			before := busy()
+			span = onDrawings[float64](p, `
+				wheel(.37, 100, {deltaY: -120, ctrlKey: true});
+				await frame(); await frame(); await frame();
+				const [from, to] = span();
+				return to - from;`)
+			all = append(all, busy()-before)
 		}
-	}
-	assert.Less(t, steps, 80, "a second is never reached")
-	slices.Sort(all)
-	t.Logf("%d steps: median %.1f ms, worst %.1f ms of the page's thread", steps, all[len(all)/2], all[len(all)-1])
-	// What takes longer than a few milliseconds is done in slices of 12 ms, which are in these sums, so that the worst holds
-	// nothing up.
-	assert.Less(t, all[len(all)/2], 50.0, "median")
-	assert.Less(t, all[len(all)-1], 600.0, "worst, slices and all")
+		haste := p.slowness(busy)
+		slices.Sort(all)
+		median := all[len(all)/2]
+		worst = all[len(all)-1] / haste
+		t.Logf("%d steps: median %.1f ms, worst %.1f ms of the page's thread, with a processor %.1f times slower", len(all), median, all[len(all)-1], haste)
+		return median / haste
+	})
+	assert.LessOrEqual(t, median, blocks*shared, "median")
+	assert.Less(t, worst, 600.0, "worst, slices and all")
 }

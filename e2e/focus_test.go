@@ -38,6 +38,11 @@ func TestFocusStaysWithTheKeyboard(t *testing.T) {
 	p.press(kb.Enter)
 	has("sensitive-open")
 
+	p.enter("#change-ms", "10min")
+	on(`#change .row .bare`)
+	p.press(kb.Enter)
+	has("change-ms")
+
 	on(`.settings .cap [data-act="reset"]`)
 	p.press(kb.Enter)
 	has("presets")
@@ -74,4 +79,27 @@ func TestFiguresHaveNames(t *testing.T) {
 		assert.Contains(t, names[i], ", ", names[i])
 		assert.Contains(t, names[i], what)
 	}
+}
+
+// So it is in the other views: what a press works out anew may take its button with it.
+func TestFocusStaysInOtherViews(t *testing.T) {
+	s := serve(t, "/x/")
+	p := open(t, s.url+"#v=1&view=service&retention.bytes=50GiB&disk=1GiB")
+	p.ready()
+	press := func(css, then string) {
+		t.Helper()
+		p.waitFor(`document.querySelector(` + quote(css) + `)`)
+		eval[bool](p, `document.querySelector(`+quote(css)+`).focus(), true`)
+		p.press(kb.Enter)
+		p.waitFor(`document.activeElement.id === ` + quote(then))
+		time.Sleep(300 * time.Millisecond) // in which it would go
+		assert.Equal(t, then, eval[string](p, `document.activeElement.id`), css)
+	}
+	press(`#services [data-act="set"]`, "h-services")
+	press(`#services tr:nth-child(3) [data-act="pick"]`, "service")
+
+	p.goTo(s.url + "?again#v=1&view=cluster&c-brokers=5&c-if=lose,10,2")
+	p.clusterDone()
+	press(`[data-act="remove"][data-key="c-if"]`, "cluster-add-c-if")
+	press(`[data-act="example"]`, "c-brokers")
 }

@@ -57,6 +57,13 @@ func run(m *testing.M) int {
 		return fail(err)
 	}
 
+	url, end, err := startSite(dist, "/x/")
+	if err != nil {
+		return fail(err)
+	}
+	defer end()
+	everybodys = url
+
 	path, err := browserPath()
 	if err != nil {
 		return fail(err)

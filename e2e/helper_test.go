@@ -11,8 +11,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// tenYears is a scenario that takes a browser seconds: 4.7 million segments, by a rate that changes every six hours.
-const tenYears = "#v=1&produce=4MiB/s&produce.daily=50,100,150,100&segment.bytes=256MiB&horizon=3650d"
+// Scenarios that take a browser seconds, by a rate that changes every six hours: 1.3 and 4.7 million segments.
+const (
+	curved        = "#v=1&produce=4MiB/s&produce.daily=50,100,150,100&segment.bytes=256MiB"
+	aThousandDays = curved + "&horizon=1000d"
+	tenYears      = curved + "&horizon=3650d"
+)
 
 // before runs in every page of the tab, before its own scripts.
 func (p *tab) before(script string) *tab {
@@ -75,7 +79,7 @@ func TestLongScenarioHasAWorker(t *testing.T) {
 	}
 	slices.Sort(letters)
 	t.Logf("processor time of a letter while it is played: median %.1f ms, worst %.1f ms", letters[len(letters)/2], letters[len(letters)-1])
-	assert.LessOrEqual(t, letters[len(letters)/2], 50.0)
+	assert.LessOrEqual(t, letters[len(letters)/2]/p.slowness(busy), blocks*shared)
 	assert.True(t, eval[bool](p, simulating), "it takes longer than this test typed")
 	assert.Equal(t, short, p.text("#peak"), "the last answer stays")
 
@@ -99,14 +103,14 @@ func TestLongScenarioHasAWorker(t *testing.T) {
 
 	// Offline too.
 	s.offline()
-	p.goTo(s.url + "?" + tenYears)
+	p.goTo(s.url + "?" + aThousandDays)
 	p.waitFor(`workers === 1`)
 	p.drawn()
 }
 
 // What the worker made is what the page makes itself where there can be no worker: the sentence, the tables, the moment.
 func TestLongScenarioWithoutAWorker(t *testing.T) {
-	const scenario = "#v=1&produce=4MiB/s&produce.daily=50,100,150,100&segment.bytes=256MiB&horizon=1000d&disk=30TiB"
+	const scenario = aThousandDays + "&disk=30TiB"
 	s := serve(t, "/x/")
 	says := func(script string, workers int) string {
 		p := open(t, "").before(script)
@@ -133,9 +137,24 @@ func TestLongScenarioInAFrame(t *testing.T) {
 	for name, attributes := range map[string]string{"cross-origin": "", "sandboxed": `sandbox="allow-scripts"`} {
 		t.Run(name, func(t *testing.T) {
 			s := serve(t, "/x/")
-			_, f := embedded(t, s, tenYears+"&view=answer,form", attributes)
+			_, f := embedded(t, s, aThousandDays+"&view=answer,form", attributes)
 			f.waitFor(`!` + simulating + ` && document.querySelector("#peak").textContent.includes("TiB")`)
 			assert.NotEmpty(t, requests(s.take(), "web/worker.js"))
 		})
 	}
+}
+
+// What comes in one frame is taken when it is drawn, and played then, too.
+func TestLongScenarioTypedInOneFrame(t *testing.T) {
+	p := open(t, serve(t, "/x/").url+curved+"&horizon=1d")
+	p.ready()
+	eval[any](p, `(() => {
+		const field = document.querySelector("#f-horizon");
+		for (const value of ["10d", "100d", "1000d"]) {
+			field.value = value;
+			field.dispatchEvent(new Event("input", {bubbles: true}));
+		}
+	})()`)
+	p.waitFor(simulating)
+	p.drawn()
 }

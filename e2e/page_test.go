@@ -67,6 +67,25 @@ func TestBadLinks(t *testing.T) {
 	}
 }
 
+// A link that a page or a mail escaped once more is read as it was, with the view that it names, at the start and later.
+func TestLinksEscapedTwice(t *testing.T) {
+	s := serve(t, "/x/")
+	for _, link := range []string{"v=1&amp;view=tiered&amp;retention.ms=1d&amp;steps=5d%20restart%201h", "v%3D1%26view%3Dtiered%26retention.ms%3D1d%26steps%3D5d%2520restart%25201h"} {
+		p := open(t, s.url+"#"+link)
+		p.waitFor(`!!document.querySelector("#not-tiered") && document.querySelector("#f-retention-ms").value === "1d"`)
+		assert.Equal(t, "#v=1&view=tiered&retention.ms=1d&steps=5d%20restart%201h", eval[string](p, `location.hash`))
+
+		p = open(t, s.url)
+		p.ready()
+		eval[bool](p, `location.hash = `+quote(strings.NewReplacer("&amp;view=tiered", "", "%26view%3Dtiered", "").Replace(link))+`, true`)
+		p.waitFor(`document.querySelector("#f-retention-ms").value === "1d"`)
+
+		p = open(t, s.url+"embed/#"+strings.ReplaceAll(link, "tiered", "form"))
+		p.waitFor(`!!document.querySelector("#f-retention-ms") && !document.querySelector("#sentence")`)
+		assert.Equal(t, "1d", p.value("#f-retention-ms"))
+	}
+}
+
 // garbage is what ends up in fields, from the issue's list of bad input.
 var garbage = []string{
 	"", "-1", "-2", "-5", "9223372036854775807", "9223372036854775808", "99999999999999999999999999", "1.5", "0.0001", "1e9", "1,000,000",
@@ -137,6 +156,13 @@ func TestPasteFillsTheForm(t *testing.T) {
 
 	p.pasteText("Dynamic configs for topic orders are:\n  retention.ms=3600000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=3600000}\n")
 	p.waitFor(`document.querySelector("#f-retention-ms").value.match(/^(3600000|1h)$/)`)
+	p.pasteText("Topic:a PartitionCount:1 ReplicationFactor:1 Configs:retention.ms=60000\nTopic:b PartitionCount:1 ReplicationFactor:1 Configs:retention.ms=120000\n")
+	p.waitFor(`document.querySelector("#paste-topic")?.value === "a" && document.querySelector("#f-retention-ms").value === "60000"`)
+	eval[bool](p, `(() => { const f = document.querySelector("#paste-topic"); f.value = "b"; return f.dispatchEvent(new Event("input", {bubbles: true})); })()`)
+	p.waitFor(`document.querySelector("#f-retention-ms").value === "120000" && document.querySelector("#paste-topic").value === "b"`)
+
+	eval[bool](p, `(() => { const f = document.querySelector("#paste-text"); f.value = "c"; return f.dispatchEvent(new Event("input", {bubbles: true})); })()`)
+	p.waitFor(`!document.querySelector("#paste-topic")`) // the topics of a text that is gone
 
 	p.pasteText("time,bytes/s\n0,1000000\n3600,2000000\n7200,500000\n")
 	p.waitFor(`document.querySelector("#paste-read")?.textContent.includes("3 rows")`)

@@ -57,7 +57,7 @@ func TestTextThatIsTakenBackLeavesItsField(t *testing.T) {
 			presets.dispatchEvent(new Event("input", {bubbles: true}));
 			return true;
 		})()`)
-		p.waitFor(`document.querySelector("#f-retention-bytes").value === "50GiB" && document.querySelector("#presets").value === ""`)
+		p.waitFor(`document.querySelector("#f-retention-bytes").value === "50GiB" && document.querySelector("#presets").selectedIndex === 0`)
 		p.fill("retention.bytes", "1GiB")
 		p.waitFor(`location.hash.includes("retention.bytes=1GiB")`)
 	}

@@ -54,6 +54,7 @@ func TestPresets(t *testing.T) {
 	}
 	p.take("Many tiny partitions")
 	assert.Contains(t, p.sentence(), "5000 partitions × 3 replicas")
+	assert.Equal(t, "Presets…", eval[string](p, `document.querySelector("#presets").selectedOptions[0]?.text ?? "nothing"`))
 }
 
 // A link to a scenario that takes long to think about opens as others do.

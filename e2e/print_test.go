@@ -55,6 +55,7 @@ func TestPrintedReport(t *testing.T) {
 			seen := `(css) => [...document.querySelectorAll(css)].filter((e) => e.checkVisibility({contentVisibilityAuto: true}))`
 			assert.Empty(t, eval[[]string](p, `(`+seen+`)("button:not(.fig,.bare), select, input[type=range], .pinned, dialog").map((e) => e.outerHTML.slice(0, 80))`))
 			assert.Equal(t, 1, eval[int](p, `(`+seen+`)("#receipt tfoot").length`), "the receipt is open")
+			assert.Len(t, eval[[]string](p, `(`+seen+`)("#sentence .num").map((n) => n.value)`), eval[int](p, `document.querySelectorAll("#sentence .num:not([hidden])").length`), "the sentence has its numbers")
 			assert.Equal(t, "light", eval[string](p, `getComputedStyle(document.documentElement).colorScheme`))
 			assert.NotZero(t, eval[int](p, `(`+seen+`)("figure .plot path.l-total").length`), "the chart")
 			assert.Equal(t, eval[string](p, `location.href`), p.text("#printed-link"))

@@ -35,7 +35,7 @@ func TestOtherViewsBringTheirProgram(t *testing.T) {
 
 	eval[any](p, `window.same = true, history.back()`)
 	p.waitFor(`document.querySelector("nav.views a[aria-current]").textContent === "Partition"`)
-	assert.Contains(t, p.value("#f-retention-ms"), "3")
+	p.waitFor(`document.querySelector("#f-retention-ms")?.value === "3d"`)
 	p.click(`nav.views a[href*="view=tiered"]`)
 	p.waitFor(`document.querySelector('nav.views a[href*="view=tiered"][aria-current]')`)
 	assert.True(t, eval[bool](p, `window.same === true`), "the program with all views stays")
@@ -117,4 +117,21 @@ func TestUndoGoesOverToTheOtherProgram(t *testing.T) {
 	p.reload()
 	p.ready()
 	assert.True(t, eval[bool](p, `document.querySelector("#undo").disabled`), "handed on once")
+}
+
+// The way back from another view leads to what was typed last, however soon the view was changed.
+func TestBackToWhatWasTyped(t *testing.T) {
+	p := open(t, serve(t, "/x/").url)
+	p.ready()
+	eval[any](p, `(() => {
+		const field = document.querySelector("#f-retention-ms");
+		field.value = "5d";
+		field.dispatchEvent(new Event("input", {bubbles: true}));
+		document.querySelector("nav.views a:nth-child(2)").click();
+		return null;
+	})()`)
+	p.waitFor(`location.hash.includes("view=tiered") && !!document.querySelector("main")`)
+	p.ready()
+	eval[any](p, `history.back(), null`)
+	p.waitFor(`!location.hash.includes("view=tiered") && document.querySelector("#f-retention-ms")?.value === "5d"`)
 }

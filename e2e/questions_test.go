@@ -75,7 +75,7 @@ func TestQuestions(t *testing.T) {
 		}},
 		{5, "a volume of 1 Gi with retention of 1 GiB", "produce=1MiB/s&retention.bytes=1GiB&horizon=1d&disk=1GiB", func(t *testing.T, p *tab) {
 			// 1 GiB comes in 1024 s, indexes in half a percent of them; nothing goes before there are two.
-			assert.Contains(t, p.sentence(), "A disk of 1 GiB is full after 17 min, before anything is deleted.")
+			assert.Contains(t, p.sentence(), "A disk of 1GiB is full after 17 min, before anything is deleted.")
 			p.finding("The disk is full before anything is deleted")
 			assert.Equal(t, []string{"1.000", "1.000"}, p.receipt("bound").lines[:2], "a segment on top")
 			assert.Contains(t, p.finding("The disk needs more than retention.bytes"), "A volume of 1 GiB would fill up")

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -17,8 +18,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// site is the static site on a port of its own: cmd/site serves it, and in
-// front of that is a door that a test can close, hold, and count at.
+// site is the static site, which cmd/site serves, behind a door on a port of
+// its own that a test can close, hold, and count at.
 type site struct {
 	t      *testing.T
 	url    string // where the page is, through the door
@@ -40,31 +41,57 @@ type request struct {
 	by     string // Sec-Fetch-Dest: document, script, …; serviceworker's own are "empty"
 }
 
-// serve serves a copy of the site under prefix, "/x/".
+// everybodys is where one process serves the site to all tests that only read
+// it, under /x/: each process takes seconds to compress the files.
+var everybodys string
+
+// serve serves the site under prefix.
 func serve(t *testing.T, prefix string) *site {
 	t.Helper()
-	return serveDir(t, dist, prefix)
+	if prefix != "/x/" {
+		return serveDir(t, dist, prefix)
+	}
+	return atDoor(t, &site{t: t, dir: dist, direct: everybodys}, prefix)
 }
 
-// serveDir serves a copy of another version of the site.
+// serveDir serves a copy of a version of the site, which the test may change.
 func serveDir(t *testing.T, from, prefix string) *site {
 	t.Helper()
-	s := &site{t: t, dir: filepath.Join(t.TempDir(), "dist"), held: map[string]chan struct{}{}}
-	require.NoError(t, os.CopyFS(s.dir, os.DirFS(from)))
+	dir := filepath.Join(t.TempDir(), "dist")
+	require.NoError(t, os.CopyFS(dir, os.DirFS(from)))
+	direct, end, err := startSite(dir, prefix)
+	require.NoError(t, err)
+	t.Cleanup(end)
+	return atDoor(t, &site{t: t, dir: dir, direct: direct}, prefix)
+}
 
+var serving = regexp.MustCompile(`serving (http://\S+)\n`)
+
+// startSite lets cmd/site serve a directory until end.
+func startSite(dir, prefix string) (url string, end func(), err error) {
 	var out syncBuffer
-	process := exec.Command(tool, "-out", s.dir, "-serve", "127.0.0.1:0", "-prefix", prefix)
+	process := exec.Command(tool, "-out", dir, "-serve", "127.0.0.1:0", "-prefix", prefix)
 	process.Stdout, process.Stderr = &out, &out
-	require.NoError(t, process.Start())
-	t.Cleanup(func() {
+	if err := process.Start(); err != nil {
+		return "", nil, err
+	}
+	end = func() {
 		process.Process.Kill()
 		process.Wait()
-	})
-	said := regexp.MustCompile(`serving (http://\S+)\n`)
-	require.Eventually(t, func() bool { return said.MatchString(out.String()) }, 20*time.Second, 10*time.Millisecond,
-		"cmd/site does not serve: %s", &out)
-	s.direct = said.FindStringSubmatch(out.String())[1]
+	}
+	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
+		if said := serving.FindStringSubmatch(out.String()); said != nil {
+			return said[1], end, nil
+		}
+	}
+	end()
+	return "", nil, fmt.Errorf("cmd/site does not serve: %s", &out)
+}
 
+// atDoor puts the door in front of a site.
+func atDoor(t *testing.T, s *site, prefix string) *site {
+	t.Helper()
+	s.held = map[string]chan struct{}{}
 	behind, err := url.Parse(s.direct)
 	require.NoError(t, err)
 	pass := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: "127.0.0.1:" + behind.Port()})
@@ -161,6 +188,7 @@ func (s *site) take() []request {
 // deploy puts another version into the place of this one.
 func (s *site) deploy(from string) {
 	s.t.Helper()
+	require.NotEqual(s.t, dist, s.dir, "all tests have this one")
 	require.NoError(s.t, os.RemoveAll(s.dir))
 	require.NoError(s.t, os.CopyFS(s.dir, os.DirFS(from)))
 }

@@ -223,13 +223,14 @@ func eval[T any](p *tab, js string) T {
 func (p *tab) frame(part string) *tab {
 	p.t.Helper()
 	var found *target.Info
+	profile := chromedp.FromContext(p.ctx).BrowserContextID // another tab of the test may have one like it
 	require.Eventually(p.t, func() bool {
 		infos, err := chromedp.Targets(p.ctx)
 		if err != nil {
 			return false
 		}
 		for _, info := range infos {
-			if info.Type == "iframe" && strings.Contains(info.URL, part) {
+			if info.Type == "iframe" && info.BrowserContextID == profile && strings.Contains(info.URL, part) {
 				found = info
 			}
 		}

@@ -203,8 +203,8 @@ func TestTieredAccessibility(t *testing.T) {
 // wants the check under 3 s, without a task that holds up input for 50 ms.
 // What counts is the processor time of the page's thread, all that it does
 // from the change of the address on, and that of its longest task, which
-// another process cannot make longer but for what they share; half as much
-// again is allowed for that. See docs/performance.md.
+// another process cannot make longer but for what they share. See
+// docs/performance.md.
 func TestYearOfTwentyTopics(t *testing.T) {
 	var topics []string
 	for i := 1; i < 20; i++ {
@@ -212,32 +212,36 @@ func TestYearOfTwentyTopics(t *testing.T) {
 	}
 	p := open(t, serve(t, "/x/").url+"#v=1&view=tiered")
 	p.ready()
-	tasks := p.tracePage()
 	busy := p.threadTime()
-	before := busy()
-	took := eval[float64](p, `(async () => {
-		const wait = (is) => new Promise((done) => { const look = () => is() ? done(performance.now()) : setTimeout(look, 5); look(); });
-		location.hash = "v=1&view=tiered&remote.storage.enable=true&produce=100KiB/s&retention.ms=3d&local.retention.ms=6h&horizon=365d&partitions=50" +
-			"&rlmm.config.remote.log.metadata.topic.retention.ms=30d&tiered.topics=`+strings.Join(topics, ";")+`";
-		const begun = await wait(() => document.querySelector("#checking"));
-		const ended = await wait(() => !document.querySelector("#checking") && document.querySelector("#risks"));
-		return ended - begun;
-	})()`)
-	spent := busy() - before
-	var longest pageTask
-	above := 0
-	for _, task := range tasks() {
-		if task.processor > longest.processor {
-			longest = task
+	days := 365
+	over := least(3, 1, func() float64 {
+		tasks, before := p.tracePage(), busy()
+		took := eval[float64](p, fmt.Sprintf(`(async () => {
+			const wait = (is) => new Promise((done) => { const look = () => is() ? done(performance.now()) : setTimeout(look, 5); look(); });
+			location.hash = "v=1&view=tiered&remote.storage.enable=true&produce=100KiB/s&retention.ms=3d&local.retention.ms=6h&horizon=%dd&partitions=50" +
+				"&rlmm.config.remote.log.metadata.topic.retention.ms=30d&tiered.topics=%s";
+			const begun = await wait(() => document.querySelector("#checking"));
+			const ended = await wait(() => !document.querySelector("#checking") && document.querySelector("#risks"));
+			return ended - begun;
+		})()`, days, strings.Join(topics, ";")))
+		days++
+		spent := busy() - before
+		var longest pageTask
+		above := 0
+		for _, task := range tasks() {
+			if task.processor > longest.processor {
+				longest = task
+			}
+			if task.processor > blocks {
+				above++
+			}
 		}
-		if task.processor > 50 {
-			above++
-		}
-	}
-	t.Logf("checked in %.0f ms, %.0f ms of the page's thread; the longest task took %.1f ms of it (%.0f ms by the clock), %d took more than 50",
-		took, spent, longest.processor, longest.clock, above)
+		assert.Positive(t, longest.processor)
+		haste := p.slowness(busy)
+		t.Logf("checked in %.0f ms, %.0f ms of the page's thread; the longest task took %.1f ms of it (%.0f ms by the clock), %d took more than 50; with a processor %.1f times slower",
+			took, spent, longest.processor, longest.clock, above, haste)
+		return max(longest.processor/blocks, spent/3_000) / haste
+	})
 	assert.Contains(t, p.text("#topics-many"), "20")
-	assert.Less(t, spent, 4_500.0)
-	assert.Positive(t, longest.processor)
-	assert.Less(t, longest.processor, 75.0, "no task holds input up")
+	assert.LessOrEqual(t, over, shared, "the check, or its longest task, against its budget")
 }

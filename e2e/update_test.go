@@ -28,7 +28,7 @@ const isBlue = `getComputedStyle(document.documentElement).outlineColor === "rgb
 // that, and comes when the reader says so.
 func TestUpdate(t *testing.T) {
 	two := blue(t)
-	s := serve(t, "/x/")
+	s := serveDir(t, dist, "/x/")
 	p := open(t, s.url)
 	p.ready()
 	p.installed()
@@ -63,7 +63,7 @@ func TestUpdate(t *testing.T) {
 // yet, gets the new version whole: no file of the old one is kept in it.
 func TestOldFilesInTheHTTPCacheDoNotMix(t *testing.T) {
 	two := blue(t)
-	s := serve(t, "/x/")
+	s := serveDir(t, dist, "/x/")
 	s.hold("app-worker.js") // the first visit ends before it
 	p := open(t, s.url)
 	p.ready()
@@ -84,7 +84,7 @@ func TestOldFilesInTheHTTPCacheDoNotMix(t *testing.T) {
 // A host that changes files, or a deployment that is half done, gets no
 // service worker at all; the page works as before.
 func TestFilesOfNoVersionAreNotKept(t *testing.T) {
-	s := serve(t, "/x/")
+	s := serveDir(t, dist, "/x/")
 	css, err := os.ReadFile(filepath.Join(s.dir, "web", "style.css"))
 	require.NoError(t, err)
 	css = bytes.Replace(css, []byte("--ground"), []byte("--grOund"), 1)
