@@ -39,25 +39,25 @@ type details struct {
 	thought  *thought
 }
 
-// drop lets all be made again. While the reader types, the details stay until there is time for them.
+// drop lets all be made again. While the reader types, the details whose turn is still to come stay until then.
 func (s *state) drop() {
 	v := &s.views
 	*v = views{fields: v.fields, nums: v.nums, sections: v.sections, details: v.details}
 	s.chart = nil // a service may have drawn on it
-	if !s.hasty {
-		v.details = details{}
+	for detail, follow := range followers {
+		if s.followed(detail) {
+			follow(s, &v.details)
+		}
 	}
 }
 
 // dropMoment lets what belongs to the moment be made again.
 func (s *state) dropMoment() {
 	s.views.cursor = nil
-	if s.hasty {
-		s.detailed = 0 // those that followed already are behind again
-		return
+	if s.followed(instantDetail) {
+		s.views.details.instant = nil
 	}
-	s.views.details.instant = nil
-	if !s.moving {
+	if s.followed(thoughtDetail) && !s.moving {
 		s.views.details.thought = nil
 	}
 }
@@ -65,8 +65,11 @@ func (s *state) dropMoment() {
 // dropWindow lets what belongs to the window be made again, and to the moment in it.
 func (s *state) dropWindow() {
 	s.chart, s.views.chart, s.reel, s.rough = nil, nil, nil, false
-	if !s.hasty {
-		s.views.details.table, s.views.details.film = nil, nil
+	if s.followed(filmDetail) {
+		s.views.details.film = nil
+	}
+	if s.followed(tableDetail) {
+		s.views.details.table = nil
 	}
 	s.dropMoment()
 }
@@ -108,16 +111,29 @@ func (s *state) hold() {
 	}
 }
 
-// followers are the details in the order in which they follow a change: each is made and drawn by itself, so that none of it
-// holds up what the reader does meanwhile.
+// The details in the order in which they follow a change: each is made and drawn by itself, so that none of it holds up what the
+// reader does meanwhile.
+const (
+	receiptsDetail = iota
+	filmDetail
+	findingsDetail
+	instantDetail
+	thoughtDetail
+	tableDetail
+)
+
+// followers let each of them be made again.
 var followers = [...]func(s *state, d *details){
-	func(_ *state, d *details) { d.receipts = nil },
-	func(s *state, d *details) { d.film, s.views.cursor = nil, nil },  // the cursor is as high as both drawings
-	func(s *state, d *details) { d.findings, s.views.pin = nil, nil }, // the bar at the top has their number
-	func(_ *state, d *details) { d.instant, d.service = nil, nil },
-	func(_ *state, d *details) { d.thought = nil },
-	func(_ *state, d *details) { d.table = nil },
+	receiptsDetail: func(_ *state, d *details) { d.receipts = nil },
+	filmDetail:     func(s *state, d *details) { d.film, s.views.cursor = nil, nil },  // the cursor is as high as both drawings
+	findingsDetail: func(s *state, d *details) { d.findings, s.views.pin = nil, nil }, // the bar at the top has their number
+	instantDetail:  func(_ *state, d *details) { d.instant, d.service = nil, nil },
+	thoughtDetail:  func(_ *state, d *details) { d.thought = nil },
+	tableDetail:    func(_ *state, d *details) { d.table = nil },
 }
+
+// followed reports whether a detail has had its turn. It gets no other: whatever changes it from then on must drop it.
+func (s *state) followed(detail int) bool { return !s.hasty || detail < s.detailed }
 
 // detail lets the next of the details follow, and reports whether there are more.
 func (s *state) detail() (more bool) {
