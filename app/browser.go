@@ -151,10 +151,10 @@ func selectText(id string) {
 	}
 }
 
-// setValue makes a field hold a text, if it does not.
+// setValue makes a field hold a text, unless the reader is typing in it.
 func setValue(id, to string) {
-	if e, ok := element(id); ok && e.Get("value").String() != to {
-		e.Set("value", to)
+	if app.IsClient {
+		app.Window().Get("partsize").Call("fill", id, to)
 	}
 }
 

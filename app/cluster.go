@@ -65,9 +65,8 @@ type cluster struct {
 	moving bool
 	focus  bool // the next scene is another place, which the reader went to
 
-	typed    calc.Pair // the field that was typed into last, and what
-	problem  string    // with a file
-	typing   int       // turns of what comes a moment later
+	problem  string // with a file
+	typing   int    // turns of what comes a moment later
 	telling  int
 	tabling  int
 	resting  int
@@ -340,7 +339,6 @@ const typeAfter = 120 * time.Millisecond
 // typedCluster takes what was typed into a field of the form.
 func (r *Root) typedCluster(ctx app.Context, name, value string) {
 	s := r.state
-	s.cluster.typed = calc.Pair{Key: name, Value: value}
 	list, rest, inRow := strings.Cut(name, ".")
 	if !inRow {
 		s.putCluster(name, value)

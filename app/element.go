@@ -13,6 +13,9 @@ type at []string
 
 // el is an element. What is in it is text, elements, slices of elements; nil is nothing.
 //
+// Nothing keeps its place, as an empty text. go-app compares children by position: were it left out, all after it would be made
+// anew when it becomes something, and a field there would lose the cursor.
+//
 // All elements are made with it, not with go-app's function for each tag: every such function brings a type with a hundred
 // methods, which together are a tenth of what a reader downloads.
 func el(tag string, attributes at, body ...any) app.HTMLElem {
@@ -21,6 +24,9 @@ func el(tag string, attributes at, body ...any) app.HTMLElem {
 		name, value, _ := strings.Cut(a, "=")
 		e.Attr(name, value)
 	}
+	for len(body) > 0 && body[len(body)-1] == nil {
+		body = body[:len(body)-1]
+	}
 	if len(body) == 0 {
 		return e
 	}
@@ -28,6 +34,7 @@ func el(tag string, attributes at, body ...any) app.HTMLElem {
 	for _, b := range body {
 		switch b := b.(type) {
 		case nil:
+			all = append(all, app.Text(""))
 		case string:
 			if b != "" {
 				all = append(all, app.Text(visible(b)))

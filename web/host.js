@@ -193,8 +193,30 @@ try {
   // A frame without one: a sandbox refuses even to be asked.
 }
 
+// 7. A FIELD IS THE READER'S while they type in it: no drawing puts a default, or an older text, between two keys. That ends with
+// whatever else they do. A field that is left empty then shows what holds.
+let typing = null; // its id
+addEventListener("input", ({ target, inputType }) => {
+  if (target !== document.activeElement) return;
+  const file = target.type === "textarea" && inputType?.startsWith("insertFrom"); // the page may read it into a list
+  typing = inputType && !file ? target.id : null;
+}, true);
+addEventListener("keydown", (key) => { if (key.defaultPrevented) typing = null; }); // the page steps the value
+for (const type of ["focusout", "pointerdown", "click", "hashchange"]) addEventListener(type, ({ target }) => {
+  if (!typing || target.id === typing && type !== "focusout") return;
+  const field = document.getElementById(typing);
+  if (field?.name) field.value ||= field.defaultValue; // one with a name is heard key by key
+  typing = null;
+}, true);
+
 // What the page may call.
 window.partsize = {
+  // fill makes a field hold a text, unless the reader is typing in it.
+  fill(id, text) {
+    const field = document.getElementById(id);
+    if (field && id !== typing && field.value !== text) field.value = text;
+  },
+
   // make makes elements as cmd/wasm/goapp/made.go writes them down, and returns all of them.
   make(orders) {
     const words = orders.split("\0"), nodes = [];
