@@ -57,8 +57,8 @@ func (r *Root) thought() *thought {
 // thinkAside finds it out beside the page.
 func (r *Root) thinkAside() {
 	s := r.state
-	if s.thinking || !r.here {
-		return // a link to much is drawn before the page is there; it is drawn again then
+	if s.thinking || s.moving || !r.here {
+		return // it is drawn again when the moment rests, and when the page is there
 	}
 	s.thinking = true
 	what := s.about()

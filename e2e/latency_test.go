@@ -97,12 +97,14 @@ func TestScrubbing(t *testing.T) {
 	p.waitFor(`document.querySelector("#peak").textContent.includes("5.")`)
 	eval[bool](p, `document.querySelector("[data-focus=\"2\"]").click(), true`)
 	p.waitFor(`document.querySelector("#at").max > 3e10`)
+	listed := p.text(".files")
 	for range 2 {
 		frames := p.framesWhileMoving("#at", 60)
 		slices.Sort(frames)
 		t.Logf("frames while the moment moves: median %.0f ms, 95th percentile %.0f ms, worst %.0f ms",
 			frames[len(frames)/2], frames[len(frames)*95/100], frames[len(frames)-1])
 	}
+	assert.NotEqual(t, listed, p.text(".files"), "the directory goes along: it is part of what is measured")
 	busy := p.threadTime()
 	best := []float64{1e9, 1e9, 1e9}
 	for range 3 {

@@ -93,6 +93,7 @@ type pursuit struct {
 	gone  calc.Millis // when the files are gone
 	dir   bool        // with the topic's directory
 	delay calc.Millis // file.delete.delay.ms when the segment was deleted
+	ended bool        // by yield, while a state was played: what is found is of no use
 }
 
 func newPursuit(a *calc.Answer, look *Look, r *Record, yield func() bool) *pursuit {
@@ -210,7 +211,7 @@ func (p *pursuit) bound() bool {
 		r.Unreadable = r.Unreadable.until(p.start) // by delete-records, or in the remote store
 	}
 	r.Unreadable = r.Unreadable.until(p.topic)
-	return true
+	return !p.ended
 }
 
 // latest is when the check comes at the latest that deletes a segment which is past retention since a time. After a restart
@@ -230,9 +231,12 @@ func (p *pursuit) latest(past, every calc.Millis) calc.Millis {
 	return late
 }
 
-// state is the log just before a time.
+// state is the log just before a time; an earlier one once the pursuit has ended.
 func (p *pursuit) state(at calc.Millis) *calc.Simulation {
-	return p.look.latest(func(s *calc.Simulation) bool { return s.Now() < at }).Played(at - 1)
+	s := p.look.latest(func(s *calc.Simulation) bool { return s.Now() < at })
+	from := min(s.Now(), at-2) // something may be left of its own millisecond
+	p.ended = p.ended || p.a.Timeline.PlayOn(s, from, at-1, p.yield) < at-1
+	return s
 }
 
 // goes reports whether a check at a time deletes the segment, given the log just before it.
