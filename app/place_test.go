@@ -61,6 +61,12 @@ func TestProgramIsChosenByTheView(t *testing.T) {
 	for _, v := range allViews() {
 		assert.Equal(t, v.name != "", whole.MatchString("#v=1&view="+v.name), v.label)
 		assert.Equal(t, v.name != "", whole.MatchString("#view="+v.name+"&retention.ms=1d"), v.label)
+		for _, key := range v.keys {
+			assert.Equal(t, v.name != "", whole.MatchString("#v=1&"+key+"=1"), key)
+		}
+	}
+	for _, row := range table {
+		assert.False(t, whole.MatchString("#v=1&"+row.Key+"=1"), row.Key)
 	}
 	for _, link := range []string{"", "#v=1", "#v=1&view=answer,chart", "#v=1&retention.ms=1d"} {
 		assert.False(t, whole.MatchString(link), link)

@@ -31,7 +31,8 @@
     const view = /(^|&)view=/.test(link) ? "" : `&view=${of}`;
     history.replaceState(history.state, "", `./${location.search}#${link}${view}`);
   }
-  const whole = /[#&](view=(tiered|service|cluster)(&|$)|view=[^&]*(lanes|metadata)|service=|c-[a-z]+=)/.test(location.hash);
+  // What another view keeps in the link takes the larger program, too: the smaller one would call it unknown.
+  const whole = /[#&](view=(tiered|service|cluster)(&|$)|view=[^&]*(lanes|metadata)|(service|plan|(tiered\.)?topics|(ask\.|why\.|c-)[a-z]+|storage|throughput|units|disk\.max|vcpus|auto\.scaling\.target|min\.free|broker\.size|copies|stored|time\.zone|cleanup\.period|daily\.volume|keep)=)/.test(location.hash);
   const program = whole ? "web/all.wasm" : "web/app.wasm";
   document.documentElement.dataset.program = program;
   const preload = document.createElement("link");
