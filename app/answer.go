@@ -200,8 +200,12 @@ func (s *state) clauses() (all []clause) {
 		n := s.num("s", key)
 		i := slices.IndexFunc(words, func(w report.Word) bool { return w.Key == key })
 		if i < 0 {
-			n.Hidden = true
-			all = append(all, clause{Num: s.kept(n)})
+			n.Hidden = !s.holds(n.ID)
+			c := clause{Num: s.kept(n)}
+			if !n.Hidden {
+				c.Words, c.Mark = report.Words{{Text: " ("}, {Text: key, Code: true}, {Text: "\u00a0"}}, ") "
+			}
+			all = append(all, c)
 			continue
 		}
 		c := clause{Words: words[:i], Num: s.kept(n)}
@@ -252,14 +256,39 @@ func (s *state) kept(n *numView) *numView {
 func (s *state) bindsView() (v bindsView) {
 	b := report.BindsOf(&s.answer)
 	v.By = b.By
-	for _, t := range b.Terms {
+	for _, t := range s.withHeld(b.Terms) {
 		term := bindsTerm{Amount: t.Amount, What: t.What}
 		for _, key := range t.Keys {
 			term.Nums = append(term.Nums, s.kept(s.num("b", key)))
 		}
 		v.Terms = append(v.Terms, term)
 	}
+	s.terms = v.Terms
 	return v
+}
+
+// withHeld is the terms with the number that the reader holds where it was, though another setting may bind by now: else the next
+// key would go into that one.
+func (s *state) withHeld(terms []report.BindsTerm) []report.BindsTerm {
+	for i, old := range s.terms {
+		var keys []string
+		for _, n := range old.Nums {
+			if keys = append(keys, n.Key); !s.holds(n.ID) {
+				continue
+			}
+			for len(terms) <= i {
+				terms = append(terms, report.BindsTerm{What: s.terms[len(terms)].What, Amount: "–"})
+			}
+			for _, key := range terms[i].Keys {
+				if !slices.Contains(keys, key) {
+					keys = append(keys, key)
+				}
+			}
+			terms[i].Keys = keys
+			break
+		}
+	}
+	return terms
 }
 
 func says(text string) part { return part{Text: text} }

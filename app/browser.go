@@ -220,6 +220,14 @@ func leadTo(heading string) {
 	}
 }
 
+// focusedID is the id of what has the focus.
+func focusedID() string {
+	if !app.IsClient {
+		return ""
+	}
+	return app.Window().Get("document").Get("activeElement").Get("id").String()
+}
+
 // nothingFocused reports whether no element has the focus, or one that is about to lose it.
 func nothingFocused() bool {
 	document := app.Window().Get("document")

@@ -107,17 +107,19 @@ func (c *WhatIf) onChange(ctx app.Context, _ app.Event) {
 		}
 	}
 	c.Page.refocus(ctx, input.Get("id").String()) // the button that follows goes
-	c.Page.put(ctx, changeKey, strings.Join(sets, " "))
+	c.Page.put(changeKey, strings.Join(sets, " "))
 }
 
-func (c *WhatIf) onForget(ctx app.Context, _ app.Event) { c.Page.put(ctx, changeKey, "") }
+func (c *WhatIf) onForget(app.Context, app.Event) { c.Page.put(changeKey, "") }
 
 // onKeep makes the change a step of the scenario.
-func (c *WhatIf) onKeep(ctx app.Context, _ app.Event) {
+func (c *WhatIf) onKeep(app.Context, app.Event) {
 	s := c.Page.state
 	steps := s.withStep(s.place.of(changeKey))
+	s.history.last = "" // one step to undo, which brings back what was tried
+	s.remember("steps")
 	s.place = s.place.with(changeKey, "")
-	c.Page.set(ctx, "steps", steps)
+	c.Page.set("steps", steps)
 }
 
 // withStep is the scenario's steps with one more, at the moment.

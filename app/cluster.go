@@ -337,7 +337,7 @@ const tablesAfter = 40 * time.Millisecond
 const typeAfter = 120 * time.Millisecond
 
 // typedCluster takes what was typed into a field of the form.
-func (r *Root) typedCluster(ctx app.Context, name, value string) {
+func (r *Root) typedCluster(name, value string) {
 	s := r.state
 	list, rest, inRow := strings.Cut(name, ".")
 	if !inRow {
@@ -356,7 +356,7 @@ func (r *Root) typedCluster(ctx app.Context, name, value string) {
 		}
 	}
 	_, s.cluster.problems = s.description(len(s.cluster.files) > 0)
-	r.later(&s.cluster.typing, typeAfter, func() { r.changed(r.ctx) })
+	r.later(&s.cluster.typing, typeAfter, func() { r.changed() })
 }
 
 // rowsOf is a list of the form, each row with all its fields.
@@ -414,6 +414,7 @@ func (r *Root) actCluster(ctx app.Context, act, key, value string) bool {
 			s.cluster.loads++
 		}
 	case "example":
+		s.remember("")
 		for _, k := range clusterKeys {
 			s.place = s.place.with(k, "")
 		}
@@ -423,7 +424,7 @@ func (r *Root) actCluster(ctx app.Context, act, key, value string) bool {
 	default:
 		return false
 	}
-	r.changed(ctx)
+	r.changed()
 	return true
 }
 
@@ -440,7 +441,7 @@ func (r *Root) addFile(name string, text app.Value) {
 	}
 	c.files = append(c.files, workFile{name: name, own: text})
 	c.loads++
-	r.changed(r.ctx)
+	r.changed()
 }
 
 // replicaLink is the partition's view of a replica; the way back is in it.

@@ -194,13 +194,13 @@ func (f *ClusterForm) paste() app.UI {
 
 func (f *ClusterForm) onClick(ctx app.Context, e app.Event) { f.Page.act(ctx, e) }
 
-func (f *ClusterForm) onInput(ctx app.Context, e app.Event) {
+func (f *ClusterForm) onInput(_ app.Context, e app.Event) {
 	if name := e.Get("target").Get("name"); name.Truthy() {
-		f.Page.typedCluster(ctx, name.String(), e.Get("target").Get("value").String())
+		f.Page.typedCluster(name.String(), e.Get("target").Get("value").String())
 	}
 }
 
-func (f *ClusterForm) onUse(ctx app.Context, _ app.Event) {
+func (f *ClusterForm) onUse(app.Context, app.Event) {
 	if e, ok := element("cluster-text"); ok && length(e.Get("value")) > 0 {
 		f.Page.addFile("", e.Get("value"))
 		e.Set("value", "")
@@ -210,7 +210,7 @@ func (f *ClusterForm) onUse(ctx app.Context, _ app.Event) {
 // longPaste is from how many characters on a pasted text is taken at once: a field with it would hold up the browser.
 const longPaste = 200_000
 
-func (f *ClusterForm) onPaste(ctx app.Context, e app.Event) {
+func (f *ClusterForm) onPaste(_ app.Context, e app.Event) {
 	data := e.Get("clipboardData")
 	if !data.Truthy() {
 		return
@@ -228,9 +228,9 @@ func (f *ClusterForm) onFile(ctx app.Context, _ app.Event) {
 		file := chosen.Index(i)
 		name := file.Get("name").String()
 		await(file.Call("text"), func(content app.Value) {
-			ctx.Dispatch(func(app.Context) { f.Page.addFile(name, content) })
+			f.Page.ctx.Dispatch(func(app.Context) { f.Page.addFile(name, content) })
 		}, func() { // it was moved or changed since it was chosen
-			ctx.Dispatch(func(app.Context) { f.Page.state.cluster.problem = fmt.Sprintf(clusterText.unreadable, name) })
+			f.Page.ctx.Dispatch(func(app.Context) { f.Page.state.cluster.problem = fmt.Sprintf(clusterText.unreadable, name) })
 		})
 	}
 	ctx.JSSrc().Set("value", "")

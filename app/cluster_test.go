@@ -236,3 +236,12 @@ func TestClerk(t *testing.T) {
 	}
 	assert.True(t, looked, "the last result is still there")
 }
+
+func TestBackToTheExampleIsUndone(t *testing.T) {
+	r := &Root{state: newState()}
+	r.state.follow("#v=1&view=cluster&c-brokers=7")
+	r.actCluster(r.ctx, "example", "", "")
+	assert.Empty(t, r.state.place.of(keyBrokers))
+	r.state.undo()
+	assert.Equal(t, "7", r.state.place.of(keyBrokers))
+}

@@ -82,15 +82,15 @@ func (f *Form) presets() app.UI {
 	)
 }
 
-func (f *Form) onInput(ctx app.Context, e app.Event) {
+func (f *Form) onInput(_ app.Context, e app.Event) {
 	field := e.Get("target")
 	if field.Get("id").String() == "presets" {
-		f.Page.take(ctx, field.Get("value").String())
+		f.Page.take(field.Get("value").String())
 		field.Set("selectedIndex", 0)
 		return
 	}
 	if name := field.Get("name"); name.Truthy() {
-		f.Page.typed(ctx, name.String(), field.Get("value").String())
+		f.Page.typed(name.String(), field.Get("value").String())
 	}
 }
 
@@ -99,7 +99,7 @@ func (f *Form) onClick(ctx app.Context, e app.Event) { f.Page.act(ctx, e) }
 func (f *Form) onPaste(app.Context, app.Event) { f.Page.openPaste() }
 
 // onKey steps a value up or down.
-func (f *Form) onKey(ctx app.Context, e app.Event) {
+func (f *Form) onKey(_ app.Context, e app.Event) {
 	key := e.Get("key").String()
 	if key != "ArrowUp" && key != "ArrowDown" {
 		return
@@ -117,7 +117,7 @@ func (f *Form) onKey(ctx app.Context, e app.Event) {
 	name, old := field.Get("name").String(), field.Get("value").String()
 	if to, ok := stepped(name, old, key == "ArrowUp"); ok {
 		e.PreventDefault()
-		f.Page.typed(ctx, name, to)
+		f.Page.typed(name, to)
 	}
 }
 

@@ -143,7 +143,7 @@ func (c *Cursor) onUp(ctx app.Context, e app.Event) {
 	c.lift(i)
 }
 
-func (c *Cursor) onCancel(ctx app.Context, e app.Event) {
+func (c *Cursor) onCancel(_ app.Context, e app.Event) {
 	if i := c.Page.hand.find(e.Get("pointerId").Int()); i >= 0 {
 		c.lift(i)
 	}
@@ -159,14 +159,14 @@ func (c *Cursor) lift(i int) {
 
 // press asks about the segment at a place; in the chart it moves the moment, or selects the setting of an event that is
 // marked there.
-func (c *Cursor) press(ctx app.Context, p pointer) {
+func (c *Cursor) press(_ app.Context, p pointer) {
 	s := c.Page.state
 	if !c.inChart(p.y) {
 		if s.isTiered() || s.reel == nil || !s.reel.ok {
 			return
 		}
 		if base, ok := s.reel.Hit(p.x*100, p.y-plotTop-report.DetailHeight-plotBottom-filmTop); ok {
-			c.Page.ask(ctx, base)
+			c.Page.ask(base)
 		}
 		return
 	}

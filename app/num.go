@@ -43,14 +43,21 @@ func (n *Num) Render() app.UI {
 	attributes := at{"type=text", "class=num", "role=spinbutton", "id=" + v.ID, "data-key=" + v.Key, "aria-label=" + v.Label, "aria-valuetext=" + v.Says,
 		"title=" + answerText.drag, "size=" + digits(int64(max(len(v.Text), 1))), "spellcheck=false", "autocomplete=off", "autocapitalize=off",
 		"aria-invalid=" + onOff(v.Wrong), attrValue + v.Text}
-	if v.Hidden && n.Page.grab.id != v.ID { // what is held stays
+	if v.Hidden {
 		attributes = append(attributes, "hidden=true")
 	}
 	if v.Locked {
 		attributes = append(attributes, "readonly=true")
 	}
-	return el("input", attributes).On("input", n.onInput).On("keydown", n.onKey).On("mousedown", n.onMouse).On("pointerdown", n.onDown)
+	return el("input", attributes).On("input", n.onInput).On("keydown", n.onKey).On("mousedown", n.onMouse).On("pointerdown", n.onDown).
+		On("blur", n.onLeave)
 }
+
+// holds reports whether the reader drags a number, or has the cursor in it. It keeps its place then, whatever becomes of the text
+// around it.
+func (s *state) holds(id string) bool { return id == s.dragged || id == focusedID() }
+
+func (n *Num) onLeave(app.Context, app.Event) { n.Page.state.views.answer = nil }
 
 // OnMount sets the value.
 func (n *Num) OnMount(app.Context) { n.sync() }
@@ -61,7 +68,7 @@ func (n *Num) OnUpdate(ctx app.Context) { ctx.Defer(func(app.Context) { n.sync()
 func (n *Num) sync() { setValue(n.View.ID, n.View.Text) }
 
 func (n *Num) onInput(ctx app.Context, _ app.Event) {
-	n.Page.typed(ctx, n.View.Key, ctx.JSSrc().Get("value").String())
+	n.Page.typed(n.View.Key, ctx.JSSrc().Get("value").String())
 }
 
 // onKey steps the value. Escape gives up the keyboard.
@@ -86,7 +93,7 @@ func (n *Num) onKey(ctx app.Context, e app.Event) {
 	}
 	if to, ok := nudged(n.View.Key, ctx.JSSrc().Get("value").String(), steps); ok {
 		e.PreventDefault()
-		n.Page.typed(ctx, n.View.Key, to)
+		n.Page.typed(n.View.Key, to)
 	}
 }
 
@@ -99,12 +106,13 @@ func (n *Num) onDown(ctx app.Context, e app.Event) {
 	}
 	text := field.Get("value").String()
 	page.grab = grab{id: n.View.ID, key: n.View.Key, from: text, to: text, x: e.Get("clientX").Float()}
+	page.state.dragged = n.View.ID
 	stopMove := listen("pointermove", func(e app.Value) {
 		x := e.Get("clientX").Float()
-		ctx.Dispatch(func(ctx app.Context) { page.dragTo(ctx, x) })
+		page.ctx.Dispatch(func(app.Context) { page.dragTo(x) })
 	})
-	stopUp := listen("pointerup", func(app.Value) { ctx.Dispatch(page.letGo) })
-	stopCancel := listen("pointercancel", func(app.Value) { ctx.Dispatch(page.letGo) })
+	stopUp := listen("pointerup", func(app.Value) { page.ctx.Dispatch(page.letGo) })
+	stopCancel := listen("pointercancel", func(app.Value) { page.ctx.Dispatch(page.letGo) })
 	page.grab.release = func() { stopMove(); stopUp(); stopCancel() }
 }
 
@@ -116,7 +124,7 @@ func (n *Num) onMouse(_ app.Context, e app.Event) {
 }
 
 // dragTo changes the number that is held.
-func (r *Root) dragTo(ctx app.Context, x float64) {
+func (r *Root) dragTo(x float64) {
 	g := &r.grab
 	by := x - g.x
 	if g.id == "" || !g.moved && max(by, -by) < dragFrom {
@@ -128,7 +136,7 @@ func (r *Root) dragTo(ctx app.Context, x float64) {
 	}
 	if to, ok := nudged(g.key, g.from, int(by/dragStep)); ok && to != g.to {
 		g.to = to
-		r.typed(ctx, g.key, to)
+		r.typed(g.key, to)
 	}
 }
 
@@ -138,7 +146,7 @@ func (r *Root) letGo(app.Context) {
 	if g.id == "" {
 		return
 	}
-	r.grab = grab{}
+	r.grab, r.state.dragged, r.state.views.answer = grab{}, "", nil
 	g.release()
 	if !g.moved {
 		if field, ok := element(g.id); ok {

@@ -292,16 +292,16 @@ func (r *Root) read(content app.Value) {
 		return func() {
 			if s.reading == turn {
 				s.takeRead(p)
-				r.changed(r.ctx)
+				r.changed()
 			}
 		}
 	})
 }
 
-func (p *Paste) onTopic(ctx app.Context, e app.Event) {
+func (p *Paste) onTopic(_ app.Context, e app.Event) {
 	p.Page.state.paste.topic = e.Get("target").Get("value").String()
 	p.Page.state.applyPaste()
-	p.Page.changed(ctx)
+	p.Page.changed()
 }
 
 func (r *Root) openPaste() {

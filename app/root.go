@@ -77,7 +77,7 @@ func (r *Root) OnMount(ctx app.Context) {
 	r.state.recent = storedLinks()
 	r.state.views.form = nil
 	r.fromHash = listen("hashchange", func(app.Value) { ctx.Dispatch(r.OnNav) })
-	r.proceed(ctx)
+	r.proceed()
 	r.after(ctx)
 	ctx.Dispatch(func(app.Context) {}) // draws what waited for this
 }
@@ -90,7 +90,7 @@ func (r *Root) OnDismount() {
 }
 
 // OnNav follows a link to another scenario, within the page or from outside.
-func (r *Root) OnNav(ctx app.Context) {
+func (r *Root) OnNav(app.Context) {
 	if !r.client || fragment() == r.followed {
 		return
 	}
@@ -103,7 +103,7 @@ func (r *Root) OnNav(ctx app.Context) {
 	}
 	if r.follow(r.followed) {
 		r.late = r.late[:0]
-		r.changed(ctx)
+		r.changed()
 	}
 }
 
@@ -165,7 +165,9 @@ func (r *Root) page(answer []piece, settings func(half bool) app.UI, rest ...pie
 	if drawn > r.pieces {
 		r.ctx.After(0, func(app.Context) { r.pieces++ })
 	}
-	return el("main", at{"class=page two", "id=answer", "tabindex=-1"}, all...)
+	// For those who drive the page. Not aria-busy, which would silence what is read aloud.
+	following := "data-following=" + onOff(r.state.hasty || drawn > r.pieces)
+	return el("main", at{"class=page two", "id=answer", "tabindex=-1", following}, all...)
 }
 
 // piece is a piece of a view, which makes what it shows when it is drawn.
@@ -210,7 +212,7 @@ func (r *Root) spoken() app.UI {
 
 // typed takes what was typed into a field. The first change of a frame is simulated at once, while the frame waits; what
 // comes in the same frame is taken together when it is drawn.
-func (r *Root) typed(ctx app.Context, key, value string) {
+func (r *Root) typed(key, value string) {
 	if r.drawn {
 		r.drawn = false
 		r.state.set(key, value)
@@ -218,7 +220,7 @@ func (r *Root) typed(ctx app.Context, key, value string) {
 	} else {
 		r.late = append(r.late, typedText{key, value})
 	}
-	r.changed(ctx)
+	r.changed()
 }
 
 // catchUp takes what came since the last frame.
@@ -252,17 +254,17 @@ const (
 )
 
 // changed lets what follows from a change of the scenario happen.
-func (r *Root) changed(ctx app.Context) {
+func (r *Root) changed() {
 	r.turn++
 	turn := r.turn
-	r.proceed(ctx)
+	r.proceed()
 	if !r.client {
 		return
 	}
 	r.ctx.After(detailAfter, func(app.Context) {
 		if r.turn == turn { // what came late in a frame may have to be played, too
 			r.catchUp()
-			r.proceed(r.ctx)
+			r.proceed()
 		}
 		r.detail(turn)
 	})
@@ -291,7 +293,7 @@ func (r *Root) detail(turn int) {
 		return
 	}
 	if !r.state.inCluster() {
-		r.tryOut(r.ctx)
+		r.tryOut()
 	}
 	r.after(r.ctx)
 	// From here on: a screen reader that is told of all that is drawn drops what comes with it.
@@ -318,20 +320,20 @@ func (r *Root) writeAddress() {
 	r.followed = fragment()
 }
 
-func (r *Root) set(ctx app.Context, key, value string) {
+func (r *Root) set(key, value string) {
 	r.catchUp()
 	r.state.set(key, value)
-	r.changed(ctx)
+	r.changed()
 }
 
-func (r *Root) reset(ctx app.Context, key string) {
+func (r *Root) reset(key string) {
 	r.catchUp()
 	if key == "" {
 		r.state.clear()
 	} else {
 		r.state.reset(key)
 	}
-	r.changed(ctx)
+	r.changed()
 }
 
 func (r *Root) onSkip(_ app.Context, e app.Event) {
@@ -379,22 +381,22 @@ func (r *Root) look(f report.Focus) {
 func (r *Root) undo(ctx app.Context) {
 	r.catchUp()
 	r.state.undo()
-	r.changed(ctx)
+	r.changed()
 	r.refocus(ctx, "redo")
 }
 
 func (r *Root) redo(ctx app.Context) {
 	r.catchUp()
 	r.state.redo()
-	r.changed(ctx)
+	r.changed()
 	r.refocus(ctx, "undo")
 }
 
 // take shows a preset, or a link that was copied before.
-func (r *Root) take(ctx app.Context, name string) {
+func (r *Root) take(name string) {
 	r.catchUp()
 	r.state.take(name)
-	r.changed(ctx)
+	r.changed()
 }
 
 // keepLink notes the link that is being copied, in this browser.
@@ -413,17 +415,17 @@ func (r *Root) act(ctx app.Context, e app.Event) {
 	switch act {
 	case "set":
 		if placeKey(key) {
-			r.put(ctx, key, value)
+			r.put(key, value)
 		} else {
-			r.set(ctx, key, value)
+			r.set(key, value)
 		}
 	case "view":
 		setFragment(r.state.linkAt(r.state.place.with(viewKey, key)))
 	case "reset":
 		if placeKey(key) {
-			r.put(ctx, key, "")
+			r.put(key, "")
 		} else {
-			r.reset(ctx, key)
+			r.reset(key)
 		}
 		if key != "" {
 			focusOn(fieldID(key))
@@ -431,14 +433,14 @@ func (r *Root) act(ctx app.Context, e app.Event) {
 	case "rename":
 		r.catchUp()
 		r.state.rename(key, value)
-		r.changed(ctx)
+		r.changed()
 	case "go":
 		focusOn(fieldID(key))
 	case "help":
 		r.openHelp(ctx, key)
 	case "why":
 		if n, ok := number(key); ok {
-			r.ask(ctx, calc.Offset(n))
+			r.ask(calc.Offset(n))
 		}
 	case "list":
 		r.state.toggleAll()
@@ -446,7 +448,7 @@ func (r *Root) act(ctx app.Context, e app.Event) {
 		r.state.stop()
 	case "again":
 		r.state.settle()
-		r.changed(ctx)
+		r.changed()
 	case "forget":
 		r.state.linkSays = nil
 		r.state.drop()

@@ -61,7 +61,7 @@ func (s *Sensitive) onClick(ctx app.Context, e app.Event) { s.Page.act(ctx, e) }
 
 func (s *Sensitive) onToggle(ctx app.Context, _ app.Event) {
 	s.Page.state.sensitive.open = ctx.JSSrc().Get("open").Bool()
-	s.Page.tryOut(ctx)
+	s.Page.tryOut()
 }
 
 // sensitive is what is known of it.
@@ -79,7 +79,7 @@ func (s *state) sensitiveView() *sensitiveView {
 }
 
 // tryOut works the table out for the answer that is shown, if it is wanted and not there.
-func (r *Root) tryOut(ctx app.Context) {
+func (r *Root) tryOut() {
 	s := r.state
 	t := s.answer.Timeline
 	if !s.sensitive.open || s.sensitive.answer == t || s.sensitive.busy == t || !r.client {
@@ -87,14 +87,14 @@ func (r *Root) tryOut(ctx app.Context) {
 	}
 	s.sensitive.busy = t
 	in, peak := s.shown, t.Peak().Allocated.Bytes
-	ctx.Async(func() {
+	r.ctx.Async(func() {
 		rows, still, ok := report.Sensitivities(in, peak, r.beside(func() bool { return s.answer.Timeline == t && s.sensitive.open }))
-		ctx.Dispatch(func(ctx app.Context) {
+		r.ctx.Dispatch(func(app.Context) {
 			s.sensitive.busy = nil
 			if ok {
 				s.sensitive.answer, s.sensitive.view = t, sensitiveView{Rows: rows, Still: strings.Join(still, ", ")}
 			} else {
-				r.tryOut(ctx)
+				r.tryOut()
 			}
 		})
 	})

@@ -66,7 +66,7 @@ func (s *state) servicesView() *servicesView {
 }
 
 // askAll makes the table, if it is to be seen and not there.
-func (r *Root) askAll(ctx app.Context) {
+func (r *Root) askAll(app.Context) {
 	s := r.state
 	if !r.client || s.place.view().name != serviceView {
 		return

@@ -85,32 +85,32 @@ func (s *state) serviceDetails() *serviceDetails {
 }
 
 // put changes what the view keeps.
-func (r *Root) put(ctx app.Context, key, value string) {
+func (r *Root) put(key, value string) {
 	r.catchUp()
 	r.state.put(key, value)
-	r.changed(ctx)
+	r.changed()
 }
 
-func (r *Root) pick(ctx app.Context, service, plan string) {
+func (r *Root) pick(service, plan string) {
 	r.catchUp()
 	r.state.pick(service, plan)
-	r.changed(ctx)
+	r.changed()
 }
 
 // actService does what a button of the view says; false: it is not one of its own.
-func (r *Root) actService(ctx app.Context, act, key, value string) bool {
+func (r *Root) actService(_ app.Context, act, key, value string) bool {
 	switch act {
 	case pickService:
-		r.pick(ctx, key, value)
+		r.pick(key, value)
 	case setTopic:
 		name, setting, _ := strings.Cut(key, ":")
 		r.catchUp()
 		r.state.setOther(name, setting, value)
-		r.changed(ctx)
+		r.changed()
 	case deleteTopics:
 		r.catchUp()
 		r.state.deleteOthers(strings.Fields(key))
-		r.changed(ctx)
+		r.changed()
 	default:
 		return false
 	}
@@ -118,7 +118,7 @@ func (r *Root) actService(ctx app.Context, act, key, value string) bool {
 }
 
 // heard is what was typed into a field of the view, or chosen.
-func (r *Root) heard(ctx app.Context, e app.Event) {
+func (r *Root) heard(e app.Event) {
 	field := e.Get("target")
 	name := field.Get("name")
 	if !name.Truthy() {
@@ -127,25 +127,25 @@ func (r *Root) heard(ctx app.Context, e app.Event) {
 	value := field.Get("value").String()
 	switch key := name.String(); key {
 	case serviceKey:
-		r.pick(ctx, value, "")
+		r.pick(value, "")
 	case topicsKey:
 		r.catchUp()
 		r.state.list(value)
-		r.changed(ctx)
+		r.changed()
 	case askTopicKey, whyTopicKey:
 		if value == thisOne {
 			value = ""
 		}
-		r.put(ctx, key, value)
+		r.put(key, value)
 	default:
 		if !placeKey(key) {
-			r.typed(ctx, key, value)
+			r.typed(key, value)
 			return
 		}
 		if key != planKey && value == r.state.optionDefault(key) {
 			value = ""
 		}
-		r.put(ctx, key, value)
+		r.put(key, value)
 	}
 }
 
@@ -199,7 +199,7 @@ func (h *ServiceHead) Render() app.UI {
 	).On("input", h.onInput).On("click", h.onClick)
 }
 
-func (h *ServiceHead) onInput(ctx app.Context, e app.Event) { h.Page.heard(ctx, e) }
+func (h *ServiceHead) onInput(_ app.Context, e app.Event) { h.Page.heard(e) }
 func (h *ServiceHead) onClick(ctx app.Context, e app.Event) { h.Page.act(ctx, e) }
 
 // OnMount and OnUpdate set the choices, see [Stay.OnMount].
@@ -414,7 +414,7 @@ func (a *ServiceAccount) Render() app.UI {
 		el("h2", nil, serviceText.account),
 		app.Raw("<div>"+v.Bars+"</div>"),
 		el("ul", at{"class=key", "aria-label=" + text.key}, each(v.Key, func(k *keyView) app.UI { return el("li", nil, app.Raw(k.Swatch), k.Label) })),
-		each(v.Says, func(says *string) app.UI { return el("p", nil, *says) }),
+		el("div", at{"class=legend"}, each(v.Says, func(says *string) app.UI { return el("p", nil, *says) })),
 		daily,
 		el("div", at{"class=pair"},
 			el("div", at{"class=legend"}, a.receipt(), a.table(), assumed, more, metric),
@@ -423,7 +423,7 @@ func (a *ServiceAccount) Render() app.UI {
 	).On("input", a.onInput).On("click", a.onClick)
 }
 
-func (a *ServiceAccount) onInput(ctx app.Context, e app.Event) { a.Page.heard(ctx, e) }
+func (a *ServiceAccount) onInput(_ app.Context, e app.Event) { a.Page.heard(e) }
 func (a *ServiceAccount) onClick(ctx app.Context, e app.Event) { a.Page.act(ctx, e) }
 
 func (a *ServiceAccount) receipt() app.UI {
@@ -566,7 +566,7 @@ func (o *ServiceOthers) Render() app.UI {
 	return el("section", at{"class=block"}, &ServiceTopics{Page: o.Page, View: o.View}).On("input", o.onInput)
 }
 
-func (o *ServiceOthers) onInput(ctx app.Context, e app.Event) { o.Page.heard(ctx, e) }
+func (o *ServiceOthers) onInput(_ app.Context, e app.Event) { o.Page.heard(e) }
 
 // ServiceDisk is the disk of an instance as it is played.
 type ServiceDisk struct {
@@ -584,7 +584,7 @@ func (d *ServiceDisk) Render() app.UI {
 	}
 	body := []any{el("h2", nil, serviceText.disk)}
 	if v.Drawing == "" {
-		body = append(body, el("p", at{"class=notice"}, el("span", nil, v.Needs), actionButtons(v.Missing, "")))
+		body = append(body, el("p", at{"class=notice"}, el("span", nil, v.Needs), actionButtons(v.Missing, "")), nil) // as many as below: the topics keep their place
 	} else {
 		body = append(body, &Drawing{ID: "disk", View: &v.drawingView},
 			el("div", at{"class=pair"},
@@ -597,7 +597,7 @@ func (d *ServiceDisk) Render() app.UI {
 	return el("section", at{"class=block", "id=disk"}, body...).On("input", d.onInput).On("click", d.onClick)
 }
 
-func (d *ServiceDisk) onInput(ctx app.Context, e app.Event) { d.Page.heard(ctx, e) }
+func (d *ServiceDisk) onInput(_ app.Context, e app.Event) { d.Page.heard(e) }
 func (d *ServiceDisk) onClick(ctx app.Context, e app.Event) { d.Page.act(ctx, e) }
 
 func (d *ServiceDisk) why() app.UI {

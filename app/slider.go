@@ -44,7 +44,7 @@ func (s *Slider) onInput(ctx app.Context, _ app.Event) {
 	switch {
 	case !ok:
 	case s.Key != "":
-		s.Page.typed(ctx, s.Key, to.Text())
+		s.Page.typed(s.Key, to.Text())
 	default:
 		s.Page.scrub(to)
 	}

@@ -52,6 +52,8 @@ type state struct {
 	thinks      *thought    // what was known last, shown until more is
 	thinking    bool        // more is being found out
 	asked       calc.Offset // the segment that the reader asked about; −1: the oldest
+	dragged     string      // the id of the number that is being dragged
+	terms       []bindsTerm // of what binds, as they were drawn last
 	history     history
 	sensitive   sensitive
 	runway      runway
@@ -160,7 +162,7 @@ func (s *state) clear() {
 
 // replace takes a whole input, as from a link.
 func (s *state) replace(in calc.Input) {
-	s.input = in
+	s.input, s.tiered.typedInto = in, ""
 	s.moved, s.listAll = false, false
 	if s.focus == report.FocusOwn {
 		s.focus = report.FocusPeak

@@ -126,29 +126,29 @@ func (s *Stay) sync() {
 
 func (s *Stay) onInput(ctx app.Context, _ app.Event) {
 	if n, ok := number(ctx.JSSrc().Get("value").String()); ok {
-		s.Page.ask(ctx, calc.Offset(n))
+		s.Page.ask(calc.Offset(n))
 	}
 }
 
 func (s *Stay) onRecord(ctx app.Context, _ app.Event) {
-	s.Page.put(ctx, recordKey, strings.TrimSpace(ctx.JSSrc().Get("value").String()))
+	s.Page.put(recordKey, strings.TrimSpace(ctx.JSSrc().Get("value").String()))
 }
 
 // onHere picks the newest record of the moment.
-func (s *Stay) onHere(ctx app.Context, _ app.Event) {
+func (s *Stay) onHere(app.Context, app.Event) {
 	t := s.Page.state
 	if o, problem := report.Asked(&t.answer, t.looks, t.at, "0s ago"); problem == "" {
-		s.Page.put(ctx, recordKey, digits(int64(o)))
+		s.Page.put(recordKey, digits(int64(o)))
 	}
 }
 
 func (s *Stay) onClick(ctx app.Context, e app.Event) { s.Page.act(ctx, e) }
 
 // ask explains another segment.
-func (r *Root) ask(ctx app.Context, base calc.Offset) {
+func (r *Root) ask(base calc.Offset) {
 	r.state.ask(base)
 	if r.state.place.of(recordKey) != "" {
-		r.put(ctx, recordKey, "")
+		r.put(recordKey, "")
 	}
 }
 

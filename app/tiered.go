@@ -164,7 +164,7 @@ func (n *NotTiered) onClick(ctx app.Context, e app.Event) {
 	if act, _, local := pressed(e); act == "tier" {
 		n.Page.catchUp()
 		n.Page.state.turnOn(local)
-		n.Page.changed(ctx)
+		n.Page.changed()
 		return
 	}
 	n.Page.act(ctx, e)
@@ -298,7 +298,7 @@ func (b *Bands) onDown(ctx app.Context, e app.Event) {
 	}
 	e.PreventDefault()
 	capturePointer(target, e)
-	s.tiered.outage, s.tiered.fromText, s.tiered.toText = int(i), "", ""
+	s.tiered.outage, s.tiered.typedInto = int(i), ""
 	b.drag = &bandDrag{part: data.Get("part").String(), i: int(i), at: part, old: all[i], steps: s.steps()}
 	s.keepWindow()
 }
@@ -310,7 +310,7 @@ func (b *Bands) onMove(ctx app.Context, e app.Event) {
 	}
 	if part, ok := along(ctx.JSSrc().Call("querySelector", "svg"), e); ok {
 		o := b.Page.state.dragOutage(b.drag, part)
-		b.Page.typed(ctx, "steps", calc.WithOutage(b.drag.steps, b.drag.i, o))
+		b.Page.typed("steps", calc.WithOutage(b.drag.steps, b.drag.i, o))
 	}
 }
 
@@ -383,25 +383,25 @@ func (o *Outage) sync() {
 	}
 }
 
-func (o *Outage) typed(ctx app.Context, from, to string) {
+func (o *Outage) typed(from, to string) {
 	o.Page.catchUp()
 	o.Page.state.keepWindow()
 	o.Page.state.typeOutage(from, to)
-	o.Page.changed(ctx)
+	o.Page.changed()
 }
 
-func (o *Outage) onInput(ctx app.Context, _ app.Event) {
+func (o *Outage) onInput(app.Context, app.Event) {
 	var texts [2]string
 	for i, id := range [...]string{"outage-from", "outage-to"} {
 		if e, ok := element(id); ok {
 			texts[i] = e.Get("value").String()
 		}
 	}
-	o.typed(ctx, texts[0], texts[1])
+	o.typed(texts[0], texts[1])
 }
 
 // onKey moves an end of the outage.
-func (o *Outage) onKey(ctx app.Context, e app.Event) {
+func (o *Outage) onKey(_ app.Context, e app.Event) {
 	key := e.Get("key").String()
 	if key != "ArrowUp" && key != "ArrowDown" {
 		return
@@ -421,7 +421,7 @@ func (o *Outage) onKey(ctx app.Context, e app.Event) {
 		by = -by
 	}
 	to := s.dragOutage(&d, by)
-	o.typed(ctx, to.From.Text(), endText(to.To))
+	o.typed(to.From.Text(), endText(to.To))
 }
 
 // endText is the end of an outage as it is typed.
@@ -434,7 +434,7 @@ func endText(m calc.Millis) string {
 
 func (o *Outage) onWhich(ctx app.Context, _ app.Event) {
 	s := o.Page.state
-	s.tiered.fromText, s.tiered.toText = "", ""
+	s.tiered.typedInto = ""
 	name := ctx.JSSrc().Get("value").String()
 	for i, one := range o.View.Names {
 		if one == name {
@@ -443,22 +443,22 @@ func (o *Outage) onWhich(ctx app.Context, _ app.Event) {
 	}
 }
 
-func (o *Outage) onAdd(ctx app.Context, _ app.Event) {
+func (o *Outage) onAdd(app.Context, app.Event) {
 	o.Page.catchUp()
 	o.Page.state.keepWindow()
 	o.Page.state.addOutage()
-	o.Page.changed(ctx)
+	o.Page.changed()
 	o.focus = "outage-from"
 }
 
-func (o *Outage) onRemove(ctx app.Context, _ app.Event) {
+func (o *Outage) onRemove(app.Context, app.Event) {
 	o.Page.catchUp()
 	s := o.Page.state
 	if i, old, ok := s.chosenOutage(); ok {
-		s.tiered.fromText, s.tiered.toText = "", ""
+		s.tiered.typedInto = ""
 		s.putOutage(i, calc.Outage{From: old.From, To: old.From})
 	}
-	o.Page.changed(ctx)
+	o.Page.changed()
 	o.focus = "outage-add"
 }
 

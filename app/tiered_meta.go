@@ -65,10 +65,10 @@ func (m *Metadata) Render() app.UI {
 	).On("input", m.onInput).On("click", m.onClick).On("keydown", m.onKey)
 }
 
-func (m *Metadata) onInput(ctx app.Context, e app.Event) {
+func (m *Metadata) onInput(_ app.Context, e app.Event) {
 	field := e.Get("target")
 	if name := field.Get("name"); name.Truthy() {
-		m.Page.typed(ctx, name.String(), field.Get("value").String())
+		m.Page.typed(name.String(), field.Get("value").String())
 	}
 }
 
@@ -237,7 +237,7 @@ func (t *Topics) Render() app.UI {
 	).On("input", t.onInput).On("click", t.onClick)
 }
 
-func (t *Topics) onInput(ctx app.Context, e app.Event) {
+func (t *Topics) onInput(_ app.Context, e app.Event) {
 	field := e.Get("target")
 	i, ok := number(field.Get("dataset").Get("i").String())
 	if !ok || !field.Get("dataset").Get("i").Truthy() {
@@ -245,10 +245,10 @@ func (t *Topics) onInput(ctx app.Context, e app.Event) {
 	}
 	t.Page.catchUp()
 	t.Page.state.putTopic(int(i), field.Get("dataset").Get("key").String(), field.Get("value").String())
-	t.Page.changed(ctx)
+	t.Page.changed()
 }
 
-func (t *Topics) onClick(ctx app.Context, e app.Event) {
+func (t *Topics) onClick(_ app.Context, e app.Event) {
 	act, key, _ := pressed(e)
 	s := t.Page.state
 	switch act {
@@ -267,7 +267,7 @@ func (t *Topics) onClick(ctx app.Context, e app.Event) {
 	default:
 		return
 	}
-	t.Page.changed(ctx)
+	t.Page.changed()
 }
 
 // TopicsText is the topics as text. What is being typed there stays until it is used.

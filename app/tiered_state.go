@@ -14,8 +14,9 @@ const tieredView = "tiered"
 
 // tiered is what the Tiered view knows beside the answer.
 type tiered struct {
-	outage           int // which of the outages in the steps is looked at
-	fromText, toText string
+	outage           int    // which of the outages in the steps is looked at
+	fromText, toText string // its ends as they were typed
+	typedInto        string // the steps that they belong to; "": none
 
 	effect     *calc.OutageEffect // of that outage
 	effectOf   effectKey
@@ -324,7 +325,7 @@ func (s *state) addOutage() {
 	span := w.To - w.From
 	from := snapped(w.From+span*2/5, w)
 	s.tiered.outage = len(s.outages())
-	s.tiered.fromText, s.tiered.toText = "", ""
+	s.tiered.typedInto = ""
 	s.putOutage(s.tiered.outage, calc.Outage{From: from, To: max(snapped(from+span/10, w), from+w.Step())})
 }
 
@@ -372,12 +373,18 @@ func (s *state) typeOutage(from, to string) {
 	if !ok {
 		return
 	}
-	s.tiered.fromText, s.tiered.toText = from, to
+	s.tiered.fromText, s.tiered.toText, s.tiered.typedInto = from, to, s.steps()
 	if s.outageProblem() != "" {
 		return
 	}
 	o.From, o.To = outageTime(from), outageTime(to)
 	s.putOutage(i, o)
+	s.tiered.typedInto = s.steps()
+}
+
+// outageTyped reports whether ends were typed for the outage that is there now, and not for one before an undo or a link.
+func (s *state) outageTyped() bool {
+	return s.tiered.typedInto != "" && s.tiered.typedInto == s.steps()
 }
 
 // outageTime reads an end of an outage; −1 where it is none.
@@ -395,7 +402,7 @@ func outageTime(text string) calc.Millis {
 // outageProblem is what is wrong with what was typed for an outage; "" if nothing is.
 func (s *state) outageProblem() string {
 	from, to := s.tiered.fromText, s.tiered.toText
-	if from == "" && to == "" {
+	if !s.outageTyped() {
 		return ""
 	}
 	for _, text := range [...]string{from, to} {
@@ -421,7 +428,7 @@ func (s *state) outageTexts(o calc.Outage) (from, to string) {
 		to = o.To.Text()
 	}
 	t := &s.tiered
-	if t.fromText != "" || t.toText != "" {
+	if s.outageTyped() {
 		if s.outageProblem() != "" || outageTime(t.fromText) == o.From && outageTime(t.toText) == o.To {
 			return t.fromText, t.toText
 		}

@@ -325,3 +325,17 @@ func TestBadTieredInput(t *testing.T) {
 	assert.Len(t, s.topics().Rows, mostTopicRows)
 	assert.Contains(t, s.topics().More, "180")
 }
+
+// Ends that are wrong, or both empty, leave the outage as it is, and go with an undo.
+func TestWrongEndsOfAnOutage(t *testing.T) {
+	s := newState()
+	s.follow("#v=1&view=tiered&remote.storage.enable=true&steps=6d%20remote-down%2018h")
+	s.typeOutage("6d", "8d")
+	s.typeOutage("", "")
+	assert.NotEmpty(t, s.outageProblem())
+	assert.Equal(t, []calc.Outage{{From: 6 * calc.Day, To: 8 * calc.Day}}, s.outages())
+	s.undo()
+	assert.Empty(t, s.outageProblem())
+	from, _ := s.outageTexts(s.outages()[0])
+	assert.Equal(t, "6d", from)
+}

@@ -34,8 +34,9 @@ func (p *pause) now(tell func()) {
 }
 
 // proceed starts the long simulation that the state waits for, if there is one. It runs beside the page, and ends early when
-// another scenario takes its place.
-func (r *Root) proceed(ctx app.Context) {
+// another scenario takes its place. Its context is the page's: go-app drops what is dispatched to a button that has gone.
+func (r *Root) proceed() {
+	ctx := r.ctx
 	for _, v := range allViews() {
 		if v.begin != nil {
 			v.begin(r, ctx)
@@ -51,7 +52,7 @@ func (r *Root) proceed(ctx app.Context) {
 			w.at = at
 			ctx.Dispatch(func(app.Context) { r.state.views.answer = nil })
 		}, func() bool { return r.state.work == w && !w.stopped })
-		ctx.Dispatch(func(ctx app.Context) {
+		ctx.Dispatch(func(app.Context) {
 			switch {
 			case r.state.work != w:
 			case w.stopped:
@@ -59,7 +60,7 @@ func (r *Root) proceed(ctx app.Context) {
 			default:
 				r.state.show(w.shown, a)
 				r.state.goToLinked()
-				r.changed(ctx)
+				r.changed()
 			}
 		})
 	})

@@ -94,3 +94,40 @@ func TestTypedTextGivesWay(t *testing.T) {
 	eval[any](p, `location.hash = "v=1&partitions=9", null`)
 	p.waitFor(`entered.value === "9"`)
 }
+
+// Each key changes what stands around the field, and is drawn with all that follows before the next: all of them arrive, in that field.
+func TestEveryKeyArrives(t *testing.T) {
+	s := serve(t, "/x/")
+	for _, c := range []struct{ name, link, field, text, want string }{
+		{"the sentence drops the number", "horizon=20d", "#s-retention-ms", "90days", "retention.ms=90days"},
+		{"another setting binds", "retention.bytes=50GiB", "#b-retention-bytes", "900GiB", "retention.bytes=900GiB"},
+		{"nothing binds", "horizon=20d", "#b-retention-ms", "-1", "retention.ms=-1"},
+		{"topics beside a disk", "view=service&service=apsaramq&disk=300GB", "#topics", "log", "topics=log"},
+		{"topics beside an account", "view=service&service=ibm-event-streams&storage=2TB", "#topics", "log", "topics=log"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			p := open(t, s.url+"#v=1&"+c.link)
+			p.ready()
+			p.waitFor(`document.querySelector("#peak")`)
+			p.goInto(c.field)
+			for _, key := range c.text {
+				p.press(string(key))
+				p.settle()
+			}
+			p.stillIn(c.text)
+			p.waitFor(`location.hash.includes(` + quote(c.want) + `)`)
+		})
+	}
+}
+
+// A long scenario arrives although the button that asked for it has gone, and undo brings back what was tried.
+func TestLongScenarioOutlastsItsButton(t *testing.T) {
+	p := open(t, serve(t, "/x/").url+"#v=1&produce=50MiB/s&change=retention.ms%3D1d")
+	p.ready()
+	p.waitFor(`!` + simulating + ` && document.querySelector("#sentence").textContent.includes("TiB")`)
+	p.waitFor(`document.querySelector("#change-says")`)
+	eval[any](p, `document.querySelector("#change .row button").click(), null`)
+	p.waitFor(`location.hash.includes("steps=") && !` + simulating)
+	p.click("#undo")
+	p.waitFor(`location.hash.includes("change=") && !location.hash.includes("steps=")`)
+}
