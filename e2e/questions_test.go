@@ -281,9 +281,10 @@ func (p *tab) readReceipt(css string) (r aReceipt) {
 	return r
 }
 
-// settle waits until nothing on the page changed for a fifth of a second: details follow the answer within a tenth.
+// settle waits until the details have followed, and nothing on the page changed for a fifth of a second.
 func (p *tab) settle() {
 	p.t.Helper()
+	p.until(followed)
 	eval[bool](p, `new Promise((done) => {
 		const end = () => (seen.disconnect(), done(true));
 		let quiet = setTimeout(end, 200);

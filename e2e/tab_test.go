@@ -189,9 +189,19 @@ func (p *tab) installed() {
 	p.waitFor(`!!navigator.serviceWorker.controller`)
 }
 
-// waitFor waits until an expression is true. A page that is just being left
-// has no answer; that is not an error.
+// followed is true unless details of a change, or pieces of a view, are still to be drawn.
+const followed = `!document.querySelector("[data-following=true]") || document.querySelector("#crash")`
+
+// waitFor waits until an expression is true, and the rest of the page has followed.
 func (p *tab) waitFor(js string) {
+	p.t.Helper()
+	p.until(js)
+	p.until(followed)
+}
+
+// until waits until an expression is true. A page that is just being left
+// has no answer; that is not an error.
+func (p *tab) until(js string) {
 	p.t.Helper()
 	deadline := time.Now().Add(patience)
 	var last error
@@ -267,6 +277,7 @@ func (p *tab) typeInto(css, text string) {
 
 func (p *tab) click(css string) {
 	p.t.Helper()
+	p.until(followed) // what is still to come may move it
 	p.do(chromedp.Click(chromedp.CSS(css)))
 }
 
