@@ -90,7 +90,7 @@ func TestNoTaskBlocks(t *testing.T) {
 					}
 				}
 				t.Logf("the longest task of each: %.0f ms of processor time, with a processor %.1f times slower", now, haste)
-				if slices.Max(longest) <= blocks {
+				if slices.Max(longest) <= enough(blocks, blocks*shared) {
 					break
 				}
 			}

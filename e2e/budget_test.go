@@ -47,11 +47,20 @@ func (p *tab) slowness(busy func() float64) float64 {
 // in what the processor is found to be slower by.
 const shared = 1.5
 
-// least measures something until it is no more than wanted, up to so many rounds, and returns the least.
+// enough is the figure at which a measurement is not repeated: the one that is wanted, or in CI, where time is short and nobody reads
+// it, the one that passes. Whether a test passes does not depend on it.
+func enough(wanted, allowed float64) float64 {
+	if os.Getenv("CI") != "" {
+		return allowed
+	}
+	return wanted
+}
+
+// least measures something until it is little enough, up to so many rounds, and returns the least.
 func least(rounds int, wanted float64, measure func() float64) float64 {
 	best := math.Inf(1)
 	for range rounds {
-		if best = min(best, measure()); best <= wanted {
+		if best = min(best, measure()); best <= enough(wanted, wanted*shared) {
 			break
 		}
 	}

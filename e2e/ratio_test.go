@@ -61,7 +61,7 @@ func TestEngineIsHalfAsFastAsNative(t *testing.T) {
 		}
 		there, here := [2]float64{math.MaxFloat64, math.MaxFloat64}, [2]float64{math.MaxFloat64, math.MaxFloat64}
 		ratio := math.MaxFloat64
-		for round := 0; round < 8 && (round < 3 || ratio > 2); round++ {
+		for round := 0; round < 8 && (round < 3 || ratio >= enough(2, scenario.most)); round++ {
 			there, here = best(inProcess, there), best(inBrowser, here)
 			ratio = (here[1] - here[0]) / (there[1] - there[0])
 		}
