@@ -203,7 +203,7 @@ func (s *state) clauses() (all []clause) {
 			n.Hidden = !s.holds(n.ID)
 			c := clause{Num: s.kept(n)}
 			if !n.Hidden {
-				c.Words, c.Mark = report.Words{{Text: " ("}, {Text: key, Code: true}, {Text: "\u00a0"}}, ") "
+				c.Words, c.Mark = report.Words{{Text: " ("}, {Text: key, Code: true}, {Text: "\u00a0"}}, "\u00a0) "
 			}
 			all = append(all, c)
 			continue
