@@ -356,7 +356,7 @@ func (r *Root) typedCluster(name, value string) {
 		}
 	}
 	_, s.cluster.problems = s.description(len(s.cluster.files) > 0)
-	r.later(&s.cluster.typing, typeAfter, func() { r.changed() })
+	r.later(&s.cluster.typing, typeAfter, r.changed)
 }
 
 // rowsOf is a list of the form, each row with all its fields.

@@ -138,7 +138,7 @@ func (c *Cursor) onUp(ctx app.Context, e app.Event) {
 	}
 	p := h.down[i]
 	if len(h.down) == 1 && !h.moved {
-		c.press(ctx, p)
+		c.press(p)
 	}
 	c.lift(i)
 }
@@ -159,7 +159,7 @@ func (c *Cursor) lift(i int) {
 
 // press asks about the segment at a place; in the chart it moves the moment, or selects the setting of an event that is
 // marked there.
-func (c *Cursor) press(_ app.Context, p pointer) {
+func (c *Cursor) press(p pointer) {
 	s := c.Page.state
 	if !c.inChart(p.y) {
 		if s.isTiered() || s.reel == nil || !s.reel.ok {
