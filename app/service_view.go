@@ -199,7 +199,7 @@ func (h *ServiceHead) Render() app.UI {
 	).On("input", h.onInput).On("click", h.onClick)
 }
 
-func (h *ServiceHead) onInput(_ app.Context, e app.Event) { h.Page.heard(e) }
+func (h *ServiceHead) onInput(_ app.Context, e app.Event)   { h.Page.heard(e) }
 func (h *ServiceHead) onClick(ctx app.Context, e app.Event) { h.Page.act(ctx, e) }
 
 // OnMount and OnUpdate set the choices, see [Stay.OnMount].
@@ -423,7 +423,7 @@ func (a *ServiceAccount) Render() app.UI {
 	).On("input", a.onInput).On("click", a.onClick)
 }
 
-func (a *ServiceAccount) onInput(_ app.Context, e app.Event) { a.Page.heard(e) }
+func (a *ServiceAccount) onInput(_ app.Context, e app.Event)   { a.Page.heard(e) }
 func (a *ServiceAccount) onClick(ctx app.Context, e app.Event) { a.Page.act(ctx, e) }
 
 func (a *ServiceAccount) receipt() app.UI {
@@ -597,7 +597,7 @@ func (d *ServiceDisk) Render() app.UI {
 	return el("section", at{"class=block", "id=disk"}, body...).On("input", d.onInput).On("click", d.onClick)
 }
 
-func (d *ServiceDisk) onInput(_ app.Context, e app.Event) { d.Page.heard(e) }
+func (d *ServiceDisk) onInput(_ app.Context, e app.Event)   { d.Page.heard(e) }
 func (d *ServiceDisk) onClick(ctx app.Context, e app.Event) { d.Page.act(ctx, e) }
 
 func (d *ServiceDisk) why() app.UI {
