@@ -15,7 +15,7 @@ const (
 )
 
 // quick is what typing and its drawing may take together, in milliseconds, to be one task of the browser.
-const quick = 24
+const quick = 36
 
 // run is the program's loop, in place of go-app's Start: RunWhenOnBrowser calls it, see the Makefile. Start draws by a timer
 // of a 120th of a second, which in a browser is some ten milliseconds, more than all the work that a change is. Here what
@@ -32,7 +32,7 @@ func (e *engineX) run() {
 		due <- true
 		return nil
 	})
-	waits, again := false, false
+	waits, again, key := false, false, false
 	draw := func() {
 		if !waits {
 			waits = true
@@ -43,7 +43,9 @@ func (e *engineX) run() {
 		began := time.Now()
 		e.processFrame()
 		drawn = time.Now()
-		took = drawn.Sub(began).Milliseconds()
+		if key { // what a detail took says nothing of the next key
+			took, key = drawn.Sub(began).Milliseconds(), false
+		}
 	}
 	draw()
 	for {
@@ -51,7 +53,8 @@ func (e *engineX) run() {
 		case dispatch := <-e.dispatches:
 			began := time.Now()
 			dispatch()
-			if began.Sub(eager).Milliseconds() > rest && typed() && time.Since(began).Milliseconds()+took < quick {
+			now := typed()
+			if key = key || now; now && began.Sub(eager).Milliseconds() > rest && time.Since(began).Milliseconds()+took < quick {
 				frame()
 				eager = drawn
 			} else {
