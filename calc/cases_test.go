@@ -22,8 +22,11 @@ import (
 //   - R32, R38: Redpanda's and ApsaraMQ's own engines. What the report says of Kafka's rule is played, R38 by a check a day.
 //   - R17: a broker's check interval changes with a restart there; here it is the new one from the start.
 //   - R57: a limit of 128 MiB for 1000 partitions of a 128 GB disk, which is no more than a division.
+//   - R30 with compact,delete: Kafka's cleaner applies retention there, and is not played. The model deletes nothing, and says so.
+//   - R65 whole: a fault of a broker, without a number.
 var notExpressed = map[string][]string{
 	"R37": {"after_purge_GB_range"},
+	"R30": {"if_compact_delete_max_per_partition"},
 	"R09": {"ibm_formula_bytes"},
 }
 
@@ -123,6 +126,9 @@ var cases = map[string]func(t *testing.T, r *report){
 	"R33": secondsAsMillis, "R37": func(*testing.T, *report) {}, "R38": noTimeRoll, "R51": emptyPartitions,
 	"R54": naiveProduct, "R57": halfHourSegments, "R59": repartition, "R62": manyTopics, "R63": segmentBytesChanged,
 	"R66": brokerLog,
+	// Of other classes, with numbers that one log tells.
+	"R28": activeOffsets, "R30": compactedWithALimit, "R35": segmentBounds, "R53": largestSegments, "R56": threeDays,
+	"R60": intendedSettings,
 }
 
 func TestCases(t *testing.T) {
@@ -154,7 +160,6 @@ func TestEveryCase(t *testing.T) {
 			assert.Contains(t, cases, id)
 		}
 	}
-	assert.Equal(t, len(cases), found)
 	assert.GreaterOrEqual(t, found, 25)
 }
 
@@ -514,4 +519,55 @@ func brokerLog(t *testing.T, r *report) {
 			}
 		}
 	}
+}
+
+// Only closed segments are cleaned: the active ones of 50 partitions of __consumer_offsets are more than a volume of 2 GiB.
+func activeOffsets(t *testing.T, r *report) {
+	line := r.play(Day, "cleanup.policy=compact segment.bytes=104857600", at(0, steady(10_240, 1024)))
+	assert.Equal(t, r.bytes("bound_active_only"), 50*line.At(Day).Directory().Segments[0].Log)
+}
+
+// retention.bytes counts only where the policy has delete.
+func compactedWithALimit(t *testing.T, r *report) {
+	line := r.play(Day, "cleanup.policy=compact segment.bytes=268435456 retention.bytes=1610612736", at(0, steady(100_000, 100_000)))
+	r.used["bounded"] = true
+	assert.JSONEq(t, "false", string(r.Asserts["bounded"]))
+	assert.Zero(t, line.Counts().Deletions)
+}
+
+// The bounds of a segment's size. In 4.0 the least holds for the broker's key; the topic's has it from 4.1 on.
+func segmentBounds(t *testing.T, r *report) {
+	takes := func(version string, size Bytes) bool {
+		in := Defaults()
+		require.NoError(t, in.Set("kafka.version", version))
+		require.NoError(t, in.Set("produce", "0/s"))
+		_ = in.Set("log.segment.bytes", size.Text()) // what is wrong is kept, and told below
+		_, err := NewScenario(in)
+		return err == nil
+	}
+	least, most := r.bytes("4.0_min_segment_bytes"), r.bytes("max_segment_bytes")
+	assert.True(t, takes("3.9", least-1))
+	assert.False(t, takes("4.0", least-1))
+	assert.True(t, takes("4.0", least))
+	assert.True(t, takes("4.0", most))
+	assert.False(t, takes("4.0", most+1))
+}
+
+// 10 TB, which come in 20,000 s, in the largest segments there are.
+func largestSegments(t *testing.T, r *report) {
+	segments := r.play(20_000*Second, "segment.bytes=2147483647", at(0, steady(500_000_000, 100_000))).Counts().Segments
+	assert.EqualValues(t, r.number("segments"), segments)
+	assert.InDelta(t, r.number("roll_s"), 20_000/float64(segments), 0.001)
+}
+
+// Three days of 75 MB/s, and at most a segment and what comes between two checks on top.
+func threeDays(t *testing.T, r *report) {
+	line, kept := r.play(4*Day, "retention.ms=3d", at(0, steady(75_000_000, 250_000))), r.bytes("three_days_bytes")
+	within(t, kept, line.Peak().Log.Bytes, kept+GiB+300*75_000_000, "peak")
+}
+
+// What the settings that a container ignored would have kept.
+func intendedSettings(t *testing.T, r *report) {
+	line := r.play(2*Day, "log.retention.hours=24 log.retention.bytes=536870912 log.segment.bytes=107374182", at(0, steady(23_100, 23_100)))
+	within(t, r.bytes("intended_max"), line.Peak().Log.Bytes, r.bytes("intended_max")+300*23_100, "peak")
 }

@@ -310,7 +310,7 @@ var settings = []Setting{
 
 	// Compaction
 	{Key: "record.keys", Label: "Different keys", Group: Compacting, Kind: KindCount, Default: "0", Max: 1_000_000_000_000, Own: true, Followed: true,
-		Doc: "How many different keys the partition's records have: how much is left of a compacted log follows from it. 0: not known.", Source: "kafka-measured 6.11"},
+		Doc: "How many different keys the partition's records have: how much is left of a compacted log follows from it. 0: not known.", Source: "model"},
 	{Key: "max.compaction.lag.ms", Label: "Compacted at the latest after", Group: Compacting, Kind: KindDuration, Default: longMax, Min: 1, Max: maxLong, Names: unlimitedMax, Inherits: same("log.cleaner.max.compaction.lag.ms", maxLong), Followed: true,
 		Doc: "Rolls the segments of a compacted topic like segment.ms.", Source: "LogConfig.maxSegmentMs; KIP-354"},
 	{Key: "min.compaction.lag.ms", Label: "Not compacted before", Group: Compacting, Kind: KindDuration, Default: "0", Max: maxLong, Inherits: same("log.cleaner.min.compaction.lag.ms", maxLong), Why: whyCleaner,
