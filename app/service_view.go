@@ -233,7 +233,12 @@ type Chooser struct {
 	ID, Name string
 	All      *[]idName
 	Chosen   string
+
+	drawn int // how many of the names are in a browser so far
 }
+
+// namesAtOnce is how many names are added in one task: a thousand would hold up what the reader does.
+const namesAtOnce = 200
 
 // thisOne stands in a choice for the page's topic, which has no name: a choice without a value would have its words for one.
 // It can be no topic's name.
@@ -242,6 +247,9 @@ const thisOne = "."
 // Render draws it.
 func (c *Chooser) Render() app.UI {
 	all := slices.Clone(*c.All)
+	if app.IsClient && len(all) > namesAtOnce {
+		all = all[:min(len(all), c.drawn)]
+	}
 	for i := range all {
 		all[i].ID = cmp.Or(all[i].ID, thisOne)
 	}
@@ -249,11 +257,19 @@ func (c *Chooser) Render() app.UI {
 }
 
 // OnMount and OnUpdate set the choice, see [Stay.OnMount].
-func (c *Chooser) OnMount(app.Context) { setValue(c.ID, cmp.Or(c.Chosen, thisOne)) }
+func (c *Chooser) OnMount(ctx app.Context) { c.OnUpdate(ctx) }
 
-// OnUpdate follows the choice.
+// OnUpdate follows the choice, and lets more names follow.
 func (c *Chooser) OnUpdate(ctx app.Context) {
-	ctx.Defer(func(app.Context) { setValue(c.ID, cmp.Or(c.Chosen, thisOne)) })
+	ctx.Defer(func(ctx app.Context) {
+		setValue(c.ID, cmp.Or(c.Chosen, thisOne))
+		if app.IsClient && c.drawn < len(*c.All) {
+			ctx.After(detailAfter, func(ctx app.Context) {
+				c.drawn += namesAtOnce
+				c.OnUpdate(ctx)
+			})
+		}
+	})
 }
 
 // ServiceFinds is what the picked service's rules say.

@@ -31,7 +31,7 @@ func TestNoTaskBlocks(t *testing.T) {
 	s := serve(t, "/x/")
 	take := func(name string) string { return "take(" + quote(name) + ")" }
 	fill := func(key, value string) string {
-		return fmt.Sprintf("fill(%q, %q)", "#f-"+strings.ReplaceAll(key, ".", "-"), value)
+		return fmt.Sprintf("fill(%q, %q)", fieldCSS(key), value)
 	}
 	press := func(css string) string { return fmt.Sprintf("document.querySelector(%q).click()", css) }
 	tab := func(n int) string { return press(fmt.Sprintf("nav.views a:nth-child(%d)", n)) }
@@ -59,7 +59,7 @@ func TestNoTaskBlocks(t *testing.T) {
 			press("#paste-open"),
 			`document.querySelector("#paste-text").dispatchEvent(new ClipboardEvent("paste", {clipboardData: copied, bubbles: true, cancelable: true}))`,
 		}},
-		{"a thousand topics", "#v=1&view=service", []string{fmt.Sprintf(thousand, "ibm-event-streams-enterprise"), fmt.Sprintf(thousand, "amazon-msk")}},
+		{"a thousand topics", "#v=1&view=service", []string{fmt.Sprintf(thousand, "ibm-event-streams"), fmt.Sprintf(thousand, "amazon-msk")}},
 		{"tiered", "#v=1&view=tiered", []string{
 			fill("produce", "20MiB/s"), `location.hash = "#v=1&view=tiered&remote.storage.enable=true&produce=50MiB/s&retention.ms=30d&local.retention.ms=6h"`,
 			fill("retention.ms", "29d"),
@@ -82,6 +82,8 @@ func TestNoTaskBlocks(t *testing.T) {
 					for _, task := range end() {
 						now[i] = max(now[i], task.processor)
 					}
+					assert.Positive(t, now[i], "tasks were seen")
+					assert.False(t, eval[bool](p, `!!document.querySelector("#notices :is(.err-line, [data-act=pick])")`), "the page took what it was given")
 				}
 				haste := p.slowness(p.threadTime()) // last: what follows such a loop takes longer by itself
 				for i := range now {

@@ -56,15 +56,15 @@ func TestLatency(t *testing.T) {
 	assert.Less(t, best[1], 25*shared, "95th percentile")
 
 	slow := 1e9
-	for range 3 {
+	for range 6 {
 		p.slow(4)
-		median, _ := round()
+		_, p95 := round()
 		p.slow(1)
-		if slow = min(slow, median/p.haste()); slow <= 80 {
+		if slow = min(slow, p95/p.haste()); slow <= enough(80, 80*shared) {
 			break
 		}
 	}
-	assert.Less(t, slow, 80*shared, "median with a processor a quarter as fast")
+	assert.Less(t, slow, 80*shared, "95th percentile with a processor a quarter as fast")
 }
 
 // framesWhileMoving is how far the frames are apart, in milliseconds, while a slider moves over all it has in so many steps.

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -77,6 +78,17 @@ func TestServiceTopicIsChosen(t *testing.T) {
 	p.waitFor(`document.querySelector("#ask").textContent.includes("Adding one partition to the topic")`)
 	p.waitFor(`!location.hash.includes("ask.topic")`)
 	assert.Equal(t, "this topic", eval[string](p, chosen))
+}
+
+// Many topics come in parts; in the end all are there, and the link's is chosen.
+func TestServiceTopicIsChosenOfMany(t *testing.T) {
+	link := ibmLink + "&ask.topic=t499&topics=first"
+	for i := range 500 {
+		link += fmt.Sprintf(";t%d", i)
+	}
+	p := open(t, serve(t, "/x/").url+link)
+	p.ready()
+	p.waitFor(`document.querySelector("#ask-topic")?.length === 502 && document.querySelector("#ask-topic").value === "t499"`)
 }
 
 // The disk of an instance is drawn with its thresholds; the list of topics is kept in the link.
