@@ -55,15 +55,16 @@ func (h *Header) onShare(ctx app.Context, _ app.Event) { h.Page.openShare(ctx) }
 // Pinned is the answer in a line, which stays in view on a small screen.
 type Pinned struct {
 	app.Compo
-	View *pinnedView
+	View  *pinnedView
+	Leads bool // the view has findings to go to
 }
 
 type pinnedView struct{ Peak, Of, Band, Findings string }
 
 // Render draws it. It repeats what stands above, so it is not read aloud.
 func (p *Pinned) Render() app.UI {
-	var findings any
-	if p.View.Findings != "" { // for fingers: the keyboard has the headings
+	findings := app.UI(el("span", nil, p.View.Findings))
+	if p.Leads && p.View.Findings != "" { // for fingers: the keyboard has the headings
 		findings = button(p.View.Findings, func(app.Context, app.Event) { leadTo("h-find") }, "class=bare", "tabindex=-1")
 	}
 	return el("p", at{"class=pinned", "aria-hidden=true"},

@@ -24,11 +24,11 @@ type numView struct {
 
 // grab is a number that is being dragged.
 type grab struct {
-	id, from, to string
-	key          string
-	x            float64
-	moved        bool
-	release      func()
+	from, to string
+	key      string
+	x        float64
+	moved    bool
+	release  func()
 }
 
 // Pixels of a drag: before it is one, and for each step.
@@ -101,11 +101,11 @@ func (n *Num) onKey(ctx app.Context, e app.Event) {
 // for it leaves the number soon.
 func (n *Num) onDown(ctx app.Context, e app.Event) {
 	field, page := ctx.JSSrc(), n.Page
-	if e.Get("button").Int() != 0 || n.View.Locked || field.Call("matches", ":focus").Bool() || page.grab.id != "" {
+	if e.Get("button").Int() != 0 || n.View.Locked || field.Call("matches", ":focus").Bool() || page.state.dragged != "" {
 		return
 	}
 	text := field.Get("value").String()
-	page.grab = grab{id: n.View.ID, key: n.View.Key, from: text, to: text, x: e.Get("clientX").Float()}
+	page.grab = grab{key: n.View.Key, from: text, to: text, x: e.Get("clientX").Float()}
 	page.state.dragged = n.View.ID
 	stopMove := listen("pointermove", func(e app.Value) {
 		x := e.Get("clientX").Float()
@@ -118,7 +118,7 @@ func (n *Num) onDown(ctx app.Context, e app.Event) {
 
 // onMouse keeps the browser from marking text while the number is held.
 func (n *Num) onMouse(_ app.Context, e app.Event) {
-	if n.Page.grab.id == n.View.ID {
+	if n.Page.state.dragged == n.View.ID {
 		e.PreventDefault()
 	}
 }
@@ -127,7 +127,7 @@ func (n *Num) onMouse(_ app.Context, e app.Event) {
 func (r *Root) dragTo(x float64) {
 	g := &r.grab
 	by := x - g.x
-	if g.id == "" || !g.moved && max(by, -by) < dragFrom {
+	if r.state.dragged == "" || !g.moved && max(by, -by) < dragFrom {
 		return
 	}
 	if !g.moved {
@@ -142,14 +142,14 @@ func (r *Root) dragTo(x float64) {
 
 // letGo ends a drag. A press without one is to type.
 func (r *Root) letGo(app.Context) {
-	g := r.grab
-	if g.id == "" {
+	g, id := r.grab, r.state.dragged
+	if id == "" {
 		return
 	}
 	r.grab, r.state.dragged, r.state.views.answer = grab{}, "", nil
 	g.release()
 	if !g.moved {
-		if field, ok := element(g.id); ok {
+		if field, ok := element(id); ok {
 			field.Call("focus")
 			field.Call("select")
 		}

@@ -100,3 +100,13 @@ func TestFullDiskIsSaidFirst(t *testing.T) {
 	clauses := s.clauses()
 	assert.Equal(t, "100GB", clauses[len(clauses)-2].Num.Text)
 }
+
+// The line that stays in view has a button only where there are findings to go to.
+func TestPinnedLeadsSomewhere(t *testing.T) {
+	for _, v := range allViews() {
+		page := rendered(t, func(r *Root) { r.state.put(viewKey, v.name) })
+		_, line, _ := strings.Cut(page, `class="pinned"`)
+		line, _, _ = strings.Cut(line, "</p>")
+		assert.Equal(t, strings.Contains(page, `id="h-find"`), strings.Contains(line, "<button"), v.label)
+	}
+}

@@ -33,11 +33,6 @@ type pasted struct {
 	notes  []string
 }
 
-// takePaste reads a text and fills the form with it.
-func (s *state) takePaste(content string) {
-	s.takeRead(readPaste(content, s.answer.Scenario.Version(), nil))
-}
-
 // pasteRead is what was read from a text, before it is put into the form.
 type pasteRead struct {
 	wrong  string
@@ -184,11 +179,11 @@ func topicChoice(topics []kafkaconf.Topic) string {
 	var b strings.Builder
 	b.WriteString(`<select id="paste-topic">`)
 	for _, name := range names {
-		b.WriteString("<option")
+		b.WriteString(`<option value="` + html.EscapeString(name) + `"`)
 		if name == topics[0].Name {
 			b.WriteString(" selected")
 		}
-		b.WriteString(">" + html.EscapeString(name) + "</option>")
+		b.WriteString(">" + html.EscapeString(visible(name)) + "</option>")
 	}
 	return b.String() + "</select>"
 }

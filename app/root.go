@@ -130,7 +130,7 @@ func (r *Root) Render() app.UI {
 		&Header{Page: r, Theme: r.theme, Link: s.fragment(), Undo: len(s.history.past) > 0, Redo: len(s.history.future) > 0},
 		update,
 		app.Raw(defs),
-		&Pinned{View: s.pinned()},
+		&Pinned{View: s.pinned(), Leads: !s.isTiered() && !s.inCluster()},
 		s.place.view().draw(r),
 		&Foot{View: s.foot()},
 		&Help{Page: r, View: helpOf(r.help)},

@@ -166,8 +166,8 @@ func TestPaste(t *testing.T) {
 	two := "Dynamic configs for topic a are:\n  retention.ms=3600000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=3600000}\n" +
 		"Dynamic configs for topic b are:\n  retention.ms=7200000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=7200000}\n"
 	s.takePaste(two)
-	assert.Equal(t, `<select id="paste-topic"><option selected>a</option><option>b</option></select>`, s.pasteView().Topics)
-	assert.Contains(t, topicChoice([]kafkaconf.Topic{{Name: "<b>"}}), "&lt;b&gt;")
+	assert.Equal(t, `<select id="paste-topic"><option value="a" selected>a</option><option value="b">b</option></select>`, s.pasteView().Topics)
+	assert.Contains(t, topicChoice([]kafkaconf.Topic{{Name: "<b>\u202e"}}), `>&lt;b&gt;\u202e<`)
 	assert.Equal(t, "3600000", s.fieldOf("retention.ms").Text)
 	s.paste.topic = "b"
 	s.applyPaste()
@@ -392,4 +392,9 @@ func TestMarksStayWithTheirNumbers(t *testing.T) {
 	}
 	assert.Equal(t, ",", marks)
 	assert.Contains(t, says, "retention.ms\u00a07d, and peaks at ")
+}
+
+// takePaste is [Root.read] without a browser.
+func (s *state) takePaste(content string) {
+	s.takeRead(readPaste(content, s.answer.Scenario.Version(), nil))
 }

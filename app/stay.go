@@ -87,11 +87,13 @@ func (s *Stay) body(v *report.Stay) []any {
 }
 
 // chosenFirst is the choices, the chosen one before the others. Were it now this option and now that while the moment moves, a
-// screen reader would take the choice for what the reader is at, and say no more of the slider.
+// screen reader would take the choice for what the reader is at, and say no more of the slider. While the reader chooses they stay
+// in their order, or the arrow keys would go to and fro between two.
 func chosenFirst(v *report.Stay) (all []app.UI) {
+	choosing := focusedID() == "which"
 	for _, chosen := range [...]bool{true, false} {
 		for _, c := range v.Choices {
-			if chosen == (c.Base == v.Base) {
+			if chosen == (choosing || c.Base == v.Base) {
 				all = append(all, el("option", at{attrValue + digits(int64(c.Base))}, c.Label))
 			}
 		}

@@ -9,12 +9,7 @@ func (r *Root) tell(c *Cursor) {
 	if !r.client {
 		return
 	}
-	r.told++
-	turn := r.told
-	r.ctx.After(announceAfter, func(app.Context) {
-		if r.told != turn {
-			return
-		}
+	r.later(&r.told, announceAfter, func() {
 		if c == nil {
 			if drawing := app.Window().Get("document").Call("querySelector", ".drawings > :not(.overview) [role=img]"); drawing.Truthy() {
 				r.announced = drawing.Call("getAttribute", "aria-label").String()

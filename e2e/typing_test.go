@@ -131,3 +131,20 @@ func TestLongScenarioOutlastsItsButton(t *testing.T) {
 	p.click("#undo")
 	p.waitFor(`location.hash.includes("change=") && !location.hash.includes("steps=")`)
 }
+
+// The arrow keys go through the segments one after the other, and back.
+func TestSegmentsAreChosenWithArrows(t *testing.T) {
+	p := open(t, serve(t, "/x/").url)
+	p.ready()
+	eval[any](p, `document.querySelector("#which").focus(), null`)
+	var seen []string
+	for range 3 {
+		p.press(kb.ArrowDown)
+		p.settle()
+		assert.NotContains(t, seen, p.value("#which"))
+		seen = append(seen, p.value("#which"))
+	}
+	p.press(kb.ArrowUp)
+	p.settle()
+	assert.Equal(t, seen[1], p.value("#which"))
+}
