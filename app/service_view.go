@@ -257,16 +257,19 @@ func (c *Chooser) Render() app.UI {
 }
 
 // OnMount and OnUpdate set the choice, see [Stay.OnMount].
-func (c *Chooser) OnMount(ctx app.Context) { c.OnUpdate(ctx) }
+func (c *Chooser) OnMount(ctx app.Context) { c.follow(ctx) }
 
-// OnUpdate follows the choice, and lets more names follow.
-func (c *Chooser) OnUpdate(ctx app.Context) {
+// OnUpdate follows the choice.
+func (c *Chooser) OnUpdate(ctx app.Context) { c.follow(ctx) }
+
+// follow sets the choice, and lets more names follow.
+func (c *Chooser) follow(ctx app.Context) {
 	ctx.Defer(func(ctx app.Context) {
 		setValue(c.ID, cmp.Or(c.Chosen, thisOne))
 		if app.IsClient && c.drawn < len(*c.All) {
 			ctx.After(detailAfter, func(ctx app.Context) {
 				c.drawn += namesAtOnce
-				c.OnUpdate(ctx)
+				c.follow(ctx)
 			})
 		}
 	})
