@@ -229,12 +229,15 @@ type Legend struct {
 
 // Render draws it.
 func (l *Legend) Render() app.UI {
-	item := func(k *keyView) app.UI { return el("li", nil, app.Raw(k.Swatch), k.Label) }
+	items := func(key []keyView, a at) []app.UI {
+		return each(key, func(k *keyView) app.UI { return el("li", a, app.Raw(k.Swatch), k.Label) })
+	}
+	ofFilm := at{"class=of-film"}
 	var says any
 	if l.Film.Drawing != "" && l.Film.Says != "" {
-		says = el("li", nil, l.Film.Says)
+		says = el("li", ofFilm, l.Film.Says)
 	}
-	return el("ul", at{"class=key", "aria-label=" + text.key}, each(l.Chart.Key, item), each(l.Film.Key, item), says)
+	return el("ul", at{"class=key", "aria-label=" + text.key}, items(l.Chart.Key, nil), items(l.Film.Key, ofFilm), says)
 }
 
 // ChartTable says what the drawing shows, for those who do not see it.

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -21,7 +22,7 @@ var aPage = regexp.MustCompile(`/Type\s*/Page[^s]`)
 func (p *tab) print(name string) (pages int) {
 	p.t.Helper()
 	no := false
-	printed, err := chromedp.Call(p.ctx, page.PrintToPDF, page.PrintToPDFParams{PaperWidth: 8.27, PaperHeight: 11.69, GenerateTaggedPDF: &no})
+	printed, err := chromedp.Call(p.ctx, page.PrintToPDF, page.PrintToPDFParams{PaperWidth: 8.27, PaperHeight: 11, GenerateTaggedPDF: &no}) // what both A4 and Letter have
 	require.NoError(p.t, err)
 	require.True(p.t, bytes.HasPrefix(printed.Data, []byte("%PDF")))
 	dir := filepath.Join(repo, "build", "shots")
@@ -43,11 +44,7 @@ func TestPrintedReport(t *testing.T) {
 			p := open(t, s.url+fragment)
 			p.ready()
 			eval[bool](p, `document.documentElement.dataset.theme = "dark", true`)
-			if pages := p.print("print-" + name); name == "defaults" {
-				assert.Equal(t, 1, pages)
-			} else {
-				assert.LessOrEqual(t, pages, 2, "findings take room")
-			}
+			assert.Equal(t, 1, p.print("print-"+name))
 
 			p.size(718, 1020) // what 186 mm are
 			_, err := chromedp.Call(p.ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
@@ -67,6 +64,40 @@ func TestPrintedReport(t *testing.T) {
 			}[name]
 			assert.Equal(t, want, shown, "what differs from the defaults")
 			p.screenshot("print-" + name)
+		})
+	}
+}
+
+// So is every preset, a scenario with five findings, and each of the other views.
+func TestReportsAreOneSheet(t *testing.T) {
+	s := serve(t, "/x/")
+	p := open(t, s.url)
+	p.ready()
+	presets := eval[int](p, `document.querySelector("#presets").length`)
+	require.Greater(t, presets, 6)
+	for i := 2; i < presets; i++ { // after the heading and the defaults
+		name := eval[string](p, fmt.Sprintf(`(() => {
+			const list = document.querySelector("#presets"), name = list.options[%d].value;
+			window.before = document.querySelector("#sentence").textContent;
+			list.value = name;
+			list.dispatchEvent(new Event("input", {bubbles: true}));
+			return name;
+		})()`, i))
+		p.waitFor(`document.querySelector("#sentence").textContent !== before && !document.querySelector(".old")`)
+		assert.Equal(t, 1, p.print("print-"+name), name)
+	}
+	for name, c := range map[string]struct{ link, drawn string }{
+		"findings": {"produce=5KiB/s&retention.ms=1h&retention.bytes=10MiB&partitions=40000&replication.factor=3&" +
+			"segment.index.bytes=100000&log.roll.hours=240&file.delete.delay.ms=1d", ".find:nth-child(5)"},
+		"tiered":  {"view=tiered&remote.storage.enable=true&local.retention.ms=1d", "figure path"},
+		"service": {"view=service&service=apsaramq", "#findings"},
+		"cluster": {"view=cluster", ".dir"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := open(t, s.url+"#v=1&"+c.link)
+			p.ready()
+			p.waitFor(fmt.Sprintf(`document.querySelector(%q)`, c.drawn))
+			assert.Equal(t, 1, p.print("print-"+name))
 		})
 	}
 }
