@@ -162,7 +162,7 @@ func TestHostileViews(t *testing.T) {
 				for _, key := range keys {
 					link += "&" + key + "=" + value
 				}
-				named := "v=1&remote.storage.enable=true&service=ibm&view=" + view + // where a name alone is strange, and the rest is not
+				named := "v=1&remote.storage.enable=true&service=ibm-event-streams&view=" + view + // where a name alone is strange, and the rest is not
 					"&topics=" + value + "!3!produce:1MB/s;" + value + "&ask.create=" + value + "!3" +
 					"&c-topics=" + value + ",3,3,1MiB/s,even,;b,1,1,1KiB/s,even," + value + "&tiered.topics=" + value + "!produce:1MB/s"
 				for _, fragment := range []string{link, named} {
