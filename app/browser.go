@@ -319,3 +319,6 @@ func fieldID(key string) string { return "f-" + strings.ReplaceAll(key, ".", "-"
 
 // length is the length of a text that is not copied to be measured.
 func length(text app.Value) int { return app.Window().Get("Object").Invoke(text).Get("length").Int() }
+
+// untouched reports whether the reader has only looked at the top of the page so far.
+func untouched() bool { return app.Window().Get("partsize").Get("untouched").Bool() }

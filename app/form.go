@@ -7,9 +7,10 @@ import (
 // Form is the settings.
 type Form struct {
 	app.Compo
-	Page *Root
-	View *formView
-	Half bool // the other half follows a moment later
+	Page   *Root
+	View   *formView
+	Half   bool // the other half follows a moment later
+	Folded int  // so do the fields that are folded away, in so many of the last sections
 }
 
 type formView struct {
@@ -51,6 +52,10 @@ func (f *Form) Render() app.UI {
 	if f.Half {
 		sections = sections[:len(sections)/2]
 	}
+	groups := make([]app.UI, len(sections))
+	for i, s := range sections {
+		groups[i] = &Section{View: s, Folded: i >= len(sections)-f.Folded && !s.Open}
+	}
 	var reset any
 	fills, label := el("div", at{"class=row"}, button(text.paste, f.onPaste, "id=paste-open"), f.presets()), text.resetAll
 	if f.Page.embedded != nil { // there it is the author who fills it
@@ -65,7 +70,7 @@ func (f *Form) Render() app.UI {
 			fills,
 		),
 		el("p", at{"class=cap"}, v.Summary+" ", reset),
-		each(sections, func(s **sectionView) app.UI { return &Section{View: *s} }),
+		groups,
 	).On("input", f.onInput).On("click", f.onClick).On("keydown", f.onKey)
 }
 
@@ -124,7 +129,8 @@ func (f *Form) onKey(_ app.Context, e app.Event) {
 // Section is a group of settings.
 type Section struct {
 	app.Compo
-	View *sectionView
+	View   *sectionView
+	Folded bool // the fields that are folded away follow a moment later
 }
 
 // Render draws it.
@@ -132,8 +138,11 @@ func (s *Section) Render() app.UI {
 	v := s.View
 	field := func(f **fieldView) app.UI { return &Field{View: *f} }
 	var more any
-	if len(v.More) > 0 {
-		more = el("details", at{"class=twin", "id=" + v.ID}, el("summary", nil, v.MoreSays, el("span", at{"class=vh"}, ", "+v.Title)), each(v.More, field))
+	if fields := v.More; len(fields) > 0 {
+		if s.Folded {
+			fields = nil
+		}
+		more = el("details", at{"class=twin", "id=" + v.ID}, el("summary", nil, v.MoreSays, el("span", at{"class=vh"}, ", "+v.Title)), each(fields, field))
 	}
 	return el("fieldset", nil, el("legend", nil, v.Title), each(v.Main, field), more)
 }

@@ -29,6 +29,7 @@ type Root struct {
 
 	opened string      // the name of the view that is drawn
 	pieces int         // how many of its pieces are
+	folded int         // in how many groups of settings, from the last one, the fields that are folded away are not drawn yet
 	drawn  bool        // the state was drawn since it last settled on new input
 	late   []typedText // typed since, for the next frame
 	turn   int         // counts changes, to notice quiet
@@ -68,6 +69,9 @@ func (r *Root) OnInit() {
 			r.state.linkSays = append(r.state.linkSays, fmt.Sprintf(placeText.away, view))
 		}
 		r.state.takeOver(handed()) // else it begins with this
+		if r.embedded == nil && r.state.place.view().name == "" && untouched() {
+			r.folded = len(r.state.form().Sections)
+		}
 	}
 }
 
@@ -140,9 +144,11 @@ func (r *Root) Render() app.UI {
 }
 
 // page is a view: the answer with its picture, the settings beside it, and the rest. When another view is opened their pieces are
-// drawn one after the other, so that none holds up what the reader does.
+// drawn one after the other, so that none holds up what the reader does. So is, at the start, what is out of sight.
 func (r *Root) page(answer []piece, settings func(half bool) app.UI, rest ...piece) app.UI {
 	switch now := r.state.place.view().name; {
+	case !r.here && r.folded > 0:
+		r.opened, r.pieces = now, len(answer)+2
 	case !r.here:
 		r.opened, r.pieces = now, math.MaxInt
 	case now != r.opened:
@@ -164,18 +170,27 @@ func (r *Root) page(answer []piece, settings func(half bool) app.UI, rest ...pie
 	if more := draw(rest...); more != nil {
 		all = append(all, el("div", at{"class=main b"}, more...))
 	}
-	if drawn > r.pieces {
+	switch {
+	case !r.here: // it is drawn again once it is
+	case drawn > r.pieces:
 		r.ctx.After(0, func(app.Context) { r.pieces++ })
+	case r.folded > 0:
+		r.ctx.After(0, func(app.Context) { r.folded = max(0, r.folded-groupsAtOnce) })
 	}
 	// For those who drive the page. Not aria-busy, which would silence what is read aloud.
-	following := "data-following=" + onOff(r.state.hasty || drawn > r.pieces)
+	following := "data-following=" + onOff(r.state.hasty || drawn > r.pieces || r.folded > 0)
 	return el("main", at{"class=page two", "id=answer", "tabindex=-1", following}, all...)
 }
+
+// groupsAtOnce is of how many groups of settings the folded fields are drawn in one task.
+const groupsAtOnce = 3
 
 // piece is a piece of a view, which makes what it shows when it is drawn.
 type piece func() []any
 
-func (r *Root) settings(half bool) app.UI { return &Form{Page: r, View: r.state.form(), Half: half} }
+func (r *Root) settings(half bool) app.UI {
+	return &Form{Page: r, View: r.state.form(), Half: half, Folded: r.folded}
+}
 
 // partition is the view of one partition.
 func (r *Root) partition() app.UI {

@@ -1,11 +1,14 @@
 package e2e
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"os"
+	"slices"
 	"strconv"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/heapprofiler"
@@ -118,50 +121,67 @@ func (p *tab) watched() *tab {
 
 // From the address to the default answer, and to a page that can be used: the first visit, one with a processor a
 // quarter as fast, the second visit, and one without the network.
+//
+// Each begins in a browser at rest: making a profile is not the visit's. The second visit is a reload; one in a new process, which
+// compiles the program anew, is only written down.
+// PARTSIZE_ROUNDS=20 makes so many, for the medians and percentiles of docs/performance.md.
 func TestLoadBudgets(t *testing.T) {
-	const rounds = 5
-	type budget struct{ paint, drawn float64 }
-	best := map[string]visit{}
-	budgets := map[string]budget{"first": {400, 1000}, "slow": {1600, 2800}, "second": {400, 400}, "offline": {400, 400}}
-	met := func(name string, v visit, haste float64) bool {
-		if b, ok := best[name]; !ok || v.Drawn/haste < b.Drawn {
-			best[name] = visit{v.Paint / haste, v.Drawn / haste, v.Shift}
-		}
-		return best[name].Paint <= budgets[name].paint && best[name].Drawn <= budgets[name].drawn
+	budgets := map[string]visit{
+		"first": {Paint: 400, Drawn: 1000}, "slow": {Paint: 1600, Drawn: 2800},
+		"second": {Paint: 400, Drawn: 400}, "offline": {Paint: 400, Drawn: 400},
 	}
-	for range rounds {
-		ok := true
-		take := func(name string, p *tab, load func()) {
-			v := p.visit(load)
-			haste := p.haste()
-			t.Logf("%-8s %s, on a machine %.1f times slower than a quiet one", name, v, haste)
-			assert.LessOrEqual(t, v.Shift, 0.05, "layout shift")
-			ok = met(name, v, haste) && ok
+	all, best := map[string][]visit{}, map[string]visit{}
+	take := func(name string, p *tab, url string, slowed float64) {
+		load := p.reload
+		if url != "" {
+			p.goTo("about:blank")
+			load = func() { p.goTo(url) }
 		}
-		s := serve(t, "/x/")
-		p := open(t, "").watched()
-		take("first", p, func() { p.goTo(s.url) })
+		time.Sleep(time.Second)
+		p.slow(slowed)
+		v := p.visit(load)
+		p.slow(1)
 		p.installed()
-		take("second", p, p.reload)
-		s.offline()
-		take("offline", p, p.reload)
-		slow := open(t, "").watched()
-		s.mu.Lock()
-		s.closed = false
-		s.mu.Unlock()
-		slow.slow(4)
-		v := slow.visit(func() { slow.goTo(s.url) })
-		slow.slow(1)
-		haste := slow.haste()
-		t.Logf("%-8s %s, on a machine %.1f times slower than a quiet one", "slow", v, haste)
-		ok = met("slow", v, haste) && ok
-		if ok {
-			break
+		haste := p.haste()
+		p.t.Logf("%-8s %s, on a machine %.1f times slower than a quiet one", name, v, haste)
+		assert.LessOrEqual(p.t, v.Shift, 0.05, "layout shift")
+		all[name] = append(all[name], v)
+		b := cmp.Or(best[name], v)
+		best[name] = visit{Paint: min(b.Paint, v.Paint/haste), Drawn: min(b.Drawn, v.Drawn/haste)}
+	}
+	asked, _ := strconv.Atoi(os.Getenv("PARTSIZE_ROUNDS"))
+	for round, met := 0, false; round < asked || round < 5 && !met; round++ {
+		t.Run("visits", func(t *testing.T) {
+			s, p := serve(t, "/x/"), open(t, "").watched()
+			take("first", p, s.url, 1)
+			take("second", p, "", 1)
+			s.offline()
+			take("offline", p, "", 1)
+			if asked > 0 {
+				take("anew", p, s.url, 1)
+			}
+		})
+		t.Run("slowed", func(t *testing.T) { take("slow", open(t, "").watched(), serve(t, "/x/").url, 4) })
+		met = true
+		for name, b := range budgets {
+			met = met && best[name].Paint <= b.Paint && best[name].Drawn <= b.Drawn
 		}
+	}
+	for name := range all {
+		var paint, drawn []float64
+		for _, v := range all[name] {
+			paint, drawn = append(paint, v.Paint), append(drawn, v.Drawn)
+		}
+		slices.Sort(paint)
+		slices.Sort(drawn)
+		median, p95 := len(drawn)/2, (len(drawn)*95-1)/100
+		t.Logf("%-8s median and 95th percentile by the clock: paint %.0f and %.0f ms, interactive %.0f and %.0f ms",
+			name, paint[median], paint[p95], drawn[median], drawn[p95])
 	}
 	for name, b := range budgets {
-		assert.LessOrEqual(t, best[name].Paint, b.paint, "%s: paint", name)
-		assert.LessOrEqual(t, best[name].Drawn, b.drawn*1.4, "%s: interactive", name)
+		require.NotEmpty(t, all[name])
+		assert.LessOrEqual(t, best[name].Paint, b.Paint, "%s: paint", name)
+		assert.LessOrEqual(t, best[name].Drawn, b.Drawn*1.4, "%s: interactive", name)
 	}
 }
 

@@ -87,18 +87,16 @@ addEventListener("error", (event) => {
 // 4. THE MODULE. The worker runs the same wasm: it is handed the compiled
 // module, which costs nothing and can never be of another version than the
 // page. Also the place where a failed download is noticed.
-let gotModule;
-const compiled = new Promise((resolve) => { gotModule = resolve; });
-const instantiate = WebAssembly.instantiateStreaming?.bind(WebAssembly) ??
-  (async (response, imports) => WebAssembly.instantiate(await (await response).arrayBuffer(), imports));
-WebAssembly.instantiateStreaming = async (response, imports) => {
-  try {
-    const result = await instantiate(response, imports);
-    gotModule(result.module);
-    return result;
-  } catch (err) {
-    unloaded(err.message);
-    throw err;
+const compiled = window.partsizeProgram?.module;
+
+// count tells how many percent of the program have come, ten times a second at most: each time the page is drawn.
+const count = async (size, tell) => {
+  const reader = (await partsizeProgram.copy)?.getReader();
+  for (let bytes = 0, told = performance.now(), piece; (piece = (await reader?.read())?.value);) {
+    bytes += piece.length;
+    if (performance.now() - told < 100) continue;
+    told = performance.now();
+    tell(Math.min(100, Math.floor(100 * bytes / size)));
   }
 };
 
@@ -211,6 +209,28 @@ for (const type of ["focusout", "pointerdown", "click", "hashchange"]) addEventL
 
 // What the page may call.
 window.partsize = {
+  // instantiate is the program that web/program.js began to load, for app.js to run.
+  async instantiate(size, tell, imports) {
+    let loading = true;
+    count(size, (percent) => loading && tell(percent)).catch(() => {}); // the module fails with it
+    try {
+      const instance = await WebAssembly.instantiate(await compiled, imports);
+      tell(100);
+      return { instance };
+    } catch (err) {
+      unloaded(err.message);
+      throw err;
+    } finally {
+      loading = false;
+    }
+  },
+
+  // untouched says that the reader has only looked at the top of the page as it was rendered.
+  get untouched() {
+    return !typed.size && document.activeElement === document.body && !scrollY &&
+      rendered.querySelector(".main.b")?.offsetTop > innerHeight;
+  },
+
   // fill makes a field hold a text, unless the reader is typing in it.
   fill(id, text) {
     const field = document.getElementById(id);

@@ -35,7 +35,17 @@
   const whole = /[#&](view=(tiered|service|cluster)(&|$)|view=[^&]*(lanes|metadata)|(service|plan|(tiered\.)?topics|(ask\.|why\.|c-)[a-z]+|storage|throughput|units|disk\.max|vcpus|auto\.scaling\.target|min\.free|broker\.size|copies|stored|time\.zone|cleanup\.period|daily\.volume|keep)=)/.test(location.hash);
   const program = whole ? "web/all.wasm" : "web/app.wasm";
   document.documentElement.dataset.program = program;
-  const preload = document.createElement("link");
-  Object.assign(preload, { rel: "preload", as: "fetch", crossOrigin: "", href: program });
-  document.head.append(preload);
+  // It is compiled as it comes, while the browser lays out the page, and from the response itself: only then may the browser keep
+  // what it has compiled. A copy is for web/host.js to count; what a service worker has kept comes at once.
+  const kept = performance.getEntriesByType("navigation")[0]?.workerStart > 0 && !whole;
+  const fetched = fetch(program);
+  const painted = new Promise((done) => { // the answer comes first
+    requestAnimationFrame(() => setTimeout(done));
+    setTimeout(done, kept ? 0 : 400); // a tab behind others has no frames
+  });
+  window.partsizeProgram = {
+    copy: fetched.then((response) => kept ? null : response.clone().body, () => null),
+    module: painted.then(() => WebAssembly.compileStreaming(fetched)),
+  };
+  partsizeProgram.module.catch(() => {}); // web/host.js says so
 })();

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	_ "embed"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"strings"
 
 	goapp "github.com/maxence-charriere/go-app/v10/pkg/app"
+	"github.com/tdewolff/minify/v2/js"
 
 	"github.com/partsize/partsize/app"
 )
@@ -73,6 +75,11 @@ func build(o options) (version string, err error) {
 	if err := copyWeb(filepath.Join(tmp, "web"), o.web); err != nil {
 		return "", err
 	}
+	for _, name := range minified {
+		if err := rewrite(filepath.Join(tmp, name), minify); err != nil {
+			return "", err
+		}
+	}
 	if err := writeServices(tmp); err != nil {
 		return "", err
 	}
@@ -99,6 +106,16 @@ func build(o options) (version string, err error) {
 		return "", err
 	}
 	return site, os.Rename(tmp, o.out)
+}
+
+// minified are the scripts that weigh most in a first visit, where their comments are half of them. Go's own stays as Go has it.
+var minified = []string{"app.js", "web/host.js", "web/program.js"}
+
+// minify takes comments and spaces out of a script. Names stay, for whoever reads an error.
+func minify(script []byte) ([]byte, error) {
+	var b bytes.Buffer
+	err := (&js.Minifier{KeepVarNames: true}).Minify(nil, &b, bytes.NewReader(script), nil)
+	return b.Bytes(), err
 }
 
 // program reads a program for the browser and packs it.

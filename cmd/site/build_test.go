@@ -166,10 +166,10 @@ func TestEveryLocationExists(t *testing.T) {
 	for _, icon := range manifest.Icons {
 		assert.Contains(t, all, icon.Src)
 	}
-	assert.Contains(t, read(t, dir, "app.js"), `fetchWithProgress(document.documentElement.dataset.program`)
+	assert.Contains(t, read(t, dir, "app.js"), `partsize.instantiate(`)
 	for _, program := range []string{appWasm, allWasm} {
 		assert.Contains(t, all, program)
-		assert.Contains(t, read(t, dir, "app.js"), fmt.Sprintf("%q: %d", program, len(wasmHeader)))
+		assert.Contains(t, read(t, dir, "app.js"), fmt.Sprintf("%q:%d", program, len(wasmHeader)))
 		assert.Contains(t, read(t, dir, "web/program.js"), fmt.Sprintf("%q", program))
 	}
 	assert.Contains(t, read(t, dir, "app.js"), `"app-worker.js"`)

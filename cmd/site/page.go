@@ -177,7 +177,8 @@ func unwanted(n *html.Node) bool {
 	return true
 }
 
-// fixScript lets go-app's app.js load the program that web/program.js chose.
+// fixScript lets go-app's app.js run the program that web/program.js chose, and only then install the service worker, which reads
+// and hashes every file again.
 func fixScript(script []byte, programs map[string][]byte) ([]byte, error) {
 	const chosen = "document.documentElement.dataset.program"
 	var sizes []string
@@ -185,7 +186,9 @@ func fixScript(script []byte, programs map[string][]byte) ([]byte, error) {
 		sizes = append(sizes, fmt.Sprintf("%q: %d", name, len(programs[name])))
 	}
 	for from, to := range map[string]string{
-		`fetchWithProgress("web/app.wasm"`:                                         `fetchWithProgress(` + chosen,
+		"instantiateStreaming(\n      fetchWithProgress(\"web/app.wasm\", showProgress)": "partsize.instantiate(goappWasmContentLength, showProgress",
+		"goappInitServiceWorker();": "",
+		"goappInitWebAssembly();":   "goappInitWebAssembly().finally(() => setTimeout(goappInitServiceWorker, 500));",
 		fmt.Sprintf(`const goappWasmContentLength = "%d"`, len(programs[appWasm])): `const goappWasmContentLength = {` + strings.Join(sizes, ", ") + `}[` + chosen + `]`,
 	} {
 		if bytes.Count(script, []byte(from)) != 1 {
