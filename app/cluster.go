@@ -218,6 +218,8 @@ func (s *state) clusterLook() scene.Look {
 func (s *state) inCluster() bool { return s.place.view().name == clusterView }
 
 // formFile is the name of the description that the form makes.
+//
+//text:yes
 const formFile = "the form"
 
 // job is what is to be worked out now; what names it. ok is false while a field is wrong.

@@ -5,6 +5,7 @@ import (
 	"html"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
@@ -139,10 +140,8 @@ func (s *state) applyPaste() {
 }
 
 func upper(sentence string) string {
-	if sentence == "" {
-		return ""
-	}
-	return strings.ToUpper(sentence[:1]) + sentence[1:]
+	_, n := utf8.DecodeRuneInString(sentence)
+	return strings.ToUpper(sentence[:n]) + sentence[n:]
 }
 
 // pasteView is the dialog.

@@ -9,14 +9,14 @@ import (
 type preset struct{ name, link string }
 
 var presets = []preset{
-	{"Kafka's defaults", ""},
-	{"Low traffic, kept for an hour", "produce=5KiB/s&retention.ms=1h"},
-	{"Bound by size", "produce=5MiB/s&retention.bytes=50GiB&horizon=1d"},
-	{"Firehose", "produce=100MiB/s&retention.ms=6h&horizon=1d"},
-	{"Day and night", "produce=4MiB/s&produce.daily=20,20,60,100,100,100,60,40&retention.ms=2d&horizon=14d"},
-	{"Backfill of 30 days", "produce=1MiB/s&backlog=1TiB&backlog.age=30d&backlog.rate=50MiB/s&horizon=14d"},
-	{"Many tiny partitions", "produce=10B/s&record.value=100&retention.ms=1d&partitions=5000&replication.factor=3"},
-	{"Timestamps from the future", "produce=500KiB/s&retention.ms=1d&timestamp.shift=59min&horizon=7d"},
+	{presetText.defaults, ""},
+	{presetText.low, "produce=5KiB/s&retention.ms=1h"},
+	{presetText.bySize, "produce=5MiB/s&retention.bytes=50GiB&horizon=1d"},
+	{presetText.firehose, "produce=100MiB/s&retention.ms=6h&horizon=1d"},
+	{presetText.daily, "produce=4MiB/s&produce.daily=20,20,60,100,100,100,60,40&retention.ms=2d&horizon=14d"},
+	{presetText.backfill, "produce=1MiB/s&backlog=1TiB&backlog.age=30d&backlog.rate=50MiB/s&horizon=14d"},
+	{presetText.tiny, "produce=10B/s&record.value=100&retention.ms=1d&partitions=5000&replication.factor=3"},
+	{presetText.future, "produce=500KiB/s&retention.ms=1d&timestamp.shift=59min&horizon=7d"},
 }
 
 // named is the preset or the recent link with a name.

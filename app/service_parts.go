@@ -364,7 +364,7 @@ func (v *askView) create(a *atService) *admissionView {
 	switch {
 	case len(problems) > 0:
 		p := problems[0]
-		return &admissionView{Problem: "“" + shorten(p.Value) + "” " + strings.TrimPrefix(p.Problem, "in line 1: ") + "."}
+		return &admissionView{Problem: "“" + shorten(p.Value) + "” " + strings.TrimPrefix(p.Problem, provider.InLine(1)) + "."}
 	case len(topics) == 0:
 		return nil
 	}

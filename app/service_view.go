@@ -343,8 +343,8 @@ func outside(url, title string) app.UI {
 // Drawing is a drawing with levels, its key and its table.
 type Drawing struct {
 	app.Compo
-	ID   string
-	View *drawingView
+	ID, Name string
+	View     *drawingView
 }
 
 // Render draws it.
@@ -359,7 +359,7 @@ func (d *Drawing) Render() app.UI {
 	if len(v.Rows) > 0 {
 		table = el("details", at{"class=twin", "id=" + d.ID + "-table"},
 			el("summary", nil, serviceText.tableOf),
-			el("div", at{"class=wrap", "tabindex=0", "role=group", "aria-label=" + serviceText.tableOf + " " + d.ID}, dataTable(serviceText.tableOf, v.Heads, v.Rows)),
+			el("div", at{"class=wrap", "tabindex=0", "role=group", "aria-label=" + serviceText.tableOf + ": " + d.Name}, dataTable(serviceText.tableOf, v.Heads, v.Rows)),
 		)
 	}
 	return el("div", at{"class=legend"},
@@ -398,7 +398,7 @@ func (c *ServiceChart) Render() app.UI {
 		return el("div", at{"hidden=true"})
 	}
 	return el("section", at{"class=block", "id=service-chart", "aria-labelledby=h-chart"},
-		el("h2", at{"id=h-chart"}, serviceText.chart), &Drawing{ID: "levels", View: c.View})
+		el("h2", at{"id=h-chart"}, serviceText.chart), &Drawing{ID: "levels", Name: serviceText.tableLevels, View: c.View})
 }
 
 // ServiceAccount is what is reserved, what the service would say, and the other topics.
@@ -605,7 +605,7 @@ func (d *ServiceDisk) Render() app.UI {
 	if v.Drawing == "" {
 		body = append(body, el("p", at{"class=notice"}, el("span", nil, v.Needs), actionButtons(v.Missing, "")), nil) // as many as below: the topics keep their place
 	} else {
-		body = append(body, &Drawing{ID: "disk", View: &v.drawingView},
+		body = append(body, &Drawing{ID: "disk", Name: serviceText.tableDisk, View: &v.drawingView},
 			el("div", at{"class=pair"},
 				el("div", at{"class=legend"}, dataTable(serviceText.colKept, []string{serviceText.topic, serviceText.colKept, serviceText.colForced}, v.Kept),
 					each(v.Assumed, func(a *string) app.UI { return el("p", at{"class=cap doubt"}, serviceText.assumed+*a+".") })),
@@ -654,7 +654,7 @@ func (g *ServiceGrowth) Render() app.UI {
 	if v.Drawing == "" {
 		body = append(body, el("div", at{"class=row"}, actionButtons(v.Ask, "")))
 	} else {
-		body = append(body, &Drawing{ID: "growth", View: &v.drawingView})
+		body = append(body, &Drawing{ID: "growth", Name: serviceText.tableGrowth, View: &v.drawingView})
 	}
 	return el("section", at{"class=block", "id=growth"}, body...).On("click", g.onClick)
 }

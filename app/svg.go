@@ -163,7 +163,7 @@ func detailSVG(c *report.Chart) string {
 				class = "wide"
 			}
 			s.open("text", "class", class, "x", x, "y", "12", "text-anchor", anchor(m.X))
-			s.b.WriteString(`check<tspan class="wide"> ` + html.EscapeString(m.Label) + "</tspan>")
+			s.b.WriteString(html.EscapeString(timeText.check) + `<tspan class="wide"> ` + html.EscapeString(m.Label) + "</tspan>")
 			s.close("text")
 		}
 	}

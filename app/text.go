@@ -1,7 +1,7 @@
 package app
 
-// text is every word of the page that is not Kafka's, a setting's row or the engine's answer. Other languages can follow;
-// Kafka's keys are never translated.
+// text is every word of the page that is not Kafka's, a setting's row or the engine's answer. cmd/catalogue gathers
+// all of them for other languages; in this package it looks only at the files text*.go.
 var text = struct {
 	brand, title, tag, views, pinnedPeak, skip, view, themeDark, themeLight, share                    string
 	heading, answer, settings, paste, resetAll, noneChanged, oneChanged, changed                      string
@@ -117,4 +117,16 @@ var departures = []string{
 	"Allocated sizes are those of a file system with 4096-byte blocks and sparse files, as ext4 and xfs are.",
 	"Traffic is even between the instants that the settings name; real producers are not.",
 	"Leader epochs do not change, and transactions are never aborted.",
+}
+
+// presetText is the names of the presets.
+var presetText = struct{ defaults, low, bySize, firehose, daily, backfill, tiny, future string }{
+	defaults: "Kafka's defaults",
+	low:      "Low traffic, kept for an hour",
+	bySize:   "Bound by size",
+	firehose: "Firehose",
+	daily:    "Day and night",
+	backfill: "Backfill of 30 days",
+	tiny:     "Many tiny partitions",
+	future:   "Timestamps from the future",
 }

@@ -25,6 +25,7 @@ var serviceText = struct {
 	all, allCap, colService, colVerdict, colRule, colChange, colSource  string
 	wait, moreRules, none2, rulesPage                                   string
 	readOn, partition1, partitionN, findTitle, findShow                 string
+	tableLevels, tableDisk, tableGrowth                                 string
 }{
 	view: "Service", heading: "A managed service", pick: "Service", plan: "Plan",
 	unknown: "The link names a service that is not known here: %s.", unknownUse: "Use %s",
@@ -42,7 +43,7 @@ var serviceText = struct {
 
 	chart:  "One replica on its disk, and the service's levels",
 	levels: "Levels of the service", above: "far above the drawing", belowAll: "No level of this service can be drawn: it has none, or the storage or the disk is not given.",
-	tableOf: "The drawing as a table", use: "in use",
+	tableOf: "The drawing as a table", tableLevels: "levels", tableDisk: "disk", tableGrowth: "growth", use: "in use",
 	byService: "the service's default",
 	long:      "This topic takes too long to be simulated with the service's defaults; what it has on disk is the worst case.",
 

@@ -5,7 +5,7 @@ var timeText = struct {
 	record, recordHint, recordNow, working                                         string
 	phases, phaseEarly, phaseAt, phaseLate                                         string
 	change, changeHint, changeMs, changeBytes, changeKeep, changeForget, changeTry string
-	play, pause, gestures, filmTable                                               string
+	check, play, pause, gestures, filmTable                                        string
 	colSegment, colSize, colFirst, colClosed, colPast, colDeleted, colGone         string
 	changeIn, changeNow, changeNone, linkNoTime                                    string
 }{
@@ -13,7 +13,7 @@ var timeText = struct {
 	working: "Working it out …",
 	phases:  "With the checks at other times", phaseEarly: "Earliest", phaseAt: "As simulated", phaseLate: "Latest",
 
-	play: "Play", pause: "Pause", filmTable: "The segments as a table",
+	check: "check", play: "Play", pause: "Pause", filmTable: "The segments as a table",
 	gestures:   "Drag the chart to move the time shown, the segments to move the part of the time; press a segment to ask about it. Ctrl or ⌘ with the wheel, or two fingers, zoom.",
 	colSegment: "Segment", colSize: "Size", colFirst: "First record", colClosed: "Closed", colPast: "Past retention", colDeleted: "Deleted", colGone: "Files gone",
 

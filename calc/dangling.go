@@ -23,6 +23,7 @@ const (
 	VerdictUnbounded                // nothing is ever lost, and the metadata topic grows without limit
 )
 
+//text:yes
 var verdictNames = [...]string{VerdictSafe: "safe", VerdictAtRisk: "at risk", VerdictUnbounded: "unbounded growth"}
 
 // String is the verdict in words.

@@ -127,7 +127,7 @@ func (c *MetadataCheck) checkTopics(topics []TopicInput, wanted func() bool) (pr
 		}
 		t, err := c.topic(topics[i])
 		for _, p := range Problems(err) {
-			if strings.Contains(p.Problem, "within horizon=") {
+			if strings.Contains(p.Problem, "horizon=") {
 				events = add(events, fewEvents+1)
 			}
 			if len(topics) > 1 {
@@ -402,7 +402,7 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 		}
 		for _, o := range s.Outages() {
 			if o.To == Never {
-				found(TrapOutage, "steps", o.From.Text()+" remote-down", "While the remote store is down nothing there is deleted, and nothing here that is not copied.",
+				found(TrapOutage, "steps", o.From.Text()+stepDown, "While the remote store is down nothing there is deleted, and nothing here that is not copied.",
 					"Say when it is back, as in remote-down 2h.")
 			}
 		}

@@ -39,6 +39,8 @@ func (k EventKind) String() string { return kindNames[k] }
 type Reason string
 
 // The reasons that do not come from [rollReasons].
+//
+//text:no
 const (
 	ByRetention  Reason = "retention"
 	ByLogStart   Reason = "log start"

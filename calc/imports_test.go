@@ -42,6 +42,7 @@ var importRules = []struct{ path, may, why string }{
 	{"calc/trace", pure + " math/rand/v2 calc calc/internal/strictjson", "draws random scenarios from a seed, by a generator that is fixed by its name"},
 	{"app", "html runtime time " + pure + " calc calc/fleet calc/kafkaconf calc/placement calc/provider calc/report calc/scene " +
 		"github.com/maxence-charriere/go-app/v10/pkg/app", "the page: alone in knowing go-app's components"},
+	{"cmd/catalogue", "* -app -calc", "reads the sources, and runs none of them"},
 	{"cmd/site", "*", "writes the site: the prerendered page comes from go-app"},
 	{"cmd/wasm", "*", "the program in the browser"},
 	{"cmd/wasm/goapp/", "*", "stand in for parts of go-app, and of what it imports, in the program for the browser"},

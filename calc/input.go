@@ -316,9 +316,9 @@ func (s *Setting) example() string {
 	case KindSeries:
 		return "0:1MiB/s,1h:2MiB/s"
 	case KindSteps:
-		return "5d retention.ms=1h; 6d restart 60s"
+		return "5d retention.ms=1h; 6d restart 60s" //text:no
 	}
-	return "text"
+	return "text" //text:yes
 }
 
 // longest is the most bytes that a text of the kind may have.
@@ -474,9 +474,9 @@ func parsed[T ~int64](n T, err error) (int64, *FieldError) {
 // wholeUnits reads a duration that Kafka holds in whole hours or minutes.
 func (s slot) wholeUnits(text string, unit int64) (int64, *FieldError) {
 	dim := timeDimension
-	dim.smaller = "hour"
+	dim.smaller, dim.several = "hour", "hours" //text:yes
 	if unit == int64(Minute) {
-		dim.smaller = "minute"
+		dim.smaller, dim.several = "minute", "minutes" //text:yes
 	}
 	n, err := dim.parse(text, uint64(unit))
 	if err != nil {
@@ -484,7 +484,7 @@ func (s slot) wholeUnits(text string, unit int64) (int64, *FieldError) {
 	}
 	if n%unit != 0 {
 		up := n/unit + 1
-		return 0, badNearest(text, fmt.Sprintf("is not a whole number of %ss, in which Kafka holds it", dim.smaller),
+		return 0, badNearest(text, fmt.Sprintf("is not a whole number of %s, in which Kafka holds it", dim.several),
 			strconv.FormatInt(up, 10))
 	}
 	return n, nil

@@ -133,7 +133,7 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 		}
 		switch {
 		case total > MaxEvents:
-			what := "events"
+			what := "events" //text:yes
 			if worst.key == "fetch.batches" {
 				what = "index entries, each of which a follower's calls decide by itself,"
 			}

@@ -98,7 +98,7 @@ func (o Outage) text() string {
 	case o.To <= o.From:
 		return ""
 	case o.To == Never:
-		return o.From.Text() + " remote-down"
+		return o.From.Text() + stepDown
 	}
 	return o.From.Text() + " remote-down " + (o.To - o.From).Text()
 }
@@ -150,3 +150,6 @@ func (t outageText) outage(i int) Outage {
 	}
 	return o
 }
+
+// stepDown follows the time of the step with which an outage begins.
+const stepDown = " remote-down" //text:no

@@ -74,12 +74,14 @@ type dimension struct {
 	what    string // a noun with its article
 	units   []unitName
 	smaller string // what there is no fraction of
-	one     string // the unit of a number without one
+	several string // its plural
+	size    bool
 }
 
+//text:yes
 var (
-	timeDimension = dimension{"a unit of time", timeUnits, "millisecond", "milliseconds"}
-	sizeDimension = dimension{"a unit of size", sizeUnits, "byte", "bytes"}
+	timeDimension = dimension{"a unit of time", timeUnits, "millisecond", "milliseconds", false}
+	sizeDimension = dimension{"a unit of size", sizeUnits, "byte", "bytes", true}
 )
 
 // ParseBytes reads a size: a plain number of bytes, or numbers with units, as in 1GiB, "1 GB" (decimal), 5Mi, 1.5GiB. It
@@ -145,11 +147,11 @@ func (dim dimension) parse(text string, plain uint64) (int64, *FieldError) {
 			return 0, tooLarge(text, ok && sum+n >= n, sum+n)
 		}
 		if !exact {
-			e := bad(text, fmt.Sprintf("is not a whole number of %ss", dim.smaller))
+			e := bad(text, fmt.Sprintf("is not a whole number of %s", dim.several))
 			if first && s == "" {
 				e.Nearest = strconv.FormatUint(n, 10)
 			} else {
-				e.Hint = fmt.Sprintf("%s is between %d and %d %ss", strings.TrimSpace(before), n, n+1, dim.smaller)
+				e.Hint = fmt.Sprintf("%s is between %d and %d %s", strings.TrimSpace(before), n, n+1, dim.several)
 			}
 			return 0, e
 		}
@@ -211,7 +213,7 @@ func (dim dimension) unit(text, name string) (uint64, *FieldError) {
 
 // spelled is a unit in the letters that people expect: KiB, not kib.
 func (dim dimension) spelled(unit string) string {
-	if dim.one != "bytes" || len(unit) > 3 {
+	if !dim.size || len(unit) > 3 {
 		return unit
 	}
 	return strings.ToUpper(unit[:1]) + strings.ReplaceAll(unit[1:], "b", "B")
@@ -219,7 +221,7 @@ func (dim dimension) spelled(unit string) string {
 
 // examples says what units there are.
 func (dim dimension) examples() string {
-	if dim.one == "bytes" {
+	if dim.size {
 		return "the units are B, KiB, MiB, GiB, TiB and, decimal, kB, MB, GB, TB"
 	}
 	return "the units are ms, s, min, h, d, w and y"

@@ -254,7 +254,7 @@ func (r Rate) print(decimal bool) string {
 	case r.records && n == d:
 		return "1 record" + name
 	case r.records:
-		return significant(n, d, 1000, "records", "k records", "M records", "G records", "T records") + name
+		return significant(n, d, 1000, "records", "k records", "M records", "G records", "T records") + name //text:yes
 	case decimal:
 		return significant(n, d, 1000, "B", "kB", "MB", "GB", "TB", "PB", "EB") + name
 	}
@@ -278,7 +278,7 @@ func (r Rate) Text() string {
 		}
 	}
 	if r.records {
-		return strconv.FormatInt(amount, 10) + " records/" + name
+		return strconv.FormatInt(amount, 10) + " records/" + name //text:no
 	}
 	text := Bytes(amount).Text()
 	if isDigit(text[len(text)-1]) {

@@ -139,7 +139,8 @@ func (r *resolver) settleOne(e *FieldError, trials *int) {
 			because = next.Problem
 		}
 		if other == "" && strings.Contains(e.Hint, e.Nearest) {
-			if _, e.Hint, _ = strings.Cut(e.Hint, ", or "); e.Hint != "" { // the other way out
+			const or = ", or "
+			if _, e.Hint, _ = strings.Cut(e.Hint, or); e.Hint != "" { // the other way out
 				other = "; or " + e.Hint
 			}
 		}

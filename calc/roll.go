@@ -20,6 +20,8 @@ var rollNames = [...]Reason{
 }
 
 // rollReasons holds the text of every set of causes.
+//
+//text:no
 var rollReasons = func() (all [32]Reason) {
 	for set := range all {
 		for s := set; s != 0; s &= s - 1 {

@@ -32,6 +32,7 @@ const (
 	KindText                     // anything
 )
 
+//text:yes
 var kindNouns = [...]string{
 	KindSize: "size", KindDuration: "duration", KindShift: "signed duration", KindCount: "number", KindFlag: "true or false",
 	KindWord: "word", KindWords: "list of words", KindRate: "rate", KindRatio: "ratio", KindFraction: "fraction",

@@ -109,7 +109,7 @@ func (w *writer) topic(t *Topic) {
 	switch t.Skew.Kind {
 	case Zipf:
 		hundredths := t.Skew.Exponent
-		w.text("skew", "zipf "+strconv.FormatInt(hundredths/100, 10)+"."+strconv.FormatInt(100+hundredths%100, 10)[1:])
+		w.text("skew", "zipf "+strconv.FormatInt(hundredths/100, 10)+"."+strconv.FormatInt(100+hundredths%100, 10)[1:]) //text:no
 	case Weights:
 		w.list("weights", true, func() {
 			for _, n := range t.Skew.Weights {

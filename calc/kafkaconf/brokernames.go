@@ -4,6 +4,8 @@ package kafkaconf
 // the table nor in [clusterFields] nor known by their prefix. A key that is in none of these is reported as unknown.
 //
 // Source: kafka-configs.sh --describe --all of a broker 4.3.1; the upgrade notes for what is gone.
+//
+//text:no
 const otherBrokerNames = `
 add.partitions.to.txn.retry.backoff.max.ms add.partitions.to.txn.retry.backoff.ms advertised.host.name
 advertised.listeners advertised.port allow.everyone.if.no.acl.found alter.config.policy.class.name

@@ -101,17 +101,18 @@ func (d *describeReader) skip(number int) {
 
 func (d *describeReader) noteSkipped() {
 	if d.skipped > 0 {
-		d.note(d.first, "%s that %s no setting skipped", plural(d.skipped, "line"), isOrAre(d.skipped))
+		d.note(d.first, "%s that %s no setting skipped", plural(d.skipped, "line", "lines"), isOrAre(d.skipped))
 	}
 }
 
-func plural(n int, noun string) string {
+func plural(n int, noun, nouns string) string {
 	if n == 1 {
 		return "one " + noun
 	}
-	return grouped(int64(n)) + " " + noun + "s"
+	return grouped(int64(n)) + " " + nouns
 }
 
+//text:yes
 func isOrAre(n int) string {
 	if n == 1 {
 		return "is"
@@ -144,6 +145,7 @@ func parseSetting(line string) (key, value string, ok bool) {
 	if !ok || !isSettingName(key) {
 		return "", "", false
 	}
+	//text:no
 	for _, mark := range []string{" sensitive=false", " sensitive=true"} {
 		if before, _, found := strings.Cut(value, mark); found {
 			return key, before, true

@@ -135,6 +135,7 @@ func (f *field) explainComment(name, value, problem string) trouble {
 	return t
 }
 
+//text:yes
 func (f *field) noun() string {
 	switch {
 	case f.typ.numeric():
@@ -190,6 +191,8 @@ func (f *field) wanted() string {
 }
 
 // unit is what a plain number of a size or a duration counts.
+//
+//text:yes
 func (f *field) unit() string {
 	switch {
 	case f.row.Kind == calc.KindSize:
@@ -221,7 +224,7 @@ func (f *field) withoutUnit(plain string) (unit, meant string) {
 		return "", ""
 	}
 	if f.row.Kind != calc.KindDuration {
-		return "bytes", sizesMeant(number, plain, rest)
+		return "bytes", sizesMeant(number, plain, rest) //text:yes
 	}
 	n, err := calc.ParseMillis(plain)
 	if err != nil {

@@ -94,7 +94,7 @@ func (r *reader) readLogDirs(text string) error {
 		}
 	}
 	if skipped > 0 {
-		r.note(first, "%s that %s no JSON skipped", plural(skipped, "line"), isOrAre(skipped))
+		r.note(first, "%s that %s no JSON skipped", plural(skipped, "line", "lines"), isOrAre(skipped))
 	}
 	if len(r.result.Read.Sizes) == 0 && len(r.result.Read.LogDirs) == 0 {
 		return errors.New("there is no log directory and no partition in it")

@@ -29,7 +29,7 @@ const (
 	FormatJSON       Format = "JSON"
 	FormatTerraform  Format = "Terraform"
 	FormatEnv        Format = "environment variables"
-	FormatListing    Format = "ls -l"
+	FormatListing    Format = "ls -l" //text:no
 	FormatDiskUsage  Format = "du"
 	FormatKafkaTrace Format = "a recorded trace"
 )

@@ -254,6 +254,7 @@ func isTimeName(name string) bool {
 	name = strings.ToLower(strings.Trim(name, " @\""))
 	base, _, _ := strings.Cut(name, "(")
 	base = strings.TrimSpace(base)
+	//text:no
 	for _, suffix := range []string{"_ms", "_s", "_utc", " utc", "_millis", "_seconds"} {
 		base = strings.TrimSuffix(base, suffix)
 	}
@@ -674,6 +675,7 @@ func parseExponent(text []byte) (exponent int, rest []byte, ok bool) {
 // messages per second, BytesInPerSec.
 func parseRateUnit(text string) (RateUnit, scale, bool) {
 	text = strings.ToLower(text)
+	//text:no
 	for _, per := range []string{"_per_", " per ", "-per-", ".per."} {
 		text = strings.ReplaceAll(text, per, "/")
 	}

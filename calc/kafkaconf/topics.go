@@ -10,6 +10,8 @@ import (
 )
 
 // topicLabels are the names of the fields that kafka-topics.sh --describe prints, those first that contain others.
+//
+//text:no
 var topicLabels = []string{
 	"Adding Replicas:", "Removing Replicas:", "LastKnownElr:", "PartitionCount:", "ReplicationFactor:", "MarkedForDeletion:",
 	"Partition:", "Replicas:", "TopicId:", "Configs:", "Leader:", "Topic:", "Isr:", "Elr:", "Offline:",
@@ -89,11 +91,11 @@ func (r *reader) readTopics(text string) {
 	for i := range r.result.Read.Topics {
 		t := &r.result.Read.Topics[i]
 		if t.Partitions != nil && len(t.Replicas) > 0 && int64(len(t.Replicas)) != *t.Partitions {
-			r.warn(first[t.Name], "topic %s: PartitionCount is %d, but %s listed", clip(t.Name, 80), *t.Partitions, plural(len(t.Replicas), "partition"))
+			r.warn(first[t.Name], "topic %s: PartitionCount is %d, but %s listed", clip(t.Name, 80), *t.Partitions, plural(len(t.Replicas), "partition", "partitions"))
 		}
 	}
 	if skipped > 0 {
-		r.note(at, "%s that %s no topic skipped", plural(skipped, "line"), isOrAre(skipped))
+		r.note(at, "%s that %s no topic skipped", plural(skipped, "line", "lines"), isOrAre(skipped))
 	}
 }
 

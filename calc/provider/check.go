@@ -232,9 +232,9 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 		}
 	}
 	v := &Verdict{}
-	takes := "takes"
+	takes := "takes" //text:yes
 	if rule.Effect == Advised {
-		takes = "advises"
+		takes = "advises" //text:yes
 	}
 	switch {
 	case n > b.Most:

@@ -82,7 +82,7 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 	switch {
 	case d.Counts[Protected] > 0:
 		v.Effect = Blocked
-		v.Sentence += fmt.Sprintf(" It is write-protected %s.", numberOf(d.Counts[Protected], "time"))
+		v.Sentence += fmt.Sprintf(" It is write-protected %s.", numberOf(d.Counts[Protected], "time", "times"))
 	case early > 0:
 		v.Effect = Lost
 		of := fmt.Sprintf("of the %s that are configured", worst.Configured)
@@ -90,7 +90,7 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 			of = "though no limit by time is configured"
 		}
 		v.Sentence += fmt.Sprintf(" %s go before their time: readers of %s get as little as %s %s.",
-			capital(numberOf(early, "segment")), named(worst.Topic), worst.Least, of)
+			capital(numberOf(early, "segment", "segments")), named(worst.Topic), worst.Least, of)
 	case top != nil:
 		v.Effect = top.Effect
 		v.Sentence += " " + capital(top.at()) + ", " + top.Action + "."
@@ -101,11 +101,11 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 	return v
 }
 
-func numberOf(n int64, noun string) string {
+func numberOf(n int64, noun, nouns string) string {
 	if n == 1 {
 		return "one " + noun
 	}
-	return fmt.Sprintf("%d %ss", n, noun)
+	return fmt.Sprintf("%d %s", n, nouns)
 }
 
 // cleanedFixes is the disk, and the retention, with which nothing goes before its time.

@@ -30,6 +30,7 @@ const (
 	Released                      // from here on it can again
 )
 
+//text:yes
 var cleaningNames = [...]string{Daily: "daily", Periodic: "periodic", Expired: "expired", Forced: "forced", Purge: "purge",
 	Protected: "write-protected", Released: "writable again"}
 

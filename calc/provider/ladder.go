@@ -2,6 +2,8 @@ package provider
 
 import (
 	"fmt"
+	"strings"
+	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
 )
@@ -101,7 +103,10 @@ func (r *Request) climbLadder(rule *Rule) *Verdict {
 	if !known {
 		disk, known = r.option("storage")
 	}
-	whose := "the fullest " + l.Whose + "'s disk"
+	whose := "the fullest broker's disk"
+	if l.Whose == "volume" {
+		whose = "the fullest volume's disk"
+	}
 	if l.Whose == "instance" {
 		whose = "the instance's disk"
 	}
@@ -191,8 +196,6 @@ func percent(part, whole int64) string {
 
 // capital is a clause with a capital.
 func capital(text string) string {
-	if text == "" || text[0] < 'a' || text[0] > 'z' {
-		return text
-	}
-	return string(text[0]-'a'+'A') + text[1:]
+	_, n := utf8.DecodeRuneInString(text)
+	return strings.ToUpper(text[:n]) + text[n:]
 }

@@ -34,7 +34,7 @@ func ChartLines(r Request) []ChartLine {
 		case rule.Reservation != nil && rule.Reservation.Retention:
 			a := r.account(rule)
 			if each := a.Topics[0].Each; each < calc.Bytes(noMost) {
-				all = append(all, ChartLine{each, "reserved", "the service sets so much aside for the partition", 0, rule.ID})
+				all = append(all, ChartLine{each, "reserved", "the service sets so much aside for the partition", 0, rule.ID}) //text:yes
 			}
 			if a.Known && alone {
 				all = append(all, ChartLine{a.Limit / calc.Bytes(t.partitions()), fmt.Sprintf("%d\u00a0%%", rule.Reservation.Percent),

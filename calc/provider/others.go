@@ -136,7 +136,7 @@ var tencentCKafka = Service{
 	},
 }
 
-var yandexStorage = Source{Title: "Yandex Cloud: storage in Managed Service for Apache Kafka", URL: "https://yandex.cloud/en/docs/managed-kafka/concepts/storage", Edition: "an old version", Read: ReadOn, Confidence: PageRead}
+var yandexStorage = Source{Title: "Yandex Cloud: storage in Managed Service for Apache Kafka", URL: "https://yandex.cloud/en/docs/managed-kafka/concepts/storage", Edition: oldEdition, Read: ReadOn, Confidence: PageRead}
 
 // There is a read-only mode, too; from which use on was not found.
 var yandexKafka = Service{
@@ -177,3 +177,6 @@ var doubleCloud = Service{
 			Pass: "disk=1TiB retention.bytes=100GiB partitions=3", Break: "disk=1TiB retention.bytes=400GiB partitions=9"},
 	},
 }
+
+// oldEdition is that of a page whose present version was not read.
+const oldEdition = "an old version"

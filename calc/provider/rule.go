@@ -13,7 +13,8 @@ type Confidence string
 const (
 	PageRead    Confidence = "page read"    // the whole page or source file
 	ExcerptRead Confidence = "excerpt read" // the passage that says it
-	Unverified  Confidence = "unverified"   // implied by the source, not said by it
+	//text:yes
+	Unverified Confidence = "unverified" // implied by the source, not said by it
 )
 
 // ReadOn is the day on which the sources were read, as ISO 8601 writes it.
@@ -46,6 +47,7 @@ const (
 	Unknown                    // it cannot be said without more input
 )
 
+//text:yes
 var effectNames = [...]string{Refused: "refused", Blocked: "writes blocked", Lost: "deleted early", Outgrown: "outgrown",
 	Slowed: "slowed down", Changed: "changed", Ignored: "ignored", Advised: "advised against", Noted: "note",
 	Unknown: "not known", Accepted: "accepted"}
@@ -71,6 +73,7 @@ const (
 	Deleting        // cleanup.policy contains delete
 )
 
+//text:yes
 var whenNames = [...]string{Always: "all", Tiered: "tiered", Compacting: "compacted", OnlyKeys: "compacted, without delete",
 	Deleting: "with delete"}
 
@@ -102,6 +105,8 @@ type Rule struct {
 }
 
 // Shape is the name of the rule's shape.
+//
+//text:yes
 func (r *Rule) Shape() string {
 	switch {
 	case r.Bound != nil:

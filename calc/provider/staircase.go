@@ -151,7 +151,7 @@ func (r *Request) outgrown(rule *Rule) *Verdict {
 	}
 	s := rule.Staircase
 	v := &Verdict{Sentence: fmt.Sprintf("The disk does not grow fast enough: %s come to each broker, and from %s it grows by %s at most every %s, which is %s. After %s it is full at %s, %s after the start.",
-		rate(c.rate), size(c.disk), size(s.step(c.disk)), s.CoolDown, rate(c.Pace), numberOf(int64(len(c.Steps)), "step"), size(c.Disk), c.FullAt)}
+		rate(c.rate), size(c.disk), size(s.step(c.disk)), s.CoolDown, rate(c.Pace), numberOf(int64(len(c.Steps)), "step", "steps"), size(c.Disk), c.FullAt)}
 	if c.Disk >= s.Most || c.limit > 0 && c.Disk >= c.limit {
 		v.Sentence += " It had reached the size up to which it grows."
 	}

@@ -24,7 +24,7 @@ func ParseTopics(text string) (topics []Topic, problems []*calc.FieldError) {
 			more++
 			return
 		}
-		problems = append(problems, &calc.FieldError{Key: "topics", Value: value, Problem: fmt.Sprintf("in line %d: %s", line, problem), Hint: hint, Nearest: nearest})
+		problems = append(problems, &calc.FieldError{Key: "topics", Value: value, Problem: InLine(line) + problem, Hint: hint, Nearest: nearest})
 	}
 	names := map[string]bool{}
 	number := 0
@@ -79,3 +79,6 @@ func TopicLine(t *Topic) string {
 	}
 	return line
 }
+
+// InLine is how a problem of [ParseTopics] begins, for a line counted from 1.
+func InLine(line int) string { return fmt.Sprintf("in line %d: ", line) }

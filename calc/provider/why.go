@@ -100,7 +100,7 @@ func (s *Stay) Segments() string {
 
 func isOrAre(n int64) string {
 	if n == 1 {
-		return "is"
+		return "is" //text:yes
 	}
-	return "are"
+	return "are" //text:yes
 }

@@ -59,7 +59,7 @@ func BindsOf(a *calc.Answer) (b Binds) {
 		return b
 	}
 	for i, term := range a.Bound.Terms {
-		what := [...]string{"kept", "oldest segment, whole", "until the next check", "until deleted files go"}[i]
+		what := [...]string{"kept", "oldest segment, whole", "until the next check", "until deleted files go"}[i] //text:yes
 		keys := []string{term.Keys[0]}
 		if keys[0] == "retention.ms" {
 			keys = []string{"retention.ms", "produce"}

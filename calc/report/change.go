@@ -126,17 +126,17 @@ func (c *Change) play(sim *calc.Simulation, until calc.Millis, yield func() bool
 		now := sim.Now()
 		switch {
 		case deleted > 0 && c.Back != calc.Never:
-			c.step(now, Closed, fmt.Sprintf("From then on as ever: the next check that deletes takes %s", count(deleted, "segment")), keyOf(why))
+			c.step(now, Closed, fmt.Sprintf("From then on as ever: the next check that deletes takes %s", count(deleted, "segment", "segments")), keyOf(why))
 			return true
 		case deleted > 0:
 			log := max(before.Log-after.Log, 0)
 			if c.Deleted == calc.Never {
 				c.Deleted, c.Segments, c.Log = now, deleted, log
 			}
-			c.step(now, Closed, fmt.Sprintf("Check deletes %s, log −%s: consumers cannot read them any more%s", count(deleted, "segment"), SizeText(log), oldest(sim)), keyOf(why))
+			c.step(now, Closed, fmt.Sprintf("Check deletes %s, log −%s: consumers cannot read them any more%s", count(deleted, "segment", "segments"), SizeText(log), oldest(sim)), keyOf(why))
 		}
 		if gone > 0 && c.Deleted != calc.Never {
-			c.step(now, Deleted, fmt.Sprintf("Files of %s removed, disk −%s", count(gone, "segment"), SizeText(removed(&before, &after))), "file.delete.delay.ms")
+			c.step(now, Deleted, fmt.Sprintf("Files of %s removed, disk −%s", count(gone, "segment", "segments"), SizeText(removed(&before, &after))), "file.delete.delay.ms")
 			if len(left) == 0 && c.Back == calc.Never {
 				c.Back, c.then = now, sim.Played(now).Usage()
 			}
@@ -203,7 +203,7 @@ func (c *Change) say() {
 	case c.Deleted == calc.Never:
 		w.say("Nothing is deleted any more until the end of the simulated time; without the change the next segment would go at " + Clock(c.Before, calc.Second) + ".")
 	case c.AtOnce:
-		w.figure(count(c.Segments, "segment") + ", " + SizeText(c.Log) + ",")
+		w.figure(count(c.Segments, "segment", "segments") + ", " + SizeText(c.Log) + ",")
 		w.say(" can go at once. The check after ")
 		w.figure(Span(c.Deleted - c.At))
 		w.say(" deletes them")

@@ -139,7 +139,8 @@ func limits(a *calc.Answer, s scale) (all []Limit) {
 		if u.Replicas > 1 {
 			of = " ÷" + space + Number(u.Replicas) + " ="
 		}
-		for _, l := range []Limit{{Key: "disk" + of, Bytes: u.Size}, {Key: "reserve from", Bytes: u.Size - reserveOf(a)}} {
+		const reserve = "reserve from"
+		for _, l := range []Limit{{Key: "disk" + of, Bytes: u.Size}, {Key: reserve, Bytes: u.Size - reserveOf(a)}} {
 			if l.Bytes /= calc.Bytes(u.Replicas); l.Bytes > 0 && l.Bytes >= s.low && l.Bytes <= s.high {
 				l.Y = s.y(l.Bytes)
 				all = append(all, l)

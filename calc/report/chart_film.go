@@ -128,7 +128,7 @@ func summary(lives []span, still int64, w Window) string {
 		gone += in(lives[i].ending)
 	}
 	return fmt.Sprintf("%s, oldest on top: %s closed in this time, %s deleted, and the files of %s removed.",
-		count(int64(len(lives))+still, "segment"), Number(closed), Number(deleted), Number(gone))
+		count(int64(len(lives))+still, "segment", "segments"), Number(closed), Number(deleted), Number(gone))
 }
 
 // moves reports whether something happens to the segment within a window.
@@ -228,13 +228,13 @@ func (s *span) row(w Window) LifeRow {
 		case at > w.To:
 			return "–"
 		case at < w.From:
-			return "before"
+			return "before" //text:yes
 		}
 		return Clock(at, unit)
 	}
 	begin := say(s.begin)
 	if s.begin <= w.From && w.From > 0 {
-		begin = "before"
+		begin = "before" //text:yes
 	}
 	r := LifeRow{s.base, Number(int64(s.base)), SizeText(s.bytes), begin, say(s.closed), "–", say(s.deleted), say(s.ending)}
 	if s.past < s.deleted {
@@ -247,7 +247,7 @@ func (s *span) row(w Window) LifeRow {
 }
 
 func (f *Film) still(y float64, n int64) float64 {
-	f.Still = &StillRow{Y: y, Height: filmRow + 2, Label: count(n, "closed segment") + ", unchanged"}
+	f.Still = &StillRow{Y: y, Height: filmRow + 2, Label: count(n, "closed segment", "closed segments") + ", unchanged"}
 	return y + filmRow + 4
 }
 

@@ -17,7 +17,7 @@ func Clock(m, unit calc.Millis) string { return clock(m, unit, false) }
 // clock prints parts down to a unit; short leaves out those at the end that are zero.
 func clock(m, unit calc.Millis, short bool) string {
 	if m == calc.Never {
-		return "never"
+		return "never" //text:yes
 	}
 	sign := ""
 	if m < 0 {

@@ -30,13 +30,13 @@ func cleanedPart(key string) (what, short string, rule Rule) {
 	case "record.keys":
 		return "The newest record of each key", "newest of each key", ruleCleaned
 	case "min.cleanable.dirty.ratio":
-		return "Dirty, before it is worth a cleaning", "dirty", ruleCleanable
+		return "Dirty, before it is worth a cleaning", "dirty", ruleCleanable //text:yes
 	case "max.compaction.lag.ms":
-		return "Dirty, before it has to be cleaned", "dirty", ruleCleanable
+		return "Dirty, before it has to be cleaned", "dirty", ruleCleanable //text:yes
 	case "min.compaction.lag.ms":
 		return "Too young to be cleaned", "too young", ruleCleanable
 	case "log.cleaner.backoff.ms":
-		return "What comes until the cleaner looks, and while old files wait", "meanwhile", ruleCleaner
+		return "What comes until the cleaner looks, and while old files wait", "meanwhile", ruleCleaner //text:yes
 	case "file.delete.delay.ms":
 		return "The cleaned copy, beside the old files", "the cleaned copy", ruleSwap
 	}

@@ -57,7 +57,7 @@ func (f *finder) diskFull() {
 		"Keep " + SizeText(reserveOf(f.a)) + " in reserve."
 	most := "At its peak " + SizeText(u.Most.Bytes) + " would be on it."
 	if u.Replicas > 1 {
-		most = "At the peak " + SizeText(u.Most.Bytes) + " of " + count(u.Replicas, "partition") + " would be on it."
+		most = "At the peak " + SizeText(u.Most.Bytes) + " of " + count(u.Replicas, "partition", "partitions") + " would be on it."
 	}
 	full, first := "A disk of "+SizeText(u.Size)+" is "+fullAfter(u)+". ", f.counts.FirstDeletion
 	switch {

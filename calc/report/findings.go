@@ -94,7 +94,7 @@ const (
 
 func (f *finder) refused() {
 	if f.counts.Rejected > 0 {
-		f.add(true, "Kafka refuses "+count(f.counts.Rejected, "append"),
+		f.add(true, "Kafka refuses "+count(f.counts.Rejected, "append", "appends"),
 			"What is refused never gets into the log, so it takes no space: the producers see errors.").because("max.message.bytes", ruleValidate)
 	}
 }
@@ -225,7 +225,7 @@ func (f *finder) overshoot() {
 		return // whether the volume is large enough is said of it
 	case all < 1<<60:
 		if n := f.a.Scenario.Partitions(); n > 1 {
-			says += " All " + count(n, "partition") + " on one disk need " + SizeText(all) + "."
+			says += " All " + count(n, "partition", "partitions") + " on one disk need " + SizeText(all) + "."
 		}
 		fixes = append(fixes, Fix{"disk", roundUp(all / 5 * 6).Text()})
 	}
@@ -276,7 +276,7 @@ func (f *finder) fullIndexes() {
 	}
 	// An entry of the time index has 12 bytes; there is one for each index.interval.bytes at most.
 	entries := f.c.SegmentBytes/max(f.c.IndexIntervalBytes, 1) + 2
-	f.add(true, "Segments roll because an index is full", count(full, "segment")+" of "+Number(f.counts.Rolls)+
+	f.add(true, "Segments roll because an index is full", count(full, "segment", "segments")+" of "+Number(f.counts.Rolls)+
 		" rolled before `segment.bytes`, since `segment.index.bytes` = "+SizeText(f.c.SegmentIndexBytes)+" has no room for more entries.",
 		f.sizeFix("segment.index.bytes", 2*max(f.c.SegmentIndexBytes, entries*12))).because("segment.index.bytes", ruleRoll)
 }
@@ -287,7 +287,7 @@ func (f *finder) tooManyMaps() {
 		return
 	}
 	f.add(true, "More memory maps than Linux allows by default",
-		"A broker with "+count(f.a.Scenario.Partitions(), "partition")+" of this kind has "+Number(all)+" index files mapped; vm.max_map_count is "+
+		"A broker with "+count(f.a.Scenario.Partitions(), "partition", "partitions")+" of this kind has "+Number(all)+" index files mapped; vm.max_map_count is "+
 			Number(mapLimit)+" unless it was raised. Beyond it the broker stops.",
 		f.sizeFix("segment.bytes", Times(f.c.SegmentBytes, 2*(all/mapLimit+1)))). // rounded down to a power of two
 		see(osText, osPage).see(ruleSetAside.Name(), ruleSetAside.Source())

@@ -174,7 +174,7 @@ func DiskLevels(d *provider.Disk) LevelPlot {
 		p.Summary += fmt.Sprintf(" of %s", SizeText(d.Size))
 	}
 	for _, lane := range p.Lanes {
-		p.Summary += fmt.Sprintf("; %s: %s", lane.Name, count(lane.Total, "time"))
+		p.Summary += fmt.Sprintf("; %s: %s", lane.Name, count(lane.Total, "time", "times"))
 	}
 	p.Summary += "."
 	return p
@@ -208,9 +208,10 @@ func cleanLanes(d *provider.Disk, w Window) (all []CleanLane) {
 			all = append(all, l)
 		}
 	}
+	const expired, forced = "expired", "forced" //text:yes
 	lane("04:00", "daily", provider.Daily)
-	lane("expired", "daily", provider.Periodic, provider.Expired)
-	lane("forced", "forced", provider.Forced, provider.Purge)
+	lane(expired, "daily", provider.Periodic, provider.Expired)
+	lane(forced, "forced", provider.Forced, provider.Purge)
 	none := CleanLane{Name: "no writes", Class: "outage", Total: d.Counts[provider.Protected]}
 	for i, m := range d.Marks {
 		if m.Kind != provider.Protected {
@@ -257,6 +258,6 @@ func ChaseLevels(c *provider.Chase) LevelPlot {
 		end = "it is full at " + Span(c.FullAt) + "."
 	}
 	p.Summary = fmt.Sprintf("The disk of the fullest broker grows from %s in %s to %s, and what is on it to %s; %s",
-		SizeText(c.First), count(int64(len(c.Steps)), "step"), SizeText(c.Disk), SizeText(c.Use(w.To)), end)
+		SizeText(c.First), count(int64(len(c.Steps)), "step", "steps"), SizeText(c.Disk), SizeText(c.Use(w.To)), end)
 	return p
 }

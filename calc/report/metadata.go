@@ -3,6 +3,7 @@ package report
 import (
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
 )
@@ -78,7 +79,7 @@ func LivesOf(f *calc.MetadataFinding) (l MetadataLives) {
 	}
 	bar(&l.Segment, LifeStored, v.Started, min(v.Lost, v.Deleted), "")
 	if v.Lost < v.Deleted {
-		dangles := "dangles"
+		dangles := "dangles" //text:yes
 		if v.Deleted != calc.Never {
 			dangles += " " + Span(v.Deleted-v.Lost)
 		}
@@ -218,7 +219,7 @@ func RestartWords(f *calc.MetadataFinding) (w Words) {
 		return w
 	}
 	w.say(", ")
-	w.figure(count(r.Segments, "segment"))
+	w.figure(count(r.Segments, "segment", "segments"))
 	w.say(" with ")
 	w.figure(SizeText(r.Stored))
 	w.say(" dangle: ")
@@ -279,7 +280,7 @@ func (w Window) X(at calc.Millis) float64 { return max(0, min(w.percent(at), 100
 // RetentionText is a retention of the metadata topic in words.
 func RetentionText(m calc.Millis) string {
 	if m < 0 {
-		return "unlimited"
+		return "unlimited" //text:yes
 	}
 	return longSpan(m)
 }
@@ -298,7 +299,7 @@ func MetadataTraps(f *calc.MetadataFinding) (all []Finding) {
 			n.Words.key(clipText(p.Value, 60))
 		}
 		if more > 0 {
-			n.Words.say("; and " + count(int64(more), "topic") + " more")
+			n.Words.say("; and " + count(int64(more), "topic", "topics") + " more")
 		}
 		n.Words.say(". " + t.Why + " " + t.Way)
 		all = append(all, n)
@@ -307,8 +308,6 @@ func MetadataTraps(f *calc.MetadataFinding) (all []Finding) {
 }
 
 func upperFirst(s string) string {
-	if s != "" && s[0] >= 'a' && s[0] <= 'z' {
-		return string(s[0]-'a'+'A') + s[1:]
-	}
-	return s
+	_, n := utf8.DecodeRuneInString(s)
+	return strings.ToUpper(s[:n]) + s[n:]
 }

@@ -176,17 +176,17 @@ func (m *Moment) coming(sim *calc.Simulation, until calc.Millis, waiting int) (r
 
 // announce adds an event that n segments have at once.
 func (m *Moment) announce(e calc.Event, n int64, before, after calc.Usage) {
-	u := Upcoming{At: e.At, In: "in" + space + Span(e.At-m.At)}
+	u := Upcoming{At: e.At, In: "in" + space + Span(e.At-m.At)} //text:yes
 	switch e.Kind {
 	case calc.Roll, calc.Replace:
 		u.State, u.Key = Active, keyOf(e.Reason)
 		u.What = "The active segment closes; the next begins at " + Number(int64(e.Base))
 	case calc.Delete:
 		u.State, u.Key = Closed, keyOf(e.Reason)
-		u.What = fmt.Sprintf("Check deletes %s, log −%s", count(n, "segment"), SizeText(max(before.Log-after.Log, 0)))
+		u.What = fmt.Sprintf("Check deletes %s, log −%s", count(n, "segment", "segments"), SizeText(max(before.Log-after.Log, 0)))
 	case calc.Remove:
 		u.State, u.Key = Deleted, "file.delete.delay.ms"
-		u.What = fmt.Sprintf("Files of %s removed, disk −%s", count(n, "deleted segment"), SizeText(removed(&before, &after)))
+		u.What = fmt.Sprintf("Files of %s removed, disk −%s", count(n, "deleted segment", "deleted segments"), SizeText(removed(&before, &after)))
 	case calc.Reject:
 		u.What, u.Key = "Kafka refuses an append: "+string(e.Reason), ""
 	case calc.Stop:
@@ -202,16 +202,16 @@ func (m *Moment) announce(e calc.Event, n int64, before, after calc.Usage) {
 	case calc.KafkaFails:
 		u.What = "Kafka itself fails"
 	case calc.CopyStarted:
-		u.What = fmt.Sprintf("The copy of %s to the remote store begins", count(n, "closed segment"))
+		u.What = fmt.Sprintf("The copy of %s to the remote store begins", count(n, "closed segment", "closed segments"))
 	case calc.CopyFinished:
-		u.What = fmt.Sprintf("The remote store has %s more", count(n, "segment"))
+		u.What = fmt.Sprintf("The remote store has %s more", count(n, "segment", "segments"))
 	case calc.RemoteDeleteStarted:
-		u.What = fmt.Sprintf("The remote store begins to delete %s", count(n, "segment"))
+		u.What = fmt.Sprintf("The remote store begins to delete %s", count(n, "segment", "segments"))
 		if e.Reason == calc.CopyFails {
-			u.What = fmt.Sprintf("The copy of %s to the remote store fails", count(n, "segment"))
+			u.What = fmt.Sprintf("The copy of %s to the remote store fails", count(n, "segment", "segments"))
 		}
 	case calc.RemoteDeleteFinished:
-		u.What = fmt.Sprintf("The remote store has deleted %s", count(n, "segment"))
+		u.What = fmt.Sprintf("The remote store has deleted %s", count(n, "segment", "segments"))
 	case calc.RemoteDown:
 		u.What = "The remote store goes down"
 	case calc.RemoteUp:
@@ -268,11 +268,11 @@ func (m *Moment) directory(d calc.Directory, removals map[calc.Offset]calc.Milli
 		}
 		switch n++; n {
 		case live:
-			m.list(f, "", Active, "active")
+			m.list(f, "", Active, "active") //text:yes
 		case 1:
 			m.list(f, "", Closed, "closed, oldest")
 		default:
-			m.list(f, "", Closed, "closed")
+			m.list(f, "", Closed, "closed") //text:yes
 		}
 	}
 	m.file(leaderEpochs, "", d.LeaderEpochCheckpoint, Elsewise, "")

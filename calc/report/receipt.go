@@ -178,9 +178,9 @@ func bandReceipt(a *calc.Answer, most bool) (r Receipt) {
 		r.note("Traffic and retention do not repeat themselves within the simulated time, so there is nothing that the log swings between.")
 		return r
 	}
-	at, bytes, name := band.LeastAt, band.Allocated.Low, "least"
+	at, bytes, name := band.LeastAt, band.Allocated.Low, "least" //text:yes
 	if most {
-		at, bytes, name = band.MostAt, band.Allocated.High, "most"
+		at, bytes, name = band.MostAt, band.Allocated.High, "most" //text:yes
 	}
 	r = diskReceipt(a, at, usageAt(a.Timeline, at, bytes))
 	r.Title, r.Total.What = "The steady band at its "+name, "First at "+Clock(at, 1)
@@ -210,9 +210,9 @@ func diskReceipt(a *calc.Answer, at calc.Millis, u calc.Usage) (r Receipt) {
 		r.add(came, "in "+Span(at-last.at)+until, key, rule, int64(since))
 	}
 	if n := u.OpenFiles - u.Segments; s.wait > 0 {
-		r.add(count(n, "deleted segment"), "files stay for", "file.delete.delay.ms", ruleRemove, int64(s.wait))
+		r.add(count(n, "deleted segment", "deleted segments"), "files stay for", "file.delete.delay.ms", ruleRemove, int64(s.wait))
 	}
-	r.add("Indexes, snapshots, blocks", "of "+count(u.Segments, "live segment")+", as du counts them;", "index.interval.bytes", ruleIndex, int64(s.rest))
+	r.add("Indexes, snapshots, blocks", "of "+count(u.Segments, "live segment", "live segments")+", as du counts them;", "index.interval.bytes", ruleIndex, int64(s.rest))
 	r.Total.Value = int64(s.total())
 	return r
 }
@@ -377,9 +377,12 @@ func afterDeletion(t *calc.Timeline, at calc.Millis) (log calc.Bytes) {
 }
 
 // count is a number of things: 1 segment, 3 segments.
-func count(n int64, thing string) string {
+func count(n int64, one, many string) string { return Number(n) + space + plural(n, one, many) }
+
+// plural is the form for a number. Both are written out, for other languages.
+func plural(n int64, one, many string) string {
 	if n == 1 {
-		return "1" + space + thing
+		return one
 	}
-	return Number(n) + space + thing + "s"
+	return many
 }

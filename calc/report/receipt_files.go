@@ -44,14 +44,14 @@ func indexReceipt(a *calc.Answer) (r Receipt) {
 	u, p := sim.Usage(), sim.Parts()
 	r.Title = "Indexes, snapshots and blocks at the peak"
 	entries := func(p *calc.Part, each string) string {
-		return Number(p.Entries) + " entries of " + each + " in " + count(p.Files, "file") + ", at most one for each"
+		return Number(p.Entries) + " entries of " + each + " in " + count(p.Files, "file", "files") + ", at most one for each"
 	}
 	r.add("Offset indexes of closed segments", entries(&p.Index, "8"+space+"B"), "index.interval.bytes", ruleOffsets, int64(p.Index.Allocated))
 	r.add("Time indexes of closed segments", entries(&p.TimeIndex, "12"+space+"B"), "index.interval.bytes", ruleTimes, int64(p.TimeIndex.Allocated))
 	r.add("Indexes of the active segment", SizeText(p.ActiveIndex.Apparent+p.ActiveTimes.Apparent)+" are set aside, on disk is what is written;", "segment.index.bytes",
 		ruleSetAside, int64(p.ActiveIndex.Allocated+p.ActiveTimes.Allocated))
-	r.add("Aborted transactions", count(p.TxnIndex.Files, "file"), "", ruleAborted, int64(p.TxnIndex.Allocated))
-	r.add("Snapshots of producers", count(p.Snapshots.Files, "file")+"; a producer counts for", "producer.id.expiration.ms", ruleSnapshot, int64(p.Snapshots.Allocated))
+	r.add("Aborted transactions", count(p.TxnIndex.Files, "file", "files"), "", ruleAborted, int64(p.TxnIndex.Allocated))
+	r.add("Snapshots of producers", count(p.Snapshots.Files, "file", "files")+"; a producer counts for", "producer.id.expiration.ms", ruleSnapshot, int64(p.Snapshots.Allocated))
 	r.add("Checkpoint and metadata", "2 files", "", ruleCheckpoint, int64(p.Checkpoint.Allocated+p.Metadata.Allocated))
 	r.add("Rest of the logs' last blocks", "files take whole blocks of 4096"+space+"B", "", ruleAppend, int64(p.Logs.Allocated-u.Log))
 	r.Total = ReceiptLine{What: "Beside the records, at " + Clock(peak.At, 1), Value: int64(u.Allocated - u.AwaitingAllocated - u.Log)}
@@ -70,8 +70,8 @@ func lengthReceipt(a *calc.Answer) (r Receipt) {
 	r.add("Indexes of closed segments", "cut to what is used; an entry at most for each", "index.interval.bytes", ruleOffsets, int64(p.Index.Apparent+p.TimeIndex.Apparent))
 	r.add("Indexes of the active segment", "two files, set aside whole: ", "segment.index.bytes", ruleSetAside, int64(p.ActiveIndex.Apparent+p.ActiveTimes.Apparent))
 	r.add("Aborted transactions", "", "", ruleAborted, int64(p.TxnIndex.Apparent))
-	r.add("Snapshots, checkpoint, metadata", count(p.Snapshots.Files+2, "file"), "", ruleSnapshot, int64(p.Snapshots.Apparent+p.Checkpoint.Apparent+p.Metadata.Apparent))
-	r.add(count(u.OpenFiles-u.Segments, "deleted segment"), "with their indexes; files stay for", "file.delete.delay.ms", ruleRemove, int64(u.Awaiting))
+	r.add("Snapshots, checkpoint, metadata", count(p.Snapshots.Files+2, "file", "files"), "", ruleSnapshot, int64(p.Snapshots.Apparent+p.Checkpoint.Apparent+p.Metadata.Apparent))
+	r.add(count(u.OpenFiles-u.Segments, "deleted segment", "deleted segments"), "with their indexes; files stay for", "file.delete.delay.ms", ruleRemove, int64(u.Awaiting))
 	r.Total = ReceiptLine{What: "Most, at " + Clock(peak.At, 1), Value: int64(u.Apparent)}
 	r.note("At that time %s are on disk: what is set aside takes no blocks until it is written.", SizeText(u.Allocated))
 	return r

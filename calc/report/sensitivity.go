@@ -118,9 +118,9 @@ func (v *Variant) tell(value string, peak, before calc.Bytes) {
 	number := strconv.FormatFloat(max(percent, -percent), 'f', places, 64)
 	switch {
 	case peak == before:
-		v.Delta = "same"
+		v.Delta = "same" //text:yes
 	case number == "0.0":
-		v.Delta = "hardly"
+		v.Delta = "hardly" //text:yes
 	case percent < 0:
 		v.Delta = "−" + number + space + "%"
 	default:

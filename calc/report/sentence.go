@@ -100,17 +100,14 @@ func sentence(a *calc.Answer, copies bool) (w Words) {
 // copies says what all partitions and replicas need.
 func (w *Words) copies(a *calc.Answer, n int64) {
 	peak := a.Timeline.Peak()
-	number := func(key string, n int64, thing string) {
+	number := func(key string, n int64, one, many string) {
 		*w = append(*w, Word{Text: Number(n), Key: key})
-		if n != 1 {
-			thing += "s"
-		}
-		w.say(" " + thing)
+		w.say(plural(n, one, many))
 	}
 	w.say("; ")
-	number("partitions", a.Scenario.Partitions(), "partition")
+	number("partitions", a.Scenario.Partitions(), " partition", " partitions")
 	w.say(" × ")
-	number("replication.factor", a.Scenario.ReplicationFactor(), "replica")
+	number("replication.factor", a.Scenario.ReplicationFactor(), " replica", " replicas")
 	if n == 1 {
 		w.say(" needs ")
 	} else {
@@ -122,7 +119,7 @@ func (w *Words) copies(a *calc.Answer, n int64) {
 	}
 	w.figure(SizeText(all))
 	if peak.Log.Bytes == 0 {
-		w.say(" and seem" + [...]string{"", "s"}[when(n == 1)] + " to take " + SizeText(Times(peak.Apparent.Bytes, n)))
+		w.say(plural(n, " and seems to take ", " and seem to take ") + SizeText(Times(peak.Apparent.Bytes, n)))
 	}
 }
 
@@ -192,14 +189,8 @@ func mostOf(by []calc.ReasonCount) (calc.Reason, int64) {
 
 // Copies is how many partitions with how many replicas: 12 partitions × 3 replicas.
 func Copies(s calc.Scenario) string {
-	p, r := Number(s.Partitions())+" partition", Number(s.ReplicationFactor())+" replica"
-	if s.Partitions() != 1 {
-		p += "s"
-	}
-	if s.ReplicationFactor() != 1 {
-		r += "s"
-	}
-	return p + " × " + r
+	p, r := s.Partitions(), s.ReplicationFactor()
+	return Number(p) + plural(p, " partition", " partitions") + " × " + Number(r) + plural(r, " replica", " replicas")
 }
 
 // Times is b × n, held at the most that fits.

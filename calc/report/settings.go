@@ -26,7 +26,7 @@ func Bounds(s *calc.Setting) string {
 	}
 	switch s.Kind {
 	case calc.KindFlag:
-		return "true, false"
+		return "true, false" //text:no
 	case calc.KindSize, calc.KindDuration, calc.KindCount, calc.KindLength:
 	case calc.KindRate:
 		return "up to " + calc.Bytes(s.Max).String() + "/s"

@@ -106,12 +106,12 @@ func (s *Stay) choose(lives []calc.Life, base calc.Offset) (it calc.Life) {
 				continue
 			}
 		}
-		label := "closed"
+		label := "closed" //text:yes
 		switch {
 		case l.Deleted:
 			label = "deleted, files wait"
 		case l.Active:
-			label = "active"
+			label = "active" //text:yes
 		case listed == 0:
 			label = "closed, the oldest"
 		}

@@ -207,7 +207,7 @@ func (p *printer) figures(t *calc.Timeline) {
 		}
 		p.line("%s%s", pad(row.name, 26), low)
 	}
-	p.line("%s%s, %s, %s", pad("at the most", 26), count(counts.Segments, "segment"), count(counts.OpenFiles, "open file"), count(counts.MemoryMaps, "memory map"))
+	p.line("%s%s, %s, %s", pad("at the most", 26), count(counts.Segments, "segment", "segments"), count(counts.OpenFiles, "open file", "open files"), count(counts.MemoryMaps, "memory map", "memory maps"))
 	p.paragraph(pad("segments rolled", 26), tally(counts.Rolls, counts.RollsBy))
 	p.paragraph(pad("segments deleted", 26), tally(counts.Deletions, counts.DeletionsBy))
 	if counts.Rejected > 0 {

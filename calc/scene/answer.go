@@ -19,7 +19,7 @@ func (v *view) answer(s *Scene) {
 	var w report.Words
 	say := func(text string) { w = append(w, report.Word{Text: text}) }
 	strong := func(text string) { w = append(w, report.Word{Text: text, Strong: true}) }
-	lead := Figure{Label: "First directory full", Value: "never", Caption: "within " + report.Span(v.Horizon)}
+	lead := Figure{Label: "First directory full", Value: "never", Caption: "within " + report.Span(v.Horizon)} //text:yes
 	switch {
 	case first >= 0:
 		d := &v.Dirs[first]

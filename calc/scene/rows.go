@@ -102,7 +102,7 @@ func (v *view) dirRows(s *Scene, dirs []int) {
 		}
 		full := row.Right
 		if d.Gone <= v.at {
-			row.Right = "offline"
+			row.Right = "offline" //text:yes
 			full += ", offline"
 		} else if !d.There(v.at) {
 			row.Right = "from " + day(d.Joined)

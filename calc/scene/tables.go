@@ -54,12 +54,12 @@ func (v *view) replicas(s *Scene) Table {
 	}
 	s.All, s.From = len(held), min(v.from, max(0, len(held)-1)/maxHeld*maxHeld)
 	for _, h := range held[s.From:min(len(held), s.From+maxHeld)] {
-		role := "follower"
+		role := "follower" //text:yes
 		switch {
 		case h.Copying:
 			role = "being copied"
 		case h.Leader:
-			role = "leader"
+			role = "leader" //text:yes
 		}
 		name := Cell{Text: fmt.Sprintf("%s-%d", h.Topic, h.Partition)}
 		size, rate := report.SizeText(h.Bytes), rateText(v.Rate(h, v.at))
