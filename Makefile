@@ -5,14 +5,16 @@
 #                      apt-get, or says that it cannot (test-native needs only Go)
 #   make lint          gofmt, vet, staticcheck (pinned in go.mod as a tool)
 #   make bench         the engine's benchmarks, and wasm against native
-#   make site          the static site, in dist/
+#   make site          the static site, in dist/; with PO=app/text/de.po in that language
 #   make conformance   random scenarios against Kafka itself: SEEDS=1-50 KAFKA=4.3.1
-#   make update        rewrite the golden files; commit only what you can explain
+#   make update        rewrite the golden files and the catalogue of text; commit only what you can explain
 
 SEEDS  ?= 1-50
 KAFKA  ?= 4.3.1
 PORT   ?= 8080
 PREFIX ?= /partsize/
+OUT    := dist
+PO     :=
 
 GOAPP  := github.com/maxence-charriere/go-app/v10
 ENV    := GOOS=js GOARCH=wasm
@@ -23,7 +25,7 @@ GODIRS := app calc cmd e2e
 .PHONY: inline run test test-native test-wasm test-e2e lint bench site conformance update FORCE
 
 run: site
-	go run ./cmd/site -out dist -serve :$(PORT) -prefix $(PREFIX)
+	go run ./cmd/site -out $(OUT) -serve :$(PORT) -prefix $(PREFIX)
 
 test: test-native test-wasm test-e2e
 
@@ -75,9 +77,17 @@ conformance:
 
 update:
 	go test ./calc/report ./calc/provider ./cmd/partsize -update
+	go run ./cmd/catalogue > app/text/messages.pot
 
-site: build/app.wasm build/all.wasm
-	go run ./cmd/site -wasm build/app.wasm -all build/all.wasm -out dist
+# In another language the sources are compiled with its words in them, see docs/translating.md.
+BUILD   := $(if $(PO),build/text,build)
+OVERLAY := $(if $(PO),$(BUILD)/overlay.json)
+
+site: $(BUILD)/app.wasm $(BUILD)/all.wasm
+	go run $(OVERLAY:%=-overlay=%) ./cmd/site -wasm $(BUILD)/app.wasm -all $(BUILD)/all.wasm -out $(OUT)
+
+build/text/overlay.json: FORCE
+	go run ./cmd/catalogue -po "$(PO)" -out $(@D)
 
 # Calls are inlined where the simulation spends its time, and nowhere else: the
 # page is a twentieth lighter, and not slower. See docs/performance.md.
@@ -92,11 +102,11 @@ inline:
 # line of each keeps out what only a server needs, see cmd/wasm/goapp. No version
 # control stamp: the same files give the same bytes, in a clone, in an archive,
 # and before a commit.
-build/app.wasm: PROGRAM = ./cmd/wasm
-build/all.wasm: PROGRAM = ./cmd/wasm/all
-build/app.wasm build/all.wasm: $(SLIM) FORCE
+$(BUILD)/app.wasm: PROGRAM = ./cmd/wasm
+$(BUILD)/all.wasm: PROGRAM = ./cmd/wasm/all
+$(BUILD)/app.wasm $(BUILD)/all.wasm: $(SLIM) $(OVERLAY) FORCE
 	! $(WASM) list -modfile=$(SLIM) -deps $(PROGRAM) | grep -xE 'net/.*|crypto.*|regexp|(text|html)/template'
-	$(WASM) build -modfile=$(SLIM) -buildvcs=false -trimpath -ldflags=-w $(INLINE) -o $@ $(PROGRAM)
+	$(WASM) build $(OVERLAY:%=-overlay=%) -modfile=$(SLIM) -buildvcs=false -trimpath -ldflags=-w $(INLINE) -o $@ $(PROGRAM)
 
 # go-app without its server files: a copy in build/, never committed.
 $(SLIM): go.mod go.sum Makefile $(wildcard cmd/wasm/goapp/*.go cmd/wasm/goapp/*/*.go)

@@ -7,6 +7,7 @@ require (
 	github.com/maxence-charriere/go-app/v10 v10.1.11
 	github.com/stretchr/testify v1.12.1
 	github.com/tdewolff/minify/v2 v2.25.0
+	github.com/vorlif/spreak v1.0.0
 	github.com/zclconf/go-cty v1.19.0
 	golang.org/x/net v0.62.0
 )

@@ -125,3 +125,17 @@ func TestWorkerRunsTheSameProgram(t *testing.T) {
 		assert.NotContains(t, r.path, ".wasm", "the worker downloads the program again")
 	}
 }
+
+// What is out of sight is drawn after the start, but not under a reader who has gone there.
+func TestStartKeepsWhereTheReaderIs(t *testing.T) {
+	s := serve(t, "/x/")
+	s.hold("app.wasm")
+	p := open(t, "")
+	p.goTo(s.url)
+	const place = `document.querySelector("#findings").getBoundingClientRect().top`
+	before := eval[float64](p, `document.querySelector("#findings").scrollIntoView(), `+place)
+	require.Positive(t, eval[float64](p, `scrollY`))
+	s.open()
+	p.ready()
+	assert.InDelta(t, before, eval[float64](p, place), 1)
+}

@@ -70,7 +70,7 @@
 
     #dress() {
       const theme = this.getAttribute("theme");
-      this.#frame.title = this.getAttribute("label") || "Disk use of a Kafka partition";
+      this.#frame.title = this.getAttribute("label") || "{{frame}}";
       // With the same scheme on both sides the browser lets the host's ground through.
       this.#frame.style.colorScheme = theme === "light" || theme === "dark" ? theme : "";
     }

@@ -1,7 +1,7 @@
 // What the page needs from the browser before, around and after the Go program.
 // Loaded after wasm_exec.js and before app.js, so that it wraps what they
 // define and use. It is go-app's counterpart, not part of the page: no state,
-// no arithmetic.
+// no arithmetic. Its words are in cmd/site/text.go.
 "use strict";
 
 // 1. STORAGE. In a sandboxed frame, or one whose storage is blocked, touching
@@ -52,23 +52,23 @@ const crash = (what) => {
     return b;
   };
   const says = document.createElement("span");
-  says.textContent = what + " The scenario is in the address and is kept.";
+  says.textContent = what + " {{kept}}";
   banner.append(
     says,
-    button("Reload", () => location.reload()),
-    button("Start with the defaults", () => {
+    button("{{reload}}", () => location.reload()),
+    button("{{defaults}}", () => {
       history.replaceState(null, "", location.pathname + location.search);
       location.reload();
     }),
   );
   document.body.append(banner);
 };
-const ended = "The engine has stopped working: what you see no longer changes.";
+const ended = "{{stopped}}";
 
-const unloaded = (why) => crash(`The engine could not be loaded (${why}): what you see is the default scenario.`);
+const unloaded = (why) => crash("{{unloaded}}".replace("{why}", () => why));
 
 if (typeof WebAssembly === "undefined") {
-  unloaded("this browser has no WebAssembly, or it is switched off");
+  unloaded("{{noWasm}}");
   throw new Error("no WebAssembly");
 }
 const run = Go.prototype.run;

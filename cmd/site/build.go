@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"text/template"
 
 	goapp "github.com/maxence-charriere/go-app/v10/pkg/app"
 	"github.com/tdewolff/minify/v2/js"
@@ -27,8 +28,7 @@ type options struct {
 }
 
 const (
-	description = "How many bytes an Apache Kafka partition puts on disk, when, and why."
-	ground      = "#fbfbf9" // --ground of web/style.css in light, for the frame of an installed page
+	ground = "#fbfbf9" // --ground of web/style.css in light, for the frame of an installed page
 
 	templateExt = ".tmpl"        // files of web/ that are not copied
 	appWasm     = "web/app.wasm" // the program with the partition's view
@@ -84,7 +84,7 @@ func build(o options) (version string, err error) {
 		return "", err
 	}
 	files := map[string][]byte{
-		"404.html":   notFoundPage,
+		"404.html":   fill(notFoundPage, inline),
 		"robots.txt": []byte("User-agent: *\nAllow: /\n"),
 		".nojekyll":  nil, // GitHub Pages: publish the files as they are
 	}
@@ -106,6 +106,15 @@ func build(o options) (version string, err error) {
 		return "", err
 	}
 	return site, os.Rename(tmp, o.out)
+}
+
+// fill puts the words of [text] where a script or a page names them.
+func fill(content []byte, escape func(string) string) []byte {
+	pairs := []string{"{{language}}", language}
+	for name, words := range text {
+		pairs = append(pairs, "{{"+name+"}}", escape(words))
+	}
+	return []byte(strings.NewReplacer(pairs...).Replace(string(content)))
 }
 
 // minified are the scripts that weigh most in a first visit, where their comments are half of them. Go's own stays as Go has it.
@@ -157,9 +166,9 @@ func generate(dir string, programs map[string][]byte) error {
 	err := goapp.GenerateStaticWebsite(dir, &goapp.Handler{
 		Name:        "Partsize",
 		Title:       app.Title("", ""),
-		Description: description,
-		Author:      "The Partsize authors",
-		Lang:        "en",
+		Description: text["description"],
+		Author:      text["author"],
+		Lang:        language,
 		Icon: goapp.Icon{
 			Default:  "/web/" + iconSmall,
 			Large:    "/web/" + iconLarge,
@@ -168,7 +177,7 @@ func generate(dir string, programs map[string][]byte) error {
 		},
 		BackgroundColor: ground,
 		ThemeColor:      ground,
-		LoadingLabel:    "Starting the engine: {progress} %",
+		LoadingLabel:    text["starting"],
 		Resources:       relative{},
 		Styles:          []string{"/web/style.css"},
 		Scripts:         []string{"/web/theme.js", "/web/program.js", "/web/host.js defer"},
@@ -249,6 +258,9 @@ func copyWeb(to, web string) error {
 		content, err := os.ReadFile(name)
 		if err != nil {
 			return err
+		}
+		if filepath.Ext(name) == ".js" {
+			content = fill(content, template.JSEscapeString)
 		}
 		return os.WriteFile(filepath.Join(to, rel), content, 0o644)
 	})

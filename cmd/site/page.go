@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"golang.org/x/net/html"
@@ -187,8 +188,9 @@ func fixScript(script []byte, programs map[string][]byte) ([]byte, error) {
 	}
 	for from, to := range map[string]string{
 		"instantiateStreaming(\n      fetchWithProgress(\"web/app.wasm\", showProgress)": "partsize.instantiate(goappWasmContentLength, showProgress",
-		"goappInitServiceWorker();": "",
-		"goappInitWebAssembly();":   "goappInitWebAssembly().finally(() => setTimeout(goappInitServiceWorker, 500));",
+		`"` + text["starting"] + `"`: strconv.Quote(text["starting"]), // go-app does not escape it
+		"goappInitServiceWorker();":  "",
+		"goappInitWebAssembly();":    "goappInitWebAssembly().finally(() => setTimeout(goappInitServiceWorker, 500));",
 		fmt.Sprintf(`const goappWasmContentLength = "%d"`, len(programs[appWasm])): `const goappWasmContentLength = {` + strings.Join(sizes, ", ") + `}[` + chosen + `]`,
 	} {
 		if bytes.Count(script, []byte(from)) != 1 {

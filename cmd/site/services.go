@@ -20,23 +20,23 @@ const servicesPolicy = "default-src 'none'; script-src 'self'; style-src 'self';
 // writeServices writes the page from what is also docs/services.md.
 func writeServices(dir string) error {
 	body := markdownHTML(provider.Markdown())
-	page := `<!DOCTYPE html><html lang="en"><head>
+	page := `<!DOCTYPE html><html lang="{{language}}"><head>
 <meta charset="UTF-8"/>
 <meta http-equiv="Content-Security-Policy" content="` + html.EscapeString(servicesPolicy) + `"/>
 <meta content="width=device-width, initial-scale=1" name="viewport"/>
-<title>What managed Kafka services reserve, refuse and delete: Partsize</title>
+<title>{{rules}}</title>
 <script src="web/theme.js"></script>
 <link href="web/style.css" rel="stylesheet" type="text/css"/>
 <link href="web/icon.svg" rel="icon"/>
-<meta content="The limits of managed Kafka services that decide over disks, each with its source." name="description"/>
+<meta content="{{rulesAbout}}" name="description"/>
 <meta name="color-scheme" content="light dark"/>
-</head><body><a class="skip" href="#rules">Skip to the rules</a>
-<header class="top"><span class="brand">Partsize</span><nav class="views" aria-label="Views"><a href="./">Calculator</a></nav></header>
+</head><body><a class="skip" href="#rules">{{rulesSkip}}</a>
+<header class="top"><span class="brand">Partsize</span><nav class="views" aria-label="{{views}}"><a href="./">{{calculator}}</a></nav></header>
 <main class="main rules" id="rules" tabindex="-1">
 ` + body + `</main>
 </body></html>
 `
-	return os.WriteFile(filepath.Join(dir, servicesFile), []byte(page), 0o644)
+	return os.WriteFile(filepath.Join(dir, servicesFile), fill([]byte(page), inline), 0o644)
 }
 
 var (

@@ -1,0 +1,100 @@
+// Command catalogue gathers all text of the site in one catalogue, and puts a translation of it in the place of the English.
+//
+//	catalogue > app/text/messages.pot             the catalogue, a template of GNU gettext
+//	catalogue -pseudo > pseudo.po                 a translation that only has accents, to see what is missing
+//	catalogue -po app/text/de.po -out build/text  sources in that language, for go build -overlay build/text/overlay.json
+//
+// It runs in the root of the repository. See docs/translating.md.
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// shown are the sources whose text the site may show.
+var shown = []string{
+	"app/*.go", "calc/*.go", "calc/fleet/*.go", "calc/internal/strictjson/*.go", "calc/kafkaconf/*.go", "calc/placement/*.go",
+	"calc/provider/*.go", "calc/report/*.go", "calc/scene/*.go", "cmd/site/text.go",
+}
+
+func main() {
+	accents := flag.Bool("pseudo", false, "write a translation that is the English with accents")
+	from := flag.String("po", "", "the translation to put in, `FILE`")
+	out := flag.String("out", "build/text", "with -po, the `DIR` for the translated sources and overlay.json")
+	flag.Parse()
+
+	sources, err := load(".")
+	switch {
+	case err != nil:
+	case flag.NArg() > 0:
+		err = fmt.Errorf("argument %q: not expected; see catalogue -help", flag.Arg(0))
+	case *from != "":
+		err = overlay(sources, *from, *out)
+	case *accents:
+		err = write(os.Stdout, sources, "en-XA", pseudo)
+	default:
+		err = write(os.Stdout, sources, "", func(*message) string { return "" })
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "catalogue:", err)
+		os.Exit(1)
+	}
+}
+
+// load reads the sources below the root of the repository.
+func load(root string) (all []*source, err error) {
+	for _, pattern := range shown {
+		names, _ := fs.Glob(os.DirFS(root), pattern) // the patterns are well formed
+		if len(names) == 0 {
+			return nil, fmt.Errorf("%s: there is no such file; run it in the root of the repository", pattern)
+		}
+		for _, name := range names {
+			if strings.HasSuffix(name, "_test.go") {
+				continue
+			}
+			code, err := os.ReadFile(filepath.Join(root, name))
+			if err != nil {
+				return nil, err
+			}
+			s, err := parse(name, string(code))
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, s)
+		}
+	}
+	return all, nil
+}
+
+// overlay writes the sources as a translation has them, and the file that tells the go command where they are.
+func overlay(sources []*source, from, out string) error {
+	content, err := os.ReadFile(from)
+	if err != nil {
+		return fmt.Errorf("-po: %w", err)
+	}
+	t, err := read(content, sources)
+	if err != nil {
+		return fmt.Errorf("%s: %w", from, err)
+	}
+	replace := map[string]string{}
+	for _, s := range sources {
+		to := filepath.Join(out, s.name+".txt") // or go ./... would take it for a package
+		if err := errors.Join(os.MkdirAll(filepath.Dir(to), 0o755), os.WriteFile(to, []byte(s.in(t)), 0o644)); err != nil {
+			return err
+		}
+		replace[s.name] = to
+	}
+	list, err := json.Marshal(map[string]any{"Replace": replace})
+	if err != nil {
+		return err
+	}
+	fmt.Printf("%s: %d messages in %s, %d stay English\n", from, len(t.texts), t.language, t.missing)
+	return os.WriteFile(filepath.Join(out, "overlay.json"), list, 0o644)
+}
