@@ -294,7 +294,7 @@ func (r *Root) changed() {
 }
 
 // collectEvery is after how many pauses garbage is collected: sooner than usual changes use up the slack.
-const collectEvery = 4
+const collectEvery = 3
 
 // collect collects garbage while the reader pauses. By itself the collector begins where memory is asked for, between a key and its
 // chart, and takes longer than both.

@@ -582,6 +582,8 @@ func (s *state) field(row *calc.Setting) *fieldView {
 		if p.Key != row.Key {
 			v.Use = ""
 		}
+	} else if old := s.views.fields[row.Key]; old != nil && old.Problem == "" && old.Text == v.Text {
+		v.Reading = old.Reading
 	} else {
 		v.Reading = report.Reading(row, v.Text)
 	}

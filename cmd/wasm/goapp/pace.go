@@ -14,8 +14,8 @@ const (
 	rest   = 8
 )
 
-// quick is what typing and its drawing may take together, in milliseconds, to be one task of the browser.
-const quick = 36
+// quick is what a key may take, in milliseconds, to be drawn in the same task of the browser.
+const quick = 30
 
 // run is the program's loop, in place of go-app's Start: RunWhenOnBrowser calls it, see the Makefile. Start draws by a timer
 // of a 120th of a second, which in a browser is some ten milliseconds, more than all the work that a change is. Here what
@@ -23,16 +23,16 @@ const quick = 36
 // drawn with it.
 //
 // The timer is the browser's, not Go's: that would be due at once after something that took long, and the drawing would hold
-// up what the reader does together with it. What is typed is drawn without one where both take little: the browser would draw
+// up what the reader does together with it. What is typed is drawn without one where it took little: the browser would draw
 // the field first, and the rest a frame later.
 func (e *engineX) run() {
-	drawn, eager, took := time.Now(), time.Now(), int64(0)
+	drawn, eager := time.Now(), time.Now()
 	due := make(chan bool, 1)
 	ring := js.FuncOf(func(js.Value, []js.Value) any {
 		due <- true
 		return nil
 	})
-	waits, again, key := false, false, false
+	waits, again := false, false
 	draw := func() {
 		if !waits {
 			waits = true
@@ -40,12 +40,8 @@ func (e *engineX) run() {
 		}
 	}
 	frame := func() {
-		began := time.Now()
 		e.processFrame()
 		drawn = time.Now()
-		if key { // what a detail took says nothing of the next key
-			took, key = drawn.Sub(began).Milliseconds(), false
-		}
 	}
 	draw()
 	for {
@@ -53,8 +49,7 @@ func (e *engineX) run() {
 		case dispatch := <-e.dispatches:
 			began := time.Now()
 			dispatch()
-			now := typed()
-			if key = key || now; now && began.Sub(eager).Milliseconds() > rest && time.Since(began).Milliseconds()+took < quick {
+			if typed() && began.Sub(eager).Milliseconds() > rest && time.Since(began).Milliseconds() < quick {
 				frame()
 				eager = drawn
 			} else {
