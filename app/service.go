@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/provider"
@@ -279,13 +280,13 @@ func (s *state) serviceHead() *serviceHeadView {
 	return v
 }
 
-// enough is how many bytes of sentences are enough for a head.
+// enough is how many characters of sentences are enough for a head.
 const enough = 100
 
 // short is the first sentence, and the second after a short one; the finding has all of them.
 func short(sentences string) string {
 	end := 0
-	for n := 0; n < 2 && end < enough; n++ {
+	for n := 0; n < 2 && utf8.RuneCountInString(sentences[:end]) < enough; n++ {
 		i := strings.Index(sentences[end:], ". ")
 		if i < 0 {
 			return sentences

@@ -4,6 +4,8 @@ import "strings"
 
 // aliases are names that people use for settings and that are spelled too differently for [nearest]: pairs of a name and
 // the key that is meant.
+//
+//text:no
 const aliases = "replicas replication.factor replica replication.factor replication replication.factor rf replication.factor " +
 	"replicationfactor replication.factor partition.count partitions partition partitions " +
 	"rate produce traffic produce throughput produce ingress produce bandwidth produce load produce produce.rate produce " +

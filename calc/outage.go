@@ -100,7 +100,7 @@ func (o Outage) text() string {
 	case o.To == Never:
 		return o.From.Text() + stepDown
 	}
-	return o.From.Text() + " remote-down " + (o.To - o.From).Text()
+	return o.From.Text() + stepDown + " " + (o.To - o.From).Text()
 }
 
 // outageEntry is an entry of a text of steps.

@@ -15,13 +15,12 @@ const (
 	farOffset
 )
 
+//text:no
 var rollNames = [...]Reason{
 	"segment.bytes", "segment.ms", "segment.index.bytes (offset)", "segment.index.bytes (time)", "offset overflow",
 }
 
 // rollReasons holds the text of every set of causes.
-//
-//text:no
 var rollReasons = func() (all [32]Reason) {
 	for set := range all {
 		for s := set; s != 0; s &= s - 1 {

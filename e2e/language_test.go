@@ -69,7 +69,7 @@ func TestAllTextIsFromTheCatalogue(t *testing.T) {
 		{"#v=1&view=tiered&remote.storage.enable=true&local.retention.ms=1d", ".plot.meta"},
 		{"#v=1&view=service&service=ibm-event-streams&storage=2TB&partitions=40&retention.bytes=50GiB", ".find"},
 		{"#v=1&view=service&service=apsaramq&disk=300GB", ".find"},
-		{"#v=1&view=cluster", ".dir"},
+		{"#v=1&view=cluster&c-if=traffic,10,2", ".dir"},
 		{"embed/#v=1&view=answer,chart,film,table,form", "figure"},
 		{"services.html", "table"},
 		{"404.html", "h1"},

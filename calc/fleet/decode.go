@@ -464,6 +464,8 @@ func (d *decoder) skew() Skew {
 }
 
 // stepKinds are the keys that say what happens.
+//
+//text:no
 const stepKinds = "traffic, settings, create, add_partitions, delete, lose_broker, fail_dir, add_broker, add_dir, move, reassign"
 
 // stepFields is a step as it stands there.

@@ -6,6 +6,8 @@ import (
 )
 
 // Headings of what IBM's command prints about a topic. After each comes a line with the names of columns, then rows.
+//
+//text:no
 const (
 	ibmDetails    = "Details for topic "
 	ibmPartitions = "Partition details for topic "

@@ -3,7 +3,12 @@ package main
 import (
 	"bytes"
 	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"os"
+	"path"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -76,6 +81,7 @@ func TestWrongTranslationsAreRefused(t *testing.T) {
 		{"%s of %d", "%[2]d: %[1]s", ""},
 		{"%s of %d", "%d: %s", "it needs [%[1]s %[2]d]"},
 		{"%d %% used", "%d % belegt", "write %%"},
+		{"from 60 % on", "ab der 60%-Marke", ""},
 		{"kept {1}", "bleibt", "it needs [{1}]"},
 		{"kept {1}", "{1} {2}", "it needs [{1}]"},
 		{"above retention.bytes", "über Aufbewahrung.Bytes", "has not retention.bytes"},
@@ -90,4 +96,46 @@ func TestWrongTranslationsAreRefused(t *testing.T) {
 	_, err := read(german("from {1}", "von", "to {1}", "bis"), []*source{function(t, `a, b = "from " + x, "to " + y`)})
 	assert.ErrorContains(t, err, `"von"`)
 	assert.ErrorContains(t, err, `"bis"`, "all at once")
+}
+
+func TestEncodings(t *testing.T) {
+	_, err := read(append([]byte("\ufeff"), german()...), nil)
+	assert.NoError(t, err)
+	_, err = read(append(german(), "# zur\xfcck\n"...), nil)
+	assert.ErrorContains(t, err, "not UTF-8")
+}
+
+// A heading that a parser looks for reads like any text. Where it has a name, only its use tells it apart.
+func TestNoMessageIsSearchedFor(t *testing.T) {
+	sources, err := load("../..")
+	require.NoError(t, err)
+	messages, searched := map[string]bool{}, map[string]bool{}
+	for _, s := range sources {
+		f, err := parser.ParseFile(token.NewFileSet(), s.name, s.code, 0)
+		require.NoError(t, err)
+		in := path.Dir(s.name) + "."
+		ast.PreorderStack(f, nil, func(n ast.Node, around []ast.Node) bool {
+			switch n := n.(type) {
+			case *ast.ValueSpec:
+				for i, v := range n.Values {
+					from, _ := s.span(v)
+					if len(around) == 2 && slices.ContainsFunc(s.messages, func(m *message) bool { return m.from == from }) {
+						messages[in+n.Names[i].Name] = true
+					}
+				}
+			case *ast.Ident:
+				for _, a := range around {
+					if call, ok := a.(*ast.CallExpr); ok && functions.of(call.Fun, byItsLooks) == forPrograms {
+						searched[in+n.Name] = true
+					}
+				}
+			}
+			return true
+		})
+	}
+	require.NotEmpty(t, messages)
+	delete(messages, "calc/kafkaconf.tooLarge") // looked for in a problem that was made of it, in any language
+	for name := range messages {
+		assert.False(t, searched[name], "%s is parsed or searched for: mark it //text:no", name)
+	}
 }

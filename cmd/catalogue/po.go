@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/vorlif/spreak/catalog/po"
 )
@@ -53,7 +55,10 @@ var languageTag = regexp.MustCompile(`^[a-z]{2,3}(-[a-zA-Z0-9]{2,8})*$`)
 
 // read reads a translation, and says all that is wrong with it.
 func read(content []byte, sources []*source) (*translation, error) {
-	f, err := po.Parse(content)
+	if !utf8.Valid(content) {
+		return nil, errors.New("is not UTF-8; convert it with msgconv -t UTF-8")
+	}
+	f, err := po.Parse(bytes.TrimPrefix(content, []byte("\ufeff")))
 	if err != nil {
 		return nil, err
 	}
@@ -85,10 +90,11 @@ func read(content []byte, sources []*source) (*translation, error) {
 
 // check refuses a translation that would lose or mix up a value, or that translates a key.
 func check(id, text string) error {
-	if want, got := values(id), values(text); !slices.Equal(want, got) {
+	formats := verb.MatchString(id) // else a % is only a sign
+	if want, got := values(id, formats), values(text, formats); !slices.Equal(want, got) {
 		return fmt.Errorf("has the values %v; it needs %v, each once, in any order", got, want)
 	}
-	if verb.MatchString(id) && strings.Contains(verb.ReplaceAllString(text, ""), "%") {
+	if formats && strings.Contains(verb.ReplaceAllString(text, ""), "%") {
 		return errors.New("has a % by itself; write %%")
 	}
 	for _, n := range name.FindAllString(verb.ReplaceAllString(id, " "), -1) {
@@ -100,11 +106,11 @@ func check(id, text string) error {
 }
 
 // values are the placeholders of a text, and its verbs of fmt with the numbers of their arguments, sorted.
-func values(text string) []string {
+func values(text string, formats bool) []string {
 	all := placeholder.FindAllString(text, -1)
 	argument := 0
 	for _, v := range verb.FindAllStringSubmatch(text, -1) {
-		if v[0] == "%%" {
+		if !formats || v[0] == "%%" {
 			continue
 		}
 		if argument++; v[1] != "" {

@@ -62,7 +62,7 @@ type names struct{ programs, readers string }
 
 var (
 	functions = names{
-		programs: `panic key limit Get Set HasPrefix HasSuffix Contains ContainsAny Cut CutPrefix CutSuffix Index IndexAny LastIndex
+		programs: `panic key limit Get Set HasPrefix HasSuffix Contains ContainsAny Count Cut CutPrefix CutSuffix Index IndexAny LastIndex
 			EqualFold Trim TrimLeft TrimRight TrimPrefix TrimSuffix Fields FieldsSeq Split SplitSeq Replace ReplaceAll NewReplacer`,
 		readers: "say figure count plural numberOf",
 	}
