@@ -101,3 +101,16 @@ func TestReportsAreOneSheet(t *testing.T) {
 		})
 	}
 }
+
+// A choice and a long text are printed whole.
+func TestPrintedSettingsHaveTheirValues(t *testing.T) {
+	p := open(t, serve(t, "/x/").url+"#v=1&preallocate=true&steps=2d%20retention.ms=2h;3d%20retention.ms=5h")
+	p.ready()
+	p.print("print-values")
+	p.size(718, 1020)
+	_, err := chromedp.Call(p.ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+	require.NoError(t, err)
+	assert.ElementsMatch(t, []string{"true", "2d retention.ms=2h;3d retention.ms=5h"}, eval[[]string](p, `
+		[...document.querySelectorAll(".field :is(input, select)")]
+			.filter((e) => e.checkVisibility() && e.scrollWidth <= e.clientWidth + 1).map((e) => e.value)`))
+}
