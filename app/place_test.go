@@ -54,7 +54,7 @@ func TestPlaceIsNeverChangedInPlace(t *testing.T) {
 func TestProgramIsChosenByTheView(t *testing.T) {
 	script, err := os.ReadFile("../web/program.js")
 	require.NoError(t, err)
-	chosen := regexp.MustCompile(`const whole = /(.*)/\.test`).FindSubmatch(script)
+	chosen := regexp.MustCompile(`const needsAll = \(\) => /(.*)/\.test`).FindSubmatch(script)
 	require.NotNil(t, chosen)
 	whole, err := regexp.Compile(string(chosen[1]))
 	require.NoError(t, err)

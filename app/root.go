@@ -194,7 +194,7 @@ func (r *Root) settings(half bool) app.UI {
 
 // partition is the view of one partition.
 func (r *Root) partition() app.UI {
-	s, know := r.state, r.thought()
+	s := r.state
 	return r.page([]piece{
 		func() []any {
 			return []any{
@@ -205,9 +205,14 @@ func (r *Root) partition() app.UI {
 			}
 		},
 		func() []any {
-			return []any{&Time{Page: r, Chart: s.charts(), Cursor: s.cursor(), Film: s.film(), Table: s.table(), Asked: s.pressed(know.stay)}}
+			t := &Time{Page: r, Chart: s.charts(), Cursor: s.cursor(), Film: s.film()}
+			if r.here || r.folded == 0 {
+				t.Table, t.Asked = s.table(), s.pressed(r.thought().stay)
+			}
+			return []any{t}
 		},
 	}, r.settings, func() []any {
+		know := r.thought()
 		return []any{
 			el("div", at{"class=pair"},
 				el("div", at{"class=stack"},

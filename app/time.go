@@ -66,6 +66,10 @@ func (t *Time) Render() app.UI {
 		asked = el("p", at{"class=notice you", "id=asked"}, el("span", nil, v.Stay.Answer),
 			button(text.stay, func(app.Context, app.Event) { leadTo("h-why") }, "class=bare"))
 	}
+	table, lives := t.Table, t.Film
+	if table == nil { // at the start: the rows are folded away, and follow
+		table, lives = &tableView{}, &filmView{}
+	}
 	return el("section", at{"class=block", "aria-labelledby=h-time"},
 		el("figure", nil,
 			&Chart{Page: t.Page, View: t.Chart},
@@ -74,8 +78,8 @@ func (t *Time) Render() app.UI {
 		),
 		asked,
 		&Legend{Chart: t.Chart, Film: t.Film},
-		&ChartTable{Page: t.Page, View: t.Table},
-		&FilmTable{Page: t.Page, View: t.Film},
+		&ChartTable{Page: t.Page, View: table},
+		&FilmTable{Page: t.Page, View: lives},
 	)
 }
 

@@ -3,6 +3,7 @@ package e2e
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -138,4 +139,28 @@ func TestStartKeepsWhereTheReaderIs(t *testing.T) {
 	s.open()
 	p.ready()
 	assert.InDelta(t, before, eval[float64](p, place), 1)
+}
+
+// What a reader does before the program runs stays done.
+func TestStartKeepsWhatTheReaderDid(t *testing.T) {
+	for name, c := range map[string]struct{ does, holds string }{
+		"skips to the answer": {`document.querySelector(".skip").click()`,
+			`document.querySelector("#f-produce").value === "7MB/s" && document.activeElement.id === "answer"`},
+		"goes to a folded field": {`document.querySelector("#more-segments").open = true; document.querySelector("#f-segment-index-bytes").focus()`,
+			`document.activeElement.id === "f-segment-index-bytes"`},
+		"scrolls the settings": {`document.querySelector("#settings").scrollTo(0, 300)`, `document.querySelector("#settings").scrollTop > 250`},
+		"opens another view":   {`setTimeout(() => location.hash = "v=1&view=cluster")`, `document.querySelector(".dir")`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := serve(t, "/x/")
+			s.hold("app.wasm")
+			p := open(t, s.url+"#v=1&produce=7MB/s")
+			p.expect("loading wasm failed") // of a page that is left
+			eval[bool](p, c.does+"; true")
+			time.Sleep(300 * time.Millisecond) // its events
+			s.open()
+			p.ready()
+			p.waitFor(c.holds)
+		})
+	}
 }

@@ -128,13 +128,22 @@ const goThere = ({ target }) => {
   target.closest("[popover]")?.hidePopover();
   field.focus();
 };
-early.push(["click", goThere]);
+const skip = (event) => { // followed as a link, it would replace the scenario in the address
+  if (!event.target.matches?.(".skip")) return;
+  event.preventDefault();
+  document.getElementById("answer").focus();
+};
+let scrolled = 0; // of the settings, beside the answer
+const noteScroll = ({ target }) => { if (target.id === "settings") scrolled = target.scrollTop; };
+early.push(["click", goThere], ["click", skip], ["scroll", noteScroll]);
 for (const [type, hear] of early) document.addEventListener(type, hear, true);
 
 new MutationObserver((_, observer) => {
   if (rendered.isConnected) return;
   observer.disconnect();
   for (const [type, hear] of early) document.removeEventListener(type, hear, true);
+  for (const { id } of rendered.querySelectorAll("details[open]")) document.getElementById(id)?.setAttribute("open", "");
+  if (scrolled) document.getElementById("settings")?.scrollTo(0, scrolled);
   for (const [id, state] of typed) {
     const field = document.getElementById(id);
     if (!field) continue;
@@ -227,7 +236,7 @@ window.partsize = {
 
   // untouched says that the reader has only looked at the top of the page as it was rendered.
   get untouched() {
-    return !typed.size && document.activeElement === document.body && !scrollY &&
+    return !typed.size && document.activeElement === document.body && !scrollY && !rendered.querySelector("details[open]") &&
       rendered.querySelector(".main.b")?.offsetTop > innerHeight;
   },
 

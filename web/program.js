@@ -32,7 +32,11 @@
     history.replaceState(history.state, "", `./${location.search}#${link}${view}`);
   }
   // What another view keeps in the link takes the larger program, too: the smaller one would call it unknown.
-  const whole = /[#&](view=(tiered|service|cluster)(&|$)|view=[^&]*(lanes|metadata)|(service|plan|(tiered\.)?topics|(ask\.|why\.|c-)[a-z]+|storage|throughput|units|disk\.max|vcpus|auto\.scaling\.target|min\.free|broker\.size|copies|stored|time\.zone|cleanup\.period|daily\.volume|keep)=)/.test(location.hash);
+  const needsAll = () => /[#&](view=(tiered|service|cluster)(&|$)|view=[^&]*(lanes|metadata)|(service|plan|(tiered\.)?topics|(ask\.|why\.|c-)[a-z]+|storage|throughput|units|disk\.max|vcpus|auto\.scaling\.target|min\.free|broker\.size|copies|stored|time\.zone|cleanup\.period|daily\.volume|keep)=)/.test(location.hash);
+  const whole = needsAll();
+  addEventListener("hashchange", () => { // once it runs, the program sees to that
+    if (!whole && needsAll() && document.getElementById("app-wasm-loader")) location.reload();
+  });
   const program = whole ? "web/all.wasm" : "web/app.wasm";
   document.documentElement.dataset.program = program;
   // It is compiled as it comes, while the browser lays out the page, and from the response itself: only then may the browser keep

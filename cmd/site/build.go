@@ -117,8 +117,8 @@ func fill(content []byte, escape func(string) string) []byte {
 	return []byte(strings.NewReplacer(pairs...).Replace(string(content)))
 }
 
-// minified are the scripts that weigh most in a first visit, where their comments are half of them. Go's own stays as Go has it.
-var minified = []string{"app.js", "web/host.js", "web/program.js"}
+// minified are the scripts of a first visit, half of which is comments. Go's own stays as Go has it.
+var minified = []string{"app.js", "web/host.js", "web/program.js", "web/theme.js", "web/worker.js"}
 
 // minify takes comments and spaces out of a script. Names stay, for whoever reads an error.
 func minify(script []byte) ([]byte, error) {
