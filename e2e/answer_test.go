@@ -39,7 +39,6 @@ func TestFiguresOpenTheirReceipts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := open(t, address)
 			if strings.HasSuffix(address, withoutProgram) {
-				p.expect(unusedPreload)
 				p.waitFor(`document.readyState === "complete"`)
 			} else {
 				p.ready()
@@ -82,7 +81,6 @@ func TestReceiptLeadsToSettingAndSource(t *testing.T) {
 			if name == "with it" {
 				p.ready()
 			} else {
-				p.expect(unusedPreload)
 				p.waitFor(`document.readyState === "complete"`)
 			}
 			p.click("[popovertarget=why-oldest]")

@@ -228,7 +228,6 @@ func TestEmbedThemes(t *testing.T) {
 func TestEmbedIsRendered(t *testing.T) {
 	s := serve(t, "/x/")
 	before := open(t, s.url+"embed/"+withoutProgram)
-	before.expect(unusedPreload)
 	before.waitFor(`!document.getElementById("app-wasm-loader")`)
 	assert.Contains(t, before.text("#sentence"), "594")
 	after := open(t, s.url+"embed/")

@@ -58,7 +58,6 @@ func TestRenderedPageIsWhatTheProgramDraws(t *testing.T) {
 	})()`
 	s := serve(t, "/x/")
 	before := open(t, s.url+withoutProgram)
-	before.expect(unusedPreload)
 	before.waitFor(`!document.getElementById("app-wasm-loader")`)
 	after := open(t, s.url)
 	after.ready()
@@ -90,16 +89,24 @@ func TestProgressEndsAtHundred(t *testing.T) {
 	shown := eval[[]int](p, `shown`)
 	require.NotEmpty(t, shown)
 	assert.Equal(t, 100, shown[len(shown)-1])
-	for _, n := range shown {
-		assert.LessOrEqual(t, n, 100)
-	}
+	assert.Equal(t, []int{25, 50}, eval[[]int](p, `(async () => {
+		const {size} = await (await fetch("web/app.wasm")).blob(), told = [];
+		partsizeProgram.copy = new ReadableStream({async start(slow) {
+			for (let i = 0; i < 2; i++) {
+				await new Promise((done) => setTimeout(done, 300));
+				slow.enqueue(new Uint8Array(Math.ceil(size / 4)));
+			}
+			slow.close();
+		}});
+		await count(goappWasmContentLength, (percent) => told.push(percent));
+		return told;
+	})()`), "two quarters of the program, slowly")
 }
 
 // The page does not flash: the theme stands before the first paint.
 func TestThemeIsSetBeforeTheFirstPaint(t *testing.T) {
 	s := serve(t, "/x/")
 	p := open(t, s.url+withoutProgram+"&theme=dark")
-	p.expect(unusedPreload)
 	assert.Equal(t, "dark", eval[string](p, `document.documentElement.dataset.theme`))
 	assert.Nil(t, eval[*string](p, `localStorage.getItem("partsize.theme")`), "the query is not the reader's choice")
 

@@ -37,7 +37,6 @@ func TestOfflineAfterTheFirstVisit(t *testing.T) {
 func TestOtherCachesOfTheHostSurvive(t *testing.T) {
 	s := serve(t, "/x/")
 	p := open(t, s.url+withoutProgram)
-	p.expect(unusedPreload)
 	eval[any](p, `(async () => {
 		const put = async (name) => (await caches.open(name)).put("web/style.css", new Response("theirs"));
 		await put("app-1234");             // another go-app site

@@ -49,7 +49,6 @@ func TestViewsAreRendered(t *testing.T) {
 		t.Run(view, func(t *testing.T) {
 			s := serve(t, "/x/")
 			p := open(t, s.url+view+".html"+withoutProgram)
-			p.expect(unusedPreload)
 			assert.Contains(t, p.text("main"), has)
 			s.take()
 			p.goTo(s.url + view + ".html#v=1&retention.ms=3d")

@@ -125,15 +125,14 @@ var (
 	// fixed is all of a message that a translation keeps.
 	fixed = regexp.MustCompile(placeholder.String() + "|" + verb.String() + "|" + name.String())
 
-	markup = regexp.MustCompile(`</?[a-z]+[ >/]|="|^[a-zA-Z.-]+=\S*$|^class=`)
-	unit   = regexp.MustCompile(`\b(?:[kKMGTPE]i?B|ms|min)\b`)
-	word   = regexp.MustCompile(`[a-zA-Z][a-z]`)
-	prose  = regexp.MustCompile(`[a-zA-Z][a-z][,:;.]?[ \x{a0}]|[ \x{a0}]\(?[a-zA-Z][a-z]|^[A-Z][a-z]+[.…]?$`)
+	unit  = regexp.MustCompile(`\b(?:[kKMGTPE]i?B|ms|min)\b`)
+	word  = regexp.MustCompile(`[a-zA-Z][a-z]`)
+	prose = regexp.MustCompile(`[a-zA-Z][a-z][,:;.]?[ \x{a0}]|[ \x{a0}]\(?[a-zA-Z][a-z]|^[A-Z][a-z]+[.…]?$`)
 )
 
 // isText reports whether a string with its values is something to translate.
 func isText(id string, u use) bool {
-	if u == forPrograms || u == byItsLooks && markup.MatchString(id) {
+	if u == forPrograms {
 		return false
 	}
 	rest := unit.ReplaceAllString(fixed.ReplaceAllString(id, "0"), "0")

@@ -252,3 +252,11 @@ func TestPitfallsAreTested(t *testing.T) {
 		assert.True(t, strings.Contains(sources.String(), "func "+name+"("), "there is no %s", name)
 	}
 }
+
+// A mark that text.go has no words for would be shown as it is.
+func TestEveryMarkHasItsWords(t *testing.T) {
+	dir, _ := site(t, options{})
+	for _, name := range []string{"404.html", servicesFile, "web/host.js", "web/embed.js"} {
+		assert.Empty(t, regexp.MustCompile(`\{\{\w+\}\}`).FindAllString(read(t, dir, name), -1), name)
+	}
+}
