@@ -3,8 +3,8 @@ package calc
 // remoteCourse is what a partition did to the remote store, in order of time: what it wrote to __remote_log_metadata, and
 // what became of each segment.
 type remoteCourse struct {
-	events   []remoteEvent
-	segments []RemoteSegment // by attempt to copy
+	events   chunked[remoteEvent]
+	segments chunked[RemoteSegment] // by attempt to copy
 }
 
 // remoteEvent is a record in __remote_log_metadata.
@@ -27,18 +27,19 @@ func (c *remoteCourse) note(now Millis, kind EventKind, g *RemoteSegment, copy b
 		state = DeleteSegmentFinished
 	}
 	if state == CopySegmentStarted {
-		c.segments = append(c.segments, *g)
+		c.segments.push(*g)
 	} else {
-		c.segments[g.id] = *g
+		*c.segments.at(g.id) = *g
 	}
-	c.events = append(c.events, remoteEvent{now, state, int32(g.id), copy})
+	c.events.push(remoteEvent{now, state, int32(g.id), copy})
 }
 
 // goesOn reports whether the run of the expiration task that has deleted a segment with event i begins with the next one at
 // once.
 func (c *remoteCourse) goesOn(i int) bool {
-	for _, e := range c.events[i+1:] {
-		if e.at > c.events[i].at {
+	for next := i + 1; next < c.events.len; next++ {
+		e := c.events.at(next)
+		if e.at > c.events.at(i).at {
 			break
 		}
 		if e.state == DeleteSegmentStarted && !e.copy {

@@ -130,7 +130,7 @@ func (c MetadataCheck) Run(progress Progress) (MetadataFinding, error) {
 	for i := range c.topics {
 		t := &c.topics[i]
 		f.Topics = append(f.Topics, TopicRisk{
-			Name: t.Name, Partitions: t.Scenario.partitions, Copied: int64(len(topics[i].all)), First: Window{Lost: Never},
+			Name: t.Name, Partitions: t.Scenario.partitions, Copied: int64(topics[i].all.len), First: Window{Lost: Never},
 		})
 		f.Outages = append(f.Outages, t.Scenario.Outages()...)
 	}
@@ -263,7 +263,7 @@ func (r *riskRun) partition(number int64, in []member, streams []*RemoteCourse, 
 		for i, course := range streams {
 			first, _ := slices.BinarySearch(course.started, from[i])
 			for s := first; s < len(course.started) && course.started[s] < g.ends[i]; s++ {
-				switch u := &course.all[s]; {
+				switch u := course.all.at(s); {
 				case u.Failed:
 				case u.Deleted > g.lost:
 					r.risk(number, in[i], u, g)
@@ -336,8 +336,8 @@ func (r *riskRun) example() {
 	none := metadataSegment{last: Never, lost: Never}
 	for i, course := range r.topics {
 		t := &r.check.topics[i]
-		for s := range course.all {
-			u := &course.all[s]
+		for s := range course.all.len {
+			u := course.all.at(s)
 			if u.Failed || f.Example.Topic != "" && u.Deleted == Never {
 				continue
 			}

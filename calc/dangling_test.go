@@ -26,9 +26,9 @@ func lossOf(c MetadataConfig, until Millis, streams ...*RemoteCourse) (lost Mill
 func eventsAt(at ...Millis) *RemoteCourse {
 	c := &remoteCourse{}
 	for i, t := range at {
-		c.events = append(c.events, remoteEvent{at: t, state: CopySegmentStarted, id: int32(i)})
+		c.events.push(remoteEvent{at: t, state: CopySegmentStarted, id: int32(i)})
 	}
-	return c.done(EventShape{Topic: 10, Epochs: 1, TxnTag: true}, at[len(at)-1])
+	return c.done(EventShape{Topic: 10, Epochs: 1, TxnTag: true}, at[len(at)-1], nil)
 }
 
 // Reference: rules E37: R_u = R_m = 7 d, the event is written at 10 s and is the last in its metadata segment. It is lost at
@@ -131,7 +131,7 @@ func statesOf(c *RemoteCourse) (all []ofRecording) {
 	for i, at := range c.at {
 		now.at, now.events = at, c.sum[i+1]
 		now.segments = 0
-		for _, g := range c.all {
+		for _, g := range c.Segments() {
 			if g.Finished <= at && at < g.Deleted {
 				now.segments++
 			}

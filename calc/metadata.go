@@ -184,10 +184,10 @@ func (s *eventSource) Clone() StepSource { return &eventSource{s.streams, slices
 // RemoteCourse is what one tiered partition did to the remote store from the start to the end of its plan: the events that
 // it wrote to __remote_log_metadata, and what became of each segment. It does not change.
 type RemoteCourse struct {
-	at      []Millis        // of event i
-	sum     []Bytes         // of the batches of the events before i
-	started []int32         // the event COPY_SEGMENT_STARTED of segment i, ascending
-	all     []RemoteSegment // in order of their first event
+	at      []Millis               // of event i
+	sum     []Bytes                // of the batches of the events before i
+	started []int32                // the event COPY_SEGMENT_STARTED of segment i, ascending
+	all     chunked[RemoteSegment] // in order of their first event
 	until   Millis
 	runs    Millis // the longest time from a segment's expiry to its deletion, the wait for the beat left out
 }
@@ -213,18 +213,23 @@ func playRemote(p Plan, shape EventShape, wanted func(at Millis) bool) (*RemoteC
 		}
 		s.Step()
 	}
-	return course.done(shape, p.Until), s.Err()
+	return course.done(shape, p.Until, wanted), s.Err()
 }
 
-// done turns what was taken down into a course.
-func (c *remoteCourse) done(shape EventShape, until Millis) *RemoteCourse {
-	out := &RemoteCourse{all: c.segments, until: until, sum: make([]Bytes, 1, len(c.events)+1), at: make([]Millis, 0, len(c.events))}
+// done turns what was taken down into a course. wanted, which may be nil, is as that of [playRemote].
+func (c *remoteCourse) done(shape EventShape, until Millis, wanted func(at Millis) bool) *RemoteCourse {
+	out := &RemoteCourse{all: c.segments, until: until, sum: make([]Bytes, 1, c.events.len+1), at: make([]Millis, 0, c.events.len)}
+	out.started = make([]int32, 0, c.segments.len)
 	var sizes [4]Bytes
 	for s := range RemoteState(4) {
 		sizes[s] = shape.Batch(s)
 	}
 	deleting := Never
-	for i, e := range c.events {
+	for i := range c.events.len {
+		if (i+1)%chunkLength == 0 && wanted != nil && !wanted(until) {
+			return nil
+		}
+		e := c.events.at(i)
 		out.at = append(out.at, e.at)
 		out.sum = append(out.sum, out.sum[i]+sizes[e.state])
 		switch {
@@ -265,7 +270,7 @@ func (c *RemoteCourse) reshaped(from, to EventShape) *RemoteCourse {
 }
 
 // Segments are the segments that were copied or begun to be copied, in order.
-func (c *RemoteCourse) Segments() []RemoteSegment { return slices.Clone(c.all) }
+func (c *RemoteCourse) Segments() []RemoteSegment { return slices.Concat(c.all.chunks...) }
 
 // Events is how many events were written, and their bytes.
 func (c *RemoteCourse) Events() (count int64, bytes Bytes) { return int64(len(c.at)), c.sum[len(c.at)] }

@@ -17,7 +17,7 @@ func (a *Answer) Pack(lean bool) []byte {
 }
 
 // Unpack is the answer that was packed for the same scenario. ok is false for bytes that are none. yield, which may be nil, is
-// called before each state that is read: one has thousands of segments.
+// called before each state that is read, and within one that has thousands of segments.
 func Unpack(s Scenario, packed []byte, yield func()) (a Answer, ok bool) {
 	p := packer{read: true, bytes: packed, yield: yield}
 	a = Answer{Scenario: s, Timeline: &Timeline{plan: s.Plan()}, Bound: BoundOf(s), Compacted: CompactedOf(s), NotFollowed: s.NotFollowed()}
@@ -176,6 +176,9 @@ func (p *packer) list(n int, none bool, room func(n int), each func(i int)) {
 		room(n)
 	}
 	for i := range n {
+		if (i+1)%chunkLength == 0 && p.yield != nil {
+			p.yield()
+		}
 		each(i)
 	}
 }

@@ -394,7 +394,7 @@ func TestRecordedBrokers(t *testing.T) {
 				// Its 128 or so batches a segment make index files that the one batch here does not.
 				assert.Less(t, s.Usage().RemoteStored, end.RemoteStored)
 			}
-			_, events := course.done(EventShape{Topic: c.topic, Epochs: 1, TxnTag: true}, s.plan.Until).Events()
+			_, events := course.done(EventShape{Topic: c.topic, Epochs: 1, TxnTag: true}, s.plan.Until, nil).Events()
 			if c.gone > 0 {
 				// The ten events of the deletion came within the producer's linger, and share batches.
 				events += 812 - 10*EventShape{Topic: c.topic}.Batch(DeleteSegmentStarted)
