@@ -38,7 +38,8 @@ test-native:
 test-wasm:
 	@if .ci/need.sh node >/dev/null; then \
 	  echo "$(WASM) test -short ./calc/..."; \
-	  $(WASM) test -exec "$$(go env GOROOT)/lib/wasm/go_js_wasm_exec" -short ./calc/... && \
+	  go build -o build/site ./cmd/site && \
+	  $(WASM) test -exec "'$(CURDIR)/.ci/wasm-exec.sh'" -short ./calc/... && \
 	  PARTSIZE_NODE=1 go test -count=1 -run TestProgramWithoutLinesRuns ./cmd/site; \
 	elif [ -n "$$CI" ]; then exit 1; \
 	else echo "SKIPPED: the engine's tests in wasm"; fi
@@ -89,9 +90,9 @@ site: $(BUILD)/app.wasm $(BUILD)/all.wasm
 build/text/overlay.json: FORCE
 	go run ./cmd/catalogue -po "$(PO)" -out $(@D)
 
-# Calls are inlined where the simulation spends its time, and nowhere else: the
-# page is a twentieth lighter, and not slower. See docs/performance.md.
-FAST   := $(shell go list -m)/calc $(addprefix internal/runtime/,maps math sys) internal/abi slices sort cmp iter math/...
+# Calls are inlined where the simulation and the runtime spend their time, and nowhere else:
+# the page is a twentieth lighter, and not slower. See docs/performance.md.
+FAST   := $(shell go list -m)/calc runtime internal/runtime/... internal/abi slices sort cmp iter math/...
 INLINE := -gcflags=all=-l $(FAST:%=-gcflags=%=)
 
 # For the test that measures the engine as the browser has it.

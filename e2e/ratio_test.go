@@ -27,7 +27,8 @@ func TestEngineIsHalfAsFastAsNative(t *testing.T) {
 	build(t, native, nil)
 	inline, err := exec.Command("make", "-s", "-C", repo, "inline").Output()
 	require.NoError(t, err)
-	build(t, wasm, strings.Fields(string(inline)), "GOOS=js", "GOARCH=wasm") // as the site has it
+	build(t, wasm, strings.Fields(string(inline)), "GOOS=js", "GOARCH=wasm")
+	require.NoError(t, command("go", "run", "./cmd/site", "-pack", wasm)) // as the site has it
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	require.NoError(t, err)
 	script, err := os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec.js"))

@@ -23,7 +23,7 @@ func deepProgram(t *testing.T) (plain, packed []byte) {
 	require.NoError(t, err, string(said))
 	plain, err = os.ReadFile(out)
 	require.NoError(t, err)
-	small, emptied, err := dropUnused(plain)
+	small, emptied, err := packCode(plain)
 	require.NoError(t, err)
 	for i, n := range emptied {
 		assert.NotZero(t, n, "Go has no %s any more: see unused.go", neverRun[i])
@@ -37,19 +37,23 @@ func deepProgram(t *testing.T) (plain, packed []byte) {
 // begins is the memory that a program begins with.
 func begins(t *testing.T, program []byte) []byte {
 	t.Helper()
+	segments, err := dataSegments(sectionOf(t, program, dataSection))
+	require.NoError(t, err)
+	last := segments[len(segments)-1]
+	return memory(segments, int(last.at)+len(last.bytes))
+}
+
+func sectionOf(t *testing.T, program []byte, id byte) []byte {
+	t.Helper()
 	for rest := program[len(wasmHeader):]; len(rest) > 0; {
-		id := rest[0]
 		content, after, err := cutBytes(rest[1:])
 		require.NoError(t, err)
-		if id == dataSection {
-			segments, err := dataSegments(content)
-			require.NoError(t, err)
-			last := segments[len(segments)-1]
-			return memory(segments, int(last.at)+len(last.bytes))
+		if rest[0] == id {
+			return content
 		}
 		rest = after
 	}
-	t.Fatal("no data")
+	t.Fatalf("no section %d", id)
 	return nil
 }
 

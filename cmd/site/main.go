@@ -19,6 +19,7 @@ func main() {
 		o      options
 		listen string
 		prefix string
+		pack   string
 	)
 	flag.StringVar(&o.wasm, "wasm", "", "the program for the browser with the partition's view, `FILE`")
 	flag.StringVar(&o.all, "all", "", "the program with all views, `FILE`")
@@ -26,9 +27,19 @@ func main() {
 	flag.StringVar(&o.out, "out", "dist", "the `DIR` to write to, or to serve")
 	flag.StringVar(&listen, "serve", "", "serve the site on `ADDRESS`, for example :8080; with -wasm, write it first")
 	flag.StringVar(&prefix, "prefix", "/", "the `PATH` to serve the site under")
+	flag.StringVar(&pack, "pack", "", "only rewrite the code of the program in `FILE` as that of the site's, for tests")
 	flag.Parse()
 
-	if err := run(o, listen, prefix, flag.Args()); err != nil {
+	var err error
+	if pack != "" {
+		err = rewrite(pack, func(module []byte) ([]byte, error) {
+			small, _, err := packCode(module)
+			return small, err
+		})
+	} else {
+		err = run(o, listen, prefix, flag.Args())
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "site:", err)
 		os.Exit(1)
 	}

@@ -16,8 +16,6 @@ const (
 	wasmHeader  = "\x00asm\x01\x00\x00\x00"
 	dataSection = 11
 	toMemory0   = 0x00 // an active segment of memory 0
-	i32Const    = 0x41
-	endOfExpr   = 0x0b
 
 	// mergeGap is the widest run of zeros that is written out so that two segments become one. Beyond it nothing is won:
 	// compressed, zeros cost next to nothing up to there.
@@ -79,11 +77,11 @@ func dataSegments(section []byte) (all []segment, err error) {
 	}
 	section = section[n:]
 	for range count {
-		if len(section) < 2 || section[0] != toMemory0 || section[1] != i32Const {
+		if len(section) < 2 || section[0] != toMemory0 || section[1] != opI32Const {
 			return nil, fmt.Errorf("%w: a data segment that is not copied to a constant address", errWasm)
 		}
 		at, n := signed(section[2:])
-		if n <= 0 || len(section) <= 2+n || section[2+n] != endOfExpr {
+		if n <= 0 || len(section) <= 2+n || section[2+n] != opEnd {
 			return nil, errWasm
 		}
 		var content []byte
@@ -126,9 +124,9 @@ func merged(all []segment) (few []segment) {
 func writeSegments(all []segment) []byte {
 	section := binary.AppendUvarint(nil, uint64(len(all)))
 	for _, s := range all {
-		section = append(section, toMemory0, i32Const)
+		section = append(section, toMemory0, opI32Const)
 		section = appendSigned(section, int64(s.at))
-		section = append(section, endOfExpr)
+		section = append(section, opEnd)
 		section = binary.AppendUvarint(section, uint64(len(s.bytes)))
 		section = append(section, s.bytes...)
 	}

@@ -32,9 +32,9 @@ const (
 // trap is a function's body that ends the program: no variables, unreachable, end.
 var trap = []byte{0x00, 0x00, 0x0b}
 
-// dropUnused empties the functions that never run, and drops the names by which it finds them. A module without names stays as it
-// is. How many functions it emptied for each beginning of a name is told, too.
-func dropUnused(module []byte) (small []byte, emptied []int, err error) {
+// packCode empties the functions that never run, drops the names by which it finds them, and shortens the others; see
+// [shorten]. How many functions it emptied for each beginning of a name is told, too.
+func packCode(module []byte) (small []byte, emptied []int, err error) {
 	type section struct {
 		id      byte
 		content []byte
@@ -83,7 +83,12 @@ func dropUnused(module []byte) (small []byte, emptied []int, err error) {
 	small = append(make([]byte, 0, len(module)), wasmHeader...)
 	for _, s := range all {
 		if s.id == codeSection {
-			if s.content, err = emptyBodies(s.content, func(i int) bool { return unused[i+imports] }); err != nil {
+			if s.content, err = mapBodies(s.content, func(i int, body []byte) []byte {
+				if unused[i+imports] {
+					return trap
+				}
+				return shorten(body)
+			}); err != nil {
 				return nil, nil, err
 			}
 		}
@@ -94,8 +99,8 @@ func dropUnused(module []byte) (small []byte, emptied []int, err error) {
 	return small, emptied, nil
 }
 
-// emptyBodies writes a trap in place of some functions.
-func emptyBodies(code []byte, unused func(i int) bool) ([]byte, error) {
+// mapBodies replaces the body of each function.
+func mapBodies(code []byte, replace func(i int, body []byte) []byte) ([]byte, error) {
 	count, n := binary.Uvarint(code)
 	if n <= 0 {
 		return nil, errWasm
@@ -107,9 +112,7 @@ func emptyBodies(code []byte, unused func(i int) bool) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		if unused(i) {
-			body = trap
-		}
+		body = replace(i, body)
 		left = binary.AppendUvarint(left, uint64(len(body)))
 		left = append(left, body...)
 		code = after
