@@ -322,3 +322,12 @@ func length(text app.Value) int { return app.Window().Get("Object").Invoke(text)
 
 // untouched reports whether the reader has only looked at the top of the page so far.
 func untouched() bool { return app.Window().Get("partsize").Get("untouched").Bool() }
+
+// layOutFolded has the browser lay out the folded fields that are there so far. Chromium's autofill asks for the size of each, and
+// would have all of them laid out in one task.
+func layOutFolded() {
+	last := app.Window().Get("document").Call("querySelectorAll", ".twin > .field:last-child")
+	for i := range last.Length() {
+		last.Index(i).Get("offsetHeight")
+	}
+}

@@ -25,7 +25,7 @@ func (r *Root) cluster() app.UI {
 			s.clusterAnswer(r, v),
 			&ClusterDirs{Page: r, Scene: v, Link: s.fragment()},
 		}
-	}}, func(bool) app.UI { return &ClusterForm{Page: r, View: s.clusterForm()} }, func() []any {
+	}}, func() app.UI { return &ClusterForm{Page: r, View: s.clusterForm()} }, func() []any {
 		return []any{&ClusterTables{Page: r, Tables: s.clusterTables(v), Link: s.fragment()}}
 	})
 }

@@ -9,8 +9,7 @@ type Form struct {
 	app.Compo
 	Page   *Root
 	View   *formView
-	Half   bool // the other half follows a moment later
-	Folded int  // so do the fields that are folded away, in so many of the last sections
+	Folded int // in how many of the last sections the fields that are folded away follow a moment later
 }
 
 type formView struct {
@@ -49,9 +48,6 @@ type fieldView struct {
 func (f *Form) Render() app.UI {
 	v := f.View
 	sections := v.Sections
-	if f.Half {
-		sections = sections[:len(sections)/2]
-	}
 	groups := make([]app.UI, len(sections))
 	for i, s := range sections {
 		groups[i] = &Section{View: s, Folded: i >= len(sections)-f.Folded && !s.Open}
@@ -64,7 +60,9 @@ func (f *Form) Render() app.UI {
 	if v.Changed {
 		reset = action{Label: label, Act: "reset"}.button("bare cap")
 	}
-	return el("section", at{"class=settings", "id=settings", "aria-label=" + text.settings},
+	// It is never sent. A form with this action is one that Chromium does not search for addresses and cards, which takes it
+	// longer than the whole start (autofill's ShouldBeParsed).
+	return el("form", at{"action=search", "class=settings", "id=settings", "aria-label=" + text.settings},
 		el("div", at{"class=row split"},
 			el("h2", nil, text.settings),
 			fills,

@@ -87,6 +87,9 @@ func (n *Instant) files() app.UI {
 	)
 }
 
+// linesAtOnce is how many lines of a listing are laid out together, when they come into sight; web/style.css has their height.
+const linesAtOnce = 100
+
 // listing is the directory as text, as the terminal has it: thousands of rows of a table would hold up the browser.
 func listing(m *report.Moment) string {
 	size := func(f *report.File) string { return strings.ReplaceAll(f.Bytes, "\u202f", "") }
@@ -96,7 +99,11 @@ func listing(m *report.Moment) string {
 	}
 	var b strings.Builder
 	b.WriteString(`<pre class="files" tabindex="0" role="region" aria-label="` + text.filesCommand + `">` + text.filesCommand + "\n" + fmt.Sprintf(text.filesTotal, m.Total) + "\n")
+	b.WriteString("<span>")
 	for i := range m.Files {
+		if i > 0 && i%linesAtOnce == 0 {
+			b.WriteString("</span><span>")
+		}
 		f := &m.Files[i]
 		if f.Gap > 0 {
 			b.WriteString(strings.Repeat(" ", width) + " " + more(f) + "\n")
@@ -108,7 +115,7 @@ func listing(m *report.Moment) string {
 		}
 		b.WriteString(line + "\n")
 	}
-	return b.String() + "</pre>"
+	return b.String() + "</span></pre>"
 }
 
 // more says how many segments a gap stands for.

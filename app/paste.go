@@ -2,7 +2,6 @@ package app
 
 import (
 	"fmt"
-	"html"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -149,7 +148,8 @@ type pasteView struct {
 	Wrong, Read string
 	Set         []string
 	Look, Notes []string
-	Topics      string // the choice of them, as HTML
+	Topics      *[]idName // nil: there is no choice
+	Topic       string
 }
 
 // maxTopics is how many topics of a file are offered.
@@ -160,31 +160,25 @@ func (s *state) pasteView() *pasteView {
 		p := &s.paste
 		v := &pasteView{Wrong: p.wrong, Read: p.read, Set: p.set, Look: p.look, Notes: p.notes}
 		if p.result != nil && len(p.result.Read.Topics) > 1 {
-			v.Topics = topicChoice(p.result.Read.Topics)
+			v.Topics, v.Topic = topicChoice(p.result.Read.Topics), p.topic
 		}
 		s.views.paste = v
 	}
 	return s.views.paste
 }
 
-// topicChoice is a select of topics, the first of them chosen: two thousand elements made one by one would hold up the browser.
-// It stays the same when another is chosen.
-func topicChoice(topics []kafkaconf.Topic) string {
+// topicChoice is the topics that are offered, by name.
+func topicChoice(topics []kafkaconf.Topic) *[]idName {
 	names := make([]string, min(len(topics), maxTopics))
 	for i := range names {
 		names[i] = topics[i].Name
 	}
 	slices.Sort(names)
-	var b strings.Builder
-	b.WriteString(`<select id="paste-topic">`)
-	for _, name := range names {
-		b.WriteString(`<option value="` + html.EscapeString(name) + `"`)
-		if name == topics[0].Name {
-			b.WriteString(" selected")
-		}
-		b.WriteString(">" + html.EscapeString(visible(name)) + "</option>")
+	all := make([]idName, len(names))
+	for i, name := range names {
+		all[i] = idName{name, name}
 	}
-	return b.String() + "</select>"
+	return &all
 }
 
 // Paste is the dialog that takes a configuration.
@@ -198,8 +192,9 @@ type Paste struct {
 func (p *Paste) Render() app.UI {
 	v := p.View
 	var topics, wrong, read any
-	if v.Topics != "" {
-		topics = el("span", at{"class=row"}, el("label", at{"for=paste-topic"}, text.pasteTopic), app.Raw(v.Topics)).On("input", p.onTopic)
+	if v.Topics != nil {
+		topics = el("span", at{"class=row"}, el("label", at{"for=paste-topic"}, text.pasteTopic),
+			&Chooser{ID: "paste-topic", All: v.Topics, Chosen: v.Topic}).On("input", p.onTopic)
 	}
 	if v.Wrong != "" {
 		wrong = el("p", at{"class=notice err-line", "id=paste-wrong"}, v.Wrong)
@@ -286,6 +281,7 @@ func (r *Root) read(content app.Value) {
 		return func() {
 			if s.reading == turn {
 				s.takeRead(p)
+				s.prepare() // drawing it is a task of its own
 				r.changed()
 			}
 		}

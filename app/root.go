@@ -27,18 +27,19 @@ type Root struct {
 	here     bool        // it is
 	client   bool
 
-	opened string      // the name of the view that is drawn
-	pieces int         // how many of its pieces are
-	folded int         // in how many groups of settings, from the last one, the fields that are folded away are not drawn yet
-	drawn  bool        // the state was drawn since it last settled on new input
-	late   []typedText // typed since, for the next frame
-	turn   int         // counts changes, to notice quiet
-	pauses int         // counts pauses after a change
-	moved  int         // counts moves of the moment, likewise
-	moveTo float64     // where it is, for the next frame; negative: nowhere
-	hand   hand        // what the pointers do over the drawings
-	film   filmPlayer
-	helper helper
+	opened  string      // the name of the view that is drawn
+	pieces  int         // how many of its pieces are
+	piecing bool        // the next one is on its way
+	folded  int         // in how many groups of settings, from the last one, the fields that are folded away are not drawn yet
+	drawn   bool        // the state was drawn since it last settled on new input
+	late    []typedText // typed since, for the next frame
+	turn    int         // counts changes, to notice quiet
+	pauses  int         // counts pauses after a change
+	moved   int         // counts moves of the moment, likewise
+	moveTo  float64     // where it is, for the next frame; negative: nowhere
+	hand    hand        // what the pointers do over the drawings
+	film    filmPlayer
+	helper  helper
 
 	grab      grab   // the number that is being dragged
 	theme     string // "", light, dark
@@ -70,14 +71,18 @@ func (r *Root) OnInit() {
 		}
 		r.state.takeOver(handed()) // else it begins with this
 		if r.embedded == nil && r.state.place.view().name == "" && untouched() {
-			r.folded = len(r.state.form().Sections)
+			r.folded = len(r.state.formGroups())
 		}
 	}
 }
 
 // OnMount begins to listen to the browser.
 func (r *Root) OnMount(ctx app.Context) {
+	endStart()
 	r.ctx, r.here = ctx, true
+	if r.folded > 0 && !untouched() { // the reader moved while it was drawn
+		r.pieces, r.folded = math.MaxInt, 0
+	}
 	r.state.patient = true
 	r.theme = storedTheme()
 	r.state.recent = storedLinks()
@@ -145,14 +150,17 @@ func (r *Root) Render() app.UI {
 
 // page is a view: the answer with its picture, the settings beside it, and the rest. When another view is opened their pieces are
 // drawn one after the other, so that none holds up what the reader does. So is, at the start, what is out of sight.
-func (r *Root) page(answer []piece, settings func(half bool) app.UI, rest ...piece) app.UI {
+func (r *Root) page(answer []piece, settings func() app.UI, rest ...piece) app.UI {
 	switch now := r.state.place.view().name; {
 	case !r.here && r.folded > 0:
-		r.opened, r.pieces = now, len(answer)+2
+		r.opened, r.pieces = now, len(answer)+1
 	case !r.here:
 		r.opened, r.pieces = now, math.MaxInt
 	case now != r.opened:
-		r.opened, r.pieces = now, 1
+		r.opened, r.pieces, r.folded = now, 1, 0
+		if !r.state.inCluster() {
+			r.folded = len(r.state.formGroups())
+		}
 	}
 	drawn := 0
 	draw := func(pieces ...piece) (all []any) {
@@ -164,32 +172,33 @@ func (r *Root) page(answer []piece, settings func(half bool) app.UI, rest ...pie
 		return all
 	}
 	all := []any{el("div", at{"class=main a"}, draw(answer...)...)}
-	if drawn += 2; drawn-1 <= r.pieces { // the settings are two pieces
-		all = append(all, settings(drawn > r.pieces))
+	if drawn++; drawn <= r.pieces {
+		all = append(all, settings())
 	}
 	if more := draw(rest...); more != nil {
 		all = append(all, el("div", at{"class=main b"}, more...))
 	}
-	switch {
-	case !r.here: // it is drawn again once it is
-	case drawn > r.pieces:
-		r.ctx.After(0, func(app.Context) { r.pieces++ })
-	case r.folded > 0:
-		r.ctx.After(0, func(app.Context) { r.folded = max(0, r.folded-groupsAtOnce) })
+	if r.here && !r.piecing && (drawn > r.pieces || r.folded > 0) { // one at a time, however often it is drawn meanwhile
+		r.piecing = true
+		r.ctx.After(0, func(app.Context) {
+			if r.piecing = false; drawn > r.pieces {
+				r.pieces++
+			} else {
+				layOutFolded()
+				r.folded = max(0, r.folded-1)
+			}
+		})
 	}
 	// For those who drive the page. Not aria-busy, which would silence what is read aloud.
 	following := "data-following=" + onOff(r.state.hasty || drawn > r.pieces || r.folded > 0)
 	return el("main", at{"class=page two", "id=answer", "tabindex=-1", following}, all...)
 }
 
-// groupsAtOnce is of how many groups of settings the folded fields are drawn in one task.
-const groupsAtOnce = 3
-
 // piece is a piece of a view, which makes what it shows when it is drawn.
 type piece func() []any
 
-func (r *Root) settings(half bool) app.UI {
-	return &Form{Page: r, View: r.state.form(), Half: half, Folded: r.folded}
+func (r *Root) settings() app.UI {
+	return &Form{Page: r, View: r.state.form(), Folded: r.folded}
 }
 
 // partition is the view of one partition.
@@ -205,9 +214,15 @@ func (r *Root) partition() app.UI {
 			}
 		},
 		func() []any {
-			t := &Time{Page: r, Chart: s.charts(), Cursor: s.cursor(), Film: s.film()}
-			if r.here || r.folded == 0 {
-				t.Table, t.Asked = s.table(), s.pressed(r.thought().stay)
+			giveWay()
+			t := &Time{Page: r, Chart: s.charts()}
+			giveWay()
+			t.Cursor, t.Film = s.cursor(), s.film()
+			if r.folded == 0 { // it is folded away, too
+				t.Table = s.table()
+			}
+			if s.askedBase() >= 0 {
+				t.Asked = r.thought().stay
 			}
 			return []any{t}
 		},

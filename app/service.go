@@ -222,8 +222,6 @@ type serviceHeadView struct {
 	Stale    bool
 }
 
-type idName struct{ ID, Name string }
-
 func (s *state) serviceHead() *serviceHeadView {
 	a := s.atService()
 	v := &serviceHeadView{ID: a.service.ID, Plan: a.request.Plan().ID, Stale: s.behind() || a.wait}

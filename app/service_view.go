@@ -1,9 +1,7 @@
 package app
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
@@ -211,68 +209,6 @@ func (h *ServiceHead) OnUpdate(ctx app.Context) { ctx.Defer(func(app.Context) { 
 func (h *ServiceHead) sync() {
 	setValue("service", h.View.ID)
 	setValue("plan", h.View.Plan)
-}
-
-// chooser is a select of names.
-func chooser(id, name, label string, all []idName, chosen string) app.UI {
-	if label != "" {
-		label = "aria-label=" + label
-	}
-	return el("select", at{"id=" + id, "name=" + name, label}, each(all, func(n *idName) app.UI {
-		selected := ""
-		if n.ID == chosen {
-			selected = "SELECTED=selected"
-		}
-		return el("option", at{attrValue + n.ID, selected}, n.Name)
-	}))
-}
-
-// Chooser is a select of names that may be many: it is drawn again only when they are others, or another one is chosen.
-type Chooser struct {
-	app.Compo
-	ID, Name string
-	All      *[]idName
-	Chosen   string
-
-	drawn int // how many of the names are in a browser so far
-}
-
-// namesAtOnce is how many names are added in one task: a thousand would hold up what the reader does.
-const namesAtOnce = 200
-
-// thisOne stands in a choice for the page's topic, which has no name: a choice without a value would have its words for one.
-// It can be no topic's name.
-const thisOne = "."
-
-// Render draws it.
-func (c *Chooser) Render() app.UI {
-	all := slices.Clone(*c.All)
-	if app.IsClient && len(all) > namesAtOnce {
-		all = all[:min(len(all), c.drawn)]
-	}
-	for i := range all {
-		all[i].ID = cmp.Or(all[i].ID, thisOne)
-	}
-	return chooser(c.ID, c.Name, "", all, cmp.Or(c.Chosen, thisOne))
-}
-
-// OnMount and OnUpdate set the choice, see [Stay.OnMount].
-func (c *Chooser) OnMount(ctx app.Context) { c.follow(ctx) }
-
-// OnUpdate follows the choice.
-func (c *Chooser) OnUpdate(ctx app.Context) { c.follow(ctx) }
-
-// follow sets the choice, and lets more names follow.
-func (c *Chooser) follow(ctx app.Context) {
-	ctx.Defer(func(ctx app.Context) {
-		setValue(c.ID, cmp.Or(c.Chosen, thisOne))
-		if app.IsClient && c.drawn < len(*c.All) {
-			ctx.After(detailAfter, func(ctx app.Context) {
-				c.drawn += namesAtOnce
-				c.follow(ctx)
-			})
-		}
-	})
 }
 
 // ServiceFinds is what the picked service's rules say.
@@ -531,17 +467,32 @@ type Typed struct {
 func (t *Typed) Render() app.UI {
 	common := at{"id=" + t.ID, "name=" + t.Name, t.More, t.Described, "spellcheck=false", "autocomplete=off", "autocapitalize=off"}
 	if t.Lines {
-		return el("textarea", append(common, "class=text mono", "rows=6"), t.Value)
+		var lines any
+		if !t.long() {
+			lines = t.Value
+		}
+		return el("textarea", append(common, "class=text mono", "rows=6"), lines)
 	}
 	return el("input", append(common, "type=text", "class=text", attrValue+t.Value))
 }
 
 // OnMount sets what the field holds; see [Field.OnMount].
-func (t *Typed) OnMount(app.Context) { setValue(t.ID, t.Value) }
+func (t *Typed) OnMount(ctx app.Context) { t.fill(ctx) }
 
 // OnUpdate follows the value.
-func (t *Typed) OnUpdate(ctx app.Context) {
-	ctx.Defer(func(app.Context) { setValue(t.ID, t.Value) })
+func (t *Typed) OnUpdate(ctx app.Context) { ctx.Defer(t.fill) }
+
+// longText is from how many bytes on a text is laid out in a frame of its own: some 300 topics.
+const longText = 10_000
+
+func (t *Typed) long() bool { return len(t.Value) >= longText }
+
+func (t *Typed) fill(ctx app.Context) {
+	if t.long() {
+		ctx.After(restAfter, func(app.Context) { setValue(t.ID, t.Value) })
+		return
+	}
+	setValue(t.ID, t.Value)
 }
 
 // ServiceTopics is the other topics of the instance.

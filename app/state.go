@@ -177,7 +177,9 @@ func (s *state) settle() {
 	if s.patient {
 		s.hold()
 	}
+	giveWay()
 	scenario, err := calc.NewScenario(s.input)
+	giveWay()
 	s.problems = calc.Problems(err)
 	shown := s.input
 	if err != nil {
@@ -207,6 +209,7 @@ func (s *state) settle() {
 		return
 	}
 	s.show(shown, calc.Run(scenario))
+	giveWay()
 }
 
 // repaired is an input without its problems: the last good text of each key that has one.

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -166,8 +167,9 @@ func TestPaste(t *testing.T) {
 	two := "Dynamic configs for topic a are:\n  retention.ms=3600000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=3600000}\n" +
 		"Dynamic configs for topic b are:\n  retention.ms=7200000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=7200000}\n"
 	s.takePaste(two)
-	assert.Equal(t, `<select id="paste-topic"><option value="a" selected>a</option><option value="b">b</option></select>`, s.pasteView().Topics)
-	assert.Contains(t, topicChoice([]kafkaconf.Topic{{Name: "<b>\u202e"}}), `>&lt;b&gt;\u202e<`)
+	assert.Equal(t, &[]idName{{"a", "a"}, {"b", "b"}}, s.pasteView().Topics)
+	assert.Equal(t, "a", s.pasteView().Topic)
+	assert.Contains(t, app.HTMLString(&Chooser{All: topicChoice([]kafkaconf.Topic{{Name: "<b>\u202e"}})}), `>&lt;b&gt;\u202e<`)
 	assert.Equal(t, "3600000", s.fieldOf("retention.ms").Text)
 	s.paste.topic = "b"
 	s.applyPaste()

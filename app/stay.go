@@ -162,14 +162,6 @@ func (s *state) askedBase() calc.Offset {
 	return s.asked
 }
 
-// pressed is what is said right below the drawing of the segment that is outlined there: the whole answer is further down.
-func (s *state) pressed(v *stayView) *stayView {
-	if s.askedBase() < 0 {
-		return nil
-	}
-	return v
-}
-
 // ask explains another segment.
 func (s *state) ask(base calc.Offset) {
 	s.asked = base

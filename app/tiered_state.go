@@ -39,6 +39,8 @@ type tiered struct {
 	metaKey  metaKey
 
 	textSays string // what became of topics given as text
+
+	lastReadout report.Words // shown while the moment is far
 }
 
 // effectKey is what an outage's effect depends on.

@@ -189,7 +189,11 @@ func danglingKey(d *report.Danger) string {
 // laneCursor is the moment in the lanes.
 func (s *state) laneCursor() *cursorView {
 	v := s.lanes()
-	w, c := s.window, report.LaneCursorOf(s.looks, s.tiered.lanes, s.at)
+	w, c := s.window, report.CursorAt(s.window, s.at)
+	if c.Readout = s.tiered.lastReadout; !s.farMoment() {
+		c = report.LaneCursorOf(s.looks, s.tiered.lanes, s.at)
+		s.tiered.lastReadout = c.Readout
+	}
 	return &cursorView{
 		Min: digits(int64(w.From)), Max: digits(int64(w.To)), At: digits(int64(s.at)), Step: digits(int64(w.Step())),
 		X: c.X, Y: c.Y, Axis: report.UpHeight, Height: v.Height, Clock: c.Clock, Readout: c.Readout,

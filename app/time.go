@@ -67,7 +67,7 @@ func (t *Time) Render() app.UI {
 			button(text.stay, func(app.Context, app.Event) { leadTo("h-why") }, "class=bare"))
 	}
 	table, lives := t.Table, t.Film
-	if table == nil { // at the start: the rows are folded away, and follow
+	if table == nil { // the rows are folded away, and follow
 		table, lives = &tableView{}, &filmView{}
 	}
 	return el("section", at{"class=block", "aria-labelledby=h-time"},

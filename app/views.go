@@ -74,8 +74,11 @@ func (s *state) dropWindow() {
 	s.dropMoment()
 }
 
-// prepare makes what the next drawing shows first.
+// prepare makes what the next drawing of the partition shows first.
 func (s *state) prepare() {
+	if s.place.view().name != "" {
+		return
+	}
 	s.answerView()
 	s.charts()
 	s.cursor()
@@ -307,7 +310,7 @@ func (s *state) cursor() *cursorView {
 	if s.views.cursor == nil {
 		w, c := s.window, report.Cursor{}
 		if s.farMoment() {
-			c = report.CursorAt(s.drawing(), s.at)
+			c = report.CursorAt(w, s.at)
 			c.Readout = s.lastReadout
 		} else {
 			c = report.CursorOf(s.looks, s.drawing(), s.at)

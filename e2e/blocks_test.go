@@ -86,12 +86,12 @@ func TestNoTaskBlocks(t *testing.T) {
 					assert.False(t, eval[bool](p, `!!document.querySelector("#notices :is(.err-line, [data-act=pick])")`), "the page took what it was given")
 				}
 				haste := p.slowness(p.threadTime()) // last: what follows such a loop takes longer by itself
+				t.Logf("the longest task of each: %.0f ms of processor time, not divided, with a processor %.1f times slower", now, haste)
 				for i := range now {
 					if now[i] /= haste; round == 0 || now[i] < longest[i] {
 						longest[i] = now[i]
 					}
 				}
-				t.Logf("the longest task of each: %.0f ms of processor time, with a processor %.1f times slower", now, haste)
 				if slices.Max(longest) <= enough(blocks, blocks*shared) {
 					break
 				}

@@ -122,13 +122,13 @@ func (p *tab) watched() *tab {
 // From the address to the default answer, and to a page that can be used: the first visit, one with a processor a
 // quarter as fast, the second visit, and one without the network.
 //
-// Each begins in a browser at rest: making a profile is not the visit's. The second visit is a reload; one in a new process, which
-// compiles the program anew, is only written down.
+// Each begins in a browser at rest: making a profile is not the visit's. The second visit is a reload; "anew" is one from an
+// empty tab, in a new process that compiles the program again.
 // PARTSIZE_ROUNDS=20 makes so many, for the medians and percentiles of docs/performance.md.
 func TestLoadBudgets(t *testing.T) {
 	budgets := map[string]visit{
 		"first": {Paint: 400, Drawn: 1000}, "slow": {Paint: 1600, Drawn: 2800},
-		"second": {Paint: 400, Drawn: 400}, "offline": {Paint: 400, Drawn: 400},
+		"second": {Paint: 400, Drawn: 400}, "offline": {Paint: 400, Drawn: 400}, "anew": {Paint: 400, Drawn: 400},
 	}
 	all, best := map[string][]visit{}, map[string]visit{}
 	take := func(name string, p *tab, url string, slowed float64) {
@@ -157,9 +157,7 @@ func TestLoadBudgets(t *testing.T) {
 			take("second", p, "", 1)
 			s.offline()
 			take("offline", p, "", 1)
-			if asked > 0 {
-				take("anew", p, s.url, 1)
-			}
+			take("anew", p, s.url, 1)
 		})
 		t.Run("slowed", func(t *testing.T) { take("slow", open(t, "").watched(), serve(t, "/x/").url, 4) })
 		met = true

@@ -89,6 +89,13 @@ addEventListener("error", (event) => {
 // page. Also the place where a failed download is noticed.
 const compiled = window.partsizeProgram?.module;
 
+// nextTask is kept once the browser has done what waited.
+const channel = new MessageChannel();
+const nextTask = () => new Promise((done) => {
+  channel.port1.onmessage = done;
+  channel.port2.postMessage(null);
+});
+
 // count tells how many percent of the program have come, ten times a second at most: each time the page is drawn.
 const count = async (size, tell) => {
   const reader = (await partsizeProgram.copy)?.getReader();
@@ -138,9 +145,24 @@ const noteScroll = ({ target }) => { if (target.id === "settings") scrolled = ta
 early.push(["click", goThere], ["click", skip], ["scroll", noteScroll]);
 for (const [type, hear] of early) document.addEventListener(type, hear, true);
 
-new MutationObserver((_, observer) => {
+// untouched says that the reader has only looked at the top of the page as it was rendered, for as long as that was there.
+let onlyLooked = false;
+const untouched = () => {
+  if (rendered.isConnected) {
+    onlyLooked = !typed.size && document.activeElement === document.body && !scrollY && !rendered.querySelector("details[open]") &&
+      rendered.querySelector(".main.a")?.getBoundingClientRect().bottom > innerHeight;
+  }
+  return onlyLooked;
+};
+
+// go-app listens to links before it has drawn, and would follow one a second time.
+rendered.addEventListener("click", (event) => event.stopPropagation());
+
+const drawn = new Promise((done) => new MutationObserver((_, observer) => {
   if (rendered.isConnected) return;
   observer.disconnect();
+  document.getElementById("app-wasm-loader")?.remove();
+  done();
   for (const [type, hear] of early) document.removeEventListener(type, hear, true);
   for (const { id } of rendered.querySelectorAll("details[open]")) document.getElementById(id)?.setAttribute("open", "");
   if (scrolled) document.getElementById("settings")?.scrollTo(0, scrolled);
@@ -156,7 +178,7 @@ new MutationObserver((_, observer) => {
   field.focus({ preventScroll: true });
   // Not every field has a selection: a range has none.
   if (focus.start !== null) field.setSelectionRange(focus.start, focus.end);
-}).observe(document.body, { childList: true });
+}).observe(document.body, { childList: true }));
 
 // ON PAPER the link stands in full.
 addEventListener("beforeprint", () => {
@@ -225,6 +247,7 @@ window.partsize = {
     try {
       const instance = await WebAssembly.instantiate(await compiled, imports);
       tell(100);
+      await nextTask();
       return { instance };
     } catch (err) {
       unloaded(err.message);
@@ -234,11 +257,9 @@ window.partsize = {
     }
   },
 
-  // untouched says that the reader has only looked at the top of the page as it was rendered.
-  get untouched() {
-    return !typed.size && document.activeElement === document.body && !scrollY && !rendered.querySelector("details[open]") &&
-      rendered.querySelector(".main.b")?.offsetTop > innerHeight;
-  },
+  nextTask,
+  drawn,
+  get untouched() { return untouched(); },
 
   // fill makes a field hold a text, unless the reader is typing in it.
   fill(id, text) {
@@ -248,6 +269,7 @@ window.partsize = {
 
   // make makes elements as cmd/wasm/goapp/made.go writes them down, and returns all of them.
   make(orders) {
+    untouched(); // a last look: these may take its place
     const words = orders.split("\0"), nodes = [];
     let at = 0;
     const word = () => words[at++], node = () => nodes[word()];

@@ -40,8 +40,8 @@ func CursorOf(l *Look, c *Chart, at calc.Millis) (k Cursor) {
 }
 
 // CursorAt is an instant in a chart whose log is not at hand: Y is −1, and there is no readout.
-func CursorAt(c *Chart, at calc.Millis) Cursor {
-	return Cursor{X: c.Window.percent(at), Y: -1, Clock: Clock(at, fineness(c.Window))}
+func CursorAt(w Window, at calc.Millis) Cursor {
+	return Cursor{X: w.percent(at), Y: -1, Clock: Clock(at, fineness(w))}
 }
 
 // State is the state of a file's segment.

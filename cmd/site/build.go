@@ -131,7 +131,7 @@ func minify(script []byte) ([]byte, error) {
 func program(name string) ([]byte, error) {
 	module, err := os.ReadFile(name)
 	if err == nil {
-		module, _, err = dropUnused(module)
+		module, _, err = packCode(module)
 	}
 	if err == nil {
 		module, err = packData(module)
@@ -197,6 +197,9 @@ func generate(dir string, programs map[string][]byte) error {
 		}
 	}
 	if err := rewrite(filepath.Join(dir, "index.html"), fixPage); err != nil {
+		return err
+	}
+	if err := writeAgain(dir); err != nil {
 		return err
 	}
 	if err := rewrite(filepath.Join(dir, "app.js"), func(script []byte) ([]byte, error) { return fixScript(script, programs) }); err != nil {

@@ -188,9 +188,10 @@ func fixScript(script []byte, programs map[string][]byte) ([]byte, error) {
 	}
 	for from, to := range map[string]string{
 		"instantiateStreaming(\n      fetchWithProgress(\"web/app.wasm\", showProgress)": "partsize.instantiate(goappWasmContentLength, showProgress",
-		`"` + text["starting"] + `"`: strconv.Quote(text["starting"]), // go-app does not escape it
-		"goappInitServiceWorker();":  "",
-		"goappInitWebAssembly();":    "goappInitWebAssembly().finally(() => setTimeout(goappInitServiceWorker, 500));",
+		`"` + text["starting"] + `"`:                                               strconv.Quote(text["starting"]), // go-app does not escape it
+		"go.run(wasm.instance);\n    loader.remove();":                             "go.run(wasm.instance);",        // web/host.js removes it once the page is drawn
+		"goappInitServiceWorker();":                                                "",
+		"goappInitWebAssembly();":                                                  "goappInitWebAssembly(); partsize.drawn.then(() => setTimeout(goappInitServiceWorker, 500));",
 		fmt.Sprintf(`const goappWasmContentLength = "%d"`, len(programs[appWasm])): `const goappWasmContentLength = {` + strings.Join(sizes, ", ") + `}[` + chosen + `]`,
 	} {
 		if bytes.Count(script, []byte(from)) != 1 {

@@ -16,7 +16,7 @@ import (
 
 // orders are what was written down since the last time, and the elements that come of it.
 type orders struct {
-	text  strings.Builder
+	text  []byte
 	made  int
 	nodes js.Value // all of them, once they are made
 	after []func() // listeners, which only an element can have
@@ -28,8 +28,10 @@ var waiting = &orders{}
 // write adds an order. Its words are parted by a character that no text in HTML can have.
 func (o *orders) write(words ...string) {
 	for _, w := range words {
-		o.text.WriteString(strings.ReplaceAll(w, "\x00", "\ufffd"))
-		o.text.WriteByte(0)
+		if strings.IndexByte(w, 0) >= 0 {
+			w = strings.ReplaceAll(w, "\x00", "\ufffd")
+		}
+		o.text = append(append(o.text, w...), 0)
 	}
 }
 
@@ -42,8 +44,8 @@ func (o *orders) new() *element {
 // carryOut makes all that was written down.
 func (o *orders) carryOut() {
 	waiting = &orders{}
-	o.nodes = js.Global().Get("partsize").Call("make", o.text.String())
-	o.text.Reset()
+	o.nodes = js.Global().Get("partsize").Call("make", string(o.text))
+	o.text = nil
 	for _, listen := range o.after {
 		listen()
 	}

@@ -43,6 +43,16 @@ func (e *engineX) run() {
 		e.processFrame()
 		drawn = time.Now()
 	}
+	drain := func() {
+		for len(e.dispatches) > 0 {
+			(<-e.dispatches)()
+		}
+	}
+	// The reader may have gone, while the page was drawn, to a part that was left for later. It is there before the browser looks.
+	if !js.Global().Get("partsize").Get("untouched").Bool() {
+		drain()
+		frame()
+	}
 	draw()
 	for {
 		select {
@@ -58,9 +68,7 @@ func (e *engineX) run() {
 		case <-due:
 			waits = false
 			began := time.Now()
-			for len(e.dispatches) > 0 {
-				(<-e.dispatches)()
-			}
+			drain()
 			if again = !again && time.Since(began).Milliseconds() > rest; again {
 				draw() // by itself
 				continue

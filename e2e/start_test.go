@@ -1,0 +1,87 @@
+package e2e
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// The program decides what to leave for later, and then draws in slices. What the reader does between the two stays done.
+func TestReaderActsWhileTheProgramStarts(t *testing.T) {
+	for name, c := range map[string]struct{ does, holds string }{
+		"scrolls far down": {`document.querySelector("#findings").scrollIntoView(); window.was = scrollY`, `was > 0 && Math.abs(scrollY - was) < 2`},
+		"types into a folded field": {`document.querySelector("#more-segments").open = true;
+			const field = document.querySelector("#f-segment-index-bytes");
+			field.focus(); field.value = "1MiB"; field.dispatchEvent(new Event("input", {bubbles: true}))`,
+			`document.activeElement.id === "f-segment-index-bytes" && location.hash.includes("segment.index.bytes=1MiB")`},
+		"skips to the answer": {`document.querySelector(".skip").click()`, `location.hash === "#v=1" && document.activeElement.id === "answer"`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := serve(t, "/x/")
+			s.hold("app.wasm")
+			p := open(t, s.url+"#v=1")
+			eval[any](p, `(() => {
+				const own = Object.getOwnPropertyDescriptor(partsize, "untouched");
+				Object.defineProperty(partsize, "untouched", {get() {
+					Object.defineProperty(partsize, "untouched", own);
+					window.decided = partsize.untouched;
+					`+c.does+`;
+					return decided;
+				}});
+			})()`)
+			s.open()
+			p.ready()
+			assert.True(t, eval[bool](p, `decided`), "something was left for later")
+			p.waitFor(c.holds)
+		})
+	}
+}
+
+// Who comes again is sent only what is in sight, and has the same page in the end. Who reloads stays where they were.
+func TestSecondVisitBeginsWithWhatIsInSight(t *testing.T) {
+	s := serve(t, "/x/")
+	p := open(t, s.url)
+	p.ready()
+	p.installed()
+	const elements, sent = `document.body.querySelectorAll("*").length`, `!!document.querySelector("meta[name=robots]")`
+	whole, peak := eval[int](p, elements), p.text("#peak")
+	assert.False(t, eval[bool](p, sent))
+	s.offline()
+
+	p.goTo(s.url + "again.html" + withoutProgram)
+	assert.Less(t, eval[int](p, elements), whole/2)
+	assert.Equal(t, peak, p.text("#peak"))
+
+	p.goTo(s.url)
+	p.ready()
+	assert.True(t, eval[bool](p, sent))
+	assert.Equal(t, whole, eval[int](p, elements))
+
+	was := eval[float64](p, `document.querySelector("#findings").scrollIntoView(), scrollY`)
+	p.reload()
+	p.ready()
+	assert.False(t, eval[bool](p, sent))
+	assert.InDelta(t, was, eval[float64](p, `scrollY`), 1)
+}
+
+// The start holds up no input either: from the program's first byte until all is drawn. Measured as in [TestNoTaskBlocks].
+func TestStartDoesNotBlock(t *testing.T) {
+	longest := least(4, blocks, func() (longest float64) {
+		s := serve(t, "/x/")
+		s.hold("app.wasm")
+		p := open(t, s.url)
+		time.Sleep(300 * time.Millisecond) // the first paint
+		end := p.tracePage()
+		s.open()
+		p.ready()
+		time.Sleep(time.Second)
+		for _, task := range end() {
+			longest = max(longest, task.processor)
+		}
+		slowness := p.slowness(p.threadTime())
+		t.Logf("the longest task: %.0f ms of processor time, not divided, with a processor %.1f times slower", longest, slowness)
+		return longest / slowness
+	})
+	assert.LessOrEqual(t, longest, blocks*shared)
+}
