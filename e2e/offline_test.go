@@ -42,10 +42,8 @@ func TestOtherCachesOfTheHostSurvive(t *testing.T) {
 		await put("app-1234");             // another go-app site
 		await put("partsize http://localhost/other/ 1"); // another Partsize
 		await put("partsize " + location.origin + "/x/ old"); // our own, of an old version
-		// A service worker that was quicker than this has nothing to activate any more.
-		for (const one of await navigator.serviceWorker.getRegistrations()) await one.unregister();
 	})()`)
-	p.reload()
+	p.goTo(s.url) // only a page whose program runs installs it
 	p.installed()
 	// install does not wait for what activate deletes, so this one may take a moment.
 	p.waitFor(`window.gone || (caches.has("partsize " + location.origin + "/x/ old").then((has) => { window.gone = !has; }), false)`)
