@@ -32,8 +32,9 @@ var hostile = []string{
 const breached = `(() => {
 	const found = [];
 	if (window.hacked) found.push("a script has run");
+	const ownForm = document.querySelector("form#settings[action=search]");
 	for (const e of document.querySelectorAll("body *")) {
-		if (/^(script|iframe|object|embed|style|link|base|meta|form)$/i.test(e.localName)) found.push("<" + e.localName + ">");
+		if (e !== ownForm && /^(script|iframe|object|embed|style|link|base|meta|form)$/i.test(e.localName)) found.push("<" + e.localName + ">");
 		if (e.localName === "img" && !e.src.endsWith("/web/icon.svg")) found.push("<img " + e.src + ">");
 		for (const a of e.attributes) {
 			if (/^on/i.test(a.name) || a.name === "style" || a.name === "srcdoc") found.push(e.localName + " " + a.name);
