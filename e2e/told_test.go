@@ -37,7 +37,8 @@ func TestPageIsTold(t *testing.T) {
 	p.ready()
 	all := p.told()
 	assert.Len(t, all["status"], 1, "each live region is read with every key, and all of them with every preset")
-	assert.Equal(t, []string{"Answer", "Disk over time", "Settings"}, all["region"])
+	assert.Equal(t, []string{"Answer", "Disk over time"}, all["region"])
+	assert.Equal(t, []string{"Settings"}, all["form"])
 	for _, name := range all["DisclosureTriangle"] {
 		assert.Regexp(t, `\D`, name)
 	}
