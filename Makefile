@@ -91,7 +91,7 @@ build/text/overlay.json: FORCE
 	go run ./cmd/catalogue -po "$(PO)" -out $(@D)
 
 # Calls are inlined where the simulation and the runtime spend their time, and nowhere else:
-# the page is a twentieth lighter, and not slower. See docs/performance.md.
+# the page is lighter, and not slower. See docs/performance.md.
 FAST   := $(shell go list -m)/calc runtime internal/runtime/... internal/abi slices sort cmp iter math/...
 INLINE := -gcflags=all=-l $(FAST:%=-gcflags=%=)
 

@@ -102,3 +102,25 @@ func TestNoTaskBlocks(t *testing.T) {
 		})
 	}
 }
+
+// What is put off so as not to block does come.
+func TestWhatIsPutOffComes(t *testing.T) {
+	s := serve(t, "/x/")
+	t.Run("a long list of topics", func(t *testing.T) {
+		topics := make([]string, 500)
+		for i := range topics {
+			topics[i] = fmt.Sprintf("t%03d!3!retention.bytes:1GiB", i)
+		}
+		p := open(t, s.url+"#v=1&view=service&service=ibm-event-streams&topics="+strings.Join(topics, ";"))
+		p.ready()
+		p.waitFor(`document.querySelector("#topics")?.value.endsWith("t499 3 retention.bytes=1GiB")`)
+		p.waitFor(`!!document.querySelector("#ask-topic [value=t499]")`)
+	})
+	t.Run("a far moment of a tiered log", func(t *testing.T) {
+		p := open(t, s.url+"#v=1&view=tiered&remote.storage.enable=true&produce=50MiB/s&retention.ms=30d&local.retention.ms=6h")
+		p.ready()
+		p.waitFor(`document.querySelector(".readout")?.textContent.includes("in the remote store")`)
+		eval[bool](p, `(() => { const at = document.querySelector("#at"); at.value = 10 * 864e5; return at.dispatchEvent(new Event("input", {bubbles: true})); })()`)
+		p.waitFor(`/41\.\d\sTiB in the remote store/.test(document.querySelector(".readout").textContent)`) // 10 days of 50 MiB/s
+	})
+}

@@ -86,7 +86,8 @@ func TestShorten(t *testing.T) {
 func TestGoWritesWhatIsShortened(t *testing.T) {
 	plain, _ := deepProgram(t)
 	var all, jumps, offsets int
-	_, err := mapBodies(sectionOf(t, plain, codeSection), func(_ int, body []byte) []byte {
+	long := sectionOf(t, plain, codeSection)
+	short, err := mapBodies(long, func(_ int, body []byte) []byte {
 		locals, code, err := decode(body)
 		require.NoError(t, err)
 		_, again, err := decode(encode(locals, code)) // not the same bytes: the linker writes some indexes longer than it must
@@ -95,9 +96,10 @@ func TestGoWritesWhatIsShortened(t *testing.T) {
 		all += len(code)
 		jumps += len(code) - len(jumpDirectly(slices.Clone(code)))
 		offsets += len(code) - len(foldOffsets(code))
-		return body
+		return shorten(body)
 	})
 	require.NoError(t, err)
+	assert.Less(t, len(short), len(long)*95/100, "functions begin as shorten expects")
 	assert.Greater(t, jumps, all/100, "see decision 0027")
 	assert.Greater(t, offsets, all/100, "see decision 0027")
 }
