@@ -30,6 +30,7 @@ type changeView struct {
 	Now     [2]string // what holds at the moment
 	Problem string
 	Change  *report.Change // nil: none is tried, or it is wrong
+	Wait    bool           // what it does is not known yet
 }
 
 // WhatIf tries a change of retention at the moment.
@@ -67,6 +68,8 @@ func (c *WhatIf) Render() app.UI {
 			el("ol", at{"class=events"}, each(v.Change.Steps, changeStep)),
 			el("div", at{"class=row"}, button(timeText.changeKeep, c.onKeep), button(timeText.changeForget, c.onForget, "class=bare")),
 		)
+	} else if v.Wait {
+		body = append(body, el("p", at{"class=small"}, timeText.working))
 	} else {
 		body = append(body, el("p", nil, el("button", at{"type=button"}, timeText.changeTry))) // a press leaves the field, which takes what was typed
 	}
@@ -115,20 +118,20 @@ func (c *WhatIf) onForget(app.Context, app.Event) { c.Page.put(changeKey, "") }
 // onKeep makes the change a step of the scenario.
 func (c *WhatIf) onKeep(app.Context, app.Event) {
 	s := c.Page.state
-	steps := s.withStep(s.place.of(changeKey))
+	steps := withStep(s.shown, s.at, s.place.of(changeKey))
 	s.history.last = "" // one step to undo, which brings back what was tried
 	s.remember("steps")
 	s.place = s.place.with(changeKey, "")
 	c.Page.set("steps", steps)
 }
 
-// withStep is the scenario's steps with one more, at the moment.
-func (s *state) withStep(sets string) string {
-	steps, _ := s.shown.Given("steps")
+// withStep is a scenario's steps with one more.
+func withStep(in calc.Input, at calc.Millis, sets string) string {
+	steps, _ := in.Given("steps")
 	if steps = strings.Trim(steps, "; \n"); steps != "" {
 		steps += "; "
 	}
-	return steps + s.at.Text() + " " + sets
+	return steps + at.Text() + " " + sets
 }
 
 // changeTexts are the values that a change sets, as typed.
@@ -145,40 +148,39 @@ func changeTexts(sets string) (texts [2]string) {
 }
 
 // changed is the change that is tried.
-func (s *state) changed(yield func() bool) (v *changeView, ok bool) {
-	config := s.looks.At(s.at).Config()
-	v = &changeView{Clock: report.Clock(s.at, calc.Second), Now: [2]string{minus(config.RetentionMs.Text()), minus(config.RetentionBytes.Text())}}
+func (p *replay) changed(at calc.Millis, sets string, yield func() bool) (v *changeView) {
+	config := p.look.At(at).Config()
+	v = &changeView{Clock: report.Clock(at, calc.Second), Now: [2]string{minus(config.RetentionMs.Text()), minus(config.RetentionBytes.Text())}}
 	if config.RetentionBytes > 0 {
 		v.Now[1] = report.SizeText(config.RetentionBytes)
 	}
-	sets := s.place.of(changeKey)
 	v.Texts = changeTexts(sets)
 	if sets == "" {
-		return v, true
+		return v
 	}
-	if v.Problem = wrongChange(s.shown, sets, v.Texts); v.Problem != "" {
-		return v, true
+	if v.Problem = wrongChange(p.input, sets, v.Texts); v.Problem != "" {
+		return v
 	}
-	in := s.shown
-	_ = in.Set("steps", s.withStep(sets))
+	in := p.input
+	_ = in.Set("steps", withStep(in, at, sets))
 	scenario, err := calc.NewScenario(in)
 	if wrong := calc.Problems(err); len(wrong) > 0 {
 		v.Problem = wrong[0].Problem
 		if hint := wrong[0].WayOut(); hint != "" {
 			v.Problem += "; " + hint
 		}
-		return v, true
+		return v
 	}
 	for _, step := range scenario.Steps() {
-		if do, is := step.Do.(calc.Configure); is && step.At == s.at {
-			c, ok := report.ChangeOf(&s.answer, s.looks, s.at, do.Log, yield)
+		if do, is := step.Do.(calc.Configure); is && step.At == at {
+			c, ok := report.ChangeOf(&p.answer, p.look, at, do.Log, yield)
 			if !ok {
-				return v, false
+				return v
 			}
 			v.Change = &c
 		}
 	}
-	return v, true
+	return v
 }
 
 // wrongChange is what is wrong with a change by itself, as its fields would have it.

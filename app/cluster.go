@@ -283,7 +283,7 @@ func (r *Root) lookCluster() {
 }
 
 // fromWorker takes a reply.
-func (r *Root) fromWorker(m reply) {
+func (r *Root) fromWorker(m clusterReply) {
 	c := &r.state.cluster
 	if m.scene != "" {
 		c.asking = false

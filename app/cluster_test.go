@@ -202,31 +202,31 @@ func TestClerk(t *testing.T) {
 	s := newState()
 	d, _ := s.description(false)
 	job := &scene.Job{Files: []fleet.File{{Name: "form", Data: d.AppendJSON(nil)}}}
-	replies := make(chan reply, 1000)
-	c := newClerk(0, func(r reply) { replies <- r })
-	next := func() reply {
+	replies := make(chan clusterReply, 1000)
+	c := newClerk(0, func(r clusterReply) { replies <- r })
+	next := func() clusterReply {
 		select {
 		case r := <-replies:
 			return r
 		case <-time.After(20 * time.Second):
 			require.Fail(t, "no reply")
-			return reply{}
+			return clusterReply{}
 		}
 	}
 	go c.serve()
-	c.put(errand{turn: 1, job: job})
+	c.put(clusterErrand{turn: 1, job: job})
 	for r := next(); r.working; r = next() {
 		assert.Equal(t, 1, r.turn)
 		assert.LessOrEqual(t, r.done, r.all)
 	}
-	c.put(errand{turn: 1, look: &scene.Look{At: scene.AtPeak}})
+	c.put(clusterErrand{turn: 1, look: &scene.Look{At: scene.AtPeak}})
 	first, ok := scene.Decode(next().scene)
 	require.True(t, ok)
 	assert.NotEmpty(t, first.Rows)
 
-	c.put(errand{turn: 2, job: job})
-	c.put(errand{turn: 2, look: &scene.Look{At: scene.AtPeak}})
-	c.put(errand{turn: 2})
+	c.put(clusterErrand{turn: 2, job: job})
+	c.put(clusterErrand{turn: 2, look: &scene.Look{At: scene.AtPeak}})
+	c.put(clusterErrand{turn: 2})
 	looked, stopped := false, false
 	for !stopped {
 		r := next()

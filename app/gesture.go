@@ -162,7 +162,7 @@ func (c *Cursor) lift(i int) {
 func (c *Cursor) press(p pointer) {
 	s := c.Page.state
 	if !c.inChart(p.y) {
-		if s.isTiered() || s.reel == nil || !s.reel.ok {
+		if s.isTiered() || s.reel == nil {
 			return
 		}
 		if base, ok := s.reel.Hit(p.x*100, p.y-plotTop-report.DetailHeight-plotBottom-filmTop); ok {

@@ -5,65 +5,82 @@ import (
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
+	"github.com/partsize/partsize/app/wire"
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/report"
 )
 
-// helper plays scenarios that take long, in a Web Worker, so that the page has nothing to do with it. Where there can be no
-// worker the page plays them itself, in slices.
+// helper plays scenarios that take long in a Web Worker, which keeps the last one and replies to questions about it. Where there can
+// be no worker the page does both itself, in slices.
 type helper struct {
 	opened  chan struct{} // closed when it is known whether there is a worker; nil: nobody asked yet
 	worker  app.Value     // nil: there is none
 	replies map[int]chan played
 	last    int // job
+	silent  int // looks since the worker last said something, of whichever job
 }
 
 // played is what the worker says of a job: how far it is, or what came of it.
 type played struct {
-	at     calc.Millis
+	at     int64 // the scenario's clock; of a check, thousandths
 	packed []byte
 }
 
-// helpWith is from how many events on the worker is asked: step by step some 50 ms in a browser.
-const helpWith = 250_000
+// errand is a job for the worker.
+type errand struct {
+	input    calc.Input // of the scenario, which it plays unless it has just done so
+	question *question  // nil: the answer's summary is wanted
+	topics   *string    // instead, the metadata topic is checked with these other topics
+}
 
 // How long the page waits for a worker to start, how often it looks whether a job is still wanted, and after how many looks
 // without a word the worker is given up.
 const (
 	helperStarts = 5 * time.Second
 	helperLook   = 100 * time.Millisecond
-	helperSilent = 100
+	helperSilent = 600
 )
 
 // play plays a scenario. tell, which may be nil, is told now and then how far that is; wanted ends it by returning false, and
-// then ok is false. With lean the answer has no states to go on from. It waits, so it is called beside the page.
-func (h *helper) play(s calc.Scenario, lean bool, tell func(at calc.Millis), wanted func() bool) (a calc.Answer, ok bool) {
-	wait := newPause()
-	if s.EventBound() > helpWith && h.open() {
-		packed, ok := h.ask(s, lean, tell, wanted)
+// then ok is false. It waits, so it is called beside the page.
+func (h *helper) play(s calc.Scenario, tell func(at int64), wanted func() bool) (a calc.Answer, ok bool) {
+	if s.EventBound() > longWork && h.open() {
+		packed, ok := h.ask(errand{input: s.Input()}, tell, wanted)
 		if !ok {
 			return a, false
 		}
-		wait = newPause()
-		if a, ok := calc.Unpack(s, packed, func() { wait.now(nil) }); ok {
-			return a, wanted()
+		if summary, ok := wire.Decode[calc.Summary](packed); ok {
+			return summary.Answer(s), true
 		}
 	}
+	wait := newPause()
 	a = calc.RunWith(s, func(at calc.Millis) bool {
 		wait.now(func() {
 			if tell != nil {
-				tell(at)
+				tell(int64(at))
 			}
 		})
 		return wanted()
 	})
-	if !lean && wanted() {
-		report.Anchor(&a, func() bool {
-			wait.now(nil)
-			return wanted()
-		})
-	}
 	return a, wanted()
+}
+
+// reply is the reply to a question; nil once it is not wanted. It waits, too.
+func (h *helper) reply(p *replay, q question, wanted func() bool) *reply {
+	if !p.quick() && h.open() {
+		packed, ok := h.ask(errand{input: p.answer.Scenario.Input(), question: &q}, nil, wanted)
+		if !ok {
+			return nil
+		}
+		if r, ok := wire.Decode[reply](packed); ok {
+			return r
+		}
+	}
+	breathe()
+	wait := newPause()
+	return p.reply(q, func() bool {
+		wait.now(nil)
+		return wanted()
+	})
 }
 
 // open reports whether there is a worker. It is started when it is asked for first, and stays.
@@ -92,11 +109,11 @@ func (h *helper) open() bool {
 
 // hear passes on what the worker says.
 func (h *helper) hear(_ app.Value, args []app.Value) any {
+	h.silent = 0
 	m := args[0].Get("data")
-	r := played{at: calc.Millis(m.Get("at").Int())}
+	r := played{at: int64(m.Get("at").Int())}
 	if packed := m.Get("packed"); packed.Truthy() {
-		r.packed = make([]byte, packed.Length())
-		app.CopyBytesToGo(r.packed, packed)
+		r.packed = bytesOf(packed)
 	}
 	select {
 	case h.replies[m.Get("turn").Int()] <- r: // one that nobody waits for any more is nil
@@ -119,20 +136,19 @@ func (h *helper) lose(app.Value, []app.Value) any {
 
 // ask gives the worker a job and waits for what comes of it: nothing where the worker is lost. ok is false when it is not
 // wanted any more.
-func (h *helper) ask(s calc.Scenario, lean bool, tell func(at calc.Millis), wanted func() bool) (packed []byte, ok bool) {
+func (h *helper) ask(e errand, tell func(at int64), wanted func() bool) (packed []byte, ok bool) {
 	h.last++
 	worker := h.worker // which may be lost meanwhile
 	turn, replies := h.last, make(chan played, 16)
 	h.replies[turn] = replies
 	defer delete(h.replies, turn)
-	worker.Call("postMessage", message("turn", turn, "lean", lean, "input", writeLink(s.Input().Changed())))
-	for silent := 0; silent < helperSilent && h.worker != nil; silent++ {
+	worker.Call("postMessage", message("turn", turn, "errand", arrayOf(wire.Encode(&e))))
+	for ; h.silent < helperSilent && h.worker != nil; h.silent++ {
 		select {
 		case r := <-replies:
 			if r.packed != nil {
 				return r.packed, wanted()
 			}
-			silent = 0
 			if tell != nil {
 				tell(r.at)
 			}
@@ -159,6 +175,19 @@ func message(pairs ...any) app.Value {
 	return m
 }
 
+// bytesOf and arrayOf copy bytes from and to a Uint8Array.
+func bytesOf(array app.Value) []byte {
+	bytes := make([]byte, array.Length())
+	app.CopyBytesToGo(bytes, array)
+	return bytes
+}
+
+func arrayOf(bytes []byte) app.Value {
+	array := app.Window().Get("Uint8Array").New(len(bytes))
+	app.CopyBytesToJS(array, bytes)
+	return array
+}
+
 // playerPart is what host.js tells the program in the helper's worker that it is.
 const playerPart = "player"
 
@@ -167,6 +196,7 @@ type player struct {
 	mail  chan app.Value
 	queue []app.Value  // jobs that wait
 	ended map[int]bool // jobs that are not wanted any more
+	kept  *replay      // of the last scenario
 }
 
 // runPlayer is the program in the worker. It never returns.
@@ -202,38 +232,51 @@ func (p *player) take(m app.Value) {
 // work does a job, and says now and then how far it is.
 func (p *player) work(job app.Value) {
 	self, turn := app.Window(), job.Get("turn").Int()
-	var in calc.Input
-	pairs, _ := new(linkRead).pairs(job.Get("input").String())
-	for _, p := range pairs {
-		_ = in.Set(p.Key, p.Value)
-	}
-	packed := []byte{} // no answer: the page plays it
-	if s, err := calc.NewScenario(in); err == nil {
-		begun := time.Now()
-		look := func(at calc.Millis) bool {
-			if time.Since(begun) < helperLook {
-				return true
-			}
-			self.Call("postMessage", message("turn", turn, "at", int64(at)))
+	begun := time.Now()
+	packed := p.do(bytesOf(job.Get("errand")), func(at int64) bool {
+		if time.Since(begun) >= helperLook {
+			self.Call("postMessage", message("turn", turn, "at", at))
 			time.Sleep(time.Millisecond) // mail is delivered while the program sleeps
 			for len(p.mail) > 0 {
 				p.take(<-p.mail)
 			}
 			begun = time.Now()
-			return !p.ended[turn]
 		}
-		a := calc.RunWith(s, look)
-		lean := job.Get("lean").Bool()
-		if !lean && !p.ended[turn] {
-			// It is not silent over this, or on a slow machine the page would give it up.
-			report.Anchor(&a, func() bool { return look(s.Horizon()) })
-		}
-		if p.ended[turn] {
-			return
-		}
-		packed = a.Pack(lean)
-	}
-	bytes := self.Get("Uint8Array").New(len(packed))
-	app.CopyBytesToJS(bytes, packed)
-	self.Call("postMessage", message("turn", turn, "at", 0, "packed", bytes), []any{bytes.Get("buffer")})
+		return !p.ended[turn]
+	})
+	array := arrayOf(packed)
+	self.Call("postMessage", message("turn", turn, "at", 0, "packed", array), []any{array.Get("buffer")})
 }
+
+// do is what comes of an errand: nothing where it cannot be done, or once progress returns false.
+func (p *player) do(packed []byte, progress calc.Progress) []byte {
+	e, ok := wire.Decode[errand](packed)
+	if !ok || !progress(0) {
+		return nil
+	}
+	if e.topics != nil && checkInWorker != nil {
+		return checkInWorker(e.input, *e.topics, progress)
+	}
+	if p.kept == nil || !sameInput(p.kept.input, e.input) {
+		p.kept = nil
+		s, err := calc.NewScenario(e.input)
+		if err != nil {
+			return nil
+		}
+		a := calc.RunWith(s, func(at calc.Millis) bool { return progress(int64(at)) })
+		if !progress(int64(s.Horizon())) {
+			return nil
+		}
+		p.kept = newReplay(e.input, a)
+	}
+	if e.question == nil {
+		return wire.Encode(new(p.kept.answer.Summary()))
+	}
+	if r := p.kept.reply(*e.question, func() bool { return progress(0) }); r != nil {
+		return wire.Encode(r)
+	}
+	return nil
+}
+
+// checkInWorker checks the metadata topic, in the program that has the Tiered view.
+var checkInWorker func(in calc.Input, topics string, progress calc.Progress) []byte

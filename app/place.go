@@ -65,6 +65,7 @@ var otherViews func() []aView
 
 // AllViews lets this program draw all views, and work as the worker beside them. It is called before anything else.
 func AllViews() {
+	checkInWorker = packedCheck
 	runWorker, viewList, drawTieredPart = RunWorker, nil, (*Root).tieredPart
 	otherViews = func() []aView {
 		return []aView{

@@ -4,7 +4,6 @@ import (
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/report"
 )
 
 // filmPlayer lets the moment go on by itself: evenly, so that what is shown passes in a third of a minute; where the reader wants
@@ -72,13 +71,7 @@ func (r *Root) pass(now float64) {
 	if lessMotion() {
 		if now-p.last >= stepTime {
 			p.last = now
-			next, ok := report.EventAfter(&s.answer, s.at)
-			if !ok || next > s.window.To {
-				r.play(false)
-				return
-			}
-			r.moves()
-			s.moveTo(next)
+			s.upon(question{subject: subject{kind: ofEvent}, at: s.at, events: 1}, r.passTo)
 		}
 		return
 	}
@@ -90,4 +83,15 @@ func (r *Root) pass(now float64) {
 	if s.at >= s.window.To {
 		r.play(false)
 	}
+}
+
+// passTo goes on to the next event, or ends where the window has none.
+func (r *Root) passTo(next *reply) {
+	s := r.state
+	if !s.playing || next.event == s.at || next.event > s.window.To {
+		r.play(false)
+		return
+	}
+	r.moves()
+	s.moveTo(next.event)
 }

@@ -39,7 +39,8 @@ type Root struct {
 	moveTo  float64     // where it is, for the next frame; negative: nowhere
 	hand    hand        // what the pointers do over the drawings
 	film    filmPlayer
-	helper  helper
+	helper  helper // for the scenario that is shown
+	second  helper // for other scenarios, so that no question waits for them
 
 	grab      grab   // the number that is being dragged
 	theme     string // "", light, dark
@@ -83,7 +84,7 @@ func (r *Root) OnMount(ctx app.Context) {
 	if r.folded > 0 && !untouched() { // the reader moved while it was drawn
 		r.pieces, r.folded = math.MaxInt, 0
 	}
-	r.state.patient = true
+	r.state.patient, r.state.inquiries.begin = true, r.pursue
 	r.theme = storedTheme()
 	r.state.recent = storedLinks()
 	r.state.views.form = nil
@@ -190,7 +191,7 @@ func (r *Root) page(answer []piece, settings func() app.UI, rest ...piece) app.U
 		})
 	}
 	// For those who drive the page. Not aria-busy, which would silence what is read aloud.
-	following := "data-following=" + onOff(r.state.hasty || drawn > r.pieces || r.folded > 0)
+	following := "data-following=" + onOff(r.state.hasty || len(r.state.inquiries.waiting) > 0 || drawn > r.pieces || r.folded > 0)
 	return el("main", at{"class=page two", "id=answer", "tabindex=-1", following}, all...)
 }
 
@@ -222,12 +223,12 @@ func (r *Root) partition() app.UI {
 				t.Table = s.table()
 			}
 			if s.askedBase() >= 0 {
-				t.Asked = r.thought().stay
+				t.Asked = s.thought().stay
 			}
 			return []any{t}
 		},
 	}, r.settings, func() []any {
-		know := r.thought()
+		know := s.thought()
 		return []any{
 			el("div", at{"class=pair"},
 				el("div", at{"class=stack"},
@@ -279,7 +280,7 @@ func (r *Root) catchUp() {
 		r.state.moveTo(r.state.window.At(r.moveTo))
 		r.moveTo = -1
 	}
-	r.approach()
+	r.pursue()
 }
 
 // Delays after which a change is told: to what is read rather than seen, to the address bar, which browsers allow only so often, and to those who listen.

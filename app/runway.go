@@ -36,7 +36,7 @@ func (r *Root) runTwice(ctx app.Context) {
 // beside simulates beside the page, as long as the result is wanted.
 func (r *Root) beside(wanted func() bool) func(calc.Scenario) (calc.Answer, bool) {
 	return func(scenario calc.Scenario) (calc.Answer, bool) {
-		a, ok := r.helper.play(scenario, true, nil, wanted)
+		a, ok := r.second.play(scenario, nil, wanted)
 		newPause().now(nil)
 		return a, ok
 	}

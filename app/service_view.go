@@ -421,15 +421,15 @@ func (a *ServiceAccount) ask() app.UI {
 	}
 	return el("div", at{"class=card", "id=ask"},
 		el("h3", nil, serviceText.ask),
-		question("ask-create", askCreateKey, serviceText.askCreate, serviceText.askCreateHelp, v.Create, v.Created),
+		askField("ask-create", askCreateKey, serviceText.askCreate, serviceText.askCreateHelp, v.Create, v.Created),
 		which,
-		question("ask-add", askAddKey, serviceText.askAdd, "", v.Add, v.Added),
-		question("ask-set", askSetKey, serviceText.askSet, serviceText.askSetHelp, v.Set, v.Answered),
+		askField("ask-add", askAddKey, serviceText.askAdd, "", v.Add, v.Added),
+		askField("ask-set", askSetKey, serviceText.askSet, serviceText.askSetHelp, v.Set, v.Answered),
 	)
 }
 
-// question is a field with what the service says to it.
-func question(id, name, label, help, value string, said *admissionView) app.UI {
+// askField is a field with what the service says to it.
+func askField(id, name, label, help, value string, said *admissionView) app.UI {
 	var answer, hint any
 	invalid := ""
 	if help != "" {

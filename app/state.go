@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/report"
@@ -22,7 +23,7 @@ type state struct {
 	stopped  bool // the reader did not wait for what was typed; stale, too
 
 	answer   calc.Answer
-	looks    *report.Look // at the answer
+	replay   *replay // of the answer
 	focus    report.Focus
 	window   report.Window
 	chart    *report.Chart // of the window; nil: to be made
@@ -37,35 +38,31 @@ type state struct {
 	playing  bool // the moment goes on by itself
 	moving   bool // the reader moves the moment: what takes long comes when it rests
 
-	linkSays    []string // what is wrong with the link
-	refused     bool     // the link was not read at all
-	edited      bool     // the reader changed something since the address was written
-	paste       pasted
-	reading     int          // counts texts that were given to be read
-	work        *work        // a long simulation under way
-	rough       bool         // the chart is drawn from the envelope, until its window was played
-	reel        *reel        // the film of the window; nil: to be made
-	approaching bool         // what is far is being played
-	lastInstant *instantView // shown until the moment's is there
-	lastReadout report.Words
-	filmHeight  float64     // of the last film
-	thinks      *thought    // what was known last, shown until more is
-	thinking    bool        // more is being found out
-	asked       calc.Offset // the segment that the reader asked about; −1: the oldest
-	dragged     string      // the id of the number that is being dragged
-	terms       []bindsTerm // of what binds, as they were drawn last
-	history     history
-	sensitive   sensitive
-	runway      runway
-	tiered      tiered
-	recent      []string // links that the reader copied
-	simulated   simulated
-	serving     serving
-	topicList   *[]idName // of an instance, to choose from
-	topicsRead  *otherTopics
-	client      bool // it is in a browser, where nothing may take long
-	services    services
-	levelRows   levelRows
+	linkSays   []string // what is wrong with the link
+	refused    bool     // the link was not read at all
+	edited     bool     // the reader changed something since the address was written
+	paste      pasted
+	reading    int   // counts texts that were given to be read
+	work       *work // a long simulation under way
+	inquiries  inquiries
+	reel       *report.Film // that is drawn; nil: none
+	filmHeight float64      // of the last film
+	thinks     *thought     // that was shown last
+	asked      calc.Offset  // the segment that the reader asked about; −1: the oldest
+	dragged    string       // the id of the number that is being dragged
+	terms      []bindsTerm  // of what binds, as they were drawn last
+	history    history
+	sensitive  sensitive
+	runway     runway
+	tiered     tiered
+	recent     []string // links that the reader copied
+	simulated  simulated
+	serving    serving
+	topicList  *[]idName // of an instance, to choose from
+	topicsRead *otherTopics
+	client     bool // it is in a browser, where nothing may take long
+	services   services
+	levelRows  levelRows
 
 	shut    bool            // receipts are made when they are opened
 	opened  map[string]bool // those that are
@@ -84,12 +81,15 @@ type work struct {
 	stopped  bool
 }
 
-// longWork is how many events a scenario may have to be simulated at once.
-const longWork = 100_000
+// A scenario of up to shortWork events is always played at once, one of more than longWork never.
+const (
+	shortWork = 20_000
+	longWork  = 100_000
+)
 
 // newState is the state of the defaults.
 func newState() *state {
-	s := &state{asked: -1, opened: map[string]bool{}}
+	s := &state{asked: -1, opened: map[string]bool{}, inquiries: inquiries{all: map[subject]*inquiry{}}}
 	s.settle()
 	return s
 }
@@ -203,13 +203,33 @@ func (s *state) settle() {
 		s.drop()
 		return
 	}
-	if scenario.EventBound() > longWork {
+	a, done := s.runAtOnce(scenario)
+	if !done {
 		s.work = &work{input: s.input, shown: shown, scenario: scenario}
 		s.drop()
 		return
 	}
-	s.show(shown, calc.Run(scenario))
+	s.show(shown, a)
 	giveWay()
+}
+
+// runAtOnce plays a scenario if that is soon done. Of a middling one only a try can tell: where all goes evenly its events cost
+// next to nothing.
+func (s *state) runAtOnce(scenario calc.Scenario) (a calc.Answer, done bool) {
+	switch events := scenario.EventBound(); {
+	case events > longWork:
+		return a, false
+	case events <= shortWork || !s.client:
+		return calc.Run(scenario), true
+	}
+	begun, told := time.Now(), 0
+	done = true
+	a = calc.RunWith(scenario, func(calc.Millis) bool {
+		told++
+		done = done && (told%16 != 0 || time.Since(begun) <= slice)
+		return done
+	})
+	return a, done
 }
 
 // repaired is an input without its problems: the last good text of each key that has one.
@@ -227,7 +247,8 @@ func (s *state) repaired(in calc.Input, problems []*calc.FieldError) calc.Input 
 // show makes an answer the one that is shown.
 func (s *state) show(in calc.Input, a calc.Answer) {
 	s.shown, s.answer, s.stale, s.stopped, s.work = in, a, false, false, nil
-	s.looks = report.NewLook(a.Timeline)
+	s.inquiries.leave(s.replay)
+	s.replay = newReplay(in, a)
 	if s.patient {
 		s.hold()
 	}
@@ -308,15 +329,17 @@ func (s *state) own(w report.Window) {
 	s.aim()
 }
 
-// step goes to the next event, or to the one before.
-func (s *state) step(forward bool) {
-	find := report.EventBefore
-	if forward {
-		find = report.EventAfter
+// step goes so many events on, or back. Presses add up while the event is looked for.
+func (s *state) step(events int) {
+	q := question{subject: subject{kind: ofEvent}, at: s.at, events: events}
+	if i := s.inquiries.all[q.subject]; i != nil && i.then != nil && i.want.at == s.at {
+		q.events += i.want.events
 	}
-	if at, ok := find(&s.answer, s.at); ok {
-		s.moveTo(at)
-	}
+	s.upon(q, func(r *reply) {
+		if r.event != s.at {
+			s.moveTo(r.event)
+		}
+	})
 }
 
 // fragment is the link of what was typed.

@@ -140,8 +140,8 @@ func TestMomentStaysInTheWindow(t *testing.T) {
 	assert.Equal(t, s.answer.Timeline.Peak().Allocated.At, s.at)
 	s.focusOn(report.FocusFirst)
 	assert.Equal(t, s.answer.Timeline.Counts().FirstDeletion, s.at)
-	s.step(true)
-	s.step(false)
+	s.step(1)
+	s.step(-1)
 	assert.Equal(t, s.answer.Timeline.Counts().FirstDeletion, s.at)
 	s.zoom(0.1)
 	assert.Equal(t, report.FocusOwn, s.focus)
@@ -338,8 +338,7 @@ func TestWrongChangeIsSaid(t *testing.T) {
 	} {
 		s := newState()
 		s.place = s.place.with(changeKey, sets)
-		v, ok := s.changed(nil)
-		require.True(t, ok)
+		v := s.thought().change
 		assert.Contains(t, v.Problem, want)
 		assert.NotContains(t, v.Problem, "entry")
 		assert.Nil(t, v.Change)

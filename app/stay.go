@@ -138,10 +138,12 @@ func (s *Stay) onRecord(ctx app.Context, _ app.Event) {
 
 // onHere picks the newest record of the moment.
 func (s *Stay) onHere(app.Context, app.Event) {
-	t := s.Page.state
-	if o, problem := report.Asked(&t.answer, t.looks, t.at, "0s ago"); problem == "" {
-		s.Page.put(recordKey, digits(int64(o)))
-	}
+	r := s.Page
+	r.state.upon(question{subject: subject{kind: ofNewest}, at: r.state.at}, func(got *reply) {
+		if got.newest >= 0 {
+			r.put(recordKey, digits(int64(got.newest)))
+		}
+	})
 }
 
 func (s *Stay) onClick(ctx app.Context, e app.Event) { s.Page.act(ctx, e) }

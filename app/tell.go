@@ -10,6 +10,10 @@ func (r *Root) tell(c *Cursor) {
 		return
 	}
 	r.later(&r.told, announceAfter, func() {
+		if in := &r.state.inquiries; len(in.waiting) > 0 && in.next().want.kind <= ofTable {
+			r.tell(c)
+			return
+		}
 		if c == nil {
 			if drawing := app.Window().Get("document").Call("querySelector", ".drawings > :not(.overview) [role=img]"); drawing.Truthy() {
 				r.announced = drawing.Call("getAttribute", "aria-label").String()

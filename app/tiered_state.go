@@ -5,6 +5,7 @@ import (
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
+	"github.com/partsize/partsize/app/wire"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -18,13 +19,9 @@ type tiered struct {
 	fromText, toText string // its ends as they were typed
 	typedInto        string // the steps that they belong to; "": none
 
-	effect     *calc.OutageEffect // of that outage
-	effectOf   effectKey
-	playing    effectKey        // for which it is being found
 	full       diskFull         // when the disk is full, if the store stays down
 	play       *report.LanePlay // of a window, where it was played
 	sketch     *report.LanePlay // of a window that is played beside the page
-	aside      bool             // that is under way
 	filmHeight float64          // of the segments' rows that were drawn last
 	lanes      *report.Lanes
 	lanesView  *lanesView
@@ -39,8 +36,6 @@ type tiered struct {
 	metaKey  metaKey
 
 	textSays string // what became of topics given as text
-
-	lastReadout report.Words // shown while the moment is far
 }
 
 // effectKey is what an outage's effect depends on.
@@ -107,39 +102,13 @@ func (s *state) wantedEffect() (key effectKey, ok bool) {
 // outageEffect is what the outage does that is looked at; nil without one, or while a long scenario is played for it.
 func (s *state) outageEffect() *calc.OutageEffect {
 	key, ok := s.wantedEffect()
-	switch {
-	case !ok:
+	if !ok {
 		return nil
-	case s.tiered.effect != nil && s.tiered.effectOf == key:
-	case s.answer.Scenario.EventBound() > longWork:
-		return nil
-	default:
-		e := key.t.OutageEffect(key.o)
-		s.tiered.effect, s.tiered.effectOf = &e, key
 	}
-	return s.tiered.effect
-}
-
-// playOutage finds the effect of an outage in a long scenario, in slices.
-func (r *Root) playOutage(ctx app.Context) {
-	s := r.state
-	key, ok := s.wantedEffect()
-	if !ok || s.outageEffect() != nil || s.tiered.playing == key {
-		return
+	if i, known := s.inquire(question{subject: subject{kind: ofOutage}, outage: key.o}); known {
+		return i.last.outage
 	}
-	s.tiered.playing = key
-	ctx.Async(func() {
-		wait := newPause()
-		e := key.t.OutageEffectWith(key.o, func(calc.Millis) bool {
-			wait.now(nil)
-			return s.tiered.playing == key
-		})
-		ctx.Dispatch(func(app.Context) {
-			if s.tiered.playing == key {
-				s.tiered.effect, s.tiered.effectOf, s.tiered.playing = &e, key, effectKey{}
-			}
-		})
-	})
+	return nil
 }
 
 // diskFull is when the disk is full in an outage, or would be if that did not end.
@@ -164,7 +133,7 @@ func (s *state) fullDisk() (f diskFull, ok bool) {
 	return s.tiered.full, s.tiered.full.known && s.tiered.full.of == key
 }
 
-// playStay finds when the disk would be full if the outage did not end: a scenario of its own, in slices.
+// playStay finds when the disk would be full if the outage did not end: a scenario of its own.
 func (r *Root) playStay(ctx app.Context) {
 	s := r.state
 	key, wanted := s.wantedEffect()
@@ -180,11 +149,10 @@ func (r *Root) playStay(ctx app.Context) {
 		return // an outage that long is more than is played
 	}
 	ctx.Async(func() {
-		wait := newPause()
 		current := func() bool { return s.tiered.full.of == key && s.tiered.full.busy }
-		a := calc.RunWith(scenario, func(calc.Millis) bool { wait.now(nil); return current() })
+		a, ok := r.beside(current)(scenario)
 		at := calc.Never
-		if current() && a.Disk != nil {
+		if ok && a.Disk != nil {
 			at = a.Disk.Full.At
 		}
 		ctx.Dispatch(func(app.Context) {
@@ -192,26 +160,6 @@ func (r *Root) playStay(ctx app.Context) {
 				s.tiered.full = diskFull{of: key, known: true, at: at, stays: true}
 			}
 		})
-	})
-}
-
-// playLanes plays the window beside the page where that takes long. What was begun for an answer is shown even if there is
-// another by then, so that the drawing follows an outage that is dragged.
-func (r *Root) playLanes() {
-	s := r.state
-	t := &s.tiered
-	if !r.here || t.aside || !s.farLanes() || t.play.Is(&s.answer, s.window) {
-		return
-	}
-	t.aside = true
-	a, w := s.answer, s.window
-	r.aside(func() bool { return s.isTiered() && s.window == w }, func(yield func() bool) func() {
-		play, ok := report.PlayLanesWith(&a, w, yield)
-		return func() {
-			if t.aside = false; ok {
-				t.play, t.sketch = play, nil
-			}
-		}
 	})
 }
 
@@ -229,40 +177,70 @@ func (s *state) checkKey() string {
 // checkNow checks while everything waits: when the page is rendered before there is a browser.
 func (s *state) checkNow() {
 	if key := s.checkKey(); s.tiered.of != key {
-		f, err := s.checked(nil)
-		s.takeFinding(key, f, err)
+		s.takeFinding(key, checkTopics(s.shown, s.place.of(tieredTopicsKey), nil))
 	}
 }
 
-// checked runs the check.
-func (s *state) checked(progress calc.Progress) (*calc.MetadataFinding, error) {
-	inputs, own := s.topicInputs()
+// checked is what came of a check: a finding, or why there is none.
+type checked struct {
+	finding  *calc.MetadataFinding
+	problems []*calc.FieldError
+}
+
+// checkTopics runs the check, of a scenario and the other topics as the link has them.
+func checkTopics(in calc.Input, topics string, progress calc.Progress) *checked {
+	inputs, own := topicInputs(in, readTopics(topics))
 	check, err := calc.NewMetadataCheckWith(inputs, own, func() bool { return progress == nil || progress(0) })
-	if err != nil {
-		return nil, err
+	if err == nil {
+		var f calc.MetadataFinding
+		if f, err = check.Run(progress); err == nil {
+			return &checked{finding: &f}
+		}
 	}
-	f, err := check.Run(progress)
-	return &f, err
+	if problems := calc.Problems(err); len(problems) > 0 {
+		return &checked{problems: problems}
+	}
+	return &checked{problems: []*calc.FieldError{{Problem: err.Error()}}}
+}
+
+// packedCheck is the worker's end of [helper.check].
+func packedCheck(in calc.Input, topics string, progress calc.Progress) []byte {
+	return wire.Encode(checkTopics(in, topics, progress))
+}
+
+// check runs the check beside the page. What it comes to is of no use once wanted has returned false.
+func (h *helper) check(in calc.Input, topics string, tell func(done int64), wanted func() bool) *checked {
+	if h.open() {
+		packed, ok := h.ask(errand{input: in, topics: &topics}, tell, wanted)
+		if c, whole := wire.Decode[checked](packed); whole || !ok {
+			return c
+		}
+	}
+	wait := newPause()
+	return checkTopics(in, topics, func(done int64) bool {
+		wait.now(func() { tell(done) })
+		return wanted()
+	})
 }
 
 // takeFinding shows what came of a check.
-func (s *state) takeFinding(key string, f *calc.MetadataFinding, err error) {
-	s.tiered.of, s.tiered.problems = key, calc.Problems(err)
-	if err == nil {
-		s.tiered.finding = f
-	} else if len(s.tiered.problems) == 0 {
-		s.tiered.problems = []*calc.FieldError{{Problem: err.Error()}}
+func (s *state) takeFinding(key string, c *checked) {
+	s.tiered.of, s.tiered.problems = key, c.problems
+	if c.finding != nil {
+		s.tiered.finding = c.finding
 	}
 }
 
-// checkMetadata starts the check that the Tiered view waits for, if there is one. It runs beside the page in slices, and ends
-// early when another takes its place.
+// checkMetadata starts the check that the Tiered view waits for, if there is one. It runs beside the page, and ends early when
+// another takes its place or the view is left.
 func (r *Root) checkMetadata(ctx app.Context) {
 	s := r.state
+	if !s.isTiered() {
+		s.tiered.check = nil
+	}
 	if !r.client || !s.isTiered() || s.work != nil || s.stale {
 		return
 	}
-	r.playOutage(ctx)
 	r.playStay(ctx)
 	key := s.checkKey()
 	if s.tiered.of == key || s.tiered.check != nil && s.tiered.check.of == key {
@@ -273,19 +251,18 @@ func (r *Root) checkMetadata(ctx app.Context) {
 	}
 	job := &metadataJob{of: key}
 	s.tiered.check = job
+	in, topics := s.shown, s.place.of(tieredTopicsKey)
 	ctx.Async(func() {
-		wait := newPause()
-		f, err := s.checked(func(done int64) bool {
+		c := r.second.check(in, topics, func(done int64) {
 			job.done = done
-			wait.now(func() { ctx.Dispatch(func(app.Context) {}) })
-			return s.tiered.check == job
-		})
+			ctx.Dispatch(func(app.Context) {})
+		}, func() bool { return s.tiered.check == job })
 		ctx.Dispatch(func(app.Context) {
 			if s.tiered.check != job {
 				return
 			}
 			s.tiered.check = nil
-			s.takeFinding(key, f, err)
+			s.takeFinding(key, c)
 			if says := s.metadataSpoken(); s.isTiered() && says != "" && r.announced != "" {
 				r.announced = says
 			}

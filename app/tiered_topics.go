@@ -258,11 +258,10 @@ func topicLines(text string) (rows []topicRow, ok bool) {
 
 // topicInputs is what is checked: the settings' topic first, tiered whether or not it is, then the others, which have its
 // settings where they have none of their own. own are settings of the metadata topic.
-func (s *state) topicInputs() (all []calc.TopicInput, own []calc.Pair) {
-	in := s.shown
+func topicInputs(in calc.Input, rows []topicRow) (all []calc.TopicInput, own []calc.Pair) {
 	_ = in.Set("remote.storage.enable", "true")
 	all = append(all, calc.TopicInput{Input: in})
-	for _, row := range s.topicRows() {
+	for _, row := range rows {
 		switch row.Name {
 		case "":
 			continue

@@ -72,7 +72,7 @@ func TestTopicRow(t *testing.T) {
 func TestTopicInputs(t *testing.T) {
 	s := newState()
 	s.follow("#v=1&produce=1KiB/s&topic.id=Xn3xq1eqQ1y4kX1e3Yw8tA&segment.bytes=64MiB&tiered.topics=orders,retention.ms:3d;;__remote_log_metadata,retention.bytes:1GiB;x,retention.msx:1")
-	all, own := s.topicInputs()
+	all, own := topicInputs(s.shown, s.topicRows())
 	require.Len(t, all, 3, "one without a name is left out")
 	assert.Equal(t, "orders", all[1].Name)
 	for _, in := range all {

@@ -106,27 +106,17 @@ func (s *state) lanes() *lanesView {
 // of the answer before is shown, else a sketch.
 func (s *state) lanePlay() *report.LanePlay {
 	t := &s.tiered
+	if i, _ := s.inquire(s.ofWindow(ofLanes)); i.last != nil && !t.play.Is(&i.of.answer, i.to.window) {
+		t.play = i.last.lanes.Of(&i.of.answer)
+	}
 	switch {
-	case t.play.Is(&s.answer, s.window):
-		return t.play
-	case !s.farLanes():
-		t.play = report.PlayLanes(&s.answer, s.window)
-		return t.play
-	case t.play.Shows(&s.answer, s.window):
+	case t.play.Is(&s.answer, s.window), t.play.Shows(&s.answer, s.window):
 		return t.play
 	case !t.sketch.Is(&s.answer, s.window):
 		t.sketch = report.SketchLanes(&s.answer, s.window)
 	}
 	return t.sketch
 }
-
-// farLanes reports whether much is to be played for the window.
-func (s *state) farLanes() bool {
-	return s.client && report.LaneEvents(&s.answer, s.window) > nearLanes
-}
-
-// nearLanes is up to how many events of a window are played at once, each twice: for the drawing and for the table.
-const nearLanes = 6_000
 
 // bands is the outages over the drawing.
 func (s *state) bands() *bandsView {
@@ -189,11 +179,7 @@ func danglingKey(d *report.Danger) string {
 // laneCursor is the moment in the lanes.
 func (s *state) laneCursor() *cursorView {
 	v := s.lanes()
-	w, c := s.window, report.CursorAt(s.window, s.at)
-	if c.Readout = s.tiered.lastReadout; !s.farMoment() {
-		c = report.LaneCursorOf(s.looks, s.tiered.lanes, s.at)
-		s.tiered.lastReadout = c.Readout
-	}
+	w, c := s.window, s.cursorWith(func(g report.Gauge) report.Cursor { return report.LaneCursorOf(g, s.tiered.lanes, s.at) })
 	return &cursorView{
 		Min: digits(int64(w.From)), Max: digits(int64(w.To)), At: digits(int64(s.at)), Step: digits(int64(w.Step())),
 		X: c.X, Y: c.Y, Axis: report.UpHeight, Height: v.Height, Clock: c.Clock, Readout: c.Readout,

@@ -220,8 +220,8 @@ func (c *Cursor) gestures() any {
 	return el("p", at{"class=cap", "id=gestures"}, timeText.gestures)
 }
 
-func (c *Cursor) onBack(app.Context, app.Event) { c.Page.state.step(false); c.Page.tell(c) }
-func (c *Cursor) onNext(app.Context, app.Event) { c.Page.state.step(true); c.Page.tell(c) }
+func (c *Cursor) onBack(app.Context, app.Event) { c.Page.state.step(-1); c.Page.tell(c) }
+func (c *Cursor) onNext(app.Context, app.Event) { c.Page.state.step(1); c.Page.tell(c) }
 func (c *Cursor) onPeak(app.Context, app.Event) { c.Page.state.toPeak(); c.Page.tell(c) }
 
 // Legend says what the drawings' parts mean.

@@ -22,8 +22,7 @@ func TestMomentIsInTheLink(t *testing.T) {
 	require.True(t, again.follow("#"+s.fragment()))
 	assert.Equal(t, 12*calc.Hour, again.at)
 	assert.Equal(t, s.fragment(), again.fragment())
-	known, ok := again.think(nil)
-	require.True(t, ok)
+	known := again.thought()
 	assert.Empty(t, known.stay.Problem)
 	assert.Equal(t, calc.Offset(-1), again.asked)
 	_, _, end, _ := again.answer.Timeline.At(10 * calc.Hour).Offsets()
@@ -33,8 +32,7 @@ func TestMomentIsInTheLink(t *testing.T) {
 	for _, link := range []string{"#v=1&at=soon&record=x&change=y", "#v=1&at=-1&record=-&change=retention.ms", "#v=1&at=9999999d&record=%00&change=retention.ms%3D%00", "#v=1&change=segment.bytes%3D1"} {
 		s := newState()
 		require.True(t, s.follow(link))
-		known, ok := s.think(nil)
-		require.True(t, ok, link)
+		known := s.thought()
 		require.NotNil(t, known.stay.Stay, link)
 		assert.Contains(t, s.fragment(), "change=", link)
 	}
@@ -45,43 +43,12 @@ func TestChangeBecomesAStep(t *testing.T) {
 	s := newState()
 	s.replace(inputOf("steps", "5d restart 60s; "))
 	s.moveTo(12 * calc.Hour)
-	assert.Equal(t, "5d restart 60s; 12h retention.ms=1h", s.withStep("retention.ms=1h"))
+	assert.Equal(t, "5d restart 60s; 12h retention.ms=1h", withStep(s.shown, s.at, "retention.ms=1h"))
 	s.put(changeKey, "retention.ms=1h retention.bytes=lots")
-	known, ok := s.think(nil)
-	require.True(t, ok)
+	known := s.thought()
 	assert.Contains(t, known.change.Problem, "lots")
 	assert.Equal(t, [2]string{"1h", "lots"}, known.change.Texts)
 	assert.Nil(t, known.change.Change)
-}
-
-// What is far is drawn from the envelope first, and the moment's directory stays as it was; in the end both are what they
-// would have been at once.
-func TestFarIsRoughFirst(t *testing.T) {
-	run := func(patient bool) *state {
-		s := newState()
-		in := inputOf("produce", "50MiB/s")
-		_ = in.Set("horizon", "60d")
-		scenario, err := calc.NewScenario(in)
-		require.NoError(t, err)
-		s.show(in, calc.Run(scenario))
-		s.instant()
-		s.patient = patient
-		s.own(report.Window{From: 40 * calc.Day, To: 40*calc.Day + 3*calc.Hour})
-		return s
-	}
-	s, at := run(true), run(false)
-	require.True(t, s.farWindow())
-	was := s.lastInstant
-	assert.NotEmpty(t, s.drawing().Detail.Swing)
-	assert.True(t, s.rough)
-	assert.True(t, s.film().Wait)
-	assert.Same(t, was, s.instant())
-	c, ok := report.ChartWith(&s.answer, s.looks, s.window, nil)
-	require.True(t, ok)
-	assert.Equal(t, *at.drawing(), c)
-	s.looks.Approach(s.at, nil)
-	assert.False(t, s.farMoment())
-	assert.Equal(t, at.instant(), s.instant())
 }
 
 // Two fingers and dragging keep what is under them where it is.

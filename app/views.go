@@ -64,7 +64,7 @@ func (s *state) dropMoment() {
 
 // dropWindow lets what belongs to the window be made again, and to the moment in it.
 func (s *state) dropWindow() {
-	s.chart, s.views.chart, s.reel, s.rough = nil, nil, nil, false
+	s.chart, s.views.chart, s.reel = nil, nil, nil
 	if s.followed(filmDetail) {
 		s.views.details.film = nil
 	}
@@ -308,14 +308,7 @@ func (s *state) charts() *chartView {
 
 func (s *state) cursor() *cursorView {
 	if s.views.cursor == nil {
-		w, c := s.window, report.Cursor{}
-		if s.farMoment() {
-			c = report.CursorAt(w, s.at)
-			c.Readout = s.lastReadout
-		} else {
-			c = report.CursorOf(s.looks, s.drawing(), s.at)
-			s.lastReadout = c.Readout
-		}
+		w, c := s.window, s.cursorWith(func(g report.Gauge) report.Cursor { return report.CursorOf(g, s.drawing(), s.at) })
 		s.views.cursor = &cursorView{
 			Min: digits(int64(w.From)), Max: digits(int64(w.To)), At: digits(int64(s.at)), Step: digits(int64(w.Step())),
 			X: c.X, Y: c.Y, Axis: report.DetailHeight, Height: s.drawnHeight(), Clock: c.Clock, Readout: c.Readout,
@@ -323,6 +316,40 @@ func (s *state) cursor() *cursorView {
 		}
 	}
 	return s.views.cursor
+}
+
+// cursorWith is the moment with what a drawing reads off the log there, if that is known.
+func (s *state) cursorWith(read func(report.Gauge) report.Cursor) report.Cursor {
+	c := report.CursorAt(s.window, s.at)
+	c.Readout = report.Words{{Text: timeText.working}}
+	if r := s.find(question{subject: subject{kind: ofGauge}, at: s.at}); r != nil {
+		there := read(r.gauge)
+		c.Y, c.Readout = there.Y, there.Readout
+	}
+	return c
+}
+
+// ofWindow is a question about the time that is shown.
+func (s *state) ofWindow(kind questionKind) question {
+	return question{subject: subject{kind: kind}, window: s.window}
+}
+
+// drawing is the chart of the window; of its envelope, which is coarse and true, until it was played.
+func (s *state) drawing() *report.Chart {
+	if s.chart != nil {
+		return s.chart
+	}
+	if r := s.find(s.ofWindow(ofChart)); r != nil {
+		s.chart = new(*r.chart)
+	} else {
+		s.chart = new(report.RoughChart(&s.answer, s.replay.look, s.window))
+	}
+	for _, v := range allViews() {
+		if v.lines != nil {
+			v.lines(s, s.chart)
+		}
+	}
+	return s.chart
 }
 
 // drawnHeight is how high the drawing and the film below it are.
@@ -340,16 +367,18 @@ func (s *state) film() *filmView {
 	if d.film != nil && (d.film.Base == base || s.hasty) {
 		return d.film
 	}
-	f := s.filmReel()
+	r := s.find(s.ofWindow(ofFilm))
+	s.reel = nil
 	switch {
-	case f == nil:
+	case r == nil:
 		return &filmView{Says: timeText.working, Height: s.filmHeight, Wait: true}
-	case !f.ok:
+	case r.film == nil:
 		d.film = &filmView{Says: text.filmTooMany, Base: base}
 		return d.film
 	}
-	d.film = &filmView{Base: base}
-	d.film.Drawing, d.film.Height = filmSVG(s.drawing(), &f.Film, base), filmTop+f.Height+filmBottom
+	f := r.film
+	s.reel, d.film = f, &filmView{Base: base}
+	d.film.Drawing, d.film.Height = filmSVG(s.drawing(), f, base), filmTop+f.Height+filmBottom
 	s.filmHeight, d.film.Rows = d.film.Height, f.Rows
 	for _, k := range []struct {
 		class, label string
@@ -371,11 +400,10 @@ func (s *state) film() *filmView {
 func (s *state) table() *tableView {
 	d := &s.views.details
 	if d.table == nil {
-		if s.reel == nil && s.farWindow() {
-			return &tableView{}
+		d.table = &tableView{}
+		if r := s.find(s.ofWindow(ofTable)); r != nil {
+			d.table.Rows = r.table
 		}
-		rows, _ := report.TableWith(&s.answer, s.looks, s.window, nil)
-		d.table = &tableView{rows}
 	}
 	return d.table
 }
@@ -429,12 +457,12 @@ func box(class string) string {
 func (s *state) instant() *instantView {
 	d := &s.views.details
 	if d.instant == nil {
-		if s.lastInstant != nil && s.farMoment() {
-			return s.lastInstant
+		// Another moment's stays until this one's is there: it says its own time.
+		d.instant = &instantView{Moment: &report.Moment{}}
+		i, _ := s.inquire(question{subject: subject{kind: ofMoment}, window: s.window, at: s.at, all: s.listAll})
+		if i.last != nil && (!i.late || i.of == s.replay) {
+			d.instant = &instantView{Moment: i.last.moment, All: i.to.all}
 		}
-		m := report.MomentOf(s.looks, s.window, s.at, s.listAll)
-		d.instant = &instantView{Moment: &m, All: s.listAll}
-		s.lastInstant = d.instant
 	}
 	return d.instant
 }

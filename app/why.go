@@ -29,9 +29,13 @@ func (s *state) receipt(of string) *receiptView {
 	if v := d.receipts[of]; v != nil {
 		return v
 	}
-	v := &receiptView{Receipt: report.ReceiptOf(&s.answer, of), Fields: !s.noForm}
-	if exact := v.Receipt.Exactly(); exact != "" {
-		v.Exactly = fmt.Sprintf(text.exactly, exact)
+	v := &receiptView{Receipt: report.Receipt{Title: timeText.working}, Fields: !s.noForm}
+	// Only the peak's is on the page already, and may stay for a moment.
+	if i, known := s.inquire(question{subject: subject{ofReceipt, of}}); known || of == report.OfPeak && i.last != nil && !i.late {
+		v.Receipt = *i.last.receipt
+		if exact := v.Receipt.Exactly(); exact != "" {
+			v.Exactly = fmt.Sprintf(text.exactly, exact)
+		}
 	}
 	for _, l := range v.Receipt.Lines {
 		v.Values = append(v.Values, s.shown.Get(l.Key))

@@ -48,8 +48,8 @@ func (r *Root) proceed() {
 	}
 	w.started = true
 	ctx.Async(func() {
-		a, _ := r.helper.play(w.scenario, false, func(at calc.Millis) {
-			w.at = at
+		a, _ := r.helper.play(w.scenario, func(at int64) {
+			w.at = calc.Millis(at)
 			ctx.Dispatch(func(app.Context) { r.state.views.answer = nil })
 		}, func() bool { return r.state.work == w && !w.stopped })
 		ctx.Dispatch(func(app.Context) {
@@ -143,3 +143,19 @@ func (r *Root) moves() {
 }
 
 func (s *state) until() calc.Millis { return s.answer.Timeline.Until() }
+
+// aside does work beside the page, in slices: it calls yield often, which lets others go first from time to time, and
+// returns false once the work is not wanted any more. What work returns is done when it is over. It begins in a task of its own,
+// after what asked for it.
+func (r *Root) aside(wanted func() bool, work func(yield func() bool) (done func())) {
+	ctx := r.ctx
+	ctx.Async(func() {
+		breathe()
+		wait := newPause()
+		done := work(func() bool {
+			wait.now(nil)
+			return wanted()
+		})
+		ctx.Dispatch(func(app.Context) { done() })
+	})
+}

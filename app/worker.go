@@ -9,15 +9,15 @@ import (
 	"github.com/partsize/partsize/calc/scene"
 )
 
-// errand is a message to the clerk: a job, a look at what the last job gave, or neither: stop.
-type errand struct {
+// clusterErrand is a message to the clerk: a job, a look at what the last job gave, or neither: stop.
+type clusterErrand struct {
 	turn int // which job of the page's; a look is at that one or the one before
 	job  *scene.Job
 	look *scene.Look
 }
 
-// reply is a message from it.
-type reply struct {
+// clusterReply is a message from it.
+type clusterReply struct {
 	turn      int
 	done, all int
 	working   bool
@@ -28,18 +28,18 @@ type reply struct {
 // clerk does the cluster's long work: in a Web Worker, or, where there is none, beside the page.
 type clerk struct {
 	desk   scene.Desk
-	mail   chan errand
-	tell   func(reply)
-	breath time.Duration // how long it works before it lets others go first, and looks at its mail
-	next   *errand       // what ended a job
+	mail   chan clusterErrand
+	tell   func(clusterReply)
+	breath time.Duration  // how long it works before it lets others go first, and looks at its mail
+	next   *clusterErrand // what ended a job
 }
 
-func newClerk(breath time.Duration, tell func(reply)) *clerk {
-	return &clerk{mail: make(chan errand, 64), tell: tell, breath: breath}
+func newClerk(breath time.Duration, tell func(clusterReply)) *clerk {
+	return &clerk{mail: make(chan clusterErrand, 64), tell: tell, breath: breath}
 }
 
 // put hands it an errand; one that finds no room is a look that the page asks for again.
-func (c *clerk) put(e errand) {
+func (c *clerk) put(e clusterErrand) {
 	select {
 	case c.mail <- e:
 	default:
@@ -70,7 +70,7 @@ func (c *clerk) work(turn int, job scene.Job) {
 		if time.Since(begun) < c.breath {
 			return true
 		}
-		c.tell(reply{turn: turn, working: true, done: done, all: all})
+		c.tell(clusterReply{turn: turn, working: true, done: done, all: all})
 		time.Sleep(time.Millisecond) // mail is delivered while the program sleeps
 		begun = time.Now()
 		for {
@@ -87,10 +87,12 @@ func (c *clerk) work(turn int, job scene.Job) {
 			}
 		}
 	})
-	c.tell(reply{turn: turn, stopped: stopped})
+	c.tell(clusterReply{turn: turn, stopped: stopped})
 }
 
-func (c *clerk) show(e *errand) { c.tell(reply{turn: e.turn, scene: c.desk.Look(*e.look).Encode()}) }
+func (c *clerk) show(e *clusterErrand) {
+	c.tell(clusterReply{turn: e.turn, scene: c.desk.Look(*e.look).Encode()})
+}
 
 // Breaths: a worker holds up nobody but its mail; beside the page the page waits.
 const (
@@ -103,7 +105,7 @@ const (
 func RunWorker() {
 	self := app.Window()
 	object := self.Get("Object")
-	c := newClerk(workerBreath, func(r reply) {
+	c := newClerk(workerBreath, func(r clusterReply) {
 		m := object.New()
 		m.Set("turn", r.turn)
 		m.Set("done", r.done)
@@ -122,8 +124,8 @@ func RunWorker() {
 }
 
 // errandOf reads what [workerLink] wrote.
-func errandOf(m app.Value) errand {
-	e := errand{turn: m.Get("turn").Int()}
+func errandOf(m app.Value) clusterErrand {
+	e := clusterErrand{turn: m.Get("turn").Int()}
 	switch m.Get("do").String() {
 	case "work":
 		job := scene.Job{Form: formFile, Size: m.Get("size").String(), Feed: m.Get("feed").String()}
@@ -161,7 +163,7 @@ func (l *workerLink) work(turn int, files []workFile, size, feed string) {
 			}
 			job.Files = append(job.Files, fleet.File{Name: f.name, Data: []byte(f.text)})
 		}
-		l.local.put(errand{turn: turn, job: &job})
+		l.local.put(clusterErrand{turn: turn, job: &job})
 		return
 	}
 	m := l.message("work", turn)
@@ -183,7 +185,7 @@ func (l *workerLink) work(turn int, files []workFile, size, feed string) {
 
 func (l *workerLink) look(turn int, look scene.Look) {
 	if l.local != nil {
-		l.local.put(errand{turn: turn, look: &look})
+		l.local.put(clusterErrand{turn: turn, look: &look})
 		return
 	}
 	m := l.message("look", turn)
@@ -196,7 +198,7 @@ func (l *workerLink) look(turn int, look scene.Look) {
 
 func (l *workerLink) stop(turn int) {
 	if l.local != nil {
-		l.local.put(errand{turn: turn})
+		l.local.put(clusterErrand{turn: turn})
 		return
 	}
 	l.worker.Call("postMessage", l.message("stop", turn))
@@ -211,12 +213,12 @@ func (l *workerLink) message(do string, turn int) app.Value {
 
 // openWorker starts a worker; where there can be none, a clerk beside the page. opened is called once it can be sent to, tell
 // for each of its replies, and lost when the program in it has ended, all as the page's own.
-func openWorker(ctx app.Context, opened func(*workerLink), tell func(reply), lost func()) {
-	said := func(r reply) { ctx.Dispatch(func(app.Context) { tell(r) }) }
+func openWorker(ctx app.Context, opened func(*workerLink), tell func(clusterReply), lost func()) {
+	said := func(r clusterReply) { ctx.Dispatch(func(app.Context) { tell(r) }) }
 	await(app.Window().Get("partsize").Call("worker"), func(worker app.Value) {
 		worker.Set("onmessage", app.FuncOf(func(_ app.Value, args []app.Value) any {
 			m := args[0].Get("data")
-			said(reply{turn: m.Get("turn").Int(), done: m.Get("done").Int(), all: m.Get("all").Int(),
+			said(clusterReply{turn: m.Get("turn").Int(), done: m.Get("done").Int(), all: m.Get("all").Int(),
 				working: m.Get("working").Bool(), stopped: m.Get("stopped").Bool(), scene: m.Get("scene").String()})
 			return nil
 		}))

@@ -20,8 +20,12 @@ func RunWith(s Scenario, progress func(at Millis) bool) Answer {
 	var r Regular
 	r.From, r.Period, r.OK = s.Steady()
 	t := RunPlan(s.Plan(), r, progress)
+	return answerOf(s, t, diskUse(&s, t))
+}
+
+func answerOf(s Scenario, t *Timeline, disk *DiskUse) Answer {
 	return Answer{
 		Scenario: s, Timeline: t, Bound: BoundOf(s), Compacted: CompactedOf(s), Short: ShortFormulaOf(s, t), NotFollowed: s.NotFollowed(),
-		Disk: diskUse(&s, t),
+		Disk: disk,
 	}
 }

@@ -40,7 +40,8 @@ var importRules = []struct{ path, may, why string }{
 	{"calc/internal/strictjson", pure, "reads JSON front to back, knows nothing of Kafka"},
 	{"internal/seeded", "flag os testing", "begins the tests of packages; no program has it"},
 	{"calc/trace", pure + " math/rand/v2 calc calc/internal/strictjson", "draws random scenarios from a seed, by a generator that is fixed by its name"},
-	{"app", "html runtime runtime/debug time " + pure + " calc calc/fleet calc/kafkaconf calc/placement calc/provider calc/report calc/scene " +
+	{"app/wire", "reflect unsafe", "copies plain data between the page and its workers, knows nothing of what"},
+	{"app", "html runtime runtime/debug time " + pure + " app/wire calc calc/fleet calc/kafkaconf calc/placement calc/provider calc/report calc/scene " +
 		"github.com/maxence-charriere/go-app/v10/pkg/app", "the page: alone in knowing go-app's components"},
 	{"cmd/catalogue", "* -app -calc", "reads the sources, and runs none of them"},
 	{"cmd/site", "*", "writes the site: the prerendered page comes from go-app"},

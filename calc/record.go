@@ -23,36 +23,13 @@ func (t *Timeline) Checkpoint(at Millis) (from Millis) {
 	return from
 }
 
-// Anchor makes a checkpoint of the state at a time, so that looking there and a little later costs nothing, unless one is near
-// already, within so many events, taken to come evenly; or unless all checkpoints together would have too many segments. yield,
-// which is called now and then and may be nil, ends it by returning false.
-func (t *Timeline) Anchor(at Millis, events int64, yield func() bool) bool {
-	from := t.Checkpoint(at)
-	if mulDivUp(t.counts.Events, int64(at-from), int64(max(t.plan.Until, 1))) <= events {
-		return true
-	}
-	sim := t.from(at)
-	if t.PlayOn(sim, from, at, yield) < at {
-		return false
-	}
-	size, i := sim.kept(), 0
-	for _, c := range t.checkpoints {
-		size += c.kept()
-		if c.Now() <= sim.Now() {
-			i++
-		}
-	}
-	if size > maxAnchorSegments {
-		return true
-	}
-	t.checkpoints = append(t.checkpoints, nil)
-	copy(t.checkpoints[i+1:], t.checkpoints[i:])
-	t.checkpoints[i] = sim
-	return true
-}
-
 // End is the state at the plan's end. It must not be stepped.
-func (t *Timeline) End() *Simulation { return t.end }
+func (t *Timeline) End() *Simulation {
+	if t.end == nil {
+		t.end = t.At(t.plan.Until)
+	}
+	return t.end
+}
 
 // AppendedAt is when the record with an offset was appended, and the log just after everything of that millisecond. It is
 // looked for from a simulation on, which stays as it is, up to a time. ok is false when it is not appended by then, when it

@@ -723,6 +723,9 @@ func (s *Simulation) RemoteSegments() []RemoteSegment {
 // copy has reached.
 func (s *Simulation) NotCopied() (b Bytes) {
 	l := s.log
+	if l.copied < 0 {
+		return s.Usage().Log
+	}
 	for i := l.segments.len() - 1; i >= 0 && l.segments.at(i).base > l.copied; i-- {
 		b += l.segments.at(i).size
 	}

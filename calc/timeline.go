@@ -13,9 +13,8 @@ const buckets = 1024
 const (
 	maxCheckpoints        = 16
 	maxCheckpointSegments = 50_000
-	maxAnchorSegments     = 3 * maxCheckpointSegments // with those of [Timeline.Anchor]
-	minCheckpointEvents   = 2_000                     // fewer are played again in a millisecond; with more a drawing of the page, which plays from one, takes long
-	stepEvents            = 8                         // a step takes as long as gliding over so many events
+	minCheckpointEvents   = 2_000 // fewer are played again in a millisecond; with more a drawing of the page, which plays from one, takes long
+	stepEvents            = 8     // a step takes as long as gliding over so many events
 )
 
 // Timeline is what became of a log from its start to the plan's end. It keeps the extremes, an envelope of fixed size and
@@ -23,9 +22,15 @@ const (
 type Timeline struct {
 	plan        Plan
 	checkpoints []*Simulation
-	spacing     Millis // between checkpoints; Never: there is only the first
-	end         *Simulation
+	spacing     Millis      // between checkpoints; Never: there is only the first
+	end         *Simulation // nil in one that is made of a [Summary]
+	pause       func()      // see [Timeline.Pausing]
+	err         error
+	books
+}
 
+// books are what is noted while a log is played.
+type books struct {
 	peak     Peak
 	most     Usage // at the peak of Allocated
 	band     *Band
@@ -33,7 +38,6 @@ type Timeline struct {
 	counts   Counts
 	envelope []Bucket
 	width    Millis // of a bucket
-	err      error
 }
 
 // Moment is a number of bytes and when it was seen first, looking after each step. Appends between two steps only add, so that
@@ -568,6 +572,16 @@ func (t *Timeline) At(at Millis) *Simulation {
 	return sim
 }
 
+// pauseSteps is how many steps are played between two pauses.
+const pauseSteps = 256
+
+// Pausing is the same timeline, which calls pause now and then while it plays to a moment: for a program with one thread.
+func (t *Timeline) Pausing(pause func()) *Timeline {
+	c := *t
+	c.pause = pause
+	return &c
+}
+
 // PlayOn plays a simulation of the timeline on, from just after one time to just after another. It is at the time that is
 // returned; sooner when yield, which is called now and then and may be nil, returned false.
 func (t *Timeline) PlayOn(sim *Simulation, from, to Millis, yield func() bool) (at Millis) {
@@ -582,8 +596,11 @@ func (t *Timeline) PlayOn(sim *Simulation, from, to Millis, yield func() bool) (
 
 func (t *Timeline) play(sim *Simulation, at Millis) {
 	// Books that nobody reads.
-	r := runner{t: &Timeline{plan: t.plan, envelope: []Bucket{{To: Never}}}, sim: sim}
-	for {
+	r := runner{t: &Timeline{plan: t.plan, books: books{envelope: []Bucket{{To: Never}}}}, sim: sim}
+	for steps := 1; ; steps++ {
+		if t.pause != nil && steps%pauseSteps == 0 {
+			t.pause()
+		}
 		next, ok := sim.Next()
 		if !ok || next > at {
 			return
@@ -608,8 +625,7 @@ func (t *Timeline) from(at Millis) *Simulation {
 // Events are the events from one time to another, both included.
 func (t *Timeline) Events(from, to Millis) iter.Seq[Event] {
 	return func(yield func(Event) bool) {
-		// A checkpoint's own millisecond may be half played.
-		sim := t.from(from - 1)
+		sim := t.At(from - 1)
 		for {
 			next, ok := sim.Next()
 			if !ok || next > to {

@@ -42,7 +42,7 @@ func BenchmarkPage(b *testing.B) {
 	})
 	b.Run("Cursor", func(b *testing.B) {
 		for b.Loop() {
-			CursorOf(NewLook(a.Timeline), &c, at)
+			CursorOf(NewLook(a.Timeline).Gauge(at), &c, at)
 		}
 	})
 	b.Run("Receipt", func(b *testing.B) {
@@ -78,7 +78,8 @@ func BenchmarkScrub(b *testing.B) {
 	})
 	b.Run("Cursor", func(b *testing.B) {
 		for b.Loop() {
-			CursorOf(l, &c, at())
+			now := at()
+			CursorOf(l.Gauge(now), &c, now)
 		}
 	})
 	b.Run("Moment", func(b *testing.B) {

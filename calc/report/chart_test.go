@@ -232,7 +232,7 @@ func TestDrawingsAndDirectories(t *testing.T) {
 				require.True(t, y.Steps[0].Now)
 			}
 		}
-		k := CursorOf(look, &c, at)
+		k := CursorOf(look.Gauge(at), &c, at)
 		require.GreaterOrEqual(t, k.X, 0.0)
 		require.LessOrEqual(t, k.X, 100.0)
 	})

@@ -71,11 +71,19 @@ type laneSample struct {
 // change.
 type LanePlay struct {
 	answer calc.Answer
+	PlayedLanes
+}
+
+// PlayedLanes is a [LanePlay] without its answer: plain data.
+type PlayedLanes struct {
 	window Window
 	all    []laneSample // nil: there is too much to play
 	lives  []laneLife
 	stops  []laneStop
 }
+
+// Of is what was played with the answer that it was played of.
+func (p PlayedLanes) Of(a *calc.Answer) *LanePlay { return &LanePlay{*a, p} }
 
 // PlayLanes plays a window.
 func PlayLanes(a *calc.Answer, w Window) *LanePlay {
@@ -85,7 +93,7 @@ func PlayLanes(a *calc.Answer, w Window) *LanePlay {
 
 // PlayLanesWith plays a window and calls yield, which may be nil, now and then; ok is false when that returned false.
 func PlayLanesWith(a *calc.Answer, w Window, yield func() bool) (p *LanePlay, ok bool) {
-	p = &LanePlay{answer: *a, window: w}
+	p = SketchLanes(a, w)
 	if LaneEvents(a, w) <= maxSteps {
 		if p.all, p.lives, ok = playLanes(a, w, yield); !ok {
 			return nil, false
@@ -96,7 +104,7 @@ func PlayLanesWith(a *calc.Answer, w Window, yield func() bool) (p *LanePlay, ok
 }
 
 // SketchLanes is a window that is not played: it is drawn from the envelope, without a table.
-func SketchLanes(a *calc.Answer, w Window) *LanePlay { return &LanePlay{answer: *a, window: w} }
+func SketchLanes(a *calc.Answer, w Window) *LanePlay { return PlayedLanes{window: w}.Of(a) }
 
 // LaneEvents is about how many events are played for a window.
 func LaneEvents(a *calc.Answer, w Window) int64 {
@@ -629,19 +637,18 @@ func (f *LaneFilm) row(l *laneLife, w Window, dangles map[calc.Offset][2]calc.Mi
 }
 
 // LaneCursorOf is an instant in the lanes.
-func LaneCursorOf(look *Look, l *Lanes, at calc.Millis) (k Cursor) {
-	sim := look.At(at)
-	u := sim.Usage()
+func LaneCursorOf(g Gauge, l *Lanes, at calc.Millis) (k Cursor) {
+	u := g.usage
 	s := sampleOf(at, u)
 	k.X, k.Y = l.Window.percent(at), max(l.Up.scale.y(s.total()), 0)
 	k.Clock = Clock(at, fineness(l.Window))
 	dangling, stays := l.Danger.at(at)
-	k.Readout.say(SizeText(s.total()) + " on the local disk, of which " + SizeText(min(sim.NotCopied(), u.Log)) + " not yet copied; " +
+	k.Readout.say(SizeText(s.total()) + " on the local disk, of which " + SizeText(g.notCopied) + " not yet copied; " +
 		SizeText(u.Remote+stays) + " in the remote store")
 	if dangling > 0 {
 		k.Readout.say(", of which " + SizeText(dangling) + " " + l.Danger.verb())
 	}
-	if sim.RemoteIsDown() {
+	if g.down {
 		k.Readout.say(", which is down")
 	}
 	return k

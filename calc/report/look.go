@@ -6,34 +6,6 @@ import (
 	"github.com/partsize/partsize/calc"
 )
 
-// anchorWithin is how many events are played at once wherever a reader looks first: a few milliseconds.
-const anchorWithin = 3000
-
-// Anchor lets a timeline keep the states from which what is shown first is played, and what figures open: around the peak and
-// the other extremes. A long scenario has few others. yield, which is called now and then and may be nil, ends it by returning
-// false.
-func Anchor(a *calc.Answer, yield func() bool) bool {
-	t := a.Timeline
-	peak := t.Peak().Allocated.At
-	at := []calc.Millis{peak - cycle(a)}
-	for _, f := range [...]Focus{FocusPeak, FocusFirst} {
-		if w, ok := WindowFor(a, f); ok {
-			at = append(at, w.From)
-		}
-	}
-	if band, ok := t.Band(); ok {
-		at = append(at, band.LeastAt, band.MostAt)
-	}
-	ages, counts := t.Ages(), t.Counts()
-	at = append(at, ages.LeastAt, ages.MostAt, counts.SegmentsAt, counts.OpenFilesAt, t.Peak().Apparent.At)
-	for _, at := range at {
-		if at > 1 && at < t.Until() && !t.Anchor(at-2, anchorWithin, yield) {
-			return false
-		}
-	}
-	return true
-}
-
 // Look finds the state of a log at any time, faster where it looked nearby before. The zero Look is not usable; see
 // [NewLook].
 type Look struct {
@@ -110,12 +82,12 @@ func (l *Look) play(k *looked, at calc.Millis, yield func() bool) bool {
 // tooMany reports whether a window has too many events to be played again for a drawing.
 func (l *Look) tooMany(w Window) bool { return l.effort(Window{w.From - 1, w.To}) > maxSteps }
 
-// WindowCost is about how many events are to be played to draw a window.
-func (l *Look) WindowCost(w Window) int64 {
+// WindowCost is about how many events are to be played to draw a window: to its start, and through it.
+func (l *Look) WindowCost(w Window) (to, through int64) {
 	if l.tooMany(w) && l.eventsIn(w) > maxFilm {
-		return 0 // neither the chart nor the film is played
+		return 0, 0 // neither the chart nor the film is played
 	}
-	return l.Cost(w.From) + l.effort(w)
+	return l.Cost(w.From), l.effort(w)
 }
 
 // Cost is about how many events are to be played to look at a time.
@@ -126,6 +98,9 @@ func (l *Look) Cost(at calc.Millis) int64 {
 	}
 	return l.effort(Window{from, at})
 }
+
+// Effort is about how many events are to be played for all of the time.
+func (l *Look) Effort() int64 { return l.effort(Window{0, l.t.Until()}) }
 
 // probed is how many steps are played to know how many there are.
 const probed = 128

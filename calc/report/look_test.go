@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -9,33 +10,23 @@ import (
 	"github.com/partsize/partsize/calc"
 )
 
-// With anchors the first drawing of a long scenario, and the receipt of its peak, are near; nothing that is said changes.
-func TestAnchors(t *testing.T) {
-	in := calc.Defaults()
-	for key, value := range map[string]string{"produce": "4MiB/s", "produce.daily": "50,100,150,100", "segment.bytes": "256MiB", "horizon": "400d"} {
-		require.NoError(t, in.Set(key, value))
+// From any time, so many events on or back are those that the timeline lists.
+func TestEventFrom(t *testing.T) {
+	a, _ := run(t, "produce=3MiB/s", "retention.ms=2h", "horizon=1d")
+	var all []calc.Millis
+	for e := range a.Timeline.Events(0, a.Timeline.Until()) {
+		all = append(all, e.At)
 	}
-	s, err := calc.NewScenario(in)
-	require.NoError(t, err)
-	plain, anchored := calc.Run(s), calc.Run(s)
-	require.True(t, Anchor(&anchored, nil))
-	assert.False(t, Anchor(&plain, func() bool { return false }))
-	plain = calc.Run(s)
-
-	far, near := NewLook(plain.Timeline), NewLook(anchored.Timeline)
-	w, ok := WindowFor(&plain, FocusPeak)
-	require.True(t, ok)
-	assert.Greater(t, far.Cost(w.From), int64(anchorWithin), "so that the test proves something")
-	assert.LessOrEqual(t, near.Cost(w.From), int64(anchorWithin))
-	assert.LessOrEqual(t, near.Cost(plain.Timeline.Peak().Allocated.At), int64(2*anchorWithin))
-
-	for _, at := range []calc.Millis{0, w.From, w.To, plain.Timeline.Peak().Allocated.At, 100 * calc.Day, plain.Timeline.Until()} {
-		assert.Equal(t, plain.Timeline.At(at).Directory(), anchored.Timeline.At(at).Directory())
+	all = slices.Compact(all)
+	require.Greater(t, len(all), 500)
+	look := NewLook(a.Timeline)
+	for _, i := range []int{0, 1, 300, 17, len(all) - 2, len(all) - 1} {
+		for _, n := range []int{-200, -2, -1, 0, 1, 2, 200} {
+			assert.Equal(t, all[max(0, min(i+n, len(all)-1))], EventFrom(a, look, all[i], n, nil), "%d from event %d", n, i)
+		}
 	}
-	assert.Equal(t, ReceiptOf(&plain, OfPeak), ReceiptOf(&anchored, OfPeak))
-	one, _ := ChartWith(&plain, far, w, nil)
-	two, _ := ChartWith(&anchored, near, w, nil)
-	assert.Equal(t, one, two)
+	assert.Equal(t, all[300], EventFrom(a, look, all[300]+1, -1, nil))
+	assert.Equal(t, all[300], EventFrom(a, look, all[300]-1, 1, nil))
 }
 
 // A scenario in which nothing is deleted at most of its checks has few events and many steps: what is far in it is known to be far.

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"math"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -27,9 +28,24 @@ type Cursor struct {
 	Readout Words
 }
 
+// Gauge is what a cursor reads off the log.
+type Gauge struct {
+	usage     calc.Usage
+	notCopied calc.Bytes
+	down      bool // the remote store
+}
+
+// Gauge reads the log at an instant.
+func (l *Look) Gauge(at calc.Millis) Gauge {
+	sim := l.At(at)
+	g := Gauge{usage: sim.Usage(), down: sim.RemoteIsDown()}
+	g.notCopied = min(sim.NotCopied(), g.usage.Log)
+	return g
+}
+
 // CursorOf is an instant in an answer's chart.
-func CursorOf(l *Look, c *Chart, at calc.Millis) (k Cursor) {
-	s := sampleOf(at, l.At(at).Usage())
+func CursorOf(g Gauge, c *Chart, at calc.Millis) (k Cursor) {
+	s := sampleOf(at, g.usage)
 	k.X, k.Y = c.Window.percent(at), c.Detail.y(s.total())
 	k.Clock = Clock(at, fineness(c.Window))
 	k.Readout.say(SizeText(s.total()) + " on disk = log " + SizeText(s.log) + " + indexes " + SizeText(s.rest))
@@ -322,26 +338,50 @@ func (m *Moment) file(name, base string, b calc.Bytes, s State, note string) {
 	})
 }
 
-// EventBefore and EventAfter are the nearest instants with an event; ok is false where there is none.
-func EventBefore(a *calc.Answer, at calc.Millis) (before calc.Millis, ok bool) {
-	for back := cycle(a) / 4; ; back *= 8 {
-		back = max(back, 1)
-		from := max(at-back, 0)
-		for e := range a.Timeline.Events(from, at-1) {
-			before, ok = e.At, true
+// EventFrom is the n-th instant with an event after a time, or with a negative n before it. Where there are fewer it is the last of
+// them, or the time itself; so it is once yield, which is called now and then and may be nil, returns false.
+func EventFrom(a *calc.Answer, look *Look, at calc.Millis, n int, yield func() bool) calc.Millis {
+	if n >= 0 {
+		if all := look.instants(at, a.Timeline.Until(), n, yield); len(all) > 0 {
+			return all[len(all)-1]
 		}
-		if ok || from == 0 {
-			return before, ok
+		return at
+	}
+	for back := max(cycle(a)/4, 1); ; back *= 8 {
+		after := max(at-back, 0) - 1
+		all := look.instants(after, at-1, math.MaxInt, yield)
+		switch {
+		case len(all) >= -n, after < 0 && len(all) > 0:
+			return all[max(len(all)+n, 0)]
+		case after < 0:
+			return at
 		}
 	}
 }
 
-// EventAfter is the counterpart of [EventBefore].
-func EventAfter(a *calc.Answer, at calc.Millis) (after calc.Millis, ok bool) {
-	for e := range a.Timeline.Events(at+1, a.Timeline.Until()) {
-		return e.At, true
+// instants are the first so many with an event after one time, up to another; none once yield returns false.
+func (l *Look) instants(after, to calc.Millis, most int, yield func() bool) (all []calc.Millis) {
+	sim := l.t.At(-1)
+	if after >= 0 {
+		if !l.Approach(after, yield) {
+			return nil
+		}
+		sim = l.At(after).Clone()
 	}
-	return 0, false
+	for steps := 1; len(all) < most; steps++ {
+		if next, ok := sim.Next(); !ok || next > to {
+			break
+		}
+		if steps%stepsBetween == 0 && yield != nil && !yield() {
+			return nil
+		}
+		for _, e := range sim.StepBefore(to+1, false) {
+			if e.At > after && e.At <= to && len(all) < most {
+				all, after = append(all, e.At), e.At
+			}
+		}
+	}
+	return all
 }
 
 // Row is a line of the table that says what the chart shows.

@@ -333,9 +333,12 @@ func lastCheck(a *calc.Answer, at calc.Millis) (last check, ok bool) {
 		return last, false
 	}
 	// It is when the oldest segment became the one that it is. Most often that is near; else look further back.
-	oldest, low := t.At(at).Oldest(), at
-	var before *calc.Simulation // just after everything of low
-	for back := cycle(a); low > 0 && (before == nil || before.Oldest() == oldest); back *= 8 {
+	low := max(at-cycle(a), 0)
+	before := t.At(low) // just after everything of low
+	now := before.Clone()
+	t.PlayOn(now, low, at, nil)
+	oldest := now.Oldest()
+	for back := 8 * cycle(a); low > 0 && before.Oldest() == oldest; back *= 8 {
 		low = max(at-back, 0)
 		before = t.At(low)
 	}
@@ -348,29 +351,21 @@ func lastCheck(a *calc.Answer, at calc.Millis) (last check, ok bool) {
 			low, before = middle, sim
 		}
 	}
-	for e := range t.Events(at, at) {
-		if e.Kind == calc.Delete {
-			last, ok = check{at: e.At, reason: e.Reason}, true
-		}
+	if low == at {
+		before = t.At(at - 1)
 	}
-	if !ok {
-		return last, false
-	}
-	last.log = afterDeletion(t, last.at)
-	return last, true
+	return lastDeletion(before, at)
 }
 
-// afterDeletion is the log just after the last deletion of a millisecond, before what else comes in it.
-func afterDeletion(t *calc.Timeline, at calc.Millis) (log calc.Bytes) {
-	sim := t.At(at - 1)
+// lastDeletion plays a millisecond: its last deletion, and the log just after it, before what else comes.
+func lastDeletion(sim *calc.Simulation, at calc.Millis) (last check, ok bool) {
 	for {
-		next, ok := sim.Next()
-		if !ok || next > at {
-			return log
+		if next, more := sim.Next(); !more || next > at {
+			return last, ok
 		}
 		for _, e := range sim.StepBefore(at+1, true) {
 			if e.Kind == calc.Delete {
-				log = sim.Usage().Log
+				last, ok = check{e.At, e.Reason, sim.Usage().Log}, true
 			}
 		}
 	}

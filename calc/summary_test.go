@@ -1,0 +1,35 @@
+package calc
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"pgregory.net/rapid"
+)
+
+// An answer that is made of its summary says the same, of any moment too.
+func TestSummaryKeepsTheAnswer(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		draw := drawScenario
+		if rapid.Bool().Draw(t, "tiered") {
+			draw = drawTiered
+		}
+		s := draw(t)
+		want := Run(s)
+		got := want.Summary().Answer(s)
+		at := Millis(rapid.Int64Range(0, int64(s.horizon)).Draw(t, "at"))
+		assert.Equal(t, want.Timeline.At(at).Usage(), got.Timeline.At(at).Usage())
+		assert.Equal(t, want.Timeline.End().Usage(), got.Timeline.End().Usage())
+		assert.Equal(t, want.Summary(), got.Summary())
+		assert.Equal(t, want.Short, got.Short)
+	})
+}
+
+func TestPausing(t *testing.T) {
+	s := scenarioOf(t, "remote.storage.enable", "true")
+	a := Run(s)
+	pauses := 0
+	fromTheStart := a.Summary().Answer(s).Timeline.Pausing(func() { pauses++ })
+	assert.Equal(t, a.Timeline.At(20*Day).Usage(), fromTheStart.At(20*Day).Usage())
+	assert.Greater(t, pauses, 20*84/pauseSteps, "84 segments a day, each at least a step")
+}
