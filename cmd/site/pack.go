@@ -25,7 +25,7 @@ const (
 var errWasm = errors.New("not a WebAssembly module as Go links it")
 
 // packData makes a program smaller by what it begins its memory with: the zeros between neighbouring data segments are
-// written out, so that few segments are left, and the lines of the source are left out; see [dropLines]. But for those the
+// written out, so that few segments are left, and what is never read is left out; see [dropLines] and [withoutBuckets]. But for those the
 // memory stays the same, byte for byte.
 //
 // Go's linker leaves out runs of more than eight zeros and pays with a segment's header each time. In this program that is
@@ -48,11 +48,12 @@ func packData(module []byte) ([]byte, error) {
 			if err != nil {
 				return nil, err
 			}
-			segments = merged(segments)
-			for _, s := range segments {
+			var pieces []segment
+			for _, s := range merged(segments) {
 				dropLines(s.bytes)
+				pieces = append(pieces, withoutBuckets(s)...)
 			}
-			content = writeSegments(segments)
+			content = writeSegments(pieces)
 		}
 		packed.WriteByte(id)
 		packed.Write(binary.AppendUvarint(nil, uint64(len(content))))
