@@ -23,8 +23,8 @@ const (
 // beginStart and endStart are around the first drawing.
 func beginStart() {
 	if starting = app.IsClient; starting {
-		debug.SetGCPercent(startGCPercent)
 		giveWay()
+		debug.SetGCPercent(startGCPercent)
 	}
 }
 

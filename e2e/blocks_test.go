@@ -13,6 +13,12 @@ import (
 // blocks is how long a task of the page may be, in milliseconds: what comes meanwhile waits for it.
 const blocks = 50.0
 
+// atRest is true unless the page says that it is working on something; announced is how long after that it has been read aloud.
+const (
+	atRest    = `!/Simulating|Working it out|Checking/.test(document.querySelector("main").textContent)`
+	announced = 600 * time.Millisecond
+)
+
 // copied has 1.7 MB of what kafka-topics.sh prints ready to be pasted.
 const copied = `(() => {
 	let topics = "";
@@ -35,6 +41,15 @@ func TestNoTaskBlocks(t *testing.T) {
 	}
 	press := func(css string) string { return fmt.Sprintf("document.querySelector(%q).click()", css) }
 	tab := func(n int) string { return press(fmt.Sprintf("nav.views a:nth-child(%d)", n)) }
+	enter := func(css, value string) string {
+		return fmt.Sprintf(`fill(%q, %q), document.activeElement.dispatchEvent(new Event("change", {bubbles: true}))`, css, value)
+	}
+	// All that plays the log again.
+	questions := []string{
+		tab(1), press("[popovertarget=why-low]"), press("[popovertarget=why-oldest]"), press(`[data-focus="2"]`), `fill("#at", 19 * 864e5)`,
+		press(`[aria-label="Next event"]`), press(`[aria-label="Previous event"]`), press(`[aria-label="Zoom in"]`),
+		enter("#record", "3d"), enter("#change-ms", "1h"), tab(2),
+	}
 	thousand := "service=%s&topics="
 	for i := range 1000 {
 		thousand += fmt.Sprintf(";t%03d!3!retention.bytes:%dGiB", i, 1+i%50)
@@ -54,6 +69,9 @@ func TestNoTaskBlocks(t *testing.T) {
 		}},
 		// 600,000 segments.
 		{"tiny segments", "#v=1&segment.bytes=1MiB", []string{fill("retention.ms", "6d"), fill("retention.ms", "5d"), fill("segment.bytes", "2MiB")}},
+		{"questions of 127,000 remote segments", "#v=1&view=tiered&remote.storage.enable=true&produce=50MiB/s&retention.ms=30d&local.retention.ms=6h", questions},
+		{"questions of 190,000 uneven segments", "#v=1&view=service&produce=5MiB/s&produce.daily=50,100,150,100&segment.bytes=16MiB", questions},
+		{"questions of a middling log", "#v=1&view=service&produce=2MiB/s", questions},
 		{"views", "#v=1&view=cluster", []string{tab(1), tab(2), tab(3), tab(4), tab(1), tab(3)}},
 		{"a paste of 1.7 MB", "", []string{
 			press("#paste-open"),
@@ -70,6 +88,7 @@ func TestNoTaskBlocks(t *testing.T) {
 			for round := range 4 {
 				p := open(t, s.url+"?"+fmt.Sprint(time.Now().UnixNano())+c.link)
 				p.ready()
+				p.waitFor(atRest)
 				time.Sleep(time.Second)
 				eval[bool](p, `window.take = (name) => { const e = document.querySelector("#presets"); e.value = name; e.dispatchEvent(new Event("input", {bubbles: true})); },
 					window.fill = (css, value) => { const e = document.querySelector(css); e.focus(); e.value = value; e.dispatchEvent(new Event("input", {bubbles: true})); }, true`)
@@ -78,7 +97,9 @@ func TestNoTaskBlocks(t *testing.T) {
 				for i, does := range c.does {
 					end := p.tracePage()
 					eval[any](p, does+", null")
-					time.Sleep(time.Second)
+					time.Sleep(300 * time.Millisecond) // it has begun
+					p.waitFor(atRest)
+					time.Sleep(announced)
 					for _, task := range end() {
 						now[i] = max(now[i], task.processor)
 					}

@@ -47,7 +47,7 @@ func (p *tab) drawn() string {
 	p.t.Helper()
 	p.waitFor(`!` + simulating + ` && document.querySelector("#sentence").textContent.includes("TiB")`)
 	p.waitFor(allDrawn)
-	return eval[string](p, `["#sentence", "#chart-table", "#film-table", "#over"].map((css) => document.querySelector(css).textContent).join("\n")`)
+	return eval[string](p, `["#sentence", "#chart-table", "#film-table", "#over", "#receipt", "#why", ".files"].map((css) => document.querySelector(css).textContent).join("\n")`)
 }
 
 // A scenario that takes seconds is played in a worker: nothing that the reader does meanwhile is held up, it can be stopped,
@@ -118,10 +118,10 @@ func TestLongScenarioWithoutAWorker(t *testing.T) {
 		p.goTo(s.url + scenario)
 		p.ready()
 		says := p.drawn()
-		assert.Equal(t, workers, eval[int](p, `window.workers ?? 0`))
+		p.waitFor(fmt.Sprintf(`(window.workers ?? 0) === %d`, workers))
 		return says
 	}
-	with := says(countWorkers, 1)
+	with := says(countWorkers, 2) // the second for the disk with twice the traffic
 	assert.Equal(t, with, says(`window.Worker = undefined`, 0), "without workers")
 	assert.Equal(t, with, says(countWorkers+`{
 		const post = Worker.prototype.postMessage;
@@ -129,7 +129,15 @@ func TestLongScenarioWithoutAWorker(t *testing.T) {
 			if ("module" in m) return post.call(this, {wasmExec: "no/such/file.js"});
 			post.call(this, m);
 		};
-	}`, 1), "with a worker that does not start")
+	}`, 2), "with a worker that does not start")
+	assert.Equal(t, with, says(countWorkers+`{
+		const post = Worker.prototype.postMessage;
+		window.Worker.prototype.postMessage = function (m) {
+			if (m.turn !== 2) return post.call(this, m);
+			this.terminate();
+			setTimeout(() => this.onerror());
+		};
+	}`, 2), "with a worker that ends at its first question")
 }
 
 // In a frame of another page, in a sandbox too, a long scenario has a worker as well.

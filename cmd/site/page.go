@@ -153,6 +153,9 @@ func fixHead(head *html.Node, drop []string) {
 		element(atom.Meta, "name", "color-scheme", "content", "light dark"),
 	)
 	slices.SortStableFunc(kept, func(a, b *html.Node) int { return headRank(a) - headRank(b) })
+	if first := slices.IndexFunc(kept, func(n *html.Node) bool { return n.DataAtom == atom.Script }); first >= 0 {
+		kept = slices.Insert(kept, first, preloads(kept)...)
+	}
 
 	for head.FirstChild != nil {
 		head.RemoveChild(head.FirstChild)
@@ -163,6 +166,20 @@ func fixHead(head *html.Node, drop []string) {
 		head.AppendChild(n)
 		newline()
 	}
+}
+
+// preloads ask for the head's scripts and style all at once. In a page with a policy in its head Chromium does not look ahead, and
+// would fetch each only when the script before it has run.
+func preloads(head []*html.Node) (links []*html.Node) {
+	for _, n := range head {
+		switch {
+		case n.DataAtom == atom.Script:
+			links = append(links, element(atom.Link, "rel", "preload", "as", "script", "href", attr(n, "src")))
+		case attr(n, "rel") == "stylesheet":
+			links = append(links, element(atom.Link, "rel", "preload", "as", "style", "href", attr(n, "href")))
+		}
+	}
+	return links
 }
 
 // unwanted reports whether an element of the head goes: go-app's own style,

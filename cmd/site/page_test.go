@@ -63,7 +63,8 @@ func TestHead(t *testing.T) {
 
 	last := 0
 	for _, part := range []string{
-		"charset", "Content-Security-Policy", "<title>", "web/program.js", "web/theme.js", "web/style.css",
+		"charset", "Content-Security-Policy", "<title>", `as="style" href="web/style.css"`, `as="script" href="app.js"`,
+		`src="web/program.js"`, `src="web/theme.js"`, `rel="stylesheet"`,
 		`src="wasm_exec.js"`, `src="web/host.js"`, `src="app.js"`, "</head>",
 	} {
 		at := strings.Index(index, part)
