@@ -17,6 +17,7 @@ type Answer struct {
 	Page    *Root
 	View    *reckoning
 	Receipt *receiptView // the peak's
+	Whys    openWhys
 }
 
 // answerView is a sentence and figures of another view.
@@ -108,7 +109,7 @@ func (a *Answer) Render() app.UI {
 		a.Page.figures(v),
 		el("div", at{"class=notices", "id=notices"}, each(v.Notices, (*notice).draw)),
 		&Receipt{View: a.Receipt},
-		a.Page.whys(),
+		a.Page.whys(a.Whys),
 	).On("click", a.onClick)
 }
 
@@ -140,8 +141,11 @@ func (r *Root) figures(v *reckoning) app.UI {
 	)
 }
 
-func (r *Root) whys() []app.UI {
-	return each(whys[:], func(of *string) app.UI { return &Why{Page: r, Of: *of, View: r.state.why(*of)} })
+func (r *Root) whys(open openWhys) (all []app.UI) {
+	for i, of := range whys {
+		all = append(all, &Why{Page: r, Of: of, View: open[i]})
+	}
+	return all
 }
 
 func (f *reckoned) draw() app.UI {

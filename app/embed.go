@@ -204,7 +204,7 @@ func (r *Root) answerPart() app.UI {
 		el("dl", at{"class=figures"}, each(v.Figures[:3], (*reckoned).draw)), // peak, steady, oldest
 		el("p", at{"class=small"}, answerText.binds, " ", el("span", at{"id=binds"}, v.Binds.By)),
 		r.noticesPart(),
-		r.whys(),
+		r.whys(r.state.openWhys()),
 	)
 }
 

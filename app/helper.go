@@ -15,8 +15,9 @@ type helper struct {
 	opened  chan struct{} // closed when it is known whether there is a worker; nil: nobody asked yet
 	worker  app.Value     // nil: there is none
 	replies map[int]chan played
-	last    int // job
-	silent  int // looks since the worker last said something, of whichever job
+	last    int       // job
+	due     time.Time // until when the page waits for it to start
+	silent  int       // looks since the worker last said something, of whichever job
 }
 
 // played is what the worker says of a job: how far it is, or what came of it.
@@ -87,6 +88,7 @@ func (h *helper) reply(p *replay, q question, wanted func() bool) *reply {
 func (h *helper) open() bool {
 	if h.opened == nil {
 		h.opened, h.replies = make(chan struct{}), map[int]chan played{}
+		h.due = time.Now().Add(helperStarts)
 		got := app.FuncOf(func(_ app.Value, args []app.Value) any {
 			h.worker = args[0]
 			h.worker.Set("onmessage", app.FuncOf(h.hear))
@@ -102,7 +104,7 @@ func (h *helper) open() bool {
 	}
 	select {
 	case <-h.opened:
-	case <-time.After(helperStarts):
+	case <-time.After(time.Until(h.due)):
 	}
 	return h.worker != nil
 }
@@ -258,7 +260,6 @@ func (p *player) do(packed []byte, progress calc.Progress) []byte {
 		return checkInWorker(e.input, *e.topics, progress)
 	}
 	if p.kept == nil || !sameInput(p.kept.input, e.input) {
-		p.kept = nil
 		s, err := calc.NewScenario(e.input)
 		if err != nil {
 			return nil

@@ -35,10 +35,7 @@ const lateAfter = 150 * time.Millisecond
 // when a reply has come.
 func (s *state) inquire(q question) (i *inquiry, known bool) {
 	in := &s.inquiries
-	if i = in.all[q.subject]; i == nil {
-		i = &inquiry{}
-		in.all[q.subject] = i
-	}
+	i = in.of(q.subject)
 	i.want = q
 	switch {
 	case i.of == s.replay && i.to == q:
@@ -64,13 +61,26 @@ func (s *state) find(q question) *reply {
 	return nil
 }
 
-// upon does something with the reply to a question about the moment, unless the reader has gone elsewhere before it comes.
+// upon does something with the reply to a question, now or when it comes.
 func (s *state) upon(q question, do func(*reply)) {
 	if i, known := s.inquire(q); known {
 		do(i.last)
 	} else {
 		i.then = do
 	}
+}
+
+// of is the inquiry into a subject.
+func (in *inquiries) of(what subject) *inquiry {
+	if in.all[what] == nil {
+		in.all[what] = &inquiry{}
+	}
+	return in.all[what]
+}
+
+// waitsFor reports whether a question of one of these kinds waits.
+func (in *inquiries) waitsFor(kinds ...questionKind) bool {
+	return slices.ContainsFunc(in.waiting, func(i *inquiry) bool { return slices.Contains(kinds, i.want.kind) })
 }
 
 // end takes an inquiry out of those that wait.
@@ -171,7 +181,7 @@ func (s *state) replied(i *inquiry, p *replay, q question, got *reply) {
 	i.late = late
 	if got != nil {
 		i.last, i.to, i.of = got, q, p
-		if then != nil && (s.at == q.at || q.kind == ofNewest) {
+		if then != nil {
 			then(got)
 		}
 	}

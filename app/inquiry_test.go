@@ -55,13 +55,11 @@ func TestRepliesOfTheWorker(t *testing.T) {
 		for _, s := range []*state{page, whole} {
 			s.own(report.Window{From: 9 * calc.Day, To: 9*calc.Day + 3*calc.Hour})
 			s.place = s.place.with(recordKey, "2h ago").with(changeKey, "retention.ms=1d")
-			s.thought()
 		}
 		assert.NotEmpty(t, page.drawing().Detail.Swing, "the envelope comes first")
 		assert.True(t, page.film().Wait)
 		shown(page)
 		replyToAll(t, page, worker)
-		page.thought() // the film marks its segment
 		assert.Equal(t, shown(whole), shown(page))
 		assert.Empty(t, page.inquiries.waiting)
 	}
@@ -126,4 +124,28 @@ func TestMessagesArePlainData(t *testing.T) {
 	for _, message := range []any{errand{}, reply{}, checked{}, calc.Summary{}} {
 		walk(reflect.TypeOf(message))
 	}
+}
+
+func TestEveryLongReplyCanBeGivenUp(t *testing.T) {
+	for _, q := range []question{
+		{subject: subject{ofReceipt, report.OfPeak}}, {subject: subject{ofReceipt, report.OfOldest}},
+		{subject: subject{kind: ofThought}, at: 19 * calc.Day}, {subject: subject{kind: ofLanes}, window: report.Window{From: 18 * calc.Day, To: 19 * calc.Day}},
+	} {
+		s, _, _ := longState(t, longLink+"&remote.storage.enable=true")
+		calls := 0
+		assert.Nil(t, s.replay.reply(q, func() bool { calls++; return false }))
+		assert.Equal(t, 1, calls, "%v", q.subject)
+	}
+}
+
+// While the film plays nothing is thought, and nothing of the scenario before is shown.
+func TestThoughtOfAnotherScenarioGoes(t *testing.T) {
+	s, _, worker := longState(t, longLink)
+	s.thought()
+	replyToAll(t, s, worker)
+	require.NotNil(t, s.thought().stay.Stay)
+	other, _, _ := longState(t, longLink+"&retention.ms=3d")
+	s.moving = true
+	s.show(other.shown, other.answer)
+	assert.True(t, s.thought().stay.Wait)
 }

@@ -32,6 +32,7 @@ func (c *Cursor) onPlay(app.Context, app.Event) {
 func (r *Root) play(on bool) {
 	s, p := r.state, &r.film
 	s.playing, s.views.cursor = on, nil
+	s.inquiries.end(s.inquiries.of(subject{kind: ofEvent}))
 	if !on || !r.client {
 		return
 	}
@@ -88,7 +89,7 @@ func (r *Root) pass(now float64) {
 // passTo goes on to the next event, or ends where the window has none.
 func (r *Root) passTo(next *reply) {
 	s := r.state
-	if !s.playing || next.event == s.at || next.event > s.window.To {
+	if next.event <= s.at || next.event > s.window.To {
 		r.play(false)
 		return
 	}

@@ -75,8 +75,18 @@ func (p *replay) reply(q question, yield func() bool) *reply {
 		wanted = yield() && wanted
 		return wanted
 	}
+	// What has no yield of its own is left by a panic. It plays copies, so nothing stays half done.
+	defer func() {
+		if why := recover(); why != nil && why != (unwanted{}) {
+			panic(why)
+		}
+	}()
 	a, look, r := p.answer, p.look, &reply{}
-	a.Timeline = a.Timeline.Pausing(func() { on() })
+	a.Timeline = a.Timeline.Pausing(func() {
+		if !on() {
+			panic(unwanted{})
+		}
+	})
 	switch q.kind {
 	case ofGauge, ofMoment, ofNewest, ofThought:
 		if look.Cost(q.at) > nearEvents && !look.Approach(q.at, on) {
@@ -118,6 +128,9 @@ func (p *replay) reply(q question, yield func() bool) *reply {
 	return r
 }
 
+// unwanted is the panic that ends a reply.
+type unwanted struct{}
+
 // always is the yield of what is done at once.
 func always() bool { return true }
 
@@ -126,7 +139,7 @@ const (
 	nearEvents  = 5_000  // to a moment
 	nearWindow  = 1_500  // through a window, for each of chart, film and table
 	nearLanes   = 6_000  // through a window of lanes, which plays each twice: for the drawing and for the table
-	quickEvents = 10_000 // of a whole scenario, for what may look anywhere in it
+	quickEvents = 20_000 // of a whole scenario, for what may look anywhere in it
 )
 
 // nearSegments is up to how many segments a state of the log is soon copied.
@@ -151,8 +164,8 @@ func (p *replay) far(q question) bool {
 		return to > nearEvents || through > nearWindow
 	case ofLanes:
 		return report.LaneEvents(&p.answer, q.window) > nearLanes
-	case ofOutage:
-		return false // it is part of the sentence, and less than the scenario, which was played at once
+	case ofThought: // it comes with all else that a press changes
+		return p.look.Effort() > quickEvents/2
 	}
 	return !p.quick()
 }

@@ -181,18 +181,30 @@ func (r *Root) page(answer []piece, settings func() app.UI, rest ...piece) app.U
 	}
 	if r.here && !r.piecing && (drawn > r.pieces || r.folded > 0) { // one at a time, however often it is drawn meanwhile
 		r.piecing = true
-		r.ctx.After(0, func(app.Context) {
-			if r.piecing = false; drawn > r.pieces {
-				r.pieces++
-			} else {
-				layOutFolded()
-				r.folded = max(0, r.folded-1)
-			}
-		})
+		r.nextPiece(drawn)
 	}
 	// For those who drive the page. Not aria-busy, which would silence what is read aloud.
 	following := "data-following=" + onOff(r.state.hasty || len(r.state.inquiries.waiting) > 0 || drawn > r.pieces || r.folded > 0)
 	return el("main", at{"class=page two", "id=answer", "tabindex=-1", following}, all...)
+}
+
+// nextPiece draws one more of so many pieces, or after them a group of folded fields. Laying out is a task of its own.
+func (r *Root) nextPiece(of int) {
+	ctx, folded := r.ctx, of <= r.pieces
+	ctx.Async(func() {
+		if folded {
+			breathe()
+			layOutFolded()
+			breathe()
+		}
+		ctx.After(0, func(app.Context) {
+			if r.piecing = false; of > r.pieces {
+				r.pieces++
+			} else {
+				r.folded = max(0, r.folded-1)
+			}
+		})
+	})
 }
 
 // piece is a piece of a view, which makes what it shows when it is drawn.
@@ -211,7 +223,7 @@ func (r *Root) partition() app.UI {
 				el("h1", at{"class=vh"}, text.heading),
 				r.spoken(),
 				r.cameFrom(),
-				&Answer{Page: r, View: s.answerView(), Receipt: s.receipt(report.OfPeak)},
+				&Answer{Page: r, View: s.answerView(), Receipt: s.receipt(report.OfPeak), Whys: s.openWhys()},
 			}
 		},
 		func() []any {
@@ -350,8 +362,17 @@ func (r *Root) detail(turn int) {
 	}
 	r.after(r.ctx)
 	// From here on: a screen reader that is told of all that is drawn drops what comes with it.
+	r.announce(turn)
+}
+
+// announce reads the answer aloud, once its sentence is whole.
+func (r *Root) announce(turn int) {
 	r.ctx.After(announceAfter, func(app.Context) {
-		if r.turn == turn {
+		switch {
+		case r.turn != turn:
+		case r.state.work == nil && r.state.inquiries.waitsFor(ofOutage):
+			r.announce(turn)
+		default:
 			r.announced = r.state.spoken()
 		}
 	})

@@ -47,7 +47,6 @@ type state struct {
 	inquiries  inquiries
 	reel       *report.Film // that is drawn; nil: none
 	filmHeight float64      // of the last film
-	thinks     *thought     // that was shown last
 	asked      calc.Offset  // the segment that the reader asked about; −1: the oldest
 	dragged    string       // the id of the number that is being dragged
 	terms      []bindsTerm  // of what binds, as they were drawn last
@@ -226,7 +225,10 @@ func (s *state) runAtOnce(scenario calc.Scenario) (a calc.Answer, done bool) {
 	done = true
 	a = calc.RunWith(scenario, func(calc.Millis) bool {
 		told++
-		done = done && (told%16 != 0 || time.Since(begun) <= slice)
+		if told%16 == 0 {
+			giveWay()
+			done = !s.patient || time.Since(begun) <= 2*slice
+		}
 		return done
 	})
 	return a, done
@@ -332,11 +334,11 @@ func (s *state) own(w report.Window) {
 // step goes so many events on, or back. Presses add up while the event is looked for.
 func (s *state) step(events int) {
 	q := question{subject: subject{kind: ofEvent}, at: s.at, events: events}
-	if i := s.inquiries.all[q.subject]; i != nil && i.then != nil && i.want.at == s.at {
+	if i := s.inquiries.of(q.subject); i.then != nil && i.want.at == s.at {
 		q.events += i.want.events
 	}
 	s.upon(q, func(r *reply) {
-		if r.event != s.at {
+		if r.event != q.at && (s.at == q.at || s.playing) { // unless the reader has gone elsewhere
 			s.moveTo(r.event)
 		}
 	})

@@ -139,8 +139,9 @@ func (s *Stay) onRecord(ctx app.Context, _ app.Event) {
 // onHere picks the newest record of the moment.
 func (s *Stay) onHere(app.Context, app.Event) {
 	r := s.Page
+	before := r.state.place.of(recordKey)
 	r.state.upon(question{subject: subject{kind: ofNewest}, at: r.state.at}, func(got *reply) {
-		if got.newest >= 0 {
+		if got.newest >= 0 && r.state.place.of(recordKey) == before {
 			r.put(recordKey, digits(int64(got.newest)))
 		}
 	})
@@ -158,8 +159,10 @@ func (r *Root) ask(base calc.Offset) {
 
 // askedBase is the segment that is explained; −1: none.
 func (s *state) askedBase() calc.Offset {
-	if s.thinks != nil && s.thinks.stay.Stay != nil && (s.asked >= 0 || s.thinks.stay.Stay.Record >= 0) {
-		return s.thinks.stay.Stay.Base
+	if s.asked >= 0 || s.place.of(recordKey) != "" {
+		if v := s.thought().stay.Stay; v != nil && (s.asked >= 0 || v.Record >= 0) {
+			return v.Base
+		}
 	}
 	return s.asked
 }

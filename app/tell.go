@@ -1,6 +1,10 @@
 package app
 
-import "github.com/maxence-charriere/go-app/v10/pkg/app"
+import (
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
+
+	"github.com/partsize/partsize/calc/report"
+)
 
 // tell reads aloud what a button beside the drawings leads to, as a changed answer is, once the reader rests: the moment of a
 // cursor, what happens then and what is on disk; without one what the drawing of the part of the time shows. Who moves the
@@ -10,7 +14,12 @@ func (r *Root) tell(c *Cursor) {
 		return
 	}
 	r.later(&r.told, announceAfter, func() {
-		if in := &r.state.inquiries; len(in.waiting) > 0 && in.next().want.kind <= ofTable {
+		s := r.state
+		var rows []report.Row
+		if c != nil && !s.isTiered() {
+			rows = s.table().Rows // a frame without the table has not asked for it yet
+		}
+		if !s.playing && s.inquiries.waitsFor(ofGauge, ofEvent, ofChart, ofTable, ofLanes) {
 			r.tell(c)
 			return
 		}
@@ -21,11 +30,9 @@ func (r *Root) tell(c *Cursor) {
 			return
 		}
 		says := c.View.Clock + ": "
-		if !r.state.isTiered() {
-			for _, row := range r.state.table().Rows {
-				if row.At == r.state.at && row.What != "" {
-					says += row.What + ". "
-				}
+		for _, row := range rows {
+			if row.At == s.at && row.What != "" {
+				says += row.What + ". "
 			}
 		}
 		r.announced = says + c.View.Readout.String()

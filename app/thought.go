@@ -20,23 +20,22 @@ func (s *state) unthought() *thought {
 	}
 }
 
-// thought is what is known about the moment. What was found for another moment stays until then: it says its own time.
+// thought is what is known about the moment. What was found for another moment or segment stays until then: it names them.
 func (s *state) thought() *thought {
 	d := &s.views.details
 	if d.thought != nil {
 		return d.thought
 	}
-	if s.moving && s.thinks != nil && !s.replay.quick() {
-		return s.thinks // it is drawn again when the moment rests
-	}
 	q := question{subject: subject{kind: ofThought}, at: s.at, asked: s.asked, record: s.place.of(recordKey), change: s.place.of(changeKey)}
-	i, _ := s.inquire(q)
-	if q.at = i.to.at; i.last != nil && (!i.late || i.of == s.replay && i.to == q) {
+	i, waits := s.inquiries.of(q.subject), s.moving && s.replay.far(q) // it is drawn again when the moment rests
+	if !waits {
+		s.inquire(q)
+	}
+	if i.last != nil && (!waits && !i.late || i.of == s.replay && i.to.record == q.record && i.to.change == q.change) {
 		d.thought = i.last.thought
 	} else {
 		d.thought = s.unthought()
 	}
-	s.thinks = d.thought
 	return d.thought
 }
 

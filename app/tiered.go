@@ -233,8 +233,8 @@ func (l *Lanes) onPeak(app.Context, app.Event) {
 
 func (l *Lanes) onOutage(app.Context, app.Event) {
 	s := l.Page.state
-	if e := s.outageEffect(); e != nil {
-		s.own(report.WindowForOutage(&s.answer, e))
+	if key, ok := s.wantedEffect(); ok {
+		s.upon(key.question(), func(r *reply) { s.own(report.WindowForOutage(&s.answer, r.outage)) })
 	}
 }
 

@@ -44,6 +44,10 @@ type effectKey struct {
 	o calc.Outage
 }
 
+func (k effectKey) question() question {
+	return question{subject: subject{kind: ofOutage}, outage: k.o}
+}
+
 // lanesKey is what the lanes' drawing depends on.
 type lanesKey struct {
 	t       *calc.Timeline
@@ -105,8 +109,8 @@ func (s *state) outageEffect() *calc.OutageEffect {
 	if !ok {
 		return nil
 	}
-	if i, known := s.inquire(question{subject: subject{kind: ofOutage}, outage: key.o}); known {
-		return i.last.outage
+	if r := s.find(key.question()); r != nil {
+		return r.outage
 	}
 	return nil
 }

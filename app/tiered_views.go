@@ -70,7 +70,8 @@ type bandView struct {
 // lanes is the drawing.
 func (s *state) lanes() *lanesView {
 	play := s.lanePlay()
-	key := lanesKey{s.answer.Timeline, s.window, s.tiered.finding, play, s.behind()}
+	earlier := !play.Is(&s.answer, s.window) && s.inquiries.of(subject{kind: ofLanes}).late
+	key := lanesKey{s.answer.Timeline, s.window, s.tiered.finding, play, s.behind() || earlier}
 	if s.tiered.of != s.checkKey() || key.finding != nil && len(key.finding.Windows) == 0 {
 		key.finding = nil // its windows are of another scenario, or it has none
 	}

@@ -30,7 +30,10 @@ type filmView struct {
 }
 
 // tableView is the chart as a table. It follows the chart a moment later.
-type tableView struct{ Rows []report.Row }
+type tableView struct {
+	Rows []report.Row
+	Wait bool // it is being worked out
+}
 
 // chartView is what changes with the scenario and the window, not with the moment.
 type chartView struct {
@@ -265,6 +268,9 @@ func (t *ChartTable) onClick(ctx app.Context, e app.Event) { t.Page.act(ctx, e) 
 
 // chartTable is the table itself. With a form beside it the settings lead there.
 func chartTable(v *tableView, form bool) app.UI {
+	if v.Wait {
+		return el("p", at{"class=small"}, timeText.working)
+	}
 	columns := []string{text.colTime, text.colLog, text.colIndexes, text.colWaiting, text.colTotal, text.colWhat}
 	var heads []app.UI
 	for i, name := range columns {

@@ -400,9 +400,9 @@ func (s *state) film() *filmView {
 func (s *state) table() *tableView {
 	d := &s.views.details
 	if d.table == nil {
-		d.table = &tableView{}
+		d.table = &tableView{Wait: true}
 		if r := s.find(s.ofWindow(ofTable)); r != nil {
-			d.table.Rows = r.table
+			d.table = &tableView{Rows: r.table}
 		}
 	}
 	return d.table

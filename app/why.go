@@ -21,6 +21,7 @@ type receiptView struct {
 	Exactly string
 	Values  []string // of the keys of the lines
 	Fields  bool     // there are fields to go to
+	Late    bool     // it is of the answer before
 }
 
 // receipt is how a figure comes about.
@@ -30,9 +31,9 @@ func (s *state) receipt(of string) *receiptView {
 		return v
 	}
 	v := &receiptView{Receipt: report.Receipt{Title: timeText.working}, Fields: !s.noForm}
-	// Only the peak's is on the page already, and may stay for a moment.
-	if i, known := s.inquire(question{subject: subject{ofReceipt, of}}); known || of == report.OfPeak && i.last != nil && !i.late {
-		v.Receipt = *i.last.receipt
+	// Only the peak's is on the page already, and may stay for a moment; then it keeps its room, unseen.
+	if i, known := s.inquire(question{subject: subject{ofReceipt, of}}); known || of == report.OfPeak && i.last != nil {
+		v.Receipt, v.Late = *i.last.receipt, i.late
 		if exact := v.Receipt.Exactly(); exact != "" {
 			v.Exactly = fmt.Sprintf(text.exactly, exact)
 		}
@@ -47,12 +48,17 @@ func (s *state) receipt(of string) *receiptView {
 	return v
 }
 
-// why is the receipt of a figure while it is open. In the page as cmd/site renders it all are there.
-func (s *state) why(of string) *receiptView {
-	if s.shut && !s.opened[of] {
-		return nil
+// openWhys are the receipts of [whys]; nil for one that is shut.
+type openWhys [len(whys)]*receiptView
+
+// openWhys are those that are open. In the page as cmd/site renders it all are.
+func (s *state) openWhys() (open openWhys) {
+	for i, of := range whys {
+		if !s.shut || s.opened[of] {
+			open[i] = s.receipt(of)
+		}
 	}
-	return s.receipt(of)
+	return open
 }
 
 // Why is a figure's receipt, beside the figure while it is open.
@@ -101,8 +107,12 @@ type Receipt struct {
 // Render draws it.
 func (r *Receipt) Render() app.UI {
 	v := r.View
-	return el("details", at{"class=receipt", "id=receipt"},
-		append([]any{el("summary", nil, v.title())}, v.draw()...)...,
+	class, title := "class=receipt", any(v.title())
+	if v.Late {
+		class, title = class+" late", timeText.working
+	}
+	return el("details", at{class, "id=receipt"},
+		append([]any{el("summary", nil, title)}, v.draw()...)...,
 	)
 }
 

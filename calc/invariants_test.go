@@ -106,10 +106,11 @@ func usualLog(t *rapid.T) LogConfig {
 // sameTimeline plays a plan both ways.
 func sameTimeline(t *rapid.T, p Plan) {
 	regular := Regular{rapid.SampledFrom([]Millis{0, 100}).Draw(t, "regular from"), 1, rapid.Bool().Draw(t, "regular")}
-	glided := RunPlan(p, regular, nil)
+	glider := runner{t: &Timeline{plan: p}, sim: NewSimulation(p), regular: regular}
+	glider.run()
 	walker := runner{t: &Timeline{plan: p}, sim: NewSimulation(p), regular: regular, walk: true}
 	walker.run()
-	walked := walker.t
+	walked, glided := walker.t, glider.t
 	assert.Equal(t, walked.Peak(), glided.Peak())
 	assert.Equal(t, walked.Counts(), glided.Counts())
 	assert.Equal(t, walked.Ages(), glided.Ages())
@@ -119,12 +120,12 @@ func sameTimeline(t *rapid.T, p Plan) {
 			assert.Equal(t, walked.envelope[i], glided.envelope[i])
 		}
 	}
-	a, b := walked.end.state(), glided.end.state()
+	a, b := walker.sim.state(), glider.sim.state()
 	if walked.Err() == nil && !a.equal(&b) {
 		t.Fatalf("at the end:\nstep by step %+v\ngliding %+v", a, b)
 	}
 	if walked.Err() == nil {
-		sameLog(t, walked.end.log, glided.end.log)
+		sameLog(t, walker.sim.log, glider.sim.log)
 	}
 	if t.Failed() {
 		t.Log("\n" + describe(p))

@@ -23,13 +23,8 @@ func (t *Timeline) Checkpoint(at Millis) (from Millis) {
 	return from
 }
 
-// End is the state at the plan's end. It must not be stepped.
-func (t *Timeline) End() *Simulation {
-	if t.end == nil {
-		t.end = t.At(t.plan.Until)
-	}
-	return t.end
-}
+// LogEnd is the log end offset at the plan's end.
+func (t *Timeline) LogEnd() Offset { return t.logEnd }
 
 // AppendedAt is when the record with an offset was appended, and the log just after everything of that millisecond. It is
 // looked for from a simulation on, which stays as it is, up to a time. ok is false when it is not appended by then, when it

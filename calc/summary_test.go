@@ -19,7 +19,6 @@ func TestSummaryKeepsTheAnswer(t *testing.T) {
 		got := want.Summary().Answer(s)
 		at := Millis(rapid.Int64Range(0, int64(s.horizon)).Draw(t, "at"))
 		assert.Equal(t, want.Timeline.At(at).Usage(), got.Timeline.At(at).Usage())
-		assert.Equal(t, want.Timeline.End().Usage(), got.Timeline.End().Usage())
 		assert.Equal(t, want.Summary(), got.Summary())
 		assert.Equal(t, want.Short, got.Short)
 	})

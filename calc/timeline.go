@@ -22,9 +22,8 @@ const (
 type Timeline struct {
 	plan        Plan
 	checkpoints []*Simulation
-	spacing     Millis      // between checkpoints; Never: there is only the first
-	end         *Simulation // nil in one that is made of a [Summary]
-	pause       func()      // see [Timeline.Pausing]
+	spacing     Millis // between checkpoints; Never: there is only the first
+	pause       func() // see [Timeline.Pausing]
 	err         error
 	books
 }
@@ -38,6 +37,7 @@ type books struct {
 	counts   Counts
 	envelope []Bucket
 	width    Millis // of a bucket
+	logEnd   Offset // at the plan's end
 }
 
 // Moment is a number of bytes and when it was seen first, looking after each step. Appends between two steps only add, so that
@@ -517,7 +517,7 @@ func (s *Simulation) kept() int {
 func (r *runner) finish() {
 	t := r.t
 	t.err = r.sim.Err()
-	t.end = r.sim
+	t.logEnd = r.sim.log.logEnd
 	until := t.plan.Until
 	if t.counts.FirstDeletion == Never {
 		t.ages.read(0, 0)

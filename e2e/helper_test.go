@@ -118,10 +118,10 @@ func TestLongScenarioWithoutAWorker(t *testing.T) {
 		p.goTo(s.url + scenario)
 		p.ready()
 		says := p.drawn()
-		p.waitFor(fmt.Sprintf(`(window.workers ?? 0) === %d`, workers))
+		assert.Equal(t, workers, eval[int](p, `window.workers ?? 0`))
 		return says
 	}
-	with := says(countWorkers, 2) // the second for the disk with twice the traffic
+	with := says(countWorkers, 1)
 	assert.Equal(t, with, says(`window.Worker = undefined`, 0), "without workers")
 	assert.Equal(t, with, says(countWorkers+`{
 		const post = Worker.prototype.postMessage;
@@ -129,7 +129,7 @@ func TestLongScenarioWithoutAWorker(t *testing.T) {
 			if ("module" in m) return post.call(this, {wasmExec: "no/such/file.js"});
 			post.call(this, m);
 		};
-	}`, 2), "with a worker that does not start")
+	}`, 1), "with a worker that does not start")
 	assert.Equal(t, with, says(countWorkers+`{
 		const post = Worker.prototype.postMessage;
 		window.Worker.prototype.postMessage = function (m) {
@@ -137,7 +137,7 @@ func TestLongScenarioWithoutAWorker(t *testing.T) {
 			this.terminate();
 			setTimeout(() => this.onerror());
 		};
-	}`, 2), "with a worker that ends at its first question")
+	}`, 1), "with a worker that ends at its first question")
 }
 
 // In a frame of another page, in a sandbox too, a long scenario has a worker as well.

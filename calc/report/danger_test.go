@@ -54,14 +54,14 @@ func TestDanglingIsDrawn(t *testing.T) {
 		assert.Zero(t, stays)
 	}
 	w := Window{0, a.Timeline.Until()}
-	l := PlayLanes(&a, w).Lanes(d)
+	l := playedLanes(&a, w).Lanes(d)
 	assert.NotEmpty(t, l.Down.Dangling)
 	assert.Contains(t, l.Summary, "would dangle if all brokers restarted then")
 	assert.Greater(t, l.Dangling, f.Windows[0].Log)
 	assert.LessOrEqual(t, l.Dangling, l.Stored)
-	assert.Equal(t, PlayLanes(&a, w).Lanes(Danger{}).Stored, l.Stored, "the same is in the store")
-	assert.Empty(t, PlayLanes(&a, w).Lanes(Danger{}).Down.Dangling)
-	rows := PlayLanes(&a, w).Table(d)
+	assert.Equal(t, playedLanes(&a, w).Lanes(Danger{}).Stored, l.Stored, "the same is in the store")
+	assert.Empty(t, playedLanes(&a, w).Lanes(Danger{}).Down.Dangling)
+	rows := playedLanes(&a, w).Table(d)
 	assert.Equal(t, "0\u00a0B", rows[0].Dangling)
 	assert.NotEqual(t, "0\u00a0B", rows[len(rows)-1].Dangling)
 }
@@ -90,15 +90,15 @@ func TestDanglingStays(t *testing.T) {
 	assert.Equal(t, sum, stays, "ten days later all of it should be gone")
 
 	w := Window{0, a.Timeline.Until()}
-	l := PlayLanes(&a, w).Lanes(d)
-	healthy := PlayLanes(&a, w).Lanes(Danger{})
+	l := playedLanes(&a, w).Lanes(d)
+	healthy := playedLanes(&a, w).Lanes(Danger{})
 	assert.InDelta(t, int64(healthy.Stored+sum), int64(l.Stored), float64(32*calc.MiB), "what is written meanwhile comes on top")
 	assert.Contains(t, l.Summary, "dangles since all brokers restarted")
-	rows := PlayLanes(&a, w).Table(d)
+	rows := playedLanes(&a, w).Table(d)
 	assert.Equal(t, SizeText(sum), rows[len(rows)-1].Dangling)
 	assert.Equal(t, SizeText(a.Timeline.At(w.To).Usage().Remote+sum), rows[len(rows)-1].Remote)
 	// Later, when all of it would have been deleted, it still has its rows.
-	late := PlayLanes(&a, Window{16 * calc.Day, 20 * calc.Day}).Lanes(d).Lives
+	late := playedLanes(&a, Window{16 * calc.Day, 20 * calc.Day}).Lanes(d).Lives
 	require.NotNil(t, late)
 	assert.True(t, late.Dangling)
 	assert.Equal(t, f.Windows[0].Base <= late.Rows[0].Base, true)

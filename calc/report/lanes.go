@@ -85,12 +85,6 @@ type PlayedLanes struct {
 // Of is what was played with the answer that it was played of.
 func (p PlayedLanes) Of(a *calc.Answer) *LanePlay { return &LanePlay{*a, p} }
 
-// PlayLanes plays a window.
-func PlayLanes(a *calc.Answer, w Window) *LanePlay {
-	p, _ := PlayLanesWith(a, w, nil)
-	return p
-}
-
 // PlayLanesWith plays a window and calls yield, which may be nil, now and then; ok is false when that returned false.
 func PlayLanesWith(a *calc.Answer, w Window, yield func() bool) (p *LanePlay, ok bool) {
 	p = SketchLanes(a, w)

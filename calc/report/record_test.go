@@ -19,7 +19,7 @@ func TestRecordAgreesWithTheTimeline(t *testing.T) {
 		for range rapid.IntRange(0, 3).Draw(t, "looks") {
 			look.At(calc.Millis(rapid.Int64Range(0, int64(a.Timeline.Until())).Draw(t, "look")))
 		}
-		_, _, end, _ := a.Timeline.End().Offsets()
+		end := a.Timeline.LogEnd()
 		o := calc.Offset(rapid.Int64Range(-1, int64(end)).Draw(t, "offset"))
 		r, ok := RecordOf(&a, look, o, nil)
 		if o < 0 || o >= end {
@@ -106,7 +106,7 @@ func TestRecordBoundsHoldForEveryPhase(t *testing.T) {
 		if !ok {
 			return
 		}
-		_, _, end, _ := a.Timeline.End().Offsets()
+		end := a.Timeline.LogEnd()
 		if end == 0 {
 			return
 		}

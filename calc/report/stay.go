@@ -381,7 +381,7 @@ func (s *Stay) foresee(at calc.Millis) {
 // Asked is the record that a text asks about at an instant: an offset; a time of the scenario, whose newest record is meant;
 // or an age, as in 2h ago. problem is what is wrong with the text, "" when nothing is.
 func Asked(a *calc.Answer, look *Look, at calc.Millis, text string) (o calc.Offset, problem string) {
-	_, _, end, _ := a.Timeline.End().Offsets()
+	end := a.Timeline.LogEnd()
 	text = strings.TrimSpace(text)
 	digits := strings.NewReplacer(space, "", "\u202f", "", " ", "", ",", "").Replace(text)
 	if n, err := strconv.ParseInt(digits, 10, 64); err == nil && n >= 0 {

@@ -57,13 +57,15 @@ func sectionOf(t *testing.T, program []byte, id byte) []byte {
 	return nil
 }
 
-// Nothing but lines goes: the rest of the memory is the same, and what is there of functions is found where it was. A
+// Nothing but lines and unread buckets goes: the rest of the memory is the same, and what is there of functions is found where it was. A
 // program without lines stays as it is.
 func TestOnlyLinesAreDropped(t *testing.T) {
 	plain, packed := deepProgram(t)
 	before, after := begins(t, plain), begins(t, packed)
 	require.True(t, dropLines(before), "Go lays its tables out in another way: see lines.go")
-	assert.True(t, bytes.Equal(before, after))
+	pieces := withoutBuckets(segment{0, before})
+	require.Greater(t, len(pieces), leastBuckets, "Go lays its tables out in another way: see buckets.go")
+	assert.True(t, bytes.Equal(memory(pieces, len(before)), after))
 	again := bytes.Clone(after)
 	require.True(t, dropLines(again))
 	assert.True(t, bytes.Equal(after, again))
