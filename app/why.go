@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -39,7 +40,7 @@ func (s *state) receipt(of string) *receiptView {
 		}
 	}
 	for _, l := range v.Receipt.Lines {
-		v.Values = append(v.Values, s.shown.Get(l.Key))
+		v.Values = append(v.Values, cmp.Or(l.Set, s.shown.Get(l.Key)))
 	}
 	if d.receipts == nil {
 		d.receipts = map[string]*receiptView{}

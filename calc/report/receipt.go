@@ -15,6 +15,7 @@ type Receipt struct {
 	Total ReceiptLine
 	Notes []Words // what the lines do not say; without lines, why there is no sum
 	of    quantity
+	at    calc.Millis // whose settings it names
 }
 
 // ReceiptLine is a step: a part of the sum, or a factor of what stands above it.
@@ -22,6 +23,7 @@ type ReceiptLine struct {
 	What   string
 	Note   string // why it is there; the key follows it
 	Key    string // Kafka's key that decides over it, or ""
+	Set    string // the key's value where a step has changed it by then, or ""
 	Rule   Rule
 	Value  int64  // bytes, milliseconds, or a number
 	Times  bool   // the value multiplies what stands above it
@@ -74,7 +76,42 @@ func ReceiptOf(a *calc.Answer, of string) (r Receipt) {
 		r = boundReceipt(a)
 	}
 	r.amounts()
+	first, then := a.Scenario.Log(), configAt(a, r.at)
+	for i := range r.Lines {
+		if l := &r.Lines[i]; valueOf(&then, l.Key) != valueOf(&first, l.Key) {
+			l.Set = valueOf(&then, l.Key)
+		}
+	}
 	return r
+}
+
+// configAt is the log's configuration after the steps before a time.
+func configAt(a *calc.Answer, at calc.Millis) calc.LogConfig {
+	c := a.Scenario.Log()
+	for _, step := range a.Scenario.Steps() {
+		if do, ok := step.Do.(calc.Configure); ok && step.At < at {
+			c = do.Log
+		}
+	}
+	return c
+}
+
+// valueOf is the value of a key by which segments are deleted, as one types it; "" for any other. Those of rolls and indexes are
+// not among them: what lies on disk was written with several of their values.
+func valueOf(c *calc.LogConfig, key string) string {
+	switch key {
+	case "retention.ms":
+		return c.RetentionMs.Text()
+	case "retention.bytes":
+		return c.RetentionBytes.Text()
+	case "local.retention.ms":
+		return c.LocalRetentionMs.Text()
+	case "local.retention.bytes":
+		return c.LocalRetentionBytes.Text()
+	case "file.delete.delay.ms":
+		return c.FileDeleteDelayMs.Text()
+	}
+	return ""
 }
 
 func (r *Receipt) add(what, note, key string, rule Rule, value int64) {
@@ -190,8 +227,9 @@ func bandReceipt(a *calc.Answer, most bool) (r Receipt) {
 // diskReceipt adds up what is on disk at an instant, as du counts it.
 func diskReceipt(a *calc.Answer, at calc.Millis, u calc.Usage) (r Receipt) {
 	s := sampleOf(at, u)
-	c := a.Scenario.Log()
 	last, ok := lastCheck(a, at)
+	c := configAt(a, last.at)
+	r.at = last.at
 	since := u.Log - last.log
 	left, came, until, key, rule := "Left by the last check", "Came since that check", "; the next comes after", checkKey, ruleCheck
 	if b := a.Bound; b.OK && at-last.at > a.Scenario.Broker().RetentionCheckInterval {

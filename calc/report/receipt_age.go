@@ -24,6 +24,7 @@ func ageReceipt(a *calc.Answer, most bool) (r Receipt) {
 		r.note("Nothing can be read at any time.")
 		return r
 	}
+	r.at = at
 	r.Total = ReceiptLine{What: "At " + Clock(at, 1), Value: int64(age)}
 	if age == 0 {
 		r.note("At that time there is no record to read: %s.", emptyWhy(t, at))

@@ -159,3 +159,14 @@ func TestSegmentThatIsKept(t *testing.T) {
 	assert.Equal(t, "segment.ms", r.Lines[1].Key)
 	assert.Equal(t, "time, by retention.ms, but most is one segment, by segment.ms", BindsOf(&a).By.String())
 }
+
+// A receipt names the retention that held at its check.
+func TestReceiptAfterAStep(t *testing.T) {
+	raised, _ := run(t, "retention.bytes=10GiB", "steps=1d retention.bytes=20GiB", "horizon=3d")
+	kept := ReceiptOf(raised, OfPeak).Lines[0]
+	assert.Equal(t, []any{"retention.bytes", "20GiB", int64(20 << 30)}, []any{kept.Key, kept.Set, kept.Value})
+
+	lowered, _ := run(t, "retention.bytes=10GiB", "steps=1d retention.bytes=5GiB", "horizon=3d")
+	kept = ReceiptOf(lowered, OfPeak).Lines[0]
+	assert.Equal(t, []any{"", int64(10 << 30)}, []any{kept.Set, kept.Value}, "the peak is before the step")
+}
