@@ -82,14 +82,14 @@ func TestLateReplyIsSaid(t *testing.T) {
 func TestPressesAddUp(t *testing.T) {
 	page, whole, worker := longState(t, longLink)
 	for _, events := range []int{-1, -1, -1, 1} {
-		page.step(events)
-		whole.step(events)
+		page.step(events, page.moveTo)
+		whole.step(events, whole.moveTo)
 	}
 	assert.NotEqual(t, whole.at, page.at)
 	replyToAll(t, page, worker)
 	assert.Equal(t, whole.at, page.at)
 
-	page.step(1)
+	page.step(1, page.moveTo)
 	page.moveTo(calc.Day)
 	replyToAll(t, page, worker)
 	assert.Equal(t, calc.Day, page.at, "the reader has gone elsewhere")

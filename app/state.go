@@ -332,14 +332,14 @@ func (s *state) own(w report.Window) {
 }
 
 // step goes so many events on, or back. Presses add up while the event is looked for.
-func (s *state) step(events int) {
+func (s *state) step(events int, moveTo func(calc.Millis)) {
 	q := question{subject: subject{kind: ofEvent}, at: s.at, events: events}
 	if i := s.inquiries.of(q.subject); i.then != nil && i.want.at == s.at {
 		q.events += i.want.events
 	}
 	s.upon(q, func(r *reply) {
 		if r.event != q.at && (s.at == q.at || s.playing) { // unless the reader has gone elsewhere
-			s.moveTo(r.event)
+			moveTo(r.event)
 		}
 	})
 }

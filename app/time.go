@@ -223,9 +223,9 @@ func (c *Cursor) gestures() any {
 	return el("p", at{"class=cap", "id=gestures"}, timeText.gestures)
 }
 
-func (c *Cursor) onBack(app.Context, app.Event) { c.Page.state.step(-1); c.Page.tell(c) }
-func (c *Cursor) onNext(app.Context, app.Event) { c.Page.state.step(1); c.Page.tell(c) }
-func (c *Cursor) onPeak(app.Context, app.Event) { c.Page.state.toPeak(); c.Page.tell(c) }
+func (c *Cursor) onBack(app.Context, app.Event) { c.Page.step(-1); c.Page.tell(c) }
+func (c *Cursor) onNext(app.Context, app.Event) { c.Page.step(1); c.Page.tell(c) }
+func (c *Cursor) onPeak(app.Context, app.Event) { c.Page.toPeak(); c.Page.tell(c) }
 
 // Legend says what the drawings' parts mean.
 type Legend struct {

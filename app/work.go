@@ -86,6 +86,9 @@ func (s *state) toggleAll() {
 	s.look()
 }
 
+func (r *Root) step(events int) { r.state.step(events, r.scrub) }
+func (r *Root) toPeak()         { r.moves(); r.state.toPeak() }
+
 func (r *Root) zoom(times float64) { r.catchUp(); r.state.zoom(times); r.tell(nil) }
 func (r *Root) shift(parts float64) {
 	r.catchUp()

@@ -166,3 +166,17 @@ func TestLongScenarioTypedInOneFrame(t *testing.T) {
 	p.waitFor(simulating)
 	p.drawn()
 }
+
+// A change of retention is of a moment, so the address follows that to the event which the worker finds.
+func TestAddressFollowsToTheNextEvent(t *testing.T) {
+	p := open(t, serve(t, "/x/").url+"#v=1&produce=10MiB/s&horizon=365d&change=retention.ms%3D1h")
+	p.ready()
+	p.drawn()
+	p.click(`[aria-label="Next event"]`)
+	p.waitFor(`location.hash.includes("at=")`)
+	before := p.text(".readout")
+	p.reload()
+	p.ready()
+	p.drawn()
+	assert.Equal(t, before, p.text(".readout"))
+}
