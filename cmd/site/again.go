@@ -11,8 +11,8 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// againPage is what the service worker shows to a reader who comes again: the answer and its chart, without the fields and what is
-// folded away or far below. The program is at hand then, and draws those a moment later.
+// againPage is what the service worker shows to a reader who comes again: the page without what is folded away or far below, three
+// quarters of its elements. The program is at hand then, and draws those a moment later.
 const againPage = "again.html"
 
 // writeAgain makes it of index.html.
@@ -29,7 +29,7 @@ func writeAgain(dir string) error {
 		switch {
 		case n.DataAtom == atom.Head:
 			n.AppendChild(element(atom.Meta, "name", "robots", "content", "noindex"))
-		case comesLater(n):
+		case outOfSight(n):
 			n.Parent.RemoveChild(n)
 		}
 	}
@@ -40,8 +40,8 @@ func writeAgain(dir string) error {
 	return os.WriteFile(filepath.Join(dir, againPage), b.Bytes(), 0o644)
 }
 
-func comesLater(n *html.Node) bool {
+func outOfSight(n *html.Node) bool {
 	within := strings.Fields(attr(n.Parent, "class"))
-	return attr(n, "class") == "main b" || n.DataAtom == atom.Footer || n.DataAtom == atom.Fieldset || n.DataAtom == atom.Dialog ||
+	return attr(n, "class") == "main b" || n.DataAtom == atom.Footer ||
 		slices.Contains(within, "why") || slices.Contains(within, "twin") && n.DataAtom != atom.Summary
 }
