@@ -5,8 +5,8 @@ import (
 	"github.com/partsize/partsize/calc/report"
 )
 
-// question is something about an answer for which its log is played again. The page plays it for nothing else, so that each of
-// these can be left to a worker; questions and replies are plain data.
+// question is something about an answer for which its log is played again. Each can be left to a worker: questions and
+// replies are plain data.
 type question struct {
 	subject
 	at     calc.Millis

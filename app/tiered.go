@@ -25,7 +25,6 @@ func (r *Root) tieredPart(part string) app.UI {
 func (r *Root) bothPlaces() app.UI {
 	s := r.state
 	if _, played := s.answer.Scenario.Remote(); played {
-		s.lanes()
 		return &Lanes{Page: r, View: s.lanes(), Cursor: s.laneCursor(), Outage: s.outageView(), Bands: s.bands()}
 	}
 	return &NotTiered{Page: r, View: s.notTiered()}

@@ -180,3 +180,22 @@ func TestAddressFollowsToTheNextEvent(t *testing.T) {
 	p.drawn()
 	assert.Equal(t, before, p.text(".readout"))
 }
+
+// A receipt that is given up ends by a panic, which the program lives through as the site has it. Without a worker it would be the
+// page that ends.
+func TestReceiptIsGivenUp(t *testing.T) {
+	p := open(t, "").before(`window.Worker = undefined`)
+	p.goTo(serve(t, "/x/").url + "#v=1&remote.storage.enable=true&produce=50MiB/s&retention.ms=30d&local.retention.ms=6h")
+	p.ready()
+	p.drawn()
+	waited := eval[string](p, `(async () => {
+		const receipt = document.querySelector("#why-high");
+		receipt.showPopover();
+		await new Promise((done) => setTimeout(done, 50));
+		location.hash = "#v=1&retention.ms=1d";
+		return receipt.textContent;
+	})()`)
+	assert.NotContains(t, waited, "steady band", "it was not done yet")
+	p.waitFor(`document.querySelector("#why-high").textContent.includes("GiB")`)
+	assert.False(t, eval[bool](p, `!!document.querySelector("#crash")`))
+}
