@@ -91,10 +91,14 @@ func TestAllTextIsFromTheCatalogue(t *testing.T) {
 				}
 				return all
 			}
-			for end := time.Now().Add(patience); !slices.Equal(words(want), words(got)) && time.Now().Before(end); {
+			// Two pages that are both still at work say the same, too.
+			want.waitFor(`!/Asking all services|Checking: |Working it out/.test(document.body.textContent)`)
+			original, translated := words(want), words(got)
+			for end := time.Now().Add(patience); !slices.Equal(original, translated) && time.Now().Before(end); {
 				time.Sleep(200 * time.Millisecond) // what is worked out beside the page
+				original, translated = words(want), words(got)
 			}
-			assert.Equal(t, words(want), words(got))
+			assert.Equal(t, original, translated)
 
 			left := map[string]string{}
 			for _, s := range eval[[]saying](got, said) {
