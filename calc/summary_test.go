@@ -1,6 +1,7 @@
 package calc
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -19,9 +20,19 @@ func TestSummaryKeepsTheAnswer(t *testing.T) {
 		got := want.Summary().Answer(s)
 		at := Millis(rapid.Int64Range(0, int64(s.horizon)).Draw(t, "at"))
 		assert.Equal(t, want.Timeline.At(at).Usage(), got.Timeline.At(at).Usage())
-		assert.Equal(t, want.Summary(), got.Summary())
+		assert.Equal(t, want.Timeline.books, got.Timeline.books)
 		assert.Equal(t, want.Short, got.Short)
 	})
+}
+
+func TestSummaryKeepsDiskAndFailure(t *testing.T) {
+	s := scenarioOf(t, "disk", "100GiB")
+	want := Run(s)
+	want.Timeline.err = errors.New("the log failed")
+	got := want.Summary().Answer(s)
+	assert.NotNil(t, got.Disk)
+	assert.Equal(t, want.Disk, got.Disk)
+	assert.EqualError(t, got.Timeline.Err(), "the log failed")
 }
 
 func TestPausing(t *testing.T) {

@@ -15,7 +15,7 @@ const blocks = 50.0
 
 // atRest is true unless the page says that it is working on something; announced is how long after that it has been read aloud.
 const (
-	atRest    = `!/Simulating|Working it out|Checking/.test(document.querySelector("main").textContent)`
+	atRest    = `!/Simulating|Working it out|Checking: |Asking all services/.test(document.body.textContent)`
 	announced = 600 * time.Millisecond
 )
 

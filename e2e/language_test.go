@@ -92,7 +92,7 @@ func TestAllTextIsFromTheCatalogue(t *testing.T) {
 				return all
 			}
 			// Two pages that are both still at work say the same, too.
-			want.waitFor(`!/Asking all services|Checking: |Working it out/.test(document.body.textContent)`)
+			want.waitFor(atRest)
 			original, translated := words(want), words(got)
 			for end := time.Now().Add(patience); !slices.Equal(original, translated) && time.Now().Before(end); {
 				time.Sleep(200 * time.Millisecond) // what is worked out beside the page
