@@ -183,7 +183,7 @@ func (r *Root) binds(v *bindsView) app.UI {
 		el("dt", nil, answerText.binds, " ", el("span", at{"id=binds"}, v.By)),
 		el("dd", nil, el("ul", nil, each(v.Terms, func(t *bindsTerm) app.UI {
 			nums := each(t.Nums, func(n **numView) app.UI {
-				return el("span", at{"class=set"}, el("code", nil, (*n).Key), " ", &Num{Page: r, View: *n})
+				return el("span", at{"class=set"}, keyCode((*n).Key), " ", &Num{Page: r, View: *n})
 			})
 			return el("li", nil, el("b", nil, t.Amount), el("span", nil, t.What), el("span", nil, nums))
 		}))),
