@@ -28,6 +28,7 @@ func deepProgram(t *testing.T) (plain, packed []byte) {
 	for i, n := range emptied {
 		assert.NotZero(t, n, "Go has no %s any more: see unused.go", neverRun[i])
 	}
+	assert.True(t, bytes.Contains(small, nothing), "Go has no %s any more: see unused.go", linkerCheck)
 	assert.Less(t, len(small), len(plain))
 	packed, err = packData(small)
 	require.NoError(t, err)

@@ -21,6 +21,10 @@ var neverRun = [...]string{
 // tracing is the exception: it is asked whether anything is traced.
 const tracing = "runtime.traceLocker.ok"
 
+// linkerCheck looks at every start whether the linker has sorted the table of functions. The same bytes give the same result each
+// time, and Chromium takes the loop for one that matters: it optimises it for 15 ms, while the page starts.
+const linkerCheck = "runtime.moduledataverify1"
+
 const (
 	customSection = 0
 	importSection = 2
@@ -32,8 +36,14 @@ const (
 // trap is a function's body that ends the program: no variables, unreachable, end.
 var trap = []byte{0x00, 0x00, 0x0b}
 
-// packCode empties the functions that never run, drops the names by which it finds them, and shortens the others; see
-// [shorten]. How many functions it emptied for each beginning of a name is told, too.
+// nothing is a function's body that returns at once: it takes its return address off the stack, and says that it did not unwind.
+var nothing = encode([]byte{0x00}, []instruction{
+	{op: opGlobalGet, n: globalSP}, {op: opI32Const, n: 8}, {op: opI32Add}, {op: opGlobalSet, n: globalSP},
+	{op: opI32Const, n: 0}, {op: opEnd},
+})
+
+// packCode empties the functions that never run and [linkerCheck], drops the names by which it finds them, and shortens the others;
+// see [shorten]. How many functions it emptied for each beginning of a name in [neverRun] is told, too.
 func packCode(module []byte) (small []byte, emptied []int, err error) {
 	type section struct {
 		id      byte
@@ -45,7 +55,7 @@ func packCode(module []byte) (small []byte, emptied []int, err error) {
 		return nil, nil, errWasm
 	}
 	emptied = make([]int, len(neverRun))
-	unused, imports := map[int]bool{}, 0
+	replaced, imports := map[int][]byte{}, 0
 	for len(rest) > 0 {
 		id := rest[0]
 		content, after, err := cutBytes(rest[1:])
@@ -65,9 +75,12 @@ func packCode(module []byte) (small []byte, emptied []int, err error) {
 			}
 			if string(name) == nameSection {
 				if err := functionsOf(names, func(i int, name string) {
+					if name == linkerCheck {
+						replaced[i] = nothing
+					}
 					for n, prefix := range neverRun {
 						if strings.HasPrefix(name, prefix) && name != tracing {
-							unused[i] = true
+							replaced[i] = trap
 							emptied[n]++
 							break
 						}
@@ -84,8 +97,8 @@ func packCode(module []byte) (small []byte, emptied []int, err error) {
 	for _, s := range all {
 		if s.id == codeSection {
 			if s.content, err = mapBodies(s.content, func(i int, body []byte) []byte {
-				if unused[i+imports] {
-					return trap
+				if other, ok := replaced[i+imports]; ok {
+					return other
 				}
 				return shorten(body)
 			}); err != nil {
