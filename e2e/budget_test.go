@@ -11,7 +11,10 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
+	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/heapprofiler"
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
@@ -72,7 +75,7 @@ func least(rounds int, wanted float64, measure func() float64) float64 {
 
 // watch notes, from a page's first moment on, when the program has drawn it, what moved, and what held it up.
 const watch = `
-	window.seen = {drawn: 0, shift: 0, longest: 0, memory: () => 0};
+	window.seen = {drawn: 0, shift: 0, longest: 0, long: [], memory: () => 0};
 	for (const name of ["instantiate", "instantiateStreaming"]) {
 		const make = WebAssembly[name];
 		WebAssembly[name] = async (...all) => {
@@ -93,23 +96,49 @@ const watch = `
 	}).observe({type: "layout-shift", buffered: true});
 	new PerformanceObserver((list) => {
 		for (const e of list.getEntries()) seen.longest = Math.max(seen.longest, e.duration);
+		seen.long.push(...list.getEntries());
 	}).observe({type: "longtask", buffered: true});`
 
-// visit is what one load of the page took, in milliseconds since the address was given.
-type visit struct{ Paint, Drawn, Shift float64 }
+// visit is what one load of the page took, in milliseconds since the address was given. Before and After are the longest tasks until the
+// page is drawn and from then on, by the clock; 0: none took 50 ms.
+type visit struct{ Paint, Drawn, Shift, Before, After float64 }
 
 func (v visit) String() string {
-	return fmt.Sprintf("paint %.0f ms, interactive %.0f ms, layout shift %.3f", v.Paint, v.Drawn, v.Shift)
+	return fmt.Sprintf("paint %.0f ms, interactive %.0f ms, layout shift %.3f, long tasks %.0f and %.0f ms", v.Paint, v.Drawn, v.Shift, v.Before, v.After)
 }
 
-func (p *tab) visit(load func()) visit {
+// visit loads an address, or for none the page again. It is left alone for as long as it may take: to be asked every moment whether
+// it is ready is work for the page and for both processors.
+func (p *tab) visit(url string, alone time.Duration) visit {
 	p.t.Helper()
-	load()
+	var err error
+	if url == "" {
+		eval[any](p, `seen = null`) // until it is another page's
+		_, err = chromedp.Call(p.ctx, page.Reload, page.ReloadParams{})
+	} else {
+		_, err = chromedp.Call(p.ctx, page.Navigate, page.NavigateParams{URL: url})
+	}
+	require.NoError(p.t, err)
+	time.Sleep(alone)
+	p.until(`window.seen?.drawn`)
 	p.ready()
 	p.waitFor(`performance.getEntriesByName("first-contentful-paint").length`)
 	return eval[visit](p, `({
 		Paint: performance.getEntriesByName("first-contentful-paint")[0].startTime,
-		Drawn: seen.drawn, Shift: seen.shift})`)
+		Drawn: seen.drawn, Shift: seen.shift,
+		Before: Math.max(0, ...seen.long.filter((e) => e.startTime < seen.drawn).map((e) => e.duration)),
+		After: Math.max(0, ...seen.long.filter((e) => e.startTime >= seen.drawn).map((e) => e.duration))})`)
+}
+
+// uninspected makes the tab as a reader's. chromedp has the browser keep a copy of every response and report every element and
+// style sheet, as open developer tools do.
+func (p *tab) uninspected() *tab {
+	p.t.Helper()
+	for _, off := range []cdp.Command[cdp.Empty, cdp.Empty]{network.Disable, css.Disable, dom.Disable} {
+		_, err := chromedp.Call(p.ctx, off, cdp.Empty{})
+		require.NoError(p.t, err)
+	}
+	return p
 }
 
 func (p *tab) watched() *tab {
@@ -122,8 +151,8 @@ func (p *tab) watched() *tab {
 // From the address to the default answer, and to a page that can be used: the first visit, one with a processor a
 // quarter as fast, the second visit, and one without the network.
 //
-// Each begins in a browser at rest: making a profile is not the visit's. The second visit is a reload; "anew" is one from an
-// empty tab, in a new process that compiles the program again.
+// Each begins in a browser at rest: making a profile is not the visit's. The second visit is a reload; "anew" is one in
+// another tab, whose process compiles the program again.
 // PARTSIZE_ROUNDS=20 makes so many, for the medians and percentiles of docs/performance.md.
 func TestLoadBudgets(t *testing.T) {
 	budgets := map[string]visit{
@@ -132,14 +161,9 @@ func TestLoadBudgets(t *testing.T) {
 	}
 	all, best := map[string][]visit{}, map[string]visit{}
 	take := func(name string, p *tab, url string, slowed float64) {
-		load := p.reload
-		if url != "" {
-			p.goTo("about:blank")
-			load = func() { p.goTo(url) }
-		}
 		time.Sleep(time.Second)
 		p.slow(slowed)
-		v := p.visit(load)
+		v := p.visit(url, time.Duration(budgets[name].Drawn*shared)*time.Millisecond)
 		p.slow(1)
 		p.installed()
 		haste := p.haste()
@@ -152,29 +176,28 @@ func TestLoadBudgets(t *testing.T) {
 	asked, _ := strconv.Atoi(os.Getenv("PARTSIZE_ROUNDS"))
 	for round, met := 0, false; round < asked || round < 5 && !met; round++ {
 		t.Run("visits", func(t *testing.T) {
-			s, p := serve(t, "/x/"), open(t, "").watched()
+			s, p := serve(t, "/x/"), open(t, "").watched().uninspected()
 			take("first", p, s.url, 1)
 			take("second", p, "", 1)
 			s.offline()
 			take("offline", p, "", 1)
-			take("anew", p, s.url, 1)
+			eval[any](p, `location.replace("about:blank")`)
+			take("anew", p.another("").watched().uninspected(), s.url, 1)
 		})
-		t.Run("slowed", func(t *testing.T) { take("slow", open(t, "").watched(), serve(t, "/x/").url, 4) })
+		t.Run("slowed", func(t *testing.T) { take("slow", open(t, "").watched().uninspected(), serve(t, "/x/").url, 4) })
 		met = true
 		for name, b := range budgets {
 			met = met && best[name].Paint <= b.Paint && best[name].Drawn <= b.Drawn
 		}
 	}
-	for name := range all {
-		var paint, drawn []float64
-		for _, v := range all[name] {
-			paint, drawn = append(paint, v.Paint), append(drawn, v.Drawn)
+	for name, visits := range all {
+		spread := func(of func(visit) float64) string {
+			slices.SortFunc(visits, func(a, b visit) int { return cmp.Compare(of(a), of(b)) })
+			return fmt.Sprintf("%.0f and %.0f ms", of(visits[len(visits)/2]), of(visits[(len(visits)*95-1)/100]))
 		}
-		slices.Sort(paint)
-		slices.Sort(drawn)
-		median, p95 := len(drawn)/2, (len(drawn)*95-1)/100
-		t.Logf("%-8s median and 95th percentile by the clock: paint %.0f and %.0f ms, interactive %.0f and %.0f ms",
-			name, paint[median], paint[p95], drawn[median], drawn[p95])
+		t.Logf("%-8s median and 95th percentile by the clock: paint %s, interactive %s; the longest task until then %s, after it %s", name,
+			spread(func(v visit) float64 { return v.Paint }), spread(func(v visit) float64 { return v.Drawn }),
+			spread(func(v visit) float64 { return v.Before }), spread(func(v visit) float64 { return v.After }))
 	}
 	for name, b := range budgets {
 		require.NotEmpty(t, all[name])
