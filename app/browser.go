@@ -323,6 +323,11 @@ func length(text app.Value) int { return app.Window().Get("Object").Invoke(text)
 // untouched reports whether the reader has only looked at the top of the page so far.
 func untouched() bool { return app.Window().Get("partsize").Get("untouched").Bool() }
 
+// reached is how many of some elements begin above the lower edge of the window.
+func reached(selector string) int {
+	return app.Window().Get("partsize").Call("reached", selector).Int()
+}
+
 // layOutFolded has the browser lay out the folded fields that are there so far. Chromium's autofill asks for the size of each, and
 // would have all of them laid out in one task.
 func layOutFolded() {

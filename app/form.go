@@ -10,6 +10,7 @@ type Form struct {
 	Page   *Root
 	View   *formView
 	Folded int // in how many of the last sections the fields that are folded away follow a moment later
+	Below  int // how many of the last sections do, as a whole
 }
 
 type formView struct {
@@ -51,6 +52,9 @@ func (f *Form) Render() app.UI {
 	groups := make([]app.UI, len(sections))
 	for i, s := range sections {
 		groups[i] = &Section{View: s, Folded: i >= len(sections)-f.Folded && !s.Open}
+	}
+	if f.Below > 0 {
+		groups = append(groups[:max(0, len(groups)-f.Below)], toCome())
 	}
 	var reset any
 	fills, label := el("div", at{"class=row"}, button(text.paste, f.onPaste, "id=paste-open"), f.presets()), text.resetAll

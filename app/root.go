@@ -31,6 +31,7 @@ type Root struct {
 	pieces  int         // how many of its pieces are
 	piecing bool        // the next one is on its way
 	folded  int         // in how many groups of settings, from the last one, the fields that are folded away are not drawn yet
+	below   below       // what else is not, at the start
 	drawn   bool        // the state was drawn since it last settled on new input
 	late    []typedText // typed since, for the next frame
 	turn    int         // counts changes, to notice quiet
@@ -73,6 +74,7 @@ func (r *Root) OnInit() {
 		r.state.takeOver(handed()) // else it begins with this
 		if r.embedded == nil && r.state.place.view().name == "" && untouched() {
 			r.folded = len(r.state.formGroups())
+			r.below = belowNow(r.folded)
 		}
 	}
 }
@@ -82,7 +84,7 @@ func (r *Root) OnMount(ctx app.Context) {
 	endStart()
 	r.ctx, r.here = ctx, true
 	if r.folded > 0 && !untouched() { // the reader moved while it was drawn
-		r.pieces, r.folded = math.MaxInt, 0
+		r.pieces, r.folded, r.below = math.MaxInt, 0, below{}
 	}
 	r.state.patient, r.state.inquiries.begin = true, r.pursue
 	r.theme = storedTheme()
@@ -158,7 +160,7 @@ func (r *Root) page(answer []piece, settings func() app.UI, rest ...piece) app.U
 	case !r.here:
 		r.opened, r.pieces = now, math.MaxInt
 	case now != r.opened:
-		r.opened, r.pieces, r.folded = now, 1, 0
+		r.opened, r.pieces, r.folded, r.below = now, 1, 0, below{}
 		if !r.state.inCluster() {
 			r.folded = len(r.state.formGroups())
 		}
@@ -188,7 +190,8 @@ func (r *Root) page(answer []piece, settings func() app.UI, rest ...piece) app.U
 	return el("main", at{"class=page two", "id=answer", "tabindex=-1", following}, all...)
 }
 
-// nextPiece draws one more of so many pieces, or after them a group of folded fields. Laying out is a task of its own.
+// nextPiece draws what was [below] the window, then one more of so many pieces, or after them a group of folded fields. Laying out
+// is a task of its own.
 func (r *Root) nextPiece(of int) {
 	ctx, folded := r.ctx, of <= r.pieces
 	ctx.Async(func() {
@@ -198,9 +201,18 @@ func (r *Root) nextPiece(of int) {
 			breathe()
 		}
 		ctx.After(0, func(app.Context) {
-			if r.piecing = false; of > r.pieces {
+			switch r.piecing = false; {
+			case r.below.drawings && !r.below.charted:
+				r.below.charted = true
+				r.state.charts()
+			case r.below.drawings:
+				r.below.drawings = false
+				r.state.cursor() // with the film; all is drawn in the next task
+			case r.below.groups > 0:
+				r.below.groups = 0
+			case of > r.pieces:
 				r.pieces++
-			} else {
+			default:
 				r.folded = max(0, r.folded-1)
 			}
 		})
@@ -211,7 +223,7 @@ func (r *Root) nextPiece(of int) {
 type piece func() []any
 
 func (r *Root) settings() app.UI {
-	return &Form{Page: r, View: r.state.form(), Folded: r.folded}
+	return &Form{Page: r, View: r.state.form(), Folded: r.folded, Below: r.below.groups}
 }
 
 // partition is the view of one partition.
@@ -227,6 +239,9 @@ func (r *Root) partition() app.UI {
 			}
 		},
 		func() []any {
+			if r.below.drawings {
+				return []any{&Time{Page: r, Chart: &chartView{Focuses: s.focuses()}}}
+			}
 			giveWay()
 			t := &Time{Page: r, Chart: s.charts()}
 			giveWay()

@@ -12,6 +12,21 @@ import (
 // so all takes three times as long as later. The reader has the rendered page meanwhile, and what is drawn is not in it yet.
 var starting bool
 
+// below is what the first drawing leaves out because it lies below the window. Each part follows in a task of its own.
+type below struct {
+	drawings bool // the chart and all that goes with it, but for its heading
+	charted  bool // the chart is worked out, and waits for the rest
+	groups   int  // so many groups of settings, from the last one
+}
+
+// belowNow looks at the page as it was rendered, which has so many groups of settings.
+func belowNow(groups int) below {
+	return below{drawings: reached(".overview") == 0, groups: groups - reached("#settings > fieldset")}
+}
+
+// toCome keeps the place of what is [below], so that nothing moves up into the window and no scroll bar goes.
+func toCome() app.UI { return el("div", at{"class=to-come"}) }
+
 // Go's collector would run at once, for the slack of [Main], where nothing is garbage yet. It waits for 32 MB, eight times its
 // least heap, until the start is a while ago.
 const (

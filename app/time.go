@@ -12,7 +12,7 @@ type Time struct {
 	app.Compo
 	Page   *Root
 	Chart  *chartView
-	Cursor *cursorView
+	Cursor *cursorView // nil: only the heading is drawn so far
 	Film   *filmView
 	Table  *tableView
 	Asked  *stayView // of the segment that was pressed; nil: none was
@@ -37,7 +37,7 @@ type tableView struct {
 
 // chartView is what changes with the scenario and the window, not with the moment.
 type chartView struct {
-	Overview, Detail string // drawings
+	Overview, Detail string // drawings; "": they follow
 	Focuses          []focusView
 	Key              []keyView
 	Stale            bool
@@ -64,6 +64,10 @@ type cursorView struct {
 
 // Render draws it.
 func (t *Time) Render() app.UI {
+	section, chart := at{"class=block", "aria-labelledby=h-time"}, &Chart{Page: t.Page, View: t.Chart}
+	if t.Cursor == nil {
+		return el("section", section, el("figure", nil, chart), toCome())
+	}
 	var asked any
 	if v := t.Asked; v != nil && v.Stay != nil {
 		asked = el("p", at{"class=notice you", "id=asked"}, el("span", nil, v.Stay.Answer),
@@ -73,9 +77,9 @@ func (t *Time) Render() app.UI {
 	if table == nil { // the rows are folded away, and follow
 		table, lives = &tableView{}, &filmView{}
 	}
-	return el("section", at{"class=block", "aria-labelledby=h-time"},
+	return el("section", section,
 		el("figure", nil,
-			&Chart{Page: t.Page, View: t.Chart},
+			chart,
 			&Film{View: t.Film},
 			&Cursor{Page: t.Page, View: t.Cursor},
 		),
@@ -103,6 +107,13 @@ func (c *Chart) Render() app.UI {
 	small := func(label, sign string, h app.EventHandler) app.UI {
 		return button(sign, h, "aria-label="+label, "title="+label)
 	}
+	var drawings []app.UI
+	if v.Detail != "" {
+		drawings = []app.UI{
+			el("div", at{"class=overview"}, app.Raw(v.Overview)).On("pointerdown", c.onBrush).On("pointermove", c.onBrush),
+			app.Raw(v.Detail),
+		}
+	}
 	return el("div", at{class},
 		el("div", at{"class=row split"},
 			el("h2", at{"id=h-time"}, text.time),
@@ -114,8 +125,7 @@ func (c *Chart) Render() app.UI {
 				),
 			),
 		),
-		el("div", at{"class=overview"}, app.Raw(v.Overview)).On("pointerdown", c.onBrush).On("pointermove", c.onBrush),
-		app.Raw(v.Detail),
+		drawings,
 	)
 }
 

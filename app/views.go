@@ -408,9 +408,8 @@ func (s *state) table() *tableView {
 	return d.table
 }
 
-func (s *state) chartView() *chartView {
-	c := s.drawing()
-	v := &chartView{Overview: overviewSVG(c), Detail: detailSVG(c), Stale: s.behind()}
+// focuses are the parts of the time that the chart can be set to.
+func (s *state) focuses() (all []focusView) {
 	for _, f := range []focusView{
 		{Label: fmt.Sprintf(text.all, report.Span(s.answer.Timeline.Until())), Focus: report.FocusAll},
 		{Label: text.first, Focus: report.FocusFirst},
@@ -419,9 +418,15 @@ func (s *state) chartView() *chartView {
 		grows := s.answer.Timeline.Counts().Deletions == 0 // then around the peak is everything
 		if _, ok := report.WindowFor(&s.answer, f.Focus); ok && !(grows && f.Focus == report.FocusPeak) {
 			f.Pressed = f.Focus == s.focus || grows && s.focus != report.FocusOwn
-			v.Focuses = append(v.Focuses, f)
+			all = append(all, f)
 		}
 	}
+	return all
+}
+
+func (s *state) chartView() *chartView {
+	c := s.drawing()
+	v := &chartView{Overview: overviewSVG(c), Detail: detailSVG(c), Focuses: s.focuses(), Stale: s.behind()}
 	d := &c.Detail
 	if d.Swing != "" {
 		v.Key = append(v.Key, keyView{box("a-log"), text.keyLeast}, keyView{box("a-swing"), fmt.Sprintf(text.keySwing, report.Span(d.Column))})

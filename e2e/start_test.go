@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // The program decides what to leave for later, and then draws in slices. What the reader does between the two stays done.
@@ -36,6 +37,63 @@ func TestReaderActsWhileTheProgramStarts(t *testing.T) {
 			p.waitFor(c.holds)
 		})
 	}
+}
+
+// The first drawing has all that is in the window where it was, and leaves out the drawings and settings that lie below it. They
+// follow, and nothing moves.
+func TestFirstDrawingHasWhatIsInSight(t *testing.T) {
+	const inSight = `[...document.querySelectorAll("main :is(h2, button, input, select, .plot)")]
+		.filter((e) => e.checkVisibility() && e.getBoundingClientRect().top < innerHeight)
+		.map((e) => [e.localName, e.id, ...["top", "width", "height"].map((side) => Math.round(e.getBoundingClientRect()[side]))].join(" "))`
+	const counts = `["figure .plot", "#settings > fieldset"].map((all) => document.querySelectorAll(all).length)`
+	for _, c := range []struct {
+		name            string
+		width, height   int64
+		plots, settings bool // all of them are in the first drawing
+	}{
+		{"a laptop", 1280, 720, false, false},
+		{"a large screen", 1920, 1200, true, false},
+		{"a screen on end", 1440, 2560, true, true},
+		{"a phone", 390, 844, true, false},
+		{"a phone on its side", 667, 320, false, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s, p := serve(t, "/x/"), open(t, "").watched()
+			s.hold("app.wasm")
+			p.size(c.width, c.height)
+			p.goTo(s.url)
+			rendered, whole := eval[[]string](p, inSight), eval[[]int](p, counts)
+			eval[any](p, `partsize.drawn.then(() => window.first = {inSight: `+inSight+`, counts: `+counts+`}), seen.shift = 0`)
+			s.open()
+			p.ready()
+			require.NotEmpty(t, rendered)
+			assert.Equal(t, rendered, eval[[]string](p, `first.inSight`))
+			first := eval[[]int](p, `first.counts`)
+			assert.Equal(t, c.plots, first[0] == whole[0], "plots: %d of %d", first[0], whole[0])
+			assert.Equal(t, c.settings, first[1] == whole[1], "groups of settings: %d of %d", first[1], whole[1])
+			assert.Equal(t, rendered, eval[[]string](p, inSight))
+			assert.Equal(t, whole, eval[[]int](p, counts))
+			assert.Zero(t, eval[int](p, `document.querySelectorAll(".to-come").length`))
+			assert.Less(t, eval[float64](p, `seen.shift`), 0.01)
+		})
+	}
+}
+
+// Who has the program already is told that it starts only if that takes long.
+func TestSecondVisitTellsOfASlowStartOnly(t *testing.T) {
+	const told = `getComputedStyle(document.getElementById("app-wasm-loader")).visibility === "visible"`
+	s := serve(t, "/x/")
+	p := open(t, "").before(`
+		const instantiate = WebAssembly.instantiate, held = new Promise((go) => window.start = go);
+		WebAssembly.instantiate = (...all) => held.then(() => instantiate(...all));
+		addEventListener("DOMContentLoaded", () => window.atOnce = ` + told + `)`)
+	p.goTo(s.url)
+	assert.True(t, eval[bool](p, `start(), atOnce`), "a download is told of")
+	p.ready()
+	p.installed()
+	p.reload()
+	assert.False(t, eval[bool](p, `atOnce`))
+	p.until(told)
 }
 
 // Who comes again is sent only what is in sight, and has the same page in the end. Who reloads stays where they were.

@@ -261,6 +261,9 @@ window.partsize = {
   drawn,
   get untouched() { return untouched(); },
 
+  // reached is how many of some elements begin above the lower edge of the window.
+  reached: (selector) => [...document.querySelectorAll(selector)].filter((e) => e.getBoundingClientRect().top < innerHeight).length,
+
   // fill makes a field hold a text, unless the reader is typing in it.
   fill(id, text) {
     const field = document.getElementById(id);

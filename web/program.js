@@ -42,6 +42,7 @@
   // It is compiled as it comes, while the browser lays out the page, and from the response itself: only then may the browser keep
   // what it has compiled. A copy is for web/host.js to count; what a service worker has kept comes at once.
   const kept = performance.getEntriesByType("navigation")[0]?.workerStart > 0 && !whole;
+  if (kept) document.documentElement.dataset.kept = ""; // there is no download to tell of
   const fetched = fetch(program);
   const painted = new Promise((done) => { // the answer comes first
     requestAnimationFrame(() => setTimeout(done));
