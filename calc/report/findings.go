@@ -281,6 +281,24 @@ func (f *finder) fullIndexes() {
 		f.sizeFix("segment.index.bytes", 2*max(f.c.SegmentIndexBytes, entries*12))).because("segment.index.bytes", ruleRoll)
 }
 
+// fewerSegments makes segments about so many times as large. Where Kafka allows none that large, it keeps that much less.
+func (f *finder) fewerSegments(times int64) Fix {
+	if larger := f.sizeFix("segment.bytes", Times(f.c.SegmentBytes, times)); larger.Value != "" { // rounded down to a power of two
+		return larger
+	}
+	if !f.c.Delete || f.c.Compact || f.c.RemoteStorage {
+		return Fix{} // retention is not what decides how many there are
+	}
+	if by, _ := mostOf(f.counts.DeletionsBy); by == calc.BySize {
+		return f.sizeFix("retention.bytes", f.c.RetentionBytes/calc.Bytes(times))
+	}
+	kept := f.a.Timeline.Until()
+	if f.c.RetentionMs >= 0 {
+		kept = min(kept, f.c.RetentionMs)
+	}
+	return Fix{"retention.ms", steadier(kept / calc.Millis(times)).Text()}
+}
+
 func (f *finder) tooManyMaps() {
 	all := f.counts.MemoryMaps * f.a.Scenario.Partitions()
 	if all <= mapLimit {
@@ -289,8 +307,7 @@ func (f *finder) tooManyMaps() {
 	f.add(true, "More memory maps than Linux allows by default",
 		"A broker with "+count(f.a.Scenario.Partitions(), "partition", "partitions")+" of this kind has "+Number(all)+" index files mapped; vm.max_map_count is "+
 			Number(mapLimit)+" unless it was raised. Beyond it the broker stops.",
-		f.sizeFix("segment.bytes", Times(f.c.SegmentBytes, 2*(all/mapLimit+1)))). // rounded down to a power of two
-		see(osText, osPage).see(ruleSetAside.Name(), ruleSetAside.Source())
+		f.fewerSegments(2*(all/mapLimit+1))).see(osText, osPage).see(ruleSetAside.Name(), ruleSetAside.Source())
 }
 
 func (f *finder) smallSegments() {
@@ -299,7 +316,7 @@ func (f *finder) smallSegments() {
 	}
 	f.add(false, "Many segments in one partition",
 		"There are up to "+Number(f.counts.Segments)+" at a time, with "+Number(f.counts.OpenFiles)+" open files: a broker takes long to start with them.",
-		f.sizeFix("segment.bytes", f.c.SegmentBytes*4)).see(osText, osPage)
+		f.fewerSegments(4)).see(osText, osPage)
 }
 
 func (f *finder) setAside() {

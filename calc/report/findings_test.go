@@ -32,6 +32,9 @@ var surprising = []string{
 	"produce=1MiB/s segment.bytes=1MiB partitions=1 horizon=9d retention.ms=1d",
 	"produce=10B/s record.value=100 retention.ms=1d partitions=5000 replication.factor=3",
 	"produce=0/s partitions=1000",
+	"produce=50MiB/s retention.ms=1d horizon=2d",
+	"produce=50MiB/s retention.bytes=3TiB horizon=2d",
+	"partitions=100",
 	"retention.ms=1y",
 	"retention.bytes=100TiB",
 	"produce=100MiB/s retention.ms=5min horizon=1d",
@@ -60,6 +63,20 @@ func TestFindingsAreExplained(t *testing.T) {
 		}
 	}
 	assert.GreaterOrEqual(t, len(titles), 16, "%v", titles)
+}
+
+// Segments of 1 GiB, Kafka's default, cannot be made four times as large: what is left is to keep less.
+func TestTooManyLargeSegmentsHaveAFix(t *testing.T) {
+	for scenario, want := range map[string]Fix{
+		"produce=50MiB/s retention.ms=1d horizon=2d":      {"retention.ms", "6h"},        // a quarter
+		"produce=50MiB/s retention.bytes=3TiB horizon=2d": {"retention.bytes", "512GiB"}, // the power of two below a quarter
+		"partitions=100": {"retention.ms", "1d"}, // 118,400 maps: the step below a quarter of 7 d
+	} {
+		a, _ := run(t, strings.Fields(scenario)...)
+		f := found(a, "Many segments in one partition", "More memory maps than Linux allows by default")
+		require.NotNil(t, f, scenario)
+		assert.Equal(t, []Fix{want}, f.Fixes, scenario)
+	}
 }
 
 // What a finding offers makes it go, each of its ways by itself, pressed once or as long as it is offered.
