@@ -141,6 +141,8 @@ func TestEveryLocationExists(t *testing.T) {
 			case e.Data == "base":
 				assert.Equal(t, base, to)
 				base = ""
+			case attr(e, "rel") == "expect": // without it nothing is painted until all is parsed
+				assert.Contains(t, read(t, dir, page), `id="`+to[1:]+`"`)
 			case to != "" && e.Data != "a":
 				n++
 				assert.Contains(t, all, to, "<%s>", e.Data)

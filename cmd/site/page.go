@@ -36,7 +36,14 @@ func policy(base string) string {
 func fixPage(rendered []byte) ([]byte, error) {
 	return fix(rendered, func(page, head *html.Node) {
 		head.AppendChild(element(atom.Meta, "http-equiv", "Content-Security-Policy", "content", policy("'none'")))
+		head.AppendChild(wholeAnswer())
 	})
+}
+
+// wholeAnswer holds the first paint until the answer's figures are parsed: on a phone they stand above its sentence, and would push
+// it down.
+func wholeAnswer() *html.Node {
+	return element(atom.Link, "rel", "expect", "href", "#notices", "blocking", "render")
 }
 
 // fixView does the same for the page of another view, which says whose it is.
@@ -44,6 +51,7 @@ func fixView(rendered []byte, view, title string) ([]byte, error) {
 	return fix(rendered, func(page, head *html.Node) {
 		setAttr(page, "data-of", view)
 		head.AppendChild(element(atom.Meta, "http-equiv", "Content-Security-Policy", "content", policy("'none'")))
+		head.AppendChild(wholeAnswer())
 		for n := range head.Descendants() {
 			if n.Type == html.TextNode && n.Parent.DataAtom == atom.Title {
 				n.Data = title
@@ -60,8 +68,11 @@ func fixEmbed(rendered []byte) ([]byte, error) {
 	return fix(rendered, func(page, head *html.Node) {
 		setAttr(page, "class", "embed")
 		for n := range head.Descendants() {
-			if attr(n, "src") == "web/theme.js" {
+			switch attr(n, "src") {
+			case "web/theme.js":
 				setAttr(n, "src", "web/frame.js")
+			case "wasm_exec.js": // it runs when all is parsed: half a page has no scroll bar yet, and would break its lines anew
+				setAttr(n, "blocking", "render")
 			}
 		}
 		head.AppendChild(element(atom.Meta, "http-equiv", "Content-Security-Policy", "content", policy("'self'")))
