@@ -323,6 +323,9 @@ func length(text app.Value) int { return app.Window().Get("Object").Invoke(text)
 // untouched reports whether the reader has only looked at the top of the page so far.
 func untouched() bool { return app.Window().Get("partsize").Get("untouched").Bool() }
 
+// atTop reports whether the page is not scrolled.
+func atTop() bool { return app.Window().Get("scrollY").Float() == 0 }
+
 // reached is how many of some elements begin above the lower edge of the window.
 func reached(selector string) int {
 	return app.Window().Get("partsize").Call("reached", selector).Int()

@@ -30,6 +30,14 @@ func (r *Root) cluster() app.UI {
 	})
 }
 
+// clusterWaiting stands for the view until the worker has sent something to show.
+func (s *state) clusterWaiting() *waitingView {
+	if c := &s.cluster; c.scene != nil || c.stopped || c.wrong() || c.problem != "" {
+		return nil
+	}
+	return &waitingView{Says: clusterText.waits, Notices: s.clusterNotices()}
+}
+
 // clusterScene is what is shown. Where the page is only rendered it is worked out at once.
 func (s *state) clusterScene() *scene.Scene {
 	c := &s.cluster

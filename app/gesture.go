@@ -173,7 +173,7 @@ func (c *Cursor) press(p pointer) {
 	if p.y < plotTop/2 && !s.isTiered() {
 		for _, m := range s.drawing().Detail.Marks {
 			if math.Abs(m.X-p.x*100) < 4 && m.Key != "" {
-				focusOn(fieldID(rowKey(m.Key)))
+				c.Page.goTo(rowKey(m.Key))
 				return
 			}
 		}

@@ -22,7 +22,8 @@ const viewKey = "view"
 type aView struct {
 	name, label string
 	keys        []string
-	draw        func(r *Root) app.UI // its main element
+	draw        func(r *Root) app.UI        // its main element
+	waiting     func(s *state) *waitingView // what stands for it while it has no answer; nil: it has one
 
 	// What a view has beside it, or nil.
 	help    func(key string) *helpView                                  // of an option; nil: none of its own
@@ -44,7 +45,7 @@ type aView struct {
 // others it has the tabs, which lead to the larger program. See docs/decisions/0012-two-programs.md.
 func allViews() []aView {
 	if viewList == nil {
-		viewList = []aView{{label: text.view, keys: partitionKeys, draw: (*Root).partition, after: (*Root).runTwice}}
+		viewList = []aView{{label: text.view, keys: partitionKeys, draw: (*Root).partition, waiting: (*state).playWaiting, after: (*Root).runTwice}}
 		if otherViews != nil {
 			viewList = append(viewList, otherViews()...)
 		} else {
@@ -71,17 +72,17 @@ func AllViews() {
 		return []aView{
 			{
 				name: tieredView, label: textTiered.view, keys: []string{tieredTopicsKey},
-				draw: (*Root).tiered, after: (*Root).checkMetadata, says: (*state).tieredSpoken,
+				draw: (*Root).tiered, waiting: (*state).playWaiting, after: (*Root).checkMetadata, says: (*state).tieredSpoken,
 			},
 			{
 				name: serviceView, label: serviceText.view, keys: serviceKeys(),
-				draw: (*Root).service, begin: func(r *Root, _ app.Context) { r.proceedService() }, after: (*Root).askAll, help: optionHelp, act: (*Root).actService, lines: func(s *state, c *report.Chart) { c.AddLevels(s.serviceLines()) },
+				draw: (*Root).service, waiting: (*state).serviceWaiting, begin: func(r *Root, _ app.Context) { r.proceedService() }, after: (*Root).askAll, help: optionHelp, act: (*Root).actService, lines: func(s *state, c *report.Chart) { c.AddLevels(s.serviceLines()) },
 				says:    func(s *state) string { return s.serviceDetails().head.Words.String() },
 				pinned:  func(s *state) *pinnedView { return s.serviceDetails().pinned },
 				finding: (*state).serviceFinding, standard: (*state).serviceDefault, hides: (*state).isOption,
 			},
 			{
-				name: clusterView, label: clusterText.view, keys: clusterKeys, draw: (*Root).cluster,
+				name: clusterView, label: clusterText.view, keys: clusterKeys, draw: (*Root).cluster, waiting: (*state).clusterWaiting,
 				begin: (*Root).proceedCluster, act: (*Root).actCluster, scrub: (*Root).scrubCluster,
 				tells:  func(s *state) string { return s.cluster.says() },
 				pinned: func(s *state) *pinnedView { return s.cluster.pinned() },

@@ -29,6 +29,8 @@ type Root struct {
 
 	opened  string      // the name of the view that is drawn
 	pieces  int         // how many of its pieces are
+	hasForm bool        // its settings are, and stay
+	waits   bool        // what is drawn stands for its first answer
 	piecing bool        // the next one is on its way
 	folded  int         // in how many groups of settings, from the last one, the fields that are folded away are not drawn yet
 	below   below       // what else is not, at the start
@@ -51,8 +53,8 @@ type Root struct {
 	help      string // the key whose help is open
 	share     sharing
 	update    bool
-	followed  string // the address's fragment that the state was last made of, or that was made of it
-	fromHash  func()
+	followed  string   // the address's fragment that the state was last made of, or that was made of it
+	listeners []func() // each ends one
 }
 
 // typedText is what was typed into a field.
@@ -71,10 +73,13 @@ func (r *Root) OnInit() {
 		if view := elsewhere(r.followed); view != "" {
 			r.state.linkSays = append(r.state.linkSays, fmt.Sprintf(placeText.away, view))
 		}
-		r.state.takeOver(handed()) // else it begins with this
-		if r.embedded == nil && r.state.place.view().name == "" && untouched() {
+		r.state.takeOver(handed())                        // else it begins with this
+		r.state.unanswered = r.embedded == nil && atTop() // further down the page keeps its length, and the reader their place
+		if r.embedded == nil && !r.state.inCluster() && untouched() {
 			r.folded = len(r.state.formGroups())
-			r.below = belowNow(r.folded)
+			if r.state.place.view().name == "" { // it is the one that was rendered
+				r.below = belowNow(r.folded)
+			}
 		}
 	}
 }
@@ -84,13 +89,16 @@ func (r *Root) OnMount(ctx app.Context) {
 	endStart()
 	r.ctx, r.here = ctx, true
 	if r.folded > 0 && !untouched() { // the reader moved while it was drawn
-		r.pieces, r.folded, r.below = math.MaxInt, 0, below{}
+		r.drawAll()
 	}
 	r.state.patient, r.state.inquiries.begin = true, r.pursue
 	r.theme = storedTheme()
 	r.state.recent = storedLinks()
 	r.state.views.form = nil
-	r.fromHash = listen("hashchange", func(app.Value) { ctx.Dispatch(r.OnNav) })
+	r.listeners = []func(){
+		listen("hashchange", func(app.Value) { ctx.Dispatch(r.OnNav) }),
+		listen("wholepage", func(app.Value) { ctx.Dispatch(func(app.Context) { r.drawAll() }) }), // of web/host.js
+	}
 	r.proceed()
 	r.after(ctx)
 	ctx.Dispatch(func(app.Context) {}) // draws what waited for this
@@ -98,8 +106,8 @@ func (r *Root) OnMount(ctx app.Context) {
 
 // OnDismount stops it.
 func (r *Root) OnDismount() {
-	if r.fromHash != nil {
-		r.fromHash()
+	for _, stop := range r.listeners {
+		stop()
 	}
 }
 
@@ -152,18 +160,19 @@ func (r *Root) Render() app.UI {
 }
 
 // page is a view: the answer with its picture, the settings beside it, and the rest. When another view is opened their pieces are
-// drawn one after the other, so that none holds up what the reader does. So is, at the start, what is out of sight.
+// drawn one after the other, so that none holds up what the reader does. So is, at the start, what is out of sight, and a first
+// answer that was waited for.
 func (r *Root) page(answer []piece, settings func() app.UI, rest ...piece) app.UI {
-	switch now := r.state.place.view().name; {
-	case !r.here && r.folded > 0:
-		r.opened, r.pieces = now, len(answer)+1
-	case !r.here:
-		r.opened, r.pieces = now, math.MaxInt
-	case now != r.opened:
-		r.opened, r.pieces, r.folded, r.below = now, 1, 0, below{}
-		if !r.state.inCluster() {
-			r.folded = len(r.state.formGroups())
-		}
+	view := r.state.place.view()
+	r.open(view.name, len(answer))
+	if v := r.state.waiting(); v != nil {
+		r.waits, r.below.drawings = true, false
+		answer, rest = []piece{func() []any {
+			return []any{el("h1", at{"class=vh"}, view.label), r.spoken(), &Waiting{Page: r, View: v}}
+		}}, nil
+	} else if r.waits {
+		r.waits, r.pieces = false, 1
+		r.below.drawings, r.below.charted = view.name == "", false
 	}
 	drawn := 0
 	draw := func(pieces ...piece) (all []any) {
@@ -172,13 +181,18 @@ func (r *Root) page(answer []piece, settings func() app.UI, rest ...piece) app.U
 				all = append(all, p()...)
 			}
 		}
+		if len(pieces) > 0 && drawn > r.pieces {
+			all = append(all, toCome())
+		}
 		return all
 	}
-	all := []any{el("div", at{"class=main a"}, draw(answer...)...)}
-	if drawn++; drawn <= r.pieces {
-		all = append(all, settings())
+	all := []any{el("div", at{"class=main a"}, draw(answer...)...), nil}
+	drawn++
+	answered := drawn <= r.pieces
+	if r.hasForm = r.hasForm || answered; r.hasForm {
+		all[1] = settings()
 	}
-	if more := draw(rest...); more != nil {
+	if more := draw(rest...); answered && more != nil {
 		all = append(all, el("div", at{"class=main b"}, more...))
 	}
 	if r.here && !r.piecing && (drawn > r.pieces || r.folded > 0) { // one at a time, however often it is drawn meanwhile
@@ -188,6 +202,37 @@ func (r *Root) page(answer []piece, settings func() app.UI, rest ...piece) app.U
 	// For those who drive the page. Not aria-busy, which would silence what is read aloud.
 	following := "data-following=" + onOff(r.state.hasty || len(r.state.inquiries.waiting) > 0 || drawn > r.pieces || r.folded > 0)
 	return el("main", at{"class=page two", "id=answer", "tabindex=-1", following}, all...)
+}
+
+// open notes which view is drawn, whose answer has so many pieces, and with what it begins.
+func (r *Root) open(view string, answer int) {
+	switch {
+	case !r.here && r.folded > 0:
+		r.opened, r.pieces = view, answer+1
+	case !r.here:
+		r.opened, r.pieces = view, math.MaxInt
+	case view != r.opened:
+		r.opened, r.pieces, r.folded, r.below = view, 1, 0, below{}
+		r.hasForm, r.waits, r.state.unanswered = false, false, r.embedded == nil
+		if !r.state.inCluster() {
+			r.folded = len(r.state.formGroups())
+		}
+	}
+}
+
+// drawAll puts off nothing any more: the reader is going to a part that may not be there yet.
+func (r *Root) drawAll() { r.pieces, r.folded, r.below = math.MaxInt, 0, below{} }
+
+// goTo gives the focus to the field of a setting.
+func (r *Root) goTo(key string) {
+	if _, drawn := element(fieldID(key)); drawn {
+		focusOn(fieldID(key))
+		return
+	}
+	r.ctx.Dispatch(func(ctx app.Context) {
+		r.drawAll()
+		ctx.Defer(func(app.Context) { focusOn(fieldID(key)) })
+	})
 }
 
 // nextPiece draws what was [below] the window, then one more of so many pieces, or after them a group of folded fields. Laying out
@@ -524,7 +569,7 @@ func (r *Root) act(ctx app.Context, e app.Event) {
 		r.state.rename(key, value)
 		r.changed()
 	case "go":
-		focusOn(fieldID(key))
+		r.goTo(key)
 	case "help":
 		r.openHelp(ctx, key)
 	case "why":

@@ -36,6 +36,14 @@ func (r *Root) service() app.UI {
 	})
 }
 
+// serviceWaiting stands for the view until the log is played and the service was asked.
+func (s *state) serviceWaiting() *waitingView {
+	if a := s.atService(); s.work == nil && a.wait {
+		return &waitingView{Says: fmt.Sprintf(serviceText.asking, a.service.Name), Notices: s.notices()}
+	}
+	return s.playWaiting()
+}
+
 // serviceDetails is what the view draws.
 type serviceDetails struct {
 	head    *serviceHeadView

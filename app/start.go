@@ -24,9 +24,6 @@ func belowNow(groups int) below {
 	return below{drawings: reached(".overview") == 0, groups: groups - reached("#settings > fieldset")}
 }
 
-// toCome keeps the place of what is [below], so that nothing moves up into the window and no scroll bar goes.
-func toCome() app.UI { return el("div", at{"class=to-come"}) }
-
 // Go's collector would run at once, for the slack of [Main], where nothing is garbage yet. It waits for 32 MB, eight times its
 // least heap, until the start is a while ago.
 const (

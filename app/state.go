@@ -22,6 +22,8 @@ type state struct {
 	stale    bool // nothing of what was typed can be shown: the answer is that of an earlier input
 	stopped  bool // the reader did not wait for what was typed; stale, too
 
+	unanswered bool // the view was opened, and has shown no answer yet: see [Waiting]
+
 	answer   calc.Answer
 	replay   *replay // of the answer
 	focus    report.Focus

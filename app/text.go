@@ -29,7 +29,7 @@ var text = struct {
 	pasteNotes, pasteMore, pasteReading                                                               string
 	linkTooLong, linkBroken, linkNoValue, linkNewer, linkNoVersion, linkUnknown                       string
 	linkMeant, linkDrop                                                                               string
-	computing, stop, stopped, again, computed, computedHome                                           string
+	computing, stop, stopped, again, computed, computedHome, playing                                  string
 	updated, reload                                                                                   string
 	explained, give, peakStalled, defaultsOf, defaultsService, noEffect                               string
 	setTo, noneFound, finding1, findingN, noFindings                                                  string
@@ -99,6 +99,7 @@ var text = struct {
 	linkUnknown:   "%s = %s is not a setting; it is kept in the link.", linkMeant: "Use %s", linkDrop: "Drop it",
 
 	computing: "Simulating: %s of %s. ", stop: "Stop", stopped: "Stopped. ", again: "Simulate",
+	playing:  "This scenario takes a while to play. Its answer will stand here.",
 	computed: "What is shown is the answer before.", computedHome: "What is shown is the answer at Kafka's defaults.",
 	updated: "A new version of this page is ready.", reload: "Use it",
 

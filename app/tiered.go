@@ -47,7 +47,12 @@ func (r *Root) tiered() app.UI {
 		},
 		func() []any { return []any{r.bothPlaces()} },
 	}, r.settings, func() []any {
-		return []any{&Checking{Says: s.checking()}, &Metadata{Page: r, View: s.metadata()}, &Topics{Page: r, View: s.topics()}}
+		above := &Checking{Says: s.checking()}
+		var first any
+		if s.tiered.of == "" && !s.stale { // the first check stands where what it finds will
+			above, first = &Checking{}, el("div", nil, above, toCome())
+		}
+		return []any{above, &Metadata{Page: r, View: s.metadata()}, first, &Topics{Page: r, View: s.topics()}}
 	})
 }
 

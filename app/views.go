@@ -175,6 +175,9 @@ func (s *state) behind() bool { return s.stale || s.work != nil }
 
 // before says what the answer is that is shown while there is none to what was typed. Who opens a link saw none before it.
 func (s *state) before() string {
+	if s.unanswered {
+		return ""
+	}
 	for range s.shown.Changed() {
 		return text.computed
 	}

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -16,7 +17,8 @@ func TestReaderActsWhileTheProgramStarts(t *testing.T) {
 			const field = document.querySelector("#f-segment-index-bytes");
 			field.focus(); field.value = "1MiB"; field.dispatchEvent(new Event("input", {bubbles: true}))`,
 			`document.activeElement.id === "f-segment-index-bytes" && location.hash.includes("segment.index.bytes=1MiB")`},
-		"skips to the answer": {`document.querySelector(".skip").click()`, `location.hash === "#v=1" && document.activeElement.id === "answer"`},
+		"scrolls the settings": {`document.querySelector("#settings").scrollTo(0, 1300)`, `Math.abs(document.querySelector("#settings").scrollTop - 1300) < 2`},
+		"skips to the answer":  {`document.querySelector(".skip").click()`, `location.hash === "#v=1" && document.activeElement.id === "answer"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := serve(t, "/x/")
@@ -77,6 +79,64 @@ func TestFirstDrawingHasWhatIsInSight(t *testing.T) {
 			assert.Less(t, eval[float64](p, `seen.shift`), 0.01)
 		})
 	}
+}
+
+// Right after the first drawing, nothing that the reader does fails for what is still to come.
+func TestReaderActsRightAfterTheFirstDrawing(t *testing.T) {
+	const whole = `document.querySelector(".film svg") && document.querySelector("#findings") && !document.querySelector(".to-come")`
+	for name, c := range map[string]struct{ does, holds string }{
+		"goes to a setting far down": {`document.querySelector("#receipt [data-key='log.retention.check.interval.ms']").click()`,
+			`document.activeElement.id === "f-log-retention-check-interval-ms"`},
+		"goes to a folded setting": {`document.querySelector("#receipt [data-key='index.interval.bytes']").click()`,
+			`document.activeElement.id === "f-index-interval-bytes"`},
+		"prints":      {`dispatchEvent(new Event("beforeprint")); window.atOnce = ` + whole, `atOnce`},
+		"presses End": {`document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "End", bubbles: true})); window.atOnce = ` + whole, `atOnce`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, p := serve(t, "/x/"), open(t, "")
+			s.hold("app.wasm")
+			p.size(1280, 720)
+			p.goTo(s.url)
+			eval[any](p, `partsize.drawn.then(() => { window.left = !(`+whole+`); `+c.does+` }), null`)
+			s.open()
+			p.ready()
+			assert.True(t, eval[bool](p, `left`), "something was left for later")
+			p.waitFor(c.holds)
+		})
+	}
+}
+
+// No view pushes what is in sight around while it loads, though its answer comes from a worker.
+func TestViewsLoadWithoutShifting(t *testing.T) {
+	const long = "produce=5MiB/s&produce.daily=50,100,150,100&segment.bytes=16MiB"
+	for _, address := range []string{
+		"cluster.html", "tiered.html", "#v=1&view=service&service=ibm-event-streams", "#v=1&" + long, "#v=1&view=service&" + long,
+		"#v=1&view=tiered&remote.storage.enable=true&produce=50MiB/s&retention.ms=30d&local.retention.ms=6h",
+	} {
+		for _, size := range [][2]int64{{1440, 900}, {390, 844}} {
+			t.Run(fmt.Sprint(address, size), func(t *testing.T) {
+				p := open(t, "").watched()
+				p.size(size[0], size[1])
+				p.goTo(serve(t, "/x/").url + address)
+				p.ready()
+				p.waitFor(`!document.querySelector(".to-come") && ` + atRest)
+				eval[any](p, `new Promise((done) => setTimeout(done, 300))`) // the last frames are told of
+				assert.LessOrEqual(t, eval[float64](p, `seen.shift`), 0.05)
+			})
+		}
+	}
+}
+
+// Who opens a link that takes long is shown no figure of another scenario, and can stop it.
+func TestFirstAnswerIsWaitedFor(t *testing.T) {
+	p := open(t, serve(t, "/x/").url+tenYears)
+	p.ready()
+	p.waitFor(simulating)
+	assert.False(t, eval[bool](p, `!!document.querySelector("#peak, figure")`))
+	assert.NotContains(t, p.text("#notices"), "What is shown")
+	p.click("#notices [data-act=stop]")
+	p.waitFor(`document.querySelector("#findings")`)
+	assert.Contains(t, p.text("#notices"), "Stopped. What is shown is the answer at Kafka's defaults.")
 }
 
 // Who has the program already is told that it starts only if that takes long.

@@ -140,17 +140,17 @@ const skip = (event) => { // followed as a link, it would replace the scenario i
   event.preventDefault();
   document.getElementById("answer").focus();
 };
-let scrolled = 0; // of the settings, beside the answer
-const noteScroll = ({ target }) => { if (target.id === "settings") scrolled = target.scrollTop; };
-early.push(["click", goThere], ["click", skip], ["scroll", noteScroll]);
+early.push(["click", goThere], ["click", skip]);
 for (const [type, hear] of early) document.addEventListener(type, hear, true);
 
 // untouched says that the reader has only looked at the top of the page as it was rendered, for as long as that was there.
 let onlyLooked = false;
+let scrolled = 0; // of the settings, beside the answer
 const untouched = () => {
   if (rendered.isConnected) {
-    onlyLooked = !typed.size && document.activeElement === document.body && !scrollY && !rendered.querySelector("details[open]") &&
-      rendered.querySelector(".main.a")?.getBoundingClientRect().bottom > innerHeight;
+    scrolled = rendered.querySelector("#settings")?.scrollTop;
+    onlyLooked = !typed.size && document.activeElement === document.body && !scrollY && !scrolled &&
+      !rendered.querySelector("details[open]") && rendered.querySelector(".main.a")?.getBoundingClientRect().bottom > innerHeight;
   }
   return onlyLooked;
 };
@@ -180,8 +180,13 @@ const drawn = new Promise((done) => new MutationObserver((_, observer) => {
   if (focus.start !== null) field.setSelectionRange(focus.start, focus.end);
 }).observe(document.body, { childList: true }));
 
+// THE WHOLE PAGE is drawn at once, if parts were left for later, before the browser goes to its end or prints it.
+const whole = () => document.querySelector("[data-following=true]") && dispatchEvent(new Event("wholepage"));
+addEventListener("keydown", ({ key, target }) => { if (key === "End" && !target.matches("input, textarea, select")) whole(); });
+
 // ON PAPER the link stands in full.
 addEventListener("beforeprint", () => {
+  whole();
   const line = document.getElementById("printed-link");
   if (line) line.textContent = location.href;
 });

@@ -59,7 +59,7 @@ func (e *engineX) run() {
 		case dispatch := <-e.dispatches:
 			began := time.Now()
 			dispatch()
-			if typed() && began.Sub(eager).Milliseconds() > rest && time.Since(began).Milliseconds() < quick {
+			if whole() || typed() && began.Sub(eager).Milliseconds() > rest && time.Since(began).Milliseconds() < quick {
 				frame()
 				eager = drawn
 			} else {
@@ -76,6 +76,12 @@ func (e *engineX) run() {
 			frame()
 		}
 	}
+}
+
+// whole reports whether web/host.js asks for the whole page, which the browser is about to print or to scroll to the end.
+func whole() bool {
+	event := js.Global().Get("event")
+	return event.Truthy() && event.Get("type").String() == "wholepage"
 }
 
 // typed reports whether the browser is at an input event, and not one of a slider: moves of it come faster than they are drawn.
