@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -24,6 +25,9 @@ type Fix struct{ Key, Value string }
 
 // mapLimit is vm.max_map_count as Linux has it.
 const mapLimit = 65_530
+
+// largestSegment is the largest power of two that segment.bytes, an int, can be.
+const largestSegment = calc.GiB
 
 // Findings are found in an answer: warnings first, and of each kind what matters most first.
 func Findings(a *calc.Answer) []Finding {
@@ -281,13 +285,16 @@ func (f *finder) fullIndexes() {
 		f.sizeFix("segment.index.bytes", 2*max(f.c.SegmentIndexBytes, entries*12))).because("segment.index.bytes", ruleRoll)
 }
 
-// fewerSegments makes segments about so many times as large. Where Kafka allows none that large, it keeps that much less.
+// fewerSegments makes segments about so many times as large, or as large as they may be. Where they are that already it keeps so
+// many times less, if that helps.
 func (f *finder) fewerSegments(times int64) Fix {
-	if larger := f.sizeFix("segment.bytes", Times(f.c.SegmentBytes, times)); larger.Value != "" { // rounded down to a power of two
-		return larger
+	if larger := min(Times(f.c.SegmentBytes, times), largestSegment); larger >= 2*f.c.SegmentBytes {
+		return f.sizeFix("segment.bytes", larger) // rounded down to a power of two
 	}
-	if !f.c.Delete || f.c.Compact || f.c.RemoteStorage {
-		return Fix{} // retention is not what decides how many there are
+	reconfigured := slices.ContainsFunc(f.a.Scenario.Steps(), func(s calc.Step) bool { _, is := s.Do.(calc.Configure); return is })
+	least := max(f.c.SegmentBytes, f.a.Scenario.MostBytes(f.a.Scenario.Broker().RetentionCheckInterval)) // whatever retention says
+	if !f.c.Delete || f.c.Compact || f.c.RemoteStorage || reconfigured || f.peak.Log.Bytes/calc.Bytes(times) < least {
+		return Fix{}
 	}
 	if by, _ := mostOf(f.counts.DeletionsBy); by == calc.BySize {
 		return f.sizeFix("retention.bytes", f.c.RetentionBytes/calc.Bytes(times))

@@ -67,15 +67,24 @@ func TestFindingsAreExplained(t *testing.T) {
 
 // Segments of 1 GiB, Kafka's default, cannot be made four times as large: what is left is to keep less.
 func TestTooManyLargeSegmentsHaveAFix(t *testing.T) {
-	for scenario, want := range map[string]Fix{
-		"produce=50MiB/s retention.ms=1d horizon=2d":      {"retention.ms", "6h"},        // a quarter
-		"produce=50MiB/s retention.bytes=3TiB horizon=2d": {"retention.bytes", "512GiB"}, // the power of two below a quarter
-		"partitions=100": {"retention.ms", "1d"}, // 118,400 maps: the step below a quarter of 7 d
+	const busy = "produce=50MiB/s retention.ms=1d horizon=2d"
+	for scenario, want := range map[string][]Fix{
+		busy: {{"retention.ms", "6h"}}, // a quarter
+		"produce=50MiB/s retention.bytes=3TiB horizon=2d": {{"retention.bytes", "512GiB"}}, // the power of two below a quarter
+		"partitions=100":                    {{"retention.ms", "1d"}},    // 118,400 maps: the step below a quarter of 7 d
+		busy + " segment.bytes=512MiB":      {{"segment.bytes", "1GiB"}}, // larger segments lose no data
+		busy + " partitions=20000":          nil,                         // what comes between two checks is too much already
+		busy + "|steps=1h retention.ms=20h": nil,                         // the step would override it
 	} {
-		a, _ := run(t, strings.Fields(scenario)...)
+		plain, step, _ := strings.Cut(scenario, "|")
+		pairs := strings.Fields(plain)
+		if step != "" {
+			pairs = append(pairs, step)
+		}
+		a, _ := run(t, pairs...)
 		f := found(a, "Many segments in one partition", "More memory maps than Linux allows by default")
 		require.NotNil(t, f, scenario)
-		assert.Equal(t, []Fix{want}, f.Fixes, scenario)
+		assert.Equal(t, want, f.Fixes, scenario)
 	}
 }
 
