@@ -228,6 +228,21 @@ func focusedID() string {
 	return app.Window().Get("document").Get("activeElement").Get("id").String()
 }
 
+// focusedWithin reports whether an element, or one in it, has the focus.
+func focusedWithin(id string) bool {
+	e, ok := element(id)
+	return ok && e.Call("matches", ":focus-within").Bool()
+}
+
+// focusAfterWaiting moves the focus from a "Stop" that has gone to the way on, if there is one, else to the answer.
+func focusAfterWaiting() {
+	if again := app.Window().Get("document").Call("querySelector", "#notices [data-act=again]"); again.Truthy() {
+		again.Call("focus")
+	} else if answer, ok := element("answer"); ok {
+		answer.Call("focus", map[string]any{"preventScroll": true})
+	}
+}
+
 // nothingFocused reports whether no element has the focus, or one that is about to lose it.
 func nothingFocused() bool {
 	document := app.Window().Get("document")

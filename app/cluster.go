@@ -275,7 +275,7 @@ func (r *Root) proceedCluster(ctx app.Context) {
 func (r *Root) lookCluster() {
 	c := &r.state.cluster
 	l := r.state.clusterLook()
-	if c.link == nil || c.asking || c.scene == nil && c.working || c.scene != nil && l == c.shown {
+	if c.link == nil || c.asking || c.scene == nil && (c.working || c.wrong()) || c.scene != nil && l == c.shown {
 		return
 	}
 	c.shown, c.asking = l, true

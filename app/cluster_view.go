@@ -32,7 +32,11 @@ func (r *Root) cluster() app.UI {
 
 // clusterWaiting stands for the view until the worker has sent something to show.
 func (s *state) clusterWaiting() *waitingView {
-	if c := &s.cluster; c.scene != nil || c.stopped || c.wrong() || c.problem != "" {
+	c := &s.cluster
+	if c.sent == "" {
+		s.job() // what is wrong with the fields is known without the worker
+	}
+	if c.scene != nil || c.stopped || c.wrong() || c.problem != "" {
 		return nil
 	}
 	return &waitingView{Says: clusterText.waits, Notices: s.clusterNotices()}
@@ -61,8 +65,13 @@ func (s *state) clusterAnswer(r *Root, v *scene.Scene) *ClusterAnswer {
 	a := &ClusterAnswer{Page: r, Notices: s.clusterNotices(), Old: s.cluster.behind()}
 	if v != nil {
 		a.Sentence, a.Figures = v.Sentence, v.Figures
-	} else if s.cluster.wrong() {
+	}
+	switch c := &s.cluster; {
+	case len(a.Sentence) > 0:
+	case c.wrong():
 		a.Sentence = plain("%s", clusterText.cannot)
+	case c.stopped || c.problem != "":
+		a.Sentence = plain("%s", clusterText.none)
 	}
 	return a
 }
@@ -86,6 +95,10 @@ func (c *cluster) wrong() bool {
 // clusterNotices are what is wrong or under way, under the answer.
 func (s *state) clusterNotices() (all []notice) {
 	c := &s.cluster
+	old := ""
+	if c.scene != nil && c.scene.Horizon > 0 {
+		old = clusterText.old
+	}
 	switch {
 	case c.working:
 		done := 0
@@ -93,12 +106,12 @@ func (s *state) clusterNotices() (all []notice) {
 			done = c.done * 100 / c.all
 		}
 		says := fmt.Sprintf(clusterText.working, done)
-		if c.scene != nil {
-			says += " " + clusterText.old
+		if old != "" {
+			says += " " + old
 		}
 		all = append(all, notice{Class: "you", Words: plain("%s", says), Actions: []action{{Label: clusterText.stop, Act: "stop-cluster"}}})
 	case c.stopped:
-		all = append(all, notice{Class: "warn", Words: plain("%s", clusterText.stopped+clusterText.old)})
+		all = append(all, notice{Class: "warn", Words: plain("%s", clusterText.stopped+old)})
 	}
 	for _, says := range s.linkSays {
 		all = append(all, notice{Class: "warn", Words: plain("%s", says), Actions: []action{{Label: text.dismiss, Act: "forget"}}})

@@ -73,8 +73,9 @@ func (r *Root) OnInit() {
 		if view := elsewhere(r.followed); view != "" {
 			r.state.linkSays = append(r.state.linkSays, fmt.Sprintf(placeText.away, view))
 		}
-		r.state.takeOver(handed())                        // else it begins with this
-		r.state.unanswered = r.embedded == nil && atTop() // further down the page keeps its length, and the reader their place
+		r.state.takeOver(handed()) // else it begins with this
+		// Further down, the page keeps its length and the reader their place.
+		r.state.unanswered = r.embedded == nil && atTop()
 		if r.embedded == nil && !r.state.inCluster() && untouched() {
 			r.folded = len(r.state.formGroups())
 			if r.state.place.view().name == "" { // it is the one that was rendered
@@ -145,13 +146,17 @@ func (r *Root) Render() app.UI {
 	if r.update {
 		update = el("p", at{"class=notice you", "role=status"}, text.updated+" ", button(text.reload, r.onUpdate, "class=bare"))
 	}
+	main, pinned := s.place.view().draw(r), &pinnedView{}
+	if !s.unanswered {
+		pinned = s.pinned()
+	}
 	return el("div", at{"class=app"},
 		el("a", at{"class=skip", "href=#answer"}, text.skip).On("click", r.onSkip),
 		&Header{Page: r, Theme: r.theme, Link: s.fragment(), Undo: len(s.history.past) > 0, Redo: len(s.history.future) > 0},
 		update,
 		app.Raw(defs),
-		&Pinned{View: s.pinned(), Leads: !s.isTiered() && !s.inCluster()},
-		s.place.view().draw(r),
+		&Pinned{View: pinned, Leads: !s.isTiered() && !s.inCluster()},
+		main,
 		&Foot{View: s.foot()},
 		&Help{Page: r, View: helpOf(r.help)},
 		&Paste{Page: r, View: s.pasteView()},
@@ -173,6 +178,9 @@ func (r *Root) page(answer []piece, settings func() app.UI, rest ...piece) app.U
 	} else if r.waits {
 		r.waits, r.pieces = false, 1
 		r.below.drawings, r.below.charted = view.name == "", false
+		if focusedWithin("waiting") {
+			r.ctx.Defer(func(app.Context) { focusAfterWaiting() })
+		}
 	}
 	drawn := 0
 	draw := func(pieces ...piece) (all []any) {

@@ -2,7 +2,7 @@ package app
 
 // clusterText is every word of the cluster's view that is not Kafka's, the engine's or the scene's.
 var clusterText = struct {
-	view, heading, answer, settings, working, stop, stopped, old, waits, cannot                string
+	view, heading, answer, settings, working, stop, stopped, old, waits, cannot, none          string
 	where, placement, timeShown, twin, key, keyFree, keyOver, keyBlock, skyHow                 string
 	kafka, byBytes, byLoad                                                                     string
 	brokers, dirs, size, topics, name, partitions, replicas, traffic, skew, own                string
@@ -17,8 +17,8 @@ var clusterText = struct {
 }{
 	view: "Cluster", heading: "Disk use of a Kafka cluster", answer: "Answer", settings: "The cluster",
 	working: "Working it out: %d %%.", stop: "Stop", stopped: "Stopped. ", old: "What is shown is the answer before.", waits: "Starting …",
-	cannot: "This cluster cannot be worked out.",
-	where:  "Where you are", placement: "Placement", timeShown: "Time shown", twin: "The bars as a table", key: "Key", keyFree: "free",
+	cannot: "This cluster cannot be worked out.", none: "There is no answer yet.",
+	where: "Where you are", placement: "Placement", timeShown: "Time shown", twin: "The bars as a table", key: "Key", keyFree: "free",
 	keyOver: "more than the disk has", keyBlock: "a block is one replica; its length is its bytes",
 	skyHow: "The dashed line is the even share. Press a bar to open its directory, or use the list below.",
 	kafka:  "As Kafka", byBytes: "By bytes", byLoad: "By load",

@@ -134,9 +134,35 @@ func TestFirstAnswerIsWaitedFor(t *testing.T) {
 	p.waitFor(simulating)
 	assert.False(t, eval[bool](p, `!!document.querySelector("#peak, figure")`))
 	assert.NotContains(t, p.text("#notices"), "What is shown")
-	p.click("#notices [data-act=stop]")
-	p.waitFor(`document.querySelector("#findings")`)
+	assert.Empty(t, p.text(".pinned"))
+	eval[any](p, `document.querySelector("#notices [data-act=stop]").focus()`)
+	p.press("\r")
+	p.waitFor(`document.querySelector("#findings") && document.activeElement.dataset.act === "again"`)
 	assert.Contains(t, p.text("#notices"), "Stopped. What is shown is the answer at Kafka's defaults.")
+}
+
+// On a phone the settings come with the first answer, unless the reader is mending one.
+func TestWaitingKeepsAFieldThatIsMended(t *testing.T) {
+	p := open(t, "")
+	p.size(390, 844)
+	p.goTo(serve(t, "/x/").url + tenYears + "&retention.bytes=x")
+	p.ready()
+	p.click("#notices [data-act=go]")
+	eval[any](p, `document.activeElement.select()`)
+	p.press("5")
+	p.waitFor(`!document.querySelector(".field.error") && document.querySelector("#waiting")`)
+	eval[any](p, `new Promise((done) => setTimeout(done, 100))`) // what is hidden loses the focus with the next frame
+	p.press("00GiB")
+	p.waitFor(`location.hash.includes("retention.bytes=500GiB")`)
+}
+
+// A cluster that cannot be worked out says so, and why.
+func TestWrongClusterIsNotWaitedFor(t *testing.T) {
+	for _, wrong := range []string{"c-brokers=x", "c-brokers=1"} { // the form finds the first, the worker the second
+		p := open(t, serve(t, "/x/").url+"#v=1&view=cluster&"+wrong)
+		p.ready()
+		p.waitFor(`document.querySelector("#sentence").textContent === "This cluster cannot be worked out." && document.querySelector("#notices .bad")`)
+	}
 }
 
 // Who has the program already is told that it starts only if that takes long.
