@@ -99,12 +99,12 @@ const watch = `
 		seen.long.push(...list.getEntries());
 	}).observe({type: "longtask", buffered: true});`
 
-// visit is what one load of the page took, in milliseconds since the address was given. Before and After are the longest tasks until the
-// page is drawn and from then on, by the clock; 0: none took 50 ms.
-type visit struct{ Paint, Drawn, Shift, Before, After float64 }
+// visit is what one load of the page took, in milliseconds since the address was given. Blank and Shown are the longest tasks, by the
+// clock, that end before the first paint, when there is nothing to press, and after it; 0: none took 50 ms.
+type visit struct{ Paint, Drawn, Shift, Blank, Shown float64 }
 
 func (v visit) String() string {
-	return fmt.Sprintf("paint %.0f ms, interactive %.0f ms, layout shift %.3f, long tasks %.0f and %.0f ms", v.Paint, v.Drawn, v.Shift, v.Before, v.After)
+	return fmt.Sprintf("paint %.0f ms, interactive %.0f ms, layout shift %.3f, long tasks %.0f and %.0f ms", v.Paint, v.Drawn, v.Shift, v.Blank, v.Shown)
 }
 
 // visit loads an address, or for none the page again. It is left alone for as long as it may take: to be asked every moment whether
@@ -123,11 +123,11 @@ func (p *tab) visit(url string, alone time.Duration) visit {
 	p.until(`window.seen?.drawn`)
 	p.ready()
 	p.waitFor(`performance.getEntriesByName("first-contentful-paint").length`)
-	return eval[visit](p, `({
-		Paint: performance.getEntriesByName("first-contentful-paint")[0].startTime,
-		Drawn: seen.drawn, Shift: seen.shift,
-		Before: Math.max(0, ...seen.long.filter((e) => e.startTime < seen.drawn).map((e) => e.duration)),
-		After: Math.max(0, ...seen.long.filter((e) => e.startTime >= seen.drawn).map((e) => e.duration))})`)
+	return eval[visit](p, `(() => {
+		const paint = performance.getEntriesByName("first-contentful-paint")[0].startTime;
+		const longest = (shown) => Math.max(0, ...seen.long.filter((e) => e.startTime + e.duration > paint === shown).map((e) => e.duration));
+		return {Paint: paint, Drawn: seen.drawn, Shift: seen.shift, Blank: longest(false), Shown: longest(true)};
+	})()`)
 }
 
 // uninspected makes the tab as a reader's. chromedp has the browser keep a copy of every response and report every element and
@@ -195,9 +195,9 @@ func TestLoadBudgets(t *testing.T) {
 			slices.SortFunc(visits, func(a, b visit) int { return cmp.Compare(of(a), of(b)) })
 			return fmt.Sprintf("%.0f and %.0f ms", of(visits[len(visits)/2]), of(visits[(len(visits)*95-1)/100]))
 		}
-		t.Logf("%-8s median and 95th percentile by the clock: paint %s, interactive %s; the longest task until then %s, after it %s", name,
+		t.Logf("%-8s median and 95th percentile by the clock: paint %s, interactive %s; the longest task before the paint %s, after it %s", name,
 			spread(func(v visit) float64 { return v.Paint }), spread(func(v visit) float64 { return v.Drawn }),
-			spread(func(v visit) float64 { return v.Before }), spread(func(v visit) float64 { return v.After }))
+			spread(func(v visit) float64 { return v.Blank }), spread(func(v visit) float64 { return v.Shown }))
 	}
 	for name, b := range budgets {
 		require.NotEmpty(t, all[name])
