@@ -62,6 +62,12 @@ func enough(wanted, allowed float64) float64 {
 	return wanted
 }
 
+// askedRounds is how many rounds PARTSIZE_ROUNDS asks for, for the medians and percentiles of docs/performance.md; 0 without it.
+func askedRounds() int {
+	asked, _ := strconv.Atoi(os.Getenv("PARTSIZE_ROUNDS"))
+	return asked
+}
+
 // least measures something until it is little enough, up to so many rounds, and returns the least.
 func least(rounds int, wanted float64, measure func() float64) float64 {
 	best := math.Inf(1)
@@ -173,7 +179,7 @@ func TestLoadBudgets(t *testing.T) {
 		b := cmp.Or(best[name], v)
 		best[name] = visit{Paint: min(b.Paint, v.Paint/haste), Drawn: min(b.Drawn, v.Drawn/haste)}
 	}
-	asked, _ := strconv.Atoi(os.Getenv("PARTSIZE_ROUNDS"))
+	asked := askedRounds()
 	for round, met := 0, false; round < asked || round < 5 && !met; round++ {
 		t.Run("visits", func(t *testing.T) {
 			s, p := serve(t, "/x/"), open(t, "").watched().uninspected()

@@ -13,11 +13,17 @@ import (
 // 80 ms with a processor a quarter as fast. docs/performance.md has what was
 // measured on a machine that did nothing else. The best of several rounds counts
 // here, as much later as the machine is slower, and half as much again is allowed.
+//
+// The 95th percentile of one round is its second worst change. PARTSIZE_ROUNDS=20 also takes the first round of so many visits together.
 func TestLatency(t *testing.T) {
-	p := open(t, serve(t, "/x/").url)
-	p.ready()
-	round := func() (median, p95 float64) {
-		samples := eval[[]float64](p, `(async () => {
+	visit := func(t *testing.T) *tab {
+		p := open(t, "").uninspected()
+		p.goTo(serve(t, "/x/").url)
+		p.ready()
+		return p
+	}
+	changes := func(p *tab) []float64 {
+		return eval[[]float64](p, `(async () => {
 			const field = document.querySelector("#f-retention-ms");
 			const chart = document.querySelector("figure");
 			const pause = (ms) => new Promise((done) => setTimeout(done, ms));
@@ -38,11 +44,29 @@ func TestLatency(t *testing.T) {
 			}
 			return all;
 		})()`)
+	}
+	spread := func(what string, samples []float64) (median, p95 float64) {
 		slices.Sort(samples)
 		median, p95 = samples[len(samples)/2], samples[len(samples)*95/100]
-		t.Logf("input to chart: median %.1f ms, 95th percentile %.1f ms, worst %.1f ms", median, p95, samples[len(samples)-1])
+		t.Logf("%s, %d changes: median %.1f ms, 95th percentile %.1f ms, worst %.1f ms", what, len(samples), median, p95, samples[len(samples)-1])
 		return median, p95
 	}
+	if asked := askedRounds(); asked > 0 {
+		for _, slowed := range []float64{1, 4} {
+			var all []float64
+			for range asked {
+				t.Run("visit", func(t *testing.T) {
+					p := visit(t)
+					p.slow(slowed)
+					all = append(all, changes(p)...)
+				})
+			}
+			spread(fmt.Sprintf("all visits, slowed %.0f times", slowed), all)
+		}
+	}
+
+	p := visit(t)
+	round := func() (median, p95 float64) { return spread("input to chart", changes(p)) }
 	best := []float64{1e9, 1e9}
 	for range 6 {
 		median, p95 := round()
@@ -92,13 +116,14 @@ func (p *tab) framesWhileMoving(slider string, steps int) []float64 {
 // move, all of it, until two frames later: no frame can wait longer for the
 // page. Frames are only written down.
 func TestScrubbing(t *testing.T) {
-	p := open(t, serve(t, "/x/").url+"#v=1&produce=10MiB/s&horizon=365d")
+	p := open(t, "").uninspected()
+	p.goTo(serve(t, "/x/").url + "#v=1&produce=10MiB/s&horizon=365d")
 	p.ready()
 	p.waitFor(`document.querySelector("#peak").textContent.includes("5.")`)
 	eval[bool](p, `document.querySelector("[data-focus=\"2\"]").click(), true`)
 	p.waitFor(`document.querySelector("#at").max > 3e10`)
 	listed := p.text(".files")
-	for range 2 {
+	for range max(2, askedRounds()) {
 		frames := p.framesWhileMoving("#at", 60)
 		slices.Sort(frames)
 		t.Logf("frames while the moment moves: median %.0f ms, 95th percentile %.0f ms, worst %.0f ms",
