@@ -20,6 +20,9 @@ type findingsView struct {
 	List  []findingView
 }
 
+// manyFindings take the whole column of a wide window.
+const manyFindings = 3
+
 type findingView struct {
 	Warn    bool
 	Title   string

@@ -308,11 +308,16 @@ func (r *Root) partition() app.UI {
 			return []any{t}
 		},
 	}, r.settings, func() []any {
-		know := s.thought()
+		know, findings := s.thought(), s.findings()
+		// The style could tell by :has(), but then the browser styles both pairs anew whenever anything in them changes.
+		class := "class=pair advice"
+		if len(findings.List) >= manyFindings {
+			class += " many"
+		}
 		return []any{
-			el("div", at{"class=pair"},
+			el("div", at{class},
 				el("div", at{"class=stack"},
-					&Findings{Page: r, View: s.findings()},
+					&Findings{Page: r, View: findings},
 					&Sensitive{Page: r, View: s.sensitiveView()},
 					&WhatIf{Page: r, View: know.change},
 				),

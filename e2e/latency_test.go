@@ -161,3 +161,34 @@ func TestScrubbing(t *testing.T) {
 	assert.Less(t, best[2]/slowness, 48.0*shared, "worst")
 	p.waitFor(`document.querySelector("#why").textContent.includes("can be read until") || document.querySelector("#why").textContent.includes("still there")`)
 }
+
+// A change, or a move of the moment, has the browser style what was drawn anew, which is far less than a tenth of the page. One rule
+// with :has() on an ancestor can make it all that is not folded away, and take as long as the change itself.
+func TestOnlyWhatChangesIsStyled(t *testing.T) {
+	for _, width := range []int64{360, 1440} {
+		p := open(t, "")
+		p.size(width, 900)
+		p.goTo(serve(t, "/x/").url)
+		p.ready()
+		p.waitFor(`document.querySelector(".files")`)
+		elements := eval[int](p, `document.getElementsByTagName("*").length`)
+		for _, change := range [][2]string{{"#f-retention-ms", `"8000min"`}, {"#at", `field.max / 3`}} {
+			field, value := change[0], change[1]
+			end := p.trace("devtools.timeline", "UpdateLayoutTree")
+			eval[any](p, fmt.Sprintf(`(async () => {
+				const field = document.querySelector(%q);
+				field.value = %s;
+				field.dispatchEvent(new Event("input", {bubbles: true}));
+				await new Promise((done) => setTimeout(done, 500));
+			})()`, field, value))
+			p.until(followed)
+			most := 0
+			for _, e := range end() {
+				most = max(most, e.Args.ElementCount)
+			}
+			t.Logf("%d px, %s: %d of %d elements at once", width, field, most, elements)
+			assert.Positive(t, most)
+			assert.Less(t, most, elements/10, "%d px, %s", width, field)
+		}
+	}
+}

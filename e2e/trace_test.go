@@ -14,8 +14,32 @@ import (
 // cannot make longer but for what they share. In milliseconds.
 type pageTask struct{ clock, processor float64 }
 
+// traceEvent is something that a thread did.
+type traceEvent struct {
+	Name      string
+	PID, TID  int64
+	Dur, TDur float64 // µs
+	Args      struct {
+		Name         string
+		ElementCount int
+	}
+}
+
 // tracePage begins to take down the tasks of the page's thread, and of no worker's; end ends it and returns them.
 func (p *tab) tracePage() (end func() []pageTask) {
+	p.t.Helper()
+	events := p.trace("toplevel", "ThreadControllerImpl::RunTask")
+	return func() (tasks []pageTask) {
+		p.t.Helper()
+		for _, e := range events() {
+			tasks = append(tasks, pageTask{e.Dur / 1000, e.TDur / 1000})
+		}
+		return tasks
+	}
+}
+
+// trace begins to take down the events of the page's thread that have a category and a name; end ends it and returns them.
+func (p *tab) trace(category, name string) (end func() []traceEvent) {
 	p.t.Helper()
 	var traced [][]byte
 	complete := make(chan bool, 1)
@@ -30,10 +54,10 @@ func (p *tab) tracePage() (end func() []pageTask) {
 		}
 	}
 	_, err := chromedp.Call(p.ctx, tracing.Start, tracing.StartParams{TraceConfig: &tracing.TraceConfig{
-		IncludedCategories: []string{"toplevel", "__metadata"},
+		IncludedCategories: []string{category, "__metadata"},
 	}})
 	require.NoError(p.t, err)
-	return func() (tasks []pageTask) {
+	return func() (events []traceEvent) {
 		p.t.Helper()
 		_, err := chromedp.Call(p.ctx, tracing.End, cdp.Empty{})
 		require.NoError(p.t, err)
@@ -43,17 +67,10 @@ func (p *tab) tracePage() (end func() []pageTask) {
 			p.t.Fatal("the trace does not end")
 		}
 		p.traced = nil
-		type event struct {
-			Name     string
-			PID, TID int64
-			Dur      float64 // µs
-			TDur     float64
-			Args     struct{ Name string }
-		}
-		var all []event
+		var all []traceEvent
 		page := map[[2]int64]bool{}
 		for _, text := range traced {
-			var e event
+			var e traceEvent
 			if json.Unmarshal(text, &e) != nil {
 				continue
 			}
@@ -63,11 +80,11 @@ func (p *tab) tracePage() (end func() []pageTask) {
 			all = append(all, e)
 		}
 		for _, e := range all {
-			if e.Name == "ThreadControllerImpl::RunTask" && page[[2]int64{e.PID, e.TID}] {
-				tasks = append(tasks, pageTask{e.Dur / 1000, e.TDur / 1000})
+			if e.Name == name && page[[2]int64{e.PID, e.TID}] {
+				events = append(events, e)
 			}
 		}
-		require.NotEmpty(p.t, tasks)
-		return tasks
+		require.NotEmpty(p.t, events)
+		return events
 	}
 }
