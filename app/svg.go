@@ -110,22 +110,27 @@ func (s *svg) unseen(c *report.Chart) {
 	}
 }
 
-// besideLine is how far below a limit's line its name stands: above the line, or below it where another is close above.
-func besideLine(all []report.Limit, l report.Limit) float64 {
-	for _, other := range all {
-		if by := l.Y - other.Y; by > 0 && by < 18 {
-			return 14
+// nameLine is the baseline of a limit's name: above its line, or below it where another is close above. Where the axis leaves no
+// room there, both names stand above, in the order of their lines.
+func nameLine(p *report.Plot, l report.Limit) float64 {
+	const above, below, near = -5, 14, 18
+	for _, other := range p.Limits {
+		switch by, room := l.Y-other.Y, max(l.Y, other.Y)+below <= p.Height; {
+		case by > 0 && by < near && room:
+			return l.Y + below
+		case by < 0 && by > -near && !room:
+			return min(l.Y, other.Y-below) + above
 		}
 	}
-	return -5
+	return l.Y + above
 }
 
 // limitNames writes the names of limits on the left; on the right where another name is in the way.
-func (s *svg) limitNames(all []report.Limit) {
-	for i, l := range all {
-		y, x, dx, anchor := l.Y+besideLine(all, l), "0", "6", "start"
-		for _, other := range all[:i] {
-			if by := other.Y + besideLine(all, other) - y; by > -13 && by < 13 {
+func (s *svg) limitNames(p *report.Plot) {
+	for i, l := range p.Limits {
+		y, x, dx, anchor := nameLine(p, l), "0", "6", "start"
+		for _, other := range p.Limits[:i] {
+			if by := nameLine(p, other) - y; by > -13 && by < 13 {
 				x, dx, anchor = "100%", "-6", "end"
 			}
 		}
@@ -171,7 +176,7 @@ func detailSVG(c *report.Chart) string {
 		y := num(plotTop + l.Y)
 		s.tag("line", "class", "limit", "x2", "100%", "y1", y, "y2", y)
 	}
-	s.limitNames(p.Limits)
+	s.limitNames(p)
 	if k := p.Peak; k != nil {
 		s.tag("circle", "class", "a-index", "cx", percent(k.X), "cy", num(plotTop+k.Y), "r", "3")
 		if k.Left {

@@ -65,3 +65,16 @@ func TestHand(t *testing.T) {
 	h.catchUp(s)
 	assert.Equal(t, report.Window{From: 0, To: 5 * calc.Day}, s.window, "time begins at 0")
 }
+
+// Two limits may lie anywhere, close to each other and to the axis. A line of words is 13 pixels high.
+func TestNamesOfLimitsKeepOffTheAxisAndEachOther(t *testing.T) {
+	const height = 200
+	for lower := 100.0; lower <= height; lower += 0.5 {
+		for upper := lower - 30; upper < lower; upper += 0.5 {
+			p := &report.Plot{Height: height, Limits: []report.Limit{{Y: upper}, {Y: lower}}}
+			first, second := nameLine(p, p.Limits[0]), nameLine(p, p.Limits[1])
+			require.LessOrEqual(t, second, p.Height, "limits at %v and %v", upper, lower)
+			require.GreaterOrEqual(t, second-first, 13.0, "limits at %v and %v", upper, lower)
+		}
+	}
+}
