@@ -216,10 +216,11 @@ try {
 // whatever else they do. A field that is left empty then shows what holds.
 let typing = null; // its id
 const drafts = new WeakMap();
+const unread = new WeakSet(); // fields whose input event still waits in the program's queue
 const syncFields = () => {
   for (const field of document.querySelectorAll("[data-text]")) {
     const text = field.dataset.text.slice(1, -1);
-    if (field.id !== typing && field.value !== text) field.value = text;
+    if (field.id !== typing && !unread.has(field) && field.value !== text) field.value = text;
   }
   for (const field of document.querySelectorAll("[data-draft]")) {
     if (drafts.get(field) !== field.dataset.draft) field.value = field.dataset.draft.slice(1, -1);
@@ -227,6 +228,7 @@ const syncFields = () => {
   }
 };
 addEventListener("input", ({ target, inputType }) => {
+  unread.add(target);
   if (target === document.activeElement) typing = inputType ? target.id : null;
 }, true);
 addEventListener("keydown", (key) => { if (key.defaultPrevented) typing = null; }); // the page steps the value
@@ -261,6 +263,9 @@ window.partsize = {
   // syncFields makes each field hold its data-text, unless the reader is typing in it. A field with data-draft
   // keeps what was typed until that attribute changes.
   syncFields,
+
+  // markRead lets syncFields change a field again, once the program has handled its input event.
+  markRead(field) { unread.delete(field); },
 
   // store keeps a text in this browser, if it lets us.
   store(key, text) {

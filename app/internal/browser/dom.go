@@ -39,6 +39,9 @@ func SetValue(id, text string) { with(id, func(field app.Value) { field.Set("val
 // Browsers ignore the value attribute of a field once it has been edited.
 func SyncFields() { host().Call("syncFields") }
 
+// MarkRead reports that an input event has been handled. Until then, [SyncFields] leaves its field alone.
+func MarkRead(e app.Event) { host().Call("markRead", e.Get("target")) }
+
 // Spoken returns the label or the text of the elements that match a selector.
 func Spoken(selector string) (text string) {
 	elements := document().Call("querySelectorAll", selector)

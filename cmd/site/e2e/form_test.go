@@ -211,6 +211,15 @@ func (p *tab) assertStillTyping(want string) {
 	assert.Equal(p.t, want, eval[string](p, `typedInto.value`))
 }
 
+// The program reads a field some time after its event. A render in between must not put the old text back.
+func TestChangeSurvivesARenderBeforeItIsRead(t *testing.T) {
+	journey(t)
+	p := visit(t, "")
+	p.run(`$("#settings").addEventListener("input", () => partsize.syncFields())`)
+	p.run(`setValue($("#f-retention-ms"), "1d"); setValue($("#f-cleanup-policy"), "compact,delete")`)
+	p.waitLink("retention.ms=1d", "cleanup.policy=compact,delete")
+}
+
 // Each key changes what surrounds the field, and the page is redrawn before the next key.
 func TestTypingSurvivesRedrawing(t *testing.T) {
 	journey(t)
