@@ -1,0 +1,427 @@
+package calc
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// anyVersion asks [slot.check] for what is wrong in every version.
+const anyVersion Version = 0
+
+// number reports whether the setting is one whole number.
+func (s *Setting) number() bool {
+	switch s.Kind {
+	case KindSize, KindDuration, KindShift, KindCount, KindLength, KindFraction, KindPercent:
+		return true
+	}
+	return false
+}
+
+// text is how a number of the setting is written.
+func (s *Setting) text(n int64) string {
+	switch {
+	case n < 0 && s.Kind != KindPercent || s.Kind == KindCount:
+		return strconv.FormatInt(n, 10)
+	case s.Kind == KindSize || s.Kind == KindLength:
+		return Bytes(n).Text()
+	case s.Kind == KindDuration || s.Kind == KindShift:
+		return Millis(n).Text()
+	case s.Kind == KindPercent:
+		sign := ""
+		if n < 0 {
+			sign, n = "-", -n
+		}
+		text := sign + strconv.FormatInt(n/100, 10)
+		if n%100 != 0 {
+			text += strings.TrimRight(fmt.Sprintf(".%02d", n%100), "0")
+		}
+		return text + "%"
+	case s.Kind == KindFraction && 0 <= n && n < 1_000_000_000:
+		return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("0.%09d", n), "0"), ".")
+	case s.Kind == KindFraction && n >= 1_000_000_000:
+		return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%09d", n/1_000_000_000, n%1_000_000_000), "0"), ".")
+	}
+	return strconv.FormatInt(n, 10)
+}
+
+// check validates a text for one Kafka version, or for [anyVersion]. The error always has a fix.
+func (s slot) check(text string, v Version) *FieldError {
+	row := &settings[s.row]
+	if most := row.Kind.longest(); len(text) > most {
+		return bad(text, fmt.Sprintf("is %d bytes long; the maximum is %d", len(text), most)).WithHint("shorten it")
+	}
+	err := s.misread(text, v)
+	if err == nil {
+		return nil
+	}
+	for _, more := range err.More() {
+		if more.WayOut() == "" {
+			more.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
+		}
+	}
+	if err.WayOut() == "" {
+		switch empty := strings.TrimSpace(text) == ""; {
+		case empty && row.Default != "":
+			err.Hint = fmt.Sprintf("remove it to use the default of %s, or specify %s", row.Default, row.Kind.some())
+		case empty:
+			err.Hint = "remove it"
+		case err.Problem == units.ProblemNegative && row.Min < 0 && (row.Kind == KindSize || row.Kind == KindDuration):
+			err.Nearest, err.Hint = "-1", "use -1 for no limit, or a positive value"
+		case err.Problem == units.ProblemNegative && row.number():
+			err.Nearest = row.text(max(row.Min, 0))
+		default:
+			err.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
+		}
+	}
+	s.settle(err, v)
+	return err
+}
+
+// settle replaces the suggested value of an error until it is valid itself, for example within bounds.
+func (s slot) settle(err *FieldError, v Version) {
+	row := &settings[s.row]
+	for range 4 {
+		if err.Nearest == "" {
+			break
+		}
+		other := s.misread(err.Nearest, v)
+		if other == nil {
+			return
+		}
+		if strings.Contains(err.Hint, err.Nearest) {
+			err.Hint = ""
+		}
+		err.Nearest = other.Nearest
+	}
+	if err.Nearest = ""; err.Hint == "" {
+		err.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
+	}
+}
+
+// some is the noun with its article.
+func (k Kind) some() string {
+	switch noun := k.String(); k {
+	case KindFlag, KindHeaders, KindWeights, KindSeries, KindSteps:
+		return noun
+	default:
+		return "a " + noun
+	}
+}
+
+// example is a text that would do, and that says what the kind is: neither 0 nor −1, which may stand for anything.
+func (s *Setting) example() string {
+	named := slices.ContainsFunc(s.Names, func(n Named) bool { return n.Word == s.Default })
+	if n, err := strconv.Atoi(s.Default); s.Default != "" && !named && (err != nil || n > 0) {
+		return s.Default
+	}
+	switch s.Kind {
+	case KindSize:
+		return "1GiB"
+	case KindDuration:
+		return "1h"
+	case KindShift:
+		return "-30s"
+	case KindCount:
+		return "10"
+	case KindRate:
+		return "5MiB/s"
+	case KindHeaders:
+		return "8:16"
+	case KindSeries:
+		return "0:1MiB/s,1h:2MiB/s"
+	case KindSteps:
+		return "5d retention.ms=1h; 6d restart 60s" //text:no
+	}
+	return "text" //text:yes
+}
+
+// longest is the most bytes that a text of the kind may have.
+func (k Kind) longest() int {
+	switch k {
+	case KindSeries:
+		return 8 << 20
+	case KindSteps, KindHeaders:
+		return 64 << 10
+	case KindText:
+		return 1 << 20
+	}
+	return 1 << 10
+}
+
+// misread validates a text on its own, without regard to other settings.
+func (s slot) misread(text string, v Version) *FieldError {
+	row := &settings[s.row]
+	if row.number() {
+		n, err := s.number(text)
+		if err != nil {
+			return err
+		}
+		return s.bounds(n, text, v)
+	}
+	trimmed := strings.TrimSpace(text)
+	switch row.Kind {
+	case KindText:
+		switch row.Key {
+		case "topic.name":
+			return topicName(text)
+		case "topic.id":
+			return topicID(text)
+		case "skew":
+			_, err := parseSkew(text)
+			return err
+		case "record.keys.distribution":
+			_, _, err := parseKeyDistribution(text)
+			return err
+		}
+		return nil
+	case KindFlag:
+		_, err := parseFlag(text)
+		return err
+	case KindWord:
+		_, err := row.word(text)
+		return err
+	case KindWords:
+		wrong := units.NewListErrors(text)
+		i := 0
+		for word := range textfmt.SplitList(trimmed) {
+			_, err := row.word(word)
+			wrong.Add(i, word, err)
+			i++
+		}
+		if wrong.Len() == 1 && i == 1 {
+			_, err := row.word(trimmed)
+			return err
+		}
+		return wrong.Err()
+	case KindRate:
+		r, err := parseRate(text)
+		if err == nil && r.PerSecond() > row.Max {
+			return badNearest(text, fmt.Sprintf("is above the maximum of %s/s that can be simulated", Bytes(row.Max)), Bytes(row.Max).Text()+"/s")
+		}
+		return err
+	case KindRatio:
+		_, err := parseRatio(text)
+		return err
+	case KindVersion:
+		_, err := parseVersion(text)
+		return err
+	case KindHeaders:
+		_, err := parseHeaders(text)
+		return err
+	case KindWeights:
+		_, err := parseWeights(text, row.Key == "produce.weekly")
+		return err
+	case KindSeries:
+		_, err := parseSeries(text)
+		return err
+	case KindSteps:
+		_, err := parseSteps(text)
+		return err
+	}
+	return nil
+}
+
+// number reads a text as the whole number that the topic's setting holds, in its unit, without looking at bounds.
+func (s slot) number(text string) (int64, *FieldError) {
+	row := &settings[s.row]
+	trimmed := strings.TrimSpace(text)
+	low := strings.ToLower(trimmed)
+	for _, w := range row.Names {
+		if low == w.Word {
+			return w.Value, nil
+		}
+	}
+	unit := int64(1)
+	if s.synonym >= 0 {
+		unit = max(row.Inherits[s.synonym].Unit, 1)
+	}
+	if minus := asciiMinus(trimmed); strings.HasPrefix(minus, "-") && row.negatives(s) {
+		if n, err := strconv.ParseInt(minus, 10, 64); err == nil && n < 0 {
+			if s.synonym >= 0 && row.Inherits[s.synonym].Retention {
+				return Unlimited, nil
+			}
+			return n, nil
+		}
+	}
+	switch row.Kind {
+	case KindSize:
+		return parsed(ParseBytes(text))
+	case KindDuration:
+		if unit > 1 {
+			return s.wholeUnits(text, unit)
+		}
+		return parsed(ParseMillis(text))
+	case KindShift:
+		n, err := parseSigned(text)
+		return int64(n), err
+	case KindLength:
+		if low == "null" || low == "none" {
+			return int64(Null), nil
+		}
+		return parsed(ParseBytes(text))
+	case KindFraction:
+		return parseScaled(textfmt.TrimDecimals(text, 9), 1_000_000_000, false)
+	case KindPercent:
+		return parsePercent(text)
+	}
+	return parseCount(text)
+}
+
+// asciiMinus is a text with the sign that keyboards have.
+func asciiMinus(text string) string {
+	if after, ok := strings.CutPrefix(text, "−"); ok {
+		return "-" + after
+	}
+	return text
+}
+
+// negatives reports whether a plain negative number means something here.
+func (s *Setting) negatives(sl slot) bool {
+	if sl.synonym >= 0 && s.Inherits[sl.synonym].Retention {
+		return true
+	}
+	return s.Min < 0 && s.Kind != KindShift && s.Kind != KindPercent && s.Kind != KindLength
+}
+
+// parsed turns the result of an exported parser back.
+func parsed[T ~int64](n T, err error) (int64, *FieldError) {
+	if err != nil {
+		return 0, err.(*FieldError)
+	}
+	return int64(n), nil
+}
+
+// wholeUnits reads a duration that Kafka holds in whole hours or minutes.
+func (s slot) wholeUnits(text string, unit int64) (int64, *FieldError) {
+	n, err := parsed(units.ParseMillisIn(text, Millis(unit)))
+	if err != nil {
+		return 0, err
+	}
+	if n%unit != 0 {
+		up := n/unit + 1
+		name := "hours" //text:yes
+		if unit == int64(Minute) {
+			name = "minutes" //text:yes
+		}
+		return 0, badNearest(text, fmt.Sprintf("is not a whole number of %s, as Kafka requires", name),
+			strconv.FormatInt(up, 10))
+	}
+	return n, nil
+}
+
+// bounds is what is wrong with a number of the right form.
+func (s slot) bounds(n int64, text string, v Version) *FieldError {
+	row := settings[s.row]
+	if s.synonym >= 0 && row.Kind != KindFraction {
+		return row.Inherits[s.synonym].bounds(&row, n, text, v)
+	}
+	latest := row.Min
+	if v == anyVersion {
+		for _, o := range row.Older {
+			row.Min = min(row.Min, o.Min)
+		}
+	} else {
+		row = row.In(v)
+	}
+	switch {
+	case row.Key == "record.tombstones" && n != 0 && !strings.HasSuffix(strings.TrimSpace(text), "%"):
+		return bad(text, "has no percent sign").WithHint("use a percentage, such as 5%")
+	case row.Key == "remote.price" && n == 0:
+		return bad(text, "is zero").WithHint("remove it, or specify the price per GiB and month")
+	case row.Key == "segment.index.bytes" && 0 <= n && n < row.Min:
+		return badNearest(text, "is below the 12 bytes of one time index entry, so Kafka cannot create the log", "12")
+	case n < row.Min && row.Min < 0 && row.Kind != KindShift && row.Kind != KindPercent:
+		meaning := "-1 means no limit"
+		if row.Min == -2 {
+			meaning = "-2 means the same as the total retention"
+		}
+		return badNearest(text, fmt.Sprintf("is below the minimum of %d (%s)", row.Min, meaning), strconv.FormatInt(row.Min, 10))
+	case n < row.Min:
+		problem := fmt.Sprintf("is below the minimum of %s", row.exact(row.Min))
+		if row.Min == latest && len(row.Older) > 0 && v != anyVersion && row.Older[len(row.Older)-1].Min < row.Min {
+			problem = fmt.Sprintf("is below %s, the minimum since Kafka %s", row.exact(row.Min), row.Older[len(row.Older)-1].Before.Line())
+		}
+		return badNearest(text, problem, row.text(row.Min))
+	case n > row.Max && row.Max == maxInt:
+		return badNearest(text, "is above 2147483647, the maximum of a 32-bit setting", "2147483647")
+	case n > row.Max:
+		return badNearest(text, fmt.Sprintf("is above the maximum of %s", row.exact(row.Max)), row.text(row.Max))
+	}
+	return nil
+}
+
+// bounds is what is wrong with n, in the unit of the topic's setting, given for the broker's.
+func (syn *Synonym) bounds(row *Setting, n int64, text string, v Version) *FieldError {
+	plain := n / max(syn.Unit, 1)
+	switch {
+	case syn.Retention && n < 0, row.Kind == KindFraction:
+		return nil
+	case syn.Retention && n == 0:
+		return badNearest(text, "is 0, but a broker requires -1 or at least 1", "1")
+	case syn.Max > 0 && plain > syn.Max && syn.Max == maxInt:
+		return badNearest(text, "is above 2147483647, the maximum of a 32-bit setting", "2147483647")
+	case syn.MinSince > 0 && v >= syn.MinSince && plain < syn.Min:
+		return badNearest(text, fmt.Sprintf("is below %s, the minimum since Kafka %s", row.exact(syn.Min), syn.MinSince.Line()), row.text(syn.Min))
+	case syn.MinSince == 0 && syn.Min > 0 && plain < syn.Min:
+		return badNearest(text, fmt.Sprintf("is below the minimum of %d", syn.Min), strconv.FormatInt(syn.Min, 10))
+	}
+	own := slot{row.Key, slotRow(row.Key), -1}
+	return own.bounds(n, text, v)
+}
+
+func slotRow(key string) int { return slots[slotOf[key]].row }
+
+// exact is a number as an error states it, with its unit where that says more.
+func (s *Setting) exact(n int64) string {
+	plain := strconv.FormatInt(n, 10)
+	switch text := s.text(n); {
+	case s.Kind == KindPercent:
+		return text
+	case text != plain && n < math.MaxInt64:
+		return plain + " (" + text + ")"
+	}
+	return plain
+}
+
+// parseFlag reads true or false in any letters, as Kafka does.
+func parseFlag(text string) (bool, *FieldError) {
+	switch strings.ToLower(strings.TrimSpace(text)) {
+	case "true":
+		return true, nil
+	case "false":
+		return false, nil
+	case "yes", "on", "1":
+		return false, badNearest(text, "is neither true nor false", "true")
+	case "no", "off", "0":
+		return false, badNearest(text, "is neither true nor false", "false")
+	}
+	return false, bad(text, "is neither true nor false")
+}
+
+// word reads one of the setting's words in any letters.
+func (s *Setting) word(text string) (string, *FieldError) {
+	trimmed := strings.TrimSpace(text)
+	for _, w := range s.Words {
+		if strings.EqualFold(w, trimmed) {
+			return w, nil
+		}
+	}
+	e := bad(text, fmt.Sprintf("is not a valid value; the valid values are %s", strings.Join(s.Words, ", ")))
+	low := func(yield func(string) bool) {
+		for _, w := range s.Words {
+			if !yield(strings.ToLower(w)) {
+				return
+			}
+		}
+	}
+	if near := textfmt.Nearest(strings.ToLower(trimmed), low); near != "" {
+		e.Nearest, _ = s.word(near)
+	}
+	return "", e
+}
