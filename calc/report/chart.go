@@ -145,12 +145,8 @@ func limits(a *calc.Answer, s scale) (all []Limit) {
 	}
 	if u := a.Disk; u != nil && !a.Scenario.Skewed() {
 		// The plot shows one replica, so it shows one replica's share of the disk. With skew, the shares differ.
-		of := ""
-		if u.Replicas > 1 {
-			of = " ÷" + space + Number(u.Replicas) + " ="
-		}
-		const reserve = "reserve above"
-		for _, l := range []Limit{{Key: "disk" + of, Bytes: u.Size}, {Key: reserve, Bytes: u.Size - reserveOf(a)}} {
+		const reserve = "headroom starts at"
+		for _, l := range []Limit{{Key: diskLineLabel(u), Bytes: u.Size}, {Key: reserve, Bytes: u.Size - reserveOf(a)}} {
 			if l.Bytes /= calc.Bytes(u.Replicas); l.Bytes > 0 && l.Bytes >= s.low && l.Bytes <= s.high {
 				l.Y = s.y(l.Bytes)
 				all = append(all, l)
@@ -449,3 +445,11 @@ func (p *Plot) mark(w Window, all []deletion) {
 
 // Floor returns the lowest value on the size axis.
 func (p *Plot) Floor() calc.Bytes { return p.scale.low }
+
+// diskLineLabel names the line at one replica's share of the disk.
+func diskLineLabel(u *calc.DiskUse) string {
+	if u.Replicas > 1 {
+		return "disk per replica" //text:yes
+	}
+	return "disk"
+}

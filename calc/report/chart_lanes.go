@@ -151,12 +151,8 @@ func (p *LanePlay) Lanes(danger Danger) Lanes {
 		l.Summary += " Up to " + SizeText(l.Dangling) + " of the remote data " + danger.verb() + "."
 	}
 	if u := a.Disk; u != nil && !a.Scenario.Skewed() {
-		key, share := "disk", u.Size/calc.Bytes(u.Replicas)
-		if u.Replicas > 1 {
-			key += " ÷ " + Number(u.Replicas)
-		}
-		if share <= l.Up.scale.high {
-			l.Disk = &Limit{Key: key, Bytes: share, Y: l.Up.scale.y(share)}
+		if share := u.Size / calc.Bytes(u.Replicas); share <= l.Up.scale.high {
+			l.Disk = &Limit{Key: diskLineLabel(u), Bytes: share, Y: l.Up.scale.y(share)}
 		}
 	}
 	return l

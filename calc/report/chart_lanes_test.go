@@ -122,7 +122,7 @@ func TestDiskInTheLanes(t *testing.T) {
 	a := tieredAnswer(t, "disk", "80GiB", "partitions", "10")
 	l := playedLanes(&a, Window{0, a.Timeline.Until()}).Lanes(Danger{})
 	require.NotNil(t, l.Disk)
-	assert.Equal(t, "disk ÷ 10", l.Disk.Key)
+	assert.Equal(t, "disk per replica", l.Disk.Key)
 	assert.Equal(t, 8*calc.GiB, l.Disk.Bytes)
 	says := OutageDisk(a.Disk.Size, 30*calc.Hour, a.Disk.Full.At, false, a.Timeline.Until()).String()
 	assert.Contains(t, says, "is full 2\u00a0h")
