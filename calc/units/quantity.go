@@ -379,6 +379,20 @@ func (b Bytes) Text() string {
 	return strconv.FormatInt(n, 10) + units[i]
 }
 
+// ShortText is like [Bytes.Text], but uses a decimal unit where that is shorter: 2TB, 1GiB.
+func (b Bytes) ShortText() string {
+	units := [...]string{"", "kB", "MB", "GB", "TB", "PB", "EB"}
+	n, i := int64(b), 0
+	for n != 0 && n%1000 == 0 {
+		n /= 1000
+		i++
+	}
+	if decimal := strconv.FormatInt(n, 10) + units[i]; len(decimal) < len(b.Text()) {
+		return decimal
+	}
+	return b.Text()
+}
+
 // String is the duration in its two or three largest units: 7 d 0 h, 3 h 06 min 10 s, 250 ms. Only 0 is shown as 0.
 // [Never] is "never".
 func (m Millis) String() string {

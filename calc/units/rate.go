@@ -263,7 +263,12 @@ func (r Rate) print(decimal bool) string {
 }
 
 // Text is an exact way to write the rate. [ParseRate] reads it.
-func (r Rate) Text() string {
+func (r Rate) Text() string { return r.text(Bytes.Text) }
+
+// ShortText is like [Rate.Text], but uses a decimal unit where that is shorter: 50MB/s.
+func (r Rate) ShortText() string { return r.text(Bytes.ShortText) }
+
+func (r Rate) text(size func(Bytes) string) string {
 	if r.Zero() {
 		return "0/s"
 	}
@@ -281,7 +286,7 @@ func (r Rate) Text() string {
 	if r.records {
 		return strconv.FormatInt(amount, 10) + " records/" + name //text:no
 	}
-	text := Bytes(amount).Text()
+	text := size(Bytes(amount))
 	if isDigit(text[len(text)-1]) {
 		text += "B"
 	}
