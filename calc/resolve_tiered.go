@@ -123,3 +123,18 @@ func (s *Scenario) remoteLoad(c *LogConfig, segments int64) []eventShare {
 		{key: "segment.bytes", live: live, value: int64(c.SegmentBytes), most: maxInt},
 	}
 }
+
+// UploadsFallBehind reports whether a lasting throughput is more than remote storage takes from the partition.
+// The local log then grows without limit, because Kafka deletes only segments that it has uploaded.
+func (s Scenario) UploadsFallBehind(rate ByteRate) bool {
+	if s.remote == nil || !s.log.TieredCopy() || rate <= 0 {
+		return false
+	}
+	writes := RateOf(Bytes(rate), Second)
+	rollsAfter := min(s.log.MaxSegmentMs(), timeToWrite(s.log.SegmentBytes, writes))
+	upload := s.remote.UploadLatency
+	if !s.remote.Upload.Zero() {
+		upload += timeToWrite(Bytes(intmath.MulDiv(int64(rate), int64(rollsAfter), int64(Second))), s.remote.Upload)
+	}
+	return upload > rollsAfter || Bytes(rate) > s.remote.CopyQuota
+}

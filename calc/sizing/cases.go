@@ -128,21 +128,31 @@ func (s *solver) doubledCase(a *attempt) (Case, error) {
 		// There is no steady state within the horizon, so the throughput doubles from the start.
 		at, d.Changes[0].At, d.Horizon = 0, 0, a.topics.Horizon
 	}
-	simulated, err := fleet.Simulate(d, s.progress.stage())
-	if errors.Is(err, fleet.ErrStopped) {
-		return Case{}, err
+	e, err := s.evaluateOn(a.cluster, d)
+	if e == nil {
+		return Case{Kind: TrafficDoubled, Title: title, Sentence: "Twice the throughput exceeds the limits of the simulation."}, err
 	}
-	if err != nil || newWorkload(simulated).overflows() {
-		return Case{Kind: TrafficDoubled, Title: title, Sentence: "Twice the throughput exceeds the limits of the simulation."}, nil
-	}
-	e := &evaluation{newWorkload(simulated), a.cluster, s.progress, math.MaxInt64}
 	o, err := e.worst(Normal)
 	if err != nil {
 		return Case{}, err
 	}
-	o.kind = TrafficDoubled
-	c := s.newCase(a, title, o)
 	first := e.firstAbove(s.limit(a.disk), a.disk-1)
+	// Usage then has no peak. It is followed until a disk is full, as far as the simulation allows.
+	behind := slices.ContainsFunc(a.workload.Profiles, func(p fleet.Profile) bool { return uploadsFallBehind(p, 2) })
+	for behind && first[1] < 0 && d.Horizon < longestRetention {
+		d.Horizon *= 4
+		longer, err := s.evaluateOn(a.cluster, d)
+		if err != nil {
+			return Case{}, err
+		} else if longer == nil {
+			break
+		}
+		e, first = longer, longer.firstAbove(s.limit(a.disk), a.disk-1)
+	}
+	if o.kind = TrafficDoubled; behind {
+		o.peak = max(o.peak, a.disk)
+	}
+	c := s.newCase(a, title, o)
 	after := func(interval int) *calc.Millis {
 		if interval < 0 {
 			return nil
@@ -155,12 +165,29 @@ func (s *solver) doubledCase(a *attempt) (Case, error) {
 		c.Sentence = fmt.Sprintf("The first disk is full within %s.", durationDown(2*e.Span))
 	case c.FullAfter != nil:
 		c.Sentence = fmt.Sprintf("The first disk is full after %s. That is the time left to react.", durationDown(*c.FullAfter))
+	case behind:
+		c.Sentence = fmt.Sprintf("No disk fills up within %s.", durationDown(e.Horizon-at))
 	case c.LimitAfter != nil:
 		c.Sentence = "The fullest broker exceeds the maximum disk usage, but no disk fills up."
 	default:
 		c.Sentence = "The fullest broker stays below the maximum disk usage."
 	}
+	if behind {
+		c.Sentence = "Uploads to remote storage fall behind, so disk usage never stops growing. " + c.Sentence
+	}
 	return c, nil
+}
+
+// evaluateOn simulates topics for a cluster. It returns nil if they exceed the limits of the simulation.
+func (s *solver) evaluateOn(c *cluster, d *fleet.Description) (*evaluation, error) {
+	simulated, err := fleet.Simulate(d, s.progress.stage())
+	if errors.Is(err, fleet.ErrStopped) {
+		return nil, err
+	}
+	if err != nil || newWorkload(simulated).overflows() {
+		return nil, nil
+	}
+	return &evaluation{newWorkload(simulated), c, s.progress, math.MaxInt64}, nil
 }
 
 // curveKeys are the settings that make the throughput vary over time.

@@ -84,12 +84,21 @@ func (s *solver) simulate(d *fleet.Description) (*workload, error) {
 	}
 	var errs []error
 	for _, t := range w.Topics {
-		growing := slices.IndexFunc(t.Profiles, func(i int) bool { return w.Profiles[i].Growing })
+		growing := slices.IndexFunc(t.Profiles, func(i int) bool { return w.Profiles[i].Growing || uploadsFallBehind(w.Profiles[i], 1) })
 		if growing >= 0 && d.Horizon == 0 && len(errs) < 10 {
 			errs = append(errs, s.unbounded(w, t, &w.Profiles[t.Profiles[growing]]))
 		}
 	}
 	return w, errors.Join(errs...)
+}
+
+// uploadsFallBehind reports whether a multiple of a partition's average throughput is too much for remote storage.
+func uploadsFallBehind(p fleet.Profile, factor int64) bool {
+	if _, tiered := p.Scenario.Remote(); !tiered {
+		return false
+	}
+	horizon := p.Scenario.Horizon()
+	return p.Scenario.UploadsFallBehind(calc.ByteRate(mulDiv(int64(p.Scenario.MostBytes(horizon)), factor*int64(calc.Second), int64(horizon))))
 }
 
 // unbounded returns the problem of a topic that does not reach a steady state.
@@ -110,7 +119,7 @@ func (s *solver) unbounded(w *workload, t fleet.WorkloadTopic, p *fleet.Profile)
 		problem.Setting = "retention.ms"
 		problem.Text = fmt.Sprintf("topic %q has unlimited retention and grows by %s per day with its replicas; set retention.ms or retention.bytes, %s",
 			t.Name, s.size(perDay), orHorizon)
-	case log.RemoteStorage && p.Settles <= w.Horizon:
+	case log.RemoteStorage && p.Settles <= w.Horizon, uploadsFallBehind(*p, 1):
 		problem.Setting = "remote.upload.rate"
 		problem.Text = fmt.Sprintf("topic %q never stops growing, because uploads to remote storage fall behind; add partitions or raise the upload rate, %s", t.Name, orHorizon)
 	default:
