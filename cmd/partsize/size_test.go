@@ -29,8 +29,14 @@ func TestSizingQuestions(t *testing.T) {
 			near(t, 2.95*tb, int64(r.FullestBrokerBytes))
 			near(t, 5.90*tb, int64(*r.Failures[0].Bytes))
 		}},
-		{"3 how many brokers", rf3 + "topic.produce=200MB/s partitions=789 retention.ms=7d disk=2TB max.disk.usage=70%", func(t *testing.T, r *sizing.Result) {
-			assert.Equal(t, 263, *r.Brokers, "the rule of thumb gives 260")
+		{"3 how many brokers", rf3 + "topic.produce=200MB/s partitions=780 retention.ms=7d disk=2TB max.disk.usage=70%", func(t *testing.T, r *sizing.Result) {
+			// The rule of thumb gives 260. But a disk holds only 8 of these replicas, and Kafka places them in rounds of 3 per broker.
+			near(t, 367.3*tb, int64(r.ClusterBytes))
+			assert.Equal(t, 389, *r.Brokers)
+			assert.Contains(t, r.Notes[0], "262 brokers would be enough")
+		}},
+		{"3 with three partitions per broker", rf3 + "topic.produce=200MB/s partitions=789 retention.ms=7d disk=2TB max.disk.usage=70%", func(t *testing.T, r *sizing.Result) {
+			assert.Equal(t, 263, *r.Brokers)
 		}},
 		{"4 shrink to five brokers", rf3 + "topic.produce=200MB/s partitions=30 retention.ms=6h brokers=5", func(t *testing.T, r *sizing.Result) {
 			near(t, 2.66*tb, int64(r.FullestBrokerBytes))
@@ -43,12 +49,6 @@ func TestSizingQuestions(t *testing.T) {
 		}},
 		{"6 how long a disk lasts", rf3 + "topic.produce=500MB/s partitions=72 brokers=3 disk=15TB", func(t *testing.T, r *sizing.Result) {
 			near(t, 6.5*hour, int64(*r.RetentionMs))
-		}},
-		{"7 GB per day", "topic.produce=70GB/d partitions=24 retention.ms=7d brokers=1", func(t *testing.T, r *sizing.Result) {
-			near(t, 518*gb, int64(r.FullestBrokerBytes))
-		}},
-		{"7 with a size limit", "topic.produce=70GB/d partitions=24 retention.bytes=8GB brokers=1", func(t *testing.T, r *sizing.Result) {
-			near(t, 219*gb, int64(r.FullestBrokerBytes))
 		}},
 		{"8 does the limit save the volume", "topic.produce=50MB/s produce.stop=20min retention.bytes=8GiB brokers=1", func(t *testing.T, r *sizing.Result) {
 			near(t, 25.1*gib, int64(r.FullestBrokerBytes))
@@ -78,6 +78,11 @@ func TestSizingQuestions(t *testing.T) {
 			q.check(t, &r)
 		})
 	}
+	t.Run("7 GB per day, with and without a size limit", func(t *testing.T) {
+		t.Parallel()
+		out := outputIn(t, nil, "compare topic.produce=70GB/d partitions=24 retention.ms=7d brokers=1 --with retention.bytes=8GB")
+		assert.Regexp(t, `Fullest broker +483.GiB +204.GiB`, out) // 518 GB and 219 GB
+	})
 }
 
 // docs/sizing.md names every field of the JSON.
