@@ -119,6 +119,23 @@ func New(source Source) (*Card, error) {
 		keys := slices.DeleteFunc(strings.Split(list.Value, ","), func(key string) bool { return !isSetting(key) })
 		b.options = b.options.With(list.Key, strings.Join(keys, ","))
 	}
+	if b.View == Cluster && b.options.Get(link.ClusterSource) != link.FromScenario {
+		b.options = b.options.Without(link.ServiceKeys...) // a separate cluster does not use them
+	} else if b.View == Cluster {
+		b.options = b.options.Without(link.ServiceTopics)
+	}
+	var errs []error
+	for _, t := range link.FurtherTopics(b.options) {
+		for _, origin := range t.Origins {
+			for key := range strings.SplitSeq(origin.Value, ",") {
+				t.Settings = append(t.Settings, calc.Pair{Key: key})
+			}
+		}
+		errs = append(errs, checkKeys(t.Settings)...)
+	}
+	if len(errs) > 0 {
+		return nil, errors.Join(errs...)
+	}
 	if err := build(); b.stopped {
 		return nil, ErrStopped
 	} else if err != nil {
@@ -145,13 +162,13 @@ func OptionsOf(v View) []string {
 	keys := []string{link.Unknown}
 	switch v {
 	case Sizing:
-		return slices.Concat(keys, link.SizingKeys, link.InstanceKeys, []string{link.ClusterTopics})
+		return slices.Concat(keys, link.SizingKeys, link.ServiceKeys)
 	case Metadata:
-		return append(keys, link.TieredTopics)
+		return append(keys, link.MoreTopics, link.TieredTopics)
 	case Service:
-		return slices.Concat(link.PasteKeys, link.InstanceKeys)
+		return slices.Concat(link.PasteKeys, link.ServiceKeys)
 	case Cluster:
-		return append(keys, link.ClusterSource, link.ClusterBrokers, link.ClusterDirs, link.ClusterSize, link.ClusterTopics,
+		return append(slices.Concat(keys, link.ServiceKeys), link.ClusterSource, link.ClusterBrokers, link.ClusterDirs, link.ClusterSize, link.ClusterTopics,
 			link.ClusterSteps, link.ClusterFiles, link.ClusterMaps, link.ClusterSeed, link.ClusterPolicy, link.Racks)
 	}
 	return keys

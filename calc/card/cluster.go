@@ -19,7 +19,7 @@ import (
 )
 
 func (b *builder) cluster() error {
-	d, err := b.description()
+	d, decimal, err := b.description()
 	if err != nil {
 		return err
 	}
@@ -29,7 +29,7 @@ func (b *builder) cluster() error {
 	if b.stopped {
 		return ErrStopped
 	}
-	s := desk.Look(scene.Look{At: scene.AtPeak, Policy: b.options.Get(link.ClusterPolicy)})
+	s := desk.Look(scene.Look{At: scene.AtPeak, Policy: b.options.Get(link.ClusterPolicy), Decimal: decimal})
 	var errs []error
 	for _, p := range s.Problems {
 		errs = append(errs, errors.New(p.Text))
@@ -64,11 +64,11 @@ func minutes(m calc.Millis) string {
 	return strings.ReplaceAll(text, " ", "\u00a0")
 }
 
-// description returns the cluster of the files or of the link.
-func (b *builder) description() (*fleet.Description, error) {
+// description returns the cluster of the files or of the link, and whether its sizes are decimal.
+func (b *builder) description() (d *fleet.Description, decimal bool, err error) {
 	if policy := b.options.Get(link.ClusterPolicy); policy != "" {
 		if !slices.ContainsFunc(placement.Policies(), func(p placement.Policy) bool { return p.String() == policy }) {
-			return nil, fmt.Errorf("%s: unknown placement policy; remove it", link.ClusterPolicy)
+			return nil, false, fmt.Errorf("%s: unknown placement policy; remove it", link.ClusterPolicy)
 		}
 		b.inputs = append(b.inputs, fmt.Sprintf("placement by %s", policy))
 	}
@@ -80,10 +80,10 @@ func (b *builder) description() (*fleet.Description, error) {
 		if b.Warnings = warnings; err == nil {
 			_, err = fleet.Run(d, func(int, int) bool { return b.alive() }) // its errors name the user's files
 		}
-		return d, err
+		return d, false, err
 	}
 	if _, err := b.scenario(); err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	c := request.NewCluster(link.State{Settings: request.Input(b.settings, b.options), Options: b.options}, false)
 	var errs []error
@@ -91,9 +91,9 @@ func (b *builder) description() (*fleet.Description, error) {
 		errs = append(errs, errors.New(strings.TrimPrefix(p.Field+": "+p.Text, ": ")))
 	}
 	if len(errs) > 0 {
-		return nil, errors.Join(errs...)
+		return nil, false, errors.Join(errs...)
 	}
-	d := c.Description
+	d = c.Description
 	b.Warnings, b.assumed = c.Warnings, c.Assumed
 	if b.options.Get(link.ClusterSource) != link.FromScenario || b.options.Get(link.ClusterBrokers) != "" {
 		b.inputs, b.unused = append(b.inputs, textfmt.Count(len(d.Brokers), "broker", "brokers")), "brokers"
@@ -101,6 +101,7 @@ func (b *builder) description() (*fleet.Description, error) {
 	if d.Brokers[0].Racked {
 		b.shownOptions = b.options.Only(link.Racks)
 	}
+	b.shownOptions = append(b.shownOptions, b.options.Only(link.Service, link.Plan)...)
 	if dirs := d.Brokers[0].Dirs; dirs[0].Size > 0 && (len(dirs) > 1 || b.settings.Get("disk") == "" || b.options.Get(link.ClusterSize) != "") {
 		b.inputs = append(b.inputs, fmt.Sprintf("%s of %s per broker", textfmt.Count(len(dirs), "log directory", "log directories"), dirs[0].Size.Text()))
 	}
@@ -121,7 +122,7 @@ func (b *builder) description() (*fleet.Description, error) {
 		b.inputs = append(b.inputs, textfmt.Count(n, "scheduled change", "scheduled changes"))
 	}
 	b.assumed = append(b.assumed, calc.Assumption{Key: "seed", Value: fmt.Sprint(d.Seed)})
-	return d, nil
+	return d, c.Decimal, nil
 }
 
 // directories shows the fullest log directories.

@@ -92,19 +92,16 @@ const metadataRetention = "rlmm.config.remote.log.metadata.topic.retention.ms"
 func (b *builder) metadata() error {
 	s, err := b.scenario()
 	errs := []error{err}
-	var names []string
 	for _, row := range link.TieredList.Parse(b.options.Get(link.TieredTopics)) {
 		if errs = append(errs, checkKeys(link.TieredList.Settings(row))...); row[link.NameColumn] == "" {
 			errs = append(errs, fmt.Errorf("%s: a topic has no name", link.TieredTopics))
-		} else if row[link.NameColumn] != calc.MetadataTopicName {
-			names = append(names, row[link.NameColumn])
 		}
 	}
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}
-	topics, own := request.MetadataTopics(b.settings, b.options)
-	check, err := calc.NewMetadataCheckWith(topics, own, b.alive)
+	m := request.NewMetadata(b.settings, b.options)
+	check, err := calc.NewMetadataCheckWith(m.Topics, m.Own, b.alive)
 	var f calc.MetadataFinding
 	if err == nil {
 		f, err = check.Run(func(int64) bool { return b.alive() })
@@ -112,9 +109,13 @@ func (b *builder) metadata() error {
 	if err != nil {
 		return errors.Join(explain(err)...)
 	}
-	b.otherTopics(len(names))
+	others := len(m.Topics)
+	if m.Topics[0].Name == "" { // the settings describe it
+		others--
+	}
+	b.otherTopics(others)
 	b.assumed = s.Assumed()
-	if len(own) > 0 || b.settings.Get(metadataRetention) == "" {
+	if len(m.Own) > 0 || b.settings.Get(metadataRetention) == "" {
 		b.inputs = append(b.inputs, fmt.Sprintf("metadata retention %s", report.RetentionText(f.Retention)))
 	}
 

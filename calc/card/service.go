@@ -54,7 +54,7 @@ func (b *builder) service() error {
 	}
 	b.verdict(strings.TrimSpace(s.Service.Name+" "+s.Plan().Name), verdicts)
 
-	b.shownOptions = b.options.Without(link.PasteKeys...).Without(link.Service, link.Plan, link.ServiceTopics)
+	b.shownOptions = b.options.Without(link.PasteKeys...).Without(link.Service, link.Plan, link.ServiceTopics, link.MoreTopics)
 	b.otherTopics(len(s.Topics) - 1)
 	b.assumed = provider.Assumptions(s.Request)
 	for key, value := range s.Input(0).Changed() {

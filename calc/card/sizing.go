@@ -1,7 +1,6 @@
 package card
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
@@ -28,7 +27,7 @@ func (b *builder) sizing() error {
 }
 
 func (b *builder) sizingRequest() (req sizing.Request, err error) {
-	options := b.options.Without(link.Unknown, link.SolveFor, link.ClusterTopics, link.ServiceTopics)
+	options := b.options.Without(link.Unknown, link.SolveFor, link.MoreTopics, link.ServiceTopics)
 	if b.options.Get(link.Service) == "" {
 		options = options.Without(link.InstanceKeys...)
 	}
@@ -38,17 +37,12 @@ func (b *builder) sizingRequest() (req sizing.Request, err error) {
 		req.Settings = slices.Concat(req.Settings, options.Without(link.Service))
 		return req, nil
 	}
-	_, err = b.scenario()
-	errs, others := []error{err}, link.ClusterList.Parse(b.options.Get(link.ClusterTopics))
-	for _, row := range others {
-		errs = append(errs, checkKeys(link.ClusterList.Settings(row))...)
-	}
-	if err := errors.Join(errs...); err != nil {
+	if _, err = b.scenario(); err != nil {
 		return req, err
 	}
-	b.options = b.options.Only(slices.Concat([]string{link.Unknown, link.ClusterTopics}, link.SizingKeys)...)
+	b.options = b.options.Only(slices.Concat([]string{link.Unknown, link.MoreTopics}, link.SizingKeys)...)
 	b.options = append(b.options, options.Without(link.SizingKeys...)...)
-	b.otherTopics(len(others))
+	b.otherTopics(len(link.FurtherTopics(b.options)))
 	req, b.assumed = request.Sizing(b.settings, b.options)
 	return req, nil
 }

@@ -54,6 +54,7 @@ type Gauge struct {
 	Label    string
 	Parts    []calc.Bytes // drawn side by side
 	Light    bool         // the amount is reserved or added, and not measured usage
+	Moved    calc.Bytes   // parts that start at or above it exist only after a reassignment; 0 for none
 	Capacity calc.Bytes   // 0 if unknown
 	Limit    calc.Bytes   // parts that end above it are highlighted; 0 for none
 	Scale    calc.Bytes   // the amount at the right edge
@@ -67,11 +68,13 @@ func Bar(g Gauge) Chart {
 	if g.Capacity > 0 {
 		c.bar("room", report.Bar{Width: share(g.Capacity), Y: .5, Height: height + 1}, 0)
 	}
-	sum, exceeded := calc.Bytes(0), false
+	sum, exceeded, moved := calc.Bytes(0), false, false
 	for _, part := range g.Parts {
 		class := "part"
 		if exceeded = g.Limit > 0 && sum+part > g.Limit; exceeded {
 			class = "part.hot"
+		} else if g.Moved > 0 && sum >= g.Moved {
+			class, moved = "part.moved", true
 		} else if g.Light {
 			class = "part.b"
 		}
@@ -81,6 +84,7 @@ func Bar(g Gauge) Chart {
 	if g.Limit > 0 {
 		c.vertical("limit", percent(share(g.Limit)), -4, height+6)
 	}
+	c.legend.fill(moved, "part.moved", "Only if you move the lost replicas")
 	c.legend.fill(exceeded, "part.hot", "Above the limit")
 	c.legend.line(g.Limit > 0, "limit", fmt.Sprintf("Limit: %s", report.SizeText(g.Limit)))
 	chart := c.chart(height+2, g.Label+": "+report.SizeText(sum))

@@ -46,7 +46,7 @@ func Sanitize(state link.State) link.State {
 			value = link.FormatSteps(steps)
 		case option.Key == link.Baseline, option.Key == link.ClusterBase:
 			nested, _ := link.Parse(value)
-			if value = (link.State{Settings: Sanitize(link.State{Settings: nested.Settings}).Settings}).String(); value == "" {
+			if value = Sanitize(link.State{Settings: nested.Settings, Options: nested.Options.Only(link.MoreTopics)}).String(); value == "" {
 				value = "v=1" // an empty value would remove the option
 			}
 		case option.Key == link.AskSet, option.Key == link.AskCreate, option.Key == link.Change:
@@ -61,8 +61,10 @@ func Sanitize(state link.State) link.State {
 func knownWords(text string) string {
 	all, known := strings.Fields(text), true
 	kept := slices.DeleteFunc(slices.Clone(all), func(word string) bool {
-		if key, _, isPair := strings.Cut(word, "="); isPair {
-			_, _, known = calc.SettingOf(provider.KafkasName(key))
+		if key, value, isPair := strings.Cut(word, "="); isPair && slices.Contains(link.PasteKeys, key) {
+			known = areSettings(strings.Split(value, ",")...)
+		} else if isPair {
+			known = areSettings(key)
 		}
 		return !known
 	})
@@ -70,4 +72,11 @@ func knownWords(text string) string {
 		return text
 	}
 	return strings.Join(kept, " ")
+}
+
+func areSettings(keys ...string) bool {
+	return !slices.ContainsFunc(keys, func(key string) bool {
+		_, _, known := calc.SettingOf(provider.KafkasName(key))
+		return !known
+	})
 }

@@ -21,7 +21,7 @@ var clusterExample = map[string]string{
 // ClusterOption returns the value of a cluster option, or its default.
 func ClusterOption(options Pairs, key string) string {
 	fallback := clusterExample[key]
-	if options.Get(ClusterSource) == FromScenario || options.Get(View) == SizingView {
+	if options.Get(ClusterSource) == FromScenario {
 		switch key {
 		case ClusterDirs:
 			fallback = "1"
@@ -110,12 +110,18 @@ func FormatSteps(steps []Step) string {
 	return formatRows(rows)
 }
 
+// ReplicaState returns the Partition view of one replica of the cluster. It keeps the scenario for the way back.
+func (s State) ReplicaState(replica string, settings calc.Input) State {
+	base := Encode(append(s.Pairs(), s.Options.Only(MoreTopics)...))
+	return State{settings, s.Options.Without(View, MoreTopics).With(ClusterReplica, replica).With(ClusterBase, base)}
+}
+
 // ClusterState returns the state of the cluster that a replica's Partition view was opened from.
 // Any other state is returned unchanged.
 func (s State) ClusterState() State {
 	if s.Options.Get(ClusterReplica) != "" {
 		base, _ := Parse(s.Options.Get(ClusterBase))
-		s = State{base.Settings, s.Options.Without(ClusterReplica, ClusterBase)}
+		s = State{base.Settings, s.Options.Without(ClusterReplica, ClusterBase).With(MoreTopics, base.Options.Get(MoreTopics))}
 	}
 	return s
 }
@@ -123,25 +129,6 @@ func (s State) ClusterState() State {
 // InCluster returns the state that shows a broker or log directory, starting at the first row.
 func (s State) InCluster(where string) State {
 	return s.ClusterState().With(View, ClusterView).With(ClusterWhere, where).With(ClusterFrom, "")
-}
-
-// WithView returns the state in another view. The Cluster view shows the user's own topic if there
-// is one, and the example otherwise.
-func (s State) WithView(name string) State {
-	if s.Options.Get(View) == SizingView && s.Options.Get(ClusterTopics) != "" && len(s.Options.Only(ClusterBrokers, ClusterSize)) == 0 {
-		s = s.With(ClusterSource, FromScenario) // there, the list adds to the scenario's topic
-	}
-	if name == ClusterView {
-		s = s.ClusterState()
-		entered := slices.ContainsFunc([]string{"produce", "topic.produce", "partitions", "replication.factor", "brokers", "disk"}, func(key string) bool {
-			_, given := s.Settings.Given(key)
-			return given
-		})
-		if entered && len(s.Options.Only(ClusterBrokers, ClusterDirs, ClusterSize, ClusterTopics, ClusterSteps)) == 0 {
-			s = s.With(ClusterSource, FromScenario)
-		}
-	}
-	return s.With(View, name)
 }
 
 // TopicThroughput returns the write throughput of the whole topic of a valid input, as text.
@@ -156,5 +143,5 @@ func TopicThroughput(in calc.Input) string {
 	if rate.Records() {
 		return calc.RecordRateOf(int64(total), per).Text()
 	}
-	return calc.RateOf(total, per).Text()
+	return calc.RateOf(total, per).ShortText()
 }

@@ -29,6 +29,7 @@ const (
 	Survive   = "survive"
 	DiskPrice = "disk.price"
 
+	MoreTopics   = "more.topics" // the scenario's topics after the main one
 	TieredTopics = "tiered.topics"
 
 	Service       = "service"
@@ -42,7 +43,7 @@ const (
 	WhyRecord     = "why.record"
 	WhyAt         = "why.at"
 
-	ClusterSource  = "c-source" // "scenario", or absent for the example
+	ClusterSource  = "c-source" // "scenario", or absent for the example and for a separate cluster
 	ClusterBrokers = "c-brokers"
 	ClusterDirs    = "c-dirs"
 	ClusterSize    = "c-size"
@@ -57,7 +58,7 @@ const (
 	ClusterPolicy  = "c-by"
 	ClusterFrom    = "c-from" // first row shown
 	ClusterReplica = "c-of"   // the replica that the Partition view was opened from
-	ClusterBase    = "c-base" // with ClusterReplica: the cluster's own settings, as a link
+	ClusterBase    = "c-base" // with ClusterReplica: the cluster's own settings and further topics, as a link
 )
 
 // Values of [View].
@@ -73,13 +74,15 @@ const (
 var (
 	// InstanceKeys describe the instance of a managed service.
 	InstanceKeys = instanceKeys()
+	// ServiceKeys are all options that a service's verdict depends on.
+	ServiceKeys  = append(instanceKeys(), MoreTopics)
 	PasteKeys    = []string{Unknown, Inherited, MaybeInherited} // describe where the settings came from
 	SizingKeys   = []string{SolveFor, Racks, MaxUsage, Survive, DiskPrice}
 	QuestionKeys = []string{AskTopic, AskCreate, AskAdd, AskSet, WhyTopic, WhyRecord, WhyAt}
 	ClusterKeys  = []string{ClusterSource, ClusterBrokers, ClusterDirs, ClusterSize, ClusterTopics, ClusterSteps, ClusterFiles,
 		ClusterMaps, ClusterSeed, ClusterFeed, ClusterWhere, ClusterAt, ClusterPolicy, ClusterFrom, ClusterReplica, ClusterBase}
 
-	options = slices.Concat([]string{View, At, Record, Change, Baseline, TieredTopics}, PasteKeys, SizingKeys, InstanceKeys, QuestionKeys, ClusterKeys)
+	options = slices.Concat([]string{View, At, Record, Change, Baseline, MoreTopics, TieredTopics}, PasteKeys, SizingKeys, InstanceKeys, QuestionKeys, ClusterKeys)
 )
 
 func instanceKeys() []string {

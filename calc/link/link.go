@@ -66,7 +66,7 @@ func Parse(fragment string) (s State, problems []string) {
 			_ = s.Settings.Set(provider.KafkasName(p.Key), p.Value) // the form reports invalid values
 		}
 	}
-	return s, problems[:min(len(problems), maxProblems)]
+	return s.withOneList(), problems[:min(len(problems), maxProblems)]
 }
 
 func migrate(pairs Pairs, from int, steps []migration) Pairs {
@@ -150,6 +150,14 @@ func Input(settings Pairs) (in calc.Input) {
 // With returns the state with an option changed.
 func (s State) With(option, value string) State {
 	s.Options = s.Options.With(option, value)
+	return s.withOneList()
+}
+
+// withOneList makes the Cluster view's topics further topics if that view shows the scenario.
+func (s State) withOneList() State {
+	if s.Options.Get(ClusterSource) == FromScenario && s.Options.Get(ClusterTopics) != "" {
+		return s.ShareTopics(ClusterList)
+	}
 	return s
 }
 

@@ -26,7 +26,7 @@ func TestMigrationsRunFromTheLinksVersion(t *testing.T) {
 
 func TestTopicListsRoundTrip(t *testing.T) {
 	t.Parallel()
-	for _, list := range []*TopicList{TieredList, ServiceList, ClusterList} {
+	for _, list := range Lists {
 		topics, ok := list.ParseLines("orders 12 retention.ms=3d cleanup.policy=compact,delete\naudit 3")
 		assert.True(t, ok, list.Key)
 		again := list.Parse(list.Format(topics))
@@ -38,14 +38,6 @@ func TestTopicListsRoundTrip(t *testing.T) {
 	}
 }
 
-func TestConvertTopics(t *testing.T) {
-	t.Parallel()
-	topics := ClusterList.Convert(ServiceList, ServiceList.Parse("a!4!produce:1MiB/s!retention.bytes:1GiB"))
-	assert.Equal(t, "a 4 topic.produce=4MiB/s retention.bytes=1GiB", ClusterList.Lines(topics))
-	topics = ServiceList.Convert(ClusterList, ClusterList.Parse("b,4,3,8MB/s,even,retention.ms=1d"))
-	assert.Equal(t, "b 4 replication.factor=3 topic.produce=8MB/s retention.ms=1d", ServiceList.Lines(topics))
-}
-
 func TestSteps(t *testing.T) {
 	t.Parallel()
 	for _, kind := range StepKinds {
@@ -53,19 +45,6 @@ func TestSteps(t *testing.T) {
 		assert.Equal(t, steps, ParseSteps(FormatSteps(steps)))
 	}
 	assert.Equal(t, []Step{{"traffic", "5", []string{"", "3"}}}, ParseSteps("traffic,5,3"), "the older form has no empty arguments")
-}
-
-func TestClusterViewUsesTheScenarioOnceItIsEntered(t *testing.T) {
-	t.Parallel()
-	for fragment, want := range map[string]string{
-		"retention.ms=1d":                    "",
-		"partitions=3":                       FromScenario,
-		"partitions=3&c-brokers=5":           "",
-		"view=sizing&c-topics=b,1,1,1MB/s,,": FromScenario,
-	} {
-		s, _ := Parse(fragment)
-		assert.Equal(t, want, s.WithView(ClusterView).Options.Get(ClusterSource), fragment)
-	}
 }
 
 func TestParseEmbed(t *testing.T) {

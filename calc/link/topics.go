@@ -19,8 +19,7 @@ const (
 // Topic is a row of a topic list: the text of each column, as typed.
 type Topic map[string]string
 
-// TopicList is an option that holds a list of topics. Three views have one, each in its own
-// permanent syntax. The page edits all of them as rows of [Topic].
+// TopicList is an option that holds a list of topics, in a permanent syntax. The page edits it as rows of [Topic].
 type TopicList struct {
 	Key     string
 	Columns []string // the settings that have their own column
@@ -28,7 +27,10 @@ type TopicList struct {
 	format  func(l *TopicList, topics []Topic) string
 }
 
-// The topic lists.
+// MoreList holds the scenario's topics after the main one, in the syntax of [ClusterList].
+var MoreList = &TopicList{MoreTopics, ClusterList.Columns, parseCluster, formatMore}
+
+// The lists of topics that only one view uses. Links have them; the page adds topics to [MoreList].
 var (
 	// orders,retention.ms:30d,produce:5MiB/s;clicks
 	TieredList = &TopicList{TieredTopics, []string{"partitions", "produce", "retention.ms"}, parseTiered, formatTiered}
@@ -36,9 +38,10 @@ var (
 	ServiceList = &TopicList{ServiceTopics, []string{"partitions", "produce", "retention.bytes"}, parseService, formatService}
 	// orders,12,3,2.4MiB/s,zipf 0.6,retention.ms=3d;audit,…
 	ClusterList = &TopicList{ClusterTopics, []string{"partitions", "replication.factor", "topic.produce", "skew"}, parseCluster, formatCluster}
-
-	Lists = []*TopicList{ClusterList, ServiceList, TieredList}
 )
+
+// Lists holds all topic lists.
+var Lists = []*TopicList{MoreList, ClusterList, ServiceList, TieredList}
 
 // ListOf returns the list that an option holds or that a field name belongs to, or nil.
 func ListOf(name string) *TopicList {
@@ -82,9 +85,20 @@ func (l *TopicList) Set(t Topic, key, value string) {
 		return provider.KafkasName(name) == key
 	})
 	if value != "" {
-		words = append(words, key+"="+value)
+		words = append(words, key+"="+asWord(key, value))
 	}
 	t[OverridesColumn] = strings.Join(words, " ")
+}
+
+// spacedKeys are the settings whose values need their spaces. Among overrides, an underscore stands for a space.
+var spacedKeys = []string{"skew", "record.keys.distribution"}
+
+// asWord returns a value without spaces, which separate the overrides.
+func asWord(key, value string) string {
+	if slices.Contains(spacedKeys, key) {
+		return strings.Join(strings.Fields(value), "_")
+	}
+	return oneWord(value)
 }
 
 // Settings returns all settings of a topic.
@@ -95,35 +109,35 @@ func (l *TopicList) Settings(t Topic) (pairs Pairs) {
 	return append(pairs, WordPairs(t[OverridesColumn])...)
 }
 
-// Convert returns the topics of another list as topics of this one.
-func (l *TopicList) Convert(from *TopicList, topics []Topic) (converted []Topic) {
-	for _, t := range topics {
-		row := Topic{NameColumn: t[NameColumn]}
-		settings := from.Settings(t)
-		if settings.Get("produce") != "" && slices.Contains(l.Columns, "topic.produce") {
-			in := Input(settings.Only("produce", "partitions"))
-			if _, err := calc.NewScenario(in); err == nil {
-				settings = settings.Without("produce").With("topic.produce", TopicThroughput(in))
-			}
+// NewTopic returns a row with some settings. A throughput per partition is converted if the list has
+// a column for the topic's.
+func (l *TopicList) NewTopic(name string, settings Pairs) Topic {
+	if settings.Get("produce") != "" && settings.Get("partitions") != "" && settings.Get("topic.produce") == "" && slices.Contains(l.Columns, "topic.produce") {
+		in := Input(settings.Only("produce", "partitions").With("horizon", "1s"))
+		if _, err := calc.NewScenario(in); err == nil {
+			settings = settings.Without("produce").With("topic.produce", TopicThroughput(in))
 		}
-		for _, p := range settings {
-			switch {
-			case p.Key == "skew" && p.Value == "even": // the default
-			case slices.Contains(l.Columns, p.Key):
-				l.Set(row, p.Key, p.Value)
-			default: // overrides are separated by spaces
-				l.Set(row, p.Key, strings.Join(strings.Fields(p.Value), ""))
-			}
-		}
-		converted = append(converted, row)
 	}
-	return converted
+	row := Topic{NameColumn: name}
+	for _, p := range settings {
+		switch {
+		case p.Key == "skew" && p.Value == "even": // the default
+		case slices.Contains(l.Columns, p.Key):
+			row[p.Key] = p.Value
+		default:
+			l.Set(row, p.Key, p.Value)
+		}
+	}
+	return row
 }
 
 // WordPairs reads words of the form key=value. A word without = has an empty value.
 func WordPairs(text string) (pairs Pairs) {
 	for word := range strings.FieldsSeq(text) {
 		key, value, _ := strings.Cut(word, "=")
+		if slices.Contains(spacedKeys, key) {
+			value = strings.ReplaceAll(value, "_", " ")
+		}
 		pairs = append(pairs, calc.Pair{Key: key, Value: value})
 	}
 	return pairs
@@ -142,10 +156,8 @@ func (l *TopicList) Lines(topics []Topic) string {
 			case value == "":
 			case key == "partitions" && isDigits(value):
 				words = append(words, value)
-			case key == "skew":
-				words = append(words, key+"="+strings.Join(strings.Fields(value), "_"))
 			default:
-				words = append(words, key+"="+oneWord(value))
+				words = append(words, key+"="+asWord(key, value))
 			}
 		}
 		lines[i] = strings.Join(append(words, strings.Fields(t[OverridesColumn])...), " ")
@@ -298,6 +310,13 @@ func formatCluster(l *TopicList, topics []Topic) string {
 		}
 	}
 	return formatRows(rows)
+}
+
+func formatMore(l *TopicList, topics []Topic) string {
+	if len(topics) == 0 {
+		return ""
+	}
+	return formatCluster(l, topics)
 }
 
 // noRows is a cluster's list without rows. An absent list means the example.

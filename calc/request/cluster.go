@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/textfmt"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/sizing"
 )
 
 // Cluster is the cluster of a link's Cluster view.
@@ -21,22 +22,28 @@ type Cluster struct {
 	Problems    []Problem
 	Warnings    []string
 	Assumed     []calc.Assumption
+	Decimal     bool // sizes are shown in TB and not in TiB, as the disk size was entered
 
-	ownTopics int
+	list       *link.TopicList
+	mainTopics int
 }
 
 // Problem is an invalid option of the Cluster view.
 type Problem struct {
-	Field string // an option, or a [link.FieldName]; empty for the scenario's settings
+	Field string // an option, a setting or a [link.FieldName]; empty if no field is at fault
 	Text  string
 	Cause error // the parser's error, if there is one
 }
 
 // NewCluster reads the options of the Cluster view. If hasFiles is true, files define the brokers and the topics.
 func NewCluster(state link.State, hasFiles bool) *Cluster {
-	f := clusterForm{state: state, hasFiles: hasFiles}
+	f := clusterForm{state: state, hasFiles: hasFiles, list: link.ClusterList}
 	description := f.description()
-	return &Cluster{description, f.problems, f.warnings, f.assumed, f.ownTopics}
+	size := f.option(link.ClusterSize).text
+	if size == "" {
+		size, _ = state.Settings.Given("disk")
+	}
+	return &Cluster{description, f.problems, f.warnings, f.assumed, !strings.ContainsAny(size, "iI"), f.list, f.mainTopics}
 }
 
 // clusterForm turns the Cluster view's options into a description. If it reports a problem, the
@@ -52,8 +59,8 @@ type clusterForm struct {
 	brokers, dirs int
 	racks         int // 0 if the brokers have none
 	dirSize       calc.Bytes
-	ownTopics     int         // topics that precede those of the list
-	overrides     []calc.Pair // of the scenario's own topic
+	list          *link.TopicList // that has the topics
+	mainTopics    int             // topics that precede those of the list
 }
 
 // field is the text of a form field, with the name under which its problem is reported.
@@ -153,76 +160,86 @@ func (f *clusterForm) settings(at field) []calc.Pair {
 	return pairs
 }
 
-// scenarioKeys describe the scenario's own topic and brokers. The other settings apply to all topics.
+// scenarioKeys describe the main topic and the brokers. A separate cluster has its own.
 var scenarioKeys = []string{"produce", "topic.produce", "skew", "partitions", "replication.factor", "brokers", "disk", "kafka.version", "horizon", "topic.name"}
 
 func (f *clusterForm) description() *fleet.Description {
 	const maxExact = 1 << 53 // in JSON
-	in := f.state.Settings
-	d := &fleet.Description{Internal: true, Seed: f.integer(f.option(link.ClusterSeed), 0, maxExact), Limits: fleet.Limits{
-		OpenFiles: f.integer(f.option(link.ClusterFiles), 1, maxExact), MemoryMaps: f.integer(f.option(link.ClusterMaps), 1, maxExact),
-	}}
-	scenario, err := calc.NewScenario(in)
-	if f.check(field{}, err); err != nil {
-		return d
-	}
-	if in.IsSet("kafka.version") {
-		d.Version = scenario.Version()
-	}
-	if in.IsSet("horizon") {
-		d.Horizon = scenario.Horizon()
-	}
-	for _, p := range f.state.Pairs().Without(scenarioKeys...) {
-		if _, _, known := calc.SettingOf(p.Key); known && fleet.OwnKey(p.Key) {
-			f.warnings = append(f.warnings, fmt.Sprintf("The Cluster view ignores %s.", p.Key))
-		} else if isTopicSetting(p.Key) && f.state.Options.Get(link.ClusterSource) == link.FromScenario && !f.hasFiles {
-			f.overrides = append(f.overrides, p)
-		} else if known {
-			d.Settings = append(d.Settings, p)
-		}
-	}
-
+	d := &fleet.Description{}
 	f.dirs = int(f.integer(f.option(link.ClusterDirs), 1, 100))
-	if f.hasFiles {
+	scenario, err := calc.NewScenario(f.state.Settings)
+	switch f.check(field{}, err); {
+	case err != nil:
+		return d
+	case f.hasFiles:
+		f.addDefaults(d, scenario)
 		f.dirSize = f.size(field{link.ClusterSize, f.state.Options.Get(link.ClusterSize)})
-	} else {
-		f.addBrokersAndTopics(d, scenario)
+	case f.state.Options.Get(link.ClusterSource) == link.FromScenario:
+		d = f.scenarioCluster()
+	default:
+		f.addDefaults(d, scenario)
+		f.addSeparateCluster(d)
 	}
+	d.Brokers = nil
+	for id := range int32(f.brokers) {
+		d.Brokers = append(d.Brokers, f.brokerSpec(id+1))
+	}
+	d.Internal, d.Seed = true, f.integer(f.option(link.ClusterSeed), 0, maxExact)
+	d.Limits = fleet.Limits{OpenFiles: f.integer(f.option(link.ClusterFiles), 1, maxExact), MemoryMaps: f.integer(f.option(link.ClusterMaps), 1, maxExact)}
 	for i, step := range link.ParseSteps(f.state.Options.Get(link.ClusterSteps)) {
 		d.Changes = append(d.Changes, f.change(i, step))
 	}
 	return d
 }
 
-func (f *clusterForm) addBrokersAndTopics(d *fleet.Description, s calc.Scenario) {
-	brokers, size := f.option(link.ClusterBrokers), f.option(link.ClusterSize)
-	f.dirSize = f.size(size)
-	if f.state.Options.Get(link.ClusterSource) == link.FromScenario {
-		in := s.Input()
-		d.Topics = []fleet.Topic{{
-			Name: cmp.Or(f.state.Pairs().Get("topic.name"), "topic"), Count: 1, Partitions: int(s.Partitions()), Replication: int(s.ReplicationFactor()),
-			Produce: f.rate(field{"", link.TopicThroughput(in)}), Skew: f.skew(field{"", f.state.Pairs().Get("skew")}),
-			Settings: f.overrides,
-		}}
-		f.ownTopics = 1
-		f.assumed = slices.DeleteFunc(s.Assumed(), func(a calc.Assumption) bool { return !slices.Contains(scenarioKeys[:5], a.Key) })
-		n, given := s.Brokers()
-		if !given && brokers.text == "" {
-			n = s.ReplicationFactor()
-			f.assumed = append(f.assumed, calc.Assumption{Key: "brokers", Value: strconv.FormatInt(n, 10), Why: "No broker count was specified, so each broker holds one replica of every partition."})
-		}
-		brokers.text = cmp.Or(brokers.text, strconv.FormatInt(n, 10))
-		if disk, given := s.Disk(); given && size.text == "" {
-			f.dirSize = disk / calc.Bytes(f.dirs)
+// addDefaults makes the link's settings the defaults of all topics.
+func (f *clusterForm) addDefaults(d *fleet.Description, s calc.Scenario) {
+	if f.state.Settings.IsSet("kafka.version") {
+		d.Version = s.Version()
+	}
+	if f.state.Settings.IsSet("horizon") {
+		d.Horizon = s.Horizon()
+	}
+	for _, p := range f.state.Pairs().Without(scenarioKeys...) {
+		if _, _, known := calc.SettingOf(p.Key); known && fleet.OwnKey(p.Key) {
+			f.warnings = append(f.warnings, fmt.Sprintf("The Cluster view ignores %s.", p.Key))
+		} else if known {
+			d.Settings = append(d.Settings, p)
 		}
 	}
-	f.brokers = int(f.integer(brokers, 1, 2000))
-	if racks := f.option(link.Racks); racks.text != "" && f.ownTopics > 0 {
-		f.racks = int(f.integer(racks, 1, int64(f.brokers)))
+}
+
+// maxBrokers is the largest cluster that the form accepts.
+const maxBrokers = 2000
+
+// scenarioCluster returns the cluster that the Sizing view starts from, so that both views agree.
+func (f *clusterForm) scenarioCluster() *fleet.Description {
+	settings := f.state.Pairs()
+	if brokers := f.option(link.ClusterBrokers); brokers.text != "" {
+		settings = settings.With("brokers", strconv.FormatInt(f.integer(brokers, 1, maxBrokers), 10))
 	}
-	for id := range int32(f.brokers) {
-		d.Brokers = append(d.Brokers, f.brokerSpec(id+1))
+	question, assumed := Sizing(settings, f.state.Options.Without(link.SolveFor, link.MaxUsage, link.Survive, link.DiskPrice))
+	cluster, err := sizing.Describe(question)
+	f.list, f.mainTopics, f.warnings, f.assumed = link.MoreList, 1, cluster.Warnings, append(assumed, cluster.Assumed...)
+	for _, p := range fleet.ProblemsOf(err) {
+		f.problems = append(f.problems, Problem{Field: SizingField(&question, p.Topic, p.Setting), Text: p.Says()})
 	}
+	if err != nil {
+		return cluster.Description
+	}
+	for i, t := range cluster.Topics[1:] {
+		if !t.HasThroughput() && !strings.HasPrefix(t.Name, "__") {
+			f.fail(field{name: link.FieldName(link.MoreTopics, i, slices.Index(link.MoreList.AllColumns(), "topic.produce"))}, "Enter this topic's write throughput.")
+		}
+	}
+	f.brokers = int(f.integer(field{"brokers", strconv.Itoa(len(cluster.Brokers))}, 1, maxBrokers))
+	f.racks, f.dirSize = cluster.Racks(), cmp.Or(f.size(f.option(link.ClusterSize)), cluster.Brokers[0].Dirs[0].Size/calc.Bytes(f.dirs))
+	return cluster.Description
+}
+
+// addSeparateCluster reads the example, or a cluster that a link defines apart from the scenario.
+func (f *clusterForm) addSeparateCluster(d *fleet.Description) {
+	f.dirSize, f.brokers = f.size(f.option(link.ClusterSize)), int(f.integer(f.option(link.ClusterBrokers), 1, maxBrokers))
 	for i, row := range link.ClusterList.Parse(link.ClusterOption(f.state.Options, link.ClusterTopics)) {
 		var cells []field
 		for k, column := range link.ClusterList.AllColumns() {
@@ -322,8 +339,8 @@ func (c *Cluster) FieldOf(path string) string {
 	switch {
 	case err != nil:
 		return map[string]string{"brokers": link.ClusterBrokers, "seed": link.ClusterSeed}[path]
-	case list == "topics" && isColumn && i >= c.ownTopics:
-		return link.FieldName(link.ClusterTopics, i-c.ownTopics, column)
+	case list == "topics" && isColumn && i >= c.mainTopics:
+		return link.FieldName(c.list.Key, i-c.mainTopics, column)
 	case list == "steps" && key == "at":
 		return link.FieldName(link.ClusterSteps, i, 1)
 	case list == "steps":

@@ -11,16 +11,16 @@ import (
 	"github.com/partsize/partsize/calc/sizing"
 )
 
-const twoTopics = "v=1&view=sizing&c-topics=clicks,30,2,10MB/s,,&partitions=12&replication.factor=3&brokers=5&topic.produce=10MB/s" +
+const twoTopics = "v=1&view=sizing&more.topics=clicks,30,2,10MB/s,,&partitions=12&replication.factor=3&brokers=5&topic.produce=10MB/s" +
 	"&retention.ms=3d&log.retention.hours=48&disk=4TB"
 
 func TestFurtherTopicsInheritOnlyFromTheBroker(t *testing.T) {
 	t.Parallel()
 	state, _ := link.Parse(twoTopics)
 	question, _ := Sizing(state.Pairs(), state.Options)
-	sized, _, err := sizing.Describe(question)
+	sized, err := sizing.Describe(question)
 	require.NoError(t, err)
-	for _, d := range []*fleet.Description{sized, NewCluster(state.WithView(link.ClusterView), false).Description} {
+	for _, d := range []*fleet.Description{sized.Description, NewCluster(state.WithView(link.ClusterView), false).Description} {
 		require.Len(t, d.Topics, 2)
 		assert.Len(t, d.Brokers, 5)
 		for i, want := range []string{"3d", "2d"} {

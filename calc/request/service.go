@@ -1,5 +1,3 @@
-// Package request turns a link into the input of each simulation. The page and the cards both use it,
-// so a link means the same in both.
 package request
 
 import (
@@ -11,48 +9,9 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
-// Input returns the scenario of a link, with the settings that its source did not show marked as unknown.
-func Input(settings, options link.Pairs) calc.Input {
-	in := link.Input(settings)
-	for key := range strings.SplitSeq(options.Get(link.Unknown), ",") {
-		in.MarkUnknown(key, "The pasted files do not show this setting, so Kafka's default is used.")
-	}
-	return in
-}
-
-// MetadataTopics returns the topics of the metadata check: the scenario's topic, tiered or not, and then
-// those of the list, which inherit its settings. own holds the settings of the metadata topic itself.
-func MetadataTopics(settings, options link.Pairs) (topics []calc.TopicInput, own []calc.Pair) {
-	base := Input(settings, options)
-	_ = base.Set("remote.storage.enable", "true")
-	topics = []calc.TopicInput{{Input: base}}
-	for _, row := range link.TieredList.Parse(options.Get(link.TieredTopics)) {
-		switch name := row[link.NameColumn]; name {
-		case "": // the editor asks for a name
-		case calc.MetadataTopicName:
-			own = append(own, link.TieredList.Settings(row)...)
-		default:
-			in := base
-			in.Reset("topic.id")
-			for _, p := range link.TieredList.Settings(row) {
-				if p.Key == "produce" {
-					in.Reset("topic.produce")
-				} else if p.Key == "topic.produce" {
-					in.Reset("produce")
-				}
-				if _, _, known := calc.SettingOf(p.Key); known && p.Key != "remote.storage.enable" {
-					_ = in.Set(p.Key, p.Value) // the check reports invalid values
-				}
-			}
-			topics = append(topics, calc.TopicInput{Name: name, Input: in})
-		}
-	}
-	return topics, own
-}
-
 // Service is the scenario at a managed service.
 type Service struct {
-	provider.Request // the scenario's topic, followed by those of the list
+	provider.Request // the main topic comes first
 
 	UnknownService *calc.FieldError   // if it is set, the brokers are self-managed
 	OptionProblems []*calc.FieldError // of the instance's options
@@ -71,7 +30,7 @@ func NewService(settings, options link.Pairs) (s Service) {
 		}
 	}
 	own := provider.Topic{Config: in}
-	own.Inherited, own.MaybeInherited = strings.Split(options.Get(link.Inherited), ","), strings.Split(options.Get(link.MaybeInherited), ",")
+	markInherited(&own, options)
 	scenario, _ := calc.NewScenario(in)
 	if in.IsSet("partitions") {
 		own.Partitions = scenario.Partitions()
@@ -80,13 +39,14 @@ func NewService(settings, options link.Pairs) (s Service) {
 		own.Replicas = scenario.ReplicationFactor()
 	}
 	others, listProblems := provider.ParseTopics(link.ServiceLines(options.Get(link.ServiceTopics)))
-	others, s.Internal = provider.Apart(others)
+	s.ListProblems = listProblems
+	others, s.Internal = provider.Apart(append(s.furtherTopics(settings, options, others), others...))
 	for k := range others {
 		if horizon, given := in.Given("horizon"); given && !others[k].Config.IsSet("horizon") {
 			_ = others[k].Config.Set("horizon", horizon) // it is valid
 		}
 	}
-	s.Request, s.ListProblems = provider.Request{Service: service, Topics: append([]provider.Topic{own}, others...)}, listProblems
+	s.Request = provider.Request{Service: service, Topics: append([]provider.Topic{own}, others...)}
 	for _, option := range provider.Options() {
 		if text := cmp.Or(settings.Get(option.Key), options.Get(option.Key)); text != "" {
 			s.OptionProblems = append(s.OptionProblems, calc.Problems(s.Set(option.Key, text))...)
@@ -94,4 +54,49 @@ func NewService(settings, options link.Pairs) (s Service) {
 	}
 	s.OptionProblems = append(s.OptionProblems, s.Problems()...)
 	return s
+}
+
+func markInherited(t *provider.Topic, origins link.Pairs) {
+	t.Inherited, t.MaybeInherited = strings.Split(origins.Get(link.Inherited), ","), strings.Split(origins.Get(link.MaybeInherited), ",")
+}
+
+// furtherTopics returns the scenario's topics after the main one, and adds their problems to s.ListProblems.
+// listed are the topics of [link.ServiceList].
+func (s *Service) furtherTopics(settings, options link.Pairs, listed []provider.Topic) (topics []provider.Topic) {
+	_, shared := link.SplitSettings(settings)
+	names := map[string]bool{link.MainTopicName(settings): true}
+	for _, t := range listed {
+		names[t.Name] = true
+	}
+	for _, further := range link.FurtherTopics(options) {
+		switch {
+		case further.Name == "":
+			s.ListProblems = append(s.ListProblems, &calc.FieldError{Key: link.MoreTopics, Problem: "a topic has no name", Hint: "enter one"})
+			continue
+		case names[further.Name]:
+			s.ListProblems = append(s.ListProblems, &calc.FieldError{Key: link.MoreTopics, Value: further.Name, Problem: "is listed twice", Hint: "rename or remove one of them"})
+			continue
+		}
+		names[further.Name] = true
+		t := provider.Topic{Name: further.Name, Config: Input(shared, further.Origins)}
+		for _, p := range further.Settings {
+			for _, problem := range calc.Problems(t.Set(p.Key, p.Value)) {
+				s.ListProblems = append(s.ListProblems, problem.At(t.Name+":"+p.Key, p.Value))
+			}
+		}
+		markInherited(&t, further.Origins)
+		topics = append(topics, t)
+	}
+	return topics
+}
+
+// Defaults returns the service's defaults that differ from Kafka's and apply to the main topic.
+func (s *Service) Defaults() (defaults link.Pairs) {
+	own := s.Topics[0].Config
+	for key, value := range s.Input(0).Changed() {
+		if given, _ := own.Given(key); given != value {
+			defaults = append(defaults, calc.Pair{Key: key, Value: value})
+		}
+	}
+	return defaults
 }

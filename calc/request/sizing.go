@@ -11,63 +11,68 @@ import (
 	"github.com/partsize/partsize/calc/sizing"
 )
 
-// ownKeys describe only the scenario's own topic.
-var ownKeys = []string{"produce", "topic.produce", "skew", "partitions", "replication.factor"}
-
-// isTopicSetting reports whether a setting describes the scenario's own topic. Further topics
-// inherit only the others: broker settings, the simulation's settings, and the traffic's pattern and growth.
-func isTopicSetting(key string) bool {
-	row, synonym, known := calc.SettingOf(key)
-	shared := []string{"brokers", "disk", "produce.daily", "produce.weekly", "produce.growth"}
-	return known && synonym == nil && !row.Broker && row.Group != calc.Scenarios && row.Group != calc.Brokers && !slices.Contains(shared, key)
-}
-
-// Sizing returns the question for the scenario's topic and the listed ones, and what it assumes.
-// The settings must be valid.
+// Sizing returns the question for the scenario's topics, and what it assumes. The settings must be valid.
 func Sizing(settings, options link.Pairs) (r sizing.Request, assumed []calc.Assumption) {
-	scenario, _ := calc.NewScenario(Input(settings, options))
+	in := Input(settings, options)
+	scenario, _ := calc.NewScenario(in)
 	r = sizing.Request{For: sizing.Target(cmp.Or(options.Get(link.SolveFor), string(sizing.Disk))), Service: options.Get(link.Service), IgnoreSolved: true}
-	addTopic := func(name string, own link.Pairs) {
-		r.Topics = append(r.Topics, name)
-		for _, p := range own {
-			r.Settings = append(r.Settings, calc.Pair{Key: name + ":" + p.Key, Value: strings.TrimSpace(p.Value)})
-		}
-	}
-	var overrides link.Pairs
-	for _, p := range settings.Without(ownKeys...).Without("topic.name") {
-		_, _, known := calc.SettingOf(p.Key)
-		switch {
-		case !known: // the caller reports unknown keys
-		case options.Get(link.ClusterTopics) == "" || !isTopicSetting(p.Key):
-			r.Settings = append(r.Settings, p)
-		case r.For == sizing.Retention && p.Key == "retention.ms": // a topic with its own value would not be solved for
-		default:
-			overrides = append(overrides, p)
-		}
-	}
-	r.Settings = append(r.Settings, options.Only(link.SizingKeys...).Without(link.SolveFor)...)
+	own, shared := link.SplitSettings(settings.Without("topic.name"))
+	r.Settings = slices.Concat(shared, options.Only(link.SizingKeys...).Without(link.SolveFor))
 	if r.Service != "" {
 		r.Settings = append(r.Settings, options.Only(link.InstanceKeys...).Without(link.Service, link.ServiceTopics)...)
 	}
-
-	own := settings.Only(ownKeys...)
-	if own.Get("produce")+own.Get("topic.produce")+settings.Get("produce.series") == "" {
-		own = own.With("produce", scenario.Input().Get("produce"))
-		assumed = slices.DeleteFunc(scenario.Assumed(), func(a calc.Assumption) bool { return a.Key != "produce" })
+	if r.For == sizing.Retention { // a topic with its own value would not be solved for
+		own = own.Without(solvedRetentionKey(scenario))
 	}
-	addTopic(cmp.Or(settings.Get("topic.name"), "topic"), append(own, overrides...))
+	assumed = in.Assumed()
+	if len(own.Only("produce", "topic.produce", "produce.series")) == 0 {
+		own = own.With("produce", scenario.Input().Get("produce"))
+		assumed = append(assumed, slices.DeleteFunc(scenario.Assumed(), func(a calc.Assumption) bool { return a.Key != "produce" })...)
+	}
+
 	brokers := scenario.ReplicationFactor()
-	for _, t := range link.ClusterList.Parse(options.Get(link.ClusterTopics)) {
-		addTopic(strings.TrimSpace(t[link.NameColumn]), link.ClusterList.Settings(t))
-		replicas, _ := strconv.ParseInt(strings.TrimSpace(t["replication.factor"]), 10, 16)
+	for _, t := range append([]link.FurtherTopic{{Name: link.MainTopicName(settings), Settings: own}}, link.FurtherTopics(options)...) {
+		r.Topics = append(r.Topics, t.Name)
+		for _, p := range t.Settings {
+			r.Settings = append(r.Settings, calc.Pair{Key: t.Name + ":" + p.Key, Value: p.Value})
+		}
+		replicas, _ := strconv.ParseInt(t.Settings.Get("replication.factor"), 10, 16)
 		brokers = max(brokers, replicas)
 	}
-
-	if r.For != sizing.Brokers && r.Service == "" && settings.Get("brokers") == "" {
+	if r.For != sizing.Brokers && settings.Get("brokers") == "" {
 		racks, _ := strconv.ParseInt(strings.TrimSpace(options.Get(link.Racks)), 10, 16)
 		count := strconv.FormatInt(max(brokers, racks, 3), 10)
 		r.Settings = append(r.Settings, calc.Pair{Key: "brokers", Value: count})
 		assumed = append(assumed, calc.Assumption{Key: "brokers", Value: count, Why: "No broker count was specified."})
 	}
 	return r, assumed
+}
+
+// solvedRetentionKey returns the setting that limits how long the main topic's data stays on the brokers.
+func solvedRetentionKey(s calc.Scenario) string {
+	if s.Log().RemoteStorage && s.Input().Get("remote.log.copy.disable") != "true" {
+		return "local.retention.ms"
+	}
+	return "retention.ms"
+}
+
+// SizingField returns the field of the page for a problem of a request from [Sizing]: a setting, an option, or
+// a [link.FieldName] of [link.MoreList].
+func SizingField(r *sizing.Request, topic, key string) string {
+	if name, setting, scoped := strings.Cut(key, ":"); scoped {
+		topic, key = name, setting
+	}
+	row := slices.Index(r.Topics[1:], topic)
+	if row < 0 || topic == "" && key != "topic.name" {
+		return key
+	}
+	columns := link.MoreList.AllColumns()
+	column := slices.Index(columns, key)
+	switch {
+	case key == "topic.name":
+		column = 0
+	case column < 0:
+		column = len(columns) - 1 // the overrides
+	}
+	return link.FieldName(link.MoreTopics, row, column)
 }

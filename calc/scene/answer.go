@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
@@ -51,7 +52,7 @@ func (v *view) answer(s *Scene) {
 		lead.Value, lead.Caption = day(v.full(first)), fmt.Sprintf("broker %d, %s; %s", d.Broker, d.Path, v.when(first))
 	default:
 		say("Peak disk usage is ")
-		strong(report.SizeText(peak))
+		strong(v.sizeText(peak))
 		if say(" for the cluster"); sized {
 			say(". No log directory fills up within " + report.Span(v.Horizon) + fleet.Premise(v.Assumed))
 		}
@@ -60,7 +61,7 @@ func (v *view) answer(s *Scene) {
 			say(" " + caveat)
 		}
 		if !sized {
-			number, unit := report.Size(peak)
+			number, unit, _ := strings.Cut(v.sizeText(peak), "\u00a0")
 			lead = Figure{"Peak disk usage (cluster)", number, unit, clockOf(calc.Millis(peakSpan) * v.Span)}
 		}
 	}
@@ -69,9 +70,9 @@ func (v *view) answer(s *Scene) {
 	here, best := v.choice(v.Policy), v.choice(placement.LeastBytes)
 	s.Figures = append(s.Figures,
 		Figure{"Size imbalance", times(here.Bytes.Permille()), "× average",
-			fmt.Sprintf("%s in the fullest log directory. Kafka balances by partition count, not by size.", report.SizeText(calc.Bytes(here.Bytes.Largest)))},
+			fmt.Sprintf("%s in the fullest log directory. Kafka balances by partition count, not by size.", v.sizeText(calc.Bytes(here.Bytes.Largest)))},
 		Figure{"Throughput imbalance", times(here.Rate.Permille()), "× average",
-			fmt.Sprintf("%s/s to the busiest log directory. Kafka does not balance by throughput.", report.SizeText(calc.Bytes(here.Rate.Largest)))})
+			fmt.Sprintf("%s/s to the busiest log directory. Kafka does not balance by throughput.", v.sizeText(calc.Bytes(here.Rate.Largest)))})
 	placed := Figure{"If placed by size", "never full", "", "if each new replica used the log directory with the least data"}
 	if best.Full != calc.Never {
 		placed.Value = day(best.Full)

@@ -29,10 +29,11 @@ type Job struct {
 
 // Look selects the scope, policy and time of a [Scene].
 type Look struct {
-	Where  string // "": the cluster; "3": broker 3; "3:/data/a": a directory
-	Policy string // by which directories are chosen; "": Kafka's
-	At     calc.Millis
-	From   int // of the rows
+	Where   string // "": the cluster; "3": broker 3; "3:/data/a": a directory
+	Policy  string // by which directories are chosen; "": Kafka's
+	At      calc.Millis
+	From    int  // of the rows
+	Decimal bool // show sizes in TB, and not in TiB
 }
 
 // AtPeak, as the time of a [Look], selects the moment the first log directory is full, or else the
@@ -194,12 +195,21 @@ func (d *Desk) under(name string) (r *fleet.Result, ok bool) {
 // view is a result with the scope and time of one [Look].
 type view struct {
 	*fleet.Result
-	desk   *Desk
-	at     calc.Millis
-	span   int
-	broker int // index; -1: all
-	dir    int // index; -1: all of the broker
-	from   int
+	desk    *Desk
+	at      calc.Millis
+	span    int
+	broker  int // index; -1: all
+	dir     int // index; -1: all of the broker
+	from    int
+	decimal bool
+}
+
+// sizeText formats a size in the units of the [Look].
+func (v *view) sizeText(b calc.Bytes) string {
+	if v.decimal {
+		return strings.ReplaceAll(b.Decimal(), " ", "\u00a0")
+	}
+	return report.SizeText(b)
 }
 
 // Look builds the scene for a scope, policy and time.
@@ -208,7 +218,7 @@ func (d *Desk) Look(l Look) *Scene {
 	if !ok {
 		return &Scene{Problems: d.wrong}
 	}
-	v := view{Result: r, desk: d, at: l.At, from: max(0, l.From)}
+	v := view{Result: r, desk: d, at: l.At, from: max(0, l.From), decimal: l.Decimal}
 	if v.at == AtPeak {
 		v.at = v.moment()
 	}

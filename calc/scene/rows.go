@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/textfmt"
-	"github.com/partsize/partsize/calc/report"
 )
 
 // rows is what is drawn, and the way here.
@@ -34,13 +33,13 @@ func (v *view) rows(s *Scene) {
 	for _, i := range dirs {
 		total += v.Dirs[i].High[v.span]
 	}
-	s.Readout = report.SizeText(total) + " on disk"
+	s.Readout = v.sizeText(total) + " on disk"
 	if len(dirs) <= maxBars {
 		var written calc.ByteRate
 		for _, i := range dirs {
 			written += v.written(v.Held(i, v.at))
 		}
-		s.Readout += ", " + rateText(written) + " written"
+		s.Readout += ", " + v.rateText(written) + " written"
 	}
 	if v.broker < 0 && len(v.Dirs) > maxBars {
 		s.Skyline = v.skyline()
@@ -89,13 +88,13 @@ func (v *view) dirRows(s *Scene, dirs []int) {
 		}
 		var used calc.Bytes
 		row.Bar, used = v.bar(held, d.Size, scale)
-		row.Right, row.Cap = day(v.full(i)), report.SizeText(used)
+		row.Right, row.Cap = day(v.full(i)), v.sizeText(used)
 		size, share := "size unknown", "–"
 		if d.Size > 0 {
-			size, share = report.SizeText(d.Size), percentOf(used, d.Size)
+			size, share = v.sizeText(d.Size), percentOf(used, d.Size)
 			row.Cap = share + " used"
 		} else {
-			row.Right = report.SizeText(used)
+			row.Right = v.sizeText(used)
 			row.Cap = ""
 		}
 		if v.full(i) == calc.Never && d.Size > 0 {
@@ -110,10 +109,10 @@ func (v *view) dirRows(s *Scene, dirs []int) {
 			row.Cap = "not added yet"
 			full += ", not added yet"
 		}
-		row.Says = fmt.Sprintf("%s on broker %d. Replicas: %d. Used: %s. Capacity: %s. Full: %s.", d.Path, d.Broker, len(held), report.SizeText(used), size, full)
+		row.Says = fmt.Sprintf("%s on broker %d. Replicas: %d. Used: %s. Capacity: %s. Full: %s.", d.Path, d.Broker, len(held), v.sizeText(used), size, full)
 		s.Rows = append(s.Rows, row)
 		s.Twin.Rows = append(s.Twin.Rows, []Cell{
-			{Text: fmt.Sprintf("broker %d, %s", d.Broker, d.Path)}, {Text: strconv.Itoa(len(held))}, {Text: report.SizeText(used)}, {Text: size}, {Text: share}, {Text: rateText(v.written(held))},
+			{Text: fmt.Sprintf("broker %d, %s", d.Broker, d.Path)}, {Text: strconv.Itoa(len(held))}, {Text: v.sizeText(used)}, {Text: size}, {Text: share}, {Text: v.rateText(v.written(held))},
 		})
 	}
 }
@@ -144,9 +143,9 @@ func (v *view) brokerCap(id int32) string {
 	case !there:
 		return "not available"
 	case !known:
-		return report.SizeText(used)
+		return v.sizeText(used)
 	}
-	return report.SizeText(used) + " of " + report.SizeText(size)
+	return v.sizeText(used) + " of " + v.sizeText(size)
 }
 
 // scale is how many bytes the width of a bar stands for: the largest size, and a little more where something is larger.
@@ -240,7 +239,7 @@ func (v *view) key(s *Scene, dirs []int) {
 	}
 	for t, b := range bytes {
 		if b > 0 {
-			s.Key = append(s.Key, Key{t, v.desk.name(t) + ", " + report.SizeText(b)})
+			s.Key = append(s.Key, Key{t, v.desk.name(t) + ", " + v.sizeText(b)})
 		}
 	}
 }
@@ -341,6 +340,6 @@ func (v *view) skyline() *Skyline {
 		k.Even = SkylineHeight - along(total/calc.Bytes(live), scale)*SkylineHeight/Width
 	}
 	k.Free, k.Used, k.Over = free.String(), used.String(), over.String()
-	k.Summary = fmt.Sprintf("%d log directories on %d brokers. Average usage: %s. Over capacity: %d.", len(dirs), len(v.Brokers), report.SizeText(total/calc.Bytes(max(live, 1))), above)
+	k.Summary = fmt.Sprintf("%d log directories on %d brokers. Average usage: %s. Over capacity: %d.", len(dirs), len(v.Brokers), v.sizeText(total/calc.Bytes(max(live, 1))), above)
 	return &k
 }

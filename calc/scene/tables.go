@@ -62,7 +62,7 @@ func (v *view) replicas(s *Scene) Table {
 			role = "leader" //text:yes
 		}
 		name := Cell{Text: fmt.Sprintf("%s-%d", h.Topic, h.Partition)}
-		size, rate := report.SizeText(h.Bytes), rateText(v.Rate(h, v.at))
+		size, rate := v.sizeText(h.Bytes), v.rateText(v.Rate(h, v.at))
 		if h.Internal {
 			size, rate = "≤ "+size, "–"
 		} else {
@@ -118,20 +118,20 @@ func (v *view) fills() Table {
 	for _, i := range dirs {
 		d := &v.Dirs[i]
 		_, peak := d.Peak()
-		row := []Cell{{Text: fmt.Sprintf("broker %d, %s", d.Broker, d.Path), Where: v.dirWhere(i)}, {Text: rateText(d.Rate())}, {Text: report.SizeText(peak)}}
+		row := []Cell{{Text: fmt.Sprintf("broker %d, %s", d.Broker, d.Path), Where: v.dirWhere(i)}, {Text: v.rateText(d.Rate())}, {Text: v.sizeText(peak)}}
 		for _, at := range d.Crosses {
 			row = append(row, Cell{Text: day(at)})
 		}
 		var parts []string
 		for _, f := range d.Filling[:min(len(d.Filling), 2)] {
-			parts = append(parts, f.Topic+" "+report.SizeText(f.Bytes))
+			parts = append(parts, f.Topic+" "+v.sizeText(f.Bytes))
 		}
 		t.Rows = append(t.Rows, append(row, Cell{Text: strings.Join(parts, ", ")}))
 	}
 	return t
 }
 
-func rateText(r calc.ByteRate) string { return report.SizeText(calc.Bytes(r)) + "/s" }
+func (v *view) rateText(r calc.ByteRate) string { return v.sizeText(calc.Bytes(r)) + "/s" }
 
 // limits is the brokers' files and maps against their limits.
 func (v *view) limits() Table {
@@ -152,7 +152,7 @@ func (v *view) limits() Table {
 		b := &v.Brokers[i]
 		_, peak := b.Peak()
 		t.Rows = append(t.Rows, []Cell{
-			{Text: fmt.Sprintf("broker %d", b.ID), Where: brokerWhere(b.ID)}, {Text: report.SizeText(peak)},
+			{Text: fmt.Sprintf("broker %d", b.ID), Where: brokerWhere(b.ID)}, {Text: v.sizeText(peak)},
 			{Text: against(b.OpenFiles, v.Limits.OpenFiles)}, {Text: against(b.MemoryMaps, v.Limits.MemoryMaps)},
 		})
 	}
@@ -187,8 +187,8 @@ func (v *view) choices() Table {
 			full += fmt.Sprintf(", %d in total", c.Fulls)
 		}
 		t.Rows = append(t.Rows, []Cell{
-			{Text: policyNames[c.Policy]}, {Text: report.SizeText(calc.Bytes(c.Bytes.Largest))}, {Text: times(c.Bytes.Permille())},
-			{Text: rateText(calc.ByteRate(c.Rate.Largest))}, {Text: times(c.Rate.Permille())}, {Text: full},
+			{Text: policyNames[c.Policy]}, {Text: v.sizeText(calc.Bytes(c.Bytes.Largest))}, {Text: times(c.Bytes.Permille())},
+			{Text: v.rateText(calc.ByteRate(c.Rate.Largest))}, {Text: times(c.Rate.Permille())}, {Text: full},
 		})
 	}
 	return t
@@ -210,8 +210,8 @@ func (v *view) draws() Table {
 	}{{"shown here", v.Draws[0]}, {"most even", most}, {"median case", middle}, {"least even", least}} {
 		c := one.Choice
 		t.Rows = append(t.Rows, []Cell{
-			{Text: one.name}, {Text: strconv.FormatInt(c.Seed, 10)}, {Text: report.SizeText(calc.Bytes(c.Bytes.Largest))}, {Text: times(c.Bytes.Permille())},
-			{Text: rateText(calc.ByteRate(c.Rate.Largest))}, {Text: times(c.Rate.Permille())}, {Text: day(c.Full)},
+			{Text: one.name}, {Text: strconv.FormatInt(c.Seed, 10)}, {Text: v.sizeText(calc.Bytes(c.Bytes.Largest))}, {Text: times(c.Bytes.Permille())},
+			{Text: v.rateText(calc.ByteRate(c.Rate.Largest))}, {Text: times(c.Rate.Permille())}, {Text: day(c.Full)},
 		})
 	}
 	fulls, first, last := fleet.Fulls(v.Draws)
@@ -231,14 +231,14 @@ func (v *view) moves() Table {
 		sum += m.Bytes
 	}
 	t := Table{Name: "Suggested moves", Caption: "Moves between the log directories of a broker, most useful first",
-		Says:    fmt.Sprintf("%s (%s) would balance the log directories of each broker. During a move, both copies use disk space.", textfmt.Count(len(v.Moves), "move", "moves"), report.SizeText(sum)),
+		Says:    fmt.Sprintf("%s (%s) would balance the log directories of each broker. During a move, both copies use disk space.", textfmt.Count(len(v.Moves), "move", "moves"), v.sizeText(sum)),
 		Columns: []Column{{"Replica", false}, {"Size", true}, {"Broker", true}, {"From", false}, {"To", false}, {"Source peak after the move", true}}}
 	if v.MovesAt > 0 {
 		t.Says += " " + fmt.Sprintf("The moves apply to the placement after the last scheduled change (%s).", clockOf(v.MovesAt))
 	}
 	for _, m := range v.Moves[:min(len(v.Moves), maxTable)] {
 		t.Rows = append(t.Rows, []Cell{
-			{Text: m.Partition.String()}, {Text: report.SizeText(m.Bytes)}, {Text: strconv.Itoa(int(m.Broker))}, {Text: m.From}, {Text: m.To}, {Text: report.SizeText(m.FromPeak)},
+			{Text: m.Partition.String()}, {Text: v.sizeText(m.Bytes)}, {Text: strconv.Itoa(int(m.Broker))}, {Text: m.From}, {Text: m.To}, {Text: v.sizeText(m.FromPeak)},
 		})
 	}
 	if more := len(v.Moves) - maxTable; more > 0 {
@@ -255,12 +255,12 @@ func (v *view) copies() Table {
 		takes := "no throttle"
 		switch {
 		case c.Takes == calc.Never:
-			takes = "never catches up with writes of " + rateText(c.Written)
+			takes = "never catches up with writes of " + v.rateText(c.Written)
 		case c.Takes > 0:
 			takes = report.Span(c.Takes)
 		}
 		t.Rows = append(t.Rows, []Cell{
-			{Text: clockOf(v.Changes[c.Change].At)}, {Text: report.Number(int64(c.Replicas))}, {Text: report.SizeText(c.Bytes)}, {Text: takes},
+			{Text: clockOf(v.Changes[c.Change].At)}, {Text: report.Number(int64(c.Replicas))}, {Text: v.sizeText(c.Bytes)}, {Text: takes},
 		})
 	}
 	return t
@@ -273,7 +273,7 @@ func (v *view) returns() Table {
 	for _, r := range v.Returns[:min(len(v.Returns), maxTable)] {
 		after, freed := "not within 2 h", "–"
 		if r.First != calc.Never {
-			after, freed = report.Span(r.First), report.SizeText(r.Freed)
+			after, freed = report.Span(r.First), v.sizeText(r.Freed)
 			if r.Last > r.First {
 				after += " to " + report.Span(r.Last)
 			}

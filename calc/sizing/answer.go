@@ -112,11 +112,10 @@ func retentionConfig(r *Result, hottest calc.Scenario) map[string]int64 {
 func (s *solver) addAssumptions(r *Result, a *attempt) {
 	w := a.workload
 	r.Assumed = append(r.Assumed, w.Assumed...)
-	for _, p := range s.service.defaults {
-		_, key, _ := strings.Cut(p.Key, ":")
-		solved := s.target == Retention && key == "retention.ms"
-		if !solved && !slices.ContainsFunc(r.Assumed, func(o calc.Assumption) bool { return o.Key == key }) {
-			r.Assumed = append(r.Assumed, calc.Assumption{Key: key, Value: p.Value, Why: fmt.Sprintf("This is the default of %s.", s.service.offer.Name)})
+	for _, d := range s.service.assumptions() {
+		solved := s.target == Retention && d.Key == "retention.ms"
+		if !solved && !slices.ContainsFunc(r.Assumed, func(o calc.Assumption) bool { return o.Key == d.Key }) {
+			r.Assumed = append(r.Assumed, d)
 		}
 	}
 	r.Assumed = append(r.Assumed, s.assumed...)

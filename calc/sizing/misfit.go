@@ -51,7 +51,9 @@ func (s *solver) testedFixes(req Request, a *attempt) []Fix {
 	first := func(key string, values iter.Seq[string]) {
 		for value := range values {
 			changed := req
-			changed.For, changed.Settings = s.target, append(slices.Clone(req.Settings), calc.Pair{Key: key, Value: value})
+			// A fix applies to all topics, so it replaces their own values.
+			others := slices.DeleteFunc(slices.Clone(req.Settings), func(p calc.Pair) bool { return strings.HasSuffix(p.Key, ":"+key) })
+			changed.For, changed.Settings = s.target, append(others, calc.Pair{Key: key, Value: value})
 			other, err := newSolver(changed, s.progress)
 			if err != nil {
 				return

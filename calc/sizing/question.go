@@ -61,6 +61,9 @@ func newSolver(req Request, p *progress) (*solver, error) {
 	if s.service, err = newService(req.Service, s.serviceOptions, s.topics); err != nil {
 		return s, err
 	}
+	if err := s.service.checkLocalStorage(s.topics); err != nil {
+		return s, err
+	}
 	typed := s.constraints
 	s.takeBrokers()
 	s.simplifyTopics()

@@ -192,38 +192,6 @@ func parseDecimal(text string, places int) (int64, bool) {
 	return int64(n), err == nil
 }
 
-// Describe turns a request into the cluster that it specifies, without solving anything. The
-// service's defaults apply; settings that only sizing uses are ignored. The warnings and the error
-// are as in [fleet.Load].
-func Describe(req Request) (*fleet.Description, []string, error) {
-	req = req.withDeclaredOptions()
-	c, rest, err := splitSettings(req)
-	if err != nil {
-		return nil, nil, err
-	}
-	in := req.Input
-	in.Settings = rest
-	d, warnings, err := fleet.Load(in)
-	if err != nil {
-		return nil, warnings, err
-	}
-	svc, err := newService(req.Service, c.serviceOptions, d)
-	if err != nil {
-		return nil, warnings, err
-	}
-	// The service's defaults can change the replication factor, so the brokers are defined last.
-	in.Settings = append(svc.defaults, rest...)
-	for _, p := range req.Settings {
-		if p.Key == "brokers" || p.Key == "racks" || p.Key == "disk" {
-			in.Settings = append(in.Settings, p)
-		}
-	}
-	if svc.limits.Scope == provider.InstanceStorage && c.disk > 0 && c.brokers > 0 {
-		in.Settings = append(in.Settings, calc.Pair{Key: "disk", Value: (c.disk / calc.Bytes(c.brokers)).Text()})
-	}
-	return fleet.Load(in)
-}
-
 // withDeclaredOptions adds the options that the files declare for the service, such as its plan, unless the user set them.
 func (req Request) withDeclaredOptions() Request {
 	if req.Inventory == nil || req.Service == "" || req.Inventory.Service != req.Service {

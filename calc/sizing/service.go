@@ -3,6 +3,7 @@ package sizing
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -39,10 +40,6 @@ func newService(id string, options []calc.Pair, d *fleet.Description) (service, 
 	for i := range d.Topics {
 		t, own := &d.Topics[i], req.Topics[i].Config
 		in := req.Input(i)
-		if offer.AlwaysTiered && !strings.Contains(strings.ToLower(in.Get("cleanup.policy")), "compact") {
-			return svc, inputError("service", "%s decides how much of topic %q stays on local disk, so only compacted topics can be sized for it; "+
-				"remove --service to size self-managed brokers", offer.Name, t.Name)
-		}
 		for _, row := range calc.Settings() {
 			value, given := in.Given(row.Key)
 			if old, had := own.Given(row.Key); given && (!had || old != value) && t.Set(row.Key, value) == nil {
@@ -79,6 +76,29 @@ func (svc *service) request(d *fleet.Description) (*provider.Request, error) {
 
 // isDefault reports whether a topic's setting is the service's default, and not the user's choice.
 func (svc *service) isDefault(t *fleet.Topic, key string) bool { return svc.supplied[t.Name+":"+key] }
+
+// assumptions lists each of the service's defaults that was applied to some topic.
+func (svc *service) assumptions() (assumed []calc.Assumption) {
+	for _, p := range svc.defaults {
+		_, key, _ := strings.Cut(p.Key, ":")
+		if !slices.ContainsFunc(assumed, func(a calc.Assumption) bool { return a.Key == key }) {
+			assumed = append(assumed, calc.Assumption{Key: key, Value: p.Value, Why: fmt.Sprintf("This is the default of %s.", svc.offer.Name)})
+		}
+	}
+	return assumed
+}
+
+// checkLocalStorage rejects topics of which the service keeps an unknown part on the brokers.
+func (svc *service) checkLocalStorage(d *fleet.Description) error {
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if svc.offer != nil && svc.offer.AlwaysTiered && !strings.Contains(strings.ToLower(d.TopicInput(t).Get("cleanup.policy")), "compact") {
+			return inputError("service", "%s decides how much of topic %q stays on local disk, so only compacted topics can be sized for it; "+
+				"select no service to size self-managed brokers", svc.offer.Name, t.Name)
+		}
+	}
+	return nil
+}
 
 // perBroker reports whether the customer chooses the disk of each broker.
 func (svc *service) perBroker() bool {

@@ -305,9 +305,9 @@ func TestViewsAgree(t *testing.T) {
 		require.NoError(t, err)
 		partition := calc.Run(scenario).Disk.Most.Bytes
 
-		d, _, err := Describe(req)
+		d, err := Describe(req)
 		require.NoError(t, err)
-		assert.Equal(t, partition, fullestBroker(t, d), "cluster: %s", settings)
+		assert.Equal(t, partition, fullestBroker(t, d.Description), "cluster: %s", settings)
 
 		req.IgnoreSolved = true
 		assert.Equal(t, partition, solve(t, req).FullestBrokerBytes, "size: %s", settings)

@@ -308,8 +308,6 @@ func (in *cardInput) source() card.Source {
 		} else if !source.State.Settings.IsSet("retention.ms") {
 			source.State = source.State.With(link.SolveFor, "retention")
 		}
-	case in.view == card.Cluster && in.pairs.Get(link.View) == link.SizingView: // there, the list adds to the scenario's topic
-		source.State = source.State.With(link.ClusterSource, link.FromScenario)
 	case in.view == card.Cluster && in.pairs.Get(link.ClusterTopics) == "" && (!in.fromLink || in.pairs.Get(link.View) != link.ClusterView):
 		source.State = source.State.With(link.ClusterSource, link.FromScenario) // and not the page's example
 	}

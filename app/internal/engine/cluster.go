@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -36,7 +37,7 @@ func (j *job) clusterView() view.Cluster {
 		j.simulateCluster(state, form.Description)
 	}
 
-	look := scene.Look{Where: j.Options.Get(link.ClusterWhere), Policy: j.Options.Get(link.ClusterPolicy), At: scene.AtPeak}
+	look := scene.Look{Where: j.Options.Get(link.ClusterWhere), Policy: j.Options.Get(link.ClusterPolicy), At: scene.AtPeak, Decimal: form.Decimal}
 	if at, err := strconv.ParseInt(j.Options.Get(link.ClusterAt), 10, 64); err == nil {
 		look.At = calc.Millis(at)
 	}
@@ -60,15 +61,14 @@ func (j *job) clusterView() view.Cluster {
 		v.Headline = view.Plain("This cluster cannot be simulated.")
 	case len(v.Problems) == 0 && j.cluster.idle && j.Options.Get(link.ClusterSteps) == "":
 		v.Headline, v.Summary, v.Figures = view.Plain("The files contain no sizes or throughput."), view.Plain("The chart shows only where the replicas are placed."), nil
-		v.Notices = append(v.Notices, view.Noticef(view.Unknown, "Add the output of %s, or enter a throughput for each topic.", view.Code("kafka-log-dirs.sh")).
-			With(view.Action{Label: "Use these topics in the form", Act: view.ActFilesToScenario}))
+		v.Notices = append(v.Notices, view.Noticef(view.Unknown, "Add the output of %s, or use these topics in all views and enter their throughput.", view.Code("kafka-log-dirs.sh")))
 	case len(v.Problems) > 0:
 		v.Notices = append(v.Notices, view.Noticef(view.Error, "This cluster cannot be simulated. The result shown is for the last valid input."))
 	}
 	for _, p := range v.Problems[:min(len(v.Problems), 8)] {
 		v.Notices = append(v.Notices, j.problemNotice(p))
 	}
-	for _, note := range slices.Concat(form.Warnings, s.Notes) {
+	for _, note := range slices.Compact(slices.Concat(form.Warnings, s.Notes)) {
 		v.Notices = append(v.Notices, view.Noticef(view.Warning, "%s", view.Sentence(note)))
 	}
 	if slices.ContainsFunc(j.Files, func(f view.File) bool { return fleet.IsDescription(f.Data) }) && j.Options.Get(link.ClusterSteps) != "" {
@@ -77,7 +77,7 @@ func (j *job) clusterView() view.Cluster {
 	if slices.ContainsFunc(link.ParseSteps(j.Options.Get(link.ClusterSteps)), func(s link.Step) bool { return s.Kind == "dir" }) && v.Simulated {
 		v.Notices = append(v.Notices, view.Noticef(view.Info, "Kafka puts only new replicas into a new log directory. To use it for existing ones, see the suggested moves below."))
 	}
-	v.Assumptions = slices.Concat(form.Assumed, s.Assumed)
+	v.Assumptions = mergeAssumptions(form.Assumed, s.Assumed)
 	return v
 }
 
@@ -85,13 +85,14 @@ func (j *job) clusterView() view.Cluster {
 func (j *job) problemNotice(p view.Problem) view.Notice {
 	n := view.Noticef(view.Error, "%s", p.Text)
 	var row, column int
-	topics := link.ClusterList.Parse(link.ClusterOption(j.Options, link.ClusterTopics))
-	if _, err := fmt.Sscanf(strings.TrimPrefix(p.Field, link.ClusterTopics), ".%d.%d", &row, &column); err == nil && row < len(topics) {
-		name, key := view.Code(view.Clip(topics[row][link.NameColumn])), link.ClusterList.AllColumns()[column]
+	list := cmp.Or(link.ListOf(p.Field), link.MoreList)
+	topics := list.Parse(link.ClusterOption(j.Options, list.Key))
+	if _, err := fmt.Sscanf(strings.TrimPrefix(p.Field, list.Key), ".%d.%d", &row, &column); err == nil && row < len(topics) {
+		name, key := view.Code(view.Clip(topics[row][link.NameColumn])), list.AllColumns()[column]
 		switch {
 		case key == link.NameColumn || key == link.OverridesColumn:
 			n.Text = view.Sprintf("Topic %s: %s", name, p.Text)
-		case strings.TrimSpace(topics[row][key]) == "":
+		case strings.TrimSpace(topics[row][key]) == "" && (list == link.ClusterList || key == "topic.produce"):
 			n.Text = view.Sprintf("Topic %s needs a value for %s.", name, view.Code(key))
 		default:
 			n.Text = view.Sprintf("Topic %s, %s: %s", name, view.Code(key), p.Text)
@@ -216,12 +217,12 @@ func sceneTable(t scene.Table, state link.State) view.Table {
 	return v
 }
 
-// replicaState returns the Partition view of a replica. It keeps the cluster's settings for the way back.
+// replicaState returns the Partition view of a replica.
 func replicaState(cluster link.State, replica scene.Cell) link.State {
-	s := link.State{Options: cluster.Options.Without(link.View).With(link.ClusterReplica, replica.Text).With(link.ClusterBase, link.Encode(cluster.Pairs()))}
+	var in calc.Input
 	for line := range strings.Lines(replica.Input) {
 		key, value, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "=")
-		_ = s.Settings.Set(key, value) // the cluster was simulated with it
+		_ = in.Set(key, value) // the cluster was simulated with it
 	}
-	return s
+	return cluster.ReplicaState(replica.Text, in)
 }

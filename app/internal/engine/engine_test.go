@@ -119,7 +119,7 @@ func TestGarbageInSettingsKeepsTheLastResult(t *testing.T) {
 
 func TestGarbageInOptions(t *testing.T) {
 	t.Parallel()
-	keys := slices.Concat([]string{link.View, link.Unknown, link.At, link.Record, link.Change, link.Baseline, link.TieredTopics},
+	keys := slices.Concat([]string{link.View, link.Unknown, link.At, link.Record, link.Change, link.Baseline, link.MoreTopics, link.TieredTopics},
 		link.SizingKeys, link.InstanceKeys, link.QuestionKeys, link.ClusterKeys)
 	for _, base := range []string{"&service=ibm-event-streams", "&service=apsaramq", "&remote.storage.enable=true"} {
 		t.Run(base, func(t *testing.T) {
@@ -232,7 +232,7 @@ func TestSizing(t *testing.T) {
 		"survive=broker":       "16.3 TB per broker",
 		"for=brokers":          "Enter a disk size.",
 		"for=brokers&disk=9TB": "6 brokers",
-		"c-topics=b,24,3,50MB/s,even,retention.ms%3D3d": "16.3 TB per broker",
+		"more.topics=b,24,3,50MB/s,even,retention.ms%3D3d": "16.3 TB per broker",
 		"max.disk.usage=x":                "This cluster cannot be sized.",
 		"for=retention&disk=8.2TB&racks=": "3 d",
 	} {
@@ -247,7 +247,7 @@ func TestSizing(t *testing.T) {
 
 func TestProblemsNameTheirFields(t *testing.T) {
 	t.Parallel()
-	for fragment, field := range map[string]string{"racks=x": link.Racks, "c-topics=b,x,1,1MB/s,even,": "c-topics.0.1"} {
+	for fragment, field := range map[string]string{"racks=x": link.Racks, "more.topics=b,x,1,1MB/s,even,": "more.topics.0.1"} {
 		problems := get(open(t, small+"&"+fragment), view.SizingPanel).Problems
 		require.NotEmpty(t, problems, fragment)
 		assert.Equal(t, field, problems[0].Field, problems[0].Text)
@@ -319,10 +319,10 @@ spec: {partitions: 12, replicas: 3, config: {retention.ms: 3600000}}
 
 func TestTopicWithoutThroughputIsNamed(t *testing.T) {
 	t.Parallel()
-	p := open(t, small+"&c-topics=clicks,3,1,,,")
+	p := open(t, small+"&more.topics=clicks,3,1,,,")
 	for _, n := range []view.Notice{get(p, view.SizingPanel).Notices[0], get(p, view.ClusterPanel).Notices[0]} {
 		assert.Equal(t, "Topic clicks needs a value for topic.produce.", plain(n.Text))
-		assert.Equal(t, "c-topics.0.3", n.Actions[0].Key)
+		assert.Equal(t, "more.topics.0.3", n.Actions[0].Key)
 	}
 }
 

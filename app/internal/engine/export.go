@@ -31,7 +31,7 @@ func (j *job) exportData() view.Export {
 		question, assumed := request.Sizing(j.Settings, j.Options)
 		r, _ := sizing.Solve(question, func(percent int) bool { return j.advance(int64(percent), 100) }) // r lists any problems
 		j.check()
-		if r.Assumed = append(assumed, r.Assumed...); asJSON {
+		if r.Assumed = mergeAssumptions(assumed, r.Assumed); asJSON {
 			return exported(r.JSON())
 		}
 		return view.Export{Text: export.SizingCSV(r)}

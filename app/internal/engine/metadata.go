@@ -16,8 +16,8 @@ import (
 func init() { handle(view.MetadataPanel, (*job).metadata) }
 
 func (j *job) metadata() (v view.Metadata) {
-	topics, own := request.MetadataTopics(j.Settings, j.Options)
-	check, err := calc.NewMetadataCheckWith(topics, own, j.alive)
+	m := request.NewMetadata(j.Settings, j.Options)
+	check, err := calc.NewMetadataCheckWith(m.Topics, m.Own, j.alive)
 	var f calc.MetadataFinding
 	if err == nil {
 		f, err = check.Run(func(done int64) bool { return j.advance(done, 1000) })
@@ -33,6 +33,7 @@ func (j *job) metadata() (v view.Metadata) {
 		return v
 	}
 
+	v.Premise = metadataPremise(&m)
 	title, bad, costly := report.MetadataVerdict(&f)
 	v.Verdict = view.Notice{Level: view.OK, ID: fmt.Sprint(f.Verdict), Title: title, Text: report.MetadataLede(&f)}
 	if bad {
@@ -56,10 +57,24 @@ func (j *job) metadata() (v view.Metadata) {
 	if len(f.Windows) > 0 {
 		v.Orphans = new(report.DangerOf(&f))
 	}
-	if len(f.Topics) > 1 {
+	if len(f.Topics) > 1 || m.Topics[0].Name != "" {
 		v.Risks = riskTable(f.Topics)
 	}
 	return v
+}
+
+func metadataPremise(m *request.Metadata) string {
+	var sentences []string
+	if m.Hypothetical {
+		sentences = append(sentences, "This topic is not tiered. It is checked as if it were.")
+	} else if m.Topics[0].Name != "" {
+		sentences = append(sentences, "This topic is not tiered, so the check covers only the other topics that are.")
+	}
+	if n := len(m.Unmeasured); n > 0 {
+		sentences = append(sentences, view.Count(n, "%s topic has no throughput, and is checked with this topic's throughput per partition.",
+			"%s topics have no throughput, and are checked with this topic's throughput per partition."))
+	}
+	return strings.Join(sentences, " ")
 }
 
 func metadataDisk(f *calc.MetadataFinding) (t view.Table, actions []view.Action) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -22,6 +23,9 @@ func (j *job) paste() (v view.Paste) {
 	options := inventory.Options{Names: provider.Names()}
 	if scenario, err := calc.NewScenario(j.input()); err == nil && j.Settings.Get("kafka.version") != "" {
 		options.Version = scenario.Version()
+	}
+	if slices.ContainsFunc(j.Files, func(f view.File) bool { return fleet.IsDescription(f.Data) }) {
+		return j.pasteDescription(options)
 	}
 	inv := j.read(j.Files, options)
 	var formats []string
@@ -42,15 +46,16 @@ func (j *job) paste() (v view.Paste) {
 		topic = &inv.Topics[max(0, slices.IndexFunc(inv.Topics, func(t inventory.Topic) bool { return t.Name == j.Options.Get(view.PasteTopic) }))]
 		v.Topic = topic.Name
 	}
-	if len(inv.Topics) > 1 {
-		const maxChoices = 2000
-		for _, t := range inv.Topics[:min(len(inv.Topics), maxChoices)] {
-			v.Topics = append(v.Topics, view.Choice{Value: t.Name, Label: t.Name})
-		}
-		slices.SortStableFunc(v.Topics, func(a, b view.Choice) int { return cmp.Compare(a.Value, b.Value) })
+	var names []string
+	for _, t := range inv.Topics {
+		names = append(names, t.Name)
 	}
+	v.Topics = topicChoices(names)
 	use := inventory.Use{Parts: inventory.BrokerSettings | inventory.Topics, Topic: topic}
 	v.Settings = scenarioSettings(inv, topic, &use)
+	if v.Topic != "" && (len(inv.Topics) > 1 || j.Settings.Get("topic.name") != "") { // a lone topic needs no name
+		v.Settings = v.Settings.With("topic.name", v.Topic)
+	}
 
 	warnings, problems := inv.Review(use)
 	for _, p := range problems {
@@ -69,8 +74,17 @@ func (j *job) paste() (v view.Paste) {
 	if len(inv.Sizes) > 0 || len(inv.Loads) > 0 {
 		v.Warnings = append(v.Warnings, "To use the measured sizes, paste these files in the Cluster view.")
 	}
-	j.fillLists(&v, inv)
+	fillLists(&v, inv)
 	return v
+}
+
+// topicChoices returns the topics that the user can choose from, or nil if there is no choice.
+func topicChoices(names []string) []view.Choice {
+	const maxChoices = 2000
+	if len(names) < 2 {
+		return nil
+	}
+	return view.Choices(slices.Sorted(slices.Values(names[:min(len(names), maxChoices)]))...)
 }
 
 // scenarioSettings returns what the files say about one topic and its brokers, and records that in use.
@@ -97,7 +111,7 @@ func scenarioSettings(inv *inventory.Inventory, topic *inventory.Topic, use *inv
 	}
 	if volume, ok := inv.SmallestVolume(); ok {
 		n := volumesPerBroker(inv)
-		pairs, use.Parts = pairs.With("disk", report.Times(volume.Bytes, int64(n)).Text()), use.Parts|inventory.Volumes
+		pairs, use.Parts = pairs.With("disk", report.Times(volume.Bytes, int64(n)).ShortText()), use.Parts|inventory.Volumes
 		if n > 1 {
 			pairs = pairs.With(link.ClusterSource, link.FromScenario).With(link.ClusterDirs, strconv.Itoa(n))
 		}
@@ -171,42 +185,31 @@ func measuredRate(inv *inventory.Inventory, topic *inventory.Topic) (text string
 	return "", false
 }
 
-// fillLists converts the topics to rows of the view's topic list.
-func (j *job) fillLists(v *view.Paste, inv *inventory.Inventory) {
-	list := link.ListOf(j.Options.Get(view.PasteList))
-	if list == nil {
-		return
-	}
+// fillLists converts the topics to rows of the topic list.
+func fillLists(v *view.Paste, inv *inventory.Inventory) {
+	// The main topic brings the broker settings into the scenario, so the other rows need not repeat them.
 	var all, others []link.Topic
 	for i := range inv.Topics {
 		t := &inv.Topics[i]
-		row, tiered := link.Topic{link.NameColumn: t.Name}, t.Name == calc.MetadataTopicName
-		for _, s := range inv.Settings(t) {
-			switch {
-			case s.Key == "kafka.version":
-			case list == link.TieredList && s.Key == "remote.storage.enable":
-				tiered = tiered || s.Value == "true"
-			default:
-				list.Set(row, s.Key, strings.Join(strings.Fields(s.Value), ""))
-			}
+		if t.Name == "" {
+			continue
 		}
-		if rate, ok := measuredRate(inv, t); ok {
-			list.Set(row, "topic.produce", rate)
-		}
-		if t.Name != "" && (tiered || list != link.TieredList) {
-			if all = append(all, row); t.Name != v.Topic {
-				others = append(others, row)
-			}
+		all = append(all, topicRow(inv, t, inv.Settings(t)))
+		if t.Name != v.Topic {
+			others = append(others, topicRow(inv, t, (&inventory.Inventory{}).Settings(t)))
 		}
 	}
-	if len(all) > 0 {
-		v.List = list.Format(all)
+	v.List, v.Others, v.Count = link.MoreList.Format(all), link.MoreList.Format(others), len(all)
+}
+
+func topicRow(inv *inventory.Inventory, t *inventory.Topic, settings []inventory.Setting) link.Topic {
+	var pairs view.Pairs
+	for _, s := range settings {
+		pairs = pairs.With(s.Key, s.Value)
 	}
-	if len(others) > 0 {
-		v.Others = list.Format(others)
+	if rate, ok := measuredRate(inv, t); ok {
+		pairs = pairs.With("topic.produce", rate)
 	}
-	v.ListNote = view.Count(len(all), "%s topic is in the list.", "%s topics are in the list.")
-	if skipped := len(inv.Topics) - len(all); skipped > 0 && list == link.TieredList {
-		v.ListNote += " " + view.Count(skipped, "%s topic without tiered storage was skipped.", "%s topics without tiered storage were skipped.")
-	}
+	unclear := keysFrom(t, kafkaconf.OriginUnclear, link.MaybeInherited)
+	return link.MoreList.NewTopic(t.Name, pairs.Without("kafka.version").With(unclear.Key, unclear.Value))
 }

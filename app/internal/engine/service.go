@@ -22,7 +22,7 @@ func init() {
 
 // instance is the scenario at a managed service.
 type instance struct {
-	provider.Request // the scenario's topic, followed by those of the list
+	provider.Request // the main topic comes first
 	key              string
 
 	unknownService *calc.FieldError
@@ -53,11 +53,7 @@ func (j *job) checkedInstance() *instance {
 		if i.replica, err = j.runOf(i.Input(0)); err != nil { // the service's own check explains why
 			i.replica = j.run()
 		} else {
-			for setting, value := range i.Input(0).Changed() {
-				if j.Settings.Get(setting) != value {
-					i.defaults = append(i.defaults, calc.Pair{Key: setting, Value: value})
-				}
-			}
+			i.defaults = (&request.Service{Request: i.Request}).Defaults()
 		}
 		i.Topics[0].Follow(&i.replica.Answer)
 		i.problems = append(i.problems, calc.Problems(i.Measure())...)
@@ -96,7 +92,7 @@ func (j *job) serviceThresholds(r *run) []provider.ChartLine {
 
 func (j *job) service() view.Service {
 	i := j.checkedInstance()
-	v := view.Service{ID: i.Service.ID, Plan: i.Plan().ID, SelfManaged: i.selfManaged(), Cleans: i.Service.Cleans, Fields: i.fields(), TopicNotices: i.topicNotices()}
+	v := view.Service{ID: i.Service.ID, Plan: i.Plan().ID, SelfManaged: i.selfManaged(), Cleans: i.Service.Cleans, Fields: i.fields()}
 	for _, s := range provider.Services() {
 		v.Services = append(v.Services, view.Choice{Value: s.ID, Label: s.Name})
 	}
@@ -120,7 +116,7 @@ func (j *job) service() view.Service {
 		v.Level, v.Headline = "", view.Plain("Self-managed Kafka has no service limits.")
 		v.Summary = view.Plain("Select a service to see what it reserves, rejects and deletes.")
 	}
-	v.Notices, v.Assumptions = append(i.notices(), notSimulated(&i.replica.Answer)...), provider.Assumptions(i.Request)
+	v.Notices, v.Assumptions = slices.Concat(i.notices(), i.topicNotices(), notSimulated(&i.replica.Answer)), provider.Assumptions(i.Request)
 	for _, verdict := range i.verdicts {
 		if verdict.Effect != provider.Accepted {
 			v.Findings = append(v.Findings, verdictNotice(verdict))
@@ -178,8 +174,9 @@ func (i *instance) notices() (notices []view.Notice) {
 }
 
 func (i *instance) topicNotices() (notices []view.Notice) {
-	for _, p := range i.listProblems {
-		notices = append(notices, view.Noticef(view.Error, "%s", view.ProblemText(p, p.Key)))
+	const maxProblems = 8
+	for _, p := range i.listProblems[:min(len(i.listProblems), maxProblems)] {
+		notices = append(notices, view.Noticef(view.Error, "%s %s", view.Code(view.Clip(p.Key)), view.ProblemText(p, p.Key)))
 	}
 	if len(i.internal) > 0 {
 		notices = append(notices, view.Noticef(view.Info, "Kafka's internal topics are not checked or counted: %s.", view.Clip(strings.Join(i.internal, ", "))))
@@ -304,7 +301,7 @@ func (j *job) serviceVerdict() []view.Notice {
 
 func (j *job) allServices() view.Table {
 	i := j.checkedInstance()
-	t := view.Table{Caption: "Verdict of each service for this topic", Columns: view.Columns(0, 0, "Service", "Verdict", "Reason")}
+	t := view.Table{Caption: "Verdict of each service for this scenario", Columns: view.Columns(0, 0, "Service", "Verdict", "Reason")}
 	services := provider.Services()
 	for n, service := range services {
 		j.advance(int64(n), int64(len(services)))

@@ -36,7 +36,7 @@ func (j *job) sizing() (v view.Sizing) {
 	j.check()
 	if err != nil { // otherwise the problems say why nothing fits, as the sentence does
 		for _, p := range r.Problems {
-			problem := view.Problem{Field: sizingField(p, question.Topics), Text: view.Sentence(p.Text)}
+			problem := view.Problem{Field: request.SizingField(&question, p.Topic, p.Key), Text: view.Sentence(p.Text)}
 			if p.Key == "topic.produce" && strings.Contains(p.Text, p.Topic+":"+p.Key) { // the CLI's syntax does not apply
 				problem.Text = "Enter this topic's write throughput."
 			}
@@ -51,36 +51,36 @@ func (j *job) sizing() (v view.Sizing) {
 		return v
 	}
 
+	if r.SolvedFor == sizing.Retention && r.Fits && r.RemoteBytes == 0 {
+		v.Retention = r.RetentionMs.Text()
+	}
 	v.Solved, v.Notes, v.Description = true, r.Notes, r.Description
 	v.Headline, v.Summary = view.Sprintf("%s", view.Strong(r.Headline)), view.Plain(r.Sentence)
-	v.Figures, v.Assumptions, v.Apply = sizingFigures(r), append(assumed, r.Assumed...), applySolution(r)
+	v.Figures, v.Assumptions, v.Apply = sizingFigures(r), mergeAssumptions(assumed, r.Assumed), j.applySolution(r)
 	if !r.Fits {
 		v.Level = view.Error
 	}
 	for _, fix := range r.Fixes {
-		v.Notices = append(v.Notices, view.Noticef(view.Info, "%s", view.Sentence(fix.Text)).With(setAction(fmt.Sprintf("Set %s=%s", fix.Key, fix.Value), fix.Key, fix.Value)))
+		action := j.setForTopics(fmt.Sprintf("Set %s=%s", fix.Key, fix.Value), view.Pair{Key: fix.Key, Value: fix.Value}, func(string) bool { return true })
+		v.Notices = append(v.Notices, view.Noticef(view.Info, "%s", view.Sentence(fix.Text)).With(action))
 	}
 	v.Chart, v.Data, v.RuleOfThumb, v.Topics = chart.Sizing(r), sizingData(r), ruleOfThumb(r), sizedTopics(r)
 	addCases(&v, r)
 	return v
 }
 
-// sizingField returns the field that a problem belongs to. topics starts with the scenario's own topic.
-func sizingField(p sizing.Problem, topics []string) string {
-	name, key, ok := strings.Cut(p.Key, ":")
-	if !ok {
-		name, key = p.Topic, p.Key
+// setForTopics returns a button that sets a key. A topic's setting is also set for the further topics that applies selects.
+func (j *job) setForTopics(label string, p view.Pair, applies func(name string) bool) view.Action {
+	rows := link.MoreList.Parse(j.Options.Get(link.MoreTopics))
+	if len(rows) == 0 || !link.IsTopicSetting(p.Key) {
+		return applyAction(label, p)
 	}
-	row := slices.Index(topics[1:], name)
-	if row < 0 || name == "" {
-		return key
+	for _, row := range rows {
+		if applies(strings.TrimSpace(row[link.NameColumn])) {
+			link.MoreList.Set(row, p.Key, p.Value)
+		}
 	}
-	columns := link.ClusterList.AllColumns()
-	column := slices.Index(columns, key)
-	if column < 0 {
-		column = len(columns) - 1 // the overrides
-	}
-	return link.FieldName(link.ClusterTopics, row, column)
+	return applyAction(label, p, view.Pair{Key: link.MoreTopics, Value: link.MoreList.Format(rows)})
 }
 
 func sizingFigures(r *sizing.Result) []view.Figure {
@@ -104,8 +104,8 @@ func sizingFigures(r *sizing.Result) []view.Figure {
 	return figures
 }
 
-// applySolution returns the button that puts the solved value into the scenario, or nil.
-func applySolution(r *sizing.Result) *view.Action {
+// applySolution returns the button that puts the solved value into the scenario, or nil if there is nothing to change.
+func (j *job) applySolution(r *sizing.Result) *view.Action {
 	var p view.Pair
 	switch {
 	case !r.Fits:
@@ -119,8 +119,14 @@ func applySolution(r *sizing.Result) *view.Action {
 	default:
 		return nil
 	}
-	action := applyAction(fmt.Sprintf("Use %s=%s in the other views", p.Key, p.Value), p)
-	return &action
+	solved := map[string]bool{}
+	for _, t := range r.Topics {
+		solved[t.Name] = t.Config != nil
+	}
+	if j.Settings.Get(p.Key) == p.Value {
+		return nil
+	}
+	return new(j.setForTopics(fmt.Sprintf("Use %s=%s in the other views", p.Key, p.Value), p, func(name string) bool { return solved[name] }))
 }
 
 // roundUp returns a size as input text: whole GiB or MiB, or three decimal digits.
@@ -184,6 +190,17 @@ func sizedTopics(r *sizing.Result) *view.Table {
 	return t
 }
 
+// splitAt cuts a size into consecutive parts at the marks that lie within it.
+func splitAt(total calc.Bytes, marks ...calc.Bytes) (parts []calc.Bytes) {
+	from := calc.Bytes(0)
+	for _, mark := range slices.Sorted(slices.Values(marks)) {
+		if from < mark && mark < total {
+			parts, from = append(parts, mark-from), mark
+		}
+	}
+	return append(parts, total-from)
+}
+
 // addCases adds one bar for normal operation and for each failure, all on one scale.
 func addCases(v *view.Sizing, r *sizing.Result) {
 	cases, disk := append([]sizing.Case{r.Normal}, r.Failures...), calc.Bytes(0)
@@ -202,11 +219,9 @@ func addCases(v *view.Sizing, r *sizing.Result) {
 			g.Label = fmt.Sprintf("%s (limiting case)", c.Title)
 		}
 		if c.Bytes != nil {
-			parts := []calc.Bytes{*c.Bytes}
-			if r.LimitBytes > 0 && *c.Bytes > r.LimitBytes {
-				parts = []calc.Bytes{r.LimitBytes, *c.Bytes - r.LimitBytes}
-			}
-			g.Chart = chart.Bar(chart.Gauge{Label: c.Title, Parts: parts, Light: true, Capacity: disk, Limit: r.LimitBytes, Scale: scale})
+			unmoved := *cmp.Or(c.UnmovedBytes, c.Bytes)
+			g.Chart = chart.Bar(chart.Gauge{Label: c.Title, Parts: splitAt(*c.Bytes, unmoved, r.LimitBytes), Light: true, Moved: unmoved,
+				Capacity: disk, Limit: r.LimitBytes, Scale: scale})
 			g.Amount, g.Share = r.Size(*c.Bytes), fmt.Sprintf("%d %% of the disk", (c.UsagePermille+5)/10)
 			g.Chart.Summary = c.Title + ": " + g.Amount
 			if len(g.Chart.Legend) > len(v.Legend) {

@@ -186,9 +186,12 @@ func (s *Store) isAssumed(key string) bool {
 		slices.ContainsFunc(s.scenario.Assumed(), func(a calc.Assumption) bool { return a.Key == key })
 }
 
-// serviceDefault returns the selected service's own default for a setting, in the Service view.
+// serviceDefault returns the selected service's own default for a setting, in the views that apply it.
 func (s *Store) serviceDefault(key string) (string, bool) {
-	if s.ViewName() != link.ServiceView || s.Options.Get(link.Service) == "" || provider.ByBroker(&s.Settings, key) {
+	name := s.ViewName()
+	applies := name == link.ServiceView || name == link.SizingView ||
+		name == link.ClusterView && s.Options.Get(link.ClusterSource) == link.FromScenario && len(s.Files) == 0
+	if !applies || s.Options.Get(link.Service) == "" || provider.ByBroker(&s.Settings, key) {
 		return "", false
 	}
 	service, err := provider.ServiceOf(s.Options.Get(link.Service))
@@ -230,11 +233,11 @@ func CheckTopic(list *link.TopicList, column, text string) string {
 		}
 		return ""
 	case link.OverridesColumn:
-		pairs = link.WordPairs(text)
+		pairs = link.WordPairs(text).Without(link.PasteKeys...)
 	}
 	for _, p := range pairs {
 		err := new(calc.Input).Set(p.Key, p.Value)
-		if list == link.ServiceList {
+		if list == link.ServiceList || list == link.MoreList {
 			err = new(provider.Topic).Set(p.Key, p.Value)
 		}
 		if problems := calc.Problems(err); len(problems) > 0 {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // Notices returns the status of the simulation and everything that is wrong with the input.
@@ -30,7 +29,7 @@ func (s *Store) Notices() []view.Notice {
 		notices = append(notices, n.With(view.Action{Label: "Remove " + view.Clip(key), Act: view.ActReset, Key: key}))
 	}
 
-	notices = append(notices, s.omittedTopics()...)
+	notices = append(notices, s.scopeNotices()...)
 	if s.Outdated && len(s.Valid) == 0 {
 		notices = append(notices, view.Noticef(view.Error, "This scenario cannot be simulated. The result shown is for Kafka's defaults."))
 	} else if s.Outdated {
@@ -43,22 +42,6 @@ func (s *Store) Notices() []view.Notice {
 		notices = append(notices, s.problemNotice(p))
 	}
 	return notices
-}
-
-// omittedTopics says when the current view leaves out the further topics of the Sizing and Cluster views.
-func (s *Store) omittedTopics() []view.Notice {
-	n := len(link.ClusterList.Parse(s.Options.Get(link.ClusterTopics)))
-	if n == 0 || s.Options.Get(link.ClusterSource) != link.FromScenario || s.Options.Get(link.ClusterReplica) != "" {
-		return nil
-	}
-	notice := view.Noticef(view.Info, "%s", view.Count(n, "This view leaves out %s other topic of the Sizing and Cluster views.", "This view leaves out %s other topics of the Sizing and Cluster views."))
-	switch name := s.ViewName(); {
-	case name == link.PartitionView, name == link.TieredView && s.Options.Get(link.TieredTopics) == "":
-		return []view.Notice{notice}
-	case name == link.ServiceView && s.Options.Get(link.ServiceTopics) == "":
-		return []view.Notice{notice.With(view.Action{Label: "Check all topics", Act: view.ActCopyTopics, Key: link.ServiceTopics, Value: link.ClusterTopics})}
-	}
-	return nil
 }
 
 func (s *Store) problemNotice(p *calc.FieldError) view.Notice {

@@ -28,6 +28,7 @@ type Store struct {
 	Revision int
 	Edited   bool
 
+	Embedded     bool       // the page is in an iframe, and shows a single view
 	Locked       []string   // settings that an embedding page has fixed
 	Home         calc.Input // what "Reset all" returns to
 	LinkProblems []string
@@ -82,7 +83,7 @@ func (s *Store) Open(fragment string) {
 	}
 	at := state.Options.Get(link.At)
 	if state = state.With(link.At, ""); state.String() != s.String() {
-		s.history.remember("", s.State)
+		s.remember("")
 	}
 	s.replace(state)
 	s.openCursor(at)
@@ -91,7 +92,7 @@ func (s *Store) Open(fragment string) {
 // Replace changes the whole input in one undo step.
 func (s *Store) Replace(state link.State) {
 	if state.String() != s.String() {
-		s.history.remember("", s.State)
+		s.remember("")
 		s.Edited = true
 		s.replace(state)
 	}
@@ -102,7 +103,7 @@ func (s *Store) replace(state link.State) {
 		s.Cursor, s.Range = view.AutoCursor, view.TimeRange{}
 	}
 	if s.TemporaryFiles && state.Options.Get(link.View) != link.ClusterView && state.Options.Get(link.ClusterReplica) == "" {
-		s.SetFiles(nil)
+		s.setFiles(nil)
 	}
 	s.State = state
 	s.validate()
@@ -115,11 +116,14 @@ func (s *Store) Set(key, value string) { s.change(key, view.Pairs{{Key: key, Val
 func (s *Store) Apply(pairs ...view.Pair) { s.change("", pairs) }
 
 // ApplyTo is [Store.Apply] on top of an earlier state.
-func (s *Store) ApplyTo(state link.State, pairs ...view.Pair) {
+func (s *Store) ApplyTo(state link.State, pairs ...view.Pair) { s.Replace(Applied(state, pairs)) }
+
+// Applied returns a state with several keys set.
+func Applied(state link.State, pairs view.Pairs) link.State {
 	for _, p := range pairs {
 		state = with(state, p.Key, p.Value)
 	}
-	s.Replace(state)
+	return state
 }
 
 // EndGesture makes the next change a new undo step, even if it is to the same key.
@@ -138,19 +142,21 @@ func (s *Store) change(gesture string, pairs view.Pairs) {
 	if gesture != s.history.key {
 		s.beforeEdit = s.Valid.Get(gesture)
 	}
-	s.history.remember(gesture, s.State)
+	s.remember(gesture)
 	s.State, s.Edited = state, true
 	s.validate()
 }
 
-// with returns state with one key set. A key of the form topic:key is a setting of a topic in the service's list.
+// with returns state with one key set. A key of the form topic:key is a setting of a further topic.
 func with(state link.State, key, value string) link.State {
-	if name, setting, ok := strings.Cut(key, ":"); ok && state.Options.Get(link.ServiceTopics) != "" && IsSetting(provider.KafkasName(setting)) {
-		topics := link.ServiceList.Parse(state.Options.Get(link.ServiceTopics))
-		if i := slices.IndexFunc(topics, func(t link.Topic) bool { return t[link.NameColumn] == name }); i >= 0 {
-			link.ServiceList.Set(topics[i], provider.KafkasName(setting), value)
+	if name, setting, ok := strings.Cut(key, ":"); ok && IsSetting(provider.KafkasName(setting)) {
+		for _, list := range []*link.TopicList{link.MoreList, link.ServiceList} {
+			topics := list.Parse(state.Options.Get(list.Key))
+			if i := slices.IndexFunc(topics, func(t link.Topic) bool { return strings.TrimSpace(t[link.NameColumn]) == name }); i >= 0 {
+				topics[i] = list.NewTopic(name, link.Override(list.Settings(topics[i]), view.Pairs{{Key: provider.KafkasName(setting), Value: value}}))
+				return state.With(list.Key, list.Format(topics))
+			}
 		}
-		return state.With(link.ServiceTopics, link.ServiceList.Format(topics))
 	}
 	switch {
 	case key == link.Service:
@@ -158,8 +164,6 @@ func with(state link.State, key, value string) link.State {
 			value = ""
 		}
 		return state.With(key, value).With(link.Plan, "")
-	case key == link.ClusterTopics && state.Options.Get(link.View) == link.SizingView:
-		return state.With(link.ClusterSource, link.FromScenario).With(key, value)
 	case link.IsOption(key):
 		return state.With(key, value)
 	case value == "":
@@ -195,8 +199,26 @@ func (s *Store) Rename(from, to string) {
 	s.Apply(view.Pair{Key: to, Value: s.Text(from)}, view.Pair{Key: from})
 }
 
-// SetFiles replaces the files of the Cluster view.
+// SetFiles replaces the files of the Cluster view, in one undo step.
 func (s *Store) SetFiles(files []view.File) {
+	s.remember("")
+	s.setFiles(files)
+}
+
+// ShowTemporaryFile shows a file in the Cluster view until the user leaves it. It belongs to the last undo step.
+func (s *Store) ShowTemporaryFile(file view.File) {
+	s.setFiles([]view.File{file})
+	s.TemporaryFiles = true
+}
+
+// ReplaceFiles drops the files of the Cluster view and changes the whole input, in one undo step.
+func (s *Store) ReplaceFiles(state link.State) {
+	s.SetFiles(nil)
+	s.Edited = true
+	s.replace(state)
+}
+
+func (s *Store) setFiles(files []view.File) {
 	s.Files, s.FilesID, s.TemporaryFiles, s.stopped = files, s.NewFilesID(), false, false
 	s.Revision++
 }
@@ -237,40 +259,5 @@ func (s *Store) validate() {
 			}
 			state = with(state, p.Key, last)
 		}
-	}
-}
-
-// history holds the states that undo and redo return to.
-type history struct {
-	past, future []link.State
-	key          string // the key of the last change, while further changes merge with it
-}
-
-const maxUndo = 200
-
-func (h *history) remember(key string, state link.State) {
-	if key == "" || key != h.key {
-		h.past = append(h.past[max(0, len(h.past)-maxUndo+1):], state)
-	}
-	h.key, h.future = key, nil
-}
-
-// ForgetHistory makes the current input the first one.
-func (s *Store) ForgetHistory() { s.history = history{} }
-
-// CanUndo and CanRedo report whether there is a step to take.
-func (s *Store) CanUndo() bool { return len(s.history.past) > 0 }
-func (s *Store) CanRedo() bool { return len(s.history.future) > 0 }
-
-// Undo and Redo move through the history.
-func (s *Store) Undo() { s.travel(&s.history.past, &s.history.future) }
-func (s *Store) Redo() { s.travel(&s.history.future, &s.history.past) }
-
-func (s *Store) travel(from, to *[]link.State) {
-	if n := len(*from); n > 0 {
-		state := (*from)[n-1]
-		*from, *to = (*from)[:n-1], append(*to, s.State)
-		s.history.key, s.Edited = "", true
-		s.replace(state)
 	}
 }

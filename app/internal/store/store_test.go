@@ -64,13 +64,42 @@ func TestConflictingBrokerCountIsIgnored(t *testing.T) {
 	assert.Contains(t, s.Notices()[0].Text.String(), "ignores this setting")
 }
 
-func TestFurtherTopicsFollowThroughTheViews(t *testing.T) {
+func TestViewsSayWhatTheyLeaveOut(t *testing.T) {
 	t.Parallel()
-	s := New(nil)
-	s.Open("view=sizing&c-topics=b,1,1,1MB/s,,")
-	s.Open(s.WithView(link.PartitionView).String())
-	assert.Contains(t, s.Notices()[0].Text.String(), "leaves out 1 other topic")
-	assert.Equal(t, link.FromScenario, s.WithView(link.ClusterView).Options.Get(link.ClusterSource))
+	for fragment, want := range map[string]string{
+		"more.topics=b,1,1,1MB/s,,":                     "leave out 1 other topic",
+		"view=sizing&topics=a;b":                        "2 topics that only the Service view uses",
+		"view=service&tiered.topics=a":                  "1 topic that only the Tiered view uses",
+		"view=sizing&c-topics=b,1,1,1MB/s,,":            "has a separate cluster",
+		"view=cluster&brokers=3&c-topics=b,1,1,1MB/s,,": "This cluster is separate",
+		"service=ibm-event-streams":                     "This view uses Kafka's defaults",
+		"view=sizing&more.topics=b,1,1,1MB/s,,":         "",
+		"view=cluster&c-topics=b,1,1,1MB/s,,":           "",
+		"view=service&service=ibm-event-streams":        "",
+	} {
+		s := New(nil)
+		s.Open(fragment)
+		if notices := s.Notices(); want == "" {
+			assert.Empty(t, notices, fragment)
+		} else if assert.Len(t, notices, 1, fragment) {
+			assert.Contains(t, notices[0].Text.String(), want)
+		}
+	}
+}
+
+func TestUndoCoversTheFiles(t *testing.T) {
+	t.Parallel()
+	s, files := New(nil), []view.File{{Name: "a"}}
+	s.SetFiles(files)
+	id := s.FilesID
+	s.ReplaceFiles(s.With(link.ClusterSource, link.FromScenario))
+	assert.Empty(t, s.Files)
+	s.Undo()
+	assert.Equal(t, files, s.Files)
+	assert.Equal(t, id, s.FilesID)
+	assert.Empty(t, s.Link())
+	s.Undo()
+	assert.Empty(t, s.Files)
 }
 
 func TestLockedSettingDoesNotChange(t *testing.T) {

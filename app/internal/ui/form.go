@@ -145,7 +145,7 @@ func (p *Page) Form(o FormOptions) Node {
 	clear(p.groupOf)
 	shown := slices.Clone(o.Hidden)
 	sections := Each(o.Sections, func(s Section) Node {
-		var fields []any
+		fields := []any{When(slices.Contains(s.Keys, Throughput), p.mainTopicChoice())}
 		for _, key := range s.Keys {
 			var scope any
 			label := ""

@@ -48,10 +48,8 @@ type Page struct {
 
 	// Dispatch runs a function on the page's goroutine and renders the page afterwards.
 	Dispatch func(func())
-	// Paste reads files into the scenario or, if list is not nil, into that topic list.
+	// Paste reads files into the scenario or, if they come from the editor of list, into its further topics.
 	Paste func(files []view.File, list *link.TopicList)
-	// PasteScenario reads files into the scenario, even in the Cluster view.
-	PasteScenario func(files []view.File)
 	// Navigate shows the state of a fragment, with a new entry in the browser's history.
 	Navigate func(fragment string)
 	// Announcement is the text of the live region.

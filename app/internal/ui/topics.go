@@ -48,7 +48,7 @@ func (p *Page) TopicEditor(list *link.TopicList, problems []view.Problem) Node {
 	for i, topic := range topics[:min(len(topics), maxTopicRows)] {
 		var cells []Node
 		for k, column := range list.AllColumns() {
-			f := view.Field{Key: link.FieldName(list.Key, i, k), Label: columnLabels[column], Text: topic[column], Placeholder: columnExamples[column]}
+			f := view.Field{Key: link.FieldName(list.Key, i, k), Label: columnLabels[column], Text: topic.Cell(column), Placeholder: columnExamples[column]}
 			f.Problem = cmp.Or(store.CheckTopic(list, column, f.Text), ProblemOf(problems, f.Key))
 			cells = append(cells, Cell(f))
 		}
@@ -60,7 +60,7 @@ func (p *Page) TopicEditor(list *link.TopicList, problems []view.Problem) Node {
 		When(hidden > 0, El("p.cap", view.Count(hidden, "%s more topic is in the text below.", "%s more topics are in the text below."))),
 		When(size > link.MaxSize/2 && len(p.Link()) > link.MaxSize,
 			Notice(view.Noticef(view.Warning, "With these topics, the link is too long to share. The limit is %s bytes.", view.Number(link.MaxSize)))),
-		El("p.row", Button("#"+id+"-add", view.Action{Label: "Add a topic", Act: ActAdd, Key: list.Key}), When(len(topics) == 0, p.copyTopics(list))),
+		El("p.row", Button("#"+id+"-add", view.Action{Label: "Add a topic", Act: ActAdd, Key: list.Key})),
 		p.Disclosure(id+"-text", "Edit as text, or paste topics", func() any {
 			return El("div.legend",
 				El("p.cap", Attrs{"id", id + "-help"}, view.Sprintf("One topic per line, such as %s. You can also paste the output of %s or a manifest.",
@@ -73,14 +73,29 @@ func (p *Page) TopicEditor(list *link.TopicList, problems []view.Problem) Node {
 	)
 }
 
-// copyTopics returns a button that fills a list with the topics of another view, or nil.
-func (p *Page) copyTopics(list *link.TopicList) any {
-	for _, other := range link.Lists {
-		if other != list && p.Options.Get(other.Key) != "" {
-			return Button("#"+ElementID(list.Key)+"-copy", view.Action{Label: "Use the topics of the other views", Act: view.ActCopyTopics, Key: list.Key, Value: other.Key})
-		}
+// MoreTopics draws the scenario's further topics as a section of a view. It also has the topics that a link
+// lists for this view only.
+func (p *Page) MoreTopics(intro string, own *link.TopicList) Node {
+	return El("section.block#other-topics", El("h2", "More topics"), El("p.cap", intro), p.TopicEditor(link.MoreList, nil),
+		When(p.Options.Get(own.Key) != "", El("div.sub", El("h3", "Topics of this view only"), p.TopicEditor(own, nil))))
+}
+
+// mainTopicField selects the main topic. Its value is a row of link.MoreList.
+const mainTopicField = "main-topic"
+
+// mainTopicChoice returns a select of the topic that the form's fields describe, or nil if there is only one.
+func (p *Page) mainTopicChoice() any {
+	const maxChoices = 2000
+	topics := p.Topics(link.MoreList)
+	if len(topics) == 0 || p.Embed != nil {
+		return nil
 	}
-	return nil
+	choices := []view.Choice{{Label: view.Clip(link.MainTopicName(p.Pairs()))}}
+	for i, t := range topics[:min(len(topics), maxChoices)] {
+		choices = append(choices, view.Choice{Value: Int(i), Label: view.Clip(t[link.NameColumn])})
+	}
+	slices.SortStableFunc(choices, func(a, b view.Choice) int { return cmp.Compare(a.Label, b.Label) })
+	return El("div.cells.single", Cell(view.Field{Key: mainTopicField, Label: "Selected topic", Choices: choices}))
 }
 
 // ListRow draws a row of a list: its fields, and a button that removes it.
@@ -106,6 +121,12 @@ func ListField(list, name string) (row, column int, ok bool) {
 }
 
 func (p *Page) handleTopics(e Event) bool {
+	if row, err := strconv.Atoi(e.Value); e.Act == ActInput && e.Key == mainTopicField {
+		if err == nil {
+			p.Replace(p.WithMainTopic(row))
+		}
+		return true
+	}
 	list := link.ListOf(e.Key)
 	if list == nil {
 		return false
@@ -114,22 +135,24 @@ func (p *Page) handleTopics(e Event) bool {
 	switch e.Act {
 	case ActInput:
 		if row, column, ok := ListField(list.Key, e.Key); ok && row < len(topics) {
-			topics[row][list.AllColumns()[column]] = e.Value
+			topics[row].SetCell(list.AllColumns()[column], e.Value)
 			p.Set(list.Key, list.Format(topics))
 		}
 		return true
 	case ActAdd:
 		p.Focus(ElementID(link.FieldName(list.Key, len(topics), 0)))
 		topics = append(topics, newTopic(list, topics))
+		if list == link.MoreList && p.ViewName() == link.TieredView {
+			list.Set(topics[len(topics)-1], "remote.storage.enable", "true")
+		}
 	case ActRemove:
 		if row, _ := strconv.Atoi(e.Value); row < len(topics) {
 			topics = slices.Delete(topics, row, row+1)
 		}
 		p.Focus(id + "-add")
-	case view.ActCopyTopics:
-		from := link.ListOf(e.Value)
-		topics = list.Convert(from, p.Topics(from))
-		p.Focus(id + "-add")
+	case view.ActShareTopics:
+		p.Replace(p.ShareTopics(list))
+		return true
 	case actUseText:
 		text := browser.Value(id + "-lines")
 		var ok bool
@@ -147,7 +170,7 @@ func (p *Page) handleTopics(e Event) bool {
 // newTopic returns a topic with an unused name.
 func newTopic(list *link.TopicList, topics []link.Topic) link.Topic {
 	topic := link.Topic{}
-	if list == link.ClusterList { // its topics inherit none of these
+	if list == link.MoreList || list == link.ClusterList { // their topics inherit none of these
 		topic = link.Topic{"partitions": "6", "replication.factor": "3", "topic.produce": "1MiB/s"}
 	}
 	for n := len(topics) + 2; ; n++ {

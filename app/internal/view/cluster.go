@@ -3,8 +3,11 @@ package view
 // ClusterPanel is the Cluster view's only panel.
 var ClusterPanel = Panel[Cluster]{Name: "cluster"}
 
-// ActFilesToScenario reads the Cluster view's files into the scenario that all views share.
+// ActFilesToScenario reads all topics of the Cluster view's files into the scenario that all views share.
 const ActFilesToScenario = "files-to-scenario"
+
+// ActClusterSource shows the scenario in the Cluster view if its Value is link.FromScenario, and otherwise the example.
+const ActClusterSource = "source"
 
 // Cluster is a cluster, a broker or a log directory at one time.
 type Cluster struct {

@@ -1,13 +1,10 @@
 package view
 
-// PastePanel reads the request's files. Its options are [PasteTopic] and [PasteList].
+// PastePanel reads the request's files. Its option is [PasteTopic].
 var PastePanel = Panel[Paste]{Name: "paste", Background: true}
 
-// Options of [PastePanel].
-const (
-	PasteTopic = "paste.topic" // the topic to use; the first one if empty
-	PasteList  = "paste.list"  // the key of the topic list to fill, if the view has one
-)
+// PasteTopic is the topic that becomes the main one. It is the first one if empty.
+const PasteTopic = "paste.topic"
 
 // MaxPaste is the size limit of the files of one paste, in bytes.
 const MaxPaste = 64 << 20
@@ -22,7 +19,7 @@ type Paste struct {
 	Topics []Choice // if there are several
 	Topic  string
 
-	// List holds all suitable topics in the syntax of PasteList, and Others all but Topic.
+	// List holds all topics in the syntax of link.MoreList, and Others all but Topic.
 	List, Others string
-	ListNote     string
+	Count        int // of the topics in List
 }

@@ -20,7 +20,6 @@ type Service struct {
 	Reservation     *Reservation
 	Plots           []Plot
 	Topics          []Choice // to ask about
-	TopicNotices    []Notice // about the list of other topics
 	Admits, Cleans  bool     // which [Questions] the service answers
 }
 

@@ -11,6 +11,7 @@ type Sizing struct {
 	Services []Choice // for the form
 
 	Apply       *Action // puts the solved value into the scenario
+	Retention   string  // the solved value of retention.ms, if any
 	Chart       Chart
 	Data        Table // the chart as a table
 	RuleOfThumb Breakdown

@@ -31,6 +31,7 @@ type Lanes struct {
 type Metadata struct {
 	Problems []Problem // if there are any, the rest is empty
 
+	Premise   string // what the check assumes about the topics, if anything
 	Verdict   Notice
 	Lifetimes Chart
 	Steps     []Event

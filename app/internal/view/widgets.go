@@ -59,7 +59,8 @@ const (
 	ActResume = "again"
 	ActForget = "forget" // dismiss the link's problems
 
-	ActCopyTopics = "copy-topics" // fill the topic list Key from the topic list Value
+	ActShareTopics  = "share-topics"  // move the topics of the list Key to the scenario
+	ActAdoptCluster = "adopt-cluster" // make the Cluster view's separate cluster the scenario
 )
 
 // Result is the top of a view.

@@ -113,6 +113,7 @@ func BenchmarkInteraction(b *testing.B) {
 		topics = append(topics, fmt.Sprintf("t%03d!3!retention.bytes:%dGiB", i, 1+i%50))
 	}
 	const year = "#v=1&produce=10MiB/s&horizon=365d"
+	const sizing = "#v=1&view=sizing&topic.produce=50MB/s&partitions=24&replication.factor=3&brokers=6&racks=3&disk=4TB&retention.ms=3d&survive=broker"
 	const typeRetention = `setValue($("#f-retention-ms"), (8000 + i) + "min")`
 	for _, c := range []struct {
 		name, link, result, action string
@@ -124,6 +125,9 @@ func BenchmarkInteraction(b *testing.B) {
 		{"scrub-a-year", year, "#clock", `setValue($("#at"), +$("#at").min + ($("#at").max - $("#at").min) * (i + 1) / 42)`, 40},
 		{"zoom-ten-years", "#v=1&horizon=3650d", "", `$(i ? '[data-act=zoom][data-value="0.5"]' : "[data-act=range][data-value=all]").click()`, 10},
 		{"service-1000-topics", ibmLink + "&topics=" + strings.Join(topics, ";"), "", `setValue($("#of-storage"), (3 + i) + "TB")`, 1},
+		{"sizing-disk", sizing, "", `setValue($("#f-retention-ms"), (72 + i) + "h")`, 10},
+		{"sizing-brokers", sizing + "&for=brokers", "", `setValue($("#f-disk"), (5 + i) + "TB")`, 10},
+		{"sizing-retention", sizing + "&for=retention", "", `setValue($("#f-disk"), (5 + i) + "TB")`, 10},
 		{"tiered-year", tieredLink, "", `setValue($("#f-horizon"), (365 + i) + "d")`, 3},
 	} {
 		b.Run(c.name, func(b *testing.B) {

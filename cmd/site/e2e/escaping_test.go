@@ -88,7 +88,7 @@ func TestLinksAreEscaped(t *testing.T) {
 	p.reload()
 	options := map[string]string{
 		"partition": "record change at baseline " + strings.Join(keys, " ") + " log.retention.hours",
-		"tiered":    "tiered.topics",
+		"tiered":    "tiered.topics more.topics",
 		"service":   "service plan topics ask.topic ask.create ask.add ask.set why.topic why.record why.at storage daily.volume keep disk",
 		"cluster":   "c-brokers c-dirs c-size c-topics c-if c-ulimit c-maps c-seed c-feed c-where c-at c-by c-from c-of c-base",
 	}
@@ -100,7 +100,8 @@ func TestLinksAreEscaped(t *testing.T) {
 			links = append(links, prefix+"&"+strings.ReplaceAll(keys+" ", " ", "="+value+"&"),
 				// Only the topic names are hostile here, so the views have results to show.
 				prefix+"&service=ibm-event-streams&topics="+value+"!3!produce:1MB/s&ask.create="+value+"!3"+
-					"&c-topics="+value+",3,3,1MiB/s,even,;b,1,1,1KiB/s,even,"+value+"&tiered.topics="+value+",produce:1MB/s")
+					"&c-topics="+value+",3,3,1MiB/s,even,;b,1,1,1KiB/s,even,"+value+"&tiered.topics="+value+",produce:1MB/s"+
+					"&more.topics=x"+value+",3,3,1MiB/s,,")
 		}
 		for _, link := range links {
 			p.follow("#" + link)

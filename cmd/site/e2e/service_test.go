@@ -74,8 +74,8 @@ func TestServiceDiskIsSimulated(t *testing.T) {
 	p := visit(t, "#v=1&view=service&service=apsaramq&disk=300GB&produce=1MB/s&horizon=10d")
 	p.waitFor("#disk [role=img]")
 	p.waitChange("#disk", func() {
-		p.set("#topics-lines", "orders 3 produce=1MB/s\naudit")
+		p.set("#more-topics-lines", "orders 3 produce=1MB/s\naudit")
 		p.click("[data-act=use-text]")
 	})
-	p.waitLink("topics=orders!3!produce:1MB/s;audit")
+	p.waitLink("more.topics=orders,3,", ";audit")
 }

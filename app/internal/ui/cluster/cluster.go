@@ -23,7 +23,6 @@ type View struct {
 
 // Actions of this view.
 const (
-	actSource = "source" // Value is the new link.ClusterSource
 	actPolicy = "place"
 	actDrop   = "drop"
 )
@@ -47,16 +46,14 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	result := c.Result
 	if p.TemporaryFiles {
 		result.Notices = append(slices.Clip(result.Notices), view.Noticef(view.Info, "This is the limiting case from the Sizing view. It is not part of the link.").
-			With(view.Action{Label: "Edit my cluster instead", Act: actSource, Value: link.FromScenario}))
-	} else if len(p.Files) > 0 {
-		result.Notices = append(slices.Clip(result.Notices), view.Noticef(view.Info, "The pasted files are not part of the link, and the other views do not use them."))
+			With(view.Action{Label: "Edit my cluster instead", Act: view.ActClusterSource, Value: link.FromScenario}))
+	} else if len(p.Files) == 0 && p.Text(link.ClusterSource) == link.FromScenario && p.Text(link.Service) != "" && p.Embed == nil {
+		if verdict := store.Use(p.Store, view.ServiceVerdictPanel, p.Request(link.ServiceKeys...)); !verdict.Stale {
+			result.Notices = slices.Concat(result.Notices, *verdict.Data)
+		}
 	}
-	example := view.Noticef(view.Info, "%s It has three topics. Edit them, paste your own files, or use the topic from the other views.", view.Strong("This is an example cluster.")).
-		With(view.Action{Label: "Use my topic", Act: actSource, Value: link.FromScenario})
-	if len(p.Files) == 0 && !isExample(p) && p.Text(link.ClusterSource) == "" && len(p.Valid.Only(store.PerTopic, store.PerPartition, "partitions", "brokers", "disk")) > 0 {
-		result.Notices = append(slices.Clip(result.Notices), view.Noticef(view.Info, "This cluster is defined separately. It does not include the topic from the other views.").
-			With(view.Action{Label: "Include my topic and brokers", Act: view.ActSet, Key: link.ClusterSource, Value: link.FromScenario}))
-	}
+	example := view.Noticef(view.Info, "%s It has three topics. Edit them, paste your own files, or use the topics and brokers of the other views.", view.Strong("This is an example cluster.")).
+		With(view.Action{Label: "Use my scenario", Act: view.ActClusterSource, Value: link.FromScenario})
 	layout := ui.Layout{Result: &result, Form: form(p, c.Problems), Top: []any{
 		ui.When(isExample(p), ui.El("div#example", ui.Notice(example))), p.Result(&result, response.Stale || c.Simulated && len(c.Problems) > 0),
 	}}
@@ -114,17 +111,10 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	switch {
 	case e.Act == actPolicy:
 		p.Set(link.ClusterPolicy, e.Value)
-	case e.Act == actSource && p.TemporaryFiles && e.Value != "":
-		p.SetFiles(nil)
-		p.Set(link.ClusterSource, e.Value)
-	case e.Act == actSource:
-		p.SetFiles(nil)
-		p.Replace(link.State{Settings: p.Settings, Options: p.Options.Without(link.ClusterKeys...).With(link.ClusterSource, e.Value)})
-	case e.Act == view.ActFilesToScenario:
-		files := p.Files
-		p.SetFiles(nil)
-		p.Replace(link.State{Settings: p.Settings, Options: p.Options.Without(link.ClusterKeys...).With(link.ClusterSource, link.FromScenario)})
-		p.PasteScenario(files)
+	case e.Act == view.ActClusterSource && p.TemporaryFiles && e.Value != "":
+		p.ReplaceFiles(p.With(link.ClusterSource, e.Value))
+	case e.Act == view.ActClusterSource:
+		p.ReplaceFiles(link.State{Settings: p.Settings, Options: p.Options.Without(link.ClusterKeys...).With(link.ClusterSource, e.Value)})
 	case e.Act == actDrop:
 		if i, _ := strconv.Atoi(e.Value); i < len(p.Files) {
 			p.SetFiles(slices.Delete(slices.Clone(p.Files), i, i+1))

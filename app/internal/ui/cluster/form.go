@@ -20,8 +20,8 @@ func form(p *ui.Page, problems []view.Problem) ui.Node {
 		}
 		return ui.Cell(view.Field{Key: key, Label: label, Text: text, Reading: hint, Problem: ui.ProblemOf(problems, key)})
 	}
-	topics := func(title string) ui.Node {
-		return ui.El("fieldset#cluster-topics", ui.El("legend", title), p.TopicEditor(link.ClusterList, problems))
+	topics := func(title string, list *link.TopicList) ui.Node {
+		return ui.El("fieldset#cluster-topics", ui.El("legend", title), p.TopicEditor(list, problems))
 	}
 	options := ui.FormOptions{PerTopic: true, Hidden: []string{"produce", "topic.produce", "partitions", "replication.factor", "brokers", "disk", "skew"}}
 	shared := ui.RetentionSection
@@ -36,11 +36,11 @@ func form(p *ui.Page, problems []view.Problem) ui.Node {
 		own := ui.TopicSection
 		own.Keys = append(slices.Clone(own.Keys), "skew")
 		own.Extra = []any{ui.El("div.cells.single", option(link.Racks, "Racks", "Brokers are assigned to them in turn."),
-			option(link.ClusterDirs, "Log directories per broker", "They share the disk size equally.")), topics("More topics")}
+			option(link.ClusterDirs, "Log directories per broker", "They share the disk size equally.")), topics("More topics", link.MoreList)}
 		options.Hidden, options.Sections = nil, []ui.Section{own, ui.RetentionSection}
 	default:
 		options.Top = []any{ui.El("fieldset", ui.El("legend", "Brokers"), ui.El("div.cells",
-			option(link.ClusterBrokers, "Brokers", ""), option(link.ClusterDirs, "Log directories", ""), option(link.ClusterSize, "Size of each", ""))), topics("Topics")}
+			option(link.ClusterBrokers, "Brokers", ""), option(link.ClusterDirs, "Log directories", ""), option(link.ClusterSize, "Size of each", ""))), topics("Topics", link.ClusterList)}
 		options.Sections = []ui.Section{shared}
 	}
 	options.Middle = steps(p, problems)
@@ -50,7 +50,7 @@ func form(p *ui.Page, problems []view.Problem) ui.Node {
 				option(link.ClusterSeed, "Seed", "Selects one of the controller's random placements."))
 		}),
 		ui.When(!isExample(p) || len(p.Options.Only(link.ClusterBrokers, link.ClusterDirs, link.ClusterSize, link.ClusterSteps)) > 0,
-			ui.El("p", ui.Button(".bare.cap", view.Action{Label: "Show the example cluster", Act: actSource}))),
+			ui.El("p", ui.Button(".bare.cap", view.Action{Label: "Show the example cluster", Act: view.ActClusterSource}))),
 	}
 	return p.Form(options)
 }

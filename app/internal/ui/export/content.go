@@ -139,7 +139,7 @@ func (c *content) addTiered(p *ui.Page, options view.Pairs) {
 	for _, problem := range m.Problems {
 		c.findings = append(c.findings, view.Noticef(view.Error, "%s", problem.Text))
 	}
-	c.inputs = append(c.inputs, options.Only(link.TieredTopics)...)
+	c.inputs = append(c.inputs, options.Only(link.MoreTopics, link.TieredTopics)...)
 }
 
 func (c *content) addService(p *ui.Page, options view.Pairs) {
@@ -148,7 +148,7 @@ func (c *content) addService(p *ui.Page, options view.Pairs) {
 	for _, plot := range s.Plots {
 		c.addPicture(plot.Title, plot.Chart)
 	}
-	c.findings, c.inputs = s.Findings, append(options.Only(link.InstanceKeys...), c.inputs...)
+	c.findings, c.inputs = s.Findings, append(options.Only(link.ServiceKeys...), c.inputs...)
 }
 
 func (c *content) addSizing(p *ui.Page, options view.Pairs) {
@@ -163,14 +163,14 @@ func (c *content) addSizing(p *ui.Page, options view.Pairs) {
 	}
 	solved := map[string]string{"": "disk", "disk": "disk", "brokers": "brokers", "retention": "retention.ms"}[options.Get(link.SolveFor)]
 	c.dataNote = "fullest broker"
-	c.inputs = slices.Concat(c.inputs.Without(solved), options.Only(link.SizingKeys...), options.Only(link.InstanceKeys...), options.Only(link.ClusterTopics))
+	c.inputs = slices.Concat(c.inputs.Without(solved), options.Only(link.SizingKeys...), options.Only(link.ServiceKeys...))
 	if solved != "retention.ms" {
 		return
 	}
-	if s.Apply == nil { // the form's retention time is not part of the answer
+	if s.Retention == "" { // the form's retention time is not part of the answer
 		c.formats = nil
 	} else {
-		c.request.Settings = c.request.Settings.With(s.Apply.Key, s.Apply.Value)
+		c.request.Settings = c.request.Settings.With("retention.ms", s.Retention)
 	}
 }
 
@@ -196,6 +196,8 @@ func (c *content) addCluster(p *ui.Page, options view.Pairs) {
 	}
 	if len(options.Only(link.ClusterSource, link.ClusterTopics)) == 0 {
 		c.findings = []view.Notice{view.Noticef(view.Info, "This is an example cluster.")}
+	} else if options.Get(link.ClusterSource) == link.FromScenario {
+		c.inputs = append(c.inputs, options.Only(append([]string{link.Racks}, link.ServiceKeys...)...).Without(link.ServiceTopics)...)
 	}
 	for _, key := range []string{link.ClusterBrokers, link.ClusterDirs, link.ClusterSize, link.ClusterTopics, link.ClusterSteps} {
 		c.inputs = c.inputs.With(key, link.ClusterOption(options, key))

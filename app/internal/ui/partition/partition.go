@@ -97,7 +97,7 @@ func (v *View) Part(p *ui.Page, name string) any {
 }
 
 // chartOptions are the options that change the chart.
-var chartOptions = append([]string{link.Baseline}, link.InstanceKeys...)
+var chartOptions = append([]string{link.Baseline}, link.ServiceKeys...)
 
 func chartRequest(p *ui.Page) view.Request { return p.RangeRequest(chartOptions...) }
 
@@ -162,7 +162,7 @@ func findings(p *ui.Page, answer store.Result[view.Answer]) []view.Notice {
 		}
 	}
 	if p.Options.Get(link.Service) != "" {
-		if verdict := store.Use(p.Store, view.ServiceVerdictPanel, p.Request(link.InstanceKeys...)); !verdict.Stale {
+		if verdict := store.Use(p.Store, view.ServiceVerdictPanel, p.Request(link.ServiceKeys...)); !verdict.Stale {
 			findings = slices.Concat(findings, *verdict.Data)
 		}
 	}

@@ -31,18 +31,26 @@ const (
 	maxLines = 30
 )
 
+// destination says what the files fill.
+type destination int
+
+const (
+	toScenario  destination = iota // the main topic and the brokers, and the other topics if Dialog.filled is set
+	toList                         // only the further topics
+	fromCluster                    // all topics and the brokers, in place of the Cluster view's files
+)
+
 // Dialog is the paste dialog.
 type Dialog struct {
 	Page *ui.Page
 
-	request  view.Request    // holds the files
-	before   link.State      // that the files are applied to, for each choice of topic
-	list     *link.TopicList // that the files may fill
-	onlyList bool            // the files came from that list's editor
-	loading  bool            // the browser is loading files
-	reading  bool            // the engine is reading them
-	filled   bool            // the list was filled
-	result   view.Paste
+	request     view.Request // holds the files
+	before      link.State   // that the files are applied to, for each choice of topic
+	destination destination
+	loading     bool // the browser is loading files
+	reading     bool // the engine is reading them
+	filled      bool // the other topics are used too
+	result      view.Paste
 }
 
 // Render draws the dialog.
@@ -55,8 +63,8 @@ func (d *Dialog) Render() ui.Node {
 			On("paste", d.onPaste),
 		ui.El("div.row", ui.Button(".solid#paste-fill", view.Action{Label: "Use this text", Act: actRead}),
 			ui.El("label.small", ui.Attrs{"for", fileField}, "Or choose files:"), ui.El("input", ui.Attrs{"type", "file", "id", fileField, "name", fileField, "multiple", "true"})),
-		ui.When(len(r.Topics) > 0 && !d.onlyList, ui.El("div.pick", ui.Cell(view.Field{Key: topicField, Label: "Topic for the scenario", Choices: r.Topics, Text: r.Topic}),
-			ui.When(r.Others != "" && !d.filled, ui.Button("#paste-others", view.Action{Label: "Use the other topics too", Act: actOthers})))),
+		ui.When(len(r.Topics) > 0 && d.destination != toList, ui.El("div.pick", ui.Cell(view.Field{Key: topicField, Label: "Selected topic", Choices: r.Topics, Text: r.Topic}),
+			ui.When(r.Others != "", ui.Button("#paste-others", view.Action{Label: cmp.Or(ui.If(d.filled, "Use only this topic"), "Use the other topics too"), Act: actOthers})))),
 		ui.El("div.paste-says", ui.Attrs{"role", "status"},
 			ui.When(d.loading || d.reading, ui.El("p.small", "Reading…")),
 			ui.When(d.reading, ui.Each(d.Page.Status(), ui.Notice)),
@@ -76,14 +84,17 @@ func (d *Dialog) summary() view.Words {
 		}
 	}
 	switch {
-	case d.onlyList:
+	case d.destination == toList:
 	case len(keys) == 0:
 		words = append(words, view.Plain("No settings that affect disk usage were found. ")...)
 	default:
 		words = append(words, view.Sprintf("Applied: %s. ", view.Code(strings.Join(keys, ", ")))...)
 	}
-	if d.filled || d.onlyList {
-		words = append(words, view.Plain(r.ListNote)...)
+	switch {
+	case d.filled && r.Count > 1 || d.destination == toList:
+		words = append(words, view.Plain(view.Count(r.Count, "%s topic is used.", "%s topics are used."))...)
+	case r.Count > 1:
+		words = append(words, view.Sprintf("%s", view.Strong(view.Count(r.Count-1, "%s other topic is not used.", "%s other topics are not used.")))...)
 	}
 	return words
 }
@@ -103,8 +114,10 @@ func (d *Dialog) Handle(p *ui.Page, e ui.Event) bool {
 	case e.Act == actRead:
 		d.Read([]view.File{{Data: []byte(browser.Value(textID))}}, nil)
 	case e.Act == actOthers:
-		p.Apply(view.Pair{Key: d.list.Key, Value: d.result.Others})
-		d.filled = true
+		d.filled = !d.filled
+		d.apply()
+	case e.Act == view.ActFilesToScenario:
+		d.start(p.Files, fromCluster)
 	case e.Act == ui.ActInput && e.Key == topicField:
 		d.ask(e.Value)
 	case e.Act == ui.ActInput && e.Key == fileField:
@@ -172,54 +185,65 @@ func (d *Dialog) ReadFiles(list app.Value) {
 // Loading reports whether the browser is still loading files.
 func (d *Dialog) Loading() bool { return d.loading }
 
-// viewLists holds the topic list of each view that has one.
-var viewLists = map[string]*link.TopicList{
-	link.SizingView: link.ClusterList, link.ClusterView: link.ClusterList, link.TieredView: link.TieredList, link.ServiceView: link.ServiceList,
-}
-
-// Read reads files into the scenario or, if list is not nil, into that topic list.
+// Read reads files into the scenario or, if list is not nil, into its further topics. The Cluster
+// view keeps the files themselves, for their sizes and placement.
 func (d *Dialog) Read(files []view.File, list *link.TopicList) {
 	p := d.Page
 	switch d.loading = false; {
 	case len(files) == 1 && files[0].Name == "" && strings.TrimSpace(string(files[0].Data)) == "":
 		d.fail("Paste some text first, or choose a file.")
 	case d.tooLarge(len(files[0].Data)):
-	case p.ViewName() == link.ClusterView:
+	case p.ViewName() == link.ClusterView && list != link.MoreList:
 		for i := range files {
 			files[i].Name = cmp.Or(files[i].Name, fmt.Sprintf("Pasted text %d", len(p.Files)+1))
 		}
 		p.SetFiles(slices.Concat(p.Files, files))
 		browser.CloseDialog(dialogID)
+	case list != nil:
+		d.start(files, toList)
 	default:
-		d.ReadScenario(files, list)
+		d.start(files, toScenario)
 	}
 }
 
-// ReadScenario is [Dialog.Read] without the Cluster view's own handling of files.
-func (d *Dialog) ReadScenario(files []view.File, list *link.TopicList) {
+func (d *Dialog) start(files []view.File, to destination) {
 	p := d.Page
 	d.request = p.Request()
 	d.request.Files, d.request.FilesID = files, p.NewFilesID()
-	d.before, d.list, d.onlyList, d.result = p.State, cmp.Or(list, viewLists[p.ViewName()]), list != nil, view.Paste{}
+	d.before, d.destination, d.result = p.State, to, view.Paste{}
+	// The Partition view shows one topic, and topics that the user entered are replaced only on request.
+	d.filled = to == fromCluster || p.ViewName() != link.PartitionView && p.Text(link.MoreTopics) == ""
+	if to == fromCluster {
+		d.before.Options = p.Options.Without(link.ClusterKeys...).With(link.ClusterSource, link.FromScenario)
+	}
 	d.ask("")
 	p.ShowDialog(dialogID, "")
 }
 
-// ask has the engine read the files for one of their topics, and applies the result.
+// ask has the engine read the files with one of their topics as the main one, and applies the result.
 func (d *Dialog) ask(topic string) {
 	p, r := d.Page, d.request
 	r.Options = r.Options.With(view.PasteTopic, topic)
-	if d.list != nil {
-		r.Options = r.Options.With(view.PasteList, d.list.Key)
-	}
-	d.reading, d.filled, d.result.Topic = true, false, topic
+	d.reading, d.result.Topic = true, topic
 	store.Ask(p.Store, view.PastePanel, r, func(result *view.Paste) {
-		switch d.result, d.reading = *result, false; {
-		case len(result.Errors) > 0:
-		case !d.onlyList:
-			p.ApplyTo(d.before, result.Settings...)
-		case result.List != "":
-			p.Apply(view.Pair{Key: d.list.Key, Value: result.List})
-		}
+		d.result, d.reading = *result, false
+		d.apply()
 	})
+}
+
+func (d *Dialog) apply() {
+	p, r := d.Page, &d.result
+	state := store.Applied(d.before, r.Settings)
+	if d.filled {
+		state = state.With(link.MoreTopics, r.Others)
+	}
+	switch {
+	case len(r.Errors) > 0:
+	case d.destination == fromCluster:
+		p.ReplaceFiles(state)
+	case d.destination == toScenario:
+		p.Replace(state)
+	case r.List != "":
+		p.Apply(view.Pair{Key: link.MoreTopics, Value: r.List})
+	}
 }

@@ -16,7 +16,7 @@ type View struct{}
 
 // Render implements [ui.View].
 func (View) Render(p *ui.Page) ui.Layout {
-	r := p.Request(link.InstanceKeys...)
+	r := p.Request(link.ServiceKeys...)
 	if p.Shows("service-chart-table") {
 		r.Index = 1
 	}
@@ -33,9 +33,9 @@ func (View) Render(p *ui.Page) ui.Layout {
 
 	questions := &view.Questions{}
 	if s.Admits || s.Cleans {
-		questions = cmp.Or(store.Use(p.Store, view.QuestionsPanel, p.Request(slices.Concat(link.InstanceKeys, link.QuestionKeys)...)).Data, questions)
+		questions = cmp.Or(store.Use(p.Store, view.QuestionsPanel, p.Request(slices.Concat(link.ServiceKeys, link.QuestionKeys)...)).Data, questions)
 	}
-	all := store.Use(p.Store, view.AllServicesPanel, p.Request(link.InstanceKeys...))
+	all := store.Use(p.Store, view.AllServicesPanel, p.Request(link.ServiceKeys...))
 	return ui.Layout{
 		Result: &s.Result, Form: p.Form(form),
 		Top: []any{p.Result(&s.Result, result.Stale, ui.When(len(s.Gauges) > 0, ui.El("div.dirs.gauges",
@@ -45,10 +45,9 @@ func (View) Render(p *ui.Page) ui.Layout {
 			ui.When(s.Cleans, whyExpired(p, s, questions)),
 			reservation(p, s, questions),
 			ui.El("div.stack", ui.Each(s.Plots, func(plot view.Plot) ui.Node { return drawPlot(p, plot) })),
-			ui.When(!s.SelfManaged, ui.El("section.block", ui.El("h2", "Other topics of the instance"),
-				p.TopicEditor(link.ServiceList, nil), ui.Each(s.TopicNotices, ui.Notice))),
+			p.MoreTopics("All topics share the instance's limits and storage. The other views use these topics too.", link.ServiceList),
 			ui.El("section.block.svc#services", ui.Attrs{"data-focus-after", link.Service, "class", ui.If(all.Stale, "old")},
-				ui.El("div.row.split", ui.El("h2#h-services", "This topic at every service"), ui.El("p.small", ui.Anchor("services.html", "All limits, with sources"))),
+				ui.El("div.row.split", ui.El("h2#h-services", "This scenario at every service"), ui.El("p.small", ui.Anchor("services.html", "All limits, with sources"))),
 				ui.Table(all.Data)),
 		},
 	}

@@ -140,6 +140,8 @@ func (sh *Shell) handle(e ui.Event) {
 	case ui.ActResetAll:
 		sh.ResetAll()
 		sh.FoldSettings()
+	case view.ActAdoptCluster:
+		sh.Replace(sh.AdoptCluster())
 	case view.ActRename:
 		sh.Rename(e.Key, e.Value)
 	case view.ActGo:

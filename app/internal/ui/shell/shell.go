@@ -69,9 +69,8 @@ type Shell struct {
 func New(s *store.Store, dispatch func(func()), fragment string, embedded bool) *Shell {
 	sh := &Shell{Page: ui.NewPage(s, dispatch), tabs: Tabs()}
 	sh.paste.Page, sh.Paste, sh.Navigate = sh.Page, sh.paste.Read, sh.navigate
-	sh.PasteScenario = func(files []view.File) { sh.paste.ReadScenario(files, nil) }
 	if embedded {
-		sh.Embed = &link.Embed{}
+		sh.Embed, s.Embedded = &link.Embed{}, true
 	}
 	if app.IsClient {
 		browser.SetBusy(true) // until the first call of Rendered

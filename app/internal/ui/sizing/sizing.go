@@ -21,7 +21,7 @@ const actOpenCluster = "open-cluster"
 // example is offered while the scenario is empty.
 const example = "topic.produce=50MB/s&partitions=24&replication.factor=3&brokers=6&racks=3&retention.ms=3d&survive=broker" //text:no
 
-var options = slices.Concat(link.SizingKeys, link.InstanceKeys, []string{link.ClusterTopics})
+var options = slices.Concat(link.SizingKeys, link.ServiceKeys)
 
 // Render implements [ui.View].
 func (v *View) Render(p *ui.Page) ui.Layout {
@@ -36,7 +36,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 			With(view.Action{Label: "Show an example", Act: view.ActApply, Key: store.PerTopic, Value: example}))
 	}
 	var apply any
-	if a := s.Apply; a != nil && !response.Stale && p.Embed == nil && p.Text(a.Key) != a.Value {
+	if a := s.Apply; a != nil && !response.Stale && p.Embed == nil {
 		apply = ui.Button(".bare#use-answer", *a)
 	}
 	layout := ui.Layout{Result: &result, Form: form(p, s), Top: []any{p.Result(&result, response.Stale, ui.When(s.Solved, ui.El("div.compare", apply)))}}
@@ -93,7 +93,7 @@ func form(p *ui.Page, s *view.Sizing) ui.Node {
 				ui.El("div.cells.single", ui.Cell(view.Field{Key: link.Service, Label: "Managed service", Text: p.Text(link.Service),
 					Choices: append([]view.Choice{}, s.Services...), Reading: ui.If(p.Text(link.Service) != "", "Choose its plan and options in the Service view.")})),
 			}},
-			{Title: "More topics", Extra: p.TopicEditor(link.ClusterList, s.Problems)},
+			{Title: "More topics", Extra: p.TopicEditor(link.MoreList, s.Problems)},
 		},
 	})
 }
@@ -103,8 +103,7 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	if e.Act != actOpenCluster {
 		return false
 	}
-	p.SetFiles([]view.File{{Name: "sizing.json", Data: []byte(v.sizing.Description)}})
-	p.TemporaryFiles = true
 	p.Navigate(p.WithView(link.ClusterView).With(link.ClusterWhere, "").With(link.ClusterAt, "").String())
+	p.ShowTemporaryFile(view.File{Name: "sizing.json", Data: []byte(v.sizing.Description)})
 	return true
 }

@@ -28,7 +28,7 @@ func answerRequest(p *ui.Page) view.Request {
 }
 
 func metadata(p *ui.Page) store.Result[view.Metadata] {
-	return store.Use(p.Store, view.MetadataPanel, p.Request(link.TieredTopics))
+	return store.Use(p.Store, view.MetadataPanel, p.Request(link.MoreTopics, link.TieredTopics))
 }
 
 // Render implements [ui.View].
@@ -55,9 +55,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	layout.Result, layout.Top = &result, []any{p.Result(&result, answer.Stale)}
 	layout.Rest = []any{
 		v.Part(p, link.PartLanes), v.Part(p, link.PartMetadata),
-		ui.El("section.block#topics", ui.El("h2", "Other tiered topics"),
-			ui.El("p.cap", "All tiered topics share the metadata topic, so they are checked together. An empty field uses the scenario's setting."),
-			p.TopicEditor(link.TieredList, nil)),
+		p.MoreTopics("The topics with remote.storage.enable=true share the metadata topic, so they are checked together. The other views use these topics too.", link.TieredList),
 	}
 	return layout
 }
@@ -99,7 +97,7 @@ const restartSlider = "restart-at"
 func metadataSection(p *ui.Page) ui.Node {
 	check := metadata(p)
 	m := check.Data
-	var verdict, body any = nil, ui.Working()
+	var verdict, premise, body any = nil, nil, ui.Working()
 	switch {
 	case m == nil:
 	case len(m.Problems) > 0:
@@ -107,13 +105,14 @@ func metadataSection(p *ui.Page) ui.Node {
 			ui.El("ul.lines", ui.Each(m.Problems[:min(len(m.Problems), 30)], func(p view.Problem) ui.Node { return ui.El("li", p.Text) }))))
 	default:
 		verdict, body = ui.Verdict(m.Verdict.Level, m.Verdict.Title), metadataResult(p, m, check.Stale)
+		premise = ui.When(m.Premise != "", ui.El("p.small#meta-premise", ui.El("b", m.Premise)))
 	}
 	attributes := ui.Attrs{"tabindex", "-1"}
 	if m != nil && !check.Stale {
 		attributes = append(attributes, "data-verdict", m.Verdict.ID)
 	}
 	return ui.El("section.block#meta", attributes, ui.El("div.row.split", ui.El("h2", "Does the metadata outlive the data?"), verdict),
-		ui.Progress(check.Progress), ui.When(!p.IsTiered(), ui.El("p.small", ui.El("b", "If this topic were tiered:"))), body)
+		ui.Progress(check.Progress), ui.When(premise != nil, premise), body)
 }
 
 func metadataResult(p *ui.Page, m *view.Metadata, stale bool) ui.Node {

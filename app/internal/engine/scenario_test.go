@@ -1,0 +1,151 @@
+package engine_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+func (p *page) show(name string) { p.Open(p.WithView(name).String()) }
+
+func (p *page) clusterText() string {
+	c := get(p, view.ClusterPanel)
+	require.Empty(p.t, c.Problems)
+	rows := text(c.Result)
+	for _, row := range c.Rows {
+		rows += "\n" + row.Amount + " " + row.Share
+	}
+	return rows
+}
+
+func TestEveryViewHasTheFurtherTopics(t *testing.T) {
+	t.Parallel()
+	p := open(t, "topic.produce=1MB/s&partitions=3&replication.factor=3&brokers=3&retention.ms=1h&topic.name=main")
+	p.Set(link.MoreTopics, "clicks,6,3,2MB/s,,remote.storage.enable=true retention.ms=30d local.retention.ms=1h")
+	p.Set(view.MetadataRetention, "7d")
+
+	assert.Len(t, get(p, view.SizingPanel).Topics.Rows, 2)
+	assert.Len(t, get(p, view.ServicePanel).Topics, 2)
+	m := get(p, view.MetadataPanel)
+	assert.Equal(t, view.Error, m.Verdict.Level)
+	require.Len(t, m.Risks.Rows, 1, "the main topic is not tiered")
+	assert.Equal(t, "clicks", m.Risks.Rows[0][0].Text)
+
+	p.show(link.ClusterView)
+	before := p.clusterText()
+	assert.True(t, slices.ContainsFunc(get(p, view.ClusterPanel).Legend, func(l view.LegendItem) bool { return strings.HasPrefix(l.Label, "clicks") }))
+	p.Replace(p.WithMainTopic(0))
+	assert.True(t, get(p, view.TieredPanel).Enabled)
+	assert.Equal(t, before, p.clusterText(), "selecting a topic changes nothing")
+}
+
+func TestClusterAndSizingApplyTheServiceDefaults(t *testing.T) {
+	t.Parallel()
+	const topic = "topic.produce=1MB/s&partitions=6&brokers=3&retention.ms=1d&c-source=scenario"
+	atService, explicit := open(t, topic+"&service=amazon-msk"), open(t, topic+"&replication.factor=3")
+	assert.Equal(t, get(explicit, view.SizingPanel).Figures, get(atService, view.SizingPanel).Figures)
+	assert.Equal(t, explicit.clusterText(), atService.clusterText())
+	assert.Contains(t, get(atService, view.ClusterPanel).Assumptions, view.Assumption{Key: "replication.factor", Value: "3", Why: "This is the default of Amazon MSK."})
+}
+
+func TestClusterUsesTheUnitsOfTheDisk(t *testing.T) {
+	t.Parallel()
+	for disk, want := range map[string]string{"2TB": "of 2 TB", "2TiB": "of 2 TiB"} {
+		assert.Contains(t, plain(view.Plain(get(open(t, small+"&disk="+disk), view.ClusterPanel).Rows[0].GroupNote)), want)
+	}
+}
+
+func TestClusterWorksAtEveryService(t *testing.T) {
+	t.Parallel()
+	for _, service := range get(open(t, small), view.SizingPanel).Services {
+		p := open(t, small+"&more.topics=b,3,3,1kB/s,,&disk=1TB&service="+service.Value)
+		assert.Empty(t, get(p, view.ClusterPanel).Problems, service.Value)
+	}
+}
+
+func TestServiceFixChangesAFurtherTopic(t *testing.T) {
+	t.Parallel()
+	p := open(t, "service=ibm-event-streams&storage=2TB&more.topics=audit,3,3,,,retention.bytes%3D10TB")
+	findings := get(p, view.ServicePanel).Findings
+	i := slices.IndexFunc(findings, func(n view.Notice) bool { return n.Level == view.Error })
+	require.GreaterOrEqual(t, i, 0)
+	assert.Contains(t, findings[i].Title, "audit")
+	p.press(findings[i].Actions[0])
+	assert.Equal(t, "audit,3,3,,,retention.bytes=2TiB", p.Text(link.MoreTopics))
+}
+
+func TestServiceReportsBadFurtherTopics(t *testing.T) {
+	t.Parallel()
+	for rows, want := range map[string]string{"a,x,,,,": "a:partitions", "a;a": "listed twice", ",3": "no name", "a,,,,,retension.ms%3D1d": "retention.ms"} {
+		notices := get(open(t, "service=amazon-msk&more.topics="+rows), view.ServicePanel).Notices
+		assert.True(t, slices.ContainsFunc(notices, func(n view.Notice) bool {
+			return n.Level == view.Error && assert.Contains(t, plain(n.Text), want)
+		}), rows)
+	}
+}
+
+func TestSolvedRetentionReachesEveryTopic(t *testing.T) {
+	t.Parallel()
+	p := open(t, cluster+"&disk=4TB&for=retention&more.topics=b,24,3,50MB/s,,;own,1,1,1kB/s,,retention.ms%3D1h")
+	sized := get(p, view.SizingPanel)
+	p.press(*sized.Apply)
+	p.Set(link.SolveFor, "")
+	assert.Equal(t, sized.Figures[0], get(p, view.SizingPanel).Figures[0])
+	assert.Contains(t, p.Text(link.MoreTopics), "retention.ms=1h")
+}
+
+func TestSizingFixWorksWhenPressed(t *testing.T) {
+	t.Parallel()
+	const tooSmall = "topic.produce=50MB/s&partitions=3&replication.factor=3&retention.ms=3d&disk=2TB&for=brokers"
+	for _, fragment := range []string{tooSmall, tooSmall + "&more.topics=b,3,3,50MB/s,,retention.ms%3D3d"} {
+		fixes := get(open(t, fragment), view.SizingPanel).Notices
+		require.Greater(t, len(fixes), 1, fragment)
+		for _, fix := range fixes {
+			p := open(t, fragment)
+			p.press(fix.Actions[0])
+			assert.Contains(t, plain(fix.Text), plain(get(p, view.SizingPanel).Headline), p.Link())
+		}
+	}
+}
+
+func TestAdoptedClusterKeepsItsResult(t *testing.T) {
+	t.Parallel()
+	p := open(t, "view=cluster&retention.ms=2d&c-if=lose,3,2&c-topics=a,12,3,2MB/s,zipf%200.6,;b,8,2,1MB/s,even,retention.ms%3D1d")
+	before := p.clusterText()
+	p.show(link.SizingView)
+	assert.Len(t, get(p, view.SizingPanel).Topics.Rows, 2)
+	p.show(link.ClusterView)
+	assert.Equal(t, link.FromScenario, p.Text(link.ClusterSource))
+	assert.Equal(t, before, p.clusterText())
+}
+
+func TestPastedDescriptionBecomesTheScenario(t *testing.T) {
+	t.Parallel()
+	source := open(t, cluster+"&skew=zipf%201.2&for=brokers&disk=20TB&more.topics=b,2,2,1MB/s,weights%203%201,segment.ms%3D1h")
+	sized := get(source, view.SizingPanel)
+
+	p := open(t, "cleanup.policy=compact&log.retention.hours=1&produce=1MB/s&for=brokers")
+	result := p.paste(sized.Description)
+	require.Empty(t, result.Errors)
+	p.Set(link.MoreTopics, result.Others)
+	again := get(p, view.SizingPanel)
+	assert.Equal(t, sized.Headline, again.Headline)
+	assert.Equal(t, sized.Topics, again.Topics)
+}
+
+func TestPastedTopicsKeepTheirOrigins(t *testing.T) {
+	t.Parallel()
+	p := open(t, "service=ibm-event-streams&storage=2TB")
+	result := p.paste("Topic: a\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: compression.type=zstd\n" +
+		"Topic: b\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: compression.type=zstd\n")
+	p.Set(link.MoreTopics, result.Others)
+	assert.NotEqual(t, view.Error, get(p, view.ServicePanel).Level, "the setting may be the broker's default")
+	p.Set(link.MoreTopics, "b,1,3,,,compression.type=zstd")
+	assert.Equal(t, view.Error, get(p, view.ServicePanel).Level, "the service rejects it as an override")
+}

@@ -1,0 +1,89 @@
+package store
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/request"
+)
+
+// scopeNotices says where the current view and the scenario differ, and offers to end that.
+func (s *Store) scopeNotices() []view.Notice {
+	switch {
+	case s.Options.Get(link.ClusterReplica) != "":
+		return nil
+	case s.Embedded:
+		return s.omittedTopics()
+	}
+	return slices.Concat(s.omittedTopics(), s.omittedDefaults(), s.listNotices(), s.clusterNotices())
+}
+
+// showsOneTopic reports whether the view's disk figures are for the main topic alone, with Kafka's defaults.
+func (s *Store) showsOneTopic() bool {
+	return s.ViewName() == link.PartitionView || s.ViewName() == link.TieredView
+}
+
+func (s *Store) omittedTopics() []view.Notice {
+	n := len(link.MoreList.Parse(s.Options.Get(link.MoreTopics)))
+	if n == 0 || !s.showsOneTopic() {
+		return nil
+	}
+	notice := view.Noticef(view.Info, "The disk figures are for topic %s. %s", view.Code(view.Clip(link.MainTopicName(s.Valid))),
+		view.Count(n, "They leave out %s other topic.", "They leave out %s other topics."))
+	if !s.Embedded {
+		notice = notice.With(view.Action{Label: "Show all in Cluster", Act: view.ActView, Key: link.ClusterView})
+	}
+	return []view.Notice{notice}
+}
+
+func (s *Store) omittedDefaults() (notices []view.Notice) {
+	if s.Options.Get(link.Service) == "" || !s.showsOneTopic() {
+		return nil
+	}
+	service := request.NewService(s.Valid, s.Options.Only(link.InstanceKeys...).Without(link.ServiceTopics))
+	if defaults := service.Defaults(); len(defaults) > 0 {
+		var words []string
+		for _, p := range defaults {
+			words = append(words, p.Key+"="+p.Value)
+		}
+		notices = append(notices, view.Noticef(view.Warning, "This view uses Kafka's defaults. %s uses %s.", service.Service.Name, view.Code(strings.Join(words, ", "))).
+			With(view.Action{Label: "Use the service's defaults", Act: view.ActApply, Key: defaults[0].Key, Value: link.Encode(defaults)}))
+	}
+	return notices
+}
+
+// listNotices reports the topics that a link has for one view only.
+func (s *Store) listNotices() (notices []view.Notice) {
+	add := func(list *link.TopicList, one, many string) {
+		if n := len(list.Parse(s.Options.Get(list.Key))); n > 0 {
+			notices = append(notices, view.Noticef(view.Info, "%s", view.Count(n, one, many)).
+				With(view.Action{Label: "Use in all views", Act: view.ActShareTopics, Key: list.Key}))
+		}
+	}
+	add(link.ServiceList, "This link has %s topic that only the Service view uses.", "This link has %s topics that only the Service view uses.")
+	add(link.TieredList, "This link has %s topic that only the Tiered view uses.", "This link has %s topics that only the Tiered view uses.")
+	return notices
+}
+
+// clusterNotices reports a cluster that is not the scenario's.
+func (s *Store) clusterNotices() []view.Notice {
+	inCluster := s.ViewName() == link.ClusterView
+	adopt := view.Action{Label: "Use it in all views", Act: view.ActAdoptCluster}
+	useFiles := view.Action{Label: "Use their topics and brokers in all views", Act: view.ActFilesToScenario}
+	switch {
+	case s.TemporaryFiles:
+	case len(s.Files) > 0 && inCluster:
+		return []view.Notice{view.Noticef(view.Info, "The pasted files are not part of the link, and the other views do not use them.").With(useFiles)}
+	case len(s.Files) > 0:
+		return []view.Notice{view.Noticef(view.Info, "The Cluster view shows pasted files that this view does not use.").With(useFiles)}
+	case !s.HasSeparateCluster():
+	case !inCluster:
+		return []view.Notice{view.Noticef(view.Info, "The Cluster view has a separate cluster that this view does not use.").With(adopt)}
+	case s.WithView(link.SizingView).HasSeparateCluster(): // otherwise it becomes the scenario by itself
+		return []view.Notice{view.Noticef(view.Info, "This cluster is separate from the topics and brokers of the other views.").
+			With(adopt).With(view.Action{Label: "Show those instead", Act: view.ActClusterSource, Value: link.FromScenario})}
+	}
+	return nil
+}

@@ -1,0 +1,19 @@
+// Package request turns a link into the input of each simulation. The page and the cards both use it,
+// so a link means the same in both.
+package request
+
+import (
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// Input returns the main topic of a link, with the settings that its source did not show marked as unknown.
+func Input(settings, options link.Pairs) calc.Input {
+	in := link.Input(settings)
+	for key := range strings.SplitSeq(options.Get(link.Unknown), ",") {
+		in.MarkUnknown(key, "The pasted files do not show this setting, so Kafka's default is used.")
+	}
+	return in
+}
