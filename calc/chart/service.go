@@ -73,10 +73,11 @@ func Bar(g Gauge) Chart {
 		class := "part"
 		if exceeded = g.Limit > 0 && sum+part > g.Limit; exceeded {
 			class = "part.hot"
-		} else if g.Moved > 0 && sum >= g.Moved {
-			class, moved = "part.moved", true
 		} else if g.Light {
 			class = "part.b"
+		}
+		if moved = g.Moved > 0 && sum >= g.Moved; moved {
+			class += ".moved"
 		}
 		c.bar(class, report.Bar{X: share(sum), Width: share(sum+part) - share(sum), Height: height}, 1)
 		sum += part
@@ -84,7 +85,7 @@ func Bar(g Gauge) Chart {
 	if g.Limit > 0 {
 		c.vertical("limit", percent(share(g.Limit)), -4, height+6)
 	}
-	c.legend.fill(moved, "part.moved", "Only if you move the lost replicas")
+	c.legend.fill(moved, "part.b.moved", "Only if you move the lost replicas")
 	c.legend.fill(exceeded, "part.hot", "Above the limit")
 	c.legend.line(g.Limit > 0, "limit", fmt.Sprintf("Limit: %s", report.SizeText(g.Limit)))
 	chart := c.chart(height+2, g.Label+": "+report.SizeText(sum))
