@@ -144,8 +144,14 @@ func (p *Page) Form(o FormOptions) Node {
 	}
 	clear(p.groupOf)
 	shown := slices.Clone(o.Hidden)
+	var selection any
+	if slices.ContainsFunc(o.Sections, func(s Section) bool { return slices.Contains(s.Keys, Throughput) }) {
+		if selection = p.mainTopicChoice(); selection != nil {
+			shown = append(shown, "topic.name")
+		}
+	}
 	sections := Each(o.Sections, func(s Section) Node {
-		fields := []any{When(slices.Contains(s.Keys, Throughput), p.mainTopicChoice())}
+		var fields []any
 		for _, key := range s.Keys {
 			var scope any
 			label := ""
@@ -168,7 +174,7 @@ func (p *Page) Form(o FormOptions) Node {
 	}
 	// The form is never submitted. This action keeps Chromium's slow autofill from scanning it.
 	return El("form.settings#settings", Attrs{"action", "search", "aria-label", "Settings"}, El("h2.vh", "Settings"),
-		p.toolbar(), o.Top, sections[:last], o.Middle, sections[last:], p.otherSettings(shown), o.Bottom,
+		p.toolbar(), o.Top, selection, sections[:last], o.Middle, sections[last:], p.otherSettings(shown), o.Bottom,
 		El("p.cap", fmt.Sprintf("Unset values are the defaults of Kafka %s.", p.KafkaVersion()), " ", When(len(p.Pairs()) > 0, Button(".bare.cap", reset))),
 	)
 }

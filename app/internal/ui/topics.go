@@ -83,7 +83,7 @@ func (p *Page) MoreTopics(intro string, own *link.TopicList) Node {
 // mainTopicField selects the main topic. Its value is a row of link.MoreList.
 const mainTopicField = "main-topic"
 
-// mainTopicChoice returns a select of the topic that the form's fields describe, or nil if there is only one.
+// mainTopicChoice returns the choice and the name of the topic that the form describes, or nil if there is only one.
 func (p *Page) mainTopicChoice() any {
 	const maxChoices = 2000
 	topics := p.Topics(link.MoreList)
@@ -95,7 +95,10 @@ func (p *Page) mainTopicChoice() any {
 		choices = append(choices, view.Choice{Value: Int(i), Label: view.Clip(t[link.NameColumn])})
 	}
 	slices.SortStableFunc(choices, func(a, b view.Choice) int { return cmp.Compare(a.Label, b.Label) })
-	return El("div.cells.single", Cell(view.Field{Key: mainTopicField, Label: "Selected topic", Choices: choices}))
+	name := p.Field("topic.name")
+	name.Mark, name.Changed = "", false
+	return El("fieldset", El("legend", view.Count(len(topics)+1, "%s topic", "%s topics")),
+		El("div.cells.single", Cell(view.Field{Key: mainTopicField, Label: "Selected topic", Choices: choices})), Field(name))
 }
 
 // ListRow draws a row of a list: its fields, and a button that removes it.

@@ -49,7 +49,10 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 			With(view.Action{Label: "Edit my cluster instead", Act: view.ActClusterSource, Value: link.FromScenario}))
 	} else if len(p.Files) == 0 && p.Text(link.ClusterSource) == link.FromScenario && p.Text(link.Service) != "" && p.Embed == nil {
 		if verdict := store.Use(p.Store, view.ServiceVerdictPanel, p.Request(link.ServiceKeys...)); !verdict.Stale {
-			result.Notices = slices.Concat(result.Notices, *verdict.Data)
+			for _, n := range *verdict.Data { // the Service view has the fixes, with their side effects
+				n.Text, n.Actions = slices.Concat(view.Sprintf("%s ", view.Strong(n.Title+".")), n.Text), n.Actions[len(n.Actions)-1:]
+				result.Notices = append(slices.Clip(result.Notices), n)
+			}
 		}
 	}
 	example := view.Noticef(view.Info, "%s It has three topics. Edit them, paste your own files, or use the topics and brokers of the other views.", view.Strong("This is an example cluster.")).
