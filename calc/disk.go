@@ -34,6 +34,13 @@ func (s Scenario) ReplicasPerDisk() int64 {
 // ReplicasPerBroker returns the number of replicas on the fullest broker if they are spread as evenly as possible.
 func ReplicasPerBroker(replicas, brokers int64) int64 { return intmath.MulDivUp(replicas, 1, brokers) }
 
+// MostReplicasPerBroker returns the number of a topic's replicas that Kafka can place on one broker without racks. It
+// places the leaders in rounds of one per broker, and their followers on the next brokers, so an incomplete last round
+// is uneven.
+func MostReplicasPerBroker(partitions, replicationFactor, brokers int64) int64 {
+	return intmath.Add(intmath.MulDiv(partitions/brokers, replicationFactor, 1), min(partitions%brokers, replicationFactor))
+}
+
 // diskMeasure selects the count of bytes that a disk is judged by.
 type diskMeasure struct{ sparseFiles bool }
 

@@ -136,8 +136,17 @@ func (r *Request) usage(l *Ladder) usage {
 	u.bytes = calc.Bytes(r.onFullestDisk(l, r.occupiedBy))
 	if l.Whose != "instance" && u.known && u.largest.skewed() {
 		u.basis += ", with the hottest partitions on one broker"
+	} else if l.Whose != "instance" && u.known && r.placedUnevenly(u.largest) {
+		u.basis += ", with an even spread; Kafka's placement can put more replicas on one broker"
 	}
 	return u
+}
+
+// placedUnevenly reports whether Kafka can put more of a topic's replicas on one broker than an even spread does.
+func (r *Request) placedUnevenly(t *Topic) bool {
+	brokers := r.brokers()
+	replicas := min(r.replicas(t), brokers)
+	return calc.MostReplicasPerBroker(t.partitions(), replicas, brokers) > calc.ReplicasPerBroker(times(t.partitions(), replicas), brokers)
 }
 
 // lacksKeys reports whether the topic is compacted and the number of its keys is not specified.

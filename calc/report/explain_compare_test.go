@@ -79,3 +79,19 @@ func TestChartCompared(t *testing.T) {
 	assert.Empty(t, compare(Window{20 * calc.Day, 21 * calc.Day}).Detail.Baseline, "after the baseline's horizon")
 	assert.Empty(t, drawn(a, c.Window).Overview.Baseline)
 }
+
+func TestGrowingLogIsNotCalledSmaller(t *testing.T) {
+	t.Parallel()
+	limited, unlimited := simulated(t, "retention.ms=60d"), simulated(t, "retention.ms=-1")
+	for _, c := range []Comparison{Compare(limited, unlimited), Compare(unlimited, limited)} {
+		assert.Contains(t, c.Sentence.String(), "cannot be compared")
+	}
+}
+
+func TestUnevenPlacementIsMentioned(t *testing.T) {
+	t.Parallel()
+	const topic = "partitions=24 replication.factor=3 disk=11TB brokers="
+	even, uneven := simulated(t, topic+"6"), simulated(t, topic+"9")
+	assert.Contains(t, Compare(even, uneven).Sentence.String(), "up to 9 replicas")
+	assert.NotContains(t, Compare(uneven, even).Sentence.String(), "even spread")
+}

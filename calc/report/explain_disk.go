@@ -51,6 +51,7 @@ func (w *Words) brokerAndDisk(a *calc.Answer) {
 			w.say(" if the hottest partitions share a broker")
 		}
 		w.say(".")
+		w.unevenPlacement(a)
 	}
 	if u == nil {
 		return
@@ -65,6 +66,16 @@ func (w *Words) brokerAndDisk(a *calc.Answer) {
 	w.say(".")
 	if !a.Scenario.SparseFiles() {
 		w.say(" Preallocated files count at their full length.")
+	}
+}
+
+// unevenPlacement says so if Kafka can put more replicas on a broker than the even spread that the figures assume.
+func (w *Words) unevenPlacement(a *calc.Answer) {
+	s := a.Scenario
+	if brokers, given := s.Brokers(); given {
+		if most := calc.MostReplicasPerBroker(s.Partitions(), s.ReplicationFactor(), brokers); most > s.ReplicasPerDisk() {
+			w.say(" This assumes an even spread; Kafka's placement can put up to " + Number(most) + " replicas on one broker.")
+		}
 	}
 }
 
