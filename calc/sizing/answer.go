@@ -3,6 +3,7 @@ package sizing
 import (
 	"encoding/json"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -121,6 +122,13 @@ func (s *solver) addAssumptions(r *Result, a *attempt) {
 	r.Assumed = append(r.Assumed, s.assumed...)
 	if w.Preallocated/calc.Bytes(a.brokers) >= a.disk/1000 {
 		r.Assumed = append(r.Assumed, fleet.SparseFiles)
+	}
+	if slices.ContainsFunc(w.Profiles, func(p fleet.Profile) bool { return uploadsFallBehind(p, 1) }) {
+		r.Warnings = append(r.Warnings, "uploads to remote storage fall behind, so the disks keep filling; add partitions or raise remote.upload.rate")
+	}
+	if s.topics.Horizon > 0 && a.topics.Horizon > s.topics.Horizon {
+		r.Warnings = append(r.Warnings, fmt.Sprintf("horizon=%s ends before any data expires, so the simulation, with any growth, continues until %s",
+			s.topics.Horizon.Text(), durationDown(a.topics.Horizon)))
 	}
 	switch {
 	case a.topics.Horizon == 0 && hasGrowth(w):
@@ -242,16 +250,31 @@ func (s *solver) summarize(r *Result, a *attempt) {
 		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", s.sizeUp(s.smallestDisk(r.FullestBrokerBytes))))
 	}
 	if s.maxUsage() < s.usage {
-		r.Notes = append(r.Notes, fmt.Sprintf("%s requires or recommends a disk usage below %s.", s.service.offer.Name, percent(r.MaxUsagePermille)))
+		r.Notes = append(r.Notes, fmt.Sprintf("The maximum disk usage is %s, because %s has a threshold there.", percent(r.MaxUsagePermille), s.service.offer.Name))
 	}
 	if note := sizeLimitNote(a.workload); note != "" {
-		r.Notes = append(r.Notes, note)
+		r.Sentence += " " + note
 	}
+	s.warnOfRacks(r, a)
 	switch {
 	case remoteGrows(a.workload):
 		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage reaches %s after %s and is still growing.", s.size(r.RemoteBytes), durationDown(r.Horizon)))
 	case r.RemoteBytes > 0:
 		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage peaks at %s. Kafka stores one copy there.", s.size(r.RemoteBytes)))
+	}
+}
+
+// warnOfRacks warns if no racks were specified, and the failure to survive would need more space with three.
+// Files rarely show the number of racks, even if the brokers have them.
+func (s *solver) warnOfRacks(r *Result, a *attempt) {
+	if !s.racksAssumed || s.survive == Normal || a.brokers <= 3 {
+		return
+	}
+	racked := *s
+	racked.racks = 3
+	e := &evaluation{a.workload, racked.newCluster(a.brokers), s.progress, math.MaxInt64}
+	if o, err := e.limiting(s.survive); err == nil && o.peak > s.limit(a.disk) {
+		r.Warnings = append(r.Warnings, fmt.Sprintf("the answer is for brokers without racks; in 3 racks or zones the fullest broker would need %s, so set racks if you use broker.rack", s.size(o.peak)))
 	}
 }
 
@@ -290,6 +313,13 @@ func (s *solver) summarizeRetention(r *Result, a *attempt) {
 	if _, local := config["local.retention.ms"]; local {
 		timeKey, sizeKey = "local.retention.ms", "local.retention.bytes"
 		r.Headline = fmt.Sprintf("%s of local retention", durationDown(a.retention))
+	}
+	for _, i := range s.varied {
+		if before := s.topics.TopicInput(&s.topics.Topics[i]); retentionKey(before) == "local.retention.ms" &&
+			millisOf(a.topics.TopicInput(&a.topics.Topics[i]), "retention.ms") != millisOf(before, "retention.ms") {
+			r.Notes = append(r.Notes, fmt.Sprintf("Also raise retention.ms from its default to %d, because Kafka rejects a longer local retention.", a.retention))
+			break
+		}
 	}
 	switch a.retention {
 	case calc.Unlimited:

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // addCases evaluates normal operation and the three failures.
@@ -80,7 +81,7 @@ func (s *solver) lossCase(r *Result, a *attempt, kind Kind) (Case, error) {
 	default:
 		c.Sentence += " " + fmt.Sprintf("If you reassign the lost replicas, one broker grows from %d to %d replicas.", o.own, o.own+o.received)
 	}
-	if risk := availabilityRisk(a, kind); risk != "" {
+	if risk := availabilityRisk(a, kind); risk != "" && s.service.limits.Scope != provider.InstanceStorage { // there, the count is that of copies
 		c.Sentence += " " + risk
 		if s.survive == kind {
 			r.Warnings = append(r.Warnings, fmt.Sprintf("survive=%s: %s", kind, risk))

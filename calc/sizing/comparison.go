@@ -15,6 +15,7 @@ var terms = []Term{
 	{Kind: "failure", Label: "Replicas of lost brokers", Why: "They are moved to the remaining brokers."},
 	{Kind: "placement", Label: "Uneven placement", Why: "The fullest broker has more or larger replicas than the average one."},
 	{Kind: "segments", Label: "Data past retention", Why: "Kafka deletes only whole, rolled segments, at the next retention check."},
+	{Kind: "uploads", Label: "Waiting for upload", Why: "Uploads to remote storage fall behind, and Kafka deletes only uploaded segments."},
 	{Kind: "indexes", Label: "Indexes and snapshots", Why: "Each segment has index files, and files use whole blocks."},
 	{Kind: "traffic", Label: "Varying throughput", Why: "Growth, peaks and pauses change how much one retention period holds."},
 	{Kind: "size_limit", Label: "Size limit", Why: "retention.bytes deletes data before the retention time ends."},
@@ -87,6 +88,8 @@ func reasonFor(p *fleet.Profile, difference calc.Bytes) string {
 		return "existing"
 	case log.Compact:
 		return "compaction"
+	case difference > 0 && uploadsFallBehind(*p, 1):
+		return "uploads"
 	case difference < 0 && size >= 0:
 		return "size_limit"
 	case slices.ContainsFunc(curveKeys, in.IsSet):

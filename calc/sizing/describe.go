@@ -14,7 +14,7 @@ import (
 type Cluster struct {
 	*fleet.Description
 	Warnings []string
-	Assumed  []calc.Assumption // the service's defaults
+	Assumed  []calc.Assumption // about the service
 }
 
 // Describe turns a request into its cluster, without solving anything. The service's defaults apply;
@@ -39,6 +39,13 @@ func Describe(req Request) (cluster Cluster, err error) {
 		return cluster, err
 	}
 	cluster.Assumed = svc.assumptions()
+	if count := len(cluster.Brokers); svc.limits.Zones > 0 && c.racks == 0 && cluster.Racks() == 1 {
+		zones, assumed := svc.zones(count)
+		cluster.Assumed = append(cluster.Assumed, assumed)
+		for i, like := range fleet.UniformBrokers(count, zones, 0) {
+			cluster.Brokers[i].Rack, cluster.Brokers[i].Racked = like.Rack, like.Racked
+		}
+	}
 	for i := range cluster.Topics { // a description has one version for all topics
 		t := &cluster.Topics[i]
 		if at := slices.IndexFunc(t.Settings, func(p calc.Pair) bool { return p.Key == "kafka.version" }); at >= 0 {

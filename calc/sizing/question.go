@@ -20,11 +20,12 @@ const maxBrokers = fleet.MaxDirs
 // solver holds one validated question and the state of its solution.
 type solver struct {
 	constraints
-	target  Target
-	topics  *fleet.Description // without brokers, changes or assignments
-	service service
-	varied  []int // the topics whose retention is solved for
-	seeds   int
+	target       Target
+	topics       *fleet.Description // without brokers, changes or assignments
+	service      service
+	varied       []int // the topics whose retention is solved for
+	seeds        int
+	racksAssumed bool
 
 	assumed  []calc.Assumption
 	warnings []string
@@ -152,7 +153,7 @@ func (s *solver) checkThroughput() error {
 		}
 	}
 	if !active && errs == nil {
-		return inputError("topic.produce", "no write throughput was specified; set topic.produce, such as topic.produce=50MB/s")
+		return inputError("topic.produce", "no topic has a write throughput above 0; set topic.produce, such as topic.produce=50MB/s")
 	}
 	return errors.Join(errs...)
 }
@@ -202,8 +203,8 @@ func (s *solver) chooseTarget(req Request, typed constraints) error {
 	case s.disk > 0 && s.brokers > 0 && !deleting:
 		return inputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
 	case s.disk > 0 && s.brokers > 0:
-		return inputError("for", "%s; remove one of them, or choose one from a file with --for; "+
-			"to see whether and when the disks fill up, use \"partsize cluster\" or the Cluster view", allGiven)
+		return inputError("for", "%s; remove one of them, or use --for to replace a file's value. "+
+			"To see whether and when the disks fill up, use \"partsize cluster\" or the Cluster view", allGiven)
 	case s.brokers > 0 && limited:
 		s.target = Disk
 	case s.disk > 0 && limited:
@@ -293,19 +294,24 @@ func (s *solver) applyDefaults(seeds int) {
 	s.seeds = cmp.Or(seeds, min(20, max(2, placedReplicas/max(1, s.replicas()))))
 	if s.usage == 0 {
 		s.usage = 80 * 100
-		s.assume("max.disk.usage", "80%", "The rest of the disk is headroom. It also holds the internal topics and the file system's own data.")
+		s.assume("max.disk.usage", fmt.Sprintf("%d%%", s.maxUsage()/100), "The rest of the disk is headroom. It also holds the internal topics and the file system's own data.")
 	}
 	if s.survive == "" {
 		s.survive = Normal
 		s.assume("survive", "none", "The answer has no room for the replicas of a lost broker. Set survive=broker or survive=rack to include it.")
 	}
-	if s.racks == 0 && s.target == Brokers && s.service.limits.Zones > 0 {
-		s.racks = s.service.limits.Zones
-		s.assume("racks", strconv.Itoa(s.racks), "The service has the same number of brokers in each availability zone.")
+	if s.racks == 0 && s.service.limits.Zones > 0 {
+		brokers := s.brokers
+		if s.target == Brokers {
+			brokers = 0
+		}
+		var assumed calc.Assumption
+		s.racks, assumed = s.service.zones(brokers)
+		s.assumed = append(s.assumed, assumed)
 	}
 	if s.racks == 0 {
-		s.racks = 1
-		s.assume("racks", "1", "Replica placement is not rack-aware. With racks, fewer brokers share the replicas of a lost one.")
+		s.racks, s.racksAssumed = 1, true
+		s.assume("racks", "1", "No rack count was specified. With racks, fewer brokers share the replicas of a lost one.")
 	}
 }
 

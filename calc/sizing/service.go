@@ -19,8 +19,9 @@ type service struct {
 	offer    *provider.Service
 	options  []calc.Pair
 	limits   provider.Limits
-	defaults []calc.Pair     // the service's defaults that were applied, as "topic:key"
-	supplied map[string]bool // the keys of defaults
+	defaults []calc.Pair       // the service's defaults that were applied, as "topic:key"
+	supplied map[string]bool   // the keys of defaults
+	assumed  []calc.Assumption // about the options
 }
 
 // newService looks a service up and applies its defaults to the topics of d.
@@ -49,7 +50,51 @@ func newService(id string, options []calc.Pair, d *fleet.Description) (service, 
 		}
 	}
 	svc.limits = req.Limits()
+	if len(offer.Plans) > 1 && svc.option("plan") == "" {
+		svc.assumed = append(svc.assumed, calc.Assumption{Key: "plan", Value: req.Plan().ID, Why: "No plan was specified."})
+	}
+	if svc.limits.Scope == provider.InstanceStorage {
+		svc.countCopies(d)
+	}
 	return svc, nil
+}
+
+func (svc *service) option(key string) (value string) {
+	for _, p := range svc.options {
+		if p.Key == key {
+			value = strings.TrimSpace(p.Value)
+		}
+	}
+	return value
+}
+
+// countCopies makes the simulation and the service's rules count each record equally often. Whether replicas count
+// towards an instance's disk is not documented, so they do unless the option copies says otherwise.
+func (svc *service) countCopies(d *fleet.Description) {
+	copies, most := svc.option("copies"), 1
+	for i := range d.Topics {
+		if most = max(most, d.Topics[i].Replication); copies != "" {
+			_ = d.Topics[i].Set("replication.factor", copies) // the option has been validated
+		}
+	}
+	if copies == "" && most > 1 {
+		svc.options = append(slices.Clip(svc.options), calc.Pair{Key: "copies", Value: strconv.Itoa(min(most, maxCopies))})
+		svc.assumed = append(svc.assumed, calc.Assumption{Key: "copies", Value: svc.option("copies"),
+			Why: "Replicas count towards the instance's disk. The service does not document this; set copies=1 if they do not, as the service check assumes."})
+	}
+}
+
+// maxCopies is the largest value of the option copies.
+const maxCopies = 10
+
+// zones returns the usual number of availability zones for a broker count, which is 0 if it is open.
+func (svc *service) zones(brokers int) (int, calc.Assumption) {
+	zones := svc.limits.Zones
+	if brokers%zones != 0 && brokers%2 == 0 {
+		zones = 2
+	}
+	zones = min(zones, cmp.Or(brokers, zones))
+	return zones, calc.Assumption{Key: "racks", Value: strconv.Itoa(zones), Why: "The service has the same number of brokers in each availability zone."}
 }
 
 // request returns the topics of d and the options as a request to the service.
@@ -77,8 +122,9 @@ func (svc *service) request(d *fleet.Description) (*provider.Request, error) {
 // isDefault reports whether a topic's setting is the service's default, and not the user's choice.
 func (svc *service) isDefault(t *fleet.Topic, key string) bool { return svc.supplied[t.Name+":"+key] }
 
-// assumptions lists each of the service's defaults that was applied to some topic.
-func (svc *service) assumptions() (assumed []calc.Assumption) {
+// assumptions lists the assumed options, and each of the service's defaults that was applied to some topic.
+func (svc *service) assumptions() []calc.Assumption {
+	assumed := slices.Clone(svc.assumed)
 	for _, p := range svc.defaults {
 		_, key, _ := strings.Cut(p.Key, ":")
 		if !slices.ContainsFunc(assumed, func(a calc.Assumption) bool { return a.Key == key }) {
@@ -187,7 +233,10 @@ func (s *solver) checkAgainstService(r *Result, a *attempt) {
 			storage, key = account.Needed(), "storage"
 		}
 		size, ok := svc.limits.Purchasable(storage)
-		if !ok {
+		if !ok && reserves {
+			r.problem(key, "the topics reserve %s of storage, more than %s offers; lower retention.bytes or the partition count, or use several instances", s.sizeUp(storage), svc.offer.Name)
+			break
+		} else if !ok {
 			r.problem(key, "the topics need %s of storage, more than %s offers; shorten the retention, or use several instances", s.sizeUp(storage), svc.offer.Name)
 			break
 		}
@@ -199,8 +248,14 @@ func (s *solver) checkAgainstService(r *Result, a *attempt) {
 	_ = req.Measure() // the same settings have been simulated already
 	for _, v := range provider.Check(*req) {
 		switch {
+		case v.Breach() && len(v.Fixes) > 0:
+			r.problem("service", "%s: %s To fix it, %s.", v.Effect.Label(), v.Sentence, v.Fixes[0].Text)
+		case v.Breach() && len(svc.offer.Plans) > 1:
+			r.problem("service", "%s: %s Another plan may accept it.", v.Effect.Label(), v.Sentence)
 		case v.Breach():
 			r.problem("service", "%s: %s", v.Effect.Label(), v.Sentence)
+		case svc.perBroker() && slices.ContainsFunc(svc.offer.Rules, func(rule provider.Rule) bool { return rule.ID == v.Rule && rule.Ladder != nil }):
+			// The answer respects the service's usage thresholds, and its own figure has the real placement.
 		case v.Rule != "":
 			r.Warnings = append(r.Warnings, v.Sentence)
 		}

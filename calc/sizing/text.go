@@ -64,7 +64,7 @@ func (c Case) status() string {
 	case c.Full:
 		return "disk full"
 	case !c.WithinLimit:
-		return "above the maximum usage"
+		return "exceeds the maximum usage"
 	case c.Limiting:
 		return "limiting case"
 	}

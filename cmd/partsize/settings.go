@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/sizing"
 )
 
 const settingsHelp = `usage: partsize settings [KEY …] [--format text|json]
@@ -130,6 +132,12 @@ func lookUpSettings(keys []string) (infos []settingInfo, err error) {
 		s, _, ok := calc.SettingOf(provider.KafkasName(key))
 		if ok {
 			infos = append(infos, infoOf(s))
+			continue
+		}
+		options := sizing.Options()
+		if i := slices.IndexFunc(options, func(o sizing.Option) bool { return o.Key == key }); i >= 0 {
+			o := options[i]
+			infos = append(infos, settingInfo{Key: o.Key, Label: o.Label, Group: "Sizing", Type: "option of partsize size", Default: o.Default, Description: o.Doc, Source: "model"})
 			continue
 		}
 		hint := `run "partsize settings" for the list`
