@@ -43,8 +43,7 @@ func (b *builder) sizingRequest() (req sizing.Request, err error) {
 	b.options = b.options.Only(slices.Concat([]string{link.Unknown, link.MoreTopics}, link.SizingKeys)...)
 	b.options = append(b.options, options.Without(link.SizingKeys...)...)
 	b.otherTopics(len(link.FurtherTopics(b.options)))
-	req, b.assumed = request.Sizing(b.settings, b.options)
-	return req, nil
+	return request.Sizing(b.settings, b.options), nil
 }
 
 func (b *builder) sizingResult(r *sizing.Result) {

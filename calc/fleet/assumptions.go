@@ -79,7 +79,7 @@ func (r *runner) topicAssumptions() []calc.Assumption {
 	}
 	for i, a := range list.all {
 		if names := list.topics[a.Key]; len(names) < count {
-			list.all[i].Why += " " + fmt.Sprintf("This applies to %s.", topicList(names))
+			list.all[i].Why += " " + fmt.Sprintf("This applies to %s.", TopicList(names))
 		}
 	}
 	return list.all
@@ -184,20 +184,42 @@ func (r *runner) warnings() (all []string) {
 
 // Premise returns the clause that a favourable verdict must end with: ", assuming key=value" for the
 // assumptions that can change it most, or "" if there are none.
-func Premise(assumed []calc.Assumption) string {
+func Premise(assumed []calc.Assumption, topics int) string {
 	var parts []string
+	ofTopics := false
 	for _, a := range assumed {
 		switch a.Key {
 		case "topic.produce":
 			parts = append(parts, "no writes to topics without a throughput")
-		case "retention.ms", "retention.bytes", "partitions", "replication.factor", "brokers", "record.value":
-			parts = append(parts, a.Key+"="+a.Value)
+		case "produce", "retention.ms", "retention.bytes", "partitions", "replication.factor", "brokers", "record.value":
+			parts, ofTopics = append(parts, a.Key+"="+a.Value), ofTopics || a.Key != "brokers"
 		}
 	}
 	if parts == nil {
 		return ""
 	}
+	if ofTopics && topics > 1 {
+		return fmt.Sprintf(", assuming %s where not specified", textfmt.And(parts))
+	}
 	return ", assuming " + textfmt.And(parts)
+}
+
+// Premise is [Premise] for the result's own topics.
+func (r *Result) Premise() string {
+	topics := 0
+	for _, t := range r.layout.topics {
+		if len(t.classes) > 0 && t.classes[0] != internalClass {
+			topics++
+		}
+	}
+	return Premise(r.Assumed, topics)
+}
+
+// MergeAssumptions joins two lists. For a key that both have, the first one's entry is kept.
+func MergeAssumptions(first, second []calc.Assumption) []calc.Assumption {
+	return append(append([]calc.Assumption{}, first...), slices.DeleteFunc(slices.Clone(second), func(a calc.Assumption) bool {
+		return slices.ContainsFunc(first, func(b calc.Assumption) bool { return a.Key == b.Key })
+	})...)
 }
 
 // Caveat returns the sentences that qualify a favourable verdict, or "": topics that are still growing
@@ -205,7 +227,7 @@ func Premise(assumed []calc.Assumption) string {
 func (r *Result) Caveat() string {
 	var sentences []string
 	if r.Growing != nil {
-		sentences = append(sentences, fmt.Sprintf("Disk usage is still growing after %s (%s).", wholeDays(r.Horizon), topicList(r.Growing)))
+		sentences = append(sentences, fmt.Sprintf("Disk usage is still growing after %s (%s).", wholeDays(r.Horizon), TopicList(r.Growing)))
 	}
 	if fulls, _, _ := Fulls(r.Draws); fulls > 0 && !r.Full() {
 		sentences = append(sentences, fmt.Sprintf("Placement is random, and a log directory does fill up in %d of %d placements.", fulls, len(r.Draws)))

@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/partsize/partsize/calc"
 )
@@ -63,5 +64,5 @@ func (r *Result) Input(h Held) []calc.Pair {
 	}
 	p := r.layout
 	return slices.Concat(p.d.Settings, p.topics[h.topic].Settings, p.classes[h.class].own,
-		[]calc.Pair{{Key: "horizon", Value: r.Horizon.Text()}})
+		[]calc.Pair{{Key: "horizon", Value: r.Horizon.Text()}, {Key: "replication.factor", Value: strconv.Itoa(p.topics[h.topic].replicasOf(int(h.Partition)))}})
 }

@@ -233,7 +233,7 @@ func (l *loader) warnMissingSizes(sizes []inventory.Size) {
 		}
 	}
 	if partial != nil {
-		l.warn(inventory.Place{}, "the files do not show every replica of %s; the missing data is not counted", topicList(partial))
+		l.warn(inventory.Place{}, "the files do not show every replica of %s; the missing data is not counted", TopicList(partial))
 	}
 }
 
@@ -272,7 +272,7 @@ func (l *loader) override(settings []calc.Pair) {
 		name, key, scoped := strings.Cut(p.Key, ":")
 		switch {
 		case scoped && (slices.Contains(brokerKeys, key) || key == "horizon" || key == "kafka.version"):
-			l.reject(name, &calc.FieldError{Key: key, Value: p.Value, Problem: "applies to the whole cluster", Hint: "remove the topic name"})
+			l.reject(name, &calc.FieldError{Key: key, Value: p.Value, Problem: "applies to the whole cluster", Hint: "set it once, and not for a topic"})
 		case scoped:
 			own[name] = append(own[name], calc.Pair{Key: key, Value: p.Value})
 		case slices.Contains(brokerKeys, p.Key) || p.Key == "topic.name":
@@ -301,7 +301,7 @@ func (l *loader) override(settings []calc.Pair) {
 	names := convert(d.Topics, func(t Topic) string { return t.Name })
 	for _, name := range slices.Sorted(maps.Keys(own)) {
 		if !slices.Contains(names, name) && !l.incomplete {
-			l.problems.put(&Problem{Text: fmt.Sprintf("unknown topic %q; the input has %s", name, topicList(names)), Topic: name})
+			l.problems.put(&Problem{Text: fmt.Sprintf("unknown topic %q; the input has %s", name, TopicList(names)), Topic: name})
 		}
 	}
 }
@@ -396,8 +396,8 @@ func parseCount(text string) (int, error) {
 	return int(n), err
 }
 
-// topicList names the first few of some topics: "topic a" or "topics a, b and c".
-func topicList(names []string) string {
+// TopicList names the first few of some topics: "topic a" or "topics a, b and c".
+func TopicList(names []string) string {
 	const most = 3
 	if len(names) == 0 {
 		return "no topics"

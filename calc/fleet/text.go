@@ -79,7 +79,7 @@ func (r *Result) Sentence() string {
 		return text + "."
 	}
 	if slices.ContainsFunc(r.Dirs, func(d Dir) bool { return d.Size > 0 }) {
-		text += " " + fmt.Sprintf("No log directory fills up within %s%s.", wholeDays(r.Horizon), Premise(r.Assumed))
+		text += " " + fmt.Sprintf("No log directory fills up within %s%s.", wholeDays(r.Horizon), r.Premise())
 	}
 	return strings.TrimSpace(text + " " + r.Caveat())
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -23,7 +24,7 @@ var sharedKeys = []string{
 // IsTopicSetting reports whether a setting describes only the main topic. Further topics inherit the others.
 func IsTopicSetting(key string) bool {
 	row, synonym, known := calc.SettingOf(key)
-	if key == "partitions" || key == "replication.factor" {
+	if key == "partitions" || key == "replication.factor" || key == "steps" {
 		return true
 	}
 	return known && synonym == nil && !row.Broker && row.Group != calc.Scenarios && row.Group != calc.Brokers && !slices.Contains(sharedKeys, key)
@@ -76,6 +77,53 @@ func (s State) WithMainTopic(row int) State {
 	return s.withMainTopic(next).With(MoreTopics, MoreList.Format(rows))
 }
 
+// WithTopicNamed returns the scenario with a main topic that a file's topic of that name can fill. That is the
+// topic of that name, or a main topic that has no name, or else a new one.
+func (s State) WithTopicNamed(name string) State {
+	current, named := s.Settings.Given("topic.name")
+	rows := MoreList.Parse(s.Options.Get(MoreTopics))
+	switch row := rowNamed(rows, name); {
+	case name == "" || name == current:
+	case row >= 0:
+		return s.WithMainTopic(row)
+	case named:
+		return s.With(MoreTopics, MoreList.Format(append(rows, Topic{NameColumn: name}))).WithMainTopic(len(rows))
+	}
+	return s
+}
+
+func rowNamed(rows []Topic, name string) int {
+	return slices.IndexFunc(rows, func(row Topic) bool { return strings.TrimSpace(row[NameColumn]) == name })
+}
+
+// WithFurtherTopics adds the rows of a value of [MoreTopics]. A row replaces one with the same name, but keeps
+// its throughput and skew unless it has its own, because files rarely show those.
+func (s State) WithFurtherTopics(value string) State {
+	rows := MoreList.Parse(s.Options.Get(MoreTopics))
+	existing := len(rows)
+	for _, row := range MoreList.Parse(value) {
+		i := rowNamed(rows[:existing], row[NameColumn])
+		if i < 0 {
+			rows = append(rows, row)
+			continue
+		}
+		for _, key := range []string{"topic.produce", "skew"} {
+			row[key] = cmp.Or(row[key], rows[i][key])
+		}
+		rows[i] = row
+	}
+	return s.With(MoreTopics, MoreList.Format(rows))
+}
+
+// WithoutMainTopic removes the main topic. The first further topic, if there is one, takes its place.
+func (s State) WithoutMainTopic() State {
+	rows := MoreList.Parse(s.Options.Get(MoreTopics))
+	if len(rows) == 0 {
+		return s.withMainTopic(FurtherTopic{})
+	}
+	return s.withMainTopic(FurtherTopics(s.Options)[0]).With(MoreTopics, MoreList.Format(rows[1:]))
+}
+
 // givenSettings is [State.Pairs] with the settings that the user set to their default.
 func (s State) givenSettings() Pairs {
 	pairs := s.Pairs()
@@ -109,7 +157,7 @@ func (s State) ShareTopics(list *TopicList) State {
 		if list == TieredList && name != calc.MetadataTopicName {
 			settings = TieredSettings(own, settings)
 		}
-		if i := slices.IndexFunc(rows[:existing], func(row Topic) bool { return row[NameColumn] == name }); i >= 0 {
+		if i := rowNamed(rows[:existing], name); i >= 0 {
 			rows[i] = MoreList.NewTopic(name, Override(settings, MoreList.Settings(rows[i])))
 		} else {
 			rows = append(rows, MoreList.NewTopic(name, settings))
@@ -146,7 +194,8 @@ func (s State) AdoptCluster() State {
 		return s
 	}
 	// In a separate cluster, the main topic's settings are the defaults of all topics.
-	defaults, _ := SplitSettings(s.Pairs().Without("topic.name", "topic.id").Without(ClusterList.Columns...).Without("produce"))
+	defaults, _ := SplitSettings(s.Pairs().Without("topic.name", "topic.id").Without(ClusterList.Columns...))
+	defaults = slices.DeleteFunc(defaults, func(p calc.Pair) bool { return fleet.OwnKey(p.Key) })
 	var rows []Topic
 	for _, t := range ClusterList.Parse(s.Options.Get(ClusterTopics)) {
 		rows = append(rows, MoreList.NewTopic(t[NameColumn], Override(defaults, ClusterList.Settings(t))))
@@ -159,8 +208,7 @@ func (s State) AdoptCluster() State {
 	_ = s.Settings.Set("disk", disk) // the form reports invalid values
 	_ = s.Settings.Set("brokers", ClusterOption(s.Options, ClusterBrokers))
 	s.Options = s.Options.Without(ClusterTopics, ClusterBrokers, ClusterSize, Racks).With(ClusterDirs, dirs).With(ClusterSource, FromScenario)
-	first := FurtherTopics(Pairs{{Key: MoreTopics, Value: MoreList.Format(rows[:1])}})[0]
-	return s.withMainTopic(first).With(MoreTopics, MoreList.Format(rows[1:]))
+	return s.With(MoreTopics, MoreList.Format(rows)).WithoutMainTopic()
 }
 
 // hasTopicsOrBrokers reports whether the user has entered topics or brokers.

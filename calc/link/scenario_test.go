@@ -50,7 +50,8 @@ func TestScenarioClusterHasOneList(t *testing.T) {
 func TestMainTopicRoundTrip(t *testing.T) {
 	t.Parallel()
 	s := parse(t, "more.topics=b,3,2,1MB/s,,segment.ms%3D1h&maybe.inherited=retention.ms&partitions=4&topic.produce=8MB/s&skew=zipf%201.2&brokers=5"+
-		"&retention.ms=1%20days&cleanup.policy=compact,delete&record.keys=1000&record.keys.distribution=zipf%201.1&log.segment.bytes=100MiB")
+		"&retention.ms=1%20days&cleanup.policy=compact,delete&record.keys=1000&record.keys.distribution=zipf%201.1&log.segment.bytes=100MiB"+
+		"&steps=2d%20retention.ms%3D1h")
 	other := s.WithMainTopic(0)
 	assert.ElementsMatch(t, Decode("topic.name=b&partitions=3&replication.factor=2&topic.produce=1MB/s&segment.ms=1h&brokers=5&log.segment.bytes=100MiB"), other.Pairs())
 	assert.Empty(t, other.Options.Only(PasteKeys...))
@@ -93,4 +94,24 @@ func TestEditedSettingBecomesAnOverride(t *testing.T) {
 	assert.Equal(t, "segment.ms=1h retention.ms=1d", topic.Cell(OverridesColumn))
 	topic.SetCell(OverridesColumn, "segment.ms=1h retention.ms=2d")
 	assert.Equal(t, "segment.ms=1h retention.ms=2d maybe.inherited=segment.ms", topic[OverridesColumn])
+}
+
+func TestPastedTopicReplacesOnlyItsNamesake(t *testing.T) {
+	t.Parallel()
+	s := parse(t, "topic.name=a&topic.produce=1MB/s&more.topics=b,1,1,2MB/s,,")
+	assert.Equal(t, s, s.WithTopicNamed("a"))
+	assert.Equal(t, "2MB/s", s.WithTopicNamed("b").Pairs().Get("topic.produce"))
+	added := s.WithTopicNamed("c")
+	assert.Equal(t, Decode("topic.name=c"), added.Pairs())
+	assert.Equal(t, "b 1 replication.factor=1 topic.produce=2MB/s\na topic.produce=1MB/s", furtherLines(added))
+	assert.Equal(t, "b 9 topic.produce=2MB/s\nd 3", furtherLines(s.WithFurtherTopics("b,9;d,3")))
+
+	unnamed := parse(t, "topic.produce=1MB/s")
+	assert.Equal(t, unnamed, unnamed.WithTopicNamed("c"))
+}
+
+func TestRemoveMainTopic(t *testing.T) {
+	t.Parallel()
+	s := parse(t, "brokers=4&retention.ms=1d&more.topics=b,2").WithoutMainTopic()
+	assert.Equal(t, "v=1&partitions=2&brokers=4&topic.name=b", s.String())
 }

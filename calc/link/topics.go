@@ -91,7 +91,7 @@ func (l *TopicList) Set(t Topic, key, value string) {
 }
 
 // spacedKeys are the settings whose values need their spaces. Among overrides, an underscore stands for a space.
-var spacedKeys = []string{"skew", "record.keys.distribution"}
+var spacedKeys = []string{"skew", "record.keys.distribution", "steps"}
 
 // asWord returns a value without spaces, which separate the overrides.
 func asWord(key, value string) string {

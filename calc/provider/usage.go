@@ -2,6 +2,7 @@ package provider
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 )
@@ -134,8 +135,8 @@ func (r *Request) usage(l *Ladder) usage {
 		}
 	}
 	u.bytes = calc.Bytes(r.onFullestDisk(l, r.occupiedBy))
-	if l.Whose != "instance" && u.known && u.largest.skewed() {
-		u.basis += ", with the hottest partitions on one broker"
+	if l.Whose != "instance" && u.known && slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.skewed() }) {
+		u.basis += ", if the hottest partitions share a broker"
 	} else if l.Whose != "instance" && u.known && r.placedUnevenly(u.largest) {
 		u.basis += ", with an even spread; Kafka's placement can put more replicas on one broker"
 	}

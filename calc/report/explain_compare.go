@@ -191,7 +191,9 @@ func (c *Comparison) summarize(baseline, changed *calc.Answer) {
 		w.say("The changed scenario is still growing after the simulated " + Span(changed.Timeline.Until()) + ", so its real peak is higher. ")
 	}
 	// A log that was stopped earlier while it still grew would only seem smaller.
-	cutShort := func(a, other *calc.Answer) bool { return keepsGrowing(a) && a.Timeline.Until() < other.Timeline.Until() }
+	cutShort := func(a, other *calc.Answer) bool {
+		return keepsGrowing(a) && a.Timeline.Until() < other.Timeline.Until()
+	}
 	switch d := calc.Bytes(*peak.To - *peak.From); {
 	case d <= 0 && cutShort(changed, baseline), d >= 0 && cutShort(baseline, changed):
 		w.say("The peaks cannot be compared, because the simulated times differ. Set ")

@@ -218,18 +218,18 @@ func (f *clusterForm) scenarioCluster() *fleet.Description {
 	if brokers := f.option(link.ClusterBrokers); brokers.text != "" {
 		settings = settings.With("brokers", strconv.FormatInt(f.integer(brokers, 1, maxBrokers), 10))
 	}
-	question, assumed := Sizing(settings, f.state.Options.Without(link.SolveFor, link.MaxUsage, link.Survive, link.DiskPrice))
+	question := Sizing(settings, f.state.Options.Without(link.SolveFor, link.MaxUsage, link.Survive, link.DiskPrice))
 	cluster, err := sizing.Describe(question)
-	f.list, f.mainTopics, f.warnings, f.assumed = link.MoreList, 1, cluster.Warnings, append(assumed, cluster.Assumed...)
+	f.list, f.mainTopics, f.warnings, f.assumed = link.MoreList, 1, cluster.Warnings, append(question.Assumed, cluster.Assumed...)
 	for _, p := range fleet.ProblemsOf(err) {
 		f.problems = append(f.problems, Problem{Field: SizingField(&question, p.Topic, p.Setting), Text: p.Says()})
 	}
 	if err != nil {
 		return cluster.Description
 	}
-	for i, t := range cluster.Topics[1:] {
+	for _, t := range cluster.Topics {
 		if !t.HasThroughput() && !strings.HasPrefix(t.Name, "__") {
-			f.fail(field{name: link.FieldName(link.MoreTopics, i, slices.Index(link.MoreList.AllColumns(), "topic.produce"))}, "Enter this topic's write throughput.")
+			f.fail(field{name: SizingField(&question, t.Name, "topic.produce")}, "Enter this topic's write throughput.")
 		}
 	}
 	f.brokers = int(f.integer(field{"brokers", strconv.Itoa(len(cluster.Brokers))}, 1, maxBrokers))

@@ -17,7 +17,7 @@ const twoTopics = "v=1&view=sizing&more.topics=clicks,30,2,10MB/s,,&partitions=1
 func TestFurtherTopicsInheritOnlyFromTheBroker(t *testing.T) {
 	t.Parallel()
 	state, _ := link.Parse(twoTopics)
-	question, _ := Sizing(state.Pairs(), state.Options)
+	question := Sizing(state.Pairs(), state.Options)
 	sized, err := sizing.Describe(question)
 	require.NoError(t, err)
 	for _, d := range []*fleet.Description{sized.Description, NewCluster(state.WithView(link.ClusterView), false).Description} {
@@ -33,7 +33,7 @@ func TestFurtherTopicsInheritOnlyFromTheBroker(t *testing.T) {
 func TestRetentionIsSolvedForTheOwnTopicToo(t *testing.T) {
 	t.Parallel()
 	state, _ := link.Parse(twoTopics + "&for=retention")
-	question, _ := Sizing(state.Pairs(), state.Options)
+	question := Sizing(state.Pairs(), state.Options)
 	r, err := sizing.Solve(question, nil)
 	require.NoError(t, err)
 	for _, topic := range r.Topics {

@@ -30,7 +30,9 @@ func NewService(settings, options link.Pairs) (s Service) {
 		}
 	}
 	own := provider.Topic{Config: in}
-	markInherited(&own, options)
+	if markInherited(&own, options); options.Get(link.MoreTopics) != "" {
+		own.Name = link.MainTopicName(settings)
+	}
 	scenario, _ := calc.NewScenario(in)
 	if in.IsSet("partitions") {
 		own.Partitions = scenario.Partitions()

@@ -11,8 +11,8 @@ import (
 	"github.com/partsize/partsize/calc/sizing"
 )
 
-// Sizing returns the question for the scenario's topics, and what it assumes. The settings must be valid.
-func Sizing(settings, options link.Pairs) (r sizing.Request, assumed []calc.Assumption) {
+// Sizing returns the question for the scenario's topics. The settings must be valid.
+func Sizing(settings, options link.Pairs) (r sizing.Request) {
 	in := Input(settings, options)
 	scenario, _ := calc.NewScenario(in)
 	r = sizing.Request{For: sizing.Target(cmp.Or(options.Get(link.SolveFor), string(sizing.Disk))), Service: options.Get(link.Service), IgnoreSolved: true}
@@ -24,10 +24,10 @@ func Sizing(settings, options link.Pairs) (r sizing.Request, assumed []calc.Assu
 	if r.For == sizing.Retention { // a topic with its own value would not be solved for
 		own = own.Without(solvedRetentionKey(scenario))
 	}
-	assumed = in.Assumed()
-	if len(own.Only("produce", "topic.produce", "produce.series")) == 0 {
+	r.Assumed = in.Assumed()
+	if len(own.Only("produce", "topic.produce", "produce.series")) == 0 && options.Get(link.MoreTopics) == "" { // among several topics, each needs one
 		own = own.With("produce", scenario.Input().Get("produce"))
-		assumed = append(assumed, slices.DeleteFunc(scenario.Assumed(), func(a calc.Assumption) bool { return a.Key != "produce" })...)
+		r.Assumed = append(r.Assumed, slices.DeleteFunc(scenario.Assumed(), func(a calc.Assumption) bool { return a.Key != "produce" })...)
 	}
 
 	brokers := scenario.ReplicationFactor()
@@ -43,9 +43,9 @@ func Sizing(settings, options link.Pairs) (r sizing.Request, assumed []calc.Assu
 		racks, _ := strconv.ParseInt(strings.TrimSpace(options.Get(link.Racks)), 10, 16)
 		count := strconv.FormatInt(max(brokers, racks, 3), 10)
 		r.Settings = append(r.Settings, calc.Pair{Key: "brokers", Value: count})
-		assumed = append(assumed, calc.Assumption{Key: "brokers", Value: count, Why: "No broker count was specified."})
+		r.Assumed = append(r.Assumed, calc.Assumption{Key: "brokers", Value: count, Why: "No broker count was specified."})
 	}
-	return r, assumed
+	return r
 }
 
 // solvedRetentionKey returns the setting that limits how long the main topic's data stays on the brokers.

@@ -54,7 +54,7 @@ func (v *view) answer(s *Scene) {
 		say("Peak disk usage is ")
 		strong(v.sizeText(peak))
 		if say(" for the cluster"); sized {
-			say(". No log directory fills up within " + report.Span(v.Horizon) + fleet.Premise(v.Assumed))
+			say(". No log directory fills up within " + report.Span(v.Horizon) + v.Premise())
 		}
 		say(".")
 		if caveat := v.Caveat(); caveat != "" {

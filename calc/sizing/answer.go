@@ -34,6 +34,7 @@ func (s *solver) answer(req Request) (*Result, error) {
 	s.addTopics(r, a)
 	s.addComparison(r, a)
 	s.addAssumptions(r, a)
+	r.Assumed = fleet.MergeAssumptions(req.Assumed, r.Assumed)
 	r.Chart, r.Description = chartOf(a), string(s.describe(a).AppendJSON(nil))
 	if a.fits {
 		s.checkAgainstService(r, a)
@@ -245,7 +246,7 @@ func (s *solver) summarize(r *Result, a *attempt) {
 	if s.service.limits.Scope == provider.ReservedStorage {
 		r.Sentence = fmt.Sprintf("%s reserves storage by retention.bytes and segment size, however much data is stored", s.service.offer.Name)
 	}
-	r.Sentence += fleet.Premise(r.Assumed) + "."
+	r.Sentence += fleet.Premise(r.Assumed, len(r.Topics)) + "."
 	if s.target == Disk && a.limiting.kind != Normal {
 		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", s.sizeUp(s.smallestDisk(r.FullestBrokerBytes))))
 	}
@@ -332,6 +333,13 @@ func (s *solver) summarizeRetention(r *Result, a *attempt) {
 		r.Notes = append(r.Notes, "The service accepts no longer retention time.")
 	case s.remoteRetention():
 		r.Notes = append(r.Notes, "The whole of retention.ms fits on the brokers.")
+	}
+	if len(s.varied) < len(s.topics.Topics) {
+		var names []string
+		for _, i := range s.varied {
+			names = append(names, s.topics.Topics[i].Name)
+		}
+		r.Headline += " " + fmt.Sprintf("for %s", fleet.TopicList(names))
 	}
 	if len(r.Topics) == 1 {
 		r.Notes = append(r.Notes, fmt.Sprintf("Set %s=%d. Set %s=%d as a guard: it limits each partition if the throughput rises.", timeKey, config[timeKey], sizeKey, config[sizeKey]))

@@ -46,6 +46,8 @@ type Request struct {
 	// IgnoreSolved accepts a setting for the quantity to solve for, and ignores it. It is for forms
 	// that keep all three values.
 	IgnoreSolved bool
+	// Assumed lists the inputs that the caller supplied in the user's place. The answer names them.
+	Assumed []calc.Assumption
 }
 
 // Option describes a setting that only sizing has.

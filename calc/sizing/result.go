@@ -31,6 +31,7 @@ type Result struct {
 	RetentionBytes *calc.Bytes `json:"retention_bytes"`
 	// StorageBytes is the storage to buy from a service that does not sell disks per broker.
 	StorageBytes *calc.Bytes `json:"storage_bytes"`
+	StorageKey   string      `json:"-"` // the option that takes StorageBytes
 
 	Racks            int         `json:"racks"`
 	Survive          Kind        `json:"survive"`

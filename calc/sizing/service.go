@@ -240,7 +240,7 @@ func (s *solver) checkAgainstService(r *Result, a *attempt) {
 			r.problem(key, "the topics need %s of storage, more than %s offers; shorten the retention, or use several instances", s.sizeUp(storage), svc.offer.Name)
 			break
 		}
-		r.StorageBytes = &size
+		r.StorageBytes, r.StorageKey = &size, key
 		if !slices.ContainsFunc(svc.options, func(p calc.Pair) bool { return p.Key == key }) {
 			_ = req.Set(key, size.Text())
 		}

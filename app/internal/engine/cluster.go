@@ -77,7 +77,7 @@ func (j *job) clusterView() view.Cluster {
 	if slices.ContainsFunc(link.ParseSteps(j.Options.Get(link.ClusterSteps)), func(s link.Step) bool { return s.Kind == "dir" }) && v.Simulated {
 		v.Notices = append(v.Notices, view.Noticef(view.Info, "Kafka puts only new replicas into a new log directory. To use it for existing ones, see the suggested moves below."))
 	}
-	v.Assumptions = mergeAssumptions(form.Assumed, s.Assumed)
+	v.Assumptions = fleet.MergeAssumptions(form.Assumed, s.Assumed)
 	return v
 }
 
@@ -87,16 +87,23 @@ func (j *job) problemNotice(p view.Problem) view.Notice {
 	var row, column int
 	list := cmp.Or(link.ListOf(p.Field), link.MoreList)
 	topics := list.Parse(link.ClusterOption(j.Options, list.Key))
+	name, key := link.MainTopicName(j.Settings), ""
 	if _, err := fmt.Sscanf(strings.TrimPrefix(p.Field, list.Key), ".%d.%d", &row, &column); err == nil && row < len(topics) {
-		name, key := view.Code(view.Clip(topics[row][link.NameColumn])), list.AllColumns()[column]
-		switch {
-		case key == link.NameColumn || key == link.OverridesColumn:
-			n.Text = view.Sprintf("Topic %s: %s", name, p.Text)
-		case strings.TrimSpace(topics[row][key]) == "" && (list == link.ClusterList || key == "topic.produce"):
-			n.Text = view.Sprintf("Topic %s needs a value for %s.", name, view.Code(key))
-		default:
-			n.Text = view.Sprintf("Topic %s, %s: %s", name, view.Code(key), p.Text)
-		}
+		name, key = topics[row][link.NameColumn], list.AllColumns()[column]
+	}
+	code := view.Code(view.Clip(name))
+	switch empty := key != "" && strings.TrimSpace(topics[row][key]) == ""; {
+	case p.Field == "topic.produce" && len(j.Settings.Only("produce", "topic.produce")) == 0:
+		n.Text = view.Sprintf("Topic %s needs a value for %s.", code, view.Code(p.Field))
+	case empty && key == link.NameColumn:
+		n.Text = view.Plain("A topic has no name.")
+	case empty && (key == "topic.produce" || list == link.ClusterList && key != link.OverridesColumn):
+		n.Text = view.Sprintf("Topic %s needs a value for %s.", code, view.Code(key))
+	case key == "" || list == link.MoreList: // the problems of the scenario name their topic
+	case key == link.NameColumn || key == link.OverridesColumn:
+		n.Text = view.Sprintf("Topic %s: %s", code, p.Text)
+	default:
+		n.Text = view.Sprintf("Topic %s, %s: %s", code, view.Code(key), p.Text)
 	}
 	if p.Field == "" {
 		return n
@@ -222,6 +229,9 @@ func replicaState(cluster link.State, replica scene.Cell) link.State {
 	var in calc.Input
 	for line := range strings.Lines(replica.Input) {
 		key, value, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "=")
+		if rate, err := calc.ParseRate(value); key == "produce" && err == nil {
+			value = rate.ShortText()
+		}
 		_ = in.Set(key, value) // the cluster was simulated with it
 	}
 	return cluster.ReplicaState(replica.Text, in)

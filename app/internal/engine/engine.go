@@ -186,10 +186,3 @@ func firstSentence(words view.Words) (first, rest view.Words) {
 	}
 	return words, nil
 }
-
-// mergeAssumptions joins two lists. For a key that both have, the first one's entry is kept.
-func mergeAssumptions(first, second []calc.Assumption) []calc.Assumption {
-	return slices.Concat(first, slices.DeleteFunc(slices.Clone(second), func(a calc.Assumption) bool {
-		return slices.ContainsFunc(first, func(b calc.Assumption) bool { return a.Key == b.Key })
-	}))
-}

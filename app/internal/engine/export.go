@@ -28,10 +28,10 @@ func (j *job) exportData() view.Export {
 	asJSON := j.Item == view.ExportJSON
 	switch name := j.Options.Get(link.View); name {
 	case link.SizingView:
-		question, assumed := request.Sizing(j.Settings, j.Options)
+		question := request.Sizing(j.Settings, j.Options)
 		r, _ := sizing.Solve(question, func(percent int) bool { return j.advance(int64(percent), 100) }) // r lists any problems
 		j.check()
-		if r.Assumed = mergeAssumptions(assumed, r.Assumed); asJSON {
+		if asJSON {
 			return exported(r.JSON())
 		}
 		return view.Export{Text: export.SizingCSV(r)}

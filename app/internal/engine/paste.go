@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/request"
 )
 
 func init() { handle(view.PastePanel, (*job).paste) }
@@ -71,7 +72,10 @@ func (j *job) paste() (v view.Paste) {
 	if n := volumesPerBroker(inv); n > 1 {
 		v.Warnings = append(v.Warnings, fmt.Sprintf("The disk size is %d times the smallest volume. One volume can fill up earlier, which the Cluster view shows.", n))
 	}
-	if len(inv.Sizes) > 0 || len(inv.Loads) > 0 {
+	if j.Options.Get(view.PasteBrokers) != "" {
+		v.Settings = append(v.Settings, listedBrokers(inv)...)
+		v.Warnings = append(v.Warnings, "The scenario has the files' topics and brokers, but not their placement or measured sizes. Undo returns to the files.")
+	} else if len(inv.Sizes) > 0 || len(inv.Loads) > 0 {
 		v.Warnings = append(v.Warnings, "To use the measured sizes, paste these files in the Cluster view.")
 	}
 	fillLists(&v, inv)
@@ -153,6 +157,16 @@ func scenarioSettings(inv *inventory.Inventory, topic *inventory.Topic, use *inv
 		set = append(set, p.Key)
 	}
 	return append(unset.Without(set...), pairs...)
+}
+
+// listedBrokers returns the brokers and disks of the cluster that the Cluster view makes of the files.
+func listedBrokers(inv *inventory.Inventory) view.Pairs {
+	// Any setting makes Load define the brokers, even if the files list only topics.
+	d, _, err := fleet.Load(fleet.Input{Inventory: inv, Settings: []calc.Pair{{Key: "seed", Value: "1"}}})
+	if err != nil || d.BrokersAssumed() {
+		return nil
+	}
+	return request.ScenarioOf(d).Shared.Only("brokers", "disk", link.Racks, link.ClusterDirs)
 }
 
 // volumesPerBroker returns the smallest number of volumes that a broker has, or 0 if that is unknown.

@@ -149,3 +149,43 @@ func TestPastedTopicsKeepTheirOrigins(t *testing.T) {
 	p.Set(link.MoreTopics, "b,1,3,,,compression.type=zstd")
 	assert.Equal(t, view.Error, get(p, view.ServicePanel).Level, "the service rejects it as an override")
 }
+
+func TestFilesOfAClusterBringTheirBrokers(t *testing.T) {
+	t.Parallel()
+	p := open(t, "brokers=6")
+	p.Options = p.Options.With(view.PasteBrokers, "true")
+	p.paste("Topic: a\tPartitionCount: 2\tReplicationFactor: 2\tConfigs:\n" +
+		"\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\n\tTopic: a\tPartition: 1\tLeader: 3\tReplicas: 3,4\tIsr: 3,4\n")
+	assert.Equal(t, "4", p.Text("brokers"))
+}
+
+func TestScheduledChangeIsForTheSelectedTopic(t *testing.T) {
+	t.Parallel()
+	const two = "topic.produce=1kB/s&brokers=3&more.topics=b,6,3,20MB/s,,retention.ms%3D30d"
+	assert.Equal(t, get(open(t, two), view.SizingPanel).Headline, get(open(t, two+"&steps=2d%20retention.ms%3D1d"), view.SizingPanel).Headline)
+}
+
+func TestThroughputIsAssumedOnlyForASingleTopic(t *testing.T) {
+	t.Parallel()
+	assert.Contains(t, text(get(open(t, "partitions=3"), view.SizingPanel).Result), "assuming produce=1MiB/s")
+	p := open(t, "topic.name=a&c-source=scenario&more.topics=b,1,1,1MB/s,,")
+	for _, n := range []view.Notice{get(p, view.SizingPanel).Notices[0], get(p, view.ClusterPanel).Notices[0]} {
+		assert.Equal(t, "Topic a needs a value for topic.produce.", plain(n.Text))
+	}
+}
+
+func TestServiceFixNamesTheMainTopic(t *testing.T) {
+	t.Parallel()
+	p := open(t, "service=ibm-event-streams&storage=2TB&topic.name=a&retention.bytes=10TB&more.topics=b,1")
+	finding := get(p, view.ServicePanel).Findings[0]
+	assert.Equal(t, "Rejected: a", finding.Title)
+	p.press(finding.Actions[0])
+	assert.Equal(t, "2TiB", p.Text("retention.bytes"))
+	assert.Equal(t, "Allowed", get(open(t, "service=ibm-event-streams&storage=2TB&more.topics=b,1"), view.QuestionsPanel).Add.Title)
+}
+
+func TestSolvedStorageGoesToItsOption(t *testing.T) {
+	t.Parallel()
+	apply := get(open(t, cluster+"&service=ibm-event-streams"), view.SizingPanel).Apply
+	assert.Equal(t, "storage=2TB", apply.Key+"="+apply.Value)
+}

@@ -104,6 +104,8 @@ func (j *job) service() view.Service {
 		v.Topics = append(v.Topics, view.Choice{Value: t.Name, Label: topicLabel(t.Name)})
 	}
 
+	v.Topics[0].Value = "" // the main topic is the default
+
 	deciding := provider.Decide(i.verdicts)
 	v.Level, v.Verdict = levelOf(deciding.Effect), deciding.Effect.String()
 	v.Headline, v.Summary = view.Sprintf("%s: %s", i.name(), view.Strong(outcome(deciding.Effect))), markKeys(deciding.Sentence)

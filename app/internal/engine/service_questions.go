@@ -18,7 +18,7 @@ func init() { handle(view.QuestionsPanel, (*job).questions) }
 func (j *job) questions() (v view.Questions) {
 	i := j.checkedInstance()
 	if account, ok := provider.NewAccount(i.Request); ok && account.Admits() && !account.Endless {
-		q := admissions{&account, j.Options.Get(link.AskTopic)}
+		q := admissions{&account, cmp.Or(j.Options.Get(link.AskTopic), i.Topics[0].Name)}
 		v.Create, v.Set = q.create(j.Options.Get(link.AskCreate)), q.configure(j.Options.Get(link.AskSet))
 		v.Add = q.addPartitions(cmp.Or(j.Options.Get(link.AskAdd), "1"))
 	}
@@ -123,7 +123,7 @@ func (q admissions) configure(text string) *view.Notice {
 // it looks at if none is given: an hour after the record expires.
 func (j *job) whyExpired(i *instance) (answer *view.Notice, defaultAt string) {
 	const notTime = "“%s” is not a time. Enter a value such as 3d 4h."
-	topic, text := j.Options.Get(link.WhyTopic), cmp.Or(j.Options.Get(link.WhyRecord), "0")
+	topic, text := cmp.Or(j.Options.Get(link.WhyTopic), i.Topics[0].Name), cmp.Or(j.Options.Get(link.WhyRecord), "0")
 	written, err := calc.ParseMillis(text)
 	if err != nil {
 		return invalid(notTime, view.Clip(text)), ""

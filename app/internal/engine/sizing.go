@@ -25,7 +25,7 @@ func (j *job) sizing() (v view.Sizing) {
 	}
 	v.Services[0].Value = "" // self-managed Kafka
 
-	question, assumed := request.Sizing(j.Settings, j.Options)
+	question := request.Sizing(j.Settings, j.Options)
 	if question.For != sizing.Disk && j.Settings.Get("disk") == "" {
 		v.Headline = view.Plain("Enter a disk size.")
 		v.Notices = []view.Notice{view.Noticef(view.Unknown, "This question needs the size of each broker's disk.").
@@ -37,7 +37,7 @@ func (j *job) sizing() (v view.Sizing) {
 	if err != nil { // otherwise the problems say why nothing fits, as the sentence does
 		for _, p := range r.Problems {
 			problem := view.Problem{Field: request.SizingField(&question, p.Topic, p.Key), Text: view.Sentence(p.Text)}
-			if p.Key == "topic.produce" && strings.Contains(p.Text, p.Topic+":"+p.Key) { // the CLI's syntax does not apply
+			if p.Key == "topic.produce" && p.Topic != "" && !slices.ContainsFunc(question.Settings, func(s view.Pair) bool { return s.Key == p.Topic+":"+p.Key }) { // the CLI's syntax does not apply
 				problem.Text = "Enter this topic's write throughput."
 			}
 			v.Notices, v.Problems = append(v.Notices, j.problemNotice(problem)), append(v.Problems, problem)
@@ -56,7 +56,7 @@ func (j *job) sizing() (v view.Sizing) {
 	}
 	v.Solved, v.Notes, v.Description = true, r.Notes, r.Description
 	v.Headline, v.Summary = view.Sprintf("%s", view.Strong(r.Headline)), view.Plain(r.Sentence)
-	v.Figures, v.Assumptions, v.Apply = sizingFigures(r), mergeAssumptions(assumed, r.Assumed), j.applySolution(r)
+	v.Figures, v.Assumptions, v.Apply = sizingFigures(r), r.Assumed, j.applySolution(r)
 	if !r.Fits {
 		v.Level = view.Error
 	}
@@ -110,6 +110,8 @@ func (j *job) applySolution(r *sizing.Result) *view.Action {
 	switch {
 	case !r.Fits:
 		return nil
+	case r.SolvedFor == sizing.Disk && r.StorageBytes != nil:
+		p = view.Pair{Key: r.StorageKey, Value: roundUp(*r.StorageBytes, r.BinaryUnits)}
 	case r.SolvedFor == sizing.Disk && r.DiskBytes != nil:
 		p = view.Pair{Key: "disk", Value: roundUp(*r.DiskBytes, r.BinaryUnits)}
 	case r.SolvedFor == sizing.Brokers && r.Brokers != nil:

@@ -147,9 +147,12 @@ func (s *Store) change(gesture string, pairs view.Pairs) {
 	s.validate()
 }
 
-// with returns state with one key set. A key of the form topic:key is a setting of a further topic.
+// with returns state with one key set. A key of the form topic:key is a setting of one of several topics.
 func with(state link.State, key, value string) link.State {
 	if name, setting, ok := strings.Cut(key, ":"); ok && IsSetting(provider.KafkasName(setting)) {
+		if name == link.MainTopicName(state.Pairs()) && state.Options.Get(link.MoreTopics) != "" {
+			return with(state, provider.KafkasName(setting), value)
+		}
 		for _, list := range []*link.TopicList{link.MoreList, link.ServiceList} {
 			topics := list.Parse(state.Options.Get(list.Key))
 			if i := slices.IndexFunc(topics, func(t link.Topic) bool { return strings.TrimSpace(t[link.NameColumn]) == name }); i >= 0 {
@@ -188,10 +191,14 @@ func (s *Store) Reset(key string) {
 	s.Apply(pairs...)
 }
 
-// ResetAll returns all settings to [Store.Home].
+// ResetAll returns all settings to [Store.Home]. Outside an iframe it also removes the further topics.
 func (s *Store) ResetAll() {
 	s.LinkProblems = nil
-	s.Replace(link.State{Settings: s.Home, Options: s.Options.Without(link.PasteKeys...)})
+	state := link.State{Settings: s.Home, Options: s.Options.Without(link.PasteKeys...)}
+	if !s.Embedded {
+		state.Options = state.Options.Without(link.MoreTopics, link.Racks)
+	}
+	s.Replace(state)
 }
 
 // Rename moves the value of an unknown key to a setting.

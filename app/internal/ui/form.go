@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // controlled returns the attributes of a field whose text the page controls. web/host.js copies
@@ -175,7 +176,7 @@ func (p *Page) Form(o FormOptions) Node {
 	// The form is never submitted. This action keeps Chromium's slow autofill from scanning it.
 	return El("form.settings#settings", Attrs{"action", "search", "aria-label", "Settings"}, El("h2.vh", "Settings"),
 		p.toolbar(), o.Top, selection, sections[:last], o.Middle, sections[last:], p.otherSettings(shown), o.Bottom,
-		El("p.cap", fmt.Sprintf("Unset values are the defaults of Kafka %s.", p.KafkaVersion()), " ", When(len(p.Pairs()) > 0, Button(".bare.cap", reset))),
+		El("p.cap", fmt.Sprintf("Unset values are the defaults of Kafka %s.", p.KafkaVersion()), " ", When(len(p.Pairs()) > 0 || p.Embed == nil && p.Text(link.MoreTopics) != "", Button(".bare.cap", reset))),
 	)
 }
 

@@ -98,7 +98,8 @@ func (p *Page) mainTopicChoice() any {
 	name := p.Field("topic.name")
 	name.Mark, name.Changed = "", false
 	return El("fieldset", El("legend", view.Count(len(topics)+1, "%s topic", "%s topics")),
-		El("div.cells.single", Cell(view.Field{Key: mainTopicField, Label: "Selected topic", Choices: choices})), Field(name))
+		El("div.cells.single", Cell(view.Field{Key: mainTopicField, Label: "Selected topic", Choices: choices})), Field(name),
+		El("p", Button(".bare.cap#remove-topic", view.Action{Label: "Remove this topic", Act: ActRemove, Key: mainTopicField})))
 }
 
 // ListRow draws a row of a list: its fields, and a button that removes it.
@@ -130,6 +131,10 @@ func (p *Page) handleTopics(e Event) bool {
 		}
 		return true
 	}
+	if e.Act == ActRemove && e.Key == mainTopicField {
+		p.Replace(p.WithoutMainTopic())
+		return true
+	}
 	list := link.ListOf(e.Key)
 	if list == nil {
 		return false
@@ -154,7 +159,11 @@ func (p *Page) handleTopics(e Event) bool {
 		}
 		p.Focus(id + "-add")
 	case view.ActShareTopics:
-		p.Replace(p.ShareTopics(list))
+		state := p.ShareTopics(list)
+		if own, _ := link.SplitSettings(p.Pairs()); len(own) == 0 { // the user entered no main topic
+			state = state.WithoutMainTopic()
+		}
+		p.Replace(state)
 		return true
 	case actUseText:
 		text := browser.Value(id + "-lines")

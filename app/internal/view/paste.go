@@ -1,10 +1,13 @@
 package view
 
-// PastePanel reads the request's files. Its option is [PasteTopic].
+// PastePanel reads the request's files. Its options are [PasteTopic] and [PasteBrokers].
 var PastePanel = Panel[Paste]{Name: "paste", Background: true}
 
 // PasteTopic is the topic that becomes the main one. It is the first one if empty.
 const PasteTopic = "paste.topic"
+
+// PasteBrokers is set if the files show a whole cluster, so that its brokers are those that have replicas or log directories.
+const PasteBrokers = "paste.brokers"
 
 // MaxPaste is the size limit of the files of one paste, in bytes.
 const MaxPaste = 64 << 20

@@ -46,6 +46,9 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	case p.Options.Get(link.Service) != "":
 		intro = "All topic and broker settings that you entered, because the service has its own defaults."
 	}
+	if !isMoves && p.Options.Get(link.MoreTopics) != "" {
+		intro += " " + "This is the selected topic. To export another one, select it in the form."
+	}
 	level := view.Warning
 	if out.Incomplete {
 		level = view.Error

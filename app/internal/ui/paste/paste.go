@@ -211,10 +211,10 @@ func (d *Dialog) start(files []view.File, to destination) {
 	d.request = p.Request()
 	d.request.Files, d.request.FilesID = files, p.NewFilesID()
 	d.before, d.destination, d.result = p.State, to, view.Paste{}
-	// The Partition view shows one topic, and topics that the user entered are replaced only on request.
-	d.filled = to == fromCluster || p.ViewName() != link.PartitionView && p.Text(link.MoreTopics) == ""
+	d.filled = to == fromCluster || p.ViewName() != link.PartitionView // which shows one topic
 	if to == fromCluster {
-		d.before.Options = p.Options.Without(link.ClusterKeys...).With(link.ClusterSource, link.FromScenario)
+		d.before.Options = p.Options.Without(link.ClusterKeys...).Without(link.MoreTopics, link.Racks).With(link.ClusterSource, link.FromScenario)
+		d.before, d.request.Options = d.before.WithoutMainTopic(), d.request.Options.With(view.PasteBrokers, "true")
 	}
 	d.ask("")
 	p.ShowDialog(dialogID, "")
@@ -233,9 +233,9 @@ func (d *Dialog) ask(topic string) {
 
 func (d *Dialog) apply() {
 	p, r := d.Page, &d.result
-	state := store.Applied(d.before, r.Settings)
+	state := store.Applied(d.before.WithTopicNamed(r.Topic), r.Settings)
 	if d.filled {
-		state = state.With(link.MoreTopics, r.Others)
+		state = state.WithFurtherTopics(r.Others)
 	}
 	switch {
 	case len(r.Errors) > 0:
