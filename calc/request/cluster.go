@@ -3,14 +3,11 @@ package request
 import (
 	"cmp"
 	"fmt"
-	"math"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/internal/textfmt"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/sizing"
@@ -61,103 +58,6 @@ type clusterForm struct {
 	dirSize       calc.Bytes
 	list          *link.TopicList // that has the topics
 	mainTopics    int             // topics that precede those of the list
-}
-
-// field is the text of a form field, with the name under which its problem is reported.
-type field struct{ name, text string }
-
-func (f *clusterForm) option(key string) field {
-	return field{key, strings.TrimSpace(link.ClusterOption(f.state.Options, key))}
-}
-
-func (f *clusterForm) fail(at field, format string, args ...any) {
-	if !slices.ContainsFunc(f.problems, func(p Problem) bool { return p.Field == at.name }) {
-		f.problems = append(f.problems, Problem{Field: at.name, Text: fmt.Sprintf(format, args...)})
-	}
-}
-
-func (f *clusterForm) check(at field, err error) {
-	if n := len(f.problems); err != nil {
-		if f.fail(at, "%s", err); len(f.problems) > n {
-			f.problems[n].Cause = err
-		}
-	}
-}
-
-func quote(text string) string { return calc.Printable(textfmt.Clip(text, 40)) }
-
-func (f *clusterForm) integer(at field, low, high int64) int64 {
-	n, err := strconv.ParseInt(at.text, 10, 64)
-	if err != nil || n < low || n > high {
-		f.fail(at, "“%s” is not a whole number from %s to %s.", quote(at.text), textfmt.Number(low), textfmt.Number(high))
-		return low
-	}
-	return n
-}
-
-func (f *clusterForm) broker(at field) int32 { return int32(f.integer(at, 0, math.MaxInt32)) }
-
-// size returns 0 for an empty field.
-func (f *clusterForm) size(at field) calc.Bytes {
-	if at.text == "" {
-		return 0
-	}
-	size, err := calc.ParseBytes(at.text)
-	f.check(at, err)
-	return size
-}
-
-func (f *clusterForm) rate(at field) calc.Rate {
-	rate, err := calc.ParseRate(at.text)
-	f.check(at, err)
-	return rate
-}
-
-// throttle returns 0, which means no throttle, for an empty field.
-func (f *clusterForm) throttle(at field) calc.ByteRate {
-	if at.text == "" {
-		return 0
-	}
-	rate := calc.ByteRate(f.rate(at).PerSecond())
-	if rate == 0 {
-		f.fail(at, "The throttle must be at least 1 B/s.")
-	}
-	return rate
-}
-
-func (f *clusterForm) required(at field) string {
-	if at.text == "" {
-		f.fail(at, "A name or path is missing.")
-	}
-	return at.text
-}
-
-func (f *clusterForm) partition(at field) placement.Partition {
-	p, ok := placement.ParsePartition(at.text)
-	if !ok {
-		f.fail(at, "“%s” is not a partition. Enter a value such as orders-0.", quote(at.text))
-	}
-	return p
-}
-
-func (f *clusterForm) skew(at field) (skew fleet.Skew) {
-	if at.text != "" {
-		var err error
-		skew, err = fleet.ParseSkew(at.text)
-		f.check(at, err)
-	}
-	return skew
-}
-
-func (f *clusterForm) settings(at field) []calc.Pair {
-	pairs := link.WordPairs(at.text)
-	for _, p := range pairs {
-		if fleet.OwnKey(p.Key) {
-			f.fail(at, "%s cannot be set here.", p.Key)
-		}
-		f.check(at, new(calc.Input).Set(p.Key, p.Value))
-	}
-	return pairs
 }
 
 // scenarioKeys describe the main topic and the brokers. A separate cluster has its own.
@@ -274,59 +174,6 @@ func dirPath(i int) string {
 		return "/data/" + string(rune('a'+i))
 	}
 	return "/data/" + strconv.Itoa(i+1)
-}
-
-// change reads a step. Its fields are the kind, the time, and the arguments of [link.StepKinds].
-func (f *clusterForm) change(i int, step link.Step) (c fleet.Change) {
-	when := field{link.FieldName(link.ClusterSteps, i, 1), strings.TrimSpace(step.Day)}
-	if _, err := strconv.Atoi(when.text); err == nil {
-		when.text += "d"
-	}
-	var err error
-	c.At, err = calc.ParseMillis(when.text)
-	f.check(when, err)
-	var args []field
-	for k, text := range step.Args {
-		args = append(args, field{link.FieldName(link.ClusterSteps, i, 2+k), strings.TrimSpace(text)})
-	}
-
-	switch step.Kind {
-	case "lose":
-		c.Do, c.Throttle = placement.LoseBroker{Broker: f.broker(args[0]), Move: true}, f.throttle(args[1])
-	case "traffic":
-		traffic := fleet.Traffic{Topic: args[0].text}
-		traffic.Num, traffic.Den, err = fleet.ParseFactor(args[1].text)
-		f.check(args[1], err)
-		c.Do = traffic
-	case "set":
-		if args[1].text == "" {
-			f.fail(args[1], "Enter a setting, such as retention.ms=1d.")
-		}
-		c.Do = fleet.Set{Topic: args[0].text, Settings: f.settings(args[1])}
-	case "dir":
-		c.Do = placement.AddDir{Broker: f.broker(args[0]), Dir: placement.DirSpec{Path: cmp.Or(args[1].text, dirPath(f.dirs+i)), Size: cmp.Or(f.size(args[2]), f.dirSize)}}
-	case "broker":
-		f.brokers++
-		args[0].text = cmp.Or(args[0].text, strconv.Itoa(f.brokers))
-		c.Do = placement.AddBroker{Broker: f.brokerSpec(f.broker(args[0]))}
-	case "partitions":
-		c.Do = fleet.AddPartitions{Topic: f.required(args[0]), N: int(f.integer(args[1], 1, 100_000))}
-	case "create":
-		c.Do = fleet.Create{Topic: f.topic(args)}
-	case "delete":
-		c.Do = placement.DeleteTopic{Topic: f.required(args[0])}
-	case "fail":
-		c.Do = placement.FailDir{Broker: f.broker(args[0]), Path: f.required(args[1])}
-	case "move":
-		c.Do, c.Throttle = placement.MoveLog{Partition: f.partition(args[0]), Broker: f.broker(args[1]), Path: f.required(args[2])}, f.throttle(args[3])
-	case "reassign":
-		reassign := placement.Reassign{Partition: f.partition(args[0])}
-		for id := range strings.SplitSeq(args[1].text, ",") {
-			reassign.Replicas = append(reassign.Replicas, f.broker(field{args[1].name, strings.TrimSpace(id)}))
-		}
-		c.Do, c.Throttle = reassign, f.throttle(args[2])
-	}
-	return c
 }
 
 // FieldOf returns the field for a JSON path of the description, such as topics[2].partitions, or "".

@@ -1,0 +1,112 @@
+package request
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// field is the text of a form field, with the name under which its problem is reported.
+type field struct{ name, text string }
+
+func (f *clusterForm) option(key string) field {
+	return field{key, strings.TrimSpace(link.ClusterOption(f.state.Options, key))}
+}
+
+func (f *clusterForm) fail(at field, format string, args ...any) {
+	if !slices.ContainsFunc(f.problems, func(p Problem) bool { return p.Field == at.name }) {
+		f.problems = append(f.problems, Problem{Field: at.name, Text: fmt.Sprintf(format, args...)})
+	}
+}
+
+func (f *clusterForm) check(at field, err error) {
+	if n := len(f.problems); err != nil {
+		if f.fail(at, "%s", err); len(f.problems) > n {
+			f.problems[n].Cause = err
+		}
+	}
+}
+
+func quote(text string) string { return calc.Printable(textfmt.Clip(text, 40)) }
+
+func (f *clusterForm) integer(at field, low, high int64) int64 {
+	n, err := strconv.ParseInt(at.text, 10, 64)
+	if err != nil || n < low || n > high {
+		f.fail(at, "“%s” is not a whole number from %s to %s.", quote(at.text), textfmt.Number(low), textfmt.Number(high))
+		return low
+	}
+	return n
+}
+
+func (f *clusterForm) broker(at field) int32 { return int32(f.integer(at, 0, math.MaxInt32)) }
+
+// size returns 0 for an empty field.
+func (f *clusterForm) size(at field) calc.Bytes {
+	if at.text == "" {
+		return 0
+	}
+	size, err := calc.ParseBytes(at.text)
+	f.check(at, err)
+	return size
+}
+
+func (f *clusterForm) rate(at field) calc.Rate {
+	rate, err := calc.ParseRate(at.text)
+	f.check(at, err)
+	return rate
+}
+
+// throttle returns 0, which means no throttle, for an empty field.
+func (f *clusterForm) throttle(at field) calc.ByteRate {
+	if at.text == "" {
+		return 0
+	}
+	rate := calc.ByteRate(f.rate(at).PerSecond())
+	if rate == 0 {
+		f.fail(at, "The throttle must be at least 1 B/s.")
+	}
+	return rate
+}
+
+func (f *clusterForm) required(at field) string {
+	if at.text == "" {
+		f.fail(at, "A name or path is missing.")
+	}
+	return at.text
+}
+
+func (f *clusterForm) partition(at field) placement.Partition {
+	p, ok := placement.ParsePartition(at.text)
+	if !ok {
+		f.fail(at, "“%s” is not a partition. Enter a value such as orders-0.", quote(at.text))
+	}
+	return p
+}
+
+func (f *clusterForm) skew(at field) (skew fleet.Skew) {
+	if at.text != "" {
+		var err error
+		skew, err = fleet.ParseSkew(at.text)
+		f.check(at, err)
+	}
+	return skew
+}
+
+func (f *clusterForm) settings(at field) []calc.Pair {
+	pairs := link.WordPairs(at.text)
+	for _, p := range pairs {
+		if fleet.OwnKey(p.Key) {
+			f.fail(at, "%s cannot be set here.", p.Key)
+		}
+		f.check(at, new(calc.Input).Set(p.Key, p.Value))
+	}
+	return pairs
+}
