@@ -103,11 +103,15 @@ func (i *instance) usageFigures() []view.Figure {
 	if d == nil {
 		figures := []view.Figure{peakFigure(&i.replica.Answer), topicFigure(&i.replica.Answer)}
 		figures[1].Value[0].Breakdown = ""
-		if name := i.Topics[0].Name; name != "" {
-			figures[1].Label = fmt.Sprintf("Peak for topic %s", view.Clip(name))
+		if len(i.Topics) > 1 {
+			figures[1].Label = "Peak, selected topic"
 		}
 		if usage, ok := i.DiskUsage(); ok && usage.Scope == provider.BrokerStorage {
-			figures = append(figures, sizeFigure("broker", brokerLabel(len(i.Topics)), usage.Used, "", view.Count(usage.Brokers, "with %s broker", "with %s brokers")))
+			caption := view.Count(usage.Brokers, "with %s broker", "with %s brokers")
+			if len(i.Topics) > 1 {
+				caption = view.Count(usage.Brokers, "all topics on %s broker", "all topics on %s brokers")
+			}
+			figures = append(figures, sizeFigure("broker", "Peak per broker", usage.Used, "", caption))
 		}
 		return figures
 	}
@@ -125,13 +129,6 @@ func (i *instance) usageFigures() []view.Figure {
 		retained,
 		{ID: "early", Label: "Segments deleted early", Value: view.Parts(report.Number(early)), Caption: view.Parts("before their retention time")},
 	}
-}
-
-func brokerLabel(topics int) string {
-	if topics > 1 {
-		return "Peak per broker, all topics"
-	}
-	return "Peak per broker"
 }
 
 func (j *job) reservation(i *instance, a *provider.Account) *view.Reservation {

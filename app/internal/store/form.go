@@ -120,6 +120,9 @@ func (s *Store) field(key string) view.Field {
 	case PerTopic:
 		fallback = link.TopicThroughput(s.scenario.Input())
 	}
+	if name := s.ViewName(); (key == PerTopic || key == PerPartition) && s.Options.Get(link.MoreTopics) != "" && (name == link.SizingView || name == link.ClusterView) {
+		fallback, f.Placeholder = "", "Required" // among several topics, none is assumed
+	}
 
 	text, given := s.Settings.Given(key)
 	inherited := slices.IndexFunc(row.Inherits, func(syn calc.Synonym) bool { return s.Settings.IsSet(syn.Key) })

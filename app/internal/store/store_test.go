@@ -178,3 +178,20 @@ func TestStoppedAndFailedRequestsWaitForResume(t *testing.T) {
 		assert.Empty(t, s.Status())
 	}
 }
+
+func TestThroughputOfOneAmongSeveralTopicsIsNotPrefilled(t *testing.T) {
+	t.Parallel()
+	s := New(nil)
+	s.Open("view=sizing")
+	assert.NotEmpty(t, s.Field(PerTopic).Text)
+	s.Set(link.MoreTopics, "b,1,1,1MB/s,,")
+	assert.Empty(t, s.Field(PerTopic).Text)
+}
+
+func TestResetAllRemovesTheFurtherTopics(t *testing.T) {
+	t.Parallel()
+	s := New(nil)
+	s.Open("view=sizing&brokers=6&racks=3&more.topics=b,1,1,1MB/s,,")
+	s.ResetAll()
+	assert.Equal(t, "v=1&view=sizing", s.Link())
+}
