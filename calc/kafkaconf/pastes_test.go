@@ -67,7 +67,7 @@ const topicLine = "Topic: t\tPartitionCount: 2\tReplicationFactor: 3\tConfigs: s
 
 func TestLookalikeLinesDoNotDecideTheFormat(t *testing.T) {
 	t.Parallel()
-	for _, before := range []string{"export KAFKA_HEAP_OPTS=-Xmx1g\n", "KAFKA_OPTS=\n", "---\n", "4.0K\t/tmp/a\n", "time,x\n", "[2026-04-14 09:12:44,018] WARN x\n", "$ ls\n"} {
+	for _, before := range []string{"export KAFKA_HEAP_OPTS=-Xmx1g\n", "KAFKA_OPTS=\n", "---\n", "4.0K\t./orders-0\n", "time,x\n", "[2026-04-14 09:12:44,018] WARN x\n", "$ ls\n"} {
 		for text, want := range map[string]Format{
 			topicLine:                            FormatTopics,
 			"Configs for topics:t are a.b=1\n":   FormatDescribe,
