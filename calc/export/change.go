@@ -140,8 +140,3 @@ func (c *Change) count(key string) count {
 	}
 	return count{given(c.before), given(c.after)}
 }
-
-// Empty reports whether the two configurations are the same.
-func (c *Change) Empty() bool {
-	return len(c.Settings)+len(c.invalid) == 0 && !c.count(partitionsKey).changed() && !c.count(replicationKey).changed()
-}

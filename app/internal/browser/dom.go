@@ -32,9 +32,6 @@ func Value(id string) (text string) {
 	return text
 }
 
-// SetValue sets the text of a field that the store does not control.
-func SetValue(id, text string) { with(id, func(field app.Value) { field.Set("value", text) }) }
-
 // SyncFields makes each field show its data-text attribute, unless the user is typing in it.
 // Browsers ignore the value attribute of a field once it has been edited.
 func SyncFields() { host().Call("syncFields") }
