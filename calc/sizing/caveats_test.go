@@ -37,6 +37,11 @@ func TestZonesApplyToEveryQuestion(t *testing.T) {
 	assert.Equal(t, solveAt(t, "amazon-msk", topic+"brokers=6 racks=3").DiskBytes, solveAt(t, "amazon-msk", topic+"brokers=6").DiskBytes)
 	assert.Equal(t, 2, solveAt(t, "amazon-msk", topic+"brokers=4").Racks)
 	assert.False(t, solveAt(t, "amazon-msk", topic+"brokers=7").Fits)
+
+	single := ask(Disk, "topic.produce=1MB/s retention.ms=1d replication.factor=1 brokers=1")
+	single.Service = "amazon-msk"
+	_, err := Solve(single, nil)
+	assert.ErrorContains(t, err, "use more brokers")
 }
 
 func TestCopiesOfAnInstance(t *testing.T) {

@@ -93,7 +93,6 @@ func (svc *service) zones(brokers int) (int, calc.Assumption) {
 	if brokers%zones != 0 && brokers%2 == 0 {
 		zones = 2
 	}
-	zones = min(zones, cmp.Or(brokers, zones))
 	return zones, calc.Assumption{Key: "racks", Value: strconv.Itoa(zones), Why: "The service has the same number of brokers in each availability zone."}
 }
 
