@@ -218,7 +218,11 @@ func (c *Comparison) summarize(baseline, changed *calc.Answer) {
 		w.key("compression.ratio")
 		w.say(".")
 	}
-	if other := c.largestOther(); other != nil && other.After == other.Before {
+	other := c.largestOther()
+	if cutShort(baseline, changed) || cutShort(changed, baseline) {
+		other = nil // such as the record age, which the simulated time limits
+	}
+	if other != nil && other.After == other.Before {
 		w.say(" " + other.Label + ": still " + other.After + ".")
 	} else if other != nil {
 		w.say(" " + other.Label + ": " + other.After + " instead of " + other.Before + ".")

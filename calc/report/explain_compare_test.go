@@ -86,6 +86,9 @@ func TestGrowingLogIsNotCalledSmaller(t *testing.T) {
 	for _, c := range []Comparison{Compare(limited, unlimited), Compare(unlimited, limited)} {
 		assert.Contains(t, c.Sentence.String(), "cannot be compared")
 	}
+	larger := Compare(limited, simulated(t, "retention.ms=-1 produce=4MiB/s")).Sentence.String()
+	assert.Contains(t, larger, "rises by")
+	assert.NotContains(t, larger, "record age")
 }
 
 func TestUnevenPlacementIsMentioned(t *testing.T) {
