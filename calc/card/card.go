@@ -91,7 +91,7 @@ type builder struct {
 	shownOptions link.Pairs // options that the caption lists
 	unused       string     // a setting that the answer ignores
 	assumed      []calc.Assumption
-	ignored      []string // keys that are set and not simulated
+	ignored      []string // settings and other inputs that are not simulated
 }
 
 // New simulates a scenario and returns its card. The error joins all problems of the input.
@@ -141,6 +141,7 @@ func New(source Source) (*Card, error) {
 	} else if err != nil {
 		return nil, err
 	}
+	b.addOmissions(source.State)
 	b.caption()
 	if len(b.Note) == 0 && len(b.Warnings) > 0 {
 		b.Note = lead("Warning:", " "+strings.TrimSuffix(b.Warnings[0], ".")+".")

@@ -243,3 +243,11 @@ func BenchmarkCard(b *testing.B) {
 		})
 	}
 }
+
+func TestCardNamesWhatItLeavesOut(t *testing.T) {
+	t.Parallel()
+	const scenario = "topic.produce=1MB/s&brokers=3&retention.ms=1h&more.topics=b,3,3,1MB/s,,&c-source=scenario&c-dirs=4"
+	assert.Contains(t, mustDraw(t, card.Partition, scenario).Alt(), "Not simulated: 1 other topic, 4 log directories per broker.")
+	assert.Contains(t, mustDraw(t, card.Sizing, scenario).Alt(), "Not simulated: 4 log directories per broker.")
+	assert.NotContains(t, mustDraw(t, card.Cluster, scenario).Alt(), "Not simulated")
+}
