@@ -79,3 +79,23 @@ func TestUnlistedAdditions(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestExposedInternalTypes(t *testing.T) {
+	released := moduleOf(t,
+		"calc/internal/scan", `type Result struct{Rows []Row; hidden int}; type Row struct{Lost, Retyped int}; type Unseen struct{X int}
+			func (*Result) Same(a int) {}; func (*Result) Gone() {}`,
+		"calc/answer", `import "calc/internal/scan"; type ScanResult = scan.Result; func Row() scan.Row { panic(0) }`)
+	current := moduleOf(t,
+		"calc/internal/question/scan", `type Result struct{Rows []Row; New int}; type Row struct{Retyped string}; type Unseen struct{}
+			func (*Result) Same(renamed int) {}`,
+		"calc/answer", `import "calc/internal/question/scan"; type ScanResult = scan.Result; func Row() scan.Row { panic(0) }`)
+	var got []string
+	for _, change := range apiChanges(released, current) {
+		got = append(got, change.Message)
+	}
+	slices.Sort(got)
+	want := []string{"scan.Result.Gone: removed", "scan.Result.New: added", "scan.Row.Lost: removed", "scan.Row.Retyped: changed from int to string"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -11,7 +11,7 @@ import (
 
 // proseFields hold text for people. They must keep their JSON type, but their wording may change.
 var proseFields = strings.Fields(`sentence formula why text title problem hint warnings notes assumed kafka_fails
-	links url edition description order fix label headline no_fix`)
+	links url edition description order fix label headline no_fix summary not_checked`)
 
 // openLists may gain entries and change order. Each released entry must still be there.
 var openLists = strings.Fields(`findings verdicts problems fixes try services findings_added findings_resolved`)
@@ -80,7 +80,9 @@ func compare(path string, released, current any) (differences []difference) {
 // prosePaths are prose too, although the same field name is an identifier elsewhere.
 var prosePaths = strings.Fields(`output.error output.least_safe.terms.name output.least_safe.not_counted.name
 	output.verdicts.source.read output.services.source.read output.findings.fixes.effect
-	output.findings_added.fixes.effect output.findings_resolved.fixes.effect output.settings.source output.settings.values`)
+	output.findings_added.fixes.effect output.findings_resolved.fixes.effect output.settings.source output.settings.values
+	output.findings.cause output.findings.evidence output.findings.next_step output.findings.commands
+	output.free.loss output.free.note output.free.commands`)
 
 func isProse(path, name string) bool {
 	return slices.Contains(proseFields, name) || slices.Contains(prosePaths, index.ReplaceAllString(path, ""))

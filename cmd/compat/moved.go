@@ -45,7 +45,8 @@ func apiChanges(released, current *apidiff.Module) []apidiff.Change {
 		}
 		changes = append(changes, changedConstants(before, current.Packages[at])...)
 	}
-	return slices.DeleteFunc(changes, func(c apidiff.Change) bool { return onlyMoved(c.Message, releasedNames) })
+	changes = slices.DeleteFunc(changes, func(c apidiff.Change) bool { return onlyMoved(c.Message, releasedNames) })
+	return append(changes, exposedChanges(released, current)...)
 }
 
 // movedTypes returns the names of a package's types that have become aliases, by the package that defines them.
@@ -89,7 +90,7 @@ func onlyMoved(message string, releasedNames map[string]string) bool {
 		if released, moved := releasedNames[name]; moved {
 			name = released
 		}
-		return strings.TrimPrefix(name, modulePath+m[1][1:]+".")
+		return strings.TrimPrefix(internalFolders.ReplaceAllString(name, "/internal/"), modulePath+m[1][1:]+".")
 	})
 	match := changedType.FindStringSubmatch(message)
 	return match != nil && match[1] == match[2]

@@ -1,8 +1,10 @@
 package main
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,13 +21,17 @@ func recordSource(r release, tree string) error {
 	if !r.hasSource() {
 		return nil
 	}
-	paths, err := filepath.Glob(filepath.Join(tree, "cmd/partsize/*.go"))
-	if err != nil {
-		return err
-	}
-	source, err := readFiles(slices.DeleteFunc(paths, func(path string) bool { return strings.HasSuffix(path, "_test.go") }))
-	if err != nil {
-		return err
+	cli, source := os.DirFS(filepath.Join(tree, "cmd/partsize")), files{}
+	for _, pattern := range []string{"*.go", "internal/*/*.go"} {
+		names, err := fs.Glob(cli, pattern)
+		if err != nil {
+			return err
+		}
+		for _, name := range slices.DeleteFunc(names, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
+			if source[name], err = fs.ReadFile(cli, name); err != nil {
+				return err
+			}
+		}
 	}
 	return source.writeZip(r.path(sourceFile))
 }
@@ -49,11 +55,14 @@ func buildReleasedSource(r release) error {
 	if err != nil {
 		return err
 	}
+	pkg := "./cmd/partsize-" + string(r)
+	for name, content := range source { // the CLI brings its own internal packages
+		source[name] = bytes.ReplaceAll(content, []byte(modulePath+"/cmd/partsize/internal/"), []byte(modulePath+pkg[1:]+"/internal/"))
+	}
 	dir, err := source.extract()
 	if err != nil {
 		return err
 	}
-	pkg := "./cmd/partsize-" + string(r)
 	replace := map[string]string{}
 	for name := range source {
 		replace[filepath.Join(pkg, name)] = filepath.Join(dir, name)

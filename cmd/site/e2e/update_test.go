@@ -10,7 +10,8 @@ import (
 )
 
 // releases are the commits whose sites browsers may have cached.
-var releases = []string{"f1cc9d72c838b80665cae566c12c3657dfc178b8", "66695dca9f07f2faa0be4b691f6e9e0937e5556b"}
+var releases = []string{"f1cc9d72c838b80665cae566c12c3657dfc178b8", "66695dca9f07f2faa0be4b691f6e9e0937e5556b",
+	"df807f2b970c2ae8a12d3ab685483ae5be0f5435"}
 
 const (
 	blueOutline   = "\nhtml{outline-color:rgb(0, 0, 255)}\n"
