@@ -128,7 +128,7 @@ conformance:
 	PARTSIZE_KAFKA=$(KAFKA) go $(TEST) -count=1 -p 1 -run '^TestRealBrokers' ./cmd/partsize/...
 
 update:
-	go test -trimpath ./calc/report ./calc/provider ./calc/internal/scan ./cmd/partsize -update
+	go test -trimpath ./calc/report ./calc/provider ./calc/internal/question/scan ./cmd/partsize -update
 	$(GORUN) ./cmd/catalogue > app/text/messages.pot
 
 # Prints the extra compiler flags of the wasm build. There are none; the target remains for scripts that call it.

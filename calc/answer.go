@@ -1,6 +1,6 @@
 package calc
 
-import "github.com/partsize/partsize/calc/internal/private"
+import "github.com/partsize/partsize/calc/internal/base/private"
 
 // Answer holds all results of one simulation.
 type Answer struct {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/measured"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
 // Assumption is an input that an answer depends on and that nobody specified.

@@ -3,7 +3,7 @@ package calc
 import (
 	"sort"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
 )
 

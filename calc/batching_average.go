@@ -1,6 +1,6 @@
 package calc
 
-import "github.com/partsize/partsize/calc/internal/intmath"
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // micro is 1 in the fixed-point averages of this file.
 const micro = 1_000_000

@@ -1,6 +1,6 @@
 package calc
 
-import "github.com/partsize/partsize/calc/internal/intmath"
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // ShortFormula is a one-line estimate for checking by hand: rate × (retention + check interval +
 // delete delay) + one segment. It uses the average rate, and ignores batches, timestamps and index

@@ -1,9 +1,9 @@
 package calc
 
 import (
-	"github.com/partsize/partsize/calc/internal/intmath"
-	"github.com/partsize/partsize/calc/internal/private"
-	"github.com/partsize/partsize/calc/internal/usage"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // DiskUse describes how the fullest log directory of a scenario fills, in the worst of Kafka's random placements. Usage is

@@ -1,6 +1,6 @@
 package calc
 
-import "github.com/partsize/partsize/calc/internal/intmath"
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // minHorizon is the shortest horizon that is chosen automatically.
 const minHorizon = 30 * Day

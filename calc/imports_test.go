@@ -26,7 +26,7 @@ const impure = " -os -net -syscall -unsafe -log -crypto/rand -math/rand -app -cm
 	" -go.yaml.in -github.com/hashicorp"
 
 // utility is what the general-purpose packages may import.
-const utility = "*" + impure + " -time -calc calc/internal/textfmt"
+const utility = "*" + impure + " -time -calc calc/internal/base/textfmt"
 
 // goApp is the user interface framework.
 const goApp = " -github.com/maxence-charriere"
@@ -39,22 +39,22 @@ const goApp = " -github.com/maxence-charriere"
 var importRules = []struct{ path, may, why string }{
 	{"calc/kafkaconf", "*" + impure, "reads the bytes it is given, and uses package time only to parse dates"},
 	{"calc/trace", "*" + impure + " -time math/rand/v2", "draws random scenarios from a seed, with a named generator"},
-	{"calc/internal/chunked", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/intmath", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/private", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/strictjson", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/textfmt", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/snapshot", "*" + impure + " -time -calc calc/units calc/internal/intmath calc/internal/strictjson calc/internal/textfmt", "a stored format depends on no model"},
-	{"calc/internal/observe", "*" + impure, "reads the bytes it is given, and uses package time only to parse dates"},
-	{"calc/internal/estimate", "*" + impure + " -time -calc calc/units calc/internal/intmath calc/internal/snapshot", "estimates are functions of a snapshot alone"},
-	{"calc/internal/scan", "*" + impure, "is a function of a snapshot, and uses package time only to print dates"},
-	{"calc/internal/format", "*" + impure + " -time -calc calc/units calc/internal/intmath calc/internal/textfmt", "formats quantities, and knows no answer"},
-	{"calc/internal/usage", "*" + impure + " -time -calc calc/units calc/sim calc/placement calc/internal/intmath calc/internal/measured", "adds up simulated sizes, and reads no input"},
-	{"calc/internal/render", "*" + impure + " -time -calc/internal/usage -calc/internal/cluster -calc/internal/scenario -calc/inventory", "writes results, and calculates none"},
-	{"calc/internal/solver", "*" + impure + " -time -calc/inventory -calc/link -calc/kafkaconf", "takes its input from package scenario"},
-	{"calc/internal/infer", "*" + impure + " -time -calc/inventory -calc/link -calc/internal/cluster", "knows one topic's settings and size"},
-	{"calc/units", "*" + impure + " -time -calc calc/internal/intmath calc/internal/textfmt", "quantities know nothing of logs or settings"},
-	{"calc/sim", "*" + impure + " -time -calc calc/units calc/internal/chunked calc/internal/intmath calc/internal/textfmt", "the engine takes resolved settings"},
+	{"calc/internal/base/chunked", utility, "utilities know nothing of Kafka"},
+	{"calc/internal/base/intmath", utility, "utilities know nothing of Kafka"},
+	{"calc/internal/base/private", utility, "utilities know nothing of Kafka"},
+	{"calc/internal/input/strictjson", utility, "utilities know nothing of Kafka"},
+	{"calc/internal/base/textfmt", utility, "utilities know nothing of Kafka"},
+	{"calc/internal/input/snapshot", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/input/strictjson calc/internal/base/textfmt", "a stored format depends on no model"},
+	{"calc/internal/input/observe", "*" + impure, "reads the bytes it is given, and uses package time only to parse dates"},
+	{"calc/internal/model/estimate", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/input/snapshot", "estimates are functions of a snapshot alone"},
+	{"calc/internal/question/scan", "*" + impure, "is a function of a snapshot, and uses package time only to print dates"},
+	{"calc/internal/output/format", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/base/textfmt", "formats quantities, and knows no answer"},
+	{"calc/internal/model/usage", "*" + impure + " -time -calc calc/units calc/sim calc/placement calc/internal/base/intmath calc/internal/model/measured", "adds up simulated sizes, and reads no input"},
+	{"calc/internal/output/render", "*" + impure + " -time -calc/internal/model/usage -calc/internal/model/cluster -calc/internal/input/scenario -calc/inventory", "writes results, and calculates none"},
+	{"calc/internal/question/solver", "*" + impure + " -time -calc/inventory -calc/link -calc/kafkaconf", "takes its input from package scenario"},
+	{"calc/internal/model/infer", "*" + impure + " -time -calc/inventory -calc/link -calc/internal/model/cluster", "knows one topic's settings and size"},
+	{"calc/units", "*" + impure + " -time -calc calc/internal/base/intmath calc/internal/base/textfmt", "quantities know nothing of logs or settings"},
+	{"calc/sim", "*" + impure + " -time -calc calc/units calc/internal/base/chunked calc/internal/base/intmath calc/internal/base/textfmt", "the engine takes resolved settings"},
 	{"calc", "*" + impure + " -time", "the model is a pure function"},
 	{"app/internal/ui", "* -calc calc/link -cmd -app/internal/engine", "the page draws view data and never simulates"},
 	{"app/internal/engine", "* -cmd -syscall/js -app/internal/ui -app/internal/browser" + goApp, "runs in a worker, and natively in tests"},

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/secret"
+	"github.com/partsize/partsize/calc/internal/base/secret"
 )
 
 // Input holds the text that was entered for each setting, valid or not. The zero Input has only defaults. A copy is

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // KafkaValue returns the effective value of a Kafka setting as Kafka itself parses it: plain bytes or milliseconds, and

@@ -3,7 +3,7 @@ package calc
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // This file starts a simulation from a measured size. Package answer infers the throughput from it.

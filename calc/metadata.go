@@ -3,8 +3,8 @@ package calc
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/chunked"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/chunked"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
 )
 

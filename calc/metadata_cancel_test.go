@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc/internal/chunked"
+	"github.com/partsize/partsize/calc/internal/base/chunked"
 	"github.com/partsize/partsize/calc/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // This file checks the retention of __remote_log_metadata (KAFKA-15682). Brokers keep the metadata of remote segments in

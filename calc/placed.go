@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
-	"github.com/partsize/partsize/calc/internal/private"
-	"github.com/partsize/partsize/calc/internal/usage"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // This file places a scenario's topic on its brokers. Package usage does the sums.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // whyOneLeader is what the model leaves out of tiered storage.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // workload is the traffic.

@@ -1,3 +1,3 @@
 package calc
 
-import _ "github.com/partsize/partsize/calc/internal/testseed"
+import _ "github.com/partsize/partsize/calc/internal/base/testseed"

@@ -1,7 +1,7 @@
 package calc
 
 import (
-	"github.com/partsize/partsize/calc/internal/private"
+	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/sim"
 )
 

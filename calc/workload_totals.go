@@ -4,7 +4,7 @@ import (
 	"math"
 	"sync"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // total estimates the bytes and the append calls of the workload.

@@ -19,7 +19,7 @@ import (
 	"io"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 )
 
 // Question is one of the question types of this package, such as [Partition], [Size] or [Cluster].

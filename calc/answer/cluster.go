@@ -4,7 +4,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 )
 
 // Cluster asks how full each log directory gets, and when. Detail is a *fleet.Result for the worst placement. The answer

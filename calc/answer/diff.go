@@ -4,7 +4,7 @@ import (
 	"io"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/diff"
+	"github.com/partsize/partsize/calc/internal/question/diff"
 	"github.com/partsize/partsize/calc/inventory"
 )
 

@@ -4,7 +4,7 @@ import (
 	"io"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/render"
+	"github.com/partsize/partsize/calc/internal/output/render"
 	"github.com/partsize/partsize/calc/report"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/limit"
-	"github.com/partsize/partsize/calc/internal/private"
-	"github.com/partsize/partsize/calc/internal/scenario"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/report"
 )
 

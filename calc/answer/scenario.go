@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/scenario"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"

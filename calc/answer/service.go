@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/render"
-	"github.com/partsize/partsize/calc/internal/scenario"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/output/render"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
 )

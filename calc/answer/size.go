@@ -4,7 +4,7 @@ import (
 	"io"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/solver"
+	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/request"
 	"github.com/partsize/partsize/calc/sizing"
 )

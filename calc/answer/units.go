@@ -2,8 +2,8 @@ package answer
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
-	"github.com/partsize/partsize/calc/internal/private"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/report"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
-	"github.com/partsize/partsize/calc/internal/format"
-	"github.com/partsize/partsize/calc/internal/private"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"

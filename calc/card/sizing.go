@@ -6,7 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
-	"github.com/partsize/partsize/calc/internal/format"
+	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/request"
 	"github.com/partsize/partsize/calc/sizing"

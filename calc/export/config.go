@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Format is a way to write a [Change].

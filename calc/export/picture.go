@@ -11,7 +11,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Layout of a picture, in pixels.

@@ -11,7 +11,7 @@ import (
 	"unicode"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/quote"
+	"github.com/partsize/partsize/calc/internal/output/quote"
 )
 
 func shellWord(text string) string { return quote.Shell(text) }

@@ -2,7 +2,7 @@ package fleet
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
 )

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/snapshot"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 

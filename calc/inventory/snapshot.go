@@ -9,9 +9,9 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/estimate"
-	"github.com/partsize/partsize/calc/internal/private"
-	"github.com/partsize/partsize/calc/internal/snapshot"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 

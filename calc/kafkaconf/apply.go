@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Apply sets one topic's settings and the broker's defaults in the input, under Kafka's own keys. Precedence is therefore

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Size is the size of a replica, as kafka-log-dirs.sh --describe gives it: bytes of the .log files, no indexes.

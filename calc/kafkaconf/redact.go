@@ -6,8 +6,8 @@ import (
 	"unicode"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/secret"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/secret"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 const hidden, secretWords = secret.Hidden, secret.Words

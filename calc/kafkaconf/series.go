@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // RateUnit is what the rates of a [Series] count.

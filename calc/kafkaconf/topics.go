@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // topicLabels are the fields that kafka-topics.sh --describe prints.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/private"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // otherBrokerKey warns about a key in a broker's configuration that is not applied but looks as if it should be: a topic's

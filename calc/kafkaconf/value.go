@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Value is the value of a setting, as Kafka understands it. It is written as JSON by its kind: whole numbers exactly,

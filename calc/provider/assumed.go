@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Assumptions returns the inputs that the verdicts depend on and that nobody specified. Call [Request.Measure] first. If the

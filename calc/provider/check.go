@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Verdict is the result of checking a request against one rule.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // course is the cumulative data written to a partition: linear between points, then at a constant rate.

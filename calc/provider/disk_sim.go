@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // diskTopic is a topic on the disk. Its partitions are identical. deleted counts the segments of all partitions, which

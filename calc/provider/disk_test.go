@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 const gb = calc.Bytes(1_000_000_000)

@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // rejectedByKafka validates a topic as Kafka does, with the service's defaults.

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // least returns the smallest disk on which usage b stays below the threshold.

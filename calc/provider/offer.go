@@ -7,8 +7,8 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
-	"github.com/partsize/partsize/calc/internal/usage"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // The functions in this file propose fixes. They may be wrong; [Request.verifyFixes] keeps those that work.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // each returns the reservation for one partition of a topic.

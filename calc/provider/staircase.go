@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Growth is the result of simulating storage autoscaling on one broker.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // tier returns a service's note on a tiered topic.

@@ -4,7 +4,7 @@ import (
 	"math"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // TieredUse estimates the storage of tiered topics: on all disks together, and in remote storage, which has one copy.

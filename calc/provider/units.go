@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // units returns the family of units of the storage that the plan reserves, or else that of the disk.

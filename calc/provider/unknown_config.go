@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/private"
+	"github.com/partsize/partsize/calc/internal/base/private"
 )
 
 // unknownConfigs holds the keys that a file declares for a topic and that Apache Kafka does not know.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // Use compares reserved storage with simulated usage. Both figures exclude replicas.

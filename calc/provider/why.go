@@ -6,7 +6,7 @@ import (
 	"sort"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Stay explains why a record is still on the disk, or when it was deleted.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
-	"github.com/partsize/partsize/calc/internal/private"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Chart is the geometry of disk usage over time: a small overview of the whole run and a detailed window.

@@ -2,7 +2,7 @@ package report
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Row is one row of a chart's data table.

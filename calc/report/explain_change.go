@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Change describes the effect of changing retention at a point in time: how much space is freed, and when.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 )
 
 // Comparison lists the differences between a baseline answer and a changed one.

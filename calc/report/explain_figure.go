@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Receipt is the breakdown of a figure. Its lines add up to the total exactly.

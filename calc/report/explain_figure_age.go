@@ -2,7 +2,7 @@ package report
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // ageReceipt breaks down the minimum or maximum age of the oldest readable record.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Finding is a likely problem in a scenario, or a fact that the user should know.

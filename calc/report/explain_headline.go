@@ -2,7 +2,7 @@ package report
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Headline states the peak disk usage in one short sentence. Without a throughput, it states what is known instead.

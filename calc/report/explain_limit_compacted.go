@@ -2,7 +2,7 @@ package report
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // compactedParts is what a compacted log would contain without retention, by the setting that determines each part.

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
-	"github.com/partsize/partsize/calc/internal/intmath"
-	"github.com/partsize/partsize/calc/internal/measured"
-	"github.com/partsize/partsize/calc/internal/usage"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // This file explains a measured size: which throughput it implies, whether it is normal, and what it consists of.

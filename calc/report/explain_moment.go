@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Moment describes the log at a point in time: its files, the sizes that tools report, and the next events.

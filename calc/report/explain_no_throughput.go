@@ -4,12 +4,12 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/format"
-	"github.com/partsize/partsize/calc/internal/infer"
-	"github.com/partsize/partsize/calc/internal/limit"
-	"github.com/partsize/partsize/calc/internal/measured"
-	"github.com/partsize/partsize/calc/internal/usage"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // This file describes an answer without a throughput. Its simulation is only an example, so nothing may predict from it.

@@ -2,7 +2,7 @@ package report
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // Record is the life cycle of one record. Times after the horizon are [calc.Never].

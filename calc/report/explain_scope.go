@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Assumptions returns the inputs that the answer depends on and that nobody specified. The result is never nil.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // TieredSentence summarizes the answer for a tiered partition. If effect is not nil, it describes that outage instead.

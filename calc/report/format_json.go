@@ -12,10 +12,10 @@ import (
 	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/measured"
-	"github.com/partsize/partsize/calc/internal/private"
-	"github.com/partsize/partsize/calc/internal/secret"
-	"github.com/partsize/partsize/calc/internal/usage"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/secret"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // JSONFormat identifies the JSON of an answer. An incompatible change increments its number.

@@ -8,8 +8,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // width is the width of terminal output, in columns.

@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Text formats an answer for a terminal of 80 columns. It starts with a summary that can be pasted into a ticket.

@@ -1,3 +1,3 @@
 package report
 
-import _ "github.com/partsize/partsize/calc/internal/testseed"
+import _ "github.com/partsize/partsize/calc/internal/base/testseed"

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/format"
-	"github.com/partsize/partsize/calc/internal/private"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Look seeks to any time in a timeline and caches recent states. Create one with [NewLook].

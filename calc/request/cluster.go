@@ -8,9 +8,9 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/limit"
-	"github.com/partsize/partsize/calc/internal/scenario"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/sizing"

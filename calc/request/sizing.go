@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/limit"
-	"github.com/partsize/partsize/calc/internal/scenario"
-	"github.com/partsize/partsize/calc/internal/solver"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )

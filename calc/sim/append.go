@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // appendRun is an [Append] that is in progress.

@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/partsize/partsize/calc/internal/intmath"
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // indexGaps returns which of the next batches of one size gets the next index entry, and the number of batches between
 // entries.

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // This file holds the log cleaner's rules: which part of a log it cleans, how it groups segments

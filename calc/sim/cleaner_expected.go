@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // recordSpan is a range of offsets within one segment, whose batches are taken to be equal.

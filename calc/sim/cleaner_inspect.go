@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // The conditions that the cleaner can wait for; see [CleanerState].

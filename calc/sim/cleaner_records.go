@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // Contents describes the records of an [Append] one by one. Record j of a run is record r of its

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // The cleaner thread wakes every log.cleaner.backoff.ms and makes a pass: rounds of cleaning and

@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/partsize/partsize/calc/internal/intmath"
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // Kafka rewrites the whole clean part in every cleaning. With unique keys that part grows forever
 // but never changes, so rewriting it segment by segment would take quadratic time. The oldest

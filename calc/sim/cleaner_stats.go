@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/partsize/partsize/calc/internal/intmath"
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // CleanerStats summarizes what the log cleaner did over a whole [Timeline].
 type CleanerStats struct {

@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/partsize/partsize/calc/internal/intmath"
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // fastForward simulates a log in its [steadyState] up to the time stop, records the statistics, and
 // reports whether it did anything. It covers one uniform run, retention by time and by size, and the

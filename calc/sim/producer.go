@@ -3,7 +3,7 @@ package sim
 import (
 	"maps"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // snapshotHeader and snapshotEntry are the sizes of a producer snapshot's parts.

@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/partsize/partsize/calc/internal/intmath"
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // Latest returns a copy of the latest checkpoint for which a condition holds. The condition must
 // hold at the start, and must stay false once it is false.

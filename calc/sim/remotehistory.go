@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/partsize/partsize/calc/internal/chunked"
+import "github.com/partsize/partsize/calc/internal/base/chunked"
 
 // RemoteHistory records what a partition wrote to __remote_log_metadata, in order of time, and what
 // became of each remote segment.

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // deletedFiles are files of one base offset that were renamed to .deleted and wait to be removed.

@@ -1,3 +1,3 @@
 package sim
 
-import _ "github.com/partsize/partsize/calc/internal/testseed"
+import _ "github.com/partsize/partsize/calc/internal/base/testseed"

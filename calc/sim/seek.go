@@ -3,7 +3,7 @@ package sim
 import (
 	"iter"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // At returns a simulation in the state just after everything of one millisecond has happened.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // Simulation runs a [Plan]. It jumps from one instant at which something can happen to the next.

@@ -3,7 +3,7 @@ package sim
 import (
 	"math"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // steadyState describes a log by counts, for [runner.fastForward]. A [uniformRun] fills equal

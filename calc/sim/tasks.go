@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/partsize/partsize/calc/internal/intmath"
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // task is one of the broker's periodic tasks.
 type task uint8

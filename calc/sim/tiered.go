@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // This file and tiered_copy.go and tiered_expire.go simulate remote storage as a partition's leader uses it. They apply

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // candidate returns the index of the next segment to upload. ok is false if that would be the active segment.

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // onlyLocal returns the bytes that are in the local log but not in remote storage.

@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/partsize/partsize/calc/internal/intmath"
+import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // uniformRun describes the segments that an [appendRun] fills alone, if they are all equal: every
 // call is one batch of the same size, timestamps follow the clock, and segments roll only by size.

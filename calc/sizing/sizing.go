@@ -1,6 +1,6 @@
 package sizing
 
-import "github.com/partsize/partsize/calc/internal/solver"
+import "github.com/partsize/partsize/calc/internal/question/solver"
 
 // A question and its answer.
 type (

@@ -3,7 +3,7 @@ package units
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // FieldError is one problem with one setting, and its fix.

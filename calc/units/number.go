@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // decimal is a number ≥ 0 as people write it: whole + frac/scale, scale a power of ten up to 10^18.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Thin spaces of exact figures: between thousands, and before a unit. Neither breaks a line.

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/intmath"
-	"github.com/partsize/partsize/calc/internal/textfmt"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Rate is traffic: bytes of record batches, or records, over time. It is exact, a ratio of whole numbers in lowest terms.

@@ -82,9 +82,9 @@ func TestUnlistedAdditions(t *testing.T) {
 
 func TestExposedInternalTypes(t *testing.T) {
 	released := moduleOf(t,
-		"calc/internal/scan", `type Result struct{Rows []Row; hidden int}; type Row struct{Lost, Retyped int}; type Unseen struct{X int}
+		"calc/internal/question/scan", `type Result struct{Rows []Row; hidden int}; type Row struct{Lost, Retyped int}; type Unseen struct{X int}
 			func (*Result) Same(a int) {}; func (*Result) Gone() {}`,
-		"calc/answer", `import "calc/internal/scan"; type ScanResult = scan.Result; func Row() scan.Row { panic(0) }`)
+		"calc/answer", `import "calc/internal/question/scan"; type ScanResult = scan.Result; func Row() scan.Row { panic(0) }`)
 	current := moduleOf(t,
 		"calc/internal/question/scan", `type Result struct{Rows []Row; New int}; type Row struct{Retyped string}; type Unseen struct{}
 			func (*Result) Same(renamed int) {}`,

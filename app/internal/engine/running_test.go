@@ -20,8 +20,8 @@ import (
 )
 
 const (
-	observedFiles = "../../../calc/internal/observe/testdata/cluster/"
-	snapshotFiles = "../../../calc/internal/snapshot/testdata/"
+	observedFiles = "../../../calc/internal/input/observe/testdata/cluster/"
+	snapshotFiles = "../../../calc/internal/input/snapshot/testdata/"
 	checkFiles    = "../../../cmd/partsize/testdata/checks/no-throughput/"
 )
 

@@ -2,7 +2,7 @@ package view
 
 import "flag"
 
-// init fixes the seed of the property tests, like calc/internal/testseed, which app cannot import.
+// init fixes the seed of the property tests, like calc/internal/base/testseed, which app cannot import.
 func init() {
 	if seed := flag.Lookup("rapid.seed").Value; seed.String() == "0" {
 		if err := seed.Set("20261130"); err != nil {

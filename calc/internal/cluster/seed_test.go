@@ -1,3 +1,0 @@
-package cluster
-
-import _ "github.com/partsize/partsize/calc/internal/testseed"

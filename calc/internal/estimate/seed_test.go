@@ -1,3 +1,0 @@
-package estimate
-
-import _ "github.com/partsize/partsize/calc/internal/testseed"

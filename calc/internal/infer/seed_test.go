@@ -1,3 +1,0 @@
-package infer_test
-
-import _ "github.com/partsize/partsize/calc/internal/testseed"

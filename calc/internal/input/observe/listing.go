@@ -1,0 +1,288 @@
+package observe
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// listing is what ls shows of a broker's log directories.
+type listing struct {
+	logDirs  []*listedDir
+	outside  []snapshot.Entry // directories that are in no log directory
+	latest   units.Millis     // the last write in any log directory; 0 if there are no dates
+	zoned    bool             // the dates have a time zone
+	subMilli bool             // the dates are more precise than milliseconds
+	rounded  bool
+	missing  int // number of partition directories whose files are not listed
+}
+
+// listedDir is a log directory in a listing.
+type listedDir struct {
+	path     string
+	complete bool // the directory itself is listed, and so is each of its partition directories
+	replicas []replica
+	other    []snapshot.Entry
+}
+
+type replica struct {
+	partitionName
+	log snapshot.Log
+}
+
+// Kafka: LogFileUtils, and UnifiedLog.parseTopicPartitionName.
+//
+//text:no
+var (
+	partitionDir = regexp.MustCompile(`^([\w.-]+)-(\d{1,9})$`)
+	retiredDir   = regexp.MustCompile(`^[\w.-]+-\d+\.[\w-]+-(stray|delete|future)$`)
+	segmentFile  = regexp.MustCompile(`^\d{20}\.`)
+)
+
+const metadataDir = "__cluster_metadata-0"
+
+// isCheckpoint reports whether a file is one that each log directory has.
+func isCheckpoint(name string) bool {
+	return name == "recovery-point-offset-checkpoint" || name == "replication-offset-checkpoint"
+}
+
+func isKafkaFile(name string) bool {
+	return isCheckpoint(path.Base(name)) || segmentFile.MatchString(path.Base(name))
+}
+
+// finish interprets the directories. It returns nil if there are none.
+func (r *listingReader) finish() (*listing, error) {
+	if len(r.dirs) == 0 {
+		return nil, nil
+	}
+	l := new(listing)
+	for _, d := range r.dirs {
+		for _, f := range d.files {
+			l.zoned, l.subMilli, l.rounded = l.zoned || f.zoned, l.subMilli || f.subMilli, l.rounded || f.rounded
+		}
+		l.latest = max(l.latest, d.lastWrite())
+	}
+	r.dropTruncated()
+	logDirs, replicas := map[string]*listedDir{}, map[string]bool{}
+	logDirAt := func(name string) *listedDir {
+		if logDirs[name] == nil {
+			logDirs[name] = &listedDir{path: name, complete: r.byPath[name] != nil}
+			l.logDirs = append(l.logDirs, logDirs[name])
+		}
+		return logDirs[name]
+	}
+	for _, d := range r.dirs {
+		if slices.ContainsFunc(d.files, func(f file) bool { return isCheckpoint(f.name) }) {
+			logDirAt(d.path)
+		}
+		name, ok := parsePartitionDir(path.Base(d.path))
+		if !ok || !slices.ContainsFunc(d.files, isSegment) {
+			continue
+		}
+		log, err := l.readLog(d)
+		if err != nil {
+			return nil, err
+		}
+		parent := logDirAt(path.Dir(d.path))
+		parent.replicas, replicas[d.path] = append(parent.replicas, replica{name, log}), true
+	}
+	for _, dir := range l.logDirs {
+		l.setListedAt(dir, r.byPath[dir.path])
+	}
+	l.addOther(r, logDirs, replicas)
+	if len(l.logDirs) == 0 || len(replicas) == 0 && l.missing > 0 {
+		return nil, errors.New("the listing shows no partition directory with its segments; run ls -lR --full-time on the log directories")
+	}
+	return l, nil
+}
+
+// lastWrite returns the latest date of a directory's segments and of the checkpoint that a running broker writes every
+// five seconds. Other files do not count, because a broker that fails to start also touches them.
+func (d *directory) lastWrite() (date units.Millis) {
+	for _, f := range d.files {
+		if f.name == "replication-offset-checkpoint" || isSegment(f) && path.Base(d.path) != metadataDir {
+			date = max(date, f.modified)
+		}
+	}
+	return date
+}
+
+// setListedAt dates the logs of a log directory. If it has failed, that date is earlier than the listing's.
+func (l *listing) setListedAt(dir *listedDir, d *directory) {
+	date := l.latest
+	if d != nil && d.lastWrite() > 0 {
+		date = d.lastWrite()
+		for _, r := range dir.replicas {
+			date = max(date, r.log.ListedAt)
+		}
+	}
+	for i := range dir.replicas {
+		dir.replicas[i].log.ListedAt = date
+	}
+}
+
+// dropTruncated removes the last directory if it lacks the files that ls prints after the segments.
+func (r *listingReader) dropTruncated() {
+	hasEnd := func(d *directory) bool {
+		return slices.ContainsFunc(d.files, func(f file) bool {
+			return f.name == "leader-epoch-checkpoint" || f.name == "partition.metadata"
+		})
+	}
+	last := r.dirs[len(r.dirs)-1]
+	if _, ok := parsePartitionDir(path.Base(last.path)); ok && !hasEnd(last) && slices.ContainsFunc(r.dirs, hasEnd) {
+		r.dirs = r.dirs[:len(r.dirs)-1]
+		delete(r.byPath, last.path)
+	}
+}
+
+func parsePartitionDir(name string) (partitionName, bool) {
+	match := partitionDir.FindStringSubmatch(name)
+	if match == nil || name == metadataDir {
+		return partitionName{}, false
+	}
+	id, _ := strconv.Atoi(match[2])
+	return partitionName{match[1], int32(id)}, true
+}
+
+func isSegment(f file) bool {
+	return f.name[min(20, len(f.name)):] == ".log" && segmentFile.MatchString(f.name)
+}
+
+// readLog returns the log in a partition directory.
+func (l *listing) readLog(d *directory) (snapshot.Log, error) {
+	log := snapshot.Log{DiskBytes: d.allocated(), ListedAt: d.lastWrite()}
+	files := slices.SortedFunc(slices.Values(d.files), func(a, b file) int { return strings.Compare(a.name, b.name) })
+	var cleaned int32
+	for _, f := range files {
+		if strings.HasSuffix(f.name, ".deleted") {
+			log.DeletedBytes = intmath.Add(log.DeletedBytes, f.size)
+		}
+		if !isSegment(f) {
+			continue
+		}
+		base, err := strconv.ParseInt(f.name[:20], 10, 64)
+		if n := len(log.Segments); err != nil || n > 0 && log.Segments[n-1].Base == units.Offset(base) {
+			return log, fmt.Errorf("the segment %s in %s is invalid or listed twice", f.name, textfmt.Shown(d.path))
+		}
+		log.Segments = append(log.Segments, snapshot.Segment{Base: units.Offset(base), Bytes: f.size, Modified: f.modified})
+		log.Bytes = intmath.Add(log.Bytes, f.size)
+		// The log cleaner copies the modification time of the old segment, in milliseconds. Kafka: Cleaner.cleanSegments.
+		if !f.subMilli {
+			cleaned = int32(len(log.Segments))
+		}
+	}
+	if l.subMilli && int(cleaned) < len(log.Segments) {
+		log.Cleaned = &cleaned
+	}
+	// Kafka writes a producer snapshot at each roll, and partition.metadata when it creates the log.
+	witness := fmt.Sprintf("%020d.snapshot", log.Segments[0].Base)
+	if log.Segments[0].Base == 0 {
+		witness = "partition.metadata"
+	}
+	i := slices.IndexFunc(files, func(f file) bool { return f.name == witness })
+	if i >= 0 && files[i].modified <= log.Segments[0].Modified {
+		log.Created = max(files[i].modified, 0)
+	}
+	return log, nil
+}
+
+// allocated returns the disk space of a directory's entries. It uses the total only with the dates of GNU and BusyBox,
+// because BSD counts in another unit. Otherwise it adds up the sizes without the indexes, which may be sparse.
+func (d *directory) allocated() (sum units.Bytes) {
+	if d.hasTotal && len(d.files) > 0 && d.files[0].zoned {
+		return d.total
+	}
+	for _, f := range d.files {
+		if !strings.HasSuffix(f.name, "index") {
+			sum = intmath.Add(sum, f.size)
+		}
+	}
+	return sum
+}
+
+// addOther records everything that is not a replica, summed up by the entry of the log directory that contains it.
+func (l *listing) addOther(r *listingReader, logDirs map[string]*listedDir, replicas map[string]bool) {
+	entries := map[string]*snapshot.Entry{} // by path
+	for _, d := range r.dirs {
+		if replicas[d.path] || logDirs[d.path] != nil {
+			continue
+		}
+		top := d.path
+		for logDirs[path.Dir(top)] == nil && path.Dir(top) != top {
+			top = path.Dir(top)
+		}
+		if logDirs[path.Dir(top)] == nil {
+			if size := d.allocated(); size >= units.MiB || path.Base(d.path) == metadataDir {
+				l.outside = append(l.outside,
+					snapshot.Entry{Name: d.path, Kind: kindOf(path.Base(d.path)), Bytes: size, Modified: d.latest()})
+			}
+			continue
+		}
+		if entries[top] == nil {
+			entries[top] = &snapshot.Entry{Name: path.Base(top), Kind: kindOf(path.Base(top))}
+		}
+		e := entries[top]
+		e.Bytes, e.Modified = intmath.Add(e.Bytes, d.allocated()), max(e.Modified, d.latest())
+	}
+	for name, e := range entries {
+		logDirs[path.Dir(name)].other = append(logDirs[path.Dir(name)].other, *e)
+	}
+	for _, dir := range l.logDirs {
+		if d := r.byPath[dir.path]; d != nil {
+			l.addLooseFiles(r, dir, d)
+		}
+		slices.SortFunc(dir.other, func(a, b snapshot.Entry) int {
+			return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), cmp.Compare(a.Name, b.Name))
+		})
+	}
+}
+
+// addLooseFiles records the files in a log directory itself, and counts the subdirectories that the listing omits.
+func (l *listing) addLooseFiles(r *listingReader, dir *listedDir, d *directory) {
+	small := snapshot.Entry{Name: "*", Kind: snapshot.KindOther}
+	for _, f := range d.files {
+		switch {
+		case f.isDir:
+			_, isPartition := parsePartitionDir(f.name)
+			if (isPartition || kindOf(f.name) != snapshot.KindOther) && r.byPath[path.Join(d.path, f.name)] == nil {
+				dir.complete = false
+				l.missing++
+			}
+		case f.size >= units.MiB:
+			dir.other = append(dir.other,
+				snapshot.Entry{Name: f.name, Kind: snapshot.KindOther, Bytes: f.size, Modified: max(f.modified, 0)})
+		default:
+			small.Bytes += f.size
+		}
+	}
+	if small.Bytes > 0 {
+		dir.other = append(dir.other, small)
+	}
+}
+
+func (d *directory) latest() (date units.Millis) {
+	for _, f := range d.files {
+		date = max(date, f.modified)
+	}
+	return date
+}
+
+func kindOf(name string) string {
+	if name == metadataDir {
+		return snapshot.KindMetadata
+	}
+	if match := retiredDir.FindStringSubmatch(name); match != nil {
+		return match[1]
+	}
+	return snapshot.KindOther
+}

@@ -1,0 +1,131 @@
+package observe
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// addOutputs adds the listings and the volumes to their brokers.
+func (b *builder) addOutputs(outputs []*output) error {
+	m := b.newMatcher(outputs)
+	if err := m.match(); err != nil {
+		return err
+	}
+	for _, out := range outputs {
+		if err := b.checkListingAge(b.broker(m.ids[out]), out); err != nil {
+			return err
+		}
+	}
+	for _, out := range outputs {
+		if out.listing != nil {
+			b.addListing(b.broker(m.ids[out]), out, m.dirs[m.ids[out]])
+		}
+	}
+	for _, out := range outputs {
+		b.addVolumes(b.broker(m.ids[out]), out.volumes)
+	}
+	return nil
+}
+
+// checkListingAge rejects a listing that would replace the sizes of a scan by much older ones. A running broker writes its
+// checkpoint files at least every minute.
+func (b *builder) checkListingAge(broker *snapshot.Broker, out *output) error {
+	l := out.listing
+	if l == nil || !l.zoned || l.latest == 0 || b.TakenAt-l.latest <= units.Hour || broker.State != snapshot.Running ||
+		len(broker.LogDirs) == 0 || slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Error != "" }) {
+		return nil
+	}
+	return errorIn(out.name, fmt.Errorf("the listing is %s older than the snapshot; list the log directories again, or pass only one of the two",
+		format.Duration(b.TakenAt-l.latest)))
+}
+
+// addListing adds a listing to its broker. Its sizes replace those of kafka-log-dirs.sh, because they match its segments.
+func (b *builder) addListing(broker *snapshot.Broker, out *output, known map[partitionName]string) {
+	l := out.listing
+	broker.Listing, broker.Other = cmp.Or(out.name, "listing"), append(broker.Other, l.outside...)
+	for _, listed := range l.logDirs {
+		index := logDir(broker, pathOnBroker(broker, listed, known))
+		if listed.complete {
+			b.removeLogs(broker.ID, index)
+		}
+		dir := &broker.LogDirs[index]
+		dir.Listed, dir.Other = listed.complete, listed.other
+		for _, r := range listed.replicas {
+			r.log.Broker, r.log.Dir = broker.ID, index
+			b.setLog(r.partitionName, r.log)
+		}
+	}
+	if l.zoned && b.BootstrapServer == "" { // the time of a scan dates its offsets
+		b.TakenAt = max(b.TakenAt, l.latest)
+	}
+	if l.latest == 0 {
+		b.brokerGap(broker.ID, snapshot.GapSegmentDates, snapshot.NotGiven,
+			"the dates of the listing have no seconds; use ls -lR --full-time")
+	}
+	if l.rounded {
+		b.brokerGap(broker.ID, snapshot.GapListing, snapshot.Rounded, "the sizes of the listing are rounded; run ls without -h")
+	}
+	if l.missing > 0 {
+		b.brokerGap(broker.ID, snapshot.GapListing, snapshot.Failed,
+			"the listing omits the files of some partitions; check that it is complete, and that ls may read all directories")
+	}
+}
+
+// pathOnBroker returns Kafka's name for a listed log directory. The listing may use a relative path or another mount point.
+func pathOnBroker(broker *snapshot.Broker, listed *listedDir, known map[partitionName]string) string {
+	votes := map[string]int{}
+	for _, r := range listed.replicas {
+		votes[known[r.partitionName]]++
+	}
+	if i := slices.IndexFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return path.Clean(d.Path) == listed.path }); i >= 0 {
+		return broker.LogDirs[i].Path
+	}
+	for _, dir := range broker.LogDirs {
+		if 2*votes[path.Clean(dir.Path)] > len(listed.replicas) {
+			return dir.Path
+		}
+	}
+	return listed.path
+}
+
+// removeLogs removes the logs in a log directory.
+func (b *builder) removeLogs(broker, dir int32) {
+	for _, p := range b.partitions {
+		p.Logs = slices.DeleteFunc(p.Logs, func(l snapshot.Log) bool { return l.Broker == broker && l.Dir == dir })
+	}
+}
+
+// addVolumes sets the capacity of each log directory whose volume df shows.
+func (b *builder) addVolumes(broker *snapshot.Broker, volumes []volume) {
+	if len(volumes) == 0 {
+		return
+	}
+	stored := make([]units.Bytes, len(broker.LogDirs))
+	for _, p := range b.partitions {
+		for _, l := range p.Logs {
+			if l.Broker == broker.ID {
+				stored[l.Dir] = intmath.Add(stored[l.Dir], cmp.Or(l.DiskBytes, l.Bytes))
+			}
+		}
+	}
+	for i := range broker.LogDirs {
+		dir := &broker.LogDirs[i]
+		v := volumeOf(volumes, path.Clean(dir.Path))
+		// A volume that uses far less than the directory is another one, as it is behind a symbolic link.
+		if v == nil || v.used < stored[i]/2 {
+			continue
+		}
+		dir.Total, dir.Usable, dir.Used, dir.Mount = &v.total, &v.usable, &v.used, v.mount
+		if v.rounded {
+			b.brokerGap(broker.ID, snapshot.GapCapacity, snapshot.Rounded,
+				"the sizes of df are rounded, and read as powers of 1024; use df -B1")
+		}
+	}
+}

@@ -1,0 +1,193 @@
+// Package observe builds a snapshot of a cluster from files: the output of Kafka's tools, server.properties, and the
+// output of ls -lR --full-time and df on the brokers. Any subset works; the snapshot's gaps say what is missing.
+package observe
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// Read builds a snapshot. It passes everything but the output of ls and df to [inventory.Read], and returns
+// that inventory too. The caller must show its warnings and problems: see [inventory.Inventory.Review].
+//
+// If one of the files is a snapshot, only the output of ls and df is added to it.
+func Read(sources []inventory.Source, options inventory.Options) (*snapshot.Snapshot, *inventory.Inventory, error) {
+	outputs, others, err := split(sources)
+	inv := inventory.Read(others, options)
+	if err != nil {
+		return nil, inv, errors.Join(err, inv.Err())
+	}
+	s, err := build(inv, outputs, options)
+	return s, inv, err
+}
+
+// split reads the output of ls and df, and returns the other sources.
+func split(sources []inventory.Source) (outputs []*output, others []inventory.Source, err error) {
+	for _, source := range sources {
+		if !IsBrokerOutput(source.Data) {
+			others = append(others, source)
+		} else if out, problem := readOutput(source); problem != nil {
+			err = errors.Join(err, errorIn(source.Name, problem))
+		} else {
+			outputs = append(outputs, out)
+			if out.rest != nil {
+				others = append(others, inventory.Source{Name: source.Name, Data: out.rest})
+			}
+		}
+	}
+	return outputs, others, err
+}
+
+func build(inv *inventory.Inventory, outputs []*output, options inventory.Options) (*snapshot.Snapshot, error) {
+	if err := inv.Err(); err != nil {
+		return nil, err
+	}
+	b := newBuilder()
+	if c := *private.Of(inv); c != nil {
+		b.addSnapshot(c)
+	} else {
+		b.addInventory(inv, options)
+	}
+	if err := b.addOutputs(outputs); err != nil {
+		return nil, err
+	}
+	if len(b.topics) == 0 && len(b.brokers) == 0 {
+		return nil, errors.New("the files describe no topic or log directory; add the output of kafka-log-dirs.sh --describe, " +
+			"or of ls -lR --full-time on the log directories")
+	}
+	// Reading the JSON applies the limits and the guarantees of a saved snapshot.
+	return snapshot.Read(b.finish().JSON())
+}
+
+func errorIn(file string, err error) error {
+	return errors.New(inventory.Place{File: file}.Prefix(err.Error()))
+}
+
+// builder is a snapshot under construction.
+type builder struct {
+	snapshot.Snapshot
+	brokers    map[int32]*snapshot.Broker
+	topics     map[string]*snapshot.Topic
+	partitions map[partitionName]*snapshot.Partition
+	scanned    bool // it began as a snapshot, which has its own gaps
+}
+
+type partitionName struct {
+	topic string
+	id    int32
+}
+
+func newBuilder() *builder {
+	return &builder{
+		Snapshot:   snapshot.Snapshot{Format: snapshot.Format, Brokers: []snapshot.Broker{}, Topics: []snapshot.Topic{}},
+		brokers:    map[int32]*snapshot.Broker{},
+		topics:     map[string]*snapshot.Topic{},
+		partitions: map[partitionName]*snapshot.Partition{},
+	}
+}
+
+// broker returns the broker with the given ID, and adds it if it is new.
+func (b *builder) broker(id int32) *snapshot.Broker {
+	if b.brokers[id] == nil {
+		b.brokers[id] = &snapshot.Broker{ID: id}
+	}
+	return b.brokers[id]
+}
+
+// topic returns the topic with the given name, and adds it if it is new.
+func (b *builder) topic(name string) *snapshot.Topic {
+	if b.topics[name] == nil {
+		internal := slices.Contains([]string{"__consumer_offsets", "__transaction_state", "__share_group_state"}, name)
+		b.topics[name] = &snapshot.Topic{Name: name, Internal: internal, Partitions: []snapshot.Partition{}}
+	}
+	return b.topics[name]
+}
+
+// partition returns the partition with the given name, and adds it if it is new.
+func (b *builder) partition(name partitionName) *snapshot.Partition {
+	if b.partitions[name] == nil {
+		b.topic(name.topic)
+		b.partitions[name] = &snapshot.Partition{ID: name.id}
+	}
+	return b.partitions[name]
+}
+
+// logDir returns the index of a broker's log directory, and adds it if it is new.
+func logDir(broker *snapshot.Broker, path string) int32 {
+	i := slices.IndexFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Path == path })
+	if i < 0 {
+		i, broker.LogDirs = len(broker.LogDirs), append(broker.LogDirs, snapshot.LogDir{Path: path})
+	}
+	return int32(i)
+}
+
+// setLog adds a log to a partition, or replaces the one on the same broker.
+func (b *builder) setLog(name partitionName, log snapshot.Log) {
+	p := b.partition(name)
+	p.Logs = append(slices.DeleteFunc(p.Logs, func(l snapshot.Log) bool { return l.Broker == log.Broker && l.Future == log.Future }), log)
+}
+
+// gap returns the gap with the given description, and adds it if it is new. The pointer is valid until the next call.
+func (b *builder) gap(what, reason, detail string) *snapshot.Gap {
+	i := slices.IndexFunc(b.Gaps, func(g snapshot.Gap) bool { return g.What == what && g.Reason == reason && g.Detail == detail })
+	if i < 0 {
+		i, b.Gaps = len(b.Gaps), append(b.Gaps, snapshot.Gap{What: what, Reason: reason, Detail: detail})
+	}
+	return &b.Gaps[i]
+}
+
+func (b *builder) brokerGap(id int32, what, reason, detail string) {
+	if g := b.gap(what, reason, detail); !slices.Contains(g.Brokers, id) {
+		g.Brokers = append(g.Brokers, id)
+	}
+}
+
+// finish sorts the snapshot, and records what no file has shown.
+func (b *builder) finish() *snapshot.Snapshot {
+	for name, p := range b.partitions {
+		slices.SortStableFunc(p.Logs, func(a, b snapshot.Log) int { return int(int64(a.Broker) - int64(b.Broker)) })
+		b.topics[name.topic].Partitions = append(b.topics[name.topic].Partitions, *p)
+	}
+	for _, t := range b.topics {
+		b.Topics = append(b.Topics, *t)
+	}
+	for _, broker := range b.brokers {
+		b.Brokers = append(b.Brokers, *broker)
+	}
+	if b.Sort(); b.scanned {
+		return &b.Snapshot
+	}
+	for _, broker := range b.Brokers {
+		if len(broker.LogDirs) == 0 {
+			b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "add the output of kafka-log-dirs.sh --describe, or a listing")
+		}
+		if broker.Listing == "" {
+			b.brokerGap(broker.ID, snapshot.GapListing, snapshot.NotGiven, "add the output of ls -lR --full-time on the log directories")
+		}
+		if slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total == nil && d.Error == "" }) {
+			b.brokerGap(broker.ID, snapshot.GapCapacity, snapshot.NotGiven, "add the output of df -B1 on the log directories")
+		}
+	}
+	for _, t := range b.Topics {
+		if t.PartitionCount == 0 {
+			g := b.gap(snapshot.GapTopics, snapshot.NotGiven, "add the output of kafka-topics.sh --describe")
+			g.Topics = append(g.Topics, t.Name)
+		}
+		if t.Config == nil || len(t.UnknownConfig) > 0 {
+			g := b.gap(snapshot.GapTopicConfig, snapshot.NotGiven,
+				"add the output of kafka-configs.sh --describe --all --entity-type topics")
+			g.Topics = append(g.Topics, t.Name)
+		}
+	}
+	if b.BrokerDefaults == nil {
+		b.gap(snapshot.GapBrokerConfig, snapshot.NotGiven, "add server.properties")
+	}
+	for _, what := range []string{snapshot.GapOffsets, snapshot.GapTimestamps, snapshot.GapReassignments, snapshot.GapGroups} {
+		b.gap(what, snapshot.NotGiven, "only a scan with --bootstrap-server reads this")
+	}
+	return &b.Snapshot
+}

@@ -1,0 +1,116 @@
+package scenario
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// Cluster is all topics and brokers of a scenario, with the defaults of its service.
+type Cluster struct {
+	*cluster.Description
+	Goals
+	Service Service
+	// Typed are the user's settings, without the goals and the service's options.
+	Typed    []calc.Pair
+	Assumed  []calc.Assumption // by the caller, and about the service
+	Warnings []string
+}
+
+// Cluster returns all topics and brokers. The settings with one of the keys in open are left out, because the question is
+// to find them. The error joins one [*cluster.Problem] per mistake; the result then has the warnings.
+func (s *Scenario) Cluster(open ...string) (*Cluster, error) {
+	c := &Cluster{}
+	var errs []error
+	for _, p := range s.Problems {
+		errs = append(errs, &cluster.Problem{Text: ArgumentText(p)})
+	}
+	var options []calc.Pair
+	for _, p := range s.Settings {
+		_, isOption := provider.OptionOf(p.Key)
+		switch isGoal, err := c.Goals.set(p); {
+		case isGoal:
+			errs = append(errs, err)
+		case cluster.IsBrokerKey(p.Key):
+			c.Typed = append(c.Typed, p)
+		case p.Key == "for":
+			errs = append(errs, Invalid(p, "is not a setting", "use the flag --for"))
+		case isOption && s.ServiceID == "" && s.Inventory.Service == "":
+			errs = append(errs, Invalid(p, "applies only to a managed service", "select a service, or remove it"))
+		case isOption:
+			options = append(options, p)
+		case misspelled(p.Key) != "":
+			errs = append(errs, Invalid(p, calc.ProblemUnknownSetting, "did you mean "+misspelled(p.Key)+"?"))
+		default:
+			c.Typed = append(c.Typed, p)
+		}
+	}
+	m := s.merge(slices.DeleteFunc(slices.Clone(c.Typed), func(p calc.Pair) bool { return slices.Contains(open, p.Key) }),
+		cluster.Options{Defaults: s.serviceDefaults(&c.Service, options)})
+	m.Use.Parts |= c.Service.used
+	warnings, err := m.Review()
+	c.Description, c.Warnings = m.Description, append(warnings, c.Service.warnings...)
+	if offer := c.Service.Offer; offer != nil && !offer.Fills && !hasKey(c.Typed, "volumes") {
+		cluster.JoinDirs(c.Description) // a managed broker has one disk
+	}
+	c.Assumed = slices.Concat(s.Assumed, c.Service.Assumptions())
+	return c, errors.Join(append(errs, err, c.Service.err)...)
+}
+
+// ShareStorage adapts the brokers to a service that does not sell a disk per broker, for a question about each broker.
+func (c *Cluster) ShareStorage() {
+	svc := &c.Service
+	switch {
+	case svc.Limits.Scope == provider.InstanceStorage && hasKey(c.Typed, "disk") && len(c.Brokers) > 0:
+		brokers := cluster.BrokersOf(c.Description)
+		c.Brokers = brokers.WithDisk(brokers.Disk() / calc.Bytes(len(c.Brokers))).Brokers
+		c.Warnings = append(c.Warnings, fmt.Sprintf("at %s, disk is the storage of the whole instance; the brokers share it equally", svc.Offer.Name))
+	case svc.Offer != nil && (!svc.PerBroker() || svc.Offer.AlwaysTiered):
+		c.Warnings = append(c.Warnings, fmt.Sprintf("%s manages the brokers' disks itself; the sizes are those that Apache Kafka would need", svc.Offer.Name))
+	}
+}
+
+// ArgumentText formats a problem with a flag or a file, without its hint.
+func ArgumentText(p *calc.FieldError) string {
+	subject := strings.TrimSpace(p.Key + " " + p.Value)
+	if p.Value != "" && (p.Key == "--config" || p.Key == "--series") {
+		subject = p.Value
+	} else if p.Key == "--config" && p.Hint == "" || subject == "" {
+		return p.Problem
+	}
+	return subject + ": " + p.Problem
+}
+
+// Invalid returns the problem of a setting.
+func Invalid(p calc.Pair, problem, hint string) error {
+	e := calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint}
+	return &cluster.Problem{Text: e.Error(), Setting: p.Key}
+}
+
+// InputError returns a problem that concerns a key as a whole.
+func InputError(key, format string, args ...any) error {
+	return &cluster.Problem{Text: fmt.Sprintf(format, args...), Setting: key}
+}
+
+// misspelled returns the key that an unknown one probably stands for, or "".
+func misspelled(key string) string {
+	if _, _, known := calc.SettingOf(key); known || strings.Contains(key, ":") {
+		return ""
+	}
+	key = strings.ToLower(key)
+	for _, guess := range [...]calc.Pair{
+		{Key: "usage", Value: "max.disk.usage"}, {Key: "headroom", Value: "max.disk.usage"}, {Key: "price", Value: "disk.price"},
+		{Key: "rack", Value: "racks"}, {Key: "zones", Value: "racks"}, {Key: "surviv", Value: "survive"},
+		{Key: "balanc", Value: "placement"}, {Key: "log.dir", Value: "log.dirs"},
+	} {
+		if strings.Contains(key, guess.Key) {
+			return guess.Value
+		}
+	}
+	return ""
+}

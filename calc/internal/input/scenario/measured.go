@@ -1,0 +1,59 @@
+package scenario
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// setsSize reports whether some settings contain a measured size.
+func setsSize(settings []calc.Pair) bool {
+	return slices.ContainsFunc(settings, func(p calc.Pair) bool {
+		return slices.Contains(cluster.SizeKeys, p.Key[strings.LastIndexByte(p.Key, ':')+1:])
+	})
+}
+
+// measuredSizes returns what the scenario's measured sizes say, by topic. With oneTopic, topic settings without a name apply
+// to the selected topic alone.
+func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
+	if s.base != nil {
+		return s.base.measuredSizes(oneTopic)
+	}
+	if len(s.Inventory.Sizes) == 0 && len(s.Inventory.Files) == len(s.Files) && !setsSize(s.Settings) {
+		return nil
+	}
+	if sizes, known := s.sizes[oneTopic]; known {
+		return sizes
+	}
+	var o cluster.Options
+	if oneTopic {
+		o.OfTopic, o.Select = link.IsTopicSetting, func(d *cluster.Description) int { return new(Topic).choose(s, d) }
+	}
+	if !oneTopic || !s.KafkaDefaults {
+		o.Defaults = s.serviceDefaults(&Service{}, nil)
+	}
+	sizes := map[string]*measured.Size{}
+	for _, size := range cluster.Sizes(s.merge(s.Settings, o).Description) {
+		sizes[size.Topic] = size
+	}
+	s.sizes[oneTopic] = sizes
+	return sizes
+}
+
+// HasThroughput reports whether the topic's throughput is specified or inferred.
+func (t *Topic) HasThroughput() bool { return hasThroughput(t.Input) }
+
+// Written returns the topic's input without what was inferred from its size.
+func (t *Topic) Written() calc.Input {
+	in := t.Input
+	if t.Measured.Applies() {
+		if in.Reset("topic.produce"); !hasKey(t.typed, "skew") {
+			in.Reset("skew")
+		}
+	}
+	return in
+}

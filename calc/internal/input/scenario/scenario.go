@@ -1,0 +1,157 @@
+// Package scenario is the one way in for all input: files, settings and links. [Load] reads them once. Each kind of
+// question then takes its view of the same merge: [Scenario.Cluster], [Scenario.Topic], [Scenario.Service] or
+// [Scenario.Metadata].
+//
+// Whether input is valid depends on the question. A service check, for example, turns an invalid topic into a verdict. So
+// the views report the problems, all at once, and Load reports none.
+package scenario
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/observe"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// Input is everything that a user specifies. All parts are optional.
+type Input struct {
+	cluster.Input
+	// Read reads the files, unless Inventory is set. If it is nil, only Kafka's own formats are read.
+	Read func([]inventory.Source, inventory.Options) *inventory.Inventory
+
+	Selected  string // the topic of a question about one
+	ServiceID string // overrides the service that the files name
+
+	Series      *inventory.Series
+	SeriesScope string
+
+	// Assumed lists the settings that the caller supplied in the user's place.
+	Assumed []calc.Assumption
+	// Problems are the caller's own, such as a file that it cannot open. Key is a flag, or "".
+	Problems []*calc.FieldError
+	Warnings []string
+
+	hidden []calc.Pair // settings of the selected topic that its source did not show, with the reason
+	// KafkaDefaults keeps the service's defaults away from a question about one topic, as released links require.
+	KafkaDefaults bool
+}
+
+// Scenario is input whose files have been read.
+type Scenario struct {
+	Input
+	placements usage.Cache
+	// base is the scenario that this one is a change of, or nil. Sizes were measured with its settings.
+	base  *Scenario
+	sizes map[bool]map[string]*measured.Size // see [Scenario.measuredSizes]
+}
+
+// Load reads the files of an input and normalizes its settings.
+func Load(in Input) *Scenario {
+	s := &Scenario{Input: in, sizes: map[bool]map[string]*measured.Size{}}
+	s.Problems, s.Warnings, s.Settings = slices.Clone(in.Problems), slices.Clone(in.Warnings), nil
+	last := map[string]int{}
+	for i, p := range in.Settings {
+		key := KafkaKey(p.Key)
+		if k, repeated := last[key]; repeated && in.Settings[k].Value != p.Value && isStorageKey(key) {
+			s.Warnings = append(s.Warnings, fmt.Sprintf("%s is specified more than once; using %s, not %s", key, p.Value, in.Settings[k].Value))
+		}
+		last[key] = i
+	}
+	for i, p := range in.Settings {
+		if key := KafkaKey(p.Key); key == "" {
+			s.Problems = append(s.Problems, &calc.FieldError{Value: "=" + p.Value, Problem: "missing key", Hint: "write settings as key=value, such as retention.ms=7d"})
+		} else if last[key] == i {
+			s.Settings = append(s.Settings, calc.Pair{Key: key, Value: p.Value})
+		}
+	}
+	if s.Inventory == nil {
+		read := s.Read
+		if read == nil {
+			read = inventory.Read
+		}
+		s.Inventory = observe.Inventory(cluster.Sources(s.Files), ReadOptions(s.Settings), read)
+	}
+	return s
+}
+
+// With returns the scenario with more files and settings. A setting replaces earlier values of its key, and a throughput
+// or a measured size replaces one of the other scope. Inferred throughputs stay as they are.
+func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
+	identity := func(p calc.Pair) string {
+		return strings.NewReplacer("topic.produce", "produce", "topic.size", "partition.size").Replace(KafkaKey(p.Key))
+	}
+	in := s.Input
+	in.Settings = append(slices.DeleteFunc(slices.Clone(in.Settings), func(old calc.Pair) bool {
+		return slices.ContainsFunc(settings, func(p calc.Pair) bool { return identity(p) == identity(old) })
+	}), settings...)
+	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && s.Read != nil {
+		in.Files, in.Inventory = slices.Concat(in.Files, files), nil
+	}
+	changed := Load(in)
+	if !setsSize(settings) {
+		changed.base = s
+	}
+	return changed
+}
+
+// KafkaKey translates a service's name for a setting to Kafka's key, also in "topic:key".
+func KafkaKey(key string) string {
+	start := strings.LastIndexByte(key, ':') + 1
+	return key[:start] + provider.KafkasName(key[start:])
+}
+
+// isStorageKey reports whether a key, with or without a topic, is one of Partsize's. Other values may be secrets.
+func isStorageKey(key string) bool {
+	key = key[strings.LastIndexByte(key, ':')+1:]
+	_, _, setting := calc.SettingOf(key)
+	_, option := provider.OptionOf(key)
+	return setting || option || cluster.IsBrokerKey(key)
+}
+
+// ReadOptions returns the options for reading files. kafka.version among the settings selects the bounds that values are
+// checked against.
+func ReadOptions(settings []calc.Pair) inventory.Options {
+	options := inventory.Options{Names: provider.Names()}
+	options.Version, _ = calc.ParseVersion(valueOf(settings, "kafka.version")) // an invalid version is reported with the other settings
+	return options
+}
+
+func valueOf(pairs []calc.Pair, key string) (value string) {
+	for _, p := range pairs {
+		if p.Key == key {
+			value = p.Value
+		}
+	}
+	return value
+}
+
+func hasKey(pairs []calc.Pair, keys ...string) bool {
+	return slices.ContainsFunc(pairs, func(p calc.Pair) bool { return slices.Contains(keys, p.Key) })
+}
+
+// merge merges the files with some of the settings.
+func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merged {
+	in := s.Input.Input
+	in.Settings, o.Series, o.SeriesScope = settings, s.Series, s.SeriesScope
+	if s.base != nil && o.Earlier == nil {
+		o.Earlier = s.base.measuredSizes(o.Select != nil)
+	}
+	m := cluster.Merge(in, o)
+	m.Warnings = slices.Concat(s.Warnings, m.Warnings)
+	return m
+}
+
+// site returns the brokers and the existing replicas of a description, or nil if it has no brokers.
+func (s *Scenario) site(d *cluster.Description) *usage.Site {
+	if len(d.Brokers) == 0 {
+		return nil
+	}
+	return &usage.Site{Cluster: cluster.BrokersOf(d), Racked: cluster.HasRacks(d), Existing: cluster.Existing(d), Cache: &s.placements}
+}

@@ -1,0 +1,46 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+)
+
+// Brief returns a description that reaches nearly the same peak on the brokers in less simulated time, for the probes of a
+// search. It ends soon after the steady state. If the throughput grows, the producers start shortly before the horizon instead.
+func Brief(d *Description) *Description {
+	brief := *d
+	brief.Horizon = calc.Second
+	r := newRunner(&brief, nil)
+	if r.noBrokers = true; r.check() != nil {
+		return d
+	}
+	var needed calc.Millis
+	grows, scheduled, horizon := false, false, max(d.Horizon, minHorizon)
+	for i := range r.classes {
+		if c := &r.classes[i]; !c.idle() {
+			needed, grows = max(needed, infer.BriefHorizon(c.scenario, c.settles)), grows || c.input.IsSet("produce.growth")
+			scheduled = scheduled || slices.ContainsFunc([]string{"steps", "backlog", "produce.start", "produce.stop", "produce.series"}, c.input.IsSet)
+			if whole, settles := c.scenario.SteadyHorizon(); settles && d.Horizon == 0 {
+				horizon = max(horizon, whole) // that of remote storage
+			}
+		}
+	}
+	switch {
+	case needed == 0 || needed >= horizon || d.Horizon > 0 && needed >= d.Horizon || grows && (scheduled || d.Horizon == 0):
+		return d
+	case grows:
+		brief.Horizon, brief.Settings = d.Horizon, append(slices.Clip(d.Settings), calc.Pair{Key: "produce.start", Value: (d.Horizon - needed).Text()})
+	default:
+		brief.Horizon = needed
+	}
+	return &brief
+}
+
+// Costly reports whether a description takes about a second or more to simulate.
+func Costly(d *Description) bool {
+	r := newRunner(d, nil)
+	r.noBrokers = true
+	return r.check() == nil && r.work() > infer.MostProbeEvents
+}

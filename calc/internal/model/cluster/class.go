@@ -1,0 +1,364 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// class is a set of partitions with the same settings, throughput, initial size and changes. Only
+// one of them is simulated.
+type class struct {
+	topic    *Topic      // the first topic with such a partition
+	input    calc.Input  // without the horizon
+	own      []calc.Pair // the part of input that is not from the topic's config
+	rates    []rateStep
+	series   bool        // its throughput is a series, and not rates
+	unknown  bool        // its throughput is unknown
+	start    calc.Millis // when the partition is created
+	scenario calc.Scenario
+	settles  calc.Millis // when the local log has been through a retention cycle; Never
+
+	low, high []calc.Bytes   // disk usage in each interval
+	load      placement.Load // peak usage and initial throughput
+	cleaning  *usage.Cleaning
+	atPeak    calc.Usage
+	remote    calc.Bytes // peak in remote storage
+	files     int64      // maximum open files
+	maps      int64      // maximum memory maps
+	returns   []Return
+	growing   bool // no steady state at the horizon
+}
+
+// Return is the time until a config change frees space in one partition.
+type Return struct {
+	Change int         // index of the change
+	After  calc.Millis // from the change until the first files are gone; Never when nothing goes within [returnWindow]
+	Freed  calc.Bytes  // of one partition, what is on the disk then against what was at the change
+}
+
+// returnWindow is how long after a config change the first deletion is looked for.
+const returnWindow = 2 * calc.Hour
+
+// presentRate is the rate at which a partition's initial data is written.
+const presentRate = "1TiB/s"
+
+// classOf finds or adds the class of a partition. config identifies the topic's settings.
+func (r *runner) classOf(t *Topic, config string, p partition) int {
+	rates, err := r.course(t, p.rate)
+	if err != nil {
+		r.problem(t.Place, "topic %q: %v", t.Name, err)
+		return 0
+	}
+	own := r.inputOf(t, p, rates)
+	key := classKey{config, pairsKey(own), p.unknown}
+	if at, ok := r.index[key]; ok {
+		return at
+	}
+	if len(r.classes) == MaxClasses {
+		r.problem(Place{}, "more than %d distinct partitions (by settings, throughput or size); use an even skew, or fewer topics", MaxClasses)
+		r.huge = true
+		return 0
+	}
+	in := r.d.TopicInput(t)
+	for _, key := range SizeKeys {
+		in.Reset(key) // the partition has its own size
+	}
+	series := p.rate.Zero() && in.IsSet("produce.series")
+	_ = in.Set("replication.factor", "1") // the size of a replica does not depend on it
+	for _, p := range own {
+		_ = in.Set(p.Key, p.Value) // calc.NewScenario reports invalid values
+	}
+	r.index[key] = len(r.classes)
+	r.classes = append(r.classes, class{topic: t, start: t.at, input: in, own: own, rates: rates, series: series, unknown: p.unknown})
+	return len(r.classes) - 1
+}
+
+// classKey identifies a class by its topic's settings and its own.
+type classKey struct {
+	config, own string
+	unknown     bool
+}
+
+func pairsKey(pairs []calc.Pair) string {
+	var key strings.Builder
+	for _, p := range pairs {
+		key.WriteString(p.Key)
+		key.WriteByte('=')
+		key.WriteString(p.Value)
+		key.WriteByte('\n')
+	}
+	return key.String()
+}
+
+// settingProblem reports an invalid setting at its source: the topic, the defaults or a step.
+func (r *runner) settingProblem(t *Topic, p *calc.FieldError) {
+	problem := &Problem{Place: t.Place, Text: fmt.Sprintf("topic %q: %v", t.Name, p), Setting: p.Key, Topic: t.Name}
+	topicOrigin, fromTopic := t.origins[p.Key]
+	sharedOrigin, fromShared := r.d.origins[p.Key]
+	switch {
+	case p.Key == "produce":
+		problem.Place, problem.Setting = t.Place.Key("produce"), "topic.produce"
+		problem.Text = fmt.Sprintf("topic %q: produce=%s: the throughput per partition %s; %s", t.Name, t.Produce.Text(), p.Problem, p.WayOut())
+	case fromTopic:
+		problem.Place = topicOrigin
+	case hasKey(t.Settings, p.Key):
+		problem.Place = t.Place.Key("settings." + p.Key)
+	case fromShared:
+		problem.Place, problem.Text, problem.Topic = sharedOrigin, p.Error(), ""
+	case hasKey(r.d.Settings, p.Key):
+		problem.Place, problem.Text, problem.Topic = r.d.settings.Key(p.Key), p.Error(), ""
+	case p.Key == "steps":
+		problem.Place = Place{File: t.Place.File, Path: "steps"}
+	}
+	r.problems.put(problem)
+}
+
+// inputOf returns the settings of a partition that do not come from its topic's config.
+func (r *runner) inputOf(t *Topic, p partition, rates []rateStep) []calc.Pair {
+	rate, present := p.rate, p.present
+	settings := slices.Concat(r.d.Settings, t.Settings)
+	points, hasSeries := lastValue(settings, "produce.series")
+	pairs := []calc.Pair{{Key: "kafka.version", Value: r.version.String()}, {Key: "partitions", Value: "1"}}
+	if t.Skew.Kind == Even && (!rate.Zero() || hasSeries) {
+		// Records without a key fill batches at the rate of the whole topic.
+		pairs[1].Value = strconv.Itoa(t.Partitions)
+	}
+	if burst, err := calc.ParseRate(valueOf(settings, "burst.rate")); err == nil && p.share.den > 0 {
+		pairs = append(pairs, calc.Pair{Key: "burst.rate", Value: burst.Scaled(p.share.num, p.share.den).Text()})
+	}
+	switch series := seriesText(rates); {
+	case rate.Zero() && hasSeries && p.share.den > 0:
+		pairs = append(pairs, calc.Pair{Key: "produce.series", Value: scaleSeries(points, p.share.num, p.share.den)})
+	case rate.Zero() && hasSeries:
+	case len(rates) > 1 && !rate.Zero():
+		pairs = append(pairs, calc.Pair{Key: "produce.series", Value: series})
+	default:
+		pairs = append(pairs, calc.Pair{Key: "produce", Value: strings.ReplaceAll(rates[0].rate.Text(), " ", "")})
+	}
+	var steps []string
+	if own, ok := lastValue(settings, "steps"); ok && strings.TrimSpace(own) != "" {
+		steps = append(steps, own)
+	}
+	for _, c := range r.d.Changes {
+		s, ok := c.Do.(Set)
+		if !ok || s.Topic != "" && !names(s.Topic, t) {
+			continue
+		}
+		for _, p := range s.Settings {
+			steps = append(steps, fmt.Sprintf("%s %s=%s", c.At.Text(), p.Key, p.Value))
+		}
+	}
+	if steps != nil {
+		pairs = append(pairs, calc.Pair{Key: "steps", Value: strings.Join(steps, "; ")})
+	}
+	if present > 0 && p.unknown {
+		pairs = append(pairs, withoutCleaning(LogOf(r.d, t))...)
+	}
+	if present > 0 {
+		pairs = append(pairs, calc.Pair{Key: "backlog", Value: present.Text()}, calc.Pair{Key: "backlog.rate", Value: presentRate})
+		if series, own := lastValue(pairs, "produce.series"); rate.Zero() && hasSeries {
+			if !own {
+				series = points
+			}
+			rate = firstRate(series)
+		}
+		if age := r.ageOf(t, present, rate); age > 0 {
+			pairs = append(pairs, calc.Pair{Key: "backlog.age", Value: age.Text()})
+		}
+	}
+	return pairs
+}
+
+// withoutCleaning returns the settings that keep the log cleaner from a log of unknown keys. It would otherwise take the
+// measured data for new records, and copy all of it.
+func withoutCleaning(log calc.LogConfig) []calc.Pair {
+	switch {
+	case !log.Compact:
+		return nil
+	case log.Delete:
+		return []calc.Pair{{Key: "cleanup.policy", Value: "delete"}}
+	}
+	return []calc.Pair{{Key: "cleanup.policy", Value: "delete"}, {Key: "retention.ms", Value: "-1"}, {Key: "retention.bytes", Value: "-1"}}
+}
+
+// firstRate returns the first throughput of a value of produce.series.
+func firstRate(series string) calc.Rate {
+	point, _, _ := strings.Cut(series, ",")
+	_, value, _ := strings.Cut(point, ":")
+	rate, _ := calc.ParseRate(value) // calc.NewScenario reports an invalid series
+	return rate
+}
+
+// ageOf returns the age of a partition's initial data: that of the topic's oldest record, or else the time in which a
+// throughput writes it. It returns 0 without a throughput.
+func (r *runner) ageOf(t *Topic, present calc.Bytes, rate calc.Rate) calc.Millis {
+	amount, per := rate.Ratio()
+	switch {
+	case amount == 0:
+		return 0
+	case t.size != nil && t.size.Age > 0:
+		return min(t.size.Age, calc.Millis(century/2))
+	case rate.Records():
+		present /= r.recordSize(t, rate)
+	}
+	return calc.Millis(min(intmath.MulDiv(int64(present), int64(per), amount), century/2))
+}
+
+// names reports whether a name is that of a topic, or of the topics of a kind.
+func names(name string, t *Topic) bool {
+	return name == t.Name || t.Count > 1 && strings.HasPrefix(name, t.Name+"-")
+}
+
+// rateStep is a rate from a time on.
+type rateStep struct {
+	at   calc.Millis
+	rate calc.Rate
+}
+
+// course returns a partition's throughput over time.
+func (r *runner) course(t *Topic, rate calc.Rate) (steps []rateStep, err error) {
+	if t.at > 0 {
+		steps = append(steps, rateStep{})
+	}
+	steps = append(steps, rateStep{t.at, rate})
+	for _, c := range r.d.Changes {
+		f, ok := c.Do.(Traffic)
+		if !ok || f.Topic != "" && !names(f.Topic, t) || c.At < t.at {
+			continue
+		}
+		if hasKey(t.Settings, "produce.series") || hasKey(r.d.Settings, "produce.series") {
+			return nil, errors.New("a traffic step cannot change produce.series; put the change into the series")
+		}
+		if rate, ok = scale(rate, f.Num, f.Den); !ok {
+			return nil, fmt.Errorf("its throughput multiplied by %d/%d is out of range", f.Num, f.Den)
+		}
+		if last := &steps[len(steps)-1]; last.at == c.At {
+			last.rate = rate // at one time the last counts
+			continue
+		}
+		steps = append(steps, rateStep{c.At, rate})
+	}
+	return steps, nil
+}
+
+// seriesText is rates over time as produce.series has them.
+func seriesText(steps []rateStep) string {
+	var all []string
+	for _, s := range steps {
+		all = append(all, s.at.Text()+":"+strings.ReplaceAll(s.rate.Text(), " ", ""))
+	}
+	return strings.Join(all, ",")
+}
+
+// rateAt returns a partition's write throughput at a time.
+func (c *class) rateAt(at calc.Millis) calc.ByteRate {
+	if c.series {
+		return c.scenario.MeanRate()
+	}
+	var rate calc.Rate
+	for _, s := range c.rates {
+		if s.at <= at {
+			rate = s.rate
+		}
+	}
+	return c.bytesPerSecond(rate)
+}
+
+// bytesPerSecond converts one of the class's rates, which may count records, to bytes.
+func (c *class) bytesPerSecond(rate calc.Rate) calc.ByteRate {
+	if !rate.Records() {
+		return calc.ByteRate(rate.PerSecond())
+	}
+	records, per := rate.Ratio()
+	return calc.ByteRate(intmath.MulDiv(records, c.scenario.Batch().MilliBytesPerRecord, int64(per)))
+}
+
+// recordSize returns the bytes per record of a topic at a rate in records.
+func (r *runner) recordSize(t *Topic, rate calc.Rate) calc.Bytes {
+	in := r.d.TopicInput(t)
+	_ = in.Set("produce", rate.Text())
+	_ = in.Set("horizon", "1s")
+	s, err := calc.NewScenario(in)
+	if err != nil {
+		return 1 // the class reports the error
+	}
+	return max(1, calc.Bytes(s.Batch().MilliBytesPerRecord/1000))
+}
+
+// idle reports whether nothing is produced to the class.
+func (c *class) idle() bool {
+	return !slices.ContainsFunc(c.rates, func(s rateStep) bool { return !s.rate.Zero() }) &&
+		!c.input.IsSet("produce.series") && !c.input.IsSet("burst.rate")
+}
+
+// simulate runs the simulation of one class and keeps its envelope.
+func (r *runner) simulate(c *class) {
+	t := calc.Survey(c.scenario.Plan(), r.spent)
+	r.spent = t
+	axis, until := r.axis(), t.Until()
+	c.low, c.high = axis.Course(t, c.scenario.SparseFiles())
+	if c.unknown {
+		c.raiseToLimit(axis)
+	} else if c.scenario.Log().Compact {
+		threads, _ := parseCount(c.input.Get("log.cleaner.threads")) // the scenario is valid
+		c.cleaning = axis.CleaningOf(t, c.high, c.scenario.SparseFiles(), c.scenario.Log(), int64(threads))
+	}
+	simulated := c.high[:min(len(c.high), int(until/axis.Span)+1)]
+	quarter := min((3*len(simulated)+3)/4, len(simulated)-1)
+	early, late := slices.Max(simulated[:max(quarter, 1)]), slices.Max(simulated[quarter:]) // before and in the last quarter
+	// A log can also outgrow its retention, for example if uploads to remote storage fall behind.
+	outgrows := c.settles <= until/2 && !c.input.IsSet("produce.growth") && late > early+early/10
+	c.growing = !c.unknown && (c.settles > until || outgrows)
+	if c.series && c.settles != calc.Never && !outgrows { // a measured series rises again and again, up to its end
+		c.growing = c.growing && late > early+early/50
+	}
+	c.load = placement.Load{Bytes: max(early, late), Rate: c.rateAt(c.start)}
+	c.atPeak, c.remote = t.AtPeak(), t.Peak().Remote.Bytes
+	c.files, c.maps = t.Counts().OpenFiles, t.Counts().MemoryMaps
+	for i, change := range r.d.Changes {
+		if _, ok := change.Do.(Set); ok && change.At <= until {
+			c.returns = append(c.returns, returnOf(t, i, change.At))
+		}
+	}
+}
+
+// returnOf finds when a config change first frees space.
+func returnOf(t *calc.Timeline, change int, at calc.Millis) Return {
+	r := Return{Change: change, After: calc.Never}
+	deleted := map[calc.Offset]bool{}
+	for e := range t.Events(at, min(at+returnWindow, t.Until())) {
+		switch {
+		case e.Kind == calc.Delete:
+			deleted[e.Base] = true
+		case e.Kind == calc.Remove && deleted[e.Base]:
+			r.After = e.At - at
+			before, after := t.At(at), t.At(e.At)
+			r.Freed = max(0, before.Usage().Allocated-after.Usage().Allocated)
+			return r
+		}
+	}
+	return r
+}
+
+// sortChanges puts changes in order of time; those of one time stay in order.
+func sortChanges(changes []Change) []Change {
+	sorted := slices.Clone(changes)
+	slices.SortStableFunc(sorted, func(a, b Change) int {
+		switch {
+		case a.At < b.At:
+			return -1
+		case a.At > b.At:
+			return 1
+		}
+		return 0
+	})
+	return sorted
+}

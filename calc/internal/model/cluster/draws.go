@@ -1,0 +1,127 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// MaxDraws is the maximum number of seeds.
+const MaxDraws = 1000
+
+// UsualDraws returns the default number of seeds for this cluster. It is 0 if there is only one placement to look at.
+func (r *Result) UsualDraws() int {
+	replicas := 0
+	for _, t := range r.layout.topics {
+		if !t.internal() {
+			replicas += len(t.classes) * t.Replication
+		}
+	}
+	if r.layout.moves() { // every step then costs as much as a placement
+		replicas *= len(r.Changes) + 1
+	}
+	if n := usage.Seeds(replicas); n > 1 && r.Drawn() {
+		return n
+	}
+	return 0
+}
+
+// Drawn reports whether the seed affects the placement of any topic other than the internal ones.
+func (r *Result) Drawn() bool {
+	p := r.layout
+	for _, t := range p.topics {
+		if t.Assignment == nil && (len(t.classes) == 0 || t.classes[0] != internalClass) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(r.Changes, func(c Change) bool { _, adds := c.Do.(AddPartitions); return adds })
+}
+
+// Draw repeats Kafka's placement with n consecutive seeds, starting at the description's, and
+// stores the summaries in r.Draws. progress is as in [Run].
+func (r *Result) Draw(n int, progress func(done, all int) bool) error {
+	_, err := r.draw(n, progress)
+	return err
+}
+
+// draw is [Result.Draw], and returns the seed of the worst placement: the first to fill a log directory, or else the one
+// with the fullest.
+func (r *Result) draw(n int, progress func(done, all int) bool) (worstSeed int64, err error) {
+	n = max(0, min(n, MaxDraws))
+	var all []Choice
+	worst := choiceOf(r)
+	for i := range n {
+		if progress != nil && !progress(i, n) {
+			return 0, ErrStopped
+		}
+		seed := r.layout.d.Seed + int64(i)
+		if c, ok := r.layout.again(seed).choice(placement.FewestLogs, seed, r.Span); ok {
+			if all = append(all, c.Choice); cmp.Or(cmp.Compare(worst.Full, c.Full), cmp.Compare(c.fullness, worst.fullness)) > 0 {
+				worst = c
+			}
+		}
+	}
+	r.Draws = all
+	return worst.Seed, nil
+}
+
+// RunWorst simulates a cluster with a number of seeds, and returns the result for the worst placement. 0 selects the
+// default, and a negative number none. If the description selects one placement, the result is for that one.
+func RunWorst(d *Description, seeds int, progress func(done, all int) bool) (*Result, error) {
+	r, err := Run(d, progress)
+	if err != nil {
+		return nil, err
+	}
+	if seeds == 0 {
+		seeds = r.UsualDraws()
+	}
+	seed, err := r.draw(seeds, progress)
+	if err != nil || seed == r.Seed || d.selectsPlacement() {
+		return r, err
+	}
+	worst, err := r.layout.again(seed).answer()
+	if err == nil {
+		worst.Draws = r.Draws
+	}
+	return worst, err
+}
+
+// selectsPlacement reports whether the description is about one placement: it names a seed, or moves a particular replica.
+func (d *Description) selectsPlacement() bool {
+	return d.pinned || slices.ContainsFunc(d.Changes, func(c Change) bool {
+		switch c.Do.(type) {
+		case placement.MoveLog, placement.Reassign:
+			return true
+		}
+		return false
+	})
+}
+
+// Spread returns the most even, the median and the least even placement by size. ok is false if
+// draws is empty.
+func Spread(draws []Choice) (most, middle, least Choice, ok bool) {
+	if len(draws) == 0 {
+		return most, middle, least, false
+	}
+	sorted := slices.Clone(draws)
+	slices.SortStableFunc(sorted, func(a, b Choice) int {
+		return cmp.Or(cmp.Compare(a.Bytes.Permille(), b.Bytes.Permille()), cmp.Compare(a.Seed, b.Seed))
+	})
+	return sorted[0], sorted[(len(sorted)-1)/2], sorted[len(sorted)-1], true
+}
+
+// Fulls counts the placements in which a log directory fills up, and returns the earliest and the
+// latest such time.
+func Fulls(draws []Choice) (n int, first, last calc.Millis) {
+	first = calc.Never
+	for _, c := range draws {
+		if c.Full != calc.Never {
+			n++
+			first, last = min(first, c.Full), max(last, c.Full)
+		}
+	}
+	return n, first, last
+}

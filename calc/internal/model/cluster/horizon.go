@@ -1,0 +1,205 @@
+package cluster
+
+import (
+	"cmp"
+	"math"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+const (
+	// minHorizon is the shortest automatic horizon.
+	minHorizon = 30 * calc.Day
+	// largeWork is the number of events above which no class is simulated for longer than it needs to settle.
+	largeWork = 5_000_000
+	// maxFillTime is how far the automatic horizon follows topics that never stop growing.
+	maxFillTime = 3650 * calc.Day
+)
+
+// axis returns the intervals of a [Course]. A cluster with many distinct partitions gets fewer, to limit the memory.
+func (r *runner) axis() usage.Axis {
+	if len(r.classes) > 8*usage.Intervals {
+		return usage.NewAxis(r.horizon, usage.Intervals/4)
+	}
+	return usage.NewAxis(r.horizon, usage.Intervals)
+}
+
+func (r *runner) span() calc.Millis { return r.axis().Span }
+
+// resolveClasses validates each class and chooses the horizon that all of them share. An automatic
+// horizon reaches the steady state of every topic, unless that exceeds the limits of the simulation.
+func (r *runner) resolveClasses() {
+	automatic := r.d.Horizon == 0
+	r.horizon = cmp.Or(r.d.Horizon, minHorizon)
+	type reported struct {
+		topic *Topic
+		key   string
+	}
+	valid, seen := true, map[reported]bool{}
+	for i := range r.classes {
+		c := &r.classes[i]
+		err := c.resolve(r.d.Horizon)
+		for _, p := range calc.Problems(err) {
+			if one := (reported{c.topic, p.Key}); !seen[one] || p.Key == "steps" { // partitions of a topic differ only in the figures
+				seen[one] = true
+				r.settingProblem(c.topic, p)
+			}
+			valid = false
+		}
+		if err == nil {
+			c.settles = settlingTime(c)
+		}
+	}
+	if !valid {
+		return
+	}
+	r.large = len(r.classes) > 1 && r.work() > largeWork
+	if automatic {
+		shortest := minHorizon
+		if n := len(r.d.Changes); n > 0 && r.d.Changes[n-1].At > minHorizon {
+			shortest = withMargin(r.d.Changes[n-1].At)
+		}
+		r.horizon = max(shortest, r.steadyHorizon(), r.fillHorizon())
+		for !r.setHorizons() && r.horizon > shortest {
+			r.horizon = max(shortest, r.horizon/2/calc.Day*calc.Day)
+		}
+	}
+	if !r.setHorizons() {
+		r.problem(Place{}, "the simulation would exceed %d events; shorten horizon, or increase segment.bytes", maxEvents)
+	}
+}
+
+// resolve sets the class's scenario for a horizon; 0 is automatic.
+func (c *class) resolve(horizon calc.Millis) error {
+	in := c.input
+	if horizon > 0 {
+		_ = in.Set("horizon", horizon.Text()) // calc.NewScenario reports an invalid value
+	}
+	s, err := calc.NewScenario(in)
+	if err == nil {
+		c.scenario = s
+	}
+	return err
+}
+
+// settlingTime returns when a class's local log has been through a cycle of retention at its final
+// throughput, apart from produce.growth.
+func settlingTime(c *class) calc.Millis {
+	s, log := c.scenario, c.scenario.Log()
+	final := c.rates[len(c.rates)-1]
+	stepped := final.at > 0 && !final.rate.Zero()
+	if !stepped {
+		final.at = 0
+	}
+	if stepped || log.RemoteStorage || c.input.IsSet("produce.growth") {
+		steady := c.input
+		steady.Reset("produce.growth")
+		if stepped {
+			steady.Reset("produce.series")
+			_ = steady.Set("produce", final.rate.Text())
+		}
+		if log.RemoteStorage && log.LocalRetentionMs >= 0 {
+			_ = steady.Set("retention.ms", log.LocalRetentionMs.Text())
+		}
+		if log.RemoteStorage && log.LocalRetentionBytes >= 0 {
+			_ = steady.Set("retention.bytes", log.LocalRetentionBytes.Text())
+		}
+		if other, err := calc.NewScenario(steady); err == nil {
+			s = other
+		}
+	}
+	if needed, ok := s.SteadyHorizon(); ok {
+		return final.at + needed
+	}
+	return calc.Never
+}
+
+// withMargin adds a tenth to a time and rounds it up to whole days.
+func withMargin(t calc.Millis) calc.Millis {
+	return min((t+t/10+calc.Day-1)/calc.Day*calc.Day, calc.Millis(century))
+}
+
+// steadyHorizon returns the longest automatic horizon of any class.
+func (r *runner) steadyHorizon() (horizon calc.Millis) {
+	for i := range r.classes {
+		c := &r.classes[i]
+		if horizon = max(horizon, c.scenario.Horizon()); c.settles > minHorizon && c.settles != calc.Never {
+			horizon = max(horizon, withMargin(c.settles))
+		}
+	}
+	return horizon
+}
+
+// fillHorizon returns a time by which topics without a steady state have filled a log directory. It
+// is 0 if there are no such topics, a size is unknown, or it takes longer than maxFillTime.
+func (r *runner) fillHorizon() calc.Millis {
+	var capacity, rate int64
+	for _, b := range r.d.Brokers {
+		for _, d := range b.Dirs {
+			if d.Size == 0 {
+				return 0
+			}
+			capacity += min(int64(d.Size), math.MaxInt64-capacity)
+		}
+	}
+	for _, t := range r.topics {
+		for n, i := range t.classes {
+			if i != internalClass && r.classes[i].settles == calc.Never {
+				rate += min(int64(r.classes[i].rateAt(calc.Never))*int64(t.replicasOf(n)), math.MaxInt64-rate)
+			}
+		}
+	}
+	if rate == 0 || capacity == 0 || intmath.MulDiv(capacity, 1000, rate) > int64(maxFillTime) {
+		return 0
+	}
+	if full := calc.Millis(intmath.MulDiv(capacity, 1000, rate)); full > minHorizon {
+		return withMargin(full)
+	}
+	return 0
+}
+
+// replicasOf returns the number of replicas of a partition.
+func (t *Topic) replicasOf(partition int) int {
+	if partition < len(t.Assignment) {
+		return len(t.Assignment[partition])
+	}
+	return t.Replication
+}
+
+// horizonOf returns how long a class is simulated. One topic with a long retention must not multiply the cost of all others,
+// so a class that settles early stops after two cycles. Its usage from then on is the range of its second half.
+func (r *runner) horizonOf(c *class) calc.Millis {
+	needed, settles := c.scenario.SteadyHorizon()
+	own := 2 * min(max(needed, c.settles, calc.Hour), r.horizon)
+	switch {
+	case !settles || c.idle() || c.input.IsSet("produce.growth"):
+	case r.large && own < r.horizon:
+		return own
+	case r.d.Horizon == 0 && 2*max(own, minHorizon) < r.horizon:
+		return max(own, minHorizon)
+	}
+	return r.horizon
+}
+
+// setHorizons resolves every class for its horizon, and reports whether the simulation
+// stays within its limits.
+func (r *runner) setHorizons() bool {
+	for i := range r.classes {
+		c := &r.classes[i]
+		if horizon := r.horizonOf(c); horizon != c.scenario.Horizon() && c.resolve(horizon) != nil {
+			return false
+		}
+	}
+	return r.work() <= maxEvents
+}
+
+// work estimates the events of all classes.
+func (r *runner) work() (events int64) {
+	for i := range r.classes {
+		events += infer.Events(r.classes[i].scenario)
+	}
+	return events
+}

@@ -1,0 +1,274 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// ref is the location of one replica.
+type ref struct {
+	dir, topic, class, number int32
+	leader, copying, leaving  bool
+}
+
+// period is the replica placement between two consecutive changes.
+type period struct {
+	from, to calc.Millis
+	refs     []ref // by directory, class, topic and number
+	dirs     int
+}
+
+// layout is the replica placement over time, for one policy and seed.
+type layout struct {
+	*runner
+	policy   placement.Policy
+	topics   []*Topic // the runner's, with what changes add
+	cluster  *placement.Cluster
+	snapshot []period
+	joined   []calc.Millis // of each directory
+	gone     []calc.Millis // of each directory; Never
+}
+
+// moves reports whether replicas are placed after the start, or in log directories that are not the brokers' choice.
+func (r *runner) moves() bool {
+	return MovesReplicas(r.d) || r.d.balanced || slices.ContainsFunc(r.d.Topics, func(t Topic) bool { return t.Dirs != nil })
+}
+
+// newCluster returns the brokers without any topics.
+func (r *runner) newCluster(policy placement.Policy) (*placement.Cluster, error) {
+	if r.moves() {
+		return placement.NewCluster(r.version, policy, r.d.Seed, r.d.Brokers)
+	}
+	return placement.NewCounted(r.version, policy, r.d.Seed, r.d.Brokers)
+}
+
+// specs yields the topics for placement. Loads are zero until the partitions are simulated.
+func (r *runner) specs(yield func(int, placement.TopicSpec) bool) {
+	var none []placement.Load
+	for i, t := range r.topics {
+		loads := t.loads
+		if loads == nil {
+			if t.Partitions > len(none) {
+				none = make([]placement.Load, t.Partitions)
+			}
+			loads = none[:max(t.Partitions, 0)]
+		}
+		spec := placement.TopicSpec{Name: t.Name, Partitions: loads, ReplicationFactor: t.Replication, Assignment: t.Assignment, Dirs: t.Dirs}
+		if !yield(i, spec) {
+			return
+		}
+	}
+}
+
+// place creates the initial topics (born is 0), or those of change number born.
+func (r *runner) place(c *placement.Cluster, born int) (good bool) {
+	good = true
+	for i, spec := range r.specs {
+		t := r.topics[i]
+		if t.born != born || t.partial {
+			continue
+		}
+		if err := c.Apply(placement.CreateTopic{Topic: spec}); err != nil {
+			r.problem(t.placeOf(err), "%v%s", err, t.missingBrokerHint())
+			good, t.partial = false, true
+			// Place it anywhere, so that later steps for it can still be validated.
+			spec.Assignment, spec.Dirs, spec.ReplicationFactor = nil, nil, 1
+			_ = c.Apply(placement.CreateTopic{Topic: spec})
+		}
+		if born == 0 {
+			r.tick(1)
+		}
+		if r.stopped {
+			return false
+		}
+	}
+	return good
+}
+
+// endOf returns the change that finishes the copies of do. ok is false if do copies nothing.
+func endOf(do placement.Change) (end placement.FinishCopies, ok bool) {
+	switch do := do.(type) {
+	case placement.MoveLog:
+		return placement.FinishCopies{Partition: do.Partition}, true
+	case placement.Reassign:
+		return placement.FinishCopies{Partition: do.Partition}, true
+	case placement.LoseBroker, placement.LoseRack:
+		return end, true // all there are
+	}
+	return end, false
+}
+
+// layOut applies the changes in order and records the placement between them.
+func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool) {
+	p := &layout{runner: r, policy: policy, topics: slices.Clone(r.topics)}
+	c, err := r.newCluster(policy)
+	if err != nil || !r.place(c, 0) {
+		return nil, false // validation has already reported this error
+	}
+	p.cluster = c
+	start := slices.Clone(c.Dirs())
+	p.note(0)
+	result.Replicas = len(p.snapshot[0].refs)
+	var pending []Change // ends of copies, in order of time
+	finish := func(until calc.Millis) {
+		for len(pending) > 0 && pending[0].At <= until {
+			if err := c.Apply(pending[0].Do.(placement.Change)); err != nil {
+				p.problem(pending[0].Place, "%v", err)
+			}
+			p.note(pending[0].At)
+			pending = pending[1:]
+		}
+	}
+	for i, change := range p.d.Changes {
+		finish(change.At)
+		do, ok := change.Do.(placement.Change)
+		switch own := change.Do.(type) {
+		case AddPartitions:
+			do, ok = p.addPartitions(i, own), true
+		case Create:
+			r.place(c, i+1)
+			p.note(change.At)
+		}
+		if !ok {
+			continue
+		}
+		before := p.copying(change.At, result.Span)
+		if err := c.Apply(do); err != nil {
+			p.problem(change.Place, "%v", err)
+			return nil, false
+		}
+		p.note(change.At)
+		made := p.copying(change.At, result.Span)
+		copied := Copy{Change: i, Replicas: made.Replicas - before.Replicas, Bytes: made.Bytes - before.Bytes, Written: made.Written - before.Written}
+		if copied.Replicas <= 0 {
+			continue
+		}
+		end, _ := endOf(do)
+		if change.Throttle > 0 {
+			copied.Takes = placement.CopyTime(copied.Bytes, max(0, change.Throttle-copied.Written))
+		}
+		result.Copies = append(result.Copies, copied)
+		if copied.Takes < p.horizon {
+			pending = append(pending, Change{At: change.At + copied.Takes, Do: end, Place: change.Place})
+			slices.SortStableFunc(pending, func(a, b Change) int { return cmp.Compare(a.At, b.At) })
+		}
+		finish(change.At)
+	}
+	finish(p.horizon)
+	p.snapshot[len(p.snapshot)-1].to = p.horizon + 1
+	for i, d := range c.Dirs() {
+		dir := Dir{Directory: d, Joined: p.joined[i], Gone: p.gone[i]}
+		if i < len(start) {
+			dir.Start = start[i].Load
+		}
+		result.Dirs = append(result.Dirs, dir)
+	}
+	return p, p.problems.all == nil
+}
+
+// copying sums the size and throughput of the copies in progress at a time.
+func (p *layout) copying(at, span calc.Millis) (sum Copy) {
+	for r := range p.cluster.Replicas {
+		if !r.Copying {
+			continue
+		}
+		sum.Replicas++
+		if n := p.topics[p.byName[r.Partition.Topic]].classes[r.Partition.Number]; n == internalClass {
+			sum.Bytes += usage.InternalReplicaBytes
+		} else {
+			sum.Bytes += p.classes[n].high[at/span]
+			sum.Written += p.classes[n].rateAt(at)
+		}
+	}
+	return sum
+}
+
+// addPartitions returns the placement change for the partitions that change number i adds.
+func (p *layout) addPartitions(i int, add AddPartitions) placement.Change {
+	class := p.added[i]
+	own := *p.topics[p.byName[add.Topic]] // numbered topics share their classes
+	own.classes = append(slices.Clone(own.classes), slices.Repeat([]int{class}, add.N)...)
+	p.topics[p.byName[add.Topic]] = &own
+	return placement.AddPartitions{Topic: own.Name, Partitions: slices.Repeat([]placement.Load{p.classes[class].load}, add.N)}
+}
+
+// note starts a new period with the current placement.
+func (p *layout) note(at calc.Millis) {
+	for i, d := range p.cluster.Dirs() {
+		if i == len(p.joined) {
+			p.joined, p.gone = append(p.joined, at), append(p.gone, calc.Never)
+		}
+		if d.Offline {
+			p.gone[i] = min(p.gone[i], at)
+		}
+	}
+	if n := len(p.snapshot); n > 0 {
+		last := &p.snapshot[n-1]
+		if last.from == at {
+			p.snapshot = p.snapshot[:n-1] // nothing lies between
+		} else {
+			last.to = at
+		}
+	}
+	now := period{from: at, dirs: len(p.cluster.Dirs())}
+	if n := len(p.snapshot); n > 0 {
+		now.refs = make([]ref, 0, len(p.snapshot[n-1].refs))
+	}
+	i, name := int32(-1), ""
+	for c := range p.cluster.Replicas {
+		if i < 0 || c.Partition.Topic != name {
+			i, name = p.byName[c.Partition.Topic], c.Partition.Topic
+		}
+		now.refs = append(now.refs, ref{int32(c.Dir), i, int32(p.topics[i].classes[c.Partition.Number]), c.Partition.Number, c.Leader, c.Copying, c.Leaving})
+	}
+	now.refs = byDir(now.refs, now.dirs)
+	for dir := range now.dirs {
+		sortRefs(now.of(dir))
+	}
+	p.snapshot = append(p.snapshot, now)
+}
+
+// byDir sorts replicas by log directory, with a counting sort.
+func byDir(refs []ref, dirs int) []ref {
+	next := make([]int, dirs+1)
+	for i := range refs {
+		next[refs[i].dir+1]++
+	}
+	for i := range dirs {
+		next[i+1] += next[i]
+	}
+	sorted := make([]ref, len(refs))
+	for i := range refs {
+		at := &next[refs[i].dir]
+		sorted[*at] = refs[i]
+		*at++
+	}
+	return sorted
+}
+
+// sortRefs puts the replicas of a directory in order.
+func sortRefs(refs []ref) {
+	slices.SortStableFunc(refs, func(a, b ref) int {
+		if a.class != b.class {
+			return int(a.class - b.class)
+		}
+		if a.topic != b.topic {
+			return int(a.topic - b.topic)
+		}
+		return int(a.number - b.number)
+	})
+}
+
+// of returns the replicas of one log directory.
+func (p *period) of(dir int) []ref {
+	from, _ := slices.BinarySearchFunc(p.refs, int32(dir), func(r ref, dir int32) int { return cmp.Compare(r.dir, dir) })
+	to := from
+	for to < len(p.refs) && p.refs[to].dir == int32(dir) {
+		to++
+	}
+	return p.refs[from:to]
+}

@@ -1,0 +1,169 @@
+package cluster
+
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// File is an input file. Name appears in messages.
+type File struct {
+	Name string
+	Data []byte
+}
+
+// Input is everything that defines a cluster. All parts are optional.
+type Input struct {
+	// Files are at most one description and any files that package inventory reads.
+	Files []File
+	// Inventory is the content of [Sources] of Files, for callers that read them with a parser for
+	// YAML and Terraform. If it is nil, only Kafka's own formats are read.
+	Inventory *inventory.Inventory
+	// Topics names topics in addition to those in the files.
+	Topics []string
+	// Settings override the files. A key applies to all topics, or to one as "topic:key". brokers,
+	// racks, disk (per broker) and log.dirs define the brokers.
+	Settings []calc.Pair
+	// Used are the parts of the inventory that the caller applies itself.
+	Used inventory.Parts
+}
+
+// Sources returns the files that are not descriptions, for [inventory.Read].
+func Sources(files []File) []inventory.Source {
+	var sources []inventory.Source
+	for _, f := range files {
+		if !IsDescription(f.Data) {
+			sources = append(sources, inventory.Source(f))
+		}
+	}
+	return sources
+}
+
+// Load merges an input into one description, and validates it. The warnings name everything that affects storage and is
+// not used. The error joins one [*Problem] per mistake; if there is one, it includes those that [Run] would find.
+func Load(in Input) (d *Description, warnings []string, err error) {
+	m := Merge(in, Options{})
+	warnings, err = m.Review()
+	return m.Description, warnings, err
+}
+
+// Options adapts [Merge] to a question.
+type Options struct {
+	// Select, if not nil, returns the index of the one topic that the question is about, after all files are merged. If it
+	// returns -1, a topic without settings is added. Settings for which OfTopic returns true apply to that topic alone.
+	Select  func(d *Description) int
+	OfTopic func(key string) bool
+
+	// Series is a traffic series in addition to those of the inventory. SeriesScope is "partition", "topic" or "".
+	Series      *inventory.Series
+	SeriesScope string
+
+	// Earlier has the measured sizes of the scenario that this one is a change of, by topic. They were measured with its
+	// settings, so its inferred throughputs apply.
+	Earlier map[string]*measured.Size
+
+	// Defaults, if not nil, completes the topics before the brokers are defined. It returns the number of racks to assume
+	// for a number of brokers, or nil.
+	Defaults func(d *Description) (zones func(brokers int) (int, calc.Assumption))
+}
+
+// Merged is the result of [Merge].
+type Merged struct {
+	*Description
+	Inventory *inventory.Inventory
+	Selected  int           // index of the topic of [Options.Select]
+	Use       inventory.Use // what was used of the inventory
+	Warnings  []string      // without those of the inventory
+
+	problems   Problems
+	incomplete bool // part of the input is missing, so further errors would only be consequences
+}
+
+// Merge merges an input into one description. Settings win over the other files, and those win over the description.
+func Merge(in Input, o Options) *Merged {
+	l := loader{Merged: &Merged{Inventory: in.Inventory, Use: inventory.Use{Parts: in.Used, Overrides: in.Settings}, Selected: -1}, Options: o}
+	if l.Inventory == nil {
+		l.Inventory = inventory.Read(Sources(in.Files), inventory.Options{})
+	}
+	l.readDescription(in.Files)
+	for _, f := range l.Inventory.Files {
+		if f.Error != "" {
+			l.problems.add(Place{File: f.Name}, "%s", f.Error)
+			l.incomplete = true
+		}
+	}
+	l.addInventory(in.Settings)
+	l.addTopics(in.Topics, in.Settings)
+	l.rememberSettings()
+	l.override(in.Settings)
+	l.inheritCounts()
+	l.addObserved()
+	if o.Defaults != nil {
+		l.zones = o.Defaults(l.Description)
+	}
+	l.addSeries()
+	l.addMeasured(in.Settings)
+	l.defineBrokers(in.Settings)
+	return l.Merged
+}
+
+// Review adds the inventory's own warnings and problems to those of the merge. The results are as in [Load].
+func (m *Merged) Review() (warnings []string, err error) {
+	notices, problems := m.Inventory.Review(m.Use)
+	for _, p := range problems {
+		m.problems.put(&Problem{Place: placeIn(p.Place), Text: p.FieldError().Error(), Setting: p.Key, Topic: p.Topic})
+		m.incomplete = true
+	}
+	if m.problems.all != nil && !m.incomplete {
+		m.problems.join(newRunner(m.Description, nil).check())
+	}
+	return append(convert(notices, inventory.Notice.String), m.Warnings...), m.problems.err()
+}
+
+// Problems yields the problems of the merge. cause is the error of a setting of the user, and nil for a problem in a file.
+func (m *Merged) Problems(yield func(p *Problem, cause *calc.FieldError) bool) {
+	for _, p := range ProblemsOf(m.problems.err()) {
+		if !yield(p, m.problems.causes[p]) {
+			return
+		}
+	}
+}
+
+// loader holds the state of one [Merge].
+type loader struct {
+	*Merged
+	Options
+	zones func(brokers int) (int, calc.Assumption)
+	filed map[string]calc.Input // see [loader.rememberSettings]
+}
+
+func (l *loader) warn(at inventory.Place, format string, args ...any) {
+	if len(l.Warnings) < maxProblems {
+		l.Warnings = append(l.Warnings, at.Prefix(fmt.Sprintf(format, args...)))
+	}
+}
+
+func (l *loader) readDescription(files []File) {
+	for _, f := range files {
+		if !IsDescription(f.Data) {
+			continue
+		}
+		described, whole, wrong := decodeAll(f.Name, f.Data)
+		l.problems.join(wrong.err())
+		switch {
+		case !whole:
+			l.incomplete = true
+		case l.Description != nil:
+			l.problems.add(Place{File: f.Name}, "only one cluster description is allowed; merge the descriptions")
+		default:
+			l.Description = described
+		}
+	}
+	if l.Description == nil {
+		l.Description = &Description{Internal: true, Seed: 1}
+	}
+}
+
+func placeIn(p inventory.Place) Place { return Place{File: p.File, Line: int(p.Line)} }

@@ -1,0 +1,340 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// DefaultLogDir is the log directory of a broker for which the input names none.
+const DefaultLogDir = usage.DefaultLogDir
+
+// UniformBrokers returns count brokers with IDs from 1, each with one log directory of a size (0 if
+// unknown). With racks above 1, the brokers are assigned to racks in turn.
+func UniformBrokers(count, racks int, size calc.Bytes) []placement.BrokerSpec {
+	return usage.UniformBrokers(count, racks, placement.DirSpec{Path: DefaultLogDir, Size: size})
+}
+
+// Racks returns the number of distinct racks of the brokers; brokers without a rack count as one.
+func (d *Description) Racks() int { return len(usage.Cluster{Brokers: d.Brokers}.Racks()) }
+
+// BrokersAssumed reports whether the number of brokers is an assumption.
+func (d *Description) BrokersAssumed() bool {
+	return slices.ContainsFunc(d.assumed, func(a calc.Assumption) bool { return a.Key == "brokers" })
+}
+
+func (d *Description) assume(key, value, why string) {
+	d.assumed = append(d.assumed, calc.Assumption{Key: key, Value: value, Why: why})
+}
+
+// BrokerKeys are the settings that describe the cluster as a whole: its brokers, the placement of replicas, and its total
+// throughput.
+var BrokerKeys = []string{"brokers", "racks", "disk", "log.dirs", "volumes", "placement", TotalKey}
+
+// IsBrokerKey reports whether a key is one of [BrokerKeys].
+func IsBrokerKey(key string) bool { return slices.Contains(BrokerKeys, key) }
+
+// brokerOverrides are the parsed settings of [BrokerKeys]. A zero field is not set.
+type brokerOverrides struct {
+	count, racks int
+	volumes      int
+	disk         calc.Bytes // per broker
+	dirs         []string
+}
+
+// parsePlacement reports whether the value of placement is balanced.
+func parsePlacement(text string) (balanced bool, err error) {
+	word := strings.ToLower(strings.TrimSpace(text))
+	if word != "kafka" && word != "balanced" {
+		err = &calc.FieldError{Value: text, Problem: "is not a placement", Hint: "use kafka or balanced"}
+	}
+	return word == "balanced", err
+}
+
+func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) {
+	count := func(p calc.Pair) int {
+		n, err := parseCount(p.Value)
+		if err != nil || n < 1 || n > MaxDirs || new(calc.Input).Set("partitions", p.Value) != nil {
+			l.reject("", &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count", Hint: fmt.Sprintf("use a whole number from 1 to %d", MaxDirs)})
+			return 0
+		}
+		return n
+	}
+	for _, p := range settings {
+		switch p.Key {
+		case "brokers":
+			o.count = count(p)
+		case "racks":
+			o.racks = count(p)
+		case "disk":
+			if err := new(calc.Input).Set(p.Key, p.Value); err != nil {
+				l.reject("", err)
+			}
+			o.disk, _ = calc.ParseBytes(p.Value) // 0 for "unlimited"
+		case "log.dirs":
+			o.dirs = l.parseLogDirs(p, Place{})
+		case "volumes":
+			o.volumes = count(p)
+		case "placement":
+			var err error
+			if l.balanced, err = parsePlacement(p.Value); err != nil {
+				l.reject("", calc.Problems(err)[0].At(p.Key, p.Value))
+			}
+		}
+	}
+	if o.volumes > 0 && o.dirs != nil && len(o.dirs) != o.volumes {
+		l.reject("", &calc.FieldError{Key: "volumes", Value: strconv.Itoa(o.volumes),
+			Problem: fmt.Sprintf("differs from the %d paths of log.dirs", len(o.dirs)), Hint: "remove one of them"})
+	} else if o.volumes > 0 { // disk is then the size of each volume
+		o.disk = calc.Bytes(intmath.MulDiv(int64(o.disk), int64(o.volumes), 1))
+	}
+	return o
+}
+
+func (l *loader) parseLogDirs(p calc.Pair, at Place) []string {
+	dirs, err := placement.ParseLogDirs(cmp.Or(l.Version, calc.V4_3), &p.Value, nil, "")
+	if err != nil {
+		l.problems.put(&Problem{Place: at, Text: fmt.Sprintf("%s: %v", p.Key, err), Setting: p.Key})
+	}
+	return dirs.Paths
+}
+
+// configuredDirs returns log.dirs, or else log.dir, of the broker configuration in the files.
+func (l *loader) configuredDirs() []string {
+	for _, key := range [...]string{"log.dirs", "log.dir"} {
+		if i := slices.IndexFunc(l.Inventory.Broker, func(s inventory.Setting) bool { return s.Key == key }); i >= 0 {
+			s := l.Inventory.Broker[i]
+			return l.parseLogDirs(calc.Pair{Key: key, Value: s.Value}, placeIn(s.Place))
+		}
+	}
+	return nil
+}
+
+// defineBrokers completes the brokers from the files and applies the user's overrides.
+func (l *loader) defineBrokers(settings []calc.Pair) {
+	d := l.Description
+	if d.partial {
+		return
+	}
+	o := l.parseBrokerOverrides(settings)
+	described := len(d.brokerPlaces) > 0
+	if !described {
+		l.addBrokers(o, len(settings) > 0 || l.Select != nil)
+	}
+	dirs := o.dirs
+	if dirs == nil && slices.ContainsFunc(d.Brokers, func(b placement.BrokerSpec) bool { return b.Dirs == nil }) {
+		if dirs = l.configuredDirs(); dirs != nil {
+			l.Use.BrokerKeys = append(l.Use.BrokerKeys, "log.dirs", "log.dir")
+		}
+	}
+	l.addVolumes(dirs, o, described)
+	if len(d.Brokers) == 0 {
+		return
+	}
+	if o.count > 0 && o.count != len(d.Brokers) {
+		l.resize(o.count)
+	}
+	l.addRacks(o.racks, described)
+	if o.disk > 0 {
+		d.Brokers = BrokersOf(d).WithDisk(o.disk).Brokers
+		l.Use.Parts |= inventory.Volumes
+	}
+}
+
+// addRacks assigns the brokers to the user's racks, or else to those of the files or of the service.
+func (l *loader) addRacks(racks int, described bool) {
+	d := l.Description
+	d.racked = racks > 0 || d.Brokers[0].Racked
+	switch read := l.Inventory.Racks; {
+	case racks > len(d.Brokers):
+		l.reject("", &calc.FieldError{
+			Key: "racks", Value: strconv.Itoa(racks), Problem: fmt.Sprintf("exceeds the number of brokers, %d", len(d.Brokers)), Hint: "use fewer racks or more brokers",
+		})
+		return
+	case d.racked:
+	case read != nil && !described:
+		racks, d.racked = int(min(read.N, int64(len(d.Brokers)))), true
+		l.Use.Parts |= inventory.RackCounts
+	case l.zones != nil:
+		var assumed calc.Assumption
+		racks, assumed = l.zones(len(d.Brokers))
+		d.assumed = append(d.assumed, assumed)
+	}
+	if i := slices.IndexFunc(d.unknown, func(u inventory.Unknown) bool { return u.Key == "racks" }); i >= 0 && !hasKey(l.Use.Overrides, "racks") {
+		d.assume("racks", strconv.Itoa(max(racks, 1)), d.unknown[i].Why)
+	}
+	if racks > 0 {
+		usage.AssignRacks(d.Brokers, racks)
+	}
+}
+
+// addBrokers adds the brokers of a cluster whose description has none.
+func (l *loader) addBrokers(o brokerOverrides, hasSettings bool) {
+	d, inv := l.Description, l.Inventory
+	index := d.brokerIndex()
+	for _, load := range inv.Loads {
+		d.broker(index, load.Broker)
+	}
+	// A topic listing alone says nothing about disks, and kafka-log-dirs.sh lists its brokers itself.
+	informed := hasSettings || inv.HasBroker || len(inv.Pools)+len(inv.Sizes)+len(inv.Rates)+len(inv.Loads) > 0 ||
+		slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.HasThroughput() })
+	if !informed || len(inv.LogDirs) > 0 {
+		return
+	}
+	replication := 1
+	for _, t := range d.Topics {
+		replication = max(replication, t.Replication)
+		for _, ids := range t.Assignment {
+			for _, id := range ids {
+				d.broker(index, id)
+			}
+		}
+	}
+	count := o.count
+	if declared := inv.BrokerCount(); declared > 0 {
+		l.Use.Parts |= inventory.BrokerCounts
+		if declared > MaxDirs {
+			l.problems.add(placeIn(inv.Pools[0].Place), "%d log directories exceed the limit of %d", declared, MaxDirs)
+			l.incomplete = true
+			return
+		}
+		count = int(declared)
+	}
+	if count == 0 && len(d.Brokers) == 0 {
+		racks, why := o.racks, "No broker count was specified, so each broker holds one replica of every partition."
+		if inv.Racks != nil && racks == 0 {
+			racks = int(inv.Racks.N)
+		}
+		if racks > replication {
+			why = "No broker count was specified, so each rack has one."
+		}
+		count = min(max(replication, racks), MaxDirs)
+		d.assume("brokers", strconv.Itoa(count), why)
+	}
+	id := int32(1)
+	if len(inv.Pools) > 0 {
+		id = 0 // as Kubernetes numbers pods
+	}
+	for ; len(d.Brokers) < count; id++ {
+		d.broker(index, id)
+	}
+	slices.SortFunc(d.Brokers, func(a, b placement.BrokerSpec) int { return cmp.Compare(a.ID, b.ID) })
+}
+
+// addVolumes gives each broker its log directories and their sizes. paths, which may be nil, are for
+// brokers without log directories, or for all brokers if the user specifies them.
+func (l *loader) addVolumes(paths []string, o brokerOverrides, described bool) {
+	d, inv := l.Description, l.Inventory
+	capacity := map[int32]calc.Bytes{}
+	for _, load := range inv.Loads {
+		capacity[load.Broker] = load.Capacity
+	}
+	if len(inv.Loads) > 0 {
+		l.Use.Parts |= inventory.Loads
+		l.warn(inventory.Place{File: inv.Loads[0].File}, "only the brokers and their capacity are used; the disk usage per broker is not, because it is not broken down by partition")
+	}
+	allUsed := true
+	for i := range d.Brokers {
+		b := &d.Brokers[i]
+		volumes := l.volumesOf(i)
+		if o.volumes > 0 && o.volumes != len(b.Dirs) && len(paths) != o.volumes {
+			b.Dirs = replaceDirs(b.Dirs, VolumeDirs(o.volumes))
+		} else if b.Dirs == nil || o.dirs != nil {
+			b.Dirs = replaceDirs(b.Dirs, newDirs(paths, len(volumes)))
+		}
+		for k := range b.Dirs {
+			dir, size := &b.Dirs[k], capacity[b.ID]/calc.Bytes(len(b.Dirs))
+			switch {
+			case len(volumes) == len(b.Dirs):
+				size = volumes[k].Bytes
+			case len(volumes) > 0 && o.volumes > 0:
+				size = volumes[0].Bytes
+			case len(volumes) == 1: // the log directories share it
+				size = volumes[0].Bytes / calc.Bytes(len(b.Dirs))
+			}
+			dir.Size = cmp.Or(dir.Size, size)
+			allUsed = allUsed && size > 0 && dir.Size == size
+		}
+	}
+	if allUsed && len(d.Brokers) > 0 {
+		l.Use.Parts |= inventory.Volumes
+	}
+	if described && inv.BrokerCount() == int64(len(d.Brokers)) {
+		l.Use.Parts |= inventory.BrokerCounts
+	}
+}
+
+// replaceDirs gives new log directories the total size of the old ones.
+func replaceDirs(old, dirs []placement.DirSpec) []placement.DirSpec {
+	var total calc.Bytes
+	for _, d := range old {
+		total = intmath.Add(total, d.Size)
+	}
+	for i := range dirs {
+		dirs[i].Size = total / calc.Bytes(len(dirs))
+		if k := slices.IndexFunc(old, func(d placement.DirSpec) bool { return d.Path == dirs[i].Path }); k >= 0 && len(old) == len(dirs) {
+			dirs[i].Size = old[k].Size
+		}
+	}
+	return dirs
+}
+
+// volumesOf returns the volumes of broker number i, counting through the pools in order. Brokers
+// beyond the pools have the volumes of the last pool.
+func (l *loader) volumesOf(i int) (volumes []inventory.Volume) {
+	left := int64(i)
+	for _, pool := range l.Inventory.Pools {
+		if volumes, left = pool.Volumes, left-pool.Brokers; left < 0 {
+			break
+		}
+	}
+	return volumes
+}
+
+// newDirs returns log directories with the given paths, or else one for each volume.
+func newDirs(paths []string, volumes int) []placement.DirSpec {
+	if len(paths) > 0 {
+		return specsOf(paths, nil)
+	}
+	return VolumeDirs(volumes)
+}
+
+// VolumeDirs returns one log directory of unknown size for each of a broker's volumes.
+func VolumeDirs(volumes int) []placement.DirSpec {
+	if volumes <= 1 {
+		return []placement.DirSpec{{Path: DefaultLogDir}}
+	}
+	dirs := make([]placement.DirSpec, volumes)
+	for i := range dirs {
+		dirs[i].Path = DefaultLogDir + "-" + strconv.Itoa(i)
+	}
+	return dirs
+}
+
+// resize changes the number of brokers. New brokers are empty. Topics that lose a broker are placed anew.
+func (l *loader) resize(count int) {
+	d := l.Description
+	removed := map[int32]bool{}
+	for _, b := range d.Brokers[min(count, len(d.Brokers)):] {
+		removed[b.ID] = true
+	}
+	d.Brokers = BrokersOf(d).Resized(count).Brokers
+	var moved []string
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if slices.ContainsFunc(slices.Concat(t.Assignment...), func(id int32) bool { return removed[id] }) {
+			t.Replication, t.Assignment, t.Dirs, moved = t.mostReplicas(), nil, nil, append(moved, t.Name)
+		}
+	}
+	if moved != nil {
+		l.warn(inventory.Place{}, "with brokers=%d, the replicas of %s are placed as for new topics", count, TopicList(moved))
+	}
+}

@@ -1,0 +1,368 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// This file gives topics the throughput that their measured sizes imply.
+
+// SizeKeys are the settings of a measured size.
+var SizeKeys = []string{"topic.size", "partition.size", "oldest.record"}
+
+// TotalKey is the setting for the throughput of all measured topics together.
+const TotalKey = "cluster.produce"
+
+// maxRate is the highest throughput of a setting, in bytes per second.
+const maxRate = 1 << 40
+
+// SizeOf returns what a topic's measured size says, or nil if it has none.
+func SizeOf(t *Topic) *measured.Size { return t.size }
+
+// Sizes returns the measured sizes of all topics that have one.
+func Sizes(d *Description) (all []*measured.Size) {
+	for i := range d.Topics {
+		if size := d.Topics[i].size; size != nil {
+			all = append(all, size)
+		}
+	}
+	return all
+}
+
+// Unknown reports whether a topic's throughput is neither specified nor inferred. Kafka's own topics have a bound instead.
+func Unknown(d *Description, t *Topic) bool {
+	if t.HasThroughput() || t.isStray() || strings.HasPrefix(t.Name, "__") {
+		return false
+	}
+	return !slices.ContainsFunc([]string{"produce.series", "burst.rate", "backlog"}, func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) })
+}
+
+// rememberSettings notes the settings that the files give their measured topics, before the user's settings override them.
+func (l *loader) rememberSettings() {
+	l.filed = map[string]calc.Input{}
+	for i := range l.Topics {
+		if t := &l.Topics[i]; t.Present != nil && t.declared {
+			l.filed[t.Name] = l.TopicInput(t)
+		}
+	}
+}
+
+// settingsWhenMeasured returns the settings that explain a size in a file. A setting of the user is a change to try if the
+// files show the real value, and otherwise it is the real value.
+func (l *loader) settingsWhenMeasured(t *Topic, now calc.Input) calc.Input {
+	in, known := l.filed[t.Name]
+	if !known {
+		return now
+	}
+	filed := in
+	for key, value := range now.Changed() {
+		row, _, _ := calc.SettingOf(key)
+		typed := hasKey(l.Use.Overrides, key) || hasKey(l.Use.Overrides, t.Name+":"+key)
+		if !typed || row.Own || !filed.IsSet(row.Key) && !l.hasBrokerConfig {
+			_ = in.Set(key, value) // calc.NewScenario reports invalid values
+		}
+	}
+	return in
+}
+
+// addMeasured infers the throughputs, and applies the user's total.
+func (l *loader) addMeasured(settings []calc.Pair) {
+	l.inferThroughputs(l.Earlier, l.settingsWhenMeasured)
+	for i := 0; i < len(l.Topics) && !l.incomplete; i++ {
+		for _, p := range sizeProblems(l.Description, &l.Topics[i]) {
+			l.reject(l.Topics[i].Name, p)
+		}
+	}
+	text, given := lastValue(settings, TotalKey)
+	if !given {
+		return
+	}
+	problem := calc.FieldError{Key: TotalKey, Value: text}
+	switch total, err := calc.ParseRate(text); {
+	case err != nil || total.Records() || total.Zero() || total.PerSecond() > maxRate:
+		problem.Problem, problem.Hint = "is not a throughput in bytes", "use a rate such as 50MB/s or 4TB/d"
+	case !slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.sharesTotal() }):
+		problem.Problem, problem.Hint = "needs topics with a measured size and no throughput", "add the output of kafka-log-dirs.sh, or use topic.produce"
+	default:
+		l.problems.join(l.FeedPresent(total))
+		return
+	}
+	l.reject("", &problem)
+}
+
+// inferThroughputs explains all measured sizes, once. earlier has the results for the scenario that this one is a change of,
+// by topic. past may be nil.
+func (d *Description) inferThroughputs(earlier map[string]*measured.Size, past func(t *Topic, now calc.Input) calc.Input) {
+	if d.inferred {
+		return
+	}
+	d.inferred = true
+	var cache infer.Cache
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		typed := slices.ContainsFunc(SizeKeys[:2], func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) })
+		if t.Present == nil && !typed || t.isStray() || t.partial || t.Partitions < 1 || t.Partitions > maxPartitions {
+			continue
+		}
+		in := d.TopicInput(t)
+		if t.sizeTyped = typed; typed && !t.spread(in) {
+			continue
+		}
+		before, changed := earlier[t.Name]
+		changed = changed && (typed || total(t.completeSizes()) == before.Bytes)
+		if changed && typed { // the same data, in partitions and replicas that may differ
+			t.distribute(before.Bytes)
+		}
+		if !typed && past != nil {
+			in = past(t, in)
+		}
+		switch {
+		case changed && !t.HasThroughput():
+			t.size = before
+		case changed:
+			t.size = &measured.Size{Throughput: before.Throughput, Bytes: before.Bytes, Sizes: before.Sizes, Replicas: before.Replicas, Age: before.Age, Specified: true, Retained: -1}
+		default:
+			t.size = d.explain(&cache, t, in, d.specifiedRates(t))
+		}
+		if t.size.Applies() {
+			t.setInferred(t.size.Rate, t.size.Weights())
+		}
+	}
+}
+
+// explain returns what a topic's size says under some settings. rates are the specified throughputs, or nil.
+func (d *Description) explain(cache *infer.Cache, t *Topic, in calc.Input, rates []measured.PerDay) *measured.Size {
+	evidence := append([]string{"retention.ms", "retention.bytes", "cleanup.policy"}, SizeKeys...)
+	if !t.declared && t.Place.Path == "" && !d.hasBrokerConfig && !slices.ContainsFunc(evidence, in.IsSet) {
+		// Only a list of sizes names the topic, and Kafka's default retention is no evidence.
+		return &measured.Size{
+			Throughput: measured.Throughput{Topic: t.Name, High: measured.Unbounded, Source: measured.NoSettings},
+			Bytes:      total(t.Present), Sizes: t.Present, Replicas: int64(t.Replication), Retained: -1, Specified: rates != nil,
+		}
+	}
+	age, _ := calc.ParseMillis(in.Get("oldest.record")) // 0 if it is not set; the run reports an invalid one
+	topic := infer.Topic{Name: t.Name, Input: in, Sizes: t.completeSizes(), Replicas: int64(t.Replication), Age: age, Rates: rates}
+	if t.observed != nil && !in.IsSet("topic.size") && !in.IsSet("partition.size") {
+		return explainObserved(cache, topic, t.observed)
+	}
+	return cache.Explain(topic)
+}
+
+func (t *Topic) setInferred(rate measured.PerDay, weights []int64) {
+	t.Produce, t.unset.produce = rate.Rate(), false
+	if len(weights) == t.Partitions && t.Skew.Kind == Even {
+		t.Skew = Skew{Kind: Weights, Weights: weights}
+	}
+}
+
+// spread sets the size of each partition from topic.size or partition.size. It returns false if they are invalid.
+func (t *Topic) spread(in calc.Input) bool {
+	whole, wholeErr := calc.ParseBytes(in.Get("topic.size"))
+	one, oneErr := calc.ParseBytes(in.Get("partition.size"))
+	switch {
+	case (wholeErr == nil) == (oneErr == nil) || max(whole, one) < 1:
+		return false
+	case wholeErr == nil:
+		return t.distribute(whole / calc.Bytes(max(t.Replication, 1)))
+	}
+	return t.distribute(calc.Bytes(intmath.MulDiv(int64(one), int64(t.Partitions), 1)))
+}
+
+// distribute divides one copy of a topic's data among its partitions, in proportion to their throughputs.
+func (t *Topic) distribute(all calc.Bytes) bool {
+	shares, sum, err := t.Skew.weights(t.Partitions)
+	if err == nil {
+		t.Present, t.unmeasured = convert(shares, func(share int64) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(all), share, sum)) }), nil
+	}
+	return err == nil
+}
+
+// completeSizes returns the size of each partition. Those that no file shows have the average of the others.
+func (t *Topic) completeSizes() []calc.Bytes {
+	sizes, sum, known := slices.Clone(t.Present), total(t.Present), len(t.Present)-len(t.unmeasured)
+	for _, n := range t.unmeasured {
+		sizes[n] = sum / calc.Bytes(max(known, 1))
+	}
+	return sizes
+}
+
+func total(sizes []calc.Bytes) (sum calc.Bytes) {
+	for _, size := range sizes {
+		sum = intmath.Add(sum, size)
+	}
+	return sum
+}
+
+// specifiedRates returns the average throughput of each measured partition, or nil if none was specified.
+func (d *Description) specifiedRates(t *Topic) []measured.PerDay {
+	if !t.HasThroughput() && !hasKey(d.Settings, "produce.series") {
+		return nil
+	}
+	total := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
+	if t.Produce.Zero() || t.Produce.Records() {
+		in := InputOf(d, t)
+		in.Reset("skew")
+		if s, err := calc.NewScenario(in); err == nil {
+			total = measured.PerDay(intmath.MulDiv(int64(s.MeanBytes(calc.Day)), int64(t.Partitions), 1))
+		}
+	}
+	rates := slices.Repeat([]measured.PerDay{total / measured.PerDay(len(t.Present))}, len(t.Present))
+	if shares, sum, err := t.Skew.weights(len(t.Present)); err == nil {
+		rates = convert(shares, func(share int64) measured.PerDay { return measured.PerDay(intmath.MulDiv(int64(total), share, sum)) })
+	}
+	return rates
+}
+
+// sizeProblems returns the problems of a topic's size settings, which its partitions are not simulated with.
+func sizeProblems(d *Description, t *Topic) []*calc.FieldError {
+	if !slices.ContainsFunc(SizeKeys, func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) }) {
+		return nil
+	}
+	in := InputOf(d, t)
+	_ = in.Set("horizon", "1s") // a valid value
+	if t.size.Applies() && t.size.Rate.In(calc.Second) > maxRate {
+		key := SizeKeys[slices.IndexFunc(SizeKeys, in.IsSet)]
+		return []*calc.FieldError{{Key: key, Value: in.Get(key), Problem: "implies a throughput above 1 TiB/s, the maximum that can be simulated",
+			Hint: "check the size and the retention time"}}
+	}
+	_, err := calc.NewScenario(in)
+	return slices.DeleteFunc(calc.Problems(err), func(p *calc.FieldError) bool { return p.Key != "backlog" && !slices.Contains(SizeKeys, p.Key) })
+}
+
+// sharesTotal reports whether a topic gets a part of a total throughput.
+func (t *Topic) sharesTotal() bool {
+	if t.size == nil || t.size.Bytes == 0 || t.Count > 1 || strings.HasPrefix(t.Name, "__") && !t.size.Known() {
+		return false
+	}
+	return !t.size.Specified || t.Produce.Zero() && t.Skew.Kind == Even && !hasKey(t.Settings, "produce.series")
+}
+
+// FeedPresent distributes a total throughput over the topics that have data but no specified throughput. Topics whose size
+// implies a throughput share it in that proportion. If there are others, the former keep their throughput, and the others share
+// the rest by size.
+func (d *Description) FeedPresent(produce calc.Rate) error {
+	d.inferThroughputs(nil, nil)
+	var fed []*Topic
+	var implied measured.PerDay
+	var others calc.Bytes
+	var cache infer.Cache
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if !t.sharesTotal() {
+			continue
+		}
+		if t.size.Specified { // as zero, by a caller that built the description
+			t.size = d.explain(&cache, t, d.TopicInput(t), nil)
+		}
+		if t.size == nil {
+			continue // the run reports its invalid settings
+		}
+		if fed = append(fed, t); t.size.Known() {
+			implied = intmath.Add(implied, t.size.Rate)
+		} else {
+			others = intmath.Add(others, t.size.Bytes)
+		}
+	}
+	total := measured.Over(calc.Bytes(produce.Amount()), produce.Per())
+	if total == measured.Unbounded {
+		return fmt.Errorf("produce=%s is out of range; specify a lower rate", produce.Text())
+	}
+	rest := total - implied
+	if others == 0 || rest < 0 || produce.Records() && implied > 0 {
+		rest = 0
+	}
+	for _, t := range fed {
+		share, weights := measured.PerDay(intmath.MulDiv(int64(total-rest), int64(t.size.Rate), int64(max(implied, 1)))), t.size.Weights()
+		if !t.size.Known() {
+			share = measured.PerDay(intmath.MulDiv(int64(rest), int64(t.size.Bytes), int64(others)))
+			weights = measured.Weights(t.completeSizes())
+		}
+		if share > 0 || t.size.Known() {
+			t.setInferred(share, weights)
+			t.Produce, t.shared = t.Produce.Counting(produce.Records()), true
+		}
+	}
+	return nil
+}
+
+// totalText returns the sentences about a total throughput that the measured sizes do not explain, or "".
+func totalText(d *Description, units format.Units) string {
+	var implied, applied, rest measured.PerDay
+	var others []string
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		switch rate := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per()); {
+		case !t.shared || t.Produce.Records():
+		case t.size.Known():
+			implied, applied = intmath.Add(implied, t.size.Rate), intmath.Add(applied, rate)
+		default:
+			rest, others = intmath.Add(rest, rate), append(others, t.Name)
+		}
+	}
+	switch {
+	case others != nil:
+		return fmt.Sprintf("This assumes that %s of the total throughput is written to %s, in proportion to size.", rest.Text(units), TopicList(others))
+	case usage.Differ(implied, applied):
+		return fmt.Sprintf("This is for the specified total of %s, but the measured sizes imply %s.", applied.Text(units), implied.Text(units))
+	}
+	return ""
+}
+
+// inferenceAssumption returns the assumption behind a topic's inferred throughput. ok is false if there is none.
+func inferenceAssumption(t *Topic) (a calc.Assumption, ok bool) {
+	if !t.size.Applies() || t.size.Source != measured.FromSize || t.size.Bytes == 0 || t.shared {
+		return a, false
+	}
+	return calc.Assumption{Key: "oldest.record", Value: t.size.SteadyAge().Text(), Why: measured.SteadyState}, true
+}
+
+// MeanSize returns the measured size of an average replica of a topic, or 0 if it has none.
+func MeanSize(t *Topic) calc.Bytes {
+	if t.size == nil || t.size.Bytes == 0 {
+		return 0
+	}
+	return max(1, t.size.Bytes/calc.Bytes(t.Partitions))
+}
+
+// SetSize makes an input start with the topic's measured size, unless it already does.
+func SetSize(in *calc.Input, t *Topic) {
+	if t.size == nil || t.size.Bytes == 0 || in.IsSet("backlog") {
+		return
+	}
+	typed := Topic{Partitions: t.Partitions, Replication: t.Replication}
+	if one := MeanSize(t); !typed.spread(*in) || max(one-typed.Present[0], typed.Present[0]-one) > 2 {
+		in.Reset("topic.size")
+		_ = in.Set("partition.size", one.ShortText()) // calc.NewScenario reports an invalid value
+	}
+	if t.observed != nil && t.size.Age > 0 && !in.IsSet("oldest.record") {
+		_ = in.Set("oldest.record", t.size.Age.Text())
+	}
+}
+
+// AtUpperEnd returns a copy of a description in which each inferred throughput is at the upper end of its range. wide is
+// false if that changes none by more than 10 %.
+func AtUpperEnd(d *Description) (upper *Description, wide bool) {
+	with := *d
+	with.Topics = slices.Clone(d.Topics)
+	for i := range with.Topics {
+		if t := &with.Topics[i]; t.size.Applies() && !t.shared && t.size.Bytes > 0 {
+			t.Produce, wide = t.size.High.Rate(), wide || usage.Differ(t.size.High, t.size.Rate)
+		}
+	}
+	return &with, wide
+}
+
+// Redistribute spreads a topic's measured size over its partitions, after their number has changed.
+func Redistribute(t *Topic) {
+	if t.size != nil {
+		t.distribute(t.size.Bytes)
+	}
+}

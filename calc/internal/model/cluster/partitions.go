@@ -1,0 +1,140 @@
+package cluster
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// partition is what distinguishes the partitions of a topic.
+type partition struct {
+	rate    calc.Rate
+	present calc.Bytes
+	unknown bool // its throughput is unknown, and rate is zero
+	// share is its throughput relative to the average partition, if a series or bursts are skewed; otherwise it is zero.
+	share struct{ num, den int64 }
+}
+
+// partitionsOf returns the partitions of a topic. An error is about the description's field key.
+func (r *runner) partitionsOf(t *Topic) (partitions []partition, key string, err error) {
+	shares, sum, err := t.Skew.weights(t.Partitions)
+	if err != nil {
+		return nil, t.Skew.Kind.key(), err
+	}
+	has := func(key string) bool { return hasKey(t.Settings, key) || hasKey(r.d.Settings, key) }
+	scaled := t.Skew.Kind != Even && (has("produce.series") || has("burst.rate"))
+	partitions, unknown := make([]partition, t.Partitions), Unknown(r.d, t)
+	for i, w := range shares {
+		p := &partitions[i]
+		var ok bool
+		if p.rate, ok = scale(t.Produce, w, sum); !ok {
+			return nil, "produce", fmt.Errorf("produce=%s: the share of partition %d (%d/%d) is out of range; specify the rate per second", t.Produce.Text(), i, w, sum)
+		}
+		if i < len(t.Present) {
+			p.present = t.Present[i]
+		}
+		if p.unknown = unknown; unknown && t.size != nil && i < len(t.size.Rates) && t.size.Rates[i] != measured.Unbounded {
+			p.rate, p.unknown = t.size.Rates[i].Rate(), false
+		}
+		if r.grouped {
+			p.rate, p.present, w = groupRate(p.rate), calc.Bytes(usage.Group(int64(p.present))), usage.Group(w)
+		}
+		if scaled {
+			p.share.num, p.share.den = w*int64(t.Partitions), sum
+		}
+	}
+	return partitions, "", nil
+}
+
+// groupRate rounds a rate with [usage.Group].
+func groupRate(rate calc.Rate) calc.Rate {
+	const year = 365 * calc.Day
+	amount, per := rate.Ratio()
+	if rate.Zero() {
+		return rate
+	}
+	for _, unit := range [...]calc.Millis{calc.Second, calc.Hour, year} {
+		if n := intmath.MulDiv(amount, int64(unit), int64(per)); n >= 1<<12 {
+			return calc.RateOf(calc.Bytes(usage.Group(n)), unit).Counting(rate.Records())
+		}
+	}
+	return rate
+}
+
+// exactClasses is the number of distinct partitions up to which each is simulated with its exact throughput and size.
+const exactClasses = 2000
+
+// distinctPartitions counts the distinct partitions, up to one more than [exactClasses].
+func (r *runner) distinctPartitions() int {
+	type key struct {
+		config string
+		partition
+	}
+	distinct := map[key]bool{}
+	for i := range r.d.Topics {
+		t := &r.d.Topics[i]
+		if t.Partitions < 1 || t.partial || t.internal() {
+			continue
+		}
+		partitions, _, _ := r.partitionsOf(t) // prepareTopic reports the error
+		config := pairsKey(t.Settings)
+		for _, p := range partitions {
+			if distinct[key{config, p}] = true; len(distinct) > exactClasses {
+				return len(distinct)
+			}
+		}
+	}
+	return len(distinct)
+}
+
+// prepareTopic finds the class of each partition.
+func (r *runner) prepareTopic(t *Topic) {
+	if t.classes != nil || t.partial {
+		return
+	}
+	for _, p := range sizeProblems(r.d, t) {
+		r.settingProblem(t, p)
+	}
+	partitions, key, err := r.partitionsOf(t)
+	if err != nil {
+		r.problem(t.Place.Key(key), "topic %q: %v", t.Name, err)
+		return
+	}
+	config, known := pairsKey(t.Settings), map[partition]int{}
+	t.classes = make([]int, t.Partitions)
+	for i, p := range partitions {
+		class, ok := known[p]
+		if !ok {
+			if class = r.classOf(t, config, p); r.huge {
+				return
+			}
+			known[p] = class
+		}
+		t.classes[i] = class
+	}
+}
+
+// mostReplicas returns the highest number of replicas of any partition.
+func (t *Topic) mostReplicas() int {
+	most := t.Replication
+	for _, brokers := range t.Assignment {
+		most = max(most, len(brokers))
+	}
+	return most
+}
+
+// scaleSeries multiplies the rates of a value of produce.series by num/den. It keeps invalid rates for calc.NewScenario.
+func scaleSeries(series string, num, den int64) string {
+	points := strings.Split(series, ",")
+	for i, point := range points {
+		at, value, _ := strings.Cut(point, ":")
+		if rate, err := calc.ParseRate(value); err == nil && !rate.Zero() {
+			points[i] = at + ":" + rate.Scaled(num, den).Text()
+		}
+	}
+	return strings.Join(points, ",")
+}

@@ -1,0 +1,137 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// This file connects a description with package usage, which places replicas for all other questions.
+
+// BrokersOf returns the brokers of a description, and how replicas are placed on them.
+func BrokersOf(d *Description) usage.Cluster {
+	c := usage.Cluster{Version: cmp.Or(d.Version, defaultVersion()), Brokers: d.Brokers, Seed: d.Seed, Balanced: d.balanced, Internal: d.addsInternal()}
+	if d.selectsPlacement() {
+		c.Seeds = 1
+	}
+	return c
+}
+
+func defaultVersion() calc.Version {
+	row, _, _ := calc.SettingOf("kafka.version")
+	version, _ := calc.ParseVersion(row.Default) // the table's defaults are valid
+	return version
+}
+
+// Pin makes a description select the placement of one seed.
+func Pin(d *Description, seed int64) { d.Seed, d.pinned = seed, true }
+
+// Balance sets the placement of a description to the balanced one, or to Kafka's.
+func Balance(d *Description, balanced bool) { d.balanced = balanced }
+
+// HasRacks reports whether the racks were specified, even as one.
+func HasRacks(d *Description) bool { return d.racked }
+
+// balance reassigns the initial topics for placement=balanced, and notes how the other placement differs.
+func (r *runner) balance() {
+	w := r.sizes()
+	initial := slices.DeleteFunc(slices.Clone(r.topics), func(t *Topic) bool { return t.internal() || t.born > 0 })
+	if w.Topics = w.Topics[:len(initial)]; len(initial) == 0 {
+		return
+	}
+	e := usage.Evaluate(w, usage.NewPlacement(r.cluster, w.Topics))
+	report, err := e.Report(0)
+	if err != nil {
+		return // validation has already reported this error
+	}
+	if len(r.d.Changes) == 0 {
+		r.alternative = AlternativeText(report.Alternative, r.d.balanced, report.DirsInUse, format.UnitsOf(r.cluster.Disk(), format.Binary))
+	}
+	if !r.d.balanced {
+		return
+	}
+	brokers, dirs, _ := e.BalancedAssignment() // the placement has just succeeded
+	for _, t := range initial {
+		n := len(t.classes)
+		t.Assignment, t.Dirs, brokers, dirs = brokers[:n], dirs[:n], brokers[n:], dirs[n:]
+	}
+}
+
+// AlternativeText returns a sentence about the other value of placement, or "" if it makes little difference. alternative
+// is as in [usage.Report], and may be nil. dirs is the number of log directories per broker.
+func AlternativeText(alternative func() (usage.Fullest, bool), balanced bool, dirs int, units format.Units) string {
+	if alternative == nil {
+		return ""
+	}
+	other, differs := alternative()
+	if !differs {
+		return ""
+	}
+	subject, size := "broker", units.Size(other.Peak) //text:yes
+	if dirs > 1 {
+		subject = "log directory"
+	}
+	if other.Size > 0 {
+		size += " (" + format.Percent(format.Permille(other.Peak, other.Size)) + ")"
+	}
+	if balanced {
+		return fmt.Sprintf("This needs a reassignment. Without one (placement=kafka), the fullest %s needs %s.", subject, size)
+	}
+	return fmt.Sprintf("After a reassignment that levels the bytes (placement=balanced), the fullest %s needs %s.", subject, size)
+}
+
+// PlacementText returns the sentences that say which placement a result shows, and how the other value of placement differs.
+func PlacementText(r *Result) string {
+	text := r.layout.alternative
+	differs := slices.ContainsFunc(r.Draws, func(c Choice) bool { return c.Bytes.Largest != r.Draws[0].Bytes.Largest })
+	if differs && !r.layout.d.selectsPlacement() {
+		worst := fmt.Sprintf("This is the worst of %d random placements (seed=%d).", len(r.Draws), r.Seed)
+		if text == "" {
+			return worst
+		}
+		return worst + " " + text
+	}
+	return text
+}
+
+// FullestDir returns the log directory that uses the largest share of its size, or has the most bytes if no size is known.
+// It returns nil if all are empty.
+func FullestDir(r *Result) (fullest *Dir, peak calc.Bytes) {
+	most, sized := int64(0), r.layout.runner.cluster.Disk() > 0
+	for i := range r.Dirs {
+		d := &r.Dirs[i]
+		_, b := d.Peak()
+		if share := fullness(b, d.Size, sized); share > most {
+			fullest, most, peak = d, share, b
+		}
+	}
+	return fullest, peak
+}
+
+// fullness ranks a log directory. sized says whether any size is known.
+func fullness(peak, size calc.Bytes, sized bool) int64 {
+	switch {
+	case !sized:
+		return int64(peak)
+	case size == 0:
+		return 0
+	}
+	return intmath.MulDivUp(int64(peak), 1<<44, int64(size))
+}
+
+// FullestText returns a sentence about the fullest log directory, or "" if there is only one or all are empty.
+func FullestText(r *Result) string {
+	switch dir, peak := FullestDir(r); {
+	case dir == nil || len(r.Dirs) == 1:
+		return ""
+	case dir.Size > 0:
+		return fmt.Sprintf("The fullest log directory peaks at %s (%s).", r.size(peak), format.Percent(format.Permille(peak, dir.Size)))
+	default:
+		return fmt.Sprintf("The fullest log directory peaks at %s.", r.size(peak))
+	}
+}

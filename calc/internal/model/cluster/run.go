@@ -1,0 +1,182 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// runner holds the state of one [Run].
+type runner struct {
+	d       *Description
+	version calc.Version
+	horizon calc.Millis
+
+	topics      []*Topic // one by one, the numbered ones too
+	byName      map[string]int32
+	classes     []class
+	index       map[classKey]int
+	added       map[int]int   // the class of added partitions, by change
+	grouped     bool          // throughputs and initial sizes are rounded by [usage.Group]
+	cluster     usage.Cluster // before the internal topics are added
+	noBrokers   bool          // only the topics are simulated
+	alternative string        // see [AlternativeText]
+	gaps        Gaps
+	highest     measured.PerDay // see [runner.highestThroughput]
+	overfull    bool            // likewise
+	large       bool            // see [largeWork]
+	huge        bool            // more replicas than are placed
+	problems    Problems
+
+	spent     *calc.Timeline // of the simulation before, whose memory is used again
+	progress  func(done, all int) bool
+	done, all int
+	stopped   bool
+}
+
+// tick reports n more units of progress.
+func (r *runner) tick(n int) {
+	r.done += n
+	if r.progress != nil && !r.progress(min(r.done, r.all), r.all) {
+		r.stopped = true
+	}
+}
+
+func (r *runner) problem(at Place, format string, args ...any) { r.problems.add(at, format, args...) }
+
+func newRunner(d *Description, progress func(done, all int) bool) *runner {
+	own := *d
+	own.Topics = slices.Clone(d.Topics)
+	own.Changes = sortChanges(d.Changes)
+	for i, c := range own.Changes {
+		if make, ok := c.Do.(Create); ok {
+			t := make.Topic
+			t.at, t.born = c.At, i+1
+			own.Topics = append(own.Topics, t)
+		}
+	}
+	own.inheritCounts()
+	own.inferThroughputs(nil, nil)
+	return &runner{d: &own, cluster: BrokersOf(d), version: d.Version, horizon: d.Horizon, index: map[classKey]int{}, added: map[int]int{}, byName: map[string]int32{}, progress: progress}
+}
+
+// Run simulates a cluster. progress may be nil; if it returns false, Run stops with [ErrStopped].
+// Any other error joins one [*Problem] per mistake in the description.
+func Run(d *Description, progress func(done, all int) bool) (*Result, error) {
+	r := newRunner(d, progress)
+	user := *r.d // without the internal topics
+	user.Topics = slices.Clone(user.Topics)
+	if err := r.check(); err != nil {
+		return nil, err
+	}
+	// A simulation takes about as long as placing and adding up 200 replicas.
+	r.all = len(r.classes) + len(placement.Policies())*len(r.topics) + len(r.d.Brokers)
+	if r.simulateAll(); r.stopped {
+		return nil, ErrStopped
+	}
+	r.stagger()
+	r.loads()
+	if r.gaps = GapsOf(&user); r.gaps.Any() {
+		r.highest, r.overfull = r.highestThroughput(&user)
+	}
+	r.balance()
+	return r.answer()
+}
+
+// answer places the simulated topics with Kafka's policy, and describes the result.
+func (r *runner) answer() (*Result, error) {
+	result, err := r.result(placement.FewestLogs)
+	if err != nil {
+		return nil, err
+	}
+	result.suggestMoves()
+	r.compare(result)
+	r.returns(result)
+	result.Assumed, result.Warnings, result.Growing = r.assumptions(), r.warnings(), r.growing()
+	return result, r.err()
+}
+
+// Under returns the result for the same description with another log directory policy.
+func (r *Result) Under(policy placement.Policy) (*Result, error) {
+	if policy == r.Policy {
+		return r, nil
+	}
+	other, err := r.layout.again(r.layout.d.Seed).result(policy)
+	if err != nil {
+		return nil, err
+	}
+	other.Choices, other.Returns = r.Choices, r.Returns
+	other.Assumed, other.Warnings, other.Growing = r.Assumed, r.Warnings, r.Growing
+	other.suggestMoves()
+	return other, nil
+}
+
+// again returns a runner that reuses the partition simulations with another placement seed.
+func (r *runner) again(seed int64) *runner {
+	own, d := *r, *r.d
+	d.Seed = seed
+	own.d, own.problems, own.progress = &d, Problems{}, nil
+	return &own
+}
+
+// result places the replicas under a policy and adds up their usage.
+func (r *runner) result(policy placement.Policy) (*Result, error) {
+	result := &Result{
+		Version: r.version, Horizon: r.horizon, Span: r.span(), Topics: len(r.topics),
+		Classes: len(r.classes), Limits: r.d.Limits, Changes: r.d.Changes, Policy: policy, Seed: r.d.Seed,
+	}
+	p, good := r.layOut(policy, result)
+	if !good {
+		return nil, r.err()
+	}
+	result.layout = p
+	p.sum(result)
+	return result, r.err()
+}
+
+func (r *runner) err() error {
+	if r.stopped {
+		return ErrStopped
+	}
+	return r.problems.err()
+}
+
+// ErrStopped is returned when the progress callback cancels a run.
+var ErrStopped = usage.ErrStopped
+
+// stagger reduces the second copies of compacted classes, as [usage.Evaluate] does.
+func (r *runner) stagger() {
+	dirs := 0
+	for _, b := range r.cluster.Brokers {
+		dirs += len(b.Dirs)
+	}
+	for i, p := range r.sizes().Staggered(dirs).Profiles {
+		c := &r.classes[i]
+		c.high, c.load.Bytes, c.cleaning = p.High, p.Peak, nil
+		for k := range c.low {
+			c.low[k] = min(c.low[k], c.high[k])
+		}
+	}
+}
+
+// loads copies each class's peak size and throughput to the topics, for placement.
+func (r *runner) loads() {
+	for _, t := range r.topics {
+		t.loads = make([]placement.Load, len(t.classes))
+		for i, c := range t.classes {
+			if c != internalClass {
+				t.loads[i] = r.classes[c].load
+			}
+		}
+	}
+}
+
+func (r *runner) simulateAll() {
+	for i := 0; i < len(r.classes) && !r.stopped; i++ {
+		r.simulate(&r.classes[i])
+		r.tick(1)
+	}
+}

@@ -1,0 +1,318 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// maxFilling is how many of a log directory's largest topics are reported.
+const maxFilling = 5
+
+// sum adds up the usage per log directory, per broker and for the cluster. Each total is formed per
+// period, so that a replica that moves within an interval is counted once.
+func (r *layout) sum(result *Result) {
+	spans := int(r.horizon/result.Span) + 1
+	brokerAt := map[int32]int{}
+	var dirsOf [][]int
+	for i := range result.Dirs {
+		d := &result.Dirs[i]
+		d.Course = newCourse(spans)
+		k, known := brokerAt[d.Broker]
+		if !known {
+			k = len(result.Brokers)
+			brokerAt[d.Broker] = k
+			result.Brokers, dirsOf = append(result.Brokers, Broker{ID: d.Broker, Course: newCourse(spans)}), append(dirsOf, nil)
+		}
+		dirsOf[k] = append(dirsOf[k], i)
+	}
+	result.Cluster = newCourse(spans)
+	dir, broker, cluster := newCourse(spans), newCourse(spans), newCourse(spans)
+	for n := range r.snapshot {
+		p := &r.snapshot[n]
+		first, last := int(p.from/result.Span), min(int((p.to-1)/result.Span), spans-1)
+		shared := p.from%result.Span != 0
+		dir, broker, cluster := dir.slice(first, last), broker.slice(first, last), cluster.slice(first, last)
+		cluster.clear()
+		for k, dirs := range dirsOf {
+			broker.clear()
+			for _, i := range dirs {
+				r.sumReplicas(dir, p.of(i), first)
+				result.Dirs[i].slice(first, last).merge(dir, shared)
+				broker.add(dir)
+			}
+			result.Brokers[k].slice(first, last).merge(broker, shared)
+			cluster.add(broker)
+			if n == 0 {
+				r.tick(1)
+			}
+			if r.stopped {
+				return
+			}
+		}
+		result.Cluster.slice(first, last).merge(cluster, shared)
+	}
+	for i := range result.Dirs {
+		d := &result.Dirs[i]
+		d.findCrossings(result.Span)
+		r.fill(i, d, result.Span)
+	}
+	result.Internal = r.internalTotal()
+	r.files(result, brokerAt)
+}
+
+// sumReplicas sets sum to the usage of replicas, which are sorted by class, from interval first on.
+func (r *layout) sumReplicas(sum Course, refs []ref, first int) {
+	sum.clear()
+	for i := 0; i < len(refs); {
+		k := i + 1
+		for k < len(refs) && refs[k].class == refs[i].class {
+			k++
+		}
+		if refs[i].class != internalClass {
+			c, count := &r.classes[refs[i].class], int64(k-i)
+			usage.Add(sum.Low, c.low[first:], count)
+			usage.Add(sum.High, c.high[first:], count)
+		}
+		i = k
+	}
+}
+
+// findCrossings sets the times at which the directory reaches each of the [Levels].
+func (d *Dir) findCrossings(span calc.Millis) {
+	for i, percent := range Levels {
+		d.Crosses[i], d.Surely[i] = calc.Never, calc.Never
+		if d.Size > 0 {
+			mark := d.Size/100*calc.Bytes(percent) + d.Size%100*calc.Bytes(percent)/100
+			d.Crosses[i], d.Surely[i] = usage.FirstAt(d.High, mark, span), usage.FirstAt(d.Low, mark, span)
+		}
+	}
+}
+
+// fill finds a log directory's largest topics at its peak, and its internal topics' bound.
+func (r *layout) fill(dir int, d *Dir, span calc.Millis) {
+	at, _ := d.Peak()
+	// The last period that the peak may be in: its copies count.
+	var best []Share
+	var most calc.Bytes
+	for n := range r.snapshot {
+		p := &r.snapshot[n]
+		refs := p.of(dir)
+		var internal calc.Bytes
+		for _, ref := range refs {
+			if ref.class == internalClass {
+				internal += usage.InternalReplicaBytes
+			}
+		}
+		d.Internal = max(d.Internal, internal)
+		if int(p.from/span) > at || int((p.to-1)/span) < at {
+			continue
+		}
+		byTopic := map[int32]*Share{}
+		var sum calc.Bytes
+		for _, ref := range refs {
+			if ref.class == internalClass {
+				continue
+			}
+			s := byTopic[ref.topic]
+			if s == nil {
+				s = &Share{Topic: r.topics[ref.topic].Name}
+				byTopic[ref.topic] = s
+			}
+			b := r.classes[ref.class].high[at]
+			s.Replicas++
+			s.Bytes += b
+			sum += b
+		}
+		if sum < most || best != nil && sum == most {
+			continue
+		}
+		most = sum
+		best = make([]Share, 0, len(byTopic))
+		for _, s := range byTopic {
+			best = append(best, *s)
+		}
+		slices.SortStableFunc(best, func(a, b Share) int { return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), cmp.Compare(a.Topic, b.Topic)) })
+	}
+	d.Filling = slices.Clone(best[:min(len(best), maxFilling)])
+}
+
+// files adds up open files and memory maps of each broker: the most of any period.
+func (r *layout) files(result *Result, at map[int32]int) {
+	for n := range r.snapshot {
+		files, maps := make([]int64, len(result.Brokers)), make([]int64, len(result.Brokers))
+		for _, ref := range r.snapshot[n].refs {
+			k := at[result.Dirs[ref.dir].Broker]
+			if ref.class == internalClass {
+				files[k] += internalFiles
+				maps[k] += internalMaps
+				continue
+			}
+			files[k] += r.classes[ref.class].files
+			maps[k] += r.classes[ref.class].maps
+		}
+		for k := range result.Brokers {
+			b := &result.Brokers[k]
+			b.OpenFiles, b.MemoryMaps = max(b.OpenFiles, files[k]), max(b.MemoryMaps, maps[k])
+		}
+	}
+}
+
+// compare repeats the placement under each policy.
+func (r *runner) compare(result *Result) {
+	for _, policy := range placement.Policies() {
+		if policy == result.Policy {
+			result.Choices = append(result.Choices, choiceOf(result).Choice)
+		} else if choice, ok := r.choice(policy, r.d.Seed, result.Span); ok {
+			result.Choices = append(result.Choices, choice.Choice)
+		}
+		if r.stopped {
+			return
+		}
+	}
+}
+
+// choice summarizes the placement for a policy and seed. ok is false if a change is impossible
+// there.
+func (r *runner) choice(policy placement.Policy, seed int64, span calc.Millis) (c draw, ok bool) {
+	if !r.moves() {
+		return r.counted(policy, seed, span), true
+	}
+	again := r.again(seed)
+	result, err := again.result(policy)
+	if r.tick(len(r.topics)); err != nil {
+		return draw{}, false
+	}
+	return choiceOf(result), true
+}
+
+// choiceOf summarizes a result.
+func choiceOf(result *Result) draw {
+	c := Choice{Policy: result.Policy, Seed: result.Seed, Full: calc.Never}
+	dirs := make([]placement.Directory, len(result.Dirs))
+	for i := range result.Dirs {
+		dirs[i] = result.Dirs[i].Directory
+		_, dirs[i].Load.Bytes = result.Dirs[i].Peak()
+		c.full(result.Dirs[i].Crosses[len(Levels)-1])
+	}
+	return c.with(dirs)
+}
+
+func (c *Choice) full(at calc.Millis) {
+	if at != calc.Never {
+		c.Fulls++
+		c.Full = min(c.Full, at)
+	}
+}
+
+// draw is a [Choice], and how full its fullest log directory gets.
+type draw struct {
+	Choice
+	fullness int64
+}
+
+// with completes a choice with the peaks of its log directories.
+func (c Choice) with(dirs []placement.Directory) draw {
+	c.Bytes, _ = placement.Spread(dirs, placement.ByBytes)
+	c.Rate, _ = placement.Spread(dirs, placement.ByRate)
+	most, sized := int64(0), slices.ContainsFunc(dirs, func(d placement.Directory) bool { return d.Size > 0 })
+	for _, d := range dirs {
+		most = max(most, fullness(d.Load.Bytes, d.Size, sized))
+	}
+	return draw{c, most}
+}
+
+// counted is a faster [runner.choice] for clusters in which no replica moves.
+func (r *runner) counted(policy placement.Policy, seed int64, span calc.Millis) draw {
+	c := Choice{Policy: policy, Seed: seed, Full: calc.Never}
+	var held [][]int32 // the class of each replica in a directory
+	topic, i := "", int32(-1)
+	put := func(dir int, p placement.Partition) {
+		if i < 0 || p.Topic != topic {
+			topic, i = p.Topic, r.byName[p.Topic]
+			r.tick(1)
+		}
+		if class := r.topics[i].classes[p.Number]; class != internalClass {
+			for dir >= len(held) {
+				held = append(held, nil)
+			}
+			held[dir] = append(held[dir], int32(class))
+		}
+	}
+	plain := func(yield func(placement.TopicSpec) bool) {
+		for _, spec := range r.specs {
+			if !yield(spec) {
+				return
+			}
+		}
+	}
+	dirs, err := placement.DirsBy(r.version, policy, seed, r.d.Brokers, plain, put)
+	if err != nil {
+		return draw{Choice: c} // validation has already reported this error
+	}
+	course := Course{High: make([]calc.Bytes, int(r.horizon/span)+1)}
+	for dir := range dirs {
+		var classes []int32
+		if dir < len(held) {
+			classes = held[dir]
+		}
+		clear(course.High)
+		slices.Sort(classes)
+		for i := 0; i < len(classes); {
+			k := i + 1
+			for k < len(classes) && classes[k] == classes[i] {
+				k++
+			}
+			usage.Add(course.High, r.classes[classes[i]].high, int64(k-i))
+			i = k
+		}
+		d := &dirs[dir]
+		if _, d.Load.Bytes = course.Peak(); d.Size > 0 {
+			c.full(usage.FirstAt(course.High, d.Size, span))
+		}
+	}
+	return c.with(dirs)
+}
+
+// returns finds when each config change frees space, largest topics first.
+func (r *runner) returns(result *Result) {
+	type about struct {
+		change int
+		topic  int32
+	}
+	at := map[about]int{}
+	for change := range r.d.Changes {
+		set, ok := r.d.Changes[change].Do.(Set)
+		if !ok {
+			continue
+		}
+		for _, ref := range result.layout.during(r.d.Changes[change].At).refs {
+			if ref.class == internalClass || ref.copying {
+				continue
+			}
+			if set.Topic != "" && set.Topic != r.topics[ref.topic].Name && !names(set.Topic, r.topics[ref.topic]) {
+				continue
+			}
+			k, there := at[about{change, ref.topic}]
+			if !there {
+				k = len(result.Returns)
+				at[about{change, ref.topic}] = k
+				result.Returns = append(result.Returns, TopicReturn{Topic: r.topics[ref.topic].Name, Change: change, First: calc.Never})
+			}
+			t := &result.Returns[k]
+			t.Replicas++
+			for _, ret := range r.classes[ref.class].returns {
+				if ret.Change == change && ret.After != calc.Never {
+					t.First, t.Last = min(t.First, ret.After), max(t.Last, ret.After)
+					t.Freed += ret.Freed
+				}
+			}
+		}
+	}
+	slices.SortStableFunc(result.Returns, func(a, b TopicReturn) int {
+		return cmp.Or(cmp.Compare(a.Change, b.Change), cmp.Compare(b.Freed, a.Freed), cmp.Compare(a.Topic, b.Topic))
+	})
+}

@@ -1,0 +1,157 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// This file turns a topic of a description into the input of a question that simulates it on its own.
+
+// InputOf returns everything that a description says about a topic: [Description.TopicInput], its throughput and skew, the
+// horizon, and the steps that change its settings or its throughput.
+func InputOf(d *Description, t *Topic) calc.Input {
+	in := d.TopicInput(t)
+	set := func(key, value string) { _ = in.Set(key, value) } // calc.NewScenario reports invalid values
+	if d.Horizon > 0 {
+		set("horizon", d.Horizon.Text())
+	}
+	if text := SkewText(t.Skew); text != "" {
+		set("skew", text)
+	}
+	if !t.unset.produce || !t.Produce.Zero() {
+		set("topic.produce", t.Produce.ShortText())
+	}
+	SetSize(&in, t)
+	if len(d.Changes) == 0 {
+		return in
+	}
+	r := &runner{d: &Description{Settings: d.Settings, Changes: sortChanges(d.Changes)}}
+	average := partition{rate: t.Produce.Scaled(1, int64(max(t.Partitions, 1)))}
+	rates, err := r.course(t, average.rate)
+	if err != nil {
+		return in
+	}
+	own := r.inputOf(t, average, rates)
+	if series, changes := lastValue(own, "produce.series"); changes {
+		in.Reset("topic.produce")
+		set("produce.series", series)
+	}
+	if steps, changes := lastValue(own, "steps"); changes {
+		set("steps", steps)
+	}
+	return in
+}
+
+// MovesReplicas reports whether a description has steps that only the cluster simulation follows.
+func MovesReplicas(d *Description) bool { return len(TopicSteps(d)) < len(d.Changes) }
+
+// TopicSteps returns the steps that change only the throughput or the settings of existing topics.
+func TopicSteps(d *Description) []Change {
+	created := func(name string) bool {
+		return slices.ContainsFunc(d.Changes, func(c Change) bool {
+			do, creates := c.Do.(Create)
+			return creates && names(name, &do.Topic)
+		})
+	}
+	return slices.DeleteFunc(slices.Clone(d.Changes), func(c Change) bool {
+		switch do := c.Do.(type) {
+		case Traffic:
+			return created(do.Topic)
+		case Set:
+			return created(do.Topic)
+		}
+		return true
+	})
+}
+
+// SkippedSteps qualifies an answer for which [MovesReplicas] is true.
+const SkippedSteps = `Steps that change brokers, topics or replicas are not included; "partsize cluster" simulates them.`
+
+// SkewText is the inverse of [ParseSkew]. It is empty for an even spread.
+func SkewText(skew Skew) string {
+	var words []string
+	switch skew.Kind {
+	case Zipf:
+		return fmt.Sprintf("zipf %d.%02d", skew.Exponent/100, skew.Exponent%100) //text:no
+	case Weights:
+		words = []string{"weights"}
+		for _, weight := range skew.Weights {
+			words = append(words, strconv.FormatInt(weight, 10))
+		}
+	case Keyed:
+		words = []string{"keys"}
+		for _, key := range skew.Keys {
+			words = append(words, key.Text+":"+strconv.FormatInt(key.Weight, 10))
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+// OriginOf returns where a file sets a key for a topic. ok is false if no file does, or the user overrides it.
+func OriginOf(d *Description, t *Topic, key string) (at inventory.Place, ok bool) {
+	if key == "topic.produce" {
+		key = "produce"
+	}
+	place, ok := t.origins[key]
+	switch {
+	case ok:
+	case hasKey(t.Settings, key):
+		place = t.Place.Key("settings." + key)
+	case hasKey(d.Settings, key):
+		if place, ok = d.origins[key]; !ok {
+			place = d.settings.Key(key)
+		}
+	}
+	return inventory.Place{File: place.File, Line: int64(place.Line)}, place.File != ""
+}
+
+// Unnamed reports whether a topic's file does not name it.
+func Unnamed(t *Topic) bool { return t.unnamed }
+
+// Specified reports whether a topic's partition count and replication factor were specified.
+func Specified(t *Topic) (partitions, replication bool) {
+	return !t.unset.partitions || t.Partitions > 1, !t.unset.replication || t.Replication > 1
+}
+
+// Assumed returns the assumptions of the merge, which are about the brokers and the series.
+func Assumed(d *Description) []calc.Assumption { return d.assumed }
+
+// Unassign removes a topic's replica assignment, so that the controller places it. It reports whether there was one.
+func Unassign(t *Topic) bool {
+	assigned := t.Assignment != nil
+	t.Replication, t.Assignment, t.Dirs = t.mostReplicas(), nil, nil
+	return assigned
+}
+
+// Existing returns the topics whose replicas are assigned to brokers of the description, by name.
+func Existing(d *Description) map[string]usage.Topic {
+	index, existing := d.brokerIndex(), map[string]usage.Topic{}
+	unknown := func(id int32) bool {
+		_, known := index[id]
+		return !known
+	}
+	for t := range d.each {
+		if t.Assignment != nil && !slices.ContainsFunc(t.Assignment, func(ids []int32) bool { return slices.ContainsFunc(ids, unknown) }) {
+			existing[t.Name] = usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Assignment: t.Assignment, Dirs: t.Dirs}
+		}
+	}
+	return existing
+}
+
+// DescribesBrokers reports whether the brokers are from a description file.
+func DescribesBrokers(d *Description) bool { return len(d.brokerPlaces) > 0 }
+
+// JoinDirs gives each broker one log directory with the size of all of its own.
+func JoinDirs(d *Description) {
+	for i := range d.Brokers {
+		if b := &d.Brokers[i]; len(b.Dirs) > 1 {
+			b.Dirs = replaceDirs(b.Dirs, VolumeDirs(1))
+		}
+	}
+}

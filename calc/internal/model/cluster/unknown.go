@@ -1,0 +1,374 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// This file handles topics whose throughput is unknown. Nothing is written to them in the simulation. The upper end of their
+// size is their size limit, if they have one.
+
+// raiseToLimit raises the maximum size of a class to the size limit that applies at each time.
+func (c *class) raiseToLimit(axis usage.Axis) {
+	log, steps := c.scenario.Log(), c.scenario.Steps()
+	for i := int(c.start / axis.Span); i < len(c.high); i++ {
+		for ; len(steps) > 0 && steps[0].At <= calc.Millis(i)*axis.Span; steps = steps[1:] {
+			if change, ok := steps[0].Do.(calc.Configure); ok {
+				log = change.Log
+			}
+		}
+		if allowed, limited := limit.OfReplica(log); limited {
+			c.high[i] = max(c.high[i], min(allowed, 1<<56))
+		}
+	}
+}
+
+// Gaps are the topics whose throughput is unknown.
+type Gaps struct {
+	Limited []*Topic // they count at their size limit
+	Open    []*Topic // they count at their measured size, or not at all
+	Others  bool     // some topic has a throughput
+
+	d *Description
+}
+
+// GapsOf returns the topics of a description whose throughput is unknown.
+func GapsOf(d *Description) Gaps {
+	g := Gaps{d: d}
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if !Unknown(d, t) {
+			g.Others = g.Others || !t.Produce.Zero() || hasKey(t.Settings, "produce.series")
+		} else if _, limited := limit.OfReplica(LogOf(d, t)); limited {
+			g.Limited = append(g.Limited, t)
+		} else {
+			g.Open = append(g.Open, t)
+		}
+	}
+	return g
+}
+
+// LogOf returns a topic's log configuration, or the zero one if its settings are invalid.
+func LogOf(d *Description, t *Topic) calc.LogConfig {
+	in := d.TopicInput(t)
+	_ = in.Set("horizon", "1s") // a valid value
+	for _, key := range append([]string{"steps"}, SizeKeys...) {
+		in.Reset(key)
+	}
+	s, _ := calc.NewScenario(in)
+	return s.Log()
+}
+
+// Any reports whether any throughput is unknown.
+func (g Gaps) Any() bool { return len(g.Limited)+len(g.Open) > 0 }
+
+// nothingKnown reports whether no topic has a throughput, a size limit or a measured size.
+func (g Gaps) nothingKnown() bool {
+	return g.Open != nil && g.Limited == nil && !g.Others && !slices.ContainsFunc(g.d.Topics, func(t Topic) bool { return t.Present != nil })
+}
+
+// Names returns the names of all topics. The result is never nil.
+func (g Gaps) Names() []string { return NamesOf(slices.Concat(g.Open, g.Limited)) }
+
+// NamesOf returns the names of some topics.
+func NamesOf(topics []*Topic) []string {
+	return convert(topics, func(t *Topic) string { return t.Name })
+}
+
+// LimitText returns the sentences about the topics that count at their size limit, or "".
+func (g Gaps) LimitText() string {
+	if g.Limited == nil {
+		return ""
+	}
+	log := LogOf(g.d, g.Limited[0])
+	_, key := log.LocalRetentionKeys()
+	if log.LocalRetentionBytes < 0 {
+		key = "retention.bytes"
+	}
+	if !g.Others && g.Open == nil {
+		return key + " " + measured.PerPartition
+	}
+	return fmt.Sprintf("That counts %s at the size limit, because the throughput is unknown. %s %s", TopicList(NamesOf(g.Limited)), key, measured.PerPartition)
+}
+
+// OpenText returns the sentences about the topics that nothing bounds, or "". The first continues a clause such as "The
+// time to a full disk is unknown".
+func (g Gaps) OpenText(clause string, units format.Units) string {
+	if g.Open == nil {
+		return ""
+	}
+	bytes := func(t *Topic) calc.Bytes {
+		if t.size == nil {
+			return -1
+		}
+		return t.size.Bytes
+	}
+	open := slices.Clone(g.Open)
+	slices.SortStableFunc(open, func(a, b *Topic) int { return cmp.Compare(bytes(b), bytes(a)) })
+	t, prefix := open[0], ""
+	if len(g.d.Topics) > 1 {
+		prefix = calc.Printable(t.Name) + ":"
+	}
+	text := fmt.Sprintf("%s, because the throughput of %s is unknown.", clause, TopicList(NamesOf(open)))
+	if prefix == "" && t.Name == defaultTopic {
+		text = fmt.Sprintf("%s, because the throughput is unknown.", clause)
+	}
+	if t.size != nil {
+		why, remedy := t.size.WhyUnknown(prefix)
+		return fmt.Sprintf("%s The size of %s does not give the throughput, because %s. %s", text, TopicList([]string{t.Name}), why, remedy)
+	}
+	if per := limit.PerThroughputText(LogOf(g.d, t), int64(t.Replication), units); per != "" && len(open) == 1 {
+		text += " " + per
+	}
+	return text + " " + strings.ReplaceAll(measured.HowToSpecify, "(topic.", "("+prefix+"topic.")
+}
+
+// Scalable returns the topics for which a highest throughput exists: those that retention limits.
+func (g Gaps) Scalable() []*Topic {
+	return slices.DeleteFunc(slices.Concat(g.Open, g.Limited), func(t *Topic) bool {
+		log := LogOf(g.d, t)
+		_, limited := limit.OfReplica(log)
+		return !limited && !g.settles(t)
+	})
+}
+
+// settles reports whether something other than a size limit ends the growth of a topic.
+func (g Gaps) settles(t *Topic) bool {
+	log := LogOf(g.d, t)
+	return g.d.Horizon > 0 || limit.Expires(log) || log.Compact && g.d.TopicInput(t).IsSet("record.keys")
+}
+
+// AtAnyThroughput returns the description that even the lowest throughput leads to: the topics that only a size limit
+// bounds are at that limit, and the other scalable ones are empty. It returns nil if there are no such topics.
+func (g Gaps) AtAnyThroughput() *Description {
+	if !slices.ContainsFunc(g.Limited, func(t *Topic) bool { return !g.settles(t) }) {
+		return nil
+	}
+	return WithThroughput(g.d, slices.DeleteFunc(g.Scalable(), func(t *Topic) bool { return !g.settles(t) }), 0)
+}
+
+// WithThroughput returns a copy of a description in which some topics each have a throughput, and start empty.
+func WithThroughput(d *Description, topics []*Topic, rate measured.PerDay) *Description {
+	with, chosen := *d, map[string]bool{}
+	for _, t := range topics {
+		chosen[t.Name] = true
+	}
+	with.Topics = slices.Clone(d.Topics)
+	for i := range with.Topics {
+		if t := &with.Topics[i]; chosen[t.Name] {
+			t.Produce, t.unset.produce, t.Present = rate.Rate(), false, nil
+		}
+	}
+	return &with
+}
+
+// WithFactor returns a copy of a description in which every throughput is multiplied by num/den. The topics start empty.
+func WithFactor(d *Description, num, den int64) *Description {
+	scaled := func(pairs []calc.Pair) []calc.Pair {
+		return convert(pairs, func(p calc.Pair) calc.Pair {
+			if rate, err := calc.ParseRate(p.Value); p.Key == "burst.rate" && err == nil {
+				p.Value = rate.Scaled(num, den).Text()
+			} else if p.Key == "produce.series" {
+				p.Value = scaleSeries(p.Value, num, den)
+			}
+			return p
+		})
+	}
+	with := *d
+	with.Settings, with.Topics = scaled(d.Settings), slices.Clone(d.Topics)
+	for i := range with.Topics {
+		if t := &with.Topics[i]; t.HasThroughput() {
+			rate := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
+			t.Produce = measured.PerDay(intmath.MulDiv(int64(rate), num, den)).Rate().Counting(t.Produce.Records())
+			t.Settings, t.Present = scaled(t.Settings), nil
+		}
+	}
+	return &with
+}
+
+// highestThroughput returns the throughput per topic at which the first log directory is full, if no topic has one. It
+// returns 0 if there is none. overfull reports that the size limits fill a log directory at any throughput.
+func (r *runner) highestThroughput(d *Description) (highest measured.PerDay, overfull bool) {
+	g, disk := r.gaps, r.cluster.Disk()
+	topics := g.Scalable()
+	if g.Others || disk == 0 || len(d.Changes) > 0 || len(topics) == 0 || len(topics) < len(g.Open) || len(r.classes) > exactClasses {
+		return 0, false
+	}
+	var placed *usage.Placement
+	fullestOf := func(d *Description) (calc.Bytes, bool) {
+		probe := newRunner(Brief(d), nil)
+		if probe.noBrokers = true; probe.check() != nil || probe.work() > infer.MostProbeEvents+10_000*int64(len(probe.classes)) {
+			return 0, false
+		}
+		for i := 0; i < len(probe.classes) && !r.stopped; i++ {
+			s := probe.classes[i].scenario
+			if _, tiered := s.Remote(); tiered && g.d.Horizon == 0 && s.UploadsFallBehind(s.MeanRate()) {
+				return 2 * disk, true // any disk fills up in the end
+			}
+			probe.simulate(&probe.classes[i])
+			r.tick(0)
+		}
+		if r.stopped {
+			return 0, false
+		}
+		sizes := probe.sizes()
+		if placed == nil {
+			placed = usage.NewPlacement(r.cluster, sizes.Topics)
+		}
+		fullest, err := usage.Evaluate(sizes, placed).Fullest(usage.LogDir, usage.NoFailure)
+		return fullest.Scaled, err == nil
+	}
+	if least := g.AtAnyThroughput(); least != nil {
+		if used, ok := fullestOf(least); ok && used >= disk {
+			return 0, true
+		}
+	}
+	rate, bounded := infer.Highest(int64(infer.FirstGuess), int64(infer.Fastest), disk-1, func(rate int64) (calc.Bytes, bool) {
+		return fullestOf(WithThroughput(d, topics, measured.PerDay(rate)))
+	})
+	if !bounded {
+		return 0, false
+	}
+	return measured.PerDay(rate - rate/1000).Down(format.UnitsOf(disk, format.Binary)), false
+}
+
+// GapsIn returns the topics of a result whose throughput is unknown.
+func GapsIn(r *Result) Gaps { return r.layout.gaps }
+
+// unknownSentence summarizes a result in which some throughputs are unknown. It says what is known, and predicts a full log
+// directory only if the other topics fill it.
+func (r *Result) unknownSentence() string {
+	g, units := r.layout.gaps, UnitsOf(r)
+	var all []string
+	say := func(format string, args ...any) { all = append(all, fmt.Sprintf(format, args...)) }
+	const last = len(Levels) - 1
+	surest := slices.MinFunc(r.Dirs, func(a, b Dir) int { return cmp.Compare(a.Surely[last], b.Surely[last]) })
+	already := r.fullFromStart()
+	switch at := surest.Surely[last]; {
+	case already != nil:
+		say("%s is full from the start.", dirName(already))
+	case at != calc.Never:
+		say("%s fills up after at most %s.", dirName(&surest), format.Minutes(at+calc.Minute-1))
+	}
+	dir, peak := FullestDir(r)
+	if dir != nil && !g.nothingKnown() {
+		amount := units.Size(peak)
+		if dir.Size > 0 {
+			amount += fmt.Sprintf(" (%s of %s)", format.Percent(format.Permille(peak, dir.Size)), units.Size(dir.Size))
+		}
+		switch {
+		case g.Limited == nil:
+			say("The fullest log directory needs at least %s.", amount)
+		case g.Others || g.Open != nil || slices.ContainsFunc(Sizes(g.d), func(s *measured.Size) bool { return s.Limit > 0 }):
+			say("The fullest log directory can reach %s.", amount)
+		default:
+			say("The size limits allow %s in the fullest log directory.", amount)
+		}
+		all = append(all, g.LimitText())
+	}
+	if g.Open == nil && !r.Full() { // the limits fit, which says more
+		all = append(all, r.highestText())
+	} else {
+		all = slices.Insert(all, 0, r.highestText())
+	}
+	switch {
+	case already != nil:
+		all = append(all, g.OpenText("The peak disk usage is unknown", units))
+	case surest.Surely[last] != calc.Never:
+		all = append(all, g.OpenText("It can be earlier", units))
+	case r.layout.runner.cluster.Disk() == 0:
+		all = append(all, g.OpenText("The peak disk usage is unknown", units))
+	case g.Open != nil:
+		all = append(all, g.OpenText("The time to a full log directory is unknown", units))
+	case r.layout.overfull:
+		say("%s The time to a full log directory is unknown. %s", limit.AnyThroughput, measured.HowToSpecify)
+	case r.Full():
+		say("Whether it fills up depends on the throughput. %s", measured.HowToSpecify)
+	}
+	return joinSentences(append(all, r.measuredText(), PlacementText(r))...)
+}
+
+// highestText returns the sentences about the highest throughput that fits, or "".
+func (r *Result) highestText() string {
+	g, rate := r.layout.gaps, r.layout.highest.Text(UnitsOf(r))
+	text := fmt.Sprintf("These disks hold up to %s for each topic, without headroom%s.", rate, r.Premise())
+	switch {
+	case r.layout.highest == 0:
+		return ""
+	case len(g.Names()) == 1:
+		text = fmt.Sprintf("These disks hold up to %s for the topic, without headroom%s.", rate, r.Premise())
+	}
+	if slices.ContainsFunc(g.Scalable(), func(t *Topic) bool { return LogOf(g.d, t).Compact }) {
+		return text + " " + CleanerKeepsUp
+	}
+	return text
+}
+
+// CleanerKeepsUp qualifies the highest throughput of a compacted topic.
+const CleanerKeepsUp = "The log cleaner is assumed to keep up."
+
+func dirName(d *Dir) string { return fmt.Sprintf("%s on broker %d", calc.Printable(d.Path), d.Broker) }
+
+func joinSentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
+}
+
+// measuredText returns the sentences about measured sizes that do not match their settings, or "".
+func (r *Result) measuredText() string { return MismatchText(r.layout.d, UnitsOf(r)) }
+
+// MismatchText returns the sentences about measured sizes and ages that their settings and throughputs do not explain, or "".
+func MismatchText(d *Description, units format.Units) string {
+	var larger, smaller, older []string
+	for _, s := range Sizes(d) {
+		switch {
+		case s.MaxAge > 0:
+			older = append(older, s.Topic)
+		case s.Agreement == measured.Larger || s.Limit > 0:
+			larger = append(larger, s.Topic)
+		case s.Agreement == measured.Smaller:
+			smaller = append(smaller, s.Topic)
+		}
+	}
+	all := []string{totalText(d, units)}
+	if smaller != nil {
+		all = append(all, fmt.Sprintf("The measured size of %s is less than the throughput explains, so it is assumed to be still growing.", TopicList(smaller)))
+	}
+	if larger != nil {
+		all = append(all, fmt.Sprintf("The measured size of %s is larger than the settings explain.", TopicList(larger)))
+	}
+	if older != nil {
+		all = append(all, fmt.Sprintf("The oldest record of %s is older than the settings explain.", TopicList(older)))
+	}
+	if larger != nil || older != nil {
+		all = append(all, "The figures assume that retention works; \"partsize simulate\" lists the possible causes.")
+	}
+	return joinSentences(all...)
+}
+
+// InferredText formats the inferred throughputs as a section for a terminal. It is empty if there are none.
+func InferredText(d *Description, units format.Units) string {
+	all := slices.DeleteFunc(Sizes(d), func(s *measured.Size) bool { return s.Specified || s.Bytes == 0 })
+	if len(all) == 0 {
+		return ""
+	}
+	slices.SortStableFunc(all, func(a, b *measured.Size) int { return cmp.Compare(b.AllReplicas(), a.AllReplicas()) })
+	text := "\nMeasured size with all replicas, and the throughput that it implies\n"
+	for _, s := range all[:min(len(all), maxRows)] {
+		text += fmt.Sprintf("  %-26s %9s  %s\n", textfmt.Clip(calc.Printable(s.Topic), 26), units.Size(s.AllReplicas()), s.Range(units))
+	}
+	if more := len(all) - maxRows; more > 0 {
+		text += fmt.Sprintf("  … %d more, see --format json\n", more)
+	}
+	return text
+}

@@ -1,0 +1,79 @@
+package cluster
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// Workload is the simulated topics of a description before they are placed on brokers. A solver can
+// try many clusters with one Workload.
+type Workload struct {
+	Horizon, Span calc.Millis
+	Topics        []WorkloadTopic // in order of creation, with numbered topics expanded
+	Profiles      []Profile
+	Preallocated  calc.Bytes // of all replicas, assumed to use no space; see [SparseFiles]
+	Assumed       []calc.Assumption
+	Warnings      []string
+}
+
+// WorkloadTopic is a topic of a [Workload].
+type WorkloadTopic struct {
+	Name        string
+	Replication int
+	Profiles    []int // index in Workload.Profiles, for each partition
+}
+
+// Profile is the simulated disk usage of one replica. Identical partitions share a Profile.
+type Profile struct {
+	Scenario calc.Scenario
+	Usage    []calc.Bytes // maximum in each interval of Workload.Span
+	Peak     calc.Bytes
+	AtPeak   calc.Usage
+	Remote   calc.Bytes    // peak in remote storage, per partition
+	Rate     calc.ByteRate // initial write throughput
+	Settles  calc.Millis   // when the log has been through a cycle of retention; Never
+	Growing  bool          // there is no steady state at the horizon
+}
+
+// Simulate simulates the topics of a description, with its [Traffic] and [Set] changes. It ignores
+// the brokers and the internal topics. progress and the error are as in [Run].
+func Simulate(d *Description, progress func(done, all int) bool) (*Workload, error) {
+	topics := *d
+	topics.Brokers = nil
+	w, _, err := SimulateSizes(&topics, progress)
+	return w, err
+}
+
+// SimulateSizes is [Simulate], and also returns the sizes for package usage. It places nothing, but follows topics that
+// never stop growing until the description's brokers are full.
+func SimulateSizes(d *Description, progress func(done, all int) bool) (*Workload, *usage.Workload, error) {
+	r := newRunner(d, progress)
+	r.noBrokers = true
+	if err := r.check(); err != nil {
+		return nil, nil, err
+	}
+	r.all = len(r.classes)
+	if r.simulateAll(); r.stopped {
+		return nil, nil, ErrStopped
+	}
+	return &Workload{
+		Horizon: r.horizon, Span: r.span(), Preallocated: r.preallocated(), Assumed: r.topicAssumptions(), Warnings: r.warnings(),
+		Topics: convert(r.topics, func(t *Topic) WorkloadTopic { return WorkloadTopic{t.Name, t.Replication, t.classes} }),
+		Profiles: convert(r.classes, func(c class) Profile {
+			return Profile{c.scenario, c.high, c.load.Bytes, c.atPeak, c.remote, c.load.Rate, c.settles, c.growing}
+		}),
+	}, r.sizes(), nil
+}
+
+// sizes returns the simulated topics without the internal ones.
+func (r *runner) sizes() *usage.Workload {
+	w := &usage.Workload{Axis: r.axis(), Profiles: convert(r.classes, func(c class) usage.Profile {
+		return usage.Profile{High: c.high, Peak: c.load.Bytes, Cleaning: c.cleaning}
+	})}
+	for _, t := range r.topics {
+		if !t.internal() {
+			w.Topics = append(w.Topics, usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Profiles: t.classes, Assignment: t.Assignment, Dirs: t.Dirs})
+		}
+	}
+	return w
+}

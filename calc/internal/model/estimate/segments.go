@@ -1,0 +1,180 @@
+package estimate
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/units"
+)
+
+const (
+	// A rate from segment dates needs minPeriod, and prefers another method below shortPeriod.
+	minPeriod   = units.Second
+	shortPeriod = 10 * units.Second
+)
+
+// measureSegments estimates a partition from a listing. It uses the replica that covers the longest period, because the
+// segments of a replica that was copied recently all have the date of the copy.
+func (m *measurement) measureSegments(c *config) {
+	best := *m
+	for i := range m.partition.Logs {
+		log := &m.partition.Logs[i]
+		if len(log.Segments) == 0 || log.Future {
+			continue
+		}
+		next := *m
+		next.measureLog(log, c)
+		if best.listed == nil || next.Throughput.Known() && (!best.Throughput.Known() || isBetter(&next, &best)) {
+			best = next
+		}
+	}
+	*m = best
+}
+
+// isBetter reports whether a is the better measurement of a partition than b. If only one replica is idle, it has either
+// fallen behind, or the other one is a recent copy.
+func isBetter(a, b *measurement) bool {
+	switch aIdle, bIdle := a.Throughput.Source == Idle, b.Throughput.Source == Idle; {
+	case aIdle && !bIdle:
+		return !isAhead(b.listed, a.listed)
+	case bIdle && !aIdle:
+		return isAhead(a.listed, b.listed)
+	}
+	return a.Throughput.Span > b.Throughput.Span
+}
+
+// isAhead reports whether log a has records after the end of log b.
+func isAhead(a, b *snapshot.Log) bool {
+	lastA, lastB := a.Segments[len(a.Segments)-1], b.Segments[len(b.Segments)-1]
+	return lastA.Base > lastB.Base || lastA.Base == lastB.Base && lastA.Bytes > lastB.Bytes
+}
+
+func (m *measurement) measureLog(log *snapshot.Log, c *config) {
+	m.listed = log
+	segments, now := log.Segments, log.ListedAt
+	dirty := firstDirty(log, c)
+	if last := len(segments) - 1; dirty < last {
+		m.recordSize = ratio{int64(sizeOf(segments[dirty:last])), int64(segments[last].Base - segments[dirty].Base)}
+		m.RecordBytes = times(units.Bytes(1), m.recordSize)
+	}
+	if log.Bytes == 0 {
+		m.Throughput.Source, m.Records.Source = Idle, Idle
+		return
+	}
+	if slices.ContainsFunc(segments, func(s snapshot.Segment) bool { return s.Modified <= 0 || s.Modified > now }) {
+		return
+	}
+	m.Oldest = &Age{now - segments[0].Modified, units.Never}
+	if log.Created > 0 && log.Created <= segments[0].Modified {
+		m.Oldest.High = now - log.Created
+	}
+	lastWrite := segments[len(segments)-1].Modified
+	if n := len(segments); n > 1 && segments[n-1].Bytes == 0 {
+		lastWrite = segments[n-2].Modified
+	}
+	began := firstWrite(log, c)
+	if silence := now - lastWrite; silence > max(recordSpan(log, c, began, lastWrite), shortPeriod) {
+		m.Throughput, m.Records = Rate{Source: Idle, Span: silence}, Rate{Source: Idle, Span: silence}
+		return
+	}
+	points := writtenOverTime(log, dirty, began)
+	if len(points) < 2 || now-points[0].at < minPeriod {
+		return
+	}
+	end := points[len(points)-1]
+	span := now - points[0].at
+	m.Throughput = Rate{Mean: perDay(end.total-points[0].total, span), Source: Segments, Span: span}
+	if m.recordSize.known() {
+		m.Records = Rate{Mean: times(m.Throughput.Mean, ratio{m.recordSize.den, m.recordSize.num}), Source: Segments, Span: span}
+	}
+	if len(points) > historyPoints {
+		m.curve = points
+	}
+}
+
+// firstWrite returns when the oldest segment was created, or 0 if it must have stayed empty for a while after that.
+func firstWrite(log *snapshot.Log, c *config) units.Millis {
+	if open := log.Segments[0].Modified - log.Created; log.Created == 0 || open < 0 || open > c.segmentTime {
+		return 0
+	}
+	return log.Created
+}
+
+// recordSpan estimates the time from the first write to the last.
+func recordSpan(log *snapshot.Log, c *config, began, lastWrite units.Millis) units.Millis {
+	oldest := log.Segments[0]
+	later := max(lastWrite-oldest.Modified, 0)
+	inOldest := c.segmentTime
+	if began > 0 {
+		inOldest = oldest.Modified - began
+	}
+	if rest := log.Bytes - oldest.Bytes; rest >= oldest.Bytes { // the later segments show how long one takes to fill
+		inOldest = min(inOldest, times(later, ratio{int64(oldest.Bytes), int64(rest)}))
+	}
+	return intmath.Add(later, inOldest)
+}
+
+// writtenOverTime returns the total bytes at the last write to each segment, from the first segment that is not cleaned.
+func writtenOverTime(log *snapshot.Log, dirty int, began units.Millis) (points curve) {
+	segments, now := log.Segments, log.ListedAt
+	switch {
+	case dirty > 0:
+		points = curve{{at: segments[dirty-1].Modified}}
+	// The first segment of a partition is created with the topic, which can be long before the first write.
+	case began > 0 && (segments[0].Base > 0 || len(segments) == 1 || now-segments[0].Modified < shortPeriod):
+		points = curve{{at: began}}
+	}
+	var total int64
+	for _, s := range segments[dirty:] {
+		total = intmath.Add(total, int64(s.Bytes))
+		if len(points) > 0 {
+			s.Modified = max(s.Modified, points[len(points)-1].at)
+		}
+		points = append(points, point{s.Modified, total})
+	}
+	for len(points) > 2 && now-points[1].at >= averagingPeriod {
+		points = points[1:]
+	}
+	if len(points) == 1 {
+		return nil
+	}
+	return append(points, point{now, total})
+}
+
+// firstDirty returns the index of the first segment that still has all the bytes that were written to it.
+func firstDirty(log *snapshot.Log, c *config) int {
+	segments, last := log.Segments, len(log.Segments)-1
+	switch {
+	case c.policyKnown && !c.compacted:
+		return 0
+	case log.Cleaned != nil:
+		return int(*log.Cleaned)
+	case last == 0:
+		return 0
+	}
+	// The dates do not show the cleaner's work, but the bytes per offset do.
+	density := func(i int) ratio {
+		return ratio{int64(segments[i].Bytes), int64(segments[i+1].Base - segments[i].Base)}
+	}
+	if !c.compacted && !density(last-1).exceeds(density(0), 133) {
+		return 0
+	}
+	// The last closed segment was cleaned if it has far fewer bytes per time than the active one.
+	active := ratio{int64(segments[last].Bytes), int64(log.ListedAt - segments[last-1].Modified)}
+	if last == 1 {
+		return last
+	}
+	closed := ratio{int64(segments[last-1].Bytes), int64(segments[last-1].Modified - segments[last-2].Modified)}
+	if active.den >= int64(shortPeriod/2) && active.exceeds(closed, 110) {
+		return last
+	}
+	return last - 1
+}
+
+func sizeOf(segments []snapshot.Segment) (total units.Bytes) {
+	for _, s := range segments {
+		total = intmath.Add(total, s.Bytes)
+	}
+	return total
+}

@@ -1,0 +1,124 @@
+package estimate
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Volume is a file system with the log directories on it. A log directory of unknown capacity is a volume of its own.
+type Volume struct {
+	Dirs          []Dir
+	Total, Usable units.Bytes // both 0 if the capacity is unknown
+}
+
+// Dir is a log directory that is online.
+type Dir struct {
+	Broker *snapshot.Broker
+	*snapshot.LogDir
+	Index    int32       // in the broker's LogDirs
+	Replicas units.Bytes // the size of its logs
+}
+
+// Replicas returns the size of the logs on the volume.
+func (v *Volume) Replicas() (sum units.Bytes) {
+	for _, d := range v.Dirs {
+		sum = intmath.Add(sum, d.Replicas)
+	}
+	return sum
+}
+
+// Outside returns the space that is neither free nor used by logs. It includes reserved blocks.
+func (v *Volume) Outside() units.Bytes { return max(v.Total-v.Usable-v.Replicas(), 0) }
+
+// LogBytes returns the size of all files of a log if a listing shows them, and otherwise that of its .log files.
+func LogBytes(l *snapshot.Log) units.Bytes { return cmp.Or(l.DiskBytes, l.Bytes) }
+
+// volumesOf groups the log directories by volume. Kafka does not name the volume, but reports its size for each directory.
+func volumesOf(s *snapshot.Snapshot) (volumes []Volume) {
+	sizes := map[[2]int32]units.Bytes{}
+	for _, t := range s.Topics {
+		for _, p := range t.Partitions {
+			for i, l := range p.Logs {
+				sizes[[2]int32{l.Broker, l.Dir}] += LogBytes(&p.Logs[i]) // snapshot.Read has checked the sum
+			}
+		}
+	}
+	byTotal := map[units.Bytes][]int{}
+	for i := range s.Brokers {
+		b := &s.Brokers[i]
+		for k := range b.LogDirs {
+			d := Dir{b, &b.LogDirs[k], int32(k), sizes[[2]int32{b.ID, int32(k)}]}
+			switch {
+			case d.Error != "":
+				continue
+			case d.Total == nil || d.Usable == nil || *d.Total <= 0 || *d.Usable < 0:
+				volumes = append(volumes, Volume{Dirs: []Dir{d}})
+				continue
+			}
+			same := byTotal[*d.Total]
+			same = same[max(len(same)-maxCandidates, 0):]
+			if at := slices.IndexFunc(same, func(n int) bool { return volumes[n].holds(d) }); at >= 0 {
+				v := &volumes[same[at]]
+				v.Dirs, v.Usable = append(v.Dirs, d), min(v.Usable, *d.Usable)
+			} else {
+				byTotal[*d.Total] = append(byTotal[*d.Total], len(volumes))
+				volumes = append(volumes, Volume{[]Dir{d}, *d.Total, min(*d.Usable, *d.Total)})
+			}
+		}
+	}
+	return volumes
+}
+
+// maxCandidates is the number of earlier volumes that a log directory is compared with.
+const maxCandidates = 64
+
+// The free space of one volume can change by this much between the answers of one broker, and of two. It changes by at
+// most driftPercent of the used space.
+const (
+	driftInBroker = 16 * units.MiB
+	driftInHost   = 256 * units.MiB
+	driftPercent  = 5
+)
+
+// holds reports whether a log directory with the same total size is on the volume.
+func (v *Volume) holds(d Dir) bool {
+	last := v.Dirs[len(v.Dirs)-1]
+	sameBroker := last.Broker == d.Broker
+	if d.Mount != last.Mount && d.Mount != "" && last.Mount != "" {
+		return false
+	}
+	if sameBroker && d.Mount != "" && last.Mount != "" {
+		return true
+	}
+	drift, used := driftInBroker, *d.Total-*d.Usable
+	if d.Used != nil {
+		used = *d.Used
+	}
+	if !sameBroker {
+		if drift = driftInHost; !v.mayShareHost(d) {
+			return false
+		}
+	}
+	drift = min(drift, used/100*driftPercent)
+	// On equal but separate disks, the used space is too small for both, or the free space differs as the replicas do.
+	lessFree, moreData := *last.Usable-*d.Usable, d.Replicas-last.Replicas
+	return abs(lessFree) <= drift && intmath.Add(v.Replicas(), d.Replicas) <= intmath.Add(used, used/100) &&
+		abs(lessFree-moreData) >= abs(lessFree)/4
+}
+
+// mayShareHost reports whether the broker of a directory may run on the volume's machine. Without addresses, brokers
+// with the same path do not.
+func (v *Volume) mayShareHost(d Dir) bool {
+	host := func(b *snapshot.Broker) string { return b.Address[:max(strings.LastIndexByte(b.Address, ':'), 0)] }
+	if own := host(d.Broker); own != "" {
+		return own == host(v.Dirs[0].Broker)
+	}
+	return !slices.ContainsFunc(v.Dirs, func(other Dir) bool { return other.Path == d.Path })
+}
+
+func abs(b units.Bytes) units.Bytes { return max(b, -b) }

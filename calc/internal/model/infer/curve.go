@@ -1,0 +1,193 @@
+package infer
+
+import (
+	"math/bits"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+)
+
+// band is the size of one replica in the steady state of its retention time, for any timing of the retention checks.
+type band struct {
+	least, mean, most calc.Bytes
+	valid             bool // false if the throughput cannot be simulated
+}
+
+// curve is the band as a function of the throughput. It is simulated on demand at 16 points per doubling.
+type curve struct {
+	input     calc.Input // without size limits and scheduled changes
+	log       calc.LogConfig
+	check     calc.Millis // log.retention.check.interval.ms
+	retention calc.Millis
+	points    map[int]band
+	spent     *calc.Timeline
+}
+
+const (
+	pointsPerDoubling = 16
+	lastPoint         = 56 * pointsPerDoubling // about 0.8 TB/s
+	// mostSegments limits the cost of a simulation. More segments are simulated as fewer and larger ones.
+	mostSegments = 1000
+)
+
+func rateAt(point int) measured.PerDay {
+	return measured.PerDay(int64(pointsPerDoubling+point%pointsPerDoubling) << (point / pointsPerDoubling) / pointsPerDoubling)
+}
+
+// pointBelow returns the last point whose throughput is at most r.
+func pointBelow(r measured.PerDay) int {
+	if r < pointsPerDoubling {
+		return 0
+	}
+	doublings := bits.Len64(uint64(r)) - 1
+	return min(doublings*pointsPerDoubling+int(r>>(doublings-4))-pointsPerDoubling, lastPoint-1)
+}
+
+// newCurve returns the curve of a valid scenario with a limited retention time.
+func newCurve(s calc.Scenario) *curve {
+	c := &curve{input: s.Input(), log: s.Log(), check: s.Broker().RetentionCheckInterval, points: map[int]band{}}
+	c.retention, _ = c.log.LocalRetention()
+	c.input.Reset("local.retention.ms")
+	c.input.Reset("local.retention.bytes")
+	set(&c.input, "retention.ms", c.retention.Text())
+	set(&c.input, "retention.bytes", "-1")
+	if c.log.RemoteStorage && c.input.IsSet("local.retention.ms") { // by the broker
+		set(&c.input, "local.retention.ms", "-2")
+	}
+	if c.log.RemoteStorage && c.input.IsSet("local.retention.bytes") {
+		set(&c.input, "local.retention.bytes", "-2")
+	}
+	set(&c.input, "segment.ms", max(c.log.SegmentMs, c.retention/mostSegments).Text())
+	// With frequent checks, the simulation reaches the smallest size that any timing can give.
+	set(&c.input, "log.retention.check.interval.ms", min(c.check, max(calc.Second, c.retention/500)).Text())
+	return c
+}
+
+// set sets a value that is valid on its own. calc.NewScenario reports one that conflicts with others.
+func set(in *calc.Input, key, value string) { _ = in.Set(key, value) }
+
+// at returns the band at a point.
+func (c *curve) at(point int) band {
+	b, known := c.points[point]
+	if !known {
+		b = c.simulate(rateAt(point))
+		c.points[point] = b
+	}
+	return b
+}
+
+func (c *curve) simulate(rate measured.PerDay) band {
+	scale := 1 + int64(rate.In(c.retention+calc.Minute)/(mostSegments*c.log.SegmentBytes))
+	if c.input.IsSet("burst.rate") {
+		scale = 1
+	}
+	in := c.input
+	set(&in, "produce", (rate / measured.PerDay(scale)).Rate().Text())
+	s, settled, ok := steady(in)
+	if !ok {
+		return band{}
+	}
+	c.spent = calc.Survey(s.Plan(), c.spent)
+	b := envelopeFrom(c.spent, settled)
+	if bound := calc.BoundOf(s); bound.OK {
+		b.most = max(b.most, bound.OnDisk)
+	}
+	if _, period, _ := s.Steady(); period >= calc.Day || in.IsSet("burst.rate") { // a deletion may fall at any time of the pattern
+		b.least = min(b.least, leastBytes(s, c.retention))
+	}
+	untilCheck := s.MostBytes(c.check - s.Broker().RetentionCheckInterval)
+	times := func(size calc.Bytes) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(size), scale, 1)) }
+	return band{times(b.least), times(b.mean + untilCheck/2), times(b.most + untilCheck), b.valid}
+}
+
+// steady returns a scenario that runs for twice the time that its log needs to settle, and that time.
+func steady(in calc.Input) (s calc.Scenario, settled calc.Millis, ok bool) {
+	set(&in, "horizon", "1s")
+	s, err := calc.NewScenario(in)
+	if err != nil {
+		return s, 0, false
+	}
+	if settled, ok = s.SteadyHorizon(); !ok {
+		return s, 0, false
+	}
+	set(&in, "horizon", min(2*settled, 36500*calc.Day).Text())
+	s, err = calc.NewScenario(in)
+	return s, settled, err == nil
+}
+
+// envelopeFrom returns the range of a timeline from a time on. The lower end is the size that Kafka reports, and the upper end
+// the one that du reports, so that both kinds of measurement fall within it.
+func envelopeFrom(t *calc.Timeline, from calc.Millis) band {
+	b, highest := band{least: 1<<63 - 1, valid: t.Err() == nil}, calc.Bytes(0)
+	for _, bucket := range t.Envelope() {
+		if bucket.To > from {
+			b.least, b.most, highest = min(b.least, bucket.Log.Low), max(b.most, bucket.Allocated.High), max(highest, bucket.Log.High)
+		}
+	}
+	b.most += calc.Bytes(t.Counts().Segments) * 4096 // between two points, each segment may need one more block
+	b.least = min(b.least, highest)
+	b.mean = b.least + (highest-b.least)/2
+	return b
+}
+
+// leastBytes returns a lower bound of the bytes that a scenario appends in any window of a length.
+func leastBytes(s calc.Scenario, window calc.Millis) calc.Bytes {
+	step := max(window/100, s.Horizon()/20_000, 1)
+	arrived, steps := s.Arrivals(step), int(window/step)-1
+	if steps < 1 || steps >= len(arrived)-1 {
+		return 0
+	}
+	sums := make([]calc.Bytes, len(arrived)-1-steps) // the last step may be incomplete
+	for i := range sums {
+		sums[i] = arrived[i+steps] - arrived[i]
+	}
+	return slices.Min(sums)
+}
+
+// sizeAt interpolates one line of the band. ok is false if the throughput cannot be simulated.
+func (c *curve) sizeAt(rate measured.PerDay, line func(band) calc.Bytes) (size calc.Bytes, ok bool) {
+	point := pointBelow(rate)
+	below, above := c.at(point), c.at(point+1)
+	between := func(low, high calc.Bytes) calc.Bytes {
+		return low + calc.Bytes(intmath.MulDiv(int64(max(0, high-low)), int64(max(0, rate-rateAt(point))), int64(max(1, rateAt(point+1)-rateAt(point)))))
+	}
+	return between(line(below), line(above)), below.valid && above.valid
+}
+
+// rateFor returns the throughput at which one line of the band passes a size, or [measured.Unbounded] if it never does.
+func (c *curve) rateFor(size calc.Bytes, line func(band) calc.Bytes) measured.PerDay {
+	above := func(point int) bool { b := c.at(point); return !b.valid || line(b) > size }
+	// Gallop from a first guess until low is not above the size and high is, then bisect.
+	low := pointBelow(measured.Over(size, c.retention+calc.Second))
+	high := low + 1
+	for step := 1; above(low); step *= 2 {
+		if low == 0 {
+			return 0
+		}
+		low, high = max(0, low-step), low
+	}
+	for step := 1; !above(high); step *= 2 {
+		if high == lastPoint || step > 8*pointsPerDoubling {
+			return measured.Unbounded
+		}
+		low, high = high, min(lastPoint, high+step)
+	}
+	for high-low > 1 {
+		if middle := (low + high) / 2; above(middle) {
+			high = middle
+		} else {
+			low = middle
+		}
+	}
+	if !c.at(high).valid {
+		return measured.Unbounded
+	}
+	from, to := line(c.at(low)), line(c.at(high))
+	return rateAt(low) + measured.PerDay(intmath.MulDiv(int64(rateAt(high)-rateAt(low)), int64(size-from), int64(to-from)))
+}
+
+func least(b band) calc.Bytes { return b.least }
+func mean(b band) calc.Bytes  { return b.mean }
+func most(b band) calc.Bytes  { return b.most }

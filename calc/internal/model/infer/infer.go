@@ -1,0 +1,208 @@
+// Package infer finds throughputs by simulation: the one that gives a measured size, and the highest that fits a disk.
+package infer
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+)
+
+// Topic is a measured topic.
+type Topic struct {
+	Name     string
+	Input    calc.Input   // its settings when it was measured
+	Sizes    []calc.Bytes // of one replica of each partition
+	Replicas int64        // per partition
+	Age      calc.Millis  // of the oldest record; 0 if unknown
+	// Rates is the specified throughput of each partition, or nil.
+	Rates []measured.PerDay
+}
+
+// Cache shares simulations between topics with equal settings. The zero Cache is empty.
+type Cache struct{ models map[string]*model }
+
+// model is what the settings of a topic say about its size.
+type model struct {
+	scenario  calc.Scenario // at 1 MiB/s
+	log       calc.LogConfig
+	retention calc.Millis // negative if no time limits the log
+	limit     calc.Bytes  // retention.bytes; negative if there is none
+	curve     *curve      // nil if the log is compacted or retention is negative
+}
+
+// notOfThePast are the settings that say nothing about how a log has reached its size.
+var notOfThePast = []string{
+	"produce", "topic.produce", "produce.series", "produce.growth", "produce.start", "produce.stop", "skew", "steps", "backlog",
+	"topic.size", "partition.size", "oldest.record", "disk", "brokers", "partitions", "replication.factor", "num.partitions",
+	"default.replication.factor", "topic.name",
+}
+
+// modelOf returns nil for invalid settings.
+func (c *Cache) modelOf(in calc.Input) *model {
+	for _, key := range notOfThePast {
+		in.Reset(key)
+	}
+	if burst, err := calc.ParseRate(in.Get("burst.rate")); err == nil && burst.Records() {
+		in.Reset("burst.rate") // it cannot be combined with a throughput in bytes
+	}
+	set(&in, "horizon", "1s")
+	var key strings.Builder
+	for k, value := range in.Changed() {
+		key.WriteString(k + "=" + value + "\n")
+	}
+	m, known := c.models[key.String()]
+	if known {
+		return m
+	}
+	if s, err := calc.NewScenario(in); err == nil {
+		m = &model{scenario: s, log: s.Log(), retention: calc.Unlimited, limit: calc.Unlimited}
+		if m.log.Delete {
+			m.retention, m.limit = m.log.LocalRetention()
+		}
+		if !limit.Expires(m.log) {
+			m.retention = calc.Unlimited
+		}
+		if m.retention >= 0 && !m.log.Compact {
+			m.curve = newCurve(s)
+		}
+	}
+	if c.models == nil {
+		c.models = map[string]*model{}
+	}
+	c.models[key.String()] = m
+	return m
+}
+
+// Explain returns what a topic's size says. It returns nil if its settings are invalid.
+func (c *Cache) Explain(t Topic) *measured.Size {
+	m := c.modelOf(t.Input)
+	if m == nil {
+		return nil
+	}
+	s := &measured.Size{Replicas: t.Replicas, Age: t.Age, Specified: t.Rates != nil, Sizes: t.Sizes}
+	s.Retention, s.DefaultRetention = m.retentionText(slices.Max(t.Sizes)), m.curve != nil && !t.Input.IsSet("retention.ms") && !t.Input.IsSet("local.retention.ms")
+	for _, size := range t.Sizes {
+		s.Bytes = intmath.Add(s.Bytes, size)
+	}
+	m.checkAge(s, slices.Min(t.Sizes))
+	if s.Topic = t.Name; s.Specified {
+		m.compare(s, t.Sizes, t.Rates)
+	} else {
+		m.inferAll(s, t.Sizes)
+		m.compare(s, t.Sizes, s.Rates)
+	}
+	return s
+}
+
+// retentionText returns the setting that limits a replica of some size.
+func (m *model) retentionText(size calc.Bytes) string {
+	timeKey, sizeKey := m.log.LocalRetentionKeys()
+	switch {
+	case m.retention >= 0 && !m.atLimit(size):
+		return timeKey + "=" + m.retention.Text()
+	case m.limit >= 0:
+		return sizeKey + "=" + m.limit.ShortText()
+	}
+	return ""
+}
+
+func (m *model) atLimit(size calc.Bytes) bool { return m.limit >= 0 && size >= m.limit-m.limit/100 }
+
+// checkAge notes an age that retention cannot explain. smallest is the smallest partition, whose segments last longest.
+func (m *model) checkAge(s *measured.Size, smallest calc.Bytes) {
+	if s.Age == 0 || m.retention < 0 || m.log.Compact {
+		return
+	}
+	segment := min(m.log.SegmentMs, calc.Millis(intmath.MulDiv(int64(s.Age), int64(m.log.SegmentBytes), int64(max(smallest, 1)))))
+	oldest := intmath.Add(intmath.Add(m.retention, segment), m.scenario.Broker().RetentionCheckInterval+m.scenario.MostAhead()+m.scenario.MostBehind())
+	switch {
+	case s.Age-s.Age/20 <= oldest:
+	case m.log.TieredCopy():
+		s.Age = 0 // the oldest record is in remote storage, and the size is local
+	default:
+		s.MaxAge = oldest
+	}
+}
+
+// inferAll sets the throughput of the topic and of its partitions.
+func (m *model) inferAll(s *measured.Size, sizes []calc.Bytes) {
+	var last measured.Throughput
+	for i, size := range sizes {
+		if i == 0 || size != sizes[i-1] {
+			last = m.infer(size, s.Age)
+		}
+		if s.Rates = append(s.Rates, last.Rate); !last.Known() {
+			s.Rates[i] = measured.Unbounded
+		}
+		if s.Known() && (size > 0 || i == 0) {
+			s.Source = last.Source
+		}
+		s.Rate, s.Low, s.High = intmath.Add(s.Rate, last.Rate), intmath.Add(s.Low, last.Low), intmath.Add(s.High, last.High)
+	}
+	if !s.Known() {
+		s.Rate = s.Low
+	}
+}
+
+// infer returns the throughput of one partition.
+func (m *model) infer(size calc.Bytes, age calc.Millis) measured.Throughput {
+	t := measured.Throughput{High: measured.Unbounded}
+	switch {
+	case size == 0 && m.curve == nil:
+		return measured.Throughput{Source: measured.FromSize} // nothing has ever been written
+	case m.log.Compact:
+		if t.Source = measured.Compacted; age > 0 {
+			t.Low = measured.Over(size, age)
+		}
+	case age > 0:
+		return m.inferFromAge(size, age)
+	case m.atLimit(size):
+		if t.Source = measured.AtLimit; m.curve != nil {
+			t.Low = m.lowest(size)
+		}
+	case m.curve == nil:
+		t.Source = measured.Unlimited
+	default:
+		t.Source, t.Low = measured.FromSize, m.lowest(size)
+		high := m.curve.rateFor(size, least)
+		if t.High = intmath.Add(high, high/100); t.Known() {
+			t.Rate = min(max(t.Low, m.curve.rateFor(size, mean)), t.High)
+			return t
+		}
+	}
+	t.Rate = t.Low
+	return t
+}
+
+// lowest returns the lowest throughput that can give a size. The margin covers the interpolation.
+func (m *model) lowest(size calc.Bytes) measured.PerDay {
+	low := m.curve.rateFor(size, most)
+	if low == measured.Unbounded {
+		return 0
+	}
+	return low - low/50
+}
+
+// inferFromAge returns size ÷ age. The range covers a traffic pattern, one batch, and the indexes that du counts.
+func (m *model) inferFromAge(size calc.Bytes, age calc.Millis) measured.Throughput {
+	rate := measured.Over(size, age)
+	t := measured.Throughput{Rate: rate, Low: rate, High: rate, Source: measured.FromAge}
+	in := m.scenario.Input()
+	set(&in, "produce", rate.Rate().Text())
+	set(&in, "horizon", (age + 8*calc.Day).Text())
+	set(&in, "segment.bytes", "1GiB") // only the traffic is used, so the log must not exceed a limit
+	if s, err := calc.NewScenario(in); err == nil && size > 0 {
+		fewest := max(1, size-2*s.LargestAppend())
+		if _, period, _ := s.Steady(); period >= calc.Day || in.IsSet("burst.rate") {
+			fewest = max(1, min(fewest, leastBytes(s, age)))
+		}
+		t.Low = min(measured.Over(max(0, size-s.LargestAppend()), age), measured.PerDay(intmath.MulDiv(int64(rate), int64(size), int64(s.MostBytes(age)+s.LargestAppend()))))
+		t.High = measured.PerDay(min(intmath.MulDiv(int64(rate), int64(size), int64(fewest)), int64(rateAt(lastPoint))))
+	}
+	t.Low, t.High = t.Low-t.Low/100, max(rate, intmath.Add(t.High, t.High/100))
+	return t
+}

@@ -1,0 +1,186 @@
+package infer_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+)
+
+func input(t require.TestingT, settings string) (in calc.Input) {
+	for pair := range strings.FieldsSeq(settings) {
+		key, value, _ := strings.Cut(pair, "=")
+		require.NoError(t, in.Set(key, value))
+	}
+	return in
+}
+
+func explain(t require.TestingT, settings string, size calc.Bytes, age calc.Millis, rates ...measured.PerDay) *measured.Size {
+	s := new(infer.Cache).Explain(infer.Topic{Input: input(t, settings), Sizes: []calc.Bytes{size}, Replicas: 1, Age: age, Rates: rates})
+	require.NotNil(t, s)
+	return s
+}
+
+func perSecond(b calc.Bytes) measured.PerDay { return measured.Over(b, calc.Second) }
+
+// workload draws the settings of a topic and its throughput.
+func workload(t *rapid.T) (settings string, rate measured.PerDay) {
+	pick := func(key string, values ...string) {
+		if value := rapid.SampledFrom(values).Draw(t, key); value != "" {
+			settings += " " + key + "=" + value
+		}
+	}
+	pick("retention.ms", "", "10min", "1h", "6h", "1d", "3d", "14d")
+	pick("segment.ms", "", "", "10min", "1h", "1d")
+	pick("segment.bytes", "", "", "16MiB", "128MiB")
+	pick("retention.bytes", "", "", "", "1GiB", "50GiB")
+	pick("log.retention.check.interval.ms", "", "", "30s", "1h")
+	pick("record.value", "", "100", "20000")
+	pick("produce.daily", "", "", "", "20,100,180,100")
+	if rapid.IntRange(0, 5).Draw(t, "tiered") == 0 {
+		settings += " remote.storage.enable=true local.retention.ms=5min"
+	}
+	return settings, perSecond(calc.Bytes(rapid.Int64Range(10, 99).Draw(t, "digits") << rapid.IntRange(0, 16).Draw(t, "scale")))
+}
+
+// The size of a random workload at a random time in its steady state implies a range that contains its throughput.
+func TestTheTrueThroughputIsWithinTheRange(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		settings, rate := workload(t)
+		s, err := calc.NewScenario(input(t, settings+" horizon=60d produce="+rate.Rate().Text()))
+		require.NoError(t, err)
+		settled, _ := s.SteadyHorizon()
+		at := calc.Millis(rapid.Int64Range(int64(settled), int64(s.Horizon())).Draw(t, "at"))
+		usage := calc.Run(s).Timeline.At(at).Usage()
+		size := usage.Log
+		if rapid.Bool().Draw(t, "du") {
+			size = usage.Allocated
+		}
+
+		got := explain(t, settings, size, 0)
+		assert.LessOrEqual(t, got.Low, rate, "size %d", size)
+		assert.GreaterOrEqual(t, got.High, rate, "size %d", size)
+		assert.True(t, got.Low <= got.Rate && got.Rate <= got.High)
+		if !rapid.Bool().Draw(t, "compare") || size < calc.MiB { // du counts whole blocks
+			return
+		}
+		assert.Equal(t, measured.Agrees, explain(t, settings, size, 0, rate).Agreement)
+	})
+}
+
+// The same holds for a log that is still filling up, with the age of its oldest record.
+func TestTheTrueThroughputIsWithinTheRangeOfAnAge(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		settings, rate := workload(t)
+		settings, _, _ = strings.Cut(settings, " remote.")
+		settings += " retention.ms=-1 retention.bytes=-1"
+		age := calc.Millis(rapid.Int64Range(int64(calc.Hour), int64(3*calc.Day)).Draw(t, "age"))
+		s, err := calc.NewScenario(input(t, settings+" horizon=3d produce="+rate.Rate().Text()))
+		require.NoError(t, err)
+		size := calc.Run(s).Timeline.At(age).Usage().Log
+
+		got := explain(t, settings, size, age)
+		assert.Equal(t, measured.FromAge, got.Source)
+		assert.LessOrEqual(t, got.Low, rate, "size %d", size)
+		assert.GreaterOrEqual(t, got.High, rate, "size %d", size)
+	})
+}
+
+func TestTheRangeIsAsNarrowAsTheSawTooth(t *testing.T) {
+	large := explain(t, "retention.ms=7d", 180e9, 0)
+	assert.InEpsilon(t, int64(180e9)/7, int64(large.Rate), 0.005)
+	assert.Less(t, int64(large.High), int64(large.Low)*105/100)
+
+	// A segment stays active for a week, so the log holds one to two weeks.
+	small := explain(t, "retention.ms=7d", 140e6, 0)
+	assert.InEpsilon(t, int64(10e6), int64(small.Low), 0.04)
+	assert.InEpsilon(t, int64(20e6), int64(small.High), 0.04)
+}
+
+func TestASizeDoesNotAlwaysTell(t *testing.T) {
+	for _, c := range []struct {
+		settings string
+		age      calc.Millis
+		source   measured.Source
+		low      measured.PerDay
+	}{
+		{"retention.ms=7d retention.bytes=10GiB", 0, measured.AtLimit, measured.Over(9500*calc.MiB, 7*calc.Day)},
+		{"retention.ms=-1 retention.bytes=10GiB", 0, measured.AtLimit, 0},
+		{"retention.ms=-1 retention.bytes=1TiB", 0, measured.Unlimited, 0},
+		{"retention.ms=-1", 0, measured.Unlimited, 0},
+		{"cleanup.policy=compact", 0, measured.Compacted, 0},
+		{"cleanup.policy=compact,delete", calc.Day, measured.Compacted, measured.PerDay(10752 * calc.MiB)},
+	} {
+		s := explain(t, c.settings, 10752*calc.MiB, c.age)
+		assert.False(t, s.Known(), c.settings)
+		assert.Equal(t, c.source, s.Source, c.settings)
+		assert.InDelta(t, int64(c.low), int64(s.Low), float64(c.low)/50, c.settings)
+	}
+}
+
+func TestAnAgeThatRetentionCannotExplain(t *testing.T) {
+	assert.Zero(t, explain(t, "retention.ms=1d", 100*calc.MiB, 7*calc.Day).MaxAge, "the segment stays active for a week")
+	assert.InDelta(t, int64(calc.Day), int64(explain(t, "retention.ms=1d", calc.TiB, 7*calc.Day).MaxAge), float64(calc.Hour))
+
+	tiered := explain(t, "retention.ms=30d remote.storage.enable=true local.retention.ms=1d", 100e9, 30*calc.Day)
+	assert.Zero(t, tiered.MaxAge)
+	assert.InEpsilon(t, int64(100e9), int64(tiered.Rate), 0.02, "the size is local, and the oldest record is not")
+}
+
+func TestASizeIsComparedWithAThroughput(t *testing.T) {
+	for size, want := range map[calc.Bytes]measured.Agreement{20e9: measured.Smaller, 87e9: measured.Agrees, 260e9: measured.Larger} {
+		s := explain(t, "retention.ms=1d", size, 0, perSecond(1e6))
+		assert.Equal(t, want, s.Agreement, size)
+		assert.Equal(t, min(size, 86_400e6), s.Retained)
+	}
+	assert.Empty(t, explain(t, "retention.ms=-1", 1e12, 0, perSecond(1e6)).Agreement)
+	assert.Equal(t, measured.Larger, explain(t, "retention.ms=-1", 1e12, calc.Day, perSecond(1e6)).Agreement)
+}
+
+func TestHighest(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		fixed, slope := rapid.Int64Range(0, 1<<30).Draw(t, "fixed"), rapid.Int64Range(1, 1000).Draw(t, "slope")
+		step, limit := rapid.Int64Range(1, 1<<20).Draw(t, "step"), calc.Bytes(rapid.Int64Range(1, 1<<40).Draw(t, "limit"))
+		probes := 0
+		usage := func(x int64) (calc.Bytes, bool) {
+			probes++
+			return calc.Bytes(fixed + x*slope/step*step), true
+		}
+		x, bounded := infer.Highest(rapid.Int64Range(1, 1<<30).Draw(t, "guess"), 1<<45, limit, usage)
+		assert.True(t, bounded)
+		assert.Less(t, probes, 100)
+		if at, _ := usage(x); x > 0 {
+			assert.LessOrEqual(t, at, limit)
+		}
+		above, _ := usage(x + x/500 + 1)
+		assert.Greater(t, above, limit)
+	})
+}
+
+func BenchmarkOneTopic(b *testing.B) {
+	for b.Loop() {
+		explain(b, "retention.ms=7d", 750e9, 0)
+	}
+}
+
+// Every topic has its own retention time, so they share no simulation.
+func BenchmarkThousandTopics(b *testing.B) {
+	for b.Loop() {
+		var cache infer.Cache
+		for i := range 1000 {
+			sizes := slices.Repeat([]calc.Bytes{calc.Bytes(i+1) * 100 * calc.MiB}, 12)
+			for n := range sizes {
+				sizes[n] += calc.Bytes(n) * 7 * calc.MiB
+			}
+			cache.Explain(infer.Topic{Input: input(b, fmt.Sprintf("retention.ms=%dh", 24+i)), Sizes: sizes, Replicas: 3})
+		}
+	}
+}

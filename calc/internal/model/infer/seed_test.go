@@ -1,0 +1,3 @@
+package infer_test
+
+import _ "github.com/partsize/partsize/calc/internal/base/testseed"

@@ -1,0 +1,66 @@
+// Package limit calculates the sizes that need no throughput: what retention.bytes allows, and the size per 1 MB/s.
+package limit
+
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// OfReplica returns the size of a replica at its local size limit, or false if it has none.
+//
+// Retention deletes a segment only if the rest still exceeds retention.bytes, so one segment comes on top, and so do the
+// two index files of the active segment. Writes between two retention checks are not included.
+//
+// Kafka: UnifiedLog.deleteRetentionSizeBreachedSegments.
+func OfReplica(c sim.LogConfig) (units.Bytes, bool) {
+	_, retention := c.LocalRetention()
+	if !c.Delete || retention < 0 {
+		return 0, false
+	}
+	return units.Bytes(intmath.Add(int64(retention), int64(c.SegmentBytes+2*c.SegmentIndexBytes))), true
+}
+
+// Formula describes [OfReplica] with Kafka's keys.
+func Formula(c sim.LogConfig) string {
+	_, key := c.LocalRetentionKeys()
+	return key + " + segment.bytes + 2 × segment.index.bytes"
+}
+
+// longestRetention is the retention time above which none applies, because no cluster is that old.
+const longestRetention = 25 * 365 * units.Day
+
+// Expires reports whether a retention time limits the local log.
+func Expires(c sim.LogConfig) bool {
+	retention, _ := c.LocalRetention()
+	return c.Delete && retention >= 0 && retention <= longestRetention
+}
+
+// PerThroughput returns the bytes that retention keeps on the brokers for each 1 MB/s, or false if no time limits the log.
+// One segment per replica comes on top.
+func PerThroughput(c sim.LogConfig, replicas int64) (units.Bytes, bool) {
+	retention, _ := c.LocalRetention()
+	return units.Bytes(intmath.MulDiv(int64(retention), 1000*replicas, 1)), Expires(c)
+}
+
+// AnyThroughput explains why size limits that exceed a disk leave no highest throughput.
+const AnyThroughput = "Without a retention time, any throughput reaches the limit in the end."
+
+// PerDay returns the bytes that 1 MB/s adds to the brokers in a day.
+func PerDay(replicas int64) units.Bytes { return units.Bytes(int64(units.Day) * 1000 * replicas) }
+
+// PerThroughputText returns a sentence about the size for each 1 MB/s. It is empty for a compacted topic.
+func PerThroughputText(c sim.LogConfig, replicas int64, u format.Units) string {
+	copies := textfmt.Count(replicas, "replica", "replicas")
+	switch size, limited := PerThroughput(c, replicas); {
+	case c.Compact:
+		return ""
+	case limited:
+		return fmt.Sprintf("Each 1 MB/s for the topic needs %s with %s, plus up to one segment per partition and replica.", u.Size(size), copies)
+	}
+	return fmt.Sprintf("No retention time limits the log, so each 1 MB/s for the topic adds %s per day with %s.", u.Size(PerDay(replicas)), copies)
+}

@@ -1,0 +1,220 @@
+// Package measured describes what the measured size of a topic says about its throughput. Package infer fills it in.
+package measured
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/bits"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// HowToSpecify lists the ways to supply a throughput.
+const HowToSpecify = "Set a rate (topic.produce=5MB/s), a daily volume (topic.produce=400GB/d) or a measured size (topic.size=2TB)."
+
+// PerPartition corrects the belief that a size limit is one for the disk. It follows the limit's key.
+const PerPartition = "is a limit per partition, not for the disk. Writes between two retention checks come on top."
+
+// SteadyState is the assumption behind [FromSize].
+const SteadyState = "The throughput is inferred from the measured size, which is assumed to be in its steady state. " +
+	"If the log is still filling up, set the real age of its oldest record."
+
+// PerDay is a throughput in bytes per day, which is exact enough for the slowest topics.
+type PerDay int64
+
+// Unbounded is an upper bound that does not exist.
+const Unbounded = PerDay(1<<63 - 1)
+
+// Over returns the throughput that writes some bytes in a time.
+func Over(b units.Bytes, t units.Millis) PerDay {
+	return PerDay(intmath.MulDiv(int64(b), int64(units.Day), int64(max(t, 1))))
+}
+
+// In returns the bytes that are written in a time.
+func (r PerDay) In(t units.Millis) units.Bytes {
+	return units.Bytes(intmath.MulDiv(int64(r), int64(t), int64(units.Day)))
+}
+
+// Rate converts a throughput. From 10 kB/s on, it is rounded to bytes per second.
+func (r PerDay) Rate() units.Rate {
+	if perSecond := r.In(units.Second); perSecond >= 10_000 {
+		return units.RateOf(perSecond, units.Second)
+	}
+	return units.RateOf(units.Bytes(r), units.Day)
+}
+
+// Text formats a throughput per second, or per day if it is very low.
+func (r PerDay) Text(u format.Units) string {
+	if perSecond := r.In(units.Second); perSecond >= 100 {
+		return u.Size(perSecond) + "/s"
+	}
+	return u.Size(units.Bytes(r)) + "/d"
+}
+
+// Down rounds a throughput down to the three digits that [PerDay.Text] shows.
+func (r PerDay) Down(u format.Units) PerDay {
+	if perSecond := r.In(units.Second); perSecond >= 100 {
+		return Over(u.Down(perSecond), units.Second)
+	}
+	return PerDay(u.Down(units.Bytes(r)))
+}
+
+// Setting formats a throughput as a value of topic.produce, with three digits.
+func (r PerDay) Setting(u format.Units) string { return strings.ReplaceAll(r.Text(u), " ", "") }
+
+// MarshalJSON writes bytes per second, and null for [Unbounded].
+func (r PerDay) MarshalJSON() ([]byte, error) {
+	switch milli := int64(r.In(1000 * units.Second)); {
+	case r == Unbounded:
+		return json.Marshal(nil)
+	case milli >= 1000*1000:
+		return strconv.AppendInt(nil, int64(r.In(units.Second)), 10), nil
+	default:
+		return fmt.Appendf(nil, "%d.%03d", milli/1000, milli%1000), nil
+	}
+}
+
+// Source says how a throughput follows from a size.
+type Source string
+
+// The sources. Only FromSize and FromAge give an upper bound.
+const (
+	FromSize    Source = "size"         // in the steady state of the retention time
+	FromAge     Source = "size_and_age" // size ÷ age of the oldest record
+	AtLimit     Source = "size_limit"   // the log is at retention.bytes
+	NoSettings  Source = "no_settings"  // nothing shows the retention of the topic
+	Compacted   Source = "compacted"    // compaction has removed an unknown amount
+	Unlimited   Source = "unlimited"    // no retention time limits the log
+	NotMeasured Source = "not_measured" // a scan saw neither the throughput nor the age of the records
+)
+
+// Throughput is an inferred throughput of a whole topic before replication.
+type Throughput struct {
+	Topic  string `json:"topic"`
+	Rate   PerDay `json:"produce_bytes_per_second"` // Low if there is no upper bound
+	Low    PerDay `json:"low"`
+	High   PerDay `json:"high"`
+	Source Source `json:"source"`
+}
+
+// Agreement is the result of comparing a size with a specified throughput.
+type Agreement string
+
+// The results. The empty one means that there is nothing to compare.
+const (
+	Agrees  Agreement = "agrees"
+	Larger  Agreement = "larger"
+	Smaller Agreement = "smaller"
+)
+
+// Size is a measured size, explained by the settings that the topic had. Sizes are those of all partitions with one replica each.
+type Size struct {
+	Throughput
+	// Rates is the inferred throughput of each partition, or Unbounded where its size does not tell.
+	Rates []PerDay
+	Sizes []units.Bytes // of each partition
+
+	Bytes    units.Bytes
+	Replicas int64        // per partition
+	Age      units.Millis // of the oldest record; 0 if unknown
+	// MaxAge is the highest age that the retention and segment settings explain, if Age is above it. Otherwise it is 0.
+	MaxAge units.Millis
+	// Limit is what retention.bytes allows, if Bytes is clearly above it. Otherwise it is 0.
+	Limit units.Bytes
+
+	// Specified reports that the user's throughput applies, and not the inferred one.
+	Specified bool
+	Agreement Agreement
+	Expected  units.Bytes // the nearest size that agrees, if Bytes does not
+	// Least and Most are the range in which the size moves in the steady state. Most is 0 if there is no such range.
+	Least, Most units.Bytes
+	// Retained is the part of Bytes that retention must still keep; -1 if unknown. Indexes come on top of Bytes.
+	Retained, Indexes units.Bytes
+	// Retention is the setting that explains the size, such as "retention.ms=7d".
+	Retention string
+	// DefaultRetention reports that nobody specified the retention time, so that Kafka's default explains the size.
+	DefaultRetention bool
+}
+
+// Known reports whether the size gives a throughput to predict with.
+func (t *Throughput) Known() bool { return t.High != Unbounded }
+
+// Applies reports whether the answer uses the inferred throughput. s may be nil.
+func (s *Size) Applies() bool { return s != nil && !s.Specified && s.Known() }
+
+// Inferred returns the list for JSON: the throughputs that nobody specified and that the sizes at least bound. It is never nil.
+func Inferred(sizes ...*Size) []Throughput {
+	all := []Throughput{}
+	for _, s := range sizes {
+		if s != nil && !s.Specified && (s.Known() || s.Low > 0) {
+			all = append(all, s.Throughput)
+		}
+	}
+	return all
+}
+
+// Range formats the inferred throughput, such as "1.76 MB/s to 1.80 MB/s".
+func (t *Throughput) Range(u format.Units) string {
+	switch {
+	case t.Known():
+		return fmt.Sprintf("%s to %s", t.Low.Text(u), t.High.Text(u))
+	case t.Low > 0:
+		return fmt.Sprintf("at least %s", t.Low.Text(u))
+	}
+	return "unknown" //text:yes
+}
+
+// WhyUnknown returns a clause that says why a size gives no throughput, and a sentence that says what would. prefix is the
+// topic's name with a colon, or "".
+func (s *Size) WhyUnknown(prefix string) (why, remedy string) {
+	remedy = fmt.Sprintf("Set %soldest.record to the age of its oldest record, or set %stopic.produce.", prefix, prefix)
+	switch s.Source {
+	case AtLimit:
+		return "it is at its size limit", remedy
+	case Compacted:
+		return "it is compacted", fmt.Sprintf("Set %stopic.produce and %srecord.keys.", prefix, prefix)
+	case NoSettings:
+		return "no file shows its retention", fmt.Sprintf("Add the output of kafka-topics.sh --describe, or set %sretention.ms.", prefix)
+	case NotMeasured:
+		return "the scan did not see how old its records are", remedy
+	case Unlimited:
+		return "its retention time is unlimited", remedy
+	}
+	return "its retention time is too short", remedy
+}
+
+// AllReplicas returns the size of the whole topic.
+func (s *Size) AllReplicas() units.Bytes {
+	return units.Bytes(intmath.MulDiv(int64(s.Bytes), s.Replicas, 1))
+}
+
+// SteadyAge returns the age of the oldest record that the inferred throughput implies, in whole minutes or hours.
+func (s *Size) SteadyAge() units.Millis {
+	age := units.Millis(intmath.MulDiv(int64(s.Bytes), int64(units.Day), int64(max(s.Rate, 1))))
+	if age > 6*units.Hour {
+		return age / units.Hour * units.Hour
+	}
+	return max(age/units.Minute*units.Minute, units.Second)
+}
+
+// Weights returns the relative throughput of each partition, or nil if they differ by less than 1 %.
+func (s *Size) Weights() []int64 { return Weights(s.Rates) }
+
+// Weights returns amounts as the weights of a skew, or nil if they differ by less than 1 %.
+func Weights[T ~int64](amounts []T) (weights []int64) {
+	if len(amounts) == 0 {
+		return nil
+	}
+	if highest := slices.Max(amounts); highest-slices.Min(amounts) > highest/100 {
+		shift := max(0, bits.Len64(uint64(highest))-20)
+		for _, amount := range amounts {
+			weights = append(weights, intmath.MulDivUp(int64(amount), 1, 1<<shift))
+		}
+	}
+	return weights
+}

@@ -1,0 +1,74 @@
+package usage
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Equal compacted partitions are cleaned at the same simulated instant, so each has a second copy at its peak. A real log
+// cleaner takes them one at a time, and the old files of most are gone before it starts the last.
+//
+// Kafka: LogCleaner.CleanerThread.cleanFilthiestLog.
+
+// Cleaning separates the second copy from the size of a compacted replica.
+type Cleaning struct {
+	without []units.Bytes // the maximum in each interval, without the second copy
+	copy    units.Bytes   // its share of the peak
+	most    units.Bytes   // of all second copies on one disk
+}
+
+// cleanerRate is the most that a cleaner thread is assumed to write per second.
+const cleanerRate = units.GiB
+
+// CleaningOf returns the second copy of a simulated replica, or nil if it has none. high is its maximum in each interval.
+func (a Axis) CleaningOf(t *sim.Timeline, high []units.Bytes, sparseFiles bool, log sim.LogConfig, threads int64) *Cleaning {
+	if !log.Compact || t.Counts().Cleanings == 0 {
+		return nil
+	}
+	_, without := a.course(t, func(b *sim.Bucket) sim.Range[units.Bytes] {
+		size := b.Log.High + b.Log.High/128 + 64*units.KiB // with indexes, snapshots and whole blocks
+		if !sparseFiles {
+			size += b.Indexes.High
+		}
+		return sim.Range[units.Bytes]{Low: size, High: size}
+	})
+	for i := range without {
+		without[i] = min(without[i], high[i])
+	}
+	c := &Cleaning{without: without, copy: slices.Max(high) - slices.Max(without)}
+	withinDelay := units.Bytes(intmath.MulDiv(int64(cleanerRate), int64(max(log.FileDeleteDelayMs, units.Second)), int64(units.Second)))
+	c.most = units.Bytes(intmath.MulDiv(int64(max(c.copy, intmath.Add(withinDelay, log.SegmentBytes))), max(threads, 1), 1))
+	return c
+}
+
+// Staggered returns the workload with the second copies reduced to what the log cleaners of some disks can cause together.
+// Each replica keeps the same share of its copy. It returns w itself if nothing is reduced.
+func (w *Workload) Staggered(disks int) *Workload {
+	if !slices.ContainsFunc(w.Profiles, func(p Profile) bool { return p.Cleaning != nil }) {
+		return w
+	}
+	var all, most int64
+	for i, n := range w.ReplicasByProfile() {
+		if c := w.Profiles[i].Cleaning; c != nil && n > 0 {
+			all, most = intmath.Add(all, intmath.MulDiv(int64(c.copy), n, 1)), max(most, intmath.MulDiv(int64(c.most), int64(disks), 1))
+		}
+	}
+	if all <= most {
+		return w
+	}
+	staggered := &Workload{w.Axis, w.Topics, slices.Clone(w.Profiles)}
+	for i, p := range w.Profiles {
+		if p.Cleaning == nil {
+			continue
+		}
+		high := slices.Clone(p.Cleaning.without)
+		for k := range high {
+			high[k] += units.Bytes(intmath.MulDivUp(int64(max(0, p.High[k]-high[k])), most, all))
+		}
+		staggered.Profiles[i] = NewProfile(high)
+	}
+	return staggered
+}

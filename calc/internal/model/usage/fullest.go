@@ -1,0 +1,299 @@
+package usage
+
+import (
+	"errors"
+	"math"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// ErrStopped is returned when the caller cancels a calculation.
+var ErrStopped = errors.New("stopped")
+
+// Evaluation adds up a workload on a placement of the same topics.
+type Evaluation struct {
+	*Workload
+	*Placement
+	// GiveUpAbove ends a search as soon as [Fullest.Scaled] exceeds it. The result is then a lower bound.
+	GiveUpAbove units.Bytes
+	// Alive may be nil. It is called regularly, and cancels a search by returning false.
+	Alive func() bool
+
+	disk      units.Bytes // of the smallest broker
+	profileOf []int32     // by partition
+	counts    []int64     // scratch space, by profile; all zero between calls
+	balanced  *layout
+	overflows bool
+	staggered bool // see [Workload.Staggered]
+}
+
+// Evaluate prepares the sums of a workload on a placement.
+func Evaluate(w *Workload, p *Placement) *Evaluation {
+	e := &Evaluation{
+		Workload: w.Staggered(len(p.Dirs)), Placement: p, GiveUpAbove: math.MaxInt64, disk: p.Disk(), overflows: w.Overflows(),
+		profileOf: make([]int32, 0, p.partitions), counts: make([]int64, len(w.Profiles)),
+	}
+	e.staggered = e.Workload != w
+	for _, t := range w.Topics {
+		for _, profile := range t.Profiles {
+			e.profileOf = append(e.profileOf, int32(profile))
+		}
+	}
+	return e
+}
+
+// Under returns the evaluation for Kafka's placement or for the balanced one.
+func (e *Evaluation) Under(balanced bool) *Evaluation {
+	other, p := *e, *e.Placement
+	p.Balanced, other.Placement = balanced, &p
+	return &other
+}
+
+// Placements returns the number of placements that are compared.
+func (e *Evaluation) Placements() int {
+	if e.Balanced || !e.Random {
+		return 1
+	}
+	return e.Seeds
+}
+
+// layout returns placement number i.
+func (e *Evaluation) layout(i int) (*layout, error) {
+	l, err := e.Placement.layout(i)
+	if err != nil || !e.Balanced {
+		return l, err
+	}
+	if e.balanced == nil {
+		e.balanced = e.balance(l)
+	}
+	return e.balanced, nil
+}
+
+func (e *Evaluation) stopped() bool { return e.Alive != nil && !e.Alive() }
+
+func (e *Evaluation) peakOf(partition int32) units.Bytes {
+	return e.Profiles[e.profileOf[partition]].Peak
+}
+
+// bound returns the sum of the peaks of some partitions, which is at least the peak of their sum.
+func (e *Evaluation) bound(partitions []int32) (sum units.Bytes) {
+	for _, p := range partitions {
+		sum = intmath.Add(sum, e.peakOf(p))
+	}
+	return sum
+}
+
+// Sum returns base, which may be nil, plus one replica of each partition, in each interval.
+func (e *Evaluation) Sum(base []units.Bytes, partitions []int32) []units.Bytes {
+	sum := make([]units.Bytes, e.Len())
+	copy(sum, base)
+	for _, p := range partitions {
+		e.counts[e.profileOf[p]]++
+	}
+	for _, p := range partitions {
+		i := e.profileOf[p]
+		switch profile, n := &e.Profiles[i], e.counts[i]; {
+		case n == 0:
+		case e.overflows:
+			for k := range sum {
+				b := profile.Peak
+				if profile.High != nil {
+					b = profile.High[k]
+				}
+				sum[k] = intmath.Add(sum[k], units.Bytes(intmath.MulDiv(int64(b), n, 1)))
+			}
+		default:
+			profile.addTo(sum, n)
+		}
+		e.counts[i] = 0
+	}
+	return sum
+}
+
+// Scope selects what replicas are added up for.
+type Scope int
+
+// The scopes.
+const (
+	LogDir Scope = iota
+	Broker
+)
+
+// Fullest is the fullest log directory or broker of all placements. A log directory is compared by the share of its size
+// that is used, and a broker by its bytes.
+type Fullest struct {
+	Broker int32 // ID
+	Path   string
+	Size   units.Bytes // of the log directory; 0 if unknown, and for a broker
+	Seed   int64
+
+	Peak units.Bytes
+	// Scaled is the usage of a whole broker with the disk of [Cluster.Disk] that is as full as this log directory. It is
+	// Peak if all brokers have one log directory of the same size, and for a broker.
+	Scaled     units.Bytes
+	Course     []units.Bytes // maximum in each interval
+	Before     []units.Bytes // the same without the received replicas
+	Partitions []int32       // its own replicas, ascending within each log directory
+
+	Received int  // replicas that it receives after a failure
+	Lost     int  // index of a lost broker
+	Moved    bool // some failure moves replicas, in some placement
+}
+
+// Fullest returns the fullest log directory or broker in normal operation, or after the worst failure of one kind.
+func (e *Evaluation) Fullest(scope Scope, failure Failure) (Fullest, error) {
+	best := Fullest{Peak: -1, Scaled: -1}
+	for i := range e.Placements() {
+		l, err := e.layout(i)
+		if err != nil {
+			return best, err
+		}
+		c := e.newContest(scope, l, &best)
+		for unit := range c.partitionsOf {
+			if c.challenge(unit, nil) {
+				best.Lost = (c.brokerOf(unit) + 1) % len(e.Brokers)
+			}
+		}
+		c.loseEach(failure, i)
+		if e.stopped() {
+			return best, ErrStopped
+		}
+		if best.Scaled > e.GiveUpAbove {
+			break
+		}
+	}
+	return best, nil
+}
+
+// contest compares the log directories or brokers of one layout, called units, with the fullest so far.
+type contest struct {
+	*Evaluation
+	scope        Scope
+	placed       *layout
+	best         *Fullest
+	partitionsOf [][]int32
+	courses      [][]units.Bytes // nil until needed
+	bounds       []units.Bytes   // at least the peak; exact once the course is known
+}
+
+func (e *Evaluation) newContest(scope Scope, l *layout, best *Fullest) *contest {
+	c := &contest{Evaluation: e, scope: scope, placed: l, best: best, partitionsOf: e.partitionsBy(scope, l)}
+	c.courses = make([][]units.Bytes, len(c.partitionsOf))
+	for _, partitions := range c.partitionsOf {
+		c.bounds = append(c.bounds, e.bound(partitions))
+	}
+	return c
+}
+
+// partitionsBy returns the partitions of each log directory or broker.
+func (p *Placement) partitionsBy(scope Scope, l *layout) [][]int32 {
+	if scope == LogDir || len(p.Dirs) == len(p.Brokers) {
+		return l.partitionsOf
+	}
+	all := make([][]int32, len(p.Brokers))
+	for dir, partitions := range l.partitionsOf {
+		all[p.Dirs[dir].Broker] = append(all[p.Dirs[dir].Broker], partitions...)
+	}
+	return all
+}
+
+func (c *contest) brokerOf(unit int) int {
+	if c.scope == Broker {
+		return unit
+	}
+	return c.Dirs[unit].Broker
+}
+
+func (c *contest) scaled(unit int, b units.Bytes) units.Bytes {
+	if c.scope == Broker {
+		return b
+	}
+	return c.scale(unit, b, c.disk)
+}
+
+// challenge replaces the best if a unit with some additional replicas is fuller. Most units are ruled out by their bound,
+// without adding up their usage over time.
+func (c *contest) challenge(unit int, received []int32) bool {
+	extra := c.bound(received)
+	mayWin := func() bool { return c.scaled(unit, intmath.Add(c.bounds[unit], extra)) > c.best.Scaled }
+	if c.courses[unit] == nil && mayWin() {
+		c.courses[unit] = c.Sum(nil, c.partitionsOf[unit])
+		c.bounds[unit] = slices.Max(c.courses[unit])
+	}
+	if !mayWin() {
+		return false
+	}
+	course := c.Sum(c.courses[unit], received)
+	peak := slices.Max(course)
+	if c.scaled(unit, peak) <= c.best.Scaled {
+		return false
+	}
+	*c.best = Fullest{
+		Broker: c.Brokers[c.brokerOf(unit)].ID, Seed: c.placed.seed, Peak: peak, Scaled: c.scaled(unit, peak), Course: course,
+		Before: c.courses[unit], Partitions: c.partitionsOf[unit], Received: len(received), Moved: c.best.Moved,
+	}
+	if c.scope == LogDir {
+		c.best.Path, c.best.Size = c.Dirs[unit].Path, c.Dirs[unit].Size
+	}
+	return true
+}
+
+// FirstAt returns the start of the first interval in which any log directory of any placement reaches a mark, which is
+// compared with [Fullest.Scaled]. It returns Never if none does.
+func (e *Evaluation) FirstAt(mark units.Bytes) (units.Millis, error) {
+	first := units.Never
+	for i := range e.Placements() {
+		l, err := e.layout(i)
+		if err != nil {
+			return first, err
+		}
+		for dir, partitions := range l.partitionsOf {
+			if e.scale(dir, e.bound(partitions), e.disk) < mark {
+				continue
+			}
+			reached := func(b units.Bytes) bool { return e.scale(dir, b, e.disk) >= mark }
+			if k := slices.IndexFunc(e.Sum(nil, partitions), reached); k >= 0 {
+				first = min(first, units.Millis(k)*e.Span)
+			}
+		}
+	}
+	return first, nil
+}
+
+// FullAt returns the start of the first interval in which a log directory is full, or Never.
+func (e *Evaluation) FullAt() (units.Millis, error) {
+	if e.disk == 0 {
+		return units.Never, nil
+	}
+	return e.FirstAt(e.disk)
+}
+
+// Most returns the largest sum of a quantity in any log directory or on any broker, for any placement. amount returns the
+// quantity for one replica of a partition.
+func (e *Evaluation) Most(scope Scope, amount func(partition int32) int64) (most int64, err error) {
+	for i := range e.Placements() {
+		l, err := e.layout(i)
+		if err != nil {
+			return 0, err
+		}
+		for _, partitions := range e.partitionsBy(scope, l) {
+			var sum int64
+			for _, p := range partitions {
+				sum = intmath.Add(sum, amount(p))
+			}
+			most = max(most, sum)
+		}
+	}
+	return most, nil
+}
+
+// MostReplicas returns the highest number of replicas in any log directory or on any broker, without the internal topics.
+func (e *Evaluation) MostReplicas(scope Scope) (int64, error) {
+	return e.Most(scope, func(int32) int64 { return 1 })
+}
+
+// Differ reports whether the figures for Kafka's placement and for the balanced one differ by more than 10 %. An answer
+// then gives both.
+func Differ[N ~int | ~int64](a, b N) bool { return max(a, b)-min(a, b) > min(a, b)/10 }

@@ -1,0 +1,303 @@
+package usage
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"sync"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Cluster is a set of brokers, and the way in which replicas are placed on them.
+type Cluster struct {
+	Version  units.Version
+	Brokers  []placement.BrokerSpec
+	Seed     int64 // of the first placement
+	Seeds    int   // number of placements; 0 selects [Seeds]
+	Balanced bool  // the replicas are reassigned to level the bytes
+	Internal bool  // Kafka's internal topics are created first
+}
+
+// DefaultLogDir is the log directory of a broker for which the input names none.
+const DefaultLogDir = "/data"
+
+// UniformBrokers returns count brokers with IDs from 1 and the same log directories. With racks above 1, the brokers are
+// assigned to the racks in turn.
+func UniformBrokers(count, racks int, dirs ...placement.DirSpec) []placement.BrokerSpec {
+	brokers := make([]placement.BrokerSpec, count)
+	for i := range brokers {
+		brokers[i] = placement.BrokerSpec{ID: int32(i + 1), Dirs: slices.Clone(dirs)}
+	}
+	AssignRacks(brokers, racks)
+	return brokers
+}
+
+// AssignRacks assigns brokers to racks in turn. With one rack, broker.rack is not set.
+func AssignRacks(brokers []placement.BrokerSpec, racks int) {
+	for i := range brokers {
+		if brokers[i].Rack, brokers[i].Racked = "", racks > 1; racks > 1 {
+			brokers[i].Rack = "rack-" + strconv.Itoa(i%racks+1)
+		}
+	}
+}
+
+// Resized returns a copy of the cluster with count brokers. New brokers repeat the disks of the existing ones, and fill
+// the racks in turn.
+func (c Cluster) Resized(count int) Cluster {
+	existing, next, racks := c.Brokers, int32(0), c.Racks()
+	for _, b := range existing {
+		next = max(next, b.ID+1)
+	}
+	c.Brokers = make([]placement.BrokerSpec, count)
+	for i := range c.Brokers {
+		b := existing[i%len(existing)]
+		if b.Dirs = slices.Clone(b.Dirs); i >= len(existing) {
+			like := existing[racks[i%len(racks)][0]]
+			b.ID, b.Rack, b.Racked, next = next, like.Rack, like.Racked, next+1
+		}
+		c.Brokers[i] = b
+	}
+	return c
+}
+
+// WithDisk returns a copy of the cluster in which the log directories of each broker share a disk equally. A disk of 0 is
+// unknown.
+func (c Cluster) WithDisk(disk units.Bytes) Cluster {
+	c = c.Resized(len(c.Brokers))
+	for _, b := range c.Brokers {
+		for i := range b.Dirs {
+			if b.Dirs[i].Size = disk / units.Bytes(len(b.Dirs)); disk > 0 {
+				b.Dirs[i].Size = max(b.Dirs[i].Size, 1)
+			}
+		}
+	}
+	return c
+}
+
+// Racks returns the indexes of the brokers in each rack. Brokers without broker.rack count as one rack.
+func (c Cluster) Racks() (racks [][]int32) {
+	index := map[string]int{}
+	for i, b := range c.Brokers {
+		k, known := index[b.Rack]
+		if !known {
+			k, index[b.Rack], racks = len(racks), len(racks), append(racks, nil)
+		}
+		racks[k] = append(racks[k], int32(i))
+	}
+	return racks
+}
+
+// Disk returns the total size of the log directories of the smallest broker, or 0 if no size is known.
+func (c Cluster) Disk() (smallest units.Bytes) {
+	for _, b := range c.Brokers {
+		var sum units.Bytes
+		for _, d := range b.Dirs {
+			sum = intmath.Add(sum, d.Size)
+		}
+		if sum > 0 {
+			smallest = min(cmp.Or(smallest, sum), sum)
+		}
+	}
+	return smallest
+}
+
+// FewestDirs returns the lowest number of log directories of any broker.
+func (c Cluster) FewestDirs() int {
+	return len(slices.MinFunc(c.Brokers, func(a, b placement.BrokerSpec) int { return len(a.Dirs) - len(b.Dirs) }).Dirs)
+}
+
+// SmallestDir returns the size of the smallest log directory, or 0 if no size is known.
+func (c Cluster) SmallestDir() (smallest units.Bytes) {
+	for _, b := range c.Brokers {
+		for _, d := range b.Dirs {
+			smallest = min(cmp.Or(smallest, d.Size), cmp.Or(d.Size, smallest))
+		}
+	}
+	return smallest
+}
+
+// Zones returns the number of availability zones of a service that usually has some number, and needs as many brokers in
+// each. It is 2 for a broker count that only allows that.
+func Zones(usual, brokers int) int {
+	if brokers%usual != 0 && brokers%2 == 0 {
+		return 2
+	}
+	return usual
+}
+
+// Limits of a placement.
+const (
+	MaxReplicas = 2_000_000
+	MaxDirs     = 10_000
+)
+
+// Placeable reports whether a cluster is within the limits of a placement.
+func Placeable(replicas, dirs int64) bool { return replicas <= MaxReplicas && dirs <= MaxDirs }
+
+// Seeds returns the usual number of random placements for a number of replicas: 20, or fewer for a large cluster.
+func Seeds(replicas int) int { return min(20, max(1, 400_000/max(1, replicas))) }
+
+// Dir is a log directory.
+type Dir struct {
+	placement.DirSpec
+	Broker int // index in Cluster.Brokers
+}
+
+// Placement is the location of the replicas of some topics on a cluster, for each seed. Kafka's placement does not depend
+// on sizes, so one Placement serves all workloads with the same topics. It is safe for concurrent use.
+type Placement struct {
+	Cluster
+	Dirs   []Dir
+	Random bool // the seed matters
+
+	topics     []Topic // the internal topics come last, although they are created first
+	firstDir   []int   // by broker, and then the number of directories
+	partitions int     // without those of the internal topics
+	internal   int     // number of internal topics
+	layouts    []lazyLayout
+}
+
+type lazyLayout struct {
+	once sync.Once
+	*layout
+	err error
+}
+
+// layout is the placement for one seed.
+type layout struct {
+	seed         int64
+	dirsOf       [][]int32 // by partition
+	partitionsOf [][]int32 // by log directory, ascending, without the internal topics
+	internalIn   []int     // by log directory, the number of replicas of internal topics
+}
+
+// NewPlacement prepares the placement of topics on a cluster. Replicas are placed when they are first needed.
+func NewPlacement(c Cluster, topics []Topic) *Placement {
+	p := &Placement{Cluster: c, topics: slices.Clone(topics)}
+	for i, b := range c.Brokers {
+		p.firstDir = append(p.firstDir, len(p.Dirs))
+		for _, d := range b.Dirs {
+			p.Dirs = append(p.Dirs, Dir{d, i})
+		}
+	}
+	p.firstDir = append(p.firstDir, len(p.Dirs))
+	replicas := 0
+	for i := range topics {
+		t := &topics[i]
+		p.partitions += len(t.Profiles)
+		replicas += len(t.Profiles) * t.Replication
+		p.Random = p.Random || t.Assignment == nil && len(p.Dirs) > t.Replication
+	}
+	for _, t := range InternalTopics {
+		if c.Internal && !slices.ContainsFunc(topics, func(o Topic) bool { return o.Name == t }) {
+			p.topics = append(p.topics, Topic{Name: t, Replication: InternalReplication(len(c.Brokers)), Profiles: make([]int, InternalPartitions)})
+			p.internal++
+		}
+	}
+	p.Seeds = cmp.Or(p.Seeds, Seeds(replicas))
+	p.layouts = make([]lazyLayout, p.Seeds)
+	return p
+}
+
+// layout returns Kafka's placement for seed number i.
+func (p *Placement) layout(i int) (*layout, error) {
+	l := &p.layouts[i]
+	l.once.Do(func() { l.layout, l.err = p.place(p.Seed + int64(i)) })
+	return l.layout, l.err
+}
+
+// place creates the topics as the controller and the brokers do.
+func (p *Placement) place(seed int64) (*layout, error) {
+	var specs []placement.TopicSpec
+	var loads []placement.Load // Kafka does not look at them
+	first, partitions, replicas := make(map[string]int, len(p.topics)), 0, 0
+	for _, t := range p.topics {
+		name := cmp.Or(t.Name, "topic")
+		if _, taken := first[name]; taken {
+			name += " " + strconv.Itoa(partitions)
+		}
+		if len(t.Profiles) > len(loads) {
+			loads = make([]placement.Load, len(t.Profiles))
+		}
+		specs = append(specs, placement.TopicSpec{
+			Name: name, Partitions: loads[:len(t.Profiles)], ReplicationFactor: t.Replication, Assignment: t.Assignment, Dirs: t.Dirs,
+		})
+		first[name], partitions, replicas = partitions, partitions+len(t.Profiles), replicas+len(t.Profiles)*t.Replication
+	}
+	dirsOf, room := make([][]int32, 0, partitions), make([]int32, replicas)
+	for _, t := range p.topics {
+		for range t.Profiles {
+			dirsOf, room = append(dirsOf, room[:0:t.Replication]), room[t.Replication:]
+		}
+	}
+	name, offset := "", 0
+	put := func(dir int, partition placement.Partition) {
+		if partition.Topic != name {
+			name, offset = partition.Topic, first[partition.Topic]
+		}
+		n := offset + int(partition.Number)
+		dirsOf[n] = append(dirsOf[n], int32(dir))
+	}
+	own := len(specs) - p.internal
+	if err := p.create(seed, slices.Concat(specs[own:], specs[:own]), put); err != nil {
+		return nil, err
+	}
+	return p.newLayout(seed, dirsOf), nil
+}
+
+// create creates topics and passes each replica's log directory to put.
+func (p *Placement) create(seed int64, specs []placement.TopicSpec, put func(dir int, p placement.Partition)) error {
+	if !slices.ContainsFunc(specs, func(t placement.TopicSpec) bool { return t.Dirs != nil }) {
+		_, err := placement.DirsBy(p.Version, placement.FewestLogs, seed, p.Brokers, slices.Values(specs), put)
+		return err
+	}
+	c, err := placement.NewCluster(p.Version, placement.FewestLogs, seed, p.Brokers)
+	for i := 0; i < len(specs) && err == nil; i++ {
+		err = c.Apply(placement.CreateTopic{Topic: specs[i]})
+	}
+	if err != nil {
+		return err
+	}
+	for r := range c.Replicas {
+		put(r.Dir, r.Partition)
+	}
+	return nil
+}
+
+func (p *Placement) newLayout(seed int64, dirsOf [][]int32) *layout {
+	l := &layout{seed, dirsOf, make([][]int32, len(p.Dirs)), make([]int, len(p.Dirs))}
+	for partition, dirs := range dirsOf {
+		for _, dir := range dirs {
+			if partition < p.partitions {
+				l.partitionsOf[dir] = append(l.partitionsOf[dir], int32(partition))
+			} else {
+				l.internalIn[dir]++
+			}
+		}
+	}
+	return l
+}
+
+// dirsOfBroker returns the range of a broker's log directories in Dirs.
+func (p *Placement) dirsOfBroker(broker int) (from, to int) {
+	return p.firstDir[broker], p.firstDir[broker+1]
+}
+
+// scale returns how much a broker with the disk of [Cluster.Disk] would store if all of it were as full as a log directory
+// with b bytes. It makes directories of different sizes comparable. If no size is known, the directories of a broker count
+// as equal; if only some are known, the others are never the fullest.
+func (p *Placement) scale(dir int, b, disk units.Bytes) units.Bytes {
+	d := &p.Dirs[dir]
+	switch from, to := p.dirsOfBroker(d.Broker); {
+	case disk == 0:
+		return units.Bytes(intmath.MulDiv(int64(b), int64(to-from), 1))
+	case d.Size == 0:
+		return 0
+	case d.Size == disk:
+		return b
+	}
+	return units.Bytes(intmath.MulDivUp(int64(b), int64(disk), int64(d.Size)))
+}

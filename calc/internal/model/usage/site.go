@@ -1,0 +1,189 @@
+package usage
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Site is the cluster around a calculation that simulates its own topics, such as that of one partition or of a service's
+// rules. It travels with the calculation's input, so that every fix is tried on the same cluster.
+type Site struct {
+	Cluster
+	// Racked reports whether the racks were specified, even as one.
+	Racked bool
+	// Existing has the replica assignment of the topics that have one, by name.
+	Existing map[string]Topic
+	// Name is that of the calculation's own topic, if it has only one.
+	Name string
+	// Others are the topics that share the disks and that the calculation does not simulate; nil if there are none.
+	// Position is the number of them that are created before its own.
+	Others   *Workload
+	Position int
+	// Unknown names the topics that share the disks and whose size is unknown.
+	Unknown []string
+	// SkipsSteps reports that the input has steps which only the cluster simulation follows.
+	SkipsSteps bool
+
+	// Measured is what the measured size of the calculation's own topic says; nil if there is none.
+	Measured *measured.Size
+
+	Cache *Cache // may be nil
+}
+
+// DefaultSite returns the site of input that describes none: brokers without racks, with one log directory each.
+func DefaultSite() *Site {
+	return &Site{Cluster: Cluster{Seed: 1, Internal: true, Brokers: UniformBrokers(1, 1, placement.DirSpec{Path: DefaultLogDir})}}
+}
+
+// With returns the site's cluster with a number of brokers and a disk per broker, which is 0 if it is unknown. Values that
+// the site already has keep its differences between brokers and log directories.
+func (s *Site) With(brokers int, disk units.Bytes) Cluster {
+	c := s.Cluster
+	if brokers != len(c.Brokers) {
+		c = c.Resized(brokers)
+	}
+	if disk != s.Disk() {
+		c = c.WithDisk(disk)
+	}
+	return c
+}
+
+// Assign gives a topic its existing assignment, unless its partitions, replicas or brokers no longer match it.
+func (s *Site) Assign(t *Topic, c *Cluster) {
+	old, exists := s.Existing[t.Name]
+	if exists && len(old.Assignment) == len(t.Profiles) && old.Replication == t.Replication && len(c.Brokers) >= len(s.Brokers) {
+		if t.Assignment = old.Assignment; len(c.Brokers[0].Dirs) == len(s.Brokers[0].Dirs) {
+			t.Dirs = old.Dirs
+		}
+	}
+}
+
+// Cache remembers the last placements on the variants of one cluster. The zero Cache is empty, and a nil Cache remembers
+// nothing.
+type Cache struct {
+	mutex   sync.Mutex
+	entries []cacheEntry // most recent first
+}
+
+type cacheEntry struct {
+	key     string
+	layouts []lazyLayout
+}
+
+const cachedPlacements = 6
+
+// Place is [NewPlacement], but it reuses the replicas that were placed for the same topics on as many brokers.
+func (c *Cache) Place(cluster Cluster, topics []Topic) *Placement {
+	p := NewPlacement(cluster, topics)
+	if c == nil {
+		return p
+	}
+	var key strings.Builder
+	fmt.Fprint(&key, len(p.Brokers), len(p.Dirs), len(p.Racks()), p.Version, p.Seed, p.Seeds)
+	for i := range topics {
+		fmt.Fprint(&key, topics[i].Name, len(topics[i].Profiles), topics[i].Replication, topics[i].Assignment == nil)
+	}
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	if i := slices.IndexFunc(c.entries, func(e cacheEntry) bool { return e.key == key.String() }); i >= 0 {
+		p.layouts = c.entries[i].layouts
+		c.entries = slices.Delete(c.entries, i, i+1)
+	}
+	c.entries = slices.Insert(c.entries[:min(len(c.entries), cachedPlacements-1)], 0, cacheEntry{key.String(), p.layouts})
+	return p
+}
+
+// Report is how one topic fills the disks of its [Site].
+type Report struct {
+	Own *Workload // the topic alone
+
+	Dir, Broker Part
+	Span        units.Millis // of their courses
+	FullAt      units.Millis // start of the interval in which the first log directory is full; Never
+	DirsInUse   int          // log directories of the broker that has Dir
+	OtherTopics int          // that are counted
+	Unknown     []string     // topics that are not counted, because their size is unknown
+	SkipsSteps  bool         // as in [Site]
+	Balanced    bool
+	Staggered   bool // the replicas do not reach their peaks together; see [Workload.Staggered]
+	// Alternative returns the fullest log directory under the other value of placement. ok is false unless it differs
+	// by more than 10 %.
+	Alternative func() (dir Fullest, ok bool)
+	// AtSize returns the fullest log directory if the topic's replicas have constant sizes: one for each partition, or
+	// one for all.
+	AtSize func(replicas ...units.Bytes) Part
+
+	Measured *measured.Size // of the topic; may be nil
+
+	highestOnce sync.Once
+	highest     measured.PerDay
+}
+
+// Highest returns the highest throughput that fits, which find calculates on the first call.
+func (r *Report) Highest(find func() measured.PerDay) measured.PerDay {
+	r.highestOnce.Do(func() { r.highest = find() })
+	return r.highest
+}
+
+// Part is the fullest log directory or broker, and the topic's part of it.
+type Part struct {
+	Fullest
+	Replicas int64       // of the topic
+	Others   units.Bytes // of the other topics, at the peak
+}
+
+// part returns the fullest log directory or broker, and the part of topic number own.
+func (e *Evaluation) part(scope Scope, own int) (part Part, err error) {
+	if part.Fullest, err = e.Fullest(scope, NoFailure); err != nil {
+		return part, err
+	}
+	first := 0
+	for _, t := range e.Topics[:own] {
+		first += len(t.Profiles)
+	}
+	others := slices.DeleteFunc(slices.Clone(part.Partitions), func(p int32) bool {
+		return first <= int(p) && int(p) < first+len(e.Topics[own].Profiles)
+	})
+	part.Replicas, part.Others = int64(len(part.Partitions)-len(others)), e.Sum(nil, others)[slices.Index(part.Course, part.Peak)]
+	return part, nil
+}
+
+// Report returns the figures for topic number own.
+func (e *Evaluation) Report(own int) (*Report, error) {
+	r := &Report{Span: e.Span, OtherTopics: len(e.Topics) - 1, Balanced: e.Balanced, Staggered: e.staggered}
+	var err error
+	for scope, part := range []*Part{LogDir: &r.Dir, Broker: &r.Broker} {
+		if *part, err = e.part(Scope(scope), own); err != nil {
+			return nil, err
+		}
+	}
+	r.AtSize = func(replicas ...units.Bytes) Part {
+		flat := Workload{e.Axis, slices.Clone(e.Topics), slices.Clip(e.Profiles)}
+		for _, size := range replicas {
+			flat.Profiles = append(flat.Profiles, Profile{Peak: size})
+		}
+		flat.Topics[own].Profiles = make([]int, len(e.Topics[own].Profiles))
+		for i := range flat.Topics[own].Profiles {
+			flat.Topics[own].Profiles[i] = len(e.Profiles) + i%len(replicas)
+		}
+		part, _ := Evaluate(&flat, e.Placement).part(LogDir, own) // the replicas have been placed
+		return part
+	}
+	r.DirsInUse = len(e.Brokers[slices.IndexFunc(e.Brokers, func(b placement.BrokerSpec) bool { return b.ID == r.Dir.Broker })].Dirs)
+	r.Alternative = sync.OnceValues(func() (Fullest, bool) { return e.Alternative(r.Dir.Fullest) })
+	r.FullAt, err = e.FullAt()
+	return r, err
+}
+
+// Alternative returns the fullest log directory under the other value of placement. ok is false unless it differs from
+// dir by more than 10 %.
+func (e *Evaluation) Alternative(dir Fullest) (other Fullest, ok bool) {
+	other, err := e.Under(!e.Balanced).Fullest(LogDir, NoFailure)
+	return other, err == nil && Differ(other.Scaled, dir.Scaled)
+}

@@ -1,0 +1,230 @@
+// Package usage adds up replicas per log directory over time. It is the only source of how full a disk gets, and when.
+//
+// A [Workload] has the simulated size of every partition. A [Placement] has Kafka's choice of brokers and log directories
+// for several random seeds. An [Evaluation] of both finds the fullest log directory of the worst seed.
+//
+// Time is divided into intervals, and the peaks within one interval are added as if they coincided. Sums over different
+// partitions are therefore upper bounds.
+package usage
+
+import (
+	"math"
+	"math/bits"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Intervals is the usual number of intervals in a horizon. It is that of a timeline's envelope.
+const Intervals = 1024
+
+// Axis divides the simulated time into equal intervals.
+type Axis struct{ Horizon, Span units.Millis }
+
+// NewAxis divides a horizon into at most n intervals.
+func NewAxis(horizon units.Millis, n int) Axis {
+	return Axis{horizon, max(1, (horizon+units.Millis(n))/units.Millis(n))}
+}
+
+// Len returns the number of intervals.
+func (a Axis) Len() int { return int(a.Horizon/a.Span) + 1 }
+
+// Course returns the minimum and maximum size of a replica in each interval. If the timeline ends before the horizon,
+// its log has settled, and the range of its second half continues.
+func (a Axis) Course(t *sim.Timeline, sparseFiles bool) (low, high []units.Bytes) {
+	return a.course(t, func(b *sim.Bucket) sim.Range[units.Bytes] {
+		if sparseFiles {
+			return b.Allocated
+		}
+		return b.Apparent
+	})
+}
+
+func (a Axis) course(t *sim.Timeline, sizeOf func(*sim.Bucket) sim.Range[units.Bytes]) (low, high []units.Bytes) {
+	n := a.Len()
+	low, high = slices.Repeat([]units.Bytes{math.MaxInt64}, n), make([]units.Bytes, n)
+	include := func(from, to units.Millis, least, most units.Bytes) {
+		for i := int(from / a.Span); i <= int((to-1)/a.Span) && i < n; i++ {
+			low[i], high[i] = min(low[i], least), max(high[i], most)
+		}
+	}
+	envelope := t.Envelope()
+	least, most := units.Bytes(math.MaxInt64), units.Bytes(0)
+	for i := range envelope {
+		b := &envelope[i]
+		size := sizeOf(b)
+		include(b.From, b.To, size.Low, size.High)
+		if 2*i+1 >= len(envelope) {
+			least, most = min(least, size.Low), max(most, size.High)
+		}
+	}
+	if until := t.Until(); until < a.Horizon {
+		include(until, a.Horizon+1, least, most)
+	}
+	return low, high
+}
+
+// Profile is the size of one replica over time. Identical partitions share a Profile.
+type Profile struct {
+	High []units.Bytes // maximum in each interval; nil if the size is always Peak
+	Peak units.Bytes
+	// Cleaning is nil unless the peak includes the second copy of a cleaning.
+	Cleaning *Cleaning
+}
+
+// NewProfile returns the profile of a simulated replica.
+func NewProfile(high []units.Bytes) Profile { return Profile{High: high, Peak: slices.Max(high)} }
+
+// on returns the profile, whose intervals are those of from, on another axis that is at least as long.
+func (p Profile) on(to, from Axis) Profile {
+	if p.High == nil || to == from {
+		return p
+	}
+	high, settled := make([]units.Bytes, to.Len()), slices.Max(p.High[len(p.High)/2:])
+	for i := range high {
+		first, last := int(units.Millis(i)*to.Span/from.Span), int((units.Millis(i+1)*to.Span-1)/from.Span)
+		if last >= len(p.High) {
+			high[i] = settled
+		}
+		for _, b := range p.High[min(first, len(p.High)):min(last+1, len(p.High))] {
+			high[i] = max(high[i], b)
+		}
+	}
+	if p.High = high; p.Cleaning != nil {
+		c := *p.Cleaning
+		c.without, p.Cleaning = Profile{High: c.without}.on(to, from).High, &c
+	}
+	return p
+}
+
+// Topic is a topic of a [Workload].
+type Topic struct {
+	Name        string
+	Replication int
+	Profiles    []int      // index in Workload.Profiles, for each partition
+	Assignment  [][]int32  // broker IDs of each partition; nil if the controller chooses
+	Dirs        [][]string // log directories of Assignment; nil or "" where the broker chooses
+}
+
+// Replicas returns the number of replicas of a partition.
+func (t *Topic) Replicas(partition int) int {
+	if t.Assignment != nil {
+		return len(t.Assignment[partition])
+	}
+	return t.Replication
+}
+
+// Workload is a list of topics, in order of creation, with the sizes of their partitions. Partitions are numbered through
+// all topics.
+type Workload struct {
+	Axis
+	Topics   []Topic
+	Profiles []Profile
+}
+
+// Join returns the topics of several workloads on the axis with the longest horizon.
+func Join(workloads ...*Workload) *Workload {
+	all := &Workload{Axis: NewAxis(0, 1)}
+	for _, w := range workloads {
+		if w.Horizon > all.Horizon {
+			all.Axis = w.Axis
+		}
+	}
+	offsets := map[*Profile]int{} // workloads may share their profiles
+	for _, w := range workloads {
+		if len(w.Profiles) == 0 {
+			continue
+		}
+		offset, known := offsets[&w.Profiles[0]]
+		if !known {
+			offset = len(all.Profiles)
+			offsets[&w.Profiles[0]] = offset
+			for _, p := range w.Profiles {
+				all.Profiles = append(all.Profiles, p.on(all.Axis, w.Axis))
+			}
+		}
+		for _, t := range w.Topics {
+			if offset > 0 {
+				t.Profiles = slices.Clone(t.Profiles)
+				for i := range t.Profiles {
+					t.Profiles[i] += offset
+				}
+			}
+			all.Topics = append(all.Topics, t)
+		}
+	}
+	return all
+}
+
+// ReplicasByProfile returns the number of replicas that have each profile.
+func (w *Workload) ReplicasByProfile() []int64 {
+	replicas := make([]int64, len(w.Profiles))
+	for i := range w.Topics {
+		for n, p := range w.Topics[i].Profiles {
+			replicas[p] += int64(w.Topics[i].Replicas(n))
+		}
+	}
+	return replicas
+}
+
+// Total returns the size of all replicas together in each interval.
+func (w *Workload) Total() []units.Bytes {
+	sum := make([]units.Bytes, w.Len())
+	for i, n := range w.ReplicasByProfile() {
+		w.Profiles[i].addTo(sum, n)
+	}
+	return sum
+}
+
+// maxSum is the size at which sums saturate. It leaves room to add two of them.
+const maxSum = 1 << 61
+
+// Overflows reports whether the sum of all replicas is too large for the arithmetic of sizes.
+func (w *Workload) Overflows() bool {
+	var sum int64
+	for i, n := range w.ReplicasByProfile() {
+		if sum += min(intmath.MulDiv(int64(w.Profiles[i].Peak), n, 1), maxSum); sum >= maxSum {
+			return true
+		}
+	}
+	return false
+}
+
+// addTo adds count replicas to a sum.
+func (p *Profile) addTo(sum []units.Bytes, count int64) {
+	if p.High != nil {
+		Add(sum, p.High, count)
+		return
+	}
+	for i := range sum {
+		sum[i] += units.Bytes(count) * p.Peak
+	}
+}
+
+// Add adds count times a course to a sum that is no longer than the course.
+func Add(sum, course []units.Bytes, count int64) {
+	course = course[:len(sum)]
+	for i := range sum {
+		sum[i] += units.Bytes(count) * course[i]
+	}
+}
+
+// FirstAt returns the start of the first interval in which a course reaches mark, or Never.
+func FirstAt(course []units.Bytes, mark units.Bytes, span units.Millis) units.Millis {
+	if i := slices.IndexFunc(course, func(b units.Bytes) bool { return b >= mark }); i >= 0 {
+		return units.Millis(i) * span
+	}
+	return units.Never
+}
+
+// Group rounds a throughput or a size to 8 significant bits, which changes it by at most 0.4 %. Partitions whose values
+// are then equal need only one simulation.
+func Group(n int64) int64 {
+	shift := bits.Len64(uint64(n)) - 8
+	if shift <= 0 || n >= maxSum {
+		return n
+	}
+	return (n + 1<<(shift-1)) >> shift << shift
+}

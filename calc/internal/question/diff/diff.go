@@ -1,0 +1,230 @@
+// Package diff calculates the disk effect of a change to a cluster's files, such as a pull request.
+//
+// Each topic gets a [Figure] on each side: the first [Basis] that applies. Simulated peaks and size limits are added up, in
+// total and per log directory. The others are only counted, because they need a throughput.
+package diff
+
+import (
+	"cmp"
+	"errors"
+	"math"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+)
+
+// Basis says what a figure means.
+type Basis string
+
+// The bases, in order of preference.
+const (
+	Throughput Basis = "throughput" // the simulated peak
+	SizeLimit  Basis = "size_limit" // what retention.bytes allows
+	TimeLimit  Basis = "time_limit" // the size at 1 MB/s
+	Unbounded  Basis = "unbounded"  // there are no bytes
+)
+
+// Figure is the size of all replicas of a topic. The zero Figure is that of a topic that does not exist.
+type Figure struct {
+	Basis Basis
+	Bytes calc.Bytes
+}
+
+// addsUp reports whether the figure is a size, and not a size per throughput or unknown.
+func (f Figure) addsUp() bool { return f.Basis != TimeLimit && f.Basis != Unbounded }
+
+// Flag marks a change that a reviewer must see, whatever its size.
+type Flag string
+
+// The flags.
+const (
+	LimitRemoved    Flag = "limit_removed"
+	TieringRemoved  Flag = "tiered_storage_removed"
+	Deleted         Flag = "topic_deleted"
+	FewerPartitions Flag = "fewer_partitions"
+)
+
+// Topic is a topic that is added, removed or changed.
+type Topic struct {
+	Name          string
+	Before, After Figure
+	Settings      []Setting // that differ, if the topic exists on both sides
+	Flags         []Flag
+
+	before, after *state // nil where it does not exist
+}
+
+// Setting is the effective value of a setting on both sides, in Kafka's notation.
+type Setting struct {
+	Key    string `json:"key"`
+	Before string `json:"before"`
+	After  string `json:"after"`
+}
+
+// comparable reports whether the difference of the figures is a size.
+func (t *Topic) comparable() bool { return t.Before.addsUp() && t.After.addsUp() }
+
+// losesBound reports whether the topic had a known maximum size, and has none after the change.
+func (t *Topic) losesBound() bool { return t.before != nil && t.Before.addsUp() && !t.After.addsUp() }
+
+// Result is the effect of a change.
+type Result struct {
+	Topics    []Topic // the largest changes first
+	Unchanged int
+	// Before and After are the sums of the figures that add up, over all topics of a side.
+	Before, After calc.Bytes
+	MaxIncrease   *calc.Bytes // nil if there is none
+	Disk          *Disk       // nil if no disk size is known
+
+	Assumed  []calc.Assumption
+	Warnings []string
+
+	comparableBefore, comparableAfter calc.Bytes // the sums without the topics that add up on one side only
+	simulated                         bool       // a figure in the sums is a simulated peak
+	partial                           bool       // see [scenario.Change]
+}
+
+// Compare calculates the effect of a change. progress and the error are as in [cluster.Run].
+func Compare(c *scenario.Change, maxIncrease *calc.Bytes, progress func(done, all int) bool) (*Result, error) {
+	r := &Result{MaxIncrease: maxIncrease, partial: c.Partial}
+	c.Before.ShareStorage()
+	known := len(c.After.Warnings)
+	c.After.ShareStorage()
+	r.Warnings = slices.Concat(c.Warnings, c.After.Warnings[known:])
+
+	before, oldErr := newSide(c.Before)
+	after, newErr := newSide(c.After)
+	if err := errors.Join(newErr, oldErr); err != nil {
+		return r, err
+	}
+	topics := match(before, after)
+	sizes, err := r.simulate(before, after, topics, progress)
+	if err != nil {
+		return r, err
+	}
+	for _, t := range topics {
+		r.add(t)
+	}
+	slices.SortStableFunc(r.Topics, func(a, b Topic) int {
+		return cmp.Or(cmp.Compare(b.magnitude(), a.magnitude()), cmp.Compare(a.Name, b.Name))
+	})
+	err = r.addDisk(before, after, sizes, progress)
+	r.Assumed = cluster.MergeAssumptions(r.Assumed, slices.Concat(r.topicAssumptions(), c.After.Assumed))
+	return r, err
+}
+
+// match pairs the topics of both sides by name, and finds the settings that differ.
+func match(before, after *side) []Topic {
+	var topics []Topic
+	for _, now := range after.topics {
+		t := Topic{Name: now.Name, before: before.byName[now.Name], after: now}
+		if t.before != nil {
+			shareThroughput(t.before, now)
+			shareMeasured(t.before, now)
+			t.Settings = changedSettings(t.before, now)
+		}
+		topics = append(topics, t)
+	}
+	for _, old := range before.topics {
+		if after.byName[old.Name] == nil {
+			topics = append(topics, Topic{Name: old.Name, before: old})
+		}
+	}
+	return topics
+}
+
+func (t *Topic) unchanged() bool { return t.before != nil && t.after != nil && t.Settings == nil }
+
+// add adds a topic to the sums, and lists it if it changes.
+func (r *Result) add(t Topic) {
+	t.Before, t.After = t.before.figure(), t.after.figure()
+	r.simulated = r.simulated || t.Before.Basis == Throughput || t.After.Basis == Throughput
+	if t.Before.addsUp() {
+		r.Before = intmath.Add(r.Before, t.Before.Bytes)
+	}
+	if t.After.addsUp() {
+		r.After = intmath.Add(r.After, t.After.Bytes)
+	}
+	if t.comparable() {
+		r.comparableBefore = intmath.Add(r.comparableBefore, t.Before.Bytes)
+		r.comparableAfter = intmath.Add(r.comparableAfter, t.After.Bytes)
+	}
+	if t.unchanged() {
+		r.Unchanged++
+		return
+	}
+	t.Flags = t.flags()
+	r.Topics = append(r.Topics, t)
+}
+
+// Increase returns the difference of the sums, without the topics whose figure adds up on one side only.
+func (r *Result) Increase() calc.Bytes { return r.comparableAfter - r.comparableBefore }
+
+func (t *Topic) flags() (flags []Flag) {
+	switch {
+	case t.before == nil:
+		return nil
+	case t.after == nil:
+		return []Flag{Deleted}
+	}
+	old, now := t.before.config, t.after.config
+	if old.hasSizeLimit && !now.hasSizeLimit || old.hasTimeLimit && !now.hasTimeLimit || t.losesBound() {
+		flags = append(flags, LimitRemoved)
+	}
+	if old.log.TieredCopy() && !now.log.TieredCopy() {
+		flags = append(flags, TieringRemoved)
+	}
+	if t.after.Partitions < t.before.Partitions {
+		flags = append(flags, FewerPartitions)
+	}
+	return flags
+}
+
+// magnitude ranks a change. Sizes at 1 MB/s count as sizes.
+func (t *Topic) magnitude() calc.Bytes {
+	if t.losesBound() || t.After.Basis == Unbounded && t.Before.Basis == TimeLimit {
+		return math.MaxInt64
+	}
+	return max(t.After.Bytes-t.Before.Bytes, t.Before.Bytes-t.After.Bytes)
+}
+
+// ExceedsMaxIncrease reports whether the sums grow by more than MaxIncrease, or a topic in them loses its bound.
+func (r *Result) ExceedsMaxIncrease() bool {
+	return r.MaxIncrease != nil && (r.Increase() > *r.MaxIncrease || r.count((*Topic).losesBound) > 0)
+}
+
+// Fails reports whether the change must not be merged as it is.
+func (r *Result) Fails() bool { return r.ExceedsMaxIncrease() || r.Disk != nil && r.Disk.Exceeded }
+
+// count returns the number of changed topics for which a test is true.
+func (r *Result) count(test func(*Topic) bool) int { return len(r.filter(test)) }
+
+func (r *Result) filter(test func(*Topic) bool) (topics []*Topic) {
+	for i := range r.Topics {
+		if test(&r.Topics[i]) {
+			topics = append(topics, &r.Topics[i])
+		}
+	}
+	return topics
+}
+
+// topicAssumptions lists what the figures of the changed topics assume.
+func (r *Result) topicAssumptions() []calc.Assumption {
+	var all []calc.Assumption
+	topics := map[string][]string{}
+	for _, t := range r.Topics {
+		for _, a := range cluster.MergeAssumptions(t.after.assumed(), t.before.assumed()) {
+			if topics[a.Key] == nil {
+				all = append(all, a)
+			}
+			topics[a.Key] = append(topics[a.Key], t.Name)
+		}
+	}
+	for i, a := range all {
+		all[i].Why += " This applies to " + cluster.TopicList(topics[a.Key]) + "."
+	}
+	return all
+}

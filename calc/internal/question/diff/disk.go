@@ -1,0 +1,284 @@
+package diff
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// Dir is the peak of a log directory.
+type Dir struct {
+	Broker     int32
+	Path       string
+	Peak, Size calc.Bytes
+}
+
+// share returns the usage in a unit that is fine enough to show any increase of a few kilobytes.
+func (d Dir) share() int64 { return intmath.MulDivUp(int64(d.Peak), 1<<32, int64(max(d.Size, 1))) }
+
+// Disk is the effect of a change on the brokers.
+type Disk struct {
+	// Before and After are the log directory that decides the result. If the replicas have no known location, they are the
+	// fullest one of each side.
+	Before, After Dir
+	Located       bool // Before and After are the same log directory
+	Fullest       Dir  // after the change
+	MaxUsage      int64
+	Exceeded      bool
+	// Filling names the topics that the change makes grow without end, at a known throughput.
+	Filling []string
+	// Uncounted is the number of topics that have no figure and no measured size.
+	Uncounted int
+
+	atCurrentSize int // topics that have no figure, and count with their measured size
+	severalDirs   bool
+}
+
+func (d *Disk) above(dir Dir) bool {
+	return int64(dir.Peak) > intmath.MulDiv(int64(dir.Size), d.MaxUsage, scenario.Whole)
+}
+
+// addDisk places both sides on their brokers, if a disk size is known.
+func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress func(done, all int) bool) error {
+	old, now := brokersOf(before, after)
+	if now.Disk() == 0 {
+		if after.MaxUsage > 0 {
+			r.Warnings = append(r.Warnings, "max.disk.usage is not checked, because no disk size is known; set brokers and disk")
+		}
+		return nil
+	}
+	d := &Disk{MaxUsage: cmp.Or(after.MaxUsage, scenario.DefaultMaxUsage)}
+	for _, t := range r.filter(func(t *Topic) bool { return t.After.Basis == Unbounded && t.after.grows }) {
+		if (t.before == nil || t.Before.Basis != Unbounded) && !t.after.log.Compact {
+			d.Filling = append(d.Filling, t.Name)
+		}
+	}
+	l := layout{Workload: sizes, flat: map[calc.Bytes]int{}}
+	oldTopics, newTopics := l.topics(before, after)
+	newDirs, err := l.peaks(now, newTopics, progress)
+	if err != nil {
+		return err
+	}
+	oldDirs, err := l.peaks(old, oldTopics, progress)
+	if err != nil {
+		return err
+	}
+	d.Uncounted, d.atCurrentSize = l.uncounted, l.atCurrentSize
+	d.severalDirs = len(newDirs) > len(now.Brokers) || now.FewestDirs() > 1
+	d.Located = !now.Balanced && slices.ContainsFunc(oldTopics, func(t usage.Topic) bool { return t.Assignment != nil })
+	if d.Fullest = fullest(newDirs); d.Located {
+		d.compareEach(oldDirs, newDirs)
+	} else {
+		d.Before, d.After = fullest(oldDirs), d.Fullest
+		d.Exceeded = d.above(d.After) && d.After.share() > d.Before.share()
+	}
+	// Random placements differ between the sides, and that alone must not decide.
+	if reflect.DeepEqual(old.Brokers, now.Brokers) {
+		d.Exceeded = d.Exceeded && l.grows || !d.Located && d.above(d.After) && l.increase > 0
+	}
+	d.Exceeded = d.Exceeded || d.Filling != nil
+	r.Disk, r.Assumed = d, cluster.MergeAssumptions(r.Assumed, cluster.Assumed(after.Description))
+	return nil
+}
+
+// brokersOf returns the brokers of both sides. A side that does not define them has those of the other.
+func brokersOf(before, after *side) (old, now usage.Cluster) {
+	old, now = cluster.BrokersOf(before.Description), cluster.BrokersOf(after.Description)
+	if lacksBrokers(now, before) { // a listing shows them only through topics whose partition count changes
+		disk := now.Disk()
+		if now.Brokers = old.Resized(max(len(old.Brokers), len(now.Brokers))).Brokers; disk != old.Disk() {
+			now = now.WithDisk(disk)
+		}
+	}
+	switch {
+	case old.Disk() == 0 || before.BrokersAssumed() && len(old.Brokers) <= len(now.Brokers):
+		old.Brokers = now.Brokers
+	case now.Disk() == 0 || after.BrokersAssumed() && len(now.Brokers) <= len(old.Brokers):
+		now.Brokers = old.Brokers
+	}
+	return old, now
+}
+
+// lacksBrokers reports whether a side has replicas on a broker that a cluster does not have.
+func lacksBrokers(c usage.Cluster, s *side) bool {
+	known := map[int32]bool{}
+	for _, b := range c.Brokers {
+		known[b.ID] = true
+	}
+	return len(s.Brokers) > 0 && slices.ContainsFunc(s.topics, func(t *state) bool {
+		return slices.ContainsFunc(slices.Concat(t.Assignment...), func(id int32) bool { return !known[id] })
+	})
+}
+
+func fullest(dirs []Dir) Dir {
+	return slices.MaxFunc(dirs, func(a, b Dir) int { return cmp.Compare(a.share(), b.share()) })
+}
+
+// compareEach selects the fullest log directory that rises, or else the fullest that changes, or else the fullest.
+func (d *Disk) compareEach(before, after []Dir) {
+	type id struct {
+		broker int32
+		path   string
+	}
+	old := map[id]Dir{}
+	for _, dir := range before {
+		old[id{dir.Broker, dir.Path}] = dir
+	}
+	rank := func(dir Dir) int {
+		return [...]int{1, 0, 2}[1+cmp.Compare(dir.share(), old[id{dir.Broker, dir.Path}].share())]
+	}
+	d.After = slices.MaxFunc(after, func(a, b Dir) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a.share(), b.share())) })
+	d.Before = cmp.Or(old[id{d.After.Broker, d.After.Path}], Dir{d.After.Broker, d.After.Path, 0, d.After.Size})
+	d.Exceeded = d.above(d.After) && d.After.share() > d.Before.share()
+}
+
+// layout turns the topics of both sides into those of package usage.
+type layout struct {
+	*usage.Workload                    // has the profiles
+	flat            map[calc.Bytes]int // the profile of each constant size
+
+	uncounted, atCurrentSize int
+	grows                    bool       // some topic needs more space
+	increase                 calc.Bytes // of all topics
+}
+
+// topics returns the topics of both sides. Their order decides a random placement, so a topic that moves to another file
+// has its new position on both sides.
+func (l *layout) topics(before, after *side) (old, now []usage.Topic) {
+	var kept []usage.Topic
+	for _, s := range after.topics {
+		was := before.byName[s.Name]
+		profiles, counted := l.profilesOf(s, was, true)
+		if !counted {
+			l.uncounted++
+		} else if s.measured != nil && !s.figure().addsUp() {
+			l.atCurrentSize++
+		}
+		now = append(now, place(s, was, profiles)...)
+		growth := l.size(profiles, s.Replication)
+		if was != nil {
+			profiles, _ = l.profilesOf(was, s, false)
+			kept, growth = append(kept, place(was, nil, profiles)...), growth-l.size(profiles, was.Replication)
+		}
+		l.grows, l.increase = l.grows || growth > 0, l.increase+growth
+	}
+	for _, was := range before.topics {
+		if after.byName[was.Name] == nil {
+			profiles, _ := l.profilesOf(was, nil, false)
+			old, l.increase = append(old, place(was, nil, profiles)...), l.increase-l.size(profiles, was.Replication)
+			continue
+		}
+		n := 1
+		for n < len(kept) && kept[n].Name == kept[0].Name {
+			n++
+		}
+		old, kept = append(old, kept[:n]...), kept[n:]
+	}
+	return old, now
+}
+
+func (l *layout) size(profiles []int, replication int) (sum calc.Bytes) {
+	for _, p := range profiles {
+		sum = intmath.Add(sum, times(l.Profiles[p].Peak, replication))
+	}
+	return min(sum, 1<<60)
+}
+
+// profilesOf returns the profile of each partition. other is the topic on the other side, or nil. counted is false if
+// nothing is known about the size.
+//
+// A topic without a figure counts with its measured size. It also counts with its figure on the other side, unless it may be
+// smaller: to remove a limit frees no space, and to add one needs none.
+func (l *layout) profilesOf(s, other *state, isAfter bool) (profiles []int, counted bool) {
+	if s.profiles != nil {
+		return s.profiles, true
+	}
+	each := s.sizeLimit
+	if !s.hasSizeLimit && other != nil && other.figure().addsUp() {
+		if isAfter || !s.hasTimeLimit || other.hasTimeLimit && other.atOneMBPerSecond() <= s.atOneMBPerSecond() {
+			each = other.figure().Bytes / calc.Bytes(other.Replication*s.Partitions)
+		}
+	}
+	profiles = make([]int, s.Partitions)
+	for i := range profiles {
+		size := each
+		if i < len(s.measured) && !s.hasSizeLimit {
+			size = max(size, s.measured[i])
+		}
+		if _, known := l.flat[size]; !known {
+			l.flat[size], l.Profiles = len(l.Profiles), append(l.Profiles, usage.Profile{Peak: size})
+		}
+		profiles[i] = l.flat[size]
+	}
+	return profiles, each > 0 || s.measured != nil
+}
+
+// place returns a topic's partitions that keep their brokers, followed by those that the controller places. before is the
+// topic before the change, or nil.
+func place(s, before *state, profiles []int) (topics []usage.Topic) {
+	brokers, dirs := assigned(s)
+	if before != nil && s.Partitions >= before.Partitions {
+		if oldBrokers, oldDirs := assigned(before); len(oldBrokers) > len(brokers) {
+			brokers, dirs = oldBrokers, oldDirs
+		}
+	}
+	if before != nil && s.Replication != before.Replication {
+		if slices.ContainsFunc(brokers, func(ids []int32) bool { return len(ids) < s.Replication }) {
+			brokers = nil
+		}
+		brokers, dirs = firstOfEach(brokers, s.Replication), firstOfEach(dirs, s.Replication)
+	}
+	n := len(brokers)
+	if n > 0 {
+		most := len(slices.MaxFunc(brokers, func(a, b []int32) int { return len(a) - len(b) }))
+		topics = append(topics, usage.Topic{Name: s.Name, Replication: most, Profiles: profiles[:n], Assignment: brokers, Dirs: dirs})
+	}
+	if n < len(profiles) {
+		topics = append(topics, usage.Topic{Name: s.Name, Replication: s.Replication, Profiles: profiles[n:]})
+	}
+	return topics
+}
+
+// assigned returns the brokers and log directories of the partitions up to the last one that has any.
+func assigned(s *state) (brokers [][]int32, dirs [][]string) {
+	n := len(s.Assignment)
+	for n > 0 && len(s.Assignment[n-1]) == 0 {
+		n--
+	}
+	if s.Dirs != nil {
+		dirs = s.Dirs[:n]
+	}
+	return s.Assignment[:n], dirs
+}
+
+func firstOfEach[T any](lists [][]T, n int) (shortened [][]T) {
+	for _, list := range lists {
+		shortened = append(shortened, list[:min(n, len(list))])
+	}
+	return shortened
+}
+
+// peaks returns the log directories of known size, each in its worst placement.
+func (l *layout) peaks(c usage.Cluster, topics []usage.Topic, progress func(done, all int) bool) ([]Dir, error) {
+	e := usage.Evaluate(&usage.Workload{Axis: l.Axis, Topics: topics, Profiles: l.Profiles}, usage.NewPlacement(c, topics))
+	e.Alive = func() bool { return progress == nil || progress(0, 1) }
+	peaks, err := e.Peaks()
+	if err == usage.ErrStopped {
+		return nil, err
+	} else if err != nil {
+		return nil, scenario.InputError("brokers", "the replicas cannot be placed: %v", err)
+	}
+	var dirs []Dir
+	for i, dir := range e.Dirs {
+		if dir.Size > 0 {
+			dirs = append(dirs, Dir{c.Brokers[dir.Broker].ID, dir.Path, peaks[i], dir.Size})
+		}
+	}
+	return dirs, nil
+}

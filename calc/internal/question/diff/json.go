@@ -1,0 +1,122 @@
+package diff
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// jsonFormat names the format, which docs/json/diff.md describes.
+const jsonFormat = "partsize-diff/1"
+
+type resultJSON struct {
+	Format     string `json:"format"`
+	Headline   string `json:"headline"`
+	Fails      bool   `json:"fails"`
+	LimitBytes struct {
+		Before calc.Bytes `json:"before"`
+		After  calc.Bytes `json:"after"`
+	} `json:"limit_bytes"`
+	Increase         calc.Bytes        `json:"increase_bytes"`
+	MaxIncrease      *calc.Bytes       `json:"max_increase_bytes"`
+	IncreaseExceeded bool              `json:"max_increase_exceeded"`
+	Disk             *diskJSON         `json:"disk"`
+	Topics           []topicJSON       `json:"topics"`
+	Unchanged        int               `json:"unchanged_topics"`
+	Assumed          []calc.Assumption `json:"assumed"`
+	Warnings         []string          `json:"warnings"`
+}
+
+type topicJSON struct {
+	Name        string      `json:"name"`
+	Change      string      `json:"change"`
+	Basis       Basis       `json:"basis"`
+	BeforeBasis *Basis      `json:"before_basis"`
+	Before      *calc.Bytes `json:"before_bytes"`
+	After       *calc.Bytes `json:"after_bytes"`
+	Settings    []Setting   `json:"settings"`
+	Flags       []Flag      `json:"flags"`
+}
+
+type diskJSON struct {
+	Broker    *int32  `json:"broker"`
+	LogDir    *string `json:"log_dir"`
+	Before    dirJSON `json:"before"`
+	After     dirJSON `json:"after"`
+	MaxUsage  int64   `json:"max_disk_usage_permille"`
+	Exceeded  bool    `json:"exceeded"`
+	Uncounted int     `json:"uncounted_topics"`
+}
+
+type dirJSON struct {
+	Peak  calc.Bytes `json:"peak_bytes"`
+	Size  calc.Bytes `json:"size_bytes"`
+	Usage int64      `json:"usage_permille"`
+}
+
+// JSON returns the result as partsize-diff/1.
+func (r *Result) JSON() ([]byte, error) {
+	out := resultJSON{
+		Format: jsonFormat, Headline: r.Summary(), Fails: r.Fails(), Increase: r.Increase(), MaxIncrease: r.MaxIncrease,
+		IncreaseExceeded: r.ExceedsMaxIncrease(), Topics: []topicJSON{}, Unchanged: r.Unchanged,
+		Assumed: list(r.Assumed), Warnings: list(r.Warnings),
+	}
+	out.LimitBytes.Before, out.LimitBytes.After = r.Before, r.After
+	for _, t := range r.Topics {
+		topic := topicJSON{
+			Name: t.Name, Change: t.change(), Basis: cmp.Or(t.After.Basis, t.Before.Basis),
+			Before: t.Before.bytesOrNull(), After: t.After.bytesOrNull(), Settings: list(t.Settings), Flags: list(t.Flags),
+		}
+		if t.before != nil {
+			topic.BeforeBasis = &t.Before.Basis
+		}
+		out.Topics = append(out.Topics, topic)
+	}
+	if d := r.Disk; d != nil {
+		out.Disk = &diskJSON{Before: d.Before.json(), After: d.After.json(), MaxUsage: d.MaxUsage / 10, Exceeded: d.Exceeded, Uncounted: d.Uncounted}
+		if d.Located {
+			out.Disk.Broker, out.Disk.LogDir = &d.After.Broker, &d.After.Path
+		}
+	}
+	return indented(out)
+}
+
+func (f Figure) bytesOrNull() *calc.Bytes {
+	if f.Basis == Unbounded {
+		return nil
+	}
+	return &f.Bytes
+}
+
+func (d Dir) json() dirJSON { return dirJSON{d.Peak, d.Size, format.Permille(d.Peak, d.Size)} }
+
+// ProblemsJSON returns the JSON answer for invalid input.
+func ProblemsJSON(err error, warnings []string) ([]byte, error) {
+	data, err := cluster.ProblemsJSON(err, warnings)
+	var out struct {
+		Format   string          `json:"format"`
+		Problems json.RawMessage `json:"problems"`
+		Warnings json.RawMessage `json:"warnings"`
+	}
+	if err = cmp.Or(err, json.Unmarshal(data, &out)); err != nil {
+		return nil, err
+	}
+	out.Format = jsonFormat
+	return indented(out)
+}
+
+// list returns items that are encoded as [] if there are none.
+func list[T any](items []T) []T { return append([]T{}, items...) }
+
+func indented(value any) ([]byte, error) {
+	var b bytes.Buffer
+	e := json.NewEncoder(&b)
+	e.SetIndent("", "  ")
+	e.SetEscapeHTML(false)
+	err := e.Encode(value)
+	return b.Bytes(), err
+}

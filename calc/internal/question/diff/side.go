@@ -1,0 +1,231 @@
+package diff
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+)
+
+// side is the cluster before or after the change.
+type side struct {
+	*scenario.Cluster
+	topics []*state // in order of creation, with numbered topics expanded
+	byName map[string]*state
+}
+
+// state is a topic on one side.
+type state struct {
+	cluster.Topic
+	*config
+	input calc.Input
+	// hasOwnThroughput reports whether a file specifies the throughput.
+	hasOwnThroughput bool
+
+	// peaks has the simulated peak of one replica of each partition, and profiles their indexes in the simulated sizes. Both
+	// are nil unless the topic has a throughput and a steady state.
+	peaks    []calc.Bytes
+	profiles []int
+	grows    bool         // it has a throughput and no steady state
+	measured []calc.Bytes // the current size of each partition; nil if unknown
+}
+
+// config is a topic's effective settings. Topics with the same settings share it.
+type config struct {
+	log                        calc.LogConfig
+	values                     []string // of comparedSettings
+	hasSizeLimit, hasTimeLimit bool
+	sizeLimit                  calc.Bytes // of one replica; 0 if there is none
+	problems                   []*calc.FieldError
+}
+
+// comparedSettings are those that can change the size of a replica.
+var comparedSettings = slices.DeleteFunc(calc.Settings(), func(s calc.Setting) bool {
+	irrelevant := s.Group == calc.NoEffect || s.Group == calc.Scenarios || s.Group == calc.Timestamps && !s.Own
+	return irrelevant || !s.Followed || slices.Contains([]string{"max.message.bytes", "produce", "topic.produce", "skew"}, s.Key) ||
+		s.Broker && s.Group == calc.Tiering
+})
+
+// maxProblems limits how many invalid settings of a side are reported.
+const maxProblems = 100
+
+// newSide resolves and validates the settings of every topic.
+func newSide(c *scenario.Cluster) (*side, error) {
+	s := &side{Cluster: c, byName: map[string]*state{}}
+	configs := map[string]*config{}
+	var problems []error
+	replicas := int64(0)
+	for _, t := range c.Topics {
+		replicas = intmath.Add(replicas, intmath.MulDiv(int64(t.Partitions)*int64(max(t.Replication, 1)), int64(max(t.Count, 1)), 1))
+		if replicas > cluster.MaxReplicas {
+			return nil, &cluster.Problem{Place: t.Place, Topic: t.Name,
+				Text: fmt.Sprintf("topic %q: the cluster would exceed the limit of %d replicas", t.Name, cluster.MaxReplicas)}
+		}
+		in, key := c.TopicInput(&t), fmt.Sprintf("%q", t.Settings)
+		for unknown := range in.Unknown() {
+			key += unknown
+		}
+		if configs[key] == nil {
+			configs[key] = resolve(in)
+		}
+		for _, p := range configs[key].problems {
+			problems = append(problems, settingProblem(c.Description, &t, p))
+		}
+		_, measuredRate := cluster.OriginOf(c.Description, &t, "topic.produce")
+		for n := range max(t.Count, 1) {
+			one := &state{Topic: t, config: configs[key], input: in, measured: t.Present, hasOwnThroughput: measuredRate || t.Place.Path != ""}
+			if t.Count > 1 {
+				one.Name, one.Count = fmt.Sprintf("%s-%d", t.Name, n+1), 1
+			}
+			s.topics, s.byName[one.Name] = append(s.topics, one), one
+		}
+	}
+	return s, errors.Join(problems[:min(len(problems), maxProblems)]...)
+}
+
+// A retention from these values on, such as Java's Long.MAX_VALUE, is a way to write "unlimited".
+const (
+	unlimitedSize = 1 << 60
+	unlimitedTime = 1000 * 365 * calc.Day
+)
+
+func resolve(in calc.Input) *config {
+	c := &config{}
+	for _, s := range comparedSettings {
+		value, _ := in.KafkaValue(s.Key)
+		c.values = append(c.values, value)
+	}
+	// The simulation validates the workload of the topics that have one.
+	for _, key := range [...]string{"produce.series", "topic.size", "partition.size", "oldest.record"} {
+		in.Reset(key)
+	}
+	for _, p := range [...]calc.Pair{{Key: "produce", Value: "0/s"}, {Key: "partitions", Value: "1"}, {Key: "replication.factor", Value: "1"}} {
+		_ = in.Set(p.Key, p.Value) // they are valid
+	}
+	s, err := calc.NewScenario(in)
+	if c.problems = calc.Problems(err); err != nil {
+		return c
+	}
+	c.log = s.Log()
+	size, limited := limit.OfReplica(c.log)
+	retention, _ := c.log.LocalRetention()
+	if c.hasSizeLimit = limited && size < unlimitedSize; c.hasSizeLimit {
+		c.sizeLimit = size
+	}
+	c.hasTimeLimit = c.log.Delete && 0 <= retention && retention < unlimitedTime
+	return c
+}
+
+func settingProblem(d *cluster.Description, t *cluster.Topic, p *calc.FieldError) error {
+	problem := &cluster.Problem{Place: t.Place, Text: fmt.Sprintf("topic %q: %v", t.Name, p), Setting: p.Key, Topic: t.Name}
+	if at, ok := cluster.OriginOf(d, t, p.Key); ok {
+		problem.Place = cluster.Place{File: at.File, Line: int(at.Line)}
+	}
+	return problem
+}
+
+// shareThroughput gives a topic the same throughput on both sides, unless each side specifies its own. One that
+// follows from a measured size belongs to the old settings.
+func shareThroughput(before, after *state) {
+	from, to := before, after
+	if !before.HasThroughput() {
+		from, to = after, before
+	}
+	if !from.HasThroughput() || to.HasThroughput() && (to.hasOwnThroughput || from.measured == nil) {
+		return
+	}
+	_ = to.Set("topic.produce", "0/s") // marks it as specified
+	if to.Produce, to.Skew = from.Produce, from.Skew; to.Skew.Kind == cluster.Weights && to.Partitions != from.Partitions {
+		to.Skew = cluster.Skew{}
+	}
+}
+
+// shareMeasured gives a topic whose partition count changes the data that it had. Added partitions are empty.
+func shareMeasured(before, after *state) {
+	if after.measured != nil || before.measured == nil {
+		return
+	}
+	if after.measured = before.measured; after.Partitions < before.Partitions {
+		var sum calc.Bytes
+		for _, size := range before.measured {
+			sum = intmath.Add(sum, size)
+		}
+		after.measured = slices.Repeat([]calc.Bytes{sum / calc.Bytes(after.Partitions)}, after.Partitions)
+	}
+}
+
+// changedSettings returns the settings whose effective values differ.
+func changedSettings(before, after *state) (all []Setting) {
+	add := func(key, old, now string) {
+		if old != now {
+			all = append(all, Setting{key, old, now})
+		}
+	}
+	add("partitions", strconv.Itoa(before.Partitions), strconv.Itoa(after.Partitions))
+	add("replication.factor", strconv.Itoa(before.Replication), strconv.Itoa(after.Replication))
+	for i, s := range comparedSettings {
+		// The defaults for producers follow other settings, such as the Kafka version.
+		if s.Group != calc.Records || before.input.IsSet(s.Key) || after.input.IsSet(s.Key) {
+			add(s.Key, before.values[i], after.values[i])
+		}
+	}
+	add("topic.produce", before.Produce.ShortText(), after.Produce.ShortText())
+	if before.Partitions == after.Partitions {
+		add("skew", cluster.SkewText(before.Skew), cluster.SkewText(after.Skew))
+	}
+	return all
+}
+
+// figure returns the first figure that applies. s may be nil.
+func (s *state) figure() Figure {
+	switch {
+	case s == nil:
+		return Figure{}
+	case s.peaks != nil:
+		var sum calc.Bytes
+		for _, peak := range s.peaks {
+			sum = intmath.Add(sum, times(peak, s.Replication))
+		}
+		return Figure{Throughput, sum}
+	case s.hasSizeLimit:
+		return Figure{SizeLimit, times(s.sizeLimit, s.Partitions*s.Replication)}
+	case s.hasTimeLimit:
+		return Figure{TimeLimit, s.atOneMBPerSecond()}
+	}
+	return Figure{Basis: Unbounded}
+}
+
+// atOneMBPerSecond returns what all replicas receive within the local retention time, at 1 MB/s for the topic.
+func (s *state) atOneMBPerSecond() calc.Bytes {
+	const bytesPerMillisecond = 1000
+	retention, _ := s.log.LocalRetention()
+	return times(calc.Bytes(retention), bytesPerMillisecond*s.Replication)
+}
+
+// times multiplies a size. The result saturates.
+func times(b calc.Bytes, n int) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(b), int64(n), 1)) }
+
+// assumed returns the inputs of a topic's figure that nobody specified. s may be nil.
+func (s *state) assumed() []calc.Assumption {
+	if s == nil {
+		return nil
+	}
+	basis := s.figure().Basis
+	all := slices.DeleteFunc(s.input.Assumed(), func(a calc.Assumption) bool {
+		return basis == SizeLimit && a.Key == "retention.ms" || basis != Throughput && a.Key == "segment.ms"
+	})
+	partitions, replication := cluster.Specified(&s.Topic)
+	if !partitions {
+		all = append(all, calc.Assumption{Key: "partitions", Value: "1", Why: "No partition count was specified."})
+	}
+	if !replication {
+		all = append(all, calc.Assumption{Key: "replication.factor", Value: "1", Why: "No replication factor was specified."})
+	}
+	return all
+}

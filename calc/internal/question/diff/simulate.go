@@ -1,0 +1,95 @@
+package diff
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// simulate simulates the topics that have a throughput, and returns the profiles of their partitions. An unchanged topic is
+// simulated once, so that it has the same size on both sides.
+func (r *Result) simulate(before, after *side, topics []Topic, progress func(done, all int) bool) (*usage.Workload, error) {
+	var same, old, now []*state
+	for _, t := range topics {
+		if t.unchanged() {
+			same = append(same, t.after)
+			continue
+		}
+		for _, s := range []*state{t.before, t.after} {
+			if s != nil && !s.Produce.Zero() {
+				s.Present = nil // today's data would hide a lower steady state
+			}
+		}
+		old, now = append(old, t.before), append(now, t.after)
+	}
+	if len(before.Changes)+len(after.Changes) > 0 {
+		r.Warnings = append(r.Warnings, `the steps of a cluster description are not used; "partsize cluster" simulates them`)
+	}
+
+	var states []*state
+	var workloads []*usage.Workload
+	for _, group := range []struct {
+		*side
+		topics []*state
+	}{{after, same}, {before, old}, {after, now}} {
+		simulated, sizes, err := r.simulateGroup(group.side, group.topics, progress)
+		if err != nil {
+			return nil, err
+		}
+		states, workloads = append(states, simulated...), append(workloads, sizes)
+	}
+	all := usage.Join(workloads...)
+	for i, s := range states {
+		if s.grows {
+			continue
+		}
+		s.profiles = all.Topics[i].Profiles
+		for _, p := range s.profiles {
+			s.peaks = append(s.peaks, all.Profiles[p].Peak)
+		}
+	}
+	for _, t := range topics {
+		if t.unchanged() {
+			t.before.peaks, t.before.profiles, t.before.grows = t.after.peaks, t.after.profiles, t.after.grows
+		}
+	}
+	return all, nil
+}
+
+// simulateGroup simulates some topics of a side, which may be nil. It returns those that have a throughput and may reach a
+// steady state, and their sizes.
+func (r *Result) simulateGroup(s *side, topics []*state, progress func(done, all int) bool) ([]*state, *usage.Workload, error) {
+	d := *s.Description
+	d.Brokers, d.Changes, d.Topics = nil, nil, nil
+	var states []*state
+	for _, t := range topics {
+		switch {
+		case t == nil || !t.HasThroughput():
+		case d.Horizon == 0 && t.receivesData() && !t.hasSizeLimit && !t.hasTimeLimit && !t.input.IsSet("record.keys"):
+			t.grows = true
+		default:
+			states, d.Topics = append(states, t), append(d.Topics, t.Topic)
+		}
+	}
+	if states == nil {
+		return nil, &usage.Workload{}, nil
+	}
+	w, sizes, err := cluster.SimulateSizes(&d, progress)
+	if err != nil {
+		return nil, nil, err
+	}
+	for i, t := range states {
+		growing := slices.ContainsFunc(w.Topics[i].Profiles, func(p int) bool { return w.Profiles[p].Growing })
+		t.grows = growing && d.Horizon == 0 && t.receivesData()
+	}
+	r.Assumed = cluster.MergeAssumptions(r.Assumed, w.Assumed)
+	for _, warning := range w.Warnings {
+		if !slices.Contains(r.Warnings, warning) {
+			r.Warnings = append(r.Warnings, warning)
+		}
+	}
+	return states, sizes, nil
+}
+
+func (s *state) receivesData() bool { return !s.Produce.Zero() || s.input.IsSet("produce.series") }

@@ -1,0 +1,74 @@
+package scan_test
+
+import (
+	"bytes"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// textOf returns the text of another question's answer for a snapshot, or its error.
+func textOf(t *testing.T, c *cluster, q answer.Question, settings ...string) string {
+	a, err := answer.Ask(t.Context(), load([]inventory.Source{c.file()}, settings...), q)
+	if err != nil {
+		return err.Error()
+	}
+	var b bytes.Buffer
+	require.NoError(t, a.Write(&b, answer.Text))
+	return a.Summary + "\n" + b.String()
+}
+
+// A young topic holds 1 of 7 days, so its size alone would suggest a seventh of its throughput.
+func TestAllQuestionsAgreeOnASizeWithoutARate(t *testing.T) {
+	young := topic{name: "t", rate: 1e5, age: day, young: true, edit: func(p *snapshot.Partition) {
+		for i := range p.Readings {
+			p.Readings[i].Bytes = snapshot.None
+		}
+	}}
+	c := newCluster(1, 1, TiB).add(young)
+	r := c.scan(t)
+	assert.Equal(t, "size", *r.Topics[0].Source)
+	assert.EqualValues(t, 1e5, *r.Topics[0].Produce)
+	for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}} {
+		a, err := answer.Ask(t.Context(), load([]inventory.Source{c.file()}), q)
+		require.NoError(t, err)
+		assert.InEpsilon(t, int64(*r.LogDirs[0].Peak), int64(a.Fullest.Peak), 0.02, "%T", q)
+	}
+
+	young.edit = func(p *snapshot.Partition) { p.Readings, p.Lookups, p.Newest = nil, nil, nil }
+	c = newCluster(1, 1, TiB).add(young)
+	assert.Nil(t, c.scan(t).Topics[0].Produce)
+	for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Size{}} {
+		assert.Contains(t, textOf(t, c, q), "the scan did not see how old its records are", "%T", q)
+		assert.NotContains(t, textOf(t, c, q, "t:oldest.record=1d"), "the scan did not see", "%T", q)
+	}
+}
+
+func TestOtherQuestionsFindNoFaultInAHealthyTopic(t *testing.T) {
+	for name, healthy := range map[string]topic{
+		"idle": {age: day, edit: silentFor(3 * day)},
+		"the traffic has dropped": {age: 29 * day, config: "retention.ms=30d", history: true, edit: func(p *snapshot.Partition) {
+			for i := 1; i < len(p.Lookups); i++ {
+				p.Lookups[i].Offset += (p.Readings[0].End - p.Lookups[i].Offset) / 4 * 3
+			}
+		}},
+	} {
+		healthy.name, healthy.rate, healthy.young = "t", 1e5, true
+		c := newCluster(1, 1, TiB).add(healthy)
+		r := c.scan(t)
+		assert.Empty(t, found(r), name)
+		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Size{}} {
+			assert.NotRegexp(t, `settings explain|empty partition`, textOf(t, c, q), "%s: %T", name, q)
+		}
+		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}} {
+			a, err := answer.Ask(t.Context(), load([]inventory.Source{c.file()}), q)
+			require.NoError(t, err)
+			assert.GreaterOrEqual(t, a.Fullest.Peak, *r.LogDirs[0].Used, "%s: %T", name, q)
+		}
+	}
+}

@@ -1,0 +1,119 @@
+package scan
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+)
+
+// hasMargin reports whether the forecast widens the throughput of a topic.
+func (m *model) hasMargin(t *topic) bool {
+	history := t.estimate.History
+	return m.horizon > marginAfter && t.rate.Source != sourceSetting &&
+		(len(history) == 0 || history[len(history)-1].To-history[0].From < calc.Day)
+}
+
+// runs returns the simulations for the lower and the upper bound of a log. Where the snapshot leaves something open, each
+// takes the case that is on its side.
+func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (low, high run) {
+	t, e := p.topic, p.estimate
+	high = run{config: *c, past: t.today.log, history: m.history(p, log), rate: p.rate.High}
+	if e.ClockAhead && !c.log.LogAppendTime {
+		high.shift = min(e.Future, maxAge)
+	}
+	low = high
+	low.rate, high.lateCheck, high.noUploads = p.rate.Low, true, p.notUploaded > 0 && c.log.TieredCopy()
+	if behind := p.behind(); behind > 0 {
+		low.shift = -min(behind, maxAge)
+	}
+	if m.hasMargin(t) {
+		low.rate, high.rate = scaled(low.rate, int64(100-marginPercent), 100), scaled(high.rate, int64(100+marginPercent), 100)
+	}
+	if overdue := min(p.overdue, maxAge); overdue > 0 && p.ahead == 0 { // nothing shows for how long retention is blocked
+		low.history, low.shift = shifted(low.history, overdue), overdue
+		high.history = withRecord(high.history, 0, maxAge)
+	}
+	if !c.timeKnown {
+		low.log.RetentionMs, high.log.RetentionMs = p.observedRetention(log)
+	}
+	// Without the log cleaner, not even retention applies to a compacted log. A what-if can turn it on or off.
+	if c.cleanerOn != t.today.cleanerOn {
+		stalled = !c.cleanerOn
+	}
+	if c.log.Compact && !stalled {
+		p.setKeys(log, &low, &high)
+	}
+	return low, high
+}
+
+// meanRun returns the simulation for the likely peak: the upper bound, with the observed throughput and timestamps.
+func (p *partition) meanRun(low, high *run) run {
+	mean := *high
+	if mean.rate = p.rate.Mean; p.isReplay() {
+		mean.shift = low.shift
+	}
+	// Between two cleanings, a log grows from its keys to about twice that size. Only a listing shows where it is.
+	if high.keys > 0 && p.last() != nil {
+		mean.keys = max(low.keys, high.keys/3*2)
+		mean.clean = min(mean.clean, mean.keys)
+	}
+	return mean
+}
+
+// observedRetention returns bounds for an unknown retention time. It is at least the age of the oldest closed segment. It
+// has an upper bound only if something was deleted.
+func (p *partition) observedRetention(log *snapshot.Log) (low, high calc.Millis) {
+	oldest := p.estimate.Oldest
+	if oldest == nil {
+		return 0, -1
+	}
+	if !p.hasDeleted(log) || oldest.High == calc.Never && len(log.Segments) < 2 {
+		return oldest.Low, -1
+	}
+	if oldest.High == calc.Never {
+		return oldest.Low, sum(oldest.Low, p.timeFor(log.Segments[0].Bytes))
+	}
+	return oldest.Low, oldest.High
+}
+
+func (p *partition) hasDeleted(log *snapshot.Log) bool {
+	return p.last() != nil && p.last().Start > 0 || p.LocalStart != nil && *p.LocalStart > 0 || len(log.Segments) > 0 &&
+		log.Segments[0].Base > 0
+}
+
+// setKeys sets what compaction leaves. Until the log shows that keys repeat, the upper bound takes every key as new.
+func (p *partition) setKeys(log *snapshot.Log, low, high *run) {
+	t := p.topic
+	switch keys := p.estimate.Keys; {
+	case t.keyBytes > 0:
+		low.keys, high.keys = t.keyBytes, t.keyBytes
+	case keys != nil && t.keysRepeat():
+		low.keys, high.keys = max(keys.LowBytes, 1), max(keys.Likely, 1)
+	case keys != nil:
+		low.keys = max(keys.LowBytes, 1)
+	}
+	for _, r := range []*run{low, high} {
+		if r.log.MinCleanableRatio >= calc.WholeRatio && r.log.MaxCompactionLagMs == calc.Never || p.openTransaction && r == high {
+			r.keys = 0
+		}
+		if r.clean = min(r.keys, log.Bytes); log.Cleaned != nil {
+			var cleaned calc.Bytes
+			for _, s := range log.Segments[:*log.Cleaned] {
+				cleaned += s.Bytes
+			}
+			r.clean = min(r.clean, cleaned)
+		}
+		if r.keys == 0 { // only retention removes anything
+			r.log.SegmentMs, r.log.Compact = r.log.MaxSegmentMs(), false
+		}
+	}
+}
+
+func (t *topic) keysRepeat() bool {
+	if t.estimate.Keys != nil {
+		return t.estimate.Keys.Repeat
+	}
+	return slices.ContainsFunc(t.estimate.Partitions, func(p estimate.Partition) bool { return p.Keys != nil && p.Keys.Repeat })
+}

@@ -1,0 +1,176 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// config is the resolved configuration of a topic and its brokers.
+type config struct {
+	log     calc.LogConfig
+	broker  calc.BrokerConfig
+	version calc.Version
+
+	cleanerOn      bool
+	backoff        calc.Millis // log.cleaner.backoff.ms
+	uploadInterval calc.Millis // remote.log.manager.task.interval.ms
+
+	// These report whether the input determines cleanup.policy, the retention time and size, and segment.bytes.
+	policyKnown, timeKnown, sizeKnown, segmentKnown bool
+}
+
+func (c *config) policy() string {
+	var words []string
+	if c.log.Compact {
+		words = append(words, "compact")
+	}
+	if c.log.Delete {
+		words = append(words, "delete")
+	}
+	return strings.Join(words, ",")
+}
+
+// localTime returns the retention time of the local log. ok is false if it is unknown or unlimited.
+func (c *config) localTime() (retention calc.Millis, ok bool) {
+	retention, _ = c.log.LocalRetention()
+	return retention, c.policyKnown && c.timeKnown && c.log.Delete && retention >= 0
+}
+
+// limitKnown reports whether the input shows what limits the log.
+func (c *config) limitKnown() bool {
+	return (c.timeKnown || !c.log.Delete) && (c.policyKnown || !c.log.Compact)
+}
+
+// deletionTime returns the longest time from a config change until the files of a deleted segment are gone.
+func (c *config) deletionTime() calc.Millis {
+	return sum(c.broker.RetentionCheckInterval, c.log.FileDeleteDelayMs)
+}
+
+// resolver resolves configs. Most topics share theirs with others.
+type resolver struct {
+	inv    *inventory.Inventory
+	topics map[string]*inventory.Topic
+	rates  map[string]*int64
+	known  map[string][2]config
+}
+
+func newResolver(inv *inventory.Inventory) *resolver {
+	r := &resolver{inv, map[string]*inventory.Topic{}, map[string]*int64{}, map[string][2]config{}}
+	for i, t := range inv.Topics {
+		r.topics[t.Name] = &inv.Topics[i]
+	}
+	for _, rate := range inv.Rates {
+		r.rates[rate.Topic] = &rate.BytesPerSecond
+	}
+	return r
+}
+
+// resolve sets a topic's configs. It reports a problem with the what-ifs only for the first of equal topics.
+func (r *resolver) resolve(t *topic, settings []calc.Pair) (problems []error) {
+	read := cmp.Or(r.topics[t.Name], &inventory.Topic{})
+	var key strings.Builder
+	for _, s := range read.Settings {
+		key.WriteString(s.Key + "=" + s.Value + " " + string(s.Origin) + "\n")
+	}
+	fmt.Fprint(&key, settings)
+	both, ok := r.known[key.String()]
+	if !ok {
+		var in calc.Input
+		r.inv.Apply(&in, read)
+		for _, p := range []calc.Pair{{Key: "produce", Value: "0/s"}, {Key: "horizon", Value: "1s"}} {
+			_ = in.Set(p.Key, p.Value) // valid values
+		}
+		rejected := dropRejected(&in)
+		both[0], _ = configOf(in, rejected)
+		for _, p := range settings {
+			if row, _, _ := calc.SettingOf(p.Key); !row.Own || p.Key == "kafka.version" {
+				_ = in.Set(p.Key, p.Value) // readSettings has checked it
+				rejected = slices.DeleteFunc(rejected, func(old calc.Pair) bool { return old.Key == row.Key })
+			}
+		}
+		var err error
+		both[1], err = configOf(in, rejected)
+		for _, p := range calc.Problems(err) {
+			p.Problem += " in topic " + textfmt.Shown(t.Name)
+			problems = append(problems, p)
+		}
+		r.known[key.String()] = both
+	}
+	t.today, t.planned = both[0], both[1]
+	t.today.markKnown(t, nil)
+	t.planned.markKnown(t, settings)
+	return problems
+}
+
+// dropRejected removes the values that Kafka would reject today, and returns them by their topic keys. A running topic can
+// have such values from before an upgrade.
+func dropRejected(in *calc.Input) (rejected []calc.Pair) {
+	for range 10 {
+		_, err := calc.NewScenario(*in)
+		if err == nil {
+			break
+		}
+		for _, p := range calc.Problems(err) {
+			if row, _, ok := calc.SettingOf(p.Key); ok {
+				rejected = append(rejected, calc.Pair{Key: row.Key, Value: in.Get(row.Key)})
+			}
+			in.Reset(p.Key)
+		}
+	}
+	return rejected
+}
+
+// configOf resolves an input, and then applies the rejected values without validation.
+func configOf(in calc.Input, rejected []calc.Pair) (config, error) {
+	s, err := calc.NewScenario(in)
+	if err != nil {
+		s, _ = calc.NewScenario(calc.Defaults())
+	}
+	compaction, _ := s.Compaction()
+	c := config{log: s.Log(), broker: s.Broker(), version: s.Version(), cleanerOn: compaction.Enabled, backoff: compaction.Backoff}
+	c.uploadInterval, _ = calc.ParseMillis(s.Input().Get("remote.log.manager.task.interval.ms"))
+	for _, p := range slices.Backward(rejected) {
+		changed := c.log
+		if _, err := changed.Set(p.Key, p.Value); err == nil && changed.SegmentBytes > 0 && changed.MaxSegmentMs() > 0 &&
+			changed.FileDeleteDelayMs >= 0 {
+			c.log = changed
+		}
+	}
+	return c, err
+}
+
+func (c *config) markKnown(t *topic, settings []calc.Pair) {
+	knows := func(key string) bool {
+		return t.KnowsConfig(key) || slices.ContainsFunc(settings, func(p calc.Pair) bool {
+			row, _, _ := calc.SettingOf(p.Key)
+			return row.Key == key
+		})
+	}
+	time, size := c.log.LocalRetentionKeys()
+	c.policyKnown, c.timeKnown, c.sizeKnown, c.segmentKnown = knows("cleanup.policy"), knows(time), knows(size), knows("segment.bytes")
+}
+
+// inferConfig replaces unknown configs by what the logs show.
+func (t *topic) inferConfig() {
+	var segment calc.Bytes
+	for r := range t.replicas {
+		for _, s := range r.Segments[:max(len(r.Segments)-1, 0)] {
+			segment = max(segment, s.Bytes)
+		}
+	}
+	compacted := slices.ContainsFunc(t.partitions, func(p partition) bool { return p.estimate.Keys != nil })
+	for _, c := range []*config{&t.today, &t.planned} {
+		if !c.segmentKnown && segment >= calc.MiB/2 {
+			c.log.SegmentBytes = segment
+		}
+		if !c.policyKnown && compacted {
+			c.log.Compact, c.log.Delete = true, false
+		}
+	}
+}

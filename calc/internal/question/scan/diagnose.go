@@ -1,0 +1,277 @@
+package scan
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+)
+
+// symptoms are the ways in which a partition differs from what its configs allow. They decide the findings, and the
+// forecast assumes that they last. Each has a margin, so that a healthy log has none at any point of its cycle.
+type symptoms struct {
+	ahead   calc.Millis // how far the largest timestamp is in the future, if that delays retention noticeably
+	overdue calc.Millis // for how long retention should have deleted a segment
+	expired calc.Bytes  // of one replica: the records that are older than the retention time
+
+	openTransaction bool
+	notUploaded     calc.Bytes // closed segments that should be in remote storage
+}
+
+func (s *symptoms) blocked() bool { return s.ahead > 0 || s.overdue > 0 }
+
+func (m *model) diagnose(t *topic) {
+	c := &t.today
+	for i := range t.partitions {
+		p := &t.partitions[i]
+		p.openTransaction = m.hasOpenTransaction(p)
+		if c.log.Compact && c.policyKnown && !p.openTransaction {
+			m.findStalled(p)
+		}
+		for _, r := range p.replicas {
+			if !r.orphan && !r.stalled && (p.largest == nil || r.Bytes > p.largest.Bytes) {
+				p.largest = r.Log
+			}
+		}
+		retention, limited := c.localTime()
+		if future := p.estimate.Future; limited && future > min(retention/10, 10*calc.Minute) {
+			p.ahead = future
+		}
+		if limited {
+			p.findOverdue(retention)
+		}
+		if c.log.TieredCopy() {
+			m.findNotUploaded(p)
+		}
+	}
+}
+
+// last returns the last reading of a partition, or nil.
+func (p *partition) last() *snapshot.Reading {
+	if len(p.Readings) == 0 {
+		return nil
+	}
+	return &p.Readings[len(p.Readings)-1]
+}
+
+// hasOpenTransaction reports whether the last stable offset stands still at a record that is older than any transaction
+// may be.
+func (m *model) hasOpenTransaction(p *partition) bool {
+	last := p.last()
+	if len(p.Readings) < 2 || last.Stable == snapshot.None || last.Stable != p.Readings[0].Stable || last.Stable >= p.Readings[0].End {
+		return false
+	}
+	limit := max(m.TakenAt, last.At) - m.transactionTimeout(p)
+	if p.Newest != nil && p.Newest.Timestamp != snapshot.None && p.Newest.Timestamp < limit {
+		return true
+	}
+	return slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool {
+		return l.Time > 0 && l.Time <= limit && (l.Offset > last.Stable || l.Offset == snapshot.None && p.Newest == nil)
+	})
+}
+
+func (m *model) transactionTimeout(p *partition) calc.Millis {
+	if p.Leader != nil && m.Broker(*p.Leader) != nil {
+		if ms, err := strconv.ParseInt(m.brokerValue(m.Broker(*p.Leader), "transaction.max.timeout.ms"), 10, 32); err == nil {
+			return calc.Millis(ms)
+		}
+	}
+	return 15 * calc.Minute
+}
+
+func (m *model) brokerValue(b *snapshot.Broker, key string) string {
+	if value, ok := b.Config[key]; ok {
+		return value
+	}
+	return m.BrokerDefaults[key]
+}
+
+// cleanerIsOff reports whether a broker's config turns the log cleaner off.
+func (m *model) cleanerIsOff(b *snapshot.Broker) bool {
+	return m.brokerValue(b, "log.cleaner.enable") == "false" || m.brokerValue(b, "log.cleaner.threads") == "0"
+}
+
+// findStalled marks the replicas of a compacted partition that the log cleaner should have cleaned.
+func (m *model) findStalled(p *partition) {
+	c := &p.topic.today
+	smallest := calc.Bytes(calc.Never)
+	for _, r := range p.replicas {
+		if !r.orphan && !r.Future && (len(p.ISR) == 0 || slices.Contains(p.ISR, r.Broker)) && !slices.Contains(p.Adding, r.Broker) {
+			smallest = min(smallest, r.Bytes)
+		}
+	}
+	// No replica is smaller than the clean part, and the dirty part grows until it has its share.
+	healthy := sum(scaled(smallest, calc.WholeRatio, int64(calc.WholeRatio-c.log.MinCleanableRatio)),
+		scaled(c.log.SegmentBytes, 3, int64(1)))
+	for i := range p.replicas {
+		r := &p.replicas[i]
+		r.stalled = !r.orphan && (m.cleanerIsOff(r.dir.Broker) && r.Bytes > 0 || r.Bytes > sum(healthy, healthy/4) ||
+			c.leavesDirty(r.Log))
+	}
+}
+
+// leavesDirty reports whether a listed log has been due for cleaning for much longer than a cleaning takes.
+func (c *config) leavesDirty(log *snapshot.Log) bool {
+	if log.Cleaned == nil {
+		return false
+	}
+	const slowestCleaner = calc.MiB // per second
+	wait := sum(c.log.MinCompactionLagMs, scaled(c.backoff, 4, int64(1)), scaled(calc.Second, log.Bytes, slowestCleaner))
+	var clean, dirty calc.Bytes
+	count := 0
+	for i, s := range log.Segments[:len(log.Segments)-1] {
+		if i < int(*log.Cleaned) {
+			clean += s.Bytes
+		} else if closed := log.Segments[i+1].Modified; closed > 0 && log.ListedAt-closed > wait {
+			dirty, count = dirty+s.Bytes, count+1
+		}
+	}
+	return count >= 2 && dirty > scaled(clean+dirty, c.log.MinCleanableRatio, calc.WholeRatio)
+}
+
+// patience returns how late a deletion may be in a healthy log. interval is that of the task that deletes.
+func patience(retention, interval calc.Millis) calc.Millis {
+	return max(sum(interval, interval), min(retention/20, calc.Hour), 5*calc.Second)
+}
+
+// findOverdue measures the expired records, and finds whole segments among them.
+func (p *partition) findOverdue(retention calc.Millis) {
+	c := &p.topic.today
+	interval := c.broker.RetentionCheckInterval
+	if c.log.Compact {
+		interval = max(interval, c.backoff)
+	} else if c.log.TieredCopy() {
+		interval = sum(interval, c.uploadInterval)
+	}
+	allowed := sum(retention, patience(retention, interval))
+	for _, r := range p.replicas {
+		if len(r.Segments) > 0 && r.Segments[0].Bytes > 0 && r.Segments[0].Modified > 0 && !r.stalled && !r.orphan {
+			if age := r.ListedAt - r.Segments[0].Modified; age > allowed {
+				p.overdue = max(p.overdue, age-retention)
+			}
+		}
+	}
+	oldest, last := p.estimate.Oldest, p.last()
+	if oldest == nil || p.largest == nil || c.log.Compact || ageOf(oldest) <= allowed {
+		return
+	}
+	if last == nil {
+		first := p.largest.Segments
+		if len(first) > 0 && oldest.High != calc.Never {
+			p.expired = min(scaled(first[0].Bytes, oldest.High-retention, oldest.High-oldest.Low), first[0].Bytes)
+		}
+		return
+	}
+	// bytesOlder returns the bytes before the last look-up that is at least some age old.
+	bytesOlder := func(age calc.Millis) (size calc.Bytes) {
+		start := max(last.Start, p.Lookups[0].Offset)
+		for _, l := range p.Lookups {
+			if l.Offset == snapshot.None && p.Newest != nil && p.Newest.Timestamp < l.Time {
+				l.Offset = last.End
+			}
+			if l.Time <= last.At-age && l.Offset != snapshot.None {
+				size = scaled(p.largest.Bytes, min(l.Offset, last.End)-start, last.End-start)
+			}
+		}
+		return size
+	}
+	if len(p.Lookups) == 0 {
+		return
+	}
+	p.expired = bytesOlder(retention - scanDuration)
+	recent := written(p.estimate.Throughput.High, allowed-retention+scanDuration)
+	isSilent := p.Newest != nil && p.Newest.Timestamp != snapshot.None && last.At-p.Newest.Timestamp > allowed &&
+		p.Readings[0].End == last.End
+	if isSilent && p.largest.Bytes > 0 || p.expired > sum(c.log.SegmentBytes, c.log.SegmentBytes, recent) && !p.isReplay() {
+		p.overdue = max(p.overdue, ageOf(oldest)-retention)
+	}
+}
+
+// scanDuration covers the time from the last reading of a scan to its look-ups.
+const scanDuration = 5 * calc.Second
+
+// isReplay reports whether a partition receives records with old timestamps. They can expire as they are written.
+func (p *partition) isReplay() bool { return p.behind() > 0 }
+
+// behind returns how old the timestamps of new records are, or 0.
+func (p *partition) behind() calc.Millis {
+	if last := p.last(); last != nil && p.Newest != nil && p.Newest.Timestamp != snapshot.None && last.End > p.Readings[0].End {
+		if age := p.Readings[0].At - p.Newest.Timestamp; age > calc.Minute {
+			return age
+		}
+	}
+	return 0
+}
+
+// findNotUploaded finds closed segments that wait for their upload. They, and not retention, explain an overdue segment.
+func (m *model) findNotUploaded(p *partition) {
+	c, last := &p.topic.today, p.last()
+	if p.largest == nil {
+		return
+	}
+	if last == nil { // a listing does not show which segments are uploaded
+		if p.overdue > 0 {
+			p.notUploaded, p.overdue = p.largest.Bytes, 0
+		}
+		return
+	}
+	if p.LocalStart == nil || p.LastTiered == nil && c.version < lastTieredSince {
+		return
+	}
+	next := *p.LocalStart
+	if p.LastTiered != nil {
+		next = max(next, *p.LastTiered+1)
+	}
+	waiting := scaled(p.largest.Bytes, last.End-next, last.End-*p.LocalStart)
+	delay, lag := c.log.CopyLagMs, c.log.CopyLagBytes
+	if localMs, localBytes := c.log.LocalRetention(); delay != 0 {
+		if delay < 0 {
+			delay = localMs
+		}
+		if lag < 0 {
+			lag = localBytes
+		}
+	}
+	allowed := sum(c.log.SegmentBytes, c.log.SegmentBytes, max(lag, 0),
+		written(p.estimate.Throughput.High, sum(max(delay, 0), c.uploadInterval, c.uploadInterval, 30*calc.Second)))
+	if waiting > allowed && (delay == 0 || p.estimate.Throughput.High > 0) {
+		p.notUploaded, p.overdue = waiting, 0
+	}
+}
+
+// lastTieredSince is the first version that reports the last offset in remote storage.
+const lastTieredSince calc.Version = 3_09_00
+
+// rollsLate reports whether a quarter of a topic is past retention because its segments span over twice the retention time.
+func (t *topic) rollsLate() bool {
+	c := &t.today
+	retention, _ := c.localTime()
+	var late, all calc.Bytes
+	for _, p := range t.partitions {
+		if p.blocked() {
+			return false
+		}
+		if p.largest == nil {
+			continue
+		}
+		if all += p.largest.Bytes; p.expired == 0 || p.isReplay() {
+			continue
+		}
+		span := min(c.log.SegmentMs, timeToWrite(c.log.SegmentBytes, p.estimate.Throughput.High))
+		span = max(span, ageOf(p.estimate.Oldest)-retention-patience(retention, c.broker.RetentionCheckInterval))
+		if span > sum(retention, retention) {
+			late += p.expired
+		}
+	}
+	return late > all/4
+}
+
+// isUnlimited reports whether a topic is written to and nothing ever removes its records.
+func (t *topic) isUnlimited() bool {
+	c := &t.today
+	limited := c.log.Delete && (c.log.RetentionMs >= 0 || c.log.RetentionBytes >= 0)
+	idle := t.estimate.Throughput.Known() && t.estimate.Throughput.Mean == 0 || t.logs > 0 && t.bytes == 0 ||
+		t.estimate.Records.Known() && t.estimate.Records.Mean == 0 && t.estimate.AtLeast == 0
+	return c.policyKnown && t.KnowsConfig("retention.ms") && !limited && !c.log.Compact && !idle && t.Name != calc.MetadataTopicName
+}

@@ -1,0 +1,58 @@
+package scan
+
+import (
+	"math/bits"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+)
+
+// setExpected simulates a healthy topic from an empty log to its steady state, at the average throughput. Partitions whose
+// throughputs are within a factor of two are simulated once.
+func (f *forecaster) setExpected(t *topic) {
+	c := &t.planned
+	if t.rate.Mean == 0 || !c.policyKnown || !c.timeKnown && c.log.Delete {
+		return
+	}
+	type group struct {
+		rate       estimate.PerDay // the sums over the replicas
+		keys, logs calc.Bytes
+	}
+	var groups [64]group
+	var low, high calc.Bytes
+	for r := range t.replicas {
+		p := r.partition
+		g := &groups[bits.Len64(uint64(p.rate.Mean))]
+		g.rate, g.logs = sum(g.rate, p.rate.Mean), g.logs+1
+		if keys := p.estimate.Keys; t.keyBytes > 0 {
+			g.keys, low = sum(g.keys, t.keyBytes), sum(low, t.keyBytes)
+		} else if keys != nil {
+			g.keys, low = sum(g.keys, keys.Likely), sum(low, keys.LowBytes)
+		}
+	}
+	if c.log.Compact {
+		t.expected.Low = new(low)
+	}
+	var steadyLow calc.Bytes
+	for _, g := range groups[1:] {
+		if g.logs == 0 {
+			continue
+		}
+		r := run{config: *c, past: c.log, rate: g.rate / estimate.PerDay(g.logs)}
+		if r.log.Compact = c.log.Compact && (t.keyBytes > 0 || t.keysRepeat()); r.log.Compact {
+			r.keys = max(g.keys/g.logs, 1)
+		}
+		if r.lifetime() > maxAge/8 {
+			return
+		}
+		if r.simulate([]calc.Millis{0, maxAge}, t.parts, &f.course); !f.course.settled {
+			return
+		}
+		steadyLow, high = sum(steadyLow, scaled(f.course.steady.Low, g.logs, 1)), sum(high, scaled(f.course.steady.High, g.logs, 1))
+	}
+	if high > 0 && c.log.Compact {
+		t.expected = Range{new(min(low, steadyLow)), &high}
+	} else if high > 0 {
+		t.expected = Range{&steadyLow, &high}
+	}
+}

@@ -1,0 +1,124 @@
+package scan_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+func TestFindingsOfATopic(t *testing.T) {
+	stable := func(behind calc.Offset, lookupAge calc.Millis) func(*snapshot.Partition) {
+		return func(p *snapshot.Partition) {
+			for i := range p.Readings {
+				p.Readings[i].Stable = p.Readings[0].End - behind
+			}
+			p.Lookups = append(p.Lookups, snapshot.Lookup{Time: now - lookupAge,
+				Offset: p.Readings[2].End - calc.Offset(lookupAge/10), Timestamp: now - lookupAge})
+		}
+	}
+	uploaded := func(behind calc.Bytes) func(*snapshot.Partition) {
+		return func(p *snapshot.Partition) {
+			p.Lookups, p.LocalStart, p.LastTiered = nil, new(p.Readings[0].Start), new(p.Readings[2].End-calc.Offset(behind/recordBytes))
+		}
+	}
+	follower := func(size calc.Bytes) func(*snapshot.Partition) {
+		return func(p *snapshot.Partition) { compactedTo(5 * GiB)(p); p.Logs[1].Bytes = size }
+	}
+	const tiered, compacted = "remote.storage.enable=true local.retention.ms=1d", "cleanup.policy=compact"
+	for name, c := range map[string]struct {
+		topic
+		want string
+	}{
+		"defaults, just before a deletion": {topic{rate: 100, age: 14*day - hour}, ""},
+		"still filling":                    {topic{rate: 1e5, age: day, young: true}, ""},
+		"limited by size only":             {topic{rate: 1e5, age: day, config: "retention.ms=-1 retention.bytes=9GB"}, ""},
+		"clock 2 min ahead":                {topic{rate: 1e5, age: 7 * day, edit: futureRecord(2 * calc.Minute)}, ""},
+		"future record":                    {topic{rate: 1e5, age: day, edit: futureRecord(day)}, scan.RetentionBlocked},
+		"future record, compacted":         {topic{rate: 1e5, age: day, config: compacted, edit: futureRecord(day)}, ""},
+		"expired segments":                 {topic{rate: 1e5, age: 9 * day}, scan.RetentionBlocked},
+		"no retention":                     {topic{rate: 1e5, age: day, config: "retention.ms=-1"}, scan.UnlimitedGrowth},
+		"no retention, idle":               {topic{age: day, config: "retention.ms=-1"}, ""},
+		"slow topic":                       {topic{rate: 100, age: 4 * day, config: "retention.ms=1d"}, scan.SegmentNotRolled},
+		"running transaction":              {topic{rate: 1e5, age: day, edit: stable(1000, 15*calc.Minute)}, ""},
+		"hanging transaction":              {topic{rate: 1e5, age: day, edit: stable(200_000, 15*calc.Minute)}, scan.OpenTransaction},
+		"uploading":                        {topic{rate: 1e5, age: day, config: tiered, edit: uploaded(GiB + GiB/2)}, ""},
+		"not uploading":                    {topic{rate: 1e5, age: day, config: tiered, edit: uploaded(5 * GiB)}, scan.UploadLags},
+		"a replica is due for cleaning":    {topic{rate: 1e5, age: 9 * day, config: compacted, edit: follower(12 * GiB)}, ""},
+		"a replica is not cleaned": {topic{rate: 1e5, age: 9 * day, config: compacted, edit: follower(40 * GiB)},
+			scan.CleanerStalled},
+		"a replica is not assigned": {topic{rate: 1e5, age: day,
+			edit: func(p *snapshot.Partition) { p.Replicas = p.Replicas[:1] }}, scan.StrayDirectory},
+	} {
+		c.name, c.replicas = "t", 2
+		assert.Equal(t, c.want, strings.TrimSuffix(strings.Join(found(newCluster(2, 1, TiB).add(c.topic).scan(t)), ", "), " t"), name)
+	}
+}
+
+func TestFaultsLastInTheForecast(t *testing.T) {
+	table := topic{name: "t", replicas: 2, rate: 1e5, age: 9 * day, config: "cleanup.policy=compact", edit: compactedTo(5 * GiB)}
+	c := newCluster(2, 1, 100*GiB).add(table)
+	c.Brokers[1].Config = map[string]string{"log.cleaner.threads": "0"}
+	r := c.scan(t)
+	assert.Equal(t, []string{"cleaner-stalled t"}, found(r))
+	assert.Equal(t, []scan.Verdict{scan.Fills, scan.Fits}, []scan.Verdict{r.LogDirs[0].Verdict, r.LogDirs[1].Verdict})
+	assert.EqualValues(t, 2, *r.LogDirs[0].Broker)
+}
+
+func TestSpaceOutsideReplicas(t *testing.T) {
+	c := newCluster(1, 1, 1000*GiB).add(topic{name: "t", rate: 1e5, age: day})
+	c.outside[[2]int32{1, 0}] = 55 * GiB
+	assert.Empty(t, found(c.scan(t)), "ext4 reserves 5 %")
+	c.outside[[2]int32{1, 0}] = 300 * GiB
+	assert.Equal(t, []string{scan.NotInReplicas}, found(c.scan(t)))
+
+	// The listing that the finding asks for explains the space.
+	const line = "-rw-r--r-- 1 kafka kafka %d 2026-10-13 14:10:00.123456789 +0000 %s\n"
+	listing := "/data/a:\n" + fmt.Sprintf(line, 9, "replication-offset-checkpoint") +
+		"\n/data/a/old-3.0123456789abcdef0123456789abcdef-stray:\n" + fmt.Sprintf(line, 290*GiB, "00000000000000000000.log") +
+		"\n/data/a/t-0:\n" + fmt.Sprintf(line, 8_640_000_000, "00000000000001000000.log")
+	r := ask(t, answer.Scan{}, []inventory.Source{c.file(), {Name: "ls.txt", Data: []byte(listing)}})
+	assert.Equal(t, []string{"stray-directory old"}, found(r))
+}
+
+func TestMetadataAtRisk(t *testing.T) {
+	c := newCluster(3, 1, TiB).add(topic{name: "t", replicas: 3, rate: 1e5, age: day,
+		config: "remote.storage.enable=true local.retention.ms=1d retention.ms=30d"})
+	c.add(topic{name: calc.MetadataTopicName, replicas: 3, rate: 1, age: day, config: "retention.ms=-1"})
+	assert.Empty(t, found(c.scan(t)))
+	r := c.scan(t, calc.MetadataTopicName+":retention.ms=7d")
+	assert.Equal(t, "metadata-at-risk __remote_log_metadata", found(r)[0])
+	assert.True(t, r.AtRisk)
+}
+
+func TestPartialSnapshot(t *testing.T) {
+	r := ask(t, answer.Scan{}, read(t, "../../input/snapshot/testdata/collected.json"))
+	assert.Equal(t, "/data/b on broker 1 is offline. Broker 2 is down. /data/b on broker 0 is full. "+
+		"The disk usage of broker 2 is unknown.", r.Summary)
+	assert.True(t, r.AtRisk)
+	assert.True(t, slices.ContainsFunc(r.NotChecked, func(s string) bool { return strings.Contains(s, "topic salaries") }),
+		r.NotChecked)
+}
+
+func TestServiceThatHidesSizes(t *testing.T) {
+	c := newCluster(1, 1, 0).add(topic{name: "t", rate: 1e5, age: day, edit: func(p *snapshot.Partition) {
+		futureRecord(day)(p)
+		for i := range p.Readings {
+			p.Readings[i].Bytes, p.Logs = snapshot.None, nil
+		}
+	}})
+	c.Brokers[0].LogDirs = nil
+	r := c.scan(t)
+	assert.Nil(t, r.Topics[0].Bytes)
+	assert.Nil(t, r.Topics[0].Produce)
+	assert.EqualValues(t, 100, *r.Topics[0].Records)
+	assert.Equal(t, []string{"retention-blocked t"}, found(r))
+}

@@ -1,0 +1,133 @@
+package scan
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+)
+
+const (
+	// The times of a forecast are the squares up to intervals². See [forecastTimes].
+	intervals        = 64
+	shortestInterval = 30 * calc.Second
+	// pastIntervals cover pastSpan, or the horizon if that is shorter.
+	pastIntervals = 28
+	pastSpan      = 7 * calc.Day
+
+	// In a cluster with more than detailedPartitions, the largest topics with that many have mediumParts: see [run.coarsen].
+	// The others have coarseParts, and their logs share a simulation if they have the same [shape].
+	detailedPartitions                  = 500
+	fineParts, mediumParts, coarseParts = 512, 128, 32
+
+	// marginPercent is added to and taken from a throughput without a day of history, if the horizon exceeds marginAfter.
+	marginPercent = 20
+	marginAfter   = calc.Hour
+)
+
+// usage is the forecast for some replicas, with one element for each of [model.times].
+type usage []level
+
+// level is the usage at one time.
+type level struct {
+	low calc.Bytes // at the lowest throughput
+	// mean and high are the peak since the previous time, at the average and at the highest throughput.
+	mean, high calc.Bytes
+	// meanCopy and highCopy come on top: the largest copy that the log cleaner makes. It cleans one log at a time.
+	meanCopy, highCopy calc.Bytes
+	// guess is the part of high that rests on unknown configs. See [forecaster.markGuess].
+	guess calc.Bytes
+}
+
+func (l *level) highest() calc.Bytes { return intmath.Add(l.high, l.highCopy) }
+
+// add adds the usage of a replica whose size is now. With a sign of -1, it removes it again, except for its copies.
+func (u usage) add(replica usage, now, sign calc.Bytes) {
+	u[0].low, u[0].mean, u[0].high = u[0].low+sign*now, u[0].mean+sign*now, u[0].high+sign*now
+	for i := 1; i < len(u); i++ {
+		l, r := &u[i], &replica[i]
+		l.low, l.mean, l.high = intmath.Add(l.low, sign*r.low), intmath.Add(l.mean, sign*r.mean), intmath.Add(l.high, sign*r.high)
+		l.meanCopy, l.highCopy, l.guess = max(l.meanCopy, r.meanCopy), max(l.highCopy, r.highCopy), intmath.Add(l.guess, sign*r.guess)
+	}
+}
+
+// peak returns the peak at the average and at the highest throughput.
+func (u usage) peak() (mean, high calc.Bytes) {
+	for _, l := range u {
+		mean, high = max(mean, sum(l.mean, l.meanCopy)), max(high, l.highest())
+	}
+	return mean, max(high, mean)
+}
+
+// forecastTimes returns the times from 0 to the horizon at which usage is known. A fill time is interpolated between two of
+// them, so each is at most a third later than the one before. A long horizon then does not blur the next hours.
+func forecastTimes(horizon calc.Millis) (times []calc.Millis) {
+	for i, t := int64(intervals), horizon; t > 0; {
+		times, i = append(times, t), max(i-1, 0)
+		square := min(scaled(horizon, i*i, intervals*intervals), t-1)
+		if t > shortestInterval {
+			square = max(square, t-t/4)
+		}
+		t = square
+	}
+	times = append(times, 0)
+	slices.Reverse(times)
+	return times
+}
+
+// forecast simulates every partition, and reports whether it has finished.
+func (m *model) forecast(progress Progress) bool {
+	total, done := 0, 0
+	for _, t := range m.largest {
+		t.parts, t.isSmall = fineParts, total > detailedPartitions
+		total += len(t.partitions)
+	}
+	for _, t := range m.topics {
+		if t.isSmall {
+			t.parts = coarseParts
+		} else if total > detailedPartitions {
+			t.parts = mediumParts
+		}
+	}
+	m.times = forecastTimes(m.horizon)
+	for _, d := range m.dirs {
+		d.usage = make(usage, len(m.times))
+		for k := range layers {
+			d.layers[k], d.past[k] = make([]calc.Bytes, len(m.times)), make([]calc.Bytes, pastIntervals)
+		}
+	}
+	f := m.newForecaster()
+	for _, t := range m.topics {
+		f.setExpected(t)
+		for i := range t.partitions {
+			if done++; done%16 == 1 && !progress(done, total) {
+				return false
+			}
+			p := &t.partitions[i]
+			for k := range p.replicas {
+				r := &p.replicas[k]
+				u, layer := f.usageOf(r, &t.planned), r.dir.layers[t.layer]
+				r.dir.add(u, r.size(), 1)
+				if v := r.dir.volume; u[len(u)-1].guess > r.size()/10 {
+					v.guessed[t] = sum(v.guessed[t], u[len(u)-1].guess)
+				}
+				for n := 1; n < len(layer); n++ {
+					layer[n] = sum(layer[n], u[n].high)
+				}
+				layer[0] += r.size()
+				m.addPast(r)
+			}
+		}
+	}
+	for _, v := range m.volumes {
+		v.usage = make(usage, len(m.times))
+		for _, d := range v.dirs {
+			for i, l := range d.usage {
+				to := &v.usage[i]
+				*to = level{sum(to.low, l.low), sum(to.mean, l.mean), sum(to.high, l.high), sum(to.meanCopy, l.meanCopy),
+					sum(to.highCopy, l.highCopy), sum(to.guess, l.guess)}
+			}
+		}
+	}
+	return progress(total, total)
+}

@@ -1,0 +1,161 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// maxOptions is the number of options that delete records which have not expired.
+const maxOptions = 3
+
+// WithFree returns a copy of a result of [Forecast] with the ways to free a size. on names the log directory as
+// BROKER:PATH, BROKER or PATH; the default is the fullest. The error is a [*calc.FieldError] or [ErrStopped].
+func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Result, error) {
+	d, err := r.target(on)
+	if err != nil {
+		return nil, err
+	}
+	p := &planner{forecaster: r.model.newForecaster(), dir: d.dir, need: size, progress: progress}
+	with := *r
+	with.Target, with.Free = &Target{Broker: d.Broker, Path: d.Path, Name: d.Name, Bytes: size}, p.options()
+	if with.Target.Notes = append([]string{}, p.notes...); p.stopped {
+		return nil, ErrStopped
+	}
+	return &with, nil
+}
+
+// target returns the fullest of the log directories that a name matches.
+func (r *Result) target(on string) (*LogDir, error) {
+	var fullest *LogDir
+	var names []string
+	for i := range r.LogDirs {
+		d := &r.LogDirs[i]
+		if d.dir == nil {
+			continue
+		}
+		id, rest, _ := strings.Cut(on, ":")
+		isBroker := d.Broker != nil && id == strconv.Itoa(int(*d.Broker))
+		matches := on == "" || on == d.Name || path.Clean(on) == path.Clean(d.Path) || isBroker &&
+			(rest == "" || path.Clean(rest) == path.Clean(d.Path))
+		if matches && (fullest == nil || cmp.Or(cmp.Compare(d.permille(), fullest.permille()),
+			cmp.Compare(*d.Used, *fullest.Used)) > 0) {
+			fullest = d
+		}
+		if names = append(names, d.Path); d.Broker != nil {
+			names[len(names)-1] = fmt.Sprintf("%d:%s", *d.Broker, d.Path)
+		}
+	}
+	switch {
+	case names == nil:
+		return nil, &calc.FieldError{Key: "--free", Problem: "the input shows no log directory that is online",
+			Hint: "add a listing of the broker's log directories"}
+	case fullest == nil:
+		slices.Sort(names)
+		return nil, &calc.FieldError{Key: "--on", Value: on, Problem: "no such log directory is online",
+			Hint: "the log directories are " + firstOf(names, 6)}
+	}
+	return fullest, nil
+}
+
+// planner finds the ways to free space in one log directory.
+type planner struct {
+	*forecaster
+	dir   *logDir
+	need  calc.Bytes
+	notes []string
+
+	progress Progress
+	steps    int
+	stopped  bool
+}
+
+// proceed reports progress, and whether to go on. The total is a guess.
+func (p *planner) proceed() bool {
+	p.steps++
+	p.stopped = p.stopped || !p.progress(p.steps, p.steps+20)
+	return !p.stopped
+}
+
+// options returns the options that free enough, best first. If there is none, it returns those that free most.
+func (p *planner) options() []Option {
+	all := slices.Concat(p.moves(), p.retentionChanges())
+	if slices.ContainsFunc(all, func(o Option) bool { return o.Enough }) {
+		all = slices.DeleteFunc(all, func(o Option) bool { return !o.Enough })
+	} else if p.need > p.dir.Replicas {
+		p.notes = append(p.notes, fmt.Sprintf("The replicas in this log directory use only %s.", p.units.Size(p.dir.Replicas)))
+	} else {
+		p.notes = append(p.notes, "No option frees enough.")
+	}
+	kinds := []string{KindMove, KindLocal, KindExpired, KindRetention}
+	slices.SortStableFunc(all, func(a, b Option) int {
+		return cmp.Or(cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind)), cmp.Compare(a.lost, b.lost),
+			cmp.Compare(len(a.Topics), len(b.Topics)))
+	})
+	if lossy := slices.IndexFunc(all, func(o Option) bool { return o.Kind == KindRetention }); lossy >= 0 {
+		all = all[:min(len(all), lossy+maxOptions)]
+	}
+	return append([]Option{}, all...)
+}
+
+// finish sets what an option frees, and the forecast for the target's volume afterwards.
+func (p *planner) finish(o *Option, freed calc.Bytes, after usage) {
+	if o.Freed, o.Enough = p.units.Down(freed), freed >= p.need; o.Enough {
+		o.Freed = max(o.Freed, p.need)
+	}
+	v := p.dir.volume
+	if v.total > 0 {
+		o.VolumeUsed = new(v.used() - freed)
+	}
+	after[0].low, after[0].high = v.replicas-freed, v.replicas-freed
+	o.Verdict, o.FullIn = p.judge(v, after)
+}
+
+// roundTime rounds a time down to the largest unit of which it has at least five.
+func roundTime(t calc.Millis) calc.Millis {
+	for _, unit := range []calc.Millis{calc.Day, calc.Hour, calc.Minute, calc.Second} {
+		if t >= 5*unit || t >= unit && t%unit == 0 {
+			return t / unit * unit
+		}
+	}
+	return t
+}
+
+// UnreadText names the consumer groups that have not read what an option deletes. It returns "" if it deletes nothing.
+func (r *Result) UnreadText(o *Option) string {
+	switch {
+	case o.Kind == KindMove || o.Kind == KindLocal:
+		return ""
+	case o.Unread == nil:
+		return "Consumer offsets are not visible."
+	case len(o.Unread) == 0:
+		return "No consumer group is behind."
+	}
+	return fmt.Sprintf("Not yet read by %s%s.", textfmt.Plural(len(o.Unread), "group ", "groups "), firstOf(o.Unread, 4))
+}
+
+// WithinText returns how soon an option frees the space, such as "within 6 min".
+func (r *Result) WithinText(o *Option) string {
+	if o.Kind == KindMove {
+		return fmt.Sprintf("in about %s", roundedUp(o.Within))
+	}
+	return fmt.Sprintf("within %s", roundedUp(o.Within))
+}
+
+// outcome describes the effect of an option in a sentence or two.
+func (r *Result) outcome(o *Option) string {
+	text := fmt.Sprintf("Frees at least %s %s.", r.Units.Size(o.Freed), r.WithinText(o))
+	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Name == r.Target.Name })
+	if o.VolumeUsed == nil {
+		return text
+	}
+	return fmt.Sprintf("%s Then it is %s full%s.", text, format.Share(*o.VolumeUsed, *r.LogDirs[i].Capacity),
+		r.prospect(", and ", o.Verdict, o.FullIn))
+}

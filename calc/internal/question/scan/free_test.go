@@ -1,0 +1,143 @@
+package scan_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+func titles(r *scan.Result) (all []string) {
+	for _, o := range r.Free {
+		all = append(all, o.Title)
+	}
+	return all
+}
+
+func TestOptionsAreRankedByLoss(t *testing.T) {
+	r := example().free(t, 200*GiB, "")
+	assert.Equal(t, []string{
+		"Move replica orders-3 to /data/b on broker 2", "Set retention.bytes of audit to 27.1 GiB", "Set retention.ms of orders to 5 d",
+	}, titles(r))
+	assert.Equal(t, []string{"warehouse"}, r.Free[2].Unread)
+	assert.Equal(t, 2*day, r.Free[2].LostHistory)
+	assert.Equal(t, scan.Fits, r.Free[1].Verdict)
+}
+
+var addedConfig = regexp.MustCompile(`--add-config (\S+)`)
+
+// The log is simulated from its creation, with the suggested change as a step at the time of the scan.
+func TestOptionFreesWhatItPromises(t *testing.T) {
+	random := rand.New(rand.NewPCG(5, 6))
+	for i := range 60 {
+		rate, at := calc.Bytes(50_000<<random.IntN(6)), 2*day+calc.Millis(random.Int64N(int64(10*day)))
+		var in calc.Input
+		simulate := func(until calc.Millis, settings ...string) *calc.Simulation {
+			for _, setting := range settings {
+				key, value, _ := strings.Cut(setting, "=")
+				require.NoError(t, in.Set(key, value))
+			}
+			s, err := calc.NewScenario(in)
+			require.NoError(t, err)
+			return calc.NewSimulation(s.Plan()).Played(until)
+		}
+		size := simulate(at, fmt.Sprintf("produce=%dB/s", rate)).Usage().Log
+		need := size / 100 * calc.Bytes(5+random.IntN(60))
+		r := newCluster(1, 1, 100*TiB).add(topic{name: "t", rate: rate, age: calc.Millis(size * 1000 / rate),
+			history: i%2 == 0}).free(t, need, "")
+		require.Len(t, r.Free, 1)
+		o := r.Free[0]
+		require.True(t, o.Enough, o.Title)
+		step := fmt.Sprintf("steps=%d %s", at, addedConfig.FindStringSubmatch(o.Commands[0])[1])
+		for _, later := range []calc.Millis{0, hour, 7 * hour, 23 * hour} {
+			freed := size - simulate(at+o.Within+later, step).Usage().Allocated
+			assert.GreaterOrEqual(t, freed, o.Freed, "%s after %s", o.Title, later)
+			assert.Less(t, freed, o.Freed+size/10+2*GiB, "%s after %s", o.Title, later)
+		}
+	}
+}
+
+// The records of these topics span one day, long ago. A cut that looks small in time deletes most of them.
+func TestLossCountsRecordsAndNotOnlyTime(t *testing.T) {
+	imported := topic{name: "t", rate: 1e5, age: day, young: true, config: "retention.ms=30d", edit: silentFor(19 * day)}
+	o := newCluster(1, 1, TiB).add(imported).free(t, GiB, "").Free[0]
+	assert.Equal(t, "Permanently lost: all current records of t.", o.Loss)
+	assert.Contains(t, o.Note, "the new limit also stops growth")
+
+	c := newCluster(1, 1, TiB).add(imported).add(topic{name: "u", rate: 1e5, age: 7 * day, history: true})
+	assert.Equal(t, []string{"u"}, c.free(t, 6*GiB, "").Free[0].Topics, "a seventh of u is the smaller loss")
+}
+
+func TestStateIsNeverDeleted(t *testing.T) {
+	c := newCluster(1, 1, TiB)
+	for name, config := range map[string]string{
+		"table": "cleanup.policy=compact", "both": "cleanup.policy=compact,delete", "__remote_log_metadata": "", "_schemas": "", "app-store-changelog": "",
+	} {
+		c.add(topic{name: name, rate: 1e5, age: 7 * day, config: config, history: true})
+	}
+	r := c.free(t, GiB, "")
+	assert.Empty(t, r.Free)
+	assert.Contains(t, r.Target.Notes, "No option frees enough.")
+}
+
+func TestMovesKeepRacksAndRoom(t *testing.T) {
+	build := func() *cluster {
+		return newCluster(5, 1, 100*GiB).add(topic{name: "t", replicas: 3, rate: 5e4, age: 7 * day, history: true})
+	}
+	c := build() // brokers 1 and 4 share a rack, and so do 2 and 5
+	c.outside[[2]int32{4, 0}] = 10 * GiB
+	o := c.free(t, GiB, "1").Free[0]
+	assert.Equal(t, "Move replica t-0 to /data/a on broker 4", o.Title)
+	assert.Contains(t, o.Commands[0], `"replicas":[4,2,3],"log_dirs":["/data/a","any","any"]`)
+
+	for name, edit := range map[string]func(*cluster){
+		"nearly full": func(c *cluster) { c.outside[[2]int32{4, 0}] = 65 * GiB },
+		"cordoned":    func(c *cluster) { c.Brokers[3].LogDirs[0].Cordoned = true },
+		"unreachable": func(c *cluster) { c.Brokers[3].State = snapshot.Unreachable },
+		"moving":      func(c *cluster) { c.Topics[0].Partitions[0].Adding = []int32{3} },
+	} {
+		c = build()
+		edit(c)
+		assert.Equal(t, scan.KindRetention, c.free(t, GiB, "1:/data/a").Free[0].Kind, name)
+	}
+}
+
+func TestCombinedAndInsufficientOptions(t *testing.T) {
+	c := newCluster(1, 1, TiB).add(topic{name: "a", rate: 1e5, age: 7 * day, history: true}).add(topic{name: "b", rate: 1e5,
+		age: 7 * day, history: true})
+	r := c.free(t, 70*GiB, "")
+	require.Len(t, r.Free, 1)
+	assert.Equal(t, []string{"a", "b"}, r.Free[0].Topics)
+	assert.True(t, r.Free[0].Enough)
+
+	c.Gaps = []snapshot.Gap{{What: snapshot.GapGroups, Reason: snapshot.Denied}}
+	r = c.free(t, 500*GiB, "")
+	assert.False(t, r.Free[0].Enough)
+	assert.Nil(t, r.Free[0].Unread)
+	assert.Contains(t, string(r.Text()), "use only 113 GiB")
+}
+
+func TestFreeReusesAForecast(t *testing.T) {
+	files := []inventory.Source{example().file()}
+	s := load(files)
+	earlier, err := answer.Ask(t.Context(), s, answer.Scan{})
+	require.NoError(t, err)
+	for _, on := range []string{"1:/data/a", "2:/data/a/"} {
+		a, err := answer.Ask(t.Context(), s, answer.Scan{Free: 100 * GiB, On: on, Earlier: earlier})
+		require.NoError(t, err)
+		assert.Equal(t, ask(t, answer.Scan{Free: 100 * GiB, On: on}, files).Free, a.Detail.(*scan.Result).Free)
+	}
+	assert.Nil(t, earlier.Detail.(*scan.Result).Target)
+	_, err = answer.Ask(t.Context(), s, answer.Scan{Free: GiB, On: "7:/data/a", Earlier: earlier})
+	assert.ErrorContains(t, err, "--on 7:/data/a: no such log directory")
+}

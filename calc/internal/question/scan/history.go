@@ -1,0 +1,181 @@
+package scan
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+)
+
+// piece is a part of today's log whose timestamps are taken to be evenly spaced. They are relative to the snapshot.
+type piece struct {
+	bytes    calc.Bytes
+	from, to calc.Millis
+	rolls    bool // a new segment begins with it
+	closed   bool // no segment begins inside it
+}
+
+// maxAge limits timestamps in both directions, so that no sum of times overflows.
+const maxAge = 50 * 365 * calc.Day
+
+func newPiece(bytes calc.Bytes, from, to calc.Millis) piece {
+	to = min(max(to, -maxAge), maxAge)
+	return piece{bytes: bytes, from: min(max(from, -maxAge), to), to: to}
+}
+
+// history returns the content of a log from the oldest record to the newest.
+func (m *model) history(p *partition, log *snapshot.Log) []piece {
+	if log.Bytes == 0 {
+		return nil
+	}
+	if last := p.last(); last != nil {
+		return p.historyOfOffsets(log.Bytes, max(m.TakenAt, last.At))
+	}
+	if len(log.Segments) > 0 && !slices.ContainsFunc(log.Segments, func(s snapshot.Segment) bool { return s.Modified <= 0 }) {
+		return p.historyOfSegments(log)
+	}
+	return []piece{newPiece(log.Bytes, -p.timeFor(log.Bytes), 0)}
+}
+
+// timeFor returns the time in which a partition received some bytes, or 0 if that is unknown.
+func (p *partition) timeFor(size calc.Bytes) calc.Millis {
+	rate := p.rate.Mean
+	if measured := p.estimate.Throughput; measured.Known() {
+		rate = measured.Mean
+	}
+	if rate == 0 {
+		return 0
+	}
+	return min(timeToWrite(size, rate), maxAge)
+}
+
+// historyOfSegments takes the date of each segment as its largest timestamp. It joins the segments of a very long log.
+func (p *partition) historyOfSegments(log *snapshot.Log) (pieces []piece) {
+	first := log.Segments[0]
+	from := first.Modified - log.ListedAt - min(p.timeFor(first.Bytes), p.topic.today.log.MaxSegmentMs())
+	if log.Created > 0 && first.Base > 0 {
+		from = log.Created - log.ListedAt
+	} else if log.Created > 0 {
+		from = max(from, log.Created-log.ListedAt)
+	}
+	var bytes calc.Bytes
+	for i, s := range log.Segments {
+		isBoundary := i >= len(log.Segments)-2 || log.Cleaned != nil && i+1 == int(*log.Cleaned)
+		if bytes += s.Bytes; bytes > 0 && (isBoundary || bytes >= log.Bytes/calc.Bytes(p.topic.parts)) {
+			next := newPiece(bytes, from, min(s.Modified-log.ListedAt, 0))
+			next.rolls, next.closed = true, true
+			pieces, from, bytes = append(pieces, next), next.to, 0
+		}
+	}
+	return pieces
+}
+
+// historyOfOffsets spreads a size over the offsets, and takes the timestamps from the look-ups.
+func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces []piece) {
+	last, e := p.last(), p.estimate
+	start := max(last.Start, 0)
+	if p.LocalStart != nil {
+		start = max(start, *p.LocalStart)
+	}
+	position := func(o calc.Offset) calc.Bytes { return min(scaled(size, o-start, last.End-start), size) }
+
+	// A producer whose clock is ahead has written a continuous log. Any other future record is a single outlier.
+	outlier := p.firstFuture(now)
+	continuous := e.ClockAhead && (outlier == nil || outlier.Offset <= start || outlier.Timestamp-now < e.Future/2)
+	end := calc.Millis(0)
+	if p.Newest != nil && p.Newest.Timestamp != snapshot.None && (e.Future == 0 || continuous) {
+		end = p.Newest.Timestamp - now
+	}
+	at, done := end-p.timeFor(size), calc.Bytes(0)
+	for i, l := range p.Lookups {
+		switch timestamp := l.Timestamp - now; {
+		case l.Offset == snapshot.None || l.Timestamp == snapshot.None || timestamp > end:
+		case i == 0:
+			at = timestamp
+		case !p.topic.today.log.Compact && position(l.Offset) > done && timestamp >= at: // compaction leaves gaps in the offsets
+			pieces = append(pieces, newPiece(position(l.Offset)-done, at, timestamp))
+			at, done = timestamp, position(l.Offset)
+		}
+	}
+	pieces = append(pieces, newPiece(size-done, at, end))
+	if e.Future == 0 || continuous {
+		return pieces
+	}
+	blocking := calc.Bytes(0)
+	if outlier != nil {
+		blocking = position(outlier.Offset)
+	}
+	return withRecord(pieces, blocking, e.Future)
+}
+
+// firstFuture returns the first record that is known to have a future timestamp, or nil.
+func (p *partition) firstFuture(now calc.Millis) *snapshot.Record {
+	for _, l := range p.Lookups {
+		if l.Offset != snapshot.None && l.Timestamp-now > calc.Minute/2 {
+			return &snapshot.Record{Offset: l.Offset, Timestamp: l.Timestamp}
+		}
+	}
+	if p.Newest != nil && p.Newest.Timestamp > now {
+		return p.Newest
+	}
+	return nil
+}
+
+// split returns the pieces with a boundary at a position, and the index of the first piece after it.
+func split(pieces []piece, position calc.Bytes) ([]piece, int) {
+	for i, p := range pieces {
+		switch {
+		case position <= 0:
+			return pieces, i
+		case position < p.bytes:
+			before, after := p, p
+			before.bytes, before.to = position, p.from+scaled(p.to-p.from, position, p.bytes)
+			after.bytes, after.from, after.rolls = p.bytes-position, before.to, false
+			return slices.Concat(pieces[:i], []piece{before, after}, pieces[i+1:]), i + 1
+		}
+		position -= p.bytes
+	}
+	return pieces, len(pieces)
+}
+
+// withRecord returns the pieces with one more record at a position.
+func withRecord(pieces []piece, position calc.Bytes, timestamp calc.Millis) []piece {
+	pieces, i := split(pieces, position)
+	record := newPiece(batchBytes, timestamp, timestamp)
+	pieces = slices.Concat(pieces[:i], []piece{record}, pieces[i:])
+	if i+1 < len(pieces) { // it belongs to the segment that follows
+		next := &pieces[i+1]
+		pieces[i].rolls, pieces[i].closed, next.rolls = next.rolls, next.closed, false
+	}
+	return pieces
+}
+
+// shifted returns the pieces with later timestamps.
+func shifted(pieces []piece, by calc.Millis) []piece {
+	pieces = slices.Clone(pieces)
+	for i := range pieces {
+		pieces[i].from, pieces[i].to = pieces[i].from+by, pieces[i].to+by
+	}
+	return pieces
+}
+
+// asLateAsPossible returns the pieces with the timestamp of its last record for every record of a piece.
+func asLateAsPossible(pieces []piece) []piece {
+	pieces = slices.Clone(pieces)
+	for i := range pieces {
+		pieces[i].from = pieces[i].to
+	}
+	return pieces
+}
+
+// bytesBefore returns the size of the records whose timestamps are before a time.
+func bytesBefore(pieces []piece, at calc.Millis) (size calc.Bytes) {
+	for _, p := range pieces {
+		if p.to <= at {
+			size = sum(size, p.bytes)
+		} else if p.from < at {
+			size = sum(size, scaled(p.bytes, at-p.from, p.to-p.from))
+		}
+	}
+	return size
+}

@@ -1,0 +1,140 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// gapSubjects names what is missing for each kind of gap.
+var gapSubjects = map[string]string{
+	snapshot.GapBroker: "Log directories", snapshot.GapTopics: "Partitions and replicas", snapshot.GapBrokerConfig: "Broker configs",
+	snapshot.GapTopicConfig: "Configs", snapshot.GapLogDirs: "Sizes", snapshot.GapCapacity: "Capacity",
+	snapshot.GapOffsets: "Offsets and open transactions", snapshot.GapTimestamps: "Record timestamps",
+	snapshot.GapReassignments: "Reassignments", snapshot.GapGroups: "Consumer groups", snapshot.GapListing: "Segment files",
+	snapshot.GapSegmentDates: "Segment dates",
+}
+
+// notChecked lists what the input does not show.
+func (m *model) notChecked() []string {
+	var details []string
+	subjects := map[string][]string{}
+	for _, g := range m.Gaps {
+		if g.What == snapshot.GapCapacity && m.disk > 0 {
+			continue
+		}
+		subject := cmp.Or(gapSubjects[g.What], g.What)
+		detail := cmp.Or(g.Detail, g.Reason)
+		if subjects[detail] != nil {
+			subject = strings.ToLower(subject)
+		} else {
+			details = append(details, detail)
+		}
+		if len(g.Topics) > 0 && len(g.Topics) < len(m.Topics) {
+			subject += " of " + topicList(g.Topics)
+		} else if ids := slices.DeleteFunc(slices.Clone(g.Brokers), func(id int32) bool { return id < 0 }); len(ids) > 0 &&
+			len(ids) < len(m.Brokers) {
+			subject += " of " + brokerList(ids)
+		}
+		subjects[detail] = append(subjects[detail], subject)
+	}
+	all := []string{}
+	for _, detail := range details {
+		all = append(all, fmt.Sprintf("%s: %s.", strings.Join(subjects[detail], ", "), strings.TrimSuffix(detail, ".")))
+	}
+	if m.BootstrapServer != "" && slices.ContainsFunc(m.dirs, func(d *logDir) bool { return !d.Listed }) {
+		all = append(all, "Stray directories, and a log cleaner that has stopped on all brokers: add the output of ls -lR --full-time.")
+	}
+	if old := m.topicsWhere(func(t *topic) bool {
+		return t.today.log.TieredCopy() &&
+			t.today.version < lastTieredSince
+	}); old != "" && m.BootstrapServer != "" {
+		all = append(all, fmt.Sprintf("Uploads of %s: Kafka reports them since 3.9.", old))
+	}
+	if m.metadataErr != nil {
+		problem, _, _ := strings.Cut(m.metadataErr.Error(), "\n")
+		all = append(all, fmt.Sprintf("The retention of %s: %s.", calc.MetadataTopicName, problem))
+	}
+	return all
+}
+
+func topicList(names []string) string {
+	return textfmt.Plural(len(names), "topic ", "topics ") + firstOf(names, 2) //text:yes
+}
+
+func brokerList(ids []int32) string {
+	var names []string
+	for _, id := range ids {
+		names = append(names, strconv.Itoa(int(id)))
+	}
+	return textfmt.Plural(len(ids), "broker ", "brokers ") + firstOf(names, 4) //text:yes
+}
+
+// topicsWhere names the largest topics that meet a condition, or returns "" if none does.
+func (m *model) topicsWhere(condition func(*topic) bool) string {
+	var names []string
+	for _, t := range m.largest {
+		if condition(t) {
+			names = append(names, t.Name)
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return topicList(names)
+}
+
+// assumptions lists what the forecast takes for granted.
+func (m *model) assumptions() []calc.Assumption {
+	all := []calc.Assumption{}
+	add := func(key, value, why string) { all = append(all, calc.Assumption{Key: key, Value: value, Why: why}) }
+	about := func(key, value, why string, condition func(*topic) bool) {
+		if list := m.topicsWhere(func(t *topic) bool { return t.logs > 0 && t.rate.Mean > 0 && condition(t) }); list != "" {
+			add(key, value, fmt.Sprintf(why, list))
+		}
+	}
+	if len(m.dirs) == 0 {
+		return all
+	}
+	add("horizon", m.horizon.Text(), fmt.Sprintf("Throughput, configs, faults and the space that is not in replicas stay as they are for %s.", format.Duration(m.horizon)))
+	about("topic.produce", "", "The throughput may be "+strconv.Itoa(marginPercent)+" %% lower or higher for %s, with under a day of history.", m.hasMargin)
+	about("record.value", "1KiB", "The scan saw no record of %s, so the record size is a guess.",
+		func(t *topic) bool { return t.rate.Source == estimate.RecordCount })
+	about("topic.produce", "", "The throughput of %s was not measured, and is a guess from the size.",
+		func(t *topic) bool { return t.rate.Source == estimate.StoredSize })
+	compacted := func(t *topic) bool { return t.planned.log.Compact && t.keyBytes == 0 }
+	about("record.keys", "", "The key count does not grow in %s. Set TOPIC:record.keys if you know it.",
+		func(t *topic) bool { return compacted(t) && t.keysRepeat() })
+	about("record.keys.distribution", "unique", "Compaction has removed little from %s, so the peak takes every key as new.",
+		func(t *topic) bool { return compacted(t) && !t.keysRepeat() })
+	about("retention.ms", "", "The retention of %s is unknown. The peak uses the age of the oldest segment, or no limit if none was deleted.",
+		func(t *topic) bool { return !t.planned.timeKnown && t.planned.log.Delete })
+	if shared := slices.DeleteFunc(slices.Clone(m.volumes),
+		func(v *volume) bool { return len(v.dirs) == 1 || v.dirs[0].Mount != "" && v.isOnOneBroker() }); len(shared) > 0 {
+		add("volumes", "", "Log directories with the same capacity and free space share a volume.")
+	}
+	if m.disk > 0 && len(m.volumes) > len(m.Brokers) {
+		add("disk", m.disk.ShortText(), "The log directories of a broker each have an equal part of the disk.")
+	}
+	for _, t := range m.topics {
+		if slices.ContainsFunc(t.partitions, partition.isMoving) {
+			add("reassignment", "", "A replica that is being moved counts at its full size in both places.")
+			break
+		}
+	}
+	return all
+}
+
+func (v *volume) isOnOneBroker() bool { return v.dirs[0].Broker == v.dirs[len(v.dirs)-1].Broker }
+
+func (p partition) isMoving() bool {
+	return len(p.Adding)+len(p.Removing) > 0 || slices.ContainsFunc(p.Logs, func(l snapshot.Log) bool { return l.Future })
+}

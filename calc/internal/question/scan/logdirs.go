@@ -1,0 +1,161 @@
+package scan
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// pastTime returns the time of an element of [logDir.past].
+func (m *model) pastTime(i int) calc.Millis {
+	return -scaled(min(m.horizon, pastSpan), int64(pastIntervals-i), pastIntervals)
+}
+
+// addPast adds the estimated past of a replica. A log that deletes is taken to have kept its size. Any other has grown at
+// today's throughput, from nothing or from its expected size.
+func (m *model) addPast(r *replica) {
+	p, t := r.partition, r.partition.topic
+	floor := calc.Bytes(0)
+	if retention, ok := t.today.localTime(); ok && p.blocked() && p.hasDeleted(r.Log) {
+		floor = min(written(p.estimate.Throughput.Mean, retention), r.size())
+	} else if p.hasDeleted(r.Log) && p.notUploaded == 0 || t.today.log.Compact && t.keysRepeat() && !r.stalled {
+		floor = r.size()
+	}
+	for i, layer := 0, r.dir.past[t.layer]; i < pastIntervals; i++ {
+		if floor == r.size() {
+			layer[i] += floor
+		} else {
+			layer[i] += max(r.size()-written(p.estimate.Throughput.Mean, -m.pastTime(i)), floor)
+		}
+	}
+}
+
+// judge returns when a volume is full with the given replicas.
+func (m *model) judge(v *volume, u usage) (Verdict, Period) {
+	room := sum(v.replicas, v.usable)
+	switch {
+	case v.total == 0:
+		return Unknown, Period{}
+	case u == nil && v.usable <= 0, u != nil && u[0].low >= room:
+		return Full, Period{new(calc.Millis), new(calc.Millis)}
+	case u == nil:
+		return Unknown, Period{}
+	}
+	reach := func(at func(int) calc.Bytes) *calc.Millis {
+		for i := 1; i < len(m.times); i++ {
+			if at(i) >= room {
+				return new(m.times[i-1] + scaled(m.times[i]-m.times[i-1], room-at(i-1), at(i)-at(i-1)))
+			}
+		}
+		return nil
+	}
+	full, verdict := Period{reach(func(i int) calc.Bytes { return u[i].highest() }),
+		reach(func(i int) calc.Bytes { return u[i].low })}, Fits
+	switch {
+	case full.Latest != nil:
+		verdict, full.Earliest = Fills, new(min(*full.Earliest, *full.Latest))
+	case reach(func(i int) calc.Bytes { return u[i].highest() - u[i].guess }) != nil:
+		verdict = MayFill
+	case v.unmeasured != nil || full.Earliest != nil:
+		verdict = Unknown
+	}
+	if v.unmeasured != nil {
+		full.Earliest = nil
+	}
+	return verdict, full
+}
+
+// logDirResults returns the log directories, worst first: by the time until they are full, then by usage.
+func (m *model) logDirResults() []LogDir {
+	all := []LogDir{}
+	for n, v := range m.volumes {
+		verdict, full := m.judge(v, v.usage)
+		forecast := m.times != nil && v.unmeasured == nil
+		for _, d := range v.dirs {
+			r := LogDir{
+				Broker: idOf(d.Broker), Path: d.Path, Name: d.name(), Verdict: verdict, Replicas: len(d.replicas), Used: new(d.Replicas),
+				Volume: n, FullIn: full, Unmeasured: append([]string{}, v.unmeasured...), Shares: m.shares(d), dir: d,
+			}
+			if v.total > 0 {
+				r.Capacity, r.VolumeUsed, r.NotInReplicas = new(v.total), new(v.used()), new(v.outside())
+			}
+			if forecast && v.total > 0 {
+				mean, high := v.peak()
+				r.VolumePeak, r.VolumePeakHigh = new(sum(v.used()-v.replicas, mean)), new(sum(v.used()-v.replicas, high))
+			}
+			if forecast {
+				mean, high := d.peak()
+				r.Peak, r.PeakHigh, r.Series = &mean, &high, m.series(d)
+			}
+			all = append(all, r)
+		}
+	}
+	for i := range m.Brokers {
+		b := &m.Brokers[i]
+		for _, d := range b.LogDirs {
+			if d.Error != "" {
+				all = append(all, LogDir{
+					Broker: idOf(b), Path: d.Path, Name: name(b, d.Path), Verdict: Offline, Error: d.Error,
+					Volume: len(m.volumes) + len(all) - len(m.dirs), Unmeasured: []string{},
+				})
+			}
+		}
+	}
+	rank := map[Verdict]int{Offline: 0, Full: 1, Fills: 2, MayFill: 2, Unknown: 3, Fits: 4}
+	soonest := func(d *LogDir) calc.Millis { return *cmp.Or(d.FullIn.Earliest, d.FullIn.Latest, &m.horizon) }
+	slices.SortStableFunc(all, func(a, b LogDir) int {
+		return cmp.Or(cmp.Compare(rank[a.Verdict], rank[b.Verdict]), cmp.Compare(soonest(&a), soonest(&b)),
+			descending(a.permille(), b.permille()), descending(valueOf(a.Used), valueOf(b.Used)))
+	})
+	return all
+}
+
+// permille returns how full the volume is now, or 0 if that is unknown.
+func (d *LogDir) permille() int64 {
+	if d.Capacity == nil {
+		return 0
+	}
+	return format.Permille(*d.VolumeUsed, *d.Capacity)
+}
+
+func valueOf[T any](p *T) (value T) {
+	if p != nil {
+		value = *p
+	}
+	return value
+}
+
+func (m *model) shares(d *logDir) []Share {
+	shares := make([]Share, layers)
+	for _, t := range m.largest[:min(len(m.largest), layers-1)] {
+		shares[t.layer].Topic = t.Name
+	}
+	for _, r := range d.replicas {
+		shares[r.partition.topic.layer].Bytes += r.size()
+	}
+	return shares
+}
+
+func (m *model) series(d *logDir) *Series {
+	v, s := d.volume, &Series{}
+	outside := v.used() - v.replicas
+	for i := range pastIntervals {
+		total := outside
+		for _, other := range v.dirs {
+			for _, layer := range other.past {
+				total = sum(total, layer[i])
+			}
+		}
+		s.Times, s.Low, s.High = append(s.Times, m.pastTime(i)), append(s.Low, max(total, 0)), append(s.High, max(total, 0))
+	}
+	for i, t := range m.times {
+		s.Times, s.Low, s.High = append(s.Times, t), append(s.Low, max(sum(outside, v.usage[i].low), 0)), append(s.High,
+			max(sum(outside, v.usage[i].highest()), 0))
+	}
+	for k := range layers {
+		s.Layers = append(s.Layers, slices.Concat(d.past[k], d.layers[k]))
+	}
+	return s
+}

@@ -1,0 +1,251 @@
+package scan
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// model is a cluster with everything that the parts of a result share. It does not change after the forecast.
+type model struct {
+	*estimate.Cluster
+	in Input
+	whatIfs
+	units    format.Units
+	warnings []string
+
+	topics  []*topic // by name
+	largest []*topic // the same, by size
+	volumes []*volume
+	dirs    []*logDir
+
+	times []calc.Millis // of the forecast, from 0 to the horizon; nil without one
+
+	metadata        *calc.MetadataFinding
+	metadataSummary string
+	metadataErr     error
+}
+
+type topic struct {
+	*snapshot.Topic
+	estimate       *estimate.Topic
+	today, planned config // without and with the what-ifs
+	rate           estimate.Rate
+	keyBytes       calc.Bytes // per partition, from record.keys; 0 if it is not set
+	partitions     []partition
+
+	bytes    calc.Bytes // of all .log files
+	logs     int
+	layer    int // index in [LogDir.Shares]
+	expected Range
+	isSmall  bool  // it is not among the largest of a large cluster
+	parts    int64 // see [run.coarsen]
+}
+
+type partition struct {
+	*snapshot.Partition
+	topic    *topic
+	estimate *estimate.Partition
+	rate     estimate.Rate
+	replicas []replica
+	largest  *snapshot.Log // the healthy replica that stands for all in a simulation; nil if there is none
+	symptoms
+}
+
+// replica is a log in an online directory.
+type replica struct {
+	*snapshot.Log
+	partition *partition
+	dir       *logDir
+	orphan    bool // the partition is not assigned to its broker
+	stalled   bool // the log cleaner does not clean it
+}
+
+func (r *replica) size() calc.Bytes { return estimate.LogBytes(r.Log) }
+
+type logDir struct {
+	estimate.Dir
+	volume   *volume
+	replicas []*replica
+	usage    // of its replicas
+	layers   [layers][]calc.Bytes
+	past     [layers][]calc.Bytes
+}
+
+// layers is the number of the largest topics that a chart shows, and one for all others.
+const layers = 4
+
+type volume struct {
+	dirs          []*logDir
+	total, usable calc.Bytes // total is 0 if it is unknown
+	replicas      calc.Bytes
+	unmeasured    []string
+	guessed       map[*topic]calc.Bytes // the growth until the horizon that rests on unknown configs
+	usage
+}
+
+// used returns the space that is not free.
+func (v *volume) used() calc.Bytes {
+	if v.total == 0 {
+		return v.replicas
+	}
+	return intmath.Add(v.total, -v.usable)
+}
+
+func (v *volume) outside() calc.Bytes { return max(v.used()-v.replicas, 0) }
+
+func newModel(in Input) (*model, error) {
+	m := &model{Cluster: in.Cluster, in: in, warnings: slices.Clone(in.Warnings)}
+	problems := m.readSettings()
+	m.units = format.UnitsOf(m.disk, format.UnitsOf(in.Free, format.Binary))
+	dirs := m.addVolumes()
+	resolver := newResolver(in.Inventory)
+	for i := range m.Topics {
+		t := &topic{Topic: &m.Topics[i], estimate: &m.Estimates[i], layer: layers - 1}
+		settings := m.settingsOf(t.Name)
+		problems = append(problems, resolver.resolve(t, settings)...)
+		t.addPartitions(dirs)
+		t.setRates(resolver.rates[t.Name], settings)
+		t.inferConfig()
+		m.diagnose(t)
+		m.topics = append(m.topics, t)
+	}
+	if problems != nil {
+		return nil, errors.Join(problems[:min(len(problems), maxProblems)]...)
+	}
+	m.largest = slices.Clone(m.topics)
+	slices.SortStableFunc(m.largest, func(a, b *topic) int {
+		if a.bytes == b.bytes {
+			return descending(a.estimate.Records.Mean, b.estimate.Records.Mean)
+		}
+		return descending(a.bytes, b.bytes)
+	})
+	for i, t := range m.largest[:min(len(m.largest), layers-1)] {
+		t.layer = i
+	}
+	for _, t := range m.topics {
+		for r := range t.replicas {
+			v := r.dir.volume
+			if n := len(v.unmeasured); !r.orphan && !r.partition.rate.Known() && (n == 0 || v.unmeasured[n-1] != t.Name) {
+				v.unmeasured = append(v.unmeasured, t.Name)
+			}
+		}
+	}
+	return m, nil
+}
+
+const maxProblems = 20
+
+type dirID struct{ broker, index int32 }
+
+// addVolumes adds the volumes and their log directories. With disk=SIZE, each broker's volumes share that size equally.
+func (m *model) addVolumes() map[dirID]*logDir {
+	dirs, perBroker := map[dirID]*logDir{}, map[int32]calc.Bytes{}
+	var outside []calc.Bytes
+	for i := range m.Volumes {
+		observed := &m.Volumes[i]
+		var v *volume
+		for k, d := range observed.Dirs {
+			if k == 0 || m.disk > 0 && d.Broker != observed.Dirs[k-1].Broker {
+				v = &volume{total: observed.Total, usable: observed.Usable, guessed: map[*topic]calc.Bytes{}}
+				m.volumes, outside = append(m.volumes, v), append(outside, 0)
+				if perBroker[d.Broker.ID]++; observed.Dirs[0].Broker == observed.Dirs[len(observed.Dirs)-1].Broker {
+					outside[len(outside)-1] = observed.Outside()
+				}
+			}
+			dir := &logDir{Dir: d, volume: v}
+			v.dirs, v.replicas, m.dirs = append(v.dirs, dir), v.replicas+d.Replicas, append(m.dirs, dir)
+			dirs[dirID{d.Broker.ID, d.Index}] = dir
+		}
+	}
+	for i := 0; i < len(m.volumes) && m.disk > 0; i++ {
+		v := m.volumes[i]
+		if v.total = max(m.disk/perBroker[v.dirs[0].Broker.ID], 1); outside[i] >= v.total { // then it is another disk
+			outside[i] = 0
+		}
+		v.usable = v.total - outside[i] - v.replicas
+	}
+	return dirs
+}
+
+func (t *topic) addPartitions(dirs map[dirID]*logDir) {
+	t.partitions = make([]partition, len(t.Partitions))
+	for i := range t.partitions {
+		p := &t.partitions[i]
+		*p = partition{Partition: &t.Partitions[i], topic: t, estimate: &t.estimate.Partitions[i]}
+		p.replicas = make([]replica, 0, len(p.Logs))
+		for k := range p.Logs {
+			log := &p.Logs[k]
+			t.bytes, t.logs = t.bytes+log.Bytes, t.logs+1
+			if dir := dirs[dirID{log.Broker, log.Dir}]; dir != nil {
+				orphan := len(p.Replicas) > 0 && log.Broker >= 0 && !slices.Contains(p.Replicas, log.Broker)
+				p.replicas = append(p.replicas, replica{Log: log, partition: p, dir: dir, orphan: orphan})
+				dir.replicas = append(dir.replicas, &p.replicas[len(p.replicas)-1])
+			}
+		}
+	}
+}
+
+// replicas yields the replicas of all partitions.
+func (t *topic) replicas(yield func(*replica) bool) {
+	for i := range t.partitions {
+		for k := range t.partitions[i].replicas {
+			if !yield(&t.partitions[i].replicas[k]) {
+				return
+			}
+		}
+	}
+}
+
+// name returns a log directory's name in a sentence.
+func name(b *snapshot.Broker, path string) string {
+	if b.ID < 0 {
+		if b.Listing == "-" || b.Listing == "listing" { //text:no
+			return path
+		}
+		return fmt.Sprintf("%s in %s", path, b.Listing)
+	}
+	return fmt.Sprintf("%s on broker %d", path, b.ID)
+}
+
+func (d *logDir) name() string { return name(d.Broker, d.Path) }
+
+// idOf returns a broker's ID, or nil if only a listing shows the broker.
+func idOf(b *snapshot.Broker) *int32 {
+	if b.ID < 0 {
+		return nil
+	}
+	return new(b.ID)
+}
+
+// written returns the bytes that a rate writes in a period.
+func written(rate estimate.PerDay, period calc.Millis) calc.Bytes {
+	return calc.Bytes(intmath.MulDiv(int64(rate), int64(max(period, 0)), int64(calc.Day)))
+}
+
+// timeToWrite returns the time in which a rate writes some bytes, or [calc.Never].
+func timeToWrite(size calc.Bytes, rate estimate.PerDay) calc.Millis {
+	if rate <= 0 {
+		return calc.Never
+	}
+	return calc.Millis(intmath.MulDivUp(int64(max(size, 0)), int64(calc.Day), int64(rate)))
+}
+
+// scaled returns n × num ÷ den, for numbers that are not negative.
+func scaled[T, U ~int64](n T, num, den U) T {
+	return T(intmath.MulDiv(int64(max(n, 0)), int64(max(num, 0)), int64(max(den, 1))))
+}
+
+// sum adds without overflow.
+func sum[T ~int64](terms ...T) (total T) {
+	for _, term := range terms {
+		total = intmath.Add(total, term)
+	}
+	return total
+}

@@ -1,0 +1,201 @@
+package scan
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// Format is the value of the JSON field "format". docs/json/scan.md is its specification.
+const Format = "partsize-scan/1"
+
+// Result is the answer of a scan. A nil pointer is an unknown value. Times count from the snapshot.
+type Result struct {
+	Format  string       `json:"format"`
+	Summary string       `json:"summary"`
+	AtRisk  bool         `json:"at_risk"` // a log directory is offline or may fill up, or data is at risk
+	TakenAt *calc.Millis `json:"taken_at_ms"`
+	Horizon calc.Millis  `json:"horizon_ms"`
+	Brokers int          `json:"brokers"`
+
+	LogDirs    []LogDir          `json:"log_dirs"` // worst first
+	Topics     []Topic           `json:"topics"`   // largest first
+	Findings   []Finding         `json:"findings"`
+	Target     *Target           `json:"free_target"` // nil unless ways to free space were asked for
+	Free       []Option          `json:"free"`        // best first
+	NotChecked []string          `json:"not_checked"`
+	Assumed    []calc.Assumption `json:"assumed"`
+	Warnings   []string          `json:"warnings"`
+
+	Units format.Units `json:"-"`
+
+	model  *model
+	growth string // see [Result.explainGrowth]
+}
+
+// Verdict is the forecast for a log directory in one word.
+type Verdict string
+
+// The verdicts.
+const (
+	Offline Verdict = "offline"
+	Full    Verdict = "full"
+	Fills   Verdict = "fills"    // within the horizon, even at the lowest throughput
+	MayFill Verdict = "may-fill" // at the highest throughput
+	Unknown Verdict = "unknown"  // the capacity, a throughput or a retention is unknown, or there is no forecast
+	Fits    Verdict = "fits"     // until the horizon
+)
+
+// LogDir is a log directory. The directories on one volume have the same capacity, volume figures and forecast.
+type LogDir struct {
+	Broker  *int32  `json:"broker"` // nil if only a listing shows the broker
+	Path    string  `json:"path"`
+	Name    string  `json:"name"` // such as "/data/a on broker 2"
+	Verdict Verdict `json:"verdict"`
+	Error   string  `json:"error,omitempty"`
+
+	Replicas int         `json:"replicas"`
+	Used     *calc.Bytes `json:"used_bytes"` // by its replicas
+	// Peak is that of its replicas at the average throughput, and PeakHigh at the highest. Both may exceed the capacity.
+	Peak     *calc.Bytes `json:"peak_bytes"`
+	PeakHigh *calc.Bytes `json:"peak_high_bytes"`
+
+	Volume         int         `json:"volume"` // equal for directories that share a volume
+	Capacity       *calc.Bytes `json:"capacity_bytes"`
+	VolumeUsed     *calc.Bytes `json:"volume_used_bytes"`
+	VolumePeak     *calc.Bytes `json:"volume_peak_bytes"`
+	VolumePeakHigh *calc.Bytes `json:"volume_peak_high_bytes"`
+	NotInReplicas  *calc.Bytes `json:"not_in_replicas_bytes"` // of the volume
+	FullIn         Period      `json:"full_in_ms"`
+
+	// Unmeasured are the topics on the volume whose throughput is unknown.
+	Unmeasured []string `json:"unmeasured_topics"`
+
+	// Shares has the three largest topics of the cluster, and then all others with the name "".
+	Shares []Share `json:"-"`
+	Series *Series `json:"-"` // nil without a forecast, or with unmeasured topics
+
+	dir *logDir // nil if it is offline
+}
+
+// Period is when a volume is full. A bound is nil if it is unknown or after the horizon.
+type Period struct {
+	Earliest *calc.Millis `json:"earliest"`
+	Latest   *calc.Millis `json:"latest"`
+}
+
+// Share is the size of a topic in a log directory.
+type Share struct {
+	Topic string
+	Bytes calc.Bytes
+}
+
+// Series is the usage of a log directory over time. All slices have one element for each time.
+type Series struct {
+	Times []calc.Millis // ascending, and not evenly spaced; negative in the past, where usage is an estimate
+	// Low and High are the usage of the whole volume. High is the peak since the previous time.
+	Low, High []calc.Bytes
+	// Layers are the directory's own part of High, in the order of [LogDir.Shares].
+	Layers [][]calc.Bytes
+}
+
+// Topic is a topic with all its replicas.
+type Topic struct {
+	Name       string      `json:"name"`
+	Partitions int         `json:"partitions"`
+	Replicas   int         `json:"replicas"` // whose size is known
+	Bytes      *calc.Bytes `json:"bytes"`
+	Expected   Range       `json:"expected_bytes"` // of those replicas in the steady state
+
+	Produce     *int64  `json:"produce_bytes_per_second"`
+	ProduceLow  *int64  `json:"produce_low_bytes_per_second"`
+	ProduceHigh *int64  `json:"produce_high_bytes_per_second"`
+	Records     *int64  `json:"records_per_second"`
+	Source      *string `json:"source"`
+
+	Policy *string `json:"cleanup_policy"`
+	Tiered bool    `json:"tiered"`
+	// RetentionMs and RetentionBytes apply to the local log. They are -1 if unlimited.
+	RetentionMs    *calc.Millis `json:"retention_ms"`
+	RetentionBytes *calc.Bytes  `json:"retention_bytes"`
+	Oldest         *calc.Millis `json:"oldest_record_age_ms"`
+
+	// History is the bytes per second in 28 equal intervals that cover HistorySpan. It is nil if it is unknown.
+	History     []int64     `json:"-"`
+	HistorySpan calc.Millis `json:"-"`
+}
+
+// Range is a size with its uncertainty.
+type Range struct {
+	Low  *calc.Bytes `json:"low"`
+	High *calc.Bytes `json:"high"`
+}
+
+// Finding is a reason why a disk is fuller than its settings suggest, or why data is at risk.
+type Finding struct {
+	ID       string   `json:"id"`
+	Topic    *string  `json:"topic"`
+	Broker   *int32   `json:"broker"`
+	Path     *string  `json:"path"`
+	Title    string   `json:"title"`
+	Cause    string   `json:"cause"`
+	Evidence string   `json:"evidence"`
+	Next     string   `json:"next_step"`
+	Commands []string `json:"commands"`
+
+	subject string     // the topic or log directory, for a list of similar findings
+	bytes   calc.Bytes // orders the findings
+}
+
+// The IDs of findings. They are permanent. The problems that the metadata check lists have its IDs.
+const (
+	RetentionBlocked = "retention-blocked"
+	UnlimitedGrowth  = "unlimited-growth"
+	SegmentNotRolled = "segment-not-rolled"
+	CleanerStalled   = "cleaner-stalled"
+	OpenTransaction  = "open-transaction"
+	UploadLags       = "upload-lags"
+	NotInReplicas    = "not-in-replicas"
+	StrayDirectory   = "stray-directory"
+	MetadataAtRisk   = "metadata-at-risk"
+)
+
+// Target is the space to free.
+type Target struct {
+	Broker *int32     `json:"broker"`
+	Path   string     `json:"path"`
+	Name   string     `json:"name"`
+	Bytes  calc.Bytes `json:"bytes"`
+	Notes  []string   `json:"notes"` // why a kind of option is missing
+}
+
+// Option is a way to free space in the target directory.
+type Option struct {
+	Kind   string      `json:"kind"`
+	Title  string      `json:"title"`
+	Topics []string    `json:"topics"`
+	Freed  calc.Bytes  `json:"freed_bytes"` // at least
+	Enough bool        `json:"enough"`
+	Within calc.Millis `json:"within_ms"`
+
+	Loss        string      `json:"loss"`
+	LostHistory calc.Millis `json:"lost_history_ms"` // the longest of any topic, without expired records
+	// Unread are the consumer groups that have not read the deleted records. It is nil if that is unknown.
+	Unread []string `json:"unread_groups"`
+	Note   string   `json:"note"`
+
+	VolumeUsed *calc.Bytes `json:"volume_used_bytes"` // afterwards, like the following
+	Verdict    Verdict     `json:"verdict"`
+	FullIn     Period      `json:"full_in_ms"`
+
+	Commands []string `json:"commands"`
+
+	lost int64 // the largest share of a topic's history, in thousandths
+}
+
+// The kinds of options, from the best to the worst.
+const (
+	KindMove      = "move"
+	KindLocal     = "local-retention" // the records remain in remote storage
+	KindExpired   = "expired"
+	KindRetention = "retention"
+)

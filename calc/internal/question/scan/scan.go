@@ -1,0 +1,148 @@
+// Package scan answers four questions about a running cluster from a snapshot: what uses the disks, whether that is
+// normal, when they are full, and what frees space.
+//
+// It has no rules of retention or compaction of its own. For each partition, it writes today's log into package sim with
+// the observed sizes and timestamps (history.go), and lets the simulation continue at the lowest and at the highest
+// throughput (simulate.go). forecast.go adds the results up per log directory and volume.
+//
+// What the snapshot does not determine is unknown. A replica of unknown throughput leaves the forecast of its volume open.
+package scan
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// Input is an observed cluster with the user's changes.
+type Input struct {
+	Cluster   *estimate.Cluster
+	Inventory *inventory.Inventory // the configs of the same cluster
+	Settings  []calc.Pair          // what-ifs, as "key" or "topic:key"
+	Warnings  []string
+
+	// Free is a size that the user has asked to free, or 0. Like disk=SIZE, it selects the family of units.
+	Free calc.Bytes
+	// CommandConfig is the path that printed commands pass as --command-config, or "".
+	CommandConfig string
+	// Metadata runs the check of __remote_log_metadata. It is called only if a topic is tiered.
+	Metadata func() (f *calc.MetadataFinding, summary string, err error)
+}
+
+// Progress reports how far the work is, and returns whether it is still wanted.
+type Progress func(done, total int) bool
+
+// ErrStopped is the error after a [Progress] has returned false.
+var ErrStopped = errors.New("the scan was stopped")
+
+// Sizes returns the result without anything that needs a simulation: peaks, fill times, expected sizes and the metadata
+// check. The error joins one [*calc.FieldError] per invalid setting.
+func Sizes(in Input) (*Result, error) {
+	m, err := newModel(in)
+	if err != nil {
+		return nil, err
+	}
+	return m.result(), nil
+}
+
+// Forecast returns the whole result. The errors are those of [Sizes], and [ErrStopped].
+func Forecast(in Input, progress Progress) (*Result, error) {
+	m, err := newModel(in)
+	if err != nil {
+		return nil, err
+	}
+	if !m.forecast(progress) {
+		return nil, ErrStopped
+	}
+	m.checkMetadata()
+	return m.result(), nil
+}
+
+func (m *model) result() *Result {
+	r := &Result{
+		Format: Format, Horizon: m.horizon, Brokers: len(m.Brokers), Units: m.units, model: m,
+		LogDirs: m.logDirResults(), Topics: []Topic{}, Findings: m.findings(), Free: []Option{},
+		NotChecked: m.notChecked(), Assumed: m.assumptions(), Warnings: append([]string{}, m.warnings...),
+	}
+	if m.TakenAt > 0 {
+		r.TakenAt = new(m.TakenAt)
+	}
+	for _, t := range m.largest {
+		r.Topics = append(r.Topics, t.result())
+	}
+	r.AtRisk = slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.ID == MetadataAtRisk }) ||
+		slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict != Fits && d.Verdict != Unknown })
+	r.growth = r.explainGrowth()
+	r.Summary = sentences(r.Headline(0))
+	return r
+}
+
+// Decided reports whether the log directories of every broker have a forecast.
+func (r *Result) Decided() bool {
+	return len(r.LogDirs) > 0 && r.model.brokersWithoutSizes() == nil &&
+		!slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict == Unknown })
+}
+
+func (t *topic) result() Topic {
+	r := Topic{Name: t.Name, Partitions: max(int(t.PartitionCount), len(t.Partitions)), Replicas: t.logs, Expected: t.expected}
+	if t.logs > 0 {
+		r.Bytes = new(t.bytes)
+	}
+	if t.rate.Known() {
+		r.Produce, r.ProduceLow, r.ProduceHigh = new(t.rate.Mean.PerSecond()), new(t.rate.Low.PerSecond()), new(t.rate.High.PerSecond())
+		r.Source = new(string(t.rate.Source))
+	}
+	e := t.estimate
+	if e.Records.Known() {
+		r.Records = new(e.Records.Mean.PerSecond())
+	}
+	if e.Oldest != nil {
+		r.Oldest = new(ageOf(e.Oldest))
+	}
+	if n := len(e.History); n > 0 && e.Throughput.Known() {
+		r.HistorySpan = e.History[n-1].To - e.History[0].From
+		for _, interval := range e.History {
+			r.History = append(r.History, interval.Rate.PerSecond())
+		}
+	}
+	c := &t.planned
+	if r.Tiered = c.log.RemoteStorage; c.policyKnown {
+		r.Policy = new(c.policy())
+	}
+	ms, bytes := c.log.LocalRetention()
+	if c.timeKnown {
+		r.RetentionMs = new(max(ms, -1))
+	}
+	if c.sizeKnown {
+		r.RetentionBytes = new(max(bytes, -1))
+	}
+	return r
+}
+
+// ageOf returns the upper bound of an age if it has one, and otherwise the lower one.
+func ageOf(a *estimate.Age) calc.Millis {
+	if a.High == calc.Never {
+		return a.Low
+	}
+	return a.High
+}
+
+func descending[T cmp.Ordered](a, b T) int { return cmp.Compare(b, a) }
+
+// HasForecast reports whether the result is from [Forecast].
+func (r *Result) HasForecast() bool { return r.model != nil && r.model.times != nil }
+
+// Fullest returns the highest peak of any volume in relation to its size, or of any log directory if no size is known.
+func (r *Result) Fullest() (peak, size calc.Bytes, ok bool) {
+	if len(r.LogDirs) == 0 {
+		return 0, 0, false
+	}
+	d := slices.MaxFunc(r.LogDirs, func(a, b LogDir) int {
+		return cmp.Or(cmp.Compare(a.peakPermille(), b.peakPermille()), cmp.Compare(valueOf(a.PeakHigh), valueOf(b.PeakHigh)))
+	})
+	return valueOf(cmp.Or(d.VolumePeakHigh, d.PeakHigh)), valueOf(d.Capacity), d.Peak != nil
+}

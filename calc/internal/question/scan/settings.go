@@ -1,0 +1,168 @@
+package scan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+)
+
+const defaultHorizon = 30 * calc.Day
+
+// whatIfs are the user's settings.
+type whatIfs struct {
+	horizon calc.Millis
+	disk    calc.Bytes // per broker; 0 if it is not set
+	shared  []calc.Pair
+	own     map[string][]calc.Pair // by topic
+}
+
+// ownKeys are Partsize's own keys that a scan accepts. The last ones are for the metadata check.
+var ownKeys = []string{
+	"horizon", "disk", "kafka.version", "topic.produce", "produce", "record.keys", "record.value",
+	"restart.all", "remote.price", "remote.outage.tolerated", "clock.skew",
+}
+
+// Accepts reports whether a setting can change the result of a scan.
+func Accepts(key string) bool {
+	row, _, ok := calc.SettingOf(key)
+	return ok && (slices.Contains(ownKeys, key) || !row.Own && row.Group != calc.Records)
+}
+
+// readSettings sorts the what-ifs by topic, and returns the problems that do not depend on a topic's config.
+func (m *model) readSettings() (problems []error) {
+	m.horizon, m.own = defaultHorizon, map[string][]calc.Pair{}
+	for _, p := range m.in.Settings {
+		colon := strings.LastIndexByte(p.Key, ':')
+		topic, key := p.Key[:max(colon, 0)], p.Key[colon+1:]
+		refuse := func(problem, hint string) {
+			problems = append(problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
+		}
+		err := new(calc.Input).Set(key, p.Value)
+		_, _, known := calc.SettingOf(key)
+		rate, _ := calc.ParseRate(p.Value)
+		switch {
+		case known && !Accepts(key), key == "racks", key == "log.dirs", key == "volumes", key == "placement":
+			refuse("does not apply to a scan", `save a snapshot, and use "partsize cluster SNAPSHOT" with this setting`)
+		case err != nil:
+			for _, e := range calc.Problems(err) {
+				e.Key = p.Key
+				problems = append(problems, e)
+			}
+		case strings.HasSuffix(key, "produce") && rate.Records():
+			refuse("is in records", "specify bytes, such as 5MB/s")
+		case colon >= 0 && (key == "horizon" || key == "disk" || key == "kafka.version"):
+			refuse("applies to the whole cluster", "remove the topic name")
+		case colon >= 0 && m.Topic(topic) == nil:
+			refuse("unknown topic "+textfmt.Shown(topic), "use the name of a topic in the snapshot")
+		case colon >= 0:
+			m.own[topic] = append(m.own[topic], calc.Pair{Key: key, Value: p.Value})
+		case key == "horizon":
+			m.horizon, _ = calc.ParseMillis(p.Value)
+		case key == "disk":
+			if m.disk, _ = calc.ParseBytes(p.Value); m.disk <= 0 {
+				refuse("is not a size", "specify the disk size per broker, such as 2TiB")
+			} else if m.disk < calc.MiB {
+				refuse("is too small for a disk", "add a unit, such as 2TiB")
+			}
+		default:
+			m.shared = append(m.shared, p)
+			if strings.HasSuffix(key, "produce") && len(m.Topics) > 1 {
+				m.warnings = append(m.warnings, fmt.Sprintf("%s applies to each topic; use NAME:%[1]s to set it for one", key))
+			}
+		}
+	}
+	return problems
+}
+
+// settingsOf returns the what-ifs of a topic. Later ones win.
+func (w *whatIfs) settingsOf(topic string) []calc.Pair { return slices.Concat(w.shared, w.own[topic]) }
+
+// The sources of a throughput that is not from the snapshot.
+const (
+	sourceSetting estimate.Source = "setting"
+	sourceMetrics estimate.Source = "metrics"
+)
+
+// setRates sets the throughput of a topic and its partitions. metrics is the rate that another file has measured, or nil.
+func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
+	e, count := t.estimate, estimate.PerDay(max(int(t.PartitionCount), len(t.Partitions), 1))
+	var given estimate.Rate
+	if metrics != nil && !e.Throughput.Known() {
+		given = estimate.Rate{Mean: scaled(estimate.PerDay(*metrics), calc.Day, calc.Second), Source: sourceMetrics}
+	}
+	var keys calc.Bytes
+	recordBytes := calc.KiB
+	for _, p := range e.Partitions {
+		if p.RecordBytes > 0 {
+			recordBytes = p.RecordBytes
+		}
+	}
+	for _, s := range settings {
+		switch s.Key {
+		case "topic.produce", "produce":
+			rate, _ := calc.ParseRate(s.Value)
+			amount, per := rate.Ratio()
+			if given = (estimate.Rate{Mean: scaled(estimate.PerDay(amount), calc.Day, per),
+				Source: sourceSetting}); s.Key == "produce" {
+				given.Mean = scaled(given.Mean, count, 1)
+			}
+		case "record.keys":
+			keys, _ = calc.ParseBytes(s.Value)
+		case "record.value":
+			recordBytes, _ = calc.ParseBytes(s.Value)
+			if !given.Known() && !e.Throughput.Known() && e.Records.Known() { // a service that hides sizes shows offsets
+				given = estimate.Rate{Mean: scaled(e.Records.Mean, estimate.PerDay(recordBytes), 1), Source: sourceSetting}
+			}
+		}
+	}
+	if t.rate, t.keyBytes = e.Throughput, scaled(keys, max(recordBytes, 1), 1); given.Known() {
+		given.Low, given.High = given.Mean, given.Mean
+		t.rate = given
+	}
+	for i := range t.partitions {
+		p := &t.partitions[i]
+		switch p.rate = p.estimate.Throughput; {
+		case given.Known() && e.Throughput.Mean > 0 && e.Throughput.Source != estimate.Readings && int(count) == len(t.partitions):
+			p.rate = share(given, p.rate.Mean, e.Throughput.Mean)
+		// In the seconds of a scan, a producer without keys writes to few partitions.
+		case given.Known(), e.Throughput.Source == estimate.Readings && !t.today.log.Compact && t.isEven():
+			p.rate = share(t.rate, 1, count)
+		case !p.rate.Known() && len(p.Logs) > 0 && p.isEmpty():
+			p.rate.Source = estimate.Idle
+		}
+	}
+	if !t.rate.Known() && t.logs > 0 && t.bytes == 0 && e.Unmeasured <= len(t.partitions) && e.AtLeast == 0 {
+		t.rate.Source = estimate.Idle
+	}
+}
+
+func share(r estimate.Rate, num, den estimate.PerDay) estimate.Rate {
+	r.Mean, r.Low, r.High = scaled(r.Mean, num, den), scaled(r.Low, num, den), scaled(r.High, num, den)
+	return r
+}
+
+func (p *partition) isEmpty() bool {
+	for _, log := range p.Logs {
+		if log.Bytes > 0 {
+			return false
+		}
+	}
+	return true
+}
+
+// isEven reports whether all partitions have received about the same number of records.
+func (t *topic) isEven() bool {
+	least, most := calc.Offset(calc.Never), calc.Offset(0)
+	for _, p := range t.Partitions {
+		if len(p.Readings) == 0 {
+			return false
+		}
+		least, most = min(least, p.Readings[0].End), max(most, p.Readings[0].End)
+	}
+	return most <= intmath.Add(least, least/4)
+}

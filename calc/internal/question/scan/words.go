@@ -1,0 +1,254 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// This file has the table cells and short phrases that the text, the Markdown and the page share.
+
+// FullInText returns the time until a volume is full in a few characters, such as "3 to 5 d".
+func (r *Result) FullInText(v Verdict, full Period) string {
+	switch {
+	case v == Offline:
+		return "offline" //text:yes
+	case v == Full:
+		return "now" //text:yes
+	case v == Fits:
+		return "> " + roundedDown(r.Horizon)
+	case full.Earliest != nil && full.Latest != nil:
+		return timeRange(*full.Earliest, *full.Latest)
+	case full.Earliest != nil:
+		return "≥ " + roundedDown(*full.Earliest)
+	case full.Latest != nil:
+		return "≤ " + roundedUp(*full.Latest)
+	}
+	return unknown
+}
+
+const unknown = "unknown" //text:yes
+
+// unitOf returns the largest unit of which a time has at least two.
+func unitOf(t calc.Millis) (size calc.Millis, name string) {
+	switch {
+	case t >= 2*calc.Day:
+		return calc.Day, "d"
+	case t >= 2*calc.Hour:
+		return calc.Hour, "h"
+	case t >= 2*calc.Minute:
+		return calc.Minute, "min"
+	}
+	return calc.Second, "s"
+}
+
+func roundedDown(t calc.Millis) string {
+	unit, name := unitOf(t)
+	return fmt.Sprintf("%d %s", t/unit, name)
+}
+
+func roundedUp(t calc.Millis) string {
+	unit, name := unitOf(t)
+	return fmt.Sprintf("%d %s", t/unit+min(t%unit, 1), name)
+}
+
+// timeRange rounds a range outward.
+func timeRange(earliest, latest calc.Millis) string {
+	low, high := roundedDown(earliest), roundedUp(latest)
+	number, unit, _ := strings.Cut(low, " ")
+	switch {
+	case low == high:
+		return low
+	case strings.HasSuffix(high, " "+unit):
+		return number + " to " + high
+	}
+	return low + " to " + high
+}
+
+// scope returns the time and the extent of the snapshot.
+func (r *Result) scope() string {
+	text := textfmt.Count(r.Brokers, "broker", "brokers") + ", " + textfmt.Count(len(r.Topics), "topic", "topics")
+	if r.TakenAt != nil {
+		text += ", " + time.UnixMilli(int64(*r.TakenAt)).UTC().Format("2006-01-02 15:04 UTC") //text:no
+	}
+	return text + "."
+}
+
+// NoFindings returns the sentence for a result without findings.
+func (r *Result) NoFindings() string {
+	if slices.ContainsFunc(r.model.topics, func(t *topic) bool { return !t.today.limitKnown() }) {
+		return "No findings, but retention was not checked where the topic configs are unknown."
+	}
+	return "No findings."
+}
+
+// table is a header and rows of cells. The first column has names, and the others figures.
+type table struct {
+	rows [][]string
+	more string // describes the omitted rows
+
+	shortPaths bool // the first column has paths that may be shortened
+}
+
+func (r *Result) size(b *calc.Bytes) string {
+	if b == nil {
+		return unknown
+	}
+	return r.Units.Size(*b)
+}
+
+// firstRows returns at most some rows, or one more if that saves the line that counts the others.
+func firstRows[T any](all []T, most int) []T {
+	if len(all)-1 <= most {
+		return all
+	}
+	return all[:most]
+}
+
+func (r *Result) logDirTable(most int) (t table) {
+	t.rows = [][]string{{"Broker, log directory", "replicas", "other", "capacity", "used", "peak", "full in"}}
+	seen := map[int]bool{}
+	for _, d := range firstRows(r.LogDirs, most) {
+		row := []string{d.Path, r.size(d.Used), "", r.size(d.Capacity), "", "", r.FullInText(d.Verdict, d.FullIn)}
+		if d.Broker != nil {
+			row[0] = fmt.Sprintf("%d %s", *d.Broker, d.Path)
+		} else if r.Brokers > 1 {
+			row[0] = d.Name
+		}
+		switch {
+		case d.Verdict == Offline:
+			row[1], row[3] = "", ""
+		case seen[d.Volume]:
+			row[3], row[6] = "shared", "" //text:yes
+		case d.Capacity != nil:
+			row[2], row[4], row[5] = r.size(d.NotInReplicas), format.Share(*d.VolumeUsed, *d.Capacity), "?"
+			if d.VolumePeak != nil && d.Verdict != Unknown {
+				row[5] = span(format.Share(min(*d.VolumePeak, *d.Capacity), *d.Capacity),
+					format.Share(min(*d.VolumePeakHigh, *d.Capacity), *d.Capacity))
+			}
+		case d.Peak != nil && len(d.dir.volume.guessed) > 0:
+			row[5] = "≤ " + r.size(d.PeakHigh)
+		case d.Peak != nil:
+			row[5] = span(r.size(d.Peak), r.size(d.PeakHigh))
+		}
+		seen[d.Volume], t.rows = true, append(t.rows, row)
+	}
+	if rest := r.LogDirs[len(t.rows)-1:]; len(rest) > 0 {
+		t.more = fmt.Sprintf("%s more", textfmt.Number(len(rest)))
+		if fullest := slices.MaxFunc(rest, func(a,
+			b LogDir) int {
+			return cmp.Compare(a.permille(), b.permille())
+		}); fullest.Capacity != nil {
+			t.more += fmt.Sprintf(", up to %s full", format.Share(*fullest.VolumeUsed, *fullest.Capacity))
+		}
+	}
+	return t
+}
+
+func (r *Result) topicTable(most int) (t table) {
+	t.rows = [][]string{{"Largest topics", "size", "expected", "throughput", "source", "retention", "oldest"}}
+	for _, topic := range firstRows(r.Topics, most) {
+		row := []string{topic.Name, r.size(topic.Bytes), r.ExpectedText(&topic), r.ThroughputText(&topic), valueOf(topic.Source),
+			r.RetentionText(&topic), r.OldestText(&topic)}
+		t.rows = append(t.rows, row)
+	}
+	if rest := r.Topics[len(t.rows)-1:]; len(rest) > 0 {
+		var size calc.Bytes
+		for _, topic := range rest {
+			size += valueOf(topic.Bytes)
+		}
+		if t.more = fmt.Sprintf("%s more", textfmt.Number(len(rest))); size > 0 {
+			t.more += " with " + r.Units.Size(size)
+		}
+	}
+	return t
+}
+
+// ThroughputText returns a topic's throughput in bytes, or else in records.
+func (r *Result) ThroughputText(t *Topic) string {
+	switch {
+	case t.Produce != nil:
+		return r.Units.Rate(calc.ByteRate(*t.Produce))
+	case t.Records != nil:
+		return fmt.Sprintf("%s records/s", textfmt.Number(*t.Records))
+	}
+	return unknown
+}
+
+// OldestText returns the age of a topic's oldest record, or "" if it is unknown.
+func (r *Result) OldestText(t *Topic) string {
+	if t.Oldest == nil {
+		return ""
+	}
+	return roundedDown(*t.Oldest)
+}
+
+// ExpectedText returns a topic's expected size, such as "405–425 GiB", or "" if it has none.
+func (r *Result) ExpectedText(t *Topic) string {
+	low, high := t.Expected.Low, t.Expected.High
+	switch {
+	case high == nil && valueOf(low) > 0:
+		return "≥ " + r.Units.Size(*low)
+	case high == nil:
+		return ""
+	}
+	return span(r.Units.Size(*low), r.Units.Size(*high))
+}
+
+// span joins two figures, such as "405 GiB" and "425 GiB". If their units differ, it keeps only the upper one.
+func span(low, high string) string {
+	_, unit, _ := strings.Cut(strings.ReplaceAll(high, "\u00a0", " "), " ")
+	number, sameUnit := strings.CutSuffix(strings.ReplaceAll(low, "\u00a0", " "), " "+unit)
+	switch {
+	case low == high:
+		return high
+	case sameUnit:
+		return number + "–" + high
+	}
+	return "≤ " + high
+}
+
+// RetentionText returns what limits a topic's local log, such as "7 d" or "compacted".
+func (r *Result) RetentionText(t *Topic) string {
+	var limits []string
+	policy := valueOf(t.Policy)
+	if strings.Contains(policy, "compact") {
+		limits = append(limits, "compact") //text:yes
+	}
+	if strings.Contains(policy, "delete") || t.Policy == nil {
+		if ms := t.RetentionMs; ms == nil {
+			return unknown
+		} else if *ms >= 0 {
+			limits = append(limits, format.Duration(*ms))
+		}
+		if bytes := t.RetentionBytes; bytes != nil && *bytes >= 0 {
+			limits = append(limits, r.Units.Size(*bytes))
+		}
+	}
+	return cmp.Or(strings.Join(limits, ", "), "unlimited") //text:yes
+}
+
+// FindingGroups returns the first finding of each kind, with the subjects of the others.
+func (r *Result) FindingGroups() (first []*Finding, others [][]string) {
+	for i := range r.Findings {
+		if f := &r.Findings[i]; len(first) == 0 || first[len(first)-1].ID != f.ID {
+			first, others = append(first, f), append(others, nil)
+		} else {
+			others[len(others)-1] = append(others[len(others)-1], f.subject)
+		}
+	}
+	return first, others
+}
+
+// sentences joins those that are not empty.
+func sentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
+}
+
+const sizesNote = "Topic sizes include all replicas; throughput does not."

@@ -1,0 +1,174 @@
+package solver
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file finds the settings that decide an answer although the user may not have thought of them.
+
+// with returns the solver for the same question with a setting for all topics, which replaces their own values.
+func (s *solver) with(key, value string) (*solver, error) {
+	in := s.scenario.With(nil, []calc.Pair{{Key: key, Value: value}})
+	in.Settings = slices.DeleteFunc(in.Settings, func(p calc.Pair) bool { return strings.HasSuffix(p.Key, ":"+key) })
+	q := s.question
+	q.For = s.target
+	return newSolver(in, q, s.progress)
+}
+
+// solved returns the value that an attempt has for the target.
+func (s *solver) solved(a *attempt) int64 {
+	switch {
+	case s.target == Disk:
+		return int64(a.disk)
+	case s.target == Brokers:
+		return int64(a.brokers)
+	case s.target == Throughput:
+		return a.traffic
+	case a.retention == calc.Unlimited:
+		return int64(longestRetention)
+	}
+	return int64(a.retention)
+}
+
+// better reports whether an attempt fits, and improves on another by more than 10 %.
+func (s *solver) better(a, than *attempt) bool {
+	x, y := s.solved(a), s.solved(than)
+	return a.fits && (!than.fits || usage.Differ(x, y) && x > y == (s.target == Retention || s.target == Throughput))
+}
+
+// addAlternatives adds the other placement, smaller segments and a local retention to the first lines, where they matter.
+func (s *solver) addAlternatives(r *Solution, a *attempt) {
+	r.Alternatives = []Fix{}
+	if s.service.Limits.Scope == provider.ReservedStorage {
+		return
+	}
+	add := func(key, value, text string) {
+		r.Sentence += " " + text
+		r.Alternatives = append(r.Alternatives, Fix{key, value, text})
+	}
+	if other, found := s.otherPlacement(a); found && s.template.Balanced {
+		answer := "nothing fits"
+		if other.fits {
+			answer = fmt.Sprintf("the answer is %s", s.shortAnswer(other))
+		}
+		add("placement", "kafka", fmt.Sprintf("This needs a reassignment. Without one (placement=kafka), %s.", answer))
+	} else if found {
+		add("placement", "balanced", fmt.Sprintf("After a reassignment that levels the bytes (placement=balanced), the answer is %s.", s.shortAnswer(other)))
+		if !a.fits {
+			r.Fixes = slices.Insert(r.Fixes, 0, Fix{"placement", "balanced", fmt.Sprintf("With placement=balanced: %s.", s.shortAnswer(other))})
+		}
+	}
+	if name, lacks := s.lacksLocalRetention(a); lacks {
+		text := fmt.Sprintf("Tiering frees no disk space for %s, because local.retention.ms defaults to retention.ms.", cluster.TopicList([]string{name}))
+		if other, found := s.improvement(a, name+":local.retention.ms", "1d"); found {
+			add("local.retention.ms", "1d", text+" "+fmt.Sprintf("With local.retention.ms=1d, the answer is %s.", s.shortAnswer(other)))
+		} else {
+			r.Notes = append(r.Notes, text)
+		}
+	}
+	if key, value, matter := s.smallerSegments(a); matter {
+		other, found := s.improvement(a, key, value)
+		if !found {
+			return
+		}
+		text := fmt.Sprintf("Kafka deletes only whole segments, and they decide this answer. With %s=%s, it is %s.", key, value, s.shortAnswer(other))
+		if s.target == Retention && (!a.fits || a.retention < calc.Hour && a.retention < other.retention/10) {
+			s.requireSegments(r, a, other, key, value)
+		} else {
+			add(key, value, text)
+		}
+	}
+}
+
+// requireSegments rejects a retention that is useless only because the segments are too large.
+func (s *solver) requireSegments(r *Solution, a, smaller *attempt, key, value string) {
+	r.Fits, r.RetentionMs, r.RetentionBytes, r.Notes = false, nil, nil, nil
+	for i := range r.Topics {
+		r.Topics[i].Config = nil
+	}
+	r.Headline = fmt.Sprintf("%s, but only with %s=%s", s.shortAnswer(smaller), key, value)
+	r.Problems = []Problem{{Key: key, Text: "with the current segment settings, the active segments leave no room for a useful retention; " +
+		"Kafka deletes only whole, rolled segments"}}
+	r.Sentence = format.Sentence(r.Problems[0].Text)
+	fix := Fix{key, value, fmt.Sprintf("With %s=%s: %s.", key, value, s.shortAnswer(smaller))}
+	r.Fixes = append([]Fix{fix}, slices.DeleteFunc(r.Fixes, func(f Fix) bool { return f.Key == key })...)
+	r.Alternatives = []Fix{fix}
+}
+
+// otherPlacement solves the question for the other value of placement. found is false unless the answers differ by more
+// than 10 %.
+func (s *solver) otherPlacement(a *attempt) (other *attempt, found bool) {
+	o := *s
+	o.template.Balanced, o.assumed = !s.template.Balanced, nil
+	var err error
+	switch {
+	case s.target == Retention || s.target == Throughput: // a second search is worth its time only if the peaks differ
+		if _, differs := s.evaluate(a).Alternative(a.limiting.Fullest); !differs {
+			return nil, false
+		}
+		other, err = o.search()
+	case s.spread != nil && s.target == Brokers:
+		return nil, false // one partition per broker is balanced
+	default:
+		other, err = o.searchWith(a.workload)
+	}
+	if err != nil {
+		return nil, false
+	}
+	if s.template.Balanced {
+		return other, s.better(a, other)
+	}
+	return other, s.better(other, a)
+}
+
+// improvement solves the question with another setting. found is false unless that is more than 10 % better.
+func (s *solver) improvement(a *attempt, key, value string) (other *attempt, found bool) {
+	o, err := s.with(key, value)
+	if err == nil {
+		other, err = o.search()
+	}
+	return other, err == nil && s.better(other, a)
+}
+
+// lacksLocalRetention returns the largest tiered topic that keeps all its data on the brokers too.
+func (s *solver) lacksLocalRetention(a *attempt) (name string, lacks bool) {
+	var most calc.Bytes
+	for _, t := range a.workload.Topics {
+		p := &a.workload.Profiles[t.Profiles[0]]
+		in, size := p.Scenario.Input(), p.Peak*calc.Bytes(len(t.Profiles))
+		if cluster.Tiered(p.Scenario.Log()) && p.Rate > 0 && !in.IsSet("local.retention.ms") && !in.IsSet("local.retention.bytes") && size > most {
+			name, most = t.Name, size
+		}
+	}
+	return name, most > 0
+}
+
+// smallerSegments returns a setting that rolls segments sooner. matter is false unless more than a fifth of the data is past
+// its retention time.
+func (s *solver) smallerSegments(a *attempt) (key, value string, matter bool) {
+	var retained, all calc.Bytes
+	slowest := calc.Millis(0) // the longest time that a segment of a large partition stays active
+	for i := range a.workload.Profiles {
+		p, count := &a.workload.Profiles[i], a.workload.replicas[i]
+		log, peak := p.Scenario.Log(), p.Peak*calc.Bytes(count)
+		if all += peak; p.Rate == 0 || log.Compact {
+			retained += peak
+			continue
+		}
+		retained += max(peak-calc.Bytes(intmath.MulDiv(int64(log.SegmentBytes), count, 1)), min(peak, productOf(p, a.workload.Horizon, count)))
+		slowest = max(slowest, min(log.SegmentMs, calc.Millis(intmath.MulDiv(int64(log.SegmentBytes), 1000, int64(p.Rate)))))
+	}
+	if slowest > 2*calc.Hour {
+		return "segment.ms", "1h", all-retained > all/5
+	}
+	return "segment.bytes", "128MiB", all-retained > all/5
+}

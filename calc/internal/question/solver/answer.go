@@ -1,0 +1,442 @@
+package solver
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// answer solves the question and describes the solution.
+func (s *solver) answer() (*Solution, error) {
+	a, err := s.search()
+	if err != nil {
+		return nil, err
+	}
+	w := a.workload
+	r := &Solution{Result: newResult(append(s.warnings, w.Warnings...)), Placement: "kafka", LogDirs: s.template.FewestDirs(), InternalBytes: a.internal}
+	r.SolvedFor, r.Fits, r.Racks, r.Survive, r.Horizon, r.Seeds = s.target, a.fits, s.racks, s.survive, w.Horizon, a.placement.Seeds
+	r.MaxUsagePermille, r.LimitBytes, r.BinaryUnits, r.ClusterBytes = s.maxUsage()/10, s.limit(a), s.units == format.Binary, slices.Max(s.evaluate(a).Total())
+	r.DiskBytes, r.Brokers, r.RetentionMs = &a.disk, &a.brokers, sharedRetention(w)
+	if s.template.Balanced {
+		r.Placement, r.Seeds = "balanced", 1
+	} else if !slices.ContainsFunc(w.sizes.Topics, func(t usage.Topic) bool { return t.Assignment == nil }) {
+		r.Seeds = 1
+	}
+	if s.target == Retention {
+		r.RetentionMs = &a.retention
+	}
+	if err := s.addCases(r, a); err != nil {
+		return nil, err
+	}
+	s.addTopics(r, a)
+	s.addComparison(r, a)
+	s.addAssumptions(r, a)
+	r.Assumed = cluster.MergeAssumptions(s.scenario.Assumed, r.Assumed)
+	r.Description = string(s.describe(a).AppendJSON(nil))
+	r.Chart = chartOf(a)
+	if a.fits {
+		s.checkAgainstService(r, a)
+		s.addCost(r, a)
+		s.summarize(r, a)
+	} else {
+		s.explainMisfit(r, a)
+		r.Fixes = s.testedFixes(a)
+	}
+	if !r.Fits {
+		r.Headline, r.Sentence = "No solution", format.Sentence(r.Problems[0].Text)
+	}
+	if s.skipsSteps && r.Fits {
+		r.Sentence += " " + cluster.SkippedSteps
+	}
+	s.explainThroughputs(r, a)
+	s.addAlternatives(r, a)
+	r.Notes = append(r.Notes,
+		"Throughput is the average rate from producers, after compression and before replication.",
+		"Only disk space is sized. Network, CPU and memory are not.")
+	return r, nil
+}
+
+// sharedRetention returns retention.ms if all topics with throughput have the same, or nil.
+func sharedRetention(w *workload) (shared *calc.Millis) {
+	for _, p := range w.Profiles {
+		log := p.Scenario.Log()
+		if p.Rate == 0 {
+			continue
+		}
+		if !log.Delete || shared != nil && *shared != log.RetentionMs {
+			return nil
+		}
+		shared = &log.RetentionMs
+	}
+	return shared
+}
+
+// addTopics adds each topic's size and, for a solved retention, its settings.
+func (s *solver) addTopics(r *Solution, a *attempt) {
+	w, next := a.workload, 0
+	for i, described := range a.topics.Topics {
+		varied := a.fits && slices.Contains(s.varied, i)
+		for _, t := range w.Topics[next : next+max(described.Count, 1)] {
+			row := TopicResult{Name: t.Name, Partitions: len(t.Profiles), Replication: t.Replication}
+			hottest := &w.Profiles[t.Profiles[0]]
+			for _, k := range t.Profiles {
+				p := &w.Profiles[k]
+				row.Bytes, row.RemoteBytes = row.Bytes+p.Peak*calc.Bytes(t.Replication), row.RemoteBytes+p.Remote
+				if p.Rate > hottest.Rate {
+					hottest = p
+				}
+			}
+			if varied {
+				row.Config = retentionConfig(r, hottest.Scenario)
+			}
+			r.Topics, r.RemoteBytes = append(r.Topics, row), r.RemoteBytes+row.RemoteBytes
+		}
+		next += max(described.Count, 1)
+	}
+	if r.RetentionBytes != nil && a.retention != calc.Unlimited && !s.guardsProtect(r, a) {
+		r.RetentionBytes = nil
+		for _, t := range r.Topics {
+			delete(t.Config, "retention.bytes")
+			delete(t.Config, "local.retention.bytes")
+		}
+	}
+}
+
+// guardsProtect reports whether the size limits of the topics keep every log directory from filling up. With skew they do
+// not, because all partitions may grow to the limit that the hottest needs.
+func (s *solver) guardsProtect(r *Solution, a *attempt) bool {
+	w := a.workload
+	limited := usage.Workload{Axis: w.sizes.Axis, Topics: slices.Clone(w.sizes.Topics), Profiles: slices.Clone(w.sizes.Profiles)}
+	for i, t := range r.Topics {
+		for _, key := range [...]string{"retention.bytes", "local.retention.bytes"} {
+			if guard, set := t.Config[key]; set {
+				segment := w.Profiles[w.Topics[i].Profiles[0]].Scenario.Log().SegmentBytes
+				limited.Topics[i].Profiles = slices.Repeat([]int{len(limited.Profiles)}, t.Partitions)
+				limited.Profiles = append(limited.Profiles, usage.Profile{Peak: calc.Bytes(guard) + segment})
+			}
+		}
+	}
+	fullest, err := usage.Evaluate(&limited, a.placement).Fullest(usage.LogDir, usage.NoFailure)
+	return err == nil && fullest.Scaled < a.disk
+}
+
+// retentionConfig returns the solved retention time of a topic and the matching size limit: what its
+// hottest partition receives in that time. It also updates r.RetentionBytes.
+func retentionConfig(r *Solution, hottest calc.Scenario) map[string]int64 {
+	log := hottest.Log()
+	ms, guard := cluster.LocalRetention(log)
+	if ms >= 0 {
+		if written := hottest.MostBytes(ms); guard < 0 || written < guard {
+			guard = written
+		}
+	}
+	if r.RetentionBytes == nil || guard > *r.RetentionBytes {
+		r.RetentionBytes = &guard
+	}
+	if cluster.Tiered(log) {
+		return map[string]int64{"local.retention.ms": int64(ms), "local.retention.bytes": int64(guard), "retention.ms": int64(log.RetentionMs)}
+	}
+	return map[string]int64{"retention.ms": int64(ms), "retention.bytes": int64(guard)}
+}
+
+func (s *solver) addAssumptions(r *Solution, a *attempt) {
+	w := a.workload
+	r.Assumed = append(r.Assumed, w.Assumed...)
+	for _, d := range s.assumed {
+		solved := s.target == Retention && d.Key == "retention.ms"
+		if !solved && !slices.ContainsFunc(r.Assumed, func(o calc.Assumption) bool { return o.Key == d.Key }) {
+			r.Assumed = append(r.Assumed, d)
+		}
+	}
+	if w.Preallocated/calc.Bytes(a.brokers) >= a.disk/1000 {
+		r.Assumed = append(r.Assumed, cluster.SparseFiles)
+	}
+	if slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return uploadsFallBehind(p, 1) }) {
+		r.Warnings = append(r.Warnings, "uploads to remote storage fall behind, so the disks keep filling; add partitions or raise remote.upload.rate")
+	}
+	if s.topics.Horizon > 0 && a.topics.Horizon > s.topics.Horizon {
+		r.Warnings = append(r.Warnings, fmt.Sprintf("horizon=%s ends before any data expires, so the simulation, with any growth, continues until %s",
+			s.topics.Horizon.Text(), format.Duration(a.topics.Horizon)))
+	}
+	switch {
+	case a.topics.Horizon == 0 && hasGrowth(w):
+		r.Assumed = append(r.Assumed, calc.Assumption{Key: "horizon", Value: w.Horizon.Text(),
+			Why: "The answer covers the growth of the throughput until then. Set horizon to the time that you plan for."})
+	case a.topics.Horizon == 0 && remoteGrows(w):
+		r.Assumed = append(r.Assumed, calc.Assumption{Key: "horizon", Value: w.Horizon.Text(),
+			Why: "Remote storage is still growing at the end of the simulation. Set horizon to see a later time."})
+	case slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing }):
+		r.Warnings = append(r.Warnings, fmt.Sprintf("disk usage is still growing at horizon=%s, so the answer holds only until then", w.Horizon.Text()))
+	}
+}
+
+func hasGrowth(w *workload) bool {
+	return slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Scenario.Input().IsSet("produce.growth") })
+}
+
+// describe returns an attempt as a cluster description, with the seed and failure of its limiting case.
+func (s *solver) describe(a *attempt) *cluster.Description {
+	d := *a.topics
+	if d.Brokers, d.Internal = a.placement.Brokers, a.placement.Internal; s.target == Disk {
+		d.Brokers = a.placement.WithDisk(a.disk).Brokers
+	}
+	cluster.Pin(&d, a.limiting.Seed)
+	cluster.Balance(&d, a.placement.Balanced)
+	lost := d.Brokers[a.limiting.Lost]
+	switch a.limiting.kind {
+	case BrokerLost:
+		d.Changes = append(slices.Clip(d.Changes), cluster.Change{At: failureTime(a.workload), Do: placement.LoseBroker{Broker: lost.ID, Move: true}})
+	case RackLost:
+		d.Changes = append(slices.Clip(d.Changes), cluster.Change{At: failureTime(a.workload), Do: placement.LoseRack{Rack: lost.Rack, Move: true}})
+	}
+	return &d
+}
+
+// failureTime returns when the chart and the description show the failure. The sizes do not depend
+// on it: they are for a failure at the worst time.
+func failureTime(w *workload) calc.Millis {
+	return max(w.Span, min(w.settled()*3/2, w.Horizon/2)) / w.Span * w.Span
+}
+
+// chartOf returns the usage of the fullest log directory over time, as that of a whole broker that is as full.
+func chartOf(a *attempt) Chart {
+	const fewestPoints, mostPoints = 16, 256
+	w, o := a.workload, &a.limiting
+	scaled := func(course []calc.Bytes) calc.Bytes {
+		return calc.Bytes(intmath.MulDiv(int64(slices.Max(course)), int64(o.Scaled), int64(max(o.Peak, 1))))
+	}
+	points := len(o.Course)
+	if !hasGrowth(w) {
+		points = min(points, max(fewestPoints, int(3*w.settled()/w.Span)+1))
+	}
+	group := (points + mostPoints - 1) / mostPoints
+	chart := Chart{Span: w.Span * calc.Millis(group)}
+	failure := failureTime(w) / chart.Span * chart.Span
+	if o.kind != Normal {
+		chart.FailureAt = &failure
+	}
+	for from := 0; from < points; from += group {
+		to := min(from+group, points)
+		normal, usage := scaled(o.Before[from:to]), scaled(o.Course[from:to])
+		if calc.Millis(from)*w.Span < failure {
+			usage = normal
+		}
+		chart.Normal, chart.Bytes = append(chart.Normal, normal), append(chart.Bytes, usage)
+	}
+	return chart
+}
+
+func (s *solver) addCost(r *Solution, a *attempt) {
+	if s.price == 0 {
+		return
+	}
+	const billion = 1_000_000_000
+	cents := func(size calc.Bytes, count, price int64) int64 {
+		return (intmath.MulDiv(intmath.MulDiv(int64(size), price, int64(calc.GiB)), count, billion/200) + 1) / 2
+	}
+	bought, count := a.disk, int64(a.brokers)
+	if r.StorageBytes != nil {
+		bought, count = *r.StorageBytes, 1
+	}
+	disks, remote := cents(bought, count, s.price), int64(0)
+	number := func(cents int64) json.Number { return json.Number(fmt.Sprintf("%d.%02d", cents/100, cents%100)) }
+	money := func(cents int64) string { return fmt.Sprintf("%s.%02d", textfmt.Digits(cents/100, ","), cents%100) }
+	sentence := fmt.Sprintf("The disks cost %s per month.", money(disks))
+	if r.RemoteBytes > 0 {
+		in := a.workload.Profiles[0].Scenario.Input()
+		price, _ := scenario.ParseDecimal(strings.TrimSpace(in.Get("remote.price")), 9)
+		remote = cents(r.RemoteBytes, 1, price)
+		sentence += " " + fmt.Sprintf("Remote storage adds %s.", money(remote))
+		if !in.IsSet("remote.price") {
+			r.Assumed = append(r.Assumed, calc.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: "No price per GiB-month was specified for remote storage."})
+		}
+	}
+	r.Cost = &Cost{number(disks), number(remote), number(disks + remote), sentence}
+}
+
+// summarize writes the headline, the sentence and the notes of an answer that fits.
+func (s *solver) summarize(r *Solution, a *attempt) {
+	switch s.target {
+	case Disk:
+		r.Headline = fmt.Sprintf("%s per broker", s.diskText(a.disk))
+		if r.StorageBytes != nil {
+			r.Headline = fmt.Sprintf("%s of storage", s.sizeUp(*r.StorageBytes))
+		}
+	case Brokers:
+		r.Headline = textfmt.Count(a.brokers, "broker", "brokers")
+	case Retention:
+		s.summarizeRetention(r, a)
+	case Throughput:
+		s.summarizeThroughput(r, a)
+	}
+	peak, used := s.size(a.limiting.Peak), format.Percent(format.Permille(a.limiting.Scaled, a.disk))
+	result := fmt.Sprintf("fullest broker peaks at %s, which is %s of its disk", peak, used)
+	if r.LogDirs > 1 {
+		size := cmp.Or(a.limiting.Size, s.units.Up(a.disk/calc.Bytes(r.LogDirs)))
+		result = fmt.Sprintf("fullest log directory peaks at %s, which is %s of its %s", peak, used, s.size(size))
+		if s.target == Disk {
+			r.Headline += ", " + fmt.Sprintf("in %d log directories of %s", r.LogDirs, s.size(size))
+		}
+	}
+	switch a.limiting.kind {
+	case Normal:
+		r.Sentence = fmt.Sprintf("The %s", result)
+	case BrokerLost:
+		r.Sentence = fmt.Sprintf("If a broker is lost and only its replicas are moved, the %s", result)
+	case RackLost:
+		r.Sentence = fmt.Sprintf("If a rack is lost and only its replicas are moved, the %s", result)
+	}
+	if r.StorageBytes != nil {
+		r.Sentence = ""
+	}
+	r.Sentence = strings.TrimSpace(r.order+" "+r.Sentence) + cluster.Premise(r.Assumed, len(r.Topics)) + "."
+	if s.target == Disk && a.limiting.kind != Normal {
+		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", s.sizeUp(s.smallestDisk(a, r.FullestDirBytes*calc.Bytes(r.LogDirs)))))
+	}
+	if plan := r.GeneratedPlan; plan != nil && s.survive != Normal && usage.Differ(plan.DiskBytes, s.smallestDisk(a, a.limiting.Scaled)) && plan.DiskBytes > a.disk {
+		r.Sentence += " " + fmt.Sprintf("The plan of kafka-reassign-partitions.sh --generate moves all replicas, and needs %s per broker.", s.sizeUp(plan.DiskBytes))
+	}
+	s.explainInternal(r, a)
+	if s.maxUsage() < s.usage {
+		r.Notes = append(r.Notes, fmt.Sprintf("The maximum disk usage is %s, because %s has a threshold there.", format.Percent(r.MaxUsagePermille), s.service.Offer.Name))
+	}
+	if note := sizeLimitNote(a.workload); note != "" {
+		r.Sentence += " " + note
+	}
+	if slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool {
+		return p.Scenario.Log().Compact && p.Scenario.Input().IsSet("record.keys")
+	}) {
+		r.Notes = append(r.Notes, "record.keys is per partition. The log cleaner is assumed to keep up, and to clean one log at a time.")
+	}
+	s.warnOfRacks(r, a)
+	switch {
+	case remoteGrows(a.workload):
+		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage reaches %s after %s and is still growing.", s.size(r.RemoteBytes), format.Duration(r.Horizon)))
+	case r.RemoteBytes > 0:
+		r.Notes = append(r.Notes, fmt.Sprintf("Remote storage peaks at %s. Kafka stores one copy there.", s.size(r.RemoteBytes)))
+	}
+}
+
+// explainInternal says how much space Kafka's own topics can use. That is in the first lines if it decides the answer.
+func (s *solver) explainInternal(r *Solution, a *attempt) {
+	switch bound, held := s.size(a.internal), a.disk-a.internal > a.limiting.Scaled; {
+	case a.internal == 0:
+	case held && a.disk-a.internal > s.usageLimit(a.disk):
+		r.Notes = append(r.Notes, fmt.Sprintf("The headroom holds the internal topics and the metadata log, up to %s per broker.", bound))
+	case held:
+		r.Sentence += " " + fmt.Sprintf("The internal topics and the metadata log can add %s per broker.", bound)
+	default:
+		r.Sentence += " " + fmt.Sprintf("That leaves %s for the internal topics and the metadata log. With many consumer groups and transactions, they need up to %s.",
+			s.size(a.disk-a.limiting.Scaled), bound)
+	}
+}
+
+// warnOfRacks warns if no racks were specified, and the failure to survive would need more space with three.
+// Files rarely show the number of racks, even if the brokers have them.
+func (s *solver) warnOfRacks(r *Solution, a *attempt) {
+	if !s.racksAssumed || s.survive == Normal || a.brokers <= 3 {
+		return
+	}
+	racked := *s
+	racked.racks = 3
+	if other, err := racked.try(a.topics, a.workload, racked.place(a.workload, a.brokers), false); err == nil && other.limiting.Scaled > s.limit(a) {
+		r.Warnings = append(r.Warnings, fmt.Sprintf("the answer is for brokers without racks; in 3 racks or zones the fullest broker would need %s, so set racks if you use broker.rack", s.size(other.limiting.Scaled)))
+	}
+}
+
+// remoteGrows reports whether remote storage has not reached a steady state at the horizon.
+func remoteGrows(w *workload) bool {
+	return slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool {
+		needed, _ := p.Scenario.SteadyHorizon()
+		return p.Remote > 0 && needed > w.Horizon
+	})
+}
+
+// sizeLimitNote returns a sentence about the first topic whose retention.bytes deletes data before a
+// specified retention time ends, or "".
+func sizeLimitNote(w *workload) string {
+	for _, t := range w.Topics {
+		for _, i := range t.Profiles {
+			p := &w.Profiles[i]
+			log := p.Scenario.Log()
+			if p.Rate == 0 || !log.Delete || log.RetentionBytes < 0 {
+				continue
+			}
+			kept := calc.Millis(intmath.MulDiv(int64(log.RetentionBytes), 1000, int64(p.Rate)))
+			if kept < log.RetentionMs-log.RetentionMs/20 && p.Scenario.Input().IsSet("retention.ms") {
+				return fmt.Sprintf("Topic %q keeps only about %s of data, not %s, because of retention.bytes=%s.",
+					t.Name, format.Duration(kept), format.Duration(log.RetentionMs), log.RetentionBytes.ShortText())
+			}
+		}
+	}
+	return ""
+}
+
+func (s *solver) summarizeRetention(r *Solution, a *attempt) {
+	config := r.Topics[slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })].Config
+	timeKey, sizeKey := "retention.ms", "retention.bytes"
+	r.Headline = fmt.Sprintf("%s of retention", format.Duration(a.retention))
+	if _, local := config["local.retention.ms"]; local {
+		timeKey, sizeKey = "local.retention.ms", "local.retention.bytes"
+		r.Headline = fmt.Sprintf("%s of local retention", format.Duration(a.retention))
+	}
+	for _, i := range s.varied {
+		if before := s.topics.TopicInput(&s.topics.Topics[i]); retentionKey(before) == "local.retention.ms" &&
+			millisOf(a.topics.TopicInput(&a.topics.Topics[i]), "retention.ms") != millisOf(before, "retention.ms") {
+			r.Notes = append(r.Notes, fmt.Sprintf("Also raise retention.ms from its default to %d, because Kafka rejects a longer local retention.", a.retention))
+			break
+		}
+	}
+	switch a.retention {
+	case calc.Unlimited:
+		r.Headline = "Any retention time"
+		if kept := s.keptBySize(a); kept != calc.Never {
+			r.Headline += ", " + fmt.Sprintf("but the size limit keeps %s of data", format.Duration(kept))
+		}
+		r.Notes = append(r.Notes, "The size limit (retention.bytes) keeps the topics within the disk.")
+		return
+	case longestRetention:
+		r.Notes = append(r.Notes, "Longer retention times were not tried.")
+	case s.service.Limits.MaxRetention:
+		r.Notes = append(r.Notes, "The service accepts no longer retention time.")
+	case s.remoteRetention():
+		r.Notes = append(r.Notes, "The whole of retention.ms fits on the brokers.")
+	}
+	if len(s.varied) < len(s.topics.Topics) {
+		var names []string
+		for _, i := range s.varied {
+			names = append(names, s.topics.Topics[i].Name)
+		}
+		r.Headline += " " + fmt.Sprintf("for %s", cluster.TopicList(names))
+	}
+	if _, guarded := config[sizeKey]; !guarded {
+		r.Notes = append(r.Notes, fmt.Sprintf("Set %s=%d. %s cannot protect the disk without deleting data earlier: "+
+			"every partition may grow to the limit that the hottest needs, plus a segment.", timeKey, a.retention, sizeKey))
+	} else if len(r.Topics) == 1 {
+		r.Notes = append(r.Notes, fmt.Sprintf("Set %s=%d. Set %s=%d as a guard: it limits each partition if the throughput rises.", timeKey, config[timeKey], sizeKey, config[sizeKey]))
+	} else {
+		r.Notes = append(r.Notes, fmt.Sprintf("Set %s=%d. Set each topic's %s as a guard: it limits each partition if the throughput rises.", timeKey, a.retention, sizeKey))
+	}
+}
+
+// keptBySize returns the shortest time for which the size limit of a varied topic keeps its data, or Never.
+func (s *solver) keptBySize(a *attempt) calc.Millis {
+	shortest := calc.Never
+	for _, p := range a.workload.Profiles {
+		if ms, size := cluster.LocalRetention(p.Scenario.Log()); ms < 0 && size >= 0 && p.Rate > 0 {
+			shortest = min(shortest, calc.Millis(intmath.MulDiv(int64(size), 1000, int64(p.Rate))))
+		}
+	}
+	return shortest
+}

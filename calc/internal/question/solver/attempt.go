@@ -1,0 +1,143 @@
+package solver
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// workload is the simulated topics.
+type workload struct {
+	*cluster.Workload
+	sizes    *usage.Workload
+	replicas []int64 // by profile
+}
+
+// simulateAny simulates topics, even if they never stop growing.
+func (s *solver) simulateAny(d *cluster.Description) (*workload, error) {
+	w, sizes, err := cluster.SimulateSizes(d, s.progress.stage())
+	if err != nil {
+		return nil, err
+	}
+	if sizes.Overflows() {
+		return nil, scenario.InputError("topic.produce", "the topics exceed the limit of 2 EiB; lower the throughput or the retention")
+	}
+	return &workload{w, sizes, sizes.ReplicasByProfile()}, nil
+}
+
+// settled returns when the last topic with a steady state has reached it, within the horizon.
+func (w *workload) settled() calc.Millis {
+	at := calc.Minute
+	for _, p := range w.Profiles {
+		at = max(at, p.Settles)
+	}
+	return min(at, w.Horizon)
+}
+
+// attempt is a complete cluster and its limiting case.
+type attempt struct {
+	topics    *cluster.Description
+	workload  *workload
+	placement *usage.Placement
+	brokers   int
+	disk      calc.Bytes  // per broker
+	internal  calc.Bytes  // of that disk, the bound of the internal topics and the metadata log
+	retention calc.Millis // of the varied topics
+	// traffic is the solved throughput per topic in bytes per day, or the factor for all throughputs in millionths.
+	traffic  int64
+	open     bool // a higher throughput may fit too
+	limiting outcome
+	fits     bool
+}
+
+// outcome is the fullest log directory of a case.
+type outcome struct {
+	kind Kind
+	usage.Fullest
+}
+
+// place returns the placement of a workload's topics on a number of brokers. It does not depend on sizes, so it serves
+// every retention.
+func (s *solver) place(w *workload, brokers int) *usage.Placement {
+	c := s.template.Resized(brokers)
+	if len(c.Racks()) != s.racks || len(s.template.Racks()) != s.racks {
+		usage.AssignRacks(c.Brokers, s.racks)
+	}
+	if s.target == Disk {
+		c = c.WithDisk(0)
+	}
+	return usage.NewPlacement(c, w.sizes.Topics)
+}
+
+// try finds the limiting case of topics on the solver's disk. With quick, it gives up at the first log directory that does
+// not fit.
+func (s *solver) try(d *cluster.Description, w *workload, p *usage.Placement, quick bool) (*attempt, error) {
+	a := &attempt{topics: d, workload: w, placement: p, brokers: len(p.Brokers), disk: s.disk}
+	e := s.evaluate(a)
+	var err error
+	if s.service.PerBroker() {
+		if a.internal, err = e.InternalBytes(); err != nil {
+			return a, placementProblem(err)
+		}
+	}
+	if quick {
+		e.GiveUpAbove = s.limit(a)
+	}
+	a.limiting, err = s.limiting(e)
+	a.fits = a.limiting.Scaled <= s.limit(a)
+	return a, err
+}
+
+func (s *solver) evaluate(a *attempt) *usage.Evaluation {
+	e := usage.Evaluate(a.workload.sizes, a.placement)
+	e.Alive = s.progress.alive
+	return e
+}
+
+var failures = map[Kind]usage.Failure{BrokerLost: usage.BrokerLost, RackLost: usage.RackLost}
+
+// worst returns the fullest log directory in normal operation or after any failure of one kind.
+func worst(e *usage.Evaluation, kind Kind) (outcome, error) {
+	fullest, err := e.Fullest(usage.LogDir, failures[kind])
+	return outcome{kind, fullest}, placementProblem(err)
+}
+
+// placementProblem blames the brokers for replicas that cannot be placed.
+func placementProblem(err error) error {
+	if err == nil || err == usage.ErrStopped {
+		return err
+	}
+	return scenario.InputError("brokers", "%v", err)
+}
+
+// limiting returns the worst of the cases that the cluster must survive.
+func (s *solver) limiting(e *usage.Evaluation) (outcome, error) {
+	limiting, err := worst(e, Normal)
+	for _, kind := range []Kind{BrokerLost, RackLost} {
+		if err != nil || limiting.Scaled > e.GiveUpAbove || s.survive == Normal || kind == RackLost && s.survive != RackLost {
+			break
+		}
+		var failed outcome
+		if failed, err = worst(e, kind); failed.Scaled > limiting.Scaled {
+			limiting = failed
+		}
+	}
+	return limiting, err
+}
+
+// brokerOf returns the fullest broker of the case that has a fullest log directory.
+func brokerOf(e *usage.Evaluation, o outcome) (usage.Fullest, error) {
+	if len(e.Dirs) == len(e.Brokers) && o.Scaled == o.Peak {
+		return o.Fullest, nil
+	}
+	return e.Fullest(usage.Broker, failures[o.kind])
+}
+
+// subject names what the figures of an attempt are for.
+func (a *attempt) subject() string {
+	if len(a.placement.Dirs) > a.brokers {
+		return "log directory"
+	}
+	return "broker" //text:yes
+}

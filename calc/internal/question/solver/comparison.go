@@ -1,0 +1,127 @@
+package solver
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// terms are the reasons why the simulation differs from the rule of thumb.
+var terms = []Term{
+	{Kind: "failure", Label: "Replicas of lost brokers", Why: "They are moved to the remaining brokers."},
+	{Kind: "placement", Label: "Uneven placement", Why: "The fullest broker has more or larger replicas than the average one."},
+	{Kind: "segments", Label: "Data past retention", Why: "Kafka deletes only whole, rolled segments, at the next retention check."},
+	{Kind: "uploads", Label: "Waiting for upload", Why: "Uploads to remote storage fall behind, and Kafka deletes only uploaded segments."},
+	{Kind: "indexes", Label: "Indexes and snapshots", Why: "Each segment has index files, and files use whole blocks."},
+	{Kind: "traffic", Label: "Varying throughput", Why: "Growth, peaks and pauses change how much one retention period holds."},
+	{Kind: "size_limit", Label: "Size limit", Why: "retention.bytes deletes data before the retention time ends."},
+	{Kind: "compaction", Label: "Compaction", Why: "A compacted topic's size depends on its keys and on the log cleaner."},
+	{Kind: "existing", Label: "Topics without throughput", Why: "Topics without a throughput count at their size limit or their measured size."},
+	{Kind: "horizon", Label: "Short horizon", Why: "The simulation ends before the retention time does."},
+}
+
+// addComparison compares the limiting case with throughput × retention × replicas.
+func (s *solver) addComparison(r *Solution, a *attempt) {
+	w, n := a.workload, calc.Bytes(a.brokers)
+	byKind := map[string]calc.Bytes{}
+	staggered := s.evaluate(a).Profiles
+	for i := range w.Profiles {
+		p, count := &w.Profiles[i], calc.Bytes(w.replicas[i])
+		product := productOf(p, w.Horizon, w.replicas[i])
+		data := (p.AtPeak.Log + p.AtPeak.AwaitingLog) * count
+		r.RuleOfThumbBytes += product
+		byKind[reasonFor(p, data-product)] += (data - product) / n
+		byKind["compaction"] -= (p.Peak - staggered[i].Peak) * count / n
+		byKind["indexes"] += (p.Peak*count - data) / n
+	}
+	limiting := r.FullestBrokerBytes
+	for _, failure := range r.Failures {
+		if failure.Limiting {
+			limiting = *failure.Bytes
+		}
+	}
+	c := Comparison{Formula: s.formula(a), BrokerBytes: r.RuleOfThumbBytes / n, SimulatedBytes: limiting, Differences: []Term{}}
+	byKind["failure"] = max(0, limiting-r.FullestBrokerBytes)
+	byKind["placement"] = r.FullestBrokerBytes - r.ClusterBytes/n
+
+	var all []Term
+	for _, t := range terms {
+		if t.Bytes = byKind[t.Kind]; magnitude(t.Bytes) > c.SimulatedBytes/10_000 {
+			all = append(all, t)
+		}
+	}
+	slices.SortStableFunc(all, func(x, y Term) int { return cmp.Compare(magnitude(y.Bytes), magnitude(x.Bytes)) })
+	rest := c.SimulatedBytes - c.BrokerBytes
+	for _, t := range all[:min(len(all), 3)] {
+		c.Differences, rest = append(c.Differences, t), rest-t.Bytes
+	}
+	if len(all) > 0 && magnitude(rest) <= c.SimulatedBytes/10_000 {
+		c.Differences[0].Bytes += rest // rounding
+	} else if rest != 0 {
+		c.Differences = append(c.Differences, Term{"other", "Other", "Smaller effects, and peaks that do not coincide.", rest})
+	}
+	c.Sentence = fmt.Sprintf("The rule of thumb gives %s for the cluster, or %s per broker. The simulation gives %s for the fullest broker.",
+		s.size(r.RuleOfThumbBytes), s.size(c.BrokerBytes), s.size(c.SimulatedBytes))
+	r.RuleOfThumb = c
+}
+
+// productOf returns throughput × retention for some replicas of a partition. Without a retention
+// time, it uses the size limit or else the horizon.
+func productOf(p *cluster.Profile, horizon calc.Millis, replicas int64) calc.Bytes {
+	const most = 1 << 61
+	ms, size := cluster.LocalRetention(p.Scenario.Log())
+	if ms < 0 && size >= 0 && p.Rate > 0 {
+		return calc.Bytes(min(intmath.MulDiv(int64(size), replicas, 1), most))
+	}
+	if ms < 0 {
+		ms = horizon
+	}
+	amount, per := int64(p.Rate), calc.Second
+	if rate := p.Scenario.Rate(); !rate.Records() && !p.Scenario.Input().IsSet("produce.series") {
+		amount, per = rate.Ratio()
+	}
+	return calc.Bytes(min(intmath.MulDiv(amount, intmath.MulDiv(int64(ms), replicas, 1), int64(per)), most))
+}
+
+// reasonFor returns the kind of term that explains why a partition's data differs from the product.
+func reasonFor(p *cluster.Profile, difference calc.Bytes) string {
+	log, in := p.Scenario.Log(), p.Scenario.Input()
+	_, size := cluster.LocalRetention(log)
+	switch {
+	case p.Rate == 0:
+		return "existing"
+	case log.Compact:
+		return "compaction"
+	case difference > 0 && uploadsFallBehind(*p, 1):
+		return "uploads"
+	case difference < 0 && size >= 0:
+		return "size_limit"
+	case slices.ContainsFunc(cluster.CurveKeys, in.IsSet):
+		return "traffic"
+	case difference < 0 && p.Growing:
+		return "horizon"
+	}
+	return "segments"
+}
+
+// formula returns the rule of thumb in words, with the values if there is a single topic.
+func (s *solver) formula(a *attempt) string {
+	if t := a.topics.Topics; len(t) == 1 && t[0].Count <= 1 && !t[0].Produce.Zero() {
+		if ms, _ := cluster.LocalRetention(a.workload.Profiles[0].Scenario.Log()); ms >= 0 {
+			rate := t[0].Produce.Decimal()
+			if s.units == format.Binary {
+				rate = t[0].Produce.String()
+			}
+			return fmt.Sprintf("%s × %s × %s", rate, format.Duration(ms), textfmt.Count(t[0].Replication, "replica", "replicas"))
+		}
+	}
+	return "throughput × retention × replicas"
+}
+
+func magnitude(b calc.Bytes) calc.Bytes { return max(b, -b) }

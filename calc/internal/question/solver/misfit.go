@@ -1,0 +1,132 @@
+package solver
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// explainMisfit says why nothing fits. a is the closest attempt.
+func (s *solver) explainMisfit(r *Solution, a *attempt) {
+	limit := max(0, s.limit(a))
+	allows := fmt.Sprintf("a disk of %s allows %s", s.size(a.disk), s.size(limit))
+	if s.service.Limits.Scope == provider.InstanceStorage {
+		allows = fmt.Sprintf("its share of the instance's disk, %s, allows %s", s.size(a.disk), s.size(limit))
+	}
+	if r.LogDirs > 1 {
+		allows += " " + fmt.Sprintf("in %d log directories", r.LogDirs)
+	}
+	largest := slices.MaxFunc(a.workload.Profiles, func(x, y cluster.Profile) int { return cmp.Compare(x.Peak, y.Peak) }).Peak
+	switch peak := s.size(a.limiting.Scaled); {
+	case s.target == Disk:
+		r.DiskBytes = nil
+		r.problem("brokers", "each broker needs %s, and the maximum on %s is %s; add brokers or shorten the retention",
+			s.diskText(a.disk), s.service.Offer.Name, s.diskText(s.service.Limits.MaxDisk))
+	case s.target == Retention:
+		r.RetentionMs = nil
+		cause := "this space is used by active segments and by data that waits for the next retention check"
+		if a.retention > shortestRetention && s.service.Offer != nil {
+			cause = fmt.Sprintf("%s accepts no shorter retention", s.service.Offer.Name)
+		} else if len(s.varied) < len(a.topics.Topics) {
+			cause = "this includes active segments and the topics whose retention is not solved for"
+		}
+		r.problem("disk", "even with a retention of %s the fullest broker needs %s, but %s; %s", format.Duration(a.retention), peak, allows, cause)
+	case s.target == Throughput && !s.gaps.Others && cluster.GapsOf(a.topics).Limited != nil:
+		r.problem("disk", "without a retention time, any throughput reaches the size limits; the fullest broker then needs %s, but %s", peak, allows)
+	case s.target == Throughput:
+		r.problem("disk", "even with almost no writes the fullest broker needs %s, but %s; this space is used by files that every replica has, "+
+			"and by topics whose throughput is not solved for", peak, allows)
+	case largest > limit/calc.Bytes(r.LogDirs):
+		r.Brokers = nil
+		r.problem("disk", "one replica needs %s, but %s; more brokers do not help, because a replica is stored on one disk", s.size(largest), allows)
+	default:
+		r.Brokers = nil
+		r.problem("disk", "even with %d brokers the fullest one needs %s, but %s; add partitions, or use larger disks", a.brokers, peak, allows)
+	}
+}
+
+// testedFixes returns changes of a single setting with which the question has an answer.
+func (s *solver) testedFixes(a *attempt) []Fix {
+	fixes := []Fix{}
+	// first adds the first of some values of a key that works. A large workload gets few tries.
+	first := func(key string, values iter.Seq[string]) {
+		for value := range values {
+			other, err := s.with(key, value)
+			if err != nil {
+				return
+			}
+			if found, ok := other.usefulAnswer(); ok {
+				fixes = append(fixes, Fix{key, value, fmt.Sprintf("With %s=%s: %s.", key, value, other.shortAnswer(found))})
+				return
+			}
+			if len(a.workload.Profiles) > manyProfiles || !s.progress.alive() {
+				return
+			}
+		}
+	}
+	count := func(n int64) string { return strconv.FormatInt(n, 10) }
+	size := func(n int64) string { return strings.ReplaceAll(s.sizeUp(calc.Bytes(n)), " ", "") }
+	if s.target != Disk {
+		first("disk", geometric(int64(s.smallestDisk(a, a.limiting.Scaled)), 2, 1, size))
+	}
+	if s.target != Brokers {
+		first("brokers", s.moreBrokers(a))
+	}
+	if t := a.topics.Topics; s.target == Brokers && len(t) == 1 {
+		// Kafka places replicas evenly if there is one partition per broker. The margin covers the extra active segments.
+		onePerBroker := int64(s.evenBrokers(a.workload))*103/100 + 1
+		first("partitions", geometric(max(onePerBroker, int64(t[0].Partitions)+1), 2, 1, count))
+	}
+	if s.target == Retention {
+		segment := a.workload.Profiles[0].Scenario.Log().SegmentBytes
+		first("segment.bytes", geometric(int64(segment)/4, 1, 4, func(n int64) string { return max(calc.MiB, calc.Bytes(n)).Text() }))
+	} else if ms := sharedRetention(a.workload); ms != nil && *ms > 2*calc.Hour {
+		first("retention.ms", geometric(int64(*ms)/2, 1, 2, func(n int64) string { return max(calc.Hour, calc.Millis(n)/calc.Hour*calc.Hour).Text() }))
+	}
+	return fixes
+}
+
+// geometric yields a few values from start on, each num/den times the one before.
+func geometric(start, num, den int64, text func(int64) string) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for n, i := start, 0; i < 8 && n < 1<<61 && yield(text(n)); i++ {
+			n = n * num / den
+		}
+	}
+}
+
+// shortAnswer returns the solved value of an attempt that fits.
+func (s *solver) shortAnswer(a *attempt) string {
+	switch {
+	case s.target == Disk:
+		return fmt.Sprintf("%s per broker", s.diskText(a.disk))
+	case s.target == Brokers:
+		return textfmt.Count(a.brokers, "broker", "brokers")
+	case s.target == Throughput:
+		return s.trafficText(a)
+	case a.retention == calc.Unlimited:
+		return "any retention time"
+	}
+	return fmt.Sprintf("%s of retention", format.Duration(a.retention))
+}
+
+// usefulAnswer solves a question. A retention of less than an hour does not count as an answer.
+func (s *solver) usefulAnswer() (*attempt, bool) {
+	if s.target == Retention {
+		q := &retentionSearch{solver: s}
+		if a, err := q.try(calc.Hour); err != nil || !a.fits {
+			return nil, false
+		}
+	}
+	a, err := s.search()
+	return a, err == nil && a.fits && s.accepted(a)
+}

@@ -1,0 +1,418 @@
+package solver
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// maxBrokers is the largest cluster that is tried.
+const maxBrokers = cluster.MaxDirs
+
+// solver holds one validated question and the state of its solution.
+type solver struct {
+	scenario *scenario.Scenario
+	question Question
+	target   Target
+
+	topics   *cluster.Description // without brokers, and without the steps that change them
+	template usage.Cluster        // the brokers of the input; at least one
+	service  scenario.Service
+	varied   []int // the topics whose retention is solved for
+	gaps     cluster.Gaps
+	spread   []int // the topics whose partition count is assumed
+
+	brokers, racks int        // 0: not specified
+	disk           calc.Bytes // per broker; 0: not specified
+	usage, price   int64      // see [scenario.Goals]
+	survive        Kind
+	units          format.Units
+	usageAssumed   bool
+	racksAssumed   bool
+	skipsSteps     bool // the input has steps that only the cluster simulation follows
+
+	assumed  []calc.Assumption
+	warnings []string
+	progress *progress
+}
+
+func (s *solver) size(b calc.Bytes) string { return s.units.Size(b) }
+
+// sizeUp formats a disk to buy.
+func (s *solver) sizeUp(b calc.Bytes) string { return s.units.Size(s.units.Up(b)) }
+
+func (s *solver) assume(key, value, why string) {
+	s.assumed = append(s.assumed, calc.Assumption{Key: key, Value: value, Why: why})
+}
+
+func (s *solver) warn(format string, args ...any) {
+	s.warnings = append(s.warnings, fmt.Sprintf(format, args...))
+}
+
+// newSolver validates a question. The solver is never nil, so that its warnings can be shown.
+func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) {
+	s := &solver{scenario: in, question: q, target: q.For, progress: p}
+	var open []string
+	if q.For == Disk || q.For == Brokers {
+		open = []string{string(q.For)}
+	}
+	c, err := in.Cluster(open...)
+	s.topics, s.warnings, s.usage, s.price, s.survive = c.Description, c.Warnings, c.MaxUsage, c.Price, Kind(c.Survive)
+	errs := []error{err}
+	if !slices.Contains([]Target{"", Disk, Brokers, Retention, Throughput}, q.For) {
+		errs = append(errs, scenario.InputError("for", "cannot solve for %q; use disk, brokers, retention or throughput", q.For))
+	}
+	if q.Seeds < 0 || q.Seeds > cluster.MaxDraws {
+		errs = append(errs, scenario.InputError("seeds", "the number of seeds must be from 1 to %d", cluster.MaxDraws))
+	}
+	if err := errors.Join(errs...); err != nil {
+		return s, err
+	}
+	// A service that only the files name gives its defaults, and no limits unless the files set them, as for Strimzi's quotas.
+	if s.service = c.Service; in.ServiceID == "" && (c.Service.Offer == nil || !c.Service.Offer.Fills || len(c.Service.Options) == 0) {
+		s.service.Offer, s.service.Limits = nil, provider.Limits{Zones: c.Service.Limits.Zones}
+	}
+	s.assumed = c.Service.Assumptions()
+	if err := checkLocalStorage(&s.service, s.topics); err != nil {
+		return s, err
+	}
+	s.takeBrokers(c.Typed)
+	s.gaps = cluster.GapsOf(s.topics)
+	if target := s.chooseTarget(c.Typed); target != nil || s.checkThroughput() != nil {
+		return s, errors.Join(s.checkThroughput(), target)
+	}
+	s.applyDefaults()
+	s.simplifyTopics(c.Typed)
+	return s, errors.Join(s.checkCluster(), s.checkService())
+}
+
+// typedValue returns the value of one of the user's settings.
+func typedValue(typed []calc.Pair, key string) (string, bool) {
+	if i := slices.IndexFunc(typed, func(p calc.Pair) bool { return p.Key == key }); i >= 0 {
+		return typed[i].Value, true
+	}
+	return "", false
+}
+
+// takeBrokers takes the brokers, their racks and their disks from the input.
+func (s *solver) takeBrokers(typed []calc.Pair) {
+	d := s.topics
+	s.template = cluster.BrokersOf(d)
+	if s.template.Seeds = s.question.Seeds; len(d.Brokers) == 0 {
+		s.template.Brokers = usage.DefaultSite().Brokers
+	} else if !d.BrokersAssumed() {
+		s.brokers = len(d.Brokers)
+	}
+	if cluster.HasRacks(d) {
+		s.racks = d.Racks()
+	}
+	s.disk = s.template.Disk()
+	s.units = format.UnitsOf(s.disk, format.Decimal)
+	if text, given := typedValue(typed, "disk"); given {
+		if s.units = format.Decimal; strings.ContainsAny(text, "iI") {
+			s.units = format.Binary
+		}
+		if size, err := calc.ParseBytes(text); err == nil && 0 < s.disk && s.disk < size { // without the remainder of its division
+			s.disk = size
+		}
+	} else if s.disk == 0 && s.service.Limits.DiskStep > 0 {
+		s.units = format.UnitsOf(s.service.Limits.DiskStep, format.Decimal) // as the service sells it
+	}
+	for _, a := range cluster.Assumed(d) {
+		if a.Key != "brokers" && (a.Key != "racks" || s.racks > 0) {
+			s.assumed = append(s.assumed, a)
+		}
+	}
+}
+
+// simplifyTopics removes the steps that sizing cannot follow, and the replica assignment unless the question is about the
+// brokers that have it.
+func (s *solver) simplifyTopics(typed []calc.Pair) {
+	d := s.topics
+	if s.skipsSteps = cluster.MovesReplicas(d); s.skipsSteps {
+		s.warn(`steps that change brokers or replicas are not used; "partsize cluster" simulates them`)
+	}
+	steps := cluster.TopicSteps(d)
+	if kept := slices.DeleteFunc(slices.Clone(steps), setsRetention); s.target == Retention && len(kept) < len(steps) {
+		steps = kept
+		s.warn("steps that change the retention time are not used, because it is solved for")
+	}
+	existing, used := cluster.Existing(d), map[int32]bool{}
+	for _, t := range existing {
+		for _, id := range slices.Concat(t.Assignment...) {
+			used[id] = true
+		}
+	}
+	_, counted := typedValue(typed, "brokers")
+	keep := s.target != Brokers && len(d.Brokers) == s.brokers && (!counted || len(used) == s.brokers)
+	dropped := false
+	for i := range d.Topics {
+		if t := &d.Topics[i]; !keep || existing[t.Name].Assignment == nil {
+			dropped = cluster.Unassign(t) || dropped
+		}
+	}
+	if dropped {
+		s.warn("the current replica assignment is not used; the replicas are placed as for new topics")
+	}
+	d.Brokers, d.Changes = nil, steps
+	if s.target != Brokers {
+		s.assumePartitions(s.brokers)
+	}
+}
+
+// setsRetention reports whether a step changes a retention time.
+func setsRetention(c cluster.Change) bool {
+	set, _ := c.Do.(cluster.Set)
+	return slices.ContainsFunc(set.Settings, func(p calc.Pair) bool {
+		return strings.HasSuffix(p.Key, "retention.ms") && p.Key != "delete.retention.ms"
+	})
+}
+
+// assumePartitions gives one partition per broker to topics that only the user's settings describe, with a throughput for
+// the whole topic and without a partition count. It reports whether there are such topics.
+func (s *solver) assumePartitions(brokers int) (assumed bool) {
+	for i := range s.topics.Topics {
+		t := &s.topics.Topics[i]
+		specified, _ := cluster.Specified(t)
+		total := s.target == Throughput && !s.gaps.Others || slices.ContainsFunc(s.scenario.Settings, func(p calc.Pair) bool {
+			return slices.Contains([]string{"topic.produce", "topic.size"}, strings.TrimPrefix(p.Key, t.Name+":"))
+		})
+		if specified && !slices.Contains(s.spread, i) || !total || t.Place.File != "" || t.Skew.Kind == cluster.Weights || brokers <= t.Replication {
+			continue
+		}
+		assumed = t.Set("partitions", strconv.Itoa(brokers)) == nil
+		cluster.Redistribute(t)
+		s.spread = append(s.spread, i)
+	}
+	if assumed {
+		s.assumed = slices.DeleteFunc(s.assumed, func(a calc.Assumption) bool { return a.Key == "partitions" })
+		s.assume("partitions", strconv.Itoa(brokers), "No partition count was specified, so there is one per broker.")
+	}
+	return assumed
+}
+
+// written reports whether anything is produced to a topic.
+func (s *solver) written(t *cluster.Topic) bool {
+	if !t.Produce.Zero() {
+		return true
+	}
+	in := s.topics.TopicInput(t)
+	return in.IsSet("produce.series") || in.IsSet("burst.rate")
+}
+
+// inferred reports whether some throughput is inferred from a measured size.
+func (s *solver) inferred() bool {
+	return slices.ContainsFunc(cluster.Sizes(s.topics), (*measured.Size).Applies)
+}
+
+// retentionKey returns the setting that limits how long a topic's data stays on a broker's disk. It
+// is "" for a topic that is only compacted.
+func retentionKey(in calc.Input) string {
+	switch is := func(key string) bool { return strings.EqualFold(strings.TrimSpace(in.Get(key)), "true") }; {
+	case !strings.Contains(strings.ToLower(in.Get("cleanup.policy")), "delete"):
+		return ""
+	case is("remote.storage.enable") && !is("remote.log.copy.disable"):
+		return "local.retention.ms"
+	}
+	return "retention.ms"
+}
+
+// chooseTarget checks that exactly one of disk, brokers and retention is open. A value from a file
+// gives way to an explicit target.
+func (s *solver) chooseTarget(typed []calc.Pair) error {
+	s.assumeServiceBrokers()
+	// Whether some topic has no retention time, has a retention setting, or deletes segments at all.
+	var open, limited, deleting bool
+	idle := !slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) }) // reported separately
+	for i := range s.topics.Topics {
+		if t := &s.topics.Topics[i]; idle || s.written(t) {
+			in := s.topics.TopicInput(t)
+			key := retentionKey(in)
+			deleting = deleting || key != ""
+			open = open || key != "" && (!in.IsSet(key) || s.service.IsDefault(t, key))
+			limited = limited || key == "" || in.IsSet(key) || in.IsSet("retention.ms") || in.IsSet("retention.bytes") || in.IsSet("local.retention.bytes")
+		}
+	}
+	const allGiven = "disk, brokers and retention are all specified, so there is nothing to solve for"
+	_, diskTyped := typedValue(typed, string(Disk))
+	switch {
+	case s.target != "":
+	case *private.Of(s.scenario.Inventory) != nil && !diskTyped && limited: // a running cluster has all three
+		s.target = Disk
+	case *private.Of(s.scenario.Inventory) != nil && !open && !slices.ContainsFunc(typed, func(p calc.Pair) bool { return p.Key == string(Brokers) }):
+		s.target = Brokers
+	case s.disk > 0 && s.brokers > 0 && idle && limited && s.gaps.Any(), s.disk > 0 && s.brokers > 0 && !open && s.inferred():
+		s.target = Throughput
+	case s.disk > 0 && s.brokers > 0 && open:
+		s.target = Retention
+	case s.disk > 0 && s.brokers > 0 && !deleting:
+		return scenario.InputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
+	case s.disk > 0 && s.brokers > 0:
+		return scenario.InputError("for", "%s; remove one of them, use --for throughput, or use --for to replace a file's value. "+
+			"To see whether and when the disks fill up, use \"partsize cluster\" or the Cluster view", allGiven)
+	case s.brokers > 0 && limited:
+		s.target = Disk
+	case s.disk > 0 && limited:
+		s.target = Brokers
+	default:
+		var missing []string
+		for key, absent := range map[string]bool{"brokers": s.brokers == 0, "disk": s.disk == 0, "retention.ms": !limited} {
+			if absent {
+				missing = append(missing, key)
+			}
+		}
+		slices.Sort(missing)
+		return scenario.InputError(missing[0], "%s are missing; specify two of disk, brokers and retention.ms to solve for the third", textfmt.And(missing))
+	}
+	var errs []error
+	check := func(target Target, known bool, example string) {
+		_, wasTyped := typedValue(typed, string(target))
+		switch key := string(target); {
+		case s.target == target && wasTyped && !s.question.IgnoreSolved:
+			errs = append(errs, scenario.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key))
+		case s.target == target && known && !wasTyped:
+			s.warn("the value of %s in the files is not used, because it is solved for", key)
+		case s.target != target && !known:
+			errs = append(errs, scenario.InputError(key, "%s is missing; set it, such as %s", key, example))
+		}
+	}
+	check(Disk, s.disk > 0, "disk=4TB")
+	check(Brokers, s.brokers > 0, "brokers=3")
+	if s.target == Retention && !idle {
+		errs = append(errs, s.chooseVaried())
+	}
+	return errors.Join(errs...)
+}
+
+// chooseVaried selects the topics whose retention is solved for: those without a retention time of
+// their own, or all topics if each has one.
+func (s *solver) chooseVaried() error {
+	var deleting, inherited []int
+	var typed string
+	for i := range s.topics.Topics {
+		t := &s.topics.Topics[i]
+		in := s.topics.TopicInput(t)
+		key := retentionKey(in)
+		if key == "" || !s.written(t) {
+			continue
+		}
+		deleting = append(deleting, i)
+		if s.service.IsDefault(t, key) || !slices.ContainsFunc(t.Settings, func(p calc.Pair) bool { return p.Key == key }) {
+			inherited = append(inherited, i)
+		}
+		for _, p := range s.scenario.Settings {
+			if row, _, _ := calc.SettingOf(p.Key); row.Key == key {
+				typed = p.Key
+			}
+		}
+	}
+	switch {
+	case deleting == nil:
+		return scenario.InputError("cleanup.policy", "retention does not apply to topics that are only compacted; solve for disk or brokers")
+	case typed != "" && !s.question.IgnoreSolved && !s.inferred(): // otherwise it explains the measured size
+		return scenario.InputError(typed, "%s is specified and is also the value to solve for; remove %s, or solve for another value", typed, typed)
+	case inherited == nil:
+		s.varied = deleting
+	default:
+		s.varied = inherited
+	}
+	replaced := false
+	for _, i := range s.varied {
+		t := &s.topics.Topics[i]
+		in := s.topics.TopicInput(t)
+		replaced = replaced || in.IsSet(retentionKey(in)) && !s.service.IsDefault(t, retentionKey(in))
+		t.Present = nil // the answer is for the steady state
+	}
+	if replaced && !s.question.IgnoreSolved && !s.inferred() {
+		s.warn("the retention time in the input is not used, because it is solved for")
+	}
+	if kept := len(deleting) - len(s.varied); kept > 0 {
+		s.warn("%s", textfmt.Count(kept, "topic keeps its own retention time", "topics keep their own retention time"))
+	}
+	return nil
+}
+
+// applyDefaults fills in and lists the constraints that were not specified.
+func (s *solver) applyDefaults() {
+	if s.usage == 0 {
+		s.usage, s.usageAssumed = scenario.DefaultMaxUsage, true
+		s.assume("max.disk.usage", fmt.Sprintf("%d%%", s.maxUsage()/100), "The rest of the disk is headroom, and holds the internal topics.")
+	}
+	if s.survive == "" {
+		s.survive = Normal
+		s.assume("survive", "none", "The answer has no room for the replicas of a lost broker. Set survive=broker or survive=rack to include it.")
+	}
+	if s.racks == 0 && s.service.Limits.Zones > 0 {
+		brokers := s.brokers
+		if s.target == Brokers {
+			brokers = 0
+		}
+		var assumed calc.Assumption
+		s.racks, assumed = s.service.Zones(brokers)
+		s.assumed = append(s.assumed, assumed)
+	}
+	if s.racks == 0 {
+		s.racks, s.racksAssumed = 1, true
+		s.assume("racks", "1", "No rack count was specified. With racks, fewer brokers share the replicas of a lost one.")
+	}
+}
+
+// replicas returns the number of replicas, saturating above the limit of package cluster.
+func (s *solver) replicas() (n int) {
+	for _, t := range s.topics.Topics {
+		n += int(min(intmath.MulDiv(int64(t.Partitions)*int64(t.Replication), int64(max(t.Count, 1)), 1), cluster.MaxReplicas))
+		n = min(n, cluster.MaxReplicas)
+	}
+	return n
+}
+
+// fewestBrokers returns the smallest cluster that the replication factors and constraints allow.
+func (s *solver) fewestBrokers() int {
+	n := max(s.racks, s.replication())
+	if s.survive != Normal {
+		n = max(n, 2)
+	}
+	return n
+}
+
+// replication returns the highest replication factor.
+func (s *solver) replication() (n int) {
+	for _, t := range s.topics.Topics {
+		n = max(n, t.Replication)
+	}
+	return n
+}
+
+// checkCluster checks that there are enough brokers and racks.
+func (s *solver) checkCluster() error {
+	var errs []error
+	brokers := calc.Pair{Key: "brokers", Value: strconv.Itoa(s.brokers)}
+	switch rf := s.replication(); {
+	case rf > maxBrokers:
+		errs = append(errs, scenario.InputError("replication.factor", "replication.factor=%d exceeds the limit of %d brokers", rf, maxBrokers))
+	case s.target == Brokers:
+	case s.brokers < rf:
+		errs = append(errs, scenario.Invalid(brokers, fmt.Sprintf("is less than replication.factor=%d", rf), fmt.Sprintf("use at least %d brokers, or lower the replication factor", rf)))
+	case s.brokers < s.racks:
+		errs = append(errs, scenario.Invalid(brokers, fmt.Sprintf("is less than racks=%d", s.racks), "use more brokers or fewer racks"))
+	case s.brokers < s.fewestBrokers():
+		errs = append(errs, scenario.Invalid(brokers, "leaves no broker after a failure", "use at least 2 brokers, or survive=none"))
+	}
+	if s.survive == RackLost && s.racks < 2 {
+		errs = append(errs, scenario.InputError("racks", "survive=rack needs at least 2 racks; set racks, such as racks=3"))
+	}
+	return errors.Join(errs...)
+}

@@ -1,0 +1,74 @@
+package solver
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+)
+
+// Target is the quantity to solve for.
+type Target string
+
+// The targets.
+const (
+	Disk       Target = "disk"
+	Brokers    Target = "brokers"
+	Retention  Target = "retention"
+	Throughput Target = "throughput"
+)
+
+// Kind identifies a case that a cluster is checked for.
+type Kind string
+
+// The cases. Normal, BrokerLost and RackLost are also the values of the survive setting; each
+// includes those before it.
+const (
+	Normal         Kind = "none"
+	BrokerLost     Kind = "broker"
+	RackLost       Kind = "rack"
+	TrafficDoubled Kind = "traffic"
+)
+
+// Request is a sizing question.
+type Request struct {
+	// Input has the files, topics and settings. Its Settings may also contain the [Options] and the
+	// options of the service.
+	cluster.Input
+	For     Target // "": the one of the three that is not specified
+	Service string // ID of a managed service; "" for self-managed brokers
+	Seeds   int    // random placements to try; 0: 20, or fewer for a large cluster
+	// IgnoreSolved accepts a setting for the quantity to solve for, and ignores it. It is for forms
+	// that keep all three values.
+	IgnoreSolved bool
+	// Assumed lists the inputs that the caller supplied in the user's place. The answer names them.
+	Assumed []calc.Assumption
+}
+
+// Option describes a setting that is about the whole cluster.
+type Option struct {
+	Key, Label, Default, Doc string
+}
+
+// Options returns the settings that a [Request] accepts in addition to those of package calc.
+func Options() []Option {
+	return []Option{
+		{"racks", "Racks", "1", "Number of racks or availability zones. Brokers are assigned to them in turn."},
+		{"placement", "Placement", "kafka", "kafka or balanced. balanced is the result of a reassignment that levels the bytes and respects racks."},
+		{"log.dirs", "Log directories", "", "Paths of each broker's log directories, separated by commas. They share the disk equally."},
+		{"max.disk.usage", "Maximum disk usage", "80%", "Usage that the fullest log directory must stay below."},
+		{"survive", "Must survive the loss of", "none", "none, broker or rack. The lost replicas are moved to the remaining brokers and must fit."},
+		{"disk.price", "Disk price per GiB-month", "", "Price of one GiB of broker disk for a month, in any currency."},
+	}
+}
+
+// Question is a [Request] without its input.
+type Question struct {
+	For          Target
+	Seeds        int
+	IgnoreSolved bool
+}
+
+// Load returns the scenario and the question of a request.
+func Load(req Request) (*scenario.Scenario, Question) {
+	return scenario.Load(scenario.Input{Input: req.Input, ServiceID: req.Service, Assumed: req.Assumed}), Question{req.For, req.Seeds, req.IgnoreSolved}
+}

@@ -1,0 +1,232 @@
+package solver
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// Format is the value of Result.Format.
+const Format = "partsize-size/1"
+
+// Result is the answer to a [Request]. Its JSON form is documented in docs/json/size.md. If nothing
+// fits, the value that was solved for is nil and the other figures describe the closest attempt.
+type Result struct {
+	Format    string `json:"format"`
+	SolvedFor Target `json:"solved_for"`
+	Fits      bool   `json:"fits"`
+	Headline  string `json:"headline"` // such as "8.14 TB per broker"
+	Sentence  string `json:"sentence"` // the fullest broker in the limiting case, or why nothing fits
+
+	DiskBytes *calc.Bytes `json:"disk_bytes"` // per broker
+	Brokers   *int        `json:"brokers"`
+	// RetentionMs is the solved retention time, or else the one that all topics share. -1 is unlimited.
+	RetentionMs *calc.Millis `json:"retention_ms"`
+	// RetentionBytes is the size limit per partition that matches a solved retention time, for the
+	// busiest topic.
+	RetentionBytes *calc.Bytes `json:"retention_bytes"`
+	// StorageBytes is the storage to buy from a service that does not sell disks per broker.
+	StorageBytes *calc.Bytes `json:"storage_bytes"`
+	StorageKey   string      `json:"-"` // the option that takes StorageBytes
+
+	Racks            int         `json:"racks"`
+	Survive          Kind        `json:"survive"`
+	Service          string      `json:"service"`
+	MaxUsagePermille int64       `json:"max_disk_usage_permille"`
+	LimitBytes       calc.Bytes  `json:"limit_bytes"` // the most that a broker may store
+	Horizon          calc.Millis `json:"horizon_ms"`
+	Seeds            int         `json:"seeds"`
+	BinaryUnits      bool        `json:"binary_units"` // the sentences use TiB, not TB
+
+	FullestBrokerBytes calc.Bytes `json:"fullest_broker_bytes"` // in normal operation
+	ClusterBytes       calc.Bytes `json:"cluster_bytes"`
+	RemoteBytes        calc.Bytes `json:"remote_bytes"`
+	RuleOfThumbBytes   calc.Bytes `json:"rule_of_thumb_bytes"` // throughput × retention × replicas, for the cluster
+
+	Normal      Case          `json:"normal"`
+	Failures    []Case        `json:"failures"` // a lost broker, a lost rack and doubled throughput
+	RuleOfThumb Comparison    `json:"rule_of_thumb"`
+	Topics      []TopicResult `json:"topics"`
+	Cost        *Cost         `json:"cost"` // nil without disk.price
+	Chart       Chart         `json:"chart"`
+	// Description is the answer as a partsize-cluster/1 description, with the seed and the failure of
+	// the limiting case.
+	Description string `json:"description"`
+
+	Notes    []string          `json:"notes"` // sentences to show with the answer
+	Assumed  []calc.Assumption `json:"assumed"`
+	Problems []Problem         `json:"problems"`
+	Fixes    []Fix             `json:"fixes"` // if nothing fits
+	Warnings []string          `json:"warnings"`
+}
+
+// Solution is a [Result] with the fields that were added after its release.
+type Solution struct {
+	*Result
+	Placement       string         `json:"placement"`             // kafka or balanced
+	LogDirs         int            `json:"log_dirs"`              // per broker
+	FullestDirBytes calc.Bytes     `json:"fullest_log_dir_bytes"` // in normal operation
+	InternalBytes   calc.Bytes     `json:"internal_bound_bytes"`  // per broker, with the metadata log
+	GeneratedPlan   *GeneratedPlan `json:"generated_plan"`        // nil if no replica can be moved
+	// Alternatives are other settings that change the answer markedly. Each has been solved.
+	Alternatives []Fix `json:"alternatives"`
+
+	order string // a sentence on what to order from the service
+
+	// TopicProduce is the solved throughput, if all topics have the same. Factor is that by which known throughputs can grow.
+	TopicProduce *measured.PerDay      `json:"topic_produce_bytes_per_second"`
+	Factor       *json.Number          `json:"throughput_factor"`
+	Inferred     []measured.Throughput `json:"inferred"`
+	Unknown      []string              `json:"unknown_throughput"` // topics
+
+	inferredText string
+}
+
+// GeneratedPlan is the peak while the plan of kafka-reassign-partitions.sh --generate repairs the loss of a broker.
+type GeneratedPlan struct {
+	DirBytes      calc.Bytes `json:"fullest_log_dir_bytes"`
+	UsagePermille int64      `json:"usage_permille"`
+	DiskBytes     calc.Bytes `json:"disk_bytes"` // per broker, to stay below the maximum usage
+}
+
+// JSON returns the solution as partsize-size/1.
+func (r *Solution) JSON() ([]byte, error) { return r.marshal(r) }
+
+// Size formats bytes in the units of the result's sentences.
+func (r *Result) Size(b calc.Bytes) string { return r.units().Size(b) }
+
+func (r *Result) units() format.Units {
+	if r.BinaryUnits {
+		return format.Binary
+	}
+	return format.Decimal
+}
+
+// Case is the fullest broker in normal operation or after a failure.
+type Case struct {
+	Kind     Kind   `json:"kind"`
+	Title    string `json:"title"`
+	Sentence string `json:"sentence"`
+	// Bytes is the peak after the lost replicas have been moved. It is nil if the case does not apply.
+	Bytes *calc.Bytes `json:"fullest_broker_bytes"`
+	// UnmovedBytes is the peak if nobody moves the lost replicas.
+	UnmovedBytes  *calc.Bytes `json:"unmoved_bytes"`
+	UsagePermille int64       `json:"usage_permille"` // of the fullest log directory
+	Replicas      int         `json:"replicas"`
+	WithinLimit   bool        `json:"within_limit"`
+	Full          bool        `json:"full"`
+	Limiting      bool        `json:"limiting"` // this case decides the answer
+	// The times from doubling the throughput until a broker exceeds the limit, or is full; nil: never.
+	LimitAfter *calc.Millis `json:"limit_after_ms"`
+	FullAfter  *calc.Millis `json:"full_after_ms"`
+}
+
+// Comparison explains how the simulation differs from the rule of thumb, in bytes per broker.
+type Comparison struct {
+	Formula        string     `json:"formula"`
+	Sentence       string     `json:"sentence"`
+	BrokerBytes    calc.Bytes `json:"broker_bytes"`    // by the rule of thumb
+	SimulatedBytes calc.Bytes `json:"simulated_bytes"` // on the fullest broker in the limiting case
+	Differences    []Term     `json:"differences"`     // largest first; they add up to the difference
+}
+
+// Term is one reason for a difference.
+type Term struct {
+	Kind  string     `json:"kind"`
+	Label string     `json:"label"`
+	Why   string     `json:"why"`
+	Bytes calc.Bytes `json:"bytes"`
+}
+
+// TopicResult is one topic's part of the answer.
+type TopicResult struct {
+	Name        string     `json:"name"`
+	Partitions  int        `json:"partitions"`
+	Replication int        `json:"replication_factor"`
+	Bytes       calc.Bytes `json:"bytes"` // sum of the peaks of all replicas
+	RemoteBytes calc.Bytes `json:"remote_bytes"`
+	// Config has the settings to apply if the topic's retention was solved for.
+	Config map[string]int64 `json:"config,omitempty"`
+}
+
+// Cost is the price of the storage for a month, in the currency of disk.price.
+type Cost struct {
+	Disks    json.Number `json:"disks_per_month"`
+	Remote   json.Number `json:"remote_per_month"`
+	Total    json.Number `json:"per_month"`
+	Sentence string      `json:"sentence"`
+}
+
+// Chart is the disk usage of the fullest broker of the limiting case, as the maximum in each interval.
+type Chart struct {
+	Span      calc.Millis  `json:"span_ms"`
+	Bytes     []calc.Bytes `json:"bytes"`
+	Normal    []calc.Bytes `json:"normal_bytes"` // without the failure
+	FailureAt *calc.Millis `json:"failure_t_ms"` // nil if normal operation is the limiting case
+}
+
+// Problem is a mistake in the input, or a reason why nothing fits.
+type Problem struct {
+	File  string `json:"file"`
+	Line  *int   `json:"line"`
+	Key   string `json:"key"`
+	Topic string `json:"topic"`
+	Text  string `json:"problem"`
+}
+
+// Fix is a change with which the question has an answer. Each has been simulated.
+type Fix struct {
+	Key   string `json:"key"`
+	Value string `json:"value"`
+	Text  string `json:"text"`
+}
+
+func newResult(warnings []string) *Result {
+	return &Result{
+		Format: Format, Failures: []Case{}, Topics: []TopicResult{}, Notes: []string{}, Assumed: []calc.Assumption{},
+		Problems: []Problem{}, Fixes: []Fix{}, Warnings: append([]string{}, warnings...),
+	}
+}
+
+// Refusal returns the result for bad input: the problems that err joins, and the warnings.
+func Refusal(err error, warnings []string) *Result {
+	r := newResult(warnings)
+	for _, p := range cluster.ProblemsOf(err) {
+		one := Problem{File: p.File, Key: cmp.Or(p.Setting, p.Path), Topic: p.Topic, Text: p.Says()}
+		if p.Line > 0 {
+			one.Line = &p.Line
+		}
+		r.Problems = append(r.Problems, one)
+	}
+	return r
+}
+
+// JSON returns the result as partsize-size/1. For bad input it has only the problems and warnings.
+func (r *Result) JSON() ([]byte, error) { return r.marshal(r) }
+
+func (r *Result) marshal(value any) ([]byte, error) {
+	if r.SolvedFor == "" {
+		value = struct {
+			Format   string    `json:"format"`
+			Problems []Problem `json:"problems"`
+			Warnings []string  `json:"warnings"`
+		}{r.Format, r.Problems, r.Warnings}
+	}
+	var b bytes.Buffer
+	e := json.NewEncoder(&b)
+	e.SetEscapeHTML(false)
+	err := e.Encode(value)
+	return b.Bytes(), err
+}
+
+// problem records a reason why the answer does not fit.
+func (r *Result) problem(key, format string, args ...any) {
+	r.Fits = false
+	r.Problems = append(r.Problems, Problem{Key: key, Text: fmt.Sprintf(format, args...)})
+}

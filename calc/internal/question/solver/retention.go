@@ -1,0 +1,232 @@
+package solver
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// The range of retention times that is searched.
+const (
+	shortestRetention = calc.Second
+	longestRetention  = 3650 * calc.Day
+)
+
+// retentionSearch brackets the longest retention that fits.
+type retentionSearch struct {
+	*solver
+	placement    *usage.Placement // nil until the first probe
+	fits, over   *attempt         // the longest that fits and the shortest above it that does not; nil: none yet
+	least, most  calc.Millis
+	brief        bool // the probes are shortened by [cluster.Brief]
+	interpolated int  // probes since the bracket was found
+}
+
+// longestRetention finds the longest retention time to within 0.2 %, or one step of its unit.
+func (s *solver) longestRetention() (*attempt, error) {
+	l := &s.service.Limits
+	q := &retentionSearch{solver: s, least: max(shortestRetention, l.MinRetention, l.RetentionStep)}
+	q.most = max(q.least, min(longestRetention, cmp.Or(l.MaxRetention, longestRetention), s.remoteRetention()))
+	if q.most == longestRetention && s.limitedBySize() {
+		if a, err := q.try(calc.Unlimited); err != nil || a.fits {
+			return a, err
+		}
+	}
+	q.brief = cluster.Costly(q.withRetention(q.snap(calc.Day)))
+	a, err := q.bracket()
+	if err != nil || !q.brief {
+		return a, err
+	}
+	q.brief = false // the answer is simulated in full
+	for retention, step := a.retention, a.retention/500; ; retention, step = q.snap(retention-step-1), 2*step {
+		if a, err = q.try(retention); err != nil || a.fits || retention == q.least {
+			return a, err
+		}
+	}
+}
+
+// bracket returns the longest attempt that fits, or else the shortest.
+func (q *retentionSearch) bracket() (*attempt, error) {
+	next := q.snap(calc.Day)
+	for {
+		a, err := q.try(next)
+		switch {
+		case err != nil:
+			return nil, err
+		case !a.fits:
+			q.over = a
+		case q.over != nil && a.retention > q.over.retention:
+			q.fits, q.over = a, nil
+		default:
+			q.fits = a
+		}
+		if q.fits != nil && q.over != nil && q.over.retention <= q.after(q.fits.retention) {
+			// The peak depends on where retention checks fall between rolls, so it can drop again.
+			if beyond, err := q.beyond(); err != nil || beyond == nil {
+				return q.fits, err
+			} else {
+				q.fits, q.over = beyond, nil
+			}
+		}
+		if q.fits == nil && next == q.least {
+			return q.over, nil
+		}
+		if q.fits != nil && q.fits.retention >= q.most {
+			return q.fits, nil
+		}
+		next = q.nextProbe()
+	}
+}
+
+// beyond returns the attempt with 2 % more retention than the best so far if that fits too, or nil.
+func (q *retentionSearch) beyond() (*attempt, error) {
+	more := q.fits.retention + q.fits.retention/50
+	if more > q.most || q.service.Limits.RetentionStep > 0 || len(q.fits.workload.Profiles) > manyProfiles || q.brief {
+		return nil, nil
+	}
+	a, err := q.try(more)
+	if err != nil || !a.fits {
+		return nil, err
+	}
+	return a, nil
+}
+
+// manyProfiles is the number of distinct partitions above which their phases average out, and
+// optional simulations take too long.
+const manyProfiles = 100
+
+// nextProbe estimates the answer. Disk usage is nearly linear in the retention time.
+func (q *retentionSearch) nextProbe() calc.Millis {
+	limit := int64(max(1, q.limit(cmp.Or(q.fits, q.over))))
+	proportional := func(a *attempt) calc.Millis {
+		return calc.Millis(min(intmath.MulDiv(int64(a.retention), limit, int64(max(1, a.limiting.Scaled))), int64(q.most)))
+	}
+	switch {
+	case q.over == nil: // overshoot a little, to find the other side
+		q.interpolated++
+		guess := min(proportional(q.fits), 1000*q.fits.retention)
+		return max(q.after(q.fits.retention), q.snap(guess+guess/16<<min(q.interpolated-1, 8)))
+	case q.fits == nil:
+		q.interpolated++
+		return q.snap(proportional(q.over) * 7 / 8 >> (q.interpolated - 1))
+	}
+	low, high := q.fits, q.over
+	guess := (low.retention + high.retention) / 2
+	// Every third probe bisects, because usage rises in steps when the retention is short.
+	if q.interpolated++; q.interpolated < 6 || q.interpolated%3 == 0 {
+		guess = low.retention + calc.Millis(intmath.MulDiv(int64(high.retention-low.retention), limit-int64(low.limiting.Scaled), int64(high.limiting.Scaled-low.limiting.Scaled)))
+		guess -= guess / 1000 // aim just below, so that the next probe closes the bracket
+	}
+	return max(q.after(low.retention), min(q.snap(guess), q.snap(high.retention-1)))
+}
+
+// unit returns the step in which retention times of this length are tried.
+func (q *retentionSearch) unit(t calc.Millis) calc.Millis {
+	if step := q.service.Limits.RetentionStep; step > 0 {
+		return step
+	}
+	for _, u := range [...]calc.Millis{calc.Day, calc.Hour, 10 * calc.Minute, calc.Minute, calc.Second} {
+		if t >= 200*u {
+			return u
+		}
+	}
+	return 10
+}
+
+// snap rounds a time down to its unit, within the range that is searched.
+func (q *retentionSearch) snap(t calc.Millis) calc.Millis {
+	if t >= q.most {
+		return q.most
+	}
+	return max(q.least, t/q.unit(t)*q.unit(t))
+}
+
+// after returns the next retention time that is worth distinguishing from t.
+func (q *retentionSearch) after(t calc.Millis) calc.Millis {
+	return q.snap(t + max(q.unit(t), t/500))
+}
+
+// try simulates the topics with a retention time.
+func (q *retentionSearch) try(retention calc.Millis) (*attempt, error) {
+	d := q.withRetention(retention)
+	if q.brief {
+		d = cluster.Brief(d)
+	}
+	w, err := q.simulate(d)
+	if err == nil && d.Horizon > 0 {
+		// A horizon that ends before anything is deleted would let every retention fit.
+		for _, p := range w.Profiles {
+			if p.Settles != calc.Never {
+				d.Horizon = max(d.Horizon, p.Settles)
+			}
+		}
+		if d.Horizon > w.Horizon {
+			w, err = q.simulate(d)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	if q.placement == nil {
+		q.placement = q.place(w, q.brokers)
+	}
+	a, err := q.solver.try(d, w, q.placement, false)
+	a.retention = retention
+	return a, err
+}
+
+// withRetention returns a copy of the topics with a retention time for the varied ones.
+func (s *solver) withRetention(retention calc.Millis) *cluster.Description {
+	d := *s.topics
+	d.Topics = slices.Clone(d.Topics)
+	for _, i := range s.varied {
+		t := &d.Topics[i]
+		in := d.TopicInput(t)
+		key, value := retentionKey(in), retention
+		if total := millisOf(in, "retention.ms"); key == "local.retention.ms" && total >= 0 && (retention < 0 || retention > total) {
+			if in.IsSet("retention.ms") {
+				value = total
+			} else {
+				_ = t.Set("retention.ms", retention.Text()) // Kafka rejects a longer local retention
+			}
+		}
+		_ = t.Set(key, value.Text())
+	}
+	return &d
+}
+
+// remoteRetention returns the longest retention.ms if all varied topics are tiered and set one,
+// because local retention cannot exceed it. Otherwise it returns Never.
+func (s *solver) remoteRetention() (longest calc.Millis) {
+	for _, i := range s.varied {
+		in := s.topics.TopicInput(&s.topics.Topics[i])
+		total := millisOf(in, "retention.ms")
+		if retentionKey(in) != "local.retention.ms" || !in.IsSet("retention.ms") || total < 0 {
+			return calc.Never
+		}
+		longest = max(longest, total)
+	}
+	return longest
+}
+
+// limitedBySize reports whether all varied topics have a size limit.
+func (s *solver) limitedBySize() bool {
+	return !slices.ContainsFunc(s.varied, func(i int) bool {
+		in := s.topics.TopicInput(&s.topics.Topics[i])
+		_, err := calc.ParseBytes(in.Get("retention.bytes"))
+		_, localErr := calc.ParseBytes(in.Get("local.retention.bytes"))
+		return err != nil && (retentionKey(in) == "retention.ms" || localErr != nil)
+	})
+}
+
+// millisOf returns a duration setting, or Unlimited for one without a limit.
+func millisOf(in calc.Input, key string) calc.Millis {
+	if t, err := calc.ParseMillis(in.Get(key)); err == nil {
+		return t
+	}
+	return calc.Unlimited
+}

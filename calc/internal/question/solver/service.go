@@ -1,0 +1,94 @@
+package solver
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// checkLocalStorage rejects topics of which the service keeps an unknown part on the brokers.
+func checkLocalStorage(svc *scenario.Service, d *cluster.Description) error {
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if svc.Offer != nil && svc.Offer.AlwaysTiered && !strings.Contains(strings.ToLower(d.TopicInput(t).Get("cleanup.policy")), "compact") {
+			return scenario.InputError("service", "%s decides how much of topic %q stays on local disk, so only compacted topics can be sized for it; "+
+				"select no service to size self-managed brokers", svc.Offer.Name, t.Name)
+		}
+	}
+	return nil
+}
+
+// assumeServiceBrokers supplies a broker count for services whose customers do not choose one.
+func (s *solver) assumeServiceBrokers() {
+	if !s.service.PerBroker() && s.brokers == 0 && s.target != Brokers {
+		s.brokers = max(3, s.replication())
+		s.assume("brokers", strconv.Itoa(s.brokers), "The service does not sell individual brokers.")
+	}
+}
+
+// checkService rejects questions that have no meaning for the service.
+func (s *solver) checkService() error {
+	if s.service.PerBroker() {
+		return nil
+	}
+	name, scope := s.service.Offer.Name, s.service.Limits.Scope
+	switch {
+	case s.target == Brokers || s.target != Disk && scope != provider.InstanceStorage:
+		return scenario.InputError("service", "%s does not sell disks per broker; solve for disk to get the storage that the topics need", name)
+	case s.target != Disk:
+		s.disk /= calc.Bytes(s.brokers) // the setting is for the whole instance
+		s.template = s.template.WithDisk(s.disk)
+	case scope == provider.NoStorage:
+		s.warn("%s manages storage itself, so there is no disk to buy; the sizes are those that Apache Kafka would need", name)
+	}
+	return nil
+}
+
+// limit returns the most bytes that a broker of an attempt may store. The headroom grows to hold the internal topics, but to
+// at most half of the disk, because a small cluster rarely has enough consumer groups to come near their bound. A
+// max.disk.usage that the user sets is the headroom as it is.
+func (s *solver) limit(a *attempt) calc.Bytes {
+	if !s.usageAssumed {
+		return s.usageLimit(a.disk)
+	}
+	return min(s.usageLimit(a.disk), a.disk-min(a.internal, a.disk/2)-1)
+}
+
+// usageLimit returns the most bytes that max.disk.usage and the service allow on a broker's disk.
+func (s *solver) usageLimit(disk calc.Bytes) calc.Bytes {
+	below := func(share int64) calc.Bytes {
+		return calc.Bytes(intmath.MulDivUp(int64(disk), share, scenario.Whole)) - 1
+	}
+	free, overhead := s.reservedByService()
+	return min(below(s.usage), below(s.threshold())-overhead, disk-free)
+}
+
+// reservedByService returns the space of a broker's disk that the service keeps free, and the space that it uses itself.
+func (s *solver) reservedByService() (free, overhead calc.Bytes) {
+	dirs := calc.Bytes(s.template.FewestDirs())
+	return s.service.Limits.MinFree * dirs, s.service.Limits.Overhead * dirs
+}
+
+// threshold returns the share of a disk at which the service first acts.
+func (s *solver) threshold() int64 { return cmp.Or(s.service.Limits.UsagePercent*100, scenario.Whole) }
+
+// maxUsage returns the lower of max.disk.usage and the service's first threshold.
+func (s *solver) maxUsage() int64 { return min(s.usage, s.threshold()) }
+
+// smallestDisk returns the smallest disk per broker whose limit is at least peak, and that also holds the internal topics.
+// Its log directories can share it equally.
+func (s *solver) smallestDisk(a *attempt, peak calc.Bytes) calc.Bytes {
+	above := func(used calc.Bytes, share int64) calc.Bytes {
+		return calc.Bytes(min(intmath.MulDiv(int64(used), scenario.Whole, share), 1<<62)) + 1
+	}
+	free, overhead := s.reservedByService()
+	disk := max(above(peak, s.usage), above(peak+overhead, s.threshold()), peak+free, peak+a.internal+1)
+	dirs := calc.Bytes(s.template.FewestDirs())
+	return (disk + dirs - 1) / dirs * dirs
+}

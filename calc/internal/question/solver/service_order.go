@@ -1,0 +1,197 @@
+package solver
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file turns an attempt into an order that the service accepts.
+
+// request returns an attempt as a request to the service, without a disk.
+func (s *solver) request(a *attempt) *provider.Request {
+	req, _ := s.service.Request(a.topics) // the scenario has validated the options
+	req.Yield = s.progress.alive
+	for i := range req.Topics {
+		t, config := &a.topics.Topics[i], &req.Topics[i].Config
+		if *config = cluster.InputOf(a.topics, t); t.Count > 1 { // its partitions stand for those of all numbered topics
+			config.Reset("skew")
+			config.Reset("topic.produce")
+			_ = config.Set("produce", t.Produce.Scaled(1, int64(t.Partitions)).Text()) // it has been simulated
+		}
+	}
+	*private.Of(req) = &usage.Site{Cluster: a.placement.WithDisk(a.disk), Racked: true, Existing: cluster.Existing(s.describe(a))}
+	_ = req.Set("brokers", strconv.Itoa(a.brokers))
+	_ = req.Set("volumes", strconv.Itoa(a.placement.FewestDirs()))
+	return req
+}
+
+// buyDisk raises the disk of an attempt to one that the service sells, and that holds what the service reserves.
+func (s *solver) buyDisk(a *attempt) {
+	if s.service.Offer == nil || !s.service.PerBroker() {
+		return
+	}
+	if account, reserves := provider.NewAccount(*s.request(a)); reserves {
+		a.disk = max(a.disk, account.Needed()*calc.Bytes(a.placement.FewestDirs()))
+	}
+	size, sold := s.service.Limits.Purchasable(a.disk)
+	a.disk, a.fits = cmp.Or(size, a.disk), sold
+}
+
+// diskText formats a disk to buy, in the unit in which the service sells it.
+func (s *solver) diskText(disk calc.Bytes) string {
+	if s.service.Limits.DiskStep == calc.GiB {
+		return fmt.Sprintf("%s GiB", textfmt.Digits(intmath.MulDivUp(int64(disk), 1, int64(calc.GiB)), ","))
+	}
+	return s.sizeUp(disk)
+}
+
+// checkAgainstService adds the order and the service's verdicts to an answer.
+func (s *solver) checkAgainstService(r *Solution, a *attempt) {
+	svc := &s.service
+	if svc.Offer == nil {
+		return
+	}
+	r.Service = svc.Offer.ID
+	req := s.request(a)
+	if svc.PerBroker() {
+		_ = req.Set("disk", a.placement.WithDisk(a.disk).SmallestDir().Text())
+	} else if svc.Limits.Scope != provider.NoStorage {
+		s.buyStorage(r, a, req)
+	}
+	_ = req.Measure() // the same settings have been simulated already
+	verdicts := provider.Check(*req)
+	if s.completeOrder(r, req, verdicts) {
+		verdicts = provider.Check(*req)
+	}
+	for _, v := range verdicts {
+		switch {
+		case v.Breach() && len(v.Fixes) > 0:
+			r.problem("service", "%s: %s To fix it, %s.", v.Effect.Label(), v.Sentence, v.Fixes[0].Text)
+		case v.Breach() && len(svc.Offer.Plans) > 1:
+			r.problem("service", "%s: %s Another plan may accept it.", v.Effect.Label(), v.Sentence)
+		case v.Breach():
+			r.problem("service", "%s: %s", v.Effect.Label(), v.Sentence)
+		case svc.PerBroker() && slices.ContainsFunc(svc.Offer.Rules, func(rule provider.Rule) bool { return rule.ID == v.Rule && rule.Ladder != nil }):
+			// The answer respects the service's usage thresholds, and its own figure has the real placement.
+		case v.Rule != "":
+			r.Warnings = append(r.Warnings, v.Sentence)
+		}
+	}
+	r.order = s.orderSentence(r, a, req)
+}
+
+// buyStorage adds the storage of a whole instance to an answer and its request.
+func (s *solver) buyStorage(r *Solution, a *attempt, req *provider.Request) {
+	svc := &s.service
+	storage, key := a.disk*calc.Bytes(a.brokers), "disk"
+	account, reserves := provider.NewAccount(*req)
+	if reserves && account.Endless {
+		r.problem("retention.bytes", "%s reserves storage by retention.bytes, which is unlimited; set retention.bytes", svc.Offer.Name)
+		return
+	} else if reserves {
+		storage, key = account.Needed(), "storage"
+	}
+	size, sold := svc.Limits.Purchasable(storage)
+	if !sold {
+		r.problem(key, "the topics reserve %s of storage, and the maximum on %s is %s; lower retention.bytes or the partition count, or use several instances",
+			s.sizeUp(storage), svc.Offer.Name, s.size(slices.Max(svc.Limits.Sizes)))
+		return
+	}
+	r.StorageBytes, r.StorageKey = &size, key
+	if svc.Option(key) == "" {
+		_ = req.Set(key, size.Text())
+	}
+}
+
+// completeOrder applies the fixes that only enlarge what the user left open: the size of the brokers, and the disk of an
+// instance, whose cleanup keeps data longer than Kafka does. It reports whether there were any.
+func (s *solver) completeOrder(r *Solution, req *provider.Request, verdicts []provider.Verdict) (changed bool) {
+	for _, v := range verdicts {
+		for _, f := range v.Fixes {
+			open := f.Key == "broker.size" && s.service.Option(f.Key) == "" || f.Key == "disk" && r.StorageKey == f.Key && s.target == Disk
+			if !open || v.Effect > provider.Advised || len(f.Also) > 0 || req.Apply(f) != nil {
+				continue
+			}
+			if changed = true; f.Key == "disk" {
+				*r.StorageBytes, _ = calc.ParseBytes(f.Value) // Apply has parsed it
+			}
+		}
+	}
+	return changed
+}
+
+// orderSentence says what to order from the service, or returns "" if it sells no storage. For a whole instance, it
+// replaces the sentence about the fullest broker, and so has no full stop.
+func (s *solver) orderSentence(r *Solution, a *attempt, req *provider.Request) string {
+	limits, name := s.service.Limits, strings.TrimSpace(req.Service.Name+" "+req.Plan().Name)
+	var options []string
+	for _, p := range req.Given() {
+		if slices.Contains([]string{"broker.size", "edition", "throughput"}, p.Key) {
+			options = append(options, p.Key+"="+p.Value)
+		}
+	}
+	if len(options) > 0 {
+		name += " (" + strings.Join(options, ", ") + ")"
+	}
+	switch {
+	case r.StorageBytes != nil && limits.Scope == provider.InstanceStorage:
+		used, _ := req.DiskUsage() // every topic has been simulated
+		return fmt.Sprintf("On %s, order %s for the instance. Its usage peaks at %s, which is %s of it", name, s.sizeUp(*r.StorageBytes),
+			s.size(used.Used), format.Percent(format.Permille(used.Used, *r.StorageBytes)))
+	case r.StorageBytes != nil:
+		return fmt.Sprintf("On %s, order %s for the instance. The service reserves storage by retention.bytes and segment size, however much data is stored",
+			name, s.sizeUp(*r.StorageBytes))
+	case !s.service.PerBroker() || len(req.Service.Rules) == 0:
+		return ""
+	}
+	brokers := textfmt.Count(a.brokers, "broker", "brokers")
+	if limits.Zones > 0 && s.racks > 1 {
+		brokers += " " + fmt.Sprintf("in %d zones", s.racks)
+	}
+	sentence := fmt.Sprintf("On %s, use %s with %s each.", name, brokers, s.diskText(a.disk))
+	if most := limits.MaxReplicasPerBroker; s.target == Brokers && most > 0 && a.brokers > s.racks && int64(s.replicas()) > most*int64(a.brokers-s.racks) {
+		sentence += " " + fmt.Sprintf("Fewer would exceed the recommended %s replicas per broker; a larger broker.size allows more.", textfmt.Digits(most, ","))
+	}
+	return sentence
+}
+
+// accepted reports whether the service accepts an attempt that fits.
+func (s *solver) accepted(a *attempt) bool {
+	r := &Solution{Result: &Result{Fits: true}}
+	s.checkAgainstService(r, a)
+	return r.Fits
+}
+
+// moreBrokers yields broker counts to try if an attempt does not fit. If its disk is larger than the service sells, they start
+// with the fewest brokers that fit on the largest disk.
+func (s *solver) moreBrokers(a *attempt) iter.Seq[string] {
+	count := func(n int64) string { return strconv.FormatInt(n, 10) }
+	from := 2 * int64(a.brokers)
+	if largest := s.service.Limits.MaxDisk; s.target == Disk && largest > 0 {
+		o := *s
+		o.target, o.disk, o.template = Brokers, largest, s.template.WithDisk(largest)
+		// An assumed partition count grows with the brokers, which spreads the bytes evenly.
+		from = int64((o.evenBrokers(a.workload) + s.racks - 1) / s.racks * s.racks)
+		if fewest, err := o.fewestThatFit(a.workload); err == nil && fewest.fits && s.spread == nil {
+			from = int64(fewest.brokers)
+		}
+		return func(yield func(string) bool) {
+			for i := int64(0); i < 3 && yield(count(from+i*int64(s.racks))); i++ {
+			}
+		}
+	}
+	return geometric(from, 2, 1, count)
+}

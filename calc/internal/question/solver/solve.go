@@ -1,0 +1,231 @@
+package solver
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// Solve is [SolveScenario] for a request.
+func Solve(req Request, onProgress func(percent int) bool) (*Result, error) {
+	in, q := Load(req)
+	solution, err := SolveScenario(in, q, onProgress)
+	return solution.Result, err
+}
+
+// SolveScenario answers a sizing question. If nothing fits, the solution says why and Fits is false.
+//
+// onProgress may be nil. It receives the fraction of the work that is done, in percent; if it returns
+// false, the search stops with [cluster.ErrStopped]. Any other error is bad input and joins one
+// [*cluster.Problem] per mistake. The solution is never nil: after an error it has only the problems and
+// the warnings.
+func SolveScenario(in *scenario.Scenario, q Question, onProgress func(percent int) bool) (*Solution, error) {
+	s, err := newSolver(in, q, &progress{report: onProgress})
+	var r *Solution
+	if err == nil {
+		r, err = s.answer()
+	}
+	if s.progress.stopped {
+		err = cluster.ErrStopped
+	}
+	if err != nil {
+		return &Solution{Result: Refusal(err, s.warnings)}, err
+	}
+	return r, nil
+}
+
+// search solves the question.
+func (s *solver) search() (*attempt, error) {
+	if s.target == Retention {
+		return s.longestRetention()
+	}
+	if s.target == Throughput {
+		return s.highestThroughput()
+	}
+	w, err := s.simulate(s.topics)
+	if err != nil {
+		return nil, err
+	}
+	return s.searchWith(w)
+}
+
+// searchWith solves for the disk or the brokers of a simulated workload.
+func (s *solver) searchWith(w *workload) (*attempt, error) {
+	if s.target == Brokers {
+		return s.fewestBrokersAndPartitions(w)
+	}
+	a, err := s.try(s.topics, w, s.place(w, s.brokers), false)
+	if err != nil {
+		return nil, err
+	}
+	a.disk, a.fits = s.smallestDisk(a, a.limiting.Scaled), true
+	s.buyDisk(a)
+	return a, nil
+}
+
+// fewestBrokersAndPartitions is [solver.fewestThatFit]. An assumed partition count follows the number of brokers.
+func (s *solver) fewestBrokersAndPartitions(w *workload) (*attempt, error) {
+	const rounds = 8
+	n := min(maxBrokers, max(s.fewestBrokers(), s.evenBrokers(w)))
+	for round := 1; ; round++ {
+		if !s.assumePartitions(n) {
+			return s.fewestThatFit(w)
+		}
+		spread, err := s.simulate(s.topics)
+		if err != nil {
+			return nil, err
+		}
+		a, err := s.fewestThatFit(spread)
+		if err != nil || a.fits && a.brokers <= n || round == rounds {
+			return a, err
+		}
+		n = min(maxBrokers, n+1+n/16*(round-1)*round)
+	}
+}
+
+// simulate simulates topics and rejects those whose disk usage has no upper limit. With a given
+// horizon they are sized for that time.
+func (s *solver) simulate(d *cluster.Description) (*workload, error) {
+	w, err := s.simulateAny(d)
+	if err != nil {
+		return nil, err
+	}
+	var errs []error
+	for _, t := range w.Topics {
+		growing := slices.IndexFunc(t.Profiles, func(i int) bool { return w.Profiles[i].Growing || uploadsFallBehind(w.Profiles[i], 1) })
+		if growing >= 0 && d.Horizon == 0 && len(errs) < 10 {
+			errs = append(errs, s.unbounded(w, t, &w.Profiles[t.Profiles[growing]]))
+		}
+	}
+	return w, errors.Join(errs...)
+}
+
+// uploadsFallBehind reports whether a multiple of a partition's average throughput is too much for remote storage.
+func uploadsFallBehind(p cluster.Profile, factor int64) bool {
+	if _, tiered := p.Scenario.Remote(); !tiered {
+		return false
+	}
+	horizon := p.Scenario.Horizon()
+	return p.Scenario.UploadsFallBehind(calc.ByteRate(intmath.MulDiv(int64(p.Scenario.MostBytes(horizon)), factor*int64(calc.Second), int64(horizon))))
+}
+
+// unbounded returns the problem of a topic that does not reach a steady state.
+func (s *solver) unbounded(w *workload, t cluster.WorkloadTopic, p *cluster.Profile) error {
+	var perDay calc.Bytes
+	for _, i := range t.Profiles {
+		perDay += calc.Bytes(intmath.MulDiv(int64(w.Profiles[i].Rate), int64(t.Replication)*86_400, 1))
+	}
+	problem := &cluster.Problem{Topic: t.Name, Setting: "horizon"}
+	const orHorizon = "or set horizon to size for a fixed time"
+	switch log := p.Scenario.Log(); {
+	case p.Settles == calc.Never && log.Compact && !p.Scenario.Input().IsSet("record.keys"):
+		problem.Setting = "record.keys"
+		problem.Text = fmt.Sprintf("topic %q is compacted, so its size depends on the number of distinct keys; set record.keys (per partition), %s", t.Name, orHorizon)
+	case p.Settles == calc.Never && log.Compact:
+		problem.Text = fmt.Sprintf("topic %q never stops growing, because compaction removes nothing; check the key distribution and the log cleaner, %s", t.Name, orHorizon)
+	case p.Settles == calc.Never:
+		problem.Setting = "retention.ms"
+		problem.Text = fmt.Sprintf("topic %q has unlimited retention and grows by %s per day with its replicas; set retention.ms or retention.bytes, %s",
+			t.Name, s.size(perDay), orHorizon)
+	case log.RemoteStorage && p.Settles <= w.Horizon, uploadsFallBehind(*p, 1):
+		problem.Setting = "remote.upload.rate"
+		problem.Text = fmt.Sprintf("topic %q never stops growing, because uploads to remote storage fall behind; add partitions or raise the upload rate, %s", t.Name, orHorizon)
+	default:
+		problem.Text = fmt.Sprintf("topic %q is still growing after %s, the longest time that can be simulated; increase segment.bytes, %s", t.Name, format.Duration(w.Horizon), orHorizon)
+	}
+	return problem
+}
+
+// scannedReplicas limits the replicas that are placed while trying every broker count in turn.
+const scannedReplicas = 10_000_000
+
+// fewestThatFit finds the smallest number of brokers. More brokers are not always better, for example
+// with uneven racks, so it tries each count from the even spread upwards. If that takes too long, it
+// doubles its steps and then bisects; one broker fewer than the answer never fits.
+func (s *solver) fewestThatFit(w *workload) (*attempt, error) {
+	maxReplicas := cmp.Or(int(s.service.Limits.MaxReplicasPerBroker), math.MaxInt)
+	group := 1 // brokers are added in groups of this size; the search counts groups
+	if s.service.Limits.Zones > 0 {
+		group = s.racks
+	}
+	groups := func(brokers int) int { return (brokers + group - 1) / group }
+	try := func(n int) (*attempt, error) {
+		a, err := s.try(s.topics, w, s.place(w, n*group), true)
+		if err == nil && a.fits && maxReplicas < math.MaxInt {
+			var most int64
+			most, err = s.evaluate(a).MostReplicas(usage.Broker)
+			a.fits = most <= int64(maxReplicas)
+		}
+		return a, err
+	}
+	// Brokers beyond one per replica, and a spare one per rack, would stay empty.
+	most := min(maxBrokers/group/s.template.FewestDirs(), groups(max(s.fewestBrokers(), s.replicas()+s.racks)))
+	even := s.evenBrokers(w)
+	if s.survive == RackLost && even >= s.replication() { // the remaining racks then hold all replicas
+		even = even * s.racks / (s.racks - 1)
+	}
+	n := min(most, groups(max(s.fewestBrokers(), even, (s.replicas()-1)/maxReplicas+1)))
+	if slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Peak > s.usageLimit(s.disk)/calc.Bytes(s.template.FewestDirs()) }) {
+		return try(most)
+	}
+	tooFew, step, work := n-1, 1, 0
+	for {
+		a, err := try(n)
+		if err != nil || !a.fits && n == most {
+			return a, err
+		}
+		if a.fits {
+			for groups(a.brokers)-tooFew > 1 && err == nil {
+				var middle *attempt
+				if middle, err = try((tooFew + groups(a.brokers)) / 2); middle.fits {
+					a = middle
+				} else {
+					tooFew = groups(middle.brokers)
+				}
+			}
+			return a, err
+		}
+		if work += s.replicas() + a.brokers*(len(w.Topics)+10); work > scannedReplicas {
+			step *= 2
+		}
+		tooFew, n = n, min(most, n+step)
+	}
+}
+
+// evenBrokers returns how many brokers the topics would need if their bytes could be spread evenly.
+func (s *solver) evenBrokers(w *workload) int {
+	return int(min(intmath.MulDivUp(int64(slices.Max(w.sizes.Staggered(1).Total())), 1, int64(max(1, s.usageLimit(s.disk)))), maxBrokers+1))
+}
+
+// progress reports to the caller of [Solve]. The number of simulations is not known in advance, so
+// each one covers a third of what remains.
+type progress struct {
+	report       func(percent int) bool
+	percent, end int
+	stopped      bool
+}
+
+// alive reports whether the work should continue.
+func (p *progress) alive() bool {
+	p.stopped = p.stopped || p.report != nil && !p.report(p.percent)
+	return !p.stopped
+}
+
+// stage returns the callback for the next simulation.
+func (p *progress) stage() func(done, all int) bool {
+	start := p.end
+	p.end += (100 - start) / 3
+	return func(done, all int) bool {
+		p.percent = start + (p.end-start)*done/max(all, 1)
+		return p.alive()
+	}
+}

@@ -1,0 +1,257 @@
+package solver
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// This file solves for the throughput, and describes answers in which a throughput is inferred or unknown.
+
+// factorOne is the factor 1 of [attempt.traffic].
+const factorOne = 1_000_000
+
+// withTraffic returns the topics for a value of [attempt.traffic].
+func (s *solver) withTraffic(x int64) *cluster.Description {
+	if s.gaps.Others {
+		return cluster.WithFactor(s.topics, x, factorOne)
+	}
+	return cluster.WithThroughput(s.topics, s.gaps.Scalable(), measured.PerDay(x))
+}
+
+// highestThroughput finds the factor by which all throughputs can grow. If no topic has one, it finds the throughput that
+// each topic can have.
+func (s *solver) highestThroughput() (*attempt, error) {
+	var placed *usage.Placement
+	try := func(x int64, d *cluster.Description) (*attempt, error) {
+		w, err := s.simulate(d)
+		if err != nil {
+			return nil, err
+		}
+		if placed == nil {
+			placed = s.place(w, s.brokers)
+		}
+		a, err := s.try(d, w, placed, false)
+		a.traffic = x
+		return a, err
+	}
+	guess, least, most := int64(infer.FirstGuess), int64(86_400), int64(infer.Fastest)
+	if s.gaps.Others {
+		guess, least, most = factorOne, factorOne/1000, 1_000_000*factorOne
+	}
+	if limits := s.gaps.AtAnyThroughput(); limits != nil && !s.gaps.Others {
+		if a, err := try(least, limits); err != nil || !a.fits {
+			return a, err
+		}
+	}
+	first, err := try(guess, cluster.Brief(s.withTraffic(guess)))
+	if err != nil {
+		return nil, err
+	}
+	x, bounded := infer.Highest(guess, most, max(1, s.limit(first)), func(x int64) (calc.Bytes, bool) {
+		if x == guess {
+			return first.limiting.Scaled, true
+		}
+		a, err := try(x, cluster.Brief(s.withTraffic(x)))
+		if err != nil {
+			return 0, false
+		}
+		return a.limiting.Scaled, true
+	})
+	// The probes were brief. The answer is simulated in full, unless that exceeds the limits of the simulation.
+	x += x / 500 // the next value that the headline can show may fit too
+	for step := int64(1); ; step *= 2 {
+		x = max(least, s.roundTraffic(x))
+		a, err := try(x, s.withTraffic(x))
+		if err != nil && s.progress.alive() {
+			a, err = try(x, cluster.Brief(s.withTraffic(x)))
+		}
+		if err != nil {
+			return nil, err
+		}
+		if a.open = !bounded; a.fits || x == least {
+			return a, nil
+		}
+		x -= intmath.MulDivUp(x, min(step, 500), 1000)
+	}
+}
+
+// roundTraffic rounds down to the digits that the headline shows.
+func (s *solver) roundTraffic(x int64) int64 {
+	if !s.gaps.Others {
+		return int64(measured.PerDay(x).Down(s.units))
+	}
+	return int64(format.Decimal.Down(calc.Bytes(x)))
+}
+
+// topicRate returns the throughput of an attempt's topics, if they all have the same constant one, and otherwise 0.
+func topicRate(a *attempt) (rate measured.PerDay) {
+	for _, t := range a.topics.Topics {
+		switch own := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per()); {
+		case t.Produce.Zero():
+		case t.Produce.Records() || rate != 0 && own != rate:
+			return 0
+		default:
+			rate = own
+		}
+	}
+	return rate
+}
+
+// trafficText returns the solved throughput of an attempt.
+func (s *solver) trafficText(a *attempt) string {
+	several := len(a.workload.Topics) > 1
+	rate, factor := topicRate(a).Down(s.units).Text(s.units), factorText(a.traffic)
+	switch {
+	case !s.gaps.Others && several:
+		return fmt.Sprintf("%s for each topic", rate)
+	case !s.gaps.Others:
+		return fmt.Sprintf("%s for the topic", rate)
+	case !several && topicRate(a) > 0:
+		return fmt.Sprintf("%s for the topic, %s times its throughput", rate, factor)
+	}
+	return fmt.Sprintf("%s times the throughput of every topic", factor)
+}
+
+// factorText formats a value of [attempt.traffic] without trailing zeros.
+func factorText(x int64) string {
+	return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%06d", x/factorOne, x%factorOne), "0"), ".")
+}
+
+func (s *solver) summarizeThroughput(r *Solution, a *attempt) {
+	if r.Headline = fmt.Sprintf("Up to %s", s.trafficText(a)); a.open {
+		r.Headline = fmt.Sprintf("At least %s", s.trafficText(a))
+		r.Notes = append(r.Notes, "Higher throughputs exceed the limits of the simulation.")
+	}
+	if rate := topicRate(a); rate > 0 {
+		r.TopicProduce = &rate
+	}
+	if s.gaps.Others {
+		r.Factor = new(json.Number(factorText(a.traffic)))
+	}
+}
+
+// checkThroughput requires a throughput, a measured size or a size limit for every topic whose throughput is not solved for.
+func (s *solver) checkThroughput() error {
+	solved := s.target == Throughput && !s.gaps.Others
+	scalable := s.gaps.Scalable()
+	var errs []error
+	for _, t := range s.gaps.Open {
+		if t.Present != nil || solved && slices.Contains(scalable, t) || len(errs) == 10 {
+			continue
+		}
+		problem := &cluster.Problem{Setting: "topic.produce", Topic: t.Name}
+		log, prefix := cluster.LogOf(s.topics, t), ""
+		if len(s.topics.Topics) > 1 {
+			prefix = t.Name + ":"
+		}
+		switch {
+		case solved && log.Compact:
+			problem.Setting = "record.keys"
+			problem.Text = fmt.Sprintf("topic %q is compacted, so its size depends on the number of distinct keys; set %srecord.keys (per partition), "+
+				"or set horizon to size for a fixed time", t.Name, prefix)
+		case solved:
+			problem.Setting = "retention.ms"
+			problem.Text = fmt.Sprintf("topic %q has unlimited retention, so any throughput fills the disk; set %sretention.ms or %sretention.bytes, "+
+				"or set horizon to size for a fixed time", t.Name, prefix, prefix)
+		default:
+			problem.Text = fmt.Sprintf("topic %q has no write throughput; set a rate (%[2]stopic.produce=5MB/s), a daily volume (%[2]stopic.produce=400GB/d), "+
+				"a measured size (%[2]stopic.size=2TB) or a size limit (%[2]sretention.bytes)", t.Name, prefix)
+			if size, limited := limit.PerThroughput(log, int64(t.Replication)); limited && !log.Compact {
+				problem.Text += "; " + fmt.Sprintf("each 1 MB/s needs %s in the cluster", s.size(size))
+			}
+		}
+		errs = append(errs, problem)
+	}
+	switch known := s.gaps.Others || slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) }); {
+	case errs != nil || known || solved && scalable != nil || s.gaps.Limited != nil && s.target != Retention:
+		return errors.Join(errs...)
+	case solved && !s.gaps.Any():
+		return scenario.InputError("retention.ms", "no topic is specified; set retention.ms, such as 7d, or pass a file with topics")
+	case s.gaps.Any():
+		g := s.gaps
+		g.Open = slices.Concat(g.Open, g.Limited)
+		return scenario.InputError("topic.produce", "%s", strings.TrimSuffix(g.OpenText("nothing can be solved for", s.units), "."))
+	}
+	return scenario.InputError("topic.produce", "no topic has a write throughput above 0; set a rate (topic.produce=50MB/s), "+
+		"a daily volume (topic.produce=400GB/d) or a measured size (topic.size=2TB)")
+}
+
+// explainThroughputs qualifies an answer whose throughputs are inferred or unknown.
+func (s *solver) explainThroughputs(r *Solution, a *attempt) {
+	gaps := cluster.GapsOf(a.topics)
+	r.Inferred, r.Unknown = measured.Inferred(cluster.Sizes(s.topics)...), gaps.Names()
+	r.inferredText = cluster.InferredText(s.topics, s.units)
+	say := func(text string) {
+		if text != "" {
+			r.Sentence += " " + text
+		}
+	}
+	if len(s.topics.Topics) == 1 && cluster.SizeOf(&s.topics.Topics[0]).Applies() {
+		only := cluster.SizeOf(&s.topics.Topics[0])
+		if only.Source == measured.FromSize {
+			say(fmt.Sprintf("With %s, the measured size implies %s.", only.Retention, only.Range(s.units)))
+		} else {
+			say(fmt.Sprintf("The measured size implies %s.", only.Range(s.units)))
+		}
+		r.Notes = append(r.Notes, fmt.Sprintf("The size was measured with today's settings. To try others, use topic.produce=%s instead of the size.", only.Rate.Setting(s.units)))
+	}
+	say(s.upperEndText(a))
+	say(cluster.MismatchText(s.topics, s.units))
+	say(gaps.LimitText())
+	say(gaps.OpenText("Growth is not included", s.units))
+	if s.target == Retention && r.Fits && s.inferredFromDefault() {
+		r.Headline += ", " + "if today's retention is Kafka's default"
+		say("If today's retention differs, set retention.ms to it, and use --for retention.")
+	}
+	switch {
+	case !r.Fits:
+	case gaps.Open != nil && (s.target == Disk || s.target == Brokers):
+		r.Headline = fmt.Sprintf("At least %s", r.Headline)
+	case len(gaps.Open) == 1:
+		r.Headline += ", " + fmt.Sprintf("if %s does not grow", cluster.TopicList(cluster.NamesOf(gaps.Open)))
+	case gaps.Open != nil:
+		r.Headline += ", " + fmt.Sprintf("if %s do not grow", cluster.TopicList(cluster.NamesOf(gaps.Open)))
+	case gaps.Limited != nil && !gaps.Others:
+		r.Headline += " " + "for the size limits"
+	}
+}
+
+// inferredFromDefault reports whether the retention time that explains the size of a varied topic is only Kafka's default.
+func (s *solver) inferredFromDefault() bool {
+	return slices.ContainsFunc(s.varied, func(i int) bool {
+		size := cluster.SizeOf(&s.topics.Topics[i])
+		return size.Applies() && size.Source == measured.FromSize && size.DefaultRetention
+	})
+}
+
+// upperEndText returns a sentence about the answer at the upper end of the inferred throughputs, if that differs by more than
+// 10 %.
+func (s *solver) upperEndText(a *attempt) string {
+	upper, wide := cluster.AtUpperEnd(s.topics)
+	if !wide || !a.fits {
+		return ""
+	}
+	o := *s
+	o.topics, o.assumed = upper, nil
+	other, err := o.search()
+	switch {
+	case err != nil || !s.better(a, other):
+		return ""
+	case !other.fits:
+		return "At the upper end of the inferred throughput, nothing fits."
+	}
+	return fmt.Sprintf("At the upper end of the inferred throughput, the answer is %s. Set oldest.record to narrow the range.", s.shortAnswer(other))
+}

@@ -1,3 +1,0 @@
-package solver
-
-import _ "github.com/partsize/partsize/calc/internal/testseed"

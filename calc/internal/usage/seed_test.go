@@ -1,3 +1,0 @@
-package usage
-
-import _ "github.com/partsize/partsize/calc/internal/testseed"
