@@ -46,19 +46,3 @@ func pathArgument(path string) string {
 	}
 	return path
 }
-
-// shellWords splits a command at the spaces that are outside of quotes.
-func shellWords(command string) (words []string) {
-	start, quoted := 0, false
-	for i := 0; i < len(command); i++ {
-		switch c := command[i]; {
-		case c == '\\' && !quoted:
-			i++
-		case c == '\'':
-			quoted = !quoted
-		case c == ' ' && !quoted:
-			words, start = append(words, command[start:i]), i+1
-		}
-	}
-	return append(words, command[start:])
-}

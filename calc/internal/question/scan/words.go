@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 )
 
 // This file has the table cells and short phrases that the text, the Markdown and the page share.
@@ -88,14 +89,6 @@ func (r *Result) NoFindings() string {
 	return "No findings."
 }
 
-// table is a header and rows of cells. The first column has names, and the others figures.
-type table struct {
-	rows [][]string
-	more string // describes the omitted rows
-
-	shortPaths bool // the first column has paths that may be shortened
-}
-
 func (r *Result) size(b *calc.Bytes) string {
 	if b == nil {
 		return unknown
@@ -111,8 +104,8 @@ func firstRows[T any](all []T, most int) []T {
 	return all[:most]
 }
 
-func (r *Result) logDirTable(most int) (t table) {
-	t.rows = [][]string{{"Broker, log directory", "replicas", "other", "capacity", "used", "peak", "full in"}}
+func (r *Result) logDirTable(most int) (t layout.Table) {
+	t.Rows = [][]string{{"Broker, log directory", "replicas", "other", "capacity", "used", "peak", "full in"}}
 	seen := map[int]bool{}
 	for _, d := range firstRows(r.LogDirs, most) {
 		row := []string{d.Path, r.size(d.Used), "", r.size(d.Capacity), "", "", r.FullInText(d.Verdict, d.FullIn)}
@@ -137,34 +130,34 @@ func (r *Result) logDirTable(most int) (t table) {
 		case d.Peak != nil:
 			row[5] = span(r.size(d.Peak), r.size(d.PeakHigh))
 		}
-		seen[d.Volume], t.rows = true, append(t.rows, row)
+		seen[d.Volume], t.Rows = true, append(t.Rows, row)
 	}
-	if rest := r.LogDirs[len(t.rows)-1:]; len(rest) > 0 {
-		t.more = fmt.Sprintf("%s more", textfmt.Number(len(rest)))
+	if rest := r.LogDirs[len(t.Rows)-1:]; len(rest) > 0 {
+		t.More = fmt.Sprintf("%s more", textfmt.Number(len(rest)))
 		if fullest := slices.MaxFunc(rest, func(a,
 			b LogDir) int {
 			return cmp.Compare(a.permille(), b.permille())
 		}); fullest.Capacity != nil {
-			t.more += fmt.Sprintf(", up to %s full", format.Share(*fullest.VolumeUsed, *fullest.Capacity))
+			t.More += fmt.Sprintf(", up to %s full", format.Share(*fullest.VolumeUsed, *fullest.Capacity))
 		}
 	}
 	return t
 }
 
-func (r *Result) topicTable(most int) (t table) {
-	t.rows = [][]string{{"Largest topics", "size", "expected", "throughput", "source", "retention", "oldest"}}
+func (r *Result) topicTable(most int) (t layout.Table) {
+	t.Rows = [][]string{{"Largest topics", "size", "expected", "throughput", "source", "retention", "oldest"}}
 	for _, topic := range firstRows(r.Topics, most) {
 		row := []string{topic.Name, r.size(topic.Bytes), r.ExpectedText(&topic), r.ThroughputText(&topic), valueOf(topic.Source),
 			r.RetentionText(&topic), r.OldestText(&topic)}
-		t.rows = append(t.rows, row)
+		t.Rows = append(t.Rows, row)
 	}
-	if rest := r.Topics[len(t.rows)-1:]; len(rest) > 0 {
+	if rest := r.Topics[len(t.Rows)-1:]; len(rest) > 0 {
 		var size calc.Bytes
 		for _, topic := range rest {
 			size += valueOf(topic.Bytes)
 		}
-		if t.more = fmt.Sprintf("%s more", textfmt.Number(len(rest))); size > 0 {
-			t.more += " with " + r.Units.Size(size)
+		if t.More = fmt.Sprintf("%s more", textfmt.Number(len(rest))); size > 0 {
+			t.More += " with " + r.Units.Size(size)
 		}
 	}
 	return t
