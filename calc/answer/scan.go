@@ -101,7 +101,7 @@ func (q Scan) scan(j *job) (*scan.Result, error) {
 // scanInput reads the scenario's files as observations. The input has no cluster if they cannot be read.
 func (j *job) scanInput() (in scan.Input, problems []*calc.FieldError) {
 	s := j.in
-	in, problems = scan.Input{Settings: s.Settings, Warnings: slices.Clone(s.Warnings)}, slices.Clone(s.Problems)
+	in, problems = scan.Input{Settings: s.Settings, Warnings: slices.Clone(s.Warnings)}, slices.Concat(s.Problems, s.InvalidGoals)
 	for _, f := range s.Files {
 		if cluster.IsDescription(f.Data) {
 			problems = append(problems, &calc.FieldError{Value: f.Name, Problem: "describes a planned cluster",

@@ -20,22 +20,25 @@ type Cluster struct {
 	Typed    []calc.Pair
 	Assumed  []calc.Assumption // by the caller, and about the service
 	Warnings []string
+	Unused   []string // as in [Review]
 }
 
 // Cluster returns all topics and brokers. The settings with one of the keys in open are left out, because the question is
 // to find them. The error joins one [*cluster.Problem] per mistake; the result then has the warnings.
 func (s *Scenario) Cluster(open ...string) (*Cluster, error) {
-	c := &Cluster{}
+	c := &Cluster{Goals: s.Goals}
 	var errs []error
 	for _, p := range s.Problems {
 		errs = append(errs, &cluster.Problem{Text: ArgumentText(p)})
 	}
+	for _, p := range s.InvalidGoals {
+		errs = append(errs, InputError(p.Key, "%v", p))
+	}
 	var options []calc.Pair
 	for _, p := range s.Settings {
 		_, isOption := provider.OptionOf(p.Key)
-		switch isGoal, err := c.Goals.set(p); {
-		case isGoal:
-			errs = append(errs, err)
+		switch {
+		case IsGoal(p.Key):
 		case cluster.IsBrokerKey(p.Key):
 			c.Typed = append(c.Typed, p)
 		case p.Key == "for":
@@ -54,7 +57,7 @@ func (s *Scenario) Cluster(open ...string) (*Cluster, error) {
 		cluster.Options{Defaults: s.serviceDefaults(&c.Service, options)})
 	m.Use.Parts |= c.Service.used
 	warnings, err := m.Review()
-	c.Description, c.Warnings = m.Description, append(warnings, c.Service.warnings...)
+	c.Description, c.Warnings, c.Unused = m.Description, append(warnings, c.Service.warnings...), m.Unused
 	if offer := c.Service.Offer; offer != nil && !offer.Fills && !hasKey(c.Typed, "volumes") {
 		cluster.JoinDirs(c.Description) // a managed broker has one disk
 	}
@@ -88,8 +91,11 @@ func ArgumentText(p *calc.FieldError) string {
 
 // Invalid returns the problem of a setting.
 func Invalid(p calc.Pair, problem, hint string) error {
-	e := calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint}
-	return &cluster.Problem{Text: e.Error(), Setting: p.Key}
+	return &cluster.Problem{Text: invalid(p, problem, hint).Error(), Setting: p.Key}
+}
+
+func invalid(p calc.Pair, problem, hint string) *calc.FieldError {
+	return &calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint}
 }
 
 // InputError returns a problem that concerns a key as a whole.

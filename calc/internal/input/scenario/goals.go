@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -20,41 +21,48 @@ type Goals struct {
 	Price    int64  // billionths per GiB-month
 }
 
+// UsageLimit returns max.disk.usage or its default, in hundredths of a percent.
+func (g Goals) UsageLimit() int64 { return cmp.Or(g.MaxUsage, DefaultMaxUsage) }
+
+// IsGoal reports whether a key is that of one of the [Goals].
+func IsGoal(key string) bool {
+	return key == "max.disk.usage" || key == "survive" || key == "disk.price"
+}
+
 // set parses a setting if it is a goal.
-func (g *Goals) set(p calc.Pair) (isGoal bool, err error) {
+func (g *Goals) set(p calc.Pair) (err *calc.FieldError) {
 	text := strings.ToLower(strings.TrimSpace(p.Value))
 	switch p.Key {
 	case "max.disk.usage":
 		g.MaxUsage, err = parseUsage(p, text)
 	case "survive":
 		if text != "none" && text != "broker" && text != "rack" {
-			return true, Invalid(p, "is not a failure to survive", "use none, broker or rack")
+			return invalid(p, "is not a failure to survive", "use none, broker or rack")
 		}
 		g.Survive = text
 	case "disk.price":
 		var ok bool
 		if g.Price, ok = ParseDecimal(text, 9); !ok || g.Price == 0 || g.Price > 1000*1e9 {
-			return true, Invalid(p, "is not a valid price", "use a number above 0 and up to 1000, such as 0.08")
+			g.Price = 0
+			return invalid(p, "is not a valid price", "use a number above 0 and up to 1000, such as 0.08")
 		}
-	default:
-		return false, nil
 	}
-	return true, err
+	return err
 }
 
 // parseUsage parses 80%, 80 or 0.8.
-func parseUsage(p calc.Pair, text string) (int64, error) {
+func parseUsage(p calc.Pair, text string) (int64, *calc.FieldError) {
 	number, percent := strings.CutSuffix(text, "%")
 	n, ok := ParseDecimal(strings.TrimSpace(number), 4) // a percentage in ten-thousandths, or a fraction
 	switch {
 	case ok && !percent && n == Whole:
-		return 0, Invalid(p, "is ambiguous", "use 100% or 1%")
+		return 0, invalid(p, "is ambiguous", "use 100% or 1%")
 	case ok && !percent && 0 < n && n < Whole:
 		return n, nil
 	case ok && 100 <= n && n <= 100*Whole:
 		return n / 100, nil
 	}
-	return 0, Invalid(p, "must be above 0 % and at most 100 %", "use a percentage such as 80%")
+	return 0, invalid(p, "must be above 0 % and at most 100 %", "use a percentage such as 80%")
 }
 
 // ParseDecimal parses a non-negative number as a multiple of 10^-places.

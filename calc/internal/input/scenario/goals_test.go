@@ -13,7 +13,7 @@ func TestUsageNotation(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]int64{"70%": 7000, "70": 7000, "0.7": 7000, "70 %": 7000, "72.5%": 7250, "100%": Whole, "0.5%": 50} {
 		got, err := parseUsage(calc.Pair{}, text)
-		require.NoError(t, err, text)
+		require.Nil(t, err, text)
 		assert.Equal(t, want, got, text)
 	}
 }

@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
@@ -13,7 +12,7 @@ import (
 // setsSize reports whether some settings contain a measured size.
 func setsSize(settings []calc.Pair) bool {
 	return slices.ContainsFunc(settings, func(p calc.Pair) bool {
-		return slices.Contains(cluster.SizeKeys, p.Key[strings.LastIndexByte(p.Key, ':')+1:])
+		return slices.Contains(cluster.SizeKeys, withoutTopic(p.Key))
 	})
 }
 

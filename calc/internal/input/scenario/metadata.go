@@ -31,9 +31,10 @@ type MetadataCheck struct {
 // Metadata returns the tiered topics of the scenario, and the settings of the metadata topic.
 func (s *Scenario) Metadata() *MetadataCheck {
 	m := s.mergeForService()
-	c := &MetadataCheck{Review: Review{Arguments: slices.Clone(s.Problems), Warnings: m.Warnings}, inv: s.Inventory}
+	c := &MetadataCheck{Review: s.review(), inv: s.Inventory}
+	c.Warnings = m.Warnings
 	c.takeTopics(m, len(s.Files) > 0)
-	for _, p := range s.Settings {
+	for _, p := range withoutGoals(s.Settings) {
 		if _, _, setting := calc.SettingOf(p.Key); (setting || !cluster.IsBrokerKey(p.Key)) && (p.Key != "produce.series" || s.SeriesScope != "topic") {
 			c.set(p)
 		}

@@ -15,6 +15,8 @@ type Review struct {
 	Problems  []*calc.FieldError // invalid settings
 	Places    map[*calc.FieldError]inventory.Place
 	Warnings  []string
+	// Unused are the keys of the user's settings for which the merge found no use. A question adds those that it ignores.
+	Unused []string
 }
 
 // Failed reports whether the question has no answer.
@@ -45,6 +47,7 @@ func (r *Review) add(p *calc.FieldError, at inventory.Place) {
 // addMerge adds the problems of a merge. Invalid values of topic settings are left out, because the question validates them
 // together with the others.
 func (r *Review) addMerge(m *cluster.Merged) {
+	r.Unused = m.Unused
 	for p, cause := range m.Problems {
 		switch {
 		case cause == nil && p.File == "" && p.Topic != "":

@@ -46,6 +46,10 @@ type Input struct {
 // Scenario is input whose files have been read.
 type Scenario struct {
 	Input
+	// Goals are parsed from the settings. Every view reports InvalidGoals among its problems.
+	Goals        Goals
+	InvalidGoals []*calc.FieldError
+
 	placements usage.Cache
 	// base is the scenario that this one is a change of, or nil. Sizes were measured with its settings.
 	base  *Scenario
@@ -71,6 +75,11 @@ func Load(in Input) *Scenario {
 			s.Settings = append(s.Settings, calc.Pair{Key: key, Value: p.Value})
 		}
 	}
+	for _, p := range s.Settings {
+		if err := s.Goals.set(p); err != nil {
+			s.InvalidGoals = append(s.InvalidGoals, err)
+		}
+	}
 	if s.Inventory == nil {
 		read := s.Read
 		if read == nil {
@@ -79,6 +88,29 @@ func Load(in Input) *Scenario {
 		s.Inventory = observe.Inventory(cluster.Sources(s.Files), ReadOptions(s.Settings), read)
 	}
 	return s
+}
+
+// Given returns those of some keys that the user has set, for all topics or for one, in the user's order.
+func (s *Scenario) Given(keys ...string) (given []string) {
+	for _, p := range s.Settings {
+		if key := withoutTopic(p.Key); slices.Contains(keys, key) && !slices.Contains(given, key) {
+			given = append(given, key)
+		}
+	}
+	return given
+}
+
+// withoutTopic returns the key of "topic:key".
+func withoutTopic(key string) string { return key[strings.LastIndexByte(key, ':')+1:] }
+
+// review returns the problems that every question has.
+func (s *Scenario) review() Review {
+	return Review{Arguments: slices.Clone(s.Problems), Problems: slices.Clone(s.InvalidGoals)}
+}
+
+// withoutGoals returns the settings that describe topics, brokers and the service.
+func withoutGoals(settings []calc.Pair) []calc.Pair {
+	return without(settings, func(p calc.Pair) bool { return IsGoal(p.Key) })
 }
 
 // With returns the scenario with more files and settings. A setting replaces earlier values of its key, and a throughput
@@ -109,10 +141,10 @@ func KafkaKey(key string) string {
 
 // isStorageKey reports whether a key, with or without a topic, is one of Partsize's. Other values may be secrets.
 func isStorageKey(key string) bool {
-	key = key[strings.LastIndexByte(key, ':')+1:]
+	key = withoutTopic(key)
 	_, _, setting := calc.SettingOf(key)
 	_, option := provider.OptionOf(key)
-	return setting || option || cluster.IsBrokerKey(key)
+	return setting || option || IsGoal(key) || cluster.IsBrokerKey(key)
 }
 
 // ReadOptions returns the options for reading files. kafka.version among the settings selects the bounds that values are
@@ -139,7 +171,7 @@ func hasKey(pairs []calc.Pair, keys ...string) bool {
 // merge merges the files with some of the settings.
 func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merged {
 	in := s.Input.Input
-	in.Settings, o.Series, o.SeriesScope = settings, s.Series, s.SeriesScope
+	in.Settings, o.Series, o.SeriesScope = withoutGoals(settings), s.Series, s.SeriesScope
 	if s.base != nil && o.Earlier == nil {
 		o.Earlier = s.base.measuredSizes(o.Select != nil)
 	}

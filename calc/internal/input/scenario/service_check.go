@@ -26,7 +26,7 @@ type ServiceCheck struct {
 // Service returns the scenario as a request to a service, or to all of them if service is nil. before is the state before
 // a change, and may be nil. Nothing is simulated.
 func (s *Scenario) Service(service *provider.Service, before *Scenario) *ServiceCheck {
-	c := &ServiceCheck{Review: Review{Arguments: slices.Clone(s.Problems)}}
+	c := &ServiceCheck{Review: s.review()}
 	if service != nil {
 		s = s.onService(service.ID)
 	}
@@ -38,7 +38,7 @@ func (s *Scenario) Service(service *provider.Service, before *Scenario) *Service
 		request, _ := before.requestOf(old, service)
 		c.Request.Before, c.Arguments = &request, append(c.Arguments, before.Problems...)
 	}
-	for _, p := range s.Settings {
+	for _, p := range withoutGoals(s.Settings) {
 		c.set(p, s.SeriesScope == "topic")
 	}
 	if service == nil && s.ServiceID == "" {
@@ -87,7 +87,7 @@ func (c *ServiceCheck) requireReplicas() {
 // mergeForService merges the settings that define brokers and topics. The request validates and applies the others.
 func (s *Scenario) mergeForService() *cluster.Merged {
 	settings := slices.DeleteFunc(slices.Clone(s.Settings), func(p calc.Pair) bool {
-		key := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
+		key := withoutTopic(p.Key)
 		return !cluster.IsBrokerKey(p.Key) && (strings.HasPrefix(p.Key, "was:") || !slices.Contains(mergedForService, key) || new(calc.Input).Set(key, p.Value) != nil)
 	})
 	o := cluster.Options{Earlier: s.measuredSizes(false)}
@@ -265,6 +265,7 @@ func (c *ServiceCheck) complete(r *provider.Request, m *cluster.Merged, s *Scena
 func (r *Review) mergeProblems(m *cluster.Merged) []*calc.FieldError {
 	var own Review
 	own.addMerge(m)
+	r.Unused = own.Unused
 	for _, cause := range m.Problems {
 		if cause != nil && slices.Contains(cluster.SizeKeys, cause.Key) {
 			own.add(cause, inventory.Place{})

@@ -36,7 +36,7 @@ type Topic struct {
 // Topic returns the selected topic. Settings of a topic that name none apply to this one alone. progress is as in
 // [cluster.Run], for the simulation of the other topics.
 func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
-	t := &Topic{Review: Review{Arguments: slices.Clone(s.Problems)}}
+	t := &Topic{Review: s.review()}
 	svc := &Service{}
 	o := cluster.Options{OfTopic: link.IsTopicSetting, Select: func(d *cluster.Description) int { return t.choose(s, d) }}
 	if !s.KafkaDefaults {
@@ -134,7 +134,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 // applySettings sets the user's settings as they were written, valid or not, and returns their problems.
 func (t *Topic) applySettings(s *Scenario, name string) (problems []*calc.FieldError) {
 	for _, scoped := range []bool{false, true} {
-		for _, p := range s.Settings {
+		for _, p := range withoutGoals(s.Settings) {
 			topic, key, hasTopic := strings.Cut(p.Key, ":")
 			if !hasTopic {
 				key = p.Key

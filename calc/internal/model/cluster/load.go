@@ -76,6 +76,7 @@ type Merged struct {
 	Selected  int           // index of the topic of [Options.Select]
 	Use       inventory.Use // what was used of the inventory
 	Warnings  []string      // without those of the inventory
+	Unused    []string      // keys of the user's settings that have no effect
 
 	problems   Problems
 	incomplete bool // part of the input is missing, so further errors would only be consequences

@@ -260,7 +260,7 @@ func (l *loader) warnMissingSizes(sizes []inventory.Size) {
 func (l *loader) addTopics(names []string, settings []calc.Pair) {
 	d := l.Description
 	definesTopic := slices.ContainsFunc(settings, func(p calc.Pair) bool {
-		return slices.Contains([]string{"topic.produce", "produce", "produce.series", "partitions", "retention.ms", "retention.bytes", "topic.size", "partition.size"}, p.Key)
+		return slices.Contains([]string{"topic.produce", "produce", "produce.series", "partitions", "retention.ms", "retention.bytes", "topic.size", "partition.size", TotalKey}, p.Key)
 	})
 	definesTopic = definesTopic || l.Series != nil || len(l.Inventory.Series) > 0
 	mainName, _ := lastValue(settings, "topic.name")

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/inventory"
 )
 
 // This file gives topics the throughput that their measured sizes imply.
@@ -85,17 +86,27 @@ func (l *loader) addMeasured(settings []calc.Pair) {
 	if !given {
 		return
 	}
-	problem := calc.FieldError{Key: TotalKey, Value: text}
-	switch total, err := calc.ParseRate(text); {
-	case err != nil || total.Records() || total.Zero() || total.PerSecond() > maxRate:
-		problem.Problem, problem.Hint = "is not a throughput in bytes", "use a rate such as 50MB/s or 4TB/d"
-	case !slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.sharesTotal() }):
-		problem.Problem, problem.Hint = "needs topics with a measured size and no throughput", "add the output of kafka-log-dirs.sh, or use topic.produce"
-	default:
+	switch total, err := ParseTotal(text); {
+	case err != nil:
+		l.reject("", err)
+	case slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.sharesTotal() }):
 		l.problems.join(l.FeedPresent(total))
-		return
+	case len(l.Topics) == 1 && l.Topics[0].Count <= 1 && !l.Topics[0].HasThroughput():
+		l.Topics[0].Produce, l.Topics[0].unset.produce = total, false
+	default:
+		l.Unused = append(l.Unused, TotalKey)
+		l.warn(inventory.Place{}, "%s is not used: it is shared among topics with a measured size and no throughput; "+
+			"add the output of kafka-log-dirs.sh, or use NAME:topic.produce", TotalKey)
 	}
-	l.reject("", &problem)
+}
+
+// ParseTotal parses the value of [TotalKey]. The error is a [*calc.FieldError].
+func ParseTotal(text string) (calc.Rate, error) {
+	total, err := calc.ParseRate(text)
+	if err != nil || total.Records() || total.Zero() || total.PerSecond() > maxRate {
+		return calc.Rate{}, &calc.FieldError{Key: TotalKey, Value: text, Problem: "is not a throughput in bytes", Hint: "use a rate such as 50MB/s or 4TB/d"}
+	}
+	return total, nil
 }
 
 // inferThroughputs explains all measured sizes, once. earlier has the results for the scenario that this one is a change of,

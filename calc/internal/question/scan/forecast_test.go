@@ -274,12 +274,12 @@ func TestSizesProgressAndCancellation(t *testing.T) {
 }
 
 func TestInvalidSettingsAreReportedTogether(t *testing.T) {
-	s := load([]inventory.Source{example().file()}, "retention.ms=soon", "brokers=9", "nope:segment.ms=1h",
+	s := load([]inventory.Source{example().file()}, "retention.ms=soon", "brokers=many", "nope:segment.ms=1h",
 		"orders:horizon=1d", "clicks:segment.bytes=10")
 	_, err := answer.Ask(t.Context(), s, answer.Scan{})
 	invalid, ok := errors.AsType[*answer.Invalid](err)
 	require.True(t, ok, err)
-	for _, part := range []string{"retention.ms=soon", "brokers=9: does not apply", "unknown topic nope",
+	for _, part := range []string{"retention.ms=soon", "brokers=many", "unknown topic nope",
 		"applies to the whole cluster", "segment.bytes=10"} {
 		assert.Equal(t, 1, strings.Count(invalid.Error(), part), "%s in %v", part, invalid)
 	}

@@ -8,6 +8,8 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 )
 
@@ -33,6 +35,22 @@ func Accepts(key string) bool {
 	return ok && (slices.Contains(ownKeys, key) || !row.Own && row.Group != calc.Records)
 }
 
+// isUnused reports whether a setting of the scenario has no effect on a scan.
+func isUnused(key string) bool {
+	_, _, known := calc.SettingOf(key)
+	return (known || cluster.IsBrokerKey(key)) && !Accepts(key)
+}
+
+// Unused returns the keys of the settings that a scan accepts and ignores, apart from the goals.
+func Unused(settings []calc.Pair) (keys []string) {
+	for _, p := range settings {
+		if key := p.Key[strings.LastIndexByte(p.Key, ':')+1:]; isUnused(key) && !slices.Contains(keys, key) {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
 // readSettings sorts the what-ifs by topic, and returns the problems that do not depend on a topic's config.
 func (m *model) readSettings() (problems []error) {
 	m.horizon, m.own = defaultHorizon, map[string][]calc.Pair{}
@@ -46,8 +64,9 @@ func (m *model) readSettings() (problems []error) {
 		_, _, known := calc.SettingOf(key)
 		rate, _ := calc.ParseRate(p.Value)
 		switch {
-		case known && !Accepts(key), key == "racks", key == "log.dirs", key == "volumes", key == "placement":
-			refuse("does not apply to a scan", `save a snapshot, and use "partsize cluster SNAPSHOT" with this setting`)
+		case scenario.IsGoal(p.Key): // the scenario has parsed it
+		case isUnused(key) && (err == nil || !known):
+			m.warnings = append(m.warnings, p.Key+` is not used by a scan; to try it, save a snapshot, and use "partsize cluster SNAPSHOT"`)
 		case err != nil:
 			for _, e := range calc.Problems(err) {
 				e.Key = p.Key
