@@ -17,9 +17,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
 // Question is one of the question types of this package, such as [Partition], [Size] or [Cluster].
@@ -32,6 +34,9 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 	a, err := q.ask(&job{ctx, s})
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
+	}
+	if err == nil {
+		a.brief = sync.OnceValue(func() *brief.Brief { return a.decide(s) })
 	}
 	return a, err
 }
@@ -75,6 +80,8 @@ type Answer struct {
 	Detail any
 
 	formats map[Format]func(io.Writer) error
+	draft   func() brief.Draft
+	brief   func() *brief.Brief
 }
 
 // LogDir is the peak usage of a log directory.
@@ -100,6 +107,9 @@ func (a *Answer) Write(w io.Writer, format Format) error {
 	write, ok := a.formats[format]
 	if !ok {
 		return fmt.Errorf("this answer has no format %q", format)
+	}
+	if format == JSON {
+		return writeWithBrief(w, write, a.Brief())
 	}
 	return write(w)
 }

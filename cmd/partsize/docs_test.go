@@ -131,8 +131,10 @@ func fieldsIn(value any, fields map[string]bool) {
 		}
 	case map[string]any:
 		for field, one := range value {
-			fields[field] = true
-			if !inData[field] {
+			if field == "brief" { // see TestBriefIsAsDocumented
+				continue
+			}
+			if fields[field] = true; !inData[field] {
 				fieldsIn(one, fields)
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/input/observe"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -49,6 +50,9 @@ type Scenario struct {
 	// Goals are parsed from the settings. Every view reports InvalidGoals among its problems.
 	Goals        Goals
 	InvalidGoals []*calc.FieldError
+
+	// Gaps are recorded by [Load]. The brief of every answer decides whether they can turn its verdict.
+	Gaps []gap.Gap
 
 	placements usage.Cache
 	// base is the scenario that this one is a change of, or nil. Sizes were measured with its settings.

@@ -19,6 +19,9 @@ func (m *Markdown) Paragraph(text string) { fmt.Fprintf(m, "\n%s\n", quote.Markd
 
 // Table aligns the figures on the right.
 func (m *Markdown) Table(t Table) {
+	if t.Title != "" {
+		m.Heading(t.Title)
+	}
 	m.WriteString("\n")
 	if t.More != "" {
 		t.Rows = append(t.Rows, append([]string{"… " + t.More}, make([]string, len(t.Rows[0])-1)...))
@@ -30,6 +33,9 @@ func (m *Markdown) Table(t Table) {
 		if m.WriteString("|\n"); i == 0 {
 			m.WriteString("|---" + strings.Repeat("|--:", len(row)-1) + "|\n")
 		}
+	}
+	if t.Note != "" {
+		m.Paragraph(t.Note)
 	}
 }
 

@@ -38,45 +38,74 @@ func (t *Terminal) Paragraph(text string) {
 	t.wrap(text, "", "")
 }
 
+// Widths returns the width of each column.
+func Widths(rows [][]string) (widths []int) {
+	for _, row := range rows {
+		for i, cell := range row {
+			if i == len(widths) {
+				widths = append(widths, 0)
+			}
+			widths[i] = max(widths[i], utf8.RuneCountInString(calc.Printable(cell)))
+		}
+	}
+	return widths
+}
+
 // Table aligns the figures on the right. A name that does not fit gets a line of its own.
 func (t *Terminal) Table(table Table) {
-	t.gap()
-	widths := make([]int, len(table.Rows[0]))
-	for _, row := range table.Rows {
-		for i, cell := range row {
-			widths[i] = max(widths[i], utf8.RuneCountInString(cell))
-		}
+	const remarkWidth = 30 // at least
+	if t.gap(); table.Title != "" {
+		t.wrap(table.Title, "", "  ")
 	}
-	gap, figures := 2, 0
+	widths, indent := Widths(table.Rows), ""
+	if table.Indented {
+		indent = "  "
+	}
+	last := len(widths) - 1
+	if table.Remarks {
+		widths[last] = min(widths[last], remarkWidth)
+	}
+	gap, room := 2, Columns-len(indent)
 	for _, width := range widths[1:] {
-		figures += width
+		room -= width
 	}
-	if widths[0]+figures+gap*(len(widths)-1) > Columns {
+	if widths[0]+gap*last > room && !table.Remarks {
 		gap = 1
 	}
-	widths[0] = max(min(widths[0], Columns-figures-gap*(len(widths)-1)), 0)
+	widths[0] = max(min(widths[0], room-gap*last), 0)
 	if table.ShortPaths {
-		shortenPaths(table.Rows[1:], widths[0])
+		ShortenPaths(table.Rows[1:], widths[0])
 	}
 	for _, row := range table.Rows {
-		name := calc.Printable(row[0])
+		name, remark := calc.Printable(row[0]), ""
 		if utf8.RuneCountInString(name) > widths[0] {
-			t.WriteString(textfmt.Clip(name, Columns) + "\n")
+			t.WriteString(textfmt.Clip(indent+name, Columns) + "\n")
 			name = ""
 		}
-		line := fmt.Sprintf("%-*s", widths[0], name)
+		line := fmt.Sprintf("%s%-*s", indent, widths[0], name)
 		for i, cell := range row[1:] {
-			line += fmt.Sprintf("%*s", widths[i+1]+gap, calc.Printable(cell))
+			if table.Remarks && i+1 == last {
+				remark = cell
+			} else {
+				line += fmt.Sprintf("%*s", widths[i+1]+gap, calc.Printable(cell))
+			}
 		}
-		t.WriteString(strings.TrimRight(line, " ") + "\n")
+		if remark != "" {
+			t.wrap(remark, line+"  ", strings.Repeat(" ", utf8.RuneCountInString(line)+2))
+		} else if strings.TrimSpace(line) != "" {
+			t.WriteString(strings.TrimRight(line, " ") + "\n")
+		}
 	}
 	if table.More != "" {
-		t.WriteString("… " + table.More + "\n")
+		t.WriteString(indent + "… " + table.More + "\n")
+	}
+	if table.Note != "" {
+		t.wrap(table.Note, "", "")
 	}
 }
 
-// shortenPaths drops leading directories from the first cells until they fit, unless two rows would then look the same.
-func shortenPaths(rows [][]string, width int) {
+// ShortenPaths drops leading directories from the first cells until they fit, unless two rows would then look the same.
+func ShortenPaths(rows [][]string, width int) {
 	var names []string
 	for _, row := range rows {
 		name := row[0]
@@ -103,12 +132,12 @@ func (t *Terminal) Item(marker, title, text string, commands []string) {
 		t.wrap(text, indent, indent)
 	}
 	for _, command := range commands {
-		t.WriteString(wrapCommand(command, indent+"  "))
+		t.WriteString(Command(command, indent+"  "))
 	}
 }
 
-// wrapCommand continues a long command on further lines, so that it can still be pasted. A flag stays with its value.
-func wrapCommand(command, indent string) string {
+// Command continues a long command on further lines, so that it can still be pasted. A flag stays with its value.
+func Command(command, indent string) string {
 	var parts []string
 	for _, word := range shellWords(command) {
 		if n := len(parts) - 1; n >= 0 && strings.HasPrefix(parts[n], "--") && !strings.Contains(parts[n], " ") &&

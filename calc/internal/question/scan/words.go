@@ -96,18 +96,10 @@ func (r *Result) size(b *calc.Bytes) string {
 	return r.Units.Size(*b)
 }
 
-// firstRows returns at most some rows, or one more if that saves the line that counts the others.
-func firstRows[T any](all []T, most int) []T {
-	if len(all)-1 <= most {
-		return all
-	}
-	return all[:most]
-}
-
 func (r *Result) logDirTable(most int) (t layout.Table) {
 	t.Rows = [][]string{{"Broker, log directory", "replicas", "other", "capacity", "used", "peak", "full in"}}
 	seen := map[int]bool{}
-	for _, d := range firstRows(r.LogDirs, most) {
+	for _, d := range layout.FirstRows(r.LogDirs, most) {
 		row := []string{d.Path, r.size(d.Used), "", r.size(d.Capacity), "", "", r.FullInText(d.Verdict, d.FullIn)}
 		if d.Broker != nil {
 			row[0] = fmt.Sprintf("%d %s", *d.Broker, d.Path)
@@ -146,7 +138,7 @@ func (r *Result) logDirTable(most int) (t layout.Table) {
 
 func (r *Result) topicTable(most int) (t layout.Table) {
 	t.Rows = [][]string{{"Largest topics", "size", "expected", "throughput", "source", "retention", "oldest"}}
-	for _, topic := range firstRows(r.Topics, most) {
+	for _, topic := range layout.FirstRows(r.Topics, most) {
 		row := []string{topic.Name, r.size(topic.Bytes), r.ExpectedText(&topic), r.ThroughputText(&topic), valueOf(topic.Source),
 			r.RetentionText(&topic), r.OldestText(&topic)}
 		t.Rows = append(t.Rows, row)

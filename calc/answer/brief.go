@@ -1,0 +1,126 @@
+package answer
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+)
+
+// Brief is the top part of an answer in every format: the verdict, its cause and the fix. In JSON it is the field "brief",
+// which docs/json/brief.md describes. No list is nil.
+type Brief struct {
+	Status   string   `json:"status"`   // "ok", "tight", "fails" or "unknown"
+	Headline string   `json:"headline"` // the verdict, in at most 160 characters
+	Question string   `json:"question"` // the input in words
+	WhatIf   []string `json:"what_if"`  // settings that replace measured ones, as key=value
+	Bars     []Bar    `json:"bars"`     // the most urgent first
+	Cause    string   `json:"cause"`    // may be ""
+	Findings []string `json:"findings"`
+	Fixes    []Fix    `json:"fixes"` // alternatives; the first is the smallest change that removes the cause
+	Gaps     []Gap    `json:"gaps"`
+	Unused   []string `json:"unused"` // keys that were specified, and that the question does not use
+}
+
+// Bar is the usage of one disk, or of the fullest disk in one case, such as a lost broker.
+type Bar struct {
+	Label  string     `json:"label"`
+	Used   calc.Bytes `json:"used_bytes"` // as measured, or 0
+	Peak   calc.Bytes `json:"peak_bytes"`
+	Size   calc.Bytes `json:"size_bytes"` // 0 if unknown
+	Note   string     `json:"note"`       // such as "full in 22 h"
+	Aside  bool       `json:"aside"`      // it is shown for comparison, and does not decide the status
+	Status string     `json:"status"`
+}
+
+// Fix is a change that has been simulated.
+type Fix struct {
+	Settings       []string `json:"settings"` // as key=value
+	Effect         string   `json:"effect"`
+	DeletesRecords bool     `json:"deletes_records"`
+}
+
+// Gap is input that was missing, skipped, overridden or assumed.
+type Gap struct {
+	Missing string `json:"missing"`
+	Next    string `json:"next"`    // the setting or command that completes it
+	Decides bool   `json:"decides"` // it could turn the verdict, so the status is "unknown"
+}
+
+// Brief returns the top part of the answer. The first call simulates the fixes, under the context of [Ask].
+func (a *Answer) Brief() Brief {
+	b := a.brief()
+	out := Brief{
+		Status: b.Status, Headline: b.Headline, Question: b.Question, WhatIf: append([]string{}, b.WhatIf...), Bars: []Bar{},
+		Cause: b.Cause, Findings: append([]string{}, b.Findings...), Fixes: []Fix{}, Gaps: []Gap{}, Unused: append([]string{}, b.Unused...),
+	}
+	for _, bar := range b.Bars {
+		out.Bars = append(out.Bars, Bar(bar))
+	}
+	for _, fix := range b.Fixes {
+		out.Fixes = append(out.Fixes, Fix(fix))
+	}
+	for i, g := range b.Gaps {
+		out.Gaps = append(out.Gaps, Gap{g.Missing, g.Next, i < b.Deciding})
+	}
+	return out
+}
+
+// decide adds the gaps of the scenario to what the question has found.
+func (a *Answer) decide(s *Scenario) *brief.Brief {
+	d := a.summaryDraft()
+	if a.draft != nil {
+		d = a.draft()
+	}
+	d.Gaps = append(d.Gaps, s.in.Gaps...)
+	return d.Brief()
+}
+
+// summaryDraft is the draft of a question that has none of its own.
+func (a *Answer) summaryDraft() brief.Draft {
+	headline, rest, _ := strings.Cut(a.Summary, ". ")
+	d := brief.Draft{Headline: headline, Question: rest, Limit: scenario.DefaultMaxUsage}
+	if d.Status = map[Status]string{Fails: brief.Fails, InputNeeded: brief.Unknown}[a.Status]; a.Fullest != nil {
+		d.Bars = []brief.Bar{{Label: "Fullest log directory", Peak: a.Fullest.Peak, Size: a.Fullest.Size}}
+	}
+	return d
+}
+
+// writeWithBrief writes a JSON object with the brief as its last field, indented if the object is.
+func writeWithBrief(w io.Writer, write func(io.Writer) error, b Brief) error {
+	held := &holdBack{w: w}
+	if err := write(held); err != nil {
+		return err
+	}
+	body := bytes.TrimSuffix(bytes.TrimRight(held.tail, "\n"), []byte("}"))
+	var field bytes.Buffer
+	encoder, layout := json.NewEncoder(&field), `%s,"brief":%s}`+"\n" //text:no
+	if encoder.SetEscapeHTML(false); bytes.HasSuffix(body, []byte("\n")) {
+		encoder.SetIndent("  ", "  ")
+		layout = "%s,\n  \"brief\": %s\n}\n" //text:no
+	}
+	if err := encoder.Encode(b); err != nil {
+		return err
+	}
+	_, err := fmt.Fprintf(w, layout, bytes.TrimRight(body, "\n"), bytes.TrimSpace(field.Bytes()))
+	return err
+}
+
+// holdBack passes on all but the last few bytes, so that a long list of events can still be streamed.
+type holdBack struct {
+	w    io.Writer
+	tail []byte
+}
+
+func (h *holdBack) Write(p []byte) (int, error) {
+	h.tail = append(h.tail, p...)
+	n := max(len(h.tail)-len("\n}\n"), 0)
+	_, err := h.w.Write(h.tail[:n])
+	h.tail = append(h.tail[:0], h.tail[n:]...)
+	return len(p), err
+}

@@ -1,0 +1,26 @@
+// Package gap describes input that was missing, skipped, overridden or assumed. Whoever loads input records its gaps, and
+// package brief decides whether they can turn a verdict.
+package gap
+
+import "github.com/partsize/partsize/calc/units"
+
+// Subject is what a verdict can depend on. Subjects are combined with |.
+type Subject uint8
+
+// The subjects.
+const (
+	Usage    Subject = 1 << iota // how much the topics store, now or later
+	Capacity                     // the size of the disks
+	Configs                      // the settings that a service or the metadata check judges
+)
+
+// Gap is one piece of input that an answer lacks.
+type Gap struct {
+	Missing string  // a short noun phrase, such as "the throughput of audit"
+	Next    string  // the one setting or command that completes it, such as "audit:topic.produce=RATE"
+	About   Subject // 0: anything, as for a file that cannot be read
+	// AtMost, if not 0, is the most that the missing input can add to one log directory.
+	AtMost units.Bytes
+	// MayExcuse reports that a failure may be due to what was assumed instead. Other gaps can only make things worse.
+	MayExcuse bool
+}

@@ -1,0 +1,262 @@
+package brief
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/layout"
+)
+
+// Lines is the height of the first screen.
+const Lines = 24
+
+// cells is the length of a bar for a whole disk.
+const cells = 20
+
+// Style says how a screen is written.
+type Style struct {
+	Color   bool
+	Details bool // the details follow, so the screen does not point to them
+}
+
+// room is how many of each part a screen shows.
+type room struct {
+	extra                          bool
+	bars, figures, findings, fixes int
+}
+
+// rooms are tried in turn, until the screen fits.
+var rooms = [...]room{
+	{true, 8, 12, 2, 3}, {false, 8, 12, 2, 3}, {false, 6, 12, 2, 2}, {false, 4, 8, 2, 2}, {false, 4, 5, 1, 2},
+	{false, 3, 4, 1, 1}, {false, 3, 0, 1, 1}, {false, 1, 0, 0, 1},
+}
+
+// Screen returns the first screen for a terminal: at most [Lines] lines of 80 columns.
+func (b *Brief) Screen(style Style) (text string) {
+	for _, r := range rooms {
+		if text = (&screen{b, style, r}).text(); strings.Count(text, "\n") <= Lines {
+			break
+		}
+	}
+	return text
+}
+
+type screen struct {
+	*Brief
+	style Style
+	room  room
+}
+
+// sgr has the terminal's codes for each status. Yellow and green are hard to read on white, so only bars and marks have them.
+var sgr = map[string]string{OK: "32", Tight: "33", Unknown: "33", Fails: "31"}
+
+func (s *screen) paint(code, text string) string {
+	if !s.style.Color || text == "" {
+		return text
+	}
+	return "\x1b[" + code + "m" + text + "\x1b[0m"
+}
+
+func wrap(text, first, rest string) string { return format.Wrap(calc.Printable(text), first, rest) }
+
+func (s *screen) text() string {
+	bold, top := "1", ""
+	if s.Status == Fails {
+		bold += ";" + sgr[Fails]
+	}
+	for line := range strings.Lines(wrap(s.Headline, "", "")) {
+		top += s.paint(bold, strings.TrimSuffix(line, "\n")) + "\n"
+	}
+	parts := []string{top + wrap(s.Question, "", ""), s.bars(), s.figures(), "", s.findings(), s.steps()}
+	if s.room.extra {
+		parts[3] = s.Extra
+	}
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "\n")
+}
+
+// cells returns the figures of a bar: its percentage, and its size in words.
+func (b *Brief) cells(bar Bar) (share, size string) {
+	shown := cmp.Or(bar.Used, bar.Peak)
+	if bar.Size == 0 {
+		return "", b.Units.Size(shown)
+	}
+	return format.Share(shown, bar.Size), b.Units.Size(shown)
+}
+
+// glyphs draws a bar: █ is used now, ▒ is forecast, · is free, and ▶ is beyond the disk.
+func glyphs(bar Bar) (filled, free string) {
+	if bar.Size == 0 {
+		return "", strings.Repeat(" ", cells+1)
+	}
+	count := func(b calc.Bytes) int {
+		if b <= 0 || b >= bar.Size {
+			return cells * int(min(max(b, 0), 1))
+		}
+		return min(max(int(intmath.MulDiv(int64(b), 2*cells, int64(bar.Size))+1)/2, 1), cells-1)
+	}
+	used, peak := count(bar.Used), count(max(bar.Used, bar.Peak))
+	filled = strings.Repeat("█", used) + strings.Repeat("▒", peak-used)
+	if bar.Peak > bar.Size {
+		return filled + "▶", ""
+	}
+	return filled, strings.Repeat("·", cells-peak) + " "
+}
+
+func (s *screen) bars() string {
+	if len(s.Bars) == 0 {
+		return ""
+	}
+	shown := layout.FirstRows(s.Bars, s.room.bars)
+	var rows [][]string
+	for _, bar := range shown {
+		share, size := s.cells(bar)
+		rows = append(rows, []string{calc.Printable(bar.Label), share, size, calc.Printable(bar.Note)})
+	}
+	w := layout.Widths(rows)
+	drawn := slices.ContainsFunc(shown, func(bar Bar) bool { return bar.Size > 0 })
+	w[0] = min(w[0], max(layout.Columns-cells-10-w[1]-w[2]-w[3], 12))
+	layout.ShortenPaths(rows, w[0])
+	text := ""
+	if s.BarsTitle != "" {
+		text = wrap(s.BarsTitle, "", "")
+	}
+	for i, row := range rows {
+		text += fmt.Sprintf("  %-*s", w[0], textfmt.Clip(row[0], w[0]))
+		if filled, free := glyphs(shown[i]); drawn {
+			text += fmt.Sprintf("  %s%s %*s", s.paint(sgr[shown[i].Status], filled), free, w[1], row[1])
+		}
+		text += strings.TrimRight(textfmt.Clip(fmt.Sprintf("  %*s  %s", w[2], row[2], row[3]), layout.Columns-cells-6-w[0]-w[1]), " ") + "\n"
+	}
+	if rest := s.Bars[len(shown):]; len(rest) > 0 {
+		text += "  … " + moreBars(rest) + "\n"
+	}
+	return text
+}
+
+// moreBars describes the bars that are left out.
+func moreBars(rest []Bar) string {
+	fullest := slices.MaxFunc(rest, func(a, b Bar) int {
+		return cmp.Compare(format.Permille(a.Peak, a.Size)*int64(min(a.Size, 1)), format.Permille(b.Peak, b.Size)*int64(min(b.Size, 1)))
+	})
+	if fullest.Size == 0 || fullest.Peak == 0 {
+		return fmt.Sprintf("%s more", textfmt.Number(len(rest)))
+	}
+	return fmt.Sprintf("%s more, which peak at up to %s", textfmt.Number(len(rest)), format.Share(fullest.Peak, fullest.Size))
+}
+
+func (s *screen) figures() string {
+	table := s.Figures
+	if len(table.Rows) == 0 || s.room.figures == 0 {
+		return ""
+	}
+	if table.Rows = layout.FirstRows(table.Rows, s.room.figures); len(table.Rows) < len(s.Figures.Rows) {
+		table.More = "more with --details"
+	}
+	var t layout.Terminal
+	t.Table(table)
+	return t.String()
+}
+
+func (s *screen) findings() (text string) {
+	all := s.Findings[:min(len(s.Findings), s.room.findings)]
+	if s.Cause != "" {
+		all = append([]string{s.Cause}, all...)
+	}
+	for _, finding := range all {
+		text += s.paint("1", "!") + wrap(within(finding, 4), "  ", "  ")[1:]
+	}
+	return text
+}
+
+// effect returns what a fix does, and what it costs.
+func (f Fix) effect() string {
+	if f.DeletesRecords {
+		return strings.TrimPrefix(f.Effect+"; "+"deletes records", "; ")
+	}
+	return f.Effect
+}
+
+// steps returns the last block: the fixes, what is missing, assumed or unused, and what to try next.
+func (s *screen) steps() (text string) {
+	const indent = "         "
+	type row struct {
+		label string
+		Step
+	}
+	var rows []row
+	add := func(label string, step Step) {
+		if slices.ContainsFunc(rows, func(r row) bool { return r.label == label }) {
+			label = map[string]string{"Fix": "   or"}[label]
+		}
+		rows = append(rows, row{label, step})
+	}
+	for _, g := range s.Gaps[:min(s.Deciding, s.room.fixes)] {
+		add("Add", Step{g.Next, g.Missing})
+	}
+	for _, f := range s.Fixes[:min(len(s.Fixes), s.room.fixes)] {
+		add("Fix", Step{strings.Join(f.Settings, " "), f.effect()})
+	}
+	var assumed, missing []string
+	for _, a := range s.Assumed {
+		assumed = append(assumed, strings.TrimSuffix(a.Key+"="+a.Value, "="))
+	}
+	for _, g := range s.Gaps[s.Deciding:] {
+		missing = append(missing, g.Missing)
+	}
+	if missing != nil {
+		add("Missing", Step{For: listed(missing, ", ")})
+	}
+	if assumed != nil {
+		add("Assumed", Step{For: listed(assumed, " ")})
+	}
+	if s.Unused != nil {
+		add("Unused", Step{For: strings.Join(s.Unused, " ")})
+	}
+	for _, step := range s.Next {
+		if step.Type != "--details" || !s.style.Details {
+			add("Next", step)
+		}
+	}
+	width := 0
+	for _, r := range rows {
+		if n := utf8.RuneCountInString(r.Type); n <= 32 {
+			width = max(width, n)
+		}
+	}
+	for _, r := range rows {
+		typed, rest := calc.Printable(r.Type), indent+strings.Repeat(" ", width+2)
+		var lines string
+		switch {
+		case typed == "":
+			lines = wrap(r.For, indent, indent)
+		case utf8.RuneCountInString(typed) > width:
+			if lines = layout.Command(typed, indent); r.For != "" {
+				lines += wrap(r.For, rest, rest)
+			}
+		default:
+			lines = strings.TrimRight(wrap(r.For, fmt.Sprintf("%s%-*s  ", indent, width, typed), rest), " \n") + "\n"
+		}
+		text += s.paint("1", r.label) + lines[min(utf8.RuneCountInString(r.label), len(indent)):]
+	}
+	return text
+}
+
+// listed joins as many items as fit on a line, and counts the others.
+func listed(items []string, separator string) string {
+	for n := len(items); ; n-- {
+		text := strings.Join(items[:n], separator)
+		if n < len(items) {
+			text = fmt.Sprintf("%s and %d more", text, len(items)-n)
+		}
+		if n == 1 || utf8.RuneCountInString(text) <= layout.Columns-9 {
+			return within(text, 2)
+		}
+	}
+}
