@@ -43,9 +43,9 @@ type connection struct {
 	failure  error              // of the last one
 
 	// These tell at which step a connection failed.
-	lastRequest       atomic.Int32
-	answered          atomic.Bool
-	certificateWanted atomic.Bool
+	lastRequest atomic.Int32
+	answered    atomic.Bool
+	offered     atomic.Pointer[chain] // nil unless the broker has asked for a client certificate
 }
 
 // open connects and authenticates, and returns the cluster's ID.
@@ -162,7 +162,7 @@ func (c *connection) dial(ctx context.Context, network, address string) (net.Con
 		return conn, nil
 	}
 	host, _, _ := net.SplitHostPort(address)
-	secure := tls.Client(conn, c.config.tls.forHost(host, func() { c.certificateWanted.Store(true) }))
+	secure := tls.Client(conn, c.config.tls.forHost(host, c.offered.Store))
 	if err := secure.HandshakeContext(ctx); err != nil {
 		conn.Close()
 		return nil, &dialError{StepTLS, err}

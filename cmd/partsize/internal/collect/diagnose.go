@@ -51,7 +51,7 @@ func (c *connection) explain(ctx context.Context, err error) (step Step, advice 
 		return StepConnect, "check the address and that the broker is running and reachable from this host"
 	case dial != nil:
 		return StepTLS, c.explainTLS(err)
-	case !answered && c.certificateWanted.Load() && !isTimeout(err):
+	case !answered && c.offered.Load() != nil && !isTimeout(err):
 		return StepTLS, c.explainTLS(err) // in TLS 1.3, the client learns of a rejected certificate after the handshake
 	case !answered && c.config.tls == nil:
 		return StepProtocol, "the listener may require TLS: set security.protocol=" + protocolName(true, c.config.sasl != nil) +
@@ -83,15 +83,19 @@ func (c *connection) explainTLS(err error) string {
 	if _, ok := errors.AsType[x509.CertificateInvalidError](err); ok {
 		return "check the broker's certificate and the clock of this host"
 	}
-	switch {
+	switch offered := c.offered.Load(); {
 	case errors.Is(err, errUnverified):
 		return "set ssl.truststore.location to a store with the CA of the broker's certificate"
-	case c.certificateWanted.Load() && c.config.tls.certificate == nil:
+	case offered == nil:
+		return "the listener may not use TLS: set security.protocol=" + protocolName(false, c.config.sasl != nil) + ", or check the port"
+	case c.config.tls.chains == nil:
 		return "the listener requires a client certificate: set ssl.keystore.location"
-	case c.certificateWanted.Load():
-		return "the broker rejects the client certificate: check ssl.keystore.location"
+	case offered.key == nil:
+		return "no client certificate is from a CA that the broker trusts: check ssl.keystore.location"
+	case offered.outdated() != nil:
+		return offered.outdated().Error() + ": replace it in the key store, or check the clock of this host"
 	}
-	return "the listener may not use TLS: set security.protocol=" + protocolName(false, c.config.sasl != nil) + ", or check the port"
+	return "the broker rejects the client certificate: check ssl.keystore.location"
 }
 
 // mechanisms returns the SASL mechanisms that the listener enables, or "". A broker lists them when it rejects one.

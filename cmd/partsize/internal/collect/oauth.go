@@ -1,11 +1,13 @@
 package collect
 
 import (
+	"bytes"
 	"cmp"
 	"context"
-	"crypto/tls"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -51,6 +53,9 @@ func (p *properties) tokenSource(options map[string]string) func(context.Context
 		return func(context.Context) (string, error) { return token, nil }
 	}
 	endpoint, err := url.Parse(cmp.Or(p.get(endpointKey), options["oauth.token.endpoint.uri"]))
+	if path := options["oauth.access.token.location"]; path != "" {
+		endpoint, err = &url.URL{Scheme: "file", Path: path}, nil
+	}
 	if err != nil || endpoint.Scheme != "https" && endpoint.Scheme != "http" && endpoint.Scheme != "file" {
 		p.fail(endpointKey, "must be the https:// URL of the token endpoint, or the file: URL of a token")
 		return nil
@@ -73,11 +78,11 @@ func (p *properties) tokenSource(options map[string]string) func(context.Context
 		grant.EndpointParams = url.Values{"audience": {audience}}
 	}
 	if grant.ClientID == "" || grant.ClientSecret == "" {
-		p.fail(jaasKey, "OAUTHBEARER needs clientId and clientSecret; for another grant, save the token and set %s=file:PATH", endpointKey)
+		p.fail(jaasKey, "OAUTHBEARER needs clientId and clientSecret; for another grant, save the token and set %s=file:PATH%s", endpointKey,
+			p.jaasAdvice("org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule", `clientId="ID" clientSecret="SECRET"`))
 	}
-	client := p.tokenClient(options)
+	client := p.tokenClient(endpoint.Hostname(), options)
 	return func(ctx context.Context) (string, error) {
-		defer client.CloseIdleConnections()
 		token, err := grant.Token(context.WithValue(ctx, oauth2.HTTPClient, client))
 		if err != nil {
 			return "", tokenError(endpoint.Host, err)
@@ -87,17 +92,54 @@ func (p *properties) tokenSource(options map[string]string) func(context.Context
 }
 
 // tokenClient returns the client for the token endpoint. As in Kafka, its TLS settings are JAAS options.
-func (p *properties) tokenClient(options map[string]string) *http.Client {
+func (p *properties) tokenClient(host string, options map[string]string) *http.Client {
 	nested := &properties{path: p.path + ": " + jaasKey, values: map[string]kafkaconf.Setting{}}
 	for name, value := range options {
 		nested.values[strings.TrimPrefix(name, "oauth.")] = kafkaconf.Setting{Value: value}
 	}
-	config := &tls.Config{RootCAs: nested.trustStore()}
-	if certificate := nested.keyStore(); certificate != nil {
-		config.Certificates = []tls.Certificate{*certificate}
+	config := nested.tlsConfig()
+	if _, strimzi := options["oauth.ssl.endpoint.identification.algorithm"]; !strimzi {
+		config.skipHostName = false // Kafka's own client always checks it
 	}
 	p.problems = append(p.problems, nested.problems...)
-	return &http.Client{Transport: &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: config}}
+	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: config.forHost(host, func(*chain) {}), DisableKeepAlives: true}
+	transport.TLSClientConfig.ServerName = "" // the transport sets it, also for a proxy or a redirect
+	return &http.Client{Transport: tokenTransport{transport, strings.EqualFold(p.get("sasl.oauthbearer.header.urlencode"), "true")}}
+}
+
+// tokenTransport makes the OAuth library, which follows RFC 6749 strictly, work with the endpoints that Kafka's client works with.
+type tokenTransport struct {
+	http.RoundTripper
+	urlEncode bool // whether the client ID and the secret stay URL-encoded in the header
+}
+
+// RoundTrip reduces a response to its token. Kafka ignores the content type and all other fields (JwtResponseParser).
+func (t tokenTransport) RoundTrip(request *http.Request) (*http.Response, error) {
+	if id, secret, ok := request.BasicAuth(); ok && !t.urlEncode {
+		id, _ = url.QueryUnescape(id) // the library has escaped both
+		secret, _ = url.QueryUnescape(secret)
+		request = request.Clone(request.Context())
+		request.SetBasicAuth(id, secret)
+	}
+	response, err := t.RoundTripper.RoundTrip(request)
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close()
+	body, err := io.ReadAll(io.LimitReader(response.Body, maxFileSize))
+	if err != nil {
+		return nil, err
+	}
+	var tokens struct {
+		Access string `json:"access_token"`
+		ID     string `json:"id_token"`
+	}
+	if json.Unmarshal(body, &tokens) == nil && tokens.Access+tokens.ID != "" {
+		body, _ = json.Marshal(map[string]string{"access_token": cmp.Or(tokens.Access, tokens.ID)})
+		response.Header.Set("Content-Type", "application/json")
+	}
+	response.Body = io.NopCloser(bytes.NewReader(body))
+	return response, nil
 }
 
 // tokenError removes the response body and the URL from an error, because either may contain a secret.

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -31,30 +32,41 @@ func readProperties(path string) *properties {
 	if path == "" {
 		return p
 	}
-	settings, err := readSettings(path)
+	text, err := readText(path)
 	if err != nil {
 		p.problems = append(p.problems, "--command-config: "+err.Error())
 	}
-	for _, s := range settings {
+	for _, s := range kafkaconf.Properties(text) {
 		p.values[s.Key] = s
+	}
+	// Kafka reads the file as ISO-8859-1 (Utils.loadProps), so its credentials must be read in the same way.
+	// Paths and kcat's keys stay in UTF-8 if the file is valid UTF-8.
+	var latin1 []rune
+	for _, b := range []byte(text) {
+		latin1 = append(latin1, rune(b))
+	}
+	for _, s := range kafkaconf.Properties(string(latin1)) {
+		if s.Key == jaasKey || strings.HasPrefix(s.Key, "sasl.oauthbearer.client.credentials.") || !utf8.ValidString(p.values[s.Key].Value) {
+			p.values[s.Key] = s
+		}
 	}
 	return p
 }
 
-func readSettings(path string) ([]kafkaconf.Setting, error) {
+func readText(path string) (string, error) {
 	data, err := readFile(path)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 	text := strings.TrimPrefix(string(data), "\ufeff")
 	if strings.ContainsRune(text, 0) { // only then, because Normalize could alter a password
 		decoded, err := kafkaconf.Normalize(data)
 		if err != nil {
-			return nil, fmt.Errorf("%s is not a properties file", path)
+			return "", fmt.Errorf("%s is not a properties file", path)
 		}
 		text = decoded.Full
 	}
-	return kafkaconf.Properties(text), nil
+	return text, nil
 }
 
 func readFile(path string) (data []byte, err error) {
@@ -127,11 +139,11 @@ func (p *properties) provide(match []string) (string, error) {
 		data, err := readFile(filepath.Join(path, key))
 		return string(data), err
 	case "FileConfigProvider":
-		settings, err := readSettings(path)
+		text, err := readText(path) // Kafka reads this file as UTF-8
 		if err != nil {
 			return "", err
 		}
-		for _, s := range slices.Backward(settings) {
+		for _, s := range slices.Backward(kafkaconf.Properties(text)) {
 			if s.Key == key {
 				return s.Value, nil
 			}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"strings"
+	"unicode"
 
 	"github.com/twmb/franz-go/pkg/sasl"
 	"github.com/twmb/franz-go/pkg/sasl/plain"
@@ -33,7 +34,9 @@ func (p *properties) login(seeds []string) login {
 		return p.passwordLogin(name, options)
 	// An IAM listener of Amazon MSK accepts both mechanisms.
 	case name == "AWS_MSK_IAM", name == "OAUTHBEARER" && strings.Contains(p.get("sasl.login.callback.handler.class"), ".msk.auth.iam."):
-		return iamLogin(options)
+		iam := iamLogin(options)
+		iam.advice += p.jaasAdvice("software.amazon.msk.auth.iam.IAMLoginModule", `awsProfileName="PROFILE"`)
+		return iam
 	case name == "OAUTHBEARER":
 		return p.oauthLogin(options)
 	default:
@@ -46,7 +49,11 @@ func (p *properties) passwordLogin(name string, options map[string]string) login
 	user, password := cmp.Or(options["username"], p.get("sasl.username")), cmp.Or(options["password"], p.secret("sasl.password"))
 	key := p.key(jaasKey, "sasl.password", "sasl.username")
 	if user == "" || password == "" {
-		p.fail(key, "%s needs a username and a password", name)
+		module := "org.apache.kafka.common.security.scram.ScramLoginModule"
+		if name == "PLAIN" {
+			module = "org.apache.kafka.common.security.plain.PlainLoginModule"
+		}
+		p.fail(key, "%s needs a username and a password%s", name, p.jaasAdvice(module, `username="USER" password="PASSWORD"`))
 	}
 	auth := scram.Auth{User: user, Pass: password, IsToken: strings.EqualFold(options["tokenauth"], "true")}
 	mechanism := map[string]sasl.Mechanism{
@@ -54,10 +61,11 @@ func (p *properties) passwordLogin(name string, options map[string]string) login
 		"SCRAM-SHA-256": auth.AsSha256Mechanism(),
 		"SCRAM-SHA-512": auth.AsSha512Mechanism(),
 	}[name]
-	return login{
-		mechanism: func(context.Context, *config) (sasl.Mechanism, error) { return mechanism, nil },
-		advice:    "check the username and the password in " + key + ", and sasl.mechanism",
+	advice := "check the username and the password in " + key + ", and sasl.mechanism"
+	if key == jaasKey && strings.ContainsFunc(user+password, func(r rune) bool { return r > unicode.MaxASCII }) {
+		advice += `. Like Kafka, Partsize reads that line as ISO-8859-1: write a character such as ä as \u00e4`
 	}
+	return login{func(context.Context, *config) (sasl.Mechanism, error) { return mechanism, nil }, advice}
 }
 
 // toolCommands returns the commands that collect the input of a scan without a connection.

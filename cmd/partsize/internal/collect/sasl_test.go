@@ -2,6 +2,7 @@ package collect
 
 import (
 	"cmp"
+	"crypto/tls"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -48,6 +50,43 @@ func TestPasswords(t *testing.T) {
 		mustScan(t, f.address, file(t, "\ufeff"+saslPlaintext+" \r", "sasl.mechanism : PLAIN", login))
 	}
 	mustFail(t, f.address, "", StepSASL, "security.protocol=SASL_PLAINTEXT")
+}
+
+// Kafka 4.3.1 reads the same password from each of these lines.
+func TestPasswordIsReadAsKafkaReadsIt(t *testing.T) {
+	for text, password := range map[string]string{
+		`/* prod */ M required /* a "user"; */ password="a"; /* end */`:    "a",
+		`M required password="a" /* password="old" */ /* and */ ; // it's`: "a",
+		`M required password="a" \n // password="old" \n;`:                 "a",
+		`M required password="a"; / password="old"`:                        "a",
+		`M REQUIRED password=a/* b */;`:                                    "a",
+		`M required "password"="a//b/*c*/";`:                               "a//b/*c*/",
+		`M required password="a\\101\\tb";`:                                "aA\tb",
+		`M required password="p\u00e4ss";`:                                 "päss",
+		"M required password=\"p\xe4ss\";":                                 "päss",
+		`M required password="päss";`:                                      "pÃ¤ss",
+	} {
+		_, options, ok := readProperties(file(t, jaasKey+"="+text)).jaas()
+		assert.True(t, ok, text)
+		assert.Equal(t, map[string]string{"password": password}, options, text)
+	}
+}
+
+func TestUnquotedURLsAndUTF8OutsideJAAS(t *testing.T) {
+	p := readProperties(file(t, jaasKey+"=M required url=https://idp.test/a/ path=/etc/ca.pem;", "sasl.password=päss", "ssl.ca.location=/ä", "ssl.key.location=/\xe4"))
+	_, options, _ := p.jaas()
+	assert.Equal(t, map[string]string{"url": "https://idp.test/a/", "path": "/etc/ca.pem"}, options)
+	assert.Equal(t, []string{"päss", "/ä", "/ä"}, []string{p.get("sasl.password"), p.get("ssl.ca.location"), p.get("ssl.key.location")})
+}
+
+func TestJAASFileIsNotRead(t *testing.T) {
+	f := newFake(t, kfake.EnableSASL(), kfake.Superuser("SCRAM-SHA-512", "USER", "PASSWORD"))
+	const scram = saslPlaintext + "\nsasl.mechanism=SCRAM-SHA-512"
+	line := jaas("scram.ScramLoginModule", `username="USER" password="PASSWORD"`)
+	t.Setenv("KAFKA_OPTS", "-Xmx1g -Djava.security.auth.login.config=users_jaas.conf")
+	mustFail(t, f.address, file(t, scram), StepConfig, "does not read the JAAS file in KAFKA_OPTS", "\n  "+line)
+	mustScan(t, f.address, file(t, scram, line))
+	mustFail(t, f.address, file(t, scram, strings.Replace(line, "PASSWORD", "made-up-ä", 1)), StepSASL, "ISO-8859-1")
 }
 
 func TestInvalidProperties(t *testing.T) {
@@ -122,6 +161,40 @@ func TestOAuth(t *testing.T) {
 	mustFail(t, address, config(server.URL+"?key=made-up", `clientId="scan" clientSecret="made-up-secret"`), StepCredential, "certificate")
 	mustFail(t, address, config(server.URL, trust+`clientId="scan" clientSecret="made-up-secret" scope="other"`), StepSASL, "Bearer [hidden]", "scope")
 	mustFail(t, address, file(t, saslPlaintext, "sasl.mechanism=PLAIN", "sasl.username=scan", "sasl.password=made-up"), StepSASL, "enables: OAUTHBEARER")
+}
+
+func TestTokenEndpointsThatKafkaAccepts(t *testing.T) {
+	address, _ := saslFake(t, "OAUTHBEARER", nil, func(message string) bool { return strings.Contains(message, "auth=Bearer made-up\x01") })
+	ca := issue(nil, "ca", time.Hour)
+	own := issue(ca, "idp.test", time.Hour)
+	handler := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "text/plain")
+		if _, secret, _ := r.BasicAuth(); secret != cmp.Or(r.FormValue("secret"), "made-up+/=") {
+			w.WriteHeader(http.StatusUnauthorized)
+			return
+		}
+		fmt.Fprintf(w, `{"%s":"made-up","expires_in":3599.41}`, cmp.Or(r.FormValue("field"), "access_token"))
+	})
+	plain, secure := httptest.NewServer(handler), httptest.NewUnstartedServer(handler)
+	defer plain.Close()
+	secure.TLS = &tls.Config{Certificates: []tls.Certificate{{Certificate: [][]byte{own.Raw}, PrivateKey: own.key}}}
+	secure.StartTLS()
+	defer secure.Close()
+	config := func(endpoint, options string, lines ...string) string {
+		return file(t, append(lines, saslPlaintext, "sasl.mechanism=OAUTHBEARER", endpointKey+"="+endpoint,
+			jaas("oauthbearer.OAuthBearerLoginModule", `clientId="scan" clientSecret="made-up+/=" `+options))...)
+	}
+	mustScan(t, address, config(plain.URL, ""))
+	mustScan(t, address, config(plain.URL+"?field=id_token", ""))
+	mustScan(t, address, config(plain.URL+"?secret=made-up%252B%252F%253D", "", "sasl.oauthbearer.header.urlencode=true"))
+	mustScan(t, address, config("", `oauth.access.token.location="`+file(t, "made-up", "")+`"`))
+
+	const anyHost = `ssl.endpoint.identification.algorithm=""`
+	trust := `oauth.ssl.truststore.location="` + file(t, ca.pem()) + `" `
+	mustScan(t, address, config(secure.URL, trust+"oauth."+anyHost))
+	mustFail(t, address, config(secure.URL, trust), StepCredential, "cannot validate certificate for 127.0.0.1")
+	mustFail(t, address, config(secure.URL, trust+anyHost), StepCredential, "cannot validate certificate for 127.0.0.1")
+	mustFail(t, address, config(secure.URL, "oauth."+anyHost), StepCredential, "cannot verify")
 }
 
 func TestMSKIAM(t *testing.T) {

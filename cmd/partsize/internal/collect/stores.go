@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"crypto"
-	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
@@ -12,16 +11,16 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/pavlo-v-chernykh/keystore-go/v4"
 	"github.com/youmark/pkcs8"
-	"software.sslmate.com/src/go-pkcs12"
 )
 
 // store is the content of a PEM, JKS or PKCS12 file.
 type store struct {
 	certificates []*x509.Certificate
-	key          crypto.PrivateKey // the first one
+	keys         []crypto.PrivateKey
 }
 
 var (
@@ -52,8 +51,8 @@ func (p *properties) trustStore() *x509.CertPool {
 	return pool
 }
 
-// keyStore returns the client's certificate and key, or nil if no property names them.
-func (p *properties) keyStore() *tls.Certificate {
+// keyStore returns the client's certificates with their keys, or nil if no property names them.
+func (p *properties) keyStore() (chains []chain) {
 	key := p.key("ssl.keystore.key", "ssl.keystore.location", "ssl.key.location", "ssl.key.pem")
 	data := p.storeData(key)
 	if data == nil {
@@ -64,9 +63,8 @@ func (p *properties) keyStore() *tls.Certificate {
 	}
 	password := p.secret("ssl.keystore.password")
 	s, err := decodeStore(data, password, new(cmp.Or(p.secret("ssl.key.password"), password)))
-	var certificate *tls.Certificate
 	if err == nil {
-		certificate, err = s.clientCertificate()
+		chains, err = s.chains()
 	}
 	switch {
 	case errors.Is(err, errStorePassword):
@@ -76,7 +74,7 @@ func (p *properties) keyStore() *tls.Certificate {
 	case err != nil:
 		p.fail(key, "%v", err)
 	}
-	return certificate
+	return chains
 }
 
 // storeData returns the file that a property names, or the property's inline PEM text. It returns nil if there is none.
@@ -95,26 +93,33 @@ func (p *properties) storeData(key string) []byte {
 	return data
 }
 
-// clientCertificate returns the key with its certificate, followed by the other certificates.
-func (s store) clientCertificate() (*tls.Certificate, error) {
-	signer, ok := s.key.(crypto.Signer)
-	if !ok {
+// chains returns each certificate that has a key, followed by its issuers.
+func (s store) chains() (chains []chain, err error) {
+	if s.keys == nil {
 		return nil, errors.New("contains no private key")
 	}
-	public := signer.Public().(interface{ Equal(crypto.PublicKey) bool })
-	leaf := slices.IndexFunc(s.certificates, func(c *x509.Certificate) bool { return public.Equal(c.PublicKey) })
-	if leaf < 0 {
+	for leaf, certificate := range s.certificates {
+		key := slices.IndexFunc(s.keys, func(key crypto.PrivateKey) bool {
+			signer, ok := key.(crypto.Signer)
+			return ok && signer.Public().(interface{ Equal(crypto.PublicKey) bool }).Equal(certificate.PublicKey)
+		})
+		if key < 0 {
+			continue
+		}
+		// Java rejects a chain that is out of order, or that has unrelated certificates.
+		found, rest := chain{key: s.keys[key]}, slices.Clone(s.certificates)
+		for next := leaf; next >= 0; {
+			current := rest[next]
+			found.certificates = append(found.certificates, current)
+			rest = slices.DeleteFunc(rest, func(c *x509.Certificate) bool { return bytes.Equal(c.RawSubject, current.RawSubject) })
+			next = slices.IndexFunc(rest, func(c *x509.Certificate) bool { return bytes.Equal(c.RawSubject, current.RawIssuer) })
+		}
+		chains = append(chains, found)
+	}
+	if chains == nil {
 		return nil, errors.New("no certificate matches the private key")
 	}
-	result := &tls.Certificate{PrivateKey: s.key}
-	// Java rejects a chain that is out of order, or that has unrelated certificates.
-	for next := leaf; next >= 0; {
-		current := s.certificates[next]
-		result.Certificate = append(result.Certificate, current.Raw)
-		s.certificates = slices.DeleteFunc(s.certificates, current.Equal)
-		next = slices.IndexFunc(s.certificates, func(c *x509.Certificate) bool { return bytes.Equal(c.RawSubject, current.RawIssuer) })
-	}
-	return result, nil
+	return chains, nil
 }
 
 // decodeStore detects the format from the content. If keyPassword is nil, private keys are not needed.
@@ -131,8 +136,11 @@ func decodeStore(data []byte, password string, keyPassword *string) (store, erro
 }
 
 func decodeJKS(data []byte, password string, keyPassword *string) (s store, err error) {
+	if strings.ContainsFunc(password, func(r rune) bool { return r > unicode.MaxLatin1 }) {
+		return s, errors.New("a JKS password with characters beyond ISO-8859-1 is not supported; change it in a copy with keytool")
+	}
 	jks := keystore.New(keystore.WithOrderedAliases())
-	if err := jks.Load(bytes.NewReader(data), []byte(password)); err != nil {
+	if err := jks.Load(bytes.NewReader(data), jksPassword(password)); err != nil {
 		if !strings.Contains(err.Error(), "invalid digest") {
 			return s, errors.New("the JKS file is damaged")
 		}
@@ -140,28 +148,39 @@ func decodeJKS(data []byte, password string, keyPassword *string) (s store, err 
 			return s, errStorePassword
 		}
 	}
-	var chain []keystore.Certificate
+	var own, trusted []keystore.Certificate
 	for _, alias := range jks.Aliases() {
-		if trusted, err := jks.GetTrustedCertificateEntry(alias); err == nil {
-			chain = append(chain, trusted.Certificate)
+		if entry, err := jks.GetTrustedCertificateEntry(alias); err == nil {
+			trusted = append(trusted, entry.Certificate)
 			continue
 		}
-		own, _ := jks.GetPrivateKeyEntryCertificateChain(alias)
-		if chain = append(own, chain...); keyPassword == nil || s.key != nil {
+		certificates, _ := jks.GetPrivateKeyEntryCertificateChain(alias)
+		if own = append(own, certificates...); keyPassword == nil {
 			continue
 		}
-		entry, err := jks.GetPrivateKeyEntry(alias, []byte(*keyPassword))
-		if err != nil {
-			return s, errKeyPassword
-		}
-		if s.key, err = x509.ParsePKCS8PrivateKey(entry.PrivateKey); err != nil {
-			return s, fmt.Errorf("cannot use the private key: %w", err)
+		if entry, failure := jks.GetPrivateKeyEntry(alias, jksPassword(*keyPassword)); failure != nil {
+			err = errKeyPassword
+		} else if key, failure := x509.ParsePKCS8PrivateKey(entry.PrivateKey); failure != nil {
+			err = fmt.Errorf("cannot use the private key: %w", failure)
+		} else {
+			s.keys = append(s.keys, key)
 		}
 	}
-	for _, c := range chain {
+	for _, c := range append(own, trusted...) {
 		s.addCertificate(c.Content)
 	}
-	return s, nil
+	if s.keys != nil {
+		return s, nil // the other keys may belong to other applications
+	}
+	return s, err
+}
+
+// jksPassword returns a password in ISO-8859-1, because the library treats each byte as one of Java's characters.
+func jksPassword(password string) (latin1 []byte) {
+	for _, r := range password {
+		latin1 = append(latin1, byte(r))
+	}
+	return latin1
 }
 
 // addCertificate skips a certificate that Go rejects, because a store such as Java's cacerts has many others.
@@ -171,61 +190,74 @@ func (s *store) addCertificate(der []byte) {
 	}
 }
 
-func decodePKCS12(data []byte, password string) (s store, err error) {
-	if s.certificates, err = pkcs12.DecodeTrustStore(data, password); err == nil {
-		return s, nil
-	}
-	key, leaf, others, err := pkcs12.DecodeChain(data, password)
-	switch {
-	case errors.Is(err, pkcs12.ErrIncorrectPassword):
-		return s, errStorePassword
-	case err != nil:
-		return s, fmt.Errorf("cannot read it as PKCS12 (%w); convert it to PEM with openssl pkcs12", err)
-	}
-	return store{append([]*x509.Certificate{leaf}, others...), key}, nil
-}
-
 // pemBlock also matches a block without line breaks, as it is in a properties file.
 var pemBlock = regexp.MustCompile(`(?s)-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END [A-Z0-9 ]+-----`)
 
 func decodePEM(data []byte, keyPassword *string) (s store, err error) {
+	var keys []pem.Block
 	for _, match := range pemBlock.FindAllSubmatch(data, -1) {
 		kind, body := string(match[1]), bytes.Join(bytes.Fields(match[2]), nil)
-		wanted := keyPassword != nil && s.key == nil && strings.HasSuffix(kind, "PRIVATE KEY")
+		wanted := keyPassword != nil && strings.HasSuffix(kind, "PRIVATE KEY")
 		if !wanted && kind != "CERTIFICATE" {
 			continue
 		}
 		block, _ := pem.Decode(fmt.Appendf(nil, "-----BEGIN X-----\n%s\n-----END X-----\n", body))
 		switch {
 		case block == nil:
-			return s, errors.New("a PEM block is damaged or has OpenSSL's legacy encryption; convert a key with openssl pkcs8 -topk8")
+			return s, errors.New("a PEM block is damaged or has OpenSSL's legacy encryption; " + convertKey)
 		case kind == "CERTIFICATE":
 			s.addCertificate(block.Bytes)
 		default:
-			if s.key, err = parsePrivateKey(kind, block.Bytes, *keyPassword); err != nil {
-				return s, err
-			}
+			keys = append(keys, pem.Block{Type: kind, Bytes: block.Bytes})
 		}
 	}
-	return s, nil
+	for _, block := range keys {
+		var key crypto.PrivateKey
+		if key, err = s.parsePrivateKey(block, *keyPassword); err == nil {
+			s.keys = append(s.keys, key)
+		}
+	}
+	if s.keys != nil {
+		return s, nil
+	}
+	return s, err
 }
 
-func parsePrivateKey(kind string, der []byte, password string) (key crypto.PrivateKey, err error) {
-	switch kind {
+// convertKey names the cipher that Kafka also reads on Java 17, where it cannot read AES.
+const convertKey = "convert a copy of the key with openssl pkcs8 -topk8 -v1 PBE-SHA1-3DES -in KEY -out COPY"
+
+func (s store) parsePrivateKey(block pem.Block, password string) (key crypto.PrivateKey, err error) {
+	switch block.Type {
 	case "RSA PRIVATE KEY":
-		key, err = x509.ParsePKCS1PrivateKey(der)
+		key, err = x509.ParsePKCS1PrivateKey(block.Bytes)
 	case "EC PRIVATE KEY":
-		key, err = x509.ParseECPrivateKey(der)
+		key, err = x509.ParseECPrivateKey(block.Bytes)
 	case "ENCRYPTED PRIVATE KEY":
-		key, err = pkcs8.ParsePKCS8PrivateKey(der, []byte(password))
-		if err != nil && (password == "" || strings.Contains(err.Error(), "incorrect password")) {
-			return nil, errKeyPassword
-		}
+		return s.decryptPrivateKey(block.Bytes, password)
 	default:
-		key, err = x509.ParsePKCS8PrivateKey(der)
+		key, err = x509.ParsePKCS8PrivateKey(block.Bytes)
 	}
 	if err != nil {
-		return nil, errors.New("cannot read the private key; convert it with openssl pkcs8 -topk8 -v2 aes-256-cbc")
+		return nil, errors.New("the private key is damaged, or is not an RSA, EC or Ed25519 key")
+	}
+	return key, nil
+}
+
+func (s store) decryptPrivateKey(der []byte, password string) (crypto.PrivateKey, error) {
+	key, err := pkcs8.ParsePKCS8PrivateKey(der, []byte(password)) // reads PBES2, which is OpenSSL's default
+	switch {
+	case err == nil:
+		return key, nil
+	case password == "" || strings.Contains(err.Error(), "incorrect password"):
+		return nil, errKeyPassword
+	case s.certificates == nil:
+		return nil, errors.New("no certificate matches the private key")
+	}
+	key, err = decryptAsPKCS12(der, s.certificates[0], password)
+	if err != nil && strings.Contains(err.Error(), "not supported") {
+		return nil, errors.New("the private key's cipher is not supported; " + convertKey + " (OpenSSL 3: add -provider legacy -provider default)")
+	} else if err != nil {
+		return nil, errKeyPassword
 	}
 	return key, nil
 }

@@ -9,7 +9,9 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
+	"encoding/asn1"
 	"encoding/pem"
+	"fmt"
 	"net"
 	"strings"
 	"testing"
@@ -57,17 +59,27 @@ func (id *identity) pem() string { return pemOf("CERTIFICATE", id.Raw) }
 
 func (id *identity) keyDER() []byte { return must(x509.MarshalPKCS8PrivateKey(id.key)) }
 
-// jks returns a store with a trusted certificate, and with a key unless own is nil.
-func jks(t *testing.T, trusted, own *identity) string {
+// jks returns a store with a trusted certificate and with keys.
+func jks(t *testing.T, trusted *identity, keys ...*identity) string {
 	store := keystore.New()
 	require.NoError(t, store.SetTrustedCertificateEntry("ca", keystore.TrustedCertificateEntry{Certificate: keystore.Certificate{Type: "X509", Content: trusted.Raw}}))
-	if own != nil {
+	for i, own := range keys {
 		entry := keystore.PrivateKeyEntry{PrivateKey: own.keyDER(), CertificateChain: []keystore.Certificate{{Type: "X509", Content: own.Raw}}}
-		require.NoError(t, store.SetPrivateKeyEntry("client", entry, []byte(keyPassword)))
+		require.NoError(t, store.SetPrivateKeyEntry(fmt.Sprint("client-", i), entry, []byte(keyPassword)))
 	}
 	var data bytes.Buffer
 	require.NoError(t, store.Store(&data, []byte(storePassword)))
 	return file(t, data.String())
+}
+
+// tripleDESKey returns the key as openssl pkcs8 -topk8 -v1 PBE-SHA1-3DES encrypts it.
+func (id *identity) tripleDESKey() []byte {
+	var file struct {
+		Version int
+		Content part
+	}
+	must(asn1.Unmarshal(must(pkcs12.LegacyDES.Encode(id.key, id.Certificate, nil, keyPassword)), &file))
+	return file.Content.unpack()[1].unpack()[0].Value.Bytes
 }
 
 var loopback = net.IPv4(127, 0, 0, 1)
@@ -87,6 +99,10 @@ func TestStores(t *testing.T) {
 	address := tlsFake(t, issue(ca, "broker", time.Hour, loopback), ca)
 	plainKey := pemOf("PRIVATE KEY", client.keyDER())
 	encryptedKey := pemOf("ENCRYPTED PRIVATE KEY", must(pkcs8.MarshalPrivateKey(client.key, []byte(keyPassword), nil)))
+	tripleDESKey := pemOf("ENCRYPTED PRIVATE KEY", client.tripleDESKey())
+	rc4Key := pemOf("ENCRYPTED PRIVATE KEY", bytes.Replace(client.tripleDESKey(), []byte{13, 1, 12, 1, 3}, []byte{13, 1, 12, 1, 1}, 1))
+	stranger, expired := issue(nil, "stranger", time.Hour), issue(ca, "old", -time.Hour)
+	passwordless := file(t, string(must(pkcs12.Passwordless.EncodeTrustStore([]*x509.Certificate{ca.Certificate}, ""))))
 	inline := func(text string) string { return strings.ReplaceAll(strings.TrimSpace(text), "\n", " \\\n  ") }
 	p12 := func(encoder *pkcs12.Encoder) string {
 		return file(t, string(must(encoder.Encode(client.key, client.Certificate, []*x509.Certificate{ca.Certificate}, storePassword))))
@@ -96,13 +112,17 @@ func TestStores(t *testing.T) {
 	passwords := "ssl.truststore.password=" + storePassword + "\nssl.keystore.password=" + storePassword + "\nssl.key.password=" + keyPassword
 
 	for name, lines := range map[string][]string{
-		"JKS":                     {trust + jks(t, ca, nil), keys + jks(t, ca, client), passwords},
-		"JKS without a password":  {trust + jks(t, ca, nil), keys + jks(t, ca, client), passwords, "ssl.truststore.password="},
-		"one JKS for both":        {trust + jks(t, ca, client), keys + jks(t, ca, client), passwords},
-		"PKCS12":                  {trust + trustP12, keys + p12(pkcs12.Modern), passwords},
-		"one old PKCS12 for both": {trust + p12(pkcs12.LegacyRC2), keys + p12(pkcs12.LegacyDES), passwords},
-		"PEM":                     {trust + file(t, ca.pem()), keys + file(t, ca.pem(), plainKey, client.pem())},
-		"encrypted PEM":           {trust + file(t, ca.pem()), keys + file(t, encryptedKey, client.pem()), "ssl.key.password=" + keyPassword},
+		"JKS":                            {trust + jks(t, ca), keys + jks(t, ca, client), passwords},
+		"JKS without a password":         {trust + jks(t, ca), keys + jks(t, ca, client), passwords, "ssl.truststore.password="},
+		"one JKS for both":               {trust + jks(t, ca, client), keys + jks(t, ca, client), passwords},
+		"PKCS12":                         {trust + trustP12, keys + p12(pkcs12.Modern), passwords},
+		"one old PKCS12 for both":        {trust + p12(pkcs12.LegacyRC2), keys + p12(pkcs12.LegacyDES), passwords},
+		"PEM":                            {trust + file(t, ca.pem()), keys + file(t, ca.pem(), plainKey, client.pem())},
+		"encrypted PEM":                  {trust + file(t, ca.pem()), keys + file(t, encryptedKey, client.pem()), "ssl.key.password=" + keyPassword},
+		"PBE-SHA1-3DES":                  {trust + file(t, ca.pem()), keys + file(t, tripleDESKey, client.pem()), "ssl.key.password=" + keyPassword},
+		"JKS with several keys":          {trust + jks(t, ca), keys + jks(t, ca, stranger, expired, client), passwords},
+		"PEM with a renewed certificate": {trust + file(t, ca.pem()), keys + file(t, pemOf("PRIVATE KEY", expired.keyDER()), expired.pem(), plainKey, client.pem())},
+		"PKCS12 that needs no password":  {trust + passwordless, keys + p12(pkcs12.Modern), passwords},
 		"inline PEM": {"ssl.truststore.certificates=" + inline(ca.pem()), "ssl.keystore.key=" + inline(encryptedKey),
 			"ssl.keystore.certificate.chain=" + inline(client.pem()), "ssl.key.password=" + keyPassword},
 		"kcat": {"ssl.ca.location=" + file(t, ca.pem()), "ssl.key.location=" + file(t, plainKey), "ssl.certificate.location=" + file(t, client.pem())},
@@ -112,11 +132,15 @@ func TestStores(t *testing.T) {
 		})
 	}
 	for problem, lines := range map[string][]string{
-		":2: ssl.truststore.password: does not open":   {trust + jks(t, ca, nil), "ssl.truststore.password=made-up"},
+		":2: ssl.truststore.password: does not open":   {trust + jks(t, ca), "ssl.truststore.password=made-up"},
 		"ssl.truststore.password: does not open":       {trust + trustP12},
 		"ssl.keystore.password: does not open":         {keys + p12(pkcs12.Modern), "ssl.keystore.password=made-up"},
 		"ssl.key.password: does not decrypt":           {keys + jks(t, ca, client), "ssl.keystore.password=" + storePassword},
 		":2: ssl.key.password: does not decrypt":       {keys + file(t, encryptedKey, client.pem()), "ssl.key.password=made-up"},
+		":2: ssl.key.password: does not decrypt the":   {keys + file(t, tripleDESKey, client.pem()), "ssl.key.password=made-up"},
+		"convert a copy of the key":                    {keys + file(t, rc4Key, client.pem()), "ssl.key.password=" + keyPassword},
+		"cannot read it as PKCS12":                     {keys + file(t, "0123")},
+		"beyond ISO-8859-1":                            {keys + jks(t, ca, client), `ssl.keystore.password=made-up\u20ac`},
 		"no certificate matches the private key":       {keys + file(t, plainKey, ca.pem())},
 		"contains no private key":                      {keys + file(t, client.pem())},
 		"is not in PEM, JKS or PKCS12 format":          {trust + file(t, "text")},
@@ -129,8 +153,37 @@ func TestStores(t *testing.T) {
 	}
 	trusted := "security.protocol=SSL\n" + trust + file(t, ca.pem())
 	mustFail(t, address, file(t, trusted), StepTLS, "set ssl.keystore.location")
-	stranger := issue(nil, "stranger", time.Hour)
-	mustFail(t, address, file(t, trusted, keys+jks(t, ca, stranger), passwords), StepTLS, "rejects the client certificate")
+	for own, problem := range map[*identity]string{
+		stranger: "no client certificate is from a CA that the broker trusts",
+		expired:  `the client certificate "CN=old" expired on ` + expired.NotAfter.Format("2006-01-02 15:04 UTC"),
+		issue(issue(nil, "ca", time.Hour), "scan", time.Hour): "rejects the client certificate",
+	} {
+		mustFail(t, address, file(t, trusted, keys+jks(t, ca, own), passwords), StepTLS, problem)
+	}
+}
+
+func TestCertificateOfAnotherCAIsNotOffered(t *testing.T) {
+	ca, stranger := issue(nil, "ca", time.Hour), issue(nil, "stranger", time.Hour)
+	broker := issue(ca, "broker", time.Hour, loopback)
+	config := &tls.Config{Certificates: []tls.Certificate{{Certificate: [][]byte{broker.Raw}, PrivateKey: broker.key}},
+		ClientAuth: tls.VerifyClientCertIfGiven, ClientCAs: x509.NewCertPool()}
+	config.ClientCAs.AddCert(ca.Certificate)
+	mustScan(t, newFake(t, kfake.TLS(config)).address, file(t, "security.protocol=SSL", "ssl.truststore.location="+file(t, ca.pem()),
+		"ssl.keystore.location="+file(t, pemOf("PRIVATE KEY", stranger.keyDER()), stranger.pem())))
+}
+
+// The stores are from keytool on Java 17. Each has the keys CN=first and CN=second, and the trusted certificate CN=trusted.
+func TestKeytoolStoresWithSeveralKeys(t *testing.T) {
+	for name, password := range map[string]string{"two-keys.p12": "made-up-store", "two-keys.jks": "made-up-\xe4"} {
+		p := readProperties(file(t, "ssl.keystore.location=testdata/"+name, "ssl.keystore.password="+password))
+		var subjects []string
+		for _, c := range p.keyStore() {
+			require.Len(t, c.certificates, 1)
+			subjects = append(subjects, c.certificates[0].Subject.CommonName)
+		}
+		assert.Empty(t, p.problems)
+		assert.ElementsMatch(t, []string{"first", "second"}, subjects, name)
+	}
 }
 
 func TestCertificatesAreAlwaysVerified(t *testing.T) {
