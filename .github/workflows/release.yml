@@ -1,10 +1,11 @@
 name: release
-# Tests a tagged commit and attaches its packages to the GitHub release of the tag.
+# Tests a tagged commit, attaches its packages to the GitHub release of the tag, and publishes the container image.
 on:
   push:
     tags: ["v*"]
 permissions:
   contents: write
+  packages: write
 env:
   # Ubuntu allows Chrome's sandbox only for the packaged browser.
   CHROMIUM: google-chrome
@@ -22,9 +23,25 @@ jobs:
           cache-dependency-path: "**/go.sum"
       - run: make test compat
       - run: make dist VERSION="$GITHUB_REF_NAME"
-      - env:
+      - name: Build the image, and run it
+        run: |
+          command -v buildah || { sudo apt-get update && sudo apt-get install -y buildah; }
+          cmd/dist/image.sh build/release "$GITHUB_REF_NAME"
+          buildah run "$(buildah from --pull-never "localhost/partsize:$GITHUB_REF_NAME")" partsize version
+      - name: Publish the packages
+        env:
           GH_TOKEN: ${{ github.token }}
         run: |
           gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1 ||
             gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md for the changes."
           gh release upload "$GITHUB_REF_NAME" build/release/* --clobber
+      - name: Publish the image
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          printenv GH_TOKEN | buildah login --username "$GITHUB_ACTOR" --password-stdin ghcr.io
+          tags=("$GITHUB_REF_NAME")
+          [[ $GITHUB_REF_NAME == *-* ]] || tags+=(latest) # not for a pre-release
+          for tag in "${tags[@]}"; do
+            buildah manifest push --all "localhost/partsize:$GITHUB_REF_NAME" "docker://ghcr.io/${GITHUB_REPOSITORY,,}:$tag"
+          done
