@@ -43,7 +43,8 @@ Settings change the forecast, for every topic or as TOPIC:key=value for one:
   --bootstrap-server HOST:PORT
                         the brokers to connect to
   --command-config FILE the client.properties that kafka-topics.sh uses
-  --save FILE           write the snapshot, which every command reads
+  --save FILE           write the snapshot, which every command reads; - writes
+                        it to standard output instead of the answer
   --free SIZE           rank the ways to free this much in one log directory
   --on BROKER:PATH      the log directory for --free (default: the fullest)
   --details             show all rows, commands and assumptions
@@ -88,6 +89,10 @@ func scan(t *terminal, args []string) error {
 	connects := options.BootstrapServer != "" || options.CommandConfig != "" && len(files) == 0
 	in.Problems = append(in.Problems, checkScanFlags(&q, *free, *save, connects, len(files))...)
 	q.CommandConfig = options.CommandConfig
+	if *save == "-" && (format != "text" || q.Details || *free != "") {
+		return bad("save the snapshot, then pass it to partsize scan FILE with those flags",
+			"--save - writes only the snapshot, so --format, --json, --details and --free have no effect")
+	}
 
 	if connects && in.Problems == nil {
 		in.Problems = append(settingProblems(in.Settings), snapshotProblems(in.Files)...) // a mistake should not cost a scan
@@ -107,7 +112,10 @@ func scan(t *terminal, args []string) error {
 	if a.Detail.(*answer.ScanResult).IsOld(calc.Millis(time.Now().UnixMilli())) {
 		t.report("warning: the input is over a day old, and all times count from then; scan again before you run a command")
 	}
-	if err := a.Write(t.out, answer.Format(format)); err != nil || a.Status != answer.Fails {
+	if *save != "-" {
+		err = a.Write(t.out, answer.Format(format))
+	}
+	if err != nil || a.Status != answer.Fails {
 		return err
 	}
 	return errFindings
@@ -133,7 +141,7 @@ func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int)
 	case save == "":
 	case !connects:
 		add("--save", save, "needs a connection", "add --bootstrap-server HOST:PORT")
-	case save == "-" || isDirectory(save) || !isDirectory(filepath.Dir(save)):
+	case save != "-" && (isDirectory(save) || !isDirectory(filepath.Dir(save))):
 		add("--save", save, "not a file in an existing directory", "specify a path such as cluster.json")
 	}
 	return problems
@@ -174,7 +182,10 @@ func (t *terminal) collect(options collect.Options, path string) ([]byte, error)
 		line.show(fmt.Sprintf("%s, %d of %d brokers", p.Step, p.Done, p.Total))
 	}
 	data, err := collect.Collect(ctx, options)
-	if err == nil && path != "" {
+	if err == nil && path == "-" {
+		line.end()
+		_, err = t.out.Write(data)
+	} else if err == nil && path != "" {
 		err = collect.Save(ctx, path, data)
 	}
 	if errors.Is(err, context.Canceled) {
