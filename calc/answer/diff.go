@@ -4,6 +4,7 @@ import (
 	"io"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/diff"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -37,6 +38,14 @@ func (q Diff) ask(j *job) (*Answer, error) {
 	}
 	if r.Fails() {
 		a.Status = Fails
+	}
+	a.draft = func() brief.Draft {
+		d := a.summaryDraft()
+		for i := range d.Bars {
+			d.Bars[i].Aside = true // the change is judged, not the state
+		}
+		d.Gaps = r.Gaps
+		return d
 	}
 	return a, nil
 }

@@ -69,6 +69,9 @@ type Document struct {
 	Unresolved []Problem
 	// Supporting reports whether another file uses this one, as a Terraform resource uses a file of variables.
 	Supporting bool
+	// Alternatives are definitions of which the parser can use only one, such as those of a variable in two .tfvars files.
+	// The key names what they define. The one that is used is the last, and the values only serve for comparisons.
+	Alternatives map[string][]Setting
 	// Detail is what the parser shows of the file in "partsize read".
 	Detail any
 

@@ -62,6 +62,7 @@ func runIn(t testing.TB, args ...string) (exit int, stdout, stderr string) {
 func tree(t testing.TB, files ...string) string {
 	dir := t.TempDir()
 	for i := 0; i < len(files); i += 2 {
+		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, files[i])), 0o700))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, files[i]), []byte(files[i+1]), 0o600))
 	}
 	return dir
@@ -93,6 +94,7 @@ type diffResult struct {
 	Topics   []diffTopic
 	Problems []struct{ File, Problem string }
 	Warnings []string
+	Brief    struct{ Status, Headline string }
 
 	exit int
 }
@@ -141,7 +143,7 @@ func TestDiffFigures(t *testing.T) {
 			diffTopic{"a", "changed", "size_limit", new(2 * *limited), limited, []string{"fewer_partitions"}}, "Disk limit -66.1 GiB"},
 		"inherited": {strimziCluster("1Ti", "log.retention.hours=24") + topic() + manifest("own", 1, 1, oneDay),
 			strimziCluster("1Ti", "log.retention.hours=48") + topic() + manifest("own", 1, 1, oneDay),
-			diffTopic{"a", "changed", "time_limit", day, new(2 * *day), nil}, "1 topic without a size limit grows 2 times. The usage of the brokers is unknown"},
+			diffTopic{"a", "changed", "time_limit", day, new(2 * *day), nil}, "1 topic without a size limit grows 2 times. The default changes: retention.ms 1 d → 2 d."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -371,7 +373,7 @@ func TestDiffRefusesAHiddenChange(t *testing.T) {
 	r := diffOfArgs(t, side(manifest("a", 1, 1, twoDays), prod), "--before", side(dev, prod))
 	assert.Equal(t, exitBad, r.exit)
 	require.Len(t, r.Problems, 1)
-	assert.Contains(t, r.Problems[0].Problem, "specify the files of one cluster")
+	assert.Contains(t, r.Problems[0].Problem, "compare one environment at a time")
 
 	assert.Len(t, diffOfArgs(t, side(dev+other, prod), "--before", side(dev, prod)).Topics, 1, "the change is in another topic")
 	patch := "kind: KafkaTopic\napiVersion: kafka.strimzi.io/v1beta2\nmetadata: {name: a}\nspec: {config: {retention.ms: 5}}\n"

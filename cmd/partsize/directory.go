@@ -179,11 +179,14 @@ func (ds *directories) open(t *terminal, name string) (*directory, error) {
 func (ds *directories) readFiles(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
 	inv := formats.ReadFiles(sources, options)
 	skipped, warnings := ds.skip(inv.Files)
-	for _, w := range warnings {
-		inv.Warnings = append(inv.Warnings, inventory.Notice{Text: w})
-	}
 	for i := range skipped {
 		inv.Files[i].Error = ""
+	}
+	if inv.Err() != nil {
+		warnings = nil // the error comes first
+	}
+	for _, w := range warnings {
+		inv.Warnings = append(inv.Warnings, inventory.Notice{Text: w})
 	}
 	if len(skipped) > 0 && len(skipped) == len(sources) && !ds.mayBeEmpty && !ds.hasDescription() {
 		inv.Files[0].Name, inv.Files[0].Error = skipped[0].name, noKafkaFiles

@@ -61,6 +61,9 @@ func (f *file) compose(services *yaml.Node) {
 			all = append(all, c)
 		}
 	}
+	if isSetup := func(c container) bool { return c.isSetup(services) }; slices.ContainsFunc(all, func(c container) bool { return !isSetup(c) }) {
+		all = slices.DeleteFunc(all, isSetup)
+	}
 	// Next to a known broker image, other services with KAFKA_ variables are clients.
 	if slices.ContainsFunc(all, func(c container) bool { return ruleOf(c.image).broker }) {
 		all = slices.DeleteFunc(all, func(c container) bool { return !c.isBroker(false) })
@@ -81,6 +84,24 @@ func (f *file) compose(services *yaml.Node) {
 			f.usesRacks(c.line).named[""]++ // Kafka places replicas as if these brokers shared a rack
 		}
 	}
+}
+
+var (
+	setupTool   = regexp.MustCompile(`\bkafka-(?:storage|topics|configs|acls)\b`)
+	startScript = regexp.MustCompile(`start|launch|entrypoint|kafka\.Kafka|/run(?:\.sh)?\b`)
+)
+
+// isSetup reports whether a service exits before the brokers start, as one that formats their log directories does.
+func (c container) isSetup(services *yaml.Node) bool {
+	for _, service := range pairs(services) {
+		if text(child(service, "depends_on", strings.TrimPrefix(c.name, "service "), "condition")) == "service_completed_successfully" {
+			return true
+		}
+	}
+	runs := func(program *regexp.Regexp) bool {
+		return slices.ContainsFunc(c.words(), func(w keyAt) bool { return program.MatchString(w.key) })
+	}
+	return runs(setupTool) && !runs(startScript)
 }
 
 // addService adds the definition of a service to a container. It returns the files that the service needs but that were not

@@ -314,7 +314,9 @@ func interpolate(value string, lookup func(string) (string, bool)) (result strin
 // expand returns the value of a variable that stands for the setting key. Only values of storage settings are ever shown.
 func (f *file) expand(c container, v variable, key string) (value string, ok bool) {
 	value, defaulted, ok := interpolate(v.value, c.interpolate)
-	ok = ok && !v.external
+	if ok = ok && !v.external; c.interpolate != nil && f.affectsStorage(key) {
+		f.addEnvAlternatives(v.value, c.interpolate)
+	}
 	switch {
 	case !f.affectsStorage(key) && v.name != createTopics:
 		if !ok && isStorageKey(key) {

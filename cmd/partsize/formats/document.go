@@ -59,7 +59,7 @@ func (f *file) document(root *yaml.Node) {
 		f.addTopic(f.topic(root, nil, anyTopic), root.Line)
 	case isTopicFragment(cmp.Or(child(root, "spec"), root)):
 		f.addTopic(f.topic(cmp.Or(child(root, "spec"), root), child(root, "metadata", "name"), anyTopic), root.Line)
-	case !f.settingsMap(root):
+	case !f.settingsMap(root) && !f.inLongList:
 		f.helmValues(root)
 	}
 }
@@ -81,7 +81,7 @@ func (f *file) documentList(list *yaml.Node) {
 		f.addContainers([]container{c})
 		return
 	}
-	if !f.settingsMap(list) {
+	if f.inLongList = f.inLongList || len(items(list)) > maxValuesFiles; !f.settingsMap(list) {
 		for _, item := range items(list) {
 			f.document(item)
 		}

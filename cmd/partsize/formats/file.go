@@ -48,6 +48,7 @@ type file struct {
 	err error
 
 	roots       []*yaml.Node // YAML and JSON documents
+	inLongList  bool         // the documents are entries of a list that is too long to be one of Helm values
 	configMaps  []*yaml.Node
 	variables   []variable        // of an environment file
 	assigned    map[string]string // the last value of each variable
@@ -166,11 +167,16 @@ func (f *file) addTopic(t kafkaconf.TopicSettings, line int) {
 		f.fail(errTooManyTopics)
 		return
 	}
+	f.addTopicAlternative(t, line)
 	if f.topicLines == nil {
 		f.topicLines = map[string]int64{}
 	}
 	if before, again := f.topicLines[t.Name]; again {
-		f.warn(line, "topic %s is also declared in line %d; it is counted once, and the last value of each setting is used", safe(t.Name), before)
+		where := fmt.Sprintf("in line %d", before)
+		if all := f.doc.Alternatives["topic "+t.Name]; len(all) > 1 && all[0].File != f.Name {
+			where = fmt.Sprintf("by the module calls in %s and %s", all[0].File, all[len(all)-1].File)
+		}
+		f.warn(line, "topic %s is also declared %s; it is counted once, and the last value of each setting is used", safe(t.Name), where)
 		for i := len(f.topics) - 1; i >= max(0, len(f.topics)-100); i-- { // a patch follows its base closely
 			if old := f.topics[i]; old.Name == t.Name {
 				t.Partitions, t.Replication = cmp.Or(t.Partitions, old.Partitions), cmp.Or(t.Replication, old.Replication)

@@ -47,6 +47,7 @@ func parse(texts []inventory.Text, options inventory.Options) []*inventory.Docum
 			}
 		}
 	}
+	set.reviewKustomizations()
 	set.requireTopics()
 	set.countRacks()
 	set.applyQuota()
@@ -55,6 +56,7 @@ func parse(texts []inventory.Text, options inventory.Options) []*inventory.Docum
 	for i, f := range set.files {
 		documents[i] = f.finish()
 	}
+	set.refuseUnrenderedCharts(documents)
 	return documents
 }
 
@@ -77,6 +79,9 @@ func (f *file) load() (err error) {
 	case kafkaconf.FormatYAML:
 		f.roots, err = parseYAML(f.Body)
 	case kafkaconf.FormatJSON:
+		if len(f.Body) > largeJSON && !mentionsKafka(f.Body) {
+			return nothingRead(f.Format, nil, nil)
+		}
 		f.roots, err = parseJSON(f.Body)
 	case kafkaconf.FormatTerraform:
 		err = f.loadTerraform()
@@ -118,6 +123,7 @@ func (f *file) readUnreferenced() {
 		f.readEnvironment()
 	}
 	if f.module != nil {
+		f.addVariableAlternatives()
 		f.findUnusedValues()
 	}
 }

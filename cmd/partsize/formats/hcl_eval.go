@@ -12,6 +12,8 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 	"github.com/zclconf/go-cty/cty/function"
+
+	"github.com/partsize/partsize/calc/inventory"
 )
 
 // terraformSet is what the Terraform files of a call share.
@@ -38,6 +40,7 @@ type terraformSet struct {
 type directory struct {
 	*terraformSet
 	files            []*file
+	variableFiles    []*file      // the .tfvars files that apply to it
 	root             *module      // the instance for a directory that no file calls
 	hasConfiguration bool         // it has more than .tfvars files
 	hasResources     bool         // it has a supported resource
@@ -52,6 +55,7 @@ type module struct {
 	directory   *directory
 	address     string                          // the prefix that makes the addresses of its resources unique
 	depth       int                             // of module calls
+	call        inventory.Place                 // in the root module, if depth > 0
 	bindings    map[string]*binding             // "var.name" and "local.name"
 	tfvars      map[string]hclsyntax.Expression // by "var.name"
 	expressions map[hclsyntax.Expression]*expression
@@ -174,6 +178,7 @@ func (m *module) declare(f *file) {
 
 // assign sets the variables that a .tfvars file has.
 func (m *module) assign(f *file) {
+	m.directory.variableFiles = append(m.directory.variableFiles, f)
 	for name, a := range f.module.body.Attributes {
 		m.tfvars["var."+name] = a.Expr
 	}

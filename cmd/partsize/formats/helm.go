@@ -115,6 +115,9 @@ func (c *chart) addGroup(name string, levels ...*yaml.Node) bool {
 			}
 		}
 	}
+	for key := range pairs(c.values) {
+		configured = configured || c.versions.first >= firstWithGroups && isServerSetting(flatKey(key.Value))
+	}
 	all = append(all, c.variableSettings(levels)...)
 	if c.named || all != nil {
 		for _, level := range levels {
@@ -298,6 +301,7 @@ func (c *chart) readRacks() {
 func (c *chart) readPools(groups []string) {
 	values, hasGroups := c.values, groups != nil || c.versions.first >= firstWithGroups
 	if size := child(values, "persistence", "size"); size != nil && hasGroups {
+		c.supportsOthers()
 		c.warn(size.Line, "persistence.size is not applied; this chart reads controller.persistence and broker.persistence")
 	}
 	for _, name := range groups {

@@ -26,9 +26,10 @@ type helmIndex struct {
 	versions map[string]int // the major version of Bitnami's chart by its key in the values, from Chart.yaml
 }
 
+const maxValuesFiles = 1000
+
 // indexValues registers a document that may be Helm values or a Chart.yaml.
 func (f *file) indexValues(root *yaml.Node) {
-	const maxValuesFiles = 1000
 	x := &f.set.helm
 	if len(x.values) < maxValuesFiles {
 		x.values = append(x.values, root)

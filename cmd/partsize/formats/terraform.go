@@ -81,7 +81,10 @@ func (f *file) findUnusedValues() {
 		f.addUnapplied(name, storageKeysIn(name+"="+f.source(expr), expr.Range().Start.Line))
 	}
 	for _, a := range sortedAttributes(f.module.body) {
-		if !f.module.assigned[a.Expr] {
+		owner := cmp.Or(f.module.enclosing(f.dir()), f.module.directory)
+		if used := owner.root.tfvars["var."+a.Name]; used != a.Expr && f.module.assigned[used] {
+			f.warn(a.NameRange.Start.Line, "%s is overridden by %s; pass only the .tfvars files of one environment", safe(a.Name), used.Range().Filename)
+		} else if !f.module.assigned[a.Expr] {
 			unused(a.Name, a.Expr)
 		}
 	}
@@ -148,12 +151,15 @@ func (f *file) unsupportedResource(kind, name string, line int) {
 // resource reads each instance of a resource block.
 func (f *file) resource(block *hclsyntax.Block) {
 	kind := resourceTypes[block.Labels[0]]
+	wanted := func(name string) bool { return slices.Contains(kind.arguments, name) || isStorageKey(name) }
+	if f.module.depth > 0 && (kind.isCluster || strings.Contains(block.Labels[0], "_config")) {
+		f.addClusterAlternative(block, f.bodyNode(block.Body, nil, wanted))
+	}
 	if kind.isCluster {
 		defer f.claimConfigurations(block)
 	} else if f.belongsToOtherCluster(block) {
 		return
 	}
-	wanted := func(name string) bool { return slices.Contains(kind.arguments, name) || isStorageKey(name) }
 	for _, a := range sortedAttributes(block.Body) {
 		if !wanted(a.Name) {
 			f.unapplied = append(f.unapplied, storageKeysIn(f.source(a.Expr), a.Expr.Range().Start.Line)...)

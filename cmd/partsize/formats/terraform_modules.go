@@ -132,6 +132,7 @@ func (f *file) evaluateModule(block *hclsyntax.Block, callee *directory, pass pa
 		}
 		number++
 		m := callee.newModule(fmt.Sprintf("%s%s[%d].", caller.address, name, number), caller.depth+1)
+		m.call = f.origin(line)
 		for _, a := range sortedAttributes(block.Body) {
 			if b := m.bindings["var."+a.Name]; b != nil {
 				b.argument = &argument{caller.module, a.Expr, it}

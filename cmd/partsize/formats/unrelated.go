@@ -43,6 +43,16 @@ func (f *file) whyEmpty(unapplied []keyAt) error {
 	return unrelatedError{err}
 }
 
+// largeJSON is the size from which a JSON file is searched for Kafka's words before it is parsed.
+const largeJSON = 256 << 10
+
+// mentionsKafka reports whether text has a word that every JSON format has.
+func mentionsKafka(text string) bool {
+	text = strings.ToLower(text)
+	return slices.ContainsFunc(keys("kafka topic partition retention segment cleanup broker serverproperties apiversion resulttype terraform"),
+		func(word string) bool { return strings.Contains(text, word) })
+}
+
 // disabledChart returns the value that turns the subchart kafka off, or nil.
 func disabledChart(roots []*yaml.Node) *yaml.Node {
 	for _, root := range roots {
@@ -96,6 +106,9 @@ func (f *file) mayBeBrokenKafkaFile() bool {
 		}
 	default:
 		return true
+	}
+	if f.Format == kafkaconf.FormatJSON && f.roots == nil && !mentionsKafka(f.Body) {
+		return false
 	}
 	return f.roots != nil || kafkaSetting.MatchString(f.Body) || kafkaDeclaration.MatchString(f.Body) ||
 		slices.ContainsFunc(resourceHeader.FindAllStringSubmatch(f.Body, -1), func(m []string) bool {

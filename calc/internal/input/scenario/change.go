@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -8,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -16,8 +18,10 @@ import (
 type Change struct {
 	Before, After *Cluster
 	Warnings      []string
-	// Partial reports whether the files have resources that were not read, such as the topics of a second cluster.
-	Partial bool
+	// Gaps are input that can hide a change, such as the topics of a second cluster.
+	Gaps []gap.Gap
+	// Overridden has a value on which the files disagree. It matters only if something changes.
+	Overridden []gap.Gap
 }
 
 // Change returns the cluster with each of two versions of its files. The scenario itself is the input that applies to both,
@@ -40,9 +44,14 @@ func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
 	c.Before, oldErr = before.Cluster()
 	c.After, newErr = after.Cluster()
 	c.Warnings = mergeWarnings(without(c.After.Warnings, after.overridesRunning), c.Before.Warnings)
+	oldValues, newValues := before.definitions(), after.definitions()
+	hidden := cmp.Or(kustomizeChanges(before, after), ambiguousChanges(before, after), hiddenChanges(oldValues, newValues))
+	if hidden != nil {
+		c.Warnings = nil // they describe a merge that must not be used
+	}
 	var problems []error
 	seen := map[string]bool{}
-	for _, p := range cluster.ProblemsOf(errors.Join(newErr, oldErr, ambiguousChanges(before, after), unreadChanges(before, after))) {
+	for _, p := range cluster.ProblemsOf(errors.Join(newErr, oldErr, hidden, unreadChanges(before, after))) {
 		if !seen[p.Error()] {
 			seen[p.Error()], problems = true, append(problems, p)
 		}
@@ -51,14 +60,21 @@ func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
 		return c, errors.Join(problems...)
 	}
 	c.Before.Topics, c.After.Topics = before.existing(c.Before, after), after.existing(c.After, before)
-	if len(c.Before.Topics)+len(c.After.Topics) == 0 {
-		return c, InputError("", "no topics were found before or after the change; specify the files that declare them")
+	if len(c.Before.Topics)+len(c.After.Topics) == 0 && !before.hasBrokers() && !after.hasBrokers() {
+		return c, InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
 	}
-	c.Partial = slices.ContainsFunc(c.Warnings, func(w string) bool {
-		return strings.Contains(w, " is not applied; ") || strings.HasSuffix(w, " specify it as an argument") //text:no
-	})
+	c.Gaps, c.Overridden = overrides(oldValues, newValues, s.Settings)
+	if slices.ContainsFunc(c.Warnings, func(w string) bool {
+		_, why, skipped := strings.Cut(w, " is not applied; ") //text:no
+		// A key that its Helm chart ignores is not missing.
+		return skipped && !strings.Contains(why, " chart ") || strings.HasSuffix(w, " specify it as an argument") //text:no
+	}) {
+		c.Gaps = append(c.Gaps, gap.Gap{Missing: "the resources that the warnings name"})
+	}
 	return c, nil
 }
+
+func (s *side) hasBrokers() bool { return s.Inventory.HasBroker || len(s.Inventory.Pools) > 0 }
 
 // side is the scenario with one version of the files.
 type side struct {
@@ -191,12 +207,12 @@ func ambiguousChanges(before, after *side) error {
 	var problems []error
 	for _, side := range []map[string]map[string]string{now, old} {
 		for _, name := range slices.Sorted(maps.Keys(side)) {
-			if len(side[name]) < 2 || maps.EqualFunc(old[name], now[name], func(_, _ string) bool { return true }) || len(problems) == 10 {
+			if len(side[name]) < 2 || maps.EqualFunc(old[name], now[name], func(_, _ string) bool { return true }) || len(problems) == maxHidden {
 				continue
 			}
 			files := slices.Sorted(maps.Values(side[name]))
 			problems = append(problems, &cluster.Problem{Place: cluster.Place{File: files[1]}, Topic: name, Text: fmt.Sprintf(
-				"topic %q changes, and %s declares it differently; specify the files of one cluster, or the output of kustomize build", name, files[0])})
+				"topic %q changes, and %s declares it differently; %s", name, files[0], oneEnvironment)})
 			delete(old, name)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 )
@@ -74,22 +75,26 @@ func (t *Topic) losesBound() bool { return t.before != nil && t.Before.addsUp() 
 type Result struct {
 	Topics    []Topic // the largest changes first
 	Unchanged int
+	Cluster   []Setting // brokers, disk and volumes, then the defaults of topic settings
 	// Before and After are the sums of the figures that add up, over all topics of a side.
 	Before, After calc.Bytes
 	MaxIncrease   *calc.Bytes // nil if there is none
 	Disk          *Disk       // nil if no disk size is known
 
+	Gaps     []gap.Gap // what is unknown and could make the change fail
 	Assumed  []calc.Assumption
 	Warnings []string
 
 	comparableBefore, comparableAfter calc.Bytes // the sums without the topics that add up on one side only
 	simulated                         bool       // a figure in the sums is a simulated peak
-	partial                           bool       // see [scenario.Change]
+	looseLimit                        bool       // see [ignoreLooseLimit]
+	defaults                          Topic      // one without settings of its own
+	inputGaps                         int        // how many of Gaps are those of [scenario.Change]
 }
 
 // Compare calculates the effect of a change. progress and the error are as in [cluster.Run].
 func Compare(c *scenario.Change, maxIncrease *calc.Bytes, progress func(done, all int) bool) (*Result, error) {
-	r := &Result{MaxIncrease: maxIncrease, partial: c.Partial}
+	r := &Result{MaxIncrease: maxIncrease}
 	c.Before.ShareStorage()
 	known := len(c.After.Warnings)
 	c.After.ShareStorage()
@@ -101,6 +106,11 @@ func Compare(c *scenario.Change, maxIncrease *calc.Bytes, progress func(done, al
 		return r, err
 	}
 	topics := match(before, after)
+	r.looseLimit, r.Cluster = ignoreLooseLimit(before, after), clusterChanges(before, after)
+	r.defaults = Topic{
+		Before: before.defaults.figure(), After: after.defaults.figure(), Settings: changedSettings(before.defaults, after.defaults),
+		before: before.defaults, after: after.defaults,
+	}
 	sizes, err := r.simulate(before, after, topics, progress)
 	if err != nil {
 		return r, err
@@ -113,6 +123,10 @@ func Compare(c *scenario.Change, maxIncrease *calc.Bytes, progress func(done, al
 	})
 	err = r.addDisk(before, after, sizes, progress)
 	r.Assumed = cluster.MergeAssumptions(r.Assumed, slices.Concat(r.topicAssumptions(), c.After.Assumed))
+	if r.Gaps = c.Gaps; len(r.Topics)+len(r.Cluster) > 0 {
+		r.Gaps = slices.Concat(c.Gaps, c.Overridden)
+	}
+	r.inputGaps, r.Gaps = len(r.Gaps), append(r.Gaps, r.unknownSizes()...)
 	return r, err
 }
 

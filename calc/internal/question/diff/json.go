@@ -26,6 +26,7 @@ type resultJSON struct {
 	IncreaseExceeded bool              `json:"max_increase_exceeded"`
 	Disk             *diskJSON         `json:"disk"`
 	Topics           []topicJSON       `json:"topics"`
+	Cluster          []Setting         `json:"cluster"`
 	Unchanged        int               `json:"unchanged_topics"`
 	Assumed          []calc.Assumption `json:"assumed"`
 	Warnings         []string          `json:"warnings"`
@@ -63,7 +64,7 @@ func (r *Result) JSON() ([]byte, error) {
 	out := resultJSON{
 		Format: jsonFormat, Headline: r.Summary(), Fails: r.Fails(), Increase: r.Increase(), MaxIncrease: r.MaxIncrease,
 		IncreaseExceeded: r.ExceedsMaxIncrease(), Topics: []topicJSON{}, Unchanged: r.Unchanged,
-		Assumed: list(r.Assumed), Warnings: list(r.Warnings),
+		Cluster: list(r.Cluster), Assumed: list(r.Assumed), Warnings: list(r.Warnings),
 	}
 	out.LimitBytes.Before, out.LimitBytes.After = r.Before, r.After
 	for _, t := range r.Topics {

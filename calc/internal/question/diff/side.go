@@ -16,8 +16,9 @@ import (
 // side is the cluster before or after the change.
 type side struct {
 	*scenario.Cluster
-	topics []*state // in order of creation, with numbered topics expanded
-	byName map[string]*state
+	topics   []*state // in order of creation, with numbered topics expanded
+	byName   map[string]*state
+	defaults *state // a topic without settings of its own
 }
 
 // state is a topic on one side.
@@ -57,7 +58,7 @@ const maxProblems = 100
 
 // newSide resolves and validates the settings of every topic.
 func newSide(c *scenario.Cluster) (*side, error) {
-	s := &side{Cluster: c, byName: map[string]*state{}}
+	s := &side{Cluster: c, byName: map[string]*state{}, defaults: defaultTopic(c.Description)}
 	configs := map[string]*config{}
 	var problems []error
 	replicas := int64(0)
@@ -84,6 +85,11 @@ func newSide(c *scenario.Cluster) (*side, error) {
 				one.Name, one.Count = fmt.Sprintf("%s-%d", t.Name, n+1), 1
 			}
 			s.topics, s.byName[one.Name] = append(s.topics, one), one
+		}
+	}
+	if len(c.Topics) == 0 {
+		for _, p := range s.defaults.problems {
+			problems = append(problems, &cluster.Problem{Text: p.Error(), Setting: p.Key})
 		}
 	}
 	return s, errors.Join(problems[:min(len(problems), maxProblems)]...)

@@ -29,20 +29,32 @@ func (r *Result) headline(q quote) string {
 	if n := r.count((*Topic).losesBound); n > 0 {
 		add("%s, so the disk usage can grow by an unknown amount.", textfmt.Count(n, "topic loses its limit", "topics lose their limits"))
 	}
-	if len(r.Topics) == 0 {
+	sentences = append(sentences, r.brokerSentences()...)
+	if len(r.Topics)+len(r.Cluster) == 0 {
 		add("No topic changes its storage settings.")
 	} else if r.count((*Topic).comparable) > 0 {
 		add("%s", r.total())
 	}
+	if longer := r.filter((*Topic).keepsLonger); longer != nil {
+		var ratios []int64
+		for _, t := range longer {
+			old, _ := t.before.log.LocalRetention()
+			now, _ := t.after.log.LocalRetention()
+			if ratios = append(ratios, 0); t.after.hasTimeLimit && old > 0 {
+				ratios[len(ratios)-1] = format.Permille(calc.Bytes(now), calc.Bytes(old))
+			}
+		}
+		add("The retention time of %s with a size limit grows%s.", textfmt.Count(len(longer), "topic", "topics"), byHowMuch(ratios))
+	}
 	if r.ExceedsMaxIncrease() {
 		add("This exceeds the allowed increase of %s.", r.units().Size(*r.MaxIncrease))
 	}
-	sentences = append(sentences, r.uncounted()...)
-	if r.Disk != nil && !r.Disk.Exceeded {
+	sentences = slices.Concat(sentences, r.uncounted(), r.defaultSentences(q))
+	if r.Disk != nil && !r.Disk.Exceeded && !r.Disk.unknown() {
 		add("%s", r.Disk.sentences(q))
 	}
-	if r.partial {
-		add("Some resources were not compared; see the warnings.")
+	for _, g := range r.Gaps[:r.inputGaps] {
+		add("Not compared: %s.", q(g.Missing))
 	}
 	return strings.Join(sentences, " ")
 }
@@ -158,13 +170,13 @@ func percent(n int64) string {
 
 func (d Dir) percent() string { return format.Percent(format.Permille(d.Peak, d.Size)) }
 
+// unknown reports whether no topic has a size.
+func (d *Disk) unknown() bool { return d.Fullest.Peak+d.Before.Peak == 0 }
+
 // sentences describes the effect on the brokers.
 func (d *Disk) sentences(q quote) string {
 	if d.Filling != nil {
 		return fmt.Sprintf("The disks will fill up, because nothing limits %s.", nameList(d.Filling, q))
-	}
-	if d.Fullest.Peak+d.Before.Peak == 0 && d.Uncounted > 0 {
-		return "The usage of the brokers is unknown, because no topic has a size limit or a throughput."
 	}
 	subject := "The fullest broker"
 	switch {
@@ -244,6 +256,12 @@ func (r *Result) notes() (notes []string) {
 		if r.count(func(t *Topic) bool { return t.Before.Basis == note.basis || t.After.Basis == note.basis }) > 0 {
 			notes = append(notes, note.text)
 		}
+	}
+	if r.looseLimit {
+		notes = append(notes, "The brokers' retention.bytes is larger than a disk, so it does not count as a size limit.")
+	}
+	if r.Disk != nil && r.Disk.unknown() {
+		notes = append(notes, "The usage of the brokers is unknown, because no topic has a size limit or a throughput.")
 	}
 	if r.Disk != nil && r.Disk.atCurrentSize > 0 {
 		notes = append(notes, fmt.Sprintf("On the brokers, %s without a limit or a steady state %s with the current size.",

@@ -1,0 +1,98 @@
+package formats
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// Kustomize is not implemented. This file finds the files that mean something else without it. A comparison recognizes the
+// warnings by their last words.
+
+const useKustomizeBuild = "use the output of kustomize build"
+
+var (
+	kafkaKind = regexp.MustCompile(`(?m)\bkind: *["']?Kafka(?:Topic|NodePool)?["']? *(?:[,}#]|$)`)
+	// patchedStorage matches a patch that changes counts or volumes, or that deletes its resource.
+	patchedStorage = regexp.MustCompile(`\b(?:partitions|replicas|storage)\b|\$patch: *delete`)
+	kafkaPath      = regexp.MustCompile(`(?i)kafka|topic`)
+)
+
+// reviewKustomizations warns of patches, of resources that are not among the files, and of files that are not resources.
+func (s *fileSet) reviewKustomizations() {
+	byPath := map[string]*file{} // a Kustomization also has the path of its directory
+	hasKafka := map[string]bool{}
+	var kustomizations []*file
+	for _, f := range s.files {
+		byPath[path.Clean(slashed(f.Name))] = f
+		if len(f.roots) > 0 && f.isKustomization(f.roots[0]) && !strings.Contains(apiGroup(f.roots[0]), "fluxcd") {
+			byPath[f.dir()], kustomizations = f, append(kustomizations, f)
+		}
+		for dir := f.dir(); f.declaresStorage() && !hasKafka[dir]; dir = path.Dir(dir) {
+			hasKafka[dir] = true
+		}
+	}
+	listed := map[*file]bool{}
+	for _, k := range kustomizations {
+		for _, n := range entriesOf(k.roots[0], "resources bases components") {
+			name := text(n)
+			resource := byPath[path.Join(k.dir(), name)]
+			listed[resource] = true
+			if resource == nil && strings.HasPrefix(name, "..") && (hasKafka[k.dir()] || len(hasKafka) == 0 || kafkaPath.MatchString(name)) {
+				k.warn(n.Line, "the Kustomization includes %s, which is not among the files; %s", safe(name), useKustomizeBuild)
+				k.doc.Supporting = k.doc.Supporting || len(s.files) > 1 && !k.patchesKafka()
+			}
+		}
+		for _, n := range entriesOf(k.roots[0], "patches patchesStrategicMerge patchesJson6902") {
+			body := cmp.Or(text(child(n, "patch")), text(n))
+			patch := byPath[path.Join(k.dir(), cmp.Or(text(child(n, "path")), body))]
+			if listed[patch] = true; patch != nil && patch != k {
+				body = patch.Body
+			}
+			switch {
+			case patch != nil && patch.declaresStorage():
+				patch.warn(0, "the file is a Kustomize patch, not a whole resource; %s", useKustomizeBuild)
+			case kafkaKind.MatchString(body+"\nkind: "+text(child(n, "target", "kind"))) && patchedStorage.MatchString(body):
+				k.warn(n.Line, "the Kustomization patches Kafka's storage; %s", useKustomizeBuild)
+				k.doc.Supporting = k.doc.Supporting || len(s.files) > 1 && !k.patchesKafka()
+			}
+		}
+	}
+	for _, f := range s.files {
+		if f.declaresStorage() && f.Format == kafkaconf.FormatYAML && kindOf(f.roots[0]) != "" && isUnlisted(f, byPath, listed) {
+			f.warn(0, "the file is counted, although no Kustomization lists it")
+		}
+	}
+}
+
+func entriesOf(root *yaml.Node, lists string) (all []*yaml.Node) {
+	for _, key := range keys(lists) {
+		all = append(all, items(child(root, key))...)
+	}
+	return all
+}
+
+// isUnlisted reports whether a file is below a Kustomization that neither lists it, nor the Kustomization that does.
+func isUnlisted(f *file, byPath map[string]*file, listed map[*file]bool) bool {
+	for dir := f.dir(); ; dir = path.Dir(dir) {
+		if k := byPath[dir]; k != nil && !listed[f] {
+			return true
+		} else if k != nil {
+			f = k
+		}
+		if dir == path.Dir(dir) {
+			return false
+		}
+	}
+}
+
+// declaresStorage reports whether topics, brokers or their storage settings were read from the file.
+func (f *file) declaresStorage() bool {
+	return len(f.topics)+len(f.doc.Pools) > 0 || slices.ContainsFunc(f.brokers, func(b brokerGroup) bool { return f.storageText(b.settings) != "" })
+}
