@@ -169,10 +169,11 @@ var selectel = Service{
 
 var doubleCloudGrows = Source{Title: "DoubleCloud: storage autoscaling", URL: "https://double.cloud/docs/managed-kafka/concepts/autoscaling", Read: ReadOn, Confidence: ExcerptRead}
 
-// No source states the size of an autoscaling step.
+// The service closed on 2025-03-01. It stays, so that stored links and scripts keep working. No source states the size of an
+// autoscaling step.
 var doubleCloud = Service{
 	ID:   "doublecloud",
-	Name: "DoubleCloud Managed Kafka",
+	Name: "DoubleCloud Managed Kafka (closed)",
 	Rules: []Rule{
 		{ID: "disk.use", Says: "When any host reaches 95 % disk usage, the disks of all hosts grow, at most once every 6 hours.",
 			Ladder: &Ladder{Whose: "broker", Rungs: []Rung{{Percent: 95, Effect: Noted, Action: "the disks of all hosts grow", Beat: "They grow at most once every 6 hours. The step size is unknown, so Partsize cannot check whether this keeps up"}}}, Source: doubleCloudGrows,
