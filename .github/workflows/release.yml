@@ -27,7 +27,7 @@ jobs:
         run: |
           command -v buildah || { sudo apt-get update && sudo apt-get install -y buildah; }
           cmd/dist/image.sh build/release "$GITHUB_REF_NAME"
-          buildah run "$(buildah from --pull-never "localhost/partsize:$GITHUB_REF_NAME")" partsize version
+          buildah run --isolation chroot "$(buildah from --pull-never "localhost/partsize:$GITHUB_REF_NAME")" partsize version
       - name: Publish the packages
         env:
           GH_TOKEN: ${{ github.token }}

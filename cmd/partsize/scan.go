@@ -48,6 +48,7 @@ Settings change the forecast, for every topic or as TOPIC:key=value for one:
   --free SIZE           rank the ways to free this much in one log directory
   --on BROKER:PATH      the log directory for --free (default: the fullest)
   --details             show all rows, commands and assumptions
+  --strict              exit with 1 unless the status is ok
   --format text|json|md output format
   --json                same as --format json; see docs/json/scan.md
 
@@ -59,7 +60,7 @@ Examples:
 docs/scan.md lists the requests and the rights that they need.
 Exit codes: 0 no risk found, 1 a log directory is offline or may fill up within
 the horizon, or data is at risk, 2 bad input or no connection. A forecast that
-is unknown exits with 0.
+is unknown exits with 0, unless you add --strict.
 `
 
 // scanInterval is the time between the readings of a scan. 0 is the default; tests shorten it.
@@ -74,6 +75,7 @@ func scan(t *terminal, args []string) error {
 	flags.StringVar(&options.CommandConfig, "command-config", "", "")
 	flags.StringVar(&q.On, "on", "", "")
 	flags.BoolVar(&q.Details, "details", false, "")
+	strict := flags.Bool("strict", false, "")
 	save, free := flags.String("save", "", ""), flags.String("free", "", "")
 	others, err := parseArguments(flags, args)
 	if err != nil {
@@ -115,7 +117,7 @@ func scan(t *terminal, args []string) error {
 	if *save != "-" {
 		err = a.Write(t.out, answer.Format(format))
 	}
-	if err != nil || a.Status != answer.Fails {
+	if err != nil || a.Status != answer.Fails && (!*strict || a.Brief().Status == "ok") {
 		return err
 	}
 	return errFindings

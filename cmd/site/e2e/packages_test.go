@@ -4,9 +4,13 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -43,7 +47,37 @@ func TestReleasePackages(t *testing.T) {
 	// One day of 1 MiB/s is 84.4 GiB. One segment, six minutes and the indexes come on top.
 	assert.InDelta(t, 86, answer.Peak.AllocatedBytes/(1<<30), 1)
 	assert.FileExists(t, filepath.Join(dir, cliName, "LICENSE"))
+	if runtime.GOOS+"/"+runtime.GOARCH == "linux/amd64" {
+		testDocumentedDownloads(t, dir, cliName+".tar.gz")
+	}
 
 	p := newTab(t).load(serveCopy(t, filepath.Join(dir, siteName), "/").url + "#v=1&retention.ms=1d")
 	p.waitText("#peak", fmt.Sprintf("%.1f", answer.Peak.AllocatedBytes/(1<<30)))
+}
+
+// testDocumentedDownloads runs the manual's lines that download a release, with dir in place of GitHub.
+func testDocumentedDownloads(t *testing.T, dir, archive string) {
+	server := httptest.NewServer(http.StripPrefix("/v0", http.FileServer(http.Dir(dir))))
+	defer server.Close()
+	download := regexp.MustCompile("(?s)version=v[0-9.]+(\n.*?)(?:```|- name:)")
+	install := func(page string) error {
+		text, err := os.ReadFile(filepath.Join(repo, "docs", page))
+		require.NoError(t, err)
+		match := download.FindStringSubmatch(string(text))
+		require.NotNil(t, match, page)
+		script := strings.NewReplacer("https://github.com/partsize/partsize/releases/download", server.URL,
+			"sudo ", "", "/usr/local/bin/", "bin/").Replace(match[1])
+		require.NotContains(t, script, "https:")
+		_, err = command(t.TempDir(), "bash", "-ec", `export no_proxy='*'; mkdir bin; PATH=$PWD/bin:/usr/bin:/bin
+			RUNNER_TEMP=$PWD GITHUB_PATH=$PWD/path; touch path; version=v0`+script+`PATH=$(cat path):$PATH; partsize version`)
+		return err
+	}
+	pages := []string{"install.md", "pull-requests.md"}
+	for _, page := range pages {
+		assert.NoError(t, install(page), page)
+	}
+	require.NoError(t, os.Truncate(filepath.Join(dir, archive), 1000))
+	for _, page := range pages {
+		assert.ErrorContains(t, install(page), archive+": FAILED", page)
+	}
 }
