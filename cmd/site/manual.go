@@ -46,33 +46,48 @@ func repositoryRoot(web string) string {
 
 // writeManual renders the Markdown files of the manual into the site in dir, and copies its other files.
 func writeManual(dir string, repo fs.FS) error {
-	files := map[string][]byte{}
-	var pages []*manualPage
+	files, pages := map[string][]byte{}, map[string]*manualPage{}
+	add := func(source, sitePath string) error {
+		content, err := fs.ReadFile(repo, source)
+		switch {
+		case err != nil:
+			return err
+		case files[sitePath] != nil || pages[sitePath] != nil:
+			return fmt.Errorf("the manual has two files for %s; rename one", sitePath)
+		case path.Ext(source) != ".md":
+			files[sitePath] = content
+		default:
+			if pages[sitePath], err = newManualPage(source, sitePath, string(content)); err != nil {
+				return fmt.Errorf("%s: %w", source, err)
+			}
+		}
+		return nil
+	}
 	sources, err := manualSources(repo)
 	if err != nil {
 		return err
 	}
 	for _, source := range sources {
-		content, err := fs.ReadFile(repo, source)
-		if err != nil {
+		if err := add(source, sitePath(source)); err != nil {
 			return err
 		}
-		if path.Ext(source) != ".md" {
-			files[source] = content
-			continue
-		}
-		page, err := newManualPage(source, string(content))
-		if err != nil {
-			return fmt.Errorf("%s: %w", source, err)
-		}
-		pages = append(pages, page)
 	}
-	sections := groupPages(pages)
-	for _, page := range append(pages, &manualPage{path: contentsPath, title: "Contents"}) {
-		if _, taken := files[page.path]; taken {
-			return fmt.Errorf("the manual has two files for %s; rename one", page.path)
+	parts, lines, err := readIndex(pages)
+	if err != nil {
+		return err
+	}
+	for _, line := range lines {
+		for _, former := range line.formerPaths { // a copy, unlike a redirect in HTML, keeps the fragment of a link
+			if err := add(line.page.source, former); err != nil {
+				return err
+			}
 		}
-		if files[page.path], err = layOut(page, sections); err != nil {
+	}
+	if files[searchPath], err = searchIndex(lines); err != nil {
+		return err
+	}
+	for _, page := range pages {
+		if files[page.path], err = layOut(page, parts); err != nil {
 			return fmt.Errorf("%s: %w", page.path, err)
 		}
 	}
@@ -102,7 +117,7 @@ func manualSources(repo fs.FS) (sources []string, err error) {
 	return sources, err
 }
 
-func newManualPage(source, text string) (*manualPage, error) {
+func newManualPage(source, sitePath, text string) (*manualPage, error) {
 	body, err := parseMarkdown(text, gitHubAnchor)
 	if err != nil {
 		return nil, err
@@ -111,12 +126,13 @@ func newManualPage(source, text string) (*manualPage, error) {
 	if len(titles) != 1 {
 		return nil, fmt.Errorf(`found %d titles; start the page with one line "# Title"`, len(titles))
 	}
-	page := &manualPage{source: source, path: sitePath(source), title: textOf(titles[0]), body: body}
+	page := &manualPage{source: source, path: sitePath, title: textOf(titles[0]), body: body}
 	relink(body, source, page.path)
 	for _, n := range elements(body, atom.Pre, atom.Table) {
 		setAttr(n, "tabindex", "0") // it may scroll sideways, which must work with the keyboard
 		switch {
 		case n.DataAtom == atom.Table:
+			markSettings(n)
 			labelCells(n)
 		case isDrawnBlock(n):
 			n.Parent.RemoveChild(n) // the card below it shows the same inputs
@@ -193,7 +209,9 @@ func siteURL(link, source, pagePath string) string {
 	switch {
 	case rootPages[target] == "" && !strings.HasPrefix(target+"/", manualDir+"/"):
 		return repository + "/blob/main/" + target + fragment
-	case path.Ext(target) == "": // a directory, which is a section of the contents
+	case target == indexSource: // the service worker knows it by this address
+		return relativePath(pagePath, manualDir+"/") + fragment
+	case path.Ext(target) == "": // a directory, whose pages the index lists
 		return relativePath(pagePath, manualDir+"/") + "#" + sectionID(target)
 	}
 	return relativePath(pagePath, sitePath(target)) + fragment
@@ -203,6 +221,9 @@ func siteURL(link, source, pagePath string) string {
 func sitePath(source string) string {
 	if moved, ok := rootPages[source]; ok {
 		return moved
+	}
+	if source == indexSource {
+		return contentsPath
 	}
 	if name, ok := strings.CutSuffix(source, ".md"); ok {
 		return name + ".html"

@@ -1,10 +1,13 @@
 package main
 
 import (
+	"encoding/json"
+	"maps"
 	"net/url"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -76,6 +79,9 @@ func TestManualLinksAndAnchors(t *testing.T) {
 	assert.Greater(t, checked, 500)
 	assert.Contains(t, read(t, dir, "index.html"), `href="docs/"`, "the footer")
 	assert.Contains(t, read(t, dir, "docs/guide.html"), `src="../web/card.js"`)
+	for _, route := range strings.Fields(read(t, "testdata", "released-pages.txt")) {
+		assert.FileExists(t, filepath.Join(dir, route), `add "formerly FILE.md" to a link in %s`, indexSource)
+	}
 }
 
 // The site omits raw HTML, so text such as <name> outside backticks would disappear from it.
@@ -105,6 +111,7 @@ func TestManualHasNoRawHTML(t *testing.T) {
 // renderManual returns the site's files for a repository with these pages and the root pages.
 func renderManual(t *testing.T, pages map[string]string) (map[string]string, error) {
 	repo := fstest.MapFS{"CONTRIBUTING.md": {Data: []byte("# Contributing")}, "SECURITY.md": {Data: []byte("# Security")}}
+	repo[indexSource] = &fstest.MapFile{Data: []byte("# Manual\n## All\n- [Contributing](../CONTRIBUTING.md)")}
 	for name, content := range pages {
 		repo[name] = &fstest.MapFile{Data: []byte(content)}
 	}
@@ -113,32 +120,82 @@ func renderManual(t *testing.T, pages map[string]string) (map[string]string, err
 	return files(t, dir), err
 }
 
-func TestNewPagesAppearInTheNavigation(t *testing.T) {
-	site, err := renderManual(t, map[string]string{
-		"docs/guide.md":       "# Guide",
-		"docs/about.md":       "# About `a` & b",
-		"docs/dev/inner.md":   "# Build",
-		"docs/recipes/one.md": "# One",
-		"docs/.about.md.swp":  "",
-	})
+func TestIndexListsEveryPage(t *testing.T) {
+	repo, pages := filepath.Join("..", ".."), map[string]*manualPage{}
+	sources, err := manualSources(os.DirFS(repo))
 	require.NoError(t, err)
-	_, nav, _ := strings.Cut(site["docs/guide.html"], `class="manual-nav"`)
-	var entries []string
-	for _, m := range regexp.MustCompile(`>([^<\n]+)</(?:a|summary)>`).FindAllStringSubmatch(nav, -1) {
-		entries = append(entries, html.UnescapeString(m[1]))
+	for _, source := range sources {
+		if filepath.Ext(source) == ".md" {
+			pages[sitePath(source)], err = newManualPage(source, sitePath(source), read(t, repo, source))
+			require.NoError(t, err, source)
+		}
 	}
-	assert.Equal(t, []string{
-		"Using Partsize", "Guide", "About a & b", "Security", "For contributors", "Contributing", "Build", "recipes", "One",
+	parts, lines, err := readIndex(pages)
+	require.NoError(t, err)
+	var titles []string
+	for _, part := range parts {
+		titles = append(titles, part.text)
+	}
+	assert.Equal(t, []string{"Start", "Tasks", "Concepts", "Reference", "For contributors"}, titles)
+	for _, line := range lines {
+		assert.Contains(t, pages, line.page.path, "listed twice")
+		delete(pages, line.page.path)
+	}
+	assert.Equal(t, []string{contentsPath}, slices.Collect(maps.Keys(pages)), "add a line for each other page to %s", indexSource)
+}
+
+var smallManual = map[string]string{
+	indexSource: "# Manual\n- an introduction\n## Start\n- [Zebra](z.md): black and white\n" +
+		"- [`a` & b](a.md \"formerly old.md, json/older.md\")\n## Reference\n### JSON\n- [Size](json/size.md)",
+	"docs/z.md":         "# Z\n| Key | Default |\n|---|---|\n| `retention.ms` | 7d |\n\n| Field | Meaning |\n|---|---|\n| `a` | b |",
+	"docs/a.md":         "# A\n## Exit codes\n[Z](z.md)",
+	"docs/json/size.md": "# Size",
+	"docs/.a.md.swp":    "",
+}
+
+func TestNavigationFollowsTheIndex(t *testing.T) {
+	site, err := renderManual(t, smallManual)
+	require.NoError(t, err)
+	entries := func(page string) (texts []string) {
+		_, nav, _ := strings.Cut(site[page], `class="manual-nav"`)
+		nav, _, _ = strings.Cut(nav, "</nav>")
+		for _, m := range regexp.MustCompile(`( open><summary|"page")?>([^<\n]+)</(?:a|summary)>`).FindAllStringSubmatch(nav, -1) {
+			texts = append(texts, strings.Repeat("*", min(len(m[1]), 1))+html.UnescapeString(m[2]))
+		}
+		return texts
+	}
+	assert.Equal(t, []string{"*Start", "Zebra", "*a & b", "Exit codes", "Reference", "JSON", "Size"}, entries("docs/a.html"))
+	assert.Equal(t, []string{"Start", "Zebra", "a & b", "*Reference", "*JSON", "*Size"}, entries("docs/json/size.html"))
+	assert.NotContains(t, site, "docs/.a.md.swp")
+}
+
+func TestRenamedPageKeepsItsRoutes(t *testing.T) {
+	site, err := renderManual(t, smallManual)
+	require.NoError(t, err)
+	assert.Equal(t, site["docs/a.html"], site["docs/old.html"])
+	assert.Contains(t, site["docs/json/older.html"], `<h2 id="exit-codes">`)
+	assert.Contains(t, site["docs/json/older.html"], `<a href="../z.html">Z</a>`)
+	assert.NotContains(t, site[contentsPath], "formerly")
+}
+
+func TestSearchIndex(t *testing.T) {
+	site, err := renderManual(t, smallManual)
+	require.NoError(t, err)
+	_, list, _ := strings.Cut(strings.TrimSuffix(site[searchPath], ";\n"), " = ")
+	var entries []searchEntry
+	require.NoError(t, json.Unmarshal([]byte(list), &entries))
+	assert.Equal(t, []searchEntry{
+		{"Z", "black and white", "z.html", "Zebra"}, {"retention.ms", "Z", "z.html#key-retention-ms", "retention.ms 7d"},
+		{"A", "", "a.html", "a & b"}, {"Exit codes", "A", "a.html#exit-codes", ""}, {"Size", "", "json/size.html", "Size"},
 	}, entries)
-	assert.Contains(t, site[contentsPath], `href="recipes/one.html"`)
-	assert.NotContains(t, site, "docs/.about.md.swp")
+	assert.Contains(t, site["docs/z.html"], `<tr id="key-retention-ms">`)
 }
 
 func TestBrokenLinksAreFound(t *testing.T) {
 	site, err := renderManual(t, map[string]string{"docs/a.md": "# A\n## Is `__x.y` safe?\n## Twice\n## Twice\n" +
 		"[1](#is-__xy-safe) [2](a.md#twice-1) [3](dev) [4](../LICENSE) [5](#twice-2) [6](b.md) ![7](c.png) [8](../GONE)"})
 	require.NoError(t, err)
-	for _, name := range []string{"index.html", "web/theme.js", "web/style.css", "web/manual.css", "web/icon.svg"} {
+	for _, name := range []string{"index.html", "web/theme.js", "web/search.js", "web/style.css", "web/manual.css", "web/icon.svg"} {
 		site[name] = ""
 	}
 	broken, _ := brokenLinks(t, site)
@@ -153,6 +210,7 @@ func TestSiteURL(t *testing.T) {
 		{"docs/guide.md", "json/size.md#fields", "json/size.html#fields"},
 		{"docs/json/size.md", "../dev/performance.md", "../dev/performance.html"},
 		{"docs/guide.md", "./a%20b.svg", "a%20b.svg"},
+		{"docs/json/size.md", "../README.md#tasks", "../#tasks"},
 		{"docs/guide.md", "#top", "#top"},
 		{"docs/guide.md", "dev/decisions/", "./#docs-dev-decisions"},
 		{"docs/guide.md", "../CONTRIBUTING.md", "dev/contributing.html"},
@@ -170,4 +228,8 @@ func TestInvalidManualIsReported(t *testing.T) {
 	assert.ErrorContains(t, err, `docs/a.md: found 0 titles; start the page with one line "# Title"`)
 	_, err = renderManual(t, map[string]string{"docs/index.md": "# Index"})
 	assert.ErrorContains(t, err, "two files for docs/index.html")
+	_, err = renderManual(t, map[string]string{indexSource: "# Manual\n## Start\n- [Gone](gone.md)"})
+	assert.ErrorContains(t, err, `docs/README.md: "Gone": start the line with a link to an existing page`)
+	_, err = renderManual(t, map[string]string{indexSource: "# Manual\n## Start\n- [A](a.md 'formerly b.md')", "docs/a.md": "# A", "docs/b.md": "# B"})
+	assert.ErrorContains(t, err, "two files for docs/b.html")
 }

@@ -41,6 +41,7 @@ var onDemand = map[string]bool{
 	"web/frame.js":     true,
 	"web/manual.css":   true,
 	"web/manual.js":    true,
+	"web/search.js":    true,
 }
 
 // inManual reports whether a file of the site belongs to the manual. Those files are also kept on demand.

@@ -1,8 +1,12 @@
 package e2e
 
 import (
+	"maps"
+	"slices"
+	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 )
 
@@ -32,4 +36,42 @@ func TestManual(t *testing.T) {
 	s.setOffline(true)
 	p.navigate(s.url + "docs/")
 	assert.Equal(t, "Manual", p.text("h1"))
+}
+
+// The search works from a page in a subdirectory, and leads to a setting's row. The phone's navigation opens and closes.
+func TestManualSearchAndNavigation(t *testing.T) {
+	journey(t)
+	axe, s := axeSource(t), serve(t)
+	p := newTab(t).resize(1440, 900).navigate(s.url + "docs/json/size.html")
+	assert.NotContains(t, strings.Join(slices.Collect(maps.Keys(s.takeDownloads())), " "), "search-index")
+	const first = `$(".manual-results li")?.textContent`
+	search := func(query, want string) {
+		p.run(`$(".manual-search input").select()`)
+		p.press(query)
+		p.until(want+`.test(`+first+`)`, first)
+	}
+	p.run(`$(".manual-search input").focus()`)
+	search("disk full", `/disk is full/i`)
+	search("exit code", `/exit code/i`)
+	search("log.retention.hours", `/^retention\.ms /`)
+	search("no such words", `/^undefined$/`)
+	assert.Equal(t, "No heading or setting matches.", p.text(".manual-results p"))
+	search("retention.bytes", `/^retention\.bytes /`)
+	p.assertAccessible(axe, "light", 1440)
+	p.press(kb.ArrowDown)
+	p.navigate(eval[string](p, `document.activeElement.href`))
+	assert.Equal(t, "retention.bytes", p.text("tr:target code"))
+
+	p.resize(390, 800)
+	p.run(`$(".manual-search input").focus()`)
+	p.press("segment.ms" + kb.Enter)
+	p.until(`$("tr:target code").textContent === "segment.ms" && !$(".manual-results li")`)
+	assert.False(t, p.is(`$(".manual-nav").checkVisibility()`))
+	p.run(`$(".manual-side > button").click()`)
+	assert.Equal(t, []string{"Start", "Tasks", "Concepts", "Reference", "For contributors"},
+		eval[[]string](p, `[...document.querySelectorAll(".manual-nav > ul > li > details > summary")].map((s) => s.innerText)`))
+	p.assertAccessible(axe, "dark", 390)
+	p.run(`$(".manual-nav [aria-current] + ul a").click()`)
+	p.until(`$("h2:target") && !$(".manual-nav").checkVisibility()`)
+	assertStaysInside(p, s)
 }
