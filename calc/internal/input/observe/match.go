@@ -145,7 +145,7 @@ func (m *matcher) fitOf(l *listing, known map[partitionName]string) (f fit) {
 		for _, r := range dir.replicas {
 			listed[r.partitionName] = true
 			if at, ok := known[r.partitionName]; ok {
-				if f.common++; at == dir.path {
+				if f.common++; at == dir.path || at == "" { // a stopped broker shows no directory, and must not lose to its mirror
 					f.sameDir++
 				}
 			} else if m.topics[r.topic] {

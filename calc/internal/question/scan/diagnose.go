@@ -15,6 +15,10 @@ type symptoms struct {
 	overdue calc.Millis // for how long retention should have deleted a segment
 	expired calc.Bytes  // of one replica: the records that are older than the retention time
 
+	// pending replaces overdue if no timestamp is in the future. The retention was probably just lowered.
+	pending          calc.Millis
+	expiresOnArrival bool
+
 	openTransaction bool
 	notUploaded     calc.Bytes // closed segments that should be in remote storage
 }
@@ -44,7 +48,36 @@ func (m *model) diagnose(t *topic) {
 		if c.log.TieredCopy() {
 			m.findNotUploaded(p)
 		}
+		if p.expiresOnArrival = m.expiresOnArrival(p); p.expiresOnArrival {
+			p.overdue = 0
+		} else if p.ahead == 0 && p.sawNoFuture() {
+			p.pending, p.overdue = p.overdue, 0
+		}
 	}
+}
+
+// sawNoFuture reports whether the scan has seen that no timestamp is in the future.
+func (p *partition) sawNoFuture() bool {
+	last := p.last()
+	return last != nil && p.estimate.Future == 0 && (p.Newest != nil ||
+		slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool { return l.Time > last.At && l.Offset == snapshot.None }))
+}
+
+// expiresOnArrival reports whether a partition receives records, and none of its timestamps is within the retention time.
+func (m *model) expiresOnArrival(p *partition) bool {
+	c, last := &p.topic.today, p.last()
+	if !c.policyKnown || !p.topic.KnowsConfig("retention.ms") || !c.log.Delete || c.log.RetentionMs < 0 || c.log.LogAppendTime ||
+		last == nil || last.End <= p.Readings[0].End {
+		return false
+	}
+	// A record that was written during the scan would be newer than this, even with a retention of seconds.
+	limit := p.Readings[0].At - max(c.log.RetentionMs, calc.Minute)
+	if p.Newest != nil {
+		return p.Newest.Timestamp != snapshot.None && p.Newest.Timestamp < limit
+	}
+	return p.estimate.Oldest != nil && c.log.RetentionMs > calc.Minute && slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool {
+		return l.Time > 0 && l.Time <= m.observedAt(p)-c.log.RetentionMs+scanDuration && l.Offset == snapshot.None
+	})
 }
 
 // last returns the last reading of a partition, or nil.
@@ -249,7 +282,7 @@ func (t *topic) rollsLate() bool {
 	retention, _ := c.localTime()
 	var late, all calc.Bytes
 	for _, p := range t.partitions {
-		if p.blocked() {
+		if p.blocked() || p.pending > 0 || p.expiresOnArrival {
 			return false
 		}
 		if p.largest == nil {

@@ -3,7 +3,6 @@ package scan
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -11,39 +10,70 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/render"
 )
 
-// findings returns all findings. Data at risk comes first, and then the kinds by the size that they affect.
+// findings returns all findings. Data at risk comes first, then the kinds by the size that they affect, and last the minor ones.
 func (m *model) findings() []Finding {
 	all := []Finding{}
-	for _, t := range m.largest {
-		for _, find := range []func(*topic) *Finding{
-			m.retentionBlocked, m.unlimitedGrowth, m.segmentNotRolled, m.cleanerStalled, m.openTransaction, m.uploadLags,
-		} {
+	for _, find := range []func(*topic) *Finding{
+		m.oldTimestamps, m.retentionBlocked, m.retentionPending, m.unlimitedGrowth, m.segmentNotRolled, m.cleanerStalled,
+		m.openTransaction, m.uploadLags,
+	} {
+		var weight int64 // many small topics add up
+		for _, t := range slices.Backward(m.largest) {
 			if f := find(t); f != nil {
 				f.Topic, f.subject, f.bytes = &t.Name, t.Name, t.bytes
+				if own := m.weight(t); !f.risksData() && weight+own < minorBelow {
+					f.Minor, weight = true, weight+own
+				}
 				all = append(all, *f)
 			}
 		}
 	}
+	slices.Reverse(all)
 	for _, v := range m.volumes {
 		all = append(all, m.spaceFindings(v)...)
 	}
-	slices.SortStableFunc(all, func(a, b Finding) int {
-		return cmp.Or(cmp.Compare(slices.Index(urgency, a.ID), slices.Index(urgency, b.ID)), descending(a.bytes, b.bytes))
-	})
+	rank := func(f *Finding) int {
+		if f.Minor {
+			return len(urgency) + slices.Index(urgency, f.ID)
+		}
+		return slices.Index(urgency, f.ID)
+	}
+	slices.SortStableFunc(all, func(a, b Finding) int { return cmp.Or(cmp.Compare(rank(&a), rank(&b)), descending(a.bytes, b.bytes)) })
 	all = append(m.metadataFindings(), all...)
 	for i := range all {
-		all[i].Commands = append([]string{}, all[i].Commands...)
+		all[i].Commands, all[i].Undo = append([]string{}, all[i].Commands...), append([]string{}, all[i].Undo...)
 	}
 	return all
 }
 
-// urgency orders the findings: first what grows and should not, last what only takes space.
+// urgency orders the findings: first what loses data, then what grows and should not, last what only takes space.
 var urgency = []string{
-	RetentionBlocked, UploadLags, OpenTransaction, CleanerStalled, UnlimitedGrowth, SegmentNotRolled, StrayDirectory, NotInReplicas,
+	ExpiresOnArrival, RetentionBlocked, UploadLags, OpenTransaction, CleanerStalled, UnlimitedGrowth, SegmentNotRolled,
+	StrayDirectory, NotInReplicas, RetentionPending,
+}
+
+func (f Finding) risksData() bool { return f.ID == MetadataAtRisk || f.ID == ExpiresOnArrival }
+
+// minorBelow is the share of a volume, in millionths, below which the findings of one kind cannot affect it.
+const minorBelow = 5000
+
+// weight returns the largest share of any volume, in millionths, that a topic uses at the horizon if nothing is deleted.
+func (m *model) weight(t *topic) (most int64) {
+	sizes := map[*volume]calc.Bytes{}
+	for r := range t.replicas {
+		v := r.dir.volume
+		sizes[v] = sum(sizes[v], r.size(), written(r.partition.rate.High, m.horizon))
+		most = max(most, scaled(int64(1_000_000), sizes[v], cmp.Or(v.total, max(v.replicas, 10*calc.GiB))))
+	}
+	if len(sizes) == 0 || !t.rate.Known() && t.bytes > calc.MiB {
+		return minorBelow
+	}
+	return min(most, minorBelow)
 }
 
 // affected returns the partitions with a symptom, and the one in which it is largest.
@@ -62,6 +92,30 @@ func affected[T ~int64](t *topic, symptom func(*partition) T) (which string, wor
 	return fmt.Sprintf("%d of %d partitions", count, len(t.partitions)), worst
 }
 
+var logAppendTime = calc.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"}
+
+func (m *model) oldTimestamps(t *topic) *Finding {
+	which, p := affected(t, func(p *partition) calc.Millis {
+		if !p.expiresOnArrival {
+			return 0
+		}
+		return max(p.behind(), t.today.log.RetentionMs)
+	})
+	if p == nil {
+		return nil
+	}
+	f := &Finding{
+		ID: ExpiresOnArrival, Title: fmt.Sprintf("New records of topic %s expire on arrival", t.Name),
+		Cause: fmt.Sprintf("Retention goes by record timestamps, so Kafka deletes these records within %s.",
+			format.Duration(t.today.broker.RetentionCheckInterval)),
+		Evidence: fmt.Sprintf("In %s, the newest timestamps are at least %s old; retention.ms is %s.",
+			which, format.Duration(max(p.behind(), t.today.log.RetentionMs)), format.Duration(t.today.log.RetentionMs)),
+		Next: "Fix the producer's timestamps, or raise retention.ms. This command makes brokers set the timestamps of new records.",
+	}
+	m.alter(f, t.Topic, logAppendTime)
+	return f
+}
+
 func (m *model) retentionBlocked(t *topic) *Finding {
 	retention, _ := t.today.localTime()
 	key, _ := t.today.log.LocalRetentionKeys()
@@ -71,12 +125,14 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 			Cause: "Kafka keeps a segment, and all later ones, until its largest timestamp expires.",
 			Evidence: fmt.Sprintf("In %s, records are dated up to %s ahead; %s is %s.",
 				which, format.Duration(p.ahead), key, format.Duration(retention)),
-			Next:     "Fix the producer's timestamps. This command makes brokers set them instead, for new records:",
-			Commands: []string{m.alter(t.Name, calc.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"})},
 		}
+		fix, effect := logAppendTime, "This command makes brokers set the timestamps of new records."
 		if limit := t.today.log.TimestampAfterMax; limit > calc.Hour && p.ahead > calc.Hour && t.today.version >= afterMaxSince {
-			f.Next = "Fix the producer's timestamps. This command rejects records that are over 1 h ahead:"
-			f.Commands = []string{m.alter(t.Name, calc.Pair{Key: "message.timestamp.after.max.ms", Value: "3600000"})}
+			fix, effect = calc.Pair{Key: "message.timestamp.after.max.ms", Value: "3600000"}, "This command rejects new records that are over 1 h ahead."
+		}
+		if f.Next = "The blocked segments stay; --free SIZE shows how to delete them. Fix the producer's timestamps."; !t.today.log.LogAppendTime {
+			f.Next = sentences(f.Next, effect)
+			m.alter(f, t.Topic, fix)
 		}
 		return f
 	}
@@ -84,23 +140,35 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 	if p == nil {
 		return nil
 	}
-	f := &Finding{
+	return &Finding{
 		ID: RetentionBlocked, Title: fmt.Sprintf("Retention does not delete expired segments of topic %s", t.Name),
 		Cause: fmt.Sprintf("The usual cause is a future timestamp. Others are a high watermark that stands still, and a retention "+
 			"that was lowered in the last %s.", format.Duration(t.today.broker.RetentionCheckInterval)),
-		Evidence: fmt.Sprintf("In %s, whole segments are up to %s older than %s (%s).",
-			which, format.Duration(p.overdue), key, format.Duration(retention)),
-		Next: "Look for future timestamps. This command prints the offset of the largest one:",
+		Evidence: overdueText(t, which, p.overdue),
+		Next:     "Look for future timestamps. This command prints the offset of the largest one:",
 		Commands: []string{m.tool("kafka-get-offsets.sh", "--topic-partitions", fmt.Sprintf("%s:%d", t.Name, p.ID),
 			"--time", "max-timestamp")},
 	}
-	if p.last() != nil && p.Newest != nil { // the scan has seen the largest timestamp
-		f.Cause = fmt.Sprintf("The retention was lowered in the last %s, or the broker's retention check does not run.",
-			format.Duration(t.today.broker.RetentionCheckInterval))
-		f.Next = "Scan again later. If the segments remain, check the replicas and the leader's log:"
-		f.Commands = []string{m.tool("kafka-topics.sh", "--describe", "--topic", t.Name)}
+}
+
+func overdueText(t *topic, which string, overdue calc.Millis) string {
+	retention, _ := t.today.localTime()
+	key, _ := t.today.log.LocalRetentionKeys()
+	return fmt.Sprintf("In %s, whole segments are up to %s older than %s (%s).", which, format.Duration(overdue), key, format.Duration(retention))
+}
+
+func (m *model) retentionPending(t *topic) *Finding {
+	which, p := affected(t, func(p *partition) calc.Millis { return p.pending })
+	if p == nil {
+		return nil
 	}
-	return f
+	return &Finding{
+		ID: RetentionPending, Title: fmt.Sprintf("The retention of topic %s was probably just lowered", t.Name),
+		Cause:    "No timestamp is in the future, so the next retention check should delete the expired segments.",
+		Evidence: overdueText(t, which, p.pending),
+		Next: fmt.Sprintf("Scan again in %s. If the segments remain, the check does not run; look for errors in the leader's log.",
+			roundedUp(t.today.deletionTime())),
+	}
 }
 
 // afterMaxSince is the first version with message.timestamp.after.max.ms.
@@ -113,15 +181,15 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 	f := &Finding{
 		ID: UnlimitedGrowth, Title: fmt.Sprintf("Topic %s grows without limit", t.Name),
 		Cause: "Neither retention.ms nor retention.bytes limits it.", Evidence: "Its throughput is unknown.",
-		Next:     "If that is not intended, set a retention. It deletes older records permanently:",
-		Commands: []string{m.alter(t.Name, calc.Pair{Key: "retention.ms", Value: "MILLISECONDS"})},
+		Next: "If that is not intended, --free SIZE shows what a retention would delete.",
 	}
 	if !t.rate.Known() && t.estimate.Records.Mean == 0 && t.estimate.AtLeast == 0 {
 		f.Title = fmt.Sprintf("Topic %s has no retention limit", t.Name)
 	}
 	if !t.today.log.Delete {
-		f.Cause, f.Commands = "Its cleanup.policy is empty.", []string{m.alter(t.Name,
-			calc.Pair{Key: "cleanup.policy", Value: "delete"})}
+		f.Cause, f.Next = "Its cleanup.policy is empty.", "If that is not intended, add delete to it. That deletes the records beyond its retention."
+	} else if t.holdsState() {
+		f.Next = "Its owner probably needs every record, so plan disk space for it."
 	}
 	var daily calc.Bytes
 	for r := range t.replicas {
@@ -152,20 +220,19 @@ func (m *model) segmentNotRolled(t *topic) *Finding {
 			m.units.Size(t.today.log.SegmentBytes), format.Duration(t.today.log.SegmentMs)),
 		Evidence: fmt.Sprintf("The oldest record is %s old; %s is %s.", format.Duration(ageOf(t.estimate.Oldest)), key,
 			format.Duration(retention)),
-		Next: "Roll segments sooner:", Commands: []string{m.alter(t.Name, t.fasterRoll())},
+		Next: fmt.Sprintf("With a segment.ms of %s, Kafka deletes them sooner; --free SIZE prints the command.", format.Duration(t.fasterRoll())),
 	}
 	if t.today.log.SegmentMs <= retention {
 		f.Cause = "The oldest segment was written with a larger segment.ms, or it has records with old timestamps."
-		f.Next, f.Commands = "Kafka deletes the segment when its newest record expires.", nil
+		f.Next = "Kafka deletes the segment when its newest record expires."
 	}
 	return f
 }
 
 // fasterRoll returns a segment.ms that suits the retention.
-func (t *topic) fasterRoll() calc.Pair {
+func (t *topic) fasterRoll() calc.Millis {
 	retention, _ := t.today.localTime()
-	return calc.Pair{Key: "segment.ms", Value: strconv.FormatInt(int64(max(roundTime(retention/4),
-		min(retention, 10*calc.Minute), calc.Second)), 10)}
+	return max(roundTime(retention/4), min(retention, 10*calc.Minute), calc.Second)
 }
 
 func (m *model) cleanerStalled(t *topic) *Finding {
@@ -186,7 +253,7 @@ func (m *model) cleanerStalled(t *topic) *Finding {
 		Broker: idOf(worst.dir.Broker), Path: &worst.dir.Path,
 		Cause:    "A cleaner thread has died or is behind, a partition is marked as uncleanable, or a transaction is open.",
 		Next:     "Look for errors in the broker's log-cleaner.log. A restart retries all partitions.",
-		Commands: []string{command("grep", "-E", "ERROR|WARN", "log-cleaner.log")},
+		Commands: []string{advice.Command("grep", "-E", "ERROR|WARN", "log-cleaner.log")},
 	}
 	f.Evidence = fmt.Sprintf("This affects %s. Partition %d in %s has %s",
 		textfmt.Count(count, "replica", "replicas"), worst.partition.ID, worst.dir.name(), m.units.Size(worst.Bytes))
@@ -219,7 +286,7 @@ func (m *model) openTransaction(t *topic) *Finding {
 		Evidence: fmt.Sprintf("In %s, the last stable offset stands still at a record that is older than transaction.max.timeout.ms (%s). "+
 			"In partition %d, it is %s behind.", which, format.Duration(m.transactionTimeout(p)), p.ID,
 			textfmt.Count(p.last().End-p.last().Stable, "offset", "offsets")),
-		Next:     "Find the transaction, and then abort it with the same tool:",
+		Next:     "Find the transaction. The same tool can abort it, which discards its records:",
 		Commands: []string{m.tool("kafka-transactions.sh", "find-hanging", "--topic", t.Name, "--partition", strconv.Itoa(int(p.ID)))},
 	}
 }
@@ -234,7 +301,7 @@ func (m *model) uploadLags(t *topic) *Finding {
 		Cause:    "Kafka deletes a local segment only after its upload. Remote storage may be slow, throttled or unreachable.",
 		Evidence: fmt.Sprintf("In %s, up to %s is not uploaded.", which, m.units.Size(p.notUploaded)),
 		Next:     "Look for errors in the leader's log. Check RemoteCopyLagBytes and remote.log.manager.copy.max.bytes.per.second.",
-		Commands: []string{command("grep", "RemoteLogManager", "server.log")},
+		Commands: []string{advice.Command("grep", "RemoteLogManager", "server.log")},
 	}
 	if p.last() == nil {
 		f.Evidence = fmt.Sprintf("In %s, closed segments are older than the local retention.", which)
@@ -243,7 +310,7 @@ func (m *model) uploadLags(t *topic) *Finding {
 	return f
 }
 
-// isAbandoned reports whether a directory holds a replica that Kafka neither uses nor deletes.
+// isAbandoned reports whether a directory holds a stray replica, or the copy of a move that has stalled.
 func isAbandoned(e snapshot.Entry, now calc.Millis) bool {
 	return e.Kind == snapshot.KindStray || e.Kind == snapshot.KindFuture && e.Modified > 0 && now-e.Modified > calc.Day
 }
@@ -253,9 +320,11 @@ func (m *model) spaceFindings(v *volume) (all []Finding) {
 	var listed []snapshot.Entry // neither replicas nor abandoned
 	var abandoned calc.Bytes
 	for _, d := range v.dirs {
-		var strays []snapshot.Entry
+		var strays, futures []snapshot.Entry
 		for _, e := range d.Other {
-			if isAbandoned(e, m.TakenAt) {
+			if isAbandoned(e, m.TakenAt) && e.Kind == snapshot.KindFuture {
+				futures, abandoned = append(futures, e), abandoned+e.Bytes
+			} else if isAbandoned(e, m.TakenAt) {
 				strays, abandoned = append(strays, e), abandoned+e.Bytes
 			} else if e.Bytes >= calc.MiB && e.Name != "*" {
 				listed = append(listed, e)
@@ -263,12 +332,13 @@ func (m *model) spaceFindings(v *volume) (all []Finding) {
 		}
 		for _, r := range d.replicas {
 			if r.orphan {
-				strays = append(strays, snapshot.Entry{Name: fmt.Sprintf("%s-%d", r.partition.topic.Name, r.partition.ID),
-					Bytes: r.size()})
+				strays = append(strays, snapshot.Entry{Name: r.name(), Bytes: r.size()})
 			}
 		}
-		if strays != nil {
-			all = append(all, m.strayDirectory(d, strays))
+		for _, entries := range [][]snapshot.Entry{strays, futures} {
+			if entries != nil {
+				all = append(all, m.strayDirectory(d, entries))
+			}
 		}
 	}
 	// Without df, the space includes the file system's reserved blocks. They are 5 % on ext4.
@@ -291,14 +361,14 @@ func (m *model) spaceFindings(v *volume) (all []Finding) {
 		Cause:    "Common causes are stray replicas, deleted files that are still open, and other files on the volume.",
 		Evidence: fmt.Sprintf("The replicas use %s.", m.units.Size(v.replicas)),
 		Next:     "Run these on the broker, and add the output to the scan:",
-		Commands: []string{command("ls", "-lR", "--full-time", pathArgument(d.Path)), command("df", "-B1", pathArgument(d.Path))},
+		Commands: []string{advice.Command("ls", "-lR", "--full-time", advice.Path(d.Path)), advice.Command("df", "-B1", advice.Path(d.Path))},
 	}
 	if d.Used == nil && v.total > 0 {
 		f.Cause = "Common causes are reserved blocks, stray replicas, deleted files that are still open, and other files on the volume."
 	}
 	if d.Listed {
 		f.Next = "Look for other files on the volume, and for deleted files that are still open:"
-		f.Commands = []string{command("du", "-xh", "--max-depth", "2", pathArgument(cmp.Or(d.Mount, d.Path))), "lsof +L1"} //text:no
+		f.Commands = []string{advice.Command("du", "-xh", "--max-depth", "2", advice.Path(cmp.Or(d.Mount, d.Path))), "lsof +L1"} //text:no
 	}
 	if len(listed) > 0 {
 		f.Evidence += " The largest other entries are " + m.largestEntries(listed) + "."
@@ -327,14 +397,19 @@ func (m *model) strayDirectory(d *logDir, strays []snapshot.Entry) Finding {
 		Title:    fmt.Sprintf("Stray replicas use %s in %s", m.units.Size(size), d.name()),
 		Cause:    "The broker is no longer a replica of these partitions, and Kafka does not delete their directories.",
 		Evidence: "It has " + list + ".",
-		Next: fmt.Sprintf("Delete %s by hand once the topic is gone, or has all its replicas in sync:",
-			path.Join(d.Path, strays[0].Name)),
+		Next: "Check that the topic is gone, or has all its replicas in sync. Then stop the broker, delete the directory, and start it. " +
+			"A running broker keeps the files open, so deleting them would free nothing.",
+		Minor: size < scaled(cmp.Or(d.volume.total, d.volume.replicas), minorBelow, int64(1_000_000)),
 	}
 	if match := partitionDirectory.FindStringSubmatch(strays[0].Name); match != nil {
 		f.Topic = &match[1]
 		f.Commands = []string{m.tool("kafka-topics.sh", "--describe", "--topic", match[1])}
 	}
-	if strays[0].Kind == "" { // the broker still has it open
+	switch strays[0].Kind {
+	case snapshot.KindFuture:
+		f.Title = fmt.Sprintf("A stalled move between log directories uses %s in %s", m.units.Size(size), d.name())
+		f.Cause, f.Next, f.Commands = "The broker has not written to its copy for over a day, but still has it open.", advice.CancelMove, nil
+	case "": // the broker still has it open
 		f.Next = "Scan again, because a reassignment may just have ended. A restart of the broker marks the replica as stray."
 	}
 	return f
@@ -366,18 +441,21 @@ func (m *model) metadataFindings() []Finding {
 	if check == nil || !render.Unsafe(check) {
 		return nil
 	}
-	fix := calc.Pair{Key: "retention.ms", Value: "-1"}
-	if check.Least.OK {
-		fix.Value = strconv.FormatInt(int64(check.Least.Advised), 10)
+	fix := []calc.Pair{{Key: "retention.ms", Value: "-1"}}
+	t := cmp.Or(m.Topic(calc.MetadataTopicName), &snapshot.Topic{Name: calc.MetadataTopicName})
+	longer := advice.Setting{Key: "retention.ms", Before: m.TopicConfig(t)["retention.ms"], After: strconv.FormatInt(int64(check.Least.Advised), 10)}
+	if check.Least.OK && longer.Deletion() == "" {
+		fix[0].Value = longer.After
 	}
 	if check.Config.Log.RetentionBytes >= 0 {
-		fix.Value += ",retention.bytes=-1"
+		fix = append(fix, calc.Pair{Key: "retention.bytes", Value: "-1"})
 	}
 	all := []Finding{{
 		ID: MetadataAtRisk, Topic: new(calc.MetadataTopicName), Title: "Remote segments can outlive their metadata",
 		Cause: "Brokers rebuild their list of remote segments from __remote_log_metadata.", Evidence: m.metadataSummary,
-		Next: `Retain the metadata longer. "partsize check SNAPSHOT" has the details.`, Commands: []string{m.alter(calc.MetadataTopicName, fix)},
+		Next: `Retain the metadata longer, which uses more disk space. "partsize check SNAPSHOT" has the details.`,
 	}}
+	m.alter(&all[0], t, fix...)
 	for _, group := range check.TrapGroups() {
 		for _, trap := range group.All {
 			topic := cmp.Or(trap.Topic, calc.MetadataTopicName)

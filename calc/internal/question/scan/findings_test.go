@@ -33,26 +33,39 @@ func TestFindingsOfATopic(t *testing.T) {
 	follower := func(size calc.Bytes) func(*snapshot.Partition) {
 		return func(p *snapshot.Partition) { compactedTo(5 * GiB)(p); p.Logs[1].Bytes = size }
 	}
+	datedBack := func(by calc.Millis) func(*snapshot.Partition) {
+		return func(p *snapshot.Partition) {
+			p.Lookups[0].Timestamp, p.Newest.Timestamp = p.Lookups[0].Timestamp-by, now-by
+		}
+	}
 	const tiered, compacted = "remote.storage.enable=true local.retention.ms=1d", "cleanup.policy=compact"
 	for name, c := range map[string]struct {
 		topic
 		want string
 	}{
-		"defaults, just before a deletion": {topic{rate: 100, age: 14*day - hour}, ""},
-		"still filling":                    {topic{rate: 1e5, age: day, young: true}, ""},
-		"limited by size only":             {topic{rate: 1e5, age: day, config: "retention.ms=-1 retention.bytes=9GB"}, ""},
-		"clock 2 min ahead":                {topic{rate: 1e5, age: 7 * day, edit: futureRecord(2 * calc.Minute)}, ""},
-		"future record":                    {topic{rate: 1e5, age: day, edit: futureRecord(day)}, scan.RetentionBlocked},
-		"future record, compacted":         {topic{rate: 1e5, age: day, config: compacted, edit: futureRecord(day)}, ""},
-		"expired segments":                 {topic{rate: 1e5, age: 9 * day}, scan.RetentionBlocked},
-		"no retention":                     {topic{rate: 1e5, age: day, config: "retention.ms=-1"}, scan.UnlimitedGrowth},
-		"no retention, idle":               {topic{age: day, config: "retention.ms=-1"}, ""},
-		"slow topic":                       {topic{rate: 100, age: 4 * day, config: "retention.ms=1d"}, scan.SegmentNotRolled},
-		"running transaction":              {topic{rate: 1e5, age: day, edit: stable(1000, 15*calc.Minute)}, ""},
-		"hanging transaction":              {topic{rate: 1e5, age: day, edit: stable(200_000, 15*calc.Minute)}, scan.OpenTransaction},
-		"uploading":                        {topic{rate: 1e5, age: day, config: tiered, edit: uploaded(GiB + GiB/2)}, ""},
-		"not uploading":                    {topic{rate: 1e5, age: day, config: tiered, edit: uploaded(5 * GiB)}, scan.UploadLags},
-		"a replica is due for cleaning":    {topic{rate: 1e5, age: 9 * day, config: compacted, edit: follower(12 * GiB)}, ""},
+		"defaults, just before a deletion":       {topic{rate: 100, age: 14*day - hour}, ""},
+		"still filling":                          {topic{rate: 1e5, age: day, young: true}, ""},
+		"limited by size only":                   {topic{rate: 1e5, age: day, config: "retention.ms=-1 retention.bytes=9GB"}, ""},
+		"clock 2 min ahead":                      {topic{rate: 1e5, age: 7 * day, edit: futureRecord(2 * calc.Minute)}, ""},
+		"future record":                          {topic{rate: 1e5, age: day, edit: futureRecord(day)}, scan.RetentionBlocked},
+		"future record, compacted":               {topic{rate: 1e5, age: day, config: compacted, edit: futureRecord(day)}, ""},
+		"expired segments":                       {topic{rate: 1e5, age: 9 * day}, scan.RetentionPending},
+		"expired segments, no largest timestamp": {topic{rate: 1e5, age: 9 * day, edit: func(p *snapshot.Partition) { p.Newest = nil }}, scan.RetentionBlocked},
+		"old timestamps":                         {topic{rate: 1e5, age: hour, edit: datedBack(8 * day)}, scan.ExpiresOnArrival},
+		"old timestamps within the retention":    {topic{rate: 1e5, age: hour, edit: datedBack(6 * day)}, ""},
+		"old timestamps, compacted":              {topic{rate: 1e5, age: hour, config: compacted, edit: datedBack(8 * day)}, ""},
+		"old timestamps, no largest timestamp": {topic{rate: 1e5, age: hour, edit: func(p *snapshot.Partition) {
+			datedBack(8 * day)(p)
+			p.Newest, p.Lookups = nil, append(p.Lookups, snapshot.Lookup{Time: now - 7*day, Offset: snapshot.None, Timestamp: snapshot.None})
+		}}, scan.ExpiresOnArrival},
+		"no retention":                  {topic{rate: 1e5, age: day, config: "retention.ms=-1"}, scan.UnlimitedGrowth},
+		"no retention, idle":            {topic{age: day, config: "retention.ms=-1"}, ""},
+		"slow topic":                    {topic{rate: 100, age: 4 * day, config: "retention.ms=1d"}, scan.SegmentNotRolled},
+		"running transaction":           {topic{rate: 1e5, age: day, edit: stable(1000, 15*calc.Minute)}, ""},
+		"hanging transaction":           {topic{rate: 1e5, age: day, edit: stable(200_000, 15*calc.Minute)}, scan.OpenTransaction},
+		"uploading":                     {topic{rate: 1e5, age: day, config: tiered, edit: uploaded(GiB + GiB/2)}, ""},
+		"not uploading":                 {topic{rate: 1e5, age: day, config: tiered, edit: uploaded(5 * GiB)}, scan.UploadLags},
+		"a replica is due for cleaning": {topic{rate: 1e5, age: 9 * day, config: compacted, edit: follower(12 * GiB)}, ""},
 		"a replica is not cleaned": {topic{rate: 1e5, age: 9 * day, config: compacted, edit: follower(40 * GiB)},
 			scan.CleanerStalled},
 		"a replica is not assigned": {topic{rate: 1e5, age: day,
@@ -101,8 +114,8 @@ func TestMetadataAtRisk(t *testing.T) {
 
 func TestPartialSnapshot(t *testing.T) {
 	r := ask(t, answer.Scan{}, read(t, "../../input/snapshot/testdata/collected.json"))
-	assert.Equal(t, "/data/b on broker 1 is offline. Broker 2 is down. /data/b on broker 0 is full. "+
-		"The disk usage of broker 2 is unknown.", r.Summary)
+	assert.Equal(t, "/data/b on broker 1 is offline. Broker 2 is down. Partition __consumer_offsets-0 has no leader. "+
+		"/data/b on broker 0 is full. The disk usage of broker 2 is unknown.", r.Summary)
 	assert.True(t, r.AtRisk)
 	assert.True(t, slices.ContainsFunc(r.NotChecked, func(s string) bool { return strings.Contains(s, "topic salaries") }),
 		r.NotChecked)
@@ -121,4 +134,26 @@ func TestServiceThatHidesSizes(t *testing.T) {
 	assert.Nil(t, r.Topics[0].Produce)
 	assert.EqualValues(t, 100, *r.Topics[0].Records)
 	assert.Equal(t, []string{"retention-blocked t"}, found(r))
+}
+
+func TestLoweredRetentionDecidesNoVerdict(t *testing.T) {
+	lowered := topic{name: "t", rate: 1e5, age: 3 * day, config: "retention.ms=1d", history: true}
+	for capacity, want := range map[calc.Bytes]scan.Verdict{TiB: scan.Fits, 100 * GiB: scan.Unknown} {
+		r := newCluster(1, 1, capacity).add(lowered).free(t, GiB, "")
+		assert.Equal(t, want, r.LogDirs[0].Verdict)
+		assert.False(t, r.AtRisk)
+		assert.Empty(t, r.Free, "nothing more is deleted before the next check")
+	}
+}
+
+func TestMinorFindingsStayOffTheFirstScreen(t *testing.T) {
+	c := newCluster(1, 1, TiB).add(topic{name: "history", rate: 100, age: day, config: "retention.ms=-1"})
+	r := c.scan(t)
+	assert.True(t, r.Findings[0].Minor)
+	assert.NotContains(t, string(r.Text()), "grows without limit")
+	assert.Contains(t, string(r.DetailedText()), "grows without limit")
+	for i := range 40 {
+		c.add(topic{name: fmt.Sprint("t", i), rate: 100, age: day, config: "retention.ms=-1"})
+	}
+	assert.False(t, c.scan(t).Findings[0].Minor, "many small topics add up")
 }

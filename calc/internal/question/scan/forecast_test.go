@@ -135,7 +135,7 @@ func TestUnknownRetentionIsNoCertainty(t *testing.T) {
 	assert.Equal(t, scan.Unknown, r.LogDirs[0].Verdict)
 	assert.False(t, r.AtRisk)
 	assert.Regexp(t, `It has room for at least 11 d\. The retention of topic t is unknown`, r.Summary)
-	assert.Contains(t, string(r.Text()), "retention was not checked")
+	assert.Contains(t, r.NoFindings(), "retention was not checked")
 
 	r = ask(t, answer.Scan{}, listing(2))
 	assert.Equal(t, scan.MayFill, r.LogDirs[0].Verdict, "sooner than the log is old")
@@ -151,8 +151,8 @@ func TestStoppedBrokerLeadsTheSummary(t *testing.T) {
 	c.Brokers[1].State, c.Brokers[1].LogDirs = snapshot.Stopped, nil
 	a, err := answer.Ask(t.Context(), load([]inventory.Source{c.file()}), answer.Scan{})
 	require.NoError(t, err)
-	assert.Regexp(t, `^Broker 2 is down\. .* No log directory that was seen fills up`, a.Summary)
-	assert.Equal(t, answer.InputNeeded, a.Status)
+	assert.Equal(t, "Broker 2 is down.", a.Summary)
+	assert.Equal(t, answer.Fails, a.Status)
 }
 
 func TestListingMuchOlderThanTheSnapshot(t *testing.T) {

@@ -9,7 +9,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
@@ -23,40 +24,50 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 	if err != nil {
 		return nil, err
 	}
-	p := &planner{forecaster: r.model.newForecaster(), dir: d.dir, need: size, progress: progress}
+	p := &planner{forecaster: r.model.newForecaster(), dir: d.dir, need: size, down: d.at.isDown(), progress: progress}
 	with := *r
-	with.Target, with.Free = &Target{Broker: d.Broker, Path: d.Path, Name: d.Name, Bytes: size}, p.options()
+	with.Target, with.Free = &Target{Broker: d.Broker, Path: d.Path, Name: d.Name, Bytes: size}, []Option{}
+	if !p.down {
+		with.Free = p.options()
+	} else {
+		if p.dir == nil {
+			p.dir = p.offlineDir(d.at)
+		}
+		with.Failure = new(*r.Failure)
+		with.Failure.Steps = p.wayOut(r.Failure, &d.at, p.byHand())
+	}
 	if with.Target.Notes = append([]string{}, p.notes...); p.stopped {
 		return nil, ErrStopped
 	}
 	return &with, nil
 }
 
-// target returns the fullest of the log directories that a name matches.
+// target returns the fullest of the log directories that a name matches. An offline one needs a listing.
 func (r *Result) target(on string) (*LogDir, error) {
 	var fullest *LogDir
 	var names []string
 	for i := range r.LogDirs {
 		d := &r.LogDirs[i]
-		if d.dir == nil {
+		if d.dir == nil && !d.at.Listed {
 			continue
 		}
 		id, rest, _ := strings.Cut(on, ":")
 		isBroker := d.Broker != nil && id == strconv.Itoa(int(*d.Broker))
 		matches := on == "" || on == d.Name || path.Clean(on) == path.Clean(d.Path) || isBroker &&
 			(rest == "" || path.Clean(rest) == path.Clean(d.Path))
-		if matches && (fullest == nil || cmp.Or(cmp.Compare(d.permille(), fullest.permille()),
-			cmp.Compare(*d.Used, *fullest.Used)) > 0) {
+		if matches && (fullest == nil || fullest.dir != nil && cmp.Or(cmp.Compare(d.permille(), fullest.permille()),
+			cmp.Compare(valueOf(d.Used), *fullest.Used)) > 0) {
 			fullest = d
 		}
-		if names = append(names, d.Path); d.Broker != nil {
-			names[len(names)-1] = fmt.Sprintf("%d:%s", *d.Broker, d.Path)
-		}
+		names = append(names, d.at.flag())
 	}
 	switch {
 	case names == nil:
 		return nil, &calc.FieldError{Key: "--free", Problem: "the input shows no log directory that is online",
 			Hint: "add a listing of the broker's log directories"}
+	case fullest == nil && r.Failure != nil && len(r.Failure.Stopped)+len(r.Failure.Offline) > 0:
+		return nil, &calc.FieldError{Key: "--on", Value: on, Problem: "no such log directory is online",
+			Hint: "for a stopped broker or an offline directory, add the output of ls -lR --full-time and df -B1"}
 	case fullest == nil:
 		slices.Sort(names)
 		return nil, &calc.FieldError{Key: "--on", Value: on, Problem: "no such log directory is online",
@@ -70,6 +81,7 @@ type planner struct {
 	*forecaster
 	dir   *logDir
 	need  calc.Bytes
+	down  bool // see [place.isDown]
 	notes []string
 
 	progress Progress
@@ -94,15 +106,26 @@ func (p *planner) options() []Option {
 	} else {
 		p.notes = append(p.notes, "No option frees enough.")
 	}
+	if state := p.dir.Broker.State; state != snapshot.Running && len(all) > 0 {
+		p.notes = append(p.notes, "Check that the broker is running. If it is stopped, these options free nothing there.")
+	} else if _, down, _ := p.failed(); len(all) > 0 && (down != nil || p.stoppedBrokers() != nil) {
+		p.notes = append(p.notes, "These options free nothing on a stopped broker or in an offline directory. Start it first.")
+	}
 	kinds := []string{KindMove, KindLocal, KindExpired, KindRetention}
 	slices.SortStableFunc(all, func(a, b Option) int {
 		return cmp.Or(cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind)), cmp.Compare(a.lost, b.lost),
 			cmp.Compare(len(a.Topics), len(b.Topics)))
 	})
-	if lossy := slices.IndexFunc(all, func(o Option) bool { return o.Kind == KindRetention }); lossy >= 0 {
-		all = all[:min(len(all), lossy+maxOptions)]
+	options, lossy := []Option{}, 0
+	for i, o := range all {
+		if o.Kind == KindRetention {
+			lossy++
+		}
+		if lossy <= maxOptions || !o.Bounded && all[i-1].Bounded { // the first unbounded one may be for the topic that fills the disk
+			options = append(options, o)
+		}
 	}
-	return append([]Option{}, all...)
+	return options
 }
 
 // finish sets what an option frees, and the forecast for the target's volume afterwards.
@@ -113,6 +136,9 @@ func (p *planner) finish(o *Option, freed calc.Bytes, after usage) {
 	v := p.dir.volume
 	if v.total > 0 {
 		o.VolumeUsed = new(v.used() - freed)
+	}
+	if soonest := p.firstFull(v, v.usage); v.total > 0 && soonest < o.Within {
+		o.Note = sentences("The disk can be full before this takes effect, so pause or throttle the producers first.", o.Note)
 	}
 	after[0].low, after[0].high = v.replicas-freed, v.replicas-freed
 	o.Verdict, o.FullIn = p.judge(v, after)
@@ -130,21 +156,16 @@ func roundTime(t calc.Millis) calc.Millis {
 
 // UnreadText names the consumer groups that have not read what an option deletes. It returns "" if it deletes nothing.
 func (r *Result) UnreadText(o *Option) string {
-	switch {
-	case o.Kind == KindMove || o.Kind == KindLocal:
+	if o.Kind == KindMove || o.Kind == KindLocal {
 		return ""
-	case o.Unread == nil:
-		return "Consumer offsets are not visible."
-	case len(o.Unread) == 0:
-		return "No consumer group is behind."
 	}
-	return fmt.Sprintf("Not yet read by %s%s.", textfmt.Plural(len(o.Unread), "group ", "groups "), firstOf(o.Unread, 4))
+	return advice.Unread(firstOf(o.Unread, 4), len(o.Unread), r.model.sawAllGroups())
 }
 
 // WithinText returns how soon an option frees the space, such as "within 6 min".
 func (r *Result) WithinText(o *Option) string {
 	if o.Kind == KindMove {
-		return fmt.Sprintf("in about %s", roundedUp(o.Within))
+		return fmt.Sprintf("in about %s at %s", roundedUp(o.Within), format.Binary.Rate(calc.ByteRate(moveSpeed)))
 	}
 	return fmt.Sprintf("within %s", roundedUp(o.Within))
 }

@@ -2,23 +2,21 @@ package scan
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"sort"
-	"strconv"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
-	"github.com/partsize/partsize/calc/internal/output/quote"
+	"github.com/partsize/partsize/calc/internal/output/advice"
 )
 
 const (
-	moveThrottle = 100 * calc.MiB // per second
-	moveSetup    = 30 * calc.Second
-	maxMoves     = 50
-	maxTries     = 200 // replicas for which a destination is searched
+	moveSpeed = 100 * calc.MiB // per second; an assumption
+	moveSetup = 30 * calc.Second
+	maxMoves  = 50
+	maxTries  = 200 // replicas for which a destination is searched
 	// maxDestinationPercent is how full a move may make its destination.
 	maxDestinationPercent = 90
 )
@@ -30,40 +28,57 @@ type move struct {
 
 // moves returns the option to move replicas elsewhere, if any has a place to go.
 func (p *planner) moves() []Option {
-	var candidates []*replica // largest first
-	for _, r := range p.dir.replicas {
-		if part := r.partition; r.Bytes > 0 && slices.Contains(part.Replicas, r.Broker) && !part.isMoving() &&
-			valueOf(part.Leader) >= 0 {
-			candidates = append(candidates, r)
-		}
-	}
-	if len(candidates) == 0 {
-		p.notes = append(p.notes, "No replica can be moved. A move needs the assignment from kafka-topics.sh --describe.")
-		return nil
-	}
-	slices.SortStableFunc(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
-	var moves []move
-	var freed calc.Bytes
-	after, destinations := slices.Clone(p.dir.volume.usage), map[*volume]usage{}
-	for tries := 0; freed < p.need && len(candidates) > 0 && len(moves) < maxMoves && tries < maxTries && p.proceed(); tries++ {
-		// The smallest replica that frees the rest, or else the largest.
-		i := max(sort.Search(len(candidates), func(i int) bool { return candidates[i].Bytes < p.need-freed })-1, 0)
-		r := candidates[i]
-		u := p.usageOf(r, &r.partition.topic.planned)
-		if to := p.destination(r, u, destinations); to != nil {
-			moves, freed = append(moves, move{r, to}), freed+r.Bytes
-			after.add(u, r.size(), -1)
-		}
-		candidates = slices.Delete(candidates, i, i+1)
-	}
+	moves, freed, destinations := p.planMoves()
 	if moves == nil {
-		p.notes = append(p.notes, "No other volume has room for a replica.")
 		return nil
+	}
+	after := slices.Clone(p.dir.volume.usage)
+	for _, m := range moves {
+		after.add(p.usageOf(m.replica, &m.partition.topic.planned), m.size(), -1)
 	}
 	o := p.moveOption(moves)
 	p.finish(&o, freed, after)
 	o.Note = sentences(p.describeDestinations(moves, destinations), o.Note)
 	return []Option{o}
+}
+
+// mayReassign reports whether Kafka's tool can move a replica. It needs a leader, and refuses a plan with a stopped broker.
+func (m *model) mayReassign(r *replica) bool {
+	part := r.partition
+	return slices.Contains(part.Replicas, r.Broker) && valueOf(part.Leader) >= 0 && !slices.ContainsFunc(part.Replicas, func(id int32) bool {
+		return id != r.Broker && valueOf(m.Broker(id)).State == snapshot.Stopped
+	})
+}
+
+// planMoves returns moves that free enough, or as much as they can, and the usage of their destinations afterwards.
+func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[*volume]usage) {
+	var candidates []*replica // largest first
+	for _, r := range p.dir.replicas {
+		if r.Bytes > 0 && !r.orphan && !r.partition.isMoving() && (p.down || p.mayReassign(r)) {
+			candidates = append(candidates, r)
+		}
+	}
+	if len(candidates) == 0 {
+		p.notes = append(p.notes, "No replica can be moved. A move needs the assignment from kafka-topics.sh --describe, "+
+			"running brokers, and no reassignment of the same partition.")
+		return nil, 0, nil
+	}
+	slices.SortStableFunc(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
+	destinations = map[*volume]usage{}
+	for tries := 0; freed < p.need && len(candidates) > 0 && len(moves) < maxMoves && tries < maxTries && p.proceed(); tries++ {
+		// The smallest replica that frees the rest, or else the largest.
+		i := max(sort.Search(len(candidates), func(i int) bool { return candidates[i].Bytes < p.need-freed })-1, 0)
+		r := candidates[i]
+		if to := p.destination(r, destinations); to != nil {
+			moves, freed = append(moves, move{r, to}), freed+r.Bytes
+		}
+		candidates = slices.Delete(candidates, i, i+1)
+	}
+	if moves == nil {
+		p.notes = append(p.notes, "No other volume can take a replica: it would be over 90 % full, fill up sooner than this one, "+
+			"or hold a second copy in one broker or rack.")
+	}
+	return moves, freed, destinations
 }
 
 // describeDestinations says when the first destination of some moves fills up, if one does within the horizon.
@@ -78,8 +93,16 @@ func (p *planner) describeDestinations(moves []move, planned map[*volume]usage) 
 
 // destination finds a log directory on another volume for a replica, and adds the replica to the volume's usage. It prefers
 // the same broker, and then the emptiest volume. The destination must not fill up before the source would have.
-func (p *planner) destination(r *replica, u usage, planned map[*volume]usage) *logDir {
-	source := p.dir.volume
+func (p *planner) destination(r *replica, planned map[*volume]usage) *logDir {
+	source, size := p.dir.volume, r.size()
+	var u usage
+	deadline := calc.Millis(-1)
+	if p.down { // any volume with room is better
+		size = sum(size, r.missed())
+		u = slices.Repeat(usage{{low: size, mean: size, high: size}}, len(p.times))
+	} else {
+		u, deadline = p.usageOf(r, &r.partition.topic.planned), p.firstFull(source, source.usage)
+	}
 	usageOf := func(v *volume) usage {
 		if u, ok := planned[v]; ok {
 			return u
@@ -93,16 +116,15 @@ func (p *planner) destination(r *replica, u usage, planned map[*volume]usage) *l
 		return usageOf(v)[0].high
 	}
 	dirs := slices.DeleteFunc(slices.Clone(p.dirs), func(d *logDir) bool {
-		return d.volume == source || (d.volume.total == 0) != (source.total == 0) || d.Cordoned || !p.mayHost(d.Broker, r)
+		return d.volume == source || (d.volume.total == 0) != (source.total == 0) || d.Cordoned || !p.mayMove(r, d)
 	})
 	isRemote := func(d *logDir) int { return int(min(max(d.Broker.ID-r.Broker, r.Broker-d.Broker.ID), 1)) }
 	slices.SortStableFunc(dirs, func(a, b *logDir) int {
 		return cmp.Or(cmp.Compare(isRemote(a), isRemote(b)), cmp.Compare(load(a.volume), load(b.volume)))
 	})
-	deadline := p.firstFull(source, source.usage)
 	for _, d := range dirs {
 		v, with := d.volume, slices.Clone(usageOf(d.volume))
-		with.add(u, r.size(), 1)
+		with.add(u, size, 1)
 		hasRoom := with[0].high <= sum(source.replicas, source.replicas/10) // it was emptier, and ends no fuller
 		if v.total > 0 {
 			full := p.firstFull(v, with)
@@ -125,6 +147,16 @@ func (m *model) firstFull(v *volume, u usage) calc.Millis {
 	return *cmp.Or(full.Earliest, new(calc.Never))
 }
 
+// mayMove reports whether a replica can get to a log directory. From one that is down, its files move by hand within the
+// broker, or another broker copies them from the leader.
+func (p *planner) mayMove(r *replica, to *logDir) bool {
+	if !p.down {
+		return p.mayHost(to.Broker, r)
+	}
+	return to.volume.total > 0 && len(r.Segments) > 0 && (to.Broker == p.dir.Broker && (to.Mount == "" || to.Mount != p.dir.Mount) ||
+		to.Broker != p.dir.Broker && r.partition.Leader != nil && *r.partition.Leader != r.Broker && p.mayReassign(r) && p.mayHost(to.Broker, r))
+}
+
 // mayHost reports whether a replica can move to a broker without losing a broker or a rack.
 func (m *model) mayHost(b *snapshot.Broker, r *replica) bool {
 	if b.ID < 0 || b.State != "" && b.State != snapshot.Running {
@@ -137,57 +169,31 @@ func (m *model) mayHost(b *snapshot.Broker, r *replica) bool {
 }
 
 func (p *planner) moveOption(moves []move) Option {
-	type assignment struct {
-		Topic     string   `json:"topic"`
-		Partition int32    `json:"partition"`
-		Replicas  []int32  `json:"replicas"`
-		LogDirs   []string `json:"log_dirs"`
-	}
-	plan := struct {
-		Version    int          `json:"version"`
-		Partitions []assignment `json:"partitions"`
-	}{Version: 1}
-	o := Option{Kind: KindMove, Loss: "Nothing is lost.", Unread: []string{}}
+	o := Option{Kind: KindMove, Loss: "Nothing is lost.", Unread: []string{}, Bounded: true, Undo: []string{}}
+	var plan []advice.Assignment
 	var names, destinations []string
-	throttles := map[bool]string{} // by whether the replica stays on its broker
 	for _, m := range moves {
 		part := m.partition
-		a := assignment{part.topic.Name, part.ID, slices.Clone(part.Replicas), slices.Repeat([]string{"any"}, len(part.Replicas))}
+		a := advice.Assignment{Topic: part.topic.Name, Partition: part.ID, Replicas: slices.Clone(part.Replicas),
+			LogDirs: slices.Repeat([]string{"any"}, len(part.Replicas))}
 		i := slices.Index(a.Replicas, m.Broker)
 		a.Replicas[i], a.LogDirs[i] = m.to.Broker.ID, m.to.Path
-		plan.Partitions, names = append(plan.Partitions, a), append(names, fmt.Sprintf("%s-%d", a.Topic, a.Partition))
+		plan, names = append(plan, a), append(names, m.name())
 		o.Topics, destinations = appendNew(o.Topics, a.Topic), appendNew(destinations, m.to.name())
-		if m.to.Broker.ID == m.Broker {
-			throttles[true] = "--replica-alter-log-dirs-throttle"
-		} else {
-			throttles[false] = "--throttle"
-		}
 		// The copy must also catch up with new records.
-		speed := max(moveThrottle-calc.Bytes(part.rate.High.PerSecond()), moveThrottle/10)
+		speed := max(moveSpeed-calc.Bytes(part.rate.High.PerSecond()), moveSpeed/10)
 		o.Within = sum(o.Within, scaled(calc.Second, m.Bytes, speed))
 	}
 	c := &moves[0].partition.topic.today
 	o.Within = sum(o.Within, moveSetup, max(c.broker.SegmentDeleteDelay, c.log.FileDeleteDelayMs))
 	o.Title = fmt.Sprintf("Move %s%s to %s", textfmt.Plural(len(moves), "replica ", "replicas "), firstOf(names, 3),
 		firstOf(destinations, 2))
-	o.Note = "Repeat the last command until the move is complete; that removes the throttle."
-	if p.dir.volume.total == 0 {
+	a := p.printer().Reassign(plan, p.reassignments())
+	if o.Commands, o.Note = a.Commands, a.Note(); p.dir.volume.total == 0 {
 		o.Note = "The capacities are unknown, so check that the destination is another volume and has room. " + o.Note
 	}
-	if throttles[false] != "" && p.dir.Broker.Rack == "" && p.BootstrapServer == "" {
+	if p.dir.Broker.Rack == "" && p.BootstrapServer == "" && slices.ContainsFunc(moves, func(m move) bool { return m.to.Broker != p.dir.Broker }) {
 		o.Note = "The racks are unknown. " + o.Note
-	}
-	execute := []string{"--execute", "--reassignment-json-file", "move.json"}
-	for _, flag := range []string{throttles[true], throttles[false]} {
-		if flag != "" {
-			execute = append(execute, flag, strconv.FormatInt(int64(moveThrottle), 10))
-		}
-	}
-	text, _ := json.Marshal(plan) // it has only strings and numbers
-	o.Commands = []string{
-		"printf %s " + quote.Shell(string(text)) + " > move.json", //text:no
-		p.tool("kafka-reassign-partitions.sh", execute...),
-		p.tool("kafka-reassign-partitions.sh", "--verify", "--reassignment-json-file", "move.json"),
 	}
 	return o
 }

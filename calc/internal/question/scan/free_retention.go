@@ -3,15 +3,16 @@ package scan
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"math"
 	"slices"
-	"sort"
 	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
-	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
@@ -19,105 +20,128 @@ const (
 	maxCandidates = 10 // the largest topics of the log directory
 	maxCombined   = 5
 	cuts          = 20 // a retention is lowered in steps of a twentieth
-	// promiseLasts is for how long after a change the freed space must stay free.
-	promiseLasts = calc.Day
 )
 
-// change is a config change of one topic, with its simulated effect on the target directory.
+// change is a config change of one topic, with bounds for its effect.
 type change struct {
-	topic   *topic
-	kind    string
-	key     string
-	value   int64
-	freed   calc.Bytes
-	within  calc.Millis
-	lost    int64       // thousandths of the history
-	history calc.Millis // what the log holds today; 0 if unknown
-	uneven  bool        // lost is the share of the records, which is larger than that of the time
+	topic  *topic
+	kind   string
+	key    string
+	value  int64
+	freed  calc.Bytes // in the target directory, at least
+	within calc.Millis
+
+	lost      int64                      // thousandths of the topic, at most
+	history   calc.Millis                // the period that the topic retains today; 0 if unknown
+	safe      calc.Millis                // no younger record is deleted
+	unbounded bool                       // nothing shows the age of the deleted records
+	firstKept map[*partition]calc.Offset // no record from there on is deleted
 }
 
 func (c *change) setting() calc.Pair {
 	return calc.Pair{Key: c.key, Value: strconv.FormatInt(c.value, 10)}
 }
 
-func (c *change) apply(to config) config {
-	_, _ = to.log.Set(c.key, c.setting().Value) // a number for a known key
-	return to
+func (c *change) lostHistory() calc.Millis { return max(c.history-c.safe, 0) }
+
+// holdsState reports whether a topic's owner cannot do without its records, as with Kafka's own topics, those of Kafka
+// Streams and compacted topics.
+func (t *topic) holdsState() bool {
+	return t.Internal || strings.HasPrefix(t.Name, "_") || strings.HasSuffix(t.Name, "-changelog") ||
+		strings.HasSuffix(t.Name, "-repartition") || !t.today.log.Delete || t.today.log.Compact
 }
 
-// mayLoseRecords reports whether a topic is one whose retention may be lowered. Kafka's own topics, those of Kafka Streams
-// and compacted topics hold state that their owners cannot do without.
-func (t *topic) mayLoseRecords() bool {
-	c := &t.today
-	internal := t.Internal || strings.HasPrefix(t.Name, "_") || strings.HasSuffix(t.Name, "-changelog") ||
-		strings.HasSuffix(t.Name, "-repartition")
-	return !internal && c.policyKnown && c.timeKnown && c.log.Delete && !c.log.Compact &&
-		!(c.log.RemoteStorage && c.log.RemoteCopyDisable)
-}
-
-// candidates returns the largest topics of the target directory whose retention can be lowered.
-func (p *planner) candidates() []*topic {
-	sizes := map[*topic]calc.Bytes{}
-	var topics []*topic
-	unknown := false
+// candidates returns the largest topics of the target directory that may lose records, and notes why others are left out.
+// exclude returns a further reason, or "".
+func (p *planner) candidates(exclude func(*topic) string) (topics []*topic) {
+	sizes, excluded := map[*topic]calc.Bytes{}, map[string][]string{}
 	for _, r := range p.dir.replicas {
-		t := r.partition.topic
-		unknown = unknown || !t.today.policyKnown || !t.today.timeKnown && t.today.log.Delete || t.mayLoseRecords() &&
-			!r.partition.rate.Known()
-		if t.mayLoseRecords() && r.partition.rate.Known() && r.Bytes > 0 {
-			if sizes[t] == 0 {
-				topics = append(topics, t)
-			}
+		if t := r.partition.topic; !t.holdsState() && r.Bytes > 0 && !r.orphan && !r.Future {
 			sizes[t] += r.Bytes
 		}
 	}
-	if unknown {
-		p.notes = append(p.notes, "Topics of unknown config or throughput are left out.")
+	for _, t := range slices.SortedFunc(maps.Keys(sizes), func(a, b *topic) int {
+		return cmp.Or(descending(sizes[a], sizes[b]), cmp.Compare(a.Name, b.Name))
+	}) {
+		if reason := cmp.Or(p.unknownStorage(t.Topic), exclude(t)); reason != "" {
+			excluded[reason] = append(excluded[reason], t.Name)
+		} else {
+			topics = append(topics, t)
+		}
 	}
-	slices.SortStableFunc(topics, func(a, b *topic) int { return descending(sizes[a], sizes[b]) })
+	for _, reason := range slices.Sorted(maps.Keys(excluded)) {
+		p.notes = append(p.notes, fmt.Sprintf("Nothing is deleted from %s, because of %s.", topicList(excluded[reason]), reason))
+	}
 	return topics[:min(len(topics), maxCandidates)]
+}
+
+// retentionObstacle returns why a lower retention is no option for a topic, or "".
+func retentionObstacle(t *topic) string {
+	switch c := &t.today; {
+	case !c.timeKnown:
+		return "configs that were not read"
+	case c.log.RemoteStorage && c.log.RemoteCopyDisable, t.any(func(p *partition) bool { return p.notUploaded > 0 }):
+		return "segments that are not uploaded"
+	case t.any(func(p *partition) bool { return p.pending > 0 }):
+		return fmt.Sprintf("expired segments that Kafka should delete by itself within %s", roundedUp(c.deletionTime()))
+	case t.any(func(p *partition) bool { return p.largest != nil && !p.rate.Known() }):
+		return "an unknown throughput"
+	}
+	return ""
 }
 
 // retentionChanges returns the options that change topic configs.
 func (p *planner) retentionChanges() (options []Option) {
-	var local, plain []*topic
-	var expired []change
-	for _, t := range p.candidates() {
-		if c := p.removeExpired(t); c.freed > 0 && !t.today.log.TieredCopy() {
-			expired = append(expired, c)
+	var local, plain, dated []*topic
+	var expired, rolled []change // a faster roll takes a retention time, so it is not combined with other changes
+	add := func(changes []change) {
+		if o, ok := p.option(changes); ok && !slices.ContainsFunc(options, func(other Option) bool { return slices.Equal(o.Commands, other.Commands) }) {
+			options = append(options, o)
 		}
+	}
+	for _, t := range p.candidates(retentionObstacle) {
 		if t.today.log.TieredCopy() {
 			local = append(local, t)
-		} else {
-			plain = append(plain, t)
-		}
-	}
-	if changes := p.smallestCut(local[:min(len(local), maxCombined)], nil); changes != nil {
-		options = append(options, p.option(changes))
-	}
-	slices.SortStableFunc(expired, func(a, b change) int { return descending(a.freed, b.freed) })
-	for n := range expired {
-		if freedBy(expired[:n+1]) >= p.need || n+1 == len(expired) {
-			options = append(options, p.option(expired[:n+1]))
-			break
-		}
-	}
-	least := int64(1000) // the smallest loss of one topic that is enough
-	for _, t := range plain {
-		if slices.ContainsFunc(expired, func(c change) bool { return c.topic == t && c.freed >= p.need }) {
 			continue
 		}
-		if changes := p.smallestCut([]*topic{t}, nil); freedBy(changes) >= p.need {
-			options, least = append(options, p.option(changes)), min(least, changes[0].lost)
+		if c := p.removeExpired(t); c.freed > 0 && c.key == "segment.ms" {
+			rolled = append(rolled, c)
+		} else if c.freed > 0 {
+			expired = append(expired, c)
 		}
+		changes := p.smallestCut([]*topic{t}, nil)
+		if freedBy(changes) >= p.need && !slices.ContainsFunc(expired, func(c change) bool { return c.topic == t && c.freed >= p.need }) {
+			add(changes)
+		}
+		if plain = append(plain, t); len(changes) > 0 && !changes[0].unbounded {
+			dated = append(dated, t)
+		}
+	}
+	least := int64(4000) // the smallest bounded loss of one topic that is enough
+	for _, o := range options {
+		if o.Bounded {
+			least = min(least, o.lost)
+		}
+	}
+	single := len(options) > 0
+	add(p.smallestCut(local[:min(len(local), maxCombined)], nil))
+	for _, changes := range [][]change{expired, rolled} {
+		slices.SortStableFunc(changes, func(a, b change) int { return descending(a.freed, b.freed) })
+		n := 0
+		for n < len(changes) && freedBy(changes[:n]) < p.need {
+			n++
+		}
+		add(changes[:n])
 	}
 	if freedBy(expired) >= p.need {
 		return options
 	}
-	if changes := p.smallestCut(plain[:min(len(plain), maxCombined)], expired); changes != nil {
-		if o := p.option(changes); o.Kind == KindRetention && (least == 1000 || o.lost < least && len(changes) > 1) {
-			options = append(options, o)
-		}
+	changes := p.smallestCut(dated[:min(len(dated), maxCombined)], expired)
+	if freedBy(changes) < p.need && !single {
+		changes = p.smallestCut(plain[:min(len(plain), maxCombined)], expired)
+	}
+	if 2*lossOf(changes) < least || !single { // several changes must be worth the trouble
+		add(changes)
 	}
 	return options
 }
@@ -129,181 +153,222 @@ func freedBy(changes []change) (total calc.Bytes) {
 	return total
 }
 
-// smallestCut lowers the retention of topics by the smallest common share that frees enough, or by the largest. A topic
-// keeps its change in free if that frees more.
-func (p *planner) smallestCut(topics []*topic, free []change) []change {
-	at := func(step int) []change {
-		changes := slices.Clone(free)
-		for _, t := range topics {
-			c := p.cut(t, int64(step))
-			if i := slices.IndexFunc(changes, func(other change) bool { return other.topic == t }); i < 0 && c.freed > 0 {
-				changes = append(changes, c)
-			} else if i >= 0 && c.freed > changes[i].freed {
-				changes[i] = c
-			}
+// lossOf returns the largest share that one of some changes loses. An unbounded loss counts as more than all.
+func lossOf(changes []change) (most int64) {
+	for _, c := range changes {
+		if c.unbounded {
+			most = max(most, 2000+c.lost)
+		} else if c.kind == KindRetention {
+			most = max(most, c.lost)
 		}
-		return changes
-	}
-	if len(topics) == 0 {
-		return nil
-	}
-	changes := at(1 + sort.Search(cuts-2, func(i int) bool { return freedBy(at(i+1)) >= p.need }))
-	for i := len(changes) - 1; i >= 0; i-- { // the smallest topics may not be needed
-		if changes[i].kind != KindExpired && freedBy(changes)-changes[i].freed >= p.need {
-			changes = slices.Delete(changes, i, i+1)
-		}
-	}
-	return changes
-}
-
-// cut lowers a topic's retention by some twentieths of what it holds. It uses a time if the timestamps of the log are known
-// and work, and otherwise a size.
-func (p *planner) cut(t *topic, step int64) change {
-	c := change{topic: t, kind: KindRetention, within: t.today.deletionTime()}
-	timeKey, sizeKey := "retention.ms", "retention.bytes"
-	if t.today.log.TieredCopy() {
-		c.kind, timeKey, sizeKey = KindLocal, "local.retention.ms", "local.retention.bytes"
-	}
-	var largest calc.Bytes
-	dated := t.estimate.Oldest != nil
-	for _, part := range t.partitions {
-		if part.largest != nil {
-			largest = max(largest, part.largest.Bytes)
-			dated = dated && !part.blocked() && part.estimate.Future == 0 && !part.isReplay()
-			c.history = max(c.history, part.timeFor(part.largest.Bytes))
-		}
-	}
-	retention, limit := t.today.log.LocalRetention()
-	if dated {
-		c.history = ageOf(t.estimate.Oldest)
-		byTime := c
-		if retention >= 0 {
-			byTime.history = min(c.history, retention)
-		}
-		kept := roundTime(scaled(byTime.history, cuts-step, cuts))
-		byTime.key, byTime.value, byTime.lost = timeKey, int64(kept), 1000-scaled(int64(1000), kept, byTime.history)
-		if share := p.shareOlderThan(t, kept-c.within); share > byTime.lost+100 || share == 1000 {
-			byTime.lost, byTime.uneven = share, true
-		}
-		if hasDates := t.estimate.History != nil || t.rate.Source != estimate.Offsets; kept > 0 && hasDates {
-			if p.simulate(&byTime); byTime.freed > 0 {
-				return byTime
-			}
-		}
-	}
-	if limit >= 0 {
-		largest = min(largest, limit)
-	}
-	if t.isBlocked() { // once the blocking segment is gone, all expired records follow
-		c.history, largest = min(c.history, retention), min(largest, t.bytesInRetention())
-	}
-	kept := p.units.Down(scaled(largest, cuts-step, cuts))
-	if c.key, c.value, c.lost = sizeKey, int64(kept), 1000-scaled(int64(1000), kept, largest); kept > 0 {
-		p.simulate(&c)
-	}
-	return c
-}
-
-// shareOlderThan returns the thousandths of a topic's unexpired records that are older than an age.
-func (m *model) shareOlderThan(t *topic, age calc.Millis) int64 {
-	retention, limited := t.today.localTime()
-	var older, expired, all calc.Bytes
-	for i := range t.partitions {
-		p := &t.partitions[i]
-		if p.largest == nil {
-			continue
-		}
-		pieces := m.history(p, p.largest)
-		if older, all = sum(older, bytesBefore(pieces, -age)), sum(all, p.largest.Bytes); limited {
-			expired = sum(expired, bytesBefore(pieces, -retention))
-		}
-	}
-	return scaled(int64(1000), older-expired, all-expired)
-}
-
-func (t *topic) isBlocked() bool {
-	return slices.ContainsFunc(t.partitions, func(p partition) bool { return p.blocked() })
-}
-
-// bytesInRetention returns what the busiest partition receives in the retention time, at the highest throughput.
-func (t *topic) bytesInRetention() (most calc.Bytes) {
-	retention, _ := t.today.localTime()
-	for _, p := range t.partitions {
-		most = max(most, written(p.rate.High, retention))
 	}
 	return most
 }
 
-// removeExpired returns the change that lets Kafka delete a topic's expired records. Its freed size is 0 if there is none.
-func (p *planner) removeExpired(t *topic) change {
-	c := change{topic: t, kind: KindExpired, within: t.today.deletionTime()}
-	retention, _ := t.today.localTime()
-	switch {
-	case t.rate.Mean == 0:
-	case t.isBlocked(): // a size limit ignores timestamps
-		needed := scaled(t.bytesInRetention(), int64(100+marginPercent), 100)
-		if c.key, c.value = "retention.bytes", int64(p.units.Up(needed)); t.today.log.RetentionBytes < 0 ||
-			needed < t.today.log.RetentionBytes {
-			p.simulate(&c)
+// smallestCut lowers the retention of topics by the smallest common share that frees enough, or by the largest. A topic
+// keeps its change in free if that frees more. It prefers a time to a size, unless that loses a tenth more.
+func (p *planner) smallestCut(topics []*topic, free []change) []change {
+	search := func(byTime bool) (changes []change) {
+		for step := int64(1); step < cuts && (step == 1 || freedBy(changes) < p.need) && len(topics) > 0 && p.proceed(); step++ {
+			changes = slices.Clone(free)
+			for _, t := range topics {
+				c := p.cut(t, step, byTime)
+				if i := slices.IndexFunc(changes, func(other change) bool { return other.topic == t }); i < 0 && c.freed > 0 {
+					changes = append(changes, c)
+				} else if i >= 0 && c.freed > changes[i].freed {
+					changes[i] = c
+				}
+			}
 		}
-	case t.rollsLate() && t.today.log.SegmentMs > retention:
-		// The active segment rolls with the next record, and expires a retention time later.
-		c.key, c.within = "segment.ms", sum(c.within, retention, max(retention/10, 10*calc.Second))
-		c.value, _ = strconv.ParseInt(t.fasterRoll().Value, 10, 64)
-		p.simulate(&c)
+		for i := len(changes) - 1; i >= 0; i-- { // the smallest topics may not be needed
+			if changes[i].kind != KindExpired && freedBy(changes)-changes[i].freed >= p.need {
+				changes = slices.Delete(changes, i, i+1)
+			}
+		}
+		return changes
+	}
+	byTime, bySize := search(true), search(false)
+	if freedBy(byTime) >= p.need && (freedBy(bySize) < p.need || lossOf(byTime) <= lossOf(bySize)+100) ||
+		freedBy(bySize) < p.need && freedBy(byTime) > freedBy(bySize) {
+		return byTime
+	}
+	return bySize
+}
+
+// newChange returns a change of a topic that has no key yet.
+func (t *topic) newChange(kind string) change {
+	c := change{topic: t, kind: kind, within: t.today.deletionTime(), firstKept: map[*partition]calc.Offset{}}
+	retention, limited := t.today.localTime()
+	if t.estimate.Oldest != nil && t.estimate.Oldest.High != calc.Never {
+		c.history = sum(t.estimate.Oldest.High, c.within)
+	}
+	if limited && (c.history == 0 || retention < c.history) {
+		c.history = retention
 	}
 	return c
 }
 
-// simulate sets the space that a change frees in the target directory at least: today's size less the largest size
-// afterwards, at the highest throughput and with the latest timestamps that the snapshot allows.
-func (p *planner) simulate(c *change) {
-	if !p.proceed() {
-		return
-	}
-	changed := c.apply(c.topic.today)
-	for _, r := range p.dir.replicas {
-		if part := r.partition; part.topic == c.topic && !r.orphan && !r.Future && part.rate.Known() {
-			_, high := p.runs(part, part.largest, false, &changed)
-			if high.rate = part.rate.High; strings.HasSuffix(c.key, "retention.ms") {
-				high.history = asLateAsPossible(high.history)
-			}
-			if part.blocked() { // any record may have a future timestamp, not only the first
-				high.log.RetentionMs, high.log.LocalRetentionMs = -1, -2
-			}
-			high.simulate([]calc.Millis{0, c.within + calc.Second, sum(c.within, promiseLasts)}, fineParts, &p.course)
-			// The margin covers the timing of the checks. A replica that grows would also grow without the change.
-			after := p.course.high[2]
-			c.freed += max(r.Bytes-sum(after, after/500, min(changed.log.SegmentBytes, after)/16), 0)
+// cut lowers a topic's retention by some twentieths of what it holds. A time needs look-ups, and timestamps that work.
+func (p *planner) cut(t *topic, step int64, byTime bool) change {
+	c := t.newChange(KindRetention)
+	if byTime && t.estimate.Oldest != nil && !t.today.log.TieredCopy() && !t.any(func(p *partition) bool {
+		return p.largest == nil || p.largest.Bytes > 0 && (p.last() == nil || len(p.Lookups) == 0) || p.blocked() || p.estimate.Future > 0 || p.isReplay()
+	}) {
+		held := min(c.history, ageOf(t.estimate.Oldest))
+		if c.key, c.safe = "retention.ms", roundTime(scaled(held, cuts-step, cuts)); c.safe > 0 {
+			c.value = int64(c.safe)
+			p.bound(&c)
 		}
+		return c
+	}
+	if c.key = "retention.bytes"; t.today.log.TieredCopy() {
+		c.kind, c.key = KindLocal, "local.retention.bytes"
+	}
+	largest := t.most(func(p *partition) calc.Bytes { return p.largest.Bytes })
+	if _, limit := t.today.log.LocalRetention(); limit >= 0 {
+		largest = min(largest, limit)
+	}
+	if c.value = int64(p.units.Down(scaled(largest, cuts-step, cuts))); c.value > 0 {
+		p.bound(&c)
+	}
+	return c
+}
+
+func (t *topic) any(condition func(*partition) bool) bool {
+	for i := range t.partitions {
+		if condition(&t.partitions[i]) {
+			return true
+		}
+	}
+	return false
+}
+
+// most returns the largest size of any partition that has a replica.
+func (t *topic) most(size func(*partition) calc.Bytes) (most calc.Bytes) {
+	for i := range t.partitions {
+		if p := &t.partitions[i]; p.largest != nil {
+			most = max(most, size(p))
+		}
+	}
+	return most
+}
+
+func (t *topic) isBlocked() bool { return t.any((*partition).blocked) }
+
+// removeExpired returns the change that lets Kafka delete a topic's expired records. Its freed size is 0 if there is none.
+func (p *planner) removeExpired(t *topic) change {
+	c := t.newChange(KindExpired)
+	retention, _ := t.today.localTime()
+	switch {
+	case t.isBlocked(): // a size limit ignores timestamps, but only segment dates show what has not expired
+		needed := t.most(func(part *partition) calc.Bytes {
+			return sum(p.unexpired(part, retention), written(part.peakRate(), c.within))
+		})
+		c.key, c.value = "retention.bytes", int64(p.units.Up(sum(needed, needed/5, 1)))
+		if limit := t.today.log.RetentionBytes; limit < 0 || c.value < int64(limit) {
+			p.bound(&c)
+		}
+	case t.rate.Mean > 0 && t.rollsLate() && t.today.log.SegmentMs > retention:
+		// The active segment rolls with the next record, and expires a retention time later.
+		c.key, c.safe, c.within = "segment.ms", retention, sum(c.within, retention, max(retention/10, 10*calc.Second))
+		c.value = int64(t.fasterRoll())
+		p.bound(&c)
+	}
+	if c.kind != KindExpired {
+		c.freed = 0
+	}
+	return c
+}
+
+// bound sets what a change loses at most, and what it frees at least in the target directory. The freed size is what
+// Kafka deletes, less what the topic receives meanwhile at the highest throughput that was observed.
+func (p *planner) bound(c *change) {
+	t, limit, bySize := c.topic, calc.Bytes(c.value), strings.HasSuffix(c.key, ".bytes")
+	var lost, all int64 // bytes for a size, and records for a time
+	if c.unbounded = t.PartitionCount == 0 || len(t.partitions) < int(t.PartitionCount); bySize {
+		c.safe = calc.Never
+	}
+	for i := range t.partitions {
+		part := &t.partitions[i]
+		start, end := part.offsets()
+		if part.largest == nil {
+			c.unbounded, c.firstKept[part] = true, math.MaxInt64
+			continue
+		}
+		arrives, size := written(part.peakRate(), c.within), part.largest.Bytes
+		if bySize {
+			first, age, dated := p.lostBySize(part, max(limit-arrives, 0))
+			c.firstKept[part], c.safe, c.unbounded = first, min(c.safe, age), c.unbounded || !dated
+			gone := min(max(sum(size, arrives)-limit, 0), size)
+			if gone > 0 && part.blocked() { // once the blocking segment is gone, all expired records follow
+				c.firstKept[part], gone = max(first, part.firstUnexpired(c.within)), size
+			}
+			lost, all = sum(lost, int64(gone)), sum(all, int64(size))
+		} else {
+			c.firstKept[part] = part.firstKeptByTime(p.observedAt(part) + c.within - c.safe)
+			lost, all = sum(lost, int64(max(c.firstKept[part]-start, 0))), sum(all, int64(max(end-start, 0)))
+		}
+		for k := range part.replicas {
+			r, kept := &part.replicas[k], calc.Bytes(0)
+			switch {
+			case r.dir != p.dir || r.orphan || r.Future || r.Bytes == 0:
+				continue
+			case bySize:
+				kept = part.keptBySize(r, limit)
+			case c.key == "retention.ms":
+				kept = part.keptByTime(r, p.observedAt(part)-c.safe)
+			default:
+				kept = written(part.peakRate(), calc.Millis(c.value))
+			}
+			c.freed += r.Bytes - min(kept, r.Bytes) - sum(arrives, min(kept, r.Bytes)/200) // with indexes
+		}
+	}
+	c.freed, c.lost = max(c.freed, 0), min(1000, scaled(int64(1000), lost, all)+1)
+	switch retention, limited := t.today.localTime(); {
+	case c.kind == KindLocal, c.key == "segment.ms":
+		c.unbounded = false
+	case !c.unbounded && limited && c.safe >= retention:
+		c.kind = KindExpired
+	case c.unbounded && bySize:
+		c.kind, c.safe = KindRetention, 0
+	default:
+		c.kind = KindRetention
 	}
 }
 
-// option describes some changes that are applied together.
-func (p *planner) option(changes []change) Option {
-	o := Option{Kind: changes[0].kind, Unread: []string{}}
-	var titles, losses []string
-	var young []string // topics that hold less than their retention allows
+// option describes some changes that are applied together. ok is false if there are none, or if the rules forbid one.
+func (p *planner) option(changes []change) (o Option, ok bool) {
+	if len(changes) == 0 {
+		return o, false
+	}
+	o = Option{Kind: changes[0].kind, Unread: []string{}, Bounded: true, lost: lossOf(changes)}
+	var titles, losses, notes []string
 	after := slices.Clone(p.dir.volume.usage)
 	for _, c := range changes {
 		t := c.topic
 		title, loss := p.describe(&c)
-		titles, losses, o.Topics = append(titles, title), appendNew(losses, loss), append(o.Topics, t.Name)
-		o.Within, o.Commands = max(o.Within, c.within), append(o.Commands, p.alter(t.Name, c.setting()))
+		a, allowed := p.printer().Alter(p.adviceOn(t.Topic), loss, c.setting())
+		if !allowed {
+			return o, false
+		}
+		titles, losses, o.Topics = append(titles, title), append(losses, loss), append(o.Topics, t.Name)
+		o.Within, o.Commands, o.Undo = max(o.Within, c.within), append(o.Commands, a.Commands...), append(o.Undo, a.Undo...)
 		if c.kind == KindRetention {
-			o.Kind, o.lost = KindRetention, max(o.lost, c.lost)
-			o.LostHistory = max(o.LostHistory, c.lostHistory())
+			o.Kind, o.LostHistory = KindRetention, max(o.LostHistory, c.lostHistory())
 		}
 		if c.kind != KindLocal {
-			o.Unread = append(o.Unread, p.groupsBehind(&c)...)
+			o.Unread = append(o.Unread, p.groupsBehind(t, func(p *partition) calc.Offset { return c.firstKept[p] })...)
 		}
-		if c.kind == KindExpired && c.key == "retention.bytes" {
-			o.Note = "Remove retention.bytes when the timestamps are correct, because it also deletes new records if the throughput rises."
+		if c.unbounded {
+			o.Bounded, a.Notes = false, append(a.Notes, p.whyUnbounded(t))
+		} else if retention, limited := t.today.localTime(); c.key == "retention.ms" && (!limited || c.history < retention-retention/10) {
+			a.Notes = append(a.Notes, fmt.Sprintf("Topic %s holds less than its retention allows, so the new limit also stops growth.", t.Name))
 		}
-		if retention, limited := t.today.localTime(); c.key == "retention.ms" && (!limited || c.history < retention-retention/10) {
-			young = append(young, t.Name)
+		for _, note := range a.Notes {
+			notes = appendNew(notes, note)
 		}
-		changed := c.apply(t.planned)
+		changed := t.planned
+		_, _ = changed.log.Set(c.key, c.setting().Value) // a number for a known key
 		for r := range t.replicas {
 			if r.dir.volume == p.dir.volume {
 				after.add(p.usageOf(r, &t.planned), 0, -1)
@@ -311,91 +376,63 @@ func (p *planner) option(changes []change) Option {
 			}
 		}
 	}
-	if o.Title, o.Loss = "Set "+textfmt.And(titles), "Permanently lost: "+textfmt.And(losses)+"."; len(changes) > 2 {
+	if o.Title, o.Loss, o.Note = "Set "+textfmt.And(titles), advice.Lost(strings.Join(losses, "; ")), sentences(notes...); len(changes) > 2 {
 		o.Title = "Lower the retention of " + topicList(o.Topics)
 	}
-	if young != nil {
-		o.Note = sentences(o.Note, fmt.Sprintf("The current retention of %s is longer than the stored history, "+
-			"so the new limit also stops growth. Restoring the retention undoes that.", topicList(young)))
-	}
-	if o.Kind == KindLocal {
-		o.Loss = "Nothing is lost; older records are read from remote storage."
+	if !o.Bounded {
+		o.Loss += " This may include recent records that have not expired."
 	}
 	slices.Sort(o.Unread)
-	o.Unread = slices.Compact(o.Unread)
-	hidden := slices.ContainsFunc(p.Gaps, func(g snapshot.Gap) bool { return g.What == snapshot.GapGroups })
-	if hidden && len(o.Unread) == 0 && o.Kind != KindLocal {
+	if o.Unread = slices.Compact(o.Unread); o.Kind == KindLocal {
+		o.Loss = "Nothing is lost; older records are read from remote storage."
+	} else if len(o.Unread) == 0 && !p.sawAllGroups() {
 		o.Unread = nil
 	}
 	p.finish(&o, freedBy(changes), after)
-	return o
+	return o, true
 }
 
-func (c *change) lostHistory() calc.Millis {
-	if strings.HasSuffix(c.key, ".ms") {
-		return c.history - calc.Millis(c.value)
+func (p *planner) whyUnbounded(t *topic) string {
+	if t.PartitionCount == 0 || len(t.partitions) < int(t.PartitionCount) || t.any(func(p *partition) bool { return p.largest == nil }) {
+		return fmt.Sprintf("Not all partitions of %s were seen.", t.Name)
 	}
-	return scaled(c.history, c.lost, 1000)
+	return fmt.Sprintf("Nothing shows how old these records of %s are; add the output of ls -lR --full-time.", t.Name)
 }
 
-// describe returns a change and the records that it deletes, each as a noun phrase.
+// describe returns a change and the records that it deletes at most, each as a noun phrase.
 func (p *planner) describe(c *change) (title, loss string) {
 	name, value := c.topic.Name, p.units.Size(calc.Bytes(c.value))
 	if strings.HasSuffix(c.key, ".ms") {
 		value = format.Duration(calc.Millis(c.value))
 	}
+	share := (c.lost + 9) / 10
 	switch title = fmt.Sprintf("%s of %s to %s", c.key, name, value); {
 	case c.kind == KindExpired:
 		return title, fmt.Sprintf("the records of %s that are past its retention time", name)
-	case c.topic.isBlocked():
-		return title, fmt.Sprintf("all but about the newest %s of %s", roundedDown(c.history-c.lostHistory()), name)
-	case c.uneven && c.lost == 1000:
-		return title, fmt.Sprintf("all current records of %s", name)
-	case c.uneven:
-		return title, fmt.Sprintf("the oldest %s of %s of %s (about %s of its records)", format.Duration(c.lostHistory()),
-			format.Duration(c.history), name, format.Percent(c.lost))
+	case c.key == "retention.ms" && share == 100:
+		return title, fmt.Sprintf("the records of %s that are older than %s (possibly all that it has now)", name, value)
 	case c.key == "retention.ms":
-		return title, fmt.Sprintf("the oldest %s of %s of %s", format.Duration(c.lostHistory()), format.Duration(c.history), name)
-	case c.history > 0:
-		return title, fmt.Sprintf("about the oldest %s of %s of %s", roundedUp(c.lostHistory()), roundedUp(c.history), name)
+		return title, fmt.Sprintf("the records of %s that are older than %s (at most %d %% of its records)", name, value, share)
+	case c.unbounded:
+		return title, fmt.Sprintf("all but the newest %s of each partition of %s", value, name)
 	}
-	return title, fmt.Sprintf("up to the oldest %s of %s", format.Percent(c.lost), name)
+	return title, fmt.Sprintf("all but the newest %s of each partition of %s (at most %d %% of it, and nothing from the last %s)",
+		value, name, share, roundedDown(min(c.safe, cmp.Or(c.history, c.safe))))
 }
 
-// groupsBehind returns the consumer groups whose committed offset is before records that a change may delete.
-func (p *planner) groupsBehind(c *change) (names []string) {
-	t := c.topic
+// groupsBehind returns the consumer groups whose committed offset is before the first offset that a partition keeps.
+func (p *planner) groupsBehind(t *topic, firstKept func(*partition) calc.Offset) (names []string) {
 	for _, g := range p.Groups {
 		if slices.ContainsFunc(g.Offsets[t.Name], func(commit snapshot.Commit) bool {
-			i, ok := slices.BinarySearchFunc(t.partitions, commit.Partition,
-				func(p partition, id int32) int { return cmp.Compare(p.ID, id) })
-			return ok && t.partitions[i].mayLose(commit.Offset, c)
+			i, ok := slices.BinarySearchFunc(t.partitions, commit.Partition, func(p partition, id int32) int { return cmp.Compare(p.ID, id) })
+			if !ok {
+				return false
+			}
+			start, _ := t.partitions[i].offsets()
+			return max(commit.Offset, start) < firstKept(&t.partitions[i])
 		}) {
 			names = append(names, g.Name)
 		}
 	}
 	return names
-}
-
-// mayLose reports whether a change may delete a record that is at or after an offset.
-func (p *partition) mayLose(offset calc.Offset, c *change) bool {
-	last := p.last()
-	if last == nil || p.largest == nil {
-		return true
-	}
-	start := max(last.Start, 0)
-	if offset = max(offset, start); offset >= last.End {
-		return false
-	}
-	if c.key == "retention.bytes" {
-		return sum(scaled(p.largest.Bytes, last.End-offset, last.End-start), written(p.rate.High, c.within)) > calc.Bytes(c.value)
-	}
-	retention := calc.Millis(c.value)
-	if c.key == "segment.ms" {
-		retention, _ = c.topic.today.localTime()
-	}
-	// The record is safe if a look-up shows that it is newer than the new retention.
-	return !slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool {
-		return l.Offset != snapshot.None && l.Offset <= offset && l.Timestamp >= last.At+c.within-retention
-	})
 }

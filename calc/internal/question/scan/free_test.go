@@ -27,11 +27,12 @@ func titles(r *scan.Result) (all []string) {
 func TestOptionsAreRankedByLoss(t *testing.T) {
 	r := example().free(t, 200*GiB, "")
 	assert.Equal(t, []string{
-		"Move replica orders-3 to /data/b on broker 2", "Set retention.bytes of audit to 27.1 GiB", "Set retention.ms of orders to 5 d",
+		"Move replica orders-3 to /data/b on broker 2", "Set retention.ms of orders to 5 d", "Set retention.bytes of audit to 81.1 GiB",
 	}, titles(r))
-	assert.Equal(t, []string{"warehouse"}, r.Free[2].Unread)
-	assert.Equal(t, 2*day, r.Free[2].LostHistory)
-	assert.Equal(t, scan.Fits, r.Free[1].Verdict)
+	assert.Equal(t, []string{"warehouse"}, r.Free[1].Unread)
+	assert.Equal(t, 2*day, r.Free[1].LostHistory)
+	assert.False(t, r.Free[2].Bounded, "the future timestamp answers every look-up")
+	assert.Equal(t, scan.Fits, r.Free[2].Verdict)
 }
 
 var addedConfig = regexp.MustCompile(`--add-config (\S+)`)
@@ -67,15 +68,58 @@ func TestOptionFreesWhatItPromises(t *testing.T) {
 	}
 }
 
-// The records of these topics span one day, long ago. A cut that looks small in time deletes most of them.
+// The records of this topic span one day, long ago. A cut that looks small in time would delete all of them.
 func TestLossCountsRecordsAndNotOnlyTime(t *testing.T) {
 	imported := topic{name: "t", rate: 1e5, age: day, young: true, config: "retention.ms=30d", edit: silentFor(19 * day)}
 	o := newCluster(1, 1, TiB).add(imported).free(t, GiB, "").Free[0]
-	assert.Equal(t, "Permanently lost: all current records of t.", o.Loss)
-	assert.Contains(t, o.Note, "the new limit also stops growth")
+	assert.Equal(t, "Permanently lost: all but the newest 5.63 GiB of each partition of t (at most 31 % of it, "+
+		"and nothing from the last 19 d).", o.Loss)
 
 	c := newCluster(1, 1, TiB).add(imported).add(topic{name: "u", rate: 1e5, age: 7 * day, history: true})
 	assert.Equal(t, []string{"u"}, c.free(t, 6*GiB, "").Free[0].Topics, "a seventh of u is the smaller loss")
+}
+
+func TestUnknownStorageIsNeverDeleted(t *testing.T) {
+	for _, config := range []string{"confluent.tier.enable=true", "redpanda.remote.write=true", "redpanda.storage.mode=cloud",
+		"remote.storage.enable=true", ""} {
+		c := newCluster(1, 1, TiB).add(topic{name: "t", rate: 1e5, age: 7 * day, config: config, history: true})
+		if c.Brokers[0].VersionGuess = "v2.8"; config == "" {
+			c.Topics[0].Config = nil
+		}
+		r := c.free(t, GiB, "")
+		assert.Empty(t, r.Free, config)
+		assert.Contains(t, strings.Join(r.Target.Notes, " "), "Nothing is deleted from topic t, because of", config)
+		assert.NotContains(t, r.NoFindings(), "No findings", config)
+	}
+}
+
+func TestUnknownStorageInFiles(t *testing.T) {
+	listing := "node.id=1\n" + listed("/data/a", "t-0", 8, 0)
+	for config, deletes := range map[string]bool{"retention.bytes=-1": true, "confluent.tier.enable=true": false} {
+		configs := "All configs for topic t are:\n"
+		for _, pair := range []string{"cleanup.policy=delete", "retention.ms=7776000000", config} {
+			configs += "  " + pair + " sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:" + pair + "}\n"
+		}
+		r := ask(t, answer.Scan{Free: GiB}, []inventory.Source{{Name: "ls.txt", Data: []byte(listing)}, {Name: "c.txt", Data: []byte(configs)}})
+		assert.Equal(t, deletes, len(r.Free) > 0, config)
+	}
+}
+
+func TestNoGroupIsBehindNeedsEveryBroker(t *testing.T) {
+	c := newCluster(2, 1, TiB).add(topic{name: "t", rate: 1e5, age: 7 * day, history: true})
+	unread := func() string { r := c.free(t, GiB, "1"); return r.UnreadText(&r.Free[len(r.Free)-1]) }
+	assert.Equal(t, "No consumer group is behind.", unread())
+	c.Brokers[1].State, c.Brokers[1].LogDirs = snapshot.Unreachable, nil
+	assert.Equal(t, "Consumer groups may be behind: not all offsets were read.", unread())
+	c.Groups = []snapshot.Group{{Name: "slow", Offsets: map[string][]snapshot.Commit{"t": {{}}}}}
+	assert.Equal(t, "Not yet read by group slow, and possibly by others.", unread())
+}
+
+func TestOptionThatIsSlowerThanTheDiskFills(t *testing.T) {
+	c := newCluster(1, 1, 100*GiB).add(topic{name: "t", rate: 1e7, age: hour, young: true, history: true})
+	assert.NotContains(t, c.free(t, 5*GiB, "").Free[0].Note, "can be full before")
+	c.outside[[2]int32{1, 0}] = 65 * GiB
+	assert.Contains(t, c.free(t, 5*GiB, "").Free[0].Note, "The disk can be full before this takes effect")
 }
 
 func TestStateIsNeverDeleted(t *testing.T) {
@@ -104,7 +148,10 @@ func TestMovesKeepRacksAndRoom(t *testing.T) {
 		"nearly full": func(c *cluster) { c.outside[[2]int32{4, 0}] = 65 * GiB },
 		"cordoned":    func(c *cluster) { c.Brokers[3].LogDirs[0].Cordoned = true },
 		"unreachable": func(c *cluster) { c.Brokers[3].State = snapshot.Unreachable },
-		"moving":      func(c *cluster) { c.Topics[0].Partitions[0].Adding = []int32{3} },
+		"a stopped peer": func(c *cluster) {
+			c.Brokers[2].State, c.Brokers[2].LogDirs, c.Topics[0].Partitions[0].Logs = snapshot.Stopped, nil, c.Topics[0].Partitions[0].Logs[:2]
+		},
+		"moving": func(c *cluster) { c.Topics[0].Partitions[0].Adding = []int32{3} },
 	} {
 		c = build()
 		edit(c)

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
@@ -38,8 +39,18 @@ func (r *Result) Headline(now calc.Millis) (headline, rest string) {
 		list := brokerList(stopped)
 		say("%s%s %s.", strings.ToUpper(list[:1]), list[1:], textfmt.Plural(len(stopped), "is down", "are down"))
 	}
+	if f := r.Failure; f != nil && len(f.Leaderless) > 0 {
+		say("%s %s %s no leader.", textfmt.Plural(len(f.Leaderless), "Partition", "Partitions"), firstOf(f.Leaderless, 2),
+			textfmt.Plural(len(f.Leaderless), "has", "have"))
+	}
+	for _, f := range r.Findings[:min(len(r.Findings), 1)] {
+		if f.risksData() {
+			say("%s.", f.Title)
+		}
+	}
 	headline, all = sentences(all...), nil
-	if online >= 0 {
+	// After a failure, a log directory that fits is no news, and "no log directory fills up" would read as an all-clear.
+	if online >= 0 && (r.Failure == nil || r.LogDirs[online].Verdict != Fits) {
 		worst := &r.LogDirs[online]
 		state, more := r.describe(worst), ""
 		if r.IsOld(now) {
@@ -68,10 +79,25 @@ func (r *Result) Headline(now calc.Millis) (headline, rest string) {
 			say("Only one broker is known.")
 		}
 	}
-	if len(r.Findings) > 0 && r.Findings[0].ID == MetadataAtRisk {
-		headline = sentences(headline, r.Findings[0].Title+".")
+	return advice.WhatIf(r.WhatIf, headline), sentences(all...)
+}
+
+// whatIf returns the settings that replace what was measured or read. Others only complete the input.
+func (m *model) whatIf() []string {
+	all := []string{}
+	for _, p := range m.in.Settings {
+		name, key := "", p.Key
+		if colon := strings.LastIndexByte(key, ':'); colon >= 0 {
+			name, key = key[:colon], key[colon+1:]
+		}
+		row, _, _ := calc.SettingOf(key)
+		measured := func(t *topic) bool { return (name == "" || name == t.Name) && t.estimate.Throughput.Known() }
+		if Accepts(key) && !row.Own || strings.HasSuffix(key, "produce") && Accepts(key) && slices.ContainsFunc(m.topics, measured) ||
+			key == "disk" && slices.ContainsFunc(m.dirs, func(d *logDir) bool { return d.Total != nil }) {
+			all = append(all, p.Key+"="+p.Value)
+		}
 	}
-	return headline, sentences(all...)
+	return all
 }
 
 // IsOld reports whether the snapshot was taken over a day before a time.
@@ -211,6 +237,9 @@ func (r *Result) missingInput(d *LogDir) (text string) {
 	if len(d.Unmeasured) > 0 {
 		return sentences(text, fmt.Sprintf("A forecast needs the throughput of %s; add the output of ls -lR --full-time, "+
 			"or set TOPIC:topic.produce.", topicList(d.Unmeasured)))
+	}
+	if pending := r.model.pendingTopics(d.dir.volume); pending != nil && d.Verdict == Unknown && d.Capacity != nil {
+		text = fmt.Sprintf("The retention of %s was probably just lowered; scan again after the next retention check.", topicList(pending))
 	}
 	if guessed := d.dir.volume.guessedTopics(); guessed != nil {
 		return sentences(text, fmt.Sprintf("The retention of %s is unknown, so the forecast lets %s grow; add the output of "+

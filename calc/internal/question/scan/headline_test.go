@@ -75,3 +75,16 @@ func TestMoveSaysWhenItsDestinationFillsUp(t *testing.T) {
 	t.Parallel()
 	assert.Regexp(t, `^/data/b on broker 2 can then fill up in 1\d d\.`, example().free(t, 200*GiB, "").Free[0].Note)
 }
+
+func TestWhatIfIsLabelledInEveryFormat(t *testing.T) {
+	t.Parallel()
+	c := newCluster(1, 1, TiB).add(topic{name: "t", rate: 1e5, age: day})
+	assert.Empty(t, c.scan(t, "horizon=7d").WhatIf)
+	r := c.scan(t, "horizon=7d", "t:retention.ms=2d", "disk=2TiB")
+	data, err := r.JSON()
+	assert.NoError(t, err)
+	for _, output := range [][]byte{r.Text(), r.DetailedText(), r.Markdown(), data} {
+		assert.Regexp(t, `\A(?:.*\n){0,3}.*With t:retention.ms=2d disk=2TiB \(what-if\)`, string(output))
+	}
+	assert.Empty(t, newCluster(1, 1, 0).add(topic{name: "t", rate: 1e5, age: day}).scan(t, "disk=2TiB").WhatIf, "it completes the input")
+}

@@ -32,13 +32,34 @@ func (m *model) addPast(r *replica) {
 	}
 }
 
+// fullBelow returns the free space below which a volume is full: a batch of Kafka's default size limit no longer fits. A
+// file system that refuses writes still reports a few free blocks.
+func fullBelow(total calc.Bytes) calc.Bytes { return max(min(calc.MiB+12, total/100), 1) }
+
+// pendingTopics returns the topics on a volume whose expired segments await a retention check, if they would fill it without
+// one. A single scan cannot tell whether that check runs.
+func (m *model) pendingTopics(v *volume) (names []string) {
+	var growth calc.Bytes
+	for _, d := range v.dirs {
+		for _, r := range d.replicas {
+			if p := r.partition; p.pending > 0 {
+				names, growth = appendNew(names, p.topic.Name), sum(growth, written(p.rate.High, m.horizon))
+			}
+		}
+	}
+	if growth < v.usable {
+		return nil
+	}
+	return names
+}
+
 // judge returns when a volume is full with the given replicas.
 func (m *model) judge(v *volume, u usage) (Verdict, Period) {
 	room := sum(v.replicas, v.usable)
 	switch {
 	case v.total == 0:
 		return Unknown, Period{}
-	case u == nil && v.usable <= 0, u != nil && u[0].low >= room:
+	case u == nil && v.usable < fullBelow(v.total), u != nil && room-u[0].low < fullBelow(v.total):
 		return Full, Period{new(calc.Millis), new(calc.Millis)}
 	case u == nil:
 		return Unknown, Period{}
@@ -72,11 +93,15 @@ func (m *model) logDirResults() []LogDir {
 	all := []LogDir{}
 	for n, v := range m.volumes {
 		verdict, full := m.judge(v, v.usage)
+		if verdict == Fits && m.pendingTopics(v) != nil {
+			verdict = Unknown
+		}
 		forecast := m.times != nil && v.unmeasured == nil
 		for _, d := range v.dirs {
 			r := LogDir{
 				Broker: idOf(d.Broker), Path: d.Path, Name: d.name(), Verdict: verdict, Replicas: len(d.replicas), Used: new(d.Replicas),
 				Volume: n, FullIn: full, Unmeasured: append([]string{}, v.unmeasured...), Shares: m.shares(d), dir: d,
+				at: place{d.Broker, d.LogDir},
 			}
 			if v.total > 0 {
 				r.Capacity, r.VolumeUsed, r.NotInReplicas = new(v.total), new(v.used()), new(v.outside())
@@ -94,11 +119,11 @@ func (m *model) logDirResults() []LogDir {
 	}
 	for i := range m.Brokers {
 		b := &m.Brokers[i]
-		for _, d := range b.LogDirs {
+		for k, d := range b.LogDirs {
 			if d.Error != "" {
 				all = append(all, LogDir{
 					Broker: idOf(b), Path: d.Path, Name: name(b, d.Path), Verdict: Offline, Error: d.Error,
-					Volume: len(m.volumes) + len(all) - len(m.dirs), Unmeasured: []string{},
+					Volume: len(m.volumes) + len(all) - len(m.dirs), Unmeasured: []string{}, at: place{b, &b.LogDirs[k]},
 				})
 			}
 		}

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/layout"
 )
 
@@ -45,12 +47,18 @@ const screenRows = 4
 // ways to free space if they were asked for.
 func (r *Result) write(l layout.Writer, rows int, brief bool) {
 	l.Paragraph(r.Summary)
+	if r.Failure != nil {
+		l.Heading("The way out")
+		for i, s := range r.Failure.Steps {
+			l.Item(fmt.Sprintf("%d.", i+1), s.Title, s.Text, s.Commands)
+		}
+	}
 	if len(r.LogDirs) > 0 {
 		t := r.logDirTable(rows)
 		t.ShortPaths = brief
 		l.Table(t)
 	}
-	if len(r.Topics) > 0 && (!brief || r.Target == nil) {
+	if len(r.Topics) > 0 && (!brief || r.Target == nil && r.Failure == nil) {
 		l.Table(r.topicTable(rows))
 	}
 	r.writeFindings(l, rows, brief)
@@ -59,6 +67,7 @@ func (r *Result) write(l layout.Writer, rows int, brief bool) {
 		for i := range r.Free {
 			o := &r.Free[i]
 			l.Item(fmt.Sprintf("%d.", i+1), o.Title, sentences(r.outcome(o), o.Loss, r.UnreadText(o), o.Note), o.Commands)
+			writeUndo(l, "  ", o.Undo, o.Kind != KindLocal)
 		}
 		l.List("", t.Notes)
 	}
@@ -79,10 +88,22 @@ func (r *Result) write(l layout.Writer, rows int, brief bool) {
 	l.Paragraph(sentences(r.scope(), sizesNote))
 }
 
+func writeUndo(l layout.Writer, indent string, commands []string, deletes bool) {
+	if len(commands) > 0 {
+		l.Item(indent, advice.UndoTitle(deletes), "", commands)
+	}
+}
+
 func (r *Result) writeFindings(l layout.Writer, rows int, brief bool) {
 	first, others := r.FindingGroups()
 	if first == nil {
-		l.Paragraph(r.NoFindings())
+		if text := r.NoFindings(); text != "" {
+			l.Paragraph(text)
+		}
+		return
+	}
+	if brief && first[0].Minor {
+		l.Paragraph(textfmt.Count(len(r.Findings), "finding is too small to affect a disk.", "findings are too small to affect a disk."))
 		return
 	}
 	l.Heading("Findings")
@@ -94,10 +115,13 @@ func (r *Result) writeFindings(l layout.Writer, rows int, brief bool) {
 		switch {
 		case !brief:
 			l.Item("-", title, sentences(f.Cause, f.Evidence, also, f.Next), f.Commands)
-		case r.Target != nil:
+			writeUndo(l, " ", f.Undo, false)
+		case f.Minor:
+		case r.Target != nil || r.Failure != nil:
 			l.Item("-", sentences(title+".", also), "", nil)
 		case i == 0:
 			l.Item("-", title, sentences(f.Evidence, also, f.Next), f.Commands)
+			writeUndo(l, " ", f.Undo, false)
 		default:
 			l.Item("-", sentences(title+".", f.Evidence, also), "", nil)
 		}

@@ -12,7 +12,9 @@ const Format = "partsize-scan/1"
 type Result struct {
 	Format  string       `json:"format"`
 	Summary string       `json:"summary"`
-	AtRisk  bool         `json:"at_risk"` // a log directory is offline or may fill up, or data is at risk
+	AtRisk  bool         `json:"at_risk"` // something has failed, a log directory may fill up, or data is at risk
+	WhatIf  []string     `json:"what_if"` // the settings that replace measured ones, as key=value
+	Failure *Failure     `json:"failure"` // nil if nothing has failed
 	TakenAt *calc.Millis `json:"taken_at_ms"`
 	Horizon calc.Millis  `json:"horizon_ms"`
 	Brokers int          `json:"brokers"`
@@ -30,6 +32,23 @@ type Result struct {
 
 	model  *model
 	growth string // see [Result.explainGrowth]
+}
+
+// Failure is the state of a cluster in which something has failed.
+type Failure struct {
+	Stopped    []int32  `json:"stopped_brokers"`
+	Offline    []string `json:"offline_log_dirs"` // by [LogDir.Name], like Full
+	Full       []string `json:"full_log_dirs"`
+	Leaderless []string `json:"leaderless_partitions"`
+	Steps      []Step   `json:"steps"` // the way out, in order
+}
+
+// Step is a step of the way out.
+type Step struct {
+	Title    string   `json:"title"`
+	Text     string   `json:"text"`
+	Commands []string `json:"commands"`
+	Deletes  bool     `json:"deletes_records"` // only if ways to free space were asked for
 }
 
 // Verdict is the forecast for a log directory in one word.
@@ -75,6 +94,7 @@ type LogDir struct {
 	Series *Series `json:"-"` // nil without a forecast, or with unmeasured topics
 
 	dir *logDir // nil if it is offline
+	at  place
 }
 
 // Period is when a volume is full. A bound is nil if it is unknown or after the horizon.
@@ -141,6 +161,8 @@ type Finding struct {
 	Evidence string   `json:"evidence"`
 	Next     string   `json:"next_step"`
 	Commands []string `json:"commands"`
+	Undo     []string `json:"undo_commands"`
+	Minor    bool     `json:"minor"` // it cannot affect a disk, and risks no data
 
 	subject string     // the topic or log directory, for a list of similar findings
 	bytes   calc.Bytes // orders the findings
@@ -157,6 +179,8 @@ const (
 	NotInReplicas    = "not-in-replicas"
 	StrayDirectory   = "stray-directory"
 	MetadataAtRisk   = "metadata-at-risk"
+	ExpiresOnArrival = "expires-on-arrival"
+	RetentionPending = "retention-pending"
 )
 
 // Target is the space to free.
@@ -178,7 +202,8 @@ type Option struct {
 	Within calc.Millis `json:"within_ms"`
 
 	Loss        string      `json:"loss"`
-	LostHistory calc.Millis `json:"lost_history_ms"` // the longest of any topic, without expired records
+	LostHistory calc.Millis `json:"lost_history_ms"` // at most, of any topic, without expired records
+	Bounded     bool        `json:"loss_bounded"`    // false if nothing shows the age of the deleted records
 	// Unread are the consumer groups that have not read the deleted records. It is nil if that is unknown.
 	Unread []string `json:"unread_groups"`
 	Note   string   `json:"note"`
@@ -188,8 +213,9 @@ type Option struct {
 	FullIn     Period      `json:"full_in_ms"`
 
 	Commands []string `json:"commands"`
+	Undo     []string `json:"undo_commands"`
 
-	lost int64 // the largest share of a topic's history, in thousandths
+	lost int64 // see [lossOf]
 }
 
 // The kinds of options, from the best to the worst.

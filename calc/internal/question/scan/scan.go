@@ -67,6 +67,7 @@ func (m *model) result() *Result {
 		Format: Format, Horizon: m.horizon, Brokers: len(m.Brokers), Units: m.units, model: m,
 		LogDirs: m.logDirResults(), Topics: []Topic{}, Findings: m.findings(), Free: []Option{},
 		NotChecked: m.notChecked(), Assumed: m.assumptions(), Warnings: append([]string{}, m.warnings...),
+		WhatIf: m.whatIf(), Failure: m.failure(),
 	}
 	if m.TakenAt > 0 {
 		r.TakenAt = new(m.TakenAt)
@@ -74,7 +75,7 @@ func (m *model) result() *Result {
 	for _, t := range m.largest {
 		r.Topics = append(r.Topics, t.result())
 	}
-	r.AtRisk = slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.ID == MetadataAtRisk }) ||
+	r.AtRisk = r.Failure != nil || slices.ContainsFunc(r.Findings, Finding.risksData) ||
 		slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict != Fits && d.Verdict != Unknown })
 	r.growth = r.explainGrowth()
 	r.Summary = sentences(r.Headline(0))

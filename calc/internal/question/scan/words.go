@@ -9,6 +9,8 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/layout"
 )
@@ -81,12 +83,26 @@ func (r *Result) scope() string {
 	return text + "."
 }
 
-// NoFindings returns the sentence for a result without findings.
+// NoFindings returns the sentence for a result without findings. After a failure, there is none.
 func (r *Result) NoFindings() string {
-	if slices.ContainsFunc(r.model.topics, func(t *topic) bool { return !t.today.limitKnown() }) {
-		return "No findings, but retention was not checked where the topic configs are unknown."
+	m := r.model
+	switch {
+	case r.Failure != nil:
+		return ""
+	case !m.sawAllBrokers():
+		return advice.NoFindings("the answers of a broker")
+	case slices.ContainsFunc(m.topics, func(t *topic) bool { return !t.today.limitKnown() }):
+		return advice.NoFindings("topic configs, so retention was not checked")
+	case slices.ContainsFunc(m.topics, func(t *topic) bool { return m.UnmodeledTiering(t.Topic) != "" }):
+		return advice.NoFindings("a model of this tiered storage")
+	case m.lacks(snapshot.GapTopics, snapshot.GapLogDirs) || m.brokersWithoutSizes() != nil:
+		return advice.NoFindings("some partitions or their sizes")
+	case m.lacks(snapshot.GapOffsets) || slices.ContainsFunc(m.Gaps, func(g snapshot.Gap) bool {
+		return g.What == snapshot.GapTimestamps && g.Reason != snapshot.Skipped // a tiered topic is checked by its uploads
+	}):
+		return advice.NoFindings("offsets or record timestamps")
 	}
-	return "No findings."
+	return advice.NoFindings("")
 }
 
 func (r *Result) size(b *calc.Bytes) string {
@@ -222,7 +238,8 @@ func (r *Result) RetentionText(t *Topic) string {
 // FindingGroups returns the first finding of each kind, with the subjects of the others.
 func (r *Result) FindingGroups() (first []*Finding, others [][]string) {
 	for i := range r.Findings {
-		if f := &r.Findings[i]; len(first) == 0 || first[len(first)-1].ID != f.ID {
+		if f := &r.Findings[i]; len(first) == 0 || first[len(first)-1].ID != f.ID || first[len(first)-1].Minor != f.Minor ||
+			f.ID == StrayDirectory && first[len(first)-1].Cause != f.Cause {
 			first, others = append(first, f), append(others, nil)
 		} else {
 			others[len(others)-1] = append(others[len(others)-1], f.subject)
