@@ -78,6 +78,8 @@ type Answer struct {
 	Warnings []string          // about input that was not used, or not as written
 	// Detail is the whole result, of the type that the question names.
 	Detail any
+	// Instance is what a [Service] question has checked. It is nil for the other questions.
+	Instance *Instance
 
 	formats map[Format]func(io.Writer) error
 	draft   func() brief.Draft

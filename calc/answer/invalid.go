@@ -25,6 +25,7 @@ type Problem struct {
 	Hint  string // a fix that several problems may share, or ""
 	Key   string // the setting or flag at fault, if there is one
 	Topic string // the topic at fault, if there is one
+	Field string // for a question about the cluster of a link, the field of the page, if there is one
 }
 
 // Error returns one line per problem.
@@ -70,7 +71,10 @@ func (j *job) invalidCluster(err error, warnings []string, asJSON func() ([]byte
 	}
 	e := &Invalid{Warnings: warnings, json: asJSON}
 	for i, p := range cluster.ProblemsOf(err) {
-		one := Problem{Text: p.Error(), Key: cmp.Or(p.Setting, p.Path), Topic: p.Topic}
+		one := Problem{Text: p.Error(), Key: cmp.Or(p.Setting, p.Path), Topic: p.Topic, Field: j.in.FieldOf(p)}
+		if p.File == scenario.FormFile {
+			one.Text = p.Text
+		}
 		if i < len(j.in.Problems) { // the caller's own come first
 			one.Hint = j.in.Problems[i].Hint
 		}

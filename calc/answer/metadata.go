@@ -13,7 +13,10 @@ import (
 type Metadata struct{}
 
 func (Metadata) ask(j *job) (*Answer, error) {
-	c := j.in.Metadata()
+	c := j.in.Metadata(func() bool { return j.advance(0, 1000) })
+	if j.ctx.Err() != nil {
+		return nil, j.ctx.Err()
+	}
 	r := &render.Metadata{Warnings: c.Warnings}
 	if c.Check != nil {
 		finding, err := c.Check.Run(func(permille int64) bool { return j.advance(permille, 1000) })

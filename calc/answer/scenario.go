@@ -4,12 +4,14 @@ import (
 	"context"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/request"
+	"github.com/partsize/partsize/calc/sizing"
 )
 
 // Input is everything that a user specifies. All parts are optional.
@@ -40,6 +42,11 @@ type Input struct {
 
 	// Progress, if not nil, is called regularly while a question is answered.
 	Progress func(done, total int64)
+
+	// Inventory, if not nil, is the content of Files, which are then not read again. See [Scenario.Inventory].
+	Inventory *inventory.Inventory
+	// Topics names topics in addition to those in the files.
+	Topics []string
 }
 
 // Scenario is input whose files have been read. Whether it is valid depends on the question, so [Ask] reports its problems.
@@ -53,16 +60,46 @@ type linkInput struct{ settings, options link.Pairs }
 
 // Load reads the files of an input.
 func Load(in Input) *Scenario {
-	return &Scenario{progress: in.Progress, in: scenario.Load(scenario.Input{
-		Input: cluster.Input{Files: filesOf(in.Files), Settings: in.Settings}, Read: in.Read,
+	return &Scenario{progress: in.Progress, in: scenario.Load(in.scenario())}
+}
+
+func (in Input) scenario() scenario.Input {
+	return scenario.Input{
+		Input: cluster.Input{Files: filesOf(in.Files), Inventory: in.Inventory, Topics: in.Topics, Settings: in.Settings}, Read: in.Read,
 		Selected: in.Topic, ServiceID: in.Service, KafkaDefaults: in.KafkaDefaults,
 		Series: in.Series, SeriesScope: in.SeriesScope, Problems: in.Problems, Warnings: in.Warnings,
-	})}
+	}
 }
 
 // LoadLink returns the scenario of a link to the page, as package link parses it. progress is as in [Input], and may be nil.
 func LoadLink(settings, options link.Pairs, progress func(done, total int64)) *Scenario {
 	return &Scenario{in: scenario.Load(scenario.OfLink(settings, options)), link: &linkInput{settings, options}, progress: progress}
+}
+
+// Form is the cluster of a link's Cluster view.
+type Form struct {
+	*Scenario
+	Description *fleet.Description // without the files; incomplete if there are problems
+	Problems    []request.Problem  // of the view's options; [Ask] fails if there are any
+	Decimal     bool               // the disk size was entered in TB, and not in TiB
+}
+
+// LoadCluster returns the cluster of a link's Cluster view, which may be separate from the scenario of [LoadLink] and have
+// steps. If in has files, they define the brokers and the topics, and the link has their defaults.
+func LoadCluster(settings, options link.Pairs, in Input) *Form {
+	form := scenario.NewForm(link.State{Settings: request.Input(settings, options), Options: options}, len(in.Files) > 0)
+	f := &Form{Scenario: &Scenario{in: scenario.Load(in.scenario().WithForm(form)), progress: in.Progress}, Description: form.Description, Decimal: form.Decimal}
+	for _, p := range form.Problems {
+		f.Problems = append(f.Problems, request.Problem(p))
+	}
+	return f
+}
+
+// SizeOfLink returns what [Size] solves for in a link with valid settings. example reports that a lone topic gets an example
+// throughput, so that the answer is no prediction.
+func SizeOfLink(settings, options link.Pairs) (target sizing.Target, example bool) {
+	q := scenario.SizingOfLink(settings, options)
+	return sizing.Target(q.For), q.Example
 }
 
 func filesOf(sources []inventory.Source) (files []cluster.File) {
@@ -107,13 +144,14 @@ func (t *Topic) FromFile(key string) bool {
 	return ok
 }
 
-// Link returns the topics and brokers as far as a link to the page can hold them. The error is an [*Invalid].
+// Link returns the topics and brokers as far as a link to the page can hold them. Its warnings name what was left out. With
+// [Input.KafkaDefaults], it names the service of the files in place of applying its defaults. After an error, which is an
+// [*Invalid], it has the values as they were written.
 func (s *Scenario) Link() (request.Scenario, error) {
-	c, err := s.in.Cluster()
+	l, warnings, err := s.in.Link()
 	if err != nil {
-		return request.Scenario{}, (&job{context.Background(), s}).invalidCluster(err, c.Warnings, func() ([]byte, error) { return cluster.ProblemsJSON(err, c.Warnings) })
+		data, failure := cluster.ProblemsJSON(err, warnings)
+		err = (&job{context.Background(), s}).invalidCluster(err, warnings, func() ([]byte, error) { return data, failure })
 	}
-	inLink := request.ScenarioOf(c.Description)
-	inLink.Warnings = append(c.Warnings, inLink.Warnings...)
-	return inLink, nil
+	return request.Scenario{Topics: l.Topics, Shared: l.Shared, Warnings: append(warnings, l.Lost...)}, err
 }

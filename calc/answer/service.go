@@ -18,15 +18,18 @@ import (
 type Service struct {
 	ID     string    // of the service, or "all"
 	Before *Scenario // the state before a change; may be nil
+	// Lenient answers despite invalid options and settings, as a form must. [Instance.Problems] then lists them.
+	Lenient bool
 }
 
 func (q Service) ask(j *job) (*Answer, error) {
 	c := q.request(j)
-	if !c.Failed() {
+	lenient := q.Lenient && len(c.Request.Topics) > 0
+	if lenient || !c.Failed() {
 		c.Request.Yield = func() bool { return j.advance(0, 1) }
-		c.Problems = calc.Problems(c.Request.Measure())
+		c.Problems = append(c.Problems, calc.Problems(c.Request.Measure())...)
 	}
-	if err := invalidTopics(&c.Review, calc.Input{}, report.ProblemsJSON); err != nil {
+	if err := invalidTopics(&c.Review, calc.Input{}, report.ProblemsJSON); err != nil && !lenient {
 		return nil, err
 	}
 	r := &render.Service{Request: c.Request, Internal: c.Internal, Warnings: c.Warnings}
@@ -43,7 +46,7 @@ func (q Service) ask(j *job) (*Answer, error) {
 			a.Fullest = &LogDir{r.Usage.Used, r.Usage.Size}
 		}
 	}
-	r.Assumed = append(r.Assumed, c.Assumed...)
+	r.Assumed, a.Instance = append(r.Assumed, c.Assumed...), j.instance(c, r)
 	if a.Assumed = r.Assumed; r.Breach() {
 		a.Status = Fails
 	} else if r.Rows == nil && r.Decides.Effect == provider.Unknown {

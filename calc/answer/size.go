@@ -4,8 +4,8 @@ import (
 	"io"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/question/solver"
-	"github.com/partsize/partsize/calc/request"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -19,7 +19,8 @@ type Size struct {
 func (q Size) ask(j *job) (*Answer, error) {
 	in, question := j.in, solver.Question{For: q.For, Seeds: q.Seeds}
 	if j.link != nil {
-		in, question = solver.Load(request.Sizing(j.link.settings, j.link.options))
+		asked := scenario.SizingOfLink(j.link.settings, j.link.options)
+		in, question = scenario.Load(asked.Input), solver.Question{For: sizing.Target(asked.For), IgnoreSolved: true}
 	}
 	r, err := solver.SolveScenario(in, question, func(percent int) bool { return j.step(percent, 100) })
 	if err != nil {

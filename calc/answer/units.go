@@ -10,10 +10,11 @@ import (
 // Units formats figures as the text of an answer does. The zero value has binary units.
 type Units struct{ sizes format.Sizes }
 
-// UnitsOf returns the units of a simulated topic: decimal for a disk of 8TB, and binary for 8TiB or without a disk.
+// UnitsOf returns the units of a simulated topic: decimal for a disk of 8TB, and binary for 8TiB. Without a disk, they are
+// those of its measured size, or else binary.
 func UnitsOf(a *calc.Answer) Units {
 	disk, _ := a.Scenario.Disk()
-	return Units{format.SizesFor(disk)}
+	return Units{format.SizesOf(disk, a.Scenario.Input().Given)}
 }
 
 // Size formats a size with three digits, such as "6.51 TB".

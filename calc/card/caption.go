@@ -62,8 +62,8 @@ func phrases(pairs []calc.Pair) (all []string) {
 // caption states the inputs, the assumptions, and the settings that are not simulated.
 func (b *builder) caption() {
 	given := b.settings
-	if b.files != nil {
-		given = b.files.Settings
+	if b.files != nil && b.showsCluster() {
+		given = slices.DeleteFunc(slices.Clone(b.files.Settings), func(p calc.Pair) bool { return b.shownOptions.Get(p.Key) != "" })
 		for _, f := range b.files.Files {
 			name := f.Name[strings.LastIndexAny(f.Name, `/\`)+1:] // the directory differs between machines
 			b.inputs = append(b.inputs, textfmt.Clip(name, 40))

@@ -17,10 +17,8 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/request"
@@ -65,8 +63,8 @@ func ViewOf(state link.State) View {
 type Source struct {
 	State link.State
 	View  View // empty for the view of State
-	// Files replaces the topics and brokers of State in the Sizing and Cluster views. A link cannot hold
-	// files, so such a card has no live scenario.
+	// Files replaces the topics and brokers of State. Except in the Sizing and Cluster views, its first topic name selects
+	// the topic to show, and the card has a live scenario if a link can hold all that the files say.
 	Files *fleet.Input
 	// Yield may be nil. It is called periodically, and New returns [ErrStopped] if it returns false.
 	Yield func() bool
@@ -89,11 +87,12 @@ type Card struct {
 type builder struct {
 	Card
 	settings, options link.Pairs
-	files             *fleet.Input
-	site              *usage.Site // of the files that the settings were read from; may be nil
-	unlinked          bool        // the files say more than a link can hold
+	files             *answer.Input // what the card answers for, if it is not the link
+	unlinked          bool          // the files say more than a link can hold
+	ctx               context.Context
+	cancel            context.CancelFunc
 	yield             func() bool
-	stopped           bool
+	warnings          []string // that the picture does not show
 
 	version      calc.Version
 	inputs       []string   // phrases that precede those of the settings
@@ -105,13 +104,14 @@ type builder struct {
 
 // New simulates a scenario and returns its card. The error joins all problems of the input.
 func New(source Source) (*Card, error) {
-	b := &builder{settings: source.State.Pairs(), files: source.Files, yield: source.Yield, site: *private.Of(&source.State.Settings)}
+	b := &builder{yield: source.Yield}
+	b.ctx, b.cancel = context.WithCancel(context.Background())
+	defer b.cancel()
 	if b.View = source.View; b.View == "" {
 		b.View = ViewOf(source.State)
 	}
 	if b.View == Cluster {
 		source.State = source.State.ClusterState()
-		b.settings = source.State.Pairs()
 	}
 	build, ok := map[View]func() error{
 		Partition: b.partition, Sizing: b.sizing, Tiered: b.tiered, Metadata: b.metadata, Service: b.service, Cluster: b.cluster,
@@ -123,7 +123,13 @@ func New(source Source) (*Card, error) {
 		}
 		return nil, fmt.Errorf("unknown view %q; use %s", textfmt.Clip(string(b.View), 40), textfmt.Or(names))
 	}
-	b.options = source.State.Options.Only(OptionsOf(b.View)...)
+	if source.Files != nil {
+		var err error
+		if source.State, err = b.addFiles(source.Files, source.State); err != nil {
+			return nil, err
+		}
+	}
+	b.settings, b.options = source.State.Pairs(), source.State.Options.Only(OptionsOf(b.View)...)
 	if b.View != Cluster && b.View != Metadata { // the link may have the log directories as an option of that view
 		b.options = b.options.With("log.dirs", scenario.BrokersOfLink(source.State.Options).Get("log.dirs"))
 	}
@@ -148,7 +154,7 @@ func New(source Source) (*Card, error) {
 	if len(errs) > 0 {
 		return nil, errors.Join(errs...)
 	}
-	if err := build(); b.stopped {
+	if err := build(); b.ctx.Err() != nil {
 		return nil, ErrStopped
 	} else if err != nil {
 		return nil, err
@@ -157,7 +163,7 @@ func New(source Source) (*Card, error) {
 	if len(b.Note) == 0 && len(b.Warnings) > 0 {
 		b.Note = lead("Warning:", " "+strings.TrimSuffix(b.Warnings[0], ".")+".")
 	}
-	if b.files == nil && !b.unlinked {
+	if b.Warnings = append(b.Warnings, b.warnings...); !b.unlinked {
 		b.Fragment = link.Encode(slices.Concat(link.Pairs{}.With(link.View, b.View.Tab()), b.options, b.settings))
 		if b.Linked = len(b.Fragment) < link.MaxSize-100; !b.Linked { // an embed adds a few parameters
 			b.Fragment = ""
@@ -195,8 +201,29 @@ func isSetting(key string) bool {
 }
 
 func (b *builder) alive() bool {
-	b.stopped = b.stopped || b.yield != nil && !b.yield()
-	return !b.stopped
+	if b.ctx.Err() == nil && b.yield != nil && !b.yield() {
+		b.cancel()
+	}
+	return b.ctx.Err() == nil
+}
+
+func (b *builder) progress(_, _ int64) { b.alive() }
+
+// load returns the scenario of the files, or else that of the link.
+func (b *builder) load() *answer.Scenario {
+	if b.files != nil {
+		return answer.Load(*b.files)
+	}
+	return answer.LoadLink(b.settings, b.options, b.progress)
+}
+
+// ask answers the card's question. The picture does not show its warnings.
+func (b *builder) ask(s *answer.Scenario, q answer.Question) (*answer.Answer, error) {
+	a, err := answer.Ask(b.ctx, s, q)
+	if err == nil && b.files != nil {
+		b.warnings = a.Warnings
+	}
+	return a, err
 }
 
 // checkKeys reports unknown keys without their values, which may be secrets.
@@ -215,23 +242,7 @@ func checkKeys(settings link.Pairs) (errs []error) {
 	return errs
 }
 
-// explain returns one error for each problem in err, with its fix.
-func explain(err error) (errs []error) {
-	problems := calc.Problems(err)
-	if len(problems) == 0 && err != nil {
-		return []error{err}
-	}
-	return explainAll(problems)
-}
-
-func explainAll(problems []*calc.FieldError) (errs []error) {
-	for _, p := range problems {
-		errs = append(errs, errors.New(report.ProblemText(p)))
-	}
-	return errs
-}
-
-// scenario validates the settings.
+// scenario validates the settings of the link. Files have their own problems, which name the line.
 func (b *builder) scenario() (calc.Scenario, error) {
 	errs := checkKeys(b.settings)
 	known := slices.DeleteFunc(slices.Clone(b.settings), func(p calc.Pair) bool { return !isSetting(p.Key) })
@@ -239,7 +250,13 @@ func (b *builder) scenario() (calc.Scenario, error) {
 	if err == nil {
 		b.version = s.Version()
 	}
-	return s, errors.Join(append(errs, explain(err)...)...)
+	if b.files != nil {
+		return s, nil
+	}
+	for _, p := range calc.Problems(err) {
+		errs = append(errs, errors.New(report.ProblemText(p)))
+	}
+	return s, errors.Join(errs...)
 }
 
 // topic answers the question about the main topic, on the link's brokers and among its other topics.
@@ -247,44 +264,24 @@ func (b *builder) topic() (*calc.Answer, error) {
 	if _, err := b.scenario(); err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	defer cancel()
-	asked, err := answer.Ask(ctx, answer.LoadLink(b.settings, b.options, func(int64, int64) {
-		if !b.alive() {
-			cancel()
+	s := b.load()
+	if b.files != nil && b.files.Topic == "" { // the card needs one, although the question does not
+		if _, err := s.Topic(b.ctx); err != nil {
+			return nil, err
 		}
-	}), answer.Partition{})
+	}
+	asked, err := b.ask(s, answer.Partition{})
 	if err != nil {
 		return nil, err
 	}
 	a := asked.Detail.(*calc.Answer)
 	b.shownOptions = b.options.Only(brokerOptions...)
 	b.otherTopics(len(link.FurtherTopics(b.options)))
-	if b.site == nil {
-		b.record(a)
-		return a, nil
-	}
-	in := a.Scenario.Input()
-	*private.Of(&in) = b.site
-	s, err := calc.NewScenario(in)
-	if err != nil {
-		return nil, err
-	}
-	ofFiles, err := b.run(s)
-	b.unlinked = err == nil && report.BrokerPeak(ofFiles) != report.BrokerPeak(a)
-	return ofFiles, err
+	b.record(a)
+	return a, nil
 }
 
-// run simulates a scenario and records what it assumes and ignores.
-func (b *builder) run(s calc.Scenario) (*calc.Answer, error) {
-	a := calc.RunWith(s, func(calc.Millis) bool { return b.alive() })
-	if b.stopped {
-		return nil, ErrStopped
-	}
-	b.record(&a)
-	return &a, nil
-}
-
+// record notes what a simulation assumes and ignores.
 func (b *builder) record(a *calc.Answer) {
 	b.assumed = report.Assumptions(a)
 	for _, n := range a.NotFollowed {

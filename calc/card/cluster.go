@@ -2,21 +2,19 @@ package card
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/report"
-	"github.com/partsize/partsize/calc/request"
 	"github.com/partsize/partsize/calc/scene"
 )
 
@@ -27,35 +25,26 @@ func (b *builder) cluster() error {
 		}
 		b.inputs = append(b.inputs, fmt.Sprintf("placement by %s", policy))
 	}
-	const name = "description" //text:no
-	job, decimal := scene.Job{Form: name}, false
+	form := &answer.Form{}
 	if b.files != nil {
-		b.shownOptions = b.options.Only(brokerOptions...)
-		job.Files, job.Topics, job.Settings = b.files.Files, b.files.Topics, slices.Concat(b.files.Settings, b.shownOptions)
-		if inv := b.files.Inventory; inv != nil {
-			job.Read = func([]inventory.Source, inventory.Options) *inventory.Inventory { return inv }
-		}
+		form.Scenario, b.shownOptions = b.load(), b.options.Only(brokerOptions...)
 	} else {
-		d, inDecimal, err := b.description()
-		if err != nil {
+		if _, err := b.scenario(); err != nil {
 			return err
 		}
-		job.Files, decimal = []fleet.File{{Name: name, Data: d.AppendJSON(nil)}}, inDecimal
+		form = answer.LoadCluster(b.settings, b.options, answer.Input{Progress: b.progress})
+	}
+	a, err := answer.Ask(b.ctx, form.Scenario, answer.Cluster{})
+	if err != nil {
+		return err
+	}
+	if b.files == nil {
+		b.describeCluster(form.Description)
 	}
 	var desk scene.Desk
-	desk.Work(job, func(int, int) bool { return b.alive() })
-	if b.stopped {
-		return ErrStopped
-	}
-	s := desk.Look(scene.Look{At: scene.AtPeak, Policy: b.options.Get(link.ClusterPolicy), Decimal: decimal})
-	var errs []error
-	for _, p := range s.Problems {
-		errs = append(errs, errors.New(p.Text))
-	}
-	if len(errs) > 0 {
-		return errors.Join(errs...)
-	}
-	b.Warnings, b.assumed = append(b.Warnings, s.Notes...), append(b.assumed, s.Assumed...)
+	desk.Show(a.Detail.(*fleet.Result), a.Warnings)
+	s := desk.Look(scene.Look{At: scene.AtPeak, Policy: b.options.Get(link.ClusterPolicy), Decimal: form.Decimal})
+	b.Warnings, b.assumed = s.Notes, s.Assumed
 	b.Headline, b.Summary = firstSentence(s.Sentence)
 	if slices.ContainsFunc(s.Rows, func(r scene.Row) bool { return r.First }) {
 		// The headline has the earliest time. The simulation knows it only to within an interval.
@@ -75,21 +64,8 @@ func (b *builder) cluster() error {
 
 func minutes(m calc.Millis) string { return format.NoBreak(format.Minutes(m)) }
 
-// description returns the cluster of the link, and whether its sizes are decimal.
-func (b *builder) description() (d *fleet.Description, decimal bool, err error) {
-	if _, err := b.scenario(); err != nil {
-		return nil, false, err
-	}
-	c := request.NewCluster(link.State{Settings: request.Input(b.settings, b.options), Options: b.options}, false)
-	var errs []error
-	for _, p := range c.Problems {
-		errs = append(errs, errors.New(strings.TrimPrefix(p.Field+": "+p.Text, ": ")))
-	}
-	if len(errs) > 0 {
-		return nil, false, errors.Join(errs...)
-	}
-	d = c.Description
-	b.Warnings, b.assumed = c.Warnings, c.Assumed
+// describeCluster puts the cluster of the link into the caption.
+func (b *builder) describeCluster(d *fleet.Description) {
 	if b.options.Get(link.ClusterSource) != link.FromScenario || b.options.Get(link.ClusterBrokers) != "" {
 		b.inputs, b.unused = append(b.inputs, textfmt.Count(len(d.Brokers), "broker", "brokers")), "brokers"
 	}
@@ -117,7 +93,6 @@ func (b *builder) description() (d *fleet.Description, decimal bool, err error) 
 		b.inputs = append(b.inputs, textfmt.Count(n, "scheduled change", "scheduled changes"))
 	}
 	b.shownOptions = append(b.shownOptions, link.Pairs{}.With("seed", b.options.Get(link.ClusterSeed))...)
-	return d, c.Decimal, nil
 }
 
 // directories shows the fullest log directories.

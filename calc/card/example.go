@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
-	"github.com/partsize/partsize/calc/request"
-	"github.com/partsize/partsize/calc/sizing"
 )
 
 // This file handles scenarios without a throughput. Their simulation is only an example, so no card may predict from it.
@@ -36,28 +36,23 @@ func (b *builder) labelExample(a *calc.Answer) {
 	}
 }
 
-// sizesExample reports whether a question about the link rests on the example throughput.
-func (b *builder) sizesExample(question *sizing.Request) bool {
-	return b.files == nil && b.settings.Get("produce") == "" &&
-		slices.ContainsFunc(question.Settings, func(p calc.Pair) bool { return p.Key == question.Topics[0]+":produce" })
-}
-
 // sizePerThroughput states what is known about a topic with nothing but settings: its size for each 1 MB/s.
 func (b *builder) sizePerThroughput() error {
-	service := request.NewService(b.settings, b.options)
-	s, err := calc.NewScenario(link.Input(link.Override(b.settings, service.Defaults()).Without("disk", "brokers")))
+	settings := b.settings
+	if service, err := provider.ServiceOf(b.options.Get(link.Service)); err == nil {
+		settings = link.Override(settings, b.load().Instance(service).Defaults)
+	}
+	asked, err := b.ask(answer.LoadLink(settings.Without("disk", "brokers"), nil, b.progress), answer.Partition{})
 	if err != nil {
 		return err
 	}
-	a, err := b.run(s)
-	if err != nil {
-		return err
-	}
+	a := asked.Detail.(*calc.Answer)
+	b.record(a)
 	b.Status, b.Headline, b.assumed = chart.Unknown, report.Headline(a), nil
 	b.Summary = after(report.Sentence(a), len(b.Headline.String()))
 	for _, key := range []string{"retention.ms", "replication.factor"} {
 		if !link.Input(b.settings).IsSet(key) {
-			b.assumed = append(b.assumed, calc.Assumption{Key: key, Value: s.Input().Get(key)})
+			b.assumed = append(b.assumed, calc.Assumption{Key: key, Value: a.Scenario.Input().Get(key)})
 		}
 	}
 	return nil

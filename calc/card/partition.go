@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
-	"github.com/partsize/partsize/calc/request"
 )
 
 func (b *builder) partition() error {
@@ -43,19 +43,16 @@ func (b *builder) markFullDisk(a *calc.Answer) {
 }
 
 func (b *builder) tiered() error {
-	s, err := b.scenario()
+	a, err := b.topic()
 	if err != nil {
 		return err
 	}
+	s := a.Scenario
 	if _, simulated := s.Remote(); !simulated {
 		if s.Log().RemoteStorage {
 			return errors.New("remote storage is not simulated if steps control the uploads; remove copied-to and copy-every")
 		}
 		return errors.New("this topic does not use tiered storage; set remote.storage.enable=true, or use --view metadata (view=metadata) for the metadata check")
-	}
-	a, err := b.topic()
-	if err != nil {
-		return err
 	}
 	var worst *calc.OutageEffect
 	for _, o := range s.Outages() {
@@ -65,7 +62,7 @@ func (b *builder) tiered() error {
 			}
 		}
 	}
-	if b.stopped {
+	if !b.alive() {
 		return ErrStopped
 	}
 	b.Headline, b.Summary = firstSentence(report.TieredSentence(a, worst))
@@ -92,7 +89,7 @@ func (b *builder) tiered() error {
 const metadataRetention = "rlmm.config.remote.log.metadata.topic.retention.ms"
 
 func (b *builder) metadata() error {
-	s, err := b.scenario()
+	_, err := b.scenario()
 	errs := []error{err}
 	for _, row := range link.TieredList.Parse(b.options.Get(link.TieredTopics)) {
 		if errs = append(errs, checkKeys(link.TieredList.Settings(row))...); row[link.NameColumn] == "" {
@@ -102,24 +99,20 @@ func (b *builder) metadata() error {
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}
-	m := request.NewMetadata(b.settings, b.options)
-	check, err := calc.NewMetadataCheckWith(m.Topics, m.Own, b.alive)
-	var f calc.MetadataFinding
-	if err == nil {
-		f, err = check.Run(func(int64) bool { return b.alive() })
-	}
+	a, err := b.ask(b.load(), answer.Metadata{})
 	if err != nil {
-		return errors.Join(explain(err)...)
+		return err
 	}
-	others := len(m.Topics)
-	if m.Topics[0].Name == "" { // the settings describe it
-		others--
+	if a.Detail.(*calc.MetadataFinding) == nil {
+		return errors.New("no topic uses tiered storage; set remote.storage.enable=true")
 	}
-	b.otherTopics(others)
-	if b.assumed = s.Assumed(); m.Topics[0].Name == "" && !isExample(m.Topics[0].Input) { // the throughput may be inferred
-		b.assumed = slices.DeleteFunc(slices.Clone(b.assumed), func(a calc.Assumption) bool { return a.Key == "produce" })
-	}
-	if len(m.Own) > 0 || b.settings.Get(metadataRetention) == "" {
+	f := *a.Detail.(*calc.MetadataFinding)
+	main := link.MainTopicName(b.settings) // the settings describe it
+	b.otherTopics(len(slices.DeleteFunc(slices.Clone(f.Topics), func(t calc.TopicRisk) bool {
+		return t.Name == main || len(f.Topics) == 1 && b.options.Get(link.MoreTopics) == ""
+	})))
+	b.assumed = a.Assumed
+	if typed, err := calc.ParseMillis(b.settings.Get(metadataRetention)); err != nil || typed != f.Retention {
 		b.inputs = append(b.inputs, fmt.Sprintf("metadata retention %s", report.RetentionText(f.Retention)))
 	}
 

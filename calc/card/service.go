@@ -7,64 +7,48 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
-	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
-	"github.com/partsize/partsize/calc/request"
 )
 
 func (b *builder) service() error {
 	scenario, err := b.scenario()
-	if err != nil {
-		return err
-	}
-	s := request.NewService(b.settings, b.options)
-	var errs []error
+	errs := []error{err}
 	for _, row := range link.ServiceList.Parse(b.options.Get(link.ServiceTopics)) {
 		errs = append(errs, checkKeys(link.ServiceList.Settings(row))...)
 	}
-	switch {
-	case s.UnknownService != nil:
-		return errors.New(report.ProblemText(s.UnknownService))
-	case b.options.Get(link.Service) == "":
+	if err := errors.Join(errs...); err != nil {
+		return err
+	}
+	if id := b.options.Get(link.Service); id == "" {
 		return errors.New(`no service is selected; set service=NAME to one that docs/services.md lists`)
-	case len(errs) == 0:
-		errs = explainAll(slices.Concat(s.OptionProblems, s.ListProblems))
+	} else if _, err := provider.ServiceOf(id); err != nil {
+		return errors.New(report.ProblemText(calc.Problems(err)[0]))
 	}
-	if len(errs) > 0 {
-		return errors.Join(errs...)
-	}
-
-	if s.Yield = b.alive; b.site != nil {
-		*private.Of(&s.Request) = b.site
-	}
-	if withDefaults, err := calc.NewScenario(s.Input(0)); err == nil { // otherwise a verdict explains why not
-		scenario = withDefaults
-	}
-	a, err := b.run(scenario)
+	checked, err := b.ask(b.load(), answer.Service{ID: b.options.Get(link.Service)})
 	if err != nil {
 		return err
 	}
-	example := isExample(scenario.Input())
-	if !example {
-		s.Topics[0].Follow(a)
+	s, disk := checked.Instance, checked.Instance.Disk
+	b.verdict(strings.TrimSpace(s.Service.Name+" "+s.Plan().Name), checked.Detail.([]provider.Verdict))
+
+	s.Topics = slices.Concat(s.Topics[s.Selected:], s.Topics[:s.Selected]) // the charts show the first topic
+	if withDefaults, err := calc.NewScenario(s.Input(0)); err == nil {     // otherwise a verdict explains why not
+		scenario = withDefaults
 	}
-	if err := s.Measure(); err != nil {
-		return errors.Join(explain(err)...)
-	}
-	verdicts, disk, _ := provider.CheckAndPlay(s.Request) // without a disk, a verdict asks for one
-	if b.stopped {
+	a := new(calc.RunWith(scenario, func(calc.Millis) bool { return b.alive() }))
+	if !b.alive() {
 		return ErrStopped
 	}
-	b.verdict(strings.TrimSpace(s.Service.Name+" "+s.Plan().Name), verdicts)
-
+	b.record(a)
 	b.shownOptions = b.options.Without(link.PasteKeys...).Without(link.Service, link.Plan, link.ServiceTopics, link.MoreTopics)
 	b.otherTopics(len(s.Topics) - 1)
-	b.assumed = provider.Assumptions(s.Request)
-	for _, p := range s.Defaults() {
+	b.assumed = checked.Assumed
+	for _, p := range s.Defaults {
 		if b.settings.Get(p.Key) == "" && !slices.ContainsFunc(b.assumed, func(a calc.Assumption) bool { return a.Key == p.Key }) {
 			b.assumed = append(b.assumed, calc.Assumption{Key: p.Key, Value: p.Value})
 		}
@@ -74,7 +58,7 @@ func (b *builder) service() error {
 		b.reservation(s.Request, &account)
 		return nil
 	}
-	if example && disk == nil { // an example would seem to reach the thresholds, or to stay below them
+	if isExample(scenario.Input()) && disk == nil { // an example would seem to reach the thresholds, or to stay below them
 		return nil
 	}
 	var levels report.LevelPlot
@@ -87,7 +71,7 @@ func (b *builder) service() error {
 			b.Warnings = append(b.Warnings, fmt.Sprintf("not documented by the service, so assumed: %s", assumed))
 		}
 	} else {
-		levels = report.PartitionLevels(a, provider.ChartLines(s.Request))
+		levels = s.Units.Look(a).Levels(provider.ChartLines(s.Request))
 	}
 	b.show(chart.Thresholds(&levels))
 	scope := "The chart shows one partition."

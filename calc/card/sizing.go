@@ -1,30 +1,42 @@
 package card
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/request"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
 func (b *builder) sizing() error {
-	req, err := b.sizingRequest()
-	if err != nil {
-		return err
+	if b.options.Get(link.Service) == "" {
+		b.options = b.options.Without(link.InstanceKeys...)
 	}
-	r, err := sizing.Solve(req, func(int) bool { return b.alive() })
+	b.options = b.options.Without(link.ServiceTopics)
+	b.shownOptions = b.options.Without(link.Unknown, link.SolveFor, link.MoreTopics)
+	example := false
+	if b.files == nil {
+		if _, err := b.scenario(); err != nil {
+			return err
+		}
+		b.otherTopics(len(link.FurtherTopics(b.options)))
+		_, example = answer.SizeOfLink(b.settings, b.options)
+	}
+	a, err := answer.Ask(b.ctx, b.load(), answer.Size{For: sizing.Target(b.options.Get(link.SolveFor))})
 	// The topic's settings are valid, so its only problem can be that the example never stops growing.
-	if b.sizesExample(&req) && !slices.ContainsFunc(r.Problems, func(p sizing.Problem) bool { return err != nil && p.Topic == "" }) {
+	invalid, _ := errors.AsType[*answer.Invalid](err)
+	if example && (invalid == nil || !slices.ContainsFunc(invalid.Problems, func(p answer.Problem) bool { return p.Topic == "" })) {
 		return b.sizePerThroughput()
 	}
 	if err != nil {
 		return err
 	}
+	r := a.Detail.(*sizing.Result)
 	// The page keeps all three values, but the one that is solved for is not an input.
 	b.unused = map[sizing.Target]string{sizing.Disk: "disk", sizing.Brokers: "brokers", sizing.Retention: "retention.ms"}[r.SolvedFor]
 	if r.SolvedFor == sizing.Retention && isExample(link.Input(b.settings)) { // it explains the measured size
@@ -32,26 +44,6 @@ func (b *builder) sizing() error {
 	}
 	b.sizingResult(r)
 	return nil
-}
-
-func (b *builder) sizingRequest() (req sizing.Request, err error) {
-	options := b.options.Without(link.Unknown, link.SolveFor, link.MoreTopics, link.ServiceTopics)
-	if b.options.Get(link.Service) == "" {
-		options = options.Without(link.InstanceKeys...)
-	}
-	b.shownOptions = options
-	if b.files != nil {
-		req = sizing.Request{Input: *b.files, For: sizing.Target(b.options.Get(link.SolveFor)), Service: options.Get(link.Service)}
-		req.Settings = slices.Concat(req.Settings, options.Without(link.Service))
-		return req, nil
-	}
-	if _, err = b.scenario(); err != nil {
-		return req, err
-	}
-	b.options = b.options.Only(slices.Concat([]string{link.Unknown, link.MoreTopics}, link.SizingKeys)...)
-	b.options = append(b.options, options.Without(link.SizingKeys...)...)
-	b.otherTopics(len(link.FurtherTopics(b.options)))
-	return request.Sizing(b.settings, b.options), nil
 }
 
 func (b *builder) sizingResult(r *sizing.Result) {

@@ -112,13 +112,22 @@ func (p *LevelPlot) nameLevels(s scale) {
 
 // PartitionLevels charts one replica's disk usage with a service's thresholds.
 func PartitionLevels(a *calc.Answer, lines []provider.ChartLine) LevelPlot {
-	w := Window{0, a.Timeline.Until()}
-	cols := envelopeColumns(a.Timeline, w)
+	return partitionLevels(a.Timeline, lines, sizesOf(a))
+}
+
+// Levels is [PartitionLevels] in the units of the look.
+func (l *Look) Levels(lines []provider.ChartLine) LevelPlot {
+	return partitionLevels(l.t, lines, l.sizes())
+}
+
+func partitionLevels(t *calc.Timeline, lines []provider.ChartLine, sizes format.Sizes) LevelPlot {
+	w := Window{0, t.Until()}
+	cols := envelopeColumns(t, w)
 	all := make([]Swing, len(cols))
 	for i, c := range cols {
 		all[i] = Swing{c.from, c.to, c.low, c.high}
 	}
-	p := levelPlot(all, w, levelsOf(lines), sizesOf(a))
+	p := levelPlot(all, w, levelsOf(lines), sizes)
 	p.Summary = fmt.Sprintf("One replica uses between %s and %s over %s. ", p.sizes().Text(p.Low), p.sizes().Text(p.High), Span(w.To))
 	switch over := p.over(); {
 	case len(lines) == 0:

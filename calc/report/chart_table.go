@@ -1,6 +1,8 @@
 package report
 
 import (
+	"cmp"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/output/format"
 )
@@ -26,10 +28,10 @@ func TableWith(a *calc.Answer, look *Look, w Window, yield func() bool) (rows []
 	if !look.Approach(w.From, yield) {
 		return nil, false
 	}
-	unit := clockUnit(w)
+	unit, sizes := clockUnit(w), cmp.Or(look.sizes(), sizesOf(a))
 	row := func(at calc.Millis, u calc.Usage, what, key string) {
 		s := sampleOf(at, u)
-		rows = append(rows, Row{at, Clock(at, unit), sizeText(a, s.log), sizeText(a, s.rest), sizeText(a, s.wait), sizeText(a, s.total()), what, key})
+		rows = append(rows, Row{at, Clock(at, unit), sizes.Text(s.log), sizes.Text(s.rest), sizes.Text(s.wait), sizes.Text(s.total()), what, key})
 	}
 	sim := look.At(w.From).Clone()
 	row(w.From, sim.Usage(), "", "")
@@ -54,7 +56,7 @@ func TableWith(a *calc.Answer, look *Look, w Window, yield func() bool) (rows []
 				}
 			}
 			var m Moment
-			m.announce(e, n, before, sim.Usage(), sizesOf(a))
+			m.announce(e, n, before, sim.Usage(), sizes)
 			if len(m.Next) > 0 {
 				row(e.At, sim.Usage(), m.Next[0].What, m.Next[0].Key)
 			}
@@ -68,7 +70,7 @@ func TableWith(a *calc.Answer, look *Look, w Window, yield func() bool) (rows []
 // spansOf tabulates the minimum and maximum per interval. Windows that are too long to replay use the
 // envelope.
 func spansOf(a *calc.Answer, look *Look, w Window, yield func() bool) (rows []Row, ok bool) {
-	t := spanTable{step: timeStep(w.To-w.From, 12), unit: clockUnit(w), from: -1, sizes: sizesOf(a)}
+	t := spanTable{step: timeStep(w.To-w.From, 12), unit: clockUnit(w), from: -1, sizes: cmp.Or(look.sizes(), sizesOf(a))}
 	if look.tooMany(w) {
 		for _, b := range a.Timeline.Envelope() {
 			if b.To > w.From && b.From <= w.To {

@@ -133,12 +133,7 @@ func SizeText(b calc.Bytes) string { return format.NoBreak(b.String()) }
 // measured size.
 func sizesOf(a *calc.Answer) format.Sizes {
 	disk, _ := a.Scenario.Disk()
-	for _, key := range [...]string{"topic.size", "partition.size"} {
-		if text, given := a.Scenario.Input().Given(key); disk == 0 && given && strings.ContainsAny(text, "kKMGTP") && !strings.ContainsAny(text, "iI") {
-			return format.Sizes{Units: format.Decimal, HasDisk: true}
-		}
-	}
-	return format.SizesFor(disk)
+	return format.SizesOf(disk, a.Scenario.Input().Given)
 }
 
 // sizeText formats a size in the units of an answer.

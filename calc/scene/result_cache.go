@@ -8,26 +8,11 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/report"
 )
-
-// Job is a cluster to simulate.
-type Job struct {
-	Files []fleet.File
-	// Read reads the files that are not descriptions. If it is nil, [inventory.Read] does.
-	Read func([]inventory.Source, inventory.Options) *inventory.Inventory `json:"-"`
-	// Topics and Settings are as in [fleet.Input].
-	Topics   []string
-	Settings []calc.Pair
-	Form     string // name of the file that a form generated; its problems have no line numbers
-	Size     string // size of the log directories that have none; "" if unknown
-	Feed     string // total throughput of the measured partitions that have none; may be ""
-}
 
 // Look selects the scope, policy and time of a [Scene].
 type Look struct {
@@ -64,68 +49,12 @@ type Desk struct {
 // maxNotes limits how many warnings or problems are shown.
 const maxNotes = 8
 
-// Work simulates the job's cluster. If it is cancelled or fails, the previous result stays
-// available.
-func (d *Desk) Work(job Job, progress func(done, all int) bool) {
-	described, notes, err := read(job)
-	var result *fleet.Result
-	if err == nil {
-		result, err = cluster.RunWorst(described.Description, 0, progress)
-	}
-	if err == fleet.ErrStopped {
-		return
-	}
-	if d.wrong = problems(err, job.Form); err != nil {
-		return
-	}
-	result.Assumed = fleet.MergeAssumptions(described.Assumed, result.Assumed)
-	d.notes = few(append(notes, result.Warnings...))
+// Show makes a result the one that [Desk.Look] shows. warnings are those of its answer.
+func (d *Desk) Show(result *fleet.Result, warnings []string) {
+	d.wrong, d.notes = nil, few(warnings)
 	d.by = make([]*fleet.Result, len(placement.Policies()))
 	d.by[result.Policy] = result
 	d.pickTints(result)
-}
-
-func read(job Job) (*scenario.Cluster, []string, error) {
-	in := scenario.Input{Input: fleet.Input{Files: job.Files, Topics: job.Topics, Settings: job.Settings}}
-	if fleet.Sources(job.Files) != nil {
-		in.Read = job.Read
-	}
-	d, err := scenario.Load(in).Cluster()
-	if err != nil {
-		return nil, nil, err
-	}
-	if job.Size != "" {
-		size, err := calc.ParseBytes(job.Size)
-		if err != nil {
-			return nil, nil, fmt.Errorf("size: %w", err)
-		}
-		d.SizeDirs(size)
-	}
-	if job.Feed != "" {
-		rate, err := calc.ParseRate(job.Feed)
-		if err == nil {
-			err = d.FeedPresent(rate)
-		}
-		if err != nil {
-			return nil, nil, fmt.Errorf("throughput: %w", err)
-		}
-	}
-	return d, d.Warnings, nil
-}
-
-// problems converts an error to a list for display.
-func problems(err error, form string) (all []Problem) {
-	for _, p := range fleet.ProblemsOf(err) {
-		one := Problem{Text: p.Error(), Setting: p.Setting, Topic: p.Topic}
-		if p.File == form && form != "" {
-			one.Text, one.Path = p.Text, p.Path
-		}
-		all = append(all, one)
-	}
-	if more := len(all) - maxNotes; more > 0 {
-		all = append(all[:maxNotes], Problem{Text: fmt.Sprintf("%d more not shown", more)})
-	}
-	return all
 }
 
 func few(lines []string) []string {

@@ -17,7 +17,6 @@ import (
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -131,13 +130,13 @@ func render(t *terminal, args []string) error {
 	}
 	source := in.source()
 	if len(files) > 0 || input.topic != "" {
-		if err := t.addCardFiles(&source, input, files); err != nil {
+		if err := t.addCardFiles(&source, input, files, settings); err != nil {
 			return err
 		}
 	}
 	c, err := card.New(source)
 	if err != nil {
-		return err
+		return t.refuse(err, "text")
 	}
 	t.warn(append(in.unused(c.View), c.Warnings...))
 
@@ -157,59 +156,26 @@ func render(t *terminal, args []string) error {
 	return err
 }
 
-// addCardFiles reads files into a card's source. The source's own settings override them.
-func (t *terminal) addCardFiles(source *card.Source, flags *inputFlags, files []string) error {
+// addCardFiles reads files into a card's source. The settings override them.
+func (t *terminal) addCardFiles(source *card.Source, flags *inputFlags, files []string, settings []calc.Pair) error {
 	in := t.input(flags, files)
-	in.Settings = source.State.Pairs()
-	if source.View == card.Sizing || source.View == card.Cluster {
-		if in.Topic != "" {
-			return bad("remove --topic", "--topic: the %s view uses all topics of the files", source.View)
-		}
-		s := answer.Load(in)
-		if len(in.Problems) > 0 {
-			_, err := t.ask(s, answer.Cluster{}, "text")
-			return err
-		}
-		source.Files = &fleet.Input{Inventory: s.Inventory(), Settings: in.Settings}
-		for _, f := range in.Files {
-			source.Files.Files = append(source.Files.Files, fleet.File(f))
-		}
-		return nil
+	if in.Topic != "" && (source.View == card.Sizing || source.View == card.Cluster) {
+		return bad("remove --topic", "--topic: the %s view uses all topics of the files", source.View)
 	}
-	in.Settings = append(in.Settings, source.State.Options.Only(link.Racks, "placement", "log.dirs", "volumes")...)
-	in.KafkaDefaults = source.View == card.Service // that card applies the defaults of its own service
-	topic, err := answer.Load(in).Topic(context.Background())
-	if t.endProgress(); err != nil {
+	in.Settings = slices.DeleteFunc(slices.Clone(settings), func(p calc.Pair) bool { return link.IsOption(p.Key) || p.Key == link.Theme })
+	s := answer.Load(in)
+	source.Files = &fleet.Input{Inventory: s.Inventory(), Settings: in.Settings}
+	for _, f := range in.Files {
+		source.Files.Files = append(source.Files.Files, fleet.File(f))
+	}
+	if in.Topic != "" {
+		source.Files.Topics = []string{in.Topic}
+	}
+	if len(in.Problems) > 0 {
+		_, err := answer.Ask(context.Background(), s, answer.Cluster{})
 		return t.refuse(err, "text")
 	}
-	t.warn(topic.Warnings)
-	var unknown []string
-	inLink := link.Input(link.State{Settings: topic.Input}.Pairs()).Assumed()
-	for _, a := range topic.Input.Assumed() { // what only the files leave open
-		if !slices.ContainsFunc(inLink, func(b calc.Assumption) bool { return b.Key == a.Key }) {
-			unknown = append(unknown, a.Key)
-		}
-	}
-	source.State.Settings, source.State.Options = topic.Input, link.Override(source.State.Options.Without("volumes"), topic.Options)
-	source.State = source.State.With(link.Unknown, strings.Join(unknown, ","))
-	if source.View == card.Service && topic.Read != nil {
-		markInherited(source, topic)
-	}
 	return nil
-}
-
-// markInherited records which settings from the files are broker defaults, because services limit only topic overrides.
-func markInherited(source *card.Source, topic *answer.Topic) {
-	for i, origin := range []kafkaconf.Origin{kafkaconf.OriginInherited, kafkaconf.OriginUnclear} {
-		option := []string{link.Inherited, link.MaybeInherited}[i]
-		var keys []string
-		for _, s := range topic.Read.Settings {
-			if s.Origin == origin && topic.FromFile(s.Key) {
-				keys = append(keys, s.Key)
-			}
-		}
-		source.State = source.State.With(option, strings.Join(keys, ","))
-	}
 }
 
 // cardInput collects a link and key=value settings, from the command line or from a Markdown block.

@@ -56,12 +56,14 @@ func notSimulated(a *calc.Answer) (notices []view.Notice) {
 	return notices
 }
 
-func peakFigure(a *calc.Answer) view.Figure {
+func peakFigure(a *calc.Answer) view.Figure { return peakFigureIn(answer.UnitsOf(a), a) }
+
+func peakFigureIn(units answer.Units, a *calc.Answer) view.Figure {
 	peak, label := a.Timeline.Peak().Allocated, "Peak per partition"
 	if a.Scenario.Skewed() {
 		label = "Peak, hottest partition"
 	}
-	return figureIn(unitsOfAnswer(a), "peak", label, peak.Bytes, "", fmt.Sprintf("first reached at %s", report.Clock(peak.At, calc.Minute)))
+	return figureIn(units, "peak", label, peak.Bytes, "", fmt.Sprintf("first reached at %s", report.Clock(peak.At, calc.Minute)))
 }
 
 // totalFigure is the peak per broker if there is a broker count or a disk, and the topic's peak otherwise.
@@ -75,11 +77,11 @@ func totalFigure(a *calc.Answer) view.Figure {
 	} else if drawn(a).Disk != nil {
 		caption += fmt.Sprintf(" · %s of the disk", answer.Percent(a.Disk.Most.Bytes, a.Disk.Size))
 	}
-	return figureIn(unitsOfAnswer(a), "broker", "Peak per broker", report.BrokerPeak(a), "", caption)
+	return figureIn(answer.UnitsOf(a), "broker", "Peak per broker", report.BrokerPeak(a), "", caption)
 }
 
 func topicFigure(a *calc.Answer) view.Figure {
-	return figureIn(unitsOfAnswer(a), "all", "Peak for the topic", report.TopicPeak(a), report.OfAll, report.Copies(a.Scenario))
+	return figureIn(answer.UnitsOf(a), "all", "Peak for the topic", report.TopicPeak(a), report.OfAll, report.Copies(a.Scenario))
 }
 
 func oldestFigure(a *calc.Answer) view.Figure {
@@ -112,7 +114,7 @@ func steadyFigure(a *calc.Answer) view.Figure {
 		f.Value, f.Caption = []view.Part{{Text: "None", Breakdown: report.OfLow}}, view.Parts("not reached in the simulation")
 		return f
 	}
-	numbers, unit := unitsOfAnswer(a).Range(band.Allocated.Low, band.Allocated.High)
+	numbers, unit := answer.UnitsOf(a).Range(band.Allocated.Low, band.Allocated.High)
 	f.Value = []view.Part{{Text: numbers, Breakdown: report.OfHigh}}
 	if low, high, isRange := strings.Cut(numbers, "–"); isRange {
 		f.Value = []view.Part{{Text: strings.TrimSpace(low), Breakdown: report.OfLow}, {Text: "–"}, {Text: strings.TrimSpace(high), Breakdown: report.OfHigh}}
@@ -124,13 +126,13 @@ func steadyFigure(a *calc.Answer) view.Figure {
 func moreFigures(a *calc.Answer) []view.Figure {
 	worst := view.Figure{ID: "worst", Label: "Worst case", Value: []view.Part{{Text: "No limit", Breakdown: report.OfBound}}}
 	if bytes, ok := report.WorstCase(a); ok {
-		worst = figureIn(unitsOfAnswer(a), worst.ID, worst.Label, bytes, report.OfBound, "upper bound for any timing")
+		worst = figureIn(answer.UnitsOf(a), worst.ID, worst.Label, bytes, report.OfBound, "upper bound for any timing")
 	}
 	usage, peak := a.Timeline.AtPeak(), a.Timeline.Peak()
 	figures := []view.Figure{
 		steadyFigure(a), worst,
-		figureIn(unitsOfAnswer(a), "indexes", "Indexes and snapshots", max(usage.Allocated-usage.AwaitingAllocated-usage.Log, 0), report.OfIndexes, "at the peak"),
-		figureIn(unitsOfAnswer(a), "lengths", "Apparent size", peak.Apparent.Bytes, report.OfLengths, "as ls shows it"),
+		figureIn(answer.UnitsOf(a), "indexes", "Indexes and snapshots", max(usage.Allocated-usage.AwaitingAllocated-usage.Log, 0), report.OfIndexes, "at the peak"),
+		figureIn(answer.UnitsOf(a), "lengths", "Apparent size", peak.Apparent.Bytes, report.OfLengths, "as ls shows it"),
 		{ID: "maps", Label: "Memory maps", Value: []view.Part{{Text: report.Number(a.Timeline.Counts().MemoryMaps), Breakdown: report.OfMaps}}, Caption: view.Parts("maximum per partition")},
 	}
 	if _, given := a.Scenario.Brokers(); given || a.Disk != nil {

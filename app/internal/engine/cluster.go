@@ -9,12 +9,12 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
-	"github.com/partsize/partsize/calc/request"
 	"github.com/partsize/partsize/calc/scene"
 )
 
@@ -23,40 +23,25 @@ func init() { handle(view.ClusterPanel, (*job).clusterView) }
 // clusterCache holds the last valid cluster. A large one takes about 200 MB, so it never leaves the engine.
 type clusterCache struct {
 	desk     scene.Desk
-	key      string // of the last job, valid or not
-	idle     bool   // its files have topics, but no sizes or rates
-	measured bool   // they have the sizes of a running cluster
+	key      string // of the last question, valid or not
+	problems []view.Problem
+	decimal  bool
+	idle     bool // its files have topics, but no sizes or rates
+	measured bool // they have the sizes of a running cluster
 }
 
-// formFile names the description that the form produces, in messages.
-const formFile = "the form" //text:yes
-
 func (j *job) clusterView() view.Cluster {
-	state := link.State{Settings: request.Input(j.Settings, j.Options), Options: j.Options}.ClusterState()
-	form := request.NewCluster(state, len(j.Files) > 0)
-	if len(form.Problems) == 0 {
-		j.simulateCluster(state, form.Description)
-	}
-
-	look := scene.Look{Where: j.Options.Get(link.ClusterWhere), Policy: j.Options.Get(link.ClusterPolicy), At: scene.AtPeak, Decimal: form.Decimal}
+	state := j.state().ClusterState()
+	j.simulateCluster(state)
+	look := scene.Look{Where: j.Options.Get(link.ClusterWhere), Policy: j.Options.Get(link.ClusterPolicy), At: scene.AtPeak, Decimal: j.cluster.decimal}
 	if at, err := strconv.ParseInt(j.Options.Get(link.ClusterAt), 10, 64); err == nil {
 		look.At = calc.Millis(at)
 	}
 	look.From, _ = strconv.Atoi(j.Options.Get(link.ClusterFrom))
 	s := j.cluster.desk.Look(look)
 	v := drawScene(s, state)
+	v.Problems, v.Assumptions = j.cluster.problems, s.Assumed
 	j.addTables(&v, s, state)
-	for _, p := range form.Problems {
-		if causes := calc.Problems(p.Cause); len(causes) > 0 {
-			p.Text = view.ProblemText(causes[0], "")
-		}
-		v.Problems = append(v.Problems, view.Problem{Field: p.Field, Text: view.Sentence(p.Text)})
-	}
-	if len(v.Problems) == 0 {
-		for _, p := range s.Problems {
-			v.Problems = append(v.Problems, view.Problem{Field: form.FieldOf(p.Path), Text: view.Sentence(p.Text)})
-		}
-	}
 
 	switch {
 	case !v.Simulated:
@@ -74,7 +59,7 @@ func (j *job) clusterView() view.Cluster {
 	for _, p := range v.Problems[:min(len(v.Problems), 8)] {
 		v.Notices = append(v.Notices, j.problemNotice(p))
 	}
-	for _, note := range slices.Compact(slices.Concat(form.Warnings, s.Notes)) {
+	for _, note := range slices.Compact(slices.Clone(s.Notes)) {
 		v.Notices = append(v.Notices, view.Noticef(view.Warning, "%s", view.Sentence(note)))
 	}
 	if slices.ContainsFunc(j.Files, func(f view.File) bool { return fleet.IsDescription(f.Data) }) && j.Options.Get(link.ClusterSteps) != "" {
@@ -83,7 +68,6 @@ func (j *job) clusterView() view.Cluster {
 	if slices.ContainsFunc(link.ParseSteps(j.Options.Get(link.ClusterSteps)), func(s link.Step) bool { return s.Kind == "dir" }) && v.Simulated {
 		v.Notices = append(v.Notices, view.Noticef(view.Info, "Kafka puts only new replicas into a new log directory. To use it for existing ones, see the suggested moves."))
 	}
-	v.Assumptions = fleet.MergeAssumptions(form.Assumed, s.Assumed)
 	return v
 }
 
@@ -117,30 +101,34 @@ func (j *job) problemNotice(p view.Problem) view.Notice {
 	return n.With(view.Action{Label: "Go to the field", Act: view.ActGo, Key: p.Field})
 }
 
-func (j *job) simulateCluster(state link.State, description *fleet.Description) {
-	idle, measured := false, false
-	work := scene.Job{Form: formFile, Read: func(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
-		inv := j.read(sources, options)
-		idle = len(inv.Topics) > 0 && len(inv.Sizes)+len(inv.Loads)+len(inv.Rates)+len(inv.Series) == 0
-		measured = len(inv.Sizes) > 0
-		return inv
-	}}
-	for _, f := range j.Files {
-		work.Files = append(work.Files, fleet.File(f))
+// simulateCluster answers the question of the Cluster view, unless only the part that is shown has changed.
+func (j *job) simulateCluster(state link.State) {
+	settings, options := view.Entered(state), state.Options.Without(link.ClusterWhere, link.ClusterAt, link.ClusterPolicy, link.ClusterFrom)
+	c, key := &j.cluster, fmt.Sprint(j.FilesID, len(j.Files), settings, options)
+	if key == c.key {
+		return
 	}
-	if len(j.Files) > 0 {
-		work.Size, work.Feed = state.Options.Get(link.ClusterSize), state.Options.Get(link.ClusterFeed)
+	ctx, progress := j.context()
+	form := answer.LoadCluster(settings, options, answer.Input{Files: j.Files, Read: j.read, Progress: progress})
+	a, invalid := j.ask(ctx, form.Scenario, answer.Cluster{})
+	c.key, c.decimal, c.problems = key, form.Decimal, nil
+	for _, p := range form.Problems {
+		if causes := calc.Problems(p.Cause); len(causes) > 0 {
+			p.Text = view.ProblemText(causes[0], "")
+		}
+		c.problems = append(c.problems, view.Problem{Field: p.Field, Text: view.Sentence(p.Text)})
 	}
-	text := description.AppendJSON(nil)
-	if !slices.ContainsFunc(work.Files, func(f fleet.File) bool { return fleet.IsDescription(f.Data) }) {
-		work.Files = append(work.Files, fleet.File{Name: formFile, Data: text})
+	if invalid == nil {
+		c.desk.Show(a.Detail.(*fleet.Result), a.Warnings)
+	} else if c.problems == nil {
+		for _, p := range invalid.Problems {
+			c.problems = append(c.problems, view.Problem{Field: p.Field, Text: view.Sentence(p.Text)})
+		}
 	}
-	if key := fmt.Sprint(j.FilesID, work.Size, " ", work.Feed, " ", string(text)); key != j.cluster.key {
-		j.cluster.desk.Work(work, func(done, all int) bool { return j.advance(int64(done), int64(all)) })
-		j.check()
-		j.cluster.key, j.cluster.idle = key, idle && len(work.Files) > len(j.Files) // a description has its own rates
-		j.cluster.measured = measured && len(work.Files) > len(j.Files)
-	}
+	inv := form.Inventory()
+	described := len(inv.Files) < len(j.Files) // a description has its own rates
+	c.idle = !described && len(inv.Topics) > 0 && len(inv.Sizes)+len(inv.Loads)+len(inv.Rates)+len(inv.Series) == 0
+	c.measured = !described && len(inv.Sizes) > 0
 }
 
 // read reads files of any format. A failure to load the second program becomes those files' error.
@@ -224,7 +212,7 @@ func (j *job) addTables(v *view.Cluster, s *scene.Scene, state link.State) {
 		v.Tables = append(v.Tables, table)
 	}
 	// The moves start from Kafka's own placement. A scene without a throughput has only one figure, and no moves.
-	if r, ok := j.cluster.desk.Result(""); ok && len(s.Crumbs) == 1 && len(s.Figures) > 1 && s.Policy == r.Policy.String() {
+	if r, ok := j.cluster.desk.Result(""); ok && v.Problems == nil && len(s.Crumbs) == 1 && len(s.Figures) > 1 && s.Policy == r.Policy.String() {
 		movesID := ""
 		if len(r.Moves) > 0 {
 			movesID = v.Tables[0].ID

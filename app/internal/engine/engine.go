@@ -109,6 +109,17 @@ func (j *job) load(settings, options link.Pairs) (context.Context, *answer.Scena
 	return ctx, answer.LoadLink(settings, options, progress)
 }
 
+// ask answers a question. Only one of the results is not nil.
+func (j *job) ask(ctx context.Context, s *answer.Scenario, q answer.Question) (*answer.Answer, *answer.Invalid) {
+	a, err := answer.Ask(ctx, s, q)
+	j.check()
+	invalid, ok := errors.AsType[*answer.Invalid](err)
+	if err != nil && !ok {
+		panic(err)
+	}
+	return a, invalid
+}
+
 // topicCache holds the main topic of the last request. Loading it simulates the other topics.
 type topicCache struct {
 	key   string
@@ -176,7 +187,7 @@ func (j *job) runOf(in calc.Input) (*run, error) {
 	}
 	a, _ := j.simulate(scenario)
 	j.check()
-	r := &run{Answer: a, key: key, look: answer.NewLook(inOwnUnits(&a)), outages: map[calc.Outage]*calc.OutageEffect{}}
+	r := &run{Answer: a, key: key, look: answer.NewLook(&a), outages: map[calc.Outage]*calc.OutageEffect{}}
 	j.runs = slices.Insert(j.runs[:min(len(j.runs), cachedRuns-1)], 0, r)
 	return r, nil
 }

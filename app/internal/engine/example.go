@@ -9,7 +9,6 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
-	"github.com/partsize/partsize/calc/sizing"
 )
 
 // This file handles scenarios without a throughput. Their simulation is only an example, so nothing may predict from it.
@@ -55,11 +54,6 @@ func labelExample(a *calc.Answer, c *view.Chart) {
 	if label := exampleLabel(a); label != "" {
 		c.Legend = slices.Insert(c.Legend, 0, view.LegendItem{Label: label})
 	}
-}
-
-// sizesExample reports whether a sizing question rests on the example throughput.
-func sizesExample(question *sizing.Request, settings view.Pairs) bool {
-	return settings.Get("produce") == "" && slices.ContainsFunc(question.Settings, func(p view.Pair) bool { return p.Key == question.Topics[0]+":produce" })
 }
 
 // sizePerThroughput returns what is known about a topic with nothing but settings: its size for each 1 MB/s.

@@ -13,7 +13,6 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
-	"github.com/partsize/partsize/calc/request"
 )
 
 func init() { handle(view.MeasuredPanel, (*job).measured) }
@@ -73,8 +72,7 @@ func (j *job) withServiceDefaults() link.Pairs {
 	if j.Options.Get(link.Service) == "" {
 		return j.Settings
 	}
-	service := request.NewService(j.Settings, j.Options)
-	return link.Override(j.Settings, service.Defaults())
+	return link.Override(j.Settings, j.uncheckedInstance().Defaults)
 }
 
 // measured explains the main topic's measured size.
@@ -83,7 +81,7 @@ func (j *job) measured() (v view.Measured) {
 	if err != nil {
 		return v // the view reports why the service's defaults do not apply
 	}
-	s, units := measuredOf(&r.Answer), unitsOfAnswer(&r.Answer)
+	s, units := measuredOf(&r.Answer), answer.UnitsOf(&r.Answer)
 	if len(s.Inferred) > 0 {
 		v.PerTopic, v.PerPartition = s.Inferred[0].text(units, 1), s.Inferred[0].text(units, r.Scenario.Partitions())
 	}
@@ -131,7 +129,7 @@ func inferredRates(sized *answer.Answer) map[string]string {
 	rates := map[string]string{}
 	for _, r := range s.Inferred {
 		if r.High != nil {
-			rates[r.Topic] = rateSetting(unitsOf(1e12), r.Rate)
+			rates[r.Topic] = rateSetting(answer.DecimalUnits(), r.Rate)
 		}
 	}
 	return rates

@@ -8,32 +8,26 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
-	"github.com/partsize/partsize/calc/request"
 )
 
 func init() { handle(view.MetadataPanel, (*job).metadata) }
 
 func (j *job) metadata() (v view.Metadata) {
-	m := request.NewMetadata(j.Settings, j.Options)
-	check, err := calc.NewMetadataCheckWith(m.Topics, m.Own, j.alive)
-	var f calc.MetadataFinding
-	if err == nil {
-		f, err = check.Run(func(done int64) bool { return j.advance(done, 1000) })
-	}
-	j.check()
-	if err != nil {
-		for _, p := range calc.Problems(err) {
-			v.Problems = append(v.Problems, view.Problem{Text: view.Sentence(report.ProblemText(p))})
-		}
-		if len(v.Problems) == 0 {
-			v.Problems = []view.Problem{{Text: view.Sentence(err.Error())}}
+	ctx, scenario := j.load(j.Settings, j.Options.Only(link.MoreTopics, link.TieredTopics, link.Unknown))
+	a, invalid := j.ask(ctx, scenario, answer.Metadata{})
+	if invalid != nil {
+		for _, p := range invalid.Problems {
+			v.Problems = append(v.Problems, view.Problem{Text: view.Sentence(p.Text)})
 		}
 		return v
 	}
-
-	v.Premise = metadataPremise(&m)
+	f := *a.Detail.(*calc.MetadataFinding) // a link always has a topic to check
+	hasMain := f.Topics[0].Name == link.MainTopicName(j.Settings)
+	v.Premise = j.metadataPremise(a.Assumed, hasMain)
 	title, bad, costly := report.MetadataVerdict(&f)
 	v.Verdict = view.Notice{Level: view.OK, ID: fmt.Sprint(f.Verdict), Title: title, Text: report.MetadataLede(&f)}
 	if bad {
@@ -57,25 +51,25 @@ func (j *job) metadata() (v view.Metadata) {
 	if len(f.Windows) > 0 {
 		v.Orphans = new(report.DangerOf(&f))
 	}
-	if len(f.Topics) > 1 || m.Topics[0].Name != "" {
+	if len(f.Topics) > 1 || !hasMain {
 		v.Risks = riskTable(f.Topics)
 	}
 	return v
 }
 
-func metadataPremise(m *request.Metadata) string {
+// metadataPremise says which topics were checked, and with which throughput. hasMain reports whether the main topic is one.
+func (j *job) metadataPremise(assumed []calc.Assumption, hasMain bool) string {
 	var sentences []string
-	if m.Hypothetical {
-		sentences = append(sentences, "This topic is not tiered. It is checked as if it were.")
-	} else if m.Topics[0].Name != "" {
+	if !hasMain {
 		sentences = append(sentences, "This topic is not tiered, so the check covers only the other topics that are.")
 	}
-	if in := m.Topics[0].Input; m.Topics[0].Name == "" && isExample(in) {
-		sentences = append(sentences, fmt.Sprintf("The throughput is unknown, so the sizes and costs are an example at %s per partition.", in.Get("produce")))
+	for _, a := range assumed {
+		if a.Key == "remote.storage.enable" || a.Key == link.MoreTopics+":produce" {
+			sentences = append(sentences, a.Why)
+		}
 	}
-	if n := len(m.Unmeasured); n > 0 {
-		sentences = append(sentences, view.Count(n, "%s topic has no throughput, and is checked with this topic's throughput per partition.",
-			"%s topics have no throughput, and are checked with this topic's throughput per partition."))
+	if in := j.input(); hasMain && isExample(in) {
+		sentences = append(sentences, fmt.Sprintf("The throughput is unknown, so the sizes and costs are an example at %s per partition.", in.Get("produce")))
 	}
 	return strings.Join(sentences, " ")
 }

@@ -1,232 +1,149 @@
 package engine
 
 import (
-	"cmp"
+	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/provider"
-	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/request"
 )
 
 func init() { handle(view.PastePanel, (*job).paste) }
 
+// paste reads files into the scenario. A cluster description replaces it, and other files change what they show.
 func (j *job) paste() (v view.Paste) {
 	if j.Options.Get(view.PasteRunning) != "" {
 		return j.pasteRunning()
 	}
-	options := inventory.Options{Names: provider.Names()}
-	if scenario, err := calc.NewScenario(link.Input(j.Settings)); err == nil && j.Settings.Get("kafka.version") != "" {
-		options.Version = scenario.Version()
+	version, _ := calc.ParseVersion(j.Settings.Get("kafka.version"))
+	loaded := answer.Load(answer.Input{Files: j.Files, Topic: j.Options.Get(view.PasteTopic), KafkaDefaults: true,
+		Read: func(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
+			options.Version = version // its bounds apply, unless the files name another
+			return j.read(sources, options)
+		}})
+	s, err := loaded.Link()
+	inv := loaded.Inventory()
+	described := len(inv.Files) < len(j.Files)
+	var problems []string
+	if invalid, ok := errors.AsType[*answer.Invalid](err); ok {
+		for _, p := range invalid.Problems {
+			problems = append(problems, view.Sentence(p.Text))
+		}
 	}
-	if slices.ContainsFunc(j.Files, func(f view.File) bool { return fleet.IsDescription(f.Data) }) {
-		return j.pasteDescription(options)
+	switch {
+	case err != nil && (described || inv.Err() != nil):
+		return view.Paste{Errors: problems}
+	case described:
+		return j.pasteScenario(s, "partsize-cluster/1")
 	}
-	inv := j.read(j.Files, options)
+	if inv.BrokerCount() == 0 && len(inv.Sizes) == 0 && j.Options.Get(view.PasteBrokers) == "" {
+		s.Shared = s.Shared.Without("brokers") // the replicas of a few topics need not be on all of them
+	}
 	var formats []string
 	for _, f := range inv.Files {
-		if f.Error != "" {
-			v.Errors = append(v.Errors, view.Sentence(inventory.Place{File: f.Name}.Prefix(f.Error)))
-		} else if format := fmt.Sprint(f.Format); !slices.Contains(formats, format) {
+		if format := fmt.Sprint(f.Format); !slices.Contains(formats, format) {
 			formats = append(formats, format)
 		}
 	}
-	if len(v.Errors) > 0 {
-		return v
+	v, main := j.pasteTopics(s, strings.Join(formats, ", "))
+	v.Warnings = append(problems, v.Warnings...) // the fields then show the invalid values
+	pairs := slices.Concat(s.Shared, main.Settings)
+	if main.Name != "" && (len(s.Topics) > 1 || j.Settings.Get("topic.name") != "") { // a lone topic needs no name
+		pairs = pairs.With("topic.name", main.Name)
 	}
-	v.Formats = strings.Join(formats, ", ")
-
-	var topic *inventory.Topic
-	if len(inv.Topics) > 0 {
-		topic = &inv.Topics[max(0, slices.IndexFunc(inv.Topics, func(t inventory.Topic) bool { return t.Name == j.Options.Get(view.PasteTopic) }))]
-		v.Topic = topic.Name
+	read, _ := inv.Topic(main.Name)
+	v.Settings = slices.Concat(replacedBy(pairs, read), pairs)
+	if read != nil {
+		v.Settings = withOrigins(v.Settings, main.Origins)
 	}
-	var names []string
-	for _, t := range inv.Topics {
-		names = append(names, t.Name)
-	}
-	v.Topics = topicChoices(names)
-	use := inventory.Use{Parts: inventory.BrokerSettings | inventory.Topics, Topic: topic}
-	v.Settings = scenarioSettings(inv, topic, &use)
-	if v.Topic != "" && (len(inv.Topics) > 1 || j.Settings.Get("topic.name") != "") { // a lone topic needs no name
-		v.Settings = v.Settings.With("topic.name", v.Topic)
-	}
-
-	warnings, problems := inv.Review(use)
-	for _, p := range problems {
-		v.Warnings = append(v.Warnings, view.Sentence(p.Prefix(p.FieldError().Error())))
-		// The field then shows the problem. A default must not silently take the value's place.
-		if _, _, known := calc.SettingOf(p.Key); known {
-			v.Settings = v.Settings.With(p.Key, cmp.Or(p.Value, "?"))
-		}
-	}
-	for _, w := range warnings {
-		v.Warnings = append(v.Warnings, view.Sentence(w.String()))
-	}
-	if n := volumesPerBroker(inv); n > 1 {
-		v.Warnings = append(v.Warnings, fmt.Sprintf("The disk size is %d times the smallest volume. One volume can fill up earlier, which the Cluster view shows.", n))
-	}
-	if j.Options.Get(view.PasteBrokers) != "" {
-		v.Settings = append(v.Settings, listedBrokers(inv)...)
-		v.Warnings = append(v.Warnings, "The scenario has the files' topics and brokers, but not their placement or measured sizes. Undo returns to the files.")
-	} else if len(inv.Sizes) > 0 || len(inv.Loads) > 0 {
-		v.Warnings = append(v.Warnings, "To use the measured sizes, paste these files under Running cluster in the Cluster tab.")
-	}
-	fillLists(&v, inv)
 	return v
 }
 
-// topicChoices returns the topics that the user can choose from, or nil if there is no choice.
-func topicChoices(names []string) []view.Choice {
-	const maxChoices = 2000
-	if len(names) < 2 {
-		return nil
-	}
-	return view.Choices(slices.Sorted(slices.Values(names[:min(len(names), maxChoices)]))...)
-}
-
-// scenarioSettings returns what the files say about one topic and its brokers, and records that in use.
-func scenarioSettings(inv *inventory.Inventory, topic *inventory.Topic, use *inventory.Use) view.Pairs {
-	var pairs, unset view.Pairs
-	for _, s := range inv.Settings(topic) {
-		pairs = pairs.With(s.Key, s.Value)
-		// A pasted broker setting replaces the earlier one in any unit.
-		if row, synonym, _ := calc.SettingOf(s.Key); synonym != nil {
+// replacedBy returns the settings that pasted ones replace, without values. topic may be nil.
+func replacedBy(pasted view.Pairs, topic *inventory.Topic) (unset view.Pairs) {
+	var keys, set []string
+	for _, p := range pasted {
+		set = append(set, p.Key)
+		switch row, synonym, _ := calc.SettingOf(p.Key); {
+		case synonym != nil: // a broker setting replaces the earlier one in any unit
 			for _, other := range row.Inherits {
-				unset = append(unset, view.Pair{Key: other.Key})
+				keys = append(keys, other.Key)
 			}
+		case p.Key == "topic.produce":
+			keys = append(keys, "produce")
+		case p.Key == "partition.size":
+			keys = append(keys, "topic.size")
+		case p.Key == "produce.series":
+			keys = append(keys, "produce", "topic.produce", "produce.daily", "produce.weekly", "produce.growth")
 		}
 	}
 	if topic != nil && (len(topic.Settings) > 0 || topic.Partitions != nil) { // what it omits is not overridden
 		for _, row := range calc.Settings() {
 			if !row.Broker && !row.Own && row.Key != "partitions" && row.Key != "replication.factor" {
-				unset = append(unset, view.Pair{Key: row.Key})
+				keys = append(keys, row.Key)
 			}
 		}
 	}
-	if n := inv.BrokerCount(); n > 0 {
-		pairs, use.Parts = pairs.With("brokers", strconv.FormatInt(n, 10)), use.Parts|inventory.BrokerCounts
+	for _, key := range keys {
+		unset = append(unset, view.Pair{Key: key})
 	}
-	if volume, ok := inv.SmallestVolume(); ok {
-		n := volumesPerBroker(inv)
-		pairs, use.Parts = pairs.With("disk", report.Times(volume.Bytes, int64(n)).ShortText()), use.Parts|inventory.Volumes
-		if n > 1 {
-			pairs = pairs.With(link.ClusterSource, link.FromScenario).With(link.ClusterDirs, strconv.Itoa(n))
-		}
-	}
-	if inv.Racks != nil {
-		pairs, use.Parts = pairs.With(link.Racks, strconv.FormatInt(inv.Racks.N, 10)), use.Parts|inventory.RackCounts
-	}
-	if inv.Service != "" { // before its options, because selecting a service resets the plan
-		pairs, use.Parts = append(view.Pairs{{Key: link.Service, Value: inv.Service}}, pairs...), use.Parts|inventory.ServiceOptions
-		for _, option := range inv.ServiceOptions {
-			pairs = pairs.With(option.Key, option.Value)
-		}
-	}
-	if rate, ok := measuredRate(inv, topic); ok {
-		pairs, use.Parts = pairs.With("topic.produce", rate), use.Parts|inventory.Rates
-		unset = append(unset, view.Pair{Key: "produce"})
-	}
-	if n := len(inv.Series); n == 1 {
-		var in calc.Input
-		inv.Series[0].Series.Apply(&in)
-		pairs, use.Parts = append(pairs.Without("topic.produce"), link.State{Settings: in}.Pairs()...), use.Parts|inventory.TrafficSeries
-		for _, key := range []string{"produce", "topic.produce", "produce.daily", "produce.weekly", "produce.growth"} {
-			unset = append(unset, view.Pair{Key: key})
-		}
-	}
-	if topic != nil {
-		var unknown []string
-		for _, u := range topic.Unknown {
-			unknown = append(unknown, u.Key)
-		}
-		// The option comes first, because it decides whether a default is kept in the link.
-		unset = append(unset, view.Pair{Key: link.Unknown, Value: strings.Join(unknown, ",")})
-	}
-	if topic != nil { // these come last, because setting a key takes it off the lists
-		pairs = append(pairs, keysFrom(topic, kafkaconf.OriginInherited, link.Inherited), keysFrom(topic, kafkaconf.OriginUnclear, link.MaybeInherited))
-	}
-	var set []string
-	for _, p := range pairs {
-		set = append(set, p.Key)
-	}
-	return append(unset.Without(set...), pairs...)
+	return unset.Without(set...)
 }
 
-// listedBrokers returns the brokers and disks of the cluster that the Cluster view makes of the files.
-func listedBrokers(inv *inventory.Inventory) view.Pairs {
-	// Any setting makes Load define the brokers, even if the files list only topics.
-	d, _, err := fleet.Load(fleet.Input{Inventory: inv, Settings: []calc.Pair{{Key: "seed", Value: "1"}}})
-	if err != nil || d.BrokersAssumed() {
-		return nil
-	}
-	return request.ScenarioOf(d).Shared.Only("brokers", "disk", link.Racks, link.ClusterDirs)
+// withOrigins replaces the origins of the main topic's settings. The unknown ones come first, because they decide whether a
+// default is kept in the link. The others come last, because setting a key takes it off their lists.
+func withOrigins(settings, origins view.Pairs) view.Pairs {
+	option := func(key string) view.Pair { return view.Pair{Key: key, Value: origins.Get(key)} }
+	return slices.Concat(view.Pairs{option(link.Unknown)}, settings, view.Pairs{option(link.Inherited), option(link.MaybeInherited)})
 }
 
-// volumesPerBroker returns the smallest number of volumes that a broker has, or 0 if that is unknown.
-func volumesPerBroker(inv *inventory.Inventory) (n int) {
-	for _, pool := range inv.Pools {
-		if count := len(pool.Volumes); count > 0 && (n == 0 || count < n) {
-			n = count
+// pasteScenario replaces the whole scenario. format names its source.
+func (j *job) pasteScenario(s request.Scenario, format string) view.Paste {
+	v, main := j.pasteTopics(s, format)
+	for _, row := range calc.Settings() { // none of the earlier ones applies
+		v.Settings = append(v.Settings, view.Pair{Key: row.Key})
+		for _, synonym := range row.Inherits {
+			v.Settings = append(v.Settings, view.Pair{Key: synonym.Key})
 		}
 	}
-	return n
+	v.Settings = append(v.Settings, view.Pair{Key: link.Racks}, view.Pair{Key: link.ClusterDirs})
+	v.Settings = withOrigins(slices.Concat(v.Settings, s.Shared, main.Settings.With("topic.name", main.Name)), main.Origins)
+	return v
 }
 
-// keysFrom returns an option that lists a topic's settings of one origin.
-func keysFrom(topic *inventory.Topic, origin kafkaconf.Origin, option string) view.Pair {
-	var keys []string
-	for _, s := range topic.Settings {
-		if s.Origin == origin {
-			keys = append(keys, s.Key)
-		}
-	}
-	return view.Pair{Key: option, Value: strings.Join(keys, ",")}
-}
-
-func measuredRate(inv *inventory.Inventory, topic *inventory.Topic) (text string, ok bool) {
-	for _, r := range inv.Rates {
-		if topic != nil && r.Topic == topic.Name {
-			return calc.RateOf(calc.Bytes(r.BytesPerSecond), calc.Second).Text(), true
-		}
-	}
-	return "", false
-}
-
-// fillLists converts the topics to rows of the topic list.
-func fillLists(v *view.Paste, inv *inventory.Inventory) {
-	// The main topic brings the broker settings into the scenario, so the other rows need not repeat them.
+// pasteTopics returns the pasted topics as choices and as rows, and the one that becomes the main topic.
+func (j *job) pasteTopics(s request.Scenario, formats string) (v view.Paste, main link.FurtherTopic) {
+	main = s.Topics[max(0, slices.IndexFunc(s.Topics, func(t link.FurtherTopic) bool { return t.Name == j.Options.Get(view.PasteTopic) }))]
+	// The main topic brings the broker settings into the scenario. Without it, each row needs them.
+	brokerSettings := slices.DeleteFunc(slices.Clone(s.Shared), func(p view.Pair) bool {
+		row, synonym, known := calc.SettingOf(p.Key)
+		return !known || synonym == nil && !row.Broker
+	})
+	var names []string
 	var all, others []link.Topic
-	for i := range inv.Topics {
-		t := &inv.Topics[i]
+	for _, t := range s.Topics {
 		if t.Name == "" {
 			continue
 		}
-		all = append(all, topicRow(inv, t, inv.Settings(t)))
-		if t.Name != v.Topic {
-			others = append(others, topicRow(inv, t, (&inventory.Inventory{}).Settings(t)))
+		settings := slices.Concat(t.Settings, t.Origins)
+		names, all = append(names, t.Name), append(all, link.MoreList.NewTopic(t.Name, slices.Concat(brokerSettings, settings)))
+		if t.Name != main.Name {
+			others = append(others, link.MoreList.NewTopic(t.Name, settings))
 		}
 	}
-	v.List, v.Others, v.Count = link.MoreList.Format(all), link.MoreList.Format(others), len(all)
-}
-
-func topicRow(inv *inventory.Inventory, t *inventory.Topic, settings []inventory.Setting) link.Topic {
-	var pairs view.Pairs
-	for _, s := range settings {
-		pairs = pairs.With(s.Key, s.Value)
+	v = view.Paste{Formats: formats, Topic: main.Name, Count: len(all), List: link.MoreList.Format(all), Others: link.MoreList.Format(others)}
+	const maxChoices = 2000
+	if len(names) > 1 {
+		v.Topics = view.Choices(slices.Sorted(slices.Values(names[:min(len(names), maxChoices)]))...)
 	}
-	if rate, ok := measuredRate(inv, t); ok {
-		pairs = pairs.With("topic.produce", rate)
+	for _, warning := range s.Warnings {
+		v.Warnings = append(v.Warnings, view.Sentence(warning))
 	}
-	unclear := keysFrom(t, kafkaconf.OriginUnclear, link.MaybeInherited)
-	return link.MoreList.NewTopic(t.Name, pairs.Without("kafka.version").With(unclear.Key, unclear.Value))
+	return v, main
 }

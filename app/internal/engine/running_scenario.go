@@ -66,7 +66,7 @@ func (j *job) estimated(topics ...link.FurtherTopic) string {
 		unmeasured[t.Name] = t.Produce == nil
 	}
 	topics = slices.DeleteFunc(slices.Clone(topics), func(t link.FurtherTopic) bool {
-		return !unmeasured[t.Name] || t.Settings.Get("topic.produce") == ""
+		return !unmeasured[t.Name] || t.Settings.Only("topic.produce", "partition.size") == nil || t.Settings.Get("retention.ms") == "-1"
 	})
 	if len(topics) == 0 {
 		return ""

@@ -51,7 +51,7 @@ func TestClusterAndSizingApplyTheServiceDefaults(t *testing.T) {
 	const topic = "topic.produce=1MB/s&partitions=6&brokers=3&disk=1TiB&retention.ms=1d&c-source=scenario"
 	atService, explicit := open(t, topic+"&service=amazon-msk"), open(t, topic+"&replication.factor=3")
 	assert.Equal(t, get(explicit, view.SizingPanel).Figures, get(atService, view.SizingPanel).Figures)
-	assert.Equal(t, explicit.clusterText(), atService.clusterText())
+	assert.Equal(t, explicit.clusterText(), strings.Replace(atService.clusterText(), ", assuming replication.factor=3", "", 1))
 	assert.Contains(t, get(atService, view.ClusterPanel).Assumptions, view.Assumption{Key: "replication.factor", Value: "3", Why: "This is the default of Amazon MSK."})
 }
 

@@ -12,7 +12,6 @@ import (
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
-	"github.com/partsize/partsize/calc/request"
 )
 
 func init() {
@@ -21,51 +20,54 @@ func init() {
 	handle(view.ServiceVerdictPanel, (*job).serviceVerdict)
 }
 
-// instance is the scenario at a managed service.
+// instance is the checked scenario at a managed service.
 type instance struct {
-	provider.Request // the main topic comes first
+	*answer.Instance // the main topic comes first
 	key              string
 
 	unknownService *calc.FieldError
-	problems       []*calc.FieldError // of the options
-	listProblems   []*calc.FieldError
-	internal       []string // Kafka's own topics in the list
-
-	// The rest is set by checkedInstance.
-	replica  *run        // the scenario's topic with the service's defaults
-	defaults []calc.Pair // the defaults that apply to it
-	unitSize calc.Bytes  // a size in the units of the answer
-	units    answer.Units
-	verdicts []provider.Verdict
-	disk     *provider.Disk // nil unless the service cleans up its disk, and the disk size is known
+	replica        *run // the main topic with the service's defaults
+	verdicts       []provider.Verdict
+	assumed        []calc.Assumption
 }
 
-// newInstance reads the request's options.
-func (j *job) newInstance() *instance {
-	s := request.NewService(j.Settings, j.Options)
-	return &instance{Request: s.Request, unknownService: s.UnknownService, problems: s.OptionProblems, listProblems: s.ListProblems, internal: s.Internal}
+// selectedService returns the service of the request. An unknown one is self-managed Kafka, with a problem.
+func (j *job) selectedService() (*provider.Service, *calc.FieldError) {
+	selfManaged := provider.Services()[0]
+	service, err := provider.ServiceOf(cmp.Or(j.Options.Get(link.Service), selfManaged.ID))
+	if err != nil {
+		return selfManaged, calc.Problems(err)[0]
+	}
+	return service, nil
+}
+
+// uncheckedInstance returns the scenario at its service, without simulating it.
+func (j *job) uncheckedInstance() *answer.Instance {
+	service, _ := j.selectedService()
+	return answer.LoadLink(j.Settings, j.Options, nil).Instance(service)
+}
+
+// askService checks the scenario against a service, or against all. The form shows the invalid options beside the verdict.
+func (j *job) askService(id string) *answer.Answer {
+	ctx, scenario := j.load(j.Settings, j.Options)
+	a, invalid := j.ask(ctx, scenario, answer.Service{ID: id, Lenient: true})
+	if invalid != nil {
+		panic(invalid) // a link always has a topic to check
+	}
+	return a
 }
 
 // checkedInstance returns the instance with its verdicts.
 func (j *job) checkedInstance() *instance {
 	key := fmt.Sprint(j.Settings, j.Options.Without(link.QuestionKeys...))
 	if j.instance == nil || j.instance.key != key {
-		i := j.newInstance()
-		i.key, i.Yield = key, j.alive
+		service, unknown := j.selectedService()
+		a := j.askService(service.ID)
+		i := &instance{Instance: a.Instance, key: key, unknownService: unknown, verdicts: a.Detail.([]provider.Verdict), assumed: a.Assumed}
 		var err error
 		if i.replica, err = j.runOf(i.Input(0)); err != nil { // the service's own check explains why
-			i.replica = j.run()
-		} else {
-			i.defaults = (&request.Service{Request: i.Request}).Defaults()
+			i.replica, i.Defaults = j.run(), nil
 		}
-		if !isExample(i.replica.Scenario.Input()) {
-			i.Topics[0].Follow(&i.replica.Answer)
-		}
-		i.problems = append(i.problems, calc.Problems(i.Measure())...)
-		i.verdicts, i.disk, _ = provider.CheckAndPlay(i.Request) // without a disk, a verdict asks for one
-		j.check()
-		i.unitSize = i.sizeOfStorage()
-		i.units = unitsOf(i.unitSize)
 		j.instance = i
 	}
 	j.instance.Yield = j.alive
@@ -77,8 +79,8 @@ func (i *instance) selfManaged() bool { return i.Service == provider.Services()[
 func (i *instance) name() string { return strings.TrimSpace(i.Service.Name + " " + i.Plan().Name) }
 
 func (i *instance) problemOf(key string) *calc.FieldError {
-	if at := slices.IndexFunc(i.problems, func(p *calc.FieldError) bool { return p.Key == key }); at >= 0 {
-		return i.problems[at]
+	if at := slices.IndexFunc(i.Problems, func(p *calc.FieldError) bool { return p.Key == key }); at >= 0 {
+		return i.Problems[at]
 	}
 	return nil
 }
@@ -89,8 +91,8 @@ func (j *job) serviceThresholds(r *run) []provider.ChartLine {
 	if j.Options.Get(link.Service) == "" {
 		return nil
 	}
-	i := j.newInstance()
-	if isExample(r.Scenario.Input()) || len((&request.Service{Request: i.Request}).Defaults()) > 0 {
+	i := j.uncheckedInstance()
+	if isExample(r.Scenario.Input()) || len(i.Defaults) > 0 {
 		return nil
 	}
 	i.Topics[0].Follow(&r.Answer)
@@ -124,8 +126,8 @@ func (j *job) service() view.Service {
 		v.Level, v.Headline = "", view.Plain("Self-managed Kafka has no service limits.")
 		v.Summary = view.Plain("Select a service to see what it reserves, rejects and deletes.")
 	}
-	v.Notices, v.Assumptions = slices.Concat(i.notices(), i.topicNotices(), notSimulated(&i.replica.Answer)), provider.Assumptions(i.Request)
-	for _, p := range i.defaults {
+	v.Notices, v.Assumptions = slices.Concat(i.notices(), i.topicNotices(), notSimulated(&i.replica.Answer)), slices.Clone(i.assumed)
+	for _, p := range i.Defaults {
 		if !slices.ContainsFunc(v.Assumptions, func(a view.Assumption) bool { return a.Key == p.Key }) {
 			v.Assumptions = append(v.Assumptions, view.Assumption{Key: p.Key, Value: p.Value, Why: fmt.Sprintf("This is the default of %s.", i.Service.Name)})
 		}
@@ -200,11 +202,13 @@ func (i *instance) notices() (notices []view.Notice) {
 
 func (i *instance) topicNotices() (notices []view.Notice) {
 	const maxProblems = 8
-	for _, p := range i.listProblems[:min(len(i.listProblems), maxProblems)] {
-		notices = append(notices, view.Noticef(view.Error, "%s %s", view.Code(view.Clip(p.Key)), view.ProblemText(p, p.Key)))
+	for _, p := range i.Problems {
+		if _, option := provider.OptionOf(p.Key); !option && len(notices) < maxProblems {
+			notices = append(notices, view.Noticef(view.Error, "%s %s", view.Code(view.Clip(p.Key)), view.ProblemText(p, p.Key)))
+		}
 	}
-	if len(i.internal) > 0 {
-		notices = append(notices, view.Noticef(view.Info, "Kafka's internal topics are not checked or counted: %s.", view.Clip(strings.Join(i.internal, ", "))))
+	if len(i.Internal) > 0 {
+		notices = append(notices, view.Noticef(view.Info, "Kafka's internal topics are not checked or counted: %s.", view.Clip(strings.Join(i.Internal, ", "))))
 	}
 	return notices
 }
@@ -328,19 +332,11 @@ func (j *job) serviceVerdict() []view.Notice {
 }
 
 func (j *job) allServices() view.Table {
-	i := j.checkedInstance()
 	t := servicesTable()
-	services := provider.Services()
-	for n, service := range services {
-		j.advance(int64(n), int64(len(services)))
-		rows := provider.Rows(i.Request, service)
-		j.check()
-		for _, row := range rows {
-			v := row.Verdict
-			selection := []view.Pair{{Key: link.Service, Value: service.ID}, {Key: link.Plan, Value: v.Plan}}
-			name := view.Cell{Actions: []view.Action{applyAction(strings.TrimSpace(service.Name+" "+row.Plan), selection...)}}
-			t.Rows = append(t.Rows, serviceRow(name, row))
-		}
+	for _, row := range j.askService("all").Detail.([]provider.Row) {
+		selection := []view.Pair{{Key: link.Service, Value: row.Service.ID}, {Key: link.Plan, Value: row.Verdict.Plan}}
+		name := view.Cell{Actions: []view.Action{applyAction(strings.TrimSpace(row.Service.Name+" "+row.Plan), selection...)}}
+		t.Rows = append(t.Rows, serviceRow(name, row))
 	}
 	t.Note = "Select a service to see its assumptions, fixes and sources."
 	return t

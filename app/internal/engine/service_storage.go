@@ -22,27 +22,12 @@ const (
 	maxEventRows = 100
 )
 
-// sizeOfStorage returns the size whose units the verdicts use: the reserved storage or the disk. Without one, they are binary.
-func (i *instance) sizeOfStorage() calc.Bytes {
-	if account, ok := provider.NewAccount(i.Request); ok && account.Admits() && account.Known {
-		return account.Storage
-	}
-	given := view.Pairs(i.Given())
-	if i.Service.Fills {
-		given = given.Without("storage")
-	}
-	if size, err := calc.ParseBytes(cmp.Or(given.Get("disk"), given.Get("storage"))); err == nil && size > 0 {
-		return size
-	}
-	return calc.TiB
-}
-
 // storageText formats a size in the units of the instance's storage.
 func (i *instance) storageText(b calc.Bytes) string {
 	if b == math.MaxInt64 {
 		return "Unlimited"
 	}
-	return sizeText(i.units, b)
+	return sizeText(i.Units, b)
 }
 
 // reservedFigures returns the figures that the gauges do not show.
@@ -51,7 +36,7 @@ func (i *instance) reservedFigures(a *provider.Account) []view.Figure {
 		return nil // the verdict has both
 	}
 	each := a.Topics[0].Each
-	figures := []view.Figure{figureIn(i.units, "reserved-each", "Reserved per partition", each, "", "")}
+	figures := []view.Figure{figureIn(i.Units, "reserved-each", "Reserved per partition", each, "", "")}
 	if a.Known {
 		figures = append(figures, view.Figure{ID: "fit", Label: "Room for more partitions", Value: view.Parts(report.Number(a.Fit(each)))})
 	}
@@ -129,7 +114,7 @@ func (i *instance) usageGauges() []view.Gauge {
 }
 
 func (i *instance) usageFigures() []view.Figure {
-	d := i.disk
+	d := i.Disk
 	if d == nil {
 		var figures []view.Figure
 		if a := &i.replica.Answer; !isExample(a.Scenario.Input()) {
@@ -137,7 +122,7 @@ func (i *instance) usageFigures() []view.Figure {
 			if len(i.Topics) > 1 {
 				label = "Peak, selected topic"
 			}
-			figures = []view.Figure{peakFigure(inUnits(a, i.unitSize)), figureIn(i.units, "all", label, report.TopicPeak(a), "", report.Copies(a.Scenario))}
+			figures = []view.Figure{peakFigureIn(i.Units, a), figureIn(i.Units, "all", label, report.TopicPeak(a), "", report.Copies(a.Scenario))}
 		}
 		if usage, ok := i.DiskUsage(); ok && usage.Scope == provider.BrokerStorage && usage.Size == 0 { // else a gauge has it
 			caption := view.Count(usage.Brokers, "with %s broker", "with %s brokers")
@@ -148,7 +133,7 @@ func (i *instance) usageFigures() []view.Figure {
 			if i.countsLimits() {
 				label = "Maximum per broker"
 			}
-			figures = append(figures, figureIn(i.units, "broker", label, usage.Used, "", caption))
+			figures = append(figures, figureIn(i.Units, "broker", label, usage.Used, "", caption))
 		}
 		return figures
 	}
@@ -228,14 +213,14 @@ func (j *job) dailyVolume(i *instance, partitions int64) []view.Notice {
 }
 
 func (j *job) plots(i *instance) (plots []view.Plot) {
-	if i.disk != nil {
-		plots = append(plots, i.diskPlot(i.disk))
+	if i.Disk != nil {
+		plots = append(plots, i.diskPlot(i.Disk))
 	} else if !isExample(i.replica.Scenario.Input()) { // an example would seem to reach the thresholds, or to stay below them
-		shown := inUnits(&i.replica.Answer, i.unitSize)
-		levels := report.PartitionLevels(shown, provider.ChartLines(i.Request))
-		plot := thresholdPlot("service-chart", "Disk usage per partition", &levels, i.units)
+		look := i.Units.Look(&i.replica.Answer)
+		levels := look.Levels(provider.ChartLines(i.Request))
+		plot := thresholdPlot("service-chart", "Disk usage per partition", &levels, i.Units)
 		if j.Index == 1 {
-			plot.Data = j.usageTable(&run{Answer: *shown, look: answer.NewLook(shown)}, levels.Window)
+			plot.Data = j.usageTable(&run{Answer: i.replica.Answer, look: look}, levels.Window)
 		}
 		plots = append(plots, plot)
 	}
@@ -265,7 +250,7 @@ func thresholdPlot(id, title string, levels *report.LevelPlot, units answer.Unit
 
 func (i *instance) diskPlot(d *provider.Disk) view.Plot {
 	levels := report.DiskLevels(d)
-	plot := thresholdPlot("disk", "Disk usage of the instance", &levels, i.units)
+	plot := thresholdPlot("disk", "Disk usage of the instance", &levels, i.Units)
 	plot.Decisive = true
 	for _, assumed := range d.Assumed {
 		plot.Assumed = append(plot.Assumed, markKeys(view.Sentence(assumed)))

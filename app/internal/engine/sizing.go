@@ -14,7 +14,6 @@ import (
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
-	"github.com/partsize/partsize/calc/request"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -29,8 +28,8 @@ func (j *job) sizing() (v view.Sizing) {
 	}
 	v.Services[0].Value = "" // self-managed Kafka
 
-	question := request.Sizing(j.Settings, j.Options)
-	if question.For != sizing.Disk && j.Settings.Get("disk") == "" {
+	target, example := answer.SizeOfLink(j.Settings, j.Options)
+	if target != sizing.Disk && j.Settings.Get("disk") == "" {
 		v.Headline = view.Plain("Enter a disk size.")
 		v.Notices = []view.Notice{view.Noticef(view.Unknown, "This question needs the size of each broker's disk.").
 			With(view.Action{Label: "Enter a size", Act: view.ActGo, Key: "disk"}, setAction("Try 2 TB", "disk", "2TB"))}
@@ -38,12 +37,12 @@ func (j *job) sizing() (v view.Sizing) {
 	}
 	a, invalid := j.size(j.state())
 	// The topic's settings are valid, so its only problem can be that the example never stops growing.
-	if sizesExample(&question, j.Settings) && (invalid == nil || !slices.ContainsFunc(invalid.Problems, func(p answer.Problem) bool { return p.Topic == "" })) {
-		j.askForThroughput(&v, question.For)
+	if example && (invalid == nil || !slices.ContainsFunc(invalid.Problems, func(p answer.Problem) bool { return p.Topic == "" })) {
+		j.askForThroughput(&v, target)
 		return v
 	}
 	if invalid != nil {
-		j.refuseSizing(&v, &question, invalid)
+		j.refuseSizing(&v, target, invalid)
 		return v
 	}
 	r := a.Detail.(*sizing.Result)
@@ -78,29 +77,33 @@ func (j *job) askForThroughput(v *view.Sizing, target sizing.Target) {
 }
 
 // refuseSizing reports the problems of a question, and the results of the topics that have none.
-func (j *job) refuseSizing(v *view.Sizing, question *sizing.Request, invalid *answer.Invalid) {
+func (j *job) refuseSizing(v *view.Sizing, target sizing.Target, invalid *answer.Invalid) {
+	names, settings := []string{link.MainTopicName(j.Settings)}, map[string]view.Pairs{link.MainTopicName(j.Settings): j.Settings}
+	for _, t := range link.FurtherTopics(j.Options) {
+		names, settings[t.Name] = append(names, t.Name), t.Settings
+	}
 	for _, p := range invalid.Problems {
 		_, key, _ := strings.Cut(p.Key, ":")
 		key = cmp.Or(key, p.Key)
-		problem := view.Problem{Field: topicField(request.SizingField(question, p.Topic, p.Key), key), Text: view.Sentence(p.Text)}
-		isSet := slices.ContainsFunc(question.Settings, func(s view.Pair) bool { return s.Key == p.Topic+":"+key })
+		problem := view.Problem{Field: topicField(p.Field, key), Text: view.Sentence(p.Text)}
+		isSet := settings[p.Topic].Only(key) != nil
 		notice := j.problemNotice(problem)
 		if text := missingTexts[key]; text != "" && p.Topic != "" && !isSet {
 			problem.Text, notice.Text = text, view.Sprintf("Topic %s needs a value for %s.", view.Code(view.Clip(p.Topic)), view.Code(key))
 			notice.Level = view.Unknown
 		}
-		if key == "topic.produce" && !isSet && len(question.Topics) == 1 { // the text says why its size or limit is not enough
+		if key == "topic.produce" && !isSet && len(names) == 1 { // the text says why its size or limit is not enough
 			notice.Level, notice.Text, problem.Text = view.Unknown, markKeys(view.Sentence(p.Text)), "This question needs the throughput."
 		}
 		v.Notices, v.Problems = append(v.Notices, notice), append(v.Problems, problem)
 	}
 	v.Headline, v.Notices = view.Plain("This cluster cannot be sized."), append(v.Notices, warningNotices(invalid.Warnings)...)
-	if len(question.Topics) == 1 {
+	if len(names) == 1 {
 		return
 	}
-	if rest := j.sizeComplete(j.state()); rest != nil && len(rest.Topics) < len(question.Topics) {
-		v.Headline, v.Summary = incompleteResult(question.Topics, rest)
-		if question.For != sizing.Retention { // a solved retention, and with it every size, depends on all topics
+	if rest := j.sizeComplete(j.state()); rest != nil && len(rest.Topics) < len(names) {
+		v.Headline, v.Summary = incompleteResult(names, rest)
+		if target != sizing.Retention { // a solved retention, and with it every size, depends on all topics
 			v.Rows = resultsOf(rest)
 		}
 	}

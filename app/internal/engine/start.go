@@ -67,7 +67,7 @@ func (j *job) onePartition() view.QuickAnswer {
 
 // explain splits the size into the part that retention must keep and the rest.
 func (s *measuredSize) explain(a *calc.Answer, settings view.Pairs) (v view.QuickAnswer) {
-	units := unitsOfAnswer(a)
+	units := answer.UnitsOf(a)
 	format := func(b calc.Bytes) string { return sizeText(units, b) }
 	total, within, log := s.Measured.Bytes, *s.Measured.Retained, a.Scenario.Log()
 	past := total - within

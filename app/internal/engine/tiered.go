@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -76,7 +77,7 @@ func (j *job) tiered() view.Tiered {
 		}
 	}
 	if effect != nil {
-		v.Figures = append(v.Figures, figureIn(unitsOfAnswer(&r.Answer), "healthy", "Local peak before the outage", effect.Healthy, "", "per partition"))
+		v.Figures = append(v.Figures, figureIn(answer.UnitsOf(&r.Answer), "healthy", "Local peak before the outage", effect.Healthy, "", "per partition"))
 	} else if _, steady := r.Timeline.Band(); steady {
 		f := steadyFigure(a)
 		for i := range f.Value {
@@ -84,7 +85,7 @@ func (j *job) tiered() view.Tiered {
 		}
 		v.Figures = append(v.Figures, f)
 	}
-	v.Figures = append(v.Figures, figureIn(unitsOfAnswer(&r.Answer), "remote", "Remote peak per partition", peak.Remote.Bytes, "",
+	v.Figures = append(v.Figures, figureIn(answer.UnitsOf(&r.Answer), "remote", "Remote peak per partition", peak.Remote.Bytes, "",
 		view.Count(r.Timeline.Counts().Copied, "%s segment uploaded", "%s segments uploaded")))
 	markExample(a, v.Figures)
 	return v

@@ -2,14 +2,12 @@ package engine
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/request"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -37,13 +35,7 @@ func (j *job) state() link.State {
 // size answers the sizing question of a state.
 func (j *job) size(state link.State) (*answer.Answer, *answer.Invalid) {
 	ctx, scenario := j.load(view.Entered(state), state.Options)
-	a, err := answer.Ask(ctx, scenario, answer.Size{})
-	j.check()
-	invalid, ok := errors.AsType[*answer.Invalid](err)
-	if err != nil && !ok {
-		panic(err)
-	}
-	return a, invalid
+	return j.ask(ctx, scenario, answer.Size{})
 }
 
 // sizeComplete sizes a scenario without its incomplete and invalid topics. It returns nil if none is left, or if the
@@ -63,7 +55,7 @@ func (j *job) sizeComplete(state link.State) *sizing.Result {
 		if state, ok = withoutTopics(state, faulty); !ok {
 			return nil
 		}
-		if settings := view.Entered(state); sizesExample(new(request.Sizing(settings, state.Options)), settings) {
+		if _, example := answer.SizeOfLink(view.Entered(state), state.Options); example {
 			return nil
 		}
 		a, invalid := j.size(state)
@@ -79,11 +71,10 @@ func (j *job) sizeComplete(state link.State) *sizing.Result {
 
 // faultyTopics returns the topics that have a problem. 0 is the main topic.
 func faultyTopics(state link.State, invalid *answer.Invalid) (indexes []int) {
-	question := request.Sizing(view.Entered(state), state.Options)
 	for _, p := range invalid.Problems {
-		if list, row, _ := view.ParseTopicField(request.SizingField(&question, p.Topic, p.Key)); list != nil {
+		if list, row, _ := view.ParseTopicField(p.Field); list != nil {
 			indexes = append(indexes, row+1)
-		} else if p.Topic == question.Topics[0] {
+		} else if p.Topic == link.MainTopicName(view.Entered(state)) {
 			indexes = append(indexes, 0)
 		}
 	}

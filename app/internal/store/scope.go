@@ -5,8 +5,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/request"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // scopeNotices says where the current view and the scenario differ, and offers to end that.
@@ -26,16 +27,16 @@ func (s *Store) ShowsOneTopic() bool {
 }
 
 func (s *Store) omittedDefaults() (notices []view.Notice) {
-	if s.Options.Get(link.Service) == "" || !s.ShowsOneTopic() {
+	service, err := provider.ServiceOf(s.Options.Get(link.Service))
+	if err != nil || !s.ShowsOneTopic() {
 		return nil
 	}
-	service := request.NewService(s.Valid, s.Options.Only(link.InstanceKeys...).Without(link.ServiceTopics))
-	if defaults := service.Defaults(); len(defaults) > 0 {
+	if defaults := answer.LoadLink(s.Valid, s.Options.Only(link.InstanceKeys...).Without(link.ServiceTopics), nil).Instance(service).Defaults; len(defaults) > 0 {
 		var words []string
 		for _, p := range defaults {
 			words = append(words, p.Key+"="+p.Value)
 		}
-		notices = append(notices, view.Noticef(view.Warning, "This view uses Kafka's defaults. %s uses %s.", service.Service.Name, view.Code(strings.Join(words, ", "))).
+		notices = append(notices, view.Noticef(view.Warning, "This view uses Kafka's defaults. %s uses %s.", service.Name, view.Code(strings.Join(words, ", "))).
 			With(view.Action{Label: "Use the service's defaults", Act: view.ActApply, Key: defaults[0].Key, Value: link.Encode(defaults)}))
 	}
 	return notices

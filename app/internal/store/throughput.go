@@ -5,8 +5,8 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/request"
 )
 
 // The two scopes of the write throughput and of the measured size, and the age that goes with a size.
@@ -140,7 +140,8 @@ func (s *Store) SolvesFor() string {
 	case s.Valid.Get("disk") == "" || view.HasVolume(s.Valid): // the usual case needs no request
 		return "disk"
 	}
-	return string(request.Sizing(s.Valid, s.Options).For)
+	target, _ := answer.SizeOfLink(s.Valid, s.Options)
+	return string(target)
 }
 
 // SolvedKey returns the setting that the Sizing view solves for. It is "" for the throughput, which stays an input.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -26,6 +27,11 @@ type Cluster struct {
 // Cluster returns all topics and brokers. The settings with one of the keys in open are left out, because the question is
 // to find them. The error joins one [*cluster.Problem] per mistake; the result then has the warnings.
 func (s *Scenario) Cluster(open ...string) (*Cluster, error) {
+	return s.cluster(true, open, cluster.Options{})
+}
+
+// cluster is [Scenario.Cluster] with options for the merge. defaults selects those of the service.
+func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cluster, error) {
 	c := &Cluster{Goals: s.Goals}
 	var errs []error
 	for _, p := range s.Problems {
@@ -33,6 +39,9 @@ func (s *Scenario) Cluster(open ...string) (*Cluster, error) {
 	}
 	for _, p := range s.InvalidGoals {
 		errs = append(errs, InputError(p.Key, "%v", p))
+	}
+	if s.Form != nil && s.Form.Problems != nil { // further problems would be consequences
+		return c, errors.Join(errs...)
 	}
 	var options []calc.Pair
 	for _, p := range s.Settings {
@@ -53,8 +62,10 @@ func (s *Scenario) Cluster(open ...string) (*Cluster, error) {
 			c.Typed = append(c.Typed, p)
 		}
 	}
-	m := s.merge(slices.DeleteFunc(slices.Clone(c.Typed), func(p calc.Pair) bool { return slices.Contains(open, p.Key) }),
-		cluster.Options{Defaults: s.serviceDefaults(&c.Service, options)})
+	if c.Service.used = inventory.ServiceOptions; defaults {
+		c.Service.used, o.Defaults = 0, s.serviceDefaults(&c.Service, options)
+	}
+	m := s.merge(without(c.Typed, func(p calc.Pair) bool { return slices.Contains(open, p.Key) }), o)
 	m.Use.Parts |= c.Service.used
 	warnings, err := m.Review()
 	c.Description, c.Warnings, c.Unused = m.Description, append(warnings, c.Service.warnings...), m.Unused
@@ -62,7 +73,32 @@ func (s *Scenario) Cluster(open ...string) (*Cluster, error) {
 		cluster.JoinDirs(c.Description) // a managed broker has one disk
 	}
 	c.Assumed = slices.Concat(s.Assumed, c.Service.Assumptions())
-	return c, errors.Join(append(errs, err, c.Service.err)...)
+	if err = errors.Join(append(errs, err, c.Service.err)...); err != nil {
+		return c, err
+	}
+	return c, c.completeFiles(s.DirSize, s.Feed)
+}
+
+// completeFiles applies [Input.DirSize] and [Input.Feed].
+func (c *Cluster) completeFiles(dirSize, feed string) error {
+	if dirSize != "" {
+		size, err := calc.ParseBytes(dirSize)
+		if err != nil {
+			return fmt.Errorf("size: %w", err)
+		}
+		c.SizeDirs(size)
+	}
+	if feed == "" {
+		return nil
+	}
+	rate, err := calc.ParseRate(feed)
+	if err == nil {
+		err = c.FeedPresent(rate)
+	}
+	if err != nil {
+		return fmt.Errorf("throughput: %w", err)
+	}
+	return nil
 }
 
 // ShareStorage adapts the brokers to a service that does not sell a disk per broker, for a question about each broker.

@@ -11,11 +11,17 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// HiddenReason explains why a setting in [link.Unknown] has Kafka's default.
-const HiddenReason = "The pasted files do not show this setting, so Kafka's default is used."
+// hiddenReason explains why a setting in [link.Unknown] has Kafka's default.
+const hiddenReason = "The pasted files do not show this setting, so Kafka's default is used."
 
-// OfLink returns the input of a link: its main topic, which is selected, its further topics, and its brokers. The
-// goals and the options of the service are not part of it.
+// linkInput is the link that an input was made from. Some questions take more from it than topics and settings: the
+// options of the service, the lists that only one view uses, and the origins of settings.
+type linkInput struct {
+	settings, options link.Pairs
+	topics            []link.FurtherTopic // the main one first
+}
+
+// OfLink returns the input of a link. Its main topic is selected.
 func OfLink(settings, options link.Pairs) Input {
 	in := Input{Selected: link.MainTopicName(settings), ServiceID: options.Get(link.Service), KafkaDefaults: true}
 	own, shared := link.SplitSettings(settings)
@@ -24,42 +30,54 @@ func OfLink(settings, options link.Pairs) Input {
 			shared = append(shared, p) // it is reported
 		}
 	}
-	in.Settings = slices.Concat(shared, BrokersOfLink(options))
-	for _, t := range append([]link.FurtherTopic{{Name: in.Selected, Settings: own}}, link.FurtherTopics(options)...) {
+	main := link.FurtherTopic{Name: in.Selected, Settings: own, Origins: options.Only(link.PasteKeys...)}
+	in.link = &linkInput{settings, options, append([]link.FurtherTopic{main}, link.FurtherTopics(options)...)}
+	in.Settings = slices.Concat(shared, BrokersOfLink(options), options.Only(link.MaxUsage, link.Survive, link.DiskPrice))
+	for _, t := range in.link.topics {
 		in.Topics = append(in.Topics, t.Name)
 		for _, p := range t.Settings {
 			in.Settings = append(in.Settings, calc.Pair{Key: t.Name + ":" + p.Key, Value: p.Value})
 		}
 	}
-	for key := range strings.SplitSeq(options.Get(link.Unknown), ",") {
-		in.hidden = append(in.hidden, calc.Pair{Key: key, Value: HiddenReason})
-	}
 	return in
+}
+
+// serviceOptions returns the options of the link's service, without those that describe the brokers.
+func (l *linkInput) serviceOptions() link.Pairs {
+	return l.options.Only(link.InstanceKeys...).Without(link.Service, link.ServiceTopics, "volumes")
+}
+
+// origins returns the [link.PasteKeys] of each topic.
+func (l *linkInput) origins() map[string]link.Pairs {
+	all := map[string]link.Pairs{}
+	for _, t := range slices.Backward(l.topics) {
+		all[t.Name] = t.Origins
+	}
+	return all
+}
+
+// InputOfLink returns a topic of a link on its own. origins are its [link.PasteKeys].
+func InputOfLink(settings, origins link.Pairs) calc.Input {
+	in := link.Input(settings)
+	markUnknown(&in, origins)
+	return in
+}
+
+// markUnknown marks the settings that the source of a pasted topic did not show.
+func markUnknown(in *calc.Input, origins link.Pairs) {
+	for key := range strings.SplitSeq(origins.Get(link.Unknown), ",") {
+		in.MarkUnknown(key, hiddenReason)
+	}
 }
 
 // BrokersOfLink returns the options of a link that describe racks, log directories and the placement, as settings.
 func BrokersOfLink(options link.Pairs) link.Pairs {
 	pairs := options.Only(link.Racks, "placement", "log.dirs", "volumes")
 	dirs, _ := strconv.Atoi(strings.TrimSpace(options.Get(link.ClusterDirs))) // the Cluster view reports an invalid count
-	if options.Get(link.ClusterSource) == link.FromScenario && 1 < dirs && dirs <= MaxLinkDirs && cmp.Or(pairs.Get("log.dirs"), pairs.Get("volumes")) == "" {
-		paths := make([]string, dirs)
-		for i := range paths {
-			paths[i] = LinkDirPath(i)
-		}
-		pairs = pairs.With("log.dirs", strings.Join(paths, ","))
+	if options.Get(link.ClusterSource) == link.FromScenario && 1 < dirs && dirs <= cluster.MaxCountedDirs && cmp.Or(pairs.Get("log.dirs"), pairs.Get("volumes")) == "" {
+		pairs = pairs.With("log.dirs", strings.Join(cluster.CountedDirs(dirs), ","))
 	}
 	return pairs
-}
-
-// MaxLinkDirs is the highest value of [link.ClusterDirs].
-const MaxLinkDirs = 100
-
-// LinkDirPath returns the path of log directory number i of a link's brokers.
-func LinkDirPath(i int) string {
-	if i < 26 {
-		return "/data/" + string(rune('a'+i))
-	}
-	return "/data/" + strconv.Itoa(i+1)
 }
 
 // LinkOptions is the inverse of [BrokersOfLink] for the brokers of a topic. It describes the first broker.
@@ -82,4 +100,36 @@ func (t *Topic) LinkOptions() (options link.Pairs) {
 		options = options.With("log.dirs", strings.Join(paths, ","))
 	}
 	return options
+}
+
+// FieldOf returns the field of the page that a problem of the cluster belongs to, or "".
+func (s *Scenario) FieldOf(p *cluster.Problem) string {
+	switch {
+	case s.Form != nil && p.File == FormFile:
+		return s.Form.FieldOf(p.Path)
+	case s.link != nil:
+		return TopicField(s.Topics, p.Topic, cmp.Or(p.Setting, p.Path))
+	}
+	return ""
+}
+
+// TopicField returns the field of the page for a key of one of a link's topics: a setting, an option, or a
+// [link.FieldName] of [link.MoreList].
+func TopicField(topics []string, topic, key string) string {
+	if name, setting, scoped := strings.Cut(key, ":"); scoped {
+		topic, key = name, setting
+	}
+	row := slices.Index(topics[1:], topic)
+	if row < 0 || topic == "" && key != "topic.name" {
+		return key
+	}
+	columns := link.MoreList.AllColumns()
+	column := slices.Index(columns, key)
+	switch {
+	case key == "topic.name":
+		column = 0
+	case column < 0:
+		column = len(columns) - 1 // the overrides
+	}
+	return link.FieldName(link.MoreTopics, row, column)
 }

@@ -19,45 +19,66 @@ import (
 type MetadataCheck struct {
 	Review
 	Topics []calc.TopicInput   // the tiered ones
+	Own    []calc.Pair         // settings of the metadata topic
 	Check  *calc.MetadataCheck // nil if the review has failed, or no topic is tiered
+
+	// Hypothetical reports that the main topic of a link is not tiered, and is checked as if it were.
+	Hypothetical bool
+	// Unmeasured names the further topics of a link that get the main topic's throughput per partition.
+	Unmeasured []string
 
 	inv      *inventory.Inventory
 	metadata *inventory.Topic  // the metadata topic, if a file describes it
-	own      []calc.Pair       // settings of the metadata topic
 	inherits bool              // the metadata topic exists and has no retention.ms override
 	defaults []calc.Assumption // of the service that the files name
 }
 
-// Metadata returns the tiered topics of the scenario, and the settings of the metadata topic.
-func (s *Scenario) Metadata() *MetadataCheck {
+// TieredTopics returns the tiered topics of the scenario and the settings of the metadata topic, without a check.
+func (s *Scenario) TieredTopics() *MetadataCheck {
 	m := s.mergeForService()
 	c := &MetadataCheck{Review: s.review(), inv: s.Inventory}
 	c.Warnings = m.Warnings
-	c.takeTopics(m, len(s.Files) > 0)
+	c.takeTopics(s, m)
 	for _, p := range withoutGoals(s.Settings) {
-		if _, _, setting := calc.SettingOf(p.Key); (setting || !cluster.IsBrokerKey(p.Key)) && (p.Key != "produce.series" || s.SeriesScope != "topic") {
+		_, _, setting := calc.SettingOf(p.Key)
+		if key, own := strings.CutPrefix(p.Key, calc.MetadataTopicName+":"); own && s.link != nil { // the row is also a topic of the cluster
+			c.Own = append(c.Own, calc.Pair{Key: key, Value: p.Value})
+		} else if (setting || !cluster.IsBrokerKey(p.Key)) && (p.Key != "produce.series" || s.SeriesScope != "topic") {
 			c.set(p)
 		}
 	}
+	if s.link != nil {
+		c.addLink(s.link)
+	}
 	c.complete(m.Description)
-	typed := append(c.Problems, c.mergeProblems(m)...)
+	typed := without(append(c.Problems, c.mergeProblems(m)...), func(p *calc.FieldError) bool {
+		return s.link != nil && p.Key == "topic.name" && p.Value == "" // the editor asks for it
+	})
 	c.Problems = nil
 	use := m.Use
 	use.Parts &^= inventory.Volumes | inventory.Sizes
 	c.warnFirst(c.addInventory(s.Inventory, use))
 	c.Problems = append(c.Problems, typed...)
 	c.explainOwn()
-	c.Topics = slices.DeleteFunc(c.Topics, func(in calc.TopicInput) bool {
-		return !strings.EqualFold(strings.TrimSpace(in.Input.Get("remote.storage.enable")), "true")
-	})
+	c.Topics = slices.DeleteFunc(c.Topics, func(t calc.TopicInput) bool { return !isTiered(t.Input) })
 	if slices.ContainsFunc(c.Topics, func(in calc.TopicInput) bool { return in.Input.IsSet("skew") }) {
 		c.Warnings = append(c.Warnings, "with skew, this check treats every partition as the hottest, so segment counts and costs are upper bounds")
 	}
+	return c
+}
+
+func isTiered(in calc.Input) bool {
+	return strings.EqualFold(strings.TrimSpace(in.Get("remote.storage.enable")), "true")
+}
+
+// Metadata returns the scenario as a valid check, or with its problems. wanted is as in [calc.NewMetadataCheckWith].
+func (s *Scenario) Metadata(wanted func() bool) *MetadataCheck {
+	c := s.TieredTopics()
 	if len(c.Topics) == 0 || len(c.Arguments) > 0 {
 		return c
 	}
 	c.defaults = s.applyServiceDefaults(c.Topics)
-	check, err := calc.NewMetadataCheck(c.Topics, c.own)
+	check, err := calc.NewMetadataCheckWith(c.Topics, c.Own, wanted)
 	for _, p := range calc.Problems(err) {
 		key := strings.TrimPrefix(p.Key, "rlmm.config.") // the prefix is optional
 		known := func(q *calc.FieldError) bool {
@@ -122,7 +143,7 @@ func (c *MetadataCheck) Assumed() []calc.Assumption {
 		}
 		add("partitions", "No partition count was specified.")
 	}
-	return slices.Concat(c.assumedOfMetadata(), provider.MergeAssumptions(names, lists), c.defaults)
+	return slices.Concat(c.assumedOfLink(), c.assumedOfMetadata(), provider.MergeAssumptions(names, lists), c.defaults)
 }
 
 const addBrokerConfig = "Add server.properties, or use the output of kafka-configs.sh --describe --all."
@@ -152,8 +173,8 @@ func (c *MetadataCheck) assumedOfMetadata() []calc.Assumption {
 }
 
 // takeTopics takes the topics of a merge. If there are none, it assumes one tiered topic.
-func (c *MetadataCheck) takeTopics(m *cluster.Merged, hasFiles bool) {
-	read := map[string]*inventory.Topic{}
+func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
+	read, named := map[string]*inventory.Topic{}, s.namedTopics()
 	for i := range c.inv.Topics {
 		read[c.inv.Topics[i].Name] = &c.inv.Topics[i]
 	}
@@ -162,8 +183,8 @@ func (c *MetadataCheck) takeTopics(m *cluster.Merged, hasFiles bool) {
 	}
 	for i := range m.Topics {
 		source := &m.Topics[i]
-		declared := read[source.Name] != nil || source.Place.Path != "" || cluster.Unnamed(source)
-		if !declared || source.Name == calc.MetadataTopicName {
+		declared := read[source.Name] != nil || source.Place.Path != "" || cluster.Unnamed(source) || named[source.Name]
+		if !declared || source.Name == calc.MetadataTopicName && (s.link == nil || i > 0) {
 			continue
 		}
 		t := calc.TopicInput{Name: source.Name, Input: cluster.InputOf(m.Description, source)}
@@ -182,7 +203,7 @@ func (c *MetadataCheck) takeTopics(m *cluster.Merged, hasFiles bool) {
 	if len(c.Topics) > 0 {
 		return
 	}
-	if hasFiles {
+	if len(s.Files) > 0 {
 		c.Warnings = append(c.Warnings, "the files contain no topics, so one tiered topic with one partition and the broker config is assumed; add the output of kafka-topics.sh --describe")
 	}
 	in := m.TopicInput(&cluster.Topic{})
@@ -207,7 +228,7 @@ func (c *MetadataCheck) complete(d *cluster.Description) {
 	}
 	if c.inherits {
 		broker.Reset("retention.ms")
-		c.own = append(c.own, calc.Pair{Key: "retention.ms", Value: broker.Get("retention.ms")})
+		c.Own = append(c.Own, calc.Pair{Key: "retention.ms", Value: broker.Get("retention.ms")})
 	}
 }
 
@@ -215,13 +236,13 @@ func (c *MetadataCheck) complete(d *cluster.Description) {
 func (c *MetadataCheck) takeMetadataTopic(read *inventory.Topic) {
 	c.metadata = read
 	for _, s := range read.Settings {
-		c.own = append(c.own, calc.Pair{Key: s.Key, Value: s.Value})
+		c.Own = append(c.Own, calc.Pair{Key: s.Key, Value: s.Value})
 	}
 	if n := read.Partitions; n != nil {
-		c.own = append(c.own, calc.Pair{Key: "partitions", Value: strconv.FormatInt(n.N, 10)})
+		c.Own = append(c.Own, calc.Pair{Key: "partitions", Value: strconv.FormatInt(n.N, 10)})
 	}
 	if n := read.Replication; n != nil {
-		c.own = append(c.own, calc.Pair{Key: "replication.factor", Value: strconv.FormatInt(n.N, 10)})
+		c.Own = append(c.Own, calc.Pair{Key: "replication.factor", Value: strconv.FormatInt(n.N, 10)})
 	}
 	// Brokers set retention.ms when they create the topic, and Kafka's tools print every override.
 	_, set := read.Setting("retention.ms")
@@ -230,7 +251,7 @@ func (c *MetadataCheck) takeMetadataTopic(read *inventory.Topic) {
 
 // ownOf returns the last value of one of the metadata topic's settings.
 func (c *MetadataCheck) ownOf(key string) (value string, ok bool) {
-	for _, p := range c.own {
+	for _, p := range c.Own {
 		if p.Key == key {
 			value, ok = p.Value, true
 		}
@@ -306,7 +327,7 @@ func (c *MetadataCheck) set(p calc.Pair) {
 
 // setOwn applies a setting to the metadata topic.
 func (c *MetadataCheck) setOwn(p calc.Pair, key string) {
-	c.own = append(c.own, calc.Pair{Key: key, Value: p.Value})
+	c.Own = append(c.Own, calc.Pair{Key: key, Value: p.Value})
 	if key == "retention.ms" {
 		c.inherits = false
 	}

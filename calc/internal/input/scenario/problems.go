@@ -50,6 +50,8 @@ func (r *Review) addMerge(m *cluster.Merged) {
 	r.Unused = m.Unused
 	for p, cause := range m.Problems {
 		switch {
+		case cause == nil && p.Setting == "topic.name":
+			r.add(nameProblem(p.Topic), inventory.Place{})
 		case cause == nil && p.File == "" && p.Topic != "":
 			r.badArgument("", p.Topic, p.Text, "")
 		case cause == nil:
@@ -66,6 +68,17 @@ func (r *Review) addMerge(m *cluster.Merged) {
 			r.add(cause, inventory.Place{})
 		}
 	}
+}
+
+// nameProblem returns the problem of a topic name that the merge has rejected.
+func nameProblem(name string) *calc.FieldError {
+	switch problems := calc.Problems(calc.CheckTopicName(name)); {
+	case name == "":
+		return &calc.FieldError{Key: "topic.name", Problem: "a topic has no name", Hint: "enter one"}
+	case problems != nil:
+		return problems[0].At("topic.name", name)
+	}
+	return &calc.FieldError{Key: "topic.name", Value: name, Problem: "is listed twice", Hint: "rename or remove one of them"}
 }
 
 // addInventory adds the problems of the files, and returns their warnings.

@@ -39,7 +39,13 @@ type Input struct {
 	Problems []*calc.FieldError
 	Warnings []string
 
-	hidden []calc.Pair // settings of the selected topic that its source did not show, with the reason
+	// Form is the cluster of a link's Cluster view; see [Input.WithForm]. It may be nil.
+	Form *Form
+	// DirSize is the size of the log directories that have none, and Feed the total throughput of the measured topics that
+	// have none. Only [Scenario.Cluster] uses them.
+	DirSize, Feed string
+
+	link *linkInput // nil unless the input is from a link
 	// KafkaDefaults keeps the service's defaults away from a question about one topic, as released links require.
 	KafkaDefaults bool
 }
@@ -178,6 +184,9 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	in.Settings, o.Series, o.SeriesScope = withoutGoals(settings), s.Series, s.SeriesScope
 	if s.base != nil && o.Earlier == nil {
 		o.Earlier = s.base.measuredSizes(o.Select != nil)
+	}
+	if s.Form != nil {
+		o.Described = s.Form.Description
 	}
 	m := cluster.Merge(in, o)
 	m.Warnings = slices.Concat(s.Warnings, m.Warnings)

@@ -38,13 +38,22 @@ func (s *Scenario) Service(service *provider.Service, before *Scenario) *Service
 		request, _ := before.requestOf(old, service)
 		c.Request.Before, c.Arguments = &request, append(c.Arguments, before.Problems...)
 	}
+	if s.link != nil {
+		c.setLinkOptions(s.link)
+	}
 	for _, p := range withoutGoals(s.Settings) {
+		if name, _, _ := strings.Cut(p.Key, ":"); s.link != nil && slices.Contains(c.Internal, name) {
+			continue // the other views use it
+		}
 		c.set(p, s.SeriesScope == "topic")
 	}
 	if service == nil && s.ServiceID == "" {
 		c.requireReplicas()
 	}
 	sizePerReplica(&c.Request, m.Description)
+	if s.link != nil {
+		c.addLink(s.link)
+	}
 	c.complete(&c.Request, m, s)
 	if old != nil {
 		c.complete(c.Request.Before, old, before)
@@ -104,6 +113,15 @@ func (s *Scenario) mergeForService() *cluster.Merged {
 var mergedForService = []string{"partitions", "replication.factor", "seed", "horizon", "kafka.version", "produce", "topic.produce", "produce.series",
 	"topic.size", "partition.size", "oldest.record"}
 
+// namedTopics returns the topics that the input names without a file.
+func (s *Scenario) namedTopics() map[string]bool {
+	named := map[string]bool{}
+	for _, name := range s.Topics {
+		named[name] = true
+	}
+	return named
+}
+
 // requestOf returns the topics of a merge as a request, and the names of the internal ones.
 func (s *Scenario) requestOf(m *cluster.Merged, service *provider.Service) (r provider.Request, internal []string) {
 	inv, read := s.Inventory, map[string]*inventory.Topic{}
@@ -111,7 +129,7 @@ func (s *Scenario) requestOf(m *cluster.Merged, service *provider.Service) (r pr
 		read[inv.Topics[i].Name] = &inv.Topics[i]
 	}
 	var topics []provider.Topic
-	unknown := unknownConfigs(inv)
+	unknown, named := unknownConfigs(inv), s.namedTopics()
 	for i := range m.Topics {
 		source := &m.Topics[i]
 		t := provider.Topic{Name: source.Name, Config: cluster.InputOf(m.Description, source)}
@@ -120,7 +138,7 @@ func (s *Scenario) requestOf(m *cluster.Merged, service *provider.Service) (r pr
 			continue
 		case i == m.Selected, cluster.Unnamed(source):
 			t.Name = ""
-		case read[t.Name] == nil && source.Place.Path == "" && source.Present == nil:
+		case read[t.Name] == nil && source.Place.Path == "" && source.Present == nil && !named[t.Name]:
 			m.Use.Parts &^= inventory.Rates // a rate for a topic that no file declares
 			if provider.Internal(t.Name) {
 				m.Use.Parts |= inventory.Rates
@@ -152,8 +170,12 @@ func (s *Scenario) requestOf(m *cluster.Merged, service *provider.Service) (r pr
 			topics = append(topics, t)
 		}
 	}
-	r.Service = service
-	r.Topics, internal = provider.Apart(topics)
+	main := 0
+	if s.link != nil { // its main topic is checked under any name
+		main = 1
+	}
+	others, internal := provider.Apart(topics[main:])
+	r.Service, r.Topics = service, append(topics[:main:main], others...)
 	*private.Of(&r) = s.site(m.Description)
 	return r, internal
 }
@@ -245,7 +267,7 @@ func (c *ServiceCheck) complete(r *provider.Request, m *cluster.Merged, s *Scena
 	if r.Service != nil && !c.usesOption("brokers") {
 		use.Parts &^= inventory.BrokerCounts | inventory.Volumes | inventory.RackCounts
 	} else {
-		AddBrokers(r, m.Description)
+		addBrokers(r, m.Description)
 	}
 	for _, p := range c.Review.mergeProblems(m) {
 		if !c.has(p.Key) {
@@ -275,9 +297,9 @@ func (r *Review) mergeProblems(m *cluster.Merged) []*calc.FieldError {
 	return own.Problems
 }
 
-// AddBrokers sets the options that summarize the brokers of a description: their number, and the number and size of their
+// addBrokers sets the options that summarize the brokers of a description: their number, and the number and size of their
 // volumes.
-func AddBrokers(r *provider.Request, d *cluster.Description) {
+func addBrokers(r *provider.Request, d *cluster.Description) {
 	if len(d.Brokers) == 0 {
 		return
 	}
@@ -319,11 +341,12 @@ func (c *ServiceCheck) warnOfUnusedOptions(settings []calc.Pair) {
 	}
 }
 
-// PlaceRequest puts a request that was built from a link on the link's brokers.
-func (s *Scenario) PlaceRequest(r *provider.Request) {
-	m := s.mergeForService()
-	*private.Of(r) = s.site(m.Description)
-	if r.Limits().Scope == provider.BrokerStorage {
-		AddBrokers(r, m.Description)
+// DefaultsOf returns the service's defaults that differ from Kafka's and apply to a topic of a request.
+func DefaultsOf(r *provider.Request, topic int) (defaults []calc.Pair) {
+	for key, value := range r.Input(topic).Changed() {
+		if given, _ := r.Topics[topic].Config.Given(key); given != value {
+			defaults = append(defaults, calc.Pair{Key: key, Value: value})
+		}
 	}
+	return defaults
 }

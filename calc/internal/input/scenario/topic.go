@@ -63,8 +63,8 @@ func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 	if cluster.SetSize(&t.Input, own); t.Measured != nil && t.Measured.Source == measured.NoSettings {
 		t.Warnings = append(t.Warnings, fmt.Sprintf("the files show the size of %s, but none of its settings", cluster.TopicList([]string{own.Name})))
 	}
-	for _, p := range s.hidden {
-		t.Input.MarkUnknown(p.Key, p.Value)
+	if s.link != nil {
+		markUnknown(&t.Input, s.link.topics[0].Origins)
 	}
 	t.Assumed = slices.DeleteFunc(slices.Clone(cluster.Assumed(m.Description)), func(a calc.Assumption) bool { return a.Key == "brokers" })
 	t.Assumed = append(t.Assumed, svc.AssumptionsOf(own.Name)...)

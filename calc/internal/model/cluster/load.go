@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -55,6 +56,9 @@ type Options struct {
 	// returns -1, a topic without settings is added. Settings for which OfTopic returns true apply to that topic alone.
 	Select  func(d *Description) int
 	OfTopic func(key string) bool
+
+	// Described, if not nil, is the description unless a file has one. It is not changed.
+	Described *Description
 
 	// Series is a traffic series in addition to those of the inventory. SeriesScope is "partition", "topic" or "".
 	Series      *inventory.Series
@@ -162,9 +166,32 @@ func (l *loader) readDescription(files []File) {
 			l.Description = described
 		}
 	}
-	if l.Description == nil {
+	if l.Description == nil && l.Described != nil {
+		own := *l.Described
+		own.Topics, own.Brokers, own.assumed = slices.Clone(own.Topics), BrokersOf(&own).Resized(len(own.Brokers)).Brokers, slices.Clip(own.assumed)
+		l.Description = &own
+	} else if l.Description == nil {
 		l.Description = &Description{Internal: true, Seed: 1}
 	}
 }
 
 func placeIn(p inventory.Place) Place { return Place{File: p.File, Line: int(p.Line)} }
+
+// Locate gives the parts of a description the places that they would have in a file, so that problems name them.
+func Locate(d *Description, file string) {
+	at := func(list string, i int) Place { return Place{File: file, Path: fmt.Sprintf("%s[%d]", list, i)} }
+	for i := range d.Topics {
+		d.Topics[i].Place = at("topics", i)
+	}
+	for i := range d.Changes {
+		c := &d.Changes[i]
+		c.Place = at("steps", i)
+		if create, ok := c.Do.(Create); ok {
+			create.Topic.Place = c.Place.Key("create")
+			c.Do = create
+		}
+	}
+	if d.settings = (Place{File: file, Path: "settings"}); len(d.Brokers) > 0 {
+		d.brokerPlaces = []brokerPlace{{d.Brokers[0].ID, int32(len(d.Brokers)), at("brokers", 0)}}
+	}
+}

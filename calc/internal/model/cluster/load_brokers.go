@@ -80,7 +80,15 @@ func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) 
 			}
 			o.disk, _ = calc.ParseBytes(p.Value) // 0 for "unlimited"
 		case "log.dirs":
-			o.dirs = l.parseLogDirs(p, Place{})
+			switch n, err := strconv.Atoi(strings.TrimSpace(p.Value)); {
+			case err != nil:
+				o.dirs = l.parseLogDirs(p, Place{})
+			case n < 1 || n > MaxCountedDirs:
+				l.reject("", &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count",
+					Hint: fmt.Sprintf("use a whole number from 1 to %d, or paths that are separated by commas", MaxCountedDirs)})
+			default:
+				o.dirs = CountedDirs(n)
+			}
 		case "volumes":
 			o.volumes = count(p)
 		case "placement":
@@ -97,6 +105,26 @@ func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) 
 		o.disk = calc.Bytes(intmath.MulDiv(int64(o.disk), int64(o.volumes), 1))
 	}
 	return o
+}
+
+// MaxCountedDirs is the most log directories per broker that can be specified as a number.
+const MaxCountedDirs = 100
+
+// CountedDirs returns the paths of log directories that were specified as a number.
+func CountedDirs(count int) []string {
+	paths := make([]string, count)
+	for i := range paths {
+		paths[i] = CountedDir(i)
+	}
+	return paths
+}
+
+// CountedDir returns path number i of [CountedDirs].
+func CountedDir(i int) string {
+	if i < 26 {
+		return "/data/" + string(rune('a'+i))
+	}
+	return "/data/" + strconv.Itoa(i+1)
 }
 
 func (l *loader) parseLogDirs(p calc.Pair, at Place) []string {

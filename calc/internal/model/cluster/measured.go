@@ -256,6 +256,9 @@ func (t *Topic) sharesTotal() bool {
 	return !t.size.Specified || t.Produce.Zero() && t.Skew.Kind == Even && !hasKey(t.Settings, "produce.series")
 }
 
+// SharesTotal reports whether a topic's throughput is a part of a total.
+func SharesTotal(t *Topic) bool { return t.shared }
+
 // FeedPresent distributes a total throughput over the topics that have data but no specified throughput. Topics whose size
 // implies a throughput share it in that proportion. If there are others, the former keep their throughput, and the others share
 // the rest by size.

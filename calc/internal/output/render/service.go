@@ -63,8 +63,8 @@ func explanation(v provider.Verdict) string {
 	return v.Sentence
 }
 
-// units returns the family of units that the verdicts use: that of the reserved storage, or else that of the disk.
-func (c *Service) units() format.Units {
+// Units returns the family of units that the verdicts use: that of the reserved storage, or else that of the disk.
+func (c *Service) Units() format.Units {
 	given := map[string]calc.Bytes{}
 	for _, p := range c.Request.Given() {
 		given[p.Key], _ = calc.ParseBytes(p.Value) // only the sizes are used

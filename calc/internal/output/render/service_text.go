@@ -15,7 +15,7 @@ import (
 
 func (c *Service) resultText() string {
 	var b strings.Builder
-	units := c.units()
+	units := c.Units()
 	b.WriteString(c.Headline() + "\n")
 	c.printFindings(&b)
 	b.WriteByte('\n')

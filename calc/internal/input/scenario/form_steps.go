@@ -1,4 +1,4 @@
-package request
+package scenario
 
 import (
 	"cmp"
@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 )
 
 // change reads a step. Its fields are the kind, the time, and the arguments of [link.StepKinds].
-func (f *clusterForm) change(i int, step link.Step) (c fleet.Change) {
+func (f *Form) change(i int, step link.Step) (c cluster.Change) {
 	when := field{link.FieldName(link.ClusterSteps, i, 1), strings.TrimSpace(step.Day)}
 	if _, err := strconv.Atoi(when.text); err == nil {
 		when.text += "d"
@@ -29,15 +29,15 @@ func (f *clusterForm) change(i int, step link.Step) (c fleet.Change) {
 	case "lose":
 		c.Do, c.Throttle = placement.LoseBroker{Broker: f.broker(args[0]), Move: true}, f.throttle(args[1])
 	case "traffic":
-		traffic := fleet.Traffic{Topic: args[0].text}
-		traffic.Num, traffic.Den, err = fleet.ParseFactor(args[1].text)
+		traffic := cluster.Traffic{Topic: args[0].text}
+		traffic.Num, traffic.Den, err = cluster.ParseFactor(args[1].text)
 		f.check(args[1], err)
 		c.Do = traffic
 	case "set":
 		if args[1].text == "" {
 			f.fail(args[1], "Enter a setting, such as retention.ms=1d.")
 		}
-		c.Do = fleet.Set{Topic: args[0].text, Settings: f.settings(args[1])}
+		c.Do = cluster.Set{Topic: args[0].text, Settings: f.settings(args[1])}
 	case "dir":
 		c.Do = placement.AddDir{Broker: f.broker(args[0]), Dir: placement.DirSpec{Path: cmp.Or(args[1].text, f.dirPath(f.dirs+i)), Size: cmp.Or(f.size(args[2]), f.dirSize)}}
 	case "broker":
@@ -45,9 +45,9 @@ func (f *clusterForm) change(i int, step link.Step) (c fleet.Change) {
 		args[0].text = cmp.Or(args[0].text, strconv.Itoa(f.brokers))
 		c.Do = placement.AddBroker{Broker: f.brokerSpec(f.broker(args[0]))}
 	case "partitions":
-		c.Do = fleet.AddPartitions{Topic: f.required(args[0]), N: int(f.integer(args[1], 1, 100_000))}
+		c.Do = cluster.AddPartitions{Topic: f.required(args[0]), N: int(f.integer(args[1], 1, 100_000))}
 	case "create":
-		c.Do = fleet.Create{Topic: f.topic(args)}
+		c.Do = cluster.Create{Topic: f.topic(args)}
 	case "delete":
 		c.Do = placement.DeleteTopic{Topic: f.required(args[0])}
 	case "fail":

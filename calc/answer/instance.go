@@ -1,0 +1,50 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/render"
+	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/report"
+)
+
+// Instance is a scenario at a managed service.
+type Instance struct {
+	provider.Request
+	Selected int         // the index of the selected topic, or 0
+	Defaults []calc.Pair // those of the service that differ from Kafka's and apply to the selected topic
+	Internal []string    // Kafka's own topics, which are not checked
+	Problems []*calc.FieldError
+
+	Disk  *provider.Disk // nil unless the service's cleanup was simulated
+	Units Units          // of the verdicts
+}
+
+// Instance returns the scenario at a service, without checking it. [Answer.Instance] also has the traffic of the topics.
+func (s *Scenario) Instance(service *provider.Service) *Instance {
+	c := s.in.Service(service, nil)
+	return s.instance(c, &render.Service{Request: c.Request})
+}
+
+func (s *Scenario) instance(c *scenario.ServiceCheck, checked *render.Service) *Instance {
+	i := &Instance{Request: c.Request, Internal: c.Internal, Problems: slices.Concat(c.Arguments, c.Problems), Disk: checked.Disk}
+	i.Selected = max(0, slices.IndexFunc(i.Topics, func(t provider.Topic) bool { return t.Name == s.in.Selected }))
+	if i.Service != nil && len(i.Topics) > 0 {
+		i.Defaults, i.Units = scenario.DefaultsOf(&i.Request, i.Selected), Units{format.Sizes{Units: checked.Units(), HasDisk: true}}
+	}
+	return i
+}
+
+// DecimalUnits returns the units for 8TB.
+func DecimalUnits() Units { return Units{format.Sizes{Units: format.Decimal, HasDisk: true}} }
+
+// Look is like [NewLook] with other units, such as those of an instance.
+func (u Units) Look(a *calc.Answer) *report.Look {
+	look := report.NewLook(a.Timeline)
+	*private.Of(look) = u.sizes
+	return look
+}

@@ -1,0 +1,83 @@
+package card
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// showsCluster reports whether the view is about all topics alike, and selects none.
+func (b *builder) showsCluster() bool { return b.View == Sizing || b.View == Cluster }
+
+// addFiles makes the card answer for files, with the options of a state. It returns the state for the caption and the link.
+func (b *builder) addFiles(files *fleet.Input, state link.State) (link.State, error) {
+	options := state.Options.Only(slices.Concat(OptionsOf(b.View), brokerOptions)...)
+	in := answer.Input{Inventory: files.Inventory, Topics: files.Topics, Settings: slices.Clone(files.Settings), Service: options.Get(link.Service), Progress: b.progress}
+	for _, f := range files.Files {
+		in.Files = append(in.Files, inventory.Source(f))
+	}
+	if !b.showsCluster() && len(in.Topics) > 0 {
+		in.Topic, in.Topics = in.Topics[0], nil
+		for i, p := range in.Settings {
+			if (b.View == Service || b.View == Metadata) && link.IsTopicSetting(p.Key) { // these checks select no topic themselves
+				in.Settings[i].Key = in.Topic + ":" + p.Key
+			}
+		}
+	}
+	in.Settings = slices.Concat(in.Settings, options.Only(link.SizingKeys...).Without(link.SolveFor), options.Only("volumes"))
+	inLink := scenario.Input{Input: *files, Selected: in.Topic, ServiceID: in.Service, KafkaDefaults: b.View == Service}
+	inLink.Topics, inLink.Settings = in.Topics, slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool {
+		return b.View == Metadata && isOfMetadata(p)
+	})
+	if in.Service != "" {
+		in.Settings = append(in.Settings, options.Only(link.InstanceKeys...).Without(link.Service, link.ServiceTopics, "volumes")...)
+	}
+	if b.files, b.unlinked = &in, true; b.showsCluster() {
+		return state, nil
+	}
+	l, _, err := scenario.Load(inLink).Link() // the question reports the problems
+	b.unlinked = err != nil || l.Lost != nil
+	if in.Topic != "" && !slices.ContainsFunc(l.Topics, func(t link.FurtherTopic) bool { return t.Name == in.Topic }) {
+		if _, err := b.load().Topic(b.ctx); err != nil { // it explains why the topic was not found
+			return state, err
+		}
+	}
+	return b.stateOf(l, state), nil
+}
+
+func isOfMetadata(p calc.Pair) bool { return strings.HasPrefix(p.Key, calc.MetadataTopicName+":") }
+
+// stateOf returns a link with the selected topic as its main one. The options of typed override it.
+func (b *builder) stateOf(l scenario.Link, typed link.State) (state link.State) {
+	main := max(0, slices.IndexFunc(l.Topics, func(t link.FurtherTopic) bool { return t.Name == b.files.Topic }))
+	// The other topics matter to the size of one only if they share a disk or a broker.
+	alone := b.View != Service && b.View != Metadata && cmp.Or(l.Shared.Get("brokers"), l.Shared.Get("disk")) == ""
+	var rows []link.Topic
+	for i, t := range l.Topics {
+		if i != main && !alone {
+			rows = append(rows, link.MoreList.NewTopic(t.Name, slices.Concat(t.Settings, t.Origins)))
+		}
+	}
+	pairs := slices.Concat(l.Shared, l.Topics[main].Settings, l.Topics[main].Origins).With(link.MoreTopics, link.MoreList.Format(rows))
+	if rows != nil {
+		pairs = pairs.With("topic.name", l.Topics[main].Name)
+	}
+	if b.View == Metadata {
+		pairs = link.Override(pairs, typed.Pairs().Only(metadataRetention))
+	}
+	for _, p := range link.Override(pairs, typed.Options.Without("volumes")) {
+		if link.IsOption(p.Key) {
+			state = state.With(p.Key, p.Value)
+		} else {
+			_ = state.Settings.Set(p.Key, p.Value) // the question reports invalid values
+		}
+	}
+	return state
+}
