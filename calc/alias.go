@@ -8,8 +8,8 @@ import "strings"
 //text:no
 const aliases = "replicas replication.factor replica replication.factor replication replication.factor rf replication.factor " +
 	"replicationfactor replication.factor partition.count partitions partition partitions " +
-	"rate produce traffic produce throughput produce ingress produce bandwidth produce load produce produce.rate produce " +
-	"bytes.in.per.sec produce bytesinpersec produce messages produce write.rate produce " +
+	"rate topic.produce traffic topic.produce throughput topic.produce ingress topic.produce bandwidth topic.produce load topic.produce " +
+	"produce.rate topic.produce bytes.in.per.sec topic.produce bytesinpersec topic.produce messages topic.produce write.rate topic.produce " +
 	"retention retention.ms retention.time retention.ms retention.days retention.ms retention.period retention.ms ttl retention.ms " +
 	"keep retention.ms retention.size retention.bytes max.size retention.bytes log.retention log.retention.ms log.retention.days log.retention.hours " +
 	"segment segment.bytes segment.size segment.bytes log.segment.size log.segment.bytes segment.time segment.ms segment.hours log.roll.hours " +

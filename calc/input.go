@@ -98,6 +98,12 @@ func (in *Input) Reset(key string) {
 	in.unknown = slices.DeleteFunc(slices.Clone(in.unknown), func(p Pair) bool { return p.Key == key })
 }
 
+// HasThroughput reports whether a throughput is set: produce, topic.produce or produce.series. Without one, a simulation is
+// only an example.
+func (in Input) HasThroughput() bool {
+	return in.IsSet("produce") || in.IsSet("topic.produce") || in.IsSet("produce.series")
+}
+
 // Get returns the effective text of a key: its own value, the inherited broker value, or the default of the Kafka
 // version. It returns "" for an unknown key that is not set.
 func (in Input) Get(key string) string {

@@ -52,6 +52,8 @@ var settings = []Setting{
 		Doc: "Current size of one replica of the average partition. Use it instead of topic.size.", Source: "DescribeLogDirs"},
 	{Key: "oldest.record", Label: "Age of the oldest record", Group: Traffic, Kind: KindDuration, Min: 1000, Max: century / 2, Own: true, Followed: true,
 		Doc: "Age of the oldest record when the size was measured, such as 100min. The throughput is then the size divided by this age.", Source: "model"},
+	{Key: "measured.retention.ms", Label: "Retention time when measured", Group: Traffic, Kind: KindDuration, Min: -1, Max: maxLong, Names: unlimited, Own: true, Followed: true,
+		Doc: "Retention time with which the size was measured; for a tiered topic, the local one. retention.ms is then a change to try at the same throughput.", Source: "model"},
 	{Key: "skew", Label: "Partition skew", Group: Traffic, Kind: KindText, Default: "even", Own: true, Followed: true,
 		Doc:    "Distribution of the throughput over the partitions: even, zipf 1.2, weights 8 1 1 (one per partition) or keys a:5 b:1. Figures per partition are for the hottest partition.",
 		Source: "model"},

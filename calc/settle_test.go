@@ -83,10 +83,10 @@ func TestNearestOfSeveralIsTaken(t *testing.T) {
 
 func TestKeysByOtherNames(t *testing.T) {
 	for name, want := range map[string]string{
-		"replicas": "replication.factor", "rf": "replication.factor", "partition": "partitions", "rate": "produce", "traffic": "produce",
+		"replicas": "replication.factor", "rf": "replication.factor", "partition": "partitions", "rate": "topic.produce", "traffic": "topic.produce",
 		"retention": "retention.ms", "segment.size": "segment.bytes", "message.size": "record.value", "duration": "horizon",
 		"segment_bytes": "segment.bytes", "KAFKA_LOG_RETENTION_HOURS": "log.retention.hours", "retention-ms": "retention.ms",
-		"throughput": "produce", "version": "kafka.version", "replication-factor": "replication.factor", "roll.ms": "log.roll.ms",
+		"throughput": "topic.produce", "version": "kafka.version", "replication-factor": "replication.factor", "roll.ms": "log.roll.ms",
 	} {
 		assert.Equal(t, want, NearestKey(name), name)
 	}

@@ -159,7 +159,9 @@ func New(source Source) (*Card, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	b.caption()
+	if b.caption(); len(b.Summary) > 0 { // it may be the rest of the headline's text
+		b.Summary[0].Text = strings.TrimLeft(b.Summary[0].Text, " ")
+	}
 	if len(b.Note) == 0 && len(b.Warnings) > 0 {
 		b.Note = lead("Warning:", " "+strings.TrimSuffix(b.Warnings[0], ".")+".")
 	}
@@ -296,27 +298,4 @@ func plain(text string) report.Words { return report.Words{{Text: text}} }
 // lead returns a headline that starts with its emphasized part.
 func lead(figure, rest string) report.Words {
 	return report.Words{{Text: figure, Strong: true}, {Text: rest}}
-}
-
-// after returns the words that follow the first n bytes.
-func after(words report.Words, n int) report.Words {
-	for len(words) > 0 && n >= len(words[0].Text) {
-		n, words = n-len(words[0].Text), words[1:]
-	}
-	if words = slices.Clone(words); len(words) > 0 {
-		words[0].Text = strings.TrimLeft(words[0].Text[n:], " ")
-	}
-	return words
-}
-
-// firstSentence splits words into a headline and the rest.
-func firstSentence(words report.Words) (first, rest report.Words) {
-	for i, word := range words {
-		if end := strings.Index(word.Text, ". "); end >= 0 && !word.Code && !word.Strong {
-			word.Text = word.Text[:end+1]
-			first = append(slices.Clone(words[:i]), word)
-			return first, after(words, len(first.String()))
-		}
-	}
-	return words, nil
 }

@@ -45,7 +45,7 @@ func (b *builder) cluster() error {
 	desk.Show(a.Detail.(*fleet.Result), a.Warnings)
 	s := desk.Look(scene.Look{At: scene.AtPeak, Policy: b.options.Get(link.ClusterPolicy), Decimal: form.Decimal})
 	b.Warnings, b.assumed = s.Notes, s.Assumed
-	b.Headline, b.Summary = firstSentence(s.Sentence)
+	b.Headline, b.Summary = s.Sentence.FirstSentence()
 	if slices.ContainsFunc(s.Rows, func(r scene.Row) bool { return r.First }) {
 		// The headline has the earliest time. The simulation knows it only to within an interval.
 		if b.Status = chart.Error; s.FullBy > 0 && s.FullBy != calc.Never {

@@ -14,14 +14,9 @@ import (
 
 // This file handles scenarios without a throughput. Their simulation is only an example, so no card may predict from it.
 
-// isExample reports whether an input has no throughput, neither a specified nor an inferred one.
-func isExample(in calc.Input) bool {
-	return !slices.ContainsFunc([]string{"produce", "topic.produce", "produce.series"}, in.IsSet)
-}
-
 // drawn returns the answer that a chart is drawn from. An example has no disk, because its line would predict a full disk.
 func drawn(a *calc.Answer) *calc.Answer {
-	if !isExample(a.Scenario.Input()) {
+	if a.Scenario.Input().HasThroughput() {
 		return a
 	}
 	example := *a
@@ -31,7 +26,7 @@ func drawn(a *calc.Answer) *calc.Answer {
 
 // labelExample starts the legend with the throughput of an example.
 func (b *builder) labelExample(a *calc.Answer) {
-	if s := a.Scenario; isExample(s.Input()) {
+	if s := a.Scenario; !s.Input().HasThroughput() {
 		b.Legend = slices.Insert(b.Legend, 0, chart.LegendItem{Label: fmt.Sprintf("Example at %s per partition", s.TopicRate().Scaled(1, s.Partitions()))})
 	}
 }
@@ -49,7 +44,7 @@ func (b *builder) sizePerThroughput() error {
 	a := asked.Detail.(*calc.Answer)
 	b.record(a)
 	b.Status, b.Headline, b.assumed = chart.Unknown, report.Headline(a), nil
-	b.Summary = after(report.Sentence(a), len(b.Headline.String()))
+	b.Summary = report.Sentence(a).After(b.Headline)
 	for _, key := range []string{"retention.ms", "replication.factor"} {
 		if !link.Input(b.settings).IsSet(key) {
 			b.assumed = append(b.assumed, calc.Assumption{Key: key, Value: a.Scenario.Input().Get(key)})

@@ -18,7 +18,7 @@ func (b *builder) partition() error {
 		return err
 	}
 	b.Headline = report.Headline(a)
-	b.Summary = after(report.Sentence(a), len(b.Headline.String()))
+	b.Summary = report.Sentence(a).After(b.Headline)
 	b.markFullDisk(a)
 	window, _ := report.WindowFor(a, report.FocusPeak)
 	c, ok := report.ChartWith(drawn(a), report.NewLook(a.Timeline), window, b.alive)
@@ -65,10 +65,10 @@ func (b *builder) tiered() error {
 	if !b.alive() {
 		return ErrStopped
 	}
-	b.Headline, b.Summary = firstSentence(report.TieredSentence(a, worst))
-	if isExample(a.Scenario.Input()) || isUnexplained(a) { // what is known comes first
+	b.Headline, b.Summary = report.TieredSentence(a, worst).FirstSentence()
+	if !a.Scenario.Input().HasThroughput() || isUnexplained(a) { // what is known comes first
 		b.Headline = report.Headline(a)
-		b.Summary = after(report.Sentence(a), len(b.Headline.String()))
+		b.Summary = report.Sentence(a).After(b.Headline)
 	}
 	if b.markFullDisk(a); a.Timeline.Err() != nil {
 		b.Summary = plain(fmt.Sprintf("Kafka fails: %v.", a.Timeline.Err()))
@@ -119,7 +119,7 @@ func (b *builder) metadata() error {
 	verdict, atRisk, costly := report.MetadataVerdict(&f)
 	b.Status, b.Headline, b.Summary = chart.OK, lead(verdict, ": remote log metadata"), report.MetadataLede(&f)
 	if atRisk {
-		first, _ := firstSentence(b.Summary)
+		first, _ := b.Summary.FirstSentence()
 		b.Status, b.Summary = chart.Error, slices.Concat(first, plain(" "), report.RestartWords(&f))
 	} else if costly {
 		b.Status = chart.Warning

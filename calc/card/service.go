@@ -58,7 +58,7 @@ func (b *builder) service() error {
 		b.reservation(s.Request, &account)
 		return nil
 	}
-	if isExample(scenario.Input()) && disk == nil { // an example would seem to reach the thresholds, or to stay below them
+	if !scenario.Input().HasThroughput() && disk == nil { // an example would seem to reach the thresholds, or to stay below them
 		return nil
 	}
 	var levels report.LevelPlot
@@ -98,9 +98,9 @@ func (b *builder) verdict(service string, verdicts []provider.Verdict) {
 	default:
 		b.Status = chart.Warning
 	}
-	first, rest := firstSentence(plain(v.Sentence))
-	second, _ := firstSentence(rest)
-	b.Headline, b.Summary = lead(label, ": "+service), plain(strings.TrimSpace(first.String()+" "+second.String()))
+	first, rest := plain(v.Sentence).FirstSentence()
+	second, _ := rest.FirstSentence()
+	b.Headline, b.Summary = lead(label, ": "+service), plain(first.String()+second.String())
 	if len(v.Fixes) > 0 {
 		text := strings.TrimSuffix(v.Fixes[0].Text, ".") + "."
 		if v.Fixes[0].Loses {

@@ -39,7 +39,7 @@ func (b *builder) sizing() error {
 	r := a.Detail.(*sizing.Result)
 	// The page keeps all three values, but the one that is solved for is not an input.
 	b.unused = map[sizing.Target]string{sizing.Disk: "disk", sizing.Brokers: "brokers", sizing.Retention: "retention.ms"}[r.SolvedFor]
-	if r.SolvedFor == sizing.Retention && isExample(link.Input(b.settings)) { // it explains the measured size
+	if r.SolvedFor == sizing.Retention && !link.Input(b.settings).HasThroughput() { // it explains the measured size
 		b.unused = ""
 	}
 	b.sizingResult(r)

@@ -53,6 +53,8 @@ type BrokerSpec struct {
 	Racked bool // false: broker.rack is not set
 	Fenced bool
 	Dirs   []DirSpec // in configuration order
+	// Cordoned are the paths of the log directories that get no new replicas, as in cordoned.log.dirs.
+	Cordoned []string
 }
 
 // TopicSpec is a topic with all its partitions.
@@ -195,7 +197,7 @@ func (c *Cluster) join(spec BrokerSpec) error {
 		paths = append(paths, d.Path)
 	}
 	var err error
-	m.log, err = NewBroker(Config{Version: c.version, LogDirs: paths, DeleteDelay: DefaultDeleteDelay, InitialTaskDelay: DefaultInitialTaskDelay})
+	m.log, err = NewBroker(Config{Version: c.version, LogDirs: paths, Cordoned: spec.Cordoned, DeleteDelay: DefaultDeleteDelay, InitialTaskDelay: DefaultInitialTaskDelay})
 	if err != nil {
 		return fmt.Errorf("broker %d: %w", spec.ID, err)
 	}

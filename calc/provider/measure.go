@@ -44,7 +44,7 @@ const (
 
 // HasTraffic reports whether the topic's write throughput is specified.
 func (t *Topic) HasTraffic() bool {
-	return t.hasAny("produce", "topic.produce", "produce.series", "burst.rate")
+	return t.Config.HasThroughput() || t.hasAny("burst.rate")
 }
 
 func (t *Topic) hasAny(keys ...string) bool {
@@ -203,7 +203,7 @@ func (r *Request) simulationInput(t *Topic) calc.Input {
 	in.Reset("disk")
 	in.Reset("brokers")
 	in.Reset("replication.factor")
-	if t.hasAny("burst.rate") && !t.hasAny("produce", "topic.produce", "produce.series") {
+	if t.hasAny("burst.rate") && !t.Config.HasThroughput() {
 		_ = in.Set("produce", "0/s") // only the bursts
 	}
 	return in

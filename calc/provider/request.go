@@ -258,6 +258,10 @@ func (r *Request) option(key string) (n int64, known bool) {
 // optionDefault returns the value of an option that is not specified, or "".
 func (r *Request) optionDefault(o *Option) string {
 	switch o.Key {
+	case "brokers":
+		if r.service().Fills { // as in every other question; [Request.brokers] raises it to the replication factor
+			return strconv.Itoa(len(r.surroundings().Racks()))
+		}
 	case "edition":
 		return r.likelyEdition()
 	case "copies":

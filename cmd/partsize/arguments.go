@@ -99,7 +99,9 @@ func flagError(flags *flag.FlagSet, err error) error {
 	text, hint := err.Error(), "the flags are "+english.WordSeries(names, "and")
 	if name, ok := strings.CutPrefix(text, "flag provided but not defined: -"); ok {
 		text = "unknown flag: --" + name
-		if near := closest("--"+name, names); near != "" {
+		if slices.Contains([]string{"bootstrap-server", "broker-list", "command-config"}, name) && flags.Name() != "scan" {
+			hint = `only "partsize scan" connects to a cluster; its --save writes a snapshot that every command reads`
+		} else if near := closest("--"+name, names); near != "" {
 			hint = "did you mean " + near + "?"
 		} else if key := calc.NearestKey(name); key != "" {
 			hint = fmt.Sprintf("settings are written without dashes, as in %s=VALUE; %s", key, hint)

@@ -18,8 +18,8 @@ import (
 const settingsHelp = `usage: partsize settings [KEY …] [--format text|json]
 
 Lists the settings with their defaults. They are Kafka's topic, broker and
-producer keys, plus Partsize's keys for traffic, records and disks. With keys,
-describes each of them.
+producer keys, plus Partsize's keys for traffic, records, disks and the cluster.
+With keys, describes each of them.
 
   --format text|json  output format (default text); --json is short for json
 
@@ -120,24 +120,34 @@ func settings(t *terminal, args []string) error {
 	return err
 }
 
+// clusterSettings returns the settings that describe the cluster as a whole, and what it must achieve.
+func clusterSettings() (infos []settingInfo) {
+	volumes, _ := provider.OptionOf("volumes")
+	for _, o := range append(sizing.Options(), sizing.Option{Key: volumes.Key, Label: volumes.Label, Default: volumes.Default, Doc: volumes.Doc},
+		sizing.Option{Key: "cluster.produce", Label: "Write throughput (all topics)",
+			Doc: "Total throughput before replication. The topics with a measured size and no throughput of their own share it."}) {
+		infos = append(infos, settingInfo{Key: o.Key, Label: o.Label, Group: "Cluster", Type: "setting of the cluster", Default: o.Default, Description: o.Doc, Source: "model"})
+	}
+	return infos
+}
+
 // lookUpSettings returns the settings with the given keys, or all settings if there are no keys.
 func lookUpSettings(keys []string) (infos []settingInfo, err error) {
+	ofCluster := clusterSettings()
 	if len(keys) == 0 {
 		for _, s := range calc.Settings() {
 			infos = append(infos, infoOf(s))
 		}
+		return append(infos, ofCluster...), nil
 	}
 	var unknown []error
 	for _, key := range keys {
-		s, _, ok := calc.SettingOf(provider.KafkasName(key))
-		if ok {
+		if s, _, ok := calc.SettingOf(provider.KafkasName(key)); ok {
 			infos = append(infos, infoOf(s))
 			continue
 		}
-		options := sizing.Options()
-		if i := slices.IndexFunc(options, func(o sizing.Option) bool { return o.Key == key }); i >= 0 {
-			o := options[i]
-			infos = append(infos, settingInfo{Key: o.Key, Label: o.Label, Group: "Sizing", Type: "option of partsize size", Default: o.Default, Description: o.Doc, Source: "model"})
+		if i := slices.IndexFunc(ofCluster, func(s settingInfo) bool { return s.Key == key }); i >= 0 {
+			infos = append(infos, ofCluster[i])
 			continue
 		}
 		hint := `run "partsize settings" for the list`

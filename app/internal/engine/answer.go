@@ -27,7 +27,7 @@ func (j *job) answer() view.Answer {
 	headline := report.Headline(a)
 	v := view.Answer{
 		Result: view.Result{
-			Headline: headline, Summary: afterPrefix(report.Sentence(a), headline),
+			Headline: headline, Summary: report.Sentence(a).After(headline),
 			Figures: []view.Figure{peakFigure(a), totalFigure(a), oldestFigure(a), segmentsFigure(a)},
 			Example: exampleLabel(a), Notices: notSimulated(a), Assumptions: report.Assumptions(a),
 		},

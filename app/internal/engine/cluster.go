@@ -155,7 +155,7 @@ func drawScene(s *scene.Scene, state link.State) view.Cluster {
 		return v
 	}
 	linkTo := func(where string) string { return "#" + view.Fragment(state.InCluster(where)) }
-	v.Headline, v.Summary = firstSentence(s.Sentence)
+	v.Headline, v.Summary = s.Sentence.FirstSentence()
 	for i, f := range s.Figures {
 		v.Figures = append(v.Figures, view.Figure{ID: "cluster-figure-" + strconv.Itoa(i), Label: f.Label, Value: view.Parts(f.Value), Unit: f.Unit, Caption: view.Parts(f.Caption)})
 	}

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
@@ -211,28 +210,4 @@ func goActions(key string) []view.Action {
 		return nil
 	}
 	return []view.Action{{Label: key, Act: view.ActGo, Key: key}}
-}
-
-// afterPrefix returns the words that follow a leading sentence.
-func afterPrefix(words, prefix view.Words) view.Words {
-	skip := len(prefix.String())
-	for len(words) > 0 && skip >= len(words[0].Text) {
-		skip, words = skip-len(words[0].Text), words[1:]
-	}
-	if words = slices.Clone(words); len(words) > 0 {
-		words[0].Text = words[0].Text[skip:]
-	}
-	return words
-}
-
-// firstSentence splits words into a headline and the rest.
-func firstSentence(words view.Words) (first, rest view.Words) {
-	for i, word := range words {
-		if end := strings.Index(word.Text, ". "); end >= 0 && !word.Code {
-			word.Text = word.Text[:end+1]
-			first = append(slices.Clone(words[:i]), word)
-			return first, afterPrefix(words, first)
-		}
-	}
-	return words, nil
 }

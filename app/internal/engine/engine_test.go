@@ -181,7 +181,7 @@ func TestViewsWithAnExampleListItsThroughput(t *testing.T) {
 func TestPlannedClusterPredictsNothingWithoutAThroughput(t *testing.T) {
 	t.Parallel()
 	for settings, want := range map[string]string{
-		"partitions=12&disk=4TB":                       "These disks hold up to 19.7 MB/s for the topic",
+		"partitions=12&disk=4TB":                       "These disks hold up to 6.56 MB/s for the topic",
 		"partitions=12&disk=4TB&retention.bytes=10GiB": "The size limits allow",
 		"partitions=12":                                "The peak disk usage is unknown",
 	} {

@@ -13,9 +13,6 @@ import (
 
 // This file handles scenarios without a throughput. Their simulation is only an example, so nothing may predict from it.
 
-// isExample reports whether an input has no throughput, neither a specified nor an inferred one.
-func isExample(in calc.Input) bool { return !slices.ContainsFunc(view.ThroughputKeys, in.IsSet) }
-
 // volumeActions lead to the fields that end an example.
 var volumeActions = []view.Action{
 	{Label: "Enter a throughput", Act: view.ActGo, Key: "topic.produce"}, {Label: "Enter a measured size", Act: view.ActGo, Key: "topic.size"},
@@ -23,7 +20,7 @@ var volumeActions = []view.Action{
 
 // exampleLabel returns the label of everything that shows an example, or "" if the answer has a throughput.
 func exampleLabel(a *calc.Answer) string {
-	if !isExample(a.Scenario.Input()) {
+	if a.Scenario.Input().HasThroughput() {
 		return ""
 	}
 	return fmt.Sprintf("Example at %s per partition", a.Scenario.TopicRate().Scaled(1, a.Scenario.Partitions()))
@@ -71,5 +68,5 @@ func (j *job) sizePerThroughput() (headline, summary view.Words, assumed []view.
 		}
 	}
 	headline = report.Headline(a)
-	return headline, afterPrefix(report.Sentence(a), headline), assumed
+	return headline, report.Sentence(a).After(headline), assumed
 }

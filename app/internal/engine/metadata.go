@@ -68,7 +68,7 @@ func (j *job) metadataPremise(assumed []calc.Assumption, hasMain bool) string {
 			sentences = append(sentences, a.Why)
 		}
 	}
-	if in := j.input(); hasMain && isExample(in) {
+	if in := j.input(); hasMain && !in.HasThroughput() {
 		sentences = append(sentences, fmt.Sprintf("The throughput is unknown, so the sizes and costs are an example at %s per partition.", in.Get("produce")))
 	}
 	return strings.Join(sentences, " ")

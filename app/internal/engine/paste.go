@@ -78,7 +78,7 @@ func replacedBy(pasted view.Pairs, topic *inventory.Topic) (unset view.Pairs) {
 		case p.Key == "topic.produce":
 			keys = append(keys, "produce")
 		case p.Key == "partition.size":
-			keys = append(keys, "topic.size")
+			keys = append(keys, "topic.size", "oldest.record", view.MeasuredRetention)
 		case p.Key == "produce.series":
 			keys = append(keys, "produce", "topic.produce", "produce.daily", "produce.weekly", "produce.growth")
 		}

@@ -41,7 +41,7 @@ func (j *job) plan() (v view.Plan) {
 	} else if err != nil {
 		panic(err)
 	}
-	headline, rest := firstSentence(view.Plain(view.Sentence(calc.Printable(a.Summary))))
+	headline, rest := view.Plain(view.Sentence(calc.Printable(a.Summary))).FirstSentence()
 	v.Text = append(view.Sprintf("%s", view.Strong(headline.String())), rest...)
 	for _, warning := range a.Warnings[:min(len(a.Warnings), maxNotes)] {
 		if j.Item == link.ServiceView { // only it uses today's disks

@@ -92,7 +92,7 @@ func (j *job) serviceThresholds(r *run) []provider.ChartLine {
 		return nil
 	}
 	i := j.uncheckedInstance()
-	if isExample(r.Scenario.Input()) || len(i.Defaults) > 0 {
+	if !r.Scenario.Input().HasThroughput() || len(i.Defaults) > 0 {
 		return nil
 	}
 	i.Topics[0].Follow(&r.Answer)
@@ -171,8 +171,8 @@ func (j *job) service() view.Service {
 
 // twoSentences splits a verdict after its second sentence. The first two name the value and the limit.
 func twoSentences(words view.Words) (lead, rest view.Words) {
-	first, rest := firstSentence(words)
-	second, rest := firstSentence(rest)
+	first, rest := words.FirstSentence()
+	second, rest := rest.FirstSentence()
 	return slices.Concat(first, second), rest
 }
 
@@ -219,6 +219,9 @@ func (i *instance) fields() (fields []view.Field) {
 	for _, o := range i.Relevant() {
 		f := view.Field{ID: "o" + view.FieldID(o.Key), Key: o.Key, Label: o.Label, Placeholder: "Not set"}
 		f.Text = cmp.Or(view.Pairs(i.Plan().Options).Get(o.Key), o.Default)
+		if at := slices.IndexFunc(i.assumed, func(a view.Assumption) bool { return a.Key == o.Key }); at >= 0 && o.Key == "brokers" {
+			f.Text = i.assumed[at].Value // it depends on the topics
+		}
 		if o.Assumed != "" && given.Get(o.Key) == "" {
 			f.Mark = "Not verified"
 		}
@@ -350,7 +353,7 @@ func serviceRow(name view.Cell, row provider.Row) []view.Cell {
 	v := row.Verdict
 	reason := view.Cell{}
 	if v.Effect != provider.Accepted {
-		reason.Words, _ = firstSentence(markKeys(v.Sentence))
+		reason.Words, _ = markKeys(v.Sentence).FirstSentence()
 	}
 	if len(row.Assumed) > 0 {
 		reason.Note = fmt.Sprintf("Assuming %s.", provider.ListAssumptions(row.Assumed))

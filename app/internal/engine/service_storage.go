@@ -117,7 +117,7 @@ func (i *instance) usageFigures() []view.Figure {
 	d := i.Disk
 	if d == nil {
 		var figures []view.Figure
-		if a := &i.replica.Answer; !isExample(a.Scenario.Input()) {
+		if a := &i.replica.Answer; a.Scenario.Input().HasThroughput() {
 			label := "Peak for the topic"
 			if len(i.Topics) > 1 {
 				label = "Peak, selected topic"
@@ -215,7 +215,7 @@ func (j *job) dailyVolume(i *instance, partitions int64) []view.Notice {
 func (j *job) plots(i *instance) (plots []view.Plot) {
 	if i.Disk != nil {
 		plots = append(plots, i.diskPlot(i.Disk))
-	} else if !isExample(i.replica.Scenario.Input()) { // an example would seem to reach the thresholds, or to stay below them
+	} else if i.replica.Scenario.Input().HasThroughput() { // an example would seem to reach the thresholds, or to stay below them
 		look := i.Units.Look(&i.replica.Answer)
 		levels := look.Levels(provider.ChartLines(i.Request))
 		plot := thresholdPlot("service-chart", "Disk usage per partition", &levels, i.Units)

@@ -132,7 +132,7 @@ func (j *job) setForTopics(label string, p view.Pair, applies func(name string) 
 		if rates[name] == "" {
 			return []view.Pair{p}
 		}
-		return []view.Pair{p, {Key: "topic.produce", Value: rates[name]}, {Key: "topic.size"}, {Key: "partition.size"}, {Key: "oldest.record"}}
+		return []view.Pair{p, {Key: "topic.produce", Value: rates[name]}, {Key: "topic.size"}, {Key: "partition.size"}, {Key: "oldest.record"}, {Key: view.MeasuredRetention}}
 	}
 	pairs, rows := changes(link.MainTopicName(j.Settings)), link.MoreList.Parse(j.Options.Get(link.MoreTopics))
 	for _, row := range rows {

@@ -68,10 +68,10 @@ func (j *job) tiered() view.Tiered {
 		return v
 	}
 	effect := j.outageEffect(r, int(j.Index))
-	v.Headline, v.Summary = firstSentence(report.TieredSentence(a, effect))
+	v.Headline, v.Summary = report.TieredSentence(a, effect).FirstSentence()
 	if v.Example != "" || isUnexplained(a) { // what is known comes first
 		v.Headline = report.Headline(a)
-		v.Summary = afterPrefix(report.Sentence(a), v.Headline)
+		v.Summary = report.Sentence(a).After(v.Headline)
 		if effect != nil {
 			v.Summary = slices.Concat(v.Summary, view.Plain(" "), report.TieredSentence(a, effect))
 		}

@@ -150,9 +150,9 @@ func (s *Store) SolvedKey() string {
 }
 
 // UnusedKey returns the setting whose value the Sizing view ignores, or "". Today's retention time explains a measured size,
-// even while the view solves for a new one.
+// even while the view solves for a new one, unless the measured one is set.
 func (s *Store) UnusedKey() string {
-	if key := s.SolvedKey(); key != "retention.ms" || !s.InfersThroughput() {
+	if key := s.SolvedKey(); key != "retention.ms" || !s.InfersThroughput() || s.Valid.Get(view.MeasuredRetention) != "" {
 		return key
 	}
 	return ""

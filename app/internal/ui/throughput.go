@@ -3,7 +3,6 @@ package ui
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
@@ -27,7 +26,7 @@ func (p *Page) volumeFields() (fields []any, keys []string) {
 	}
 	// An embed whose author knows the throughput does not ask for a size.
 	hasSize := p.Settings.IsSet(sizeKey)
-	if hasSize || p.Embed == nil || p.sizeScope != "" || !slices.ContainsFunc(view.ThroughputKeys, p.Home.IsSet) {
+	if hasSize || p.Embed == nil || p.sizeScope != "" || !p.Home.HasThroughput() {
 		size, keys = Field(p.VolumeField(sizeKey)), append(keys, sizeKey)
 	}
 	if hasSize || p.Settings.IsSet(store.OldestRecord) {

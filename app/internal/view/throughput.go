@@ -6,14 +6,14 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// The settings that give a topic's throughput, and those that give its measured size.
-var (
-	ThroughputKeys = []string{"produce", "topic.produce", "produce.series"}
-	SizeKeys       = []string{"topic.size", "partition.size"}
-)
+// SizeKeys are the settings that give a topic's measured size.
+var SizeKeys = []string{"topic.size", "partition.size"}
+
+// MeasuredRetention is the retention time that a size was measured with. If it is not set, that is retention.ms.
+const MeasuredRetention = "measured.retention.ms"
 
 // HasThroughput reports whether a topic's settings specify its throughput.
-func HasThroughput(settings Pairs) bool { return len(settings.Only(ThroughputKeys...)) > 0 }
+func HasThroughput(settings Pairs) bool { return link.Input(settings).HasThroughput() }
 
 // HasSize reports whether a topic's settings have a measured size.
 func HasSize(settings Pairs) bool { return len(settings.Only(SizeKeys...)) > 0 }

@@ -87,7 +87,7 @@ func CardKeys(p *ui.Page, metadata bool) []string {
 	if p.Embed != nil {
 		authored = p.Home
 	}
-	if !slices.ContainsFunc(view.ThroughputKeys, authored.IsSet) { // a measured size takes its place
+	if !authored.HasThroughput() { // a measured size takes its place
 		throughput = homeHas(p, store.TopicSize, homeHas(p, store.PartitionSize, throughput))
 	}
 	ifSet := func(key, otherwise string) string {

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/agext/levenshtein"
 )
 
 // longestWord is longer than any word that [Nearest] is asked to correct.
@@ -42,47 +44,27 @@ func Nearest(word string, candidates func(yield func(string) bool)) string {
 	}
 	best, least := "", max(1, len(word)/3)+1
 	for c := range candidates {
-		if d := edits(word, c, least); d < least {
+		if max(len(word)-len(c), len(c)-len(word)) >= least {
+			continue
+		}
+		d := levenshtein.Distance(word, c, nil)
+		if d == 2 && swapped(word, c) {
+			d = 1
+		}
+		if d < least {
 			best, least = c, d
 		}
 	}
 	return best
 }
 
-// edits is the number of insertions, deletions, replacements and swaps of neighbours that turn a into b, or limit when
-// there are as many or more.
-func edits(a, b string, limit int) int {
-	if d := len(a) - len(b); d >= limit || -d >= limit {
-		return limit
+// swapped reports whether two words differ only in the order of two neighbouring bytes, the most common typing error.
+func swapped(a, b string) bool {
+	i := 0
+	for i < min(len(a), len(b)) && a[i] == b[i] {
+		i++
 	}
-	var buffer [3][82]int
-	before, last, row := buffer[0][:], buffer[1][:], buffer[2][:]
-	if len(b) >= len(row) {
-		return limit
-	}
-	for j := range len(b) + 1 {
-		last[j] = j
-	}
-	for i := 1; i <= len(a); i++ {
-		row[0] = i
-		least := i
-		for j := 1; j <= len(b); j++ {
-			cost := 1
-			if a[i-1] == b[j-1] {
-				cost = 0
-			}
-			row[j] = min(last[j]+1, row[j-1]+1, last[j-1]+cost)
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				row[j] = min(row[j], before[j-2]+1)
-			}
-			least = min(least, row[j])
-		}
-		if least >= limit {
-			return limit
-		}
-		before, last, row = last, row, before
-	}
-	return min(last[len(b)], limit)
+	return len(a) == len(b) && i+1 < len(a) && a[i] == b[i+1] && a[i+1] == b[i] && a[i+2:] == b[i+2:]
 }
 
 // TrimDecimals shortens a number that was pasted with all the digits of a double. It drops the decimals after the

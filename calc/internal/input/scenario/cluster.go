@@ -52,6 +52,8 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 			c.Typed = append(c.Typed, p)
 		case p.Key == "for":
 			errs = append(errs, Invalid(p, "is not a setting", "use the flag --for"))
+		case p.Key == "throughput" && s.ServiceID == "" && s.Inventory.Service == "":
+			errs = append(errs, Invalid(p, "is the purchased throughput of a managed service", "did you mean topic.produce?"))
 		case isOption && s.ServiceID == "" && s.Inventory.Service == "":
 			errs = append(errs, Invalid(p, "applies only to a managed service", "select a service, or remove it"))
 		case isOption:

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -63,14 +64,14 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 	main, others := calc.TopicInput{Input: c.Topics[0].Input}, without(c.Topics[1:], func(t calc.TopicInput) bool { return !isTiered(t.Input) })
 	simulated, _ := calc.NewScenario(main.Input)
 	for i := range others {
-		if t := &others[i]; !hasThroughput(t.Input) {
+		if t := &others[i]; !t.Input.HasThroughput() {
 			_ = t.Input.Set("produce", simulated.Input().Get("produce")) // the check reports the main topic's problems
 			c.Unmeasured = append(c.Unmeasured, t.Name)
 		}
 	}
 	own, shared := link.SplitSettings(l.settings)
-	if !hasThroughput(link.Input(own)) && hasThroughput(main.Input) { // it is inferred from the size
-		own = own.Without("topic.size", "partition.size", "oldest.record").With("topic.produce", main.Input.Get("topic.produce"))
+	if !link.Input(own).HasThroughput() && main.Input.HasThroughput() { // it is inferred from the size
+		own = own.Without(cluster.SizeKeys...).With("topic.produce", main.Input.Get("topic.produce"))
 	}
 	for _, row := range link.TieredList.Parse(l.options.Get(link.TieredTopics)) {
 		switch name, settings := row[link.NameColumn], link.TieredList.Settings(row); name {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -35,7 +36,7 @@ func SizingOfLink(settings, options link.Pairs) Sizing {
 
 // hasVolume reports whether a topic has a throughput or a measured size.
 func hasVolume(in calc.Input) bool {
-	return hasThroughput(in) || in.IsSet("topic.size") || in.IsSet("partition.size")
+	return in.HasThroughput() || in.IsSet("topic.size") || in.IsSet("partition.size")
 }
 
 // sizingFor returns the question for a target. example gives a lone topic the example throughput if it has neither a
@@ -45,7 +46,7 @@ func sizingFor(target string, example bool, settings, options link.Pairs) Sizing
 	main, _ := calc.NewScenario(in)
 	q, assumed := Sizing{For: target, Example: example && !hasVolume(in) && options.Get(link.MoreTopics) == ""}, in.Assumed()
 	// A topic with its own retention time would not be solved for, but a measured size needs today's to be explained.
-	if target == "retention" && (hasThroughput(in) || !hasVolume(in)) {
+	if target == "retention" && (in.HasThroughput() || !hasVolume(in) || in.IsSet(cluster.MeasuredRetention)) {
 		settings = settings.Without(solvedRetentionKey(main))
 	}
 	if q.Example {
@@ -69,9 +70,8 @@ func sizingFor(target string, example bool, settings, options link.Pairs) Sizing
 			brokers = max(brokers, replicas)
 		}
 		racks, _ := strconv.ParseInt(strings.TrimSpace(options.Get(link.Racks)), 10, 16)
-		count := strconv.FormatInt(max(brokers, racks, 3), 10)
-		q.Settings = append(q.Settings, calc.Pair{Key: "brokers", Value: count})
-		q.Assumed = append(q.Assumed, calc.Assumption{Key: "brokers", Value: count, Why: "No broker count was specified."})
+		_, count := cluster.AssumedBrokers(int(brokers), int(racks), leastBrokers(q.ServiceID))
+		q.Settings, q.Assumed = append(q.Settings, calc.Pair{Key: count.Key, Value: count.Value}), append(q.Assumed, count)
 	}
 	return q
 }

@@ -44,7 +44,7 @@ func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
 }
 
 // HasThroughput reports whether the topic's throughput is specified or inferred.
-func (t *Topic) HasThroughput() bool { return hasThroughput(t.Input) }
+func (t *Topic) HasThroughput() bool { return t.Input.HasThroughput() }
 
 // Written returns the topic's input without what was inferred from its size.
 func (t *Topic) Written() calc.Input {

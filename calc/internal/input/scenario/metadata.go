@@ -104,7 +104,7 @@ func (c *MetadataCheck) Throughput() string {
 		case in.IsSet("topic.produce"):
 			rate, _ := calc.ParseRate(in.Get("produce")) // derived from topic.produce, which is valid
 			return rate.Decimal()
-		case hasThroughput(in):
+		case in.HasThroughput():
 			return in.Get("produce")
 		}
 		return in.Get("produce") + " (assumed)"
@@ -114,10 +114,6 @@ func (c *MetadataCheck) Throughput() string {
 		return "varies by topic"
 	}
 	return text
-}
-
-func hasThroughput(in calc.Input) bool {
-	return in.IsSet("produce") || in.IsSet("topic.produce") || in.IsSet("produce.series")
 }
 
 // Assumed returns the inputs that the result depends on and that nobody specified.
@@ -138,7 +134,7 @@ func (c *MetadataCheck) Assumed() []calc.Assumption {
 		if !c.inv.HasBroker {
 			add("retention.ms", "No retention was specified, and the broker default may differ from Kafka's. "+addBrokerConfig)
 		}
-		if !hasThroughput(t.Input) {
+		if !t.Input.HasThroughput() {
 			add("produce", "No write throughput was specified, so this is an example. "+measured.HowToSpecify)
 		}
 		add("partitions", "No partition count was specified.")

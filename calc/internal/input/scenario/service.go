@@ -37,6 +37,7 @@ func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*clus
 		return nil
 	}
 	return func(d *cluster.Description) func(int) (int, calc.Assumption) {
+		cluster.AssumeAtLeast(d, leastBrokers(id))
 		svc.Options = options
 		if s.Inventory.Service == id {
 			for _, o := range s.Inventory.ServiceOptions {
@@ -54,6 +55,14 @@ func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*clus
 		}
 		return svc.Zones
 	}
+}
+
+// leastBrokers returns the lowest number of brokers to assume at a service, which may be "".
+func leastBrokers(service string) int {
+	if offer, err := provider.ServiceOf(service); err == nil && !offer.Fills {
+		return 3 // managed clusters span three zones
+	}
+	return 1
 }
 
 // applyServiceDefaults gives topics the defaults of the service that the files name, and returns those as assumptions.

@@ -111,7 +111,7 @@ func (s *Scenario) mergeForService() *cluster.Merged {
 
 // mergedForService are the topic settings on which the brokers, the placement and a series depend.
 var mergedForService = []string{"partitions", "replication.factor", "seed", "horizon", "kafka.version", "produce", "topic.produce", "produce.series",
-	"topic.size", "partition.size", "oldest.record"}
+	"topic.size", "partition.size", "oldest.record", cluster.MeasuredRetention}
 
 // namedTopics returns the topics that the input names without a file.
 func (s *Scenario) namedTopics() map[string]bool {
@@ -337,7 +337,11 @@ func (c *ServiceCheck) warnOfUnusedOptions(settings []calc.Pair) {
 			p.Key == "storage" && slices.ContainsFunc(provider.Assumptions(*r), func(a calc.Assumption) bool { return a.Key == "disk" }) {
 			continue
 		}
-		c.Warnings = append(c.Warnings, fmt.Sprintf("%s=%s is ignored: no rule of %s uses it", p.Key, p.Value, strings.TrimSpace(r.Service.Name+" "+r.Plan().Name)))
+		warning := fmt.Sprintf("%s=%s is ignored: no rule of %s uses it", p.Key, p.Value, strings.TrimSpace(r.Service.Name+" "+r.Plan().Name))
+		if p.Key == "throughput" {
+			warning += "; did you mean topic.produce?"
+		}
+		c.Warnings, c.Unused = append(c.Warnings, warning), append(c.Unused, p.Key)
 	}
 }
 

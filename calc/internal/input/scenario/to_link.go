@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/placement"
 )
 
 // Link is the part of a scenario that a link can hold.
@@ -133,11 +134,11 @@ func topicOfLink(d *cluster.Description, t *cluster.Topic, defaults link.Pairs) 
 	if hasReplicas || t.Assignment != nil {
 		settings = settings.With("replication.factor", strconv.Itoa(replicas))
 	}
-	inferred := cluster.SizeOf(t).Applies() && !cluster.SharesTotal(t) && cluster.MeanSize(t) > 0 // the link infers it again
-	if t.HasThroughput() && !inferred && settings.Get("produce.series") == "" {
+	measured := cluster.SizeSettings(t)
+	if settings = link.Override(settings, measured); t.HasThroughput() && measured == nil && settings.Get("produce.series") == "" {
 		settings = settings.With("topic.produce", t.Produce.ShortText())
 	}
-	if size := cluster.MeanSize(t); size > 0 && settings.Get("topic.size") == "" && (inferred || keepsOldData(d, t)) {
+	if size := cluster.MeanSize(t); size > 0 && settings.Get("topic.size") == "" && keepsOldData(d, t) {
 		settings = settings.With("partition.size", size.ShortText())
 	}
 	var unknown []string
@@ -183,6 +184,9 @@ func (l *Link) addBrokers(d *cluster.Description) (placed func(replication int) 
 	}
 	if dirs > 1 {
 		l.Shared = l.Shared.With(link.ClusterSource, link.FromScenario).With(link.ClusterDirs, strconv.Itoa(dirs))
+	}
+	if slices.ContainsFunc(d.Brokers, func(b placement.BrokerSpec) bool { return b.Cordoned != nil }) {
+		l.Lost = append(l.Lost, "cordoned.log.dirs is not used")
 	}
 	if size != slices.Max(sizes) || dirs != slices.Max(counts) {
 		l.Lost = append(l.Lost, "the brokers' log directories differ; every broker gets the lowest count and the smallest size")

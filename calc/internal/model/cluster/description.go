@@ -38,6 +38,7 @@ type Description struct {
 	pinned          bool                // the seed was specified, so it selects one placement
 	balanced        bool                // placement=balanced
 	inferred        bool                // the measured sizes have been explained
+	leastBrokers    int                 // to assume; see [AssumedBrokers]
 	racked          bool                // the racks were specified, even as one
 }
 
@@ -55,6 +56,14 @@ func (d *Description) placeOf(id int32) Place {
 		}
 	}
 	return Place{}
+}
+
+// cordoned returns the cordoned log directories of a broker.
+func (d *Description) cordoned(id int32) []string {
+	if i := slices.IndexFunc(d.Brokers, func(b placement.BrokerSpec) bool { return b.ID == id }); i >= 0 {
+		return d.Brokers[i].Cordoned
+	}
+	return nil
 }
 
 // Limits are the operating system's limits for a broker process. 0 means unknown.
@@ -83,6 +92,7 @@ type Topic struct {
 	observed    *estimate.Topic     // what a snapshot shows; nil without one
 	unmeasured  []int               // partitions whose size no file shows
 	sizeTyped   bool                // Present is from a setting, and not from a file
+	tried       bool                // a setting other than the retention time differs from when its size was measured
 	shared      bool                // its throughput is a share of a total
 	declared    bool                // a file has its settings
 	unnamed     bool                // its file does not name it

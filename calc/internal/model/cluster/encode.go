@@ -185,6 +185,8 @@ func encodeStep(c Change) stepJSON {
 	if step["at"] = c.At.Text(); c.Throttle > 0 {
 		step["throttle"] = calc.RateOf(calc.Bytes(c.Throttle), calc.Second).Text()
 	}
-	maps.DeleteFunc(step, func(key string, v any) bool { return v == nil || key == "topic" && v == "" || key == "replace" && v == true }) // the defaults
+	maps.DeleteFunc(step, func(key string, v any) bool {
+		return v == nil || key == "topic" && v == "" || key == "replace" && v == true
+	}) // the defaults
 	return step
 }

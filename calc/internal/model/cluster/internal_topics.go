@@ -16,9 +16,9 @@ const (
 // internalClass is the class of internal topics.
 const internalClass = -1
 
-// addsInternal reports whether Kafka's internal topics are added. Measured sizes already include them.
+// addsInternal reports whether Kafka's internal topics are added. The sizes in files already include them.
 func (d *Description) addsInternal() bool {
-	return d.Internal && !slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Present != nil || t.Dirs != nil })
+	return d.Internal && !slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Present != nil && !t.sizeTyped || t.Dirs != nil })
 }
 
 func (r *runner) addInternal() {

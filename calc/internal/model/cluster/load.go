@@ -100,8 +100,9 @@ func Merge(in Input, o Options) *Merged {
 		}
 	}
 	l.addInventory(in.Settings)
+	l.addInternalConfigs()
 	l.addTopics(in.Topics, in.Settings)
-	l.rememberSettings()
+	l.rememberSettings(in.Settings)
 	l.override(in.Settings)
 	l.inheritCounts()
 	l.addObserved()

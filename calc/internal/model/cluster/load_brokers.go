@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
@@ -138,8 +139,7 @@ func (l *loader) parseLogDirs(p calc.Pair, at Place) []string {
 // configuredDirs returns log.dirs, or else log.dir, of the broker configuration in the files.
 func (l *loader) configuredDirs() []string {
 	for _, key := range [...]string{"log.dirs", "log.dir"} {
-		if i := slices.IndexFunc(l.Inventory.Broker, func(s inventory.Setting) bool { return s.Key == key }); i >= 0 {
-			s := l.Inventory.Broker[i]
+		if s := l.brokerSetting(key); s.Key != "" {
 			return l.parseLogDirs(calc.Pair{Key: key, Value: s.Value}, placeIn(s.Place))
 		}
 	}
@@ -158,10 +158,8 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 		l.addBrokers(o, len(settings) > 0 || l.Select != nil)
 	}
 	dirs := o.dirs
-	if dirs == nil && slices.ContainsFunc(d.Brokers, func(b placement.BrokerSpec) bool { return b.Dirs == nil }) {
-		if dirs = l.configuredDirs(); dirs != nil {
-			l.Use.BrokerKeys = append(l.Use.BrokerKeys, "log.dirs", "log.dir")
-		}
+	if dirs == nil && len(d.Brokers) > 0 {
+		dirs = l.addConfiguredDirs(described)
 	}
 	l.addVolumes(dirs, o, described)
 	if len(d.Brokers) == 0 {
@@ -171,9 +169,51 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 		l.resize(o.count)
 	}
 	l.addRacks(o.racks, described)
+	l.addCordons()
 	if o.disk > 0 {
 		d.Brokers = BrokersOf(d).WithDisk(o.disk).Brokers
 		l.Use.Parts |= inventory.Volumes
+	}
+}
+
+// addConfiguredDirs returns the log directories of the broker configuration, and adds them to the brokers for which a
+// listing such as du shows only some of them. kafka-log-dirs.sh and a description show all.
+func (l *loader) addConfiguredDirs(described bool) (paths []string) {
+	listed := map[int32]bool{}
+	for _, dir := range l.Inventory.LogDirs {
+		listed[dir.Broker] = true
+	}
+	open := func(b placement.BrokerSpec) bool { return b.Dirs == nil || !described && !listed[b.ID] }
+	if slices.ContainsFunc(l.Brokers, open) {
+		paths = l.configuredDirs()
+	}
+	index, used := l.brokerIndex(), false
+	for _, b := range l.Brokers {
+		if paths == nil || !open(b) || slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return !slices.Contains(paths, d.Path) }) {
+			continue
+		}
+		if used = true; b.Dirs != nil {
+			for _, path := range paths {
+				l.addDir(index, b.ID, placement.DirSpec{Path: path})
+			}
+		}
+	}
+	if used {
+		l.Use.BrokerKeys = append(l.Use.BrokerKeys, "log.dirs", "log.dir")
+	}
+	return paths
+}
+
+// addCordons applies cordoned.log.dirs to every broker that keeps another log directory. Before Kafka 4.3, it has no effect.
+func (l *loader) addCordons() {
+	const key = "cordoned.log.dirs"
+	cordoned := slices.Collect(textfmt.SplitList(l.brokerSetting(key).Value))
+	for i := 0; i < len(l.Brokers) && cordoned != nil && cmp.Or(l.Version, defaultVersion()) >= calc.V4_3; i++ {
+		b := &l.Brokers[i]
+		paths := slices.DeleteFunc(convert(b.Dirs, func(d placement.DirSpec) string { return d.Path }), func(path string) bool { return !slices.Contains(cordoned, path) })
+		if 0 < len(paths) && len(paths) < len(b.Dirs) {
+			b.Cordoned, l.Use.BrokerKeys = paths, append(l.Use.BrokerKeys, key)
+		}
 	}
 }
 
@@ -237,15 +277,13 @@ func (l *loader) addBrokers(o brokerOverrides, hasSettings bool) {
 		count = int(declared)
 	}
 	if count == 0 && len(d.Brokers) == 0 {
-		racks, why := o.racks, "No broker count was specified, so each broker holds one replica of every partition."
+		racks := o.racks
 		if inv.Racks != nil && racks == 0 {
 			racks = int(inv.Racks.N)
 		}
-		if racks > replication {
-			why = "No broker count was specified, so each rack has one."
-		}
-		count = min(max(replication, racks), MaxDirs)
-		d.assume("brokers", strconv.Itoa(count), why)
+		var assumed calc.Assumption
+		count, assumed = AssumedBrokers(replication, racks, d.leastBrokers)
+		d.assumed = append(d.assumed, assumed)
 	}
 	id := int32(1)
 	if len(inv.Pools) > 0 {
@@ -256,6 +294,21 @@ func (l *loader) addBrokers(o brokerOverrides, hasSettings bool) {
 	}
 	slices.SortFunc(d.Brokers, func(a, b placement.BrokerSpec) int { return cmp.Compare(a.ID, b.ID) })
 }
+
+// AssumedBrokers returns the number of brokers that every question assumes if none is specified. It is the smallest cluster
+// that the highest replication factor and the racks allow, so no larger one has a fuller disk. least is that of a service.
+func AssumedBrokers(replication, racks, least int) (int, calc.Assumption) {
+	count, why := min(max(replication, racks, least), MaxDirs), "No broker count was specified."
+	if count == replication {
+		why = "No broker count was specified, so each broker holds one replica of every partition."
+	} else if count == racks {
+		why = "No broker count was specified, so each rack has one."
+	}
+	return count, calc.Assumption{Key: "brokers", Value: strconv.Itoa(count), Why: why}
+}
+
+// AssumeAtLeast sets the lowest number of brokers to assume for a description.
+func AssumeAtLeast(d *Description, brokers int) { d.leastBrokers = brokers }
 
 // addVolumes gives each broker its log directories and their sizes. paths, which may be nil, are for
 // brokers without log directories, or for all brokers if the user specifies them.

@@ -17,7 +17,10 @@ import (
 // This file gives topics the throughput that their measured sizes imply.
 
 // SizeKeys are the settings of a measured size.
-var SizeKeys = []string{"topic.size", "partition.size", "oldest.record"}
+var SizeKeys = []string{"topic.size", "partition.size", "oldest.record", MeasuredRetention}
+
+// MeasuredRetention is the setting for the retention time with which a size was measured.
+const MeasuredRetention = "measured.retention.ms"
 
 // TotalKey is the setting for the throughput of all measured topics together.
 const TotalKey = "cluster.produce"
@@ -46,18 +49,22 @@ func Unknown(d *Description, t *Topic) bool {
 	return !slices.ContainsFunc([]string{"produce.series", "burst.rate", "backlog"}, func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) })
 }
 
-// rememberSettings notes the settings that the files give their measured topics, before the user's settings override them.
-func (l *loader) rememberSettings() {
+// rememberSettings notes the settings that the files give the measured topics, before the user's settings override them.
+func (l *loader) rememberSettings(settings []calc.Pair) {
 	l.filed = map[string]calc.Input{}
+	isSize := func(p calc.Pair) bool {
+		return strings.HasSuffix(p.Key, "topic.size") || strings.HasSuffix(p.Key, "partition.size")
+	}
+	all := slices.ContainsFunc(settings, isSize) || slices.ContainsFunc(l.Settings, isSize)
 	for i := range l.Topics {
-		if t := &l.Topics[i]; t.Present != nil && t.declared {
+		if t := &l.Topics[i]; t.Present != nil || all || slices.ContainsFunc(t.Settings, isSize) {
 			l.filed[t.Name] = l.TopicInput(t)
 		}
 	}
 }
 
-// settingsWhenMeasured returns the settings that explain a size in a file. A setting of the user is a change to try if the
-// files show the real value, and otherwise it is the real value.
+// settingsWhenMeasured returns the settings that explain a size. A setting of the user is a change to try if the files show
+// the real value, and otherwise it is the real value.
 func (l *loader) settingsWhenMeasured(t *Topic, now calc.Input) calc.Input {
 	in, known := l.filed[t.Name]
 	if !known {
@@ -67,8 +74,12 @@ func (l *loader) settingsWhenMeasured(t *Topic, now calc.Input) calc.Input {
 	for key, value := range now.Changed() {
 		row, _, _ := calc.SettingOf(key)
 		typed := hasKey(l.Use.Overrides, key) || hasKey(l.Use.Overrides, t.Name+":"+key)
-		if !typed || row.Own || !filed.IsSet(row.Key) && !l.hasBrokerConfig {
+		_, shown := filed.Given(key) // without the topic's own configs, the brokers' value may not be the real one
+		shown = shown || (t.declared || t.Place.Path != "") && filed.IsSet(row.Key) || t.declared && l.hasBrokerConfig
+		if !typed || row.Own || !shown {
 			_ = in.Set(key, value) // calc.NewScenario reports invalid values
+		} else if key != "partitions" && key != "replication.factor" && row.Key != "retention.ms" && row.Key != "local.retention.ms" {
+			t.tried = true
 		}
 	}
 	return in
@@ -132,7 +143,7 @@ func (d *Description) inferThroughputs(earlier map[string]*measured.Size, past f
 		if changed && typed { // the same data, in partitions and replicas that may differ
 			t.distribute(before.Bytes)
 		}
-		if !typed && past != nil {
+		if past != nil {
 			in = past(t, in)
 		}
 		switch {
@@ -146,11 +157,15 @@ func (d *Description) inferThroughputs(earlier map[string]*measured.Size, past f
 		if t.size.Applies() {
 			t.setInferred(t.size.Rate, t.size.Weights())
 		}
+		if typed && t.size.Applies() && d.shortensRetention(t) {
+			t.Present = nil // the first retention check deletes the excess, so the answer is for the steady state
+		}
 	}
 }
 
 // explain returns what a topic's size says under some settings. rates are the specified throughputs, or nil.
 func (d *Description) explain(cache *infer.Cache, t *Topic, in calc.Input, rates []measured.PerDay) *measured.Size {
+	in = whenMeasured(in)
 	evidence := append([]string{"retention.ms", "retention.bytes", "cleanup.policy"}, SizeKeys...)
 	if !t.declared && t.Place.Path == "" && !d.hasBrokerConfig && !slices.ContainsFunc(evidence, in.IsSet) {
 		// Only a list of sizes names the topic, and Kafka's default retention is no evidence.
@@ -165,6 +180,32 @@ func (d *Description) explain(cache *infer.Cache, t *Topic, in calc.Input, rates
 		return explainObserved(cache, topic, t.observed)
 	}
 	return cache.Explain(topic)
+}
+
+// shortensRetention reports whether a topic's retention time is below its [MeasuredRetention].
+func (d *Description) shortensRetention(t *Topic) bool {
+	text, given := d.TopicInput(t).Given(MeasuredRetention)
+	if !given {
+		return false
+	}
+	before, err := calc.ParseMillis(text)
+	now, _ := LogOf(d, t).LocalRetention()
+	return err == nil && 0 <= now && (now < before || before < 0)
+}
+
+// whenMeasured returns an input with the retention time that its size was measured with.
+func whenMeasured(in calc.Input) calc.Input {
+	retention, given := in.Given(MeasuredRetention)
+	if !given {
+		return in
+	}
+	key := "retention.ms"
+	if strings.EqualFold(strings.TrimSpace(in.Get("remote.storage.enable")), "true") && !strings.EqualFold(strings.TrimSpace(in.Get("remote.log.copy.disable")), "true") {
+		_ = in.Set(key, "-1") // a valid value
+		key = "local.retention.ms"
+	}
+	_ = in.Set(key, retention) // the run reports an invalid one
+	return in
 }
 
 func (t *Topic) setInferred(rate measured.PerDay, weights []int64) {
@@ -256,8 +297,21 @@ func (t *Topic) sharesTotal() bool {
 	return !t.size.Specified || t.Produce.Zero() && t.Skew.Kind == Even && !hasKey(t.Settings, "produce.series")
 }
 
-// SharesTotal reports whether a topic's throughput is a part of a total.
-func SharesTotal(t *Topic) bool { return t.shared }
+// SizeSettings returns the settings from which a topic's throughput can be inferred again, whatever its retention time. It
+// returns nil if it has none, or if more than the retention time has changed since the size was measured.
+func SizeSettings(t *Topic) []calc.Pair {
+	if !t.size.Applies() || t.shared || t.tried || t.size.Bytes == 0 {
+		return nil
+	}
+	settings := []calc.Pair{{Key: "partition.size", Value: MeanSize(t).ShortText()}}
+	if hasKey(t.Settings, "topic.size") {
+		settings = nil
+	}
+	if key, value, _ := strings.Cut(t.size.Retention, "="); strings.HasSuffix(key, ".ms") && !t.size.DefaultRetention {
+		settings = append(settings, calc.Pair{Key: MeasuredRetention, Value: value})
+	}
+	return append([]calc.Pair{}, settings...)
+}
 
 // FeedPresent distributes a total throughput over the topics that have data but no specified throughput. Topics whose size
 // implies a throughput share it in that proportion. If there are others, the former keep their throughput, and the others share
@@ -376,7 +430,7 @@ func AtUpperEnd(d *Description) (upper *Description, wide bool) {
 
 // Redistribute spreads a topic's measured size over its partitions, after their number has changed.
 func Redistribute(t *Topic) {
-	if t.size != nil {
+	if t.size != nil && t.Present != nil {
 		t.distribute(t.size.Bytes)
 	}
 }

@@ -76,7 +76,7 @@ func (r *Result) suggestMoves() {
 				dirs[k].capacity = standIn
 			}
 		}
-		all = append(all, b.balance(dirs)...)
+		all = append(all, b.balance(dirs, r.layout.d.cordoned(broker.ID))...)
 	}
 	slices.SortStableFunc(all, func(x, y rankedMove) int {
 		return cmp.Or(cmp.Compare(x.minor, y.minor), cmp.Compare(y.relieves, x.relieves))
@@ -112,12 +112,13 @@ func (b *balancer) partition(r ref) placement.Partition {
 }
 
 // balance moves replicas from a broker's fullest log directory to its emptiest until that no
-// longer helps. A replica moves at most once.
-func (b *balancer) balance(dirs []*balancedDir) (moves []rankedMove) {
+// longer helps. A replica moves at most once, and never to a cordoned log directory.
+func (b *balancer) balance(dirs []*balancedDir, cordoned []string) (moves []rankedMove) {
+	targets := slices.DeleteFunc(slices.Clone(dirs), func(d *balancedDir) bool { return slices.Contains(cordoned, d.Path) })
 	byUtilization := func(x, y *balancedDir) int { return cmp.Compare(x.utilization(x.peak), y.utilization(y.peak)) }
 	minor := 0
-	for len(moves) < maxMoves {
-		from, to := slices.MaxFunc(dirs, byUtilization), slices.MinFunc(dirs, byUtilization)
+	for len(moves) < maxMoves && len(targets) > 0 {
+		from, to := slices.MaxFunc(dirs, byUtilization), slices.MinFunc(targets, byUtilization)
 		before := from.utilization(from.peak)
 		if before-to.utilization(to.peak) <= before/100*balancedWithin {
 			break

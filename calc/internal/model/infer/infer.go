@@ -37,7 +37,7 @@ type model struct {
 // notOfThePast are the settings that say nothing about how a log has reached its size.
 var notOfThePast = []string{
 	"produce", "topic.produce", "produce.series", "produce.growth", "produce.start", "produce.stop", "skew", "steps", "backlog",
-	"topic.size", "partition.size", "oldest.record", "disk", "brokers", "partitions", "replication.factor", "num.partitions",
+	"topic.size", "partition.size", "oldest.record", "measured.retention.ms", "disk", "brokers", "partitions", "replication.factor", "num.partitions",
 	"default.replication.factor", "topic.name",
 }
 

@@ -18,7 +18,9 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 		for _, b := range brokers {
 			from, to := e.dirsOfBroker(int(b))
 			for dir := from; dir < to; dir++ {
-				queues[k] = append(queues[k], dirLoad{dir: dir, rank: dir - from})
+				if !slices.Contains(e.Brokers[b].Cordoned, e.Dirs[dir].Path) {
+					queues[k] = append(queues[k], dirLoad{dir: dir, rank: dir - from})
+				}
 			}
 		}
 		heap.Init(&queues[k])

@@ -54,7 +54,7 @@ func Options() []Option {
 	return []Option{
 		{"racks", "Racks", "1", "Number of racks or availability zones. Brokers are assigned to them in turn."},
 		{"placement", "Placement", "kafka", "kafka or balanced. balanced is the result of a reassignment that levels the bytes and respects racks."},
-		{"log.dirs", "Log directories", "", "Paths of each broker's log directories, separated by commas. They share the disk equally."},
+		{"log.dirs", "Log directories", "", "Number of log directories per broker, or their paths, separated by commas. They share the disk equally."},
 		{"max.disk.usage", "Maximum disk usage", "80%", "Usage that the fullest log directory must stay below."},
 		{"survive", "Must survive the loss of", "none", "none, broker or rack. The lost replicas are moved to the remaining brokers and must fit."},
 		{"disk.price", "Disk price per GiB-month", "", "Price of one GiB of broker disk for a month, in any currency."},

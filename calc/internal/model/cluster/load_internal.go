@@ -1,0 +1,53 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// internalConfig is how Kafka creates one of its own topics. It overrides the broker's defaults.
+type internalConfig struct {
+	policy     string
+	segmentKey string // the broker setting for its segment.bytes, whose default is 100 MiB; "" if it has the broker's
+}
+
+// Kafka: GroupCoordinatorService.groupMetadataTopicConfigs, TransactionCoordinator.transactionTopicConfigs,
+// ShareCoordinatorService.shareGroupStateTopicConfigs, TopicBasedRemoteLogMetadataManager.
+var internalConfigs = map[string]internalConfig{
+	"__consumer_offsets":   {"compact", "offsets.topic.segment.bytes"},
+	"__transaction_state":  {"compact", "transaction.state.log.segment.bytes"},
+	"__share_group_state":  {"delete", "share.coordinator.state.topic.segment.bytes"},
+	calc.MetadataTopicName: {"delete", ""},
+}
+
+// addInternalConfigs gives Kafka's own topics the configs that it creates them with, if the files only measure them.
+func (l *loader) addInternalConfigs() {
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		config, internal := internalConfigs[t.Name]
+		if !internal || t.declared || t.Place.Path != "" {
+			continue
+		}
+		t.declared, t.Settings = true, append(t.Settings, calc.Pair{Key: "cleanup.policy", Value: config.policy})
+		if t.Name == calc.MetadataTopicName {
+			t.Settings = append(t.Settings, calc.Pair{Key: "retention.ms", Value: cmp.Or(l.brokerSetting("rlmm.config.remote.log.metadata.topic.retention.ms").Value, "-1")})
+		} else if config.policy == "delete" {
+			t.Settings = append(t.Settings, calc.Pair{Key: "retention.ms", Value: "-1"})
+		}
+		if config.segmentKey != "" {
+			t.Settings = append(t.Settings, calc.Pair{Key: "segment.bytes", Value: cmp.Or(l.brokerSetting(config.segmentKey).Value, "100MiB")})
+			l.Use.BrokerKeys = append(l.Use.BrokerKeys, config.segmentKey)
+		}
+	}
+}
+
+// brokerSetting returns a key of the broker configuration in the files, or the zero Setting.
+func (l *loader) brokerSetting(key string) inventory.Setting {
+	if i := slices.IndexFunc(l.Inventory.Broker, func(s inventory.Setting) bool { return s.Key == key }); i >= 0 {
+		return l.Inventory.Broker[i]
+	}
+	return inventory.Setting{}
+}
