@@ -120,6 +120,7 @@ func TestDiffAsksForKustomizeBuild(t *testing.T) {
 			assert.Contains(t, r.Problems[0].Problem, "kustomize build")
 		})
 	}
+	assert.Equal(t, exitBad, edited(t, overlay("patches:\n\t- path: p.yaml", "prod/p.yaml", topicPatch)).exit, "a broken Kustomization")
 	const user = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaUser\nmetadata: {name: shop}\n"
 	files := overlay("patches: [{path: user.yaml}]", "prod/user.yaml", user, "web/kustomization.yaml", "resources: [../../shared]")
 	files[3] = strings.Replace(orders, "12", "«12|24»", 1)

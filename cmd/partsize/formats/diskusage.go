@@ -91,6 +91,17 @@ func parseDuCommand(line string) (o duOptions, ok bool) {
 	return o, true
 }
 
+var (
+	// brokenAtSpace matches a size whose path is on the next line, and brokenPath a long line whose path continues there.
+	brokenAtSpace = regexp.MustCompile(`(?m)^[ \t]*(\d[\d.,]*[kKMGTP]?)[ \t]*\n[ \t]*([./]\S+)[ \t]*$`)
+	brokenPath    = regexp.MustCompile(`(?m)^(\d\S*[ \t]+\S{50,})\n([\w./-]+)$`)
+)
+
+// unwrapDiskUsage joins wrapped lines, and keeps the numbers of the others.
+func unwrapDiskUsage(text string) string {
+	return brokenPath.ReplaceAllString(brokenAtSpace.ReplaceAllString(text, "$1 $2\n"), "$1$2\n")
+}
+
 // readDiskUsage reads the output of du for the partitions of a log directory.
 func (f *file) readDiskUsage() error {
 	type entry struct {
@@ -100,7 +111,11 @@ func (f *file) readDiskUsage() error {
 	var entries []entry
 	options, rounded, guessed := duOptions{base: 1024}, false, false
 	parents := map[string]bool{} // of partitions: a log directory can be named like one, such as data-0
-	err := eachLine(f.Full, func(line string, number int) {
+	block := int64(1024)
+	if strings.Contains(f.Full, "512-blocks") { // as the df of macOS shows
+		block = 512
+	}
+	err := eachLine(unwrapDiskUsage(f.Full), func(line string, number int) {
 		fields := strings.Fields(line)
 		if len(fields) < 2 || line[0] < '0' || line[0] > '9' {
 			if o, ok := parseDuCommand(line); ok {
@@ -111,9 +126,9 @@ func (f *file) readDiskUsage() error {
 			return
 		}
 		name := path.Clean(fields[len(fields)-1])
-		bytes, step, ok := parseSize(fields[0], cmp.Or(options.block, 1024), options.base)
+		bytes, step, ok := parseSize(fields[0], cmp.Or(options.block, block), options.base)
 		if len(fields) > 2 && humanSize.MatchString(fields[0]+fields[1]) { // 5.3 GiB
-			bytes, step, ok = parseSize(fields[0]+fields[1], cmp.Or(options.block, 1024), options.base)
+			bytes, step, ok = parseSize(fields[0]+fields[1], cmp.Or(options.block, block), options.base)
 		}
 		if !ok {
 			f.warn(number, "skipped a line that does not start with a size")
@@ -150,7 +165,7 @@ func (f *file) readDiskUsage() error {
 		f.warn(0, "du sizes are allocated blocks, not apparent size; they include indexes and files that await deletion")
 	}
 	if guessed {
-		f.warn(0, "numbers without a unit are read as blocks of 1024 bytes; for another unit, include the line with the du command and its option, such as du -b")
+		f.warn(0, "numbers without a unit are read as blocks of %d bytes; for another unit, include the line with the du command and its option, such as du -b", block)
 	}
 	return err
 }

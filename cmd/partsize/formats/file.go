@@ -29,6 +29,7 @@ type fileSet struct {
 	racks          rackEvidence
 	quota          *storageQuota
 	service        declaredService
+	kafkaDirs      map[string]bool // the directories with topics or brokers at any depth
 	envFiles       []*file
 	terraform      *terraformSet
 	placeholder    map[string]bool // names given to topics whose real name is unresolved

@@ -38,6 +38,7 @@ func (s *fileSet) reviewKustomizations() {
 			hasKafka[dir] = true
 		}
 	}
+	s.kafkaDirs = hasKafka
 	listed := map[*file]bool{}
 	for _, k := range kustomizations {
 		for _, n := range entriesOf(k.roots[0], "resources bases components") {

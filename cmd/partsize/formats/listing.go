@@ -1,12 +1,10 @@
 package formats
 
 import (
-	"cmp"
 	"errors"
 	"maps"
 	"math"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,7 +34,6 @@ type Segment struct {
 // listing is the state of reading the output of ls -l.
 type listing struct {
 	*file
-	dir      string
 	segments map[string]map[int64]*Segment // by directory and base offset
 	log, all int64
 	inexact  bool // the sums are unknown
@@ -45,13 +42,12 @@ type listing struct {
 // readListing reads the output of ls -l for one or more partition directories.
 func (f *file) readListing() error {
 	l := listing{file: f, segments: map[string]map[int64]*Segment{}}
-	err := eachLine(f.Body, func(line string, number int) {
-		if dir, ok := strings.CutSuffix(line, ":"); ok && !fileMode.MatchString(dir) {
-			l.dir = strings.Trim(dir, `'"`)
-		} else {
-			l.line(strings.Fields(line), number)
+	err := checkLineCount(f.Full)
+	if err == nil {
+		for _, listed := range kafkaconf.ListedFiles(f.Text.Text) {
+			l.add(listed)
 		}
-	})
+	}
 	if err == nil && len(l.segments) == 0 {
 		err = errors.New("the listing has no segment files such as 00000000000000000000.log; list a partition directory, or use du for a log directory")
 	}
@@ -59,38 +55,18 @@ func (f *file) readListing() error {
 	return err
 }
 
-var (
-	fileMode = regexp.MustCompile(`^-[-rwxsStT]{9}`)
-	isoDate  = regexp.MustCompile(`^(?:\d{4}-)?\d\d-\d\d(?:T|$)`)
-)
-
-// sizeColumn returns the index of the size. It counts from the date, because the columns before the size vary.
-func sizeColumn(fields []string) int {
-	if date := slices.IndexFunc(fields, isoDate.MatchString); date > 0 {
-		return date - 1
-	}
-	if strings.Count(fields[len(fields)-3], ":") == 2 { // Mar 2 09:15:00 2026
-		return len(fields) - 6
-	}
-	return len(fields) - 5
-}
-
-func (l *listing) line(fields []string, number int) {
-	if len(fields) == 0 {
-		return
-	}
-	dir, name := path.Split(strings.TrimRight(fields[len(fields)-1], `*'"`))
-	stem, kind, _ := strings.Cut(name, ".")
+func (l *listing) add(listed kafkaconf.ListedFile) {
+	number, written := int(listed.Line), listed.Size
+	stem, kind, _ := strings.Cut(listed.Name, ".")
 	base, err := strconv.ParseInt(stem, 10, 64)
 	isSegment := err == nil && len(stem) == 20 && base >= 0
-	if len(fields) < 6 || !slices.ContainsFunc(fields[:3], fileMode.MatchString) {
+	if written == "" {
 		if isSegment {
-			l.warn(number, "skipped %s, because the line is not in the format of ls -l", safe(name))
+			l.warn(number, "skipped %s, because the line is not in the format of ls -l", safe(listed.Name))
 			l.inexact = true
 		}
 		return
 	}
-	written := fields[sizeColumn(fields)]
 	size, step, ok := parseSize(written, 1, 1024)
 	if !ok {
 		l.warn(number, "skipped a line, because %s is not a size", kafkaconf.Quote(written))
@@ -110,7 +86,7 @@ func (l *listing) line(fields []string, number int) {
 		return
 	}
 	// A snapshot belongs to the next segment, and a .deleted file to none.
-	switch dir = cmp.Or(strings.TrimSuffix(dir, "/"), l.dir); kind {
+	switch dir := listed.Dir; kind {
 	case "log":
 		s := l.segment(dir, base)
 		s.Log, s.Approx = &size, step > 0

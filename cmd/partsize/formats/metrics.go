@@ -45,13 +45,20 @@ var (
 
 // eachLine calls read for each line of a text, without the spaces around it.
 func eachLine(text string, read func(line string, number int)) error {
-	if strings.Count(text, "\n") > maxLines {
-		return fmt.Errorf("the file has more than %d lines; split it into several files", maxLines)
+	if err := checkLineCount(text); err != nil {
+		return err
 	}
 	number := 0
 	for line := range strings.Lines(text) {
 		number++
 		read(strings.TrimSpace(line), number)
+	}
+	return nil
+}
+
+func checkLineCount(text string) error {
+	if strings.Count(text, "\n") > maxLines {
+		return fmt.Errorf("the file has more than %d lines; split it into several files", maxLines)
 	}
 	return nil
 }

@@ -107,6 +107,9 @@ func (f *file) mayBeBrokenKafkaFile() bool {
 	default:
 		return true
 	}
+	if f.isKustomization(nil) && f.set.kafkaDirs[f.dir()] {
+		return true // it may list patches
+	}
 	if f.Format == kafkaconf.FormatJSON && f.roots == nil && !mentionsKafka(f.Body) {
 		return false
 	}

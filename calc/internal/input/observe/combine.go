@@ -22,7 +22,7 @@ const formatVolumes kafkaconf.Format = "df"
 func Inventory(sources []inventory.Source, options inventory.Options, read Reader) *inventory.Inventory {
 	if outputs, others, err := split(sources); err == nil && slices.ContainsFunc(outputs, (*output).isMeasurement) {
 		inv := readKeepingSnapshot(others, options, read)
-		if s, err := build(inv, outputs, options); err == nil {
+		if s, err := build(sources, inv, outputs, options, false); err == nil {
 			addMeasurements(inv, s, outputs, options)
 			return inv
 		} else if slices.ContainsFunc(outputs, func(out *output) bool { return len(out.volumes) > 0 }) {
@@ -36,7 +36,7 @@ func Inventory(sources []inventory.Source, options inventory.Options, read Reade
 }
 
 func (out *output) isMeasurement() bool {
-	return len(out.volumes) > 0 || out.listing != nil && out.listing.latest > 0
+	return len(out.volumes) > 0 || out.listing != nil && out.listing.latest > 0 && !out.listing.unnamed
 }
 
 // readKeepingSnapshot restores the snapshot of an inventory that has crossed a program boundary as JSON.
@@ -134,9 +134,15 @@ func (b *builder) addSnapshot(c *estimate.Cluster) {
 }
 
 // Cluster returns the cluster that files show, for a scan, with the inventory of its configs. inv is the result of
-// [Inventory] for the same files, and read may be nil. Of files beside a snapshot, only the output of ls and df is used.
+// [Inventory] for the same files. It and read may be nil. Of files beside a snapshot, only the output of ls and df is used.
 func Cluster(sources []inventory.Source, inv *inventory.Inventory, options inventory.Options,
 	read Reader) (*estimate.Cluster, *inventory.Inventory, error) {
+	if read == nil {
+		read = inventory.Read
+	}
+	if inv == nil {
+		inv = Inventory(sources, options, read)
+	}
 	outputs, others, err := split(sources)
 	snapshots := slices.DeleteFunc(slices.Clone(others), func(s inventory.Source) bool { return !snapshot.Is(s.Data) })
 	switch {
@@ -151,8 +157,6 @@ func Cluster(sources []inventory.Source, inv *inventory.Inventory, options inven
 				})
 			}
 		}
-	case len(outputs) > 0 && read == nil:
-		inv = inventory.Read(others, options)
 	case len(outputs) > 0:
 		inv = readKeepingSnapshot(others, options, read)
 	}
@@ -160,9 +164,9 @@ func Cluster(sources []inventory.Source, inv *inventory.Inventory, options inven
 		return nil, nil, err
 	}
 	if c := *private.Of(inv); c != nil && len(outputs) == 0 {
-		return c, inv, inv.Err()
+		return c, inv, errorsOf(inv)
 	}
-	s, err := build(inv, outputs, options)
+	s, err := build(sources, inv, outputs, options, true)
 	if err != nil {
 		return nil, nil, err
 	}

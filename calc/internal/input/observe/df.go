@@ -4,14 +4,16 @@ import (
 	"errors"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/input/shell"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // volume is a row of df.
 type volume struct {
-	mount               string
+	device, mount       string
 	total, used, usable units.Bytes
 	rounded             bool
 }
@@ -22,15 +24,22 @@ type volume struct {
 var (
 	dfRow = regexp.MustCompile(`(?:^|\s)(\d[\w.,']*)\s+(\d[\w.,']*)\s+(-?\d[\w.,']*)\s+\d+ ?%\s+` +
 		`(?:\d\S*\s+\d\S*\s+(?:\d+%|-)\s+)?(/.*)$`)
-	dfBlocks = regexp.MustCompile(`(?i)(?:^|\s)(\d+[KMGT]?i?B?)-bl|blo[cq]\w+ de (\d+[KMGT]?)`)
-	dfInodes = regexp.MustCompile(`\sInodes\s+IUsed\s`)
+	// dfBlocks matches the unit in a header, such as 1K-blocks, 1B的块 or blocs de 1K.
+	dfBlocks  = regexp.MustCompile(`(?i)(?:^|\s)(\d+[KMGT]?i?B?)(?:[^\w%]|$)`)
+	dfInodes  = regexp.MustCompile(`(?i)\si-?nod|\sI[^\x00-\x7f]|nœuds|nodos-i|nós-i`)
+	dfCommand = regexp.MustCompile(`(?:^|[\s'"$#>/(])df(?:$| +([^|;&>)]*))`)
+	dfOption  = regexp.MustCompile(`(?:^| )(?:--block-size[= ]|-[a-zA-Z]*B ?)(\w+)|(?:^| )-[a-zA-Z]*([kmg])`)
+	// dfFlag finds -H and -i, and their long forms.
+	dfFlag = regexp.MustCompile(`(?:^| )(?:--(si|inodes)|-[a-zA-Z]*([Hi]))`)
 )
 
 // dfReader reads the lines of df.
 type dfReader struct {
-	volumes []volume
-	unit    units.Bytes // of plain numbers; 0 before a header that names it
-	inodes  bool        // the rows are those of df -i
+	volumes   []volume
+	unit      units.Bytes // of plain numbers; 0 before a header that names it
+	inodes    bool        // the rows are those of df -i
+	decimal   bool        // the command is df -H
+	commanded bool        // a command has set these, and its header is still to come
 }
 
 // matchRow returns the line, the three sizes and the mount point, or nil. A comment in another file is no row.
@@ -50,12 +59,16 @@ func (r *dfReader) line(line string) error {
 	if r.inodes {
 		return nil
 	}
-	v := volume{mount: path.Clean(row[4])}
+	r.commanded = false
+	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[4])}
 	for i, into := range []*units.Bytes{&v.total, &v.used, &v.usable} {
 		if strings.HasPrefix(row[i+1], "-") { // BSD, when the reserved blocks are in use
 			continue
 		}
-		size, rounded, ok := parseSize(row[i+1], r.unit)
+		if r.decimal && strings.ContainsAny(row[i+1], "KMGTP") && !strings.HasSuffix(row[i+1], "B") {
+			row[i+1] += "B"
+		}
+		size, rounded, ok := shell.ParseSize(row[i+1], r.unit)
 		if !ok {
 			return errors.New("invalid size in the output of df; use df -B1")
 		}
@@ -63,7 +76,7 @@ func (r *dfReader) line(line string) error {
 	}
 	switch {
 	case r.unit == 0 && !v.rounded && row[1] != "0":
-		return errors.New("the unit of df is unknown; include its header line, or use df -B1")
+		return errors.New("the unit of df is unknown; include its header line or its command, or use LC_ALL=C df -B1")
 	case v.usable > v.total || v.used > v.total:
 		return errors.New("the columns of df are not size, used and available; use df -B1")
 	case v.total > 0:
@@ -72,28 +85,76 @@ func (r *dfReader) line(line string) error {
 	return nil
 }
 
+// header reads a line that is no row. The header of df says more than its command.
 func (r *dfReader) header(line string) {
+	if command := dfCommand.FindStringSubmatch(line); command != nil {
+		flag := strings.Join(dfFlag.FindAllString(command[1], -1), "")
+		*r = dfReader{volumes: r.volumes, commanded: true, decimal: strings.Contains(flag, "H") || strings.Contains(flag, "--si")}
+		r.inodes = strings.Contains(strings.ReplaceAll(flag, "--si", ""), "i")
+		if option := dfOption.FindStringSubmatch(command[1]); option != nil {
+			if unit := strings.ToUpper(option[1] + option[2]); unit[0] > '9' {
+				r.unit, _, _ = shell.ParseSize("1"+unit, 1)
+			} else {
+				r.unit, _, _ = shell.ParseSize(unit, 1)
+			}
+		}
+		return
+	}
+	if !dfHeaderLine(line) {
+		return
+	}
+	if !r.commanded {
+		*r = dfReader{volumes: r.volumes}
+	}
+	if r.inodes = dfInodes.MatchString(line) && !strings.Contains(line, "Capacity"); r.inodes {
+		return
+	}
 	if match := dfBlocks.FindStringSubmatch(line); match != nil {
-		r.unit, _, _ = parseSize(match[1]+match[2], 1)
-		r.inodes = false
-	} else if dfHeaderLine(line) {
-		r.unit, r.inodes = 0, dfInodes.MatchString(line)
+		r.unit, _, _ = shell.ParseSize(match[1], 1)
 	}
 }
 
 func dfHeaderLine(line string) bool {
-	return strings.Contains(line, "% ") || strings.Contains(line, " Capacity ")
+	return strings.Contains(line, "% ") && !strings.Contains(line, " % ") && line[0] != '%' || strings.Contains(line, " Capacity ") || strings.Contains(line, "-blocks ")
 }
 
-// volumeOf returns the volume with the longest mount point that contains a directory, or nil.
-func volumeOf(volumes []volume, dir string) (found *volume) {
-	for i, v := range volumes {
-		if !path.IsAbs(dir) && v.mount != volumes[0].mount {
-			return nil // a relative path matches only if df shows one volume
+// systemVolume matches the device and the mount point of a volume that holds no log directory.
+var systemVolume = regexp.MustCompile(`^(?:\w*tmpfs|udev|devfs|shm|map|none) | /(?:boot|dev|sys|proc|run|snap|etc|System|var/lib/(?:docker|kubelet)/\S*/(?:merged|shm))(?:/|$)`) //text:no
+
+func (v volume) namesKafka() bool { return strings.Contains(strings.ToLower(v.mount), "kafka") }
+
+// dataVolumes returns the volumes that may hold log directories: those that are named after Kafka, or else all that are
+// not the system's. Each mount point occurs once.
+func dataVolumes(volumes []volume) (data []volume) {
+	named := slices.ContainsFunc(volumes, volume.namesKafka)
+	for _, v := range slices.Backward(volumes) {
+		if (v.namesKafka() || !named && !systemVolume.MatchString(v.device+" "+v.mount) || len(volumes) == 1) &&
+			!slices.ContainsFunc(data, func(other volume) bool { return other.mount == v.mount }) {
+			data = append(data, v)
 		}
-		if (!path.IsAbs(dir) || isWithin(dir, v.mount)) && (found == nil || len(v.mount) >= len(found.mount)) {
+	}
+	slices.Reverse(data)
+	return data
+}
+
+// volumeOf returns the volume with the longest mount point that contains a directory, or nil. A relative path matches if only
+// one volume can hold what the directory stores.
+func volumeOf(volumes []volume, dir string, stored units.Bytes) (found *volume) {
+	// A volume that uses far less than the directory is another one, as it is behind a symbolic link.
+	tooEmpty := func(v volume) bool { return v.used < stored/2 }
+	if !path.IsAbs(dir) {
+		if volumes = slices.DeleteFunc(dataVolumes(volumes), tooEmpty); len(volumes) == 1 {
+			return &volumes[0]
+		}
+		return nil
+	}
+	for i, v := range volumes {
+		if isWithin(dir, v.mount) && (found == nil || len(v.mount) >= len(found.mount)) {
 			found = &volumes[i]
 		}
+	}
+	if found == nil || tooEmpty(*found) {
+		return nil
 	}
 	return found
 }

@@ -1,9 +1,12 @@
 package observe
 
 import (
+	"cmp"
 	"maps"
 	"math"
+	"path"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
@@ -31,8 +34,8 @@ func (b *builder) addInventory(inv *inventory.Inventory, options inventory.Optio
 		}
 	}
 	for _, size := range inv.Sizes {
-		if size.Broker == nil || size.Dir == "" {
-			b.gap(snapshot.GapLogDirs, snapshot.Unsupported, size.Prefix("sizes without a broker and a log directory were not used"))
+		if size.Dir == "" || size.Broker == nil && len(inv.LogDirs) > 0 { // otherwise they are those of du
+			b.gap(snapshot.GapLogDirs, snapshot.NotGiven, size.Prefix("sizes without a broker and a log directory were not used"))
 			break
 		}
 	}
@@ -79,6 +82,11 @@ func (b *builder) addBrokerConfig(inv *inventory.Inventory, options inventory.Op
 		if s.Key != "node.id" && s.Key != "broker.id" && s.Key != "broker.rack" {
 			b.BrokerDefaults[s.Key] = s.Value
 			settings = append(settings, kafkaconf.Setting{Key: s.Key, Value: s.Value})
+		}
+	}
+	for dir := range strings.SplitSeq(cmp.Or(b.BrokerDefaults["log.dirs"], b.BrokerDefaults["log.dir"]), ",") {
+		if dir = strings.TrimSpace(dir); path.IsAbs(dir) {
+			b.configuredDirs = append(b.configuredDirs, path.Clean(dir))
 		}
 	}
 	effective := kafkaconf.Assemble(kafkaconf.FormatProperties, settings, nil, kafkaconf.Options{Version: options.Version}).Read.Effective

@@ -12,6 +12,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/shell"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -24,7 +25,10 @@ type listing struct {
 	zoned    bool             // the dates have a time zone
 	subMilli bool             // the dates are more precise than milliseconds
 	rounded  bool
-	missing  int // number of partition directories whose files are not listed
+	missing  int  // number of partition directories whose files are not listed
+	unnamed  bool // a partition directory has no name, and counts as [unnamedTopic]
+	ofDu     bool // it has only the sizes of du
+	withDu   bool // du shows the partitions that it omits
 }
 
 // listedDir is a log directory in a listing.
@@ -51,6 +55,9 @@ var (
 
 const metadataDir = "__cluster_metadata-0"
 
+// unnamedTopic stands for the topic of a listing that does not show its directory.
+const unnamedTopic = "TOPIC"
+
 // isCheckpoint reports whether a file is one that each log directory has.
 func isCheckpoint(name string) bool {
 	return name == "recovery-point-offset-checkpoint" || name == "replication-offset-checkpoint"
@@ -68,7 +75,7 @@ func (r *listingReader) finish() (*listing, error) {
 	l := new(listing)
 	for _, d := range r.dirs {
 		for _, f := range d.files {
-			l.zoned, l.subMilli, l.rounded = l.zoned || f.zoned, l.subMilli || f.subMilli, l.rounded || f.rounded
+			l.zoned, l.subMilli, l.rounded = l.zoned || f.Zoned, l.subMilli || f.SubMilli, l.rounded || f.Rounded
 		}
 		l.latest = max(l.latest, d.lastWrite())
 	}
@@ -76,16 +83,19 @@ func (r *listingReader) finish() (*listing, error) {
 	logDirs, replicas := map[string]*listedDir{}, map[string]bool{}
 	logDirAt := func(name string) *listedDir {
 		if logDirs[name] == nil {
-			logDirs[name] = &listedDir{path: name, complete: r.byPath[name] != nil}
+			logDirs[name] = &listedDir{path: name, complete: r.byPath[name] != nil && !l.unnamed}
 			l.logDirs = append(l.logDirs, logDirs[name])
 		}
 		return logDirs[name]
 	}
 	for _, d := range r.dirs {
-		if slices.ContainsFunc(d.files, func(f file) bool { return isCheckpoint(f.name) }) {
+		if slices.ContainsFunc(d.files, func(f shell.File) bool { return isCheckpoint(f.Name) }) {
 			logDirAt(d.path)
 		}
 		name, ok := parsePartitionDir(path.Base(d.path))
+		if !ok && len(r.dirs) == 1 && kindOf(path.Base(d.path)) == snapshot.KindOther && slices.ContainsFunc(d.files, isSegment) {
+			name, ok, l.unnamed = partitionName{unnamedTopic, 0}, true, true
+		}
 		if !ok || !slices.ContainsFunc(d.files, isSegment) {
 			continue
 		}
@@ -101,17 +111,19 @@ func (r *listingReader) finish() (*listing, error) {
 	}
 	l.addOther(r, logDirs, replicas)
 	if len(l.logDirs) == 0 || len(replicas) == 0 && l.missing > 0 {
-		return nil, errors.New("the listing shows no partition directory with its segments; run ls -lR --full-time on the log directories")
+		return nil, errNoPartition
 	}
 	return l, nil
 }
+
+var errNoPartition = errors.New("the listing shows no partition directory with its segments; run ls -lR --full-time on the log directories")
 
 // lastWrite returns the latest date of a directory's segments and of the checkpoint that a running broker writes every
 // five seconds. Other files do not count, because a broker that fails to start also touches them.
 func (d *directory) lastWrite() (date units.Millis) {
 	for _, f := range d.files {
-		if f.name == "replication-offset-checkpoint" || isSegment(f) && path.Base(d.path) != metadataDir {
-			date = max(date, f.modified)
+		if f.Name == "replication-offset-checkpoint" || isSegment(f) && path.Base(d.path) != metadataDir {
+			date = max(date, f.Modified)
 		}
 	}
 	return date
@@ -131,15 +143,21 @@ func (l *listing) setListedAt(dir *listedDir, d *directory) {
 	}
 }
 
-// dropTruncated removes the last directory if it lacks the files that ls prints after the segments.
+// dropTruncated removes the last directory if it lacks the files that ls prints after the segments, and either
+// the other directories have them, or its total shows more.
 func (r *listingReader) dropTruncated() {
 	hasEnd := func(d *directory) bool {
-		return slices.ContainsFunc(d.files, func(f file) bool {
-			return f.name == "leader-epoch-checkpoint" || f.name == "partition.metadata"
+		return slices.ContainsFunc(d.files, func(f shell.File) bool {
+			return f.Name == "leader-epoch-checkpoint" || f.Name == "partition.metadata"
 		})
 	}
 	last := r.dirs[len(r.dirs)-1]
-	if _, ok := parsePartitionDir(path.Base(last.path)); ok && !hasEnd(last) && slices.ContainsFunc(r.dirs, hasEnd) {
+	var listed units.Bytes
+	for _, f := range last.files {
+		listed = intmath.Add(listed, f.Size)
+	}
+	isShort := r.byPath[path.Dir(last.path)] != nil && len(last.files) > 0 && last.files[0].Zoned && last.total-units.MiB > listed
+	if _, ok := parsePartitionDir(path.Base(last.path)); ok && !hasEnd(last) && (isShort || slices.ContainsFunc(r.dirs, hasEnd)) {
 		r.dirs = r.dirs[:len(r.dirs)-1]
 		delete(r.byPath, last.path)
 	}
@@ -154,30 +172,30 @@ func parsePartitionDir(name string) (partitionName, bool) {
 	return partitionName{match[1], int32(id)}, true
 }
 
-func isSegment(f file) bool {
-	return f.name[min(20, len(f.name)):] == ".log" && segmentFile.MatchString(f.name)
+func isSegment(f shell.File) bool {
+	return f.Name[min(20, len(f.Name)):] == ".log" && segmentFile.MatchString(f.Name)
 }
 
 // readLog returns the log in a partition directory.
 func (l *listing) readLog(d *directory) (snapshot.Log, error) {
 	log := snapshot.Log{DiskBytes: d.allocated(), ListedAt: d.lastWrite()}
-	files := slices.SortedFunc(slices.Values(d.files), func(a, b file) int { return strings.Compare(a.name, b.name) })
+	files := slices.SortedFunc(slices.Values(d.files), func(a, b shell.File) int { return strings.Compare(a.Name, b.Name) })
 	var cleaned int32
 	for _, f := range files {
-		if strings.HasSuffix(f.name, ".deleted") {
-			log.DeletedBytes = intmath.Add(log.DeletedBytes, f.size)
+		if strings.HasSuffix(f.Name, ".deleted") {
+			log.DeletedBytes = intmath.Add(log.DeletedBytes, f.Size)
 		}
 		if !isSegment(f) {
 			continue
 		}
-		base, err := strconv.ParseInt(f.name[:20], 10, 64)
+		base, err := strconv.ParseInt(f.Name[:20], 10, 64)
 		if n := len(log.Segments); err != nil || n > 0 && log.Segments[n-1].Base == units.Offset(base) {
-			return log, fmt.Errorf("the segment %s in %s is invalid or listed twice", f.name, textfmt.Shown(d.path))
+			return log, fmt.Errorf("the segment %s in %s is invalid or listed twice", f.Name, textfmt.Shown(d.path))
 		}
-		log.Segments = append(log.Segments, snapshot.Segment{Base: units.Offset(base), Bytes: f.size, Modified: f.modified})
-		log.Bytes = intmath.Add(log.Bytes, f.size)
+		log.Segments = append(log.Segments, snapshot.Segment{Base: units.Offset(base), Bytes: f.Size, Modified: f.Modified})
+		log.Bytes = intmath.Add(log.Bytes, f.Size)
 		// The log cleaner copies the modification time of the old segment, in milliseconds. Kafka: Cleaner.cleanSegments.
-		if !f.subMilli {
+		if !f.SubMilli {
 			cleaned = int32(len(log.Segments))
 		}
 	}
@@ -189,9 +207,9 @@ func (l *listing) readLog(d *directory) (snapshot.Log, error) {
 	if log.Segments[0].Base == 0 {
 		witness = "partition.metadata"
 	}
-	i := slices.IndexFunc(files, func(f file) bool { return f.name == witness })
-	if i >= 0 && files[i].modified <= log.Segments[0].Modified {
-		log.Created = max(files[i].modified, 0)
+	i := slices.IndexFunc(files, func(f shell.File) bool { return f.Name == witness })
+	if i >= 0 && files[i].Modified <= log.Segments[0].Modified {
+		log.Created = max(files[i].Modified, 0)
 	}
 	return log, nil
 }
@@ -199,12 +217,12 @@ func (l *listing) readLog(d *directory) (snapshot.Log, error) {
 // allocated returns the disk space of a directory's entries. It uses the total only with the dates of GNU and BusyBox,
 // because BSD counts in another unit. Otherwise it adds up the sizes without the indexes, which may be sparse.
 func (d *directory) allocated() (sum units.Bytes) {
-	if d.hasTotal && len(d.files) > 0 && d.files[0].zoned {
+	if d.hasTotal && len(d.files) > 0 && d.files[0].Zoned {
 		return d.total
 	}
 	for _, f := range d.files {
-		if !strings.HasSuffix(f.name, "index") {
-			sum = intmath.Add(sum, f.size)
+		if !strings.HasSuffix(f.Name, "index") {
+			sum = intmath.Add(sum, f.Size)
 		}
 	}
 	return sum
@@ -238,7 +256,7 @@ func (l *listing) addOther(r *listingReader, logDirs map[string]*listedDir, repl
 		logDirs[path.Dir(name)].other = append(logDirs[path.Dir(name)].other, *e)
 	}
 	for _, dir := range l.logDirs {
-		if d := r.byPath[dir.path]; d != nil {
+		if d := r.byPath[dir.path]; d != nil && !l.unnamed {
 			l.addLooseFiles(r, dir, d)
 		}
 		slices.SortFunc(dir.other, func(a, b snapshot.Entry) int {
@@ -252,17 +270,17 @@ func (l *listing) addLooseFiles(r *listingReader, dir *listedDir, d *directory) 
 	small := snapshot.Entry{Name: "*", Kind: snapshot.KindOther}
 	for _, f := range d.files {
 		switch {
-		case f.isDir:
-			_, isPartition := parsePartitionDir(f.name)
-			if (isPartition || kindOf(f.name) != snapshot.KindOther) && r.byPath[path.Join(d.path, f.name)] == nil {
+		case f.Type == 'd':
+			_, isPartition := parsePartitionDir(f.Name)
+			if (isPartition || kindOf(f.Name) != snapshot.KindOther) && r.byPath[path.Join(d.path, f.Name)] == nil {
 				dir.complete = false
 				l.missing++
 			}
-		case f.size >= units.MiB:
+		case f.Size >= units.MiB:
 			dir.other = append(dir.other,
-				snapshot.Entry{Name: f.name, Kind: snapshot.KindOther, Bytes: f.size, Modified: max(f.modified, 0)})
+				snapshot.Entry{Name: f.Name, Kind: snapshot.KindOther, Bytes: f.Size, Modified: max(f.Modified, 0)})
 		default:
-			small.Bytes += f.size
+			small.Bytes += f.Size
 		}
 	}
 	if small.Bytes > 0 {
@@ -272,7 +290,7 @@ func (l *listing) addLooseFiles(r *listingReader, dir *listedDir, d *directory) 
 
 func (d *directory) latest() (date units.Millis) {
 	for _, f := range d.files {
-		date = max(date, f.modified)
+		date = max(date, f.Modified)
 	}
 	return date
 }

@@ -13,8 +13,8 @@ import (
 )
 
 // addOutputs adds the listings and the volumes to their brokers.
-func (b *builder) addOutputs(outputs []*output) error {
-	m := b.newMatcher(outputs)
+func (b *builder) addOutputs(m *matcher) error {
+	outputs := m.outputs
 	if err := m.match(); err != nil {
 		return err
 	}
@@ -65,7 +65,13 @@ func (b *builder) addListing(broker *snapshot.Broker, out *output, known map[par
 	if l.zoned && b.BootstrapServer == "" { // the time of a scan dates its offsets
 		b.TakenAt = max(b.TakenAt, l.latest)
 	}
-	if l.latest == 0 {
+	if l.ofDu || l.withDu {
+		b.brokerGap(broker.ID, snapshot.GapListing, snapshot.NotGiven, listingAdvice)
+	}
+	if l.unnamed {
+		b.gap(snapshot.GapTopics, snapshot.NotGiven, "the listing does not name its partition, so the topic is shown as "+unnamedTopic)
+	}
+	if l.latest == 0 && !l.ofDu {
 		b.brokerGap(broker.ID, snapshot.GapSegmentDates, snapshot.NotGiven,
 			"the dates of the listing have no seconds; use ls -lR --full-time")
 	}
@@ -117,11 +123,13 @@ func (b *builder) addVolumes(broker *snapshot.Broker, volumes []volume) {
 	}
 	for i := range broker.LogDirs {
 		dir := &broker.LogDirs[i]
-		v := volumeOf(volumes, path.Clean(dir.Path))
-		// A volume that uses far less than the directory is another one, as it is behind a symbolic link.
-		if v == nil || v.used < stored[i]/2 {
-			continue
-		}
+		b.setVolume(broker, dir, volumeOf(volumes, path.Clean(dir.Path), stored[i]))
+	}
+}
+
+// setVolume sets the capacity of a log directory, unless the volume is nil.
+func (b *builder) setVolume(broker *snapshot.Broker, dir *snapshot.LogDir, v *volume) {
+	if v != nil {
 		dir.Total, dir.Usable, dir.Used, dir.Mount = &v.total, &v.usable, &v.used, v.mount
 		if v.rounded {
 			b.brokerGap(broker.ID, snapshot.GapCapacity, snapshot.Rounded,

@@ -1,5 +1,5 @@
 // Package observe builds a snapshot of a cluster from files: the output of Kafka's tools, server.properties, and the
-// output of ls -lR --full-time and df on the brokers. Any subset works; the snapshot's gaps say what is missing.
+// output of ls -l, du and df on the brokers. Any subset works; the snapshot's gaps say what is missing.
 package observe
 
 import (
@@ -21,7 +21,7 @@ func Read(sources []inventory.Source, options inventory.Options) (*snapshot.Snap
 	if err != nil {
 		return nil, inv, errors.Join(err, inv.Err())
 	}
-	s, err := build(inv, outputs, options)
+	s, err := build(sources, inv, outputs, options, true)
 	return s, inv, err
 }
 
@@ -42,8 +42,13 @@ func split(sources []inventory.Source) (outputs []*output, others []inventory.So
 	return outputs, others, err
 }
 
-func build(inv *inventory.Inventory, outputs []*output, options inventory.Options) (*snapshot.Snapshot, error) {
-	if err := inv.Err(); err != nil {
+// build returns the snapshot of some files. With bare, a volume of df is a log directory if no file shows one on it.
+func build(sources []inventory.Source, inv *inventory.Inventory, outputs []*output, options inventory.Options, bare bool) (*snapshot.Snapshot, error) {
+	err := errorsOf(inv)
+	if err == nil {
+		outputs, err = withDiskUsage(outputs, inv)
+	}
+	if err != nil {
 		return nil, err
 	}
 	b := newBuilder()
@@ -52,8 +57,19 @@ func build(inv *inventory.Inventory, outputs []*output, options inventory.Option
 	} else {
 		b.addInventory(inv, options)
 	}
-	if err := b.addOutputs(outputs); err != nil {
+	sized := b.scanned || len(inv.LogDirs) > 0
+	m := b.newMatcher(joinOutputs(outputs, sized))
+	b.identify(m, sized)
+	if err := b.addOutputs(m); err != nil {
 		return nil, err
+	}
+	for _, out := range m.outputs {
+		if bare {
+			b.addBareVolumes(b.broker(m.ids[out]), out.volumes)
+		}
+	}
+	if !b.scanned {
+		b.addOmissions(sources, inv, m.outputs, m.ids)
 	}
 	if len(b.topics) == 0 && len(b.brokers) == 0 {
 		return nil, errors.New("the files describe no topic or log directory; add the output of kafka-log-dirs.sh --describe, " +
@@ -63,17 +79,14 @@ func build(inv *inventory.Inventory, outputs []*output, options inventory.Option
 	return snapshot.Read(b.finish().JSON())
 }
 
-func errorIn(file string, err error) error {
-	return errors.New(inventory.Place{File: file}.Prefix(err.Error()))
-}
-
 // builder is a snapshot under construction.
 type builder struct {
 	snapshot.Snapshot
-	brokers    map[int32]*snapshot.Broker
-	topics     map[string]*snapshot.Topic
-	partitions map[partitionName]*snapshot.Partition
-	scanned    bool // it began as a snapshot, which has its own gaps
+	brokers        map[int32]*snapshot.Broker
+	topics         map[string]*snapshot.Topic
+	partitions     map[partitionName]*snapshot.Partition
+	configuredDirs []string // log.dirs
+	scanned        bool     // it began as a snapshot, which has its own gaps
 }
 
 type partitionName struct {
@@ -165,8 +178,8 @@ func (b *builder) finish() *snapshot.Snapshot {
 		if len(broker.LogDirs) == 0 {
 			b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "add the output of kafka-log-dirs.sh --describe, or a listing")
 		}
-		if broker.Listing == "" {
-			b.brokerGap(broker.ID, snapshot.GapListing, snapshot.NotGiven, "add the output of ls -lR --full-time on the log directories")
+		if broker.Listing == "" && !b.hasGap(broker.ID, snapshot.GapListing) {
+			b.brokerGap(broker.ID, snapshot.GapListing, snapshot.NotGiven, listingAdvice)
 		}
 		if slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total == nil && d.Error == "" }) {
 			b.brokerGap(broker.ID, snapshot.GapCapacity, snapshot.NotGiven, "add the output of df -B1 on the log directories")

@@ -205,9 +205,9 @@ func TestIncompleteListings(t *testing.T) {
 		assert.Contains(t, gapsOf(s), "listing failed")
 	}
 	for listing, problem := range map[string]string{
-		whole[:strings.Index(whole, "/data/t-0:")]:                "run ls -lR --full-time on the log directories",
-		line(5, "00000000000000000000.log"):                       "run ls -lR --full-time on the log directories",
-		whole + whole:                                             "line 20: the directory /data is listed twice",
+		strings.Replace(whole[:strings.Index(whole, line(8, "leader-epoch-checkpoint"))], "total 2052", "total 99999", 1): "run ls -lR --full-time",
+		whole[:strings.Index(whole, "/data/t-0:")]: "run ls -lR --full-time on the log directories",
+		whole + whole: "line 20: the directory /data is listed twice",
 		strings.Replace(whole, "2097152", "big", 1):               "line 10: the line names a segment",
 		"node.id=1\n" + whole + "/data/meta.properties:node.id=2": "second broker ID",
 	} {
@@ -263,7 +263,8 @@ func TestMatching(t *testing.T) {
 	assert.Equal(t, []string{"", "", "broker-1.txt"}, listings(source("broker-1.txt", first)), "the replicas outrank the name")
 	assert.Equal(t, []string{"a", "x/broker_2/ls", "c"}, listings(source("a", both), source("x/broker_2/ls", both), source("c", first)))
 	assert.Equal(t, []string{"", "a", ""}, listings(source("a", both+"node.id=2")))
-	assert.ErrorContains(t, readError(topics, source("a", both)), "a: the replicas match the brokers 1 and 2 equally; add a line such as node.id=2")
+	assert.Equal(t, []string{"a", "", "", ""}, listings(source("a", both)), "a single listing needs no ID")
+	assert.ErrorContains(t, readError(topics, source("a", both), source("c", first)), "a: the replicas match the brokers 1 and 2 equally; add a line such as node.id=2")
 	assert.ErrorContains(t, readError(topics, source("a", first), source("b", first)), "b: a also lists broker 3")
 	assert.ErrorContains(t, readError(topics, source("a", ls("/data", "t-7"))), "match no broker")
 

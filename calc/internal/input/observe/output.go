@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/units"
@@ -17,34 +17,51 @@ import (
 // maxOutputSize fits a listing of half a million segments.
 const maxOutputSize = 256 << 20
 
-// output is a file with what ls, df or both printed on one broker.
+// output is a file with what ls, du and df printed on one broker.
 type output struct {
 	name    string
 	id      *int32 // from a line such as node.id=2
+	named   *int32 // from the name of the file, or from the only output of df
 	listing *listing
 	volumes []volume
-	rest    []byte // the output of a Kafka tool in the same file, with the other lines blank; nil if there is none
+	rest    []byte // the output of du or of a Kafka tool in the same file, with the other lines blank; nil if there is none
 }
 
-// IsBrokerOutput reports whether the first MiB of a file has the output of df, or of ls -l on a log directory.
+// IsBrokerOutput reports whether the first MiB of a file has the output of df or of ls -l on a log directory, or that of
+// du with a broker's ID.
 func IsBrokerOutput(data []byte) bool {
 	text, err := kafkaconf.Normalize(data[:min(len(data), 1<<20)])
 	if err != nil {
 		return false
 	}
-	for line := range strings.Lines(text.Full) {
-		line = strings.TrimSpace(line)
-		if f, ok := parseFile(line); ok && isKafkaFile(f.name) || matchRow(line) != nil {
+	if !strings.Contains(text.Full, "%") && !strings.Contains(text.Full, "-r") && !strings.Contains(text.Full, ".id") {
+		return false
+	}
+	hasID, hasSizes := false, false
+	for l := range shell.Lines(strings.Split(text.Full, "\n")) {
+		hasID, hasSizes = hasID || idLine.MatchString(l.Text), hasSizes || duLine.MatchString(l.Text)
+		if l.File != nil && isKafkaFile(l.File.Name) || matchRow(l.Text) != nil || hasID && hasSizes {
 			return true
 		}
 	}
 	return false
 }
 
+// duLine matches a line of du for a partition, or its second half.
+var duLine = regexp.MustCompile(`^(?:\d[\d.,]* ?[kKMGTP]?i?B?[ \t]+(?:\S+[ \t]+){0,2}|/)\S+-\d+/?$`) //text:no
+
 var idLine = regexp.MustCompile(`^(?:\S+:)?(?:node|broker)\.id ?= ?(\d{1,10})$`) //text:no
 
 // kafkaLine matches a line of kafka-topics.sh, kafka-configs.sh, kafka-log-dirs.sh or server.properties.
 var kafkaLine = regexp.MustCompile(`^\s*(?:Topic:|log\.[a-z.]+ ?=)|onfigs for |"logDirs"`) //text:no
+
+func newOutput(name string) *output {
+	out := &output{name: name}
+	if id, ok := idInName(name); ok {
+		out.named = &id
+	}
+	return out
+}
 
 func readOutput(source inventory.Source) (*output, error) {
 	if len(source.Data) > maxOutputSize {
@@ -54,27 +71,34 @@ func readOutput(source inventory.Source) (*output, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &output{name: source.Name}
+	out := newOutput(source.Name)
 	ls, df := newListingReader(), dfReader{}
 	lines := strings.Split(text.Full, "\n")
-	for i, line := range lines {
-		line = strings.TrimSpace(line)
-		handled, err := ls.line(line)
+	hasSizes := false
+	for l := range shell.Lines(lines) {
+		line := l.Text
+		handled, err := ls.line(l)
 		if !handled {
 			err = cmp.Or(df.line(line), out.readID(line))
 		}
 		if err != nil {
-			return nil, fmt.Errorf("line %d: %w", i+1, err)
+			return nil, fmt.Errorf("line %d: %w", l.Index+1, err)
 		}
-		if handled || matchRow(line) != nil || dfHeaderLine(line) || strings.HasSuffix(line, ":") && !kafkaLine.MatchString(line) {
-			lines[i] = ""
+		hasSizes = hasSizes || !handled && duLine.MatchString(line) && matchRow(line) == nil
+		// The reader of du needs the block size of macOS.
+		if handled || matchRow(line) != nil || dfHeaderLine(line) && df.unit != 512 || idLine.MatchString(line) || l.Dir != "" && !kafkaLine.MatchString(line) {
+			if lines[l.Index] = ""; l.Wrapped {
+				lines[l.Index+1] = ""
+			}
 		}
 	}
-	if slices.ContainsFunc(lines, kafkaLine.MatchString) {
+	if hasSizes || slices.ContainsFunc(lines, kafkaLine.MatchString) {
 		out.rest = []byte(strings.Join(lines, "\n"))
 	}
 	out.volumes = df.volumes
-	out.listing, err = ls.finish()
+	if out.listing, err = ls.finish(); err == errNoPartition && (hasSizes || out.volumes != nil) {
+		err = nil
+	}
 	return out, err
 }
 
@@ -89,32 +113,4 @@ func (out *output) readID(line string) error {
 	}
 	out.id = new(int32(id))
 	return nil
-}
-
-var (
-	groupedNumber = regexp.MustCompile(`^\d{1,3}(?:[,.']\d{3})+$`)
-	roundedSize   = regexp.MustCompile(`^(\d{1,15})(?:[.,](\d{1,2}))? ?([BkKMGTPE])(i?B?)$`)
-)
-
-// parseSize reads a count of units, or a rounded size such as 1.5G.
-func parseSize(text string, unit units.Bytes) (size units.Bytes, rounded, ok bool) {
-	if n, err := strconv.ParseUint(text, 10, 63); err == nil {
-		return units.Bytes(intmath.MulDiv(int64(n), int64(unit), 1)), false, true
-	}
-	if groupedNumber.MatchString(text) {
-		return parseSize(strings.NewReplacer(",", "", ".", "", "'", "").Replace(text), unit)
-	}
-	match := roundedSize.FindStringSubmatch(text)
-	if match == nil {
-		return 0, false, false
-	}
-	hundredths, _ := strconv.ParseInt(match[1]+(match[2] + "00")[:2], 10, 64)
-	base, scale := int64(1024), int64(1)
-	if match[3] == "k" || match[4] == "B" {
-		base = 1000
-	}
-	for range strings.Index("BKMGTPE", strings.ToUpper(match[3])) {
-		scale *= base
-	}
-	return units.Bytes(intmath.MulDiv(hundredths, scale, 100)), scale > 1, true
 }

@@ -1,0 +1,184 @@
+package observe
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// This file uses what people have at hand, such as du, df and the listing of one partition.
+
+// withDiskUsage returns the outputs with those of du, which the inventory has read. The sizes of Kafka's tools are more
+// exact, and replace them.
+func withDiskUsage(outputs []*output, inv *inventory.Inventory) ([]*output, error) {
+	byFile, seen := map[string]*output{}, map[inventory.Size]bool{}
+	for _, size := range inv.Sizes {
+		if size.Broker != nil || size.Dir == "" || len(inv.LogDirs) > 0 {
+			continue
+		}
+		out := byFile[size.File]
+		if out == nil {
+			out = newOutput(size.File)
+			if i := slices.IndexFunc(outputs, func(o *output) bool { return o.name == size.File }); i >= 0 {
+				out.id = outputs[i].id
+			}
+			out.listing, byFile[size.File], outputs = &listing{ofDu: true}, out, append(slices.Clip(outputs), out)
+		}
+		key := inventory.Size{Topic: size.Topic, Partition: size.Partition, Place: inventory.Place{File: size.File}}
+		if seen[key] {
+			return nil, errorIn(size.File, fmt.Errorf("line %d: the partition %s-%d is listed twice; use one file per broker",
+				size.Line, textfmt.Shown(size.Topic), size.Partition))
+		}
+		dir := out.listing.logDir(size.Dir)
+		if seen[key] = true; kindOf(size.Topic) == snapshot.KindStray {
+			dir.other = append(dir.other, snapshot.Entry{Name: size.Topic, Kind: snapshot.KindStray, Bytes: size.Bytes})
+		} else if name := fmt.Sprintf("%s-%d", size.Topic, size.Partition); name == metadataDir {
+			dir.other = append(dir.other, snapshot.Entry{Name: name, Kind: snapshot.KindMetadata, Bytes: size.Bytes})
+		} else {
+			dir.replicas = append(dir.replicas, replica{partitionName{size.Topic, size.Partition}, snapshot.Log{Bytes: size.Bytes}})
+		}
+	}
+	return outputs, nil
+}
+
+// logDir returns the log directory at a path, and adds it if it is new.
+func (l *listing) logDir(name string) *listedDir {
+	i := slices.IndexFunc(l.logDirs, func(d *listedDir) bool { return d.path == name })
+	if i < 0 {
+		i, l.logDirs = len(l.logDirs), append(l.logDirs, &listedDir{path: name})
+	}
+	return l.logDirs[i]
+}
+
+// joinOutputs joins the outputs that are evidently from one broker: those with the same ID or a similar name, or all of
+// them if no two show the same thing. sized reports whether Kafka's tools show the log directories.
+func joinOutputs(outputs []*output, sized bool) (joined []*output) {
+	outputs = slices.DeleteFunc(slices.Clone(outputs), func(o *output) bool { return o.listing == nil && o.volumes == nil })
+	single := !sized && !slices.ContainsFunc(outputs, func(a *output) bool {
+		return slices.ContainsFunc(outputs, func(b *output) bool { return a != b && !a.complements(b) })
+	})
+	for _, out := range outputs {
+		i := slices.IndexFunc(joined, func(o *output) bool {
+			sameID := o.anyID() != nil && out.anyID() != nil && !sized
+			return single || o.complements(out) && (sameID || out.listing != nil && out.listing.ofDu && stem(duWord.ReplaceAllString(out.name, "$1")) == stem(o.name))
+		})
+		if i < 0 {
+			joined = append(joined, new(*out))
+			continue
+		}
+		o := joined[i]
+		if o.listing == nil && out.listing != nil {
+			o.name = out.name
+		}
+		o.id, o.named, o.volumes = cmp.Or(o.id, out.id), cmp.Or(o.named, out.named), slices.Concat(o.volumes, out.volumes)
+		o.listing = joinListings(o.listing, out.listing)
+	}
+	return joined
+}
+
+var duWord = regexp.MustCompile(`(?i)(^|[^a-z])du`)
+
+func (out *output) anyID() *int32 { return cmp.Or(out.id, out.named) }
+
+// complements reports whether two outputs can be from one broker.
+func (out *output) complements(other *output) bool {
+	a, b := out.listing, other.listing
+	switch {
+	case out.anyID() != nil && other.anyID() != nil && *out.anyID() != *other.anyID(), out.volumes != nil && other.volumes != nil:
+		return false
+	case a == nil || b == nil || a.ofDu != b.ofDu:
+		return true
+	}
+	isPartition := func(l *listing) bool {
+		return len(l.logDirs) == 1 && len(l.logDirs[0].replicas) == 1 && !l.logDirs[0].complete
+	}
+	return !a.ofDu && isPartition(a) && isPartition(b) && a.logDirs[0].replicas[0].partitionName != b.logDirs[0].replicas[0].partitionName
+}
+
+// joinListings returns one listing for two, of which either may be nil. Segments replace the size that du shows.
+func joinListings(a, b *listing) *listing {
+	if a == nil || b == nil {
+		return cmp.Or(a, b)
+	} else if a.ofDu {
+		a, b = b, a
+	}
+	if a.unnamed && b.ofDu { // it is one of those partitions
+		return b
+	}
+	l := *a
+	l.logDirs, l.latest, l.rounded, l.withDu = nil, max(a.latest, b.latest), a.rounded || b.rounded, a.withDu || b.ofDu
+	listed, paths := map[partitionName]*listedDir{}, map[string]string{}
+	for _, d := range a.logDirs {
+		own := new(*d)
+		l.logDirs, own.replicas = append(l.logDirs, own), slices.Clip(d.replicas)
+		for _, r := range d.replicas {
+			listed[r.partitionName] = own
+		}
+	}
+	for _, d := range b.logDirs {
+		for _, r := range d.replicas { // one of the two paths may be relative
+			if own := listed[r.partitionName]; own != nil && path.IsAbs(own.path) {
+				paths[d.path] = own.path
+			} else if own != nil {
+				own.path = d.path
+			}
+		}
+		dir := l.logDir(cmp.Or(paths[d.path], d.path))
+		if !dir.complete {
+			dir.replicas = append(dir.replicas, slices.DeleteFunc(slices.Clone(d.replicas), func(r replica) bool { return listed[r.partitionName] != nil })...)
+			dir.other = slices.Concat(dir.other, d.other)
+		}
+	}
+	return &l
+}
+
+// identify gives an ID to the outputs that need no match with other files. An unknown broker gets a negative one.
+func (b *builder) identify(m *matcher, sized bool) {
+	listings := slices.ContainsFunc(m.outputs, func(o *output) bool { return o.listing != nil })
+	for i, out := range m.outputs {
+		unnamed := new(int32(-1 - i))
+		switch {
+		case out.id != nil:
+		case out.listing == nil && !sized && !listings && (len(b.brokers) != 1 || len(m.outputs) > 1):
+			out.id = cmp.Or(out.named, unnamed)
+		case out.listing == nil || len(m.outputs) > 1:
+		case len(b.brokers) == 0:
+			out.id = out.named
+		case out.named != nil && slices.Contains(m.candidates(out), *out.named):
+			out.id = out.named
+		case !sized && len(m.candidates(out)) > 1:
+			out.id = unnamed
+		}
+	}
+}
+
+// addBareVolumes shows the volumes of a broker on which no file shows a log directory. Beside known log directories, only
+// those count that evidently are Kafka's.
+func (b *builder) addBareVolumes(broker *snapshot.Broker, volumes []volume) {
+	located := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total != nil || path.IsAbs(d.Path) })
+	if len(volumes) == 0 || b.scanned && len(broker.LogDirs) > 0 {
+		return
+	}
+	paths := b.configuredDirs
+	if !slices.ContainsFunc(paths, func(dir string) bool { return volumeOf(volumes, dir, 0) != nil }) || len(broker.LogDirs) > 0 {
+		paths = nil
+		for _, v := range dataVolumes(volumes) {
+			if !located || v.namesKafka() && v.used > v.total/100 && !slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total != nil }) {
+				paths = append(paths, v.mount)
+			}
+		}
+	}
+	for _, dir := range paths {
+		index := logDir(broker, dir)
+		b.setVolume(broker, &broker.LogDirs[index], volumeOf(volumes, dir, 0))
+		b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "df shows no replicas; "+listingAdvice)
+	}
+}
+
+const listingAdvice = "add the output of ls -lR --full-time on the log directories"

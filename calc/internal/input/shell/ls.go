@@ -1,0 +1,114 @@
+package shell
+
+import (
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/partsize/partsize/calc/units"
+)
+
+// File is a line of ls -l.
+type File struct {
+	Name     string
+	Type     byte // '-', 'd' or 'l'
+	Size     units.Bytes
+	Written  string // the size as ls printed it
+	Rounded  bool
+	Modified units.Millis // −1 if the date has no seconds
+	Zoned    bool         // the date has a time zone
+	SubMilli bool         // the date has digits after the milliseconds that are not all 0
+}
+
+var fileMode = regexp.MustCompile(`^[-dl][-r][-w][-xsS][-r][-w][-xsS][-r][-w][-xtT][.+@]?$`) //text:no
+
+// modeIndex returns the index of the file mode, which may follow the inode and the blocks, or −1.
+func modeIndex(fields []string) int {
+	for i, field := range fields[:min(3, len(fields))] {
+		if fileMode.MatchString(field) {
+			return i
+		}
+	}
+	return -1
+}
+
+// parseFile reads a line of ls -l, with or without the columns for inode, blocks, owner and group. It returns nil for others.
+func parseFile(line string) *File {
+	fields := strings.Fields(line)
+	mode := modeIndex(fields)
+	if mode < 0 {
+		return nil
+	}
+	f := &File{Type: fields[mode][0]}
+	read := func(size int, name []string) (ok bool) {
+		f.Name, _, _ = strings.Cut(strings.Join(name, " "), " -> ")
+		f.Name, f.Written = unquote(strings.TrimRight(f.Name, "/*")), fields[size]
+		f.Size, f.Rounded, ok = ParseSize(f.Written, 1)
+		return ok
+	}
+	// The date follows the mode, the link count, the size, and an owner and a group that may contain spaces.
+	for i := mode + 3; i < len(fields)-1; i++ {
+		if length := f.readDate(fields[i : len(fields)-1]); length > 0 && read(i-1, fields[i+length:]) {
+			return f
+		}
+	}
+	// With a date in another form, only the usual columns are certain.
+	isName := func(field string) bool { return field[0] > '9' }
+	if last := len(fields) - 1; last >= mode+7 && isName(fields[mode+2]) && isName(fields[mode+3]) &&
+		dateEnd.MatchString(fields[last-1]) && read(mode+4, fields[last:]) {
+		return f
+	}
+	return nil
+}
+
+func unquote(name string) string {
+	if len(name) > 2 && (name[0] == '\'' || name[0] == '"') && name[len(name)-1] == name[0] {
+		return name[1 : len(name)-1]
+	}
+	return name
+}
+
+//text:no
+var (
+	isoDay = regexp.MustCompile(`^(?:\d{4}-)?\d\d-\d\d(?:T\S+)?$`)
+	// monthDay matches Mar 2, 2. Mär and 3月 2, followed by a time or a year.
+	monthDay = regexp.MustCompile(`^(?:(?:\d\d?)?[\pL\pM]+\.? \d\d?\pL?|\d\d?\.? (?:\d\d?)?[\pL\pM]+\.?) (?:\d\d[:.]\d\d|\d{4})$`)
+	dateEnd  = regexp.MustCompile(`^(?:\d\d?[:.]\d\d|\d{4})$`)
+	clock    = regexp.MustCompile(`^\d\d:\d\d(?::|$)`)
+)
+
+// readDate reads the date at the start of fields, and returns the number of its fields, or 0.
+func (f *File) readDate(fields []string) int {
+	f.Modified = -1
+	if c := fields[0][0]; '0' <= c && c <= '9' && isoDay.MatchString(fields[0]) {
+		switch f.Zoned = len(fields) >= 3 && f.setDate("2006-01-02 15:04:05 -0700", fields[:3]); { //text:no
+		case f.Zoned:
+			return 3
+		case len(fields) >= 2 && clock.MatchString(fields[1]):
+			f.setDate(time.DateTime, fields[:2])
+			return 2
+		}
+		return 1
+	}
+	switch {
+	case len(fields) < 3:
+	case len(fields) >= 5 && f.setDate("Mon Jan 2 15:04:05 2006", fields[:5]): //text:no
+		return 5
+	case len(fields) >= 4 && f.setDate("Jan 2 15:04:05 2006", fields[:4]): //text:no
+		return 4
+	case monthDay.MatchString(strings.Join(fields[:3], " ")):
+		return 3
+	}
+	return 0
+}
+
+func (f *File) setDate(layout string, fields []string) bool {
+	if layout[0] > '9' && len(fields[0]) != 3 { // a failed parse is slow
+		return false
+	}
+	date, err := time.ParseInLocation(layout, strings.Join(fields, " "), time.UTC)
+	if err == nil && date.UnixMilli() > 0 {
+		f.Modified, f.SubMilli = units.Millis(date.UnixMilli()), date.Nanosecond()%1e6 != 0
+	}
+	return err == nil
+}

@@ -1,0 +1,91 @@
+// Package shell reads a terminal session as people paste it: the output of ls -l in any locale, with or without prompts and
+// commands, and with wrapped lines.
+package shell
+
+import (
+	"iter"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Line is a trimmed line, joined with its continuation.
+type Line struct {
+	Index int // from 0
+	Text  string
+	File  *File // nil unless it is a line of ls -l
+	// Dir is not "" if the line names the directory of the files that follow: a header of ls, or the command itself.
+	Dir string
+	// Wrapped reports whether the next line is part of this one.
+	Wrapped bool
+}
+
+//text:no
+var (
+	lsCommand = regexp.MustCompile(`(?:^|[\s'"$#>/(])l[sl](?:$| +([^|;&>)]*))`)
+	// workDir matches cd, and the directory in prompts such as [kafka@host orders-0]$ and kafka@host:/data/orders-0#.
+	workDir = regexp.MustCompile(`(?:^|\s)cd +([^\s;&]+)|^[^$#%]*?([\w./~-]+)\]? ?[$#%](?: |$)`)
+	// partitionName matches a directory that is named like a partition.
+	partitionName = regexp.MustCompile(`[^/]-\d+/?$`)
+	logFile       = regexp.MustCompile(`(?:^|/)(?:\d{20}\.(?:log|index|timeindex|txnindex|snapshot)(?:\.[a-z]+)?|[a-z-]+-checkpoint|partition\.metadata)$`)
+)
+
+// Lines yields the lines of a text.
+func Lines(lines []string) iter.Seq[Line] {
+	return func(yield func(Line) bool) {
+		cwd := "."
+		for i := 0; i < len(lines); i++ {
+			l := Line{Index: i, Text: strings.TrimSpace(lines[i])}
+			if l.File = parseFile(l.Text); i+1 < len(lines) && l.join(strings.TrimSpace(lines[i+1])) {
+				i++
+			}
+			if header, ok := strings.CutSuffix(l.Text, ":"); ok && l.File == nil {
+				l.Dir = unquote(header)
+			} else if l.File == nil && len(l.Text) < 1000 {
+				cwd, l.Dir = readCommand(l.Text, cwd)
+			}
+			if !yield(l) {
+				return
+			}
+		}
+	}
+}
+
+// join appends the next line if it is the rest of a line of ls or df. A terminal breaks a line anywhere, and mail at a space.
+func (l *Line) join(next string) bool {
+	if strings.HasSuffix(l.Text, "%") && strings.HasPrefix(next, "/") && !strings.ContainsAny(next, " :") {
+		l.Text, l.Wrapped = l.Text+" "+next, true
+	}
+	if l.Wrapped || next == "" || modeIndex(strings.Fields(next[:min(len(next), 40)])) >= 0 || modeIndex(strings.Fields(l.Text)) < 0 {
+		return l.Wrapped
+	}
+	for _, text := range []string{l.Text + next, l.Text + " " + next} {
+		if f := parseFile(text); f != nil && logFile.MatchString(f.Name) && !strings.Contains(f.Name, " ") {
+			l.Text, l.File, l.Wrapped = text, f, true
+			break
+		}
+	}
+	return l.Wrapped
+}
+
+// readCommand returns the working directory if it is a partition's, and the directory that the line runs ls on, if any.
+func readCommand(line, cwd string) (newCwd, listed string) {
+	for _, m := range workDir.FindAllStringSubmatch(line, -1) {
+		// A prompt that shows the host alone, such as kafka@kafka-0$, has no directory.
+		if dir := m[1] + m[2]; !partitionName.MatchString(dir) || strings.Contains(m[0], "@"+dir) || strings.HasPrefix(m[0], dir) && dir[0] != '/' {
+			cwd = "."
+		} else if path.Base(cwd) != dir {
+			cwd = path.Clean(dir)
+		}
+	}
+	m := lsCommand.FindStringSubmatch(line)
+	if m == nil {
+		return cwd, ""
+	}
+	paths := slices.DeleteFunc(strings.Fields(m[1]), func(word string) bool { return word[0] == '-' || word == "2" })
+	if len(paths) != 1 || paths[0] == "." || strings.ContainsAny(paths[0], "*?$") {
+		return cwd, cwd
+	}
+	return cwd, strings.Trim(paths[0], `'"`)
+}
