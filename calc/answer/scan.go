@@ -2,13 +2,16 @@ package answer
 
 import (
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/input/observe"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -25,6 +28,9 @@ type Scan struct {
 	On   string
 	// Earlier is an answer to a Scan of the same scenario. If it is set, its forecast is used again.
 	Earlier *Answer
+
+	// SkipUnreadable answers from the other files if some cannot be read. Each of those is a warning and a gap.
+	SkipUnreadable bool
 
 	// Details makes the text show every row, command and assumption, and not only the first screen.
 	Details bool
@@ -76,11 +82,16 @@ func (q Scan) ask(j *job) (*Answer, error) {
 	} else if !r.Decided() {
 		a.Status = InputNeeded
 	}
+	a.draft = func() brief.Draft {
+		d := a.summaryDraft()
+		d.Gaps, d.Known = scan.GapsOf(r), d.Headline
+		return d
+	}
 	return a, nil
 }
 
 func (q Scan) scan(j *job) (*scan.Result, error) {
-	in, problems := j.scanInput()
+	in, problems := j.scanInput(q.SkipUnreadable)
 	if in.Cluster == nil {
 		return nil, invalidScan(problems, in.Warnings)
 	}
@@ -99,7 +110,7 @@ func (q Scan) scan(j *job) (*scan.Result, error) {
 }
 
 // scanInput reads the scenario's files as observations. The input has no cluster if they cannot be read.
-func (j *job) scanInput() (in scan.Input, problems []*calc.FieldError) {
+func (j *job) scanInput(skipUnreadable bool) (in scan.Input, problems []*calc.FieldError) {
 	s := j.in
 	in, problems = scan.Input{Settings: s.Settings, Warnings: slices.Clone(s.Warnings)}, slices.Concat(s.Problems, s.InvalidGoals)
 	for _, f := range s.Files {
@@ -113,9 +124,26 @@ func (j *job) scanInput() (in scan.Input, problems []*calc.FieldError) {
 		return in, problems
 	}
 	c, inv, err := observe.Cluster(sources, s.Inventory, scenario.ReadOptions(s.Settings), s.Read)
+	for failed := observe.Unreadable(err); skipUnreadable && len(failed) > 0; {
+		readable := slices.DeleteFunc(slices.Clone(sources), func(f inventory.Source) bool { return failed[f.Name] != "" })
+		if len(readable) == 0 || len(readable) == len(sources) {
+			break
+		}
+		for _, name := range slices.Sorted(maps.Keys(failed)) {
+			in.Warnings = append(in.Warnings, failed[name])
+			in.Gaps = append(in.Gaps, gap.Gap{Missing: name + ", which cannot be read", Next: failed[name]})
+		}
+		var again error
+		sources = readable
+		if c, inv, again = observe.Cluster(sources, nil, scenario.ReadOptions(s.Settings), s.Read); again == nil {
+			err = nil
+		}
+		failed = observe.Unreadable(again)
+	}
 	if err != nil {
 		return in, append(problems, &calc.FieldError{Problem: err.Error()})
 	}
+	in.Gaps = append(in.Gaps, observe.Overridden(inv)...)
 	notices, rejected := inv.Review(inventory.Use{
 		Parts:      inventory.BrokerSettings | inventory.Topics | inventory.Sizes | inventory.Rates | inventory.RackCounts,
 		BrokerKeys: []string{"log.dir", "log.dirs", "metadata.log.dir", "offsets.", "transaction."}, Overrides: s.Settings,

@@ -178,7 +178,9 @@ func topicClass(rank int) string { return [...]string{"t0", "t1", "t2", "t5"}[mi
 func (s *scanned) parts(d *answer.ScanLogDir) []part {
 	parts := []part{{label: "Not in replicas", class: "outside"}, {label: "Other log directories", class: "wait-many"}}
 	if d.Capacity != nil {
-		parts[0].bytes = max(*d.NotInReplicas, 0)
+		if parts[0].bytes = max(*cmp.Or(d.NotInReplicas, new(*d.VolumeUsed-*d.Used)), 0); d.NotInReplicas == nil {
+			parts[0].label = "Not listed"
+		}
 		parts[1].bytes = max(*d.VolumeUsed-parts[0].bytes-*d.Used, 0)
 	}
 	for _, k := range s.order {

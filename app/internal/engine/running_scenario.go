@@ -63,7 +63,7 @@ func (j *job) estimated(topics ...link.FurtherTopic) string {
 	_, scan, _ := j.planningSettings() // they were valid for the copy
 	unmeasured := map[string]bool{}
 	for _, t := range scan.Topics {
-		unmeasured[t.Name] = t.Produce == nil
+		unmeasured[t.Name] = t.Produce == nil || *t.Source == "estimate"
 	}
 	topics = slices.DeleteFunc(slices.Clone(topics), func(t link.FurtherTopic) bool {
 		return !unmeasured[t.Name] || t.Settings.Only("topic.produce", "partition.size") == nil || t.Settings.Get("retention.ms") == "-1"

@@ -14,6 +14,7 @@ import (
 var sourceLabels = map[string]string{
 	"offsets": "from offsets", "readings": "seen during the scan", "segments": "from segment dates", "idle": "no recent writes",
 	"records": "assumed record size", "size": "guessed from the size", "metrics": "from metrics", "setting": "from your input",
+	"estimate": "estimated from the size",
 }
 
 // addTopics adds the largest topics whose names contain a filter, and the sums of the other matches and of all topics.
@@ -44,7 +45,7 @@ func (s *scanned) topicRow(t *answer.ScanTopic, rank int) view.RunningTopicRow {
 		Name: t.Name, Layout: view.Count(t.Partitions, "%s partition", "%s partitions"),
 		Size: s.sizeOrDash(t.Bytes), Expected: cmp.Or(s.ExpectedText(t), dash), Retention: s.RetentionText(t), Oldest: cmp.Or(s.OldestText(t), dash),
 		Throughput: s.ThroughputText(t), Source: sourceLabels[source], History: t.History, HistorySpan: t.HistorySpan,
-		NeedsThroughput: t.Produce == nil || source == "setting",
+		NeedsThroughput: t.Produce == nil || source == "setting" || source == "estimate",
 		NeedsKeys:       t.Bytes != nil && strings.Contains(*cmp.Or(t.Policy, new("")), "compact") && !strings.HasPrefix(t.Name, "__"),
 	}
 	if t.Bytes == nil {

@@ -352,7 +352,7 @@ func (m *model) spaceFindings(v *volume) (all []Finding) {
 			outside += e.Bytes
 		}
 	}
-	if outside <= normal {
+	if outside <= normal || v.total > 0 && m.isPartial(v) {
 		return all
 	}
 	f := Finding{

@@ -140,6 +140,9 @@ func (p *planner) finish(o *Option, freed calc.Bytes, after usage) {
 	if soonest := p.firstFull(v, v.usage); v.total > 0 && soonest < o.Within {
 		o.Note = sentences("The disk can be full before this takes effect, so pause or throttle the producers first.", o.Note)
 	}
+	if o.estimated = p.restsOnEstimate(o); o.estimated {
+		o.Note = sentences("The freed size is no bound: it rests on an estimated throughput, and a higher one frees less.", o.Note)
+	}
 	after[0].low, after[0].high = v.replicas-freed, v.replicas-freed
 	o.Verdict, o.FullIn = p.judge(v, after)
 }
@@ -173,6 +176,9 @@ func (r *Result) WithinText(o *Option) string {
 // outcome describes the effect of an option in a sentence or two.
 func (r *Result) outcome(o *Option) string {
 	text := fmt.Sprintf("Frees at least %s %s.", r.Units.Size(o.Freed), r.WithinText(o))
+	if o.estimated {
+		text = fmt.Sprintf("Frees about %s %s.", r.Units.Size(o.Freed), r.WithinText(o))
+	}
 	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Name == r.Target.Name })
 	if o.VolumeUsed == nil {
 		return text

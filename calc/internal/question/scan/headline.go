@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/format"
 )
@@ -92,6 +93,9 @@ func (m *model) whatIf() []string {
 		}
 		row, _, _ := calc.SettingOf(key)
 		measured := func(t *topic) bool { return (name == "" || name == t.Name) && t.estimate.Throughput.Known() }
+		if key == cluster.TotalKey {
+			continue // it replaces no measurement
+		}
 		if Accepts(key) && !row.Own || strings.HasSuffix(key, "produce") && Accepts(key) && slices.ContainsFunc(m.topics, measured) ||
 			key == "disk" && slices.ContainsFunc(m.dirs, func(d *logDir) bool { return d.Total != nil }) {
 			all = append(all, p.Key+"="+p.Value)
@@ -137,6 +141,8 @@ func (d *LogDir) subject() string {
 // describe returns how full a log directory is and when it fills up.
 func (r *Result) describe(d *LogDir) string {
 	switch {
+	case d.Capacity == nil && r.model.isPartial(d.dir.volume):
+		return fmt.Sprintf("%s uses at least %s in replicas.", d.Name, r.Units.Size(*d.Used))
 	case d.Capacity == nil && d.Peak != nil:
 		return fmt.Sprintf("%s uses %s in replicas, and peaks at up to %s within %s.",
 			d.Name, r.Units.Size(*d.Used), r.Units.Size(*d.PeakHigh), format.Duration(r.Horizon))
@@ -224,28 +230,6 @@ func (r *Result) explainGrowth() string {
 		}
 	}
 	return text + "."
-}
-
-// missingInput returns the sentences about what the forecast of a log directory lacks, or "".
-func (r *Result) missingInput(d *LogDir) (text string) {
-	if d.Verdict == Full || d.Verdict == Fits {
-		return ""
-	}
-	if d.Capacity == nil {
-		text = "Its capacity is unknown; add the output of df, or set disk=SIZE."
-	}
-	if len(d.Unmeasured) > 0 {
-		return sentences(text, fmt.Sprintf("A forecast needs the throughput of %s; add the output of ls -lR --full-time, "+
-			"or set TOPIC:topic.produce.", topicList(d.Unmeasured)))
-	}
-	if pending := r.model.pendingTopics(d.dir.volume); pending != nil && d.Verdict == Unknown && d.Capacity != nil {
-		text = fmt.Sprintf("The retention of %s was probably just lowered; scan again after the next retention check.", topicList(pending))
-	}
-	if guessed := d.dir.volume.guessedTopics(); guessed != nil {
-		return sentences(text, fmt.Sprintf("The retention of %s is unknown, so the forecast lets %s grow; add the output of "+
-			"kafka-configs.sh --describe --all --entity-type topics.", topicList(guessed), textfmt.Plural(len(guessed), "it", "them")))
-	}
-	return text
 }
 
 // guessedTopics returns the topics of unknown retention that the forecast lets grow, the largest growth first.

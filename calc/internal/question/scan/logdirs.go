@@ -79,10 +79,10 @@ func (m *model) judge(v *volume, u usage) (Verdict, Period) {
 		verdict, full.Earliest = Fills, new(min(*full.Earliest, *full.Latest))
 	case reach(func(i int) calc.Bytes { return u[i].highest() - u[i].guess }) != nil:
 		verdict = MayFill
-	case v.unmeasured != nil || full.Earliest != nil:
+	case full.Earliest != nil || m.in.Gaps != nil || m.gapsOf(v) != nil:
 		verdict = Unknown
 	}
-	if v.unmeasured != nil {
+	if v.unmeasured != nil || m.isPartial(v) || verdict == Unknown && (m.in.Gaps != nil || v.topicsWhere(func(t *topic) bool { return t.steady }) != nil) {
 		full.Earliest = nil
 	}
 	return verdict, full
@@ -93,10 +93,8 @@ func (m *model) logDirResults() []LogDir {
 	all := []LogDir{}
 	for n, v := range m.volumes {
 		verdict, full := m.judge(v, v.usage)
-		if verdict == Fits && m.pendingTopics(v) != nil {
-			verdict = Unknown
-		}
-		forecast := m.times != nil && v.unmeasured == nil
+		partial := m.isPartial(v)
+		forecast := m.times != nil && v.unmeasured == nil && !partial
 		for _, d := range v.dirs {
 			r := LogDir{
 				Broker: idOf(d.Broker), Path: d.Path, Name: d.name(), Verdict: verdict, Replicas: len(d.replicas), Used: new(d.Replicas),
@@ -105,6 +103,9 @@ func (m *model) logDirResults() []LogDir {
 			}
 			if v.total > 0 {
 				r.Capacity, r.VolumeUsed, r.NotInReplicas = new(v.total), new(v.used()), new(v.outside())
+			}
+			if partial {
+				r.NotInReplicas = nil
 			}
 			if forecast && v.total > 0 {
 				mean, high := v.peak()

@@ -39,6 +39,8 @@ type topic struct {
 	rate           estimate.Rate
 	keyBytes       calc.Bytes // per partition, from record.keys; 0 if it is not set
 	partitions     []partition
+	// estimated reports whether a partition's throughput is from its size, and steady whether that assumes the steady state.
+	estimated, steady bool
 
 	bytes    calc.Bytes // of all .log files
 	logs     int
@@ -50,11 +52,12 @@ type topic struct {
 
 type partition struct {
 	*snapshot.Partition
-	topic    *topic
-	estimate *estimate.Partition
-	rate     estimate.Rate
-	replicas []replica
-	largest  *snapshot.Log // the healthy replica that stands for all in a simulation; nil if there is none
+	topic     *topic
+	estimate  *estimate.Partition
+	rate      estimate.Rate
+	estimated bool // rate is not measured; see estimates.go
+	replicas  []replica
+	largest   *snapshot.Log // the healthy replica that stands for all in a simulation; nil if there is none
 	symptoms
 }
 
@@ -113,8 +116,11 @@ func newModel(in Input) (*model, error) {
 		t.addPartitions(dirs)
 		t.setRates(resolver.rates[t.Name], settings)
 		t.inferConfig()
-		m.diagnose(t)
 		m.topics = append(m.topics, t)
+	}
+	m.estimateRates(resolver)
+	for _, t := range m.topics {
+		m.diagnose(t)
 	}
 	if problems != nil {
 		return nil, errors.Join(problems[:min(len(problems), maxProblems)]...)

@@ -215,7 +215,8 @@ type Option struct {
 	Commands []string `json:"commands"`
 	Undo     []string `json:"undo_commands"`
 
-	lost int64 // see [lossOf]
+	estimated bool  // Freed is no bound
+	lost      int64 // see [lossOf]
 }
 
 // The kinds of options, from the best to the worst.

@@ -14,6 +14,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -24,6 +25,7 @@ type Input struct {
 	Inventory *inventory.Inventory // the configs of the same cluster
 	Settings  []calc.Pair          // what-ifs, as "key" or "topic:key"
 	Warnings  []string
+	Gaps      []gap.Gap // input that was not read, or that was overridden
 
 	// Free is a size that the user has asked to free, or 0. Like disk=SIZE, it selects the family of units.
 	Free calc.Bytes
@@ -66,7 +68,7 @@ func (m *model) result() *Result {
 	r := &Result{
 		Format: Format, Horizon: m.horizon, Brokers: len(m.Brokers), Units: m.units, model: m,
 		LogDirs: m.logDirResults(), Topics: []Topic{}, Findings: m.findings(), Free: []Option{},
-		NotChecked: m.notChecked(), Assumed: m.assumptions(), Warnings: append([]string{}, m.warnings...),
+		NotChecked: m.notChecked(), Assumed: append(m.assumptions(), m.estimateAssumptions()...), Warnings: append([]string{}, m.warnings...),
 		WhatIf: m.whatIf(), Failure: m.failure(),
 	}
 	if m.TakenAt > 0 {
@@ -95,7 +97,9 @@ func (t *topic) result() Topic {
 	}
 	if t.rate.Known() {
 		r.Produce, r.ProduceLow, r.ProduceHigh = new(t.rate.Mean.PerSecond()), new(t.rate.Low.PerSecond()), new(t.rate.High.PerSecond())
-		r.Source = new(string(t.rate.Source))
+		if r.Source = new(string(t.rate.Source)); t.estimated {
+			*r.Source = sourceEstimate
+		}
 	}
 	e := t.estimate
 	if e.Records.Known() {

@@ -18,7 +18,8 @@ const defaultHorizon = 30 * calc.Day
 // whatIfs are the user's settings.
 type whatIfs struct {
 	horizon calc.Millis
-	disk    calc.Bytes // per broker; 0 if it is not set
+	disk    calc.Bytes      // per broker; 0 if it is not set
+	total   estimate.PerDay // cluster.produce; 0 if it is not set
 	shared  []calc.Pair
 	own     map[string][]calc.Pair // by topic
 }
@@ -32,7 +33,7 @@ var ownKeys = []string{
 // Accepts reports whether a setting can change the result of a scan.
 func Accepts(key string) bool {
 	row, _, ok := calc.SettingOf(key)
-	return ok && (slices.Contains(ownKeys, key) || !row.Own && row.Group != calc.Records)
+	return key == cluster.TotalKey || ok && (slices.Contains(ownKeys, key) || !row.Own && row.Group != calc.Records)
 }
 
 // isUnused reports whether a setting of the scenario has no effect on a scan.
@@ -65,6 +66,13 @@ func (m *model) readSettings() (problems []error) {
 		rate, _ := calc.ParseRate(p.Value)
 		switch {
 		case scenario.IsGoal(p.Key): // the scenario has parsed it
+		case p.Key == cluster.TotalKey:
+			total, err := cluster.ParseTotal(p.Value)
+			if amount, per := total.Ratio(); err == nil {
+				m.total = scaled(estimate.PerDay(amount), calc.Day, per)
+			} else {
+				problems = append(problems, err)
+			}
 		case isUnused(key) && (err == nil || !known):
 			m.warnings = append(m.warnings, p.Key+` is not used by a scan; to try it, save a snapshot, and use "partsize cluster SNAPSHOT"`)
 		case err != nil:

@@ -89,7 +89,7 @@ func (r *Result) NoFindings() string {
 	switch {
 	case r.Failure != nil:
 		return ""
-	case !m.sawAllBrokers():
+	case m.BootstrapServer != "" && !m.sawAllBrokers():
 		return advice.NoFindings("the answers of a broker")
 	case slices.ContainsFunc(m.topics, func(t *topic) bool { return !t.today.limitKnown() }):
 		return advice.NoFindings("topic configs, so retention was not checked")

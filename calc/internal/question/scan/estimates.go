@@ -1,0 +1,146 @@
+package scan
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+)
+
+// This file gives a throughput to the partitions of which files show only the size. The forecast treats it like a setting.
+
+// sourceEstimate is the source that a result shows for such a throughput.
+const sourceEstimate = "estimate"
+
+// lacksRate reports whether a partition has data, and neither a scan nor a listing has measured its throughput.
+func (p *partition) lacksRate() bool { return !p.rate.Known() && len(p.Readings) == 0 && p.size() > 0 }
+
+func (p *partition) size() (largest calc.Bytes) {
+	for _, log := range p.Logs {
+		largest = max(largest, log.Bytes)
+	}
+	return largest
+}
+
+// estimateRates infers throughputs from sizes and retention times, as the other questions do, and applies cluster.produce.
+// What a scan with a connection could not measure is not inferred.
+func (m *model) estimateRates(r *resolver) {
+	var cache infer.Cache
+	for _, t := range m.topics {
+		c := &t.planned
+		if m.BootstrapServer != "" || !c.policyKnown || !c.timeKnown || !t.any((*partition).lacksRate) || m.UnmodeledTiering(t.Topic) != "" {
+			continue
+		}
+		var sizes []calc.Bytes
+		for i := range t.partitions {
+			sizes = append(sizes, t.partitions[i].size())
+		}
+		size := cache.Explain(infer.Topic{Name: t.Name, Input: r.whenMeasured(t, m.settingsOf(t.Name)), Sizes: sizes})
+		for i := 0; size != nil && i < len(sizes); i++ {
+			if p, mean := &t.partitions[i], estimate.PerDay(size.Rates[i]); p.lacksRate() && size.Rates[i] != measured.Unbounded {
+				p.rate, p.estimated = estimate.Rate{Mean: mean, Low: mean, High: mean, Source: sourceSetting}, true
+				if t.steady = true; size.Known() {
+					p.rate.Low, p.rate.High = scaled(mean, size.Low, size.Rate), scaled(mean, size.High, size.Rate)
+				}
+			}
+		}
+	}
+	if m.total > 0 {
+		m.shareTotal()
+	}
+	for _, t := range m.topics {
+		if t.estimated = t.any(func(p *partition) bool { return p.estimated }); t.estimated && !t.any((*partition).lacksRate) {
+			t.rate = estimate.Rate{Source: sourceSetting}
+			for i := range t.partitions {
+				own := share(t.partitions[i].rate, t.partitionCount(), t.seenPartitions())
+				t.rate.Mean, t.rate.Low, t.rate.High = sum(t.rate.Mean, own.Mean), sum(t.rate.Low, own.Low), sum(t.rate.High, own.High)
+				if own.Known() && own.Source != estimate.Idle && !t.partitions[i].estimated {
+					t.rate.Source = own.Source
+				}
+			}
+		}
+	}
+}
+
+// whenMeasured returns the settings that explain a topic's size. A setting is a what-if only if the files show the real value.
+func (r *resolver) whenMeasured(t *topic, settings []calc.Pair) (in calc.Input) {
+	r.inv.Apply(&in, r.topics[t.Name])
+	for _, p := range settings {
+		if row, _, _ := calc.SettingOf(p.Key); !row.Own && !t.KnowsConfig(row.Key) {
+			_ = in.Set(p.Key, p.Value) // readSettings has checked it
+		}
+	}
+	return in
+}
+
+func (t *topic) partitionCount() estimate.PerDay {
+	return estimate.PerDay(max(int(t.PartitionCount), len(t.partitions)))
+}
+
+// seenPartitions returns the number of partitions that have a size. The others are taken to be like them.
+func (t *topic) seenPartitions() (n estimate.PerDay) {
+	for _, p := range t.partitions {
+		n += estimate.PerDay(min(len(p.Logs), 1))
+	}
+	return n
+}
+
+// shareTotal divides what is left of cluster.produce after the measured throughputs, as [cluster.Description.FeedPresent] does.
+func (m *model) shareTotal() {
+	var fed []*partition
+	var implied, others estimate.PerDay // the estimates, and the bytes that have none
+	left := m.total
+	for _, t := range m.topics {
+		count, seen := t.partitionCount(), t.seenPartitions()
+		for i := range t.partitions {
+			switch p := &t.partitions[i]; {
+			case p.estimated:
+				fed, implied = append(fed, p), sum(implied, scaled(p.rate.Mean, count, seen))
+			case p.lacksRate() && !t.Internal:
+				fed, others = append(fed, p), sum(others, scaled(estimate.PerDay(p.size()), count, seen))
+			default:
+				left -= min(left, scaled(p.rate.Mean, count, seen))
+			}
+		}
+	}
+	rest := max(left-implied, 0)
+	if others == 0 {
+		rest = 0
+	}
+	if fed == nil || left == 0 {
+		m.warnings = append(m.warnings, cluster.TotalKey+" is not used: it is shared among topics with a size, after the measured throughputs")
+		return
+	}
+	for _, p := range fed {
+		rate := scaled(p.rate.Mean, left-rest, implied)
+		if !p.estimated {
+			rate = scaled(rest, estimate.PerDay(p.size()), others)
+		}
+		if p.estimated || rate > 0 {
+			p.rate, p.estimated = estimate.Rate{Mean: rate, Low: rate, High: rate, Source: sourceSetting}, true
+			p.topic.steady = p.topic.steady && left < implied // a log cannot have received less than it holds
+		}
+	}
+}
+
+// estimateAssumptions lists what the estimates take for granted.
+func (m *model) estimateAssumptions() (all []calc.Assumption) {
+	if list := m.topicsWhere(func(t *topic) bool { return t.steady }); list != "" {
+		all = append(all, calc.Assumption{Key: "oldest.record", Why: fmt.Sprintf(
+			"The throughput of %s is estimated from the size and the retention time. A log that is still filling receives more.", list)})
+	}
+	if list := m.topicsWhere(func(t *topic) bool { return t.estimated && !t.steady }); list != "" {
+		all = append(all, calc.Assumption{Key: cluster.TotalKey, Why: fmt.Sprintf(
+			"The throughput of %s is estimated: the total is shared by size and retention time.", list)})
+	}
+	return all
+}
+
+// restsOnEstimate reports whether an option changes a topic whose throughput is estimated.
+func (m *model) restsOnEstimate(o *Option) bool {
+	return slices.ContainsFunc(m.topics, func(t *topic) bool { return t.estimated && slices.Contains(o.Topics, t.Name) })
+}

@@ -1,0 +1,237 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/output/advice"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// This file has everything that the input lacks and that could make a disk fill up.
+
+const (
+	configsCommand = "kafka-configs.sh --describe --all --entity-type topics"
+	sizesCommand   = "kafka-log-dirs.sh --describe"
+)
+
+// GapsOf returns the gaps of a scan: those of the files, those of its volumes with the worst first, and those of the cluster.
+func GapsOf(r *Result) []gap.Gap {
+	m := r.model
+	all := slices.Clone(m.in.Gaps)
+	missing := slices.DeleteFunc(m.brokersWithoutSizes(), func(id int32) bool { return slices.Contains(m.stoppedBrokers(), id) })
+	if len(r.LogDirs) == 0 && m.BootstrapServer == "" {
+		return append(all, gap.Gap{Missing: "the disk usage", Next: sizesCommand, About: gap.Usage})
+	}
+	var causes []string // volumes that lack the same have one gap
+	for _, d := range r.LogDirs {
+		if d.dir == nil || d.Verdict == Full {
+			continue
+		}
+		for _, g := range m.gapsOf(d.dir.volume) {
+			if !slices.Contains(causes, g.cause) {
+				causes, all = append(causes, g.cause), append(all, g.Gap)
+			}
+		}
+	}
+	if len(missing) > 0 && m.BootstrapServer != "" {
+		all = append(all, m.unanswered("the disk usage of "+brokerList(missing), "", snapshot.GapBroker, snapshot.GapLogDirs))
+	} else if len(missing) > 0 && m.Brokers[0].ID >= 0 {
+		all = append(all, gap.Gap{Missing: "the disk usage of " + brokerList(missing), Next: sizesCommand, About: gap.Usage})
+	} else if len(missing) > 0 || m.notGiven(snapshot.GapBroker, nil) {
+		all = append(all, gap.Gap{Missing: "the other brokers", Next: sizesCommand, About: gap.Usage})
+	}
+	return all
+}
+
+// volumeGap is a gap with a name for its cause.
+type volumeGap struct {
+	cause string
+	gap.Gap
+}
+
+// gapsOf returns the gaps of a volume.
+func (m *model) gapsOf(v *volume) (all []volumeGap) {
+	add := func(cause, missing, next string, requests ...string) {
+		all = append(all, volumeGap{cause, m.unanswered(missing, next, requests...)})
+	}
+	where := v.dirs[0].Path
+	if len(m.Brokers) > 1 {
+		where = v.dirs[0].name()
+	}
+	if m.isPartial(v) {
+		add("replicas", "all replicas of "+where, v.listCommand())
+	} else if v.unmeasured != nil {
+		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), v.rateAdvice(), rateRequests...)
+	} else if steady := v.topicsWhere(func(t *topic) bool { return t.steady }); steady != nil {
+		add("rates", "the age of the records of "+firstOf(steady, 2), v.rateAdvice())
+	}
+	if v.total == 0 {
+		return append(all, volumeGap{"capacity", gap.Gap{Missing: "the capacity of " + where, Next: v.capacityCommand(), About: gap.Capacity}})
+	}
+	if unread := m.unreadConfigs(v); unread != nil {
+		add("configs", "the retention of "+firstOf(unread, 2), configsCommand, snapshot.GapTopicConfig)
+	}
+	if pending := m.pendingTopics(v); pending != nil {
+		add("pending", "the next retention check of "+firstOf(pending, 2), "scan again after it")
+	}
+	return all
+}
+
+// rateRequests are the requests that a throughput is measured with.
+var rateRequests = []string{snapshot.GapOffsets, snapshot.GapTimestamps, snapshot.GapTopics, snapshot.GapLogDirs}
+
+// unanswered returns a gap in the usage. If a request for one of some subjects has failed, the gap says how.
+func (m *model) unanswered(missing, next string, subjects ...string) gap.Gap {
+	g := gap.Gap{Missing: missing, Next: next, About: gap.Usage}
+	for _, s := range m.Gaps {
+		switch {
+		case !slices.Contains(subjects, s.What) || m.BootstrapServer == "":
+		case s.Reason == snapshot.Failed && isTimeout(s.Detail):
+			return gap.Gap{Missing: missing + " (a request timed out)", Next: "scan again", About: gap.Usage}
+		case s.Reason == snapshot.Failed:
+			g.Missing, g.Next = missing+" (a request failed)", "scan again"
+		case s.Reason == snapshot.Denied:
+			g.Missing, g.Next = missing+" (access is denied)", s.Detail
+		}
+	}
+	return g
+}
+
+// isTimeout recognizes the collector's words for a timeout, and those of Kafka's error.
+func isTimeout(detail string) bool {
+	return strings.Contains(detail, "no response in time") || strings.Contains(detail, "timed out") //text:no
+}
+
+// notGiven reports whether the files lack a subject for a broker, or for any if it is nil.
+func (m *model) notGiven(what string, b *snapshot.Broker) bool {
+	return slices.ContainsFunc(m.Gaps, func(g snapshot.Gap) bool {
+		return g.What == what && g.Reason == snapshot.NotGiven && (b == nil || slices.Contains(g.Brokers, b.ID))
+	})
+}
+
+// isPartial reports whether a volume may have replicas that no file shows.
+func (m *model) isPartial(v *volume) bool {
+	return slices.ContainsFunc(v.dirs, func(d *logDir) bool { return m.notGiven(snapshot.GapLogDirs, d.Broker) })
+}
+
+// unreadConfigs returns the topics of unknown retention on a volume, if it fills up in case they have none.
+func (m *model) unreadConfigs(v *volume) []string {
+	_, peak := v.peak()
+	for _, d := range v.dirs {
+		for _, r := range d.replicas {
+			if p := r.partition; !p.topic.planned.limitKnown() && !r.orphan {
+				peak = sum(peak, written(p.rate.High, m.horizon))
+			}
+		}
+	}
+	if peak < sum(v.replicas, v.usable) {
+		return nil
+	}
+	return v.topicsWhere(func(t *topic) bool { return !t.planned.limitKnown() && t.rate.High+t.estimate.AtLeast > 0 })
+}
+
+// topicsWhere returns the names of the topics on a volume that meet a condition, the largest first.
+func (v *volume) topicsWhere(condition func(*topic) bool) (names []string) {
+	var topics []*topic
+	for _, d := range v.dirs {
+		for _, r := range d.replicas {
+			if t := r.partition.topic; (topics == nil || topics[len(topics)-1] != t) && condition(t) {
+				topics = append(topics, t)
+			}
+		}
+	}
+	slices.SortFunc(topics, func(a, b *topic) int { return cmp.Or(descending(a.bytes, b.bytes), cmp.Compare(a.Name, b.Name)) })
+	for _, t := range slices.Compact(topics) {
+		names = append(names, t.Name)
+	}
+	return names
+}
+
+// paths returns the log directories on a volume as arguments of a command on their broker.
+func (v *volume) paths() (paths []string) {
+	for _, d := range v.dirs {
+		if d.Broker == v.dirs[0].Broker && strings.HasPrefix(d.Path, "/") && d.Path != "/" {
+			paths = append(paths, advice.Path(d.Path))
+		}
+	}
+	if paths == nil {
+		return []string{"LOG_DIR"}
+	}
+	return paths
+}
+
+func (v *volume) capacityCommand() string {
+	return advice.Command("df", append([]string{"-B1"}, v.paths()...)...)
+}
+
+// listCommand returns the command line that shows the segments on a volume, and its capacity if that is unknown.
+func (v *volume) listCommand() string {
+	command := advice.Command("ls", append([]string{"-lR", "--full-time"}, v.paths()...)...)
+	if v.total == 0 {
+		return command + "; " + v.capacityCommand()
+	}
+	return command
+}
+
+// hasDates reports whether a listing shows the dates of all segments on a volume.
+func (v *volume) hasDates() bool {
+	return !slices.ContainsFunc(v.dirs, func(d *logDir) bool {
+		return slices.ContainsFunc(d.replicas, func(r *replica) bool { return r.ListedAt <= 0 })
+	})
+}
+
+// rateAdvice returns what gives the throughputs on a volume. A listing does not if no segment has rolled.
+func (v *volume) rateAdvice() string {
+	if v.hasDates() {
+		return "partsize scan --bootstrap-server HOST:PORT"
+	}
+	return v.listCommand()
+}
+
+// missingInput returns the sentences about what the forecast of a log directory lacks, or "".
+func (r *Result) missingInput(d *LogDir) (text string) {
+	m, v := r.model, d.dir.volume
+	if d.Verdict == Fits || d.Verdict == Full && !m.isPartial(v) {
+		return ""
+	}
+	say := func(format string, args ...any) { text = sentences(text, fmt.Sprintf(format, args...)) }
+	if outside := valueOf(d.NotInReplicas); d.Verdict == Unknown && outside > valueOf(d.Capacity)/10 {
+		say("%s is not in replicas.", r.Units.Size(outside))
+	}
+	if d.Capacity == nil && !m.isPartial(v) {
+		say("Its capacity is unknown; add the output of df, or set disk=SIZE.")
+	}
+	steady, guessed := v.topicsWhere(func(t *topic) bool { return t.steady }), v.guessedTopics()
+	switch failed := m.unanswered("", "", rateRequests...).Missing; {
+	case m.isPartial(v):
+		say("The input does not show all its replicas; add the output of %s.", v.listCommand())
+	case len(d.Unmeasured) > 0 && failed != "":
+		say("A forecast needs the throughput of %s%s.", topicList(d.Unmeasured), failed)
+	case len(d.Unmeasured) > 0 && v.hasDates():
+		say("A forecast needs the throughput of %s, which the listing does not show; scan with --bootstrap-server, or set TOPIC:topic.produce.", topicList(d.Unmeasured))
+	case len(d.Unmeasured) > 0:
+		say("A forecast needs the throughput of %s; add the output of ls -lR --full-time, or set TOPIC:topic.produce.", topicList(d.Unmeasured))
+	case steady != nil && d.Verdict == Unknown && d.VolumePeakHigh != nil:
+		say("It peaks at %s if the logs are in their steady state, and may fill up if they are still filling; %s shows which.",
+			format.Share(*d.VolumePeakHigh, *d.Capacity), v.rateAdvice())
+	case guessed != nil:
+		say("The retention of %s is unknown, so the forecast lets %s grow; add the output of %s.", topicList(guessed), textfmt.Plural(len(guessed), "it", "them"), configsCommand)
+	case d.Verdict != Unknown || d.Capacity == nil || !r.HasForecast():
+	case m.pendingTopics(v) != nil:
+		say("The retention of %s was probably just lowered; scan again after the next retention check.", topicList(m.pendingTopics(v)))
+	default:
+		if gaps := GapsOf(r); gaps != nil {
+			say("Whether it fills up is unknown without %s.", gaps[0].Missing)
+		}
+	}
+	if list := v.topicsWhere(func(t *topic) bool { return t.estimated }); list != nil {
+		say("The throughput of %s is an estimate.", topicList(list))
+	}
+	return text
+}
