@@ -80,6 +80,9 @@ func (s Scenario) Assumed() []Assumption {
 			assume("disk.sparse.files", "Preallocated index files use no space on a file system with sparse files. Set false for one without.")
 		}
 	}
+	if s.horizon < minHorizon {
+		add("horizon", s.horizon.Text(), "The usual 30 days have too many events to simulate. This time shows the steady state.")
+	}
 	if s.steadyAfter > s.horizon {
 		add("horizon", s.horizon.Text(), "The log is still growing at the end of the simulation. Set horizon to see a later time.")
 	}

@@ -18,8 +18,13 @@ func (s Scenario) SteadyHorizon() (needed Millis, ok bool) {
 // scenario resolves the settings. Without a given horizon, it uses the first of the automatic horizons that stays within
 // the limits of the simulation.
 func (r *resolver) scenario() Scenario {
-	s := r.scenarioUntil(Millis(r.number("horizon")))
+	horizon, untried := Millis(r.number("horizon")), *r
+	s := r.scenarioUntil(horizon)
 	if len(r.problems) > 0 {
+		if shorter, trial, ok := untried.shortened(r.problems); ok {
+			*r = *trial
+			return shorter
+		}
 		return s
 	}
 	settles := s.settlingTime(s.retentionCycle)
@@ -36,6 +41,29 @@ func (r *resolver) scenario() Scenario {
 		s.steadyAfter = Never
 	}
 	return s
+}
+
+// shortened resolves the settings for a shorter horizon, if the only problem is that the default one has too many events. The
+// shorter one must still show the steady state twice over.
+func (r *resolver) shortened(problems []problem) (Scenario, *resolver, bool) {
+	if r.in.IsSet("horizon") || len(problems) != 1 || !problems[0].err.HorizonTooLong {
+		return Scenario{}, nil, false
+	}
+	for _, horizon := range [...]Millis{7 * Day, Day, 6 * Hour, Hour, 10 * Minute} {
+		trial := *r
+		s := trial.scenarioUntil(horizon)
+		if len(trial.problems) > 0 {
+			continue
+		}
+		if s.steadyAfter = s.settlingTime(s.retentionCycle); s.work.grows() || s.log.Compact || s.steadyAfter > horizon/2 {
+			break
+		}
+		// A shorter one that shows the same is answered sooner.
+		if s.events <= MaxEvents/20 || s.steadyAfter > horizon/16 || horizon == 10*Minute {
+			return s, &trial, true
+		}
+	}
+	return Scenario{}, nil, false
 }
 
 // automaticHorizons returns the horizons above the minimum that are worth simulating, the best first.

@@ -299,7 +299,7 @@ func TestEventsAreBounded(t *testing.T) {
 // What is written instead of a setting that makes too much does for all limits at once: of events, which is told first, and
 // of segments.
 func TestNearestDoesForEveryLimit(t *testing.T) {
-	for _, input := range []string{"segment.ms=5", "segment.ms=1 retention.ms=0", "segment.index.bytes=12", "log.retention.check.interval.ms=1"} {
+	for _, input := range []string{"segment.ms=5", "segment.ms=1 retention.ms=0 horizon=30d", "segment.index.bytes=12", "log.retention.check.interval.ms=1"} {
 		in := Defaults()
 		var key string
 		for pair := range strings.FieldsSeq(input) {

@@ -22,6 +22,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 )
 
 // Question is one of the question types of this package, such as [Partition], [Size] or [Cluster].
@@ -82,8 +83,11 @@ type Answer struct {
 	Instance *Instance
 
 	formats map[Format]func(io.Writer) error
+	details func(layout.Writer) // if set, it writes the part of Text below the first screen
 	draft   func() brief.Draft
 	brief   func() *brief.Brief
+
+	screenOnly bool // Text has no details
 }
 
 // LogDir is the peak usage of a log directory.
@@ -97,7 +101,7 @@ type Format string
 
 // The formats. Every answer has Text and JSON, and its question names any others.
 const (
-	Text        Format = "text"
+	Text        Format = "text" // the first screen, and then the details; see [Terminal]
 	JSON        Format = "json"
 	CSV         Format = "csv"
 	Markdown    Format = "md"
@@ -106,6 +110,9 @@ const (
 
 // Write writes the answer in a format.
 func (a *Answer) Write(w io.Writer, format Format) error {
+	if format == Text {
+		return Terminal{Details: !a.screenOnly}.Write(w, a)
+	}
 	write, ok := a.formats[format]
 	if !ok {
 		return fmt.Errorf("this answer has no format %q", format)

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
@@ -84,7 +84,7 @@ func (a *Answer) decide(s *Scenario) *brief.Brief {
 // summaryDraft is the draft of a question that has none of its own.
 func (a *Answer) summaryDraft() brief.Draft {
 	headline, rest, _ := strings.Cut(a.Summary, ". ")
-	d := brief.Draft{Headline: headline, Question: rest, Limit: scenario.DefaultMaxUsage}
+	d := brief.Draft{Headline: headline, Question: rest, Limit: usage.DefaultMaxUsage}
 	if d.Status = map[Status]string{Fails: brief.Fails, InputNeeded: brief.Unknown}[a.Status]; a.Fullest != nil {
 		d.Bars = []brief.Bar{{Label: "Fullest log directory", Peak: a.Fullest.Peak, Size: a.Fullest.Size}}
 	}

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/layout"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
 // Cluster asks how full each log directory gets, and when. Detail is a *fleet.Result for the worst placement. The answer
@@ -26,16 +28,18 @@ func (q Cluster) ask(j *job) (*Answer, error) {
 		return nil, j.invalidCluster(err, c.Warnings, func() ([]byte, error) { return cluster.ProblemsJSON(err, c.Warnings) })
 	}
 	r.Assumed = cluster.MergeAssumptions(c.Assumed, r.Assumed)
+	judged := fit.OfCluster(j.in, c, r)
 	a := &Answer{
+		draft: judged.Draft, details: func(l layout.Writer) { cluster.WriteDetails(l, r) },
 		Summary: r.Sentence(), Assumed: r.Assumed, Warnings: slices.Concat(c.Warnings, r.Warnings), Detail: r,
 		formats: map[Format]func(io.Writer) error{
-			Text: always(r.Text), CSV: always(r.CSV), JSON: writing(func() ([]byte, error) { return r.JSON(c.Warnings) }),
+			CSV: always(r.CSV), JSON: writing(func() ([]byte, error) { return r.JSON(c.Warnings) }),
 		},
 	}
 	if dir, peak := cluster.FullestDir(r); dir != nil {
 		a.Fullest = &LogDir{peak, dir.Size}
 	}
-	if r.Full() {
+	if judged.Fails() {
 		a.Status = Fails
 	} else if cluster.GapsIn(r).Open != nil {
 		a.Status = InputNeeded

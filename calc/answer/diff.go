@@ -31,7 +31,8 @@ func (q Diff) ask(j *job) (*Answer, error) {
 	}
 	a := &Answer{
 		Summary: r.Summary(), Assumed: r.Assumed, Warnings: r.Warnings,
-		formats: map[Format]func(io.Writer) error{Text: always(r.Text), Markdown: always(r.Markdown), JSON: writing(r.JSON)},
+		formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)},
+		draft:   func() brief.Draft { return r.Draft(j.in) }, details: r.WriteDetails,
 	}
 	if r.Disk != nil {
 		a.Fullest = &LogDir{r.Disk.Fullest.Peak, r.Disk.Fullest.Size}
@@ -39,13 +40,6 @@ func (q Diff) ask(j *job) (*Answer, error) {
 	if r.Fails() {
 		a.Status = Fails
 	}
-	a.draft = func() brief.Draft {
-		d := a.summaryDraft()
-		for i := range d.Bars {
-			d.Bars[i].Aside = true // the change is judged, not the state
-		}
-		d.Gaps = r.Gaps
-		return d
-	}
+	a.formats[Markdown] = always(func() []byte { return r.Markdown(a.brief()) })
 	return a, nil
 }

@@ -79,7 +79,7 @@ func measuredCluster(topics ...string) []inventory.Source {
 
 func TestNothingIsPredictedWithoutAThroughput(t *testing.T) {
 	t.Parallel()
-	const predictions = `(?i)full after \d|is not full|not full \(|fills up (after|within)|no log directory fills|[^.]disk=\d|peaks at \d+ %|nearly full`
+	const predictions = `(?i)full after \d|is not full|not full \(|fills up (after|within)|no log directory fills|(?-i:Fix: )disk=\d|peaks at \d+ %|nearly full`
 	for _, settings := range []string{
 		"retention.ms=6h", "retention.ms=-1", "retention.bytes=100GiB", "retention.bytes=1GiB retention.ms=-1", "cleanup.policy=compact",
 		"cleanup.policy=compact record.keys=100000", "remote.storage.enable=true local.retention.ms=1h", "retention.ms=-1 topic.size=30GB",

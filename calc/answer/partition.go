@@ -5,9 +5,10 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -28,7 +29,7 @@ func (q Partition) ask(j *job) (*Answer, error) {
 		return nil, j.ctx.Err()
 	}
 	o := report.Options{Input: t.Written(), Events: q.Events, Warnings: t.Warnings, Assumed: t.Assumed}
-	a := partitionAnswer(simulated, t)
+	a := partitionAnswer(fit.OfTopic(j.in, t, simulated), simulated, t)
 	a.formats = map[Format]func(io.Writer) error{
 		Text: func(w io.Writer) error { return report.WriteText(w, simulated, o) },
 		JSON: func(w io.Writer) error { return report.WriteJSON(w, simulated, o) },
@@ -42,25 +43,18 @@ func (j *job) simulate(t *scenario.Topic) *calc.Answer {
 }
 
 // partitionAnswer returns the answer for a simulated topic, without its formats.
-func partitionAnswer(simulated *calc.Answer, t *scenario.Topic) *Answer {
+func partitionAnswer(judged *fit.Topic, simulated *calc.Answer, t *scenario.Topic) *Answer {
 	a := &Answer{
 		Summary: report.Sentence(simulated).String(), Assumed: append(report.Assumptions(simulated), t.Assumed...),
-		Warnings: t.Warnings, Detail: simulated,
+		Warnings: t.Warnings, Detail: simulated, draft: judged.Draft,
 	}
-	placed := *private.Of(&simulated.Scenario)
-	if placed.Dir.Course != nil {
-		a.Fullest = &LogDir{placed.Dir.Peak, placed.Dir.Size}
+	if judged.Normal.Course != nil {
+		a.Fullest = &LogDir{judged.Normal.Peak, judged.Normal.Size}
 	}
-	if size, limited := limit.OfReplica(simulated.Scenario.Log()); a.Fullest != nil && !t.HasThroughput() {
-		if a.Fullest = nil; limited {
-			dir := placed.AtSize(size)
-			a.Fullest = &LogDir{dir.Peak, dir.Size}
-		}
-	}
-	switch disk := simulated.Disk; {
-	case simulated.Timeline.Err() != nil || report.FullDisk(simulated) != "":
+	switch {
+	case judged.Fails():
 		a.Status = Fails
-	case !t.HasThroughput() || disk != nil && placed.Unknown != nil:
+	case !t.HasThroughput() || simulated.Disk != nil && judged.Unknown != nil:
 		a.Status = InputNeeded
 	}
 	return a
@@ -85,7 +79,15 @@ func (q Compare) ask(j *job) (*Answer, error) {
 	if j.ctx.Err() != nil {
 		return nil, j.ctx.Err()
 	}
-	a, assumed := partitionAnswer(changed, after), slices.Concat(before.Assumed, after.Assumed)
+	judged := fit.OfTopic(overlay.Scenario, after, changed)
+	a, assumed := partitionAnswer(judged, changed, after), slices.Concat(before.Assumed, after.Assumed)
+	a.draft = func() brief.Draft {
+		d := fit.Compare(fit.OfTopic(j.in, before, old), judged)
+		for _, kept := range overlay.Kept { // the difference may not be the one that was meant
+			d.Findings = slices.Insert(d.Findings, 0, format.Sentence(kept))
+		}
+		return d
+	}
 	a.Warnings, a.Detail = both.Warnings, [2]*calc.Answer{old, changed}
 	a.formats = map[Format]func(io.Writer) error{
 		Text: always(func() []byte { return append(overlay.Preface(), report.CompareText(old, changed, assumed...)...) }),

@@ -8,7 +8,9 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/render"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -33,7 +35,8 @@ func (q Service) ask(j *job) (*Answer, error) {
 		return nil, err
 	}
 	r := &render.Service{Request: c.Request, Internal: c.Internal, Warnings: c.Warnings}
-	a := &Answer{Warnings: c.Warnings, formats: map[Format]func(io.Writer) error{Text: writing(r.Text), JSON: writing(r.JSON)}}
+	a := &Answer{Warnings: c.Warnings, formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)}, details: r.WriteDetails}
+	a.draft = func() brief.Draft { return fit.Service(j.in, c, r) }
 	if c.Request.Service == nil {
 		r.Rows = provider.Table(c.Request)
 		r.Assumed, a.Detail = sharedAssumptions(r.Rows), r.Rows

@@ -27,9 +27,10 @@ func (q Size) ask(j *job) (*Answer, error) {
 		return nil, j.invalidCluster(err, r.Warnings, r.JSON)
 	}
 	a := &Answer{
+		draft: r.Draft, details: r.WriteDetails,
 		Summary: r.Headline + ". " + r.Sentence, Fullest: &LogDir{Peak: r.FullestDirBytes}, Assumed: r.Assumed, Warnings: r.Warnings, Detail: r.Result,
 		formats: map[Format]func(io.Writer) error{
-			Text: always(r.Text), JSON: writing(r.JSON), Description: always(func() []byte { return []byte(r.Description) }),
+			JSON: writing(r.JSON), Description: always(func() []byte { return []byte(r.Description) }),
 		},
 	}
 	if r.DiskBytes != nil {

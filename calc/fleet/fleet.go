@@ -3,6 +3,8 @@ package fleet
 import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -139,7 +141,13 @@ func MergeAssumptions(first, second []calc.Assumption) []calc.Assumption {
 }
 
 // AssumptionsText formats assumptions as a section for a terminal. It is empty if there are none.
-func AssumptionsText(assumed []calc.Assumption) string { return cluster.AssumptionsText(assumed) }
+func AssumptionsText(assumed []calc.Assumption) string {
+	var t layout.Terminal
+	if layout.Assumptions(&t, assumed); t.Len() == 0 {
+		return ""
+	}
+	return "\n" + t.String()
+}
 
 // Premise returns the clause ", assuming key=value" for the assumptions that can change a verdict most, or "".
 func Premise(assumed []calc.Assumption, topics int) string { return cluster.Premise(assumed, topics) }
@@ -148,4 +156,4 @@ func Premise(assumed []calc.Assumption, topics int) string { return cluster.Prem
 func TopicList(names []string) string { return cluster.TopicList(names) }
 
 // Wrap breaks text into lines of at most 80 columns, with one prefix for the first line and another for the rest.
-func Wrap(text, first, rest string) string { return cluster.Wrap(text, first, rest) }
+func Wrap(text, first, rest string) string { return format.Wrap(calc.Printable(text), first, rest) }

@@ -299,7 +299,7 @@ func (a *Account) buy(r *Request) []Fix {
 	if of == "disk" {
 		// The reservation is only a lower limit. The disk must also hold the data.
 		if u := r.usage(&Ladder{Whose: "broker"}); u.known {
-			need = max(need, comfortable.least(u.bytes+a.rule.Reservation.Less))
+			need = max(need, r.maxUsage().least(u.bytes+a.rule.Reservation.Less))
 		}
 		return r.largerDisk(need)
 	}

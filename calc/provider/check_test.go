@@ -45,7 +45,7 @@ func TestVerdicts(t *testing.T) {
 		{&confluentCloud, "plan=enterprise min.cleanable.dirty.ratio=0.1", Changed, "not editable"},
 		{&confluentCloud, "plan=freight min.cleanable.dirty.ratio=0.5 segment.index.bytes=10485760", Accepted, "these are the defaults"},
 		{&strimzi, "disk=1TB min.free.ratio=0.2 produce=10MB/s retention.ms=23h", Blocked, "83 % is used"},
-		{&strimzi, "disk=1TB min.free.ratio=10% produce=10MB/s retention.ms=23h", Accepted, "83 % is used"},
+		{&strimzi, "disk=1TB min.free.ratio=10% produce=10MB/s retention.ms=23h", Advised, "83 % is used, which is above max.disk.usage"},
 		{nil, "was:partitions=48 partitions=6", Refused, "Kafka removes no partitions"},
 		{nil, "was:partitions=48 retention.ms=1d", Accepted, "the count is not part of the change"},
 		{&confluentCloud, "partitions=2500 retention.bytes=1GB", Accepted, "segments have 100 MiB"},

@@ -101,8 +101,10 @@ func (r *Request) climbLadder(rule *Rule) *Verdict {
 	return r.checkThresholds(l, &l.Rungs[0])
 }
 
-// comfortable is the usage that a fix aims to stay below if the service has no thresholds.
-var comfortable = Rung{Percent: 80}
+// maxUsage returns max.disk.usage as a threshold.
+func (r *Request) maxUsage() *Rung {
+	return &Rung{Percent: max(r.surroundings().Limit()/100, 1), Effect: Advised, Action: "too little space is left for restarts and reassignments (max.disk.usage)"}
+}
 
 // full checks whether the topics fit on the specified disk, for a service that has no rule for a full disk.
 func (r *Request) full() *Verdict {
@@ -113,10 +115,12 @@ func (r *Request) full() *Verdict {
 	if r.service().AlwaysTiered {
 		local.Topics = slices.DeleteFunc(slices.Clone(r.Topics), func(t Topic) bool { return !r.about(Compacting, &t) })
 	}
-	return local.checkThresholds(&Ladder{Whose: "broker", Rungs: []Rung{{Percent: 100, Effect: Blocked, Action: "Kafka takes the log directory offline"}}}, &comfortable)
+	offline := Rung{Percent: 100, Effect: Blocked, Action: "Kafka takes the log directory offline"}
+	return local.checkThresholds(&Ladder{Whose: "broker", Rungs: []Rung{*r.maxUsage(), offline}}, r.maxUsage())
 }
 
-// checkThresholds reports the highest threshold that the topics reach. Its fixes bring usage below target.
+// checkThresholds reports the highest threshold that the topics reach. Its fixes bring usage below target and
+// max.disk.usage.
 func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	if len(r.Topics) == 0 {
 		return nil
@@ -128,6 +132,9 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 		u.basis += fmt.Sprintf(", plus %s for the service", r.size(overhead))
 	}
 	disk, hasDisk := r.sizeUnder(u)
+	if limit := r.maxUsage(); hasDisk && l.Whose != "instance" && limit.level(disk) < target.level(disk) {
+		target = limit
+	}
 	switch {
 	case !u.known:
 		return &Verdict{Effect: Unknown, decisive: hasDisk, Missing: []string{"produce"}, Sentence: fmt.Sprintf(

@@ -199,18 +199,18 @@ func (r *Request) onDisk(l *Ladder, t *Topic) int64 {
 	}))
 }
 
-// fullestDisk returns the peak usage of the disk that a ladder watches.
+// fullestDisk returns the peak usage of the disk that a ladder watches, in the worst case that the cluster must survive.
 func (r *Request) fullestDisk(l *Ladder) usage.Fullest {
 	if e := r.placed(); e != nil && l.Whose != "instance" {
 		key := fullestKey{e, l.scope()}
 		if r.lacks != nil && r.lacks.fullestFor == key {
 			return r.lacks.fullest
 		}
-		if fullest, err := e.Fullest(l.scope(), usage.NoFailure); err == nil {
+		if worst, err := e.Worst(l.scope(), r.surroundings().Survive); err == nil {
 			if r.lacks != nil {
-				r.lacks.fullestFor, r.lacks.fullest = key, fullest
+				r.lacks.fullestFor, r.lacks.fullest = key, worst.Fullest
 			}
-			return fullest
+			return worst.Fullest
 		}
 	}
 	return usage.Fullest{Peak: calc.Bytes(r.onFullestDisk(l, r.occupiedAt))}
@@ -218,7 +218,7 @@ func (r *Request) fullestDisk(l *Ladder) usage.Fullest {
 
 // otherPlacement returns a sentence, with a leading space, about the other value of placement if that matters, or "".
 func (r *Request) otherPlacement(u load) string {
-	if !u.known || u.growing != nil || u.dir.Course == nil {
+	if !u.known || u.growing != nil || u.dir.Course == nil || u.dir.Received > 0 {
 		return ""
 	}
 	e := r.placed()

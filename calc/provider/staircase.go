@@ -162,12 +162,12 @@ func (r *Request) outgrown(rule *Rule) *Verdict {
 	}
 	v.propose = func() []Fix {
 		l := &Ladder{Whose: "broker"}
-		u, room := r.usage(l), comfortable.level(c.disk)
+		u, room := r.usage(l), r.maxUsage().level(c.disk)
 		if u.growing != nil {
 			u.largest = u.growing
 			return r.retainLess(l, u, room)
 		}
-		return slices.Concat(r.largerDisk(comfortable.least(u.bytes)), r.moreBrokers(l, room), r.retainLess(l, u, room))
+		return slices.Concat(r.largerDisk(r.maxUsage().least(u.bytes)), r.moreBrokers(l, room), r.retainLess(l, u, room))
 	}
 	return v
 }

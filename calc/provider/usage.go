@@ -181,7 +181,9 @@ func (r *Request) usage(l *Ladder) load {
 		}
 	}
 	u.dir, u.basis = r.fullestDisk(l), cmp.Or(worst, u.basis)
-	u.bytes = u.dir.Peak
+	if u.bytes = u.dir.Peak; u.dir.Received > 0 {
+		u.basis += ", " + "once the lost replicas are reassigned"
+	}
 	return u
 }
 

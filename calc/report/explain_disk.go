@@ -4,9 +4,11 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
 // placed returns how the answer's topic fills the disks of its cluster.
@@ -23,6 +25,16 @@ func diskNoun(a *calc.Answer) string {
 		return "log directory"
 	}
 	return "disk" //text:yes
+}
+
+// limitOfUsage returns max.disk.usage.
+func limitOfUsage(a *calc.Answer) brief.Limit { return brief.Limit(placed(a).Limit()) }
+
+// roomOf returns the most that the fullest log directory may store in normal operation, so that it is within max.disk.usage in
+// the worst case that it must survive.
+func roomOf(a *calc.Answer) calc.Bytes {
+	r := placed(a)
+	return calc.Bytes(intmath.MulDiv(int64(limitOfUsage(a).Of(r.Dir.Size)), int64(max(r.Dir.Scaled, 1)), int64(max(r.Worst.Scaled, 1))))
 }
 
 // replicaShare returns how much each of the topic's replicas may use if the fullest log directory is to store total bytes.

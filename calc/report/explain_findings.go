@@ -2,6 +2,7 @@ package report
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/output/format"
@@ -57,7 +58,7 @@ var findingKinds = []findingKind{
 	{"index-full", (*finder).indexFull, (*finder).indexFullFixes},
 	{"compression-expands", (*finder).compressionExpands, nil},
 	{"retention-ignored", (*finder).retentionIgnored, nil},
-	{"disk-nearly-full", (*finder).diskNearlyFull, (*finder).diskFixes},
+	{idDiskNearlyFull, (*finder).diskNearlyFull, (*finder).diskFixes},
 	{idSizeBelow, (*finder).sizeBelowExpected, nil},
 	{"remote-unlimited-growth", (*finder).remoteGrowth, nil},
 	{"disk-above-retention-size", (*finder).diskAboveLimit, (*finder).diskAboveLimitFixes},
@@ -70,6 +71,7 @@ var findingKinds = []findingKind{
 // The IDs that the order of findings or the verification of remedies treats specially.
 const (
 	idDiskFull         = "disk-full"
+	idDiskNearlyFull   = "disk-nearly-full"
 	idDiskFullLater    = "disk-full-after-horizon"
 	idCleanerDisabled  = "cleaner-disabled"
 	idHorizonTooShort  = "horizon-too-short"
@@ -93,6 +95,33 @@ func Findings(a *calc.Answer) []Finding {
 // DetectFindings is like [Findings] without the remedies, which take most of the time. Add them with [VerifyFixes].
 // It runs further simulations only if the horizon ends before the steady state.
 func DetectFindings(a *calc.Answer) []Finding { return newFinder(a, runScenario).detect() }
+
+// Diagnose returns what a summary needs: the main cause of the peak, which is nil if retention explains it and the disk is not
+// too full, and the findings that hold for the input. Those that need no assumption come first. Only the first finding that
+// can have remedies has them, so this is much faster than [Findings].
+func Diagnose(a *calc.Answer) (cause Words, findings []Finding) {
+	f := newFinder(a, runScenario)
+	all := f.detect()
+	findings = slices.DeleteFunc(slices.Clone(all), func(n Finding) bool { return ofExample(a, &n) })
+	if i := slices.IndexFunc(findings, func(n Finding) bool { return n.Ask != "" }); i >= 0 {
+		findings = append(slices.Delete(slices.Clone(findings), i, i+1), findings[i])
+	}
+	i := slices.IndexFunc(findings, func(n Finding) bool { return fillsDisk(n) || n.ID == idDiskNearlyFull })
+	if i < 0 {
+		i = slices.IndexFunc(findings, func(n Finding) bool { return n.Warn && findingKinds[rankOf(n.ID)].fixes != nil })
+	}
+	if i >= 0 && !keysAssumed(a) {
+		f.findRemedies(&findings[i], all)
+	}
+	switch growth := f.unlimitedGrowth(); {
+	case isExample(a):
+	case growth != nil:
+		cause = growth.Words
+	case f.diskCause() != "":
+		cause = marked(strings.TrimSpace(f.diskCause()))
+	}
+	return cause, findings
+}
 
 func runScenario(s calc.Scenario) (calc.Answer, bool) { return calc.Run(s), true }
 

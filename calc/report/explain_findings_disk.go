@@ -2,6 +2,8 @@ package report
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
 // Findings about the disk, unlimited growth and the horizon.
@@ -40,13 +42,16 @@ func (f *finder) diskFull() *Finding {
 	return warning("The disk fills up", text).citeOS(ruleOffline)
 }
 
-// diskCause returns a sentence that names the largest part of a replica's peak, with a leading space, or "".
+// diskCause returns a sentence that names the largest part of a replica's peak, with a leading space, or "". Without a disk
+// that is too full, it names only a part that is larger than the retained data.
 func (f *finder) diskCause() string {
-	if dir := placed(f.a).Dir; dir.Others > dir.Peak/2 {
-		return " Most of that, " + f.size(dir.Others) + ", belongs to other topics."
+	u := f.a.Disk
+	tooFull := u != nil && (u.Full.At != calc.Never || f.diskNearlyFull() != nil)
+	if dir := placed(f.a).Dir; tooFull && dir.Others > dir.Peak/2 {
+		return " Most of the peak, " + f.size(dir.Others) + ", belongs to other topics."
 	}
 	if preallocated := replicaPeak(f.a) - f.peak.Allocated.Bytes; preallocated > f.peak.Allocated.Bytes {
-		return " Most of that is preallocated files (`" + f.preallocationKey() + "`)."
+		return " Most of the peak is preallocated files (`" + f.preallocationKey() + "`)."
 	}
 	if f.c.Compact {
 		return " " + f.compactedCause()
@@ -58,34 +63,38 @@ func (f *finder) diskCause() string {
 	if farAhead(f.a, f.c) && !limitedBySize(f.a) {
 		return " The main cause is timestamps up to " + Span(f.a.Scenario.MostAhead()) + " in the future. Retention is measured from them."
 	}
-	if top := f.sizeCauses(0)[0]; top.amount > int64(retained) {
+	switch top := f.sizeCauses(0)[0]; {
+	case top.amount > int64(retained):
 		return " " + top.text
+	case !tooFull:
+		return ""
+	case f.a.Scenario.Skewed():
+		return " Most of the peak is data that `" + key + "` retains."
+	case retained < replicaShare(f.a, roomOf(f.a)) || u.Full.At != calc.Never && retained < replicaShare(f.a, u.Size):
+		return " The data that `" + key + "` retains would fit, but Kafka stores more than that. " + top.text
 	}
-	if f.a.Scenario.Skewed() {
-		return " Most of that is data that `" + key + "` retains."
-	}
-	if retained < replicaShare(f.a, f.a.Disk.Size) {
-		return " The data that `" + key + "` retains would fit, but Kafka stores more than that. " + f.sizeCauses(0)[0].text
-	}
-	return " `" + key + "` alone retains " + f.size(Times(retained, f.a.Disk.Replicas)) + "."
+	return " `" + key + "` alone retains " + f.size(Times(retained, u.Replicas)) + " for " + count(u.Replicas, "replica", "replicas") + "."
 }
 
 // retained is [retainedBy] for the final configuration.
 func (f *finder) retained() (bytes calc.Bytes, key string) { return retainedBy(f.a, f.c) }
 
 func (f *finder) diskNearlyFull() *Finding {
-	u := f.a.Disk
-	if u == nil || u.Full.At != calc.Never || u.Most.Bytes/17 <= u.Size/20 {
+	u, worst, limit := f.a.Disk, placed(f.a).Worst, limitOfUsage(f.a)
+	if u == nil || u.Full.At != calc.Never || limit.Status(worst.Peak, worst.Size) == brief.OK {
 		return nil
 	}
-	return note("The disk is nearly full", f.diskName()+" peaks at "+percentText(u.Most.Bytes, u.Size)+" ("+f.size(u.Most.Bytes)+"). Keep "+
-		f.size(max(reserveOf(f.a), u.Size/20*3))+" free for broker restarts, partition reassignments and replicas that catch up.").citeOS(ruleOffline)
+	peaks := f.diskName() + " peaks at " + percentText(worst.Peak, worst.Size) + " (" + f.size(worst.Peak) + ")"
+	if worst.Failure != usage.NoFailure {
+		return warning("The disk is too small for the lost replicas", peaks+" once they are reassigned, which is above the maximum of "+limit.String()+".").citeOS(ruleOffline)
+	}
+	return note("The disk is nearly full", peaks+", above the maximum of "+limit.String()+". Keep "+
+		f.size(max(reserveOf(f.a), u.Size-limit.Of(u.Size)))+" free for broker restarts, partition reassignments and replicas that catch up.").citeOS(ruleOffline)
 }
 
-// diskFixes tries to make the log fit in 85 % of the disk: without losing data, with a larger disk, or with less retention.
+// diskFixes tries to keep the log within max.disk.usage: without losing data, with a larger disk, or with less retention.
 func (f *finder) diskFixes() []option {
-	u := f.a.Disk
-	share := replicaShare(f.a, u.Size/20*17)
+	share := replicaShare(f.a, roomOf(f.a))
 	room := share - share/100 // indexes take about 0.5 % at most with the default index.interval.bytes
 	if room == 0 {
 		return []option{either(f.largerDisk())}
@@ -111,14 +120,16 @@ func (f *finder) diskFixes() []option {
 		return append(attempts, cumulative(f.sizeCauses(room/16), lower(room/4*3))...)
 	}
 
-	var keep, tight option
+	var keep option
 	switch retained, _ := f.retained(); {
 	case f.c.Compact:
 		keep = f.compactedDiskFixes(room)
 	case f.c.Delete && retained < room:
 		keep.attempts = cumulative(f.sizeCauses((room - retained) / 4))
-	case f.c.Delete && u.Full.At != calc.Never && retained < room/17*20:
-		tight.attempts = cumulative(f.sizeCauses((room/17*20 - retained) / 4)) // leaves the disk nearly full
+	case f.c.Delete && f.peak.Allocated.Bytes > retained+retained/4: // a setting is to blame, but the disk is too small even without it
+		if attempts := cumulative(f.sizeCauses(retained / 16)); attempts != nil {
+			keep = option{attempts: attempts[len(attempts)-1:], needsSpace: true}
+		}
 	}
 	if farAhead(f.a, f.c) {
 		keep.attempts = append([][]Fix{{useAppendTime}}, keep.attempts...)
@@ -129,14 +140,14 @@ func (f *finder) diskFixes() []option {
 	if !f.a.Scenario.SparseFiles() {
 		keep.attempts = append(f.preallocatedFixes()[0].attempts, keep.attempts...)
 	}
-	options := []option{keep, either(f.largerDisk()), tight}
+	options := []option{keep, either(f.largerDisk())}
 	if f.c.Delete && !f.c.Compact && !f.c.RemoteStorage {
 		options = append(options, option{attempts: limitTo("retention.bytes"), deletesData: true})
 	}
 	return options
 }
 
-// largerDisk returns a disk size of which a sixth stays free at the peak. No disk is large enough for unlimited growth.
+// largerDisk returns the disk size that is within max.disk.usage in the worst case. No disk is large enough for unlimited growth.
 func (f *finder) largerDisk() Fix {
 	a := f.a
 	if f.endless() || f.beyondHorizon() == nil && stillGrowing(a) {
@@ -147,12 +158,12 @@ func (f *finder) largerDisk() Fix {
 	}
 	need := BrokerPeak(a)
 	if r := placed(a); r.DirsInUse > 0 { // each of the equal log directories must hold the fullest
-		need = max(need, Times(r.Dir.Peak, int64(r.DirsInUse)))
+		need = max(need, Times(r.Worst.Peak, int64(r.DirsInUse)))
 	}
 	if need > 1<<60 {
 		return Fix{}
 	}
-	return Fix{"disk", f.roundUp(need + need/5 + 1)}
+	return Fix{"disk", f.sizes.SettingUp(limitOfUsage(a).Disk(need))}
 }
 
 // maxHorizon is the longest horizon that can be simulated.

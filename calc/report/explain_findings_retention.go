@@ -209,7 +209,13 @@ func (f *finder) sizeCauses(want calc.Bytes) []cause {
 	for _, part := range []calc.Bytes{retained, segment, calc.Bytes(causes[1].amount), calc.Bytes(causes[2].amount)} {
 		rest -= min(part, rest)
 	}
-	return byAmount(append(causes, cause{int64(rest), "", f.blockedText(), Fix{}}))
+	other := cause{int64(rest), "", f.blockedText(), Fix{}}
+	if delay := s.Broker().InitialTaskDelay; s.MostBytes(delay)-retained > want { // nothing is deleted before the first check
+		if row, _, _ := calc.SettingOf("log.initial.task.delay.ms"); s.Version() >= row.Since {
+			other.fix = shorterTime(row.Key, delay, timeFor(max(retained, want), s.MostBytes(delay), min(delay, f.a.Timeline.Until())))
+		}
+	}
+	return byAmount(append(causes, other))
 }
 
 // segmentAboveLimit finds segments larger than the retention size, which Kafka once rejected (KAFKA-4788).

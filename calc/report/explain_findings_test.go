@@ -36,19 +36,19 @@ func findingWithID(findings []Finding, id string) *Finding {
 // findingCases has every kind of finding. says is a pattern for its text, and fix one for its first remedy; "" means none.
 var findingCases = []struct{ scenario, id, says, fix string }{
 	// The disk.
-	{"disk=100GiB", "disk-full", `full after 1 d 4 h.*retention.ms alone retains 591 GiB`, `^disk=720GiB$`},
-	{"disk=100GB", "disk-full", `The 100 GB disk`, `^disk=770GB$`},
-	{"retention.bytes=8GiB disk=10Gi produce=50MB/s horizon=1h", "disk-full", `between retention checks`, `^log.retention.check.interval.ms=\S+ file.delete.delay.ms=\S+ segment.bytes=\S+$`},
+	{"disk=100GiB", "disk-full", `full after 1 d 4 h.*retention.ms alone retains 591 GiB`, `^disk=743GiB$`},
+	{"disk=100GB", "disk-full", `The 100 GB disk`, `^disk=798GB$`},
+	{"retention.bytes=8GiB disk=10Gi produce=50MB/s horizon=1h", "disk-full", `between retention checks`, `^log.retention.check.interval.ms=\S+ file.delete.delay.ms=\S+ segment.bytes=\S+ disk=12081MiB$`},
 	{"retention.bytes=1GiB disk=2GiB produce=100kB/s", "disk-full", `only whole segments`, `^segment.bytes=128MiB$`},
 	{"retention.ms=1h file.delete.delay.ms=1d disk=20GiB", "disk-full", `file.delete.delay.ms`, `^file.delete.delay.ms=`},
 	{"disk=20GiB remote.storage.enable=true local.retention.ms=1d", "disk-full", `local.retention.ms alone`, `^local.retention.bytes=\S+$`},
 	{"disk=20GiB retention.ms=-1", "disk-full", ``, `^retention.bytes=\S+$`},
 	{"partitions=60 produce=0 disk=1GiB disk.sparse.files=false", "disk-full", `preallocated files \(segment.index.bytes\)`, `^segment.index.bytes=`},
 	{"partitions=12 produce=10B/s preallocate=true disk=10GiB disk.sparse.files=false", "disk-full", `preallocated files \(preallocate\)`, `^preallocate=false`},
-	{"partitions=12 replication.factor=3 brokers=6 disk=2TB", "disk-full", `fullest broker's 2 TB disk.*for 6 replicas`, `^disk=4600GB$`},
-	{"remote.storage.enable=true local.retention.ms=1h disk=20GiB|10d remote-down 12h", "disk-full", `remote storage outage`, `^disk=52GiB$`},
-	{"topic.produce=5MB/s partitions=6 brokers=2 retention.ms=1d skew=zipf disk=100GB horizon=2d", "disk-full", `Most of that is data that retention.ms retains`, `^disk=\d+GB$`},
-	{"disk=620GiB", "disk-nearly-full", `96 %`, `^disk=720GiB$`},
+	{"partitions=12 replication.factor=3 brokers=6 disk=2TB", "disk-full", `fullest broker's 2 TB disk.*for 6 replicas`, `^disk=4.78TB$`},
+	{"remote.storage.enable=true local.retention.ms=1h disk=20GiB|10d remote-down 12h", "disk-full", `remote storage outage`, `^disk=54GiB$`},
+	{"topic.produce=5MB/s partitions=6 brokers=2 retention.ms=1d skew=zipf disk=100GB horizon=2d", "disk-full", `Most of the peak is data that retention.ms retains`, `^disk=\d+GB$`},
+	{"disk=620GiB", "disk-nearly-full", `96 %`, `^disk=743GiB$`},
 
 	// The horizon.
 	{"disk=500GiB horizon=1d", "disk-full-after-horizon", `full after 5 d 2\d h, but the simulation ends after 1 d`, `^horizon=30d$`},
@@ -85,7 +85,7 @@ var findingCases = []struct{ scenario, id, says, fix string }{
 	{"log.retention.ms=1 produce=1000B/s horizon=1d", "retention-time-exceeded", `every 5 min`, `^log.retention.check.interval.ms=10s`},
 	{"remote.storage.enable=true local.retention.ms=1h produce=100kB/s", "local-retention-time-exceeded", `segment.bytes`, `^segment.ms=5min$`},
 	{"timestamp.shift=-17000d horizon=1d", "expired-on-arrival", `in the past`, `^message.timestamp.type=LogAppendTime$`},
-	{"timestamp.shift=-17000d disk=10GiB horizon=9d", "expired-on-arrival", ``, `^message.timestamp.type=LogAppendTime disk=720GiB$`},
+	{"timestamp.shift=-17000d disk=10GiB horizon=9d", "expired-on-arrival", ``, `^message.timestamp.type=LogAppendTime disk=743GiB$`},
 	{"timestamp.shift=30min", "future-timestamps", `30 min`, `^message.timestamp.type=LogAppendTime$`},
 	{"backlog=20GB produce=50MB/d retention.ms=2h", "retention-time-exceeded", `up to 7 d \(segment.ms\)`, `^segment.ms=`},
 	{"backlog=20GB produce=50MB/d retention.ms=2h horizon=5d", "retention-time-exceeded", `\(segment.ms\)`, `^segment.ms=`},
@@ -101,10 +101,10 @@ var findingCases = []struct{ scenario, id, says, fix string }{
 	{"retention.bytes=20GiB file.delete.delay.ms=1d", "retention-size-exceeded", `file.delete.delay.ms`, `^file.delete.delay.ms=\S+$`},
 	{"kafka.version=3.9 retention.bytes=1000 segment.bytes=300 produce=1B/s record.value=32 batch.records=1 horizon=1d", "retention-size-exceeded", `block of 4096 B`, ``},
 	{"remote.storage.enable=true retention.bytes=100GiB local.retention.bytes=2GiB horizon=3d", "retention-size-exceeded", `above local.retention.bytes`, `^segment.bytes=`},
-	{"produce=5MiB/s retention.bytes=50GiB horizon=1d", "disk-above-retention-size", `2.82 GiB \(6 %\)`, `^disk=64GiB$`},
+	{"produce=5MiB/s retention.bytes=50GiB horizon=1d", "disk-above-retention-size", `2.82 GiB \(6 %\)`, `^disk=67GiB$`},
 	{"retention.bytes=50GiB", "retention-time-not-reached", `needs about 591 GiB`, `^retention.bytes=600GiB$`},
-	{"retention.bytes=50GiB disk=10GiB", "retention-time-not-reached", ``, `^retention.bytes=600GiB disk=720GiB$`},
-	{"retention.bytes=50GiB disk=100GiB", "retention-time-not-reached", ``, `^retention.bytes=600GiB disk=720GiB$`},
+	{"retention.bytes=50GiB disk=10GiB", "retention-time-not-reached", ``, `^retention.bytes=600GiB disk=743GiB$`},
+	{"retention.bytes=50GiB disk=100GiB", "retention-time-not-reached", ``, `^retention.bytes=600GiB disk=743GiB$`},
 	{"produce=100MiB/s retention.ms=5min horizon=1d", "retention-check-volume", `29.3 GiB`, `^log.retention.check.interval.ms=30s$`},
 
 	// Segments and files. Fewer segments are never bought with less retention.

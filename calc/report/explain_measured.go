@@ -94,7 +94,7 @@ func startsEmpty(a *calc.Answer) bool {
 func today(a *calc.Answer) usage.Part {
 	r, partitions := placed(a), a.Scenario.Partitions()
 	switch s := r.Measured; {
-	case s == nil || r.AtSize == nil:
+	case s == nil || r.Evaluation == nil:
 		return usage.Part{}
 	case int64(len(s.Sizes)) == partitions:
 		return r.AtSize(s.Sizes...)

@@ -65,7 +65,7 @@ type sizeLimit struct {
 
 func sizeLimitOf(a *calc.Answer) (l sizeLimit, limited bool) {
 	c := finalConfig(a)
-	if l.replica, limited = limit.OfReplica(c); limited && placed(a).AtSize != nil {
+	if l.replica, limited = limit.OfReplica(c); limited && placed(a).Evaluation != nil {
 		l.dir = placed(a).AtSize(l.replica)
 	}
 	l.key = localRetention(c).bytesKey
@@ -77,7 +77,7 @@ func (l *sizeLimit) exceedsDisk() bool { return l.dir.Size > 0 && l.dir.Peak >= 
 // knownHeadline states the most useful fact that needs no throughput.
 func knownHeadline(a *calc.Answer) (w Words) {
 	l, limited := sizeLimitOf(a)
-	per, timed := limit.PerThroughput(finalConfig(a), a.Scenario.ReplicationFactor())
+	per, timed := limit.PerThroughput(finalConfig(a), a.Scenario.Broker().RetentionCheckInterval, a.Scenario.ReplicationFactor())
 	switch rate := highestThroughput(a); {
 	case rate > 0 && (!limited || l.exceedsDisk()):
 		w.say("This disk holds up to ")
@@ -115,7 +115,6 @@ func knownSentence(a *calc.Answer) Words {
 	w, c, units := knownHeadline(a), finalConfig(a), sizesOf(a).Units
 	l, limited := sizeLimitOf(a)
 	rate := highestThroughput(a)
-	_, timed := limit.PerThroughput(c, 1)
 	switch {
 	case rate > 0 && (!limited || l.exceedsDisk()):
 		w.say(" That is without headroom")
@@ -123,10 +122,10 @@ func knownSentence(a *calc.Answer) Words {
 		if w.say("."); c.Compact {
 			w.say(" " + cluster.CleanerKeepsUp)
 		} else if !limited && len(a.Scenario.Steps()) == 0 {
-			w.sayIfAny(limit.PerThroughputText(c, a.Scenario.ReplicationFactor(), units))
+			w.sayIfAny(limit.PerThroughputText(c, a.Scenario.Broker().RetentionCheckInterval, a.Scenario.ReplicationFactor(), units))
 		}
 	case limited || c.Compact:
-	case timed:
+	case limit.Expires(c):
 		w.say(" Up to one segment per partition and replica comes on top.")
 	}
 	if limited {
@@ -235,10 +234,10 @@ func (f *finder) sizeLimitPerPartition() *Finding {
 	return nil
 }
 
-// sizeLimitFixes lowers the size limit, so that the replicas take at most 80 % of the disk.
+// sizeLimitFixes lowers the size limit, so that the replicas stay within max.disk.usage.
 func (f *finder) sizeLimitFixes() []option {
 	l, _ := sizeLimitOf(f.a)
-	share := max(0, l.dir.Size/5*4-l.dir.Others) / calc.Bytes(max(1, l.dir.Replicas))
+	share := max(0, roomOf(f.a)-l.dir.Others) / calc.Bytes(max(1, l.dir.Replicas))
 	segment := min(f.c.SegmentBytes, f.powerOfTwo("segment.bytes", share/4))
 	room := share - segment - 2*f.c.SegmentIndexBytes
 	if !l.exceedsDisk() || room <= 0 {

@@ -64,29 +64,33 @@ func VerifyFixes(a *calc.Answer, findings []Finding, run func(calc.Scenario) (ca
 func (f *finder) verify(findings []Finding) ([]Finding, bool) {
 	verified := slices.Clone(findings)
 	for i := range verified {
-		n := &verified[i]
-		rank := rankOf(n.ID)
-		if rank < 0 || findingKinds[rank].fixes == nil || n.ID == idSizeLimit && !n.Warn {
-			continue
-		}
-		v := verifier{finder: f, target: n, before: findings, trials: maxFixTrials, events: max(maxFixEvents, 2*costOf(f.a.Scenario))}
-		n.Remedies, n.Fixes, n.NoRemedy = v.remedies(findingKinds[rank].fixes(f)), nil, ""
-		switch {
-		case f.canceled:
+		if f.findRemedies(&verified[i], findings); f.canceled {
 			return nil, false
-		case len(n.Remedies) > 0:
-			n.Fixes = n.Remedies[0].Settings
-		case n.ID == idHorizonTooShort || n.ID == idDiskFullLater:
-			n.NoRemedy = "No longer horizon is suggested, because it would take too long to simulate."
-		case n.ID == idUnlimitedGrowth && !n.Warn:
-			n.NoRemedy = "No retention limit is suggested, because it would delete records to save little space."
-		case v.exhausted:
-			n.NoRemedy = "No fix is suggested, because the candidates would take too long to simulate."
-		default:
-			n.NoRemedy = "No Kafka setting was found that resolves this without causing a worse problem."
 		}
 	}
 	return verified, true
+}
+
+// findRemedies adds the remedies to one of some findings.
+func (f *finder) findRemedies(n *Finding, findings []Finding) {
+	rank := rankOf(n.ID)
+	if rank < 0 || findingKinds[rank].fixes == nil || n.ID == idSizeLimit && !n.Warn {
+		return
+	}
+	v := verifier{finder: f, target: n, before: findings, trials: maxFixTrials, events: max(maxFixEvents, 2*costOf(f.a.Scenario))}
+	n.Remedies, n.Fixes, n.NoRemedy = v.remedies(findingKinds[rank].fixes(f)), nil, ""
+	switch {
+	case len(n.Remedies) > 0:
+		n.Fixes = n.Remedies[0].Settings
+	case n.ID == idHorizonTooShort || n.ID == idDiskFullLater:
+		n.NoRemedy = "No longer horizon is suggested, because it would take too long to simulate."
+	case n.ID == idUnlimitedGrowth && !n.Warn:
+		n.NoRemedy = "No retention limit is suggested, because it would delete records to save little space."
+	case v.exhausted:
+		n.NoRemedy = "No fix is suggested, because the candidates would take too long to simulate."
+	default:
+		n.NoRemedy = "No Kafka setting was found that resolves this without causing a worse problem."
+	}
 }
 
 // verifier simulates the candidate remedies of one finding.
@@ -138,13 +142,23 @@ func (v *verifier) attempt(settings []Fix, o option) *outcome {
 	if result != nil && result.resolved && v.target.ID == idCleanerDisabled && keysAssumed(result.finder.a) {
 		return result // with unique keys as a stand-in, the sizes say nothing about this fix
 	}
-	if result != nil && o.needsSpace && result.resolved && (result.finder.diskFull() != nil || result.finder.diskFullLater() != nil) {
+	if result != nil && o.needsSpace && (result.resolved || v.aboutDisk()) && result.finder.needsSpace() {
 		result = v.trial(append(slices.Clone(settings), result.finder.largerDisk()))
 	}
-	if result == nil || !result.resolved || v.worse(result) {
+	if result == nil || !result.resolved || v.worse(result) || v.aboutDisk() && result.finder.needsSpace() {
 		return nil
 	}
 	return result
+}
+
+// aboutDisk reports whether the finding is that the disk is too full.
+func (v *verifier) aboutDisk() bool {
+	return v.target.ID == idDiskFull || v.target.ID == idDiskNearlyFull
+}
+
+// needsSpace reports whether the disk fills up or exceeds max.disk.usage.
+func (f *finder) needsSpace() bool {
+	return f.a.Disk != nil && (f.a.Disk.Full.At != calc.Never || f.diskNearlyFull() != nil || f.diskFullLater() != nil)
 }
 
 // trial simulates the scenario with other settings. It returns nil if they change nothing, are invalid or cost too much.

@@ -1,9 +1,12 @@
 package main
 
 import (
+	"encoding/json"
 	"os"
 	"reflect"
+	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -18,5 +21,67 @@ func TestBriefIsAsDocumented(t *testing.T) {
 		for field := range reflect.TypeOf(part).Fields() {
 			assert.Regexp(t, "`"+field.Tag.Get("json")+`(\[\])?`+"`", string(manual))
 		}
+	}
+}
+
+// screenOf returns the first screen and the brief of a command, and checks what holds for every screen.
+func screenOf(t *testing.T, command string) (string, answer.Brief) {
+	text, code := runCommand(t, strings.Fields(command+" --strict"))
+	b := briefOf(t, command)
+	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
+	assert.LessOrEqual(t, len(lines), 24, command)
+	for _, line := range lines {
+		assert.LessOrEqual(t, utf8.RuneCountInString(line), 80, "%s\n%s", command, line)
+	}
+	assert.NotContains(t, text, "\x1b", command)
+	assert.True(t, strings.HasPrefix(strings.Join(strings.Fields(text), " "), b.Headline+" "+b.Question), "%s\n%s", command, text)
+	assert.Equal(t, b.Status == "ok", code == exitDone, command)
+	return text, b
+}
+
+func briefOf(t *testing.T, command string) answer.Brief {
+	var out struct{ Brief answer.Brief }
+	if strings.HasPrefix(command, "simulate") {
+		command += " --events 0"
+	}
+	require.NoError(t, json.Unmarshal([]byte(outputIn(t, nil, command+" --json")), &out), command)
+	return out.Brief
+}
+
+func TestAllQuestionsGiveOneVerdict(t *testing.T) {
+	t.Parallel()
+	const topic = " topic.produce=30MB/s partitions=18 replication.factor=3 retention.ms=1d brokers=6 racks=3 " // 1.31 TB per broker
+	for settings, want := range map[string]string{
+		"disk=2TB": "ok", "disk=1.5TB": "tight", "disk=1TB": "fails", "disk=2TB max.disk.usage=60%": "tight",
+		"disk=1.5TB max.disk.usage=90%": "ok", "disk=2TB survive=broker": "fails", "disk=3TB survive=rack": "tight",
+	} {
+		for _, command := range []string{"simulate", "cluster", "size", "check", "check --service apache-kafka"} {
+			_, b := screenOf(t, command+topic+settings)
+			assert.Equal(t, want, b.Status, command+topic+settings)
+			assert.Equal(t, want == "ok", len(b.Fixes) == 0, command+topic+settings)
+			for _, fix := range b.Fixes {
+				fixed := briefOf(t, command+topic+settings+" "+strings.Join(fix.Settings, " "))
+				assert.Equal(t, "ok", fixed.Status, "%s %s with %v", command, settings, fix.Settings)
+			}
+		}
+	}
+}
+
+func TestASettingIsAppliedOrNamed(t *testing.T) {
+	t.Parallel()
+	text, _ := screenOf(t, "cluster topic.produce=1MB/s retention.ms=1d brokers=2 disk=1000GiB disk.price=0.1")
+	assert.Contains(t, text, "200.00 per month")
+	text, b := screenOf(t, "check retention.ms=30d __remote_log_metadata:retention.ms=7d survive=broker disk=1TB")
+	assert.Equal(t, []string{"survive", "disk"}, b.Unused)
+	assert.Contains(t, text, "Unused   survive disk")
+	_, b = screenOf(t, "simulate topic.produce=1MB/s local.retention.ms=1h max.disk.usage=50%")
+	assert.Equal(t, []string{"max.disk.usage", "local.retention.ms"}, b.Unused)
+}
+
+func TestAShortHorizonIsEnoughForManyEvents(t *testing.T) {
+	t.Parallel()
+	for _, command := range []string{"simulate", "cluster", "size"} {
+		_, b := screenOf(t, command+" produce=60MB/s retention.ms=2min segment.bytes=1MiB brokers=1")
+		assert.InEpsilon(t, 29.2e9, int64(b.Bars[0].Peak), 0.01, command)
 	}
 }

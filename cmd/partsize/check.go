@@ -21,7 +21,8 @@ segments, which no broker can then read or delete (KAFKA-15682).
 
 All topics with remote.storage.enable=true are checked together. Include the
 broker config, or use the output of kafka-configs.sh --describe --all:
-kafka-topics.sh does not show a retention that brokers set in hours.
+kafka-topics.sh does not show a retention that brokers set in hours. Without a
+tiered topic and with disk=SIZE, the answer is that of "partsize cluster".
 
   restart.all              time at which all brokers restart
   remote.price             price of remote storage per GiB-month
@@ -49,7 +50,7 @@ docs/services.md lists the services, their rules and their options.
                    what the series measures (default: one partition)
   --format FORMAT  text (default) or json
   --json           same as --format json
-
+` + screenHelp + `
 Exit codes: 0 no violation, 1 a violation or an unsafe metadata retention,
 2 invalid input. "Not recommended", "Note" and "Input needed" exit with 0.
 `
@@ -57,6 +58,7 @@ Exit codes: 0 no violation, 1 a violation or an unsafe metadata retention,
 // check runs the service check if --service is set, and the remote log metadata check otherwise.
 func check(t *terminal, args []string) error {
 	flags := flag.NewFlagSet("check", flag.ContinueOnError)
+	t.screenFlags(flags)
 	var before list
 	flags.Var(&before, "before", "")
 	service := flags.String("service", "", "")

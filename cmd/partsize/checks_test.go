@@ -70,6 +70,12 @@ func TestRegressionCases(t *testing.T) {
 				c.File = repeatLines(t, filepath.Join(dir, c.File), c.Repeat)
 			}
 			got := c.run(t, dir)
+			// What a case expects of the text may be below the first screen, except for the cases about that screen.
+			fails := func(e expectation) bool { return e.check(t, got) != nil }
+			if got.json == nil && got.exit != exitBad && filepath.Base(dir) != "verdict" && slices.ContainsFunc(c.Must, fails) {
+				c.Args = append(c.Args, "--details")
+				got = c.run(t, dir)
+			}
 			for _, e := range c.Must {
 				assert.NoError(t, e.check(t, got), "partsize %s\n%s", strings.Join(got.args, " "), c.Why)
 			}

@@ -24,6 +24,8 @@ Topics with the same name are merged. Settings override the files:
   disk=SIZE             the disk size per broker
   log.dirs=PATH,…       the log directories of each broker; they share the disk
   placement=balanced    level the bytes with a reassignment first
+  survive=FAILURE       broker or rack: judge the disks after that loss
+  max.disk.usage=80%    the usage above which a disk is too full
   seed=N                show this placement, and not the worst
   horizon=TIME          the simulated time (default: until the steady state)
   KEY=VALUE             a setting for every topic, such as topic.produce=5MB/s
@@ -36,7 +38,7 @@ Topics with the same name are merged. Settings override the files:
   --series FILE     the measured throughput of a topic, as in "simulate"
   --series-scope partition|topic
                     what the series measures (default: one partition)
-
+` + screenHelp + `
 Example:
   partsize cluster topic.produce=50MB/s partitions=24 replication.factor=3 \
     retention.ms=3d brokers=6 disk=8TB
@@ -46,6 +48,7 @@ Exit codes: 0 done, 1 a log directory fills up, 2 bad input.
 
 func cluster(t *terminal, args []string) error {
 	flags := flag.NewFlagSet("cluster", flag.ContinueOnError)
+	t.screenFlags(flags)
 	formatChoice := formatFlag(flags, "text", "json", "csv")
 	seeds := flags.Int("seeds", -1, "")
 	source := seriesFlags(flags)

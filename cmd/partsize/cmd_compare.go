@@ -45,7 +45,7 @@ Flags of both:
                     Output format; md needs --before
   --json            Same as --format json
   --config FILE     A file for both scenarios
-
+` + screenHelp + `
 docs/json/simulate.md and docs/json/diff.md describe the JSON. The exit code is
 2 for invalid input. With --before, it is 1 if the change exceeds max.disk.usage
 (default 80%) or --max-increase. Otherwise it is 0.
@@ -53,6 +53,7 @@ docs/json/simulate.md and docs/json/diff.md describe the JSON. The exit code is
 
 func compareScenarios(t *terminal, args []string) error {
 	flags := flag.NewFlagSet("compare", flag.ContinueOnError)
+	t.screenFlags(flags)
 	source := topicFlags(flags)
 	output := formatFlag(flags, "text", "json", "md")
 	maxIncrease := flags.String("max-increase", "", "")
@@ -94,7 +95,7 @@ func compareScenarios(t *terminal, args []string) error {
 	if err != nil {
 		return err
 	}
-	return a.Write(t.out, answer.Format(format))
+	return t.write(a, format, false)
 }
 
 // splitAtFlag splits the arguments at the first use of a flag, and removes every use of it.

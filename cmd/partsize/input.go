@@ -1,8 +1,6 @@
 package main
 
 import (
-	"cmp"
-	"context"
 	"errors"
 	"flag"
 	"maps"
@@ -157,53 +155,4 @@ func (t *terminal) series(name string) (*kafkaconf.Series, error) {
 		return nil, bad(seriesHint, "%s: %v", name, plainError(err))
 	}
 	return series, nil
-}
-
-// ask answers a question, and reports its warnings or the problems of its input.
-func (t *terminal) ask(s *answer.Scenario, q answer.Question, format string) (*answer.Answer, error) {
-	a, err := answer.Ask(context.Background(), s, q)
-	t.endProgress()
-	if err != nil {
-		return nil, t.refuse(err, format)
-	}
-	t.warn(a.Warnings)
-	return a, nil
-}
-
-// answer writes the answer to a question. If it fails, the error is errFindings.
-func (t *terminal) answer(s *answer.Scenario, q answer.Question, format string) error {
-	a, err := t.ask(s, q, format)
-	if err != nil {
-		return err
-	}
-	if err := a.Write(t.out, answer.Format(format)); err != nil || a.Status != answer.Fails {
-		return err
-	}
-	return errFindings
-}
-
-// refuse reports every problem of an input: on standard output for JSON, and otherwise on standard error.
-func (t *terminal) refuse(err error, format string) error {
-	invalid, ok := errors.AsType[*answer.Invalid](err)
-	if !ok {
-		return err
-	}
-	if t.warn(invalid.Warnings); format == "json" {
-		out, err := invalid.JSON()
-		if err == nil {
-			_, err = t.out.Write(out)
-		}
-		return cmp.Or[error](err, &usageError{})
-	}
-	errs := make([]error, len(invalid.Problems))
-	for i, p := range invalid.Problems {
-		errs[i] = &usageError{calc.Printable(p.Text), p.Hint}
-	}
-	return errors.Join(errs...)
-}
-
-func (t *terminal) warn(warnings []string) {
-	for _, w := range warnings {
-		t.report("warning: %s", w)
-	}
 }

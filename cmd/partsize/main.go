@@ -5,7 +5,6 @@
 package main
 
 import (
-	"fmt"
 	"io"
 	"os"
 	"strings"
@@ -20,39 +19,55 @@ const (
 
 // command is a subcommand.
 type command struct {
-	name, summary string
-	help          string // completion and docs/cli.md are generated from it
-	run           func(*terminal, []string) error
+	name string
+	help string // completion and docs/cli.md are generated from it
+	run  func(*terminal, []string) error
 }
 
-// commands returns all commands in the order of the help.
+// commands returns all commands. The help leaves out replay and place, which are for developers.
 func commands() []command {
 	return []command{
-		{"size", "Find the disk size, broker count or retention that fits", sizeHelp, size},
-		{"scan", "Look at a running cluster: usage, forecast, ways to free space", scanHelp, scan},
-		{"simulate", "Simulate a partition's disk usage", simulateHelp, simulate},
-		{"compare", "Compare two scenarios, or two versions of the topics' files", compareHelp, compareScenarios},
-		{"cluster", "Simulate every log directory of a cluster", clusterHelp, cluster},
-		{"check", "Check topics against service limits or metadata retention", checkHelp, check},
-		{"export", "Write a change for Kafka's tools, or a Markdown report", exportHelp, exportCommand},
-		{"read", "Show what Partsize reads from a file", readHelp, read},
-		{"render", "Draw an answer as a picture for documentation", renderHelp, render},
-		{"docs", "Keep the pictures in Markdown files up to date", docsHelp, docsCommand},
-		{"settings", "List or describe the settings", settingsHelp, settings},
-		{"completion", "Print a shell completion script", completionHelp, completion},
-		{"version", "Print the version", versionHelp, version},
-		{"replay", "Compare the simulation with log traces recorded from Kafka", replayHelp, replay},
-		{"place", "Compare replica placement with traces recorded from Kafka", placeHelp, replayPlacements},
+		{"size", sizeHelp, size},
+		{"scan", scanHelp, scan},
+		{"simulate", simulateHelp, simulate},
+		{"compare", compareHelp, compareScenarios},
+		{"cluster", clusterHelp, cluster},
+		{"check", checkHelp, check},
+		{"export", exportHelp, exportCommand},
+		{"read", readHelp, read},
+		{"render", renderHelp, render},
+		{"docs", docsHelp, docsCommand},
+		{"settings", settingsHelp, settings},
+		{"completion", completionHelp, completion},
+		{"version", versionHelp, version},
+		{"replay", replayHelp, replay},
+		{"place", placeHelp, replayPlacements},
 	}
 }
 
-const about = `partsize calculates the disk usage of Apache Kafka topics.
+const about = `partsize: how much disk does Apache Kafka need, and when is it full?
 
-usage: partsize COMMAND [FILE …] [key=value …] [FLAG …]
+PLAN
+  size       Which disks, how many brokers, or how much retention?
+  simulate   How large does one topic get, and why?
+  cluster    Do these topics fit these disks? Which one fills up first?
+OPERATE
+  scan       What uses the disks of a running cluster? How do I free space?
+REVIEW
+  compare    What does a change or a pull request do to the disks?
+  check      Does a managed service accept it? Is tiered metadata safe?
+MORE
+  export, read, settings, render, docs, completion, version
 
-%s
-Run "partsize help COMMAND" for the arguments and examples of a command.
-Exit codes: 0 success, 1 a check failed or found a difference, 2 invalid input.
+EXAMPLES
+  partsize size topic.produce=50MB/s partitions=24 replication.factor=3 \
+      brokers=6 retention.ms=3d
+  partsize scan --bootstrap-server kafka-1:9092
+  partsize simulate topic.size=39GB retention.ms=1d partitions=3
+
+Settings are Kafka's own keys. Files can be server.properties, the output of
+Kafka's tools, manifests or Terraform.
+Help: partsize help COMMAND       Manual: https://partsize.github.io/partsize/
 `
 
 func main() {
@@ -114,11 +129,7 @@ func commandNames() []string {
 // help writes the help of a command, or the list of commands.
 func (t *terminal) help(w io.Writer, args []string) error {
 	if len(args) == 0 || args[0] == "help" {
-		var list strings.Builder
-		for _, c := range commands() {
-			fmt.Fprintf(&list, "  %-11s %s\n", c.name, c.summary)
-		}
-		_, err := fmt.Fprintf(w, about, list.String())
+		_, err := io.WriteString(w, about)
 		return err
 	}
 	c, err := findCommand(args[0])

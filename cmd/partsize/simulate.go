@@ -3,6 +3,7 @@ package main
 import (
 	"flag"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -11,12 +12,12 @@ import (
 
 const simulateHelp = `usage: partsize simulate [FILE …] [key=value …] [FLAGS]
 
-Simulates the disk usage of a partition. Prints the peak, the steady state, the
-worst case, how long records stay, and any problems with fixes that were tested
-by simulation. The first lines are a summary to paste into a ticket.
+Simulates the disk usage of a topic. Says whether its disk fits, how long
+records stay, and what causes the peak, with fixes that were simulated. For
+several topics without --topic, the answer is that of "partsize cluster".
 
 Examples:
-  partsize simulate produce=5MiB/s retention.ms=1d segment.bytes=256MiB
+  partsize simulate topic.size=39GB oldest.record=20h retention.ms=1d
   partsize simulate topic.produce=50MB/s partitions=24 replication.factor=3 \
       brokers=6 disk=2TB
   partsize simulate server.properties topics.txt --topic orders produce=5MiB/s
@@ -27,6 +28,8 @@ Examples:
 Common settings ("partsize settings" lists all of them):
   produce           Write throughput per partition, in bytes or records
   topic.produce     Write throughput of the whole topic, before replication
+  topic.size        Instead of it, the measured size with all replicas. Add
+                    oldest.record=AGE if the log may still be filling up.
   brokers, racks    Number of brokers and racks. Replicas are placed as Kafka
                     does, and the worst of 20 random placements is shown.
   placement         kafka, or balanced for the result of a reassignment
@@ -59,7 +62,7 @@ Flags:
                     Output format. csv is disk usage over time.
   --json            Same as --format json
   --config FILE     Same as a FILE argument
-
+` + screenHelp + `
 docs/json/simulate.md describes the JSON. The exit code is 0 for an answer, even
 with findings, and 2 for invalid input.
 `
@@ -69,6 +72,7 @@ const eventsInJSON = 100_000
 
 func simulate(t *terminal, args []string) error {
 	flags := flag.NewFlagSet("simulate", flag.ContinueOnError)
+	t.screenFlags(flags)
 	source := topicFlags(flags)
 	output := formatFlag(flags, "text", "json", "csv")
 	eventsFlag := flags.String("events", "", "")
@@ -85,7 +89,10 @@ func simulate(t *terminal, args []string) error {
 	if !ok {
 		in.Problems = append(in.Problems, &calc.FieldError{Key: "--events", Value: *eventsFlag, Problem: "not a number of events", Hint: "use a number such as 20, or all"})
 	}
-	a, err := t.ask(answer.Load(in), answer.Partition{Events: events}, format)
+	// For several topics, the question is whether their disks fit.
+	a, err := t.askOr(answer.Load(in), answer.Partition{Events: events}, format, answer.Cluster{}, func(p answer.Problem) bool {
+		return in.Topic == "" && strings.Contains(p.Hint, "--topic")
+	})
 	if err != nil {
 		return err
 	}
@@ -94,7 +101,8 @@ func simulate(t *terminal, args []string) error {
 			t.report("assumed: %s=%s", assumed.Key, assumed.Value)
 		}
 	}
-	return a.Write(t.out, answer.Format(format))
+	t.details = t.details || *eventsFlag != "" && events != 0
+	return t.write(a, format, false)
 }
 
 // eventLimit parses the value of --events.

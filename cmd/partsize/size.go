@@ -13,7 +13,8 @@ const sizeHelp = `usage: partsize size [FILE …] [key=value …] [--for QUANTIT
 Finds the smallest disk per broker, the fewest brokers, the longest retention or
 the highest throughput for your topics. Specify the other three. Every answer is
 checked by simulating the cluster with Kafka's own replica placement. It also
-shows a lost broker, a lost rack and doubled throughput.
+shows a lost broker, a lost rack and doubled throughput. With nothing left to
+solve for, it says whether the disks fit.
 
 Files are cluster descriptions and anything that "partsize read" accepts.
 Settings override the files, for every topic or as TOPIC:key=value for one:
@@ -50,7 +51,7 @@ Settings override the files, for every topic or as TOPIC:key=value for one:
                           cluster prints the answer as input for
                           "partsize cluster"
   --json                  same as --format json
-
+` + screenHelp + `
 Example:
   partsize size topic.produce=50MB/s partitions=24 replication.factor=3 \
     brokers=6 retention.ms=3d
@@ -61,6 +62,7 @@ Exit codes: 0 an answer, 1 nothing fits, 2 bad input.
 
 func size(t *terminal, args []string) error {
 	flags := flag.NewFlagSet("size", flag.ContinueOnError)
+	t.screenFlags(flags)
 	formatChoice := formatFlag(flags, "text", "json", "cluster")
 	target := flags.String("for", "", "")
 	service := flags.String("service", "", "")
@@ -76,5 +78,15 @@ func size(t *terminal, args []string) error {
 	}
 	in := t.input(source, others)
 	in.Service = *service
-	return t.answer(answer.Load(in), answer.Size{For: sizing.Target(strings.ToLower(*target)), Seeds: *seeds}, format)
+	// With nothing left to solve for, the question is whether the disks fit.
+	var fits answer.Question = answer.Cluster{Seeds: *seeds}
+	if *service != "" {
+		fits = answer.Service{ID: *service}
+	}
+	q := answer.Size{For: sizing.Target(strings.ToLower(*target)), Seeds: *seeds}
+	a, err := t.askOr(answer.Load(in), q, format, fits, func(p answer.Problem) bool { return p.Key == "for" && q.For == "" && format != "cluster" })
+	if err != nil {
+		return err
+	}
+	return t.write(a, format, a.Status == answer.Fails)
 }

@@ -80,8 +80,8 @@ func TestSizingQuestions(t *testing.T) {
 	}
 	t.Run("7 GB per day, with and without a size limit", func(t *testing.T) {
 		t.Parallel()
-		out := outputIn(t, nil, "compare topic.produce=70GB/d partitions=24 retention.ms=7d brokers=1 --with retention.bytes=8GB")
-		assert.Regexp(t, `Fullest broker +483.GiB +204.GiB`, out) // 518 GB and 219 GB
+		out := outputIn(t, nil, "compare topic.produce=70GB/d partitions=24 retention.ms=7d brokers=1 --with retention.bytes=8GB --details")
+		assert.Regexp(t, `Fullest broker +519.GB +219.GB`, out)
 	})
 }
 

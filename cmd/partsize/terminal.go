@@ -17,6 +17,8 @@ type terminal struct {
 	out, err *os.File
 	taken    bool      // standard input has been read
 	working  *progress // of the question that is being answered; may be nil
+
+	details, strict bool // the flags of a question
 }
 
 // errFindings is returned by a command that ran to the end and whose check failed.

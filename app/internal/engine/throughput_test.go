@@ -86,7 +86,7 @@ func TestSizingDoesNotSizeTheExample(t *testing.T) {
 		p := open(t, "view=sizing&retention.ms=1d&replication.factor=3"+fragment)
 		s := get(p, view.SizingPanel)
 		assert.False(t, s.Solved)
-		assert.Equal(t, "Each 1 MB/s for the topic needs 241 GiB with 3 replicas.", plain(s.Headline))
+		assert.Equal(t, "Each 1 MB/s for the topic needs 242 GiB with 3 replicas.", plain(s.Headline))
 		assert.Equal(t, text(s.Result), plain(view.Plain(get(p, view.CardPanel).Text)))
 
 		p.Set("disk", "2TB")

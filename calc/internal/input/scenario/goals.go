@@ -1,18 +1,15 @@
 package scenario
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // Whole is a usage of 100 % in hundredths of a percent.
 const Whole = 10_000
-
-// DefaultMaxUsage is the value of max.disk.usage if it is not specified.
-const DefaultMaxUsage = 80 * 100
 
 // Goals are the settings that say what a cluster must achieve, and what it costs. A zero field is not set.
 type Goals struct {
@@ -22,7 +19,12 @@ type Goals struct {
 }
 
 // UsageLimit returns max.disk.usage or its default, in hundredths of a percent.
-func (g Goals) UsageLimit() int64 { return cmp.Or(g.MaxUsage, DefaultMaxUsage) }
+func (g Goals) UsageLimit() int64 { return g.OfDisks().Limit() }
+
+// OfDisks returns the goals that the disks are judged by.
+func (g Goals) OfDisks() usage.Goals {
+	return usage.Goals{MaxUsage: g.MaxUsage, Survive: map[string]usage.Failure{"broker": usage.BrokerLost, "rack": usage.RackLost}[g.Survive]}
+}
 
 // IsGoal reports whether a key is that of one of the [Goals].
 func IsGoal(key string) bool {

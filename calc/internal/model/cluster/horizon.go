@@ -175,6 +175,8 @@ func (r *runner) horizonOf(c *class) calc.Millis {
 	needed, settles := c.scenario.SteadyHorizon()
 	own := 2 * min(max(needed, c.settles, calc.Hour), r.horizon)
 	switch {
+	case r.d.Horizon == 0 && !c.scenario.HorizonGiven() && c.scenario.Horizon() < minHorizon:
+		return c.scenario.Horizon() // a longer one has too many events
 	case !settles || c.idle() || c.input.IsSet("produce.growth"):
 	case r.large && own < r.horizon:
 		return own

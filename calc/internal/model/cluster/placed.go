@@ -45,7 +45,7 @@ func (r *runner) balance() {
 		return
 	}
 	e := usage.Evaluate(w, usage.NewPlacement(r.cluster, w.Topics))
-	report, err := e.Report(0)
+	report, err := e.Report(0, usage.Goals{})
 	if err != nil {
 		return // validation has already reported this error
 	}
@@ -134,4 +134,24 @@ func FullestText(r *Result) string {
 	default:
 		return fmt.Sprintf("The fullest log directory peaks at %s.", r.size(peak))
 	}
+}
+
+// EvaluationOf returns the simulated topics of a result on its initial brokers, for the same placements.
+func EvaluationOf(r *Result) *usage.Evaluation {
+	w, c := r.layout.runner.sizes(), r.layout.runner.cluster
+	c.Seeds = cmp.Or(c.Seeds, len(r.Draws), 1)
+	return usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
+}
+
+// Hottest returns the scenario and the peak of a topic's largest partition. ok is false if nothing is written to it.
+func Hottest(r *Result, topic string) (s calc.Scenario, peak calc.Bytes, ok bool) {
+	run := r.layout.runner
+	if i, known := run.byName[topic]; known && !run.topics[i].internal() {
+		for _, k := range run.topics[i].classes {
+			if c := &run.classes[k]; !c.idle() && c.load.Bytes > peak {
+				s, peak = c.scenario, c.load.Bytes
+			}
+		}
+	}
+	return s, peak, peak > 0
 }

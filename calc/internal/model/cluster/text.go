@@ -1,18 +1,17 @@
 package cluster
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	output "github.com/partsize/partsize/calc/internal/output/layout"
 )
 
 // Row limits of the text tables. JSON and CSV are complete.
@@ -23,33 +22,39 @@ const (
 
 // Text formats the result for a terminal of 80 columns.
 func (r *Result) Text() []byte {
-	var b bytes.Buffer
-	for sentence := range strings.SplitAfterSeq(r.Sentence(), ". ") {
-		b.WriteString(Wrap(sentence, "", ""))
+	var t output.Terminal
+	WriteDetails(&t, r)
+	return t.Bytes()
+}
+
+// WriteDetails writes the whole result.
+func WriteDetails(l output.Writer, r *Result) {
+	l.Paragraph(r.Sentence())
+	topics, replicas := 0, 0
+	for _, t := range r.layout.topics {
+		if !t.internal() {
+			topics, replicas = topics+1, replicas+len(t.classes)*t.Replication
+		}
 	}
-	b.WriteByte('\n')
-	fmt.Fprintf(&b, "%s, %s; %s simulated for %s\n", textfmt.Count(r.Topics, "topic", "topics"), textfmt.Count(r.Replicas, "replica", "replicas"),
-		textfmt.Count(r.Classes, "distinct partition", "distinct partitions"), wholeDays(r.Horizon))
-	r.textDirs(&b)
-	b.WriteString(InferredText(r.layout.d, UnitsOf(r)))
-	if !r.layout.gaps.Any() {
-		r.textBrokers(&b)
+	l.Paragraph(fmt.Sprintf("%s, %s; %s simulated for %s", textfmt.Count(topics, "topic", "topics"), textfmt.Count(replicas, "replica", "replicas"),
+		textfmt.Count(r.Classes, "distinct partition", "distinct partitions"), wholeDays(r.Horizon)))
+	tables := []output.Table{r.dirTable(), r.contentTable(), InferredTable(r.layout.d, UnitsOf(r))}
+	if !r.layout.gaps.Any() { // they are forecasts
+		tables = append(tables, r.brokerTable(), r.choiceTable(), r.drawTable())
+	}
+	for _, t := range append(tables, r.moveTable(), r.copyTable(), r.returnTable()) {
+		l.Table(t)
 	}
 	if text := r.UnevenPlacement(); text != "" {
-		b.WriteString(Wrap(text, "", ""))
+		l.Paragraph(text)
 	}
-	if !r.layout.gaps.Any() { // they compare times to a full log directory
-		r.textChoices(&b)
-		r.textDraws(&b)
-	}
-	r.textMoves(&b)
-	r.textChanges(&b)
-	b.WriteString(AssumptionsText(r.Assumed))
+	output.Assumptions(l, r.Assumed)
 	if r.Internal > 0 {
-		fmt.Fprintf(&b, "\nThe counts of topics and replicas include Kafka's internal topics, but the sizes\ndo not. They can add %s to the cluster, plus their compacted data.\nA controller's metadata log uses about 1.1 GiB.\n", r.size(r.Internal))
+		l.Paragraph(fmt.Sprintf("The replicas of a log directory include Kafka's internal topics, but the sizes do not. They can add %s to the cluster, "+
+			"plus their compacted data. A controller's metadata log uses about 1.1 GiB.", r.size(r.Internal)))
 	}
-	b.WriteString("\nSizes are allocated blocks, as du reports them. Totals are upper bounds: they\nadd up each partition's peak per interval of " + r.Span.String() + ".\nThreshold times are the start of such an interval.\n")
-	return b.Bytes()
+	l.Paragraph(fmt.Sprintf("Sizes are allocated blocks, as du reports them. Totals are upper bounds: they add up each partition's peak per interval of %s. "+
+		"Threshold times are the start of such an interval.", r.Span))
 }
 
 // Sentence summarizes the result.
@@ -101,28 +106,31 @@ func (r *Result) Sentence() string {
 	return joinSentences(text, FullestText(r), r.Caveat(), r.measuredText(), PlacementText(r))
 }
 
-// fullFromStart returns the first log directory that is full before anything is produced, or nil.
-func (r *Result) fullFromStart() *Dir {
+// Present returns the measured bytes in each log directory at the start.
+func Present(r *Result) []calc.Bytes {
+	present := make([]calc.Bytes, len(r.Dirs))
 	for i := range r.Dirs {
-		d := &r.Dirs[i]
-		if d.Crosses[len(Levels)-1] != 0 {
-			continue
-		}
-		var present calc.Bytes
 		for _, ref := range r.layout.during(0).of(i) {
 			if sizes := r.layout.topics[ref.topic].Present; int(ref.number) < len(sizes) {
-				present = intmath.Add(present, sizes[ref.number])
+				present[i] = intmath.Add(present[i], sizes[ref.number])
 			}
 		}
-		if present >= d.Size || d.Surely[len(Levels)-1] == 0 {
+	}
+	return present
+}
+
+// fullFromStart returns the first log directory that is full before anything is produced, or nil.
+func (r *Result) fullFromStart() *Dir {
+	for i, present := range Present(r) {
+		if d := &r.Dirs[i]; d.Crosses[len(Levels)-1] == 0 && (present >= d.Size || d.Surely[len(Levels)-1] == 0) {
 			return d
 		}
 	}
 	return nil
 }
 
-// byUrgency orders the log directories by when they fill up, then by peak usage.
-func (r *Result) byUrgency() []int {
+// ByUrgency orders the log directories by when they fill up, then by peak usage.
+func ByUrgency(r *Result) []int {
 	order := make([]int, len(r.Dirs))
 	for i := range order {
 		order[i] = i
@@ -141,46 +149,59 @@ func (r *Result) byUrgency() []int {
 	return order
 }
 
-func (r *Result) textDirs(b *bytes.Buffer) {
-	fmt.Fprintf(b, "\nBroker, log directory      peak      size throughput   75 %%   85 %%   90 %%  100 %%\n")
-	order := r.byUrgency()
+// seeJSON describes the rows that a table leaves out.
+func seeJSON(more int) string {
+	if more <= 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d more, see --format json", more)
+}
+
+func dirLabel(d *Dir) string {
+	if d.Offline {
+		return fmt.Sprintf("%d %s (offline)", d.Broker, d.Path)
+	}
+	return fmt.Sprintf("%d %s", d.Broker, d.Path)
+}
+
+func (r *Result) dirTable() output.Table {
+	t, order := output.Table{Rows: [][]string{{"Broker, log directory", "peak", "size", "throughput"}}}, ByUrgency(r) //text:yes
+	for _, level := range Levels {
+		t.Rows[0] = append(t.Rows[0], fmt.Sprintf("%d %%", level))
+	}
 	for _, i := range order[:min(len(order), maxRows)] {
 		d := &r.Dirs[i]
 		_, peak := d.Peak()
-		size := "?"
+		row := []string{dirLabel(d), r.atLeast(r.size(peak), r.layout.gaps.Open), "?",
+			r.atLeast(UnitsOf(r).Rate(d.Rate()), slices.Concat(r.layout.gaps.Open, r.layout.gaps.Limited))}
 		if d.Size > 0 {
-			size = r.size(d.Size)
+			row[2] = r.size(d.Size)
 		}
-		name := fmt.Sprintf("%d %s", d.Broker, calc.Printable(d.Path))
-		if d.Offline {
-			name += " (offline)"
-		}
-		if utf8.RuneCountInString(name) > 21 { // paths often differ only at their end
-			b.WriteString(name + "\n")
-			name = ""
-		}
-		fmt.Fprintf(b, "%-21s %9s %9s %10s", name, r.atLeast(r.size(peak), r.layout.gaps.Open), size,
-			r.atLeast(UnitsOf(r).Rate(d.Rate()), slices.Concat(r.layout.gaps.Open, r.layout.gaps.Limited)))
 		for level := range Levels {
-			fmt.Fprintf(b, " %6s", r.crossing(d, level))
+			row = append(row, r.crossing(d, level))
 		}
-		b.WriteByte('\n')
+		t.Rows = append(t.Rows, row)
+	}
+	t.More = seeJSON(len(order) - maxRows)
+	return t
+}
+
+func (r *Result) contentTable() output.Table {
+	t, order := output.Table{Remarks: true, Rows: [][]string{{"Broker, log directory", "replicas", "largest at the peak"}}}, ByUrgency(r) //text:yes
+	if len(r.Changes) > 0 {
+		t.Rows[0][1] = "replicas at the end"
+	}
+	for _, i := range order[:min(len(order), maxRows)] {
+		d := &r.Dirs[i]
 		var parts []string
 		for _, s := range d.Filling[:min(len(d.Filling), 3)] {
-			parts = append(parts, fmt.Sprintf("%s %s", calc.Printable(s.Topic), r.size(s.Bytes)))
+			if !NothingKnown(r) {
+				parts = append(parts, textfmt.Clip(s.Topic, 30)+" "+r.size(s.Bytes))
+			}
 		}
-		line := textfmt.Count(d.Replicas, "replica", "replicas")
-		if len(r.Changes) > 0 {
-			line += " at the end; largest at the peak"
-		}
-		if len(parts) > 0 && !r.layout.gaps.nothingKnown() {
-			line += ": " + strings.Join(parts, ", ")
-		}
-		b.WriteString("  " + textfmt.Clip(line, 76) + "\n")
+		t.Rows = append(t.Rows, []string{dirLabel(d), strconv.Itoa(d.Replicas), strings.Join(parts, ", ")})
 	}
-	if more := len(order) - maxRows; more > 0 {
-		fmt.Fprintf(b, "  … %d more, see --format json or csv\n", more)
-	}
+	return t
 }
 
 // atLeast marks a figure as a lower bound if it lacks some topics.
@@ -218,25 +239,18 @@ func day(at calc.Millis) string {
 	return strconv.FormatInt(int64(at/calc.Day), 10) + " d"
 }
 
-func (r *Result) textBrokers(b *bytes.Buffer) {
-	fmt.Fprintf(b, "\nBroker        peak usage    maximum open files    maximum memory maps\n")
-	order := make([]int, len(r.Brokers))
-	for i := range order {
-		order[i] = i
+func (r *Result) brokerTable() output.Table {
+	t, brokers := output.Table{Rows: [][]string{{"Broker", "peak usage", "maximum open files", "maximum memory maps"}}}, slices.Clone(r.Brokers)
+	peak := func(b Broker) calc.Bytes {
+		_, most := b.Peak()
+		return most
 	}
-	slices.SortStableFunc(order, func(x, y int) int {
-		_, a := r.Brokers[x].Peak()
-		_, c := r.Brokers[y].Peak()
-		return cmp.Compare(c, a)
-	})
-	for _, i := range order[:min(len(order), maxRows)] {
-		broker := &r.Brokers[i]
-		_, peak := broker.Peak()
-		fmt.Fprintf(b, "%-10d %13s %21s %22s\n", broker.ID, r.size(peak), against(broker.OpenFiles, r.Limits.OpenFiles), against(broker.MemoryMaps, r.Limits.MemoryMaps))
+	slices.SortStableFunc(brokers, func(a, b Broker) int { return cmp.Compare(peak(b), peak(a)) })
+	for _, b := range brokers[:min(len(brokers), maxRows)] {
+		t.Rows = append(t.Rows, []string{fmt.Sprint(b.ID), r.size(peak(b)), against(b.OpenFiles, r.Limits.OpenFiles), against(b.MemoryMaps, r.Limits.MemoryMaps)})
 	}
-	if more := len(order) - maxRows; more > 0 {
-		fmt.Fprintf(b, "  … %d more\n", more)
-	}
+	t.More = seeJSON(len(brokers) - maxRows)
+	return t
 }
 
 // against formats a count with its limit, and marks a violation.
@@ -250,120 +264,100 @@ func against(n, limit int64) string {
 	return fmt.Sprintf("%d of %d", n, limit)
 }
 
-func (r *Result) textChoices(b *bytes.Buffer) {
-	if len(r.Dirs) < 2 {
-		return
+// choiceTable compares the ways to choose a log directory. A broker with only one has no choice.
+func (r *Result) choiceTable() (t output.Table) {
+	if len(r.Dirs) <= len(r.Brokers) {
+		return t
 	}
-	fmt.Fprintf(b, "\nPlacement strategies compared: the fullest and the busiest log directory,\nand the average of all online log directories\n")
-	fmt.Fprintf(b, "                 peak    average         throughput    average\n")
+	t.Title = "Placement strategies compared: the fullest and the busiest log directory, and the average of all online log directories"
+	t.Rows = [][]string{{"", "peak", "average", "", "throughput", "average", "", "full"}} //text:yes
+	t.Note = "Kafka uses fewest-logs. The others need each partition's future size or load."
 	for _, c := range r.Choices {
-		fmt.Fprintf(b, "%-12s %9s  %9s %6s %11s %10s %6s\n", c.Policy,
-			r.size(calc.Bytes(c.Bytes.Largest)), r.size(calc.Bytes(c.Bytes.Even)), times(c.Bytes.Permille()),
-			UnitsOf(r).Rate(calc.ByteRate(c.Rate.Largest)), UnitsOf(r).Rate(calc.ByteRate(c.Rate.Even)), times(c.Rate.Permille()))
-	}
-	for _, c := range r.Choices {
+		full := day(c.Full)
 		if c.Full != calc.Never {
-			fmt.Fprintf(b, "%-12s first log directory full at %s, %d in total\n", c.Policy, day(c.Full), c.Fulls)
+			full = fmt.Sprintf("%d from %s", c.Fulls, full)
 		}
+		t.Rows = append(t.Rows, []string{c.Policy.String(), r.size(calc.Bytes(c.Bytes.Largest)), r.size(calc.Bytes(c.Bytes.Even)), times(c.Bytes.Permille()),
+			UnitsOf(r).Rate(calc.ByteRate(c.Rate.Largest)), UnitsOf(r).Rate(calc.ByteRate(c.Rate.Even)), times(c.Rate.Permille()), full})
 	}
-	b.WriteString("Kafka uses fewest-logs. The others need each partition's future size or load.\n")
+	return t
 }
 
-func (r *Result) textDraws(b *bytes.Buffer) {
+func (r *Result) drawTable() (t output.Table) {
 	most, middle, least, ok := Spread(r.Draws)
 	if !ok {
-		return
+		return t
 	}
-	n := len(r.Draws)
+	seeds := textfmt.Count(len(r.Draws), "seed", "seeds")
 	if most.Bytes.Permille() == least.Bytes.Permille() && !slices.ContainsFunc(r.Draws, func(c Choice) bool { return c.Full != most.Full || c.Rate.Permille() != most.Rate.Permille() }) {
-		fmt.Fprintf(b, "\nRandom replica placement: the result is the same for %s\n", textfmt.Count(n, "seed", "seeds"))
-		return
+		return output.Table{Note: fmt.Sprintf("Random replica placement: the result is the same for %s", seeds)}
 	}
-	fmt.Fprintf(b, "\nRandom replica placement: the range over %s\n", textfmt.Count(n, "seed", "seeds"))
-	fmt.Fprintf(b, "               seed       peak   size   load first full\n")
-	for _, c := range []struct {
-		name string
-		Choice
-	}{{"most even", most}, {"median", middle}, {"least even", least}} {
-		fmt.Fprintf(b, "%-12s %6d %10s %6s %6s %10s\n", c.name, c.Seed, r.size(calc.Bytes(c.Bytes.Largest)), times(c.Bytes.Permille()), times(c.Rate.Permille()), day(c.Full))
+	t.Title, t.Rows = fmt.Sprintf("Random replica placement: the range over %s", seeds), [][]string{{"", "seed", "peak", "size", "load", "first full"}} //text:yes
+	names := []string{"most even", "median", "least even"}                                                                                              //text:yes
+	for i, c := range []Choice{most, middle, least} {
+		t.Rows = append(t.Rows, []string{names[i], fmt.Sprint(c.Seed), r.size(calc.Bytes(c.Bytes.Largest)), times(c.Bytes.Permille()), times(c.Rate.Permille()), day(c.Full)})
 	}
 	if fulls, first, last := Fulls(r.Draws); fulls > 0 {
-		fmt.Fprintf(b, "A log directory fills up in %d of %d placements, first between %s and %s.\n", fulls, n, day(first), day(last))
+		t.Note = fmt.Sprintf("A log directory fills up in %d of %d placements, first between %s and %s.", fulls, len(r.Draws), day(first), day(last))
 	} else if slices.ContainsFunc(r.Dirs, func(d Dir) bool { return d.Size > 0 }) {
-		fmt.Fprintf(b, "No log directory fills up in any of these placements.\n")
+		t.Note = "No log directory fills up in any of these placements."
 	}
+	return t
 }
 
-func (r *Result) textMoves(b *bytes.Buffer) {
+func (r *Result) moveTable() (t output.Table) {
 	if len(r.Moves) == 0 {
-		return
+		return t
 	}
 	var sum calc.Bytes
-	for _, m := range r.Moves {
-		sum += m.Bytes
+	t.Remarks, t.Rows, t.More = true, [][]string{{"Partition", "size", "broker", "move"}}, seeJSON(len(r.Moves)-maxMoveRows) //text:yes
+	for i, m := range r.Moves {
+		if sum += m.Bytes; i < maxMoveRows {
+			t.Rows = append(t.Rows, []string{m.Partition.String(), r.size(m.Bytes), fmt.Sprint(m.Broker), m.From + " → " + m.To})
+		}
 	}
-	fmt.Fprintf(b, "\n%s (%s) would balance the log directories of each broker.\nThe most useful come first. During a move, both copies use disk space.\n", textfmt.Count(len(r.Moves), "move", "moves"), r.size(sum))
-	if r.MovesAt > 0 {
-		fmt.Fprintf(b, "They apply to the placement after the last step, at %s.\n", format.Minutes(r.MovesAt))
+	t.Title = fmt.Sprintf("%s (%s) would balance the log directories of each broker", textfmt.Count(len(r.Moves), "move", "moves"), r.size(sum))
+	if t.Note = "The most useful come first. During a move, both copies use disk space."; r.MovesAt > 0 {
+		t.Note += " " + fmt.Sprintf("They apply to the placement after the last step, at %s.", format.Minutes(r.MovesAt))
 	}
-	for _, m := range r.Moves[:min(len(r.Moves), maxMoveRows)] {
-		fmt.Fprintf(b, "  %10s  %s, broker %d, %s to %s\n", r.size(m.Bytes), textfmt.Clip(calc.Printable(m.Partition.String()), 40), m.Broker, calc.Printable(m.From), calc.Printable(m.To))
-	}
-	if more := len(r.Moves) - maxMoveRows; more > 0 {
-		fmt.Fprintf(b, "  … %d more\n", more)
-	}
+	return t
 }
 
-func (r *Result) textChanges(b *bytes.Buffer) {
+func (r *Result) copyTable() (t output.Table) {
 	if len(r.Copies) > 0 {
-		b.WriteString("\nReplica copies\n")
+		t = output.Table{Title: "Replica copies", Remarks: true, Rows: [][]string{{"At", "replicas", "size", "duration"}}} //text:yes
 	}
 	for _, c := range r.Copies {
-		takes := "unthrottled"
+		takes := "unthrottled" //text:yes
 		switch {
 		case c.Takes == calc.Never:
 			takes = "never catches up with writes of " + UnitsOf(r).Rate(c.Written)
 		case c.Takes > 0:
-			takes = "takes " + c.Takes.String()
+			takes = c.Takes.String()
 		}
-		fmt.Fprintf(b, "  at %s: %s, %s, %s\n", r.Changes[c.Change].At, textfmt.Count(c.Replicas, "replica", "replicas"), r.size(c.Bytes), takes)
+		t.Rows = append(t.Rows, []string{r.Changes[c.Change].At.String(), strconv.Itoa(c.Replicas), r.size(c.Bytes), takes})
 	}
-	if len(r.Returns) > 0 {
-		b.WriteString("\nSpace freed by config changes\n")
-	}
-	for _, t := range r.Returns[:min(len(r.Returns), maxRows)] {
-		if t.First == calc.Never {
-			fmt.Fprintf(b, "  at %s, %s: nothing is freed within %s\n", r.Changes[t.Change].At, calc.Printable(t.Topic), returnWindow)
-			continue
-		}
-		span := t.First.String()
-		if t.Last > t.First {
-			span += " to " + t.Last.String()
-		}
-		fmt.Fprintf(b, "  at %s, %s: %s freed after %s (all replicas)\n", r.Changes[t.Change].At, calc.Printable(t.Topic), r.size(t.Freed), span)
-	}
-	if more := len(r.Returns) - maxRows; more > 0 {
-		fmt.Fprintf(b, "  … %d more\n", more)
-	}
+	return t
 }
 
-// AssumptionsText formats assumptions as a section for a terminal. It is empty if there are none.
-func AssumptionsText(assumed []calc.Assumption) string {
-	if len(assumed) == 0 {
-		return ""
+func (r *Result) returnTable() (t output.Table) {
+	if len(r.Returns) > 0 {
+		t = output.Table{Title: "Space freed by config changes", Remarks: true, Rows: [][]string{{"Topic", "at", "all replicas"}}, More: seeJSON(len(r.Returns) - maxRows)}
 	}
-	text := "\nAssumptions\n"
-	for _, a := range assumed {
-		text += Wrap(a.Key+"="+a.Value+": "+a.Why, "  ", "    ")
+	for _, one := range r.Returns[:min(len(r.Returns), maxRows)] {
+		freed := fmt.Sprintf("%s freed after %s", r.size(one.Freed), one.First)
+		if one.First == calc.Never {
+			freed = fmt.Sprintf("nothing is freed within %s", returnWindow)
+		} else if one.Last > one.First {
+			freed += " to " + one.Last.String() //text:yes
+		}
+		t.Rows = append(t.Rows, []string{one.Topic, r.Changes[one.Change].At.String(), freed})
 	}
-	return text
+	return t
 }
 
 // wholeDays formats a horizon without a trailing "0 h".
 func wholeDays(t calc.Millis) string { return strings.TrimSuffix(t.String(), " 0 h") } //text:no
-
-// Wrap is [format.Wrap] for text that may contain control characters, which it escapes.
-func Wrap(text, first, rest string) string { return format.Wrap(calc.Printable(text), first, rest) }
 
 // UnitsOf returns the family of units of a result's disks.
 func UnitsOf(r *Result) format.Units {

@@ -8,12 +8,12 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	output "github.com/partsize/partsize/calc/internal/output/layout"
 )
 
 // This file handles topics whose throughput is unknown. Nothing is written to them in the simulation. The upper end of their
@@ -70,6 +70,12 @@ func LogOf(d *Description, t *Topic) calc.LogConfig {
 	return s.Log()
 }
 
+// CheckInterval returns the time between the retention checks of a topic.
+func CheckInterval(d *Description, t *Topic) calc.Millis {
+	interval, _ := calc.ParseMillis(d.TopicInput(t).Get("log.retention.check.interval.ms")) // an invalid value is reported elsewhere
+	return interval
+}
+
 // Any reports whether any throughput is unknown.
 func (g Gaps) Any() bool { return len(g.Limited)+len(g.Open) > 0 }
 
@@ -77,6 +83,9 @@ func (g Gaps) Any() bool { return len(g.Limited)+len(g.Open) > 0 }
 func (g Gaps) nothingKnown() bool {
 	return g.Open != nil && g.Limited == nil && !g.Others && !slices.ContainsFunc(g.d.Topics, func(t Topic) bool { return t.Present != nil })
 }
+
+// NothingKnown reports whether no topic of a result has a throughput, a size limit or a measured size.
+func NothingKnown(r *Result) bool { return r.layout.gaps.nothingKnown() }
 
 // Names returns the names of all topics. The result is never nil.
 func (g Gaps) Names() []string { return NamesOf(slices.Concat(g.Open, g.Limited)) }
@@ -128,7 +137,7 @@ func (g Gaps) OpenText(clause string, units format.Units) string {
 		why, remedy := t.size.WhyUnknown(prefix)
 		return fmt.Sprintf("%s The size of %s does not give the throughput, because %s. %s", text, TopicList([]string{t.Name}), why, remedy)
 	}
-	if per := limit.PerThroughputText(LogOf(g.d, t), int64(t.Replication), units); per != "" && len(open) == 1 {
+	if per := limit.PerThroughputText(LogOf(g.d, t), CheckInterval(g.d, t), int64(t.Replication), units); per != "" && len(open) == 1 {
 		text += " " + per
 	}
 	return text + " " + strings.ReplaceAll(measured.HowToSpecify, "(topic.", "("+prefix+"topic.")
@@ -278,9 +287,9 @@ func (r *Result) unknownSentence() string {
 		all = append(all, g.LimitText())
 	}
 	if g.Open == nil && !r.Full() { // the limits fit, which says more
-		all = append(all, r.highestText())
+		all = append(all, HighestText(r))
 	} else {
-		all = slices.Insert(all, 0, r.highestText())
+		all = slices.Insert(all, 0, HighestText(r))
 	}
 	switch {
 	case already != nil:
@@ -299,8 +308,8 @@ func (r *Result) unknownSentence() string {
 	return joinSentences(append(all, r.measuredText(), PlacementText(r))...)
 }
 
-// highestText returns the sentences about the highest throughput that fits, or "".
-func (r *Result) highestText() string {
+// HighestText returns the sentences about the highest throughput that fits, or "".
+func HighestText(r *Result) string {
 	g, rate := r.layout.gaps, r.layout.highest.Text(UnitsOf(r))
 	text := fmt.Sprintf("These disks hold up to %s for each topic, without headroom%s.", rate, r.Premise())
 	switch {
@@ -356,19 +365,17 @@ func MismatchText(d *Description, units format.Units) string {
 	return joinSentences(all...)
 }
 
-// InferredText formats the inferred throughputs as a section for a terminal. It is empty if there are none.
-func InferredText(d *Description, units format.Units) string {
+// InferredTable lists the inferred throughputs. It has no rows if there are none.
+func InferredTable(d *Description, units format.Units) (t output.Table) {
 	all := slices.DeleteFunc(Sizes(d), func(s *measured.Size) bool { return s.Specified || s.Bytes == 0 })
 	if len(all) == 0 {
-		return ""
+		return t
 	}
 	slices.SortStableFunc(all, func(a, b *measured.Size) int { return cmp.Compare(b.AllReplicas(), a.AllReplicas()) })
-	text := "\nMeasured size with all replicas, and the throughput that it implies\n"
+	t = output.Table{Title: "Measured size with all replicas, and the throughput that it implies", Indented: true, Remarks: true,
+		Rows: [][]string{{"Topic", "size", "throughput"}}, More: seeJSON(len(all) - maxRows)} //text:yes
 	for _, s := range all[:min(len(all), maxRows)] {
-		text += fmt.Sprintf("  %-26s %9s  %s\n", textfmt.Clip(calc.Printable(s.Topic), 26), units.Size(s.AllReplicas()), s.Range(units))
+		t.Rows = append(t.Rows, []string{s.Topic, units.Size(s.AllReplicas()), s.Range(units)})
 	}
-	if more := len(all) - maxRows; more > 0 {
-		text += fmt.Sprintf("  … %d more, see --format json\n", more)
-	}
-	return text
+	return t
 }

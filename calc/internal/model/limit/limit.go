@@ -40,11 +40,12 @@ func Expires(c sim.LogConfig) bool {
 	return c.Delete && retention >= 0 && retention <= longestRetention
 }
 
-// PerThroughput returns the bytes that retention keeps on the brokers for each 1 MB/s, or false if no time limits the log.
-// One segment per replica comes on top.
-func PerThroughput(c sim.LogConfig, replicas int64) (units.Bytes, bool) {
+// PerThroughput returns the bytes on the brokers for each 1 MB/s, or false if no time limits the log. Data stays for the retention
+// time, until the next retention check, and until its files are removed. One segment per replica comes on top.
+func PerThroughput(c sim.LogConfig, checkInterval units.Millis, replicas int64) (units.Bytes, bool) {
 	retention, _ := c.LocalRetention()
-	return units.Bytes(intmath.MulDiv(int64(retention), 1000*replicas, 1)), Expires(c)
+	stays := intmath.Add(retention, intmath.Add(checkInterval, c.FileDeleteDelayMs))
+	return units.Bytes(intmath.MulDiv(int64(stays), 1000*replicas, 1)), Expires(c)
 }
 
 // AnyThroughput explains why size limits that exceed a disk leave no highest throughput.
@@ -54,9 +55,9 @@ const AnyThroughput = "Without a retention time, any throughput reaches the limi
 func PerDay(replicas int64) units.Bytes { return units.Bytes(int64(units.Day) * 1000 * replicas) }
 
 // PerThroughputText returns a sentence about the size for each 1 MB/s. It is empty for a compacted topic.
-func PerThroughputText(c sim.LogConfig, replicas int64, u format.Units) string {
+func PerThroughputText(c sim.LogConfig, checkInterval units.Millis, replicas int64, u format.Units) string {
 	copies := textfmt.Count(replicas, "replica", "replicas")
-	switch size, limited := PerThroughput(c, replicas); {
+	switch size, limited := PerThroughput(c, checkInterval, replicas); {
 	case c.Compact:
 		return ""
 	case limited:

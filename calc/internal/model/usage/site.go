@@ -15,6 +15,7 @@ import (
 // rules. It travels with the calculation's input, so that every fix is tried on the same cluster.
 type Site struct {
 	Cluster
+	Goals
 	// Racked reports whether the racks were specified, even as one.
 	Racked bool
 	// Existing has the replica assignment of the topics that have one, by name.
@@ -103,7 +104,10 @@ func (c *Cache) Place(cluster Cluster, topics []Topic) *Placement {
 type Report struct {
 	Own *Workload // the topic alone
 
+	Goals       // of the site
+	Evaluation  *Evaluation
 	Dir, Broker Part
+	Worst       Case         // of those that the cluster must survive
 	Span        units.Millis // of their courses
 	FullAt      units.Millis // start of the interval in which the first log directory is full; Never
 	DirsInUse   int          // log directories of the broker that has Dir
@@ -115,12 +119,9 @@ type Report struct {
 	// Alternative returns the fullest log directory under the other value of placement. ok is false unless it differs
 	// by more than 10 %.
 	Alternative func() (dir Fullest, ok bool)
-	// AtSize returns the fullest log directory if the topic's replicas have constant sizes: one for each partition, or
-	// one for all.
-	AtSize func(replicas ...units.Bytes) Part
+	Measured    *measured.Size // of the topic; may be nil
 
-	Measured *measured.Size // of the topic; may be nil
-
+	own         int // the topic's number
 	highestOnce sync.Once
 	highest     measured.PerDay
 }
@@ -155,30 +156,44 @@ func (e *Evaluation) part(scope Scope, own int) (part Part, err error) {
 }
 
 // Report returns the figures for topic number own.
-func (e *Evaluation) Report(own int) (*Report, error) {
-	r := &Report{Span: e.Span, OtherTopics: len(e.Topics) - 1, Balanced: e.Balanced, Staggered: e.staggered}
+func (e *Evaluation) Report(own int, goals Goals) (*Report, error) {
+	r := &Report{Goals: goals, Evaluation: e, own: own, Span: e.Span, OtherTopics: len(e.Topics) - 1, Balanced: e.Balanced, Staggered: e.staggered}
 	var err error
 	for scope, part := range []*Part{LogDir: &r.Dir, Broker: &r.Broker} {
 		if *part, err = e.part(Scope(scope), own); err != nil {
 			return nil, err
 		}
 	}
-	r.AtSize = func(replicas ...units.Bytes) Part {
-		flat := Workload{e.Axis, slices.Clone(e.Topics), slices.Clip(e.Profiles)}
-		for _, size := range replicas {
-			flat.Profiles = append(flat.Profiles, Profile{Peak: size})
+	if r.Worst.Fullest = r.Dir.Fullest; goals.Survive != NoFailure {
+		if r.Worst, err = e.Worst(LogDir, goals.Survive); err != nil {
+			return nil, err
 		}
-		flat.Topics[own].Profiles = make([]int, len(e.Topics[own].Profiles))
-		for i := range flat.Topics[own].Profiles {
-			flat.Topics[own].Profiles[i] = len(e.Profiles) + i%len(replicas)
-		}
-		part, _ := Evaluate(&flat, e.Placement).part(LogDir, own) // the replicas have been placed
-		return part
 	}
 	r.DirsInUse = len(e.Brokers[slices.IndexFunc(e.Brokers, func(b placement.BrokerSpec) bool { return b.ID == r.Dir.Broker })].Dirs)
 	r.Alternative = sync.OnceValues(func() (Fullest, bool) { return e.Alternative(r.Dir.Fullest) })
 	r.FullAt, err = e.FullAt()
 	return r, err
+}
+
+// EvaluationAt returns the evaluation in which the topic's replicas have constant sizes: one for each partition, or one for all.
+func (r *Report) EvaluationAt(replicas ...units.Bytes) *Evaluation {
+	e := r.Evaluation
+	flat := Workload{e.Axis, slices.Clone(e.Topics), slices.Clip(e.Profiles)}
+	for _, size := range replicas {
+		flat.Profiles = append(flat.Profiles, Profile{Peak: size})
+	}
+	profiles := make([]int, len(e.Topics[r.own].Profiles))
+	for i := range profiles {
+		profiles[i] = len(e.Profiles) + i%len(replicas)
+	}
+	flat.Topics[r.own].Profiles = profiles
+	return Evaluate(&flat, e.Placement)
+}
+
+// AtSize returns the fullest log directory of [Report.EvaluationAt].
+func (r *Report) AtSize(replicas ...units.Bytes) Part {
+	part, _ := r.EvaluationAt(replicas...).part(LogDir, r.own) // the replicas have been placed
+	return part
 }
 
 // Alternative returns the fullest log directory under the other value of placement. ok is false unless it differs from

@@ -93,6 +93,7 @@ type Draft struct {
 	Headline string
 	// Known is what holds whatever the gaps hide, such as "the fullest disk needs at least 40 %". It may be "".
 	Known    string
+	Cost     string // a clause that ends the headline, or ""
 	Question string
 	WhatIf   []string // settings that replace measured ones, as key=value
 
@@ -114,6 +115,7 @@ type Draft struct {
 	Figures layout.Table // below the bars, without a header
 	Extra   string       // lines that are shown if there is room, such as a chart
 	Assumed []calc.Assumption
+	Source  string // of the rule that decides
 	Next    []Step
 }
 
@@ -147,6 +149,9 @@ func (d Draft) Brief() *Brief {
 		b.Status, b.Headline = Unknown, unknownHeadline(b.Gaps, d.Known)
 	}
 	b.Gaps = append(b.Gaps, harmless...)
+	if d.Cost != "" {
+		b.Headline += "; " + d.Cost
+	}
 	if d.WhatIf != nil {
 		changes := strings.Join(d.WhatIf, " ")
 		if len(changes) > layout.Columns*2/3 {

@@ -34,7 +34,7 @@ type room struct {
 
 // rooms are tried in turn, until the screen fits.
 var rooms = [...]room{
-	{true, 8, 12, 2, 3}, {false, 8, 12, 2, 3}, {false, 6, 12, 2, 2}, {false, 4, 8, 2, 2}, {false, 4, 5, 1, 2},
+	{true, 8, 12, 2, 3}, {false, 8, 12, 2, 3}, {false, 6, 12, 1, 3}, {false, 4, 8, 1, 2}, {false, 4, 5, 1, 2},
 	{false, 3, 4, 1, 1}, {false, 3, 0, 1, 1}, {false, 1, 0, 0, 1},
 }
 
@@ -66,17 +66,34 @@ func (s *screen) paint(code, text string) string {
 
 func wrap(text, first, rest string) string { return format.Wrap(calc.Printable(text), first, rest) }
 
+// wrapClauses breaks text after its commas and colons, unless that needs more lines.
+func wrapClauses(text string) string {
+	plain, broken, line := wrap(text, "", ""), "", ""
+	for _, clause := range strings.SplitAfter(clauseEnds.Replace(text), "\n") {
+		if clause = strings.TrimSpace(clause); line != "" && utf8.RuneCountInString(line+clause) >= layout.Columns {
+			broken, line = broken+wrap(line, "", ""), ""
+		}
+		line = strings.TrimSpace(line + " " + clause)
+	}
+	if broken += wrap(line, "", ""); strings.Count(broken, "\n") > strings.Count(plain, "\n") {
+		return plain
+	}
+	return broken
+}
+
+var clauseEnds = strings.NewReplacer(", ", ",\n", "; ", ";\n", ": ", ":\n", ". ", ".\n")
+
 func (s *screen) text() string {
 	bold, top := "1", ""
 	if s.Status == Fails {
 		bold += ";" + sgr[Fails]
 	}
-	for line := range strings.Lines(wrap(s.Headline, "", "")) {
+	for line := range strings.Lines(wrapClauses(s.Headline)) {
 		top += s.paint(bold, strings.TrimSuffix(line, "\n")) + "\n"
 	}
-	parts := []string{top + wrap(s.Question, "", ""), s.bars(), s.figures(), "", s.findings(), s.steps()}
+	parts := []string{top + wrapClauses(s.Question), s.bars(), s.figures(), s.findings(), "", s.steps()}
 	if s.room.extra {
-		parts[3] = s.Extra
+		parts[4] = s.Extra
 	}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "\n")
 }
@@ -219,6 +236,9 @@ func (s *screen) steps() (text string) {
 	if s.Unused != nil {
 		add("Unused", Step{For: strings.Join(s.Unused, " ")})
 	}
+	if s.Source != "" {
+		add("Source", Step{For: s.Source})
+	}
 	for _, step := range s.Next {
 		if step.Type != "--details" || !s.style.Details {
 			add("Next", step)
@@ -236,9 +256,9 @@ func (s *screen) steps() (text string) {
 		switch {
 		case typed == "":
 			lines = wrap(r.For, indent, indent)
-		case utf8.RuneCountInString(typed) > width:
+		case utf8.RuneCountInString(typed) > width && utf8.RuneCountInString(indent+typed+r.For)+2 > layout.Columns:
 			if lines = layout.Command(typed, indent); r.For != "" {
-				lines += wrap(r.For, rest, rest)
+				lines += wrap(r.For, indent+"  ", indent+"  ")
 			}
 		default:
 			lines = strings.TrimRight(wrap(r.For, fmt.Sprintf("%s%-*s  ", indent, width, typed), rest), " \n") + "\n"

@@ -131,10 +131,10 @@ func Share(part, whole units.Bytes) string {
 	return Percent(permille)
 }
 
-// SizesOf returns the formatter for an answer about a topic. It has the units of the disk, or else those of the measured size.
-// given returns a setting as it was written.
+// SizesOf returns the formatter for an answer about a topic. It has the units of the disk, or else those of the measured size
+// or the size limit. given returns a setting as it was written.
 func SizesOf(disk units.Bytes, given func(key string) (string, bool)) Sizes {
-	for _, key := range [...]string{"topic.size", "partition.size"} {
+	for _, key := range [...]string{"topic.size", "partition.size", "retention.bytes"} {
 		if text, _ := given(key); disk == 0 && strings.ContainsAny(text, "kKMGTP") && !strings.ContainsAny(text, "iI") {
 			return Sizes{Decimal, true}
 		}

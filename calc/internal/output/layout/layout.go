@@ -2,6 +2,13 @@
 // [Writer].
 package layout
 
+import (
+	"fmt"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+)
+
 // Writer writes the parts of an answer in one format.
 type Writer interface {
 	Heading(text string)
@@ -12,7 +19,8 @@ type Writer interface {
 	List(title string, items []string)
 }
 
-// Table is a header and rows of cells. The first column has names, and the others figures.
+// Table is a header and rows of cells. The first column has names, and the others figures. Without rows, only its
+// note is written.
 type Table struct {
 	Title string // may be ""
 	Rows  [][]string
@@ -36,7 +44,11 @@ func FirstRows[T any](all []T, most int) []T {
 type Tables []Table
 
 // Table keeps a table.
-func (t *Tables) Table(table Table) { *t = append(*t, table) }
+func (t *Tables) Table(table Table) {
+	if len(table.Rows) > 0 {
+		*t = append(*t, table)
+	}
+}
 
 // Heading does nothing.
 func (*Tables) Heading(string) {}
@@ -49,3 +61,19 @@ func (*Tables) Item(_, _, _ string, _ []string) {}
 
 // List does nothing.
 func (*Tables) List(string, []string) {}
+
+// Assumptions lists the inputs that nobody specified, if there are any.
+func Assumptions(w Writer, assumed []calc.Assumption) {
+	const most = 20
+	var items []string
+	for _, a := range assumed[:min(len(assumed), most)] {
+		items = append(items, strings.TrimSuffix(a.Key+"="+a.Value, "=")+": "+a.Why)
+	}
+	if more := len(assumed) - most; more > 0 {
+		items = append(items, fmt.Sprintf("and %d more; --json lists all", more))
+	}
+	if items != nil {
+		w.Heading("Assumptions")
+		w.List("", items)
+	}
+}

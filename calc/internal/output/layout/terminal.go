@@ -54,6 +54,12 @@ func Widths(rows [][]string) (widths []int) {
 // Table aligns the figures on the right. A name that does not fit gets a line of its own.
 func (t *Terminal) Table(table Table) {
 	const remarkWidth = 30 // at least
+	if len(table.Rows) == 0 {
+		if table.Note != "" {
+			t.Paragraph(table.Note)
+		}
+		return
+	}
 	if t.gap(); table.Title != "" {
 		t.wrap(table.Title, "", "  ")
 	}

@@ -1,9 +1,14 @@
 package render
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Metadata is the result of the check of __remote_log_metadata.
@@ -25,16 +30,6 @@ func (m *Metadata) Sentence() string {
 	return metadataSummary(m.Finding, m.Assumed)
 }
 
-// Text formats the result for a terminal.
-func (m *Metadata) Text() ([]byte, error) {
-	if m.Finding == nil {
-		return []byte("nothing to check: no topic has remote.storage.enable=true\n"), nil
-	}
-	var b strings.Builder
-	printMetadata(&b, m.Finding, m.Throughput, m.Assumed)
-	return []byte(b.String()), nil
-}
-
 // JSON returns the result as partsize-metadata-check/1.
 func (m *Metadata) JSON() ([]byte, error) {
 	if m.Finding == nil {
@@ -42,4 +37,35 @@ func (m *Metadata) JSON() ([]byte, error) {
 			Verdict: "nothing to check", Topics: []metadataTopicJSON{}, Traps: []trapJSON{}, Warnings: append([]string{}, m.Warnings...)})
 	}
 	return indentedJSON(metadataJSONOf(m.Finding, m.Assumed, m.Warnings))
+}
+
+// Draft returns the verdict and its cause. The caller adds the question and the fix.
+func (m *Metadata) Draft() brief.Draft {
+	f := m.Finding
+	d := brief.Draft{Assumed: m.Assumed, Ignores: gap.Capacity | gap.Usage}
+	if f == nil {
+		d.Headline = "Nothing to check: no topic has remote.storage.enable=true"
+		d.Next = []brief.Step{{Type: "--service NAME", For: "check the limits of a managed service"}, {Type: "disk=SIZE", For: "check whether the disks fit"}}
+		return d
+	}
+	d.Headline, _, _ = strings.Cut(strings.TrimSuffix(m.Sentence(), "."), ". ")
+	d.Figures, d.Next = m.retentionTable(), []brief.Step{{Type: "--details", For: "the minimum term by term, each topic, all warnings"}}
+	if d.Figures.Indented, d.Figures.Rows = true, d.Figures.Rows[1:]; Unsafe(f) {
+		d.Status = brief.Fails
+	}
+	if f.Verdict == calc.VerdictAtRisk {
+		d.Headline = fmt.Sprintf("At risk from %s: a restart or reassignment can orphan remote segments", format.Duration(f.From))
+		d.Cause = fmt.Sprintf("%s is deleted before the segments that it describes. No broker can then read or delete them (KAFKA-15682).",
+			calc.MetadataTopicName)
+		if d.Findings = []string{restartText(f)}; len(f.Topics) > 1 {
+			d.Headline += " " + fmt.Sprintf("of %s", byRisk(f)[0].Name)
+		}
+	}
+	if f.Verdict == calc.VerdictAtRisk && slices.ContainsFunc(m.Assumed, func(a calc.Assumption) bool { return settingOf(a) == "produce" }) {
+		d.Headline, d.Findings = "At risk: a restart or reassignment can orphan remote segments", nil // the time is that of an example
+	}
+	for _, trap := range f.TrapGroups() {
+		d.Findings = append(d.Findings, trap.Kind.Title()+".")
+	}
+	return d
 }

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -42,113 +42,127 @@ func metadataSummary(f *calc.MetadataFinding, assumed []calc.Assumption) string 
 	return fmt.Sprintf("Not safe for all traffic: the retention of %s is below the safe minimum. No segment is orphaned in the %s simulated.", calc.MetadataTopicName, f.Horizon)
 }
 
-func printMetadata(b *strings.Builder, f *calc.MetadataFinding, traffic string, assumed []calc.Assumption) {
-	b.WriteString(calc.Printable(metadataSummary(f, assumed)) + "\n")
-	fmt.Fprintf(b, "\n%-24s %s\n", "Metadata retention", limit(f.Retention))
-	if size := f.Config.Log.RetentionBytes; size >= 0 {
-		fmt.Fprintf(b, "%-24s %s per partition\n", "Metadata size limit", size)
-	}
-	fmt.Fprintf(b, "%-24s %s\n", "Partition throughput", calc.Printable(traffic))
-	if f.Least.OK {
-		fmt.Fprintf(b, "%-24s %s (%d ms)\n", "Minimum safe retention", f.Least.Time, int64(f.Least.Time))
-		fmt.Fprintf(b, "%-24s %s (%d ms)\n", "Recommended retention", f.Least.Advised, int64(f.Least.Advised))
-	} else {
-		fmt.Fprintf(b, "%-24s unlimited: %s\n", "Minimum safe retention", f.Least.Why)
-	}
-	for _, term := range f.Least.Terms {
-		if term.Time > 0 {
-			fmt.Fprintf(b, "    %14s  %s (%s)\n", term.Time, term.Name, strings.Join(term.Keys, ", "))
-		}
-	}
-	names := make([]string, len(f.Least.Without))
-	for i, term := range f.Least.Without {
-		names[i] = term.Name
-	}
-	fold(b, "      not included  ", strings.Join(names, ", "))
-	if r := f.Restart; f.Verdict == calc.VerdictAtRisk || f.Chosen {
-		worst := " (the worst time simulated)"
-		if f.Chosen {
-			worst = ""
-		}
-		fmt.Fprintf(b, "\nIf all brokers restart at %s%s:\n    %s orphaned, %s\n    cost: %s per month until deleted manually (at %s per GiB)\n", r.At, worst,
-			count(r.Segments, "segment"), both(r.Stored), money(r.Cost), price(f.Price))
-	}
-	fmt.Fprintf(b, "\n%-24s %12s %12s  peak in %s\n", "Metadata disk usage", "per broker", "total", f.Horizon)
-	for _, d := range []struct {
-		name string
-		disk calc.MetadataDisk
-	}{{"current", f.Disk}, {"recommended", f.Advised}, {"default", f.Default}} {
-		fmt.Fprintf(b, "%-24s %12s %12s\n", d.name+", "+limit(d.disk.Retention), d.disk.PerBroker, d.disk.Total)
-	}
-	printMetadataTopics(b, f)
-	printWindow(b, f)
-	for i, trap := range f.TrapGroups() {
-		if i == 0 {
-			b.WriteByte('\n')
-		}
-		fmt.Fprintf(b, "Warning: %s\n", trap.Kind.Title())
-		some, more := trap.Where()
-		for _, p := range some {
-			fmt.Fprintf(b, "  %s: %s\n", shorten(p.Key), calc.Printable(p.Value))
-		}
-		if more > 0 {
-			fmt.Fprintf(b, "  and %s\n", count(int64(more), "more topic"))
-		}
-		fold(b, "  ", trap.Why)
-		fold(b, "  ", trap.Way)
-	}
-	printCheckAssumptions(b, assumed)
-}
-
-// printWindow shows the life cycle of the first segment at risk and of its metadata.
-func printWindow(b *strings.Builder, f *calc.MetadataFinding) {
-	var first *calc.TopicRisk
-	for i := range f.Topics {
-		if t := &f.Topics[i]; t.AtRisk() && (first == nil || t.First.Lost < first.First.Lost) {
-			first = t
-		}
-	}
-	if first == nil {
+// WriteDetails writes the whole result.
+func (m *Metadata) WriteDetails(l layout.Writer) {
+	f := m.Finding
+	if f == nil {
+		l.Paragraph("nothing to check: no topic has remote.storage.enable=true")
 		return
 	}
-	w := first.First
-	fmt.Fprintf(b, "\nFirst segment at risk: offset %d of %s-%d (metadata partition %d)\n", w.Base, shorten(w.Topic), w.Partition, w.MetadataPartition)
-	fmt.Fprintf(b, "  %22s  newest record is written\n", w.Newest)
-	fmt.Fprintf(b, "  %22s  upload starts (COPY_SEGMENT_STARTED)\n", w.Started)
-	fmt.Fprintf(b, "  %22s  last event is written to that metadata segment\n", w.MetadataNewest)
-	fmt.Fprintf(b, "  %22s  metadata segment is deleted (%s); a broker\n  %22s  that reloads the metadata loses segment %d\n", w.Lost, w.LostBy, "", w.Base)
-	if w.Deleted != calc.Never {
-		fmt.Fprintf(b, "  %22s  segment %d is due for deletion\n", w.Deleted, w.Base)
+	l.Paragraph(m.Sentence())
+	l.Table(m.retentionTable())
+	l.Table(termTable(f))
+	if r := f.Restart; f.Verdict == calc.VerdictAtRisk || f.Chosen {
+		l.Paragraph(restartText(f) + " " + fmt.Sprintf("They cost %s per month until deleted manually (at %s per GiB).", money(r.Cost), price(f.Price)))
 	}
+	t := layout.Table{Title: fmt.Sprintf("Metadata disk usage: peak in %s", f.Horizon), Indented: true, Rows: [][]string{{"Retention", "per broker", "total"}}} //text:yes
+	names := []string{"current", "recommended", "default"}                                                                                                      //text:yes
+	for i, d := range []calc.MetadataDisk{f.Disk, f.Advised, f.Default} {
+		t.Rows = append(t.Rows, []string{names[i] + ", " + limit(d.Retention), d.PerBroker.String(), d.Total.String()})
+	}
+	l.Table(t)
+	l.Table(topicTable(f))
+	l.Table(windowTable(f))
+	for _, trap := range f.TrapGroups() {
+		var items []string
+		some, more := trap.Where()
+		for _, p := range some {
+			items = append(items, p.Key+": "+p.Value)
+		}
+		if more > 0 {
+			items = append(items, fmt.Sprintf("and %s", count(int64(more), "more topic")))
+		}
+		l.Heading(fmt.Sprintf("Warning: %s", trap.Kind.Title()))
+		l.List("", append(items, trap.Why, trap.Way))
+	}
+	layout.Assumptions(l, m.Assumed)
 }
 
-// printMetadataTopics lists the topics, starting with the first that is at risk.
-func printMetadataTopics(b *strings.Builder, f *calc.MetadataFinding) {
+func (m *Metadata) retentionTable() layout.Table {
+	f := m.Finding
+	t := layout.Table{Remarks: true, Rows: [][]string{{"Setting", ""}, {"Metadata retention", limit(f.Retention)}}}
+	if size := f.Config.Log.RetentionBytes; size >= 0 {
+		t.Rows = append(t.Rows, []string{"Metadata size limit", fmt.Sprintf("%s per partition", size)})
+	}
+	if t.Rows = append(t.Rows, []string{"Partition throughput", m.Throughput}); !f.Least.OK {
+		t.Rows = append(t.Rows, []string{"Minimum safe retention", fmt.Sprintf("unlimited: %s", f.Least.Why)})
+		return t
+	}
+	exact := func(time calc.Millis) string { return fmt.Sprintf("%s (%d ms)", time, int64(time)) }
+	t.Rows = append(t.Rows, []string{"Minimum safe retention", exact(f.Least.Time)}, []string{"Recommended retention", exact(f.Least.Advised)})
+	return t
+}
+
+// termTable shows what the minimum safe retention consists of.
+func termTable(f *calc.MetadataFinding) layout.Table {
+	t := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Time", "part of the minimum"}}}
+	for _, term := range f.Least.Terms {
+		if term.Time > 0 {
+			t.Rows = append(t.Rows, []string{term.Time.String(), term.Name + " (" + strings.Join(term.Keys, ", ") + ")"})
+		}
+	}
+	var names []string
+	for _, term := range f.Least.Without {
+		names = append(names, term.Name)
+	}
+	t.Rows = append(t.Rows, []string{"not included", strings.Join(names, ", ")})
+	return t
+}
+
+func restartText(f *calc.MetadataFinding) string {
+	r, worst := f.Restart, " (the worst time simulated)"
+	if f.Chosen {
+		worst = ""
+	}
+	return fmt.Sprintf("If all brokers restart at %s%s: %s orphaned, %s.", r.At, worst, count(r.Segments, "segment"), both(r.Stored))
+}
+
+// windowTable shows the life cycle of the first segment at risk and of its metadata.
+func windowTable(f *calc.MetadataFinding) (t layout.Table) {
+	first := byRisk(f)[0]
+	if !first.AtRisk() {
+		return t
+	}
+	w := first.First
+	t = layout.Table{Indented: true, Remarks: true,
+		Title: fmt.Sprintf("First segment at risk: offset %d of %s-%d (metadata partition %d)", w.Base, w.Topic, w.Partition, w.MetadataPartition),
+		Rows: [][]string{
+			{"Time", "event"}, //text:yes
+			{w.Newest.String(), "newest record is written"},
+			{w.Started.String(), "upload starts (COPY_SEGMENT_STARTED)"},
+			{w.MetadataNewest.String(), "last event is written to that metadata segment"},
+			{w.Lost.String(), fmt.Sprintf("metadata segment is deleted (%s); a broker that reloads the metadata loses segment %d", w.LostBy, w.Base)},
+		}}
+	if w.Deleted != calc.Never {
+		t.Rows = append(t.Rows, []string{w.Deleted.String(), fmt.Sprintf("segment %d is due for deletion", w.Base)})
+	}
+	return t
+}
+
+// byRisk returns the topics, starting with the first that is at risk.
+func byRisk(f *calc.MetadataFinding) []calc.TopicRisk {
 	topics := slices.Clone(f.Topics)
 	slices.SortStableFunc(topics, func(x, y calc.TopicRisk) int { return cmp.Compare(x.First.Lost, y.First.Lost) })
-	width := len("topic")
-	for _, t := range topics[:min(len(topics), mostListed)] {
-		width = max(width, utf8.RuneCountInString(shorten(t.Name)))
-	}
-	fmt.Fprintf(b, "\n%-*s  %10s  %s\n", width, "Topic", "Partitions", "First segment at risk")
-	for _, t := range topics[:min(len(topics), mostListed)] {
-		what := "none"
-		if w := t.First; t.AtRisk() {
-			until := "onwards"
-			if w.Deleted != calc.Never {
+	return topics
+}
+
+func topicTable(f *calc.MetadataFinding) layout.Table {
+	t, risks := layout.Table{Remarks: true, Rows: [][]string{{"Topic", "Partitions", "First segment at risk"}}}, 0
+	for i, topic := range byRisk(f) {
+		what := "none" //text:yes
+		if w := topic.First; topic.AtRisk() {
+			until := "onwards" //text:yes
+			if risks++; w.Deleted != calc.Never {
 				until = "to " + w.Deleted.String()
 			}
 			what = fmt.Sprintf("offset %d of partition %d, from %s %s", w.Base, w.Partition, w.Lost, until)
 		}
-		fmt.Fprintf(b, "%-*s  %10d  %s\n", width, shorten(t.Name), t.Partitions, what)
-	}
-	if more := len(topics) - mostListed; more > 0 {
-		risks := 0
-		for i := range topics {
-			if topics[i].AtRisk() {
-				risks++
-			}
+		if i < mostListed {
+			t.Rows = append(t.Rows, []string{topic.Name, fmt.Sprint(topic.Partitions), what})
 		}
-		fmt.Fprintf(b, "and %s; %d of %d topics are at risk\n", count(int64(more), "more topic"), risks, len(topics))
 	}
+	if more := moreTopics(len(f.Topics)); more != "" {
+		t.More = fmt.Sprintf("%s; %d of %d topics are at risk", more, risks, len(f.Topics))
+	}
+	return t
 }

@@ -14,6 +14,7 @@ import (
 type Service struct {
 	Request  provider.Request
 	Internal []string // internal topics, which are not checked
+	Volumes  int      // log directories per broker, which share the disk that the user specifies
 	Assumed  []calc.Assumption
 	Warnings []string
 
@@ -34,14 +35,6 @@ func (c *Service) Breach() bool {
 // Headline names the service and the overall result.
 func (c *Service) Headline() string {
 	return planName(c.Request.Service, c.Request.Plan().Name) + ": " + outcome(c.Decides.Effect, c.Assumed)
-}
-
-// Text formats the result for a terminal.
-func (c *Service) Text() ([]byte, error) {
-	if c.Rows != nil {
-		return []byte(c.tableText()), nil
-	}
-	return []byte(c.resultText()), nil
 }
 
 // JSON returns the result as partsize-check/1 or partsize-check-all/1.

@@ -5,58 +5,56 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/provider"
 )
 
-func (c *Service) resultText() string {
-	var b strings.Builder
+// WriteDetails writes the whole result.
+func (c *Service) WriteDetails(l layout.Writer) {
+	if c.Rows != nil {
+		c.writeRows(l)
+		return
+	}
 	units := c.Units()
-	b.WriteString(c.Headline() + "\n")
-	c.printFindings(&b)
-	b.WriteByte('\n')
-	c.printSubject(&b)
+	l.Paragraph(c.Headline())
+	c.writeFindings(l)
+	l.Paragraph(c.subjectText())
 	if c.Account != nil {
-		printReserved(&b, c.Account, c.Request, units)
+		writeReserved(l, c.Account, c.Request, units)
 	}
 	if c.Disk != nil {
-		printDisk(&b, c.Disk, units)
-	} else if u := c.Usage; u != nil {
-		c.printDiskUsage(&b, u, units)
+		writeDisk(l, c.Disk, units)
+	} else if c.Usage != nil {
+		l.Paragraph(c.usageText(units))
 	}
-	printCheckAssumptions(&b, c.Assumed)
-	return b.String()
+	layout.Assumptions(l, c.Assumed)
 }
 
-func (c *Service) tableText() string {
-	var b strings.Builder
-	c.printSubject(&b)
-	printCheckAssumptions(&b, c.Assumed)
+func (c *Service) writeRows(l layout.Writer) {
+	l.Paragraph(c.subjectText())
+	layout.Assumptions(l, c.Assumed)
 	if keys := c.varyingKeys(); len(keys) > 0 {
-		fmt.Fprintf(&b, "\nEach service supplies its own default for %s. To compare equal topics, specify %s.\n",
-			textfmt.And(keys), textfmt.Plural(len(keys), "it", "them"))
+		l.Paragraph(fmt.Sprintf("Each service supplies its own default for %s. To compare equal topics, specify %s.",
+			textfmt.And(keys), textfmt.Plural(len(keys), "it", "them")))
 	}
-	b.WriteByte('\n')
 	for _, row := range c.Rows {
 		v := row.Verdict
-		fmt.Fprintf(&b, "%s: %s\n", planName(row.Service, row.Plan), c.rowOutcome(row))
-		if v.Effect == provider.Accepted {
+		if l.Heading(planName(row.Service, row.Plan) + ": " + c.rowOutcome(row)); v.Effect == provider.Accepted {
 			continue
 		}
-		fmt.Fprintf(&b, "  %s\n", finding(v))
-		printFixes(&b, v.Fixes)
+		items := append([]string{finding(v)}, fixTexts(v.Fixes)...)
 		if row.Others > 0 {
-			fmt.Fprintf(&b, "  and %s: see --service %s\n", count(int64(row.Others), "more finding"), v.Service)
+			items = append(items, fmt.Sprintf("and %s: see --service %s", count(int64(row.Others), "more finding"), v.Service))
 		}
 		if v.Rule != "" {
-			fmt.Fprintf(&b, "  Source: %s (checked %s)\n", v.Source.URL, v.Source.Read)
+			items = append(items, fmt.Sprintf("Source: %s (checked %s)", v.Source.URL, v.Source.Read))
 		}
+		l.List("", items)
 	}
-	return b.String()
 }
 
 // varyingKeys returns the topic settings for which the rows assume different values.
@@ -102,16 +100,17 @@ func outcome(e provider.Effect, assumed []calc.Assumption) string {
 	return text
 }
 
-func (c *Service) printSubject(b *strings.Builder) {
+func (c *Service) subjectText() string {
 	s := c.subject()
-	fmt.Fprintf(b, "%s, %s\n", count(int64(s.Topics), "topic"), count(s.Partitions, "partition"))
+	text := count(int64(s.Topics), "topic") + ", " + count(s.Partitions, "partition")
 	if len(s.Internal) > 0 {
-		fmt.Fprintf(b, "  Internal topics, not checked or counted: %s\n", strings.Join(s.Internal, ", "))
+		text += ". " + fmt.Sprintf("Internal topics, not checked or counted: %s", strings.Join(s.Internal, ", "))
 	}
+	return text
 }
 
-func (c *Service) printDiskUsage(b *strings.Builder, u *provider.DiskUsage, units format.Units) {
-	scope := "the instance"
+func (c *Service) usageText(units format.Units) string {
+	u, scope := c.Usage, "the instance"
 	if u.Scope == provider.BrokerStorage {
 		scope = fmt.Sprintf("the fullest disk of %s", count(u.Brokers, "broker"))
 	}
@@ -121,128 +120,120 @@ func (c *Service) printDiskUsage(b *strings.Builder, u *provider.DiskUsage, unit
 	}
 	switch {
 	case u.Unbounded:
-		fmt.Fprintf(b, "Usage of %s: never stops growing\n", scope)
+		return fmt.Sprintf("Usage of %s: never stops growing", scope)
 	case u.Size == 0:
-		fmt.Fprintf(b, "%s of %s: %s\n", what, scope, units.Size(u.Used))
-	default:
-		fmt.Fprintf(b, "%s of %s: %s of %s, %s %%\n", what, scope, units.Size(u.Used), units.Size(u.Size), u.Percent)
+		return fmt.Sprintf("%s of %s: %s", what, scope, units.Size(u.Used))
 	}
+	return fmt.Sprintf("%s of %s: %s of %s, %s %%", what, scope, units.Size(u.Used), units.Size(u.Size), u.Percent)
 }
 
 // finding returns a verdict's sentence, with its topic.
 func finding(v provider.Verdict) string {
 	if v.Topic == "" {
-		return calc.Printable(v.Sentence)
+		return v.Sentence
 	}
-	return calc.Printable(v.Topic + ": " + v.Sentence)
+	return v.Topic + ": " + v.Sentence
 }
 
-func printFixes(b *strings.Builder, fixes []provider.Fix) {
+func fixTexts(fixes []provider.Fix) (texts []string) {
 	for _, f := range fixes {
-		text := calc.Printable(f.Text)
 		if f.Loses {
-			text += " (retains less data)"
+			f.Text += " (retains less data)"
 		}
-		fmt.Fprintf(b, "  Fix: %s\n", text)
+		texts = append(texts, fmt.Sprintf("Fix: %s", f.Text))
 	}
+	return texts
 }
 
-func printReserved(b *strings.Builder, a *provider.Account, r provider.Request, units format.Units) {
+func writeReserved(l layout.Writer, a *provider.Account, r provider.Request, units format.Units) {
 	if a.Endless {
-		b.WriteString("Reserved storage: unlimited\n")
+		l.Paragraph("Reserved storage: unlimited")
 		return
-	}
-	if a.Known {
-		fmt.Fprintf(b, "Reserved storage: %s of %s, %s %%. Limit: %s\n", units.Size(a.Reserved), units.Size(a.Storage), a.Percent(), units.Size(a.Limit))
-	} else {
-		fmt.Fprintf(b, "Reserved storage: %s\n", units.Size(a.Reserved))
-	}
-	if u, ok := provider.ReservedUse(r); ok {
-		fmt.Fprintln(b, u.Sentence)
 	}
 	topics := slices.Clone(a.Topics)
 	slices.SortStableFunc(topics, func(x, y provider.Reserved) int { return cmp.Compare(y.Total, x.Total) })
-	width := len("topic")
-	for _, d := range topics[:min(len(topics), mostListed)] {
-		width = max(width, utf8.RuneCountInString(shorten(d.Topic)))
+	t := layout.Table{Title: fmt.Sprintf("Reserved storage: %s", units.Size(a.Reserved)), Indented: true, More: moreTopics(len(topics)),
+		Rows: [][]string{{"Topic", "Partitions", "Per partition", "Reserved", "Percent", "Room for more"}}}
+	if a.Known {
+		t.Title = fmt.Sprintf("Reserved storage: %s of %s, %s %%. Limit: %s", units.Size(a.Reserved), units.Size(a.Storage), a.Percent(), units.Size(a.Limit))
 	}
-	fmt.Fprintf(b, "  %-*s  %10s  %13s  %12s  %7s  %13s\n", width, "Topic", "Partitions", "Per partition", "Reserved", "Percent", "Room for more")
+	if u, ok := provider.ReservedUse(r); ok {
+		t.Note = u.Sentence
+	}
 	for _, d := range topics[:min(len(topics), mostListed)] {
-		share, fit := "-", "-"
+		row := []string{cmp.Or(d.Topic, "-"), fmt.Sprint(d.Partitions), units.Size(d.Each), units.Size(d.Total), "-", "-"}
 		if a.Known {
-			share, fit = a.PercentOf(d), fmt.Sprint(a.Fit(d.Each))
+			row[4], row[5] = a.PercentOf(d), fmt.Sprint(a.Fit(d.Each))
 		}
-		name := shorten(d.Topic)
-		if name == "" {
-			name = "-"
-		}
-		partitions := fmt.Sprint(d.Partitions)
 		if d.Assumed {
-			partitions += "?"
+			row[1] += "?"
 		}
-		fmt.Fprintf(b, "  %-*s  %10s  %13s  %12s  %7s  %13s\n", width, name, partitions, units.Size(d.Each), units.Size(d.Total), share, fit)
+		t.Rows = append(t.Rows, row)
 	}
-	if more := len(topics) - mostListed; more > 0 {
-		fmt.Fprintf(b, "  and %s\n", count(int64(more), "more topic"))
-	}
-	if len(topics) == 1 {
+	if l.Table(t); len(topics) == 1 {
+		t = layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Per partition", ""}}}
 		for _, term := range topics[0].Terms {
-			fmt.Fprintf(b, "  Per partition: %12s  %s\n", units.Size(term.Bytes), term.Formula)
+			t.Rows = append(t.Rows, []string{units.Size(term.Bytes), term.Formula})
 		}
+		l.Table(t)
 	}
 }
 
-func printDisk(b *strings.Builder, d *provider.Disk, units format.Units) {
-	fmt.Fprintf(b, "Peak disk usage in %s: %s, after %s\n", d.Until, units.Size(d.Peak.Bytes), d.Peak.At)
-	for _, l := range d.Lines {
-		fmt.Fprintf(b, "  %3d %%  %9s  %s\n", l.Percent, units.Size(l.Bytes), l.Action)
+func writeDisk(l layout.Writer, d *provider.Disk, units format.Units) {
+	t := layout.Table{Title: fmt.Sprintf("Peak disk usage in %s: %s, after %s", d.Until, units.Size(d.Peak.Bytes), d.Peak.At),
+		Indented: true, Remarks: true, Rows: [][]string{{"Threshold", "size", "action"}}} //text:yes
+	for _, line := range d.Lines {
+		t.Rows = append(t.Rows, []string{fmt.Sprintf("%d %%", line.Percent), units.Size(line.Bytes), line.Action})
 	}
+	l.Table(t)
+	var items []string
 	for kind, n := range d.Counts {
 		if n > 0 {
-			fmt.Fprintf(b, "  %s: %s\n", provider.Cleaning(kind), count(n, "time"))
+			items = append(items, fmt.Sprintf("%s: %s", provider.Cleaning(kind), count(n, "time")))
 		}
 	}
-	for i, k := range d.Kept {
-		if i == mostListed {
-			fmt.Fprintf(b, "  and %s\n", count(int64(len(d.Kept)-i), "more topic"))
-			break
+	for _, k := range d.Kept[:min(len(d.Kept), mostListed)] {
+		if name := cmp.Or(k.Topic, "the topic"); k.Least == calc.Never {
+			items = append(items, fmt.Sprintf("%s: nothing is deleted; the oldest record reaches an age of %s", name, k.Most))
+		} else {
+			items = append(items, fmt.Sprintf("%s: records are kept for %s to %s; configured retention: %s", name, k.Least, k.Most, limit(k.Configured)))
 		}
-		name := shorten(k.Topic)
-		if name == "" {
-			name = "the topic"
-		}
-		if k.Least == calc.Never {
-			fmt.Fprintf(b, "  %s: nothing is deleted; the oldest record reaches an age of %s\n", name, k.Most)
-			continue
-		}
-		configured := "configured retention: " + k.Configured.String()
-		if k.Configured < 0 {
-			configured = "configured retention: unlimited"
-		}
-		fmt.Fprintf(b, "  %s: records are kept for %s to %s; %s\n", name, k.Least, k.Most, configured)
+	}
+	if more := moreTopics(len(d.Kept)); more != "" {
+		items = append(items, fmt.Sprintf("and %s", more))
 	}
 	for _, a := range d.Assumed {
-		fmt.Fprintf(b, "  assumed: %s\n", a)
+		items = append(items, fmt.Sprintf("assumed: %s", a))
 	}
+	l.List("", items)
 }
 
-// printFindings prints the verdicts, the most severe first.
-func (c *Service) printFindings(b *strings.Builder) {
+// bySeverity returns the verdicts, the most severe first.
+func (c *Service) bySeverity() []provider.Verdict {
 	verdicts := slices.Clone(c.Verdicts)
 	slices.SortStableFunc(verdicts, func(x, y provider.Verdict) int { return cmp.Compare(x.Effect, y.Effect) })
-	for _, v := range verdicts {
-		if v.Effect == provider.Accepted || v.Effect == provider.Unknown && v.Rule == "" && v.Missing == nil { // the summary
-			b.WriteString(calc.Printable(explanation(v)) + "\n")
+	return verdicts
+}
+
+// isSummary reports whether a verdict is about all rules.
+func isSummary(v provider.Verdict) bool {
+	return v.Effect == provider.Accepted || v.Effect == provider.Unknown && v.Rule == "" && v.Missing == nil
+}
+
+func (c *Service) writeFindings(l layout.Writer) {
+	for _, v := range c.bySeverity() {
+		if isSummary(v) {
+			l.Paragraph(explanation(v))
 			continue
 		}
-		what := v.Effect.Label()
+		what, items := v.Effect.Label(), fixTexts(v.Fixes)
 		if v.Error != "" {
 			what += " (" + v.Error + ")"
 		}
-		fmt.Fprintf(b, "\n%s: %s\n", what, finding(v))
-		printFixes(b, v.Fixes)
 		if v.Rule != "" && v.Effect != provider.Unknown {
-			fmt.Fprintf(b, "  Source: %s\n          %s\n          %s, %s\n", v.Source.Title, v.Source.URL, v.Source.Read, v.Source.Confidence.Label())
+			items = append(items, fmt.Sprintf("Source: %s, %s, %s: %s", v.Source.Title, v.Source.Read, v.Source.Confidence.Label(), v.Source.URL))
 		}
+		l.Paragraph(what + ": " + finding(v))
+		l.List("", items)
 	}
 }

@@ -6,8 +6,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"strings"
-	"unicode/utf8"
 
 	"github.com/dustin/go-humanize/english"
 
@@ -22,13 +20,12 @@ func count(n int64, noun string) string {
 	return fmt.Sprintf("%d %s", n, english.PluralWord(int(min(n, 2)), noun, noun+"s"))
 }
 
-// shorten makes a name printable and clips it to fit a column.
-func shorten(name string) string {
-	const most = 40
-	if name = calc.Printable(name); utf8.RuneCountInString(name) > most {
-		return string([]rune(name)[:most-1]) + "…"
+// moreTopics describes the rows that a table of topics leaves out.
+func moreTopics(all int) string {
+	if all <= mostListed {
+		return ""
 	}
-	return name
+	return count(int64(all-mostListed), "more topic")
 }
 
 // both formats a size in binary and decimal units.
@@ -37,36 +34,6 @@ func both(b calc.Bytes) string {
 		return b.String()
 	}
 	return b.String() + " (" + b.Decimal() + ")"
-}
-
-// fold wraps text at 80 columns. The first line starts with head, and the others are indented as far.
-func fold(b *strings.Builder, head, text string) {
-	const most = 80
-	line := head
-	for word := range strings.FieldsSeq(calc.Printable(text)) {
-		if len(line) > len(head) && utf8.RuneCountInString(line)+1+utf8.RuneCountInString(word) > most {
-			b.WriteString(line + "\n")
-			line = strings.Repeat(" ", len(head))
-		}
-		if len(line) > len(head) {
-			line += " "
-		}
-		line += word
-	}
-	b.WriteString(line + "\n")
-}
-
-// printCheckAssumptions lists the inputs that nobody specified.
-func printCheckAssumptions(b *strings.Builder, assumed []calc.Assumption) {
-	if len(assumed) > 0 {
-		b.WriteString("\nAssumed:\n")
-	}
-	for _, a := range assumed[:min(len(assumed), mostListed)] {
-		fmt.Fprintf(b, "  %s\n", calc.Printable(strings.TrimSuffix(a.Key+"="+a.Value, "=")+": "+a.Why))
-	}
-	if more := len(assumed) - mostListed; more > 0 {
-		fmt.Fprintf(b, "  and %d more; --json lists all\n", more)
-	}
 }
 
 // indentedJSON returns a value as indented JSON.

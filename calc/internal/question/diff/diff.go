@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // Basis says what a figure means.
@@ -85,11 +86,14 @@ type Result struct {
 	Assumed  []calc.Assumption
 	Warnings []string
 
-	comparableBefore, comparableAfter calc.Bytes // the sums without the topics that add up on one side only
-	simulated                         bool       // a figure in the sums is a simulated peak
-	looseLimit                        bool       // see [ignoreLooseLimit]
-	defaults                          Topic      // one without settings of its own
-	inputGaps                         int        // how many of Gaps are those of [scenario.Change]
+	comparableBefore, comparableAfter calc.Bytes        // the sums without the topics that add up on one side only
+	simulated                         bool              // a figure in the sums is a simulated peak
+	looseLimit                        bool              // see [ignoreLooseLimit]
+	defaults                          Topic             // one without settings of its own
+	brokers                           usage.Cluster     // after the change
+	placed                            *usage.Evaluation // likewise; nil without a disk
+	unused                            []string
+	inputGaps                         int // how many of Gaps are those of [scenario.Change]
 }
 
 // Compare calculates the effect of a change. progress and the error are as in [cluster.Run].

@@ -38,6 +38,7 @@ type Disk struct {
 
 	atCurrentSize int // topics that have no figure, and count with their measured size
 	severalDirs   bool
+	survives      usage.Failure
 }
 
 func (d *Disk) above(dir Dir) bool {
@@ -47,13 +48,13 @@ func (d *Disk) above(dir Dir) bool {
 // addDisk places both sides on their brokers, if a disk size is known.
 func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress func(done, all int) bool) error {
 	old, now := brokersOf(before, after)
-	if now.Disk() == 0 {
+	if r.brokers, r.unused = now, after.Unused; now.Disk() == 0 {
 		if after.MaxUsage > 0 {
 			r.Warnings = append(r.Warnings, "max.disk.usage is not checked, because no disk size is known; set brokers and disk")
 		}
 		return nil
 	}
-	d := &Disk{MaxUsage: cmp.Or(after.MaxUsage, scenario.DefaultMaxUsage)}
+	d := &Disk{MaxUsage: after.UsageLimit(), survives: after.OfDisks().Survive}
 	for _, t := range r.filter(func(t *Topic) bool { return t.After.Basis == Unbounded && t.after.grows }) {
 		if (t.before == nil || t.Before.Basis != Unbounded) && !t.after.log.Compact {
 			d.Filling = append(d.Filling, t.Name)
@@ -61,17 +62,18 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	}
 	l := layout{Workload: sizes, flat: map[calc.Bytes]int{}}
 	oldTopics, newTopics := l.topics(before, after)
-	newDirs, err := l.peaks(now, newTopics, progress)
+	r.placed = l.evaluate(now, newTopics, progress)
+	newDirs, err := peaks(r.placed, d.survives)
 	if err != nil {
 		return err
 	}
-	oldDirs, err := l.peaks(old, oldTopics, progress)
+	oldDirs, err := peaks(l.evaluate(old, oldTopics, progress), d.survives)
 	if err != nil {
 		return err
 	}
 	d.Uncounted, d.atCurrentSize = l.uncounted, l.atCurrentSize
 	d.severalDirs = len(newDirs) > len(now.Brokers) || now.FewestDirs() > 1
-	d.Located = !now.Balanced && slices.ContainsFunc(oldTopics, func(t usage.Topic) bool { return t.Assignment != nil })
+	d.Located = !now.Balanced && d.survives == usage.NoFailure && slices.ContainsFunc(oldTopics, func(t usage.Topic) bool { return t.Assignment != nil })
 	if d.Fullest = fullest(newDirs); d.Located {
 		d.compareEach(oldDirs, newDirs)
 	} else {
@@ -264,11 +266,20 @@ func firstOfEach[T any](lists [][]T, n int) (shortened [][]T) {
 	return shortened
 }
 
-// peaks returns the log directories of known size, each in its worst placement.
-func (l *layout) peaks(c usage.Cluster, topics []usage.Topic, progress func(done, all int) bool) ([]Dir, error) {
+func (l *layout) evaluate(c usage.Cluster, topics []usage.Topic, progress func(done, all int) bool) *usage.Evaluation {
 	e := usage.Evaluate(&usage.Workload{Axis: l.Axis, Topics: topics, Profiles: l.Profiles}, usage.NewPlacement(c, topics))
 	e.Alive = func() bool { return progress == nil || progress(0, 1) }
+	return e
+}
+
+// peaks returns the log directories of known size, each in its worst placement. The one that is fullest after a failure has
+// that peak.
+func peaks(e *usage.Evaluation, survive usage.Failure) ([]Dir, error) {
+	var worst usage.Case
 	peaks, err := e.Peaks()
+	if err == nil && survive != usage.NoFailure {
+		worst, err = e.Worst(usage.LogDir, survive)
+	}
 	if err == usage.ErrStopped {
 		return nil, err
 	} else if err != nil {
@@ -276,8 +287,12 @@ func (l *layout) peaks(c usage.Cluster, topics []usage.Topic, progress func(done
 	}
 	var dirs []Dir
 	for i, dir := range e.Dirs {
+		id := e.Brokers[dir.Broker].ID
+		if id == worst.Broker && dir.Path == worst.Path {
+			peaks[i] = max(peaks[i], worst.Peak)
+		}
 		if dir.Size > 0 {
-			dirs = append(dirs, Dir{c.Brokers[dir.Broker].ID, dir.Path, peaks[i], dir.Size})
+			dirs = append(dirs, Dir{id, dir.Path, peaks[i], dir.Size})
 		}
 	}
 	return dirs, nil

@@ -7,6 +7,9 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	escape "github.com/partsize/partsize/calc/internal/output/quote"
 )
 
 const (
@@ -21,14 +24,26 @@ const (
 )
 
 // Markdown returns the result as a comment for a pull request.
-func (r *Result) Markdown() []byte {
+func (r *Result) Markdown(top *brief.Brief) []byte {
 	var b bytes.Buffer
 	verdict := ""
 	if r.Fails() {
 		verdict = "Check failed. "
+	} else if top.Deciding > 0 {
+		verdict = fmt.Sprintf("Unknown without %s. ", escape.Markdown(top.Gaps[0].Missing))
 	}
 	fmt.Fprintf(&b, "**%s%s**\n\n", verdict, r.headline(code))
-	if alerts := r.alerts(code); alerts != nil {
+	alerts := r.alerts(code)
+	for _, f := range top.Fixes {
+		alerts = append(alerts, fmt.Sprintf("Fix: %s (%s)", code(strings.Join(f.Settings, " ")), f.Effect))
+	}
+	if top.Unused != nil {
+		alerts = append(alerts, fmt.Sprintf("Unused: %s", code(strings.Join(top.Unused, " "))))
+	}
+	if cost := top.Cost; cost != "" {
+		alerts = append(alerts, format.Sentence(cost))
+	}
+	if alerts != nil {
 		fmt.Fprintf(&b, "- %s\n\n", strings.Join(alerts, "\n- "))
 	}
 	if len(r.Topics) > 0 {

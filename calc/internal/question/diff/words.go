@@ -9,7 +9,9 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
 // This file has the wording that the text and the Markdown share. Only names and paths come from the input, and a quote
@@ -17,11 +19,15 @@ import (
 
 type quote func(string) string
 
+const notCompared = "Not compared:"
+
 // Summary returns the result in a few sentences.
 func (r *Result) Summary() string { return r.headline(calc.Printable) }
 
-func (r *Result) headline(q quote) string {
-	var sentences []string
+func (r *Result) headline(q quote) string { return strings.Join(r.sentences(q), " ") }
+
+// sentences returns the result, the most important part first.
+func (r *Result) sentences(q quote) (sentences []string) {
 	add := func(format string, args ...any) { sentences = append(sentences, fmt.Sprintf(format, args...)) }
 	if r.Disk != nil && r.Disk.Exceeded {
 		add("%s", r.Disk.sentences(q))
@@ -53,10 +59,13 @@ func (r *Result) headline(q quote) string {
 	if r.Disk != nil && !r.Disk.Exceeded && !r.Disk.unknown() {
 		add("%s", r.Disk.sentences(q))
 	}
-	for _, g := range r.Gaps[:r.inputGaps] {
-		add("Not compared: %s.", q(g.Missing))
+	if sentences == nil {
+		add("No size changes.")
 	}
-	return strings.Join(sentences, " ")
+	for _, g := range r.Gaps[:r.inputGaps] {
+		add("%s %s.", notCompared, q(g.Missing))
+	}
+	return sentences
 }
 
 // units returns the units of all sizes, apart from those per MB/s.
@@ -86,7 +95,7 @@ func (r *Result) total() string {
 	if r.Increase() == 0 {
 		return fmt.Sprintf("%s stays at %s.", subject, u.Size(r.comparableAfter))
 	}
-	return fmt.Sprintf("%s %s (%s to %s).", subject, signed(u, r.Increase()), u.Size(r.comparableBefore), u.Size(r.comparableAfter))
+	return fmt.Sprintf("%s %s (%s → %s).", subject, signed(u, r.Increase()), u.Size(r.comparableBefore), u.Size(r.comparableAfter))
 }
 
 // uncounted returns sentences about the changed topics that are not in the sums.
@@ -173,11 +182,8 @@ func (d Dir) percent() string { return format.Percent(format.Permille(d.Peak, d.
 // unknown reports whether no topic has a size.
 func (d *Disk) unknown() bool { return d.Fullest.Peak+d.Before.Peak == 0 }
 
-// sentences describes the effect on the brokers.
-func (d *Disk) sentences(q quote) string {
-	if d.Filling != nil {
-		return fmt.Sprintf("The disks will fill up, because nothing limits %s.", nameList(d.Filling, q))
-	}
+// subject names the log directory that decides.
+func (d *Disk) subject(q quote) string {
 	subject := "The fullest broker"
 	switch {
 	case d.Located && d.severalDirs:
@@ -187,6 +193,18 @@ func (d *Disk) sentences(q quote) string {
 	case d.severalDirs:
 		subject = "The fullest log directory"
 	}
+	if d.survives != usage.NoFailure {
+		subject += " " + fmt.Sprintf("after %s", fit.Lost(d.survives))
+	}
+	return subject
+}
+
+// sentences describes the effect on the brokers.
+func (d *Disk) sentences(q quote) string {
+	if d.Filling != nil {
+		return fmt.Sprintf("The disks will fill up, because nothing limits %s.", nameList(d.Filling, q))
+	}
+	subject := d.subject(q)
 	var text string
 	switch old, now := d.Before.percent(), d.After.percent(); {
 	case old != now:

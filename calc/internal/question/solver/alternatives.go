@@ -52,7 +52,7 @@ func (s *solver) addAlternatives(r *Solution, a *attempt) {
 		return
 	}
 	add := func(key, value, text string) {
-		r.Sentence += " " + text
+		r.say(text)
 		r.Alternatives = append(r.Alternatives, Fix{key, value, text})
 	}
 	if other, found := s.otherPlacement(a); found && s.template.Balanced {

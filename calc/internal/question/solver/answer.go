@@ -13,9 +13,12 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/placement"
 )
+
+const noSolution = "No solution"
 
 // answer solves the question and describes the solution.
 func (s *solver) answer() (*Solution, error) {
@@ -54,16 +57,17 @@ func (s *solver) answer() (*Solution, error) {
 		r.Fixes = s.testedFixes(a)
 	}
 	if !r.Fits {
-		r.Headline, r.Sentence = "No solution", format.Sentence(r.Problems[0].Text)
+		r.Headline, r.Sentence = noSolution, format.Sentence(r.Problems[0].Text)
 	}
 	if s.skipsSteps && r.Fits {
-		r.Sentence += " " + cluster.SkippedSteps
+		r.say(cluster.SkippedSteps)
 	}
 	s.explainThroughputs(r, a)
 	s.addAlternatives(r, a)
 	r.Notes = append(r.Notes,
 		"Throughput is the average rate from producers, after compression and before replication.",
 		"Only disk space is sized. Network, CPU and memory are not.")
+	r.noDisks, r.Draft = !s.service.PerBroker(), func() brief.Draft { return s.draft(r, a) }
 	return r, nil
 }
 
@@ -241,23 +245,18 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 	if s.price == 0 {
 		return
 	}
-	const billion = 1_000_000_000
-	cents := func(size calc.Bytes, count, price int64) int64 {
-		return (intmath.MulDiv(intmath.MulDiv(int64(size), price, int64(calc.GiB)), count, billion/200) + 1) / 2
-	}
 	bought, count := a.disk, int64(a.brokers)
 	if r.StorageBytes != nil {
 		bought, count = *r.StorageBytes, 1
 	}
-	disks, remote := cents(bought, count, s.price), int64(0)
+	disks, remote := format.Cents(bought, count, s.price), int64(0)
 	number := func(cents int64) json.Number { return json.Number(fmt.Sprintf("%d.%02d", cents/100, cents%100)) }
-	money := func(cents int64) string { return fmt.Sprintf("%s.%02d", textfmt.Digits(cents/100, ","), cents%100) }
-	sentence := fmt.Sprintf("The disks cost %s per month.", money(disks))
+	sentence := fmt.Sprintf("The disks cost %s per month.", format.Money(disks))
 	if r.RemoteBytes > 0 {
 		in := a.workload.Profiles[0].Scenario.Input()
 		price, _ := scenario.ParseDecimal(strings.TrimSpace(in.Get("remote.price")), 9)
-		remote = cents(r.RemoteBytes, 1, price)
-		sentence += " " + fmt.Sprintf("Remote storage adds %s.", money(remote))
+		remote = format.Cents(r.RemoteBytes, 1, price)
+		sentence += " " + fmt.Sprintf("Remote storage adds %s.", format.Money(remote))
 		if !in.IsSet("remote.price") {
 			r.Assumed = append(r.Assumed, calc.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: "No price per GiB-month was specified for remote storage."})
 		}
@@ -305,15 +304,13 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", s.sizeUp(s.smallestDisk(a, r.FullestDirBytes*calc.Bytes(r.LogDirs)))))
 	}
 	if plan := r.GeneratedPlan; plan != nil && s.survive != Normal && usage.Differ(plan.DiskBytes, s.smallestDisk(a, a.limiting.Scaled)) && plan.DiskBytes > a.disk {
-		r.Sentence += " " + fmt.Sprintf("The plan of kafka-reassign-partitions.sh --generate moves all replicas, and needs %s per broker.", s.sizeUp(plan.DiskBytes))
+		r.say(fmt.Sprintf("The plan of kafka-reassign-partitions.sh --generate moves all replicas, and needs a disk of %s per broker, with headroom.", s.sizeUp(plan.DiskBytes)))
 	}
 	s.explainInternal(r, a)
 	if s.maxUsage() < s.usage {
 		r.Notes = append(r.Notes, fmt.Sprintf("The maximum disk usage is %s, because %s has a threshold there.", format.Percent(r.MaxUsagePermille), s.service.Offer.Name))
 	}
-	if note := sizeLimitNote(a.workload); note != "" {
-		r.Sentence += " " + note
-	}
+	r.say(sizeLimitNote(a.workload))
 	if slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool {
 		return p.Scenario.Log().Compact && p.Scenario.Input().IsSet("record.keys")
 	}) {
@@ -335,10 +332,10 @@ func (s *solver) explainInternal(r *Solution, a *attempt) {
 	case held && a.disk-a.internal > s.usageLimit(a.disk):
 		r.Notes = append(r.Notes, fmt.Sprintf("The headroom holds the internal topics and the metadata log, up to %s per broker.", bound))
 	case held:
-		r.Sentence += " " + fmt.Sprintf("The internal topics and the metadata log can add %s per broker.", bound)
+		r.say(fmt.Sprintf("The internal topics and the metadata log can add %s per broker.", bound))
 	default:
-		r.Sentence += " " + fmt.Sprintf("That leaves %s for the internal topics and the metadata log. With many consumer groups and transactions, they need up to %s.",
-			s.size(a.disk-a.limiting.Scaled), bound)
+		r.say(fmt.Sprintf("That leaves %s for the internal topics and the metadata log. With many consumer groups and transactions, they need up to %s.",
+			s.size(a.disk-a.limiting.Scaled), bound))
 	}
 }
 

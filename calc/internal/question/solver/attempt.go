@@ -113,17 +113,8 @@ func placementProblem(err error) error {
 
 // limiting returns the worst of the cases that the cluster must survive.
 func (s *solver) limiting(e *usage.Evaluation) (outcome, error) {
-	limiting, err := worst(e, Normal)
-	for _, kind := range []Kind{BrokerLost, RackLost} {
-		if err != nil || limiting.Scaled > e.GiveUpAbove || s.survive == Normal || kind == RackLost && s.survive != RackLost {
-			break
-		}
-		var failed outcome
-		if failed, err = worst(e, kind); failed.Scaled > limiting.Scaled {
-			limiting = failed
-		}
-	}
-	return limiting, err
+	worst, err := e.Worst(usage.LogDir, failures[s.survive])
+	return outcome{[...]Kind{usage.NoFailure: Normal, usage.BrokerLost: BrokerLost, usage.RackLost: RackLost}[worst.Failure], worst.Fullest}, placementProblem(err)
 }
 
 // brokerOf returns the fullest broker of the case that has a fullest log directory.

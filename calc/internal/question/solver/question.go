@@ -44,6 +44,7 @@ type solver struct {
 	racksAssumed   bool
 	skipsSteps     bool // the input has steps that only the cluster simulation follows
 
+	unused   []string // keys
 	assumed  []calc.Assumption
 	warnings []string
 	progress *progress
@@ -71,6 +72,7 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	}
 	c, err := in.Cluster(open...)
 	s.topics, s.warnings, s.usage, s.price, s.survive = c.Description, c.Warnings, c.MaxUsage, c.Price, Kind(c.Survive)
+	s.unused = c.Unused
 	errs := []error{err}
 	if !slices.Contains([]Target{"", Disk, Brokers, Retention, Throughput}, q.For) {
 		errs = append(errs, scenario.InputError("for", "cannot solve for %q; use disk, brokers, retention or throughput", q.For))
@@ -348,7 +350,7 @@ func (s *solver) chooseVaried() error {
 // applyDefaults fills in and lists the constraints that were not specified.
 func (s *solver) applyDefaults() {
 	if s.usage == 0 {
-		s.usage, s.usageAssumed = scenario.DefaultMaxUsage, true
+		s.usage, s.usageAssumed = usage.DefaultMaxUsage, true
 		s.assume("max.disk.usage", fmt.Sprintf("%d%%", s.maxUsage()/100), "The rest of the disk is headroom, and holds the internal topics.")
 	}
 	if s.survive == "" {

@@ -9,7 +9,9 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 )
 
 // Format is the value of Result.Format.
@@ -85,7 +87,19 @@ type Solution struct {
 	Inferred     []measured.Throughput `json:"inferred"`
 	Unknown      []string              `json:"unknown_throughput"` // topics
 
-	inferredText string
+	inferred layout.Table
+	findings []string // the sentences that qualify the answer
+	noDisks  bool     // the service sells no disk per broker
+
+	// Draft returns the verdict. It is nil for bad input.
+	Draft func() brief.Draft `json:"-"`
+}
+
+// say adds a sentence that qualifies the answer, unless it is empty.
+func (r *Solution) say(text string) {
+	if text != "" {
+		r.Sentence, r.findings = r.Sentence+" "+text, append(r.findings, text)
+	}
 }
 
 // GeneratedPlan is the peak while the plan of kafka-reassign-partitions.sh --generate repairs the loss of a broker.

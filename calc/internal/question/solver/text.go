@@ -1,71 +1,73 @@
 package solver
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 )
 
 // maxTopicRows limits the table of topics. JSON has all of them.
 const maxTopicRows = 10
 
 // Text formats the result for a terminal of 80 columns. It leaves out the warnings.
-func (r *Result) Text() []byte { return r.text("") }
-
-// Text is [Result.Text] with the inferred throughputs.
-func (r *Solution) Text() []byte { return r.text(r.inferredText) }
-
-func (r *Result) text(inferred string) []byte {
-	var b bytes.Buffer
-	paragraph := func(text, indent string) { b.WriteString(cluster.Wrap(text, indent, indent)) }
-	paragraph(r.Headline, "")
-	paragraph(r.Sentence, "")
-	for _, p := range r.Problems[min(1, len(r.Problems)):] {
-		paragraph(format.Sentence(p.Text), "")
-	}
-	if len(r.Fixes) > 0 {
-		b.WriteString("\nChanges that fit\n")
-	}
-	for _, f := range r.Fixes {
-		paragraph(f.Text, "  ")
-	}
-	if r.DiskBytes != nil && r.Brokers != nil && (r.RetentionMs != nil || r.SolvedFor != Retention) {
-		r.writeCases(&b)
-		r.writeComparison(&b)
-		r.writeTopics(&b)
-	}
-	b.WriteString(inferred + "\nNotes\n")
-	if r.Cost != nil {
-		b.WriteString(cluster.Wrap(r.Cost.Sentence, "  ", "    "))
-	}
-	for _, note := range r.Notes {
-		b.WriteString(cluster.Wrap(note, "  ", "    "))
-	}
-	b.WriteString(cluster.AssumptionsText(r.Assumed))
-	return b.Bytes()
+func (r *Result) Text() []byte {
+	var t layout.Terminal
+	(&Solution{Result: r}).WriteDetails(&t)
+	return t.Bytes()
 }
 
-func (r *Result) writeCases(b *bytes.Buffer) {
-	disk := r.Size(r.units().Up(*r.DiskBytes))
-	fmt.Fprintf(b, "\nFullest of %s with %s each", textfmt.Count(*r.Brokers, "broker", "brokers"), disk)
-	if r.Seeds > 1 {
-		fmt.Fprintf(b, " (worst of %d random placements)", r.Seeds)
+// WriteDetails writes the whole solution, without the warnings.
+func (r *Solution) WriteDetails(l layout.Writer) {
+	l.Paragraph(r.Headline + ". " + r.Sentence)
+	for _, p := range r.Problems[min(1, len(r.Problems)):] {
+		l.Paragraph(format.Sentence(p.Text))
 	}
-	b.WriteByte('\n')
-	for _, c := range append([]Case{r.Normal}, r.Failures...) {
-		line := "  " + c.Title
-		if c.Bytes != nil {
-			line = fmt.Sprintf("  %-28s %9s %6s  %s", c.Title, r.Size(*c.Bytes), format.Percent(c.UsagePermille), c.status())
+	if len(r.Fixes) > 0 {
+		l.Heading("Changes that fit")
+	}
+	for _, f := range r.Fixes {
+		l.List("", []string{f.Text})
+	}
+	if r.solved() {
+		if !r.noDisks {
+			l.Table(r.caseTable())
+			for _, c := range r.cases() {
+				l.List("", []string{c.Title + ": " + c.Sentence})
+			}
 		}
-		b.WriteString(strings.TrimRight(line, " ") + "\n" + cluster.Wrap(c.Sentence, "    ", "    "))
+		l.Table(r.comparisonTable())
+		l.Table(r.topicTable())
 	}
+	l.Table(r.inferred)
+	if l.Heading("Notes"); r.Cost != nil {
+		l.List("", []string{r.Cost.Sentence})
+	}
+	l.List("", r.Notes)
+	layout.Assumptions(l, r.Assumed)
+}
+
+// solved reports whether the result has a disk, brokers and a retention.
+func (r *Result) solved() bool {
+	return r.DiskBytes != nil && r.Brokers != nil && (r.RetentionMs != nil || r.SolvedFor != Retention)
+}
+
+func (r *Result) cases() []Case { return append([]Case{r.Normal}, r.Failures...) }
+
+func (r *Result) caseTable() layout.Table {
+	t := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Case", "peak", "used", ""}}} //text:yes
+	if t.Title = fmt.Sprintf("Fullest of %s with %s each", textfmt.Count(*r.Brokers, "broker", "brokers"), r.Size(r.units().Up(*r.DiskBytes))); r.Seeds > 1 {
+		t.Title += " " + fmt.Sprintf("(worst of %d random placements)", r.Seeds)
+	}
+	for _, c := range r.cases() {
+		if c.Bytes != nil {
+			t.Rows = append(t.Rows, []string{c.Title, r.Size(*c.Bytes), format.Percent(c.UsagePermille), c.status()})
+		}
+	}
+	return t
 }
 
 func (c Case) status() string {
@@ -80,41 +82,42 @@ func (c Case) status() string {
 	return ""
 }
 
-func (r *Result) writeComparison(b *bytes.Buffer) {
+func (r *Result) comparisonTable() (t layout.Table) {
 	c := &r.RuleOfThumb
 	if r.RuleOfThumbBytes == 0 {
-		return
+		return t
 	}
-	b.WriteString("\n" + cluster.Wrap(fmt.Sprintf("Rule of thumb: %s = %s", c.Formula, r.Size(r.RuleOfThumbBytes)), "", "  "))
-	fmt.Fprintf(b, "  %-28s %9s\n", "Per broker", r.Size(c.BrokerBytes))
-	for _, t := range c.Differences {
-		size := r.Size(t.Bytes)
-		if t.Bytes > 0 {
+	t = layout.Table{Title: fmt.Sprintf("Rule of thumb: %s = %s", c.Formula, r.Size(r.RuleOfThumbBytes)), Indented: true, Remarks: true,
+		Rows: [][]string{{"Part", "size", ""}, {"Per broker", r.Size(c.BrokerBytes), ""}}} //text:yes
+	for _, term := range c.Differences {
+		size := r.Size(term.Bytes)
+		if term.Bytes > 0 {
 			size = "+" + size
 		}
-		fmt.Fprintf(b, "  %-28s %9s\n%s", t.Label, size, cluster.Wrap(t.Why, "    ", "    "))
+		t.Rows = append(t.Rows, []string{term.Label, size, term.Why})
 	}
-	fmt.Fprintf(b, "  %-28s %9s\n", "Simulated, fullest broker", r.Size(c.SimulatedBytes))
-	fmt.Fprintf(b, "  %-28s %9s\n", "Simulated, whole cluster", r.Size(r.ClusterBytes))
+	t.Rows = append(t.Rows, []string{"Simulated, fullest broker", r.Size(c.SimulatedBytes), ""}, []string{"Simulated, whole cluster", r.Size(r.ClusterBytes), ""})
+	return t
 }
 
-func (r *Result) writeTopics(b *bytes.Buffer) {
+func (r *Result) topicTable() (t layout.Table) {
 	if len(r.Topics) < 2 {
-		return
+		return t
 	}
 	topics := slices.Clone(r.Topics)
 	slices.SortStableFunc(topics, func(x, y TopicResult) int { return cmp.Compare(y.Bytes, x.Bytes) })
-	b.WriteString("\nLargest topics, with all replicas\n")
-	for _, t := range topics[:min(len(topics), maxTopicRows)] {
-		fmt.Fprintf(b, "  %-28s %9s", textfmt.Clip(calc.Printable(t.Name), 28), r.Size(t.Bytes))
+	t = layout.Table{Title: "Largest topics, with all replicas", Indented: true, Remarks: true, Rows: [][]string{{"Topic", "size", ""}}} //text:yes
+	for _, topic := range topics[:min(len(topics), maxTopicRows)] {
+		row := []string{topic.Name, r.Size(topic.Bytes), ""}
 		for _, key := range [...]string{"retention.bytes", "local.retention.bytes"} {
-			if guard, ok := t.Config[key]; ok {
-				fmt.Fprintf(b, "  %s=%d", key, guard)
+			if guard, ok := topic.Config[key]; ok {
+				row[2] = fmt.Sprintf("%s=%d", key, guard)
 			}
 		}
-		b.WriteByte('\n')
+		t.Rows = append(t.Rows, row)
 	}
 	if more := len(topics) - maxTopicRows; more > 0 {
-		fmt.Fprintf(b, "  … %d more, see --format json\n", more)
+		t.More = fmt.Sprintf("%d more, see --format json", more)
 	}
+	return t
 }

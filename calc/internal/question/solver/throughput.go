@@ -169,7 +169,7 @@ func (s *solver) checkThroughput() error {
 		default:
 			problem.Text = fmt.Sprintf("topic %q has no write throughput; set a rate (%[2]stopic.produce=5MB/s), a daily volume (%[2]stopic.produce=400GB/d), "+
 				"a measured size (%[2]stopic.size=2TB) or a size limit (%[2]sretention.bytes)", t.Name, prefix)
-			if size, limited := limit.PerThroughput(log, int64(t.Replication)); limited && !log.Compact {
+			if size, limited := limit.PerThroughput(log, cluster.CheckInterval(s.topics, t), int64(t.Replication)); limited && !log.Compact {
 				problem.Text += "; " + fmt.Sprintf("each 1 MB/s needs %s in the cluster", s.size(size))
 			}
 		}
@@ -193,12 +193,8 @@ func (s *solver) checkThroughput() error {
 func (s *solver) explainThroughputs(r *Solution, a *attempt) {
 	gaps := cluster.GapsOf(a.topics)
 	r.Inferred, r.Unknown = measured.Inferred(cluster.Sizes(s.topics)...), gaps.Names()
-	r.inferredText = cluster.InferredText(s.topics, s.units)
-	say := func(text string) {
-		if text != "" {
-			r.Sentence += " " + text
-		}
-	}
+	r.inferred = cluster.InferredTable(s.topics, s.units)
+	say := r.say
 	if len(s.topics.Topics) == 1 && cluster.SizeOf(&s.topics.Topics[0]).Applies() {
 		only := cluster.SizeOf(&s.topics.Topics[0])
 		if only.Source == measured.FromSize {

@@ -1,0 +1,54 @@
+package answer
+
+import (
+	"io"
+
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/layout"
+)
+
+// Terminal writes answers for a terminal of 80 columns. The zero Terminal writes the first screen, which has at most 24 lines.
+type Terminal struct {
+	Details bool // all figures, findings and assumptions follow the first screen
+	Color   bool
+}
+
+// Write writes an answer.
+func (t Terminal) Write(w io.Writer, a *Answer) error {
+	if a.draft == nil {
+		return a.formats[Text](w)
+	}
+	screen := a.brief().Screen(brief.Style{Color: t.Color, Details: t.Details})
+	if !t.Details {
+		_, err := io.WriteString(w, screen)
+		return err
+	}
+	var details layout.Terminal
+	if a.details != nil {
+		a.details(&details)
+	}
+	if _, err := io.WriteString(w, screen+"\n"+details.String()); err != nil || a.formats[Text] == nil {
+		return err
+	}
+	return a.formats[Text](w)
+}
+
+// Table is one of the tables of an answer's details. Its first row is the header, and its first column has names.
+type Table struct {
+	Title string // may be ""
+	Rows  [][]string
+	More  string // describes the rows that are left out, or is ""
+	Note  string // may be ""
+}
+
+// Tables returns the tables of the details. The answers to [Partition] and [Compare] have none.
+func (a *Answer) Tables() (tables []Table) {
+	var all layout.Tables
+	if a.details != nil {
+		a.details(&all)
+	}
+	for _, t := range all {
+		tables = append(tables, Table{t.Title, t.Rows, t.More, t.Note})
+	}
+	return tables
+}

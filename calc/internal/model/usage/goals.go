@@ -1,0 +1,33 @@
+package usage
+
+import "cmp"
+
+// DefaultMaxUsage is the value of max.disk.usage if it is not specified, in hundredths of a percent.
+const DefaultMaxUsage = 80 * 100
+
+// Goals say what the disks must achieve.
+type Goals struct {
+	MaxUsage int64 // hundredths of a percent; 0 is [DefaultMaxUsage]
+	Survive  Failure
+}
+
+// Limit returns max.disk.usage in hundredths of a percent.
+func (g Goals) Limit() int64 { return cmp.Or(g.MaxUsage, DefaultMaxUsage) }
+
+// Case is the fullest log directory after a failure, which may be [NoFailure].
+type Case struct {
+	Fullest
+	Failure Failure
+}
+
+// Worst returns the worst of the cases that a cluster must survive. [RackLost] includes the loss of one broker.
+func (e *Evaluation) Worst(scope Scope, survive Failure) (worst Case, err error) {
+	worst.Scaled = -1
+	for failure := NoFailure; failure <= survive && err == nil && worst.Scaled <= e.GiveUpAbove; failure++ {
+		var fullest Fullest
+		if fullest, err = e.Fullest(scope, failure); fullest.Scaled > worst.Scaled {
+			worst = Case{fullest, failure}
+		}
+	}
+	return worst, err
+}

@@ -1,0 +1,272 @@
+package fit
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/report"
+)
+
+// Cluster is a simulated cluster and its worst case.
+type Cluster struct {
+	Disks
+	Worst usage.Case
+
+	input  *scenario.Cluster
+	result *cluster.Result
+	placed *usage.Evaluation // nil if steps change the brokers or move replicas
+}
+
+// OfCluster finds the worst of the cases that a simulated cluster must survive.
+func OfCluster(s *scenario.Scenario, input *scenario.Cluster, r *cluster.Result) *Cluster {
+	c := &Cluster{Disks: Disks{Scenario: s, Goals: s.Goals, Cluster: cluster.BrokersOf(input.Description), Units: cluster.UnitsOf(r)}, input: input, result: r}
+	if dir, peak := cluster.FullestDir(r); dir != nil {
+		c.Worst.Peak, c.Worst.Size = peak, dir.Size
+	}
+	if cluster.MovesReplicas(input.Description) {
+		c.Goals.Survive = ""
+		return c
+	}
+	if c.placed = cluster.EvaluationOf(r); s.Goals.OfDisks().Survive != usage.NoFailure {
+		if worst, err := c.placed.Worst(usage.LogDir, s.Goals.OfDisks().Survive); err == nil && worst.Failure != usage.NoFailure {
+			c.Worst = worst
+		}
+	}
+	return c
+}
+
+// Fails reports whether a log directory is full in the worst case.
+func (c *Cluster) Fails() bool {
+	return c.result.Full() || c.limit().Status(c.Worst.Peak, c.Worst.Size) == brief.Fails
+}
+
+// Draft returns the verdict, its cause and the fixes.
+func (c *Cluster) Draft() brief.Draft {
+	r, gaps, topics := c.result, cluster.GapsIn(c.result), Inputs(c.input.Description)
+	d := c.Disks.Draft(c.input.Unused)
+	d.Question, d.Headline, d.Assumed = Topics(topics...)+Brokers(c.Cluster, c.Units), c.Verdict(c.Worst), r.Assumed
+	d.Next = []brief.Step{{Type: "--details", For: "thresholds, replica moves, open files"}}
+	if c.placed == nil {
+		d.Question += ", " + fmt.Sprintf("and %s", textfmt.Count(len(r.Changes), "scheduled change", "scheduled changes"))
+		d.Unused = append(d.Unused, c.Given("survive")...)
+	}
+	if gaps.Limited != nil && !gaps.Others {
+		d.Headline, c.limited = c.atLimits(c.Worst), true
+	}
+	c.addBars(&d)
+	if gaps.Open != nil {
+		subject, _ := c.subject()
+		d.Gaps = append(d.Gaps, ThroughputGap(cluster.NamesOf(gaps.Open), len(topics) > 1))
+		if d.Known = fmt.Sprintf("%s needs at least %s", subject, c.Amount(c.Worst.Peak, c.Worst.Size)); cluster.NothingKnown(r) {
+			d.Known, d.Bars = Clause(cluster.HighestText(r)), nil
+		}
+	}
+	if d.Unused = append(d.Unused, c.Given("role", "fetch.batches")...); len(topics) == 1 {
+		if s, _, simulated := cluster.Hottest(r, c.input.Topics[0].Name); simulated {
+			d.Unused = append(d.Unused, c.notFollowed(s)...)
+		}
+	}
+	largest, share := c.largest()
+	if slices.ContainsFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "record.keys" }) {
+		d.Gaps = append(d.Gaps, keysGap(largest != nil && cluster.LogOf(c.input.Description, largest).Compact))
+	}
+	if !c.Fails() && r.Growing != nil {
+		d.Headline += ", " + fmt.Sprintf("but is still growing after %s", format.Duration(r.Horizon))
+	}
+	c.qualify(&d, c.Worst.Peak < c.Worst.Size, len(topics))
+	if largest != nil && gaps.Open == nil && (c.Fails() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK) {
+		c.advise(&d, largest, share)
+	}
+	placement := cluster.PlacementText(r)
+	if slices.ContainsFunc(d.Fixes, func(f brief.Fix) bool { return f.Settings[0] == "placement=balanced" }) {
+		placement, _, _ = strings.Cut(placement, "After a reassignment")
+	}
+	d.Findings = slices.DeleteFunc(append(d.Findings, cluster.MismatchText(c.input.Description, c.Units), gaps.LimitText(), placement),
+		func(finding string) bool { return finding == "" })
+	return d
+}
+
+// addBars adds a bar per log directory, and names the first that is full in the headline.
+func (c *Cluster) addBars(d *brief.Draft) {
+	const full = len(cluster.Levels) - 1
+	r, several := c.result, slices.ContainsFunc(c.Cluster.Brokers, hasSeveralDirs)
+	if c.Worst.Failure != usage.NoFailure {
+		d.Bars = append(d.Bars, c.Bar(c.Worst, calc.Never))
+	}
+	present, fulls := cluster.Present(r), 0
+	for _, i := range cluster.ByUrgency(r) {
+		dir := &r.Dirs[i]
+		_, peak := dir.Peak()
+		at := dir.Crosses[full]
+		timed := at != calc.Never && (!cluster.GapsIn(r).Any() || dir.Surely[full] != calc.Never)
+		if !timed {
+			at = calc.Never // only a size limit lets it fill up
+		} else if cluster.GapsIn(r).Any() {
+			at = dir.Surely[full]
+		}
+		bar, name := c.Bar(usage.Case{Fullest: usage.Fullest{Peak: peak, Size: dir.Size}}, at), fmt.Sprintf("broker %d", dir.Broker)
+		if bar.Label, bar.Used = fmt.Sprintf("Broker %d", dir.Broker), present[i]; several {
+			bar.Label, name = fmt.Sprintf("%d %s", dir.Broker, dir.Path), fmt.Sprintf("%s on broker %d", textfmt.Clip(dir.Path, 50), dir.Broker)
+		}
+		if timed && at == 0 && present[i] < dir.Size {
+			bar.Note = fmt.Sprintf("full within %s", format.Duration(r.Span))
+		} else if !timed && bar.Used > 0 && dir.Size > 0 && !cluster.GapsIn(r).Any() {
+			bar.Note = fmt.Sprintf("peaks at %s", format.Share(peak, dir.Size))
+		}
+		if timed {
+			if fulls++; fulls == 1 {
+				d.Headline = fmt.Sprintf("Does not fit: %s is %s", name, bar.Note)
+			}
+		}
+		d.Bars = append(d.Bars, bar)
+	}
+	if fulls > 1 {
+		d.Headline += "; " + textfmt.Count(fulls-1, "more fills up too", "more fill up too")
+	}
+	if several {
+		d.BarsTitle = "Broker, log directory"
+	}
+}
+
+// largest returns the topic that uses most of the fullest log directory, and its bytes there.
+func (c *Cluster) largest() (largest *cluster.Topic, share calc.Bytes) {
+	dir, _ := cluster.FullestDir(c.result)
+	if dir == nil || len(dir.Filling) == 0 {
+		return nil, 0
+	}
+	top, topics := dir.Filling[0], c.input.Topics
+	i := slices.IndexFunc(topics, func(t cluster.Topic) bool {
+		return t.Name == top.Topic && t.Count <= 1 || t.Count > 1 && strings.HasPrefix(top.Topic, t.Name+"-")
+	})
+	if i < 0 {
+		return nil, 0 // a step has created it
+	}
+	for _, s := range dir.Filling {
+		if s.Topic == top.Topic || topics[i].Count > 1 && strings.HasPrefix(s.Topic, topics[i].Name+"-") {
+			share = intmath.Add(share, s.Bytes)
+		}
+	}
+	return &topics[i], share
+}
+
+// advise adds the cause and the fixes for disks that are too full.
+func (c *Cluster) advise(d *brief.Draft, t *cluster.Topic, share calc.Bytes) {
+	r, prefix := c.result, ""
+	if len(c.input.Topics) > 1 || len(c.Files) > 0 && !cluster.Unnamed(t) {
+		prefix = t.Name + ":"
+	}
+	dir, peak := cluster.FullestDir(r)
+	key, value := c.shorter(t, share)
+	if d.Cause = fmt.Sprintf("%s of the fullest disk's peak is in %s", format.Share(share, peak), cluster.TopicList([]string{t.Name})); share >= peak-peak/100 {
+		d.Cause = fmt.Sprintf("The fullest disk holds %s of %s", c.Units.Size(share), cluster.TopicList([]string{t.Name}))
+	}
+	d.Cause += ", " + fmt.Sprintf("which keeps records %s.", retention(cluster.InputOf(c.input.Description, t)))
+	var settings [][]report.Fix
+	if s, _, simulated := cluster.Hottest(r, dir.Filling[0].Topic); simulated {
+		cause, findings := report.Diagnose(new(calc.Run(s)))
+		if cause != nil {
+			d.Cause = strings.TrimSpace(strings.Replace(prefix, ":", ": ", 1) + cause.String())
+		}
+		if len(findings) > 0 && len(findings[0].Remedies) > 0 && !findings[0].Remedies[0].DeletesData {
+			settings = append(settings, findings[0].Fixes)
+		}
+	}
+	if c.Worst.Failure != usage.NoFailure && !r.Full() {
+		d.Cause = LostCause(c.Worst)
+	}
+	if c.placed == nil {
+		return
+	}
+	for _, fixes := range settings {
+		d.Fixes = append(d.Fixes, c.retry(prefix, fixes...)...)
+	}
+	var hardware []brief.Fix
+	if r.Growing == nil || c.input.Horizon > 0 { // no disk holds a log that never stops growing
+		hardware = c.Hardware(c.placed)
+	}
+	if hardware != nil && hardware[0].Settings[0] == "placement=balanced" && d.Fixes == nil && c.Worst.Failure == usage.NoFailure {
+		d.Cause = "The disks are large enough, but unevenly used. Kafka places a replica by the number of replicas on a disk, not by its free space."
+	}
+	var shorter []brief.Fix
+	if value != "" {
+		shorter = c.retry(prefix, report.Fix{Key: key, Value: value})
+	}
+	if shorter != nil && strings.HasPrefix(key, "local.") {
+		d.Fixes, shorter = append(d.Fixes, shorter...), nil
+	} else if shorter != nil {
+		shorter[0].DeletesRecords = true
+	}
+	if d.Fixes = slices.Concat(d.Fixes, hardware, shorter); len(d.Fixes) > len(hardware) {
+		d.Next = append(keepThroughput(prefix, cluster.SizeOf(t), c.Units), d.Next...)
+	}
+}
+
+// shorter returns the retention with which the largest topic should leave enough space, or "" if there is none.
+func (c *Cluster) shorter(t *cluster.Topic, share calc.Bytes) (key, value string) {
+	log := cluster.LogOf(c.input.Description, t)
+	dir, peak := cluster.FullestDir(c.result)
+	room := calc.Bytes(intmath.MulDiv(int64(c.limit().Of(c.Worst.Size)), int64(peak), int64(max(c.Worst.Peak, 1)))) - (peak - share)
+	s, hottest, simulated := cluster.Hottest(c.result, dir.Filling[0].Topic)
+	if !log.Delete || log.Compact || strings.HasPrefix(t.Name, "_") || room <= 0 || !simulated {
+		return "", ""
+	}
+	keep := calc.Bytes(intmath.MulDiv(int64(hottest), int64(room), int64(share)))
+	ms := calc.Millis(intmath.MulDiv(int64(keep-keep/50-min(log.SegmentBytes, s.MeanBytes(log.SegmentMs))), int64(calc.Day), int64(max(s.MeanBytes(calc.Day), 1))))
+	unit := calc.Hour
+	if ms -= s.Broker().RetentionCheckInterval + log.FileDeleteDelayMs; ms >= 4*calc.Day {
+		unit = calc.Day
+	}
+	if key = "retention.ms"; cluster.Tiered(log) {
+		key = "local.retention.ms"
+	}
+	if ms < unit {
+		return "", ""
+	}
+	return key, (ms / unit * unit).Text()
+}
+
+// retry simulates the cluster with other settings for one topic.
+func (c *Cluster) retry(prefix string, fixes ...report.Fix) []brief.Fix {
+	var pairs []calc.Pair
+	var settings []string
+	for _, f := range fixes {
+		row, _, _ := calc.SettingOf(f.Key)
+		if f.Key == "topic.produce" || f.Key == "horizon" {
+			continue
+		} else if !row.Broker {
+			f.Key = prefix + f.Key
+		}
+		pairs, settings = append(pairs, calc.Pair(f)), append(settings, f.Key+"="+f.Value)
+	}
+	if pairs == nil || cluster.Costly(c.input.Description) {
+		return nil
+	}
+	changed, err := c.With(nil, pairs).Cluster()
+	if err != nil {
+		return nil
+	}
+	w, sizes, err := cluster.SimulateSizes(changed.Description, nil)
+	if err != nil || changed.Horizon == 0 && slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing }) {
+		return nil
+	}
+	return c.verify(usage.Evaluate(sizes, usage.NewPlacement(c.placed.Cluster, sizes.Topics)), settings...)
+}
+
+// keepThroughput returns the step for trying a fix on a topic whose throughput is inferred. Otherwise the new settings would
+// explain its size.
+func keepThroughput(prefix string, size *measured.Size, units format.Units) []brief.Step {
+	if !size.Applies() || size.Bytes == 0 || size.Source != measured.FromSize {
+		return nil
+	}
+	return []brief.Step{{Type: prefix + "topic.produce=" + size.Rate.Setting(units), For: "add it when you try a fix here"}}
+}

@@ -1,0 +1,59 @@
+package fit
+
+import (
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/render"
+)
+
+// Service returns the draft of a check against a managed service, or against all.
+func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) brief.Draft {
+	disks, verdict := Disks{Scenario: s, Goals: s.Goals, Units: format.Binary}, ""
+	if site := *private.Of(&c.Request); site != nil {
+		disks.Cluster, disks.Units = site.Cluster, format.UnitsOf(site.Disk(), format.Binary)
+	}
+	if r.Rows == nil {
+		disks.Units = r.Units()
+	}
+	if r.Usage != nil && r.Usage.Brokers > 0 && len(disks.Cluster.Brokers) > 0 { // the service may assume another number
+		disks.Cluster = disks.Cluster.Resized(int(min(r.Usage.Brokers, usage.MaxDirs)))
+	}
+	var topics []calc.Input
+	for i, t := range c.Request.Topics {
+		in := t.Config
+		if r.Rows == nil {
+			in = c.Request.Input(i)
+		}
+		for key, n := range map[string]int64{"partitions": t.Partitions, "replication.factor": t.Replicas} {
+			if n > 0 {
+				_ = in.Set(key, strconv.FormatInt(n, 10)) // the request has been validated
+			}
+		}
+		topics = append(topics, in)
+	}
+	d := disks.Draft(c.Unused)
+	if d.Question = Topics(topics...); r.Usage != nil && r.Usage.Brokers > 0 || r.Rows != nil && s.Given("brokers") != nil {
+		d.Question += Brokers(disks.Cluster, disks.Units)
+	}
+	switch {
+	case r.Rows != nil:
+		d.Unused = append(c.Unused, s.Given("disk.price")...)
+	case r.Judged():
+		worst := usage.Case{Fullest: usage.Fullest{Peak: r.Usage.Used, Size: r.Usage.Size}, Failure: s.Goals.OfDisks().Survive}
+		if verdict = disks.Verdict(worst); len(disks.Cluster.Brokers) > 0 && c.Request.Service.Fills {
+			r.Volumes = disks.Cluster.FewestDirs()
+		}
+	default:
+		d.Unused, d.Gaps, disks.Goals.Price = append(c.Unused, s.Given("survive", "max.disk.usage", "disk.price")...), nil, 0
+	}
+	if d = r.Draft(d, verdict); r.Rows == nil {
+		disks.qualify(&d, !r.Breach(), len(topics))
+	}
+	return d
+}

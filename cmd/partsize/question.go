@@ -1,0 +1,105 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"os"
+
+	"golang.org/x/term"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+)
+
+// screenHelp ends the flags in the help of every question.
+const screenHelp = `  --details         Print everything, and not only the first screen
+  --strict          Exit with 1 unless the status is ok; see docs/cli.md
+`
+
+// screenFlags defines the flags that every question has.
+func (t *terminal) screenFlags(flags *flag.FlagSet) {
+	flags.BoolVar(&t.details, "details", false, "")
+	flags.BoolVar(&t.strict, "strict", false, "")
+}
+
+// ask answers a question, and reports its warnings or the problems of its input.
+func (t *terminal) ask(s *answer.Scenario, q answer.Question, format string) (*answer.Answer, error) {
+	return t.askOr(s, q, format, nil, nil)
+}
+
+// askOr is ask. If the question's only problem is one that other answers, it answers that instead.
+func (t *terminal) askOr(s *answer.Scenario, q answer.Question, format string, other answer.Question, answers func(answer.Problem) bool) (*answer.Answer, error) {
+	a, err := answer.Ask(context.Background(), s, q)
+	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && other != nil && len(invalid.Problems) == 1 && answers(invalid.Problems[0]) {
+		if instead, otherErr := answer.Ask(context.Background(), s, other); otherErr == nil {
+			a, err = instead, nil
+		}
+	}
+	if t.endProgress(); err != nil {
+		return nil, t.refuse(err, format)
+	}
+	t.warn(a.Warnings)
+	return a, nil
+}
+
+// answer writes the answer to a question. If it fails, the error is errFindings.
+func (t *terminal) answer(s *answer.Scenario, q answer.Question, format string) error {
+	a, err := t.ask(s, q, format)
+	if err != nil {
+		return err
+	}
+	return t.write(a, format, a.Status == answer.Fails)
+}
+
+// write writes an answer. The error is errFindings if the command's check has failed, or that of --strict.
+func (t *terminal) write(a *answer.Answer, format string, failed bool) (err error) {
+	if format != "csv" && format != "cluster" {
+		a.Brief() // its fixes may take long enough to show progress
+		t.endProgress()
+	}
+	if format == "text" {
+		err = answer.Terminal{Details: t.details, Color: hasColor(t.out)}.Write(t.out, a)
+	} else {
+		err = a.Write(t.out, answer.Format(format))
+	}
+	if err == nil && (failed || t.strict && a.Brief().Status != "ok") {
+		return errFindings
+	}
+	return err
+}
+
+// hasColor reports whether a file is a terminal that shows colour, and the user has not turned it off (no-color.org).
+func hasColor(f *os.File) bool {
+	if os.Getenv("NO_COLOR") != "" || os.Getenv("TERM") == "dumb" || !term.IsTerminal(int(f.Fd())) {
+		return false
+	}
+	return enableEscapes(f)
+}
+
+// refuse reports every problem of an input: on standard output for JSON, and otherwise on standard error.
+func (t *terminal) refuse(err error, format string) error {
+	invalid, ok := errors.AsType[*answer.Invalid](err)
+	if !ok {
+		return err
+	}
+	if t.warn(invalid.Warnings); format == "json" {
+		out, err := invalid.JSON()
+		if err == nil {
+			_, err = t.out.Write(out)
+		}
+		return cmp.Or[error](err, &usageError{})
+	}
+	errs := make([]error, len(invalid.Problems))
+	for i, p := range invalid.Problems {
+		errs[i] = &usageError{calc.Printable(p.Text), p.Hint}
+	}
+	return errors.Join(errs...)
+}
+
+func (t *terminal) warn(warnings []string) {
+	for _, w := range warnings {
+		t.report("warning: %s", w)
+	}
+}
