@@ -194,6 +194,10 @@ func (l *logDirsReader) objects(list []*logDirsObject, outerBroker *int32, outer
 		if err := errors.Join(l.objects(o.Brokers, broker, dir), l.objects(o.LogDirs, broker, dir)); err != nil {
 			return err
 		}
+		if strings.HasPrefix(o.LogDir, "remote://") { // Redpanda's object storage is no disk, and repeats the local records
+			l.used = true
+			continue
+		}
 		if o.LogDir != "" {
 			dir = o.LogDir
 			l.directory(o, broker)

@@ -48,6 +48,9 @@ func (d *decoder) value(v reflect.Value) {
 	case reflect.Slice:
 		v.Set(reflect.MakeSlice(v.Type(), 0, 0))
 		d.Array(math.MaxInt32, func(i int) {
+			if i > MaxTopics && v.Type().Elem() == reflect.TypeFor[Topic]() {
+				d.Fail("too many topics") // Read has the message
+			}
 			d.spend(v.Type().Elem().Size())
 			v.Grow(1)
 			v.SetLen(i + 1)

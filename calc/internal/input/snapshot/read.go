@@ -21,6 +21,9 @@ import (
 // MaxSize is the size of the largest snapshot that [Read] accepts. It fits about a million replicas of a scan.
 const MaxSize = 256 << 20
 
+// MaxTopics is the most topics that [Read] accepts.
+const MaxTopics = 100_000
+
 // maxProblems is the number of problems after which reading stops.
 const maxProblems = 10
 
@@ -90,6 +93,9 @@ func Read(data []byte) (*Snapshot, error) {
 	s := new(Snapshot)
 	d.value(reflect.ValueOf(s).Elem())
 	d.End()
+	if len(s.Topics) > MaxTopics {
+		return nil, fmt.Errorf("the snapshot has more than the limit of %d topics", MaxTopics)
+	}
 	var problems []error
 	for _, e := range append(d.Noted, d.Err) {
 		if e != nil {
@@ -98,6 +104,8 @@ func Read(data []byte) (*Snapshot, error) {
 	}
 	if problems == nil {
 		s.Sort()
+		s.dropRemoteDirs()
+		s.dropEmptyAnswers()
 		problems = s.validate()
 	}
 	if problems != nil {

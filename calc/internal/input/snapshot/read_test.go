@@ -197,3 +197,9 @@ func BenchmarkRead100000Replicas(b *testing.B) {
 	}
 	b.ReportMetric(float64(len(data))/1e6, "snapshot-MB")
 }
+
+func TestTooManyTopics(t *testing.T) {
+	topics := strings.Repeat(`{"name":"t","partitions":[]},`, 3*MaxTopics)
+	_, err := Read([]byte(`{"format":"partsize-snapshot/1","brokers":[],"topics":[` + topics + `{}]}`))
+	assert.EqualError(t, err, "the snapshot has more than the limit of 100000 topics")
+}

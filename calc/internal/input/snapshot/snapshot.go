@@ -118,6 +118,7 @@ type Partition struct {
 	LastTiered *units.Offset `json:"last_tiered_offset,omitempty"` // nil if nothing was uploaded
 	Newest     *Record       `json:"max_timestamp,omitempty"`      // the record with the largest timestamp
 	Lookups    []Lookup      `json:"lookups,omitempty"`            // by time; made after the last reading
+	Sizes      []Size        `json:"sizes,omitempty"`              // of one replica of a hidden topic, oldest first
 
 	Logs []Log `json:"logs,omitempty"`
 }

@@ -17,6 +17,12 @@ type Reading struct {
 	Bytes  units.Bytes  // size of the leader's log, or None
 }
 
+// Size is the size of a log at one time.
+type Size struct {
+	At    units.Millis
+	Bytes units.Bytes
+}
+
 // Record is the offset and the timestamp of a record.
 type Record struct {
 	Offset    units.Offset
@@ -46,6 +52,8 @@ type Commit struct {
 func (r Reading) MarshalJSON() ([]byte, error) {
 	return fmt.Appendf(nil, "[%d,%d,%d,%d,%d]", r.At, r.Start, r.End, r.Stable, r.Bytes), nil
 }
+
+func (s Size) MarshalJSON() ([]byte, error) { return fmt.Appendf(nil, "[%d,%d]", s.At, s.Bytes), nil }
 
 func (r Record) MarshalJSON() ([]byte, error) {
 	return fmt.Appendf(nil, "[%d,%d]", r.Offset, r.Timestamp), nil

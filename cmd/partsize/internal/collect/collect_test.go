@@ -70,8 +70,14 @@ func TestRequestsDoNotGrowWithPartitions(t *testing.T) {
 	count := func(topics, partitions int) int {
 		f := largeFake(t, 3, topics, partitions)
 		s := mustScan(t, f.address, "")
-		withHistory := slices.DeleteFunc(s.Topics, func(t *topic) bool { return len(t.Partitions[0].Lookups) < historySteps })
-		assert.Len(t, withHistory, min(topics, historyTopics))
+		lookups := map[int32]int{}
+		for _, topic := range s.Topics {
+			for _, p := range topic.Partitions {
+				lookups[*p.Leader] += len(p.Lookups) - 1 - len(basicAges)
+			}
+		}
+		assert.Greater(t, len(s.Topics[0].Partitions[0].Lookups), fewestSteps)
+		assert.LessOrEqual(t, slices.Max(slices.Collect(maps.Values(lookups))), lookupsPerBroker)
 		return len(f.takeRequests())
 	}
 	assert.Equal(t, count(1, 3), count(100, 12))

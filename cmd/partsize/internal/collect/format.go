@@ -67,23 +67,25 @@ type topic struct {
 }
 
 type partition struct {
-	ID         int32     `json:"id"`
-	Leader     *int32    `json:"leader,omitempty"`
-	Replicas   []int32   `json:"replicas,omitempty"`
-	ISR        []int32   `json:"isr,omitempty"`
-	Offline    []int32   `json:"offline,omitempty"`
-	Adding     []int32   `json:"adding,omitempty"`
-	Removing   []int32   `json:"removing,omitempty"`
-	Readings   []reading `json:"readings,omitempty"`
-	LocalStart *int64    `json:"local_start_offset,omitempty"`
-	LastTiered *int64    `json:"last_tiered_offset,omitempty"`
-	Newest     *record   `json:"max_timestamp,omitempty"`
-	Lookups    []lookup  `json:"lookups,omitempty"`
-	Logs       []log     `json:"logs,omitempty"`
+	ID         int32      `json:"id"`
+	Leader     *int32     `json:"leader,omitempty"`
+	Replicas   []int32    `json:"replicas,omitempty"`
+	ISR        []int32    `json:"isr,omitempty"`
+	Offline    []int32    `json:"offline,omitempty"`
+	Adding     []int32    `json:"adding,omitempty"`
+	Removing   []int32    `json:"removing,omitempty"`
+	Readings   []reading  `json:"readings,omitempty"`
+	LocalStart *int64     `json:"local_start_offset,omitempty"`
+	LastTiered *int64     `json:"last_tiered_offset,omitempty"`
+	Newest     *record    `json:"max_timestamp,omitempty"`
+	Lookups    []lookup   `json:"lookups,omitempty"`
+	Sizes      [][2]int64 `json:"sizes,omitempty"`
+	Logs       []log      `json:"logs,omitempty"`
 
 	topic        *topic
-	readingError error // why a reading failed
-	local        bool  // it is certain that a timestamp look-up does not read remote storage
+	sizedBy      *broker // the one whose log gives Sizes
+	readingError error   // why a reading failed
+	local        bool    // it is certain that a timestamp look-up does not read remote storage
 }
 
 type log struct {

@@ -91,6 +91,8 @@ func (s *scan) readLogDirs(ctx context.Context, b *broker) bool {
 	}
 	first := b.LogDirs == nil
 	b.LogDirs, b.stored = nil, nil
+	// Redpanda lists its object storage as a log directory.
+	response.Dirs = slices.DeleteFunc(response.Dirs, func(d kmsg.DescribeLogDirsResponseDir) bool { return strings.HasPrefix(d.Dir, "remote://") })
 	slices.SortFunc(response.Dirs, func(a, b kmsg.DescribeLogDirsResponseDir) int { return strings.Compare(a.Dir, b.Dir) })
 	for i := range response.Dirs {
 		s.addLogDir(b, &response.Dirs[i])
@@ -129,6 +131,9 @@ func (s *scan) addLogs(b *broker, dir int, topics []kmsg.DescribeLogDirsResponse
 			p := t.partition(replica.Partition)
 			p.Logs = append(p.Logs, log{b.ID, dir, max(replica.Size, 0), replica.IsFuture, max(replica.OffsetLag, 0)})
 			b.stored = append(b.stored, p)
+			if t.Hidden && !replica.IsFuture && cmp.Or(p.sizedBy, b) == b { // its offsets cannot be read
+				p.sizedBy, p.Sizes = b, append(p.Sizes, [2]int64{s.now(), max(replica.Size, 0)})
+			}
 		}
 	}
 }

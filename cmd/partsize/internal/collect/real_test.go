@@ -81,7 +81,7 @@ func (c realCluster) testSnapshot(t *testing.T, start time.Time) {
 	}
 	assert.Equal(t, reading{p.Readings[2].at, 0, 1000, 1000, p.Logs[0].Bytes}, p.Readings[2])
 	assert.Equal(t, &record{999, start.Add(999 * time.Minute).UnixMilli()}, p.Newest)
-	require.Len(t, p.Lookups, historySteps)
+	require.GreaterOrEqual(t, len(p.Lookups), fewestSteps)
 	for _, l := range p.Lookups {
 		assert.Equal(t, max(l.time-start.UnixMilli()+minute-1, 0)/minute, l.offset)
 	}

@@ -46,7 +46,7 @@ func largeFake(t testing.TB, brokers, topics, partitions int) *fake {
 	now := time.Now().UnixMilli()
 	on(f, kmsg.ListOffsets, func(request *kmsg.ListOffsetsRequest) kmsg.Response {
 		return answerOffsets(request, func(asked int64) record {
-			at := max(asked, now-historyLength/2)
+			at := max(asked, now-7*day-hour)
 			if asked == latest || asked == maxTimestamp {
 				at = now
 			}

@@ -1,28 +1,15 @@
 package collect
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-const (
-	minute = int64(time.Minute / time.Millisecond)
-
-	// The history of a topic has historySteps equal intervals, and covers at most historyLength.
-	historyLength = 7 * 24 * 60 * minute
-	historySteps  = 28
-	// It is read for the largest topics, within these limits.
-	historyTopics     = 20
-	historyPartitions = 5000
-
-	maxTimestampAttempts = 4
-)
+const maxTimestampAttempts = 4
 
 // readTimestamps reads the first and the largest timestamp of each partition, and then the offsets at selected times.
 func (s *scan) readTimestamps(ctx context.Context) {
@@ -32,15 +19,21 @@ func (s *scan) readTimestamps(ctx context.Context) {
 		s.lookUp(ctx, b, func(*partition) []int64 { return []int64{0} })
 	})
 	now := s.now()
-	history := s.historyTimes(now)
+	history := s.historyAges(now)
 	s.eachBroker(ctx, "reading the history", maxBusyBrokers, func(ctx context.Context, b *broker) {
-		s.lookUp(ctx, b, func(p *partition) []int64 {
-			times := append(s.checkTimes(b, p, now), history[p.topic]...)
-			first, _ := p.firstTimestamp()
-			slices.Sort(times)
-			return slices.DeleteFunc(slices.Compact(times), func(t int64) bool { return t <= first })
-		})
+		s.lookUp(ctx, b, func(p *partition) []int64 { return s.lookupTimes(b, p, history, now) })
 	})
+}
+
+// lookupTimes returns the times to look up in a partition, after its first record.
+func (s *scan) lookupTimes(b *broker, p *partition, history map[*topic][]int64, now int64) []int64 {
+	times := s.checkTimes(b, p, now)
+	for _, age := range slices.Concat(basicAges, history[p.topic]) {
+		times = append(times, now-age)
+	}
+	first, _ := p.firstTimestamp()
+	slices.Sort(times)
+	return slices.DeleteFunc(slices.Compact(times), func(t int64) bool { return t <= first })
 }
 
 // readTiers reads the local start offset and the last uploaded offset of the partitions that may be tiered, and marks
@@ -146,44 +139,6 @@ func (s *scan) checkTimes(b *broker, p *partition, now int64) (times []int64) {
 			timeout = 15 * minute
 		}
 		times = append(times, now-timeout)
-	}
-	return times
-}
-
-// historyTimes returns evenly spaced times for each of the largest topics.
-func (s *scan) historyTimes(now int64) map[*topic][]int64 {
-	type candidate struct {
-		*topic
-		bytes, offsets, from int64
-	}
-	var candidates []candidate
-	for _, t := range sortedValues(s.topics) {
-		c := candidate{topic: t, from: now}
-		for _, p := range t.byID {
-			if !p.local || p.isEmpty() {
-				continue
-			}
-			last := p.Readings[len(p.Readings)-1]
-			first, _ := p.firstTimestamp()
-			c.bytes, c.offsets = c.bytes+max(last.bytes, 0), c.offsets+last.end-last.start
-			c.from = min(c.from, max(first, now-historyLength))
-		}
-		if now-c.from >= historySteps {
-			candidates = append(candidates, c)
-		}
-	}
-	slices.SortStableFunc(candidates, func(a, b candidate) int {
-		return cmp.Or(cmp.Compare(b.bytes, a.bytes), cmp.Compare(b.offsets, a.offsets))
-	})
-	times, budget := map[*topic][]int64{}, historyPartitions
-	for _, c := range candidates[:min(len(candidates), historyTopics)] {
-		if len(c.byID) > budget {
-			continue
-		}
-		budget -= len(c.byID)
-		for i := range int64(historySteps) {
-			times[c.topic] = append(times[c.topic], c.from+(now-c.from)*i/historySteps)
-		}
 	}
 	return times
 }
