@@ -62,11 +62,11 @@ func TestTopicOfASnapshot(t *testing.T) {
 	skewed := topicOf("skewed")
 	for key, want := range map[string]string{
 		"retention.ms": "180000", "partitions": "6", "replication.factor": "2", "brokers": "4",
-		"file.delete.delay.ms": "10s", "log.retention.check.interval.ms": "10000", "topic.produce": "149709B/s",
+		"file.delete.delay.ms": "10s", "log.retention.check.interval.ms": "10000", "topic.produce": "149965B/s",
 	} {
 		assert.Equal(t, want, skewed.Get(key), key)
 	}
-	assert.Contains(t, skewed.Get("skew"), "weights 54 9 269")
+	assert.Contains(t, skewed.Get("skew"), "weights 54 10 268")
 	assert.Equal(t, "even", topicOf("skewed", calc.Pair{Key: "partitions", Value: "12"}).Get("skew"))
 	assert.Equal(t, "even", topicOf("steady-keyed").Get("skew"))
 	assert.True(t, topicOf("future-clock").IsSet("timestamp.shift"))

@@ -48,7 +48,8 @@ func (r *snapshotReader) warn(format string, args ...any) {
 // guessedVersion matches the guesses that name a release. Those for other implementations of Kafka's protocol do not.
 var guessedVersion = regexp.MustCompile(`^(?:between |at least )?v(\d\.\d)\b`) //text:no
 
-// readVersion takes the version of the oldest broker.
+// readVersion takes the version of the oldest broker. That is a guess, so a feature that is turned on corrects it: Amazon
+// MSK has tiered storage in a version that passes for 2.8.
 func (r *snapshotReader) readVersion() {
 	for _, b := range r.Brokers {
 		if match := guessedVersion.FindStringSubmatch(b.VersionGuess); match != nil {
@@ -56,6 +57,11 @@ func (r *snapshotReader) readVersion() {
 				r.version, r.Version = v, match[1]
 			}
 		}
+	}
+	const tiering = "remote.storage.enable"
+	isTiered := func(t snapshot.Topic) bool { return cmp.Or(t.Config[tiering], r.TopicDefaults[tiering]) == "true" }
+	if first, _ := calc.ParseVersion("3.6"); r.version != 0 && r.version < first && slices.ContainsFunc(r.Topics, isTiered) {
+		r.version, r.Version = first, "3.6"
 	}
 }
 

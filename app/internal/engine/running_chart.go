@@ -233,7 +233,7 @@ func (s *scanned) overTime(d *answer.ScanLogDir) (view.Chart, view.Table) {
 	p.line("axis", now, 0, now, courseBottom)
 	p.line("axis", 0, courseBottom, 100, courseBottom)
 	if now >= 25 {
-		p.text("", "end", now, -8, 12, "Estimated")
+		p.text("", "end", now, -8, 12, "History")
 	}
 	p.text("", "start", now, 8, 12, "Forecast")
 	p.WriteString(labels.String())

@@ -35,6 +35,7 @@ func New(s *snapshot.Snapshot) *Cluster {
 			e.approximate(s, &s.Topics[i])
 		}
 	}
+	c.markUnmodeled()
 	return c
 }
 

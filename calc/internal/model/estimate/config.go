@@ -16,7 +16,7 @@ type config struct {
 
 	retention      units.Millis // units.Never if unlimited; 0 if unknown
 	localRetention units.Millis // as retention
-	sizeLimited    bool
+	sizeLimit      units.Bytes  // negative if unlimited
 	segmentBytes   units.Bytes
 	segmentTime    units.Millis
 	compactionLag  units.Millis
@@ -35,7 +35,7 @@ func configOf(s *snapshot.Snapshot, t *snapshot.Topic) config {
 		policyKnown:   t.KnowsConfig("cleanup.policy"),
 		compacted:     strings.Contains(values["cleanup.policy"], "compact"),
 		retention:     units.Millis(number("retention.ms", 0)),
-		sizeLimited:   number("retention.bytes", -1) >= 0,
+		sizeLimit:     units.Bytes(number("retention.bytes", -1)),
 		segmentBytes:  units.Bytes(max(number("segment.bytes", int64(units.GiB)), 0)),
 		segmentTime:   units.Millis(max(number("segment.ms", int64(7*units.Day)), 0)),
 		compactionLag: units.Millis(number("min.compaction.lag.ms", 0)),

@@ -2,12 +2,13 @@
 // timestamps, and the number of keys. What the snapshot does not determine is unknown, never assumed.
 //
 // Throughput is the bytes appended to one replica, so it includes compression, batch headers and transaction markers.
-// Records are counted in offsets, which include transaction markers. docs/scan.md has the measured accuracy.
+// Records are counted in offsets, which include transaction markers. docs/accuracy.md has the measured accuracy.
 package estimate
 
 import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -22,6 +23,15 @@ type Topic struct {
 
 	// History is the traffic in equal intervals, oldest first. It is nil if the snapshot has none.
 	History []Interval
+	// Shape is how the throughput of every partition will vary around its rates; nil if it is constant.
+	Shape  *traffic.Shape
+	Change traffic.Change
+	// Unmodeled is the evidence that other rules than Apache Kafka's decide its disk usage, or "".
+	Unmodeled string
+
+	dated  bool         // its timestamps show when its records were written
+	span   units.Millis // of the history; 0 without one
+	margin int64        // see [traffic.Forecast]
 
 	Partitions []Partition // in the order of the snapshot
 }
@@ -31,6 +41,8 @@ type Partition struct {
 	ID int32
 	Traffic
 	RecordBytes units.Bytes // average bytes per offset of new records; 0 if unknown
+	// Purged is the age at which an application deletes the records; 0 if none does.
+	Purged units.Millis
 }
 
 // Traffic is what is estimated for both a partition and a topic.
@@ -47,11 +59,11 @@ type Traffic struct {
 	Keys *Keys // nil unless the topic is compacted and its size is known
 }
 
-// Rate is an average with the range that the snapshot shows. Traffic outside of Span can be outside of the range.
+// Rate is an average over a cycle of the traffic at its present level, with the range that the snapshot shows.
 type Rate struct {
 	Mean, Low, High PerDay
 	Source          Source       // the other fields are 0 if this is Unknown
-	Span            units.Millis // the period that Mean covers
+	Span            units.Millis // the period that was measured
 }
 
 // Known reports whether the rate was measured.
@@ -97,6 +109,7 @@ func Topics(s *snapshot.Snapshot) []Topic {
 	for i := range s.Topics {
 		all[i] = Of(s, &s.Topics[i])
 	}
+	shareMargin(all)
 	return all
 }
 
@@ -108,6 +121,7 @@ func Of(s *snapshot.Snapshot, t *snapshot.Topic) Topic {
 		all[i] = measurement{partition: &t.Partitions[i], Partition: Partition{ID: t.Partitions[i].ID}}
 	}
 	live := measureOffsets(all, &c, s.TakenAt)
+	measureSizes(all)
 	for i := range all {
 		if len(all[i].partition.Readings) == 0 {
 			all[i].measureSegments(&c)
@@ -116,7 +130,7 @@ func Of(s *snapshot.Snapshot, t *snapshot.Topic) Topic {
 	}
 	shareKeys(all)
 	topic := sum(t, all)
-	topic.setRanges(all, live)
+	topic.setRates(all, live)
 	for i := range all {
 		topic.Partitions = append(topic.Partitions, all[i].Partition)
 	}
@@ -129,8 +143,10 @@ type measurement struct {
 	partition *snapshot.Partition
 	// curve is the total written over time, in offsets or, from a listing, in bytes. It is nil without a history.
 	curve      curve
-	recordSize ratio         // bytes per offset of new records
-	listed     *snapshot.Log // the log whose segments were used
+	complete   bool           // nothing was written before the curve begins
+	sampled    []units.Millis // the times of its look-ups or segments
+	recordSize ratio          // bytes per offset of new records
+	listed     *snapshot.Log  // the log whose segments were used
 }
 
 // sum adds up the means, the ages and the keys of the partitions.

@@ -102,9 +102,10 @@ func TestLongHistories(t *testing.T) {
 		written
 		low, mean, high float64
 	}{
-		"a daily cycle does not widen the range": {written{age: 7 * day, rate: daily}, 100, 100, 100},
-		"a quiet weekend does":                   {written{age: 7 * day, rate: since(2*day, 140, 70)}, 70, 120, 140},
-		"traffic before the last week is old":    {written{age: 40 * day, rate: since(10*day, 10, 100)}, 100, 100, 100},
+		"a daily cycle does not widen the range":   {written{age: 7 * day, rate: daily}, 100, 100, 100},
+		"a fall that the week before did not have": {written{age: 7 * day, rate: since(2*day, 140, 70)}, 70, 70, 70},
+		"a rise":                              {written{age: 7 * day, rate: since(30*hour, 50, 150)}, 150, 150, 150},
+		"traffic before the last week is old": {written{age: 40 * day, rate: since(10*day, 10, 100)}, 100, 100, 100},
 	} {
 		t.Run(name, func(t *testing.T) {
 			test.history = true
@@ -113,9 +114,9 @@ func TestLongHistories(t *testing.T) {
 		})
 	}
 	surge := written{age: 7 * day, rate: since(20*units.Minute, 100, 1000), history: true}
-	assertRate(t, surge.scan(nil).Throughput, estimate.Offsets, 100, 102, 1000)
+	assertRate(t, surge.scan(nil).Throughput, estimate.Offsets, 102, 1000, 1010)
 	paused := written{age: 7 * day, rate: since(20*units.Minute, 100, 0)}
-	assertRate(t, paused.scan(nil).Throughput, estimate.Offsets, 0, 100, 100)
+	assertRate(t, paused.scan(nil).Throughput, estimate.Offsets, 100, 100, 100)
 }
 
 func TestSlowTopicIsNotIdle(t *testing.T) {

@@ -1,10 +1,12 @@
 package estimate
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -30,139 +32,127 @@ func (c curve) totalAt(at units.Millis) int64 {
 	return before.total + times(after.total-before.total, ratio{int64(at - before.at), int64(after.at - before.at)})
 }
 
-// setRanges sets the history, and the lowest and the highest rate of the topic. Each partition and the record rate get
-// the same range, relative to their means.
-func (t *Topic) setRanges(all []measurement, live sample) {
-	inBytes := t.AtLeast > 0
-	var mean PerDay
-	for i := range all {
-		mean = intmath.Add(mean, all[i].mean(inBytes))
-	}
-	low, high := mean, mean
-	include := func(rate PerDay) { low, high = min(low, rate), max(high, rate) }
-	history, windows := pastRates(all, inBytes)
-	for _, rate := range windows {
-		include(rate)
-	}
-	if inBytes && t.Throughput.Known() || !inBytes && t.Records.Known() {
-		t.History = history
-	}
-	for _, rate := range currentRates(all, inBytes, live, history) {
-		include(rate)
-	}
-	if inBytes && live.resized.known() {
-		include(times(mean, live.resized))
-	}
-	widen := func(r *Rate) {
-		r.Low, r.High = times(r.Mean, ratio{int64(low), int64(mean)}), max(r.Mean, times(r.Mean, ratio{int64(high), int64(mean)}))
-	}
-	widen(&t.Throughput)
-	widen(&t.Records)
-	for i := range all {
-		widen(&all[i].Throughput)
-		widen(&all[i].Records)
-	}
+func (c curve) end() point { return c[len(c)-1] }
+
+// history adds up the curves of a topic's partitions.
+type history struct {
+	all     []measurement
+	inBytes bool
+	now     units.Millis
+	span    units.Millis
 }
 
-func (m *measurement) mean(inBytes bool) PerDay {
-	if inBytes {
-		return m.Throughput.Mean
-	}
-	return m.Records.Mean
-}
-
-// convert turns a rate in the unit of the curve and the readings into bytes, if those are wanted.
-func (m *measurement) convert(rate PerDay, inBytes bool) PerDay {
-	if inBytes && m.listed == nil {
-		return times(rate, m.recordSize)
-	}
-	return rate
-}
-
-// pastRates returns the history for the period that all curves cover, and the rates of the windows that make the range.
-// A window is a day, so that a daily cycle does not widen the range, or a quarter of a shorter period.
-func pastRates(all []measurement, inBytes bool) (history []Interval, windows []PerDay) {
-	from, to := units.Millis(0), units.Never
+// historyOf returns the history of a topic, or nil if too much of its traffic has none. It reaches as far back as the logs
+// that have nine tenths of the traffic. A log that has lost no record shows that nothing was written before it began.
+func historyOf(all []measurement, inBytes bool) *history {
+	h := &history{all: all, inBytes: inBytes}
 	var covered, other PerDay
-	for i := range all {
-		if m := &all[i]; m.curve == nil {
-			other = intmath.Add(other, m.mean(inBytes))
-		} else {
-			from, to = max(from, m.curve[0].at), min(to, m.curve[len(m.curve)-1].at)
-			covered = intmath.Add(covered, m.mean(inBytes))
-		}
-	}
-	// Partitions without a curve count with their mean, if they are a small part of the topic.
-	if covered == 0 || other > covered/4 || to-from < historyIntervals {
-		return nil, nil
-	}
-	rateIn := func(from, to units.Millis) PerDay {
-		total := other
-		for i := range all {
-			if m := &all[i]; m.curve != nil {
-				total = intmath.Add(total, m.convert(perDay(m.curve.totalAt(to)-m.curve.totalAt(from), to-from), inBytes))
-			}
-		}
-		return total
-	}
-	span := to - from
-	window := span / 4
-	if span >= units.Day {
-		window = units.Day
-	}
-	for i := range int64(historyIntervals) {
-		start, end := from+times(span, ratio{i, historyIntervals}), from+times(span, ratio{i + 1, historyIntervals})
-		history = append(history, Interval{start, end, rateIn(start, end)})
-		if end-from >= window {
-			windows = append(windows, rateIn(end-window, end))
-		}
-	}
-	return history, windows
-}
-
-// currentRates returns the rates during the scan that belong in the range.
-func currentRates(all []measurement, inBytes bool, live sample, history []Interval) []PerDay {
-	var whole, firstPart, lastPart, meanRecords PerDay
-	sampled := false // the readings are the source of a mean
+	var cut []*measurement
+	from := units.Never
 	for i := range all {
 		m := &all[i]
-		readings := m.partition.Readings
-		if len(readings) < 2 {
-			mean := m.mean(inBytes)
-			whole, firstPart, lastPart = intmath.Add(whole, mean), intmath.Add(firstPart, mean), intmath.Add(lastPart, mean)
+		if m.curve == nil {
+			other = intmath.Add(other, m.mean(inBytes))
 			continue
 		}
-		add := func(total *PerDay, from, to int) {
-			rate := perDay(readings[to].End-readings[from].End, readings[to].At-readings[from].At)
-			*total = intmath.Add(*total, m.convert(rate, inBytes))
+		covered, from, h.now = intmath.Add(covered, m.mean(inBytes)), min(from, m.curve[0].at), max(h.now, m.curve.end().at)
+		if !m.complete {
+			cut = append(cut, m)
 		}
-		last := len(readings) - 1
-		add(&whole, 0, last)
-		add(&firstPart, 0, 1)
-		add(&lastPart, last-1, last)
-		meanRecords, sampled = intmath.Add(meanRecords, m.Records.Mean), sampled || m.Records.Source == Readings
 	}
-	expected := times(int64(meanRecords), ratio{int64(live.span), int64(units.Day)})
-	switch {
-	case sampled && live.offsets < significant: // two standard deviations of a count of independent records
-		spread := times(whole, ratio{2, squareRoot(live.offsets)})
-		return []PerDay{firstPart, lastPart, max(whole-spread, 0), intmath.Add(whole, spread)}
-	case sampled:
-		return []PerDay{firstPart, lastPart}
-	case max(live.offsets, expected) < significant:
-		return nil
-	// Seconds vary more than the intervals of a history, so they count only if they are far above all of them.
-	case slices.ContainsFunc(history, func(i Interval) bool { return i.Rate > times(whole, ratio{2, 3}) }):
+	slices.SortStableFunc(cut, func(a, b *measurement) int { return cmp.Compare(b.curve[0].at, a.curve[0].at) })
+	var shorter PerDay
+	for _, m := range cut {
+		if shorter = intmath.Add(shorter, m.mean(inBytes)); shorter > covered/10 {
+			from = m.curve[0].at
+			break
+		}
+	}
+	if h.span = h.now - from; from == units.Never || other > covered/4 || h.span < historyIntervals {
 		return nil
 	}
-	return []PerDay{whole}
+	return h
 }
 
-// squareRoot returns the square root of a small number, rounded down, and at least 1.
-func squareRoot(n int64) int64 {
-	root := int64(1)
-	for (root+1)*(root+1) <= n {
-		root++
+// since returns what a partition has received since an age. Where its curve ends, it counts with its mean.
+func (h *history) since(m *measurement, age units.Millis) int64 {
+	uncovered := age
+	var amount int64
+	if m.curve != nil {
+		amount = int64(m.convert(PerDay(m.curve.end().total-m.curve.totalAt(h.now-age)), h.inBytes))
+		if uncovered = m.curve[0].at - (h.now - age); m.complete {
+			return amount
+		}
 	}
-	return root
+	return intmath.Add(amount, times(int64(m.mean(h.inBytes)), ratio{int64(uncovered), int64(units.Day)}))
 }
+
+// total returns what the topic has received since an age.
+func (h *history) total(age units.Millis) (amount int64) {
+	for i := range h.all {
+		amount = intmath.Add(amount, h.since(&h.all[i], age))
+	}
+	return amount
+}
+
+// intervals returns the rates of the last week in equal intervals.
+func (h *history) intervals() (all []Interval) {
+	span := min(h.span, averagingPeriod)
+	for i := int64(historyIntervals); i > 0; i-- {
+		from, to := times(span, ratio{i, historyIntervals}), times(span, ratio{i - 1, historyIntervals})
+		all = append(all, Interval{h.now - from, h.now - to, perDay(h.total(from)-h.total(to), from-to)})
+	}
+	return all
+}
+
+// traffic returns the history with the resolution of its longest curve. live is the rate during the scan, or 0.
+func (h *history) traffic(live PerDay) traffic.History {
+	var longest *measurement
+	for i := range h.all {
+		if m := &h.all[i]; m.curve != nil && (longest == nil || len(m.curve) > len(longest.curve)) {
+			longest = m
+		}
+	}
+	t := traffic.History{Now: h.now, Span: h.span, Since: h.total, Live: int64(live), Step: h.span, Blind: h.span}
+	var steps []units.Millis
+	for i, at := range longest.sampled {
+		if t.Blind = h.now - at; i > 0 && t.Blind < averagingPeriod {
+			steps = append(steps, at-longest.sampled[i-1])
+		}
+	}
+	if slices.Sort(steps); len(steps) > 0 {
+		t.Step = steps[len(steps)/2]
+	}
+	return t
+}
+
+// shares returns the part of the traffic that each partition receives now: that of the last day, or since the last
+// change, unless the last hour clearly differs.
+func (h *history) shares(change traffic.Change) []int64 {
+	in := func(age units.Millis) (amounts []int64) {
+		for i := range h.all {
+			amounts = append(amounts, h.since(&h.all[i], age))
+		}
+		return amounts
+	}
+	period := min(h.span, units.Day)
+	if change.Kind == traffic.Rose || change.Kind == traffic.Fell {
+		period = min(period, change.For)
+	}
+	if h.total(period) < times(h.total(h.span), ratio{int64(period), 4 * int64(h.span)}) {
+		period = min(h.span, averagingPeriod)
+	}
+	last := min(period/4, units.Hour)
+	usual, recent, all, latest := in(period), in(last), h.total(period), h.total(last)
+	var moved int64
+	for i := range usual {
+		moved = intmath.Add(moved, max(recent[i]-times(usual[i], ratio{latest, all}), 0))
+	}
+	// A producer without keys writes to one partition at a time, so the last hour needs many batches for each.
+	if moved > latest/20 && latest/int64(len(usual)) > int64(manyBatches) && latest > times(all, ratio{int64(last), 10 * int64(period)}) {
+		return recent
+	}
+	return usual
+}
+
+const manyBatches = 4 * units.MiB

@@ -13,8 +13,6 @@ const (
 	futureTolerance = units.Minute
 	// averagingPeriod is the period of the mean, if the log is older and the snapshot has its history.
 	averagingPeriod = 7 * units.Day
-	// historyPoints is the number of look-ups or segments from which a partition has a history.
-	historyPoints = 4
 )
 
 // measureOffsets estimates the partitions that have readings, and returns the topic's traffic during the scan.
@@ -34,6 +32,7 @@ func measureOffsets(all []measurement, c *config, takenAt units.Millis) sample {
 	for i := range logs {
 		l := &logs[i]
 		l.readTimestamps()
+		l.Purged = l.purgedAfter(c)
 		if replayed <= grown/2 {
 			l.countByTimestamps(c)
 		}
@@ -139,9 +138,9 @@ func (l *leaderLog) countByTimestamps(c *config) {
 		l.setRecords(newest.Offset-first.Offset, newest.Timestamp-first.Timestamp)
 		return
 	}
-	origin := l.origin(first)
+	origin, start := l.origin(first)
 	if l.setRecords(l.last.End-first.Offset-units.Offset(origin.total), l.last.At-origin.at); l.Records.Known() {
-		l.curve = l.history(first, origin, c)
+		l.setCurve(first, start, c)
 	}
 }
 
@@ -152,53 +151,63 @@ func (l *leaderLog) setRecords(count units.Offset, span units.Millis) {
 	}
 }
 
-// origin returns the start of the period of the mean, with the offsets that it skips after the first record.
-func (l *leaderLog) origin(first snapshot.Lookup) point {
+// origin returns the start of the period of the mean and that of the history, with the offsets that they skip after the
+// first record.
+func (l *leaderLog) origin(first snapshot.Lookup) (mean, history point) {
 	whole := point{at: first.Timestamp}
 	for _, next := range l.partition.Lookups {
 		if next.Time <= first.Timestamp || l.now-next.Time > averagingPeriod+units.Hour {
 			continue
 		}
 		if next.Offset < first.Offset || next.Offset >= l.last.End || next.Timestamp < next.Time || next.Timestamp > l.now {
-			return whole
+			break
 		}
 		skipped, age := int64(next.Offset-first.Offset), l.now-first.Timestamp
 		switch {
 		case skipped <= int64(l.last.End-first.Offset)/100 && age/2 > l.now-next.Time: // a few records have very old timestamps
-			return point{next.Timestamp, skipped}
-		case age > averagingPeriod && len(l.partition.Lookups) > 2*historyPoints:
-			return point{next.Time, skipped}
+			return point{next.Timestamp, skipped}, point{next.Timestamp, skipped}
+		case l.now-next.Time >= averagingPeriod:
+			return point{next.Time, skipped}, whole
 		}
-		return whole
+		break
 	}
-	return whole
+	return whole, whole
 }
 
-// history returns the offsets since the first record over time, or nil if there are too few look-ups.
-func (l *leaderLog) history(first snapshot.Lookup, origin point, c *config) curve {
-	points, usable := curve{origin}, 0
-	end := point{l.last.At, int64(l.last.End - first.Offset)}
+// setCurve sets the offsets since the first record over time. A look-up also shows that nothing was written from its time
+// until the record that it found.
+func (l *leaderLog) setCurve(first snapshot.Lookup, start point, c *config) {
+	points, end := curve{start}, point{l.last.At, int64(l.last.End - first.Offset)}
+	add := func(at units.Millis, total int64) {
+		if previous := points.end(); at > previous.at && at < end.at && total >= previous.total {
+			points = append(points, point{at, total})
+		}
+	}
+	var sampled []units.Millis
 	newest, hasNewest := l.newest()
 	for _, lookup := range l.partition.Lookups {
-		p := point{lookup.Time, int64(min(lookup.Offset, l.last.End) - first.Offset)}
+		total := int64(min(lookup.Offset, l.last.End) - first.Offset)
 		switch {
 		case lookup.Offset == snapshot.None && hasNewest && lookup.Time >= newest:
-			p.total = end.total
+			add(newest, end.total)
 		case lookup.Offset == snapshot.None:
 			continue
 		case lookup.Timestamp-l.now > clockTolerance: // a future record is the answer for all later times
-			return nil
+			return
 		case c.compacted: // the records before the one found may have been removed
-			p.at = lookup.Timestamp
+			add(lookup.Timestamp, total)
+		default:
+			add(lookup.Time, total)
+			add(lookup.Timestamp, total)
 		}
-		if previous := points[len(points)-1]; p.at > previous.at && p.at < end.at && p.total >= previous.total {
-			points, usable = append(points, p), usable+1
+		if lookup.Time > start.at && lookup.Time < end.at {
+			sampled = append(sampled, lookup.Time)
 		}
 	}
-	if usable <= historyPoints {
-		return nil
+	if hasNewest && l.growth() == 0 {
+		add(newest, end.total)
 	}
-	return append(points, end)
+	l.curve, l.sampled, l.complete = append(points, end), sampled, first.Offset == 0
 }
 
 // countByGrowth uses the readings. A partition that did not grow has the rate 0 only if there is more evidence.
@@ -213,5 +222,28 @@ func (l *leaderLog) countByGrowth(topicGrew bool) {
 		l.Records = Rate{Source: Idle, Span: span}
 	case hasNewest && l.now-newest > units.Day:
 		l.Records = Rate{Source: Idle, Span: l.now - newest}
+	}
+}
+
+// measureSizes estimates the partitions of a hidden topic, of which a scan sees only the sizes. Seconds in which none of them
+// grew show nothing.
+func measureSizes(all []measurement) {
+	rates, grew := make([]Rate, len(all)), false
+	for n := range all {
+		var grown units.Bytes
+		var span units.Millis
+		for i, sizes := 1, all[n].partition.Sizes; i < len(sizes); i++ {
+			if before, after := sizes[i-1], sizes[i]; 0 <= before.Bytes && before.Bytes <= after.Bytes && 0 <= before.At && before.At < after.At {
+				grown, span = intmath.Add(grown, after.Bytes-before.Bytes), intmath.Add(span, after.At-before.At)
+			}
+		}
+		if grew = grew || grown > 0; span > 0 {
+			rates[n] = Rate{Mean: perDay(grown, span), Source: Readings, Span: span}
+		}
+	}
+	for n := 0; n < len(all) && grew; n++ {
+		if !all[n].Throughput.Known() {
+			all[n].Throughput = rates[n]
+		}
 	}
 }

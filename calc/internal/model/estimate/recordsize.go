@@ -83,7 +83,7 @@ func (l *leaderLog) storedSize(c *config) ratio {
 // isTrimmed reports whether DeleteRecords seems to have moved the start of a short log, as Kafka Streams does. The first
 // segment then still has the bytes of the deleted records.
 func (l *leaderLog) isTrimmed(c *config) bool {
-	return l.last.Start > 0 && !c.sizeLimited && l.Oldest != nil && l.Oldest.High < c.retention/2 && l.last.Bytes/4 < c.segmentBytes
+	return l.last.Start > 0 && c.sizeLimit < 0 && l.Oldest != nil && l.Oldest.High < c.retention/2 && l.last.Bytes/4 < c.segmentBytes
 }
 
 // grownSize returns the bytes and the offsets that were appended during the scan, except while a segment was deleted.

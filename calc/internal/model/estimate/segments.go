@@ -83,13 +83,14 @@ func (m *measurement) measureLog(log *snapshot.Log, c *config) {
 		return
 	}
 	end := points[len(points)-1]
-	span := now - points[0].at
-	m.Throughput = Rate{Mean: perDay(end.total-points[0].total, span), Source: Segments, Span: span}
+	span := min(now-points[0].at, averagingPeriod)
+	m.Throughput = Rate{Mean: perDay(end.total-points.totalAt(now-span), span), Source: Segments, Span: span}
 	if m.recordSize.known() {
 		m.Records = Rate{Mean: times(m.Throughput.Mean, ratio{m.recordSize.den, m.recordSize.num}), Source: Segments, Span: span}
 	}
-	if len(points) > historyPoints {
-		m.curve = points
+	m.curve, m.complete = points, segments[0].Base == 0 && points[0].total == 0 && dirty == 0
+	for _, p := range points[1 : len(points)-1] {
+		m.sampled = append(m.sampled, p.at)
 	}
 }
 
@@ -132,9 +133,6 @@ func writtenOverTime(log *snapshot.Log, dirty int, began units.Millis) (points c
 			s.Modified = max(s.Modified, points[len(points)-1].at)
 		}
 		points = append(points, point{s.Modified, total})
-	}
-	for len(points) > 2 && now-points[1].at >= averagingPeriod {
-		points = points[1:]
 	}
 	if len(points) == 1 {
 		return nil

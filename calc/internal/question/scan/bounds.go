@@ -6,13 +6,12 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/traffic"
 )
 
 // hasMargin reports whether the forecast widens the throughput of a topic.
 func (m *model) hasMargin(t *topic) bool {
-	history := t.estimate.History
-	return m.horizon > marginAfter && t.rate.Source != sourceSetting &&
-		(len(history) == 0 || history[len(history)-1].To-history[0].From < calc.Day)
+	return t.rate.Source != sourceSetting && t.estimate.HasMargin(m.horizon)
 }
 
 // runs returns the simulations for the lower and the upper bound of a log. Where the snapshot leaves something open, each
@@ -20,16 +19,23 @@ func (m *model) hasMargin(t *topic) bool {
 func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (low, high run) {
 	t, e := p.topic, p.estimate
 	high = run{config: *c, past: t.today.log, history: m.history(p, log), rate: p.rate.High}
+	if t.rate.Source != sourceSetting && (!t.isSmall || t.estimate.Shape.Growth() > 0) {
+		high.shape, high.side = t.estimate.Shape, traffic.High
+	}
+	if ms, _ := c.log.LocalRetention(); e.Purged > 0 && (ms < 0 || ms > e.Purged) {
+		high.log.RetentionMs = e.Purged
+	}
 	if e.ClockAhead && !c.log.LogAppendTime {
 		high.shift = min(e.Future, maxAge)
 	}
 	low = high
+	low.side = traffic.Low
 	low.rate, high.lateCheck, high.noUploads = p.rate.Low, true, p.notUploaded > 0 && c.log.TieredCopy()
 	if behind := p.behind(); behind > 0 {
 		low.shift = -min(behind, maxAge)
 	}
 	if m.hasMargin(t) {
-		low.rate, high.rate = scaled(low.rate, int64(100-marginPercent), 100), scaled(high.rate, int64(100+marginPercent), 100)
+		low.rate, high.rate = scaled(low.rate, int64(100-estimate.MarginPercent), 100), scaled(high.rate, int64(100+estimate.MarginPercent), 100)
 	}
 	if overdue := min(p.overdue, maxAge); overdue > 0 && p.ahead == 0 { // nothing shows for how long retention is blocked
 		low.history, low.shift = shifted(low.history, overdue), overdue
@@ -51,7 +57,7 @@ func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (
 // meanRun returns the simulation for the likely peak: the upper bound, with the observed throughput and timestamps.
 func (p *partition) meanRun(low, high *run) run {
 	mean := *high
-	if mean.rate = p.rate.Mean; p.isReplay() {
+	if mean.rate, mean.side = p.rate.Mean, traffic.Mean; p.isReplay() {
 		mean.shift = low.shift
 	}
 	// Between two cleanings, a log grows from its keys to about twice that size. Only a listing shows where it is.
@@ -109,6 +115,22 @@ func (p *partition) setKeys(log *snapshot.Log, low, high *run) {
 			r.log.SegmentMs, r.log.Compact = r.log.MaxSegmentMs(), false
 		}
 	}
+}
+
+// awaitsCompaction reports whether a compacted log is too young to show whether its keys repeat.
+func (p *partition) awaitsCompaction(log *snapshot.Log, c *config) bool {
+	t, lag := p.topic, c.log.MinCompactionLagMs
+	if !c.log.Compact || !c.cleanerOn || t.keyBytes > 0 || t.keysRepeat() || p.openTransaction {
+		return false
+	}
+	isYoung := p.estimate.Oldest == nil || p.estimate.Oldest.Low < sum(c.log.MaxSegmentMs(), c.log.MaxSegmentMs(), lag)
+	return isYoung && log.Bytes < sum(scaled(c.log.SegmentBytes, 3, int64(1)), written(p.rate.High, lag))
+}
+
+// withStoredKeys returns a run in which no key is added to those that the log has.
+func withStoredKeys(r run, log *snapshot.Log, c *config) run {
+	r.keys, r.clean, r.log.Compact, r.log.SegmentMs = max(log.Bytes, 1), 0, true, c.log.SegmentMs
+	return r
 }
 
 func (t *topic) keysRepeat() bool {

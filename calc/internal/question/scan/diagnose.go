@@ -306,5 +306,6 @@ func (t *topic) isUnlimited() bool {
 	limited := c.log.Delete && (c.log.RetentionMs >= 0 || c.log.RetentionBytes >= 0)
 	idle := t.estimate.Throughput.Known() && t.estimate.Throughput.Mean == 0 || t.logs > 0 && t.bytes == 0 ||
 		t.estimate.Records.Known() && t.estimate.Records.Mean == 0 && t.estimate.AtLeast == 0
-	return c.policyKnown && t.KnowsConfig("retention.ms") && !limited && !c.log.Compact && !idle && t.Name != calc.MetadataTopicName
+	return c.policyKnown && t.KnowsConfig("retention.ms") && !limited && !c.log.Compact && !idle && !t.estimate.IsPurged() && t.estimate.Unmodeled == "" &&
+		t.Name != calc.MetadataTopicName
 }

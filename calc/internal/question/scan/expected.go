@@ -11,7 +11,7 @@ import (
 // throughputs are within a factor of two are simulated once.
 func (f *forecaster) setExpected(t *topic) {
 	c := &t.planned
-	if t.rate.Mean == 0 || t.estimated || !c.policyKnown || !c.timeKnown && c.log.Delete {
+	if t.rate.Mean == 0 || t.isUnmodeled() || t.estimate.IsPurged() || t.estimated || !c.policyKnown || !c.timeKnown && c.log.Delete {
 		return
 	}
 	type group struct {

@@ -44,7 +44,7 @@ func (m *model) findings() []Finding {
 		return slices.Index(urgency, f.ID)
 	}
 	slices.SortStableFunc(all, func(a, b Finding) int { return cmp.Or(cmp.Compare(rank(&a), rank(&b)), descending(a.bytes, b.bytes)) })
-	all = append(m.metadataFindings(), all...)
+	all = slices.Insert(all, 0, m.metadataFindings()...)
 	for i := range all {
 		all[i].Commands, all[i].Undo = append([]string{}, all[i].Commands...), append([]string{}, all[i].Undo...)
 	}

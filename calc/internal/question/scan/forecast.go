@@ -19,10 +19,6 @@ const (
 	// The others have coarseParts, and their logs share a simulation if they have the same [shape].
 	detailedPartitions                  = 500
 	fineParts, mediumParts, coarseParts = 512, 128, 32
-
-	// marginPercent is added to and taken from a throughput without a day of history, if the horizon exceeds marginAfter.
-	marginPercent = 20
-	marginAfter   = calc.Hour
 )
 
 // usage is the forecast for some replicas, with one element for each of [model.times].
@@ -35,7 +31,7 @@ type level struct {
 	mean, high calc.Bytes
 	// meanCopy and highCopy come on top: the largest copy that the log cleaner makes. It cleans one log at a time.
 	meanCopy, highCopy calc.Bytes
-	// guess is the part of high that rests on unknown configs. See [forecaster.markGuess].
+	// guess is the part of high that rests on unknown configs or keys. See [forecaster.markGuess].
 	guess calc.Bytes
 }
 
@@ -108,7 +104,7 @@ func (m *model) forecast(progress Progress) bool {
 				r := &p.replicas[k]
 				u, layer := f.usageOf(r, &t.planned), r.dir.layers[t.layer]
 				r.dir.add(u, r.size(), 1)
-				if v := r.dir.volume; u[len(u)-1].guess > r.size()/10 {
+				if v := r.dir.volume; u[len(u)-1].guess > r.size()/10 && !t.planned.limitKnown() {
 					v.guessed[t] = sum(v.guessed[t], u[len(u)-1].guess)
 				}
 				for n := 1; n < len(layer); n++ {

@@ -92,8 +92,8 @@ func TestTimeToFull(t *testing.T) {
 	r := newCluster(1, 1, 5*86_400e6).add(growing).scan(t)
 	d := r.LogDirs[0]
 	assert.Equal(t, scan.Fills, d.Verdict)
-	assert.InEpsilon(t, int64(3*day), int64(*d.FullIn.Earliest), 0.01)
-	assert.InEpsilon(t, int64(3*day), int64(*d.FullIn.Latest), 0.01)
+	assert.InEpsilon(t, int64(3*day)*100/101, int64(*d.FullIn.Earliest), 0.01, "1 % more, without noise")
+	assert.InEpsilon(t, int64(3*day)*100/99, int64(*d.FullIn.Latest), 0.01)
 	assert.True(t, r.AtRisk)
 
 	growing.history = false
@@ -134,7 +134,7 @@ func TestUnknownRetentionIsNoCertainty(t *testing.T) {
 	r := ask(t, answer.Scan{}, listing(12))
 	assert.Equal(t, scan.Unknown, r.LogDirs[0].Verdict)
 	assert.False(t, r.AtRisk)
-	assert.Regexp(t, `It has room for at least 11 d\. The retention of topic t is unknown`, r.Summary)
+	assert.Regexp(t, `It has room for at least 9 d\. The retention of topic t is unknown`, r.Summary)
 	assert.Contains(t, r.NoFindings(), "retention was not checked")
 
 	r = ask(t, answer.Scan{}, listing(2))
@@ -173,7 +173,7 @@ func TestDirectoriesShareTheirVolume(t *testing.T) {
 		c.Brokers[0].LogDirs[i].Total, c.Brokers[0].LogDirs[i].Usable = new(calc.Bytes(10*86_400e6)), new(calc.Bytes(8*86_400e6))
 	}
 	for _, d := range c.scan(t).LogDirs {
-		assert.InEpsilon(t, int64(4*day), int64(*d.FullIn.Earliest), 0.01)
+		assert.InEpsilon(t, int64(4*day)*100/101, int64(*d.FullIn.Earliest), 0.01)
 		assert.Zero(t, *d.NotInReplicas)
 	}
 }

@@ -47,7 +47,7 @@ func (c *change) lostHistory() calc.Millis { return max(c.history-c.safe, 0) }
 // holdsState reports whether a topic's owner cannot do without its records, as with Kafka's own topics, those of Kafka
 // Streams and compacted topics.
 func (t *topic) holdsState() bool {
-	return t.Internal || strings.HasPrefix(t.Name, "_") || strings.HasSuffix(t.Name, "-changelog") ||
+	return t.Internal || t.estimate.IsPurged() || strings.HasPrefix(t.Name, "_") || strings.HasSuffix(t.Name, "-changelog") ||
 		strings.HasSuffix(t.Name, "-repartition") || !t.today.log.Delete || t.today.log.Compact
 }
 

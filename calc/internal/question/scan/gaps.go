@@ -60,6 +60,9 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	add := func(cause, missing, next string, requests ...string) {
 		all = append(all, volumeGap{cause, m.unanswered(missing, next, requests...)})
 	}
+	if names := v.topicsWhere((*topic).isUnmodeled); names != nil {
+		return []volumeGap{{"storage", m.unmodeledGap(names[0])}}
+	}
 	where := v.dirs[0].Path
 	if len(m.Brokers) > 1 {
 		where = v.dirs[0].name()
@@ -77,10 +80,32 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	if unread := m.unreadConfigs(v); unread != nil {
 		add("configs", "the retention of "+firstOf(unread, 2), configsCommand, snapshot.GapTopicConfig)
 	}
+	if names := v.undecidedKeys(); names != nil {
+		all = append(all, volumeGap{"keys", keysGap(names)})
+	}
 	if pending := m.pendingTopics(v); pending != nil {
 		add("pending", "the next retention check of "+firstOf(pending, 2), "scan again after it")
 	}
 	return all
+}
+
+func (t *topic) isUnmodeled() bool { return t.estimate.Unmodeled != "" }
+
+// unmodeledGap returns the gap for a topic whose storage Partsize does not simulate. No input completes it.
+func (m *model) unmodeledGap(name string) gap.Gap {
+	return gap.Gap{Missing: fmt.Sprintf("a model of this storage (%s)", m.Estimate(name).Unmodeled), About: gap.Usage}
+}
+
+func keysGap(names []string) gap.Gap {
+	return gap.Gap{Missing: "the key count of " + firstOf(names, 2), Next: names[0] + ":record.keys=N", About: gap.Usage}
+}
+
+// undecidedKeys returns the topics before their first compaction, if the volume fills up in case none of their keys repeats.
+func (v *volume) undecidedKeys() []string {
+	if _, peak := v.peak(); peak < sum(v.replicas, v.usable) {
+		return nil
+	}
+	return v.topicsWhere(func(t *topic) bool { return t.guessesKeys })
 }
 
 // rateRequests are the requests that a throughput is measured with.
@@ -207,8 +232,11 @@ func (r *Result) missingInput(d *LogDir) (text string) {
 	if d.Capacity == nil && !m.isPartial(v) {
 		say("Its capacity is unknown; add the output of df, or set disk=SIZE.")
 	}
+	unmodeled := v.topicsWhere((*topic).isUnmodeled)
 	steady, guessed := v.topicsWhere(func(t *topic) bool { return t.steady }), v.guessedTopics()
 	switch failed := m.unanswered("", "", rateRequests...).Missing; {
+	case unmodeled != nil:
+		say("There is no forecast, because Partsize does not simulate the storage of %s: %s.", topicList(unmodeled), m.Estimate(unmodeled[0]).Unmodeled)
 	case m.isPartial(v):
 		say("The input does not show all its replicas; add the output of %s.", v.listCommand())
 	case len(d.Unmeasured) > 0 && failed != "":
@@ -223,6 +251,8 @@ func (r *Result) missingInput(d *LogDir) (text string) {
 	case guessed != nil:
 		say("The retention of %s is unknown, so the forecast lets %s grow; add the output of %s.", topicList(guessed), textfmt.Plural(len(guessed), "it", "them"), configsCommand)
 	case d.Verdict != Unknown || d.Capacity == nil || !r.HasForecast():
+	case v.undecidedKeys() != nil:
+		say("It fills up only if few keys of %s repeat; scan again after the first compaction, or set TOPIC:record.keys.", topicList(v.undecidedKeys()))
 	case m.pendingTopics(v) != nil:
 		say("The retention of %s was probably just lowered; scan again after the next retention check.", topicList(m.pendingTopics(v)))
 	default:

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/format"
 )
@@ -224,6 +225,9 @@ func (r *Result) explainGrowth() string {
 		return ""
 	}
 	text := fmt.Sprintf("Topic %s causes %s of the growth", most.Name, format.Share(growth[most], total))
+	if c := most.estimate; (c.Change.Kind == traffic.Rose || c.Shape.Growth() > 0) && most.observation() != "" {
+		return sentences(text+".", most.observation())
+	}
 	if retention, limited := most.planned.localTime(); limited && most.estimate.Oldest != nil && !most.isBlocked() {
 		if age := ageOf(most.estimate.Oldest); age < retention-retention/10 {
 			return fmt.Sprintf("%s: it holds only %s of its retention of %s so far.", text, roundedDown(age), format.Duration(retention))

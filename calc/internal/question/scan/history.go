@@ -158,24 +158,3 @@ func shifted(pieces []piece, by calc.Millis) []piece {
 	}
 	return pieces
 }
-
-// asLateAsPossible returns the pieces with the timestamp of its last record for every record of a piece.
-func asLateAsPossible(pieces []piece) []piece {
-	pieces = slices.Clone(pieces)
-	for i := range pieces {
-		pieces[i].from = pieces[i].to
-	}
-	return pieces
-}
-
-// bytesBefore returns the size of the records whose timestamps are before a time.
-func bytesBefore(pieces []piece, at calc.Millis) (size calc.Bytes) {
-	for _, p := range pieces {
-		if p.to <= at {
-			size = sum(size, p.bytes)
-		} else if p.from < at {
-			size = sum(size, scaled(p.bytes, at-p.from, p.to-p.from))
-		}
-	}
-	return size
-}

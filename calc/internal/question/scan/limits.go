@@ -104,8 +104,13 @@ func (m *model) assumptions() []calc.Assumption {
 	if len(m.dirs) == 0 {
 		return all
 	}
-	add("horizon", m.horizon.Text(), fmt.Sprintf("Throughput, configs, faults and the space that is not in replicas stay as they are for %s.", format.Duration(m.horizon)))
-	about("topic.produce", "", "The throughput may be "+strconv.Itoa(marginPercent)+" %% lower or higher for %s, with under a day of history.", m.hasMargin)
+	add("horizon", m.horizon.Text(), fmt.Sprintf("Traffic follows its history for %s. Configs, faults and the space that is not in replicas stay as they are.",
+		format.Duration(m.horizon)))
+	for _, text := range m.observations() {
+		add("topic.produce", "", text)
+	}
+	about("retention.ms", "", "An application deletes the records of %s, and goes on doing so.", func(t *topic) bool { return t.estimate.IsPurged() })
+	about("topic.produce", "", "The throughput may be "+strconv.Itoa(estimate.MarginPercent)+" %% lower or higher for %s, with under a day of history.", m.hasMargin)
 	about("record.value", "1KiB", "The scan saw no record of %s, so the record size is a guess.",
 		func(t *topic) bool { return t.rate.Source == estimate.RecordCount })
 	about("topic.produce", "", "The throughput of %s was not measured, and is a guess from the size.",
@@ -114,7 +119,9 @@ func (m *model) assumptions() []calc.Assumption {
 	about("record.keys", "", "The key count does not grow in %s. Set TOPIC:record.keys if you know it.",
 		func(t *topic) bool { return compacted(t) && t.keysRepeat() })
 	about("record.keys.distribution", "unique", "Compaction has removed little from %s, so the peak takes every key as new.",
-		func(t *topic) bool { return compacted(t) && !t.keysRepeat() })
+		func(t *topic) bool { return compacted(t) && !t.keysRepeat() && !t.guessesKeys })
+	about("record.keys", "", "The first compaction of %s is still to come, so its key count is unknown and decides no verdict.",
+		func(t *topic) bool { return t.guessesKeys })
 	about("retention.ms", "", "The retention of %s is unknown. The peak uses the age of the oldest segment, or no limit if none was deleted.",
 		func(t *topic) bool { return !t.planned.timeKnown && t.planned.log.Delete })
 	if shared := slices.DeleteFunc(slices.Clone(m.volumes),

@@ -8,30 +8,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
-// pastTime returns the time of an element of [logDir.past].
-func (m *model) pastTime(i int) calc.Millis {
-	return -scaled(min(m.horizon, pastSpan), int64(pastIntervals-i), pastIntervals)
-}
-
-// addPast adds the estimated past of a replica. A log that deletes is taken to have kept its size. Any other has grown at
-// today's throughput, from nothing or from its expected size.
-func (m *model) addPast(r *replica) {
-	p, t := r.partition, r.partition.topic
-	floor := calc.Bytes(0)
-	if retention, ok := t.today.localTime(); ok && p.blocked() && p.hasDeleted(r.Log) {
-		floor = min(written(p.estimate.Throughput.Mean, retention), r.size())
-	} else if p.hasDeleted(r.Log) && p.notUploaded == 0 || t.today.log.Compact && t.keysRepeat() && !r.stalled {
-		floor = r.size()
-	}
-	for i, layer := 0, r.dir.past[t.layer]; i < pastIntervals; i++ {
-		if floor == r.size() {
-			layer[i] += floor
-		} else {
-			layer[i] += max(r.size()-written(p.estimate.Throughput.Mean, -m.pastTime(i)), floor)
-		}
-	}
-}
-
 // fullBelow returns the free space below which a volume is full: a batch of Kafka's default size limit no longer fits. A
 // file system that refuses writes still reports a few free blocks.
 func fullBelow(total calc.Bytes) calc.Bytes { return max(min(calc.MiB+12, total/100), 1) }
@@ -94,7 +70,7 @@ func (m *model) logDirResults() []LogDir {
 	for n, v := range m.volumes {
 		verdict, full := m.judge(v, v.usage)
 		partial := m.isPartial(v)
-		forecast := m.times != nil && v.unmeasured == nil && !partial
+		forecast := m.times != nil && v.unmeasured == nil && !partial && v.topicsWhere((*topic).isUnmodeled) == nil
 		for _, d := range v.dirs {
 			r := LogDir{
 				Broker: idOf(d.Broker), Path: d.Path, Name: d.name(), Verdict: verdict, Replicas: len(d.replicas), Used: new(d.Replicas),
@@ -133,7 +109,7 @@ func (m *model) logDirResults() []LogDir {
 	soonest := func(d *LogDir) calc.Millis { return *cmp.Or(d.FullIn.Earliest, d.FullIn.Latest, &m.horizon) }
 	slices.SortStableFunc(all, func(a, b LogDir) int {
 		return cmp.Or(cmp.Compare(rank[a.Verdict], rank[b.Verdict]), cmp.Compare(soonest(&a), soonest(&b)),
-			descending(a.permille(), b.permille()), descending(valueOf(a.Used), valueOf(b.Used)))
+			descending(a.permille(), b.permille()), descending(valueOf(a.PeakHigh), valueOf(b.PeakHigh)), descending(valueOf(a.Used), valueOf(b.Used)))
 	})
 	return all
 }

@@ -42,12 +42,15 @@ type topic struct {
 	// estimated reports whether a partition's throughput is from its size, and steady whether that assumes the steady state.
 	estimated, steady bool
 
-	bytes    calc.Bytes // of all .log files
-	logs     int
-	layer    int // index in [LogDir.Shares]
-	expected Range
-	isSmall  bool  // it is not among the largest of a large cluster
-	parts    int64 // see [run.coarsen]
+	bytes       calc.Bytes // of all .log files
+	logs        int
+	layer       int // index in [LogDir.Shares]
+	expected    Range
+	guessesKeys bool // see [partition.awaitsCompaction]
+	// largestBytes is the sum over the largest replica of each partition.
+	largestBytes calc.Bytes
+	isSmall      bool  // it is not among the largest of a large cluster
+	parts        int64 // see [run.coarsen]
 }
 
 type partition struct {
@@ -121,6 +124,11 @@ func newModel(in Input) (*model, error) {
 	m.estimateRates(resolver)
 	for _, t := range m.topics {
 		m.diagnose(t)
+		for i := range t.partitions {
+			p := &t.partitions[i]
+			t.largestBytes = sum(t.largestBytes, p.largestBytes())
+			t.guessesKeys = t.guessesKeys || p.largest != nil && p.rate.High > 0 && p.awaitsCompaction(p.largest, &t.planned)
+		}
 	}
 	if problems != nil {
 		return nil, errors.Join(problems[:min(len(problems), maxProblems)]...)

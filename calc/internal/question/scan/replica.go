@@ -40,10 +40,11 @@ func (m *model) newForecaster() *forecaster {
 }
 
 // usageOf returns the forecast for a replica. It is valid until the next call. A replica that is still being copied counts
-// at its full size, and one of unknown throughput keeps its size.
+// at its full size, and one of unknown throughput or storage keeps its size.
 func (f *forecaster) usageOf(r *replica, c *config) usage {
 	p, log, u := r.partition, r.partition.largest, f.usage
-	if r.orphan || r.stalled || !p.rate.Known() {
+	keepsSize := r.orphan || !p.rate.Known() || p.topic.estimate.Unmodeled != ""
+	if keepsSize || r.stalled {
 		log = r.Log
 	}
 	if log == f.log && c == f.config {
@@ -51,7 +52,7 @@ func (f *forecaster) usageOf(r *replica, c *config) usage {
 	}
 	f.log, f.config = log, c
 	size := estimate.LogBytes(log)
-	if r.orphan || !p.rate.Known() {
+	if keepsSize {
 		for i := range u {
 			u[i] = level{low: size, mean: size, high: size}
 		}
@@ -81,7 +82,12 @@ func (f *forecaster) simulate(r *replica, log *snapshot.Log, size calc.Bytes, c 
 	for i := range u {
 		u[i].high, u[i].highCopy = sizeOf(course.high[i]), course.copied[i]
 	}
-	if mean := p.meanRun(&low, &high); mean.rate != high.rate || mean.keys != high.keys || mean.shift != high.shift {
+	guessesKeys := !r.stalled && p.awaitsCompaction(log, c)
+	mean := p.meanRun(&low, &high)
+	if guessesKeys {
+		mean = withStoredKeys(mean, log, c)
+	}
+	if mean.rate != high.rate || mean.shape != nil || mean.keys != high.keys || mean.shift != high.shift {
 		mean.simulate(f.times, p.topic.parts, course)
 	}
 	for i := range u { // at a lower throughput, a segment can roll and be deleted later
@@ -95,6 +101,9 @@ func (f *forecaster) simulate(r *replica, log *snapshot.Log, size calc.Bytes, c 
 	}
 	for i := range u {
 		u[i].low, u[i].guess = min(sizeOf(course.at[i]), u[i].mean), 0
+		if guessesKeys {
+			u[i].guess = u[i].high - u[i].mean
+		}
 	}
 	if !c.limitKnown() {
 		f.markGuess(size, p.timeFor(size))
@@ -119,8 +128,8 @@ func (f *forecaster) markGuess(size calc.Bytes, age calc.Millis) {
 // shapeOf returns the shape of a replica's log. ok is false if it needs a simulation of its own.
 func (f *forecaster) shapeOf(r *replica, c *config) (s shape, ok bool) {
 	p, t, e := r.partition, r.partition.topic, r.partition.estimate
-	if !t.isSmall || r.stalled || p.blocked() || p.openTransaction || p.notUploaded > 0 || p.isReplay() ||
-		e.Future > 0 || !c.timeKnown || !c.limitKnown() || t.keyBytes > 0 || p.rate.Mean == 0 || p.largest.Bytes == 0 {
+	if !t.isSmall || r.stalled || p.blocked() || p.openTransaction || p.notUploaded > 0 || p.isReplay() || e.Purged > 0 ||
+		t.estimate.Shape.Growth() > 0 || e.Future > 0 || !c.timeKnown || !c.limitKnown() || t.keyBytes > 0 || p.rate.Mean == 0 || p.largest.Bytes == 0 {
 		return s, false
 	}
 	size := p.largest.Bytes

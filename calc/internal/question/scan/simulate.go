@@ -1,11 +1,12 @@
 package scan
 
 import (
+	"iter"
 	"math"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/traffic"
 )
 
 // batchBytes is the size of a simulated batch. A scan does not see batches, and their size only affects the indexes.
@@ -17,6 +18,8 @@ type run struct {
 	past    calc.LogConfig // under which today's content was written
 	history []piece
 	rate    estimate.PerDay
+	shape   *traffic.Shape // of the rate over time; may be nil
+	side    traffic.Side
 	shift   calc.Millis // of the timestamps of new records
 
 	keys      calc.Bytes // the size of one record per key; 0 if compaction removes nothing
@@ -45,6 +48,27 @@ func (c *course) reset(n int) {
 func (r *run) size() (size calc.Bytes) {
 	for _, p := range r.history {
 		size = sum(size, p.bytes)
+	}
+	return size
+}
+
+// writes yields the periods of constant throughput until a time, each as its end and its bytes.
+func (r *run) writes(until calc.Millis) iter.Seq2[calc.Millis, calc.Bytes] {
+	return func(yield func(calc.Millis, calc.Bytes) bool) {
+		var from calc.Millis
+		for to, ratio := range r.shape.Steps(r.side, until) {
+			if !yield(to, min(written(scaled(r.rate, ratio, 1000), to-from), maxWritten)) {
+				return
+			}
+			from = to
+		}
+	}
+}
+
+// writtenUntil returns the bytes that are written until a time.
+func (r *run) writtenUntil(until calc.Millis) (size calc.Bytes) {
+	for _, bytes := range r.writes(until) {
+		size = sum(size, bytes)
 	}
 	return size
 }
@@ -99,7 +123,7 @@ func (r *run) coarsen(horizon calc.Millis, parts int64) {
 		log.SegmentIndexBytes, log.IndexIntervalBytes = 1<<50, max(log.IndexIntervalBytes, 4*calc.KiB)
 	}
 	_, limit := r.log.LocalRetention()
-	if limit > sum(size, written(r.rate, horizon), calc.MiB) {
+	if limit > sum(size, r.writtenUntil(horizon), calc.MiB) {
 		r.log.RetentionBytes, r.log.LocalRetentionBytes, limit = -1, -2, -1 // the simulation skips checks only without a limit
 	}
 	if limit >= 0 || r.log.RemoteStorage {
@@ -182,9 +206,13 @@ func (r *run) plan(until calc.Millis, checkInterval calc.Millis) (plan calc.Plan
 		steps = append(steps, calc.Step{At: now, Do: calc.CopiedTo{Offset: max(uploaded, -1)}},
 			calc.Step{At: now, Do: calc.CopyEvery{Period: r.uploadInterval}})
 	}
-	if r.rate > 0 {
-		count := intmath.Add(int64(written(r.rate, until)/r.batch), 1)
-		steps = append(steps, calc.Step{At: now + 1, Do: r.appendOf(count, int64(r.batch)*int64(calc.Day), int64(r.rate), r.shift)})
+	var from calc.Millis
+	var rest calc.Bytes // less than a batch
+	for to, bytes := range r.writes(until) {
+		if count := int64((rest + bytes) / r.batch); count > 0 {
+			steps = append(steps, calc.Step{At: now + 1 + from, Do: r.appendOf(count, int64(to-from), count, r.shift)})
+		}
+		from, rest = to, (rest+bytes)%r.batch
 	}
 	plan = calc.Plan{Log: open, Broker: r.broker, Version: r.version, Epoch: epoch, Until: now + until, Steps: &steps}
 	plan.Broker.ProducerExpirationCheck, plan.Broker.InitialTaskDelay = 100*maxAge, now+1
@@ -212,8 +240,9 @@ func (r run) simulate(times []calc.Millis, parts int64, c *course) {
 	if r.keys > 0 {
 		cycle = life
 	}
-	settles := sum(life, cycle)
-	stop := min(sum(settles, min(scaled(cycle, parts, 16), scaled(life, 4, int64(1)))), horizon) // rolls and checks meet in many ways
+	settles := sum(life, cycle, r.shape.Settles(r.side))
+	meetings := min(scaled(cycle, parts, 16), scaled(life, 4, int64(1))) // rolls and checks meet in many ways
+	stop := min(sum(settles, meetings, r.shape.Period()), horizon)
 	plan, now := r.plan(stop, checkInterval)
 	s := calc.NewSimulation(plan)
 	for next, ok := s.Next(); ok && next <= now; next, ok = s.Next() {

@@ -1,0 +1,183 @@
+package estimate
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/traffic"
+	"github.com/partsize/partsize/calc/units"
+)
+
+const (
+	// MarginPercent is added to and taken from a throughput without a day of history, if the horizon exceeds marginAfter.
+	MarginPercent = 20
+	marginAfter   = units.Hour
+	// leastSharedMargin, in thousandths, replaces it for a mean over days if other topics show how much traffic varies.
+	leastSharedMargin = 60
+)
+
+// HasMargin reports whether a forecast must widen the range by [MarginPercent].
+func (t *Topic) HasMargin(horizon units.Millis) bool {
+	return horizon > marginAfter && t.span < units.Day
+}
+
+// setRates replaces the means of a topic and its partitions by the forecast of its history, and sets their ranges. Each
+// partition and the record rate get the same range, relative to their means.
+func (t *Topic) setRates(all []measurement, live sample) {
+	inBytes := t.AtLeast > 0
+	var mean PerDay
+	for i := range all {
+		mean = intmath.Add(mean, all[i].mean(inBytes))
+	}
+	whole, parts := liveRates(all, inBytes, live)
+	low, high := mean, mean
+	include := func(rate PerDay) { low, high = min(low, rate), max(high, rate) }
+	if h := historyOf(all, inBytes); h != nil && mean > 0 {
+		f := t.forecast(h, whole)
+		low, mean, high = PerDay(f.Low), PerDay(f.Mean), PerDay(f.High)
+	} else {
+		high = PerDay(traffic.OfMean(int64(mean), int64(whole), t.Records.Span).High)
+	}
+	for _, rate := range parts {
+		include(rate)
+	}
+	if inBytes && live.resized.known() {
+		include(times(mean, live.resized))
+	}
+	widen := func(r *Rate) {
+		r.Low, r.High = times(r.Mean, ratio{int64(low), int64(mean)}), max(r.Mean, times(r.Mean, ratio{int64(high), int64(mean)}))
+	}
+	widen(&t.Throughput)
+	widen(&t.Records)
+	for i := range all {
+		widen(&all[i].Throughput)
+		widen(&all[i].Records)
+	}
+}
+
+// shareMargin gives the topics that show days, but no week, at least the usual margin of those that show one.
+func shareMargin(all []Topic) {
+	var margins []int64
+	for i := range all {
+		if t := &all[i]; t.span >= averagingPeriod && t.margin > 0 {
+			margins = append(margins, t.margin)
+		}
+	}
+	slices.Sort(margins)
+	for i := 0; i < len(all) && margins != nil; i++ {
+		t, margin := &all[i], margins[len(margins)/2]
+		if t.span >= averagingPeriod || t.Throughput.Span < units.Day || !t.dated {
+			continue
+		}
+		if t.span < units.Day {
+			t.span, margin = units.Day, max(margin, leastSharedMargin)
+		}
+		widen := func(r *Rate) {
+			r.Low, r.High = min(r.Low, times(r.Mean, ratio{1000 - margin, 1000})), max(r.High, times(r.Mean, ratio{1000 + margin, 1000}))
+		}
+		widen(&t.Throughput)
+		for k := range t.Partitions {
+			widen(&t.Partitions[k].Throughput)
+		}
+	}
+}
+
+// forecast sets the means to the forecast of a history.
+func (t *Topic) forecast(h *history, live PerDay) traffic.Forecast {
+	past := h.traffic(live)
+	f := traffic.Of(past)
+	t.dated = true
+	if t.Shape, t.Change = f.Shape, f.Change; !past.IsSparse() {
+		t.span, t.margin = past.Span, f.Margin
+		if h.inBytes && t.Throughput.Known() || !h.inBytes && t.Records.Known() {
+			t.History = h.intervals()
+		}
+	}
+	shares := h.shares(f.Change)
+	var whole int64
+	for _, share := range shares {
+		whole = intmath.Add(whole, share)
+	}
+	t.AtLeast = 0
+	var records PerDay
+	for i := range h.all {
+		m := &h.all[i]
+		m.setMean(times(PerDay(f.Mean), ratio{shares[i], whole}), h.inBytes)
+		t.AtLeast, records = intmath.Add(t.AtLeast, m.Throughput.Mean), intmath.Add(records, m.Records.Mean)
+	}
+	if t.Throughput.Known() {
+		t.Throughput.Mean = t.AtLeast
+	}
+	if t.Records.Known() {
+		t.Records.Mean = records
+	}
+	return f
+}
+
+func (m *measurement) mean(inBytes bool) PerDay {
+	if inBytes {
+		return m.Throughput.Mean
+	}
+	return m.Records.Mean
+}
+
+// setMean sets the mean in bytes or in records, and changes the other in proportion.
+func (m *measurement) setMean(rate PerDay, inBytes bool) {
+	factor := ratio{int64(rate), int64(m.mean(inBytes))}
+	if factor.den > 0 {
+		m.Throughput.Mean, m.Records.Mean = times(m.Throughput.Mean, factor), times(m.Records.Mean, factor)
+	}
+}
+
+// convert turns a rate in the unit of the curve and the readings into bytes, if those are wanted.
+func (m *measurement) convert(rate PerDay, inBytes bool) PerDay {
+	if inBytes && m.listed == nil {
+		return times(rate, m.recordSize)
+	}
+	return rate
+}
+
+// liveRates returns the rate during the scan, which is 0 if it saw too few records. If the readings are the source of
+// a mean, parts are the rates that show its uncertainty.
+func liveRates(all []measurement, inBytes bool, live sample) (whole PerDay, parts []PerDay) {
+	var firstPart, lastPart PerDay
+	sampled := false
+	for i := range all {
+		m := &all[i]
+		readings := m.partition.Readings
+		if len(readings) < 2 {
+			mean := m.mean(inBytes)
+			whole, firstPart, lastPart = intmath.Add(whole, mean), intmath.Add(firstPart, mean), intmath.Add(lastPart, mean)
+			continue
+		}
+		add := func(total *PerDay, from, to int) {
+			rate := perDay(readings[to].End-readings[from].End, readings[to].At-readings[from].At)
+			*total = intmath.Add(*total, m.convert(rate, inBytes))
+		}
+		last := len(readings) - 1
+		add(&whole, 0, last)
+		add(&firstPart, 0, 1)
+		add(&lastPart, last-1, last)
+		sampled = sampled || m.Records.Source == Readings
+	}
+	if sampled {
+		parts = []PerDay{firstPart, lastPart}
+	}
+	if live.offsets >= significant {
+		return whole, parts
+	}
+	if sampled { // two standard deviations of a count of independent records
+		spread := times(whole, ratio{2, squareRoot(live.offsets)})
+		parts = append(parts, max(whole-spread, 0), intmath.Add(whole, spread))
+	}
+	return 0, parts
+}
+
+// squareRoot returns the square root of a small number, rounded down, and at least 1.
+func squareRoot(n int64) int64 {
+	root := int64(1)
+	for (root+1)*(root+1) <= n {
+		root++
+	}
+	return root
+}

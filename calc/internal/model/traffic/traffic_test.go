@@ -1,0 +1,137 @@
+package traffic
+
+import (
+	"math"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/units"
+)
+
+// The backtest in cmd/partsize/internal/collect has noisy traffic. These cases show each rule without noise.
+
+const (
+	usual     = 1_000_000_000
+	wednesday = 6*day + 12*hour // 7 January 1970 at noon
+)
+
+// rate is the relative throughput at an age in hours.
+type rate func(age float64) float64
+
+func daily(age float64) float64 { return 1 + 0.7*math.Cos(2*math.Pi*age/24) }
+
+func (r rate) between(young, old, factor float64) rate {
+	return func(age float64) float64 {
+		if young <= age && age < old {
+			return r(age) * factor
+		}
+		return r(age)
+	}
+}
+
+// batch runs for two hours in each period, and last began some hours ago.
+func batch(period, began float64) rate {
+	return func(age float64) float64 {
+		if math.Mod(age-began+2+period, period) < 2 {
+			return period / 2
+		}
+		return 0
+	}
+}
+
+func historyOf(r rate, span units.Millis) History {
+	const step = 5 * units.Minute
+	return History{Now: wednesday, Span: span, Step: min(slot, span/24), Blind: hour, Since: func(age units.Millis) int64 {
+		total := 0.0
+		for at := units.Millis(0); at < age; at += step {
+			total += r(float64(at+step/2)/float64(hour)) * usual * float64(min(step, age-at)) / float64(day)
+		}
+		return int64(total)
+	}}
+}
+
+func TestLevels(t *testing.T) {
+	for name, c := range map[string]struct {
+		rate
+		span units.Millis
+		mean float64
+		kind Kind
+	}{
+		"a daily peak is no rise":             {daily, 7 * day, 1, 0},
+		"a running batch is no rise":          {batch(24, 1), 7 * day, 1, 0},
+		"a running weekly batch is no rise":   {batch(168, 1), 15 * day, 1, 0},
+		"a weekly batch has not stopped":      {batch(168, 140), 15 * day, 1, 0},
+		"a fortnightly batch has not stopped": {batch(336, 240), 28 * day, 1, 0},
+		"a rise counts after an hour":         {rate(daily).between(0, 1, 2), 7 * day, 2, Rose},
+		"a rise of days":                      {rate(daily).between(0, 80, 3), 7 * day, 3, Rose},
+		"a rise in a short log":               {rate(func(float64) float64 { return 1 }).between(0, 1, 3), 6 * hour, 3, Rose},
+		"a rise of a batch":                   {batch(24, 10).between(0, 24, 3), 7 * day, 3, Rose},
+		"a burst has ended":                   {rate(daily).between(1, 18, 8), 7 * day, 1, Burst},
+		"an outage has ended":                 {rate(daily).between(1, 18, 0), 7 * day, 1, 0},
+		"a short silence is a pause":          {rate(daily).between(0, 3, 0), 7 * day, 1, Dipped},
+		"a long one is the end":               {rate(daily).between(0, 12, 0), 7 * day, 0, Stopped},
+		"a fall":                              {rate(daily).between(0, 24, 0.3), 9 * day, 0.3, Fell},
+		"a fall in a young log may be Sunday": {rate(daily).between(0, 24, 0.3), 4 * day, 1, Dipped},
+		"a fall that repeats is a weekend":    {rate(daily).between(0, 24, 0.3).between(144, 192, 0.3), 9 * day, 0.8, 0},
+	} {
+		f := Of(historyOf(c.rate, c.span))
+		assert.InDelta(t, c.mean, float64(f.Mean)/usual, 0.03*max(c.mean, 1), name)
+		assert.Equal(t, c.kind, f.Change.Kind, name)
+		assert.True(t, f.Low <= f.Mean && f.Mean <= f.High, name)
+	}
+}
+
+func TestChangeSaysWhatWasSeen(t *testing.T) {
+	c := Of(historyOf(rate(daily).between(0, 6, 3), 7*day)).Change
+	assert.Equal(t, 6*hour, c.For)
+	assert.InDelta(t, 3000, c.Ratio, 10)
+	assert.InDelta(t, int64(14*hour), int64(Of(historyOf(rate(daily).between(0, 14, 0), 7*day)).Change.For), 2000)
+}
+
+func TestOnlyTheCalendarTellsAWeekendFromARise(t *testing.T) {
+	h := historyOf(rate(daily).between(120, 168, 0.3), 7*day)
+	assert.Equal(t, Rose, Of(h).Change.Kind)
+	h.Now = wednesday + 5*day/2 // Friday at midnight
+	assert.InEpsilon(t, 0.8*usual, Of(h).Mean, 0.01)
+}
+
+// total returns the amount that a side expects from one time to another.
+func total(f Forecast, side Side, from, to units.Millis) (amount float64) {
+	level, last := []int64{f.Low, f.Mean, f.High}[side], units.Millis(0)
+	for at, ratio := range f.Shape.Steps(side, to) {
+		amount += float64(times(level, ratio)) * float64(max(at-max(last, from), 0)) / float64(day)
+		last = at
+	}
+	return amount / usual
+}
+
+func TestShapeRepeatsTheCycle(t *testing.T) {
+	f := Of(historyOf(batch(24, 8), 7*day))
+	assert.InDelta(t, 0, total(f, Mean, 0, 15*hour), 0.01)
+	assert.InDelta(t, 1, total(f, Mean, 15*hour, 18*hour), 0.01)
+	assert.InDelta(t, 1, total(f, High, 0, 15*hour), 0.03, "the batch may be early")
+}
+
+func TestTrend(t *testing.T) {
+	growth := func(age float64) float64 { return daily(age) * math.Pow(1.02, -age/24) }
+	f := Of(historyOf(growth, 14*day))
+	assert.InDelta(t, 18, f.Shape.Growth(), 2)
+	truth := math.Pow(1.02, 13.5)
+	assert.InEpsilon(t, 1+0.018*13.5, total(f, Mean, 13*day, 14*day), 0.02, "the expected growth is linear")
+	assert.InEpsilon(t, truth, total(f, High, 13*day, 14*day), 0.03)
+	assert.InEpsilon(t, total(f, Mean, TrendSpan, TrendSpan+day), total(f, Mean, 999*day, 1000*day), 0.01, "a trend does not last for years")
+}
+
+func TestRangeFollowsTheNoise(t *testing.T) {
+	width := func(noise float64) float64 {
+		days := []float64{0.3, -1, 0.8, -0.2, 1, -0.7, 0.1, -0.9, 0.6, 0.4, -0.5, 0.9, -0.3, 0.2}
+		f := Of(historyOf(func(age float64) float64 { return daily(age) * (1 + noise*days[int(age/24)]) }, 14*day))
+		require.Zero(t, f.Change)
+		return float64(f.High-f.Low) / float64(f.Mean)
+	}
+	assert.InDelta(t, 0.02, width(0), 0.005)
+	assert.InDelta(t, 0.05, width(0.02), 0.015)
+	assert.Greater(t, width(0.15), 0.4)
+}

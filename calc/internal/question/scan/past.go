@@ -1,0 +1,118 @@
+package scan
+
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/traffic"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// This file shows what the history of the topics says: in the chart, and in words.
+
+// pastTime returns the time of an element of [logDir.past].
+func (m *model) pastTime(i int) calc.Millis {
+	return -scaled(min(m.horizon, pastSpan), int64(pastIntervals-i), pastIntervals)
+}
+
+// writtenSince returns what a partition has received since an age: its share of the topic's history, and before that, or
+// without one, its mean throughput.
+func (p *partition) writtenSince(age calc.Millis) (size calc.Bytes) {
+	e := p.topic.estimate
+	if e.History == nil || !e.Throughput.Known() {
+		return written(p.estimate.Throughput.Mean, age)
+	}
+	from := e.History[len(e.History)-1].To - age
+	for _, i := range e.History {
+		size = sum(size, written(i.Rate, i.To-max(i.From, from)))
+	}
+	return scaled(sum(size, written(p.topic.oldestRate(), e.History[0].From-from)), p.largestBytes(), p.topic.largestBytes)
+}
+
+// oldestRate returns the throughput of the oldest day of the history.
+func (t *topic) oldestRate() (rate estimate.PerDay) {
+	history, n := t.estimate.History, 0
+	for ; n < len(history) && history[n].From < history[0].From+calc.Day; n++ {
+		rate = sum(rate, history[n].Rate)
+	}
+	return rate / estimate.PerDay(max(n, 1))
+}
+
+func (p *partition) largestBytes() calc.Bytes { return valueOf(p.largest).Bytes }
+
+// addPast adds the past of a replica: its size without what has been written since. The records that retention has deleted
+// since are gone, so they are taken to have arrived as fast as the oldest that remain.
+func (m *model) addPast(r *replica) {
+	p, t := r.partition, r.partition.topic
+	retention, limited := t.today.localTime()
+	_, sizeLimit := t.today.log.LocalRetention()
+	filling := sizeLimit < 0 && p.estimate.Purged == 0 && t.today.timeKnown && p.estimate.Oldest != nil && !t.today.log.RemoteStorage &&
+		(!limited || ageOf(p.estimate.Oldest) < retention-retention/10)
+	var floor calc.Bytes
+	var deleted estimate.PerDay
+	switch deletes := p.hasDeleted(r.Log) && p.notUploaded == 0 && !filling; {
+	case limited && p.blocked() && p.hasDeleted(r.Log):
+		floor = min(written(p.estimate.Throughput.Mean, retention), r.size())
+	case deletes && limited && sizeLimit < 0 && !t.today.log.Compact && t.estimate.History != nil && retention >= calc.Day:
+		deleted = scaled(t.oldestRate(), p.largestBytes(), t.largestBytes)
+	case deletes, t.today.log.Compact && t.keysRepeat() && !r.stalled:
+		floor = r.size()
+	}
+	for i, layer := 0, r.dir.past[t.layer]; i < pastIntervals; i++ {
+		if age := -m.pastTime(i); floor == r.size() {
+			layer[i] += floor
+		} else {
+			layer[i] += max(sum(r.size(), written(deleted, age))-p.writtenSince(age), floor)
+		}
+	}
+}
+
+// observation returns a sentence about a change of a topic's traffic that the forecast rests on, or "".
+func (t *topic) observation() string {
+	c, growth := t.estimate.Change, t.estimate.Shape.Growth()
+	lasted := roundedDown(c.For)
+	switch {
+	case t.rate.Source == sourceSetting:
+		return ""
+	case c.Kind == traffic.Rose && c.Ratio > 0:
+		return fmt.Sprintf("%s has received %s its usual traffic for %s.", t.Name, multiple(c.Ratio), lasted)
+	case c.Kind == traffic.Rose:
+		return fmt.Sprintf("%s has received traffic for %s, and none before.", t.Name, lasted)
+	case c.Kind == traffic.Fell:
+		return fmt.Sprintf("%s has received only %s of its usual traffic for %s, and is assumed to stay there.", t.Name, format.Percent(c.Ratio), lasted)
+	case c.Kind == traffic.Dipped:
+		return fmt.Sprintf("%s has received only %s of its usual traffic for %s, and is assumed to recover.", t.Name, format.Percent(c.Ratio), lasted)
+	case c.Kind == traffic.Stopped:
+		return fmt.Sprintf("%s has received nothing for %s, and is assumed to have stopped.", t.Name, lasted)
+	case c.Kind == traffic.Burst:
+		return fmt.Sprintf("%s received %s its usual traffic for %s, which is not expected again.", t.Name, multiple(c.Ratio), lasted)
+	case growth >= 5:
+		return fmt.Sprintf("The traffic of %s grows by %d.%d %% per day.", t.Name, growth/10, growth%10)
+	case growth <= -5:
+		return fmt.Sprintf("The traffic of %s falls by %d.%d %% per day.", t.Name, -growth/10, -growth%10)
+	}
+	return ""
+}
+
+// multiple formats a ratio in thousandths, such as "3 times" or "1.5 times".
+func multiple(ratio int64) string {
+	if tenths := (ratio + 50) / 100; tenths < 50 && tenths%10 != 0 {
+		return fmt.Sprintf("%d.%d times", tenths/10, tenths%10)
+	}
+	return fmt.Sprintf("%d times", (ratio+500)/1000)
+}
+
+// observations returns the sentences about the topics whose traffic can matter for a disk, the largest first.
+func (m *model) observations() (all []string) {
+	var total calc.Bytes
+	for _, t := range m.topics {
+		total = sum(total, t.bytes)
+	}
+	for _, t := range m.largest {
+		if text := t.observation(); text != "" && len(all) < 5 && sum(t.bytes, written(t.rate.High, 7*calc.Day)) > total/20 {
+			all = append(all, text)
+		}
+	}
+	return all
+}
