@@ -125,7 +125,7 @@ conformance:
 	$(GORUN) ./cmd/conformance -seeds $(SEEDS) -kafka $(KAFKA)
 	$(GORUN) ./cmd/conformance -compact -seeds $(SEEDS) -kafka $(KAFKA)
 	$(GORUN) ./cmd/conformance -placement -seeds $(SEEDS) -kafka $(KAFKA)
-	PARTSIZE_KAFKA=$(KAFKA) go $(TEST) -count=1 -p 1 -run '^TestRealBrokers' ./cmd/partsize/...
+	PARTSIZE_KAFKA=$(KAFKA) go $(TEST) -count=1 -p 1 -v -run '^TestRealBrokers' ./cmd/partsize/...
 
 update:
 	go test -trimpath ./calc/report ./calc/provider ./calc/internal/question/scan ./cmd/partsize -update

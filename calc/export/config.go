@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/advice"
 )
 
 // Format is a way to write a [Change].
@@ -46,6 +46,7 @@ func (c *Change) Write(format Format) (o Output) {
 	case JSON:
 		c.writeJSON(&o)
 		c.reviewUnknownCounts(&o)
+		o.Warnings = append(o.Warnings, advice.Consequences(c.advised(c.Settings))...)
 		return o
 	default:
 		c.writeCommand(&o)
@@ -57,7 +58,32 @@ func (c *Change) Write(format Format) (o Output) {
 		c.reviewTopic(&o)
 	}
 	c.review(&o)
+	c.reviewWayBack(&o, format)
 	return o
+}
+
+// advised returns settings for package advice. An old value that is only Kafka's default is unknown, because the brokers
+// may have another.
+func (c *Change) advised(settings []Setting) (all []advice.Setting) {
+	for _, s := range settings {
+		_, own := c.before.Given(s.Key)
+		if !c.before.IsSet(s.Key) {
+			s.Before = ""
+		}
+		all = append(all, advice.Setting{Key: s.Key, Before: s.Before, After: s.After, Remove: s.Remove, Overridden: own && s.Before != ""})
+	}
+	return all
+}
+
+// reviewWayBack says how to undo the change.
+func (c *Change) reviewWayBack(o *Output, format Format) {
+	switch settings := c.advised(c.in(TopicScope)); {
+	case o.Text == "":
+	case format == Properties || format == Strimzi || format == Terraform:
+		o.warn("%s", advice.RevertFile)
+	case settings != nil:
+		o.warn("%s", advice.ExportUndo(c.topicName(), settings))
+	}
 }
 
 // reviewUnknownCounts names the counts that the scenario sets and that cannot be written as a change, because their
@@ -115,23 +141,13 @@ func (c *Change) review(o *Output) {
 	if o.Text == "" {
 		return
 	}
+	o.Warnings = append(o.Warnings, advice.Consequences(c.advised(c.Settings))...)
 	for _, s := range c.Settings {
 		switch s.Key {
-		case "retention.ms", "retention.bytes":
-			from, unknown := strconv.ParseInt(s.Before, 10, 64)
-			if to, _ := strconv.ParseInt(s.After, 10, 64); to >= 0 && (unknown != nil || !c.before.IsSet(s.Key) || from < 0 || to < from) {
-				o.warn("Kafka permanently deletes the records beyond the new %s at the next retention check.", s.Key)
-			}
 		case "min.insync.replicas":
 			needed, _ := strconv.ParseInt(s.After, 10, 64)
 			if replicas := c.count(replicationKey).after; replicas > 0 && needed > replicas {
 				o.warn("min.insync.replicas=%d is above the replication factor of %d, so writes with acks=all can fail.", needed, replicas)
-			}
-		case "cleanup.policy":
-			for policy := range strings.SplitSeq(s.After, ",") {
-				if !strings.Contains(s.Before, policy) {
-					o.warn("Adding %s to cleanup.policy can permanently delete existing records.", policy)
-				}
 			}
 		case "remote.storage.enable":
 			if confirmed, _ := c.after.KafkaValue("remote.log.delete.on.disable"); s.Before == "true" && confirmed != "true" {
@@ -143,43 +159,15 @@ func (c *Change) review(o *Output) {
 
 func (c *Change) topicName() string { return cmp.Or(c.Topic, placeholderTopic) }
 
-// writeCommand writes shell commands. They have no comments, because an interactive zsh would run them.
-//
-//text:no
 func (c *Change) writeCommand(o *Output) {
-	const server = ` --bootstrap-server "$BOOTSTRAP_SERVER" --alter`
-	const next = " \\\n  "
-	var add, remove []string
-	for _, s := range c.in(TopicScope) {
-		switch {
-		case s.Remove:
-			remove = append(remove, s.Key)
-		case s.After == "" || strings.Contains(s.After, ","):
-			add = append(add, s.Key+"=["+s.After+"]")
-		default:
-			add = append(add, s.Key+"="+s.After)
-		}
-	}
-	if len(add)+len(remove) > 0 {
-		o.Text = "kafka-configs.sh" + server + next + "--entity-type topics --entity-name " + shellWord(c.topicName())
-		if add != nil {
-			o.Text += next + "--add-config " + shellWord(strings.Join(add, ","))
-		}
-		if remove != nil {
-			o.Text += next + "--delete-config " + strings.Join(remove, ",")
-		}
-		o.Text += "\n"
+	if settings := c.advised(c.in(TopicScope)); settings != nil {
+		o.Text = advice.Export(c.topicName(), settings)
 	}
 	if p := c.count(partitionsKey); p.changed() && p.after > p.before {
-		o.Text += fmt.Sprintf("kafka-topics.sh%s%s--topic %s --partitions %d\n", server, next, shellWord(topicPattern(c.topicName())), p.after)
-		o.warn("%s", morePartitions)
+		o.Text += advice.ExportPartitions(c.topicName(), p.after)
+		o.warn("%s", advice.MorePartitions)
 	}
 }
-
-const morePartitions = "Adding partitions changes which partition a key is written to, and cannot be undone."
-
-// topicPattern returns the regular expression with which kafka-topics.sh selects only this topic.
-func topicPattern(name string) string { return regexp.QuoteMeta(name) }
 
 // brokerKey returns the broker setting that supplies a topic setting's default, or "". Of several, it returns the one
 // that takes precedence, which has the topic setting's unit.
@@ -253,7 +241,7 @@ func (c *Change) declares(o *Output) bool {
 		"Applied on its own, this resource removes every config override that it does not list.",
 		textfmt.And(append(changed, keysOf(c.in(TopicScope))...)))
 	if p.changed() && p.after > p.before {
-		o.warn("%s", morePartitions)
+		o.warn("%s", advice.MorePartitions)
 	}
 	return true
 }

@@ -14,8 +14,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/output/quote"
 )
 
-func shellWord(text string) string { return quote.Shell(text) }
-
 // yamlString returns a double-quoted scalar. YAML has all of Go's escapes.
 func yamlString(text string) string { return strconv.Quote(strings.ToValidUTF8(text, "\ufffd")) }
 

@@ -6,17 +6,10 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
 )
-
-// assignment is an entry of the file that kafka-reassign-partitions.sh reads.
-type assignment struct {
-	Topic     string   `json:"topic"`
-	Partition int32    `json:"partition"`
-	Replicas  []int32  `json:"replicas"`
-	LogDirs   []string `json:"log_dirs"` // of each replica; "any" leaves it where it is
-}
 
 // Reassignment returns a cluster's suggested moves as the JSON for kafka-reassign-partitions.sh. The most useful moves
 // come first. files is what the cluster was read from, and may be nil. The output is incomplete unless the files
@@ -26,13 +19,14 @@ func Reassignment(r *fleet.Result, files *inventory.Inventory) (o Output) {
 		return o
 	}
 	replicas := r.MovedReplicas()
-	var all []*assignment
-	byPartition := map[placement.Partition]*assignment{} // the tool rejects a partition that is listed twice
+	var all []*advice.Assignment
+	byPartition := map[placement.Partition]*advice.Assignment{} // the tool rejects a partition that is listed twice
 	for _, m := range r.Moves {
 		a := byPartition[m.Partition]
 		if a == nil {
 			ids := replicas[m.Partition]
-			a = &assignment{m.Partition.Topic, m.Partition.Number, ids, slices.Repeat([]string{"any"}, len(ids))}
+			a = &advice.Assignment{Topic: m.Partition.Topic, Partition: m.Partition.Number, Replicas: ids,
+				LogDirs: slices.Repeat([]string{"any"}, len(ids))}
 			all, byPartition[m.Partition] = append(all, a), a
 		}
 		if i := slices.Index(a.Replicas, m.Broker); i >= 0 {
@@ -53,8 +47,7 @@ func Reassignment(r *fleet.Result, files *inventory.Inventory) (o Output) {
 	if slices.ContainsFunc(r.Moves, func(m placement.LevelMove) bool { return !strings.HasPrefix(m.To, "/") }) {
 		o.fail("Kafka needs absolute paths in log_dirs. Replace each path with the one that kafka-log-dirs.sh prints.")
 	}
-	o.warn("Run kafka-reassign-partitions.sh with --reassignment-json-file FILE --execute, then with --verify. " +
-		"Limit the copy rate with --replica-alter-log-dirs-throttle.")
+	o.warn("%s", advice.ExportedPlan)
 	return o
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
@@ -117,6 +118,11 @@ func (e *configExport) edit(d *declaration.Declaration) export.Output {
 	change := e.diffFrom(before)
 	o := change.Write(export.KafkaConfigs) // for its warnings, which apply to every way of making the change
 	o.Text = ""
+	for i, warning := range o.Warnings {
+		if strings.Contains(warning, "$BOOTSTRAP_SERVER") { // the tool that applies the file would revert that command
+			o.Warnings[i] = fmt.Sprintf("To undo the change, restore the old values in %s.", d.Name)
+		}
+	}
 
 	var edits []calc.Pair
 	if from, to := partitionsOf(before), partitionsOf(e.changed); from > 0 && to > from {

@@ -58,9 +58,9 @@ Examples:
   partsize scan cluster.json orders:retention.ms=3d
 
 docs/scan.md lists the requests and the rights that they need.
-Exit codes: 0 no risk found, 1 a log directory is offline or may fill up within
-the horizon, or data is at risk, 2 bad input or no connection. A forecast that
-is unknown exits with 0, unless you add --strict.
+Exit codes: 0 no risk found, 1 something has failed, a log directory may fill up
+within the horizon, or data is at risk, 2 bad input or no connection. A forecast
+that is unknown exits with 0, unless you add --strict.
 `
 
 // scanInterval is the time between the readings of a scan. 0 is the default; tests shorten it.

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -42,6 +43,9 @@ func TestRealBrokersScan(t *testing.T) {
 	t.Run("lower local retention", c.testFreeByLocalRetention)
 	t.Run("expired records", c.testFreeExpired)
 	t.Run("moves", c.testFreeByMoves)
+	t.Run("stalled move", c.testStalledMove)
+	t.Run("old timestamps", c.testOldTimestamps)
+	t.Run("export", c.testExport)
 	t.Run("findings", c.testFindings)
 	t.Run("stray directory", c.testStrayDirectory)
 }
@@ -97,12 +101,17 @@ func (c scannedCluster) apply(t *testing.T, r *answer.ScanResult, kind string) a
 	require.GreaterOrEqual(t, i, 0, "%+v", r.Target)
 	o := r.Free[i]
 	require.True(t, o.Enough, "%+v", o)
-	before := logBytes(r.Target.Path, o.Topics)
+	describe := "kafka-configs.sh " + c.admin + " --describe --entity-type topics --entity-name " + o.Topics[0] + " | sort"
+	before, configs := logBytes(r.Target.Path, o.Topics), c.Shell(t, describe)
 	c.Shell(t, c.asAdmin(o.Commands...))
 	freed := func() calc.Bytes { return before - logBytes(r.Target.Path, o.Topics) }
 	began := time.Now()
 	assert.Eventually(t, func() bool { return freed() >= o.Freed }, 3*time.Minute, 100*time.Millisecond)
 	t.Logf("%s: promised %s within %s; freed %s after %s", o.Title, o.Freed, o.Within, freed(), time.Since(began).Round(time.Second/10))
+	if len(o.Undo) > 0 {
+		c.Shell(t, c.asAdmin(o.Undo...))
+		assert.Equal(t, configs, c.Shell(t, describe), "the way back restores the configs")
+	}
 	return o
 }
 
@@ -156,6 +165,7 @@ func (c scannedCluster) keepWriting(t *testing.T, topic string) (stop func()) {
 	return cancel
 }
 
+// Behind a future timestamp, only the dates of the segments show what has expired.
 func (c scannedCluster) testFreeExpired(t *testing.T) {
 	kafkatest.CreateTopic(t, c.Client, "audit", [][]int32{{1}}, smallSegments, "retention.ms=3600000")
 	c.Client.ProduceSync(t.Context(), &kgo.Record{Topic: "audit", Timestamp: time.Now().Add(-10 * time.Hour)},
@@ -163,8 +173,85 @@ func (c scannedCluster) testFreeExpired(t *testing.T) {
 	c.fill(t, "audit", 0, 30, 10*time.Hour)
 	r := c.free(t, "20MB", "audit-0")
 	require.Equal(t, []string{"retention-blocked audit"}, findingsOf(r))
-	c.apply(t, r, "expired")
+	assert.False(t, r.Free[len(r.Free)-1].Bounded)
+
+	// The segments get the dates that they would have if the records had arrived over those ten hours.
+	dir := filepath.Join(c.dirOf(t, "audit-0"), "audit-0")
+	segments, _ := filepath.Glob(dir + "/*.log")
+	for i, segment := range segments {
+		written := time.Now().Add(-10 * time.Hour * time.Duration(len(segments)-1-i) / time.Duration(len(segments)))
+		require.NoError(t, os.Chtimes(segment, written, written))
+	}
+	c.apply(t, c.free(t, "20MB", "audit-0", c.listing(t, 1)), "expired")
+	assert.LessOrEqual(t, c.offsets(t, "audit", "earliest")["audit-0"], int64(2700), "the last hour is kept")
 	c.remove(t, "audit")
+}
+
+// listing returns a file with the output of ls and df for a broker.
+func (c scannedCluster) listing(t *testing.T, broker int) string {
+	file, dirs := filepath.Join(t.TempDir(), fmt.Sprintf("broker-%d.txt", broker)), "'"+strings.Join(c.LogDirs(broker), "' '")+"'"
+	c.Shell(t, fmt.Sprintf("(ls -lR --full-time %s; df -B1 %[1]s) > '%s'", dirs, file))
+	return file
+}
+
+// offsets returns the earliest or latest offsets of the topics that a pattern matches, by partition.
+func (c scannedCluster) offsets(t *testing.T, topics, at string) map[string]int64 {
+	all := map[string]int64{}
+	for line := range strings.FieldsSeq(c.Shell(t, fmt.Sprintf("kafka-get-offsets.sh %s --topic '%s' --time %s", c.admin, topics, at))) {
+		fields := strings.Split(line, ":")
+		all[fields[0]+"-"+fields[1]], _ = strconv.ParseInt(fields[2], 10, 64)
+	}
+	return all
+}
+
+// A slow reassignment is running, with a throttle. The printed move neither waits for it nor changes the throttle.
+func (c scannedCluster) testStalledMove(t *testing.T) {
+	kafkatest.CreateTopic(t, c.Client, "slow", [][]int32{{2}}, smallSegments)
+	kafkatest.CreateTopic(t, c.Client, "views", [][]int32{{1}}, smallSegments)
+	c.fill(t, "slow", 0, 30, 7*20*time.Hour)
+	c.fill(t, "views", 0, 20, 7*20*time.Hour)
+	const plan = `printf '{"version":1,"partitions":[{"topic":"slow","partition":0,"replicas":[1]}]}' > slow.json; `
+	reassign := plan + "kafka-reassign-partitions.sh " + c.admin + " --reassignment-json-file slow.json "
+	c.Shell(t, reassign+"--execute --throttle 1000")
+	throttles := "kafka-configs.sh " + c.admin + " --describe --entity-type brokers --entity-name 1 | sort"
+	before := c.Shell(t, throttles)
+	require.Contains(t, before, "throttled.rate=1000")
+	o := c.apply(t, c.free(t, "15MB", "views-0", "disk=1GB"), "move")
+	assert.Contains(t, o.Commands[1], "--additional")
+	assert.Equal(t, before, c.Shell(t, throttles))
+	c.Shell(t, reassign+"--cancel")
+	c.remove(t, "slow")
+	c.remove(t, "views")
+}
+
+func (c scannedCluster) testOldTimestamps(t *testing.T) {
+	kafkatest.CreateTopic(t, c.Client, "late", [][]int32{{1}}, "retention.ms=3600000")
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	go func() {
+		for ; ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
+			c.Client.Produce(ctx, &kgo.Record{Topic: "late", Timestamp: time.Now().Add(-48 * time.Hour)}, nil)
+		}
+	}()
+	r := c.await(t, nil, func(r *answer.ScanResult) bool { return slices.Contains(findingsOf(r), "expires-on-arrival late") })
+	assert.True(t, r.AtRisk)
+	c.Shell(t, c.asAdmin(r.Findings[0].Commands...))
+	c.await(t, nil, func(r *answer.ScanResult) bool { return len(findingsOf(r)) == 0 })
+	c.Shell(t, c.asAdmin(r.Findings[0].Undo...))
+	stop()
+	c.remove(t, "late")
+}
+
+func (c scannedCluster) testExport(t *testing.T) {
+	kafkatest.CreateTopic(t, c.Client, "exported", [][]int32{{1}}, "retention.ms=86400000")
+	describe := "kafka-configs.sh " + c.admin + " --describe --entity-type topics --entity-name exported"
+	before := c.Shell(t, describe)
+	c.Shell(t, fmt.Sprintf(`BOOTSTRAP_SERVER=%s; %s --all > configs.txt
+		partsize export configs.txt retention.ms=1h segment.ms=10min > change.sh 2> warnings.txt
+		. ./change.sh; %[2]s | grep segment.ms=600000
+		eval "$(tr '\n' ' ' < warnings.txt | sed 's/.*undoes the change: //')"`, c.Address(1, kafkatest.Plaintext), describe))
+	assert.Equal(t, before, c.Shell(t, describe))
+	c.remove(t, "exported")
 }
 
 func (c scannedCluster) testFreeByMoves(t *testing.T) {
@@ -226,7 +313,7 @@ func (c scannedCluster) testFindings(t *testing.T) {
 	assert.True(t, r.AtRisk)
 	for _, f := range r.Findings { // Kafka accepts each command
 		if len(f.Commands) > 0 && strings.HasPrefix(f.Commands[0], "kafka-") {
-			c.Shell(t, strings.Replace(c.asAdmin(f.Commands...), "MILLISECONDS", "86400000", 1))
+			c.Shell(t, c.asAdmin(slices.Concat(f.Commands, f.Undo, f.Commands)...))
 		}
 	}
 	r, _ = runScan(t, c.connect...)

@@ -169,9 +169,11 @@ func withStrongFigures(text string) (words view.Words) {
 
 func (s *scanned) addFindings(v *view.Running) {
 	const maxNames = 10
+	v.WayOut = s.wayOut()
 	first, others := s.FindingGroups()
 	for i, f := range first {
-		finding := view.RunningFinding{ID: f.ID, Title: f.Title, Cause: f.Cause, Evidence: f.Evidence, Next: f.Next, Commands: f.Commands}
+		finding := view.RunningFinding{ID: f.ID, Title: f.Title, Cause: f.Cause, Evidence: f.Evidence, Next: forFreeSection(f.Next), Commands: f.Commands,
+			Undo: f.Undo, Minor: f.Minor}
 		if finding.Others = strings.Join(others[i][:min(len(others[i]), maxNames)], ", "); len(others[i]) > maxNames {
 			finding.Others += fmt.Sprintf(" and %s more", view.Number(len(others[i])-maxNames))
 		}

@@ -70,7 +70,7 @@ func (s *scanned) card(settings view.Pairs) *card.Card {
 			c.Rows = append(c.Rows, chart.Row{Label: labelOf(d), Value: value, Emphasized: isAlarming(d), Bar: s.bar(d, false)})
 		}
 	}
-	if len(s.Findings) > 0 {
+	if len(s.Findings) > 0 && !s.Findings[0].Minor {
 		c.Note = view.Plain(s.Findings[0].Title + ".")
 	}
 	if s.example {

@@ -3,6 +3,8 @@ package engine
 import (
 	"cmp"
 	"fmt"
+	"reflect"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -13,16 +15,12 @@ import (
 
 func init() { handle(view.FreeSpacePanel, (*job).freeSpace) }
 
-// freeQuestion returns the question that the request's options ask, or a problem with the amount. Without a log directory,
-// the question has nothing to free.
+// freeQuestion returns the question that the request's options ask, or a problem with the amount. Without a log directory or
+// an amount, the question has nothing to free.
 func (j *job) freeQuestion(s *scanned) (q answer.Scan, problem string) {
-	d := s.selected(j.Options.Get(view.RunningDir))
-	if d == nil {
+	d, text := s.selected(j.Options.Get(view.RunningDir)), strings.TrimSpace(j.Options.Get(view.RunningFree))
+	if d == nil || text == "" {
 		return q, ""
-	}
-	text := strings.TrimSpace(j.Options.Get(view.RunningFree))
-	if text == "" {
-		return answer.Scan{Free: s.suggestedAmount(d), On: d.Name}, ""
 	}
 	amount, err := calc.ParseBytes(text)
 	if err != nil || amount <= 0 {
@@ -48,7 +46,12 @@ func (j *job) freeSpace() (v view.FreeSpace) {
 	if invalid != nil {
 		return v
 	}
-	q, problem := j.freeQuestion(j.scannedOf(forecast))
+	s := j.scannedOf(forecast)
+	q, problem := j.freeQuestion(s)
+	asked := q.Free > 0 // only then are commands shown that delete
+	if d := s.selected(j.Options.Get(view.RunningDir)); d != nil && !asked && problem == "" {
+		q = answer.Scan{Free: s.suggestedAmount(d), On: d.Name}
+	}
 	if v.Problem = problem; q.Free == 0 {
 		return v
 	}
@@ -57,17 +60,46 @@ func (j *job) freeSpace() (v view.FreeSpace) {
 		v.Problem = view.Sentence(invalid.Error())
 		return v
 	}
-	s := j.scannedOf(a)
+	before := s.wayOut()
+	s = j.scannedOf(a)
 	v.Notes = s.Target.Notes
+	withheld := false
 	for i := range s.Free {
-		v.Options = append(v.Options, s.freeOption(&s.Free[i], s.selected(q.On)))
+		if o := s.freeOption(&s.Free[i], s.selected(q.On)); asked || !o.Deletes {
+			v.Options = append(v.Options, o)
+		} else {
+			withheld = true
+		}
+	}
+	if steps := s.wayOut(); !reflect.DeepEqual(steps, before) && asked {
+		v.Steps = steps
+	} else if withheld || !reflect.DeepEqual(steps, before) {
+		v.Notes = append(v.Notes, "Enter a size to see the ways that delete records or files.")
 	}
 	return v
 }
 
+// freeForPage replaces the advice about --free with that about the page's section.
+var freeForPage = regexp.MustCompile(`--free SIZE(?: --on \S*[^\s.])?`) //text:no
+
+func forFreeSection(text string) string {
+	return freeForPage.ReplaceAllString(text, "“Free space”")
+}
+
+func (s *scanned) wayOut() (steps []view.RunningStep) {
+	for i := 0; s.Failure != nil && i < len(s.Failure.Steps); i++ {
+		step := s.Failure.Steps[i]
+		if len(s.Failure.Offline) == 0 { // the page cannot select an offline log directory, so that needs the CLI
+			step.Text = forFreeSection(step.Text)
+		}
+		steps = append(steps, view.RunningStep{Title: step.Title, Text: step.Text, Commands: step.Commands})
+	}
+	return steps
+}
+
 func (s *scanned) freeOption(o *answer.ScanOption, d *answer.ScanLogDir) view.FreeOption {
 	v := view.FreeOption{
-		Title: o.Title, Note: o.Note, Freed: s.size(o.Freed), Within: view.Capitalize(s.WithinText(o)), Commands: o.Commands,
+		Title: o.Title, Note: o.Note, Freed: s.size(o.Freed), Within: view.Capitalize(s.WithinText(o)), Commands: o.Commands, Undo: o.Undo,
 		Loss: o.Loss, Unread: s.UnreadText(o), Deletes: o.Kind == "expired" || o.Kind == "retention",
 	}
 	if o.VolumeUsed != nil && d.Capacity != nil {

@@ -73,13 +73,19 @@ func TestRunningClusterIsTheScanOfTheCLI(t *testing.T) {
 		require.NoError(t, json.Unmarshal([]byte(want), &cli))
 		assert.True(t, strings.HasPrefix(plain(view.Plain(cli.Summary)), plain(v.Headline)), "%s: %s", paths, cli.Summary)
 
+		for _, o := range scanned(p, view.FreeSpacePanel).Options {
+			assert.False(t, o.Deletes, "no size was entered: %s", o.Title)
+		}
+		p.Running.Free = amount.ShortText()
 		a, _ := p.askCLI(answer.Scan{Free: amount, On: v.Selected}, answer.JSON)
 		options := scanned(p, view.FreeSpacePanel).Options
 		require.Len(t, options, len(a.Detail.(*answer.ScanResult).Free), paths)
 		for i, o := range a.Detail.(*answer.ScanResult).Free {
 			assert.Equal(t, o.Commands, options[i].Commands)
+			assert.Equal(t, o.Undo, options[i].Undo)
 			assert.Equal(t, strings.HasPrefix(o.Loss, "Permanently lost"), options[i].Deletes, o.Title)
 		}
+		assert.Equal(t, a.Detail.(*answer.ScanResult).Failure != nil, v.WayOut != nil, paths)
 		assert.NotRegexp(t, "NaN|Inf|width='-", v.Chart.Plot+v.Dirs[len(v.Dirs)-1].Bar.Plot, paths)
 	}
 }

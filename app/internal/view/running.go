@@ -89,6 +89,7 @@ type Running struct {
 	Rest, Total RunningTopicRow
 	TopicsNote  string
 
+	WayOut     []RunningStep    // after a failure, in order
 	Findings   []RunningFinding // one per cause
 	NoFindings string
 	NotChecked []string
@@ -118,7 +119,14 @@ type RunningTopicRow struct {
 // RunningFinding is a cause, with the first topic or log directory that it affects.
 type RunningFinding struct {
 	ID, Title, Cause, Evidence, Others, Next string
-	Commands                                 []string
+	Commands, Undo                           []string
+	Minor                                    bool // it cannot affect a disk
+}
+
+// RunningStep is a step of the way out of a failure.
+type RunningStep struct {
+	Title, Text string
+	Commands    []string
 }
 
 // FreeSpace lists the ways to free space in a log directory, best first.
@@ -126,6 +134,7 @@ type FreeSpace struct {
 	Amount  string // as it is typed; a suggestion if the request has none
 	Problem string
 	Options []FreeOption
+	Steps   []RunningStep // instead of options, for a log directory that is down
 	Notes   []string
 }
 
@@ -136,7 +145,7 @@ type FreeOption struct {
 	Loss, Unread      string
 	Deletes           bool
 	UsedAfter, FullIn string
-	Commands          []string
+	Commands, Undo    []string
 }
 
 // ScanExport is the answer of a scan in the formats that can be sent to others.

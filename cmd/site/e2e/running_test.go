@@ -54,6 +54,18 @@ func TestJobRunningClusterWithoutAThroughput(t *testing.T) {
 	assert.True(t, strings.HasSuffix(p.url(), runningLink))
 }
 
+func TestWayOutOfAFullDisk(t *testing.T) {
+	journey(t)
+	p := visit(t, runningLink)
+	p.waitFor("#running-example")
+	p.drop("stopped.json", projectFile(t, "docs/examples/stopped.json"), "broker-1.txt", projectFile(t, "docs/examples/broker-1.txt"))
+	p.waitText("#way-out", "Start broker 1")
+	p.waitText("#running-free", "Enter a size to see")
+	assert.NotContains(t, p.text("main"), "xargs")
+	p.set("#free-amount", "1GiB")
+	p.waitText("#running-free .way-out", "Permanently lost: the records of orders-0 before offset")
+}
+
 func TestRunningCluster(t *testing.T) {
 	journey(t)
 	p := visit(t, "")

@@ -11,9 +11,11 @@ import (
 // The IDs of the headings that buttons scroll to.
 const findingsID, freeID = "h-findings", "h-free"
 
-// leadFinding draws the worst finding below the headline, with buttons that lead to the details.
+// leadFinding draws the way out of a failure below the headline, or else the worst finding, with buttons that lead to the details.
 func (s *state) leadFinding() any {
-	if len(s.Findings) == 0 {
+	if len(s.WayOut) > 0 {
+		return ui.El("div#way-out", ui.El("h2", "The way out"), s.oldWarning(false), s.steps(s.WayOut))
+	} else if len(s.Findings) == 0 || s.Findings[0].Minor {
 		return nil
 	}
 	f := s.Findings[0]
@@ -21,6 +23,12 @@ func (s *state) leadFinding() any {
 		ui.El("div.find", ui.Icon(view.Warning), ui.El("div", ui.El("p", ui.El("b", f.Title)), ui.El("p", f.Evidence))),
 		ui.El("div.row", ui.Button("", view.Action{Label: view.Count(len(s.Findings), "See %s finding", "See %s findings"), Act: actScroll, Key: findingsID}),
 			ui.When(s.Selected != "", ui.Button(".solid", view.Action{Label: "Free space", Act: actScroll, Key: freeID}))))
+}
+
+func (s *state) steps(steps []view.RunningStep) ui.Node {
+	return ui.El("ol.way-out", ui.Each(steps, func(step view.RunningStep) ui.Node {
+		return ui.El("li", ui.El("b", step.Title), ui.El("p", step.Text), s.page.Commands(step.Title, step.Commands...))
+	}))
 }
 
 // oldWarning precedes commands that rest on an old snapshot.
@@ -50,6 +58,7 @@ func (s *state) finding(f view.RunningFinding) ui.Node {
 	add("Evidence", f.Evidence, nil)
 	add("Also in", f.Others, nil)
 	add("Next step", f.Next, s.page.Commands(f.Title, f.Commands...))
+	add("To undo", ui.If(len(f.Undo) > 0, "This restores the old setting."), s.page.Commands("undo", f.Undo...))
 	return ui.El("li.find", ui.Attrs{"data-finding", f.ID}, ui.Icon(view.Warning), ui.El("div", ui.El("h3", f.Title), ui.El("dl.reasons", reasons)))
 }
 
@@ -82,6 +91,7 @@ func (s *state) freeSpace() any {
 			ui.Cell(view.Field{Key: dirField, Label: "In log directory", Text: s.Selected, Choices: view.Choices(s.Selectable...)})),
 		s.oldWarning(false), ui.When(result.Data == nil && s.problems == nil, ui.Working()), ui.Progress(result.Progress),
 		ui.El("div.opts", ui.Attrs{"class", ui.If(result.Stale, "outdated-part")}, options,
+			ui.When(len(free.Steps) > 0 && !result.Stale, s.steps(free.Steps)),
 			ui.Each(free.Notes, func(note string) ui.Node { return ui.El("p.small", note) })))
 }
 
@@ -95,5 +105,7 @@ func (s *state) option(o view.FreeOption, stale bool) ui.Node {
 		ui.El("dl", fact("div", "Frees at least", ui.El("b", o.Freed)), fact("div", "How soon", o.Within),
 			fact("div", "Afterwards", cmp.Or(o.UsedAfter, "–"), ui.Text("span.under", o.FullIn)),
 			fact("div.lost", "Data", ui.El("span", ui.Attrs{"class", ui.If(o.Deletes, "alarm")}, o.Loss), ui.Text("span.under", o.Unread))),
-		s.page.Commands(o.Title, o.Commands...))
+		s.page.Commands(o.Title, o.Commands...),
+		ui.When(len(o.Undo) > 0, ui.El("p.small.undo", ui.If(o.Deletes, "Deleted records do not return. "), "This restores the old setting:")),
+		s.page.Commands("undo", o.Undo...))
 }

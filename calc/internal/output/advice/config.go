@@ -153,16 +153,29 @@ const (
 	nextLine       = " \\\n  "
 )
 
-// Export returns the command for a change that the user has specified, and the command that undoes it. The caller adds
-// the [Consequences].
-//
-//text:no
-func Export(topic string, settings []Setting) (command, back string) {
-	const program = "kafka-configs.sh" + exportedServer
-	entity := "--entity-type topics --entity-name " + quote.Shell(topic)
-	return strings.Join(append([]string{program, entity}, configFlags(settings)...), nextLine) + "\n",
-		strings.Join(append([]string{program, entity}, configFlags(undo(settings))...), " ")
+// Export returns the command for a change that the user has specified. The caller adds the [Consequences] and [ExportUndo].
+func Export(topic string, settings []Setting) string {
+	return strings.Join(exported(topic, settings), nextLine) + "\n"
 }
+
+//text:no
+func exported(topic string, settings []Setting) []string {
+	return append([]string{"kafka-configs.sh" + exportedServer, "--entity-type topics --entity-name " + quote.Shell(topic)},
+		configFlags(settings)...)
+}
+
+// ExportUndo says how to undo an [Export]. The input may not show every override of the topic.
+func ExportUndo(topic string, settings []Setting) string {
+	command := strings.Join(exported(topic, undo(settings)), " ")
+	if slices.ContainsFunc(settings, func(s Setting) bool { return !s.Overridden }) {
+		return fmt.Sprintf("First note the topic's overrides (kafka-configs.sh --describe), because Kafka keeps no old values. "+
+			"Unless it already overrides these settings, this undoes the change: %s", command)
+	}
+	return fmt.Sprintf("This undoes the change: %s", command)
+}
+
+// RevertFile is the way back from an exported file.
+const RevertFile = "Keep the old file, and apply it again to undo the change."
 
 // MorePartitions is the side effect of [ExportPartitions].
 const MorePartitions = "Adding partitions changes which partition a key is written to, and cannot be undone."

@@ -61,7 +61,7 @@ const CancelMove = "Cancel the move: run kafka-reassign-partitions.sh with --can
 	"Kafka then deletes the copy. Never delete it by hand unless the broker is stopped and has the replica in another log " +
 	"directory, or this one goes offline."
 
-const whileStopped = "Run this on the broker, and only while it is stopped."
+const whileStopped = "Run this on the broker, and only while it is stopped and cannot restart by itself."
 
 // MoveReplicas moves the directories of replicas to other log directories of the same broker, as pairs of paths.
 func MoveReplicas(moves [][2]string) Advice {

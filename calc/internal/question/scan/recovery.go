@@ -118,7 +118,7 @@ func (m *model) wayOut(f *Failure, target *place, byHand []Step) (steps []Step) 
 	brokers, down, full := m.failed()
 	if full != nil {
 		add("Make room in "+placeList(full)+" now", fmt.Sprintf("The next write takes it offline. Pause its producers. "+
-			"Then enlarge the volume, or scan with --free SIZE --on %s.", full[0].flag()))
+			"Then enlarge the volume; otherwise, --free SIZE --on %s shows the options.", full[0].flag()))
 	}
 	if len(brokers) == 0 {
 		if len(f.Leaderless) > 0 {
@@ -171,7 +171,7 @@ func (m *model) wayOut(f *Failure, target *place, byHand []Step) (steps []Step) 
 		text = sentences(text, keepElectionsClean)
 	}
 	add(title, cmp.Or(text, "It recovers its logs, and copies the records that it missed."))
-	add("Scan again, with --free SIZE", "The disk fills up again unless you move replicas, lower a retention or enlarge it enough.")
+	add("Scan again", "The disk fills up again unless the cause is removed. --free SIZE shows the ways to free more.")
 	return steps
 }
 

@@ -35,13 +35,13 @@ func listed(dir, replica string, segments int, capacity calc.Bytes) string {
 
 // failedCluster has a topic with 10 GB per replica. The 9 GB of /data/a on broker 1 have filled up.
 func failedCluster(brokers, dirs int, config string) (*cluster, inventory.Source) {
-	c := newCluster(brokers, dirs, TiB).add(topic{name: "t", replicas: 2, rate: 1e5, age: 100_000 * calc.Second, config: config})
+	c := newCluster(brokers, dirs, TiB).add(topic{name: "orders", replicas: 2, rate: 1e5, age: 100_000 * calc.Second, config: config})
 	p := &c.Topics[0].Partitions[0]
 	p.Leader, p.ISR, p.Logs = new(int32(2)), []int32{2}, p.Logs[1:]
 	if c.Brokers[0].LogDirs[0].Error = "KAFKA_STORAGE_ERROR"; dirs == 1 {
 		c.Brokers[0].State, c.Brokers[0].LogDirs = snapshot.Stopped, nil
 	}
-	return c, inventory.Source{Name: "broker-1.txt", Data: []byte(listed("/data/a", "t-0", 9, 9e9+389_120))}
+	return c, inventory.Source{Name: "broker-1.txt", Data: []byte(listed("/data/a", "orders-0", 9, 9e9+389_120))}
 }
 
 func steps(r *scan.Result) (titles, commands []string) {
@@ -52,7 +52,7 @@ func steps(r *scan.Result) (titles, commands []string) {
 }
 
 func TestWayOut(t *testing.T) {
-	const last = "Scan again, with --free SIZE"
+	const last = "Scan again"
 	for name, want := range map[string]struct {
 		brokers, dirs int
 		config        string
@@ -67,14 +67,14 @@ func TestWayOut(t *testing.T) {
 			[]string{"Check whether the disk is full", "Make room, or repair the disk", "Restart broker 1", last}, "df -B1 /data/a /data/b"},
 		"full": {2, 1, "", true, 0, []string{"Make room in /data/a on broker 1", "Start broker 1", last}, ""},
 		"nowhere to move": {2, 1, "", true, 1.5e9, []string{"Delete the oldest segments", "Start broker 1", last},
-			`(cd /data/a/t-0 && ls | awk '/^[0-9]/ && $0 < "00000000000004000000"' | xargs rm -f)`},
+			`(cd /data/a/orders-0 && ls | awk '/^[0-9]/ && $0 < "00000000000004000000"' | xargs rm -f)`},
 		"compacted": {2, 1, "cleanup.policy=compact", true, GiB, []string{"Make room in /data/a on broker 1", "Start broker 1", last}, ""},
 		"tiered":    {2, 1, "confluent.tier.enable=true", true, GiB, []string{"Make room in /data/a on broker 1", "Start broker 1", last}, ""},
 		"too much":  {2, 1, "", true, 8e9, []string{"Make room in /data/a on broker 1", "Start broker 1", last}, ""},
 		"another broker has room": {3, 1, "", true, GiB,
-			[]string{"Move replica t-0 to /data/a on broker 3", "Remove the old copies", "Start broker 1", last}, "rm -r /data/a/t-0"},
+			[]string{"Move replica orders-0 to /data/a on broker 3", "Remove the old copies", "Start broker 1", last}, "rm -r /data/a/orders-0"},
 		"another directory has room": {2, 2, "", true, GiB,
-			[]string{"Stop broker 1", "Move replicas to the broker's other log directories", "Start broker 1", last}, "mv /data/a/t-0 /data/b/"},
+			[]string{"Stop broker 1", "Move replicas to the broker's other log directories", "Start broker 1", last}, "mv /data/a/orders-0 /data/b/"},
 	} {
 		c, listing := failedCluster(want.brokers, want.dirs, want.config)
 		files := []inventory.Source{c.file()}
@@ -97,13 +97,19 @@ func TestWayOut(t *testing.T) {
 func TestDeletedSegmentsAreStated(t *testing.T) {
 	c, listing := failedCluster(2, 1, "")
 	c.Groups = []snapshot.Group{
-		{Name: "slow", Offsets: map[string][]snapshot.Commit{"t": {{Offset: 3_999_999}}}},
-		{Name: "fast", Offsets: map[string][]snapshot.Commit{"t": {{Offset: 4_000_000}}}},
+		{Name: "slow", Offsets: map[string][]snapshot.Commit{"orders": {{Offset: 3_999_999}}}},
+		{Name: "fast", Offsets: map[string][]snapshot.Commit{"orders": {{Offset: 4_000_000}}}},
 	}
 	text := ask(t, answer.Scan{Free: 1.5e9}, []inventory.Source{c.file(), listing}).Failure.Steps[0].Text
-	assert.Contains(t, text, "This frees 3 GB. The broker then copies about 1 GB that it missed. Permanently lost: the records of t-0 "+
+	assert.Contains(t, text, "This frees 3 GB. The broker then copies about 1 GB that it missed. Permanently lost: the records of orders-0 "+
 		"before offset 4000000. Not yet read by group slow, and possibly by others.")
 	assert.Contains(t, text, "only while it is stopped")
+}
+
+func TestExampleOfTheManual(t *testing.T) {
+	c, listing := failedCluster(2, 1, "")
+	golden(t, "../../../../../docs/examples/stopped.json", c.file().Data)
+	golden(t, "../../../../../docs/examples/broker-1.txt", listing.Data)
 }
 
 func TestLeaderlessPartitionFails(t *testing.T) {

@@ -97,6 +97,11 @@ func (s *scan) run(ctx context.Context) error {
 	s.readTimestamps(ctx)
 	s.readReassignments(ctx)
 	s.eachBroker(ctx, "reading consumer groups", maxBusyBrokers, s.readGroups)
+	for _, b := range s.brokers {
+		if b.State == unreachable {
+			s.gap(gapGroups, failed, "only a group's coordinator lists it, and this broker was not reached").broker(b)
+		}
+	}
 	return nil
 }
 

@@ -50,7 +50,7 @@ func TestRealBrokers(t *testing.T) {
 	t.Run("Describe rights are enough", func(t *testing.T) { c.testSnapshot(t, start) })
 	t.Run("logins", c.testLogins)
 	t.Run("failed connections", c.testFailures)
-	t.Run("no rights", func(t *testing.T) { mustFail(t, c.secure, nobody, StepRights, "--operation Describe") })
+	t.Run("no rights", func(t *testing.T) { mustFail(t, c.secure, nobody, StepRights, "allow.everyone.if.no.acl.found") })
 	t.Run("some rights", func(t *testing.T) {
 		s := mustScan(t, c.secure, limited)
 		assert.Equal(t, []string{"broker_config denied", "groups denied", "topic_config denied", "topics denied"}, s.gapList())

@@ -23,9 +23,10 @@ import (
 
 // Options describes a cluster.
 type Options struct {
-	Brokers    int      // with the IDs 1 to Brokers. Broker 1 is also the controller, so it must keep running.
-	Tiered     bool     // enables tiered storage in a local directory
-	Properties []string // further lines of server.properties
+	Brokers    int              // with the IDs 1 to Brokers. Broker 1 is also the controller, so it must keep running.
+	Tiered     bool             // enables tiered storage in a local directory
+	Properties []string         // further lines of server.properties
+	LogDirs    map[int][]string // by broker; the default is two temporary directories
 }
 
 // Listener is the name of a listener that each broker has.
@@ -46,6 +47,7 @@ type Cluster struct {
 	Client *kgo.Client // of a super user; records go to the partition that they name
 
 	libraries string
+	logDirs   map[int][]string
 	brokers   map[int]*broker
 }
 
@@ -57,13 +59,13 @@ type broker struct {
 
 const startTimeout = 3 * time.Minute
 
-// Start starts a cluster with two log directories per broker, and waits until all brokers are ready.
+// Start starts a cluster, and waits until all brokers are ready.
 func Start(t testing.TB, options Options) *Cluster {
 	version := os.Getenv("PARTSIZE_KAFKA")
 	if version == "" {
 		t.Skip("needs real brokers; run make conformance")
 	}
-	c := &Cluster{Dir: t.TempDir(), libraries: libraries(t, version), brokers: map[int]*broker{}}
+	c := &Cluster{Dir: t.TempDir(), libraries: libraries(t, version), logDirs: options.LogDirs, brokers: map[int]*broker{}}
 	c.createStores(t)
 	var reserved []net.Listener
 	for id := 1; id <= options.Brokers; id++ {
@@ -108,7 +110,12 @@ func NewClient(address string, options ...kgo.Opt) (*kgo.Client, error) {
 func (c *Cluster) Address(id int, listener Listener) string { return c.brokers[id].addresses[listener] }
 
 // LogDirs returns the log directories of a broker.
-func (c *Cluster) LogDirs(id int) []string { return []string{c.path(id, "a"), c.path(id, "b")} }
+func (c *Cluster) LogDirs(id int) []string {
+	if dirs := c.logDirs[id]; dirs != nil {
+		return dirs
+	}
+	return []string{c.path(id, "a"), c.path(id, "b")}
+}
 
 func (c *Cluster) path(id int, name string) string {
 	return filepath.Join(c.Dir, fmt.Sprint("broker-", id), name)

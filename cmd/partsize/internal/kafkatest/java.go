@@ -44,6 +44,7 @@ var toolClasses = map[string]string{
 	"kafka-configs.sh":             "kafka.admin.ConfigCommand",
 	"kafka-delete-records.sh":      "org.apache.kafka.tools.DeleteRecordsCommand",
 	"kafka-get-offsets.sh":         "org.apache.kafka.tools.GetOffsetShell",
+	"kafka-leader-election.sh":     "org.apache.kafka.tools.LeaderElectionCommand",
 	"kafka-log-dirs.sh":            "org.apache.kafka.tools.LogDirsCommand",
 	"kafka-reassign-partitions.sh": "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
 	"kafka-topics.sh":              "org.apache.kafka.tools.TopicCommand",
