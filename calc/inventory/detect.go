@@ -76,6 +76,8 @@ func Detect(data []byte, name string) kafkaconf.Format {
 		return FormatPrometheus
 	case (strings.Contains(body, "DISK(MB)") || strings.Contains(body, "DiskMB")) && loadHeader.MatchString(body):
 		return FormatCruiseControl
+	case format == kafkaconf.FormatSeries && strings.Contains(body, "\t/") && diskUsageLine.MatchString(body): // du --time
+		return kafkaconf.FormatDiskUsage
 	case format == kafkaconf.FormatSeries, format == kafkaconf.FormatDiskUsage:
 		return format
 	case (strings.Contains(body, ":\n") || strings.Contains(body, ": ")) && yamlSection.MatchString(body) && !hasUnindentedProperty(body):

@@ -375,6 +375,9 @@ func TestDiffRefusesAHiddenChange(t *testing.T) {
 	require.Len(t, r.Problems, 1)
 	assert.Contains(t, r.Problems[0].Problem, "compare one environment at a time")
 
+	r = diffOfArgs(t, side(dev, manifest("a", 9, 3, twoDays)), "--before", side(dev, prod))
+	assert.Contains(t, r.Problems[0].Problem, "declares it differently", "the change is in the last file")
+	assert.Equal(t, exitBad, diffOfArgs(t, side(dev, ""), "--before", side(dev, prod)).exit, "one of the two is deleted")
 	assert.Len(t, diffOfArgs(t, side(dev+other, prod), "--before", side(dev, prod)).Topics, 1, "the change is in another topic")
 	patch := "kind: KafkaTopic\napiVersion: kafka.strimzi.io/v1beta2\nmetadata: {name: a}\nspec: {config: {retention.ms: 5}}\n"
 	assert.Len(t, diffOfArgs(t, side(dev, patch), "--before", side(dev, "")).Topics, 1, "a patch is merged")

@@ -90,6 +90,7 @@ func TestScanJoinsTheFilesOfOneBroker(t *testing.T) {
 		"ID in a name":  {"broker-2.txt", pastedDf, "du.txt", pastedDu},
 		"relative":      {"a", pastedDf + "/dev/sda 20G 5G 15G 25% /\n", "b", "40G orders-0\n20G orders-1\n"},
 		"bytes":         {"a", pastedDf, "b", "# du -sB1 /data/kafka/*\n42949672960\t/data/kafka/orders-0\n21474836480\t/data/kafka/orders-1\n"},
+		"dates":         {"a", pastedDf, "b", strings.ReplaceAll(pastedDu, "\t", "\t2026-03-09 01:10\t")},
 		"kilobytes":     {"a", pastedDf + "41943040\t/data/kafka/orders-0\n20971520\t/data/kafka/orders-1\n"},
 		"wrapped":       {"a", pastedDf + "40G\n/data/kafka/orders-0\n20G\n/data/kafka/orders-1\n"},
 		"with topics":   {"a", pastedDf, "b", pastedDu, "c", twoPartitions},

@@ -44,9 +44,9 @@ func (f *file) storageText(settings []kafkaconf.Setting) string {
 	return strings.Join(all, " ")
 }
 
-// addTopicAlternative records one of the declarations of a topic in a file.
+// addTopicAlternative records a full declaration of a topic. A patch lacks a count.
 func (f *file) addTopicAlternative(t kafkaconf.TopicSettings, line int) {
-	if t.Partitions != nil || f.module != nil {
+	if t.Partitions != nil && t.Replication != nil || f.module != nil {
 		none := new(int64)
 		f.addAlternative("topic "+t.Name, fmt.Sprint(*cmp.Or(t.Partitions, none), *cmp.Or(t.Replication, none), " ", f.storageText(t.Settings)), f.origin(line))
 	}

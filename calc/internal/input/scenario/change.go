@@ -3,8 +3,6 @@ package scenario
 import (
 	"cmp"
 	"errors"
-	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -45,7 +43,7 @@ func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
 	c.After, newErr = after.Cluster()
 	c.Warnings = mergeWarnings(without(c.After.Warnings, after.overridesRunning), c.Before.Warnings)
 	oldValues, newValues := before.definitions(), after.definitions()
-	hidden := cmp.Or(kustomizeChanges(before, after), ambiguousChanges(before, after), hiddenChanges(oldValues, newValues))
+	hidden := cmp.Or(kustomizeChanges(before, after), hiddenChanges(oldValues, newValues))
 	if hidden != nil {
 		c.Warnings = nil // they describe a merge that must not be used
 	}
@@ -198,52 +196,6 @@ func (s *side) existing(c *Cluster, other *side) []cluster.Topic {
 		}
 		return s.isAfter || !running[t.Name] && t.Present == nil
 	})
-}
-
-// ambiguousChanges returns a problem for each changed topic that a side declares in full several times, in different ways.
-// These are usually the topics of several clusters, and a merge would hide the change.
-func ambiguousChanges(before, after *side) error {
-	old, now := before.versions(), after.versions()
-	var problems []error
-	for _, side := range []map[string]map[string]string{now, old} {
-		for _, name := range slices.Sorted(maps.Keys(side)) {
-			if len(side[name]) < 2 || maps.EqualFunc(old[name], now[name], func(_, _ string) bool { return true }) || len(problems) == maxHidden {
-				continue
-			}
-			files := slices.Sorted(maps.Values(side[name]))
-			problems = append(problems, &cluster.Problem{Place: cluster.Place{File: files[1]}, Topic: name, Text: fmt.Sprintf(
-				"topic %q changes, and %s declares it differently; %s", name, files[0], oneEnvironment)})
-			delete(old, name)
-		}
-	}
-	return errors.Join(problems...)
-}
-
-// versions returns the distinct full declarations of each topic in the side's own files, each with its file. A patch
-// lacks the partition count or the replication factor.
-func (s *side) versions() map[string]map[string]string {
-	all := map[string]map[string]string{}
-	for _, f := range s.files {
-		if !s.own[f.Name] || showsRunningCluster(f.Format) {
-			continue
-		}
-		for name, t := range declaredIn([]inventory.File{f}).topics {
-			if t.partitions == 0 || t.read.Replication == nil {
-				continue
-			}
-			text := fmt.Sprint(t.partitions, *t.read.Replication)
-			for _, key := range slices.Sorted(maps.Keys(t.read.Config)) {
-				if affectsSize(key) {
-					text += " " + key + "=" + t.read.Config[key].String()
-				}
-			}
-			if all[name] == nil {
-				all[name] = map[string]string{}
-			}
-			all[name][text] = f.Name
-		}
-	}
-	return all
 }
 
 // overridesRunning reports whether a warning says that a file differs from the running cluster, as every change does.

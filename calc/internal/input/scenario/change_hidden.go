@@ -40,6 +40,9 @@ func (s subject) String() string {
 	return textfmt.Clip(s.name, 100)
 }
 
+// isDeclaration reports whether the values are full declarations of a topic. Two that differ are never meant for one cluster.
+func (s subject) isDeclaration() bool { return strings.HasPrefix(s.name, "topic ") } //text:no
+
 // definitions has the values that the files of a side give each subject. The one that applies is the last.
 type definitions map[subject][]inventory.Setting
 
@@ -56,10 +59,10 @@ func (s *side) definitions() definitions {
 		}
 		for name, values := range d.Alternatives {
 			about := subject{name: name}
-			for all[about] != nil {
+			for all[about] != nil && !about.isDeclaration() {
 				about.number++
 			}
-			all[about] = values
+			all[about] = append(all[about], values...)
 		}
 		for _, p := range d.Pools {
 			if p.Brokers > 0 {
@@ -126,15 +129,31 @@ func (d definitions) subjects() []subject {
 // hiddenChanges returns a problem for each changed value that another one overrides.
 func hiddenChanges(old, now definitions) error {
 	var problems []error
-	both := maps.Clone(old)
+	both, reported := maps.Clone(old), map[string]bool{}
 	maps.Copy(both, now)
 	for _, about := range both.subjects() {
-		if changed, winner, hidden := hiddenChange(old[about], now[about]); hidden && len(problems) < maxHidden {
-			problems = append(problems, &cluster.Problem{Place: cluster.Place{File: changed.File, Line: int(changed.Line)}, Topic: about.topic,
-				Text: fmt.Sprintf("%s changes, but %s overrides it; %s", about, strings.TrimSuffix(winner.Prefix(""), ": "), oneEnvironment)})
+		changed, winner, hidden := hiddenChange(old[about], now[about])
+		verb := "overrides it"
+		for _, values := range [][]inventory.Setting{now[about], old[about]} {
+			if i := firstOverridden(values); i >= 0 && !hidden && about.isDeclaration() && !slices.EqualFunc(old[about], now[about], sameValue) {
+				changed, winner, hidden, verb = values[len(values)-1], values[i], true, "declares it differently"
+			}
+		}
+		// A declaration comes before its keys, which would repeat it.
+		name := cmp.Or(about.topic, strings.TrimPrefix(about.name, "topic ")) //text:no
+		if hidden && !reported[name] && len(problems) < maxHidden {
+			reported[name], problems = true, append(problems, &cluster.Problem{Place: cluster.Place{File: changed.File, Line: int(changed.Line)}, Topic: about.topic,
+				Text: fmt.Sprintf("%s changes, but %s %s; %s", about, strings.TrimSuffix(winner.Prefix(""), ": "), verb, oneEnvironment)})
 		}
 	}
 	return errors.Join(problems...)
+}
+
+func sameValue(a, b inventory.Setting) bool { return a.Value == b.Value }
+
+// firstOverridden returns the index of the first value that differs from the last, or −1.
+func firstOverridden(values []inventory.Setting) int {
+	return slices.IndexFunc(values, func(v inventory.Setting) bool { return !sameValue(v, values[len(values)-1]) })
 }
 
 // hiddenChange returns a value that is added, removed or changed without that showing in the value that applies.
@@ -159,13 +178,12 @@ func hiddenChange(old, now []inventory.Setting) (changed, winner inventory.Setti
 
 // overrides returns a gap for each changed value that a setting overrides, and one for a value on which the files disagree.
 func overrides(old, now definitions, settings []calc.Pair) (gaps, disagreement []gap.Gap) {
-	same := func(a, b inventory.Setting) bool { return a.Value == b.Value }
 	for _, about := range now.subjects() {
 		values := now[about]
 		last := values[len(values)-1]
-		i := slices.IndexFunc(values, func(v inventory.Setting) bool { return !same(v, last) })
+		i := firstOverridden(values)
 		switch typed := about.key != "" && hasKey(settings, about.key, about.topic+":"+about.key, last.Key); {
-		case typed && len(old[about]) > 0 && !slices.EqualFunc(old[about], values, same) && len(gaps) < maxHidden:
+		case typed && len(old[about]) > 0 && !slices.EqualFunc(old[about], values, sameValue) && len(gaps) < maxHidden:
 			gaps = append(gaps, gap.Gap{Missing: fmt.Sprintf("the change to %s, which your setting overrides", about), Next: "remove the setting " + about.key})
 		case !typed && i >= 0 && disagreement == nil:
 			disagreement = []gap.Gap{{
