@@ -170,5 +170,8 @@ func Cluster(sources []inventory.Source, inv *inventory.Inventory, options inven
 	if err != nil {
 		return nil, nil, err
 	}
+	if len(snapshots) == 0 {
+		markLeaderless(s, others)
+	}
 	return estimate.New(s), inv, nil
 }

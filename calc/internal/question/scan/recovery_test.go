@@ -119,6 +119,11 @@ func TestLeaderlessPartitionFails(t *testing.T) {
 	r := c.scan(t)
 	assert.True(t, r.AtRisk)
 	assert.Equal(t, []string{"t-1"}, r.Failure.Leaderless)
+
+	r = ask(t, answer.Scan{}, []inventory.Source{{Name: "topics.txt", Data: []byte("Topic: t\tPartitionCount: 2\tReplicationFactor: 1\tConfigs: \n" +
+		"\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 2\tIsr: \n\tTopic: t\tPartition: 1\tLeader: 1\tReplicas: 1\tIsr: 1\n")}})
+	assert.True(t, r.AtRisk)
+	assert.Equal(t, []string{"t-0"}, r.Failure.Leaderless)
 }
 
 func TestFullVolumeOfARunningBroker(t *testing.T) {
