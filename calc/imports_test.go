@@ -45,6 +45,7 @@ var importRules = []struct{ path, may, why string }{
 	{"calc/internal/input/strictjson", utility, "utilities know nothing of Kafka"},
 	{"calc/internal/base/textfmt", utility, "utilities know nothing of Kafka"},
 	{"calc/internal/input/snapshot", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/input/strictjson calc/internal/base/textfmt", "a stored format depends on no model"},
+	{"calc/internal/input/shell", "*" + impure + " -calc calc/units calc/internal/base/intmath", "reads lines, and uses package time only to parse dates"},
 	{"calc/internal/input/observe", "*" + impure, "reads the bytes it is given, and uses package time only to parse dates"},
 	{"calc/internal/model/estimate", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/input/snapshot", "estimates are functions of a snapshot alone"},
 	{"calc/internal/question/scan", "*" + impure, "is a function of a snapshot, and uses package time only to print dates"},

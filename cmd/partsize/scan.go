@@ -30,6 +30,7 @@ no record and changes nothing. Partsize prints commands, and never runs them.
 
 Without a connection, pass a saved snapshot, or any of these:
   the output of ls -lR --full-time and df -B1 on a broker's log directories
+  the output of df, of du -s LOG_DIR/*, or of ls -l on one partition
   the output of kafka-topics.sh, kafka-configs.sh or kafka-log-dirs.sh
   server.properties
 
@@ -37,6 +38,7 @@ Settings change the forecast, for every topic or as TOPIC:key=value for one:
   horizon=TIME          how far to look ahead (default 30d)
   disk=SIZE             the disk size per broker
   topic.produce=RATE    the write throughput
+  cluster.produce=RATE  the total, shared among the topics that lack one
   record.keys=N         the keys per partition of a compacted topic
   retention.ms=TIME     or any other topic or broker config
 
