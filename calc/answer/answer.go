@@ -23,6 +23,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/layout"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
 // Question is one of the question types of this package, such as [Partition], [Size] or [Cluster].
@@ -87,7 +88,8 @@ type Answer struct {
 	draft   func() brief.Draft
 	brief   func() *brief.Brief
 
-	screenOnly bool // Text has no details
+	disks      *fit.Cluster // of a [Cluster]
+	screenOnly bool         // Text has no details
 }
 
 // LogDir is the peak usage of a log directory.

@@ -5,10 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
@@ -73,22 +71,9 @@ func (a *Answer) Brief() Brief {
 
 // decide adds the gaps of the scenario to what the question has found.
 func (a *Answer) decide(s *Scenario) *brief.Brief {
-	d := a.summaryDraft()
-	if a.draft != nil {
-		d = a.draft()
-	}
+	d := a.draft()
 	d.Gaps = append(d.Gaps, s.in.Gaps...)
 	return d.Brief()
-}
-
-// summaryDraft is the draft of a question that has none of its own.
-func (a *Answer) summaryDraft() brief.Draft {
-	headline, rest, _ := strings.Cut(a.Summary, ". ")
-	d := brief.Draft{Headline: headline, Question: rest, Limit: usage.DefaultMaxUsage}
-	if d.Status = map[Status]string{Fails: brief.Fails, InputNeeded: brief.Unknown}[a.Status]; a.Fullest != nil {
-		d.Bars = []brief.Bar{{Label: "Fullest log directory", Peak: a.Fullest.Peak, Size: a.Fullest.Size}}
-	}
-	return d
 }
 
 // writeWithBrief writes a JSON object with the brief as its last field, indented if the object is.

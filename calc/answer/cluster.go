@@ -30,7 +30,7 @@ func (q Cluster) ask(j *job) (*Answer, error) {
 	r.Assumed = cluster.MergeAssumptions(c.Assumed, r.Assumed)
 	judged := fit.OfCluster(j.in, c, r)
 	a := &Answer{
-		draft: judged.Draft, details: func(l layout.Writer) { cluster.WriteDetails(l, r) },
+		disks: judged, draft: judged.Draft, details: func(l layout.Writer) { cluster.WriteDetails(l, r) },
 		Summary: r.Sentence(), Assumed: r.Assumed, Warnings: slices.Concat(c.Warnings, r.Warnings), Detail: r,
 		formats: map[Format]func(io.Writer) error{
 			CSV: always(r.CSV), JSON: writing(func() ([]byte, error) { return r.JSON(c.Warnings) }),

@@ -11,7 +11,10 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/observe"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/layout"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -69,25 +72,44 @@ func (q Scan) ask(j *job) (*Answer, error) {
 	}
 	a := &Answer{
 		Summary: r.Summary, Assumed: r.Assumed, Warnings: r.Warnings, Detail: r,
-		formats: map[Format]func(io.Writer) error{Text: always(r.Text), Markdown: always(r.Markdown), JSON: writing(r.JSON)},
+		formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)},
+		details: func(l layout.Writer) { scan.WriteDetails(l, r, scan.AllRows) }, screenOnly: !q.Details,
 	}
-	if q.Details {
-		a.formats[Text] = always(r.DetailedText)
-	}
+	a.formats[Markdown] = always(func() []byte { return scan.Markdown(r, a.brief()) })
 	if peak, size, ok := r.Fullest(); ok {
 		a.Fullest = &LogDir{peak, size}
 	}
-	if r.AtRisk {
+	var lost *fit.Cluster
+	if j.in.Goals.OfDisks().Survive != usage.NoFailure && !q.SizesOnly && r.Failure == nil {
+		lost = j.survival(r.Horizon)
+	}
+	if r.AtRisk || lost != nil && lost.Fails() {
 		a.Status = Fails
 	} else if !r.Decided() {
 		a.Status = InputNeeded
 	}
 	a.draft = func() brief.Draft {
-		d := a.summaryDraft()
-		d.Gaps, d.Known = scan.GapsOf(r), d.Headline
+		d := scan.Draft(r, j.in.Goals)
+		if lost != nil {
+			lost.AddFailure(&d)
+		} else if j.in.Goals.OfDisks().Survive != usage.NoFailure {
+			d.Unused = append(d.Unused, "survive")
+		}
+		if !slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return b.Size > 0 }) {
+			d.Unused = append(d.Unused, j.in.Given("max.disk.usage", "disk.price")...)
+		}
 		return d
 	}
 	return a, nil
+}
+
+// survival simulates the scanned cluster for the failure that it must survive. It returns nil if the input does not allow that.
+func (j *job) survival(horizon calc.Millis) *fit.Cluster {
+	a, err := Cluster{}.ask(&job{j.ctx, j.With(nil, calc.Pair{Key: "horizon", Value: horizon.Text()})})
+	if err != nil || a.disks.Worst.Size == 0 {
+		return nil
+	}
+	return a.disks
 }
 
 func (q Scan) scan(j *job) (*scan.Result, error) {

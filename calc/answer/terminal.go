@@ -15,9 +15,6 @@ type Terminal struct {
 
 // Write writes an answer.
 func (t Terminal) Write(w io.Writer, a *Answer) error {
-	if a.draft == nil {
-		return a.formats[Text](w)
-	}
 	screen := a.brief().Screen(brief.Style{Color: t.Color, Details: t.Details})
 	if !t.Details {
 		_, err := io.WriteString(w, screen)

@@ -85,3 +85,18 @@ func TestAShortHorizonIsEnoughForManyEvents(t *testing.T) {
 		assert.InEpsilon(t, 29.2e9, int64(b.Bars[0].Peak), 0.01, command)
 	}
 }
+
+func TestScanLeadsWithItsVerdict(t *testing.T) {
+	t.Parallel()
+	const scan = "scan ../../docs/examples/snapshot.json"
+	text, b := screenOf(t, scan)
+	assert.Equal(t, "fails", b.Status)
+	assert.NotContains(t, text, "--alter")
+	text, b = screenOf(t, scan+" audit:retention.bytes=27GiB disk.price=0.08 max.disk.usage=50%")
+	assert.Equal(t, "tight", b.Status)
+	assert.Regexp(t, `^With audit:retention.bytes=27GiB`, text)
+	assert.Contains(t, text, "983.04")
+	assert.Regexp(t, `^# Kafka disk usage\n\n\*\*With audit`, outputIn(t, nil, scan+" audit:retention.bytes=27GiB --format md"))
+	text, _ = screenOf(t, "scan testdata/checks/safety/offline-directory-no-next-step-a.json")
+	assert.Regexp(t, `^.* is offline.*\n.*\n\n1\. `, text)
+}

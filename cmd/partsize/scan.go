@@ -76,8 +76,7 @@ func scan(t *terminal, args []string) error {
 	flags.StringVar(&options.BootstrapServer, "bootstrap-server", "", "")
 	flags.StringVar(&options.CommandConfig, "command-config", "", "")
 	flags.StringVar(&q.On, "on", "", "")
-	flags.BoolVar(&q.Details, "details", false, "")
-	strict := flags.Bool("strict", false, "")
+	t.screenFlags(flags)
 	save, free := flags.String("save", "", ""), flags.String("free", "", "")
 	others, err := parseArguments(flags, args)
 	if err != nil {
@@ -93,7 +92,7 @@ func scan(t *terminal, args []string) error {
 	connects := options.BootstrapServer != "" || options.CommandConfig != "" && len(files) == 0
 	in.Problems = append(in.Problems, checkScanFlags(&q, *free, *save, connects, len(files))...)
 	q.CommandConfig = options.CommandConfig
-	if *save == "-" && (format != "text" || q.Details || *free != "") {
+	if *save == "-" && (format != "text" || t.details || *free != "") {
 		return bad("save the snapshot, then pass it to partsize scan FILE with those flags",
 			"--save - writes only the snapshot, so --format, --json, --details and --free have no effect")
 	}
@@ -116,13 +115,10 @@ func scan(t *terminal, args []string) error {
 	if a.Detail.(*answer.ScanResult).IsOld(calc.Millis(time.Now().UnixMilli())) {
 		t.report("warning: the input is over a day old, and all times count from then; scan again before you run a command")
 	}
-	if *save != "-" {
-		err = a.Write(t.out, answer.Format(format))
+	if *save == "-" { // the snapshot is the output
+		format = ""
 	}
-	if err != nil || a.Status != answer.Fails && (!*strict || a.Brief().Status == "ok") {
-		return err
-	}
-	return errFindings
+	return t.write(a, format, a.Status == answer.Fails)
 }
 
 // checkScanFlags sets the size to free, and returns the mistakes in the flags.

@@ -86,6 +86,12 @@ type Fix struct {
 // Step is a flag, a setting or a command, and what it is for.
 type Step struct{ Type, For string }
 
+// Item is a step with its commands.
+type Item struct {
+	Title, Text string
+	Commands    []string
+}
+
 // Draft is what a question has found, as if its input were complete.
 type Draft struct {
 	// Status is for everything that no bar shows, such as a rejected topic. It is never Unknown: add a gap instead.
@@ -112,11 +118,13 @@ type Draft struct {
 	Unused  []string // keys that were specified, and that the question does not use
 
 	// The rest is only for the first screen of a terminal.
-	Figures layout.Table // below the bars, without a header
-	Extra   string       // lines that are shown if there is room, such as a chart
-	Assumed []calc.Assumption
-	Source  string // of the rule that decides
-	Next    []Step
+	WayOut   []Item       // out of a failure, in order; it leads the screen
+	Appendix string       // what was asked for in addition; it follows the screen
+	Figures  layout.Table // below the bars, without a header
+	Extra    string       // lines that are shown if there is room, such as a chart
+	Assumed  []calc.Assumption
+	Source   string // of the rule that decides
+	Next     []Step
 }
 
 // Brief is a draft with its final status and headline.
@@ -146,12 +154,14 @@ func (d Draft) Brief() *Brief {
 		}
 	}
 	if b.Deciding = len(b.Gaps); b.Deciding > 0 {
-		b.Status, b.Headline = Unknown, unknownHeadline(b.Gaps, d.Known)
+		b.Status, b.Headline = Unknown, unknownHeadline(b.Gaps)
+		if both := b.Headline + ": " + d.Known; d.Known != "" && fits(both) {
+			b.Headline = both
+		} else if d.Known != "" {
+			b.Cause = strings.TrimSpace(format.Sentence(d.Known) + " " + b.Cause)
+		}
 	}
 	b.Gaps = append(b.Gaps, harmless...)
-	if d.Cost != "" {
-		b.Headline += "; " + d.Cost
-	}
 	if d.WhatIf != nil {
 		changes := strings.Join(d.WhatIf, " ")
 		if len(changes) > layout.Columns*2/3 {
@@ -159,6 +169,15 @@ func (d Draft) Brief() *Brief {
 			changes = textfmt.Count(len(d.WhatIf), "changed setting", "changed settings")
 		}
 		b.Headline = fmt.Sprintf("With %s (what-if): %s", changes, b.Headline)
+	}
+	// Whole sentences that do not fit move below the bars.
+	for end := strings.LastIndex(b.Headline, ". "); end > 0 && !fits(b.Headline); end = strings.LastIndex(b.Headline, ". ") {
+		b.Headline, b.Cause = b.Headline[:end], strings.TrimSpace(b.Headline[end+2:]+". "+b.Cause)
+	}
+	if both := b.Headline + "; " + d.Cost; d.Cost != "" && fits(both) {
+		b.Headline = both
+	} else if d.Cost != "" {
+		b.Cause = strings.TrimSpace(b.Cause + " " + format.Sentence(d.Cost))
 	}
 	b.Headline, b.Question = within(b.Headline, 2), within(b.Question, 3)
 	return b
@@ -183,18 +202,17 @@ func (b *Brief) canTurn(g gap.Gap, all []gap.Gap) bool {
 	})
 }
 
-func unknownHeadline(gaps []gap.Gap, known string) string {
+func unknownHeadline(gaps []gap.Gap) string {
 	missing := gaps[0].Missing
 	if len(gaps) == 2 {
 		missing = textfmt.And([]string{missing, gaps[1].Missing})
 	} else if len(gaps) > 2 {
 		missing = fmt.Sprintf("%s and %d more inputs", missing, len(gaps)-1)
 	}
-	if known == "" {
-		return fmt.Sprintf("Unknown without %s", missing)
-	}
-	return fmt.Sprintf("Unknown without %s: %s", missing, known)
+	return fmt.Sprintf("Unknown without %s", missing)
 }
+
+func fits(headline string) bool { return within(headline, 2) == within(headline, 3) }
 
 // within returns text with plain spaces, shortened to some lines of a terminal.
 func within(text string, lines int) string {

@@ -28,14 +28,14 @@ type Style struct {
 
 // room is how many of each part a screen shows.
 type room struct {
-	extra                          bool
+	extra, wayOut                  bool // wayOut: with the text of each step
 	bars, figures, findings, fixes int
 }
 
 // rooms are tried in turn, until the screen fits.
 var rooms = [...]room{
-	{true, 8, 12, 2, 3}, {false, 8, 12, 2, 3}, {false, 6, 12, 1, 3}, {false, 4, 8, 1, 2}, {false, 4, 5, 1, 2},
-	{false, 3, 4, 1, 1}, {false, 3, 0, 1, 1}, {false, 1, 0, 0, 1},
+	{true, true, 8, 12, 2, 3}, {false, true, 8, 12, 2, 3}, {false, true, 3, 12, 2, 3}, {false, true, 3, 8, 1, 3},
+	{false, true, 2, 5, 1, 2}, {false, true, 1, 5, 0, 2}, {false, false, 3, 5, 1, 2}, {false, false, 3, 0, 1, 1}, {false, false, 1, 0, 0, 1},
 }
 
 // Screen returns the first screen for a terminal: at most [Lines] lines of 80 columns.
@@ -44,6 +44,9 @@ func (b *Brief) Screen(style Style) (text string) {
 		if text = (&screen{b, style, r}).text(); strings.Count(text, "\n") <= Lines {
 			break
 		}
+	}
+	if b.Appendix != "" && !style.Details {
+		text += "\n" + b.Appendix
 	}
 	return text
 }
@@ -91,17 +94,30 @@ func (s *screen) text() string {
 	for line := range strings.Lines(wrapClauses(s.Headline)) {
 		top += s.paint(bold, strings.TrimSuffix(line, "\n")) + "\n"
 	}
-	parts := []string{top + wrapClauses(s.Question), s.bars(), s.figures(), s.findings(), "", s.steps()}
+	parts := []string{top + wrapClauses(s.Question), s.wayOut(), s.bars(), s.figures(), s.findings(), "", s.steps()}
 	if s.room.extra {
-		parts[4] = s.Extra
+		parts[5] = s.Extra
 	}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "\n")
+}
+
+func (s *screen) wayOut() string {
+	var t layout.Terminal
+	for i, step := range s.WayOut {
+		if !s.room.wayOut {
+			step.Text, step.Commands = "", nil
+		}
+		t.Item(fmt.Sprintf("%d.", i+1), step.Title, step.Text, step.Commands)
+	}
+	return t.String()
 }
 
 // cells returns the figures of a bar: its percentage, and its size in words.
 func (b *Brief) cells(bar Bar) (share, size string) {
 	shown := cmp.Or(bar.Used, bar.Peak)
-	if bar.Size == 0 {
+	if shown == 0 && bar.Size == 0 {
+		return "", ""
+	} else if bar.Size == 0 {
 		return "", b.Units.Size(shown)
 	}
 	return format.Share(shown, bar.Size), b.Units.Size(shown)
@@ -162,7 +178,9 @@ func moreBars(rest []Bar) string {
 	fullest := slices.MaxFunc(rest, func(a, b Bar) int {
 		return cmp.Compare(format.Permille(a.Peak, a.Size)*int64(min(a.Size, 1)), format.Permille(b.Peak, b.Size)*int64(min(b.Size, 1)))
 	})
-	if fullest.Size == 0 || fullest.Peak == 0 {
+	if !slices.ContainsFunc(rest, func(b Bar) bool { return b.Status != Fails }) {
+		return fmt.Sprintf("%s more, all at risk", textfmt.Number(len(rest)))
+	} else if fullest.Size == 0 || fullest.Peak == 0 {
 		return fmt.Sprintf("%s more", textfmt.Number(len(rest)))
 	}
 	return fmt.Sprintf("%s more, which peak at up to %s", textfmt.Number(len(rest)), format.Share(fullest.Peak, fullest.Size))
@@ -215,7 +233,7 @@ func (s *screen) steps() (text string) {
 		rows = append(rows, row{label, step})
 	}
 	for _, g := range s.Gaps[:min(s.Deciding, s.room.fixes)] {
-		add("Add", Step{g.Next, g.Missing})
+		add("Add", Step{g.Next, fmt.Sprintf("for %s", g.Missing)})
 	}
 	for _, f := range s.Fixes[:min(len(s.Fixes), s.room.fixes)] {
 		add("Fix", Step{strings.Join(f.Settings, " "), f.effect()})

@@ -27,9 +27,8 @@ type Table struct {
 	More  string // describes the omitted rows
 	Note  string // explains the figures; may be ""
 
-	Indented   bool // on a terminal, it is indented below its title
-	Remarks    bool // the last column has words, which are aligned on the left and wrapped
-	ShortPaths bool // the first column has paths that may be shortened
+	Indented bool // on a terminal, it is indented below its title
+	Remarks  bool // the last column has words, which are aligned on the left and wrapped
 }
 
 // FirstRows returns at most some rows, or one more if that saves the line that counts the others.

@@ -79,9 +79,6 @@ func (t *Terminal) Table(table Table) {
 		gap = 1
 	}
 	widths[0] = max(min(widths[0], room-gap*last), 0)
-	if table.ShortPaths {
-		ShortenPaths(table.Rows[1:], widths[0])
-	}
 	for _, row := range table.Rows {
 		name, remark := calc.Printable(row[0]), ""
 		if utf8.RuneCountInString(name) > widths[0] {

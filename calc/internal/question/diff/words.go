@@ -194,7 +194,7 @@ func (d *Disk) subject(q quote) string {
 		subject = "The fullest log directory"
 	}
 	if d.survives != usage.NoFailure {
-		subject += " " + fmt.Sprintf("after %s", fit.Lost(d.survives))
+		subject = fmt.Sprintf("After %s, %s", fit.Lost(d.survives), fit.Clause(subject))
 	}
 	return subject
 }

@@ -96,6 +96,16 @@ func (c *Cluster) Draft() brief.Draft {
 	return d
 }
 
+// AddFailure adds the failure that the cluster must survive to the draft of another question.
+func (c *Cluster) AddFailure(d *brief.Draft) {
+	c.Units = d.Units
+	bar := c.Bar(usage.Case{Fullest: c.Worst.Fullest, Failure: c.Goals.OfDisks().Survive}, calc.Never)
+	if now := d.Brief().Status; now != brief.Fails && (now == brief.OK || c.Fails()) {
+		d.Headline = c.Verdict(c.Worst)
+	}
+	d.Bars, d.Gaps, d.Fixes = slices.Insert(d.Bars, 0, bar), append(d.Gaps, c.Disks.Draft(nil).Gaps...), nil
+}
+
 // addBars adds a bar per log directory, and names the first that is full in the headline.
 func (c *Cluster) addBars(d *brief.Draft) {
 	const full = len(cluster.Levels) - 1

@@ -5,11 +5,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/output/advice"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/layout"
 )
 
@@ -40,45 +40,18 @@ func indented(v any) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// screenRows is the number of rows of a table on the first screen.
-const screenRows = 4
-
-// write writes the result. A brief one has only what an operator needs first: the next step for the worst finding, or the
-// ways to free space if they were asked for.
-func (r *Result) write(l layout.Writer, rows int, brief bool) {
+// WriteDetails writes the whole result, with at most some rows in each table.
+func WriteDetails(l layout.Writer, r *Result, rows int) {
 	l.Paragraph(r.Summary)
-	if r.Failure != nil {
-		l.Heading("The way out")
-		for i, s := range r.Failure.Steps {
-			l.Item(fmt.Sprintf("%d.", i+1), s.Title, s.Text, s.Commands)
-		}
-	}
+	r.writeWayOut(l)
 	if len(r.LogDirs) > 0 {
-		t := r.logDirTable(rows)
-		t.ShortPaths = brief
-		l.Table(t)
+		l.Table(r.logDirTable(rows))
 	}
-	if len(r.Topics) > 0 && (!brief || r.Target == nil && r.Failure == nil) {
+	if len(r.Topics) > 0 {
 		l.Table(r.topicTable(rows))
 	}
-	r.writeFindings(l, rows, brief)
-	if t := r.Target; t != nil {
-		l.Heading(fmt.Sprintf("To free %s in %s", r.Units.Size(t.Bytes), t.Name))
-		for i := range r.Free {
-			o := &r.Free[i]
-			l.Item(fmt.Sprintf("%d.", i+1), o.Title, sentences(r.outcome(o), o.Loss, r.UnreadText(o), o.Note), o.Commands)
-			writeUndo(l, "  ", o.Undo, o.Kind != KindLocal)
-		}
-		l.List("", t.Notes)
-	}
-	if brief {
-		unchecked := ""
-		if len(r.NotChecked) > 0 {
-			unchecked = "Not checked: " + strings.Join(r.NotChecked, " ")
-		}
-		l.Paragraph(sentences(r.scope(), sizesNote, unchecked, "Use --details for all rows, commands and assumptions."))
-		return
-	}
+	r.writeFindings(l, rows)
+	r.writeOptions(l)
 	l.List("Not checked", r.NotChecked)
 	var assumed []string
 	for _, a := range r.Assumed {
@@ -88,22 +61,42 @@ func (r *Result) write(l layout.Writer, rows int, brief bool) {
 	l.Paragraph(sentences(r.scope(), sizesNote))
 }
 
+func (r *Result) writeWayOut(l layout.Writer) {
+	if r.Failure != nil {
+		l.Heading("The way out")
+		for i, s := range r.Failure.Steps {
+			l.Item(fmt.Sprintf("%d.", i+1), s.Title, s.Text, s.Commands)
+		}
+	}
+}
+
+// writeOptions writes the ways to free space, if they were asked for.
+func (r *Result) writeOptions(l layout.Writer) {
+	t := r.Target
+	if t == nil {
+		return
+	}
+	l.Heading(fmt.Sprintf("To free %s in %s", r.Units.Size(t.Bytes), t.Name))
+	for i := range r.Free {
+		o := &r.Free[i]
+		l.Item(fmt.Sprintf("%d.", i+1), o.Title, sentences(r.outcome(o), o.Loss, r.UnreadText(o), o.Note), o.Commands)
+		writeUndo(l, "  ", o.Undo, o.Kind != KindLocal)
+	}
+	l.List("", t.Notes)
+}
+
 func writeUndo(l layout.Writer, indent string, commands []string, deletes bool) {
 	if len(commands) > 0 {
 		l.Item(indent, advice.UndoTitle(deletes), "", commands)
 	}
 }
 
-func (r *Result) writeFindings(l layout.Writer, rows int, brief bool) {
+func (r *Result) writeFindings(l layout.Writer, rows int) {
 	first, others := r.FindingGroups()
 	if first == nil {
 		if text := r.NoFindings(); text != "" {
 			l.Paragraph(text)
 		}
-		return
-	}
-	if brief && first[0].Minor {
-		l.Paragraph(textfmt.Count(len(r.Findings), "finding is too small to affect a disk.", "findings are too small to affect a disk."))
 		return
 	}
 	l.Heading("Findings")
@@ -112,38 +105,39 @@ func (r *Result) writeFindings(l layout.Writer, rows int, brief bool) {
 		if others[i] != nil {
 			also = "Also affected: " + firstOf(others[i], rows) + "."
 		}
-		switch {
-		case !brief:
-			l.Item("-", title, sentences(f.Cause, f.Evidence, also, f.Next), f.Commands)
-			writeUndo(l, " ", f.Undo, false)
-		case f.Minor:
-		case r.Target != nil || r.Failure != nil:
-			l.Item("-", sentences(title+".", also), "", nil)
-		case i == 0:
-			l.Item("-", title, sentences(f.Evidence, also, f.Next), f.Commands)
-			writeUndo(l, " ", f.Undo, false)
-		default:
-			l.Item("-", sentences(title+".", f.Evidence, also), "", nil)
-		}
+		l.Item("-", title, sentences(f.Cause, f.Evidence, also, f.Next), f.Commands)
+		writeUndo(l, " ", f.Undo, false)
 	}
 }
 
+// The number of rows in the tables of the details, and in those of a ticket.
+const (
+	AllRows      = math.MaxInt32 - 1
+	MarkdownRows = 20
+)
+
 // Text formats the first screen for a terminal of 80 columns.
-func (r *Result) Text() []byte { return r.text(screenRows, true) }
+func (r *Result) Text() []byte {
+	return []byte(Draft(r, scenario.Goals{}).Brief().Screen(brief.Style{}))
+}
 
 // DetailedText formats the whole result for a terminal of 80 columns.
-func (r *Result) DetailedText() []byte { return r.text(math.MaxInt32-1, false) }
-
-func (r *Result) text(rows int, brief bool) []byte {
+func (r *Result) DetailedText() []byte {
 	var t layout.Terminal
-	r.write(&t, rows, brief)
+	WriteDetails(&t, r, AllRows)
 	return t.Bytes()
 }
 
-// Markdown formats the result for a ticket. It has more rows than the text.
-func (r *Result) Markdown() []byte {
+// Markdown formats the result for a ticket.
+func (r *Result) Markdown() []byte { return Markdown(r, nil) }
+
+// Markdown formats a result for a ticket, below a brief unless that is nil.
+func Markdown(r *Result, top *brief.Brief) []byte {
 	var m layout.Markdown
-	m.WriteString("# Kafka disk usage\n")
-	r.write(&m, 20, false)
+	if m.WriteString("# Kafka disk usage\n"); top != nil {
+		top.Markdown(&m)
+		m.Heading("Details")
+	}
+	WriteDetails(&m, r, MarkdownRows)
 	return m.Bytes()
 }

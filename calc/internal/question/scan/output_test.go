@@ -63,7 +63,7 @@ func TestLongPathsKeepOneLinePerRow(t *testing.T) {
 			b.LogDirs[k].Path = fmt.Sprintf("/var/lib/kafka/data-%d/kafka-log%d", k, b.ID)
 		}
 	}
-	assert.Regexp(t, `(?m)^2 …/lib/kafka/data-0/kafka-log2 +1.64 TiB`, string(c.scan(t).Text()))
+	assert.Regexp(t, `(?m)^  2 …/data-0/kafka-log2  █`, string(c.scan(t).Text()))
 	assert.Contains(t, string(c.scan(t).DetailedText()), "\n2 /var/lib/kafka/data-0/kafka-log2")
 }
 

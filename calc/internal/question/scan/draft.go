@@ -1,0 +1,128 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/layout"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+)
+
+var othersAtRisk = regexp.MustCompile(` ?\S+ other log director\w+ \w+ at risk within [^.]+\.`) //text:no
+
+// Draft returns the verdict of a scan. Its only commands are those of the way out that delete nothing.
+func Draft(r *Result, goals scenario.Goals) brief.Draft {
+	unlabelled := *r
+	unlabelled.WhatIf = nil
+	headline, rest := unlabelled.Headline(0)
+	if i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.dir != nil }); i >= 0 {
+		rest = strings.TrimSpace(strings.Replace(rest, r.missingInput(&r.LogDirs[i]), "", 1)) // the gaps say it
+	}
+	rest, known := strings.TrimSpace(othersAtRisk.ReplaceAllString(rest, "")), fit.Clause(headline) // the bars show them
+	if i := strings.Index(headline, r.noLogDir()); i > 0 && !r.AtRisk {
+		headline = headline[i:]
+	} else if r.AtRisk && r.Failure == nil {
+		headline = fmt.Sprintf("At risk: %s", fit.Clause(strings.Replace(headline, " full. It ", " full, and ", 1)))
+	}
+	d := brief.Draft{
+		Headline: strings.TrimSuffix(headline, "."), Known: known, Question: strings.TrimSuffix(r.scope(), "."), Cause: rest,
+		Limit: brief.Limit(goals.UsageLimit()), Units: r.Units, Gaps: GapsOf(r), Unused: Unused(r.model.in.Settings),
+		Next: []brief.Step{{Type: "--details", For: "all rows, findings and commands"}},
+	}
+	if len(r.WhatIf) > 0 {
+		d.WhatIf = r.WhatIf
+	}
+	if r.AtRisk {
+		d.Status = brief.Fails
+	} else if !r.Decided() && len(d.Gaps) == 0 {
+		d.Gaps = []gap.Gap{{Missing: "a forecast", Next: "--details"}}
+	}
+	r.addBars(&d, goals.Price)
+	first, others := r.FindingGroups()
+	for i, f := range first {
+		if text := sentences(f.Title+".", f.Evidence); !f.Minor && others[i] != nil {
+			d.Findings = append(d.Findings, text+" "+fmt.Sprintf("Also affected: %s.", firstOf(others[i], 3)))
+		} else if !f.Minor {
+			d.Findings = append(d.Findings, text)
+		}
+	}
+	for _, seen := range slices.Backward(r.model.observations()) { // the forecast rests on them
+		if !strings.Contains(d.Cause, seen) {
+			d.Findings = slices.Insert(d.Findings, min(len(d.Findings), 1), seen)
+		}
+	}
+	switch {
+	case r.Target != nil:
+		var options layout.Terminal
+		r.writeWayOut(&options)
+		r.writeOptions(&options)
+		d.Appendix = options.String()
+	case r.Failure == nil && len(r.Topics) > 0:
+		d.Figures = r.topicTable(3)
+		for i, row := range d.Figures.Rows {
+			d.Figures.Rows[i] = slices.Delete(row, 4, 5) // the source of the throughput
+		}
+	}
+	if r.Failure != nil {
+		for _, s := range r.Failure.Steps {
+			if r.Target != nil || s.Deletes { // the appendix has the rest
+				s.Text, s.Commands = "", nil
+			}
+			d.WayOut = append(d.WayOut, brief.Item{Title: s.Title, Text: s.Text, Commands: s.Commands})
+		}
+		d.Next[0].For = "all steps with their commands, all rows"
+	}
+	if i := slices.IndexFunc(d.Bars, func(b brief.Bar) bool { return b.Status == brief.Fails || b.Peak > d.Limit.Of(b.Size) }); i >= 0 && r.Target == nil && d.Bars[i].Size > 0 {
+		free := max(d.Bars[i].Used-d.Limit.Of(d.Bars[i].Size), d.Bars[i].Size/10)
+		d.Next = slices.Insert(d.Next, 0, brief.Step{Type: "--free " + r.Units.SettingDown(free), For: "the ways to free space, with their commands"})
+	}
+	return d
+}
+
+// addBars adds a bar per volume, the cost of the volumes, and a larger disk if no finding is to blame.
+func (r *Result) addBars(d *brief.Draft, price int64) {
+	var capacity, peak calc.Bytes
+	seen, volumes := map[int]bool{}, map[int32]calc.Bytes{}
+	for _, dir := range r.LogDirs {
+		bar := brief.Bar{Label: dir.Path, Used: valueOf(cmp.Or(dir.VolumeUsed, dir.Used)), Size: valueOf(dir.Capacity)}
+		if dir.Broker != nil {
+			bar.Label = fmt.Sprintf("%d %s", *dir.Broker, dir.Path)
+		}
+		switch when := r.FullInText(dir.Verdict, dir.FullIn); dir.Verdict {
+		case Offline:
+			bar = brief.Bar{Label: bar.Label, Note: when, Status: brief.Fails}
+		case Full:
+			bar.Status, bar.Note = brief.Fails, "full" //text:yes
+		case Fills, MayFill:
+			bar.Status, bar.Peak, bar.Note = brief.Fails, valueOf(dir.VolumePeakHigh), fmt.Sprintf("full in %s", when)
+		case Fits:
+			bar.Peak = valueOf(dir.VolumePeak)
+			bar.Note = fmt.Sprintf("peaks at %s", format.Share(max(bar.Used, bar.Peak), bar.Size))
+		}
+		if dir.Verdict != Offline && seen[dir.Volume] {
+			continue
+		}
+		if d.Bars = append(d.Bars, bar); dir.Verdict != Offline {
+			seen[dir.Volume], capacity, peak = true, sum(capacity, bar.Size), max(peak, valueOf(dir.VolumePeakHigh))
+			volumes[valueOf(dir.Broker)]++
+		}
+	}
+	if d.Cost = fit.Cost(capacity, price); len(d.Bars) > 0 {
+		d.BarsTitle = "Broker, log directory, and usage now"
+	}
+	explained := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor })
+	tooFull := slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return d.Limit.Status(b.Peak, b.Size) != brief.OK })
+	if tooFull && !explained && r.Failure == nil && len(d.Gaps) == 0 && r.Target == nil {
+		disk := d.Limit.Disk(peak) * slices.Max(slices.Collect(maps.Values(volumes)))
+		d.Fixes = []brief.Fix{{Settings: []string{"disk=" + r.Units.SettingUp(disk)}, Effect: fmt.Sprintf("stays within %s for %s", d.Limit, format.Duration(r.Horizon))}}
+	}
+}
