@@ -284,7 +284,7 @@ func TestAdvertisedAddresses(t *testing.T) {
 		f.editMetadata(t, func(m *kmsg.MetadataResponse) { m.Brokers[1].Port = port() })
 		s := mustScan(t, f.address, "")
 		assert.Equal(t, []string{running, unreachable}, []string{s.Brokers[0].State, s.Brokers[1].State})
-		assert.Equal(t, []string{"broker failed", "offsets failed"}, s.gapList())
+		assert.Equal(t, []string{"broker failed", "groups failed", "offsets failed"}, s.gapList())
 		assert.Contains(t, s.Gaps[0].Detail, detail)
 	}
 
