@@ -95,7 +95,7 @@ func TestNothingIsPredictedWithoutAThroughput(t *testing.T) {
 			state, _ := link.Parse("v=1&" + strings.ReplaceAll(settings, " ", "&"))
 			c, err := card.New(card.Source{State: state, View: card.Partition})
 			require.NoError(t, err)
-			assert.NotEqual(t, chart.Error, c.Status, settings)
+			assert.Equal(t, strings.Contains(c.Headline.String(), "Does not fit: the size limits"), c.Status == chart.Error, settings)
 			assert.NotRegexp(t, predictions, strings.ReplaceAll(c.Headline.String()+c.Summary.String(), "\u00a0", " "), settings)
 		}
 	}

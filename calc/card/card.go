@@ -7,6 +7,7 @@
 package card
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,6 +20,7 @@ import (
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/request"
@@ -228,6 +230,38 @@ func (b *builder) ask(s *answer.Scenario, q answer.Question) (*answer.Answer, er
 	return a, err
 }
 
+// top sets the status, the headline, the summary and the fix from the brief of an answer.
+func (b *builder) top(a *answer.Answer) {
+	brief := a.Brief()
+	b.Status = map[string]chart.Status{"ok": chart.OK, "tight": chart.Warning, "fails": chart.Error, "unknown": chart.Unknown}[brief.Status]
+	judged := slices.ContainsFunc(brief.Bars, func(bar answer.Bar) bool { return bar.Size > 0 && !bar.Aside })
+	if b.Status == chart.OK && !judged && b.View != Service && b.View != Metadata {
+		b.Status = chart.NoStatus // the answer is a figure
+	}
+	headline := format.KeepUnits(brief.Headline)
+	end := strings.IndexAny(headline+":", ":,;")
+	if strings.HasPrefix(headline[end:], ", but") { // "Fits" alone would be the wrong word to stress
+		end += len(", but")
+	}
+	b.Headline = lead(headline[:end], headline[end:])
+	summary := strings.TrimSpace(brief.Cause + " " + strings.Join(brief.Findings[:min(len(brief.Findings), 2)], " "))
+	if first, rest, _ := strings.Cut(a.Summary, ". "); summary == "" && strings.Contains(strings.ToLower(headline), strings.ToLower(format.KeepUnits(first))) {
+		summary = rest
+	}
+	b.Summary = plain(format.KeepUnits(cmp.Or(summary, a.Summary)))
+	for _, g := range brief.Gaps[:min(len(brief.Gaps), 1)] {
+		if g.Decides {
+			b.Note = lead("Add:", " "+g.Next)
+		}
+	}
+	for _, f := range brief.Fixes[:min(len(brief.Fixes), 1)] {
+		if f.DeletesRecords {
+			f.Effect = strings.TrimPrefix(f.Effect+"; "+"deletes records", "; ")
+		}
+		b.Note = lead("Fix:", strings.TrimSuffix(" "+strings.Join(f.Settings, " ")+" ("+format.KeepUnits(f.Effect)+")", " ()"))
+	}
+}
+
 // checkKeys reports unknown keys without their values, which may be secrets.
 func checkKeys(settings link.Pairs) (errs []error) {
 	for _, p := range settings {
@@ -277,6 +311,7 @@ func (b *builder) topic() (*calc.Answer, error) {
 		return nil, err
 	}
 	a := asked.Detail.(*calc.Answer)
+	b.top(asked)
 	b.shownOptions = b.options.Only(brokerOptions...)
 	b.otherTopics(len(link.FurtherTopics(b.options)))
 	b.record(a)

@@ -142,15 +142,15 @@ func TestUnusualAnswers(t *testing.T) {
 	for fragment, want := range map[string]string{
 		"produce=0/s":                                    "An empty partition",
 		"retention.ms=-1&produce=1MiB/s":                 "never stops growing",
-		"retention.ms=-1":                                "Each 1",
-		"view=cluster&c-size=1GiB":                       "fills up after 0 h 00 min to ",
+		"retention.ms=-1":                                "each 1",
+		"view=cluster&c-size=1GiB":                       "is full within 1 h",
 		"retention.ms=72":                                "retention.ms=72 (72 ms)",
 		"disk=10GiB&produce=1MiB/s":                      "full after",
-		"disk=10GiB":                                     "This disk holds up to",
-		"view=sizing&for=brokers&disk=1GB&produce=1MB/s": "No solution",
-		"view=service&service=ibm-event-streams&retention.bytes=1GiB":       "Input needed",
-		"view=cluster&c-brokers=60&c-topics=a,600,3,1MB/s,even,&horizon=1d": "Peak disk usage",
-		"view=tiered&remote.storage.enable=true&disk=1GiB&produce=1MiB/s":   "The disk is full after",
+		"disk=10GiB":                                     "this disk holds up to",
+		"view=sizing&for=brokers&disk=1GB&produce=1MB/s": "Nothing fits",
+		"view=service&service=ibm-event-streams&retention.bytes=1GiB":       "Unknown without the size of the storage",
+		"view=cluster&c-brokers=60&c-topics=a,600,3,1MB/s,even,&horizon=1d": "Fits",
+		"view=tiered&remote.storage.enable=true&disk=1GiB&produce=1MiB/s":   "the disk is full after",
 	} {
 		assert.Contains(t, inspect(t, mustDraw(t, "", fragment).SVG(chart.Auto)), want, fragment)
 	}
@@ -250,9 +250,9 @@ func TestCardCountsOtherTopicsAndLogDirectories(t *testing.T) {
 	t.Parallel()
 	const scenario = "topic.produce=1MB/s&partitions=1&brokers=3&disk=800GB&retention.ms=1h&more.topics=b,3,3,1MB/s,,&c-source=scenario&c-dirs=4"
 	// A replica of b has 7 days of a third of a MB/s, which is more than a quarter of the disk.
-	assert.Contains(t, spaced(mustDraw(t, card.Partition, scenario).Alt()), "The fullest 200 GB log directory is full after 6 d")
+	assert.Contains(t, spaced(mustDraw(t, card.Partition, scenario).Alt()), "the fullest log directory is full after 6 d")
 	assert.Contains(t, mustDraw(t, card.Sizing, scenario).Alt(), "in 4 log directories of 2")
-	assert.Contains(t, mustDraw(t, card.Cluster, scenario).Alt(), "The first log directory to fill up")
+	assert.Contains(t, mustDraw(t, card.Cluster, scenario).Alt(), "Does not fit: /data/a on broker 1")
 }
 
 func TestSizingCardIsRedOnlyIfNothingFits(t *testing.T) {

@@ -6,15 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
-	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/scene"
 )
 
@@ -45,12 +42,10 @@ func (b *builder) cluster() error {
 	desk.Show(a.Detail.(*fleet.Result), a.Warnings)
 	s := desk.Look(scene.Look{At: scene.AtPeak, Policy: b.options.Get(link.ClusterPolicy), Decimal: form.Decimal})
 	b.Warnings, b.assumed = s.Notes, s.Assumed
-	b.Headline, b.Summary = s.Sentence.FirstSentence()
-	if slices.ContainsFunc(s.Rows, func(r scene.Row) bool { return r.First }) {
-		// The headline has the earliest time. The simulation knows it only to within an interval.
-		if b.Status = chart.Error; s.FullBy > 0 && s.FullBy != calc.Never {
-			text := fmt.Sprintf("The directory fills up after %s to %s.", minutes(s.FullFrom), minutes(s.FullBy+calc.Minute-1))
-			b.Summary = append(b.Summary, report.Word{Text: " " + text})
+	if b.top(a); b.options.Get(link.ClusterPolicy) != "" { // the brief is for Kafka's own policy
+		b.Status, b.Note = chart.NoStatus, nil
+		if b.Headline, b.Summary = s.Sentence.FirstSentence(); slices.ContainsFunc(s.Rows, func(r scene.Row) bool { return r.First }) {
+			b.Status = chart.Error
 		}
 	}
 	if s.Skyline != nil {
@@ -61,8 +56,6 @@ func (b *builder) cluster() error {
 	}
 	return nil
 }
-
-func minutes(m calc.Millis) string { return format.NoBreak(format.Minutes(m)) }
 
 // describeCluster puts the cluster of the link into the caption.
 func (b *builder) describeCluster(d *fleet.Description) {

@@ -43,8 +43,8 @@ func (b *builder) sizePerThroughput() error {
 	}
 	a := asked.Detail.(*calc.Answer)
 	b.record(a)
-	b.Status, b.Headline, b.assumed = chart.Unknown, report.Headline(a), nil
-	b.Summary = report.Sentence(a).After(b.Headline)
+	b.top(asked)
+	b.assumed = nil
 	for _, key := range []string{"retention.ms", "replication.factor"} {
 		if !link.Input(b.settings).IsSet(key) {
 			b.assumed = append(b.assumed, calc.Assumption{Key: key, Value: a.Scenario.Input().Get(key)})

@@ -17,9 +17,6 @@ func (b *builder) partition() error {
 	if err != nil {
 		return err
 	}
-	b.Headline = report.Headline(a)
-	b.Summary = report.Sentence(a).After(b.Headline)
-	b.markFullDisk(a)
 	window, _ := report.WindowFor(a, report.FocusPeak)
 	c, ok := report.ChartWith(drawn(a), report.NewLook(a.Timeline), window, b.alive)
 	if !ok {
@@ -35,12 +32,6 @@ func (b *builder) partition() error {
 
 // show adds the main chart.
 func (b *builder) show(c chart.Chart) { b.Charts, b.Legend = append(b.Charts, c), c.Legend }
-
-func (b *builder) markFullDisk(a *calc.Answer) {
-	if a.Timeline.Err() != nil || report.FullDisk(a) != "" {
-		b.Status = chart.Error
-	}
-}
 
 func (b *builder) tiered() error {
 	a, err := b.topic()
@@ -65,15 +56,8 @@ func (b *builder) tiered() error {
 	if !b.alive() {
 		return ErrStopped
 	}
-	b.Headline, b.Summary = report.TieredSentence(a, worst).FirstSentence()
-	if !a.Scenario.Input().HasThroughput() || isUnexplained(a) { // what is known comes first
-		b.Headline = report.Headline(a)
-		b.Summary = report.Sentence(a).After(b.Headline)
-	}
-	if b.markFullDisk(a); a.Timeline.Err() != nil {
-		b.Summary = plain(fmt.Sprintf("Kafka fails: %v.", a.Timeline.Err()))
-	} else if b.Status == chart.Error {
-		b.Summary = append(b.Summary, report.Word{Text: " " + fmt.Sprintf("The disk is full after %s.", report.Span(a.Disk.Full.At)), Strong: true})
+	if b.Status == chart.NoStatus && s.Input().HasThroughput() && !isUnexplained(a) { // there is no verdict, and the figures are those of both tiers
+		b.Headline, b.Summary = report.TieredSentence(a, worst).FirstSentence()
 	}
 	lanes := report.SketchLanes(drawn(a), report.Window{To: a.Timeline.Until()}).Lanes(report.DangerOf(nil))
 	b.show(chart.Lanes(&lanes))
@@ -116,29 +100,12 @@ func (b *builder) metadata() error {
 		b.inputs = append(b.inputs, fmt.Sprintf("metadata retention %s", report.RetentionText(f.Retention)))
 	}
 
-	verdict, atRisk, costly := report.MetadataVerdict(&f)
-	b.Status, b.Headline, b.Summary = chart.OK, lead(verdict, ": remote log metadata"), report.MetadataLede(&f)
-	if atRisk {
-		first, _ := b.Summary.FirstSentence()
-		b.Status, b.Summary = chart.Error, slices.Concat(first, plain(" "), report.RestartWords(&f))
-	} else if costly {
-		b.Status = chart.Warning
-	}
-	if curve, ok := report.CurveOf(&f); ok && atRisk {
+	b.top(a)
+	if curve, ok := report.CurveOf(&f); ok && f.Verdict == calc.VerdictAtRisk {
 		b.show(chart.Orphans(&curve, f.Restart.At))
 		b.Legend = []chart.LegendItem{{Swatch: chart.Swatch("a-bad"), Label: "Orphaned if all brokers restart at that time"}}
 	} else if lives := report.LivesOf(&f); lives.OK {
 		b.show(chart.Lifetimes(&lives))
-	}
-	if b.Status != chart.OK {
-		advised := calc.Millis(-1)
-		if f.Least.OK {
-			advised = f.Least.Advised
-		}
-		// With a size limit, a longer retention time is not enough.
-		if advised != f.Retention && f.Config.Log.RetentionBytes < 0 {
-			b.Note = lead("Recommended:", " "+fmt.Sprintf("set the retention of %s to %s.", calc.MetadataTopicName, report.RetentionText(advised)))
-		}
 	}
 	return nil
 }

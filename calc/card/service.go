@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -34,7 +33,7 @@ func (b *builder) service() error {
 		return err
 	}
 	s, disk := checked.Instance, checked.Instance.Disk
-	b.verdict(strings.TrimSpace(s.Service.Name+" "+s.Plan().Name), checked.Detail.([]provider.Verdict))
+	b.top(checked)
 
 	s.Topics = slices.Concat(s.Topics[s.Selected:], s.Topics[:s.Selected]) // the charts show the first topic
 	if withDefaults, err := calc.NewScenario(s.Input(0)); err == nil {     // otherwise a verdict explains why not
@@ -80,42 +79,6 @@ func (b *builder) service() error {
 	}
 	b.Legend = append(b.Legend, chart.LegendItem{Label: scope})
 	return nil
-}
-
-// verdict states the deciding verdict, its first fix, and how many other findings there are.
-func (b *builder) verdict(service string, verdicts []provider.Verdict) {
-	v := provider.Decide(verdicts)
-	label := v.Effect.Label()
-	switch e := v.Effect; {
-	case e == provider.Unknown:
-		b.Status = chart.Unknown
-	case e == provider.Accepted:
-		b.Status = chart.OK
-	case e == provider.Noted:
-		b.Status, label = chart.OK, "Accepted with notes"
-	case e.Breach() && e != provider.Changed && e != provider.Slowed:
-		b.Status = chart.Error
-	default:
-		b.Status = chart.Warning
-	}
-	first, rest := plain(v.Sentence).FirstSentence()
-	second, _ := rest.FirstSentence()
-	b.Headline, b.Summary = lead(label, ": "+service), plain(first.String()+second.String())
-	if len(v.Fixes) > 0 {
-		text := strings.TrimSuffix(v.Fixes[0].Text, ".") + "."
-		if v.Fixes[0].Loses {
-			text += " " + "The topic then retains less data."
-		}
-		b.Note = lead("Fix:", " "+text)
-	}
-	findings := len(slices.DeleteFunc(slices.Clone(verdicts), func(v provider.Verdict) bool {
-		return v.Effect == provider.Accepted || v.Effect == provider.Unknown && v.Rule == "" && v.Missing == nil // it only sums up the others
-	}))
-	if findings == 2 {
-		b.Summary[0].Text += " " + "There is 1 more finding."
-	} else if findings > 2 {
-		b.Summary[0].Text += " " + fmt.Sprintf("There are %d more findings.", findings-1)
-	}
 }
 
 // reservation compares the storage that the service reserves with the simulated usage.

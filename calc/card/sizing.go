@@ -42,17 +42,13 @@ func (b *builder) sizing() error {
 	if r.SolvedFor == sizing.Retention && !link.Input(b.settings).HasThroughput() { // it explains the measured size
 		b.unused = ""
 	}
+	b.top(a)
 	b.sizingResult(r)
 	return nil
 }
 
 func (b *builder) sizingResult(r *sizing.Result) {
-	b.Headline, b.Summary, b.Warnings, b.assumed = lead(r.Headline, ""), plain(r.Sentence), r.Warnings, append(b.assumed, r.Assumed...)
-	if !r.Fits {
-		if b.Status = chart.Error; len(r.Fixes) > 0 {
-			b.Note = lead("Fix:", " "+r.Fixes[0].Text)
-		}
-	}
+	b.Warnings, b.assumed = r.Warnings, append(b.assumed, r.Assumed...)
 	if r.MaxUsagePermille == 0 || r.LimitBytes == 0 {
 		return
 	}

@@ -145,7 +145,7 @@ func limits(a *calc.Answer, s scale) (all []Limit) {
 	if u := a.Disk; u != nil && !a.Scenario.Skewed() {
 		// The plot shows one replica, so it shows one replica's share of the disk. With skew, the shares differ.
 		const reserve = "headroom starts at"
-		for _, l := range []Limit{{Key: diskLineLabel(u), Bytes: u.Size}, {Key: reserve, Bytes: u.Size - reserveOf(a)}} {
+		for _, l := range []Limit{{Key: diskLineLabel(u), Bytes: u.Size}, {Key: reserve, Bytes: roomOf(a)}} {
 			if l.Bytes = replicaShare(a, l.Bytes); l.Bytes > 0 && l.Bytes >= s.low && l.Bytes <= s.high {
 				l.Y = s.y(l.Bytes)
 				all = append(all, l)

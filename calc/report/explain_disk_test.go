@@ -64,8 +64,8 @@ func TestDiskIsDrawn(t *testing.T) {
 		}
 		return all
 	}
-	assert.Equal(t, []string{"disk 100 GiB", "headroom starts at 90 GiB"}, lines("disk=100GiB"))
-	assert.Equal(t, []string{"disk per replica 100 GiB", "headroom starts at 90 GiB"}, lines("disk=1000GiB", "partitions=10"))
+	assert.Equal(t, []string{"disk 100 GiB", "headroom starts at 80 GiB"}, lines("disk=100GiB"))
+	assert.Equal(t, []string{"disk per replica 100 GiB", "headroom starts at 80 GiB"}, lines("disk=1000GiB", "partitions=10"))
 	assert.Empty(t, lines("disk=10TiB"), "far above what is drawn")
 	assert.Empty(t, lines())
 }

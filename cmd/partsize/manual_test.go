@@ -106,6 +106,7 @@ func TestCLIReference(t *testing.T) {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# CLI reference\n\nGenerated from `partsize help` by `make update`.\n\n```text\n%s```\n", overview)
 	b.WriteString("\nAll commands except `render` and `docs` accept `--json` for `--format json`. A flag without a description is described above.\n")
+	b.WriteString(strings.ReplaceAll(screenIntro, "'", "`"))
 	described := map[string]bool{}
 	for _, c := range commands() {
 		usage, rest, _ := strings.Cut(c.help, "\n\n")
@@ -129,6 +130,38 @@ func TestCLIReference(t *testing.T) {
 	}
 	requireCurrent(t, repository+"/docs/cli.md", b.String())
 }
+
+// screenIntro has ' in place of backquotes.
+const screenIntro = `
+## The first screen
+
+'size', 'simulate', 'cluster', 'scan', 'compare' and 'check' answer in at most 24 lines of 80 columns: the verdict, the question in words,
+bars, the cause and main findings (!), and fixes that have been simulated. '--details' adds everything else. In a bar, █ is measured, ▒ is
+simulated, · is free and ▶ is beyond the disk. A terminal shows colour unless 'NO_COLOR' is set.
+
+Every question accepts every [setting](settings.md). It applies the setting, or lists it as 'Unused'. 'max.disk.usage' (80 %) is the one
+limit of a disk, also for fixes. With 'survive', the lost broker or rack is the case that is judged.
+
+| [Status](json/brief.md) | When |
+|---|---|
+| 'fails' | A disk fills up within the horizon, a service rejects the input, a broker is down, data is at risk, or nothing fits. |
+| 'unknown' | Nothing is known to fail, but missing input could make it fail. The headline says what is missing. |
+| 'tight' | A disk peaks above 'max.disk.usage', or a service advises against the input. |
+| 'ok' | Otherwise. |
+
+## Exit codes
+
+Invalid input exits with 2. With '--strict', every question exits with 1 unless its status is 'ok'. Otherwise:
+
+| Command | Exits with 1 if |
+|---|---|
+| 'simulate', 'compare --with' | Never. |
+| 'size' | Nothing fits. |
+| 'cluster' | A log directory fills up. |
+| 'scan' | Something has failed, a log directory may fill up, or data is at risk. |
+| 'compare --before' | The change raises a disk above 'max.disk.usage', or exceeds '--max-increase'. |
+| 'check' | A limit of the service is exceeded, the metadata retention is unsafe, or a disk fills up. |
+`
 
 // The reference has the usage and flags of each command. The rest of its help repeats the command's page.
 var (

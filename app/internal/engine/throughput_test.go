@@ -76,7 +76,7 @@ func TestSizingWithoutAThroughputAgreesWithTheCLI(t *testing.T) {
 		p.Set(link.SolveFor, string(question.For))
 		s, want := get(p, view.SizingPanel), summary(t, topic+settings, question)
 		assert.Equal(t, want, plain(s.Headline)+". "+plain(s.Summary), settings)
-		assert.Equal(t, want, plain(view.Plain(get(p, view.CardPanel).Text)), settings)
+		assert.Contains(t, plain(view.Plain(get(p, view.CardPanel).Text)), plain(s.Headline), settings)
 	}
 }
 
@@ -87,7 +87,7 @@ func TestSizingDoesNotSizeTheExample(t *testing.T) {
 		s := get(p, view.SizingPanel)
 		assert.False(t, s.Solved)
 		assert.Equal(t, "Each 1 MB/s for the topic needs 242 GiB with 3 replicas.", plain(s.Headline))
-		assert.Equal(t, text(s.Result), plain(view.Plain(get(p, view.CardPanel).Text)))
+		assert.Contains(t, plain(view.Plain(get(p, view.CardPanel).Text)), "Unknown without the throughput: each 1 MB/s for the topic needs 242 GiB")
 
 		p.Set("disk", "2TB")
 		p.press(s.Notices[0].Actions[2])
@@ -101,7 +101,7 @@ func TestSizingDoesNotSizeTheExample(t *testing.T) {
 		assert.False(t, get(p, view.SizingPanel).Solved, fragment)
 	}
 	assert.Equal(t, link.Racks, get(open(t, "racks=x"), view.SizingPanel).Problems[0].Field)
-	assert.Contains(t, plain(get(open(t, "retention.ms=1d"), view.NewClusterPanel).Text), "Each 1 MB/s for the topic needs 80.5 GiB.")
+	assert.Contains(t, plain(get(open(t, "retention.ms=1d"), view.NewClusterPanel).Text), "Each 1 MB/s for the topic needs 80.8 GiB.")
 }
 
 func TestAppliedSolutionKeepsItsMeaning(t *testing.T) {

@@ -132,6 +132,9 @@ func Sentence(problem string) string {
 // words matches a word, or a number together with its unit.
 var words = regexp.MustCompile(`[^ ]*\d (?:%|(?:[kKMGTPE]i?B|B|d|h|min|m?s)\b)[^ ]*|[^ ]+`) //text:no
 
+// KeepUnits joins each number to its unit with a no-break space.
+func KeepUnits(text string) string { return words.ReplaceAllStringFunc(text, NoBreak) }
+
 // Wrap breaks text into lines of at most 80 columns, with one prefix for the first line and another for the rest.
 func Wrap(text, first, rest string) string {
 	var b strings.Builder

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/render"
+	"github.com/partsize/partsize/calc/placement"
 )
 
 // Service returns the draft of a check against a managed service, or against all.
@@ -23,6 +24,9 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 	}
 	if r.Usage != nil && r.Usage.Brokers > 0 && len(disks.Cluster.Brokers) > 0 { // the service may assume another number
 		disks.Cluster = disks.Cluster.Resized(int(min(r.Usage.Brokers, usage.MaxDirs)))
+		if !c.Request.Service.Fills { // a managed broker has one disk
+			disks.Cluster.Brokers = usage.UniformBrokers(len(disks.Cluster.Brokers), len(disks.Cluster.Racks()), placement.DirSpec{Size: r.Usage.Size})
+		}
 	}
 	var topics []calc.Input
 	for i, t := range c.Request.Topics {

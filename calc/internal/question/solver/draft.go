@@ -32,7 +32,13 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 	if !r.Fits {
 		if d.Status, d.Cause = brief.Fails, format.Sentence(r.Problems[0].Text); r.Headline == noSolution {
-			d.Headline = fmt.Sprintf("Nothing fits: no solution for %s", s.target)
+			d.Headline = map[Target]string{
+				Disk: "No disk fits", Brokers: "Nothing fits, with any number of brokers",
+				Retention: "Nothing fits, with any retention time", Throughput: "Nothing fits, at any throughput",
+			}[s.target]
+			if r.Problems[0].Key == "service" {
+				d.Headline = fmt.Sprintf("Nothing fits the limits of %s", s.service.Offer.Name)
+			}
 		}
 		for _, f := range r.Fixes {
 			_, effect, _ := strings.Cut(f.Text, ": ")
