@@ -35,6 +35,8 @@ func libraries(t testing.TB, version string) string {
 func (c *Cluster) javaArgs(class string, args ...string) []string {
 	return append([]string{
 		"-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+		// The test jar of kafka-storage has a log4j2.yaml, which would write build/kafka-storage-test/storage.log in the package's directory.
+		"-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory",
 		"-cp", filepath.Join(c.libraries, "*"), class,
 	}, args...)
 }
