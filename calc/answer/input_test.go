@@ -19,11 +19,15 @@ import (
 
 // loadAny is [load] for files of any format.
 func loadAny(settings string, files ...string) *answer.Scenario {
+	return answer.Load(inputOf(settings, files))
+}
+
+func inputOf(settings string, files []string) answer.Input {
 	in := answer.Input{Settings: pairs(settings), Read: formats.ReadFiles}
 	for i, text := range files {
 		in.Files = append(in.Files, inventory.Source{Name: fmt.Sprint("file", i+1), Data: []byte(text)})
 	}
-	return answer.Load(in)
+	return in
 }
 
 func loadLink(t *testing.T, fragment string) *answer.Scenario {
