@@ -44,5 +44,5 @@ func (q Cluster) ask(j *job) (*Answer, error) {
 	} else if cluster.GapsIn(r).Open != nil {
 		a.Status = InputNeeded
 	}
-	return a, nil
+	return j.planned(q, a), nil
 }

@@ -17,13 +17,13 @@ import (
 // *calc.MetadataFinding, which is nil if no topic is tiered. If none is and a disk is specified, the verdict is that of [Cluster].
 type Metadata struct{}
 
-func (Metadata) ask(j *job) (*Answer, error) {
+func (q Metadata) ask(j *job) (*Answer, error) {
 	c := j.in.Metadata(func() bool { return j.advance(0, 1000) })
 	if j.ctx.Err() != nil {
 		return nil, j.ctx.Err()
 	}
 	r := &render.Metadata{Warnings: c.Warnings}
-	disksOnly := j.in.Given("disk") != nil && !mentionsTiering(j.in, c)
+	disksOnly := j.link == nil && j.in.Given("disk") != nil && !mentionsTiering(j.in, c)
 	if c.Check != nil && !disksOnly {
 		finding, err := c.Check.Run(func(permille int64) bool { return j.advance(permille, 1000) })
 		if err != nil {
@@ -46,9 +46,10 @@ func (Metadata) ask(j *job) (*Answer, error) {
 		if disks, err := (Cluster{}).ask(j); err == nil { // otherwise the disk is named as unused
 			a.Status, a.Fullest, a.draft, a.details = disks.Status, disks.Fullest, disks.draft, disks.details
 			a.Summary, a.Warnings = disks.Summary+" "+a.Summary, disks.Warnings
+			return a, nil
 		}
 	}
-	return a, nil
+	return j.planned(q, a), nil
 }
 
 // mentionsTiering reports whether the input has a tiered topic. Without any topics in files, the check assumes one.

@@ -35,7 +35,7 @@ func (q Partition) ask(j *job) (*Answer, error) {
 		JSON: func(w io.Writer) error { return report.WriteJSON(w, simulated, o) },
 		CSV:  always(func() []byte { return report.CSV(simulated) }),
 	}
-	return a, nil
+	return j.planned(q, a), nil
 }
 
 func (j *job) simulate(t *scenario.Topic) *calc.Answer {
@@ -93,5 +93,5 @@ func (q Compare) ask(j *job) (*Answer, error) {
 		Text: always(func() []byte { return append(overlay.Preface(), report.CompareText(old, changed, assumed...)...) }),
 		JSON: writing(func() ([]byte, error) { return report.CompareJSON(old, changed, both.Warnings, assumed...) }),
 	}
-	return a, nil
+	return j.planned(q, a), nil
 }

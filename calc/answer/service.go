@@ -55,7 +55,7 @@ func (q Service) ask(j *job) (*Answer, error) {
 	} else if r.Rows == nil && r.Decides.Effect == provider.Unknown {
 		a.Status = InputNeeded
 	}
-	return a, nil
+	return j.planned(q, a), nil
 }
 
 // request returns the scenario as a request to the service.

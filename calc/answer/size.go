@@ -39,5 +39,5 @@ func (q Size) ask(j *job) (*Answer, error) {
 	if !r.Fits {
 		a.Status = Fails
 	}
-	return a, nil
+	return j.planned(q, a), nil
 }

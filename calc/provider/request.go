@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 )
 
 // MaxTopics is the maximum number of topics in a [Request].
@@ -259,7 +260,7 @@ func (r *Request) option(key string) (n int64, known bool) {
 func (r *Request) optionDefault(o *Option) string {
 	switch o.Key {
 	case "brokers":
-		if r.service().Fills { // as in every other question; [Request.brokers] raises it to the replication factor
+		if cluster.LeastBrokers(r.service().ID) == 1 { // as in every other question; [Request.brokers] raises it to the replication factor
 			return strconv.Itoa(len(r.surroundings().Racks()))
 		}
 	case "edition":

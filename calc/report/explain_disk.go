@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 )
@@ -95,6 +96,9 @@ func (w *Words) diskVerdict(a *calc.Answer) {
 		w.say(" is ")
 		w.figure("not full")
 		w.say(" (" + percentText(u.Most.Bytes, u.Size) + " at the peak)")
+		if s := placed(a).Measured; s.Applies() && s.Source == measured.FromSize && s.Bytes > 0 {
+			w.say(" in the steady state")
+		}
 	}
 }
 

@@ -68,6 +68,11 @@ func (w *Words) measuredSize(a *calc.Answer) {
 			w.say(", if the log is in its steady state with ")
 			w.key(s.Retention)
 			w.say(". With that setting, the size stays between " + steady + ".")
+			if a.Disk != nil && a.Disk.Full.At == calc.Never {
+				w.say(" A log that is still filling up gets larger; if this one is, set ")
+				w.key("oldest.record")
+				w.say(".")
+			}
 		case s.MaxAge > 0:
 			w.say(".")
 		case s.Most == 0 || s.Bytes < s.Least-s.Least/50:

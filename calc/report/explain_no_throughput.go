@@ -17,7 +17,7 @@ import (
 // isExample reports whether an answer was simulated with the default throughput, because nobody specified one.
 func isExample(a *calc.Answer) bool {
 	in := a.Scenario.Input()
-	return !in.IsSet("produce") && !in.IsSet("topic.produce") && !in.IsSet("produce.series")
+	return !in.HasThroughput()
 }
 
 // predicting returns an answer whose Disk may be used for a prediction: it is nil for an example.

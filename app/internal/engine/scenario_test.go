@@ -210,3 +210,8 @@ func TestViewsAgreeOnTheFullestLogDirectory(t *testing.T) {
 		}
 	}
 }
+
+func TestMetadataIsCheckedBesideADisk(t *testing.T) {
+	t.Parallel()
+	assert.Contains(t, get(open(t, "topic.produce=1MB/s&disk=1TB"), view.MetadataPanel).Premise, "checked as if it were")
+}

@@ -39,7 +39,7 @@ func TestSizingSolvesForTheThroughput(t *testing.T) {
 	p.click(`#notices [data-value=throughput]`)
 	p.waitText("#sentence", "Enter a disk size")
 	p.fill("disk", "2TB")
-	p.waitText("#sentence", "Up to 18.4")
+	p.waitText("#sentence", "Up to 6.15")
 
 	// Without a choice, a disk size asks for the throughput until the user enters one.
 	p.follow("#v=1&view=sizing&retention.ms=3d&disk=4TB")

@@ -70,7 +70,7 @@ func sizingFor(target string, example bool, settings, options link.Pairs) Sizing
 			brokers = max(brokers, replicas)
 		}
 		racks, _ := strconv.ParseInt(strings.TrimSpace(options.Get(link.Racks)), 10, 16)
-		_, count := cluster.AssumedBrokers(int(brokers), int(racks), leastBrokers(q.ServiceID))
+		_, count := cluster.AssumedBrokers(int(brokers), int(racks), cluster.LeastBrokers(q.ServiceID))
 		q.Settings, q.Assumed = append(q.Settings, calc.Pair{Key: count.Key, Value: count.Value}), append(q.Assumed, count)
 	}
 	return q

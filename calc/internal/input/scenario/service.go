@@ -37,7 +37,7 @@ func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*clus
 		return nil
 	}
 	return func(d *cluster.Description) func(int) (int, calc.Assumption) {
-		cluster.AssumeAtLeast(d, leastBrokers(id))
+		cluster.AssumeAtLeast(d, cluster.LeastBrokers(id))
 		svc.Options = options
 		if s.Inventory.Service == id {
 			for _, o := range s.Inventory.ServiceOptions {
@@ -55,14 +55,6 @@ func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*clus
 		}
 		return svc.Zones
 	}
-}
-
-// leastBrokers returns the lowest number of brokers to assume at a service, which may be "".
-func leastBrokers(service string) int {
-	if offer, err := provider.ServiceOf(service); err == nil && !offer.Fills {
-		return 3 // managed clusters span three zones
-	}
-	return 1
 }
 
 // applyServiceDefaults gives topics the defaults of the service that the files name, and returns those as assumptions.
@@ -203,4 +195,10 @@ func (svc *Service) AssumptionsOf(topic string) []calc.Assumption {
 // PerBroker reports whether the customer chooses the disk of each broker.
 func (svc *Service) PerBroker() bool {
 	return svc.Offer == nil || svc.Limits.Scope == provider.BrokerStorage
+}
+
+// isServiceOption reports whether a key is an option of a service, and not one of the brokers.
+func isServiceOption(key string) bool {
+	_, option := provider.OptionOf(key)
+	return option && !cluster.IsBrokerKey(key)
 }

@@ -35,7 +35,6 @@ type Description struct {
 	listed          int                 // partitions in listings of Kafka's tools, for the size limit
 	partial         bool                // some brokers could not be read, so no replica can be placed
 	unknown         []inventory.Unknown // settings that no file shows for any topic
-	other           usage.OtherData     // of a running cluster
 	pinned          bool                // the seed was specified, so it selects one placement
 	balanced        bool                // placement=balanced
 	inferred        bool                // the measured sizes have been explained
@@ -75,34 +74,34 @@ type Limits struct {
 
 // Topic is a topic, or several of the same kind.
 type Topic struct {
-	Name        string
-	Count       int // of topics like this one, which are then numbered; ≥ 1
-	Partitions  int
-	Replication int
-	Produce     calc.Rate // of all its partitions together
-	Skew        Skew
-	Settings    []calc.Pair
-	Assignment  [][]int32    // of each partition; nil: the controller places them
-	Dirs        [][]string   // with Assignment; "" where that is not known
-	Present     []calc.Bytes // bytes that each partition has at the start; nil: none
-	Place       Place
-	unset       unsetFields
-	origins     origins
-	unknown     []inventory.Unknown // settings that the topic's source does not show
-	size        *measured.Size      // what Present says; nil if there is none
-	observed    *estimate.Topic     // what a snapshot shows; nil without one
-	continuer   usage.Continuer     // nil unless it is a running topic with the traffic that was observed
-	unmeasured  []int               // partitions whose size no file shows
-	sizeTyped   bool                // Present is from a setting, and not from a file
-	tried       bool                // a setting other than the retention time differs from when its size was measured
-	shared      bool                // its throughput is a share of a total
-	declared    bool                // a file has its settings
-	unnamed     bool                // its file does not name it
-	partial     bool                // part of it could not be read; it has a name, and no more
-	at          calc.Millis         // when it is created
-	born        int                 // by which change, counted from 1; 0: it is there from the start
-	classes     []int               // of each partition
-	loads       []placement.Load
+	Name         string
+	Count        int // of topics like this one, which are then numbered; ≥ 1
+	Partitions   int
+	Replication  int
+	Produce      calc.Rate // of all its partitions together
+	Skew         Skew
+	Settings     []calc.Pair
+	Assignment   [][]int32    // of each partition; nil: the controller places them
+	Dirs         [][]string   // with Assignment; "" where that is not known
+	Present      []calc.Bytes // bytes that each partition has at the start; nil: none
+	Place        Place
+	unset        unsetFields
+	origins      origins
+	unknown      []inventory.Unknown // settings that the topic's source does not show
+	size         *measured.Size      // what Present says; nil if there is none
+	observed     *estimate.Topic     // what a snapshot shows; nil without one
+	unmeasured   []int               // partitions whose size no file shows
+	sizeTyped    bool                // Present is from a setting, and not from a file
+	perPartition bool                // its throughput was specified per partition
+	tried        bool                // a setting other than the retention time differs from when its size was measured
+	shared       bool                // its throughput is a share of a total
+	declared     bool                // a file has its settings
+	unnamed      bool                // its file does not name it
+	partial      bool                // part of it could not be read; it has a name, and no more
+	at           calc.Millis         // when it is created
+	born         int                 // by which change, counted from 1; 0: it is there from the start
+	classes      []int               // of each partition
+	loads        []placement.Load
 }
 
 // Change is a scheduled change. Do is a [placement.Change], [Traffic], [Set], [Create] or

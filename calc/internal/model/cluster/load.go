@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/model/measured"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -31,9 +31,6 @@ type Input struct {
 	Settings []calc.Pair
 	// Used are the parts of the inventory that the caller applies itself.
 	Used inventory.Parts
-	// Continue returns the forecast for the logs that a snapshot or a listing shows. If it is nil, they are simulated from
-	// their sizes alone.
-	Continue func(*estimate.Cluster, *inventory.Inventory, []calc.Pair) usage.Continuer
 }
 
 // Sources returns the files that are not descriptions, for [inventory.Read].
@@ -86,6 +83,7 @@ type Merged struct {
 	Use       inventory.Use // what was used of the inventory
 	Warnings  []string      // without those of the inventory
 	Unused    []string      // keys of the user's settings that have no effect
+	Gaps      []gap.Gap     // what the merge has left out of the files; see also [Missing]
 
 	problems   Problems
 	incomplete bool // part of the input is missing, so further errors would only be consequences
@@ -110,7 +108,7 @@ func Merge(in Input, o Options) *Merged {
 	l.rememberSettings(in.Settings)
 	l.override(in.Settings)
 	l.inheritCounts()
-	l.addObserved(in)
+	l.addObserved()
 	if o.Defaults != nil {
 		l.zones = o.Defaults(l.Description)
 	}
@@ -153,6 +151,30 @@ type loader struct {
 func (l *loader) warn(at inventory.Place, format string, args ...any) {
 	if len(l.Warnings) < maxProblems {
 		l.Warnings = append(l.Warnings, at.Prefix(fmt.Sprintf(format, args...)))
+	}
+}
+
+// omit records a gap in the usage. atMost is as in [gap.Gap].
+func (l *loader) omit(missing, next string, atMost calc.Bytes) {
+	if i := slices.IndexFunc(l.Gaps, func(g gap.Gap) bool { return g.Missing == missing }); i >= 0 {
+		l.Gaps[i].AtMost = intmath.Add(l.Gaps[i].AtMost, atMost)
+	} else {
+		l.Gaps = append(l.Gaps, gap.Gap{Missing: missing, Next: next, About: gap.Usage, AtMost: atMost})
+	}
+}
+
+// disagree records that the description and another file differ in a key, unless the user settles it.
+func (l *loader) disagree(topic, key, described, filed string) {
+	var a, b calc.Input
+	row, _, _ := calc.SettingOf(key)
+	if a.Set(key, filed) == nil && (b.Set(row.Key, described) == nil || b.Set(key, described) == nil) {
+		x, _ := a.KafkaValue(row.Key)
+		if y, _ := b.KafkaValue(row.Key); x == y {
+			return // they are only written differently
+		}
+	}
+	if key = row.Key; !hasKey(l.Use.Overrides, key) && !hasKey(l.Use.Overrides, topic+":"+key) {
+		l.omit(fmt.Sprintf("one value of %s, on which the files disagree", key), key+"=VALUE", 0)
 	}
 }
 

@@ -307,6 +307,14 @@ func AssumedBrokers(replication, racks, least int) (int, calc.Assumption) {
 	return count, calc.Assumption{Key: "brokers", Value: strconv.Itoa(count), Why: why}
 }
 
+// LeastBrokers returns the lowest number of brokers to assume at a service, which may be "". Managed clusters span three zones.
+func LeastBrokers(service string) int {
+	if service == "" || service == "apache-kafka" || service == "strimzi" {
+		return 1
+	}
+	return 3
+}
+
 // AssumeAtLeast sets the lowest number of brokers to assume for a description.
 func AssumeAtLeast(d *Description, brokers int) { d.leastBrokers = brokers }
 
@@ -321,6 +329,10 @@ func (l *loader) addVolumes(paths []string, o brokerOverrides, described bool) {
 	if len(inv.Loads) > 0 {
 		l.Use.Parts |= inventory.Loads
 		l.warn(inventory.Place{File: inv.Loads[0].File}, "only the brokers and their capacity are used; the disk usage per broker is not, because it is not broken down by partition")
+		if len(inv.Sizes) == 0 {
+			fullest := slices.MaxFunc(inv.Loads, func(a, b inventory.Load) int { return cmp.Compare(a.Used, b.Used) })
+			l.omit("the partitions behind the brokers' disk usage", "add kafka-log-dirs.sh", max(fullest.Used, 1))
+		}
 	}
 	allUsed := true
 	for i := range d.Brokers {

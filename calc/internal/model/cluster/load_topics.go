@@ -42,6 +42,9 @@ func (l *loader) addInventory(overrides []calc.Pair) {
 		t := d.topic(known, r.Topic)
 		if t.HasThroughput() && t.origins["produce"].File == "" {
 			l.warn(r.Place, "topic %s: the measured throughput is not used, because the description sets produce", r.Topic)
+			if r.BytesPerSecond > t.Produce.PerSecond() && !hasKey(overrides, r.Topic+":topic.produce") && !hasKey(overrides, "topic.produce") {
+				l.omit("one throughput, on which the description and the measurement disagree", r.Topic+":topic.produce=RATE", 0)
+			}
 			continue
 		}
 		t.Produce, t.unset.produce = calc.RateOf(calc.Bytes(r.BytesPerSecond), calc.Second), false
@@ -69,6 +72,7 @@ func (l *loader) addBrokerSettings() {
 			}
 		case hasKey(d.Settings, s.Key) || hasKey(d.Settings, row.Key):
 			l.warn(s.Place, "%s=%s is not used, because the description sets %s", s.Key, s.Value, row.Key)
+			l.disagree("", s.Key, cmp.Or(valueOf(d.Settings, row.Key), valueOf(d.Settings, s.Key)), s.Value)
 		default:
 			settings = append(settings, calc.Pair{Key: s.Key, Value: s.Value})
 			d.origins.set(s.Key, placeIn(s.Place))
@@ -114,6 +118,7 @@ func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []calc.Pair
 		}
 		if set && old != s.Value {
 			l.warn(s.Place, "topic %s: %s=%s overrides the value %s in the description", t.Name, s.Key, s.Value, old)
+			l.disagree(t.Name, s.Key, old, s.Value)
 		}
 		t.origins.set(s.Key, placeIn(s.Place))
 	}
@@ -134,6 +139,7 @@ func (l *loader) addSizes(brokersGiven bool) {
 	for _, dir := range inv.LogDirs {
 		if dir.Error != "" {
 			l.warn(dir.Place, "log directory %s of broker %d is offline and is not simulated", dir.Path, dir.Broker)
+			l.omit("the replicas in an offline log directory", "partsize scan", 0)
 			continue
 		}
 		d.addDir(index, dir.Broker, placement.DirSpec{Path: dir.Path, Size: l.capacityOf(dir, listed[listedDir{dir.Broker, dir.Path}])})
@@ -146,10 +152,18 @@ func (l *loader) addSizes(brokersGiven bool) {
 		d.assume("brokers", strconv.Itoa(numberBrokers(sizes)),
 			"The sizes do not name a broker. Each file is treated as one broker, or as several if it lists a partition more than once.")
 	}
+	largest := map[placement.Partition]calc.Bytes{}
+	if slices.ContainsFunc(sizes, func(s inventory.Size) bool { return s.Future }) {
+		for _, s := range sizes {
+			p := placement.Partition{Topic: s.Topic, Number: s.Partition}
+			largest[p] = max(largest[p], s.Bytes)
+		}
+	}
 	for _, s := range sizes {
 		switch {
 		case s.Future:
 			l.warn(s.Place, "%s-%d is being moved; its future replica is not simulated", s.Topic, s.Partition)
+			l.omit("the replicas that are being moved", "measure again after the move", max(largest[placement.Partition{Topic: s.Topic, Number: s.Partition}], 1))
 		case s.Broker != nil && s.Dir != "":
 			d.addDir(index, *s.Broker, placement.DirSpec{Path: s.Dir})
 		case s.Broker != nil:
@@ -157,7 +171,7 @@ func (l *loader) addSizes(brokersGiven bool) {
 		}
 	}
 	d.addSizes(sizes, &l.problems)
-	l.warnMissingSizes(sizes)
+	l.warnMissingSizes()
 }
 
 // tooManyPartitions reports whether the topics of some sizes have more than [MaxReplicas] partitions,
@@ -235,19 +249,10 @@ func (l *loader) capacityOf(dir inventory.LogDir, listed calc.Bytes) calc.Bytes 
 }
 
 // warnMissingSizes reports topics for which the files show only some of the partitions or replicas.
-func (l *loader) warnMissingSizes(sizes []inventory.Size) {
-	seen := map[placement.Partition]bool{}
-	measured := map[string]int{}
-	for _, s := range sizes {
-		if p := (placement.Partition{Topic: s.Topic, Number: s.Partition}); !seen[p] {
-			seen[p] = true
-			measured[s.Topic]++
-		}
-	}
+func (l *loader) warnMissingSizes() {
 	var partial []string
 	for _, t := range l.Topics {
-		fewer := func(ids []int32) bool { return len(ids) < t.Replication }
-		if t.Present != nil && (measured[t.Name] < t.Partitions || slices.ContainsFunc(t.Assignment, fewer)) {
+		if len(t.unmeasured) > 0 || t.lacksReplicas() {
 			partial = append(partial, t.Name)
 		}
 	}
@@ -375,7 +380,7 @@ func (l *loader) setPartitionRate(t *Topic, value string) {
 	if !ok {
 		l.reject(t.Name, &calc.FieldError{Key: "produce", Value: value, Problem: "is out of range", Hint: "use a lower rate"})
 	}
-	t.Produce, t.unset.produce = total, false
+	t.Produce, t.unset.produce, t.perPartition = total, false, true
 }
 
 // reject reports an invalid setting of the user.

@@ -1,0 +1,118 @@
+package answer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// planned returns the answer to a planning question, whose brief has the gaps of the input. A scan and a diff find their own.
+func (j *job) planned(q Question, a *Answer) *Answer {
+	draft := a.draft
+	a.draft = func() brief.Draft {
+		d := draft()
+		a.addOmissions(&d, j.in, q)
+		return d
+	}
+	return a
+}
+
+// addOmissions adds the gaps that concern a question.
+func (a *Answer) addOmissions(d *brief.Draft, s *scenario.Scenario, q Question) {
+	var plan scenario.Plan
+	// The size of the disks matters only to the questions whether they fill up, and the configs only to the checks.
+	concerns, solved := gap.Capacity, false
+	switch q := q.(type) {
+	case Partition:
+		plan.OneTopic = true
+	case Compare:
+		s, plan.OneTopic, plan.Baseline = q.With.in, true, s
+	case Cluster:
+		plan.OfDisks = true
+	case Size:
+		concerns, solved = gap.Capacity|gap.Usage, true
+	case Service:
+		if concerns |= gap.Configs; q.ID != "all" {
+			plan.Service = q.ID
+		}
+		if len(a.Instance.Problems) > 0 {
+			d.Gaps = append(d.Gaps, gap.Gap{Missing: fmt.Sprintf("a valid value of %s", a.Instance.Problems[0].Key), Next: "correct it"})
+		}
+	case Metadata:
+		concerns = gap.Configs
+	}
+	o, disk := s.Omissions(plan), a.tightest(d)
+	if disk.Size > 0 {
+		concerns |= gap.Usage
+	}
+	var hidden calc.Bytes
+	for _, g := range o.Gaps {
+		hidden = intmath.Add(hidden, g.AtMost)
+	}
+	for _, g := range o.Gaps {
+		if solved && hidden >= disk.Size-disk.Peak {
+			g.AtMost = 0 // no bar of a solution decides, so the brief cannot tell that its headroom is too small
+		}
+		if g.About == 0 && concerns != gap.Capacity || g.About&concerns != 0 {
+			d.Gaps = append(d.Gaps, g)
+		}
+	}
+	if disk.Peak < disk.Size {
+		addYoungLog(d, o.Young, disk, solved)
+	}
+}
+
+// tightest returns the disk with the least room, in the worst case that decides the verdict.
+func (a *Answer) tightest(d *brief.Draft) (disk LogDir) {
+	if a.Fullest == nil || a.Fullest.Size == 0 {
+		return disk
+	}
+	for _, bar := range d.Bars {
+		if !bar.Aside && bar.Size > 0 && (disk.Size == 0 || bar.Size-bar.Peak < disk.Size-disk.Peak) {
+			disk = LogDir{bar.Peak, bar.Size}
+		}
+	}
+	return cmp.Or(disk, *a.Fullest)
+}
+
+// addYoungLog adds the second case of a measured size without an age, if a log that is still filling up can fill the disk.
+func addYoungLog(d *brief.Draft, logs []cluster.Young, disk LogDir, solved bool) {
+	if len(logs) == 0 {
+		return
+	}
+	worst := slices.MaxFunc(logs, func(x, y cluster.Young) int {
+		return cmp.Compare(x.CriticalAge(disk.Peak, disk.Size), y.CriticalAge(disk.Peak, disk.Size))
+	})
+	age := worst.CriticalAge(disk.Peak, disk.Size)
+	if age == 0 {
+		return
+	}
+	unit := calc.Minute
+	if age > 2*calc.Day {
+		unit = calc.Day
+	} else if age > 2*calc.Hour {
+		unit = calc.Hour
+	}
+	subject, younger := cluster.TopicList([]string{worst.Topic}), format.Duration((age+unit-1)/unit*unit)
+	g := gap.Gap{Missing: "the age of the oldest record", Next: "oldest.record=AGE", About: gap.Usage}
+	if len(logs) > 1 {
+		g.Next = worst.Topic + ":" + g.Next
+	}
+	switch first, _, _ := strings.Cut(d.Headline, ", "); {
+	case slices.ContainsFunc(d.Gaps, func(other gap.Gap) bool { return other.AtMost == 0 }): // the steady state is not known either
+	case solved:
+		d.Known = fmt.Sprintf("%s in the steady state, which can fill up if %s is younger than %s", first, subject, younger)
+	default:
+		d.Known = fmt.Sprintf("fits at %s in the steady state, but can fill up if %s is younger than %s", Percent(disk.Peak, disk.Size), subject, younger)
+	}
+	d.Gaps = append(d.Gaps, g)
+}

@@ -1,0 +1,168 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// This file finds what the files leave open about a merged description. [GapsOf] has the topics without a throughput.
+
+// MarkUnknown records settings that the source of a topic did not show.
+func MarkUnknown(t *Topic, keys []string, why string) {
+	for _, key := range keys {
+		t.unknown = append(slices.Clip(t.unknown), inventory.Unknown{Key: key, Why: why})
+	}
+}
+
+// omission is one kind of missing input, and the topics that lack it.
+type omission struct {
+	what, next string
+	topics     []string
+	atMost     calc.Bytes
+}
+
+func (o *omission) add(t *Topic, atMost calc.Bytes) {
+	o.topics, o.atMost = append(o.topics, t.Name), intmath.Add(o.atMost, max(atMost, 1))
+}
+
+const unbounded = calc.Bytes(1<<63 - 1)
+
+// Missing returns the gaps of a description whose topics and brokers are from files. ofDisks reports that the question
+// is about the disks, so that those of a running cluster must have a size.
+func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
+	retention := &omission{what: "the retention time of %s", next: "retention.ms=TIME"}
+	counts := &omission{what: "the partitions and replicas of %s", next: "partitions=N replication.factor=N"}
+	sizes := &omission{what: "the size of some replicas of %s", next: "add kafka-log-dirs.sh for all brokers"}
+	running, horizon := false, max(d.Horizon, 30*calc.Day)
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if t.isStray() || t.partial || t.Partitions < 1 {
+			continue
+		}
+		fromFile := t.Place.Path == "" && (t.Place.File != "" || t.origins["produce"].File != "" || t.Present != nil && !t.sizeTyped)
+		running = running || t.Present != nil && !t.sizeTyped
+		if t.lacksReplicas() || len(t.unmeasured) > 0 && (t.size == nil || !t.size.Specified) {
+			sizes.add(t, d.mostInOneDir(t, 0))
+		}
+		if t.Produce.Zero() && !hasKey(t.Settings, "produce.series") || strings.HasPrefix(t.Name, "__") && t.Present == nil {
+			continue // its size does not depend on the rest, or is unknown anyway
+		}
+		in, log := d.TopicInput(t), LogOf(d, t)
+		hidden := slices.ContainsFunc(in.Assumed(), func(a calc.Assumption) bool { return a.Key == "retention.ms" })
+		// The brokers' default says nothing about a topic whose own configs no file shows.
+		if _, own := in.Given("retention.ms"); log.Delete && !in.IsSet("local.retention.ms") && (hidden || fromFile && !t.declared && !own) {
+			retention.add(t, d.mostInOneDir(t, horizon))
+		}
+		if partitions, replication := Specified(t); fromFile && (!partitions || !replication) && (!t.declared || !d.hasBrokerConfig) {
+			kept, _ := log.LocalRetention()
+			if kept < 0 || !log.Delete {
+				kept = horizon
+			}
+			counts.add(t, d.mostInOneDir(t, kept))
+		}
+	}
+	for _, o := range []*omission{sizes, retention, counts} {
+		if o.topics == nil {
+			continue
+		}
+		if len(d.Topics) > 1 && strings.Contains(o.next, "=") {
+			o.next = o.topics[0] + ":" + strings.ReplaceAll(o.next, " ", " "+o.topics[0]+":")
+		}
+		gaps = append(gaps, gap.Gap{Missing: fmt.Sprintf(o.what, TopicList(o.topics)), Next: o.next, About: gap.Usage, AtMost: o.atMost % unbounded})
+	}
+	unsized := func(b placement.BrokerSpec) bool {
+		return slices.ContainsFunc(b.Dirs, func(dir placement.DirSpec) bool { return dir.Size == 0 })
+	}
+	if slices.ContainsFunc(d.Brokers, unsized) && (running && ofDisks || BrokersOf(d).Disk() > 0) {
+		gaps = append(gaps, gap.Gap{Missing: "the size of the disks", Next: "disk=SIZE", About: gap.Capacity})
+	}
+	return gaps
+}
+
+// lacksReplicas reports whether a listing shows fewer replicas of some partition than the topic has.
+func (t *Topic) lacksReplicas() bool {
+	return t.Present != nil && slices.ContainsFunc(t.Assignment, func(ids []int32) bool { return len(ids) < t.Replication })
+}
+
+// mostInOneDir returns the most that a topic can store in one log directory, which has at most one replica of each partition.
+// kept is the longest time for which records stay, or 0 if the throughput may be wrong too.
+func (d *Description) mostInOneDir(t *Topic, kept calc.Millis) calc.Bytes {
+	most, log, count := unbounded, LogOf(d, t), int64(max(t.Count, 1))
+	replicas := int64(t.Partitions) * count
+	if counted, _ := Specified(t); !counted {
+		if replicas = maxPartitions; t.perPartition {
+			return unbounded
+		}
+	}
+	if kept > 0 && !t.Produce.Zero() && !t.Produce.Records() {
+		rate := measured.PerDay(intmath.Mul(int64(measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())), count))
+		active := min(rate.In(log.MaxSegmentMs()), calc.Bytes(intmath.Mul(int64(log.SegmentBytes), replicas)))
+		most = intmath.Add(rate.In(intmath.Add(kept, calc.Hour)), active) // an hour covers the retention check and the delete delay
+	}
+	if size, limited := limit.OfReplica(log); limited {
+		most = min(most, calc.Bytes(intmath.Mul(int64(size), replicas)))
+	}
+	return most
+}
+
+// Young is a measured topic whose throughput was inferred for the steady state, although it may still be filling up.
+type Young struct {
+	Topic     string
+	Age       calc.Millis // of its oldest record in the steady state
+	Largest   calc.Bytes  // of its partitions
+	Permille  int64       // its share of all stored bytes
+	MostTimes int64       // how many thousandths of its size it reaches at most, if it is as young as is plausible
+}
+
+// YoungestLog is the lowest age at which a measured log is assumed to have been measured, unless its retention is short.
+const YoungestLog = calc.Hour
+
+// YoungLogs returns the topics whose measured size has no age.
+func YoungLogs(d *Description) (all []Young) {
+	var stored calc.Bytes
+	for i := range d.Topics {
+		if t := &d.Topics[i]; t.size != nil {
+			stored = intmath.Add(stored, t.size.AllReplicas())
+		}
+	}
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if _, inferred := inferenceAssumption(t); !inferred {
+			continue
+		}
+		log, mean, age := LogOf(d, t), MeanSize(t), t.size.SteadyAge()
+		most := unbounded
+		if local, _ := log.LocalRetention(); local >= 0 {
+			most = intmath.Add(measured.Over(mean, min(YoungestLog, age/4)).In(local), log.SegmentBytes)
+		}
+		if size, limited := limit.OfReplica(log); limited {
+			most = min(most, size)
+		}
+		all = append(all, Young{
+			Topic: t.Name, Age: age, Largest: slices.Max(t.size.Sizes), Permille: intmath.MulDivUp(int64(t.size.AllReplicas()), 1000, int64(stored)),
+			MostTimes: intmath.MulDiv(int64(most), 1000, int64(mean)),
+		})
+	}
+	return all
+}
+
+// CriticalAge returns the age below which a log can fill a disk that peaks at some size in the steady state. It is 0 if no
+// plausible age does.
+func (y Young) CriticalAge(peak, size calc.Bytes) calc.Millis {
+	part := min(max(calc.Bytes(intmath.MulDiv(int64(peak), y.Permille, 1000)), y.Largest), peak)
+	needed := intmath.Add(part, size-peak) // what the topic must reach
+	age := calc.Millis(intmath.MulDivUp(int64(y.Age), int64(part), int64(max(needed, 1))))
+	if age < min(YoungestLog, y.Age/4) || intmath.MulDiv(int64(part), y.MostTimes, 1000) < int64(needed) {
+		return 0
+	}
+	return age
+}
