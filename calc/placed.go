@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -56,6 +57,9 @@ func (s *Scenario) measure(hottest *Timeline) (m measurement) {
 		own.Profiles = append(own.Profiles, profile)
 		m.allPartitions = plusPeak(m.allPartitions, t.Peak(), class.partitions)
 	}
+	if site := s.site(); site.Continuer != nil && site.Continuer.Follows(site.Name, len(profiles)) {
+		own.Profiles = s.continued(site, own.Axis, profiles)
+	}
 	own.Topics = []usage.Topic{s.topic(profiles)}
 	if m.report = new(usage.Report); s.brokers > 0 || s.disk > 0 {
 		m.report = s.report(own, s.site())
@@ -63,6 +67,20 @@ func (s *Scenario) measure(hottest *Timeline) (m measurement) {
 	}
 	m.report.Own, m.report.Measured = own, s.site().Measured
 	return m
+}
+
+// continued returns a profile for each partition of a running topic, and sets their indexes.
+func (s *Scenario) continued(site *usage.Site, axis usage.Axis, indexes []int) (profiles []usage.Profile) {
+	c := usage.Conditions{Axis: axis, Log: s.log, Broker: s.Broker()}
+	if rate, err := ParseRate(s.input.Get("topic.produce")); err == nil {
+		c.Rate = measured.Over(Bytes(rate.Amount()), rate.Per())
+	} else {
+		c.Rate = measured.Over(Bytes(intmath.MulDiv(int64(s.MeanRate()), s.partitions, 1)), Second)
+	}
+	for i := range indexes {
+		indexes[i], profiles = i, append(profiles, site.Continuer.Continue(site.Name, i, c).Profile())
+	}
+	return profiles
 }
 
 func (s *Scenario) topic(profiles []int) usage.Topic {

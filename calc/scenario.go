@@ -116,9 +116,13 @@ func Problems(err error) []*FieldError {
 
 // Plan returns the input of a [Simulation].
 func (s Scenario) Plan() Plan {
+	log, steps := s.log, s.steps
+	if log.LogAppendTime && s.work.history.bytes > 0 && s.site().Continuer != nil { // stored records keep their timestamps
+		log.LogAppendTime, steps = false, append([]Step{{At: 2, Do: Configure{Log: s.log}}}, steps...)
+	}
 	return Plan{
-		Log: s.log, Broker: s.broker, Version: s.version, Epoch: Epoch, Until: s.horizon, Seed: s.seed,
-		Steps: s.work.played().newSource(s.steps), Remote: s.remote, Cleaner: s.cleanerConfig(),
+		Log: log, Broker: s.broker, Version: s.version, Epoch: Epoch, Until: s.horizon, Seed: s.seed,
+		Steps: s.work.played().newSource(steps), Remote: s.remote, Cleaner: s.cleanerConfig(),
 	}
 }
 

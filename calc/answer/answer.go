@@ -33,7 +33,7 @@ type Question interface {
 
 // Ask answers a question about a scenario. The error is an [*Invalid] for bad input, or that of the context.
 func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
-	a, err := q.ask(&job{ctx, s})
+	a, err := (&job{ctx, s}).askWithRange(q)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}

@@ -195,23 +195,15 @@ func (r *snapshotReader) readBrokers() {
 	if len(racks) > 0 {
 		r.Racks = &Count{N: int64(len(racks))}
 	}
-	var reduced []*estimate.Volume
 	for i := range r.Volumes {
 		v := &r.Volumes[i]
-		size := v.Total
-		if v.Outside() > v.Total/20 {
-			size, reduced = max(v.Total-v.Outside(), calc.Bytes(len(v.Dirs))), append(reduced, v)
+		size := int64(v.Total) / int64(len(v.Dirs))
+		if v.IsForeign() {
+			size = 0
 		}
 		for _, d := range v.Dirs {
-			read.LogDirs = append(read.LogDirs,
-				kafkaconf.LogDir{Broker: d.Broker.ID, Path: d.Path, Total: int64(size) / int64(len(v.Dirs))})
+			read.LogDirs = append(read.LogDirs, kafkaconf.LogDir{Broker: d.Broker.ID, Path: d.Path, Total: size})
 		}
-	}
-	if reduced != nil {
-		v := slices.MaxFunc(reduced, func(a, b *estimate.Volume) int { return cmp.Compare(a.Outside(), b.Outside()) })
-		r.warn("space that is neither free nor in replicas does not count as capacity: up to %s of %s, on broker %d",
-			v.Outside(), v.Total, v.Dirs[0].Broker.ID)
-		r.Warnings[len(r.Warnings)-1].Key = "disk"
 	}
 }
 

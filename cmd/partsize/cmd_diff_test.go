@@ -339,7 +339,7 @@ func TestDiffWithSnapshot(t *testing.T) {
 	r := diff(keyed(6, "retention.ms=1800000"))
 	require.Len(t, r.Topics, 1)
 	assert.Equal(t, "throughput", r.Topics[0].Basis)
-	assert.Regexp(t, `Log directory \S+ of broker \d goes from \d+ % to \d+ %`, r.Headline)
+	assert.Regexp(t, `Log directory \S+ of broker \d stays at 72 %`, r.Headline, "other data takes 71 % of the volume")
 	assert.Greater(t, r.Limit.Before, 5**r.Topics[0].Before, "the snapshot's other topics count")
 	assert.Greater(t, *r.Topics[0].After, 5**r.Topics[0].Before)
 

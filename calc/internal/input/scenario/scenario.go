@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/input/observe"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
@@ -199,4 +200,13 @@ func (s *Scenario) site(d *cluster.Description) *usage.Site {
 		return nil
 	}
 	return &usage.Site{Cluster: cluster.BrokersOf(d), Goals: s.Goals.OfDisks(), Racked: cluster.HasRacks(d), Existing: cluster.Existing(d), Cache: &s.placements}
+}
+
+// Continuing returns the scenario with another forecast for the logs of a running cluster; see [cluster.Input.Continue].
+func (s *Scenario) Continuing(forecast func(*estimate.Cluster, *inventory.Inventory, []calc.Pair) usage.Continuer) *Scenario {
+	in := s.Input
+	in.Continue = forecast
+	other := Load(in)
+	other.base = s.base
+	return other
 }

@@ -59,6 +59,10 @@ func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 		}
 	}
 	early := t.applySettings(s, own.Name)
+	for _, p := range cluster.StandIn(m.Description, own) {
+		_ = t.Input.Set(p.Key, p.Value) // a valid value
+		t.Warnings = append(t.Warnings, fmt.Sprintf("something other than Kafka's retention limits this topic; it is simulated as %s=%s", p.Key, p.Value))
+	}
 	t.Measured = cluster.SizeOf(own)
 	if cluster.SetSize(&t.Input, own); t.Measured != nil && t.Measured.Source == measured.NoSettings {
 		t.Warnings = append(t.Warnings, fmt.Sprintf("the files show the size of %s, but none of its settings", cluster.TopicList([]string{own.Name})))
@@ -198,7 +202,7 @@ func (t *Topic) place(s *Scenario, progress func(done, all int) bool) {
 	if len(d.Brokers) == 0 {
 		return
 	}
-	site.Measured = t.Measured
+	site.Measured, site.Continuer = t.Measured, cluster.ContinuerOf(d, own)
 	set := func(key, value string) { _ = t.Input.Set(key, value) } // the merge has validated the value
 	brokers := len(d.Brokers)
 	switch {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -22,6 +23,7 @@ type class struct {
 	rates    []rateStep
 	series   bool        // its throughput is a series, and not rates
 	unknown  bool        // its throughput is unknown
+	running  int         // as in [partition]
 	start    calc.Millis // when the partition is created
 	scenario calc.Scenario
 	settles  calc.Millis // when the local log has been through a retention cycle; Never
@@ -58,7 +60,10 @@ func (r *runner) classOf(t *Topic, config string, p partition) int {
 		return 0
 	}
 	own := r.inputOf(t, p, rates)
-	key := classKey{config, pairsKey(own), p.unknown}
+	key := classKey{config: config, own: pairsKey(own), unknown: p.unknown, running: p.running}
+	if p.running > 0 {
+		key.topic = t.Name
+	}
 	if at, ok := r.index[key]; ok {
 		return at
 	}
@@ -77,7 +82,7 @@ func (r *runner) classOf(t *Topic, config string, p partition) int {
 		_ = in.Set(p.Key, p.Value) // calc.NewScenario reports invalid values
 	}
 	r.index[key] = len(r.classes)
-	r.classes = append(r.classes, class{topic: t, start: t.at, input: in, own: own, rates: rates, series: series, unknown: p.unknown})
+	r.classes = append(r.classes, class{topic: t, start: t.at, input: in, own: own, rates: rates, series: series, unknown: p.unknown, running: p.running})
 	return len(r.classes) - 1
 }
 
@@ -85,6 +90,8 @@ func (r *runner) classOf(t *Topic, config string, p partition) int {
 type classKey struct {
 	config, own string
 	unknown     bool
+	topic       string // of a running partition
+	running     int
 }
 
 func pairsKey(pairs []calc.Pair) string {
@@ -159,6 +166,7 @@ func (r *runner) inputOf(t *Topic, p partition, rates []rateStep) []calc.Pair {
 	if steps != nil {
 		pairs = append(pairs, calc.Pair{Key: "steps", Value: strings.Join(steps, "; ")})
 	}
+	pairs = append(pairs, StandIn(r.d, t)...)
 	if present > 0 && p.unknown {
 		pairs = append(pairs, withoutCleaning(LogOf(r.d, t))...)
 	}
@@ -305,7 +313,14 @@ func (r *runner) simulate(c *class) {
 	r.spent = t
 	axis, until := r.axis(), t.Until()
 	c.low, c.high = axis.Course(t, c.scenario.SparseFiles())
-	if c.unknown {
+	if c.running > 0 {
+		rate := c.topic.Produce
+		continued := c.topic.continuer.Continue(c.topic.Name, c.running-1, usage.Conditions{
+			Axis: axis, Log: c.scenario.Log(), Broker: c.scenario.Broker(), Rate: measured.Over(calc.Bytes(rate.Amount()), rate.Per()),
+		})
+		profile := continued.Profile()
+		c.low, c.high, c.cleaning, until = continued.Low, profile.High, profile.Cleaning, r.horizon
+	} else if c.unknown {
 		c.raiseToLimit(axis)
 	} else if c.scenario.Log().Compact {
 		threads, _ := parseCount(c.input.Get("log.cleaner.threads")) // the scenario is valid
@@ -321,7 +336,12 @@ func (r *runner) simulate(c *class) {
 		c.growing = c.growing && late > early+early/50
 	}
 	c.load = placement.Load{Bytes: max(early, late), Rate: c.rateAt(c.start)}
-	c.atPeak, c.remote = t.AtPeak(), t.Peak().Remote.Bytes
+	if c.atPeak, c.remote = t.AtPeak(), t.Peak().Remote.Bytes; c.running > 0 {
+		c.growing = late > early+early/50
+		for _, part := range []*calc.Bytes{&c.atPeak.Log, &c.atPeak.AwaitingLog} { // the same share of the other peak
+			*part = calc.Bytes(intmath.MulDiv(int64(*part), int64(c.load.Bytes), int64(max(c.atPeak.Allocated, 1))))
+		}
+	}
 	c.files, c.maps = t.Counts().OpenFiles, t.Counts().MemoryMaps
 	for i, change := range r.d.Changes {
 		if _, ok := change.Do.(Set); ok && change.At <= until {

@@ -35,6 +35,7 @@ type Description struct {
 	listed          int                 // partitions in listings of Kafka's tools, for the size limit
 	partial         bool                // some brokers could not be read, so no replica can be placed
 	unknown         []inventory.Unknown // settings that no file shows for any topic
+	other           usage.OtherData     // of a running cluster
 	pinned          bool                // the seed was specified, so it selects one placement
 	balanced        bool                // placement=balanced
 	inferred        bool                // the measured sizes have been explained
@@ -90,6 +91,7 @@ type Topic struct {
 	unknown      []inventory.Unknown // settings that the topic's source does not show
 	size         *measured.Size      // what Present says; nil if there is none
 	observed     *estimate.Topic     // what a snapshot shows; nil without one
+	continuer    usage.Continuer     // nil unless it is a running topic with the traffic that was observed
 	unmeasured   []int               // partitions whose size no file shows
 	sizeTyped    bool                // Present is from a setting, and not from a file
 	perPartition bool                // its throughput was specified per partition

@@ -7,7 +7,9 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -31,6 +33,9 @@ type Input struct {
 	Settings []calc.Pair
 	// Used are the parts of the inventory that the caller applies itself.
 	Used inventory.Parts
+	// Continue returns the forecast for the logs that a snapshot or a listing shows. If it is nil, they are simulated from
+	// their sizes alone.
+	Continue func(*estimate.Cluster, *inventory.Inventory, []calc.Pair) usage.Continuer
 }
 
 // Sources returns the files that are not descriptions, for [inventory.Read].
@@ -108,7 +113,7 @@ func Merge(in Input, o Options) *Merged {
 	l.rememberSettings(in.Settings)
 	l.override(in.Settings)
 	l.inheritCounts()
-	l.addObserved()
+	l.addObserved(in)
 	if o.Defaults != nil {
 		l.zones = o.Defaults(l.Description)
 	}

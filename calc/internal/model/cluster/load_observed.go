@@ -1,9 +1,11 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -12,14 +14,15 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
 )
 
-// addObserved merges what a snapshot or a listing shows beyond sizes and rates: racks, stopped brokers, skew, keys and
+// addObserved merges what a snapshot or a listing shows beyond sizes and rates: racks, other data, skew, keys and
 // future timestamps. It changes nothing that the user has set.
-func (l *loader) addObserved() {
-	c := *private.Of(l.Inventory)
+func (l *loader) addObserved(in Input) {
+	c := Observed(l.Inventory)
 	if c == nil {
 		return
 	}
@@ -31,9 +34,24 @@ func (l *loader) addObserved() {
 		if spec := l.broker(index, b.ID); racked && len(l.brokerPlaces) == 0 {
 			spec.Rack, spec.Racked = b.Rack, true
 		}
+		if slices.ContainsFunc(b.LogDirs, func(d snapshot.LogDir) bool { return !d.Cordoned && d.Error == "" }) {
+			for _, d := range b.LogDirs {
+				if spec := l.broker(index, b.ID); d.Cordoned && d.Error == "" && !slices.Contains(spec.Cordoned, d.Path) {
+					spec.Cordoned = append(slices.Clip(spec.Cordoned), d.Path)
+				}
+			}
+		}
 	}
 	var compacted, blocked []string
 	scanned := slices.ContainsFunc(l.Inventory.Files, func(f inventory.File) bool { return f.Format == snapshot.Format })
+	if l.addOtherData(c); scanned && l.Horizon == 0 && len(l.Changes) == 0 {
+		l.Horizon = estimate.DefaultHorizon
+		l.assume("horizon", l.Horizon.Text(), "As in a scan, the answer is for the next 30 d. Set horizon to look further ahead.")
+	}
+	var continuer usage.Continuer
+	if in.Continue != nil {
+		continuer = in.Continue(c, l.Inventory, in.Settings)
+	}
 	for i := range l.Topics {
 		t := &l.Topics[i]
 		e := c.Estimate(t.Name)
@@ -49,8 +67,11 @@ func (l *loader) addObserved() {
 				t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: key, Value: value})
 			}
 		}
-		if weights := observedWeights(e, t.Partitions); weights != nil && t.Skew.Kind == Even &&
-			!hasKey(l.Use.Overrides, "skew") && !hasKey(l.Use.Overrides, t.Name+":skew") {
+		skewed := t.Skew.Kind != Even || hasKey(l.Use.Overrides, "skew") || hasKey(l.Use.Overrides, t.Name+":skew")
+		if !skewed && !slices.ContainsFunc(settings, changesTraffic) {
+			t.continuer = continuer
+		}
+		if weights := observedWeights(e, t.Partitions); weights != nil && !skewed {
 			t.Skew = Skew{Kind: Weights, Weights: weights}
 		}
 		if e.Keys != nil && e.Keys.Repeat && e.Keys.Likely > 0 && !hasKey(settings, "record.keys") && !hasKey(settings, "record.value") {
@@ -84,6 +105,64 @@ func (l *loader) addObserved() {
 	}
 }
 
+// Observed returns the running cluster that an inventory's snapshot or listings show, or nil.
+func Observed(inv *inventory.Inventory) *estimate.Cluster { return *private.Of(inv) }
+
+// addOtherData notes the space that is neither free nor in replicas. The directories on one volume share it equally.
+func (l *loader) addOtherData(c *estimate.Cluster) {
+	l.other = usage.OtherData{}
+	for i := range c.Volumes {
+		v := &c.Volumes[i]
+		share := v.Outside() / calc.Bytes(len(v.Dirs))
+		for _, d := range v.Dirs {
+			l.other[usage.DirID{Broker: d.Broker.ID, Path: d.Path}] = share
+		}
+	}
+}
+
+// changesTraffic reports whether a setting describes what is written, in a way that a scan does not follow.
+func changesTraffic(p calc.Pair) bool {
+	row, _, _ := calc.SettingOf(p.Key)
+	return row.Own && (row.Group == calc.Traffic && !strings.HasSuffix(p.Key, "produce") || strings.HasPrefix(p.Key, "timestamp") ||
+		strings.HasPrefix(p.Key, "record.keys.") || strings.HasPrefix(p.Key, "remote.") && p.Key != "remote.price" || p.Key == "steps" ||
+		slices.Contains(SizeKeys, p.Key))
+}
+
+// ContinuerOf returns what continues the logs of a running topic. It is nil if the description changes what is written to
+// them, or replaces them.
+func ContinuerOf(d *Description, t *Topic) usage.Continuer {
+	stepped := slices.ContainsFunc(d.Changes, func(c Change) bool {
+		switch do := c.Do.(type) {
+		case Traffic:
+			return do.Topic == "" || names(do.Topic, t)
+		case Set:
+			return do.Topic == "" || names(do.Topic, t)
+		}
+		return false
+	})
+	if t.continuer == nil || stepped || t.Present == nil || t.Produce.Records() || hasKey(t.Settings, "produce.series") ||
+		!t.continuer.Follows(t.Name, t.Partitions) {
+		return nil
+	}
+	return t.continuer
+}
+
+// StandIn returns the setting with which Kafka would limit a topic that something else limits: its application, or storage
+// that Partsize does not simulate. It returns nil for any other topic.
+func StandIn(d *Description, t *Topic) []calc.Pair {
+	switch e := t.observed; {
+	case e != nil && e.Unmodeled != "" && t.Present != nil:
+		return []calc.Pair{{Key: "retention.bytes", Value: max(slices.Max(t.Present), 1).Text()}}
+	case e == nil || !e.IsPurged():
+		return nil
+	}
+	age := slices.MaxFunc(t.observed.Partitions, func(a, b estimate.Partition) int { return cmp.Compare(a.Purged, b.Purged) }).Purged
+	if retention := LogOf(d, t).RetentionMs; 0 <= retention && retention < age {
+		return nil
+	}
+	return []calc.Pair{{Key: "retention.ms", Value: min(age, calc.Millis(century)).Text()}}
+}
+
 // observedWeights returns the share of each partition in percent of the average. It returns nil if the topic is even or
 // has another partition count. A rate from the seconds of a scan says little about one partition.
 func observedWeights(e *estimate.Topic, partitions int) []int64 {
@@ -113,6 +192,9 @@ func explainObserved(cache *infer.Cache, t infer.Topic, e *estimate.Topic) *meas
 			Throughput: measured.Throughput{Topic: t.Name, High: measured.Unbounded, Source: measured.NotMeasured},
 			Bytes:      s.Bytes, Replicas: s.Replicas, Retained: -1, Retention: s.Retention,
 		}
+	}
+	if s.Agreement == measured.Smaller && e.Throughput.Known() { // the scan has seen why: a young log, a rise or compaction
+		s.Agreement, s.Expected = "", 0
 	}
 	if s.Agreement == measured.Larger && e.Oldest != nil && e.Oldest.Low >= calc.Second && e.Keys == nil {
 		if t.Age = e.Oldest.Low; cache.Explain(t).MaxAge == 0 {

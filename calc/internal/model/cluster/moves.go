@@ -96,7 +96,7 @@ type balancer struct {
 
 func (b *balancer) newDir(dir *Dir, refs []ref) *balancedDir {
 	sum := newCourse(len(dir.High) - b.first)
-	b.sumReplicas(sum, refs, b.first)
+	b.sumReplicas(sum, refs, b.first, &dir.Directory)
 	d := &balancedDir{Dir: dir, capacity: dir.Size, usage: sum.High, peak: slices.Max(sum.High)}
 	for _, ref := range refs {
 		if ref.class != internalClass && !ref.copying && !ref.leaving && b.peaks[ref.class] > 0 && b.partition(ref).Movable() {

@@ -15,6 +15,7 @@ type partition struct {
 	rate    calc.Rate
 	present calc.Bytes
 	unknown bool // its throughput is unknown, and rate is zero
+	running int  // its number plus 1, if a [usage.Continuer] follows it
 	// share is its throughput relative to the average partition, if a series or bursts are skewed; otherwise it is zero.
 	share struct{ num, den int64 }
 }
@@ -28,8 +29,12 @@ func (r *runner) partitionsOf(t *Topic) (partitions []partition, key string, err
 	has := func(key string) bool { return hasKey(t.Settings, key) || hasKey(r.d.Settings, key) }
 	scaled := t.Skew.Kind != Even && (has("produce.series") || has("burst.rate"))
 	partitions, unknown := make([]partition, t.Partitions), Unknown(r.d, t)
+	running := ContinuerOf(r.d, t) != nil
 	for i, w := range shares {
 		p := &partitions[i]
+		if running {
+			p.running = i + 1
+		}
 		var ok bool
 		if p.rate, ok = scale(t.Produce, w, sum); !ok {
 			return nil, "produce", fmt.Errorf("produce=%s: the share of partition %d (%d/%d) is out of range; specify the rate per second", t.Produce.Text(), i, w, sum)

@@ -40,7 +40,7 @@ func (r *layout) sum(result *Result) {
 		for k, dirs := range dirsOf {
 			broker.clear()
 			for _, i := range dirs {
-				r.sumReplicas(dir, p.of(i), first)
+				r.sumReplicas(dir, p.of(i), first, &result.Dirs[i].Directory)
 				result.Dirs[i].slice(first, last).merge(dir, shared)
 				broker.add(dir)
 			}
@@ -64,9 +64,19 @@ func (r *layout) sum(result *Result) {
 	r.files(result, brokerAt)
 }
 
-// sumReplicas sets sum to the usage of replicas, which are sorted by class, from interval first on.
-func (r *layout) sumReplicas(sum Course, refs []ref, first int) {
+// otherIn returns the data of a log directory that is not in replicas.
+func (r *runner) otherIn(d *placement.Directory) calc.Bytes {
+	if d.Offline {
+		return 0
+	}
+	return r.d.other.In(d.Broker, d.Path, d.Size)
+}
+
+// sumReplicas sets sum to the usage of a log directory with some replicas, which are sorted by class, from interval first on.
+func (r *layout) sumReplicas(sum Course, refs []ref, first int, d *placement.Directory) {
 	sum.clear()
+	usage.Raise(sum.Low, r.otherIn(d))
+	usage.Raise(sum.High, r.otherIn(d))
 	for i := 0; i < len(refs); {
 		k := i + 1
 		for k < len(refs) && refs[k].class == refs[i].class {
@@ -260,6 +270,7 @@ func (r *runner) counted(policy placement.Policy, seed int64, span calc.Millis) 
 			classes = held[dir]
 		}
 		clear(course.High)
+		usage.Raise(course.High, r.otherIn(&dirs[dir]))
 		slices.Sort(classes)
 		for i := 0; i < len(classes); {
 			k := i + 1

@@ -110,6 +110,7 @@ func (r *Result) Sentence() string {
 func Present(r *Result) []calc.Bytes {
 	present := make([]calc.Bytes, len(r.Dirs))
 	for i := range r.Dirs {
+		present[i] = r.layout.otherIn(&r.Dirs[i].Directory)
 		for _, ref := range r.layout.during(0).of(i) {
 			if sizes := r.layout.topics[ref.topic].Present; int(ref.number) < len(sizes) {
 				present[i] = intmath.Add(present[i], sizes[ref.number])

@@ -14,6 +14,9 @@ type Cluster struct {
 	Volumes   []Volume
 }
 
+// DefaultHorizon is how far every question looks ahead of a snapshot.
+const DefaultHorizon = 30 * units.Day
+
 // The sources of the rates that [New] adds to the measured ones. Both rest on an assumption.
 const (
 	RecordCount Source = "records" // of a compacted topic that was silent during the scan: records × an assumed size

@@ -17,6 +17,7 @@ const (
 type shift struct {
 	age     units.Millis // of its oldest cell, which may lie partly before it
 	settled units.Millis // of the cells that lie wholly after it
+	lasted  units.Millis // the best estimate of its age
 	before  int64
 	level   int64
 	most    int64 // the highest level that the evidence allows
@@ -75,11 +76,11 @@ func (p *past) shiftIn(cells []cell) (s shift, found bool) {
 		if !rose && !fell {
 			continue
 		}
-		s.most = s.level
+		s.most, s.lasted = s.level, age
 		if live := p.liveLevel(); rose && whole == 1 && age <= day && !p.batches || rose && age <= p.Blind {
 			// The rise began within the youngest interval, whose mean understates it.
 			if s.most = max(s.level, live); p.Blind > 3*hour/2 {
-				s.level = s.most
+				s.lasted, s.level = units.Millis(share(int64(age), s.level-s.before, s.most-s.before))+units.Minute, s.most
 			}
 		}
 		return s, true

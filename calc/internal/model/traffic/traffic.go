@@ -84,10 +84,12 @@ func Of(h History) Forecast {
 	p := newPast(h)
 	usual := p.mean()
 	s, shifted := p.findShift()
-	if !shifted {
+	if !shifted && usual == 0 && rarePeriod(p.days()) == 0 {
+		return Forecast{Change: Change{Kind: Stopped, For: h.silence()}}
+	} else if !shifted {
 		return p.forecast(p.removeOutliers()).withSurge(p).covering(usual)
 	}
-	change := Change{Kind: Rose, For: s.age, Ratio: ratio(s.level, s.before)}
+	change := Change{Kind: Rose, For: s.lasted, Ratio: ratio(s.level, s.before)}
 	switch {
 	case s.level < s.before && !p.confirms(s):
 		change.Kind = Dipped
@@ -106,7 +108,7 @@ func Of(h History) Forecast {
 		doubt := min(p.noise*3/2, widestMargin)
 		f.Low, f.High = min(f.Low, times(f.Mean, 1000-doubt)), max(f.High, times(f.Mean, 1000+doubt), share(f.Mean, s.most, s.level))
 	}
-	if s.age <= max(slot, p.Blind+hour) { // it may yet turn out to be a burst
+	if s.lasted <= slot { // it may yet turn out to be a burst
 		f.Low = min(f.Low, usual)
 	}
 	return f.covering(usual)

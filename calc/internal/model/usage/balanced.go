@@ -19,7 +19,7 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 			from, to := e.dirsOfBroker(int(b))
 			for dir := from; dir < to; dir++ {
 				if !slices.Contains(e.Brokers[b].Cordoned, e.Dirs[dir].Path) {
-					queues[k] = append(queues[k], dirLoad{dir: dir, rank: dir - from})
+					queues[k] = append(queues[k], dirLoad{dir: dir, rank: dir - from, bytes: e.Dirs[dir].Other, fill: e.fill(dir, e.Dirs[dir].Other)})
 				}
 			}
 		}
@@ -54,9 +54,7 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 			}
 			d := heap.Pop(&queues[best]).(dirLoad)
 			d.bytes, d.replicas = d.bytes+e.peakOf(partition), d.replicas+1
-			if d.fill = e.scale(d.dir, d.bytes, e.disk); e.Dirs[d.dir].Size == 0 && e.disk > 0 {
-				d.fill = d.bytes
-			}
+			d.fill = e.fill(d.dir, d.bytes)
 			dirs, aside = append(dirs, int32(d.dir)), append(aside, taken{best, d})
 			inRack[best]++
 		}
@@ -67,6 +65,14 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 		dirsOf[partition], aside = dirs, aside[:0]
 	}
 	return e.newLayout(kafka.seed, dirsOf)
+}
+
+// fill returns some bytes relative to the size of a log directory.
+func (e *Evaluation) fill(dir int, bytes units.Bytes) units.Bytes {
+	if e.Dirs[dir].Size == 0 && e.disk > 0 {
+		return bytes
+	}
+	return e.scale(dir, bytes, e.disk)
 }
 
 // BalancedAssignment returns the broker IDs and log directories of each partition after the reassignment that levels the

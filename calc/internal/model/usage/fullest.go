@@ -137,9 +137,10 @@ type Fullest struct {
 	Before     []units.Bytes // the same without the received replicas
 	Partitions []int32       // its own replicas, ascending within each log directory
 
-	Received int  // replicas that it receives after a failure
-	Lost     int  // index of a lost broker
-	Moved    bool // some failure moves replicas, in some placement
+	Other    units.Bytes // the part of Peak that is not in replicas
+	Received int         // replicas that it receives after a failure
+	Lost     int         // index of a lost broker
+	Moved    bool        // some failure moves replicas, in some placement
 }
 
 // Fullest returns the fullest log directory or broker in normal operation, or after the worst failure of one kind.
@@ -181,8 +182,8 @@ type contest struct {
 func (e *Evaluation) newContest(scope Scope, l *layout, best *Fullest) *contest {
 	c := &contest{Evaluation: e, scope: scope, placed: l, best: best, partitionsOf: e.partitionsBy(scope, l)}
 	c.courses = make([][]units.Bytes, len(c.partitionsOf))
-	for _, partitions := range c.partitionsOf {
-		c.bounds = append(c.bounds, e.bound(partitions))
+	for unit, partitions := range c.partitionsOf {
+		c.bounds = append(c.bounds, intmath.Add(e.bound(partitions), c.other(unit)))
 	}
 	return c
 }
@@ -197,6 +198,18 @@ func (p *Placement) partitionsBy(scope Scope, l *layout) [][]int32 {
 		all[p.Dirs[dir].Broker] = append(all[p.Dirs[dir].Broker], partitions...)
 	}
 	return all
+}
+
+// other returns the data of a unit that is not in replicas.
+func (c *contest) other(unit int) (sum units.Bytes) {
+	if c.scope == LogDir {
+		return c.Dirs[unit].Other
+	}
+	from, to := c.dirsOfBroker(unit)
+	for _, d := range c.Dirs[from:to] {
+		sum = intmath.Add(sum, d.Other)
+	}
+	return sum
 }
 
 func (c *contest) brokerOf(unit int) int {
@@ -219,7 +232,7 @@ func (c *contest) challenge(unit int, received []int32) bool {
 	extra := c.bound(received)
 	mayWin := func() bool { return c.scaled(unit, intmath.Add(c.bounds[unit], extra)) > c.best.Scaled }
 	if c.courses[unit] == nil && mayWin() {
-		c.courses[unit] = c.Sum(nil, c.partitionsOf[unit])
+		c.courses[unit] = Raise(c.Sum(nil, c.partitionsOf[unit]), c.other(unit))
 		c.bounds[unit] = slices.Max(c.courses[unit])
 	}
 	if !mayWin() {
@@ -232,7 +245,8 @@ func (c *contest) challenge(unit int, received []int32) bool {
 	}
 	*c.best = Fullest{
 		Broker: c.Brokers[c.brokerOf(unit)].ID, Seed: c.placed.seed, Peak: peak, Scaled: c.scaled(unit, peak), Course: course,
-		Before: c.courses[unit], Partitions: c.partitionsOf[unit], Received: len(received), Moved: c.best.Moved,
+		Before: c.courses[unit], Partitions: c.partitionsOf[unit], Other: c.other(unit),
+		Received: len(received), Moved: c.best.Moved,
 	}
 	if c.scope == LogDir {
 		c.best.Path, c.best.Size = c.Dirs[unit].Path, c.Dirs[unit].Size
@@ -250,11 +264,12 @@ func (e *Evaluation) FirstAt(mark units.Bytes) (units.Millis, error) {
 			return first, err
 		}
 		for dir, partitions := range l.partitionsOf {
-			if e.scale(dir, e.bound(partitions), e.disk) < mark {
+			other := e.Dirs[dir].Other
+			if e.scale(dir, intmath.Add(e.bound(partitions), other), e.disk) < mark {
 				continue
 			}
 			reached := func(b units.Bytes) bool { return e.scale(dir, b, e.disk) >= mark }
-			if k := slices.IndexFunc(e.Sum(nil, partitions), reached); k >= 0 {
+			if k := slices.IndexFunc(Raise(e.Sum(nil, partitions), other), reached); k >= 0 {
 				first = min(first, units.Millis(k)*e.Span)
 			}
 		}

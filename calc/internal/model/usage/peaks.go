@@ -3,6 +3,7 @@ package usage
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -22,6 +23,9 @@ func (e *Evaluation) Peaks() ([]units.Bytes, error) {
 		if e.stopped() {
 			return nil, ErrStopped
 		}
+	}
+	for dir := range peaks {
+		peaks[dir] = intmath.Add(peaks[dir], e.Dirs[dir].Other)
 	}
 	return peaks, nil
 }

@@ -19,6 +19,7 @@ type Cluster struct {
 	Seeds    int   // number of placements; 0 selects [Seeds]
 	Balanced bool  // the replicas are reassigned to level the bytes
 	Internal bool  // Kafka's internal topics are created first
+	Other    OtherData
 }
 
 // DefaultLogDir is the log directory of a broker for which the input names none.
@@ -143,7 +144,8 @@ func Seeds(replicas int) int { return min(20, max(1, 400_000/max(1, replicas))) 
 // Dir is a log directory.
 type Dir struct {
 	placement.DirSpec
-	Broker int // index in Cluster.Brokers
+	Broker int         // index in Cluster.Brokers
+	Other  units.Bytes // see [OtherData]
 }
 
 // Placement is the location of the replicas of some topics on a cluster, for each seed. Kafka's placement does not depend
@@ -180,7 +182,7 @@ func NewPlacement(c Cluster, topics []Topic) *Placement {
 	for i, b := range c.Brokers {
 		p.firstDir = append(p.firstDir, len(p.Dirs))
 		for _, d := range b.Dirs {
-			p.Dirs = append(p.Dirs, Dir{d, i})
+			p.Dirs = append(p.Dirs, Dir{d, i, c.Other.In(b.ID, d.Path, d.Size)})
 		}
 	}
 	p.firstDir = append(p.firstDir, len(p.Dirs))

@@ -34,6 +34,9 @@ type Site struct {
 	// Measured is what the measured size of the calculation's own topic says; nil if there is none.
 	Measured *measured.Size
 
+	// Continuer continues that topic as a scan does; nil unless it is a running one.
+	Continuer Continuer
+
 	Cache *Cache // may be nil
 }
 
@@ -136,7 +139,7 @@ func (r *Report) Highest(find func() measured.PerDay) measured.PerDay {
 type Part struct {
 	Fullest
 	Replicas int64       // of the topic
-	Others   units.Bytes // of the other topics, at the peak
+	Others   units.Bytes // of the other topics and of other data, at the peak
 }
 
 // part returns the fullest log directory or broker, and the part of topic number own.
@@ -151,7 +154,7 @@ func (e *Evaluation) part(scope Scope, own int) (part Part, err error) {
 	others := slices.DeleteFunc(slices.Clone(part.Partitions), func(p int32) bool {
 		return first <= int(p) && int(p) < first+len(e.Topics[own].Profiles)
 	})
-	part.Replicas, part.Others = int64(len(part.Partitions)-len(others)), e.Sum(nil, others)[slices.Index(part.Course, part.Peak)]
+	part.Replicas, part.Others = int64(len(part.Partitions)-len(others)), e.Sum(nil, others)[slices.Index(part.Course, part.Peak)]+part.Other
 	return part, nil
 }
 

@@ -233,7 +233,9 @@ func (s *screen) steps() (text string) {
 		rows = append(rows, row{label, step})
 	}
 	for _, g := range s.Gaps[:min(s.Deciding, s.room.fixes)] {
-		add("Add", Step{g.Next, fmt.Sprintf("for %s", g.Missing)})
+		if g.Next != "" {
+			add("Add", Step{g.Next, fmt.Sprintf("for %s", g.Missing)})
+		}
 	}
 	for _, f := range s.Fixes[:min(len(s.Fixes), s.room.fixes)] {
 		add("Fix", Step{strings.Join(f.Settings, " "), f.effect()})

@@ -2,13 +2,16 @@ package scan_test
 
 import (
 	"bytes"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -70,5 +73,40 @@ func TestOtherQuestionsFindNoFaultInAHealthyTopic(t *testing.T) {
 			require.NoError(t, err)
 			assert.GreaterOrEqual(t, a.Fullest.Peak, *r.LogDirs[0].Used, "%s: %T", name, q)
 		}
+	}
+}
+
+// Every question about a snapshot has the scan's peak, with its faults and its other data, for the same 30 days.
+func TestAllQuestionsContinueTheSameLogs(t *testing.T) {
+	for name, c := range map[string]topic{
+		"a rise":                  {age: 7 * day, history: true, edit: risen(6*hour, 3)},
+		"a stored timestamp":      {age: 5 * day, config: "retention.ms=1d message.timestamp.type=LogAppendTime", edit: futureRecord(900 * day)},
+		"a purged topic":          {age: 20 * calc.Second, config: "retention.ms=-1 segment.bytes=50MiB"},
+		"before its compaction":   {age: hour, config: "cleanup.policy=compact", young: true},
+		"a retention beyond 30 d": {age: 2 * day, config: "retention.ms=90d", young: true, history: true},
+	} {
+		c.name, c.rate = "t", 1e6
+		cluster := newCluster(1, 1, 100*TiB).add(c)
+		cluster.outside[[2]int32{1, 0}] = 30 * GiB
+		want := *cluster.scan(t).LogDirs[0].VolumePeak
+		s := load([]inventory.Source{cluster.file()})
+		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Size{}, answer.Compare{With: s}} {
+			a, err := answer.Ask(t.Context(), s, q)
+			require.NoError(t, err, "%s: %T", name, q)
+			assert.InEpsilon(t, int64(want), int64(a.Fullest.Peak), 0.002, "%s: %T", name, q)
+			assert.Equal(t, name == "a stored timestamp", strings.Contains(a.Brief().Headline, "future timestamp"), "%s: %T", name, q)
+		}
+	}
+}
+
+func TestOtherQuestionsFailAtTheUpperEndAsAScanDoes(t *testing.T) {
+	// Without a history, the throughput may be 20 % higher. At the mean, the log peaks at 90 %.
+	c := newCluster(1, 1, 8*86_400e6).add(topic{name: "t", rate: 1e6, age: 2 * hour, young: true})
+	require.Equal(t, scan.MayFill, c.scan(t).LogDirs[0].Verdict)
+	for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}} {
+		a, err := answer.Ask(t.Context(), load([]inventory.Source{c.file()}), q)
+		require.NoError(t, err)
+		assert.Equal(t, "fails", a.Brief().Status, "%T", q)
+		assert.Contains(t, a.Brief().Question, "upper end", "%T", q)
 	}
 }

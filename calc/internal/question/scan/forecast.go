@@ -71,9 +71,8 @@ func forecastTimes(horizon calc.Millis) (times []calc.Millis) {
 	return times
 }
 
-// forecast simulates every partition, and reports whether it has finished.
-func (m *model) forecast(progress Progress) bool {
-	total, done := 0, 0
+// rank decides how finely each topic is simulated, and returns the number of partitions.
+func (m *model) rank() (total int) {
 	for _, t := range m.largest {
 		t.parts, t.isSmall = fineParts, total > detailedPartitions
 		total += len(t.partitions)
@@ -85,6 +84,12 @@ func (m *model) forecast(progress Progress) bool {
 			t.parts = mediumParts
 		}
 	}
+	return total
+}
+
+// forecast simulates every partition, and reports whether it has finished.
+func (m *model) forecast(progress Progress) bool {
+	total, done := m.rank(), 0
 	m.times = forecastTimes(m.horizon)
 	for _, d := range m.dirs {
 		d.usage = make(usage, len(m.times))

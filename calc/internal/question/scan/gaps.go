@@ -93,7 +93,7 @@ func (t *topic) isUnmodeled() bool { return t.estimate.Unmodeled != "" }
 
 // unmodeledGap returns the gap for a topic whose storage Partsize does not simulate. No input completes it.
 func (m *model) unmodeledGap(name string) gap.Gap {
-	return gap.Gap{Missing: fmt.Sprintf("a model of this storage (%s)", m.Estimate(name).Unmodeled), About: gap.Usage}
+	return gap.Gap{Missing: fmt.Sprintf("the rules of this storage (%s)", m.Estimate(name).Unmodeled), About: gap.Usage}
 }
 
 func keysGap(names []string) gap.Gap {

@@ -13,8 +13,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 )
 
-const defaultHorizon = 30 * calc.Day
-
 // whatIfs are the user's settings.
 type whatIfs struct {
 	horizon calc.Millis
@@ -54,7 +52,7 @@ func Unused(settings []calc.Pair) (keys []string) {
 
 // readSettings sorts the what-ifs by topic, and returns the problems that do not depend on a topic's config.
 func (m *model) readSettings() (problems []error) {
-	m.horizon, m.own = defaultHorizon, map[string][]calc.Pair{}
+	m.horizon, m.own = estimate.DefaultHorizon, map[string][]calc.Pair{}
 	for _, p := range m.in.Settings {
 		colon := strings.LastIndexByte(p.Key, ':')
 		topic, key := p.Key[:max(colon, 0)], p.Key[colon+1:]

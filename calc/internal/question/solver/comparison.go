@@ -23,6 +23,7 @@ var terms = []Term{
 	{Kind: "size_limit", Label: "Size limit", Why: "retention.bytes deletes data before the retention time ends."},
 	{Kind: "compaction", Label: "Compaction", Why: "A compacted topic's size depends on its keys and on the log cleaner."},
 	{Kind: "existing", Label: "Topics without throughput", Why: "Topics without a throughput count at their size limit or their measured size."},
+	{Kind: "not_in_replicas", Label: "Other data", Why: "The volumes also hold data that is not in replicas, or reserve blocks."},
 	{Kind: "horizon", Label: "Short horizon", Why: "The simulation ends before the retention time does."},
 }
 
@@ -48,7 +49,10 @@ func (s *solver) addComparison(r *Solution, a *attempt) {
 	}
 	c := Comparison{Formula: s.formula(a), BrokerBytes: r.RuleOfThumbBytes / n, SimulatedBytes: limiting, Differences: []Term{}}
 	byKind["failure"] = max(0, limiting-r.FullestBrokerBytes)
-	byKind["placement"] = r.FullestBrokerBytes - r.ClusterBytes/n
+	for _, d := range a.placement.Dirs {
+		byKind["not_in_replicas"] += d.Other / n
+	}
+	byKind["placement"] = r.FullestBrokerBytes - r.ClusterBytes/n - byKind["not_in_replicas"]
 
 	var all []Term
 	for _, t := range terms {

@@ -46,6 +46,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		}
 		return d
 	}
+	if w := a.workload; slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing }) {
+		d.Headline += ", " + fmt.Sprintf("for the next %s only", format.Duration(w.Horizon))
+	}
 	if open := cluster.GapsOf(a.topics).Open; open != nil {
 		d.Gaps, d.Known = []gap.Gap{fit.ThroughputGap(cluster.NamesOf(open), len(topics) > 1)}, fit.Clause(r.Headline)
 	}

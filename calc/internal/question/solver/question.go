@@ -9,7 +9,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
@@ -252,9 +251,9 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	_, diskTyped := typedValue(typed, string(Disk))
 	switch {
 	case s.target != "":
-	case *private.Of(s.scenario.Inventory) != nil && !diskTyped && limited: // a running cluster has all three
+	case cluster.Observed(s.scenario.Inventory) != nil && !diskTyped && limited: // a running cluster has all three
 		s.target = Disk
-	case *private.Of(s.scenario.Inventory) != nil && !open && !slices.ContainsFunc(typed, func(p calc.Pair) bool { return p.Key == string(Brokers) }):
+	case cluster.Observed(s.scenario.Inventory) != nil && !open && !slices.ContainsFunc(typed, func(p calc.Pair) bool { return p.Key == string(Brokers) }):
 		s.target = Brokers
 	case s.disk > 0 && s.brokers > 0 && idle && limited && s.gaps.Any(), s.disk > 0 && s.brokers > 0 && !open && s.inferred():
 		s.target = Throughput
@@ -285,7 +284,7 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 		switch key := string(target); {
 		case s.target == target && wasTyped && !s.question.IgnoreSolved:
 			errs = append(errs, scenario.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key))
-		case s.target == target && known && !wasTyped:
+		case s.target == target && known && !wasTyped && cluster.Observed(s.scenario.Inventory) == nil:
 			s.warn("the value of %s in the files is not used, because it is solved for", key)
 		case s.target != target && !known:
 			errs = append(errs, scenario.InputError(key, "%s is missing; set it, such as %s", key, example))

@@ -211,10 +211,16 @@ func TestBacktest(t *testing.T) {
 			a, err := answer.Ask(t.Context(), s, answer.Scan{})
 			require.NoError(t, err)
 			d, alarm := a.Detail.(*answer.ScanResult).LogDirs[0], a.Status == answer.Fails
+			planned, err := answer.Ask(t.Context(), s, answer.Cluster{})
+			require.NoError(t, err)
+			assert.Equal(t, a.Status, planned.Status, "%s %d: scan and cluster", family.name, i)
 			if c.undecidable {
 				undecidable.add(c, d, alarm)
 				continue
 			}
+			sized, err := answer.Ask(t.Context(), s, answer.Size{})
+			require.NoError(t, err)
+			assert.GreaterOrEqual(t, int64(sized.Fullest.Size), c.peak, "%s %d: size", family.name, i)
 			own.add(c, d, alarm)
 			decidable.add(c, d, alarm)
 		}

@@ -1,0 +1,91 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// This file makes every question about a running cluster agree with its scan.
+
+// continuer lends the forecast of a scan to the other questions, at the mean or at the upper end of the traffic.
+func continuer(upper bool) func(*estimate.Cluster, *inventory.Inventory, []calc.Pair) usage.Continuer {
+	return func(c *estimate.Cluster, inv *inventory.Inventory, settings []calc.Pair) usage.Continuer {
+		return scan.NewLogs(c, inv, settings, upper)
+	}
+}
+
+// atUpperEnd returns the scenario with the highest traffic that its history allows.
+func (s *Scenario) atUpperEnd() *Scenario {
+	upper := *s
+	upper.in = s.in.Continuing(continuer(true))
+	return &upper
+}
+
+// observed returns the running cluster that a question other than a scan is about, or nil.
+func (j *job) observed(q Question) *estimate.Cluster {
+	switch q.(type) {
+	case Scan, Metadata:
+		return nil
+	}
+	return cluster.Observed(j.in.Inventory)
+}
+
+// askWithRange asks a question at the mean traffic. A scan raises its alarm at the upper end, so if a disk fills up only
+// there, that is the answer.
+func (j *job) askWithRange(q Question) (*Answer, error) {
+	a, err := q.ask(j)
+	c := j.observed(q)
+	if err != nil || c == nil {
+		return a, err
+	}
+	isUpper := false
+	if a.Status != Fails && a.Fullest != nil && a.Fullest.Size > 0 {
+		if compare, ok := q.(Compare); ok {
+			q = Compare{compare.With.atUpperEnd()}
+		}
+		upper, err := q.ask(&job{j.ctx, j.atUpperEnd()})
+		if isUpper = err == nil && upper.Fullest != nil && (upper.Status == Fails || upper.Fullest.Peak >= a.Fullest.Size); isUpper {
+			a = upper
+			a.Assumed = append(a.Assumed, calc.Assumption{Key: "topic.produce", Why: upperEnd})
+		}
+	}
+	if draft := a.draft; draft != nil {
+		a.draft = func() brief.Draft {
+			return withObserved(draft(), scan.NewLogs(c, j.in.Inventory, j.in.Settings, false).Observed(), isUpper)
+		}
+	}
+	return a, nil
+}
+
+const upperEnd = "The traffic is at the upper end of its measured range. At its mean, the disks do not fill up."
+
+// withObserved adds what a scan sees to the draft of another question.
+func withObserved(d brief.Draft, o scan.Observed, isUpper bool) brief.Draft {
+	if isUpper {
+		d.Question += "; at the upper end of the measured traffic"
+	}
+	if o.Unmodeled { // whatever explains the figures is about Apache Kafka
+		d.Cause, d.Findings, d.Fixes, d.Extra = "", nil, nil, ""
+	}
+	switch {
+	case o.Failure != "":
+		d.Status, d.Headline = brief.Fails, "At risk: "+o.Failure+". "+d.Headline
+	case o.Fault != "":
+		d.Headline += "; " + o.Fault
+	}
+	if d.Gaps = append(d.Gaps, o.Gaps...); o.Fault != "" {
+		d.Cause, o.Findings = o.Findings[0], o.Findings[1:]
+		d.Fixes = slices.DeleteFunc(d.Fixes, func(f brief.Fix) bool { return strings.HasPrefix(f.Settings[0], "disk=") }) // no disk cures it
+		d.Next = slices.Insert(d.Next, 0, brief.Step{Type: "partsize scan", For: "the cure, and with --free the ways to free space"})
+	}
+	d.Findings = slices.Concat(o.Findings, d.Findings)
+	return d
+}

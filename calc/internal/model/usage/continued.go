@@ -1,0 +1,72 @@
+package usage
+
+import (
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Continuer continues the logs of a running cluster from what they store today, with their measured traffic and their
+// faults. It is the forecast of a scan, so every question about a snapshot starts from the same one.
+type Continuer interface {
+	// Follows reports whether it continues a topic with a number of partitions. It leaves out those that a constant
+	// throughput describes well enough.
+	Follows(topic string, partitions int) bool
+	// Continue returns the future of one replica of a partition.
+	Continue(topic string, partition int, c Conditions) Continued
+}
+
+// Conditions are what a question can change about a running topic.
+type Conditions struct {
+	Axis
+	Log    sim.LogConfig
+	Broker sim.BrokerConfig
+	Rate   measured.PerDay // of the whole topic
+}
+
+// Continued is the size of a replica in each interval.
+type Continued struct {
+	Low, High []units.Bytes
+	Copy      []units.Bytes // what a cleaning adds to High; nil if nothing
+}
+
+// Profile returns the size with the copy of the log cleaner.
+func (c Continued) Profile() Profile {
+	if c.Copy == nil {
+		return NewProfile(c.High)
+	}
+	high := make([]units.Bytes, len(c.High))
+	for i := range high {
+		high[i] = intmath.Add(c.High[i], c.Copy[i])
+	}
+	p := NewProfile(high)
+	copied := p.Peak - NewProfile(c.High).Peak
+	p.Cleaning = &Cleaning{without: c.High, copy: copied, most: copied}
+	return p
+}
+
+// DirID names a log directory.
+type DirID struct {
+	Broker int32
+	Path   string
+}
+
+// OtherData is the space in each log directory that is neither free nor in replicas.
+type OtherData map[DirID]units.Bytes
+
+// In returns the other data of a log directory with some size. One that is too small for it stands for another disk.
+func (o OtherData) In(broker int32, path string, size units.Bytes) units.Bytes {
+	if other := o[DirID{broker, path}]; size == 0 || other <= size {
+		return other
+	}
+	return 0
+}
+
+// Raise adds a constant size to a course.
+func Raise(course []units.Bytes, size units.Bytes) []units.Bytes {
+	for i := 0; i < len(course) && size > 0; i++ {
+		course[i] = intmath.Add(course[i], size)
+	}
+	return course
+}

@@ -1,0 +1,177 @@
+package scan
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	sums "github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// Logs lends the forecast of a scan to the other questions. It is a [sums.Continuer], and is safe for concurrent use.
+type Logs struct {
+	model func() *model // nil for settings that the question reports as invalid
+	upper bool
+}
+
+// NewLogs returns the logs of a cluster under the settings of any question. With upper, they continue at the upper end of
+// their traffic, and otherwise at the mean.
+func NewLogs(c *estimate.Cluster, inv *inventory.Inventory, settings []calc.Pair, upper bool) *Logs {
+	settings = slices.DeleteFunc(slices.Clone(settings), func(p calc.Pair) bool {
+		name, key, scoped := strings.Cut(p.Key, ":")
+		if !scoped {
+			key = name
+		}
+		return !Accepts(key) || key == "disk" || scoped && c.Topic(name) == nil
+	})
+	return &Logs{upper: upper, model: sync.OnceValue(func() *model {
+		m, err := newModel(Input{Cluster: c, Inventory: inv, Settings: settings})
+		if err == nil {
+			m.rank()
+		}
+		return m
+	})}
+}
+
+func (l *Logs) topic(name string) *topic {
+	if m := l.model(); m != nil {
+		if i, ok := m.TopicIndex(name); ok {
+			return m.topics[i]
+		}
+	}
+	return nil
+}
+
+// Follows implements [sums.Continuer].
+func (l *Logs) Follows(name string, partitions int) bool {
+	t := l.topic(name)
+	if t == nil || len(t.partitions) != partitions || int(t.partitions[partitions-1].ID) != partitions-1 ||
+		!t.estimate.Throughput.Known() || !t.planned.limitKnown() {
+		return false
+	}
+	special := t.guessesKeys || t.isUnmodeled() || t.estimate.Shape.Growth() > 0
+	for i := range t.partitions {
+		p := &t.partitions[i]
+		if p.fullest() == nil || !p.rate.Known() {
+			return false
+		}
+		special = special || p.blocked() || p.openTransaction || p.notUploaded > 0 || p.isReplay() || p.estimate.Purged > 0 || p.fullest().stalled
+	}
+	return special || !t.isSmall
+}
+
+// fullest returns the replica that stands for all: one that the log cleaner has given up, or else the largest.
+func (p *partition) fullest() (fullest *replica) {
+	for i := range p.replicas {
+		if r := &p.replicas[i]; !r.orphan && (fullest == nil || r.Bytes > fullest.Bytes) {
+			fullest = r
+		}
+	}
+	return fullest
+}
+
+// Continue implements [sums.Continuer].
+func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Continued {
+	m, t := *l.model(), l.topic(name)
+	m.times = nil
+	for i := range c.Len() {
+		m.times = append(m.times, calc.Millis(i)*c.Span)
+	}
+	m.times = append(m.times, max(c.Horizon, m.times[len(m.times)-1]+1))
+	p, config := t.partitions[partition], t.planned
+	if rate := estimate.PerDay(c.Rate); t.rate.Mean == 0 {
+		p.rate = share(estimate.Rate{Mean: rate, Low: rate, High: rate, Source: sourceSetting}, 1, estimate.PerDay(len(t.partitions)))
+	} else if rate > t.rate.Mean+t.rate.Mean/1000 || rate < t.rate.Mean-t.rate.Mean/1000 { // more than a rounding
+		p.rate = share(p.rate, rate, t.rate.Mean)
+	}
+	config.log, config.broker = c.Log, c.Broker
+	r := *p.fullest()
+	r.partition = &p
+	u := m.newForecaster().usageOf(&r, &config)
+
+	out := sums.Continued{Low: make([]calc.Bytes, c.Len()), High: make([]calc.Bytes, c.Len())}
+	for i, next := range u[1:] {
+		copied := next.meanCopy
+		if out.Low[i], out.High[i] = min(u[i].low, next.low), next.mean; l.upper {
+			out.High[i], copied = next.high-next.guess, next.highCopy
+		}
+		if copied > 0 && out.Copy == nil {
+			out.Copy = make([]calc.Bytes, c.Len())
+		}
+		if copied > 0 {
+			out.Copy[i] = copied
+		}
+	}
+	return out
+}
+
+// Observed is what a scan sees of a cluster that no setting expresses.
+type Observed struct {
+	Failure string // such as "broker 2 is down", or ""
+	Fault   string // a clause about the worst fault that makes a log grow, or ""
+	// Findings are sentences about that fault, and about the traffic.
+	Findings []string
+	Gaps     []gap.Gap
+	// Unmodeled reports that some topic keeps its size only because its storage is not simulated.
+	Unmodeled bool
+}
+
+// Observed returns what the answers to other questions must say as well.
+func (l *Logs) Observed() (o Observed) {
+	m := l.model()
+	if m == nil {
+		return o
+	}
+	r := m.result()
+	if f := r.Failure; f != nil && len(f.Stopped) > 0 {
+		o.Failure = brokerList(f.Stopped) + textfmt.Plural(len(f.Stopped), " is down", " are down")
+	} else if f != nil && len(f.Offline) > 0 {
+		o.Failure = firstOf(f.Offline, 2) + textfmt.Plural(len(f.Offline), " is offline", " are offline")
+	} else if i := slices.IndexFunc(r.Findings, Finding.risksData); i >= 0 {
+		o.Failure = asClause(r.Findings[i].Title)
+	}
+	if i := slices.IndexFunc(r.Findings, func(f Finding) bool {
+		return slices.Contains([]string{RetentionBlocked, UploadLags, OpenTransaction, CleanerStalled}, f.ID) && m.faultMatters(l.topic(*f.Topic))
+	}); i >= 0 {
+		f := &r.Findings[i]
+		o.Fault, o.Findings = asClause(f.Title), []string{sentences(f.Cause, f.Evidence)}
+	}
+	o.Findings = append(o.Findings, m.observations()...)
+	var young []string
+	var unseen calc.Bytes
+	for _, t := range m.largest {
+		if t.isUnmodeled() && o.Gaps == nil {
+			o.Gaps, o.Unmodeled = []gap.Gap{m.unmodeledGap(t.Name)}, true
+		}
+		if t.guessesKeys {
+			young, unseen = append(young, t.Name), sum(unseen, written(t.rate.High, m.horizon))
+		}
+	}
+	if young != nil {
+		g := keysGap(young)
+		g.AtMost = max(unseen, 1)
+		o.Gaps = append(o.Gaps, g)
+	}
+	return o
+}
+
+// faultMatters reports whether what a topic writes while its fault lasts takes a twentieth of all disks.
+func (m *model) faultMatters(t *topic) bool {
+	var excess, room calc.Bytes
+	for r := range t.replicas {
+		p := r.partition
+		excess = sum(excess, p.expired, p.notUploaded, written(p.rate.High, min(cmp.Or(p.ahead, m.horizon), m.horizon)))
+	}
+	for _, v := range m.volumes {
+		room = sum(room, cmp.Or(v.total, v.replicas))
+	}
+	return excess >= room/20
+}
+
+func asClause(title string) string { return strings.ToLower(title[:1]) + title[1:] }
