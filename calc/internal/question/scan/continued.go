@@ -161,17 +161,19 @@ func (l *Logs) Observed() (o Observed) {
 	return o
 }
 
-// faultMatters reports whether what a topic writes while its fault lasts takes a twentieth of all disks.
+// faultMatters reports whether what a topic writes while its fault lasts adds a tenth to what the cluster stores anyway.
 func (m *model) faultMatters(t *topic) bool {
-	var excess, room calc.Bytes
+	var excess, stored calc.Bytes
 	for r := range t.replicas {
 		p := r.partition
 		excess = sum(excess, p.expired, p.notUploaded, written(p.rate.High, min(cmp.Or(p.ahead, m.horizon), m.horizon)))
 	}
-	for _, v := range m.volumes {
-		room = sum(room, cmp.Or(v.total, v.replicas))
+	for _, other := range m.topics {
+		if stored = sum(stored, other.bytes); other.isUnlimited() {
+			stored = sum(stored, written(other.rate.Mean, m.horizon))
+		}
 	}
-	return excess >= room/20
+	return excess >= stored/10
 }
 
 func asClause(title string) string { return strings.ToLower(title[:1]) + title[1:] }
