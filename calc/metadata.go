@@ -51,9 +51,6 @@ func (e EventShape) Value(s RemoteState) Bytes {
 // Batch returns the size of a batch that contains only the event.
 func (e EventShape) Batch(s RemoteState) Bytes { return eventBatch(e.Value(s)) }
 
-// PartitionEventValue returns the length of a DELETE_PARTITION event's value. name is the length of the topic name.
-func PartitionEventValue(name int) Bytes { return 39 + Bytes(name) + compactLength(Bytes(name)) - 1 }
-
 // eventBatch returns the size of a batch with one record that has no key.
 func eventBatch(value Bytes) Bytes { return RecordShape{Key: Null, Value: value}.BatchBytes(1, 0) }
 

@@ -334,11 +334,3 @@ func straight(a, b, c Arrived) bool {
 	off := int64(b.Bytes) - line
 	return max(off, -off) <= int64(c.Bytes-a.Bytes)/1000
 }
-
-// OfAnswer returns a request for the topic of a simulation. in is the scenario's input, and s may be nil. Set options
-// with [Request.Set].
-func OfAnswer(s *Service, in calc.Input, a *calc.Answer) Request {
-	t := Topic{Config: in}
-	t.Follow(a)
-	return Request{Service: s, Topics: []Topic{t}}
-}

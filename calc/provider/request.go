@@ -1,7 +1,6 @@
 package provider
 
 import (
-	"errors"
 	"fmt"
 	"iter"
 	"slices"
@@ -71,36 +70,6 @@ type Topic struct {
 type Arrived struct {
 	At    calc.Millis
 	Bytes calc.Bytes
-}
-
-// Parse reads an instance and one topic from text such as "retention.bytes=50GiB partitions=36 storage=2TB". The
-// prefix "was:" marks a value before a change. The error joins one [*calc.FieldError] per problem, and the request
-// contains all valid values.
-//
-// topic.count=N replaces the topic with N topics, to which the settings after it apply.
-func Parse(s *Service, text string) (Request, error) {
-	r := Request{Service: s}
-	var all []error
-	for pair := range strings.FieldsSeq(text) {
-		key, value, _ := strings.Cut(pair, "=")
-		if n, err := strconv.Atoi(value); key == "topic.count" && err == nil && n >= 1 && n <= MaxTopics {
-			r.Topics = make([]Topic, n)
-			for i := range r.Topics {
-				r.Topics[i].Name = "topic-" + strconv.Itoa(i+1)
-			}
-			continue
-		}
-		if err := r.Set(key, value); err != nil {
-			all = append(all, err)
-		}
-	}
-	for _, p := range r.Problems() {
-		all = append(all, p)
-	}
-	if err := r.Measure(); err != nil {
-		all = append(all, err)
-	}
-	return r, errors.Join(all...)
 }
 
 // Set sets an instance option, or a setting of all topics. NAME:key addresses one topic, and was:key the state before

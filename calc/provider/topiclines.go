@@ -2,7 +2,6 @@ package provider
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -64,20 +63,6 @@ func ParseTopics(text string) (topics []Topic, problems []*calc.FieldError) {
 		problems[mostLineProblems-1].Problem += fmt.Sprintf(" (and %d more problems)", more)
 	}
 	return topics, problems
-}
-
-// TopicLine formats a topic for [ParseTopics].
-func TopicLine(t *Topic) string {
-	line := t.Name
-	if t.Partitions > 0 {
-		line += " " + strconv.FormatInt(t.Partitions, 10)
-	}
-	for key, value := range t.Config.Changed() {
-		if key != "partitions" && !strings.ContainsAny(key+value, " \t\n;") {
-			line += " " + key + "=" + value
-		}
-	}
-	return line
 }
 
 // InLine returns the prefix of a [ParseTopics] problem. Lines are numbered from 1.

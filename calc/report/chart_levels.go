@@ -110,12 +110,7 @@ func (p *LevelPlot) nameLevels(s scale) {
 	}
 }
 
-// PartitionLevels charts one replica's disk usage with a service's thresholds.
-func PartitionLevels(a *calc.Answer, lines []provider.ChartLine) LevelPlot {
-	return partitionLevels(a.Timeline, lines, sizesOf(a))
-}
-
-// Levels is [PartitionLevels] in the units of the look.
+// Levels charts one replica's disk usage with a service's thresholds, in the units of the look.
 func (l *Look) Levels(lines []provider.ChartLine) LevelPlot {
 	return partitionLevels(l.t, lines, l.sizes())
 }

@@ -1,6 +1,12 @@
 package report
 
-import "github.com/partsize/partsize/calc"
+import (
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/provider"
+)
 
 // RoughChart builds a chart from the envelope alone, without a replay.
 //
@@ -47,3 +53,17 @@ func (l *Look) WindowCost(w Window) (to, through int64) {
 //
 // Deprecated: Use [Look.Cost].
 func (l *Look) Effort() int64 { return l.effort(Window{0, l.t.Until()}) }
+
+// Size formats a size with three significant digits and returns the number and the unit separately.
+func Size(b calc.Bytes) (number, unit string) {
+	number, unit, _ = strings.Cut(b.String(), " ")
+	return number, unit
+}
+
+// SizeRange formats two sizes in a common binary unit, with enough digits to show their difference.
+func SizeRange(low, high calc.Bytes) (numbers, unit string) { return format.Binary.Range(low, high) }
+
+// PartitionLevels charts one replica's disk usage with a service's thresholds.
+func PartitionLevels(a *calc.Answer, lines []provider.ChartLine) LevelPlot {
+	return partitionLevels(a.Timeline, lines, sizesOf(a))
+}

@@ -120,12 +120,6 @@ func finer(unit calc.Millis) calc.Millis {
 // Number formats an integer with grouped digits and a typographic minus sign.
 func Number(n int64) string { return strings.Replace(textfmt.Number(n), "-", "−", 1) }
 
-// Size formats a size with three significant digits and returns the number and the unit separately.
-func Size(b calc.Bytes) (number, unit string) {
-	number, unit, _ = strings.Cut(b.String(), " ")
-	return number, unit
-}
-
 // SizeText formats a size in binary units with a no-break space.
 func SizeText(b calc.Bytes) string { return format.NoBreak(b.String()) }
 
@@ -147,9 +141,6 @@ func percentText(part, whole calc.Bytes) string { return format.NoBreak(format.S
 
 // familyField lets a released struct carry its units to package chart.
 type familyField = private.Field[format.Sizes]
-
-// SizeRange formats two sizes in a common binary unit, with enough digits to show their difference.
-func SizeRange(low, high calc.Bytes) (numbers, unit string) { return format.Binary.Range(low, high) }
 
 // count formats a number with its noun, such as "3 segments". The two stay on one line.
 func count(n int64, one, many string) string { return Number(n) + space + textfmt.Plural(n, one, many) }

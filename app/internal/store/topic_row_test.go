@@ -91,10 +91,10 @@ func TestTypingANameAddsATopic(t *testing.T) {
 
 func TestLogDirsField(t *testing.T) {
 	t.Parallel()
-	for text, want := range map[string]string{"1": "/data/a", "2": "/data/a,/data/b", "/x,/y": "/x,/y", "0": "0", "101": "101"} {
+	for _, text := range []string{"1", "2", "/x,/y", "0", "101"} {
 		s := New(nil)
 		s.Set(LogDirs, text)
-		assert.Equal(t, want, s.Text(LogDirs))
+		assert.Equal(t, text, s.Text(LogDirs))
 		assert.Equal(t, text, s.LogDirsField().Text)
 		assert.Equal(t, text == "0" || text == "101", s.LogDirsField().Problem != "", text)
 	}

@@ -39,14 +39,7 @@ func (s *Scenario) Omissions(p Plan) (o Omissions) {
 	if p.Service != "" {
 		s = s.onService(p.Service)
 	}
-	var options cluster.Options
-	if p.OneTopic {
-		options.OfTopic, options.Select = link.IsTopicSetting, func(d *cluster.Description) int { return new(Topic).choose(s, d) }
-	}
-	if !p.OneTopic || !s.KafkaDefaults {
-		options.Defaults = s.serviceDefaults(&Service{}, nil)
-	}
-	m := s.merge(without(s.Settings, func(p calc.Pair) bool { return isServiceOption(p.Key) }), options)
+	m := s.mergeAll(p.OneTopic)
 	if s.link != nil {
 		origins := s.link.origins()
 		for i := range m.Topics {

@@ -28,6 +28,16 @@ func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
 	if sizes, known := s.sizes[oneTopic]; known {
 		return sizes
 	}
+	sizes := map[string]*measured.Size{}
+	for _, size := range cluster.Sizes(s.mergeAll(oneTopic).Description) {
+		sizes[size.Topic] = size
+	}
+	s.sizes[oneTopic] = sizes
+	return sizes
+}
+
+// mergeAll merges all settings as a question about one topic or about all does, without reviewing them.
+func (s *Scenario) mergeAll(oneTopic bool) *cluster.Merged {
 	var o cluster.Options
 	if oneTopic {
 		o.OfTopic, o.Select = link.IsTopicSetting, func(d *cluster.Description) int { return new(Topic).choose(s, d) }
@@ -35,12 +45,7 @@ func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
 	if !oneTopic || !s.KafkaDefaults {
 		o.Defaults = s.serviceDefaults(&Service{}, nil)
 	}
-	sizes := map[string]*measured.Size{}
-	for _, size := range cluster.Sizes(s.merge(s.Settings, o).Description) {
-		sizes[size.Topic] = size
-	}
-	s.sizes[oneTopic] = sizes
-	return sizes
+	return s.merge(without(s.Settings, func(p calc.Pair) bool { return isServiceOption(p.Key) }), o)
 }
 
 // HasThroughput reports whether the topic's throughput is specified or inferred.

@@ -1,11 +1,68 @@
 package provider
 
 import (
+	"errors"
 	"math"
+	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
+
+// This file has released functions that Partsize itself no longer calls.
+
+// Parse reads an instance and one topic from text such as "retention.bytes=50GiB partitions=36 storage=2TB". The
+// prefix "was:" marks a value before a change. The error joins one [*calc.FieldError] per problem, and the request
+// contains all valid values.
+//
+// topic.count=N replaces the topic with N topics, to which the settings after it apply.
+func Parse(s *Service, text string) (Request, error) {
+	r := Request{Service: s}
+	var all []error
+	for pair := range strings.FieldsSeq(text) {
+		key, value, _ := strings.Cut(pair, "=")
+		if n, err := strconv.Atoi(value); key == "topic.count" && err == nil && n >= 1 && n <= MaxTopics {
+			r.Topics = make([]Topic, n)
+			for i := range r.Topics {
+				r.Topics[i].Name = "topic-" + strconv.Itoa(i+1)
+			}
+			continue
+		}
+		if err := r.Set(key, value); err != nil {
+			all = append(all, err)
+		}
+	}
+	for _, p := range r.Problems() {
+		all = append(all, p)
+	}
+	if err := r.Measure(); err != nil {
+		all = append(all, err)
+	}
+	return r, errors.Join(all...)
+}
+
+// OfAnswer returns a request for the topic of a simulation. in is the scenario's input, and s may be nil. Set options
+// with [Request.Set].
+func OfAnswer(s *Service, in calc.Input, a *calc.Answer) Request {
+	t := Topic{Config: in}
+	t.Follow(a)
+	return Request{Service: s, Topics: []Topic{t}}
+}
+
+// TopicLine formats a topic for [ParseTopics].
+func TopicLine(t *Topic) string {
+	line := t.Name
+	if t.Partitions > 0 {
+		line += " " + strconv.FormatInt(t.Partitions, 10)
+	}
+	for key, value := range t.Config.Changed() {
+		if key != "partitions" && !strings.ContainsAny(key+value, " \t\n;") {
+			line += " " + key + "=" + value
+		}
+	}
+	return line
+}
 
 // TieredUse estimates the storage of tiered topics: on all disks together, and in remote storage, which has one copy.
 // It uses the retention limits and the average throughput, and assumes that each rolled segment is uploaded
