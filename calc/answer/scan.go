@@ -35,6 +35,9 @@ type Scan struct {
 	// SkipUnreadable answers from the other files if some cannot be read. Each of those is a warning and a gap.
 	SkipUnreadable bool
 
+	// Now is the present Unix time, or 0. For a snapshot that is over a day older, the headline has dates.
+	Now calc.Millis
+
 	// Details makes the text show every row, command and assumption, and not only the first screen.
 	Details bool
 	// CommandConfig is the path that printed commands pass as --command-config, or "".
@@ -52,6 +55,23 @@ type (
 
 // ScanAccepts reports whether a key is a what-if of a [Scan].
 func ScanAccepts(key string) bool { return scan.Accepts(key) }
+
+// ScanChange is what-ifs that one command carries out, or a single one that no command does.
+type ScanChange struct {
+	Settings []calc.Pair
+	Note     string // conditions and side effects
+	Loss     string // "" if no record is deleted
+	Commands []string
+	Undo     []string
+}
+
+// ScanChanges returns the what-ifs of a scan. Those that delete records have commands only with mayDelete.
+func ScanChanges(r *ScanResult, mayDelete bool) (changes []ScanChange) {
+	for _, c := range scan.Changes(r, mayDelete) {
+		changes = append(changes, ScanChange(c))
+	}
+	return changes
+}
 
 func (q Scan) ask(j *job) (*Answer, error) {
 	var r *scan.Result
@@ -89,7 +109,7 @@ func (q Scan) ask(j *job) (*Answer, error) {
 		a.Status = InputNeeded
 	}
 	a.draft = func() brief.Draft {
-		d := scan.Draft(r, j.in.Goals)
+		d := scan.Draft(r, j.in.Goals, q.Now)
 		if lost != nil {
 			lost.AddFailure(&d)
 		} else if j.in.Goals.OfDisks().Survive != usage.NoFailure {
@@ -183,7 +203,7 @@ func (j *job) scanInput(skipUnreadable bool) (in scan.Input, problems []*calc.Fi
 		check := s.Input
 		// The horizon of a forecast is too short for this check, and a disk is no part of it.
 		check.Inventory, check.Settings = inv, slices.DeleteFunc(slices.Clone(s.Settings), func(p calc.Pair) bool {
-			return p.Key == "horizon" || p.Key == "disk"
+			return p.Key == "horizon" || p.Key == "disk" || scan.OfLogDir(p.Key)
 		})
 		a, err := Metadata{}.ask(&job{j.ctx, &Scenario{in: scenario.Load(check), progress: j.progress}})
 		if err != nil {

@@ -32,3 +32,9 @@ func NewLook(a *calc.Answer) *report.Look {
 	*private.Of(look) = UnitsOf(a).sizes
 	return look
 }
+
+// Units returns the units of the answer's [Brief].
+func (a *Answer) Units() Units { return Units{format.Sizes{Units: a.brief().Units, HasDisk: true}} }
+
+// UsageLimit returns the most that a disk of some size may hold under max.disk.usage.
+func (a *Answer) UsageLimit(size calc.Bytes) calc.Bytes { return a.brief().Limit.Of(size) }

@@ -42,17 +42,32 @@ type rankedMove struct {
 	minor    int // 1 if this move, or an earlier one on its broker, gains little; otherwise 0
 }
 
-// suggestMoves finds moves between the log directories of each broker, for the placement after the
-// last change. Each move is checked against the simulated usage of both directories: it lowers the
+// periodOfMoves returns the placement after the last change. If the changes only add empty log directories, and come too late
+// for one that fills up, it returns the first.
+func (r *Result) periodOfMoves() *period {
+	first, last := &r.layout.snapshot[0], &r.layout.snapshot[len(r.layout.snapshot)-1]
+	if !slices.ContainsFunc(r.Dirs, func(d Dir) bool { return d.Crosses[len(Levels)-1] < last.from }) {
+		return last
+	}
+	for i := range r.Dirs {
+		if r.Dirs[i].Offline || !slices.Equal(first.of(i), last.of(i)) {
+			return last
+		}
+	}
+	return first
+}
+
+// suggestMoves finds moves between the log directories of each broker, for the placement of
+// [Result.periodOfMoves]. Each move is checked against the simulated usage of both directories: it lowers the
 // higher of their peak utilizations and does not fill the target. Moves from the fullest directories
 // come first and minor moves last, so any prefix of the list is worth applying.
 func (r *Result) suggestMoves() {
-	last := &r.layout.snapshot[len(r.layout.snapshot)-1]
+	last := r.periodOfMoves()
 	r.MovesAt = last.from
 	byBroker := map[int32][]int{}
 	standIn := calc.Bytes(1)
 	for i := range r.Dirs {
-		if d := &r.Dirs[i]; !d.Offline {
+		if d := &r.Dirs[i]; !d.Offline && d.There(last.from) {
 			byBroker[d.Broker] = append(byBroker[d.Broker], i)
 			_, peak := d.Peak()
 			standIn = max(standIn, d.Size, peak)

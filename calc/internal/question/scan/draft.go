@@ -17,13 +17,14 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
-var othersAtRisk = regexp.MustCompile(` ?\S+ other log director\w+ \w+ at risk within [^.]+\.`) //text:no
+var othersAtRisk = regexp.MustCompile(` ?\S+ other log director\w+ \w+ at risk (?:within|until) [^.]+\.`) //text:no
 
-// Draft returns the verdict of a scan. Its only commands are those of the way out that delete nothing.
-func Draft(r *Result, goals scenario.Goals) brief.Draft {
+// Draft returns the verdict of a scan. Its only commands are those of the way out that delete nothing. now is as in
+// [Result.Headline].
+func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	unlabelled := *r
 	unlabelled.WhatIf = nil
-	headline, rest := unlabelled.Headline(0)
+	headline, rest := unlabelled.Headline(now)
 	if i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.dir != nil }); i >= 0 {
 		rest = strings.TrimSpace(strings.Replace(rest, r.missingInput(&r.LogDirs[i]), "", 1)) // the gaps say it
 	}

@@ -168,18 +168,23 @@ func (m *model) mayHost(b *snapshot.Broker, r *replica) bool {
 	})
 }
 
+func (mv move) assignment() advice.Assignment {
+	part := mv.partition
+	a := advice.Assignment{Topic: part.topic.Name, Partition: part.ID, Replicas: slices.Clone(part.Replicas),
+		LogDirs: slices.Repeat([]string{"any"}, len(part.Replicas))}
+	i := slices.Index(a.Replicas, mv.Broker)
+	a.Replicas[i], a.LogDirs[i] = mv.to.Broker.ID, mv.to.Path
+	return a
+}
+
 func (p *planner) moveOption(moves []move) Option {
 	o := Option{Kind: KindMove, Loss: "Nothing is lost.", Unread: []string{}, Bounded: true, Undo: []string{}}
 	var plan []advice.Assignment
 	var names, destinations []string
 	for _, m := range moves {
 		part := m.partition
-		a := advice.Assignment{Topic: part.topic.Name, Partition: part.ID, Replicas: slices.Clone(part.Replicas),
-			LogDirs: slices.Repeat([]string{"any"}, len(part.Replicas))}
-		i := slices.Index(a.Replicas, m.Broker)
-		a.Replicas[i], a.LogDirs[i] = m.to.Broker.ID, m.to.Path
-		plan, names = append(plan, a), append(names, m.name())
-		o.Topics, destinations = appendNew(o.Topics, a.Topic), appendNew(destinations, m.to.name())
+		plan, names, o.Settings = append(plan, m.assignment()), append(names, m.name()), append(o.Settings, m.setting())
+		o.Topics, destinations = appendNew(o.Topics, part.topic.Name), appendNew(destinations, m.to.name())
 		// The copy must also catch up with new records.
 		speed := max(moveSpeed-calc.Bytes(part.rate.High.PerSecond()), moveSpeed/10)
 		o.Within = sum(o.Within, scaled(calc.Second, m.Bytes, speed))

@@ -353,7 +353,11 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 		}
 		titles, losses, o.Topics = append(titles, title), append(losses, loss), append(o.Topics, t.Name)
 		o.Within, o.Commands, o.Undo = max(o.Within, c.within), append(o.Commands, a.Commands...), append(o.Undo, a.Undo...)
-		if c.kind == KindRetention {
+		whatIf := calc.Pair{Key: t.Name + ":" + c.key, Value: calc.Bytes(c.value).ShortText()}
+		if strings.HasSuffix(c.key, ".ms") {
+			whatIf.Value = calc.Millis(c.value).Text()
+		}
+		if o.Settings = append(o.Settings, whatIf); c.kind == KindRetention {
 			o.Kind, o.LostHistory = KindRetention, max(o.LostHistory, c.lostHistory())
 		}
 		if c.kind != KindLocal {

@@ -24,6 +24,7 @@ type model struct {
 	largest []*topic // the same, by size
 	volumes []*volume
 	dirs    []*logDir
+	moved   []move // by what-ifs
 
 	times []calc.Millis // of the forecast, from 0 to the horizon; nil without one
 
@@ -121,6 +122,7 @@ func newModel(in Input) (*model, error) {
 		t.inferConfig()
 		m.topics = append(m.topics, t)
 	}
+	problems = append(problems, m.changeLogDirs()...)
 	m.estimateRates(resolver)
 	for _, t := range m.topics {
 		m.diagnose(t)

@@ -118,7 +118,7 @@ const (
 
 // Text formats the first screen for a terminal of 80 columns.
 func (r *Result) Text() []byte {
-	return []byte(Draft(r, scenario.Goals{}).Brief().Screen(brief.Style{}))
+	return []byte(Draft(r, scenario.Goals{}, 0).Brief().Screen(brief.Style{}))
 }
 
 // DetailedText formats the whole result for a terminal of 80 columns.

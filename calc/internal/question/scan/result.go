@@ -215,6 +215,9 @@ type Option struct {
 	Commands []string `json:"commands"`
 	Undo     []string `json:"undo_commands"`
 
+	// Settings are the what-ifs that have the same effect.
+	Settings []calc.Pair `json:"-"`
+
 	estimated bool  // Freed is no bound
 	lost      int64 // see [lossOf]
 }

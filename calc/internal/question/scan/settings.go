@@ -64,6 +64,7 @@ func (m *model) readSettings() (problems []error) {
 		rate, _ := calc.ParseRate(p.Value)
 		switch {
 		case scenario.IsGoal(p.Key): // the scenario has parsed it
+		case OfLogDir(p.Key): // see [model.changeLogDirs]
 		case p.Key == cluster.TotalKey:
 			total, err := cluster.ParseTotal(p.Value)
 			if amount, per := total.Ratio(); err == nil {

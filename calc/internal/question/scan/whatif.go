@@ -1,0 +1,169 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/output/advice"
+)
+
+// This file has the what-ifs about log directories, and the commands that would carry out any what-if.
+
+// moveKey ends the key of the what-if PARTITION@BROKER:move=BROKER:PATH.
+const moveKey = ":move"
+
+// OfLogDir reports whether a key is a what-if about a log directory, which no other question accepts.
+func OfLogDir(key string) bool {
+	return strings.HasSuffix(key, moveKey) || strings.HasSuffix(key, ":disk") && strings.Contains(key, "/")
+}
+
+// dirNamed returns the online log directory that is named BROKER:PATH or as in a sentence, or nil.
+func (m *model) dirNamed(name string) *logDir {
+	if i := slices.IndexFunc(m.dirs, func(d *logDir) bool { return name == d.name() || name == d.flag() }); i >= 0 {
+		return m.dirs[i]
+	}
+	return nil
+}
+
+func (d *logDir) flag() string { return place{d.Broker, d.LogDir}.flag() }
+
+func (mv move) setting() calc.Pair {
+	return calc.Pair{Key: fmt.Sprintf("%s@%d%s", mv.name(), mv.Broker, moveKey), Value: mv.to.flag()}
+}
+
+// changeLogDirs resizes volumes and moves replicas.
+func (m *model) changeLogDirs() (problems []error) {
+	for _, p := range m.in.Settings {
+		if !OfLogDir(p.Key) {
+			continue
+		}
+		apply := m.moveReplica
+		if !strings.HasSuffix(p.Key, moveKey) {
+			apply = m.resize
+		}
+		if problem, hint := apply(p); problem != "" {
+			problems = append(problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
+		}
+	}
+	return problems
+}
+
+const unknownDir = "no such log directory is online"
+
+func (m *model) resize(p calc.Pair) (problem, hint string) {
+	d := m.dirNamed(strings.TrimSuffix(p.Key, ":disk"))
+	size, err := calc.ParseBytes(p.Value)
+	switch {
+	case d == nil:
+		return unknownDir, "name it as BROKER:PATH"
+	case err != nil || size < calc.MiB:
+		return "is not the size of a disk", "specify one with a unit, such as 2TiB"
+	}
+	d.volume.total, d.volume.usable = size, size-d.volume.used()
+	return "", ""
+}
+
+func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
+	to := m.dirNamed(p.Value)
+	if to == nil {
+		return unknownDir, "name it as BROKER:PATH"
+	}
+	for _, from := range m.dirs {
+		i := slices.IndexFunc(from.replicas, func(r *replica) bool { return move{r, to}.setting().Key == p.Key })
+		if i < 0 {
+			continue
+		}
+		r := from.replicas[i]
+		if r.partition.isMoving() || !m.mayReassign(r) || !m.mayHost(to.Broker, r) ||
+			slices.ContainsFunc(m.moved, func(other move) bool { return other.partition == r.partition }) {
+			return "this replica cannot move there", "move one replica per partition, to a running broker in a free rack"
+		}
+		from.replicas, to.replicas, r.dir = slices.Delete(from.replicas, i, i+1), append(to.replicas, r), to
+		for _, part := range []struct {
+			*logDir
+			bytes calc.Bytes
+		}{{from, -r.size()}, {to, r.size()}} {
+			part.Replicas += part.bytes
+			part.volume.replicas += part.bytes
+			part.volume.usable -= part.bytes
+		}
+		m.moved = append(m.moved, move{r, to})
+		return "", ""
+	}
+	return "no such replica is online", "name it as TOPIC-PARTITION@BROKER"
+}
+
+// Change is what-ifs that one command carries out, or a single one that no command does.
+type Change struct {
+	Settings []calc.Pair
+	Note     string // conditions and side effects
+	Loss     string // "" if no record is deleted
+	Commands []string
+	Undo     []string
+}
+
+// Changes returns the what-ifs of a result. Those that delete records have commands only if these are asked for.
+func Changes(r *Result, mayDelete bool) (changes []Change) {
+	m := r.model
+	if m.moved != nil {
+		var c Change
+		var plan []advice.Assignment
+		for _, mv := range m.moved {
+			c.Settings, plan = append(c.Settings, mv.setting()), append(plan, mv.assignment())
+		}
+		a := m.printer().Reassign(plan, m.reassignments())
+		c.Commands, c.Note = a.Commands, a.Note()
+		changes = append(changes, c)
+	}
+	for _, text := range r.WhatIf {
+		key, value, _ := strings.Cut(text, "=")
+		name, config, _ := strings.Cut(key, ":")
+		c := Change{Settings: []calc.Pair{{Key: key, Value: value}}}
+		row, _, known := calc.SettingOf(config)
+		if i := slices.IndexFunc(m.topics, func(t *topic) bool { return t.Name == name }); i >= 0 && known && !row.Own && !row.Broker {
+			m.addCommands(&c, m.topics[i], calc.Pair{Key: config, Value: value})
+		}
+		if c.Loss != "" && !mayDelete {
+			c.Commands, c.Undo = nil, nil
+		}
+		if !strings.HasSuffix(key, moveKey) {
+			changes = append(changes, c)
+		}
+	}
+	return changes
+}
+
+// addCommands adds the change of a topic's config, or the reason why the rules for advice forbid it.
+func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
+	loss := fmt.Sprintf("the records of %s that the new %s no longer keeps", t.Name, p.Key)
+	switch p.Key {
+	case "retention.ms":
+		loss = fmt.Sprintf("the records of %s that are older than %s", t.Name, p.Value)
+	case "retention.bytes":
+		loss = fmt.Sprintf("all but the newest %s of each partition of %s", p.Value, t.Name)
+	}
+	var in calc.Input
+	_ = in.Set(p.Key, p.Value) // readSettings has checked it
+	p.Value, _ = in.KafkaValue(p.Key)
+	printer := m.printer()
+	printer.MayDelete = !t.holdsState()
+	today := m.adviceOn(t.Topic)
+	if today.Values = maps.Clone(today.Values); today.Unknown == "" { // a topic that was read has this value, even if it is a default
+		today.Values["retention.ms"] = fmt.Sprint(int64(t.today.log.RetentionMs))
+	}
+	a, ok := printer.Alter(today, loss, p)
+	switch {
+	case !ok:
+		c.Note = fmt.Sprintf("This can delete records. There is no command, because of %s.",
+			cmp.Or(m.unknownStorage(t.Topic), "the state that an application keeps in this topic"))
+	case a.Loss != "":
+		a.Loss += " " + "Check that all consumers have read them."
+		fallthrough
+	default:
+		c.Commands, c.Undo, c.Note, c.Loss = a.Commands, a.Undo, a.Note(), a.Loss
+	}
+}
