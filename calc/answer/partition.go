@@ -29,7 +29,7 @@ func (q Partition) ask(j *job) (*Answer, error) {
 		return nil, j.ctx.Err()
 	}
 	o := report.Options{Input: t.Written(), Events: q.Events, Warnings: t.Warnings, Assumed: t.Assumed}
-	a := partitionAnswer(fit.OfTopic(j.in, t, simulated), simulated, t)
+	a := j.partitionAnswer(fit.OfTopic(j.in, t, simulated), simulated, t)
 	a.formats = map[Format]func(io.Writer) error{
 		Text: func(w io.Writer) error { return report.WriteText(w, simulated, o) },
 		JSON: func(w io.Writer) error { return report.WriteJSON(w, simulated, o) },
@@ -43,7 +43,8 @@ func (j *job) simulate(t *scenario.Topic) *calc.Answer {
 }
 
 // partitionAnswer returns the answer for a simulated topic, without its formats.
-func partitionAnswer(judged *fit.Topic, simulated *calc.Answer, t *scenario.Topic) *Answer {
+func (j *job) partitionAnswer(judged *fit.Topic, simulated *calc.Answer, t *scenario.Topic) *Answer {
+	judged.Alive = func() bool { return j.advance(1, 1) }
 	a := &Answer{
 		Summary: report.Sentence(simulated).String(), Assumed: append(report.Assumptions(simulated), t.Assumed...),
 		Warnings: t.Warnings, Detail: simulated, draft: judged.Draft,
@@ -80,7 +81,7 @@ func (q Compare) ask(j *job) (*Answer, error) {
 		return nil, j.ctx.Err()
 	}
 	judged := fit.OfTopic(overlay.Scenario, after, changed)
-	a, assumed := partitionAnswer(judged, changed, after), slices.Concat(before.Assumed, after.Assumed)
+	a, assumed := j.partitionAnswer(judged, changed, after), slices.Concat(before.Assumed, after.Assumed)
 	a.draft = func() brief.Draft {
 		d := fit.Compare(fit.OfTopic(j.in, before, old), judged)
 		for _, kept := range overlay.Kept { // the difference may not be the one that was meant

@@ -229,7 +229,7 @@ func TestSlowSegmentsOutliveRetention(t *testing.T) {
 	require.NoError(t, err)
 	verdicts, disk, err := CheckAndPlay(r)
 	require.NoError(t, err)
-	assert.Contains(t, Decide(verdicts).Sentence, "Records stay for up to 9 d 5 h, although the retention is 2 d.")
+	assert.Contains(t, Decide(verdicts).Sentence, "Records stay for up to 9 d 5 h in the worst case, although the retention is 2 d.")
 	assert.InDelta(t, 9.1, days(disk.Kept[0].Most), 0.1)
 }
 

@@ -134,7 +134,7 @@ func (r *Request) keptLonger(rule *Rule, t *Topic) *Verdict {
 	if r.Plan().ID == "cloud-storage" {
 		longest = intmath.Add(longest, calc.Day) // until the daily cleanup
 	}
-	return &Verdict{Sentence: fmt.Sprintf("Records stay for up to %s, although the retention is %s. Only full segments are deleted, and a segment fills in %s.",
+	return &Verdict{Sentence: fmt.Sprintf("Records stay for up to %s in the worst case, although the retention is %s. Only full segments are deleted, and a segment fills in %s.",
 		format.Duration(longest), format.Duration(calc.Millis(retention)), format.Duration(fill))}
 }
 

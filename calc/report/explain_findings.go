@@ -97,10 +97,10 @@ func Findings(a *calc.Answer) []Finding {
 func DetectFindings(a *calc.Answer) []Finding { return newFinder(a, runScenario).detect() }
 
 // Diagnose returns what a summary needs: the main cause of the peak, which is nil if retention explains it and the disk is not
-// too full, and the findings that hold for the input. Those that need no assumption come first. Only the first finding that
-// can have remedies has them, so this is much faster than [Findings].
-func Diagnose(a *calc.Answer) (cause Words, findings []Finding) {
-	f := newFinder(a, runScenario)
+// too full, followed by what scheduled changes free, and the findings that hold for the input. Those that need no assumption come first. Only the first finding that
+// can have remedies has them, so this is much faster than [Findings]. run is as in [VerifyFixes].
+func Diagnose(a *calc.Answer, run func(calc.Scenario) (calc.Answer, bool)) (cause Words, findings []Finding) {
+	f := newFinder(a, run)
 	all := f.detect()
 	findings = slices.DeleteFunc(slices.Clone(all), func(n Finding) bool { return ofExample(a, &n) })
 	if i := slices.IndexFunc(findings, func(n Finding) bool { return n.Ask != "" }); i >= 0 {
@@ -119,6 +119,9 @@ func Diagnose(a *calc.Answer) (cause Words, findings []Finding) {
 		cause = growth.Words
 	case f.diskCause() != "":
 		cause = marked(strings.TrimSpace(f.diskCause()))
+	}
+	if !isExample(a) {
+		cause.freedSpace(a)
 	}
 	return cause, findings
 }

@@ -113,6 +113,8 @@ func (w *Words) frees(a *calc.Answer, subject string, at calc.Millis, bytes calc
 	w.say(perPartition(a))
 	if _, given := a.Scenario.Brokers(); (given || a.Disk != nil) && !a.Scenario.Skewed() && a.Scenario.ReplicasPerDisk() > 1 {
 		w.say(" (" + sizeText(a, Times(bytes, a.Scenario.ReplicasPerDisk())) + " on the fullest broker)")
+	} else if replicas := a.Scenario.Partitions() * a.Scenario.ReplicationFactor(); replicas > 1 && !a.Scenario.Skewed() {
+		w.say(" (" + sizeText(a, Times(bytes, replicas)) + " for the topic)")
 	}
 	w.say(" after ")
 	w.figure(Span(freedAt - at))

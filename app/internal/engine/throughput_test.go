@@ -48,7 +48,7 @@ func TestExamplePredictsNothingAboutTheDisk(t *testing.T) {
 			assert.Equal(t, a.Headline, lanes.Headline)
 			p.show(link.TieredView)
 			panels = append(panels, get(p, view.LanesPanel), get(p, view.CardPanel))
-			assert.Contains(t, get(p, view.CardPanel).Text, "This disk holds up to")
+			assert.Contains(t, get(p, view.CardPanel).Text, "this disk holds up to")
 		}
 		assert.Contains(t, get(p, view.CardPanel).SVG, "Example at 1")
 		assert.NotRegexp(t, `full after|not full|would be full|% of the disk|disk per replica|headroom starts`, allText(t, panels...), settings)

@@ -36,7 +36,7 @@ func (b *Brief) Markdown(m *layout.Markdown) {
 	for _, f := range b.Fixes {
 		items = append(items, fmt.Sprintf("Fix: %s (%s)", strings.Join(f.Settings, " "), f.effect()))
 	}
-	if b.Unused != nil {
+	if len(b.Unused) > 0 {
 		items = append(items, fmt.Sprintf("Unused: %s", strings.Join(b.Unused, " ")))
 	}
 	m.List("", items)

@@ -253,7 +253,7 @@ func (s *screen) steps() (text string) {
 	if assumed != nil {
 		add("Assumed", Step{For: listed(assumed, " ")})
 	}
-	if s.Unused != nil {
+	if len(s.Unused) > 0 {
 		add("Unused", Step{For: strings.Join(s.Unused, " ")})
 	}
 	if s.Source != "" {

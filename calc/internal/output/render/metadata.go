@@ -53,7 +53,9 @@ func (m *Metadata) Draft() brief.Draft {
 	if d.Figures.Indented, d.Figures.Rows = true, d.Figures.Rows[1:]; Unsafe(f) {
 		d.Status = brief.Fails
 	}
-	if f.Verdict == calc.VerdictAtRisk {
+	if f.Verdict == calc.VerdictUnbounded {
+		d.Headline = fmt.Sprintf("Safe, but %s grows by %s per year", calc.MetadataTopicName, f.PerYear)
+	} else if f.Verdict == calc.VerdictAtRisk {
 		d.Headline = fmt.Sprintf("At risk from %s: a restart or reassignment can orphan remote segments", format.Duration(f.From))
 		d.Cause = fmt.Sprintf("%s is deleted before the segments that it describes. No broker can then read or delete them (KAFKA-15682).",
 			calc.MetadataTopicName)

@@ -40,6 +40,8 @@ func (c *Service) Draft(d brief.Draft, verdict string) brief.Draft {
 		if d.Headline = fmt.Sprintf("%s by %s. %s", decides.Effect.Label(), name, strings.TrimSuffix(first, ".")); len(d.Headline) > 140 {
 			d.Headline, d.Cause = strings.TrimSuffix(fmt.Sprintf("%s by %s: %s", decides.Effect.Label(), name, known), ": "), finding(decides)
 		}
+	case c.outgrows():
+		d.Status, d.Headline = brief.Tight, fmt.Sprintf("Fits only if %s enlarges the disks in time: %s", name, known)
 	case verdict != "" && d.Limit.Status(c.Usage.Used, c.Usage.Size) != brief.OK:
 		d.Headline = verdict
 	case known != "":
@@ -87,10 +89,20 @@ func (c *Service) aboutDisk(v provider.Verdict) bool {
 	return c.Usage != nil && c.Usage.Scope == provider.BrokerStorage && (ok && rule.Ladder != nil || !ok && (v.Effect == provider.Blocked || v.Effect == provider.Advised))
 }
 
-// Judged reports whether max.disk.usage applies: the service sells a disk per broker, and does not free space there itself.
+// Judged reports whether max.disk.usage applies: the service sells a disk per broker, and neither frees space there nor enlarges it
+// by itself.
 func (c *Service) Judged() bool {
+	if c.outgrows() {
+		return false
+	}
 	return c.Usage != nil && c.Usage.Scope == provider.BrokerStorage && !c.Usage.Unbounded &&
 		!slices.ContainsFunc(c.Request.Limits().Thresholds, func(g provider.Rung) bool { return g.Trims && c.Decides.Effect >= provider.Noted })
+}
+
+// outgrows reports whether the topics exceed a disk, and the service only notes that it will enlarge it.
+func (c *Service) outgrows() bool {
+	u := c.Usage
+	return u != nil && u.Size > 0 && u.Used >= u.Size && c.Decides.Effect == provider.Noted
 }
 
 // addBars adds the reserved and the used storage, and returns the first of them in words.
@@ -205,6 +217,9 @@ func (c *Service) draftOfAll(d brief.Draft) brief.Draft {
 	if d.Known = d.Headline; rejected == 0 && accepted < len(rows) {
 		d.Gaps = append(d.Gaps, gap.Gap{Missing: "more input for some plans", Next: "--details"})
 	}
+	d.Assumed = slices.DeleteFunc(slices.Clone(c.Assumed), func(a calc.Assumption) bool { // if the services differ
+		return slices.ContainsFunc(c.Assumed, func(b calc.Assumption) bool { return a.Key == b.Key && a.Value != b.Value })
+	})
 	d.Figures = layout.Table{Remarks: true}
 	for _, label := range labels {
 		text := serviceNames(groups[label])

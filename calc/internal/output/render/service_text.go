@@ -196,7 +196,7 @@ func writeDisk(l layout.Writer, d *provider.Disk, units format.Units) {
 		if name := cmp.Or(k.Topic, "the topic"); k.Least == calc.Never {
 			items = append(items, fmt.Sprintf("%s: nothing is deleted; the oldest record reaches an age of %s", name, k.Most))
 		} else {
-			items = append(items, fmt.Sprintf("%s: records are kept for %s to %s; configured retention: %s", name, k.Least, k.Most, limit(k.Configured)))
+			items = append(items, fmt.Sprintf("%s: records are kept for %s to %s in the simulation; configured retention: %s", name, k.Least, k.Most, limit(k.Configured)))
 		}
 	}
 	if more := moreTopics(len(d.Kept)); more != "" {

@@ -37,7 +37,7 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 	for _, f := range top.Fixes {
 		alerts = append(alerts, fmt.Sprintf("Fix: %s (%s)", code(strings.Join(f.Settings, " ")), f.Effect))
 	}
-	if top.Unused != nil {
+	if len(top.Unused) > 0 {
 		alerts = append(alerts, fmt.Sprintf("Unused: %s", code(strings.Join(top.Unused, " "))))
 	}
 	if cost := top.Cost; cost != "" {

@@ -54,7 +54,8 @@ func (c *Cluster) Fails() bool {
 func (c *Cluster) Draft() brief.Draft {
 	r, gaps, topics := c.result, cluster.GapsIn(c.result), Inputs(c.input.Description)
 	d := c.Disks.Draft(c.input.Unused)
-	d.Question, d.Headline, d.Assumed = Topics(topics...)+Brokers(c.Cluster, c.Units), c.Verdict(c.Worst), r.Assumed
+	d.Question, d.Headline, d.Assumed = Topics(topics...)+Brokers(c.Cluster, c.Units), c.Verdict(c.Worst), slices.Clone(r.Assumed)
+	d.Assumed = slices.DeleteFunc(d.Assumed, func(a calc.Assumption) bool { return a.Key == "topic.produce" || a.Key == "disk" }) // the headline says so
 	d.Next = []brief.Step{{Type: "--details", For: "thresholds, replica moves, open files"}}
 	if c.placed == nil {
 		d.Question += ", " + fmt.Sprintf("and %s", textfmt.Count(len(r.Changes), "scheduled change", "scheduled changes"))
@@ -64,10 +65,9 @@ func (c *Cluster) Draft() brief.Draft {
 		d.Headline, c.limited = c.atLimits(c.Worst), true
 	}
 	c.addBars(&d)
+	d.Known = c.atLeast(c.Worst)
 	if gaps.Open != nil {
-		subject, _ := c.subject()
-		d.Gaps = append(d.Gaps, ThroughputGap(cluster.NamesOf(gaps.Open), len(topics) > 1))
-		if d.Known = fmt.Sprintf("%s needs at least %s", subject, c.Amount(c.Worst.Peak, c.Worst.Size)); cluster.NothingKnown(r) {
+		if d.Gaps = append(d.Gaps, ThroughputGap(cluster.NamesOf(gaps.Open), len(topics) > 1)); cluster.NothingKnown(r) {
 			d.Known, d.Bars = Clause(cluster.HighestText(r)), nil
 		}
 	}
@@ -182,8 +182,16 @@ func (c *Cluster) advise(d *brief.Draft, t *cluster.Topic, share calc.Bytes) {
 	}
 	d.Cause += ", " + fmt.Sprintf("which keeps records %s.", retention(cluster.InputOf(c.input.Description, t)))
 	var settings [][]report.Fix
-	if s, _, simulated := cluster.Hottest(r, dir.Filling[0].Topic); simulated {
-		cause, findings := report.Diagnose(new(calc.Run(s)))
+	if s, hottest, simulated := cluster.Hottest(r, dir.Filling[0].Topic); simulated {
+		// One replica on a disk that holds it shows what Kafka stores besides the retained data, in the units of the cluster.
+		in, disk := s.Input(), c.Units.SettingUp(intmath.Add(dir.Size, intmath.Add(hottest, hottest)))
+		for key, value := range map[string]string{"disk": disk, "horizon": s.Horizon().Text(), "partitions": "1", "replication.factor": "1"} {
+			_ = in.Set(key, value) // NewScenario validates it
+		}
+		if onDisk, err := calc.NewScenario(in); err == nil {
+			s = onDisk
+		}
+		cause, findings := report.Diagnose(new(calc.Run(s)), func(s calc.Scenario) (calc.Answer, bool) { return calc.Run(s), true })
 		if cause != nil {
 			d.Cause = strings.TrimSpace(strings.Replace(prefix, ":", ": ", 1) + cause.String())
 		}
@@ -251,7 +259,7 @@ func (c *Cluster) retry(prefix string, fixes ...report.Fix) []brief.Fix {
 	var settings []string
 	for _, f := range fixes {
 		row, _, _ := calc.SettingOf(f.Key)
-		if f.Key == "topic.produce" || f.Key == "horizon" {
+		if row.Own { // the hardware has its own fixes
 			continue
 		} else if !row.Broker {
 			f.Key = prefix + f.Key

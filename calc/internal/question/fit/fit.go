@@ -90,7 +90,7 @@ func (d Disks) Verdict(c usage.Case) string {
 	case c.Size == 0 && lost != "":
 		return fmt.Sprintf("After %s, %s needs %s", lost, subject, amount)
 	case c.Size == 0:
-		return fmt.Sprintf("Usage of %s peaks at %s", subject, amount)
+		return strings.TrimSuffix(format.Sentence(fmt.Sprintf("%s peaks at %s", subject, amount)), ".")
 	case status == brief.Fails && lost != "":
 		return fmt.Sprintf("Does not fit after %s: %s needs %s", lost, subject, amount)
 	case status == brief.Fails:
@@ -103,6 +103,12 @@ func (d Disks) Verdict(c usage.Case) string {
 		return fmt.Sprintf("Fits, also after %s: %s peaks at %s", survives, subject, amount)
 	}
 	return fmt.Sprintf("Fits: %s peaks at %s", subject, amount)
+}
+
+// atLeast returns what holds for a case whatever input is missing.
+func (d Disks) atLeast(c usage.Case) string {
+	subject, _ := d.subject()
+	return fmt.Sprintf("%s needs at least %s", subject, d.Amount(c.Peak, c.Size))
 }
 
 // atLimits returns the headline for topics that count at their size limit.

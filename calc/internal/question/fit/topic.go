@@ -3,6 +3,7 @@ package fit
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -26,16 +27,20 @@ type Topic struct {
 	Normal, Worst usage.Case
 	Unknown       []string // other topics whose size is unknown
 
+	// Alive may be nil. It is called while a fix is simulated, and cancels that by returning false.
+	Alive func() bool
+
 	input  *scenario.Topic
 	answer *calc.Answer
 	placed *usage.Report
+	trials map[string]calc.Answer // by their settings
 }
 
 // OfTopic finds the worst case of a simulated topic. Without a throughput, the topic counts at its size limit.
 func OfTopic(s *scenario.Scenario, input *scenario.Topic, a *calc.Answer) *Topic {
 	placed := *private.Of(&a.Scenario)
 	disk, _ := a.Scenario.Disk()
-	t := &Topic{Disks: Disks{Scenario: s, Goals: s.Goals, Units: format.SizesOf(disk, a.Scenario.Input().Given).Units}, input: input, answer: a, placed: placed, Unknown: placed.Unknown}
+	t := &Topic{Disks: Disks{Scenario: s, Goals: s.Goals, Units: format.SizesOf(disk, a.Scenario.Input().Given).Units}, input: input, answer: a, placed: placed, trials: map[string]calc.Answer{}, Unknown: placed.Unknown}
 	if placed.Dir.Course == nil {
 		return t
 	}
@@ -64,8 +69,8 @@ func (t *Topic) Draft() brief.Draft {
 	})
 	d.Next = []brief.Step{{Type: "--details", For: "all findings, worst case, files, events"}}
 	d.Unused = append(d.Unused, t.notFollowed(a.Scenario)...)
-	cause, findings := report.Diagnose(a)
-	d.Cause = cause.String()
+	cause, findings := report.Diagnose(a, t.run)
+	d.Cause = strings.TrimSpace(cause.String())
 	if t.Worst.Peak > 0 {
 		t.judge(&d)
 	}
@@ -134,7 +139,7 @@ func (t *Topic) judge(d *brief.Draft) {
 		d.Headline = t.atLimits(t.Worst)
 	default:
 		d.Headline = t.Verdict(t.Worst)
-		d.Known = fmt.Sprintf("%s needs at least %s", subject, t.Amount(t.Worst.Peak, t.Worst.Size))
+		d.Known = t.atLeast(t.Worst)
 	}
 	t.qualify(d, t.Worst.Peak < t.Worst.Size, 1)
 }
@@ -144,15 +149,16 @@ func (t *Topic) addFinding(d *brief.Draft, f report.Finding) {
 	text, _, _ := strings.Cut(f.Words.String(), ". ")
 	switch f.ID {
 	case "key-count-missing":
-		d.Gaps, d.Known, d.Cause = append(d.Gaps, keysGap(true)), "", ""
+		d.Gaps, d.Cause, d.Extra, d.Figures = append(d.Gaps, keysGap(true)), "", "", layout.Table{}
+		d.Known = fmt.Sprintf("if every key is unique, %s", Clause(strings.Replace(strings.TrimPrefix(d.Headline, "Does not fit: "), " if every key is unique", "", 1)))
 	case "disk-full", "disk-nearly-full":
 	case "retention-time-not-reached":
 		if t.answer.Scenario.Input().IsSet("retention.ms") {
 			d.Findings = append(d.Findings, "Records are deleted before retention.ms. "+f.Words.String())
 		}
 	case "horizon-too-short", "disk-full-after-horizon":
-		if still := fmt.Sprintf("but only %s are simulated", format.Duration(t.answer.Timeline.Until())); t.Worst.Peak < t.Worst.Size && !strings.Contains(d.Headline, still) {
-			d.Headline += ", " + still
+		if until := fmt.Sprintf("Fits only for the simulated %s", format.Duration(t.answer.Timeline.Until())); f.ID != "horizon-too-short" {
+			d.Headline = strings.Replace(d.Headline, "Fits", until, 1)
 		}
 		if !t.answer.Scenario.HorizonGiven() && t.Worst.Size > 0 {
 			d.Gaps = append(d.Gaps, gap.Gap{Missing: "a longer simulation", Next: "horizon=TIME", About: gap.Usage})
@@ -166,7 +172,8 @@ func (t *Topic) addFinding(d *brief.Draft, f report.Finding) {
 	for _, r := range f.Remedies {
 		fix, in := brief.Fix{DeletesRecords: r.DeletesData}, t.answer.Scenario.Input()
 		for _, setting := range r.Settings {
-			if _ = in.Set(setting.Key, setting.Value); setting.Key != "topic.produce" { // the remedy has been simulated
+			if setting.Key != "topic.produce" {
+				_ = in.Set(setting.Key, setting.Value) // the remedy has been simulated
 				fix.Settings = append(fix.Settings, setting.Key+"="+setting.Value)
 			} else if len(d.Fixes) == 0 || !strings.HasPrefix(d.Next[0].Type, "topic.produce") {
 				d.Next = append(keepThroughput("", t.placed.Measured, t.Units), d.Next...)
@@ -181,11 +188,22 @@ func (t *Topic) addFinding(d *brief.Draft, f report.Finding) {
 	}
 }
 
+// run simulates a candidate fix, unless that has been done.
+func (t *Topic) run(s calc.Scenario) (calc.Answer, bool) {
+	alive := func(calc.Millis) bool { return t.Alive == nil || t.Alive() }
+	key := fmt.Sprint(maps.Collect(s.Input().Changed()))
+	if _, known := t.trials[key]; !known {
+		t.trials[key] = calc.RunWith(s, alive)
+	}
+	return t.trials[key], alive(0)
+}
+
 // effect describes the result of a changed scenario in a few words.
 func (t *Topic) effect(s calc.Scenario) string {
 	changed := *t.input
 	changed.Input = s.Input()
-	after := OfTopic(t.Scenario, &changed, new(calc.Run(s)))
+	simulated, _ := t.run(s)
+	after := OfTopic(t.Scenario, &changed, &simulated)
 	var effects []string
 	if after.Worst.Size > 0 {
 		effects = append(effects, after.peaksAt(after.Worst))
@@ -225,6 +243,9 @@ func (t *Topic) figures() layout.Table {
 	a, size := t.answer, t.Units.Size
 	peak, log := a.Timeline.Peak(), a.Scenario.Log()
 	table := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"One partition", size(peak.Allocated.Bytes), "at its peak"}}}
+	if _, steady := a.Timeline.Band(); !steady && a.Timeline.Counts().Deletions == 0 {
+		table.Rows[0][2] = fmt.Sprintf("after %s", format.Duration(a.Timeline.Until()))
+	}
 	_, key := log.LocalRetentionKeys()
 	if _, limit := log.LocalRetention(); log.Delete && limit >= 0 && peak.Allocated.Bytes > limit {
 		if log.LocalRetentionBytes < 0 {
@@ -238,7 +259,7 @@ func (t *Topic) figures() layout.Table {
 	if peak.Remote.Bytes > 0 {
 		table.Rows = append(table.Rows, []string{"Remote storage", size(cmp.Or(a.AllPartitions.Remote.Bytes, peak.Remote.Bytes)), "for the whole topic"})
 	}
-	if oldest := t.oldest(); oldest > 0 {
+	if oldest := t.oldest(); oldest > 0 && len(a.Scenario.Steps()) == 0 {
 		table.Rows = append(table.Rows, []string{"Records stay", report.Span(oldest), "at most"})
 	}
 	if m := t.placed.Measured; m.Applies() && m.Bytes > 0 {

@@ -47,18 +47,21 @@ func Topics(topics ...calc.Input) string {
 		return textfmt.Count(len(topics), "topic", "topics") + ", " + copies
 	}
 	in := topics[0]
+	kept := retention(in)
 	switch {
 	case in.IsSet("produce.series"):
 		throughput = "A varying throughput"
+	case !complete && !rate.Records() && strings.HasPrefix(kept, "for"):
+		throughput = "A topic that keeps data"
 	case !complete && !rate.Records():
-		throughput = "An unknown throughput"
+		throughput, kept = "A topic", strings.Replace(kept, "into a compacted topic", "with compaction", 1)
 	case rate.Records():
 		throughput = rate.Decimal()
 	case strings.HasSuffix(in.Get("topic.produce"), "/d") && !in.IsSet("partition.size") && !in.IsSet("topic.size"):
 		throughput = units.Size(total) + "/d"
 	}
 	replicas, _ := strconv.Atoi(strings.TrimSpace(in.Get("replication.factor")))
-	return fmt.Sprintf("%s %s, %s × %s", throughput, retention(in), copies, textfmt.Count(replicas, "replica", "replicas"))
+	return fmt.Sprintf("%s %s, %s × %s", throughput, kept, copies, textfmt.Count(replicas, "replica", "replicas"))
 }
 
 // retention describes how long a topic keeps its records.

@@ -117,6 +117,8 @@ func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 			bar.Status, bar.Note = brief.Fails, fmt.Sprintf("full in %s", format.Duration(max(*c.FullAfter/calc.Hour*calc.Hour, *c.FullAfter%calc.Hour/calc.Minute*calc.Minute, calc.Minute)))
 		} else if c.Full {
 			bar.Status, bar.Note = brief.Fails, "full" //text:yes
+		} else if c.Kind == BrokerLost && r.GeneratedPlan == nil {
+			bar.Label, bar.Note = "Broker lost", "nothing can move"
 		}
 		if d.Bars = append(d.Bars, bar); c.Kind == BrokerLost && s.survive == Normal && !c.WithinLimit {
 			d.Next = slices.Insert(d.Next, len(d.Next)-1, brief.Step{Type: "survive=broker", For: "leave room for the replicas of a lost broker"})
@@ -143,7 +145,9 @@ func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 			}
 		}
 		headroom := fmt.Sprintf("headroom, to stay below %s", brief.Limit(s.maxUsage()))
-		if r.LogDirs > 1 || s.limit(a) < s.usageLimit(a.disk) || s.service.Offer != nil {
+		if r.LogDirs > 1 {
+			headroom = "headroom, and uneven log directories"
+		} else if s.limit(a) < s.usageLimit(a.disk) || s.service.Offer != nil {
 			headroom = "headroom" //text:yes
 		}
 		var t layout.Terminal
