@@ -113,6 +113,9 @@ func (l *loader) addOtherData(c *estimate.Cluster) {
 	l.other = usage.OtherData{}
 	for i := range c.Volumes {
 		v := &c.Volumes[i]
+		if hasKey(l.Use.Overrides, "disk") && v.Dirs[0].Broker != v.Dirs[len(v.Dirs)-1].Broker {
+			continue // a disk per broker replaces a volume that brokers share
+		}
 		share := v.Outside() / calc.Bytes(len(v.Dirs))
 		for _, d := range v.Dirs {
 			l.other[usage.DirID{Broker: d.Broker.ID, Path: d.Path}] = share

@@ -33,6 +33,9 @@ func (p *past) findShift() (s shift, found bool) {
 		s, found = p.shiftIn(days)
 		found = found && p.lasts(s)
 	}
+	if live := p.liveLevel(); p.Blind > 3*hour/2 && !p.batches && 0 < live && live < min(2*s.before, s.level/2) {
+		return s, false // it has ended since the last look-up
+	}
 	return s, found && (s.age <= day || !isRamp(levels(days), int(s.settled/day))) && !p.followsWeekend(s)
 }
 

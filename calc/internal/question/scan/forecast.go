@@ -8,9 +8,11 @@ import (
 )
 
 const (
-	// The times of a forecast are the squares up to intervals². See [forecastTimes].
-	intervals        = 64
-	shortestInterval = 30 * calc.Second
+	// The times of a forecast are the squares up to intervals². Peaks within an interval are added as if they coincided, so
+	// a cluster gets as many as its size allows. See [forecastTimes].
+	fewestIntervals, mostIntervals = 64, 512
+	replicaIntervals               = 1_000_000
+	shortestInterval               = 30 * calc.Second
 	// pastIntervals cover pastSpan, or the horizon if that is shorter.
 	pastIntervals = 28
 	pastSpan      = 7 * calc.Day
@@ -57,8 +59,9 @@ func (u usage) peak() (mean, high calc.Bytes) {
 
 // forecastTimes returns the times from 0 to the horizon at which usage is known. A fill time is interpolated between two of
 // them, so each is at most a third later than the one before. A long horizon then does not blur the next hours.
-func forecastTimes(horizon calc.Millis) (times []calc.Millis) {
-	for i, t := int64(intervals), horizon; t > 0; {
+func forecastTimes(horizon calc.Millis, replicas int) (times []calc.Millis) {
+	intervals := int64(min(max(replicaIntervals/max(replicas, 1), fewestIntervals), mostIntervals))
+	for i, t := intervals, horizon; t > 0; {
 		times, i = append(times, t), max(i-1, 0)
 		square := min(scaled(horizon, i*i, intervals*intervals), t-1)
 		if t > shortestInterval {
@@ -90,7 +93,11 @@ func (m *model) rank() (total int) {
 // forecast simulates every partition, and reports whether it has finished.
 func (m *model) forecast(progress Progress) bool {
 	total, done := m.rank(), 0
-	m.times = forecastTimes(m.horizon)
+	replicas := 0
+	for _, d := range m.dirs {
+		replicas += len(d.replicas)
+	}
+	m.times = forecastTimes(m.horizon, replicas)
 	for _, d := range m.dirs {
 		d.usage = make(usage, len(m.times))
 		for k := range layers {

@@ -97,7 +97,11 @@ func (m *model) unmodeledGap(name string) gap.Gap {
 }
 
 func keysGap(names []string) gap.Gap {
-	return gap.Gap{Missing: "the key count of " + firstOf(names, 2), Next: names[0] + ":record.keys=N", About: gap.Usage}
+	subject := names[0]
+	if len(names) > 1 || len(subject) > 30 { // the names of Kafka Streams do not fit in a headline
+		subject = textfmt.Count(len(names), "compacted topic", "compacted topics")
+	}
+	return gap.Gap{Missing: "the key count of " + subject, Next: names[0] + ":record.keys=N", About: gap.Usage}
 }
 
 // undecidedKeys returns the topics before their first compaction, if the volume fills up in case none of their keys repeats.

@@ -16,9 +16,9 @@ func TestHeadlineOfAnOldSnapshot(t *testing.T) {
 	t.Parallel()
 	r := example().scan(t)
 	for age, want := range map[calc.Millis]string{
-		day:     "/data/a on broker 2 is 82 % full. It fills up in 3 to 6 d.|Topic audit causes 95 % of the growth. 5 other log directories are at risk within 30 d.",
-		2 * day: "/data/a on broker 2 was 82 % full on 13 Oct 2026. It was forecast to fill up by 18 Oct 2026.|Topic audit causes 95 % of the growth. 5 other log directories were at risk until 12 Nov 2026.",
-		9 * day: "/data/a on broker 2 was 82 % full on 13 Oct 2026. It was forecast to fill up by 18 Oct 2026.|That date has passed. Topic audit causes 95 % of the growth. 5 other log directories were at risk until 12 Nov 2026.",
+		day:     "/data/a on broker 2 is 82 % full. It fills up in 3 to 6 d.|Topic audit causes 96 % of the growth. 5 other log directories are at risk within 30 d.",
+		2 * day: "/data/a on broker 2 was 82 % full on 13 Oct 2026. It was forecast to fill up by 18 Oct 2026.|Topic audit causes 96 % of the growth. 5 other log directories were at risk until 12 Nov 2026.",
+		9 * day: "/data/a on broker 2 was 82 % full on 13 Oct 2026. It was forecast to fill up by 18 Oct 2026.|That date has passed. Topic audit causes 96 % of the growth. 5 other log directories were at risk until 12 Nov 2026.",
 	} {
 		headline, rest := r.Headline(*r.TakenAt + age)
 		assert.Equal(t, want, strings.ReplaceAll(headline+"|"+rest, "\u00a0", " "))

@@ -120,7 +120,7 @@ func (m *model) assumptions() []calc.Assumption {
 		func(t *topic) bool { return compacted(t) && t.keysRepeat() })
 	about("record.keys.distribution", "unique", "Compaction has removed little from %s, so the peak takes every key as new.",
 		func(t *topic) bool { return compacted(t) && !t.keysRepeat() && !t.guessesKeys })
-	about("record.keys", "", "The first compaction of %s is still to come, so its key count is unknown and decides no verdict.",
+	about("record.keys", "", "The first compaction of %s is still to come, so the key count is unknown and decides no verdict.",
 		func(t *topic) bool { return t.guessesKeys })
 	about("retention.ms", "", "The retention of %s is unknown. The peak uses the age of the oldest segment, or no limit if none was deleted.",
 		func(t *topic) bool { return !t.planned.timeKnown && t.planned.log.Delete })

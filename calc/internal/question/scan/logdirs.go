@@ -152,12 +152,23 @@ func (m *model) series(d *logDir) *Series {
 		}
 		s.Times, s.Low, s.High = append(s.Times, m.pastTime(i)), append(s.Low, max(total, 0)), append(s.High, max(total, 0))
 	}
-	for i, t := range m.times {
-		s.Times, s.Low, s.High = append(s.Times, t), append(s.Low, max(sum(outside, v.usage[i].low), 0)), append(s.High,
-			max(sum(outside, v.usage[i].highest()), 0))
-	}
 	for k := range layers {
-		s.Layers = append(s.Layers, slices.Concat(d.past[k], d.layers[k]))
+		s.Layers = append(s.Layers, slices.Clone(d.past[k]))
+	}
+	// A chart needs fewer times than the forecast has, so it gets the fullest of each few.
+	for from, every := 0, max(len(m.times)/fewestIntervals, 1); from < len(m.times); {
+		to := min(from+min(from+1, every), len(m.times))
+		fullest := from
+		for i := from; i < to; i++ {
+			if v.usage[i].highest() > v.usage[fullest].highest() {
+				fullest = i
+			}
+		}
+		s.Times, s.Low = append(s.Times, m.times[to-1]), append(s.Low, max(sum(outside, v.usage[to-1].low), 0))
+		s.High, from = append(s.High, max(sum(outside, v.usage[fullest].highest()), 0)), to
+		for k := range layers {
+			s.Layers[k] = append(s.Layers[k], d.layers[k][fullest])
+		}
 	}
 	return s
 }
