@@ -47,8 +47,8 @@ func requireOneVerdict(t *rapid.T, view card.View, q answer.Question, file, sett
 		Files: []fleet.File{{Name: "file1", Data: []byte(file)}}, Inventory: loaded.Inventory(), Settings: pairs(settings), Topics: []string{selected},
 	}})
 	require.NoError(t, err)
-	assert.False(t, want.Status == answer.Fails && ofFiles.Status == chart.OK, "the card hides a failure: %s", want.Summary)
-	assert.False(t, want.Status == answer.OK && ofFiles.Status == chart.Error, "the card invents a failure: %s", want.Summary)
+	statuses := map[string]chart.Status{"ok": chart.OK, "tight": chart.Warning, "fails": chart.Error, "unknown": chart.Unknown}
+	assert.Equal(t, statuses[want.Brief().Status], ofFiles.Status, want.Brief().Headline)
 
 	require.True(t, ofFiles.Linked)
 	state, problems := link.Parse(ofFiles.Fragment)
