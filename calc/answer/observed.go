@@ -16,7 +16,7 @@ import (
 // This file makes every question about a running cluster agree with its scan.
 
 // continuer lends the forecast of a scan to the other questions, at the mean or at the upper end of the traffic.
-func continuer(upper bool) func(*estimate.Cluster, *inventory.Inventory, []calc.Pair) usage.Continuer {
+func continuer(upper bool) cluster.Forecast {
 	return func(c *estimate.Cluster, inv *inventory.Inventory, settings []calc.Pair) usage.Continuer {
 		return scan.NewLogs(c, inv, settings, upper)
 	}

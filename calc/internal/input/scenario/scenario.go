@@ -15,7 +15,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/input/observe"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
-	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
@@ -27,6 +26,8 @@ type Input struct {
 	cluster.Input
 	// Read reads the files, unless Inventory is set. If it is nil, only Kafka's own formats are read.
 	Read func([]inventory.Source, inventory.Options) *inventory.Inventory
+
+	Forecast cluster.Forecast // may be nil
 
 	Selected  string // the topic of a question about one
 	ServiceID string // overrides the service that the files name
@@ -189,6 +190,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	if s.Form != nil {
 		o.Described = s.Form.Description
 	}
+	o.Forecast = s.Forecast
 	m := cluster.Merge(in, o)
 	m.Warnings = slices.Concat(s.Warnings, m.Warnings)
 	return m
@@ -202,10 +204,10 @@ func (s *Scenario) site(d *cluster.Description) *usage.Site {
 	return &usage.Site{Cluster: cluster.BrokersOf(d), Goals: s.Goals.OfDisks(), Racked: cluster.HasRacks(d), Existing: cluster.Existing(d), Cache: &s.placements}
 }
 
-// Continuing returns the scenario with another forecast for the logs of a running cluster; see [cluster.Input.Continue].
-func (s *Scenario) Continuing(forecast func(*estimate.Cluster, *inventory.Inventory, []calc.Pair) usage.Continuer) *Scenario {
+// Continuing returns the scenario with another forecast for the logs of a running cluster.
+func (s *Scenario) Continuing(forecast cluster.Forecast) *Scenario {
 	in := s.Input
-	in.Continue = forecast
+	in.Forecast = forecast
 	other := Load(in)
 	other.base = s.base
 	return other

@@ -7,9 +7,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/measured"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -33,9 +31,6 @@ type Input struct {
 	Settings []calc.Pair
 	// Used are the parts of the inventory that the caller applies itself.
 	Used inventory.Parts
-	// Continue returns the forecast for the logs that a snapshot or a listing shows. If it is nil, they are simulated from
-	// their sizes alone.
-	Continue func(*estimate.Cluster, *inventory.Inventory, []calc.Pair) usage.Continuer
 }
 
 // Sources returns the files that are not descriptions, for [inventory.Read].
@@ -75,6 +70,9 @@ type Options struct {
 	// settings, so its inferred throughputs apply.
 	Earlier map[string]*measured.Size
 
+	// Forecast continues the logs that a snapshot or a listing shows. If it is nil, they are simulated from their sizes alone.
+	Forecast Forecast
+
 	// Defaults, if not nil, completes the topics before the brokers are defined. It returns the number of racks to assume
 	// for a number of brokers, or nil.
 	Defaults func(d *Description) (zones func(brokers int) (int, calc.Assumption))
@@ -113,7 +111,7 @@ func Merge(in Input, o Options) *Merged {
 	l.rememberSettings(in.Settings)
 	l.override(in.Settings)
 	l.inheritCounts()
-	l.addObserved(in)
+	l.addObserved(in.Settings)
 	if o.Defaults != nil {
 		l.zones = o.Defaults(l.Description)
 	}

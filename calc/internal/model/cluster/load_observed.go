@@ -19,9 +19,12 @@ import (
 	"github.com/partsize/partsize/calc/placement"
 )
 
+// Forecast returns what continues the logs of a running cluster under the user's settings.
+type Forecast func(*estimate.Cluster, *inventory.Inventory, []calc.Pair) usage.Continuer
+
 // addObserved merges what a snapshot or a listing shows beyond sizes and rates: racks, other data, skew, keys and
 // future timestamps. It changes nothing that the user has set.
-func (l *loader) addObserved(in Input) {
+func (l *loader) addObserved(typed []calc.Pair) {
 	c := Observed(l.Inventory)
 	if c == nil {
 		return
@@ -49,8 +52,8 @@ func (l *loader) addObserved(in Input) {
 		l.assume("horizon", l.Horizon.Text(), "As in a scan, the answer is for the next 30 d. Set horizon to look further ahead.")
 	}
 	var continuer usage.Continuer
-	if in.Continue != nil {
-		continuer = in.Continue(c, l.Inventory, in.Settings)
+	if l.Forecast != nil {
+		continuer = l.Forecast(c, l.Inventory, typed)
 	}
 	for i := range l.Topics {
 		t := &l.Topics[i]
