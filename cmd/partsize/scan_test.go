@@ -15,6 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -97,4 +98,24 @@ func TestInterruptedScanLeavesNoFile(t *testing.T) {
 	files, err := os.ReadDir(dir)
 	require.NoError(t, err)
 	assert.Empty(t, files)
+}
+
+func TestScanAndClusterGiveOneStatus(t *testing.T) {
+	t.Parallel()
+	names, err := filepath.Glob("testdata/checks/[fs]*/*-a.json")
+	require.NoError(t, err)
+	require.Greater(t, len(names), 25)
+	for _, name := range names {
+		data, err := os.ReadFile(name)
+		require.NoError(t, err)
+		if inventory.Detect(data, name) != "partsize-snapshot/1" {
+			continue
+		}
+		s := answer.Load(answer.Input{Files: []inventory.Source{{Name: name, Data: data}}})
+		scanned, err := answer.Ask(t.Context(), s, answer.Scan{})
+		require.NoError(t, err, name)
+		planned, err := answer.Ask(t.Context(), s, answer.Cluster{})
+		require.NoError(t, err, name)
+		assert.Equal(t, scanned.Brief().Status, planned.Brief().Status, name)
+	}
 }

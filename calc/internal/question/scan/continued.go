@@ -143,11 +143,17 @@ func (l *Logs) Observed() (o Observed) {
 		o.Fault, o.Findings = asClause(f.Title), []string{sentences(f.Cause, f.Evidence)}
 	}
 	o.Findings = append(o.Findings, m.observations()...)
+	for _, v := range m.volumes {
+		if pending := m.pendingTopics(v); pending != nil && v.total > 0 {
+			o.Gaps = append(o.Gaps, pendingGap(pending))
+			break
+		}
+	}
 	var young []string
 	var unseen calc.Bytes
 	for _, t := range m.largest {
-		if t.isUnmodeled() && o.Gaps == nil {
-			o.Gaps, o.Unmodeled = []gap.Gap{m.unmodeledGap(t.Name)}, true
+		if t.isUnmodeled() && !o.Unmodeled {
+			o.Gaps, o.Unmodeled = append(o.Gaps, m.unmodeledGap(t.Name)), true
 		}
 		if t.guessesKeys {
 			young, unseen = append(young, t.Name), sum(unseen, written(t.rate.High, m.horizon))

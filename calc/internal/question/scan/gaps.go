@@ -84,7 +84,7 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 		all = append(all, volumeGap{"keys", keysGap(names)})
 	}
 	if pending := m.pendingTopics(v); pending != nil {
-		add("pending", "the next retention check of "+firstOf(pending, 2), "scan again after it")
+		all = append(all, volumeGap{"pending", pendingGap(pending)})
 	}
 	return all
 }
@@ -94,6 +94,10 @@ func (t *topic) isUnmodeled() bool { return t.estimate.Unmodeled != "" }
 // unmodeledGap returns the gap for a topic whose storage Partsize does not simulate. No input completes it.
 func (m *model) unmodeledGap(name string) gap.Gap {
 	return gap.Gap{Missing: fmt.Sprintf("the rules of this storage (%s)", m.Estimate(name).Unmodeled), About: gap.Usage}
+}
+
+func pendingGap(names []string) gap.Gap {
+	return gap.Gap{Missing: "the next retention check of " + firstOf(names, 2), Next: "scan again after it", About: gap.Usage}
 }
 
 func keysGap(names []string) gap.Gap {
