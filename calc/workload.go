@@ -473,7 +473,10 @@ func (s *source) run(rate uint64, end Millis) (Step, bool) {
 	at := from + Millis(s.due/rate)
 	s.due += count*call - lo // the true value is from 0 to call−1, so that wrapping around does no harm
 	run := w.calls(int64(min(count, math.MaxInt64)), b)
-	g := intmath.GCD(int64(call), int64(rate))
-	run.IntervalNum, run.IntervalDen = int64(call)/g, int64(rate)/g
+	exact := int64(rate)
+	if w.growth != 0 { // smaller terms give the same times, and let the simulation fast-forward without an overflow
+		exact = max(run.Count, 1<<20)
+	}
+	run.IntervalNum, run.IntervalDen = intmath.Simplest(int64(call), int64(rate), exact)
 	return s.turned(Step{At: at, Do: run}), true
 }

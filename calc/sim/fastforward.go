@@ -31,7 +31,9 @@ func (r *runner) fastForward(stop Millis, cut bool) bool {
 		expiry: s.tasks.expiry.at, removal: w.groups.at(0).due,
 	}
 	if cut {
-		f.end, f.halt = stop, min(w.halt, intmath.Add(stop, 1))
+		if f.end, f.halt = stop, w.halt; w.halt >= stop {
+			f.halt = intmath.Add(stop, 1)
+		}
 	}
 	retention, scheduled := &s.tasks.retention, s.tasks.retention
 	s.skipRetention()
@@ -46,6 +48,22 @@ func (r *runner) fastForward(stop Millis, cut bool) bool {
 	retention.at, retention.armed = f.scheduledAt, f.armed
 	w.leave(r)
 	return true
+}
+
+// leap fast-forwards if that is faster than stepping. Segments from an earlier run are deleted by stepping, so until they
+// are gone, it only pays to skip the rolls before the next task, and only if there are several.
+func (r *runner) leap() bool {
+	const fewestRolls = 4
+	s, l := r.sim, r.sim.log
+	if len(s.runs) != 1 || s.runs[0].uniform.base < 0 || s.remote != nil || l.segments.len() < 2 {
+		return false
+	}
+	if e := &s.runs[0].uniform; l.config.RetentionBytes < 0 && l.segments.at(0).base < e.since {
+		task, _ := s.Due()
+		task = min(task, e.ends)
+		return (task-l.now)/fewestRolls >= e.lasts && (!s.more || task <= s.ahead.At) && r.fastForward(task, true)
+	}
+	return r.fastForward(Never, false)
 }
 
 // forwarder is the state of one call of [runner.fastForward].

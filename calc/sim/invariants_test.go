@@ -77,7 +77,15 @@ func TestFastForwardChangesNothing(t *testing.T) {
 			run.Count = 5
 			list = append(StepList{{0, run}}, Step{rapid.Just(Millis(7)).Draw(t, "later"), list[0].Do})
 		}
-		if oneIn(t, "steps", 3) {
+		if oneIn(t, "changing throughput", 2) { // each run begins when the one before ends, or in its last millisecond
+			for range rapid.IntRange(1, 6).Draw(t, "changes") {
+				last := list[len(list)-1]
+				before := last.Do.(Append)
+				run.Count, run.IntervalNum = rapid.Int64Range(1, 3000).Draw(t, "count"), rapid.Int64Range(1, 30).Draw(t, "interval")
+				ends := Millis((before.Count - rapid.Int64Range(0, 1).Draw(t, "early")) * before.IntervalNum / before.IntervalDen)
+				list = append(list, Step{last.At + ends, run})
+			}
+		} else if oneIn(t, "steps", 2) {
 			for _, step := range listed(p) {
 				list = append(list, Step{step.At + 8, step.Do})
 			}

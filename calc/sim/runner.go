@@ -83,7 +83,7 @@ func (r *runner) run() {
 			r.checkpoint()
 			r.mark = (at/t.spacing + 1) * t.spacing
 		}
-		if !r.stepByStep && r.fastForward(Never, false) {
+		if !r.stepByStep && r.leap() {
 			continue
 		}
 		r.step(bucket.To)
@@ -118,9 +118,7 @@ func (r *runner) open(from Millis) {
 	b.Remote.Low, b.Remote.High = u.Remote, u.Remote
 	b.Clean.Low, b.Clean.High = u.Clean, u.Clean
 	b.Dirty.Low, b.Dirty.High, b.Cleanings = u.Dirty, u.Dirty, 0
-	if r.progress != nil && !r.progress(from) {
-		r.cancelled = true
-	}
+	r.cancelled = r.cancelled || r.progress != nil && !r.progress(from)
 }
 
 // step makes the simulation's next step and records its effects.

@@ -155,10 +155,10 @@ func (d *deque[T]) extend() *T {
 	return d.last()
 }
 
-// room makes room for n more values at the end. It reuses the free space at the front once that is a third of the
+// room makes room for n more values at the end. It reuses the free space at the front once that is a quarter of the
 // slice, or an eighth of a long slice.
 func (d *deque[T]) room(n int) {
-	if d.head > 32 && (d.head*3 >= len(d.items) || len(d.items) > 1<<16 && d.head*8 >= len(d.items)) {
+	if d.head > 32 && (d.head*4 >= len(d.items) || len(d.items) > 1<<16 && d.head*8 >= len(d.items)) {
 		left := copy(d.items, d.items[d.head:])
 		d.items, d.head = d.items[:left], 0
 	}

@@ -10,6 +10,7 @@ type segments struct {
 	to    int64
 	back  deque[segment] // segments that are newer than the pattern's, or all if there is no pattern
 	older int            // number of segments that are not in back
+	spare []segment      // memory of an earlier front, for the next back
 }
 
 // A run of fewer than minPatternSegments equal segments is not stored as a pattern. writeOutBatch is
@@ -70,6 +71,9 @@ func (l *segments) alike(i int) int {
 // writeOut turns the pattern's segments below a number into ordinary ones. Existing pointers to
 // other segments stay valid.
 func (l *segments) writeOut(upTo int64) {
+	if cap(l.front.items) > cap(l.spare) {
+		l.spare = l.front.items[:0]
+	}
 	l.front = deque[segment]{items: append(make([]segment, 0, l.front.len()+int(upTo-l.from)), l.front.all()...)}
 	for ; l.from < upTo; l.from++ {
 		l.even.write(l.front.extend(), l.from)
@@ -97,7 +101,7 @@ func (l *segments) all() []segment {
 
 func (l *segments) clone() segments {
 	c := *l
-	c.front, c.back = l.front.clone(), l.back.clone()
+	c.front, c.back, c.spare = l.front.clone(), l.back.clone(), nil
 	return c
 }
 
@@ -138,7 +142,7 @@ func (l *segments) follow(p *pattern, from, to int64) {
 		l.even, l.from = clonePattern(p), from
 	default:
 		l.all()
-		l.front, l.back = l.back, l.front // front is empty
+		l.front, l.back, l.spare = l.back, deque[segment]{items: l.spare}, nil
 		l.even, l.from = clonePattern(p), from
 	}
 	l.to = to

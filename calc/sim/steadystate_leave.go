@@ -112,7 +112,8 @@ func (w *steadyState) append(k int64) {
 		return
 	}
 	jitters := min(c.SegmentJitterMs, c.SegmentMs) > 0
-	if !jitters && w.active-k >= minPatternSegments {
+	// A log has one pattern. To replace it, all segments are copied, which only a long run is worth.
+	if n := int(w.active - k); !jitters && n >= minPatternSegments && (l.segments.older == 0 || w.odd == 0 || n >= l.segments.len()) {
 		l.segments.follow(&w.pattern, k, w.active)
 		k = w.active
 	}

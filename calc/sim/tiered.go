@@ -176,10 +176,7 @@ func (r *remote) nextRun(w *worker, ready Millis) Millis {
 	}
 	period := r.config.TaskInterval
 	n := (ready - w.runAt - 1) / period
-	if n >= (Never-w.runAt)/period {
-		return Never
-	}
-	return w.runAt + (n+1)*period
+	return intmath.Add(w.runAt+n*period, period)
 }
 
 // nextRemote returns when a remote task next has something to do.

@@ -7,10 +7,12 @@ import "github.com/partsize/partsize/calc/internal/base/intmath"
 // This is the usual state of a log. The contents of a segment then follow from the number of calls
 // since it began.
 type uniformRun struct {
-	full    int64 // calls that fill a segment; 0 if segments differ
-	gap     int64 // calls from one entry of the offset index to the next
-	entries int64 // entries in the offset index of a full segment
-	stepped bool  // each entry has a later timestamp than the previous one; otherwise there is one per millisecond
+	full    int64  // calls that fill a segment; 0 if segments differ
+	gap     int64  // calls from one entry of the offset index to the next
+	entries int64  // entries in the offset index of a full segment
+	stepped bool   // each entry has a later timestamp than the previous one; otherwise there is one per millisecond
+	lasts   Millis // time in which a segment fills
+	ends    Millis // the millisecond after the run's last call
 
 	base Offset // base offset of the segment that the run fills; −1 before there is one
 	from int64  // first call in that segment
@@ -34,10 +36,14 @@ func (l *log) newUniformRun(f *appendRun) uniformRun {
 	if entries+2 >= int64(c.SegmentIndexBytes/TimeIndexEntry) || full >= MaxRelativeOffset/f.Records-1 {
 		return none
 	}
-	if limit := c.MaxSegmentMs() - max(min(c.SegmentJitterMs, c.SegmentMs), 0); intmath.MulDiv(full, f.IntervalNum, f.IntervalDen) >= int64(limit) {
+	lasts := Millis(intmath.MulDiv(full, f.IntervalNum, f.IntervalDen))
+	if lasts >= c.MaxSegmentMs()-max(min(c.SegmentJitterMs, c.SegmentMs), 0) {
 		return none
 	}
-	return uniformRun{full: full, gap: gap, entries: entries, stepped: intmath.MulDiv(gap, f.IntervalNum, f.IntervalDen) > 0, base: -1}
+	return uniformRun{
+		full: full, gap: gap, entries: entries, stepped: intmath.MulDiv(gap, f.IntervalNum, f.IntervalDen) > 0,
+		lasts: lasts, ends: intmath.Add(f.arrival(f.Count-1), 1), base: -1,
+	}
 }
 
 // begin records that the run's next call is the first of segment s, if s is suitable.

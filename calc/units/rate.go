@@ -379,6 +379,9 @@ func (r Rate) Scaled(a, b int64) Rate {
 	if r.Zero() || a == 0 {
 		return Rate{}
 	}
+	if a == b {
+		return r
+	}
 	g := intmath.GCD(a, b)
 	a, b = a/g, b/g
 	g = intmath.GCD(r.amount, b)

@@ -62,18 +62,42 @@ func Add[T ~int64](a, b T) T {
 }
 
 // GCD is the greatest common divisor of a, b ≥ 0, not both 0.
-func GCD(a, b int64) int64 {
-	for b != 0 {
-		a, b = b, a%b
+func GCD(a, b int64) int64 { return int64(GCDUint(uint64(a), uint64(b))) }
+
+// GCDUint is [GCD] for unsigned numbers. After one division it only shifts and subtracts, which is faster.
+func GCDUint(a, b uint64) uint64 {
+	if b == 0 {
+		return a
 	}
-	return a
+	if a %= b; a == 0 {
+		return b
+	}
+	twos := bits.TrailingZeros64(a | b)
+	for a >>= bits.TrailingZeros64(a); b != 0; a, b = min(a, b), max(a, b)-min(a, b) {
+		b >>= bits.TrailingZeros64(b)
+	}
+	return a << twos
 }
 
-func GCDUint(a, b uint64) uint64 {
-	for b != 0 {
-		a, b = b, a%b
+// Simplest returns the largest fraction p/q ≤ num/den with q ≤ n, in lowest terms, for num ≥ 0 and den, n ≥ 1. For every
+// i ≤ n, floor(i·p/q) equals floor(i·num/den). It follows the continued fraction, whose terms alternate between the two sides.
+func Simplest(num, den, n int64) (p, q int64) {
+	p, q = 0, 1
+	for aboveP, aboveQ := int64(1), int64(0); aboveQ <= n; {
+		if den == 0 {
+			return aboveP, aboveQ
+		}
+		k := num / den
+		if q+k*aboveQ > n {
+			k = (n - q) / aboveQ
+			return p + k*aboveP, q + k*aboveQ
+		}
+		if p, q, num = p+k*aboveP, q+k*aboveQ, num%den; num == 0 {
+			break
+		}
+		aboveP, aboveQ, den = aboveP+den/num*p, aboveQ+den/num*q, den%num
 	}
-	return a
+	return p, q
 }
 
 // FirstAt is the least i ≥ 0 with floor(i·num/den) ≥ d, or math.MaxInt64.
