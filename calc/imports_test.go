@@ -41,6 +41,7 @@ var importRules = []struct{ path, may, why string }{
 	{"calc/trace", "*" + impure + " -time math/rand/v2", "draws random scenarios from a seed, with a named generator"},
 	{"calc/internal/base/chunked", utility, "utilities know nothing of Kafka"},
 	{"calc/internal/base/intmath", utility, "utilities know nothing of Kafka"},
+	{"calc/internal/base/parallel", utility, "utilities know nothing of Kafka"},
 	{"calc/internal/base/private", utility, "utilities know nothing of Kafka"},
 	{"calc/internal/input/strictjson", utility, "utilities know nothing of Kafka"},
 	{"calc/internal/base/textfmt", utility, "utilities know nothing of Kafka"},

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -40,22 +41,27 @@ type measurement struct {
 func (s *Scenario) measure(hottest *Timeline) (m measurement) {
 	own := &usage.Workload{Axis: usage.NewAxis(s.horizon, usage.Intervals)}
 	profiles, classes := s.classes()
-	var spent *Timeline
-	for _, class := range classes {
-		t := hottest
-		if class.scale.num != class.scale.den {
-			scaled, work := *s, *s.work
-			work.scale(class.scale)
-			work.setUnit()
-			work.kept, scaled.work = nil, &work
-			t = Survey(scaled.Plan(), spent)
-			spent = t
+	own.Profiles = make([]usage.Profile, len(classes))
+	peaks := make([]Peak, len(classes))
+	parallel.Each(len(classes), nil, func() func(int) {
+		var spent *Timeline
+		return func(i int) {
+			t := hottest
+			if scale := classes[i].scale; scale.num != scale.den {
+				scaled, work := *s, *s.work
+				work.scale(scale)
+				work.setUnit()
+				work.kept, scaled.work = nil, &work
+				t = Survey(scaled.Plan(), spent)
+				spent = t
+			}
+			_, high := own.Course(t, s.sparseFiles)
+			own.Profiles[i], peaks[i] = usage.NewProfile(high), t.Peak()
+			own.Profiles[i].Cleaning = own.CleaningOf(t, high, s.sparseFiles, s.log, s.cleaner.threads)
 		}
-		_, high := own.Course(t, s.sparseFiles)
-		profile := usage.NewProfile(high)
-		profile.Cleaning = own.CleaningOf(t, high, s.sparseFiles, s.log, s.cleaner.threads)
-		own.Profiles = append(own.Profiles, profile)
-		m.allPartitions = plusPeak(m.allPartitions, t.Peak(), class.partitions)
+	})
+	for i, class := range classes {
+		m.allPartitions = plusPeak(m.allPartitions, peaks[i], class.partitions)
 	}
 	if site := s.site(); site.Continuer != nil && site.Continuer.Follows(site.Name, len(profiles)) {
 		own.Profiles = s.continued(site, own.Axis, profiles)

@@ -22,6 +22,8 @@ type Service struct {
 	Before *Scenario // the state before a change; may be nil
 	// Lenient answers despite invalid options and settings, as a form must. [Instance.Problems] then lists them.
 	Lenient bool
+	// FirstScreen skips slow work that the brief does not show. The rows of all services may then lack their fixes.
+	FirstScreen bool
 }
 
 func (q Service) ask(j *job) (*Answer, error) {
@@ -38,6 +40,7 @@ func (q Service) ask(j *job) (*Answer, error) {
 	a := &Answer{Warnings: c.Warnings, formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)}, details: r.WriteDetails}
 	a.draft = func() brief.Draft { return fit.Service(j.in, c, r) }
 	if c.Request.Service == nil {
+		c.Request.VerdictsOnly = q.FirstScreen
 		r.Rows = provider.Table(c.Request)
 		r.Assumed, a.Detail = sharedAssumptions(r.Rows), r.Rows
 		violations := slices.DeleteFunc(slices.Clone(r.Rows), func(row provider.Row) bool { return !row.Verdict.Breach() })

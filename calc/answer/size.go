@@ -14,10 +14,12 @@ import (
 type Size struct {
 	For   sizing.Target // "": the one that the scenario does not specify
 	Seeds int           // random placements to try; 0: 20, or fewer for a large cluster
+	// FirstScreen skips slow searches that the brief does not show. Detail and the other outputs then lack their alternatives.
+	FirstScreen bool
 }
 
 func (q Size) ask(j *job) (*Answer, error) {
-	in, question := j.in, solver.Question{For: q.For, Seeds: q.Seeds}
+	in, question := j.in, solver.Question{For: q.For, Seeds: q.Seeds, FirstScreen: q.FirstScreen}
 	if j.link != nil {
 		asked := scenario.SizingOfLink(j.link.settings, j.link.options)
 		in, question = scenario.Load(asked.Input), solver.Question{For: sizing.Target(asked.For), IgnoreSolved: true}

@@ -240,7 +240,7 @@ func TestWorstCaseOfSkew(t *testing.T) {
 		r, err := Parse(nil, text+" partitions=10 skew=zipf")
 		require.NoError(t, err)
 		simulated, bounded := r.Topics[0], r.Topics[0]
-		bounded.Traffic, err = r.simulate(newCache(0), r.simulationInput(&simulated), true)
+		bounded.Traffic, err = r.simulate(r.simulationInput(&simulated), false, nil)
 		require.NoError(t, err)
 		require.True(t, bounded.Traffic.Worst)
 		for n := range 10 {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -73,7 +74,7 @@ func sorted(words string) string {
 // notEditable checks that a topic overrides only the settings in [Rule.Editable].
 func (r *Request) notEditable(rule *Rule, t *Topic) *Verdict {
 	overridden, unclear := r.unknownKeys(t), []string(nil)
-	for _, key := range r.cache.topicKeys() {
+	for _, key := range topicKeys() {
 		value, given := t.Config.Given(key)
 		switch {
 		case !given || slices.Contains(rule.Editable, key) || slices.Contains(t.Inherited, key) || r.hasFixedRule(key):
@@ -126,16 +127,14 @@ func (r *Request) hasFixedRule(key string) bool {
 }
 
 // topicKeys returns the keys that Kafka accepts as topic overrides.
-func (c *cache) topicKeys() []string {
-	if c.keys == nil {
-		producer := []string{"batch.size", "linger.ms", "enable.idempotence"}
-		for _, s := range calc.Settings() {
-			if !s.Own && !s.Broker && !slices.Contains(producer, s.Key) {
-				c.keys = append(c.keys, s.Key)
-			}
+var topicKeys = sync.OnceValue(func() (keys []string) {
+	producer := []string{"batch.size", "linger.ms", "enable.idempotence"}
+	for _, s := range calc.Settings() {
+		if !s.Own && !s.Broker && !slices.Contains(producer, s.Key) {
+			keys = append(keys, s.Key)
 		}
 	}
-	return c.keys
-}
+	return keys
+})
 
 func remove(keys []string) Fix { return Fix{Text: "remove " + textfmt.And(keys), Unset: keys} }

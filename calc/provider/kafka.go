@@ -59,12 +59,12 @@ func (r *Request) fewerPartitions(t *Topic) *Verdict {
 func (r *Request) validate(t *Topic) []*calc.FieldError {
 	in := r.input(t)
 	key := signature(in)
-	problems, ok := r.cache.problems[key]
+	problems, ok := r.cache.problems.Load(key)
 	if !ok {
 		problems = calc.Problems(calc.ValidateTopic(in))
-		r.cache.problems[key] = problems
+		r.cache.problems.Store(key, problems)
 	}
-	return problems
+	return problems.([]*calc.FieldError)
 }
 
 // withoutTiering proposes to turn tiered storage off, unless the topic already has remote data that this would delete.

@@ -4,9 +4,12 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
@@ -78,19 +81,20 @@ func (t *Topic) rateOf(partition int) int64 {
 	return int64(t.Traffic.Mean)
 }
 
-// cache holds results by the signature of a topic's settings. Copies of a request share it.
+// cache holds results by the signature of a topic's settings. Copies of a request share it, also across goroutines.
 type cache struct {
-	problems   map[string][]*calc.FieldError
-	traffic    map[string]*Traffic
-	keys       []string // see topicKeys
-	events     int64    // remaining budget
-	mostPlaced int64    // limit of topics × brokers for a fix that adds brokers
+	problems   sync.Map     // of []*calc.FieldError
+	traffic    sync.Map     // of *Traffic
+	events     atomic.Int64 // remaining budget
+	mostPlaced int64        // limit of topics × brokers for a fix that adds brokers
 
 	placements usage.Cache
 }
 
 func newCache(events int64) *cache {
-	return &cache{problems: map[string][]*calc.FieldError{}, traffic: map[string]*Traffic{}, events: events, mostPlaced: events / 50}
+	c := &cache{mostPlaced: events / 50}
+	c.events.Store(events)
+	return c
 }
 
 // signature is equal for inputs that give the same simulation.
@@ -110,7 +114,13 @@ func signature(in calc.Input) string {
 // The error joins the problems of topics that cannot be simulated; their traffic stays unknown.
 func (r *Request) Measure() error {
 	var errs []error
-	c, failed := r.sharedCache(), map[string]bool{}
+	var runs []func()
+	shared, failed := r.concurrent(), map[string]bool{}
+	shared.cache = r.sharedCache()
+	flush := func() {
+		parallel.For(len(runs), shared.goOn, func(i int) { runs[i]() })
+		runs = nil
+	}
 	for i := range r.Topics {
 		t := &r.Topics[i]
 		if t.Traffic != nil || !t.HasTraffic() {
@@ -120,7 +130,10 @@ func (r *Request) Measure() error {
 		if failed[signature(in)] {
 			continue
 		}
-		tr, err := r.simulate(c, in, true)
+		tr, err := shared.simulate(in, true, func(run func()) { runs = append(runs, run) })
+		if len(runs) == 256 { // each holds its scenario in memory
+			flush()
+		}
 		if !r.goOn() {
 			break
 		}
@@ -129,7 +142,19 @@ func (r *Request) Measure() error {
 			errs = append(errs, r.ofTopic(t, err))
 		}
 	}
+	flush()
 	return errors.Join(errs...)
+}
+
+// concurrent returns a copy of the request whose Yield may be called from several goroutines.
+func (r *Request) concurrent() Request {
+	c, yield, mutex := *r, r.Yield, new(sync.Mutex)
+	c.Yield = func() bool {
+		mutex.Lock()
+		defer mutex.Unlock()
+		return yield == nil || yield()
+	}
+	return c
 }
 
 func (r *Request) sharedCache() *cache {
@@ -151,11 +176,15 @@ func (r *Request) ofTopic(t *Topic, err error) error {
 	return errors.Join(errs...)
 }
 
-// simulate returns the traffic of an input. It simulates only if the peak is wanted and the budget allows.
-func (r *Request) simulate(c *cache, in calc.Input, wanted bool) (*Traffic, error) {
-	key := signature(in)
-	known := c.traffic[key]
-	if known != nil && (!known.Worst || !wanted || known.events > c.events) {
+// simulate returns the traffic of an input. It simulates only if the peak is wanted and the budget allows. The traffic is
+// complete once the function that start receives has run.
+func (r *Request) simulate(in calc.Input, wanted bool, start func(run func())) (*Traffic, error) {
+	c, key := r.sharedCache(), signature(in)
+	if r.awaitTurn != nil && c.events.Load() >= leastEvents {
+		r.awaitTurn()
+	}
+	stored, _ := c.traffic.Load(key)
+	if known, ok := stored.(*Traffic); ok && (!known.Worst || !wanted || known.events > c.events.Load()) {
 		return known, nil
 	}
 	s, err := calc.NewScenario(in)
@@ -163,14 +192,14 @@ func (r *Request) simulate(c *cache, in calc.Input, wanted bool) (*Traffic, erro
 		return nil, err
 	}
 	tr := trafficOf(s)
-	if wanted && tr.events <= c.events {
-		c.events -= tr.events
-		a := calc.RunWith(s, func(calc.Millis) bool { return r.goOn() })
-		tr.follow(&a)
+	if wanted && tr.events <= c.events.Load() {
+		c.events.Add(-tr.events)
+		tr.Worst = false
+		start(func() { tr.follow(new(calc.RunWith(s, func(calc.Millis) bool { return r.goOn() }))) })
 	} else {
 		tr.boundPartitions(s)
 	}
-	c.traffic[key] = tr
+	c.traffic.Store(key, tr)
 	return tr, nil
 }
 
@@ -180,7 +209,7 @@ func (r *Request) measureAgain(t *Topic) error {
 	switch {
 	case t.HasTraffic() || tr != nil && tr.fromScenario:
 		var err error
-		t.Traffic, err = r.simulate(r.sharedCache(), r.simulationInput(t), r.needsPeak())
+		t.Traffic, err = r.simulate(r.simulationInput(t), r.needsPeak(), func(run func()) { run() })
 		return err
 	case tr != nil:
 		// The caller supplied this traffic, so there is no scenario to simulate. Only the peak depends on the settings.

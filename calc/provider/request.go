@@ -25,15 +25,18 @@ type Request struct {
 	// Yield, if not nil, is called regularly during long calculations. If it returns false, the calculation stops
 	// early and its result is invalid.
 	Yield func() bool
+	// VerdictsOnly lets [Table] leave out the fixes of a large request. The verdicts are the same.
+	VerdictsOnly bool
 
-	options []calc.Pair // as specified, in order
-	play    *play       // cache for the disk simulation; may be nil
-	looked  int         // number of setting lookups
-	ended   bool        // Yield returned false during a lookup
-	cache   *cache      // nil outside a check
-	only    int         // if not 0, rules for single topics check only the topic with this index plus one
-	lacks   *lacks      // cache for one evaluation
-	site                // the cluster around the topics
+	options   []calc.Pair // as specified, in order
+	play      *play       // cache for the disk simulation; may be nil
+	looked    int         // number of setting lookups
+	ended     bool        // Yield returned false during a lookup
+	cache     *cache      // nil outside a check
+	only      int         // if not 0, rules for single topics check only the topic with this index plus one
+	lacks     *lacks      // cache for one evaluation
+	awaitTurn func()      // waits for the earlier rows of a table, which may spend the cache's budget; may be nil
+	site                  // the cluster around the topics
 }
 
 // play is the result of a disk simulation.

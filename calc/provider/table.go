@@ -2,9 +2,11 @@ package provider
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/parallel"
 )
 
 // Row is the result for one plan of one service.
@@ -18,52 +20,64 @@ type Row struct {
 
 // Table checks a request against every plan of every service, each with its own defaults. A row has the verdict that
 // [Decide] selects. The request's options apply to all services, and its own service and plan are ignored.
-func Table(r Request) []Row {
-	r.cache = newCache(tableEvents)
-	var all []Row
-	for _, s := range services {
-		all = append(all, Rows(r, s)...)
-	}
-	return all
-}
+func Table(r Request) []Row { return rowsOf(r.concurrent(), services) }
 
 // Rows returns the rows of [Table] for one service.
-func Rows(r Request, s *Service) []Row {
-	if r.cache == nil {
-		r.cache = newCache(tableEvents)
-	}
-	plans := s.Plans
-	if len(plans) == 0 {
-		plans = []Plan{{}}
-	}
+func Rows(r Request, s *Service) []Row { return rowsOf(r.concurrent(), []*Service{s}) }
+
+// rowsOf checks the plans of some services on all cores. They spend the budget of simulations in their order, so the result
+// is the same as on one core.
+func rowsOf(r Request, services []*Service) []Row {
 	var all []Row
-	for _, p := range plans {
-		if !r.goOn() {
-			return all
+	var plans []string
+	for _, s := range services {
+		for _, p := range append([]Plan{{}}, s.Plans...)[min(len(s.Plans), 1):] { // a service without plans has one row
+			all, plans = append(all, Row{Service: s, Plan: p.Name}), append(plans, p.ID)
 		}
-		one := r.movedTo(s, p.ID)
-		verdicts := one.summarize(one.evaluate())
-		if one.ended {
-			return all
-		}
-		row := Row{Service: s, Plan: p.Name, Verdict: Decide(verdicts), Assumed: one.assumptions()}
-		one.verifyFixes(&row.Verdict, verdicts)
-		for _, v := range verdicts {
-			if v.Effect < Accepted {
-				row.Others++
-			}
-		}
-		if row.Verdict.Effect < Accepted {
-			row.Others--
-		}
-		all = append(all, row)
 	}
-	return all
+	r.cache = newCache(tableEvents)
+	pending := make([]sync.WaitGroup, len(all)) // by row, the earlier rows that are not finished
+	for i := range pending {
+		pending[i].Add(i)
+	}
+	parallel.For(len(all), nil, func(i int) {
+		if own := r; r.goOn() {
+			own.awaitTurn = pending[i].Wait
+			own.movedTo(all[i].Service, plans[i]).complete(&all[i])
+		}
+		for later := i + 1; later < len(pending); later++ {
+			pending[later].Done()
+		}
+	})
+	return slices.DeleteFunc(all, func(row Row) bool { return row.Verdict.Service == "" })
+}
+
+// complete sets the result of a row, unless the check is stopped.
+func (r Request) complete(row *Row) {
+	verdicts := r.summarize(r.evaluate())
+	if r.ended {
+		return
+	}
+	row.Verdict, row.Assumed = Decide(verdicts), r.assumptions()
+	if r.VerdictsOnly && r.cache.events.Load() < leastEvents { // until then, what the fixes spend affects the later rows
+		row.Verdict.Fixes, row.Verdict.propose = nil, nil
+	} else {
+		r.verifyFixes(&row.Verdict, verdicts)
+	}
+	for _, v := range verdicts {
+		if v.Effect < Accepted {
+			row.Others++
+		}
+	}
+	if row.Verdict.Effect < Accepted {
+		row.Others--
+	}
 }
 
 // movedTo returns the request for another service and plan. Topics that get other defaults there are simulated again.
 func (r *Request) movedTo(s *Service, plan string) Request {
-	moved := Request{Service: s, Topics: r.Topics, Yield: r.Yield, cache: r.cache, options: slices.Clone(r.options), site: r.site}
+	moved := *r
+	moved.Service, moved.options, moved.play, moved.lacks = s, slices.Clone(r.options), nil, nil
 	_ = moved.Set("plan", plan)
 	if disk, known := r.option("disk"); !s.Fills && r.volumes(nil) > 1 { // a managed broker has one disk
 		if _ = moved.Set("volumes", "1"); known {

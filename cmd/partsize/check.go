@@ -85,7 +85,7 @@ func check(t *terminal, args []string) error {
 		}
 		return t.answer(answer.Load(t.input(source, others)), answer.Metadata{}, format)
 	}
-	in, q := t.input(source, others), answer.Service{ID: *service}
+	in, q := t.input(source, others), answer.Service{ID: *service, FirstScreen: t.showsFirstScreen(format)}
 	if len(before) > 0 {
 		old := answer.Input{Read: in.Read, Settings: slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool { return p.Key != "kafka.version" })}
 		t.addFiles(&old, source, before)

@@ -31,17 +31,17 @@ func (t *terminal) progress(what string) *progress {
 	return p
 }
 
+// due reports whether the line should be updated now.
+func (p *progress) due() bool {
+	return p.out != nil && time.Since(p.last) >= progressEvery && time.Since(p.began) >= progressAfter
+}
+
 // show updates the line.
 func (p *progress) show(far string) {
-	if p.out == nil {
-		return
+	if p.due() {
+		p.last, p.shown = time.Now(), true
+		fmt.Fprintf(p.out, "\r\x1b[Kpartsize: %s, %s", calc.Printable(p.what), calc.Printable(far))
 	}
-	now := time.Now()
-	if now.Sub(p.began) < progressAfter || now.Sub(p.last) < progressEvery {
-		return
-	}
-	p.last, p.shown = now, true
-	fmt.Fprintf(p.out, "\r\x1b[Kpartsize: %s, %s", calc.Printable(p.what), calc.Printable(far))
 }
 
 // end clears the line.
@@ -56,7 +56,9 @@ func (t *terminal) showProgress(done, total int64) {
 	if t.working == nil {
 		t.working = t.progress("simulating")
 	}
-	t.working.show(fmt.Sprintf("%.0f %%", 100*float64(done)/float64(max(total, 1))))
+	if t.working.due() { // a large question calls this a million times
+		t.working.show(fmt.Sprintf("%.0f %%", 100*float64(done)/float64(max(total, 1))))
+	}
 }
 
 func (t *terminal) endProgress() {

@@ -24,6 +24,9 @@ func (t *terminal) screenFlags(flags *flag.FlagSet) {
 	flags.BoolVar(&t.strict, "strict", false, "")
 }
 
+// showsFirstScreen reports whether the output is the first screen alone.
+func (t *terminal) showsFirstScreen(format string) bool { return format == "text" && !t.details }
+
 // ask answers a question, and reports its warnings or the problems of its input.
 func (t *terminal) ask(s *answer.Scenario, q answer.Question, format string) (*answer.Answer, error) {
 	return t.askOr(s, q, format, nil, nil)

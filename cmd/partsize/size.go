@@ -83,7 +83,7 @@ func size(t *terminal, args []string) error {
 	if *service != "" {
 		fits = answer.Service{ID: *service}
 	}
-	q := answer.Size{For: sizing.Target(strings.ToLower(*target)), Seeds: *seeds}
+	q := answer.Size{For: sizing.Target(strings.ToLower(*target)), Seeds: *seeds, FirstScreen: t.showsFirstScreen(format)}
 	a, err := t.askOr(answer.Load(in), q, format, fits, func(p answer.Problem) bool { return p.Key == "for" && q.For == "" && format != "cluster" })
 	if err != nil {
 		return err

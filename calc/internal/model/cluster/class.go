@@ -307,10 +307,8 @@ func (c *class) idle() bool {
 		!c.input.IsSet("produce.series") && !c.input.IsSet("burst.rate")
 }
 
-// simulate runs the simulation of one class and keeps its envelope.
-func (r *runner) simulate(c *class) {
-	t := calc.Survey(c.scenario.Plan(), r.spent)
-	r.spent = t
+// record keeps the envelope of a class's simulation. It is called for several classes at once, and changes only c.
+func (r *runner) record(c *class, t *calc.Timeline) {
 	axis, until := r.axis(), t.Until()
 	c.low, c.high = axis.Course(t, c.scenario.SparseFiles())
 	if c.running > 0 {

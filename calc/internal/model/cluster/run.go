@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
@@ -31,7 +32,6 @@ type runner struct {
 	huge        bool            // more replicas than are placed
 	problems    Problems
 
-	spent     *calc.Timeline // of the simulation before, whose memory is used again
 	progress  func(done, all int) bool
 	done, all int
 	stopped   bool
@@ -175,8 +175,11 @@ func (r *runner) loads() {
 }
 
 func (r *runner) simulateAll() {
-	for i := 0; i < len(r.classes) && !r.stopped; i++ {
-		r.simulate(&r.classes[i])
-		r.tick(1)
-	}
+	parallel.Each(len(r.classes), func() bool { r.tick(1); return !r.stopped }, func() func(int) {
+		var spent *calc.Timeline
+		return func(i int) {
+			spent = calc.Survey(r.classes[i].scenario.Plan(), spent)
+			r.record(&r.classes[i], spent)
+		}
+	})
 }

@@ -216,19 +216,17 @@ func (r *runner) highestThroughput(d *Description) (highest measured.PerDay, ove
 	}
 	var placed *usage.Placement
 	fullestOf := func(d *Description) (calc.Bytes, bool) {
-		probe := newRunner(Brief(d), nil)
+		probe := newRunner(Brief(d), func(int, int) bool { r.tick(0); return !r.stopped })
 		if probe.noBrokers = true; probe.check() != nil || probe.work() > infer.MostProbeEvents+10_000*int64(len(probe.classes)) {
 			return 0, false
 		}
-		for i := 0; i < len(probe.classes) && !r.stopped; i++ {
+		for i := range probe.classes {
 			s := probe.classes[i].scenario
 			if _, tiered := s.Remote(); tiered && g.d.Horizon == 0 && s.UploadsFallBehind(s.MeanRate()) {
 				return 2 * disk, true // any disk fills up in the end
 			}
-			probe.simulate(&probe.classes[i])
-			r.tick(0)
 		}
-		if r.stopped {
+		if probe.simulateAll(); r.stopped {
 			return 0, false
 		}
 		sizes := probe.sizes()

@@ -23,9 +23,10 @@ type Case struct {
 // Worst returns the worst of the cases that a cluster must survive. [RackLost] includes the loss of one broker.
 func (e *Evaluation) Worst(scope Scope, survive Failure) (worst Case, err error) {
 	worst.Scaled = -1
-	for failure := NoFailure; failure <= survive && err == nil && worst.Scaled <= e.GiveUpAbove; failure++ {
+	// The largest failure is tried first, because it is the most likely to exceed GiveUpAbove.
+	for failure := survive; failure >= NoFailure && err == nil && worst.Scaled <= e.GiveUpAbove; failure-- {
 		var fullest Fullest
-		if fullest, err = e.Fullest(scope, failure); fullest.Scaled > worst.Scaled {
+		if fullest, err = e.Fullest(scope, failure); fullest.Scaled >= worst.Scaled {
 			worst = Case{fullest, failure}
 		}
 	}

@@ -55,6 +55,7 @@ func (s *solver) addAlternatives(r *Solution, a *attempt) {
 		r.say(text)
 		r.Alternatives = append(r.Alternatives, Fix{key, value, text})
 	}
+	findings := slices.Clip(r.findings)
 	if other, found := s.otherPlacement(a); found && s.template.Balanced {
 		answer := "nothing fits"
 		if other.fits {
@@ -65,6 +66,13 @@ func (s *solver) addAlternatives(r *Solution, a *attempt) {
 		add("placement", "balanced", fmt.Sprintf("After a reassignment that levels the bytes (placement=balanced), the answer is %s.", s.shortAnswer(other)))
 		if !a.fits {
 			r.Fixes = slices.Insert(r.Fixes, 0, Fix{"placement", "balanced", fmt.Sprintf("With placement=balanced: %s.", s.shortAnswer(other))})
+		}
+	}
+	if a.costly && a.fits { // the first screen does not wait for a second search
+		alternative := func() (usage.Fullest, bool) { return s.otherPeak(a) }
+		r.findings = findings
+		if text := cluster.AlternativeText(alternative, s.template.Balanced, r.LogDirs, s.units); text != "" {
+			r.findings = append(findings, text)
 		}
 	}
 	if name, lacks := s.lacksLocalRetention(a); lacks {
@@ -111,6 +119,8 @@ func (s *solver) otherPlacement(a *attempt) (other *attempt, found bool) {
 	o.template.Balanced, o.assumed = !s.template.Balanced, nil
 	var err error
 	switch {
+	case a.costly && a.fits && s.question.FirstScreen:
+		return nil, false
 	case s.target == Retention || s.target == Throughput: // a second search is worth its time only if the peaks differ
 		if _, differs := s.evaluate(a).Alternative(a.limiting.Fullest); !differs {
 			return nil, false
@@ -128,6 +138,12 @@ func (s *solver) otherPlacement(a *attempt) (other *attempt, found bool) {
 		return other, s.better(a, other)
 	}
 	return other, s.better(other, a)
+}
+
+// otherPeak returns the limiting log directory under the other value of placement, and whether it differs by more than 10 %.
+func (s *solver) otherPeak(a *attempt) (usage.Fullest, bool) {
+	other, err := s.limiting(s.evaluate(a).Under(!s.template.Balanced))
+	return other.Fullest, err == nil && usage.Differ(other.Scaled, a.limiting.Scaled)
 }
 
 // improvement solves the question with another setting. found is false unless that is more than 10 % better.

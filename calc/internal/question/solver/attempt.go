@@ -47,6 +47,7 @@ type attempt struct {
 	// traffic is the solved throughput per topic in bytes per day, or the factor for all throughputs in millionths.
 	traffic  int64
 	open     bool // a higher throughput may fit too
+	costly   bool // the search for it takes seconds
 	limiting outcome
 	fits     bool
 }

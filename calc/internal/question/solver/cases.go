@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -230,6 +231,7 @@ func (s *solver) evaluateOn(p *usage.Placement, d *cluster.Description) (*usage.
 func flattened(a *attempt) *cluster.Description {
 	isCurve := func(p calc.Pair) bool { return slices.Contains(cluster.CurveKeys, p.Key) }
 	d, w, next := *a.topics, a.workload, 0
+	rates := make([]calc.Bytes, len(w.Profiles)) // per hour
 	d.Settings, d.Topics = slices.DeleteFunc(slices.Clone(d.Settings), isCurve), slices.Clone(d.Topics)
 	d.Changes = slices.DeleteFunc(slices.Clone(d.Changes), func(c cluster.Change) bool {
 		_, isTraffic := c.Do.(cluster.Traffic)
@@ -238,13 +240,14 @@ func flattened(a *attempt) *cluster.Description {
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		if slices.ContainsFunc(t.Settings, isCurve) || len(d.Settings) < len(a.topics.Settings) || len(d.Changes) < len(a.topics.Changes) {
-			rates := map[int]calc.Bytes{} // per hour, by profile
+			distinct := slices.Compact(slices.Sorted(slices.Values(w.Topics[next].Profiles)))
+			parallel.For(len(distinct), nil, func(n int) {
+				p := &w.Profiles[distinct[n]]
+				amount, per := cluster.BusiestRate(p.Scenario, p.Settles).Ratio()
+				rates[distinct[n]] = calc.Bytes(intmath.MulDiv(amount, int64(calc.Hour), int64(max(per, 1))))
+			})
 			var sum calc.Bytes
 			for _, k := range w.Topics[next].Profiles {
-				if _, known := rates[k]; !known {
-					amount, per := cluster.BusiestRate(w.Profiles[k].Scenario, w.Profiles[k].Settles).Ratio()
-					rates[k] = calc.Bytes(intmath.MulDiv(amount, int64(calc.Hour), int64(max(per, 1))))
-				}
 				sum += rates[k]
 			}
 			t.Produce, t.Settings = calc.RateOf(sum, calc.Hour), slices.DeleteFunc(slices.Clone(t.Settings), isCurve)

@@ -81,7 +81,8 @@ func (s *solver) testedFixes(a *attempt) []Fix {
 	if s.target != Brokers {
 		first("brokers", s.moreBrokers(a))
 	}
-	if t := a.topics.Topics; s.target == Brokers && len(t) == 1 {
+	if t := a.topics.Topics; s.target == Brokers && len(t) == 1 && s.scenario.Given("produce") == nil {
+		// With a throughput per partition, more partitions would only add data.
 		// Kafka places replicas evenly if there is one partition per broker. The margin covers the extra active segments.
 		onePerBroker := int64(s.evenBrokers(a.workload))*103/100 + 1
 		first("partitions", geometric(max(onePerBroker, int64(t[0].Partitions)+1), 2, 1, count))

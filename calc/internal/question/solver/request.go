@@ -66,9 +66,10 @@ type Question struct {
 	For          Target
 	Seeds        int
 	IgnoreSolved bool
+	FirstScreen  bool // only [Solution.Draft] must be complete
 }
 
 // Load returns the scenario and the question of a request.
 func Load(req Request) (*scenario.Scenario, Question) {
-	return scenario.Load(scenario.Input{Input: req.Input, ServiceID: req.Service, Assumed: req.Assumed}), Question{req.For, req.Seeds, req.IgnoreSolved}
+	return scenario.Load(scenario.Input{Input: req.Input, ServiceID: req.Service, Assumed: req.Assumed}), Question{req.For, req.Seeds, req.IgnoreSolved, false}
 }

@@ -43,10 +43,17 @@ func (s *solver) longestRetention() (*attempt, error) {
 	}
 	q.brief = false // the answer is simulated in full
 	for retention, step := a.retention, a.retention/500; ; retention, step = q.snap(retention-step-1), 2*step {
-		if a, err = q.try(retention); err != nil || a.fits || retention == q.least {
+		if a, err = q.try(retention); err != nil {
 			return a, err
+		} else if a.costly = slices.ContainsFunc(a.workload.Profiles, isStepped); a.fits || retention == q.least {
+			return a, nil
 		}
 	}
+}
+
+// isStepped reports whether the simulation of a partition visits every segment, and cannot fast-forward.
+func isStepped(p cluster.Profile) bool {
+	return cluster.Tiered(p.Scenario.Log()) || p.Scenario.Input().IsSet("produce.growth")
 }
 
 // bracket returns the longest attempt that fits, or else the shortest.
