@@ -140,14 +140,15 @@ func TestAxisNoteMatchesTheLowestTick(t *testing.T) {
 func TestUnusualAnswers(t *testing.T) {
 	t.Parallel()
 	for fragment, want := range map[string]string{
-		"produce=0/s":                                    "An empty partition",
-		"retention.ms=-1&produce=1MiB/s":                 "never stops growing",
-		"retention.ms=-1":                                "each 1",
-		"view=cluster&c-size=1GiB":                       "is full within 1 h",
-		"retention.ms=72":                                "retention.ms=72 (72 ms)",
-		"disk=10GiB&produce=1MiB/s":                      "full after",
-		"disk=10GiB":                                     "this disk holds up to",
-		"view=sizing&for=brokers&disk=1GB&produce=1MB/s": "Nothing fits",
+		"produce=0/s":                    "An empty partition",
+		"retention.ms=-1&produce=1MiB/s": "never stops growing",
+		"retention.ms=-1":                "each 1",
+		"view=cluster&c-size=1GiB":       "is full within 1 h",
+		"view=service&service=ibm-event-streams&produce=1MB/s&remote.storage.enable=true&local.retention.ms=6d": "Rejected",
+		"retention.ms=72":           "retention.ms=72 (72 ms)",
+		"disk=10GiB&produce=1MiB/s": "full after",
+		"disk=10GiB":                "this disk holds up to",
+		"view=sizing&for=brokers&disk=1GB&produce=1MB/s":                    "Nothing fits",
 		"view=service&service=ibm-event-streams&retention.bytes=1GiB":       "Unknown without the size of the storage",
 		"view=cluster&c-brokers=60&c-topics=a,600,3,1MB/s,even,&horizon=1d": "Fits",
 		"view=tiered&remote.storage.enable=true&disk=1GiB&produce=1MiB/s":   "the disk is full after",

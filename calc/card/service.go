@@ -29,6 +29,11 @@ func (b *builder) service() error {
 		return errors.New(report.ProblemText(calc.Problems(err)[0]))
 	}
 	checked, err := b.ask(b.load(), answer.Service{ID: b.options.Get(link.Service)})
+	// The settings of a link are valid for Kafka. If only the service's defaults conflict with them, that is a verdict.
+	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && b.files == nil &&
+		!slices.ContainsFunc(invalid.Problems, func(p answer.Problem) bool { return b.settings.Get(p.Key) == "" }) {
+		checked, err = b.ask(b.load(), answer.Service{ID: b.options.Get(link.Service), Lenient: true})
+	}
 	if err != nil {
 		return err
 	}

@@ -52,7 +52,9 @@ func (c *Service) Draft(d brief.Draft, verdict string) brief.Draft {
 	if decides.Rule != "" && decides.Effect < provider.Noted {
 		d.Source = fmt.Sprintf("%s, checked %s", decides.Source.Title, decides.Source.Read)
 	}
-	d.Known = cmp.Or(known, fmt.Sprintf("no known limit of %s is exceeded", name))
+	if d.Known = fmt.Sprintf("no known limit of %s is exceeded", name); known != "" {
+		d.Known = fmt.Sprintf("on %s, %s", name, known)
+	}
 	for _, v := range c.bySeverity() {
 		if first, _, _ := strings.Cut(finding(v), ". "); v.Effect == provider.Unknown && len(v.Missing) > 0 {
 			// Of all rules that lack input, Decide has selected one that matters.
