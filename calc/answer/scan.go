@@ -31,6 +31,8 @@ type Scan struct {
 	On   string
 	// Earlier is an answer to a Scan of the same scenario. If it is set, its forecast is used again.
 	Earlier *Answer
+	// Memo, if not nil, makes further scans of the same files with other what-ifs faster. The answers are the same.
+	Memo *ScanMemo
 
 	// SkipUnreadable answers from the other files if some cannot be read. Each of those is a warning and a gap.
 	SkipUnreadable bool
@@ -52,6 +54,9 @@ type (
 	ScanFinding = scan.Finding
 	ScanOption  = scan.Option
 )
+
+// ScanMemo keeps the simulations of the scans of some files. The zero ScanMemo is empty.
+type ScanMemo struct{ memo scan.Memo }
 
 // ScanAccepts reports whether a key is a what-if of a [Scan].
 func ScanAccepts(key string) bool { return scan.Accepts(key) }
@@ -137,7 +142,9 @@ func (q Scan) scan(j *job) (*scan.Result, error) {
 	if in.Cluster == nil {
 		return nil, invalidScan(problems, in.Warnings)
 	}
-	in.CommandConfig, in.Free = q.CommandConfig, q.Free
+	if in.CommandConfig, in.Free = q.CommandConfig, q.Free; q.Memo != nil {
+		in.Memo = &q.Memo.memo
+	}
 	var r *scan.Result
 	var err error
 	if q.SizesOnly || problems != nil {

@@ -53,6 +53,23 @@ func TestOptionAsAWhatIfHasTheSameForecastAndCommands(t *testing.T) {
 	}
 }
 
+func TestMemoDoesNotChangeAnAnswer(t *testing.T) {
+	t.Parallel()
+	memo := &answer.ScanMemo{}
+	for _, p := range []calc.Pair{
+		{Key: "disk", Value: "5TiB"}, {Key: "orders:retention.ms", Value: "3d"}, {Key: "orders:topic.produce", Value: "9MB/s"}, {Key: "customers:record.keys", Value: "1000"},
+		{Key: "horizon", Value: "9d"}, {Key: "segment.bytes", Value: "100MiB"}, {Key: "orders-3@2:move", Value: "2:/data/b"},
+	} {
+		fresh, err := scanExample(t, answer.Scan{}, p)
+		require.NoError(t, err)
+		remembered, err := scanExample(t, answer.Scan{Memo: memo}, p)
+		require.NoError(t, err)
+		want, _ := fresh.JSON()
+		got, _ := remembered.JSON()
+		assert.JSONEq(t, string(want), string(got), p)
+	}
+}
+
 func TestWhatIfForOneLogDirectory(t *testing.T) {
 	t.Parallel()
 	before, err := scanExample(t, answer.Scan{})

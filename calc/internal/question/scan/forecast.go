@@ -106,7 +106,10 @@ func (m *model) forecast(progress Progress) bool {
 	}
 	f := m.newForecaster()
 	for _, t := range m.topics {
-		f.setExpected(t)
+		t.expected = remember(m, t, memoKey{partition: -1, planned: t.planned, rate: t.rate}, func() Range {
+			f.setExpected(t)
+			return t.expected
+		})
 		for i := range t.partitions {
 			if done++; done%16 == 1 && !progress(done, total) {
 				return false

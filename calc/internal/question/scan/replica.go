@@ -67,7 +67,13 @@ func (f *forecaster) usageOf(r *replica, c *config) usage {
 		}
 		return u
 	}
-	if f.simulate(r, log, size, c); shared {
+	copy(u, remember(f.model, p.topic, memoKey{partition: p.ID, broker: log.Broker, dir: log.Dir, planned: *c, rate: p.rate}, func() usage {
+		if f.simulate(r, log, size, c); f.in.Memo == nil {
+			return u
+		}
+		return slices.Clone(u)
+	}))
+	if shared {
 		f.shapes[key] = &sample{size, slices.Clone(u)}
 	}
 	return u

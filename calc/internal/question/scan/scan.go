@@ -29,6 +29,7 @@ type Input struct {
 
 	// Free is a size that the user has asked to free, or 0. Like disk=SIZE, it selects the family of units.
 	Free calc.Bytes
+	Memo *Memo // may be nil
 	// CommandConfig is the path that printed commands pass as --command-config, or "".
 	CommandConfig string
 	// Metadata runs the check of __remote_log_metadata. It is called only if a topic is tiered.
