@@ -179,6 +179,9 @@ func (r *Result) describePast(d *LogDir, now calc.Millis) (state, more string) {
 		return fmt.Sprintf("%s used %s in replicas on %s.", d.Name, r.Units.Size(*d.Used), r.date(0)), ""
 	}
 	state = fmt.Sprintf("%s was %s full on %s.", d.subject(), format.Share(*d.VolumeUsed, *d.Capacity), r.date(0))
+	if d.Verdict == Full {
+		return fmt.Sprintf("%s was full on %s.", d.subject(), r.date(0)), ""
+	}
 	end := r.Horizon
 	switch full := d.FullIn; {
 	case d.Verdict == Fits:
