@@ -51,11 +51,16 @@ site: $(BUILD)/app.wasm $(READER)
 build/text/overlay.json: FORCE
 	$(GORUN) ./cmd/catalogue -po "$(PO)" -out $(@D)
 
+# Inlining makes the download a seventh larger, so only the packages in which the simulation spends its time have it.
+MODULE  := github.com/partsize/partsize
+HOT     := sim units placement internal/model/usage internal/base/intmath internal/base/chunked
+GCFLAGS := -gcflags=$(MODULE)/...=-l $(HOT:%=-gcflags=$(MODULE)/calc/%=)
+
 # Without a version control stamp, a clone and a source archive build the same bytes.
 $(BUILD)/app.wasm: PROGRAM = ./cmd/wasm
 $(BUILD)/reader.wasm: PROGRAM = ./cmd/wasm/reader
 $(BUILD)/app.wasm $(BUILD)/reader.wasm: $(OVERLAY) FORCE
-	$(WASM) build $(OVERLAY:%=-overlay=%) -buildvcs=false -trimpath -ldflags="-s -w" -o $@ $(PROGRAM)
+	$(WASM) build $(OVERLAY:%=-overlay=%) $(GCFLAGS) -buildvcs=false -trimpath -ldflags="-s -w" -o $@ $(PROGRAM)
 
 dist: site
 	rm -rf build/release
@@ -131,8 +136,8 @@ update:
 	go test -trimpath ./calc/report ./calc/provider ./calc/internal/question/scan ./cmd/partsize -update
 	$(GORUN) ./cmd/catalogue > app/text/messages.pot
 
-# Prints the extra compiler flags of the wasm build. There are none; the target remains for scripts that call it.
+# Prints the extra compiler flags of the wasm build.
 inline:
-	@echo
+	@echo $(GCFLAGS)
 
 FORCE:
