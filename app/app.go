@@ -8,7 +8,6 @@ import (
 	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui/shell"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // EmbedPath is the route of the page for iframes.
@@ -50,7 +49,7 @@ func Title(view, label string) string {
 func Routes() {
 	app.Route(EmbedPath, func() app.Composer { return &Root{embedded: true} })
 	for _, tab := range shell.Tabs() {
-		app.Route("/"+tab.Page(), func() app.Composer { return &Root{fragment: link.View + "=" + tab.Name} })
+		app.Route("/"+tab.Page(), func() app.Composer { return &Root{fragment: tab.Example()} })
 	}
 	app.RouteWithRegexp(".*", func() app.Composer { return &Root{} })
 }

@@ -68,7 +68,8 @@ func (b *backend) client(r view.Request) *worker.Client {
 
 // Send implements [store.Backend].
 func (b *backend) Send(r view.Request) {
-	inTime := func(int) bool { return !app.IsClient || !r.Background && time.Now().Before(b.deadline) }
+	onTop := !r.Background || r.Panel == view.BriefPanel.Name
+	inTime := func(int) bool { return !app.IsClient || onTop && time.Now().Before(b.deadline) }
 	if b.direct != nil && inTime(0) {
 		if response := b.direct.Handle(r, inTime); !response.Canceled {
 			b.store.Receive(r, response)

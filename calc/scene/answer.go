@@ -15,65 +15,26 @@ import (
 
 // answer adds the summary and the figures. They describe the whole cluster, whatever the scope.
 func (v *view) answer(s *Scene) {
-	if v.lacksThroughput() {
-		v.answerWithoutThroughput(s)
-		return
-	}
-	first, emptiest := v.first(), -1
-	sized := slices.ContainsFunc(v.Dirs, func(d fleet.Dir) bool { return d.Size > 0 })
-	peakSpan, peak := v.Cluster.Peak()
-	var w report.Words
-	say := func(text string) { w = append(w, report.Word{Text: text}) }
-	strong := func(text string) { w = append(w, report.Word{Text: text, Strong: true}) }
+	s.Sentence = report.Words{{Text: v.Result.Sentence()}}
+	first, sized := v.first(), slices.ContainsFunc(v.Dirs, func(d fleet.Dir) bool { return d.Size > 0 })
 	lead := Figure{Label: "First log directory full", Value: "never", Caption: "within " + report.Span(v.Horizon)} //text:yes
-	switch {
+	switch peakSpan, peak := v.Cluster.Peak(); {
+	case v.lacksThroughput():
+		if lead.Value, lead.Caption = v.notFull(), "a throughput is missing"; first >= 0 {
+			lead.Value, lead.Caption = day(v.full(first)), fmt.Sprintf("broker %d, %s; at the latest", v.Dirs[first].Broker, v.Dirs[first].Path)
+		}
+		s.Figures = []Figure{lead}
+		return
 	case first >= 0:
 		d := &v.Dirs[first]
-		at := int(v.full(first) / v.Span)
-		for i := range v.Dirs {
-			o := &v.Dirs[i]
-			if i != first && o.There(v.full(first)) && o.Size > 0 && (emptiest < 0 || format.Permille(o.High[at], o.Size) < format.Permille(v.Dirs[emptiest].High[at], v.Dirs[emptiest].Size)) {
-				emptiest = i
-			}
-		}
-		say("The first log directory to fill up is ")
-		strong(fmt.Sprintf("%s on broker %d", d.Path, d.Broker))
-		if v.full(first) < calc.Day {
-			say(", after ")
-		} else {
-			say(", on ")
-		}
-		strong(day(v.full(first)))
-		say(" at the earliest")
-		// Usage is the maximum of an interval, so a directory that fills in the same interval would show more than 100 %.
-		if emptiest >= 0 && v.Dirs[emptiest].High[at] < v.Dirs[emptiest].Size {
-			o := &v.Dirs[emptiest]
-			say(". At that time, ")
-			say(fmt.Sprintf("%s on broker %d is ", o.Path, o.Broker))
-			strong(fmt.Sprintf("%s used", format.Share(o.High[at], o.Size)))
-		}
-		say(".")
+		total, rest := s.Sentence.FirstSentence() // the full log directory matters more
+		s.Sentence = report.Words{{Text: strings.TrimSpace(rest.String()) + " " + total.String()}}
 		s.FullFrom, s.FullBy = v.full(first), d.Surely[len(fleet.Levels)-1]
 		lead.Value, lead.Caption = day(v.full(first)), fmt.Sprintf("broker %d, %s; %s", d.Broker, d.Path, v.fullWindow(first))
-	default:
-		say("Peak disk usage is ")
-		strong(v.sizeText(peak))
-		if say(" for the cluster"); sized {
-			say(". No log directory fills up within " + report.Span(v.Horizon) + v.Premise())
-		}
-		say(".")
-		if caveat := v.Caveat(); caveat != "" {
-			say(" " + caveat)
-		}
-		if !sized {
-			number, unit, _ := strings.Cut(v.sizeText(peak), "\u00a0")
-			lead = Figure{"Peak disk usage (cluster)", number, unit, clockOf(calc.Millis(peakSpan) * v.Span)}
-		}
+	case !sized:
+		number, unit, _ := strings.Cut(v.sizeText(peak), "\u00a0")
+		lead = Figure{"Peak disk usage (cluster)", number, unit, clockOf(calc.Millis(peakSpan) * v.Span)}
 	}
-	if text := cluster.PlacementText(v.Result); text != "" {
-		say(" " + text)
-	}
-	s.Sentence = w
 	s.Figures = append(s.Figures, lead)
 	here, best := v.summaryOf(v.Policy), v.summaryOf(placement.LeastBytes)
 	s.Figures = append(s.Figures,
@@ -101,15 +62,6 @@ func (v *view) notFull() string {
 		return "unknown" //text:yes
 	}
 	return "never full"
-}
-
-func (v *view) answerWithoutThroughput(s *Scene) {
-	s.Sentence = report.Words{{Text: v.Result.Sentence()}}
-	lead := Figure{Label: "First log directory full", Value: v.notFull(), Caption: "a throughput is missing"}
-	if first := v.first(); first >= 0 {
-		lead.Value, lead.Caption = day(v.full(first)), fmt.Sprintf("broker %d, %s; at the latest", v.Dirs[first].Broker, v.Dirs[first].Path)
-	}
-	s.Figures = []Figure{lead}
 }
 
 // fullWindow formats the earliest and latest time at which a directory fills.

@@ -198,7 +198,7 @@ func TestBrokersComeAndGo(t *testing.T) {
 	for _, w := range early.Sentence {
 		sentence += w.Text
 	}
-	assert.Contains(t, sentence, "on broker 1, after 14")
+	assert.Contains(t, sentence, "on broker 1 fills up after 14")
 	assert.NotContains(t, sentence, "broker 4")
 	right := func(at calc.Millis) (all []string) {
 		for _, row := range d.Look(Look{At: at}).Rows {

@@ -4,16 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/placement"
-	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 )
 
 // tables adds the detail tables for the scope. The replicas of a log directory, or the moves for the cluster, come first.
@@ -25,26 +21,22 @@ func (v *view) tables(s *Scene) {
 		s.Tables = append(s.Tables, v.fills())
 		return
 	}
-	if v.broker < 0 && len(v.Moves) > 0 {
-		s.Tables = append(s.Tables, v.moves())
+	shared := cluster.Tables{Result: v.Result, Units: v.units}
+	add := func(t Table) {
+		if t.Rows != nil && v.broker < 0 {
+			s.Tables = append(s.Tables, t)
+		}
 	}
-	s.Tables = append(s.Tables, v.fills())
-	if v.dir < 0 {
-		s.Tables = append(s.Tables, v.limits())
+	add(tableOf("Suggested moves", shared.SuggestedMoves(), 0, 3, 4))
+	if s.Tables = append(s.Tables, v.fills()); v.dir < 0 {
+		s.Tables = append(s.Tables, v.limits(shared))
 	}
-	if v.broker >= 0 {
-		return
-	}
-	s.Tables = append(s.Tables, v.choices())
-	if t := v.draws(); t.Rows != nil {
-		s.Tables = append(s.Tables, t)
-	}
-	if len(v.Copies) > 0 {
-		s.Tables = append(s.Tables, v.copies())
-	}
-	if len(v.Returns) > 0 {
-		s.Tables = append(s.Tables, v.returns())
-	}
+	strategies := shared.Strategies()
+	strategies.Note = strings.TrimSpace(strategies.Note + " " + v.UnevenPlacement())
+	add(tableOf("Placement strategies compared", strategies, 0))
+	add(tableOf("Random placements", shared.RandomPlacements(), 0))
+	add(tableOf("Replica copies", shared.ReplicaCopies(), 0))
+	add(tableOf("Space freed by config changes", shared.FreedSpace(), 0, 1))
 }
 
 // replicas lists the replicas in the selected log directory, largest first.
@@ -163,155 +155,35 @@ func (v *view) rateText(r calc.ByteRate) string {
 	return "unknown" //text:yes
 }
 
-// limits compares each broker's open files and memory maps with their limits.
-func (v *view) limits() Table {
-	t := Table{Name: "Open files and memory maps", Caption: "Maximum open files and memory maps per broker",
-		Columns: []Column{{"Broker", false}, {"Peak", true}, {"Open files", true}, {"Memory maps", true}}}
-	brokers := make([]int, 0, len(v.Brokers))
-	for i := range v.Brokers {
-		if v.broker < 0 || i == v.broker {
-			brokers = append(brokers, i)
-		}
+// limits returns the open files and memory maps of the brokers in the scope, each with the way to its broker.
+func (v *view) limits(shared cluster.Tables) Table {
+	brokers := slices.Clone(v.Brokers)
+	if v.broker >= 0 {
+		brokers = brokers[v.broker : v.broker+1]
 	}
-	slices.SortStableFunc(brokers, func(a, b int) int { return cmp.Compare(v.Brokers[b].OpenFiles, v.Brokers[a].OpenFiles) })
-	if more := len(brokers) - maxTable; more > 0 {
-		t.More = fmt.Sprintf("Brokers with fewer open files not shown: %d.", more)
-		brokers = brokers[:maxTable]
-	}
-	for _, i := range brokers {
-		b := &v.Brokers[i]
-		_, peak := b.Peak()
-		t.Rows = append(t.Rows, []Cell{
-			{Text: fmt.Sprintf("broker %d", b.ID), Where: brokerWhere(b.ID)}, {Text: v.sizeText(peak)},
-			{Text: against(b.OpenFiles, v.Limits.OpenFiles)}, {Text: against(b.MemoryMaps, v.Limits.MemoryMaps)},
-		})
+	t := tableOf("Open files and memory maps", shared.BrokerLimits(brokers), 0)
+	for i, row := range t.Rows {
+		row[0].Where = brokerWhere(brokers[i].ID)
 	}
 	return t
 }
 
-// against formats a number with its limit.
-func against(n, limit int64) string {
-	switch {
-	case limit == 0:
-		return report.Number(n)
-	case n > limit:
-		return "⚠ " + report.Number(n) + " > " + report.Number(limit)
+// tableOf converts a table of the text. The columns with the given indexes have words, and the others numbers.
+func tableOf(name string, from layout.Table, words ...int) Table {
+	t := Table{Name: name, Caption: name, More: strings.TrimPrefix(from.More+". "+from.Note, ". ")}
+	if from.Title != name {
+		t.Says = from.Title
 	}
-	return report.Number(n) + " of " + report.Number(limit)
-}
-
-// policyNames are the labels of the placement policies.
-var policyNames = [...]string{
-	placement.FewestLogs: "fewest partitions (Kafka)", placement.LeastBytes: "least data", placement.LeastLoad: "lowest throughput",
-}
-
-// choices compares the placement policies.
-func (v *view) choices() Table {
-	t := Table{Name: "Placement strategies compared", Caption: "The fullest and the busiest log directory for each placement strategy",
-		Says:    "Peak usage of the fullest log directory and throughput of the busiest, relative to the average of all online log directories.",
-		Columns: []Column{{"Strategy", false}, {"Fullest", true}, {"× average", true}, {"Busiest", true}, {"× average", true}, {"First full", true}}}
-	t.More = v.UnevenPlacement()
-	for _, c := range v.Choices {
-		full := day(c.Full)
-		if c.Fulls > 1 {
-			full += fmt.Sprintf(", %d in total", c.Fulls)
-		}
-		t.Rows = append(t.Rows, []Cell{
-			{Text: policyNames[c.Policy]}, {Text: v.sizeText(calc.Bytes(c.Bytes.Largest))}, {Text: format.Factor(c.Bytes.Permille())},
-			{Text: v.rateText(calc.ByteRate(c.Rate.Largest))}, {Text: format.Factor(c.Rate.Permille())}, {Text: full},
-		})
-	}
-	return t
-}
-
-// draws compares the placements of different seeds.
-func (v *view) draws() Table {
-	most, middle, least, ok := fleet.Spread(v.Draws)
-	if !ok {
-		return Table{}
-	}
-	n, shown := len(v.Draws), v.Draws[max(0, slices.IndexFunc(v.Draws, func(c fleet.Choice) bool { return c.Seed == v.Seed }))]
-	t := Table{Name: "Random placements", Caption: "The fullest and the busiest log directory for each random seed",
-		Says:    fmt.Sprintf("The controller assigns the replicas of a new topic with random offsets. Results for %d seeds, starting at %d:", n, v.Draws[0].Seed),
-		Columns: []Column{{"Placement", false}, {"Seed", true}, {"Fullest", true}, {"× average", true}, {"Busiest", true}, {"× average", true}, {"First full", true}}}
-	for _, one := range []struct {
-		name string
-		fleet.Choice
-	}{{"shown here", shown}, {"most even", most}, {"median case", middle}, {"least even", least}} {
-		c := one.Choice
-		t.Rows = append(t.Rows, []Cell{
-			{Text: one.name}, {Text: strconv.FormatInt(c.Seed, 10)}, {Text: v.sizeText(calc.Bytes(c.Bytes.Largest))}, {Text: format.Factor(c.Bytes.Permille())},
-			{Text: v.rateText(calc.ByteRate(c.Rate.Largest))}, {Text: format.Factor(c.Rate.Permille())}, {Text: day(c.Full)},
-		})
-	}
-	fulls, first, last := fleet.Fulls(v.Draws)
-	switch {
-	case fulls > 0 && first == last:
-		t.More = fmt.Sprintf("A log directory fills up in %d of %d random placements. Earliest: %s.", fulls, n, day(first))
-	case fulls > 0:
-		t.More = fmt.Sprintf("A log directory fills up in %d of %d random placements, first between %s and %s.", fulls, n, day(first), day(last))
-	}
-	return t
-}
-
-// moves lists the moves that would balance the log directories of each broker.
-func (v *view) moves() Table {
-	var sum calc.Bytes
-	for _, m := range v.Moves {
-		sum += m.Bytes
-	}
-	t := Table{Name: "Suggested moves", Caption: "Moves between the log directories of a broker, most useful first",
-		Says:    fmt.Sprintf("%s (%s) would balance the log directories of each broker. During a move, both copies use disk space.", textfmt.Count(len(v.Moves), "move", "moves"), v.sizeText(sum)),
-		Columns: []Column{{"Replica", false}, {"Size", true}, {"Broker", true}, {"From", false}, {"To", false}, {"Source peak after the move", true}}}
-	if v.MovesAt > 0 {
-		t.Says += " " + fmt.Sprintf("The moves apply to the placement after the last scheduled change (%s).", clockOf(v.MovesAt))
-	}
-	for _, m := range v.Moves[:min(len(v.Moves), maxTable)] {
-		t.Rows = append(t.Rows, []Cell{
-			{Text: m.Partition.String()}, {Text: v.sizeText(m.Bytes)}, {Text: strconv.Itoa(int(m.Broker))}, {Text: m.From}, {Text: m.To}, {Text: v.sizeText(m.FromPeak)},
-		})
-	}
-	if more := len(v.Moves) - maxTable; more > 0 {
-		t.More = fmt.Sprintf("Moves not shown: %d.", more)
-	}
-	return t
-}
-
-// copies lists the data that scheduled changes copy.
-func (v *view) copies() Table {
-	t := Table{Name: "Replica copies", Caption: "Data copied by scheduled changes",
-		Columns: []Column{{"At", false}, {"Replicas", true}, {"Size", true}, {"Duration", true}}}
-	for _, c := range v.Copies {
-		takes := "no throttle"
-		switch {
-		case c.Takes == calc.Never:
-			takes = "never catches up with writes of " + v.rateText(c.Written)
-		case c.Takes > 0:
-			takes = report.Span(c.Takes)
-		}
-		t.Rows = append(t.Rows, []Cell{
-			{Text: clockOf(v.Changes[c.Change].At)}, {Text: report.Number(int64(c.Replicas))}, {Text: v.sizeText(c.Bytes)}, {Text: takes},
-		})
-	}
-	return t
-}
-
-// returns lists when config changes free disk space.
-func (v *view) returns() Table {
-	t := Table{Name: "Space freed by config changes", Caption: "Time from a config change until the first files are deleted",
-		Columns: []Column{{"Topic", false}, {"Changed", false}, {"First files deleted after", true}, {"Space freed", true}}}
-	for _, r := range v.Returns[:min(len(v.Returns), maxTable)] {
-		after, freed := "not within 2 h", "–"
-		if r.First != calc.Never {
-			after, freed = report.Span(r.First), v.sizeText(r.Freed)
-			if r.Last > r.First {
-				after += " to " + report.Span(r.Last)
+	for i, row := range from.Rows {
+		var cells []Cell
+		for k, text := range row {
+			if cells = append(cells, Cell{Text: text}); i == 0 {
+				t.Columns = append(t.Columns, Column{text, !slices.Contains(words, k)})
 			}
 		}
-		t.Rows = append(t.Rows, []Cell{{Text: r.Topic}, {Text: clockOf(v.Changes[r.Change].At)}, {Text: after}, {Text: freed}})
-	}
-	if more := len(v.Returns) - maxTable; more > 0 {
-		t.More = fmt.Sprintf("Topics not shown: %d.", more)
+		if i > 0 {
+			t.Rows = append(t.Rows, cells)
+		}
 	}
 	return t
 }

@@ -6,7 +6,6 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // relief is the effect of the first of a cluster's suggested moves.
@@ -74,41 +73,22 @@ func fullAfterMoves(r *fleet.Result, dir int, full calc.Millis, moves []int) []c
 	return times
 }
 
-// clusterAdvice says what to do about a log directory that fills up, or returns nil if none does. movesID is the ID of
-// the table of moves, or "" if it is not shown.
-func clusterAdvice(r *fleet.Result, movesID string, hasFiles bool) *view.Notice {
-	if !r.Full() {
-		return nil
-	}
-	n, gain := &view.Notice{Level: view.Warning, ID: "advice"}, reliefOf(r)
-	replicas := view.Count(gain.moves, "%s replica", "%s replicas")
-	const cause = "Kafka puts a new replica into the log directory with the fewest partitions, whatever their size."
+// movesFix returns the fix that leads to the suggested moves, or nothing if they do not help. id is that of their table.
+func movesFix(r *fleet.Result, id string) []view.Action {
+	gain := reliefOf(r)
+	fix := view.Action{Label: view.Count(gain.moves, "Move %s replica", "Move %s replicas") + "…", Act: view.ActUnfold, Key: id}
 	switch {
+	case !r.Full() || gain.after != calc.Never && gain.after-gain.before < calc.Hour:
+		return nil
 	case gain.after == calc.Never:
-		n.Title = fmt.Sprintf("Move %s, and no log directory fills up within %s", replicas, view.Span(r.Horizon))
-		n.Text = view.Plain(cause)
-	case gain.after-gain.before >= calc.Hour:
-		n.Title = fmt.Sprintf("Move %s, gain %s", replicas, wholeUnits(gain.after-gain.before))
-		n.Text = view.Sprintf("%s After the moves, a log directory still fills up after %s, so the cluster also needs more space or less retention.",
-			cause, wholeUnits(gain.after))
+		fix.Effect = fmt.Sprintf("no log directory fills up within %s", view.Span(r.Horizon))
 	default:
-		n.Title = "Add disk space, or reduce retention"
-		n.Text = view.Plain("No move between the log directories of a broker was found that prevents it.")
-		movesID = ""
+		fix.Effect = fmt.Sprintf("gains %s; a log directory still fills up after %s", wholeUnits(gain.after-gain.before), wholeUnits(gain.after))
 	}
-	if movesID != "" {
-		if gain.moves < len(r.Moves) {
-			n.Text = append(n.Text, view.Sprintf(" Use the first %s of the %s suggested moves.", view.Number(gain.moves), view.Number(len(r.Moves)))...)
-		}
-		n.Actions = []view.Action{
-			{Label: "Show the moves", Act: view.ActUnfold, Key: movesID},
-			{Label: "Export as reassignment JSON…", Act: view.ActExport, Value: view.ExportMoves},
-		}
+	if gain.moves < len(r.Moves) {
+		fix.Effect += "; " + fmt.Sprintf("they are the first of %s suggested moves", view.Number(len(r.Moves)))
 	}
-	if gain.after != calc.Never && !hasFiles {
-		n.Actions = append(n.Actions, view.Action{Label: "Find the size in Sizing", Act: view.ActView, Key: link.SizingView})
-	}
-	return n
+	return []view.Action{fix}
 }
 
 // wholeUnits formats a time in whole days or, below two days, in whole hours. It rounds down.

@@ -42,26 +42,24 @@ func TestAdviceNamesTheFewestMoves(t *testing.T) {
 	for _, seed := range []int{1, 5, 13} {
 		fragment := fmt.Sprintf("view=cluster&c-seed=%d", seed)
 		c := get(open(t, fragment), view.ClusterPanel)
-		count := numbersIn(t, `^Move (\d+) replicas?, and no log directory fills up`, c.Advice.Title)[0]
-		assert.Equal(t, c.Tables[0].ID, c.Advice.Actions[0].Key)
-		assert.Nil(t, withMoves(t, fragment, c, count).Advice, fragment)
-		assert.NotNil(t, withMoves(t, fragment, c, count-1).Advice, fragment)
+		count := numbersIn(t, `^Move (\d+) replica`, c.Fixes[0].Label)[0]
+		assert.Contains(t, c.Fixes[0].Effect, "no log directory fills up")
+		assert.Equal(t, c.Tables[0].ID, c.Fixes[0].Key)
+		assert.NotEqual(t, "fails", withMoves(t, fragment, c, count).Status, fragment)
+		assert.Equal(t, "fails", withMoves(t, fragment, c, count-1).Status, fragment)
 	}
 }
 
 func TestAdviceNamesTheGain(t *testing.T) {
 	t.Parallel()
 	const fragment = "view=cluster&c-seed=1&c-brokers=1&c-dirs=2&c-size=2TiB&horizon=100d&c-topics=a,4,1,500KiB/s,weights%208%201%204%201,retention.ms%3D-1"
-	day := func(c *view.Cluster) int { return numbersIn(t, `day (\d+)`, plain(c.Headline))[0] }
+	day := func(c *view.Cluster) int { return numbersIn(t, `after (\d+) d`, plain(c.Headline))[0] }
 	c := get(open(t, fragment), view.ClusterPanel)
-	advice := numbersIn(t, `^Move (\d+) replicas?, gain (\d+) days$`, c.Advice.Title)
+	advice := numbersIn(t, `^Move (\d+) replicas?…gains (\d+) days`, c.Fixes[0].Label+c.Fixes[0].Effect)
 	assert.InDelta(t, advice[1], day(withMoves(t, fragment, c, advice[0]))-day(c), 1)
 }
 
-func TestAdviceWithoutMoves(t *testing.T) {
+func TestLateLogDirectoryKeepsTheMoves(t *testing.T) {
 	t.Parallel()
-	c := get(open(t, cluster+"&c-source=scenario&disk=2TB"), view.ClusterPanel)
-	assert.Equal(t, "Add disk space, or reduce retention", c.Advice.Title)
-	assert.Equal(t, view.ActView, c.Advice.Actions[0].Act)
-	assert.Nil(t, get(open(t, cluster+"&c-source=scenario&disk=20TB"), view.ClusterPanel).Advice)
+	assert.Equal(t, get(open(t, "view=cluster"), view.ClusterPanel).Fixes[0].Label, get(open(t, "view=cluster&c-if=dir,10,,1,,"), view.ClusterPanel).Fixes[0].Label)
 }

@@ -10,24 +10,40 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 )
 
 func init() {
 	handle(view.AnswerPanel, (*job).answer)
+	handle(view.BriefPanel, (*job).topicBrief)
 	handle(view.BreakdownPanel, (*job).breakdown)
 	handle(view.FixesPanel, (*job).fixes)
 	handle(view.HeadroomPanel, func(j *job) view.Words { return report.WithTwice(j.input(), j.simulate) })
 	handle(view.SensitivityPanel, (*job).sensitivity)
 }
 
+func (j *job) topicBrief() view.Brief {
+	ctx, scenario := j.load(j.Settings, j.Options.Without(link.Baseline))
+	var q answer.Question = answer.Partition{}
+	if pinned, _ := link.Parse(j.Options.Get(link.Baseline)); j.Options.Get(link.Baseline) != "" && !slices.Equal(view.Entered(pinned), j.Settings) {
+		if _, err := calc.NewScenario(pinned.Settings); err == nil { // the answer reports an invalid one
+			q = answer.Compare{With: scenario}
+			ctx, scenario = j.load(view.Entered(pinned), j.Options.Without(link.Baseline))
+		}
+	}
+	a, invalid := j.ask(ctx, scenario, q)
+	if invalid != nil {
+		return noAnswer(invalid)
+	}
+	return j.brief(a)
+}
+
 func (j *job) answer() view.Answer {
 	r := j.run()
 	a := &r.Answer
-	headline := report.Headline(a)
 	v := view.Answer{
 		Result: view.Result{
-			Headline: headline, Summary: report.Sentence(a).After(headline),
 			Figures: []view.Figure{peakFigure(a), totalFigure(a), oldestFigure(a), segmentsFigure(a)},
 			Example: exampleLabel(a), Notices: notSimulated(a), Assumptions: report.Assumptions(a),
 		},
@@ -56,14 +72,12 @@ func notSimulated(a *calc.Answer) (notices []view.Notice) {
 	return notices
 }
 
-func peakFigure(a *calc.Answer) view.Figure { return peakFigureIn(answer.UnitsOf(a), a) }
-
-func peakFigureIn(units answer.Units, a *calc.Answer) view.Figure {
+func peakFigure(a *calc.Answer) view.Figure {
 	peak, label := a.Timeline.Peak().Allocated, "Peak per partition"
 	if a.Scenario.Skewed() {
 		label = "Peak, hottest partition"
 	}
-	return figureIn(units, "peak", label, peak.Bytes, "", fmt.Sprintf("first reached at %s", report.Clock(peak.At, calc.Minute)))
+	return figureIn(answer.UnitsOf(a), "peak", label, peak.Bytes, "", fmt.Sprintf("first reached at %s", report.Clock(peak.At, calc.Minute)))
 }
 
 // totalFigure is the peak per broker if there is a broker count or a disk, and the topic's peak otherwise.

@@ -10,7 +10,17 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-func init() { handle(view.CardPanel, (*job).card) }
+func init() {
+	handle(view.CardPanel, (*job).card)
+	handle(view.HeadlinePanel, func(j *job) string {
+		state, _ := link.Parse(j.Item)
+		c, err := card.New(card.Source{State: state, Yield: j.alive})
+		if j.check(); err != nil {
+			return ""
+		}
+		return c.Headline.String()
+	})
+}
 
 func (j *job) card() (v view.Card) {
 	c, err := card.New(card.Source{State: link.State{Settings: link.Input(j.Settings), Options: j.Options}, View: card.View(j.Item), Yield: j.alive})

@@ -24,6 +24,7 @@ func init() { handle(view.ClusterPanel, (*job).clusterView) }
 type clusterCache struct {
 	desk     scene.Desk
 	key      string // of the last question, valid or not
+	brief    view.Brief
 	problems []view.Problem
 	decimal  bool
 	idle     bool // its files have topics, but no sizes or rates
@@ -40,14 +41,20 @@ func (j *job) clusterView() view.Cluster {
 	look.From, _ = strconv.Atoi(j.Options.Get(link.ClusterFrom))
 	s := j.cluster.desk.Look(look)
 	v := drawScene(s, state)
-	v.Problems, v.Assumptions = j.cluster.problems, s.Assumed
+	v.Brief, v.Problems, v.Assumptions = j.cluster.brief, j.cluster.problems, s.Assumed
+	if len(s.Rows) > 0 {
+		v.Bars = nil // the rows show the same
+	}
+	if s.Policy != placement.FewestLogs.String() && v.Simulated { // the brief is for Kafka's own policy
+		headline, rest := s.Sentence.FirstSentence()
+		v.Brief = view.Brief{Headline: headline, Question: slices.Concat(view.Plain("Kafka does not place replicas like this."), rest)}
+	}
 	j.addTables(&v, s, state)
 
 	switch {
 	case !v.Simulated:
 		v.Headline = view.Plain("This cluster cannot be simulated.")
 	case len(v.Problems) == 0 && j.cluster.idle && j.Options.Get(link.ClusterSteps) == "":
-		v.Headline, v.Summary, v.Figures = view.Plain("The files contain no sizes or throughput."), view.Plain("The chart shows only where the replicas are placed."), nil
 		v.Notices = append(v.Notices, view.Noticef(view.Unknown, "Add the output of %s, or use these topics in all views and enter their throughput.", view.Code("kafka-log-dirs.sh")))
 	case len(v.Problems) > 0:
 		v.Notices = append(v.Notices, view.Noticef(view.Error, "This cluster cannot be simulated. The result shown is for the last valid input."))
@@ -111,7 +118,7 @@ func (j *job) simulateCluster(state link.State) {
 	ctx, progress := j.context()
 	form := answer.LoadCluster(settings, options, answer.Input{Files: j.Files, Read: j.read, Progress: progress})
 	a, invalid := j.ask(ctx, form.Scenario, answer.Cluster{})
-	c.key, c.decimal, c.problems = key, form.Decimal, nil
+	c.key, c.decimal, c.problems = "", form.Decimal, nil
 	for _, p := range form.Problems {
 		if causes := calc.Problems(p.Cause); len(causes) > 0 {
 			p.Text = view.ProblemText(causes[0], "")
@@ -119,6 +126,7 @@ func (j *job) simulateCluster(state link.State) {
 		c.problems = append(c.problems, view.Problem{Field: p.Field, Text: view.Sentence(p.Text)})
 	}
 	if invalid == nil {
+		c.brief = j.brief(a)
 		c.desk.Show(a.Detail.(*fleet.Result), a.Warnings)
 	} else if c.problems == nil {
 		for _, p := range invalid.Problems {
@@ -128,7 +136,7 @@ func (j *job) simulateCluster(state link.State) {
 	inv := form.Inventory()
 	described := len(inv.Files) < len(j.Files) // a description has its own rates
 	c.idle = !described && len(inv.Topics) > 0 && len(inv.Sizes)+len(inv.Loads)+len(inv.Rates)+len(inv.Series) == 0
-	c.measured = !described && len(inv.Sizes) > 0
+	c.key, c.measured = key, !described && len(inv.Sizes) > 0
 }
 
 // read reads files of any format. A failure to load the second program becomes those files' error.
@@ -155,10 +163,6 @@ func drawScene(s *scene.Scene, state link.State) view.Cluster {
 		return v
 	}
 	linkTo := func(where string) string { return "#" + view.Fragment(state.InCluster(where)) }
-	v.Headline, v.Summary = s.Sentence.FirstSentence()
-	for i, f := range s.Figures {
-		v.Figures = append(v.Figures, view.Figure{ID: "cluster-figure-" + strconv.Itoa(i), Label: f.Label, Value: view.Parts(f.Value), Unit: f.Unit, Caption: view.Parts(f.Caption)})
-	}
 	for _, c := range s.Crumbs {
 		v.Path = append(v.Path, view.Link{Text: c.Label, URL: linkTo(c.Where)})
 	}
@@ -198,7 +202,7 @@ func drawScene(s *scene.Scene, state link.State) view.Cluster {
 	return v
 }
 
-// addTables adds the tables of a scene, and the advice. The first table is that of the replicas for a log directory,
+// addTables adds the tables of a scene, and the fix that leads to the moves. The first table is that of the replicas for a log directory,
 // and that of the suggested moves, if there are any, for the cluster.
 func (j *job) addTables(v *view.Cluster, s *scene.Scene, state link.State) {
 	for i, t := range s.Tables {
@@ -212,17 +216,18 @@ func (j *job) addTables(v *view.Cluster, s *scene.Scene, state link.State) {
 		v.Tables = append(v.Tables, table)
 	}
 	// The moves start from Kafka's own placement. A scene without a throughput has only one figure, and no moves.
-	if r, ok := j.cluster.desk.Result(""); ok && v.Problems == nil && len(s.Crumbs) == 1 && len(s.Figures) > 1 && s.Policy == r.Policy.String() {
-		movesID := ""
-		if len(r.Moves) > 0 {
-			movesID = v.Tables[0].ID
+	if r, ok := j.cluster.desk.Result(""); ok && v.Problems == nil && len(s.Crumbs) == 1 && len(s.Figures) > 1 && len(r.Moves) > 0 && s.Policy == r.Policy.String() {
+		v.Fixes = slices.Concat(movesFix(r, v.Tables[0].ID), v.Fixes)
+	}
+	for i := 0; i < len(v.Fixes) && len(j.Files) > 0; i++ {
+		if v.Fixes = slices.Clone(v.Fixes); v.Fixes[i].Act == view.ActFix {
+			v.Fixes[i].Act = "" // the page cannot edit files
 		}
-		v.Advice = clusterAdvice(r, movesID, len(j.Files) > 0)
 	}
 }
 
 func sceneTable(t scene.Table, state link.State) view.Table {
-	v := view.Table{Title: t.Name, Intro: t.Says, Caption: t.Caption, Note: t.More}
+	v := view.Table{Title: t.Name, Intro: t.Says, Caption: t.Caption, Note: forPage(t.More)}
 	for _, c := range t.Columns {
 		v.Columns = append(v.Columns, view.Column{Label: c.Label, Numeric: c.Number})
 	}

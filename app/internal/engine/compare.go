@@ -40,7 +40,6 @@ func (j *job) compare(v *view.Answer, current *run) {
 		v.Notices = append(v.Notices, view.Noticef(view.Progress, "This scenario is the baseline. Change a setting to compare."))
 		return
 	}
-	v.Headline, v.Summary = c.Sentence.FirstSentence()
 	t := view.Table{Caption: "All figures compared with the baseline", Columns: view.Columns(1, 5, "Figure", "Baseline", "Current", "Difference", "Change")}
 	for _, f := range c.Figures {
 		t.Rows = append(t.Rows, view.Cells(f.Label, f.Before, f.After, f.Difference, f.Percent))

@@ -69,6 +69,7 @@ type job struct {
 	permille int
 	canceled bool
 	cancels  []context.CancelFunc
+	rates    map[string]string // see [inferredRates]; nil until they are needed
 }
 
 // alive reports whether the request is still wanted. It is the yield function of package calc's long calls.

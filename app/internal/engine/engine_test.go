@@ -51,7 +51,7 @@ func get[T any](p *page, panel view.Panel[T], changes ...func(*view.Request)) *T
 }
 
 func (p *page) press(a view.Action) {
-	if a.Act == view.ActApply {
+	if a.Act == view.ActApply || a.Act == view.ActFix {
 		p.Apply(link.Decode(a.Value)...)
 	} else {
 		require.Equal(p.t, view.ActSet, a.Act)
@@ -75,11 +75,16 @@ func plain(words ...view.Words) string {
 	return strings.NewReplacer("\u00a0", " ", "\u202f", " ").Replace(view.Words(slices.Concat(words...)).String())
 }
 
-func text(r view.Result) string { return plain(r.Headline, r.Summary) }
+// text returns the headline and the causes of a brief.
+func text(b view.Brief) string { return plain(append([]view.Words{b.Headline}, b.Causes...)...) }
+
+// top returns the text of the main topic's brief.
+func (p *page) top() string { return text(*get(p, view.BriefPanel)) }
 
 // visitAll requests the panels that every view starts with. [page.Send] fails the test if one fails.
 func (p *page) visitAll() {
 	get(p, view.AnswerPanel)
+	get(p, view.BriefPanel)
 	get(p, view.ChartPanel)
 	get(p, view.SegmentsPanel)
 	get(p, view.CursorPanel)
@@ -152,7 +157,7 @@ func TestBadLinks(t *testing.T) {
 			notices = append(notices, plain(n.Text))
 		}
 		assert.Contains(t, strings.Join(notices, "\n"), want)
-		assert.NotEmpty(t, get(p, view.AnswerPanel).Headline, want)
+		assert.NotEmpty(t, p.top(), want)
 	}
 }
 
@@ -174,21 +179,20 @@ func TestViewsWithAnExampleListItsThroughput(t *testing.T) {
 	p := open(t, "v=1&remote.storage.enable=true&retention.ms=1h&c-source=scenario&service=ibm-event-streams")
 	results := []view.Result{get(p, view.AnswerPanel).Result, get(p, view.TieredPanel).Result}
 	for _, r := range results {
-		assert.True(t, slices.ContainsFunc(r.Assumptions, func(a view.Assumption) bool { return a.Key == "produce" }), text(r))
+		assert.True(t, slices.ContainsFunc(r.Assumptions, func(a view.Assumption) bool { return a.Key == "produce" }))
 	}
 }
 
 func TestPlannedClusterPredictsNothingWithoutAThroughput(t *testing.T) {
 	t.Parallel()
 	for settings, want := range map[string]string{
-		"partitions=12&disk=4TB":                       "These disks hold up to 6.56 MB/s for the topic",
-		"partitions=12&disk=4TB&retention.bytes=10GiB": "The size limits allow",
-		"partitions=12":                                "The peak disk usage is unknown",
+		"partitions=12&disk=4TB":                       "these disks hold up to 6.56 MB/s for the topic",
+		"partitions=12&disk=4TB&retention.bytes=10GiB": "the size limits keep the disk at 4 %",
+		"partitions=12":                                "Unknown without the throughput",
 	} {
 		v := get(open(t, "v=1&view=cluster&c-source=scenario&"+settings), view.ClusterPanel)
-		assert.Contains(t, text(v.Result), want)
-		assert.Equal(t, "unknown", v.Figures[0].Value[0].Text, settings)
-		assert.Nil(t, v.Advice, settings)
+		assert.Contains(t, text(v.Brief), want)
+		assert.Empty(t, v.Fixes, settings)
 	}
 }
 
@@ -226,17 +230,16 @@ func TestViewsAgreeOnTheFullestBroker(t *testing.T) {
 	t.Parallel()
 	p := open(t, cluster)
 	sized := get(p, view.SizingPanel)
-	assert.Equal(t, "8.14 TB per broker", plain(sized.Headline))
+	assert.Regexp(t, "^8.14 TB per broker", plain(sized.Headline))
 	assert.Equal(t, "6.51", sized.Figures[0].Value[0].Text)
 
 	p.press(*sized.Apply)
 	assert.Equal(t, "8.14TB", p.Text("disk"))
 	assert.Equal(t, "6.51", get(p, view.AnswerPanel).Figures[1].Value[0].Text)
 
-	p.SetFiles([]view.File{{Name: "sizing.json", Data: []byte(sized.Description)}})
-	simulated := get(p, view.ClusterPanel)
-	assert.True(t, simulated.Simulated)
-	assert.Empty(t, simulated.Problems)
+	p.Set(link.ClusterSource, link.FromScenario)
+	assert.Contains(t, plain(get(p, view.ClusterPanel).Headline), "6.51 TB")
+	assert.Contains(t, p.top(), "6.51 TB")
 }
 
 func TestSizing(t *testing.T) {
@@ -279,7 +282,7 @@ func TestInheritedSettingIsNoOverride(t *testing.T) {
 	p.Apply(view.Pair{Key: link.Service, Value: "ibm-event-streams"})
 	rejected := func() bool {
 		s := get(p, view.ServicePanel)
-		return s.Level == view.Error && strings.Contains(plain(s.Summary), "min.insync.replicas")
+		return s.Level == view.Error && strings.Contains(text(s.Brief), "min.insync.replicas")
 	}
 	assert.False(t, rejected())
 	p.Set("min.insync.replicas", "3")
@@ -326,7 +329,7 @@ spec: {partitions: 12, replicas: 3, config: {retention.ms: 3600000}}
 	assert.Regexp(t, `^\d+[GM]iB$`, get(p, view.SizingPanel).Apply.Value)
 
 	p.SetFiles([]view.File{{Name: "k.yaml", Data: []byte(manifests)}})
-	assert.Contains(t, text(get(p, view.ClusterPanel).Result), "no sizes or throughput")
+	assert.Contains(t, text(get(p, view.ClusterPanel).Brief), "Unknown without the throughput")
 }
 
 func TestTopicWithoutThroughputIsNamed(t *testing.T) {

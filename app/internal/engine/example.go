@@ -6,9 +6,6 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/answer"
-	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/report"
 )
 
 // This file handles scenarios without a throughput. Their simulation is only an example, so nothing may predict from it.
@@ -54,19 +51,7 @@ func labelExample(a *calc.Answer, c *view.Chart) {
 }
 
 // sizePerThroughput returns what is known about a topic with nothing but settings: its size for each 1 MB/s.
-func (j *job) sizePerThroughput() (headline, summary view.Words, assumed []view.Assumption) {
-	settings := j.withServiceDefaults().Without("disk", "brokers")
-	ctx, scenario := j.load(settings, nil)
-	asked, err := answer.Ask(ctx, scenario, answer.Partition{})
-	if j.check(); err != nil {
-		return view.Plain("The disk usage is unknown."), nil, nil
-	}
-	a := asked.Detail.(*calc.Answer)
-	for _, key := range []string{"retention.ms", "replication.factor"} {
-		if !link.Input(j.Settings).IsSet(key) {
-			assumed = append(assumed, view.Assumption{Key: key, Value: a.Scenario.Input().Get(key), Why: "It was not specified."})
-		}
-	}
-	headline = report.Headline(a)
-	return headline, report.Sentence(a).After(headline), assumed
+func (j *job) sizePerThroughput() view.Brief {
+	j.Settings, j.Options = j.withServiceDefaults().Without("disk", "brokers"), nil
+	return j.topicBrief()
 }

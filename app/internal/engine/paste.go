@@ -18,9 +18,6 @@ func init() { handle(view.PastePanel, (*job).paste) }
 
 // paste reads files into the scenario. A cluster description replaces it, and other files change what they show.
 func (j *job) paste() (v view.Paste) {
-	if j.Options.Get(view.PasteRunning) != "" {
-		return j.pasteRunning()
-	}
 	version, _ := calc.ParseVersion(j.Settings.Get("kafka.version"))
 	loaded := answer.Load(answer.Input{Files: j.Files, Topic: j.Options.Get(view.PasteTopic), KafkaDefaults: true,
 		Read: func(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
@@ -40,7 +37,7 @@ func (j *job) paste() (v view.Paste) {
 	case err != nil && (described || inv.Err() != nil):
 		return view.Paste{Errors: problems}
 	case described:
-		return j.pasteScenario(s, "partsize-cluster/1")
+		return j.pasteDescription(s)
 	}
 	if inv.BrokerCount() == 0 && len(inv.Sizes) == 0 && j.Options.Get(view.PasteBrokers) == "" {
 		s.Shared = s.Shared.Without("brokers") // the replicas of a few topics need not be on all of them
@@ -103,9 +100,9 @@ func withOrigins(settings, origins view.Pairs) view.Pairs {
 	return slices.Concat(view.Pairs{option(link.Unknown)}, settings, view.Pairs{option(link.Inherited), option(link.MaybeInherited)})
 }
 
-// pasteScenario replaces the whole scenario. format names its source.
-func (j *job) pasteScenario(s request.Scenario, format string) view.Paste {
-	v, main := j.pasteTopics(s, format)
+// pasteDescription replaces the whole scenario.
+func (j *job) pasteDescription(s request.Scenario) view.Paste {
+	v, main := j.pasteTopics(s, "partsize-cluster/1")
 	for _, row := range calc.Settings() { // none of the earlier ones applies
 		v.Settings = append(v.Settings, view.Pair{Key: row.Key})
 		for _, synonym := range row.Inherits {

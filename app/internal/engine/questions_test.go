@@ -54,7 +54,7 @@ func TestQuestions(t *testing.T) {
 			assert.Greater(t, p.bytes(report.OfHigh)-p.bytes(report.OfLow), 1e9)
 		}},
 		{"the disk is as large as retention.bytes", "produce=1MiB/s&retention.bytes=1GiB&horizon=1d&disk=1GiB", func(t *testing.T, p *page) {
-			assert.Contains(t, text(get(p, view.AnswerPanel).Result), "17 min") // 1024 s
+			assert.Contains(t, p.top(), "17 min") // 1024 s
 			p.finding("disk-full")
 		}},
 		{"segment.bytes is larger than retention.bytes", "produce=100kB/s&retention.bytes=50MB&retention.ms=1h", func(t *testing.T, p *page) {
@@ -68,7 +68,7 @@ func TestQuestions(t *testing.T) {
 			assert.LessOrEqual(t, p.tool("du", view.AutoCursor), 4*4096.0)
 		}},
 		{"thousands of empty partitions", "produce=0/s&partitions=1000", func(t *testing.T, p *page) {
-			assert.Contains(t, text(get(p, view.AnswerPanel).Result), "20.0 MiB per partition") // two preallocated indexes
+			assert.Contains(t, p.top(), "20.0 MiB per partition") // two preallocated indexes
 		}},
 		{"shorter retention does not free the disk at once", "steps=8d%20retention.ms=1h&horizon=9d", func(t *testing.T, p *page) {
 			before := p.tool("du", 8*calc.Day)

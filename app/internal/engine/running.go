@@ -2,9 +2,8 @@ package engine
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"regexp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,74 +17,92 @@ func init() {
 	handle(view.SizesPanel, func(j *job) view.Running { return j.running(answer.Scan{SizesOnly: true}) })
 	handle(view.RunningPanel, func(j *job) view.Running { return j.running(answer.Scan{}) })
 	handle(view.ForecastPanel, func(j *job) struct{} {
-		_, _ = j.scan(answer.Scan{}) // the other panels report any problems
+		_, _ = j.scanned(answer.Scan{}) // the other panels report any problems
 		return struct{}{}
 	})
 }
 
-// scanCache holds the last running cluster that was read, and the answers for its last what-ifs.
+// scanCache holds the last running cluster that was read, and its answers as measured and for the last what-ifs.
 type scanCache struct {
 	filesID  int
 	loaded   *answer.Scenario
 	progress func(done, total int64) // of the current job
-	settings string
-	answers  map[answer.Scan]*answer.Answer
+	answers  map[scanKey]*answer.Answer
+	memo     *answer.ScanMemo
+	horizon  string // of the memo
 }
 
-// observed returns the request's running cluster with its what-ifs, and a context that ends when the request is canceled.
-func (j *job) observed() (context.Context, *answer.Scenario) {
+type scanKey struct {
+	settings string
+	question answer.Scan
+}
+
+// observed returns the request's running cluster with some settings, and a context that ends when the request is canceled.
+func (j *job) observed(settings view.Pairs) (context.Context, *answer.Scenario) {
 	c := &j.scans
 	ctx, progress := j.context()
 	if c.loaded == nil || c.filesID != j.FilesID {
-		*c = scanCache{filesID: j.FilesID}
+		*c = scanCache{filesID: j.FilesID, answers: map[scanKey]*answer.Answer{}}
 		c.loaded = answer.Load(answer.Input{Files: j.Files, Read: j.read, Progress: func(done, total int64) { c.progress(done, total) }})
 	}
 	c.progress = progress
-	return ctx, c.loaded.With(nil, j.Settings...)
+	return ctx, c.loaded.With(nil, settings...)
 }
 
 // scan answers a question about the request's running cluster.
-func (j *job) scan(q answer.Scan) (*answer.Answer, *answer.Invalid) {
-	const cachedAnswers = 8
-	ctx, scenario := j.observed()
-	c := &j.scans
-	forecast := c.answers[answer.Scan{}]
-	if key := fmt.Sprint(j.Settings); key != c.settings || c.answers == nil {
-		c.settings, c.answers, forecast = key, map[answer.Scan]*answer.Answer{}, nil
-	} else if len(c.answers) > cachedAnswers {
-		c.answers = map[answer.Scan]*answer.Answer{{}: forecast}
-	}
-	if a := c.answers[q]; a != nil {
+func (j *job) scan(settings view.Pairs, q answer.Scan) (*answer.Answer, *answer.Invalid) {
+	ctx, scenario := j.observed(settings)
+	q.SkipUnreadable, q.Now = true, calc.Millis(j.number(view.RunningNow))
+	key, answers := scanKey{fmt.Sprint(settings), q}, j.scans.answers
+	if a := answers[key]; a != nil {
 		return a, nil
 	}
-	reusing := q
-	reusing.Earlier = forecast
-	a, err := answer.Ask(ctx, scenario, reusing)
-	j.check()
-	if invalid, ok := errors.AsType[*answer.Invalid](err); ok {
-		return nil, invalid
-	} else if err != nil {
-		panic(err)
+	q.Earlier = answers[scanKey{key.settings, answer.Scan{SkipUnreadable: true, Now: q.Now}}]
+	if c := &j.scans; c.memo == nil || c.horizon != settings.Get("horizon") { // nothing would be used again
+		c.memo, c.horizon = &answer.ScanMemo{}, settings.Get("horizon")
 	}
-	c.answers[q] = a
-	return a, nil
+	q.Memo = j.scans.memo
+	a, invalid := j.ask(ctx, scenario, q)
+	if invalid == nil {
+		tries := func(a *answer.Answer) bool { return len(a.Detail.(*answer.ScanResult).WhatIf) > 0 }
+		maps.DeleteFunc(answers, func(old scanKey, other *answer.Answer) bool {
+			return old.question.Free > 0 && q.Free > 0 || old.settings != key.settings && tries(other) == tries(a)
+		})
+		answers[key] = a
+	}
+	return a, invalid
 }
 
 // scanned is the result of a scan as the page shows it at some time.
 type scanned struct {
 	*answer.ScanResult
-	now     calc.Millis // 0 for the example, which is never old
-	example bool
-	order   []int // of the shares of a log directory, from the bottom
+	answer   *answer.Answer
+	settings view.Pairs
+	measured *scanned    // without the what-ifs; itself if there are none
+	now      calc.Millis // 0 for the example, which is never old
+	order    []int       // of the shares of a log directory, from the bottom
 }
 
-func (j *job) scannedOf(a *answer.Answer) *scanned {
-	s := &scanned{ScanResult: a.Detail.(*answer.ScanResult), example: j.Options.Get(view.RunningExample) != ""}
-	if !s.example {
-		s.now = calc.Millis(j.number(view.RunningNow))
+// scanned returns the request's running cluster with its what-ifs.
+func (j *job) scanned(q answer.Scan) (*scanned, *answer.Invalid) {
+	of := func(settings view.Pairs) (*scanned, *answer.Invalid) {
+		a, invalid := j.scan(settings, q)
+		if invalid != nil {
+			return nil, invalid
+		}
+		s := &scanned{ScanResult: a.Detail.(*answer.ScanResult), answer: a, settings: settings, now: calc.Millis(j.number(view.RunningNow))}
+		s.measured, s.order = s, s.stackingOrder()
+		return s, nil
 	}
-	s.order = s.stackingOrder()
-	return s
+	s, invalid := of(j.Settings)
+	if invalid != nil || len(s.WhatIf) == 0 {
+		return s, invalid
+	}
+	s.measured, invalid = of(slices.DeleteFunc(slices.Clone(j.Settings), func(p view.Pair) bool { return slices.Contains(s.WhatIf, p.Key+"="+p.Value) }))
+	if invalid == nil {
+		s.order = s.measured.order
+	}
+	return s, invalid
 }
 
 func (j *job) number(option string) int64 {
@@ -96,7 +113,7 @@ func (j *job) number(option string) int64 {
 func (s *scanned) size(b calc.Bytes) string { return s.Units.Text(b) }
 
 func (j *job) running(q answer.Scan) (v view.Running) {
-	a, invalid := j.scan(q)
+	s, invalid := j.scanned(q)
 	if invalid != nil {
 		for _, p := range invalid.Problems {
 			text := strings.TrimSpace(view.Sentence(p.Text) + " " + view.Sentence(p.Hint))
@@ -107,17 +124,14 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 		}
 		return v
 	}
-	s := j.scannedOf(a)
 	v = view.Running{
-		Result: s.result(), HasForecast: s.HasForecast(), Old: s.IsOld(s.now), Horizon: s.Horizon, Scope: s.scope(),
+		Result: j.scanResult(s), HasForecast: s.HasForecast(), Old: s.IsOld(s.now), Horizon: s.Horizon, NotChecked: s.NotChecked,
 		NeedsCapacity: slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.Used != nil && d.Capacity == nil }),
-		NeedsRecordSize: slices.ContainsFunc(s.Topics, func(t answer.ScanTopic) bool {
-			return t.Bytes == nil && t.Produce == nil && t.Records != nil
-		}),
-		NotChecked: s.NotChecked,
+		Hardware:      s.disks(), Effect: s.effect(), Changes: s.changes(false),
 	}
-	if s.TakenAt != nil {
-		v.TakenAt = *s.TakenAt
+	for _, t := range s.Topics {
+		v.NeedsRecordSize = v.NeedsRecordSize || t.Bytes == nil && t.Produce == nil && t.Records != nil
+		v.NeedsThroughput = v.NeedsThroughput || t.Bytes != nil && (t.Produce == nil || *t.Source == "estimate")
 	}
 	s.addLogDirs(&v, int(j.number(view.RunningDirs)), j.Options.Get(view.RunningDir))
 	s.addTopics(&v, int(j.number(view.RunningTopics)), j.Options.Get(view.RunningFilter))
@@ -125,46 +139,20 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	return v
 }
 
-func (s *scanned) scope() string {
-	return view.Count(s.Brokers, "%s broker", "%s brokers") + " · " + view.Count(len(s.Topics), "%s topic", "%s topics")
-}
-
-// forPage replaces the advice about arguments with that about the page's fields.
-var forPage = strings.NewReplacer("set disk=SIZE", "enter it below", "set TOPIC:topic.produce", "enter it in the table of topics",
-	"Set TOPIC:record.keys", "Enter it in the table of topics")
-
-func (s *scanned) result() view.Result {
-	const maxWarnings = 8
-	headline, rest := s.Headline(s.now)
-	r := view.Result{Headline: withStrongFigures(calc.Printable(headline)), Summary: view.Plain(forPage.Replace(calc.Printable(rest)))}
+func (j *job) scanResult(s *scanned) view.Result {
+	r := view.Result{Brief: j.brief(s.answer)}
+	if r.Bars = nil; !s.HasForecast() && !s.AtRisk { // the brief would call the forecast missing
+		headline, _ := s.Headline(s.now)
+		r.Brief = view.Brief{Headline: withStrongFigures(strings.TrimSuffix(calc.Printable(headline), ".")), Question: r.Question}
+	}
+	r.Notices = warningNotices(slices.DeleteFunc(slices.Clone(s.Warnings), func(warning string) bool {
+		return slices.ContainsFunc(r.Gaps, func(g view.Gap) bool { return g.Advice == calc.Printable(warning) })
+	}))
 	for _, a := range s.Assumed {
-		a.Why = forPage.Replace(a.Why)
+		a.Why = forPage(a.Why)
 		r.Assumptions = append(r.Assumptions, a)
 	}
-	if len(s.LogDirs) > 0 {
-		r.Verdict = string(s.LogDirs[0].Verdict)
-	}
-	for i, w := range s.Warnings {
-		if i == maxWarnings {
-			r.Notices = append(r.Notices, view.Noticef(view.Warning, "%d more warnings are in the Markdown report.", len(s.Warnings)-i))
-			break
-		}
-		r.Notices = append(r.Notices, view.Noticef(view.Warning, "%s.", calc.Printable(strings.TrimSuffix(w, "."))))
-	}
 	return r
-}
-
-// quantity matches a percentage, a size, a duration or a date.
-var quantity = regexp.MustCompile(`\b(?:\d+ to )?\d[\d.,]*[ \x{a0}](?:%|[kKMGTP]?i?B\b|(?:d|h|min|s)\b|[A-Z][a-z]{2} \d{4})`) //text:no
-
-// withStrongFigures emphasizes the quantities of a sentence, and keeps each on one line.
-func withStrongFigures(text string) (words view.Words) {
-	from := 0
-	for _, match := range quantity.FindAllStringIndex(text, -1) {
-		figure := strings.ReplaceAll(text[match[0]:match[1]], " ", "\u00a0")
-		words, from = append(words, view.Sprintf("%s%s", text[from:match[0]], view.Strong(figure))...), match[1]
-	}
-	return append(words, view.Plain(text[from:])...)
 }
 
 func (s *scanned) addFindings(v *view.Running) {
@@ -172,8 +160,8 @@ func (s *scanned) addFindings(v *view.Running) {
 	v.WayOut = s.wayOut()
 	first, others := s.FindingGroups()
 	for i, f := range first {
-		finding := view.RunningFinding{ID: f.ID, Title: f.Title, Cause: f.Cause, Evidence: f.Evidence, Next: forFreeSection(f.Next), Commands: f.Commands,
-			Undo: f.Undo, Minor: f.Minor}
+		finding := view.RunningFinding{ID: f.ID, Title: f.Title, Cause: f.Cause, Evidence: f.Evidence, Next: forPage(f.Next), Commands: f.Commands,
+			Undo: f.Undo}
 		if finding.Others = strings.Join(others[i][:min(len(others[i]), maxNames)], ", "); len(others[i]) > maxNames {
 			finding.Others += fmt.Sprintf(" and %s more", view.Number(len(others[i])-maxNames))
 		}

@@ -81,7 +81,7 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 	now := x
 	if peak := peakOf(d); peak != nil && *peak > used {
 		label, class := fmt.Sprintf("Peak %s", s.peakText(d)), "ahead"
-		if isAlarming(d) {
+		if s.level(d) == view.Error {
 			class = "ahead fills" //text:no
 		}
 		add(class, label, *peak-used, 3)
@@ -104,7 +104,9 @@ type course struct {
 func (s *scanned) courseOf(d *answer.ScanLogDir) *course {
 	series := d.Series
 	c := &course{to: s.Horizon}
-	if latest := d.FullIn.Latest; latest != nil {
+	if latest := d.FullIn.Latest; d.Verdict == "full" { // the history shows how it came to that
+		c.to = min(c.to, 3*calc.Day)
+	} else if latest != nil {
 		for _, round := range []calc.Millis{calc.Hour, 6 * calc.Hour, calc.Day, 3 * calc.Day, 7 * calc.Day, 14 * calc.Day, 30 * calc.Day, 90 * calc.Day} {
 			if *latest < round {
 				c.to = min(c.to, round)
@@ -178,10 +180,11 @@ func (p *coursePlot) shape(class string, from, to int, values, lower []float64) 
 	fmt.Fprintf(p, "<%s class='%s' vector-effect='non-scaling-stroke' points='%s'></%[1]s>", tag, class, points)
 }
 
-// stack writes the layers and the forecast, and returns the labels of the layers.
+// stack writes the layers and the forecast, and returns the labels of the layers. before is the forecast without the what-ifs,
+// or nil.
 //
 //text:no
-func (p *coursePlot) stack(parts []part, size func(calc.Bytes) string) (labels *drawing) {
+func (p *coursePlot) stack(parts []part, size func(calc.Bytes) string, before []float64) (labels *drawing) {
 	labels = &drawing{}
 	last, lower := len(p.times)-1, make([]float64, len(p.times))
 	fmt.Fprintf(p, "<svg width='100%%' height='%g' viewBox='0 0 1000 %[1]g' preserveAspectRatio='none'>", courseHeight)
@@ -193,14 +196,18 @@ func (p *coursePlot) stack(parts []part, size func(calc.Bytes) string) (labels *
 		p.shape(parts[k].class, 0, p.now, upper, lower)
 		p.shape(parts[k].class+" faint", p.now, last, upper, lower)
 		if from, to := p.y(upper[p.now]), p.y(lower[p.now]); to-from >= 16 {
-			label := parts[k].label + " " + size(parts[k].bytes)
-			if x := p.x(0); x >= 50 && utf8.RuneCountInString(label) <= 22 {
+			label, x := parts[k].label+" "+size(parts[k].bytes), p.x(0)
+			if x < 50 || utf8.RuneCountInString(label) > 22 { // a phone has no room for it beside the history
+				label = parts[k].label
+			}
+			if float64(utf8.RuneCountInString(label))*2.25 <= x {
 				labels.text(inkOn(parts[k].class), "end", x, -8, max((from+to)/2+4, to-max(8, (to-from)/4)), label)
-			} else {
-				labels.text("on-light", "start", x, 8, (from+to)/2+4, label)
 			}
 		}
 		lower = upper
+	}
+	if before != nil {
+		p.shape("l-measured", p.now, last, before, nil)
 	}
 	p.shape("band", p.now, last, p.high, p.low)
 	p.shape("l-total", 0, p.now, p.high, nil)
@@ -209,8 +216,9 @@ func (p *coursePlot) stack(parts []part, size func(calc.Bytes) string) (labels *
 	return labels
 }
 
-// overTime draws a log directory from the past into the forecast, and returns the same as a table.
-func (s *scanned) overTime(d *answer.ScanLogDir) (view.Chart, view.Table) {
+// overTime draws a log directory from the past into the forecast, and returns the same as a table. measured is the
+// directory without the what-ifs.
+func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Table) {
 	p := &coursePlot{course: s.courseOf(d)}
 	if p.top = max(slices.Max(p.high), 1); d.Capacity != nil {
 		p.top = float64(*d.Capacity)
@@ -225,7 +233,13 @@ func (s *scanned) overTime(d *answer.ScanLogDir) (view.Chart, view.Table) {
 		axis.text("", "end", 100, -8, p.y(bytes)+4, label)
 		p.line("grid", 0, p.y(bytes), 100, p.y(bytes))
 	}
-	labels := p.stack(s.parts(d), s.size)
+	var before []float64
+	if m := measured.Series; m != nil && !slices.Equal(m.High, d.Series.High) {
+		for _, t := range p.times {
+			before = append(before, valueAt(m.Times, m.High, t))
+		}
+	}
+	labels := p.stack(s.parts(d), s.size, before)
 	if d.Capacity != nil {
 		s.drawCapacity(p, d)
 	}
@@ -260,7 +274,11 @@ func (s *scanned) overTime(d *answer.ScanLogDir) (view.Chart, view.Table) {
 	for _, row := range table.Rows {
 		summary += " " + row[0].Text + ": " + row[1].Text + "."
 	}
-	return view.Chart{Height: courseHeight, Wide: d.Capacity == nil, Summary: summary, Labels: axis.String(), Plot: p.String()}, table
+	c := view.Chart{Height: courseHeight, Wide: d.Capacity == nil, Summary: summary, Labels: axis.String(), Plot: p.String()}
+	if before != nil {
+		c.Legend = []view.LegendItem{{Label: "As measured", Swatch: "<svg aria-hidden='true'><line class='l-measured' x2='20' y1='6' y2='6'></line></svg>"}}
+	}
+	return c, table
 }
 
 // drawCapacity draws the capacity, and on it the period in which the volume fills up.

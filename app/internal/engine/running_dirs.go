@@ -12,9 +12,6 @@ import (
 	"github.com/partsize/partsize/calc/chart"
 )
 
-// alarmTime is how soon a log directory must be able to fill up to be marked in red.
-const alarmTime = 7 * calc.Day
-
 // selected returns the log directory with a name, or else the worst one that is online. It is nil if there is none.
 func (s *scanned) selected(name string) (worst *answer.ScanLogDir) {
 	for i := range s.LogDirs {
@@ -27,25 +24,24 @@ func (s *scanned) selected(name string) (worst *answer.ScanLogDir) {
 	return worst
 }
 
+// addLogDirs keeps the measured order, so that a bar stays in place while its capacity is edited.
 func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
-	shown = min(shown, len(s.LogDirs))
-	v.MoreDirs, v.Legend = len(s.LogDirs)-shown, s.legend(s.LogDirs[:shown])
-	v.DirTable = view.Table{Caption: "Log directories",
-		Columns: view.Columns(1, 7, "Log directory", "Replicas", "Not in replicas", "Capacity", "Used", "Highest peak", "Forecast")}
-	for i := range s.LogDirs {
-		d := &s.LogDirs[i]
+	measured := s.measured.LogDirs
+	shown = min(shown, len(measured))
+	v.MoreDirs, v.Legend = len(measured)-shown, s.legend(measured[:shown])
+	for i := range measured {
+		d := &measured[i]
 		if d.Used != nil {
-			v.Selectable = append(v.Selectable, d.Name)
+			v.Selectable = append(v.Selectable, view.Choice{Value: d.Name, Label: labelOf(d)})
 		}
 		if i < shown {
 			v.Dirs = append(v.Dirs, s.logDir(d))
-			v.DirTable.Rows = append(v.DirTable.Rows, view.Cells(labelOf(d), s.sizeOrDash(d.Used), s.sizeOrDash(d.NotInReplicas),
-				s.sizeOrDash(d.Capacity), percentOrDash(d.VolumeUsed, d.Capacity), s.peakText(d), s.when(d)))
 		}
 	}
-	if d := s.selected(selected); d != nil {
+	if before := s.measured.selected(selected); before != nil {
+		d := s.selected(before.Name)
 		if v.Selected = d.Name; d.Series != nil {
-			v.Chart, v.ChartTable = s.overTime(d)
+			v.Chart, v.ChartTable = s.overTime(d, before)
 		}
 	}
 }
@@ -93,23 +89,49 @@ func (s *scanned) peakText(d *answer.ScanLogDir) string {
 	return percentOrDash(peakOf(d), d.Capacity)
 }
 
-func isAlarming(d *answer.ScanLogDir) bool {
-	soonest := cmp.Or(d.FullIn.Earliest, d.FullIn.Latest)
-	return d.Verdict == "offline" || d.Verdict == "full" || d.Verdict != "unknown" && soonest != nil && *soonest < alarmTime
+// level returns the status of the brief's bar for the volume of a log directory.
+func (s *scanned) level(d *answer.ScanLogDir) view.Level {
+	seen := map[int]bool{}
+	for _, other := range s.LogDirs {
+		if other.Volume == d.Volume {
+			break
+		}
+		seen[other.Volume] = true
+	}
+	bars := s.answer.Brief().Bars
+	return levels[bars[min(len(seen), len(bars)-1)].Status]
 }
 
-func (s *scanned) logDir(d *answer.ScanLogDir) view.RunningLogDir {
-	v := view.RunningLogDir{Name: d.Name, Label: labelOf(d), When: s.when(d), Alarming: isAlarming(d), Offline: d.Used == nil}
-	switch {
-	case v.Offline:
-		v.Used = view.Plain(calc.Printable(d.Error))
-		return v
-	case d.Capacity == nil:
-		v.Used = view.Sprintf("%s in replicas", view.Strong(s.size(*d.Used)))
-	default:
-		v.Used = view.Sprintf("%s · %s of %s", view.Strong(percentOrDash(d.VolumeUsed, d.Capacity)), s.size(*d.VolumeUsed), s.size(*d.Capacity))
+// editable returns a value beside its measured one.
+func editable(key, text, measured string) view.Editable {
+	if text == measured {
+		measured = ""
 	}
-	v.Bar = s.bar(d, true)
+	return view.Editable{Key: key, Text: text, Measured: measured}
+}
+
+// logDir returns the bar of a measured log directory, with the what-ifs.
+func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
+	v := view.RunningLogDir{Name: measured.Name, Label: labelOf(measured), Level: view.Error, Offline: measured.Used == nil}
+	if v.Offline {
+		v.Used, v.When.Text = view.Plain(calc.Printable(measured.Error)), s.when(measured)
+		return v
+	}
+	d := s.selected(measured.Name)
+	v.Bar, v.Level, v.When = s.bar(d, true), s.level(d), editable("", s.when(d), s.measured.when(measured))
+	if v.When.Measured != "" {
+		v.When.Measured = insteadOf(v.When.Text, v.When.Measured)
+	}
+	if d.Capacity == nil || measured.Capacity == nil {
+		v.Used = view.Sprintf("%s in replicas", view.Strong(s.size(*d.Used)))
+		return v
+	}
+	key := d.Name + ":disk"
+	if d.Broker != nil {
+		key = fmt.Sprintf("%d:%s:disk", *d.Broker, d.Path) //text:no
+	}
+	v.Used = view.Sprintf("%s · %s of", view.Strong(percentOrDash(d.VolumeUsed, d.Capacity)), s.size(*d.VolumeUsed))
+	v.Capacity = view.Editable{Key: key, Text: s.size(*d.Capacity)}
 	return v
 }
 

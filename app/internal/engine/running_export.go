@@ -2,9 +2,8 @@ package engine
 
 import (
 	"cmp"
-	"fmt"
+	"slices"
 	"strings"
-	"time"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
@@ -19,13 +18,13 @@ const exampleNote = "This is an invented example cluster."
 
 // exportScan returns the CLI's report for what the view shows, and a card.
 func (j *job) exportScan() (v view.ScanExport) {
-	a, invalid := j.scan(answer.Scan{})
+	s, invalid := j.scanned(answer.Scan{})
 	if invalid != nil {
 		return v
 	}
-	s := j.scannedOf(a)
+	a := s.answer
 	if q, _ := j.freeQuestion(s); q.Free > 0 {
-		withFree, _ := j.scan(q)
+		withFree, _ := j.scan(j.Settings, q)
 		a = cmp.Or(withFree, a)
 	}
 	var text strings.Builder
@@ -35,51 +34,34 @@ func (j *job) exportScan() (v view.ScanExport) {
 	if v.Text = text.String(); j.Item == view.ExportJSON {
 		return v
 	}
-	if inputs := whatIfText(j.Settings); inputs != "" {
-		v.Text += "\n" + fmt.Sprintf("What-ifs: `%s`", strings.ReplaceAll(inputs, "`", "'")) + "\n"
-	}
-	if s.example {
+	if s.now == 0 {
 		v.Text += "\n" + exampleNote + "\n"
 	}
-	c, theme := s.card(j.Settings), cmp.Or(chart.Theme(j.Options.Get(link.Theme)), chart.Auto)
+	c, theme := j.scanCard(s), cmp.Or(chart.Theme(j.Options.Get(link.Theme)), chart.Auto)
 	v.Card = view.Card{SVG: c.SVG(theme), Picture: c.DataURL(theme), Text: c.Text(), Alt: c.Alt()}
 	return v
 }
 
-func whatIfText(settings view.Pairs) string {
-	var all []string
-	for _, p := range settings {
-		all = append(all, p.Key+"="+view.Clip(p.Value))
-	}
-	return strings.Join(all, ", ")
-}
-
-// card returns the headline and the worst log directories as one picture.
-func (s *scanned) card(settings view.Pairs) *card.Card {
+// scanCard returns the brief and the worst log directories as one picture.
+func (j *job) scanCard(s *scanned) *card.Card {
 	const maxRows = 6
-	r, dirs := s.result(), s.LogDirs[:min(len(s.LogDirs), maxRows)]
-	c := chart.Card{Status: chart.OK, Headline: r.Headline, Summary: r.Summary, Legend: s.legend(dirs), Inputs: s.scope() + "."}
-	if s.AtRisk {
-		c.Status = chart.Error
-	} else if !s.Decided() {
-		c.Status = chart.Unknown
-	}
+	b, dirs := j.brief(s.answer), s.LogDirs[:min(len(s.LogDirs), maxRows)]
+	c := chart.Card{Headline: b.Headline, Summary: slices.Concat(b.Causes[:min(len(b.Causes), 1)]...), Legend: s.legend(dirs), Inputs: b.Question.String() + "."}
+	c.Status = map[view.Level]chart.Status{view.OK: chart.OK, view.Warning: chart.Warning, view.Error: chart.Error, view.Unknown: chart.Unknown}[b.Level]
 	for i := range dirs {
 		if d := &dirs[i]; d.Used != nil {
 			value := cmp.Or(s.when(d), s.size(*d.Used))
-			c.Rows = append(c.Rows, chart.Row{Label: labelOf(d), Value: value, Emphasized: isAlarming(d), Bar: s.bar(d, false)})
+			c.Rows = append(c.Rows, chart.Row{Label: labelOf(d), Value: value, Emphasized: s.level(d) == view.Error, Bar: s.bar(d, false)})
 		}
 	}
 	if len(s.Findings) > 0 && !s.Findings[0].Minor {
 		c.Note = view.Plain(s.Findings[0].Title + ".")
 	}
-	if s.example {
+	if s.now == 0 {
 		c.Inputs = exampleNote + " " + c.Inputs
-	} else if s.TakenAt != nil {
-		c.Inputs += " " + fmt.Sprintf("Snapshot of %s.", time.UnixMilli(int64(*s.TakenAt)).UTC().Format(view.TimeLayout))
 	}
-	if inputs := whatIfText(settings); inputs != "" {
-		c.Inputs += " " + fmt.Sprintf("What-ifs: %s.", inputs)
+	for _, p := range s.measured.settings {
+		c.Inputs += " " + p.Key + "=" + view.Clip(p.Value)
 	}
 	if len(s.Assumed) > 0 {
 		c.Assumptions = s.Assumed[0].Why

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"reflect"
-	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -41,56 +41,41 @@ func (s *scanned) suggestedAmount(d *answer.ScanLogDir) calc.Bytes {
 	return amount / step * step
 }
 
+// freeSpace starts from the measured cluster, because that is what the commands change.
 func (j *job) freeSpace() (v view.FreeSpace) {
-	forecast, invalid := j.scan(answer.Scan{})
+	tried, invalid := j.scanned(answer.Scan{})
 	if invalid != nil {
 		return v
 	}
-	s := j.scannedOf(forecast)
-	q, problem := j.freeQuestion(s)
-	asked := q.Free > 0 // only then are commands shown that delete
-	if d := s.selected(j.Options.Get(view.RunningDir)); d != nil && !asked && problem == "" {
+	v.Changes = slices.DeleteFunc(tried.changes(true), func(c view.RunningChange) bool { return c.Loss == "" })
+	s := *tried.measured
+	q, problem := j.freeQuestion(&s)
+	if d := s.selected(j.Options.Get(view.RunningDir)); d != nil && q.Free == 0 && problem == "" {
 		q = answer.Scan{Free: s.suggestedAmount(d), On: d.Name}
 	}
 	if v.Problem = problem; q.Free == 0 {
 		return v
 	}
-	a, invalid := j.scan(q)
+	a, invalid := j.scan(s.settings, q)
 	if v.Amount = q.Free.ShortText(); invalid != nil {
 		v.Problem = view.Sentence(invalid.Error())
 		return v
 	}
-	before := s.wayOut()
-	s = j.scannedOf(a)
-	v.Notes = s.Target.Notes
-	withheld := false
+	s.ScanResult = a.Detail.(*answer.ScanResult)
 	for i := range s.Free {
-		if o := s.freeOption(&s.Free[i], s.selected(q.On)); asked || !o.Deletes {
-			v.Options = append(v.Options, o)
-		} else {
-			withheld = true
-		}
+		v.Options = append(v.Options, s.freeOption(&s.Free[i], s.selected(q.On)))
 	}
-	if steps := s.wayOut(); !reflect.DeepEqual(steps, before) && asked {
-		v.Steps = steps
-	} else if withheld || !reflect.DeepEqual(steps, before) {
-		v.Notes = append(v.Notes, "Enter a size to see the ways that delete records or files.")
+	if v.Notes = s.Target.Notes; !reflect.DeepEqual(s.wayOut(), tried.measured.wayOut()) {
+		v.Steps = s.wayOut()
 	}
 	return v
-}
-
-// freeForPage replaces the advice about --free with that about the page's section.
-var freeForPage = regexp.MustCompile(`--free SIZE(?: --on \S*[^\s.])?`) //text:no
-
-func forFreeSection(text string) string {
-	return freeForPage.ReplaceAllString(text, "“Free space”")
 }
 
 func (s *scanned) wayOut() (steps []view.RunningStep) {
 	for i := 0; s.Failure != nil && i < len(s.Failure.Steps); i++ {
 		step := s.Failure.Steps[i]
 		if len(s.Failure.Offline) == 0 { // the page cannot select an offline log directory, so that needs the CLI
-			step.Text = forFreeSection(step.Text)
+			step.Text = forPage(step.Text)
 		}
 		steps = append(steps, view.RunningStep{Title: step.Title, Text: step.Text, Commands: step.Commands})
 	}
@@ -99,8 +84,9 @@ func (s *scanned) wayOut() (steps []view.RunningStep) {
 
 func (s *scanned) freeOption(o *answer.ScanOption, d *answer.ScanLogDir) view.FreeOption {
 	v := view.FreeOption{
-		Title: o.Title, Note: o.Note, Freed: s.size(o.Freed), Within: view.Capitalize(s.WithinText(o)), Commands: o.Commands, Undo: o.Undo,
-		Loss: o.Loss, Unread: s.UnreadText(o), Deletes: o.Kind == "expired" || o.Kind == "retention",
+		RunningChange: view.RunningChange{Settings: o.Settings, Note: o.Note, Loss: o.Loss, Commands: o.Commands, Undo: o.Undo},
+		Title:         o.Title, Freed: s.size(o.Freed), Within: view.Capitalize(s.WithinText(o)),
+		Unread: s.UnreadText(o), Deletes: o.Kind == "expired" || o.Kind == "retention",
 	}
 	if o.VolumeUsed != nil && d.Capacity != nil {
 		after := *d

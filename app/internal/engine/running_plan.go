@@ -1,63 +1,109 @@
 package engine
 
 import (
-	"errors"
+	"cmp"
+	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/sizing"
 )
 
-func init() { handle(view.PlanPanel, (*job).plan) }
+// This file has the what-ifs of a running cluster, and the other questions about it.
 
-// plan asks what partsize size or check would answer for the request's files, up to the horizon of the forecast.
-func (j *job) plan() (v view.Plan) {
-	const maxNotes = 8
-	settings, scan, invalid := j.planningSettings()
-	if invalid != nil {
-		return v // the view shows the problems
-	}
-	var question answer.Question = answer.Metadata{}
-	switch j.Item {
-	case link.SizingView:
-		question, settings = answer.Size{For: "disk"}, settings.Without("disk").With("horizon", scan.Horizon.Text())
-	case link.ServiceView:
-		question, settings = answer.Service{ID: "all"}, settings.With("horizon", scan.Horizon.Text())
-	default:
-		settings = settings.Without("disk")
-	}
-	ctx, scenario := j.loadFiles(settings)
-	a, err := answer.Ask(ctx, scenario, question)
-	j.check()
-	if invalid, ok := errors.AsType[*answer.Invalid](err); ok {
-		v.Text = view.Plain("The files do not answer this.")
-		for _, p := range invalid.Problems[:min(len(invalid.Problems), maxNotes)] {
-			v.Notes = append(v.Notes, view.Sentence(calc.Printable(p.Text)))
+func init() {
+	handle(view.BrokersPanel, (*job).brokers)
+	handle(view.ServicesPanel, func(j *job) view.ServiceCheck {
+		a, invalid := j.askAbout(answer.Service{ID: "all"})
+		if invalid != nil {
+			return view.ServiceCheck{Brief: noAnswer(invalid)}
 		}
-		return v
-	} else if err != nil {
-		panic(err)
-	}
-	headline, rest := view.Plain(view.Sentence(calc.Printable(a.Summary))).FirstSentence()
-	v.Text = append(view.Sprintf("%s", view.Strong(headline.String())), rest...)
-	for _, warning := range a.Warnings[:min(len(a.Warnings), maxNotes)] {
-		if j.Item == link.ServiceView { // only it uses today's disks
-			v.Notes = append(v.Notes, calc.Printable(warning)+".")
+		return view.ServiceCheck{Brief: j.brief(a), Table: servicesTable(a, func(name string, _ provider.Row) view.Cell { return view.Cell{Text: name} })}
+	})
+}
+
+// askAbout asks a question other than a scan. Those take no what-if about a single log directory.
+func (j *job) askAbout(q answer.Question) (*answer.Answer, *answer.Invalid) {
+	ctx, scenario := j.observed(slices.DeleteFunc(slices.Clone(j.Settings), func(p view.Pair) bool {
+		return strings.HasSuffix(p.Key, ":disk") || strings.HasSuffix(p.Key, ":move")
+	}))
+	return j.ask(ctx, scenario, q)
+}
+
+// disks names the size of the log directories that would hold the highest forecast peak. It is nil if that is unknown.
+func (s *scanned) disks() view.Words {
+	var peak calc.Bytes
+	for _, d := range s.LogDirs {
+		if d.VolumePeakHigh == nil || d.Verdict == "unknown" {
+			return nil
 		}
+		peak = max(peak, *d.VolumePeakHigh)
 	}
-	for _, assumed := range a.Assumed[:min(len(a.Assumed), maxNotes)] {
-		v.Notes = append(v.Notes, view.Sentence(calc.Printable(assumed.Why)))
+	if peak == 0 || s.Failure != nil || len(s.answer.Brief().Gaps) > 0 {
+		return nil
 	}
-	if rows, ok := a.Detail.([]provider.Row); ok {
-		v.Table = new(servicesTable())
-		v.Table.Intro = "Each service is checked with today's brokers and disk sizes."
-		for _, row := range rows {
-			name := view.Cell{Text: strings.TrimSpace(row.Service.Name + " " + row.Plan)}
-			v.Table.Rows = append(v.Table.Rows, serviceRow(name, row))
-		}
+	const whole = 10_000
+	limit := s.answer.UsageLimit(whole)
+	return view.Sprintf("To stay below %s for %s, each disk needs %s.", answer.Percent(limit, whole), view.Span(s.Horizon), view.Strong(s.size(s.Units.Up((peak/limit+1)*whole))))
+}
+
+func (j *job) brokers() view.Words {
+	a, invalid := j.askAbout(answer.Size{For: sizing.Brokers})
+	switch {
+	case invalid != nil || a.Brief().Status == "unknown":
+		return view.Plain("The input does not show how many brokers would do instead.")
+	case a.Status == answer.Fails:
+		return view.Plain("More brokers with today's disks would not do.")
 	}
-	return v
+	return view.Sprintf("Today's disks need %s, after a reassignment.", view.Strong(a.Detail.(*sizing.Result).Headline))
+}
+
+func (s *scanned) changes(mayDelete bool) (all []view.RunningChange) {
+	for _, c := range answer.ScanChanges(s.ScanResult, mayDelete) {
+		all = append(all, view.RunningChange(c))
+	}
+	return all
+}
+
+// effect compares the worst log directory with the worst one as measured.
+func (s *scanned) effect() view.Words {
+	if s.measured == s {
+		return nil
+	}
+	after, before := s.outlook(), s.measured.outlook()
+	switch {
+	case after == "" || before == "":
+		return view.Plain("The input does not show its effect on the disks")
+	case after == before:
+		return withStrongFigures(fmt.Sprintf("%s, as before", after))
+	}
+	return slices.Concat(withStrongFigures(after), view.Plain(", "+insteadOf(after, before)))
+}
+
+// outlook returns when the first log directory is full, or else the highest peak.
+func (s *scanned) outlook() string {
+	d := s.selected("")
+	peak, size, known := s.Fullest()
+	switch {
+	case d == nil:
+		return ""
+	case d.Verdict == "fits":
+		return fmt.Sprintf("Peaks at %s", answer.Percent(peak, size))
+	case d.Capacity == nil && known:
+		return fmt.Sprintf("Peaks at %s", s.size(peak))
+	}
+	return s.when(d)
+}
+
+// insteadOf names an earlier forecast without the words that start the new one, such as "Full in".
+func insteadOf(after, before string) string {
+	start := before[:max(strings.IndexAny(before, "0123456789"), 0)]
+	if rest, same := strings.CutPrefix(before, start); same && start != "" && strings.HasPrefix(after, start) {
+		return fmt.Sprintf("instead of %s", rest)
+	}
+	return fmt.Sprintf("instead of “%s”", cmp.Or(before, "?"))
 }

@@ -1,12 +1,15 @@
 package engine_test
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
+	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -15,7 +18,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
-	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -49,6 +52,8 @@ func scanned[T any](p *page, panel view.Panel[T], options ...string) *T {
 	return store.Use(p.Store, panel, r).Data
 }
 
+func (p *page) whatIf(key, value string) { p.SetWhatIfs(key, view.Pair{Key: key, Value: value}) }
+
 // askCLI answers a question about the page's files as the CLI does.
 func (p *page) askCLI(q answer.Question, format answer.Format, settings ...view.Pair) (*answer.Answer, string) {
 	a, err := answer.Ask(context.Background(), answer.Load(answer.Input{Files: p.Running.Files, Settings: settings}), q)
@@ -68,15 +73,9 @@ func TestRunningClusterIsTheScanOfTheCLI(t *testing.T) {
 		v := scanned(p, view.RunningPanel)
 		amount, err := calc.ParseBytes(scanned(p, view.FreeSpacePanel).Amount)
 		require.NoError(t, err, paths)
-		_, want := p.askCLI(answer.Scan{}, answer.JSON)
-		var cli struct{ Summary string }
-		require.NoError(t, json.Unmarshal([]byte(want), &cli))
-		assert.True(t, strings.HasPrefix(plain(view.Plain(cli.Summary)), plain(v.Headline)), "%s: %s", paths, cli.Summary)
+		cli, _ := p.askCLI(answer.Scan{Now: calc.Millis(number(t, cmp.Or(p.RunningRequest().Options.Get(view.RunningNow), "0")))}, answer.JSON)
+		assert.Equal(t, []string{cli.Brief().Status, cli.Brief().Headline}, []string{v.Status, plain(v.Headline)}, paths)
 
-		for _, o := range scanned(p, view.FreeSpacePanel).Options {
-			assert.False(t, o.Deletes, "no size was entered: %s", o.Title)
-		}
-		p.Running.Free = amount.ShortText()
 		a, _ := p.askCLI(answer.Scan{Free: amount, On: v.Selected}, answer.JSON)
 		options := scanned(p, view.FreeSpacePanel).Options
 		require.Len(t, options, len(a.Detail.(*answer.ScanResult).Free), paths)
@@ -94,14 +93,14 @@ func TestRunningExample(t *testing.T) {
 	t.Parallel()
 	p := openRunning(t)
 	sizes := scanned(p, view.SizesPanel)
-	assert.Equal(t, "/data/a on broker 2 is 82 % full.", plain(sizes.Headline))
+	assert.Equal(t, "/data/a on broker 2 is 82 % full", plain(sizes.Headline))
 	assert.Zero(t, sizes.Chart.Height)
-	assert.Empty(t, sizes.Dirs[0].When)
+	assert.Empty(t, sizes.Dirs[0].When.Text)
 
-	v := scanned(p, view.RunningPanel, view.RunningNow, "4000000000000")
-	assert.Equal(t, "/data/a on broker 2 is 82 % full. It fills up in 3 to 6 d.", plain(v.Headline), "the example is never old")
-	assert.Equal(t, []bool{true, true, false}, []bool{v.Dirs[0].Alarming, v.Dirs[1].Alarming, v.Dirs[2].Alarming})
-	assert.Equal(t, "Full in 3 to 6 d", v.Dirs[0].When)
+	v := scanned(p, view.RunningPanel)
+	assert.Equal(t, "At risk: /data/a on broker 2 is 82 % full, and fills up in 3 to 6 d", plain(v.Headline), "the example is never old")
+	assert.Equal(t, view.Error, v.Dirs[0].Level)
+	assert.Equal(t, "Full in 3 to 6 d", v.Dirs[0].When.Text)
 	assert.Equal(t, "6 × expected", v.Topics[1].Excess)
 	assert.Equal(t, []string{"Now", "1.65\u00a0TiB"}, []string{v.ChartTable.Rows[1][0].Text, v.ChartTable.Rows[1][1].Text})
 	assert.Equal(t, "full", v.ChartTable.Rows[3][1].Text)
@@ -128,21 +127,23 @@ func TestRunningClusterWithoutCapacityOrThroughput(t *testing.T) {
 	assert.True(t, v.NeedsCapacity)
 	assert.Equal(t, "1.69 TiB in replicas", plain(v.Dirs[0].Used))
 
-	p.SetWhatIf("disk", "2TB")
+	p.whatIf("disk", "2TB")
 	v = scanned(p, view.RunningPanel)
-	assert.Equal(t, "/var/lib/kafka/data on broker 1 is 93 % full.", plain(v.Headline))
-	assert.Contains(t, plain(v.Summary), "enter it in the table of topics")
-	assert.Equal(t, "Time to full unknown", v.Dirs[0].When)
+	assert.Regexp(t, "^Unknown without the throughput of ledger.* is 93 % full", plain(v.Headline))
+	assert.True(t, v.NeedsThroughput)
+	assert.Nil(t, v.Effect, "the capacity only completes the input")
+	assert.Nil(t, v.Hardware)
+	assert.Equal(t, "Time to full unknown", v.Dirs[0].When.Text)
 	assert.Zero(t, v.Chart.Height)
 
 	for topic, rate := range map[string]string{"orders": "1.79MB/s", "clicks": "4.86MB/s", "ledger": "350kB/s"} {
-		p.SetWhatIf(topic+":topic.produce", rate)
+		p.whatIf(topic+":topic.produce", rate)
 	}
-	assert.Contains(t, plain(scanned(p, view.RunningPanel).Headline), "It fills up in 4 to 5 d.", "140 GB are free, and ledger adds 30 GB per day")
+	assert.Contains(t, plain(scanned(p, view.RunningPanel).Headline), "fills up in 4 to 5 d", "140 GB are free, and ledger adds 30 GB per day")
 
 	assert.Contains(t, scanned(p, view.RunningPanel).Findings[0].Evidence, "grow by 90.7 GB per day")
 
-	p.SetWhatIf("disk", "2000")
+	p.whatIf("disk", "20000")
 	assert.Equal(t, "disk", scanned(p, view.RunningPanel).Problems[0].Field)
 	p.Undo()
 	assert.Empty(t, scanned(p, view.RunningPanel).Problems)
@@ -152,11 +153,11 @@ func TestRunningClusterWithoutCapacityOrThroughput(t *testing.T) {
 func TestOldSnapshotHasDates(t *testing.T) {
 	t.Parallel()
 	p := openRunning(t, "../view/example-snapshot.json")
-	later := scanned(p, view.SizesPanel).TakenAt + 2*calc.Day
-	v := scanned(p, view.RunningPanel, view.RunningNow, strconv.FormatInt(int64(later), 10))
+	later := time.Date(2026, 10, 16, 0, 0, 0, 0, time.UTC).UnixMilli()
+	v := scanned(p, view.RunningPanel, view.RunningNow, strconv.FormatInt(later, 10))
 	assert.True(t, v.Old)
 	assert.Contains(t, plain(v.Headline), "was 82 % full on 13 Oct 2026")
-	assert.Equal(t, "Full by 18\u00a0Oct", v.Dirs[0].When)
+	assert.Equal(t, "Full by 18\u00a0Oct", v.Dirs[0].When.Text)
 	assert.Equal(t, "Snapshot", v.ChartTable.Rows[1][0].Text)
 }
 
@@ -168,60 +169,75 @@ func TestFilesAreAddedToARunningCluster(t *testing.T) {
 	p.AddToRunning([]view.File{{Name: "notes.txt", Data: []byte("hello")}})
 	p.AddToRunning(sizes)
 	assert.Len(t, p.Running.Files, 2)
-	assert.Contains(t, scanned(p, view.SizesPanel).Problems[0].Text, "notes.txt")
+	v := scanned(p, view.RunningPanel)
+	assert.NotEmpty(t, v.Dirs, "an unreadable file does not block the answer")
+	assert.Contains(t, v.Gaps[0].Missing, "notes.txt")
 	p.RemoveFromRunning(0)
-	assert.Empty(t, scanned(p, view.SizesPanel).Problems)
+	assert.NotContains(t, plain(scanned(p, view.RunningPanel).Headline), "notes.txt")
 	p.AddToRunning([]view.File{view.ExampleSnapshot()})
 	assert.Len(t, p.Running.Files, 1, "a snapshot replaces the files")
 }
 
-func TestWhatIfStartsFromTheMeasuredTopic(t *testing.T) {
+func TestWhatIfIsShownBesideTheMeasuredState(t *testing.T) {
 	t.Parallel()
-	settings := scanned(openRunning(t), view.WhatIfPanel, view.RunningTopic, "clicks").Settings
-	assert.Equal(t, view.Pairs{
-		{Key: "retention.ms", Value: "3d"}, {Key: "partitions", Value: "12"}, {Key: "topic.produce", Value: "1260kB/s"},
-	}, settings.Only("retention.ms", "partitions", "topic.produce", "disk"))
+	p := openRunning(t)
+	measured := scanned(p, view.RunningPanel)
+	p.whatIf(measured.Topics[0].Retention.Key, "3")
+	assert.Nil(t, scanned(p, view.RunningPanel).Effect, "a retention without a unit is not tried")
 
-	// A size that gives no throughput stays a size.
-	p := openRunning(t, checkFiles+"running-cluster-a.topics.txt", checkFiles+"running-cluster-a.log-dirs.txt")
-	settings = scanned(p, view.WhatIfPanel, view.RunningTopic, "ledger").Settings
-	assert.Equal(t, view.Pairs{{Key: "partition.size", Value: "120GB"}}, settings.Only("topic.produce", "partition.size"))
-	assert.Contains(t, scanned(p, view.WhatIfPanel, view.RunningTopic, "orders").Estimated, "The throughput of orders is not measured")
-	assert.Empty(t, scanned(openRunning(t), view.WhatIfPanel, view.RunningTopic, "orders").Estimated)
+	p.whatIf(measured.Topics[0].Retention.Key, "3d")
+	v := scanned(p, view.RunningPanel)
+	assert.Equal(t, "Full in 7 to 12 d, instead of 3 to 6 d", plain(v.Effect))
+	assert.Equal(t, view.Editable{Key: "orders:retention.ms", Text: "3 d", Measured: "7 d"}, v.Topics[0].Retention)
+	assert.Contains(t, v.Chart.Plot, "l-measured")
+	require.Len(t, v.Changes, 1)
+	assert.Contains(t, v.Changes[0].Loss, "older than 3d")
+	assert.Empty(t, v.Changes[0].Commands, "it deletes records")
+	asked := scanned(p, view.FreeSpacePanel).Changes[0]
+	assert.Contains(t, asked.Commands[0], "--add-config retention.ms=259200000")
+	assert.NotEmpty(t, asked.Undo)
+
+	p.whatIf(v.Dirs[0].Capacity.Key, "16TiB")
+	v = scanned(p, view.RunningPanel)
+	assert.Equal(t, measured.Dirs[0].Name, v.Dirs[0].Name, "a bar stays in place")
+	assert.Equal(t, view.OK, v.Dirs[0].Level)
+	assert.Equal(t, view.Error, v.Dirs[1].Level)
+	assert.Equal(t, "Full in 8 to 15 d, instead of 3 to 6 d", plain(v.Effect))
 }
 
-func TestOtherQuestionsAboutARunningClusterAgreeWithTheCLI(t *testing.T) {
+func TestDisksOrBrokersThatHoldARunningCluster(t *testing.T) {
 	t.Parallel()
-	p, horizon := openRunning(t), view.Pair{Key: "horizon", Value: "30d"}
-	for name, question := range map[string]answer.Question{
-		link.SizingView: answer.Size{For: "disk"}, link.ServiceView: answer.Service{ID: "all"}, link.TieredView: answer.Metadata{},
+	p := openRunning(t)
+	each := scanned(p, view.RunningPanel).Hardware
+	size, err := calc.ParseBytes(plain(slices.DeleteFunc(slices.Clone(each), func(w report.Word) bool { return !w.Strong })))
+	require.NoError(t, err, each)
+	sized, _ := p.askCLI(answer.Size{For: sizing.Brokers}, answer.JSON)
+	assert.Contains(t, plain(*scanned(p, view.BrokersPanel)), sized.Detail.(*sizing.Result).Headline)
+
+	p.whatIf("disk", (2 * size).ShortText()) // each broker has two
+	assert.Equal(t, "ok", scanned(p, view.RunningPanel).Status)
+	assert.Greater(t, len(scanned(p, view.ServicesPanel).Table.Rows), 20)
+}
+
+func TestAnySubsetOfFilesHasAnAnswer(t *testing.T) {
+	t.Parallel()
+	const partial = "../../../cmd/partsize/testdata/checks/partial/"
+	for _, paths := range [][]string{
+		{partial + "full-df-without-listing-a.txt"}, {partial + "df-and-du-a.txt"}, {partial + "df-and-du-a.du.txt"},
+		{partial + "df-and-du-a.txt", partial + "df-and-du-a.du.txt"}, {partial + "scan-refuses-partition-listing-a.txt"}, {observedFiles + "topics.txt"},
 	} {
-		r := p.RunningRequest()
-		r.Item = name
-		want, _ := p.askCLI(question, answer.JSON, horizon)
-		assert.Equal(t, view.Sentence(want.Summary), store.Use(p.Store, view.PlanPanel, r).Data.Text.String())
-	}
-}
-
-// A copy is placed anew, so only the sizes of its topics are those of the running cluster.
-func TestCopyOfARunningClusterHasItsTopics(t *testing.T) {
-	t.Parallel()
-	for _, paths := range [][]string{nil, {snapshotFiles + "steady.json"}} {
-		p, horizon := openRunning(t, paths...), view.Pair{Key: "horizon", Value: "30d"}
-		copied := scanned(p, view.PastePanel, view.PasteRunning, "true")
-		require.Empty(t, copied.Errors)
-		state := store.Applied(link.State{}, append(copied.Settings, horizon)).WithFurtherTopics(copied.Others)
-		got, err := answer.Ask(context.Background(), answer.LoadLink(view.Entered(state), state.Options, nil), answer.Size{})
-		require.NoError(t, err, paths)
-		want, _ := p.askCLI(answer.Size{For: "disk"}, answer.JSON, horizon)
-		peaks := map[string]calc.Bytes{}
-		for _, topic := range got.Detail.(*sizing.Result).Topics {
-			peaks[topic.Name] = topic.Bytes
-		}
-		for _, topic := range want.Detail.(*sizing.Result).Topics {
-			if !strings.HasPrefix(topic.Name, "__") {
-				assert.InEpsilon(t, int64(topic.Bytes), int64(peaks[topic.Name]), 0.15, topic.Name)
-			}
+		p := openRunning(t, paths...)
+		p.engine.ReadAll = readAll
+		for _, setting := range []view.Pair{{}, {Key: "cluster.produce", Value: "5MB/s"}, {Key: "disk", Value: "9TB"}} {
+			p.whatIf(setting.Key, setting.Value)
+			v := scanned(p, view.RunningPanel)
+			assert.Empty(t, v.Problems, paths)
+			assert.NotEqual(t, "ok", v.Status, paths)
+			assert.NotRegexp(t, `NaN|Inf|\b0.B\b`, fmt.Sprint(v.Headline, v.Dirs), paths)
+			scanned(p, view.SizesPanel)
+			scanned(p, view.FreeSpacePanel)
+			scanned(p, view.ScanExportPanel)
+			scanned(p, view.ServicesPanel)
 		}
 	}
 }

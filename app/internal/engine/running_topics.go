@@ -26,27 +26,28 @@ func (s *scanned) addTopics(v *view.Running, shown int, filter string) {
 		switch all.add(t); {
 		case !strings.Contains(strings.ToLower(t.Name), filter):
 		case len(v.Topics) < shown:
-			v.Topics = append(v.Topics, s.topicRow(t, i))
+			v.Topics = append(v.Topics, s.topicRow(t, &s.measured.Topics[i], i))
 		default:
 			rest.add(t)
 		}
 	}
-	v.MoreTopics, v.ManyTopics = rest.topics, len(s.Topics) > 7
+	v.MoreTopics, v.AllTopics = rest.topics, len(s.Topics)
 	v.Rest, v.Total = s.sumRow(rest), s.sumRow(all)
 	v.Total.Name = view.Count(all.topics, "%s topic in all", "%s topics in all")
-	if v.TopicsNote = "Sizes include all replicas. Throughput is the average per topic, before replication."; s.Brokers == 1 {
+	if v.TopicsNote = "Sizes include all replicas, and throughput does not."; s.Brokers == 1 {
 		v.TopicsNote = "Sizes and throughput are those on this broker."
 	}
 }
 
-func (s *scanned) topicRow(t *answer.ScanTopic, rank int) view.RunningTopicRow {
+func (s *scanned) topicRow(t, measured *answer.ScanTopic, rank int) view.RunningTopicRow {
 	source := *cmp.Or(t.Source, new(""))
 	row := view.RunningTopicRow{
 		Name: t.Name, Layout: view.Count(t.Partitions, "%s partition", "%s partitions"),
-		Size: s.sizeOrDash(t.Bytes), Expected: cmp.Or(s.ExpectedText(t), dash), Retention: s.RetentionText(t), Oldest: cmp.Or(s.OldestText(t), dash),
-		Throughput: s.ThroughputText(t), Source: sourceLabels[source], History: t.History, HistorySpan: t.HistorySpan,
-		NeedsThroughput: t.Produce == nil || source == "setting" || source == "estimate",
-		NeedsKeys:       t.Bytes != nil && strings.Contains(*cmp.Or(t.Policy, new("")), "compact") && !strings.HasPrefix(t.Name, "__"),
+		Size: s.sizeOrDash(t.Bytes), Expected: cmp.Or(s.ExpectedText(t), dash), Oldest: cmp.Or(s.OldestText(t), dash),
+		Retention:  editable(retentionKey(measured), s.RetentionText(t), s.RetentionText(measured)),
+		Throughput: editable(t.Name+":topic.produce", s.ThroughputText(t), s.ThroughputText(measured)),
+		Source:     sourceLabels[source], History: t.History, HistorySpan: t.HistorySpan,
+		NeedsKeys: t.Bytes != nil && strings.Contains(*cmp.Or(t.Policy, new("")), "compact") && !strings.HasPrefix(t.Name, "__"),
 	}
 	if t.Bytes == nil {
 		return row
@@ -56,6 +57,17 @@ func (s *scanned) topicRow(t *answer.ScanTopic, rank int) view.RunningTopicRow {
 		row.Excess = fmt.Sprintf("%s × expected", view.Number((*t.Bytes+*most/2) / *most))
 	}
 	return row
+}
+
+// retentionKey returns the what-if for the retention time of a topic's local log, or "" if it has none.
+func retentionKey(t *answer.ScanTopic) string {
+	switch {
+	case t.Policy != nil && !strings.Contains(*t.Policy, "delete"):
+		return ""
+	case t.Tiered:
+		return t.Name + ":local.retention.ms"
+	}
+	return t.Name + ":retention.ms"
 }
 
 func (s *scanned) hasFinding(topic string) bool {
@@ -93,5 +105,5 @@ func (s *scanned) sumRow(sum topicSum) view.RunningTopicRow {
 		}
 		return "≥\u00a0" + text
 	}
-	return view.RunningTopicRow{Size: partial(sum.sized, s.size(sum.bytes)), Throughput: partial(sum.rated, s.Units.Rate(sum.rate))}
+	return view.RunningTopicRow{Size: partial(sum.sized, s.size(sum.bytes)), Throughput: view.Editable{Text: partial(sum.rated, s.Units.Rate(sum.rate))}}
 }

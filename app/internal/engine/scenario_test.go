@@ -10,7 +10,9 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/sizing"
 )
 
 func (p *page) show(name string) { p.Open(view.Fragment(p.WithView(name))) }
@@ -18,7 +20,7 @@ func (p *page) show(name string) { p.Open(view.Fragment(p.WithView(name))) }
 func (p *page) clusterText() string {
 	c := get(p, view.ClusterPanel)
 	require.Empty(p.t, c.Problems)
-	rows := text(c.Result)
+	rows := text(c.Brief)
 	for _, row := range c.Rows {
 		rows += "\n" + row.Amount + " " + row.Share
 	}
@@ -31,12 +33,12 @@ func TestEveryViewHasTheFurtherTopics(t *testing.T) {
 	p.Set(link.MoreTopics, "clicks,6,3,2MB/s,,remote.storage.enable=true retention.ms=30d local.retention.ms=1h")
 	p.Set(view.MetadataRetention, "7d")
 
-	assert.Len(t, get(p, view.SizingPanel).Topics.Rows, 2)
+	assert.Len(t, get(p, view.SizingPanel).Rows, 2)
 	assert.Len(t, get(p, view.ServicePanel).Topics, 2)
 	m := get(p, view.MetadataPanel)
-	assert.Equal(t, view.Error, m.Verdict.Level)
-	require.Len(t, m.Risks.Rows, 1, "the main topic is not tiered")
-	assert.Equal(t, "clicks", m.Risks.Rows[0][0].Text)
+	assert.Equal(t, view.Error, m.Brief.Level)
+	assert.Contains(t, allText(t, m.Tables), `"clicks"`)
+	assert.NotContains(t, allText(t, m.Tables), `"main"`, "the main topic is not tiered")
 
 	p.show(link.ClusterView)
 	before := p.clusterText()
@@ -105,12 +107,12 @@ func TestSizingFixWorksWhenPressed(t *testing.T) {
 	t.Parallel()
 	const tooSmall = "topic.produce=50MB/s&partitions=3&replication.factor=3&retention.ms=3d&disk=2TB&for=brokers"
 	for _, fragment := range []string{tooSmall, tooSmall + "&more.topics=b,3,3,50MB/s,,retention.ms%3D3d"} {
-		fixes := get(open(t, fragment), view.SizingPanel).Notices
+		fixes := get(open(t, fragment), view.SizingPanel).Fixes
 		require.Greater(t, len(fixes), 1, fragment)
 		for _, fix := range fixes {
 			p := open(t, fragment)
-			p.press(fix.Actions[0])
-			assert.Contains(t, plain(fix.Text), plain(get(p, view.SizingPanel).Headline), p.Link())
+			p.press(fix)
+			assert.Contains(t, plain(view.Plain(fix.Effect)), plain(get(p, view.SizingPanel).Headline[:1]), p.Link())
 		}
 	}
 }
@@ -120,7 +122,7 @@ func TestAdoptedClusterKeepsItsResult(t *testing.T) {
 	p := open(t, "view=cluster&retention.ms=2d&c-if=lose,3,2&c-topics=a,12,3,2MB/s,zipf%200.6,;b,8,2,1MB/s,even,retention.ms%3D1d")
 	before := p.clusterText()
 	p.show(link.SizingView)
-	assert.Len(t, get(p, view.SizingPanel).Topics.Rows, 2)
+	assert.Len(t, get(p, view.SizingPanel).Rows, 2)
 	p.show(link.ClusterView)
 	assert.Equal(t, link.FromScenario, p.Text(link.ClusterSource))
 	assert.Equal(t, before, p.clusterText())
@@ -132,12 +134,14 @@ func TestPastedDescriptionBecomesTheScenario(t *testing.T) {
 	sized := get(source, view.SizingPanel)
 
 	p := open(t, "cleanup.policy=compact&log.retention.hours=1&produce=1MB/s&for=brokers")
-	result := p.paste(sized.Description)
+	a, err := answer.Ask(t.Context(), answer.LoadLink(source.Valid, source.Options, nil), answer.Size{})
+	require.NoError(t, err)
+	result := p.paste(a.Detail.(*sizing.Result).Description)
 	require.Empty(t, result.Errors)
 	p.Set(link.MoreTopics, result.Others)
 	again := get(p, view.SizingPanel)
 	assert.Equal(t, sized.Headline, again.Headline)
-	assert.Equal(t, sized.Topics, again.Topics)
+	assert.Equal(t, sized.Rows, again.Rows)
 }
 
 func TestPastedTopicsKeepTheirOrigins(t *testing.T) {
@@ -204,9 +208,9 @@ func TestViewsAgreeOnTheFullestLogDirectory(t *testing.T) {
 		require.NoError(t, err)
 		for size, full := range map[calc.Bytes]bool{disk / 4 * 3: true, disk / 6 * 5: false} {
 			p := open(t, scenario+"&disk="+size.Text())
-			assert.Equal(t, full, strings.Contains(text(get(p, view.AnswerPanel).Result), "full after"), "Partition: %s", scenario)
+			assert.Equal(t, full, strings.Contains(p.top(), "full after"), "Partition: %s", scenario)
 			assert.Equal(t, full, get(p, view.ServicePanel).Level == view.Error, "Service: %s", scenario)
-			assert.Equal(t, full, strings.Contains(p.clusterText(), "The first log directory to fill up"), "Cluster: %s", scenario)
+			assert.Equal(t, full, strings.Contains(p.clusterText(), "Does not fit"), "Cluster: %s", scenario)
 		}
 	}
 }

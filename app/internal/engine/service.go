@@ -17,7 +17,6 @@ import (
 func init() {
 	handle(view.ServicePanel, (*job).service)
 	handle(view.AllServicesPanel, (*job).allServices)
-	handle(view.ServiceVerdictPanel, (*job).serviceVerdict)
 }
 
 // instance is the checked scenario at a managed service.
@@ -29,6 +28,8 @@ type instance struct {
 	replica        *run // the main topic with the service's defaults
 	verdicts       []provider.Verdict
 	assumed        []calc.Assumption
+	brief          view.Brief
+	tables         []view.Table
 }
 
 // selectedService returns the service of the request. An unknown one is self-managed Kafka, with a problem.
@@ -63,7 +64,8 @@ func (j *job) checkedInstance() *instance {
 	if j.instance == nil || j.instance.key != key {
 		service, unknown := j.selectedService()
 		a := j.askService(service.ID)
-		i := &instance{Instance: a.Instance, key: key, unknownService: unknown, verdicts: a.Detail.([]provider.Verdict), assumed: a.Assumed}
+		i := &instance{Instance: a.Instance, key: key, unknownService: unknown, verdicts: a.Detail.([]provider.Verdict), assumed: a.Assumed,
+			brief: j.brief(a), tables: tables(a)}
 		var err error
 		if i.replica, err = j.runOf(i.Input(0)); err != nil { // the service's own check explains why
 			i.replica, i.Defaults = j.run(), nil
@@ -75,8 +77,6 @@ func (j *job) checkedInstance() *instance {
 }
 
 func (i *instance) selfManaged() bool { return i.Service == provider.Services()[0] }
-
-func (i *instance) name() string { return strings.TrimSpace(i.Service.Name + " " + i.Plan().Name) }
 
 func (i *instance) problemOf(key string) *calc.FieldError {
 	if at := slices.IndexFunc(i.Problems, func(p *calc.FieldError) bool { return p.Key == key }); at >= 0 {
@@ -115,65 +115,24 @@ func (j *job) service() view.Service {
 
 	v.Topics[0].Value = "" // the main topic is the default
 
-	deciding := provider.Decide(i.verdicts)
-	v.Level, v.Verdict = levelOf(deciding.Effect), deciding.Effect.String()
-	v.Headline, v.Summary = view.Sprintf("%s: %s", i.name(), view.Strong(outcome(deciding.Effect))), markKeys(deciding.Sentence)
-	var details view.Words
-	if deciding.Effect != provider.Accepted {
-		v.Summary, details = twoSentences(v.Summary)
-	}
-	if i.selfManaged() && deciding.Effect == provider.Accepted {
-		v.Level, v.Headline = "", view.Plain("Self-managed Kafka has no service limits.")
-		v.Summary = view.Plain("Select a service to see what it reserves, rejects and deletes.")
-	}
+	v.Brief, v.Figures, v.Plots = i.brief, i.retentionFigures(), j.plots(i)
 	v.Notices, v.Assumptions = slices.Concat(i.notices(), i.topicNotices(), notSimulated(&i.replica.Answer)), slices.Clone(i.assumed)
 	for _, p := range i.Defaults {
 		if !slices.ContainsFunc(v.Assumptions, func(a view.Assumption) bool { return a.Key == p.Key }) {
 			v.Assumptions = append(v.Assumptions, view.Assumption{Key: p.Key, Value: p.Value, Why: fmt.Sprintf("This is the default of %s.", i.Service.Name)})
 		}
 	}
-	for _, verdict := range i.verdicts {
-		switch n := verdictNotice(verdict, len(i.Topics) == 1); {
-		case verdict.Effect == provider.Accepted:
-		case verdict.Effect == provider.Unknown && verdict.Rule == "" && verdict.Missing == nil: // it only sums up the others
-		case verdict.Rule == deciding.Rule && verdict.Sentence == deciding.Sentence: // it continues the summary
-			if n.Text = details; verdict.Topic == "" { // the headline has the title
-				n.Title = "Details"
-				if len(verdict.Fixes) > 0 && n.Level == view.Info {
-					n.Title = "Optional changes that avoid this note"
-				} else if len(verdict.Fixes) > 0 {
-					n.Title = "How to fix it"
-				} else if len(n.Actions) > 0 {
-					n.Title = "Next step"
-				}
-			}
-			if n.Text.String() != "" || len(n.Details)+len(n.Actions)+len(n.Links) > 0 {
-				v.Findings = slices.Insert(v.Findings, 0, n)
-			}
-		default:
-			v.Findings = append(v.Findings, n)
+	for _, verdict := range slices.SortedStableFunc(slices.Values(i.verdicts), func(a, b provider.Verdict) int { return cmp.Compare(a.Effect, b.Effect) }) {
+		sumsUp := verdict.Effect == provider.Unknown && verdict.Rule == "" && verdict.Missing == nil
+		if verdict.Effect != provider.Accepted && !sumsUp {
+			v.Findings = append(v.Findings, verdictNotice(verdict, len(i.Topics) == 1))
 		}
 	}
-
 	if account, ok := provider.NewAccount(i.Request); ok && account.Admits() {
-		v.Admits = !account.Endless
-		v.Reservation = j.reservation(i, &account)
-		if v.Admits {
-			v.Figures, v.Gauges = i.reservedFigures(&account), reservedGauges(i, &account)
-		}
+		v.Admits, v.Reservation = !account.Endless, i.tables
+		v.Notices = append(v.Notices, j.dailyVolume(i, max(i.Topics[0].Partitions, 1))...)
 	}
-	if v.Gauges == nil {
-		v.Figures, v.Gauges = i.usageFigures(), i.usageGauges()
-	}
-	v.Plots = j.plots(i)
 	return v
-}
-
-// twoSentences splits a verdict after its second sentence. The first two name the value and the limit.
-func twoSentences(words view.Words) (lead, rest view.Words) {
-	first, rest := words.FirstSentence()
-	second, rest := rest.FirstSentence()
-	return slices.Concat(first, second), rest
 }
 
 func (i *instance) notices() (notices []view.Notice) {
@@ -322,31 +281,21 @@ func markKeys(sentence string) (words view.Words) {
 	return append(words, report.Word{Text: plain})
 }
 
-func (j *job) serviceVerdict() []view.Notice {
-	i := j.checkedInstance()
-	if i.selfManaged() {
-		return nil
-	}
-	n := verdictNotice(provider.Decide(i.verdicts), false)
-	n.Title = i.name() + ": " + n.Title
-	// The instance's options have no fields in the Partition view.
-	n.Actions = slices.DeleteFunc(n.Actions, func(a view.Action) bool { return a.Act == view.ActGo })
-	return []view.Notice{n.With(view.Action{Label: "Open the Service view", Act: view.ActView, Key: link.ServiceView})}
-}
-
 func (j *job) allServices() view.Table {
-	t := servicesTable()
-	for _, row := range j.askService("all").Detail.([]provider.Row) {
-		selection := []view.Pair{{Key: link.Service, Value: row.Service.ID}, {Key: link.Plan, Value: row.Verdict.Plan}}
-		name := view.Cell{Actions: []view.Action{applyAction(strings.TrimSpace(row.Service.Name+" "+row.Plan), selection...)}}
-		t.Rows = append(t.Rows, serviceRow(name, row))
-	}
+	t := servicesTable(j.askService("all"), func(name string, row provider.Row) view.Cell {
+		return view.Cell{Actions: []view.Action{applyAction(name, view.Pair{Key: link.Service, Value: row.Service.ID}, view.Pair{Key: link.Plan, Value: row.Verdict.Plan})}}
+	})
 	t.Note = "Select a service to see its assumptions, fixes and sources."
 	return t
 }
 
-func servicesTable() view.Table {
-	return view.Table{Caption: "Verdict of each service for this scenario", Columns: view.Columns(0, 0, "Service", "Verdict", "Reason")}
+// servicesTable lists the verdict of every plan. label draws the name of one.
+func servicesTable(a *answer.Answer, label func(name string, row provider.Row) view.Cell) view.Table {
+	t := view.Table{Caption: "Verdict of each service", Columns: view.Columns(0, 0, "Service", "Verdict", "Reason")}
+	for _, row := range a.Detail.([]provider.Row) {
+		t.Rows = append(t.Rows, serviceRow(label(strings.TrimSpace(row.Service.Name+" "+row.Plan), row), row))
+	}
+	return t
 }
 
 func serviceRow(name view.Cell, row provider.Row) []view.Cell {

@@ -1,12 +1,10 @@
 package engine
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
@@ -30,112 +28,11 @@ func (i *instance) storageText(b calc.Bytes) string {
 	return sizeText(i.Units, b)
 }
 
-// reservedFigures returns the figures that the gauges do not show.
-func (i *instance) reservedFigures(a *provider.Account) []view.Figure {
-	if a.Known && a.Reserved > a.Limit {
-		return nil // the verdict has both
-	}
-	each := a.Topics[0].Each
-	figures := []view.Figure{figureIn(i.Units, "reserved-each", "Reserved per partition", each, "", "")}
-	if a.Known {
-		figures = append(figures, view.Figure{ID: "fit", Label: "Room for more partitions", Value: view.Parts(report.Number(a.Fit(each)))})
-	}
-	return figures
-}
-
-func (i *instance) gauge(g chart.Gauge, note string) view.Gauge {
-	total := calc.Bytes(0)
-	for _, part := range g.Parts {
-		total += part
-	}
-	v := view.Gauge{Label: g.Label, Note: note, Amount: i.storageText(total), Chart: chart.Bar(g)}
-	if g.Capacity > 0 {
-		v.Share = fmt.Sprintf("%s of %s", answer.Percent(total, g.Capacity), i.storageText(g.Capacity))
-	}
-	return v
-}
-
-// reservedGauges compares the reserved storage with the simulated usage, if the throughput is known.
-func reservedGauges(i *instance, a *provider.Account) []view.Gauge {
-	used, note := calc.Bytes(0), "all topics, one replica"
-	if use, ok := provider.ReservedUse(i.Request); ok {
-		used = use.Simulated
-	} else if traffic := i.Topics[0].Traffic; traffic != nil {
-		used, note = report.Times(traffic.Peak, max(i.Topics[0].Partitions, 1)), "this topic, one replica"
-	}
-	reserved := chart.Gauge{Label: "Reserved", Light: true, Scale: max(a.Storage, a.Reserved, used)}
-	if a.Known {
-		reserved.Capacity, reserved.Limit = a.Storage, a.Limit
-	}
-	simulated := reserved
-	simulated.Label, simulated.Light, simulated.Limit, simulated.Parts = "Simulated peak", false, 0, splitAt(used, reserved.Capacity)
-
-	// This topic's partitions are separate blocks while they can be told apart.
-	const maxBlocks = 60
-	if own := a.Topics[0]; own.Partitions <= maxBlocks {
-		reserved.Parts = slices.Repeat([]calc.Bytes{own.Each}, int(own.Partitions))
-	} else {
-		reserved.Parts = splitAt(own.Total, reserved.Limit)
-	}
-	for n, t := range a.Topics[1:] {
-		if n < maxBlocks {
-			reserved.Parts = append(reserved.Parts, 0)
-		}
-		reserved.Parts[len(reserved.Parts)-1] += t.Total
-	}
-	limit := "by the service"
-	if a.Known {
-		limit = fmt.Sprintf("dashed: limit of %s", i.storageText(a.Limit))
-	}
-	if used == 0 {
-		return []view.Gauge{i.gauge(reserved, limit)}
-	}
-	return []view.Gauge{i.gauge(reserved, limit), i.gauge(simulated, note)}
-}
-
-// countsLimits reports whether some topic has no throughput, and so counts at its size limit.
-func (i *instance) countsLimits() bool {
-	return slices.ContainsFunc(i.Topics, func(t provider.Topic) bool { return t.Traffic == nil })
-}
-
-func (i *instance) usageGauges() []view.Gauge {
-	usage, ok := i.DiskUsage()
-	if !ok || usage.Size == 0 {
-		return nil
-	}
-	label, note := "Peak disk usage", "of the instance"
-	if i.countsLimits() {
-		label = "Maximum disk usage"
-	}
-	if usage.Scope == provider.BrokerStorage {
-		note = "of the fullest disk"
-	}
-	return []view.Gauge{i.gauge(chart.Gauge{Label: label, Parts: splitAt(usage.Used, usage.Size), Capacity: usage.Size, Limit: usage.Size, Scale: max(usage.Size, usage.Used)}, note)}
-}
-
-func (i *instance) usageFigures() []view.Figure {
+// retentionFigures returns what a service that cleans its disks does to the main topic.
+func (i *instance) retentionFigures() []view.Figure {
 	d := i.Disk
 	if d == nil {
-		var figures []view.Figure
-		if a := &i.replica.Answer; a.Scenario.Input().HasThroughput() {
-			label := "Peak for the topic"
-			if len(i.Topics) > 1 {
-				label = "Peak, selected topic"
-			}
-			figures = []view.Figure{peakFigureIn(i.Units, a), figureIn(i.Units, "all", label, report.TopicPeak(a), "", report.Copies(a.Scenario))}
-		}
-		if usage, ok := i.DiskUsage(); ok && usage.Scope == provider.BrokerStorage && usage.Size == 0 { // else a gauge has it
-			caption := view.Count(usage.Brokers, "with %s broker", "with %s brokers")
-			if len(i.Topics) > 1 {
-				caption = view.Count(usage.Brokers, "all topics on %s broker", "all topics on %s brokers")
-			}
-			label := "Peak per broker"
-			if i.countsLimits() {
-				label = "Maximum per broker"
-			}
-			figures = append(figures, figureIn(i.Units, "broker", label, usage.Used, "", caption))
-		}
-		return figures
+		return nil
 	}
 	kept, early := d.Kept[0], int64(0)
 	retained := view.Figure{ID: "kept", Label: "Minimum retention", Value: view.Parts(report.Span(kept.Most)), Caption: view.Parts("no segment is deleted")}
@@ -150,47 +47,6 @@ func (i *instance) usageFigures() []view.Figure {
 		retained,
 		{ID: "early", Label: "Segments deleted early", Value: view.Parts(report.Number(early)), Caption: view.Parts("before their retention time")},
 	}
-}
-
-func (j *job) reservation(i *instance, a *provider.Account) *view.Reservation {
-	own := a.Topics[0]
-	r := &view.Reservation{PerPartition: view.Breakdown{Title: "Reservation per partition", Total: view.BreakdownLine{Label: "Total", Amount: "Unlimited"}}}
-	for _, term := range own.Terms {
-		r.PerPartition.Lines = append(r.PerPartition.Lines, view.BreakdownLine{Label: term.Formula, Amount: i.storageText(term.Bytes)})
-	}
-	if own.Each != math.MaxInt64 {
-		r.PerPartition.Total.Amount, r.PerPartition.Total.Note = i.storageText(own.Each), own.Each.Exact()
-	}
-	r.PerPartition.Notes = []view.Words{view.Sprintf("The service reports the reserved share as %s.", view.Code("ibm_eventstreams_instance_reserved_disk_space_percent"))}
-	if a.Endless {
-		r.Notices = append(r.Notices, view.Noticef(view.Warning, "A partition without %s would reserve unlimited storage. The service requires a limit.", view.Code("retention.bytes")))
-	}
-	if use, ok := provider.ReservedUse(i.Request); ok {
-		r.Notices = append(r.Notices, view.Notice{Level: view.Info, Text: markKeys(use.Sentence)})
-	}
-	r.Notices = append(r.Notices, j.dailyVolume(i, max(i.Topics[0].Partitions, 1))...)
-
-	r.Topics = view.Table{Title: "Reservation per topic", Caption: "Reservation per topic",
-		Columns: view.Columns(1, 6, "Topic", "Partitions", "Per partition", "Total", "% of storage", "Room for more")}
-	topics := slices.Clone(a.Topics)
-	slices.SortStableFunc(topics, func(x, y provider.Reserved) int { return cmp.Compare(y.Total, x.Total) })
-	for _, t := range topics[:min(len(topics), maxTopicRows)] {
-		row := view.Cells(topicLabel(t.Topic), report.Number(t.Partitions), i.storageText(t.Each), i.storageText(t.Total), "–", "–")
-		if a.Known && t.Each != math.MaxInt64 {
-			row[4].Text, row[5].Text = a.PercentOf(t), report.Number(a.Fit(t.Each))
-		}
-		if len(t.Ignored) > 0 {
-			row[0].Note = fmt.Sprintf("No effect: %s", strings.Join(t.Ignored, ", "))
-		}
-		if t.Assumed {
-			row[1].Note = "Assumed"
-		}
-		r.Topics.Rows = append(r.Topics.Rows, row)
-	}
-	if more := len(topics) - maxTopicRows; more > 0 {
-		r.Topics.Note = view.Count(more, "%s smaller topic is not listed.", "%s smaller topics are not listed.")
-	}
-	return r
 }
 
 // dailyVolume converts the options daily.volume and keep to a retention size.

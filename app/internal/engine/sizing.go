@@ -38,7 +38,7 @@ func (j *job) sizing() (v view.Sizing) {
 	a, invalid := j.size(j.state())
 	// The topic's settings are valid, so its only problem can be that the example never stops growing.
 	if example && (invalid == nil || !slices.ContainsFunc(invalid.Problems, func(p answer.Problem) bool { return p.Topic == "" })) {
-		j.askForThroughput(&v, target)
+		j.askForThroughput(&v)
 		return v
 	}
 	if invalid != nil {
@@ -46,34 +46,28 @@ func (j *job) sizing() (v view.Sizing) {
 		return v
 	}
 	r := a.Detail.(*sizing.Result)
-	v.Notices = warningNotices(a.Warnings)
-	rates := inferredRates(a)
 	if r.SolvedFor == sizing.Retention && r.Fits && r.RemoteBytes == 0 {
 		v.Retention = r.RetentionMs.Text()
 	}
-	v.Solved, v.Notes, v.Description = true, r.Notes, r.Description
-	v.Headline, v.Summary = view.Sprintf("%s", view.Strong(r.Headline)), view.Plain(r.Sentence)
-	v.Figures, v.Assumptions, v.Apply = sizingFigures(r), r.Assumed, j.applySolution(r, rates)
-	if !r.Fits {
-		v.Level = view.Error
+	v.Brief, v.Notices, v.Assumptions, v.Figures = j.brief(a), warningNotices(a.Warnings), r.Assumed, sizingFigures(r)
+	v.Solved, v.Apply, v.Rows = true, j.applySolution(a, r), resultsOf(r)
+	for i, fix := range v.Fixes { // one without a topic is for all
+		v.Fixes[i].Value = link.Encode(j.forTopics(a, link.Decode(fix.Value)[0], func(string) bool { return true }))
 	}
-	for _, fix := range r.Fixes {
-		action := j.setForTopics(fmt.Sprintf("Set %s=%s", fix.Key, fix.Value), view.Pair{Key: fix.Key, Value: fix.Value}, func(string) bool { return true }, rates)
-		v.Notices = append(v.Notices, view.Noticef(view.Info, "%s", view.Sentence(fix.Text)).With(action))
+	v.Chart, v.Data, v.Tables = chart.Sizing(r), sizingData(r), tables(a)
+	for _, c := range append([]sizing.Case{r.Normal}, r.Failures...) {
+		v.Notes = append(v.Notes, c.Title+": "+c.Sentence)
 	}
-	v.Chart, v.Data, v.RuleOfThumb, v.Topics = chart.Sizing(r), sizingData(r), ruleOfThumb(r), sizedTopics(r)
-	v.Rows = resultsOf(r)
-	addCases(&v, r)
+	v.Notes = append(v.Notes, r.Notes...)
 	return v
 }
 
 // askForThroughput states what is known about a topic that has only settings, and offers the ways to a result.
-func (j *job) askForThroughput(v *view.Sizing, target sizing.Target) {
-	if v.Headline = view.Plain("Enter a throughput or a measured size."); target != sizing.Retention {
-		v.Headline, v.Summary, v.Assumptions = j.sizePerThroughput()
+func (j *job) askForThroughput(v *view.Sizing) {
+	v.Brief = j.sizePerThroughput()
+	for i := range v.Gaps[:min(len(v.Gaps), 1)] {
+		v.Gaps[i].Actions = append(slices.Clip(v.Gaps[i].Actions), setAction("Solve for the throughput", link.SolveFor, string(solvedThroughput)))
 	}
-	v.Notices = []view.Notice{view.Noticef(view.Unknown, "This question needs a throughput or a measured size.").
-		With(volumeActions...).With(setAction("Solve for the throughput", link.SolveFor, string(solvedThroughput)))}
 }
 
 // refuseSizing reports the problems of a question, and the results of the topics that have none.
@@ -102,7 +96,7 @@ func (j *job) refuseSizing(v *view.Sizing, target sizing.Target, invalid *answer
 		return
 	}
 	if rest := j.sizeComplete(j.state()); rest != nil && len(rest.Topics) < len(names) {
-		v.Headline, v.Summary = incompleteResult(names, rest)
+		v.Headline, v.Question = incompleteResult(names, rest)
 		if target != sizing.Retention { // a solved retention, and with it every size, depends on all topics
 			v.Rows = resultsOf(rest)
 		}
@@ -115,37 +109,20 @@ var missingTexts = map[string]string{
 	"record.keys":   "The size of a compacted topic depends on this number.",
 }
 
-func warningNotices(warnings []string) (notices []view.Notice) {
-	for _, warning := range warnings {
-		notices = append(notices, view.Noticef(view.Warning, "%s", view.Sentence(warning)))
+// forTopics returns the settings that set a key. A topic's setting is also set for the further topics that applies selects.
+func (j *job) forTopics(a *answer.Answer, p view.Pair, applies func(name string) bool) view.Pairs {
+	pairs, rows := j.settingsFor(a, p), link.MoreList.Parse(j.Options.Get(link.MoreTopics))
+	if !link.IsTopicSetting(p.Key) || len(rows) == 0 {
+		return pairs
 	}
-	return notices
-}
-
-// setForTopics returns a button that sets a key. A topic's setting is also set for the further topics that applies selects.
-// A measured size belongs to the old settings, so the throughput that it implies takes its place. rates has those by topic.
-func (j *job) setForTopics(label string, p view.Pair, applies func(name string) bool, rates map[string]string) view.Action {
-	if !link.IsTopicSetting(p.Key) {
-		return applyAction(label, p)
-	}
-	changes := func(name string) []view.Pair {
-		if rates[name] == "" {
-			return []view.Pair{p}
-		}
-		return []view.Pair{p, {Key: "topic.produce", Value: rates[name]}, {Key: "topic.size"}, {Key: "partition.size"}, {Key: "oldest.record"}, {Key: view.MeasuredRetention}}
-	}
-	pairs, rows := changes(link.MainTopicName(j.Settings)), link.MoreList.Parse(j.Options.Get(link.MoreTopics))
 	for _, row := range rows {
 		if name := strings.TrimSpace(row[link.NameColumn]); applies(name) {
-			for _, change := range changes(name) {
-				link.MoreList.Set(row, change.Key, change.Value)
+			for _, change := range j.settingsFor(a, view.Pair{Key: name + ":" + p.Key, Value: p.Value}) {
+				link.MoreList.Set(row, strings.TrimPrefix(change.Key, name+":"), change.Value)
 			}
 		}
 	}
-	if len(rows) > 0 {
-		pairs = append(pairs, view.Pair{Key: link.MoreTopics, Value: link.MoreList.Format(rows)})
-	}
-	return applyAction(label, pairs...)
+	return append(pairs, view.Pair{Key: link.MoreTopics, Value: link.MoreList.Format(rows)})
 }
 
 func sizingFigures(r *sizing.Result) []view.Figure {
@@ -170,7 +147,7 @@ func sizingFigures(r *sizing.Result) []view.Figure {
 }
 
 // applySolution returns the button that puts the solved value into the scenario, or nil if there is nothing to change.
-func (j *job) applySolution(r *sizing.Result, rates map[string]string) *view.Action {
+func (j *job) applySolution(a *answer.Answer, r *sizing.Result) *view.Action {
 	var p view.Pair
 	switch {
 	case !r.Fits:
@@ -198,8 +175,10 @@ func (j *job) applySolution(r *sizing.Result, rates map[string]string) *view.Act
 	label := fmt.Sprintf("Use %s=%s in the other views", p.Key, p.Value)
 	if p.Key == "disk" && !view.HasVolume(j.Settings) { // with a disk, the default would be to solve for the throughput
 		return new(applyAction(label, p, view.Pair{Key: link.SolveFor, Value: string(sizing.Disk)}))
+	} else if p.Key == "disk" {
+		return new(applyAction(label, p))
 	}
-	return new(j.setForTopics(label, p, func(name string) bool { return solved[name] }, rates))
+	return new(applyAction(label, j.forTopics(a, p, func(name string) bool { return solved[name] })...))
 }
 
 // roundUp returns a size as input text: whole GiB or MiB, or three decimal digits.
@@ -226,88 +205,4 @@ func sizingData(r *sizing.Result) view.Table {
 		}
 	}
 	return t
-}
-
-// ruleOfThumb compares a result with the rule of thumb. It is empty if no topic has the throughput that the rule needs.
-func ruleOfThumb(r *sizing.Result) view.Breakdown {
-	if r.RuleOfThumbBytes == 0 {
-		return view.Breakdown{}
-	}
-	c := &r.RuleOfThumb
-	b := view.Breakdown{
-		Lines: []view.BreakdownLine{{Label: "Rule of thumb, per broker", Note: c.Formula, Amount: r.Size(c.BrokerBytes)}},
-		Total: view.BreakdownLine{Label: "Simulated, fullest broker", Amount: r.Size(c.SimulatedBytes)},
-	}
-	if r.Brokers != nil {
-		b.Lines[0].Note += " ÷ " + view.Count(*r.Brokers, "%s broker", "%s brokers")
-	}
-	for _, term := range c.Differences {
-		amount := "+" + r.Size(term.Bytes)
-		if term.Bytes < 0 {
-			amount = "−" + r.Size(-term.Bytes)
-		}
-		b.Lines = append(b.Lines, view.BreakdownLine{Label: term.Label, Note: term.Why, Amount: amount})
-	}
-	return b
-}
-
-func sizedTopics(r *sizing.Result) *view.Table {
-	const maxRows = 100
-	if len(r.Topics) < 2 {
-		return nil
-	}
-	t := &view.Table{Title: "Largest topics", Caption: "Sum of the peaks of each topic's replicas", Columns: view.Columns(1, 4, "Topic", "Partitions", "Replication factor", "Disk usage")}
-	topics := slices.SortedStableFunc(slices.Values(r.Topics), func(a, b sizing.TopicResult) int { return cmp.Compare(b.Bytes, a.Bytes) })
-	for _, topic := range topics[:min(len(topics), maxRows)] {
-		t.Rows = append(t.Rows, view.Cells(view.Clip(topic.Name), view.Number(topic.Partitions), view.Number(topic.Replication), r.Size(topic.Bytes)))
-	}
-	if more := len(topics) - maxRows; more > 0 {
-		t.Note = view.Count(more, "%s smaller topic is not shown.", "%s smaller topics are not shown.")
-	}
-	return t
-}
-
-// splitAt cuts a size into consecutive parts at the marks that lie within it.
-func splitAt(total calc.Bytes, marks ...calc.Bytes) (parts []calc.Bytes) {
-	from := calc.Bytes(0)
-	for _, mark := range slices.Sorted(slices.Values(marks)) {
-		if from < mark && mark < total {
-			parts, from = append(parts, mark-from), mark
-		}
-	}
-	return append(parts, total-from)
-}
-
-// addCases adds one bar for normal operation and for each failure, all on one scale.
-func addCases(v *view.Sizing, r *sizing.Result) {
-	cases, disk := append([]sizing.Case{r.Normal}, r.Failures...), calc.Bytes(0)
-	if r.DiskBytes != nil {
-		disk = *r.DiskBytes
-	}
-	scale := max(disk, r.LimitBytes)
-	for _, c := range cases {
-		if c.Bytes != nil {
-			scale = max(scale, *c.Bytes)
-		}
-	}
-	for _, c := range cases {
-		g := view.Gauge{Label: c.Title, Note: c.Sentence, Amount: "–", Emphasized: c.Limiting}
-		if c.Limiting {
-			g.Label = fmt.Sprintf("%s (limiting case)", c.Title)
-		}
-		if c.Bytes != nil {
-			unmoved := *cmp.Or(c.UnmovedBytes, c.Bytes)
-			g.Chart = chart.Bar(chart.Gauge{Label: c.Title, Parts: splitAt(*c.Bytes, unmoved, r.LimitBytes), Light: true, Moved: unmoved,
-				Capacity: disk, Limit: r.LimitBytes, Scale: scale})
-			g.Amount, g.Share = r.Size(*c.Bytes), fmt.Sprintf("%s used", answer.Percent(calc.Bytes(c.UsagePermille), 1000))
-			g.Chart.Summary = c.Title + ": " + g.Amount
-			if len(g.Chart.Legend) > len(v.Legend) {
-				v.Legend = g.Chart.Legend
-			}
-		}
-		v.Cases = append(v.Cases, g)
-	}
-	if n := len(v.Legend); n > 0 { // in the result's units
-		v.Legend[n-1].Label = fmt.Sprintf("Maximum usage: %s", r.Size(r.LimitBytes))
-	}
 }

@@ -21,8 +21,7 @@ func init() {
 // newCluster returns the disk size per broker, as the Sizing view calculates it, or else the size per 1 MB/s.
 func (j *job) newCluster() view.QuickAnswer {
 	if !view.HasVolume(j.Settings) {
-		headline, _, _ := j.sizePerThroughput()
-		return view.QuickAnswer{Text: slices.Concat(headline, view.Plain(" Enter the write throughput to get the disk size."))}
+		return view.QuickAnswer{Text: slices.Concat(j.sizePerThroughput().Headline, view.Plain(". Enter the write throughput to get the disk size."))}
 	}
 	a, invalid := j.size(j.state())
 	if invalid != nil {
@@ -56,7 +55,7 @@ func (j *job) onePartition() view.QuickAnswer {
 	size := measuredOf(simulated)
 	switch {
 	case isUnexplained(simulated):
-		return view.QuickAnswer{Text: slices.Concat(report.Headline(simulated), view.Plain(" The Partition view lists the possible causes."))}
+		return view.QuickAnswer{Text: slices.Concat(report.Headline(simulated), view.Plain(" Continue to see the possible causes."))}
 	case simulated.Scenario.Log().RetentionMs < 0:
 		return view.QuickAnswer{Text: view.Sprintf("%s Kafka deletes no record, so the partition keeps growing.", view.Strong("The retention time is unlimited."))}
 	case size.Measured.Retained == nil || len(size.Inferred) == 0 || size.Inferred[0].High == nil:
@@ -73,7 +72,7 @@ func (s *measuredSize) explain(a *calc.Answer, settings view.Pairs) (v view.Quic
 	past := total - within
 	v.Meter = s.meter(units, fmt.Sprintf("Last %s", view.Span(log.RetentionMs)))
 	if past < total/10 {
-		v.Text = view.Sprintf("%s To use less disk, reduce the retention time.", view.Strong(fmt.Sprintf("%s is within retention.", format(within))))
+		v.Text = view.Sprintf("%s To use less disk, continue and try a shorter retention time.", view.Strong(fmt.Sprintf("%s is within retention.", format(within))))
 	} else {
 		v.Text = view.Sprintf("%s Kafka deletes only whole segments, and a segment stays active until it has %s or is %s old.",
 			view.Strong(fmt.Sprintf("%s is past retention.", format(past))), report.SizeText(log.SegmentBytes), view.Span(log.MaxSegmentMs()))

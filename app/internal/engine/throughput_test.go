@@ -15,11 +15,11 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// summary returns the first sentences of the CLI's answer for some settings.
+// summary returns the headline of the CLI's answer for some settings.
 func summary(t *testing.T, settings string, q answer.Question) string {
 	a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Settings: link.Decode(settings)}), q)
 	require.NoError(t, err)
-	return plain(view.Plain(a.Summary))
+	return a.Brief().Headline
 }
 
 // allText returns every text of some panels.
@@ -36,16 +36,15 @@ func TestExamplePredictsNothingAboutTheDisk(t *testing.T) {
 		p := open(t, settings)
 		require.True(t, p.IsValid(), settings)
 		a, lanes, chart := get(p, view.AnswerPanel), get(p, view.TieredPanel), get(p, view.ChartPanel, wholeTime)
-		assert.Equal(t, summary(t, settings, answer.Partition{}), text(a.Result))
+		assert.Equal(t, summary(t, settings, answer.Partition{}), plain(get(p, view.BriefPanel).Headline))
 		assert.False(t, a.HasDisk || lanes.HasDisk, "the views ask when the disk is full")
 		assert.Equal(t, "Example at 1 MiB/s per partition", plain(view.Plain(a.Example)))
 		assert.Equal(t, a.Example, chart.Detail.Legend[0].Label)
 		for _, f := range slices.Concat(a.Figures, lanes.Figures) {
 			assert.Contains(t, f.Label, "(example)")
 		}
-		panels := []any{a, lanes, chart, get(p, view.FixesPanel), get(p, view.OutageDiskPanel), get(p, view.CardPanel)}
+		panels := []any{a, lanes, chart, get(p, view.BriefPanel), get(p, view.FixesPanel), get(p, view.OutageDiskPanel), get(p, view.CardPanel)}
 		if lanes.Enabled {
-			assert.Equal(t, a.Headline, lanes.Headline)
 			p.show(link.TieredView)
 			panels = append(panels, get(p, view.LanesPanel), get(p, view.CardPanel))
 			assert.Contains(t, get(p, view.CardPanel).Text, "this disk holds up to")
@@ -75,7 +74,7 @@ func TestSizingWithoutAThroughputAgreesWithTheCLI(t *testing.T) {
 		p := open(t, "view=sizing&"+topic+settings)
 		p.Set(link.SolveFor, string(question.For))
 		s, want := get(p, view.SizingPanel), summary(t, topic+settings, question)
-		assert.Equal(t, want, plain(s.Headline)+". "+plain(s.Summary), settings)
+		assert.Equal(t, want, plain(s.Headline), settings)
 		assert.Contains(t, plain(view.Plain(get(p, view.CardPanel).Text)), plain(s.Headline), settings)
 	}
 }
@@ -86,11 +85,11 @@ func TestSizingDoesNotSizeTheExample(t *testing.T) {
 		p := open(t, "view=sizing&retention.ms=1d&replication.factor=3"+fragment)
 		s := get(p, view.SizingPanel)
 		assert.False(t, s.Solved)
-		assert.Equal(t, "Each 1 MB/s for the topic needs 242 GiB with 3 replicas.", plain(s.Headline))
+		assert.Equal(t, "Unknown without the throughput: each 1 MB/s for the topic needs 242 GiB with 3 replicas", plain(s.Headline))
 		assert.Contains(t, plain(view.Plain(get(p, view.CardPanel).Text)), "Unknown without the throughput: each 1 MB/s for the topic needs 242 GiB")
 
 		p.Set("disk", "2TB")
-		p.press(s.Notices[0].Actions[2])
+		p.press(s.Gaps[0].Actions[2])
 		assert.Contains(t, plain(get(p, view.SizingPanel).Headline), "Up to")
 	}
 	assert.Contains(t, plain(get(open(t, "topic.size=39GB&retention.ms=-1"), view.SizingPanel).Notices[0].Text), "The size of the topic does not give the throughput")
@@ -101,20 +100,20 @@ func TestSizingDoesNotSizeTheExample(t *testing.T) {
 		assert.False(t, get(p, view.SizingPanel).Solved, fragment)
 	}
 	assert.Equal(t, link.Racks, get(open(t, "racks=x"), view.SizingPanel).Problems[0].Field)
-	assert.Contains(t, plain(get(open(t, "retention.ms=1d"), view.NewClusterPanel).Text), "Each 1 MB/s for the topic needs 80.8 GiB.")
+	assert.Contains(t, plain(get(open(t, "retention.ms=1d"), view.NewClusterPanel).Text), "each 1 MB/s for the topic needs 80.8 GiB.")
 }
 
 func TestAppliedSolutionKeepsItsMeaning(t *testing.T) {
 	t.Parallel()
 	p := open(t, "topic.size=39GB&retention.ms=1d&partitions=1&disk=1TB&for=retention")
 	p.press(*get(p, view.SizingPanel).Apply)
-	assert.Equal(t, "444kB/s", p.Text(store.PerTopic), "the size must not be explained by the new retention time")
+	assert.Equal(t, "1d", p.Text(view.MeasuredRetention), "the size must not be explained by the new retention time")
 	p.Set(link.SolveFor, "")
-	assert.Regexp(t, `^(99\d GB|1(\.00)? TB) per broker`, plain(get(p, view.SizingPanel).Headline))
+	assert.Regexp(t, `\b(99\d GB|1(\.00)? TB) per broker`, plain(get(p, view.SizingPanel).Headline))
 
 	p = open(t, "retention.bytes=10GB")
 	before := get(p, view.SizingPanel)
-	assert.Empty(t, before.RuleOfThumb.Lines, "the rule needs a throughput")
+	assert.NotContains(t, allText(t, before.Tables), "Rule of thumb", "the rule needs a throughput")
 	p.press(*before.Apply)
 	assert.Equal(t, before.Headline, get(p, view.SizingPanel).Headline)
 }
@@ -125,7 +124,7 @@ func TestMeasuredSizeInTheForm(t *testing.T) {
 	f := p.VolumeField(store.PerTopic)
 	assert.Equal(t, []string{"", "444kB/s", "427 kB/s to 456 kB/s"}, []string{f.Text, f.Placeholder, plain(view.Plain(f.Reading))})
 	a := get(p, view.AnswerPanel)
-	assert.Contains(t, text(a.Result), "427 kB/s to 456 kB/s")
+	assert.Contains(t, plain(get(p, view.BriefPanel).Question), "444 kB/s")
 	assert.Empty(t, a.Example)
 	assert.Equal(t, "39.8 GB", a.Figures[0].Value[0].Text+" "+a.Figures[0].Unit, "the units are those of the headline")
 	assert.NotContains(t, allText(t, a.Figures), "minimum", "measured data has no known minimum age")
@@ -145,7 +144,7 @@ func TestServiceDoesNotCheckTheExample(t *testing.T) {
 		p := open(t, "view=service&disk=100GB&storage=2TB&partitions=3&service="+service.Value)
 		s := get(p, view.ServicePanel)
 		assert.NotRegexp(t, `Simulated peak|Peak (per|for|disk)|simulated peak|1 ?MiB/s|One replica uses|Segments deleted early`,
-			allText(t, s.Result, s.Gauges, s.Findings, s.Plots, get(p, view.CardPanel).SVG), service.Value)
+			allText(t, s.Result, s.Findings, s.Plots, get(p, view.CardPanel).SVG), service.Value)
 		assert.NotContains(t, allText(t, s.Findings), "No known limit", "a finding repeats the summary")
 	}
 
@@ -153,7 +152,7 @@ func TestServiceDoesNotCheckTheExample(t *testing.T) {
 	assert.Contains(t, allText(t, get(open(t, "service=apsaramq&disk=300GB"), view.QuestionsPanel).Why), "throughput")
 
 	s := get(open(t, "service=amazon-msk&disk=100GB&partitions=3&brokers=3&retention.bytes=50GB"), view.ServicePanel)
-	assert.Equal(t, "Maximum disk usage 153 GB", plain(view.Plain(s.Gauges[0].Label+" "+s.Gauges[0].Amount)))
+	assert.Equal(t, "Fullest broker 153 GB", plain(view.Plain(s.Bars[0].Label+" "+s.Bars[0].Share)))
 }
 
 func TestServiceUsesMeasuredSizes(t *testing.T) {
@@ -167,8 +166,8 @@ func TestServiceUsesMeasuredSizes(t *testing.T) {
 	} {
 		p := open(t, msk+settings)
 		s := get(p, view.ServicePanel)
-		require.NotEmpty(t, s.Gauges, settings)
-		assert.Regexp(t, want, plain(view.Plain(s.Gauges[0].Amount)), settings)
+		require.NotEmpty(t, s.Bars, settings)
+		assert.Regexp(t, want, plain(view.Plain(s.Bars[0].Share)), settings)
 		assert.Empty(t, get(p, view.CardPanel).Problems, settings)
 	}
 }
@@ -185,10 +184,10 @@ func TestServiceHasOneFamilyOfUnits(t *testing.T) {
 		for _, f := range s.Figures {
 			figures = append(figures, f.Value[0].Text+" "+f.Unit)
 		}
-		for i := range s.Gauges {
-			s.Gauges[i].Chart = view.Chart{}
+		for i := range s.Bars {
+			s.Bars[i].Chart = view.Chart{}
 		}
-		assert.NotRegexp(t, other, allText(t, figures, s.Gauges, s.Plots), instance)
+		assert.NotRegexp(t, other, allText(t, figures, s.Bars, s.Plots), instance)
 	}
 }
 
@@ -198,8 +197,8 @@ func TestMetadataCheckUsesAMeasuredSize(t *testing.T) {
 	assert.Contains(t, get(open(t, tiered), view.MetadataPanel).Premise, "example")
 	measured, specified := get(open(t, tiered+"&topic.size=1TB&oldest.record=1d"), view.MetadataPanel), get(open(t, tiered+"&topic.produce=1TB/d"), view.MetadataPanel)
 	assert.Empty(t, measured.Premise)
-	assert.Equal(t, specified.Minimum.Total, measured.Minimum.Total)
-	assert.Equal(t, specified.Disk.Rows[0], measured.Disk.Rows[0])
+	assert.Equal(t, specified.Tables[1], measured.Tables[1], "the minimum")
+	assert.Equal(t, specified.Tables[2].Rows[0], measured.Tables[2].Rows[0], "the disk usage")
 }
 
 func TestRowWithOnlyASizeLimitShowsIt(t *testing.T) {

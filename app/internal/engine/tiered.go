@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -63,20 +62,12 @@ func (j *job) tiered() view.Tiered {
 	v.Figures = []view.Figure{peakFigure(a)}
 	v.Figures[0].Label = "Local peak per partition"
 	if !v.Enabled {
-		v.Headline, v.Summary = view.Plain("This topic does not use tiered storage."), report.Sentence(a)
 		markExample(a, v.Figures)
 		return v
 	}
 	effect := j.outageEffect(r, int(j.Index))
-	v.Headline, v.Summary = report.TieredSentence(a, effect).FirstSentence()
-	if v.Example != "" || isUnexplained(a) { // what is known comes first
-		v.Headline = report.Headline(a)
-		v.Summary = report.Sentence(a).After(v.Headline)
-		if effect != nil {
-			v.Summary = slices.Concat(v.Summary, view.Plain(" "), report.TieredSentence(a, effect))
-		}
-	}
 	if effect != nil {
+		v.Outage = report.TieredSentence(a, effect)
 		v.Figures = append(v.Figures, figureIn(answer.UnitsOf(&r.Answer), "healthy", "Local peak before the outage", effect.Healthy, "", "per partition"))
 	} else if _, steady := r.Timeline.Band(); steady {
 		f := steadyFigure(a)
@@ -141,7 +132,6 @@ func (j *job) outageDisk() view.Words {
 
 // lanes returns the replay of the time range and its geometry.
 func (j *job) lanes(r *run) (*report.LanePlay, report.Lanes) {
-	j.Range.Preset = cmp.Or(j.Range.Preset, view.RangeAll) // remote usage changes more slowly than local usage
 	if w := j.window(r); !r.lanes.Is(&r.Answer, w) {
 		play, _ := report.PlayLanesWith(drawn(&r.Answer), w, j.alive)
 		j.check()

@@ -28,7 +28,7 @@ func (j *job) window(r *run) report.Window {
 	until := r.Timeline.Until()
 	peak, _ := report.WindowFor(&r.Answer, report.FocusPeak)
 	switch j.Range.Preset {
-	case view.RangeAll:
+	case view.RangeAll, "":
 		return report.Window{To: until}
 	case view.RangeCustom:
 		return j.Range.Window.Move(0, until)
@@ -97,7 +97,7 @@ func (j *job) chart(r *run) *report.Chart {
 // newTimeline returns the parts of a timeline that do not depend on what it draws.
 func (j *job) newTimeline(r *run) view.Timeline {
 	until := r.Timeline.Until()
-	t := view.Timeline{Window: j.window(r), Until: until, PeakAt: r.Timeline.Peak().Allocated.At, Preset: cmp.Or(j.Range.Preset, view.RangePeak)}
+	t := view.Timeline{Window: j.window(r), Until: until, PeakAt: r.Timeline.Peak().Allocated.At, Preset: cmp.Or(j.Range.Preset, view.RangeAll)}
 	t.Presets = []view.Choice{{Value: view.RangeAll, Label: fmt.Sprintf("All %s", report.Span(until))}}
 	if t.Window == (report.Window{To: until}) {
 		t.Preset = view.RangeAll

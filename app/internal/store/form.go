@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
@@ -63,7 +64,7 @@ func IsSetting(key string) bool {
 var basicKeys = append([]string{"partitions", "replication.factor", "brokers", "disk"}, volumeKeys...)
 
 // volumeKeys say how much data a topic has. The form shows those of one scope together.
-var volumeKeys = []string{PerPartition, PerTopic, PartitionSize, TopicSize, OldestRecord}
+var volumeKeys = []string{PerPartition, PerTopic, PartitionSize, TopicSize, OldestRecord, view.MeasuredRetention}
 
 // Field returns the field of a setting.
 func (s *Store) Field(key string) view.Field {
@@ -89,6 +90,8 @@ func (s *Store) field(key string) view.Field {
 		fallback, f.Placeholder = "", "Not set"
 	case TopicSize, PartitionSize, OldestRecord:
 		fallback, f.Placeholder = "", "Optional"
+	case view.MeasuredRetention:
+		fallback, f.Label, f.Placeholder = "", "Measured with a retention of", s.Settings.Get("retention.ms")
 	case "horizon":
 		fallback, f.Placeholder = "", "Automatic"
 	case PerTopic:
@@ -135,10 +138,34 @@ func (s *Store) field(key string) view.Field {
 		if f.Problem = view.ProblemText(p, key); p.Key == key && !f.Locked {
 			f.Nearest = p.Nearest
 		}
-	} else if f.Text != "" && f.Choices == nil {
+	} else if f.Nearest = WithUnit(key, text); f.Nearest != "" && !f.Locked {
+		f.Problem = NeedsUnit(key, text)
+	} else if f.Nearest = ""; f.Text != "" && f.Choices == nil {
 		f.Reading = report.Reading(&row, f.Text)
 	}
 	return f
+}
+
+// WithUnit returns what a bare number probably means, if it is too small for a retention time or a measured size. Otherwise it
+// returns "". The key may start with a topic.
+func WithUnit(key, text string) string {
+	n, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
+	switch key = key[strings.LastIndexByte(key, ':')+1:]; {
+	case err != nil || n <= 0:
+	case n < float64(calc.Minute) && slices.Contains([]string{"retention.ms", "local.retention.ms", view.MeasuredRetention, OldestRecord}, key):
+		return strings.TrimSpace(text) + "d"
+	case n < 10_000 && slices.Contains([]string{TopicSize, PartitionSize, "disk"}, key):
+		return strings.TrimSpace(text) + "GB"
+	}
+	return ""
+}
+
+// NeedsUnit says how a value was read that [WithUnit] completes.
+func NeedsUnit(key, text string) string {
+	if strings.HasSuffix(WithUnit(key, text), "d") {
+		return fmt.Sprintf("Without a unit, this is %s ms.", strings.TrimSpace(text))
+	}
+	return fmt.Sprintf("Without a unit, this is %s bytes.", strings.TrimSpace(text))
 }
 
 // SizingField returns the field of an option of the Sizing view.

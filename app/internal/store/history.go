@@ -14,16 +14,15 @@ type history struct {
 // snapshot is the whole input at one time.
 type snapshot struct {
 	link.State
-	files     []view.File
-	filesID   int
-	temporary bool
-	running   Running
+	files   []view.File
+	filesID int
+	running Running
 }
 
 const maxUndo = 200
 
 func (s *Store) snapshot() snapshot {
-	return snapshot{s.State, s.Files, s.FilesID, s.TemporaryFiles, s.Running}
+	return snapshot{s.State, s.Files, s.FilesID, s.Running}
 }
 
 // remember starts an undo step, unless the last change was to the same key.
@@ -51,7 +50,7 @@ func (s *Store) travel(from, to *[]snapshot) {
 		then := (*from)[n-1]
 		*from, *to = (*from)[:n-1], append(*to, s.snapshot())
 		s.history.key, s.Edited = "", true
-		s.Files, s.FilesID, s.TemporaryFiles, s.Running = then.files, then.filesID, then.temporary, then.running
+		s.Files, s.FilesID, s.Running = then.files, then.filesID, then.running
 		s.replace(then.State)
 	}
 }

@@ -16,11 +16,6 @@ func (s *Store) Notices() []view.Notice {
 		notices = append(notices, view.Noticef(view.Warning, "%s", problem).With(view.Action{Label: "Dismiss", Act: view.ActForget}))
 	}
 
-	if e := s.Example; e.Value != "" && s.Text(e.Key) == e.Value {
-		notices = append(notices, view.Noticef(view.Warning, "%s %s is from the start page's example.", view.Strong("This is an example."), view.Code(e.Key+"="+e.Value)).
-			With(view.Action{Label: "Enter your own", Act: view.ActGo, Key: e.Key}))
-	}
-
 	unknown := 0
 	for key, value := range s.Settings.Unknown() {
 		if unknown++; unknown > maxUnknown {

@@ -2,6 +2,8 @@ package store
 
 import (
 	"slices"
+	"strconv"
+	"time"
 
 	"github.com/partsize/partsize/app/internal/view"
 )
@@ -16,10 +18,6 @@ type Running struct {
 
 	Dir  string // see [view.RunningDir]
 	Free string // see [view.RunningFree]
-
-	// Copied is the name of the scenario's main topic if that was copied from this cluster.
-	Copied    string
-	Estimated string // of that copy; see [view.WhatIf]
 }
 
 // ShowsRunning reports whether the view is that of a running cluster.
@@ -59,11 +57,14 @@ func (s *Store) setRunningFiles(files []view.File, added bool) {
 	s.changeRunning("", r)
 }
 
-// SetWhatIf sets a what-if of the running cluster. Empty text unsets it.
-func (s *Store) SetWhatIf(key, value string) {
+// SetWhatIfs sets what-ifs of the running cluster. An empty value unsets its key. Consecutive changes with the same gesture
+// are one undo step, unless that is "".
+func (s *Store) SetWhatIfs(gesture string, pairs ...view.Pair) {
 	r := s.Running
-	r.Settings = r.Settings.With(key, value)
-	s.changeRunning("running:"+key, r) //text:no
+	for _, p := range pairs {
+		r.Settings = r.Settings.With(p.Key, p.Value)
+	}
+	s.changeRunning(gesture, r)
 }
 
 func (s *Store) changeRunning(gesture string, r Running) {
@@ -75,31 +76,14 @@ func (s *Store) changeRunning(gesture string, r Running) {
 // RunningRequest returns a request about the running cluster.
 func (s *Store) RunningRequest(options ...view.Pair) view.Request {
 	r := &s.Running
-	if r.Example {
-		options = append(options, view.Pair{Key: view.RunningExample, Value: "true"})
+	if !r.Example {
+		options = append(options, view.Pair{Key: view.RunningNow, Value: strconv.FormatInt(time.Now().Truncate(time.Hour).UnixMilli(), 10)})
 	}
-	return view.Request{Settings: r.Settings, Options: options, Files: r.Files, FilesID: r.FilesID}
+	complete := slices.DeleteFunc(slices.Clone(r.Settings), func(p view.Pair) bool { return WithUnit(p.Key, p.Value) != "" })
+	return view.Request{Settings: complete, Options: options, Files: r.Files, FilesID: r.FilesID}
 }
 
 // FreeRequest is [Store.RunningRequest] with the space to free.
 func (s *Store) FreeRequest(options ...view.Pair) view.Request {
 	return s.RunningRequest(append(options, view.Pair{Key: view.RunningDir, Value: s.Running.Dir}, view.Pair{Key: view.RunningFree, Value: s.Running.Free})...)
-}
-
-// runningNotices says how the scenario relates to the running cluster, if one is open.
-func (s *Store) runningNotices() []view.Notice {
-	back := view.Action{Label: "Back to the running cluster", Act: view.ActShowRunning}
-	switch r := &s.Running; {
-	case len(r.Files) == 0 || s.ShowsFiles():
-		return nil
-	case r.Copied != "" && r.Copied == s.Text("topic.name"):
-		notices := []view.Notice{view.Noticef(view.Info, "This is a copy from the running cluster. "+
-			"Its replicas are placed anew and most start empty, so its disks fill differently. Its link names your topics.").With(back)}
-		if r.Estimated != "" {
-			notices = slices.Insert(notices, 0, view.Noticef(view.Warning, "%s", r.Estimated))
-		}
-		return notices
-	}
-	return []view.Notice{view.Noticef(view.Info, "This view does not use the running cluster.").
-		With(view.Action{Label: "Use its topics and brokers", Act: view.ActRunningToScenario, Key: s.ViewName()}, back)}
 }

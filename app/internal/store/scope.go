@@ -18,7 +18,7 @@ func (s *Store) scopeNotices() []view.Notice {
 	case s.Options.Get(link.ClusterReplica) != "":
 		return []view.Notice{view.Noticef(view.Info, "This is a copy of replica %s. Changes here do not affect the cluster.", view.Code(view.Clip(s.Options.Get(link.ClusterReplica))))}
 	}
-	return slices.Concat(s.omittedDefaults(), s.listNotices(), s.clusterNotices(), s.runningNotices())
+	return slices.Concat(s.omittedDefaults(), s.listNotices(), s.clusterNotices())
 }
 
 // ShowsOneTopic reports whether the view is about the main topic, with Kafka's defaults.
@@ -50,8 +50,8 @@ func (s *Store) listNotices() (notices []view.Notice) {
 				With(view.Action{Label: "Use in all views", Act: view.ActShareTopics, Key: list.Key}))
 		}
 	}
-	add(link.ServiceList, "This link has %s topic that only the Service view uses.", "This link has %s topics that only the Service view uses.")
-	add(link.TieredList, "This link has %s topic that only the Tiered view uses.", "This link has %s topics that only the Tiered view uses.")
+	add(link.ServiceList, "This link has %s topic that only “Managed service” uses.", "This link has %s topics that only “Managed service” uses.")
+	add(link.TieredList, "This link has %s topic that only “Tiered storage” uses.", "This link has %s topics that only “Tiered storage” uses.")
 	return notices
 }
 
@@ -61,14 +61,13 @@ func (s *Store) clusterNotices() []view.Notice {
 	adopt := view.Action{Label: "Use it in all views", Act: view.ActAdoptCluster}
 	useFiles := view.Action{Label: "Use their topics and brokers in all views", Act: view.ActFilesToScenario}
 	switch {
-	case s.TemporaryFiles:
 	case len(s.Files) > 0 && inCluster:
 		return []view.Notice{view.Noticef(view.Info, "The pasted files are not part of the link, and the other views do not use them.").With(useFiles)}
 	case len(s.Files) > 0:
-		return []view.Notice{view.Noticef(view.Info, "The Cluster view shows pasted files that this view does not use.").With(useFiles)}
+		return []view.Notice{view.Noticef(view.Info, "“Log directories” shows pasted files that this view does not use.").With(useFiles)}
 	case !s.HasSeparateCluster():
 	case !inCluster:
-		return []view.Notice{view.Noticef(view.Info, "The Cluster view has a separate cluster that this view does not use.").With(adopt)}
+		return []view.Notice{view.Noticef(view.Info, "“Log directories” has a separate cluster that this view does not use.").With(adopt)}
 	case s.WithView(link.SizingView).HasSeparateCluster(): // otherwise it becomes the scenario by itself
 		return []view.Notice{view.Noticef(view.Info, "This cluster is separate from the topics and brokers of the other views.").
 			With(adopt).With(view.Action{Label: "Show those instead", Act: view.ActClusterSource, Value: link.FromScenario})}

@@ -33,20 +33,21 @@ type Store struct {
 	Locked       []string   // settings that an embedding page has fixed
 	Home         calc.Input // what "Reset all" returns to
 	LinkProblems []string
-	Example      view.Pair // a value that came from an example of the start page
+	Example      view.Pair // the first setting of the last example
+	Describing   bool      // each retention that is entered is today's, and none is being tried
 	Recent       []string  // the links that the user copied, newest first
 
 	Files   []view.File // the files that the Cluster view reads
 	FilesID int
-	// TemporaryFiles drops Files when the user leaves the Cluster view. They were made from the
-	// scenario, and would not follow its changes.
-	TemporaryFiles bool
 
 	Running Running
 
 	history     history
 	beforeEdit  view.Pairs // Valid before the user started to type in the current field
 	fixedVolume string     // TopicRow.fixedVolumeKey at that time
+	// exampleRetention reports whether the main topic's retention was that of an example at that time.
+	exampleRetention bool
+	ownRetention     bool // it has been edited since the last example
 	timeline
 	outages outageEditor
 	panels
@@ -94,8 +95,17 @@ func (s *Store) Open(fragment string) {
 		return
 	}
 	at := state.Options.Get(link.At)
-	if state = state.With(link.At, ""); s.differsFrom(state) {
+	// The link without a view stands for Kafka's defaults.
+	if state = state.With(link.At, ""); !s.Embedded && state.Options.Get(link.View) != "" {
+		state = withExample(state)
+	}
+	if s.differsFrom(state) {
 		s.remember("")
+	}
+	if e := exampleIn(state); e != nil && !s.Embedded {
+		s.Example, s.ownRetention = link.Decode(e.link)[0], false
+	} else if !slices.Equal(view.Entered(state), s.Pairs()) {
+		s.ownRetention = true
 	}
 	s.replace(state)
 	s.openCursor(at)
@@ -114,9 +124,6 @@ func (s *Store) replace(state link.State) {
 	if !slices.Equal(view.Entered(state), s.Pairs()) {
 		s.Cursor, s.Range = view.AutoCursor, view.TimeRange{}
 	}
-	if s.TemporaryFiles && state.Options.Get(link.View) != link.ClusterView && state.Options.Get(link.ClusterReplica) == "" {
-		s.setFiles(nil)
-	}
 	s.State = state
 	s.validate()
 }
@@ -128,7 +135,9 @@ func (s *Store) Set(key, value string) { s.change(key, view.Pairs{{Key: key, Val
 func (s *Store) Apply(pairs ...view.Pair) { s.change("", pairs) }
 
 // ApplyTo is [Store.Apply] on top of an earlier state.
-func (s *Store) ApplyTo(state link.State, pairs ...view.Pair) { s.Replace(Applied(state, pairs)) }
+func (s *Store) ApplyTo(state link.State, pairs ...view.Pair) {
+	s.Replace(s.keepMeasuredRetention(state, Applied(state, pairs), false))
+}
 
 // Applied returns a state with several keys set.
 func Applied(state link.State, pairs view.Pairs) link.State {
@@ -142,7 +151,10 @@ func Applied(state link.State, pairs view.Pairs) link.State {
 func (s *Store) EndGesture() { s.history.key = "" }
 
 func (s *Store) change(gesture string, pairs view.Pairs) {
-	state := s.State
+	state, before := s.State, s.State
+	if len(pairs.Only(PerTopic, PerPartition, TopicSize, PartitionSize)) > 0 { // the user's own must not stand beside it
+		state = s.withoutExampleVolume()
+	}
 	for _, p := range pairs {
 		if !s.IsLocked(p.Key) {
 			state = with(state, p.Key, p.Value)
@@ -151,26 +163,32 @@ func (s *Store) change(gesture string, pairs view.Pairs) {
 	if !s.differsFrom(state) {
 		return
 	}
-	if gesture != s.history.key {
-		s.beforeEdit = s.Valid
+	if gesture == "" || gesture != s.history.key {
+		s.beforeEdit, s.exampleRetention = s.Valid, s.Example.Value != "" && !s.ownRetention && !s.ShowsExample()
+	} else {
+		before = s.history.past[len(s.history.past)-1].State
 	}
 	s.remember(gesture)
-	s.State, s.Edited = state, true
+	s.ownRetention = s.ownRetention || len(pairs.Only("retention.ms")) > 0
+	s.State, s.Edited = s.keepMeasuredRetention(before, state, gesture != ""), true
 	s.validate()
 }
 
 // with returns state with one key set. A key of the form topic:key is a setting of one of several topics.
 func with(state link.State, key, value string) link.State {
 	if name, setting, ok := strings.Cut(key, ":"); ok && IsSetting(provider.KafkasName(setting)) {
-		if name == link.MainTopicName(state.Pairs()) && state.Options.Get(link.MoreTopics) != "" {
+		if name == link.MainTopicName(state.Pairs()) {
 			return with(state, provider.KafkasName(setting), value)
 		}
-		for _, list := range []*link.TopicList{link.MoreList, link.ServiceList} {
+		for _, list := range []*link.TopicList{link.MoreList, link.ServiceList, link.TieredList} {
 			topics := list.Parse(state.Options.Get(list.Key))
 			if i := slices.IndexFunc(topics, func(t link.Topic) bool { return strings.TrimSpace(t[link.NameColumn]) == name }); i >= 0 {
 				topics[i] = list.NewTopic(name, link.Override(list.Settings(topics[i]), view.Pairs{{Key: provider.KafkasName(setting), Value: value}}))
 				return state.With(list.Key, list.Format(topics))
 			}
+		}
+		if key == calc.MetadataTopicName+":retention.ms" {
+			key = view.MetadataRetention
 		}
 	}
 	switch {
@@ -231,12 +249,6 @@ func (s *Store) SetFiles(files []view.File) {
 	s.setFiles(files)
 }
 
-// ShowTemporaryFile shows a file in the Cluster view until the user leaves it. It belongs to the last undo step.
-func (s *Store) ShowTemporaryFile(file view.File) {
-	s.setFiles([]view.File{file})
-	s.TemporaryFiles = true
-}
-
 // ReplaceFiles drops the files of the Cluster view and changes the whole input, in one undo step.
 func (s *Store) ReplaceFiles(state link.State) {
 	s.SetFiles(nil)
@@ -245,7 +257,7 @@ func (s *Store) ReplaceFiles(state link.State) {
 }
 
 func (s *Store) setFiles(files []view.File) {
-	s.Files, s.FilesID, s.TemporaryFiles, s.stopped = files, s.NewFilesID(), false, false
+	s.Files, s.FilesID, s.stopped = files, s.NewFilesID(), false
 	s.Revision++
 }
 

@@ -69,8 +69,8 @@ func TestViewsSayWhatTheyLeaveOut(t *testing.T) {
 	for fragment, want := range map[string]string{
 		"more.topics=b,1,1,1MB/s,,":                     "",
 		"view=sizing&c-source=scenario&c-dirs=4":        "",
-		"view=sizing&topics=a;b":                        "2 topics that only the Service view uses",
-		"view=service&tiered.topics=a":                  "1 topic that only the Tiered view uses",
+		"view=sizing&topics=a;b":                        "2 topics that only “Managed service” uses",
+		"view=service&tiered.topics=a":                  "1 topic that only “Tiered storage” uses",
 		"view=sizing&c-topics=b,1,1,1MB/s,,":            "has a separate cluster",
 		"view=cluster&brokers=3&c-topics=b,1,1,1MB/s,,": "This cluster is separate",
 		"service=ibm-event-streams":                     "This view uses Kafka's defaults",

@@ -15,11 +15,11 @@ func opened(fragment string) *Store {
 func TestThroughputFieldShowsTheExampleOnlyWhereItIsUsed(t *testing.T) {
 	t.Parallel()
 	for fragment, want := range map[string][3]string{ // text, placeholder and mark
-		"v=1":                      {"1MiB/s", "", "Example"},
-		"view=tiered&partitions=2": {"2MiB/s", "", "Example"},
-		"view=sizing":              {"", "Unknown", ""},
-		"view=service":             {"", "Unknown", ""},
-		"partition.size=1GB":       {"", "From the size", ""},
+		"v=1":                       {"1MiB/s", "", "Example"},
+		"view=tiered&partitions=2":  {"2MiB/s", "", "Example"},
+		"view=sizing&partitions=2":  {"", "Unknown", ""},
+		"view=service&partitions=2": {"", "Unknown", ""},
+		"partition.size=1GB":        {"", "From the size", ""},
 		"view=cluster&c-source=scenario&more.topics=b,1,1,1MB/s,,": {"", "Required", ""},
 	} {
 		f := opened(fragment).Field(PerTopic)

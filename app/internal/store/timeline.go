@@ -18,7 +18,9 @@ type timeline struct {
 // RangeRequest is [Store.Request] with the time range.
 func (s *Store) RangeRequest(options ...string) view.Request {
 	r := s.Request(options...)
-	r.Range = s.Range
+	if r.Range = s.Range; r.Range.Preset == "" && s.Embedded && s.ViewName() == link.PartitionView {
+		r.Range.Preset = view.RangePeak // its parts have no controls for the range, and the segments need a short one
+	}
 	return r
 }
 

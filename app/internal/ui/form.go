@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
@@ -186,12 +185,8 @@ func (p *Page) showAssumed(f *view.Field, r *view.Result) {
 		return
 	}
 	for _, a := range r.Assumptions {
-		if a.Key != f.Key || a.Value == "" {
-			continue
-		}
-		f.Text, f.Mark = a.Value, "Assumed"
-		if n, _ := strconv.Atoi(a.Value); f.Key == "brokers" && n < 3 && p.ShowsOneTopic() {
-			f.Reading = "One per replica. The other views assume 3."
+		if a.Key == f.Key && a.Value != "" {
+			f.Text, f.Mark = a.Value, "Assumed"
 		}
 	}
 }
@@ -213,8 +208,8 @@ func (p *Page) toolbar() any {
 	for _, preset := range store.Presets {
 		choices = append(choices, view.Choice{Value: preset.Link, Label: preset.Name})
 	}
-	for _, recent := range p.Recent {
-		choices = append(choices, view.Choice{Value: recent, Label: fmt.Sprintf("Copied: %s", view.Clip(LinkText(recent)))})
+	for _, recent := range p.RecentLinks() {
+		choices = append(choices, view.Choice{Value: recent.Value, Label: fmt.Sprintf("Copied: %s", view.Clip(recent.Label))})
 	}
 	return El("div.row", Button(".drop#paste-open", view.Action{Label: "Paste or drop files", Act: ActPaste}, "aria-haspopup", "dialog"),
 		Select(PresetKey, PresetKey, choices, "", "aria-label", "Presets"))

@@ -6,8 +6,8 @@ import (
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
 	"github.com/partsize/partsize/app/internal/browser"
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // ActExampleSnapshot opens the example of a running cluster.
@@ -19,7 +19,7 @@ const ScanCommand = "partsize scan --bootstrap-server HOST:9092 --command-config
 // ShowRunningCluster switches to the view of the running cluster.
 func (p *Page) ShowRunningCluster() {
 	if p.AtStart || !p.ShowsRunning() {
-		p.Navigate(view.Fragment(p.ClusterState().With(link.View, view.RunningView)))
+		p.Navigate(view.Fragment(store.InView(p.ClusterState(), view.RunningView)))
 	}
 }
 
@@ -33,22 +33,8 @@ func (p *Page) OpenRunningCluster(files []view.File) {
 	p.OpenRunning(files, false)
 }
 
-// ClusterSwitch draws the choice between the two views of the Cluster tab.
-func (p *Page) ClusterSwitch() Node {
-	return Switch("#cluster-kind", "Kind of cluster", actClusterKind, "", []view.Choice{
-		{Value: view.RunningView, Label: "Running cluster"}, {Value: link.ClusterView, Label: "Planned cluster"},
-	}, p.ViewName())
-}
-
-const actClusterKind = "cluster-kind"
-
 func (p *Page) handleRunning(e Event) bool {
 	switch {
-	case e.Act == actClusterKind && e.Value == p.ViewName():
-	case e.Act == actClusterKind && e.Value == link.ClusterView:
-		p.Navigate(view.Fragment(p.WithView(link.ClusterView)))
-	case e.Act == actClusterKind, e.Act == view.ActShowRunning:
-		p.ShowRunningCluster()
 	case e.Act == actShowZone:
 		p.showZone()
 	case e.Key == zoneID:
@@ -81,7 +67,7 @@ func (p *Page) DropZone(title string, withExample bool) []any {
 		El("div.rows.grow", El("h3", El("label", Attrs{"for", zoneID}, title)),
 			El("textarea.text.zone", Attrs{
 				"id", zoneID, "name", zoneID, "spellcheck", "false", "autocapitalize", "off", "aria-describedby", zoneID + "-note",
-				"placeholder", "cluster.json, or the output of kafka-log-dirs.sh, kafka-topics.sh, ls -lR or df",
+				"placeholder", "cluster.json, or the output of kafka-log-dirs.sh, kafka-topics.sh, df, du or ls -l",
 			}).On("paste", p.OnPaste)),
 		El("div.rows",
 			El("div.row", Button("#running-show", view.Action{Label: "Show the cluster", Act: actShowZone}, "data-early", "true"),

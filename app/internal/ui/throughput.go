@@ -18,7 +18,7 @@ func (p *Page) volumeFields() (fields []any, keys []string) {
 	key := p.ThroughputKey(cmp.Or(p.throughput, If(onePartition, store.PerPartition), store.PerTopic))
 	sizeKey := p.SizeKey(cmp.Or(p.sizeScope, key))
 	throughput := p.VolumeField(key)
-	var scope, size, age any
+	var scope, size, age, measuredWith any
 	if keys = []string{key}; !p.IsLocked(store.PerTopic) && !p.IsLocked(store.PerPartition) {
 		throughput.Label = "Write throughput" // the switch states the scope
 		scope = Switch(".fill.scope", "Scope of the throughput", actScope, "",
@@ -32,7 +32,10 @@ func (p *Page) volumeFields() (fields []any, keys []string) {
 	if hasSize || p.Settings.IsSet(store.OldestRecord) {
 		age, keys = Field(p.Store.Field(store.OldestRecord)), append(keys, store.OldestRecord)
 	}
-	return []any{Field(throughput), scope, size, age}, keys
+	if p.InfersThroughput() || p.Settings.IsSet(view.MeasuredRetention) {
+		measuredWith, keys = Field(p.Store.Field(view.MeasuredRetention)), append(keys, view.MeasuredRetention)
+	}
+	return []any{Field(throughput), scope, size, age, measuredWith}, keys
 }
 
 // keepScope remembers the scope of an edited field, so that it stays when the field is emptied.

@@ -66,7 +66,9 @@ func (t *Timeline) Render(data TimelineData) Node {
 				IconButton("", "−", view.Action{Label: "Zoom out", Act: actZoom, Value: "2"}),
 				IconButton("", "+", view.Action{Label: "Zoom in", Act: actZoom, Value: "0.5"}),
 				IconButton("", "▸", view.Action{Label: "Later", Act: actPan, Value: "0.5"}))))
-		overview = El("div.overview", Chart(d.Overview)).On("pointerdown", t.onOverview).On("pointermove", t.onOverview)
+		if d.Preset != view.RangeAll { // otherwise it would repeat the chart
+			overview = El("div.overview", Chart(d.Overview)).On("pointerdown", t.onOverview).On("pointermove", t.onOverview)
+		}
 	}
 	return El("section.block#timeline", Attrs{"aria-label", "Disk usage over time"}, head, data.Controls,
 		El("figure",

@@ -60,7 +60,7 @@ var icons = map[view.Level]string{
 	view.Info:    `<circle class="i-info" cx="10" cy="10" r="9"></circle><path class="i-line" d="M10 9v6M10 5v2"></path>`,
 	view.Warning: `<path class="i-warn" d="M10 1 20 19H0z"></path><path class="i-line" d="M10 7v6M10 15v2"></path>`,
 	view.Error:   `<path class="i-bad" d="M6 0h8l6 6v8l-6 6H6l-6-6V6z"></path><path class="i-line" d="M6 6l8 8M14 6l-8 8"></path>`,
-	view.Unknown: `<circle class="l-wait" cx="10" cy="10" r="8"></circle>`,
+	view.Unknown: `<circle class="i-unknown" cx="10" cy="10" r="9"></circle><path class="i-line" d="M7 8a3 3 0 1 1 4 2.8q-1 .4-1 1.7M10 14v2"></path>`,
 }
 
 // Icon returns the icon of a level, or nil. The text next to it must say the same.
@@ -111,24 +111,6 @@ func Figures(figures []view.Figure, lead bool) Node {
 	}))
 }
 
-// Result draws the top of a view: the headline, the key figures, the notices and the assumptions.
-// r may be nil. Extra content goes below the headline.
-func (p *Page) Result(r *view.Result, stale bool, extra ...any) Node {
-	waiting := r == nil
-	if waiting {
-		r = &view.Result{Headline: view.Plain("Simulating…")}
-	}
-	return El("section.answer", Attrs{"class", If(stale || p.Outdated, "old"), "id", If(waiting, "waiting"), "aria-label", "Result"},
-		El("div.headline#sentence", Attrs{"data-verdict", r.Verdict},
-			El("p.title", Icon(r.Level), r.Headline), El("p.summary", r.Summary)),
-		extra,
-		Example(r.Example),
-		When(len(r.Figures) > 0, Memo(r.Figures, leadFigures)),
-		p.NoticeList(r.Notices...),
-		When(len(r.Assumptions) > 0, p.assumptions(r.Assumptions)),
-	)
-}
-
 func leadFigures(figures []view.Figure) Node { return Figures(figures, true) }
 
 // NoticeList draws the store's notices, followed by more.
@@ -140,12 +122,11 @@ func (p *Page) NoticeList(more ...view.Notice) Node {
 	return El("div.notices#notices", Each(notices, Notice))
 }
 
-// Usable omits the actions that lead to a field if the page has no form.
+// Usable omits the actions that lead to a field if the page has no form, and those that lead to a fold in an embed.
 func (p *Page) Usable(actions []view.Action) []view.Action {
-	if p.HasForm() {
-		return actions
-	}
-	return slices.DeleteFunc(slices.Clone(actions), func(a view.Action) bool { return a.Act == view.ActGo })
+	return slices.DeleteFunc(slices.Clone(actions), func(a view.Action) bool {
+		return a.Act == view.ActGo && !p.HasForm() || a.Act == view.ActUnfold && p.Embed != nil
+	})
 }
 
 func (p *Page) assumptions(all []view.Assumption) Node {
@@ -210,7 +191,7 @@ func drawTable(t *view.Table) Node {
 	class := func(column int) string { return If(t.Columns[column].Numeric, "n") }
 	var heads []Node
 	for i, c := range t.Columns {
-		heads = append(heads, El("th", Attrs{"scope", "col", "class", class(i)}, c.Label))
+		heads = append(heads, El("th", Attrs{"scope", "col", "class", class(i)}, c.Label, When(c.Label == "", El("span.vh", "Value"))))
 	}
 	rows := Each(t.Rows, func(row []view.Cell) Node {
 		cells := []Node{El("th", Attrs{"scope", "row"}, cell(row[0]))}
@@ -299,5 +280,5 @@ func Gauge(g view.Gauge, name any) Node {
 	if name == nil {
 		name = g.Label
 	}
-	return El("div.dir", Attrs{"class", If(g.Emphasized, "first")}, El("span", name, Text("span.cap", g.Note)), Chart(g.Chart), El("span.r", g.Amount, El("span.cap", g.Share)))
+	return El("div.dir", Attrs{"class", If(g.Emphasized, "first ") + string(g.Level)}, El("span", name, Text("span.cap", g.Note)), Chart(g.Chart), El("span.r", g.Amount, El("span.cap", g.Share)))
 }

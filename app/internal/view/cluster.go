@@ -30,8 +30,7 @@ type Cluster struct {
 	Pages         []Link
 	Data          Table // the rows as a table
 
-	Advice   *Notice // nil unless a log directory fills up
-	Replicas *Table  // nil unless one log directory is shown
+	Replicas *Table // nil unless one log directory is shown
 	Tables   []ClusterTable
 }
 

@@ -31,7 +31,7 @@ const PeakBreakdown = report.OfPeak
 
 // Answer is the result for one partition.
 type Answer struct {
-	Result
+	Result             // without the brief
 	More      []Figure // secondary figures
 	LimitedBy report.Binds
 	Batch     string

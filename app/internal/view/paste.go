@@ -9,19 +9,15 @@ const PasteTopic = "paste.topic"
 // PasteBrokers is set if the files show a whole cluster, so that its brokers are those that have replicas or log directories.
 const PasteBrokers = "paste.brokers"
 
-// PasteRunning is set if the request is about a running cluster, as one for [RunningPanel] is.
-const PasteRunning = "paste.running"
-
 // MaxPaste is the size limit of the files of one paste, in bytes.
 const MaxPaste = 64 << 20
 
 // Paste is what was read from pasted text or from files.
 type Paste struct {
-	Errors    []string // if there are any, nothing was read
-	Formats   string
-	Settings  Pairs // to apply; an empty value unsets its key
-	Warnings  []string
-	Estimated string // see [WhatIf]
+	Errors   []string // if there are any, nothing was read
+	Formats  string
+	Settings Pairs // to apply; an empty value unsets its key
+	Warnings []string
 
 	Topics []Choice // if there are several
 	Topic  string

@@ -7,45 +7,38 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 )
 
-// RunningView is the value of link.View for a running cluster. It shares the Cluster tab with link.ClusterView.
+// RunningView is the value of link.View for a running cluster.
 const RunningView = "running"
 
 // The panels of a running cluster. A request has its files, and its Settings are what-ifs as typed.
 var (
 	// SizesPanel needs no simulation, so it is shown until the forecast is ready.
 	SizesPanel = Panel[Running]{Name: "running-sizes"}
-	// ForecastPanel has no options, so that browsing the sizes does not restart it. The panels below reuse its result.
+	// ForecastPanel has none of the options for browsing, so that they do not restart it. The panels below reuse its result.
 	ForecastPanel   = Panel[struct{}]{Name: "running-forecast", Background: true}
 	RunningPanel    = Panel[Running]{Name: "running", Background: true}
 	FreeSpacePanel  = Panel[FreeSpace]{Name: "running-free", Background: true}
 	ScanExportPanel = Panel[ScanExport]{Name: "running-export", Background: true} // Item is ExportJSON or ""
-	// PlanPanel asks another view's question about the cluster as it is. Item is the name of that view.
-	PlanPanel = Panel[Plan]{Name: "running-plan", Background: true}
-	// WhatIfPanel returns the settings of the topic in the option [RunningTopic].
-	WhatIfPanel = Panel[WhatIf]{Name: "running-what-if"}
+	// BrokersPanel names the number of brokers that would hold the cluster.
+	BrokersPanel  = Panel[Words]{Name: "running-hardware", Background: true}
+	ServicesPanel = Panel[ServiceCheck]{Name: "running-services", Background: true}
 )
 
 // Options of those requests. They are never part of a link.
 const (
-	RunningDir     = "running.dir"    // the name of the selected log directory; the worst one if empty
-	RunningFree    = "running.free"   // the space to free there
-	RunningDirs    = "running.dirs"   // the number of log directories to show
-	RunningTopics  = "running.topics" // the number of topics to show
-	RunningFilter  = "running.filter" // a part of their names
-	RunningTopic   = "running.topic"
-	RunningNow     = "running.now"     // Unix time in milliseconds
-	RunningExample = "running.example" // set if the snapshot is the example
+	RunningDir    = "running.dir"    // the name of the selected log directory; the worst one if empty
+	RunningFree   = "running.free"   // the space to free there
+	RunningDirs   = "running.dirs"   // the number of log directories to show
+	RunningTopics = "running.topics" // the number of topics to show
+	RunningFilter = "running.filter" // a part of their names
+	RunningNow    = "running.now"    // Unix time in milliseconds; absent for the example, which is never old
 )
 
 // TimeLayout formats the time of a snapshot in UTC.
 const TimeLayout = "2 Jan 2006, 15:04 UTC" //text:no
 
-// Actions that move between a running cluster and the other views.
-const (
-	ActShowRunning       = "show-running"
-	ActFilesToRunning    = "files-to-running"    // open the files of the planned cluster as a running one
-	ActRunningToScenario = "running-to-scenario" // copy the topics and brokers to the scenario, and show the view Key
-)
+// ActFilesToRunning opens the files of a planned cluster as a running one.
+const ActFilesToRunning = "files-to-running"
 
 //go:embed example-snapshot.json
 var exampleSnapshot []byte
@@ -66,26 +59,27 @@ type Running struct {
 	Problems []Problem // if there are any, the other fields are empty
 
 	HasForecast bool
-	TakenAt     Millis // Unix time; 0 if unknown
 	Old         bool
-	Scope       string // the numbers of brokers and topics
 	Horizon     Millis
 
-	NeedsCapacity, NeedsRecordSize bool
+	NeedsCapacity, NeedsRecordSize, NeedsThroughput bool
 
-	Dirs     []RunningLogDir // the worst ones
+	Hardware Words // the disks that would hold the cluster; nil if that is unknown
+	Effect   Words // of the what-ifs, beside the measured state; nil without any
+	Changes  []RunningChange
+
+	Dirs     []RunningLogDir // the worst ones as measured
 	MoreDirs int
 	Legend   []LegendItem
-	DirTable Table
 
 	Selected   string   // the name of a log directory; "" if none is online
-	Selectable []string // all that are online
+	Selectable []Choice // all that are online
 	Chart      Chart    // of the selected one; empty without a forecast
 	ChartTable Table
 
 	Topics      []RunningTopicRow
-	MoreTopics  int  // that match the filter and are not shown
-	ManyTopics  bool // enough for a filter
+	MoreTopics  int // that match the filter and are not shown
+	AllTopics   int
 	Rest, Total RunningTopicRow
 	TopicsNote  string
 
@@ -95,32 +89,47 @@ type Running struct {
 	NotChecked []string
 }
 
+// RunningChange is what-ifs with the command that carries them out. One that deletes records has commands only in [FreeSpace].
+type RunningChange struct {
+	Settings       []Pair
+	Note, Loss     string
+	Commands, Undo []string
+}
+
+// Editable is a measured value that a what-if can replace.
+type Editable struct {
+	Key      string // of the what-if; "" if there is none
+	Text     string // with all what-ifs
+	Measured string // "" unless it differs
+}
+
 // RunningLogDir is the bar of a log directory.
 type RunningLogDir struct {
 	Name, Label string
 	Used        Words
-	When        string
-	Alarming    bool
+	Capacity    Editable
+	When        Editable
+	Level       Level
 	Offline     bool
 	Bar         Chart
 }
 
 // RunningTopicRow is a topic with all its replicas.
 type RunningTopicRow struct {
-	Name, Layout, Class         string
-	Size, Excess                string
-	Expected, Retention, Oldest string
-	Throughput, Source          string
-	History                     []int64 // of the throughput
-	HistorySpan                 Millis
-	NeedsThroughput, NeedsKeys  bool // the user can enter it
+	Name, Layout, Class   string
+	Size, Excess          string
+	Expected, Oldest      string
+	Retention, Throughput Editable
+	Source                string
+	History               []int64 // of the throughput
+	HistorySpan           Millis
+	NeedsKeys             bool // the user can enter their number
 }
 
 // RunningFinding is a cause, with the first topic or log directory that it affects.
 type RunningFinding struct {
 	ID, Title, Cause, Evidence, Others, Next string
 	Commands, Undo                           []string
-	Minor                                    bool // it cannot affect a disk
 }
 
 // RunningStep is a step of the way out of a failure.
@@ -129,10 +138,11 @@ type RunningStep struct {
 	Commands    []string
 }
 
-// FreeSpace lists the ways to free space in a log directory, best first.
+// FreeSpace lists the ways to free space in a log directory as it was measured, best first.
 type FreeSpace struct {
 	Amount  string // as it is typed; a suggestion if the request has none
 	Problem string
+	Changes []RunningChange // the what-ifs that delete records
 	Options []FreeOption
 	Steps   []RunningStep // instead of options, for a log directory that is down
 	Notes   []string
@@ -140,12 +150,12 @@ type FreeSpace struct {
 
 // FreeOption is one way to free space.
 type FreeOption struct {
-	Title, Note       string
+	RunningChange
+	Title             string
 	Freed, Within     string
-	Loss, Unread      string
+	Unread            string
 	Deletes           bool
 	UsedAfter, FullIn string
-	Commands, Undo    []string
 }
 
 // ScanExport is the answer of a scan in the formats that can be sent to others.
@@ -154,16 +164,8 @@ type ScanExport struct {
 	Card Card
 }
 
-// Plan is the answer of the Sizing, Service or Tiered view for a running cluster.
-type Plan struct {
-	Text  Words
-	Table *Table   // may be nil
-	Notes []string // problems, or assumptions
-}
-
-// WhatIf is a topic of a running cluster as a scenario.
-type WhatIf struct {
-	Settings  Pairs
-	Problem   string
-	Estimated string // warns that the throughput is not measured
+// ServiceCheck is a running cluster at every managed service.
+type ServiceCheck struct {
+	Brief Brief
+	Table Table
 }

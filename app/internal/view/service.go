@@ -2,10 +2,9 @@ package view
 
 // Panels of the Service view.
 var (
-	ServicePanel        = Panel[Service]{Name: "service"} // Index 1 adds the table of the replica's chart
-	QuestionsPanel      = Panel[Questions]{Name: "questions"}
-	AllServicesPanel    = Panel[Table]{Name: "all-services", Background: true}
-	ServiceVerdictPanel = Panel[[]Notice]{Name: "service-verdict", Background: true} // for the Partition view
+	ServicePanel     = Panel[Service]{Name: "service"} // Index 1 adds the table of the replica's chart
+	QuestionsPanel   = Panel[Questions]{Name: "questions"}
+	AllServicesPanel = Panel[Table]{Name: "all-services", Background: true}
 )
 
 // Service is what a managed service does with the scenario.
@@ -14,27 +13,12 @@ type Service struct {
 	Services, Plans []Choice
 	ID, Plan        string
 	SelfManaged     bool
-	Fields          []Field // the instance's options; Text is the default
-	Gauges          []Gauge
-	Findings        []Notice
-	Reservation     *Reservation
+	Fields          []Field  // the instance's options; Text is the default
+	Findings        []Notice // each rule that has something to say, with its source
+	Reservation     []Table  // nil unless the service reserves storage
 	Plots           []Plot
 	Topics          []Choice // to ask about
 	Admits, Cleans  bool     // which [Questions] the service answers
-}
-
-// Gauge is a labelled horizontal bar.
-type Gauge struct {
-	Label, Note, Amount, Share string
-	Emphasized                 bool
-	Chart                      Chart
-}
-
-// Reservation is the storage that a service reserves for the topics.
-type Reservation struct {
-	Notices      []Notice
-	PerPartition Breakdown
-	Topics       Table
 }
 
 // Plot is a chart with a service's thresholds.

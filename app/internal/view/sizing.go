@@ -12,14 +12,10 @@ type Sizing struct {
 
 	Rows TopicResults // also of the complete topics, if others are not
 
-	Apply       *Action // puts the solved value into the scenario
-	Retention   string  // the solved value of retention.ms, if any
-	Chart       Chart
-	Data        Table // the chart as a table
-	RuleOfThumb Breakdown
-	Cases       []Gauge
-	Legend      []LegendItem // of the cases
-	Topics      *Table       // nil for a single topic
-	Notes       []string
-	Description string // the cluster in the limiting case, for the Cluster view
+	Apply     *Action // puts the solved value into the scenario
+	Retention string  // the solved value of retention.ms, if any
+	Chart     Chart
+	Data      Table // the chart as a table
+	Tables    []Table
+	Notes     []string
 }

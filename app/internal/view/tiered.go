@@ -14,7 +14,8 @@ const MetadataRetention = "rlmm.config.remote.log.metadata.topic.retention.ms"
 
 // Tiered is the result for a partition with tiered storage.
 type Tiered struct {
-	Result
+	Result           // without the brief
+	Outage   Words   // what the selected outage does
 	Enabled  bool    // remote.storage.enable is true
 	Disabled *Notice // why remote storage is not simulated; nil if it is
 	HasDisk  bool
@@ -31,19 +32,15 @@ type Lanes struct {
 type Metadata struct {
 	Problems []Problem // if there are any, the rest is empty
 
+	Brief     Brief
 	Premise   string // what the check assumes about the topics, if anything
-	Verdict   Notice
 	Lifetimes Chart
 	Steps     []Event
-	Disk      Table
-	Actions   []Action
-	Minimum   Breakdown
-	Excluded  []Words // delays that the minimum does not cover
+	Tables    []Table
 	Restart   Words
 	Curve     Chart // orphaned bytes by the time of the restart
 	RestartAt Millis
 	Horizon   Millis
-	Risks     Table
 	Findings  []Notice
 	Orphans   *Orphans
 }

@@ -64,18 +64,6 @@ const (
 	ActAdoptCluster = "adopt-cluster" // make the Cluster view's separate cluster the scenario
 )
 
-// Result is the top of a view.
-type Result struct {
-	Level       Level  // icon of the headline; empty for none
-	Verdict     string // the value that programs compare, if the view has one
-	Headline    Words
-	Summary     Words
-	Example     string // labels the figures if they rest on the example throughput
-	Figures     []Figure
-	Notices     []Notice
-	Assumptions []Assumption
-}
-
 // Figure is a key number with its label.
 type Figure struct {
 	ID, Label, Unit string

@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -17,8 +16,16 @@ const (
 	sizePreset = "retention.bytes=50GiB"
 )
 
-func viewLink(view string) string {
-	return `nav.views a[href^="` + view + `"]`
+// viewLink returns the selector of a view's link: its tab if it is the first view there.
+func viewLink(view string) string { return `nav:is(.views,.subviews) a[href^="` + view + `.html"]` }
+
+// switchTo clicks the tab of a view, unless that is open, and then the view.
+func (p *tab) switchTo(view string) {
+	p.t.Helper()
+	if p.waitIdle(); p.count(viewLink(view)) == 0 {
+		p.click(viewLink(map[string]string{"cluster": "sizing", "service": "sizing", "tiered": "partition"}[view]))
+	}
+	p.click(viewLink(view))
 }
 
 func (p *tab) choosePreset(linkPart string) {
@@ -129,15 +136,19 @@ func TestSwitchingViews(t *testing.T) {
 	p.run(`history.back()`)
 	p.wait(`$("main[data-view=partition], #peak") && !location.hash.includes("view=") && $("#f-retention-ms").value === "5d"`)
 
-	for _, view := range eval[[]string](p, `$$("nav.views a").map((a) => a.getAttribute("href").split(".")[0]).filter((name) => name !== "partition")`) {
-		p.click(viewLink(view))
-		p.waitFor("main[data-view=" + view + "]")
-		p.waitLink("retention.ms=5d", "view="+view)
-		assert.Equal(t, 1, p.count(viewLink(view)+"[aria-current]"), view)
-		assert.Equal(t, 1, p.count("h1"), view)
-		assert.Contains(t, strings.ToLower(eval[string](p, `document.title`)), view)
+	assert.Equal(t, []string{"Plan", "Running cluster", "Partition", "Manual"}, eval[[]string](p, `$$("nav.views a").map((a) => a.textContent)`))
+	for _, c := range [][3]string{
+		{"sizing", "Plan", "Size"}, {"cluster", "Plan", "Log directories"}, {"service", "Plan", "Managed service"},
+		{"running", "Running cluster", "Running cluster"}, {"tiered", "Partition", "Tiered storage"},
+	} {
+		p.switchTo(c[0])
+		p.waitFor("main[data-view=" + c[0] + "]")
+		p.waitLink("retention.ms=5d", "view="+c[0])
+		assert.Equal(t, c[1], p.text("nav.views [aria-current]"))
+		assert.Equal(t, 1, p.count("h1"), c)
+		assert.Contains(t, eval[string](p, `document.title`), c[2])
 	}
-	p.click(viewLink("partition"))
+	p.switchTo("partition")
 	p.wait(`document.title === ` + quote(title))
 
 	for !p.is(`$("#undo").disabled`) {

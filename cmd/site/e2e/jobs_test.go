@@ -16,7 +16,7 @@ const largeTopic = "racks=3&partitions=36&replication.factor=3&brokers=9&topic.p
 func TestJobDiskPerBroker(t *testing.T) {
 	journey(t)
 	p := visit(t, "")
-	p.click(`.views a[href^="sizing"]`)
+	p.switchTo("sizing")
 	p.waitFor(field("topic.produce"))
 	p.fill("topic.produce", "50MB/s")
 	p.fill("retention.ms", "3d")
@@ -30,7 +30,7 @@ func TestJobDiskPerBroker(t *testing.T) {
 func TestJobRetentionForADisk(t *testing.T) {
 	journey(t)
 	p := visit(t, "")
-	p.click(`.views a[href^="sizing"]`)
+	p.switchTo("sizing")
 	p.click("#f-for [data-value=retention]")
 	p.waitFor(field("disk"))
 	p.fill("topic.produce", "50MB/s")
@@ -43,10 +43,38 @@ func TestJobRetentionForADisk(t *testing.T) {
 	assert.Regexp(t, `^17.h.*of retention`, p.text("#sentence .title"))
 }
 
+func TestJobDoubleTheRetentionOfAMeasuredSize(t *testing.T) {
+	journey(t)
+	p := visit(t, "#v=1&view=sizing&topic.size=2.4TB&retention.ms=7d&partitions=12&replication.factor=3&brokers=3")
+	p.waitText("#sentence", "1.02 TB per broker")
+	p.typeOver(field("retention.ms"), "14d")
+	p.waitText("#sentence", "2.01 TB per broker")
+	p.assertStillTyping("14d")
+	p.waitValue(field("measured.retention.ms"), "7d")
+	p.waitLink("measured.retention.ms=7d")
+}
+
+// Without input, each view shows its own example, and a value of the user's stays.
+func TestJobLookAround(t *testing.T) {
+	journey(t)
+	p := visit(t, "")
+	p.click("#checks a")
+	p.waitText("#sentence", "Rejected by IBM Event Streams")
+	for _, c := range [][2]string{{"tiered", "orphan remote segments"}, {"partition", "1.51 GB per partition"}, {"sizing", "8.14 TB per broker"}, {"cluster", "Does not fit"}} {
+		p.switchTo(c[0])
+		p.waitText("#sentence", c[1])
+		p.waitFor("#is-example")
+	}
+	p.click("#findings [data-act=fix]")
+	p.waitFor("#sentence[data-verdict=ok]")
+	p.switchTo("sizing")
+	p.waitText("#sentence .summary", "3 topics")
+}
+
 func TestJobCompareSegmentSizes(t *testing.T) {
 	journey(t)
 	p := visit(t, "")
-	p.click(viewLink("partition"))
+	p.switchTo("partition")
 	p.click("#pin")
 	p.fill("segment.bytes", "128MiB")
 	p.waitText("#sentence", "falls by")
@@ -56,7 +84,7 @@ func TestJobCompareSegmentSizes(t *testing.T) {
 func TestJobAddADisk(t *testing.T) {
 	journey(t)
 	p := visit(t, "")
-	p.click(`.views a[href^="cluster"]`)
+	p.switchTo("cluster")
 	p.click("#c-if-add")
 	p.waitFor("#c-if-0-0")
 	p.set("#c-if-0-0", "dir")
@@ -65,7 +93,7 @@ func TestJobAddADisk(t *testing.T) {
 	p.set("#c-if-0-2", "4") // the broker that fills up first
 	p.set("#c-if-0-4", "2TB")
 	p.waitText("#notices", "new log directory")
-	p.click("#findings [data-act=unfold]")
+	p.unfold("table-suggested-moves")
 	p.waitText("#table-suggested-moves tbody tr", "/data/d")
 }
 
@@ -103,7 +131,7 @@ func TestJobFiveTopics(t *testing.T) {
 
 	// The other views have the same rows.
 	orders := p.text("[data-topic=orders] .topic-result")
-	p.click(viewLink("cluster"))
+	p.switchTo("cluster")
 	p.waitFor("#dirs")
 	p.waitText("[data-topic=orders] .topic-result", orders)
 }
@@ -125,7 +153,7 @@ func TestJobOrderAmazonMSK(t *testing.T) {
 
 	p.click("#use-answer")
 	p.waitLink("GiB")
-	p.click(viewLink("service"))
+	p.switchTo("service")
 	p.waitText("#sentence .title", "Accepted")
 }
 
@@ -140,8 +168,8 @@ func TestJobTwoLogDirectories(t *testing.T) {
 	// One log directory has two of a broker's three replicas, each of 5 MB/s × 3 d = 1.3 TB, at 80 % usage.
 	p.waitText("#sentence .title", "6.51 TB per broker, in 2 log directories of 3.26 TB")
 	p.click("#use-answer")
-	p.click(viewLink("cluster"))
-	p.waitText("#sentence", "No log directory fills up")
+	p.switchTo("cluster")
+	p.waitText("#sentence", "Fits: the fullest log directory peaks at 80 %")
 	assert.Equal(t, 12, p.count("#dirs .dir"))
 	assert.Equal(t, "2", p.value(field("log.dirs")))
 }
@@ -157,7 +185,7 @@ func TestJobSendTheResult(t *testing.T) {
 	assert.Equal(t, result, newTab(t).load(p.export("#share-link-copy")).text("#sentence"))
 	p.press(kb.Escape)
 
-	p.click(viewLink("cluster"))
+	p.switchTo("cluster")
 	p.paste(logDirs)
 	p.set("#c-size", "2TB")
 	p.set("#c-feed", "7MB/s")

@@ -12,9 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// firstVisitCeiling limits the gzip bytes of a first visit. It only
-// catches accidents such as linking the YAML and HCL parsers into the main program.
-const firstVisitCeiling = 7_000_000
+// firstVisitCeiling limits the gzip bytes of a first visit. The target is 5.6 MB.
+const firstVisitCeiling = 5_800_000
 
 // The service worker and the engine's worker reuse what the page has downloaded.
 func TestFirstVisitDownloadsEachFileOnce(t *testing.T) {
@@ -38,6 +37,7 @@ func TestFirstVisitDownloadsEachFileOnce(t *testing.T) {
 	}
 	assert.Equal(t, 1, requested["web/app.wasm"])
 	assert.Zero(t, requested["web/reader.wasm"], "the YAML and HCL reader loads on first use")
+	t.Logf("a first visit downloads %d bytes", total)
 	assert.LessOrEqual(t, total, int64(firstVisitCeiling))
 }
 

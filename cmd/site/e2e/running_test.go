@@ -28,7 +28,7 @@ func projectFile(t testing.TB, path string) string {
 func (p *tab) openExample() {
 	p.t.Helper()
 	p.click("#running-example")
-	p.waitFor("#running-free .opt")
+	p.waitFor("#running-chart svg")
 }
 
 // A running cluster whose throughput nobody knows takes three steps from the start page.
@@ -41,15 +41,15 @@ func TestJobRunningClusterWithoutAThroughput(t *testing.T) {
 	p.typeOver(field("disk"), "2TB")
 	p.waitText("#sentence", "93 % full")
 	p.waitFocus(field("disk"))
-	assert.Contains(t, p.text("#sentence"), "A forecast needs the throughput")
-	assert.Contains(t, p.text("#lead-finding"), "ledger has no retention limit")
+	assert.Contains(t, p.text("#sentence"), "Unknown without the throughput")
+	assert.Contains(t, p.text("#findings"), "ledger has no retention limit")
 	assert.Equal(t, 3, p.count("#running-topics tbody tr"))
 	assert.NotRegexp(t, `never full|Not full|\b0 B/s`, p.text("main"))
 
 	for topic, rate := range map[string]string{"orders": "1.79MB/s", "clicks": "4.86MB/s", "ledger": "350kB/s"} {
 		p.set(`[name="what-if:`+topic+`:topic.produce"]`, rate)
 	}
-	p.waitText("#sentence", "It fills up in 4 to 5 d")
+	p.waitText("#sentence", "fills up in 4 to 5 d")
 	p.waitFor("#running-chart svg")
 	assert.True(t, strings.HasSuffix(p.url(), runningLink))
 }
@@ -60,8 +60,8 @@ func TestWayOutOfAFullDisk(t *testing.T) {
 	p.waitFor("#running-example")
 	p.drop("stopped.json", projectFile(t, "docs/examples/stopped.json"), "broker-1.txt", projectFile(t, "docs/examples/broker-1.txt"))
 	p.waitText("#way-out", "Start broker 1")
-	p.waitText("#running-free", "Enter a size to see")
 	assert.NotContains(t, p.text("main"), "xargs")
+	p.click("#free-space")
 	p.set("#free-amount", "1GiB")
 	p.waitText("#running-free .way-out", "Permanently lost: the records of orders-0 before offset")
 }
@@ -72,8 +72,9 @@ func TestRunningCluster(t *testing.T) {
 	p.run(recordExports)
 	p.openExample()
 	p.waitFor("#running-is-example")
-	assert.Contains(t, p.text("#sentence"), "It fills up in 3 to 6 d")
-	assert.Contains(t, p.export("#running-free .opt button"), "kafka-reassign-partitions.sh")
+	assert.Contains(t, p.text("#sentence"), "fills up in 3 to 6 d")
+	p.click("#free-space")
+	assert.Contains(t, p.export("#running-free .opt .cmd button"), "kafka-reassign-partitions.sh")
 
 	p.click(`[data-act=select-dir][data-value="/data/a on broker 1"]`)
 	p.waitText("#h-time", "/data/a on broker 1")
@@ -98,24 +99,74 @@ func TestRunningCluster(t *testing.T) {
 	assert.NotContains(t, eval[string](p, `JSON.stringify([localStorage, sessionStorage, await indexedDB.databases()])`), "orders")
 	newTab(t).load(p.url()).waitText("#sentence", "A link never contains the data")
 
-	p.click("[data-act=what-if][data-key=orders]")
-	p.waitFor("#unpin")
-	p.fill("retention.ms", "3d")
-	p.waitText("#sentence", "Peak disk usage falls by 118 GiB")
-	p.click("[data-act=show-running]")
-	p.waitText("#h-time", "/data/a on broker 1")
-
-	p.unfold("running-sizing")
-	p.waitText("#running-sizing", "10.8 TiB per broker")
-	p.click("#running-use-sizing")
-	p.waitText("#paste-read", "10 topics are used")
-	p.closePaste()
-	p.waitLink("view=sizing", "brokers=3", "more.topics=audit")
-	p.click(viewLink("cluster"))
+	p.click("#check-services")
+	p.waitText("#running-services", "Confluent Cloud")
+	p.press(kb.Escape)
 	p.click("#running-close")
 	p.waitFor("#running-example")
 	p.click("#undo")
 	p.waitFor("#running-is-example")
+}
+
+// whatIf returns the selector of the field of a what-if.
+func whatIf(key string) string { return `[name="what-if:` + key + `"]` }
+
+func TestJobWhatIfOnTheExample(t *testing.T) {
+	journey(t)
+	p := newTab(t).resize(1440, 900).load(serve(t).url)
+	p.openExample()
+	p.waitText("#hardware", "each disk needs 5.")
+	p.waitText("#hardware", "9 brokers")
+	assert.LessOrEqual(t, eval[int](p, `document.documentElement.scrollHeight`), 2000)
+
+	p.typeOver(whatIf("orders:retention.ms"), "3")
+	p.waitText("#running-topics", "Add a unit")
+	p.press("d")
+	p.waitText("#what-if", "Full in 7 to 12 d, instead of 3 to 6 d")
+	p.assertStillTyping("3d")
+	p.run(`$("#running-changes").scrollIntoView()`)
+	assert.Zero(t, eval[int](p, `Math.round($("#what-if").getBoundingClientRect().top)`), "the effect stays in view")
+	assert.Contains(t, p.text("#sentence"), "(what-if): At risk: /data/a on broker 2 is 82 % full, and fills up in 7 to 12 d")
+	assert.Contains(t, p.text("#running-chart"), "As measured")
+	assert.Contains(t, p.text("#running-changes"), "Permanently lost")
+	assert.NotContains(t, p.text("main"), "--alter", "nobody has asked for a command that deletes")
+	p.click("#running-changes [data-act=unfold]")
+	p.waitText("#running-free .change", "--add-config retention.ms=259200000")
+	assert.Contains(t, p.text("#running-free .change"), "This restores the old setting")
+
+	p.typeOver(whatIf("2:/data/a:disk"), "8TiB")
+	p.waitText("#running-dirs .vol", "Not full within 30 d")
+	p.assertStillTyping("8TiB")
+	p.click("#what-if-reset")
+	p.waitGone("#what-if")
+	p.waitValue(whatIf("orders:retention.ms"), "")
+
+	p.click("#running-free .try")
+	p.waitText("#what-if", "Full in 4 to 8 d, instead of 3 to 6 d")
+	assert.Contains(t, p.text("#running-changes"), "kafka-reassign-partitions.sh")
+}
+
+// People have df, du or the listing of one partition when the alert fires.
+func TestJobPartialFiles(t *testing.T) {
+	journey(t)
+	const partial = "cmd/partsize/testdata/checks/partial/"
+	p := visit(t, "")
+	p.set("#running-text", projectFile(t, partial+"df-and-du-a.txt"))
+	p.click("#running-show")
+	p.waitText("#sentence", "88 % full")
+	p.drop("du.txt", projectFile(t, partial+"df-and-du-a.du.txt"))
+	p.waitText("#running-topics", "815 GiB")
+	assert.Contains(t, p.text("#sentence[data-verdict=unknown]"), "88 % full")
+	assert.Contains(t, p.text("#findings .gap .cmd"), "ls -lR --full-time /data/kafka")
+	p.typeOver(field("cluster.produce"), "5MB/s")
+	p.waitText("#running-topics tfoot", "B/s")
+
+	p.click("#running-close")
+	p.set("#running-text", projectFile(t, partial+"scan-refuses-partition-listing-a.txt"))
+	p.click("#running-show")
+	p.waitText("#running-topics", "orders")
+	assert.Contains(t, p.text("#running-dirs"), "1.25 GiB")
+	p.waitFor("#sentence[data-verdict=unknown]")
 }
 
 func TestSnapshotOpensFromAnyView(t *testing.T) {
@@ -126,18 +177,19 @@ func TestSnapshotOpensFromAnyView(t *testing.T) {
 	p.waitText("#notices", "the snapshot is damaged")
 	p.drop("cluster.json", snapshot)
 	p.waitText("#sentence", "was 82 % full on 13 Oct 2026")
+	p.unfold("running-findings")
 	p.waitFor("#running-findings .old-snapshot .cmd")
 
-	// A file that cannot be read leaves the result on screen.
+	// A file that cannot be read is a gap.
 	p.drop("notes.txt", "hello")
-	p.waitText("#notices .bad", "notes.txt")
+	p.waitText("#findings .gap", "notes.txt")
 	assert.Contains(t, p.text("#sentence"), "was 82 % full")
-	p.click("#notices [data-act=remove-running]")
-	p.waitGone("#notices .bad")
+	p.click("#findings [data-act=remove-running]")
+	p.waitGone("#findings .gap")
 }
 
-// largeSnapshot returns a snapshot of 12 brokers and 5,000 topics of three partitions, of which no two are alike.
-func largeSnapshot() string {
+// largeSnapshot returns a snapshot of 12 brokers and topics of three partitions, of which no two are alike.
+func largeSnapshot(count int) string {
 	const now, day, recordBytes = 1791900600000, 86_400_000, 1000
 	random := rand.New(rand.NewPCG(1, 2))
 	var brokers, topics []string
@@ -145,7 +197,7 @@ func largeSnapshot() string {
 		brokers = append(brokers, fmt.Sprintf(`{"id":%d,"state":"running","address":"kafka-%[1]d:9092",
 			"log_dirs":[{"path":"/data","total_bytes":400000000000000,"usable_bytes":200000000000000}]}`, id))
 	}
-	for i := range 5000 {
+	for i := range count {
 		retention := []int64{day / 24, day, 3 * day, 7 * day, 30 * day}[i%5]
 		perSecond := 1 + random.Int64N(2<<random.IntN(8))
 		var partitions []string
@@ -171,7 +223,7 @@ func largeSnapshot() string {
 func TestLargeSnapshot(t *testing.T) {
 	exhaustive(t)
 	p := visit(t, runningLink)
-	p.drop("large.json", largeSnapshot())
+	p.drop("large.json", largeSnapshot(5000))
 	p.waitFor("#running-chart")
 	assert.Less(t, p.count("main *"), 1500)
 	assert.Contains(t, p.text("#running-topics tfoot"), "5000 topics in all")
@@ -185,7 +237,8 @@ func TestRunningClusterIsEscaped(t *testing.T) {
 	for _, text := range hostile {
 		quoted := quoteJSON(text)
 		p.drop(url.PathEscape(text)+text, strings.NewReplacer(`"orders"`, quoted, `"/data/a"`, `"/`+quoted[1:], `"warehouse"`, quoted).Replace(projectFile(t, exampleFile)))
-		p.waitFor("#running-free .opt, #notices .bad")
+		p.waitFor("#running-chart, #notices .bad")
+		p.openDetails()
 		p.assertEscaped(text, "a snapshot")
 		p.click("#running-close")
 		p.waitFor("#running-example")
@@ -196,7 +249,7 @@ func TestRunningClusterIsEscaped(t *testing.T) {
 func BenchmarkLargeSnapshot(b *testing.B) {
 	p := benchTab(b).load(serve(b).url + runningLink)
 	p.waitInstalled()
-	p.run(`window.large = new File([` + quote(largeSnapshot()) + `], "large.json")`)
+	p.run(`window.large = new File([` + quote(largeSnapshot(5000)) + `], "large.json")`)
 	p.run(`observed.longestTask = 0; window.dropped = performance.now();
 		const dataTransfer = new DataTransfer();
 		dataTransfer.items.add(large);
@@ -206,4 +259,23 @@ func BenchmarkLargeSnapshot(b *testing.B) {
 		b.ReportMetric(eval[float64](p, `performance.now() - dropped`), stage[0])
 	}
 	b.ReportMetric(eval[float64](p, `observed.longestTask`), "blocked-ms")
+}
+
+// BenchmarkWhatIf reports the time from a new retention to its effect, in a cluster of 500 topics.
+func BenchmarkWhatIf(b *testing.B) {
+	p := benchTab(b).load(serve(b).url + runningLink)
+	p.waitInstalled()
+	p.drop("large.json", largeSnapshot(500))
+	p.waitFor("#running-chart")
+	samples := evalBody[[]float64](p, changeAndWait+`
+		const samples = [];
+		for (let i = 0; i < 9; i++) {
+			const start = performance.now();
+			setValue($('#running-topics [name$=":retention.ms"]'), (9 - i) + "d");
+			while (!textOf("#sentence").includes("=" + (9 - i) + "d")) await nextFrame();
+			samples.push(performance.now() - start);
+			await whenIdle();
+		}
+		return samples`)
+	b.ReportMetric(percentile(samples, 50), "median-ms")
 }

@@ -17,11 +17,11 @@ func TestOneScenarioInAllViews(t *testing.T) {
 	p.set("#more-topics-0-3", "1MiB/s")
 	p.waitLink("more.topics=clicks")
 
-	p.click(viewLink("sizing"))
+	p.switchTo("sizing")
 	p.waitText("[data-topic=clicks] .topic-result", "TB")
-	p.click(viewLink("tiered"))
+	p.switchTo("tiered")
 	p.waitValue(name, "clicks")
-	p.click(viewLink("cluster"))
+	p.switchTo("cluster")
 	p.waitText("#cluster-dirs", "clicks")
 	p.waitText("#notices", "Amazon MSK")
 	cluster := p.text("#dirs")
@@ -47,7 +47,7 @@ func TestFilesOfTheClusterViewBecomeTheScenario(t *testing.T) {
 	p.paste(`{"format":"partsize-cluster/1","brokers":[{"count":4,"log.dirs":"/a","size":"2TB"}],
 		"topics":[{"name":"a","partitions":8,"replication.factor":2,"produce":"1MB/s"},{"name":"b","partitions":4,"produce":"2MB/s"}]}`)
 	p.waitText("#dirs", "/a")
-	p.click(viewLink("sizing"))
+	p.switchTo("sizing")
 	p.click("[data-act=files-to-scenario]")
 	p.waitLink("brokers=4", "disk=2TB", "topic.name=a", "more.topics=b,4,1,2MB/s")
 	p.closePaste()

@@ -53,7 +53,7 @@ func TestStartPageAndLinks(t *testing.T) {
 	p.fill("retention.ms", "1d")
 	p.click(".brand")
 	p.waitFor(startPage)
-	p.click(viewLink("partition"))
+	p.switchTo("partition")
 	p.waitText("#peak", "86.")
 
 	p.click(".brand")
@@ -121,6 +121,6 @@ func TestExamplesOfTheStartPageAreNotTakenForInput(t *testing.T) {
 	p.waitText("#sentence", "Peak disk usage falls")
 	p.click("#undo")
 	p.click("#undo")
-	p.click(viewLink("cluster"))
+	p.switchTo("cluster")
 	p.waitLink("c-source=scenario", "partition.size=39GB")
 }

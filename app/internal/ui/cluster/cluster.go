@@ -41,23 +41,10 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	response := store.Use(p.Store, view.ClusterPanel, r)
 	c := response.Data
 	if v.page, v.cluster = p, c; c == nil {
-		return ui.Layout{Top: []any{kind(p), p.Result(nil, true), ui.El("div.to-come")}, Form: form(p, &view.Cluster{})}
+		return ui.Layout{Top: []any{p.Result(nil, true), ui.El("div.to-come")}, Form: form(p, &view.Cluster{})}
 	}
-	result := c.Result
-	if p.TemporaryFiles {
-		result.Notices = append(slices.Clip(result.Notices), view.Noticef(view.Info, "This is the limiting case from the Sizing view. It is not part of the link.").
-			With(view.Action{Label: "Edit my cluster instead", Act: view.ActClusterSource, Value: link.FromScenario}))
-	} else if len(p.Files) == 0 && p.Text(link.ClusterSource) == link.FromScenario && p.Text(link.Service) != "" && p.Embed == nil {
-		if verdict := store.Use(p.Store, view.ServiceVerdictPanel, p.Request(link.ServiceKeys...)); !verdict.Stale {
-			for _, n := range *verdict.Data { // the Service view has the fixes, with their side effects
-				n.Text, n.Actions = slices.Concat(view.Sprintf("%s ", view.Strong(n.Title+".")), n.Text), n.Actions[len(n.Actions)-1:]
-				result.Notices = append(slices.Clip(result.Notices), n)
-			}
-		}
-	}
-	layout := ui.Layout{Result: &result, Form: form(p, c), Topics: topics(p, c), Top: []any{
-		kind(p), origin(p),
-		p.Result(&result, response.Stale || c.Simulated && len(c.Problems) > 0, p.Findings(advice(p, c), 1)),
+	layout := ui.Layout{Result: &c.Result, Form: form(p, c), Topics: topics(p, c), Top: []any{
+		origin(p), p.Result(&c.Result, response.Stale || c.Simulated && len(c.Problems) > 0),
 	}}
 	var bars, replicas any
 	if c.Simulated {
@@ -69,14 +56,13 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	layout.Rest = []any{bars, replicas, layout.Topics, ui.El("div.folds.cluster-tables", ui.Each(c.Tables, func(t view.ClusterTable) ui.Node {
 		p.OpenWhen(t.ID, t.Alarming)
 		return p.Fold(t.ID, t.Title, "", func() any {
+			isMoves := slices.ContainsFunc(c.Fixes, func(fix view.Action) bool { return fix.Key == t.ID }) && p.Embed == nil
 			t.ID, t.Title = "", ""
-			return ui.Table(&t.Table)
+			return []any{ui.Table(&t.Table), ui.When(isMoves, ui.El("p", ui.Button("", view.Action{Label: "Export as reassignment JSON…", Act: view.ActExport, Value: view.ExportMoves})))}
 		})
 	}))}
 	return layout
 }
-
-func kind(p *ui.Page) any { return ui.When(p.Embed == nil, ui.El("div.source", p.ClusterSwitch())) }
 
 // origin says if the cluster is the example, or is not the one that the link's author saw.
 func origin(p *ui.Page) any {
@@ -85,23 +71,11 @@ func origin(p *ui.Page) any {
 		notices = append(notices, view.Noticef(view.Warning, "%s A link cannot hold them, so this is another cluster. Paste them again.",
 			view.Strong("This link was made with pasted files.")).With(view.Action{Label: "Dismiss", Act: view.ActReset, Key: link.ClusterFeed}))
 	}
-	if isExample(p) {
+	if isExample(p) && p.ExampleLabel() == nil {
 		notices = append(notices, view.Noticef(view.Info, "%s Edit it, or paste your own files.", view.Strong("This is an example cluster.")).
 			With(view.Action{Label: "Use my scenario", Act: view.ActClusterSource, Value: link.FromScenario}))
 	}
 	return ui.When(notices != nil, ui.El("div.notices#example", ui.Each(notices, ui.Notice)))
-}
-
-// advice returns the advice with the buttons that this page can offer.
-func advice(p *ui.Page, c *view.Cluster) []view.Notice {
-	if c.Advice == nil || len(c.Problems) > 0 {
-		return nil
-	}
-	n := *c.Advice
-	if p.Embed != nil {
-		n.Actions = nil
-	}
-	return []view.Notice{n}
 }
 
 // topics draws the table of topics, or nil if files define them.
@@ -163,8 +137,12 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	switch {
 	case e.Act == actPolicy:
 		p.Set(link.ClusterPolicy, e.Value)
-	case e.Act == view.ActClusterSource && p.TemporaryFiles && e.Value != "":
-		p.ReplaceFiles(p.With(link.ClusterSource, e.Value))
+	case e.Act == view.ActFix: // it has the keys of the scenario, so a separate cluster becomes that
+		state, pairs := p.With(link.ClusterTopics, link.ClusterOption(p.Options, link.ClusterTopics)).AdoptCluster(), link.Decode(e.Value)
+		for _, replaced := range pairs.Only("disk", "brokers") {
+			state = state.With(map[string]string{"disk": link.ClusterSize, "brokers": link.ClusterBrokers}[replaced.Key], "")
+		}
+		p.ApplyTo(state, pairs...)
 	case e.Act == view.ActClusterSource:
 		p.ReplaceFiles(link.State{Settings: p.Settings, Options: p.Options.Without(link.ClusterKeys...).With(link.ClusterSource, e.Value)})
 	case e.Act == actDrop:

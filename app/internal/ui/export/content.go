@@ -70,7 +70,10 @@ func collect(p *ui.Page, heading string, result *view.Result) *content {
 	default:
 		c.addPartition(p)
 	}
-	if !p.IsValid() {
+	if result != nil {
+		c.addGauges("Disk usage", result.Bars, nil)
+	}
+	if shown(c, p, view.BriefPanel); !p.IsValid() {
 		c.blocked = invalidInput
 	} else if c.stale {
 		c.blocked = "Export is available when the simulation has finished."
@@ -139,9 +142,9 @@ func (c *content) addTiered(p *ui.Page, options view.Pairs) {
 	c.addPicture("Metadata retention", m.Lifetimes)
 	c.addPicture("Orphaned data by restart time", m.Curve)
 	for i := first; i < len(c.pictures); i++ {
-		c.pictures[i].answer = m.Verdict.Text.String()
+		c.pictures[i].answer = m.Brief.Headline.String()
 	}
-	c.findings = append([]view.Notice{m.Verdict}, m.Findings...)
+	c.findings = append([]view.Notice{{Text: m.Brief.Headline}}, m.Findings...)
 	for _, problem := range m.Problems {
 		c.findings = append(c.findings, view.Noticef(view.Error, "%s", problem.Text))
 	}
@@ -150,7 +153,7 @@ func (c *content) addTiered(p *ui.Page, options view.Pairs) {
 
 func (c *content) addService(p *ui.Page, options view.Pairs) {
 	s := shown(c, p, view.ServicePanel)
-	c.addGauges("Limits", s.Gauges, nil)
+	c.tables = s.Reservation
 	for _, plot := range s.Plots {
 		c.addPicture(plot.Title, plot.Chart)
 	}
@@ -163,10 +166,7 @@ func (c *content) addSizing(p *ui.Page, options view.Pairs) {
 		c.blocked = "Complete the input first. There is no answer to export."
 	}
 	c.addPicture("Fullest broker over time", s.Chart)
-	c.addGauges("Fullest broker in each case", s.Cases, s.Legend)
-	if s.Topics != nil {
-		c.tables = append(c.tables, *s.Topics)
-	}
+	c.tables = s.Tables
 	for _, note := range s.Notes {
 		c.findings = append(c.findings, view.Noticef(view.Info, "%s", note))
 	}
@@ -198,9 +198,6 @@ func (c *content) addCluster(p *ui.Page, options view.Pairs) {
 	c.addGauges(fmt.Sprintf("Disk usage at %s", join(cluster.Clock, cluster.Range)), gauges, cluster.Legend)
 	c.addPicture("All log directories", cluster.Skyline)
 	c.formats, c.dataNote = moveFormats, "every log directory"
-	if advice := cluster.Advice; advice != nil {
-		c.findings = append(c.findings, *advice)
-	}
 	if len(p.Files) > 0 {
 		var names []string
 		for _, f := range p.Files {
@@ -250,7 +247,7 @@ func (c *content) report(p *ui.Page) string {
 	}
 	version, url := p.KafkaVersion(), ui.If(!p.ShowsFiles(), browser.SiteURL()+"#"+view.Fragment(view.Sanitize(p.State)))
 	r := view.Report{
-		Title: c.heading, Summary: slices.Concat(c.result.Headline, view.Plain(ui.If(!strings.HasSuffix(c.result.Headline.String(), "."), ".")+" "), c.result.Summary),
+		Title: c.heading, Summary: slices.Concat(c.result.Headline, view.Plain(ui.If(!strings.HasSuffix(c.result.Headline.String(), "."), ".")+" "), c.result.Question),
 		Inputs: c.inputs, Assumed: c.result.Assumptions, Version: version, URL: url,
 	}
 	figures := view.ReportTable{Columns: []string{"Figure", "Value", "Note"}}
@@ -260,6 +257,12 @@ func (c *content) report(p *ui.Page) string {
 	r.Tables = append(r.Tables, figures)
 	for _, t := range c.tables {
 		r.Tables = append(r.Tables, reportTable(t))
+	}
+	for _, cause := range c.result.Causes {
+		r.Findings = append(r.Findings, view.ReportFinding("", cause))
+	}
+	for _, fix := range c.result.Fixes {
+		r.Findings = append(r.Findings, view.ReportFinding("Fix", view.Sprintf("%s: %s", view.Code(fix.Label), fix.Effect)))
 	}
 	for _, n := range slices.Concat(c.result.Notices, c.findings) {
 		isPrompt := n.Title == "" && (n.Level == view.Progress || n.Level == view.Info && len(n.Actions) > 0)

@@ -46,9 +46,9 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	}
 	peak := breakdown(p, view.PeakBreakdown)
 	v.findRecord(p)
+	top, drawn := result(p, answer, a.Figures)
 	return ui.Layout{
-		Result: &a.Result, Form: form(p, &a.Result),
-		Top: []any{breadcrumbs(p), result(p, answer, a.Figures), p.Findings(findings(p, answer), 1)},
+		Result: top, Form: form(p, top), Top: []any{breadcrumbs(p), drawn},
 		Rest: []any{
 			p.MeasuredSize(),
 			ui.El("div.board",
@@ -69,6 +69,12 @@ func (v *View) folds(p *ui.Page, a *view.Answer) ui.Node {
 		return p.Fold(id, title, hint, func() any { return []any{ui.Example(a.Example), content()} })
 	}
 	return ui.El("div.folds",
+		p.Findings("Findings and their sources", len(a.Findings), func() []view.Notice {
+			if fixes := store.Use(p.Store, view.FixesPanel, p.Request()); !fixes.Stale {
+				return *fixes.Data
+			}
+			return a.Findings
+		}),
 		fold(whyFold, "Why is it still here?", "When a record or a segment is deleted", func() any { return v.explanation(p) }),
 		fold(changeFold, "What if retention changed now?", "How much space is freed, and when", func() any { return change(p) }),
 		fold("limits", "What limits the size?", "The settings that change the peak most", func() any {
@@ -101,7 +107,8 @@ func (v *View) Part(p *ui.Page, name string) any {
 			return p.Result(nil, true)
 		}
 		figures := answer.Data.Figures[:3]
-		return []any{result(p, answer, figures), popovers(p, figures)}
+		_, drawn := result(p, answer, figures)
+		return []any{drawn, popovers(p, figures)}
 	case link.PartChart:
 		return v.timeline(p, "", p.Embed.Has(link.PartSegments))
 	case link.PartSegments:
@@ -158,10 +165,10 @@ func (v *View) tables(p *ui.Page) ui.Node {
 		}))
 }
 
-func result(p *ui.Page, answer store.Result[view.Answer], figures []view.Figure) ui.Node {
-	r := answer.Data.Result
+func result(p *ui.Page, answer store.Result[view.Answer], figures []view.Figure) (*view.Result, ui.Node) {
+	r, stale := p.TopicBrief(answer.Data.Result, link.Baseline)
 	r.Figures = figures
-	return p.Result(&r, answer.Stale, comparison(p, answer.Data))
+	return r, p.Result(r, answer.Stale || stale, comparison(p, answer.Data))
 }
 
 // headroom says when the disk would fill at twice the throughput.
@@ -174,22 +181,6 @@ func headroom(p *ui.Page, a *view.Answer) any {
 		return ui.Working()
 	}
 	return ui.El("p.small#headroom", *doubled.Data)
-}
-
-// findings returns the findings, with their fixes once those are verified.
-func findings(p *ui.Page, answer store.Result[view.Answer]) []view.Notice {
-	findings := answer.Data.Findings
-	if len(findings) > 0 && !answer.Stale {
-		if fixes := store.Use(p.Store, view.FixesPanel, p.Request()); !fixes.Stale {
-			findings = *fixes.Data
-		}
-	}
-	if p.Options.Get(link.Service) != "" {
-		if verdict := store.Use(p.Store, view.ServiceVerdictPanel, p.Request(link.ServiceKeys...)); !verdict.Stale {
-			findings = slices.Concat(findings, *verdict.Data)
-		}
-	}
-	return findings
 }
 
 func breakdown(p *ui.Page, item string) ui.Node {

@@ -38,7 +38,6 @@ const (
 	toScenario  destination = iota // the main topic and the brokers, and the other topics if Dialog.filled is set
 	toList                         // only the further topics
 	fromCluster                    // all topics and the brokers, in place of the Cluster view's files
-	fromRunning                    // all topics and the brokers of the running cluster, which stays open
 )
 
 // Dialog is the paste dialog.
@@ -58,12 +57,11 @@ type Dialog struct {
 func (d *Dialog) Render() ui.Node {
 	r := &d.result
 	// The text field is always in the page, so that it keeps its text when the dialog is closed.
-	copies := ui.Attrs{"hidden", ui.If(d.destination == fromRunning, "true")}
-	return d.Page.Dialog(dialogID, cmp.Or(ui.If(d.destination == fromRunning, "Copy of the running cluster"), "Paste or drop files"), nil,
-		ui.El("p.small#paste-help", copies, "Reads snapshots, server.properties, the output of Kafka's tools, Kubernetes and Helm manifests, Compose and Terraform files, and throughput series as CSV. Nothing leaves this browser."),
-		ui.El("textarea.text.mono", copies, ui.Attrs{"id", textID, "rows", "10", "spellcheck", "false", "autocapitalize", "off", "aria-label", "Text to read", "aria-describedby", "paste-help"}).
+	return d.Page.Dialog(dialogID, "Paste or drop files", nil,
+		ui.El("p.small#paste-help", "Reads snapshots, server.properties, the output of Kafka's tools, Kubernetes and Helm manifests, Compose and Terraform files, and throughput series as CSV. Nothing leaves this browser."),
+		ui.El("textarea.text.mono", ui.Attrs{"id", textID, "rows", "10", "spellcheck", "false", "autocapitalize", "off", "aria-label", "Text to read", "aria-describedby", "paste-help"}).
 			On("paste", d.OnPaste),
-		ui.El("div.row", copies, ui.Button(".solid#paste-fill", view.Action{Label: "Use this text", Act: actRead}),
+		ui.El("div.row", ui.Button(".solid#paste-fill", view.Action{Label: "Use this text", Act: actRead}),
 			ui.El("label.small", ui.Attrs{"for", fileField}, "Or choose files:"), ui.El("input", ui.Attrs{"type", "file", "id", fileField, "name", fileField, "multiple", "true"})),
 		ui.When(len(r.Topics) > 0 && d.destination != toList, ui.El("div.pick", ui.Cell(view.Field{Key: topicField, Label: "Selected topic", Choices: r.Topics, Text: r.Topic}),
 			ui.When(r.Others != "", ui.Button("#paste-others", view.Action{Label: cmp.Or(ui.If(d.filled, "Use only this topic"), "Use the other topics too"), Act: actOthers})))),
@@ -120,8 +118,6 @@ func (d *Dialog) Handle(p *ui.Page, e ui.Event) bool {
 		d.apply()
 	case e.Act == view.ActFilesToScenario:
 		d.start(p.Files, fromCluster)
-	case e.Act == view.ActRunningToScenario:
-		d.copyRunning(e.Key)
 	case e.Act == ui.ActInput && e.Key == topicField:
 		d.ask(e.Value)
 	case e.Act == ui.ActInput && e.Key == fileField:
@@ -228,23 +224,12 @@ func (d *Dialog) start(files []view.File, to destination) {
 	p := d.Page
 	d.request = p.Request()
 	d.request.Files, d.request.FilesID = files, p.NewFilesID()
-	d.before, d.destination, d.result = p.State, to, view.Paste{}
+	d.before, d.destination, d.result = p.WithoutExample(), to, view.Paste{}
 	d.filled = to == fromCluster || p.ViewName() != link.PartitionView // which shows one topic
 	if to == fromCluster {
 		d.before.Options = p.Options.Without(link.ClusterKeys...).Without(link.MoreTopics, link.Racks).With(link.ClusterSource, link.FromScenario)
 		d.before, d.request.Options = d.before.WithoutMainTopic(), d.request.Options.With(view.PasteBrokers, "true")
 	}
-	d.ask("")
-	p.ShowDialog(dialogID, "")
-}
-
-// copyRunning replaces the scenario with the running cluster, and shows it in a view. The goals and the service stay.
-func (d *Dialog) copyRunning(viewName string) {
-	p := d.Page
-	d.request = p.RunningRequest(view.Pair{Key: view.PasteRunning, Value: "true"}, view.Pair{Key: link.View, Value: viewName})
-	options := p.Options.Only(link.SolveFor, link.MaxUsage, link.Survive, link.DiskPrice, link.Service, link.Plan)
-	d.before = link.State{Options: options.With(link.View, viewName).With(link.ClusterSource, link.FromScenario)}
-	d.destination, d.result, d.filled = fromRunning, view.Paste{}, true
 	d.ask("")
 	p.ShowDialog(dialogID, "")
 }
@@ -270,13 +255,6 @@ func (d *Dialog) apply() {
 	case len(r.Errors) > 0:
 	case d.destination == fromCluster:
 		p.ReplaceFiles(state)
-	case d.destination == fromRunning:
-		if p.ViewName() != state.Options.Get(link.View) { // the Back button returns to the running cluster
-			p.Navigate(view.Fragment(p.With(link.View, state.Options.Get(link.View))))
-			p.AfterRender(browser.ScrollToTop)
-		}
-		p.Replace(state)
-		p.Running.Copied, p.Running.Estimated = r.Topic, r.Estimated
 	case d.destination == toScenario:
 		p.Replace(state)
 	case r.List != "":

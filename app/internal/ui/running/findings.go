@@ -2,27 +2,20 @@ package running
 
 import (
 	"cmp"
+	"fmt"
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
 )
 
-// The IDs of the headings that buttons scroll to.
-const findingsID, freeID = "h-findings", "h-free"
+// The IDs of the folds that buttons open.
+const findingsID, freeID = "running-findings", "running-free"
 
-// leadFinding draws the way out of a failure below the headline, or else the worst finding, with buttons that lead to the details.
-func (s *state) leadFinding() any {
-	if len(s.WayOut) > 0 {
-		return ui.El("div#way-out", ui.El("h2", "The way out"), s.oldWarning(false), s.steps(s.WayOut))
-	} else if len(s.Findings) == 0 || s.Findings[0].Minor {
-		return nil
-	}
-	f := s.Findings[0]
-	return ui.El("div.findings.lead-finding#lead-finding",
-		ui.El("div.find", ui.Icon(view.Warning), ui.El("div", ui.El("p", ui.El("b", f.Title)), ui.El("p", f.Evidence))),
-		ui.El("div.row", ui.Button("", view.Action{Label: view.Count(len(s.Findings), "See %s finding", "See %s findings"), Act: actScroll, Key: findingsID}),
-			ui.When(s.Selected != "", ui.Button(".solid", view.Action{Label: "Free space", Act: actScroll, Key: freeID}))))
+// wayOut draws the way out of a failure, which precedes everything else.
+func (s *state) wayOut() any {
+	return ui.When(len(s.WayOut) > 0, ui.El("div#way-out", ui.El("h2", "The way out"), s.oldWarning(false), s.steps(s.WayOut)))
 }
 
 func (s *state) steps(steps []view.RunningStep) ui.Node {
@@ -39,12 +32,12 @@ func (s *state) oldWarning(withCommand bool) any {
 }
 
 func (s *state) findings() ui.Node {
-	return ui.El("section.block#running-findings", ui.Attrs{"aria-labelledby", findingsID},
-		ui.El("h2", ui.Attrs{"id", findingsID, "tabindex", "-1"}, "Findings"), s.oldWarning(true), ui.Text("p.small", s.NoFindings),
-		ui.When(len(s.Findings) > 0, ui.El("ul.causes", ui.Each(s.Findings, s.finding))),
-		ui.When(len(s.NotChecked) > 0, s.page.Disclosure("not-checked", view.Count(len(s.NotChecked), "Not checked: %s item", "Not checked: %s items"), func() any {
-			return ui.El("ul.lines", ui.Each(s.NotChecked, func(text string) ui.Node { return ui.El("li", text) }))
-		})))
+	hint := cmp.Or(s.NoFindings, ui.If(len(s.Findings) > 0, view.Count(len(s.Findings), "%s, with its next step", "%s, with their next steps")))
+	return s.page.Fold(findingsID, "Findings", hint, func() any {
+		return []any{s.oldWarning(true), ui.Text("p.small", s.NoFindings), ui.When(len(s.Findings) > 0, ui.El("ul.diagnoses", ui.Each(s.Findings, s.finding))),
+			ui.When(len(s.NotChecked) > 0, ui.El("div#not-checked", ui.El("h3", "Not checked"),
+				ui.El("ul.lines", ui.Each(s.NotChecked, func(text string) ui.Node { return ui.El("li", text) }))))}
+	})
 }
 
 func (s *state) finding(f view.RunningFinding) ui.Node {
@@ -62,18 +55,20 @@ func (s *state) finding(f view.RunningFinding) ui.Node {
 	return ui.El("li.find", ui.Attrs{"data-finding", f.ID}, ui.Icon(view.Warning), ui.El("div", ui.El("h3", f.Title), ui.El("dl.reasons", reasons)))
 }
 
-// freeSpace draws the ways to free space in the selected log directory.
+// freeSpace draws the ways to free space in the selected log directory. Only this fold has commands that delete records.
 func (s *state) freeSpace() any {
-	if s.Selected == "" {
-		return nil
-	}
+	return ui.When(s.Selected != "", s.page.Fold(freeID, "Free space", "The options, with their commands", s.freeOptions))
+}
+
+func (s *state) freeOptions() any {
 	p := s.page
 	result := store.Result[view.FreeSpace]{Stale: true}
 	if !s.forecast.Stale && s.problems == nil {
-		result = store.Use(p.Store, view.FreeSpacePanel, p.FreeRequest(s.now))
+		result = store.Use(p.Store, view.FreeSpacePanel, p.FreeRequest())
 	}
 	free := cmp.Or(result.Data, &view.FreeSpace{})
-	var options []any
+	options := []any{ui.When(len(free.Changes) > 0, ui.El("h3", "Your changes that delete data")),
+		ui.Each(free.Changes, func(c view.RunningChange) ui.Node { return s.change(c, result.Stale) })}
 	for i, o := range free.Options {
 		switch {
 		case i > 0 && o.Deletes == free.Options[i-1].Deletes:
@@ -84,11 +79,11 @@ func (s *state) freeSpace() any {
 		}
 		options = append(options, s.option(o, result.Stale))
 	}
-	return ui.El("section.block#running-free", ui.Attrs{"aria-labelledby", freeID},
-		ui.El("div.row.split", ui.El("h2", ui.Attrs{"id", freeID, "tabindex", "-1"}, "Free space"), ui.El("p.cap", "Partsize never runs a command.")),
+	return ui.El("div.rows.wide-gap",
+		ui.El("p.small", "Partsize never runs a command. The options start from the cluster as it was measured."),
 		ui.El("div.cells",
 			ui.Cell(view.Field{Key: freeField, Label: "Free at least", Text: p.Running.Free, Placeholder: free.Amount, Problem: free.Problem}),
-			ui.Cell(view.Field{Key: dirField, Label: "In log directory", Text: s.Selected, Choices: view.Choices(s.Selectable...)})),
+			ui.Cell(view.Field{Key: dirField, Label: "In log directory", Text: s.Selected, Choices: s.Selectable})),
 		s.oldWarning(false), ui.When(result.Data == nil && s.problems == nil, ui.Working()), ui.Progress(result.Progress),
 		ui.El("div.opts", ui.Attrs{"class", ui.If(result.Stale, "outdated-part")}, options,
 			ui.When(len(free.Steps) > 0 && !result.Stale, s.steps(free.Steps)),
@@ -101,11 +96,11 @@ func (s *state) option(o view.FreeOption, stale bool) ui.Node {
 		return ui.El(selector, ui.El("dt", label), ui.El("dd", content))
 	}
 	return ui.El("div.card.opt", ui.Attrs{"inert", ui.If(stale, "true")},
-		ui.El("div", ui.El("h4", o.Title), ui.Text("p", o.Note)),
+		ui.El("div", ui.El("div.row", ui.El("h4", o.Title),
+			ui.Button(".try", view.Action{Label: "Try", Act: view.ActFix, Value: link.Encode(o.Settings)}, "aria-label", view.EscapeBidi(fmt.Sprintf("Try: %s", o.Title)))),
+			ui.Text("p.note", o.Note)),
 		ui.El("dl", fact("div", "Frees at least", ui.El("b", o.Freed)), fact("div", "How soon", o.Within),
 			fact("div", "Afterwards", cmp.Or(o.UsedAfter, "–"), ui.Text("span.under", o.FullIn)),
 			fact("div.lost", "Data", ui.El("span", ui.Attrs{"class", ui.If(o.Deletes, "alarm")}, o.Loss), ui.Text("span.under", o.Unread))),
-		s.page.Commands(o.Title, o.Commands...),
-		ui.When(len(o.Undo) > 0, ui.El("p.small.undo", ui.If(o.Deletes, "Deleted records do not return. "), "This restores the old setting:")),
-		s.page.Commands("undo", o.Undo...))
+		s.commands(o.Title, o.RunningChange, o.Deletes))
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // logDirs draws the bars, and the chart of the selected one.
-func (s *state) logDirs() any {
+func (v *View) logDirs(s *state) any {
 	if len(s.Dirs) == 0 {
 		return nil
 	}
@@ -22,34 +22,33 @@ func (s *state) logDirs() any {
 	}
 	content := []any{ui.El("section.rows#running-dirs", ui.Attrs{"aria-labelledby", "h-dirs"},
 		ui.El("div.row.split", ui.El("h2#h-dirs", "Log directories, worst first"), ui.El("p.cap", caption)),
-		ui.Memo(bars{s.Dirs, s.Selected}, drawBars),
+		ui.El("ul.vols", ui.Each(s.Dirs, func(d view.RunningLogDir) ui.Node {
+			return ui.Memo(bar{d, s.editable(d.Capacity, fmt.Sprintf("Capacity of %s", d.Name)), d.Name == s.Selected}, drawBar)
+		})),
 		ui.When(s.MoreDirs > 0, ui.El("p", ui.Button(".bare#more-dirs", view.Action{
 			Label: view.Count(s.MoreDirs, "%s more log directory", "%s more log directories"), Act: actMoreDirs}))),
-		ui.Legend(s.Legend),
-		p.Disclosure("running-dirs-twin", "Bars as a table", func() any { return ui.Table(&s.DirTable) }))}
+		ui.Legend(s.Legend))}
 	if s.Chart.Height > 0 || p.Running.Settings.Get("horizon") != "" {
 		content = append(content, ui.El("section.rows#running-chart", ui.Attrs{"aria-labelledby", "h-time"},
-			ui.El("h2#h-time", fmt.Sprintf("%s over time", s.Selected)), ui.Chart(s.Chart),
-			ui.El("div.cells", ui.Cell(s.field("horizon", "Forecast for", "30d", ""))),
-			p.Disclosure("running-chart-twin", "Chart as a table", func() any { return ui.Table(&s.ChartTable) })))
+			ui.El("div.row.split", ui.El("h2#h-time", fmt.Sprintf("%s over time", s.Selected)),
+				ui.El("label.horizon", "Forecast for ", editable{Field: s.field("horizon", "Forecast for", view.Span(s.Horizon), "")}.draw())),
+			ui.Chart(s.Chart),
+			ui.El("div.twins", p.Disclosure("running-chart-twin", "Chart as a table", func() any { return ui.Table(&s.ChartTable) }), ui.Legend(s.Chart.Legend))))
 	}
-	return ui.El("div.cols.block", ui.Attrs{"class", ui.If(s.stale, "outdated-part")}, content)
+	return ui.El("div.cols.block", ui.Attrs{"class", ui.If(s.stale, "outdated-part")}, content, s.hardware(v.withBrokers))
 }
 
-type bars struct {
-	Dirs     []view.RunningLogDir
-	Selected string
+type bar struct {
+	view.RunningLogDir
+	Field    editable // of the capacity
+	Selected bool
 }
 
-func drawBars(b bars) ui.Node {
-	return ui.El("ul.vols", ui.Each(b.Dirs, func(d view.RunningLogDir) ui.Node { return drawDir(d, d.Name == b.Selected) }))
-}
-
-func drawDir(d view.RunningLogDir, selected bool) ui.Node {
-	name := ui.Button(".bare", view.Action{Label: d.Label, Act: actSelect, Value: d.Name}, "aria-pressed", ui.Bool(selected))
+func drawBar(d bar) ui.Node {
+	name := ui.Button(".bare", view.Action{Label: d.Label, Act: actSelect, Value: d.Name}, "aria-pressed", ui.Bool(d.Selected))
 	if d.Offline {
 		name = ui.El("b", d.Label)
 	}
-	return ui.El("li.vol", ui.Attrs{"class", ui.If(selected, "chosen")}, name, ui.El("p.used", d.Used),
-		ui.El("p.when", ui.Attrs{"class", ui.If(d.Alarming, "alarm")}, d.When), ui.Chart(d.Bar))
+	return ui.El("li.vol", ui.Attrs{"class", ui.If(d.Selected, "chosen")}, name, ui.El("p.used", d.Used, " ", d.Field.draw()),
+		ui.El("p.when", ui.El("span", ui.Attrs{"class", ui.If(d.Level == view.Error, "alarm")}, d.When.Text), " ", ui.Text("span.cap", d.When.Measured)), ui.Chart(d.Bar))
 }

@@ -4,9 +4,9 @@ package running
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
@@ -23,7 +23,7 @@ type View struct {
 	// The user has asked for this many more rows.
 	moreDirs, moreTopics int
 	filter               string
-	failure              string // why a topic could not be opened
+	withBrokers          bool // the user has asked for their number
 }
 
 // The number of rows at first, and per click.
@@ -33,12 +33,12 @@ const firstDirs, firstTopics, moreRows = 6, 7, 50
 const (
 	actClose      = "close-running"
 	actRemove     = "remove-running"
-	actPlanned    = "running-to-planned"
 	actSelect     = "select-dir"
 	actMoreDirs   = "more-dirs"
 	actMoreTopics = "more-topics"
-	actWhatIf     = "what-if"
+	actBrokers    = "find-brokers"
 	actScroll     = "scroll"
+	actServices   = "running-services" // also the ID of its dialog
 
 	whatIfField = "what-if:"
 	filterField = "topic-filter"
@@ -51,7 +51,6 @@ type state struct {
 	*view.Running // nil until there is a valid result
 	page          *ui.Page
 	problems      []view.Problem
-	now           view.Pair
 	stale         bool // the result is for earlier what-ifs
 	forecast      store.Result[struct{}]
 }
@@ -62,10 +61,12 @@ func (v *View) update(p *ui.Page) *state {
 		earlier := v.last
 		if *v = (View{filesID: p.Running.FilesID}); p.Running.Added {
 			v.earlier = earlier
+		} else {
+			p.SetOpen(freeID, false) // its commands are asked for anew for each cluster
 		}
 	}
-	s := &state{page: p, now: view.Pair{Key: view.RunningNow, Value: ui.Int(time.Now().Truncate(time.Hour).UnixMilli())}}
-	r := p.RunningRequest(s.now, view.Pair{Key: view.RunningDir, Value: p.Running.Dir}, view.Pair{Key: view.RunningFilter, Value: v.filter},
+	s := &state{page: p}
+	r := p.RunningRequest(view.Pair{Key: view.RunningDir, Value: p.Running.Dir}, view.Pair{Key: view.RunningFilter, Value: v.filter},
 		view.Pair{Key: view.RunningDirs, Value: ui.Int(firstDirs + v.moreDirs)}, view.Pair{Key: view.RunningTopics, Value: ui.Int(firstTopics + v.moreTopics)})
 	var result store.Result[view.Running]
 	if v.last == nil || !v.last.HasForecast {
@@ -85,7 +86,7 @@ func (v *View) update(p *ui.Page) *state {
 			v.last = result.Data
 		}
 	}
-	s.Running, s.stale = v.last, s.problems != nil || s.forecast.Stale && v.last != nil && v.last.HasForecast
+	s.Running, s.stale = v.last, s.problems != nil || (s.forecast.Stale || result.Stale) && v.last != nil && v.last.HasForecast
 	if s.problems != nil {
 		s.Running = cmp.Or(v.last, v.earlier)
 	}
@@ -96,47 +97,67 @@ func (v *View) update(p *ui.Page) *state {
 func (v *View) Render(p *ui.Page) ui.Layout {
 	if len(p.Running.Files) == 0 {
 		*v = View{}
-		return ui.Layout{Top: []any{source(p, nil), empty(p)}}
+		return ui.Layout{Top: empty(p)}
 	}
 	s := v.update(p)
 	if s.Running == nil {
 		headline := view.Plain(cmp.Or(ui.If(s.problems != nil, "This input cannot be read."), "Reading the files…"))
-		return ui.Layout{Top: []any{source(p, nil),
+		return ui.Layout{Top: []any{source(p),
 			ui.El("section.answer", ui.Attrs{"aria-label", "Result"}, ui.El("div.headline#sentence", ui.El("p.title", headline)), v.notices(s)),
 			ui.When(s.problems != nil, ui.El("section.block", ui.El("h2", "Files"), files(p), ui.El("div.narrow.rows", p.DropZone("Add files", false)))),
 		}}
 	}
 	return ui.Layout{Result: &s.Result, Top: []any{
-		source(p, s.Running),
-		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"},
-			ui.El("div.headline#sentence", ui.Attrs{"data-verdict", s.Verdict}, ui.El("p.title", s.Headline), ui.El("p.summary", s.Summary)),
-			v.notices(s), s.neededFields(), s.leadFinding()),
-		s.logDirs(), v.topics(s), s.findings(), s.freeSpace(), s.folds(),
+		source(p),
+		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &s.Brief), s.wayOut()),
+		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale, "old")}, v.notices(s), s.advice(), s.neededFields()),
+		v.logDirs(s), v.topics(s), s.changes(), s.folds(), s.services(),
 	}}
 }
 
-// source draws the choice of the view, and what is open. r may be nil.
-func source(p *ui.Page, r *view.Running) ui.Node {
+// source draws what is open.
+func source(p *ui.Page) ui.Node {
 	files := p.Running.Files
-	if len(files) == 0 {
-		return ui.El("div.source", p.ClusterSwitch())
-	}
 	facts := []any{ui.El("b", view.Clip(files[0].Name))}
 	switch {
 	case p.Running.Example:
-		facts = []any{ui.El("b.pill#running-is-example", "Example snapshot"), " ", "of an invented cluster"}
+		facts = []any{ui.El("b.pill#running-is-example", "Example"), " ", "A snapshot of an invented cluster."}
 	case len(files) > 1:
 		facts = append(facts, " ", view.Count(len(files)-1, "and %s more file", "and %s more files"))
 	}
-	if r != nil && r.TakenAt > 0 && !p.Running.Example {
-		facts = append(facts, " · "+time.UnixMilli(int64(r.TakenAt)).UTC().Format(view.TimeLayout))
-	}
-	if r != nil {
-		facts = append(facts, " · "+r.Scope)
-	}
-	return ui.El("div.source", p.ClusterSwitch(), ui.El("p#running-source", facts), ui.El("div.row",
+	return ui.El("div.source", ui.El("p#running-source", facts), ui.El("div.row",
 		ui.Button(".drop#paste-open", view.Action{Label: "Paste or drop files", Act: ui.ActPaste}, "aria-haspopup", "dialog"),
 		ui.Button("#running-close", view.Action{Label: "Close", Act: actClose}, "aria-label", "Close the running cluster")))
+}
+
+// advice draws the causes and the gaps, with the buttons that lead to the next steps.
+func (s *state) advice() any {
+	b := s.Brief
+	b.Gaps = nil
+	for _, g := range s.Gaps {
+		if g.Command != "" && slices.ContainsFunc(b.Gaps, func(earlier view.Gap) bool { return strings.Contains(earlier.Command, g.Command) }) {
+			continue
+		}
+		g.Actions = append(removeActions(s.page, g.Advice), g.Actions...)
+		b.Gaps = append(b.Gaps, g)
+	}
+	next := ui.El("div.row.next",
+		ui.When(len(s.Findings) > 0, ui.Button("", view.Action{Label: "Next steps", Act: view.ActUnfold, Key: findingsID})),
+		ui.When(s.Selected != "", ui.Button(".solid#free-space", view.Action{Label: "Free space", Act: view.ActUnfold, Key: freeID})))
+	if len(b.Causes)+len(b.Gaps)+len(b.Fixes) == 0 {
+		return ui.When(b.Level == view.Error || b.Level == view.Warning, next)
+	}
+	return s.page.Advice("findings", &b, s.stale, next)
+}
+
+// removeActions returns the button that removes the file whose name starts a problem.
+func removeActions(p *ui.Page, problem string) (actions []view.Action) {
+	for k, f := range p.Running.Files {
+		if strings.HasPrefix(problem, f.Name+":") {
+			actions = append(actions, view.Action{Label: "Remove this file", Act: actRemove, Value: ui.Int(k)})
+		}
+	}
+	return actions
 }
 
 func (v *View) notices(s *state) ui.Node {
@@ -154,15 +175,7 @@ func (v *View) notices(s *state) ui.Node {
 		if s.page.Running.Settings.Get(problem.Field) != "" {
 			n = n.With(view.Action{Label: "Remove this value", Act: ui.ActInput, Key: whatIfField + problem.Field})
 		}
-		for k, f := range s.page.Running.Files {
-			if strings.HasPrefix(problem.Text, f.Name+":") {
-				n = n.With(view.Action{Label: "Remove this file", Act: actRemove, Value: ui.Int(k)})
-			}
-		}
-		notices = append(notices, n)
-	}
-	if v.failure != "" {
-		notices = append(notices, view.Noticef(view.Error, "%s", v.failure))
+		notices = append(notices, n.With(removeActions(s.page, problem.Text)...))
 	}
 	if s.Running != nil {
 		if s.problems != nil {
@@ -177,6 +190,9 @@ func (v *View) notices(s *state) ui.Node {
 func (s *state) field(key, label, placeholder, hint string) view.Field {
 	f := view.Field{ID: view.FieldID(key), Key: whatIfField + key, Label: label, Text: s.page.Running.Settings.Get(key), Placeholder: placeholder, Reading: hint}
 	f.Problem = strings.TrimPrefix(ui.ProblemOf(s.problems, key), key+"="+f.Text+": ")
+	if meant := store.WithUnit(key, f.Text); meant != "" {
+		f.Problem = fmt.Sprintf("Add a unit, such as %s.", meant)
+	}
 	return f
 }
 
@@ -191,15 +207,17 @@ func (s *state) asksFor(key string, needed bool) bool {
 // neededFields draws the fields for what the files do not show.
 func (s *state) neededFields() any {
 	disk, record := s.asksFor("disk", s.NeedsCapacity), s.asksFor("record.value", s.NeedsRecordSize)
-	return ui.When(disk || record, ui.El("div.cells",
+	total := s.asksFor("cluster.produce", s.NeedsThroughput)
+	return ui.When(disk || total || record, ui.El("div.cells",
 		ui.When(disk, ui.Cell(s.field("disk", "Disk size per broker", "such as 2TB", "Shared evenly by its volumes."))),
+		ui.When(total, ui.Cell(s.field("cluster.produce", "Total write throughput", "such as 50MB/s", "Of all topics, before replication."))),
 		ui.When(record, ui.Cell(s.field("record.value", "Average record size", "such as 1KiB", "As stored, after compression.")))))
 }
 
 func (s *state) folds() ui.Node {
 	p := s.page
 	p.OpenWhen("running-files", len(s.Dirs) == 0 && !s.NeedsRecordSize && p.Running.Settings.Get("record.value") == "")
-	return ui.El("div.folds", s.plans(),
+	return ui.El("div.folds", s.findings(), s.freeSpace(),
 		p.Fold("running-files", "Files", "add what is missing", func() any { return []any{files(p), sources(p, false)} }),
 		ui.When(len(s.Assumptions) > 0, p.Fold("running-assumed", "Assumptions", ui.Int(len(s.Assumptions)), func() any {
 			return ui.El("ul.lines", ui.Each(s.Assumptions, func(a view.Assumption) ui.Node { return ui.El("li", a.Why) }))
@@ -222,7 +240,9 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	isInput := e.Act == ui.ActInput
 	switch {
 	case isInput && isWhatIf:
-		p.SetWhatIf(key, e.Value)
+		p.SetWhatIfs(e.Key, view.Pair{Key: key, Value: e.Value})
+	case e.Act == view.ActFix:
+		p.SetWhatIfs("", link.Decode(e.Value)...)
 	case isInput && e.Key == filterField:
 		v.filter, v.moreTopics = e.Value, 0
 	case isInput && e.Key == freeField:
@@ -236,30 +256,17 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 		v.moreTopics += moreRows
 	case e.Act == actScroll:
 		browser.ScrollTo(e.Key)
-	case e.Act == actWhatIf:
-		v.openTopic(p, e.Key)
+	case e.Act == actBrokers:
+		v.withBrokers = true
+	case e.Act == actServices:
+		p.ShowDialog(actServices, "")
 	case e.Act == actClose:
 		p.OpenRunning(nil, false)
 	case e.Act == actRemove:
 		i, _ := strconv.Atoi(e.Value)
 		p.RemoveFromRunning(i)
-	case e.Act == actPlanned:
-		p.Navigate(view.Fragment(link.State{}.With(link.View, link.ClusterView)))
-		p.SetFiles(p.Running.Files)
-		p.AfterRender(browser.ScrollToTop)
 	default:
 		return false
 	}
 	return true
-}
-
-// openTopic shows a topic in the Partition view, with its present settings as the baseline.
-func (v *View) openTopic(p *ui.Page, name string) {
-	store.Ask(p.Store, view.WhatIfPanel, p.RunningRequest(view.Pair{Key: view.RunningTopic, Value: name}), func(topic *view.WhatIf) {
-		if v.failure = topic.Problem; v.failure == "" && p.ShowsRunning() {
-			p.Running.Copied, p.Running.Estimated = name, topic.Estimated
-			p.Navigate(link.Encode(topic.Settings.With(link.Baseline, link.Encode(topic.Settings))))
-		}
-		p.AfterRender(browser.ScrollToTop)
-	})
 }

@@ -13,6 +13,7 @@ var tools = []struct{ name, adds, command string }{
 	{"Replica sizes", "Adds the usage of each log directory.", "kafka-log-dirs.sh --describe" + connection},
 	{"Topics", "Adds partitions and replicas.", "kafka-topics.sh --describe" + connection},
 	{"Topic configs", "Adds retention and segment sizes.", "kafka-configs.sh --describe --all --entity-type topics" + connection},
+	{"Disk usage", "Run it on a broker. Adds how full its disk is, and with what.", "df -B1 LOG_DIR; du -sk LOG_DIR/*"},
 	{"File listing and volume size", "Run it on each broker. Adds the throughput, the capacity and stray files.", listing},
 }
 
@@ -35,7 +36,7 @@ func sources(p *ui.Page, withExample bool) ui.Node {
 	}
 	return ui.El("div.cols.sources",
 		ui.El("div.stack",
-			ui.El("section.block", ui.El("div.row.split", ui.El("h2", "With the Partsize CLI"), ui.El("p.small.links", ui.Anchor(ui.Repository+"#readme", "Install the CLI"))),
+			ui.El("section.block", ui.El("div.row.split", ui.El("h2", "With the Partsize CLI"), ui.El("p.small.links", ui.Anchor("docs/install.html", "Install the CLI"))),
 				p.Commands("the scan command", ui.ScanCommand),
 				ui.El("p.small", view.Sprintf("Use the %s that works with %s. The scan needs the Describe and DescribeConfigs permissions. "+
 					"The snapshot contains no records and no credentials.", view.Code("client.properties"), view.Code("kafka-topics.sh")))),

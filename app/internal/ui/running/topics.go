@@ -11,35 +11,33 @@ import (
 // topicColumns are the headings after that of the name.
 var topicColumns = []string{"Size", "Expected", "Retention", "Oldest record", "Write throughput"}
 
-// topicRow is a topic with the fields for what the files do not show. A field without a key is not drawn.
+// topicRow is a topic with its fields.
 type topicRow struct {
 	view.RunningTopicRow
-	ThroughputField, KeysField view.Field
+	RetentionField, ThroughputField, KeysField editable
 }
 
 func (v *View) topics(s *state) any {
-	if !s.ManyTopics && len(s.Topics) == 0 {
+	if s.AllTopics == 0 {
 		return nil
 	}
 	heads := []any{ui.El("th", ui.Attrs{"scope", "col"}, "Topic")}
 	for _, label := range topicColumns {
 		heads = append(heads, ui.El("th.n", ui.Attrs{"scope", "col"}, label))
 	}
-	heads = append(heads, ui.El("th", ui.Attrs{"scope", "col"}, "History"), ui.El("th.n", ui.Attrs{"scope", "col"}, "Open in Partition"))
+	heads = append(heads, ui.El("th", ui.Attrs{"scope", "col"}, "History"))
 	rows := ui.Each(s.Topics, func(t view.RunningTopicRow) ui.Node {
-		row := topicRow{RunningTopicRow: t}
-		if key := t.Name + ":topic.produce"; t.NeedsThroughput || s.page.Running.Settings.Get(key) != "" {
-			row.ThroughputField = s.field(key, fmt.Sprintf("Write throughput of %s", t.Name), "e.g. 5MB/s", "")
-		}
+		row := topicRow{RunningTopicRow: t, RetentionField: s.editable(t.Retention, fmt.Sprintf("Retention time of %s", t.Name)),
+			ThroughputField: s.editable(t.Throughput, fmt.Sprintf("Write throughput of %s", t.Name))}
 		if t.NeedsKeys {
-			row.KeysField = s.field(t.Name+":record.keys", fmt.Sprintf("Keys per partition of %s", t.Name), "Keys/partition", "")
+			row.KeysField = s.editable(view.Editable{Key: t.Name + ":record.keys", Text: "Keys/partition"}, fmt.Sprintf("Keys per partition of %s", t.Name))
 		}
 		return ui.Memo(row, drawTopic)
 	})
 	more := ui.Button(".bare#more-topics", view.Action{Label: view.Count(s.MoreTopics, "%s more topic", "%s more topics"), Act: actMoreTopics})
 	return ui.El("section.block#running-topics", ui.Attrs{"aria-labelledby", "h-topics"},
-		ui.El("div.row.split", ui.El("h2#h-topics", "Largest topics"), ui.El("p.cap", s.TopicsNote)),
-		ui.When(s.ManyTopics, ui.El("div.cells", ui.Cell(view.Field{Key: filterField, Label: "Filter by name", Text: v.filter}))),
+		ui.El("div.row.heading", ui.El("h2#h-topics", "Largest topics"), ui.El("p.cap", "Type over a retention or a throughput to see its effect.", " ", s.TopicsNote),
+			ui.When(s.AllTopics > firstTopics, ui.Input(filterField, filterField, v.filter, "aria-label", "Filter by name", "placeholder", "Filter by name"))),
 		ui.El("table.data.topics", ui.Attrs{"aria-labelledby", "h-topics"}, ui.El("thead", ui.El("tr", heads)), ui.El("tbody", rows),
 			ui.El("tfoot", ui.When(s.MoreTopics > 0, sumRow(more, s.Rest)), sumRow(s.Total.Name, s.Total))),
 		ui.When(len(s.Topics) == 0, ui.El("p.small", ui.Attrs{"role", "status"}, "No topic has this in its name.")))
@@ -54,26 +52,14 @@ func drawTopic(t topicRow) ui.Node {
 	return ui.El("tr",
 		ui.El("th", ui.Attrs{"scope", "row"}, ui.Swatch(t.Class), t.Name, ui.El("span.cap", t.Layout)),
 		figure(0, ui.El("span", ui.Attrs{"class", ui.If(t.Excess != "", "alarm")}, t.Size), ui.Text("span.cap", t.Excess)),
-		figure(1, t.Expected, input(t.KeysField)), figure(2, t.Retention), figure(3, t.Oldest),
-		figure(4, t.Throughput, ui.Text("span.cap", t.Source), input(t.ThroughputField)),
-		ui.El("td", sparkline(t.History, t.HistorySpan)...),
-		ui.El("td.n.open", ui.Button(".bare", view.Action{Label: "What if…", Act: actWhatIf, Key: t.Name},
-			"aria-label", view.EscapeBidi(fmt.Sprintf("What if… %s", t.Name)))))
-}
-
-func input(f view.Field) any {
-	if f.Key == "" {
-		return nil
-	}
-	return []any{
-		ui.Input(f.ID, f.Key, f.Text, "aria-label", view.EscapeBidi(f.Label), "placeholder", f.Placeholder, "aria-invalid", ui.If(f.Problem != "", "true")),
-		ui.Text("span.cap.err", f.Problem),
-	}
+		figure(1, t.Expected, ui.When(t.NeedsKeys, ui.El("span.keys", t.KeysField.draw()))), figure(2, t.RetentionField.draw()), figure(3, t.Oldest),
+		figure(4, t.ThroughputField.draw(), ui.Text("span.cap", ui.If(t.Throughput.Measured == "", t.Source))),
+		ui.El("td", sparkline(t.History, t.HistorySpan)...))
 }
 
 func sumRow(name any, sum view.RunningTopicRow) ui.Node {
 	return ui.El("tr", ui.El("th", ui.Attrs{"scope", "row"}, name), figure(0, sum.Size), ui.El("td", ui.Attrs{"colspan", "3"}),
-		figure(4, sum.Throughput), ui.El("td", ui.Attrs{"colspan", "2"}))
+		figure(4, sum.Throughput.Text), ui.El("td"))
 }
 
 // sparkline draws a throughput from 0 to its highest value.

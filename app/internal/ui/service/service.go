@@ -14,9 +14,11 @@ import (
 // View is the Service view.
 type View struct{}
 
+var options = append([]string{link.MaxUsage, link.Survive}, link.ServiceKeys...)
+
 // Render implements [ui.View].
 func (View) Render(p *ui.Page) ui.Layout {
-	r := p.Request(link.ServiceKeys...)
+	r := p.Request(options...)
 	if p.Shows("service-chart-table") {
 		r.Index = 1
 	}
@@ -30,33 +32,16 @@ func (View) Render(p *ui.Page) ui.Layout {
 	for _, f := range s.Fields {
 		form.Hidden = append(form.Hidden, f.Key)
 	}
-	// On a phone, the fixes come before the form. An embed has them in its part "details".
-	findings := p.Findings(s.Findings, shownFindings(s.Findings))
 	return ui.Layout{
-		Result: &s.Result, Form: p.Form(form),
-		Top: []any{p.Result(&s.Result, result.Stale, ui.When(len(s.Gauges) > 0, ui.El("div.dirs.gauges",
-			ui.Each(s.Gauges, func(g view.Gauge) ui.Node { return ui.Gauge(g, nil) })))), ui.When(p.Embed == nil, findings)},
-		Rest: []any{
-			ui.When(p.Embed != nil, findings),
-			p.MoreTopics("All topics share the instance's limits and storage.", link.ServiceList),
-			folds(p, s),
-		},
+		Result: &s.Result, Form: p.Form(form), Top: []any{p.Result(&s.Result, result.Stale)},
+		Rest: []any{p.MoreTopics("All topics share the instance's limits and storage.", link.ServiceList), folds(p, s)},
 	}
-}
-
-// shownFindings returns how many findings are not folded: the one that decides, and up to two more that need no input.
-func shownFindings(findings []view.Notice) int {
-	n := 1
-	for n < min(len(findings), 3) && findings[n].Level != view.Unknown {
-		n++
-	}
-	return n
 }
 
 // folds draws the details of the verdict, and the further questions that the view answers.
 func folds(p *ui.Page, s *view.Service) ui.Node {
 	questions := func() *view.Questions {
-		request := p.Request(slices.Concat(link.ServiceKeys, link.QuestionKeys)...)
+		request := p.Request(slices.Concat(options, link.QuestionKeys)...)
 		return cmp.Or(store.Use(p.Store, view.QuestionsPanel, request).Data, &view.Questions{})
 	}
 	foldIf := func(applies bool, id, title, hint string, content func() any) any {
@@ -68,16 +53,18 @@ func folds(p *ui.Page, s *view.Service) ui.Node {
 	p.OpenWhen("ask", len(p.Options.Only(link.AskTopic, link.AskCreate, link.AskAdd, link.AskSet)) > 0)
 	p.OpenWhen("why-expired", len(p.Options.Only(link.WhyTopic, link.WhyRecord, link.WhyAt)) > 0)
 	p.OpenWhen("services", s.SelfManaged) // it is the way to a service
+	p.OpenWhen("account", s.Reservation != nil)
 	return ui.El("div.folds",
+		p.Findings("Rules and their sources", len(s.Findings), func() []view.Notice { return s.Findings }),
 		ui.El("div", ui.Each(s.Plots, func(plot view.Plot) ui.Node {
 			p.OpenWhen(plot.ID, plot.Decisive)
 			return p.Fold(plot.ID, plot.Title, "", func() any { return drawPlot(p, plot) })
 		})),
 		foldIf(s.Cleans, "why-expired", "Why is an expired message still there?", "", func() any { return whyExpired(p, s, questions()) }),
-		foldIf(s.Reservation != nil, "account", "Reserved storage", "How the service calculates it", func() any { return reservation(p, s.Reservation) }),
+		foldIf(s.Reservation != nil, "account", "Reserved storage", "How the service calculates it", func() any { return ui.Tables(s.Reservation) }),
 		foldIf(s.Admits, "ask", "Would the service allow it?", "A new topic, more partitions or another setting", func() any { return admission(p, s, questions()) }),
 		p.Fold("services", "This scenario at every service", "", func() any {
-			all := store.Use(p.Store, view.AllServicesPanel, p.Request(link.ServiceKeys...))
+			all := store.Use(p.Store, view.AllServicesPanel, p.Request(options...))
 			return ui.El("div.sub.svc", ui.Attrs{"data-focus-after", link.Service, "class", ui.If(all.Stale, "old")},
 				ui.Table(all.Data), ui.El("p.small", ui.Anchor("services.html", "All limits, with sources")))
 		}))
@@ -134,12 +121,6 @@ func question(p *ui.Page, f view.Field, answer *view.Notice) ui.Node {
 
 func topicChoice(p *ui.Page, s *view.Service, key string) any {
 	return ui.When(len(s.Topics) > 1, ui.Cell(view.Field{Key: key, Label: "Topic", Choices: s.Topics, Text: p.Text(key)}))
-}
-
-func reservation(p *ui.Page, r *view.Reservation) ui.Node {
-	return ui.El("div.sub", ui.Each(r.Notices, ui.Notice),
-		ui.El("div.sub.narrow", ui.El("h3", r.PerPartition.Title), p.Breakdown(&r.PerPartition)),
-		ui.When(len(r.Topics.Rows) > 1, ui.Table(&r.Topics)))
 }
 
 func admission(p *ui.Page, s *view.Service, q *view.Questions) ui.Node {

@@ -93,8 +93,6 @@ func (d *Dialog) withoutLink(p *ui.Page, heading string, result *view.Result) []
 	case p.ShowsRunning():
 		notice = view.Noticef(view.Warning, "%s Its reader would see an empty page. Send the report or the card, or the files themselves.",
 			view.Strong("A link cannot hold a snapshot or pasted files."))
-	case p.TemporaryFiles:
-		notice = view.Noticef(view.Warning, "%s Send this report, or share the link of the Sizing view.", view.Strong("A link cannot hold this limiting case."))
 	default:
 		notice = view.Noticef(view.Warning, "%s Its reader would see another cluster. Send this report, or a chart from the Export menu.",
 			view.Strong("A link cannot hold the pasted files."))

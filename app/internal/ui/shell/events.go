@@ -7,6 +7,7 @@ import (
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
 	"github.com/partsize/partsize/app/internal/browser"
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -42,7 +43,7 @@ func (sh *Shell) onClick(ctx app.Context, e app.Event) {
 		return
 	}
 	button, act := browser.Closest(e, "data-act")
-	if act == "" {
+	if act == "" || act == view.ActFix && browser.Attribute(button, "aria-disabled") != "" {
 		ctx.PreventUpdate()
 		return
 	}
@@ -136,7 +137,7 @@ func (sh *Shell) handle(e ui.Event) {
 		}
 	case view.ActSet:
 		sh.Apply(view.Pair{Key: e.Key, Value: e.Value})
-	case view.ActApply:
+	case view.ActApply, view.ActFix:
 		sh.Apply(link.Decode(e.Value)...)
 	case view.ActReset:
 		sh.Reset(e.Key)
@@ -156,7 +157,7 @@ func (sh *Shell) handle(e ui.Event) {
 		field := e.DOM.Get("target").Call("closest", ".field")
 		sh.AfterRender(func() { browser.ShowPopover("help", field) })
 	case view.ActView:
-		sh.navigate(view.Fragment(sh.WithView(e.Key)))
+		sh.navigate(view.Fragment(store.InView(sh.State, e.Key)))
 	case view.ActStop:
 		sh.Stop()
 	case view.ActResume:

@@ -11,27 +11,42 @@ import (
 	"github.com/partsize/partsize/app/internal/ui/export"
 	"github.com/partsize/partsize/app/internal/ui/share"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc/link"
 )
 
 func skipLink(label string) ui.Node {
 	return ui.El("a.skip", ui.Attrs{"href", "#answer", "data-act", actSkip}, label)
 }
 
-func (sh *Shell) header() ui.Node {
-	state, current := sh.State, sh.tab(sh.ViewName())
+// link returns the link to a view. Each has its own prerendered page, so it also works without the program.
+func (sh *Shell) link(t Tab, label string, isCurrent bool) ui.Node {
+	state := sh.State
 	if sh.AtStart {
 		state = sh.start.Scenario(sh.Page)
 	}
-	// Each view has its own prerendered page, so the tabs also work without the program.
-	tabs := ui.Each(sh.tabs, func(t Tab) ui.Node {
-		fragment := "#" + view.Fragment(state.WithView(t.Name))
-		if t.Label == sh.running.Label && len(sh.Running.Files) > 0 && sh.ViewName() != t.Name {
-			fragment = "#" + view.Fragment(state.ClusterState().With(link.View, view.RunningView))
+	fragment := "#" + view.Fragment(store.InView(state, t.Name))
+	return ui.El("a", ui.Attrs{"href", t.Page() + ".html" + fragment, "data-link", fragment, "aria-current", ui.If(isCurrent, "page")}, label)
+}
+
+// views draws the views that share the current one's tab, and the label of an example.
+func (sh *Shell) views(current Tab) any {
+	var links []ui.Node
+	for _, t := range sh.tabs {
+		if t.Group == current.Group && sh.Embed == nil {
+			links = append(links, sh.link(t, t.Label, t.Name == current.Name))
 		}
-		isCurrent := t.Label == current.Label && !sh.AtStart
-		return ui.El("a", ui.Attrs{"href", t.Page() + ".html" + fragment, "data-link", fragment, "aria-current", ui.If(isCurrent, "page")}, t.Label)
-	})
+	}
+	label := sh.ExampleLabel()
+	return ui.When(len(links) > 1, ui.El("div.source", ui.El("nav.subviews", ui.Attrs{"aria-label", current.Group}, links),
+		ui.When(label != nil, ui.El("p#is-example", ui.El("b.pill", "Example"), " ", label))))
+}
+
+func (sh *Shell) header() ui.Node {
+	var tabs []ui.Node
+	for i, t := range sh.tabs {
+		if i == 0 || t.Group != sh.tabs[i-1].Group {
+			tabs = append(tabs, sh.link(t, t.Group, t.Group == sh.tab(sh.ViewName()).Group && !sh.AtStart))
+		}
+	}
 	theme := view.Action{Label: "Use the dark theme", Act: actTheme, Value: "dark"}
 	if app.IsClient && browser.IsDark() {
 		theme.Label, theme.Value = "Use the light theme", "light"
@@ -40,7 +55,7 @@ func (sh *Shell) header() ui.Node {
 	icon := app.ElemSelfClosing("img").Attr("src", "/web/icon.svg").Attr("aria-hidden", "true").Attr("width", "20").Attr("height", "20")
 	return ui.El("header.top",
 		ui.El("a.brand", ui.Attrs{"href", "./", "data-link", "#", "aria-current", ui.If(sh.AtStart, "page")}, icon, "Partsize"), //text:no
-		ui.El("nav.views", ui.Attrs{"aria-label", "Views"}, tabs),
+		ui.El("nav.views", ui.Attrs{"aria-label", "Views"}, tabs, ui.Anchor("docs/", "Manual")),
 		inView(ui.El("p.purpose", "Disk usage calculator for Apache Kafka")),
 		ui.El("div.row",
 			inView(ui.IconButton(".icon#undo", "↶", view.Action{Label: "Undo", Act: actUndo}, "disabled", ui.If(!sh.CanUndo(), "true"))),

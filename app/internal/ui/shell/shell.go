@@ -27,22 +27,27 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// Tab is a view with its name in links.
+// Tab is a view with its name in links. Group is its entry in the header.
 type Tab struct {
-	Name, Label, Heading string
-	View                 ui.View
+	Name, Group, Label, Heading string
+	View                        ui.View
 }
 
 // Tabs returns all views, in the order of the header.
 func Tabs() []Tab {
+	const plan, live, one = "Plan", "Running cluster", "Partition"
 	return []Tab{
-		{link.SizingView, "Sizing", "Sizing of a Kafka cluster", &sizing.View{}},
-		{link.PartitionView, "Partition", "Disk usage of a Kafka partition", &partition.View{}},
-		{link.TieredView, "Tiered", "Tiered storage of a Kafka partition", &tiered.View{}},
-		{link.ServiceView, "Service", "Limits of managed Kafka services", service.View{}},
-		{link.ClusterView, "Cluster", "Disk usage of a Kafka cluster", &cluster.View{}},
+		{link.SizingView, plan, "Size", "Sizing of a Kafka cluster", sizing.View{}},
+		{link.ClusterView, plan, "Log directories", "Disk usage of a Kafka cluster", &cluster.View{}},
+		{link.ServiceView, plan, "Managed service", "Limits of managed Kafka services", service.View{}},
+		{view.RunningView, live, live, "Disk usage of a running Kafka cluster", &running.View{}},
+		{link.PartitionView, one, "Local log", "Disk usage of a Kafka partition", &partition.View{}},
+		{link.TieredView, one, "Tiered storage", "Tiered storage of a Kafka partition", &tiered.View{}},
 	}
 }
+
+// Example returns the fragment of the view without input.
+func (t Tab) Example() string { return view.Fragment(store.ExampleOf(t.Name)) }
 
 // PartitionPage is the name of the Partition view's prerendered page. The view itself has none in links.
 const PartitionPage = "partition"
@@ -61,13 +66,12 @@ func Title(label string) string {
 // Shell is the whole page.
 type Shell struct {
 	*ui.Page
-	tabs    []Tab
-	running Tab // shares its place in the header with the planned cluster
-	start   *start.Page
-	paste   paste.Dialog
-	menu    export.Menu
-	share   share.Dialog
-	card    embed.Card
+	tabs  []Tab
+	start *start.Page
+	paste paste.Dialog
+	menu  export.Menu
+	share share.Dialog
+	card  embed.Card
 
 	address  string // the fragment that the state was last read from or written to
 	revision int    // of the input at the last render
@@ -79,7 +83,6 @@ type Shell struct {
 // New returns the page for a fragment. dispatch is [ui.Page.Dispatch].
 func New(s *store.Store, dispatch func(func()), fragment string, embedded bool) *Shell {
 	sh := &Shell{Page: ui.NewPage(s, dispatch), tabs: Tabs()}
-	sh.running = Tab{view.RunningView, sh.tab(link.ClusterView).Label, "Disk usage of a running Kafka cluster", &running.View{}}
 	sh.paste.Page, sh.Paste, sh.OnPaste, sh.Navigate = sh.Page, sh.paste.Read, sh.paste.OnPaste, sh.navigate
 	if embedded {
 		sh.Embed, s.Embedded = &link.Embed{}, true
@@ -181,11 +184,8 @@ func (sh *Shell) writeAddress() {
 
 // tab returns the tab with a name, or the Partition tab.
 func (sh *Shell) tab(name string) Tab {
-	if name == view.RunningView && sh.Embed == nil {
-		return sh.running
-	}
 	i := slices.IndexFunc(sh.tabs, func(t Tab) bool { return t.Name == name })
-	if i < 0 {
+	if i < 0 || name == view.RunningView && sh.Embed != nil {
 		return sh.tab(link.PartitionView)
 	}
 	return sh.tabs[i]
@@ -212,6 +212,7 @@ func (sh *Shell) Render() ui.Node {
 		top = append(top, ui.Notice(view.Noticef(view.Warning, "The link names an unknown view: %s.", view.Code(view.Clip(sh.ViewName()))).
 			With(view.Action{Label: "Dismiss", Act: view.ActReset, Key: link.View})))
 	}
+	top = append(top, sh.views(tab))
 	layout := tab.View.Render(p)
 	if sh.Embed != nil {
 		if sections := embed.Sections(p, layout); sections != nil {

@@ -13,29 +13,16 @@ import (
 )
 
 // View is the Sizing view.
-type View struct {
-	sizing *view.Sizing
-}
-
-const actOpenCluster = "open-cluster"
-
-// example is offered while the scenario is empty.
-const example = "topic.produce=50MB/s&partitions=24&replication.factor=3&brokers=6&racks=3&retention.ms=3d&survive=broker" //text:no
+type View struct{}
 
 var options = slices.Concat(link.SizingKeys, link.ServiceKeys)
 
 // Render implements [ui.View].
-func (v *View) Render(p *ui.Page) ui.Layout {
+func (View) Render(p *ui.Page) ui.Layout {
 	response := store.Use(p.Store, view.SizingPanel, p.Request(options...))
 	s := response.Data
-	if v.sizing = s; s == nil {
+	if s == nil {
 		return ui.Layout{Top: []any{p.Result(nil, true), ui.El("div.to-come")}, Form: form(p, &view.Sizing{})}
-	}
-	result := s.Result
-	if len(p.Pairs()) == 0 && p.Embed == nil && len(result.Notices) > 0 { // the first one asks for input
-		result.Notices = slices.Clone(result.Notices)
-		first := &result.Notices[0]
-		first.Actions = append(slices.Clip(first.Actions), view.Action{Label: "Show an example", Act: view.ActApply, Key: store.PerTopic, Value: example})
 	}
 	var apply any
 	if a := s.Apply; a != nil && !response.Stale && p.Embed == nil {
@@ -45,34 +32,24 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 		List: link.MoreList, Results: s.Rows, Stale: response.Stale, Problems: s.Problems, RetentionSolved: p.SolvedKey() == "retention.ms",
 	})
 	layout := ui.Layout{
-		Result: &result, Form: form(p, s), Topics: topics, Rest: []any{topics},
+		Result: &s.Result, Form: form(p, s), Topics: topics, Rest: []any{topics},
 		Top: []any{ui.El("div", ui.Attrs{"class", ui.If(p.Text(link.MoreTopics) != "" && p.Embed == nil, "steady")},
-			p.Result(&result, response.Stale, ui.When(s.Solved, ui.El("div.compare", apply))))},
+			p.Result(&s.Result, response.Stale, ui.When(s.Apply != nil, ui.El("div.compare", apply))))},
 	}
 	if !s.Solved {
 		return layout
 	}
 	layout.Rest = []any{
 		topics,
-		ui.El("div.board",
-			ui.El("section.block#sizing-chart",
-				ui.El("div.row.split", ui.El("h2", "Fullest broker over time"),
-					ui.When(s.Description != "" && p.Embed == nil, ui.Button(".bare", view.Action{Label: "Open in Cluster", Act: actOpenCluster}))),
-				ui.El("figure", ui.Chart(s.Chart)), ui.Legend(s.Chart.Legend),
-				p.Disclosure("sizing-table", "Chart as a table", func() any { return ui.Table(&s.Data) })),
-			ui.When(len(s.RuleOfThumb.Lines) > 0,
-				ui.El("section.block#rule-of-thumb", ui.El("h2", "Compared with the rule of thumb"), p.Breakdown(&s.RuleOfThumb)))),
-		ui.Memo(s, cases),
-		ui.When(s.Topics != nil && len(s.Topics.Rows) > view.MaxTopicRows+1, ui.El("section.block#sized-topics", ui.Table(s.Topics))),
-		ui.El("section.block#sizing-notes", ui.El("h2", "Notes"),
-			ui.El("ul.lines", ui.Each(s.Notes, func(note string) ui.Node { return ui.El("li", note) }))),
+		ui.El("section.block#sizing-chart", ui.El("h2", "Fullest broker over time"), ui.El("figure", ui.Chart(s.Chart)), ui.Legend(s.Chart.Legend),
+			p.Disclosure("sizing-table", "Chart as a table", func() any { return ui.Table(&s.Data) })),
+		ui.El("div.folds",
+			p.Fold("sizing-tables", "How it adds up", "Beside the rule of thumb", func() any { return ui.Tables(s.Tables) }),
+			p.Fold("sizing-notes", "Notes", "What happens in each case", func() any {
+				return ui.El("ul.lines", ui.Each(s.Notes, func(note string) ui.Node { return ui.El("li", note) }))
+			})),
 	}
 	return layout
-}
-
-func cases(s *view.Sizing) ui.Node {
-	return ui.El("section.block#cases", ui.El("h2", "The fullest broker in each case"),
-		ui.El("div.dirs.cases", ui.Each(s.Cases, func(g view.Gauge) ui.Node { return ui.Gauge(g, nil) })), ui.Legend(s.Legend))
 }
 
 func labelledSwitch(key, label string, choices []view.Choice, pressed string) ui.Node {
@@ -118,21 +95,16 @@ func form(p *ui.Page, s *view.Sizing) ui.Node {
 					view.Choice{Value: "broker", Label: "A broker"}, view.Choice{Value: "rack", Label: "A rack"}),
 				option(link.DiskPrice),
 				ui.El("div.cells.single", ui.Cell(view.Field{Key: link.Service, Label: "Managed service", Text: p.Text(link.Service),
-					Choices: append([]view.Choice{}, s.Services...), Reading: ui.If(p.Text(link.Service) != "", "Choose its plan and options in the Service view.")})),
+					Choices: append([]view.Choice{}, s.Services...), Reading: ui.If(p.Text(link.Service) != "", "Choose its plan and options under “Managed service”.")})),
 			}},
 		},
 	})
 }
 
 // Handle implements [ui.View].
-func (v *View) Handle(p *ui.Page, e ui.Event) bool {
+func (View) Handle(p *ui.Page, e ui.Event) bool {
 	if e.Act == ui.ActInput && e.Key == "disk" && strings.TrimSpace(e.Value) == "" && p.Text(link.SolveFor) == "" && p.SolvesFor() == "throughput" {
 		p.Set(link.SolveFor, "throughput") // without a disk, the default would be to solve for it, and its field would vanish
 	}
-	if e.Act != actOpenCluster {
-		return false
-	}
-	p.Navigate(view.Fragment(p.WithView(link.ClusterView).With(link.ClusterWhere, "").With(link.ClusterAt, "")))
-	p.ShowTemporaryFile(view.File{Name: "sizing.json", Data: []byte(v.sizing.Description)})
-	return true
+	return false
 }

@@ -2,6 +2,8 @@ package start
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
@@ -25,28 +27,27 @@ type question struct {
 	view      string // in which it continues
 	next      string // the label of the button that leads there
 	primary   bool
-	own       bool // the first field was edited
-	ownAge    bool
 }
 
 // field is a setting with the texts that replace the usual ones. label may be empty.
 type field struct{ key, label, hint string }
 
-func withExample(q question, example string) *question {
+func withExample(q question) *question {
 	q.Store = store.New(nil)
-	q.Open(example)
+	q.Describing = true
+	q.Open(view.Fragment(store.ExampleOf(q.view)))
 	return &q
 }
 
 func newCluster() *question {
 	return withExample(question{
 		id: newClusterID, title: "How much disk does a new cluster need?", panel: view.NewClusterPanel,
-		view: link.SizingView, next: "Continue in Sizing", primary: true,
+		view: link.SizingView, next: "Continue in Plan", primary: true,
 		fields: []field{
-			{store.PerTopic, "Write throughput", "Or a daily volume, such as 400GB/d"},
+			{store.PerTopic, "Write throughput", "Or 400GB/d"},
 			{key: "retention.ms"}, {key: "partitions"}, {key: "replication.factor"}, {key: "brokers"},
 		},
-	}, "topic.produce=50MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6") //text:no
+	})
 }
 
 func onePartition() *question {
@@ -58,7 +59,7 @@ func onePartition() *question {
 			{key: "retention.ms"},
 			{ageKey, "Oldest record", "Its age, if you know it"},
 		},
-	}, "partition.size=1.5GB&retention.ms=1d&oldest.record=3.5d") //text:no
+	})
 }
 
 // answer returns the answer for the input as typed. A missing or invalid value has none.
@@ -66,7 +67,7 @@ func (q *question) answer(p *ui.Page) (a *view.QuickAnswer, stale bool) {
 	switch {
 	case q.Text(q.fields[0].key) == "" && q.prompt != "":
 		return &view.QuickAnswer{Text: view.Plain(q.prompt)}, false
-	case !q.IsValid():
+	case !q.IsValid() || slices.ContainsFunc(q.fields, func(f field) bool { return store.WithUnit(f.key, q.Text(f.key)) != "" }):
 		return &view.QuickAnswer{Text: view.Plain("Correct the marked value to see the result.")}, false
 	}
 	response := store.Use(p.Store, q.panel, view.Request{Settings: q.Valid})
@@ -82,7 +83,7 @@ func (q *question) render(p *ui.Page) ui.Node {
 		ui.El("div.calc", ui.El("div", ui.Each(q.fields, q.field)),
 			ui.El("div.quick", ui.Attrs{"class", ui.If(stale, "outdated")},
 				ui.El("p.small.opening", "The result appears when the simulator has loaded."),
-				ui.When(!q.own, ui.El("p.small.example", ui.El("span.pill", "Example"), " ", "Enter your own values to replace it.")),
+				ui.When(q.ShowsExample(), ui.El("p.small.example", ui.El("span.pill", "Example"), " ", "Enter your own values to replace it.")),
 				ui.El("div.reply", ui.Attrs{"id", q.id + "-answer", "role", "status"}, ui.Text("p.figure", a.Figure), ui.El("p", a.Text)),
 				ui.Meter(a.Meter), ui.Text("p.cap", a.Caption), next)))
 }
@@ -90,13 +91,14 @@ func (q *question) render(p *ui.Page) ui.Node {
 func (q *question) field(spec field) ui.Node {
 	f := q.Field(spec.key)
 	if !f.Set {
-		f.Text, f.Placeholder = "", "Not set"
+		f.Text, f.Reading, f.Placeholder = "", "", "Not set"
 	}
 	if spec.key == ageKey && !view.HasVolume(q.Valid) {
 		f.Problem = "" // that it needs a size, which the answer asks for
 	}
 	f.Label = cmp.Or(spec.label, f.Label)
-	f.ID, f.Reading, f.Mark, f.Changed = q.id+"-"+ui.ElementID(spec.key), spec.hint, "", false
+	f.Reading, _, _ = strings.Cut(f.Reading, " · ") // the exact value is too long for this form
+	f.ID, f.Mark, f.Changed = q.id+"-"+ui.ElementID(spec.key), spec.hint, false
 	return ui.Field(f)
 }
 
@@ -104,8 +106,8 @@ func (q *question) handle(p *ui.Page, e ui.Event) bool {
 	switch e.Act {
 	case actContinue:
 		p.Navigate(view.Fragment(q.WithView(q.view)))
-		if key := q.fields[0].key; !q.own {
-			p.Example = view.Pair{Key: key, Value: q.Text(key)}
+		if q.ShowsExample() {
+			p.Example = q.Example
 		}
 		p.Focus("answer")
 		return true
@@ -119,9 +121,5 @@ func (q *question) handle(p *ui.Page, e ui.Event) bool {
 		return false
 	}
 	q.Set(e.Key, e.Value)
-	if q.ownAge = q.ownAge || e.Key == ageKey; e.Key == q.fields[0].key && !q.own && !q.ownAge {
-		q.Set(ageKey, "") // it is the age of the example's size
-	}
-	q.own = q.own || e.Key == q.fields[0].key
 	return true
 }

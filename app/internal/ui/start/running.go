@@ -17,7 +17,7 @@ func running(p *ui.Page) ui.Node {
 			p.Commands("the scan command", ui.ScanCommand),
 			ui.El("p.small", "It contains sizes, offsets and configs, but no records."),
 			ui.El("p.small.links", ui.Links([]view.Link{
-				{Text: "Install the CLI", URL: ui.Repository + "#readme"},
+				{Text: "Install the CLI", URL: "docs/install.html"},
 				{Text: "Use Kafka's own tools instead", URL: "#" + view.Fragment(link.State{}.With(link.View, view.RunningView))},
 			}))),
 		p.DropZone("2. Drop it here, or paste tool output", true))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/browser"
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -46,15 +47,23 @@ func (s *Page) Render(p *ui.Page) ui.Node {
 				jump(newClusterID, s.newCluster.title), jump(runningID, runningTitle), jump(onePartitionID, s.onePartition.title))),
 		ui.El("div.ways", s.newCluster.render(p), running(p), s.onePartition.render(p)),
 		ui.El("div.notices#notices", ui.Each(p.Status(), ui.Notice)),
-		recent(p))
+		ui.El("div.further", checks(), recent(p)))
+}
+
+// checks leads to the examples of two further questions.
+func checks() ui.Node {
+	check := func(name, title, text string) ui.Node {
+		return ui.El("li", ui.Anchor("#"+view.Fragment(store.ExampleOf(name)), title), ui.El("span.under", text))
+	}
+	return ui.El("section.block#checks", ui.El("h2", "Two more checks"), ui.El("ul.lines",
+		check(link.ServiceView, "Does a managed service accept my topics?", "IBM Event Streams reserves more than retention.bytes, and rejects topics that seem to fit."),
+		check(link.TieredView, "Can tiered storage lose track of my segments?", "It does if their metadata expires first (KAFKA-15682).")))
 }
 
 // recent lists the links that the user has copied.
 func recent(p *ui.Page) any {
 	return ui.When(len(p.Recent) > 0, ui.El("section.block#recent", ui.El("h2", "Your recent scenarios"),
-		ui.El("ul.lines", ui.Each(p.Recent, func(fragment string) ui.Node {
-			return ui.El("li", ui.Anchor("#"+fragment, ui.El("code", ui.LinkText(fragment))))
-		}))))
+		ui.El("ul.lines", ui.Each(p.RecentLinks(), func(c view.Choice) ui.Node { return ui.El("li", ui.Anchor("#"+c.Value, c.Label)) }))))
 }
 
 // Scenario returns what the tabs open: the question that the user has edited, or else the current scenario.

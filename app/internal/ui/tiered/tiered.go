@@ -40,22 +40,25 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	}
 	form.Result = &answer.Data.Result
 	layout := ui.Layout{Form: p.Form(form)}
-	result, check := answer.Data.Result, metadata(p)
-	if outages, _ := p.Outages(); len(outages) > 0 && answer.Data.HasDisk {
+	lanes, check := v.Part(p, link.PartLanes), metadata(p)
+	result, stale := p.TopicBrief(answer.Data.Result)
+	outage := answer.Data.Outage
+	if outage != nil && answer.Data.HasDisk {
 		if disk := store.Use(p.Store, view.OutageDiskPanel, answerRequest(p)); !disk.Stale {
-			result.Summary = slices.Concat(result.Summary, *disk.Data)
+			outage = slices.Concat(outage, *disk.Data)
 		}
 	}
-	if answer.Data.Enabled {
-		verdict := view.Figure{ID: "meta-verdict", Label: "Remote log metadata", Value: view.Parts("…"), Caption: view.Parts("see the check below")}
-		if !check.Stale && len(check.Data.Problems) == 0 {
-			verdict.Level, verdict.Value = check.Data.Verdict.Level, view.Parts(check.Data.Verdict.Title)
-		}
-		result.Figures = append(slices.Clip(result.Figures), verdict)
+	// The view asks two questions, and a risk to the remote segments must not hide below a disk that fits.
+	atRisk := answer.Data.Enabled && check.Data != nil && check.Data.Brief.Level == view.Error && result.Level != view.Error
+	if atRisk {
+		result.Brief = check.Data.Brief
 	}
-	layout.Result, layout.Top = &result, []any{p.Result(&result, answer.Stale)}
+	if outage != nil {
+		result.Causes = slices.Concat([]view.Words{outage}, result.Causes)
+	}
+	layout.Result, layout.Top = result, []any{p.Result(result, answer.Stale || stale || check.Stale)}
 	layout.Rest = []any{
-		p.MeasuredSize(), v.Part(p, link.PartLanes), v.Part(p, link.PartMetadata),
+		p.MeasuredSize(), lanes, metadataSection(p, !atRisk),
 		p.MoreTopics("The tiered topics share the metadata topic, so they are checked together.", link.TieredList),
 	}
 	return layout
@@ -64,7 +67,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 // Part draws one part of the view.
 func (v *View) Part(p *ui.Page, name string) any {
 	if name == link.PartMetadata {
-		return metadataSection(p)
+		return metadataSection(p, true)
 	}
 	answer := store.Use(p.Store, view.TieredPanel, answerRequest(p)).Data
 	if answer == nil {
@@ -76,6 +79,7 @@ func (v *View) Part(p *ui.Page, name string) any {
 	}
 
 	chart, cursor := p.RangeRequest(), p.CursorRequest()
+	chart.Range, cursor.Range = p.Range, p.Range // it has its own controls, also in an embed
 	if check := metadata(p); !check.Stale {
 		chart.Orphans, cursor.Orphans = check.Data.Orphans, check.Data.Orphans
 	}
@@ -95,7 +99,8 @@ func (v *View) Part(p *ui.Page, name string) any {
 
 const restartSlider = "restart-at"
 
-func metadataSection(p *ui.Page) ui.Node {
+// metadataSection draws the check of the metadata. withBrief is false if the top of the view has that.
+func metadataSection(p *ui.Page, withBrief bool) ui.Node {
 	check := metadata(p)
 	m := check.Data
 	var verdict, premise, body any = nil, nil, ui.Working()
@@ -105,15 +110,16 @@ func metadataSection(p *ui.Page) ui.Node {
 		body = ui.El("div.notice.bad#meta-problems", ui.El("div", ui.El("p", "The metadata cannot be checked:"),
 			ui.El("ul.lines", ui.Each(m.Problems[:min(len(m.Problems), 30)], func(p view.Problem) ui.Node { return ui.El("li", p.Text) }))))
 	default:
-		verdict, body = ui.Verdict(m.Verdict.Level, m.Verdict.Title), metadataResult(p, m, check.Stale)
+		body = metadataResult(p, m, check.Stale)
+		verdict = ui.When(withBrief, []any{ui.Headline("#meta-verdict", &m.Brief), p.Advice("meta-findings", &m.Brief, check.Stale)})
 		premise = ui.When(m.Premise != "", ui.El("p.small#meta-premise", ui.El("b", m.Premise)))
 	}
 	attributes := ui.Attrs{"tabindex", "-1"}
 	if m != nil && !check.Stale {
-		attributes = append(attributes, "data-verdict", m.Verdict.ID)
+		attributes = append(attributes, "data-verdict", m.Brief.Status)
 	}
-	return ui.El("section.block#meta", attributes, ui.El("div.row.split", ui.El("h2", "Does the metadata outlive the data?"), verdict),
-		ui.Progress(check.Progress), ui.When(premise != nil, premise), body)
+	return ui.El("section.block#meta", attributes, ui.El("h2", "Does the metadata outlive the data?"),
+		ui.Progress(check.Progress), premise, verdict, body)
 }
 
 func metadataResult(p *ui.Page, m *view.Metadata, stale bool) ui.Node {
@@ -124,24 +130,15 @@ func metadataResult(p *ui.Page, m *view.Metadata, stale bool) ui.Node {
 	}
 	horizon := view.Window{To: m.Horizon}
 	return ui.El("div.found", ui.Attrs{"class", ui.If(stale, "old")},
-		ui.El("p.lede", m.Verdict.Text),
 		ui.El("figure", ui.Chart(m.Lifetimes), ui.Legend(m.Lifetimes.Legend)),
 		ui.El("div.pair",
-			ui.El("div.sub.wide-gap", ui.Events(m.Steps),
-				ui.El("div.sub#least", ui.El("h3", m.Minimum.Title), p.Breakdown(&m.Minimum),
-					p.Disclosure("least-excluded", "Not included in the minimum", func() any {
-						return ui.El("ul.lines", ui.Each(m.Excluded, func(w view.Words) ui.Node { return ui.El("li", w) }))
-					}))),
-			ui.El("div.sub.wide-gap",
-				ui.El("div.card", ui.El("h3", "Retention of __remote_log_metadata"), field(view.MetadataRetention), field("remote.outage.tolerated"),
-					ui.Table(&m.Disk), ui.El("div.row", ui.Buttons("", m.Actions))),
-				ui.El("div.sub", ui.El("h3", "If all brokers restart"), ui.El("p#restart", m.Restart),
-					ui.When(m.Curve.Height > 0, ui.El("figure", ui.Chart(m.Curve), ui.El("div.scrub", ui.El("span"),
-						ui.Slider(restartSlider, "Time of the restart", horizon, horizon.Step(), p.Time("restart.all", m.RestartAt), view.Span(m.RestartAt))))),
-					field("restart.all"), field("remote.price")),
-				ui.Table(&m.Risks),
-				ui.When(len(m.Findings) > 0, ui.El("ul.finds#traps", ui.Each(m.Findings[:min(len(m.Findings), 30)], ui.Finding))))),
-	)
+			ui.El("div.sub", ui.Events(m.Steps), ui.El("div.card", field(view.MetadataRetention), field("remote.outage.tolerated"))),
+			ui.El("div.sub", ui.El("h3", "If all brokers restart"), ui.El("p.small#restart", m.Restart),
+				ui.When(m.Curve.Height > 0, ui.El("figure", ui.Chart(m.Curve), ui.El("div.scrub", ui.El("span"),
+					ui.Slider(restartSlider, "Time of the restart", horizon, horizon.Step(), p.Time("restart.all", m.RestartAt), view.Span(m.RestartAt))))),
+				field("restart.all"), field("remote.price"))),
+		ui.El("div.folds", p.Findings("Warnings and their sources", len(m.Findings), func() []view.Notice { return m.Findings[:min(len(m.Findings), 30)] }),
+			p.Fold("least", "Minimum safe retention", "Its terms, its disk usage, and each topic", func() any { return ui.Tables(m.Tables) })))
 }
 
 // Handle implements [ui.View].

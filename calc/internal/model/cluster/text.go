@@ -14,11 +14,8 @@ import (
 	output "github.com/partsize/partsize/calc/internal/output/layout"
 )
 
-// Row limits of the text tables. JSON and CSV are complete.
-const (
-	maxRows     = 12
-	maxMoveRows = 8
-)
+// maxRows limits the tables. JSON and CSV are complete.
+const maxRows = 12
 
 // Text formats the result for a terminal of 80 columns.
 func (r *Result) Text() []byte {
@@ -39,10 +36,14 @@ func WriteDetails(l output.Writer, r *Result) {
 	l.Paragraph(fmt.Sprintf("%s, %s; %s simulated for %s", textfmt.Count(topics, "topic", "topics"), textfmt.Count(replicas, "replica", "replicas"),
 		textfmt.Count(r.Classes, "distinct partition", "distinct partitions"), wholeDays(r.Horizon)))
 	tables := []output.Table{r.dirTable(), r.contentTable(), InferredTable(r.layout.d, UnitsOf(r))}
+	shared := Tables{r, UnitsOf(r)}
 	if !r.layout.gaps.Any() { // they are forecasts
-		tables = append(tables, r.brokerTable(), r.choiceTable(), r.drawTable())
+		if tables = append(tables, shared.BrokerLimits(slices.Clone(r.Brokers))); len(r.Dirs) > len(r.Brokers) { // otherwise there is no choice
+			tables = append(tables, shared.Strategies())
+		}
+		tables = append(tables, shared.RandomPlacements())
 	}
-	for _, t := range append(tables, r.moveTable(), r.copyTable(), r.returnTable()) {
+	for _, t := range append(tables, shared.SuggestedMoves(), shared.ReplicaCopies(), shared.FreedSpace()) {
 		l.Table(t)
 	}
 	if text := r.UnevenPlacement(); text != "" {
@@ -240,123 +241,6 @@ func day(at calc.Millis) string {
 	return strconv.FormatInt(int64(at/calc.Day), 10) + " d"
 }
 
-func (r *Result) brokerTable() output.Table {
-	t, brokers := output.Table{Rows: [][]string{{"Broker", "peak usage", "maximum open files", "maximum memory maps"}}}, slices.Clone(r.Brokers)
-	peak := func(b Broker) calc.Bytes {
-		_, most := b.Peak()
-		return most
-	}
-	slices.SortStableFunc(brokers, func(a, b Broker) int { return cmp.Compare(peak(b), peak(a)) })
-	for _, b := range brokers[:min(len(brokers), maxRows)] {
-		t.Rows = append(t.Rows, []string{fmt.Sprint(b.ID), r.size(peak(b)), against(b.OpenFiles, r.Limits.OpenFiles), against(b.MemoryMaps, r.Limits.MemoryMaps)})
-	}
-	t.More = seeJSON(len(brokers) - maxRows)
-	return t
-}
-
-// against formats a count with its limit, and marks a violation.
-func against(n, limit int64) string {
-	switch {
-	case limit == 0:
-		return strconv.FormatInt(n, 10)
-	case n > limit:
-		return fmt.Sprintf("%d > %d !", n, limit)
-	}
-	return fmt.Sprintf("%d of %d", n, limit)
-}
-
-// choiceTable compares the ways to choose a log directory. A broker with only one has no choice.
-func (r *Result) choiceTable() (t output.Table) {
-	if len(r.Dirs) <= len(r.Brokers) {
-		return t
-	}
-	t.Title = "Placement strategies compared: the fullest and the busiest log directory, and the average of all online log directories"
-	t.Rows = [][]string{{"", "peak", "average", "", "throughput", "average", "", "full"}} //text:yes
-	t.Note = "Kafka uses fewest-logs. The others need each partition's future size or load."
-	for _, c := range r.Choices {
-		full := day(c.Full)
-		if c.Full != calc.Never {
-			full = fmt.Sprintf("%d from %s", c.Fulls, full)
-		}
-		t.Rows = append(t.Rows, []string{c.Policy.String(), r.size(calc.Bytes(c.Bytes.Largest)), r.size(calc.Bytes(c.Bytes.Even)), times(c.Bytes.Permille()),
-			UnitsOf(r).Rate(calc.ByteRate(c.Rate.Largest)), UnitsOf(r).Rate(calc.ByteRate(c.Rate.Even)), times(c.Rate.Permille()), full})
-	}
-	return t
-}
-
-func (r *Result) drawTable() (t output.Table) {
-	most, middle, least, ok := Spread(r.Draws)
-	if !ok {
-		return t
-	}
-	seeds := textfmt.Count(len(r.Draws), "seed", "seeds")
-	if most.Bytes.Permille() == least.Bytes.Permille() && !slices.ContainsFunc(r.Draws, func(c Choice) bool { return c.Full != most.Full || c.Rate.Permille() != most.Rate.Permille() }) {
-		return output.Table{Note: fmt.Sprintf("Random replica placement: the result is the same for %s", seeds)}
-	}
-	t.Title, t.Rows = fmt.Sprintf("Random replica placement: the range over %s", seeds), [][]string{{"", "seed", "peak", "size", "load", "first full"}} //text:yes
-	names := []string{"most even", "median", "least even"}                                                                                              //text:yes
-	for i, c := range []Choice{most, middle, least} {
-		t.Rows = append(t.Rows, []string{names[i], fmt.Sprint(c.Seed), r.size(calc.Bytes(c.Bytes.Largest)), times(c.Bytes.Permille()), times(c.Rate.Permille()), day(c.Full)})
-	}
-	if fulls, first, last := Fulls(r.Draws); fulls > 0 {
-		t.Note = fmt.Sprintf("A log directory fills up in %d of %d placements, first between %s and %s.", fulls, len(r.Draws), day(first), day(last))
-	} else if slices.ContainsFunc(r.Dirs, func(d Dir) bool { return d.Size > 0 }) {
-		t.Note = "No log directory fills up in any of these placements."
-	}
-	return t
-}
-
-func (r *Result) moveTable() (t output.Table) {
-	if len(r.Moves) == 0 {
-		return t
-	}
-	var sum calc.Bytes
-	t.Remarks, t.Rows, t.More = true, [][]string{{"Partition", "size", "broker", "move"}}, seeJSON(len(r.Moves)-maxMoveRows) //text:yes
-	for i, m := range r.Moves {
-		if sum += m.Bytes; i < maxMoveRows {
-			t.Rows = append(t.Rows, []string{m.Partition.String(), r.size(m.Bytes), fmt.Sprint(m.Broker), m.From + " → " + m.To})
-		}
-	}
-	t.Title = fmt.Sprintf("%s (%s) would balance the log directories of each broker", textfmt.Count(len(r.Moves), "move", "moves"), r.size(sum))
-	if t.Note = "The most useful come first. During a move, both copies use disk space."; r.MovesAt > 0 {
-		t.Note += " " + fmt.Sprintf("They apply to the placement after the last step, at %s.", format.Minutes(r.MovesAt))
-	}
-	return t
-}
-
-func (r *Result) copyTable() (t output.Table) {
-	if len(r.Copies) > 0 {
-		t = output.Table{Title: "Replica copies", Remarks: true, Rows: [][]string{{"At", "replicas", "size", "duration"}}} //text:yes
-	}
-	for _, c := range r.Copies {
-		takes := "unthrottled" //text:yes
-		switch {
-		case c.Takes == calc.Never:
-			takes = "never catches up with writes of " + UnitsOf(r).Rate(c.Written)
-		case c.Takes > 0:
-			takes = c.Takes.String()
-		}
-		t.Rows = append(t.Rows, []string{r.Changes[c.Change].At.String(), strconv.Itoa(c.Replicas), r.size(c.Bytes), takes})
-	}
-	return t
-}
-
-func (r *Result) returnTable() (t output.Table) {
-	if len(r.Returns) > 0 {
-		t = output.Table{Title: "Space freed by config changes", Remarks: true, Rows: [][]string{{"Topic", "at", "all replicas"}}, More: seeJSON(len(r.Returns) - maxRows)}
-	}
-	for _, one := range r.Returns[:min(len(r.Returns), maxRows)] {
-		freed := fmt.Sprintf("%s freed after %s", r.size(one.Freed), one.First)
-		if one.First == calc.Never {
-			freed = fmt.Sprintf("nothing is freed within %s", returnWindow)
-		} else if one.Last > one.First {
-			freed += " to " + one.Last.String() //text:yes
-		}
-		t.Rows = append(t.Rows, []string{one.Topic, r.Changes[one.Change].At.String(), freed})
-	}
-	return t
-}
-
 // wholeDays formats a horizon without a trailing "0 h".
 func wholeDays(t calc.Millis) string { return strings.TrimSuffix(t.String(), " 0 h") } //text:no
 
@@ -366,6 +250,3 @@ func UnitsOf(r *Result) format.Units {
 }
 
 func (r *Result) size(b calc.Bytes) string { return UnitsOf(r).Size(b) }
-
-// times formats thousandths as a factor, such as ×1.98.
-func times(permille int64) string { return "×" + format.Factor(permille) }

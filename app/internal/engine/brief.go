@@ -1,0 +1,229 @@
+package engine
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file converts what every answer has, its brief and its tables, to the data that the page draws.
+
+var levels = map[string]view.Level{"ok": view.OK, "tight": view.Warning, "fails": view.Error, "unknown": view.Unknown}
+
+func (j *job) brief(a *answer.Answer) view.Brief {
+	b := a.Brief()
+	j.check()
+	v := view.Brief{Status: b.Status, Level: levels[b.Status], Headline: headline(b), Question: view.Plain(b.Question), Bars: gauges(a, b.Bars)}
+	if _, isCheck := a.Detail.(*calc.MetadataFinding); b.Status == "ok" && !isCheck && a.Instance == nil &&
+		!slices.ContainsFunc(b.Bars, func(bar answer.Bar) bool { return bar.Size > 0 && !bar.Aside }) {
+		v.Level = "" // nothing was judged
+	}
+	for _, text := range append([]string{b.Cause}, b.Findings...) {
+		if text != "" {
+			v.Causes = append(v.Causes, markKeys(forPage(text)))
+		}
+	}
+	for _, fix := range b.Fixes {
+		if action, ok := j.fixAction(a, fix); ok {
+			v.Fixes = append(v.Fixes, action)
+		}
+	}
+	for _, g := range b.Gaps {
+		v.Gaps = append(v.Gaps, j.gap(g))
+	}
+	return v
+}
+
+// headline sets the what-ifs apart from the verdict.
+func headline(b answer.Brief) view.Words {
+	if end := strings.Index(b.Headline, "): ") + len("):"); len(b.WhatIf) > 0 && end > len("):") {
+		return append(view.Sprintf("%s", view.Code(b.Headline[:end])), withStrongFigures(b.Headline[end:])...)
+	}
+	return withStrongFigures(b.Headline)
+}
+
+// noAnswer returns the brief for input that a question has refused.
+func noAnswer(invalid *answer.Invalid) view.Brief {
+	v := view.Brief{Status: "unknown", Level: view.Unknown, Headline: view.Plain("This input does not answer the question")}
+	for _, p := range invalid.Problems {
+		v.Causes = append(v.Causes, markKeys(view.Sentence(calc.Printable(p.Text))))
+	}
+	return v
+}
+
+// gauges draws the first bars that have a disk, all on one scale.
+func gauges(a *answer.Answer, bars []answer.Bar) (all []view.Gauge) {
+	const most = 4
+	bars = slices.DeleteFunc(slices.Clone(bars), func(b answer.Bar) bool { return b.Size == 0 })
+	bars = bars[:min(len(bars), most)]
+	var scale calc.Bytes
+	for _, b := range bars {
+		scale = max(scale, b.Size, b.Used, b.Peak)
+	}
+	for _, b := range bars {
+		peak := max(b.Used, b.Peak)
+		g := chart.Gauge{Label: b.Label, Parts: []calc.Bytes{peak}, Light: true, Capacity: b.Size, Limit: a.UsageLimit(b.Size), Scale: scale}
+		if b.Aside && a.Instance != nil { // a service has its own limit
+			g.Limit = 0
+		} else if peak > g.Limit {
+			g.Parts = []calc.Bytes{g.Limit, peak - g.Limit}
+		}
+		all = append(all, view.Gauge{Label: calc.Printable(b.Label), Note: b.Note, Level: levels[b.Status], Chart: chart.Bar(g),
+			Amount: answer.Percent(peak, b.Size), Share: sizeText(a.Units(), peak)})
+	}
+	return all
+}
+
+// fixAction returns the button that applies a fix. ok is false if the fix changes no setting.
+func (j *job) fixAction(a *answer.Answer, fix answer.Fix) (action view.Action, ok bool) {
+	var pairs view.Pairs
+	for _, setting := range fix.Settings {
+		key, value, _ := strings.Cut(setting, "=")
+		pairs = append(pairs, j.settingsFor(a, view.Pair{Key: key, Value: value})...)
+	}
+	action = view.Action{Label: strings.Join(fix.Settings, " "), Act: view.ActFix, Effect: fix.Effect}
+	if keys, removes := strings.CutPrefix(fix.Effect, "remove "); removes {
+		for _, key := range settingKey.FindAllString(keys, -1) {
+			pairs = append(pairs, view.Pair{Key: key})
+		}
+		action.Label, action.Effect = strings.TrimSpace(action.Label+" "+fix.Effect), ""
+	}
+	if fix.DeletesRecords {
+		action.Effect = strings.TrimPrefix(action.Effect+"; "+"deletes records", "; ")
+	}
+	if pairs == nil {
+		return action, false
+	}
+	action.Key, action.Value = pairs[0].Key, link.Encode(pairs)
+	return action, true
+}
+
+var settingKey = regexp.MustCompile(`[\w.:-]+\.\w+`) //text:no
+
+// settingsFor returns what the link needs so that a setting of an answer has its effect.
+func (j *job) settingsFor(a *answer.Answer, p view.Pair) view.Pairs {
+	name, key := j.topicAndKey(p.Key)
+	volumes, _ := strconv.Atoi(j.Options.Get("volumes"))
+	switch size, err := calc.ParseBytes(p.Value); {
+	case key == "disk" && volumes > 1 && err == nil && (a.Instance == nil || a.Instance.Service.Fills): // disk is then the size of one
+		p.Value = roundUp((size-1)/calc.Bytes(volumes)+1, strings.Contains(p.Value, "i"))
+	case link.IsTopicSetting(key) && !strings.HasSuffix(key, "retention.ms") && hasSizes(j.state()):
+		// The new setting would explain a measured size differently, so the throughput that the size implies takes its place.
+		if j.rates == nil {
+			j.rates = inferredRates(a)
+		}
+		if rate := j.rates[name]; rate != "" {
+			prefix := strings.TrimSuffix(p.Key, key)
+			pairs := view.Pairs{p, {Key: prefix + "topic.produce", Value: rate}}
+			for _, measured := range []string{"topic.size", "partition.size", "oldest.record"} {
+				pairs = append(pairs, view.Pair{Key: prefix + measured})
+			}
+			return pairs
+		}
+	}
+	return view.Pairs{p}
+}
+
+func hasSizes(s link.State) bool {
+	return view.HasSize(view.Entered(s)) || strings.Contains(s.Options.Get(link.MoreTopics), ".size")
+}
+
+// topicAndKey splits "topic:key". A key without a topic is one of the main topic.
+func (j *job) topicAndKey(text string) (topic, key string) {
+	colon := strings.LastIndexByte(text, ':')
+	return cmp.Or(text[:max(colon, 0)], link.MainTopicName(j.Settings)), text[colon+1:]
+}
+
+var (
+	settingToEnter = regexp.MustCompile(`^(\S+)=[A-Z]+\b`)                     //text:no
+	shellCommand   = regexp.MustCompile(`^(kafka-\S+\.sh|ls|df|du|partsize) `) //text:no
+)
+
+// gap replaces the setting that completes a gap with a button that leads to its field.
+func (j *job) gap(g answer.Gap) view.Gap {
+	v := view.Gap{Missing: calc.Printable(g.Missing)}
+	switch m := settingToEnter.FindStringSubmatch(g.Next); {
+	case m != nil:
+		field := m[1]
+		name, key := j.topicAndKey(field)
+		if row := slices.IndexFunc(link.FurtherTopics(j.Options), func(t link.FurtherTopic) bool { return t.Name == name }); row >= 0 {
+			field = view.TopicField(link.MoreList, row, key)
+		} else if len(j.Files) == 0 {
+			field = key
+		}
+		if v.Actions = []view.Action{{Label: "Enter it", Act: view.ActGo, Key: field}}; field == "topic.produce" {
+			v.Actions = volumeActions
+		}
+	case strings.HasPrefix(g.Next, "kafka-"):
+		v.Command = g.Next + " --bootstrap-server HOST:9092" //text:no
+	case shellCommand.MatchString(g.Next):
+		v.Command = g.Next
+	case !strings.HasPrefix(g.Next, "--"):
+		v.Advice = calc.Printable(g.Next)
+	}
+	return v
+}
+
+var (
+	freeFlag  = regexp.MustCompile(`--free SIZE(?: --on \S*[^\s.])?`) //text:no
+	pageWords = strings.NewReplacer("set disk=SIZE", "enter it", "set TOPIC:topic.produce", "enter it in the table of topics",
+		"Set TOPIC:record.keys", "Enter it in the table of topics", "see --format json", "see the JSON under Export")
+)
+
+// forPage replaces the advice about the CLI's arguments with that about the page.
+func forPage(text string) string {
+	return freeFlag.ReplaceAllString(pageWords.Replace(calc.Printable(text)), "“Free space”")
+}
+
+// quantity matches a percentage, a size, a duration or a date.
+var quantity = regexp.MustCompile(`\b(?:\d+ to )?\d[\d.,]*[ \x{a0}](?:%|[kKMGTP]?i?B\b(?:/[sd])?|(?:d|h|min|s|brokers?)\b|[A-Z][a-z]{2}(?: \d{4})?\b)`) //text:no
+
+// withStrongFigures emphasizes the quantities of a sentence, and keeps each on one line.
+func withStrongFigures(text string) (words view.Words) {
+	from := 0
+	for _, match := range quantity.FindAllStringIndex(text, -1) {
+		figure := strings.ReplaceAll(text[match[0]:match[1]], " ", "\u00a0")
+		words, from = append(words, view.Sprintf("%s%s", text[from:match[0]], view.Strong(figure))...), match[1]
+	}
+	return append(words, view.Plain(text[from:])...)
+}
+
+// figure matches a cell that is aligned on the right.
+var figure = regexp.MustCompile(`^([-+≥≤×]?\d.{0,15}|[-?]?)$`) //text:no
+
+// tables returns the tables of an answer's details.
+func tables(a *answer.Answer) (all []view.Table) {
+	for _, t := range a.Tables() {
+		v := view.Table{Title: t.Title, Caption: cmp.Or(t.Title, strings.Join(t.Rows[0], " ")), Note: strings.TrimSpace(view.Sentence(forPage(t.More)) + " " + t.Note)}
+		for i, label := range t.Rows[0] {
+			hasWords := slices.ContainsFunc(t.Rows[1:], func(row []string) bool { return !figure.MatchString(row[i]) })
+			v.Columns = append(v.Columns, view.Column{Label: view.Capitalize(label), Numeric: i > 0 && !hasWords})
+		}
+		for _, row := range t.Rows[1:] {
+			v.Rows = append(v.Rows, view.Cells(row...))
+		}
+		all = append(all, v)
+	}
+	return all
+}
+
+// warningNotices returns the first warnings of an answer.
+func warningNotices(warnings []string) (notices []view.Notice) {
+	const most = 8
+	for _, warning := range warnings[:min(len(warnings), most)] {
+		notices = append(notices, view.Noticef(view.Warning, "%s", view.Sentence(calc.Printable(warning))))
+	}
+	if more := len(warnings) - most; more > 0 {
+		notices = append(notices, view.Noticef(view.Warning, "%s", fmt.Sprintf("%d more warnings are in the JSON under Export.", more)))
+	}
+	return notices
+}

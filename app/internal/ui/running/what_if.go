@@ -1,0 +1,115 @@
+package running
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+const changesID = "h-changes"
+
+// editable is a measured value with the field that replaces it. A field without a key is only text.
+type editable struct {
+	view.Field
+	Measured string
+}
+
+func (s *state) editable(e view.Editable, label string) editable {
+	if e.Key == "" {
+		return editable{Field: view.Field{Placeholder: e.Text}}
+	}
+	return editable{s.field(e.Key, label, e.Text, ""), e.Measured}
+}
+
+func (e editable) draw() any {
+	if e.Key == "" {
+		return e.Placeholder
+	}
+	return []any{
+		ui.Input(e.ID, e.Key, e.Text, "class", "inline", "aria-label", view.EscapeBidi(e.Label), "placeholder", e.Placeholder, "aria-invalid", ui.If(e.Problem != "", "true")),
+		ui.Text("span.cap.err", e.Problem), ui.When(e.Measured != "", ui.El("span.cap", fmt.Sprintf("instead of %s", e.Measured))),
+	}
+}
+
+// undo returns a button that removes the what-ifs of some changes.
+func undo(label string, changes ...view.RunningChange) view.Action {
+	var pairs view.Pairs
+	for _, c := range changes {
+		for _, p := range c.Settings {
+			pairs = append(pairs, view.Pair{Key: p.Key})
+		}
+	}
+	return view.Action{Label: label, Act: view.ActFix, Value: link.Encode(pairs)}
+}
+
+// effect draws the result of the what-ifs. It stays in view while the table of topics is edited.
+func (s *state) effect() any {
+	return ui.When(s.Effect != nil, ui.El("div.effect#what-if", ui.Attrs{"class", ui.If(s.stale, "outdated-part"), "data-focus-after", "answer"},
+		ui.El("p", ui.Attrs{"role", "status"}, ui.El("span.pill", "What-if"), " ", s.Effect),
+		ui.El("div.row", ui.Button(".bare", view.Action{Label: view.Count(len(s.Changes), "%s change", "%s changes"), Act: actScroll, Key: changesID}),
+			ui.Button("#what-if-reset", undo("Reset", s.Changes...)))))
+}
+
+// changes lists the what-ifs with their commands.
+func (s *state) changes() any {
+	return ui.When(len(s.Changes) > 0, ui.El("section.block#running-changes", ui.Attrs{"aria-labelledby", changesID, "data-focus-after", "answer"},
+		ui.El("h2", ui.Attrs{"id", changesID, "tabindex", "-1"}, "Your changes"), s.oldWarning(false),
+		ui.El("div.opts", ui.Attrs{"class", ui.If(s.stale, "outdated-part")}, ui.Each(s.Changes, func(c view.RunningChange) ui.Node { return s.change(c, s.stale) }))))
+}
+
+// change draws a what-if. The commands of an outdated one cannot be copied.
+func (s *state) change(c view.RunningChange, stale bool) ui.Node {
+	var settings []string
+	for _, p := range c.Settings {
+		settings = append(settings, p.Key+"="+view.Clip(p.Value))
+	}
+	title := strings.Join(settings, " ")
+	return ui.El("div.card.change", ui.Attrs{"inert", ui.If(stale, "true")},
+		ui.El("div.row.split", ui.El("h3", ui.El("code", title)), ui.Button(".bare", undo("Reset", c), "aria-label", view.EscapeBidi(fmt.Sprintf("Reset %s", title)))),
+		ui.Text("p.alarm", c.Loss), ui.Text("p", c.Note), s.commands(title, c, c.Loss != ""),
+		ui.When(c.Loss != "" && c.Commands == nil, ui.El("p", ui.Button("", view.Action{Label: "Show the command under “Free space”", Act: view.ActUnfold, Key: freeID}))))
+}
+
+// commands draws the commands of a change, with the way back.
+func (s *state) commands(title string, c view.RunningChange, deletes bool) any {
+	return []any{s.page.Commands(title, c.Commands...),
+		ui.When(len(c.Undo) > 0, ui.El("p.small.undo", ui.If(deletes, "Deleted records do not return. "), "This restores the old setting:")),
+		s.page.Commands(fmt.Sprintf("undo %s", title), c.Undo...)}
+}
+
+// hardware draws the disks or brokers that would hold the cluster, and the way to the managed services.
+func (s *state) hardware(withBrokers bool) any {
+	const fewTopics = 12 // with more, the search for the brokers takes many seconds
+	if s.AllTopics == 0 || len(s.WayOut) > 0 {
+		return nil
+	}
+	var brokers any
+	switch {
+	case s.Hardware == nil || s.Level == view.OK || s.stale:
+	case !withBrokers && s.AllTopics > fewTopics:
+		brokers = ui.Button(".bare#find-brokers", view.Action{Label: "Or how many brokers?", Act: actBrokers})
+	default:
+		brokers = "Finding the number of brokers…"
+		if result := store.Use(s.page.Store, view.BrokersPanel, s.page.RunningRequest()); !result.Stale {
+			brokers = *result.Data
+		}
+	}
+	return ui.El("div.row.split.hardware", ui.El("p#hardware", s.Hardware, " ", brokers),
+		ui.Button(".bare#check-services", view.Action{Label: "Check against managed services…", Act: actServices}, "aria-haspopup", "dialog"))
+}
+
+func (s *state) services() ui.Node {
+	p := s.page
+	return p.Dialog(actServices, "Managed services", func() any {
+		check := store.Use(p.Store, view.ServicesPanel, p.RunningRequest())
+		if check.Stale {
+			return ui.Working()
+		}
+		return []any{ui.Headline("", &check.Data.Brief), ui.Each(check.Data.Brief.Causes, func(w view.Words) ui.Node { return ui.El("p.small", w) }),
+			ui.El("p.small", "Each service is checked with today's brokers and disk sizes."), ui.El("div.svc", ui.Table(&check.Data.Table))}
+	})
+}

@@ -1,0 +1,46 @@
+package view
+
+// BriefPanel is the brief of the main topic, beside its baseline if the request has one. It simulates the fixes, which must
+// not delay the chart.
+var BriefPanel = Panel[Brief]{Name: "brief", Background: true}
+
+// HeadlinePanel is the headline of the link in the request's Item.
+var HeadlinePanel = Panel[string]{Name: "headline", Background: true}
+
+// ActFix applies the settings that its Value encodes as a link. Key is the first key.
+const ActFix = "fix"
+
+// Brief is an answer.Brief for drawing: the top of every view.
+type Brief struct {
+	Status   string // "" if there is no answer
+	Level    Level  // icon of the headline; empty for an answer that is only a figure
+	Headline Words
+	Question Words
+	Bars     []Gauge
+	Causes   []Words  // the main cause, and then the findings
+	Fixes    []Action // alternatives; one without an Act can only be read
+	Gaps     []Gap
+}
+
+// Gap is missing input, with the ways to supply it.
+type Gap struct {
+	Missing, Advice, Command string
+	Actions                  []Action
+}
+
+// Gauge is a labelled horizontal bar.
+type Gauge struct {
+	Label, Note, Amount, Share string
+	Level                      Level
+	Emphasized                 bool
+	Chart                      Chart
+}
+
+// Result is the brief of a view, with its figures and what it says about the input.
+type Result struct {
+	Brief
+	Example     string // labels the figures if they rest on the example throughput
+	Figures     []Figure
+	Notices     []Notice
+	Assumptions []Assumption
+}
