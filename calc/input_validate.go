@@ -33,19 +33,9 @@ func (s *Setting) text(n int64) string {
 	case s.Kind == KindDuration || s.Kind == KindShift:
 		return Millis(n).Text()
 	case s.Kind == KindPercent:
-		sign := ""
-		if n < 0 {
-			sign, n = "-", -n
-		}
-		text := sign + strconv.FormatInt(n/100, 10)
-		if n%100 != 0 {
-			text += strings.TrimRight(fmt.Sprintf(".%02d", n%100), "0")
-		}
-		return text + "%"
-	case s.Kind == KindFraction && 0 <= n && n < 1_000_000_000:
-		return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("0.%09d", n), "0"), ".")
-	case s.Kind == KindFraction && n >= 1_000_000_000:
-		return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%09d", n/1_000_000_000, n%1_000_000_000), "0"), ".")
+		return textfmt.Decimal(n, 2) + "%"
+	case s.Kind == KindFraction && n >= 0:
+		return textfmt.Decimal(n, 9)
 	}
 	return strconv.FormatInt(n, 10)
 }

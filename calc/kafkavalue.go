@@ -1,7 +1,6 @@
 package calc
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,8 +24,7 @@ func (in Input) KafkaValue(key string) (value string, ok bool) {
 	case row.number():
 		n, err := slots[i].number(text)
 		if row.Kind == KindFraction {
-			const scale = 1_000_000_000
-			return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%09d", n/scale, n%scale), "0"), "."), err == nil
+			return textfmt.Decimal(n, 9), err == nil
 		}
 		return strconv.FormatInt(n, 10), err == nil
 	case row.Kind == KindFlag:

@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/sim"
 )
 
@@ -228,7 +228,7 @@ func roundCount(n int64) string {
 	if n < 1_000_000 {
 		return strconv.FormatInt(n, 10)
 	}
-	return strings.TrimRight(strings.TrimRight(fmt.Sprintf("%d.%06d", n/1_000_000, n%1_000_000), "0"), ".") + " million"
+	return textfmt.Decimal(n, 6) + " million"
 }
 
 // eventShare is a part of the events, and the setting that makes them fewer when it is larger.

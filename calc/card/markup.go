@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -19,38 +20,25 @@ type Placement struct {
 	Lock  []string // settings that readers of the live card cannot change
 }
 
-// escapeURL percent-encodes all characters except letters, digits and those in keep.
-func escapeURL(text, keep string) string {
-	var b strings.Builder
-	for _, c := range []byte(text) {
-		if 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || strings.IndexByte(keep, c) >= 0 {
-			b.WriteByte(c)
-		} else {
-			fmt.Fprintf(&b, "%%%02X", c)
-		}
-	}
-	return b.String()
-}
-
 // safeInURL are the characters that need no escape in a URL inside Markdown or an HTML attribute.
 const safeInURL = "-._~:/?#@=&%+,;!"
 
 // URL returns the address of the live scenario.
 func (c *Card) URL(site string) string {
 	// Without a fragment, the site shows its start page.
-	return escapeURL(site, safeInURL+"[]") + "#" + escapeURL(cmp.Or(c.Fragment, "v=1"), safeInURL)
+	return textfmt.PercentEncode(site, safeInURL+"[]") + "#" + textfmt.PercentEncode(cmp.Or(c.Fragment, "v=1"), safeInURL)
 }
 
 // DataURL returns the picture as a URL. Unlike Base64, this encoding compresses well.
 func (c *Card) DataURL(theme chart.Theme) string {
-	return "data:image/svg+xml," + escapeURL(strings.ReplaceAll(c.SVG(theme), "\n", ""), "-._~:/=,;'@") //text:no
+	return "data:image/svg+xml," + textfmt.PercentEncode(strings.ReplaceAll(c.SVG(theme), "\n", ""), "-._~:/=,;'@") //text:no
 }
 
 func (c *Card) image(p Placement) string {
 	if p.Image == "" {
 		return c.DataURL(p.Theme)
 	}
-	return escapeURL(p.Image, safeInURL)
+	return textfmt.PercentEncode(p.Image, safeInURL)
 }
 
 // headline returns the headline as a sentence.
@@ -131,5 +119,5 @@ func (c *Card) HTML(p Placement) string {
 	// Markdown passes a div through as it is, but would put a custom element into a paragraph.
 	//text:no
 	return fmt.Sprintf("<div>\n<script async src=\"%s\"></script>\n<partsize-card%s><a href=\"%s\">%s</a></partsize-card>\n</div>\n",
-		Attribute(escapeURL(p.Site, safeInURL+"[]")+"web/card.js"), attributes, Attribute(c.URL(p.Site)), picture)
+		Attribute(textfmt.PercentEncode(p.Site, safeInURL+"[]")+"web/card.js"), attributes, Attribute(c.URL(p.Site)), picture)
 }

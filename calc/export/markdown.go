@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/quote"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -40,13 +41,13 @@ const (
 // Markdown returns the report as GitHub-flavored Markdown.
 func (r *Report) Markdown() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "# %s\n\n%s\n", markdownText(r.Title), markdownWords(r.Summary))
+	fmt.Fprintf(&b, "# %s\n\n%s\n", quote.Markdown(r.Title), markdownWords(r.Summary))
 	for _, t := range r.Tables {
 		t.write(&b)
 	}
 	list := func(heading string, items []string) {
 		if len(items) > 0 {
-			fmt.Fprintf(&b, "\n## %s\n\n- %s\n", markdownText(heading), strings.Join(items, "\n- "))
+			fmt.Fprintf(&b, "\n## %s\n\n- %s\n", quote.Markdown(heading), strings.Join(items, "\n- "))
 		}
 	}
 	var findings, inputs, assumed []string
@@ -61,15 +62,15 @@ func (r *Report) Markdown() string {
 		inputs = append(inputs, markdownCode(p.Key+"="+textfmt.Clip(p.Value, maxInputLength)))
 	}
 	if inputs != nil {
-		fmt.Fprintf(&b, "\n## %s\n\n%s\n", markdownText("Inputs"), markdownLine(strings.Join(inputs, ", ")))
+		fmt.Fprintf(&b, "\n## %s\n\n%s\n", quote.Markdown("Inputs"), markdownLine(strings.Join(inputs, ", ")))
 	}
 	for _, a := range r.Assumed {
-		assumed = append(assumed, markdownLine(markdownCode(a.Key+"="+a.Value)+": "+markdownText(a.Why)))
+		assumed = append(assumed, markdownLine(markdownCode(a.Key+"="+a.Value)+": "+quote.Markdown(a.Why)))
 	}
 	list("Assumptions", assumed)
-	b.WriteString("\n" + markdownText(fmt.Sprintf("Simulated by Partsize for Apache Kafka %s.", r.Version)))
+	b.WriteString("\n" + quote.Markdown(fmt.Sprintf("Simulated by Partsize for Apache Kafka %s.", r.Version)))
 	if r.URL != "" {
-		fmt.Fprintf(&b, " [%s](%s)", markdownText("Open this scenario"), markdownURL(r.URL))
+		fmt.Fprintf(&b, " [%s](%s)", quote.Markdown("Open this scenario"), markdownURL(r.URL))
 	}
 	return b.String() + "\n"
 }
@@ -80,7 +81,7 @@ func (t *Table) write(b *strings.Builder) {
 	}
 	row := func(cells []string) {
 		for _, cell := range cells {
-			b.WriteString("| " + markdownText(cell) + " ")
+			b.WriteString("| " + quote.Markdown(cell) + " ")
 		}
 		b.WriteString("|\n")
 	}
@@ -103,9 +104,9 @@ func markdownWords(words report.Words) string {
 			b.WriteString(markdownCode(w.Text))
 		case w.Strong && text != "":
 			before, after, _ := strings.Cut(w.Text, text)
-			b.WriteString(markdownText(before) + "**" + markdownText(text) + "**" + markdownText(after))
+			b.WriteString(quote.Markdown(before) + "**" + quote.Markdown(text) + "**" + quote.Markdown(after))
 		default:
-			b.WriteString(markdownText(w.Text))
+			b.WriteString(quote.Markdown(w.Text))
 		}
 	}
 	return markdownLine(b.String())

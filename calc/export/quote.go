@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/output/quote"
 )
 
@@ -64,11 +65,7 @@ func slug(name, separator string) string {
 	return cmp.Or(strings.Trim(name[:min(len(name), 200)], separator), "topic")
 }
 
-var (
-	markdownBlock = regexp.MustCompile(`^\s*(?:[-+=]|\d+[.)](?:\s|$))`)
-)
-
-func markdownText(text string) string { return quote.Markdown(text) }
+var markdownBlock = regexp.MustCompile(`^\s*(?:[-+=]|\d+[.)](?:\s|$))`)
 
 // markdownLine keeps the start of a line of Markdown from beginning a list, a heading or a code block.
 func markdownLine(line string) string {
@@ -82,20 +79,10 @@ func markdownLine(line string) string {
 // markdownCode returns text as a code span. Text that could end the span or a table cell is written as plain text.
 func markdownCode(text string) string {
 	if text = calc.Printable(text); text == "" || strings.ContainsAny(text, "`|<>") {
-		return markdownText(text)
+		return quote.Markdown(text)
 	}
 	return "`" + text + "`"
 }
 
 // markdownURL returns a link destination.
-func markdownURL(url string) string {
-	var b strings.Builder
-	for _, c := range []byte(url) {
-		if c <= ' ' || c > '~' || strings.IndexByte("()<>\\\"'`|[]{}*", c) >= 0 {
-			fmt.Fprintf(&b, "%%%02X", c)
-		} else {
-			b.WriteByte(c)
-		}
-	}
-	return b.String()
-}
+func markdownURL(url string) string { return textfmt.PercentEncode(url, "!#$%&+,-./:;=?@^_~") }

@@ -178,18 +178,7 @@ func Encode(pairs Pairs) string {
 }
 
 // escape escapes only what a fragment or a pair cannot hold, which keeps links readable.
-func escape(text string) string {
-	const plain = "-._~!$'()*,;:@/?+"
-	var b strings.Builder
-	for _, c := range []byte(text) {
-		if 'a' <= c && c <= 'z' || '0' <= c && c <= '9' || 'A' <= c && c <= 'Z' || strings.IndexByte(plain, c) >= 0 {
-			b.WriteByte(c)
-		} else {
-			fmt.Fprintf(&b, "%%%02X", c)
-		}
-	}
-	return b.String()
-}
+func escape(text string) string { return textfmt.PercentEncode(text, "-._~!$'()*,;:@/?+") }
 
 // unescape returns text unchanged and false if an escape is incomplete or the result is not UTF-8.
 func unescape(text string) (string, bool) {

@@ -57,7 +57,7 @@ func (r *Request) assumptions() []calc.Assumption {
 		case o.Key == "copies" && a.Value != "1":
 			a.Why = "All replicas count towards the disk, except with cloud storage on the Professional Edition."
 		case o.Assumed != "" && r.timed():
-			a.Why = capital(o.Assumed) + "."
+			a.Why = textfmt.Capital(o.Assumed) + "."
 		default:
 			continue
 		}
@@ -139,7 +139,7 @@ func MergeAssumptions(names []string, lists [][]calc.Assumption) []calc.Assumpti
 		switch some := topics[a]; {
 		case len(some) == len(names):
 		case len(some) > 1:
-			all[i].Why += fmt.Sprintf(" This applies to %s.", firstFew(some, 3))
+			all[i].Why += fmt.Sprintf(" This applies to %s.", textfmt.And(textfmt.First(some, 3)))
 		case some[0] != "":
 			all[i].Key = some[0] + ":" + a.Key
 		}
@@ -156,13 +156,5 @@ func ListAssumptions(assumed []calc.Assumption) string {
 			pairs[i] = topic + "record.keys.distribution=unique" //text:no
 		}
 	}
-	return firstFew(pairs, 10)
-}
-
-// firstFew joins up to limit words, and counts the rest.
-func firstFew(words []string, limit int) string {
-	if len(words) > limit {
-		words = append(words[:limit:limit], fmt.Sprintf("%d more", len(words)-limit))
-	}
-	return textfmt.And(words)
+	return textfmt.And(textfmt.First(pairs, 10))
 }

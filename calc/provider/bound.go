@@ -47,7 +47,7 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	// compare names the value and the limit in one sentence, because tables show only the first.
 	compare := func(sentence string, limit int64) string {
 		if isFact {
-			return fmt.Sprintf(sentence, fmt.Sprintf("%s (%s)", capital(f.Label), r.quantity(a.kind, a.n, limit)), r.quantity(a.kind, limit, limit), r.who())
+			return fmt.Sprintf(sentence, fmt.Sprintf("%s (%s)", textfmt.Capital(f.Label), r.quantity(a.kind, a.n, limit)), r.quantity(a.kind, limit, limit), r.who())
 		}
 		return fmt.Sprintf(sentence, name, show(a.kind, limit), r.who())
 	}
@@ -64,7 +64,7 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	case growing != nil && r.lacksKeys(growing):
 		return r.askForKeys(growing, rule.mayBreach())
 	case growing != nil:
-		v.Sentence = fmt.Sprintf("%s will exceed the limit of %s on %s. %s", capital(f.Label), r.quantity(a.kind, b.Most, b.Most), r.who(), r.growth(growing))
+		v.Sentence = fmt.Sprintf("%s will exceed the limit of %s on %s. %s", textfmt.Capital(f.Label), r.quantity(a.kind, b.Most, b.Most), r.who(), r.growth(growing))
 	case n < b.Least:
 		v.Sentence, nearest = compare(below, b.Least), b.Least
 	case b.Step > 1 && n%b.Step != 0:

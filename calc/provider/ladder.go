@@ -3,11 +3,10 @@ package provider
 import (
 	"fmt"
 	"slices"
-	"strings"
-	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // least returns the smallest disk on which usage b stays below the threshold.
@@ -58,12 +57,6 @@ func (r *Request) resolved(l *Ladder) *Ladder {
 		c.Rungs = append(c.Rungs, g)
 	}
 	return &c
-}
-
-// capital capitalizes the first letter.
-func capital(text string) string {
-	_, n := utf8.DecodeRuneInString(text)
-	return strings.ToUpper(text[:n]) + text[n:]
 }
 
 // level returns the usage at which the threshold is reached.
@@ -146,7 +139,7 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	case !hasDisk:
 		return &Verdict{Effect: Unknown, Missing: []string{"disk"}, Fixes: r.largerDisk(target.least(u.bytes)), Sentence: fmt.Sprintf(
 			"%s %s %s, and the disk size (disk) is not specified. This is %s. %s, %s. A disk of %s stays below that.",
-			r.subject(l), u.verb(), r.size(u.bytes), u.basis, capital(r.when(target)), target.Action, r.sizeUp(target.least(u.bytes))) + u.caveat() + r.otherPlacement(u)}
+			r.subject(l), u.verb(), r.size(u.bytes), u.basis, textfmt.Capital(r.when(target)), target.Action, r.sizeUp(target.least(u.bytes))) + u.caveat() + r.otherPlacement(u)}
 	}
 	used := r.afterTrimming(l, u.bytes, disk)
 	var top *Rung
@@ -209,7 +202,7 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 	if full > 0 {
 		v.Sentence += fmt.Sprintf(" A disk of %s is full after about %s.", r.size(disk), full)
 	}
-	v.Sentence += fmt.Sprintf(" %s, %s. Set horizon to check a limited period.", capital(r.when(last)), last.does())
+	v.Sentence += fmt.Sprintf(" %s, %s. Set horizon to check a limited period.", textfmt.Capital(r.when(last)), last.does())
 	v.propose = func() []Fix {
 		u.largest = u.growing
 		return r.retainLess(l, u, target.level(disk)-r.Limits().Overhead)

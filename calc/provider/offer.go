@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
@@ -188,7 +189,7 @@ func (r *Request) missing(fact string) (keys []string, request string) {
 		return []string{"produce"}, fmt.Sprintf("specify the write throughput%s (produce or topic.produce).", r.without())
 	case fact == "disk.vcpu":
 		keys = slices.DeleteFunc([]string{"disk", "vcpus"}, func(key string) bool { return r.text(key) != "" })
-		return keys, fmt.Sprintf("specify %s.", firstFew(keys, 2))
+		return keys, fmt.Sprintf("specify %s.", textfmt.And(textfmt.First(keys, 2)))
 	case fact == "stored.partition":
 		return []string{"produce", "record.keys"}, "specify the write throughput (produce or topic.produce) and record.keys."
 	}
@@ -216,7 +217,7 @@ func (r *Request) without() string {
 			}
 		}
 		if r.lacks.known = true; len(names) > 0 {
-			r.lacks.text = " of " + firstFew(names, 3)
+			r.lacks.text = " of " + textfmt.And(textfmt.First(names, 3))
 		}
 	}
 	return r.lacks.text

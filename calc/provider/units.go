@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
@@ -39,6 +40,5 @@ func (r *Request) quantity(kind calc.Kind, n, limit int64) string {
 
 // percent formats 100·part/whole, rounded down to one decimal.
 func percent(part, whole int64) string {
-	tenths := intmath.MulDiv(part, 1000, max(whole, 1))
-	return fmt.Sprintf("%d.%d", tenths/10, tenths%10)
+	return textfmt.Fixed(intmath.MulDiv(part, 1000, max(whole, 1)), 1)
 }

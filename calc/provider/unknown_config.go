@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // unknownConfigs holds the keys that a file declares for a topic and that Apache Kafka does not know.
@@ -41,7 +42,7 @@ func (r *Request) unknownConfig(t *Topic) *Verdict {
 		return nil
 	}
 	v := &Verdict{
-		Sentence: fmt.Sprintf("Kafka rejects the topic with \"Unknown topic config name\", because it does not know %s.", firstFew(keys, 5)),
+		Sentence: fmt.Sprintf("Kafka rejects the topic with \"Unknown topic config name\", because it does not know %s.", textfmt.And(textfmt.First(keys, 5))),
 		Fixes:    []Fix{remove(keys)},
 	}
 	if row, synonym, _ := calc.SettingOf(keys[0]); synonym != nil {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
@@ -196,9 +197,9 @@ func (r *Request) lacksKeys(t *Topic) bool {
 // growth explains why a topic never stops growing.
 func (r *Request) growth(t *Topic) string {
 	if r.lacksKeys(t) {
-		return capital(named(t.Name)) + " is compacted and record.keys is not specified. With unique keys it never stops growing."
+		return textfmt.Capital(named(t.Name)) + " is compacted and record.keys is not specified. With unique keys it never stops growing."
 	}
-	return capital(named(t.Name)) + " never stops growing, because nothing limits its size."
+	return textfmt.Capital(named(t.Name)) + " never stops growing, because nothing limits its size."
 }
 
 // largestShare names the largest of several topics.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -182,7 +183,7 @@ func DiskLevels(d *provider.Disk) LevelPlot {
 		p.Summary += fmt.Sprintf(" The disk size is %s.", p.sizes().Text(d.Size))
 	}
 	for _, lane := range p.Lanes {
-		p.Summary += fmt.Sprintf(" %s: %s.", upperFirst(lane.Name), count(lane.Total, "time", "times"))
+		p.Summary += fmt.Sprintf(" %s: %s.", textfmt.Capital(lane.Name), count(lane.Total, "time", "times"))
 	}
 	return p
 }

@@ -16,20 +16,14 @@ type retentionLimits struct {
 }
 
 // localRetention returns the limits that the broker applies to its own disk.
-func localRetention(c calc.LogConfig) retentionLimits {
-	l := retentionLimits{msKey: "retention.ms", bytesKey: "retention.bytes"}
+func localRetention(c calc.LogConfig) (l retentionLimits) {
 	l.ms, l.bytes = c.LocalRetention()
-	if uploads(c) && c.LocalRetentionMs != -2 {
-		l.msKey = "local.retention.ms"
-	}
-	if uploads(c) && c.LocalRetentionBytes != -2 {
-		l.bytesKey = "local.retention.bytes"
-	}
+	l.msKey, l.bytesKey = c.LocalRetentionKeys()
 	return l
 }
 
 // uploads reports whether the log uploads closed segments to remote storage.
-func uploads(c calc.LogConfig) bool { return c.RemoteStorage && !c.RemoteCopyDisable }
+func uploads(c calc.LogConfig) bool { return c.TieredCopy() }
 
 func isSizeReason(r calc.Reason) bool { return r == calc.BySize || r == calc.ByLocalSize }
 

@@ -3,7 +3,8 @@ package report
 import (
 	"slices"
 	"strings"
-	"unicode/utf8"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Word is a fragment of a sentence: plain text, a figure (Strong) or a config key (Code). If Key is set, the
@@ -58,14 +59,9 @@ func marked(text string) (w Words) {
 // asSentence capitalizes a clause and ends it with a period. A leading config key keeps its case.
 func asSentence(clause string) string {
 	if first, _, _ := strings.Cut(clause, " "); !strings.ContainsAny(first, ".=") {
-		clause = upperFirst(clause)
+		clause = textfmt.Capital(clause)
 	}
 	return strings.TrimSuffix(clause, ".") + "."
-}
-
-func upperFirst(s string) string {
-	_, n := utf8.DecodeRuneInString(s)
-	return strings.ToUpper(s[:n]) + s[n:]
 }
 
 // After returns the words that follow a prefix of their text.

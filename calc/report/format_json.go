@@ -1,8 +1,6 @@
 package report
 
 import (
-	"bytes"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"math"
@@ -16,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/secret"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // JSONFormat identifies the JSON of an answer. An incompatible change increments its number.
@@ -56,12 +55,8 @@ func ProblemsJSON(problems []*calc.FieldError, o Options) ([]byte, error) {
 }
 
 func indented(v any) ([]byte, error) {
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false)
-	e.SetIndent("", "  ")
-	err := e.Encode(v)
-	return escapeControls(b.Bytes()), err
+	document, err := format.IndentedJSON(v)
+	return escapeControls(document), err
 }
 
 // escapeControls escapes the control characters that package json leaves alone and that terminals act on.
@@ -322,15 +317,9 @@ type jsonChange struct {
 }
 
 func changesOf(a *calc.Answer) []jsonChange {
-	when := func(at calc.Millis) *calc.Millis {
-		if at == calc.Never {
-			return nil
-		}
-		return &at
-	}
 	out := []jsonChange{}
 	for _, c := range ChangesOf(a) {
-		out = append(out, jsonChange{c.At, c.To.RetentionMs, c.To.RetentionBytes, c.Segments, c.Log, when(c.Deleted), when(c.Back), c.Freed, c.AtOnce})
+		out = append(out, jsonChange{c.At, c.To.RetentionMs, c.To.RetentionBytes, c.Segments, c.Log, format.TimeOrNull(c.Deleted), format.TimeOrNull(c.Back), c.Freed, c.AtOnce})
 	}
 	return out
 }
@@ -362,14 +351,10 @@ func countsOf(c calc.Counts) jsonCounts {
 		}
 		return m
 	}
-	out := jsonCounts{
+	return jsonCounts{
 		Rolls: c.Rolls, RollsBy: by(c.RollsBy), Deletions: c.Deletions, DeletionsBy: by(c.DeletionsBy),
-		Removals: c.Removals, Rejected: c.Rejected,
+		Removals: c.Removals, Rejected: c.Rejected, FirstDeletion: format.TimeOrNull(c.FirstDeletion),
 	}
-	if c.FirstDeletion != calc.Never {
-		out.FirstDeletion = &c.FirstDeletion
-	}
-	return out
 }
 
 func boundOf(a *calc.Answer, b calc.Bound) jsonBound {

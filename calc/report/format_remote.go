@@ -2,6 +2,7 @@ package report
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // jsonRemote describes the remote storage of a tiered log.
@@ -45,14 +46,8 @@ func remoteOf(a *calc.Answer) *jsonRemote {
 	t := a.Timeline
 	u, peak, counts := t.At(t.Until()).Usage(), t.Peak().Remote, t.Counts()
 	r := &jsonRemote{peak.At, peak.Bytes, u.Remote, u.RemoteStored, u.RemoteSegments, counts.Copied, counts.RemoteDeletions, []jsonOutage{}}
-	some := func(m calc.Millis) *calc.Millis {
-		if m == calc.Never {
-			return nil
-		}
-		return &m
-	}
 	for _, e := range outagesOf(a) {
-		r.Outages = append(r.Outages, jsonOutage{e.From, some(e.To), e.Healthy, e.Peak.At, e.Peak.Bytes, some(e.Back)})
+		r.Outages = append(r.Outages, jsonOutage{e.From, format.TimeOrNull(e.To), e.Healthy, e.Peak.At, e.Peak.Bytes, format.TimeOrNull(e.Back)})
 	}
 	return r
 }

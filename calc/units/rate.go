@@ -307,8 +307,7 @@ func (r Ratio) Terms() (compressed, uncompressed int64) {
 // String is the ratio as a percentage to two places after the point: 25%.
 func (r Ratio) String() string {
 	num, den := r.Terms()
-	n := intmath.MulDivUp(num, 10_000, den)
-	return strings.TrimRight(strings.TrimRight(fmt.Sprintf("%d.%02d", n/100, n%100), "0"), ".") + "%"
+	return textfmt.Decimal(intmath.MulDivUp(num, 10_000, den), 2) + "%"
 }
 
 // ParseRatio reads how far records compress: 0.25, 25% and 4:1 all say to a quarter. It must be above 0 and below 2,

@@ -2,6 +2,8 @@
 package textfmt
 
 import (
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -58,4 +60,47 @@ func Clip(text string, limit int) string {
 		end += size
 	}
 	return text[:end] + "…"
+}
+
+// First returns at most some items, and then the number of the others, such as "3 more".
+func First(items []string, most int) []string {
+	if len(items) <= most {
+		return items
+	}
+	return append(items[:most:most], fmt.Sprintf("%s more", Number(len(items)-most)))
+}
+
+// Sentences joins the sentences that are not empty.
+func Sentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
+}
+
+// Capital capitalizes the first letter.
+func Capital(text string) string {
+	_, n := utf8.DecodeRuneInString(text)
+	return strings.ToUpper(text[:n]) + text[n:]
+}
+
+// Decimal writes n / 10^places without trailing zeros.
+func Decimal[N Integer](n N, places int) string {
+	return strings.TrimSuffix(strings.TrimRight(Fixed(n, places), "0"), ".")
+}
+
+// Fixed writes n / 10^places with all its decimals, of which there is at least one.
+func Fixed[N Integer](n N, places int) string {
+	digits := fmt.Sprintf("%.*d", places+1, n)
+	return digits[:len(digits)-places] + "." + digits[len(digits)-places:]
+}
+
+// PercentEncode escapes all bytes for a URL, apart from ASCII letters, digits and those in keep.
+func PercentEncode(text, keep string) string {
+	var b strings.Builder
+	for _, c := range []byte(text) {
+		if 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || strings.IndexByte(keep, c) >= 0 {
+			b.WriteByte(c)
+		} else {
+			fmt.Fprintf(&b, "%%%02X", c)
+		}
+	}
+	return b.String()
 }

@@ -30,7 +30,7 @@ func DoublingTime(settled calc.Millis) (at, horizon calc.Millis) {
 // its steady state.
 func BusiestRate(s calc.Scenario, settles calc.Millis) calc.Rate {
 	window := max(calc.Minute, min(settles, s.Horizon()))
-	if ms, _ := LocalRetention(s.Log()); ms >= 0 {
+	if ms, _ := s.Log().LocalRetention(); ms >= 0 {
 		window = max(calc.Minute, min(window, ms))
 	}
 	return calc.RateOf(calc.Bytes(intmath.MulDivUp(int64(s.MostBytes(window)), int64(calc.Hour), int64(window))), calc.Hour)
@@ -66,19 +66,3 @@ func DoubledFullText(after, span calc.Millis) string {
 	}
 	return fmt.Sprintf("after %s", format.Duration(after))
 }
-
-// LocalRetention returns the limits of the data on a broker's disk. A negative value is unlimited.
-func LocalRetention(log calc.LogConfig) (calc.Millis, calc.Bytes) {
-	const inherit = -2
-	ms, size := log.RetentionMs, log.RetentionBytes
-	if Tiered(log) && log.LocalRetentionMs != inherit {
-		ms = log.LocalRetentionMs
-	}
-	if Tiered(log) && log.LocalRetentionBytes != inherit {
-		size = log.LocalRetentionBytes
-	}
-	return ms, size
-}
-
-// Tiered reports whether a log's segments are uploaded to remote storage.
-func Tiered(log calc.LogConfig) bool { return log.RemoteStorage && !log.RemoteCopyDisable }

@@ -1,12 +1,11 @@
 package cluster
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -128,7 +127,7 @@ type answerJSON struct {
 // bytes, and null means never.
 func (r *Result) JSON(warnings []string) ([]byte, error) {
 	span, peak := r.Cluster.Peak()
-	return plainJSON(answerJSON{
+	return format.JSON(answerJSON{
 		Format: jsonFormat, Version: r.Version.String(), Sentence: r.Sentence(), Horizon: r.Horizon, Span: r.Span,
 		Topics: r.Topics, Replicas: r.Replicas, Classes: r.Classes, Internal: r.Internal,
 		Peak: peak, PeakAt: calc.Millis(span) * r.Span, Cluster: courseJSON(r.Cluster),
@@ -144,10 +143,10 @@ func (r *Result) JSON(warnings []string) ([]byte, error) {
 			return moveJSON{m.Partition.String(), m.Broker, m.From, m.To, r.MovesAt, m.FromPeak, m.Bytes}
 		}),
 		Copies: convert(r.Copies, func(c Copy) copyJSON {
-			return copyJSON{r.Changes[c.Change].At, c.Replicas, c.Bytes, int64(c.Written), timeOrNull(c.Takes)}
+			return copyJSON{r.Changes[c.Change].At, c.Replicas, c.Bytes, int64(c.Written), format.TimeOrNull(c.Takes)}
 		}),
 		Returns: convert(r.Returns, func(t TopicReturn) returnJSON {
-			return returnJSON{r.Changes[t.Change].At, t.Topic, t.Replicas, timeOrNull(t.First), timeOrNull(max(t.Last, t.First)), t.Freed}
+			return returnJSON{r.Changes[t.Change].At, t.Topic, t.Replicas, format.TimeOrNull(t.First), format.TimeOrNull(max(t.Last, t.First)), t.Freed}
 		}),
 		Inferred: measured.Inferred(Sizes(r.layout.d)...), Unknown: r.layout.gaps.Names(), Highest: orNull(r.layout.highest),
 		Assumed:  append([]calc.Assumption{}, r.Assumed...),
@@ -165,7 +164,7 @@ func (r *Result) dirToJSON(d Dir) dirJSON {
 	if d.Size > 0 {
 		out.Size = &d.Size
 		for k, at := range d.Crosses {
-			out.Crosses = append(out.Crosses, crossingJSON{Levels[k], timeOrNull(at), timeOrNull(d.Surely[k])})
+			out.Crosses = append(out.Crosses, crossingJSON{Levels[k], format.TimeOrNull(at), format.TimeOrNull(d.Surely[k])})
 		}
 	}
 	return out
@@ -175,7 +174,7 @@ func choiceToJSON(c Choice) choiceJSON {
 	of := func(i placement.Imbalance) imbalanceJSON {
 		return imbalanceJSON{i.Largest, i.Smallest, i.Even, i.Permille()}
 	}
-	return choiceJSON{c.Policy.String(), c.Seed, of(c.Bytes), of(c.Rate), timeOrNull(c.Full), c.Fulls}
+	return choiceJSON{c.Policy.String(), c.Seed, of(c.Bytes), of(c.Rate), format.TimeOrNull(c.Full), c.Fulls}
 }
 
 // convert maps a slice. The result is never nil, so an empty list is encoded as [].
@@ -185,13 +184,6 @@ func convert[From, To any](items []From, f func(From) To) []To {
 		out[i] = f(item)
 	}
 	return out
-}
-
-func timeOrNull(at calc.Millis) *calc.Millis {
-	if at == calc.Never {
-		return nil
-	}
-	return &at
 }
 
 func orNull[T ~int64](n T) *T {
@@ -221,13 +213,5 @@ func ProblemsJSON(err error, warnings []string) ([]byte, error) {
 		}
 		out.Problems = append(out.Problems, one)
 	}
-	return plainJSON(out)
-}
-
-func plainJSON(v any) ([]byte, error) {
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false)
-	err := e.Encode(v)
-	return b.Bytes(), err
+	return format.JSON(out)
 }

@@ -442,19 +442,11 @@ func parseCount(text string) (int, error) {
 
 // TopicList names the first few of some topics: "topic a" or "topics a, b and c".
 func TopicList(names []string) string {
-	const most = 3
 	if len(names) == 0 {
 		return "no topics"
-	}
-	shown := convert(names[:min(len(names), most)], func(name string) string { return textfmt.Clip(calc.Printable(name), 60) })
-	if len(names) == 1 && names[0] == defaultTopic {
+	} else if len(names) == 1 && names[0] == defaultTopic {
 		return "the topic"
 	}
-	if len(names) == 1 {
-		return "topic " + shown[0] //text:yes
-	}
-	if more := len(names) - most; more > 0 {
-		shown = append(shown, fmt.Sprintf("%d more", more))
-	}
-	return "topics " + textfmt.And(shown) //text:yes
+	shown := convert(textfmt.First(names, 3), func(name string) string { return textfmt.Clip(calc.Printable(name), 60) })
+	return textfmt.Plural(len(names), "topic ", "topics ") + textfmt.And(shown) //text:yes
 }

@@ -85,10 +85,7 @@ func Permille(part, total units.Bytes) int64 {
 func Percent(permille int64) string { return fmt.Sprintf("%d %%", intmath.Add(permille, 5)/10) }
 
 // Factor formats thousandths with two decimals, such as "1.98".
-func Factor(permille int64) string {
-	hundredths := (permille + 5) / 10
-	return fmt.Sprintf("%d.%02d", hundredths/100, hundredths%100)
-}
+func Factor(permille int64) string { return textfmt.Fixed((permille+5)/10, 2) }
 
 // Duration formats a time in its two largest units, rounded down.
 func Duration(t units.Millis) string {

@@ -1,7 +1,6 @@
 package format
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -75,7 +74,7 @@ func (u Unit) Number(b units.Bytes, places int) string {
 	if places == 0 {
 		return textfmt.Number(n)
 	}
-	return fmt.Sprintf("%d.%0*d", n/steps, places, n%steps)
+	return textfmt.Fixed(n, places)
 }
 
 func powerOfTen(exponent int) int64 {

@@ -33,10 +33,10 @@ func (m *Metadata) Sentence() string {
 // JSON returns the result as partsize-metadata-check/1.
 func (m *Metadata) JSON() ([]byte, error) {
 	if m.Finding == nil {
-		return indentedJSON(metadataJSON{Sentence: m.Sentence(), Assumed: []calc.Assumption{}, Format: metadataFormat,
+		return format.IndentedJSON(metadataJSON{Sentence: m.Sentence(), Assumed: []calc.Assumption{}, Format: metadataFormat,
 			Verdict: "nothing to check", Topics: []metadataTopicJSON{}, Traps: []trapJSON{}, Warnings: append([]string{}, m.Warnings...)})
 	}
-	return indentedJSON(metadataJSONOf(m.Finding, m.Assumed, m.Warnings))
+	return format.IndentedJSON(metadataJSONOf(m.Finding, m.Assumed, m.Warnings))
 }
 
 // Draft returns the verdict and its cause. The caller adds the question and the fix.

@@ -1,10 +1,9 @@
 package render
 
 import (
-	"fmt"
-	"strings"
-
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 const metadataFormat = "partsize-metadata-check/1"
@@ -109,7 +108,7 @@ func metadataJSONOf(f *calc.MetadataFinding, assumed []calc.Assumption, warnings
 	j := metadataJSON{
 		Format: metadataFormat, Verdict: f.Verdict.String(), Unsafe: Unsafe(f), From: some(f.From), Covered: f.Covered,
 		Retention: some(f.Retention), Horizon: f.Horizon, Topics: []metadataTopicJSON{}, Traps: []trapJSON{},
-		Restart: &restartJSON{f.Restart.At, f.Chosen, f.Restart.Segments, f.Restart.Stored, money(f.Restart.Cost), price(f.Price)},
+		Restart: &restartJSON{f.Restart.At, f.Chosen, f.Restart.Segments, f.Restart.Stored, money(f.Restart.Cost), textfmt.Decimal(f.Price, 9)},
 		Least:   &leastJSON{Retention: some(f.Least.Time), Why: f.Least.Why, Advised: some(f.Least.Advised)},
 		Disk: &metadataDisksJSON{diskOfMetadata(f.Disk), diskOfMetadata(f.Advised), diskOfMetadata(f.Default),
 			f.PerYear, f.Events},
@@ -142,15 +141,5 @@ func diskOfMetadata(d calc.MetadataDisk) metadataDiskJSON {
 
 // money formats billionths with two decimals, rounded up.
 func money(billionths int64) string {
-	cents := billionths / 10_000_000
-	if billionths%10_000_000 > 0 {
-		cents++
-	}
-	return fmt.Sprintf("%d.%02d", cents/100, cents%100)
-}
-
-// price formats billionths without rounding.
-func price(billionths int64) string {
-	text := fmt.Sprintf("%d.%09d", billionths/1_000_000_000, billionths%1_000_000_000)
-	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
+	return textfmt.Fixed(intmath.MulDivUp(billionths, 1, 10_000_000), 2)
 }

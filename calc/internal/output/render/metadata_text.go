@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -53,7 +54,7 @@ func (m *Metadata) WriteDetails(l layout.Writer) {
 	l.Table(m.retentionTable())
 	l.Table(termTable(f))
 	if r := f.Restart; f.Verdict == calc.VerdictAtRisk || f.Chosen {
-		l.Paragraph(restartText(f) + " " + fmt.Sprintf("They cost %s per month until deleted manually (at %s per GiB).", money(r.Cost), price(f.Price)))
+		l.Paragraph(restartText(f) + " " + fmt.Sprintf("They cost %s per month until deleted manually (at %s per GiB).", money(r.Cost), textfmt.Decimal(f.Price, 9)))
 	}
 	t := layout.Table{Title: fmt.Sprintf("Metadata disk usage: peak in %s", f.Horizon), Indented: true, Rows: [][]string{{"Retention", "per broker", "total"}}} //text:yes
 	names := []string{"current", "recommended", "default"}                                                                                                      //text:yes
@@ -70,7 +71,7 @@ func (m *Metadata) WriteDetails(l layout.Writer) {
 			items = append(items, p.Key+": "+p.Value)
 		}
 		if more > 0 {
-			items = append(items, fmt.Sprintf("and %s", count(int64(more), "more topic")))
+			items = append(items, fmt.Sprintf("and %s", textfmt.Count(more, "more topic", "more topics")))
 		}
 		l.Heading(fmt.Sprintf("Warning: %s", trap.Kind.Title()))
 		l.List("", append(items, trap.Why, trap.Way))
@@ -114,7 +115,7 @@ func restartText(f *calc.MetadataFinding) string {
 	if f.Chosen {
 		worst = ""
 	}
-	return fmt.Sprintf("If all brokers restart at %s%s: %s orphaned, %s.", r.At, worst, count(r.Segments, "segment"), both(r.Stored))
+	return fmt.Sprintf("If all brokers restart at %s%s: %s orphaned, %s.", r.At, worst, textfmt.Count(r.Segments, "segment", "segments"), both(r.Stored))
 }
 
 // windowTable shows the life cycle of the first segment at risk and of its metadata.

@@ -40,9 +40,9 @@ func (c *Service) Headline() string {
 // JSON returns the result as partsize-check/1 or partsize-check-all/1.
 func (c *Service) JSON() ([]byte, error) {
 	if c.Rows != nil {
-		return indentedJSON(c.tableJSON())
+		return format.IndentedJSON(c.tableJSON())
 	}
-	return indentedJSON(c.resultJSON())
+	return format.IndentedJSON(c.resultJSON())
 }
 
 // Summary returns the headline and the deciding verdict.

@@ -30,7 +30,7 @@ func (c *Service) Draft(d brief.Draft, verdict string) brief.Draft {
 	case decides.Effect < provider.Noted && c.aboutDisk(decides) && !c.Usage.Unbounded:
 		d.Status, d.Headline = cmp.Or(d.Status, brief.Tight), fmt.Sprintf("%s by %s: %s", decides.Effect.Label(), name, known)
 		if _, action, found := strings.Cut(decides.Sentence, "%), and "); found {
-			d.Cause = strings.Replace(strings.ToUpper(action[:1])+action[1:], " This is the simulated peak.", "", 1)
+			d.Cause = strings.Replace(textfmt.Capital(action), " This is the simulated peak.", "", 1)
 		}
 		if decides.Rule == "" && verdict != "" {
 			d.Headline = verdict

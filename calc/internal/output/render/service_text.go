@@ -48,7 +48,7 @@ func (c *Service) writeRows(l layout.Writer) {
 		}
 		items := append([]string{finding(v)}, fixTexts(v.Fixes)...)
 		if row.Others > 0 {
-			items = append(items, fmt.Sprintf("and %s: see --service %s", count(int64(row.Others), "more finding"), v.Service))
+			items = append(items, fmt.Sprintf("and %s: see --service %s", textfmt.Count(row.Others, "more finding", "more findings"), v.Service))
 		}
 		if v.Rule != "" {
 			items = append(items, fmt.Sprintf("Source: %s (checked %s)", v.Source.URL, v.Source.Read))
@@ -102,7 +102,7 @@ func outcome(e provider.Effect, assumed []calc.Assumption) string {
 
 func (c *Service) subjectText() string {
 	s := c.subject()
-	text := count(int64(s.Topics), "topic") + ", " + count(s.Partitions, "partition")
+	text := textfmt.Count(s.Topics, "topic", "topics") + ", " + textfmt.Count(s.Partitions, "partition", "partitions")
 	if len(s.Internal) > 0 {
 		text += ". " + fmt.Sprintf("Internal topics, not checked or counted: %s", strings.Join(s.Internal, ", "))
 	}
@@ -112,7 +112,7 @@ func (c *Service) subjectText() string {
 func (c *Service) usageText(units format.Units) string {
 	u, scope := c.Usage, "the instance"
 	if u.Scope == provider.BrokerStorage {
-		scope = fmt.Sprintf("the fullest disk of %s", count(u.Brokers, "broker"))
+		scope = fmt.Sprintf("the fullest disk of %s", textfmt.Count(u.Brokers, "broker", "brokers"))
 	}
 	what := "Peak usage"
 	if slices.ContainsFunc(c.Request.Topics, func(t provider.Topic) bool { return t.Traffic == nil }) {
@@ -189,7 +189,7 @@ func writeDisk(l layout.Writer, d *provider.Disk, units format.Units) {
 	var items []string
 	for kind, n := range d.Counts {
 		if n > 0 {
-			items = append(items, fmt.Sprintf("%s: %s", provider.Cleaning(kind), count(n, "time")))
+			items = append(items, fmt.Sprintf("%s: %s", provider.Cleaning(kind), textfmt.Count(n, "time", "times")))
 		}
 	}
 	for _, k := range d.Kept[:min(len(d.Kept), mostListed)] {

@@ -3,29 +3,19 @@
 package render
 
 import (
-	"bytes"
-	"encoding/json"
-	"fmt"
-
-	"github.com/dustin/go-humanize/english"
-
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // mostListed limits the rows of a table of topics.
 const mostListed = 20
-
-// count formats a number with a noun whose plural ends in s.
-func count(n int64, noun string) string {
-	return fmt.Sprintf("%d %s", n, english.PluralWord(int(min(n, 2)), noun, noun+"s"))
-}
 
 // moreTopics describes the rows that a table of topics leaves out.
 func moreTopics(all int) string {
 	if all <= mostListed {
 		return ""
 	}
-	return count(int64(all-mostListed), "more topic")
+	return textfmt.Count(all-mostListed, "more topic", "more topics")
 }
 
 // both formats a size in binary and decimal units.
@@ -34,14 +24,4 @@ func both(b calc.Bytes) string {
 		return b.String()
 	}
 	return b.String() + " (" + b.Decimal() + ")"
-}
-
-// indentedJSON returns a value as indented JSON.
-func indentedJSON(value any) ([]byte, error) {
-	var b bytes.Buffer
-	encoder := json.NewEncoder(&b)
-	encoder.SetIndent("", "  ")
-	encoder.SetEscapeHTML(false)
-	err := encoder.Encode(value)
-	return b.Bytes(), err
 }

@@ -117,10 +117,7 @@ func (r *Result) defaultSentences(q quote) (sentences []string) {
 	if t.Settings == nil {
 		return nil
 	}
-	what := t.what(q)
-	if more := len(what) - maxSettings; more > 0 {
-		what = append(what[:maxSettings], fmt.Sprintf("%d more", more))
-	}
+	what := textfmt.First(t.what(q), maxSettings)
 	sentences = append(sentences, fmt.Sprintf("The %s: %s.", textfmt.Plural(len(what), "default changes", "defaults change"), strings.Join(what, ", ")))
 	effect := ""
 	switch {

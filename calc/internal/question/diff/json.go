@@ -1,7 +1,6 @@
 package diff
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 
@@ -83,7 +82,7 @@ func (r *Result) JSON() ([]byte, error) {
 			out.Disk.Broker, out.Disk.LogDir = &d.After.Broker, &d.After.Path
 		}
 	}
-	return indented(out)
+	return format.IndentedJSON(out)
 }
 
 func (f Figure) bytesOrNull() *calc.Bytes {
@@ -107,17 +106,8 @@ func ProblemsJSON(err error, warnings []string) ([]byte, error) {
 		return nil, err
 	}
 	out.Format = jsonFormat
-	return indented(out)
+	return format.IndentedJSON(out)
 }
 
 // list returns items that are encoded as [] if there are none.
 func list[T any](items []T) []T { return append([]T{}, items...) }
-
-func indented(value any) ([]byte, error) {
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetIndent("", "  ")
-	e.SetEscapeHTML(false)
-	err := e.Encode(value)
-	return b.Bytes(), err
-}

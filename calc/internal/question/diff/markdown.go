@@ -72,10 +72,7 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 
 func (r *Result) row(t *Topic) string {
 	before, after, difference := t.cells(r.units())
-	what := t.what(code)
-	if more := len(what) - maxSettings; more > 0 {
-		what = append(what[:maxSettings], fmt.Sprintf("%d more", more))
-	}
+	what := textfmt.First(t.what(code), maxSettings)
 	return fmt.Sprintf("| %s | %s | %s | %s | %s |\n", code(t.Name), before, after, difference, strings.Join(what, ", "))
 }
 

@@ -169,13 +169,11 @@ func factor(permille int64) string {
 	case permille < 10:
 		return fmt.Sprintf("0.%03d", permille)
 	}
-	return strings.TrimSuffix(strings.TrimRight(format.Factor(permille), "0"), ".")
+	return textfmt.Decimal((permille+5)/10, 2)
 }
 
 // percent formats hundredths of a percent exactly.
-func percent(n int64) string {
-	return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%02d", n/100, n%100), "0"), ".") + " %"
-}
+func percent(n int64) string { return textfmt.Decimal(n, 2) + " %" }
 
 func (d Dir) percent() string { return format.Percent(format.Permille(d.Peak, d.Size)) }
 
@@ -228,15 +226,11 @@ func (d *Disk) sentences(q quote) string {
 
 // nameList names the first few topics.
 func nameList(names []string, q quote) string {
-	const most = 10
-	var shown []string
-	for _, name := range names[:min(len(names), most)] {
-		shown = append(shown, q(name))
+	var quoted []string
+	for _, name := range names {
+		quoted = append(quoted, q(name))
 	}
-	if more := len(names) - most; more > 0 {
-		shown = append(shown, textfmt.Number(more)+" more")
-	}
-	return textfmt.And(shown)
+	return textfmt.And(textfmt.First(quoted, 10))
 }
 
 // alerts returns one paragraph for each flag that a topic has.

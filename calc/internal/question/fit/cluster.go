@@ -244,7 +244,7 @@ func (c *Cluster) shorter(t *cluster.Topic, share calc.Bytes) (key, value string
 	if ms -= s.Broker().RetentionCheckInterval + log.FileDeleteDelayMs; ms >= 4*calc.Day {
 		unit = calc.Day
 	}
-	if key = "retention.ms"; cluster.Tiered(log) {
+	if key = "retention.ms"; log.TieredCopy() {
 		key = "local.retention.ms"
 	}
 	if ms < unit {

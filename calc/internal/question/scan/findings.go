@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/internal/output/render"
 )
 
@@ -417,12 +418,9 @@ func (m *model) strayDirectory(d *logDir, strays []snapshot.Entry) Finding {
 
 var partitionDirectory = regexp.MustCompile(`^(.+)-\d+(?:\.[\w-]+-(?:stray|future))?$`) //text:no
 
-// firstOf joins the first few names, and counts the others.
+// firstOf joins the first few names, and counts the others unless there is only one.
 func firstOf(names []string, most int) string {
-	if len(names) > most+1 {
-		names = append(slices.Clone(names[:most]), fmt.Sprintf("%s more", textfmt.Number(len(names)-most)))
-	}
-	return textfmt.And(names)
+	return textfmt.And(textfmt.First(names, len(layout.FirstRows(names, most))))
 }
 
 func (m *model) isTiered() bool {

@@ -1,8 +1,6 @@
 package scan
 
 import (
-	"bytes"
-	"encoding/json"
 	"fmt"
 	"math"
 
@@ -10,11 +8,12 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/layout"
 )
 
 // JSON returns the result as partsize-scan/1.
-func (r *Result) JSON() ([]byte, error) { return indented(r) }
+func (r *Result) JSON() ([]byte, error) { return format.IndentedJSON(r) }
 
 // ProblemsJSON returns the problems of an input as partsize-scan/1.
 func ProblemsJSON(problems []*calc.FieldError, warnings []string) ([]byte, error) {
@@ -28,16 +27,7 @@ func ProblemsJSON(problems []*calc.FieldError, warnings []string) ([]byte, error
 	for _, p := range problems {
 		all = append(all, problem{p.Key, calc.Printable(p.Value), calc.Printable(p.Problem), p.WayOut()})
 	}
-	return indented(map[string]any{"format": Format, "problems": all, "warnings": append([]string{}, warnings...)})
-}
-
-func indented(v any) ([]byte, error) {
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false)
-	e.SetIndent("", "  ")
-	err := e.Encode(v)
-	return b.Bytes(), err
+	return format.IndentedJSON(map[string]any{"format": Format, "problems": all, "warnings": append([]string{}, warnings...)})
 }
 
 // WriteDetails writes the whole result, with at most some rows in each table.

@@ -161,7 +161,7 @@ func (s *solver) lacksLocalRetention(a *attempt) (name string, lacks bool) {
 	for _, t := range a.workload.Topics {
 		p := &a.workload.Profiles[t.Profiles[0]]
 		in, size := p.Scenario.Input(), p.Peak*calc.Bytes(len(t.Profiles))
-		if cluster.Tiered(p.Scenario.Log()) && p.Rate > 0 && !in.IsSet("local.retention.ms") && !in.IsSet("local.retention.bytes") && size > most {
+		if new(p.Scenario.Log()).TieredCopy() && p.Rate > 0 && !in.IsSet("local.retention.ms") && !in.IsSet("local.retention.bytes") && size > most {
 			name, most = t.Name, size
 		}
 	}

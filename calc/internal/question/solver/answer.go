@@ -139,7 +139,7 @@ func (s *solver) guardsProtect(r *Solution, a *attempt) bool {
 // hottest partition receives in that time. It also updates r.RetentionBytes.
 func retentionConfig(r *Solution, hottest calc.Scenario) map[string]int64 {
 	log := hottest.Log()
-	ms, guard := cluster.LocalRetention(log)
+	ms, guard := log.LocalRetention()
 	if ms >= 0 {
 		if written := hottest.MostBytes(ms); guard < 0 || written < guard {
 			guard = written
@@ -148,7 +148,7 @@ func retentionConfig(r *Solution, hottest calc.Scenario) map[string]int64 {
 	if r.RetentionBytes == nil || guard > *r.RetentionBytes {
 		r.RetentionBytes = &guard
 	}
-	if cluster.Tiered(log) {
+	if log.TieredCopy() {
 		return map[string]int64{"local.retention.ms": int64(ms), "local.retention.bytes": int64(guard), "retention.ms": int64(log.RetentionMs)}
 	}
 	return map[string]int64{"retention.ms": int64(ms), "retention.bytes": int64(guard)}
@@ -250,7 +250,7 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 		bought, count = *r.StorageBytes, 1
 	}
 	disks, remote := format.Cents(bought, count, s.price), int64(0)
-	number := func(cents int64) json.Number { return json.Number(fmt.Sprintf("%d.%02d", cents/100, cents%100)) }
+	number := func(cents int64) json.Number { return json.Number(textfmt.Fixed(cents, 2)) }
 	sentence := fmt.Sprintf("The disks cost %s per month.", format.Money(disks))
 	if r.RemoteBytes > 0 {
 		in := a.workload.Profiles[0].Scenario.Input()
@@ -431,7 +431,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 func (s *solver) keptBySize(a *attempt) calc.Millis {
 	shortest := calc.Never
 	for _, p := range a.workload.Profiles {
-		if ms, size := cluster.LocalRetention(p.Scenario.Log()); ms < 0 && size >= 0 && p.Rate > 0 {
+		if ms, size := p.Scenario.Log().LocalRetention(); ms < 0 && size >= 0 && p.Rate > 0 {
 			shortest = min(shortest, calc.Millis(intmath.MulDiv(int64(size), 1000, int64(p.Rate))))
 		}
 	}

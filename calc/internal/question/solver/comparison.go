@@ -79,7 +79,7 @@ func (s *solver) addComparison(r *Solution, a *attempt) {
 // time, it uses the size limit or else the horizon.
 func productOf(p *cluster.Profile, horizon calc.Millis, replicas int64) calc.Bytes {
 	const most = 1 << 61
-	ms, size := cluster.LocalRetention(p.Scenario.Log())
+	ms, size := p.Scenario.Log().LocalRetention()
 	if ms < 0 && size >= 0 && p.Rate > 0 {
 		return calc.Bytes(min(intmath.MulDiv(int64(size), replicas, 1), most))
 	}
@@ -96,7 +96,7 @@ func productOf(p *cluster.Profile, horizon calc.Millis, replicas int64) calc.Byt
 // reasonFor returns the kind of term that explains why a partition's data differs from the product.
 func reasonFor(p *cluster.Profile, difference calc.Bytes) string {
 	log, in := p.Scenario.Log(), p.Scenario.Input()
-	_, size := cluster.LocalRetention(log)
+	_, size := log.LocalRetention()
 	switch {
 	case p.Rate == 0:
 		return "existing"
@@ -117,7 +117,7 @@ func reasonFor(p *cluster.Profile, difference calc.Bytes) string {
 // formula returns the rule of thumb in words, with the values if there is a single topic.
 func (s *solver) formula(a *attempt) string {
 	if t := a.topics.Topics; len(t) == 1 && t[0].Count <= 1 && !t[0].Produce.Zero() {
-		if ms, _ := cluster.LocalRetention(a.workload.Profiles[0].Scenario.Log()); ms >= 0 {
+		if ms, _ := a.workload.Profiles[0].Scenario.Log().LocalRetention(); ms >= 0 {
 			rate := t[0].Produce.Decimal()
 			if s.units == format.Binary {
 				rate = t[0].Produce.String()

@@ -1,7 +1,6 @@
 package solver
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -232,11 +231,7 @@ func (r *Result) marshal(value any) ([]byte, error) {
 			Warnings []string  `json:"warnings"`
 		}{r.Format, r.Problems, r.Warnings}
 	}
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false)
-	err := e.Encode(value)
-	return b.Bytes(), err
+	return format.JSON(value)
 }
 
 // problem records a reason why the answer does not fit.

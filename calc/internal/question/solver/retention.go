@@ -53,7 +53,7 @@ func (s *solver) longestRetention() (*attempt, error) {
 
 // isStepped reports whether the simulation of a partition visits every segment, and cannot fast-forward.
 func isStepped(p cluster.Profile) bool {
-	return cluster.Tiered(p.Scenario.Log()) || p.Scenario.Input().IsSet("produce.growth")
+	return new(p.Scenario.Log()).TieredCopy() || p.Scenario.Input().IsSet("produce.growth")
 }
 
 // bracket returns the longest attempt that fits, or else the shortest.

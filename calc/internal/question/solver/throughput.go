@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -125,10 +126,8 @@ func (s *solver) trafficText(a *attempt) string {
 	return fmt.Sprintf("%s times the throughput of every topic", factor)
 }
 
-// factorText formats a value of [attempt.traffic] without trailing zeros.
-func factorText(x int64) string {
-	return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%06d", x/factorOne, x%factorOne), "0"), ".")
-}
+// factorText formats a value of [attempt.traffic], which counts millionths.
+func factorText(x int64) string { return textfmt.Decimal(x, 6) }
 
 func (s *solver) summarizeThroughput(r *Solution, a *attempt) {
 	if r.Headline = fmt.Sprintf("Up to %s", s.trafficText(a)); a.open {
