@@ -15,7 +15,7 @@ Without --service: checks that __remote_log_metadata is retained longer than the
 remote segments it describes. If it is not, a restart or reassignment can orphan
 segments, which no broker can then read or delete (KAFKA-15682).
 
-  partsize check server.properties topics.txt produce=5MiB/s
+  partsize check server.properties topics.txt topic.produce=5MB/s
   partsize check server.properties topics.txt restart.all=20d
   partsize check retention.ms=30d __remote_log_metadata:retention.ms=7d
 
@@ -42,14 +42,14 @@ disk is the size per broker. racks, log.dirs and placement are as in "cluster",
 and the verdict is for the fullest log directory.
 docs/services.md lists the services, their rules and their options.
 
-  --service NAME   the service to check, or all
-  --before FILE    the configuration before a change, to check settings that
-                   cannot be changed (or use was:key=value); can be repeated
-  --series FILE    the measured throughput of a topic, as in "simulate"
+  --service NAME    The service to check, or all
+  --before FILE     The configuration before a change, to check settings that
+                    cannot be changed (or use was:key=value); can be repeated
+  --series FILE     The measured throughput of a topic, as in "simulate"
   --series-scope partition|topic
-                   what the series measures (default: one partition)
-  --format FORMAT  text (default) or json
-  --json           same as --format json
+                    What the series measures (default: one partition)
+  --format FORMAT   text (default) or json
+  --json            Same as --format json
 ` + screenHelp + `
 Exit codes: 0 no violation, 1 a violation or an unsafe metadata retention,
 2 invalid input. "Not recommended", "Note" and "Input needed" exit with 0.

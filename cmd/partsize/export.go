@@ -34,7 +34,7 @@ or terraform prints that resource with the change, and keeps the rest of it.
 Examples:
   partsize export retention.ms=3d segment.bytes=256MiB --topic orders
   partsize export topics.yaml --topic orders retention.ms=3d --format strimzi
-  partsize export produce=5MB/s --with retention.ms=3d --format md
+  partsize export topic.produce=5MB/s --with retention.ms=3d --format md
   partsize export topics.txt log-dirs.txt --format reassignment > moves.json
 
 Formats:

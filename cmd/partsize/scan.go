@@ -41,6 +41,8 @@ Settings change the forecast, for every topic or as TOPIC:key=value for one:
   cluster.produce=RATE  the total, shared among the topics that lack one
   record.keys=N         the keys per partition of a compacted topic
   retention.ms=TIME     or any other topic or broker config
+BROKER:PATH:disk=SIZE resizes a volume, and PARTITION@BROKER:move=BROKER:PATH
+moves a replica.
 
   --bootstrap-server HOST:PORT
                         the brokers to connect to
@@ -55,11 +57,11 @@ Settings change the forecast, for every topic or as TOPIC:key=value for one:
   --json                same as --format json; see docs/json/scan.md
 
 Examples:
-  partsize scan --bootstrap-server kafka-1:9092 --save cluster.json
-  partsize scan cluster.json --free 200GiB --on 2:/data/a
-  partsize scan cluster.json orders:retention.ms=3d
+  partsize scan --bootstrap-server kafka-1:9092 --save snapshot.json
+  partsize scan snapshot.json --free 200GiB --on 2:/data/a
+  partsize scan snapshot.json orders:retention.ms=3d
 
-docs/scan.md lists the requests and the rights that they need.
+docs/scan-reference.md lists the requests and the rights that they need.
 Exit codes: 0 no risk found, 1 something has failed, a log directory may fill up
 within the horizon, or data is at risk, 2 bad input or no connection. A forecast
 that is unknown exits with 0, unless you add --strict.
@@ -142,7 +144,7 @@ func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int)
 	case !connects:
 		add("--save", save, "needs a connection", "add --bootstrap-server HOST:PORT")
 	case save != "-" && (isDirectory(save) || !isDirectory(filepath.Dir(save))):
-		add("--save", save, "not a file in an existing directory", "specify a path such as cluster.json")
+		add("--save", save, "not a file in an existing directory", "specify a path such as snapshot.json")
 	}
 	return problems
 }

@@ -20,9 +20,9 @@ Examples:
   partsize simulate topic.size=39GB oldest.record=20h retention.ms=1d
   partsize simulate topic.produce=50MB/s partitions=24 replication.factor=3 \
       brokers=6 disk=2TB
-  partsize simulate server.properties topics.txt --topic orders produce=5MiB/s
+  partsize simulate server.properties topics.txt --topic orders topic.size=2GB
   partsize simulate cleanup.policy=compact record.key=16 record.keys=1000000
-  partsize simulate produce=5MiB/s 'steps=8d retention.ms=1d'
+  partsize simulate topic.produce=5MB/s 'steps=8d retention.ms=1d'
   partsize simulate --series traffic.csv retention.bytes=50GiB
 
 Common settings ("partsize settings" lists all of them):

@@ -40,17 +40,16 @@ Settings override the files, for every topic or as TOPIC:key=value for one:
 "partsize settings" lists the other keys, such as skew and segment.bytes.
 
   --for disk|brokers|retention|throughput
-                          what to solve for (default: the one that is missing)
-  --service NAME          apply a managed service's defaults, limits and sizes
-  --seeds N               random placements to try (default 20, fewer for large
-                          clusters)
-  --series FILE           the measured throughput of a topic, as in "simulate"
+                    What to solve for (default: the one that is missing)
+  --service NAME    Apply a managed service's defaults, limits and sizes
+  --seeds N         Random placements to try (default 20, fewer for large
+                    clusters)
+  --series FILE     The measured throughput of a topic, as in "simulate"
   --series-scope partition|topic
-                          what the series measures (default: one partition)
+                    What the series measures (default: one partition)
   --format text|json|cluster
-                          cluster prints the answer as input for
-                          "partsize cluster"
-  --json                  same as --format json
+                    cluster prints the answer as input for "partsize cluster"
+  --json            Same as --format json
 ` + screenHelp + `
 Example:
   partsize size topic.produce=50MB/s partitions=24 replication.factor=3 \
