@@ -1,17 +1,21 @@
 package main
 
 import (
-	"fmt"
+	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
+	"github.com/rogpeppe/go-internal/txtar"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/answer"
 )
 
 // repository is the root of the checkout. The manual's examples run there.
@@ -58,9 +62,53 @@ func TestREADMEQuestions(t *testing.T) {
 	text, err := os.ReadFile(repository + "/README.md")
 	require.NoError(t, err)
 	rows := regexp.MustCompile("(?m)^\\|[^|]*\\? \\| `(partsize [^`]*)`").FindAllStringSubmatch(string(text), -1)
-	assert.GreaterOrEqual(t, len(rows), 8)
+	assert.GreaterOrEqual(t, len(rows), 5)
 	for _, row := range rows {
-		assert.NotEmpty(t, runExample(t, row[1]))
+		if !strings.Contains(row[1], "--bootstrap-server") { // TestManualCommands has the guide's scan
+			assert.NotEmpty(t, runExample(t, row[1]))
+		}
+	}
+}
+
+var (
+	shellBlock  = regexp.MustCompile("(?s)```sh\n(.*?)```")
+	commandLine = regexp.MustCompile(`(?m)^ *(partsize (?:.*\\\n)*.*)`)
+)
+
+// exampleFiles returns a directory with the files that the manual's commands name.
+func exampleFiles(t *testing.T) string {
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS(repository+"/docs/examples")))
+	archive, err := txtar.ParseFile("testdata/manual/files.txtar")
+	require.NoError(t, err)
+	require.NoError(t, txtar.Write(archive, dir))
+	return dir
+}
+
+// Every command in a block of shell code gives an answer. That includes the examples of the help, which are in cli.md.
+func TestManualCommands(t *testing.T) {
+	var lines []string
+	for _, page := range manualPages(t) {
+		if filepath.Base(page) == "schedule.md" { // see schedule_test.go
+			continue
+		}
+		text, err := os.ReadFile(page)
+		require.NoError(t, err)
+		for _, block := range shellBlock.FindAllStringSubmatch(string(text), -1) {
+			for _, m := range commandLine.FindAllStringSubmatch(block[1], -1) {
+				lines = append(lines, m[1])
+			}
+		}
+	}
+	assert.Greater(t, len(lines), 40)
+	address := growingCluster(t)
+	for _, line := range slices.Compact(slices.Sorted(slices.Values(lines))) {
+		t.Run(strings.Fields(line)[1], func(t *testing.T) {
+			t.Parallel()
+			out, messages, code := runScript(t, exampleFiles(t), strings.ReplaceAll(line, "kafka-1:9092", address))
+			assert.Contains(t, []int{exitDone, exitFinding}, code, "%s\n%s", line, messages)
+			assert.True(t, out != "" || strings.Contains(line, " > ") && code == exitDone, "no output: %s\n%s", line, messages)
+		})
 	}
 }
 
@@ -87,7 +135,7 @@ func TestManualPictures(t *testing.T) {
 }
 
 func TestManualLinks(t *testing.T) {
-	link := regexp.MustCompile(`\]\(([^):#]+)(#[^)]*)?\)`)
+	link := regexp.MustCompile(`\]\(([^):# ]+)([# ][^)]*)?\)`)
 	code := regexp.MustCompile("(?s)````.*?````|```.*?```|`[^`\n]*`")
 	decisions, err := filepath.Glob(repository + "/docs/dev/decisions/*.md")
 	require.NoError(t, err)
@@ -101,125 +149,50 @@ func TestManualLinks(t *testing.T) {
 	}
 }
 
-func TestCLIReference(t *testing.T) {
-	overview, _ := runCommand(t, []string{"help"})
-	var b strings.Builder
-	fmt.Fprintf(&b, "# CLI reference\n\nGenerated from `partsize help` by `make update`.\n\n```text\n%s```\n", overview)
-	b.WriteString("\nAll commands except `render` and `docs` accept `--json` for `--format json`. A flag without a description is described above.\n")
-	b.WriteString(strings.ReplaceAll(screenIntro, "'", "`"))
-	described := map[string]bool{}
-	for _, c := range commands() {
-		usage, rest, _ := strings.Cut(c.help, "\n\n")
-		fmt.Fprintf(&b, "\n## %s\n\n```text\n%s\n\n", c.name, usage)
-		for _, entry := range flagEntry.FindAllString(rest, -1) {
-			words := strings.Fields(strings.ToLower(entry))
-			text := strings.Join(words, " ")
-			switch {
-			case words[0] == "--json":
-			case described[text]:
-				fmt.Fprintf(&b, "  %s\n", words[0])
-			default:
-				b.WriteString(entry)
-			}
-			described[text] = true
-		}
-		b.WriteString("```\n")
-		if page := commandPages[c.name]; page != "" {
-			fmt.Fprintf(&b, "\nSee %s.\n", page)
-		}
+// Each row of the table of exit codes has a command that shows it.
+func TestManualExitCodes(t *testing.T) {
+	const (
+		topic  = " topic.produce=40MB/s partitions=3 replication.factor=3 retention.ms=1d brokers=3"
+		change = "compare head --before base brokers=3 "
+	)
+	commands := map[string][]string{
+		"Everything fits":            {"cluster disk=8TB" + topic, "size" + topic, "simulate" + topic},
+		"A disk peaks above":         {"size disk=4TB" + topic, "check --service amazon-msk disk=4TB" + topic},
+		"Nothing is known to fail":   {change + "disk=3TB"},
+		"`size`, `cluster`, `scan`":  {"size disk=2TB" + topic, "cluster disk=2TB" + topic, "check disk=2TB" + topic, "scan snapshot.json"},
+		"`scan`: a broker":           {"scan stopped.json"},
+		"`check`: a service's limit": {"check --service oci-streaming retention.ms=30d", "check topics.txt __remote_log_metadata:retention.ms=7d"},
+		"Any other failure":          {"simulate disk=2TB" + topic, "compare disk=2TB" + topic + " --with segment.ms=1h", "cluster stopped.json"},
+		"the change fills a disk":    {change + "disk=1TB clicks:topic.produce=1MB/s", change + "--max-increase 1GB"},
+		"the change raises a disk":   {change + "disk=3TB clicks:topic.produce=1MB/s", change + "disk=300GiB"},
+		"`export` is":                {"export topics.txt --topic orders partitions=1"},
+		"The input is invalid":       {"simulate retention.ms=soon"},
 	}
-	requireCurrent(t, repository+"/docs/cli.md", b.String())
-}
-
-// screenIntro has ' in place of backquotes.
-const screenIntro = `
-## The first screen
-
-'size', 'simulate', 'cluster', 'scan', 'compare' and 'check' answer in at most 24 lines of 80 columns: the verdict, the question in words,
-bars, the cause and main findings (!), and fixes that have been simulated. '--details' adds everything else. In a bar, █ is measured, ▒ is
-simulated, · is free and ▶ is beyond the disk. A terminal shows colour unless 'NO_COLOR' is set.
-
-Every question accepts every [setting](settings.md). It applies the setting, or lists it as 'Unused'. 'max.disk.usage' (80 %) is the one
-limit of a disk, also for fixes. With 'survive', the lost broker or rack is the case that is judged.
-
-| [Status](json/brief.md) | When |
-|---|---|
-| 'fails' | A disk fills up within the horizon, a service rejects the input, a broker is down, data is at risk, or nothing fits. |
-| 'unknown' | Nothing is known to fail, but missing input could make it fail. The headline says what is missing. |
-| 'tight' | A disk peaks above 'max.disk.usage', or a service advises against the input. |
-| 'ok' | Otherwise. |
-
-## Exit codes
-
-Invalid input exits with 2. With '--strict', every question exits with 1 unless its status is 'ok'. Otherwise:
-
-| Command | Exits with 1 if |
-|---|---|
-| 'simulate', 'compare --with' | Never. |
-| 'size' | Nothing fits. |
-| 'cluster' | A log directory fills up. |
-| 'scan' | Something has failed, a log directory may fill up, or data is at risk. |
-| 'compare --before' | The change raises a disk above 'max.disk.usage', or exceeds '--max-increase'. |
-| 'check' | A limit of the service is exceeded, the metadata retention is unsafe, or a disk fills up. |
-`
-
-// The reference has the usage and flags of each command. The rest of its help repeats the command's page.
-var (
-	flagEntry    = regexp.MustCompile(`(?m)^  --.*\n(?: {10,}.*\n)*`)
-	commandPages = map[string]string{
-		"size": "[sizing](sizing.md)", "scan": "[scanning](scan.md)", "simulate": "the [guide](guide.md) and the [settings](settings.md)",
-		"compare": "[pull requests](pull-requests.md)", "cluster": "[clusters](cluster.md)", "export": "[export](export.md)",
-		"check": "the [metadata check](metadata-check.md) and [service checks](json/check-service.md)",
-		"read":  "[input formats](input-formats.md)", "render": "[embedding](embedding.md)", "docs": "[embedding](embedding.md)",
-	}
-)
-
-const settingsIntro = `# Settings reference
-
-Generated from the table of settings by ` + "`make update`" + `. The same keys work in the CLI, on the page and in links.
-
-| Type | Examples | Notes |
-|---|---|---|
-| size | 1GiB, 500MB, 1048576 | KiB to EiB are binary, kB to EB are decimal. A plain number is bytes. |
-| duration | 7d, 1d12h, 604800000 | The units are ms, s, min, h, d, w and y (365 days). A plain number is milliseconds. |
-| rate | 5MiB/s, 70GB/d, 100Mbit/s, 1200/s | A number without a size unit is records. |
-
-A topic setting takes precedence over its broker keys. Among the broker keys, the first one listed takes precedence.
-`
-
-func TestSettingsReference(t *testing.T) {
-	infos, err := lookUpSettings(nil)
+	text, err := os.ReadFile(repository + "/docs/exit-codes.md")
 	require.NoError(t, err)
-	var b strings.Builder
-	b.WriteString(settingsIntro)
-	first := map[string]int{} // a group has one section, although its rows are not all adjacent
-	for i, s := range slices.Backward(infos) {
-		first[s.Group] = i
-	}
-	slices.SortStableFunc(infos, func(a, b settingInfo) int { return first[a.Group] - first[b.Group] })
-	for i, s := range infos {
-		if i == 0 || s.Group != infos[i-1].Group {
-			fmt.Fprintf(&b, "\n## %s\n\n| Key | Default | Description |\n|---|---|---|\n", s.Group)
-		}
-		if i > 0 && s.NotSimulated != "" && s.NotSimulated == infos[i-1].NotSimulated && s.Group != "No effect on size" {
-			s.NotSimulated = "see above"
-		} else if s.Group == "No effect on size" && s.NotSimulated == "it has no effect on disk usage" {
-			s.NotSimulated = "" // the heading says so
-		}
-		value, description := "not set", s.Description
-		if s.Default != "" {
-			value = strings.Join(append([]string{"`" + s.Default + "`"}, s.olderDefaults...), "; ")
-		}
-		for _, note := range [][2]string{
-			{"Broker keys:", strings.Join(s.BrokerKeys, ", ")}, {"Since Kafka", s.Since}, {"Removed in Kafka", s.Until}, {"Not simulated:", s.NotSimulated},
-		} {
-			if note[1] != "" {
-				description += " " + note[0] + " " + note[1] + "."
+	assert.Equal(t, len(commands)+1, strings.Count(string(text), "\n| "), "rows with the header")
+	dir := exampleFiles(t)
+	for result, lines := range commands {
+		row := regexp.MustCompile(regexp.QuoteMeta(result) + `.*\|(.*)\| (\d) \|(.*)\|`).FindStringSubmatch(string(text))
+		require.NotNil(t, row, result)
+		status, exit, strict := strings.TrimSpace(row[1]), row[2], strings.TrimSpace(row[3])
+		for _, line := range lines {
+			if status != "" {
+				line += " --json"
+			}
+			out, _, code := runScript(t, dir, "partsize "+line)
+			assert.Equal(t, exit, strconv.Itoa(code), line)
+			if status != "" {
+				var got struct{ Brief answer.Brief }
+				require.NoError(t, json.Unmarshal([]byte(out), &got), line)
+				assert.Contains(t, status, "`"+got.Brief.Status+"`", line)
+			}
+			if strict != "" && strict != exit {
+				_, _, code = runScript(t, dir, "partsize "+line+" --strict")
+				assert.Equal(t, strict, strconv.Itoa(code), line)
 			}
 		}
-		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", s.Key, value, strings.ReplaceAll(description, "__", `\_\_`))
 	}
-	requireCurrent(t, repository+"/docs/settings.md", b.String())
 }
 
 // runCommand runs a command in this process, and returns its standard output and exit code.

@@ -45,7 +45,7 @@ func TestOnlyReadOnlyRequestsAreSent(t *testing.T) {
 	}
 	assert.Equal(t, unauthenticated, slices.Sorted(maps.Keys(sent)))
 
-	manual, err := os.ReadFile("../../../../docs/scan.md")
+	manual, err := os.ReadFile("../../../../docs/scan-reference.md")
 	require.NoError(t, err)
 	var allowed []string
 	for key := range allowedRequests {

@@ -1,0 +1,138 @@
+package main
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// The tests in this file generate docs/cli.md and docs/settings.md.
+
+var (
+	flagEntry = regexp.MustCompile(`(?m)^  (--[a-z-]+).*\n(?: {10,}.*\n)*`)
+	// settingKey finds a key that a help text assigns or lists.
+	settingKey = regexp.MustCompile(`(?m)([a-z.]+)=|^  ([a-z.]+)[ ,]`)
+	// sharedFlags mean the same in all commands. The reference describes them once, in the words of simulate.
+	sharedFlags  = []string{"--details", "--strict", "--topic", "--series", "--series-scope", "--horizon", "--config"}
+	commandPages = map[string]string{
+		"size": "[Plan a cluster](sizing.md)", "scan": "[Look at a running cluster](scan.md)", "simulate": "the [guide](guide.md)",
+		"compare": "[Check a pull request](pull-requests.md)", "cluster": "[Placement](placement.md)", "export": "[Export a change](export.md)",
+		"check": "[Move to a managed service](managed-service.md) and [Tiered storage](metadata-check.md)",
+		"read":  "[Input formats](input-formats.md)", "render": "[Embed](embedding.md)", "docs": "[Embed](embedding.md)",
+	}
+)
+
+const cliIntro = `# CLI reference
+
+Generated from ` + "`partsize help`" + `, which has more about each command. Every question accepts every [setting](settings.md), and applies it or lists it as
+unused. A FILE has one of the [input formats](input-formats.md), and - is standard input. See also the [exit codes](exit-codes.md).
+`
+
+// The reference has the usage, flags, main settings and examples of each command. The rest of its help repeats the command's page.
+func TestCLIReference(t *testing.T) {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s\n```text\n%s\n```\n", cliIntro, about[strings.Index(about, "PLAN"):strings.Index(about, "\n\nEXAMPLES")])
+	b.WriteString("\n## Shared flags\n\nAll commands except `render` and `docs` accept `--json` for `--format json`.\n\n```text\n")
+	for _, entry := range flagEntry.FindAllStringSubmatch(simulateHelp, -1) {
+		if slices.Contains(sharedFlags, entry[1]) {
+			b.WriteString(entry[0])
+		}
+	}
+	b.WriteString("```\n")
+	for _, c := range commands() {
+		describeCommand(t, &b, c)
+	}
+	requireCurrent(t, repository+"/docs/cli.md", b.String())
+}
+
+func describeCommand(t *testing.T, b *strings.Builder, c command) {
+	usage, rest, _ := strings.Cut(c.help, "\n\n")
+	var own, examples string
+	var shared, keys []string
+	for _, entry := range flagEntry.FindAllStringSubmatch(rest, -1) {
+		switch {
+		case slices.Contains(sharedFlags, entry[1]):
+			shared = append(shared, entry[1])
+		case entry[1] != "--json" && !strings.Contains(entry[0], "(default text)"):
+			own += entry[0]
+		}
+	}
+	if shared != nil {
+		own += "  " + strings.Join(shared, ", ") + "\n"
+	}
+	for _, m := range commandLine.FindAllStringSubmatch(rest, -1) {
+		examples += strings.ReplaceAll(m[1], "\n      ", "\n    ") + "\n"
+	}
+	infos, err := lookUpSettings(nil)
+	require.NoError(t, err)
+	for _, m := range settingKey.FindAllStringSubmatch(commandLine.ReplaceAllString(rest, ""), -1) {
+		key := m[1] + m[2]
+		if !slices.Contains(keys, key) && slices.ContainsFunc(infos, func(s settingInfo) bool { return s.Key == key }) {
+			keys = append(keys, key)
+		}
+	}
+
+	fmt.Fprintf(b, "\n## %s\n\n```text\n%s\n```\n", c.name, strings.TrimSpace(usage+"\n\n"+own))
+	if examples != "" {
+		fmt.Fprintf(b, "\n```sh\n%s```\n", examples)
+	}
+	if page := commandPages[c.name]; page != "" {
+		b.WriteString("\n")
+		if len(keys) > 1 && strings.Contains(usage, "key=value") {
+			fmt.Fprintf(b, "Main settings: `%s`. ", strings.Join(keys, "`, `"))
+		}
+		fmt.Fprintf(b, "See %s.\n", page)
+	}
+}
+
+const settingsIntro = `# Settings reference
+
+Generated from the table of settings by ` + "`make update`" + `. The same keys work in the CLI, on the page and in links.
+
+| Type | Examples | Notes |
+|---|---|---|
+| size | 1GiB, 500MB, 1048576 | KiB to EiB are binary, kB to EB are decimal. A plain number is bytes. |
+| duration | 7d, 1d12h, 604800000 | The units are ms, s, min, h, d, w and y (365 days). A plain number is milliseconds. |
+| rate | 5MiB/s, 70GB/d, 100Mbit/s, 1200/s | A number without a size unit is records. |
+
+A topic setting takes precedence over its broker keys. Among the broker keys, the first one listed takes precedence.
+`
+
+func TestSettingsReference(t *testing.T) {
+	infos, err := lookUpSettings(nil)
+	require.NoError(t, err)
+	var b strings.Builder
+	b.WriteString(settingsIntro)
+	first := map[string]int{} // a group has one section, although its rows are not all adjacent
+	for i, s := range slices.Backward(infos) {
+		first[s.Group] = i
+	}
+	slices.SortStableFunc(infos, func(a, b settingInfo) int { return first[a.Group] - first[b.Group] })
+	for i, s := range infos {
+		if i == 0 || s.Group != infos[i-1].Group {
+			fmt.Fprintf(&b, "\n## %s\n\n| Key | Default | Description |\n|---|---|---|\n", s.Group)
+		}
+		if i > 0 && s.NotSimulated != "" && s.NotSimulated == infos[i-1].NotSimulated && s.Group != "No effect on size" {
+			s.NotSimulated = "see above"
+		} else if s.Group == "No effect on size" && s.NotSimulated == "it has no effect on disk usage" {
+			s.NotSimulated = "" // the heading says so
+		}
+		value, description := "not set", s.Description
+		if s.Default != "" {
+			value = strings.Join(append([]string{"`" + s.Default + "`"}, s.olderDefaults...), "; ")
+		}
+		for _, note := range [][2]string{
+			{"Broker keys:", strings.Join(s.BrokerKeys, ", ")}, {"Since Kafka", s.Since}, {"Removed in Kafka", s.Until}, {"Not simulated:", s.NotSimulated},
+		} {
+			if note[1] != "" {
+				description += " " + note[0] + " " + note[1] + "."
+			}
+		}
+		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", s.Key, value, strings.ReplaceAll(description, "__", `\_\_`))
+	}
+	requireCurrent(t, repository+"/docs/settings.md", b.String())
+}
