@@ -46,8 +46,8 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 	if err != nil || c == nil {
 		return a, err
 	}
-	isUpper := false
-	if a.Status != Fails && a.Fullest != nil && a.Fullest.Size > 0 {
+	isUpper, hasRange := false, slices.ContainsFunc(c.Estimates, func(e estimate.Topic) bool { return e.Throughput.Known() })
+	if hasRange && a.Status != Fails && a.Fullest != nil && a.Fullest.Size > 0 {
 		if compare, ok := q.(Compare); ok {
 			q = Compare{compare.With.atUpperEnd()}
 		}

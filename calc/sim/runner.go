@@ -14,9 +14,11 @@ func RunPlan(p Plan, regular Regular, progress func(at Millis) bool) *Timeline {
 func Survey(p Plan, spent *Timeline) *Timeline {
 	r := runner{t: &Timeline{plan: p, spacing: Never}, sim: NewSimulation(p)}
 	if spent != nil {
-		r.t.envelope = spent.envelope[:0]
+		back := &r.sim.log.segments.back
+		r.t.envelope, back.items = spent.envelope[:0], append(spent.segments[:0], back.items...)
 	}
 	r.run()
+	r.t.segments = r.sim.log.segments.back.items
 	return r.t
 }
 

@@ -22,8 +22,9 @@ const (
 type Timeline struct {
 	plan        Plan
 	checkpoints []*Simulation
-	spacing     Millis // between checkpoints; Never: there is only the first
-	pause       func() // see [Timeline.Pausing]
+	spacing     Millis    // between checkpoints; Never: there is only the first
+	pause       func()    // see [Timeline.Pausing]
+	segments    []segment // memory for the next [Survey]
 	err         error
 	runStats
 }

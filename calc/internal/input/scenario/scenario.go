@@ -7,6 +7,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/input/observe"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
@@ -47,7 +49,8 @@ type Input struct {
 	// have none. Only [Scenario.Cluster] uses them.
 	DirSize, Feed string
 
-	link *linkInput // nil unless the input is from a link
+	link  *linkInput   // nil unless the input is from a link
+	cache *infer.Cache // set by [Load], and shared with the scenario's variants
 	// KafkaDefaults keeps the service's defaults away from a question about one topic, as released links require.
 	KafkaDefaults bool
 }
@@ -71,6 +74,7 @@ type Scenario struct {
 // Load reads the files of an input and normalizes its settings.
 func Load(in Input) *Scenario {
 	s := &Scenario{Input: in, sizes: map[bool]map[string]*measured.Size{}}
+	s.cache = cmp.Or(in.cache, new(infer.Cache))
 	s.Problems, s.Warnings, s.Settings = slices.Clone(in.Problems), slices.Clone(in.Warnings), nil
 	last := map[string]int{}
 	for i, p := range in.Settings {
@@ -190,7 +194,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	if s.Form != nil {
 		o.Described = s.Form.Description
 	}
-	o.Forecast = s.Forecast
+	o.Forecast, o.Cache = s.Forecast, s.cache
 	m := cluster.Merge(in, o)
 	m.Warnings = slices.Concat(s.Warnings, m.Warnings)
 	return m

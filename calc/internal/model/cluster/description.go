@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
@@ -40,6 +41,7 @@ type Description struct {
 	balanced        bool                // placement=balanced
 	inferred        bool                // the measured sizes have been explained
 	leastBrokers    int                 // to assume; see [AssumedBrokers]
+	cache           *infer.Cache        // may be nil
 	racked          bool                // the racks were specified, even as one
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
@@ -39,18 +40,20 @@ func (r *runner) resolveClasses() {
 		key   string
 	}
 	valid, seen := true, map[reported]bool{}
-	for i := range r.classes {
+	errs := make([]error, len(r.classes))
+	parallel.For(len(errs), nil, func(i int) {
+		if errs[i] = r.classes[i].resolve(r.d.Horizon); errs[i] == nil {
+			r.classes[i].settles = settlingTime(&r.classes[i])
+		}
+	})
+	for i, err := range errs {
 		c := &r.classes[i]
-		err := c.resolve(r.d.Horizon)
 		for _, p := range calc.Problems(err) {
 			if one := (reported{c.topic, p.Key}); !seen[one] || p.Key == "steps" { // partitions of a topic differ only in the figures
 				seen[one] = true
 				r.settingProblem(c.topic, p)
 			}
 			valid = false
-		}
-		if err == nil {
-			c.settles = settlingTime(c)
 		}
 	}
 	if !valid {

@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -72,6 +73,8 @@ type Options struct {
 
 	// Forecast continues the logs that a snapshot or a listing shows. If it is nil, they are simulated from their sizes alone.
 	Forecast Forecast
+	// Cache, if not nil, is shared with other merges of the same files.
+	Cache *infer.Cache
 
 	// Defaults, if not nil, completes the topics before the brokers are defined. It returns the number of racks to assume
 	// for a number of brokers, or nil.
@@ -99,6 +102,7 @@ func Merge(in Input, o Options) *Merged {
 		l.Inventory = inventory.Read(Sources(in.Files), inventory.Options{})
 	}
 	l.readDescription(in.Files)
+	l.cache = o.Cache
 	for _, f := range l.Inventory.Files {
 		if f.Error != "" {
 			l.problems.add(Place{File: f.Name}, "%s", f.Error)

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -127,7 +128,7 @@ func (d *Description) inferThroughputs(earlier map[string]*measured.Size, past f
 		return
 	}
 	d.inferred = true
-	var cache infer.Cache
+	cache := cmp.Or(d.cache, new(infer.Cache))
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		typed := slices.ContainsFunc(SizeKeys[:2], func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) })
@@ -152,7 +153,7 @@ func (d *Description) inferThroughputs(earlier map[string]*measured.Size, past f
 		case changed:
 			t.size = &measured.Size{Throughput: before.Throughput, Bytes: before.Bytes, Sizes: before.Sizes, Replicas: before.Replicas, Age: before.Age, Specified: true, Retained: -1}
 		default:
-			t.size = d.explain(&cache, t, in, d.specifiedRates(t))
+			t.size = d.explain(cache, t, in, d.specifiedRates(t))
 		}
 		if t.size.Applies() {
 			t.setInferred(t.size.Rate, t.size.Weights())
@@ -321,14 +322,14 @@ func (d *Description) FeedPresent(produce calc.Rate) error {
 	var fed []*Topic
 	var implied measured.PerDay
 	var others calc.Bytes
-	var cache infer.Cache
+	cache := cmp.Or(d.cache, new(infer.Cache))
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		if !t.sharesTotal() {
 			continue
 		}
 		if t.size.Specified { // as zero, by a caller that built the description
-			t.size = d.explain(&cache, t, d.TopicInput(t), nil)
+			t.size = d.explain(cache, t, d.TopicInput(t), nil)
 		}
 		if t.size == nil {
 			continue // the run reports its invalid settings

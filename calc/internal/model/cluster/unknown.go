@@ -61,13 +61,7 @@ func GapsOf(d *Description) Gaps {
 
 // LogOf returns a topic's log configuration, or the zero one if its settings are invalid.
 func LogOf(d *Description, t *Topic) calc.LogConfig {
-	in := d.TopicInput(t)
-	_ = in.Set("horizon", "1s") // a valid value
-	for _, key := range append([]string{"steps"}, SizeKeys...) {
-		in.Reset(key)
-	}
-	s, _ := calc.NewScenario(in)
-	return s.Log()
+	return cmp.Or(d.cache, new(infer.Cache)).Log(d.TopicInput(t))
 }
 
 // CheckInterval returns the time between the retention checks of a topic.
@@ -146,16 +140,18 @@ func (g Gaps) OpenText(clause string, units format.Units) string {
 // Scalable returns the topics for which a highest throughput exists: those that retention limits.
 func (g Gaps) Scalable() []*Topic {
 	return slices.DeleteFunc(slices.Concat(g.Open, g.Limited), func(t *Topic) bool {
-		log := LogOf(g.d, t)
-		_, limited := limit.OfReplica(log)
+		_, limited := limit.OfReplica(LogOf(g.d, t))
 		return !limited && !g.settles(t)
 	})
 }
 
 // settles reports whether something other than a size limit ends the growth of a topic.
 func (g Gaps) settles(t *Topic) bool {
+	if g.d.Horizon > 0 {
+		return true
+	}
 	log := LogOf(g.d, t)
-	return g.d.Horizon > 0 || limit.Expires(log) || log.Compact && g.d.TopicInput(t).IsSet("record.keys")
+	return limit.Expires(log) || log.Compact && g.d.TopicInput(t).IsSet("record.keys")
 }
 
 // AtAnyThroughput returns the description that even the lowest throughput leads to: the topics that only a size limit

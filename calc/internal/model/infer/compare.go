@@ -75,7 +75,12 @@ func (m *model) expected(rate measured.PerDay) (low, high calc.Bytes, ok bool) {
 	case rate == measured.Unbounded:
 		return m.limit, allowed, limited && !m.log.Compact
 	case m.log.Compact:
-		return m.compacted(rate)
+		b, known := m.compactedAt[rate]
+		if !known {
+			b = m.compacted(rate)
+			m.compactedAt[rate] = b
+		}
+		return b.least, b.most, b.valid
 	case limited:
 		allowed = intmath.Add(allowed, rate.In(m.scenario.Broker().RetentionCheckInterval))
 	}
@@ -93,19 +98,18 @@ func (m *model) expected(rate measured.PerDay) (low, high calc.Bytes, ok bool) {
 }
 
 // compacted simulates a compacted log, if its keys or a retention limit say where it settles.
-func (m *model) compacted(rate measured.PerDay) (low, high calc.Bytes, ok bool) {
+func (m *model) compacted(rate measured.PerDay) band {
 	const mostEvents = 200_000
 	in := m.scenario.Input()
 	if !in.IsSet("record.keys") && !in.IsSet("record.keys.distribution") {
-		return 0, 0, false
+		return band{}
 	}
 	set(&in, "produce", rate.Rate().Text())
 	s, settled, ok := steady(in)
 	if !ok || s.EventBound() > mostEvents {
-		return 0, 0, false
+		return band{}
 	}
-	b := envelopeFrom(calc.Survey(s.Plan(), nil), settled)
-	return b.least, b.most, b.valid
+	return envelopeFrom(calc.Survey(s.Plan(), nil), settled)
 }
 
 // retained returns the part of a replica that retention must still keep.

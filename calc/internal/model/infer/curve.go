@@ -22,7 +22,7 @@ type curve struct {
 	check     calc.Millis // log.retention.check.interval.ms
 	retention calc.Millis
 	points    map[int]band
-	spent     *calc.Timeline
+	spent     **calc.Timeline // of the [Cache]
 }
 
 const (
@@ -46,8 +46,8 @@ func pointBelow(r measured.PerDay) int {
 }
 
 // newCurve returns the curve of a valid scenario with a limited retention time.
-func newCurve(s calc.Scenario) *curve {
-	c := &curve{input: s.Input(), log: s.Log(), check: s.Broker().RetentionCheckInterval, points: map[int]band{}}
+func newCurve(s calc.Scenario, spent **calc.Timeline) *curve {
+	c := &curve{input: s.Input(), log: s.Log(), check: s.Broker().RetentionCheckInterval, points: map[int]band{}, spent: spent}
 	c.retention, _ = c.log.LocalRetention()
 	c.input.Reset("local.retention.ms")
 	c.input.Reset("local.retention.bytes")
@@ -89,8 +89,8 @@ func (c *curve) simulate(rate measured.PerDay) band {
 	if !ok {
 		return band{}
 	}
-	c.spent = calc.Survey(s.Plan(), c.spent)
-	b := envelopeFrom(c.spent, settled)
+	*c.spent = calc.Survey(s.Plan(), *c.spent)
+	b := envelopeFrom(*c.spent, settled)
 	if bound := calc.BoundOf(s); bound.OK {
 		b.most = max(b.most, bound.OnDisk)
 	}

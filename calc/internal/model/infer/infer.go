@@ -4,6 +4,7 @@ package infer
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -22,16 +23,31 @@ type Topic struct {
 	Rates []measured.PerDay
 }
 
-// Cache shares simulations between topics with equal settings. The zero Cache is empty.
-type Cache struct{ models map[string]*model }
+// Cache shares simulations between topics with equal settings. The zero Cache is empty. It is safe for concurrent use.
+type Cache struct {
+	mutex  sync.Mutex
+	models map[string]*model
+	spent  *calc.Timeline // of the last simulation, whose memory is used again
+}
+
+// Log returns the log configuration of some settings, or the zero one if they are invalid.
+func (c *Cache) Log(in calc.Input) (log calc.LogConfig) {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	if m := c.modelOf(in); m != nil {
+		log = m.log
+	}
+	return log
+}
 
 // model is what the settings of a topic say about its size.
 type model struct {
-	scenario  calc.Scenario // at 1 MiB/s
-	log       calc.LogConfig
-	retention calc.Millis // negative if no time limits the log
-	limit     calc.Bytes  // retention.bytes; negative if there is none
-	curve     *curve      // nil if the log is compacted or retention is negative
+	scenario    calc.Scenario // at 1 MiB/s
+	log         calc.LogConfig
+	retention   calc.Millis // negative if no time limits the log
+	limit       calc.Bytes  // retention.bytes; negative if there is none
+	compactedAt map[measured.PerDay]band
+	curve       *curve // nil if the log is compacted or retention is negative
 }
 
 // notOfThePast are the settings that say nothing about how a log has reached its size.
@@ -59,7 +75,7 @@ func (c *Cache) modelOf(in calc.Input) *model {
 		return m
 	}
 	if s, err := calc.NewScenario(in); err == nil {
-		m = &model{scenario: s, log: s.Log(), retention: calc.Unlimited, limit: calc.Unlimited}
+		m = &model{scenario: s, log: s.Log(), retention: calc.Unlimited, limit: calc.Unlimited, compactedAt: map[measured.PerDay]band{}}
 		if m.log.Delete {
 			m.retention, m.limit = m.log.LocalRetention()
 		}
@@ -67,7 +83,7 @@ func (c *Cache) modelOf(in calc.Input) *model {
 			m.retention = calc.Unlimited
 		}
 		if m.retention >= 0 && !m.log.Compact {
-			m.curve = newCurve(s)
+			m.curve = newCurve(s, &c.spent)
 		}
 	}
 	if c.models == nil {
@@ -79,6 +95,8 @@ func (c *Cache) modelOf(in calc.Input) *model {
 
 // Explain returns what a topic's size says. It returns nil if its settings are invalid.
 func (c *Cache) Explain(t Topic) *measured.Size {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
 	m := c.modelOf(t.Input)
 	if m == nil {
 		return nil
