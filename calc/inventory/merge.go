@@ -356,7 +356,7 @@ func (m *merger) unknownSettings(t *Topic) (all []Unknown) {
 	candidates, scanned := m.scanned[t.Name]
 	switch {
 	case scanned: // the broker's configuration does not show the topic's overrides
-	case m.fullBroker:
+	case m.fullBroker && !slices.ContainsFunc(t.Unknown, Unknown.isFiltered):
 		return nil
 	case t.Unknown != nil:
 		candidates = t.Unknown
@@ -380,6 +380,9 @@ func (m *merger) unknownSettings(t *Topic) (all []Unknown) {
 	}
 	return all
 }
+
+// isFiltered reports whether the setting may be a topic config override that a filter has removed from the output.
+func (u Unknown) isFiltered() bool { return strings.HasPrefix(u.Why, "The output is filtered") } //text:no
 
 // needsOtherThanDefault reports whether the settings of a tiered topic rule out the default of a key.
 func (m *merger) needsOtherThanDefault(t *Topic, key string) bool {

@@ -1,6 +1,7 @@
 package kafkaconf
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -84,6 +85,7 @@ type describeReader struct {
 	brokers map[string][]given // by ID
 	order   []string           // of brokers
 
+	filtered    bool           // the command removes lines of kafka-configs.sh
 	several     bool           // the file has more than one topic
 	places      map[string]int // of topics in the result, by name
 	topic       int            // the place of the current topic
@@ -97,9 +99,13 @@ func newDescribeReader(r *reader, several bool) *describeReader {
 	}
 }
 
+// filteredConfigs matches a command, on one line or several, that passes the output of kafka-configs.sh through a filter.
+var filteredConfigs = regexp.MustCompile(`kafka-configs(?:.*\\\n)*.*\| *(?:[ef]?grep|rg|findstr|Select-String|awk|sed|head|tail)\b`) //text:no
+
 // readDescribe reads the --describe output for topics or brokers, with or without --all, "sensitive=" and "synonyms=".
-func (r *reader) readDescribe(text string) error {
+func (r *reader) readDescribe(text string, filtered bool) error {
 	d := newDescribeReader(r, strings.Contains(text, "Topic:") || strings.Count(text, "onfigs for topic") > 1)
+	d.filtered = filtered
 	d.unwrap(text, d.record)
 	d.skipPending()
 	d.checkPartitionCounts()
@@ -218,9 +224,13 @@ func (d *describeReader) begin(s section, number int) {
 	switch s.kind {
 	case topicSection:
 		t := d.openTopic(s.name, number)
-		t.coverage = max(t.coverage, coversOverrides)
-		if s.all {
+		switch {
+		case d.filtered:
+			t.coverage = max(t.coverage, coversFiltered)
+		case s.all:
 			t.coverage = coversAll
+		default:
+			t.coverage = max(t.coverage, coversOverrides)
 		}
 	case brokerSection:
 		if _, ok := d.brokers[s.name]; !ok {

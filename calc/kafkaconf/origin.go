@@ -56,6 +56,7 @@ type coverage uint8
 const (
 	coversUnstated  coverage = iota // a declaration, such as a manifest or a list of settings
 	coversSome                      // a broker's log, or a topic list without Configs or from ZooKeeper
+	coversFiltered                  // some lines of kafka-configs.sh --describe
 	coversOverrides                 // kafka-configs.sh --describe
 	coversTopicList                 // kafka-topics.sh --describe
 	coversAll                       // kafka-configs.sh --describe --all
@@ -71,8 +72,15 @@ type Unknown struct {
 // configuration, if it is known, provides them.
 func (t *Topic) Unknown() []Unknown {
 	keys := []string{"retention.ms", "retention.bytes", "segment.bytes", "segment.ms", "cleanup.policy"}
-	var reason string
-	switch t.coverage {
+	reason, advice := "", "Add server.properties or the output of kafka-configs.sh --describe --all."
+	covers := t.coverage
+	if _, shown := t.Config["cleanup.policy"]; covers == coversAll && !shown { // every version of Kafka lists it
+		covers = coversFiltered
+	}
+	switch covers {
+	case coversFiltered:
+		keys, advice = append(keys, "remote.storage.enable"), "Add the whole output of kafka-configs.sh --describe --all."
+		reason = "The output is filtered, and does not show %s."
 	case coversTopicList:
 		// Kafka: ConfigHelper.configSynonyms reports these as defaults, and TopicCommand omits defaults.
 		keys = []string{"retention.ms", "segment.ms"}
@@ -87,8 +95,7 @@ func (t *Topic) Unknown() []Unknown {
 	var unknown []Unknown
 	for _, key := range keys {
 		if _, shown := t.Config[key]; !shown {
-			why := fmt.Sprintf(reason, key) + " " + "Add server.properties or the output of kafka-configs.sh --describe --all."
-			unknown = append(unknown, Unknown{key, why})
+			unknown = append(unknown, Unknown{key, fmt.Sprintf(reason, key) + " " + advice})
 		}
 	}
 	return unknown

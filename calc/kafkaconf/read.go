@@ -179,7 +179,7 @@ func (r *reader) read(text Text) (err error) {
 	case FormatProperties:
 		err = r.readProperties(text)
 	case FormatDescribe, FormatTopics:
-		err = r.readDescribe(text.Body)
+		err = r.readDescribe(text.Body, filteredConfigs.MatchString(text.Full))
 	case FormatLogDirs:
 		err = r.readLogDirs(text.Body)
 	case FormatIBMTopic:

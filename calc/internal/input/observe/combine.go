@@ -20,9 +20,10 @@ const formatVolumes kafkaconf.Format = "df"
 // Inventory reads files for a question other than a scan. If they have the output of df, or dated listings of log
 // directories, the inventory gets the brokers, capacities and rates that these show. Otherwise the result is that of read.
 func Inventory(sources []inventory.Source, options inventory.Options, read Reader) *inventory.Inventory {
-	if outputs, others, err := split(sources); err == nil && slices.ContainsFunc(outputs, (*output).isMeasurement) {
+	parts := byHost(sources)
+	if outputs, others, err := split(parts); err == nil && slices.ContainsFunc(outputs, (*output).isMeasurement) {
 		inv := readKeepingSnapshot(others, options, read)
-		if s, err := build(sources, inv, outputs, options, false); err == nil {
+		if s, err := build(parts, inv, outputs, options, false); err == nil {
 			addMeasurements(inv, s, outputs, options)
 			return inv
 		} else if slices.ContainsFunc(outputs, func(out *output) bool { return len(out.volumes) > 0 }) {
@@ -139,6 +140,9 @@ func Cluster(sources []inventory.Source, inv *inventory.Inventory, options inven
 	read Reader) (*estimate.Cluster, *inventory.Inventory, error) {
 	if read == nil {
 		read = inventory.Read
+	}
+	if parts := byHost(sources); len(parts) > len(sources) {
+		sources, inv = parts, nil
 	}
 	if inv == nil {
 		inv = Inventory(sources, options, read)

@@ -2,11 +2,14 @@ package observe
 
 import (
 	"errors"
+	"fmt"
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/shell"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -14,6 +17,8 @@ import (
 // volume is a row of df.
 type volume struct {
 	device, mount       string
+	asked               string // the directory for which the command printed the row, or ""
+	percent             int
 	total, used, usable units.Bytes
 	rounded             bool
 }
@@ -22,7 +27,7 @@ type volume struct {
 //
 //text:no
 var (
-	dfRow = regexp.MustCompile(`(?:^|\s)(\d[\w.,']*)\s+(\d[\w.,']*)\s+(-?\d[\w.,']*)\s+\d+ ?%\s+` +
+	dfRow = regexp.MustCompile(`(?:^|\s)(\d[\w.,']*)\s+(\d[\w.,']*)\s+(-?\d[\w.,']*)\s+(\d+) ?%\s+` +
 		`(?:\d\S*\s+\d\S*\s+(?:\d+%|-)\s+)?(/.*)$`)
 	// dfBlocks matches the unit in a header, such as 1K-blocks, 1B的块 or blocs de 1K.
 	dfBlocks  = regexp.MustCompile(`(?i)(?:^|\s)(\d+[KMGT]?i?B?)(?:[^\w%]|$)`)
@@ -39,10 +44,11 @@ type dfReader struct {
 	unit      units.Bytes // of plain numbers; 0 before a header that names it
 	inodes    bool        // the rows are those of df -i
 	decimal   bool        // the command is df -H
+	asked     []string    // the directories in the command whose rows are still to come
 	commanded bool        // a command has set these, and its header is still to come
 }
 
-// matchRow returns the line, the three sizes and the mount point, or nil. A comment in another file is no row.
+// matchRow returns the line, the three sizes, the percentage and the mount point, or nil. A comment in another file is no row.
 func matchRow(line string) []string {
 	if !strings.Contains(line, "%") || strings.HasPrefix(line, "#") {
 		return nil
@@ -60,7 +66,10 @@ func (r *dfReader) line(line string) error {
 		return nil
 	}
 	r.commanded = false
-	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[4])}
+	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[5])}
+	if v.percent, _ = strconv.Atoi(row[4]); len(r.asked) > 0 {
+		v.asked, r.asked = path.Clean(r.asked[0]), r.asked[1:]
+	}
 	for i, into := range []*units.Bytes{&v.total, &v.used, &v.usable} {
 		if strings.HasPrefix(row[i+1], "-") { // BSD, when the reserved blocks are in use
 			continue
@@ -74,11 +83,17 @@ func (r *dfReader) line(line string) error {
 		}
 		*into, v.rounded = size, v.rounded || rounded
 	}
+	// The same volume may be shown again in other units, which round its size.
+	earlier := slices.IndexFunc(r.volumes, func(o volume) bool {
+		return o.mount == v.mount && (max(o.percent-v.percent, v.percent-o.percent) > 1 || max(o.total-v.total, v.total-o.total) > v.total/5)
+	})
 	switch {
 	case r.unit == 0 && !v.rounded && row[1] != "0":
 		return errors.New("the unit of df is unknown; include its header line or its command, or use LC_ALL=C df -B1")
 	case v.usable > v.total || v.used > v.total:
 		return errors.New("the columns of df are not size, used and available; use df -B1")
+	case earlier >= 0 && !v.isSystem():
+		return fmt.Errorf("the volume %s is listed twice, at %d %% and at %d %%; %s", textfmt.Shown(v.mount), r.volumes[earlier].percent, v.percent, splitAdvice)
 	case v.total > 0:
 		r.volumes = append(r.volumes, v)
 	}
@@ -87,10 +102,16 @@ func (r *dfReader) line(line string) error {
 
 // header reads a line that is no row. The header of df says more than its command.
 func (r *dfReader) header(line string) {
-	if command := dfCommand.FindStringSubmatch(line); command != nil {
+	if strings.HasPrefix(line, "df: ") { // a directory has no row
+		r.asked = nil
+	} else if command := dfCommand.FindStringSubmatch(line); command != nil {
 		flag := strings.Join(dfFlag.FindAllString(command[1], -1), "")
 		*r = dfReader{volumes: r.volumes, commanded: true, decimal: strings.Contains(flag, "H") || strings.Contains(flag, "--si")}
 		r.inodes = strings.Contains(strings.ReplaceAll(flag, "--si", ""), "i")
+		r.asked = slices.DeleteFunc(strings.Fields(strings.Trim(command[1], `'" `)), func(word string) bool { return word[0] != '/' })
+		if strings.ContainsAny(command[1], "*?{$") || len(r.asked) > 1 && strings.Contains(line, "|") {
+			r.asked = nil
+		}
 		if option := dfOption.FindStringSubmatch(command[1]); option != nil {
 			if unit := strings.ToUpper(option[1] + option[2]); unit[0] > '9' {
 				r.unit, _, _ = shell.ParseSize("1"+unit, 1)
@@ -121,14 +142,21 @@ func dfHeaderLine(line string) bool {
 // systemVolume matches the device and the mount point of a volume that holds no log directory.
 var systemVolume = regexp.MustCompile(`^(?:\w*tmpfs|udev|devfs|shm|map|none) | /(?:boot|dev|sys|proc|run|snap|etc|System|var/lib/(?:docker|kubelet)/\S*/(?:merged|shm))(?:/|$)`) //text:no
 
-func (v volume) namesKafka() bool { return strings.Contains(strings.ToLower(v.mount), "kafka") }
+func (v volume) isSystem() bool { return systemVolume.MatchString(v.device + " " + v.mount) }
+
+// namesKafka reports whether a volume is named after Kafka, apart from the usual place of the broker's own log files.
+func (v volume) namesKafka() bool {
+	return strings.Contains(strings.ToLower(v.mount), "kafka") && !isWithin(v.mount, "/var/log")
+}
+
+func (v volume) isNearlyFull() bool { return v.percent >= 90 }
 
 // dataVolumes returns the volumes that may hold log directories: those that are named after Kafka, or else all that are
 // not the system's. Each mount point occurs once.
 func dataVolumes(volumes []volume) (data []volume) {
 	named := slices.ContainsFunc(volumes, volume.namesKafka)
 	for _, v := range slices.Backward(volumes) {
-		if (v.namesKafka() || !named && !systemVolume.MatchString(v.device+" "+v.mount) || len(volumes) == 1) &&
+		if (v.namesKafka() || !named && !v.isSystem() || len(volumes) == 1) &&
 			!slices.ContainsFunc(data, func(other volume) bool { return other.mount == v.mount }) {
 			data = append(data, v)
 		}
@@ -148,9 +176,12 @@ func volumeOf(volumes []volume, dir string, stored units.Bytes) (found *volume) 
 		}
 		return nil
 	}
+	longest := 1
 	for i, v := range volumes {
-		if isWithin(dir, v.mount) && (found == nil || len(v.mount) >= len(found.mount)) {
-			found = &volumes[i]
+		for _, top := range []string{v.mount, v.asked} { // they differ behind a symbolic link
+			if len(top) >= longest && isWithin(dir, top) {
+				found, longest = &volumes[i], len(top)
+			}
 		}
 	}
 	if found == nil || tooEmpty(*found) {

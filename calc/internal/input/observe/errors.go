@@ -2,6 +2,7 @@ package observe
 
 import (
 	"errors"
+	"strings"
 
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -13,7 +14,8 @@ type fileError struct {
 }
 
 func errorIn(file string, err error) error {
-	return fileError{file, errors.New(inventory.Place{File: file}.Prefix(err.Error()))}
+	whole, _, _ := strings.Cut(file, hostMark)
+	return fileError{whole, errors.New(inventory.Place{File: file}.Prefix(err.Error()))}
 }
 
 // Unreadable returns the error of each file that an error of [Cluster] blames, by name.

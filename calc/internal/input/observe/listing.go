@@ -42,6 +42,7 @@ type listedDir struct {
 type replica struct {
 	partitionName
 	log snapshot.Log
+	cut bool // the listing omits some of its files, so log has only a size, which may be too low
 }
 
 // Kafka: LogFileUtils, and UnifiedLog.parseTopicPartitionName.
@@ -83,7 +84,7 @@ func (r *listingReader) finish() (*listing, error) {
 	logDirs, replicas := map[string]*listedDir{}, map[string]bool{}
 	logDirAt := func(name string) *listedDir {
 		if logDirs[name] == nil {
-			logDirs[name] = &listedDir{path: name, complete: r.byPath[name] != nil && !l.unnamed}
+			logDirs[name] = &listedDir{path: name, complete: r.byPath[name] != nil && !r.byPath[name].elided && !l.unnamed}
 			l.logDirs = append(l.logDirs, logDirs[name])
 		}
 		return logDirs[name]
@@ -100,11 +101,21 @@ func (r *listingReader) finish() (*listing, error) {
 			continue
 		}
 		log, err := l.readLog(d)
-		if err != nil {
+		parent, cut := logDirAt(path.Dir(d.path)), d.elided || d.lacksSegments(log.Segments)
+		if cut {
+			log, parent.complete = snapshot.Log{Bytes: d.allocated()}, false
+			l.missing++
+		} else if err != nil {
 			return nil, err
 		}
-		parent := logDirAt(path.Dir(d.path))
-		parent.replicas, replicas[d.path] = append(parent.replicas, replica{name, log}), true
+		parent.replicas, replicas[d.path] = append(parent.replicas, replica{name, log, cut}), true
+	}
+	for _, name := range r.denied { // it may be another log directory
+		if base := path.Base(name); len(replicas) > 0 && base != "lost+found" && base[0] != '.' &&
+			!slices.ContainsFunc(l.logDirs, func(d *listedDir) bool { return isWithin(name, d.path) || isWithin(d.path, name) }) {
+			logDirAt(name)
+			l.missing++
+		}
 	}
 	for _, dir := range l.logDirs {
 		l.setListedAt(dir, r.byPath[dir.path])
@@ -139,7 +150,9 @@ func (l *listing) setListedAt(dir *listedDir, d *directory) {
 		}
 	}
 	for i := range dir.replicas {
-		dir.replicas[i].log.ListedAt = date
+		if !dir.replicas[i].cut {
+			dir.replicas[i].log.ListedAt = date
+		}
 	}
 }
 
@@ -152,15 +165,42 @@ func (r *listingReader) dropTruncated() {
 		})
 	}
 	last := r.dirs[len(r.dirs)-1]
-	var listed units.Bytes
-	for _, f := range last.files {
-		listed = intmath.Add(listed, f.Size)
-	}
-	isShort := r.byPath[path.Dir(last.path)] != nil && len(last.files) > 0 && last.files[0].Zoned && last.total-units.MiB > listed
+	isShort := r.byPath[path.Dir(last.path)] != nil && len(last.files) > 0 && last.files[0].Zoned && last.unlisted() > units.MiB
 	if _, ok := parsePartitionDir(path.Base(last.path)); ok && !hasEnd(last) && (isShort || slices.ContainsFunc(r.dirs, hasEnd)) {
 		r.dirs = r.dirs[:len(r.dirs)-1]
 		delete(r.byPath, last.path)
 	}
+}
+
+// unlisted returns by how much a directory's total exceeds its files.
+func (d *directory) unlisted() units.Bytes {
+	rest := d.total
+	for _, f := range d.files {
+		rest = intmath.Add(rest, -f.Size)
+	}
+	return rest
+}
+
+// lacksSegments reports whether lines were removed from the listing of a partition without a mark. The total shows that, but XFS
+// allocates up to twice their size again for the newest files. Within that margin, or without a total, the offsets must jump too.
+func (d *directory) lacksSegments(segments []snapshot.Segment) bool {
+	margin, unlisted := 32*units.MiB, d.unlisted() // for indexes that a filter has removed
+	for _, s := range segments[max(len(segments)-2, 0):] {
+		margin = intmath.Add(margin, intmath.Add(s.Bytes, s.Bytes))
+	}
+	offsets := func(i int) int64 { return int64(segments[i+1].Base - segments[i].Base) }
+	for i := 1; i < len(segments)-2; i++ {
+		size := int64(segments[i].Bytes)
+		like := func(k int) int64 { return intmath.MulDiv(offsets(k), size, max(int64(segments[k].Bytes), 1)) }
+		if usual := max(like(i-1), like(i+1), offsets(i-1), offsets(i+1)); offsets(i)-usual > usual-usual/5 &&
+			(!d.hasTotal || int64(unlisted) > size/2) {
+			return true
+		}
+	}
+	if !d.files[0].Zoned { // BSD counts half kilobytes
+		unlisted -= d.total / 2
+	}
+	return unlisted > margin
 }
 
 func parsePartitionDir(name string) (partitionName, bool) {

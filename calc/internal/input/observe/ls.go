@@ -18,10 +18,18 @@ type directory struct {
 	total    units.Bytes // allocated by its entries
 	hasTotal bool
 	files    []shell.File
+	elided   bool // a line such as "..." stands for some of its lines
 }
 
 // totalLine matches "total 60" in any language.
 var totalLine = regexp.MustCompile(`^\pL+(?:[:：] ?| )(\d[\d.,']*[kKMGT]?)$`) //text:no
+
+//text:no
+var (
+	ellipsis = regexp.MustCompile(`(?i)^[\[(<]? ?(?:(?:\. ?){2,}|…|⋮|-*snip|.{0,30}\b(?:truncated|omitted|more (?:lines|files))\b)[^/]*$`)
+	// lsError matches a message of ls about an absolute path, in any language.
+	lsError = regexp.MustCompile(`^ls: [^/]*?[ '"‘„«]?(/[^\s'"’“»:]+)`)
+)
 
 // listingReader splits the lines of ls -lR into directories.
 type listingReader struct {
@@ -29,6 +37,8 @@ type listingReader struct {
 	byPath  map[string]*directory
 	header  string     // the last header or command, until a file or a total confirms that it names a directory
 	current *directory // nil before the first file
+	last    *directory // that of the last line that is not blank; nil if that is no part of the listing
+	denied  []string   // the paths that ls could not read
 }
 
 func newListingReader() *listingReader { return &listingReader{byPath: map[string]*directory{}} }
@@ -36,6 +46,10 @@ func newListingReader() *listingReader { return &listingReader{byPath: map[strin
 // line reads a line, and reports whether it is a file or a total.
 func (r *listingReader) line(l shell.Line) (handled bool, err error) {
 	line := l.Text
+	if l.File == nil && r.last != nil && ellipsis.MatchString(line) {
+		r.last.elided = true
+		return true, nil
+	}
 	if l.File != nil {
 		return true, r.addFile(*l.File)
 	}
@@ -45,6 +59,12 @@ func (r *listingReader) line(l shell.Line) (handled bool, err error) {
 		}
 		r.current.total, _, r.current.hasTotal = shell.ParseSize(match[1], units.KiB)
 		return true, nil
+	}
+	if line != "" {
+		r.last = nil
+	}
+	if m := lsError.FindStringSubmatch(line); m != nil && !strings.Contains(line, "No such file") {
+		r.denied = append(r.denied, path.Clean(m[1]))
 	}
 	if l.Dir != "" {
 		r.header = l.Dir
@@ -63,10 +83,9 @@ var segmentLine = regexp.MustCompile(`\d{20}\.log$`)
 func (r *listingReader) open() error {
 	name := path.Clean(r.header)
 	if r.byPath[name] != nil {
-		return fmt.Errorf("the directory %s is listed twice; use one file per broker, and pass all its log directories to one ls",
-			textfmt.Shown(name))
+		return fmt.Errorf("the directory %s is listed twice; %s", textfmt.Shown(name), splitAdvice)
 	}
-	r.header, r.current = "", r.directory(name)
+	r.header, r.current, r.last = "", r.directory(name), r.directory(name)
 	return nil
 }
 
@@ -82,7 +101,7 @@ func (r *listingReader) addFile(f shell.File) error {
 	if strings.Contains(f.Name, "/") { // ls -l /data/*/*
 		d := r.directory(path.Dir(f.Name))
 		f.Name = path.Base(f.Name)
-		d.files = append(d.files, f)
+		d.files, r.last = append(d.files, f), d
 		return nil
 	}
 	if r.header != "" || r.current == nil {
@@ -91,7 +110,7 @@ func (r *listingReader) addFile(f shell.File) error {
 		}
 	}
 	if f.Name != "." && f.Name != ".." {
-		r.current.files = append(r.current.files, f)
+		r.current.files, r.last = append(r.current.files, f), r.current
 	}
 	return nil
 }

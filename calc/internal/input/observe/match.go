@@ -231,7 +231,7 @@ var (
 
 // idInName returns the last broker ID in a path such as ls-broker-2.txt.
 func idInName(name string) (int32, bool) {
-	matches := brokerInName.FindAllStringSubmatch(name, -1)
+	matches := brokerInName.FindAllStringSubmatch(withoutFile(name), -1)
 	if matches == nil {
 		return 0, false
 	}
@@ -241,7 +241,7 @@ func idInName(name string) (int32, bool) {
 
 // stem returns what the names of a broker's listing and of its df output have in common.
 func stem(name string) string {
-	words := slices.DeleteFunc(nameSeparator.Split(strings.ToLower(name), -1), func(word string) bool {
+	words := slices.DeleteFunc(nameSeparator.Split(strings.ToLower(withoutFile(name)), -1), func(word string) bool {
 		return slices.Contains([]string{"", "ls", "listing", "df", "txt", "out", "log"}, word)
 	})
 	return strings.Join(words, "-")

@@ -59,7 +59,9 @@ func (b *builder) addListing(broker *snapshot.Broker, out *output, known map[par
 		dir.Listed, dir.Other = listed.complete, listed.other
 		for _, r := range listed.replicas {
 			r.log.Broker, r.log.Dir = broker.ID, index
-			b.setLog(r.partitionName, r.log)
+			if !r.cut || !slices.ContainsFunc(b.partition(r.partitionName).Logs, func(l snapshot.Log) bool { return l.Broker == broker.ID }) {
+				b.setLog(r.partitionName, r.log)
+			}
 		}
 	}
 	if l.zoned && b.BootstrapServer == "" { // the time of a scan dates its offsets

@@ -16,6 +16,7 @@ import (
 //
 // If one of the files is a snapshot, only the output of ls and df is added to it.
 func Read(sources []inventory.Source, options inventory.Options) (*snapshot.Snapshot, *inventory.Inventory, error) {
+	sources = byHost(sources)
 	outputs, others, err := split(sources)
 	inv := inventory.Read(others, options)
 	if err != nil {
@@ -65,7 +66,13 @@ func build(sources []inventory.Source, inv *inventory.Inventory, outputs []*outp
 	}
 	for _, out := range m.outputs {
 		if bare {
-			b.addBareVolumes(b.broker(m.ids[out]), out.volumes)
+			broker := b.broker(m.ids[out])
+			b.addBareVolumes(broker, out.volumes, sized)
+			inv.Warnings = append(inv.Warnings, skippedVolumes(broker, out)...)
+			if broker.ID < 0 && broker.Listing == "" && len(m.outputs) > 1 { // nothing else tells the brokers apart
+				broker.Listing = out.name
+				b.brokerGap(broker.ID, snapshot.GapListing, snapshot.NotGiven, listingAdvice)
+			}
 		}
 	}
 	if !b.scanned {

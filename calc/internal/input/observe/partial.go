@@ -32,8 +32,8 @@ func withDiskUsage(outputs []*output, inv *inventory.Inventory) ([]*output, erro
 		}
 		key := inventory.Size{Topic: size.Topic, Partition: size.Partition, Place: inventory.Place{File: size.File}}
 		if seen[key] {
-			return nil, errorIn(size.File, fmt.Errorf("line %d: the partition %s-%d is listed twice; use one file per broker",
-				size.Line, textfmt.Shown(size.Topic), size.Partition))
+			return nil, errorIn(size.File, fmt.Errorf("line %d: the partition %s-%d is listed twice; %s",
+				size.Line, textfmt.Shown(size.Topic), size.Partition, splitAdvice))
 		}
 		dir := out.listing.logDir(size.Dir)
 		if seen[key] = true; kindOf(size.Topic) == snapshot.KindStray {
@@ -41,7 +41,7 @@ func withDiskUsage(outputs []*output, inv *inventory.Inventory) ([]*output, erro
 		} else if name := fmt.Sprintf("%s-%d", size.Topic, size.Partition); name == metadataDir {
 			dir.other = append(dir.other, snapshot.Entry{Name: name, Kind: snapshot.KindMetadata, Bytes: size.Bytes})
 		} else {
-			dir.replicas = append(dir.replicas, replica{partitionName{size.Topic, size.Partition}, snapshot.Log{Bytes: size.Bytes}})
+			dir.replicas = append(dir.replicas, replica{partitionName: partitionName{size.Topic, size.Partition}, log: snapshot.Log{Bytes: size.Bytes}})
 		}
 	}
 	return outputs, nil
@@ -113,12 +113,12 @@ func joinListings(a, b *listing) *listing {
 	}
 	l := *a
 	l.logDirs, l.latest, l.rounded, l.withDu = nil, max(a.latest, b.latest), a.rounded || b.rounded, a.withDu || b.ofDu
-	listed, paths := map[partitionName]*listedDir{}, map[string]string{}
+	listed, cut, paths := map[partitionName]*listedDir{}, map[partitionName]bool{}, map[string]string{}
 	for _, d := range a.logDirs {
 		own := new(*d)
 		l.logDirs, own.replicas = append(l.logDirs, own), slices.Clip(d.replicas)
 		for _, r := range d.replicas {
-			listed[r.partitionName] = own
+			listed[r.partitionName], cut[r.partitionName] = own, r.cut
 		}
 	}
 	for _, d := range b.logDirs {
@@ -131,7 +131,9 @@ func joinListings(a, b *listing) *listing {
 		}
 		dir := l.logDir(cmp.Or(paths[d.path], d.path))
 		if !dir.complete {
-			dir.replicas = append(dir.replicas, slices.DeleteFunc(slices.Clone(d.replicas), func(r replica) bool { return listed[r.partitionName] != nil })...)
+			dir.replicas = append(dir.replicas, slices.DeleteFunc(slices.Clone(d.replicas), func(r replica) bool {
+				return listed[r.partitionName] != nil && !cut[r.partitionName]
+			})...)
 			dir.other = slices.Concat(dir.other, d.other)
 		}
 	}
@@ -159,8 +161,8 @@ func (b *builder) identify(m *matcher, sized bool) {
 }
 
 // addBareVolumes shows the volumes of a broker on which no file shows a log directory. Beside known log directories, only
-// those count that evidently are Kafka's.
-func (b *builder) addBareVolumes(broker *snapshot.Broker, volumes []volume) {
+// those count that evidently are Kafka's. sized is as in [joinOutputs].
+func (b *builder) addBareVolumes(broker *snapshot.Broker, volumes []volume, sized bool) {
 	located := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total != nil || path.IsAbs(d.Path) })
 	if len(volumes) == 0 || b.scanned && len(broker.LogDirs) > 0 {
 		return
@@ -169,7 +171,10 @@ func (b *builder) addBareVolumes(broker *snapshot.Broker, volumes []volume) {
 	if !slices.ContainsFunc(paths, func(dir string) bool { return volumeOf(volumes, dir, 0) != nil }) || len(broker.LogDirs) > 0 {
 		paths = nil
 		for _, v := range dataVolumes(volumes) {
-			if !located || v.namesKafka() && v.used > v.total/100 && !slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total != nil }) {
+			unmatched := v.used > v.total/100 && !slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total != nil })
+			unlisted := v.isNearlyFull() && !v.holdsLogDir(broker) && !sized &&
+				(b.configuredDirs == nil || slices.ContainsFunc(b.configuredDirs, func(dir string) bool { return isWithin(dir, v.mount) }))
+			if !located || v.namesKafka() && (unmatched || unlisted) {
 				paths = append(paths, v.mount)
 			}
 		}
@@ -179,6 +184,21 @@ func (b *builder) addBareVolumes(broker *snapshot.Broker, volumes []volume) {
 		b.setVolume(broker, &broker.LogDirs[index], volumeOf(volumes, dir, 0))
 		b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "df shows no replicas; "+listingAdvice)
 	}
+}
+
+func (v volume) holdsLogDir(broker *snapshot.Broker) bool {
+	return slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Mount == v.mount })
+}
+
+// skippedVolumes returns a warning for each volume that is nearly full, and that the answer does not show.
+func skippedVolumes(broker *snapshot.Broker, out *output) (warnings []inventory.Notice) {
+	for _, v := range out.volumes {
+		if v.isNearlyFull() && !v.isSystem() && !v.holdsLogDir(broker) {
+			warnings = append(warnings, inventory.Notice{Place: inventory.Place{File: out.name}, Text: fmt.Sprintf(
+				"the volume %s is %d %% full, but is skipped, because no file shows a log directory on it", textfmt.Shown(v.mount), v.percent)})
+		}
+	}
+	return warnings
 }
 
 const listingAdvice = "add the output of ls -lR --full-time on the log directories"

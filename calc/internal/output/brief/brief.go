@@ -155,7 +155,11 @@ func (d Draft) Brief() *Brief {
 	}
 	if b.Deciding = len(b.Gaps); b.Deciding > 0 {
 		b.Status, b.Headline = Unknown, unknownHeadline(b.Gaps)
-		if both := b.Headline + ": " + d.Known; d.Known != "" && fits(both) {
+		both := b.Headline + ": " + d.Known
+		if slices.ContainsFunc(d.Bars, func(bar Bar) bool { return d.Limit.Status(bar.Used, bar.Size) != OK }) { // that is urgent whatever is missing
+			both = fmt.Sprintf("%s; the rest is u%s", strings.TrimSuffix(format.Sentence(d.Known), "."), b.Headline[1:])
+		}
+		if d.Known != "" && fits(both) {
 			b.Headline = both
 		} else if d.Known != "" {
 			b.Cause = strings.TrimSpace(format.Sentence(d.Known) + " " + b.Cause)

@@ -55,7 +55,7 @@ func (m *model) unknownStorage(t *snapshot.Topic) string {
 	case reason != "":
 		return fmt.Sprintf("tiered storage that Partsize does not model (%s)", reason)
 	case !t.KnowsConfig("cleanup.policy") || !t.KnowsConfig("retention.ms") || !t.KnowsConfig("remote.storage.enable"):
-		return "configs that were not read"
+		return notRead
 	}
 	return ""
 }

@@ -61,6 +61,9 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 			d.Findings = slices.Insert(d.Findings, min(len(d.Findings), 1), seen)
 		}
 	}
+	if list := r.model.topicsWhere(func(t *topic) bool { return t.estimated }); list != "" {
+		d.Cause = sentences(d.Cause, fmt.Sprintf("The throughput of %s is an estimate.", list))
+	}
 	switch {
 	case r.Target != nil:
 		var options layout.Terminal
@@ -94,9 +97,11 @@ func (r *Result) addBars(d *brief.Draft, price int64) {
 	var capacity, peak calc.Bytes
 	seen, volumes := map[int]bool{}, map[int32]calc.Bytes{}
 	for _, dir := range r.LogDirs {
-		bar := brief.Bar{Label: dir.Path, Used: valueOf(cmp.Or(dir.VolumeUsed, dir.Used)), Size: valueOf(dir.Capacity)}
+		bar := brief.Bar{Label: shownPath(dir.Path), Used: valueOf(cmp.Or(dir.VolumeUsed, dir.Used)), Size: valueOf(dir.Capacity)}
 		if dir.Broker != nil {
-			bar.Label = fmt.Sprintf("%d %s", *dir.Broker, dir.Path)
+			bar.Label = fmt.Sprintf("%d %s", *dir.Broker, bar.Label)
+		} else if r.Brokers > 1 {
+			bar.Label = dir.Name
 		}
 		switch when := r.FullInText(dir.Verdict, dir.FullIn); dir.Verdict {
 		case Offline:

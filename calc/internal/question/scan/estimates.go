@@ -32,7 +32,7 @@ func (m *model) estimateRates(r *resolver) {
 	var cache infer.Cache
 	for _, t := range m.topics {
 		c := &t.planned
-		if m.BootstrapServer != "" || !c.policyKnown || !c.timeKnown || !t.any((*partition).lacksRate) || m.UnmodeledTiering(t.Topic) != "" {
+		if m.BootstrapServer != "" || !c.timeKnown || !t.any((*partition).lacksRate) || m.UnmodeledTiering(t.Topic) != "" {
 			continue
 		}
 		var sizes []calc.Bytes
@@ -93,7 +93,7 @@ func (t *topic) seenPartitions() (n estimate.PerDay) {
 func (m *model) shareTotal() {
 	var fed []*partition
 	var implied, others estimate.PerDay // the estimates, and the bytes that have none
-	left := m.total
+	left, absorbs := m.total, false // a compacted topic can receive any throughput without growing
 	for _, t := range m.topics {
 		count, seen := t.partitionCount(), t.seenPartitions()
 		for i := range t.partitions {
@@ -102,6 +102,7 @@ func (m *model) shareTotal() {
 				fed, implied = append(fed, p), sum(implied, scaled(p.rate.Mean, count, seen))
 			case p.lacksRate() && !t.Internal:
 				fed, others = append(fed, p), sum(others, scaled(estimate.PerDay(p.size()), count, seen))
+				absorbs = absorbs || t.planned.log.Compact && t.keyBytes == 0 || !t.planned.limitKnown()
 			default:
 				left -= min(left, scaled(p.rate.Mean, count, seen))
 			}
@@ -120,9 +121,9 @@ func (m *model) shareTotal() {
 		if !p.estimated {
 			rate = scaled(rest, estimate.PerDay(p.size()), others)
 		}
-		if p.estimated || rate > 0 {
+		if p.estimated || rate > 0 && !absorbs {
 			p.rate, p.estimated = estimate.Rate{Mean: rate, Low: rate, High: rate, Source: sourceSetting}, true
-			p.topic.steady = p.topic.steady && left < implied // a log cannot have received less than it holds
+			p.topic.steady = p.topic.steady && (left < implied || rest > 0) // the rest may be theirs, but they have not received less than they hold
 		}
 	}
 }

@@ -144,6 +144,9 @@ func (p *planner) finish(o *Option, freed calc.Bytes, after usage) {
 		o.Note = sentences("The freed size is no bound: it rests on an estimated throughput, and a higher one frees less.", o.Note)
 	}
 	after[0].low, after[0].high = v.replicas-freed, v.replicas-freed
+	for i := 1; i < len(after) && p.times[i-1] < o.Within; i++ { // the note covers the time until it takes effect
+		after[i].low, after[i].high = min(after[i].low, after[0].low), min(after[i].high, after[0].high)
+	}
 	o.Verdict, o.FullIn = p.judge(v, after)
 }
 

@@ -79,7 +79,7 @@ func (p *planner) candidates(exclude func(*topic) string) (topics []*topic) {
 func retentionObstacle(t *topic) string {
 	switch c := &t.today; {
 	case !c.timeKnown:
-		return "configs that were not read"
+		return notRead
 	case c.log.RemoteStorage && c.log.RemoteCopyDisable, t.any(func(p *partition) bool { return p.notUploaded > 0 }):
 		return "segments that are not uploaded"
 	case t.any(func(p *partition) bool { return p.pending > 0 }):

@@ -18,6 +18,7 @@ import (
 const (
 	configsCommand = "kafka-configs.sh --describe --all --entity-type topics"
 	sizesCommand   = "kafka-log-dirs.sh --describe"
+	notRead        = "configs that were not read (" + configsCommand + ")"
 )
 
 // GapsOf returns the gaps of a scan: those of the files, those of its volumes with the worst first, and those of the cluster.
@@ -63,7 +64,7 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	if names := v.topicsWhere((*topic).isUnmodeled); names != nil {
 		return []volumeGap{{"storage", m.unmodeledGap(names[0])}}
 	}
-	where := v.dirs[0].Path
+	where := shownPath(v.dirs[0].Path)
 	if len(m.Brokers) > 1 {
 		where = v.dirs[0].name()
 	}
@@ -74,7 +75,9 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	} else if steady := v.topicsWhere(func(t *topic) bool { return t.steady }); steady != nil {
 		add("rates", "the age of the records of "+firstOf(steady, 2), v.rateAdvice())
 	}
-	if v.total == 0 {
+	if v.total == 0 && m.isPartial(v) { // that command shows the capacity too
+		return all
+	} else if v.total == 0 {
 		return append(all, volumeGap{"capacity", gap.Gap{Missing: "the capacity of " + where, Next: v.capacityCommand(), About: gap.Capacity}})
 	}
 	if unread := m.unreadConfigs(v); unread != nil {
@@ -156,17 +159,20 @@ func (m *model) isPartial(v *volume) bool {
 // unreadConfigs returns the topics of unknown retention on a volume, if it fills up in case they have none.
 func (m *model) unreadConfigs(v *volume) []string {
 	_, peak := v.peak()
+	unbounded := false
 	for _, d := range v.dirs {
 		for _, r := range d.replicas {
 			if p := r.partition; !p.topic.planned.limitKnown() && !r.orphan {
-				peak = sum(peak, written(p.rate.High, m.horizon))
+				peak, unbounded = sum(peak, written(p.rate.High, m.horizon)), unbounded || p.lacksRate()
 			}
 		}
 	}
-	if peak < sum(v.replicas, v.usable) {
+	if peak < sum(v.replicas, v.usable) && !unbounded {
 		return nil
 	}
-	return v.topicsWhere(func(t *topic) bool { return !t.planned.limitKnown() && t.rate.High+t.estimate.AtLeast > 0 })
+	return v.topicsWhere(func(t *topic) bool {
+		return !t.planned.limitKnown() && (t.rate.High+t.estimate.AtLeast > 0 || t.any((*partition).lacksRate))
+	})
 }
 
 // topicsWhere returns the names of the topics on a volume that meet a condition, the largest first.

@@ -221,13 +221,21 @@ func (t *topic) replicas(yield func(*replica) bool) {
 
 // name returns a log directory's name in a sentence.
 func name(b *snapshot.Broker, path string) string {
-	if b.ID < 0 {
-		if b.Listing == "-" || b.Listing == "listing" { //text:no
+	if path = shownPath(path); b.ID < 0 {
+		if b.Listing == "" || b.Listing == "-" || b.Listing == "listing" { //text:no
 			return path
 		}
 		return fmt.Sprintf("%s in %s", path, b.Listing)
 	}
 	return fmt.Sprintf("%s on broker %d", path, b.ID)
+}
+
+// shownPath returns a path, or the placeholder of the commands if a listing does not show it.
+func shownPath(path string) string {
+	if path == "." || path == ".." {
+		return "LOG_DIR"
+	}
+	return path
 }
 
 func (d *logDir) name() string { return name(d.Broker, d.Path) }

@@ -1,0 +1,92 @@
+package observe
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// hostPatterns find the host of the lines that follow: in kubectl or docker exec, ssh, Ansible's header, or else the prompt.
+//
+//text:no
+var hostPatterns = []*regexp.Regexp{
+	regexp.MustCompile(`\b(?:exec|ssh)(?: +(?:-[ncuplo]|--namespace|--container|--context|--user) +\S+| +-\S+)* +(?:\S+[@/])?(\w[\w.-]*)(?: |$)`),
+	regexp.MustCompile(`^([\w.-]+) \| [A-Z]+`),
+	regexp.MustCompile(`^[^@#$]{0,40}@([\w.-]+)[^@]*?[$#%](?: |$)`),
+}
+
+// maxHosts limits the parts of a file. One with more is not split, and is rejected if it shows anything twice.
+const maxHosts = 200
+
+// byHost replaces each file that has the output of ls, du or df from several hosts by one file per host, named "FILE (on HOST)".
+// The lines keep their numbers.
+func byHost(sources []inventory.Source) (all []inventory.Source) {
+	for _, s := range sources {
+		if snapshot.Is(s.Data) {
+			all = append(all, s)
+			continue
+		}
+		text, _ := kafkaconf.Normalize(s.Data) // its reader reports an error
+		var hosts []string
+		var starts []int // of the first output after each change of the host
+		host, start, offset := "", 0, 0
+		for line := range strings.Lines(text.Full) {
+			if named := hostIn(line); named != "" && named != host {
+				host, start = named, offset
+			} else if (hosts == nil || hosts[len(hosts)-1] != host) && showsUsage(strings.TrimSpace(line)) {
+				hosts, starts = append(hosts, host), append(starts, start)
+			}
+			offset += len(line)
+		}
+		if len(hosts) < 2 || len(hosts) > maxHosts {
+			all = append(all, s)
+			continue
+		}
+		starts[0], starts = 0, append(starts, offset)
+		for _, host := range slices.Compact(slices.Sorted(slices.Values(hosts))) {
+			part := inventory.Source{Name: s.Name + hostMark + cmp.Or(host, "the first host") + ")"}
+			for i := range hosts {
+				lines := text.Full[starts[i]:starts[i+1]]
+				if hosts[i] != host {
+					lines = strings.Repeat("\n", strings.Count(lines, "\n"))
+				}
+				part.Data = append(part.Data, lines...)
+			}
+			all = append(all, part)
+		}
+	}
+	return all
+}
+
+const (
+	hostMark    = " (on "
+	splitAdvice = "use one file per broker, or keep the prompt or the command that names each host"
+)
+
+// withoutFile returns the host in a name that [byHost] has made, and any other name as it is.
+func withoutFile(name string) string {
+	_, host, _ := strings.Cut(name, hostMark)
+	return cmp.Or(host, name)
+}
+
+func hostIn(line string) string {
+	if len(line) > 1000 || !strings.ContainsAny(line, "@|") && !strings.Contains(line, "exec ") && !strings.Contains(line, "ssh ") {
+		return ""
+	}
+	for _, pattern := range hostPatterns {
+		if m := pattern.FindStringSubmatch(strings.TrimSpace(line)); m != nil {
+			return m[1]
+		}
+	}
+	return ""
+}
+
+// showsUsage reports whether a line is from df, or from ls or du on a partition.
+func showsUsage(line string) bool {
+	return len(line) < 1000 && (matchRow(line) != nil || duLine.MatchString(line) || strings.HasSuffix(line, ".log") && segmentLine.MatchString(line))
+}
