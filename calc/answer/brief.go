@@ -5,9 +5,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
 // Brief is the top part of an answer in every format: the verdict, its cause and the fix. In JSON it is the field "brief",
@@ -70,9 +72,15 @@ func (a *Answer) Brief() Brief {
 }
 
 // decide adds the gaps of the scenario to what the question has found.
-func (a *Answer) decide(s *Scenario) *brief.Brief {
-	d := a.draft()
+func (a *Answer) decide(s *Scenario, q Question) *brief.Brief {
+	d, typed := a.draft(), s.in.Settings
+	if compare, ok := q.(Compare); ok {
+		typed = slices.Concat(typed, compare.With.in.Settings)
+	}
 	d.Gaps = append(d.Gaps, s.in.Gaps...)
+	if doubt := fit.MissingUnit(typed); doubt != "" { // it explains all the rest
+		d.Cause, d.Findings = "", slices.DeleteFunc(append([]string{doubt, d.Cause}, d.Findings...), func(text string) bool { return text == "" })
+	}
 	return d.Brief()
 }
 

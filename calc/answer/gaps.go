@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -11,8 +12,10 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
 // planned returns the answer to a planning question, whose brief has the gaps of the input. A scan and a diff find their own.
@@ -20,22 +23,23 @@ func (j *job) planned(q Question, a *Answer) *Answer {
 	draft := a.draft
 	a.draft = func() brief.Draft {
 		d := draft()
-		a.addOmissions(&d, j.in, q)
+		a.addOmissions(&d, j, q)
 		return d
 	}
 	return a
 }
 
 // addOmissions adds the gaps that concern a question.
-func (a *Answer) addOmissions(d *brief.Draft, s *scenario.Scenario, q Question) {
+func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	var plan scenario.Plan
+	s, survive := j.in, j.in.Goals.OfDisks().Survive
 	// The size of the disks matters only to the questions whether they fill up, and the configs only to the checks.
 	concerns, solved := gap.Capacity, false
 	switch q := q.(type) {
 	case Partition:
 		plan.OneTopic = true
 	case Compare:
-		s, plan.OneTopic, plan.Baseline = q.With.in, true, s
+		s, plan.OneTopic, plan.Baseline, survive = q.With.in, true, s, q.With.in.Goals.OfDisks().Survive
 	case Cluster:
 		plan.OfDisks = true
 	case Size:
@@ -44,15 +48,25 @@ func (a *Answer) addOmissions(d *brief.Draft, s *scenario.Scenario, q Question) 
 		if concerns |= gap.Configs; q.ID != "all" {
 			plan.Service = q.ID
 		}
+		if q.ID == "all" || slices.Contains(d.Unused, "survive") { // the service keeps the replicas
+			survive = usage.NoFailure
+		}
 		if len(a.Instance.Problems) > 0 {
 			d.Gaps = append(d.Gaps, gap.Gap{Missing: fmt.Sprintf("a valid value of %s", a.Instance.Problems[0].Key), Next: "correct it"})
 		}
 	case Metadata:
-		concerns = gap.Configs
+		concerns, survive = gap.Configs, usage.NoFailure
 	}
 	o, disk := s.Omissions(plan), a.tightest(d)
 	if disk.Size > 0 {
 		concerns |= gap.Usage
+	}
+	o.Gaps = append(o.Gaps, fit.Qualify(d, s, o.Description, !solved && disk.Size > 0)...)
+	if survive != usage.NoFailure {
+		fit.Survive(d, survive, o.Brokers, cluster.AsMeasured(o.Description).Topics)
+	}
+	if !solved && disk.Peak < disk.Size && fit.AssumesOneReplica(d) && j.fillsIfReplicated(q, o.Description) {
+		d.Gaps, d.Known = append(d.Gaps, fit.ReplicationGap), fmt.Sprintf("fits at %s with one replica, but not with %d", Percent(disk.Peak, disk.Size), min(3, len(o.Brokers)))
 	}
 	var hidden calc.Bytes
 	for _, g := range o.Gaps {
@@ -69,6 +83,27 @@ func (a *Answer) addOmissions(d *brief.Draft, s *scenario.Scenario, q Question) 
 	if disk.Peak < disk.Size {
 		addYoungLog(d, o.Young, disk, solved)
 	}
+}
+
+// fillsIfReplicated reports whether the answer fails if the topics without a replication factor have the usual one.
+func (j *job) fillsIfReplicated(q Question, d *cluster.Description) bool {
+	var settings []calc.Pair
+	for i := range d.Topics {
+		if _, specified := cluster.Specified(&d.Topics[i]); !specified && len(d.Brokers) > 1 && !d.BrokersAssumed() {
+			settings = append(settings, calc.Pair{Key: d.Topics[i].Name + ":replication.factor", Value: strconv.Itoa(min(3, len(d.Brokers)))})
+		}
+	}
+	s := j.Scenario
+	if compare, ok := q.(Compare); ok {
+		s, q = compare.With, Partition{}
+	}
+	if len(settings) == 0 {
+		return false
+	} else if len(settings) == len(d.Topics) {
+		settings = []calc.Pair{{Key: "replication.factor", Value: settings[0].Value}}
+	}
+	a, err := q.ask(&job{j.ctx, s.edited(func(in *scenario.Input) { in.Settings = slices.Concat(in.Settings, settings) })})
+	return err == nil && a.Status == Fails
 }
 
 // tightest returns the disk with the least room, in the worst case that decides the verdict.

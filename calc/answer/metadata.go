@@ -1,20 +1,24 @@
 package answer
 
 import (
+	"fmt"
 	"io"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/internal/output/render"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/report"
 )
 
 // Metadata asks whether __remote_log_metadata is retained longer than the remote segments that it describes. Detail is a
-// *calc.MetadataFinding, which is nil if no topic is tiered. If none is and a disk is specified, the verdict is that of [Cluster].
+// *calc.MetadataFinding, which is nil if no topic is tiered. The verdict includes that of [Cluster] if the input has a
+// disk, and that of [Service] if its files name a service and have no tiered topic.
 type Metadata struct{}
 
 func (q Metadata) ask(j *job) (*Answer, error) {
@@ -42,14 +46,52 @@ func (q Metadata) ask(j *job) (*Answer, error) {
 	if r.Finding != nil && render.Unsafe(r.Finding) {
 		a.Status = Fails
 	}
-	if disksOnly {
-		if disks, err := (Cluster{}).ask(j); err == nil { // otherwise the disk is named as unused
-			a.Status, a.Fullest, a.draft, a.details = disks.Status, disks.Fullest, disks.draft, disks.details
-			a.Summary, a.Warnings = disks.Summary+" "+a.Summary, disks.Warnings
-			return a, nil
-		}
+	a = j.planned(q, a)
+	disks, typed := j.disksOf(r.Finding != nil), j.in.Given("disk") != nil
+	if disks == nil { // a disk is named as unused
+		return a, nil
 	}
-	return j.planned(q, a), nil
+	if typed && a.Status == OK {
+		a.Status = disks.Status
+	}
+	if a.Fullest = disks.Fullest; r.Finding == nil {
+		a.draft, a.details, a.Summary, a.Warnings = disks.draft, disks.details, disks.Summary+" "+a.Summary, disks.Warnings
+		return a, nil
+	}
+	own := a.draft
+	a.Warnings = slices.DeleteFunc(slices.Clone(a.Warnings), func(w string) bool { return strings.Contains(w, "not used in this result") })
+	a.details = func(l layout.Writer) { r.WriteDetails(l); disks.details(l) }
+	a.draft = func() brief.Draft {
+		d, other := own(), disks.draft()
+		verdict := other.Brief()
+		if d.Unused = other.Unused; d.Status != brief.Fails && verdict.Status != brief.OK && (typed || verdict.Status != brief.Unknown) {
+			other.Findings, other.Gaps = append(other.Findings, fmt.Sprintf("Remote log metadata: %s.", fit.Clause(d.Headline))), append(other.Gaps, d.Gaps...)
+			return other
+		}
+		d.Findings = slices.Insert(d.Findings, 0, verdict.Headline+".")
+		return d
+	}
+	return a, nil
+}
+
+// disksOf answers whether the disks of a metadata check fit. It returns nil if the input has none, or does not suit that question.
+func (j *job) disksOf(tiered bool) *Answer {
+	s := j.edited(func(in *scenario.Input) {
+		in.Settings = slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool { return strings.HasPrefix(p.Key, calc.MetadataTopicName+":") })
+		if tiered && len(in.Files) == 0 { // as the check assumes
+			in.Settings = append(in.Settings, calc.Pair{Key: "remote.storage.enable", Value: "true"})
+		}
+	})
+	var q Question = Cluster{}
+	if c, err := s.in.Cluster(); err != nil || j.link != nil {
+		return nil
+	} else if service := s.in.Inventory.Service; !tiered && service != "" && s.in.Given("disk") == nil {
+		q = Service{ID: service}
+	} else if cluster.BrokersOf(c.Description).Disk() == 0 {
+		return nil
+	}
+	a, _ := (&job{j.ctx, s}).askWithRange(q)
+	return a
 }
 
 // mentionsTiering reports whether the input has a tiered topic. Without any topics in files, the check assumes one.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -24,9 +25,11 @@ func continuer(upper bool) cluster.Forecast {
 
 // atUpperEnd returns the scenario with the highest traffic that its history allows.
 func (s *Scenario) atUpperEnd() *Scenario {
-	upper := *s
-	upper.in = s.in.Continuing(continuer(true))
-	return &upper
+	return s.edited(func(in *scenario.Input) { in.Forecast = continuer(true) })
+}
+
+func (s *Scenario) edited(edit func(*scenario.Input)) *Scenario {
+	return &Scenario{s.in.Edited(edit), s.link, s.progress}
 }
 
 // observed returns the running cluster that a question other than a scan is about, or nil.

@@ -1,8 +1,10 @@
 package answer
 
 import (
+	"cmp"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
@@ -69,6 +71,10 @@ type Compare struct {
 
 func (q Compare) ask(j *job) (*Answer, error) {
 	before := j.in.Topic(j.step)
+	if name := changedTopic(j.in.Settings, q.With.in.Settings); before.Failed() && j.in.Selected == "" && name != "" && len(j.in.Files) > 0 {
+		selects := func(in *scenario.Input) { in.Selected = name }
+		return Compare{q.With.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
+	}
 	overlay := q.With.in.Overlay(j.in, before.Read)
 	after, both := overlay.Topic(j.step), before.Review
 	both.Merge(&after.Review)
@@ -95,4 +101,16 @@ func (q Compare) ask(j *job) (*Answer, error) {
 		JSON: writing(func() ([]byte, error) { return report.CompareJSON(old, changed, both.Warnings, assumed...) }),
 	}
 	return j.planned(q, a), nil
+}
+
+// changedTopic returns the topic that the changed settings name, or "" unless there is exactly one.
+func changedTopic(before, after []calc.Pair) (topic string) {
+	for _, p := range after {
+		if name, _, named := strings.Cut(p.Key, ":"); named && !slices.Contains(before, p) {
+			if topic = cmp.Or(topic, name); topic != name {
+				return ""
+			}
+		}
+	}
+	return topic
 }

@@ -2,6 +2,8 @@ package answer
 
 import (
 	"io"
+	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
@@ -34,6 +36,9 @@ func (q Size) ask(j *job) (*Answer, error) {
 		formats: map[Format]func(io.Writer) error{
 			JSON: writing(r.JSON), Description: always(func() []byte { return []byte(r.Description) }),
 		},
+	}
+	if r.Fits { // the headline says it
+		a.Warnings = slices.DeleteFunc(slices.Clone(a.Warnings), func(w string) bool { return strings.HasPrefix(w, "disk usage is still growing") })
 	}
 	if r.DiskBytes != nil {
 		a.Fullest.Size = *r.DiskBytes / calc.Bytes(r.LogDirs)

@@ -26,6 +26,8 @@ func (p Plan) isAdded(file string) bool {
 
 // Omissions is everything that the planning questions lack, in one place.
 type Omissions struct {
+	*cluster.Description // all topics and brokers
+
 	Gaps  []gap.Gap
 	Young []cluster.Young // measured logs that may still be filling up
 }
@@ -33,13 +35,13 @@ type Omissions struct {
 // Omissions returns what was skipped, overridden or assumed when the scenario was loaded. A default that stands in for a
 // setting which the user could have typed is a choice, and no gap. One that stands in for the content of a file is.
 func (s *Scenario) Omissions(p Plan) (o Omissions) {
-	if len(s.Files) == 0 && s.link == nil && s.Form == nil && !setsSize(s.Settings) {
-		return o
-	}
 	if p.Service != "" {
 		s = s.onService(p.Service)
 	}
 	m := s.mergeAll(p.OneTopic)
+	if o.Description = m.Description; len(s.Files) == 0 && s.link == nil && s.Form == nil && !setsSize(s.Settings) {
+		return o
+	}
 	if s.link != nil {
 		origins := s.link.origins()
 		for i := range m.Topics {

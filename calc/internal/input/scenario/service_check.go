@@ -75,9 +75,7 @@ func (s *Scenario) onService(id string) *Scenario {
 	if s == nil || s.ServiceID == id {
 		return s
 	}
-	in := s.Input
-	in.ServiceID = id
-	with := Load(in)
+	with := s.Edited(func(in *Input) { in.ServiceID = id })
 	with.base = s.base.onService(id)
 	return with
 }

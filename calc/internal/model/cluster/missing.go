@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -112,6 +113,32 @@ func (d *Description) mostInOneDir(t *Topic, kept calc.Millis) calc.Bytes {
 		most = min(most, calc.Bytes(intmath.Mul(int64(size), replicas)))
 	}
 	return most
+}
+
+// Unexplained returns the topics whose measured size or age shows that retention may not work. A scan finds that out itself.
+func Unexplained(d *Description) (names []string) {
+	for i := range d.Topics {
+		if t, s := &d.Topics[i], d.Topics[i].size; s != nil && t.observed == nil && (s.MaxAge > 0 || s.Limit > 0 || s.Agreement == measured.Larger) {
+			names = append(names, t.Name)
+		}
+	}
+	return names
+}
+
+// AsMeasured returns the topics at their measured sizes, without a simulation. The others are empty.
+func AsMeasured(d *Description) *usage.Workload {
+	w := &usage.Workload{Axis: usage.NewAxis(calc.Day, 1), Profiles: []usage.Profile{{}}}
+	for t := range d.each {
+		if t.isStray() || t.partial || t.Partitions < 1 {
+			continue
+		}
+		topic := usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Profiles: make([]int, t.Partitions), Assignment: t.Assignment, Dirs: t.Dirs}
+		for n, size := range t.Present[:min(len(t.Present), t.Partitions)] {
+			topic.Profiles[n], w.Profiles = len(w.Profiles), append(w.Profiles, usage.Profile{Peak: size})
+		}
+		w.Topics = append(w.Topics, topic)
+	}
+	return w
 }
 
 // Young is a measured topic whose throughput was inferred for the steady state, although it may still be filling up.

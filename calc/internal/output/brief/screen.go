@@ -3,6 +3,7 @@ package brief
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -154,7 +155,7 @@ func (s *screen) bars() string {
 	}
 	w := layout.Widths(rows)
 	drawn := slices.ContainsFunc(shown, func(bar Bar) bool { return bar.Size > 0 })
-	w[0] = min(w[0], max(layout.Columns-cells-10-w[1]-w[2]-w[3], 12))
+	w[0] = min(w[0], max(layout.Columns-cells-10-w[1]-w[2]-w[3], len("Fullest log directory")))
 	layout.ShortenPaths(rows, w[0])
 	text := ""
 	if s.BarsTitle != "" {
@@ -165,7 +166,11 @@ func (s *screen) bars() string {
 		if filled, free := glyphs(shown[i]); drawn {
 			text += fmt.Sprintf("  %s%s %*s", s.paint(sgr[shown[i].Status], filled), free, w[1], row[1])
 		}
-		text += strings.TrimRight(textfmt.Clip(fmt.Sprintf("  %*s  %s", w[2], row[2], row[3]), layout.Columns-cells-6-w[0]-w[1]), " ") + "\n"
+		rest, room := fmt.Sprintf("  %*s  %s", w[2], row[2], row[3]), layout.Columns-cells-6-w[0]-w[1]
+		if utf8.RuneCountInString(rest) > room && strings.Contains(s.Headline, row[3]) {
+			rest = strings.TrimSuffix(rest, row[3])
+		}
+		text += textfmt.Clip(strings.TrimRight(rest, " "), room) + "\n"
 	}
 	if rest := s.Bars[len(shown):]; len(rest) > 0 {
 		text += "  … " + moreBars(rest) + "\n"
@@ -233,7 +238,9 @@ func (s *screen) steps() (text string) {
 		rows = append(rows, row{label, step})
 	}
 	for _, g := range s.Gaps[:min(s.Deciding, s.room.fixes)] {
-		if g.Next != "" {
+		if g.Next != "" && s.Deciding == 1 && strings.Contains(g.Next, "=") { // the headline says what it is for
+			add("Add", Step{Type: g.Next})
+		} else if g.Next != "" {
 			add("Add", Step{g.Next, fmt.Sprintf("for %s", g.Missing)})
 		}
 	}
@@ -277,7 +284,8 @@ func (s *screen) steps() (text string) {
 		case typed == "":
 			lines = wrap(r.For, indent, indent)
 		case utf8.RuneCountInString(typed) > width && utf8.RuneCountInString(indent+typed+r.For)+2 > layout.Columns:
-			if lines = layout.Command(typed, indent); r.For != "" {
+			// A shell joins the parts of a word that is broken without a space.
+			if lines = longLine.ReplaceAllString(layout.Command(typed, indent), "$1\\\n$2"); r.For != "" {
 				lines += wrap(r.For, indent+"  ", indent+"  ")
 			}
 		default:
@@ -287,6 +295,8 @@ func (s *screen) steps() (text string) {
 	}
 	return text
 }
+
+var longLine = regexp.MustCompile(`(?m)(.{79})(.{2})`)
 
 // listed joins as many items as fit on a line, and counts the others.
 func listed(items []string, separator string) string {

@@ -53,6 +53,9 @@ func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 			d.Cause = fmt.Sprintf("The largest change is in %s: %s.", r.Topics[0].Name, strings.Join(what[:min(len(what), 3)], ", "))
 		}
 	}
+	if r.placed != nil {
+		fit.Survive(&d, s.Goals.OfDisks().Survive, r.placed.Brokers, r.placed.Topics)
+	}
 	d.Cost = disks.Cost()
 	if price := s.Goals.Price; price > 0 && r.Increase() != 0 {
 		money := func(b calc.Bytes) string { return format.Money(format.Cents(b, 1, price)) }

@@ -205,3 +205,8 @@ func ThroughputGap(names []string, several bool) gap.Gap {
 func keysGap(mayExcuse bool) gap.Gap {
 	return gap.Gap{Missing: "the number of keys per partition", Next: "record.keys=N", About: gap.Usage, MayExcuse: mayExcuse}
 }
+
+// horizonGap is the gap for a disk usage that is still growing at the default horizon.
+var horizonGap = gap.Gap{Missing: "the time to plan for", Next: "horizon=TIME", About: gap.Usage}
+
+func isEmpty(text string) bool { return text == "" }

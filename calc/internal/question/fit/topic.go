@@ -9,7 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/private"
-	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -110,10 +110,7 @@ func (t *Topic) question() string {
 		text += ", " + fmt.Sprintf("on a disk of %s", t.Units.Size(t.Cluster.Disk()))
 	}
 	if t.placed.OtherTopics > 0 {
-		text += ", " + fmt.Sprintf("with other topics: %d", t.placed.OtherTopics)
-	}
-	if steps, given := in.Given("steps"); given {
-		text += "; " + fmt.Sprintf("steps: %s", steps)
+		text += ", " + fmt.Sprintf("beside %s", textfmt.Count(t.placed.OtherTopics, "other topic", "other topics"))
 	}
 	return text
 }
@@ -149,7 +146,8 @@ func (t *Topic) addFinding(d *brief.Draft, f report.Finding) {
 	text, _, _ := strings.Cut(f.Words.String(), ". ")
 	switch f.ID {
 	case "key-count-missing":
-		d.Gaps, d.Cause, d.Extra, d.Figures = append(d.Gaps, keysGap(true)), "", "", layout.Table{}
+		excusable := t.Worst.Size == 0 || t.placed.AtSize(0).Peak < t.Worst.Size // unless the other topics fill the disk
+		d.Gaps, d.Cause, d.Extra, d.Figures = append(d.Gaps, keysGap(excusable)), "", "", layout.Table{}
 		d.Known = fmt.Sprintf("if every key is unique, %s", Clause(strings.Replace(strings.TrimPrefix(d.Headline, "Does not fit: "), " if every key is unique", "", 1)))
 	case "disk-full", "disk-nearly-full":
 	case "retention-time-not-reached":
@@ -161,7 +159,7 @@ func (t *Topic) addFinding(d *brief.Draft, f report.Finding) {
 			d.Headline = strings.Replace(d.Headline, "Fits", until, 1)
 		}
 		if !t.answer.Scenario.HorizonGiven() && t.Worst.Size > 0 {
-			d.Gaps = append(d.Gaps, gap.Gap{Missing: "a longer simulation", Next: "horizon=TIME", About: gap.Usage})
+			d.Gaps = append(d.Gaps, horizonGap)
 		}
 		fallthrough
 	default:
@@ -182,7 +180,8 @@ func (t *Topic) addFinding(d *brief.Draft, f report.Finding) {
 		if s, err := calc.NewScenario(in); err == nil && strings.HasPrefix(fix.Settings[0], "horizon=") {
 			d.Next = slices.Insert(d.Next, 0, brief.Step{Type: fix.Settings[0], For: "simulate further"})
 		} else if err == nil {
-			fix.Effect = t.effect(s)
+			after := t.changed(s)
+			fix.Effect, fix.DeletesRecords = t.effect(after), fix.DeletesRecords || deletes(t, after) != ""
 			d.Fixes = append(d.Fixes, fix)
 		}
 	}
@@ -198,19 +197,23 @@ func (t *Topic) run(s calc.Scenario) (calc.Answer, bool) {
 	return t.trials[key], alive(0)
 }
 
-// effect describes the result of a changed scenario in a few words.
-func (t *Topic) effect(s calc.Scenario) string {
+// changed simulates the topic in another scenario.
+func (t *Topic) changed(s calc.Scenario) *Topic {
 	changed := *t.input
 	changed.Input = s.Input()
 	simulated, _ := t.run(s)
-	after := OfTopic(t.Scenario, &changed, &simulated)
+	return OfTopic(t.Scenario, &changed, &simulated)
+}
+
+// effect describes the result of a change in a few words.
+func (t *Topic) effect(after *Topic) string {
 	var effects []string
 	if after.Worst.Size > 0 {
 		effects = append(effects, after.peaksAt(after.Worst))
-	} else if changed.HasThroughput() {
+	} else if after.input.HasThroughput() {
 		effects = append(effects, fmt.Sprintf("%s per partition", t.Units.Size(after.answer.Timeline.Peak().Allocated.Bytes)))
 	}
-	if from, to := t.oldest(), after.oldest(); to > 0 && changed.HasThroughput() && max(to-from, from-to) > from/20 {
+	if from, to := t.oldest(), after.oldest(); to > 0 && after.input.HasThroughput() && max(to-from, from-to) > from/20 {
 		effects = append(effects, fmt.Sprintf("records stay for %s", report.Span(to)))
 	}
 	return strings.Join(effects, "; ")
@@ -328,6 +331,10 @@ func Compare(before, after *Topic) brief.Draft {
 		if first, _, _ := strings.Cut(c.Sentence.String(), ". "); after.Worst.Size == 0 {
 			d.Headline = strings.TrimSuffix(first, ".")
 		}
+	}
+	if loss := deletes(before, after); loss != "" {
+		d.Headline += "; " + "the change deletes records"
+		d.Cause, d.Findings = fmt.Sprintf("The change deletes records: %s.", loss), slices.DeleteFunc(slices.Insert(d.Findings, 0, d.Cause), isEmpty)
 	}
 	if d.Cost != "" && after.Worst.Size == 0 && before.input.HasThroughput() {
 		d.Cost += ", " + fmt.Sprintf("not %s", format.Money(format.Cents(report.TopicPeak(before.answer), 1, after.Goals.Price)))

@@ -74,7 +74,9 @@ func retention(in calc.Input) string {
 	size, err := calc.ParseBytes(in.Get("retention.bytes"))
 	limited := err == nil && size >= 0
 	if ms, err := calc.ParseMillis(in.Get("retention.ms")); err == nil && ms >= 0 && (!limited || in.IsSet("retention.ms")) {
-		parts = append(parts, fmt.Sprintf("for %s", format.Duration(ms)))
+		if parts = []string{fmt.Sprintf("for %s", format.Duration(ms))}; limited {
+			parts[0] = fmt.Sprintf("for up to %s", format.Duration(ms))
+		}
 	}
 	if limited {
 		parts = append(parts, fmt.Sprintf("with retention.bytes=%s", size.ShortText()))
@@ -119,4 +121,18 @@ func Brokers(c usage.Cluster, units format.Units) string {
 		return text + " " + fmt.Sprintf("with %s", units.Size(first[0].Size))
 	}
 	return text
+}
+
+// Between formats a time that is only known to lie in an interval, in whole units, such as "16 to 19 h" or "about 5 d".
+func Between(from, to calc.Millis) string {
+	unit, name := calc.Minute, "min"
+	if from >= 4*calc.Day {
+		unit, name = calc.Day, "d"
+	} else if from >= 2*calc.Hour {
+		unit, name = calc.Hour, "h"
+	}
+	if to-from < unit/2 {
+		return fmt.Sprintf("about %d %s", max((from+to+unit)/2/unit, 1), name)
+	}
+	return fmt.Sprintf("%d to %d %s", from/unit, (to+unit-1)/unit, name)
 }

@@ -42,21 +42,31 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		}
 		for _, f := range r.Fixes {
 			_, effect, _ := strings.Cut(f.Text, ": ")
-			d.Fixes = append(d.Fixes, brief.Fix{Settings: []string{f.Key + "=" + f.Value}, Effect: strings.TrimSuffix(effect, "."), DeletesRecords: f.Key == "retention.ms"})
+			d.Fixes = append(d.Fixes, brief.Fix{Settings: []string{f.Key + "=" + f.Value}, Effect: strings.TrimSuffix(effect, "."), DeletesRecords: f.Key == "retention.ms" || f.Key == "segment.bytes"})
 		}
 		return d
 	}
-	if w := a.workload; slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing }) {
+	if w := a.workload; slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing }) || hasGrowth(w) {
 		d.Headline += ", " + fmt.Sprintf("for the next %s only", format.Duration(w.Horizon))
 	}
+	set := brief.Step{For: "set this on the topic"}
+	for _, i := range s.varied {
+		t := &s.topics.Topics[i]
+		loss := fit.Deletes(cluster.LogOf(s.topics, t), cluster.LogOf(a.topics, &a.topics.Topics[i]))
+		if exists := t.Place.File != "" || t.Present != nil; exists && loss != "" && d.Cause == "" {
+			d.Headline, set.For = d.Headline+"; "+"deletes records", set.For+"; "+"deletes records"
+			d.Cause = fmt.Sprintf("This deletes records of %s: %s.", cluster.TopicList([]string{t.Name}), loss)
+		}
+	}
 	if open := cluster.GapsOf(a.topics).Open; open != nil {
-		d.Gaps, d.Known = []gap.Gap{fit.ThroughputGap(cluster.NamesOf(open), len(topics) > 1)}, fit.Clause(r.Headline)
+		d.Gaps = []gap.Gap{fit.ThroughputGap(cluster.NamesOf(open), len(topics) > 1)}
 	}
 	if r.order != "" {
 		d.Findings = slices.Insert(d.Findings, 0, strings.TrimSuffix(r.order, ".")+".")
 	}
 	if len(r.Topics) == 1 && r.Topics[0].Config != nil && a.retention != calc.Unlimited {
-		d.Next = slices.Insert(d.Next, 0, brief.Step{Type: settingsOf(r.Topics[0].Config), For: "set this on the topic"})
+		set.Type = settingsOf(r.Topics[0].Config)
+		d.Next = slices.Insert(d.Next, 0, set)
 	}
 	if r.noDisks && r.StorageBytes == nil {
 		d.Headline = fmt.Sprintf("%s sells no storage; Apache Kafka would need %s", s.service.Offer.Name, fit.Clause(r.Headline))
@@ -65,8 +75,11 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		cents, _ := scenario.ParseDecimal(r.Cost.Total.String(), 2)
 		d.Headline += " " + fmt.Sprintf("(%s per month)", format.Money(cents))
 	}
-	if !r.noDisks {
+	if d.Known = fit.Clause(d.Headline); !r.noDisks {
 		s.addBars(&d, r, a)
+	}
+	if fit.AssumesOneReplica(&d) {
+		d.Headline += ", " + "assuming replication.factor=1"
 	}
 	return d
 }
@@ -114,7 +127,7 @@ func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 			bar.Peak = calc.Bytes(intmath.MulDiv(int64(size), c.UsagePermille, 1000))
 		}
 		if c.FullAfter != nil {
-			bar.Status, bar.Note = brief.Fails, fmt.Sprintf("full in %s", format.Duration(max(*c.FullAfter/calc.Hour*calc.Hour, *c.FullAfter%calc.Hour/calc.Minute*calc.Minute, calc.Minute)))
+			bar.Status, bar.Note = brief.Fails, fmt.Sprintf("full in %s", fit.Between(*c.FullAfter, *c.FullAfter))
 		} else if c.Full {
 			bar.Status, bar.Note = brief.Fails, "full" //text:yes
 		} else if c.Kind == BrokerLost && r.GeneratedPlan == nil {
@@ -138,7 +151,7 @@ func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 		sum := layout.Table{Remarks: true, Rows: [][]string{row("", c.BrokerBytes, fmt.Sprintf("%s ÷ %s", c.Formula, textfmt.Count(a.brokers, "broker", "brokers")))}}
 		disk, rest := s.units.Up(a.disk), c.SimulatedBytes
 		for _, term := range c.Differences {
-			if magnitude(term.Bytes) >= a.disk/500 {
+			if magnitude(term.Bytes) >= max(a.disk/500, unit.Size/200+1) {
 				sum.Rows = append(sum.Rows, row("+", term.Bytes, fit.Clause(term.Label)))
 			} else {
 				rest -= term.Bytes

@@ -1,0 +1,93 @@
+package fit
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/report"
+)
+
+// This file says when records are lost: by a failure, or by a change of settings.
+
+// Survive makes a draft fail if the failure that must be survived takes all replicas of a partition.
+func Survive(d *brief.Draft, failure usage.Failure, brokers []placement.BrokerSpec, topics []usage.Topic) {
+	rackOf, racks := map[int32]string{}, len(usage.Cluster{Brokers: brokers}.Racks())
+	for _, b := range brokers {
+		rackOf[b.ID] = b.Rack
+	}
+	i := slices.IndexFunc(topics, func(t usage.Topic) bool {
+		inOneRack := func(ids []int32) bool { // Kafka's own placement uses two racks if there are two
+			return len(ids) == t.Replication && !slices.ContainsFunc(ids, func(id int32) bool { return rackOf[id] != rackOf[ids[0]] })
+		}
+		return t.Replication == 1 || failure == usage.RackLost && len(brokers) > 0 && brokers[0].Racked && (racks == 1 || slices.ContainsFunc(t.Assignment, inOneRack))
+	})
+	if failure == usage.NoFailure || i < 0 {
+		return
+	}
+	name := cluster.TopicList([]string{topics[i].Name})
+	why, next := fmt.Sprintf("%s has only one replica", name), brief.Step{Type: "replication.factor=3", For: "keep replicas on other brokers"}
+	if topics[i].Replication > 1 {
+		why, next = fmt.Sprintf("one rack holds all replicas of a partition of %s", name), brief.Step{Type: "racks=3", For: "and reassign the replicas across racks"}
+	} else if AssumesOneReplica(d) || len(brokers) == 1 && topics[i].Assignment != nil { // the listing may be of one broker of several
+		d.Gaps = append(d.Gaps, ReplicationGap)
+		return
+	}
+	if loss := fmt.Sprintf("Does not survive %s: %s, so data is lost", Lost(failure), why); d.Brief().Status == brief.Fails {
+		d.Findings = slices.Insert(d.Findings, 0, loss+".")
+	} else {
+		d.Headline = loss
+	}
+	d.Status, d.Fixes, d.Next = brief.Fails, nil, slices.Insert(d.Next, 0, next)
+	d.Unused = slices.DeleteFunc(d.Unused, func(key string) bool { return key == "survive" })
+}
+
+// ReplicationGap is the gap for a replication factor that nobody specified.
+var ReplicationGap = gap.Gap{Missing: "the replication factor", Next: "replication.factor=N"}
+
+// AssumesOneReplica reports whether a draft assumes replication.factor=1 for some topic.
+func AssumesOneReplica(d *brief.Draft) bool {
+	return slices.ContainsFunc(d.Assumed, func(a calc.Assumption) bool { return strings.HasSuffix(a.Key, "replication.factor") && a.Value == "1" })
+}
+
+// Deletes says which records a new configuration deletes that the old one keeps, or returns "" if there are none.
+func Deletes(old, now calc.LogConfig) string {
+	lower := func(from, to int64) bool { return now.Delete && to >= 0 && (from < 0 || to < from || !old.Delete) }
+	switch shorter := lower(int64(old.RetentionMs), int64(now.RetentionMs)); {
+	case shorter && !old.Delete:
+		return fmt.Sprintf("keys that are not updated for %s are deleted", format.Duration(now.RetentionMs))
+	case now.Compact && !old.Compact:
+		return "only the last record of each key is kept"
+	case shorter && old.RetentionMs < 0:
+		return fmt.Sprintf("retention.ms unlimited → %s", format.Duration(now.RetentionMs))
+	case shorter:
+		return fmt.Sprintf("retention.ms %s → %s", format.Duration(old.RetentionMs), format.Duration(now.RetentionMs))
+	case lower(int64(old.RetentionBytes), int64(now.RetentionBytes)):
+		return fmt.Sprintf("a partition keeps only %s", now.RetentionBytes.ShortText())
+	case old.RemoteStorage && !now.RemoteStorage:
+		return "the remote segments are deleted"
+	}
+	return ""
+}
+
+// deletes is [Deletes] for two simulations. It follows new steps, and also sees a shorter life from other settings.
+func deletes(before, after *Topic) string {
+	old, now := before.answer.Scenario, after.answer.Scenario
+	from, to, text := before.oldest(), after.oldest(), Deletes(old.Log(), now.Log())
+	for _, step := range now.Steps() {
+		if change, ok := step.Do.(calc.Configure); ok && text == "" && old.Input().Get("steps") != now.Input().Get("steps") {
+			text = Deletes(old.Log(), change.Log)
+		}
+	}
+	if text == "" && 0 < to && to < from-from/100 && now.MeanRate() == old.MeanRate() {
+		return fmt.Sprintf("records stay for %s, not %s", report.Span(to), report.Span(from))
+	}
+	return text
+}

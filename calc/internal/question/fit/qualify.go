@@ -1,0 +1,94 @@
+package fit
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// Qualify adds to the draft of any planning question what its topics say about the future and the present, and returns the
+// gaps that follow. judged reports that the draft is about the disks of the input as they are.
+func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, judged bool) (gaps []gap.Gap) {
+	var growth, steps string
+	for i := range all.Topics {
+		t := &all.Topics[i]
+		in := cluster.InputOf(all, t)
+		text, _ := in.Given("steps")
+		steps = cmp.Or(steps, text)
+		text, _ = in.Given("produce.growth")
+		if percent, _ := strconv.ParseFloat(strings.Trim(text, "% "), 64); percent > 0 {
+			growth = text
+			if _, limited := limit.OfReplica(cluster.LogOf(all, t)); !limited && all.Horizon == 0 {
+				gaps = []gap.Gap{horizonGap}
+			}
+		}
+	}
+	if growth != "" {
+		horizon := cmp.Or(all.Horizon, 30*calc.Day)
+		if i := slices.IndexFunc(d.Assumed, func(a calc.Assumption) bool { return a.Key == "horizon" }); i >= 0 {
+			horizon, _ = calc.ParseMillis(d.Assumed[i].Value) // the simulation has chosen it
+		}
+		d.Question += "; " + fmt.Sprintf("growing by %s per month for %s", growth, format.Duration(horizon))
+	}
+	if steps != "" {
+		d.Question += "; " + fmt.Sprintf("steps: %s", steps)
+	}
+	if slices.Contains(d.Unused, cluster.TotalKey) {
+		d.Findings = slices.Insert(d.Findings, 0, "cluster.produce is shared only among topics with a measured size and no throughput. "+
+			"Add the output of kafka-log-dirs.sh, or set topic.produce, which applies to each topic.")
+	}
+	if stuck := cluster.Unexplained(all); stuck != nil {
+		gaps = append(gaps, gap.Gap{Missing: fmt.Sprintf("the reason why %s keeps more than retention explains", cluster.TopicList(stuck[:1])), Next: "partsize scan", About: gap.Usage})
+		if disks := (Disks{Scenario: s, Cluster: cluster.BrokersOf(all), Units: d.Units}); judged && disks.Cluster.Disk() > 0 {
+			disks.addMeasured(d, cluster.AsMeasured(all))
+		}
+	}
+	return gaps
+}
+
+// addMeasured adds today's usage to a draft whose simulation may have started without the measured data.
+func (d Disks) addMeasured(draft *brief.Draft, w *usage.Workload) {
+	now, err := usage.Evaluate(w, usage.NewPlacement(d.Cluster, w.Topics)).Fullest(usage.LogDir, usage.NoFailure)
+	if err != nil {
+		return
+	}
+	subject, _ := d.subject()
+	draft.Known = fmt.Sprintf("%s is at %s now", subject, d.Amount(now.Peak, now.Size))
+	if !slices.ContainsFunc(draft.Bars, func(b brief.Bar) bool { return !b.Aside && b.Peak >= now.Peak }) {
+		draft.Bars, draft.Fixes = slices.Insert(draft.Bars, 0, brief.Bar{Label: "Measured", Used: now.Peak, Peak: now.Peak, Size: now.Size}), nil
+		draft.Headline = d.Verdict(usage.Case{Fullest: now})
+	}
+}
+
+// MissingUnit returns a sentence about the first bare number among some settings that is too small to be meant, or "".
+func MissingUnit(settings []calc.Pair) string {
+	for _, p := range settings {
+		n, err := strconv.ParseInt(p.Value, 10, 64)
+		key, unit, meant := p.Key[strings.LastIndexByte(p.Key, ':')+1:], "milliseconds", "h" //text:yes
+		switch isTime := strings.HasSuffix(key, "retention.ms") || key == "segment.ms"; {
+		case err != nil || n <= 0 || n >= 60_000:
+			continue
+		case isTime && n >= 3600:
+			meant = "s"
+		case isTime && n < 24 || isTime && n%30 == 0 && n%24 != 0:
+			meant = "d"
+		case strings.HasSuffix(key, "retention.bytes") || slices.Contains([]string{"disk", "storage", "topic.size", "partition.size"}, key):
+			unit, meant = "bytes", "GB" //text:yes
+		case !isTime:
+			continue
+		}
+		return fmt.Sprintf("%s=%d is in %s; did you mean %d%s?", p.Key, n, unit, n, meant)
+	}
+	return ""
+}
