@@ -171,9 +171,10 @@ func (r *runner) warnings() (all []string) {
 	for i := range r.d.Topics {
 		ignore(r.d.Topics[i].Settings)
 	}
+	compacts := slices.ContainsFunc(r.classes, func(c class) bool { return c.scenario.Log().Compact }) // then the keys are for those topics
 	for i := range r.classes {
 		for _, n := range r.classes[i].scenario.NotFollowed() {
-			if row, _, _ := calc.SettingOf(n.Key); row.Group != calc.NoEffect && !seen[n.Key] {
+			if row, _, _ := calc.SettingOf(n.Key); row.Group != calc.NoEffect && !seen[n.Key] && !(compacts && strings.HasPrefix(n.Key, "record.keys")) {
 				warn(n.Key, fmt.Sprintf("%s=%s: %s", n.Key, textfmt.Clip(n.Value, 60), n.Why))
 			}
 		}

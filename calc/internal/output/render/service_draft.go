@@ -154,7 +154,7 @@ func (c *Service) addFixes(d *brief.Draft) {
 		if ownTarget {
 			fix.Effect += ", " + fmt.Sprintf("for the service's %d %% threshold", threshold)
 		}
-		if c.Decides.Effect != provider.Unknown {
+		if c.Decides.Effect != provider.Unknown && (!f.Loses || c.Decides.Effect < provider.Noted || tooFull) { // a note is not worth any records
 			d.Fixes = append(d.Fixes, fix)
 		}
 	}

@@ -78,7 +78,11 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	largest, share := c.largest()
 	if slices.ContainsFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "record.keys" }) {
-		d.Gaps = append(d.Gaps, keysGap(largest != nil && cluster.LogOf(c.input.Description, largest).Compact))
+		anyway := c.fullWithoutCompacted()
+		d.Gaps, d.Known = append(d.Gaps, keysGap(!anyway)), fmt.Sprintf("if every key is unique, %s", strings.Replace(d.Known, " at least", "", 1))
+		if anyway {
+			d.Findings = append(d.Findings, "The figures assume that every key is unique, but the topics without compaction fill the disk anyway.")
+		}
 	}
 	if !c.Fails() && r.Growing != nil {
 		d.Headline += ", " + fmt.Sprintf("but is still growing after %s", format.Duration(r.Horizon))
@@ -91,9 +95,33 @@ func (c *Cluster) Draft() brief.Draft {
 	if slices.ContainsFunc(d.Fixes, func(f brief.Fix) bool { return f.Settings[0] == "placement=balanced" }) {
 		placement, _, _ = strings.Cut(placement, "After a reassignment")
 	}
-	d.Findings = slices.DeleteFunc(append(d.Findings, cluster.MismatchText(c.input.Description, c.Units), gaps.LimitText(), placement),
-		func(finding string) bool { return finding == "" })
+	d.Findings = slices.DeleteFunc(append(d.Findings, cluster.MismatchText(c.input.Description, c.Units), c.cutShort(), gaps.LimitText(), placement), isEmpty)
 	return d
+}
+
+// cutShort returns a sentence about the first topic whose size limit ends its retention time early, or "".
+func (c *Cluster) cutShort() string {
+	for _, t := range c.input.Topics {
+		if s, _, simulated := cluster.Hottest(c.result, t.Name); simulated && !cluster.GapsIn(c.result).Any() {
+			if text := CutShort(t.Name, s, calc.ByteRate(s.MeanBytes(calc.Day)/(24*60*60))); text != "" {
+				return text
+			}
+		}
+	}
+	return ""
+}
+
+// fullWithoutCompacted reports whether the largest topics that are not compacted fill a log directory by themselves.
+func (c *Cluster) fullWithoutCompacted() bool {
+	return slices.ContainsFunc(c.result.Dirs, func(dir cluster.Dir) bool {
+		var bytes calc.Bytes
+		for _, share := range dir.Filling {
+			if s, _, simulated := cluster.Hottest(c.result, share.Topic); simulated && !s.Log().Compact {
+				bytes = intmath.Add(bytes, share.Bytes)
+			}
+		}
+		return dir.Size > 0 && bytes >= dir.Size
+	})
 }
 
 // AddFailure adds the failure that the cluster must survive to the draft of another question.
@@ -182,7 +210,9 @@ func (c *Cluster) advise(d *brief.Draft, t *cluster.Topic, share calc.Bytes) {
 	}
 	d.Cause += ", " + fmt.Sprintf("which keeps records %s.", retention(cluster.InputOf(c.input.Description, t)))
 	var settings [][]report.Fix
-	if s, hottest, simulated := cluster.Hottest(r, dir.Filling[0].Topic); simulated {
+	if share < peak/10 {
+		d.Cause = fmt.Sprintf("No single topic is the cause: the largest, %s, has %s of the fullest disk's peak.", textfmt.Shown(t.Name), format.Share(share, peak))
+	} else if s, hottest, simulated := cluster.Hottest(r, dir.Filling[0].Topic); simulated {
 		// One replica on a disk that holds it shows what Kafka stores besides the retained data, in the units of the cluster.
 		in, disk := s.Input(), c.Units.SettingUp(intmath.Add(dir.Size, intmath.Add(hottest, hottest)))
 		for key, value := range map[string]string{"disk": disk, "horizon": s.Horizon().Text(), "partitions": "1", "replication.factor": "1"} {

@@ -187,7 +187,8 @@ func (d Disks) qualify(draft *brief.Draft, favourable bool, topics int) {
 
 // Clause turns a sentence into the continuation of another.
 func Clause(sentence string) string {
-	if first, _, _ := strings.Cut(sentence, " "); first != "" && first != "Kafka" && unicode.IsUpper(rune(first[0])) {
+	if first, _, _ := strings.Cut(sentence, " "); first != "" && first != "Kafka" && unicode.IsUpper(rune(first[0])) &&
+		!strings.ContainsFunc(first[1:], unicode.IsUpper) { // such as LOG_DIR
 		sentence = strings.ToLower(sentence[:1]) + sentence[1:]
 	}
 	return strings.TrimSuffix(sentence, ".")
@@ -198,7 +199,11 @@ func ThroughputGap(names []string, several bool) gap.Gap {
 	if !several {
 		return gap.Gap{Missing: "the throughput", Next: "topic.produce=RATE", About: gap.Usage}
 	}
-	return gap.Gap{Missing: fmt.Sprintf("the throughput of %s", cluster.TopicList(names)), Next: names[0] + ":topic.produce=RATE", About: gap.Usage}
+	next := names[0] + ":topic.produce=RATE"
+	if len(next) > 60 { // it would not fit on a line
+		next = "TOPIC:topic.produce=RATE"
+	}
+	return gap.Gap{Missing: fmt.Sprintf("the throughput of %s", cluster.TopicList(names)), Next: next, About: gap.Usage}
 }
 
 // keysGap is the gap for a compacted topic whose keys are assumed to be unique, which is the worst case.

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -90,4 +92,19 @@ func deletes(before, after *Topic) string {
 		return fmt.Sprintf("records stay for %s, not %s", report.Span(to), report.Span(from))
 	}
 	return text
+}
+
+// CutShort returns a sentence if the retention.bytes of a topic deletes data before its specified retention time ends, or "".
+// rate is that of the partition.
+func CutShort(topic string, s calc.Scenario, rate calc.ByteRate) string {
+	log := s.Log()
+	if rate == 0 || !log.Delete || log.RetentionBytes < 0 || !s.Input().IsSet("retention.ms") {
+		return ""
+	}
+	kept := calc.Millis(intmath.MulDiv(int64(log.RetentionBytes), 1000, int64(rate)))
+	if kept >= log.RetentionMs-log.RetentionMs/20 {
+		return ""
+	}
+	return fmt.Sprintf("%s keeps only about %s of data, not %s, because of retention.bytes=%s.",
+		textfmt.Capital(cluster.TopicList([]string{topic})), format.Duration(kept), format.Duration(log.RetentionMs), log.RetentionBytes.ShortText())
 }

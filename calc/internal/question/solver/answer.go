@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -365,15 +366,8 @@ func remoteGrows(w *workload) bool {
 func sizeLimitNote(w *workload) string {
 	for _, t := range w.Topics {
 		for _, i := range t.Profiles {
-			p := &w.Profiles[i]
-			log := p.Scenario.Log()
-			if p.Rate == 0 || !log.Delete || log.RetentionBytes < 0 {
-				continue
-			}
-			kept := calc.Millis(intmath.MulDiv(int64(log.RetentionBytes), 1000, int64(p.Rate)))
-			if kept < log.RetentionMs-log.RetentionMs/20 && p.Scenario.Input().IsSet("retention.ms") {
-				return fmt.Sprintf("Topic %q keeps only about %s of data, not %s, because of retention.bytes=%s.",
-					t.Name, format.Duration(kept), format.Duration(log.RetentionMs), log.RetentionBytes.ShortText())
+			if text := fit.CutShort(t.Name, w.Profiles[i].Scenario, w.Profiles[i].Rate); text != "" {
+				return text
 			}
 		}
 	}

@@ -1,0 +1,65 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/answer"
+)
+
+func TestScanSeparatesTheHostsOfAPaste(t *testing.T) {
+	t.Parallel()
+	full := strings.Replace(pastedDf, "90G 10G 90%", "100G 0 100%", 1)
+	for _, header := range []string{
+		"root@%s:~# df -h\n", "[kafka@%s ~]$ df -h\n", "$ ssh -l root %s df -h\n", "$ kubectl exec -n kafka %s -- df -h\n", "%s | CHANGED | rc=0 >>\n",
+	} {
+		r, brief := mustScan(t, "paste", fmt.Sprintf(header, "first")+full+fmt.Sprintf(header, "second")+pastedDf)
+		assert.Len(t, r.LogDirs, 2, header)
+		assert.Equal(t, "fails", brief.Status, header)
+		assert.Contains(t, brief.Headline, "first", header)
+	}
+	_, err := scanTexts(t, answer.Scan{}, "paste", full+pastedDf)
+	assert.ErrorContains(t, err, "the volume /data is listed twice, at 100 % and at 90 %")
+}
+
+func TestScanGivesNoAllClearForShortenedOutput(t *testing.T) {
+	t.Parallel()
+	const (
+		topic = "Topic: orders\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=86400000\n" +
+			"\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"
+		df   = "Filesystem 1B-blocks Used Available Use% Mounted on\n/dev/sdb 100000000000 21000000000 79000000000 21% /data\n"
+		file = "-rw-r--r-- 1 kafka kafka %d 2026-03-09 %02d:00:00.000000000 +0000 %s\n"
+	)
+	lines := []string{"/data:\ntotal 4\ndrwxr-xr-x 2 kafka kafka 4096 2026-03-09 20:00:00.000000000 +0000 orders-0\n\n/data/orders-0:\ntotal 20507900\n"}
+	for i := range 21 {
+		lines = append(lines, fmt.Sprintf(file, 1_000_000_000, i, fmt.Sprintf("%020d.log", i*1_000_000)))
+	}
+	lines = append(lines, fmt.Sprintf(file, 43, 0, "partition.metadata"))
+	without := func(from, to int, mark string) string {
+		return strings.Join(lines[:from], "") + mark + strings.Join(lines[to:], "")
+	}
+	_, brief := mustScan(t, "ls", without(0, 0, "")+df, "topics", topic)
+	require.Equal(t, "ok", brief.Status, brief.Headline)
+
+	for name, listing := range map[string]string{
+		"dots":        without(5, 8, "...\n"),
+		"snip":        without(5, 8, "[snip]\n"),
+		"words":       without(5, 8, "<3 lines omitted>\n"),
+		"no mark":     without(5, 8, ""),
+		"the oldest":  without(1, 12, ""),
+		"not allowed": without(0, 0, "") + "ls: cannot open directory '/data2': Permission denied\n",
+	} {
+		_, brief := mustScan(t, "ls", listing+df, "topics", topic)
+		assert.Equal(t, "unknown", brief.Status, "%s: %s", name, brief.Headline)
+	}
+
+	const filtered = "$ kafka-configs.sh --describe --all --entity-type topics | grep -E 'configs for|retention'\n" +
+		"All configs for topic orders are:\n  retention.ms=86400000 sensitive=false synonyms={}\n"
+	a, err := scanTexts(t, answer.Scan{Free: 2e9}, "ls", without(0, 0, "")+df, "configs", filtered)
+	require.NoError(t, err)
+	assert.Empty(t, a.Detail.(*answer.ScanResult).Free, "the filter may have removed cleanup.policy or the tiering")
+}
