@@ -63,6 +63,8 @@ func TestMetadataCheckIncludesTheDisks(t *testing.T) {
 	const tiered = threeReplicas + "remote.storage.enable=true topic.produce=30MB/s retention.ms=90d local.retention.ms=1d "
 	assert.Equal(t, "fails", ask(t, loadAny(tiered+"disk=2TB"), answer.Metadata{}).Brief().Status)
 	assert.Equal(t, "ok", ask(t, loadAny(tiered+"disk=4TB"), answer.Metadata{}).Brief().Status)
+	both := ask(t, loadAny(tiered+"disk=2TB __remote_log_metadata:retention.ms=7d"), answer.Metadata{}).Brief()
+	assert.Len(t, both.Fixes, 1, "the full disk does not hide the fix of the metadata")
 }
 
 func TestMissingKeysExcuseOnlyCompactedTopics(t *testing.T) {

@@ -91,6 +91,11 @@ func (j *job) disksOf(tiered bool) *Answer {
 		return nil
 	}
 	a, _ := (&job{j.ctx, s}).askWithRange(q)
+	if a != nil && tiered {
+		if r, ok := a.Detail.(*cluster.Result); ok && cluster.NothingKnown(r) {
+			return nil
+		}
+	}
 	return a
 }
 
@@ -126,7 +131,7 @@ func metadataDraft(j *job, c *scenario.MetadataCheck, r *render.Metadata) brief.
 	if r.Finding.Config.Log.RetentionBytes >= 0 {
 		settings = append(settings, calc.Pair{Key: calc.MetadataTopicName + ":retention.bytes", Value: "-1"})
 	}
-	if fixed, err := (Metadata{}).ask(&job{j.ctx, j.With(nil, settings...)}); err == nil && fixed.Status == OK && settings != nil {
+	if fixed, err := (Metadata{}).ask(&job{j.ctx, j.With(nil, settings...)}); err == nil && settings != nil && !render.Unsafe(fixed.Detail.(*calc.MetadataFinding)) {
 		for _, p := range settings {
 			fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
 		}

@@ -112,7 +112,8 @@ func TestOrigins(t *testing.T) {
 		assert.Equal(t, want, topic.Config[key].Origin(), key)
 	}
 	assert.Equal(t, int64(2), *topic.Partitions)
-	assert.Empty(t, topic.Unknown())
+	require.Len(t, topic.Unknown(), 1, "the whole output would have a line for it")
+	assert.Equal(t, "cleanup.policy", topic.Unknown()[0].Key)
 
 	in := calc.Defaults()
 	require.NoError(t, r.Apply(&in, ""))

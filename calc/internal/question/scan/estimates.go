@@ -93,7 +93,7 @@ func (t *topic) seenPartitions() (n estimate.PerDay) {
 func (m *model) shareTotal() {
 	var fed []*partition
 	var implied, others estimate.PerDay // the estimates, and the bytes that have none
-	left, absorbs := m.total, false // a compacted topic can receive any throughput without growing
+	left, absorbs := m.total, false     // a compacted topic can receive any throughput without growing
 	for _, t := range m.topics {
 		count, seen := t.partitionCount(), t.seenPartitions()
 		for i := range t.partitions {
