@@ -23,9 +23,9 @@
   if (location.hash.includes("=")) document.documentElement.dataset.linked = ""; // what is rendered is not what the link says
   // A view has a page of its own, to be read before a program runs; what follows is
   // the whole page's, at the whole page's address.
-  const { of } = document.documentElement.dataset;
+  const { of, example } = document.documentElement.dataset;
   if (of) {
-    const link = location.hash.slice(1) || "v=1";
+    const link = location.hash.slice(1) || example || "v=1";
     const view = of === "partition" || /(^|&)view=/.test(link) ? "" : `&view=${of}`;
     history.replaceState(history.state, "", `./${location.search}#${link}${view}`);
   }

@@ -49,6 +49,11 @@ func wholeAnswer() *html.Node {
 func fixView(rendered []byte, view, title string) ([]byte, error) {
 	return fix(rendered, func(page, head *html.Node) {
 		setAttr(page, "data-of", view)
+		for n := range page.Descendants() { // the last link to the current page is that of the view, with its example
+			if attr(n, "aria-current") == "page" {
+				setAttr(page, "data-example", strings.TrimPrefix(attr(n, "data-link"), "#"))
+			}
+		}
 		head.AppendChild(element(atom.Meta, "http-equiv", "Content-Security-Policy", "content", policy("'none'")))
 		head.AppendChild(wholeAnswer())
 		for n := range head.Descendants() {

@@ -176,7 +176,8 @@ func (j *job) gap(g answer.Gap) view.Gap {
 var (
 	freeFlag  = regexp.MustCompile(`--free SIZE(?: --on \S*[^\s.])?`) //text:no
 	pageWords = strings.NewReplacer("set disk=SIZE", "enter it", "set TOPIC:topic.produce", "enter it in the table of topics",
-		"Set TOPIC:record.keys", "Enter it in the table of topics", "see --format json", "see the JSON under Export")
+		"Set TOPIC:record.keys", "Enter it in the table of topics", "see --format json", "see the JSON under Export",
+		"without topic.produce=RATE", "without the write throughput")
 )
 
 // forPage replaces the advice about the CLI's arguments with that about the page.

@@ -125,6 +125,9 @@ func (s *Store) replace(state link.State) {
 		s.Cursor, s.Range = view.AutoCursor, view.TimeRange{}
 	}
 	s.State = state
+	if s.ShowsRunning() && s.Running.FilesID == 0 { // no cluster has been opened or closed yet
+		s.Running = Running{Files: []view.File{view.ExampleSnapshot()}, FilesID: s.NewFilesID(), Example: true}
+	}
 	s.validate()
 }
 

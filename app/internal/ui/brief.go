@@ -71,8 +71,8 @@ func (p *Page) Advice(id string, b *view.Brief, stale bool, more ...any) any {
 	}
 	// After a fix, another one takes the place of its button, so the focus must move away.
 	return El("div.findings", Attrs{"id", id, "data-focus-after", "answer"},
-		El("div.causes", El("ul", Each(causes, line)),
-			When(len(others) > 0, p.Disclosure("more-"+id, view.Count(len(others), "%s more finding", "%s more findings"), func() any { return El("ul", Each(others, line)) }))),
+		When(len(causes) > 0, El("div.causes", El("ul", Each(causes, line)),
+			When(len(others) > 0, p.Disclosure("more-"+id, view.Count(len(others), "%s more finding", "%s more findings"), func() any { return El("ul", Each(others, line)) })))),
 		When(rows != nil, El("dl.remedies", rows)), more)
 }
 

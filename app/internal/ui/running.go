@@ -10,8 +10,8 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// ActExampleSnapshot opens the example of a running cluster.
-const ActExampleSnapshot = "example-snapshot"
+// ActOwnCluster closes the running cluster, and shows the ways to collect the data of one.
+const ActOwnCluster = "own-cluster"
 
 // ScanCommand saves the snapshot of a running cluster.
 const ScanCommand = "partsize scan --bootstrap-server HOST:9092 --command-config client.properties --save cluster.json" //text:no
@@ -39,9 +39,12 @@ func (p *Page) handleRunning(e Event) bool {
 		p.showZone()
 	case e.Key == zoneID:
 		p.emptyZone = false
-	case e.Act == ActExampleSnapshot:
+	case e.Act == actExample:
 		p.ShowRunningCluster()
 		p.OpenRunning([]view.File{view.ExampleSnapshot()}, true)
+	case e.Act == ActOwnCluster:
+		p.ShowRunningCluster()
+		p.OpenRunning(nil, false)
 	case e.Act == view.ActFilesToRunning:
 		files := p.Files
 		p.SetFiles(nil)
@@ -57,12 +60,13 @@ const (
 	zoneFileID = "running-file"
 
 	actShowZone = "show-zone"
+	actExample  = "example-snapshot"
 )
 
 // DropZone draws the field and the buttons that take the files of a running cluster. The paste dialog loads them, and
 // passes them to [Page.OpenRunningCluster].
 func (p *Page) DropZone(title string, withExample bool) []any {
-	example := Button(".bare#running-example", view.Action{Label: "Open an example snapshot", Act: ActExampleSnapshot}, "data-early", "true")
+	example := Button(".bare#running-example", view.Action{Label: "Open an example snapshot", Act: actExample}, "data-early", "true")
 	return []any{
 		El("div.rows.grow", El("h3", El("label", Attrs{"for", zoneID}, title)),
 			El("textarea.text.zone", Attrs{

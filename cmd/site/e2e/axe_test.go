@@ -56,7 +56,7 @@ func TestAccessibilityOfEachView(t *testing.T) {
 		p.assertAccessible(axe, "dark", 320)
 	}
 	p.follow(runningLink)
-	p.openExample()
+	p.waitFor("#running-chart svg")
 	p.assertAccessible(axe, "dark", 320)
 }
 
@@ -66,7 +66,7 @@ func TestAccessibilityOfEveryState(t *testing.T) {
 	click := func(css string) func(*tab) { return func(p *tab) { p.click(css) } }
 	open := (*tab).openDetails
 	dropFile := func(path string) func(*tab) {
-		return func(p *tab) { p.drop("input", projectFile(t, path)); p.waitFor("#running-close") }
+		return func(p *tab) { p.drop("input", projectFile(t, path)); p.waitGone("#running-is-example") }
 	}
 	const service, tiered, embedded = "#v=1&view=service", "#v=1&view=tiered", "embed/#" + sizedScenario + "&lock=retention.ms&view="
 	for name, c := range map[string]struct {
@@ -77,11 +77,11 @@ func TestAccessibilityOfEveryState(t *testing.T) {
 		"start with errors": {"", func(p *tab) { p.set("#new-brokers", "x"); p.click("#running-show") }},
 		"topics":            {fiveTopics, open},
 		"share files":       {clusterLink, func(p *tab) { p.paste(logDirs); p.click("#share") }},
-		"no snapshot":       {runningLink, nil},
-		"snapshot":          {runningLink, func(p *tab) { p.openExample(); p.openDetails() }},
-		"what-if":           {runningLink, func(p *tab) { p.openExample(); p.set(whatIf("orders:retention.ms"), "3d"); p.unfold("running-free") }},
-		"managed services":  {runningLink, func(p *tab) { p.openExample(); p.click("#check-services") }},
-		"share snapshot":    {runningLink, func(p *tab) { p.openExample(); p.click("#share"); p.waitFor("#share-preview") }},
+		"no snapshot":       {runningLink, click("#running-close")},
+		"snapshot":          {runningLink, open},
+		"what-if":           {runningLink, func(p *tab) { p.set(whatIf("orders:retention.ms"), "3d"); p.unfold("running-free") }},
+		"managed services":  {runningLink, click("#check-services")},
+		"share snapshot":    {runningLink, func(p *tab) { p.click("#share"); p.waitFor("#share-preview") }},
 		"old snapshot":      {runningLink, dropFile("calc/internal/input/snapshot/testdata/collected.json")},
 		"only a listing":    {runningLink, dropFile("calc/internal/input/observe/testdata/cluster/ls-2.txt")},
 		"only sizes":        {runningLink, dropFile(measuredFile + "log-dirs.txt")},

@@ -147,7 +147,7 @@ func TestJobOrderAmazonMSK(t *testing.T) {
 	p.click("#new-continue")
 	p.waitFor("#service [value=amazon-msk]") // the choices come with the first result
 	p.set("#service", "amazon-msk")
-	p.waitText("#sentence", "Amazon MSK")
+	p.waitText("#findings", "On Amazon MSK")
 	assert.Regexp(t, `13,?\d{3} GiB`, p.text("#sentence .title"))
 	assert.Contains(t, p.text("#sentence"), "9 brokers")
 

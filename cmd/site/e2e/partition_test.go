@@ -39,10 +39,10 @@ func assertBreakdownsAddUp(p *tab) {
 func TestBreakdowns(t *testing.T) {
 	journey(t)
 	s := serve(t)
-	for _, p := range []*tab{newTab(t).navigate(s.url + "partition.html" + withoutProgram), newTab(t).load(s.url + defaults)} {
+	for _, p := range []*tab{newTab(t).navigate(s.url + "partition.html" + withoutProgram), newTab(t).load(s.url + "partition.html")} {
 		assertBreakdownsAddUp(p)
 		p.click("[popovertarget=why-oldest]")
-		p.waitText("#why-oldest", "retention.ms = 7d")
+		p.waitText("#why-oldest", "retention.ms = 1d")
 		p.waitFor(`#why-oldest a[href^="https://github.com/apache/kafka/blob/4.3."][href$="/UnifiedLog.java"]`)
 		p.click(`#why-oldest [data-key="log.retention.check.interval.ms"]`)
 		p.waitFocus(field("log.retention.check.interval.ms"))

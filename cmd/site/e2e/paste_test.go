@@ -87,7 +87,7 @@ func TestPasteFillsTheForm(t *testing.T) {
 
 // The page accepts every sample that the CLI reads.
 func TestPasteEverySample(t *testing.T) {
-	journey(t)
+	exhaustive(t)
 	var samples []string
 	for _, dir := range []string{"calc/kafkaconf", "cmd/partsize/formats"} {
 		found, err := filepath.Glob(filepath.Join(repo, dir, "testdata", "inputs", "*-[0-9].*"))

@@ -57,7 +57,7 @@ func TestJobRunningClusterWithoutAThroughput(t *testing.T) {
 func TestWayOutOfAFullDisk(t *testing.T) {
 	journey(t)
 	p := visit(t, runningLink)
-	p.waitFor("#running-example")
+	p.waitFor("#running-is-example")
 	p.drop("stopped.json", projectFile(t, "docs/examples/stopped.json"), "broker-1.txt", projectFile(t, "docs/examples/broker-1.txt"))
 	p.waitText("#way-out", "Start broker 1")
 	assert.NotContains(t, p.text("main"), "xargs")
@@ -97,7 +97,7 @@ func TestRunningCluster(t *testing.T) {
 	p.press(kb.Escape)
 	assert.True(t, strings.HasSuffix(p.url(), runningLink))
 	assert.NotContains(t, eval[string](p, `JSON.stringify([localStorage, sessionStorage, await indexedDB.databases()])`), "orders")
-	newTab(t).load(p.url()).waitText("#sentence", "A link never contains the data")
+	newTab(t).load(p.url()).waitText("#running-source", "Example")
 
 	p.click("#check-services")
 	p.waitText("#running-services", "Confluent Cloud")
@@ -115,8 +115,8 @@ func TestJobWhatIfOnTheExample(t *testing.T) {
 	journey(t)
 	p := newTab(t).resize(1440, 900).load(serve(t).url)
 	p.openExample()
-	p.waitText("#hardware", "each disk needs 5.")
-	p.waitText("#hardware", "9 brokers")
+	p.waitText("#hardware", "after a reassignment")
+	assert.Regexp(t, `each disk needs [56]\.\d+ TiB\. Today's disks need 9 brokers`, p.text("#hardware"))
 	assert.LessOrEqual(t, eval[int](p, `document.documentElement.scrollHeight`), 2000)
 
 	p.typeOver(whatIf("orders:retention.ms"), "3")

@@ -23,7 +23,7 @@ func TestOneScenarioInAllViews(t *testing.T) {
 	p.waitValue(name, "clicks")
 	p.switchTo("cluster")
 	p.waitText("#cluster-dirs", "clicks")
-	p.waitText("#notices", "Amazon MSK")
+	p.waitText("#sentence", "in 3 racks") // the service's zones
 	cluster := p.text("#dirs")
 
 	p.set("#main-topic", "0")
@@ -35,10 +35,10 @@ func TestOneScenarioInAllViews(t *testing.T) {
 func TestListOfAnOldLinkIsShared(t *testing.T) {
 	exhaustive(t)
 	p := visit(t, ibmLink+"&topics=audit!3")
-	result := p.text("#sentence .title") + p.text(".gauges") // the summary names the main topic once there is a table
+	result := p.text("#sentence .title") + p.text("#bars") // the summary names the main topic once there is a table
 	p.click("[data-act=share-topics]")
 	p.waitLink("more.topics=audit,3", "!&topics=")
-	assert.Equal(t, result, p.text("#sentence .title")+p.text(".gauges"))
+	assert.Equal(t, result, p.text("#sentence .title")+p.text("#bars"))
 }
 
 func TestFilesOfTheClusterViewBecomeTheScenario(t *testing.T) {

@@ -11,22 +11,23 @@ import (
 // ibmLink reserves more storage than the instance has.
 const ibmLink = "#v=1&view=service&service=ibm-event-streams&storage=2TB&retention.bytes=50GiB&segment.bytes=1GiB&partitions=36"
 
-// Verdicts of a service, as in the CLI's JSON.
+// The status of a service's brief, as in the CLI's JSON.
 const (
-	refused  = "#sentence[data-verdict=refused]"
-	accepted = "#sentence[data-verdict]:not([data-verdict=refused])"
+	refused  = "#sentence[data-verdict=fails]"
+	accepted = "#sentence[data-verdict]:not([data-verdict=fails])"
 )
 
 func TestServiceRejectionIsFixed(t *testing.T) {
 	journey(t)
-	p := visit(t, "#v=1&view=service")
+	p := visit(t, "#v=1&view=service&partitions=3")
 	p.set("#service", "ibm-event-streams")
 	p.fill("retention.bytes", "50GiB")
 	p.fill("segment.bytes", "1GiB")
 	p.fill("partitions", "36")
 	p.typeOver("#of-storage", "2TB")
 	p.waitFor(refused)
-	p.waitText("#findings", "PolicyViolation")
+	p.unfold("all-findings")
+	p.waitText("#all-findings", "PolicyViolation")
 	p.click(`#findings [data-key=partitions]`)
 	p.waitFor(accepted)
 	p.waitLink("partitions=32", "storage=2TB")

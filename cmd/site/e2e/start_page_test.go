@@ -74,7 +74,12 @@ func TestStartPageOpensARunningCluster(t *testing.T) {
 	p.click(".brand")
 	p.waitFor(startPage)
 	p.drop("dirs.txt", logDirs)
-	p.waitText("#running-source", "dirs.txt · 1 broker")
+	p.waitText("#running-source", "dirs.txt")
+	p.waitText("#sentence", "1 broker")
+
+	p.click(".brand")
+	p.click("#running-tools")
+	p.waitText(".collect", "kafka-log-dirs.sh")
 }
 
 func TestStartPageBeforeTheProgramStarts(t *testing.T) {
@@ -102,9 +107,10 @@ func TestExamplesOfTheStartPageAreNotTakenForInput(t *testing.T) {
 	journey(t)
 	p := visit(t, "")
 	p.click("#new-continue")
-	p.waitText("#notices", "topic.produce=50MB/s is from the start page's example")
+	p.fill("partitions", "12")
+	p.waitText("#is-example", "topic.produce=50MB/s is still from the example")
 	p.fill("topic.produce", "5MB/s")
-	p.wait(`!textOf("#notices")?.includes("example")`)
+	p.waitGone("#is-example")
 
 	p.click(".brand")
 	p.set("#one-partition-size", "39GB")

@@ -22,7 +22,7 @@ const visibleContent = `$$("main :is(h2, h3, p, dt, dd, label, button, input, se
 // The prerendered page shows what the program draws, so nothing moves when the program starts.
 func TestPrerenderedPage(t *testing.T) {
 	journey(t)
-	for path, want := range map[string]string{"": "8.14 TB", "partition.html": "594 GiB", "embed/": "594 GiB"} {
+	for path, want := range map[string]string{"": "8.14 TB", "partition.html": "1.51 GB", "embed/": "594 GiB"} {
 		s, p := loading(t, path)
 		assert.Contains(t, p.text("main"), want)
 		assert.True(t, p.is(`$("#app-wasm-loader").offsetHeight < 60 && getComputedStyle($("#app-wasm-loader")).pointerEvents === "none"`),
@@ -39,7 +39,7 @@ func TestPrerenderedPage(t *testing.T) {
 // Each view has a prerendered page, which continues as the whole app with the link's scenario.
 func TestPrerenderedViews(t *testing.T) {
 	exhaustive(t)
-	for view, content := range map[string]string{"tiered": "#not-tiered", "service": "#services tbody tr", "cluster": "#dirs .dir"} {
+	for view, content := range map[string]string{"tiered": "#lanes svg", "service": "#account", "cluster": "#dirs .dir"} {
 		s, p := loading(t, view+".html#v=1&retention.ms=3d")
 		assert.NotZero(t, p.count(content), view)
 		s.release()
@@ -51,13 +51,13 @@ func TestPrerenderedViews(t *testing.T) {
 func TestTypingBeforeTheProgramStarts(t *testing.T) {
 	journey(t)
 	s, p := loading(t, "partition.html")
-	p.typeOver(field("retention.ms"), "1 days")
+	p.typeOver(field("retention.ms"), "2 days")
 	p.run(`typedInto.setSelectionRange(1, 3); await nextFrame(); await nextFrame()`)
 	s.release()
-	p.ready().waitText("#peak", "86.")
-	assert.Equal(t, "1 days", p.value(field("retention.ms")))
+	p.ready().waitLink("retention.ms=2%20days")
+	assert.Equal(t, "2 days", p.value(field("retention.ms")))
 	p.press("x")
-	p.waitValue(field("retention.ms"), "1xays")
+	p.waitValue(field("retention.ms"), "2xays")
 }
 
 func TestActionsBeforeTheProgramStarts(t *testing.T) {

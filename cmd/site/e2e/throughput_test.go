@@ -9,7 +9,7 @@ import (
 func TestMeasuredSizeReplacesTheExample(t *testing.T) {
 	journey(t)
 	p := visit(t, "#v=1&retention.ms=1d&disk=50GB")
-	p.waitText("#sentence", "This disk holds up to")
+	p.waitText("#sentence", "Unknown without the throughput: this disk holds up to")
 	p.waitText(".answer .example", "Example at 1")
 	assert.NotContains(t, p.text(".answer .figures"), "disk")
 
@@ -35,8 +35,8 @@ func TestMeasuredSizeReplacesTheExample(t *testing.T) {
 func TestSizingSolvesForTheThroughput(t *testing.T) {
 	journey(t)
 	p := visit(t, "#v=1&view=sizing&retention.ms=3d")
-	p.waitText("#sentence", "Each 1")
-	p.click(`#notices [data-value=throughput]`)
+	p.waitText("#sentence", "each 1 MB/s")
+	p.click(`#findings [data-value=throughput]`)
 	p.waitText("#sentence", "Enter a disk size")
 	p.fill("disk", "2TB")
 	p.waitText("#sentence", "Up to 6.15")

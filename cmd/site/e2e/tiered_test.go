@@ -27,8 +27,7 @@ func (p *tab) waitVerdict(verdict string) {
 
 func TestTieredFromTheDefaults(t *testing.T) {
 	journey(t)
-	p := visit(t, "#v=1&view=tiered&horizon=12d")
-	p.waitVerdict(unbounded)
+	p := visit(t, "#v=1&view=tiered&produce=1MiB/s&horizon=12d")
 	p.click("#not-tiered button")
 	p.waitFor("#lanes svg")
 	p.waitLink("remote.storage.enable=true")

@@ -31,7 +31,6 @@ const firstDirs, firstTopics, moreRows = 6, 7, 50
 
 // Actions and fields of this view. The field of a what-if is its key after whatIfField.
 const (
-	actClose      = "close-running"
 	actRemove     = "remove-running"
 	actSelect     = "select-dir"
 	actMoreDirs   = "more-dirs"
@@ -119,15 +118,16 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 func source(p *ui.Page) ui.Node {
 	files := p.Running.Files
 	facts := []any{ui.El("b", view.Clip(files[0].Name))}
+	leave := ui.Button("#running-close", view.Action{Label: "Close", Act: ui.ActOwnCluster}, "aria-label", "Close the running cluster")
 	switch {
 	case p.Running.Example:
-		facts = []any{ui.El("b.pill#running-is-example", "Example"), " ", "A snapshot of an invented cluster."}
+		facts = []any{ui.El("b.pill#running-is-example", "Example"), " ", "An invented cluster. Your own files are never stored or put in a link."}
+		leave = ui.Button(".solid#running-close", view.Action{Label: "Use my own cluster", Act: ui.ActOwnCluster})
 	case len(files) > 1:
 		facts = append(facts, " ", view.Count(len(files)-1, "and %s more file", "and %s more files"))
 	}
 	return ui.El("div.source", ui.El("p#running-source", facts), ui.El("div.row",
-		ui.Button(".drop#paste-open", view.Action{Label: "Paste or drop files", Act: ui.ActPaste}, "aria-haspopup", "dialog"),
-		ui.Button("#running-close", view.Action{Label: "Close", Act: actClose}, "aria-label", "Close the running cluster")))
+		ui.Button(".drop#paste-open", view.Action{Label: "Paste or drop files", Act: ui.ActPaste}, "aria-haspopup", "dialog"), leave))
 }
 
 // advice draws the causes and the gaps, with the buttons that lead to the next steps.
@@ -260,8 +260,6 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 		v.withBrokers = true
 	case e.Act == actServices:
 		p.ShowDialog(actServices, "")
-	case e.Act == actClose:
-		p.OpenRunning(nil, false)
 	case e.Act == actRemove:
 		i, _ := strconv.Atoi(e.Value)
 		p.RemoveFromRunning(i)

@@ -23,7 +23,7 @@ const listing = "ls -lR --full-time LOG_DIR; df -B1 LOG_DIR" //text:no
 func empty(p *ui.Page) []any {
 	return []any{
 		ui.El("div.headline#sentence", ui.El("p.title", view.Sprintf("%s", view.Strong("Will my running cluster fill its disks?"))),
-			ui.El("p.summary", "Collect the data in one of two ways. All commands are read-only. A link never contains the data, so open your files here.")),
+			ui.El("p.summary", "Collect the data in one of two ways. All commands are read-only.")),
 		sources(p, true),
 	}
 }

@@ -3,7 +3,6 @@ package start
 import (
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc/link"
 )
 
 const runningTitle = "Will my running cluster fill its disks?"
@@ -16,9 +15,7 @@ func running(p *ui.Page) ui.Node {
 		ui.El("div.rows", ui.El("h3", "1. Save a snapshot"),
 			p.Commands("the scan command", ui.ScanCommand),
 			ui.El("p.small", "It contains sizes, offsets and configs, but no records."),
-			ui.El("p.small.links", ui.Links([]view.Link{
-				{Text: "Install the CLI", URL: "docs/install.html"},
-				{Text: "Use Kafka's own tools instead", URL: "#" + view.Fragment(link.State{}.With(link.View, view.RunningView))},
-			}))),
+			ui.El("p.small.links", ui.Anchor("docs/install.html", "Install the CLI"), " · ",
+				ui.Button(".bare#running-tools", view.Action{Label: "Use Kafka's own tools instead", Act: ui.ActOwnCluster}, "data-early", "true"))),
 		p.DropZone("2. Drop it here, or paste tool output", true))
 }
