@@ -60,7 +60,7 @@ func TestFocusIsNeverLost(t *testing.T) {
 		p.waitFocus(then)
 	}
 	press("#notices [data-act=forget]", "#answer")
-	press("#findings [data-act=set], #findings [data-act=apply]", "#answer")
+	press("#findings [data-act=fix]", "#answer")
 	press("#undo", "#redo")
 	press("#redo", "#undo")
 	press("#limits-open", "#limits-open")

@@ -12,12 +12,11 @@ const (
 	tieredLink = "#v=1&view=tiered&remote.storage.enable=true&local.retention.ms=6h&retention.ms=5d&horizon=12d" +
 		"&steps=6d%20remote-down%2018h&rlmm.config.remote.log.metadata.topic.retention.ms=3d&log.roll.ms=1d"
 
-	metadataFix = "#meta .card .row > button"
+	metadataFix = `[data-act=fix][data-key*=metadata]`
 
-	// Verdicts of the metadata check, as in the CLI's JSON.
-	safe      = "safe"
-	atRisk    = "at risk"
-	unbounded = "unbounded growth"
+	// The status of the metadata check, as in the brief of the CLI's JSON.
+	safe   = "ok"
+	atRisk = "fails"
 )
 
 func (p *tab) waitVerdict(verdict string) {
@@ -27,11 +26,14 @@ func (p *tab) waitVerdict(verdict string) {
 
 func TestTieredFromTheDefaults(t *testing.T) {
 	journey(t)
-	p := visit(t, "#v=1&view=tiered&produce=1MiB/s&horizon=12d")
+	p := visit(t, "#v=1&view=tiered&produce=1MiB/s&horizon=12d&log.roll.ms=1d")
 	p.click("#not-tiered button")
 	p.waitFor("#lanes svg")
 	p.waitLink("remote.storage.enable=true")
-	p.waitVerdict(unbounded)
+	p.waitText("#meta-verdict", "grows by")
+	p.set("#meta [name$='metadata.topic.retention.ms']", "1d")
+	p.waitVerdict(atRisk)
+	p.waitText("#sentence", "orphan")
 	p.click(metadataFix)
 	p.waitVerdict(safe)
 	p.waitLink("metadata.topic.retention.ms=9d")
