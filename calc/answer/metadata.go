@@ -21,7 +21,8 @@ import (
 // disk, and that of [Service] if its files name a service and have no tiered topic.
 type Metadata struct{}
 
-func (q Metadata) ask(j *job) (*Answer, error) {
+// checkMetadata answers [Metadata] without the disks.
+func (j *job) checkMetadata() (*Answer, error) {
 	c := j.in.Metadata(func() bool { return j.advance(0, 1000) })
 	if j.ctx.Err() != nil {
 		return nil, j.ctx.Err()
@@ -46,21 +47,29 @@ func (q Metadata) ask(j *job) (*Answer, error) {
 	if r.Finding != nil && render.Unsafe(r.Finding) {
 		a.Status = Fails
 	}
-	a = j.planned(q, a)
-	disks, typed := j.disksOf(r.Finding != nil), j.in.Given("disk") != nil
+	return j.planned(Metadata{}, a), nil
+}
+
+func (Metadata) ask(j *job) (*Answer, error) {
+	a, err := j.checkMetadata()
+	if err != nil {
+		return nil, err
+	}
+	tiered := a.Detail.(*calc.MetadataFinding) != nil
+	disks, typed := j.disksOf(tiered), j.in.Given("disk") != nil
 	if disks == nil { // a disk is named as unused
 		return a, nil
 	}
 	if typed && a.Status == OK {
 		a.Status = disks.Status
 	}
-	if a.Fullest = disks.Fullest; r.Finding == nil {
+	if a.Fullest = disks.Fullest; !tiered {
 		a.draft, a.details, a.Summary, a.Warnings = disks.draft, disks.details, disks.Summary+" "+a.Summary, disks.Warnings
 		return a, nil
 	}
-	own := a.draft
+	own, details := a.draft, a.details
 	a.Warnings = slices.DeleteFunc(slices.Clone(a.Warnings), func(w string) bool { return strings.Contains(w, "not used in this result") })
-	a.details = func(l layout.Writer) { r.WriteDetails(l); disks.details(l) }
+	a.details = func(l layout.Writer) { details(l); disks.details(l) }
 	a.draft = func() brief.Draft {
 		d, other := own(), disks.draft()
 		verdict := other.Brief()
@@ -131,7 +140,7 @@ func metadataDraft(j *job, c *scenario.MetadataCheck, r *render.Metadata) brief.
 	if r.Finding.Config.Log.RetentionBytes >= 0 {
 		settings = append(settings, calc.Pair{Key: calc.MetadataTopicName + ":retention.bytes", Value: "-1"})
 	}
-	if fixed, err := (Metadata{}).ask(&job{j.ctx, j.With(nil, settings...)}); err == nil && settings != nil && !render.Unsafe(fixed.Detail.(*calc.MetadataFinding)) {
+	if fixed, err := (&job{j.ctx, j.With(nil, settings...)}).checkMetadata(); err == nil && fixed.Status == OK && settings != nil {
 		for _, p := range settings {
 			fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
 		}

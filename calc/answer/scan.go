@@ -212,7 +212,7 @@ func (j *job) scanInput(skipUnreadable bool) (in scan.Input, problems []*calc.Fi
 		check.Inventory, check.Settings = inv, slices.DeleteFunc(slices.Clone(s.Settings), func(p calc.Pair) bool {
 			return p.Key == "horizon" || p.Key == "disk" || scan.OfLogDir(p.Key)
 		})
-		a, err := Metadata{}.ask(&job{j.ctx, &Scenario{in: scenario.Load(check), progress: j.progress}})
+		a, err := (&job{j.ctx, &Scenario{in: scenario.Load(check), progress: j.progress}}).checkMetadata()
 		if err != nil {
 			return nil, "", err
 		}
