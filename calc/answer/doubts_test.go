@@ -85,3 +85,13 @@ func TestClusterNamesASizeLimitThatEndsRetentionEarly(t *testing.T) {
 	b := ask(t, loadAny(threeReplicas+"topic.produce=10MB/s retention.ms=7d retention.bytes=10GB disk=1TB"), answer.Cluster{}).Brief()
 	assert.Contains(t, strings.Join(b.Findings, " "), "keeps only about 3 h 20 min of data, not 7 d")
 }
+
+func TestAFixForOneOfSeveralRulesSaysSo(t *testing.T) {
+	t.Parallel()
+	for settings, enough := range map[string]bool{"retention.ms=1d": true, "retention.ms=-1": false} {
+		s := loadAny("topic.produce=20MB/s partitions=24 segment.bytes=10MB " + settings)
+		fixes := ask(t, s, answer.Service{ID: "confluent-cloud"}).Brief().Fixes
+		require.NotEmpty(t, fixes)
+		assert.Equal(t, !enough, strings.Contains(fixes[0].Effect, "not enough by itself"), settings)
+	}
+}

@@ -192,7 +192,7 @@ func (j *job) scanInput(skipUnreadable bool) (in scan.Input, problems []*calc.Fi
 	if err != nil {
 		return in, append(problems, &calc.FieldError{Problem: err.Error()})
 	}
-	in.Gaps = append(in.Gaps, observe.Overridden(inv)...)
+	in.Gaps = append(in.Gaps, observe.GapOf(inv)...)
 	notices, rejected := inv.Review(inventory.Use{
 		Parts:      inventory.BrokerSettings | inventory.Topics | inventory.Sizes | inventory.Rates | inventory.RackCounts,
 		BrokerKeys: []string{"log.dir", "log.dirs", "metadata.log.dir", "offsets.", "transaction."}, Overrides: s.Settings,

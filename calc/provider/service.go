@@ -96,7 +96,7 @@ func closest(word string, candidates iter.Seq[string]) string {
 		for same < min(len(c), len(word)) && c[same] == word[same] {
 			same++
 		}
-		if len(word) > 2 && strings.Contains(c, word) {
+		if len(word) > 2 && strings.Contains(strings.ReplaceAll(c, "-", ""), strings.ReplaceAll(word, "-", "")) {
 			same = len(word) + 1
 		}
 		for part := range strings.SplitSeq(c, "-") {

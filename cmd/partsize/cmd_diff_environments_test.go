@@ -188,3 +188,29 @@ func BenchmarkUnrelatedJSON(b *testing.B) {
 		})
 	}
 }
+
+func TestDiffNamesLostRecordsAndStorage(t *testing.T) {
+	t.Parallel()
+	pool := func(name, storage string) string {
+		return "---\napiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaNodePool\nmetadata: {name: " + name + "}\n" +
+			"spec: {replicas: 3, roles: [broker], storage: " + storage + "}\n" + manifest("a", 1, 3, tenGiB)
+	}
+	jbod := func(volumes string) string { return "{type: jbod, volumes: [" + volumes + "]}" }
+	volume := func(id string) string { return "{id: " + id + ", type: persistent-claim, size: 500Gi}" }
+	for _, c := range []struct{ content, status, headline string }{
+		{manifest("a", 1, 3, "retention.ms=«172800000|86400000»"), "ok", "Deletes records. "},
+		{manifest("a", 1, 3, "retention.ms=«86400000|172800000»"), "ok", "1 topic "},
+		{manifest("a", 1, 3, `cleanup.policy="«compact|compact,delete»"`), "ok", "Deletes records. "},
+		{strimziCluster("1Ti", "log.retention.hours=«72|24»") + manifest("a", 1, 3), "ok", "Deletes records. "},
+		{pool("«old|new»", jbod(volume("0"))), "unknown", "Unknown without the replicas of the pool old"},
+		{pool("p", jbod(volume("«0|1»"))), "unknown", "Unknown without the replicas on a volume of the pool p"},
+		{pool("p", "«"+jbod(volume("0"))+"|{type: ephemeral}»"), "unknown", "Unknown without the storage of the pool p"},
+		{pool("p", jbod(volume("0")+"«|, "+volume("1")+"»")), "ok", "The disk per broker"},
+	} {
+		b := edited(t, []string{"a.yaml", c.content}).Brief
+		assert.Equal(t, c.status, b.Status, c.content)
+		assert.True(t, strings.HasPrefix(b.Headline, c.headline), "%s: %s", b.Headline, c.content)
+	}
+	b := edited(t, []string{"a.yaml", strimziCluster("1Ti") + manifest("a", 1, 3, "cleanup.policy=«delete|compact»")}, "a:topic.produce=1MB/s").Brief
+	assert.Contains(t, b.Headline, "the number of keys of a")
+}

@@ -70,7 +70,7 @@ func TestScanReadsFormsOfDf(t *testing.T) {
 		assert.Nil(t, d.NotInReplicas, df)
 		assert.Empty(t, r.Findings, df)
 		assert.Equal(t, "unknown", brief.Status, df)
-		assert.Equal(t, "ls -lR --full-time /data", brief.Gaps[0].Next, df)
+		assert.Contains(t, fmt.Sprint(brief.Gaps), "all replicas of /data ls -lR --full-time /data", df)
 	}
 	r, _ := mustScan(t, "paste", "$ df -H\n"+pastedDf)
 	assert.EqualValues(t, 100e9, *r.LogDirs[0].Capacity)

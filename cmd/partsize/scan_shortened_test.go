@@ -22,6 +22,8 @@ func TestScanSeparatesTheHostsOfAPaste(t *testing.T) {
 		assert.Equal(t, "fails", brief.Status, header)
 		assert.Contains(t, brief.Headline, "first", header)
 	}
+	r, _ := mustScan(t, "paste", "first: /dev/sdb 100G 100G 0 100% /data\nsecond: /dev/sdb 100G 90G 10G 90% /data\n")
+	assert.Len(t, r.LogDirs, 2, "pdsh")
 	_, err := scanTexts(t, answer.Scan{}, "paste", full+pastedDf)
 	assert.ErrorContains(t, err, "the volume /data is listed twice, at 100 % and at 90 %")
 }
@@ -57,9 +59,35 @@ func TestScanGivesNoAllClearForShortenedOutput(t *testing.T) {
 		assert.Equal(t, "unknown", brief.Status, "%s: %s", name, brief.Headline)
 	}
 
+	_, brief = mustScan(t, "ls", without(0, 0, "")+df+"$ df -i\n/dev/sdb 6553600 6553100 500 100% /data\n", "topics", topic)
+	assert.Contains(t, brief.Headline, "Unknown without free inodes on /data")
+
 	const filtered = "$ kafka-configs.sh --describe --all --entity-type topics | grep -E 'configs for|retention'\n" +
 		"All configs for topic orders are:\n  retention.ms=86400000 sensitive=false synonyms={}\n"
 	a, err := scanTexts(t, answer.Scan{Free: 2e9}, "ls", without(0, 0, "")+df, "configs", filtered)
 	require.NoError(t, err)
 	assert.Empty(t, a.Detail.(*answer.ScanResult).Free, "the filter may have removed cleanup.policy or the tiering")
+}
+
+func TestFreeDeletesNothingFromAListingThatMayBeShortened(t *testing.T) {
+	t.Parallel()
+	const command = "$ ls -lh /data/orders-0\n"
+	segments := strings.ReplaceAll(pastedLs, "1073741824", "1.0G")
+	for listing, offered := range map[string]bool{
+		command + "total 2.0G\n" + segments:     true,
+		command + segments:                      false, // as after tail
+		command + "total 80000000\n" + segments: false, // as after head, in blocks of an unknown size
+	} {
+		a, err := scanTexts(t, answer.Scan{Free: 100e6}, "df", pastedDf, "ls", listing, "topics", twoPartitions)
+		require.NoError(t, err)
+		assert.Equal(t, offered, len(a.Detail.(*answer.ScanResult).Free) > 0, listing)
+	}
+	r, _ := mustScan(t, "df", pastedDf, "ls", command+"total 80G\n"+segments, "topics", twoPartitions)
+	assert.EqualValues(t, 80<<30, *r.Topics[0].Bytes, "the total shows the size")
+	assert.Equal(t, 2, r.Brokers, "the listing is from one of them")
+
+	a, err := scanTexts(t, answer.Scan{Free: 100e6}, "df", pastedDf)
+	require.NoError(t, err)
+	assert.Equal(t, []string{"The input does not show all replicas. For more options, add the output of ls -lR --full-time /data and of " +
+		"kafka-configs.sh --describe --all --entity-type topics."}, a.Detail.(*answer.ScanResult).Target.Notes)
 }

@@ -41,6 +41,7 @@ var (
 // dfReader reads the lines of df.
 type dfReader struct {
 	volumes   []volume
+	exhausted []string    // the mount points of data volumes that have almost no free inodes
 	unit      units.Bytes // of plain numbers; 0 before a header that names it
 	inodes    bool        // the rows are those of df -i
 	decimal   bool        // the command is df -H
@@ -62,12 +63,14 @@ func (r *dfReader) line(line string) error {
 		r.header(line)
 		return nil
 	}
-	if r.inodes {
+	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[5])}
+	if v.percent, _ = strconv.Atoi(row[4]); r.inodes {
+		if v.percent >= 99 && !v.isSystem() {
+			r.exhausted = append(r.exhausted, v.mount)
+		}
 		return nil
 	}
-	r.commanded = false
-	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[5])}
-	if v.percent, _ = strconv.Atoi(row[4]); len(r.asked) > 0 {
+	if r.commanded = false; len(r.asked) > 0 {
 		v.asked, r.asked = path.Clean(r.asked[0]), r.asked[1:]
 	}
 	for i, into := range []*units.Bytes{&v.total, &v.used, &v.usable} {
@@ -106,7 +109,7 @@ func (r *dfReader) header(line string) {
 		r.asked = nil
 	} else if command := dfCommand.FindStringSubmatch(line); command != nil {
 		flag := strings.Join(dfFlag.FindAllString(command[1], -1), "")
-		*r = dfReader{volumes: r.volumes, commanded: true, decimal: strings.Contains(flag, "H") || strings.Contains(flag, "--si")}
+		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, commanded: true, decimal: strings.Contains(flag, "H") || strings.Contains(flag, "--si")}
 		r.inodes = strings.Contains(strings.ReplaceAll(flag, "--si", ""), "i")
 		r.asked = slices.DeleteFunc(strings.Fields(strings.Trim(command[1], `'" `)), func(word string) bool { return word[0] != '/' })
 		if strings.ContainsAny(command[1], "*?{$") || len(r.asked) > 1 && strings.Contains(line, "|") {

@@ -11,12 +11,12 @@ import (
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
-// hostPatterns find the host of the lines that follow: in kubectl or docker exec, ssh, Ansible's header, or else the prompt.
+// hostPatterns find the host of the lines that follow: in kubectl or docker exec, ssh, Ansible's header, pdsh's prefix, or else the prompt.
 //
 //text:no
 var hostPatterns = []*regexp.Regexp{
 	regexp.MustCompile(`\b(?:exec|ssh)(?: +(?:-[ncuplo]|--namespace|--container|--context|--user) +\S+| +-\S+)* +(?:\S+[@/])?(\w[\w.-]*)(?: |$)`),
-	regexp.MustCompile(`^([\w.-]+) \| [A-Z]+`),
+	regexp.MustCompile(`^([\w.-]+)(?: \| [A-Z]+|: +/dev/)`),
 	regexp.MustCompile(`^[^@#$]{0,40}@([\w.-]+)[^@]*?[$#%](?: |$)`),
 }
 
@@ -38,7 +38,8 @@ func byHost(sources []inventory.Source) (all []inventory.Source) {
 		for line := range strings.Lines(text.Full) {
 			if named := hostIn(line); named != "" && named != host {
 				host, start = named, offset
-			} else if (hosts == nil || hosts[len(hosts)-1] != host) && showsUsage(strings.TrimSpace(line)) {
+			}
+			if (hosts == nil || hosts[len(hosts)-1] != host) && showsUsage(strings.TrimSpace(line)) {
 				hosts, starts = append(hosts, host), append(starts, start)
 			}
 			offset += len(line)
@@ -75,7 +76,7 @@ func withoutFile(name string) string {
 }
 
 func hostIn(line string) string {
-	if len(line) > 1000 || !strings.ContainsAny(line, "@|") && !strings.Contains(line, "exec ") && !strings.Contains(line, "ssh ") {
+	if len(line) > 1000 || !strings.ContainsAny(line, "@|%") && !strings.Contains(line, "exec ") && !strings.Contains(line, "ssh ") {
 		return ""
 	}
 	for _, pattern := range hostPatterns {

@@ -43,6 +43,8 @@ type replica struct {
 	partitionName
 	log snapshot.Log
 	cut bool // the listing omits some of its files, so log has only a size, which may be too low
+	// unchecked reports whether no total shows that the size is right.
+	unchecked bool
 }
 
 // Kafka: LogFileUtils, and UnifiedLog.parseTopicPartitionName.
@@ -103,12 +105,12 @@ func (r *listingReader) finish() (*listing, error) {
 		log, err := l.readLog(d)
 		parent, cut := logDirAt(path.Dir(d.path)), d.elided || d.lacksSegments(log.Segments)
 		if cut {
-			log, parent.complete = snapshot.Log{Bytes: d.allocated()}, false
+			log, parent.complete = snapshot.Log{Bytes: max(d.allocated(), d.leastTotal())}, false
 			l.missing++
 		} else if err != nil {
 			return nil, err
 		}
-		parent.replicas, replicas[d.path] = append(parent.replicas, replica{name, log, cut}), true
+		parent.replicas, replicas[d.path] = append(parent.replicas, replica{name, log, cut, !d.hasTotal || cut && d.leastTotal() < d.total}), true
 	}
 	for _, name := range r.denied { // it may be another log directory
 		if base := path.Base(name); len(replicas) > 0 && base != "lost+found" && base[0] != '.' &&
@@ -172,6 +174,14 @@ func (r *listingReader) dropTruncated() {
 	}
 }
 
+// leastTotal returns the lowest size that a directory's total can stand for. BSD counts half kilobytes.
+func (d *directory) leastTotal() units.Bytes {
+	if d.totalHasUnit || d.files[0].Zoned {
+		return d.total
+	}
+	return d.total / 2
+}
+
 // unlisted returns by how much a directory's total exceeds its files.
 func (d *directory) unlisted() units.Bytes {
 	rest := d.total
@@ -197,10 +207,7 @@ func (d *directory) lacksSegments(segments []snapshot.Segment) bool {
 			return true
 		}
 	}
-	if !d.files[0].Zoned { // BSD counts half kilobytes
-		unlisted -= d.total / 2
-	}
-	return unlisted > margin
+	return unlisted-(d.total-d.leastTotal()) > margin
 }
 
 func parsePartitionDir(name string) (partitionName, bool) {

@@ -14,11 +14,12 @@ import (
 
 // directory is a section of ls -lR.
 type directory struct {
-	path     string
-	total    units.Bytes // allocated by its entries
-	hasTotal bool
-	files    []shell.File
-	elided   bool // a line such as "..." stands for some of its lines
+	path         string
+	total        units.Bytes // allocated by its entries
+	hasTotal     bool
+	totalHasUnit bool
+	files        []shell.File
+	elided       bool // a line such as "..." stands for some of its lines
 }
 
 // totalLine matches "total 60" in any language.
@@ -57,7 +58,7 @@ func (r *listingReader) line(l shell.Line) (handled bool, err error) {
 		if err := r.open(); err != nil {
 			return true, err
 		}
-		r.current.total, _, r.current.hasTotal = shell.ParseSize(match[1], units.KiB)
+		r.current.total, r.current.totalHasUnit, r.current.hasTotal = shell.ParseSize(match[1], units.KiB)
 		return true, nil
 	}
 	if line != "" {

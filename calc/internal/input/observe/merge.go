@@ -62,6 +62,12 @@ func (b *builder) addListing(broker *snapshot.Broker, out *output, known map[par
 			if !r.cut || !slices.ContainsFunc(b.partition(r.partitionName).Logs, func(l snapshot.Log) bool { return l.Broker == broker.ID }) {
 				b.setLog(r.partitionName, r.log)
 			}
+			if r.unchecked {
+				g := b.gap(snapshot.GapSegments, snapshot.NotGiven, "the listing may be shortened; "+listingAdvice)
+				if !slices.Contains(g.Topics[max(len(g.Topics)-1, 0):], r.topic) {
+					g.Topics = append(g.Topics, r.topic)
+				}
+			}
 		}
 	}
 	if l.zoned && b.BootstrapServer == "" { // the time of a scan dates its offsets

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -51,6 +52,11 @@ func build(sources []inventory.Source, inv *inventory.Inventory, outputs []*outp
 	}
 	if err != nil {
 		return nil, err
+	}
+	for _, out := range outputs {
+		if out.exhausted != nil && bare {
+			inv.Warnings = append(inv.Warnings, inventory.Notice{Place: inventory.Place{File: out.name}, Text: noInodes + textfmt.Shown(out.exhausted[0])})
+		}
 	}
 	b := newBuilder()
 	if c := *private.Of(inv); c != nil {

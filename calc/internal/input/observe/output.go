@@ -19,12 +19,13 @@ const maxOutputSize = 256 << 20
 
 // output is a file with what ls, du and df printed on one broker.
 type output struct {
-	name    string
-	id      *int32 // from a line such as node.id=2
-	named   *int32 // from the name of the file, or from the only output of df
-	listing *listing
-	volumes []volume
-	rest    []byte // the output of du or of a Kafka tool in the same file, with the other lines blank; nil if there is none
+	name      string
+	id        *int32 // from a line such as node.id=2
+	named     *int32 // from the name of the file, or from the only output of df
+	listing   *listing
+	volumes   []volume
+	exhausted []string // see [dfReader]
+	rest      []byte   // the output of du or of a Kafka tool in the same file, with the other lines blank; nil if there is none
 }
 
 // IsBrokerOutput reports whether the first MiB of a file has the output of df or of ls -l on a log directory, or that of
@@ -95,7 +96,7 @@ func readOutput(source inventory.Source) (*output, error) {
 	if hasSizes || slices.ContainsFunc(lines, kafkaLine.MatchString) {
 		out.rest = []byte(strings.Join(lines, "\n"))
 	}
-	out.volumes = df.volumes
+	out.volumes, out.exhausted = df.volumes, df.exhausted
 	if out.listing, err = ls.finish(); err == errNoPartition && (hasSizes || out.volumes != nil) {
 		err = nil
 	}

@@ -62,6 +62,7 @@ func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
 		return c, InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
 	}
 	c.Gaps, c.Overridden = overrides(oldValues, newValues, s.Settings)
+	c.Gaps = append(c.Gaps, lostStorage(before.Inventory.Pools, after.Inventory.Pools)...)
 	if slices.ContainsFunc(c.Warnings, func(w string) bool {
 		_, why, skipped := strings.Cut(w, " is not applied; ") //text:no
 		// A key that its Helm chart ignores is not missing.

@@ -171,6 +171,7 @@ const (
 	GapGroups        = "groups"
 	GapListing       = "listing"
 	GapSegmentDates  = "segment_dates"
+	GapSegments      = "segments" // a listing may omit some
 )
 
 // The values of [Gap.Reason].

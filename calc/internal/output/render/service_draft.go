@@ -151,6 +151,11 @@ func (c *Service) addFixes(d *brief.Draft) {
 	}
 	for _, f := range fixes {
 		fix := c.fix(f)
+		if c.Decides.Breach() && !c.aboutDisk(c.Decides) {
+			if changed := c.Request; changed.Apply(f) == nil && c.breachesOther(changed) {
+				fix.Effect = strings.TrimPrefix(fix.Effect+"; "+"not enough by itself", "; ")
+			}
+		}
 		if ownTarget {
 			fix.Effect += ", " + fmt.Sprintf("for the service's %d %% threshold", threshold)
 		}
@@ -158,6 +163,12 @@ func (c *Service) addFixes(d *brief.Draft) {
 			d.Fixes = append(d.Fixes, fix)
 		}
 	}
+}
+
+// breachesOther reports whether a request with a fix still breaks one of the other rules that the input breaks.
+func (c *Service) breachesOther(changed provider.Request) bool {
+	several := slices.ContainsFunc(c.bySeverity(), func(v provider.Verdict) bool { return v.Breach() && !isSummary(v) && v.Sentence != c.Decides.Sentence })
+	return several && provider.Decide(provider.Check(changed)).Breach()
 }
 
 // fix describes a fix that has been verified.

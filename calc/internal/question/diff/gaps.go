@@ -47,6 +47,8 @@ func (r *Result) unknownSizes() []gap.Gap {
 	g := gap.Gap{About: gap.Usage, Next: "add a snapshot of partsize scan"}
 	switch {
 	case r.Disk == nil && r.MaxIncrease == nil: // nothing is checked
+	case len(growing) == 1 && growing[0].after.grows && growing[0].after.log.Compact:
+		g.Missing, g.Next = "the number of keys of "+growing[0].Name, growing[0].Name+":record.keys=N"
 	case len(growing) == 1:
 		g.Missing, g.Next = "the throughput of "+growing[0].Name, growing[0].Name+":topic.produce=RATE"
 	case growing != nil:

@@ -28,6 +28,9 @@ func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 	}
 	d.Headline, d.Findings = strings.TrimSuffix(strings.Join(sentences[:n], " "), "."), append(r.alerts(calc.Printable), strings.Join(sentences[n:], " "))
 	d.Known, d.Findings = fit.Clause(sentences[0]), slices.DeleteFunc(d.Findings, func(finding string) bool { return finding == "" })
+	if r.losses(calc.Printable) != nil || r.count(func(t *Topic) bool { return t.after == nil }) > 0 {
+		d.Headline = fmt.Sprintf("Deletes records. %s", d.Headline)
+	}
 	if r.ExceedsMaxIncrease() || r.Disk != nil && r.Disk.Filling != nil {
 		d.Status = brief.Fails
 	}
@@ -45,7 +48,11 @@ func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 		}
 		d.BarsTitle, d.Bars = disk.subject(calc.Printable), slices.Insert(d.Bars, 0, brief.Bar{Label: "Before", Peak: disk.Before.Peak, Size: disk.Before.Size, Aside: true})
 		if disk.Exceeded && disk.Filling == nil {
-			d.Fixes = disks.Hardware(r.placed)
+			if d.Fixes = disks.Hardware(r.placed); r.brokerSentences() != nil { // a setting would hide the change
+				for i := range d.Fixes {
+					d.Fixes[i].Effect += "; " + "set it in the files"
+				}
+			}
 		}
 	}
 	if d.Figures = r.topicTable(4); len(d.Figures.Rows) > 0 {

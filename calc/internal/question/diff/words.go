@@ -233,8 +233,24 @@ func nameList(names []string, q quote) string {
 	return textfmt.And(textfmt.First(quoted, 10))
 }
 
-// alerts returns one paragraph for each flag that a topic has.
+// losses says which records the change deletes from the topics that remain.
+func (r *Result) losses(q quote) (all []string) {
+	for _, t := range r.filter(func(t *Topic) bool { return t.before != nil && t.after != nil }) {
+		if loss := fit.Deletes(t.before.log, t.after.log); loss != "" {
+			all = append(all, fmt.Sprintf("%s (%s)", q(t.Name), loss))
+		}
+	}
+	if loss := fit.Deletes(r.defaults.before.log, r.defaults.after.log); loss != "" && all == nil && r.Unchanged+len(r.Topics) == 0 {
+		all = []string{fmt.Sprintf("topics that use the defaults (%s)", loss)}
+	}
+	return all
+}
+
+// alerts returns a paragraph about the records that are deleted, and one for each flag that a topic has.
 func (r *Result) alerts(q quote) (paragraphs []string) {
+	if losses := r.losses(q); losses != nil {
+		paragraphs = append(paragraphs, fmt.Sprintf("The change deletes records of %s.", textfmt.And(textfmt.First(losses, 3))))
+	}
 	for _, alert := range []struct {
 		flag Flag
 		text string

@@ -58,7 +58,12 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 			candidates = append(candidates, r)
 		}
 	}
-	if len(candidates) == 0 {
+	if len(p.dir.replicas) == 0 {
+		return nil, 0, nil
+	} else if len(candidates) == 0 && p.dir.Broker.ID < 0 && p.Brokers[len(p.Brokers)-1].ID >= 0 {
+		p.notes = append(p.notes, "No replica can be moved until the broker is known. Add a line such as node.id=2 to its file.")
+		return nil, 0, nil
+	} else if len(candidates) == 0 {
 		p.notes = append(p.notes, "No replica can be moved. A move needs the assignment from kafka-topics.sh --describe, "+
 			"running brokers, and no reassignment of the same partition.")
 		return nil, 0, nil

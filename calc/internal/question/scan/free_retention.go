@@ -63,7 +63,7 @@ func (p *planner) candidates(exclude func(*topic) string) (topics []*topic) {
 	for _, t := range slices.SortedFunc(maps.Keys(sizes), func(a, b *topic) int {
 		return cmp.Or(descending(sizes[a], sizes[b]), cmp.Compare(a.Name, b.Name))
 	}) {
-		if reason := cmp.Or(p.unknownStorage(t.Topic), exclude(t)); reason != "" {
+		if reason := cmp.Or(p.unknownStorage(t.Topic), p.doubtfulSize(t), exclude(t)); reason != "" {
 			excluded[reason] = append(excluded[reason], t.Name)
 		} else {
 			topics = append(topics, t)
@@ -73,6 +73,16 @@ func (p *planner) candidates(exclude func(*topic) string) (topics []*topic) {
 		p.notes = append(p.notes, fmt.Sprintf("Nothing is deleted from %s, because of %s.", topicList(excluded[reason]), reason))
 	}
 	return topics[:min(len(topics), maxCandidates)]
+}
+
+// doubtfulSize returns a reason if the topic may be much larger than its listing, so that a limit would delete much more.
+func (p *planner) doubtfulSize(t *topic) string {
+	v := p.dir.volume
+	if confirmed := v.total > 0 && v.used()-v.replicas < v.used()/10; confirmed ||
+		!slices.ContainsFunc(p.Gaps, func(g snapshot.Gap) bool { return g.What == snapshot.GapSegments && slices.Contains(g.Topics, t.Name) }) {
+		return ""
+	}
+	return fmt.Sprintf("a listing that may be shortened (%s)", v.listCommand())
 }
 
 // retentionObstacle returns why a lower retention is no option for a topic, or "".

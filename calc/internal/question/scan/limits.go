@@ -20,7 +20,7 @@ var gapSubjects = map[string]string{
 	snapshot.GapTopicConfig: "Configs", snapshot.GapLogDirs: "Sizes", snapshot.GapCapacity: "Capacity",
 	snapshot.GapOffsets: "Offsets and open transactions", snapshot.GapTimestamps: "Record timestamps",
 	snapshot.GapReassignments: "Reassignments", snapshot.GapGroups: "Consumer groups", snapshot.GapListing: "Segment files",
-	snapshot.GapSegmentDates: "Segment dates",
+	snapshot.GapSegmentDates: "Segment dates", snapshot.GapSegments: "Further segments",
 }
 
 // notChecked lists what the input does not show.

@@ -230,6 +230,12 @@ func name(b *snapshot.Broker, path string) string {
 	return fmt.Sprintf("%s on broker %d", path, b.ID)
 }
 
+// brokerCount returns the number of brokers. One without an ID is probably among those that other files name.
+func (m *model) brokerCount() int {
+	unnamed := len(slices.DeleteFunc(slices.Clone(m.Brokers), func(b snapshot.Broker) bool { return b.ID >= 0 }))
+	return max(unnamed, len(m.Brokers)-unnamed)
+}
+
 // shownPath returns a path, or the placeholder of the commands if a listing does not show it.
 func shownPath(path string) string {
 	if path == "." || path == ".." {
