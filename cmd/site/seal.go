@@ -30,6 +30,7 @@ var onDemand = map[string]bool{
 	readerWasm:         true,
 	"cluster.html":     true,
 	"partition.html":   true,
+	"running.html":     true,
 	"sizing.html":      true,
 	"service.html":     true,
 	"services.html":    true,

@@ -121,7 +121,7 @@ func BenchmarkInteraction(b *testing.B) {
 	}{
 		{"key-to-chart", defaults, chart, typeRetention, 40},
 		{"key-to-all-panels", defaults, "", typeRetention, 20},
-		{"switch-view", defaults, "", `const views = $$("nav a[data-link]"); views[(i + 1) % views.length].click()`, 20},
+		{"switch-view", defaults, "", `location.hash = "v=1&produce=1MiB/s&view=" + ["sizing", "cluster", "service", "running", "tiered", ""][i % 6]`, 20},
 		{"scrub-a-year", year, "#clock", `setValue($("#at"), +$("#at").min + ($("#at").max - $("#at").min) * (i + 1) / 42)`, 40},
 		{"zoom-ten-years", "#v=1&horizon=3650d", "", `$(i ? '[data-act=zoom][data-value="0.5"]' : "[data-act=range][data-value=all]").click()`, 10},
 		{"service-1000-topics", ibmLink + "&topics=" + strings.Join(topics, ";"), "", `setValue($("#of-storage"), (3 + i) + "TB")`, 1},

@@ -73,12 +73,12 @@ func TestExportMenu(t *testing.T) {
 
 	assert.Contains(t, p.export("#export-svg-card"), "<svg")
 
-	for _, v := range []struct{ fragment, column string }{
+	for _, v := range firstIfShort([]struct{ fragment, column string }{
+		{"view=cluster", "broker,dir"},
 		{"view=sizing&topic.produce=5MB/s&partitions=3&retention.ms=1d", "fullest_broker_high"},
 		{"view=tiered&remote.storage.enable=true&local.retention.ms=1h&retention.ms=1d", "remote_high"},
-		{"view=service&service=ibm-event-streams&retention.ms=1d", "allocated_high"},
-		{"view=cluster", "broker,dir"},
-	} {
+		{"view=service&service=ibm-event-streams&storage=2TB&retention.bytes=50GiB", "allocated_high"},
+	}) {
 		p.follow("#v=1&" + v.fragment)
 		p.waitIdle()
 		assert.Contains(t, p.export("#export-csv"), v.column)
@@ -86,6 +86,7 @@ func TestExportMenu(t *testing.T) {
 		assert.Contains(t, p.export("#export-svg-0"), "Simulated by Partsize")
 		assert.Contains(t, p.export("#export-report"), v.fragment[:strings.IndexAny(v.fragment+"&", "&")])
 	}
+	p.follow(clusterLink)
 	assert.Equal(t, "printed", p.export("#export-print"))
 	p.click("#export")
 	p.click("#export-reassignment")

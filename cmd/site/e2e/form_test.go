@@ -127,7 +127,7 @@ func TestResetUndoAndPresets(t *testing.T) {
 
 // The scenario, the history and undo carry over from view to view.
 func TestSwitchingViews(t *testing.T) {
-	journey(t)
+	exhaustive(t)
 	p := visit(t, defaults)
 	title := eval[string](p, `window.samePage = true, document.title`)
 	// The tab is clicked before the address has caught up with the field.
@@ -177,7 +177,7 @@ func TestAssumptionsAreListed(t *testing.T) {
 }
 
 func TestCompaction(t *testing.T) {
-	journey(t)
+	exhaustive(t)
 	p := visit(t, "#v=1&horizon=30d&record.key=16")
 	p.fill("cleanup.policy", "compact")
 	p.waitText("#peak", "TiB") // without a number of keys, 30 days of 1 MiB/s stay
@@ -232,7 +232,7 @@ func TestChangeSurvivesARenderBeforeItIsRead(t *testing.T) {
 func TestTypingSurvivesRedrawing(t *testing.T) {
 	journey(t)
 	p := visit(t, defaults)
-	for _, c := range []struct{ link, field, text, want string }{
+	for _, c := range firstIfShort([]struct{ link, field, text, want string }{
 		{"horizon=20d", field("retention.ms"), "1x0d", "retention.ms=1x0d"},
 		{"horizon=20d", "#b-retention-ms", "-1", "retention.ms=-1"},
 		{"horizon=20d&retention.bytes=50GiB", "#b-retention-bytes", "900GiB", "retention.bytes=900GiB"},
@@ -240,7 +240,7 @@ func TestTypingSurvivesRedrawing(t *testing.T) {
 		{"horizon=20d", "#change-ms", "2d", "change=retention.ms"},
 		{"view=service&service=apsaramq&disk=300GB&topics=a", "#topics-0-0", "log", "topics=log"},
 		{"view=cluster", "#c-brokers", "12", "c-brokers=12"},
-	} {
+	}) {
 		p.run(`document.activeElement.blur()`)
 		p.follow("#v=1&" + c.link)
 		p.waitFor(p.reveal(c.field))

@@ -14,7 +14,7 @@ import (
 const largeTopic = "racks=3&partitions=36&replication.factor=3&brokers=9&topic.produce=80MB/s&retention.ms=5d"
 
 func TestJobDiskPerBroker(t *testing.T) {
-	journey(t)
+	exhaustive(t)
 	p := visit(t, "")
 	p.switchTo("sizing")
 	p.waitFor(field("topic.produce"))
@@ -72,7 +72,7 @@ func TestJobLookAround(t *testing.T) {
 }
 
 func TestJobCompareSegmentSizes(t *testing.T) {
-	journey(t)
+	exhaustive(t)
 	p := visit(t, "")
 	p.switchTo("partition")
 	p.click("#pin")
@@ -82,7 +82,7 @@ func TestJobCompareSegmentSizes(t *testing.T) {
 }
 
 func TestJobAddADisk(t *testing.T) {
-	journey(t)
+	exhaustive(t)
 	p := visit(t, "")
 	p.switchTo("cluster")
 	p.click("#c-if-add")
@@ -99,7 +99,7 @@ func TestJobAddADisk(t *testing.T) {
 
 // Five topics with their own retention and policy take 18 steps.
 func TestJobFiveTopics(t *testing.T) {
-	journey(t)
+	exhaustive(t)
 	p := visit(t, "")
 	p.click("#new-continue")
 	p.click("#more-topics-add")
@@ -159,7 +159,7 @@ func TestJobOrderAmazonMSK(t *testing.T) {
 
 // The disk that Sizing recommends for two log directories does not fill up in Cluster.
 func TestJobTwoLogDirectories(t *testing.T) {
-	journey(t)
+	exhaustive(t)
 	p := visit(t, "")
 	p.set("#new-topic-produce", "30MB/s")
 	p.set("#new-partitions", "6")
@@ -176,7 +176,7 @@ func TestJobTwoLogDirectories(t *testing.T) {
 
 // The reader of a link or a report sees the sender's result, and no link is offered that would show another one.
 func TestJobSendTheResult(t *testing.T) {
-	journey(t)
+	exhaustive(t)
 	p := visit(t, "")
 	p.run(recordExports)
 	p.click("#new-continue")

@@ -34,6 +34,14 @@ func exhaustive(t *testing.T) {
 	t.Parallel()
 }
 
+// firstIfShort leaves all cases but the first to make test-full.
+func firstIfShort[T any](cases []T) []T {
+	if testing.Short() {
+		return cases[:1]
+	}
+	return cases
+}
+
 // missingTool skips a test whose tool is not installed. In CI it fails the test.
 func missingTool(t *testing.T, problem string) {
 	t.Helper()

@@ -83,7 +83,7 @@ func TestStartPageOpensARunningCluster(t *testing.T) {
 }
 
 func TestStartPageBeforeTheProgramStarts(t *testing.T) {
-	journey(t)
+	exhaustive(t)
 	s, p := loading(t, "")
 	p.typeOver("#new-topic-produce", "100MB/s")
 	assert.False(t, p.is(`$("#new-answer").checkVisibility()`), "the example's result is not that of the typed value")
