@@ -46,7 +46,8 @@ func newBackend(dispatch func(func()), render func()) *backend {
 			if !response.Canceled {
 				b.store.Receive(r, response)
 			}
-			if !c.Busy() || response.Progress > 0 || !r.Batched && !response.Canceled {
+			more := c.Busy() || r.Batched && b.foreground.Busy()
+			if !more || response.Progress > 0 || !r.Batched && !response.Canceled {
 				render()
 			}
 		}

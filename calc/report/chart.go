@@ -263,7 +263,8 @@ func mark(marks []deletion, e calc.Event) []deletion {
 
 // detail draws a window, with every step if there is room for them.
 func (p *Plot) detail(a *calc.Answer, look *Look, w Window, yield func() bool) (ok bool) {
-	if look.tooMany(w) {
+	// For the whole run, the envelope already has the columns that a replay of many events would end with.
+	if look.tooMany(w) || w == (Window{0, a.Timeline.Until()}) && look.eventsIn(w) > 4*columns {
 		p.envelope(a, w)
 		return true
 	}

@@ -2,7 +2,7 @@ package view
 
 // BriefPanel is the brief of the main topic, beside its baseline if the request has one. It simulates the fixes, which must
 // not delay the chart.
-var BriefPanel = Panel[Brief]{Name: "brief", Background: true}
+var BriefPanel = Panel[Brief]{Name: "brief", Background: true, Batched: true}
 
 // HeadlinePanel is the headline of the link in the request's Item.
 var HeadlinePanel = Panel[string]{Name: "headline", Background: true}
