@@ -43,7 +43,7 @@ type replica struct {
 	partitionName
 	log snapshot.Log
 	cut bool // the listing omits some of its files, so log has only a size, which may be too low
-	// unchecked reports whether no total shows that the size is right.
+	// unchecked reports that it is cut or was listed alone, as with tail, and that no total shows its size.
 	unchecked bool
 }
 
@@ -110,7 +110,7 @@ func (r *listingReader) finish() (*listing, error) {
 		} else if err != nil {
 			return nil, err
 		}
-		parent.replicas, replicas[d.path] = append(parent.replicas, replica{name, log, cut, !d.hasTotal || cut && d.leastTotal() < d.total}), true
+		parent.replicas, replicas[d.path] = append(parent.replicas, replica{name, log, cut, (cut || len(r.dirs) == 1) && (!d.hasTotal || cut && d.leastTotal() < d.total)}), true
 	}
 	for _, name := range r.denied { // it may be another log directory
 		if base := path.Base(name); len(replicas) > 0 && base != "lost+found" && base[0] != '.' &&

@@ -43,6 +43,8 @@ type Partition struct {
 	RecordBytes units.Bytes // average bytes per offset of new records; 0 if unknown
 	// Purged is the age at which an application deletes the records; 0 if none does.
 	Purged units.Millis
+	// Backdated reports that many records follow the one with the largest timestamp, although that is old.
+	Backdated bool
 }
 
 // Traffic is what is estimated for both a partition and a topic.

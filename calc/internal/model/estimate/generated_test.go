@@ -251,3 +251,21 @@ func TestExtremeNumbers(t *testing.T) {
 		require.Len(t, estimate.Topics(s)[0].Partitions, 2)
 	})
 }
+
+func TestRecordsWithOldTimestampsAreTraffic(t *testing.T) {
+	w := written{age: 7 * day, rate: steady(0.01), history: true}
+	for _, duringTheScan := range []units.Offset{0, 2} {
+		topic := w.scan(func(p *snapshot.Partition) { // a day ago, the producer began to date its records back
+			p.Newest = &snapshot.Record{Offset: w.offsetAt(now - day), Timestamp: now - day}
+			for i, l := range p.Lookups {
+				if l.Time > now-day {
+					p.Lookups[i].Offset, p.Lookups[i].Timestamp = snapshot.None, snapshot.None
+				}
+			}
+			p.Readings[0].End, p.Readings[1].End = p.Readings[2].End-duringTheScan, p.Readings[2].End
+		})
+		assert.True(t, topic.Partitions[0].Backdated)
+		assert.InEpsilon(t, 864, int64(topic.Records.Mean), 0.05)
+		assert.Less(t, int64(topic.Records.High), int64(2*864))
+	}
+}

@@ -33,7 +33,7 @@ func measureOffsets(all []measurement, c *config, takenAt units.Millis) sample {
 		l := &logs[i]
 		l.readTimestamps()
 		l.Purged = l.purgedAfter(c)
-		if replayed <= grown/2 {
+		if replayed <= grown/2 || l.Backdated && grown < significant { // a few records show less than the time since the newest
 			l.countByTimestamps(c)
 		}
 		if !l.Records.Known() {
@@ -103,6 +103,9 @@ func (l *leaderLog) readTimestamps() {
 	if l.partition.Newest != nil {
 		largest = max(largest, l.partition.Newest.Timestamp)
 	}
+	if r := l.partition.Newest; ok && r != nil && r.Timestamp != snapshot.None && r.Offset > first.Offset && l.now-r.Timestamp > units.Hour {
+		l.Backdated = l.last.End-r.Offset > 100+(l.last.End-first.Offset)/100
+	}
 	if largest-l.now > futureTolerance {
 		l.Future, l.ClockAhead = largest-l.now, l.isLastAhead()
 	}
@@ -130,7 +133,7 @@ func (l *leaderLog) countByTimestamps(c *config) {
 	if !ok {
 		return
 	}
-	if newest, ok := l.newest(); ok && l.growth() == 0 && l.last.At-newest > max(newest-first.Timestamp, 0) {
+	if newest, ok := l.newest(); ok && l.growth() == 0 && !l.Backdated && l.last.At-newest > max(newest-first.Timestamp, 0) {
 		l.Records = Rate{Source: Idle, Span: l.last.At - newest}
 		return
 	}
@@ -185,11 +188,15 @@ func (l *leaderLog) setCurve(first snapshot.Lookup, start point, c *config) {
 	}
 	var sampled []units.Millis
 	newest, hasNewest := l.newest()
+	untilNewest := end.total
+	if l.Backdated { // the other records were written since
+		untilNewest = int64(l.partition.Newest.Offset - first.Offset + 1)
+	}
 	for _, lookup := range l.partition.Lookups {
 		total := int64(min(lookup.Offset, l.last.End) - first.Offset)
 		switch {
 		case lookup.Offset == snapshot.None && hasNewest && lookup.Time >= newest:
-			add(newest, end.total)
+			add(newest, untilNewest)
 		case lookup.Offset == snapshot.None:
 			continue
 		case lookup.Timestamp-l.now > clockTolerance: // a future record is the answer for all later times
@@ -205,7 +212,7 @@ func (l *leaderLog) setCurve(first snapshot.Lookup, start point, c *config) {
 		}
 	}
 	if hasNewest && l.growth() == 0 {
-		add(newest, end.total)
+		add(newest, untilNewest)
 	}
 	l.curve, l.sampled, l.complete = append(points, end), sampled, first.Offset == 0
 }

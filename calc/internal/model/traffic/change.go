@@ -76,7 +76,9 @@ func (p *past) shiftIn(cells []cell) (s shift, found bool) {
 		s = shift{age: age, settled: cells[whole-1].to, before: median(all[n:]), level: joined(cells[:whole]).level()}
 		rose := slices.Min(all[:whole]) > times(high, clearly) && all[n-1] > times(high, 1050)
 		fell := times(slices.Max(all[:whole]), clearly) < low && times(all[n-1], 1050) < low
-		if !rose && !fell {
+		// The oldest cell may be high by chance, and the rise may have begun within the next one.
+		later := rose && whole > 1 && age <= day && all[n-1] < times(high, clearly) && all[whole-1] < times(joined(cells[:whole-1]).level(), 700)
+		if !rose && !fell || later {
 			continue
 		}
 		s.most, s.lasted = s.level, age

@@ -44,6 +44,7 @@ type Change struct {
 	Kind  Kind
 	For   units.Millis // how long it has lasted, or did last
 	Ratio int64        // to the usual throughput; 0 if that was none
+	Live  int64        // the ratio during the scan, if that is much higher; otherwise 0
 }
 
 // Kind is the kind of a [Change].
@@ -107,6 +108,9 @@ func Of(h History) Forecast {
 	if s.age < day { // few cells show the new level
 		doubt := min(p.noise*3/2, widestMargin)
 		f.Low, f.High = min(f.Low, times(f.Mean, 1000-doubt)), max(f.High, times(f.Mean, 1000+doubt), share(f.Mean, s.most, s.level))
+	}
+	if s.most > 2*s.level { // such a surge does not follow the daily cycle
+		f.Shape, f.High, f.Change.Live = nil, max(f.High, p.Live), ratio(s.most, s.before)
 	}
 	if s.lasted <= slot { // it may yet turn out to be a burst
 		f.Low = min(f.Low, usual)

@@ -135,3 +135,17 @@ func TestRangeFollowsTheNoise(t *testing.T) {
 	assert.InDelta(t, 0.05, width(0.02), 0.015)
 	assert.Greater(t, width(0.15), 0.4)
 }
+
+func TestRiseAfterHoursThatWereHighByChance(t *testing.T) {
+	f := Of(historyOf(rate(daily).between(3, 6, 1.1).between(0, 1.5, 6), 7*day))
+	assert.InEpsilon(t, 6*usual, f.Mean, 0.05)
+}
+
+func TestSurgeCountsAtItsOwnRate(t *testing.T) {
+	h := historyOf(rate(daily).between(0, 0.1, 100), 7*day)
+	h.Live = 170 * usual
+	f := Of(h)
+	assert.GreaterOrEqual(t, f.High, h.Live)
+	assert.Nil(t, f.Shape)
+	assert.InEpsilon(t, 100_000, f.Change.Live, 0.05)
+}

@@ -169,6 +169,8 @@ func (s *screen) bars() string {
 		rest, room := fmt.Sprintf("  %*s  %s", w[2], row[2], row[3]), layout.Columns-cells-6-w[0]-w[1]
 		if utf8.RuneCountInString(rest) > room && strings.Contains(s.Headline, row[3]) {
 			rest = strings.TrimSuffix(rest, row[3])
+		} else if utf8.RuneCountInString(rest) > room {
+			rest = "  " + row[3]
 		}
 		text += textfmt.Clip(strings.TrimRight(rest, " "), room) + "\n"
 	}

@@ -110,6 +110,9 @@ func (r *Result) addBars(d *brief.Draft, price int64) {
 			bar.Status, bar.Note = brief.Fails, "full" //text:yes
 		case Fills, MayFill:
 			bar.Status, bar.Peak, bar.Note = brief.Fails, valueOf(dir.VolumePeakHigh), fmt.Sprintf("full in %s", when)
+			if when == unknown {
+				bar.Note = "may fill up"
+			}
 		case Fits:
 			bar.Peak = valueOf(dir.VolumePeak)
 			bar.Note = fmt.Sprintf("peaks at %s", format.Share(max(bar.Used, bar.Peak), bar.Size))

@@ -95,7 +95,7 @@ func retentionObstacle(t *topic) string {
 	case t.any(func(p *partition) bool { return p.pending > 0 }):
 		return fmt.Sprintf("expired segments that Kafka should delete by itself within %s", roundedUp(c.deletionTime()))
 	case t.any(func(p *partition) bool { return p.largest != nil && !p.rate.Known() }):
-		return "an unknown throughput"
+		return "an unknown throughput (set TOPIC:topic.produce)"
 	}
 	return ""
 }
@@ -334,6 +334,7 @@ func (p *planner) bound(c *change) {
 		}
 	}
 	c.freed, c.lost = max(c.freed, 0), min(1000, scaled(int64(1000), lost, all)+1)
+	c.unbounded = c.unbounded || t.any((*partition).isBackdated)
 	switch retention, limited := t.today.localTime(); {
 	case c.kind == KindLocal, c.key == "segment.ms":
 		c.unbounded = false
@@ -377,6 +378,8 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 			o.Bounded, a.Notes = false, append(a.Notes, p.whyUnbounded(t))
 		} else if retention, limited := t.today.localTime(); c.key == "retention.ms" && (!limited || c.history < retention-retention/10) {
 			a.Notes = append(a.Notes, fmt.Sprintf("Topic %s holds less than its retention allows, so the new limit also stops growth.", t.Name))
+		} else if kept := t.keptAtPresentRate(calc.Bytes(c.value)); c.key == "retention.bytes" && kept < c.safe-c.safe/5 {
+			a.Notes = append(a.Notes, fmt.Sprintf("At the present throughput, the limit keeps only about %s of %s.", roundedDown(kept), t.Name))
 		}
 		for _, note := range a.Notes {
 			notes = appendNew(notes, note)
@@ -406,7 +409,23 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 	return o, true
 }
 
+func (p *partition) isBackdated() bool { return p.estimate.Backdated }
+
+// keptAtPresentRate returns how long a size limit keeps the records of the busiest partition, or Never.
+func (t *topic) keptAtPresentRate(limit calc.Bytes) calc.Millis {
+	kept := calc.Never
+	for i := range t.partitions {
+		if daily := written(t.partitions[i].rate.Mean, calc.Day); daily > 0 {
+			kept = min(kept, scaled(calc.Day, limit, daily))
+		}
+	}
+	return kept
+}
+
 func (p *planner) whyUnbounded(t *topic) string {
+	if t.any((*partition).isBackdated) {
+		return fmt.Sprintf("Records of %s arrive with old timestamps, so those that were just written can be lost too.", t.Name)
+	}
 	if t.PartitionCount == 0 || len(t.partitions) < int(t.PartitionCount) || t.any(func(p *partition) bool { return p.largest == nil }) {
 		return fmt.Sprintf("Not all partitions of %s were seen.", t.Name)
 	}

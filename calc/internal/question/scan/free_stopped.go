@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/output/advice"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // This file makes room in a log directory that is down. Kafka deletes nothing there, so its files are moved or removed by hand.
@@ -136,7 +137,7 @@ func (p *planner) removeSegments(frees func(calc.Bytes) string) []Step {
 	for _, c := range slices.DeleteFunc(all, func(c *cut) bool { return c.count == 0 }) {
 		t, first := c.partition.topic, c.Segments[c.count].Base
 		cuts = append(cuts, advice.Cut{Topic: p.adviceOn(t.Topic), Path: c.path(), Before: first})
-		losses = append(losses, fmt.Sprintf("%s before offset %d", c.name(), first))
+		losses = append(losses, fmt.Sprintf("%s before offset %d (%s of its size)", c.name(), first, format.Share(c.Bytes-c.left, c.Bytes)))
 		groups = append(groups, p.groupsBehind(t, func(part *partition) calc.Offset {
 			if part == c.partition {
 				return first

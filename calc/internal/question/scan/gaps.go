@@ -70,6 +70,8 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	}
 	if m.isPartial(v) {
 		add("replicas", "all replicas of "+where, v.listCommand())
+	} else if v.unmeasured != nil && m.BootstrapServer != "" && v.hasDates() { // neither a scan nor a listing would show more
+		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), v.unmeasured[0]+":topic.produce=RATE", rateRequests...)
 	} else if v.unmeasured != nil {
 		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), v.rateAdvice(), rateRequests...)
 	} else if steady := v.topicsWhere(func(t *topic) bool { return t.steady }); steady != nil {

@@ -75,6 +75,8 @@ func (t *topic) observation() string {
 	switch {
 	case t.rate.Source == sourceSetting:
 		return ""
+	case c.Kind == traffic.Rose && c.Live > 0:
+		return fmt.Sprintf("%s received %s its usual traffic during the scan, and %s in the last %s.", t.Name, multiple(c.Live), multiple(c.Ratio), lasted)
 	case c.Kind == traffic.Rose && c.Ratio > 0:
 		return fmt.Sprintf("%s has received %s its usual traffic for %s.", t.Name, multiple(c.Ratio), lasted)
 	case c.Kind == traffic.Rose:

@@ -102,7 +102,7 @@ func TestDeletedSegmentsAreStated(t *testing.T) {
 	}
 	text := ask(t, answer.Scan{Free: 1.5e9}, []inventory.Source{c.file(), listing}).Failure.Steps[0].Text
 	assert.Contains(t, text, "This frees 3 GB. The broker then copies about 1 GB that it missed. Permanently lost: the records of orders-0 "+
-		"before offset 4000000. Not yet read by group slow, and possibly by others.")
+		"before offset 4000000 (33 % of its size). Not yet read by group slow, and possibly by others.")
 	assert.Contains(t, text, "only while it is stopped")
 }
 

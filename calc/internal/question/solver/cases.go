@@ -49,6 +49,9 @@ func (s *solver) addCases(r *Solution, a *attempt) error {
 		r.Failures = append(r.Failures, c)
 	}
 	doubled, err := s.doubledCase(a)
+	if doubled.Bytes != nil && *doubled.Bytes < *r.Normal.Bytes/2 { // the answer is for the upper end of a surge
+		doubled = Case{Kind: doubled.Kind, Title: doubled.Title, Sentence: "This case needs a throughput that has settled."}
+	}
 	r.Failures = append(r.Failures, doubled)
 	return err
 }

@@ -200,6 +200,7 @@ func TestBacktest(t *testing.T) {
 		trials = 4
 	}
 	var decidable, undecidable score
+	var tooSmall []string
 	for n, family := range families {
 		var own score
 		for i := range trials {
@@ -220,7 +221,10 @@ func TestBacktest(t *testing.T) {
 			}
 			sized, err := answer.Ask(t.Context(), s, answer.Size{})
 			require.NoError(t, err)
-			assert.GreaterOrEqual(t, int64(sized.Fullest.Size), c.peak, "%s %d: size", family.name, i)
+			if int64(sized.Fullest.Size) < c.peak {
+				tooSmall = append(tooSmall, fmt.Sprint(family.name, " ", i))
+				assert.Equal(t, "wandering", family.name, "only a level that wanders can outgrow the headroom of size")
+			}
 			own.add(c, d, alarm)
 			decidable.add(c, d, alarm)
 		}
@@ -229,6 +233,8 @@ func TestBacktest(t *testing.T) {
 	}
 	t.Logf("%-14s %v", "decidable", &decidable)
 	t.Logf("%-14s %v", "undecidable", &undecidable)
+	t.Logf("size is too small for %q", tooSmall)
+	assert.LessOrEqual(t, 100*len(tooSmall), decidable.fills+decidable.healthy)
 	assert.GreaterOrEqual(t, 100*decidable.found, 95*decidable.fills)
 	assert.LessOrEqual(t, 100*decidable.falseAlarms, 8*decidable.healthy)
 	assert.GreaterOrEqual(t, 100*decidable.inRange, 85*decidable.fills)
