@@ -104,7 +104,11 @@ type course struct {
 func (s *scanned) courseOf(d *answer.ScanLogDir) *course {
 	series := d.Series
 	c := &course{to: s.Horizon}
-	if latest := d.FullIn.Latest; d.Verdict == "full" { // the history shows how it came to that
+	latest := d.FullIn.Latest
+	if first := d.FullIn.Earliest; latest == nil && first != nil && d.Verdict != "unknown" { // it may never be full
+		latest = new(3 * *first)
+	}
+	if d.Verdict == "full" { // the history shows how it came to that
 		c.to = min(c.to, 3*calc.Day)
 	} else if latest != nil {
 		for _, round := range []calc.Millis{calc.Hour, 6 * calc.Hour, calc.Day, 3 * calc.Day, 7 * calc.Day, 14 * calc.Day, 30 * calc.Day, 90 * calc.Day} {
@@ -265,6 +269,8 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 		p.line("axis", x, courseBottom, x, courseBottom+4)
 		if tick.at == 0 {
 			p.text("strong", tick.anchor, x, 0, courseBottom+18, label)
+		} else if tick.at == half && s.IsOld(s.now) { // on a phone, it would overlap "Snapshot"
+			p.text("wide", tick.anchor, x, 0, courseBottom+18, label) //text:no
 		} else if tick.at > 0 || now >= 30 {
 			p.text("", tick.anchor, x, 0, courseBottom+18, label)
 		}

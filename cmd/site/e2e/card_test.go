@@ -100,7 +100,7 @@ func TestCardKeepsItsPictureIfLoadingFails(t *testing.T) {
 // Every view offers a card and parts, and its fallback text is its own answer.
 func TestDialogOfEveryView(t *testing.T) {
 	exhaustive(t)
-	for view, want := range map[string]string{"sizing": "per broker", "tiered": "local disk usage", "service": "IBM", "cluster": "on broker 4"} {
+	for view, want := range map[string]string{"sizing": "per broker", "tiered": "509", "service": "IBM", "cluster": "on broker 4"} {
 		t.Run(view, func(t *testing.T) {
 			p := visit(t, "#v=1&produce=1MiB/s&remote.storage.enable=true&local.retention.ms=6d&view="+view+map[string]string{"service": "&service=ibm-event-streams"}[view])
 			p.click("#share")

@@ -196,6 +196,7 @@ func TestChartGestures(t *testing.T) {
 func TestChartTablesLeadToDetails(t *testing.T) {
 	exhaustive(t)
 	p := visit(t, fourHours)
+	p.click("[data-act=range][data-value=peak]")
 	p.unfold("why")
 	p.click("#film-table summary")
 	p.wait(`$$("#film-table tbody tr").length > 3`)

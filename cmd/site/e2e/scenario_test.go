@@ -49,7 +49,7 @@ func TestFilesOfTheClusterViewBecomeTheScenario(t *testing.T) {
 	p.waitText("#dirs", "/a")
 	p.switchTo("sizing")
 	p.click("[data-act=files-to-scenario]")
-	p.waitLink("brokers=4", "disk=2TB", "topic.name=a", "more.topics=b,4,1,2MB/s")
+	p.waitLink("brokers=4", "disk=2TB", "topic.name=a", "more.topics=b,4,,2MB/s")
 	p.closePaste()
 	p.waitText("[data-topic=b] .topic-result", "TB")
 	p.click("#undo")

@@ -90,10 +90,12 @@ func TestTieredTopicList(t *testing.T) {
 	assert.Equal(t, "tiered", p.value(policy))
 	p.set(retention, "9d")
 	p.waitLink("more.topics=topic-2,", "retention.ms%3D9d")
-	p.wait(`$$("#risks tbody tr").length === 2`)
-	risks := p.text("#risks")
+	p.unfold("least")
+	p.waitText("#least", "topic-2")
+	risks := p.text("#least")
 	p.reload().waitValue(retention, "9d")
-	assert.Equal(t, risks, p.text("#risks"))
+	p.unfold("least")
+	assert.Equal(t, risks, p.text("#least"))
 
 	p.set("#more-topics-lines", "Topic: orders\tTopicId: Xn3xq1eqQ1y4kX1e3Yw8tA\tPartitionCount: 12\tReplicationFactor: 3\t"+
 		"Configs: remote.storage.enable=true,retention.ms=604800000\n")
@@ -101,7 +103,7 @@ func TestTieredTopicList(t *testing.T) {
 	p.waitValue(name, "orders")
 	p.waitValue(retention, "604800000")
 	p.closePaste()
-	p.waitText("#risks", "orders")
+	p.waitText("#least", "orders")
 
 	p.set(retention, "604800000x")
 	p.waitFor(retention + "-err")

@@ -34,12 +34,12 @@ type Snippets struct{ Link, Frame, Element, FrameURL string }
 
 // partHeights are the heights of the parts in a column of 640 pixels.
 var partHeights = map[string]int{
-	link.PartAnswer: 300, link.PartChart: 420, link.PartSegments: 280, link.PartTable: 400, link.PartForm: 560,
+	link.PartAnswer: 350, link.PartChart: 420, link.PartSegments: 280, link.PartTable: 400, link.PartForm: 560,
 	link.PartLanes: 900, link.PartMetadata: 1900, link.PartInputs: 700, link.PartDetails: 900,
 }
 
 // summaryHeights are the heights of link.PartSummary by view, without the bars of a cluster.
-var summaryHeights = map[string]int{link.SizingView: 330, link.TieredView: 520, link.ServiceView: 480, link.ClusterView: 780}
+var summaryHeights = map[string]int{link.SizingView: 540, link.TieredView: 580, link.ServiceView: 480, link.ClusterView: 620}
 
 func barsHeight(rows []view.ClusterRow) (height int) {
 	const bar, heading = 52, 32
@@ -70,7 +70,7 @@ func NewSnippets(site string, state link.State, headline string, o Options) (s S
 		}
 	}
 	if name == link.ClusterView && state.Options.Get(link.ClusterSource) == "" && len(parts) > 0 {
-		height += 60 // the notice of the example
+		height += 220 // the example has a notice, and several log directories per broker
 	}
 	var parameters view.Pairs
 	if !slices.Equal(parts, link.DefaultParts) {
