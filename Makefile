@@ -51,10 +51,11 @@ site: $(BUILD)/app.wasm $(READER)
 build/text/overlay.json: FORCE
 	$(GORUN) ./cmd/catalogue -po "$(PO)" -out $(@D)
 
-# Inlining makes the download a seventh larger, so only the packages in which the simulation spends its time have it.
+# Inlining makes the download a seventh larger, so it is off in COLD, apart from where the simulation spends its time.
 MODULE  := github.com/partsize/partsize
 HOT     := sim units placement internal/model/usage internal/base/intmath internal/base/chunked
-GCFLAGS := -gcflags=$(MODULE)/...=-l $(HOT:%=-gcflags=$(MODULE)/calc/%=)
+COLD    := $(MODULE)/... crypto/... math/big regexp/... time
+GCFLAGS := $(COLD:%=-gcflags=%=-l) $(HOT:%=-gcflags=$(MODULE)/calc/%=)
 
 # Without a version control stamp, a clone and a source archive build the same bytes.
 $(BUILD)/app.wasm: PROGRAM = ./cmd/wasm
