@@ -246,10 +246,20 @@ func (r *Result) losses(q quote) (all []string) {
 	return all
 }
 
-// alerts returns a paragraph about the records that are deleted, and one for each flag that a topic has.
+// alerts returns a paragraph about the records that are deleted, and one for each other flag that a topic has.
 func (r *Result) alerts(q quote) (paragraphs []string) {
+	var deleted, lost []string
+	for _, t := range r.filter(func(t *Topic) bool { return t.after == nil }) {
+		deleted = append(deleted, t.Name)
+	}
+	if deleted != nil {
+		lost = append(lost, fmt.Sprintf("Deleted, with all records: %s.", nameList(deleted, q)))
+	}
 	if losses := r.losses(q); losses != nil {
-		paragraphs = append(paragraphs, fmt.Sprintf("The change deletes records of %s.", textfmt.And(textfmt.First(losses, 3))))
+		lost = append(lost, fmt.Sprintf("The change deletes records of %s.", textfmt.And(textfmt.First(losses, 3))))
+	}
+	if lost != nil {
+		paragraphs = []string{strings.Join(lost, " ")}
 	}
 	for _, alert := range []struct {
 		flag Flag
@@ -257,7 +267,6 @@ func (r *Result) alerts(q quote) (paragraphs []string) {
 	}{
 		{LimitRemoved, "Retention limit removed: %s."},
 		{TieringRemoved, "Tiered storage removed: %s. The brokers' disks then hold the whole retention."},
-		{Deleted, "Deleted, with all records: %s."},
 		{FewerPartitions, "Fewer partitions: %s. Kafka rejects fewer partitions, so the topic must be deleted and created again."},
 	} {
 		var names []string
