@@ -13,6 +13,7 @@ import (
 
 // This file places a request's topics on its brokers. Package usage does the sums.
 
+//lint:ignore U1000 package private reaches it
 type site = private.Field[*usage.Site]
 
 // surroundings returns the cluster around the topics.

@@ -36,7 +36,9 @@ type Request struct {
 	only      int         // if not 0, rules for single topics check only the topic with this index plus one
 	lacks     *lacks      // cache for one evaluation
 	awaitTurn func()      // waits for the earlier rows of a table, which may spend the cache's budget; may be nil
-	site                  // the cluster around the topics
+
+	//lint:ignore U1000 package private reaches it
+	site // the cluster around the topics
 }
 
 // play is the result of a disk simulation.

@@ -226,7 +226,8 @@ func (c *Service) draftOfAll(d brief.Draft) brief.Draft {
 		}
 		groups[label] = append(groups[label], row)
 	}
-	d.Headline = fmt.Sprintf("%d of %d plans accept this input, %d do not, and %d need more input", accepted, len(rows), rejected, len(rows)-accepted-rejected)
+	d.Headline = fmt.Sprintf("%d of %d plans accept this input, %d do not, and %s more input", accepted, len(rows), rejected,
+		textfmt.Count(len(rows)-accepted-rejected, "needs", "need"))
 	if d.Known = d.Headline; rejected == 0 && accepted < len(rows) {
 		d.Gaps = append(d.Gaps, gap.Gap{Missing: "more input for some plans", Next: "--details"})
 	}
