@@ -65,7 +65,7 @@ func byHost(sources []inventory.Source) (all []inventory.Source) {
 }
 
 const (
-	hostMark    = " (on "
+	hostMark    = " (on " //text:no
 	splitAdvice = "use one file per broker, or keep the prompt or the command that names each host"
 )
 

@@ -89,7 +89,7 @@ func (b *builder) hasGap(broker int32, what string) bool {
 // overridden matches the warning for a value on which two files disagree, apart from a dynamic config, which Kafka prefers.
 var overridden = regexp.MustCompile(`^(?:topic \S+: )?([\w.]+)=.* overrides the value .* from (.*)$`) //text:no
 
-const noInodes = "Kafka cannot create segments without free inodes, and df -i shows almost none on "
+const noInodes = "Kafka cannot create segments without free inodes, and df -i shows almost none on " //text:no
 
 // GapOf returns a gap if the files disagree on a storage setting, or show a volume without inodes, which are not simulated.
 func GapOf(inv *inventory.Inventory) []gap.Gap {
