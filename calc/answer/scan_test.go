@@ -53,6 +53,18 @@ func TestOptionAsAWhatIfHasTheSameForecastAndCommands(t *testing.T) {
 	}
 }
 
+func TestWhatIfNamesItsLossAndTheGroupsBehind(t *testing.T) {
+	t.Parallel()
+	for setting, loss := range map[calc.Pair]string{
+		{Key: "orders:retention.ms", Value: "86400000"}:       "older than 1 d. Not yet read by group warehouse",
+		{Key: "orders:retention.bytes", Value: "10737418240"}: "the newest 10 GiB of each partition of orders. Not yet read by group warehouse",
+	} {
+		tried, err := scanExample(t, answer.Scan{}, setting)
+		require.NoError(t, err)
+		assert.Contains(t, answer.ScanChanges(tried, true)[0].Loss, loss)
+	}
+}
+
 func TestMemoDoesNotChangeAnAnswer(t *testing.T) {
 	t.Parallel()
 	memo := &answer.ScanMemo{}

@@ -46,12 +46,17 @@ func undo(label string, changes ...view.RunningChange) view.Action {
 	return view.Action{Label: label, Act: view.ActFix, Value: link.Encode(pairs)}
 }
 
+// undoAll returns a button that removes all what-ifs, also the invalid ones that no result lists.
+func (s *state) undoAll() view.Action {
+	return undo("Reset", view.RunningChange{Settings: s.page.Running.Settings})
+}
+
 // effect draws the result of the what-ifs. It stays in view while the table of topics is edited.
 func (s *state) effect() any {
 	return ui.When(s.Effect != nil, ui.El("div.effect#what-if", ui.Attrs{"class", ui.If(s.stale, "outdated-part"), "data-focus-after", "answer"},
 		ui.El("p", ui.Attrs{"role", "status"}, ui.El("span.pill", "What-if"), " ", s.Effect),
 		ui.El("div.row", ui.Button(".bare", view.Action{Label: view.Count(len(s.Changes), "%s change", "%s changes"), Act: actScroll, Key: changesID}),
-			ui.Button("#what-if-reset", undo("Reset", s.Changes...)))))
+			ui.Button("#what-if-reset", s.undoAll()))))
 }
 
 // changes lists the what-ifs with their commands.

@@ -106,7 +106,7 @@ func (p *planner) options() []Option {
 	} else if p.need > p.dir.Replicas {
 		p.notes = append(p.notes, fmt.Sprintf("The replicas in this log directory use only %s.", p.units.Size(p.dir.Replicas)))
 	} else {
-		p.notes = append(p.notes, "No option frees enough.")
+		p.notes = append(p.notes, "No option frees enough. Enlarge the volume, or ask for less.")
 	}
 	if state := p.dir.Broker.State; state != snapshot.Running && len(all) > 0 {
 		p.notes = append(p.notes, "Check that the broker is running. If it is stopped, these options free nothing there.")

@@ -131,7 +131,7 @@ func TestStateIsNeverDeleted(t *testing.T) {
 	}
 	r := c.free(t, GiB, "")
 	assert.Empty(t, r.Free)
-	assert.Contains(t, r.Target.Notes, "No option frees enough.")
+	assert.Contains(t, r.Target.Notes, "No option frees enough. Enlarge the volume, or ask for less.")
 }
 
 func TestMovesKeepRacksAndRoom(t *testing.T) {

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/output/advice"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // This file has the what-ifs about log directories, and the commands that would carry out any what-if.
@@ -140,15 +142,18 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 // addCommands adds the change of a topic's config, or the reason why the rules for advice forbid it.
 func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 	loss := fmt.Sprintf("the records of %s that the new %s no longer keeps", t.Name, p.Key)
-	switch p.Key {
-	case "retention.ms":
-		loss = fmt.Sprintf("the records of %s that are older than %s", t.Name, p.Value)
-	case "retention.bytes":
-		loss = fmt.Sprintf("all but the newest %s of each partition of %s", p.Value, t.Name)
-	}
 	var in calc.Input
 	_ = in.Set(p.Key, p.Value) // readSettings has checked it
 	p.Value, _ = in.KafkaValue(p.Key)
+	unread := "Check that all consumers have read them."
+	if value, err := strconv.ParseInt(p.Value, 10, 64); err == nil && value >= 0 && (p.Key == "retention.ms" || p.Key == "retention.bytes") {
+		if loss = fmt.Sprintf("all but the newest %s of each partition of %s", m.units.Size(calc.Bytes(value)), t.Name); p.Key == "retention.ms" {
+			loss = fmt.Sprintf("the records of %s that are older than %s", t.Name, format.Duration(calc.Millis(value)))
+		}
+		if groups := m.unreadBy(t, p.Key, value); groups != nil {
+			unread = advice.Unread(firstOf(groups, 4), len(groups), m.sawAllGroups())
+		}
+	}
 	printer := m.printer()
 	printer.MayDelete = !t.holdsState()
 	today := m.adviceOn(t.Topic)
@@ -161,9 +166,20 @@ func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 		c.Note = fmt.Sprintf("This can delete records. There is no command, because of %s.",
 			cmp.Or(m.unknownStorage(t.Topic), "the state that an application keeps in this topic"))
 	case a.Loss != "":
-		a.Loss += " " + "Check that all consumers have read them."
+		a.Loss += " " + unread
 		fallthrough
 	default:
 		c.Commands, c.Undo, c.Note, c.Loss = a.Commands, a.Undo, a.Note(), a.Loss
 	}
+}
+
+// unreadBy returns the consumer groups that may not have read what a new retention.ms or retention.bytes deletes.
+func (m *model) unreadBy(t *topic, key string, value int64) []string {
+	if len(m.Groups) == 0 {
+		return nil
+	}
+	p, c := &planner{forecaster: m.newForecaster()}, change{topic: t, key: key, value: value, within: t.today.deletionTime()}
+	c.safe, c.firstKept = calc.Millis(value), map[*partition]calc.Offset{} // bound finds the time of a size limit
+	p.bound(&c)
+	return p.groupsBehind(t, func(part *partition) calc.Offset { return c.firstKept[part] })
 }
