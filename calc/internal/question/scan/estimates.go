@@ -102,7 +102,7 @@ func (m *model) shareTotal() {
 				fed, implied = append(fed, p), sum(implied, scaled(p.rate.Mean, count, seen))
 			case p.lacksRate() && !t.Internal:
 				fed, others = append(fed, p), sum(others, scaled(estimate.PerDay(p.size()), count, seen))
-				absorbs = absorbs || t.planned.log.Compact && t.keyBytes == 0 || !t.planned.limitKnown()
+				absorbs = absorbs || t.planned.log.Compact && t.keyBytes == 0
 			default:
 				left -= min(left, scaled(p.rate.Mean, count, seen))
 			}
