@@ -91,3 +91,10 @@ func TestFreeDeletesNothingFromAListingThatMayBeShortened(t *testing.T) {
 	assert.Equal(t, []string{"The input does not show all replicas. For more options, add the output of ls -lR --full-time /data and of " +
 		"kafka-configs.sh --describe --all --entity-type topics."}, a.Detail.(*answer.ScanResult).Target.Notes)
 }
+
+func TestATotalThroughputWithoutConfigsRaisesNoAlarm(t *testing.T) {
+	t.Parallel()
+	r, brief := mustScan(t, "df", pastedDf, "du", pastedDu, "", "cluster.produce=5MB/s")
+	assert.NotNil(t, r.Topics[0].Produce)
+	assert.Equal(t, "unknown", brief.Status, brief.Headline)
+}

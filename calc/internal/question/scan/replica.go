@@ -111,7 +111,9 @@ func (f *forecaster) simulate(r *replica, log *snapshot.Log, size calc.Bytes, c 
 			u[i].guess = u[i].high - u[i].mean
 		}
 	}
-	if !c.limitKnown() {
+	if !c.limitKnown() && p.estimated { // nothing shows that it grows at all
+		f.markGuess(size, 0)
+	} else if !c.limitKnown() {
 		f.markGuess(size, p.timeFor(size))
 	}
 }
