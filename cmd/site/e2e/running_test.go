@@ -224,9 +224,9 @@ func TestLargeSnapshot(t *testing.T) {
 	exhaustive(t)
 	p := visit(t, runningLink)
 	p.drop("large.json", largeSnapshot(5000))
+	p.waitText("#running-topics tfoot", "5000 topics in all")
 	p.waitFor("#running-chart")
 	assert.Less(t, p.count("main *"), 1500)
-	assert.Contains(t, p.text("#running-topics tfoot"), "5000 topics in all")
 	p.click("#more-topics")
 	p.wait(`$$("#running-topics tbody tr").length === 57`)
 }
@@ -255,7 +255,7 @@ func BenchmarkLargeSnapshot(b *testing.B) {
 		dataTransfer.items.add(large);
 		$("main").dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}))`)
 	for _, stage := range [][2]string{{"sizes-ms", "#running-dirs"}, {"forecast-ms", "#running-chart"}} {
-		p.until(`$("` + stage[1] + `")`)
+		p.until(`textOf("#running-topics tfoot")?.includes("5000 topics") && $("` + stage[1] + `")`) // and not the example
 		b.ReportMetric(eval[float64](p, `performance.now() - dropped`), stage[0])
 	}
 	b.ReportMetric(eval[float64](p, `observed.longestTask`), "blocked-ms")
@@ -266,6 +266,7 @@ func BenchmarkWhatIf(b *testing.B) {
 	p := benchTab(b).load(serve(b).url + runningLink)
 	p.waitInstalled()
 	p.drop("large.json", largeSnapshot(500))
+	p.waitText("#running-topics tfoot", "500 topics in all")
 	p.waitFor("#running-chart")
 	samples := evalBody[[]float64](p, changeAndWait+`
 		const samples = [];
