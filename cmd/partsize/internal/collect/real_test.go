@@ -129,7 +129,7 @@ func (c realCluster) testFailures(t *testing.T) {
 	mustFail(t, c.secure, file(t, "security.protocol=SASL_SSL", trust, login), StepSASL, "the password in sasl.jaas.config")
 	mustFail(t, mutual, file(t, "security.protocol=SSL", trust), StepTLS, "requires a client certificate")
 	mustFail(t, mutual, file(t, "security.protocol=SSL", trust, "ssl.keystore.location="+filepath.Join(c.Dir, "broker.p12"),
-		"ssl.keystore.password="+kafkatest.Password), StepTLS, "rejects the client certificate")
+		"ssl.keystore.password="+kafkatest.Password), StepTLS, "no client certificate is from a CA that the broker trusts")
 	mustFail(t, c.Address(1, "CONTROLLER"), "", StepProtocol, "controller listener")
 }
 
