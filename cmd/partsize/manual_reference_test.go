@@ -14,8 +14,6 @@ import (
 
 var (
 	flagEntry = regexp.MustCompile(`(?m)^  (--[a-z-]+).*\n(?: {10,}.*\n)*`)
-	// settingKey finds a key that a help text assigns or lists.
-	settingKey = regexp.MustCompile(`(?m)([a-z.]+)=|^  ([a-z.]+)[ ,]`)
 	// sharedFlags mean the same in all commands. The reference describes them once, in the words of simulate.
 	sharedFlags  = []string{"--details", "--strict", "--topic", "--series", "--series-scope", "--horizon", "--config"}
 	commandPages = map[string]string{
@@ -28,11 +26,11 @@ var (
 
 const cliIntro = `# CLI reference
 
-Generated from ` + "`partsize help`" + `, which has more about each command. Every question accepts every [setting](settings.md), and applies it or lists it as
+Generated from ` + "`partsize help`" + `, which also has examples. Every question accepts every [setting](settings.md), and applies it or lists it as
 unused. A FILE has one of the [input formats](input-formats.md), and - is standard input. See also the [exit codes](exit-codes.md).
 `
 
-// The reference has the usage, flags, main settings and examples of each command. The rest of its help repeats the command's page.
+// The reference has the usage and the flags of each command. The rest of its help repeats the command's page.
 func TestCLIReference(t *testing.T) {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\n```text\n%s\n```\n", cliIntro, about[strings.Index(about, "PLAN"):strings.Index(about, "\n\nEXAMPLES")])
@@ -44,15 +42,15 @@ func TestCLIReference(t *testing.T) {
 	}
 	b.WriteString("```\n")
 	for _, c := range commands() {
-		describeCommand(t, &b, c)
+		describeCommand(&b, c)
 	}
 	requireCurrent(t, repository+"/docs/cli.md", b.String())
 }
 
-func describeCommand(t *testing.T, b *strings.Builder, c command) {
+func describeCommand(b *strings.Builder, c command) {
 	usage, rest, _ := strings.Cut(c.help, "\n\n")
-	var own, examples string
-	var shared, keys []string
+	var own string
+	var shared []string
 	for _, entry := range flagEntry.FindAllStringSubmatch(rest, -1) {
 		switch {
 		case slices.Contains(sharedFlags, entry[1]):
@@ -64,28 +62,9 @@ func describeCommand(t *testing.T, b *strings.Builder, c command) {
 	if shared != nil {
 		own += "  " + strings.Join(shared, ", ") + "\n"
 	}
-	for _, m := range commandLine.FindAllStringSubmatch(rest, -1) {
-		examples += strings.ReplaceAll(m[1], "\n      ", "\n    ") + "\n"
-	}
-	infos, err := lookUpSettings(nil)
-	require.NoError(t, err)
-	for _, m := range settingKey.FindAllStringSubmatch(commandLine.ReplaceAllString(rest, ""), -1) {
-		key := m[1] + m[2]
-		if !slices.Contains(keys, key) && slices.ContainsFunc(infos, func(s settingInfo) bool { return s.Key == key }) {
-			keys = append(keys, key)
-		}
-	}
-
 	fmt.Fprintf(b, "\n## %s\n\n```text\n%s\n```\n", c.name, strings.TrimSpace(usage+"\n\n"+own))
-	if examples != "" {
-		fmt.Fprintf(b, "\n```sh\n%s```\n", examples)
-	}
 	if page := commandPages[c.name]; page != "" {
-		b.WriteString("\n")
-		if len(keys) > 1 && strings.Contains(usage, "key=value") {
-			fmt.Fprintf(b, "Main settings: `%s`. ", strings.Join(keys, "`, `"))
-		}
-		fmt.Fprintf(b, "See %s.\n", page)
+		fmt.Fprintf(b, "\nSee %s.\n", page)
 	}
 }
 
@@ -107,6 +86,15 @@ func TestSettingsReference(t *testing.T) {
 	require.NoError(t, err)
 	var b strings.Builder
 	b.WriteString(settingsIntro)
+	var withoutEffect []string
+	infos = slices.DeleteFunc(infos, func(s settingInfo) bool {
+		omit := s.NotSimulated == "it has no effect on disk usage"
+		if omit {
+			withoutEffect = append(withoutEffect, s.Key)
+		}
+		return omit
+	})
+	fmt.Fprintf(&b, "\nThese keys have no effect on disk usage, so only `partsize settings KEY` describes them: `%s`.\n", strings.Join(withoutEffect, "`, `"))
 	first := map[string]int{} // a group has one section, although its rows are not all adjacent
 	for i, s := range slices.Backward(infos) {
 		first[s.Group] = i
@@ -116,10 +104,8 @@ func TestSettingsReference(t *testing.T) {
 		if i == 0 || s.Group != infos[i-1].Group {
 			fmt.Fprintf(&b, "\n## %s\n\n| Key | Default | Description |\n|---|---|---|\n", s.Group)
 		}
-		if i > 0 && s.NotSimulated != "" && s.NotSimulated == infos[i-1].NotSimulated && s.Group != "No effect on size" {
+		if i > 0 && s.NotSimulated != "" && s.NotSimulated == infos[i-1].NotSimulated {
 			s.NotSimulated = "see above"
-		} else if s.Group == "No effect on size" && s.NotSimulated == "it has no effect on disk usage" {
-			s.NotSimulated = "" // the heading says so
 		}
 		value, description := "not set", s.Description
 		if s.Default != "" {

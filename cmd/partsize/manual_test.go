@@ -64,7 +64,7 @@ func TestREADMEQuestions(t *testing.T) {
 	rows := regexp.MustCompile("(?m)^\\|[^|]*\\? \\| `(partsize [^`]*)`").FindAllStringSubmatch(string(text), -1)
 	assert.GreaterOrEqual(t, len(rows), 5)
 	for _, row := range rows {
-		if !strings.Contains(row[1], "--bootstrap-server") { // TestManualCommands has the guide's scan
+		if !strings.Contains(row[1], "--bootstrap-server") { // TestManualCommands has a scan
 			assert.NotEmpty(t, runExample(t, row[1]))
 		}
 	}
@@ -85,7 +85,7 @@ func exampleFiles(t *testing.T) string {
 	return dir
 }
 
-// Every command in a block of shell code gives an answer. That includes the examples of the help, which are in cli.md.
+// Every command in a block of shell code gives an answer. So does every example of the help.
 func TestManualCommands(t *testing.T) {
 	var lines []string
 	for _, page := range manualPages(t) {
@@ -98,6 +98,12 @@ func TestManualCommands(t *testing.T) {
 			for _, m := range commandLine.FindAllStringSubmatch(block[1], -1) {
 				lines = append(lines, m[1])
 			}
+		}
+	}
+	for _, c := range commands() {
+		_, afterUsage, _ := strings.Cut(c.help, "\n\n")
+		for _, m := range commandLine.FindAllStringSubmatch(afterUsage, -1) {
+			lines = append(lines, m[1])
 		}
 	}
 	assert.Greater(t, len(lines), 40)
