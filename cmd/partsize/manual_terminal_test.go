@@ -15,7 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 )
 
-// The picture in the README and the guide is drawn from the coloured output of a scan.
+// The picture in docs/scan.md is drawn from the coloured output of a scan.
 func TestManualTerminalPicture(t *testing.T) {
 	const file = "docs/examples/snapshot.json"
 	data, err := os.ReadFile(repository + "/" + file)
