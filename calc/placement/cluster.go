@@ -102,6 +102,10 @@ type Cluster struct {
 	dirs    []Directory
 	topics  map[string]*topic
 	names   []string // of topics, in order of creation
+
+	// Reused from topic to topic.
+	placer     *placer
+	candidates []Candidate
 }
 
 // member is a broker of a cluster.
@@ -112,6 +116,7 @@ type member struct {
 	lost bool
 
 	order []int // the directories as they come when all hold the same, from the start
+	share share // of the topic that is being created
 }
 
 // topic is a topic of a cluster.
@@ -227,7 +232,10 @@ func (c *Cluster) broker(id int32) (*member, error) {
 
 // at is the index of a broker that is there.
 func (c *Cluster) at(id int32) (int, error) {
-	at, found := slices.BinarySearchFunc(c.brokers, id, func(m *member, id int32) int { return cmp.Compare(m.spec.ID, id) })
+	at, found := int(id)-1, true // most clusters are numbered from 1
+	if at < 0 || at >= len(c.brokers) || c.brokers[at].spec.ID != id {
+		at, found = slices.BinarySearchFunc(c.brokers, id, func(m *member, id int32) int { return cmp.Compare(m.spec.ID, id) })
+	}
 	switch {
 	case !found:
 		return 0, fmt.Errorf("unknown broker %d; %s", id, c.knownBrokers())
@@ -299,31 +307,42 @@ func (c *Cluster) Replicas(yield func(Replica) bool) {
 	}
 }
 
-// createTopic places a topic's partitions from first on and makes their logs.
+// currentPlacer returns the placer for the brokers that are not lost.
+func (c *Cluster) currentPlacer() *placer {
+	c.candidates = c.candidates[:0]
+	for _, m := range c.brokers {
+		if !m.lost {
+			c.candidates = append(c.candidates, Candidate{m.spec.ID, m.spec.Rack, m.spec.Racked, m.spec.Fenced})
+		}
+	}
+	if c.placer == nil || !slices.Equal(c.placer.brokers, c.candidates) {
+		c.placer = newPlacer(slices.Clone(c.candidates))
+	}
+	return c.placer
+}
+
+// create places a topic's partitions from first on and makes their logs.
 func (c *Cluster) create(t *topic, first int) error {
 	count := len(t.spec.Partitions) - first
 	assignment := t.spec.Assignment
 	if assignment == nil {
-		candidates := make([]Candidate, 0, len(c.brokers))
-		for _, m := range c.brokers {
-			if !m.lost {
-				candidates = append(candidates, Candidate{m.spec.ID, m.spec.Rack, m.spec.Racked, m.spec.Fenced})
-			}
-		}
 		var err error
-		if assignment, err = Place(candidates, count, t.spec.ReplicationFactor, c.draws); err != nil {
+		if assignment, err = c.currentPlacer().place(count, t.spec.ReplicationFactor, c.draws); err != nil {
 			return err
 		}
 	} else {
 		assignment = assignment[first:]
 	}
 	// Which partitions each broker gets, leaders and followers apart, in ascending order.
-	shares := make([]share, len(c.brokers))
+	for _, m := range c.brokers {
+		m.share.leads, m.share.follows = m.share.leads[:0], m.share.follows[:0]
+	}
 	all := 0
 	for _, replicas := range assignment {
 		all += len(replicas)
 	}
 	room := make([]placed, all)
+	t.partitions = slices.Grow(t.partitions, len(assignment))
 	for i, replicas := range assignment {
 		for k, id := range replicas {
 			at, err := c.at(id)
@@ -333,7 +352,7 @@ func (c *Cluster) create(t *topic, first int) error {
 			if slices.Contains(replicas[:k], id) {
 				return fmt.Errorf("%s-%d: duplicate broker %d", t.spec.Name, first+i, id)
 			}
-			s := &shares[at]
+			s := &c.brokers[at].share
 			if k == 0 {
 				s.leads = append(s.leads, int32(first+i))
 			} else {
@@ -344,9 +363,8 @@ func (c *Cluster) create(t *topic, first int) error {
 		t.partitions = append(t.partitions, room[:n:n])
 		room = room[n:]
 	}
-	for k, m := range c.brokers {
-		s := &shares[k]
-		for _, numbers := range [][]int32{s.leads, s.follows} {
+	for _, m := range c.brokers {
+		for _, numbers := range [][]int32{m.share.leads, m.share.follows} {
 			if len(m.dirs) > 1 {
 				numbers = createdOrder(t.spec.Name, numbers)
 			}

@@ -27,7 +27,7 @@ func (r rack) hash() uint32 {
 //
 // Kafka: StripedReplicaPlacer.BrokerList.
 type ring struct {
-	ids                  []int32
+	sorted, ids          []int32
 	index, offset, epoch int
 }
 
@@ -48,7 +48,10 @@ func (r *ring) next(epoch int) (id int32, ok bool) {
 }
 
 // rackRings is the brokers of a rack.
-type rackRings struct{ fenced, unfenced ring }
+type rackRings struct {
+	rack
+	fenced, unfenced ring
+}
 
 // Place assigns the replicas of new partitions as the controller does: it cycles through the racks
 // and through the brokers of each rack from random offsets, and reshuffles after every broker has
@@ -58,21 +61,24 @@ type rackRings struct{ fenced, unfenced ring }
 //
 // Kafka: StripedReplicaPlacer.place.
 func Place(brokers []Candidate, partitions, replicationFactor int, draws Draws) ([][]int32, error) {
-	p := newPlacer(brokers, draws)
+	return newPlacer(brokers).place(partitions, replicationFactor, draws)
+}
+
+func (p *placer) place(partitions, replicationFactor int, draws Draws) ([][]int32, error) {
+	p.start(draws)
 	switch {
 	case replicationFactor <= 0:
 		return nil, refuse(invalidFactor, "must be positive", "Invalid replication factor %d: the replication factor must be positive.", replicationFactor)
 	case p.unfenced == 0:
 		return nil, refuse(invalidFactor, "All brokers are currently fenced", "All brokers are currently fenced, or have all their log directories cordoned.")
-	case replicationFactor > len(brokers):
+	case replicationFactor > len(p.brokers):
 		return nil, refuse(invalidFactor, "cannot be reached because only",
 			"The target replication factor of %d cannot be reached because only %d broker(s) are registered or some brokers have all their log directories cordoned.",
-			replicationFactor, len(brokers))
+			replicationFactor, len(p.brokers))
 	}
-	out := make([][]int32, 0, partitions)
-	for range partitions {
-		replicas, err := p.partition(replicationFactor)
-		if err != nil {
+	out, room := make([][]int32, 0, partitions), make([]int32, partitions*replicationFactor)
+	for replicas := range slices.Chunk(room, replicationFactor) {
+		if err := p.partition(replicas); err != nil {
 			return nil, err
 		}
 		out = append(out, replicas)
@@ -80,46 +86,43 @@ func Place(brokers []Candidate, partitions, replicationFactor int, draws Draws) 
 	return out, nil
 }
 
-// placer is the state of one call; nothing but the random numbers outlives it.
+// placer places topics on some brokers. Nothing but the random numbers carries over from one topic to the next.
 type placer struct {
-	draws    Draws
-	rings    map[rack]*rackRings
-	mapOrder []rack // as Java's HashMap gives them
-	racks    []rack // in the order in which they take turns
+	brokers  []Candidate
+	mapOrder []*rackRings // as Java's HashMap returns them
+	byName   []*rackRings
 	unfenced int
-	offset   int // whose turn it is, in racks
-	epoch    int
+
+	draws  Draws
+	racks  []*rackRings // in the order in which they take turns
+	offset int          // whose turn it is, in racks
+	epoch  int
 }
 
-func newPlacer(brokers []Candidate, draws Draws) *placer {
-	p := &placer{draws: draws, rings: make(map[rack]*rackRings)}
-	byHash := newJavaMap(rack.hash)
+func newPlacer(brokers []Candidate) *placer {
+	p, rings, byHash := &placer{brokers: brokers}, map[rack]*rackRings{}, newJavaMap(rack.hash)
 	for _, b := range brokers {
-		r := rack{b.Rack, b.Racked}
-		rings := p.rings[r]
-		if rings == nil {
-			rings = &rackRings{}
-			p.rings[r] = rings
-			byHash.put(r)
-			p.racks = append(p.racks, r)
+		name := rack{b.Rack, b.Racked}
+		r := rings[name]
+		if r == nil {
+			r = &rackRings{rack: name}
+			rings[name] = r
+			byHash.put(name)
+			p.byName = append(p.byName, r)
 		}
 		if b.Fenced {
-			rings.fenced.ids = append(rings.fenced.ids, b.ID)
+			r.fenced.sorted = append(r.fenced.sorted, b.ID)
 		} else {
-			rings.unfenced.ids = append(rings.unfenced.ids, b.ID)
+			r.unfenced.sorted = append(r.unfenced.sorted, b.ID)
 			p.unfenced++
 		}
 	}
-	p.mapOrder = byHash.keys()
-	for _, r := range p.mapOrder {
-		for _, ring := range []*ring{&p.rings[r].fenced, &p.rings[r].unfenced} {
-			if n := len(ring.ids); n > 0 {
-				slices.Sort(ring.ids)
-				ring.offset = int(draws.Below(int32(n)))
-			}
-		}
+	for _, name := range byHash.keys() {
+		slices.Sort(rings[name].fenced.sorted)
+		slices.Sort(rings[name].unfenced.sorted)
+		p.mapOrder = append(p.mapOrder, rings[name])
 	}
-	slices.SortStableFunc(p.racks, func(a, b rack) int {
+	slices.SortStableFunc(p.byName, func(a, b *rackRings) int {
 		if a.named != b.named {
 			if a.named {
 				return 1
@@ -128,18 +131,30 @@ func newPlacer(brokers []Candidate, draws Draws) *placer {
 		}
 		return compareUTF16(a.name, b.name)
 	})
+	return p
+}
+
+// start draws the offsets for a new topic.
+func (p *placer) start(draws Draws) {
+	p.draws, p.racks, p.epoch = draws, append(p.racks[:0], p.byName...), 0
+	for _, rings := range p.mapOrder {
+		for _, r := range []*ring{&rings.fenced, &rings.unfenced} {
+			if n := len(r.sorted); n > 0 {
+				*r = ring{sorted: r.sorted, ids: append(r.ids[:0], r.sorted...), offset: int(draws.Below(int32(n)))}
+			}
+		}
+	}
 	if len(p.racks) > 0 {
 		p.offset = int(draws.Below(int32(len(p.racks))))
 	}
-	return p
 }
 
 // shuffle orders everything anew. The rings go on where they were.
 func (p *placer) shuffle() {
 	shuffle(p.racks, p.draws)
 	for _, r := range p.mapOrder {
-		shuffle(p.rings[r].fenced.ids, p.draws)
-		shuffle(p.rings[r].unfenced.ids, p.draws)
+		shuffle(r.fenced.ids, p.draws)
+		shuffle(r.unfenced.ids, p.draws)
 	}
 }
 
@@ -154,8 +169,8 @@ func shuffle[T any](items []T, draws Draws) {
 // patience is how many times round the racks without a broker it takes to know that there will be none.
 const patience = 4
 
-// partition is the replicas of the next partition.
-func (p *placer) partition(replicationFactor int) ([]int32, error) {
+// partition fills room with the replicas of the next partition.
+func (p *placer) partition(room []int32) error {
 	if p.epoch == p.unfenced && p.unfenced > 1 {
 		p.shuffle()
 		p.epoch = 0
@@ -163,22 +178,22 @@ func (p *placer) partition(replicationFactor int) ([]int32, error) {
 	if p.offset == len(p.racks) {
 		p.offset = 0
 	}
-	replicas := make([]int32, 0, replicationFactor)
+	replicas := room[:0]
 	turn, tries := p.offset, 0
 	for {
-		if id, ok := p.rings[p.racks[turn]].unfenced.next(p.epoch); ok {
+		if id, ok := p.racks[turn].unfenced.next(p.epoch); ok {
 			replicas = append(replicas, id)
 			break
 		}
 		turn = (turn + 1) % len(p.racks)
 		if tries++; tries > patience*len(p.racks) {
-			return nil, errNoReturn()
+			return errNoReturn()
 		}
 	}
 	leader := turn
 	turn, tries = p.offset, 0
-	for len(replicas) < replicationFactor {
-		rings := p.rings[p.racks[turn]]
+	for len(replicas) < len(room) {
+		rings := p.racks[turn]
 		var id int32
 		var ok bool
 		if turn == leader {
@@ -192,12 +207,12 @@ func (p *placer) partition(replicationFactor int) ([]int32, error) {
 			replicas = append(replicas, id)
 			tries = 0
 		} else if tries > patience*len(p.racks) {
-			return nil, errNoReturn()
+			return errNoReturn()
 		}
 	}
 	p.epoch++
 	p.offset++
-	return replicas, nil
+	return nil
 }
 
 func errNoReturn() error {
