@@ -38,6 +38,7 @@ func (q Cluster) ask(j *job) (*Answer, error) {
 	}
 	r.Assumed = cluster.MergeAssumptions(c.Assumed, r.Assumed)
 	judged := fit.OfCluster(j.in, c, r)
+	judged.Alive = func() bool { return j.advance(1, 1) }
 	a := &Answer{
 		disks: judged, draft: judged.Draft, details: func(l layout.Writer) { cluster.WriteDetails(l, r) },
 		Summary: judged.Summary(), Assumed: r.Assumed, Warnings: slices.Concat(c.Warnings, r.Warnings), Detail: r,

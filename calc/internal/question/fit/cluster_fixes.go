@@ -151,7 +151,7 @@ func (c *Cluster) try(s calc.Scenario, change []calc.Pair) *remedy.Trial {
 	if hottest == nil || err != nil {
 		return nil
 	}
-	w, sizes, err := cluster.SimulateSizes(changed.Description, nil)
+	w, sizes, err := cluster.SimulateSizes(changed.Description, func(int, int) bool { return c.alive() })
 	if err != nil {
 		return nil
 	}

@@ -22,10 +22,14 @@ type Disks struct {
 	Goals   scenario.Goals // those that apply
 	Cluster usage.Cluster
 	Units   format.Units
+	// Alive may be nil. It is called while a fix is simulated, and cancels that by returning false.
+	Alive func() bool
 
 	remote  Storage // without the disks
 	limited bool    // the topics count at their size limits, so nothing is predicted
 }
+
+func (d Disks) alive() bool { return d.Alive == nil || d.Alive() }
 
 func (d Disks) limit() brief.Limit { return brief.Limit(d.Goals.UsageLimit()) }
 

@@ -18,6 +18,7 @@ import (
 // verify returns a fix with its effect, if the disks of an evaluation are then within max.disk.usage.
 func (d Disks) verify(e *usage.Evaluation, settings ...string) []brief.Fix {
 	e.GiveUpAbove = d.limit().Of(e.Disk())
+	e.Alive = d.Alive
 	worst, err := e.Worst(usage.LogDir, d.Goals.OfDisks().Survive)
 	if err != nil || worst.Scaled > e.GiveUpAbove {
 		return nil
@@ -95,6 +96,9 @@ func (d Disks) moreBrokers(e *usage.Evaluation) (fixes []brief.Fix) {
 	planned, spread := d.unspread()
 	search.Spread = spread != nil
 	_, _ = search.Fewest(func(n int) (fits bool, err error) { // after an error, there is no fix
+		if !d.alive() {
+			return false, usage.ErrStopped
+		}
 		w, brokers := e.Workload, e.Resized(n)
 		if search.Spread {
 			topics, _ := cluster.SpreadPartitions(planned, spread, brokers.DirCount())

@@ -26,9 +26,6 @@ type Topic struct {
 	Normal, Worst usage.Case
 	Unknown       []string // other topics whose size is unknown
 
-	// Alive may be nil. It is called while a fix is simulated, and cancels that by returning false.
-	Alive func() bool
-
 	input  *scenario.Topic
 	answer *calc.Answer
 	placed *usage.Report
@@ -42,7 +39,7 @@ func OfTopic(s *scenario.Scenario, input *scenario.Topic, a *calc.Answer) *Topic
 	disk, _ := a.Scenario.Disk()
 	t := &Topic{Disks: Disks{Scenario: s, Goals: s.Goals, Units: format.SizesOf(disk, a.Scenario.Input().Given).Units}, input: input, answer: a, placed: placed, Unknown: placed.Unknown}
 	t.run = func(s calc.Scenario) (calc.Answer, bool) {
-		alive := func(calc.Millis) bool { return t.Alive == nil || t.Alive() }
+		alive := func(calc.Millis) bool { return t.alive() }
 		return calc.RunWith(s, alive), alive(0)
 	}
 	if placed.Dir.Course == nil {
