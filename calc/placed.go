@@ -171,7 +171,7 @@ func (s *Scenario) report(own *usage.Workload, site *usage.Site) *usage.Report {
 		last := len(all.Topics) - 1
 		all.Topics = slices.Insert(all.Topics[:last], position, all.Topics[last])
 	}
-	r, err := usage.Evaluate(all, site.Cache.Place(cluster, all.Topics)).Report(position, site.Goals)
+	r, err := usage.Evaluate(all, usage.NewPlacement(cluster, all.Topics)).Report(position, site.Goals)
 	if err != nil { // the site has been validated, but not with fewer brokers; a default site accepts every valid scenario
 		return s.report(own, usage.DefaultSite())
 	}

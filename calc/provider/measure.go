@@ -87,8 +87,6 @@ type cache struct {
 	traffic    sync.Map     // of *Traffic
 	events     atomic.Int64 // remaining budget
 	mostPlaced int64        // limit of topics × brokers for a fix that adds brokers
-
-	placements usage.Cache
 }
 
 func newCache(events int64) *cache {

@@ -94,11 +94,8 @@ func (r *Request) placed() *usage.Evaluation {
 	if s.Others != nil {
 		workloads = append(workloads, s.Others)
 	}
-	w, cache := usage.Join(workloads...), s.Cache
-	if cache == nil && r.cache != nil {
-		cache = &r.cache.placements
-	}
-	e := usage.Evaluate(w, cache.Place(c, w.Topics))
+	w := usage.Join(workloads...)
+	e := usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
 	if r.lacks != nil {
 		r.lacks.placedFor, r.lacks.placed = key, e
 	}

@@ -71,7 +71,6 @@ type Scenario struct {
 	// Gaps are recorded by [Load]. The brief of every answer decides whether they can turn its verdict.
 	Gaps []gap.Gap
 
-	placements usage.Cache
 	// base is the scenario that this one is a change of, or nil. Sizes were measured with its settings.
 	base  *Scenario
 	sizes map[bool]map[string]*measured.Size // see [Scenario.measuredSizes]
@@ -241,7 +240,7 @@ func (s *Scenario) site(d *cluster.Description) *usage.Site {
 	if len(d.Brokers) == 0 {
 		return nil
 	}
-	return &usage.Site{Cluster: cluster.BrokersOf(d), Goals: s.Goals.OfDisks(), Racked: cluster.HasRacks(d), Existing: cluster.Existing(d), Cache: &s.placements}
+	return &usage.Site{Cluster: cluster.BrokersOf(d), Goals: s.Goals.OfDisks(), Racked: cluster.HasRacks(d), Existing: cluster.Existing(d)}
 }
 
 // Continuing returns the scenario with another forecast for the logs of a running cluster.

@@ -2,6 +2,7 @@ package usage
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -32,23 +33,23 @@ func (c *contest) loseEach(failure Failure, i int) {
 			groups = append(groups, []int32{int32(k % len(c.Brokers))})
 		}
 	}
-	repair := c.newRepair(c.placed)
+	repair := sync.OnceValue(func() *repair { return c.newRepair(c.placed) })
 	for k, lost := range groups {
 		if c.best.Scaled > c.GiveUpAbove || c.stopped() {
 			return
 		}
-		var moves []move
-		if failure == GeneratedPlan {
-			moves = c.generate(lost[0], c.placed.seed<<16+int64(k)+1)
-		} else {
-			moves = repair.replace(lost)
-		}
-		for unit, received := range c.byUnit(c.scope, repair.store(moves)) {
-			if received == nil {
-				continue
+		reassign := func() [][]int32 {
+			var moves []move
+			if failure == GeneratedPlan {
+				moves = c.generate(lost[0], c.placed.seed<<16+int64(k)+1)
+			} else {
+				moves = repair().replace(lost)
 			}
+			return c.byUnit(c.scope, repair().store(moves))
+		}
+		for _, received := range c.placed.deliveries(reassignment{failure, c.scope, k, lost[0]}, reassign) {
 			c.best.Moved = true
-			if c.challenge(unit, received) {
+			if c.challenge(received.unit, received.partitions) {
 				c.best.Lost = int(lost[0])
 			}
 		}

@@ -253,24 +253,38 @@ func (c *contest) challenge(unit int, received []int32) bool {
 // FirstAt returns the start of the first interval in which any log directory of any placement reaches a mark, which is
 // compared with [Fullest.Scaled]. It returns Never if none does.
 func (e *Evaluation) FirstAt(mark units.Bytes) (units.Millis, error) {
-	first := units.Never
+	first, earlier := units.Never, e
 	for i := range e.Placements() {
 		l, err := e.layout(i)
 		if err != nil {
 			return first, err
 		}
 		for dir, partitions := range l.partitionsOf {
-			other := e.Dirs[dir].Other
-			if e.scale(dir, intmath.Add(e.bound(partitions), other), e.disk) < mark {
+			reached := func(b units.Bytes) bool { return e.scale(dir, intmath.Add(b, e.Dirs[dir].Other), e.disk) >= mark }
+			if !reached(earlier.bound(partitions)) {
 				continue
 			}
-			reached := func(b units.Bytes) bool { return e.scale(dir, b, e.disk) >= mark }
-			if k := slices.IndexFunc(Raise(e.Sum(nil, partitions), other), reached); k >= 0 {
-				first = min(first, units.Millis(k)*e.Span)
+			switch k := slices.IndexFunc(earlier.Sum(nil, partitions), reached); {
+			case k == 0:
+				return 0, nil
+			case k > 0:
+				first, earlier = units.Millis(k)*e.Span, e.before(k)
 			}
 		}
 	}
 	return first, nil
+}
+
+// before returns the evaluation of the first intervals. Its lower peaks rule out more log directories without a sum.
+func (e *Evaluation) before(intervals int) *Evaluation {
+	shorter := *e
+	shorter.Workload = &Workload{Axis{units.Millis(intervals-1) * e.Span, e.Span}, e.Topics, slices.Clone(e.Profiles)}
+	for i, p := range e.Profiles {
+		if p.High != nil {
+			shorter.Profiles[i] = NewProfile(p.High[:intervals])
+		}
+	}
+	return &shorter
 }
 
 // FullAt returns the start of the first interval in which a log directory is full, or Never.

@@ -170,16 +170,12 @@ type Placement struct {
 	firstDir   []int   // by broker, and then the number of directories
 	partitions int     // without those of the internal topics
 	internal   int     // number of internal topics
+	replicas   int     // with those of the internal topics
 	layouts    []lazyLayout
+	shape      func() shape
 
 	firstPartition []int          // by topic, and then the number of partitions
 	candidates     func() [][]int // see [Placement.candidateDirs]
-}
-
-type lazyLayout struct {
-	once sync.Once
-	*layout
-	err error
 }
 
 // layout is the placement for one seed.
@@ -188,6 +184,9 @@ type layout struct {
 	dirsOf       [][]int32 // by partition
 	partitionsOf [][]int32 // by log directory, ascending, without the internal topics
 	internalIn   []int     // by log directory, the number of replicas of internal topics
+
+	mutex      sync.Mutex
+	reassigned map[reassignment][]delivery
 }
 
 // NewPlacement prepares the placement of topics on a cluster. Replicas are placed when they are first needed.
@@ -217,7 +216,9 @@ func NewPlacement(c Cluster, topics []Topic) *Placement {
 	p.firstPartition = make([]int, len(p.topics)+1)
 	for i, t := range p.topics {
 		p.firstPartition[i+1] = p.firstPartition[i] + len(t.Profiles)
+		p.replicas += len(t.Profiles) * t.Replication
 	}
+	p.shape = sync.OnceValue(p.newShape)
 	p.candidates = sync.OnceValue(p.candidateDirs)
 	p.Seeds = cmp.Or(p.Seeds, Seeds(replicas))
 	p.layouts = make([]lazyLayout, p.Seeds)
@@ -227,7 +228,7 @@ func NewPlacement(c Cluster, topics []Topic) *Placement {
 // layout returns Kafka's placement for seed number i.
 func (p *Placement) layout(i int) (*layout, error) {
 	l := &p.layouts[i]
-	l.once.Do(func() { l.layout, l.err = p.place(p.Seed + int64(i)) })
+	l.once.Do(func() { l.layout, l.err = recentLayouts.layout(p, p.Seed+int64(i)) })
 	return l.layout, l.err
 }
 
@@ -235,7 +236,7 @@ func (p *Placement) layout(i int) (*layout, error) {
 func (p *Placement) place(seed int64) (*layout, error) {
 	var specs []placement.TopicSpec
 	var loads []placement.Load // Kafka does not look at them
-	first, partitions, replicas := make(map[string]int, len(p.topics)), 0, 0
+	first, partitions := make(map[string]int, len(p.topics)), 0
 	for _, t := range p.topics {
 		name := cmp.Or(t.Name, "topic")
 		if _, taken := first[name]; taken {
@@ -247,9 +248,9 @@ func (p *Placement) place(seed int64) (*layout, error) {
 		specs = append(specs, placement.TopicSpec{
 			Name: name, Partitions: loads[:len(t.Profiles)], ReplicationFactor: t.Replication, Assignment: t.Assignment, Dirs: t.Dirs,
 		})
-		first[name], partitions, replicas = partitions, partitions+len(t.Profiles), replicas+len(t.Profiles)*t.Replication
+		first[name], partitions = partitions, partitions+len(t.Profiles)
 	}
-	dirsOf, room := make([][]int32, 0, partitions), make([]int32, replicas)
+	dirsOf, room := make([][]int32, 0, partitions), make([]int32, p.replicas)
 	for _, t := range p.topics {
 		for range t.Profiles {
 			dirsOf, room = append(dirsOf, room[:0:t.Replication]), room[t.Replication:]
@@ -302,7 +303,13 @@ func (p *Placement) create(seed int64, specs []placement.TopicSpec, put func(dir
 }
 
 func (p *Placement) newLayout(seed int64, dirsOf [][]int32) *layout {
-	l := &layout{seed, dirsOf, make([][]int32, len(p.Dirs)), make([]int, len(p.Dirs))}
+	l := &layout{
+		seed: seed, dirsOf: dirsOf, partitionsOf: make([][]int32, len(p.Dirs)), internalIn: make([]int, len(p.Dirs)),
+		reassigned: map[reassignment][]delivery{},
+	}
+	for dir := range l.partitionsOf {
+		l.partitionsOf[dir] = make([]int32, 0, p.replicas/len(p.Dirs))
+	}
 	for partition, dirs := range dirsOf {
 		for _, dir := range dirs {
 			if partition < p.partitions {

@@ -1,9 +1,7 @@
 package usage
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -38,8 +36,6 @@ type Site struct {
 	Continuer Continuer
 	// StandIn limits that topic in the simulation.
 	StandIn StandIn
-
-	Cache *Cache // may be nil
 }
 
 // DefaultSite returns the site of input that describes none: brokers without racks, with one log directory each.
@@ -68,41 +64,6 @@ func (s *Site) Assign(t *Topic, c *Cluster) {
 			t.Dirs = old.Dirs
 		}
 	}
-}
-
-// Cache remembers the last placements on the variants of one cluster. The zero Cache is empty, and a nil Cache remembers
-// nothing.
-type Cache struct {
-	mutex   sync.Mutex
-	entries []cacheEntry // most recent first
-}
-
-type cacheEntry struct {
-	key     string
-	layouts []lazyLayout
-}
-
-const cachedPlacements = 6
-
-// Place is [NewPlacement], but it reuses the replicas that were placed for the same topics on as many brokers.
-func (c *Cache) Place(cluster Cluster, topics []Topic) *Placement {
-	p := NewPlacement(cluster, topics)
-	if c == nil {
-		return p
-	}
-	var key strings.Builder
-	fmt.Fprint(&key, len(p.Brokers), len(p.Dirs), len(p.Racks()), p.Version, p.Seed, p.Seeds)
-	for i := range topics {
-		fmt.Fprint(&key, topics[i].Name, len(topics[i].Profiles), topics[i].Replication, topics[i].Assignment == nil)
-	}
-	c.mutex.Lock()
-	defer c.mutex.Unlock()
-	if i := slices.IndexFunc(c.entries, func(e cacheEntry) bool { return e.key == key.String() }); i >= 0 {
-		p.layouts = c.entries[i].layouts
-		c.entries = slices.Delete(c.entries, i, i+1)
-	}
-	c.entries = slices.Insert(c.entries[:min(len(c.entries), cachedPlacements-1)], 0, cacheEntry{key.String(), p.layouts})
-	return p
 }
 
 // Report is how one topic fills the disks of its [Site].

@@ -223,9 +223,21 @@ func (p *Profile) addTo(sum []units.Bytes, count int64) {
 
 // Add adds count times a course to a sum that is no longer than the course.
 func Add(sum, course []units.Bytes, count int64) {
-	course = course[:len(sum)]
+	n := units.Bytes(count)
+	// In WebAssembly, one turn of a loop costs more than these additions.
+	for ; len(sum) >= 8; sum, course = sum[8:], course[8:] {
+		s, c := (*[8]units.Bytes)(sum), (*[8]units.Bytes)(course)
+		s[0] += n * c[0]
+		s[1] += n * c[1]
+		s[2] += n * c[2]
+		s[3] += n * c[3]
+		s[4] += n * c[4]
+		s[5] += n * c[5]
+		s[6] += n * c[6]
+		s[7] += n * c[7]
+	}
 	for i := range sum {
-		sum[i] += units.Bytes(count) * course[i]
+		sum[i] += n * course[i]
 	}
 }
 
