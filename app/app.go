@@ -3,6 +3,8 @@
 package app
 
 import (
+	"runtime"
+
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
 	"github.com/partsize/partsize/app/internal/browser"
@@ -15,6 +17,11 @@ const EmbedPath = "/embed"
 
 // Main runs the program in the browser, as the page or as a worker. It never returns.
 func Main() {
+	// The heap is small, so the garbage collector would run several times per key, on the only thread. Unlike a higher GOGC,
+	// a ballast does not multiply the memory of a large snapshot.
+	ballast := make([]byte, 24<<20)
+	defer runtime.KeepAlive(ballast)
+
 	if browser.InWorker() {
 		RunWorker()
 	}
