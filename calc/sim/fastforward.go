@@ -180,7 +180,17 @@ func (f *forwarder) checkRetention(now Millis, log, index, apparent, allocated B
 	f.scheduledAt, f.armed = now+f.period, now
 	tasks.retention.order = tasks.scheduled
 	tasks.scheduled++
-	quiet := max(min(w.newest-w.shift+1, w.ahead), f.scheduledAt)
+	quiet := min(w.newest-w.shift+1, w.ahead)
+	if w.log.config.RetentionBytes >= 0 {
+		afterOldest := max(log-w.unit.log*Bytes(deleted)-min(w.unit.log, w.oddSize), 0)
+		calls := int64((w.sizeLimit - afterOldest - 1) / w.size) // that stay below the limit
+		if calls > 0 {
+			quiet = min(quiet, w.call(w.done+min(calls, w.last-w.done)))
+		} else {
+			quiet = now
+		}
+	}
+	quiet = max(quiet, f.scheduledAt)
 	f.check = f.scheduledAt + Millis(uint64(quiet-now-1)/uint64(f.period)*uint64(f.period))
 
 	// The log and its indexes were at a maximum, and are at a minimum now.

@@ -218,8 +218,7 @@ func (s *Simulation) nextScheduled(pass Millis) Millis {
 	}
 }
 
-// skipRetention skips retention checks that cannot delete anything, whatever is appended until
-// then. That is known for a compacted log, and for retention by time alone.
+// skipRetention skips retention checks that cannot delete anything, whatever is appended until then.
 func (s *Simulation) skipRetention() {
 	l := s.log
 	if l.config.Compact {
@@ -231,7 +230,10 @@ func (s *Simulation) skipRetention() {
 		return
 	}
 	ms, bytes := l.config.localRetention()
-	if bytes >= 0 || l.config.RemoteStorage && !s.expiresLater(ms) || l.segments.len() == 0 || !l.active().hasTimes {
+	if bytes >= 0 && (l.config.RemoteStorage || l.cleaner != nil) {
+		return
+	}
+	if l.config.RemoteStorage && !s.expiresLater(ms) || l.segments.len() == 0 || !l.active().hasTimes {
 		return
 	}
 	start := l.logStart
@@ -261,7 +263,22 @@ func (s *Simulation) skipRetention() {
 	if s.more {
 		quiet = min(quiet, s.ahead.At) // the step may change the configuration
 	}
+	if bytes >= 0 { // the oldest segment stays until the others reach the limit
+		quiet = min(quiet, s.appendedBy(bytes-(l.size()-oldest.size)))
+	}
 	s.tasks.skip(&s.tasks.retention, quiet)
+}
+
+// appendedBy returns a time before which the runs in progress append less than some bytes.
+func (s *Simulation) appendedBy(bytes Bytes) Millis {
+	if bytes <= 0 {
+		return s.log.now
+	}
+	if len(s.runs) != 1 || !s.runs[0].plain {
+		return s.nextStep()
+	}
+	f := &s.runs[0]
+	return f.arrival(f.done + min(int64((bytes-1)/f.bytes), f.Count-f.done))
 }
 
 // skipExpiry skips producer expiry checks until the oldest producer can expire, or until the next
