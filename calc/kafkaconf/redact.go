@@ -17,14 +17,15 @@ func IsSecret(key string) bool { return secret.IsName(key) }
 
 //text:no
 var redactions = []struct {
+	needs   string // a match has one of these characters, which most keys and names lack
 	pattern *regexp.Regexp
 	with    string
 }{
-	{regexp.MustCompile(`(?is)((?:` + secretWords + `)[\w.-]*["']?(?:\s*[=:]\s*|\s+["'])).+`), "${1}" + hidden},
-	{regexp.MustCompile(`(?s)(\$\{\w+:?[-=+?]|\$\{[A-Z0-9_]+:)[^}]+`), "${1}" + hidden},
-	{regexp.MustCompile(`(?s)(\bdefault[ (]+)["'].*`), "${1}" + hidden},
-	{regexp.MustCompile(`(://)[^/@\s]+@`), "${1}" + hidden + "@"},
-	{regexp.MustCompile(`(?s)-----BEGIN.*`), hidden},
+	{`=:"'`, regexp.MustCompile(`(?is)((?:` + secretWords + `)[\w.-]*["']?(?:\s*[=:]\s*|\s+["'])).+`), "${1}" + hidden},
+	{"$", regexp.MustCompile(`(?s)(\$\{\w+:?[-=+?]|\$\{[A-Z0-9_]+:)[^}]+`), "${1}" + hidden},
+	{`"'`, regexp.MustCompile(`(?s)(\bdefault[ (]+)["'].*`), "${1}" + hidden},
+	{"@", regexp.MustCompile(`(://)[^/@\s]+@`), "${1}" + hidden + "@"},
+	{"-", regexp.MustCompile(`(?s)-----BEGIN.*`), hidden},
 }
 
 // assignedKey matches the key of a setting that a missing line end has joined to the text.
@@ -47,7 +48,9 @@ func hideSecrets(text string) string {
 		return text
 	}
 	for _, r := range redactions {
-		text = r.pattern.ReplaceAllString(text, r.with)
+		if strings.ContainsAny(text, r.needs) {
+			text = r.pattern.ReplaceAllString(text, r.with)
+		}
 	}
 	for _, m := range assignedKey.FindAllStringSubmatchIndex(text, -1) {
 		key := text[m[2]:m[3]]
