@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -442,10 +443,14 @@ func BenchmarkDiff(b *testing.B) {
 	before, after := side(1), side(2)
 	for _, settings := range []string{"", "brokers=12 disk=100TiB", "brokers=12 disk=100TiB topic.produce=100kB/s"} {
 		b.Run(settings, func(b *testing.B) {
+			b.ReportAllocs()
 			for b.Loop() {
 				exit, _, stderr := runIn(b, append([]string{"compare", after, "--before", before, "--format", "md"}, strings.Fields(settings)...)...)
 				require.Equal(b, exitDone, exit, stderr)
 			}
+			var memory runtime.MemStats
+			runtime.ReadMemStats(&memory)
+			b.ReportMetric(float64(memory.Sys)/1e6, "process-MB")
 		})
 	}
 }

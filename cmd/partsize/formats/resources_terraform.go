@@ -83,9 +83,6 @@ func (f *file) blockFields(block *hclsyntax.Block, it iterators, read *yaml.Node
 // triggers returns the arguments of the resources in replace_triggered_by, because their change replaces the block's own.
 func (f *file) triggers(block *hclsyntax.Block, it iterators) (fields []inventory.Field) {
 	expr := lifecycleArgument(block, "replace_triggered_by")
-	if expr == nil {
-		return nil
-	}
 	for _, r := range f.module.referencesOf(expr) {
 		field := inventory.Field{Path: []string{safe("replace_triggered_by[" + r.root + " " + r.name + "]")}, Line: int64(expr.Range().Start.Line)}
 		for _, g := range f.module.directory.files {
@@ -103,24 +100,13 @@ func (f *file) triggers(block *hclsyntax.Block, it iterators) (fields []inventor
 // readLifecycle reads prevent_destroy and ignore_changes of a topic.
 func readLifecycle(r *inventory.Resource, block *hclsyntax.Block, kind resourceType) {
 	r.Protected = lifecycleIs(block, "prevent_destroy", cty.True)
-	ignored := lifecycleArgument(block, "ignore_changes")
-	if ignored == nil {
-		return
-	}
 	everything := keys("partitions replication.factor config")
-	if hcl.ExprAsKeyword(ignored) == "all" {
-		r.Ignored = everything
-		return
-	}
-	references, _ := hcl.ExprList(ignored)
-	for _, reference := range references {
-		steps := traversalSteps(reference)
-		if len(steps) == 0 {
-			continue
-		}
+	for _, steps := range ignoredArguments(block) {
 		switch i := slices.Index(kind.arguments, steps[0]); {
-		case i == 3 && len(steps) > 1 && steps[len(steps)-1] != "0": // config["retention.ms"], or config[0].retention_ms
-			r.Ignored = append(r.Ignored, dotted(steps[len(steps)-1]))
+		case steps[0] == "all":
+			r.Ignored = everything
+		case i == 3 && len(steps) > 1: // config["retention.ms"], or config[0].retention_ms
+			r.Ignored = append(r.Ignored, dotted(strings.Trim(steps[len(steps)-1], `"`)))
 		case 1 <= i && i <= 3:
 			r.Ignored = append(r.Ignored, everything[i-1])
 		case i >= 0: // the name, a manifest, or a setting in the provider's own notation
@@ -138,15 +124,9 @@ var clusterArguments = map[string]*regexp.Regexp{
 
 // ignoredOfCluster reads ignore_changes of a cluster or of its configuration.
 func ignoredOfCluster(block *hclsyntax.Block) (ignored []string) {
-	expr := lifecycleArgument(block, "ignore_changes")
-	if expr == nil {
-		return nil
-	}
-	references, _ := hcl.ExprList(expr)
-	for _, reference := range append(references, expr) { // expr may be the keyword all
-		steps := slices.DeleteFunc(traversalSteps(reference), func(step string) bool { return step == "0" })
+	for _, steps := range ignoredArguments(block) {
 		for key, argument := range clusterArguments {
-			if len(steps) > 0 && argument.MatchString(steps[len(steps)-1]) {
+			if argument.MatchString(strings.Trim(steps[len(steps)-1], `"`)) {
 				ignored = append(ignored, key)
 			}
 		}
@@ -155,14 +135,22 @@ func ignoredOfCluster(block *hclsyntax.Block) (ignored []string) {
 	return ignored
 }
 
-// lifecycleArgument returns an argument of a block's lifecycle, or nil.
+// argumentOf returns an argument of a block. One that is not set is an empty list.
+func argumentOf(block *hclsyntax.Block, name string) hclsyntax.Expression {
+	if a := block.Body.Attributes[name]; a != nil {
+		return a.Expr
+	}
+	return &hclsyntax.TupleConsExpr{}
+}
+
+// lifecycleArgument is [argumentOf] for a block's lifecycle.
 func lifecycleArgument(block *hclsyntax.Block, name string) hclsyntax.Expression {
 	for _, inner := range block.Body.Blocks {
-		if a := inner.Body.Attributes[name]; a != nil && inner.Type == "lifecycle" {
-			return a.Expr
+		if inner.Type == "lifecycle" {
+			return argumentOf(inner, name)
 		}
 	}
-	return nil
+	return &hclsyntax.TupleConsExpr{}
 }
 
 func lifecycleIs(block *hclsyntax.Block, name string, value cty.Value) bool {
@@ -170,29 +158,24 @@ func lifecycleIs(block *hclsyntax.Block, name string, value cty.Value) bool {
 	return ok && literal.Val.RawEquals(value)
 }
 
-// traversalSteps returns the names and keys of a reference such as config["retention.ms"], or nil for another expression.
-func traversalSteps(expr hcl.Expression) (steps []string) {
-	traversal, _ := hcl.AbsTraversalForExpr(expr)
-	for _, step := range traversal {
-		switch step := step.(type) {
-		case hcl.TraverseRoot:
-			steps = append(steps, step.Name)
-		case hcl.TraverseAttr:
-			steps = append(steps, step.Name)
-		case hcl.TraverseIndex:
-			steps = append(steps, text(valueNode(step.Key, &yaml.Node{})))
+// referenceStep matches a name or a quoted key in a reference.
+var referenceStep = regexp.MustCompile(`"[^"]*"|[\pL_][\w-]*`)
+
+// ignoredArguments returns the names and keys of each reference in ignore_changes, such as config and retention.ms.
+func ignoredArguments(block *hclsyntax.Block) (all [][]string) {
+	expr := lifecycleArgument(block, "ignore_changes")
+	references, _ := hcl.ExprList(expr)
+	for _, reference := range append(references, expr) { // expr may be the keyword all
+		if steps := referenceStep.FindAllString(addressOf(reference), -1); steps != nil {
+			all = append(all, steps)
 		}
 	}
-	return steps
+	return all
 }
 
-// addressIn returns the address in an argument of a block, or "".
-func addressIn(block *hclsyntax.Block, argument string) (address string) {
-	a := block.Body.Attributes[argument]
-	if a == nil {
-		return ""
-	}
-	traversal, _ := hcl.AbsTraversalForExpr(a.Expr)
+// addressOf returns the text of a reference, or "" for any other expression.
+func addressOf(expr hcl.Expression) (address string) {
+	traversal, _ := hcl.AbsTraversalForExpr(expr)
 	for _, step := range traversal {
 		switch step := step.(type) {
 		case hcl.TraverseRoot:
@@ -211,12 +194,14 @@ func (f *file) describeBlock(block *hclsyntax.Block) {
 	if !f.set.options.Resources {
 		return
 	}
-	from, to := f.terraformResource(addressIn(block, "from")), f.terraformResource(addressIn(block, "to"))
+	module := f.terraformResource("")
+	from := addressOf(argumentOf(block, "from"))
+	to := addressOf(argumentOf(block, "to"))
 	switch {
-	case block.Type == "moved" && addressIn(block, "from") != "" && addressIn(block, "to") != "":
-		f.doc.Moves = append(f.doc.Moves, inventory.Move{Root: from.Root, From: from.Address, To: to.Address})
-	case block.Type == "removed" && addressIn(block, "from") != "" && lifecycleIs(block, "destroy", cty.False):
-		f.doc.Moves = append(f.doc.Moves, inventory.Move{Root: from.Root, From: from.Address})
+	case block.Type == "moved" && from != "" && to != "":
+		f.doc.Moves = append(f.doc.Moves, inventory.Move{Root: module.Root, From: module.Address + from, To: module.Address + to})
+	case block.Type == "removed" && from != "" && lifecycleIs(block, "destroy", cty.False):
+		f.doc.Moves = append(f.doc.Moves, inventory.Move{Root: module.Root, From: module.Address + from})
 	case block.Type == "provider" && len(block.Labels) == 1 && kafkaName.MatchString(block.Labels[0]):
 		r := f.terraformResource("provider " + block.Labels[0])
 		r.Role, r.Fields = inventory.RolePart, f.blockFields(block, nil, nil) // it selects the cluster

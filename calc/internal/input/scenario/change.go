@@ -45,7 +45,7 @@ func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
 	after.keepPoolOrder(before)
 	before.excuseUnchanged(after)
 	after.excuseUnchanged(before)
-	common, unresolved := fillUnresolved(before, after)
+	common := fillUnresolved(before, after)
 
 	paired := pairResources(before, after)
 	planned, stale := paired.takePlan(before, after)
@@ -67,12 +67,12 @@ func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
 	var oldErr, newErr error
 	c.Before, oldErr = before.Cluster()
 	c.After, newErr = after.Cluster()
-	oldValues, newValues := before.definitions(), after.definitions()
-	hidden := cmp.Or(kustomizeChanges(before, after), hiddenChanges(oldValues, newValues))
+	defined := definitionsOf(before, after)
+	hidden := cmp.Or(kustomizeChanges(before, after), hiddenChanges(defined))
 	if hidden == nil { // otherwise they describe a merge that must not be used
 		c.Warnings = after.warningsOf(c.Before, c.After)
 	}
-	if err := distinctProblems(errors.Join(newErr, oldErr, hidden, otherClusterChanges(before, after))); err != nil {
+	if err := distinctProblems(errors.Join(newErr, oldErr, hidden)); err != nil {
 		return c, err
 	}
 	c.Before.Topics = before.existing(c.Before, after)
@@ -80,17 +80,11 @@ func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
 	if len(c.Before.Topics)+len(c.After.Topics) == 0 && !before.hasBrokers() && !after.hasBrokers() {
 		return c, InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
 	}
-	settled := map[string]bool{}
-	for _, d := range c.Departures {
-		if d.Outcome.Destroys() || d.Outcome.IsRefusal() || d.Outcome == Unaltered && d.Pool == "" {
-			settled[d.Topic] = true
-		}
-	}
-	c.Departures = append(c.Departures, c.refusals(settled)...)
+	c.Departures = append(c.Departures, c.refusals()...)
 	stays := func(topic string) bool {
 		return before.declared.topics[topic] != nil && after.declared.topics[topic] != nil
 	}
-	overridden, disagreement := overrides(oldValues, newValues, common, stays)
+	overridden, disagreement := overrides(defined, common, stays)
 	lost := lostStorage(before.Inventory, after.Inventory, paired.old, cluster.BrokersOf(c.After.Description).Balanced)
 	unread := unaccounted(resources)
 	oneSided, twoSided := splitNotices(before.noticesOf(c.Before), after.noticesOf(c.After))
@@ -98,7 +92,7 @@ func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
 	unnamed := without(s.GapsOf(oneSided, Plan{}), func(g gap.Gap) bool {
 		return slices.ContainsFunc(unread, func(named gap.Gap) bool { return baseName(named.Of) == baseName(g.Of) })
 	})
-	c.Gaps = slices.Concat(stale, unread, ignored, unresolved, overridden, lost, unnamed)
+	c.Gaps = slices.Concat(stale, unread, ignored, overridden, lost, unnamed)
 	if planned == nil {
 		c.Gaps = append(c.Gaps, serviceChanges(before.Inventory, after.Inventory)...)
 	}

@@ -57,7 +57,7 @@ func (p *pairing) changes() (all []*resourceChange) {
 
 // fields returns the fields that differ, sorted by their paths.
 func (c *resourceChange) fields() (changed []fieldChange) {
-	all := map[string]*fieldChange{}
+	paths := map[string][]string{}
 	valuesOf := func(parts []*inventory.Resource) map[string][]string {
 		values := map[string][]string{}
 		for _, r := range parts {
@@ -65,7 +65,7 @@ func (c *resourceChange) fields() (changed []fieldChange) {
 			for _, f := range r.Fields {
 				key := strings.Join(f.Path, "\n")
 				own[key] = strings.TrimPrefix(own[key]+"\n"+f.Value, "\n")
-				all[key] = &fieldChange{path: f.Path}
+				paths[key] = f.Path
 			}
 			for key, value := range own {
 				values[key] = append(values[key], value)
@@ -74,10 +74,8 @@ func (c *resourceChange) fields() (changed []fieldChange) {
 		return values
 	}
 	old, now := valuesOf(c.old), valuesOf(c.now)
-	for _, key := range slices.Sorted(maps.Keys(all)) {
-		f := *all[key]
-		f.old = distinct(old[key])
-		f.now = distinct(now[key])
+	for _, key := range slices.Sorted(maps.Keys(paths)) {
+		f := fieldChange{path: paths[key], old: distinct(old[key]), now: distinct(now[key])}
 		if !slices.Equal(f.old, f.now) {
 			f.Place = c.placeOf(f)
 			changed = append(changed, f)
@@ -128,10 +126,9 @@ func unaccounted(changes []*resourceChange) (gaps []gap.Gap) {
 // fieldGaps returns one gap for each file with changed fields of a resource. It names the first of them.
 func fieldGaps(r *inventory.Resource, fields []fieldChange) (gaps []gap.Gap) {
 	for _, f := range fields {
-		if slices.ContainsFunc(gaps, func(g gap.Gap) bool { return g.Of == f.File }) {
-			continue
+		if !slices.ContainsFunc(gaps, func(g gap.Gap) bool { return g.Of == f.File }) {
+			gaps = append(gaps, gap.Gap{Missing: f.describe(r), Of: f.File, Next: NextStep(r.Tool)})
 		}
-		gaps = append(gaps, gap.Gap{Missing: f.describe(r), Of: f.File, Next: NextStep(r.Tool)})
 	}
 	return gaps
 }

@@ -32,10 +32,14 @@ func (n names) endsPath(path []string) bool {
 // alterations are the changes of a topic that some tools make in place, and others refuse, skip or make by replacing it.
 type alterations struct{ replication, removedConfig bool }
 
+// listOfTopics stands for the tools that reconcile a list of topics, such as topicctl.
+const listOfTopics = "list" //text:no
+
 // inPlace has what is known, by tool or by Terraform's resource type. All of them set configs and add partitions.
 //
 //text:no
 var inPlace = map[string]alterations{
+	listOfTopics:        {removedConfig: true},
 	"strimzi":           {replication: true, removedConfig: true},
 	"kafka_topic":       {replication: true, removedConfig: true},
 	"aiven_kafka_topic": {replication: true},
@@ -112,8 +116,7 @@ func isHarmless(tool inventory.Tool, f fieldChange) bool {
 		return harmlessAnnotations[strings.ToLower(last)]
 	}
 	if last == "bootstrap_servers" { // it is the same cluster if one address stays
-		now := strings.Fields(strings.Join(f.now, " "))
-		return slices.ContainsFunc(strings.Fields(strings.Join(f.old, " ")), func(address string) bool { return slices.Contains(now, address) })
+		return len(f.removedItems()) < len(itemsOf(f.old))
 	}
 	if affectsSize(last) && strings.Contains(last, ".") {
 		return false
@@ -147,9 +150,7 @@ func isHarmlessSetting(key string, f fieldChange) bool {
 	case known:
 		return row.Followed || row.Group == calc.NoEffect || row.Key == "remote.log.delete.on.disable"
 	case growingSets[key]:
-		old := strings.Split(strings.Join(f.old, ","), ",")
-		now := strings.Split(strings.Join(f.now, ","), ",")
-		return !slices.ContainsFunc(old, func(v string) bool { return !slices.Contains(now, v) })
+		return f.old != nil && len(f.removedItems()) == 0
 	}
 	return harmlessSettings[key] || hasHarmlessWord(key)
 }

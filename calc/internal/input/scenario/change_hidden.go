@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -31,6 +32,18 @@ type subject struct {
 	// name is that of a document's alternatives, and number tells those of the same name apart.
 	name   string
 	number int
+	// isForeign reports that name is a resource of a cluster that is not read. Its value is its text.
+	isForeign bool
+}
+
+// subjectOf returns a setting of a topic, or the default that a broker's key sets.
+func subjectOf(topic, key string) subject {
+	if topic != "" {
+		return subject{topic: topic, key: key}
+	}
+	row, _, _ := calc.SettingOf(key)
+	key = cmp.Or(row.Key, key)
+	return subject{key: key, name: "the default " + key}
 }
 
 func (s subject) String() string {
@@ -46,12 +59,36 @@ func (s subject) String() string {
 // isDeclaration reports whether the values are full declarations of a topic. Two that differ are never meant for one cluster.
 func (s subject) isDeclaration() bool { return s.topic != "" && s.key == "" }
 
-// definitions has the values that the files of a side give each subject. The one that applies is the last.
-type definitions map[subject][]inventory.Setting
+// definition has the values that the files of each side give a subject. The one that applies is the last.
+type definition struct {
+	subject
+	old, now []inventory.Setting
+}
+
+// definitionsOf returns what either side defines. A topic's declaration comes before its keys.
+func definitionsOf(before, after *side) (all []definition) {
+	old, now := before.definitions(), after.definitions()
+	both := maps.Clone(old)
+	maps.Copy(both, now)
+	for about := range both {
+		all = append(all, definition{about, old[about], now[about]})
+	}
+	slices.SortFunc(all, func(a, b definition) int {
+		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.name, b.name), cmp.Compare(a.key, b.key), a.number-b.number)
+	})
+	return all
+}
+
+func (d definition) changes() bool { return !slices.EqualFunc(d.old, d.now, sameValue) }
+
+// last returns the value that applies on the new side, or else on the old one.
+func (d definition) last() inventory.Setting {
+	return slices.Concat(d.old, d.now)[len(d.old)+len(d.now)-1]
+}
 
 // definitions returns what the side's own files define.
-func (s *side) definitions() definitions {
-	all := definitions{}
+func (s *side) definitions() map[subject][]inventory.Setting {
+	all := map[subject][]inventory.Setting{}
 	for _, f := range s.files {
 		d := f.Document
 		if !s.own[f.Name] || d == nil || d.Err != nil {
@@ -70,6 +107,12 @@ func (s *side) definitions() definitions {
 			}
 			all[about] = append(all[about], values...)
 		}
+		lines := sync.OnceValue(func() []string { return strings.Split(s.text(f.Name), "\n") })
+		for _, w := range d.Warnings {
+			if w.Kind == kafkaconf.OtherCluster {
+				add(subject{name: w.Subject, isForeign: true}, "", resourceText(lines(), int(w.Line)), w.Line)
+			}
+		}
 		for _, p := range d.Pools {
 			if p.Brokers > 0 {
 				add(subject{key: "brokers", name: "the broker count of " + p.Name}, "", strconv.FormatInt(p.Brokers, 10), p.Line)
@@ -78,11 +121,14 @@ func (s *side) definitions() definitions {
 				add(subject{key: "disk", name: "the storage of " + p.Name}, "", fmt.Sprint(p.Volumes), p.Line)
 			}
 		}
+		for _, p := range d.Unresolved {
+			add(subjectOf(p.Topic, p.Key), p.Key, p.Value, p.Line)
+		}
 		if d.Config == nil {
 			continue
 		}
 		for key, v := range brokerDefaults(d.Config.Read.Broker) {
-			add(subject{key: key, name: "the default " + key}, v.Key, v.Value, v.Line)
+			add(subjectOf("", key), v.Key, v.Value, v.Line)
 		}
 		for _, t := range d.Config.Read.Topics {
 			for key, count := range map[string]*int64{"partitions": t.Partitions, "replication.factor": t.Replication} {
@@ -103,15 +149,26 @@ func (s *side) definitions() definitions {
 	return all
 }
 
+// resourceText returns the YAML document or the Terraform block that starts at a line, without its spacing and its comment lines.
+func resourceText(lines []string, first int) string {
+	var text strings.Builder
+	for _, line := range lines[min(max(first, 1), len(lines))-1:] {
+		if strings.HasPrefix(line, "---") || strings.HasPrefix(line, "}") {
+			break
+		}
+		if plain := strings.Join(strings.Fields(line), ""); plain != "" && plain[0] != '#' {
+			text.WriteString("\n" + plain)
+		}
+	}
+	return text.String()
+}
+
 // brokerDefaults returns the setting that decides each topic default, by the topic's key.
 func brokerDefaults(broker map[string]kafkaconf.Value) map[string]inventory.Setting {
 	all := map[string]inventory.Setting{}
 	for key, v := range broker {
 		row, _, _ := calc.SettingOf(key)
-		if !affectsSize(key) {
-			continue
-		}
-		if old, ok := all[row.Key]; !ok || synonymRank(key) < synonymRank(old.Key) {
+		if old, ok := all[row.Key]; affectsSize(key) && (!ok || synonymRank(key) < synonymRank(old.Key)) {
 			all[row.Key] = inventory.Setting{Key: key, Value: key + "=" + v.String(), Place: inventory.Place{Line: v.Line()}}
 		}
 	}
@@ -126,34 +183,15 @@ func synonymRank(key string) int {
 	return 0
 }
 
-func (d definitions) subjects() []subject {
-	return slices.SortedFunc(maps.Keys(d), func(a, b subject) int {
-		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.name, b.name), cmp.Compare(a.key, b.key), a.number-b.number)
-	})
-}
-
-// hiddenChanges returns a problem for each changed value that another one overrides.
-func hiddenChanges(old, now definitions) error {
+// hiddenChanges returns a problem for each topic or other subject whose change the answer would not show.
+func hiddenChanges(all []definition) error {
 	var problems []error
-	both, reported := maps.Clone(old), map[string]bool{}
-	maps.Copy(both, now)
-	for _, about := range both.subjects() {
-		changed, winner, hidden := hiddenChange(old[about], now[about])
-		verb := "overrides it"
-		for _, values := range [][]inventory.Setting{now[about], old[about]} {
-			if i := firstOverridden(values); i >= 0 && !hidden && about.isDeclaration() && !slices.EqualFunc(old[about], now[about], sameValue) {
-				changed = values[len(values)-1]
-				winner = values[i]
-				hidden = true
-				verb = "declares it differently"
-			}
-		}
-		// A declaration comes before its keys, which would repeat it.
-		name := cmp.Or(about.topic, about.name)
-		if hidden && !reported[name] && len(problems) < maxHidden {
+	reported := map[string]bool{}
+	for _, d := range all {
+		name := cmp.Or(d.topic, d.name)
+		if at, text := d.hiddenChange(); text != "" && !reported[name] && len(problems) < maxHidden {
 			reported[name] = true
-			problems = append(problems, &cluster.Problem{Place: cluster.Place{File: changed.File, Line: int(changed.Line)}, Topic: about.topic,
-				Text: fmt.Sprintf("%s changes, but %s %s; %s", about, strings.TrimSuffix(winner.Prefix(""), ": "), verb, oneEnvironment)})
+			problems = append(problems, &cluster.Problem{Place: cluster.Place{File: at.File, Line: int(at.Line)}, Topic: d.topic, Text: text})
 		}
 	}
 	return errors.Join(problems...)
@@ -166,9 +204,12 @@ func firstOverridden(values []inventory.Setting) int {
 	return slices.IndexFunc(values, func(v inventory.Setting) bool { return !sameValue(v, values[len(values)-1]) })
 }
 
-// hiddenChange returns a value that is added, removed or changed without that showing in the value that applies.
-func hiddenChange(old, now []inventory.Setting) (changed, winner inventory.Setting, hidden bool) {
-	removed, added := old, now
+// hiddenChange describes a value that is added, removed or changed without that showing in the value that applies.
+func (d definition) hiddenChange() (changed inventory.Setting, text string) {
+	if d.isForeign && d.changes() {
+		return d.last(), fmt.Sprintf("%s changes, but belongs to a cluster that is not compared; specify the files of one cluster at a time", d)
+	}
+	removed, added := d.old, d.now
 	for len(removed) > 0 && len(added) > 0 && removed[len(removed)-1].Value == added[len(added)-1].Value {
 		removed = removed[:len(removed)-1]
 		added = added[:len(added)-1]
@@ -176,33 +217,36 @@ func hiddenChange(old, now []inventory.Setting) (changed, winner inventory.Setti
 	for len(removed) > 0 && len(added) > 0 && removed[0].Value == added[0].Value {
 		removed, added = removed[1:], added[1:]
 	}
-	stays := len(old) > 0 && len(now) > 0 && old[len(old)-1].Value == now[len(now)-1].Value
-	for _, side := range [][2][]inventory.Setting{{added, now}, {removed, old}} {
-		for _, changed := range side[0] {
-			if winner := side[1][len(side[1])-1]; stays || changed.Value != winner.Value {
-				return changed, winner, true
+	stays := d.old != nil && d.now != nil && sameValue(d.old[len(d.old)-1], d.last())
+	place := func(v inventory.Setting) string { return strings.TrimSuffix(v.Prefix(""), ": ") }
+	for _, side := range []struct{ changed, all []inventory.Setting }{{added, d.now}, {removed, d.old}} {
+		for _, changed := range side.changed {
+			if winner := side.all[len(side.all)-1]; stays || !sameValue(changed, winner) {
+				return changed, fmt.Sprintf("%s changes, but %s overrides it; %s", d, place(winner), oneEnvironment)
 			}
 		}
+		if i := firstOverridden(side.all); i >= 0 && d.isDeclaration() && d.changes() {
+			return side.all[len(side.all)-1], fmt.Sprintf("%s changes, but %s declares it differently; %s", d, place(side.all[i]), oneEnvironment)
+		}
 	}
-	return changed, winner, false
+	return changed, ""
 }
 
 // overrides returns a gap for each changed value that a setting overrides, and one for a value on which the files disagree.
 // stays reports whether both sides declare a topic, so that to add or remove one of its configs is a change too.
-func overrides(old, now definitions, settings []calc.Pair, stays func(topic string) bool) (gaps, disagreement []gap.Gap) {
-	both := maps.Clone(old)
-	maps.Copy(both, now)
-	for _, about := range both.subjects() {
-		values := now[about]
-		last := both[about][len(both[about])-1]
-		i := firstOverridden(values)
-		changes := (old[about] != nil && values != nil || stays(about.topic)) && !slices.EqualFunc(old[about], values, sameValue)
-		switch typed := about.key != "" && hasKey(settings, about.key, about.topic+":"+about.key, last.Key); {
+func overrides(all []definition, settings []calc.Pair, stays func(topic string) bool) (gaps, disagreement []gap.Gap) {
+	for _, d := range all {
+		i := firstOverridden(d.now)
+		changes := (d.old != nil && d.now != nil || stays(d.topic)) && d.changes()
+		switch typed := d.key != "" && hasKey(settings, d.key, d.topic+":"+d.key, d.last().Key); {
 		case typed && changes && len(gaps) < maxHidden:
-			gaps = append(gaps, gap.Gap{Missing: fmt.Sprintf("the effect of changing %s, which your setting overrides", about), Next: gap.Do("remove the setting " + about.key)})
+			gaps = append(gaps, gap.Gap{
+				Missing: fmt.Sprintf("the effect of changing %s, which your setting overrides", d),
+				Next:    gap.Do(fmt.Sprintf("remove the setting %s, and state both values in the files", d.key)),
+			})
 		case !typed && i >= 0 && disagreement == nil:
 			disagreement = []gap.Gap{{
-				Missing: fmt.Sprintf("%s in %s, which %s overrides", about, values[i].File, last.File),
+				Missing: fmt.Sprintf("%s in %s, which %s overrides", d, d.now[i].File, d.last().File),
 				Next:    gap.Do("specify only the files of one environment, or render them first"),
 			}}
 		}

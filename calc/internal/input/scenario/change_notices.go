@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 
@@ -69,21 +70,17 @@ var terraformInput = regexp.MustCompile(`\.(?:tf|tfvars|hcl|tofu)(?:\.json)?$`) 
 
 // warningsOf returns the warnings of the new side s, and those of the old one that differ in more than their place.
 func (s *side) warningsOf(before, after *Cluster) (warnings []string) {
-	seen := map[string]bool{}
+	shownBy := map[string]*Cluster{}
 	for _, c := range []*Cluster{after, before} {
-		var texts []string
 		for i, warning := range c.Warnings {
 			n := inventory.Notice{Text: warning}
 			if i < len(c.Notices) {
 				n = c.Notices[i]
 			}
-			if !seen[n.Text] && !s.overridesRunning(n) {
+			if cmp.Or(shownBy[n.Text], c) == c && !s.overridesRunning(n) {
 				warnings = append(warnings, warning)
-				texts = append(texts, n.Text)
+				shownBy[n.Text] = c
 			}
-		}
-		for _, text := range texts {
-			seen[text] = true
 		}
 	}
 	return warnings

@@ -55,8 +55,7 @@ func (c *topicChange) follow(r *inventory.Resource) []Departure {
 	case slices.Contains(r.Actions, "delete") && (isDeclared || slices.Contains(r.Actions, "create")):
 		return []Departure{{Outcome: Replaced, Tool: r.Tool, Topic: r.Topic}}
 	case slices.Contains(r.Actions, "forget") && !isDeclared && c.oldTopics[r.Topic] != nil:
-		c.keep(r.Topic)
-		return []Departure{{Outcome: Retained, Tool: r.Tool, Topic: r.Topic}}
+		return c.keep(r, Retained)
 	case r.Tool == inventory.ToolStrimzi: // the plan only changes the manifest
 		return c.alter(r.Topic, r)
 	}

@@ -14,19 +14,24 @@ import (
 // This file passes a change through the checks of Kafka and of the service that the files name. What they refuse on the old
 // side too is not due to the change.
 
-// refusals returns a departure for each refused change of a topic or of the brokers. settled are the topics to leave out.
-func (c *Change) refusals(settled map[string]bool) (departures []Departure) {
-	service, _ := provider.ServiceOf(cmp.Or(c.after.ServiceID, c.after.Inventory.Service)) // nil is Apache Kafka
-	changed := c.changedTopics()
-	if service == nil && len(changed) == 0 {
-		return nil
+// refusals returns a departure for each refused change of a topic or of the brokers, unless another departure has settled it.
+func (c *Change) refusals() (departures []Departure) {
+	settled := map[string]bool{} // "" stands for the brokers
+	for _, d := range c.Departures {
+		if d.Outcome.Destroys() || d.Outcome.IsRefusal() || d.Outcome == Unaltered && d.Pool == "" {
+			settled[d.Topic] = true
+		}
 	}
+	service, _ := provider.ServiceOf(cmp.Or(c.after.ServiceID, c.after.Inventory.Service)) // nil is Apache Kafka
 	old := c.before.Service(service, nil).Request
 	now := c.after.Service(service, nil).Request
+	old.Service = withoutUsageRules(service)
+	now.Service = old.Service
 	oldTopics := map[string][]provider.Topic{}
 	for _, t := range old.Topics {
 		oldTopics[t.Name] = []provider.Topic{t}
 	}
+	changed := c.changedTopics()
 	for _, t := range now.Topics {
 		if !changed[t.Name] || settled[t.Name] {
 			continue
@@ -36,17 +41,26 @@ func (c *Change) refusals(settled map[string]bool) (departures []Departure) {
 			guessService(&is)
 		}
 		if reason := newRefusal(was, is, t.Name); reason != "" {
-			departures = append(departures, Departure{Outcome: Rejected, Topic: t.Name, Reason: reason})
+			departures = append(departures, Departure{Outcome: Rejected, Topic: t.Name, Cause: reason})
 		}
 	}
-	if service == nil {
-		return departures
+	if service != nil {
+		c.requests = []provider.Request{old, now}
 	}
-	c.requests = []provider.Request{old, now}
 	if reason := c.Refusal(); reason != "" && !settled[""] {
-		departures = append(departures, Departure{Outcome: Rejected, Pool: service.Name, Reason: reason})
+		departures = append(departures, Departure{Outcome: Rejected, Pool: service.Name, Cause: reason})
 	}
 	return departures
+}
+
+// withoutUsageRules returns a service that does not judge how full its disks get. That refuses no change, and would place the replicas.
+func withoutUsageRules(service *provider.Service) *provider.Service {
+	if service == nil {
+		return nil
+	}
+	own := *service
+	own.Rules = without(own.Rules, func(r provider.Rule) bool { return r.Ladder != nil || r.Staircase != nil })
+	return &own
 }
 
 // Refusal returns why the service refuses the new brokers with some more settings, such as brokers=4, or "".
@@ -66,28 +80,28 @@ func (c *Change) Refusal(settings ...string) string {
 	return newRefusal(old, now, "")
 }
 
-// changedTopics returns the topics whose declarations are new or differ.
+// changedTopics reports for each declared topic whether it is new or differs.
 func (c *Change) changedTopics() map[string]bool {
 	changed := map[string]bool{}
 	oldKeys := unknownConfigs(c.before.Inventory)
 	newKeys := unknownConfigs(c.after.Inventory)
 	old := topicsByName(c.before.Inventory)
 	for name, t := range topicsByName(c.after.Inventory) {
-		if d := c.after.declared.topics[name]; d == nil || showsRunningCluster(d.file.Format) {
-			continue
-		}
-		if old[name] == nil || !sameTopic(old[name], t) || !slices.Equal(oldKeys[name], newKeys[name]) {
-			changed[name] = true
+		if d := c.after.declared.topics[name]; d != nil && !showsRunningCluster(d.file.Format) {
+			changed[name] = old[name] == nil || !sameTopic(old[name], t) || !slices.Equal(oldKeys[name], newKeys[name])
 		}
 	}
 	return changed
 }
 
-// withTopics returns a request with the service and the options of another.
+// withTopics returns a request with the service and the options of another. Self-managed Kafka refuses no disk size, so that is
+// left out, for the reason in [withoutUsageRules].
 func withTopics(r provider.Request, topics ...provider.Topic) provider.Request {
 	own := provider.Request{Service: r.Service, Topics: topics}
 	for _, option := range r.Given() {
-		_ = own.Set(option.Key, option.Value) // the other request has accepted it
+		if option.Key != "disk" || r.Service != nil && !r.Service.Fills {
+			_ = own.Set(option.Key, option.Value) // the other request has accepted it
+		}
 	}
 	return own
 }

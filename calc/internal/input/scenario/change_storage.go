@@ -16,14 +16,11 @@ import (
 
 // keepPoolOrder puts the old pools first and in their old order, so that added ones do not take the IDs of their brokers.
 func (s *side) keepPoolOrder(before *side) {
-	old := before.Inventory.Pools
-	position := func(p inventory.Pool) int {
-		if i := slices.IndexFunc(old, func(o inventory.Pool) bool { return o.Name == p.Name }); i >= 0 {
-			return i
-		}
-		return len(old)
+	rank := map[string]int{} // below 0 for the old pools
+	for i, p := range slices.Backward(before.Inventory.Pools) {
+		rank[p.Name] = i - len(before.Inventory.Pools)
 	}
-	slices.SortStableFunc(s.Inventory.Pools, func(a, b inventory.Pool) int { return position(a) - position(b) })
+	slices.SortStableFunc(s.Inventory.Pools, func(a, b inventory.Pool) int { return rank[a.Name] - rank[b.Name] })
 }
 
 // refuseStorage gives each pool whose change of storage is refused its old volumes. A volume that the change shrinks has the
@@ -121,7 +118,7 @@ func refusalOf(pool string, changes []*resourceChange) (d Departure, refused boo
 		d.Tool = c.resource().Tool
 		if fields := c.fields(); fields != nil {
 			worst := slices.MinFunc(fields, func(a, b fieldChange) int { return cmp.Compare(a.claimEdit(), b.claimEdit()) })
-			d.Field = shown(pathText(worst.path))
+			d.Cause = shown(pathText(worst.path))
 			d.Edit = worst.claimEdit()
 			return d, true
 		}

@@ -1,8 +1,8 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/partsize/partsize/calc/inventory"
@@ -16,13 +16,13 @@ type Departure struct {
 	Outcome     Outcome
 	Tool        inventory.Tool
 	Topic, Pool string // one of them
-	// From and To are the old and the new address of a Renamed topic, or its old and new name.
+	// From and To are the old and the new address of a Renamed topic. To is also the new name of a topic.
 	From, To string
 	// LeavesState reports that the new resource of a Renamed topic is in another state of Terraform, or another tool's.
 	LeavesState bool
-	Field       string    // that makes the tool refuse a change of storage
-	Edit        ClaimEdit // what Field does to a volume claim
-	Reason      string    // a sentence that says why a change is Rejected
+	// Cause is the field that makes the tool refuse a change of storage, or a sentence that says why a change is Rejected.
+	Cause string
+	Edit  ClaimEdit // what that field does to a volume claim
 }
 
 // Outcome is what a tool does instead.
@@ -129,11 +129,9 @@ func (c *topicChange) apply(name string) []Departure {
 	case !isDropped || isDeclared && old.Retained:
 		return c.alter(name, now)
 	case old.Retained:
-		c.keep(name)
-		return []Departure{{Outcome: Retained, Tool: old.Tool, Topic: name}}
+		return c.keep(old, Retained)
 	case c.protected[blockOf(old)]:
-		c.keep(name)
-		return []Departure{{Outcome: Protected, Tool: old.Tool, Topic: name}}
+		return c.keep(old, Protected)
 	case isDeclared:
 		d := Departure{Outcome: Renamed, Tool: old.Tool, Topic: name, From: shown(old.Address), To: shown(now.Address), LeavesState: old.Root != now.Root}
 		if old.Root != "" {
@@ -149,23 +147,25 @@ func (c *topicChange) apply(name string) []Departure {
 	switch {
 	case successor == "" || old.Address == "" || c.oldTopics[successor] != nil:
 	case old.Tool == inventory.ToolStrimzi:
-		c.keep(name)
-		return []Departure{{Outcome: NameRefused, Tool: old.Tool, Topic: name, From: name, To: successor}}
+		refused := c.keep(old, NameRefused)
+		refused[0].To = successor
+		return refused
 	case old.Tool == inventory.ToolTerraform:
-		return []Departure{{Outcome: NameReplaced, Tool: old.Tool, Topic: name, From: name, To: successor}}
+		return []Departure{{Outcome: NameReplaced, Tool: old.Tool, Topic: name, To: successor}}
 	}
 	return nil
 }
 
-// keep gives the new side a topic as it was.
-func (c *topicChange) keep(name string) {
+// keep gives the new side the topic of a resource as it was, and returns that departure.
+func (c *topicChange) keep(r *inventory.Resource, o Outcome) []Departure {
 	inv := c.after.Inventory
-	if i, exists := c.position[name]; exists {
-		inv.Topics[i] = *c.oldTopics[name]
+	if i, exists := c.position[r.Topic]; exists {
+		inv.Topics[i] = *c.oldTopics[r.Topic]
 	} else {
-		inv.Topics = append(inv.Topics, *c.oldTopics[name])
+		inv.Topics = append(inv.Topics, *c.oldTopics[r.Topic])
 	}
-	c.after.declared.topics[name] = c.before.declared.topics[name]
+	c.after.declared.topics[r.Topic] = c.before.declared.topics[r.Topic]
+	return []Departure{{Outcome: o, Tool: r.Tool, Topic: r.Topic}}
 }
 
 // alter applies the change of a topic that keeps its resource r, which may be nil.
@@ -177,15 +177,13 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 	if !exists || declared == nil || c.oldTopics[name] == nil || r == nil && declared.file.Format != kafkaconf.FormatYAML {
 		return nil // a listing shows what has happened
 	}
-	known := alterations{removedConfig: true} // of the tools that reconcile a list of topics
-	if r == nil {
-		r = &inventory.Resource{}
-	} else {
-		known = inPlace[kindOf(r)]
-	}
+	r = cmp.Or(r, &inventory.Resource{Tool: listOfTopics})
+	known := inPlace[kindOf(r)]
 	old, now := c.oldTopics[name], &c.after.Inventory.Topics[i]
 	depart := func(o Outcome) { departures = append(departures, Departure{Outcome: o, Tool: r.Tool, Topic: name}) }
-	if written := *now; c.ignore(old, now, r.Ignored) && !sameTopic(&written, now) {
+	written := *now
+	c.ignore(old, now, r.Ignored)
+	if !sameTopic(&written, now) {
 		depart(Ignored)
 	}
 	if r.Unmanaged {
@@ -197,8 +195,7 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 	switch {
 	case difference(old.Partitions, now.Partitions) >= 0:
 	case r.Protected:
-		c.keep(name)
-		depart(Protected)
+		return c.keep(r, Protected)
 	case r.Tool == inventory.ToolTerraform:
 		depart(Recreated)
 	case r.Tool == inventory.ToolStrimzi:
@@ -224,13 +221,9 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 	return departures
 }
 
-// ignore gives some keys of a topic their old values. The keys are as in [inventory.Resource.Ignored]. It reports whether
-// there are any.
-func (c *topicChange) ignore(old, now *inventory.Topic, keys []string) bool {
-	declared, wasDeclared := c.after.declared.topics[now.Name], c.before.declared.topics[now.Name]
-	if len(keys) == 0 || declared == nil {
-		return false
-	}
+// ignore gives some keys of a topic their old values. The keys are as in [inventory.Resource.Ignored].
+func (c *topicChange) ignore(old, now *inventory.Topic, keys []string) {
+	declared := c.after.declared.topics[now.Name]
 	if slices.Contains(keys, "partitions") {
 		now.Partitions = old.Partitions
 		declared.partitions = 0 // so the replicas of the running cluster stay
@@ -239,23 +232,14 @@ func (c *topicChange) ignore(old, now *inventory.Topic, keys []string) bool {
 		now.Replication = old.Replication
 	}
 	isIgnored := func(key string) bool { return slices.Contains(keys, key) || slices.Contains(keys, "config") }
-	settings := map[string]inventory.Setting{}
-	for _, s := range now.Settings {
-		if !isIgnored(s.Key) {
-			settings[s.Key] = s
-		}
-	}
+	now.Settings = without(now.Settings, func(s inventory.Setting) bool { return isIgnored(s.Key) })
 	for _, s := range old.Settings {
 		if isIgnored(s.Key) {
-			settings[s.Key] = s
-			declared.keys[s.Key] = wasDeclared != nil && wasDeclared.keys[s.Key]
+			now.Settings = append(now.Settings, s)
+			declared.keys[s.Key] = c.before.declared.sets(now.Name, s.Key)
 		}
 	}
-	now.Settings = nil
-	for _, key := range slices.Sorted(maps.Keys(settings)) {
-		now.Settings = append(now.Settings, settings[key])
-	}
-	return true
+	slices.SortFunc(now.Settings, func(a, b inventory.Setting) int { return cmp.Compare(a.Key, b.Key) })
 }
 
 // difference returns by how much a count grows, or 0 if a side does not specify it.

@@ -14,24 +14,36 @@ import (
 // holds reports whether a test holds from each old value to each new one. The elements of lists are compared by position, and
 // a side without a value has "".
 func (f fieldChange) holds(test func(old, now string) bool) bool {
-	only := func(values, others []string) []string {
-		own := without(values, func(v string) bool { return slices.Contains(others, v) })
-		if len(own) == 0 {
-			own = values
-		}
-		if len(own) == 0 {
-			return []string{""}
-		}
-		return own
-	}
-	for _, old := range only(f.old, f.now) {
-		for _, now := range only(f.now, f.old) {
+	for _, old := range ownValues(f.old, f.now) {
+		for _, now := range ownValues(f.now, f.old) {
 			if !slices.EqualFunc(strings.Split(old, "\n"), strings.Split(now, "\n"), test) {
 				return false
 			}
 		}
 	}
 	return true
+}
+
+// ownValues returns the values that the other side lacks, or else all.
+func ownValues(values, others []string) []string {
+	if own := except(values, others); len(own) > 0 {
+		return own
+	}
+	if len(values) == 0 {
+		return []string{""}
+	}
+	return values
+}
+
+func except(values, others []string) []string {
+	return without(values, func(v string) bool { return slices.Contains(others, v) })
+}
+
+// removedItems returns the items of a list, such as log.dirs, that only the old side has.
+func (f fieldChange) removedItems() []string { return except(itemsOf(f.old), itemsOf(f.now)) }
+
+func itemsOf(values []string) []string {
+	return strings.Fields(strings.ReplaceAll(strings.Join(values, ","), ",", " "))
 }
 
 // isUpgrade reports whether a version, or the tag of the same image, does not fall. A version may also be pinned or left open.

@@ -62,7 +62,6 @@ type Trend uint8
 const (
 	Differs Trend = iota // in an unknown direction
 	Added
-	Removed
 	Grows
 	Shrinks
 	KeepsSize
@@ -76,8 +75,8 @@ type Topic struct {
 	Name     string
 	Trend    Trend
 	Ratio    int64    // of the sizes or retention times, in thousandths; 0 if unknown
-	Figure   string   // of an added or removed topic, such as "397 GiB limit"
 	Settings []string // such as "retention.ms 1 d → 7 d"
+	Figure   string   // of an added topic, such as "397 GiB limit"
 }
 
 // Phrase returns words such as "invoices grows 7 times (retention.ms 1 d → 7 d)".
@@ -85,14 +84,13 @@ func (t Topic) Phrase(w brief.Words) brief.Phrase {
 	p := w.Say([...]string{
 		Differs:     "%[1]s changes",
 		Added:       "%[1]s is added",
-		Removed:     "%[1]s is removed",
 		Grows:       "%s grows%s",
 		Shrinks:     "%s shrinks%s",
 		KeepsSize:   "%[1]s needs the same disk space",
 		KeepsLonger: "the retention time of %s grows%s, within its size limit",
 		LosesLimit:  "%[1]s loses its limit",
 		GetsLimit:   "%[1]s gets a limit",
-	}[t.Trend], t.Name, ByHowMuch(t.Ratio))
+	}[t.Trend], t.Name, byHowMuch(t.Ratio))
 	if t.Figure != "" {
 		return w.Say("%s (%s)", p, t.Figure)
 	}
@@ -134,9 +132,6 @@ func (t Total) Phrase(w brief.Words) brief.Phrase {
 	}
 	if t.OfOthers {
 		subject = w.Say("%s of the other topics", subject)
-	}
-	if t.Before == t.After {
-		return w.Say("%s stays at %s", subject, t.After)
 	}
 	return w.Say("%s %s (%s → %s)", subject, Signed(w.Units, t.After-t.Before), t.Before, t.After)
 }
@@ -309,8 +304,8 @@ func Signed(u format.Units, b calc.Bytes) string {
 	return u.Size(b)
 }
 
-// ByHowMuch completes "grows" or "shrinks" with a ratio, in thousandths. 0 is an unknown one.
-func ByHowMuch(ratio int64) string {
+// byHowMuch completes "grows" or "shrinks" with a ratio, in thousandths. 0 is an unknown one.
+func byHowMuch(ratio int64) string {
 	switch {
 	case ratio == 0 || ratio == 1000:
 		return ""

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
@@ -14,40 +13,24 @@ import (
 
 // This file has the changes to the cluster itself, which matter also if the files declare no topic.
 
-// brokerKeys are the keys of [Result.Cluster] that are not topic defaults. disk is the smallest storage of a broker. The last
-// one is listed only if no other one is.
-var brokerKeys = [...]string{"brokers", "disk", "volumes", "racks", "disk.total"}
-
-// clusterChanges returns the differences in the brokers, and then those in the settings that topics inherit.
-func clusterChanges(before, after *side) (all []Setting) {
-	old, now := before.brokers(), after.brokers()
-	for i, key := range brokerKeys {
-		if old[i] != now[i] && old[i] > 0 && now[i] > 0 && (all == nil || i < len(brokerKeys)-1) {
-			all = append(all, Setting{key, strconv.FormatInt(old[i], 10), strconv.FormatInt(now[i], 10)})
+// brokerChanges returns the differences in the brokers. disk is the smallest storage of a broker.
+func brokerChanges(before, after *side) (all []changes.Brokers) {
+	old := cluster.BrokersOf(before.Description)
+	now := cluster.BrokersOf(after.Description)
+	add := func(key string, isKnown bool, from, to int64) {
+		if isKnown && from != to && from > 0 && to > 0 {
+			all = append(all, changes.Brokers{Key: key, Before: from, After: to})
 		}
 	}
-	return append(all, changedSettings(before.defaults, after.defaults)...)
-}
-
-// brokers returns the values of brokerKeys, with 0 for an unknown one.
-func (s *side) brokers() [len(brokerKeys)]int64 {
-	var count, racks, volumes int
-	var smallest, total calc.Bytes
-	for _, b := range s.Brokers {
-		disk := diskOf(b)
-		total = intmath.Add(total, disk)
-		if disk > 0 && (smallest == 0 || disk < smallest) {
-			smallest = disk
-			volumes = len(b.Dirs)
-		}
+	counted := !before.BrokersAssumed() && !after.BrokersAssumed()
+	add("brokers", counted, int64(len(old.Brokers)), int64(len(now.Brokers)))
+	if old.Disk() > 0 && now.Disk() > 0 {
+		add("disk", true, int64(old.Disk()), int64(now.Disk()))
+		add("volumes", true, int64(old.FewestDirs()), int64(now.FewestDirs()))
 	}
-	if s.BrokersAssumed() {
-		total = 0
-	} else {
-		count = len(s.Brokers)
-		racks = len(cluster.BrokersOf(s.Description).Racks())
-	}
-	return [...]int64{int64(count), int64(smallest), int64(volumes), int64(racks), int64(total)}
+	add("racks", counted, int64(len(old.Racks())), int64(len(now.Racks())))
+	add("disk.total", counted && all == nil, int64(old.Capacity()), int64(now.Capacity()))
+	return all
 }
 
 // defaultTopic returns a topic that has no settings of its own.
@@ -86,38 +69,16 @@ func ignoreLooseLimit(before, after *side) (found bool) {
 		own, _ := s.input.KafkaValue("retention.bytes")
 		return own == limit && s.sizeLimit > largest && !s.HasThroughput()
 	}
-	var loose []*state
-	for _, s := range slices.Concat(before.topics, after.topics) {
-		if inherits(before.byName[s.Name]) && inherits(after.byName[s.Name]) {
-			loose = append(loose, s)
-		}
-	}
+	loose := slices.DeleteFunc(slices.Concat(before.topics, after.topics), func(s *state) bool {
+		return !inherits(before.byName[s.Name]) || !inherits(after.byName[s.Name])
+	})
 	for _, s := range loose {
 		own := *s.config
 		own.hasSizeLimit = false
 		own.sizeLimit = 0
 		s.config = &own
 	}
-	return loose != nil
-}
-
-// brokerChanges returns the changes to the brokers.
-func (r *Result) brokerChanges() (all []changes.Brokers) {
-	for _, s := range r.Cluster {
-		if slices.Contains(brokerKeys[:], s.Key) {
-			old, _ := strconv.ParseInt(s.Before, 10, 64)
-			now, _ := strconv.ParseInt(s.After, 10, 64)
-			all = append(all, changes.Brokers{Key: s.Key, Before: old, After: now})
-		}
-	}
-	return all
-}
-
-func (r *Result) brokerParts() (parts []brief.Part) {
-	for _, b := range r.brokerChanges() {
-		parts = append(parts, b)
-	}
-	return parts
+	return len(loose) > 0
 }
 
 // defaultParts describes the changes to the settings that topics inherit.

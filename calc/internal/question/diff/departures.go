@@ -2,25 +2,16 @@ package diff
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/output/changes"
+	"github.com/partsize/partsize/calc/inventory"
 )
 
 // This file has what the tools do in place of what the files suggest.
-
-// markDepartures marks each topic with the outcomes of its departures.
-func markDepartures(topics []Topic, departures []scenario.Departure) {
-	outcomes := map[string][]scenario.Outcome{}
-	for _, d := range departures {
-		outcomes[d.Topic] = append(outcomes[d.Topic], d.Outcome)
-	}
-	for i := range topics {
-		topics[i].outcomes = outcomes[topics[i].Name]
-	}
-}
 
 // isReplaced reports whether the topic is deleted and created again.
 func (t *Topic) isReplaced() bool { return slices.ContainsFunc(t.outcomes, scenario.Outcome.Destroys) }
@@ -28,7 +19,7 @@ func (t *Topic) isReplaced() bool { return slices.ContainsFunc(t.outcomes, scena
 // isRefused reports whether a tool refuses a part of the change, or certainly destroys a topic whose resource stays.
 func (r *Result) isRefused() bool {
 	return slices.ContainsFunc(r.Departures, func(d scenario.Departure) bool {
-		return d.Outcome.IsRefusal() || d.Outcome.Destroys() && d.Outcome != scenario.Renamed
+		return isAlert(d.Outcome) && d.Outcome != scenario.Renamed
 	})
 }
 
@@ -54,6 +45,7 @@ func dropUncertainSavings(topics []Topic) map[string]bool {
 		}
 		saving[t.Name] = true
 		*t.after = *t.before
+		t.after.was = t.before
 		t.Settings = nil
 	}
 	return saving
@@ -63,13 +55,26 @@ func dropUncertainSavings(topics []Topic) map[string]bool {
 // figures are for the worse outcome already.
 func (r *Result) departureGaps(saving map[string]bool) (gaps []gap.Gap) {
 	for _, d := range r.Departures {
-		switch d.Outcome {
-		case scenario.Renamed, scenario.MayReplace:
-			gaps = append(gaps, changes.GapOf(d))
-		case scenario.Unaltered, scenario.ConfigsStay:
-			if saving[d.Topic] {
-				gaps = append(gaps, changes.GapOf(d))
-			}
+		add := func(missing string, next gap.Next) {
+			gaps = append(gaps, gap.Gap{Missing: missing, Of: d.Topic, Next: next})
+		}
+		switch {
+		case d.Outcome == scenario.MayReplace:
+			add(fmt.Sprintf("the effect of another replication factor on %s", d.Topic), scenario.NextStep(d.Tool))
+		case d.Outcome == scenario.ConfigsStay && saving[d.Topic]:
+			add(fmt.Sprintf("the values of the configs that are removed from %s", d.Topic),
+				gap.Advise("the new values in the files, instead of removing the configs"))
+		case d.Outcome == scenario.Unaltered && saving[d.Topic]:
+			add(fmt.Sprintf("a command that alters %s", d.Topic), gap.Do("alter the topic with Kafka's tools"))
+		case d.Outcome != scenario.Renamed:
+		case d.Tool != inventory.ToolTerraform:
+			add(fmt.Sprintf("the protection of %s against deletion", d.From),
+				gap.Do("keep the name of the resource, or detach it from the topic in an earlier change"))
+		case d.LeavesState:
+			add(fmt.Sprintf("a removed block for %s", d.From),
+				gap.Advise(fmt.Sprintf("a removed block for %s with destroy = false, and import the topic", d.From)))
+		default:
+			add(fmt.Sprintf("a moved block for %s", d.From), gap.Advise(fmt.Sprintf("a moved block from %s to %s", d.From, d.To)))
 		}
 	}
 	return gaps
@@ -88,8 +93,7 @@ func (r *Result) departures(q quote) (parts []changes.Departure) {
 		}
 		d.From = q(d.From)
 		d.To = q(d.To)
-		d.Field = q(d.Field)
-		d.Reason = q(d.Reason)
+		d.Cause = q(d.Cause)
 		parts = append(parts, changes.Departure{Departure: d, Names: changes.Names{name}})
 	}
 	slices.SortStableFunc(parts, func(a, b changes.Departure) int { return cmp.Compare(a.Outcome, b.Outcome) })

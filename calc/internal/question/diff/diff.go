@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/changes"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
@@ -78,7 +79,6 @@ func (t *Topic) losesBound() bool { return t.before != nil && t.Before.addsUp() 
 type Result struct {
 	Topics     []Topic // the largest changes first
 	Unchanged  int
-	Cluster    []Setting // brokers, disk and volumes, then the defaults of topic settings
 	Departures []scenario.Departure
 	// Before and After are the sums of the figures that add up, over all topics of a side.
 	Before, After calc.Bytes
@@ -95,7 +95,7 @@ type Result struct {
 	defaults                          Topic             // one without settings of its own
 	brokers                           usage.Cluster     // after the change
 	placed                            *usage.Evaluation // likewise; nil without a disk
-	unused                            []string
+	brokerChanges                     []changes.Brokers
 	change                            *scenario.Change
 	metadata                          scenario.MetadataChange
 
@@ -111,17 +111,17 @@ func Compare(c *scenario.Change, maxIncrease *calc.Bytes, progress func(done, al
 	c.After.ShareStorage()
 	r.Warnings = slices.Concat(c.Warnings, c.After.Warnings[known:])
 
-	before, oldErr := newSide(c.Before)
-	after, newErr := newSide(c.After)
+	configs := map[string]*config{}
+	before, oldErr := newSide(c.Before, configs)
+	after, newErr := newSide(c.After, configs)
 	if err := errors.Join(newErr, oldErr); err != nil {
 		return r, err
 	}
 	r.measured = slices.ContainsFunc(after.topics, func(s *state) bool { return s.hasOwnThroughput || s.measured != nil })
-	topics := match(before, after)
-	markDepartures(topics, c.Departures)
+	topics := match(before, after, c.Departures)
 	r.looseLimit = ignoreLooseLimit(before, after)
 	saving := dropUncertainSavings(topics)
-	r.Cluster = clusterChanges(before, after)
+	r.brokerChanges = brokerChanges(before, after)
 	r.defaults = Topic{
 		Before: before.defaults.figure(), After: after.defaults.figure(), Settings: changedSettings(before.defaults, after.defaults),
 		before: before.defaults, after: after.defaults,
@@ -152,10 +152,13 @@ func Compare(c *scenario.Change, maxIncrease *calc.Bytes, progress func(done, al
 }
 
 // match pairs the topics of both sides by name, and finds the settings that differ.
-func match(before, after *side) []Topic {
-	var topics []Topic
+func match(before, after *side, departures []scenario.Departure) (topics []Topic) {
+	outcomes := map[string][]scenario.Outcome{}
+	for _, d := range departures {
+		outcomes[d.Topic] = append(outcomes[d.Topic], d.Outcome)
+	}
 	for _, now := range after.topics {
-		t := Topic{Name: now.Name, before: before.byName[now.Name], after: now}
+		t := Topic{Name: now.Name, before: before.byName[now.Name], after: now, outcomes: outcomes[now.Name]}
 		if t.before != nil {
 			now.was = t.before
 			shareThroughput(t.before, now)
@@ -166,7 +169,7 @@ func match(before, after *side) []Topic {
 	}
 	for _, old := range before.topics {
 		if after.byName[old.Name] == nil {
-			topics = append(topics, Topic{Name: old.Name, before: old})
+			topics = append(topics, Topic{Name: old.Name, before: old, outcomes: outcomes[old.Name]})
 		}
 	}
 	return topics
@@ -230,14 +233,14 @@ func (t *Topic) magnitude() calc.Bytes {
 
 // ExceedsMaxIncrease reports whether the sums grow by more than MaxIncrease, or a topic in them loses its bound.
 func (r *Result) ExceedsMaxIncrease() bool {
-	return r.MaxIncrease != nil && (r.Increase() > *r.MaxIncrease || r.count((*Topic).losesBound) > 0)
+	return r.MaxIncrease != nil && (r.Increase() > *r.MaxIncrease || r.some((*Topic).losesBound))
 }
 
 // Fails reports whether the change must not be merged as it is.
 func (r *Result) Fails() bool { return r.ExceedsMaxIncrease() || r.Disk != nil && r.Disk.Exceeded }
 
-// count returns the number of changed topics for which a test is true.
-func (r *Result) count(test func(*Topic) bool) int { return len(r.filter(test)) }
+// some reports whether a test is true for any changed topic.
+func (r *Result) some(test func(*Topic) bool) bool { return r.filter(test) != nil }
 
 func (r *Result) filter(test func(*Topic) bool) (topics []*Topic) {
 	for i := range r.Topics {

@@ -14,53 +14,20 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
 	pr "github.com/partsize/partsize/calc/internal/input/scenario/changetest"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/diff"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
-// input is the files of a change, and what applies to both sides.
-type input struct {
-	files    []string
-	settings string
-	running  string // the output of one of Kafka's tools
-}
-
-func files(all ...string) input  { return input{files: all} }
-func yaml(all ...string) input   { return files("a.yaml", strings.Join(all, "")) }
-func tf(all ...string) input     { return files("a.tf", strings.Join(all, "")) }
-func added(text string) string   { return "«|" + text + "»" }
-func removed(text string) string { return "«" + text + "|»" }
-
-func (in input) with(settings string) input {
-	return input{in.files, in.settings + " " + settings, in.running}
-}
-func (in input) on(running string) input { return input{in.files, in.settings, running} }
-
-func (in input) load() (*scenario.Scenario, *scenario.Change, error) {
-	common := cluster.Input{Settings: pr.Settings(in.settings), Files: pr.Side("", []string{"running.txt", in.running})}
-	s := scenario.Load(scenario.Input{Input: common, Read: formats.ReadFiles})
-	c, err := s.Change(pr.Side("base", in.files), pr.Side("head", in.files))
-	return s, c, err
-}
-
 type testCase struct {
 	name string
-	input
+	pr.Input
 	want string // see facts
 }
 
-func check(t *testing.T, cases []testCase) {
-	for _, c := range cases {
-		assert.Equal(t, c.want, facts(t, c.input), c.name)
-	}
-}
-
-func compare(t *testing.T, in input, maxIncrease *calc.Bytes) (*diff.Result, *brief.Brief) {
-	s, c, err := in.load()
+func compare(t *testing.T, in pr.Input, maxIncrease *calc.Bytes) (*diff.Result, *brief.Brief) {
+	s, c, err := in.Load(formats.ReadFiles)
 	require.NoError(t, err, in)
 	r, err := diff.Compare(c, maxIncrease, nil)
 	require.NoError(t, err, in)
@@ -68,7 +35,7 @@ func compare(t *testing.T, in input, maxIncrease *calc.Bytes) (*diff.Result, *br
 }
 
 // facts lists the status, the usage in GiB, the flags, the steps that settle the status, and the fixes.
-func facts(t *testing.T, in input) string {
+func facts(t *testing.T, in pr.Input) string {
 	r, b := compare(t, in, nil)
 	all := []string{b.Status}
 	if r.Fails() {
@@ -101,7 +68,7 @@ func limits(old, now calc.Bytes) string { return "«" + limit(old) + "|" + limit
 // topic returns the topic a, with one replica on each of three brokers.
 func topic(config ...string) string { return pr.Topic("a", 1, 3, strings.Join(config, ", ")) }
 
-func onDisks(all ...string) input { return yaml(all...).with("brokers=3 disk=100GiB") }
+func onDisks(all ...string) pr.Input { return pr.YAML(all...).With("brokers=3 disk=100GiB") }
 
 const (
 	hour    = "retention.ms: 3600000"
@@ -121,7 +88,9 @@ var unsized, limited = pr.Topic("b", 1, 3, hour), pr.Topic("c", 1, 3, limit(10))
 
 func TestStatus(t *testing.T) {
 	t.Parallel()
-	check(t, slices.Concat(diskCases, gapCases, toolCases))
+	for _, c := range slices.Concat(diskCases, gapCases, toolCases) {
+		assert.Equal(t, c.want, facts(t, c.Input), c.name)
+	}
 }
 
 var diskCases = []testCase{
@@ -131,70 +100,70 @@ var diskCases = []testCase{
 	{"rises while above", onDisks(topic(limits(90, 91))), "tight, exceeded; 90 → 91; fix disk=114GiB"},
 	{"falls while above", onDisks(topic(limits(91, 90))), "ok; 91 → 90"},
 	{"unchanged", onDisks(topic(limit(90)), unsized), "ok; 90 → 90"},
-	{"replaced by a smaller one", onDisks(removed(topic(limit(90))), added(limited)), "ok; 90 → 10; topic_deleted"},
-	{"a limit is added", onDisks(topic(hour, added(limit(90)))), "ok; 90 → 90"},
-	{"a limit and a longer time", onDisks(topic(longer, added(limit(90)))), "tight, exceeded; 0 → 90; fix disk=113GiB"},
-	{"a limit for an endless topic", onDisks(topic("retention.ms: -1", added(limit(90)))), "ok; 90 → 90"},
-	{"simulated", onDisks(topic(longer), unsized).with(rate + " disk.price=0.1"), "ok; 9 → 12"},
-	{"endless", onDisks(topic("retention.ms: «3600000|-1»")).with(rate), "fails, exceeded; 4 → 4; limit_removed"},
-	{"new and endless", onDisks(limited, added(topic("retention.ms: -1"))).with("a:" + rate), "fails, exceeded; 10 → 10"},
-	{"endless without writes", onDisks(topic("retention.ms: «3600000|-1»")).with("topic.produce=0/s"), "ok; 0 → 0; limit_removed"},
-	{"a larger disk too", yaml(pr.Kafka("«100|200»Gi", ""), topic(limits(90, 170))), "tight; 90 → 170"},
-	{"too small a disk", yaml(pr.Kafka("«100|110»Gi", ""), topic(limits(50, 100))), "tight, exceeded; 50 → 100; fix disk=125GiB"},
-	{"the first brokers", yaml(added(pr.Kafka("100Gi", "")), topic(limit(10))), "ok; 10 → 10"},
-	{"added brokers", yaml(pr.Pool("p", "«3|6»", volume), pr.Topic("a", 6, 3, limit(15))), "ok; 90 → 90"},
-	{"added brokers and partitions", yaml(pr.Pool("p", "«3|6»", volume), pr.Topic("a", "«6|12»", 3, limit(10))), "tight, exceeded; 60 → 90; fix placement=balanced; fix disk=113GiB"},
-	{"balanced brokers", yaml(pr.Pool("p", "«3|6»", volume), pr.Topic("a", 6, 3, limit(10))).with("placement=balanced"), "ok; 60 → 30"},
-	{"rebalanced brokers", yaml(pr.Object("Kafka", "k", "kafka: {}, cruiseControl: {autoRebalance: [{mode: add-brokers}]}"), pr.Pool("p", "«3|6»", volume), pr.Topic("a", 6, 3, limit(10))), "ok; 60 → 30"},
-	{"an added volume", yaml(pr.Pool("p", 3, volume+added(", {id: 1, size: 100Gi}")), pr.Topic("a", 6, 3, limit(10))), "ok; 60 → 60"},
-	{"a lost broker", yaml(pr.Topic("a", 4, 3, limits(10, 21))).with("brokers=4 disk=100GiB survive=broker"), "tight, exceeded; 40 → 84; fix disk=105GiB; fix brokers=6"},
-	{"another broker is full", onDisks(pr.Topic("a", 1, 2, limits(10, 80))).on(listing), "tight; 10 → 80"},
-	{"a second broker fills", onDisks(pr.Topic("a", 1, 2, limits(10, 81))).on(listing), "tight, exceeded; 10 → 81; fix disk=114GiB"},
-	{"a partition is placed", onDisks(pr.Topic("a", "«1|2»", 2, limit(5))).on(listing), "tight, exceeded; 91 → 96; fix disk=121GiB"},
-	{"a replica is placed", onDisks(pr.Topic("a", 1, "«2|3»", limit(5))).on(listing), "tight, exceeded; 91 → 96; fix disk=121GiB"},
-	{"a measured size", yaml(pr.Topic("a", "«1|2»", 1, compact), added(pr.Topic("b", 1, 1, limit(10)))).with("disk=100GiB").on(sizes), "ok; 30 → 40"},
-	{"an inferred throughput", yaml(pr.Topic("a", 1, 1, "retention.ms: «86400000|172800000»")).with("disk=100GiB").on(sizes), "ok; 30 → 60"},
-	{"a default limit within the disk", yaml(pr.Kafka("100Gi", "log."+limit(100)), added(topic(hour))), "fails, exceeded; 0 → 100; fix disk=125GiB"},
-	{"a default limit above the disk", yaml(pr.Kafka("100Gi", "log."+limit(101)), limited, added(topic(hour))), "unknown; 10 → 10; a:topic.produce=RATE"},
-	{"such a limit is inherited", yaml(pr.Kafka("100Gi", "log."+limit(101)), topic(removed(limit(10)))), "fails, exceeded; 10 → 101; fix disk=127GiB"},
-	{"such a limit is set", yaml(pr.Kafka("100Gi", "log."+limits(10, 101)), topic()), "fails, exceeded; 10 → 101; fix disk=127GiB"},
+	{"replaced by a smaller one", onDisks(pr.Removed(topic(limit(90))), pr.Added(limited)), "ok; 90 → 10; topic_deleted"},
+	{"a limit is added", onDisks(topic(hour, pr.Added(limit(90)))), "ok; 90 → 90"},
+	{"a limit and a longer time", onDisks(topic(longer, pr.Added(limit(90)))), "tight, exceeded; 0 → 90; fix disk=113GiB"},
+	{"a limit for an endless topic", onDisks(topic("retention.ms: -1", pr.Added(limit(90)))), "ok; 90 → 90"},
+	{"simulated", onDisks(topic(longer), unsized).With(rate + " disk.price=0.1"), "ok; 9 → 12"},
+	{"endless", onDisks(topic("retention.ms: «3600000|-1»")).With(rate), "fails, exceeded; 4 → 4; limit_removed"},
+	{"new and endless", onDisks(limited, pr.Added(topic("retention.ms: -1"))).With("a:" + rate), "fails, exceeded; 10 → 10"},
+	{"endless without writes", onDisks(topic("retention.ms: «3600000|-1»")).With("topic.produce=0/s"), "ok; 0 → 0; limit_removed"},
+	{"a larger disk too", pr.YAML(pr.Kafka("«100|200»Gi", ""), topic(limits(90, 170))), "tight; 90 → 170"},
+	{"too small a disk", pr.YAML(pr.Kafka("«100|110»Gi", ""), topic(limits(50, 100))), "tight, exceeded; 50 → 100; fix disk=125GiB"},
+	{"the first brokers", pr.YAML(pr.Added(pr.Kafka("100Gi", "")), topic(limit(10))), "ok; 10 → 10"},
+	{"added brokers", pr.YAML(pr.Pool("p", "«3|6»", volume), pr.Topic("a", 6, 3, limit(15))), "ok; 90 → 90"},
+	{"added brokers and partitions", pr.YAML(pr.Pool("p", "«3|6»", volume), pr.Topic("a", "«6|12»", 3, limit(10))), "tight, exceeded; 60 → 90; fix placement=balanced; fix disk=113GiB"},
+	{"balanced brokers", pr.YAML(pr.Pool("p", "«3|6»", volume), pr.Topic("a", 6, 3, limit(10))).With("placement=balanced"), "ok; 60 → 30"},
+	{"rebalanced brokers", pr.YAML(pr.Object("Kafka", "k", "kafka: {}, cruiseControl: {autoRebalance: [{mode: add-brokers}]}"), pr.Pool("p", "«3|6»", volume), pr.Topic("a", 6, 3, limit(10))), "ok; 60 → 30"},
+	{"an added volume", pr.YAML(pr.Pool("p", 3, volume+pr.Added(", {id: 1, size: 100Gi}")), pr.Topic("a", 6, 3, limit(10))), "ok; 60 → 60"},
+	{"a lost broker", pr.YAML(pr.Topic("a", 4, 3, limits(10, 21))).With("brokers=4 disk=100GiB survive=broker"), "tight, exceeded; 40 → 84; fix disk=105GiB; fix brokers=6"},
+	{"another broker is full", onDisks(pr.Topic("a", 1, 2, limits(10, 80))).On(listing), "tight; 10 → 80"},
+	{"a second broker fills", onDisks(pr.Topic("a", 1, 2, limits(10, 81))).On(listing), "tight, exceeded; 10 → 81; fix disk=114GiB"},
+	{"a partition is placed", onDisks(pr.Topic("a", "«1|2»", 2, limit(5))).On(listing), "tight, exceeded; 91 → 96; fix disk=121GiB"},
+	{"a replica is placed", onDisks(pr.Topic("a", 1, "«2|3»", limit(5))).On(listing), "tight, exceeded; 91 → 96; fix disk=121GiB"},
+	{"a measured size", pr.YAML(pr.Topic("a", "«1|2»", 1, compact), pr.Added(pr.Topic("b", 1, 1, limit(10)))).With("disk=100GiB").On(sizes), "ok; 30 → 40"},
+	{"an inferred throughput", pr.YAML(pr.Topic("a", 1, 1, "retention.ms: «86400000|172800000»")).With("disk=100GiB").On(sizes), "ok; 30 → 60"},
+	{"a default limit within the disk", pr.YAML(pr.Kafka("100Gi", "log."+limit(100)), pr.Added(topic(hour))), "fails, exceeded; 0 → 100; fix disk=125GiB"},
+	{"a default limit above the disk", pr.YAML(pr.Kafka("100Gi", "log."+limit(101)), limited, pr.Added(topic(hour))), "unknown; 10 → 10; a:topic.produce=RATE"},
+	{"such a limit is inherited", pr.YAML(pr.Kafka("100Gi", "log."+limit(101)), topic(pr.Removed(limit(10)))), "fails, exceeded; 10 → 101; fix disk=127GiB"},
+	{"such a limit is set", pr.YAML(pr.Kafka("100Gi", "log."+limits(10, 101)), topic()), "fails, exceeded; 10 → 101; fix disk=127GiB"},
 }
 
 var gapCases = []testCase{
-	{"no disk size", yaml(topic(longer)), "ok"},
+	{"no disk size", pr.YAML(topic(longer)), "ok"},
 	{"longer", onDisks(topic(longer), limited), "unknown; 10 → 10; a:topic.produce=RATE"},
 	{"shorter", onDisks(topic(shorter), unsized), "ok; 0 → 0"},
 	{"longer among others", onDisks(topic(longer), unsized), "unknown; 0 → 0; a snapshot of partsize scan, or a:topic.produce=RATE b:topic.produce=RATE"},
-	{"added among others", onDisks(added(topic(hour)), unsized), "unknown; 0 → 0; a snapshot of partsize scan and a:topic.produce=RATE; or a:topic.produce=RATE b:topic.produce=RATE"},
-	{"deleted among others", onDisks(removed(topic(hour)), unsized), "ok; 0 → 0; topic_deleted"},
+	{"added among others", onDisks(pr.Added(topic(hour)), unsized), "unknown; 0 → 0; a snapshot of partsize scan and a:topic.produce=RATE; or a:topic.produce=RATE b:topic.produce=RATE"},
+	{"deleted among others", onDisks(pr.Removed(topic(hour)), unsized), "ok; 0 → 0; topic_deleted"},
 	{"a limit among others", onDisks(topic(limits(10, 11)), unsized), "unknown; 10 → 11; a snapshot of partsize scan, or b:topic.produce=RATE"},
-	{"negligible growth", yaml(topic(limits(10, 11)), unsized).with("brokers=3 disk=3000GiB"), "ok; 10 → 11"},
-	{"more than that", yaml(topic(limits(10, 11)), unsized).with("brokers=3 disk=2999GiB"), "unknown; 10 → 11; a snapshot of partsize scan, or b:topic.produce=RATE"},
-	{"a limit is removed", onDisks(topic(hour, removed(limit(10)))), "unknown; 10 → 10; limit_removed; a:topic.produce=RATE"},
+	{"negligible growth", pr.YAML(topic(limits(10, 11)), unsized).With("brokers=3 disk=3000GiB"), "ok; 10 → 11"},
+	{"more than that", pr.YAML(topic(limits(10, 11)), unsized).With("brokers=3 disk=2999GiB"), "unknown; 10 → 11; a snapshot of partsize scan, or b:topic.produce=RATE"},
+	{"a limit is removed", onDisks(topic(hour, pr.Removed(limit(10)))), "unknown; 10 → 10; limit_removed; a:topic.produce=RATE"},
 	{"a time is removed", onDisks(topic("retention.ms: «3600000|-1»")), "unknown; 0 → 0; limit_removed; a:topic.produce=RATE"},
 	{"longer within a limit", onDisks(topic(longer, limit(80))), "ok; 80 → 80"},
 	{"longer within a loose limit", onDisks(topic(longer, limit(81))), "unknown; 81 → 81; a:topic.produce=RATE"},
 	{"shorter within a loose limit", onDisks(topic(shorter, limit(81))), "ok; 81 → 81"},
 	{"a few partitions", onDisks(pr.Topic("a", "«1|90»", 3, hour), limited), "ok; 10 → 10"},
 	{"many partitions", onDisks(pr.Topic("a", "«1|91»", 3, hour), limited), "unknown; 10 → 10; a:topic.produce=RATE"},
-	{"larger segments", onDisks(pr.Topic("a", 90, 3, removed("segment.bytes: 1048576")), limited), "unknown; 10 → 10; a:topic.produce=RATE"},
-	{"compacted", onDisks(added(topic(compact)), limited).with("a:" + rate), "unknown; 10 → 10; a:record.keys=N"},
+	{"larger segments", onDisks(pr.Topic("a", 90, 3, pr.Removed("segment.bytes: 1048576")), limited), "unknown; 10 → 10; a:topic.produce=RATE"},
+	{"compacted", onDisks(pr.Added(topic(compact)), limited).With("a:" + rate), "unknown; 10 → 10; a:record.keys=N"},
 	{"compacted later", onDisks(topic(compact, "min.cleanable.dirty.ratio: «0.1|0.9»")), "unknown; 0 → 0; a:topic.produce=RATE a:record.keys=N"},
 	{"compacted sooner", onDisks(topic(compact, "min.cleanable.dirty.ratio: «0.9|0.1»")), "ok; 0 → 0"},
 	{"rolled later", onDisks(topic(compact, "segment.ms: «60000|120000»")), "unknown; 0 → 0; a:topic.produce=RATE a:record.keys=N"},
-	{"no longer compacted", onDisks(topic("retention.ms: -1", removed(compact))), "unknown; 0 → 0; a:topic.produce=RATE horizon=TIME"},
-	{"more endless replicas", onDisks(pr.Topic("a", 1, "«2|3»", "retention.ms: -1")).with(rate), "unknown; 0 → 0; horizon=TIME"},
-	{"a longer default", yaml(pr.Kafka("100Gi", "log."+longer), topic(hour)), "unknown; 0 → 0; a snapshot of partsize scan"},
-	{"a shorter default", yaml(pr.Kafka("100Gi", "log."+shorter)), "ok; 0 → 0"},
-	{"a default without topics", yaml(pr.Kafka("100Gi", "auto.create.topics.enable: false, log."+longer)), "unknown; 0 → 0; a snapshot of partsize scan"},
-	{"a default that nothing uses", yaml(pr.Kafka("100Gi", "auto.create.topics.enable: false, log."+longer), topic(hour)), "ok; 0 → 0"},
-	{"more replicas by default", yaml(pr.Kafka("100Gi", "default.replication.factor: «1|3»")), "unknown; 0 → 0; a snapshot of partsize scan"},
-	{"a smaller disk", yaml(pr.Kafka("«100|99»Gi", "")), "fails; 0 → 0"},
-	{"a larger disk", yaml(pr.Kafka("«100|101»Gi", ""), unsized), "ok; 0 → 0"},
-	{"a default for new topics", yaml(pr.Kafka("100Gi", "default.replication.factor: «1|3»"), topic(hour)), "ok; 0 → 0"},
-	{"fewer brokers", yaml(pr.Pool("p", "«4|3»", volume), unsized).with("placement=balanced"), "unknown; 0 → 0; a snapshot of partsize scan, or b:topic.produce=RATE"},
-	{"growth beside an unread file", files("a.yaml", pr.Kafka("100Gi", "")+topic(limits(10, 11)), "b.yaml", "kind: KafkaTopic\nspec: ["), "unknown; 10 → 11; a snapshot of partsize scan"},
-	{"a saving beside an unread file", files("a.yaml", pr.Kafka("100Gi", "")+topic(limits(11, 10)), "b.yaml", "kind: KafkaTopic\nspec: ["), "ok; 11 → 10"},
+	{"no longer compacted", onDisks(topic("retention.ms: -1", pr.Removed(compact))), "unknown; 0 → 0; a:topic.produce=RATE horizon=TIME"},
+	{"more endless replicas", onDisks(pr.Topic("a", 1, "«2|3»", "retention.ms: -1")).With(rate), "unknown; 0 → 0; horizon=TIME"},
+	{"a longer default", pr.YAML(pr.Kafka("100Gi", "log."+longer), topic(hour)), "unknown; 0 → 0; a snapshot of partsize scan"},
+	{"a shorter default", pr.YAML(pr.Kafka("100Gi", "log."+shorter)), "ok; 0 → 0"},
+	{"a default without topics", pr.YAML(pr.Kafka("100Gi", "auto.create.topics.enable: false, log."+longer)), "unknown; 0 → 0; a snapshot of partsize scan"},
+	{"a default that nothing uses", pr.YAML(pr.Kafka("100Gi", "auto.create.topics.enable: false, log."+longer), topic(hour)), "ok; 0 → 0"},
+	{"more replicas by default", pr.YAML(pr.Kafka("100Gi", "default.replication.factor: «1|3»")), "unknown; 0 → 0; a snapshot of partsize scan"},
+	{"a smaller disk", pr.YAML(pr.Kafka("«100|99»Gi", "")), "fails; 0 → 0"},
+	{"a larger disk", pr.YAML(pr.Kafka("«100|101»Gi", ""), unsized), "ok; 0 → 0"},
+	{"a default for new topics", pr.YAML(pr.Kafka("100Gi", "default.replication.factor: «1|3»"), topic(hour)), "ok; 0 → 0"},
+	{"fewer brokers", pr.YAML(pr.Pool("p", "«4|3»", volume), unsized).With("placement=balanced"), "unknown; 0 → 0; a snapshot of partsize scan, or b:topic.produce=RATE"},
+	{"growth beside an unread file", pr.Files("a.yaml", pr.Kafka("100Gi", "")+topic(limits(10, 11)), "b.yaml", "kind: KafkaTopic\nspec: ["), "unknown; 10 → 11; a snapshot of partsize scan"},
+	{"a saving beside an unread file", pr.Files("a.yaml", pr.Kafka("100Gi", "")+topic(limits(11, 10)), "b.yaml", "kind: KafkaTopic\nspec: ["), "ok; 11 → 10"},
 	{"an unknown field", onDisks(pr.Object("KafkaTopic", "a", "novel: «1|2»")), "unknown; 0 → 0; check that no topic, volume or controller loses data or fills up"},
 }
 
@@ -202,15 +171,15 @@ var toolCases = []testCase{
 	{"an uncertain saving", onDisks(pr.Topic(paused, 1, 3, limits(50, 10))), "unknown; 50 → 50; alter the topic with Kafka's tools"},
 	{"uncertain growth", onDisks(pr.Topic(paused, 1, 3, limits(10, 50))), "ok; 10 → 50"},
 	{"uncertain growth and saving", onDisks(pr.Topic(paused, "«1|4»", 3, limits(20, 10))), "unknown; 20 → 40; alter the topic with Kafka's tools"},
-	{"a refused saving", onDisks(topic(limits(50, 10), added("log.retention.hours: 1"))), "fails; 50 → 50"},
+	{"a refused saving", onDisks(topic(limits(50, 10), pr.Added("log.retention.hours: 1"))), "fails; 50 → 50"},
 	{"refused partitions", onDisks(pr.Topic("a", "«2|1»", 3, limit(10))), "fails; 20 → 20; fewer_partitions"},
-	{"a renamed resource", tf(pr.Block("kafka_topic", "«a|b»", `name = "a"`)), "unknown; a moved block from kafka_topic.a to kafka_topic.b"},
-	{"a replaced topic", tf(pr.Block("kafka_topic", "a", `name = "«a|b»"`)), "fails; topic_deleted"},
-	{"replicas without a plan", tf(pr.Block("aws_msk_topic", "a", "replication_factor = «2|3»")), "unknown; the plan (terraform show -json), or check that it replaces nothing"},
-	{"only accepted fixes", tf(pr.MSK(3, 16000), pr.Block("kafka_topic", "a", "partitions = «6|15»", `config = { "retention.bytes" = 1099511627776 }`)), "tight, exceeded; 6150 → 15375; fix brokers=6"},
-	{"a supplied value", tf(pr.Block("kafka_topic", "a", `config = { "retention.bytes" = «1|var.x» }`)).with("brokers=1 disk=100GiB a:retention.bytes=100GiB"), "fails, exceeded; 1 → 101; fix disk=127GiB"},
-	{"compaction is added", yaml(topic(added(compact))), "ok; limit_removed"},
-	{"tiering is removed", yaml(topic("«" + tiered + "|remote.log.delete.on.disable: true»")), "ok; tiered_storage_removed"},
+	{"a renamed resource", pr.TF(pr.Block("kafka_topic", "«a|b»", `name = "a"`)), "unknown; a moved block from kafka_topic.a to kafka_topic.b"},
+	{"a replaced topic", pr.TF(pr.Block("kafka_topic", "a", `name = "«a|b»"`)), "fails; topic_deleted"},
+	{"replicas without a plan", pr.TF(pr.Block("aws_msk_topic", "a", "replication_factor = «2|3»")), "unknown; the plan (terraform show -json), or check that it replaces nothing"},
+	{"only accepted fixes", pr.TF(pr.MSK(3, 16000), pr.Block("kafka_topic", "a", "partitions = «6|15»", `config = { "retention.bytes" = 1099511627776 }`)), "tight, exceeded; 6150 → 15375; fix brokers=6"},
+	{"a supplied value", pr.TF(pr.Block("kafka_topic", "a", `config = { "retention.bytes" = «1|var.x» }`)).With("brokers=1 disk=100GiB a:retention.bytes=100GiB"), "fails, exceeded; 1 → 101; fix disk=127GiB"},
+	{"compaction is added", pr.YAML(topic(pr.Added(compact))), "ok; limit_removed"},
+	{"tiering is removed", pr.YAML(topic("«" + tiered + "|remote.log.delete.on.disable: true»")), "ok; tiered_storage_removed"},
 	{"metadata outlives", metadata("30", "«7|14»"), "ok; 0 → 0"},
 	{"metadata is outlived", metadata("14", "«7|90»"), "fails; 0 → 0"},
 	{"shorter metadata", metadata("«14|5»", "90"), "fails; 0 → 0"},
@@ -221,9 +190,9 @@ var toolCases = []testCase{
 const paused = "a, annotations: {strimzi.io/pause-reconciliation: 'true'}"
 
 // metadata returns a tiered topic and the retention of its metadata. Both times are in units of about a day.
-func metadata(kept, retention string) input {
+func metadata(kept, retention string) pr.Input {
 	broker := "remote.log.storage.system.enable: true, rlmm.config.remote.log.metadata.topic.retention.ms: " + kept + "00000000"
-	return yaml(pr.Kafka("100Gi", broker), topic(tiered, "local."+hour, "retention.ms: "+retention+"00000000"))
+	return pr.YAML(pr.Kafka("100Gi", broker), topic(tiered, "local."+hour, "retention.ms: "+retention+"00000000"))
 }
 
 var update = flag.Bool("update", false, "rewrite testdata/comments.md")
@@ -232,7 +201,7 @@ func TestComments(t *testing.T) {
 	t.Parallel()
 	var got strings.Builder
 	for _, c := range slices.Concat(diskCases, gapCases, toolCases) {
-		r, b := compare(t, c.input, nil)
+		r, b := compare(t, c.Input, nil)
 		comment, _, _ := strings.Cut(string(r.Markdown(b)), "<details>")
 		fmt.Fprintf(&got, "# %s\n%s\n", c.name, regexp.MustCompile(`(?m)^(?:\| Topic.*|\|---.*)?\n`).ReplaceAllString(comment, ""))
 		assert.Equal(t, b.Status == brief.Unknown, strings.Contains(b.Headline+b.Cause, "nknown without"), "the screen of %q says why", c.name)
@@ -254,7 +223,7 @@ func TestResizeAdviceIsOnlyForASize(t *testing.T) {
 		"size: 1Ti, enabled: «true|false»":   {loses: true},
 		"size: 1Ti, mountPath: /«a|b»":       {loses: true},
 	} {
-		r, b := compare(t, yaml("controller: {replicaCount: 3, persistence: {"+persistence+"}}"), nil)
+		r, b := compare(t, pr.YAML("controller: {replicaCount: 3, persistence: {"+persistence+"}}"), nil)
 		assert.Equal(t, brief.Fails, b.Status, persistence)
 		assert.Equal(t, want.resizes, strings.Contains(string(r.Markdown(b)), "--cascade=orphan"), persistence)
 		assert.Equal(t, want.loses, strings.Contains(b.Headline, "can lose all records"), persistence)
@@ -263,8 +232,8 @@ func TestResizeAdviceIsOnlyForASize(t *testing.T) {
 
 func TestMaxIncrease(t *testing.T) {
 	t.Parallel()
-	for config, status := range map[string]string{limits(10, 11): brief.OK, limits(10, 12): brief.Fails, removed(limit(10)): brief.Fails, longer: brief.Unknown} {
-		r, b := compare(t, yaml(topic(config)), new(3*calc.GiB))
+	for config, status := range map[string]string{limits(10, 11): brief.OK, limits(10, 12): brief.Fails, pr.Removed(limit(10)): brief.Fails, longer: brief.Unknown} {
+		r, b := compare(t, pr.YAML(topic(config)), new(3*calc.GiB))
 		assert.Equal(t, status, b.Status, config)
 		assert.Equal(t, status == brief.Fails, r.Fails(), config)
 	}
@@ -289,9 +258,9 @@ func TestWhatUnknownAsksForSettlesIt(t *testing.T) {
 			name, config := fmt.Sprint("t", i), pick(configs...)
 			same := pr.Topic(name, 2, 3, config)
 			changed := pr.Topic(name, 2, 3, "«"+config+"|"+pick(configs...)+"»")
-			topics = append(topics, pick(same, same, added(same), removed(same), changed, pr.Topic(name, pick("«2|3»", "«2|99»"), pick("3", "«2|3»"), config)))
+			topics = append(topics, pick(same, same, pr.Added(same), pr.Removed(same), changed, pr.Topic(name, pick("«2|3»", "«2|99»"), pick("3", "«2|3»"), config)))
 		}
-		in := onDisks(topics...).with(pick("", "", "topic.produce=10kB/s", "t0:topic.produce=10kB/s"))
+		in := onDisks(topics...).With(pick("", "", "topic.produce=10kB/s", "t0:topic.produce=10kB/s"))
 		_, first := compare(t, in, nil)
 		if first.Status != brief.Unknown {
 			continue
@@ -299,7 +268,7 @@ func TestWhatUnknownAsksForSettlesIt(t *testing.T) {
 		unknown++
 		values := strings.NewReplacer("=RATE", pick("=1kB/s", "=100kB/s"), "=N", "=1000", "=TIME", "=10d")
 		for _, g := range first.Gaps[:first.Deciding] {
-			in = in.with(values.Replace(strings.Join(asked.FindAllString(g.Next.Text, -1), " ")))
+			in = in.With(values.Replace(strings.Join(asked.FindAllString(g.Next.Text, -1), " ")))
 		}
 		_, second := compare(t, in, nil)
 		require.NotEqual(t, brief.Unknown, second.Status, "%v\n%v", in, second.Gaps)

@@ -33,17 +33,21 @@ type Disk struct {
 	Exceeded      bool
 	// Filling names the topics that the change makes grow without end, at a known throughput.
 	Filling []string
-	// Uncounted is the number of topics that have no figure and no measured size.
-	Uncounted int
 
-	uncounted     []*state
-	increase      calc.Bytes // of all topics that are counted
-	atCurrentSize int        // topics that have no figure, and count with their measured size
-	severalDirs   bool
+	tally
+	severalDirs bool
 	// Of a change that adds brokers or volumes, stayEmpty reports that existing replicas stay off them, and reassigned that
 	// the figures are those after a reassignment.
 	stayEmpty, reassigned bool
 	survives              usage.Failure
+}
+
+// tally is what a change does to all topics together.
+type tally struct {
+	uncounted     []*state   // have no figure and no measured size
+	atCurrentSize int        // topics that have no figure, and count with their measured size
+	grows         bool       // some topic needs more space
+	increase      calc.Bytes // of all topics that are counted
 }
 
 func (d *Disk) above(dir Dir) bool {
@@ -53,7 +57,7 @@ func (d *Disk) above(dir Dir) bool {
 // addDisk places both sides on their brokers, if a disk size is known.
 func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress func(done, all int) bool) error {
 	old, now := brokersOf(before, after)
-	r.brokers, r.unused = now, after.Unused
+	r.brokers = now
 	if now.Disk() == 0 {
 		if after.MaxUsage > 0 {
 			r.Warnings = append(r.Warnings, "max.disk.usage is not checked, because no disk size is known; set brokers and disk")
@@ -70,8 +74,8 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	oldTopics, newTopics := l.topics(before, after)
 	located := slices.ContainsFunc(oldTopics, func(t usage.Topic) bool { return t.Assignment != nil })
 	part := existingPart(old, now, located, r.change.Rebalances)
-	d.reassigned = now.Balanced && countDirs(now) > countDirs(old) || r.change.Rebalances && len(now.Brokers) > len(old.Brokers)
-	if len(part.Brokers) > 0 && countDirs(part) < countDirs(now) && !now.Balanced {
+	d.reassigned = now.Balanced && now.DirCount() > old.DirCount() || r.change.Rebalances && len(now.Brokers) > len(old.Brokers)
+	if len(part.Brokers) > 0 && part.DirCount() < now.DirCount() && !now.Balanced {
 		var err error
 		newTopics, d.stayEmpty, err = l.stay(part, newTopics, r.existingPartitions(before), progress)
 		if err != nil {
@@ -87,9 +91,7 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	if err != nil {
 		return err
 	}
-	d.Uncounted = len(l.uncounted)
-	d.uncounted = l.uncounted
-	d.atCurrentSize, d.increase = l.atCurrentSize, l.increase
+	d.tally = l.tally
 	d.severalDirs = len(newDirs) > len(now.Brokers) || now.FewestDirs() > 1
 	d.Located = !now.Balanced && d.survives == usage.NoFailure && located
 	d.Fullest = fullest(newDirs)
@@ -98,8 +100,8 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	} else {
 		d.Before = fullest(oldDirs)
 		d.After = d.Fullest
-		d.Exceeded = d.above(d.After) && d.After.share() > d.Before.share()
 	}
+	d.Exceeded = d.above(d.After) && d.After.share() > d.Before.share()
 	// Random placements differ between the sides, and that alone must not decide.
 	if reflect.DeepEqual(old.Brokers, now.Brokers) {
 		d.Exceeded = d.Exceeded && l.grows || !d.Located && d.above(d.After) && l.increase > 0
@@ -130,7 +132,8 @@ func (r *Result) existingPartitions(before *side) map[string]int {
 func brokersOf(before, after *side) (old, now usage.Cluster) {
 	old = cluster.BrokersOf(before.Description)
 	now = cluster.BrokersOf(after.Description)
-	if lacksBrokers(now, before) { // a listing shows them only through topics whose partition count changes
+	isOutside := func(t *state) bool { return !isWithin(t.Assignment, now) }
+	if len(before.Brokers) > 0 && slices.ContainsFunc(before.topics, isOutside) { // a listing shows them only through topics whose partition count changes
 		disk := now.Disk()
 		now.Brokers = old.Resized(max(len(old.Brokers), len(now.Brokers))).Brokers
 		if disk != old.Disk() {
@@ -144,17 +147,6 @@ func brokersOf(before, after *side) (old, now usage.Cluster) {
 		now.Brokers = old.Brokers
 	}
 	return old, now
-}
-
-// lacksBrokers reports whether a side has replicas on a broker that a cluster does not have.
-func lacksBrokers(c usage.Cluster, s *side) bool {
-	known := map[int32]bool{}
-	for _, b := range c.Brokers {
-		known[b.ID] = true
-	}
-	return len(s.Brokers) > 0 && slices.ContainsFunc(s.topics, func(t *state) bool {
-		return slices.ContainsFunc(slices.Concat(t.Assignment...), func(id int32) bool { return !known[id] })
-	})
 }
 
 func fullest(dirs []Dir) Dir {
@@ -176,26 +168,21 @@ func (d *Disk) compareEach(before, after []Dir) {
 	}
 	d.After = slices.MaxFunc(after, func(a, b Dir) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a.share(), b.share())) })
 	d.Before = cmp.Or(old[id{d.After.Broker, d.After.Path}], Dir{d.After.Broker, d.After.Path, 0, d.After.Size})
-	d.Exceeded = d.above(d.After) && d.After.share() > d.Before.share()
 }
 
 // layout turns the topics of both sides into those of package usage.
 type layout struct {
 	*usage.Workload                    // has the profiles
 	flat            map[calc.Bytes]int // the profile of each constant size
-
-	uncounted     []*state
-	atCurrentSize int
-	grows         bool       // some topic needs more space
-	increase      calc.Bytes // of all topics
+	tally
 }
 
 // topics returns the topics of both sides. Their order decides a random placement, so a topic that moves to another file
 // has its new position on both sides.
 func (l *layout) topics(before, after *side) (old, now []usage.Topic) {
-	var kept []usage.Topic
+	var kept [][]usage.Topic
 	for _, s := range after.topics {
-		was := before.byName[s.Name]
+		was := s.was
 		profiles, counted := l.profilesOf(s, was, true)
 		if !counted {
 			l.uncounted = append(l.uncounted, s)
@@ -203,37 +190,26 @@ func (l *layout) topics(before, after *side) (old, now []usage.Topic) {
 			l.atCurrentSize++
 		}
 		now = append(now, place(s, was, profiles)...)
-		growth := l.size(profiles, s.Replication)
+		growth := sizeOf(l.Workload, profiles, s.Replication)
 		if was != nil {
 			profiles, _ = l.profilesOf(was, s, false)
-			kept = append(kept, place(was, nil, profiles)...)
-			growth = growth - l.size(profiles, was.Replication)
+			kept = append(kept, place(was, nil, profiles))
+			growth -= sizeOf(l.Workload, profiles, was.Replication)
 		}
 		l.grows = l.grows || growth > 0
-		l.increase = l.increase + growth
+		l.increase += growth
 	}
 	for _, was := range before.topics {
 		if after.byName[was.Name] == nil {
 			profiles, _ := l.profilesOf(was, nil, false)
 			old = append(old, place(was, nil, profiles)...)
-			l.increase = l.increase - l.size(profiles, was.Replication)
-			continue
+			l.increase -= sizeOf(l.Workload, profiles, was.Replication)
+		} else {
+			old = append(old, kept[0]...)
+			kept = kept[1:]
 		}
-		n := 1
-		for n < len(kept) && kept[n].Name == kept[0].Name {
-			n++
-		}
-		old = append(old, kept[:n]...)
-		kept = kept[n:]
 	}
 	return old, now
-}
-
-func (l *layout) size(profiles []int, replication int) (sum calc.Bytes) {
-	for _, p := range profiles {
-		sum = intmath.Add(sum, times(l.Profiles[p].Peak, replication))
-	}
-	return min(sum, 1<<60)
 }
 
 // profilesOf returns the profile of each partition. other is the topic on the other side, or nil. counted is false if

@@ -59,17 +59,13 @@ func (t *Topic) moreSegments() calc.Bytes {
 
 // keepsLonger reports whether a topic gets a longer retention time that its figure, a size limit, does not show.
 func (t *Topic) keepsLonger() bool {
-	if t.Before.Basis != SizeLimit || t.After.Basis != SizeLimit || !t.before.hasTimeLimit {
-		return false
-	}
-	old, _ := t.before.log.LocalRetention()
-	now, _ := t.after.log.LocalRetention()
-	return !t.after.hasTimeLimit || now > old
+	isCapped := t.Before.Basis == SizeLimit && t.After.Basis == SizeLimit
+	return isCapped && t.before.hasTimeLimit && (!t.after.hasTimeLimit || t.after.retention > t.before.retention)
 }
 
 // losesStorage reports whether the change removes brokers or makes their disks smaller.
 func (r *Result) losesStorage() bool {
-	return slices.ContainsFunc(r.brokerChanges(), func(b changes.Brokers) bool { return b.Key != "racks" && b.After < b.Before })
+	return slices.ContainsFunc(r.brokerChanges, func(b changes.Brokers) bool { return b.Key != "racks" && b.After < b.Before })
 }
 
 // isChecked reports whether there is a limit that sizes can exceed.
@@ -116,8 +112,8 @@ func (r *Result) unknownSizes() (gaps []gap.Gap) {
 		gaps = append(gaps, gap.Gap{Missing: "the topics that the files do not declare", About: gap.Usage, Next: gap.Advise("a snapshot of partsize scan")})
 	}
 	unprotected := r.Disk != nil && r.Disk.above(r.Disk.Fullest) // by the size limits
-	isOpen := r.count(func(t *Topic) bool { return t.mayGrow() || unprotected && t.keepsLonger() }) > 0 ||
-		r.Disk != nil && r.Disk.Uncounted > 0 && (r.addsToDisks() || r.losesStorage())
+	isOpen := r.some(func(t *Topic) bool { return t.mayGrow() || unprotected && t.keepsLonger() }) ||
+		r.Disk != nil && r.Disk.uncounted != nil && (r.addsToDisks() || r.losesStorage())
 	var changed, others []*state
 	var segments calc.Bytes
 	isChanged := map[*state]bool{}
@@ -207,9 +203,8 @@ func (r *Result) settingsFor(topics []*state) (next gap.Next) {
 		switch {
 		case s.lacksKeys():
 			add(name, "record.keys=N")
-		case s.grows, s.staysEndless() && r.change.After.Horizon == 0:
-			add("", "horizon=TIME")
-		case r.Disk == nil && !s.log.Compact && s.figure().Basis == Unbounded: // no disk shows that it grows without end
+		case s.grows, s.staysEndless() && r.change.After.Horizon == 0,
+			r.Disk == nil && !s.log.Compact && s.figure().Basis == Unbounded: // no disk shows that it grows without end
 			add("", "horizon=TIME")
 		}
 	}

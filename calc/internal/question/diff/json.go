@@ -3,6 +3,7 @@ package diff
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
@@ -80,9 +81,13 @@ func (r *Result) JSON() ([]byte, error) {
 	out := resultJSON{
 		Format: jsonFormat, Headline: r.Summary(), Fails: r.Fails(), Increase: r.Increase(), MaxIncrease: r.MaxIncrease,
 		IncreaseExceeded: r.ExceedsMaxIncrease(), Topics: []topicJSON{}, Unchanged: r.Unchanged,
-		Cluster: list(r.Cluster), Departures: []departureJSON{}, Assumed: list(r.Assumed), Warnings: list(r.Warnings),
+		Cluster: []Setting{}, Departures: []departureJSON{}, Assumed: list(r.Assumed), Warnings: list(r.Warnings),
 	}
 	out.LimitBytes.Before, out.LimitBytes.After = r.Before, r.After
+	for _, b := range r.brokerChanges {
+		out.Cluster = append(out.Cluster, Setting{b.Key, fmt.Sprint(b.Before), fmt.Sprint(b.After)})
+	}
+	out.Cluster = append(out.Cluster, r.defaults.Settings...)
 	for _, t := range r.Topics {
 		topic := topicJSON{
 			Name: t.Name, Change: t.change(), Basis: cmp.Or(t.After.Basis, t.Before.Basis),
@@ -97,7 +102,7 @@ func (r *Result) JSON() ([]byte, error) {
 		out.Departures = append(out.Departures, departureJSON{outcomeNames[d.Outcome], d.Topic, d.Pool})
 	}
 	if d := r.Disk; d != nil {
-		out.Disk = &diskJSON{Before: d.Before.json(), After: d.After.json(), MaxUsage: d.MaxUsage / 10, Exceeded: d.Exceeded, Uncounted: d.Uncounted}
+		out.Disk = &diskJSON{Before: d.Before.json(), After: d.After.json(), MaxUsage: d.MaxUsage / 10, Exceeded: d.Exceeded, Uncounted: len(d.uncounted)}
 		if d.Located {
 			out.Disk.Broker, out.Disk.LogDir = &d.After.Broker, &d.After.Path
 		}

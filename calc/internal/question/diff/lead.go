@@ -22,10 +22,7 @@ func (r *Result) alerts(q quote) (alerts []brief.Part) {
 	}
 	var deletes changes.Deletes
 	for _, t := range r.Topics {
-		if t.after == nil && t.isReplaced() {
-			continue // its departure says so
-		}
-		if t.after == nil {
+		if t.after == nil && !t.isReplaced() { // otherwise its departure says so
 			deletes.Whole = append(deletes.Whole, q(t.Name))
 		} else if t.loss() != "" {
 			deletes.Partly = append(deletes.Partly, q(t.Name))
@@ -51,7 +48,10 @@ func (r *Result) finding(q quote) brief.Finding {
 	if failure != nil || r.sizeGaps != nil { // a usage that leaves out the change would read as an all-clear
 		disk = nil
 	}
-	parts = append(r.brokerParts(), r.topicParts(q)...)
+	for _, b := range r.brokerChanges {
+		parts = append(parts, b)
+	}
+	parts = append(parts, r.topicParts(q)...)
 	if r.ExceedsMaxIncrease() {
 		parts = append(parts, changes.ExceedsIncrease(*r.MaxIncrease))
 	}
@@ -62,7 +62,7 @@ func (r *Result) finding(q quote) brief.Finding {
 	if len(parts) == 0 && r.limitsMetadata() {
 		parts = append(parts, brief.LimitedMetadata{})
 	}
-	if r.isPlain() {
+	if r.isEmpty() && len(r.inputGaps) == 0 && !r.orphans() && !r.limitsMetadata() {
 		parts = append(parts, changes.Nothing{})
 	}
 	if len(parts)+len(failure) == 0 {
@@ -73,17 +73,16 @@ func (r *Result) finding(q quote) brief.Finding {
 }
 
 // isEmpty reports whether no topic and no broker changes, and no tool departs from the files.
-func (r *Result) isEmpty() bool { return len(r.Topics)+len(r.Cluster)+len(r.Departures) == 0 }
-
-// isPlain reports whether nothing changes at all.
-func (r *Result) isPlain() bool {
-	return r.isEmpty() && len(r.inputGaps) == 0 && !r.orphans() && !r.limitsMetadata()
+func (r *Result) isEmpty() bool {
+	return len(r.Topics)+len(r.brokerChanges)+len(r.defaults.Settings)+len(r.Departures) == 0
 }
 
-// topicParts returns the main topic, the number of the others, and the total.
+// topicParts returns the main topic, the number of the others, and the total. The main topic is the one that grows most, or
+// else the largest change that no alert has described.
 func (r *Result) topicParts(q quote) (parts []brief.Part) {
-	if t := r.mainTopic(); t != nil {
-		parts = append(parts, t.part(q, r.units()))
+	undescribed := r.filter(func(t *Topic) bool { return t.after != nil && !t.unchanged() })
+	if main := append(r.filter((*Topic).grows), undescribed...); main != nil {
+		parts = append(parts, main[0].part(q, r.units()))
 		if len(r.Topics) > 1 {
 			parts = append(parts, changes.MoreTopics(len(r.Topics)-1))
 		}
@@ -94,29 +93,17 @@ func (r *Result) topicParts(q quote) (parts []brief.Part) {
 	return parts
 }
 
-// mainTopic returns the topic that grows most, or else the largest change that no alert has described. It may be nil.
-func (r *Result) mainTopic() *Topic {
-	isDescribed := func(t *Topic) bool { return t.after == nil || t.unchanged() }
-	candidates := slices.Concat(r.filter((*Topic).grows), r.filter(func(t *Topic) bool { return !isDescribed(t) }))
-	if len(candidates) == 0 {
-		return nil
-	}
-	return candidates[0]
-}
-
 // grows reports whether the topic may need more space after the change.
 func (t *Topic) grows() bool {
 	return t.mayGrow() || t.keepsLonger() || t.comparable() && t.After.Bytes > t.Before.Bytes
 }
 
-// trend returns what happens to the size of a topic, and the ratio if one is known.
-func (t *Topic) trend() (trend changes.Trend, ratio int64) {
+// trend returns what happens to the size of a topic that is not removed, and the ratio if one is known.
+func (t *Topic) trend() (changes.Trend, int64) {
 	sameBasis := t.Before.Basis == t.After.Basis && t.After.Basis != Unbounded || t.comparable()
 	switch {
 	case t.before == nil:
 		return changes.Added, 0
-	case t.after == nil:
-		return changes.Removed, 0
 	case t.losesBound() || t.Before.Basis != Unbounded && t.After.Basis == Unbounded:
 		return changes.LosesLimit, 0
 	case sameBasis && t.After.Bytes > t.Before.Bytes:
@@ -135,12 +122,10 @@ func (t *Topic) trend() (trend changes.Trend, ratio int64) {
 
 // retentionRatio returns the new local retention time in thousandths of the old one, or 0 if there is none.
 func (t *Topic) retentionRatio() int64 {
-	old, _ := t.before.log.LocalRetention()
-	now, _ := t.after.log.LocalRetention()
-	if !t.after.hasTimeLimit || old <= 0 {
+	if !t.after.hasTimeLimit || t.before.retention <= 0 {
 		return 0
 	}
-	return format.Permille(calc.Bytes(now), calc.Bytes(old))
+	return format.Permille(calc.Bytes(t.after.retention), calc.Bytes(t.before.retention))
 }
 
 func (t *Topic) part(q quote, u format.Units) changes.Topic {
@@ -156,8 +141,8 @@ func (t *Topic) part(q quote, u format.Units) changes.Topic {
 
 // total returns the sums of the topics that have a figure on both sides.
 func (r *Result) total() changes.Total {
-	oneSided := r.count(func(t *Topic) bool { return t.Before.addsUp() != t.After.addsUp() && t.before != nil && t.after != nil })
-	return changes.Total{Before: r.comparableBefore.Disks, After: r.comparableAfter.Disks, Simulated: r.simulated, OfOthers: oneSided > 0}
+	oneSided := r.some(func(t *Topic) bool { return t.Before.addsUp() != t.After.addsUp() && t.before != nil && t.after != nil })
+	return changes.Total{Before: r.comparableBefore.Disks, After: r.comparableAfter.Disks, Simulated: r.simulated, OfOthers: oneSided}
 }
 
 func (d Dir) amount() brief.Amount { return brief.Amount{Bytes: d.Peak, Size: d.Size} }
@@ -183,7 +168,7 @@ func (d *Disk) parts(q quote) []brief.Part {
 		return nil
 	}
 	u := changes.Usage{
-		Dir: d.subject(q), Before: d.Before.amount(), After: d.After.amount(), Rises: d.Exceeded, Reassigned: d.reassigned, Uncounted: d.Uncounted,
+		Dir: d.subject(q), Before: d.Before.amount(), After: d.After.amount(), Rises: d.Exceeded, Reassigned: d.reassigned, Uncounted: len(d.uncounted),
 	}
 	if d.above(d.After) {
 		u.Above = brief.Limit(d.MaxUsage)

@@ -59,8 +59,8 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 	if len(top.Unused) > 0 {
 		alerts = append(alerts, fmt.Sprintf("Unused: %s", code(strings.Join(top.Unused, " "))))
 	}
-	if price := priceOf(top.Price, top.Leading()); price != nil {
-		alerts = append(alerts, r.words().Sentences(price))
+	if top.Price != nil {
+		alerts = append(alerts, r.words().Sentences(top.Price))
 	}
 	m.List("", alerts)
 	footer := r.footer()
@@ -103,7 +103,7 @@ func (r *Result) footer() string {
 	var remarks []string
 	summary := []string{"Method"}
 	for _, a := range r.Assumed {
-		remarks = append(remarks, "assumed: "+assumptionText(a))
+		remarks = append(remarks, fmt.Sprintf("assumed: %s=%s: %s", a.Key, a.Value, a.Why))
 	}
 	if len(r.Assumed) > 0 {
 		summary = append(summary, textfmt.Count(len(r.Assumed), "assumption", "assumptions"))
@@ -114,9 +114,7 @@ func (r *Result) footer() string {
 	if len(r.Warnings) > 0 {
 		summary = append(summary, textfmt.Count(len(r.Warnings), "warning", "warnings"))
 	}
-	if more := len(remarks) - maxRemarks; more > 0 {
-		remarks = append(remarks[:maxRemarks], fmt.Sprintf("and %d more", more))
-	}
+	remarks = textfmt.First(remarks, maxRemarks)
 	for i, remark := range remarks {
 		remarks[i] = inert(remark, 400)
 	}

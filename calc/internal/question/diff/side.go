@@ -30,13 +30,16 @@ type state struct {
 	hasOwnThroughput bool
 	was              *state // the topic before the change; nil on the old side, and for a new topic
 
-	// peaks has the simulated peak of one replica of each partition, and profiles their indexes in the simulated sizes. Both
-	// are nil unless the topic has a throughput and a steady state.
-	peaks    []calc.Bytes
-	profiles []int
-	remote   calc.Bytes   // simulated peak in remote storage
-	grows    bool         // it has a throughput and no steady state
+	simulation
 	measured []calc.Bytes // the current size of each partition; nil if unknown
+}
+
+// simulation is what a topic's throughput leads to.
+type simulation struct {
+	profiles []int      // of each partition in the simulated sizes; nil unless the topic has a throughput and a steady state
+	peak     calc.Bytes // of all replicas
+	remote   calc.Bytes // the peak in remote storage
+	grows    bool       // it has a throughput and no steady state
 }
 
 // config is a topic's effective settings. Topics with the same settings share it.
@@ -44,7 +47,8 @@ type config struct {
 	log                        calc.LogConfig
 	values                     []string // of comparedSettings
 	hasSizeLimit, hasTimeLimit bool
-	sizeLimit                  calc.Bytes // of one replica; 0 if there is none
+	sizeLimit                  calc.Bytes  // of one replica; 0 if there is none
+	retention                  calc.Millis // on the brokers' disks
 	problems                   []*calc.FieldError
 }
 
@@ -58,10 +62,10 @@ var comparedSettings = slices.DeleteFunc(calc.Settings(), func(s calc.Setting) b
 // maxProblems limits how many invalid settings of a side are reported.
 const maxProblems = 100
 
-// newSide resolves and validates the settings of every topic.
-func newSide(c *scenario.Cluster) (*side, error) {
+// newSide resolves and validates the settings of every topic. configs has those that are resolved already.
+func newSide(c *scenario.Cluster, configs map[string]*config) (*side, error) {
 	s := &side{Cluster: c, byName: map[string]*state{}, defaults: defaultTopic(c.Description)}
-	configs := map[string]*config{}
+	inherited := fmt.Sprintf("%v %q", c.Version, c.Settings)
 	var problems []error
 	replicas := int64(0)
 	for _, t := range c.Topics {
@@ -70,7 +74,8 @@ func newSide(c *scenario.Cluster) (*side, error) {
 			return nil, &cluster.Problem{Place: t.Place, Topic: t.Name,
 				Text: fmt.Sprintf("topic %q: the cluster would exceed the limit of %d replicas", t.Name, cluster.MaxReplicas)}
 		}
-		in, key := c.TopicInput(&t), fmt.Sprintf("%q", t.Settings)
+		in := c.TopicInput(&t)
+		key := fmt.Sprintf("%s %q", inherited, t.Settings)
 		for unknown := range in.Unknown() {
 			key += unknown
 		}
@@ -125,12 +130,12 @@ func resolve(in calc.Input) *config {
 	}
 	c.log = s.Log()
 	size, limited := limit.OfReplica(c.log)
-	retention, _ := c.log.LocalRetention()
+	c.retention, _ = c.log.LocalRetention()
 	c.hasSizeLimit = limited && size < unlimitedSize
 	if c.hasSizeLimit {
 		c.sizeLimit = size
 	}
-	c.hasTimeLimit = c.log.Delete && 0 <= retention && retention < unlimitedTime
+	c.hasTimeLimit = c.log.Delete && 0 <= c.retention && c.retention < unlimitedTime
 	return c
 }
 
@@ -201,12 +206,8 @@ func (s *state) figure() Figure {
 	switch {
 	case s == nil:
 		return Figure{}
-	case s.peaks != nil:
-		var sum calc.Bytes
-		for _, peak := range s.peaks {
-			sum = intmath.Add(sum, times(peak, s.Replication))
-		}
-		return Figure{Throughput, sum}
+	case s.profiles != nil:
+		return Figure{Throughput, s.peak}
 	case s.hasSizeLimit:
 		return Figure{SizeLimit, times(s.sizeLimit, s.Partitions*s.Replication)}
 	case s.hasTimeLimit:
@@ -218,8 +219,7 @@ func (s *state) figure() Figure {
 // atOneMBPerSecond returns what all replicas receive within the local retention time, at 1 MB/s for the topic.
 func (s *state) atOneMBPerSecond() calc.Bytes {
 	const bytesPerMillisecond = 1000
-	retention, _ := s.log.LocalRetention()
-	return times(calc.Bytes(retention), bytesPerMillisecond*s.Replication)
+	return times(calc.Bytes(s.retention), bytesPerMillisecond*s.Replication)
 }
 
 // times multiplies a size. The result saturates.

@@ -46,24 +46,22 @@ func (r *Result) simulate(before, after *side, topics []Topic, progress func(don
 	}
 	all := usage.Join(workloads...)
 	for i, s := range states {
-		if s.grows {
-			continue
-		}
-		s.profiles = all.Topics[i].Profiles
-		s.remote = all.Topics[i].Remote
-		for _, p := range s.profiles {
-			s.peaks = append(s.peaks, all.Profiles[p].Peak)
+		if t := all.Topics[i]; !s.grows {
+			s.simulation = simulation{profiles: t.Profiles, peak: sizeOf(all, t.Profiles, s.Replication), remote: t.Remote}
 		}
 	}
-	for _, t := range topics {
-		if t.unchanged() {
-			t.before.peaks = t.after.peaks
-			t.before.profiles = t.after.profiles
-			t.before.remote = t.after.remote
-			t.before.grows = t.after.grows
-		}
+	for _, s := range same {
+		s.was.simulation = s.simulation
 	}
 	return all, nil
+}
+
+// sizeOf adds up the peaks of all replicas of some partitions. The result leaves room for differences.
+func sizeOf(w *usage.Workload, profiles []int, replication int) (sum calc.Bytes) {
+	for _, p := range profiles {
+		sum = intmath.Add(sum, times(w.Profiles[p].Peak, replication))
+	}
+	return min(sum, unlimitedSize)
 }
 
 // simulateGroup simulates some topics of a side, which may be nil. It returns those that have a throughput and may reach a

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -67,18 +66,8 @@ func originsOf[T any](old, now []T, size func(T) calc.Bytes) []int {
 	return origins
 }
 
-func diskOf(b placement.BrokerSpec) (sum calc.Bytes) {
-	for _, d := range b.Dirs {
-		sum = intmath.Add(sum, d.Size)
-	}
-	return sum
-}
-
-func countDirs(c usage.Cluster) (n int) {
-	for _, b := range c.Brokers {
-		n += len(b.Dirs)
-	}
-	return n
+func diskOf(b placement.BrokerSpec) calc.Bytes {
+	return usage.Cluster{Brokers: []placement.BrokerSpec{b}}.Capacity()
 }
 
 // stay returns the topics with their existing partitions assigned to a part of the cluster, in its worst placement. existing

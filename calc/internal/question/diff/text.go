@@ -19,7 +19,7 @@ import (
 func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 	var q quote = calc.Printable
 	disks := fit.Disks{Scenario: s, Goals: s.Goals, Cluster: r.brokers, Units: r.units()}
-	d := disks.Draft(r.unused)
+	d := disks.Draft(r.change.After.Unused)
 	d.Gaps = append(d.Gaps, r.inputGaps...)
 	d.Assumed = r.Assumed
 	d.Next = []brief.Step{{Type: "--details", For: "all topics and settings, the method"}}
@@ -56,7 +56,7 @@ func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 	if price := s.Goals.Price; price > 0 && (r.Increase() != 0 || r.comparableBefore.Remote+r.comparableAfter.Remote > 0) {
 		d.Price = changes.DataCost{Before: r.comparableBefore.Total(price), After: r.comparableAfter.Total(price)}
 		d.Unused = slices.DeleteFunc(d.Unused, func(key string) bool { return key == "disk.price" })
-		costBeforeTotal(&d, &own.Headline)
+		own.Headline.Also = slices.DeleteFunc(own.Headline.Also, func(p brief.Part) bool { return p == r.total() }) // to make room for the cost
 	}
 	own.Holds = own.Headline
 	if open := slices.Concat(r.outcomeGaps, r.sizeGaps); len(open) > 0 && len(r.inputGaps) == 0 {
@@ -68,20 +68,6 @@ func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 		fit.Survive(&d, s.Goals.OfDisks().Survive, r.placed.Brokers, r.placed.Topics)
 	}
 	return d
-}
-
-// costBeforeTotal keeps the cost that was asked for in a long headline. The total, which the table repeats, then moves below it.
-func costBeforeTotal(d *brief.Draft, headline *brief.Finding) {
-	i := slices.IndexFunc(headline.Also, func(p brief.Part) bool {
-		_, isTotal := p.(changes.Total)
-		return isTotal
-	})
-	if i < 0 || i == len(headline.Also)-1 {
-		return
-	}
-	also := headline.Also
-	headline.Also = slices.Concat(also[:i], also[i+1:], []brief.Part{d.Price, also[i]})
-	d.Price = nil
 }
 
 // question counts the topics.
@@ -113,8 +99,8 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, disks fit.Disks) {
 				own.Status = brief.Worst(own.Status, brief.Tight)
 			}
 		}
-		if bar.Note == "" && disk.Uncounted > 0 {
-			bar.Note = fmt.Sprintf("without %s", textfmt.Count(disk.Uncounted, "topic", "topics"))
+		if bar.Note == "" && disk.uncounted != nil {
+			bar.Note = fmt.Sprintf("without %s", textfmt.Count(len(disk.uncounted), "topic", "topics"))
 		}
 		d.Bars = append(d.Bars, bar)
 	}
@@ -126,7 +112,7 @@ func (r *Result) fixes(disks fit.Disks) []brief.Fix {
 	for i := range fixes {
 		f := &fixes[i]
 		key, _, _ := strings.Cut(f.Settings[0], "=")
-		if key != "placement" && r.brokerChanges() != nil { // a setting would hide the change
+		if key != "placement" && r.brokerChanges != nil { // a setting would hide the change
 			f.Effect += "; set it in the files"
 		}
 	}
@@ -159,14 +145,4 @@ func (r *Result) WriteDetails(l output.Writer) {
 		l.Paragraph(strings.Join(notes, " "))
 	}
 	output.Assumptions(l, r.Assumed)
-}
-
-// priceOf returns the price of a draft, also if [costBeforeTotal] has moved it into the finding.
-func priceOf(price brief.Part, found brief.Finding) brief.Part {
-	for _, p := range found.Also {
-		if cost, isCost := p.(changes.DataCost); isCost {
-			return cost
-		}
-	}
-	return price
 }

@@ -167,7 +167,7 @@ func (r *Result) notes() (notes []string) {
 		{SizeLimit, "A limit is replicas × (retention.bytes + segment.bytes + 2 × segment.index.bytes). Writes between two retention checks come on top."},
 		{TimeLimit, "A size per MB/s is replication factor × local retention time. It is not in any total until you set TOPIC:topic.produce."},
 	} {
-		if r.count(func(t *Topic) bool { return t.Before.Basis == note.basis || t.After.Basis == note.basis }) > 0 {
+		if r.some(func(t *Topic) bool { return t.Before.Basis == note.basis || t.After.Basis == note.basis }) {
 			notes = append(notes, note.text)
 		}
 	}
@@ -260,5 +260,3 @@ func readable(key, value string) string {
 	}
 	return textfmt.Clip(value, 40)
 }
-
-func assumptionText(a calc.Assumption) string { return fmt.Sprintf("%s=%s: %s", a.Key, a.Value, a.Why) }

@@ -7,10 +7,54 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/inventory"
 )
 
 var choice = regexp.MustCompile(`«([^|»]*)\|([^»]*)»`)
+
+// Input is the files of a change, and what applies to both sides.
+type Input struct {
+	Files    []string // each name is followed by its content
+	settings string
+	running  string // the output of one of Kafka's tools
+}
+
+// Files returns a change of several files.
+func Files(all ...string) Input { return Input{Files: all} }
+
+// YAML returns a change of one YAML file.
+func YAML(parts ...string) Input { return Files("a.yaml", strings.Join(parts, "")) }
+
+// TF returns a change of one Terraform file.
+func TF(parts ...string) Input { return Files("a.tf", strings.Join(parts, "")) }
+
+// Added returns text that only the new side has.
+func Added(text string) string { return "«|" + text + "»" }
+
+// Removed returns text that only the old side has.
+func Removed(text string) string { return "«" + text + "|»" }
+
+// With adds key=value pairs with spaces between them.
+func (in Input) With(settings string) Input {
+	return Input{in.Files, in.settings + " " + settings, in.running}
+}
+
+// On adds the state of the running cluster.
+func (in Input) On(running string) Input { return Input{in.Files, in.settings, running} }
+
+// Load reads both sides. The readers are a parameter, because they are not part of the engine.
+func (in Input) Load(read func([]inventory.Source, inventory.Options) *inventory.Inventory) (*scenario.Scenario, *scenario.Change, error) {
+	common := cluster.Input{Files: Side("", []string{"running.txt", in.running})}
+	for pair := range strings.FieldsSeq(in.settings) {
+		key, value, _ := strings.Cut(pair, "=")
+		common.Settings = append(common.Settings, calc.Pair{Key: key, Value: value})
+	}
+	s := scenario.Load(scenario.Input{Input: common, Read: read})
+	c, err := s.Change(Side("base", in.Files), Side("head", in.Files))
+	return s, c, err
+}
 
 // Side returns the files of the side "base" or "head", apart from empty ones. Each name is followed by its content.
 func Side(side string, files []string) (all []cluster.File) {
@@ -19,15 +63,6 @@ func Side(side string, files []string) (all []cluster.File) {
 		if content := choice.ReplaceAllString(files[i+1], own); content != "" {
 			all = append(all, cluster.File{Name: side + "/" + choice.ReplaceAllString(files[i], own), Data: []byte(content)})
 		}
-	}
-	return all
-}
-
-// Settings parses key=value pairs with spaces between them.
-func Settings(text string) (all []calc.Pair) {
-	for pair := range strings.FieldsSeq(text) {
-		key, value, _ := strings.Cut(pair, "=")
-		all = append(all, calc.Pair{Key: key, Value: value})
 	}
 	return all
 }
