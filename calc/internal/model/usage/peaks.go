@@ -4,28 +4,42 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // Peaks returns the peak of each log directory in [Placement.Dirs], in the placement that is worst for it.
 func (e *Evaluation) Peaks() ([]units.Bytes, error) {
-	peaks := make([]units.Bytes, len(e.Dirs))
+	proceed := func() bool { return !e.stopped() }
+	if !parallel.For(e.Placements(), proceed, func(i int) { _, _ = e.Placement.layout(i) }) { // it keeps the results
+		return nil, ErrStopped
+	}
+	var layouts []*layout
 	for i := range e.Placements() {
 		l, err := e.layout(i)
 		if err != nil {
 			return nil, err
 		}
-		for dir, partitions := range l.partitionsOf {
-			if e.bound(partitions) > peaks[dir] {
-				peaks[dir] = max(peaks[dir], slices.Max(e.Sum(nil, partitions)))
-			}
-		}
-		if e.stopped() {
-			return nil, ErrStopped
-		}
+		layouts = append(layouts, l)
 	}
-	for dir := range peaks {
-		peaks[dir] = intmath.Add(peaks[dir], e.Dirs[dir].Other)
+	peaks := make([]units.Bytes, len(e.Dirs))
+	newWorker := func() func(int) {
+		own := *e
+		own.counts = make([]int64, len(e.counts))
+		return func(dir int) { peaks[dir] = intmath.Add(own.worstPeak(dir, layouts), e.Dirs[dir].Other) }
+	}
+	if !parallel.Each(len(peaks), proceed, newWorker) {
+		return nil, ErrStopped
 	}
 	return peaks, nil
+}
+
+// worstPeak returns the highest peak of the replicas in a log directory.
+func (e *Evaluation) worstPeak(dir int, layouts []*layout) (peak units.Bytes) {
+	for _, l := range layouts {
+		if partitions := l.partitionsOf[dir]; e.bound(partitions) > peak {
+			peak = max(peak, slices.Max(e.Sum(nil, partitions)))
+		}
+	}
+	return peak
 }
