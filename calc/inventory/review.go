@@ -50,12 +50,14 @@ func (inv *Inventory) Review(use Use) (warnings []Notice, problems []Problem) {
 		key string
 	}
 	reported, resolved := map[valueAt]bool{}, map[valueAt]bool{}
+	supplied := map[valueAt]bool{} // their warnings would ask for them again
 	for _, p := range inv.Problems {
 		if use.Topic != nil && p.Topic != "" && p.Topic != use.Topic.Name {
 			continue
 		}
 		if slices.ContainsFunc(use.Overrides, p.resolvedBy) {
 			resolved[valueAt{p.Place, p.Key}] = true
+			supplied[valueAt{p.Place, p.Key}] = p.Unresolved
 			continue
 		}
 		// The instances of a Terraform resource share their lines.
@@ -68,7 +70,7 @@ func (inv *Inventory) Review(use Use) (warnings []Notice, problems []Problem) {
 		if resolved[valueAt{w.Place, w.Key}] {
 			w.Effect = kafkaconf.Harmless
 		}
-		if !reported[valueAt{w.Place, w.Key}] {
+		if at := (valueAt{w.Place, w.Key}); !reported[at] && !supplied[at] {
 			warnings = append(warnings, w)
 		}
 	}

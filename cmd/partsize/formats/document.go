@@ -25,7 +25,8 @@ func (f *file) document(root *yaml.Node) {
 		f.manifest(root, nil)
 	case kafkaAPI.MatchString(apiGroup(root)) && has("spec") && !isTopicFragment(child(root, "spec")):
 		f.warnOfUnknownKind(root, kind, apiGroup(root))
-	case has("terraform_version") || has("format_version") && (has("values") || has("planned_values") || has("resource_changes")):
+	case has("terraform_version") || has("format_version") && (has("values") || has("planned_values") || has("resource_changes")),
+		has("format_version") && len(root.Content) == 2: // an empty state
 		f.terraformJSON(root)
 	case has("resource") && f.Format == kafkaconf.FormatJSON:
 		f.fail(errors.New("the JSON syntax of Terraform (.tf.json) is not supported; use the output of terraform show -json"))

@@ -52,6 +52,7 @@ type file struct {
 	roots       []*yaml.Node // YAML and JSON documents
 	inLongList  bool         // the documents are entries of a list that is too long to be one of Helm values
 	configMaps  []*yaml.Node
+	manifests   []*yaml.Node      // the Kubernetes objects in a plan or a state
 	variables   []variable        // of an environment file
 	assigned    map[string]string // the last value of each variable
 	image       string            // that a docker run command or a Dockerfile names

@@ -114,6 +114,9 @@ func (d describer) describeDocument(root *yaml.Node) {
 		for _, t := range d.topics {
 			d.addResource(inventory.Resource{Tool: inventory.ToolTerraform, Topic: t.Name}, root.Line)
 		}
+		for _, manifest := range d.manifests { // Terraform only hands them to an operator
+			d.describeObject(manifest, "")
+		}
 		for _, change := range items(child(root, "resource_changes")) {
 			d.describePlanned(change)
 		}

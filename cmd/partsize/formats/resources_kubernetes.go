@@ -66,7 +66,7 @@ func (d describer) describeObject(root *yaml.Node, kind string) {
 		d.describeValues(cmp.Or(child(spec, "values"), &yaml.Node{}))
 		d.accounted[child(spec, "values")] = true
 	}
-	r.Fields = d.unread(root)
+	r.Fields = append(r.Fields, d.unread(root)...)
 	for key, value := range pairs(child(root, "metadata")) { // the readers mark all of it as applied
 		if key.Value != "name" {
 			r.Fields = append(r.Fields, d.unread(value, "metadata", safe(key.Value))...)
@@ -150,6 +150,9 @@ func (d describer) describeKafka(r *inventory.Resource, root *yaml.Node) {
 	} else if len(d.set.nodePools) > 0 { // Strimzi ignores them
 		d.accounted[child(kafka, "storage")] = true
 		d.accounted[child(kafka, "replicas")] = true
+	}
+	if operator := child(root, "spec", "entityOperator", "topicOperator"); operator != nil { // it may have no fields
+		r.Fields = []inventory.Field{{Path: keys("spec entityOperator topicOperator"), Line: int64(operator.Line)}}
 	}
 	if tiered := child(kafka, "tieredStorage"); tiered != nil {
 		fields := appendFields(nil, tiered, keys("spec kafka tieredStorage"), nil)

@@ -23,23 +23,28 @@ func (d describer) describePlanned(change *yaml.Node) {
 	name := text(child(change, "type"))
 	kind, manifest := resourceTypes[name], child(values, "manifest")
 	switch {
-	case text(child(change, "mode")) == "data" || slices.Equal(r.Actions, keys("create")):
+	case text(child(change, "mode")) == "data":
 		return
-	case name == "ibm_resource_instance" && text(child(values, "service")) != "messagehub":
+	case kind.read == nil && r.Actions[0] != "no-op" && d.plansKafka(change, values):
+		// The resource is not read, so its actions do not tell what happens to the disks.
+		r = inventory.Resource{Address: r.Address, Fields: []inventory.Field{{Value: fieldsText(d.unread(change))}}}
+	case kind.read == nil, slices.Equal(r.Actions, keys("create")), name == "ibm_resource_instance" && text(child(values, "service")) != "messagehub":
 		return
 	case kind.isCluster, slices.Contains(keys("Kafka KafkaNodePool"), kindOf(manifest)):
 		r.Role = inventory.RoleBrokers
 	case kindOf(manifest) == "KafkaTopic":
 		r.Tool = inventory.ToolStrimzi
+		r.Unmanaged = isPaused(child(after, "manifest"))
 		r.Topic = cmp.Or(text(child(manifest, "spec", "topicName")), nameOf(manifest))
 	case kind.isTopic:
 		r.Topic = cmp.Or(text(child(values, kind.arguments[0])), text(child(change, "name")))
-	case kind.read != nil: // a configuration
-	case r.Actions[0] != "no-op" && (isKafkaResource(name) || isKafkaChart(baseName(text(child(values, "chart"))))):
-		// The resource is not read, so its actions do not tell what happens to the disks.
-		r = inventory.Resource{Address: r.Address, Fields: []inventory.Field{{Value: fieldsText(d.unread(change))}}}
-	default:
-		return
 	}
 	d.addResource(r, change.Line)
+}
+
+// plansKafka is [file.deploysKafka] for an entry of a plan. It includes the types that are named after Kafka.
+func (d describer) plansKafka(change, values *yaml.Node) bool {
+	source := fieldsText(d.unread(change))
+	return isKafkaResource(text(child(change, "type"))) || isKafkaChart(baseName(text(child(values, "chart")))) ||
+		kafkaSetting.MatchString(source) || kafkaKind.MatchString(source)
 }

@@ -2,6 +2,7 @@ package formats
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,8 +18,8 @@ func (f *file) terraformJSON(root *yaml.Node) {
 	if errored := child(root, "errored"); text(errored) == "true" {
 		f.warn(kafkaconf.Incomplete, errored.Line, "the plan has errors, so it may omit resources; correct them and plan again")
 	}
-	if child(root, "resource_changes") != nil && f.set.options.Resources {
-		f.doc.Supporting = true // a plan that deletes everything has no values
+	if f.set.options.Resources {
+		f.doc.Supporting = true // the state before the first plan is empty, and so is a plan that deletes everything
 	}
 	unknown := plannedUnknowns(root)
 	var readModule func(module *yaml.Node)
@@ -40,7 +41,11 @@ func (f *file) terraformJSON(root *yaml.Node) {
 					arguments.Content = append(arguments.Content, key, withoutZeroValues(value))
 				}
 			}
-			f.readResource(t, name, arguments)
+			applied := f.readResource(t, name, arguments)
+			if manifest := child(arguments, "manifest"); manifest != nil {
+				f.manifests = append(f.manifests, manifest)
+				maps.Copy(f.used, applied)
+			}
 		}
 	}
 	readModule = func(module *yaml.Node) {

@@ -78,16 +78,23 @@ var (
 		termination_protection deletion_protection allow_deletion deleteClaim ip_filter ip_filter_object ip_filter_string
 
 		metrics metricsConfig kafkaExporter jmxOptions jmx serviceMonitor logging log4j log4j2 logging_info open_monitoring
-		enhanced_monitoring userOperator cruiseControl`)
+		enhanced_monitoring userOperator cruiseControl
+
+		tag>key tag>value topic_description owner_user_group_id schema_registry schema_registry_config kafka_rest kafka_rest_config
+		kafka_connect kafka_connect_config kafka_authentication_methods public_access encryption_in_transit>client_broker
+		quotas>type producerByteRate consumerByteRate requestPercentage controllerMutationRate excludedPrincipals
+		bootstrapService brokersService externalBootstrapService perPodService dnsPolicy dnsConfig enableServiceLinks tmpDirSizeLimit
+		automountServiceAccountToken nodeAffinityPreset podAffinityPreset customLivenessProbe customReadinessProbe customStartupProbe
+		restart_policy`)
 
 	// harmlessWords make a setting, a variable or a file name harmless, unless it also has a word such as retention.
 	harmlessWords = namesOf(`listener listeners advertised host port connections socket network ssl tls sasl oauth security
 		authorizer acl users password principal protocol quota throttled fetch fetchers threads queued buffer timeout
 		heartbeat session purgatory leader isr insync flush metric metrics reporter reporters jmx prometheus dashboard log4j log4j2
-		logging loglevel debug heap jvm opts group`)
+		logging loglevel debug heap jvm opts group shutdown tz`)
 
 	// harmlessSettings are the other settings without an effect on the size of a topic.
-	harmlessSettings = namesOf(`auto.create.topics.enable delete.topic.enable controlled.shutdown.enable replica.lag.time.max.ms
+	harmlessSettings = namesOf(`auto.create.topics.enable delete.topic.enable replica.lag.time.max.ms
 		replica.selector.class log.message.format.version message.format.version message.downconversion.enable
 		log.message.downconversion.enable offsets.retention.minutes offsets.topic.replication.factor offsets.topic.num.partitions
 		transaction.state.log.replication.factor transaction.state.log.num.partitions transactional.id.expiration.ms
@@ -129,6 +136,8 @@ func isHarmless(tool inventory.Tool, f fieldChange) bool {
 	switch {
 	case f.path[0] == "images" && (last == "name" || !strings.Contains(pathText(f.path), "kafka")): // of a Kustomization
 		return true
+	case last == "topicOperator": // without it, no KafkaTopic is applied
+		return f.now != nil
 	case versionKeys.endsPath(f.path):
 		return f.holds(isUpgrade)
 	case tool == inventory.ToolStrimzi && last == "size": // a volume of the metadata quorum
@@ -143,6 +152,8 @@ func isHarmlessSetting(key string, f fieldChange) bool {
 	switch {
 	case row.Key == "compression.type":
 		return !isCodec(f.old) && (isCodec(f.now) || !slices.Contains(f.now, "uncompressed"))
+	case row.Key == "log.cleaner.enable": // __consumer_offsets needs it
+		return !slices.Contains(f.now, "false")
 	case row.Key == tieringKey: // there may be tiered topics that the files do not declare
 		return !slices.Contains(f.old, "true")
 	case known && row.Group == calc.Tiering && row.Broker: // only the metadata check applies some of them

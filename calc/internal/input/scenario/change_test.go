@@ -12,6 +12,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	pr "github.com/partsize/partsize/calc/internal/input/scenario/changetest"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -133,6 +135,8 @@ func TestChangeFollowsTerraformAddresses(t *testing.T) {
 		{"another state", pr.Files("x/a.tf", "locals {}\n"+pr.Removed(plain), "y/a.tf", "locals {}\n"+pr.Added(plain)), "Renamed a kafka_topic.a in y"},
 		{"moved in another state", pr.Files("x/a.tf", renamed, "y/a.tf", "locals {}\n"+moved("kafka_topic.a", "kafka_topic.b")+released), "Renamed a kafka_topic.b"},
 		{"renamed directory", pr.Files("«x|y»/a.tf", plain, "z/a.tf", block("a", `"b"`)), ""},
+		{"renamed directory leaves its variables", pr.Files("«x|y»/a.tf", plain, "x/a.tfvars", "v = 1", "z/a.tf", block("a", `"b"`)), ""},
+		{"renamed directory leaves a manifest", pr.Files("«x|y»/a.tf", plain, "x/a.yaml", other, "z/a.tf", block("a", `"b"`)), ""},
 		{"to Strimzi", pr.Files("a.tf", pr.Removed(plain), "a.yaml", pr.Added(pr.Topic("a", 1, 1, ""))), "Renamed a KafkaTopic a"},
 		{"another name", pr.TF(block("a", `"«a|b»"`)), "+b 1×1; -a; NameReplaced a b"},
 		{"fewer partitions", pr.TF(block("a", `"a"`, "partitions = «2|1»")), "+a 1×1; Recreated a"},
@@ -189,6 +193,12 @@ func TestChangeBelievesAPlan(t *testing.T) {
 	topic := func(actions, after string) pr.Input {
 		return pr.Files("a.json", plan("aws_msk_topic", actions, two, after))
 	}
+	pool := func(old, now string) pr.Input {
+		const manifest = `{"manifest": {"apiVersion": "kafka.strimzi.io/v1", "kind": "KafkaNodePool", "metadata": {"name": "p"}, "spec": {%s}}}`
+		return pr.Files("a.json", plan("kubernetes_manifest", `"update"`, fmt.Sprintf(manifest, old), fmt.Sprintf(manifest, now)), "b.yaml", other)
+	}
+	const controllers, class = `"roles": ["controller"], "replicas": `, `"roles": ["broker"], "storage": {"size": "1Ti", "class": `
+	const body = `{"yaml_body": "kind: KafkaTopic\n"}`
 	update := string(pr.Side("head", topic(`"update"`, three).Files)[0].Data)
 	check(t, []testCase{
 		{"update", topic(`"update"`, three), "+a 1×3"},
@@ -197,8 +207,13 @@ func TestChangeBelievesAPlan(t *testing.T) {
 		{"delete", topic(`"delete"`, "null"), "-a"},
 		{"forget", topic(`"forget"`, "null"), "Retained a"},
 		{"from an empty state", topic(`"create"`, three), "+a 1×3; MayReplace a"},
+		{"the first plan", pr.Files("a.json", `«{"format_version": "1.0"}|`+strings.Replace(update, "update", "create", 1)+"»"), "+a 1×3"},
 		{"after the old files", pr.Files("a.json", pr.Added(update), "a.tf", pr.Removed(pr.Block("aws_msk_topic", "a", "cluster_arn = 1", "replication_factor = 2"))), "+a 1×3"},
 		{"on both sides", pr.Files("a.json", update), "? the state before the plan"},
+		{"fewer controllers in a manifest", pool(controllers+"3", controllers+"1"), "? the effect of changing spec.replicas in KafkaNodePool p"},
+		{"another class in a manifest", pool(class+`"a"}, "replicas": 3`, class+`"b"}, "replicas": 3`), "StorageRefused p class"},
+		{"more brokers in a manifest", pool(class+`"a"}, "replicas": 3`, class+`"a"}, "replicas": 4`), "+brokers 4×1TiB"},
+		{"a manifest as text", pr.Files("a.json", plan("kubectl_manifest", `"delete", "create"`, body, body), "b.yaml", other), "? the effect of changing kubectl_manifest.a"},
 		{"cluster updated", pr.Files("a.json", plan("aws_msk_cluster", `"update"`, brokers, brokers)), ""},
 		{"cluster replaced", pr.Files("a.json", plan("aws_msk_cluster", `"delete", "create"`, brokers, brokers)), "Replaced aws_msk_cluster.a"},
 	})
@@ -221,6 +236,31 @@ func TestSettingFillsOnlyTheUnresolvedSide(t *testing.T) {
 		{"a default by the topic's key", broker.With("retention.ms=5"), "? the effect of changing the default retention.ms, which your setting overrides"},
 		{"a removed config", pr.YAML(pr.Topic("a", 1, 1, pr.Removed("retention.ms: 9"))).With("a:retention.ms=5"), "? the effect of changing retention.ms of topic a, which your setting overrides"},
 	})
+}
+
+func TestSuppliedValueGetsNoWarning(t *testing.T) {
+	t.Parallel()
+	_, c, err := pr.TF(block("a", `"a"`, `config = { "retention.ms" = «9|var.x» }`)).With("a:retention.ms=5").Load(formats.ReadFiles)
+	require.NoError(t, err)
+	assert.Empty(t, c.Warnings)
+}
+
+func TestFieldsDecideInAPartlyReadFile(t *testing.T) {
+	t.Parallel()
+	partly := func(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
+		inv := formats.ReadFiles(sources, options)
+		for _, s := range sources {
+			inv.Warnings = append(inv.Warnings, inventory.Notice{
+				Place: inventory.Place{File: s.Name}, Kind: kafkaconf.UnreadFile, Subject: s.Name, Digest: string(s.Data),
+			})
+		}
+		return inv
+	}
+	withFields := pr.Topic("b, labels: {team: «x|y»}", 1, 1, "")
+	_, c, err := pr.Files("b.yaml", withFields, "a.txt", listing+pr.Added("\n")).Load(partly)
+	require.NoError(t, err)
+	require.Len(t, c.Gaps, 1)
+	assert.Equal(t, "a.txt, which was not read", c.Gaps[0].Missing)
 }
 
 func TestChangeIsValidated(t *testing.T) {
@@ -297,6 +337,8 @@ func TestChangeOfOtherFields(t *testing.T) {
 		{"newer image", compose("«bitnami/kafka:3.9|mirror:5000/bitnamilegacy/kafka:3.10»", ""), ""},
 		{"another image", compose("«bitnami|apache»/kafka:3.9.0", ""), "? the effect of changing image in service kafka"},
 		{"a chart's tag", values("image: {tag: «3.9.1|3.9.0»}"), "? the effect of changing image.tag in a.yaml"},
+		{"a Topic Operator", kafka("kafka: {}«|, entityOperator: {topicOperator: {}}»"), ""},
+		{"no Topic Operator", kafka("kafka: {}«, entityOperator: {topicOperator: {}}|»"), "? the effect of changing spec.entityOperator.topicOperator in Kafka main"},
 		{"routine", kafka("kafka: {}, entityOperator: {topicOperator: {reconciliationIntervalMs: «1|2»}}"), ""},
 		{"routine in a chart", values("global: {security: {allowInsecureImages: «false|true»}}"), ""},
 		{"MirrorMaker's tuning", pr.YAML(other, pr.Object("KafkaMirrorMaker2", "m", "tasksMax: «1|2», config: {replication.factor: 3}")), ""},
@@ -321,6 +363,9 @@ func TestChangeOfOtherFields(t *testing.T) {
 		{"ZooKeeper's path", properties("zookeeper.connect=z/«a|b»"), "? the effect of changing line 2 of server.properties"},
 		{"threads", properties("num.io.threads=«1|2»\ndelete.topic.enable=«true|false»\nmin.insync.replicas=«1|2»"), ""},
 		{"cleaner's buffer", properties("my.cleaner.buffer=«1|2»"), "? the effect of changing line 2 of server.properties"},
+		{"no log cleaner", properties("log.cleaner.enable=«true|false»"), "? the effect of changing log.cleaner.enable in server.properties"},
+		{"a log cleaner", properties("log.cleaner.enable=«false|true»"), ""},
+		{"a directory replaces the default", properties("«|log.dirs=/a»"), "? the effect of changing log.dirs in server.properties"},
 		{"upload interval", properties("remote.log.manager.task.interval.ms=«1|2»"), "? the effect of changing remote.log.manager.task.interval.ms in server.properties"},
 		{"added directory", properties("log.dirs=/a«|,/b»"), ""},
 		{"removed directory", properties("log.dirs=/a«,/b|»"), "? the effect of changing log.dirs in server.properties"},

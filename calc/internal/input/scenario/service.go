@@ -200,6 +200,11 @@ func (svc *Service) AssumptionsOf(topic string) []calc.Assumption {
 	return assumed
 }
 
+// HasDisks reports whether the customer has disks that the retained records can fill.
+func (svc *Service) HasDisks() bool {
+	return svc.Offer == nil || svc.Limits.Scope == provider.InstanceStorage || svc.PerBroker() && !svc.Offer.AlwaysTiered
+}
+
 // PerBroker reports whether the customer chooses the disk of each broker.
 func (svc *Service) PerBroker() bool {
 	return svc.Offer == nil || svc.Limits.Scope == provider.BrokerStorage

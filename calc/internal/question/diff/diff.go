@@ -95,6 +95,7 @@ type Result struct {
 	defaults                          Topic             // one without settings of its own
 	brokers                           usage.Cluster     // after the change
 	placed                            *usage.Evaluation // likewise; nil without a disk
+	uncounted                         []*state          // as in [tally], also without a disk
 	brokerChanges                     []changes.Brokers
 	change                            *scenario.Change
 	metadata                          scenario.MetadataChange

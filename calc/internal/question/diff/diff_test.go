@@ -35,8 +35,7 @@ func compare(t *testing.T, in pr.Input, maxIncrease *calc.Bytes) (*diff.Result, 
 }
 
 // facts lists the status, the usage in GiB, the flags, the steps that settle the status, and the fixes.
-func facts(t *testing.T, in pr.Input) string {
-	r, b := compare(t, in, nil)
+func facts(r *diff.Result, b *brief.Brief) string {
 	all := []string{b.Status}
 	if r.Fails() {
 		all[0] += ", exceeded"
@@ -86,13 +85,6 @@ const (
 
 var unsized, limited = pr.Topic("b", 1, 3, hour), pr.Topic("c", 1, 3, limit(10))
 
-func TestStatus(t *testing.T) {
-	t.Parallel()
-	for _, c := range slices.Concat(diskCases, gapCases, toolCases) {
-		assert.Equal(t, c.want, facts(t, c.Input), c.name)
-	}
-}
-
 var diskCases = []testCase{
 	{"at the maximum", onDisks(topic(limits(10, 80))), "ok; 10 → 80"},
 	{"above the maximum", onDisks(topic(limits(10, 81))), "tight, exceeded; 10 → 81; fix disk=102GiB"},
@@ -131,6 +123,10 @@ var diskCases = []testCase{
 
 var gapCases = []testCase{
 	{"no disk size", pr.YAML(topic(longer)), "ok"},
+	{"no disk size and no limit", pr.YAML(topic("retention.ms: «3600000|-1»")), "unknown; limit_removed; a:topic.produce=RATE horizon=TIME; brokers=N disk=SIZE"},
+	{"no disk size and one limit", pr.YAML(topic(hour, pr.Removed(limit(10)))), "ok; limit_removed"},
+	{"no disk size and no default limit", pr.Files("server.properties", "log.retention.hours=«1|-1»"), "unknown; brokers=N disk=SIZE; a snapshot of partsize scan"},
+	{"a service without disks", pr.TF(pr.Block("confluent_kafka_topic", "a", `config = { "retention.ms" = «3600000|-1» }`)), "ok; limit_removed"},
 	{"longer", onDisks(topic(longer), limited), "unknown; 10 → 10; a:topic.produce=RATE"},
 	{"shorter", onDisks(topic(shorter), unsized), "ok; 0 → 0"},
 	{"longer among others", onDisks(topic(longer), unsized), "unknown; 0 → 0; a snapshot of partsize scan, or a:topic.produce=RATE b:topic.produce=RATE"},
@@ -189,19 +185,20 @@ var toolCases = []testCase{
 
 const paused = "a, annotations: {strimzi.io/pause-reconciliation: 'true'}"
 
-// metadata returns a tiered topic and the retention of its metadata. Both times are in units of about a day.
+// metadata returns a tiered topic and the retention of its metadata. Both times are in units of about 3 hours.
 func metadata(kept, retention string) pr.Input {
-	broker := "remote.log.storage.system.enable: true, rlmm.config.remote.log.metadata.topic.retention.ms: " + kept + "00000000"
-	return pr.YAML(pr.Kafka("100Gi", broker), topic(tiered, "local."+hour, "retention.ms: "+retention+"00000000"))
+	broker := "remote.log.storage.system.enable: true, rlmm.config.remote.log.metadata.topic.retention.ms: " + kept + "0000000"
+	return pr.YAML(pr.Kafka("100Gi", broker), topic(tiered, "local."+hour, "retention.ms: "+retention+"0000000"))
 }
 
 var update = flag.Bool("update", false, "rewrite testdata/comments.md")
 
-func TestComments(t *testing.T) {
+func TestStatusAndComment(t *testing.T) {
 	t.Parallel()
 	var got strings.Builder
 	for _, c := range slices.Concat(diskCases, gapCases, toolCases) {
 		r, b := compare(t, c.Input, nil)
+		assert.Equal(t, c.want, facts(r, b), c.name)
 		comment, _, _ := strings.Cut(string(r.Markdown(b)), "<details>")
 		fmt.Fprintf(&got, "# %s\n%s\n", c.name, regexp.MustCompile(`(?m)^(?:\| Topic.*|\|---.*)?\n`).ReplaceAllString(comment, ""))
 		assert.Equal(t, b.Status == brief.Unknown, strings.Contains(b.Headline+b.Cause, "nknown without"), "the screen of %q says why", c.name)
@@ -243,13 +240,13 @@ func TestWhatUnknownAsksForSettlesIt(t *testing.T) {
 	t.Parallel()
 	rounds := 600
 	if testing.Short() {
-		rounds = 40
+		rounds = 20
 	}
 	configs := []string{
 		hour, "retention.ms: 7200000", "retention.ms: -1", compact, compact + ", segment.ms: 3600000", hour + ", cleanup.policy: 'compact,delete'",
 		hour + ", " + limit(5), limit(5), limit(30), hour + ", segment.bytes: 104857600",
 	}
-	asked := regexp.MustCompile(`\S+=(?:RATE|N|TIME)\b`)
+	asked := regexp.MustCompile(`\S+=(?:RATE|N|TIME|SIZE)\b`)
 	random, unknown := rand.New(rand.NewPCG(1, 2)), 0
 	pick := func(values ...string) string { return values[random.IntN(len(values))] }
 	for range rounds {
@@ -260,13 +257,14 @@ func TestWhatUnknownAsksForSettlesIt(t *testing.T) {
 			changed := pr.Topic(name, 2, 3, "«"+config+"|"+pick(configs...)+"»")
 			topics = append(topics, pick(same, same, pr.Added(same), pr.Removed(same), changed, pr.Topic(name, pick("«2|3»", "«2|99»"), pick("3", "«2|3»"), config)))
 		}
-		in := onDisks(topics...).With(pick("", "", "topic.produce=10kB/s", "t0:topic.produce=10kB/s"))
+		disks := pick("", "brokers=3 disk=100GiB", "brokers=3 disk=100GiB")
+		in := pr.YAML(topics...).With(disks).With(pick("", "", "topic.produce=10kB/s", "t0:topic.produce=10kB/s"))
 		_, first := compare(t, in, nil)
 		if first.Status != brief.Unknown {
 			continue
 		}
 		unknown++
-		values := strings.NewReplacer("=RATE", pick("=1kB/s", "=100kB/s"), "=N", "=1000", "=TIME", "=10d")
+		values := strings.NewReplacer("brokers=N", "brokers=3", "=SIZE", "=100GiB", "=RATE", pick("=1kB/s", "=100kB/s"), "=N", "=1000", "=TIME", "=10d")
 		for _, g := range first.Gaps[:first.Deciding] {
 			in = in.With(values.Replace(strings.Join(asked.FindAllString(g.Next.Text, -1), " ")))
 		}

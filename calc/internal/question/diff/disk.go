@@ -57,7 +57,9 @@ func (d *Disk) above(dir Dir) bool {
 // addDisk places both sides on their brokers, if a disk size is known.
 func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress func(done, all int) bool) error {
 	old, now := brokersOf(before, after)
-	r.brokers = now
+	l := layout{Workload: sizes, flat: map[calc.Bytes]int{}}
+	oldTopics, newTopics := l.topics(before, after)
+	r.brokers, r.uncounted = now, l.uncounted
 	if now.Disk() == 0 {
 		if after.MaxUsage > 0 {
 			r.Warnings = append(r.Warnings, "max.disk.usage is not checked, because no disk size is known; set brokers and disk")
@@ -70,8 +72,6 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 			d.Filling = append(d.Filling, t.Name)
 		}
 	}
-	l := layout{Workload: sizes, flat: map[calc.Bytes]int{}}
-	oldTopics, newTopics := l.topics(before, after)
 	located := slices.ContainsFunc(oldTopics, func(t usage.Topic) bool { return t.Assignment != nil })
 	part := existingPart(old, now, located, r.change.Rebalances)
 	d.reassigned = now.Balanced && now.DirCount() > old.DirCount() || r.change.Rebalances && len(now.Brokers) > len(old.Brokers)

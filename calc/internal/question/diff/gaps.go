@@ -75,7 +75,21 @@ func (r *Result) isChecked() bool { return r.Disk != nil || r.MaxIncrease != nil
 const diskSettings = "brokers=N disk=SIZE" //text:no
 
 // growsUnchecked reports whether the change can add to disks whose size is not known.
-func (r *Result) growsUnchecked() bool { return r.Disk == nil && r.mayAdd() }
+func (r *Result) growsUnchecked() bool {
+	return r.Disk == nil && r.change.After.Service.HasDisks() && r.mayAdd()
+}
+
+// becomesEndless reports whether the change removes the last setting that deletes records of a topic.
+func (t *Topic) becomesEndless() bool {
+	return t.before != nil && t.after != nil && t.before.deletes() && !t.after.deletes()
+}
+
+func (c *config) deletes() bool { return c.hasSizeLimit || c.hasTimeLimit || c.log.Compact }
+
+// fillsAnyDisk reports whether the change is a risk to disks of unknown size, however large they are.
+func (r *Result) fillsAnyDisk() bool {
+	return r.growsUnchecked() && (r.some((*Topic).becomesEndless) || r.defaults.becomesEndless() && r.affectsUndeclared())
+}
 
 // mayAdd reports whether the change can raise the usage of a disk. A topic that loses a config inherits the brokers' value,
 // which may be in a file that was not read.
@@ -105,10 +119,14 @@ func (r *Result) affectsUndeclared() bool {
 
 // unknownSizes returns the gaps of all sizes that the check depends on, also those that matter only once the others are known.
 func (r *Result) unknownSizes() (gaps []gap.Gap) {
-	if !r.isChecked() {
+	needsDisk := r.fillsAnyDisk()
+	if needsDisk {
+		gaps = []gap.Gap{{Missing: "the size of the disks", About: gap.Usage, Next: gap.Set("", diskSettings)}}
+	} else if !r.isChecked() {
 		return nil
 	}
-	if r.Disk != nil && r.affectsUndeclared() {
+	onDisks := r.Disk != nil || needsDisk
+	if onDisks && r.affectsUndeclared() {
 		gaps = append(gaps, gap.Gap{Missing: "the topics that the files do not declare", About: gap.Usage, Next: gap.Advise("a snapshot of partsize scan")})
 	}
 	unprotected := r.Disk != nil && r.Disk.above(r.Disk.Fullest) // by the size limits
@@ -118,7 +136,7 @@ func (r *Result) unknownSizes() (gaps []gap.Gap) {
 	var segments calc.Bytes
 	isChanged := map[*state]bool{}
 	for _, t := range r.Topics {
-		if t.mayGrow() || r.Disk != nil && (t.keepsLonger() || t.moreSegments() > 0) {
+		if t.mayGrow() || onDisks && (t.keepsLonger() || t.moreSegments() > 0) {
 			changed = append(changed, t.after)
 			isChanged[t.after] = true
 			segments += t.moreSegments()
@@ -127,8 +145,8 @@ func (r *Result) unknownSizes() (gaps []gap.Gap) {
 	if !isOpen && segments == 0 {
 		return gaps
 	}
-	if r.Disk != nil {
-		others = slices.DeleteFunc(slices.Clone(r.Disk.uncounted), func(s *state) bool { return isChanged[s] })
+	if onDisks {
+		others = slices.DeleteFunc(slices.Clone(r.uncounted), func(s *state) bool { return isChanged[s] })
 	}
 	g := r.sizeGap(changed, others)
 	if !isOpen {

@@ -50,7 +50,7 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 		}
 		alerts = append(alerts, missing)
 	}
-	if r.growsUnchecked() {
+	if r.growsUnchecked() && !r.fillsAnyDisk() {
 		alerts = append(alerts, fmt.Sprintf("No disk was checked. Add %s.", code(diskSettings)))
 	}
 	for _, f := range top.Fixes {

@@ -44,6 +44,8 @@ func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 	}
 	if r.growsUnchecked() {
 		d.Question = fmt.Sprintf("%s; no disk was checked", d.Question)
+	}
+	if r.growsUnchecked() && !r.fillsAnyDisk() { // otherwise a gap asks for them
 		own.Wants = append(own.Wants, brief.Step{Type: diskSettings, For: "to check the disks"})
 	}
 	if r.Disk != nil && !r.Disk.unknown() {
