@@ -23,7 +23,7 @@ func (q Size) ask(j *job) (*Answer, error) {
 	if j.link != nil {
 		asked := scenario.SizingOfLink(j.link.settings, j.link.options)
 		in = scenario.Load(asked.Input)
-		question = solver.Question{For: sizing.Target(asked.For), IgnoreSolved: true, FirstScreen: q.FirstScreen}
+		question = solver.Question{For: sizing.Target(asked.For), IgnoreSolved: true, FirstScreen: q.FirstScreen, PerBroker: asked.PerBroker}
 	}
 	r, err := solver.SolveScenario(in, question, j.percent)
 	if err != nil {

@@ -82,7 +82,7 @@ var (
 	// ServiceKeys are all options that a service's verdict depends on.
 	ServiceKeys  = append(instanceKeys(), MoreTopics)
 	PasteKeys    = []string{Unknown, Inherited, MaybeInherited} // describe where the settings came from
-	SizingKeys   = []string{SolveFor, Racks, "placement", "log.dirs", MaxUsage, Survive, DiskPrice}
+	SizingKeys   = []string{SolveFor, Racks, "placement", "log.dirs", MaxUsage, Survive, DiskPrice, "spread"}
 	QuestionKeys = []string{AskTopic, AskCreate, AskAdd, AskSet, WhyTopic, WhyRecord, WhyAt}
 	ClusterKeys  = []string{ClusterSource, ClusterBrokers, ClusterDirs, ClusterSize, ClusterTopics, ClusterSteps, ClusterFiles,
 		ClusterMaps, ClusterSeed, ClusterFeed, ClusterWhere, ClusterAt, ClusterPolicy, ClusterFrom, ClusterReplica, ClusterBase}

@@ -18,6 +18,8 @@ type Sizing struct {
 	For string // disk, brokers, retention or throughput
 	// Example reports that a lone topic has an example throughput, because nothing else decides the question.
 	Example bool
+	// PerBroker makes the assumed partition count that of the brokers, and not of the disks. Released links have that default.
+	PerBroker bool
 }
 
 // SizingOfLink returns the question for a link with valid settings. Without [link.SolveFor], it asks for the disk size, or
@@ -58,6 +60,7 @@ func sizingFor(target string, example bool, settings, options link.Pairs) Sizing
 		assumed = append(assumed, calc.Assumption{Key: "retention.ms", Value: in.Get("retention.ms"), Why: "No retention time was specified."})
 	}
 
+	q.PerBroker = options.Get("spread") != "disks"
 	q.Input = OfLink(settings, options)
 	q.Settings, q.Assumed = link.Pairs(q.Settings).Without(q.Selected+":topic.name"), assumed
 	if q.ServiceID != "" {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // This file chooses a partition count where none is specified.
@@ -36,14 +37,18 @@ func (s Spreading) Topics(d *Description, withoutLoad bool) (indexes []int) {
 	return indexes
 }
 
-// SpreadPartitions returns a copy of a description in which some topics have one partition per log directory, and that assumption. It
-// returns d and nil if the replicas of one partition already use all of them.
-func SpreadPartitions(d *Description, topics []int, dirs int) (*Description, []calc.Assumption) {
-	spread, count := *d, strconv.Itoa(dirs)
+// SpreadPartitions returns a copy of a description in which some topics have one partition per log directory or per broker, and
+// that assumption. It returns d and nil if the replicas of one partition already use all of them.
+func SpreadPartitions(d *Description, topics []int, on usage.Cluster, perBroker bool) (*Description, []calc.Assumption) {
+	places, why := on.DirCount(), "No partition count was specified, so there is one per disk."
+	if perBroker && len(on.Brokers) < places {
+		places, why = len(on.Brokers), "No partition count was specified, so there is one per broker."
+	}
+	spread, count := *d, strconv.Itoa(places)
 	spread.Topics = slices.Clone(d.Topics)
 	var names []string
 	for _, i := range topics {
-		if t := &spread.Topics[i]; dirs > t.Replication && t.Set("partitions", count) == nil {
+		if t := &spread.Topics[i]; places > t.Replication && t.Set("partitions", count) == nil {
 			Redistribute(t)
 			names = append(names, t.Name)
 		}
@@ -51,7 +56,6 @@ func SpreadPartitions(d *Description, topics []int, dirs int) (*Description, []c
 	if names == nil {
 		return d, nil
 	}
-	why := "No partition count was specified, so there is one per disk."
 	if len(names) < len(d.Topics) {
 		why += " " + fmt.Sprintf("This applies to %s.", TopicList(names))
 	}
@@ -61,7 +65,7 @@ func SpreadPartitions(d *Description, topics []int, dirs int) (*Description, []c
 // spread applies [Options.Spread].
 func (l *loader) spread() {
 	if topics := l.Spread.Topics(l.Description, false); topics != nil {
-		spread, assumed := SpreadPartitions(l.Description, topics, BrokersOf(l.Description).DirCount())
+		spread, assumed := SpreadPartitions(l.Description, topics, BrokersOf(l.Description), false)
 		l.Topics, l.assumed = spread.Topics, append(l.assumed, assumed...)
 	}
 }

@@ -63,6 +63,14 @@ type NeedsReassignment struct{}
 // Phrase returns the clause.
 func (NeedsReassignment) Phrase(w Words) Phrase { return w.Say("this needs a reassignment") }
 
+// NeedsMoves qualifies the result of a log directory strategy that Kafka does not have.
+type NeedsMoves struct{}
+
+// Phrase returns the clause.
+func (NeedsMoves) Phrase(w Words) Phrase {
+	return w.Say("Kafka does not place replicas like this, so you must move them")
+}
+
 // InTotal is the data of all replicas, before a solution for an assumed number of brokers.
 type InTotal struct {
 	Data    calc.Bytes

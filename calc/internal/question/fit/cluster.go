@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/placement"
 )
 
 // Cluster is a simulated cluster and its worst case.
@@ -73,6 +74,9 @@ func (c *Cluster) Draft() brief.Draft {
 	if c.placed == nil {
 		d.Unused = append(d.Unused, c.Given("survive")...)
 	}
+	if r.Policy != placement.FewestLogs {
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsMoves{}})
+	}
 	own, answered := c.judge(&d)
 	d.Unused = append(d.Unused, c.Given("role", "fetch.batches")...)
 	largest, share := c.largest()
@@ -81,9 +85,9 @@ func (c *Cluster) Draft() brief.Draft {
 		c.advise(&own, largest, share)
 	}
 	d.Add(own)
-	placement := cluster.PlacementText(r)
+	placed := cluster.PlacementText(r)
 	if slices.ContainsFunc(own.Fixes, func(f brief.Fix) bool { return f.Settings[0] == "placement=balanced" }) {
-		placement = cluster.WorstDrawText(r) // the fix says the rest
+		placed = cluster.WorstDrawText(r) // the fix says the rest
 	}
 	limits := unknown.LimitText()
 	if answered && !unknown.Others {
@@ -91,7 +95,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	d.Say(brief.Warning, cluster.MismatchText(c.input.Description, c.Units))
 	d.Add(Faults(Suspects(c.input.Description), len(c.Cluster.Brokers), c.Units)...)
-	d.Say(brief.Note, limits, placement)
+	d.Say(brief.Note, limits, placed)
 	return d
 }
 

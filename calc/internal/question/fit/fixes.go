@@ -74,7 +74,7 @@ func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
 		}
 		if fixes := d.verify(larger(), "disk="+value); fixes != nil {
 			if dirs > 1 {
-				fixes[0].Effect = fmt.Sprintf("%s; that size is per broker, in %d equal log directories", fixes[0].Effect, dirs)
+				fixes[0].Effect = fmt.Sprintf("%s, with %d disks of %s per broker", fixes[0].Effect, dirs, d.Units.Size(d.Units.Up(disk/calc.Bytes(dirs))))
 			}
 			return fixes
 		}
@@ -101,7 +101,7 @@ func (d Disks) moreBrokers(e *usage.Evaluation) (fixes []brief.Fix) {
 		}
 		w, brokers := e.Workload, e.Resized(n)
 		if search.Spread {
-			topics, _ := cluster.SpreadPartitions(planned, spread, brokers.DirCount())
+			topics, _ := cluster.SpreadPartitions(planned, spread, brokers, false)
 			if _, w, err = cluster.SimulateSizes(topics, nil); err != nil {
 				return false, err
 			}

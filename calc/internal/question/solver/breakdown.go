@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
 // This file leads from throughput × retention × replicas to the size of a log directory.
@@ -189,6 +190,8 @@ func (s *solver) termNote(r *Solution, a *attempt, t Term) string {
 	switch placements := s.evaluate(a).Placements(); {
 	case t.Kind == "segments":
 		return "Kafka deletes only whole segments"
+	case t.Kind == "compaction" && t.Bytes > 0:
+		return "Old values until the log cleaner runs, and its temporary copies"
 	case t.Kind == "placement" && replicas > 0:
 		tenths := (20*a.workload.replicas[0]/int64(len(a.placement.Dirs)) + 1) / 2
 		return fmt.Sprintf("%s; the average is %s", textfmt.Count(replicas, "replica", "replicas"), textfmt.Decimal(tenths, 1))
@@ -265,10 +268,17 @@ func (s *solver) totalLines(r *Solution, a *attempt) (lines []Line) {
 		lines = append(lines, Line{"broker", "", "Per broker", fmt.Sprintf("%d log directories, rounded", r.LogDirs), s.diskText(a.disk), a.disk})
 	}
 	if r.BrokerWrites > 0 {
-		lines = append(lines, Line{"writes", "", "Writes per broker", "Only disk space is sized", s.units.Rate(r.BrokerWrites), 0})
+		note := "Only disk space is sized"
+		if hasGrowth(a.workload) {
+			note = "Before the growth; only disk space is sized"
+		}
+		lines = append(lines, Line{"writes", "", "Writes per broker", note, s.units.Rate(r.BrokerWrites), 0})
 	}
 	if r.RemoteBytes > 0 {
-		lines = append(lines, Line{"remote", "", "Remote storage", "Kafka stores one copy there", s.size(r.RemoteBytes), r.RemoteBytes})
+		storage := fit.StorageOf(0, a.workload.Workload)
+		_, cents := storage.Cents(0)
+		note := fmt.Sprintf("One copy; %s per month at remote.price=%s per GiB", format.Money(cents), storage.Settings.Get("remote.price"))
+		lines = append(lines, Line{"remote", "", "Remote storage", note, s.size(r.RemoteBytes), r.RemoteBytes})
 	}
 	if r.Cost != nil {
 		lines = append(lines, Line{"cost", "", "Cost per month", r.Cost.Sentence, format.Money(r.cents), 0})

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -113,13 +114,13 @@ func (s *solver) newCase(a *attempt, e *usage.Evaluation, o outcome) (DiskCase, 
 	if s.target == Disk {
 		c.Fullest.Size = a.disk / a.dirsOf(o.Broker)
 	}
-	c.Contents = func() []usage.Contents {
+	c.Contents = sync.OnceValue(func() []usage.Contents {
 		all := e.Contents(usage.Case{Fullest: o.Fullest, Failure: failures[o.kind]})
 		for i := 0; i < len(all) && s.target == Disk; i++ {
 			all[i].Size = a.disk / a.dirsOf(all[i].Broker)
 		}
 		return all
-	}
+	})
 	return c, broker, err
 }
 

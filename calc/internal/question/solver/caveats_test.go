@@ -20,7 +20,7 @@ func solveAt(t *testing.T, service, settings string) *Result {
 func TestAnswerNamesItsCaveats(t *testing.T) {
 	t.Parallel()
 	for settings, want := range map[string]string{
-		"brokers=6 retention.ms=3d survive=broker":                                                 "in 3 racks or zones the fullest broker would need 13.0 TB",
+		"brokers=6 retention.ms=3d survive=broker":                                                 "in 3 racks or zones each broker would need a disk of 16.3 TB",
 		"brokers=6 disk=40TB remote.storage.enable=true":                                           "Also raise retention.ms",
 		"brokers=6 disk=40TB horizon=1d":                                                           "continues until 14 d",
 		"brokers=6 remote.storage.enable=true retention.ms=9d remote.upload.rate=1MB/s horizon=2d": "uploads to remote storage fall behind",

@@ -187,8 +187,13 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 	s.reassigns = dropped || s.template.Balanced || s.target == Brokers && cluster.Sizes(d) != nil
 	s.spread = cluster.SpreadPlanned.Topics(d, s.target == SizeLimit || s.target == Throughput && !s.unknownRates.Others)
 	if s.target != Brokers {
-		s.topics, s.partitions = cluster.SpreadPartitions(d, s.spread, s.template.Resized(s.brokers).DirCount())
+		s.topics, s.partitions = s.spreadOver(d, s.brokers)
 	}
+}
+
+// spreadOver assumes the missing partition counts for a number of brokers.
+func (s *solver) spreadOver(d *cluster.Description, brokers int) (*cluster.Description, []calc.Assumption) {
+	return cluster.SpreadPartitions(d, s.spread, s.template.Resized(brokers), s.question.PerBroker)
 }
 
 // setsSolved reports whether a step changes the retention setting that is solved for.

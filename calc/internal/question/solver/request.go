@@ -68,9 +68,10 @@ type Question struct {
 	Seeds        int
 	IgnoreSolved bool
 	FirstScreen  bool // only [Solution.Draft] must be complete
+	PerBroker    bool // see [scenario.Sizing]
 }
 
 // Load returns the scenario and the question of a request.
 func Load(req Request) (*scenario.Scenario, Question) {
-	return scenario.Load(scenario.Input{Input: req.Input, ServiceID: req.Service, Assumed: req.Assumed}), Question{req.For, req.Seeds, req.IgnoreSolved, false}
+	return scenario.Load(scenario.Input{Input: req.Input, ServiceID: req.Service, Assumed: req.Assumed}), Question{For: req.For, Seeds: req.Seeds, IgnoreSolved: req.IgnoreSolved}
 }

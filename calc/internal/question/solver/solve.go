@@ -154,7 +154,7 @@ func (s *solver) fewestThatFit(w *workload) (*attempt, error) {
 
 // tryBrokers places the simulated topics on a number of brokers.
 func (s *solver) tryBrokers(w *workload, brokers int) (a *attempt, err error) {
-	d, assumed := cluster.SpreadPartitions(s.topics, s.spread, s.template.Resized(brokers).DirCount())
+	d, assumed := s.spreadOver(s.topics, brokers)
 	if assumed != nil {
 		if w, err = s.simulate(d); err != nil {
 			return nil, err

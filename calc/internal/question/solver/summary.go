@@ -59,7 +59,7 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", s.sizeUp(s.smallestDisk(a, r.FullestDirBytes*calc.Bytes(r.LogDirs)))))
 	}
 	if plan := r.GeneratedPlan; plan != nil && s.survive != Normal && usage.Differ(plan.DiskBytes, s.smallestDisk(a, a.limiting.Scaled)) && plan.DiskBytes > a.disk {
-		r.say(fmt.Sprintf("The plan of kafka-reassign-partitions.sh --generate moves all replicas, and needs a disk of %s per broker, with headroom.", s.sizeUp(plan.DiskBytes)))
+		r.say(fmt.Sprintf("Reassign only the lost replicas. kafka-reassign-partitions.sh --generate moves all replicas, and needs a disk of %s per broker.", s.sizeUp(plan.DiskBytes)))
 	}
 	s.explainInternal(r, a)
 	if s.maxUsage() < s.usage {
@@ -104,7 +104,7 @@ func (s *solver) warnOfRacks(r *Solution, a *attempt) {
 	racked := *s
 	racked.racks = 3
 	if other, err := racked.try(a.topics, a.workload, racked.place(a.workload, a.brokers), false); err == nil && other.limiting.Scaled > s.limit(a) {
-		r.Warnings = append(r.Warnings, fmt.Sprintf("the answer is for brokers without racks; in 3 racks or zones the fullest broker would need %s, so set racks if you use broker.rack", s.size(other.limiting.Scaled)))
+		r.Warnings = append(r.Warnings, fmt.Sprintf("the answer is for brokers without racks; in 3 racks or zones each broker would need a disk of %s, so set racks if you use broker.rack", s.sizeUp(s.smallestDisk(other, other.limiting.Scaled))))
 	}
 }
 
