@@ -133,6 +133,9 @@ func New(source Source) (*Card, error) {
 		}
 	}
 	b.settings, b.options = source.State.Pairs(), source.State.Options.Only(OptionsOf(b.View)...)
+	if typed, given := source.State.Settings.Given("retention.ms"); given && (b.showsCluster() || b.View == Service) {
+		b.settings = b.settings.With("retention.ms", typed) // it equals the default, but is not assumed
+	}
 	if b.View != Cluster && b.View != Metadata { // the link may have the log directories as an option of that view
 		b.options = b.options.With("log.dirs", scenario.BrokersOfLink(source.State.Options).Get("log.dirs"))
 	}
@@ -199,8 +202,8 @@ func OptionsOf(v View) []string {
 	return slices.Concat(keys, brokerOptions, []string{"volumes", link.MoreTopics})
 }
 
-// brokerOptions are the options that describe the brokers in every view.
-var brokerOptions = []string{link.Racks, "placement", "log.dirs"}
+// brokerOptions are the options that describe the brokers, and what their disks must achieve, in every view.
+var brokerOptions = []string{link.Racks, "placement", "log.dirs", link.Survive, link.MaxUsage}
 
 func isSetting(key string) bool {
 	_, _, ok := calc.SettingOf(key)

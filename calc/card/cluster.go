@@ -16,10 +16,13 @@ import (
 )
 
 func (b *builder) cluster() error {
+	var q answer.Cluster
 	if policy := b.options.Get(link.ClusterPolicy); policy != "" {
-		if !slices.ContainsFunc(placement.Policies(), func(p placement.Policy) bool { return p.String() == policy }) {
+		i := slices.IndexFunc(placement.Policies(), func(p placement.Policy) bool { return p.String() == policy })
+		if i < 0 {
 			return fmt.Errorf("%s: unknown placement policy; remove it", link.ClusterPolicy)
 		}
+		q.Policy = placement.Policies()[i]
 		b.inputs = append(b.inputs, fmt.Sprintf("placement by %s", policy))
 	}
 	form := &answer.Form{}
@@ -31,7 +34,7 @@ func (b *builder) cluster() error {
 		}
 		form = answer.LoadCluster(b.settings, b.options, answer.Input{Progress: b.progress})
 	}
-	a, err := answer.Ask(b.ctx, form.Scenario, answer.Cluster{})
+	a, err := answer.Ask(b.ctx, form.Scenario, q)
 	if err != nil {
 		return err
 	}
@@ -42,15 +45,7 @@ func (b *builder) cluster() error {
 	desk.Show(a.Detail.(*fleet.Result), a.Warnings)
 	s := desk.Look(scene.Look{At: scene.AtPeak, Policy: b.options.Get(link.ClusterPolicy), Decimal: form.Decimal})
 	b.Warnings, b.assumed = s.Notes, s.Assumed
-	if b.top(a); b.options.Get(link.ClusterPolicy) != "" { // the brief is for Kafka's own policy
-		b.Status, b.Note = chart.NoStatus, nil
-		first := s.Figures[0]
-		b.Headline = plain(fmt.Sprintf("%s: %s (%s)", first.Label, strings.TrimSpace(first.Value+" "+first.Unit), first.Caption))
-		b.Summary = s.Sentence
-		if slices.ContainsFunc(s.Rows, func(r scene.Row) bool { return r.First }) {
-			b.Status = chart.Error
-		}
-	}
+	b.top(a)
 	if s.Skyline != nil {
 		b.Charts = []chart.Chart{chart.Skyline(s.Skyline)}
 		b.Legend = []chart.LegendItem{{Label: fmt.Sprintf("Each bar is one log directory, on %s.", s.Clock)}}
@@ -68,8 +63,11 @@ func (b *builder) describeCluster(d *fleet.Description) {
 	if b.options.Get(link.ClusterSource) == link.FromScenario {
 		b.shownOptions = b.options.Only(link.Racks, "placement")
 	}
-	b.shownOptions = append(b.shownOptions, b.options.Only(link.Service, link.Plan)...)
-	if dirs := d.Brokers[0].Dirs; dirs[0].Size > 0 && (len(dirs) > 1 || b.settings.Get("disk") == "" || b.options.Get(link.ClusterSize) != "") {
+	b.shownOptions = append(b.shownOptions, b.options.Only(link.Service, link.Plan, link.Survive, link.MaxUsage)...)
+	dirs := d.Brokers[0].Dirs
+	if slices.ContainsFunc(d.Brokers, func(o placement.BrokerSpec) bool { return o.Dirs[0].Size != dirs[0].Size }) {
+		b.inputs, b.settings = append(b.inputs, fmt.Sprintf("disks of %s", textfmt.Clip(b.options.Get(link.ClusterSize), 40))), b.settings.Without("disk")
+	} else if dirs[0].Size > 0 && (len(dirs) > 1 || b.settings.Get("disk") == "" || b.options.Get(link.ClusterSize) != "") {
 		b.inputs = append(b.inputs, fmt.Sprintf("%s of %s per broker", textfmt.Count(len(dirs), "log directory", "log directories"), dirs[0].Size.ShortText()))
 	}
 	topics := d.Topics

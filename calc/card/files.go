@@ -31,7 +31,7 @@ func (b *builder) addFiles(files *fleet.Input, state link.State) (link.State, er
 			}
 		}
 	}
-	in.Settings = slices.Concat(in.Settings, options.Only(link.SizingKeys...).Without(link.SolveFor), options.Only("volumes"))
+	in.Settings = slices.Concat(in.Settings, options.Only(link.SizingKeys...).Without(link.SolveFor, "spread"), options.Only("volumes"))
 	inLink := scenario.Input{Input: *files, Selected: in.Topic, ServiceID: in.Service, KafkaDefaults: b.View == Service}
 	inLink.Topics, inLink.Settings = in.Topics, slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool {
 		return b.View == Metadata && isOfMetadata(p)
