@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/inventory"
@@ -40,8 +41,8 @@ func addMetadataRisk(d *brief.Draft, j *job, q Question) {
 }
 
 // Risks returns sentences about the ways in which the scenario loses records although its disks may fit: metadata that is deleted
-// before its remote segments, and settings that end a retention time early. The brief of every answer has them. This is
-// for output without a brief, such as an exported change.
+// before its remote segments, a retention below the measured one, and settings that end a retention time early.
+// The brief of every answer has them. This is for output without a brief, such as an exported change.
 func (s *Scenario) Risks(ctx context.Context) (sentences []string) {
 	j := &job{ctx, s}
 	var w brief.Words
@@ -52,6 +53,9 @@ func (s *Scenario) Risks(ctx context.Context) (sentences []string) {
 		sentences = append(sentences, w.Sentences(slices.Insert(fit.MetadataCauses(risk), 0, fit.OrphansAlert)...))
 	case risk.SizeLimited:
 		sentences = append(sentences, w.Sentences(fit.MetadataCauses(risk)...))
+	}
+	if loss := fit.ShortenedLoss(s.in.Omissions(scenario.Plan{OneTopic: true})); loss != nil {
+		sentences = append(sentences, w.Sentences(loss))
 	}
 	for _, loss := range fit.Losses(j.suspects(), w.Units) {
 		sentences = append(sentences, w.Sentences(loss.Says))

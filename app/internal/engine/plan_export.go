@@ -2,7 +2,6 @@ package engine
 
 import (
 	"bytes"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -69,7 +68,6 @@ func (p *planned) topicSettings() (settings view.Pairs) {
 func (j *job) exportTopics(settings, options view.Pairs) (all view.Export) {
 	options = options.Without(link.Baseline, link.Try, link.Example)
 	_, shared := link.SplitSettings(settings)
-	all.Warnings = shortenedRetentions(settings, options)
 	var texts []string
 	for i, t := range view.Topics(settings, options) {
 		if j.Settings, j.Options = settings, options; i > 0 {
@@ -93,15 +91,3 @@ func (j *job) exportTopics(settings, options view.Pairs) (all view.Export) {
 }
 
 const documentStart = "---\n"
-
-// shortenedRetentions warns of each topic that is planned with less retention than its size was measured with.
-func shortenedRetentions(settings, options view.Pairs) (warnings []string) {
-	for _, t := range view.Topics(settings, options) {
-		measured, unmeasured := calc.ParseMillis(t.Settings.Get(view.MeasuredRetention))
-		planned, unplanned := calc.ParseMillis(t.Settings.Get("retention.ms"))
-		if unmeasured == nil && unplanned == nil && planned >= 0 && (planned < measured || measured < 0) {
-			warnings = append(warnings, fmt.Sprintf("A retention of %s deletes records that “%s” stores today.", view.Span(planned), view.Clip(t.Name)))
-		}
-	}
-	return warnings
-}

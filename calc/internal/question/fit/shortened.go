@@ -11,12 +11,28 @@ import (
 // AddShortened says what is deleted if topics have a lower retention than they were measured with, and what the disks hold
 // until then. disk is that of one broker. It and brokers are 0 if they are unknown.
 func AddShortened(d *brief.Draft, o scenario.Omissions, brokers int, disk calc.Bytes) {
-	var (
-		today   brief.StoredToday
-		losers  []string
-		clause  string
-		shrinks bool
-	)
+	today, loss, shrinks := shortened(o)
+	if brokers > 0 {
+		today.PerBroker = today.Bytes / calc.Bytes(brokers)
+		today.Exceeds = disk > 0 && today.PerBroker > disk
+	}
+	if loss != nil {
+		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{brief.DeletesRecords{}}, Causes: []brief.Part{loss, today}})
+	} else if shrinks {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: today})
+	}
+}
+
+// ShortenedLoss returns only the loss of [AddShortened], or nil.
+func ShortenedLoss(o scenario.Omissions) brief.Part {
+	_, loss, _ := shortened(o)
+	return loss
+}
+
+// shortened returns what the measured topics store, which records they lose, and whether any has a lower retention.
+func shortened(o scenario.Omissions) (today brief.StoredToday, lost brief.Part, shrinks bool) {
+	var losers []string
+	var clause string
 	for i := range o.Topics {
 		t := &o.Topics[i]
 		size := cluster.SizeOf(t)
@@ -25,9 +41,9 @@ func AddShortened(d *brief.Draft, o scenario.Omissions, brokers int, disk calc.B
 		}
 		copies := max(size.Replicas, 1) * int64(max(t.Count, 1))
 		today.Bytes = intmath.Add(today.Bytes, calc.Bytes(intmath.MulDiv(int64(size.Bytes), copies, 1)))
-		before, shortened := cluster.RetentionBefore(o.Description, t)
+		before, lower := cluster.RetentionBefore(o.Description, t)
 		now := cluster.LogOf(o.Description, t)
-		if !shortened || !now.Delete {
+		if !lower || !now.Delete {
 			continue
 		}
 		shrinks = true
@@ -41,17 +57,8 @@ func AddShortened(d *brief.Draft, o scenario.Omissions, brokers int, disk calc.B
 			clause = loss
 		}
 	}
-	if !shrinks {
-		return
+	if losers != nil {
+		lost = brief.DeletesRecordsOf{Topics: cluster.TopicList(losers), Loss: clause}
 	}
-	if brokers > 0 {
-		today.PerBroker = today.Bytes / calc.Bytes(brokers)
-		today.Exceeds = disk > 0 && today.PerBroker > disk
-	}
-	if losers == nil {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: today})
-		return
-	}
-	loss := brief.DeletesRecordsOf{Topics: cluster.TopicList(losers), Loss: clause}
-	d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{brief.DeletesRecords{}}, Causes: []brief.Part{loss, today}})
+	return today, lost, shrinks
 }
