@@ -51,3 +51,6 @@ func (s *Scenario) FitsInLink() bool {
 	}
 	return len(c.Changes) == 0
 }
+
+// DiskSizes reads a value of link.ClusterSize that has a size per broker, such as "2TB, 2TB, 4TB". It returns nil for any other.
+func DiskSizes(list string) []calc.Bytes { return scenario.DiskSizes(list) }

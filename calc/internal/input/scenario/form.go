@@ -24,11 +24,13 @@ type Form struct {
 	Decimal     bool // sizes are shown in TB and not in TiB, as the disk size was entered
 
 	state    link.State
-	hasFiles bool // the files define the brokers and the topics
+	entered  []calc.Pair // the settings that the description was made from
+	hasFiles bool        // the files define the brokers and the topics
 
 	brokers, dirs int
 	racks         int // 0 if the brokers have none
 	dirSize       calc.Bytes
+	unequal       []calc.Bytes    // the sizes that the brokers' log directories have in turn, in place of dirSize
 	paths         []string        // of the scenario's log directories; nil for a separate cluster
 	list          *link.TopicList // that has the topics
 	mainTopics    int             // topics that precede those of the list
@@ -141,6 +143,7 @@ func (f *Form) scenarioCluster() *cluster.Description {
 		settings = settings.With("brokers", strconv.FormatInt(f.integer(brokers, 1, maxBrokers), 10))
 	}
 	s := Load(sizingFor("disk", false, settings, f.state.Options.Without(link.MaxUsage, link.Survive, link.DiskPrice)).Input)
+	f.entered = s.Settings
 	described, err := s.Cluster()
 	if err == nil {
 		described.ShareStorage()
@@ -164,7 +167,13 @@ func (f *Form) scenarioCluster() *cluster.Description {
 	for _, dir := range dirs {
 		f.paths = append(f.paths, dir.Path)
 	}
-	f.racks, f.dirs, f.dirSize = described.Racks(), len(dirs), cmp.Or(f.size(f.option(link.ClusterSize)), dirs[0].Size)
+	f.racks, f.dirs, f.dirSize = described.Racks(), len(dirs), dirs[0].Size
+	size := f.option(link.ClusterSize)
+	if f.unequal = DiskSizes(size.text); f.unequal == nil {
+		f.dirSize = cmp.Or(f.size(size), f.dirSize)
+	} else if len(f.unequal) > f.brokers {
+		f.fail(field{name: "disk"}, fmt.Sprintf("Enter at least %d brokers, or fewer disk sizes.", len(f.unequal)))
+	}
 	return described.Description
 }
 
@@ -194,8 +203,12 @@ func (f *Form) brokerSpec(id int32) placement.BrokerSpec {
 		like := cluster.UniformBrokers(f.racks, f.racks, 0)[(int(id)+f.racks-1)%f.racks]
 		spec.Rack, spec.Racked = like.Rack, like.Racked
 	}
+	size := f.dirSize
+	if n := len(f.unequal); n > 0 {
+		size = f.unequal[(int(id)+n-1)%n]
+	}
 	for i := range f.dirs {
-		spec.Dirs = append(spec.Dirs, placement.DirSpec{Path: f.dirPath(i), Size: f.dirSize})
+		spec.Dirs = append(spec.Dirs, placement.DirSpec{Path: f.dirPath(i), Size: size})
 	}
 	return spec
 }
