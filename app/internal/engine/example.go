@@ -53,7 +53,7 @@ func labelExample(a *calc.Answer, c *view.Chart) {
 
 // sizePerThroughput returns what is known about a topic with nothing but settings: its size for each 1 MB/s.
 func (j *job) sizePerThroughput() view.Brief {
-	j.Settings, j.Options = j.withServiceDefaults().Without("disk", "brokers"), nil
+	j.Settings, j.Options = j.withServiceDefaults().Without("disk"), nil
 	ctx, scenario := j.load(j.Settings, nil)
 	a, invalid := j.ask(ctx, scenario, answer.Cluster{})
 	if invalid != nil {

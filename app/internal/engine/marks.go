@@ -31,13 +31,10 @@ func forPage(text string) string {
 	return b.String()
 }
 
-// withStrongFigures emphasizes the quantities of a sentence, and keeps each on one line.
+// withStrongFigures emphasizes the quantities of a sentence.
 func withStrongFigures(text string) (words view.Words) {
 	for _, span := range answer.Marks(text) {
-		if span.Figure {
-			span.Text = strings.ReplaceAll(span.Text, " ", "\u00a0")
-		}
-		words = appendWord(words, report.Word{Text: span.Text, Strong: span.Figure})
+		words = appendWord(words, report.Word{Text: unbroken(span), Strong: span.Figure})
 	}
 	return words
 }
@@ -45,9 +42,17 @@ func withStrongFigures(text string) (words view.Words) {
 // markKeys shows the configuration keys of a sentence as code.
 func markKeys(text string) (words view.Words) {
 	for _, span := range answer.Marks(text) {
-		words = appendWord(words, report.Word{Text: span.Text, Code: span.Key || span.Argument != ""})
+		words = appendWord(words, report.Word{Text: unbroken(span), Code: span.Key || span.Argument != ""})
 	}
 	return words
+}
+
+// unbroken keeps a quantity on one line.
+func unbroken(span answer.Span) string {
+	if span.Figure {
+		return strings.ReplaceAll(span.Text, " ", "\u00a0")
+	}
+	return span.Text
 }
 
 // appendWord joins neighbours that look the same, because the browser makes one text node of them.

@@ -41,6 +41,9 @@ func (j *job) plan() (v view.Plan) {
 	v = view.Plan{Target: p.target, Solved: j.fieldsOf(p.solved), Topics: map[string]view.TopicResult{}}
 	v.Brief, v.Notices, v.Assumptions = j.brief(p.Answer), warningNotices(p.Warnings), p.Assumed
 	v.Fixes = j.planFixes(p.Answer)
+	if unused := p.Brief().Unused; len(unused) > 0 {
+		v.Findings = []view.Notice{{Text: view.Sprintf("No effect on this answer: %s.", view.Code(strings.Join(unused, ", ")))}}
+	}
 	if r, isSized := p.Detail.(*sizing.Result); isSized {
 		v.Counts = j.assumedCounts(r)
 		for _, note := range r.Notes {

@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -31,26 +32,37 @@ func drawPlan(r *rand.Rand) (d drawnPlan) {
 	enter := func(field, text, key, value string) {
 		d.fields, d.cli.Settings = d.fields.With(field, text), append(d.cli.Settings, calc.Pair{Key: key, Value: value})
 	}
-	for row := range 1 + r.IntN(3) {
-		name := fmt.Sprintf("t%d", row)
-		set := func(key, value string) { enter(view.TopicField(row, key), value, name+":"+key, value) }
+	topics := 1 + r.IntN(3)
+	for row := range topics {
+		name, prefix := fmt.Sprintf("t%d", row), ""
+		if topics > 1 {
+			prefix = name + ":"
+		}
+		set := func(key, value string) { enter(view.TopicField(row, key), value, prefix+key, value) }
 		d.fields, d.cli.Topics = d.fields.With(view.TopicField(row, view.NameKey), name), append(d.cli.Topics, name)
 		set("partitions", number(1, 20))
 		set("replication.factor", number(1, 3))
-		set("retention.ms", pick("12h", "1d", "3d", "10d"))
-		switch count := number(100, 3000); r.IntN(5) {
+		set("retention.ms", pick("12h", "1d", "3d", "7d"))
+		switch count := number(100, 3000); r.IntN(7) {
 		case 0:
-			enter(view.TopicField(row, store.Messages), count, name+":topic.produce", count+"/s")
+			enter(view.TopicField(row, store.Messages), count, prefix+"topic.produce", count+"/s")
 			set("record.value", pick("200B", "1kB"))
 		case 1:
 			set("topic.size", count+"GB")
 			set(view.MeasuredRetention, pick("1d", "3d", "30d"))
 		case 2:
-			enter(view.TopicField(row, store.Policy), store.Tiered, name+":remote.storage.enable", "true")
+			enter(view.TopicField(row, store.Policy), store.Tiered, prefix+"remote.storage.enable", "true")
 			set("local.retention.ms", "6h")
 			set("topic.produce", count+"kB/s")
 		case 3:
 			set("retention.bytes", pick("5GB", "50GB"))
+			set("topic.produce", count+"kB/s")
+		case 4:
+			set(store.Policy, "compact")
+			set("record.keys", count+"000")
+			set("topic.produce", number(10, 400)+"kB/s")
+		case 5:
+			set("skew", "zipf")
 			set("topic.produce", count+"kB/s")
 		default:
 			set("topic.produce", number(10, 400)+"GB/d")
@@ -61,6 +73,7 @@ func drawPlan(r *rand.Rand) (d drawnPlan) {
 	set("brokers", number(4, 9))
 	set(link.Racks, number(2, 3))
 	set(link.Survive, pick("none", "broker", "rack"))
+	set(link.MaxUsage, pick("70%", "80%"))
 	set(view.LogDirs, strconv.Itoa(dirs))
 	if d.asks = pick("disk", store.Fit); d.asks == store.Fit {
 		each := 100 * (1 + r.IntN(20))
@@ -103,6 +116,10 @@ func TestPlanAgreesWithItselfAndTheCLI(t *testing.T) {
 			require.NoError(t, err)
 			assert.Equal(t, plain(view.Plain(cli.Brief().Headline)), plain(plan.Headline))
 			assert.InDelta(t, 100*float64(cli.Fullest.Peak)/float64(cli.Fullest.Size), tallest(t, plan.Cases[0]), 0.05)
+			assertSameJSON(t, cli, get(p, view.PlanExportPanel, asJSON))
+			shared, err := card.New(card.Source{State: p.State})
+			require.NoError(t, err)
+			assert.Equal(t, plain(plan.Headline), plain(shared.Headline), "its card")
 
 			deciding := plan.Cases[slices.IndexFunc(plan.Cases, func(c view.Case) bool { return c.Deciding })]
 			peak, disk := checkSum(t, plan.Breakdown)
@@ -110,7 +127,10 @@ func TestPlanAgreesWithItselfAndTheCLI(t *testing.T) {
 			if d.asks == "disk" {
 				assert.Equal(t, disk, bytesOf(t, deciding.Capacity))
 				assert.Equal(t, disk, bytesOf(t, plan.Solved.Get("disk")))
-				assert.Contains(t, plain(plan.Headline), plain(view.Plain(deciding.Capacity)))
+				if plan.Status != "fails" { // a lost only replica takes the headline
+					perBroker := bytesOf(t, quantities.FindString(plain(plan.Headline)))
+					assert.InEpsilon(t, perBroker, disk*float64(view.SharingDirs(p.Options)), 0.01, "both are rounded up")
+				}
 			}
 		})
 	}

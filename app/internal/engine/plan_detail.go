@@ -26,7 +26,7 @@ func (j *job) planDetail() (v view.PlanDetail) {
 		}
 	}
 	if r, isSimulated := p.Detail.(*fleet.Result); isSimulated {
-		v.Moves = len(r.Moves)
+		v.Moves, v.Moment = len(r.Moves), j.moment(r)
 	}
 	v.Tables = append(v.Tables, tables(p.Answer)...)
 	if p.service != nil && p.service.Instance.Service != nil {

@@ -144,6 +144,7 @@ func (p diskPicture) layOut(c answer.PlanCase) view.Case {
 			}
 			broker.Disks = append(broker.Disks, disk)
 		}
+		v.Disks += len(disks)
 		name := rackName(disks[0].Rack)
 		i := slices.IndexFunc(v.Racks, func(r view.Rack) bool { return r.Name == name })
 		if i < 0 {

@@ -158,7 +158,7 @@ func (p reservedPicture) layOut(kind sizing.Kind, usedBy func(answer.ReservedTop
 	if slices.Contains(p.classes, otherTopics) {
 		v.Legend = append(v.Legend, legendItem(otherTopics, "Other topics"))
 	}
-	v.Racks = []view.Rack{{Brokers: bars}}
+	v.Racks, v.Disks = []view.Rack{{Brokers: bars}}, len(bars)
 	return v
 }
 

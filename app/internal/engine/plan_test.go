@@ -99,6 +99,8 @@ func TestMeasuredSizeHasItsOwnRetention(t *testing.T) {
 	assert.Contains(t, p.headline(), "1.01 TB")
 	p.typeInto("retention.ms", "2d")
 	assert.Contains(t, p.headline(), "Deletes records")
+	exported := get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand })
+	assert.Contains(t, text(p.plan().Brief), exported.Warnings[0], "the export names the same loss")
 }
 
 func TestPlanProblemsNameTheirFields(t *testing.T) {
@@ -226,4 +228,64 @@ func TestPlanIsExportedAsItWasSized(t *testing.T) {
 	solved, err := calc.ParseMillis(p.plan().Solved.Get("retention.ms"))
 	require.NoError(t, err)
 	assert.Equal(t, 2, strings.Count(strimzi(p), fmt.Sprint(int64(solved))))
+}
+
+// The figures are those of release 0.5.0.
+func TestReleasedLinkAssumesOnePartitionPerBroker(t *testing.T) {
+	t.Parallel()
+	p := open(t, "view=sizing&topic.produce=20MB/s&brokers=7&replication.factor=3&log.dirs=/a,/b")
+	assert.Contains(t, p.headline(), "8.67 TB per broker")
+	p.typeInto(view.LogDirs, "2")
+	assert.Contains(t, open(t, p.Link()).headline(), "6.51 TB per broker", "a new plan has one per disk, as in the CLI")
+}
+
+func TestLinkSelectsADiskAndATime(t *testing.T) {
+	t.Parallel()
+	p := open(t, "view=cluster&c-source=scenario&topic.produce=6MB/s&partitions=120&brokers=2&disk=4TB&c-where=2&c-at=172800000")
+	moment := func() *view.PlanMoment { return get(p, view.PlanDetailPanel).Moment }
+	assert.Equal(t, "Broker 2", moment().Title)
+	assert.Regexp(t, `52\d GB on disk`, plain(view.Plain(moment().Readout)), "3 MB/s for 2 d")
+	p.press(moment().Table.Rows[0][0].Actions[0])
+	assert.Len(t, moment().Table.Rows, 50)
+	p.press(moment().Actions[len(moment().Actions)-1])
+	assert.Equal(t, "50", p.Text(link.ClusterFrom))
+	assert.Equal(t, "__consumer_offsets-0", moment().Table.Rows[10][0].Text, "after the topic's 60 replicas")
+}
+
+func TestAnotherStrategyIsNoAllClearForKafka(t *testing.T) {
+	t.Parallel()
+	assert.Contains(t, open(t, "view=cluster&c-by=least-bytes").headline(), "Kafka does not place replicas like this")
+}
+
+func TestADiskSizeForEachBroker(t *testing.T) {
+	t.Parallel()
+	p := open(t, "view=sizing&topic.produce=2MB/s&retention.ms=7d&partitions=6&replication.factor=3&brokers=3")
+	p.typeInto("disk", "4TB, 1TB, 2TB, 2TB")
+	assert.Equal(t, "disk", get(p, view.PlanPanel).Problems[0].Field)
+	p.typeInto("disk", "4TB, 1TB, 2TB")
+	p = open(t, p.Link())
+	assert.Equal(t, "4TB, 1TB, 2TB", p.EachDisk())
+	assert.Contains(t, p.headline(), "broker 2 is full")
+	disks := disksOf(p.plan().Cases[0])
+	assert.Equal(t, []float64{100, 25, 50}, []float64{disks[0].Size, disks[1].Size, disks[2].Size})
+	require.NotEmpty(t, p.plan().Fixes)
+	for _, fix := range p.plan().Fixes {
+		fixed := open(t, p.Link())
+		fixed.press(fix)
+		assert.Equal(t, "ok", fixed.plan().Status, fix.Label)
+	}
+	p.SetFields("", p.Asking("retention")...)
+	assert.Equal(t, "1TB", p.EachDisk())
+	assert.Nil(t, answer.DiskSizes("1,500GB"))
+}
+
+func TestLogHasTheGoalAndTheSolutionOfItsPlan(t *testing.T) {
+	t.Parallel()
+	const topic = "&topic.produce=5MB/s&retention.ms=7d&replication.factor=3&survive=broker&disk=2.9TB"
+	p := open(t, "view=cluster&c-source=scenario&partitions=12&brokers=4"+topic)
+	assert.Contains(t, open(t, store.PlannedLink(p.State, "")).top(), "Does not fit after a lost broker")
+
+	p = open(t, "view=sizing&for=brokers&brokers=3"+topic)
+	log := open(t, store.PlannedLink(p.State, "", slices.Concat(p.plan().Solved, p.plan().Counts)...))
+	assert.Equal(t, "ok", get(log, view.BriefPanel).Status, log.top())
 }

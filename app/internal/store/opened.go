@@ -61,8 +61,9 @@ func (s *Store) ScannedAddress(rank int) string {
 	return s.runningAddress() + "&" + openedRank + "=" + strconv.Itoa(rank)
 }
 
-// PlannedLink returns the fragment that shows the log of one of a plan's topics.
-func PlannedLink(plan link.State, name string) string {
+// PlannedLink returns the fragment that shows the log of one of a plan's topics. solved are the fields that its answer has filled.
+func PlannedLink(plan link.State, name string, solved ...view.Pair) string {
+	plan = Applied(withExampleKeys(plan, exampleKeys(plan)), changesOfFields(plan, solved))
 	state, keys := plan.WithView(link.PartitionView).With(link.Try, ""), exampleKeys(plan)
 	if name != link.MainTopicName(view.Entered(state)) {
 		state = state.WithTopicNamed(name)
@@ -74,7 +75,7 @@ func PlannedLink(plan link.State, name string) string {
 		}
 		state = with(with(state, "retention.ms", measured), view.MeasuredRetention, "")
 	}
-	return view.Fragment(withExampleKeys(state.With(link.Survive, ""), keys))
+	return view.Fragment(withExampleKeys(state, keys))
 }
 
 // CameFromPlan records that the state is that of a [PlannedLink].

@@ -1,12 +1,11 @@
 package store
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -101,6 +100,9 @@ func (s *Store) SetFields(gesture string, fields ...view.Pair) {
 	if gesture == "brokers" && s.IsExample(link.Racks) && s.Text(link.Survive) != "rack" {
 		fields = append(fields, view.Pair{Key: link.Racks})
 	}
+	if answer.DiskSizes(view.Pairs(fields).Get("disk")) != nil {
+		fields = slices.Concat(s.AskingCluster(), view.Pairs(fields).Without(link.View, link.SolveFor, link.ClusterSize))
+	}
 	s.change(gesture, changesOfFields(s.State, fields))
 }
 
@@ -165,32 +167,4 @@ func (s *Store) RemoveTopic(row int) {
 // WithoutExampleTopics returns the state without what an example says about topics. Its brokers stay, marked as an example.
 func (s *Store) WithoutExampleTopics() link.State {
 	return withoutExampleValues(s.State, func(key string) bool { return key == link.MoreTopics || link.IsTopicSetting(key) })
-}
-
-// DisksPerBroker returns the text of the field for [view.LogDirs].
-func (s *Store) DisksPerBroker() string { return cmp.Or(s.Text("volumes"), s.Text(view.LogDirs)) }
-
-// EachDisk returns the size of each disk, as the form has it. The setting disk is that of all disks of a broker.
-func (s *Store) EachDisk() string { return scaled(s.Text("disk"), 1, view.SharingDirs(s.Options)) }
-
-// diskChanges returns the changes for a new size of each disk, or a new number of disks. The other of the two stays.
-func diskChanges(state link.State, field view.Pair) view.Pairs {
-	dirs := view.SharingDirs(state.Options)
-	if field.Key == "disk" {
-		return view.Pairs{{Key: "disk", Value: scaled(field.Value, dirs, 1)}}
-	}
-	disk, _ := state.Settings.Given("disk")
-	return view.Pairs{{Key: "volumes"}, field, {Key: "disk", Value: scaled(disk, view.SharingDirs(view.Pairs{field}), dirs)}}
-}
-
-// scaled multiplies the number that a text starts with by a fraction, and keeps its unit. Any other text stays as it is.
-func scaled(text string, times, by int) string {
-	trimmed := strings.TrimSpace(text)
-	unit := strings.TrimLeft(trimmed, "0123456789.")
-	number, err := strconv.ParseFloat(strings.TrimSuffix(trimmed, unit), 64)
-	if err != nil || times == by || strings.ContainsAny(unit, "0123456789") {
-		return text
-	}
-	digits := strconv.FormatFloat(number*float64(times)/float64(by), 'f', 4, 64)
-	return strings.TrimSuffix(strings.TrimRight(digits, "0"), ".") + unit
 }

@@ -34,10 +34,9 @@ func withClusterAsScenario(state link.State) link.State {
 		state = with(state, "brokers", brokers)
 	}
 	if size := state.Options.Get(link.ClusterSize); size != "" {
-		state = with(state, "disk", scaled(size, view.SharingDirs(state.Options), 1))
+		state = Applied(state, diskChanges(state, view.Pair{Key: "disk", Value: size}))
 	}
-	state.Options = state.Options.Without(link.ClusterBrokers, link.ClusterSize)
-	return state
+	return state.With(link.ClusterBrokers, "")
 }
 
 // withDefaultsOfCreatedTopics adds a step after each that creates a topic in a separate cluster, where the main topic's

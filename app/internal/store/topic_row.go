@@ -142,6 +142,16 @@ func (r TopicRow) MissingRetention() string {
 	return ""
 }
 
+// messageRate returns the throughput for a number of messages per second. Alone, 12k could also mean bytes.
+//
+//text:no
+func messageRate(count string) string {
+	if count = strings.TrimSuffix(count, "/s"); strings.TrimRight(count, "kKM") != count {
+		return count + " records/s"
+	}
+	return count + "/s"
+}
+
 // groupedCount matches a count such as 20,000.
 var groupedCount = regexp.MustCompile(`^[1-9]\d{0,2}(,\d{3})+$`) //text:no
 
@@ -169,7 +179,7 @@ func (r TopicRow) changes(key, text string) view.Pairs {
 	case key == Messages && text == "":
 		return unset(PerTopic)
 	case key == Messages:
-		return r.changes(PerTopic, strings.TrimSuffix(text, "/s")+"/s")
+		return r.changes(PerTopic, messageRate(text))
 	case key == Overrides:
 		return r.overrideChanges(text)
 	case text == "":
@@ -214,7 +224,9 @@ func TopicProblem(key, text string) string {
 	case text == "" || key == Policy:
 		return ""
 	case key == Messages:
-		return TopicProblem(PerTopic, text+"/s")
+		return TopicProblem(PerTopic, messageRate(text))
+	case WithUnit(key, text) != "":
+		return view.Suggesting(NeedsUnit(key, text), WithUnit(key, text))
 	case key == Overrides:
 		pairs = link.WordPairs(text)
 	}
@@ -223,7 +235,7 @@ func TopicProblem(key, text string) string {
 			return "Enter settings as key=value, separated by spaces."
 		}
 		if problems := calc.Problems(new(calc.Input).Set(provider.KafkasName(p.Key), p.Value)); len(problems) > 0 {
-			return view.ProblemText(problems[0], key)
+			return view.Suggesting(view.ProblemText(problems[0], key), problems[0].Nearest)
 		}
 	}
 	return ""

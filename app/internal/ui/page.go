@@ -62,6 +62,8 @@ type Page struct {
 	OnPaste app.EventHandler
 	// Navigate shows the state of a fragment, with a new entry in the browser's history.
 	Navigate func(fragment string)
+	// Solved are the fields that the last answer of the Plan tab has filled.
+	Solved view.Pairs
 	// Announcement is the text of the live region.
 	Announcement string
 

@@ -34,7 +34,7 @@ func (p *Page) openLog(name string) {
 		return
 	}
 	plan := p.Outer()
-	p.Navigate(store.PlannedLink(plan, name))
+	p.Navigate(store.PlannedLink(plan, name, p.Solved...))
 	p.CameFromPlan(plan)
 }
 

@@ -144,6 +144,7 @@ type Case struct {
 	LimitLabel string
 	Axis       []string // names the lines of labels below the disks
 	Racks      []Rack
+	Disks      int // in Racks
 	Legend     []LegendItem
 }
 
@@ -192,8 +193,20 @@ type Plot struct {
 // PlanDetail is the fold "Disks in detail".
 type PlanDetail struct {
 	Plots   []Plot
+	Moment  *PlanMoment // nil unless given disks were simulated
 	Tables  []Table
 	Moves   int      // suggested between log directories
 	Answers []Notice // to the link's questions about a service
 	WhyAt   string   // the default of link.WhyAt; "" unless the service deletes by disk usage
+}
+
+// MomentOptions select a [PlanMoment]. They do not change the answer.
+var MomentOptions = []string{link.ClusterWhere, link.ClusterAt, link.ClusterFrom}
+
+// PlanMoment is the disks, or the replicas of one disk, at one time.
+type PlanMoment struct {
+	At, Step, Horizon Millis
+	Title, Readout    string
+	Table             Table
+	Actions           []Action // lead to the broker, the cluster and further rows
 }

@@ -83,6 +83,14 @@ func ProblemText(p *calc.FieldError, key string) string {
 	return strings.TrimSpace(text + " " + Sentence(p.Hint))
 }
 
+// Suggesting adds a valid value to the text of a problem, for a field that has no button for it. nearest may be "".
+func Suggesting(problem, nearest string) string {
+	if nearest == "" {
+		return problem
+	}
+	return problem + " " + fmt.Sprintf("Did you mean %s?", Clip(nearest))
+}
+
 // Number formats a count with digit grouping.
 func Number[N ~int | ~int64](n N) string { return report.Number(int64(n)) }
 

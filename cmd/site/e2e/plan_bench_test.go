@@ -8,6 +8,7 @@ import (
 // BenchmarkPlan reports the time from a key, or from a press on the switch, to the new picture.
 func BenchmarkPlan(b *testing.B) {
 	const typeRate = `setValue($("#f-topic-produce"), (60 + 5 * i) + "MB/s")`
+	const typePartitions = `setValue($("#f-partitions"), String(40 + i))` // the replicas are placed anew
 	const switchCase = `$(i % 2 ? "#case-none" : "#case-traffic").click()`
 	const sixtyBrokers = planLink + "&brokers=60&racks=3&survive=broker"
 	for _, c := range []struct {
@@ -16,6 +17,9 @@ func BenchmarkPlan(b *testing.B) {
 	}{
 		{"key-1-topic", planLink, typeRate, 0, 15},
 		{"key-50-topics", sixtyBrokers, typeRate, 50, 7},
+		{"partitions-1-topic", planLink, typePartitions, 0, 15},
+		{"partitions-50-topics", sixtyBrokers, typePartitions, 50, 7},
+		{"key-50-topics-with-fixes", sixtyBrokers + "&view=cluster&c-source=scenario&disk=2TB", typeRate, 50, 7},
 		{"key-1000-topics", sixtyBrokers, typeRate, 1000, 1},
 		{"switch-1-topic", planLink, switchCase, 0, 15},
 		{"switch-50-topics", sixtyBrokers, switchCase, 50, 15},

@@ -142,7 +142,7 @@ func (v *View) folds() any {
 		return nil
 	}
 	const title = "Findings and assumptions"
-	p.OpenWhen(detailID, len(p.Options.Only(link.QuestionKeys...))+len(p.Text(link.ClusterWhere)) > 0)
+	p.OpenWhen(detailID, len(p.Options.Only(link.QuestionKeys...))+len(p.Options.Only(view.MomentOptions...)) > 0)
 	var detail any
 	if a.Limits == nil {
 		detail = p.Fold(detailID, "Disks in detail", "Usage over time, each disk, suggested moves", v.detail)
@@ -186,30 +186,4 @@ func drawPrintedFindings(a *view.Plan) ui.Node {
 	return ui.El("ul", ui.Each(a.Causes, func(w view.Words) ui.Node { return ui.El("li", w) }),
 		ui.Each(a.Findings[:min(len(a.Findings), mostFindings)], func(n view.Notice) ui.Node { return ui.El("li", n.Text) }),
 		ui.When(assumed != nil, ui.El("li", fmt.Sprintf("Assumed: %s", ui.LinkText(link.Encode(assumed))))))
-}
-
-const detailID = "disk-detail"
-
-func (v *View) detail() any {
-	p := v.page
-	response := store.Use(p.Store, view.PlanDetailPanel, p.PlanRequest())
-	d := response.Data
-	if d == nil {
-		return ui.Working()
-	}
-	question := func(key, label, fallback string) ui.Node {
-		return ui.Cell(view.Field{Key: key, Label: label, Text: p.Text(key), Placeholder: fallback})
-	}
-	export := view.Action{Label: view.Count(d.Moves, "Export %s suggested move…", "Export %s suggested moves…"), Act: view.ActExport, Value: view.ExportMoves}
-	return ui.El("div.stack", ui.Attrs{"class", ui.If(response.Stale || v.outdated, "outdated-part")},
-		ui.When(d.WhyAt != "", ui.El("div#why-expired", ui.El("h3", "Why is an expired message still there?"), ui.El("div.cells",
-			question(link.WhyTopic, "Topic", v.rows[0].Name), question(link.WhyRecord, "Written at", "0"), question(link.WhyAt, "Looked for at", d.WhyAt)))),
-		ui.When(d.Answers != nil, ui.El("ul.finds#answers", ui.Each(d.Answers, ui.Finding))),
-		ui.Each(d.Plots, drawPlot), ui.Tables(d.Tables),
-		ui.When(d.Moves > 0 && p.Embed == nil, ui.El("p", ui.Button("#export-moves", export))))
-}
-
-func drawPlot(plot view.Plot) ui.Node {
-	return ui.El("div.sub", ui.El("h2", plot.Title), ui.When(plot.Sentence != nil, ui.El("p", plot.Sentence)),
-		ui.El("figure", ui.Chart(plot.Chart)), ui.Legend(plot.Chart.Legend))
 }

@@ -37,7 +37,7 @@ func (v *View) field(name, label, text, fallback string) field {
 	}
 	f.Locked, f.Problem = p.IsLocked(key), v.problemOf(name)
 	if store.IsSetting(name) && text != "" {
-		f.Problem = cmp.Or(p.Field(name).Problem, f.Problem)
+		f.Problem = cmp.Or(view.Suggesting(p.Field(name).Problem, p.Field(name).Nearest), f.Problem)
 	}
 	switch {
 	case v.isSolved(name):

@@ -28,7 +28,9 @@ func (v *View) form() ui.Node {
 		cluster = slices.Concat(v.serviceFields(service), v.storageFields(scope))
 		inputs = []any{
 			v.topics(cmp.Or(ui.If(scope == view.ReservedStorage, "retention.bytes"), "replication.factor")),
-			ui.El("section#cluster", ui.El("h2", "Cluster"), ui.Memo(cluster, drawEntries)), v.questions(scope),
+			ui.El("section#cluster", ui.El("h2", "Cluster"), ui.Memo(cluster, drawEntries),
+				ui.When(p.ViewName() == link.ClusterView, ui.El("p.cap", "For unequal brokers, list their disk sizes, such as 2TB, 2TB, 4TB. Further brokers repeat the list."))),
+			v.questions(scope),
 		}
 	}
 	reset := view.Action{Label: cmp.Or(ui.If(p.Embed != nil, "Reset to this page's values"), "Reset all"), Act: ui.ActResetAll}
@@ -60,7 +62,7 @@ func (v *View) serviceFields(service view.Service) []field {
 func (v *View) storageFields(scope view.StorageScope) (fields []field) {
 	p := v.page
 	disk := v.field("disk", cmp.Or(ui.If(scope == view.InstanceStorage, "Instance disk"), "Size of each disk"), p.EachDisk(), "")
-	if p.EachDisk() != p.Text("disk") && disk.Origin != calculated {
+	if disk.Wide = strings.Contains(disk.Text, ","); !disk.Wide && p.EachDisk() != p.Text("disk") && disk.Origin != calculated {
 		disk.Code = fmt.Sprintf("%s per broker", view.Clip(p.Text("disk")))
 	}
 	storage := v.option("storage", "Instance storage", "")

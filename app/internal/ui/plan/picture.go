@@ -52,18 +52,20 @@ func (m *markup) add(format string, args ...any) {
 	fmt.Fprintf(m, format, args...)
 }
 
+// Numbers of disks at which the layout changes.
+const few, many = 4, 30
+
 //text:no
 func drawDisks(c *view.Case) ui.Node {
-	const few, many = 4, 30
 	var racks markup
-	count, equal := 0, true
+	equal := true
 	for _, rack := range c.Racks {
 		racks.add(`<div class="rack"><div>`)
 		for _, broker := range rack.Brokers {
 			racks.add(`<div class="broker"><div>`)
 			for _, disk := range broker.Disks {
-				racks.disk(disk, c.Limit)
-				count, equal = count+1, equal && disk.Size == 100
+				racks.disk(disk, c)
+				equal = equal && disk.Size == 100
 			}
 			racks.add(`</div><p>%s</p></div>`, broker.Name)
 		}
@@ -71,7 +73,7 @@ func drawDisks(c *view.Case) ui.Node {
 	}
 	var m markup
 	m.add(`<div class="disks %s %s %s" role="img" aria-labelledby="case-why">`,
-		cmp.Or(ui.If(count > many, "dense"), ui.If(count <= few, "few")), ui.If(len(c.Axis) > 1, "several"), ui.If(!equal, "unequal"))
+		cmp.Or(ui.If(c.Disks > many, "dense"), ui.If(c.Disks <= few, "few")), ui.If(len(c.Axis) > 1, "several"), ui.If(!equal, "unequal"))
 	m.add(`<div class="scale"><svg><text class="strong" x="-6" dy="4">%s</text>`, c.Capacity)
 	if c.Limit > 0 {
 		m.add(`<line class="max" x2="100%%" y1="%.1f%%" y2="%.1[1]f%%"></line>`, 100-c.Limit)
@@ -93,13 +95,13 @@ const (
 // disk draws a disk. Its outline is its capacity.
 //
 //text:no
-func (m *markup) disk(d view.Disk, limit float64) {
+func (m *markup) disk(d view.Disk, c *view.Case) {
 	m.add(`<div class="slot %s %s" title="%s"><svg>`, ui.If(d.Lost, "lost"), ui.If(d.Fullest, "fullest"), d.Title)
 	m.box("empty", 0, d.Size)
 	top := 0.0
 	for _, b := range d.Blocks {
 		count := max(b.Replicas, 1)
-		if b.Height/float64(count) < thinnest {
+		if b.Height/float64(count) < thinnest || c.Disks > many {
 			count = 1
 		}
 		each := b.Height / float64(count)
@@ -116,7 +118,7 @@ func (m *markup) disk(d view.Disk, limit float64) {
 	} else {
 		m.box("excess", d.Room, top)
 		m.label("on-excess", d.Excess, d.Room, min(top, highest))
-		m.add(`<line class="max" x2="100%%" y1="%.1f%%" y2="%.1[1]f%%"></line>`, 100-d.Size*limit/100)
+		m.add(`<line class="max" x2="100%%" y1="%.1f%%" y2="%.1[1]f%%"></line>`, 100-d.Size*c.Limit/100)
 	}
 	if top > highest && !d.Lost {
 		m.add(`<svg y="-13.8%%" height="4%%" viewBox="0 0 2 1" preserveAspectRatio="none"><path class="excess" d="M0 1L1 0 2 1z"></path></svg>`)

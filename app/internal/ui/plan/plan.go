@@ -17,7 +17,7 @@ type View struct {
 	visit    int // see [ui.Page.Visits]
 	revision int // of the input that rows and missing are for
 	rows     []store.TopicRow
-	missing  []view.Problem // retentions that measured sizes need
+	missing  []view.Problem // units, and the retentions that measured sizes need
 
 	answer   *view.Plan // the last one; empty if the input has never had any
 	outdated bool       // answer is not for the current input
@@ -32,12 +32,14 @@ type View struct {
 // Render implements [ui.View].
 func (v *View) Render(p *ui.Page) ui.Layout {
 	v.follow(p)
-	response := store.Use(p.Store, view.PlanPanel, p.PlanRequest())
+	request := p.PlanRequest()
+	request.Options = request.Options.Without(view.MomentOptions...)
+	response := store.Use(p.Store, view.PlanPanel, request)
 	v.problems = v.missing
 	if response.Data != nil {
 		v.problems = slices.Concat(v.missing, response.Data.Problems)
 	}
-	if response.Data != nil && v.problems == nil && !response.Stale {
+	if response.Data != nil && v.problems == nil && !response.Stale && (p.IsValid() || v.answer.Headline == nil) {
 		v.answer = response.Data
 	}
 	v.outdated = response.Stale || v.problems != nil || !p.IsValid() || v.table.draft.Key != ""
@@ -47,6 +49,8 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 			v.solved[field.Key] = field.Value
 		}
 	}
+
+	p.Solved = slices.Concat(v.answer.Solved, v.answer.Counts)
 
 	layout := ui.Layout{Top: []any{v.lead(), v.picture(), v.fixes()}, Form: v.form(), Rest: []any{v.breakdown(), v.folds()}}
 	if v.problems == nil && v.answer.Headline != nil {
@@ -73,6 +77,12 @@ func (v *View) follow(p *ui.Page) {
 	}
 	v.revision, v.rows, v.missing = p.Revision, rows, nil
 	for _, row := range rows {
+		for _, setting := range row.Settings {
+			// A link may mean 7 ms, but a user who types 7 does not.
+			if v.answer.Headline != nil && store.WithUnit(setting.Key, setting.Value) != "" {
+				v.missing = append(v.missing, view.Problem{Field: view.TopicField(row.Index, setting.Key), Text: store.TopicProblem(setting.Key, setting.Value)})
+			}
+		}
 		switch key := row.MissingRetention(); {
 		case key == view.MeasuredRetention:
 			v.missing = append(v.missing, view.Problem{Field: view.TopicField(row.Index, key), Text: "Enter the retention that the topic had when you measured its size."})
@@ -109,7 +119,7 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 		v.toggleFix(e.Value)
 	case e.Act == ui.ActInput && isField(e.Key):
 		v.enter(e.Key, e.Value)
-	case e.Act == ui.ActKey && isField(e.Key):
+	case e.Act == ui.ActKey && isField(e.Key) && e.Key != link.ClusterAt:
 		v.press(e)
 	default:
 		return false

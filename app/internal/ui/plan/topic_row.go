@@ -51,7 +51,7 @@ func (v *View) cell(r store.TopicRow, key string) field {
 	}
 	f := v.field(name, labels[key], text, fallback)
 	f.Spoken = fmt.Sprintf("%s of %s", f.Label, view.Clip(r.Name))
-	f.Problem = cmp.Or(store.TopicProblem(key, text), ui.If(store.WithUnit(key, text) != "", store.NeedsUnit(key, text)), f.Problem)
+	f.Problem = cmp.Or(store.TopicProblem(key, text), f.Problem)
 	switch {
 	case key == view.NameKey:
 		f.Origin, f.Text = "", text

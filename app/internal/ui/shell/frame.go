@@ -73,26 +73,16 @@ func pinned(result *view.Result) any {
 	return ui.El("p.pinned", ui.Attrs{"aria-hidden", "true"}, ui.El("span", result.Headline))
 }
 
-var departures = []string{
-	"Compaction is simulated by expected values per segment, not record by record.",
-	"Tiered storage is simulated for one leader. Leader changes and the remote index cache are not simulated.",
-	"Retention checks run on time. On a busy broker they may be late, and the log then grows for longer.",
-	"Sizes on disk assume a file system with 4096-byte blocks, such as ext4 or XFS.",
-	"Throughput is constant between the changes that you specify.",
-	"Leader epochs do not change, and transactions are never aborted.",
-}
-
 func footer(kafkaVersion string) ui.Node {
 	return ui.El("footer.foot",
 		ui.El("p", fmt.Sprintf("Simulates Apache Kafka %s in your browser. No data is sent.", kafkaVersion), " ", ui.El("span.links", ui.Links([]view.Link{
 			{Text: "Manual", URL: "docs/"},
+			{Text: "Where the model departs from Kafka", URL: "docs/accuracy.html#where-the-model-departs-from-kafka"},
 			{Text: "CLI", URL: "docs/cli.html"},
 			{Text: "Source code", URL: ui.Repository},
 			{Text: "Licences", URL: "web/licences.txt"},
 		}))),
-		ui.El("p#printed-link"), // web/host.js fills it in before printing
-		ui.El("details.twin#departures", ui.El("summary", "Where the model departs from Kafka"),
-			ui.El("ul.departures", ui.Each(departures, func(text string) ui.Node { return ui.El("li", text) }))))
+		ui.El("p#printed-link")) // web/host.js fills it in before printing
 }
 
 func (sh *Shell) helpPopover() ui.Node {
