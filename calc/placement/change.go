@@ -179,8 +179,8 @@ func (s FailDir) apply(c *Cluster) error {
 	return nil
 }
 
-// forget takes away the replicas that are gone with their directory, and gives each one's partition.
-func (c *Cluster) forget(gone func(placed) bool) (partitions []Partition) {
+// forget takes away the replicas that are gone with their directory.
+func (c *Cluster) forget(gone func(placed) bool) {
 	for _, name := range c.names {
 		t := c.topics[name]
 		for number := range t.partitions {
@@ -191,12 +191,10 @@ func (c *Cluster) forget(gone func(placed) bool) (partitions []Partition) {
 					continue
 				}
 				c.take(r.dir, t.spec.Partitions[number])
-				partitions = append(partitions, Partition{name, int32(number)})
 			}
 			t.partitions[number] = kept
 		}
 	}
-	return partitions
 }
 
 func (s MoveLog) apply(c *Cluster) error {

@@ -2,9 +2,9 @@ package placement
 
 import (
 	"fmt"
-	"math"
 	"slices"
-	"strings"
+
+	"github.com/partsize/partsize/calc/internal/model/reassign"
 )
 
 // LoseRack removes all brokers of a rack at once. Move is as in [LoseBroker].
@@ -42,56 +42,63 @@ func (c *Cluster) lose(lost []*member, move bool) error {
 			c.dirs[dir].Offline = true
 		}
 	}
-	partitions := c.forget(func(r placed) bool { return c.dirs[r.dir].Offline })
-	if !move {
-		return nil
+	var copies []replacement
+	if move {
+		copies = c.replacements()
 	}
+	c.forget(func(r placed) bool { return c.dirs[r.dir].Offline })
+	for _, r := range copies {
+		t := c.topics[r.Topic]
+		dir, err := c.makeLog(r.to, r.Partition, t.spec.Partitions[r.Number], "")
+		if err != nil {
+			return err
+		}
+		t.partitions[r.Number] = append(t.partitions[r.Number], placed{broker: r.to.spec.ID, dir: dir, copying: true})
+	}
+	return nil
+}
+
+// replacement is a new replica of a partition.
+type replacement struct {
+	Partition
+	to *member
+}
+
+// replacements returns the new replicas for those that are still assigned to lost brokers.
+func (c *Cluster) replacements() (all []replacement) {
 	specs := make([]BrokerSpec, len(c.brokers))
 	index := make(map[int32]int32, len(c.brokers))
 	for i, m := range c.brokers {
 		specs[i], index[m.spec.ID] = m.spec, int32(i)
 	}
-	// The many small replicas of internal topics are counted separately, so that they do not make the others uneven.
-	ofUsers, internal := make([]int, len(c.brokers)), make([]int, len(c.brokers))
-	countsOf := func(p Partition) []int {
-		if strings.HasPrefix(p.Topic, "__") {
-			return internal
-		}
-		return ofUsers
-	}
-	for r := range c.Replicas {
-		countsOf(r.Partition)[index[r.Broker]]++
-	}
+	planner := reassign.NewPlanner(len(specs), NewReplacer(specs).Pick)
+	var lost, holders []int32
 	for i, m := range c.brokers {
-		if m.lost || m.spec.Fenced {
-			ofUsers[i], internal[i] = Unavailable, Unavailable
+		if m.lost {
+			lost = append(lost, int32(i))
+		} else if m.spec.Fenced {
+			planner.Exclude(int32(i))
 		}
 	}
-	replacer := NewReplacer(specs)
-	var holders []int32
-	for _, p := range partitions {
-		t, counts := c.topics[p.Topic], countsOf(p)
-		holders = holders[:0]
-		for _, r := range t.partitions[p.Number] {
-			holders = append(holders, index[r.broker])
+	var partitions []Partition
+	for _, name := range c.names {
+		for number, replicas := range c.topics[name].partitions {
+			holders = holders[:0]
+			for _, r := range replicas {
+				holders = append(holders, index[r.broker])
+			}
+			planner.Add(name, holders)
+			partitions = append(partitions, Partition{name, int32(number)})
 		}
-		at, ok := replacer.Pick(holders, counts)
-		if !ok || len(holders) == 0 {
-			continue // no broker can take a copy, or none is left to copy from
-		}
-		to := c.brokers[at]
-		dir, err := c.makeLog(to, p, t.spec.Partitions[p.Number], "")
-		if err != nil {
-			return err
-		}
-		counts[at]++
-		t.partitions[p.Number] = append(t.partitions[p.Number], placed{broker: to.spec.ID, dir: dir, copying: true})
 	}
-	return nil
+	for _, m := range planner.Replace(lost) {
+		all = append(all, replacement{partitions[m.Partition], c.brokers[m.To]})
+	}
+	return all
 }
 
 // Unavailable is the replica count that marks a lost or fenced broker for [Replacer.Pick].
-const Unavailable = math.MaxInt
+const Unavailable = reassign.Unavailable
 
 // Replacer chooses the brokers that receive lost replicas, as an operator's rack-aware reassignment
 // does. It identifies brokers by their index in the list passed to [NewReplacer].

@@ -2,87 +2,49 @@ package usage
 
 import (
 	"slices"
-	"strings"
 
+	"github.com/partsize/partsize/calc/internal/model/reassign"
 	"github.com/partsize/partsize/calc/placement"
 )
 
 // repair is [placement.LoseBroker] for a layout. It changes nothing, so every failure can be tried on the same layout.
 type repair struct {
 	*Placement
-	placed   *layout
-	replacer *placement.Replacer
-	created  []createdPartition // in order of creation
-	held     [][]int32          // by broker, its replicas as indexes in created
-	// The replicas of each broker, or [placement.Unavailable]. Those of internal topics are counted separately.
-	ofUsers, internal []int
-}
-
-type createdPartition struct {
-	number   int32
-	internal bool
+	placed  *layout
+	planner *reassign.Planner
+	created []int32 // the partitions in order of creation
 }
 
 // move is a new replica, and the index of the broker that receives it.
 type move struct{ partition, to int32 }
 
 func (p *Placement) newRepair(l *layout) *repair {
-	n := len(p.Brokers)
-	r := &repair{
-		Placement: p, placed: l, replacer: placement.NewReplacer(p.Brokers),
-		held: make([][]int32, n), ofUsers: make([]int, n), internal: make([]int, n),
-	}
+	r := &repair{Placement: p, placed: l, planner: reassign.NewPlanner(len(p.Brokers), placement.NewReplacer(p.Brokers).Pick)}
+	var holders []int32
 	for _, i := range p.topicOrder(l.seed) {
-		internal, counts := strings.HasPrefix(p.topics[i].Name, "__"), r.ofUsers
-		if internal {
-			counts = r.internal
-		}
 		for partition := p.firstPartition[i]; partition < p.firstPartition[i+1]; partition++ {
+			holders = holders[:0]
 			for _, dir := range l.dirsOf[partition] {
-				b := p.Dirs[dir].Broker
-				r.held[b] = append(r.held[b], int32(len(r.created)))
-				counts[b]++
+				holders = append(holders, int32(p.Dirs[dir].Broker))
 			}
-			r.created = append(r.created, createdPartition{int32(partition), internal})
+			r.planner.Add(p.topics[i].Name, holders)
+			r.created = append(r.created, int32(partition))
 		}
 	}
 	for i, b := range p.Brokers {
 		if b.Fenced {
-			r.ofUsers[i], r.internal[i] = placement.Unavailable, placement.Unavailable
+			r.planner.Exclude(int32(i))
 		}
 	}
 	return r
 }
 
-// replace returns the moves that replace the replicas of lost brokers. A partition that has lost all its replicas has none.
+// replace returns the moves that replace the replicas of lost brokers.
 func (r *repair) replace(lost []int32) []move {
-	ofUsers, internal := slices.Clone(r.ofUsers), slices.Clone(r.internal)
-	var replicas []int32
-	for _, b := range lost {
-		ofUsers[b], internal[b] = placement.Unavailable, placement.Unavailable
-		replicas = append(replicas, r.held[b]...)
-	}
-	slices.Sort(replicas)
-	moves := make([]move, 0, len(replicas))
-	var holders []int32
-	for i, index := range replicas {
-		partition, counts := r.created[index], ofUsers
-		if partition.internal {
-			counts = internal
-		}
-		if i == 0 || index != replicas[i-1] {
-			holders = holders[:0]
-			for _, dir := range r.placed.dirsOf[partition.number] {
-				if b := int32(r.Dirs[dir].Broker); !slices.Contains(lost, b) {
-					holders = append(holders, b)
-				}
-			}
-		}
-		if to, ok := r.replacer.Pick(holders, counts); ok && len(holders) > 0 {
-			counts[to]++
-			holders = append(holders, to)
-			moves = append(moves, move{partition.number, to})
-		}
+	planned := r.planner.Replace(lost)
+	moves := make([]move, len(planned))
+	for i, m := range planned {
+		moves[i] = move{r.created[m.Partition], m.To}
 	}
 	return moves
 }

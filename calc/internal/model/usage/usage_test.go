@@ -83,3 +83,33 @@ func TestGroupChangesLittle(t *testing.T) {
 		assert.InEpsilon(t, n, Group(n), 0.004)
 	})
 }
+
+func TestLostReplicasGoToTheLogDirectoriesThatKafkaChooses(t *testing.T) {
+	t.Parallel()
+	rapid.Check(t, func(t *rapid.T) {
+		dirs := []placement.DirSpec{{Path: "/c"}, {Path: "/a"}, {Path: "/b"}}[:rapid.IntRange(1, 3).Draw(t, "log directories")]
+		brokers, racks := rapid.IntRange(3, 7).Draw(t, "brokers"), rapid.IntRange(1, 3).Draw(t, "racks")
+		e := equalReplicas(brokers, racks, rapid.IntRange(1, 30).Draw(t, "partitions"), rapid.IntRange(1, 3).Draw(t, "replication"), dirs...)
+		lost := rapid.IntRange(0, brokers-1).Draw(t, "lost")
+
+		c, err := placement.NewCluster(e.Version, placement.FewestLogs, e.Seed, e.Brokers)
+		require.NoError(t, err)
+		for _, i := range e.topicOrder(e.Seed) {
+			topic := e.topics[i]
+			spec := placement.TopicSpec{Name: topic.Name, Partitions: make([]placement.Load, len(topic.Profiles)), ReplicationFactor: topic.Replication}
+			require.NoError(t, c.Apply(placement.CreateTopic{Topic: spec}))
+		}
+		require.NoError(t, c.Apply(placement.LoseBroker{Broker: e.Brokers[lost].ID, Move: true}))
+		want := make([][]int32, len(e.Dirs))
+		for r := range c.Replicas {
+			if r.Copying && r.Partition.Topic == "t" {
+				want[r.Dir] = append(want[r.Dir], r.Partition.Number)
+			}
+		}
+
+		l, err := e.layout(0)
+		require.NoError(t, err)
+		repair := e.newRepair(l)
+		assert.Equal(t, want, repair.store(repair.replace([]int32{int32(lost)})))
+	})
+}
