@@ -1,5 +1,7 @@
 package sim
 
+import "slices"
+
 // RunPlan simulates a plan to its end. Without regular traffic there is no steady-state range.
 // progress, which may be nil, receives the simulated time and cancels the run by returning false.
 func RunPlan(p Plan, regular Regular, progress func(at Millis) bool) *Timeline {
@@ -125,6 +127,7 @@ func (r *runner) open(from Millis) {
 
 // step makes the simulation's next step and records its effects.
 func (r *runner) step(limit Millis) {
+	waiting := r.sim.log.deleted.len()
 	events := r.sim.StepBefore(limit, false)
 	var deleted, removed, expired, cleaned bool
 	for i := range events {
@@ -175,7 +178,9 @@ func (r *runner) step(limit Millis) {
 		r.t.ages.AtRemoval.include(now - r.onDisk)
 		r.t.ages.OnDisk.include(now - r.onDisk)
 	}
-	r.findOldest()
+	if !r.keepsOldest(events, waiting) {
+		r.findOldest()
+	}
 	if deleted || expired || cleaned {
 		r.t.ages.read(now, r.age(r.readable))
 	}
@@ -191,6 +196,16 @@ func (r *runner) age(at Millis) Millis {
 		return 0
 	}
 	return r.sim.Now() - at
+}
+
+// keepsOldest reports whether a step has only added to a compacted log, whose oldest record can lie behind thousands of empty
+// segments. waiting is the number of deleted segments before the step.
+func (r *runner) keepsOldest(events []Event, waiting int) bool {
+	l := r.sim.log
+	if l.cleaner == nil || r.sim.remote != nil || r.front == Never || l.deleted.len() != waiting {
+		return false
+	}
+	return !slices.ContainsFunc(events, func(e Event) bool { return e.Kind != Roll })
 }
 
 // findOldest updates the append times of the oldest records.
