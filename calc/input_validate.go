@@ -87,9 +87,7 @@ func (s slot) settle(err *FieldError, v Version) {
 		if other == nil {
 			return
 		}
-		if strings.Contains(err.Hint, err.Nearest) {
-			err.Hint = ""
-		}
+		err.Hint = "" // it leads to the invalid value
 		err.Nearest = other.Nearest
 	}
 	if err.Nearest = ""; err.Hint == "" {

@@ -13,23 +13,24 @@ import (
 
 // checkRefusals finds traffic that Kafka refuses again and again, from the start or after a step.
 func (r *resolver) checkRefusals(s *Scenario) {
-	if key, e := r.refused(s, &s.log); e != nil {
-		r.addTo(key, e)
+	if key, limitKey, e := r.refused(s, &s.log); e != nil {
+		r.addEither(key, e, fmt.Sprintf("raise %s", limitKey))
 		return
 	}
 	for _, step := range s.steps {
 		if c, ok := step.Do.(Configure); ok {
-			if key, e := r.refused(s, &c.Log); e != nil {
+			if key, limitKey, e := r.refused(s, &c.Log); e != nil {
 				e.Problem = fmt.Sprintf("the change at %s makes Kafka reject the records: %s %s", step.At.Text(), key, e.Problem)
-				r.addTo("steps", e)
+				r.addEither("steps", e, fmt.Sprintf("raise %s", limitKey))
 				return
 			}
 		}
 	}
 }
 
-// refused is why Kafka refuses the traffic with a configuration of the log, and the setting that is to blame.
-func (r *resolver) refused(s *Scenario, c *LogConfig) (key string, e *FieldError) {
+// refused is why Kafka refuses the traffic with a configuration of the log, the setting that is to blame, and the limit
+// that it exceeds.
+func (r *resolver) refused(s *Scenario, c *LogConfig) (key, limitKey string, e *FieldError) {
 	w := s.work
 	batch := s.LargestBatch()
 	key = "batch.size"
@@ -37,11 +38,11 @@ func (r *resolver) refused(s *Scenario, c *LogConfig) (key string, e *FieldError
 		key = w.batching.blamed(min(c.MaxMessageBytes, c.SegmentBytes))
 	}
 	// smaller says which value makes batches of a limit, where one does.
-	smaller := func(e *FieldError, limit Bytes, limitKey string) *FieldError {
+	smaller := func(e *FieldError, limit Bytes) *FieldError {
 		if e.Nearest = w.batching.fitting(key, limit); e.Nearest == "" {
-			return e.WithHint("use smaller batches, or raise " + limitKey)
+			return e.WithHint("use smaller batches")
 		}
-		return e.WithHint("use " + e.Nearest + " or less, or raise " + limitKey)
+		return e.WithHint("use " + e.Nearest + " or less")
 	}
 	segment := "segment.bytes"
 	if r.given("internal.segment.bytes") {
@@ -56,31 +57,31 @@ func (r *resolver) refused(s *Scenario, c *LogConfig) (key string, e *FieldError
 	}
 	switch {
 	case leader && batch > c.MaxMessageBytes:
-		return key, smaller(bad("", fmt.Sprintf("results in batches of %d bytes, above max.message.bytes=%d, which Kafka rejects (RecordTooLargeException)",
-			batch, c.MaxMessageBytes)), c.MaxMessageBytes, "max.message.bytes")
+		return key, "max.message.bytes", smaller(bad("", fmt.Sprintf("results in batches of %d bytes, above max.message.bytes=%d, which Kafka rejects (RecordTooLargeException)",
+			batch, c.MaxMessageBytes)), c.MaxMessageBytes)
 	case batch > c.SegmentBytes:
-		return key, smaller(bad("", fmt.Sprintf("results in batches of %d bytes, above %s=%d, which Kafka rejects (RecordBatchTooLargeException)",
-			batch, segment, c.SegmentBytes)), c.SegmentBytes, segment)
+		return key, segment, smaller(bad("", fmt.Sprintf("results in batches of %d bytes, above %s=%d, which Kafka rejects (RecordBatchTooLargeException)",
+			batch, segment, c.SegmentBytes)), c.SegmentBytes)
 	case call > c.SegmentBytes:
-		return "fetch.batches", bad("", fmt.Sprintf("results in fetches of %d bytes, above %s=%d, which Kafka rejects (RecordBatchTooLargeException)",
-			call, segment, c.SegmentBytes)).WithHint("fetch fewer batches at once, or raise " + segment).
+		return "fetch.batches", segment, bad("", fmt.Sprintf("results in fetches of %d bytes, above %s=%d, which Kafka rejects (RecordBatchTooLargeException)",
+			call, segment, c.SegmentBytes)).WithHint("fetch fewer batches at once").
 			WithNearest(strconv.FormatInt(int64(c.SegmentBytes/batch), 10))
 	case stamped && ahead > c.TimestampAfterMax:
-		return "timestamp.shift", bad("", fmt.Sprintf("is above message.timestamp.after.max.ms=%s, so Kafka rejects the records",
-			c.TimestampAfterMax.Text())).WithHint("use a smaller offset, or raise message.timestamp.after.max.ms").WithNearest(c.TimestampAfterMax.Text())
+		return "timestamp.shift", "message.timestamp.after.max.ms", bad("", fmt.Sprintf("is above message.timestamp.after.max.ms=%s, so Kafka rejects the records",
+			c.TimestampAfterMax.Text())).WithHint("use a smaller offset").WithNearest(c.TimestampAfterMax.Text())
 	case stamped && behind > c.TimestampBeforeMax:
 		key, nearest := "timestamp.shift", "-"+c.TimestampBeforeMax.Text()
 		if w.stamp.Kind == FixedTimestamp {
 			key, nearest = "timestamps", "create"
 		}
-		return key, bad("", fmt.Sprintf("makes records older than message.timestamp.before.max.ms=%s, so Kafka rejects them",
-			c.TimestampBeforeMax.Text())).WithHint("use newer timestamps, or raise message.timestamp.before.max.ms").WithNearest(nearest)
+		return key, "message.timestamp.before.max.ms", bad("", fmt.Sprintf("makes records older than message.timestamp.before.max.ms=%s, so Kafka rejects them",
+			c.TimestampBeforeMax.Text())).WithHint("use newer timestamps").WithNearest(nearest)
 	case stamped && w.backlog.calls > 0 && w.backlog.age > c.TimestampBeforeMax:
-		return "backlog.age", bad("", fmt.Sprintf("is above message.timestamp.before.max.ms=%s, so Kafka rejects the records",
-			c.TimestampBeforeMax.Text())).WithHint("use a lower age, or raise message.timestamp.before.max.ms").
+		return "backlog.age", "message.timestamp.before.max.ms", bad("", fmt.Sprintf("is above message.timestamp.before.max.ms=%s, so Kafka rejects the records",
+			c.TimestampBeforeMax.Text())).WithHint("use a lower age").
 			WithNearest(c.TimestampBeforeMax.Text())
 	}
-	return "", nil
+	return "", "", nil
 }
 
 // Limits of what is simulated.
@@ -101,19 +102,19 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 		if live := max(share.live, share.freeLive); live > MaxSegments {
 			enough = max(enough, intmath.MulDivUp(max(share.value, 1), live, MaxSegments/2))
 		}
-		if share.value > 0 && share.value <= math.MaxInt64/2 && enough <= share.most {
-			nearest := settings[slotRow(share.key)].rounded(enough)
-			e.Hint = fmt.Sprintf("use %s or more, or %s", nearest, r.shorter(key, s.horizon, n, limit))
-			if key == share.key {
-				e.Nearest = nearest
-			}
-		} else {
-			e.Hint = r.shorter(key, s.horizon, n, limit) + ", or lower the throughput"
-		}
 		if key != share.key {
 			e.Problem = "with " + share.key + " " + e.Problem
 		}
-		r.addTo(key, e)
+		shorter := r.shorter(key, s.horizon, n, limit)
+		if share.value > 0 && share.value <= math.MaxInt64/2 && enough <= share.most {
+			nearest := settings[slotRow(share.key)].rounded(enough)
+			if key == share.key {
+				e.Nearest = nearest
+			}
+			r.addEither(key, e.WithHint(fmt.Sprintf("use %s or more", nearest)), shorter)
+		} else {
+			r.addEither(key, e.WithHint(shorter), "lower the throughput")
+		}
 	}
 	check := func(c *LogConfig, step bool) bool {
 		load := s.eventLoad(c)

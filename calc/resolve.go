@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
@@ -23,6 +22,8 @@ type resolver struct {
 type problem struct {
 	slot int
 	err  *FieldError
+	// otherwise is a fix that needs no new value for this setting, as a clause, or "".
+	otherwise string
 }
 
 // newResolver validates, one by one, the given settings for which about returns true.
@@ -40,7 +41,7 @@ func newResolver(in Input, about func(row *Setting) bool) *resolver {
 		if err := s.check(g.text, r.version); err != nil {
 			r.add(s.key, g.text, err)
 			for _, more := range err.More() {
-				r.problems = append(r.problems, problem{g.slot, more.At(s.key, g.text)})
+				r.problems = append(r.problems, problem{slot: g.slot, err: more.At(s.key, g.text)})
 			}
 			r.wrong = append(r.wrong, g.slot)
 		} else if !row.Known(r.version) && g.text != in.otherwise(g.slot) && !s.isDefault(g.text, r.version) {
@@ -106,18 +107,26 @@ func (s *Setting) unknownIn(v Version) *FieldError {
 }
 
 // add notes a problem of a setting; of each the first, of steps all.
-func (r *resolver) add(key, value string, err *FieldError) {
+func (r *resolver) add(key, value string, err *FieldError) { r.addProblem(key, value, err, "") }
+
+func (r *resolver) addProblem(key, value string, err *FieldError, otherwise string) {
 	slot := slotOf[key]
 	if key != "steps" && slices.ContainsFunc(r.problems, func(p problem) bool { return p.slot == slot }) {
 		return
 	}
-	r.problems = append(r.problems, problem{slot, err.At(key, value)})
+	r.problems = append(r.problems, problem{slot, err.At(key, value), otherwise})
 }
 
 // addTo notes a problem of the setting whose text decides over a row: the topic's own, or the broker's.
 func (r *resolver) addTo(key string, err *FieldError) {
 	from, text := r.source(key)
 	r.add(from, text, err)
+}
+
+// addEither is [resolver.addTo] for a problem that has a second fix besides its hint.
+func (r *resolver) addEither(key string, err *FieldError, otherwise string) {
+	from, text := r.source(key)
+	r.addProblem(from, text, err.WithHint(fmt.Sprintf("%s, or %s", err.Hint, otherwise)), otherwise)
 }
 
 // err is all problems, in the order of the table.
@@ -149,14 +158,18 @@ func (r *resolver) settle() {
 	trials := maxTrials
 	for _, p := range r.problems {
 		if p.err.Nearest != "" {
-			r.settleOne(p.err, &trials)
+			r.settleOne(p, &trials)
 		}
 	}
 }
 
 // settleOne tries what one problem offers, and what is offered then.
-func (r *resolver) settleOne(e *FieldError, trials *int) {
+func (r *resolver) settleOne(p problem, trials *int) {
+	e := p.err
 	first, because, other := e.Nearest, "", ""
+	if p.otherwise != "" {
+		other = "; or " + p.otherwise
+	}
 	for range 6 {
 		if *trials--; *trials < 0 {
 			break
@@ -173,12 +186,7 @@ func (r *resolver) settleOne(e *FieldError, trials *int) {
 		if because == "" {
 			because = next.Problem
 		}
-		if other == "" && strings.Contains(e.Hint, e.Nearest) {
-			const or = ", or "
-			if _, e.Hint, _ = strings.Cut(e.Hint, or); e.Hint != "" { // the other way out
-				other = "; or " + e.Hint
-			}
-		}
+		e.Hint = p.otherwise // the rest leads to the invalid value
 		if e.Nearest = next.Nearest; e.Nearest == "" {
 			if e.Hint == "" {
 				e.Hint = next.Hint

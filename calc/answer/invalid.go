@@ -15,6 +15,8 @@ import (
 type Invalid struct {
 	Problems []Problem
 	Warnings []string
+	// NeedsTopic reports that the question is about one topic, and [Input.Topic] must select it among several.
+	NeedsTopic bool
 
 	json func() ([]byte, error)
 }
@@ -45,7 +47,8 @@ func invalidTopics(r *scenario.Review, in calc.Input, asJSON func([]*calc.FieldE
 	if !r.Failed() {
 		return nil
 	}
-	e, places := &Invalid{Warnings: r.Warnings}, map[*calc.FieldError]report.Place{}
+	e := &Invalid{Warnings: r.Warnings, NeedsTopic: r.NoSelection}
+	places := map[*calc.FieldError]report.Place{}
 	for _, p := range r.Arguments {
 		e.Problems = append(e.Problems, Problem{Text: scenario.ArgumentText(p), Hint: p.Hint, Key: p.Key})
 	}

@@ -113,11 +113,11 @@ type jsonAnswer struct {
 	Findings          []jsonFinding         `json:"findings"`
 	Changes           []jsonChange          `json:"changes"`
 	EventCount        int64                 `json:"event_count"`
-	Events            []jsonEvent           `json:"events"`
 	KafkaFails        string                `json:"kafka_fails,omitempty"`
 	Problems          []jsonProblem         `json:"problems"`
 	NotFollowed       []jsonNotFollowed     `json:"not_followed"`
 	Warnings          []string              `json:"warnings"`
+	Events            []jsonEvent           `json:"events,omitzero"` // [WriteJSON] streams them
 }
 
 type jsonPeak struct {
@@ -245,7 +245,7 @@ func answerOf(asked fit.Asked, a *calc.Answer, o Options) jsonAnswer {
 		AtDeletion: spanOf(ages.AtDeletion), AtRemoval: spanOf(ages.AtRemoval),
 		Segments: jsonMost{c.Segments}, OpenFiles: jsonMost{c.OpenFiles}, MemoryMaps: jsonMost{c.MemoryMaps},
 		Counts: countsOf(c), Remote: remoteOf(a), Compaction: compactionOf(a), Bound: boundOf(a, a.Bound), Short: shortOf(a.Short), Findings: findingsOf(verified(asked.Topic)),
-		Changes: changesOf(a), Disk: diskOf(a), EventCount: c.Events, Events: []jsonEvent{},
+		Changes: changesOf(a), Disk: diskOf(a), EventCount: c.Events,
 		Assumed: append(Assumptions(a), o.Assumed...), StillGrowing: outcome.KeepsGrowing(a), TopicBytes: TopicPeak(a),
 		Batch:    jsonBatch{float64(batch.MilliRecords) / 1000, float64(batch.MilliBytesPerRecord) / 1000},
 		Problems: []jsonProblem{}, NotFollowed: []jsonNotFollowed{}, Warnings: append([]string{}, o.Warnings...),

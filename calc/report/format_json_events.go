@@ -23,15 +23,14 @@ func WriteJSON(w io.Writer, a *calc.Answer, o Options) error {
 	if err != nil {
 		return err
 	}
-	// The events are spliced into their empty array. No string contains a raw newline, so the match is unique.
-	const opening = "\n  \"events\": [" //text:no
-	at := bytes.Index(document, []byte(opening)) + len(opening)
+	const end = "\n}\n"
 	out := bufio.NewWriter(w)
-	_, _ = out.Write(document[:at]) // a bufio.Writer keeps its first error for Flush
+	_, _ = out.Write(document[:len(document)-len(end)]) // a bufio.Writer keeps its first error for Flush
+	_, _ = out.WriteString(",\n  \"events\": [")        //text:no
 	if err := writeEvents(out, a.Timeline, o.Events); err != nil {
 		return err
 	}
-	_, _ = out.Write(document[at:])
+	_, _ = out.WriteString("]" + end)
 	return out.Flush()
 }
 

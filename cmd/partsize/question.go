@@ -33,9 +33,9 @@ func (t *terminal) ask(s *answer.Scenario, q answer.Question, format string) (*a
 }
 
 // askOr is ask. If the question's only problem is one that other answers, it answers that instead.
-func (t *terminal) askOr(s *answer.Scenario, q answer.Question, format string, other answer.Question, answers func(answer.Problem) bool) (*answer.Answer, error) {
+func (t *terminal) askOr(s *answer.Scenario, q answer.Question, format string, other answer.Question, answers func(*answer.Invalid) bool) (*answer.Answer, error) {
 	a, err := answer.Ask(context.Background(), s, q)
-	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && other != nil && len(invalid.Problems) == 1 && answers(invalid.Problems[0]) {
+	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && other != nil && len(invalid.Problems) == 1 && answers(invalid) {
 		if instead, otherErr := answer.Ask(context.Background(), s, other); otherErr == nil {
 			a, err = instead, nil
 		}

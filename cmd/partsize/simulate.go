@@ -3,7 +3,6 @@ package main
 import (
 	"flag"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -92,9 +91,7 @@ func simulate(t *terminal, args []string) error {
 		in.Problems = append(in.Problems, &calc.FieldError{Key: "--events", Value: *eventsFlag, Problem: "not a number of events", Hint: "use a number such as 20, or all"})
 	}
 	// For several topics, the question is whether their disks fit.
-	a, err := t.askOr(answer.Load(in), answer.Partition{Events: events}, format, answer.Cluster{}, func(p answer.Problem) bool {
-		return in.Topic == "" && strings.Contains(p.Hint, "--topic")
-	})
+	a, err := t.askOr(answer.Load(in), answer.Partition{Events: events}, format, answer.Cluster{}, func(e *answer.Invalid) bool { return e.NeedsTopic })
 	if err != nil {
 		return err
 	}

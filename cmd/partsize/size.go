@@ -85,7 +85,9 @@ func size(t *terminal, args []string) error {
 		fits = answer.Service{ID: *service}
 	}
 	q := answer.Size{For: sizing.Target(strings.ToLower(*target)), Seeds: *seeds, FirstScreen: t.showsFirstScreen(format)}
-	a, err := t.askOr(answer.Load(in).WithPartitionsSpread(), q, format, fits, func(p answer.Problem) bool { return p.Key == "for" && q.For == "" && format != "cluster" })
+	a, err := t.askOr(answer.Load(in).WithPartitionsSpread(), q, format, fits, func(e *answer.Invalid) bool {
+		return e.Problems[0].Key == "for" && q.For == "" && format != "cluster"
+	})
 	if err != nil {
 		return err
 	}

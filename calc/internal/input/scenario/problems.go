@@ -19,6 +19,8 @@ type Review struct {
 	notices   []inventory.Notice // those of the warnings that are about the files
 	// Unused are the keys of the user's settings for which the merge found no use. A question adds those that it ignores.
 	Unused []string
+	// NoSelection reports that the files have several topics, and none is selected. One of the Arguments says so.
+	NoSelection bool
 }
 
 // Failed reports whether the question has no answer.

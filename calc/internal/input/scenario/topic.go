@@ -155,6 +155,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 	case len(indexes) == 0:
 		t.badArgument("--topic", name, "the files contain no topics", "add a file that contains the topic, or remove --topic")
 	case name == "":
+		t.NoSelection = true
 		t.badArgument("--config", cmp.Or(d.Topics[indexes[len(indexes)-1]].Place.File, s.Files[0].Name), err.Error(), "select a topic with --topic NAME")
 	default:
 		t.badArgument("--topic", name, err.Error(), "select a topic with --topic NAME")
