@@ -275,7 +275,7 @@ func (r *Receipt) short(a *calc.Answer) {
 func estimateDiffers(f calc.ShortFormula) string {
 	text := "The simulated peak differs by more than 10" + space + "%."
 	for _, why := range f.Why {
-		text += " " + asSentence(why)
+		text += " " + format.Sentence(why)
 	}
 	return text
 }

@@ -2,12 +2,12 @@ package report
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/question/why"
@@ -98,16 +98,20 @@ func findingOf(f *why.Finding, units format.Units) Finding {
 
 // sentencesOf writes some parts, and marks the config keys in them.
 func sentencesOf(units format.Units, parts ...brief.Part) (w Words) {
-	for word := range strings.SplitAfterSeq(format.KeepUnits(brief.Words{Units: units}.Sentences(parts...)), " ") {
-		key := strings.Trim(word, "(),.: ")
-		if _, _, isKey := calc.SettingOf(key); isKey && strings.ContainsRune(key, '.') {
-			word = strings.Replace(word, key, "`"+key+"`", 1)
+	isKey := func(key string) bool {
+		_, _, known := calc.SettingOf(key)
+		return known
+	}
+	for _, word := range marked(format.KeepUnits(brief.Words{Units: units}.Sentences(parts...))) {
+		if word.Code {
+			w.key(word.Text)
+			continue
 		}
-		for _, part := range marked(word) {
-			if part.Code {
-				w.key(part.Text)
+		for _, span := range layout.Marks(word.Text, isKey) {
+			if span.Key {
+				w.key(span.Text)
 			} else {
-				w.say(part.Text)
+				w.say(span.Text)
 			}
 		}
 	}

@@ -91,15 +91,15 @@ func OutageDisk(size calc.Bytes, from, full calc.Millis, stays bool, until calc.
 		w.say(disk + " disk is not full within " + Span(until) + ", even if the outage never ends.")
 	case full < from:
 		w.say(disk + " disk is full after ")
-		w.figure(Span(full))
+		w.figure(format.NoBreak(format.Duration(full)))
 		w.say(", before the outage starts.")
 	case stays:
 		w.say(disk + " disk would be full if the outage lasted ")
-		w.figure(Span(full - from))
+		w.figure(format.NoBreak(format.Duration(full - from)))
 		w.say(".")
 	default:
 		w.say(disk + " disk is full ")
-		w.figure(Span(full - from))
+		w.figure(format.NoBreak(format.Duration(full - from)))
 		w.say(" after the outage starts.")
 	}
 	return w

@@ -3,8 +3,6 @@ package report
 import (
 	"slices"
 	"strings"
-
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Word is a fragment of a sentence: plain text, a figure (Strong) or a config key (Code). If Key is set, the
@@ -51,14 +49,6 @@ func marked(text string) (w Words) {
 		}
 	}
 	return w
-}
-
-// asSentence capitalizes a clause and ends it with a period. A leading config key keeps its case.
-func asSentence(clause string) string {
-	if first, _, _ := strings.Cut(clause, " "); !strings.ContainsAny(first, ".=") {
-		clause = textfmt.Capital(clause)
-	}
-	return strings.TrimSuffix(clause, ".") + "."
 }
 
 // After returns the words that follow a prefix of their text.

@@ -105,7 +105,7 @@ func writeNotSimulated(l layout.Writer, settings []calc.NotFollowed) {
 		l.Heading("Not simulated")
 	}
 	for _, n := range settings {
-		l.Item("-", textfmt.Clip(calc.Printable(n.Key+"="+n.Value), layout.Columns-2), asSentence(n.Why), nil)
+		l.Item("-", textfmt.Clip(calc.Printable(n.Key+"="+n.Value), layout.Columns-2), format.Sentence(n.Why), nil)
 	}
 }
 
