@@ -28,8 +28,9 @@ with the inputs and assumptions. The same input always produces the same bytes.
 
 LINK is an address copied from the page, in quotes. Files are anything that
 "partsize read" accepts. Settings override the link and the files. The sizing
-view also accepts the settings of "partsize size", and for=brokers or
-for=retention. The service view needs service=NAME, and accepts its options.
+view also accepts the settings of "partsize size", and the values of its --for,
+such as for=brokers.
+The service view needs service=NAME, and accepts its options.
 For the metadata view, set __remote_log_metadata:retention.ms=TIME.
 The log view shows the segment files at one moment, which at=TIME selects.
 

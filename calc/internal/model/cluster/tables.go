@@ -122,8 +122,6 @@ func (r Tables) RandomPlacements() (t output.Table) {
 	}
 	if fulls, first, last := Fulls(r.Draws); fulls > 0 {
 		t.Note = fmt.Sprintf("A log directory fills up in %d of %d placements, first between %s and %s.", fulls, len(r.Draws), day(first), day(last))
-	} else if slices.ContainsFunc(r.Dirs, func(d Dir) bool { return d.Size > 0 }) {
-		t.Note = "No log directory fills up in any of these placements."
 	}
 	return t
 }

@@ -185,10 +185,14 @@ func (AtSizeLimits) Phrase(w Words) Phrase { return w.Say("at the size limits") 
 type StillGrowing struct {
 	Fact  Part
 	After calc.Millis
+	Tight bool // the fact is itself a warning
 }
 
 // Phrase returns the fact with its condition.
 func (g StillGrowing) Phrase(w Words) Phrase {
+	if g.Tight {
+		return w.Say("%s, and is still growing after %s", g.Fact, g.After)
+	}
 	return w.Say("%s, but is still growing after %s", g.Fact, g.After)
 }
 

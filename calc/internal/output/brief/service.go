@@ -142,6 +142,14 @@ func (o OrphanedByRestart) Phrase(w Words) Phrase {
 	return w.Say("if all brokers restart at %s: %s orphaned, %s", o.At.String(), segments, o.Bytes)
 }
 
+// MetadataKeepsGrowing is [MetadataGrows] without a throughput.
+type MetadataKeepsGrowing struct{}
+
+// Phrase returns the fact.
+func (MetadataKeepsGrowing) Phrase(w Words) Phrase {
+	return w.Say("%s never stops growing", calc.MetadataTopicName)
+}
+
 // MetadataGrows is the yearly growth of metadata that is never deleted.
 type MetadataGrows calc.Bytes
 

@@ -86,6 +86,8 @@ func (m *Metadata) finding() brief.Finding {
 		return brief.Finding{Verdict: brief.AtRiskFrom(f.From), Fact: brief.CanOrphan{Topic: byRisk(f)[0].Name}}
 	case f.Verdict == calc.VerdictAtRisk:
 		return brief.Finding{Verdict: brief.AtRiskFrom(f.From), Fact: brief.CanOrphan{}}
+	case f.Verdict == calc.VerdictUnbounded && m.isExample():
+		return brief.Finding{Verdict: brief.SafeBut, Fact: brief.MetadataKeepsGrowing{}, Only: assuming(m.Assumed)}
 	case f.Verdict == calc.VerdictUnbounded:
 		return brief.Finding{Verdict: brief.SafeBut, Fact: brief.MetadataGrows(f.PerYear), Only: assuming(m.Assumed)}
 	case f.Covered:
