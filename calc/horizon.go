@@ -1,6 +1,9 @@
 package calc
 
-import "github.com/partsize/partsize/calc/internal/base/intmath"
+import (
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
 
 // minHorizon is the shortest horizon that is chosen automatically.
 const minHorizon = 30 * Day
@@ -69,12 +72,17 @@ func (r *resolver) shortened(problems []problem) (Scenario, *resolver, bool) {
 // automaticHorizons returns the horizons above the minimum that are worth simulating, the best first.
 func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 	var horizons []Millis
-	try := func(needed Millis) {
+	tryUpTo := func(needed, longest Millis) {
 		if needed > minHorizon && needed <= Millis(century) {
 			// A tenth more shows the last cycle, and covers the error of the estimate.
 			days := Millis(intmath.MulDivUp(int64(needed), 11, int64(10*Day)))
-			horizons = append(horizons, min(days*Day, Millis(century)))
+			horizons = append(horizons, min(days*Day, longest))
 		}
+	}
+	try := func(needed Millis) { tryUpTo(needed, Millis(century)) }
+	longestFill := Millis(century)
+	if settles == Never && s.lastChange() < usage.LongestFill {
+		longestFill = usage.LongestFill
 	}
 	// A tiered log settles on the local disk long before it does in remote storage, if it ever does there.
 	local := s.settlingTime(s.localRetentionCycle)
@@ -87,11 +95,11 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 	try(settles)
 	full := s.timeToFillDisk()
 	if full < settles && full >= local {
-		try(max(full, s.lastChange()))
+		tryUpTo(max(full, s.lastChange()), longestFill)
 	}
 	try(local)
 	if full < local {
-		try(max(full, s.lastChange()))
+		tryUpTo(max(full, s.lastChange()), longestFill)
 	}
 	try(s.lastChange())
 	return horizons

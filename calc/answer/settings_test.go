@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -52,4 +53,14 @@ func TestTotalThroughputOfOneTopicIsItsOwn(t *testing.T) {
 	t.Parallel()
 	const topic = " partitions=3 retention.ms=1d brokers=3 disk=1TB"
 	assert.Equal(t, ask(t, load("topic.produce=2MB/s"+topic), answer.Cluster{}).Fullest, ask(t, load("cluster.produce=2MB/s"+topic), answer.Cluster{}).Fullest)
+}
+
+// A setting for all topics would not replace the topic's own.
+func TestFixNamesTheOnlyTopicIfItsSettingsDo(t *testing.T) {
+	t.Parallel()
+	s := answer.Load(answer.Input{Topics: []string{"a"}, Settings: []calc.Pair{
+		{Key: "a:topic.produce", Value: "1MB/s"}, {Key: "a:retention.ms", Value: "7d"}, {Key: "a:partitions", Value: "1"}, {Key: "disk", Value: "300GB"},
+	}})
+	fixes := ask(t, s, answer.Cluster{}).Brief().Fixes
+	assert.Regexp(t, `^a:retention\.ms=`, fixes[len(fixes)-1].Settings[0])
 }

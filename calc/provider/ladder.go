@@ -7,6 +7,8 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // least returns the smallest disk on which usage b stays below the threshold.
@@ -70,6 +72,16 @@ func (g *Rung) level(disk calc.Bytes) calc.Bytes {
 		return max(disk-g.Free, 0)
 	}
 	return calc.Bytes(intmath.MulDivUp(int64(disk), g.Percent, 100))
+}
+
+// highest returns the last threshold that a usage reaches, or nil.
+func (l *Ladder) highest(used, disk calc.Bytes) (top *Rung) {
+	for i := range l.Rungs {
+		if l.Rungs[i].reached(used, disk) {
+			top = &l.Rungs[i]
+		}
+	}
+	return top
 }
 
 func (l *Ladder) trims() bool {
@@ -147,12 +159,7 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 			r.subject(l), u.verb(), r.size(u.bytes), u.basis, textfmt.Capital(r.when(target)), target.Action, r.sizeUp(target.least(u.bytes))) + u.caveat() + r.otherPlacement(u)}
 	}
 	used := r.afterTrimming(l, u.bytes, disk)
-	var top *Rung
-	for i := range l.Rungs {
-		if l.Rungs[i].reached(used, disk) {
-			top = &l.Rungs[i]
-		}
-	}
+	top := l.highest(used, disk)
 	if top == nil {
 		return nil
 	}
@@ -216,7 +223,15 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 	})
 	full := calc.Millis(intmath.MulDivUp(max(int64(disk)-steady, 0), 1000, max(rate, 1)))
 	if full > 0 {
-		v.explain(fmt.Sprintf("A disk of %s is full after about %s.", r.size(disk), full))
+		v.explain(fmt.Sprintf("A disk of %s is full after about %s.", r.size(disk), format.RoundedDown(full)))
+	}
+	if rate > 0 && full > usage.LongestFill && !u.growing.Config.IsSet("produce.growth") {
+		last = l.highest(calc.Bytes(steady+rate*int64(usage.LongestFill/calc.Second))+r.Limits().Overhead, disk)
+		if last == nil {
+			v.Effect = Noted
+			return v
+		}
+		v.Effect = last.Effect
 	}
 	v.explain(fmt.Sprintf("%s, %s. Set horizon to check a limited period.", textfmt.Capital(r.when(last)), last.does()))
 	v.propose = func() []Fix {

@@ -230,6 +230,7 @@ func (r *Request) simulationInput(t *Topic) calc.Input {
 	in.Reset("disk")
 	in.Reset("brokers")
 	in.Reset("replication.factor")
+	in.Reset("fetch.batches") // followers are counted at the size of their leader
 	if t.hasAny("burst.rate") && !t.Config.HasThroughput() {
 		_ = in.Set("produce", "0/s") // only the bursts
 	}

@@ -16,8 +16,6 @@ const (
 	minHorizon = 30 * calc.Day
 	// largeWork is the number of events above which no class is simulated for longer than it needs to settle.
 	largeWork = 5_000_000
-	// maxFillTime is how far the automatic horizon follows topics that never stop growing.
-	maxFillTime = 3650 * calc.Day
 )
 
 // axis returns the intervals of a [Course]. A cluster with many distinct partitions gets fewer, to limit the memory.
@@ -72,7 +70,7 @@ func (r *runner) resolveClasses() {
 		if n := len(r.d.Changes); n > 0 && r.d.Changes[n-1].At > minHorizon {
 			shortest = withMargin(r.d.Changes[n-1].At)
 		}
-		r.horizon = max(shortest, r.steadyHorizon(), r.fillHorizon())
+		r.horizon = max(shortest, r.steadyHorizon(), r.fillHorizon(), r.extendedTo)
 		for !r.setHorizons() && r.horizon > shortest {
 			r.horizon = max(shortest, r.horizon/2/calc.Day*calc.Day)
 		}
@@ -144,7 +142,7 @@ func (r *runner) steadyHorizon() (horizon calc.Millis) {
 }
 
 // fillHorizon returns a time by which topics without a steady state have filled a log directory. It
-// is 0 if there are no such topics, a size is unknown, or it takes longer than maxFillTime.
+// is 0 if there are no such topics, a size is unknown, or it takes longer than [usage.LongestFill].
 func (r *runner) fillHorizon() calc.Millis {
 	var capacity, rate int64
 	for _, b := range r.d.Brokers {
@@ -157,18 +155,47 @@ func (r *runner) fillHorizon() calc.Millis {
 	}
 	for _, t := range r.topics {
 		for n, i := range t.classes {
-			if i != internalClass && r.classes[i].settles == calc.Never {
-				rate += min(int64(r.classes[i].rateAt(calc.Never))*int64(t.replicasOf(n)), math.MaxInt64-rate)
-			}
+			rate = intmath.Add(rate, r.endlessRate(i)*int64(t.replicasOf(n)))
 		}
 	}
-	if rate == 0 || capacity == 0 || intmath.MulDiv(capacity, 1000, rate) > int64(maxFillTime) {
+	if rate == 0 || capacity == 0 || intmath.MulDiv(capacity, 1000, rate) > int64(usage.LongestFill) {
 		return 0
 	}
 	if full := calc.Millis(intmath.MulDiv(capacity, 1000, rate)); full > minHorizon {
-		return withMargin(full)
+		return min(withMargin(full), usage.LongestFill)
 	}
 	return 0
+}
+
+// laterHorizon returns a longer horizon for a result that ends before topics without a steady state fill a log directory,
+// or 0. [runner.fillHorizon] misses those that are on few of the disks, or that share them with large topics.
+func (r *runner) laterHorizon(result *Result) calc.Millis {
+	if r.d.Horizon != 0 || r.horizon >= usage.LongestFill || result.Growing == nil || result.Full() {
+		return 0
+	}
+	full, last := calc.Never, &result.layout.snapshot[len(result.layout.snapshot)-1]
+	for i := range result.Dirs {
+		var rate int64
+		for _, replica := range last.of(i) {
+			rate = intmath.Add(rate, r.endlessRate(int(replica.class)))
+		}
+		if dir := &result.Dirs[i]; dir.Size > 0 && rate > 0 {
+			_, peak := dir.Peak()
+			full = min(full, calc.Millis(intmath.MulDiv(int64(max(dir.Size-peak, 0)), 1000, rate)))
+		}
+	}
+	if full > 2*usage.LongestFill { // the margin is for max.disk.usage, and for worse placements
+		return 0
+	}
+	return min(withMargin(r.horizon+full), usage.LongestFill)
+}
+
+// endlessRate returns the bytes per second by which a replica of a class grows forever.
+func (r *runner) endlessRate(class int) int64 {
+	if class == internalClass || r.classes[class].settles != calc.Never {
+		return 0
+	}
+	return int64(r.classes[class].rateAt(calc.Never))
 }
 
 // replicasOf returns the number of replicas of a partition.

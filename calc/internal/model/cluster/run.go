@@ -31,6 +31,7 @@ type runner struct {
 	alternative  string        // see [AlternativeText]
 	unknownRates UnknownRates
 	highest      measured.PerDay // see [runner.highestThroughput]
+	extendedTo   calc.Millis     // see [runner.laterHorizon]
 	large        bool            // see [largeWork]
 	huge         bool            // more replicas than are placed
 	problems     Problems
@@ -70,6 +71,19 @@ func newRunner(d *Description, progress func(done, all int) bool) *runner {
 // Any other error joins one [*Problem] per mistake in the description.
 func Run(d *Description, progress func(done, all int) bool) (*Result, error) {
 	r := newRunner(d, progress)
+	result, err := r.run()
+	if err != nil {
+		return result, err
+	}
+	if later := r.laterHorizon(result); later > 0 {
+		r = newRunner(d, progress)
+		r.extendedTo = later
+		return r.run()
+	}
+	return result, nil
+}
+
+func (r *runner) run() (*Result, error) {
 	user := *r.d // without the internal topics
 	user.Topics = slices.Clone(user.Topics)
 	if err := r.check(); err != nil {

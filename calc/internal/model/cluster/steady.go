@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // HorizonAssumed reports whether the horizon is that of a scan, because nobody specified one.
@@ -30,7 +31,7 @@ func ReachSteadyState(d *Description) {
 		if c.input.IsSet("timestamp.shift") {
 			return
 		}
-		if c.settles > d.Horizon && c.settles <= maxFillTime && !c.unknown && !c.idle() {
+		if c.settles > d.Horizon && c.settles <= usage.LongestFill && !c.unknown && !c.idle() {
 			horizon = max(horizon, withMargin(c.settles))
 		}
 	}

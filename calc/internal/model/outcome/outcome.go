@@ -5,6 +5,7 @@ package outcome
 import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"maps"
 )
 
 // Runner simulates a scenario. It returns false if the answer is no longer wanted.
@@ -54,12 +55,19 @@ func (o *Outcome) Simulate(s calc.Scenario) *calc.Answer {
 	if o.Canceled {
 		return nil
 	}
+	if o.extended != nil && sameSettings(s, o.extended.Scenario) {
+		return o.extended
+	}
 	a, ok := o.Run(s)
 	o.Canceled = !ok
 	if !ok || a.Timeline.Err() != nil {
 		return nil
 	}
 	return &a
+}
+
+func sameSettings(a, b calc.Scenario) bool {
+	return maps.Equal(maps.Collect(a.Input().Changed()), maps.Collect(b.Input().Changed()))
 }
 
 // CostOf estimates the events that running a scenario takes. With skew, several partitions are simulated.

@@ -1,6 +1,14 @@
 package usage
 
-import "cmp"
+import (
+	"cmp"
+
+	"github.com/partsize/partsize/calc/units"
+)
+
+// LongestFill is how long every question follows a log that never stops growing, unless a horizon is given. A disk that lasts
+// longer does not fail.
+const LongestFill = 10 * 365 * units.Day
 
 // DefaultMaxUsage is the value of max.disk.usage if it is not specified, in hundredths of a percent.
 const DefaultMaxUsage = 80 * 100

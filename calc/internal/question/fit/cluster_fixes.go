@@ -42,7 +42,8 @@ func (c *Cluster) largest() (largest *cluster.Topic, share calc.Bytes) {
 // advise adds the cause and the fixes for disks that are too full.
 func (c *Cluster) advise(e *brief.Entry, t *cluster.Topic, share calc.Bytes) {
 	var name, prefix string
-	if len(c.input.Topics) > 1 || len(c.Files) > 0 && !cluster.Unnamed(t) {
+	overrides := slices.ContainsFunc(c.Settings, func(p calc.Pair) bool { return strings.HasPrefix(p.Key, t.Name+":") })
+	if len(c.input.Topics) > 1 || overrides || len(c.Files) > 0 && !cluster.Unnamed(t) {
 		name = t.Name
 		prefix = name + ":"
 	}
@@ -134,9 +135,13 @@ func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic)
 			s.Own = append(s.Own, i)
 		}
 	}
-	if s.Own != nil && !cluster.Costly(c.input.Description) { // without room, only the hardware is tried
+	if s.Own != nil && (len(c.placed.Topics) == 1 || !cluster.Costly(c.input.Description)) { // without room, only the hardware is tried
 		dir, _ := c.placed.FullestDirOf(s.Own...) // the replicas have been placed
-		s.Room = c.replicaRoom(c.Worst, dir, hottest.Simulated)
+		worst := c.Worst
+		if worst.Failure == usage.NoFailure { // the placement that fills up first need not have the highest peak
+			worst.Fullest = dir.Fullest
+		}
+		s.Room = c.replicaRoom(worst, dir, hottest.Simulated)
 	}
 	s.Try = func(changed calc.Scenario, change []calc.Pair) *remedy.Trial {
 		return c.try(changed, ofTopic(prefix, change))

@@ -1,6 +1,7 @@
 package fit
 
 import (
+	"fmt"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -46,32 +47,49 @@ func (d Disks) replicaRoom(worst usage.Case, dir usage.Part, hottest *calc.Answe
 // trialOf returns a simulated topic with its findings.
 func trialOf(t *why.Topic) *remedy.Trial {
 	trial := &remedy.Trial{Outcome: t.Outcome, Worst: t.Worst}
+	// A log that keeps growing has to fit only for the time that was asked for.
+	untilHorizon := t.Endless() && t.Simulated.Scenario.HorizonGiven()
 	for _, f := range t.Findings() {
-		trial.Problems = append(trial.Problems, f.Problem())
-		trial.TooFull = trial.TooFull || f.Problem().Kind.IsOfDisk()
+		p := f.Problem()
+		trial.Problems = append(trial.Problems, p)
+		if p.Kind.IsOfDisk() && (p.Kind != remedy.DiskFullLater || !untilHorizon) {
+			trial.TooFull = true
+		}
 	}
-	if trial.TooFull && t.AtLargest() != nil {
+	switch {
+	case !trial.TooFull:
+	case untilHorizon:
+		trial.Largest = outcome.Placed(t.Simulated).Evaluation
+	case t.AtLargest() != nil:
 		trial.Largest = outcome.Placed(t.AtLargest()).Evaluation
 	}
+	return trial
+}
+
+// try simulates the topic with changed settings. Several findings and formats try the same change, so it keeps the result.
+func (t *Topic) try(changed calc.Scenario, change []calc.Pair) *remedy.Trial {
+	key := fmt.Sprint(change)
+	if trial := t.trials[key]; trial != nil {
+		return trial
+	}
+	a := t.Why().Simulate(changed)
+	if a == nil {
+		return nil
+	}
+	input := *t.input
+	input.Input = changed.Input()
+	after := OfTopic(t.Scenario, &input, a)
+	after.run = t.run
+	trial := trialOf(after.Why())
+	t.Why().Canceled = trial.Canceled
+	t.trials[key] = trial
 	return trial
 }
 
 // Search returns the search for the fixes of the topic's findings.
 func (t *Topic) Search() *remedy.Search {
 	s := t.search(trialOf(t.Why()), t.input.Name, t.answer.Scenario.Input())
-	s.Try = func(changed calc.Scenario, _ []calc.Pair) *remedy.Trial {
-		a := s.Simulate(changed)
-		if a == nil {
-			return nil
-		}
-		input := *t.input
-		input.Input = changed.Input()
-		after := OfTopic(t.Scenario, &input, a)
-		after.run = t.run
-		trial := trialOf(after.Why())
-		s.Canceled = trial.Canceled
-		return trial
-	}
+	s.Try = t.try
 	if _, given := t.answer.Scenario.Brokers(); !given && t.placed.DirsInUse <= 1 { // there is only a disk
 		s.Hardware = s.LargerDisk
 	}

@@ -89,7 +89,7 @@ func TestEveryQuestionNamesAFault(t *testing.T) {
 func TestAPurgedTopicIsNotSaidToKeepGrowing(t *testing.T) {
 	t.Parallel()
 	for name, grows := range map[string]bool{"app-x-repartition": false, "audit": true} {
-		for _, question := range []string{"cluster disk=1TB", "size horizon=30d", "apache-kafka disk=1TB"} {
+		for _, question := range []string{"cluster disk=10GB horizon=30d", "size horizon=30d", "apache-kafka disk=10GB horizon=30d"} {
 			b := ask(t, question+" orders:retention.ms=1d "+name+":retention.ms=-1").Brief()
 			assert.Equal(t, grows, strings.Contains(fmt.Sprint(b.Findings), "never stops growing"), "%s %s", question, name)
 		}
@@ -120,4 +120,51 @@ func TestNoTextDescribesAnInventedThroughput(t *testing.T) {
 			assert.NotRegexp(t, `example|1.?MiB/s|Peak`, out.String())
 		}
 	}
+}
+
+func TestOnlyKnownSettingsAreSimulatedForFaults(t *testing.T) {
+	t.Parallel()
+	suspect := func(name, more string) fit.Suspect {
+		s := fit.Suspect{Name: name}
+		for _, p := range pairs("produce=1kB/s " + more) { // a segment is active for 7 d
+			require.NoError(t, s.Input.Set(p.Key, p.Value))
+		}
+		return s
+	}
+	faults := func(s fit.Suspect) []brief.Entry { return fit.Faults([]fit.Suspect{s}, 1, 0) }
+	assert.NotEmpty(t, faults(suspect("a", "retention.ms=1h")))
+	assert.Empty(t, faults(suspect("a-x-repartition", "retention.ms=1h")))
+	assert.Empty(t, faults(suspect("", "retention.ms=1h topic.name=a-x-repartition")))
+
+	hidden := suspect("a", "retention.bytes=1MB")
+	known := len(faults(hidden))
+	hidden.Input.MarkUnknown("retention.ms", "The file omits it.")
+	assert.Less(t, len(faults(hidden)), known)
+}
+
+func TestEveryQuestionFollowsUnlimitedRetentionForTenYears(t *testing.T) {
+	t.Parallel()
+	const unlimited = " retention.ms=-1 segment.bytes= partitions=1 " + // 315 GB in ten years
+		"log.retention.check.interval.ms=6h producer.id.expiration.check.interval.ms=1d "
+	for disks, want := range map[string]string{
+		"disk=300GB": "fails", "disk=350GB": "tight", "disk=500GB": "ok", "disk=2TB": "ok", "disk=100TB": "ok",
+		"disk=100GB brokers=8": "fails",
+		"disk=400GB a:retention.ms=-1 b:retention.ms=20d b:topic.produce=100kB/s": "fails",
+	} {
+		for _, question := range []string{"simulate", "cluster", "apache-kafka"} {
+			assert.Equal(t, want, ask(t, question+unlimited+disks).Brief().Status, "%s %s", question, disks)
+		}
+	}
+}
+
+func TestAFailureOfKafkaFailsOnAnyDisk(t *testing.T) {
+	t.Parallel()
+	const fullIndex = " role=follower fetch.batches=10 segment.index.bytes=24 index.interval.bytes=1 horizon=1h"
+	for _, disks := range []string{" brokers=", " disk=1TB"} {
+		a := ask(t, "simulate"+fullIndex+disks)
+		assert.Equal(t, "fails", a.Brief().Status, disks)
+		assert.Equal(t, answer.Fails, a.Status, disks)
+	}
+	// A check does not use fetch.batches, so its simulation must not end there.
+	assert.Greater(t, ask(t, "apache-kafka disk=1TB"+fullIndex).Fullest.Peak, calc.Bytes(3_600_000))
 }

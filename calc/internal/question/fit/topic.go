@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/question/why"
 )
 
@@ -30,7 +31,8 @@ type Topic struct {
 	answer *calc.Answer
 	placed *usage.Report
 	run    outcome.Runner
-	why    *why.Topic // see [Topic.Why]
+	why    *why.Topic               // see [Topic.Why]
+	trials map[string]*remedy.Trial // by their change; see [Topic.try]
 }
 
 // OfTopic finds the worst case of a simulated topic. Without a throughput, the topic counts at its size limit.
@@ -38,6 +40,7 @@ func OfTopic(s *scenario.Scenario, input *scenario.Topic, a *calc.Answer) *Topic
 	placed := outcome.Placed(a)
 	disk, _ := a.Scenario.Disk()
 	t := &Topic{Disks: Disks{Scenario: s, Goals: s.Goals, Units: format.SizesOf(disk, a.Scenario.Input().Given).Units}, input: input, answer: a, placed: placed, Unknown: placed.Unknown}
+	t.trials = map[string]*remedy.Trial{}
 	t.run = func(s calc.Scenario) (calc.Answer, bool) {
 		alive := func(calc.Millis) bool { return t.alive() }
 		return calc.RunWith(s, alive), alive(0)
@@ -207,7 +210,7 @@ func (t *Topic) judge(d *brief.Draft, given *why.Topic) brief.Finding {
 		fit.Until = t.answer.Timeline.Until()
 		verdict.Verdict = fit
 	case isFit && given.EndsEarly():
-		verdict.Fact = brief.StillGrowing{Fact: verdict.Fact, After: t.answer.Timeline.Until()}
+		verdict.Fact = brief.StillGrowing{Fact: verdict.Fact, After: t.answer.Timeline.Until(), Tight: fit.Status == brief.Tight}
 	}
 	return verdict
 }
@@ -277,7 +280,8 @@ func (t *Topic) addGaps(d *brief.Draft, own *brief.Entry, given *why.Topic, answ
 	if given.TooOld() && t.Cluster.Disk() > 0 {
 		open = append(open, brief.Open{Gap: unexplainedGap(t.input.Name), Tells: lead.TellsCause})
 	}
-	if given.EndsEarly() && !t.answer.Scenario.HorizonGiven() && t.Worst.Size > 0 {
+	longEnough := t.answer.Scenario.HorizonGiven() || given.Endless() && t.answer.Timeline.Until() >= usage.LongestFill
+	if given.EndsEarly() && !longEnough && t.Worst.Size > 0 {
 		open = append(open, brief.Open{Gap: HorizonGap})
 		if isVerdict {
 			holds = brief.Finding{Fact: brief.StillGrowing{Fact: atLeast, After: t.answer.Timeline.Until()}}

@@ -20,10 +20,10 @@ func MakeRoom(s *Search) []Option {
 	}
 	options := []Option{s.storeLess(room), {hardware: true}}
 	if s.Log.TieredCopy() { // the records stay in remote storage
-		return slices.Insert(options, 1, Option{attempts: s.retainLess(room), lastResort: true})
+		return slices.Insert(options, 1, Option{attempts: s.retainLess(room), inOrder: true, lastResort: true})
 	}
 	if s.Log.Delete && !s.Log.Compact && !s.Log.RemoteStorage {
-		return append(options, Option{attempts: s.retainLess(room), lastResort: true})
+		return append(options, Option{attempts: s.retainLess(room), inOrder: true, lastResort: true})
 	}
 	return options
 }

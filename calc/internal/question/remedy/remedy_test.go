@@ -91,9 +91,14 @@ func TestEveryPrintedFixRemovesItsFinding(t *testing.T) {
 
 func TestATopicAndItsClusterGetTheSameFixes(t *testing.T) {
 	t.Parallel()
+	const tieredSkewed = "remote.storage.enable=true local.retention.ms=19h skew=zipf partitions=13 "
 	for limit, changed := range map[string]string{
 		"retention.ms=2d": "retention.ms=",
 		"retention.ms=5d topic.produce=9MB/s partitions=12 brokers=4 disk=3732GB survive=broker": "retention.ms=",
+
+		"retention.ms=2d produce.growth=30% horizon=20d":                                                                          "disk=",
+		tieredSkewed + "topic.produce=37kB/s retention.ms=200h brokers=5 max.disk.usage=65% disk=7037MB":                          "segment.bytes=",
+		tieredSkewed + "topic.produce=410kB/s retention.ms=29h replication.factor=2 brokers=7 log.dirs=2 disk=12785MB horizon=5d": "local.retention.ms=",
 
 		"retention.bytes=15GB": "retention.bytes=",
 		"remote.storage.enable=true retention.ms=3d local.retention.ms=2d": "local.retention.ms=",
@@ -112,7 +117,7 @@ func TestARepartitionTopicGetsNoRetentionAdvice(t *testing.T) {
 		for _, retention := range []string{"-1", "604800000"} {
 			file := "Topic: " + name + "\tPartitionCount: 3\tReplicationFactor: 1\tConfigs: retention.ms=" + retention + "\n"
 			for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}} {
-				fixes := strings.Join(fixesOf(ask(t, q, file, "topic.produce=200kB/s", "brokers=1", "disk=2GB")), " ")
+				fixes := strings.Join(fixesOf(ask(t, q, file, "topic.produce=200kB/s", "brokers=1", "disk=40GB")), " ")
 				assert.Equal(t, advised, strings.Contains(fixes, "retention.ms") || strings.Contains(fixes, "retention.bytes"), "%T %s: %s", q, file, fixes)
 			}
 		}

@@ -85,6 +85,7 @@ type Option struct {
 	attempts   [][]calc.Pair // from the smallest change to the largest; a pair without a value is left out
 	hardware   bool
 	bound      *bound      // for a topic without a throughput
+	inOrder    bool        // the first attempt that passes is taken, even if a later one has fewer side effects
 	lastResort bool        // tried only if no other Kafka setting helps
 	needsSpace bool        // if an attempt fills the disk, it is retried with a larger disk
 	loss       effect.Loss // that neither the settings nor the simulation show

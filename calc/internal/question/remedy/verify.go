@@ -70,7 +70,7 @@ func hardwareFixes(propose Hardware, t *Trial) (all []Fix) {
 func (v *verifier) best(o Option) (best *Fix) {
 	for _, settings := range o.attempts {
 		fix := v.attempt(settings, o)
-		if fix != nil && len(fix.Added) == 0 {
+		if fix != nil && (o.inOrder || len(fix.Added) == 0) {
 			return fix
 		}
 		best = cmp.Or(best, fix)
@@ -170,6 +170,8 @@ func (v *verifier) isWorse(fix *Fix) bool {
 		switch {
 		case p.Kind == ShortHorizon:
 			return false
+		case p.Kind == DiskFullLater && v.target.Kind.IsOfDisk():
+			return fix.After.TooFull
 		case p.Kind == DiskFull || p.Kind == DiskFullLater:
 			return true
 		case p.Warn != v.target.Warn:

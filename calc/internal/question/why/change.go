@@ -59,7 +59,7 @@ func simulatedChange(before, after *Topic) *Finding {
 		a.Headline.Only = []brief.Part{lead.AfterTime(now.Until)}
 	}
 	if age := (lead.AgeChange{From: effect.Life(before.Simulated), To: effect.Life(after.Simulated)}); age.From > 0 && age.To > 0 && differ(age.From, age.To, 10) {
-		if before.Log.RetentionMs == after.Log.RetentionMs { // otherwise that is no surprise
+		if before.Log.RetentionMs == after.Log.RetentionMs && age.To > age.From { // otherwise it is no surprise, or the loss says it
 			a.Headline.Also = []brief.Part{age}
 		}
 		if !differ(size.From, size.To, 20) {

@@ -48,7 +48,7 @@ func TestHeadlines(t *testing.T) {
 		{"cleanup.policy=compact oldest.record=30d", "unknown", "the last value of each key stays forever"},
 		{"cleanup.policy=compact topic.size=50GB min.compaction.lag.ms=30d", "unknown", "younger than min.compaction.lag.ms (30 d)"},
 		{"retention.ms=1s", "unknown", "until the next retention check, every 5 min"},
-		{"retention.ms=1min segment.ms=1s", "unknown", "up to 6 min 1 s: retention checks run only every 5 min"},
+		{"retention.ms=1min segment.ms=1s horizon=1h", "unknown", "up to 6 min 1 s: retention checks run only every 5 min"},
 		{"retention.ms=1d segment.ms=9223372036854775807", "unknown", "until their segment is full"},
 		{"cleanup.policy=compact,delete retention.ms=2d", "unknown", "9 d or longer"},
 		{"retention.ms=-1", "unknown", "Nothing is ever deleted: each 1 MB/s adds 80.5 GiB per day"},
@@ -59,7 +59,7 @@ func TestHeadlines(t *testing.T) {
 		{"retention.ms=7d timestamp.shift=-5d", "unknown", "Old timestamps let Kafka delete records after 2 d, not 7 d"},
 		{"kafka.version=3.9 timestamp.shift=395d", "unknown", "Future timestamps keep records for at least 402 d"},
 		{"retention.ms=7d timestamp.shift=-30d message.timestamp.type=LogAppendTime", "unknown", "Records stay for at least 7 d"},
-		{"cleanup.policy=compact segment.ms=1min", "unknown", "until 50 % of the log is uncleaned"},
+		{"cleanup.policy=compact segment.ms=1min horizon=1d", "unknown", "until 50 % of the log is uncleaned"},
 		{"cleanup.policy=compact log.cleaner.enable=false", "unknown", "the log cleaner is disabled (log.cleaner.enable=false)"},
 		{"cleanup.policy=compact topic.size=30GiB partitions=10", "unknown", "Active segments explain at most 10 GiB of the 30 GiB"},
 		{"retention.ms=7d oldest.record=1d", "unknown", "These settings delete nothing before 7 d"},
@@ -140,8 +140,8 @@ func TestAFixThatDeletesYoungRecordsSaysSo(t *testing.T) {
 
 func TestAGrowingThroughputFillsADiskAtItsOwnPace(t *testing.T) {
 	t.Parallel()
-	b := briefOf(t, load("topic.produce=1kB/s retention.ms=2d segment.bytes=4MiB produce.growth=5% disk=1GB"), answer.Partition{})
-	assert.Regexp(t, `full after (about )?10\d\d d`, strings.Join(b.Findings, " ")) // from 19 %, it takes 34 months
+	b := briefOf(t, load("topic.produce=1kB/s retention.ms=2d segment.bytes=4MiB produce.growth=20% disk=1GB"), answer.Partition{})
+	assert.Regexp(t, `full after (about )?2[789]\d d`, strings.Join(b.Findings, " ")) // from 18 %, it takes 9 months
 }
 
 func TestBareSettingsGetNoFix(t *testing.T) {
@@ -161,7 +161,7 @@ func TestAHugeInternalTopicPointsToTheLogCleaner(t *testing.T) {
 func TestEveryQuestionCountsTheCleanersCopies(t *testing.T) {
 	t.Parallel()
 	for disk, status := range map[string]string{"1TB": "unknown", "2TB": "ok"} {
-		s := load("cleanup.policy=compact,delete retention.bytes=600GB record.keys=900000000 partitions=1 replication.factor=1 brokers=1 disk=" + disk)
+		s := load("cleanup.policy=compact,delete retention.bytes=600GB record.keys=900000000 partitions=1 replication.factor=1 brokers=1 horizon=1d disk=" + disk)
 		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}} {
 			b := briefOf(t, s, q)
 			assert.Equal(t, status, b.Status, "%T: %s", q, b.Headline)
