@@ -21,6 +21,8 @@ type Cluster struct {
 	Seeds int
 	// Policy is how brokers choose among their log directories. With any but Kafka's, failures are not simulated.
 	Policy placement.Policy
+	// SameBrokers leaves out the fix with more brokers. For a large cluster, it takes longer than the rest of the answer.
+	SameBrokers bool
 }
 
 func (q Cluster) ask(j *job) (*Answer, error) {
@@ -38,6 +40,7 @@ func (q Cluster) ask(j *job) (*Answer, error) {
 	}
 	r.Assumed = cluster.MergeAssumptions(c.Assumed, r.Assumed)
 	judged := fit.OfCluster(j.in, c, r)
+	judged.SameBrokers = q.SameBrokers
 	judged.Alive = func() bool { return j.advance(1, 1) }
 	a := &Answer{
 		disks: judged, draft: judged.Draft, details: func(l layout.Writer) { cluster.WriteDetails(l, r) },

@@ -130,12 +130,16 @@ func TestGarbageInOptions(t *testing.T) {
 	t.Parallel()
 	keys := slices.Concat([]string{link.View, link.Unknown, link.At, link.Record, link.Change, link.Baseline, link.Try, link.Example, link.MoreTopics, link.TieredTopics},
 		link.SizingKeys, link.InstanceKeys, link.QuestionKeys, link.ClusterKeys)
+	values := 2
+	if testing.Short() {
+		values = 1
+	}
 	for _, base := range []string{"&service=ibm-event-streams", "&service=apsaramq", "&remote.storage.enable=true"} {
 		t.Run(base, func(t *testing.T) {
 			t.Parallel()
 			p := open(t, "")
 			for i, key := range keys {
-				for k := range 2 {
+				for k := range values {
 					p.Open(small + base + "&" + link.Encode(view.Pairs{{Key: key, Value: garbage[(i+k*4+len(base))%len(garbage)]}}))
 					p.visitAll()
 				}

@@ -14,7 +14,10 @@ import (
 	"github.com/partsize/partsize/calc/sizing"
 )
 
-func init() { handle(view.PlanPanel, (*job).plan) }
+func init() {
+	handle(view.PlanPanel, (*job).plan)
+	handle(view.PlanFixesPanel, (*job).plan)
+}
 
 // planned is the answer to the question of the Plan tab.
 type planned struct {
@@ -40,7 +43,7 @@ func (j *job) plan() (v view.Plan) {
 	}
 	v = view.Plan{Target: p.target, Solved: j.fieldsOf(p.solved), Topics: map[string]view.TopicResult{}}
 	v.Brief, v.Notices, v.Assumptions = j.brief(p.Answer), warningNotices(p.Warnings), p.Assumed
-	v.Fixes = j.planFixes(p.Answer)
+	v.Fixes, v.LacksFixes = j.planFixes(p.Answer), j.defersFixes() && v.Level != view.OK
 	if unused := p.Brief().Unused; len(unused) > 0 {
 		v.Findings = []view.Notice{{Text: view.Sprintf("No effect on this answer: %s.", view.Code(strings.Join(unused, ", ")))}}
 	}
@@ -58,6 +61,12 @@ func (j *job) plan() (v view.Plan) {
 	}
 	j.check()
 	return v
+}
+
+// defersFixes reports whether the plan is so large that its picture should not wait for the search for more brokers.
+func (j *job) defersFixes() bool {
+	const manyTopics = 10
+	return j.Panel == view.PlanPanel.Name && j.Options.Get(link.View) == link.ClusterView && len(view.Topics(j.Settings, j.Options)) >= manyTopics
 }
 
 // lacksDisk reports whether the link asks for the highest throughput, but names no space to fill.
@@ -140,7 +149,7 @@ func (j *job) askCluster() (*answer.Answer, []view.Problem) {
 	if problems != nil {
 		return nil, problems
 	}
-	var q answer.Cluster
+	q := answer.Cluster{SameBrokers: j.defersFixes()}
 	for _, policy := range placement.Policies() {
 		if policy.String() == options.Get(link.ClusterPolicy) {
 			q.Policy = policy

@@ -15,7 +15,7 @@ import (
 
 // BenchmarkPlanPanel is the worker's part of a key in the Plan tab, where it can be profiled.
 func BenchmarkPlanPanel(b *testing.B) {
-	const one = "v=1&retention.ms=3d&partitions=32&replication.factor=3&racks=3&survive=broker&brokers=9"
+	const one = "v=1&retention.ms=3d&replication.factor=3&racks=3&survive=broker&brokers=9"
 	fifty := one + "&brokers=60&more.topics="
 	for i := range 49 {
 		fifty += fmt.Sprintf("t%d,%d,3,%dkB/s,,retention.ms=%dd;", i, 6+6*(i%4), 500+37*i, 1+i%7)
@@ -31,6 +31,7 @@ func BenchmarkPlanPanel(b *testing.B) {
 				var e engine.Engine
 				key := func(n int) {
 					settings := state.Pairs().With(store.PerTopic, fmt.Sprintf("%dkB/s", 60_000+n))
+					settings = settings.With("partitions", fmt.Sprint(32+n)) // the replicas are placed anew
 					r := e.Handle(view.Request{Panel: view.PlanPanel.Name, Settings: settings, Options: state.Options}, func(int) bool { return true })
 					require.Contains(b, string(r.Data), `"Racks":[`)
 				}

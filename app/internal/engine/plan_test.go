@@ -289,3 +289,17 @@ func TestLogHasTheGoalAndTheSolutionOfItsPlan(t *testing.T) {
 	log := open(t, store.PlannedLink(p.State, "", slices.Concat(p.plan().Solved, p.plan().Counts)...))
 	assert.Equal(t, "ok", get(log, view.BriefPanel).Status, log.top())
 }
+
+func TestLargePlanDoesNotWaitForMoreBrokers(t *testing.T) {
+	t.Parallel()
+	var rows []string
+	for i := range 9 {
+		rows = append(rows, fmt.Sprintf("t%d,12,3,1MB/s,,", i))
+	}
+	p := open(t, "view=cluster&c-source=scenario&topic.produce=1MB/s&partitions=12&brokers=4&disk=4TB&more.topics="+strings.Join(rows, ";"))
+	first, whole := *p.plan(), *get(p, view.PlanFixesPanel)
+	assert.True(t, first.LacksFixes)
+	assert.Contains(t, whole.Fixes[1].Label, "brokers")
+	whole.Fixes, whole.LacksFixes = slices.Delete(whole.Fixes, 1, 2), true
+	assert.Equal(t, first, whole)
+}

@@ -14,6 +14,7 @@ import (
 // Panels of the Plan tab. A request has all options of the link.
 var (
 	PlanPanel       = Panel[Plan]{Name: "plan"}
+	PlanFixesPanel  = Panel[Plan]{Name: "plan-fixes"} // see [Plan.LacksFixes]
 	PlanDetailPanel = Panel[PlanDetail]{Name: "plan-detail", Background: true}
 	PlanExportPanel = Panel[Export]{Name: "plan-export"} // Item is as for [DataPanel] or [ConfigPanel]
 )
@@ -109,6 +110,7 @@ type Plan struct {
 	Result
 	Problems   []Problem // if there are any, there is no answer
 	Incomplete bool      // there is only a brief, because the load or the disk size is missing
+	LacksFixes bool      // a slow search was left to [PlanFixesPanel], which has the same answer with all fixes
 
 	Target string                 // what was solved for; "" if the question is whether it fits
 	Solved Pairs                  // the solution, as fields of the form with their texts

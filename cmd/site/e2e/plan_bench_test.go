@@ -19,7 +19,7 @@ func BenchmarkPlan(b *testing.B) {
 		{"key-50-topics", sixtyBrokers, typeRate, 50, 7},
 		{"partitions-1-topic", planLink, typePartitions, 0, 15},
 		{"partitions-50-topics", sixtyBrokers, typePartitions, 50, 7},
-		{"key-50-topics-with-fixes", sixtyBrokers + "&view=cluster&c-source=scenario&disk=2TB", typeRate, 50, 7},
+		{"key-50-topics-with-fixes", sixtyBrokers + "&view=cluster&c-source=scenario&disk=2TB", typeRate, 50, 3},
 		{"key-1000-topics", sixtyBrokers, typeRate, 1000, 1},
 		{"switch-1-topic", planLink, switchCase, 0, 15},
 		{"switch-50-topics", sixtyBrokers, switchCase, 50, 15},

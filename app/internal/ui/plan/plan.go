@@ -35,6 +35,11 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	request := p.PlanRequest()
 	request.Options = request.Options.Without(view.MomentOptions...)
 	response := store.Use(p.Store, view.PlanPanel, request)
+	if !response.Stale && response.Data.LacksFixes {
+		if whole := store.Use(p.Store, view.PlanFixesPanel, request); !whole.Stale {
+			response = whole
+		}
+	}
 	v.problems = v.missing
 	if response.Data != nil {
 		v.problems = slices.Concat(v.missing, response.Data.Problems)

@@ -24,6 +24,8 @@ type Disks struct {
 	Units   format.Units
 	// Alive may be nil. It is called while a fix is simulated, and cancels that by returning false.
 	Alive func() bool
+	// SameBrokers leaves out the fix with more brokers.
+	SameBrokers bool
 
 	remote  Storage // without the disks
 	limited bool    // the topics count at their size limits, so nothing is predicted

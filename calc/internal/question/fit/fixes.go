@@ -86,7 +86,7 @@ func (d Disks) largerDisk(e *usage.Evaluation, worst usage.Case) []brief.Fix {
 // moreBrokers proposes the number of brokers that "size" finds. The replicas of a known assignment stay where they are, so
 // there is no such fix for them.
 func (d Disks) moreBrokers(e *usage.Evaluation) (fixes []brief.Fix) {
-	if slices.ContainsFunc(e.Topics, func(t usage.Topic) bool { return t.Assignment != nil }) {
+	if d.SameBrokers || slices.ContainsFunc(e.Topics, func(t usage.Topic) bool { return t.Assignment != nil }) {
 		return nil
 	}
 	search := usage.BrokerSearch{
