@@ -2,7 +2,6 @@ package usage
 
 import (
 	"slices"
-	"sync"
 
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -33,7 +32,7 @@ func (c *contest) loseEach(failure Failure, i int) {
 			groups = append(groups, []int32{int32(k % len(c.Brokers))})
 		}
 	}
-	repair := sync.OnceValue(func() *repair { return c.newRepair(c.placed) })
+	repair := c.newRepair(c.placed)
 	for k, lost := range groups {
 		if c.best.Scaled > c.GiveUpAbove || c.stopped() {
 			return
@@ -43,9 +42,9 @@ func (c *contest) loseEach(failure Failure, i int) {
 			if failure == GeneratedPlan {
 				moves = c.generate(lost[0], c.placed.seed<<16+int64(k)+1)
 			} else {
-				moves = repair().replace(lost)
+				moves = repair.replace(lost)
 			}
-			return c.byUnit(c.scope, repair().store(moves))
+			return c.byUnit(c.scope, repair.store(moves))
 		}
 		for _, received := range c.placed.deliveries(reassignment{failure, c.scope, k, lost[0]}, reassign) {
 			c.best.Moved = true

@@ -185,7 +185,8 @@ type layout struct {
 	partitionsOf [][]int32 // by log directory, ascending, without the internal topics
 	internalIn   []int     // by log directory, the number of replicas of internal topics
 
-	mutex      sync.Mutex
+	repairs    repairPlanner
+	mutex      sync.Mutex // for reassigned
 	reassigned map[reassignment][]delivery
 }
 

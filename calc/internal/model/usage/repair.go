@@ -2,6 +2,7 @@ package usage
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc/internal/model/reassign"
 	"github.com/partsize/partsize/calc/placement"
@@ -10,7 +11,12 @@ import (
 // repair is [placement.LoseBroker] for a layout. It changes nothing, so every failure can be tried on the same layout.
 type repair struct {
 	*Placement
-	placed  *layout
+	placed *layout
+}
+
+// repairPlanner serves all failures of one layout.
+type repairPlanner struct {
+	once    sync.Once
 	planner *reassign.Planner
 	created []int32 // the partitions in order of creation
 }
@@ -18,8 +24,10 @@ type repair struct {
 // move is a new replica, and the index of the broker that receives it.
 type move struct{ partition, to int32 }
 
-func (p *Placement) newRepair(l *layout) *repair {
-	r := &repair{Placement: p, placed: l, planner: reassign.NewPlanner(len(p.Brokers), placement.NewReplacer(p.Brokers).Pick)}
+func (p *Placement) newRepair(l *layout) *repair { return &repair{p, l} }
+
+func (r *repairPlanner) prepare(p *Placement, l *layout) {
+	r.planner = reassign.NewPlanner(len(p.Brokers), placement.NewReplacer(p.Brokers).Pick)
 	var holders []int32
 	for _, i := range p.topicOrder(l.seed) {
 		for partition := p.firstPartition[i]; partition < p.firstPartition[i+1]; partition++ {
@@ -36,15 +44,16 @@ func (p *Placement) newRepair(l *layout) *repair {
 			r.planner.Exclude(int32(i))
 		}
 	}
-	return r
 }
 
 // replace returns the moves that replace the replicas of lost brokers.
 func (r *repair) replace(lost []int32) []move {
-	planned := r.planner.Replace(lost)
+	shared := &r.placed.repairs
+	shared.once.Do(func() { shared.prepare(r.Placement, r.placed) })
+	planned := shared.planner.Replace(lost)
 	moves := make([]move, len(planned))
 	for i, m := range planned {
-		moves[i] = move{r.created[m.Partition], m.To}
+		moves[i] = move{shared.created[m.Partition], m.To}
 	}
 	return moves
 }
