@@ -132,7 +132,7 @@ func (c *Cluster) judge(d *brief.Draft) (own brief.Entry, answered bool) {
 		}
 	}
 	if !c.Fails() && r.Growing != nil {
-		own.Headline.Fact = brief.StillGrowing{Fact: own.Headline.Fact, After: r.Horizon}
+		own.Headline.Fact = brief.StillGrowing{Fact: own.Headline.Fact, After: r.Horizon, Tight: c.limit().Status(c.Worst.Peak, c.Worst.Size) == brief.Tight}
 	}
 	return own, answered
 }

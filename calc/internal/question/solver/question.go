@@ -109,6 +109,9 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	s.takeBrokers(c.Typed)
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
 	if target := s.chooseTarget(c.Typed); target != nil || s.checkThroughput() != nil {
+		if s.target == Brokers && s.checkService() != nil { // no further input would help
+			return s, s.checkService()
+		}
 		return s, errors.Join(s.checkThroughput(), target)
 	}
 	s.applyDefaults()
