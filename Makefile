@@ -80,6 +80,8 @@ test-full:
 fuzz:
 	.ci/fuzz.sh $(FUZZTIME)
 
+# These tests and their linking need little memory, so fewer garbage collections save time.
+test-quick: export GOGC = 400
 test-quick:
 	go $(TEST) -run '^TestDecisions$$' ./calc/answer
 	go $(TEST) $(addprefix ./calc/internal/,question/why question/remedy question/fit question/diff input/scenario output/brief)

@@ -160,11 +160,14 @@ func TestAHugeInternalTopicPointsToTheLogCleaner(t *testing.T) {
 
 func TestEveryQuestionCountsTheCleanersCopies(t *testing.T) {
 	t.Parallel()
-	for disk, status := range map[string]string{"1TB": "unknown", "2TB": "ok"} {
-		s := load("cleanup.policy=compact,delete retention.bytes=600GB record.keys=900000000 partitions=1 replication.factor=1 brokers=1 horizon=1d disk=" + disk)
+	for sizes, status := range map[string]string{
+		"retention.bytes=30GB record.keys=45000000 disk=50GB": "unknown", "retention.bytes=600GB record.keys=900000000 disk=2TB": "ok",
+	} {
+		s := load("cleanup.policy=compact,delete partitions=1 replication.factor=1 brokers=1 horizon=1d " + sizes)
 		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}} {
 			b := briefOf(t, s, q)
 			assert.Equal(t, status, b.Status, "%T: %s", q, b.Headline)
+			assert.Equal(t, status == "unknown", strings.Contains(b.Headline, "cleaner's copies"), "%T: %s", q, b.Headline)
 		}
 	}
 }
