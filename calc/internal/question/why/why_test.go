@@ -144,6 +144,15 @@ func TestAGrowingThroughputFillsADiskAtItsOwnPace(t *testing.T) {
 	assert.Regexp(t, `full after (about )?2[789]\d d`, strings.Join(b.Findings, " ")) // from 18 %, it takes 9 months
 }
 
+func TestAHorizonIsTooShortOnlyIfRemoteStoragePeaksLater(t *testing.T) {
+	t.Parallel()
+	const tiered = "remote.storage.enable=true produce=100kB/s segment.ms=1h local.retention.ms=1h retention.ms=10d "
+	for horizon, short := range map[string]bool{"2d": true, "241h": false} {
+		b := briefOf(t, load(tiered+"horizon="+horizon), answer.Partition{})
+		assert.Equal(t, short, strings.Contains(fmt.Sprint(b.Cause, b.Findings), "steady state"), "%s: %v", horizon, b)
+	}
+}
+
 func TestBareSettingsGetNoFix(t *testing.T) {
 	t.Parallel()
 	for _, settings := range []string{"retention.ms=1d", "retention.bytes=100MB", "remote.storage.enable=true local.retention.ms=1h partitions=5000"} {
