@@ -90,8 +90,12 @@ func (s *Store) differsFrom(state link.State) bool {
 func (s *Store) Open(fragment string) {
 	state, problems := link.Parse(fragment)
 	s.LinkProblems, s.Edited = problems, false
-	if len(strings.TrimPrefix(fragment, "#")) > link.MaxSize {
-		return
+	if fragment = strings.TrimPrefix(fragment, "#"); len(fragment) > link.MaxSize {
+		if len(fragment) > 2*len(s.Link()) {
+			return
+		}
+		// The plan on screen is about as large, and must still lead to its logs and back.
+		state, s.LinkProblems = Applied(link.State{}, link.Decode(fragment)), nil
 	}
 	if !s.Embedded && state.Options.Get(link.View) == view.RunningView {
 		s.openRunning(state)
