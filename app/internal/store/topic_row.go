@@ -102,8 +102,8 @@ func (r TopicRow) Text(key string) string {
 	case view.NameKey:
 		return r.Name
 	case Messages:
-		if count, ok := strings.CutSuffix(r.Settings.Get(PerTopic), "/s"); ok && !strings.ContainsAny(count, "Bb") {
-			return strings.TrimSuffix(count, " records") //text:no
+		if m := inMessages.FindStringSubmatch(r.Settings.Get(PerTopic)); m != nil {
+			return m[1] + m[2]
 		}
 	case PerTopic:
 		if r.Text(Messages) != "" {
@@ -142,11 +142,14 @@ func (r TopicRow) MissingRetention() string {
 	return ""
 }
 
-// messageRate returns the throughput for a number of messages per second. Alone, 12k could also mean bytes.
+// inMessages matches a throughput that belongs in the field for messages. 50M/s does not: it may lack a B.
+var inMessages = regexp.MustCompile(`^(?:([\d.]+)|(.+) records)/s$`) //text:no
+
+// messageRate returns the throughput for the text of that field.
 //
 //text:no
 func messageRate(count string) string {
-	if count = strings.TrimSuffix(count, "/s"); strings.TrimRight(count, "kKM") != count {
+	if count = strings.TrimSuffix(count, "/s"); strings.Trim(count, "0123456789.") != "" {
 		return count + " records/s"
 	}
 	return count + "/s"

@@ -85,3 +85,21 @@ func TestFieldsTakeWhatPeopleType(t *testing.T) {
 	}
 	assert.Equal(t, []string{"20000/s", "0.08", ""}, []string{s.Text(PerTopic), s.Text(link.DiskPrice), s.Text(link.Racks)})
 }
+
+func TestALoadStaysInTheFieldThatItWasTypedInto(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		field, text string
+		valid       bool
+	}{
+		{Messages, "12000", true}, {Messages, "12k", true}, {Messages, "1.5M", true}, {Messages, "about 5", false},
+		{PerTopic, "50MB/s", true}, {PerTopic, "50M/s", false},
+	} {
+		s := New(nil)
+		s.Open("v=1&view=sizing")
+		s.SetFields("", view.Pair{Key: c.field, Value: c.text})
+		assert.Equal(t, c.text, s.TopicRows()[0].Text(c.field))
+		assert.Equal(t, c.valid, s.IsValid(), c.text)
+		assert.Equal(t, c.valid, TopicProblem(c.field, c.text) == "", c.text)
+	}
+}

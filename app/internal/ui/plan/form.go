@@ -58,11 +58,14 @@ func (v *View) serviceFields(service view.Service) []field {
 	return fields
 }
 
+// fitsNarrowField is the most characters that a field of half a line shows.
+const fitsNarrowField = 9
+
 // storageFields returns the fields for what a customer of the service chooses, and any other that has a value.
 func (v *View) storageFields(scope view.StorageScope) (fields []field) {
 	p := v.page
 	disk := v.field("disk", cmp.Or(ui.If(scope == view.InstanceStorage, "Instance disk"), "Size of each disk"), p.EachDisk(), "")
-	if disk.Wide = strings.Contains(disk.Text, ","); !disk.Wide && p.EachDisk() != p.Text("disk") && disk.Origin != calculated {
+	if disk.Wide = len(disk.Text) > fitsNarrowField; !disk.Wide && p.EachDisk() != p.Text("disk") && disk.Origin != calculated {
 		disk.Code = fmt.Sprintf("%s per broker", view.Clip(p.Text("disk")))
 	}
 	storage := v.option("storage", "Instance storage", "")
