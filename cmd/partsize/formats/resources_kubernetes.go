@@ -98,6 +98,8 @@ func (d describer) mayAffectKafka(root *yaml.Node, kind string) bool {
 		return true
 	case slices.Contains(workloadKinds, kind) || kind == "Secret": // the reader has found no broker in a workload
 		return false
+	case kind == "ConfigMap" && d.set.clusters.declared != nil: // an operator takes the brokers' settings from its own resource
+		return topicWord.MatchString(nameOf(root))
 	case slices.Contains(scalerKinds, kind):
 		return d.pools[text(child(root, "spec", "scaleTargetRef", "name"))]
 	case kafkaAPI.MatchString(apiGroup(root)):

@@ -119,7 +119,8 @@ func isHarmless(tool inventory.Tool, f fieldChange) bool {
 	if tool == inventory.ToolKafka {
 		return isHarmlessSetting(last, f)
 	}
-	if slices.ContainsFunc(operatorDomains, func(domain string) bool { return strings.Contains(last, domain) }) {
+	ofOperator := slices.ContainsFunc(operatorDomains, func(domain string) bool { return strings.Contains(last, domain) })
+	if ofOperator && !slices.Contains(f.path, "matchLabels") { // a selector only reads the label
 		return harmlessAnnotations[strings.ToLower(last)]
 	}
 	if last == "bootstrap_servers" { // it is the same cluster if one address stays

@@ -324,6 +324,7 @@ func TestChangeOfOtherFields(t *testing.T) {
 	compose := func(image, more string) pr.Input {
 		return pr.YAML("services:\n  kafka: {image: '" + image + "', environment: {KAFKA_LOG_RETENTION_HOURS: 1}}\n  " + more)
 	}
+	const configMap = "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: shop-kafka}, data: {mode: «a|b»}}"
 	properties := func(line string) pr.Input { return pr.Files("server.properties", "log.retention.hours=1\n"+line) }
 	values := func(more string) pr.Input {
 		return pr.YAML("broker: {replicaCount: 3, persistence: {size: 1Ti}}\n" + more)
@@ -339,6 +340,10 @@ func TestChangeOfOtherFields(t *testing.T) {
 		{"a chart's tag", values("image: {tag: «3.9.1|3.9.0»}"), "? the effect of changing image.tag in a.yaml"},
 		{"a Topic Operator", kafka("kafka: {}«|, entityOperator: {topicOperator: {}}»"), ""},
 		{"no Topic Operator", kafka("kafka: {}«, entityOperator: {topicOperator: {}}|»"), "? the effect of changing spec.entityOperator.topicOperator in Kafka main"},
+		{"a selector of pods", kafka("kafka: {template: {pod: {affinity: {«|labelSelector: {matchLabels: {strimzi.io/name: a}}»}}}}"), ""},
+		{"an operator's annotation", pr.YAML(pr.Topic("a, annotations: {«|strimzi.io/novel: a»}", 1, 1, "")), "? the effect of changing metadata.annotations.strimzi.io/novel in KafkaTopic a"},
+		{"a client's ConfigMap", pr.YAML(pr.Kafka("1Ti", ""), configMap), ""},
+		{"a ConfigMap of unknown brokers", pr.YAML(other, configMap), "? the effect of changing data.mode in ConfigMap shop-kafka"},
 		{"routine", kafka("kafka: {}, entityOperator: {topicOperator: {reconciliationIntervalMs: «1|2»}}"), ""},
 		{"routine in a chart", values("global: {security: {allowInsecureImages: «false|true»}}"), ""},
 		{"MirrorMaker's tuning", pr.YAML(other, pr.Object("KafkaMirrorMaker2", "m", "tasksMax: «1|2», config: {replication.factor: 3}")), ""},
