@@ -110,6 +110,9 @@ func refuseForm(text, s string) *FieldError {
 	if len(text) > maxNumber {
 		return Invalid(text, fmt.Sprintf("is %d bytes long, too long for a number", len(text)))
 	}
+	if !strings.ContainsFunc(s, func(r rune) bool { return r < '0' || r > '9' }) { // as in all of Kafka's own values
+		return nil
+	}
 	if strings.ContainsFunc(s, func(r rune) bool { return r >= 0x80 && unicode.IsNumber(r) }) {
 		return foreignDigits(text)
 	}

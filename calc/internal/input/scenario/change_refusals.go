@@ -53,13 +53,15 @@ func (c *Change) refusals() (departures []Departure) {
 	return departures
 }
 
-// withoutUsageRules returns a service that does not judge how full its disks get. That refuses no change, and would place the replicas.
+// withoutUsageRules returns a service that does not judge the load of its brokers. That refuses no change, and would place the replicas.
 func withoutUsageRules(service *provider.Service) *provider.Service {
 	if service == nil {
 		return nil
 	}
 	own := *service
-	own.Rules = without(own.Rules, func(r provider.Rule) bool { return r.Ladder != nil || r.Staircase != nil })
+	own.Rules = without(own.Rules, func(r provider.Rule) bool {
+		return r.Ladder != nil || r.Staircase != nil || r.Bound != nil && (r.Effect == provider.Advised || r.Effect == provider.Slowed)
+	})
 	return &own
 }
 

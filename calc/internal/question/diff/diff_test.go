@@ -238,9 +238,9 @@ func TestMaxIncrease(t *testing.T) {
 
 func TestWhatUnknownAsksForSettlesIt(t *testing.T) {
 	t.Parallel()
-	rounds := 600
+	rounds, manyPartitions := 600, "«2|99»"
 	if testing.Short() {
-		rounds = 20
+		rounds, manyPartitions = 20, "«2|6»" // a fix for 99 searches among hundreds of brokers
 	}
 	configs := []string{
 		hour, "retention.ms: 7200000", "retention.ms: -1", compact, compact + ", segment.ms: 3600000", hour + ", cleanup.policy: 'compact,delete'",
@@ -255,7 +255,7 @@ func TestWhatUnknownAsksForSettlesIt(t *testing.T) {
 			name, config := fmt.Sprint("t", i), pick(configs...)
 			same := pr.Topic(name, 2, 3, config)
 			changed := pr.Topic(name, 2, 3, "«"+config+"|"+pick(configs...)+"»")
-			topics = append(topics, pick(same, same, pr.Added(same), pr.Removed(same), changed, pr.Topic(name, pick("«2|3»", "«2|99»"), pick("3", "«2|3»"), config)))
+			topics = append(topics, pick(same, same, pr.Added(same), pr.Removed(same), changed, pr.Topic(name, pick("«2|3»", manyPartitions), pick("3", "«2|3»"), config)))
 		}
 		disks := pick("", "brokers=3 disk=100GiB", "brokers=3 disk=100GiB")
 		in := pr.YAML(topics...).With(disks).With(pick("", "", "topic.produce=10kB/s", "t0:topic.produce=10kB/s"))

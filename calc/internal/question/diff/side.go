@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -66,7 +67,8 @@ const maxProblems = 100
 func newSide(c *scenario.Cluster, configs map[string]*config) (*side, error) {
 	s := &side{Cluster: c, byName: map[string]*state{}, defaults: defaultTopic(c.Description)}
 	inherited := fmt.Sprintf("%v %q", c.Version, c.Settings)
-	var problems []error
+	var own []*config       // of each of c.Topics
+	var unresolved []*state // the first topic with each new config
 	replicas := int64(0)
 	for _, t := range c.Topics {
 		replicas = intmath.Add(replicas, intmath.MulDiv(int64(t.Partitions)*int64(max(t.Replication, 1)), int64(max(t.Count, 1)), 1))
@@ -80,11 +82,10 @@ func newSide(c *scenario.Cluster, configs map[string]*config) (*side, error) {
 			key += unknown
 		}
 		if configs[key] == nil {
-			configs[key] = resolve(in)
+			configs[key] = &config{}
+			unresolved = append(unresolved, &state{config: configs[key], input: in})
 		}
-		for _, p := range configs[key].problems {
-			problems = append(problems, settingProblem(c.Description, &t, p))
-		}
+		own = append(own, configs[key])
 		_, measuredRate := cluster.OriginOf(c.Description, &t, "topic.produce")
 		for n := range max(t.Count, 1) {
 			one := &state{Topic: t, config: configs[key], input: in, measured: t.Present, hasOwnThroughput: measuredRate || t.Place.Path != ""}
@@ -94,6 +95,13 @@ func newSide(c *scenario.Cluster, configs map[string]*config) (*side, error) {
 			}
 			s.topics = append(s.topics, one)
 			s.byName[one.Name] = one
+		}
+	}
+	parallel.For(len(unresolved), nil, func(i int) { *unresolved[i].config = *resolve(unresolved[i].input) })
+	var problems []error
+	for i, t := range c.Topics {
+		for _, p := range own[i].problems {
+			problems = append(problems, settingProblem(c.Description, &t, p))
 		}
 	}
 	if len(c.Topics) == 0 {
