@@ -181,7 +181,7 @@ func (f *forwarder) checkRetention(now Millis, log, index, apparent, allocated B
 	tasks.retention.order = tasks.scheduled
 	tasks.scheduled++
 	quiet := min(w.newest-w.shift+1, w.ahead)
-	if w.log.config.RetentionBytes >= 0 {
+	if quiet > f.scheduledAt && w.log.config.RetentionBytes >= 0 {
 		afterOldest := max(log-w.unit.log*Bytes(deleted)-min(w.unit.log, w.oddSize), 0)
 		calls := int64((w.sizeLimit - afterOldest - 1) / w.size) // that stay below the limit
 		if calls > 0 {

@@ -129,6 +129,10 @@ func sameTimeline(t *rapid.T, p Plan) {
 			assert.Equal(t, stepped.envelope[i], forwarded.envelope[i])
 		}
 	}
+	surveyed := Survey(p, nil) // it also skips checks under a size limit
+	assert.Equal(t, stepped.Peak(), surveyed.Peak())
+	assert.Equal(t, stepped.Counts(), surveyed.Counts())
+	assert.True(t, slices.Equal(stepped.envelope, surveyed.envelope), "the envelope of a survey")
 	a, b := slow.sim.state(), fast.sim.state()
 	if stepped.Err() == nil && !a.equal(&b) {
 		t.Fatalf("at the end:\nstep by step %+v\nfast-forwarded %+v", a, b)

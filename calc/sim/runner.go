@@ -73,6 +73,7 @@ func (r *runner) run() {
 	r.observe()
 	t.checkpoints = append(t.checkpoints, r.sim.Clone())
 	r.mark = t.spacing
+	r.sim.skipsBySize = t.spacing == Never // without further checkpoints, nobody else sees its steps
 	for !r.cancelled {
 		at, ok := r.sim.Next()
 		if !ok {

@@ -35,6 +35,10 @@ type Simulation struct {
 	task, step Millis // cached result of Due
 	known      bool
 	passFirst  bool // the task that is due next is a round of the cleaner
+
+	// skipsBySize skips idle retention checks also under a size limit. The log is the same, but the steps are longer, which
+	// would move the figures of a caller that interpolates between them.
+	skipsBySize bool
 }
 
 // Turn is the kind of work that a step of a [Simulation] did.
@@ -230,7 +234,7 @@ func (s *Simulation) skipRetention() {
 		return
 	}
 	ms, bytes := l.config.localRetention()
-	if bytes >= 0 && (l.config.RemoteStorage || l.cleaner != nil) {
+	if bytes >= 0 && (!s.skipsBySize || l.config.RemoteStorage || l.cleaner != nil) {
 		return
 	}
 	if l.config.RemoteStorage && !s.expiresLater(ms) || l.segments.len() == 0 || !l.active().hasTimes {

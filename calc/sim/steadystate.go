@@ -275,7 +275,8 @@ func (w *steadyState) setLimits(r *runner) {
 		w.ahead = s.ahead.At
 	}
 	tasks := &s.tasks
-	if tasks.retention.period == tasks.expiry.period || tasks.retention.period == tasks.copying.period {
+	if l.config.RetentionBytes >= 0 && !s.skipsBySize ||
+		tasks.retention.period == tasks.expiry.period || tasks.retention.period == tasks.copying.period {
 		w.ahead = 0 // no check is skipped
 	}
 	if r.regular.OK && t.band == nil || t.counts.FirstDeletion == Never {
