@@ -25,12 +25,6 @@ func projectFile(t testing.TB, path string) string {
 	return string(data)
 }
 
-func (p *tab) openExample() {
-	p.t.Helper()
-	p.click("#running-example")
-	p.waitFor("#running-chart svg")
-}
-
 // A running cluster whose throughput nobody knows needs only the output of two tools.
 func TestJobRunningClusterWithoutAThroughput(t *testing.T) {
 	journey(t)
@@ -114,8 +108,7 @@ func whatIf(key string) string { return `[name="what-if:` + key + `"]` }
 
 func TestJobWhatIfOnTheExample(t *testing.T) {
 	exhaustive(t)
-	p := newTab(t).resize(1440, 900).load(serve(t).url)
-	p.openExample()
+	p := newTab(t).resize(1440, 900).load(serve(t).url + runningLink)
 	p.waitText("#hardware", "after a reassignment")
 	assert.Regexp(t, `each disk needs [56]\.\d+ TiB\. Today's disks need 9 brokers`, p.text("#hardware"))
 	assert.LessOrEqual(t, eval[int](p, `document.documentElement.scrollHeight`), 2000)
@@ -166,6 +159,7 @@ func TestJobPartialFiles(t *testing.T) {
 	p.click("#running-close")
 	p.set("#running-text", projectFile(t, partial+"scan-refuses-partition-listing-a.txt"))
 	p.click("#running-show")
+	p.click("#way-back") // one partition opens its log
 	p.waitText("#running-topics", "orders")
 	assert.Contains(t, p.text("#running-dirs"), "1.25 GiB")
 	p.waitFor("#sentence[data-verdict=unknown]")

@@ -6,18 +6,16 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-func TestMeasuredSizeReplacesTheExample(t *testing.T) {
+func TestMeasuredSizeStandsForTheThroughput(t *testing.T) {
 	exhaustive(t)
 	p := visit(t, "#v=1&retention.ms=1d&disk=50GB")
 	p.waitFor("#sentence[data-verdict=unknown]")
-	p.waitText(".answer .example", "Example at")
-	assert.NotContains(t, p.text("#results"), "disk")
+	assert.NotContains(t, p.text("#sentence"), "full after")
 
 	p.typeOver(field("partition.size"), "39GB")
 	p.waitText("#f-produce-read", "427")
 	p.assertStillTyping("39GB")
 	p.waitText(sentence, "newest record is only")
-	p.waitGone(".answer .example")
 
 	p.typeOver(field("produce"), "450kB/s")
 	p.waitText("#f-partition-size-mark", "Agrees")
@@ -28,7 +26,7 @@ func TestMeasuredSizeReplacesTheExample(t *testing.T) {
 	p.fill("topic.produce", "")
 	p.focus(field("topic.size"))
 	p.fill("topic.size", "")
-	p.waitFor(".answer .example")
+	p.waitText("#sentence", "Unknown")
 	p.waitFocus(field("topic.size"))
 }
 

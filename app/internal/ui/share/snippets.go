@@ -34,7 +34,7 @@ type Snippets struct{ Link, Frame, Element, FrameURL string }
 
 // partHeights are the heights of the parts in a column of 640 pixels.
 var partHeights = map[string]int{
-	link.PartLog: 330, link.PartAnswer: 360, link.PartChart: 420, link.PartSegments: 280, link.PartTable: 400, link.PartForm: 560,
+	link.PartLog: 370, link.PartAnswer: 360, link.PartChart: 420, link.PartSegments: 230, link.PartTable: 400, link.PartForm: 560,
 	link.PartLanes: 900, link.PartMetadata: 1900, link.PartInputs: 700, link.PartDetails: 900,
 }
 
