@@ -15,6 +15,8 @@ import (
 // mayGrow reports whether a topic can need more space after the change, by an amount that is not in the totals.
 func (t *Topic) mayGrow() bool {
 	switch {
+	case t.freesLater():
+		return true
 	case t.After.addsUp():
 		return false
 	case t.before == nil || t.Before.addsUp() || t.compactsLess():
@@ -23,6 +25,11 @@ func (t *Topic) mayGrow() bool {
 		return t.Before.Basis != Unbounded || t.after.Replication > t.before.Replication
 	}
 	return t.Before.Basis == TimeLimit && t.After.Bytes > t.Before.Bytes
+}
+
+// freesLater reports whether deleted data stays on the disks for more than an hour longer, which only a simulation shows.
+func (t *Topic) freesLater() bool {
+	return t.before != nil && t.after != nil && t.After.Basis != Throughput && t.after.window-t.before.window > calc.Hour
 }
 
 // compactsLess reports whether the log cleaner removes fewer records of a compacted topic, or removes them later.
@@ -166,7 +173,7 @@ func (r *Result) sizeGap(changed, others []*state) gap.Gap {
 	case !changed[0].HasThroughput():
 		missing = append(missing, fmt.Sprintf("the throughput of %s", changed[0].Name))
 	case changed[0].lacksKeys():
-		missing = append(missing, fmt.Sprintf("the number of keys of %s", changed[0].Name))
+		missing = append(missing, fmt.Sprintf("the number of keys per partition of %s", changed[0].Name))
 	default:
 		missing = append(missing, fmt.Sprintf("the time for which %s grows", changed[0].Name))
 	}

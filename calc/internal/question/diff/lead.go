@@ -114,7 +114,7 @@ func (t *Topic) trend() (changes.Trend, int64) {
 		return changes.KeepsLonger, t.retentionRatio()
 	case t.Before.Basis != t.After.Basis:
 		return changes.GetsLimit, 0
-	case t.comparable():
+	case t.comparable() && !t.freesLater():
 		return changes.KeepsSize, 0
 	}
 	return changes.Differs, 0

@@ -50,6 +50,7 @@ type config struct {
 	hasSizeLimit, hasTimeLimit bool
 	sizeLimit                  calc.Bytes  // of one replica; 0 if there is none
 	retention                  calc.Millis // on the brokers' disks
+	window                     calc.Millis // see [limit.Window]
 	problems                   []*calc.FieldError
 }
 
@@ -139,6 +140,7 @@ func resolve(in calc.Input) *config {
 	c.log = s.Log()
 	size, limited := limit.OfReplica(c.log)
 	c.retention, _ = c.log.LocalRetention()
+	c.window = limit.Window(c.log, s.Broker().RetentionCheckInterval)
 	c.hasSizeLimit = limited && size < unlimitedSize
 	if c.hasSizeLimit {
 		c.sizeLimit = size
