@@ -274,3 +274,13 @@ func TestInvalidSizes(t *testing.T) {
 	_, err := answer.Ask(context.Background(), scenarioOf("partition.size=1PB retention.ms=-1 segment.bytes=8MiB"), answer.Partition{})
 	assert.ErrorContains(t, err, "above the simulation limit")
 }
+
+func TestSizeJudgesAMeasuredTopicIfNothingIsOpen(t *testing.T) {
+	t.Parallel()
+	const topic = "topic.size=900GB oldest.record=2d retention.ms=14d partitions=6 replication.factor=3 brokers=3 "
+	for disk, want := range map[string]string{"disk=1TB": "fails", "disk=2.4TB": "tight", "disk=3TB": "ok"} {
+		sized := ask(t, load(topic+disk), answer.Size{}).Brief()
+		assert.Equal(t, want, sized.Status, sized.Headline)
+		assert.Equal(t, want, ask(t, load(topic+disk), answer.Cluster{}).Brief().Status, disk)
+	}
+}

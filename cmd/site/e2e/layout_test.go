@@ -70,9 +70,9 @@ func TestPrintedReport(t *testing.T) {
 	exhaustive(t)
 	const visible = `.filter((e) => e.checkVisibility({contentVisibilityAuto: true}))`
 	for link, values := range map[string][]string{
-		defaults: {},
-		fourHours + "&partitions=12&log.roll.hours=24":                          {"5MiB/s", "50GiB", "4h", "12", "1d"},
-		"#v=1&preallocate=true&steps=2d%20retention.ms=2h;3d%20retention.ms=5h": {"true", "2d retention.ms=2h;3d retention.ms=5h"},
+		defaults: {"1MiB/s"},
+		fourHours + "&partitions=12&log.roll.hours=24":                                 {"5MiB/s", "50GiB", "4h", "12", "1d"},
+		defaults + "&preallocate=true&steps=2d%20retention.ms=2h;3d%20retention.ms=5h": {"1MiB/s", "true", "2d retention.ms=2h;3d retention.ms=5h"},
 	} {
 		p := visit(t, link)
 		p.run(`document.documentElement.dataset.theme = "dark"`)

@@ -253,3 +253,11 @@ func (l AllReplicasLost) Phrase(w Words) Phrase {
 	}
 	return w.Say("%s has only one replica, so data is lost", l.Topic)
 }
+
+// TooSmallToday precedes a highest throughput that is below the measured one.
+type TooSmallToday struct{}
+
+// Phrase returns the sentence.
+func (TooSmallToday) Phrase(w Words) Phrase {
+	return w.Say("the disks are too small for today's throughput")
+}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
@@ -47,6 +48,12 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	d.Gist = r.gist
 	if s.reassigns {
 		own.Clause = brief.NeedsReassignment{}
+	}
+	if s.target == Throughput && s.question.For == "" && s.unknownRates.Others && a.traffic < factorOne {
+		// Nobody has asked for a throughput, so the measured one is judged.
+		peak := calc.Bytes(intmath.MulDiv(int64(a.limiting.Scaled), factorOne, a.traffic))
+		own.Status = d.Limit.Status(peak, a.disk)
+		own.Alerts = []brief.Part{brief.TooSmallToday{}}
 	}
 	growing := slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool { return p.Growing })
 	if growing || hasGrowth(a.workload) {
