@@ -196,3 +196,14 @@ func TestMetadataCheckHasTheDefaultsOfTheService(t *testing.T) {
 	})
 	assert.Contains(t, ask(t, s, answer.Metadata{}).Assumed, calc.Assumption{Key: "segment.bytes", Value: "128MiB", Why: "This is the default of Amazon MSK."})
 }
+
+func TestServiceBlamesALostBrokerOnlyIfThatFillsTheDisk(t *testing.T) {
+	t.Parallel()
+	headline := func(brokers string) string {
+		const topic = "topic.produce=5MB/s retention.ms=3d partitions=12 survive=broker "
+		return ask(t, load(topic+brokers), answer.Service{ID: "amazon-msk"}).Brief().Headline
+	}
+	assert.NotContains(t, headline("brokers=3 disk=1TiB"), "lost broker")
+	assert.Regexp(t, `lost broker.*normal operation`, headline("brokers=6 disk=500GiB"))
+	assert.Regexp(t, `lost broker.*\)$`, headline("brokers=6 disk=1TiB"))
+}

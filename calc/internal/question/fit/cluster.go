@@ -86,7 +86,8 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	d.Add(own)
 	placed := cluster.PlacementText(r)
-	if slices.ContainsFunc(own.Fixes, func(f brief.Fix) bool { return f.Settings[0] == "placement=balanced" }) {
+	afterFailure := c.Worst.Failure != usage.NoFailure // the figure for the other placement is that of normal operation
+	if afterFailure || slices.ContainsFunc(own.Fixes, func(f brief.Fix) bool { return f.Settings[0] == "placement=balanced" }) {
 		placed = cluster.WorstDrawText(r) // the fix says the rest
 	}
 	limits := unknown.LimitText()

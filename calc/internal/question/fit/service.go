@@ -20,9 +20,10 @@ import (
 func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) brief.Draft {
 	disks := Disks{Scenario: s, Goals: s.Goals, Units: s.Units.For(0, format.Binary)}
 	var verdict brief.Finding
+	var fullAnyway bool
 	if site := *private.Of(&c.Request); site != nil {
 		disks.Cluster = site.Cluster
-		r.PerBroker.Lost = site.Survive
+		r.PerBroker.Lost, fullAnyway = decidingFailure(s, r)
 		disks.Units = s.Units.For(site.Disk(), format.Binary)
 	}
 	if r.Rows == nil {
@@ -64,7 +65,7 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 	case r.Rows != nil:
 		d.Unused = append(c.Unused, s.Given("disk.price")...)
 	case r.Judged():
-		worst := usage.Case{Fullest: usage.Fullest{Peak: r.Usage.Used, Size: r.Usage.Size}, Failure: s.Goals.OfDisks().Survive}
+		worst := usage.Case{Fullest: usage.Fullest{Peak: r.Usage.Used, Size: r.Usage.Size}, Failure: r.PerBroker.Lost}
 		verdict = disks.Finding(worst)
 		if len(disks.Cluster.Brokers) > 0 && c.Request.Service.Fills {
 			r.Volumes = disks.Cluster.FewestDirs()
@@ -73,6 +74,9 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		d.Unused = append(c.Unused, s.Given("survive", "max.disk.usage", "disk.price")...)
 	}
 	d = r.Draft(d, verdict)
+	if fullAnyway {
+		d.Add(brief.Entry{Rank: brief.Failure, Clause: brief.FullAnyway{}})
+	}
 	if r.Rows == nil {
 		disks.addPremise(&d, !r.Breach(), len(topics))
 		brokers := 0
@@ -84,6 +88,24 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		addLossOfAll(&d, c.Request, r.Rows)
 	}
 	return d
+}
+
+// decidingFailure returns the failure that raises the usage of a check, and whether the disk is full even without that one.
+func decidingFailure(s *scenario.Scenario, r *render.Service) (failure usage.Failure, fullAnyway bool) {
+	failure = s.Goals.OfDisks().Survive
+	if failure == usage.NoFailure || r.Usage == nil || !r.Breach() {
+		return failure, false
+	}
+	healthy := s.With(nil, []calc.Pair{{Key: "survive", Value: "none"}}).Service(r.Request.Service, nil).Request
+	healthy.Yield = r.Request.Yield
+	if healthy.Measure() != nil {
+		return failure, false
+	}
+	normal, _ := healthy.DiskUsage() // it is known after the failure
+	if normal.Used == r.Usage.Used {
+		return usage.NoFailure, false
+	}
+	return failure, normal.Size > 0 && normal.Used >= normal.Size
 }
 
 // writesOf returns the throughput of some topics with replication, as far as it is known.

@@ -191,7 +191,7 @@ func (s *solver) termNote(r *Solution, a *attempt, t Term) string {
 	case t.Kind == "segments":
 		return "Kafka deletes only whole segments"
 	case t.Kind == "compaction" && t.Bytes > 0:
-		return "Old values until the log cleaner runs, and its temporary copies"
+		return "Old values until the log cleaner runs, and its copies in the worst case"
 	case t.Kind == "placement" && replicas > 0:
 		tenths := (20*a.workload.replicas[0]/int64(len(a.placement.Dirs)) + 1) / 2
 		return fmt.Sprintf("%s; the average is %s", textfmt.Count(replicas, "replica", "replicas"), textfmt.Decimal(tenths, 1))

@@ -164,6 +164,8 @@ func (s *solver) words(a *attempt, topics []calc.Input) string {
 	switch {
 	case !s.service.PerBroker():
 		return text + ", " + fmt.Sprintf("on %s", s.service.Offer.Name)
+	case s.target == Brokers && s.racks > 1:
+		return text + ", " + fmt.Sprintf("on brokers with %s in %d racks", s.size(s.disk), s.racks)
 	case s.target == Brokers:
 		return text + ", " + fmt.Sprintf("on brokers with %s", s.size(s.disk))
 	}
