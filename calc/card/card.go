@@ -199,7 +199,7 @@ func OptionsOf(v View) []string {
 		return append(slices.Concat(keys, link.ServiceKeys, brokerOptions), link.ClusterSource, link.ClusterBrokers, link.ClusterDirs, link.ClusterSize,
 			link.ClusterTopics, link.ClusterSteps, link.ClusterFiles, link.ClusterMaps, link.ClusterSeed, link.ClusterPolicy)
 	}
-	return slices.Concat(keys, brokerOptions, []string{"volumes", link.MoreTopics})
+	return slices.Concat(keys, brokerOptions, []string{"volumes", link.MoreTopics, "main.row"})
 }
 
 // brokerOptions are the options that describe the brokers, and what their disks must achieve, in every view.

@@ -53,6 +53,17 @@ func (j *job) exampleSettings() view.Pairs {
 	return j.Settings.Only(strings.Split(j.Options.Get(link.Example), ",")...)
 }
 
+// exampleConfigs lists those of [job.exampleSettings] that Kafka knows.
+func (j *job) exampleConfigs() string {
+	var configs []string
+	for _, p := range j.exampleSettings() {
+		if row, _, _ := calc.SettingOf(p.Key); !row.Own {
+			configs = append(configs, p.Key+"="+view.Clip(p.Value))
+		}
+	}
+	return strings.Join(configs, ", ")
+}
+
 // ownSettings returns the settings without [job.exampleSettings].
 func (j *job) ownSettings() view.Pairs {
 	return j.Settings.Without(strings.Split(j.Options.Get(link.Example), ",")...)
@@ -74,14 +85,8 @@ func (j *job) exportChange() view.Export {
 		return j.exportFrom(answer.LoadLink(view.Entered(baseline), baseline.Options, nil), j.ownSettings(), j.Item)
 	}
 	o := j.exportFrom(nil, j.ownSettings(), j.Item)
-	var examples []string
-	for _, p := range j.exampleSettings() {
-		if row, _, _ := calc.SettingOf(p.Key); !row.Own {
-			examples = append(examples, p.Key+"="+view.Clip(p.Value))
-		}
-	}
-	if examples != nil {
-		o.Warnings = append(o.Warnings, fmt.Sprintf("The values of the example are not included: %s. Enter each one that you want to set.", strings.Join(examples, ", ")))
+	if examples := j.exampleConfigs(); examples != "" {
+		o.Warnings = append(o.Warnings, fmt.Sprintf("The values of the example are not included: %s. Enter each one that you want to set.", examples))
 	}
 	return o
 }

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -66,6 +67,9 @@ func (p *planned) topicSettings() (settings view.Pairs) {
 
 // exportTopics exports every topic of a link. The first one brings the broker settings and the metadata topic.
 func (j *job) exportTopics(settings, options view.Pairs) (all view.Export) {
+	if examples := j.exampleConfigs(); examples != "" {
+		all.Warnings = []string{fmt.Sprintf("These values are still those of the example: %s. Check them before you apply this.", examples)}
+	}
 	options = options.Without(link.Baseline, link.Try, link.Example)
 	_, shared := link.SplitSettings(settings)
 	var texts []string

@@ -222,6 +222,7 @@ func TestPlanIsExportedAsItWasSized(t *testing.T) {
 	p := open(t, "view=sizing")
 	p.typeInto("partitions", "48")
 	assert.Regexp(t, `(?s)partitions: 48.*replicas: 3.*retention.ms: "?259200000`, strimzi(p))
+	assert.Contains(t, get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand }).Warnings[0], "example: retention.ms=3d")
 	assert.Equal(t, 5, strings.Count(strimzi(open(t, "view=cluster")), "kind: KafkaTopic"))
 
 	p = open(t, sized+"&for=retention&disk=4TB&more.topics=b,24,3,50MB/s,,")
@@ -302,4 +303,15 @@ func TestLargePlanDoesNotWaitForMoreBrokers(t *testing.T) {
 	assert.Contains(t, whole.Fixes[1].Label, "brokers")
 	whole.Fixes, whole.LacksFixes = slices.Delete(whole.Fixes, 1, 2), true
 	assert.Equal(t, first, whole)
+}
+
+func TestEveryLogHasThePlacementOfItsPlan(t *testing.T) {
+	t.Parallel()
+	p := open(t, "view=cluster&c-source=scenario&survive=broker&brokers=6&disk=3TB&topic.name=orders&topic.produce=2400kB/s&retention.ms=7d&partitions=12"+
+		"&replication.factor=3&more.topics=clicks,48,2,18MB/s,,retention.ms%3D36h;audit,3,3,150kB/s,,retention.ms%3D90d")
+	for _, row := range p.TopicRows() {
+		log := open(t, store.PlannedLink(p.State, row.Name))
+		assert.Equal(t, quantities.FindString(p.headline()), quantities.FindString(log.top()), row.Name)
+		assert.Equal(t, p.headline(), open(t, view.Fragment(log.WithView(link.ClusterView))).headline(), "back after a reload")
+	}
 }

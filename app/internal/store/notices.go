@@ -46,12 +46,14 @@ func (s *Store) Notices() []view.Notice {
 
 func (s *Store) problemNotice(p *calc.FieldError) view.Notice {
 	key := RowKey(p.Key)
-	n := view.Noticef(view.Error, "%s %s", view.Code(p.Key), view.ProblemText(p, p.Key))
+	n := view.Noticef(view.Error, "%s %s", view.Code(p.Key), view.Suggesting(view.ProblemText(p, p.Key), p.Nearest))
 	used := s.Valid.Get(p.Key)
 	if key != "brokers" && key != "disk" { // these have no default
 		used = cmp.Or(used, s.scenario.Input().Get(key))
 	}
-	if !s.Outdated && used != "" {
+	if !s.Outdated && s.ShowsPlan() {
+		n.Text = append(n.Text, view.Plain(" The answer is out of date until you correct it.")...)
+	} else if !s.Outdated && used != "" {
 		n.Text = append(n.Text, view.Sprintf(" The result uses %s instead.", view.Code(view.Clip(used)))...)
 	} else if !s.Outdated {
 		n.Text = append(n.Text, view.Sprintf(" The result ignores this setting.")...)

@@ -65,8 +65,8 @@ func (s *Store) ScannedAddress(rank int) string {
 func PlannedLink(plan link.State, name string, solved ...view.Pair) string {
 	plan = Applied(withExampleKeys(plan, exampleKeys(plan)), changesOfFields(plan, solved))
 	state, keys := plan.WithView(link.PartitionView).With(link.Try, ""), exampleKeys(plan)
-	if name != link.MainTopicName(view.Entered(state)) {
-		state = state.WithTopicNamed(name)
+	if row := slices.IndexFunc(topicRows(state), func(r TopicRow) bool { return r.Name == name }); row > 0 {
+		state = state.WithMainTopic(row-1).With(view.MainRow, strconv.Itoa(row))
 	}
 	// The log has the retention that its size was measured with, and the planned one is a change of it.
 	if measured, given := state.Settings.Given(view.MeasuredRetention); given && state.Settings.Get("remote.storage.enable") != "true" {

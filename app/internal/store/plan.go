@@ -96,10 +96,6 @@ func (s *Store) SetFields(gesture string, fields ...view.Pair) {
 		_, key := view.ParseTopicField(f.Key)
 		return s.IsLocked(key)
 	})
-	// The example's racks suit its own number of brokers. With another, they would decide the answer.
-	if gesture == "brokers" && s.IsExample(link.Racks) && s.Text(link.Survive) != "rack" {
-		fields = append(fields, view.Pair{Key: link.Racks})
-	}
 	if answer.DiskSizes(view.Pairs(fields).Get("disk")) != nil {
 		fields = slices.Concat(s.AskingCluster(), view.Pairs(fields).Without(link.View, link.SolveFor, link.ClusterSize))
 	}

@@ -3,6 +3,7 @@ package store
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -18,6 +19,9 @@ func AsPlan(state link.State) link.State {
 	case link.SizingView:
 	default:
 		return state
+	}
+	if row, err := strconv.Atoi(state.Options.Get(view.MainRow)); err == nil {
+		state = state.WithMainTopic(row-1).With(view.MainRow, "")
 	}
 	return withMeasuredRetentions(withCountedDirs(state))
 }

@@ -83,7 +83,7 @@ func TestFieldsTakeWhatPeopleType(t *testing.T) {
 	for _, field := range link.Decode("messages=20,000&disk.price=$0.08&brokers=5") {
 		s.SetFields(field.Key, field)
 	}
-	assert.Equal(t, []string{"20000/s", "0.08", ""}, []string{s.Text(PerTopic), s.Text(link.DiskPrice), s.Text(link.Racks)})
+	assert.Equal(t, []string{"20000/s", "0.08", "3"}, []string{s.Text(PerTopic), s.Text(link.DiskPrice), s.Text(link.Racks)})
 }
 
 func TestALoadStaysInTheFieldThatItWasTypedInto(t *testing.T) {

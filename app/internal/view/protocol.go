@@ -96,4 +96,8 @@ const (
 
 // ClusterOptions are the options of a link that describe the brokers and the further topics. Every disk figure depends on
 // them, so every request has them.
-var ClusterOptions = []string{link.Racks, "placement", "log.dirs", "volumes", link.ClusterSource, link.ClusterDirs, link.MoreTopics}
+var ClusterOptions = []string{link.Racks, "placement", "log.dirs", "volumes", link.ClusterSource, link.ClusterDirs, link.MoreTopics, MainRow}
+
+// MainRow is the option for the row of a plan that has changed places with the first, to show its log. Topics are still created
+// in the order of the plan, which decides their placement.
+const MainRow = "main.row"

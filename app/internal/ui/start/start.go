@@ -64,7 +64,7 @@ func (s *Page) Render(p *ui.Page) ui.Node {
 			way(planID, "How much disk do I need?", figures.Plan, exampleLink(link.SizingView, "Plan a cluster")),
 			way(runningID, "When are my disks full?", figures.Running, exampleLink(view.RunningView, "Check a running cluster")),
 			way(partitionID, "Why is my data still there?", figures.Partition, exampleLink(link.PartitionView, "Explain a partition"))),
-		ui.El("p.also", ui.El("span", "Also:"),
+		ui.El("p.also", ui.El("span", "Also:"), //text:yes
 			exampleLink(link.ServiceView, "Managed service limits"),
 			exampleLink(link.TieredView, "Tiered storage (KAFKA-15682)"),
 			// Until the program runs, web/host.js keeps a click on this button, and dropped files in this field.

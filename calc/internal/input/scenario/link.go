@@ -39,6 +39,9 @@ func OfLink(settings, options link.Pairs) Input {
 			in.Settings = append(in.Settings, calc.Pair{Key: t.Name + ":" + p.Key, Value: p.Value})
 		}
 	}
+	if row, _ := strconv.Atoi(options.Get("main.row")); 0 < row && row < len(in.Topics) { // the main topic is not created first
+		in.Topics[0], in.Topics[row] = in.Topics[row], in.Topics[0]
+	}
 	return in
 }
 
@@ -108,7 +111,11 @@ func (s *Scenario) FieldOf(p *cluster.Problem) string {
 	case s.Form != nil && p.File == FormFile:
 		return s.Form.FieldOf(p.Path)
 	case s.link != nil:
-		return TopicField(s.Topics, p.Topic, cmp.Or(p.Setting, p.Path))
+		var rows []string
+		for _, t := range s.link.topics {
+			rows = append(rows, t.Name)
+		}
+		return TopicField(rows, p.Topic, cmp.Or(p.Setting, p.Path))
 	}
 	return ""
 }
