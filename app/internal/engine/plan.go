@@ -167,7 +167,15 @@ func (j *job) askService(solved view.Pairs) (*answer.Answer, []view.Problem) {
 	}
 	ctx, scenario := j.load(j.withSolution(solved))
 	a, invalid := j.ask(ctx, scenario, q)
-	return a, j.problemsOf(invalid)
+	problems := j.problemsOf(invalid)
+	// The request's settings are valid, so only a default of the service can contradict them. Its own refusal says more.
+	if q.Lenient = true; problems != nil && !slices.ContainsFunc(problems, func(p view.Problem) bool { return j.Settings.Get(p.Field) == "" }) {
+		if refused, _ := j.ask(ctx, scenario, q); refused != nil && refused.Status == answer.Fails {
+			refused.Warnings = append(refused.Warnings, invalid.Problems[0].Text)
+			return refused, nil
+		}
+	}
+	return a, problems
 }
 
 // missingTexts ask for missing input. The core's messages use the CLI's syntax.

@@ -315,3 +315,10 @@ func TestEveryLogHasThePlacementOfItsPlan(t *testing.T) {
 		assert.Equal(t, p.headline(), open(t, view.Fragment(log.WithView(link.ClusterView))).headline(), "back after a reload")
 	}
 }
+
+func TestSettingThatContradictsADefaultOfTheServiceIsRejected(t *testing.T) {
+	t.Parallel()
+	p := open(t, "view=service&service=ibm-event-streams&produce=1MiB/s&remote.storage.enable=true&local.retention.ms=6d")
+	assert.Contains(t, p.headline(), "Rejected by IBM")
+	assert.Contains(t, plain(p.plan().Notices[0].Text), "retention.ms=1d")
+}

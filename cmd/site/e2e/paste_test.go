@@ -107,20 +107,20 @@ func TestPasteEverySample(t *testing.T) {
 		require.NoError(t, err)
 		p.follow(defaults + "&horizon=1h")
 		p.paste(string(content))
-		p.waitFor("#paste-read, " + pasteErrors)
+		p.waitFor("#paste-read, #way-back, " + pasteErrors) // the listing of one partition opens its log
 		assert.Empty(t, eval[string](p, `textOf("`+pasteErrors+`") ?? ""`), filepath.Base(path))
 		assert.NotEmpty(t, p.text("#sentence"), filepath.Base(path))
 	}
 	assert.Equal(t, 1, s.takeDownloads()["web/reader.wasm"])
 }
 
-// The reader of further formats is kept once someone works with the page.
+// The reader of further formats is kept once someone has opened a place to paste files.
 func TestReaderOffline(t *testing.T) {
 	exhaustive(t)
 	s := serve(t)
 	p := newTab(t).withFocus().load(s.url + defaults)
 	p.waitInstalled()
-	p.click(field("retention.ms"))
+	p.click("#paste-open")
 	p.until(`await caches.match("web/reader.wasm")`)
 	s.setOffline(true)
 	p.load(s.url + "?again" + defaults).paste("3.0G\t/data/orders-0\n3.0G\t/data/orders-1\n")
