@@ -172,7 +172,7 @@ func (f *Form) scenarioCluster() *cluster.Description {
 	if f.unequal = DiskSizes(size.text); f.unequal == nil {
 		f.dirSize = cmp.Or(f.size(size), f.dirSize)
 	} else if len(f.unequal) > f.brokers {
-		f.fail(field{name: "disk"}, fmt.Sprintf("Enter at least %d brokers, or fewer disk sizes.", len(f.unequal)))
+		f.fail(field{name: "disk"}, "Enter at least %d brokers, or fewer disk sizes.", len(f.unequal))
 	}
 	return described.Description
 }
