@@ -13,21 +13,19 @@ func TestMeasuredSizeStandsForTheThroughput(t *testing.T) {
 	assert.NotContains(t, p.text("#sentence"), "full after")
 
 	p.typeOver(field("partition.size"), "39GB")
-	p.waitText("#f-produce-read", "427")
+	p.waitFor(`#f-produce[placeholder="444kB/s"]`)
 	p.assertStillTyping("39GB")
 	p.waitText(sentence, "newest record is only")
 
 	p.typeOver(field("produce"), "450kB/s")
-	p.waitText("#f-partition-size-mark", "Agrees")
-	p.click(`.scope [data-value="topic.produce"]`)
-	p.waitLink("topic.size=39GB", "!partition.size")
+	p.waitText("#sentence", "40.2 GB of 50 GB")
 
 	// An emptied size keeps its field and the focus.
-	p.fill("topic.produce", "")
-	p.focus(field("topic.size"))
-	p.fill("topic.size", "")
-	p.waitText("#sentence", "Unknown")
-	p.waitFocus(field("topic.size"))
+	p.fill("produce", "")
+	p.focus(field("partition.size"))
+	p.fill("partition.size", "")
+	p.waitText("#sentence", "fills up above")
+	p.waitFocus(field("partition.size"))
 }
 
 func TestSizingSolvesForTheThroughput(t *testing.T) {
