@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -49,4 +50,16 @@ func TestExportOmitsInheritedValues(t *testing.T) {
 		"  cleanup.policy=compact sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:cleanup.policy=compact, DEFAULT_CONFIG:log.cleanup.policy=delete}\n")
 	text, _ := p.export(view.ExportCommand)
 	assert.Contains(t, text, "--add-config cleanup.policy=compact\n")
+}
+
+func TestSolvedValuesAreNotTakenForTheRunningTopic(t *testing.T) {
+	t.Parallel()
+	asStrimzi := func(r *view.Request) { r.Item = view.ExportStrimzi }
+	p := open(t, "view=sizing&topic.name=a&topic.produce=7MB/s&replication.factor=3&brokers=5&for=retention&disk=2TB")
+	assert.Contains(t, get(p, view.PlanExportPanel, asStrimzi).Warnings[0], "partition count was assumed")
+
+	log := open(t, store.PlannedLink(p.State, "a", append(p.plan().Solved, p.plan().Counts...)...))
+	assert.NotContains(t, get(log, view.ConfigPanel, asStrimzi).Text, "partitions: 5")
+	log.Set("try", "retention.ms=5d") // above the solved retention, but perhaps below the real one
+	assert.Regexp(t, "permanently deletes", get(log, view.ConfigPanel, asStrimzi).Warnings)
 }

@@ -42,7 +42,12 @@ func (j *job) exportPlan() view.Export {
 		}
 		return view.Export{Text: text.String()}
 	}
-	return j.exportTopics(j.withSolution(p.topicSettings()))
+	isAssumed := isSized && j.assumedCounts(sized) != nil
+	topics := j.exportTopics(j.withSolution(p.topicSettings()))
+	if isAssumed {
+		topics.Warnings = slices.Insert(topics.Warnings, 0, "A partition count was assumed. Check it, because Kafka cannot lower it later.")
+	}
+	return topics
 }
 
 // topicSettings returns what the answer has solved or assumed about the topics.

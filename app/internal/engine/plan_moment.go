@@ -27,6 +27,7 @@ func (j *job) moment(r *fleet.Result) *view.PlanMoment {
 		m.Table = sceneTable(s.Tables[0])
 	} else {
 		m.Table = sceneTable(s.Twin)
+		m.Table.Note = "Replica counts include the internal topics."
 		for i, row := range s.Rows {
 			name := &m.Table.Rows[i][0]
 			*name = view.Cell{Actions: []view.Action{lookAt(name.Text, row.Where)}}

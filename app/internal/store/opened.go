@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -67,6 +68,12 @@ func PlannedLink(plan link.State, name string, solved ...view.Pair) string {
 	state, keys := plan.WithView(link.PartitionView).With(link.Try, ""), exampleKeys(plan)
 	if row := slices.IndexFunc(topicRows(state), func(r TopicRow) bool { return r.Name == name }); row > 0 {
 		state = state.WithMainTopic(row-1).With(view.MainRow, strconv.Itoa(row))
+	}
+	// Like an example's values, solved ones say nothing about the running topic, so no export may rely on them.
+	for _, field := range solved {
+		if row, key := view.ParseTopicField(field.Key); link.IsTopicSetting(key) && strconv.Itoa(row) == cmp.Or(state.Options.Get(view.MainRow), "0") {
+			keys = append(keys, key)
+		}
 	}
 	// The log has the retention that its size was measured with, and the planned one is a change of it.
 	if measured, given := state.Settings.Given(view.MeasuredRetention); given && state.Settings.Get("remote.storage.enable") != "true" {
