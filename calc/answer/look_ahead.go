@@ -2,6 +2,7 @@ package answer
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -9,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -19,8 +21,13 @@ const plannedTime = 365 * calc.Day
 
 // lookAhead returns a job whose horizon shows what becomes of the disks, and its answer. a is the answer of j.
 func (j *job) lookAhead(q Question, a *Answer) (*job, *Answer) {
-	if service, ok := q.(Service); ok {
-		return j.lookAheadAt(service, a)
+	switch q := q.(type) {
+	case Service:
+		return j.lookAheadAt(q, a)
+	case Partition:
+		return j.lookAheadOfTopic(q, a, j.Scenario)
+	case Compare:
+		return j.lookAheadOfTopic(q, a, q.With)
 	}
 	const mostSteps = 4 // a projection may end too early
 	for step := range mostSteps {
@@ -40,9 +47,8 @@ func (j *job) lookAhead(q Question, a *Answer) (*job, *Answer) {
 		if horizon <= r.Horizon {
 			break
 		}
-		longer := &job{j.ctx, j.edited(func(in *scenario.Input) { in.SnapshotHorizon = horizon })}
-		later, err := q.ask(longer)
-		if err != nil { // it has too many events, so the projection stands
+		longer, later := j.askUntil(q, a, horizon)
+		if later == a { // the projection stands
 			break
 		}
 		j, a = longer, later
@@ -50,8 +56,58 @@ func (j *job) lookAhead(q Question, a *Answer) (*job, *Answer) {
 	return j, a
 }
 
+// horizonOfOverflow returns the horizon at which a [Cluster] question finds a disk above its limit. It returns 0 if that
+// question finds none, or does not look beyond a scan.
+func (j *job) horizonOfOverflow() calc.Millis {
+	fits := Cluster{AnswerOnly: true}
+	a, err := fits.ask(j)
+	if err != nil {
+		return 0
+	}
+	j, a = j.lookAhead(fits, a)
+	if brief.Limit(a.disks.Goals.UsageLimit()).Status(a.disks.Worst.Peak, a.disks.Worst.Size) == brief.OK {
+		return 0
+	}
+	return j.in.SnapshotHorizon
+}
+
+// lookAheadOfTopic is [job.lookAhead] for a question about one topic, whose disks the other topics may fill too. judged is the
+// scenario that its verdict is for.
+func (j *job) lookAheadOfTopic(q Question, a *Answer, judged *Scenario) (*job, *Answer) {
+	if a.Status == Fails || a.Fullest == nil || a.Fullest.Size == 0 || judged.in.Given("horizon") != nil {
+		return j, a
+	}
+	whole := judged.edited(func(in *scenario.Input) {
+		in.Settings = slices.Clone(in.Settings)
+		for i, p := range in.Settings {
+			if in.Selected != "" && link.IsTopicSetting(p.Key) { // a cluster would apply it to every topic
+				in.Settings[i].Key = in.Selected + ":" + p.Key
+			}
+		}
+		in.Selected = ""
+	})
+	horizon := (&job{j.ctx, whole}).horizonOfOverflow()
+	if horizon == 0 {
+		return j, a
+	}
+	return j.askUntil(q, a, horizon)
+}
+
+// askUntil returns the job and the answer for a longer horizon. If that has too many events, it returns j and a.
+func (j *job) askUntil(q Question, a *Answer, horizon calc.Millis) (*job, *Answer) {
+	longer := &job{j.ctx, j.edited(func(in *scenario.Input) { in.SnapshotHorizon = horizon })}
+	later, err := q.ask(longer)
+	if err != nil {
+		return j, a
+	}
+	return longer, later
+}
+
 // lookAheadAt is [job.lookAhead] for a service, which is checked for as long as its brokers' disks.
 func (j *job) lookAheadAt(q Service, a *Answer) (*job, *Answer) {
+	if q.ID == "all" && j.in.Given("horizon") == nil && j.horizonOfOverflow() > 0 { // each service fills its disks at another time
+		return j.askUntil(q, a, plannedTime)
+	}
 	r := &a.Instance.Request
 	if a.Status == Fails || r.Service == nil || r.Limits().Scope != provider.BrokerStorage || r.Service.AlwaysTiered || j.in.Given("horizon") != nil {
 		return j, a

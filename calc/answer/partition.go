@@ -90,6 +90,9 @@ func (q Compare) ask(j *job) (*Answer, error) {
 		selects := func(in *scenario.Input) { in.Selected = name }
 		return Compare{q.With.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
 	}
+	if horizon := j.in.SnapshotHorizon; horizon > 0 {
+		q.With = q.With.edited(func(in *scenario.Input) { in.SnapshotHorizon = horizon })
+	}
 	overlay := q.With.in.Overlay(j.in, before.Read)
 	after, both := overlay.Topic(j.step), before.Review
 	both.Merge(&after.Review)
