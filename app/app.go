@@ -93,6 +93,7 @@ func (r *Root) OnInit() {
 	r.backend.store = store.New(r.backend)
 	r.shell = shell.New(r.backend.store, r.dispatch, r.fragment, r.embedded)
 	r.shell.Quietly = r.dispatchQuietly
+	r.shell.Defer = func(f func()) { r.ctx.Defer(func(app.Context) { f() }) }
 }
 
 // dispatch runs f on go-app's goroutine, and renders afterwards. Calls keep their order.

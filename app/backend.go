@@ -24,7 +24,8 @@ const (
 	workerSlice = 50 * time.Millisecond
 	pageSlice   = 12 * time.Millisecond // where the browser allows no worker
 
-	progressDelay = 300 * time.Millisecond
+	// progressDelay keeps the notice of progress, which moves the answer, from appearing after every key.
+	progressDelay = time.Second
 )
 
 // backend connects the store to the engine: directly for prerendering and the first render, and
@@ -49,7 +50,7 @@ func newBackend(dispatch func(func()), render func()) *backend {
 			}
 			more := c.Busy() || r.Batched && b.foreground.Busy()
 			switch {
-			case r.Quiet && response.Data != nil && !b.undrawn:
+			case r.Quiet && response.Data != "" && !b.undrawn:
 			case !more || response.Progress > 0 || !r.Batched && !response.Canceled:
 				b.undrawn = false
 				render()

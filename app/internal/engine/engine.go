@@ -4,7 +4,6 @@ package engine
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -35,7 +34,7 @@ var handlers = map[string]func(*job) any{}
 
 // handle registers the handler of a panel.
 func handle[T any](panel view.Panel[T], handler func(*job) T) {
-	handlers[panel.Name] = func(j *job) any { return handler(j) }
+	handlers[panel.Name] = func(j *job) any { return new(handler(j)) }
 }
 
 // errCanceled is the panic that unwinds a handler whose request was superseded.
@@ -54,7 +53,7 @@ func (e *Engine) Handle(r view.Request, progress func(permille int) bool) (respo
 			response = view.Response{Error: fmt.Sprint(failure)}
 		}
 	}()
-	data, err := json.Marshal(handlers[r.Panel](j))
+	data, err := view.EncodeData(handlers[r.Panel](j))
 	if err != nil {
 		return view.Response{Error: err.Error()}
 	}

@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -207,7 +206,7 @@ func TestCanceledRequestLeavesNoPartialResult(t *testing.T) {
 		r.Plan = new(view.DocumentOfLink(link.State{Settings: link.Input(settings)}))
 		assert.True(t, interrupted.Handle(r, func(int) bool { return false }).Canceled, panel)
 		want := fresh.Handle(r, func(int) bool { return true })
-		require.True(t, json.Valid(want.Data), panel)
+		require.NoError(t, view.DecodeData(want.Data, new(any)), panel)
 		assert.Equal(t, want, interrupted.Handle(r, func(int) bool { return true }), panel)
 	}
 }

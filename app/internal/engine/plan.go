@@ -66,7 +66,6 @@ func (j *job) plan() (v view.Plan) {
 		j.markNewDisks(p)
 		j.sortAsRows(p.plan)
 		j.addDisks(&v, p)
-		rankTopics(&v, p.plan)
 		v.Placement = j.placement(p)
 		offerBalancing(&v, p)
 	}
@@ -76,6 +75,8 @@ func (j *job) plan() (v view.Plan) {
 	if v.Usage != nil {
 		v.Breakdown = j.storageSum(p)
 	}
+	v.Ranking = j.rankRows(v.Topics, p.plan)
+	v.Topics = j.shownResults(v.Topics)
 	j.check()
 	return v
 }
@@ -87,15 +88,6 @@ func offerBalancing(v *view.Plan, p *planned) {
 			v.Placement = slices.Concat(v.Placement, view.Plain(" "), withStrongFigures(view.Sentence(fix.Effect)))
 			v.OffersBalancing = true
 		}
-	}
-}
-
-// rankTopics numbers the topics by size.
-func rankTopics(v *view.Plan, plan *answer.Plan) {
-	for rank, t := range slices.SortedStableFunc(slices.Values(plan.Topics), func(a, b answer.PlanTopic) int { return cmp.Compare(b.Bytes, a.Bytes) }) {
-		result := v.Topics[t.Name]
-		result.Rank = rank
-		v.Topics[t.Name] = result
 	}
 }
 

@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"os"
 	"slices"
@@ -33,7 +32,7 @@ func panelOf[T any](t *testing.T, panel view.Panel[T], d view.Document) (data T)
 	t.Helper()
 	response := (&engine.Engine{ReadAll: readAll}).Handle(view.Request{Panel: panel.Name, Plan: &d, Files: d.Files}, func(int) bool { return true })
 	require.Empty(t, response.Error)
-	require.NoError(t, json.Unmarshal(response.Data, &data))
+	require.NoError(t, view.DecodeData(response.Data, &data))
 	return data
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -22,6 +23,7 @@ func examplePlan(t *testing.T, cluster string) view.Document {
 
 // /data/a on broker 2 stores 1.65 TiB, and gains 91 GiB per day.
 func TestSnapshotPlanLooksBeyondTheScan(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, c := range []struct{ cluster, status, says string }{
 		{"disk=6TiB", "fails", `^The data does not fit: /data/a on broker 2 is full after 4[89] days( \d+ hours?)?\n`},

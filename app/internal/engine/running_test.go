@@ -207,6 +207,7 @@ func TestWhatIfIsShownBesideTheMeasuredState(t *testing.T) {
 }
 
 func TestDisksOrBrokersThatHoldARunningCluster(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	p := openRunning(t)
 	each := scanned(p, view.RunningPanel).Hardware

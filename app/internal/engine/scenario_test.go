@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -107,6 +108,7 @@ func TestScheduledChangeIsForTheSelectedTopic(t *testing.T) {
 }
 
 func TestViewsAgreeOnTheFullestLogDirectory(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, scenario := range []string{
 		"topic.produce=50MB/s&partitions=8&replication.factor=3&brokers=6&retention.ms=3d",

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"encoding/json"
 	"maps"
 	"reflect"
 	"slices"
@@ -35,7 +34,7 @@ type entry struct {
 	err      string
 
 	data   any // the latest response; it may belong to an earlier request
-	decode func(json.RawMessage) (any, error)
+	decode func(string) (any, error)
 	then   func() // set by Ask
 	early  func() // set by BeforeRender
 }
@@ -94,9 +93,9 @@ func want[T any](s *Store, panel view.Panel[T], r view.Request) *entry {
 	r.Panel, r.Background, r.Batched, r.Quiet = panel.Name, panel.Background, panel.Batched, panel.Quiet
 	e := s.entries[r.Key()]
 	if e == nil {
-		e = &entry{decode: func(text json.RawMessage) (any, error) {
+		e = &entry{decode: func(text string) (any, error) {
 			data := new(T)
-			return data, json.Unmarshal(text, data)
+			return data, view.DecodeData(text, data)
 		}}
 		s.entries[r.Key()] = e
 	}

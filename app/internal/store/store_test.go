@@ -121,14 +121,14 @@ func TestPanelKeepsItsDataUntilTheNextResponse(t *testing.T) {
 	assert.Nil(t, use().Data)
 	use()
 	require.Len(t, backend.sent, 1)
-	s.Receive(backend.sent[0], view.Response{Data: []byte("1")})
+	s.Receive(backend.sent[0], view.Response{Data: "1"})
 	assert.False(t, use().Stale)
 
 	s.Set("partitions", "3")
 	assert.True(t, use().Stale)
 	assert.Equal(t, 1, *use().Data)
-	s.Receive(backend.sent[1], view.Response{Data: []byte("2")})
-	s.Receive(backend.sent[0], view.Response{Data: []byte("1")})
+	s.Receive(backend.sent[1], view.Response{Data: "2"})
+	s.Receive(backend.sent[0], view.Response{Data: "1"})
 	assert.Equal(t, 2, *use().Data, "a late response does not replace a newer one")
 }
 

@@ -97,7 +97,7 @@ func (s *Store) missingThroughput() string {
 
 // CountsRecords reports whether today's throughput is in records, so that their size decides the answer.
 func (s *Store) CountsRecords() bool {
-	return inRecords(s.Text(PerTopic)) || inRecords(s.Text(PerPartition))
+	return view.InRecords(s.Text(PerTopic)) || view.InRecords(s.Text(PerPartition))
 }
 
 // Measured returns the throughput that the main topic's measured size implies.

@@ -15,9 +15,6 @@ import (
 // Messages is the field of a topic for a throughput in records per second.
 const Messages = "messages"
 
-// perSecond completes a count in the field [Messages].
-const perSecond = " records/s" //text:no
-
 // SettingOfField returns the setting that a field of a topic holds.
 func SettingOfField(key string) string {
 	if key == Messages {
@@ -71,22 +68,17 @@ func FieldText(row view.Row, key string) string {
 		return row.Name
 	case SettingOfField(key) != PerTopic:
 		return text
-	case inRecords(text) != (key == Messages):
+	case view.InRecords(text) != (key == Messages):
 		return ""
 	case key == Messages:
-		return strings.TrimSuffix(strings.TrimSuffix(text, perSecond), "/s")
+		return strings.TrimSuffix(strings.TrimSuffix(text, view.RecordsPerSecond), "/s")
 	}
 	return text
 }
 
-func inRecords(throughput string) bool {
-	rate, err := calc.ParseRate(throughput)
-	return err == nil && rate.Records() || strings.HasSuffix(throughput, perSecond)
-}
-
 // asThroughput completes the text of the field [Messages]. It stays as it was typed, unless it names its own period or unit.
 func asThroughput(messages string) string {
-	typed := strings.TrimSuffix(messages, "/s") + perSecond
+	typed := strings.TrimSuffix(messages, "/s") + view.RecordsPerSecond
 	if _, err := calc.ParseRate(typed); err != nil {
 		if read, err := link.ReadSetting("messages/s", messages); err == nil && read.Key == PerTopic {
 			return read.Value

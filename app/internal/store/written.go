@@ -19,7 +19,7 @@ func (s *Store) writtenPlan() view.WrittenPlan {
 }
 
 // WhenWritten calls then once [Store.Keep] and [Store.Address] are quick. A worker writes a large plan, which would delay the
-// next key. If the plan changes meanwhile, then is not called.
+// next key. If the plan changes meanwhile, it writes that one.
 func (s *Store) WhenWritten(then func()) {
 	const manyTopics = 30
 	switch plan := s.Plan; {
@@ -29,10 +29,23 @@ func (s *Store) WhenWritten(then func()) {
 	default:
 		s.askedOf = plan
 		Ask(s, view.WrittenPlanPanel, view.Request{Plan: plan}, func(written *view.WrittenPlan) {
-			if s.Plan == plan {
-				s.writtenOf, s.written = plan, *written
-				then()
-			}
+			s.writtenOf, s.written = plan, *written
+			s.WhenWritten(then)
 		})
 	}
+}
+
+// Keeping is what [Store.Keep] and [Store.Address] can change on screen, apart from the list of kept plans.
+type Keeping struct {
+	planID, newestID string
+	tooLong, notKept bool
+}
+
+// Keeping returns the current state.
+func (s *Store) Keeping() Keeping {
+	k := Keeping{planID: s.PlanID, tooLong: s.tooLong, notKept: s.notKept}
+	if len(s.Kept) > 0 {
+		k.newestID = s.Kept[0].ID
+	}
+	return k
 }

@@ -76,6 +76,7 @@ type Page struct {
 	afterRender []func()
 	timers      map[string]int // the generation of each running timer
 	generation  int
+	postponed   bool // see RenderWithAnswer
 }
 
 // NewPage returns a page for a store.
@@ -138,11 +139,30 @@ func (p *Page) AfterRender(f func()) { p.afterRender = append(p.afterRender, f) 
 
 // Rendered runs the functions that were passed to AfterRender.
 func (p *Page) Rendered() {
+	delete(p.timers, answerTimer)
 	pending := p.afterRender
 	p.afterRender = nil
 	for _, f := range pending {
 		f()
 	}
+}
+
+const answerTimer = "answer"
+
+// RenderWithAnswer postpones the render for the current [ActInput] event until a response arrives, unless that takes long.
+func (p *Page) RenderWithAnswer() {
+	const longestWait = 250 * time.Millisecond
+	p.postponed = true
+	if !p.Waiting(answerTimer) {
+		p.Debounce(answerTimer, longestWait, func() {})
+	}
+}
+
+// Postpones calls the handler of an event, and reports whether that has called [Page.RenderWithAnswer].
+func (p *Page) Postpones(handle func()) bool {
+	p.postponed = false
+	handle()
+	return p.postponed
 }
 
 // Focus focuses an element after the next render.

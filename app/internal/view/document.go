@@ -42,14 +42,18 @@ func ParseField(name string) (row int, key string) {
 // ViewOf returns the view of a plan's link, which says what it asks.
 func ViewOf(d Document) string {
 	service := d.Cluster.Get(link.Service)
-	followsDisks := len(d.Cluster.Only(link.ClusterSteps, link.ClusterPolicy)) > 0 || answer.DiskSizes(d.Cluster.Get("disk")) != nil
 	switch {
-	case service == AllServices || d.Question == Fit && service != "" && !followsDisks:
+	case service == AllServices || d.Question == Fit && service != "" && !followsDisks(d.Cluster):
 		return link.ServiceView
 	case d.Question == Fit:
 		return link.ClusterView
 	}
 	return link.SizingView
+}
+
+// followsDisks reports whether a cluster has settings that only the simulation of each disk applies.
+func followsDisks(cluster Pairs) bool {
+	return len(cluster.Only(link.ClusterSteps, link.ClusterPolicy)) > 0 || answer.DiskSizes(cluster.Get("disk")) != nil
 }
 
 // EncodeDocument returns the file of a plan.

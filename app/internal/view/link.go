@@ -33,7 +33,7 @@ func Fragment(s link.State) string {
 }
 
 // WrittenPlanPanel calls [WritePlan] for the request's plan.
-var WrittenPlanPanel = Panel[WrittenPlan]{Name: "plan-written", Background: true}
+var WrittenPlanPanel = Panel[WrittenPlan]{Name: "plan-written", Background: true, Quiet: true}
 
 // WrittenPlan is a plan as a file and as a fragment.
 type WrittenPlan struct{ File, Link string }

@@ -122,7 +122,9 @@ type Plan struct {
 	Target string                 // what was solved for; "" if the question is whether it fits
 	Solved Pairs                  // the solution, as fields of the form with their texts
 	Counts Pairs                  // the partitions that the solution assumes, which another question would not
-	Topics map[string]TopicResult // by name
+	Topics map[string]TopicResult // by name; most topics of a large plan have none
+
+	Ranking []int // the rows: a rejected one, and then from the largest
 
 	// The picture is one of these.
 	Cases  []Case
@@ -135,10 +137,20 @@ type Plan struct {
 
 // TopicResult is what an answer adds to a topic's row.
 type TopicResult struct {
-	Class     string // its fill in the picture
-	Rank      int    // by size; 0 is the largest
-	Rate      string `json:",omitempty"` // of the bytes written, as it would be typed
+	Class     string `json:",omitempty"` // its fill in the picture; "" for [OtherTopicsClass]
+	Rate      string `json:",omitempty"` // of the bytes written, as it would be typed; see [HasCalculatedRate]
 	Rejection string `json:",omitempty"`
+}
+
+// OtherTopicsClass is the fill of the topics that have no colour of their own.
+const OtherTopicsClass = "t5"
+
+// HasCalculatedRate reports whether a topic's throughput in bytes follows from its other settings.
+func HasCalculatedRate(row Row) bool {
+	if typed := row.Settings.Get("topic.produce"); typed != "" {
+		return InRecords(typed)
+	}
+	return HasVolume(row.Settings)
 }
 
 // Case is the disks in normal operation, after a failure, or with more throughput.

@@ -5,8 +5,6 @@
 package view
 
 import (
-	"encoding/json"
-
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/inventory"
@@ -68,10 +66,10 @@ func (r *Request) Key() string { return r.Panel + "/" + r.Item }
 // Response is a progress update or the outcome of a [Request]. Exactly one field after Seq is set.
 type Response struct {
 	Seq      int
-	Progress int             `json:",omitempty"` // 1 to 1000
-	Canceled bool            `json:",omitempty"`
-	Error    string          `json:",omitempty"`
-	Data     json.RawMessage `json:",omitempty"`
+	Progress int    `json:",omitempty"` // 1 to 1000
+	Canceled bool   `json:",omitempty"`
+	Error    string `json:",omitempty"`
+	Data     string `json:"-"` // see [EncodeData]
 }
 
 // AutoCursor lets the engine place the cursor, usually at the peak.

@@ -1,6 +1,9 @@
 package view
 
 import (
+	"strings"
+
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -21,3 +24,12 @@ func HasVolume(settings Pairs) bool { return HasThroughput(settings) || HasSize(
 
 // MeasuredPanel has the throughput that the main topic's measured size implies, in both scopes. It is empty if there is none.
 var MeasuredPanel = Panel[Pairs]{Name: "measured", Batched: true}
+
+// RecordsPerSecond completes a count that is typed into a field for messages.
+const RecordsPerSecond = " records/s" //text:no
+
+// InRecords reports whether a throughput counts records, even if that count is invalid.
+func InRecords(throughput string) bool {
+	rate, err := calc.ParseRate(throughput)
+	return err == nil && rate.Records() || strings.HasSuffix(throughput, RecordsPerSecond)
+}

@@ -1,4 +1,4 @@
-// Package worker carries requests from the page to the engine and responses back, as JSON text.
+// Package worker carries requests from the page to the engine and responses back, as text.
 //
 // A [Client] runs on the page and [Serve] runs next to the engine. Neither knows the browser: a
 // [Dialer] connects them, through a Web Worker or within one program.
@@ -88,12 +88,9 @@ func (c *Client) next() {
 func (c *Client) post(m message) { c.send(encode(m)) }
 
 func (c *Client) receive(text string) {
-	var response view.Response
-	// Data is the last field, and may be large. The store decodes it, so the page's thread need not scan it here as well.
-	if head, data, found := strings.Cut(text, `,"Data":`); found {
-		text, response.Data = head+"}", []byte(strings.TrimSuffix(data, "}"))
-	}
-	if err := json.Unmarshal([]byte(text), &response); err != nil {
+	head, data, _ := strings.Cut(text, "\n")
+	response := view.Response{Data: data}
+	if err := json.Unmarshal([]byte(head), &response); err != nil {
 		response = view.Response{Seq: c.seq, Error: err.Error()}
 	}
 	if c.running == nil || response.Seq != c.seq {
@@ -128,3 +125,6 @@ func encode(v any) string {
 	}
 	return string(text)
 }
+
+// encodeResponse returns one line of JSON, followed by the data, which only the store decodes.
+func encodeResponse(r view.Response) string { return encode(r) + "\n" + r.Data }

@@ -21,7 +21,7 @@ type Server struct {
 	// Yield lets the browser deliver messages. It is called after each Slice of work.
 	Yield func()
 	Slice time.Duration
-	// ReportAfter is the minimum time before the first progress update. Later ones are rarer, because each renders the page.
+	// ReportAfter is the minimum time before each progress update.
 	ReportAfter time.Duration
 }
 
@@ -49,19 +49,19 @@ func Serve(s Server) {
 		}
 		response := s.Handle(*m.Request, s.progress(m.Seq))
 		response.Seq = m.Seq
-		s.Send(encode(response))
+		s.Send(encodeResponse(response))
 	}
 }
 
 func (s *Server) progress(seq int) func(permille int) bool {
-	yielded, reported, pause := time.Now(), time.Now(), s.ReportAfter
+	yielded, reported := time.Now(), time.Now()
 	return func(permille int) bool {
 		if time.Since(yielded) < s.Slice {
 			return true
 		}
-		if time.Since(reported) >= pause {
-			s.Send(encode(view.Response{Seq: seq, Progress: max(permille, 1)}))
-			reported, pause = time.Now(), time.Second
+		if time.Since(reported) >= s.ReportAfter {
+			s.Send(encodeResponse(view.Response{Seq: seq, Progress: max(permille, 1)}))
+			reported = time.Now()
 		}
 		s.Yield()
 		yielded = time.Now()

@@ -43,9 +43,9 @@ func TestNewerRequestSupersedesOlderOnes(t *testing.T) {
 	require.Len(t, c.sent, 2)
 	assert.Equal(t, message{Seq: 1}, c.sent[1], "the running request is canceled once")
 
-	c.reply(encode(view.Response{Seq: 1, Progress: 500}))
+	c.reply(encodeResponse(view.Response{Seq: 1, Progress: 500}))
 	assert.Empty(t, c.received)
-	c.reply(encode(view.Response{Seq: 1, Canceled: true}))
+	c.reply(encodeResponse(view.Response{Seq: 1, Canceled: true}))
 	require.Len(t, c.sent, 3)
 	assert.EqualValues(t, 2, c.sent[2].Request.Index)
 }
@@ -55,7 +55,7 @@ func TestCrashFailsOpenRequestsAndResendsFiles(t *testing.T) {
 	c := connect(t)
 	r := view.Request{Panel: "a", FilesID: 1, Files: []view.File{{Name: "f"}}}
 	c.Send(r)
-	c.reply(encode(view.Response{Seq: 1, Data: []byte("1")}))
+	c.reply(encodeResponse(view.Response{Seq: 1, Data: "1"}))
 	c.Send(r)
 	c.Send(view.Request{Panel: "b"})
 	assert.Empty(t, c.sent[1].Files, "the server already has them")
@@ -81,9 +81,9 @@ func TestServeStopsACanceledRequest(t *testing.T) {
 			if !progress(0) {
 				return view.Response{Canceled: true}
 			}
-			return view.Response{Data: []byte(encode(r.Files[0].Name))}
+			return view.Response{Data: r.Files[0].Name}
 		}})
-	assert.Equal(t, []string{`{"Seq":1,"Canceled":true}`, `{"Seq":2,"Data":"f"}`}, sent)
+	assert.Equal(t, []string{`{"Seq":1,"Canceled":true}` + "\n", `{"Seq":2}` + "\nf"}, sent)
 }
 
 func TestOnlyChangedRowsAreSent(t *testing.T) {
@@ -102,7 +102,7 @@ func TestOnlyChangedRowsAreSent(t *testing.T) {
 			plan.Topics = append(plan.Topics, rows[row])
 		}
 		c.Send(view.Request{Plan: &plan})
-		c.reply(encode(view.Response{Seq: i + 1, Canceled: i%2 == 0}))
+		c.reply(encodeResponse(view.Response{Seq: i + 1, Canceled: i%2 == 0}))
 		assert.Len(t, c.sent[i].Request.Plan.Topics, step.sent, step.rows)
 		want = append(want, plan)
 	}

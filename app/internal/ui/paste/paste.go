@@ -215,6 +215,9 @@ func (d *Dialog) ReadFiles(list app.Value) {
 // Loading reports whether the browser is still loading files.
 func (d *Dialog) Loading() bool { return d.loading }
 
+// IsOpen reports whether the dialog is shown.
+func (d *Dialog) IsOpen() bool { return d.Page.IsOpen(dialogID) }
+
 // Read reads files into the scenario, or adds them to those that the view shows.
 func (d *Dialog) Read(files []view.File) {
 	p := d.Page

@@ -27,7 +27,13 @@ type triedFix struct {
 
 func (v *View) isTrying() bool { return v.tried.value != "" && v.tried.revision == v.page.Revision }
 
+// canFix reports whether the fixes on screen were verified for the input that they would change.
+func (v *View) canFix() bool { return !v.outdated || v.isTrying() }
+
 func (v *View) toggleFix(value string) {
+	if !v.canFix() {
+		return
+	}
 	p, alternatives := v.page, v.answer.Fixes
 	if v.isTrying() {
 		alternatives = v.tried.alternatives
@@ -51,9 +57,7 @@ func (v *View) fixes() ui.Node {
 	_, findings := v.causes()
 	return ui.El("section.plan-fixes#findings", v.dimmed("Fixes and warnings"),
 		ui.When(len(fixes) > 0, ui.El("div", ui.El("b.pill", "Try"), ui.El("ul", ui.Each(fixes, func(fix view.Action) ui.Node {
-			// An outdated fix was verified for other input.
-			disabled := v.outdated && !trying
-			return ui.El("li.fix", ui.Button("", fix, "aria-pressed", ui.Bool(trying && fix.Value == v.tried.value), "aria-disabled", ui.If(disabled, "true")),
+			return ui.El("li.fix", ui.Button("", fix, "aria-pressed", ui.Bool(trying && fix.Value == v.tried.value), "aria-disabled", ui.If(!v.canFix(), "true")),
 				ui.El("span", fix.Effect, " ", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution))))
 		})))),
 		ui.Each(findings[:min(len(findings), shownFindings)], func(w view.Words) ui.Node { return ui.El("div.warning", ui.Icon(view.Warning), ui.El("p", w)) }))

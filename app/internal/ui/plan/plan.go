@@ -133,18 +133,32 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	case e.Act == view.ActGo:
 		v.goTo(e.Key)
 	case e.Act == ui.ActInput && isField(e.Key):
-		if p.IsSolved(e.Key) { // this changes the question too
-			p.SetFields(e.Key, v.assumedBrokerSize()...)
-		}
-		if p.Enter(e.Key, e.Value); e.Key == link.Survive {
-			v.shownCase = ""
-		}
+		v.enter(e)
 	case e.Act == ui.ActKey && isField(e.Key):
 		v.step(e)
 	default:
 		return false
 	}
 	return true
+}
+
+// enter takes the new text of a field.
+func (v *View) enter(e ui.Event) {
+	p := v.page
+	changesQuestion := p.IsSolved(e.Key)
+	if changesQuestion {
+		p.SetFields(e.Key, v.assumedBrokerSize()...)
+	}
+	p.Enter(e.Key, e.Value)
+	if e.Key == link.Survive {
+		v.shownCase = ""
+	}
+	// The browser has drawn typed text. A cleared field needs its default, and a choice may enable other fields.
+	isTyped := e.Value != "" && browser.Attribute(e.DOM.Get("target"), "type") == "text"
+	if isTyped && !changesQuestion && store.Use(p.Store, view.PlanPanel, p.PlanRequest()).Stale {
+		v.outdated = true
+		p.RenderWithAnswer()
+	}
 }
 
 // assumedBrokerSize returns the broker size on screen, which the next question must keep, unless the answer fails with it.

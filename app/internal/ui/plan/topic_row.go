@@ -117,7 +117,7 @@ func (v *View) cell(row int, key string) field {
 	case view.NameKey:
 		f.Placeholder, f.Locked = topic.Label(), f.Locked || topic.Today != nil
 	case store.PerTopic:
-		if f.Text == "" && f.Look != calculated && view.HasVolume(topic.Settings) {
+		if f.Look != calculated && view.HasCalculatedRate(topic) {
 			f.Look, f.Placeholder = calculated, v.answer.Topics[topic.Label()].Rate
 			f.Problem = ui.If(topic.Settings.Get(key) == "", f.Problem) // otherwise the field for messages has it
 		}
@@ -198,6 +198,9 @@ func (v *View) row(row int) ui.Node {
 	t, name := &v.table, v.plan.Topics[row].Label()
 	d := rowFields{Index: row, Name: name, Result: v.answer.Topics[name], Change: view.RowNote(*v.plan, row),
 		Columns: v.cells(row, v.columnKeys(row)...), Day: v.dayNote(row), HasLog: v.page.Embed == nil}
+	if v.hasOnlyColumns(row) {
+		return ui.Memo(d, drawRow)
+	}
 	details, messages := v.details(row), v.cells(row, messageKeys...)
 	if topic := v.plan.Topics[row]; topic.LacksRetention() {
 		i := slices.Index(v.detailKeys(row), view.MeasuredRetention)
@@ -222,6 +225,20 @@ func (v *View) row(row int) ui.Node {
 	return ui.Memo(d, drawRow)
 }
 
+// hasOnlyColumns reports whether none of the other fields of a row can be shown or in use. Most rows of a large plan then
+// need not build them.
+func (v *View) hasOnlyColumns(row int) bool {
+	topic := v.plan.Topics[row]
+	if len(v.plan.Topics) == 1 || v.table.opened[row] || v.table.inMessages[row] || v.problems != nil || v.draft.field != "" {
+		return false
+	}
+	if topic.Today != nil || len(topic.Settings.Without(v.columnKeys(row)...)) > 0 || view.HasCalculatedRate(topic) {
+		return false
+	}
+	prefix := view.RowField(row, "")
+	return !slices.ContainsFunc(v.page.Solved, func(p view.Pair) bool { return strings.HasPrefix(p.Key, prefix) })
+}
+
 func drawRow(d rowFields) ui.Node {
 	name, index := view.Clip(d.Name), ui.Int(d.Index)
 	ofPeak := min(len(d.Details), 2) // the note about the peak follows its two fields
@@ -238,7 +255,7 @@ func drawRow(d rowFields) ui.Node {
 }
 
 func drawColumns(d rowFields) ui.Node {
-	return ui.El("div.values", ui.El("div.topic-name", ui.Swatch(cmp.Or(d.Result.Class, "t5")), d.Columns[0].control()),
+	return ui.El("div.values", ui.El("div.topic-name", ui.Swatch(cmp.Or(d.Result.Class, view.OtherTopicsClass)), d.Columns[0].control()),
 		ui.Each(d.Columns[1:], func(f field) ui.Node {
 			return ui.El("div", ui.Attrs{"data-label", cmp.Or(shortLabels[f.Code], f.Label), "data-column", f.Code}, f.control())
 		}))

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -103,13 +102,7 @@ func (v *View) shownRows() (rows []int) {
 		t.order, t.ranked = append(t.order, row), false
 	}
 	if !t.ranked && !t.touched && !v.outdated {
-		ranks := make([]int, len(all))
-		for row, topic := range all {
-			if result := v.answer.Topics[topic.Label()]; result.Rejection == "" {
-				ranks[row] = 1 + result.Rank
-			}
-		}
-		slices.SortFunc(t.order, func(a, b int) int { return cmp.Or(ranks[a]-ranks[b], a-b) })
+		copy(t.order, v.answer.Ranking)
 		t.ranked = true
 	}
 	for _, problem := range v.problems[:min(len(v.problems), firstRows)] {

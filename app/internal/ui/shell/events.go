@@ -73,10 +73,10 @@ func fieldEvent(act string, e app.Event) ui.Event {
 
 func (sh *Shell) onInput(ctx app.Context, e app.Event) {
 	defer browser.MarkRead(e)
-	if event := fieldEvent(ui.ActInput, e); event.Key != "" {
-		sh.handle(event)
-	} else {
+	event := fieldEvent(ui.ActInput, e)
+	if event.Key == "" || sh.Postpones(func() { sh.handle(event) }) {
 		ctx.PreventUpdate()
+		sh.keepInputSoon()
 	}
 }
 

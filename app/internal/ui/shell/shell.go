@@ -60,6 +60,9 @@ func Title(label string) string {
 // Shell is the whole page.
 type Shell struct {
 	*ui.Page
+	// Defer calls a function in the next frame, after any render that is due.
+	Defer func(func())
+
 	tabs  []Tab
 	start *start.Page
 	paste paste.Dialog
@@ -269,9 +272,7 @@ func (sh *Shell) Rendered() {
 	if sh.Embed == nil {
 		browser.SetTitle(Title(ui.If(!sh.AtStart, sh.tab(sh.ViewName()).Label)))
 	}
-	if sh.Edited && !sh.Waiting("address") && !store.IsAsking(sh.Store, view.WrittenPlanPanel) {
-		sh.Debounce("address", addressDelay, func() { sh.WhenWritten(sh.writeAddress) })
-	}
+	sh.keepInputSoon()
 	if sh.revision != sh.Revision {
 		sh.revision = sh.Revision
 		sh.Announce("#notices .bad > span", "#sentence > p") //text:no
@@ -279,6 +280,27 @@ func (sh *Shell) Rendered() {
 	if sh.fallback != "" && browser.FocusLost() {
 		_ = browser.Focus(sh.fallback) || browser.Focus("answer")
 	}
+	sh.reportBusy()
+}
+
+func (sh *Shell) keepInputSoon() {
+	if sh.Edited && !sh.Waiting("address") && !store.IsAsking(sh.Store, view.WrittenPlanPanel) {
+		sh.After("address", addressDelay, func() { sh.WhenWritten(sh.keepInput) })
+	}
+}
+
+// keepInput writes the address and the storage. That seldom changes the Plan tab, which renders only then.
+func (sh *Shell) keepInput() {
+	before := sh.Keeping()
+	sh.writeAddress()
+	if !sh.ShowsPlan() || sh.Keeping() != before || sh.paste.IsOpen() { // the dialog lists the kept plans
+		sh.Dispatch(func() {})
+	} else {
+		sh.Defer(sh.reportBusy)
+	}
+}
+
+func (sh *Shell) reportBusy() {
 	busy := sh.Busy() || sh.Edited || sh.paste.Loading() || sh.Waiting(ui.CursorTimer)
 	if !busy {
 		sh.fallback = ""
