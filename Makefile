@@ -55,7 +55,7 @@ OVERLAY := $(if $(PO),$(BUILD)/overlay.json)
 READER  := $(if $(wildcard cmd/wasm/reader),$(BUILD)/reader.wasm)
 
 site: $(BUILD)/app.wasm $(READER)
-	go build -trimpath -buildvcs=false -ldflags="-s -w" $(OVERLAY:%=-overlay=%) -o $(BUILD)/site ./cmd/site
+	go build -trimpath $(QUICK) -buildvcs=false -ldflags="-s -w" $(OVERLAY:%=-overlay=%) -o $(BUILD)/site ./cmd/site
 	$(BUILD)/site -wasm $(BUILD)/app.wasm $(READER:%=-reader %) -out $(OUT)
 
 build/text/overlay.json: FORCE
@@ -67,6 +67,9 @@ HOT     := sim units placement internal/model/usage internal/model/reassign inte
 COLD    := $(MODULE)/... compress/... crypto/... math/big mime/... net/... regexp/... time vendor/... github.com/maxence-charriere/...
 GCFLAGS := $(COLD:%=-gcflags=%=-l) $(HOT:%=-gcflags=$(MODULE)/calc/%=)
 
+# In a first make run or make test, inlining costs more time than it saves. The full counts use Go's defaults, as releases do.
+QUICK := $(if $(PARTSIZE_TESTS),,-gcflags=all=-dwarf=false -gcflags='github.com/...=-dwarf=false -l' $(HOT:%=-gcflags=$(MODULE)/calc/%=-dwarf=false))
+
 # Without a version control stamp, a clone and a source archive build the same bytes.
 $(BUILD)/app.wasm: PROGRAM = ./cmd/wasm
 $(BUILD)/reader.wasm: PROGRAM = ./cmd/wasm/reader
@@ -77,7 +80,9 @@ dist: site
 	rm -rf build/release
 	$(GORUN) ./cmd/dist -site $(OUT) -out build/release -version $(VERSION)
 
-test: test-native test-e2e
+# Each half leaves a core idle at times. With the full counts, they would slow each other down too much.
+test:
+	@$(MAKE) --no-print-directory $(if $(PARTSIZE_TESTS),,-j2) test-native test-e2e
 
 # Only this target draws new values for the property tests. Set RAPID_SEED to repeat a run.
 test-full:
@@ -88,11 +93,11 @@ fuzz:
 	.ci/fuzz.sh $(FUZZTIME)
 
 test-quick:
-	go $(TEST) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/question/scan
-	go $(TEST) $(addprefix ./calc/internal/,question/why question/remedy question/fit question/solver question/diff input/scenario output/brief)
+	@go $(TEST) $(QUICK) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/question/scan
+	@go $(TEST) $(QUICK) $(addprefix ./calc/internal/,question/why question/remedy question/fit question/solver question/diff input/scenario output/brief)
 
 test-native:
-	go $(TEST) ./...
+	@echo "go $(TEST) ./..."; go $(TEST) $(QUICK) ./...
 
 # It builds the CLI in a second language, so only the full counts include it.
 test-language:
@@ -112,7 +117,7 @@ test-e2e:
 	  $(MAKE) -s js-tools || [ -z "$$CI" ] || exit 1; \
 	  [ "$(PARTSIZE_TESTS)" != exhaustive ] || .ci/need.sh webkit >/dev/null || [ -z "$$CI" ] || exit 1; \
 	  echo "cd $(E2E) && go $(TEST)"; \
-	  cd $(E2E) && CHROMIUM="$$chromium" go $(TEST) -run '$(RUN)'; \
+	  cd $(E2E) && CHROMIUM="$$chromium" go $(TEST) $(QUICK) -run '$(RUN)'; \
 	elif [ -n "$$CI" ]; then exit 1; \
 	else echo "SKIPPED: the browser tests"; fi
 

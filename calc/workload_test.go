@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
 
 // runsOf reads a scenario's steps.
@@ -292,6 +293,7 @@ func TestBoundsOfTraffic(t *testing.T) {
 
 // TestSteadyRepeats checks that traffic said to repeat itself brings as much in every period, but for one call.
 func TestSteadyRepeats(t *testing.T) {
+	testsize.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
 		pairs := []string{"horizon", "22d", "record.value", "100"}
 		for _, c := range []struct {

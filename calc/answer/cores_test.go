@@ -52,6 +52,7 @@ func TestAnswersAreTheSameOnAnyNumberOfCores(t *testing.T) {
 
 // The race detector also shows that Progress is never called twice at once.
 func TestEveryNumberOfCoresCanBeCanceled(t *testing.T) {
+	testsize.Slow(t)
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	for name, c := range spread(t) {
 		for _, cores := range []int{1, 5} {
@@ -72,6 +73,7 @@ func TestEveryNumberOfCoresCanBeCanceled(t *testing.T) {
 }
 
 func TestFirstScreenAloneHasTheSameBrief(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	s := scenarioOf("topic.produce=15MB/s partitions=4 replication.factor=1 brokers=2 disk=100GB skew=zipf produce.growth=5% segment.bytes=100MiB horizon=30d")
 	whole, first := ask(t, s, answer.Size{}), ask(t, s, answer.Size{FirstScreen: true})

@@ -8,12 +8,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
 const threeReplicas = "partitions=12 replication.factor=3 brokers=3 "
 
 func TestEveryQuestionDoubtsTheSameInput(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, c := range []struct{ settings, status, text string }{
 		{"topic.produce=10MB/s partitions=12 replication.factor=1 brokers=3 disk=2TB retention.ms=1d survive=broker", "fails", "only one replica"},
@@ -59,6 +61,7 @@ func TestAChangeThatDeletesRecordsSaysSo(t *testing.T) {
 }
 
 func TestMetadataCheckIncludesTheDisks(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const tiered = threeReplicas + "remote.storage.enable=true topic.produce=30MB/s retention.ms=90d local.retention.ms=1d "
 	assert.Equal(t, "fails", ask(t, loadAny(tiered+"disk=2TB"), answer.Metadata{}).Brief().Status)

@@ -87,6 +87,7 @@ func TestFilesLinksAndCardsAgreeAtEveryService(t *testing.T) {
 }
 
 func TestFilesLinksAndCardsAgreeOnTheMetadata(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	testseed.CheckFew(t, 10, func(t *rapid.T) {
 		tiered := true // at least the first topic

@@ -78,17 +78,15 @@ func measuredCluster(topics ...string) []inventory.Source {
 }
 
 func TestNothingIsPredictedWithoutAThroughput(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const predictions = `(?i)full after \d|is not full|not full \(|fills up (after|within)|no log directory fills|(?-i:Fix: )disk=\d|peaks at \d+ %|nearly full`
-	for i, settings := range []string{
+	for _, settings := range []string{
 		"retention.ms=6h", "retention.ms=-1", "retention.bytes=100GiB", "retention.bytes=1GiB retention.ms=-1", "cleanup.policy=compact",
 		"cleanup.policy=compact record.keys=100000", "remote.storage.enable=true local.retention.ms=1h", "retention.ms=-1 topic.size=30GB",
 		"retention.bytes=1GiB partition.size=1500MiB",
 	} {
-		for k, disk := range []string{"60GiB", "20TB"} {
-			if !testsize.Full() && k != i%2 {
-				continue
-			}
+		for _, disk := range []string{"60GiB", "20TB"} {
 			settings := settings + " partitions=10 replication.factor=3 brokers=3 disk=" + disk
 			s := scenarioOf(settings)
 			for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Compare{With: s.With(nil, pairs("segment.ms=1h")...)}} {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -66,6 +67,7 @@ func TestWhatIfNamesItsLossAndTheGroupsBehind(t *testing.T) {
 }
 
 func TestMemoDoesNotChangeAnAnswer(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	memo := &answer.ScanMemo{}
 	for _, p := range []calc.Pair{

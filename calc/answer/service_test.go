@@ -11,6 +11,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
@@ -70,6 +71,7 @@ func eachPlan(t *testing.T, test func(t *testing.T, service *provider.Service, p
 }
 
 func TestCheckAcceptsTheRecommendedSize(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	eachPlan(t, func(t *testing.T, service *provider.Service, plan string) {
 		if service.AlwaysTiered {
@@ -145,6 +147,7 @@ func TestSizeCanBeOrdered(t *testing.T) {
 }
 
 func TestServiceAnswerHasTheUnitsOfTheDisk(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	eachPlan(t, func(t *testing.T, service *provider.Service, plan string) {
 		for size, other := range map[string]string{"2TB": `\d [KMGT]iB`, "2TiB": `\d [kMGT]B($|[^/])`} {

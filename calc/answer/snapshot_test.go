@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -44,6 +45,7 @@ func TestEveryQuestionReadsASnapshot(t *testing.T) {
 }
 
 func TestSizeOfAGrowingSnapshotNeedsAHorizon(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	files := sourcesOf(t, steadySnapshot) // its topic "unlimited" has retention.ms=-1
 	const idle = "idle:topic.produce=0 "  // otherwise it may only be pausing, which is another gap

@@ -7,9 +7,11 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
 
 func TestTheScreenHasThePlansSum(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	for _, c := range []struct {
 		settings string

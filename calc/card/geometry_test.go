@@ -217,6 +217,7 @@ func TestGeometryOfAFullInstance(t *testing.T) {
 }
 
 func TestGeometryOfSegmentsAtRisk(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const metadata = "&remote.storage.enable=true&local.retention.ms=2d&rlmm.config.remote.log.metadata.topic.retention.ms="
 	for _, fragment := range []string{

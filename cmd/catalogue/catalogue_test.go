@@ -107,6 +107,7 @@ func TestEncodings(t *testing.T) {
 
 // A heading that a parser looks for reads like any text. Where it has a name, only its use tells it apart.
 func TestNoMessageIsSearchedFor(t *testing.T) {
+	testsize.Slow(t)
 	sources, err := site.load("../..")
 	require.NoError(t, err)
 	messages, searched := map[string]bool{}, map[string]bool{}

@@ -54,7 +54,6 @@ type expectation struct {
 
 // caseResult is the result of one run.
 type caseResult struct {
-	dir  string
 	args []string
 	exit int
 	text string
@@ -98,19 +97,19 @@ func caseFile(t *testing.T, name, file string) string {
 	return filepath.Join(readCases(t, name)[0].extract(t), file)
 }
 
+// The cases change the working directory, so they run one at a time. A process for each would take longer.
 func TestRegressionCases(t *testing.T) {
-	t.Parallel()
 	for _, c := range readCases(t, "*/*") {
 		t.Run(c.name, func(t *testing.T) {
-			t.Parallel()
 			if c.Memory > 0 && !testsize.Full() {
 				t.Skip("it takes seconds to approach a memory limit")
 			}
 			dir := c.extract(t)
+			t.Chdir(dir)
 			if c.Repeat > 0 {
 				c.File = repeatLines(t, filepath.Join(dir, c.File), c.Repeat)
 			}
-			got := c.run(t, dir)
+			got := c.run(t)
 			for _, e := range c.Must {
 				assert.NoError(t, e.check(t, got), "partsize %s\n%s", strings.Join(got.args, " "), c.why)
 			}
@@ -132,25 +131,17 @@ func repeatLines(t *testing.T, name string, times int) string {
 	return path
 }
 
-func (c regressionCase) run(t *testing.T, dir string) caseResult {
-	got := caseResult{dir: dir}
+func (c regressionCase) run(t *testing.T) (got caseResult) {
 	for _, arg := range c.Args {
 		got.args = append(got.args, strings.ReplaceAll(arg, "{}", c.File))
 	}
-	var stdout, stderr bytes.Buffer
-	cmd := exec.Command("partsize", got.args...) // TestMain puts it in PATH
-	if c.Memory == 0 {
-		cmd.Stdout = &stdout
-	} else if runtime.GOOS == "linux" {
-		cmd = exec.Command("sh", append([]string{"-c", fmt.Sprintf(`ulimit -v %d && exec partsize "$@"`, c.Memory/1024), "sh"}, got.args...)...)
+	var out, messages string
+	if c.Memory > 0 && runtime.GOOS == "linux" {
+		got.exit, messages = runWithMemory(t, c.Memory, got.args)
+	} else {
+		got.exit, out, messages = runIn(t, got.args...)
 	}
-	cmd.Dir, cmd.Stderr = dir, &stderr
-	if err := cmd.Run(); err != nil {
-		require.ErrorAs(t, err, new(*exec.ExitError))
-	}
-	got.exit = cmd.ProcessState.ExitCode()
-	out := stdout.String()
-	got.text = out + stderr.String()
+	got.text = out + messages
 	if c.File != "" {
 		out, got.text = strings.ReplaceAll(out, c.File, "FILE"), strings.ReplaceAll(got.text, c.File, "FILE")
 	}
@@ -158,8 +149,15 @@ func (c regressionCase) run(t *testing.T, dir string) caseResult {
 	return got
 }
 
-func (o caseResult) again(t *testing.T, args []string) caseResult {
-	return regressionCase{Args: args}.run(t, o.dir)
+// runWithMemory runs a command in a process with a limited address space. TestMain puts partsize in PATH.
+func runWithMemory(t *testing.T, limit int64, args []string) (exit int, stderr string) {
+	var messages strings.Builder
+	cmd := exec.Command("sh", append([]string{"-c", fmt.Sprintf(`ulimit -v %d && exec partsize "$@"`, limit/1024), "sh"}, args...)...)
+	cmd.Stderr = &messages
+	if err := cmd.Run(); err != nil {
+		require.ErrorAs(t, err, new(*exec.ExitError))
+	}
+	return cmd.ProcessState.ExitCode(), messages.String()
 }
 
 // jsonAt returns the value at a path such as a.0.b, or nil. A | separates the keys where they contain dots, and
@@ -240,7 +238,7 @@ func (e expectation) check(t *testing.T, got caseResult) error {
 	case e.FixesHelp:
 		return checkFixes(t, got)
 	case e.SameAs != nil:
-		return checkSameFigures(got, got.again(t, e.SameAs))
+		return checkSameFigures(got, regressionCase{Args: e.SameAs}.run(t))
 	}
 	return errors.New("unknown expectation")
 }
@@ -278,7 +276,7 @@ func checkFixes(t *testing.T, got caseResult) error {
 		if len(listAt(finding, "try")) == 0 {
 			continue
 		}
-		after, title := got.again(t, args), jsonAt(finding, "title")
+		after, title := regressionCase{Args: args}.run(t), jsonAt(finding, "title")
 		if after.exit != 0 || slices.ContainsFunc(listAt(after.json, "findings"), func(f any) bool { return jsonAt(f, "title") == title }) {
 			return fmt.Errorf("%v does not fix %q (exit code %d)", args, title, after.exit)
 		}

@@ -50,7 +50,7 @@ func runIn(t testing.TB, args ...string) (exit int, stdout, stderr string) {
 	errs, err := os.Create(filepath.Join(dir, "err"))
 	require.NoError(t, err)
 	defer errs.Close()
-	exit = (&terminal{out: out, err: errs}).run(args)
+	exit = (&terminal{in: strings.NewReader(""), out: out, err: errs}).run(args)
 	text := func(f *os.File) string {
 		data, err := os.ReadFile(f.Name())
 		require.NoError(t, err)

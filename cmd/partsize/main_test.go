@@ -12,6 +12,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
 var update = flag.Bool("update", false, "rewrite the expected output in testdata; commit only what you can explain")
@@ -22,8 +24,16 @@ func TestMain(m *testing.M) {
 
 func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
-		Dir: "testdata", UpdateScripts: *update, RequireExplicitExec: true, ContinueOnError: true, Setup: traces,
+		Dir: "testdata", UpdateScripts: *update, RequireExplicitExec: true, ContinueOnError: true, Setup: traces, Condition: condition,
 	})
+}
+
+// condition evaluates [full], with which a script leaves slow commands to the full counts.
+func condition(name string) (bool, error) {
+	if name != "full" {
+		return false, errors.New("unknown condition")
+	}
+	return testsize.Full() || *update, nil
 }
 
 // traces puts a trace of Kafka 4.3.1 into a script's directory, the same with one size changed, and a snapshot.

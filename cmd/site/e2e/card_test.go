@@ -39,7 +39,7 @@ func (p *tab) makeInteractive(n int, urlPart string) *tab {
 
 // The dialog's default snippet costs at most 30 kB, and loads the program only on request.
 func TestCardLoadsOnRequest(t *testing.T) {
-	journey(t)
+	detail(t)
 	s := serve(t)
 	author := newTab(t).load(s.url + "#v=1&topic.produce=50MB/s&partitions=24&retention.ms=3d")
 	author.click("#share")

@@ -95,7 +95,7 @@ func TestAListingOfOnePartitionOpensItsLog(t *testing.T) {
 }
 
 func TestFromAScannedTopicToItsLogAndBack(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, runningLink)
 	p.drop("cluster.json", projectFile(t, exampleFile))
 	p.waitGone("#running-is-example")

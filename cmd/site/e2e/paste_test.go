@@ -54,7 +54,7 @@ func (p *tab) drop(files ...string) {
 }
 
 func TestPasteFillsTheForm(t *testing.T) {
-	journey(t)
+	detail(t)
 	p := visit(t, defaults)
 	p.paste("log.retention.hours=24\nlog.segment.bytes=104857600\nlog.retention.byts=5\n")
 	p.waitText("#paste-read", "log.retention.hours")

@@ -10,7 +10,7 @@ import (
 const startPage = "main.start"
 
 func TestStartPageIsCompleteWithoutTheProgram(t *testing.T) {
-	journey(t)
+	detail(t)
 	s, p := loading(t, "")
 	assert.Contains(t, p.text("#loop"), "for up to 4 d 5 h")
 	prerendered := eval[string](p, `$(".start").textContent`)

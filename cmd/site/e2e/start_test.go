@@ -21,7 +21,7 @@ const visibleContent = `$$("main :is(h2, h3, p, dt, dd, label, button, input, se
 
 // The prerendered page shows what the program draws, so nothing moves when the program starts.
 func TestPrerenderedPage(t *testing.T) {
-	journey(t)
+	detail(t)
 	for path, want := range map[string]string{"": newPlanDisk, "partition.html": "678 MiB", "embed/": "594 GiB"} {
 		s, p := loading(t, path)
 		assert.Contains(t, p.text("main"), want)

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -257,6 +258,7 @@ func logDirs(dir string, partitions []string) string {
 }
 
 func TestLargeIdleCluster(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	partitions, sum := make([]string, MaxClasses+10_000), 0.0
 	for i := range partitions {

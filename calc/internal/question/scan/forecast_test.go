@@ -16,6 +16,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
@@ -233,6 +234,7 @@ func TestUnknownIsNeverSafe(t *testing.T) {
 }
 
 func TestLargeClustersLoseLittleAccuracy(t *testing.T) {
+	testsize.Slow(t)
 	whole := newCluster(1, 1, 1000*TiB)
 	var apart int64
 	for i := range 40 {

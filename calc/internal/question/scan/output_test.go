@@ -48,6 +48,7 @@ func TestExample(t *testing.T) {
 }
 
 func TestTextFitsATerminal(t *testing.T) {
+	testsize.Slow(t)
 	long := example()
 	long.Topics[0].Name, long.Brokers[1].LogDirs[0].Path = strings.Repeat("orders.", 7), "/var/lib/kafka/data-0/kafka-log1"
 	for _, files := range [][]inventory.Source{{long.file()}, read(t, scanned), read(t, recorded+"*"), read(t, recorded+"ls-1.txt")} {
@@ -124,6 +125,7 @@ func answerAll(t *testing.T, data []byte) {
 }
 
 func TestExtremeNumbers(t *testing.T) {
+	testsize.Slow(t)
 	c := newCluster(2, 1, TiB).add(topic{name: "a", replicas: 2, rate: 1e5, age: 8 * day,
 		config: "retention.ms=1d segment.ms=1h retention.bytes=1TB file.delete.delay.ms=1s"})
 	c.add(topic{name: "b", rate: 1e5, age: day,

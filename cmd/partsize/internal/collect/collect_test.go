@@ -20,6 +20,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/twmb/franz-go/pkg/kversion"
 
+	"github.com/partsize/partsize/cmd/internal/testsize"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -261,6 +262,7 @@ func TestServiceThatHidesSizes(t *testing.T) {
 }
 
 func TestBrokerThatStopsAnsweringIsLeftAlone(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	f := newFake(t)
 	f.addTopic(t, "orders", 2, 10, time.Now())
