@@ -4,9 +4,9 @@
 #   make site          the static site, in dist/; PO=app/text/de.po builds it in that language
 #   make dist          release archives of the site and the CLI, with checksums, in build/release/
 #   make test-quick    the tests of what decides a status, a finding or a fix
-#   make test          the native tests and the browser journeys; PARTSIZE_TESTS=full adds what CI requires;
+#   make test          the main packages' tests and the browser journeys; PARTSIZE_TESTS=full adds what CI requires;
 #                      installs Node.js, npm and Chromium with apt-get if they are missing
-#   make test-native   the native tests only; needs nothing but Go
+#   make test-native   the native tests of all packages; needs nothing but Go
 #   make test-e2e      the browser tests only; RUN=TestName selects some
 #   make test-wasm     the engine's tests in WebAssembly
 #   make test-language check that a translated CLI gives the same statuses and figures
@@ -80,9 +80,17 @@ dist: site
 	rm -rf build/release
 	$(GORUN) ./cmd/dist -site $(OUT) -out build/release -version $(VERSION)
 
-# Each half leaves a core idle at times. With the full counts, they would slow each other down too much.
+# The CLI, the questions, the page's state and Kafka's traces. Compiling the other packages' tests would add minutes to a first run.
+MAIN_PACKAGES := ./cmd/partsize ./calc/answer ./app/... ./calc/internal/question/... ./calc/sim ./calc/trace ./calc/placement/trace
+PACKAGES      := ./...
+
+ifeq ($(PARTSIZE_TESTS),)
 test:
-	@$(MAKE) --no-print-directory $(if $(PARTSIZE_TESTS),,-j2) test-native test-e2e
+	@$(MAKE) --no-print-directory -j2 test-native test-e2e PACKAGES='$(MAIN_PACKAGES)'
+	@echo "make test-native tests the other packages too, and .ci/run adds the slow tests."
+else
+test: test-native test-e2e
+endif
 
 # Only this target draws new values for the property tests. Set RAPID_SEED to repeat a run.
 test-full:
@@ -97,7 +105,7 @@ test-quick:
 	@go $(TEST) $(QUICK) $(addprefix ./calc/internal/,question/why question/remedy question/fit question/solver question/diff input/scenario output/brief)
 
 test-native:
-	@echo "go $(TEST) ./..."; go $(TEST) $(QUICK) ./...
+	@echo "go $(TEST) $(PACKAGES)"; go $(TEST) $(QUICK) $(PACKAGES)
 
 # It builds the CLI in a second language, so only the full counts include it.
 test-language:
