@@ -5,7 +5,7 @@
 #   make dist          release archives of the site and the CLI, with checksums, in build/release/
 #   make test-quick    the tests of what decides a status, a finding or a fix
 #   make test          the main packages' tests and the browser journeys; PARTSIZE_TESTS=full adds what CI requires;
-#                      installs Node.js, npm and Chromium with apt-get if they are missing
+#                      installs Chromium, and for CI also Node.js and npm, with apt-get if they are missing
 #   make test-native   the native tests of all packages; needs nothing but Go
 #   make test-e2e      the browser tests only; RUN=TestName selects some
 #   make test-wasm     the engine's tests in WebAssembly
@@ -81,7 +81,7 @@ dist: site
 	$(GORUN) ./cmd/dist -site $(OUT) -out build/release -version $(VERSION)
 
 # The CLI, the questions, the page's state and Kafka's traces. Compiling the other packages' tests would add minutes to a first run.
-MAIN_PACKAGES := ./cmd/partsize ./calc/answer ./app/... ./calc/internal/question/... ./calc/sim ./calc/trace ./calc/placement/trace
+MAIN_PACKAGES := ./calc/trace ./calc/placement/trace ./cmd/partsize ./calc/answer ./app/... ./calc ./calc/sim ./calc/internal/question/...
 PACKAGES      := ./...
 
 ifeq ($(PARTSIZE_TESTS),)
@@ -122,7 +122,7 @@ test-wasm:
 
 test-e2e:
 	@if chromium=$$(.ci/need.sh chromium); then \
-	  $(MAKE) -s js-tools || [ -z "$$CI" ] || exit 1; \
+	  [ -z '$(PARTSIZE_TESTS)$(RUN)' ] || $(MAKE) -s js-tools || [ -z "$$CI" ] || exit 1; \
 	  [ "$(PARTSIZE_TESTS)" != exhaustive ] || .ci/need.sh webkit >/dev/null || [ -z "$$CI" ] || exit 1; \
 	  echo "cd $(E2E) && go $(TEST)"; \
 	  cd $(E2E) && CHROMIUM="$$chromium" go $(TEST) $(QUICK) -run '$(RUN)'; \

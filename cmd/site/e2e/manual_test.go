@@ -40,7 +40,7 @@ func TestManual(t *testing.T) {
 
 // The search works from a page in a subdirectory, and leads to a setting's row. The phone's navigation opens and closes.
 func TestManualSearchAndNavigation(t *testing.T) {
-	journey(t)
+	detail(t)
 	axe, s := axeSource(t), serve(t)
 	p := newTab(t).resize(1440, 900).navigate(s.url + "docs/json/size.html")
 	assert.NotContains(t, strings.Join(slices.Collect(maps.Keys(s.takeDownloads())), " "), "search-index")

@@ -140,7 +140,7 @@ func TestExtremeNumbers(t *testing.T) {
 	random := rand.New(rand.NewPCG(7, 8))
 	for _, data := range [][]byte{c.file().Data, listed.JSON()} {
 		numbers := regexp.MustCompile(`\b\d{2,}\b`).FindAllIndex(data, -1)
-		for range testsize.Pick(25, 100) {
+		for range 100 {
 			changed := data
 			for _, i := range slices.Backward(slices.Compact(slices.Sorted(slices.Values([]int{random.IntN(len(numbers)),
 				random.IntN(len(numbers))})))) {
