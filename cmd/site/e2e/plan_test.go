@@ -121,6 +121,16 @@ func TestSpreadsheetToALogAndBack(t *testing.T) {
 	}
 }
 
+// Typed text is rendered with its answer, so the fixes for the previous input are still enabled on screen.
+func TestAFixForEarlierInputIsIgnored(t *testing.T) {
+	detail(t)
+	p := visit(t, clusterLink)
+	p.waitFor(refused)
+	p.run(`setValue($("[data-column='topic.produce'] input"), "900MB/s"); $("#findings [data-key=disk]").click()`)
+	p.waitLink("900MB", "disk=6TB")
+	assert.Equal(t, "2TB", p.value(field("disk")), "each of three disks")
+}
+
 func TestFixAndItsUndo(t *testing.T) {
 	journey(t)
 	const balance, enlarge = "#findings [data-key=placement]", "#findings [data-key=disk]"
