@@ -22,7 +22,11 @@ func TestGuardsOfALowerLocalRetention(t *testing.T) {
 		g.partition.LocalStart, g.partition.LastTiered = &g.partition.Readings[2].Start, new(g.partition.Readings[2].End-1)
 		return g
 	}, func(t *testing.T, g *guarded) bool { return len(g.ask(t, 10*GiB).Free) > 0 }, obstacles{
-		"uploads disabled":   withConfig("remote.log.copy.disable", "true"),
+		"uploads disabled": withConfig("remote.log.copy.disable", "true"),
+		"unknown local retention": func(g *guarded) {
+			g.topic.Config["local.retention.ms"] = "604800000"
+			withUnknown("local.retention.ms")(g)
+		},
 		"uploads are behind": func(g *guarded) { *g.partition.LastTiered /= 2 },
 	})
 }

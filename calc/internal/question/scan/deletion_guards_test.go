@@ -104,16 +104,21 @@ func purged(g *guarded) {
 	g.partition.Readings[0].Start -= 1000
 }
 
+var withNothingToFree = obstacles{
+	"future replica":     func(g *guarded) { g.partition.Logs[0].Future = true },
+	"no longer assigned": func(g *guarded) { g.partition.Replicas = []int32{2} },
+	"empty":              func(g *guarded) { g.partition.Logs[0].Bytes = 0 },
+}
+
+func offersACommand(t *testing.T, g *guarded) bool {
+	return slices.ContainsFunc(g.ask(t, 10*GiB).Free, func(o scan.Option) bool { return len(o.Commands) > 0 })
+}
+
 func TestGuardsOfALowerRetention(t *testing.T) {
-	checkGuards(t, runningTopic, func(t *testing.T, g *guarded) bool {
-		return slices.ContainsFunc(g.ask(t, 10*GiB).Free, func(o scan.Option) bool { return len(o.Commands) > 0 })
-	}, againstAnyLoss, obstacles{
+	checkGuards(t, runningTopic, offersACommand, againstAnyLoss, withNothingToFree, obstacles{
 		"unknown retention":    withUnknown("retention.ms"),
 		"purged":               purged,
 		"files of the cleaner": func(g *guarded) { g.partition.Logs[0].CleanerBytes = new(calc.MiB) },
-		"future replica":       func(g *guarded) { g.partition.Logs[0].Future = true },
-		"no longer assigned":   func(g *guarded) { g.partition.Replicas = []int32{2} },
-		"empty":                func(g *guarded) { g.partition.Logs[0].Bytes = 0 },
 		"nothing uploaded":     withConfig("remote.storage.enable", "true"),
 		"uploads disabled": func(g *guarded) {
 			g.topic.Config = map[string]string{"remote.storage.enable": "true", "remote.log.copy.disable": "true"}
@@ -131,6 +136,24 @@ func TestGuardsOfALowerRetention(t *testing.T) {
 			withShortenedListing(g)
 			g.capacity = 0
 		},
+	})
+}
+
+// A topic is a candidate only if a lower retention would shrink one of its replicas here. The notes name the rejected candidates.
+func TestGuardsOfACandidate(t *testing.T) {
+	checkGuards(t, runningTopic, func(t *testing.T, g *guarded) bool {
+		withUnknown("retention.ms")(g)
+		return strings.Contains(strings.Join(g.ask(t, 10*GiB).Target.Notes, " "), g.topic.Name)
+	}, withNothingToFree)
+}
+
+// A move deletes the replica that it leaves.
+func TestGuardsOfAMove(t *testing.T) {
+	checkGuards(t, func() *guarded {
+		return guard(newCluster(2, 1, TiB).add(topic{name: "orders", rate: 1e5, age: 7 * day, config: "cleanup.policy=compact"}))
+	}, offersACommand, obstacles{
+		"unknown assignment": func(g *guarded) { g.partition.Replicas = nil },
+		"no leader":          func(g *guarded) { g.partition.Leader = new(int32(snapshot.None)) },
 	})
 }
 
@@ -183,6 +206,7 @@ func TestGuardsOfRemovingAFollower(t *testing.T) {
 			g.topic.Config["min.insync.replicas"] = "2"
 		},
 		"no longer assigned": func(g *guarded) { g.partition.Replicas = []int32{2} },
+		"unknown assignment": func(g *guarded) { g.partition.Replicas = nil },
 		"being reassigned":   func(g *guarded) { g.partition.Adding = []int32{2} },
 		"being moved":        func(g *guarded) { g.partition.Logs[0].Future = true },
 		"unknown leader":     func(g *guarded) { g.partition.Leader = nil },
@@ -202,4 +226,27 @@ func TestGuardsOfRemovingAFollower(t *testing.T) {
 			g.files[0] = withLines(g.files[0], "/data/a/__consumer_offsets-0.0123abcd-stray", map[string]calc.Bytes{"00000000000000000000.log": 4096})
 		},
 	})
+}
+
+// A snapshot can hold logs that no listing shows.
+func TestGuardsOfALogInASnapshot(t *testing.T) {
+	for step, config := range map[string]string{string(scan.StepRemoveReplicas): "", string(scan.StepDeleteSegments): needsBoth} {
+		start := func() *guarded {
+			c, _ := failedCluster(2, 1, config)
+			c.capacity = 0 // only this log directory has one
+			c.Brokers[0].LogDirs = []snapshot.LogDir{{Path: "/data/a", Listed: true, Total: new(calc.Bytes(9e9 + 389_120)), Usable: new(calc.Bytes(389_120))}}
+			g, log := guard(c), snapshot.Log{Broker: 1, Bytes: 9e9}
+			for i := range calc.Offset(9) {
+				log.Segments = append(log.Segments, snapshot.Segment{Base: 1_000_000 * (i + 1), Bytes: 1e9})
+			}
+			g.partition.Logs = slices.Insert(g.partition.Logs, 0, log)
+			return g
+		}
+		t.Run(step, func(t *testing.T) {
+			checkGuards(t, start, func(t *testing.T, g *guarded) bool { return strings.Contains(kinds(g.ask(t, 1.5e9)), step) }, obstacles{
+				"future replica":      func(g *guarded) { g.partition.Logs[0].Future = true },
+				"segments not listed": func(g *guarded) { g.partition.Logs[0].Segments = nil },
+			})
+		})
+	}
 }
