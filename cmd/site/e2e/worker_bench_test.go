@@ -43,7 +43,7 @@ func BenchmarkWorker(b *testing.B) {
 			milliseconds := func(panel string) float64 {
 				before := workerTime(p)
 				response := evalBody[string](p, `return new Promise((done) => {
-					measured.onmessage = ({data}) => JSON.parse(data).Progress || done(data);
+					measured.onmessage = ({data}) => JSON.parse(data.split("\n")[0]).Progress || done(data);
 					measured.postMessage(`+quote(diskRequest(b, panel, c.brokers, rows))+`);
 				})`)
 				require.Contains(b, response, `"Cases":[`)

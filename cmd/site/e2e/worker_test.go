@@ -42,7 +42,7 @@ const trackWorkers = `
 			const send = (data) => this.dispatchEvent(new MessageEvent("message", {data}));
 			this.addEventListener("message", (e) => {
 				if (!window.paused || !e.isTrusted || e.data === "ready") return;
-				const {Seq, Progress, Canceled} = JSON.parse(e.data);
+				const {Seq, Progress, Canceled} = JSON.parse(e.data.split("\n")[0]);
 				if (Progress || Canceled) return;
 				e.stopImmediatePropagation();
 				const deliver = (canceled) => send(canceled ? JSON.stringify({Seq, Canceled: true}) : e.data);
