@@ -121,6 +121,17 @@ func TestSpreadsheetToALogAndBack(t *testing.T) {
 	}
 }
 
+func TestAnOutdatedHeadlineFades(t *testing.T) {
+	detail(t)
+	const colour = `getComputedStyle($("#sentence .title b")).color`
+	p := visit(t, planLink)
+	p.waitText("#sentence", newPlanDisk)
+	p.wait(`document.getAnimations().length === 0`)
+	current := eval[string](p, colour)
+	p.set(field("retention.ms"), "4dq")
+	p.wait(colour + " !== " + quote(current))
+}
+
 // Typed text is rendered with its answer, so the fixes for the previous input are still enabled on screen.
 func TestAFixForEarlierInputIsIgnored(t *testing.T) {
 	detail(t)
