@@ -193,7 +193,11 @@ func (t *Timeline) play(last time.Time) {
 		}
 	}
 	if browser.ReducedMotion() {
-		p.Debounce(actPlay, time.Second, func() { t.step(1, advance) })
+		p.Debounce(actPlay, time.Second, func() {
+			if t.playing { // after a pause, it would replace a step of the user
+				t.step(1, advance)
+			}
+		})
 		return
 	}
 	p.Debounce(actPlay, frame, func() {

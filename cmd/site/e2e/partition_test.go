@@ -103,6 +103,7 @@ func TestPlayOfAnEmbeddedChart(t *testing.T) {
 	p := visit(t, "embed/"+fourHours+"&view=chart")
 	for _, motion := range []string{"no-preference", "reduce"} {
 		p.media("prefers-reduced-motion", motion)
+		p.set("#at", eval[string](p, `String((+$("#at").min + +$("#at").max) / 2)`)) // near the end, playing could stop by itself before the key does
 		before := p.text("#clock")
 		p.click("#play")
 		p.until(`$("#play[aria-pressed=true]") && textOf("#clock") !== ` + quote(before))
