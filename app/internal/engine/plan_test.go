@@ -69,6 +69,12 @@ func TestPlanExamples(t *testing.T) {
 	}
 }
 
+func TestRowsAreRankedFromTheLargest(t *testing.T) {
+	t.Parallel()
+	const topics = "brokers=3&topic.produce=2MB/s&retention.ms=1d&more.topics=small,1,1,1MB/s,,retention.ms=1d;long,1,1,1MB/s,,retention.ms=5d"
+	assert.Equal(t, []int{2, 0, 1}, open(t, "view=sizing&"+topics).plan().Ranking)
+}
+
 func TestSolutionFits(t *testing.T) {
 	t.Parallel()
 	const second = "&more.topics=b,12,3,10MB/s,,"

@@ -220,6 +220,7 @@ func TestTopicsAreAddedAndRemoved(t *testing.T) {
 	p.press("2MB/s")
 	p.click("[data-topic=topic-2] [aria-expanded]")
 	p.set(cell(1, "cleanup.policy"), "compact")
+	p.waitText("#notices [data-act=go]", "topic-2")
 	p.click("#notices [data-act=go]")
 	p.waitFocus(cell(1, "topic.keys"))
 	p.press("100000")
@@ -227,6 +228,9 @@ func TestTopicsAreAddedAndRemoved(t *testing.T) {
 	p.typeOver(cell(1, "overrides"), "record.key=16")
 	p.waitLink("record.key%3D16")
 	p.assertStillTyping("record.key=16")
+	p.click("[data-topic=topic-2] [aria-expanded]")
+	p.waitText("[data-topic=topic-2] .row-note", "record.key=16") // a closed row still shows what takes part in the answer
+	p.click("[data-topic=topic-2] [aria-expanded]")
 	p.click("[data-act=remove-topic]")
 	p.waitText("#sentence", newPlanDisk)
 }

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/store"
@@ -35,7 +36,7 @@ func (v *View) problemNotices() (notices []view.Notice) {
 	for _, problem := range v.problems[:min(len(v.problems), most)] {
 		n := view.Noticef(view.Error, "%s", problem.Text)
 		if problem.Field != "" {
-			n = n.With(view.Action{Label: "Go to the field", Act: view.ActGo, Key: problem.Field})
+			n = n.With(v.goToField(problem.Field))
 		}
 		notices = append(notices, n)
 	}
@@ -46,6 +47,15 @@ func (v *View) problemNotices() (notices []view.Notice) {
 		notices[0].Text = append(notices[0].Text, view.Plain(" The answer shown is for the last valid input.")...)
 	}
 	return notices
+}
+
+// goToField returns the button that leads to a field. Among several topics, it names the one that has the field.
+func (v *View) goToField(field string) view.Action {
+	action := view.Action{Label: "Go to the field", Act: view.ActGo, Key: field}
+	if row, _ := view.ParseField(field); row != view.ClusterRow && row < len(v.plan.Topics) && len(v.plan.Topics) > 1 {
+		action.Label = fmt.Sprintf("Go to the field of %s", view.Clip(v.plan.Topics[row].Label()))
+	}
+	return action
 }
 
 // stepNotices explains why a scheduled log directory stays empty.
