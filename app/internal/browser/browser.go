@@ -41,6 +41,12 @@ func ReplaceFragment(fragment string) {
 	history.Call("replaceState", history.Get("state"), "", address)
 }
 
+// IsReload reports whether the page was loaded by a reload.
+func IsReload() bool {
+	navigation := app.Window().Get("performance").Call("getEntriesByType", "navigation").Index(0)
+	return navigation.Truthy() && Text(navigation.Get("type")) == "reload"
+}
+
 // SiteURL returns the address of the page's directory, with a trailing slash.
 func SiteURL() string {
 	path := Text(location().Get("pathname"))

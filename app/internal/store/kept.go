@@ -26,6 +26,7 @@ const (
 	sessionPlan      = "partsize.plan"      // the plan of this browser tab
 	sessionPartition = "partsize.partition" // the link of its Partition view
 	sessionPin       = "partsize.pin"       // its pinned answer, as a [storedPin]
+	sessionAddress   = "partsize.address"   // the fragment of what it showed when the page was left
 )
 
 const maxKept = 5
@@ -157,6 +158,19 @@ func (s *Store) Keep() {
 			s.Kept = slices.Delete(s.Kept, i, i+1)
 		}
 	}
+}
+
+// KeepLastAddress stores a fragment for the next load of the page in this browser tab.
+func (s *Store) KeepLastAddress(fragment string) {
+	if s.session != nil {
+		s.session.Set(sessionAddress, fragment)
+	}
+}
+
+// TakeLastAddress removes and returns the fragment of [Store.KeepLastAddress], or "".
+func (s *Store) TakeLastAddress() string {
+	defer s.session.Remove(sessionAddress)
+	return s.session.Get(sessionAddress)
 }
 
 // SavePlan returns the file of the plan, which then counts as saved.

@@ -102,6 +102,22 @@ func TestComingBackToAPlan(t *testing.T) {
 	second.waitGone("#paste[open]")
 }
 
+func TestAReloadRightAfterAKeyKeepsIt(t *testing.T) {
+	detail(t)
+	for link, key := range map[string]string{planLink + "&brokers=6": "brokers", defaults: "partitions"} {
+		p := visit(t, link)
+		p.run(`window.isFirstVisit = true; setValue($(` + quote(p.reveal(field(key))) + `), "17"); location.reload()`)
+		p.until(`!window.isFirstVisit`)
+		assert.Equal(t, "17", p.ready().value(field(key)))
+		p.waitLink(key + "=17")
+
+		// A link that is opened anew means what it says.
+		p.run(`window.isFirstVisit = true; setValue($(` + quote(field(key)) + `), "18"); location.href = "?again" + location.hash`)
+		p.until(`!window.isFirstVisit`)
+		assert.Equal(t, "17", p.ready().value(field(key)))
+	}
+}
+
 func TestStorageThatIsFullOrDenied(t *testing.T) {
 	detail(t)
 	for _, script := range []string{

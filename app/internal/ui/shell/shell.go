@@ -4,6 +4,7 @@ package shell
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
@@ -91,6 +92,10 @@ func New(s *store.Store, dispatch func(func()), fragment string, embedded bool) 
 		browser.SetBusy(true) // until the first call of Rendered
 		if s.Recent = browser.RecentLinks(); !embedded {
 			s.UseStorage(browser.LocalStorage, browser.SessionStorage)
+			if last := s.TakeLastAddress(); last != "" && browser.IsReload() {
+				browser.ReplaceFragment(last)
+				fragment = browser.Fragment()
+			}
 		}
 		for _, id := range browser.OpenElements() { // opened in the prerendered page
 			sh.SetOpen(id, true)
@@ -116,11 +121,21 @@ func (sh *Shell) Mount() {
 	}))
 	listen("storage", func(app.Event) { sh.StorageChanged() })
 	// The browser does not wait for a dispatched function before it prints or closes the page. go-app's goroutine is idle then.
-	keep := func(app.Event) { sh.Keep() }
-	sh.stop = append(sh.stop, browser.Listen("pagehide", keep), browser.Listen("visibilitychange", keep), browser.Listen("beforeunload", sh.confirmLeaving),
+	sh.stop = append(sh.stop, browser.Listen("pagehide", sh.leave), browser.Listen("beforeunload", sh.confirmLeaving),
+		browser.Listen("visibilitychange", func(app.Event) { sh.Keep() }),
 		browser.Listen("beforeprint", func(app.Event) { sh.tab(link.SizingView).View.(*plan.View).BeforePrint() }))
 	listen("toggle", sh.onToggle)
 	listen("close", sh.onToggle)
+}
+
+// leave stores the input and its address. A reload may have read the address bar before the last key reached it.
+func (sh *Shell) leave(app.Event) {
+	sh.Keep()
+	address := strings.TrimPrefix(browser.Fragment(), "#")
+	if sh.Edited {
+		address = sh.Address()
+	}
+	sh.KeepLastAddress(address)
 }
 
 // confirmLeaving makes the browser ask before it discards a plan.
