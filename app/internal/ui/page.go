@@ -77,16 +77,27 @@ type Page struct {
 	timers      map[string]int // the generation of each running timer
 	generation  int
 	postponed   bool // see RenderWithAnswer
+	dispatched  int  // functions that Dispatch has not run yet
 }
 
 // NewPage returns a page for a store.
 func NewPage(s *store.Store, dispatch func(func())) *Page {
 	p := &Page{
-		Store: s, Dispatch: dispatch, Quietly: dispatch, open: map[string]bool{}, openedFor: map[string]bool{}, timers: map[string]int{},
+		Store: s, Quietly: dispatch, open: map[string]bool{}, openedFor: map[string]bool{}, timers: map[string]int{},
 	}
 	p.Timeline.page = p
+	p.Dispatch = func(f func()) {
+		p.dispatched++
+		dispatch(func() {
+			p.dispatched--
+			f()
+		})
+	}
 	return p
 }
+
+// IsRenderDue reports whether [Page.Dispatch] has asked for another render.
+func (p *Page) IsRenderDue() bool { return p.dispatched > 0 }
 
 // OpenPlan is [store.Store.OpenPlan] with a new entry in the browser's history.
 func (p *Page) OpenPlan(plan view.Document) { p.Visit(func() { p.Store.OpenPlan(plan) }) }

@@ -48,6 +48,19 @@ func TestThePictureIsTheEnteredLog(t *testing.T) {
 	assert.Zero(t, p.count(".log-row"))
 }
 
+// The first render has a row for each of three widths, and the next one has only the measured width.
+func TestThePageIsBusyUntilItsLogIsMeasured(t *testing.T) {
+	detail(t)
+	p := newTab(t).beforeLoad(`window.rowsWhenIdle = [];
+		new MutationObserver(() => {
+			if (` + idle + `) rowsWhenIdle.push(document.querySelectorAll("#log-today .log-row").length);
+		}).observe(document, {subtree: true, attributeFilter: ["data-busy"]})`)
+	p.load(siteURL() + planLink).run(`rowsWhenIdle = []`)
+	p.follow(measuredLink)
+	p.wait(`rowsWhenIdle.includes(1)`)
+	assert.Equal(t, []int{1}, eval[[]int](p, `[...new Set(rowsWhenIdle)]`))
+}
+
 func TestAnExampleLeavesNothingBehind(t *testing.T) {
 	detail(t)
 	p := visit(t, quietLink)

@@ -316,7 +316,7 @@ func (sh *Shell) keepInput() {
 }
 
 func (sh *Shell) reportBusy() {
-	busy := sh.Busy() || sh.Edited || sh.paste.Loading() || sh.Waiting(ui.CursorTimer)
+	busy := sh.Busy() || sh.IsRenderDue() || sh.Edited || sh.paste.Loading() || sh.Waiting(ui.CursorTimer)
 	if !busy {
 		sh.fallback = ""
 	}
