@@ -46,6 +46,10 @@ type sawtooth struct {
 	// The peak is known from a time on, as soon as the batches on disk have reached a size.
 	knownFrom calc.Millis
 	knownAt   calc.Bytes
+
+	// If segments expire before they are uploaded, the peak needs a roll, an upload and a retention check to coincide.
+	// That is so rare that the peak still rises after mostCycles.
+	awaitsUpload bool
 }
 
 // sawtoothOf returns nil unless a log is constant, and settles within its horizon.
@@ -70,6 +74,7 @@ func sawtoothOf(s calc.Scenario, settles calc.Millis) *sawtooth {
 	check := s.Broker().RetentionCheckInterval
 	w.cycle = max(rolls, check)
 	w.tooth, w.size, w.knownAt = s.MostBytes(w.cycle), worst.OnDisk, worst.OnDisk-worst.OnDisk/nearWorstCase
+	w.awaitsUpload = slices.ContainsFunc(worst.Terms, func(t calc.Term) bool { return slices.Contains(t.Keys, "remote.upload.rate") })
 	if w.period > 0 {
 		retention, _ := log.LocalRetention()
 		window := max(retention, 0)%w.period + limit.Window(log, check)
@@ -189,6 +194,8 @@ func (r *runner) surveyConstant(c *class, spent *calc.Timeline) *calc.Timeline {
 	latest := min(r.horizon, intmath.Add(earliest, calc.Millis(intmath.Mul(mostCycles, int64(w.cycle)))))
 	if w.period > 0 { // only the cycles in its busiest hours can raise the peak
 		latest = min(s.Horizon(), earliest+mostPeriods*w.period)
+	} else if w.awaitsUpload {
+		latest = r.horizon
 	}
 	enough := func(now calc.Millis, peak *sim.Usage) bool {
 		return c.stops && now >= earliest && (peak.Log+peak.AwaitingLog >= w.knownAt || now >= latest)

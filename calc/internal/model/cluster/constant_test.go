@@ -110,6 +110,15 @@ func TestACompactedLogWithADailyPatternPeaksLate(t *testing.T) {
 	assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic, large, daily))
 }
 
+func TestALogThatAwaitsItsUploadsPeaksLate(t *testing.T) {
+	t.Parallel()
+	for _, local := range []string{`"local.retention.ms":"1s"`, `"local.retention.bytes":"1MB"`} {
+		tiered := `{"name":"tiered","partitions":12,"produce":"7536000B/s","settings":{"remote.storage.enable":"true",
+			"retention.ms":"-1","segment.bytes":"256MiB",` + local + `}}`
+		assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic, tiered))
+	}
+}
+
 func TestALongRetentionDoesNotFlattenQuietTopics(t *testing.T) {
 	t.Parallel()
 	topics := []string{busyTopic, `{"name":"year","produce":"1B/s","settings":{"retention.ms":"365d"}}`}
