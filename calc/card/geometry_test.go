@@ -46,7 +46,8 @@ func frameAt(p *card.Player, at calc.Millis) card.Frame {
 
 // geometry is what a row's SVG shows. Positions are pixels from its right edge, which is now.
 type geometry struct {
-	line, oldest float64 // line is 0 if it is not drawn
+	hasLine      bool
+	line, oldest float64
 	amber        [2]float64
 	ticks        map[calc.Millis]float64
 	text         string
@@ -75,7 +76,7 @@ func measure(t require.TestingT, svg string) geometry {
 		}
 		switch class := path[1]; {
 		case class == "retention-line":
-			g.line = xs[0]
+			g.hasLine, g.line = true, xs[0]
 		case class == "is-past no-edge":
 			g.amber = [2]float64{min(g.amber[0], slices.Min(xs)), max(g.amber[1], slices.Max(xs))}
 		case strings.HasSuffix(class, "only-edge"):
@@ -113,7 +114,7 @@ func (g *geometry) checkAge(t require.TestingT, position float64, age calc.Milli
 // checkAmber checks that exactly the files beyond the line are amber.
 func (g *geometry) checkAmber(t require.TestingT) {
 	const corner = 7 // the gap between two files, and the folded corner of one
-	if g.line == 0 || g.line >= g.oldest+corner {
+	if !g.hasLine || g.line >= g.oldest+corner {
 		require.Zero(t, g.amber[1])
 	} else if g.line < g.oldest-corner {
 		require.InDelta(t, g.line, g.amber[0], corner)
@@ -141,8 +142,8 @@ func TestDrawnGeometry(t *testing.T) {
 		require.InEpsilon(t, size, firstSize(t, f.Total.String()), .01)
 		today.checkAge(t, today.oldest, age)
 		for limit, g := range map[calc.Millis]*geometry{tried: &try, retention: &today} {
-			require.True(t, g.line > 0 || limit >= age, "the line of %s is missing", limit)
-			if g.line > 0 {
+			require.True(t, g.hasLine || limit >= age, "the line of %s is missing", limit)
+			if g.hasLine {
 				today.checkAge(t, g.line, limit)
 			}
 			if limit < age && len(today.ticks) > 2 { // a folded row has two at most
@@ -159,6 +160,15 @@ func TestDrawnGeometry(t *testing.T) {
 		require.Equal(t, "now", f.Clock)
 		require.Contains(t, f.Total.String(), " old")
 	})
+}
+
+func TestALineAtTheRightEdgeIsDrawn(t *testing.T) {
+	t.Parallel()
+	f := frameAt(play(t, "horizon=12d&oldest.record=55h&retention.ms=1h&partition.size=10MB&produce=20kB/s", "retention.ms=45h"), -1)
+	today := measure(t, f.Row)
+	assert.True(t, today.hasLine)
+	assert.Zero(t, today.line)
+	assert.Contains(t, today.text, "9.36 MiB past retention")
 }
 
 // asked returns the answer for a link's topic, and a player for the same run.
