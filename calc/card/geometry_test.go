@@ -168,7 +168,7 @@ func TestALineAtTheRightEdgeIsDrawn(t *testing.T) {
 	today := measure(t, f.Row)
 	assert.True(t, today.hasLine)
 	assert.Zero(t, today.line)
-	assert.Contains(t, today.text, "9.36 MiB past retention")
+	assert.Contains(t, today.text, "9.82 MB past retention")
 }
 
 // asked returns the answer for a link's topic, and a player for the same run.
