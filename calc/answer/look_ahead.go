@@ -56,19 +56,46 @@ func (j *job) lookAhead(q Question, a *Answer) (*job, *Answer) {
 	return j, a
 }
 
-// horizonOfOverflow returns the horizon at which a [Cluster] question finds a disk above its limit. It returns 0 if that
-// question finds none, or does not look beyond a scan.
-func (j *job) horizonOfOverflow() calc.Millis {
+// outlook is what a [Cluster] question finds when it looks ahead.
+type outlook struct {
+	*Answer             // nil if that question fails
+	horizon calc.Millis // 0 unless it simulates more than a scan does
+}
+
+func (j *job) outlook() outlook {
 	fits := Cluster{AnswerOnly: true}
 	a, err := fits.ask(j)
 	if err != nil {
-		return 0
+		return outlook{}
 	}
 	j, a = j.lookAhead(fits, a)
-	if brief.Limit(a.disks.Goals.UsageLimit()).Status(a.disks.Worst.Peak, a.disks.Worst.Size) == brief.OK {
-		return 0
+	return outlook{a, j.in.SnapshotHorizon}
+}
+
+// overflows reports whether the simulation finds a disk above its limit after the horizon of a scan.
+func (o outlook) overflows() bool {
+	return o.horizon > 0 && brief.Limit(o.disks.Goals.UsageLimit()).Status(o.disks.Worst.Peak, o.disks.Worst.Size) != brief.OK
+}
+
+// addOutlook keeps an answer from giving an all-clear for a time that it could not simulate.
+func (a *Answer) addOutlook(o outlook) {
+	draft := a.draft
+	if o.Answer == nil || draft == nil {
+		return
 	}
-	return j.in.SnapshotHorizon
+	a.draft = func() brief.Draft {
+		d := draft()
+		fact, leads := o.projected(d.Words())
+		if o.overflows() {
+			own := o.draft()
+			fact, leads = own.Answer().Headline.Fact, true
+		}
+		if leads {
+			d.Add(brief.Entry{Rank: brief.Risk, Status: brief.Tight, Headline: brief.Finding{Fact: fact}})
+			d.Add(brief.Entry{Rank: brief.Failure, Clause: d.Words().Say("this check ends before the disks fill up")})
+		}
+		return d
+	}
 }
 
 // lookAheadOfTopic is [job.lookAhead] for a question about one topic, whose disks the other topics may fill too. judged is the
@@ -86,11 +113,19 @@ func (j *job) lookAheadOfTopic(q Question, a *Answer, judged *Scenario) (*job, *
 		}
 		in.Selected = ""
 	})
-	horizon := (&job{j.ctx, whole}).horizonOfOverflow()
-	if horizon == 0 {
-		return j, a
+	o := (&job{j.ctx, whole}).outlook()
+	return j.askIfOverflows(q, a, o, o.horizon)
+}
+
+// askIfOverflows is [job.askUntil] if a disk passes its limit. If the answer stays the same, it says what becomes of the disks.
+func (j *job) askIfOverflows(q Question, a *Answer, o outlook, horizon calc.Millis) (*job, *Answer) {
+	if o.overflows() {
+		if longer, later := j.askUntil(q, a, horizon); later != a {
+			return longer, later
+		}
 	}
-	return j.askUntil(q, a, horizon)
+	a.addOutlook(o)
+	return j, a
 }
 
 // askUntil returns the job and the answer for a longer horizon. If that has too many events, it returns j and a.
@@ -105,22 +140,19 @@ func (j *job) askUntil(q Question, a *Answer, horizon calc.Millis) (*job, *Answe
 
 // lookAheadAt is [job.lookAhead] for a service, which is checked for as long as its brokers' disks.
 func (j *job) lookAheadAt(q Service, a *Answer) (*job, *Answer) {
-	if q.ID == "all" && j.in.Given("horizon") == nil && j.horizonOfOverflow() > 0 { // each service fills its disks at another time
-		return j.askUntil(q, a, plannedTime)
+	if q.ID == "all" && j.in.Given("horizon") == nil { // each service fills its disks at another time
+		return j.askIfOverflows(q, a, j.outlook(), plannedTime)
 	}
 	r := &a.Instance.Request
 	if a.Status == Fails || r.Service == nil || r.Limits().Scope != provider.BrokerStorage || r.Service.AlwaysTiered || j.in.Given("horizon") != nil {
 		return j, a
 	}
-	disks, fits := &job{j.ctx, j.edited(func(in *scenario.Input) { in.ServiceID = r.Service.ID })}, Cluster{AnswerOnly: true}
-	filled, err := fits.ask(disks)
-	if err != nil {
+	filled := (&job{j.ctx, j.edited(func(in *scenario.Input) { in.ServiceID = r.Service.ID })}).outlook()
+	if filled.horizon == 0 {
+		a.addOutlook(filled)
 		return j, a
 	}
-	if disks, filled = disks.lookAhead(fits, filled); disks.in.SnapshotHorizon == 0 {
-		return j, a
-	}
-	horizons := []calc.Millis{disks.in.SnapshotHorizon}
+	horizons := []calc.Millis{filled.horizon}
 	if filled.Status == Fails && horizons[0] < plannedTime { // a service may join the disks of a broker, which then last longer
 		horizons = append(horizons, plannedTime)
 	}
@@ -128,9 +160,13 @@ func (j *job) lookAheadAt(q Service, a *Answer) (*job, *Answer) {
 		longer := &job{j.ctx, j.With(nil, calc.Pair{Key: "horizon", Value: horizon.Text()})}
 		later, err := q.ask(longer)
 		if err != nil {
+			a.addOutlook(filled)
 			break
 		}
 		if j, a = longer, later; a.Status != Fails {
+			if !filled.overflows() { // it may still project one
+				a.addOutlook(filled)
+			}
 			continue
 		}
 		draft := a.draft
@@ -157,21 +193,26 @@ func (a *Answer) project(r *cluster.Result) cluster.Projection {
 	})
 }
 
-// addProjection says when the first disk is full, if that is after the horizon.
-func (a *Answer) addProjection(d *brief.Draft) {
+// projected says when the first disk is full, if that is after the horizon. Otherwise fact is nil. It leads the answer if that
+// time should have been simulated.
+func (a *Answer) projected(words brief.Words) (fact brief.Part, leads bool) {
 	r, isCluster := a.Detail.(*cluster.Result)
 	if !isCluster || a.Status == Fails || r.Growing == nil {
-		return
+		return nil, false
 	}
 	p := a.project(r)
 	if p.Full > usage.LongestFill {
-		return
+		return nil, false
 	}
-	disk := brief.LogDir{Broker: p.Dir.Broker, Path: p.Dir.Path}.Phrase(d.Words())
+	disk := brief.LogDir{Broker: p.Dir.Broker, Path: p.Dir.Path}.Phrase(words)
 	text := fmt.Sprintf("If the growth of %s continues, %s is full in about %s.", cluster.TopicList(r.Growing), disk, brief.Outgrown{At: p.Full}.Text(p.Full))
-	entry := brief.Entry{Rank: brief.Risk, Says: brief.Text(text)}
-	if p.Full <= plannedTime && cluster.HorizonAssumed(a.disks.Description()) { // it could not be simulated
-		entry = brief.Entry{Rank: brief.Risk, Status: brief.Tight, Headline: brief.Finding{Fact: entry.Says}}
+	return brief.Text(text), p.Full <= plannedTime && cluster.HorizonAssumed(a.disks.Description())
+}
+
+func (a *Answer) addProjection(d *brief.Draft) {
+	if fact, leads := a.projected(d.Words()); leads {
+		d.Add(brief.Entry{Rank: brief.Risk, Status: brief.Tight, Headline: brief.Finding{Fact: fact}})
+	} else if fact != nil {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: fact})
 	}
-	d.Add(entry)
 }

@@ -50,3 +50,22 @@ func TestAllServicesLookAsFarAheadAsOne(t *testing.T) {
 	assert.Equal(t, answer.Fails, ask(t, s, answer.Service{ID: "strimzi"}).Status)
 	assert.Regexp(t, "^5 of ", ask(t, s, answer.Service{ID: "all", FirstScreen: true}).Brief().Headline)
 }
+
+// With segments of 1 MiB, audit has too many events to simulate until the disk is full.
+func TestNoAllClearBeyondTheSimulatedTime(t *testing.T) {
+	testsize.Slow(t)
+	t.Parallel()
+	const small, later = "disk=12TiB audit:segment.bytes=1MiB", "/data/a on broker 2 is full in about 49.days; this check ends before"
+	topic, all, audit := exampleCluster(t, "orders", small), exampleCluster(t, "", small), exampleCluster(t, "audit", "disk=12TiB")
+	assert.Regexp(t, later, ask(t, topic, answer.Partition{}).Brief().Headline)
+	assert.Regexp(t, later, ask(t, audit, answer.Compare{With: audit.With(nil, pairs("segment.bytes=1MiB")...)}).Brief().Headline)
+	assert.Regexp(t, later, ask(t, all, answer.Service{ID: "strimzi"}).Brief().Headline)
+	assert.Contains(t, ask(t, all, answer.Service{ID: "all", FirstScreen: true}).Brief().Headline, "this check ends before the disks fill up")
+
+	// The changed topic can be simulated for that long, but today's cannot.
+	today := exampleCluster(t, "audit", small)
+	assert.Regexp(t, "full after 4[89].days", ask(t, today, answer.Compare{With: today.With(nil, pairs("segment.bytes=1GiB")...)}).Brief().Headline)
+
+	roomy := exampleCluster(t, "orders", "disk=400TiB audit:segment.bytes=1MiB")
+	assert.Regexp(t, "^The data fits", ask(t, roomy, answer.Partition{}).Brief().Headline)
+}
