@@ -20,8 +20,7 @@ const (
 // ready waits until the program has started and drawn its results.
 func (p *tab) ready() *tab {
 	p.t.Helper()
-	// The page marks itself busy only in the task after its first render.
-	p.until(`$("#crash") || ` + started + ` && await new Promise((done) => setTimeout(done, 50, true)) && !$(".to-come") && ` + idle)
+	p.until(`$("#crash") || ` + started + ` && !$(".to-come") && ` + idle)
 	require.Empty(p.t, eval[string](p, `textOf("#crash") ?? ""`), "the program crashed")
 	return p
 }

@@ -53,10 +53,9 @@ func TestThePageIsBusyUntilItsLogIsMeasured(t *testing.T) {
 	detail(t)
 	p := newTab(t).beforeLoad(`window.rowsWhenIdle = [];
 		new MutationObserver(() => {
-			if (` + idle + `) rowsWhenIdle.push(document.querySelectorAll("#log-today .log-row").length);
-		}).observe(document, {subtree: true, attributeFilter: ["data-busy"]})`)
-	p.load(siteURL() + planLink).run(`rowsWhenIdle = []`)
-	p.follow(measuredLink)
+			if (document.querySelector(".app") && !document.querySelector("#app-wasm-loader") && ` + idle + `) rowsWhenIdle.push(document.querySelectorAll("#log-today .log-row").length);
+		}).observe(document, {subtree: true, childList: true, attributeFilter: ["data-busy"]})`)
+	p.load(siteURL() + "#v=1&partition.size=300MB&oldest.record=6d&retention.ms=2d")
 	p.wait(`rowsWhenIdle.includes(1)`)
 	assert.Equal(t, []int{1}, eval[[]int](p, `[...new Set(rowsWhenIdle)]`))
 }
