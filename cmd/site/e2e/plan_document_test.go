@@ -51,6 +51,18 @@ func TestPastedTableIsCorrectedAndAdded(t *testing.T) {
 	p.waitValue(firstThroughput, "20MB/s")
 }
 
+func TestATableOnTheStartPageIsTheWholePlan(t *testing.T) {
+	detail(t)
+	p := visit(t, "")
+	p.paste("topic,throughput,retention\norders,2MB/s,1d\nclicks,1MB/s,3d\n")
+	p.waitText("#paste-replace", "Plan 2 topics")
+	assert.Zero(t, p.count("#paste-add"))
+	p.click("#paste-replace")
+	p.waitValue(firstThroughput, "2MB/s")
+	p.waitValue(cell(1, "retention.ms"), "3d")
+	assert.Zero(t, p.count(cell(2, "retention.ms")))
+}
+
 func TestPlanIsSavedAndOpened(t *testing.T) {
 	journey(t)
 	p := visit(t, planLink)

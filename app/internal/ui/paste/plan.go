@@ -28,6 +28,7 @@ type review struct {
 	corrections view.TableCorrections
 	forAll      view.Pairs // for the columns that the table lacks
 	limit       int        // of the rows that are drawn without a reason
+	startsPlan  bool       // the user has not seen the topic of the new plan, so there is nothing to add to
 }
 
 // openFile opens a saved plan. A damaged one leaves the open plan as it is.
@@ -51,6 +52,7 @@ func (d *Dialog) failPlan(problems []string) {
 
 func (d *Dialog) readForPlan(files []view.File) {
 	p := d.Page
+	startsPlan := p.AtStart && p.IsNewPlan()
 	if p.AtStart {
 		p.Navigate(p.PlanAddress())
 	}
@@ -69,7 +71,7 @@ func (d *Dialog) readForPlan(files []view.File) {
 		case read.Placed:
 			d.planFromCluster()
 		default:
-			d.startReview(read)
+			d.startReview(read, startsPlan)
 		}
 	})
 }
@@ -89,9 +91,9 @@ func (d *Dialog) planFromCluster() {
 	})
 }
 
-func (d *Dialog) startReview(read *view.PlanPaste) {
+func (d *Dialog) startReview(read *view.PlanPaste, startsPlan bool) {
 	p := d.Page
-	d.reading, d.review = false, &review{PlanPaste: read, limit: firstRows,
+	d.reading, d.review = false, &review{PlanPaste: read, limit: firstRows, startsPlan: startsPlan,
 		corrections: view.TableCorrections{Columns: map[int]string{}, Rows: map[int]bool{}, Cells: map[int]map[int]string{}}}
 	d.review.forAll = store.ValuesOf(p.Plan.Topics[len(p.Plan.Topics)-1]).Only("replication.factor")
 	p.Focus(d.review.firstProblem())
@@ -145,11 +147,13 @@ func (d *Dialog) decisions(topics []view.Row) ui.Node {
 		add, replace = "Open as a new plan", ""
 	case d.review.Table == nil && len(topics) == 0:
 		add, replace = "Use these settings", ""
+	case d.review.startsPlan:
+		add, replace = "", view.Count(len(topics), "Plan %s topic", "Plan %s topics")
 	case updates > 0:
 		add = fmt.Sprintf("Add %d, update %d", len(topics)-updates, updates)
 		note = cmp.Or(note, view.Count(updates, "%s topic is in your plan. An update keeps its other values.", "%s topics are in your plan. An update keeps their other values."))
 	}
-	return ui.El("div.decisions", ui.El("p.cap#paste-note", note), ui.When(replace != "", button(replace, actReplace)), button(add, actAdd))
+	return ui.El("div.decisions", ui.El("p.cap#paste-note", note), ui.When(replace != "", button(replace, actReplace)), ui.When(add != "", button(add, actAdd)))
 }
 
 // decide uses the paste, once the last correction has been read.
