@@ -39,6 +39,7 @@ func (j *job) addDisks(v *view.Plan, answered *planned) {
 			drawn.Figure = "Does not apply"
 		case c.Percent != "" && levels[c.Status] == view.OK && a.Status == answer.InputNeeded: // the figure is a lower bound
 			drawn.Level = view.Unknown
+		case levels[c.Status] == view.OK && a.Status == answer.Fails && j.Plan.Question == "disk" && v.Solved.Get("disk") == "": // it is not for sale
 		case c.Percent != "":
 			drawn.Level = levels[c.Status]
 		}

@@ -217,6 +217,17 @@ func TestUnequalBrokersStayAsTheyAre(t *testing.T) {
 	assert.True(t, disks[2].Fullest)
 }
 
+func TestADiskThatIsNotForSaleGetsNoTick(t *testing.T) {
+	t.Parallel()
+	p := open(t, "view=sizing&service=amazon-msk&topic.produce=20MB/s&retention.ms=14d&partitions=30&replication.factor=3&brokers=3")
+	assert.Contains(t, p.headline(), "No available disk")
+	for _, c := range p.plan().Cases {
+		assert.NotEqual(t, view.OK, c.Level, c.ID)
+	}
+	p.typeInto("retention.ms", "1d")
+	assert.Equal(t, view.OK, p.plan().Cases[0].Level)
+}
+
 func TestEveryServiceHasAPicture(t *testing.T) {
 	t.Parallel()
 	for _, service := range provider.Services() {
