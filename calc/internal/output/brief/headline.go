@@ -47,7 +47,9 @@ func (b *Brief) writeHeadline(causes []Part) {
 			break
 		}
 	}
-	b.Headline = within(h.text(), 2)
+	if b.Headline = plain(h.text()); within(b.Headline, 3) != b.Headline { // a third line is better than half a sentence
+		b.Headline = within(b.Headline, 2)
+	}
 	b.WhatIfLead = plain(h.whatIf.Capital())
 	if fits(h.text()) { // otherwise the lead may have been clipped
 		b.Lead = plain(format.SpellOut(h.lead()))
