@@ -26,6 +26,10 @@ func (j *job) brief(a *answer.Answer) view.Brief {
 		!slices.ContainsFunc(b.Bars, func(bar answer.Bar) bool { return bar.Size > 0 && !bar.Aside }) {
 		v.Level = "" // nothing was judged
 	}
+	isAboveLimit := func(bar answer.Bar) bool { return bar.Size > 0 && !bar.Aside && bar.Used > a.UsageLimit(bar.Size) }
+	if v.Level == view.Unknown && slices.ContainsFunc(b.Bars, isAboveLimit) { // that was measured, whatever else is missing
+		v.Level = view.Warning
+	}
 	for _, text := range append([]string{b.Cause}, b.Findings...) {
 		if text != "" {
 			v.Causes = append(v.Causes, markKeys(forPage(text)))

@@ -128,8 +128,12 @@ func TestRunningClusterWithoutCapacityOrThroughput(t *testing.T) {
 	assert.True(t, v.NeedsCapacity)
 	assert.Equal(t, "1.69 TiB in replicas", plain(v.Dirs[0].Used))
 
+	p.whatIf("disk", "20TB")
+	assert.Equal(t, view.Unknown, scanned(p, view.RunningPanel).Level)
+
 	p.whatIf("disk", "2TB")
 	v = scanned(p, view.RunningPanel)
+	assert.Equal(t, view.Warning, v.Level, "the disk is above its limit, whatever the throughput")
 	assert.Regexp(t, `is 93 % full\. Topic ledger has no retention limit`, plain(v.Headline))
 	assert.True(t, v.NeedsThroughput)
 	assert.Nil(t, v.Effect, "the capacity only completes the input")
