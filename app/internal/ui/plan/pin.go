@@ -60,7 +60,7 @@ func comparison(pinned, current *view.Document) (words view.Words) {
 			return
 		}
 		if count++; count <= most {
-			words = append(words, view.Sprintf("%s: %s pinned, %s now. ", label, view.Strong(view.Clip(cmp.Or(before, notSet))), view.Strong(view.Clip(cmp.Or(after, notSet))))...)
+			words = append(words, view.Sprintf("%s changed from %s to %s. ", label, view.Strong(view.Clip(cmp.Or(before, notSet))), view.Strong(view.Clip(cmp.Or(after, notSet))))...)
 		}
 	}
 	compare := func(suffix string, before, after view.Pairs) {
