@@ -47,6 +47,7 @@ func TestPastedTableIsCorrectedAndAdded(t *testing.T) {
 	p.choose("#paste-column-5", "Ignore")
 	p.click("#paste-replace")
 	p.waitValue(cell(2, "partitions")+"[aria-invalid=true]", "12-24")
+	p.waitText("#sentence", "Complete the input") // not the answer for the replaced topics
 	p.click("#undo")
 	p.waitValue(firstThroughput, "20MB/s")
 }

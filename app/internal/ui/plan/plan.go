@@ -24,8 +24,10 @@ type View struct {
 	grows       bool
 	missing     []view.Problem // units, and the retentions that measured sizes need
 
-	answer   *view.Plan // the last one; empty if the input has never had any
+	answer   *view.Plan // the last one; empty if these topics have never had any
 	outdated bool       // answer is not for the current input
+	answered bool       // some version of this plan has had an answer
+	rowsOf   int        // the rowsVersion of answer
 	problems []view.Problem
 
 	switchesPlacement bool // the switch has been shown, and stays so that it keeps the focus
@@ -53,6 +55,9 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	v.problems = slices.Concat(v.draft.problems, v.missing, v.table.reported)
 	if v.outdated = response.Stale || v.problems != nil; !v.outdated {
 		v.answer, p.Solved, p.Counts = response.Data, response.Data.Solved, response.Data.Counts
+		v.answered, v.rowsOf = v.answer.Headline != nil, v.rowsVersion
+	} else if v.problems != nil && v.rowsOf != v.rowsVersion { // the last answer is about other topics
+		v.answer, v.rowsOf = &view.Plan{}, v.rowsVersion
 	}
 
 	layout := ui.Layout{Top: []any{v.lead(), v.picture(), v.fixes()}, Form: v.form(), Rest: []any{v.breakdown(), v.folds()}}
@@ -95,7 +100,7 @@ func (v *View) follow(p *ui.Page) {
 // checkUnits asks for a unit that is missing or ambiguous. A link may mean 7 ms, but a user who types 7 does not.
 func (v *View) checkUnits(row int, settings view.Pairs) {
 	for _, s := range settings {
-		if problem := store.UnitProblem(s.Key, s.Value); problem != "" && v.answer.Headline != nil {
+		if problem := store.UnitProblem(s.Key, s.Value); problem != "" && v.answered {
 			v.missing = append(v.missing, view.Problem{Field: fieldName(row, s.Key), Text: problem})
 		}
 	}
