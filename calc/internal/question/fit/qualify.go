@@ -23,21 +23,26 @@ import (
 // Qualify adds to the draft of any planning question what its topics say about the future and the present, and returns the
 // gaps that follow. judged reports that the draft is about the disks of the input as they are.
 func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, judged bool) (gaps []gap.Gap) {
-	var growth, steps, compressed string
+	var steps, compressed string
+	var growths []int64 // in hundredths of a percent per month
 	for i := range all.Topics {
 		t := &all.Topics[i]
 		in := cluster.InputOf(all, t)
 		compressed = cmp.Or(compressed, ifUncompressed(in, t, len(all.Topics) > 1))
 		text, _ := in.Given("steps")
 		steps = cmp.Or(steps, text)
-		if g := cluster.GrowthOf(in); g > 0 {
-			growth = textfmt.Decimal(int64(g), 2) + "%"
+		g := cluster.GrowthOf(in)
+		if growths = append(growths, int64(g)); g > 0 {
 			if _, limited := limit.OfReplica(cluster.LogOf(all, t)); !limited && all.Horizon == 0 {
 				gaps = []gap.Gap{HorizonGap}
 			}
 		}
 	}
-	if growth != "" {
+	if len(growths) > 0 && slices.Max(growths) > 0 {
+		growth := textfmt.Decimal(slices.Max(growths), 2) + "%"
+		if slices.Min(growths) < slices.Max(growths) {
+			growth = fmt.Sprintf("up to %s", growth)
+		}
 		d.Question += "; " + fmt.Sprintf("growing by %s per month for %s", growth, format.Duration(horizonOf(d, all.Horizon)))
 	}
 	if s.Goals.MaxUsage > 0 && !slices.Contains(d.Unused, "max.disk.usage") {
