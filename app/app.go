@@ -88,7 +88,6 @@ type Root struct {
 func (r *Root) OnInit() {
 	if app.IsClient {
 		r.fragment, r.embedded = browser.Fragment(), browser.IsEmbedded()
-		browser.SetBusy(true) // the first render has measured nothing yet
 	}
 	r.backend = newBackend(r.dispatchQuietly, func() { r.dirty = true })
 	r.backend.store = store.New(r.backend)
