@@ -47,7 +47,8 @@ func (b *Brief) writeHeadline(causes []Part) {
 			break
 		}
 	}
-	if b.Headline = plain(h.text()); within(b.Headline, 3) != b.Headline { // a third line is better than half a sentence
+	b.Headline = plain(h.text())
+	if within(b.Headline, 3) != b.Headline { // a third line is better than half a sentence
 		b.Headline = within(b.Headline, 2)
 	}
 	b.WhatIfLead = plain(h.whatIf.Capital())

@@ -32,7 +32,8 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 		text, _ := in.Given("steps")
 		steps = cmp.Or(steps, text)
 		g := cluster.GrowthOf(in)
-		if growths = append(growths, int64(g)); g > 0 {
+		growths = append(growths, int64(g))
+		if g > 0 {
 			if _, limited := limit.OfReplica(cluster.LogOf(all, t)); !limited && all.Horizon == 0 {
 				gaps = []gap.Gap{HorizonGap}
 			}
