@@ -32,6 +32,16 @@ type Brief struct {
 	Lead       string `json:"-"`
 	// Gist is the sentences of [Answer.Summary] that are worth showing below the headline if there is no cause or finding.
 	Gist string `json:"-"`
+	// Folded is the number of trailing Findings that are true of most answers. A first screen leaves them out.
+	Folded int `json:"-"`
+	// Request, if not nil, is the one input that a first screen asks for in place of the Gaps.
+	Request *Request `json:"-"`
+}
+
+// Request is the input that tells most about a fact. Either Setting or Command is set, as in [Gap].
+type Request struct {
+	Question, Help   string
+	Setting, Command string
 }
 
 // Bar is the usage of one disk, or of the fullest disk in one case, such as a lost broker.
@@ -97,7 +107,11 @@ func (a *Answer) Brief() Brief {
 	out := Brief{
 		Status: b.Status, Headline: b.Headline, Question: b.Question, WhatIf: append([]string{}, b.WhatIf...), Bars: []Bar{},
 		Cause: b.Cause, Findings: append([]string{}, b.AllFindings()...), Fixes: []Fix{}, Gaps: []Gap{}, Unused: append([]string{}, b.Unused...),
-		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary),
+		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), Folded: b.Folded,
+	}
+	if r := b.Request; r != nil {
+		step := gapOf(gap.Gap{Next: r.Next}, false)
+		out.Request = &Request{Question: r.Question, Help: r.Help, Setting: step.Setting, Command: step.Command}
 	}
 	for _, bar := range b.Bars {
 		out.Bars = append(out.Bars, Bar{bar.Label, bar.Used, bar.Peak, bar.Size, bar.Note, bar.Aside, bar.Status})

@@ -106,6 +106,8 @@ type Brief struct {
 	Cause            string
 	Hypotheses       []Item
 	Findings         []string
+	Folded           int      // the number of trailing findings that have the rank [Detail]
+	Request          *Request // may be nil
 	Fixes            []Fix
 	Wants            []Step
 	Deciding         int // the number of leading gaps that can turn the verdict
@@ -138,7 +140,7 @@ func (b *Brief) writeQuestion() {
 	if both := b.Question + ". " + b.Words().Sentences(b.Alternative); within(both, 3) == plain(both) {
 		b.Question = plain(both)
 	} else {
-		b.addFinding(b.Alternative)
+		b.Findings = slices.Insert(b.Findings, len(b.Findings)-b.Folded, format.SpellOut(b.Words().Sentences(b.Alternative)))
 	}
 }
 

@@ -42,7 +42,7 @@ func (l Writes) Phrase(w Words) Phrase {
 }
 
 // OnlyDiskSized qualifies a number of brokers.
-const OnlyDiskSized = "Only disk space is sized. Network, CPU and memory are not."
+const OnlyDiskSized = "Network, CPU and memory are not sized."
 
 // OnMoreBrokers is the effect of a fix that adds brokers.
 type OnMoreBrokers struct {
@@ -54,14 +54,10 @@ type OnMoreBrokers struct {
 
 // Phrase returns the effect with its conditions.
 func (m OnMoreBrokers) Phrase(w Words) Phrase {
-	if !m.Balanced {
-		return w.Say("%s with Kafka's own placement, %s (only disk space is sized); existing topics need a reassignment", m.Effect, m.Writes)
-	}
-	p := w.Say("%s %s, %s (only disk space is sized)", m.Effect, Reassigned{}, m.Writes)
 	if m.Unbalanced > 0 {
-		return w.Say("%s; Kafka's own placement needs %d brokers", p, m.Unbalanced)
+		return w.Say("%s if balanced; Kafka's own placement needs %d brokers", m.Effect, m.Unbalanced)
 	}
-	return p
+	return w.Say("%s %s", m.Effect, Reassigned{})
 }
 
 // AsKafkaPlaces is a verdict that a reassignment turns.

@@ -58,6 +58,7 @@ const (
 	Answer              // the question's own result; a draft has one
 	Warning             // a setting does not do what is expected of it
 	Note
+	Detail // true of most answers, so no first screen shows it
 )
 
 // Entry is one thing that was found, with all that belongs to it. Every field but the rank may be empty.
@@ -84,8 +85,16 @@ type Entry struct {
 	Fixes      []Fix  // the least harmful first
 	Wants      []Step // input that would tell more, and that the status does not depend on
 	Next       []Step
+	Request    *Request // that of the highest rank is used
 
 	Refutes Claims // of the answer, the warnings and the notes
+}
+
+// Request is the one input to ask for after a fact. On a first screen, it replaces the steps of all gaps.
+type Request struct {
+	Question string // what the input answers
+	Help     string // whole sentences
+	Next     gap.Next
 }
 
 // OnlyDespite returns the entry as a risk whose headline leads only as long as some gaps are open.

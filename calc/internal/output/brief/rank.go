@@ -84,12 +84,17 @@ func (b *Brief) collect() (causes []Part) {
 		if b.isDisplaced(i) {
 			b.addFinding(e.Headline)
 		}
-		if b.Words().Sentences(causes...) == "" {
+		before := len(b.Findings)
+		if b.Words().Sentences(causes...) == "" && e.Rank != Detail {
 			causes = e.Causes
 		} else {
 			b.addFinding(e.Causes...)
 		}
 		b.addFinding(e.Says)
+		if e.Rank == Detail {
+			b.Folded += len(b.Findings) - before
+		}
+		b.Request = cmp.Or(b.Request, e.Request)
 		if i == b.leader {
 			b.addFixes(e.Fixes)
 		} else {

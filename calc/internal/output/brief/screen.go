@@ -79,7 +79,6 @@ var roomsWithSum = [...]room{
 func (b *Brief) Screen(style Style) string {
 	if style.Details {
 		all := rooms[0]
-		all.findings = len(b.Findings)
 		all.fixes = max(len(b.Fixes), b.Deciding)
 		return (&screen{b, style, all}).text()
 	}
@@ -320,7 +319,10 @@ func (s *screen) figures() string {
 }
 
 func (s *screen) findings() (text string) {
-	all := s.Findings[:min(len(s.Findings), s.room.findings)]
+	all := s.Findings
+	if !s.style.Details {
+		all = all[:min(len(all)-s.Folded, s.room.findings)]
+	}
 	if s.Cause != "" {
 		all = append([]string{s.Cause}, all...)
 	}
@@ -352,7 +354,12 @@ func (s *screen) steps() (text string) {
 		}
 		rows = append(rows, row{label, step})
 	}
-	for _, g := range s.Gaps[:min(s.Deciding, s.room.fixes)] {
+	asked := s.Gaps[:min(s.Deciding, s.room.fixes)]
+	if s.Request != nil && !s.style.Details {
+		add("Add", Step{s.Request.Next.Text, textfmt.Sentences(s.Request.Question, s.Request.Help)})
+		asked = nil
+	}
+	for _, g := range asked {
 		if g.Next.Kind == gap.Task {
 			add("To do", Step{For: g.Next.Text})
 		} else if tells := s.tells(g); tells != "" {
