@@ -50,9 +50,6 @@ func (j *job) plan() (v view.Plan) {
 	if unused := p.Brief().Unused; len(unused) > 0 {
 		v.Findings = []view.Notice{{Text: view.Sprintf("No effect on this answer: %s.", view.Code(strings.Join(unused, ", ")))}}
 	}
-	if len(j.Files) > 0 {
-		v.Findings = append(v.Findings, view.Notice{Text: view.Plain("A saved plan contains the files that it starts from. Values with names such as password or token are hidden.")})
-	}
 	if more := len(p.Assumed) - mostAssumptions; more > 0 {
 		v.Findings = append(v.Findings, view.Notice{Text: view.Sprintf("%s more assumptions are in the JSON under Export.", view.Number(more))})
 	}

@@ -130,9 +130,7 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	case e.Act == actPin:
 		v.togglePin()
 	case e.Act == actQuestion:
-		p.SolveFor(e.Value, v.assumedBrokerSize()...)
-	case e.Act == view.ActRestore:
-		p.RestoreEntered()
+		p.SolveFor(e.Value)
 	case e.Act == view.ActFix:
 		v.toggleFix(e.Value)
 	case e.Act == view.ActGo:
@@ -151,9 +149,6 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 func (v *View) enter(e ui.Event) {
 	p := v.page
 	changesQuestion := p.IsSolved(e.Key)
-	if changesQuestion {
-		p.SetFields(e.Key, v.assumedBrokerSize()...)
-	}
 	p.Enter(e.Key, e.Value)
 	if e.Key == link.Survive {
 		v.shownCase = ""
