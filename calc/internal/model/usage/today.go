@@ -1,0 +1,11 @@
+package usage
+
+import "github.com/partsize/partsize/calc/placement"
+
+// Today is the state of a running cluster that limits a reassignment. It does not affect Kafka's own placement.
+type Today struct {
+	Down      []int32               // IDs of the brokers whose replicas are lost
+	Closed    []int32               // IDs of running brokers that cannot receive replicas
+	Staying   []placement.Partition // partitions that must not move
+	Uncounted OtherData             // logs that no assignment includes, such as the copies of a move in progress
+}
