@@ -82,6 +82,7 @@ type Bar struct {
 // Fix is a change that has been simulated.
 type Fix struct {
 	Settings []string      // as key=value
+	Short    string        // if set, it stands for many settings on a first screen
 	Unset    []string      // keys to remove
 	Effect   string        // such as "peaks at 79 %"
 	Change   effect.Effect // what it does to a running cluster

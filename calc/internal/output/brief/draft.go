@@ -32,11 +32,14 @@ type Draft struct {
 	Unused  []string // keys that were specified, and that the question does not use
 
 	// The rest is only for the first screen of a terminal.
+	BarsInDetails bool // the first screen leaves out the bars
+
 	Recovery string       // the steps after a failure; they follow the headline
 	Asked    string       // the answer to a further question; it precedes the screen, or follows one with Recovery
 	Figures  layout.Table // below the bars, without a header
 	Sum      Sum          // may be nil
 	Extra    string       // lines that are shown if there is room, such as a chart
+	Footnote string       // lines between the sum and the steps
 	Assumed  []calc.Assumption
 	Source   string // of the rule that decides
 	Next     []Step // they follow those of the entries

@@ -162,7 +162,10 @@ func (s *screen) text() string {
 	if s.room.extra {
 		extra = s.Extra
 	}
-	parts := []string{top + wrapClauses(s.Question), s.recovery(), s.bars(), s.figures(), s.hypotheses(), s.findings(), extra, s.sum(), s.steps()}
+	parts := []string{
+		top + wrapClauses(s.Question), s.recovery(), s.bars(), s.figures(), s.hypotheses(), s.findings(), extra,
+		s.sum(), s.footnote(), s.steps(),
+	}
 	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 	joined := 0 // the first parts, which no empty line follows
 	if s.room.density >= fewerEmptyLines {
@@ -170,6 +173,13 @@ func (s *screen) text() string {
 		joined = min(max(excess, 0), len(parts)-1)
 	}
 	return strings.Join(parts[:joined], "") + strings.Join(parts[joined:], "\n")
+}
+
+func (s *screen) footnote() (text string) {
+	for line := range strings.Lines(s.Footnote) {
+		text += wrap(strings.TrimSpace(line), "", "")
+	}
+	return text
 }
 
 func (s *screen) sum() string {
@@ -246,7 +256,7 @@ func glyphs(bar Bar) (filled, free string) {
 
 func (s *screen) bars() string {
 	bars := s.distinctBars()
-	if len(bars) == 0 || s.room.bars == 0 {
+	if len(bars) == 0 || s.room.bars == 0 || s.BarsInDetails && !s.style.Details {
 		return ""
 	}
 	shown := layout.FirstRows(bars, s.room.bars)
@@ -373,7 +383,11 @@ func (s *screen) steps() (text string) {
 		}
 	}
 	for _, f := range s.Fixes[:min(len(s.Fixes), s.room.fixes)] {
-		add("Fix", Step{strings.Join(f.Settings, " "), format.SpellOut(f.effect())})
+		settings := f.Short
+		if settings == "" || s.style.Details {
+			settings = strings.Join(f.Settings, " ")
+		}
+		add("Fix", Step{settings, format.SpellOut(f.effect())})
 	}
 	for _, step := range s.Wants {
 		add("Add", step)
