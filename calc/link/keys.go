@@ -32,11 +32,12 @@ const (
 	// Example lists the keys that still have the values of an example that the user has edited, separated by commas.
 	Example = "example"
 
-	SolveFor  = "for" // "brokers" or "retention"; absent for the disk size
-	Racks     = "racks"
-	MaxUsage  = "max.disk.usage"
-	Survive   = "survive"
-	DiskPrice = "disk.price"
+	SolveFor   = "for"       // "brokers" or "retention"; absent for the disk size
+	SolveTopic = "for.topic" // the one topic whose retention is solved for
+	Racks      = "racks"
+	MaxUsage   = "max.disk.usage"
+	Survive    = "survive"
+	DiskPrice  = "disk.price"
 
 	MoreTopics   = "more.topics" // the scenario's topics after the main one
 	TieredTopics = "tiered.topics"
@@ -85,8 +86,8 @@ var (
 	InstanceKeys = instanceKeys()
 	// ServiceKeys are all options that a service's verdict depends on.
 	ServiceKeys  = append(instanceKeys(), MoreTopics)
-	PasteKeys    = []string{Unknown, Inherited, MaybeInherited, Solved, Today} // describe where the settings came from
-	SizingKeys   = []string{SolveFor, Racks, "placement", "log.dirs", MaxUsage, Survive, DiskPrice, "spread"}
+	PasteKeys    = []string{Unknown, Inherited, MaybeInherited, Solved, Today, "written"} // describe where the settings came from
+	SizingKeys   = []string{SolveFor, SolveTopic, Racks, "placement", "log.dirs", MaxUsage, Survive, DiskPrice, "spread"}
 	QuestionKeys = []string{AskTopic, AskCreate, AskAdd, AskSet, WhyTopic, WhyRecord, WhyAt}
 	ClusterKeys  = []string{ClusterSource, ClusterBrokers, ClusterDirs, ClusterSize, ClusterTopics, ClusterSteps, ClusterFiles,
 		ClusterMaps, ClusterSeed, ClusterFeed, ClusterWhere, ClusterAt, ClusterPolicy, ClusterFrom, ClusterReplica, ClusterBase}

@@ -1,7 +1,9 @@
 package engine_test
 
 import (
+	"maps"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -87,7 +89,6 @@ func (u *user) typeText() {
 	}
 	if field.Key == u.want.Question || u.Solved.Get(field.Key) != "" {
 		u.want.Question = view.Fit
-		u.want.set(u.Solved...)
 	}
 	u.want.set(field)
 	u.Enter(field.Key, field.Value)
@@ -95,12 +96,37 @@ func (u *user) typeText() {
 
 func (u *user) askQuestion() {
 	question := pickOne(u, store.Questions(u.Plan.Cluster))
-	if question != u.want.Question {
-		u.want.Question = question
-		u.want.set(u.Solved...)
-	}
+	u.want.Question = question
 	u.SolveFor(question)
 }
+
+func (u *user) chooseTopic() { u.ChooseTopic(u.IntN(len(u.want.Topics))) }
+
+func (u *user) useSolution() {
+	u.want.set(u.Solved...)
+	u.UseSolution()
+	assert.True(u.t, u.UsesSolution())
+}
+
+// editInAnotherBrowserTab changes the same plan there. Both versions stay.
+func (u *user) editInAnotherBrowserTab() {
+	u.Keep()
+	newBrowserTab(u.t, u.local, u.Address()).keepWithBrokers("99")
+	u.StorageChanged()
+}
+
+// keptValues returns the values of each kept plan as text, by ID.
+func (u *user) keptValues() map[string]string {
+	u.Keep()
+	all := map[string]string{}
+	for key, record := range u.local.texts {
+		_, file, _ := strings.Cut(record, "\n")
+		all[strings.TrimPrefix(key, "partsize.plan.")] = asked.ReplaceAllString(file, "")
+	}
+	return all
+}
+
+var asked = regexp.MustCompile(`"question": "[a-z.]*"|"solve": true, `)
 
 func (u *user) pasteRow() {
 	name := pickOne(u, []string{"refunds", "emails", "search"})
@@ -168,11 +194,9 @@ func (u *user) undoAnAction() {
 }
 
 func (u *user) saveAndOpen() {
-	file := view.EncodeDocument(*u.Plan)
+	file := u.save()
 	u.OpenPlan(store.NewPlan())
-	plan, err := view.DecodeDocument("plan.json", file)
-	require.NoError(u.t, err, "%s", file)
-	u.OpenPlan(plan)
+	u.openFile(file)
 }
 
 // readAnswer puts the solution on screen, and compares the answer with that of partsize size for the saved file.
@@ -196,17 +220,21 @@ func TestAnActionChangesOnlyWhatItNames(t *testing.T) {
 	seeds, compared := testsize.Pick(20, 100), 0
 	for seed := range uint64(seeds) {
 		u := &user{browserTab: newBrowserTab(t, newStorage(), "view=sizing"), Rand: rand.New(rand.NewPCG(seed, 0))}
-		actions := []func(){
-			u.reload, u.saveAndOpen, u.undoAnAction, u.openExample, u.useAnotherTab, u.addOrRemoveRow, u.pasteRow, u.askQuestion,
-			u.typeText, u.typeText, u.typeText, u.typeText,
-		}
+		looks := []func(){u.reload, u.saveAndOpen, u.openExample, u.useAnotherTab, u.askQuestion, u.chooseTopic, u.editInAnotherBrowserTab}
+		edits := []func(){u.undoAnAction, u.addOrRemoveRow, u.pasteRow, u.useSolution, u.typeText, u.typeText, u.typeText, u.typeText}
+		actions := slices.Concat(looks, edits)
 		for step := range steps {
 			if step%50 == 10 && u.readAnswer() {
 				compared++
 			}
 			action := u.IntN(len(actions))
 			u.want = valuesOf(u.Store)
+			kept := u.keptValues()
+			if action >= len(looks) || u.HasSampleTopics() {
+				delete(kept, u.PlanID)
+			}
 			actions[action]()
+			require.Subset(t, slices.Collect(maps.Values(u.keptValues())), slices.Collect(maps.Values(kept)), "seed %d, step %d", seed, step)
 			require.Equal(t, u.want, valuesOf(u.Store), "seed %d, step %d, action %d", seed, step, action)
 		}
 	}
@@ -229,39 +257,84 @@ func TestNewPlanHasNoHiddenValues(t *testing.T) {
 	assert.Contains(t, p.headline(), "21.7 TB")
 }
 
-func TestNextQuestionStartsFromTheSolution(t *testing.T) {
-	t.Parallel()
-	p := open(t, store.PlanExamples[0].Link())
-	p.typeInto(store.PerTopic, "100MB/s")
-	p.typeInto("disk", "4TB")
-	p.SolveFor("brokers")
-	brokers := p.plan().Solved.Get("brokers")
-	assert.EqualValues(t, "ok", p.askIfItFits().Status)
-	assert.Equal(t, brokers, p.Text("brokers"))
+func threeTopics() view.Document {
+	return documentOf(view.Fit, "brokers=6&disk=8TB&replication.factor=3", "a topic.produce=10MB/s&retention.ms=3d&partitions=24",
+		"b topic.produce=2MB/s&retention.ms=14d&partitions=12", "c topic.produce=100kB/s&retention.ms=365d&partitions=12")
 }
 
-func TestValuesThatSolutionsReplaceAreNamedAndRestored(t *testing.T) {
+func TestEveryOrderOfQuestionsGivesTheSameAnswers(t *testing.T) {
+	t.Parallel()
+	b := newBrowserTab(t, newStorage(), "")
+	b.OpenPlan(threeTopics())
+	answers := map[string]string{}
+	for _, first := range store.Questions(nil) {
+		for _, second := range store.Questions(nil) {
+			for _, question := range []string{first, second} {
+				b.SolveFor(question)
+				shown := b.plan()
+				b.Solved = shown.Solved
+				if answers[question] == "" {
+					answers[question] = plain(shown.Headline)
+				}
+				assert.Equal(t, answers[question], plain(shown.Headline), "%s, then %s", first, second)
+			}
+		}
+		b.reload()
+	}
+	assert.True(t, b.Plan.Equal(threeTopics()))
+	assert.Contains(t, answers[view.Fit], "52 %")
+
+	b.SolveFor("brokers")
+	b.Solved = b.plan().Solved
+	assert.False(t, b.UsesSolution())
+	b.UseSolution()
+	assert.Equal(t, "4", b.Text("brokers"), "24.5 TB ÷ 6.4 TB")
+	assert.Equal(t, "brokers", b.Plan.Question)
+}
+
+func TestChosenTopicFollowsItsRow(t *testing.T) {
 	t.Parallel()
 	p := open(t, "")
-	p.OpenPlan(documentOf(view.Fit, "brokers=3&disk=500GB", "a topic.produce=2MB/s&retention.ms=14d&partitions=6",
-		"b topic.size=90GB&measured.retention.ms=1d&retention.ms=1d&partitions=6"))
-	want := valuesOf(p.Store)
-	for _, question := range []string{"retention", "throughput", "retention", "disk", "brokers", view.Fit} {
-		p.SolveFor(question)
-		p.Solved = p.plan().Solved
+	p.OpenPlan(threeTopics())
+	p.SolveFor("retention")
+	assert.Equal(t, "c", p.Plan.ChosenTopic(), "the largest")
+	p.ChooseTopic(1)
+	p.Enter(view.RowField(1, view.NameKey), "clicks")
+	p.openFile(p.save())
+	assert.Equal(t, "clicks", open(t, p.Link()).Plan.ChosenTopic())
+	p.RemoveTopic(1)
+	assert.Equal(t, "c", p.Plan.ChosenTopic())
+
+	p.ChooseTopic(-1)
+	p = open(t, p.Link())
+	p.Enter("brokers", "9")
+	assert.Empty(t, p.Plan.ChosenTopic(), "a link without the choice keeps its meaning")
+
+	p.OpenPlan(planFrom(t, unevenDirs()))
+	p.AddTopic()
+	p.SolveFor("retention")
+	assert.Equal(t, 2, p.Plan.ChosenRow(), "the new topic")
+}
+
+func TestMessageRateStaysAsTyped(t *testing.T) {
+	t.Parallel()
+	for _, typed := range []string{"400 million a day", "20000/s", "20000", "many"} {
+		p := open(t, "view=sizing")
+		p.Enter(view.RowField(0, store.Messages), typed)
+		p.openFile(p.save())
+		assert.Equal(t, typed, store.FieldText(open(t, p.Link()).Plan.Topics[0], store.Messages))
 	}
-	assert.Contains(t, allText(t, p.Notices()), "Retention time (14d, 1d)")
+}
 
-	p.Enter("brokers", "4")
-	want.Cluster["brokers"] = "4"
-	p.RestoreEntered()
-	assert.Equal(t, want, valuesOf(p.Store), "a later edit stays")
-	assert.Empty(t, p.Notices())
-	assert.Equal(t, "fails", p.plan().Status)
-
-	p.OpenPlan(store.NewPlan())
-	p.askIfItFits()
-	assert.Empty(t, p.Notices(), "no disk size was entered")
+func TestOnlyUntouchedTopicsAreASample(t *testing.T) {
+	t.Parallel()
+	assert.True(t, open(t, store.PlanExamples[3].Link()).HasSampleTopics())
+	p := open(t, "view=sizing")
+	p.SolveFor("brokers")
+	p.Enter("disk", "4TB")
+	assert.True(t, p.HasSampleTopics())
+	p.typeInto("retention.ms", "5d")
+	assert.False(t, p.HasSampleTopics())
 }
 
 func TestValueForAllPastedTopicsSparesThoseOfThePlan(t *testing.T) {

@@ -57,6 +57,18 @@ func (b *browserTab) reload() {
 	b.load(b.Address())
 }
 
+func (p *page) save() (file string) {
+	p.SavePlan(func(text string) { file = text })
+	require.NotEmpty(p.t, file, p.LinkProblems)
+	return file
+}
+
+func (p *page) openFile(file string) {
+	plan, err := view.DecodeDocument("plan.json", []byte(file))
+	require.NoError(p.t, err, file)
+	p.OpenPlan(plan)
+}
+
 func (b *browserTab) keepWithBrokers(count string) {
 	b.Enter("brokers", count)
 	b.Keep()
@@ -70,7 +82,7 @@ func keptBrokers(t *testing.T, local *storage) (counts []string) {
 	return counts
 }
 
-func TestLastFivePlansAreKept(t *testing.T) {
+func TestEveryChangedPlanIsKept(t *testing.T) {
 	t.Parallel()
 	b := newBrowserTab(t, newStorage(), "view=sizing")
 	b.local.Set("partsize.recent", "v=1&produce=1MB/s")
@@ -79,12 +91,13 @@ func TestLastFivePlansAreKept(t *testing.T) {
 		b.keepWithBrokers("1")
 		b.reload()
 		b.Enter("brokers", strconv.Itoa(count))
-		for _, e := range store.PlanExamples { // looking at them displaces nothing
+		for _, e := range store.PlanExamples { // asking about them adds no entry
 			b.Open(e.Link())
+			b.SolveFor("retention")
 		}
 		b.OpenPlan(store.NewPlan())
 	}
-	assert.Equal(t, []string{"16", "15", "14", "13", "12"}, keptBrokers(t, b.local))
+	assert.Equal(t, []string{"16", "15", "14", "13", "12", "11"}, keptBrokers(t, b.local))
 	assert.Equal(t, "v=1&produce=1MB/s", b.local.Get("partsize.recent"))
 }
 
@@ -94,7 +107,8 @@ func TestNoTabOverwritesThePlanOfAnother(t *testing.T) {
 	first := newBrowserTab(t, local, "view=sizing")
 	first.keepWithBrokers("4")
 	newBrowserTab(t, local, first.Link()).keepWithBrokers("5")
-	assert.ElementsMatch(t, []string{"4", "5"}, keptBrokers(t, local), "a link opens a copy")
+	first.StorageChanged()
+	assert.ElementsMatch(t, []string{"4", "5"}, keptBrokers(t, local))
 
 	newBrowserTab(t, local, first.PlanAddress()).keepWithBrokers("6")
 	first.StorageChanged()
@@ -114,10 +128,12 @@ func TestFullStorageOffersToSave(t *testing.T) {
 	require.Len(t, b.Notices(), 1)
 	assert.Equal(t, view.ActSavePlan, b.Notices()[0].Actions[0].Act)
 	assert.Equal(t, []string{"4"}, keptBrokers(t, b.local))
+	b.reload()
+	assert.True(t, b.IsUnsaved(), "a reload does not keep it")
 	b.local.full = false
 	b.Keep()
 	assert.Empty(t, b.Notices())
-	assert.Equal(t, []string{"5"}, keptBrokers(t, b.local))
+	assert.Equal(t, "5", keptBrokers(t, b.local)[0])
 }
 
 func TestPlanBeyondTheSizeOfALinkIsKept(t *testing.T) {
@@ -152,6 +168,7 @@ func TestScannedPlanStaysOutOfAddressAndStorage(t *testing.T) {
 	assert.NotContains(t, fmt.Sprint(written, b.Address(), b.local.texts, b.session.texts), "orders")
 
 	b.Open(store.PlanExamples[0].Link())
+	b.Discard()
 	b.Open(address)
 	assert.Equal(t, "4", b.Text("brokers"), "Back returns to it")
 	b.reload()
@@ -192,15 +209,17 @@ func TestOnlyAPlanThatNothingKeepsIsUnsaved(t *testing.T) {
 	assert.True(t, b.IsUnsaved())
 
 	running := store.NewPlan()
-	running.Files = []view.File{{Name: "snapshot.json"}}
+	running.Files = []view.File{view.ExampleSnapshot()}
 	b.OpenPlan(running)
+	b.Discard()
 	assert.False(t, b.IsUnsaved())
 	b.keepWithBrokers("6")
 	b.OpenPlan(store.NewPlan())
+	b.Discard()
 	b.Undo()
 	b.Open(b.PartitionAddress())
 	assert.True(t, b.IsUnsaved())
-	b.SavePlan()
+	b.save()
 	assert.False(t, b.IsUnsaved())
 }
 
@@ -238,4 +257,68 @@ func TestKeptPlansHaveDifferentTitles(t *testing.T) {
 		assert.Len(t, slices.Compact(slices.Sorted(maps.Values(b.KeptTitles()))), len(b.Kept))
 	}
 	assert.Contains(t, b.KeptTitles()[b.Kept[1].ID], "retention.ms=5d")
+}
+
+func TestOpeningAKeptPlanAddsNoEntry(t *testing.T) {
+	t.Parallel()
+	b := newBrowserTab(t, newStorage(), "view=sizing")
+	b.keepWithBrokers("4")
+	file, shared := b.save(), b.Link()
+	for _, question := range store.Questions(nil) {
+		b.openFile(file)
+		b.SolveFor(question)
+		b.reload()
+		other := newBrowserTab(t, b.local, shared)
+		other.SolveFor("throughput")
+		other.Keep()
+		b.StorageChanged()
+	}
+	assert.Equal(t, []string{"4"}, keptBrokers(t, b.local))
+
+	b.OpenPlan(store.NewPlan())
+	b.keepWithBrokers("4")
+	b.reload()
+	b.keepWithBrokers("40")
+	assert.Equal(t, []string{"40", "4"}, keptBrokers(t, b.local), "editing never merges entries")
+}
+
+func TestKeptPlanIsDeletedAndRestored(t *testing.T) {
+	t.Parallel()
+	b := newBrowserTab(t, newStorage(), "view=sizing")
+	b.keepWithBrokers("4")
+	b.DeleteKept(b.PlanID)
+	b.SolveFor(view.Fit)
+	b.Keep()
+	assert.Empty(t, keptBrokers(t, b.local))
+	b.RestoreKept()
+	assert.Equal(t, []string{"4"}, keptBrokers(t, b.local))
+	assert.Zero(t, b.Deleted())
+}
+
+func TestUnsavedEditsAreDiscardedOnlyOnRequest(t *testing.T) {
+	t.Parallel()
+	for name, leave := range map[string]func(*browserTab){
+		"New":         func(b *browserTab) { b.OpenPlan(store.NewPlan()) },
+		"an example":  func(b *browserTab) { b.Open(store.PlanExamples[0].Link()) },
+		"a kept plan": func(b *browserTab) { b.Open(store.KeptAddress(b.Kept[0].ID)) },
+	} {
+		for _, plan := range []view.Document{store.NewPlan(), planFrom(t, unevenDirs())} {
+			b := newBrowserTab(t, newStorage(), "view=sizing")
+			b.keepWithBrokers("4")
+			b.OpenPlan(plan)
+			b.local.full = plan.Files == nil
+			b.SolveFor("retention")
+			b.Keep()
+			assert.False(t, b.IsUnsaved(), "a question is no edit")
+			b.Enter("brokers", "17")
+			leave(b)
+			require.True(t, b.AsksToDiscard(), name)
+			b.CancelDiscard()
+			b.Discard()
+			assert.Equal(t, "17", b.Text("brokers"), name)
+			leave(b)
+			b.Discard()
+			assert.NotEqual(t, "17", b.Text("brokers"), name)
+		}
+	}
 }

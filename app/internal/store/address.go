@@ -161,7 +161,7 @@ func (s *Store) openPlanLink(state link.State) {
 		s.LinkProblems = append(s.LinkProblems, "This link also has topics that its plan does not use. They are under Partition.")
 	}
 	if plan := view.DocumentOfLink(state); !s.isOpen(plan) {
-		s.openPlan(WithMeasuredRetentions(plan), newPlanID())
+		s.leavePlan(func() { s.openAsKept(WithMeasuredRetentions(plan)) })
 	}
 	s.show(planTab)
 }
@@ -177,17 +177,14 @@ func (s *Store) isOpen(linked view.Document) bool {
 
 // openKept shows the plan with an ID, or the log of one of its rows. A plan that is not stored may be in the undo history.
 func (s *Store) openKept(id, row string) {
-	if id != s.PlanID && (s.local == nil || !s.openRecord(s.local.Get(keptPrefix+id))) {
-		plan := s.history.planWithID(id)
-		if plan == nil {
-			s.LinkProblems = append(s.LinkProblems, "This browser does not have the plan of this address, so another plan is shown. Open the plan's saved file.")
-			s.show(planTab)
-			return
-		}
-		s.openPlan(*plan, id)
+	if id != s.PlanID && !s.reopen(id) {
+		s.LinkProblems = append(s.LinkProblems,
+			"This browser does not have the plan of this address, so another plan is shown. Open the plan's saved file.")
+		s.show(planTab)
+		return
 	}
 	s.show(planTab)
-	if row, err := strconv.Atoi(row); err == nil {
+	if row, err := strconv.Atoi(row); err == nil && id == s.PlanID {
 		s.OpenLog(row)
 	}
 	s.Edited = true // the address becomes a link, if the plan fits in one

@@ -2,8 +2,6 @@ package store
 
 import (
 	"slices"
-
-	"github.com/partsize/partsize/app/internal/view"
 )
 
 // history holds the inputs that undo and redo return to.
@@ -41,7 +39,11 @@ func (s *Store) travel(from, to *[]input) {
 		*from, *to = (*from)[:n-1], append(*to, s.input)
 		s.history.key, s.Edited = "", true
 		if then.Plan != s.Plan {
-			s.unkept, s.Solved = then.PlanID == s.PlanID, nil
+			s.unkept = true
+			s.Solved = nil
+		}
+		if then.PlanID != s.PlanID && !s.follows(then.PlanID, then.Plan) {
+			delete(s.known, then.PlanID) // its entry has another version, which must stay
 		}
 		if then.PlanID != s.PlanID || len(then.Plan.Topics) != len(s.Plan.Topics) {
 			s.renumberRows()
@@ -51,14 +53,14 @@ func (s *Store) travel(from, to *[]input) {
 	}
 }
 
-// planWithID returns the latest version of an earlier plan, or nil.
-func (h *history) planWithID(id string) *view.Document {
+// lastWithPlan returns the input with the latest version of an earlier plan.
+func (h *history) lastWithPlan(id string) (_ input, found bool) {
 	for _, then := range slices.Backward(h.past) {
 		if then.PlanID == id {
-			return then.Plan
+			return then, true
 		}
 	}
-	return nil
+	return input{}, false
 }
 
 // renamePlan gives the plan and its versions in the history another ID.

@@ -29,17 +29,16 @@ const (
 	sessionAddress   = "partsize.address"   // the fragment of what it showed when the page was left
 )
 
-const maxKept = 5
-
 // KeptPlan describes a plan in the browser's storage.
 type KeptPlan struct {
-	ID     string    `json:"id"`
-	Time   time.Time `json:"time"` // of the last change
-	Topics int       `json:"topics"`
-	Title  string    `json:"title"`
+	ID      string    `json:"id"`
+	Time    time.Time `json:"time"` // of the last change
+	Topics  int       `json:"topics"`
+	Title   string    `json:"title"`
+	Refused bool      `json:"refused,omitempty"` // only the browser tab has this version, because the storage was full
 }
 
-// keeper keeps the last plans. A browser tab replaces only a stored plan that it has itself read or written.
+// keeper keeps plans until the user deletes them. A browser tab replaces only a stored plan that it has itself read or written.
 type keeper struct {
 	Kept []KeptPlan // newest first
 	Pin  *Pin       // nil unless an answer is pinned
@@ -49,8 +48,10 @@ type keeper struct {
 	titled         []KeptPlan        // the plans that titles is for
 	titles         map[string]string
 	inSession      *view.Document
-	unkept         bool // the user has changed the plan since it was stored
-	notKept        bool // the storage has refused it
+	unkept         bool   // the user has changed the plan since it was stored
+	notKept        bool   // the storage has refused it
+	waiting        func() // see [Store.AsksToDiscard]
+	deleted        string // the record that [Store.RestoreKept] puts back
 }
 
 func newPlanID() string { return strconv.FormatUint(rand.Uint64(), 36) }
@@ -61,7 +62,7 @@ func (s *Store) UseStorage(local, session Storage) {
 		s.Open(fragment)
 	}
 	s.known, s.Pin = map[string]string{}, readPin(session.Get(sessionPin))
-	s.openRecord(session.Get(sessionPlan))
+	s.restoreSession(session.Get(sessionPlan))
 	s.local, s.session, s.inSession = local, session, s.Plan
 	s.listKept()
 }
@@ -74,17 +75,41 @@ func splitRecord(record string) (about KeptPlan, file string) {
 	return about, file
 }
 
-func (s *Store) openRecord(record string) bool {
+func (s *Store) restoreSession(record string) {
 	about, file := splitRecord(record)
-	if file == "" {
+	plan, err := view.DecodeDocument("", []byte(file))
+	if err != nil {
+		return
+	}
+	s.openPlan(plan, about.ID)
+	s.known[about.ID] = file
+	if about.Refused {
+		s.savedPlan, s.lookedAt = nil, nil
+		s.unkept, s.notKept = true, true
+	}
+}
+
+// storedPlan returns a kept plan and its file. The plan is nil if it is missing or damaged.
+func (s *Store) storedPlan(id string) (*view.Document, string) {
+	if s.local == nil {
+		return nil, ""
+	}
+	_, file := splitRecord(s.local.Get(keptPrefix + id))
+	plan, err := view.DecodeDocument("", []byte(file))
+	if err != nil {
+		return nil, ""
+	}
+	return &plan, file
+}
+
+// follows reports whether a kept plan has the values of another. This browser tab may then replace it.
+func (s *Store) follows(id string, plan *view.Document) bool {
+	stored, file := s.storedPlan(id)
+	if !sameValues(stored, plan) {
 		return false
 	}
-	plan, err := view.DecodeDocument("", []byte(file))
-	if err == nil {
-		s.openPlan(plan, about.ID)
-		s.known[about.ID] = file
-	}
-	return err == nil
+	s.known[id] = file
+	return true
 }
 
 func (s *Store) listKept() {
@@ -103,7 +128,11 @@ func (s *Store) listKept() {
 // changedElsewhere reports whether another browser tab has stored its own version of the plan.
 func (s *Store) changedElsewhere() bool {
 	_, file := splitRecord(s.local.Get(keptPrefix + s.PlanID))
-	return file != "" && file != s.known[s.PlanID]
+	if file == "" || file == s.known[s.PlanID] {
+		return false
+	}
+	known, err := view.DecodeDocument("", []byte(s.known[s.PlanID]))
+	return err != nil || !s.follows(s.PlanID, &known) // another question is no other version
 }
 
 // StorageChanged follows a write by another browser tab. If that has changed the open plan, both versions are kept.
@@ -118,7 +147,7 @@ func (s *Store) StorageChanged() {
 	s.listKept()
 }
 
-// Keep stores the input for a reload, and the plan among the last ones if the user has changed it. Nothing of a running
+// Keep stores the input for a reload, and the plan among the kept ones if the user has changed it. Nothing of a running
 // cluster is stored.
 func (s *Store) Keep() {
 	if s.local == nil {
@@ -131,33 +160,77 @@ func (s *Store) Keep() {
 		return
 	}
 	s.session.Remove(sessionPlan) // a failed write must not leave an older plan
-	if s.inSession = s.Plan; len(s.Plan.Files) > 0 {
+	s.inSession = s.Plan
+	s.notKept = false
+	if len(s.Plan.Files) > 0 {
 		return
 	}
-	if s.unkept && s.changedElsewhere() {
+	if s.unkept {
+		s.notKept = !s.keepPlan()
+		s.unkept = s.notKept
+	}
+	s.session.Set(sessionPlan, s.record(s.aboutPlan()))
+}
+
+func (s *Store) aboutPlan() KeptPlan {
+	return KeptPlan{ID: s.PlanID, Time: time.Now(), Topics: len(s.Plan.Topics), Title: titleOf(s.Plan), Refused: s.notKept}
+}
+
+func (s *Store) record(about KeptPlan) string {
+	head, _ := json.Marshal(about) // plain data
+	return string(head) + "\n" + s.writtenPlan().File
+}
+
+// keepPlan writes the entry of the open plan, if it needs one. It reports false if the storage refuses that.
+func (s *Store) keepPlan() bool {
+	if s.changedElsewhere() {
 		s.renamePlan(newPlanID())
+		s.lookedAt = nil
 	}
 	file := s.writtenPlan().File
-	about, isNew := KeptPlan{s.PlanID, time.Now(), len(s.Plan.Topics), titleOf(s.Plan)}, !slices.Contains(s.local.Keys(), keptPrefix+s.PlanID)
-	head, _ := json.Marshal(about) // plain data
-	record := string(head) + "\n" + file
-	if s.session.Set(sessionPlan, record); !s.unkept {
-		return
+	isNew := !slices.Contains(s.local.Keys(), keptPrefix+s.PlanID)
+	if isNew && (sameValues(s.Plan, s.lookedAt) || isSample(s.Plan)) || !isNew && file == s.known[s.PlanID] {
+		return true
 	}
-	if s.notKept = !s.local.Set(keptPrefix+s.PlanID, record); s.notKept {
-		return
+	about := s.aboutPlan()
+	if !s.local.Set(keptPrefix+s.PlanID, s.record(about)) {
+		return false
 	}
-	s.known[s.PlanID], s.unkept = file, false
-	s.Kept = slices.DeleteFunc(s.Kept, func(k KeptPlan) bool { return k.ID == s.PlanID })
-	if s.Kept = slices.Insert(s.Kept, 0, about); isNew { // reading all plans would delay the next key
-		s.listKept()
+	s.known[s.PlanID] = file
+	s.Kept = slices.Insert(slices.DeleteFunc(s.Kept, func(k KeptPlan) bool { return k.ID == s.PlanID }), 0, about)
+	return true
+}
+
+// DeleteKept deletes a kept plan. If that is open, it stays open, and the next edit keeps it again.
+func (s *Store) DeleteKept(id string) {
+	s.deleted = s.local.Get(keptPrefix + id)
+	s.local.Remove(keptPrefix + id)
+	if id == s.PlanID && !s.notKept {
+		s.lookedAt = s.Plan
 	}
-	for i := len(s.Kept) - 1; len(s.Kept) > maxKept; i-- {
-		if id := s.Kept[i].ID; id != s.PlanID { // the clock may have been set back
-			s.local.Remove(keptPrefix + id)
-			s.Kept = slices.Delete(s.Kept, i, i+1)
+	s.Keep() // the open plan may fit now
+	s.listKept()
+}
+
+// Deleted describes the plan that [Store.RestoreKept] would put back. Its ID is "" if there is none.
+func (s *Store) Deleted() KeptPlan {
+	about, _ := splitRecord(s.deleted)
+	if slices.ContainsFunc(s.Kept, func(k KeptPlan) bool { return k.ID == about.ID }) {
+		return KeptPlan{}
+	}
+	return about
+}
+
+// RestoreKept undoes the last [Store.DeleteKept]. If its space is in use by now, it opens the plan.
+func (s *Store) RestoreKept() {
+	s.listKept()
+	if id := s.Deleted().ID; id != "" && !s.local.Set(keptPrefix+id, s.deleted) {
+		_, file := splitRecord(s.deleted)
+		if plan, err := view.DecodeDocument("", []byte(file)); err == nil {
+			s.OpenPlan(plan)
 		}
 	}
+	s.listKept()
 }
 
 // KeepLastAddress stores a fragment for the next load of the page in this browser tab.
@@ -173,13 +246,13 @@ func (s *Store) TakeLastAddress() string {
 	return s.session.Get(sessionAddress)
 }
 
-// SavePlan returns the file of the plan, which then counts as saved.
-func (s *Store) SavePlan() string {
+// SavePlan passes the file of the plan to a function. The plan then counts as saved.
+func (s *Store) SavePlan(write func(file string)) {
 	s.savedPlan = s.Plan
-	return string(view.EncodeDocument(*s.Plan))
+	write(string(view.EncodeDocument(*s.Plan)))
 }
 
 // IsUnsaved reports whether the plan has changes that neither the browser nor a file keeps.
 func (s *Store) IsUnsaved() bool {
-	return (len(s.Plan.Files) > 0 || s.notKept) && s.Plan != s.savedPlan
+	return (len(s.Plan.Files) > 0 || s.notKept) && !sameValues(s.Plan, s.savedPlan)
 }

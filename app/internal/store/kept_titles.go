@@ -68,8 +68,10 @@ func (s *Store) tellApart(ids []string) {
 
 // keptValues returns all that is entered in a kept plan, as settings of the CLI.
 func (s *Store) keptValues(id string) view.Pairs {
-	_, file := splitRecord(s.local.Get(keptPrefix + id))
-	plan, _ := view.DecodeDocument("", []byte(file)) // a damaged plan has no values
+	plan, _ := s.storedPlan(id)
+	if plan == nil {
+		return nil
+	}
 	values := plan.Cluster.With(link.SolveFor, plan.Question)
 	for _, row := range plan.Topics {
 		for _, p := range row.Settings {

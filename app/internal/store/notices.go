@@ -2,7 +2,6 @@ package store
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
@@ -19,7 +18,7 @@ func (s *Store) Notices() []view.Notice {
 
 	switch s.tab {
 	case planTab:
-		return slices.Concat(notices, s.adoptionNotices(), s.planNotices())
+		return append(notices, s.planNotices()...)
 	case runningTab:
 		return notices
 	}
@@ -76,11 +75,7 @@ func (s *Store) planNotices() (notices []view.Notice) {
 	switch {
 	case s.notKept:
 		return append(notices, view.Noticef(view.Warning, "This browser cannot keep your plan, because its storage is full or blocked.").With(save))
-	case s.ShowsFiles():
-		if s.IsUnsaved() {
-			return append(notices, view.Noticef(view.Info, "The browser does not keep a plan of a running cluster.").With(save))
-		}
-	case s.tooLong:
+	case s.tooLong && !s.ShowsFiles():
 		return append(notices, view.Noticef(view.Info, "This plan is too large for a link. To share it, send its file.").With(save))
 	}
 	return notices

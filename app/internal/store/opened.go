@@ -51,7 +51,7 @@ func (s *Store) OpenLog(row int) {
 	}
 	// A service comes first, because it resets its plan.
 	state := Applied(link.State{}, slices.Concat(shared.Only(link.Service), link.Override(shared.Without(link.Service), today).With(view.NameKey, topic.Name)))
-	state.Options = slices.Concat(state.Options, topic.Origins)
+	state.Options = slices.Concat(state.Options, topic.Origins.Only(link.PasteKeys...))
 	var solved []string
 	for _, field := range slices.Concat(s.Counts, s.Solved) {
 		if of, key := view.ParseField(field.Key); of == row {

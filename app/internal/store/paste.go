@@ -92,6 +92,7 @@ func (s *Store) ReplaceTopics(pasted []view.Row, fields view.Pairs) {
 		for i, row := range s.MatchTopics(pasted) {
 			if plan.Topics = appendNamed(plan.Topics, pasted[i]); row >= 0 {
 				plan.Topics[i].Today = s.Plan.Topics[row].Today
+				plan.Topics[i].Chosen = s.Plan.Topics[row].Chosen
 			}
 		}
 	})

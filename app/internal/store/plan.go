@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -31,30 +32,11 @@ func NewPlan() view.Document {
 // IsNewPlan reports whether the plan equals [NewPlan].
 func (s *Store) IsNewPlan() bool { return len(s.Plan.Topics) == 1 && s.Plan.Equal(NewPlan()) }
 
-// OpenPlan shows another plan, in one undo step. The previous one stays among the kept plans.
-func (s *Store) OpenPlan(plan view.Document) {
-	s.openPlan(plan, newPlanID())
-	s.savedPlan = s.Plan
-	s.Edited, s.LinkProblems, s.unkept = true, nil, !s.IsNewPlan() && !s.ShowsFiles()
-}
-
-func (s *Store) openPlan(plan view.Document, id string) {
-	s.Keep()
-	s.remember("")
-	s.PlanID, s.planFilesID, s.unkept, s.notKept = id, 0, false, false
-	if len(plan.Files) > 0 {
-		s.planFilesID = s.NewFilesID()
-	}
-	s.show(planTab)
-	s.setPlan(plan)
-	s.renumberRows()
-}
-
 func (s *Store) setPlan(plan view.Document) {
 	if len(plan.Topics) == 0 {
 		plan.Topics = []view.Row{{}}
 	}
-	if plan.Question != s.Plan.Question {
+	if plan.Question != s.Plan.Question || plan.ChosenRow() != s.Plan.ChosenRow() {
 		s.Solved = nil
 	}
 	s.Plan, s.stopped = &plan, false
@@ -63,7 +45,7 @@ func (s *Store) setPlan(plan view.Document) {
 
 // renumberRows forgets what refers to a row by its index.
 func (s *Store) renumberRows() {
-	s.Solved, s.Counts, s.adopted = nil, nil, nil
+	s.Solved, s.Counts = nil, nil
 	s.RowsVersion++
 }
 
@@ -71,7 +53,9 @@ func (s *Store) renumberRows() {
 func (s *Store) editPlan(gesture string, edit func(*view.Document)) {
 	plan := *s.Plan
 	plan.Topics = slices.Clone(plan.Topics)
-	if edit(&plan); !plan.Equal(*s.Plan) {
+	edit(&plan)
+	updateChoice(&plan, s.Plan)
+	if !plan.Equal(*s.Plan) {
 		s.remember(gesture)
 		s.setPlan(plan)
 		s.Edited, s.unkept = true, true
@@ -99,7 +83,7 @@ func (s *Store) setFields(plan *view.Document, fields view.Pairs) {
 func (s *Store) Enter(field, text string) {
 	s.editPlan(field, func(plan *view.Document) {
 		if s.IsSolved(field) {
-			s.ask(plan, view.Fit)
+			plan.Question = view.Fit
 		}
 		s.setFields(plan, view.Pairs{{Key: field, Value: text}})
 	})
@@ -116,17 +100,23 @@ func (s *Store) IsSolved(field string) bool {
 // SolveFor selects a question, and sets some fields in the same undo step.
 func (s *Store) SolveFor(question string, fields ...view.Pair) {
 	s.editPlan("", func(plan *view.Document) {
-		s.ask(plan, question)
+		plan.Question = question
 		s.setFields(plan, fields)
 	})
 }
 
-// ask changes the question. The new one starts from the values on screen, so the solution becomes input.
-func (s *Store) ask(plan *view.Document, question string) {
-	if question != plan.Question {
-		s.adoptSolution(plan)
-		plan.Question = question
-	}
+// UseSolution enters the solution into its fields, together with some others. No other action does.
+func (s *Store) UseSolution(others ...view.Pair) { s.SetFields("", slices.Concat(s.Solved, others)...) }
+
+// UsesSolution reports whether the fields already have the solution.
+func (s *Store) UsesSolution() bool {
+	return !slices.ContainsFunc(s.Solved, func(solved view.Pair) bool {
+		row, key := view.ParseField(solved.Key)
+		if row == view.ClusterRow {
+			return cmp.Or(s.Plan.Cluster.Get(key), s.Plan.Today.Get(key)) != solved.Value
+		}
+		return row < len(s.Plan.Topics) && ValuesOf(s.Plan.Topics[row]).Get(key) != solved.Value
+	})
 }
 
 // RunOn selects a service and one of its plans, or [view.AllServices]. Both may be empty. The question changes only if the

@@ -34,6 +34,7 @@ type input struct {
 	PlanID      string         // stays while the plan is edited
 	planFilesID int
 	savedPlan   *view.Document // the version that was last opened or saved as a file
+	lookedAt    *view.Document // a version that gets no entry among the kept plans, as that of a link; may be nil
 
 	Running Running
 	listing listing
@@ -46,7 +47,6 @@ type Store struct {
 	// Solved are the fields of the plan that show the solution, with their texts. Counts are the partition counts that the
 	// answer assumes. The view sets both.
 	Solved, Counts view.Pairs
-	adopted        []adoption
 	// RowsVersion changes whenever the plan's rows may have got other indexes.
 	RowsVersion int
 

@@ -71,6 +71,9 @@ func FieldText(row view.Row, key string) string {
 	case view.InRecords(text) != (key == Messages):
 		return ""
 	case key == Messages:
+		if typed := row.Origins.Get(view.TypedMessages); typed != "" && asThroughput(typed) == text {
+			return typed
+		}
 		return strings.TrimSuffix(strings.TrimSuffix(text, view.RecordsPerSecond), "/s")
 	}
 	return text
@@ -94,8 +97,14 @@ func withField(row view.Row, key, text string) view.Row {
 		row.Name = text
 		return row
 	}
+	if SettingOfField(key) == PerTopic {
+		row.Origins = row.Origins.Without(view.TypedMessages)
+	}
 	if key == Messages && text != "" {
-		text = asThroughput(text)
+		typed := text
+		if text = asThroughput(typed); text != typed+view.RecordsPerSecond {
+			row.Origins = row.Origins.With(view.TypedMessages, typed)
+		}
 	}
 	switch key = SettingOfField(key); {
 	case text == "":

@@ -258,5 +258,5 @@ func (p *Page) HasForm() bool {
 
 // Handle reacts to the events of the shared widgets.
 func (p *Page) Handle(e Event) bool {
-	return p.handleTrial(e) || p.Timeline.handle(e) || p.handleForm(e) || p.handleRunning(e) || p.handleCommand(e)
+	return p.handleTrial(e) || p.Timeline.handle(e) || p.handleForm(e) || p.handleRunning(e) || p.handleCommand(e) || p.handleKept(e)
 }

@@ -8,13 +8,44 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
+const (
+	actDeleteKept  = "kept-delete"
+	actRestoreKept = "kept-restore"
+	recentTitleID  = "recent-title"
+)
+
 // RecentList draws the plans that the browser keeps, and then the links that the user has copied. It may return nil.
 func (p *Page) RecentList() any {
-	return When(len(p.Kept)+len(p.Recent) > 0, El("section.block#recent", El("h2", "Your recent scenarios"), El("ul.lines",
-		Each(p.Kept, func(k store.KeptPlan) Node {
-			return El("li.kept", Anchor("#"+store.KeptAddress(k.ID), p.KeptTitles()[k.ID]), " ", El("span.cap", KeptFacts(k)))
-		}),
-		Each(p.RecentLinks(), func(c view.Choice) Node { return El("li", Anchor("#"+c.Value, c.Label)) }))))
+	deleted := p.Deleted()
+	if len(p.Kept)+len(p.Recent) == 0 && deleted.ID == "" {
+		return nil
+	}
+	titles := p.KeptTitles()
+	entry := func(k store.KeptPlan) Node {
+		remove := view.Action{Label: "Delete", Act: actDeleteKept, Key: k.ID}
+		return El("li.kept", Anchor("#"+store.KeptAddress(k.ID), titles[k.ID]), " ", El("span.cap", KeptFacts(k)), " ",
+			Button(".bare", remove, "aria-label", fmt.Sprintf("Delete %s", titles[k.ID])))
+	}
+	return El("section.block#recent", El("h2#"+recentTitleID, Attrs{"tabindex", "-1"}, "Your recent scenarios"),
+		When(deleted.ID != "", El("p.small", Attrs{"role", "status"}, fmt.Sprintf("Deleted: %s.", deleted.Title), " ",
+			Button(".bare#"+actRestoreKept, view.Action{Label: "Restore it", Act: actRestoreKept}))),
+		El("ul.lines", Each(p.Kept, entry), Each(p.RecentLinks(), func(c view.Choice) Node { return El("li", Anchor("#"+c.Value, c.Label)) })))
+}
+
+func (p *Page) handleKept(e Event) bool {
+	switch e.Act {
+	case actDeleteKept:
+		if e.DOM.Get("detail").Int() < 2 { // the second click of a double click would hit another entry
+			p.DeleteKept(e.Key)
+			p.Focus(actRestoreKept)
+		}
+	case actRestoreKept:
+		p.RestoreKept()
+		p.Focus(recentTitleID)
+	default:
+		return false
+	}
+	return true
 }
 
 // KeptFacts returns the size and the age of a kept plan.

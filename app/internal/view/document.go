@@ -20,6 +20,9 @@ type (
 // Fit is the question "Does it fit?", which solves for nothing.
 const Fit = "fit"
 
+// TypedMessages is the key among a row's origins for the words that its message rate was read from.
+const TypedMessages = "messages"
+
 // ClusterRow is the row of the fields that belong to no topic.
 const ClusterRow = -1
 

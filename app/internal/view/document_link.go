@@ -43,6 +43,9 @@ func DocumentOfLink(state link.State) Document {
 		d.Topics = append(d.Topics, Row{Name: t.Name, Settings: own, Origins: t.Origins})
 	}
 	d.Topics[0].Name = settings.Get(NameKey)
+	if i := slices.IndexFunc(d.Topics, func(r Row) bool { return r.Label() == options.Get(link.SolveTopic) }); i >= 0 {
+		d.Topics[i].Chosen = true
+	}
 	d.Cluster = slices.Concat(settings.Without(TopicSettings()...), forAll, options.Only(planOptions...).Without(link.ServiceTopics, "volumes"))
 	d.Cluster = d.Cluster.With(LogDirs, cmp.Or(options.Get(LogDirs), options.Get("volumes"))).With("disk", eachDiskOfLink(settings, options))
 	if volumes := options.Get("volumes"); volumes != "" && !InstanceOf(options).Service.Fills { // such a service joins log directories, but not volumes
@@ -122,7 +125,7 @@ func addLinkDefaults(d *Document, spread string) {
 	// A link solves for the retention of its first topic even if that has one, unless it explains a measured size.
 	first := &d.Topics[0].Settings
 	explainsSize := HasSize(*first) && !HasThroughput(*first) && first.Get(MeasuredRetention) == ""
-	if d.Question == "retention" && len(d.Topics) > 1 && !explainsSize {
+	if d.Question == "retention" && len(d.Topics) > 1 && d.ChosenRow() < 0 && !explainsSize {
 		key := "retention.ms"
 		if first.Get("remote.storage.enable") == "true" && first.Get("remote.log.copy.disable") != "true" {
 			key = "local.retention.ms"
@@ -140,6 +143,7 @@ func LinkOfDocument(d Document) link.State {
 	read := DocumentOfLink(state)
 	typed := differences("", read.Cluster, d.Cluster)
 	for i, row := range read.Topics {
+		typed = append(typed, differences(strconv.Itoa(i), nil, d.Topics[i].Origins.Only(TypedMessages))...)
 		if want := d.Topics[i]; row.Name != want.Name || !slices.Equal(row.Settings, want.Settings) {
 			typed = append(typed, differences(strconv.Itoa(i), row.Settings.With(NameKey, row.Name), want.Settings.With(NameKey, want.Name))...)
 		}
@@ -157,7 +161,7 @@ func meaningOf(d Document) link.State {
 	case d.Cluster.Get(link.Service) == AllServices:
 		options = options.Without(link.Service).With(link.SolveFor, AllServices)
 	case d.Question != Fit:
-		options = options.With(link.SolveFor, d.Question)
+		options = options.With(link.SolveFor, d.Question).With(link.SolveTopic, d.ChosenTopic())
 	case ViewOf(d) == link.ClusterView:
 		options = options.With(link.ClusterSource, link.FromScenario)
 	}
@@ -199,6 +203,8 @@ func restoreTyped(d *Document, typed Pairs) {
 		case number == "" && d.Cluster.Get(key) == replaced:
 			d.Cluster = d.Cluster.With(key, p.Value)
 		case err != nil || i < 0 || i >= len(d.Topics):
+		case key == TypedMessages:
+			d.Topics[i].Origins = d.Topics[i].Origins.With(key, p.Value)
 		case key == NameKey && d.Topics[i].Name == replaced:
 			d.Topics[i].Name = p.Value
 		case key != NameKey && d.Topics[i].Settings.Get(key) == replaced:

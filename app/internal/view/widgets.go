@@ -62,8 +62,7 @@ const (
 
 	ActShareTopics = "share-topics" // open the scenario as a plan, with the topics of the list Key
 	ActSavePlan    = "save-plan"
-	ActRestore     = "restore" // the values of a plan that solutions have replaced
-	ActRunOn       = "run-on"  // select the service Key, and its plan Value
+	ActRunOn       = "run-on" // select the service Key, and its plan Value
 )
 
 // Figure is a key number with its label.

@@ -83,7 +83,8 @@ func (d *Dialog) keptPlans() any {
 	if !d.opening || !d.Page.IsOpen(dialogID) {
 		return nil
 	}
-	return ui.El("div.rows", d.Page.RecentList(), ui.El("p.cap", "This browser keeps the last five plans that you changed. Save a plan to keep it permanently."))
+	return ui.El("div.rows", d.Page.RecentList(),
+		ui.El("p.cap", "This browser keeps your plans until you delete them or its site data is cleared. Save a plan to keep it permanently."))
 }
 
 func warnings(texts []string) any {

@@ -28,7 +28,7 @@ type review struct {
 	corrections view.TableCorrections
 	forAll      view.Pairs // for the columns that the table lacks
 	limit       int        // of the rows that are drawn without a reason
-	startsPlan  bool       // the user has not seen the topic of the new plan, so there is nothing to add to
+	startsPlan  bool       // the topics are an untouched sample, so there is nothing to add to
 }
 
 // openFile opens a saved plan. A damaged one leaves the open plan as it is.
@@ -52,7 +52,6 @@ func (d *Dialog) failPlan(problems []string) {
 
 func (d *Dialog) readForPlan(files []view.File) {
 	p := d.Page
-	startsPlan := p.AtStart && p.IsNewPlan()
 	if p.AtStart {
 		p.Navigate(p.PlanAddress())
 	}
@@ -71,7 +70,7 @@ func (d *Dialog) readForPlan(files []view.File) {
 		case read.Placed:
 			d.planFromCluster()
 		default:
-			d.startReview(read, startsPlan)
+			d.startReview(read)
 		}
 	})
 }
@@ -91,9 +90,9 @@ func (d *Dialog) planFromCluster() {
 	})
 }
 
-func (d *Dialog) startReview(read *view.PlanPaste, startsPlan bool) {
+func (d *Dialog) startReview(read *view.PlanPaste) {
 	p := d.Page
-	d.reading, d.review = false, &review{PlanPaste: read, limit: firstRows, startsPlan: startsPlan,
+	d.reading, d.review = false, &review{PlanPaste: read, limit: firstRows, startsPlan: p.HasSampleTopics(),
 		corrections: view.TableCorrections{Columns: map[int]string{}, Rows: map[int]bool{}, Cells: map[int]map[int]string{}}}
 	d.review.forAll = store.ValuesOf(p.Plan.Topics[len(p.Plan.Topics)-1]).Only("replication.factor")
 	p.Focus(d.review.firstProblem())

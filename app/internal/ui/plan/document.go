@@ -10,34 +10,76 @@ import (
 )
 
 const (
-	actNew   = "new-plan"
-	fileName = "plan.json"
+	actNew       = "new-plan"
+	actDiscard   = "discard-edits"
+	actSaveFirst = "discard-save"
+	fileName     = "plan.json"
+	examplesID   = "examples-menu"
 )
 
-// documentBar draws New, Open and Save, and beside them the plan's source or the way back to the last plan.
+// DiscardDialog is the ID of the dialog for [store.Store.AsksToDiscard].
+const DiscardDialog = "discard"
+
+// documentBar draws New, Open, Save and Examples, and beside them the plan's source or the way back to the last plan.
 func (v *View) documentBar() any {
 	p := v.page
 	if p.Embed != nil {
 		return nil
 	}
-	aside := ui.Text("p#plan-source", v.answer.Source)
+	aside := ui.Text("p.cap#plan-source",
+		ui.If(v.answer.Source != "", fmt.Sprintf("%s. The browser does not keep this plan, so save it as a file.", v.answer.Source)))
 	if len(p.Kept) > 0 && p.IsNewPlan() && p.Kept[0].ID != p.PlanID {
 		aside = ui.El("p#plan-continue", ui.Anchor("#"+store.KeptAddress(p.Kept[0].ID), fmt.Sprintf("Continue your last plan (%s)", ui.KeptFacts(p.Kept[0]))))
 	}
 	return ui.El("div.document-bar", ui.El("p", ui.Attrs{"role", "group", "aria-label", "Plan"},
 		ui.Button(".bare#plan-new", view.Action{Label: "New", Act: actNew}), " · ",
 		ui.Button(".bare#plan-open", view.Action{Label: "Open", Act: ui.ActOpenPlan}, "aria-haspopup", "dialog", "data-early", "true"), " · ",
-		ui.Button(".bare#plan-save", view.Action{Label: "Save", Act: view.ActSavePlan})), aside)
+		ui.Button(".bare#plan-save", view.Action{Label: "Save", Act: view.ActSavePlan}), " · ",
+		ui.El("button.bare#plan-examples", ui.Attrs{"type", "button", "popovertarget", examplesID}, "Examples ▾")),
+		ui.El("nav#"+examplesID, ui.Attrs{"popover", "auto", "aria-label", "Examples"}, ui.El("ul",
+			ui.Each(store.PlanExamples, func(e store.Example) ui.Node { return ui.El("li", ui.Anchor("#"+e.Link(), e.Name)) }))),
+		aside)
+}
+
+// RenderDiscardDialog draws the question before another plan replaces edits that nothing keeps. Closing it keeps the open plan.
+func RenderDiscardDialog(p *ui.Page) ui.Node {
+	if p.AsksToDiscard() && !p.IsOpen(DiscardDialog) {
+		p.ShowDialog(DiscardDialog, actSaveFirst)
+	}
+	return p.Dialog(DiscardDialog, "Save your changes?", func() any {
+		return ui.El("div.rows", ui.El("p", "This browser cannot keep the open plan. Save it as a file before you open another one."),
+			ui.Each(p.Notices(), func(n view.Notice) ui.Node { return ui.El("p.small", n.Text) }),
+			ui.El("div.row", ui.Button(".solid#"+actSaveFirst, view.Action{Label: "Save and continue", Act: actSaveFirst}),
+				ui.Button("#"+actDiscard, view.Action{Label: "Discard my changes", Act: actDiscard})))
+	})
+}
+
+func discard(p *ui.Page) {
+	p.Discard()
+	browser.CloseDialog(DiscardDialog)
+}
+
+func download(file string) {
+	browser.Download(fileName, "application/json", file)
+	ui.Say(fmt.Sprintf("Downloaded %s.", fileName))
 }
 
 func (v *View) handleDocument(e ui.Event) bool {
 	switch p := v.page; e.Act {
 	case actNew:
-		p.Unpin()
 		p.OpenPlan(store.NewPlan())
+		if !p.AsksToDiscard() {
+			p.Unpin()
+		}
 	case view.ActSavePlan:
-		browser.Download(fileName, "application/json", p.SavePlan())
-		ui.Say(fmt.Sprintf("Downloaded %s.", fileName))
+		p.SavePlan(download)
+	case actSaveFirst:
+		p.SavePlan(func(file string) {
+			download(file)
+			discard(p)
+		})
+	case actDiscard:
+		discard(p)
 	default:
 		return false
 	}

@@ -124,8 +124,17 @@ func (sh *Shell) Mount() {
 	sh.stop = append(sh.stop, browser.Listen("pagehide", sh.leave), browser.Listen("beforeunload", sh.confirmLeaving),
 		browser.Listen("visibilitychange", func(app.Event) { sh.Keep() }),
 		browser.Listen("beforeprint", func(app.Event) { sh.tab(link.SizingView).View.(*plan.View).BeforePrint() }))
-	listen("toggle", sh.onToggle)
-	listen("close", sh.onToggle)
+	listen("toggle", sh.onDialog)
+	listen("close", sh.onDialog)
+}
+
+// onDialog is [Shell.onToggle], and takes closing the question about unsaved edits as a no.
+func (sh *Shell) onDialog(e app.Event) {
+	asked := sh.IsOpen(plan.DiscardDialog)
+	sh.onToggle(e)
+	if asked && !sh.IsOpen(plan.DiscardDialog) {
+		sh.CancelDiscard()
+	}
 }
 
 // leave stores the input and its address. A reload may have read the address bar before the last key reached it.
@@ -274,7 +283,8 @@ func (sh *Shell) Render() ui.Node {
 	}
 	return sh.root("div.app",
 		skipLink("Skip to the result"), sh.header(), sh.menu.Render(p, tab.Heading, layout.Result), updateNotice(), app.Raw(view.Patterns), pinned(layout.Result), main,
-		ui.Memo(sh.KafkaVersion(), footer), sh.helpPopover(), sh.paste.Render(), sh.share.Render(p, tab.Heading, layout.Result))
+		ui.Memo(sh.KafkaVersion(), footer), sh.helpPopover(), sh.paste.Render(), sh.share.Render(p, tab.Heading, layout.Result),
+		ui.When(sh.ShowsPlan(), plan.RenderDiscardDialog(p)))
 }
 
 // addressDelay limits how often the address is written, because browsers do.

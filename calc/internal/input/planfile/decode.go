@@ -126,6 +126,14 @@ func (d *decoder) field(fields []field, name string, pairs *link.Pairs) bool {
 	return i >= 0
 }
 
+func (d *decoder) flag() bool {
+	text := d.Scalar()
+	if text != "true" && text != "false" {
+		d.Note("expected true or false")
+	}
+	return text == "true"
+}
+
 func (d *decoder) pairs() (pairs link.Pairs) {
 	d.Object(func(key string) bool {
 		pairs = append(pairs, calc.Pair{Key: key, Value: d.Scalar()})
@@ -158,6 +166,8 @@ func (d *decoder) row(index int) {
 			row.Name = d.Text()
 		case "settings":
 			row.Settings = d.pairs()
+		case "solve":
+			row.Chosen = d.flag()
 		case "origins":
 			row.Origins = d.pairs()
 		case "today":

@@ -38,8 +38,9 @@ type Document struct {
 type Row struct {
 	Name     string
 	Settings link.Pairs
-	Origins  link.Pairs `json:",omitempty"` // the [link.PasteKeys] of a pasted topic
+	Origins  link.Pairs `json:",omitempty"` // the [link.PasteKeys] of a pasted topic, and the text that a message rate was read from
 	Today    link.Pairs `json:",omitempty"` // what the plan's files show; empty for a new topic
+	Chosen   bool       `json:",omitempty"` // the question about retention solves for this topic alone
 }
 
 // Values with a meaning of their own.
@@ -63,10 +64,27 @@ func (r Row) LacksRetention() bool {
 	return r.Today.Get("topic.size") != "" && r.Today.Get("retention.ms") == "" && r.Today.Get("cleanup.policy") != "compact"
 }
 
+// ChosenRow returns the row whose retention is solved for. It is -1 for another question, and for a plan without that choice.
+func (d Document) ChosenRow() int {
+	if d.Question != "retention" || len(d.Topics) < 2 {
+		return -1
+	}
+	return slices.IndexFunc(d.Topics, func(r Row) bool { return r.Chosen })
+}
+
+// ChosenTopic returns the name of [Document.ChosenRow], or "".
+func (d Document) ChosenTopic() string {
+	if row := d.ChosenRow(); row >= 0 {
+		return d.Topics[row].Label()
+	}
+	return ""
+}
+
 // Equal reports whether two plans have the same values. The order of keys does not count.
 func (d Document) Equal(o Document) bool {
 	sameRow := func(a, b Row) bool {
-		return a.Name == b.Name && samePairs(a.Settings, b.Settings) && samePairs(a.Origins, b.Origins) && samePairs(a.Today, b.Today)
+		return a.Name == b.Name && a.Chosen == b.Chosen &&
+			samePairs(a.Settings, b.Settings) && samePairs(a.Origins, b.Origins) && samePairs(a.Today, b.Today)
 	}
 	sameFile := func(a, b inventory.Source) bool { return a.Name == b.Name && bytes.Equal(a.Data, b.Data) }
 	return d.Question == o.Question && samePairs(d.Cluster, o.Cluster) && samePairs(d.Today, o.Today) &&
@@ -129,6 +147,7 @@ func (d Document) Resolved() Document {
 	d.Cluster, d.Topics = others, slices.Clone(d.Topics)
 	for i := range d.Topics {
 		row := &d.Topics[i]
+		row.Origins = row.Origins.Only(link.PasteKeys...)
 		if forAll != nil {
 			inherited := slices.DeleteFunc(slices.Clone(forAll), func(p calc.Pair) bool { return row.Today.Get(p.Key) != "" })
 			row.Settings = link.Override(inherited, row.Settings)

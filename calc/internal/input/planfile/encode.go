@@ -41,6 +41,9 @@ func (d Document) Encode() []byte {
 //text:no
 func encodeRow(r Row) (topic object) {
 	topic.add("name", quoted(r.Name))
+	if r.Chosen {
+		topic.add("solve", "true")
+	}
 	settings, typedEven := r.Settings, link.Pairs(nil)
 	if count := settings.Only("partitions"); count.Get("partitions") == Even {
 		typedEven = count

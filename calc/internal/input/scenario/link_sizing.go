@@ -15,7 +15,8 @@ import (
 // Sizing is the question of a link's Sizing view.
 type Sizing struct {
 	Input
-	For string // disk, brokers, retention or throughput
+	For   string // disk, brokers, retention or throughput
+	Topic string // the one whose retention is solved for, or ""
 	// Example reports that a lone topic has an example throughput, because nothing else decides the question.
 	Example bool
 	// PerBroker makes the assumed partition count that of the brokers, and not of the disks. Released links have that default.
@@ -47,8 +48,9 @@ func sizingFor(target string, example bool, settings, options link.Pairs) Sizing
 	in := InputOfLink(settings, options)
 	main, _ := calc.NewScenario(in)
 	q, assumed := Sizing{For: target, Example: example && !hasVolume(in) && options.Get(link.MoreTopics) == ""}, in.Assumed()
+	q.Topic = options.Get(link.SolveTopic)
 	// A topic with its own retention time would not be solved for, but a measured size needs today's to be explained.
-	if target == "retention" && !hasPlanDefaults(options) &&
+	if target == "retention" && q.Topic == "" && !hasPlanDefaults(options) &&
 		(in.HasThroughput() || !hasVolume(in) && options.Get(link.MoreTopics) != "" || in.IsSet(cluster.MeasuredRetention)) {
 		settings = settings.Without(solvedRetentionKey(main))
 	}
