@@ -236,15 +236,35 @@ func TestCompactedPeakIsNeverAboveTheBound(t *testing.T) {
 	testseed.CheckTimes(t, 2_000, func(t *rapid.T) {
 		s, given := drawCompacted(t)
 		bound, sim := CompactedOf(s), NewSimulation(s.Plan())
-		events := int64(0)
 		for _, ok := sim.Next(); ok; _, ok = sim.Next() {
-			events += int64(len(sim.Step()))
+			sim.Step()
 			u := sim.Usage()
 			if bound.OK && (u.Log > bound.Log || u.Log+u.AwaitingLog > bound.OnDisk) || u.Clean < 0 || u.Dirty < 0 {
 				t.Fatalf("%v at %v:\n%+v\n%+v", given, sim.Now(), u, bound)
 			}
 		}
-		require.LessOrEqual(t, events, 5*s.EventBound()+50_000, "the estimate of events is far too low: %v", given)
+	})
+}
+
+func countEvents(s Scenario) (events int64) {
+	sim := NewSimulation(s.Plan())
+	for _, ok := sim.Next(); ok; _, ok = sim.Next() {
+		events += int64(len(sim.Step()))
+	}
+	return events
+}
+
+// The estimate guards against long runs, so it must not be far too low.
+func TestEventsOfTheCleanerAreEstimated(t *testing.T) {
+	// Only the lag starts a cleaning here, and the small buffer divides it into thousands.
+	overdue := compacted(t, "produce", "3kB/s", "record.key", "16", "record.value", "null", "batch.records", "7", "record.keys", "40000",
+		"record.keys.distribution", "zipf", "delete.retention.ms", "2h", "min.cleanable.dirty.ratio", "1", "max.compaction.lag.ms", "1h",
+		"file.delete.delay.ms", "0", "log.cleaner.backoff.ms", "1s", "log.cleaner.dedupe.buffer.size", "10kB")
+	assert.LessOrEqual(t, countEvents(overdue), overdue.EventBound())
+
+	testseed.CheckTimes(t, 2_000, func(t *rapid.T) {
+		s, given := drawCompacted(t)
+		require.LessOrEqual(t, countEvents(s), 5*s.EventBound()+50_000, "%v", given)
 	})
 }
 

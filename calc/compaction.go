@@ -266,7 +266,8 @@ func (s *Scenario) cleanerLoad(c *LogConfig) []eventShare {
 		perCleaning = max(mapped, 1)
 		share = eventShare{key: "log.cleaner.dedupe.buffer.size", value: int64(s.cleaner.DedupeBufferFor(s.cleaner.MapKeys)), most: maxInt}
 	}
-	cleaned, rewritten := total-int64(log-clean), clean
+	leftDirty := min(log-clean, mean(min(c.MaxCompactionLagMs, s.horizon))) // overdue records are cleaned at any dirty ratio
+	cleaned, rewritten := total-int64(leftDirty), clean
 	if log == Bytes(total) {
 		rewritten /= 2 // the log grows all the time
 	}
