@@ -30,6 +30,7 @@ const (
 	lastPoint         = 56 * pointsPerDoubling // about 0.8 TB/s
 	// mostSegments limits the cost of a simulation. More segments are simulated as fewer and larger ones.
 	mostSegments = 1000
+	block        = 4096 // of the file system
 )
 
 func rateAt(point int) measured.PerDay {
@@ -99,7 +100,19 @@ func (c *curve) simulate(rate measured.PerDay) band {
 	}
 	untilCheck := s.MostBytes(c.check - s.Broker().RetentionCheckInterval)
 	times := func(size calc.Bytes) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(size), scale, 1)) }
-	return band{times(b.least), times(b.mean + untilCheck/2), times(b.most + untilCheck), b.valid}
+	return band{times(b.least), times(b.mean + untilCheck/2), intmath.Add(times(b.most+untilCheck), c.omittedBlocks(s, rate)), b.valid}
+}
+
+// omittedBlocks returns the most space that the segments waste which the last simulation, of s, has merged into larger ones.
+func (c *curve) omittedBlocks(s calc.Scenario, rate measured.PerDay) calc.Bytes {
+	const files = 4 // the log, two indexes and a producer snapshot, each with a partly used block
+	if s.Log().SegmentMs == c.log.SegmentMs {
+		return 0
+	}
+	stay := intmath.Add(intmath.Add(c.retention, c.check), c.log.FileDeleteDelayMs)
+	records := intmath.MulDivUp(int64(rate.In(stay)), 1000, max(s.Batch().MilliBytesPerRecord, 1))
+	segments := min(int64(stay/c.log.SegmentMs)+1, records)
+	return calc.Bytes(intmath.Mul(max(0, segments-(*c.spent).Counts().Segments), files*block))
 }
 
 // steady returns a scenario that runs for twice the time that its log needs to settle, and that time.
@@ -126,7 +139,7 @@ func envelopeFrom(t *calc.Timeline, from calc.Millis) band {
 			b.least, b.most, highest = min(b.least, bucket.Log.Low), max(b.most, bucket.Allocated.High), max(highest, bucket.Log.High)
 		}
 	}
-	b.most += calc.Bytes(t.Counts().Segments) * 4096 // between two points, each segment may need one more block
+	b.most += calc.Bytes(t.Counts().Segments) * block // between two points, each segment may need one more block
 	b.least = min(b.least, highest)
 	b.mean = b.least + (highest-b.least)/2
 	return b

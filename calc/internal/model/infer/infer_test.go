@@ -94,6 +94,20 @@ func TestTheTrueThroughputIsWithinTheRangeOfAnAge(t *testing.T) {
 	})
 }
 
+// du counts whole blocks for each of thousands of small segments.
+func TestSettingsExplainThePeakOfManySmallSegments(t *testing.T) {
+	for _, settings := range []string{"retention.ms=14d segment.ms=10min", "retention.ms=3d segment.ms=1min", "retention.ms=1d segment.ms=10s"} {
+		for _, rate := range []measured.PerDay{perSecond(2), perSecond(30), perSecond(900)} {
+			s, err := calc.NewScenario(input(t, settings+" produce="+rate.Rate().Text()))
+			require.NoError(t, err)
+			peak := calc.Run(s).Timeline.Peak().Allocated.Bytes
+			assert.LessOrEqual(t, explain(t, settings, peak, 0).Low, rate, settings)
+			assert.Equal(t, measured.Agrees, explain(t, settings, peak, 0, rate).Agreement, settings)
+			assert.Equal(t, measured.Larger, explain(t, settings, 3*peak, 0, rate).Agreement, settings)
+		}
+	}
+}
+
 func TestTheRangeIsAsNarrowAsTheSawTooth(t *testing.T) {
 	large := explain(t, "retention.ms=7d", 180e9, 0)
 	assert.InEpsilon(t, int64(180e9)/7, int64(large.Rate), 0.005)
