@@ -120,9 +120,12 @@ func sameTimeline(t *rapid.T, p Plan) {
 	slow := runner{t: &Timeline{plan: p}, sim: NewSimulation(p), regular: regular, stepByStep: true}
 	slow.run()
 	stepped, forwarded := slow.t, fast.t
-	assert.Equal(t, stepped.Peak(), forwarded.Peak())
+	samePeak(t, stepped, forwarded.Peak())
 	assert.Equal(t, stepped.Counts(), forwarded.Counts())
 	assert.Equal(t, stepped.Ages(), forwarded.Ages())
+	if want, got := stepped.band, forwarded.band; want != nil && got != nil {
+		got.MostAt = onPlateau(stepped, Moment{want.MostAt, want.Allocated.High}, got.MostAt, allocatedBytes)
+	}
 	assert.Equal(t, stepped.band, forwarded.band)
 	if !slices.Equal(stepped.envelope, forwarded.envelope) {
 		for i := range stepped.envelope {
@@ -130,7 +133,7 @@ func sameTimeline(t *rapid.T, p Plan) {
 		}
 	}
 	surveyed := Survey(p, nil) // it also skips checks under a size limit
-	assert.Equal(t, stepped.Peak(), surveyed.Peak())
+	samePeak(t, stepped, surveyed.Peak())
 	assert.Equal(t, stepped.Counts(), surveyed.Counts())
 	assert.True(t, slices.Equal(stepped.envelope, surveyed.envelope), "the envelope of a survey")
 	a, b := slow.sim.state(), fast.sim.state()
@@ -143,6 +146,43 @@ func sameTimeline(t *rapid.T, p Plan) {
 	if t.Failed() {
 		t.Log("\n" + describe(p))
 	}
+}
+
+// samePeak compares a peak with that of a timeline. The sizes must be equal.
+func samePeak(t *rapid.T, line *Timeline, got Peak) {
+	want := line.Peak()
+	got.Apparent.At = onPlateau(line, want.Apparent, got.Apparent.At, func(u Usage) Bytes { return u.Apparent })
+	got.Allocated.At = onPlateau(line, want.Allocated, got.Allocated.At, allocatedBytes)
+	assert.Equal(t, want, got)
+}
+
+func allocatedBytes(u Usage) Bytes { return u.Allocated }
+
+// onPlateau returns the time of a peak if the log keeps that size between it and another time, and otherwise the other time.
+// Appends to a block or a preallocated file do not change the size, so each of them is a time of the peak.
+func onPlateau(line *Timeline, peak Moment, other Millis, size func(Usage) Bytes) Millis {
+	for at := min(peak.At, other); at < max(peak.At, other); at++ {
+		if size(line.At(at).Usage()) != peak.Bytes {
+			return other
+		}
+	}
+	return peak.At
+}
+
+// Stepping sees this peak at 62 ms, and a survey after the last append, at 63 ms.
+func TestFastForwardOverAPlateau(t *testing.T) {
+	run := func(count, interval int64) Append {
+		return Append{Count: count, IntervalNum: interval, IntervalDen: 4, Batch: 100, Records: 2, Batches: 1, Offset: -1, Producers: 2}
+	}
+	p := testPlan([]setting{checks(14, 49)}, Step{0, run(6, 18)}, Step{27, run(29, 4)}, Step{56, run(1, 2)}, Step{56, run(16, 2)})
+	p.Until = 3920
+	p.Log.SegmentBytes = 888
+	p.Log.IndexIntervalBytes = 76
+	p.Log.RetentionBytes = 11623
+	p.Log.Preallocate = true
+	p.Broker.ProducerExpiration, p.Broker.ProducerExpirationCheck = 106, 35
+	assert.Equal(t, Moment{63, 118784}, Survey(p, nil).Peak().Allocated)
+	rapid.Check(t, func(t *rapid.T) { sameTimeline(t, p) })
 }
 
 // sameLog compares the internal state of two logs that affects their future.
