@@ -22,6 +22,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -50,6 +51,8 @@ type Input struct {
 
 	// Document is the resolved plan that the input was made from; see [Input.WithDocument]. It may be nil.
 	Document *planfile.Document
+	// arguments are the settings that override Document.
+	arguments []calc.Pair
 	// Form is the cluster of a link's Cluster view; see [Input.WithForm]. It may be nil.
 	Form *Form
 	// DirSize is the size of the log directories that have none, and Feed the total throughput of the measured topics that
@@ -174,7 +177,10 @@ func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
 		return strings.NewReplacer("topic.produce", "produce", "topic.size", "partition.size").Replace(KafkaKey(p.Key))
 	}
 	in.Settings = append(slices.DeleteFunc(slices.Clone(in.Settings), func(old calc.Pair) bool {
-		return slices.ContainsFunc(settings, func(p calc.Pair) bool { return identity(p) == identity(old) })
+		return slices.ContainsFunc(settings, func(p calc.Pair) bool {
+			isForAllRows := s.Document != nil && link.IsTopicSetting(p.Key)
+			return identity(p) == identity(old) || isForAllRows && identity(p) == withoutTopic(identity(old))
+		})
 	}), settings...)
 	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && s.Read != nil {
 		in.Files, in.Inventory = slices.Concat(in.Files, files), nil
