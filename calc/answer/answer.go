@@ -105,6 +105,8 @@ type Answer struct {
 	plan    func() *solver.Plan  // may be nil
 	storage func() []solver.Line // may be nil
 
+	shortened []calc.Pair // as in [Brief]; set by draft
+
 	topic      *fit.Topic      // of a [Partition]
 	disks      *fit.Cluster    // of a [Cluster]
 	service    *render.Service // of a [Service]

@@ -32,6 +32,8 @@ type Brief struct {
 	Lead       string `json:"-"`
 	// Gist is the sentences of [Answer.Summary] that are worth showing below the headline if there is no cause or finding.
 	Gist string `json:"-"`
+	// Shortened has today's value, in Kafka's notation, of each setting whose planned value deletes records. Its keys are TOPIC:key.
+	Shortened []calc.Pair `json:"-"`
 	// Folded is the number of trailing Findings that are true of most answers. A first screen leaves them out.
 	Folded int `json:"-"`
 	// Request, if not nil, is the one input that a first screen asks for in place of the Gaps.
@@ -107,6 +109,7 @@ func (a *Answer) Brief() Brief {
 	out := Brief{
 		Status: b.Status, Headline: b.Headline, Question: b.Question, WhatIf: append([]string{}, b.WhatIf...), Bars: []Bar{},
 		Cause: b.Cause, Findings: append([]string{}, b.AllFindings()...), Fixes: []Fix{}, Gaps: []Gap{}, Unused: append([]string{}, b.Unused...),
+		Shortened:  a.shortened,
 		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), Folded: b.Folded,
 	}
 	if r := b.Request; r != nil {

@@ -118,8 +118,13 @@ func (j *job) disksOf(tiered bool) *Answer {
 	} else if cluster.BrokersOf(c.Description).Disk() == 0 {
 		return nil
 	}
-	a, _ := (&job{j.ctx, s}).askWithRange(q)
-	if a != nil && tiered {
+	disks := &job{j.ctx, s}
+	a, err := disks.askWithRange(q)
+	if err != nil {
+		return nil
+	}
+	disks.doubtOnePartition(q, a)
+	if tiered {
 		if r, ok := a.Detail.(*cluster.Result); ok && cluster.UnknownRatesIn(r).NothingKnown() {
 			return nil
 		}

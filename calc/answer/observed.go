@@ -50,11 +50,14 @@ func (j *job) observed(q Question) *estimate.Cluster {
 // there, that is the answer.
 func (j *job) askWithRange(q Question) (*Answer, error) {
 	a, err := q.ask(j)
-	c := j.observed(q)
-	if err != nil || c == nil {
-		return a, err
+	if err != nil {
+		return nil, err
 	}
-	j, a = j.lookAhead(q, a)
+	j.addProjection(q, a)
+	c := j.observed(q)
+	if c == nil {
+		return a, nil
+	}
 	isUpper := false
 	hasRange := slices.ContainsFunc(c.Estimates, func(e estimate.Topic) bool { return e.Throughput.Known() })
 	var free calc.Bytes
@@ -92,7 +95,6 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 			if len(c.Groups) > 0 {
 				j.addUnread(&d, q, a)
 			}
-			a.addProjection(&d)
 			addObserved(&d, new(scan.Lender).Logs(c, j.in.Inventory, j.in.Settings).Observed(free), j.in.KeepsReplicas())
 			return d
 		}

@@ -90,8 +90,10 @@ func (q Compare) ask(j *job) (*Answer, error) {
 		selects := func(in *scenario.Input) { in.Selected = name }
 		return Compare{q.With.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
 	}
-	if horizon := j.in.SnapshotHorizon; horizon > 0 {
-		q.With = q.With.edited(func(in *scenario.Input) { in.SnapshotHorizon = horizon })
+	if old, now := scenario.Aligned(j.in, q.With.in); old != j.in {
+		j = &job{j.ctx, &Scenario{old, j.link, j.progress}}
+		q.With = &Scenario{now, q.With.link, q.With.progress}
+		before = old.Topic(j.step)
 	}
 	overlay := q.With.in.Overlay(j.in, before.Read)
 	after, both := overlay.Topic(j.step), before.Review

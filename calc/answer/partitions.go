@@ -1,26 +1,26 @@
 package answer
 
 import (
+	"cmp"
+
 	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
 // This file keeps an assumed partition count from deciding in silence.
 
-// WithPartitionsSpread returns the scenario in which a topic without a partition count has one partition per log directory,
-// as [Size] assumes. The other questions otherwise use Kafka's default of one partition.
-// A [Document] decides that itself.
+// WithPartitionsSpread returns the scenario in which a topic without a partition count is spread over the log directories.
+// That changes only an older link, which otherwise has one partition in every question but [Size].
 func (s *Scenario) WithPartitionsSpread() *Scenario {
 	if s.in.Document != nil {
 		return s
 	}
-	return s.spreading(cluster.SpreadPlanned)
+	return s.withRules(func(r *cluster.Rules) { r.Partitions = cmp.Or(r.Partitions, cluster.OnePerDir) })
 }
 
-func (s *Scenario) spreading(which cluster.Spreading) *Scenario {
-	return s.edited(func(in *scenario.Input) { in.Spread = which })
+func (s *Scenario) withRules(edit func(*cluster.Rules)) *Scenario {
+	return &Scenario{s.in.WithRules(edit), s.link, s.progress}
 }
 
 var partitionsGap = gap.Gap{Missing: "the number of partitions", Next: gap.Set("", "partitions=N"), About: gap.Usage, MayExcuse: true}
@@ -38,10 +38,13 @@ func (j *job) doubtOnePartition(q Question, a *Answer) {
 	default:
 		return
 	}
-	if c, err := s.in.Cluster(); err == nil && cluster.SpreadAll.Topics(c.Description, false) == nil {
+	if c, err := s.in.Cluster(); err == nil && !cluster.HasDefaultCount(c.Description) {
 		return
 	}
-	spread, err := q.ask(&job{j.ctx, s.spreading(cluster.SpreadAll)})
+	spread, err := q.ask(&job{j.ctx, s.withRules(func(r *cluster.Rules) {
+		r.Partitions = cmp.Or(r.Partitions, cluster.OnePerDir)
+		r.AnyTopic = true
+	})})
 	if err != nil || spread.Status == Fails || spread.Fullest == nil {
 		return
 	}

@@ -55,7 +55,7 @@ func (s *Scenario) Risks(ctx context.Context) (sentences []string) {
 	case risk.SizeLimited:
 		sentences = append(sentences, w.Sentences(fit.MetadataCauses(risk)...))
 	}
-	if loss := fit.ShortenedLoss(s.in.Omissions(scenario.Plan{OneTopic: true})); loss != nil {
+	if loss := fit.CutOf(s.in.Omissions(scenario.Plan{OneTopic: true}), nil).Loss; loss != nil {
 		sentences = append(sentences, w.Sentences(loss))
 	}
 	for _, loss := range fit.Losses(j.suspects(), w.Units) {

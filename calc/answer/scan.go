@@ -225,6 +225,11 @@ func (j *job) scanInput(skipUnreadable bool) (in scan.Input, problems []*calc.Fi
 		problems = append(problems, &calc.FieldError{Problem: p.Prefix(p.FieldError().Error())})
 	}
 	in.Cluster, in.Inventory = c, inv
+	in.WhatIfHorizon = func() calc.Millis {
+		return s.WhatIfHorizon(slices.DeleteFunc(slices.Clone(s.Settings), func(p calc.Pair) bool {
+			return scan.OfLogDir(p.Key) || scan.Unused([]calc.Pair{p}) != nil
+		}))
+	}
 	in.Metadata = func() (*calc.MetadataFinding, string, error) {
 		check := s.Input
 		// The horizon of a forecast is too short for this check, and a disk is no part of it.

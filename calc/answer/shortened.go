@@ -1,24 +1,37 @@
 package answer
 
 import (
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/solver"
 )
 
-// addShortened adds the loss by a retention below the measured one. A comparison and a solved retention name their own.
+// addShortened adds the loss by settings that keep less than a topic does today. A comparison and a solved retention name their own.
 func (a *Answer) addShortened(d *brief.Draft, q Question, o scenario.Omissions) {
+	var brokers int
+	var disk calc.Bytes
+	solved := map[string]bool{}
 	switch q.(type) {
 	case Partition, Cluster, Service:
-		fit.AddShortened(d, o, 0, 0)
+	case Compare:
+		solved[o.Topics[o.Selected].Name] = true
 	case Size:
-		switch r := a.Detail.(*solver.Result); {
-		case !r.Fits || r.SolvedFor == solver.Retention || r.SolvedFor == solver.SizeLimit:
-		case r.Brokers != nil && r.DiskBytes != nil:
-			fit.AddShortened(d, o, *r.Brokers, *r.DiskBytes)
-		default:
-			fit.AddShortened(d, o, 0, 0)
+		r := a.Detail.(*solver.Result)
+		if !r.Fits {
+			return
 		}
+		for _, t := range r.Topics {
+			solved[t.Name] = t.Config != nil
+		}
+		if r.Brokers != nil && r.DiskBytes != nil {
+			brokers, disk = *r.Brokers, *r.DiskBytes
+		}
+	default:
+		return
 	}
+	cut := fit.CutOf(o, func(topic string) bool { return solved[topic] })
+	cut.AddTo(d, brokers, disk)
+	a.shortened = cut.Today
 }

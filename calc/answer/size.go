@@ -26,12 +26,11 @@ func (q Size) ask(j *job) (*Answer, error) {
 	if j.link != nil {
 		asked := scenario.SizingOfLink(j.link.settings, j.link.options)
 		in = scenario.Load(asked.Input)
-		question = solver.Question{For: sizing.Target(asked.For), IgnoreSolved: true, FirstScreen: q.FirstScreen, PerBroker: asked.PerBroker}
+		question = solver.Question{For: sizing.Target(asked.For), IgnoreSolved: true, FirstScreen: q.FirstScreen}
 	}
 	question.AnswerOnly = q.AnswerOnly
 	if d := in.Document; d != nil { // a plan keeps the value that is solved for
 		question.IgnoreSolved = true
-		question.PerBroker = d.Cluster.Get("spread") == "brokers"
 		in = in.ForSizing(string(q.For))
 	}
 	r, err := solver.SolveScenario(in, question, j.percent)

@@ -25,7 +25,7 @@ Settings override the files, for every topic or as TOPIC:key=value for one:
   topic.size=SIZE         instead of it, the measured size with all replicas;
                           add oldest.record=AGE if the log is still filling up
   retention.bytes=SIZE    without either, the size limit per partition is used
-  partitions=N            partitions per topic (default: one per disk)
+  partitions=N            partitions per topic (default: to suit the disks)
   replication.factor=N    replicas per partition
   retention.ms=TIME       retention time (default 7d)
   brokers=N               number of brokers
@@ -92,7 +92,7 @@ func size(t *terminal, args []string) error {
 		fits = answer.Service{ID: *service, Sum: true}
 	}
 	q := answer.Size{For: sizing.Target(targetNames.Replace(strings.ToLower(*target))), Seeds: *seeds, FirstScreen: t.showsFirstScreen(format)}
-	scenario := answer.Load(in).WithPartitionsSpread()
+	scenario := answer.Load(in)
 	switch saved := scenario.Question().(type) {
 	case nil:
 	case answer.Size:

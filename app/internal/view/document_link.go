@@ -63,6 +63,7 @@ func DocumentOfLink(state link.State) Document {
 	}
 	addLinkDefaults(&d, options.Get(spreadOption))
 	restoreTyped(&d, link.Decode(options.Get(typedOption)))
+	addOlderDefaults(&d, options.Get(spreadOption))
 	return d
 }
 
@@ -106,13 +107,13 @@ func lacksPartitions(r Row) bool { return r.Settings.Get("partitions") == "" }
 //
 //text:no
 func addLinkDefaults(d *Document, spread string) {
-	if d.Grows() && d.Cluster.Get("horizon") == "" {
+	if d.Grows() && d.Cluster.Get("horizon") == "" && spread != "auto" {
 		d.Cluster = d.Cluster.With("horizon", "auto")
 	}
 	if horizon := d.Cluster.Get("horizon"); strings.HasSuffix(horizon, "m") { // a plan asks whether that means months
 		d.Cluster = d.Cluster.With("horizon", horizon+"in")
 	}
-	if spread == "even" {
+	if spread == "even" || spread == "auto" {
 		return
 	}
 	switch {
@@ -134,12 +135,55 @@ func addLinkDefaults(d *Document, spread string) {
 	}
 }
 
+// addOlderDefaults enters what empty fields mean in a link without spread=auto.
+//
+//text:no
+func addOlderDefaults(d *Document, spread string) {
+	if spread == "auto" {
+		return
+	}
+	if d.Grows() && d.Cluster.Get("horizon") == "" {
+		d.Cluster = d.Cluster.With("horizon", "1y")
+	}
+	for i, row := range d.Topics {
+		if lacksPartitions(row) && len(d.Cluster.Only("partitions", "num.partitions", spreadOption)) == 0 {
+			d.Topics[i].Settings = row.Settings.With("partitions", "even")
+		}
+	}
+}
+
+// spreadOf returns the value of [spreadOption] that gives a link the defaults of a plan, or "" if it depends on none.
+//
+//text:no
+func spreadOf(d Document) string {
+	has := func(counts ...string) bool {
+		return slices.ContainsFunc(d.Topics, func(r Row) bool {
+			return slices.Contains(counts, cmp.Or(r.Settings.Get("partitions"), d.Cluster.Get("partitions")))
+		})
+	}
+	switch spread, horizon := d.Cluster.Get(spreadOption), d.Cluster.Get("horizon"); {
+	case d.Grows() && horizon == "":
+		return "auto"
+	case spread == "none":
+		return "disks"
+	case spread != "":
+		return ""
+	case has("", "auto"):
+		return "auto"
+	case has("even") || horizon == "auto":
+		return "even"
+	case d.Question == "retention" || len(d.Topics) > 1 || slices.ContainsFunc(d.Resolved().Topics, lacksPartitions):
+		return "auto"
+	}
+	return ""
+}
+
 // LinkOfDocument returns the link to a plan without files. [DocumentOfLink] returns the same plan for it.
 func LinkOfDocument(d Document) link.State {
 	if len(d.Topics) == 0 {
 		d.Topics = []Row{{}}
 	}
-	state := meaningOf(d.Resolved()).With(forAllOption, link.Encode(d.Cluster.Only(TopicSettings()...)))
+	state := meaningOf(d.Resolved(), spreadOf(d)).With(forAllOption, link.Encode(d.Cluster.Only(TopicSettings()...)))
 	read := DocumentOfLink(state)
 	typed := differences("", read.Cluster, d.Cluster)
 	for i, row := range read.Topics {
@@ -154,7 +198,7 @@ func LinkOfDocument(d Document) link.State {
 // meaningOf returns the link that has the answer of a resolved plan.
 //
 //text:no
-func meaningOf(d Document) link.State {
+func meaningOf(d Document, spread string) link.State {
 	first, disk := d.Topics[0], d.Cluster.Get("disk")
 	options := link.Override(d.Cluster.Only(planOptions...), first.Origins)
 	switch {
@@ -168,11 +212,7 @@ func meaningOf(d Document) link.State {
 	if sizes := answer.DiskSizes(disk); sizes != nil {
 		options, disk = options.With(link.ClusterSize, disk), slices.Min(sizes).ShortText()
 	}
-	if spread := d.Cluster.Get(spreadOption); spread == "none" {
-		options = options.With(spreadOption, "disks")
-	} else if spread == "" && (d.Question == "retention" || slices.ContainsFunc(d.Topics, lacksPartitions)) {
-		options = options.With(spreadOption, "even")
-	}
+	options = options.With(spreadOption, spread)
 	var further []link.Topic
 	for _, row := range d.Topics[1:] {
 		further = append(further, link.MoreList.NewTopic(row.Label(), slices.Concat(row.Settings, row.Origins)))

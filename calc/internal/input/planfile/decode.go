@@ -61,6 +61,8 @@ func Decode(name string, data []byte) (Document, error) {
 type decoder struct {
 	strictjson.Reader
 	out         Document
+	even        []int // the topics that have "even" in the field partitions
+	hasHorizon  bool  // the file has that field, even as null
 	uncounted   []int // the new topics without the field partitions
 	exceedsRows bool
 }
@@ -89,6 +91,7 @@ func (d *decoder) document() {
 		case "steps", "internal":
 			d.leaveToDescription()
 		default:
+			d.hasHorizon = d.hasHorizon || name == "horizon"
 			return d.field(clusterFields, name, &out.Cluster)
 		}
 		return true
@@ -104,6 +107,7 @@ func (d *decoder) document() {
 	if len(out.Today) > 0 && out.Files == nil {
 		d.NoteAt("files", 1, "the files of the running cluster are missing; start the plan from the cluster again")
 	}
+	d.addStoredDefaults()
 	for _, i := range d.uncounted {
 		if row := &out.Topics[i]; len(slices.Concat(out.Cluster, row.Settings).Only("partitions", "num.partitions")) == 0 {
 			row.Settings = row.Settings.With("partitions", "1")
@@ -181,8 +185,11 @@ func (d *decoder) row(index int) {
 		}
 		return true
 	})
-	if count := fields.Get("partitions"); count == Even {
+	if count := fields.Get("partitions"); count == Even || count == Automatic {
 		fields = fields.Without("partitions")
+		if count == Even {
+			d.even = append(d.even, index)
+		}
 	} else if count == "" && row.Today == nil {
 		d.uncounted = append(d.uncounted, index)
 	}

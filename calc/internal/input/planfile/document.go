@@ -50,7 +50,7 @@ const (
 	Fit         = "fit"      // the question whether the disks fit
 	AllServices = "services" // the service that compares all of them
 	Even        = "even"     // the partition count of one per log directory
-	Automatic   = "auto"     // the horizon that ends at the steady state, also with growth
+	Automatic   = "auto"     // the default partition count; as a horizon, the steady state even with growth
 )
 
 //text:no
@@ -122,8 +122,8 @@ func (d Document) Grows() bool {
 	return grows(d.Cluster) || slices.ContainsFunc(d.Topics, func(r Row) bool { return grows(r.Settings) })
 }
 
-// Resolved returns the plan in the terms of the settings. Each row has the topic settings for all topics, a plan with growth has
-// its horizon, and values that repeat today's are left out.
+// Resolved returns the plan in the terms of the settings. Each row has the topic settings for all topics,
+// and values that repeat today's are left out.
 func (d Document) Resolved() Document {
 	var forAll, others link.Pairs
 	for _, p := range changes(d.Cluster, d.Today) {
@@ -136,10 +136,8 @@ func (d Document) Resolved() Document {
 	if d.Question != Fit && others.Get("spread") == "none" && len(d.Cluster.Only("partitions", "num.partitions", link.Service)) == 0 {
 		forAll = forAll.With("partitions", "1") // the solver would spread the topics
 	}
-	if horizon := others.Get("horizon"); horizon == Automatic {
+	if others.Get("horizon") == Automatic {
 		others = others.Without("horizon")
-	} else if horizon == "" && d.Grows() {
-		others = others.With("horizon", "1y")
 	}
 	if d.hasFewer("brokers") || d.hasFewer("log.dirs") || d.Question == "brokers" && len(d.Today) > 0 { // the replicas must move
 		others = others.With("placement", "balanced")
@@ -156,7 +154,7 @@ func (d Document) Resolved() Document {
 		if today := row.Settings.Get(cluster.MeasuredRetention); row.LacksRetention() && row.Settings.Get("retention.ms") == "" {
 			row.Settings = row.Settings.With("retention.ms", today) // it stays, and does not become the default
 		}
-		if strings.EqualFold(row.Settings.Get("partitions"), Even) {
+		if count := strings.ToLower(row.Settings.Get("partitions")); count == Even || count == Automatic {
 			row.Settings = row.Settings.Without("partitions")
 		}
 	}

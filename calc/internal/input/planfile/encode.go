@@ -23,6 +23,9 @@ func (d Document) Encode() []byte {
 	file.add("format", quoted(cluster.Format))
 	file.add("question", quoted(d.Question))
 	rest := brokers.addFields(brokerFields, file.addFields(clusterFields, d.Cluster))
+	if d.Grows() && len(d.Cluster.Only("horizon")) == 0 {
+		file.add("horizon", "null") // without it, a plan with growth is for one year
+	}
 	if brokers != nil {
 		if len(d.Cluster.Only("brokers")) == 0 {
 			brokers.add("count", "null") // without it, there is one broker
@@ -30,7 +33,7 @@ func (d Document) Encode() []byte {
 		file.add("brokers", "["+brokers.String()+"]")
 	}
 	file.addPairs("settings", rest)
-	file.add("topics", lines(d.Topics, encodeRow))
+	file.add("topics", lines(d.Topics, d.encodeRow))
 	file.addPairs("today", d.Today)
 	if len(d.Files) > 0 {
 		file.add("files", lines(d.Files, encodeFile))
@@ -39,19 +42,19 @@ func (d Document) Encode() []byte {
 }
 
 //text:no
-func encodeRow(r Row) (topic object) {
+func (d Document) encodeRow(r Row) (topic object) {
 	topic.add("name", quoted(r.Name))
 	if r.Chosen {
 		topic.add("solve", "true")
 	}
-	settings, typedEven := r.Settings, link.Pairs(nil)
-	if count := settings.Only("partitions"); count.Get("partitions") == Even {
-		typedEven = count
+	settings, word := r.Settings, link.Pairs(nil)
+	if count := settings.Only("partitions"); count.Get("partitions") == Automatic || count.Get("partitions") == Even && d.hasSharedCount() {
+		word = count // in the field, it stands for an empty one
 	} else if len(count)+len(r.Today) == 0 {
-		settings = settings.With("partitions", Even)
+		settings = settings.With("partitions", Automatic)
 	}
 	rest := topic.addFields(topicFields, settings)
-	topic.addPairs("settings", append(rest, typedEven...))
+	topic.addPairs("settings", append(rest, word...))
 	topic.addPairs("origins", r.Origins)
 	topic.addPairs("today", r.Today)
 	return topic

@@ -77,6 +77,7 @@ func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
 	}
 	c.Before.Topics = before.existing(c.Before, after)
 	c.After.Topics = after.existing(c.After, before)
+	cluster.Align(c.Before.Description, c.After.Description)
 	if len(c.Before.Topics)+len(c.After.Topics) == 0 && !before.hasBrokers() && !after.hasBrokers() {
 		return c, InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
 	}

@@ -75,9 +75,7 @@ func (in Input) WithDocument(typed planfile.Document) Input {
 	if service := d.Cluster.Get(link.Service); service != planfile.AllServices {
 		in.ServiceID = cmp.Or(in.ServiceID, service)
 	}
-	if d.Cluster.Get("spread") == "" {
-		in.Spread = cluster.SpreadPlanned
-	}
+	in.rules = rulesOfPlan(typed)
 	shared := d.Cluster.Without(notSettings...).With("disk", diskPerBroker(d))
 	if len(d.Files) == 0 && d.Cluster.Get(link.ClusterSteps) != "" { // steps name the log directories as a count does
 		shared = shared.With("log.dirs", cmp.Or(shared.Get("log.dirs"), "1"))

@@ -64,6 +64,7 @@ func NewForm(state link.State, hasFiles bool) *Form {
 func (in Input) WithForm(f *Form) Input {
 	options := f.state.Options
 	in.Form, in.Assumed, in.Warnings = f, slices.Concat(in.Assumed, f.Assumed), slices.Concat(in.Warnings, f.Warnings)
+	in.rules = rulesOfLink(options)
 	in.Settings = slices.Concat(options.Only(link.MaxUsage, link.Survive, link.DiskPrice), in.Settings)
 	for _, p := range f.Problems {
 		in.Problems = append(slices.Clip(in.Problems), &calc.FieldError{Key: p.Field, Problem: p.Text})

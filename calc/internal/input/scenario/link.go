@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/planfile"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -24,9 +25,7 @@ type linkInput struct {
 // OfLink returns the input of a link. Its main topic is selected.
 func OfLink(settings, options link.Pairs) Input {
 	in := Input{Selected: link.MainTopicName(settings), ServiceID: options.Get(link.Service)}
-	if hasPlanDefaults(options) {
-		in.Spread = cluster.SpreadPlanned
-	}
+	in.rules = rulesOfLink(options)
 	own, shared := link.SplitSettings(settings)
 	for _, p := range settings {
 		if _, _, known := calc.SettingOf(p.Key); !known {
@@ -49,7 +48,9 @@ func OfLink(settings, options link.Pairs) Input {
 }
 
 // hasPlanDefaults reports whether a link treats its topics as a plan does: all alike, and spread evenly in every question.
-func hasPlanDefaults(options link.Pairs) bool { return options.Get("spread") == "even" }
+func hasPlanDefaults(options link.Pairs) bool {
+	return options.Get("spread") == planfile.Even || options.Get("spread") == planfile.Automatic
+}
 
 // serviceOptions returns the options of the link's service, without those that describe the brokers.
 func (l *linkInput) serviceOptions() link.Pairs {

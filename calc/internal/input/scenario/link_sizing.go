@@ -19,8 +19,6 @@ type Sizing struct {
 	Topic string // the one whose retention is solved for, or ""
 	// Example reports that a lone topic has an example throughput, because nothing else decides the question.
 	Example bool
-	// PerBroker makes the assumed partition count that of the brokers, and not of the disks. Released links have that default.
-	PerBroker bool
 }
 
 // SizingOfLink returns the question for a link with valid settings. Without [link.SolveFor], it asks for the disk size, or
@@ -34,7 +32,11 @@ func SizingOfLink(settings, options link.Pairs) Sizing {
 	target = cmp.Or(options.Get(link.SolveFor), target)
 	main, _ := calc.NewScenario(link.Input(settings))
 	_, limited := limit.OfReplica(main.Log())
-	return sizingFor(target, !limited && (target == "disk" || target == "brokers"), settings, options)
+	q := sizingFor(target, !limited && (target == "disk" || target == "brokers"), settings, options)
+	if options.Get("spread") != "disks" && !hasPlanDefaults(options) {
+		q.rules = &cluster.Rules{Partitions: cluster.OnePerBroker}
+	}
+	return q
 }
 
 // hasVolume reports whether a topic has a throughput or a measured size.
@@ -63,7 +65,6 @@ func sizingFor(target string, example bool, settings, options link.Pairs) Sizing
 		assumed = append(assumed, calc.Assumption{Key: "retention.ms", Value: in.Get("retention.ms"), Why: "No retention time was specified."})
 	}
 
-	q.PerBroker = options.Get("spread") != "disks" && !hasPlanDefaults(options)
 	q.Input = OfLink(settings, options)
 	q.Settings, q.Assumed = link.Pairs(q.Settings).Without(q.Selected+":topic.name"), assumed
 	if q.ServiceID != "" {

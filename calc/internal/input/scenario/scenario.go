@@ -33,9 +33,8 @@ type Input struct {
 	Read func([]inventory.Source, inventory.Options) *inventory.Inventory
 
 	Forecast cluster.Forecast // may be nil
-	Spread   cluster.Spreading
-	// SnapshotHorizon is as in [cluster.Options].
-	SnapshotHorizon calc.Millis
+	// rules are those of a link, a plan or a question. If they are nil, those for new input apply.
+	rules *cluster.Rules
 
 	Selected  string // the topic of a question about one
 	ServiceID string // overrides the service that the files name
@@ -241,8 +240,9 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	if s.Form != nil {
 		o.Described = s.Form.Description
 	}
-	o.Forecast, o.Cache, o.Spread = s.Forecast, s.cache, s.Spread
-	o.SnapshotHorizon = s.SnapshotHorizon
+	o.Forecast = s.Forecast
+	o.Cache = s.cache
+	s.addRules(&o)
 	m := cluster.Merge(in, o)
 	m.Warnings = slices.Concat(s.Warnings, m.Warnings)
 	return m
@@ -254,13 +254,4 @@ func (s *Scenario) site(d *cluster.Description) *usage.Site {
 		return nil
 	}
 	return &usage.Site{Cluster: cluster.BrokersOf(d), Goals: s.Goals.OfDisks(), Racked: cluster.HasRacks(d), Existing: cluster.Existing(d)}
-}
-
-// Continuing returns the scenario with another forecast for the logs of a running cluster.
-func (s *Scenario) Continuing(forecast cluster.Forecast) *Scenario {
-	in := s.Input
-	in.Forecast = forecast
-	other := Load(in)
-	other.base = s.base
-	return other
 }

@@ -98,6 +98,7 @@ func (s *Scenario) mergeForService() *cluster.Merged {
 		return !cluster.IsBrokerKey(p.Key) && (strings.HasPrefix(p.Key, "was:") || !slices.Contains(mergedForService, key) || new(calc.Input).Set(key, p.Value) != nil)
 	})
 	o := cluster.Options{Earlier: s.measuredSizes(false)}
+	o.Like = cluster.ChoicesOf(s.mergeAll(false).Description) // they depend on all settings
 	if len(s.Inventory.Topics)+len(s.Inventory.Sizes)+len(s.Topics) == 0 && len(s.Files) == len(s.Inventory.Files) {
 		// Only the settings describe a topic, which has no name.
 		o.OfTopic, o.Select = func(string) bool { return false }, func(*cluster.Description) int { return -1 }

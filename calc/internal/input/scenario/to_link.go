@@ -28,7 +28,8 @@ type Link struct {
 func (s *Scenario) Link() (l Link, warnings []string, err error) {
 	var declared, selected int
 	c, err := s.cluster(!s.KafkaDefaults, nil, cluster.Options{
-		OfTopic: func(key string) bool { return s.Selected != "" && link.IsTopicSetting(key) },
+		AsEntered: true,
+		OfTopic:   func(key string) bool { return s.Selected != "" && link.IsTopicSetting(key) },
 		Select: func(d *cluster.Description) int {
 			declared, selected = len(d.Topics), max(0, slices.IndexFunc(d.Topics, func(t cluster.Topic) bool { return t.Name == s.Selected }))
 			return min(selected, declared-1)

@@ -52,7 +52,7 @@ func (r *runner) topicAssumptions() []calc.Assumption {
 		if a, ok := inferenceAssumption(t); ok {
 			list.add(t, a)
 		}
-		if t.unset.partitions && t.Partitions == 1 {
+		if t.unset.partitions && t.Partitions == 1 && (!t.countAssumed || CountAssumptions(r.d) == nil) {
 			assume("partitions", "1", "No partition count was specified.")
 		}
 		if t.unset.replication && t.Replication == 1 {

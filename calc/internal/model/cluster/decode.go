@@ -188,6 +188,9 @@ func (d *decoder) field(key string) bool {
 	case "kafka.version":
 		out.Version = quantity(d, calc.ParseVersion)
 	case "horizon":
+		if d.Word("null") {
+			break
+		}
 		before := len(d.Noted)
 		if out.Horizon = quantity(d, calc.ParseMillis); out.Horizon == 0 && before == len(d.Noted) {
 			d.Note("must be greater than 0")
@@ -451,7 +454,12 @@ func (d *decoder) topic() Topic {
 		case "count":
 			t.Count = int(d.Number(1, maxListed))
 		case "partitions":
-			if t.even = d.Word(`"even"`); t.even {
+			if d.Word(`"even"`) {
+				t.rule = OnePerDir
+				break
+			}
+			if d.Word(`"auto"`) {
+				t.rule = Automatic
 				break
 			}
 			partitions = int(d.Number(1, maxPartitions))

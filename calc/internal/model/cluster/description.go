@@ -34,6 +34,12 @@ type Description struct {
 	origins         origins           // of Settings that are not from a description
 	assumed         []calc.Assumption // about the brokers; only for the output
 	horizonAssumed  bool
+	leastHorizon    calc.Millis // of an automatic horizon
+	wantedHorizon   calc.Millis // the assumed horizon before the limits of the simulation shortened it
+	scanned         bool        // a snapshot shows the running cluster
+	survives        bool        // the disks must have room for lost replicas
+	awaitsLoad      bool        // see [AwaitLoad]
+	shown           Shown       // may be nil
 	brokersAssumed  bool
 	hasBrokerConfig bool                // a file has the broker configuration, so its defaults are not assumptions
 	listed          int                 // partitions in listings of Kafka's tools, for the size limit
@@ -104,7 +110,8 @@ type Topic struct {
 	inferred     []calc.Pair         // see [Configured]
 	continuer    usage.Continuer     // nil unless it is a running topic with the traffic that was observed
 	unmeasured   []int               // partitions whose size no file shows
-	even         bool                // its description asks for one partition per log directory
+	rule         PartitionRule       // for an omitted partition count
+	countAssumed bool                // Partitions follows from that rule
 	sizeTyped    bool                // Present is from a setting, and not from a file
 	perPartition bool                // its throughput was specified per partition
 	tried        bool                // a setting other than the retention time differs from when its size was measured

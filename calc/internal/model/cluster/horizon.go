@@ -67,7 +67,7 @@ func (r *runner) resolveClasses() {
 		if n := len(r.d.Changes); n > 0 && r.d.Changes[n-1].At > minHorizon {
 			shortest = withMargin(r.d.Changes[n-1].At)
 		}
-		r.horizon = max(shortest, r.steadyHorizon(), r.fillHorizon(), r.extendedTo)
+		r.horizon = max(shortest, r.steadyHorizon(), r.fillHorizon(), r.extendedTo, r.d.leastHorizon)
 		for !r.setHorizons() && r.horizon > shortest {
 			r.horizon = max(shortest, r.horizon/2/calc.Day*calc.Day)
 		}

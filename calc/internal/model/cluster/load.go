@@ -72,15 +72,19 @@ type Options struct {
 	// settings, so its inferred throughputs apply.
 	Earlier map[string]*measured.Size
 
-	Spread Spreading
-	Edits  Edits
+	Rules
+	// NeedsDisk applies the zero Rules if no disk size is known. AsEntered assumes neither partition counts nor a horizon.
+	NeedsDisk, AsEntered bool
+	// ForScan does only what the horizon of a scan depends on.
+	ForScan bool
+	Shown   Shown // may be nil
+
+	Edits Edits
 	// Complete, if not nil, finishes a description that has brokers and no problems so far.
 	Complete func(d *Description) []*Problem
 
 	// Forecast continues the logs that a snapshot or a listing shows. If it is nil, they are simulated from their sizes alone.
 	Forecast Forecast
-	// SnapshotHorizon replaces the horizon of a scan, unless it is 0.
-	SnapshotHorizon calc.Millis
 	// Cache, if not nil, is shared with other merges of the same files.
 	Cache *infer.Cache
 
@@ -111,6 +115,7 @@ func Merge(in Input, o Options) *Merged {
 	}
 	l.readDescription(in.Files)
 	l.cache = o.Cache
+	l.shown = o.Shown
 	for _, f := range l.Inventory.Files {
 		if f.Error != "" {
 			for line := range strings.SplitSeq(f.Error, "\n") {
@@ -131,18 +136,19 @@ func Merge(in Input, o Options) *Merged {
 		l.zones = o.Defaults(l.Description)
 	}
 	l.addSeries()
-	l.addMeasured(in.Settings)
+	if !o.ForScan {
+		l.addMeasured(in.Settings)
+	}
 	l.assumePurges()
 	l.defineBrokers(in.Settings)
 	l.editCounts()
-	l.spread()
 	if o.Complete != nil && len(l.Brokers) > 0 && !l.incomplete {
 		for _, p := range o.Complete(l.Description) {
 			l.problems.put(p)
 			l.incomplete = true
 		}
 	}
-	l.addOrder(in.Files)
+	l.resolve(in.Files)
 	return l.Merged
 }
 

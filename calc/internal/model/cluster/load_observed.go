@@ -46,14 +46,8 @@ func (l *loader) addObserved(typed []calc.Pair) {
 	}
 	var compacted, blocked []string
 	scanned := slices.ContainsFunc(l.Inventory.Files, func(f inventory.File) bool { return f.Format == snapshot.Format })
-	if l.addOtherData(c); scanned && l.Horizon == 0 && len(l.Changes) == 0 {
-		why := "As in a scan, the answer is for the next 30 d. Set horizon to look further ahead."
-		if l.Horizon = estimate.DefaultHorizon; l.SnapshotHorizon > 0 {
-			l.Horizon, why = l.SnapshotHorizon, "Disk usage still grows after the 30 d of a scan, so the answer looks further ahead."
-		}
-		l.horizonAssumed = true
-		l.assume("horizon", l.Horizon.Text(), why)
-	}
+	l.addOtherData(c)
+	l.scanned = scanned || l.ForScan
 	var continuer usage.Continuer
 	if l.Forecast != nil {
 		continuer = l.Forecast(c, l.Inventory, typed)

@@ -449,6 +449,7 @@ func (t *Topic) Set(key, value string) error {
 	switch key {
 	case "partitions":
 		setCount(&t.Partitions, &t.unset.partitions)
+		t.countAssumed = false
 	case "replication.factor":
 		setCount(&t.Replication, &t.unset.replication)
 	case "topic.produce":

@@ -194,15 +194,6 @@ func (d *Description) shortensRetention(t *Topic) bool {
 	return err == nil && 0 <= now && (now < before || before < 0)
 }
 
-// RetentionBefore returns the [MeasuredRetention] of a measured topic, and reports whether its disks keep records for less time.
-func RetentionBefore(d *Description, t *Topic) (before calc.Millis, shortened bool) {
-	if t.size == nil || !d.shortensRetention(t) {
-		return 0, false
-	}
-	before, err := calc.ParseMillis(d.TopicInput(t).Get(MeasuredRetention))
-	return before, err == nil
-}
-
 // whenMeasured returns an input with the retention time that its size was measured with.
 func whenMeasured(in calc.Input) calc.Input {
 	retention, given := in.Given(MeasuredRetention)

@@ -83,7 +83,9 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 		if _, own := in.Given("retention.ms"); log.Delete && !in.IsSet("local.retention.ms") && (hidden || fromFile && !t.declared && !own) {
 			retention.add(t, d.mostInOneDir(t, horizon))
 		}
-		if hasPartitions, hasReplicas := Specified(t); fromFile && (!hasPartitions || !hasReplicas) && (!t.declared || !d.hasBrokerConfig) {
+		hasPartitions, hasReplicas := Specified(t)
+		hasPartitions = hasPartitions || t.countAssumed
+		if fromFile && (!hasPartitions || !hasReplicas) && (!t.declared || !d.hasBrokerConfig) {
 			kept, _ := log.LocalRetention()
 			if kept < 0 || !log.Delete {
 				kept = horizon

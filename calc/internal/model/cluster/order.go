@@ -8,15 +8,11 @@ import (
 	"github.com/partsize/partsize/calc/placement"
 )
 
-// addOrder notes what the input says about the order in which its topics are created. Only a description has one.
+// addOrder notes what the input says about the order in which its topics are created.
 // Existing topics precede new ones. They are sorted, so that the order of the input changes no figure.
-func (l *loader) addOrder(files []File) {
-	describes := func(f File) bool { return IsDescription(f.Data) }
-	if l.Described != nil && len(l.Described.Topics) > 0 || slices.ContainsFunc(files, describes) {
-		return
-	}
-	if len(l.Inventory.Topics) == 0 {
-		return // a link lists its topics as a description does, and a stored one keeps its figures
+func (l *loader) addOrder() {
+	if len(l.Inventory.Topics) == 0 && (!l.Sorted || l.pinned || len(l.Changes) > 0) {
+		return // a seed and steps refer to the placement in the listed order
 	}
 	topics := make([]*Topic, len(l.Topics))
 	for i := range topics {

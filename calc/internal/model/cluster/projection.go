@@ -2,54 +2,55 @@ package cluster
 
 import (
 	"slices"
+	"sort"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
-// Projection continues the growth at the end of a simulation in a straight line. A time may be [calc.Never].
+// Projection continues the growth at the end of a simulation in a straight line, until each log settles.
 type Projection struct {
-	Limit calc.Millis // when the first log directory passes its limit
-	Full  calc.Millis // when Dir is full, which is the first
-	Dir   *Dir
+	Full calc.Millis // when Dir is full, which is the first; Never if that is after [usage.LongestFill]
+	Dir  *Dir
 }
 
-// Project returns the projection of a result. limitOf returns the limit of a log directory with some size.
-func Project(r *Result, limitOf func(size calc.Bytes) calc.Bytes) Projection {
-	p := Projection{Limit: calc.Never, Full: calc.Never}
+// Project returns the projection of a result. roomOf returns how much of a log directory with some size may be used.
+func Project(r *Result, roomOf func(size calc.Bytes) calc.Bytes) Projection {
+	p := Projection{Full: calc.Never}
 	last := &r.layout.snapshot[len(r.layout.snapshot)-1]
 	daily := convert(r.layout.classes, func(c class) calc.Bytes { return r.layout.finalGrowth(&c) })
+	days := int(max(usage.LongestFill-r.Horizon, 0) / calc.Day)
 	for i := range r.Dirs {
-		var growth calc.Bytes
-		for _, replica := range last.of(i) {
-			if replica.class != internalClass {
-				growth = intmath.Add(growth, daily[replica.class])
-			}
-		}
 		dir := &r.Dirs[i]
-		if dir.Size == 0 || growth == 0 {
+		if dir.Size == 0 {
 			continue
 		}
-		end := slices.Max(dir.High[3*len(dir.High)/4:])
-		reaches := func(size calc.Bytes) calc.Millis {
-			return intmath.Add(r.Horizon, calc.Millis(intmath.MulDiv(int64(max(size-end, 0)), int64(calc.Day), int64(growth))))
-		}
-		p.Limit = min(p.Limit, reaches(limitOf(dir.Size)))
-		if full := reaches(dir.Size); full < p.Full {
-			p.Full, p.Dir = full, dir
+		free := int64(roomOf(dir.Size) - slices.Max(dir.High[3*len(dir.High)/4:]))
+		day := sort.Search(days, func(day int) bool {
+			var gained int64
+			for _, replica := range last.of(i) {
+				if replica.class == internalClass {
+					continue
+				}
+				lasts := calc.Millis(day+1) * calc.Day
+				if settles := r.layout.classes[replica.class].settles; settles > r.Horizon {
+					lasts = min(lasts, settles-r.Horizon)
+				}
+				gained = intmath.Add(gained, intmath.MulDiv(int64(daily[replica.class]), int64(lasts), int64(calc.Day)))
+			}
+			return gained > max(free, 0)
+		})
+		if full := r.Horizon + calc.Millis(day)*calc.Day; day < days && full < p.Full {
+			p = Projection{Full: full, Dir: dir}
 		}
 	}
 	return p
 }
 
-// Horizon returns a horizon that shows the log directory filling up, or else the longest one.
-func (p Projection) Horizon(longest calc.Millis) calc.Millis {
-	return min(withMargin(min(p.Full, longest)), longest)
-}
-
 // finalGrowth returns the bytes per day that a replica has gained in the last quarter of the simulation, or 0 if it has settled.
 func (r *runner) finalGrowth(c *class) calc.Bytes {
-	if c.unknown || !c.growing && c.settles <= r.horizon {
+	if c.unknown || !c.growing && c.settles <= r.horizon && GrowthOf(c.input) <= 0 {
 		return 0
 	}
 	high := c.high.Expanded(r.axis().Len())
@@ -57,3 +58,12 @@ func (r *runner) finalGrowth(c *class) calc.Bytes {
 	gained := slices.Max(high) - slices.Max(high[:quarter])
 	return calc.Bytes(intmath.MulDiv(int64(gained), int64(4*calc.Day), int64(r.horizon)))
 }
+
+// EndsEarly reports whether a disk can fill up after an assumed horizon, and until when that still decides the answer.
+func EndsEarly(d *Description) (until calc.Millis, early bool) {
+	until = max(PlannedTime, d.wantedHorizon)
+	return until, d.horizonAssumed && d.Horizon < until
+}
+
+// ReachesHorizon reports whether the limits of the simulation have left an assumed horizon as it was chosen.
+func ReachesHorizon(d *Description) bool { return d.Horizon >= d.wantedHorizon }

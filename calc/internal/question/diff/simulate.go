@@ -21,7 +21,11 @@ func (r *Result) simulate(before, after *side, topics []Topic, progress func(don
 			continue
 		}
 		for _, s := range []*state{t.before, t.after} {
-			if s != nil && !s.Produce.Zero() {
+			switch {
+			case s == nil || s.Produce.Zero():
+			case t.onlyRaisesLimits() || !s.hasSizeLimit && !s.hasTimeLimit && !s.log.Compact:
+				s.Present = s.measured
+			default:
 				s.Present = nil // today's data would hide a lower steady state
 			}
 		}
@@ -55,6 +59,18 @@ func (r *Result) simulate(before, after *side, topics []Topic, progress func(don
 		s.was.simulation = s.simulation
 	}
 	return all, nil
+}
+
+// onlyRaisesLimits reports whether the change raises a limit of a topic, and lowers none. The stored records then stay.
+func (t *Topic) onlyRaisesLimits() bool {
+	if t.before == nil || t.after == nil || t.before.Partitions != t.after.Partitions {
+		return false
+	}
+	lowers := func(old, now *state) bool {
+		return now.hasTimeLimit && (!old.hasTimeLimit || now.retention < old.retention) ||
+			now.hasSizeLimit && (!old.hasSizeLimit || now.sizeLimit < old.sizeLimit)
+	}
+	return lowers(t.after, t.before) && !lowers(t.before, t.after)
 }
 
 // sizeOf adds up the peaks of all replicas of some partitions. The result leaves room for differences.

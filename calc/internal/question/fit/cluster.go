@@ -171,6 +171,10 @@ func (c *Cluster) judge(d *brief.Draft) (own brief.Entry, answered bool) {
 			own.Headline.Fact = growing
 		}
 	}
+	if fits, ok := own.Headline.Verdict.(brief.Fit); ok && fits.Status != brief.Fails && slices.ContainsFunc(c.input.Topics, c.throughputGrows) {
+		fits.Until = r.Horizon
+		own.Headline.Verdict = fits
+	}
 	return own, answered
 }
 

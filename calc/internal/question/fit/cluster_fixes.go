@@ -145,6 +145,7 @@ func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic)
 	s.Largest, s.GrowsAfter = c.atLargest(c.placed, c.result.Growing != nil)
 	s.Topics = int64(len(c.input.Topics))
 	s.Placed = c.placed
+	s.Today = cluster.InputToday(c.input.Description, t)
 	if c.KeepsReplicas() && c.input.TopicInput(t).IsSet("timestamp.shift") { // no disk cures it, so that must not displace a size limit
 		s.LargerDisk = func(*usage.Evaluation) []brief.Fix { return nil }
 	}

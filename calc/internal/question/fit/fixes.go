@@ -114,36 +114,32 @@ func (d Disks) fewestBrokers(e *usage.Evaluation, most int) (count int, effect b
 		Least: len(e.Brokers) + 1, Most: most,
 		WholeRacks: d.Scenario != nil && cmp.Or(d.ServiceID, d.Inventory.Service) != "",
 	}
-	planned, spread := d.unspread()
-	search.Spread = spread != nil
+	var planned *cluster.Description
+	if d.Scenario != nil {
+		planned = d.Omissions(scenario.Plan{OneTopic: d.Selected != ""}).Description
+		search.Spread = cluster.AssumedCounts(planned) > 0
+	}
 	_, _ = search.Fewest(func(n int) (fits bool, err error) { // after an error, there is no fix
 		if !d.alive() {
 			return false, usage.ErrStopped
 		}
 		w, brokers := e.Workload, e.Resized(n)
+		var assumed []calc.Assumption
 		if search.Spread {
-			topics, _ := cluster.SpreadPartitions(planned, spread, brokers, false)
+			topics := cluster.OnBrokers(planned, brokers)
+			assumed = cluster.CountAssumptions(topics)
 			if _, w, err = cluster.SimulateSizes(topics, nil); err != nil {
 				return false, err
 			}
 		}
 		verified := d.verify(usage.Evaluate(w, usage.NewPlacement(brokers, w.Topics)))
+		if verified != nil && assumed != nil {
+			verified[0].Effect = fmt.Sprintf("%s with %s partitions", verified[0].Effect, assumed[0].Value)
+		}
 		if verified != nil {
 			count, effect = n, brief.OnMoreBrokers{Effect: verified[0].Effect, Writes: brief.Writes(w.Load(n)), Balanced: e.Balanced}
 		}
 		return verified != nil, nil
 	})
 	return count, effect
-}
-
-// unspread returns the topics as they were specified, and the indexes of those whose partition count follows the disks.
-func (d Disks) unspread() (*cluster.Description, []int) {
-	if d.Scenario == nil || d.Spread == cluster.SpreadNone {
-		return nil, nil
-	}
-	c, err := d.Edited(func(in *scenario.Input) { in.Spread = cluster.SpreadNone }).Cluster()
-	if err != nil {
-		return nil, nil
-	}
-	return c.Description, d.Spread.Topics(c.Description, false)
 }

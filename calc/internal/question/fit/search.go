@@ -93,6 +93,7 @@ func (t *Topic) try(changed calc.Scenario, change []calc.Pair) *remedy.Trial {
 func (t *Topic) Search() *remedy.Search {
 	s := t.search(trialOf(t.Why()), t.input.Name, t.answer.Scenario.Input())
 	s.Try = t.try
+	s.Today = t.input.InputToday()
 	if _, given := t.answer.Scenario.Brokers(); !given && t.placed.DirsInUse <= 1 { // there is only a disk
 		s.Hardware = s.LargerDisk
 	}

@@ -5,60 +5,70 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
-// AddShortened says what is deleted if topics have a lower retention than they were measured with, and what the disks hold
-// until then. disk is that of one broker. It and brokers are 0 if they are unknown.
-func AddShortened(d *brief.Draft, o scenario.Omissions, brokers int, disk calc.Bytes) {
-	today, loss, shrinks := shortened(o)
-	if brokers > 0 {
-		today.PerBroker = today.Bytes / calc.Bytes(brokers)
-		today.Exceeds = disk > 0 && today.PerBroker > disk
-	}
-	if loss != nil {
-		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{brief.DeletesRecords{}}, Causes: []brief.Part{loss, today}})
-	} else if shrinks {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: today})
-	}
+// Cut is what the planned settings do to the topics that exist.
+type Cut struct {
+	Loss  brief.Part  // nil unless records are deleted that are retained today
+	Today []calc.Pair // today's value of each setting that deletes them, as TOPIC:key
+
+	stored  calc.Bytes // by the measured topics
+	shrinks bool       // the simulation starts without the data that a lower retention time removes
 }
 
-// ShortenedLoss returns only the loss of [AddShortened], or nil.
-func ShortenedLoss(o scenario.Omissions) brief.Part {
-	_, loss, _ := shortened(o)
-	return loss
-}
-
-// shortened returns what the measured topics store, which records they lose, and whether any has a lower retention.
-func shortened(o scenario.Omissions) (today brief.StoredToday, lost brief.Part, shrinks bool) {
+// CutOf compares the topics with what they have today. It skips those for which solved, which may be nil, returns true.
+func CutOf(o scenario.Omissions, solved func(topic string) bool) (cut Cut) {
 	var losers []string
 	var clause string
 	for i := range o.Topics {
 		t := &o.Topics[i]
-		size := cluster.SizeOf(t)
-		if size == nil || o.Selected >= 0 && i != o.Selected {
+		if size := cluster.SizeOf(t); size != nil && (o.Selected < 0 || i == o.Selected) {
+			copies := max(size.Replicas, 1) * int64(max(t.Count, 1))
+			cut.stored = intmath.Add(cut.stored, calc.Bytes(intmath.Mul(int64(size.Bytes), copies)))
+		}
+		if solved != nil && solved(t.Name) {
 			continue
 		}
-		copies := max(size.Replicas, 1) * int64(max(t.Count, 1))
-		today.Bytes = intmath.Add(today.Bytes, calc.Bytes(intmath.MulDiv(int64(size.Bytes), copies, 1)))
-		before, lower := cluster.RetentionBefore(o.Description, t)
-		now := cluster.LogOf(o.Description, t)
-		if !lower || !now.Delete {
+		today, planned := cluster.LogToday(o.Description, t), cluster.LogOf(o.Description, t)
+		cut.shrinks = cut.shrinks || planned.Delete && cluster.IsBelowMeasured(o.Description, t)
+		loss := Deletes(today, planned) // a lower local retention alone leaves the records in remote storage
+		if loss == "" {
 			continue
 		}
-		shrinks = true
-		old := now
-		old.RetentionMs = before
-		if loss := Deletes(old, now); loss != "" { // a lower local retention alone leaves the records in remote storage
-			if losers != nil && loss != clause {
-				loss = "their retention is lower than when they were measured" //text:yes
+		for _, change := range effect.OfLogs(today, planned).Changes {
+			if change.Loss == effect.Retained {
+				cut.Today = append(cut.Today, calc.Pair{Key: t.Name + ":" + change.Key, Value: change.Before})
 			}
-			losers = append(losers, t.Name)
-			clause = loss
 		}
+		if losers != nil && loss != clause {
+			loss = "their retention is lower than today's" //text:yes
+		}
+		losers = append(losers, t.Name)
+		clause = loss
 	}
 	if losers != nil {
-		lost = brief.DeletesRecordsOf{Topics: cluster.TopicList(losers), Loss: clause}
+		cut.Loss = brief.DeletesRecordsOf{Topics: cluster.TopicList(losers), Loss: clause}
 	}
-	return today, lost, shrinks
+	return cut
+}
+
+// AddTo says what is deleted, and what the disks hold until then. disk is that of one broker. It and brokers are 0 if they are
+// unknown.
+func (c Cut) AddTo(d *brief.Draft, brokers int, disk calc.Bytes) {
+	var meanwhile brief.Part
+	if c.shrinks {
+		today := brief.StoredToday{Bytes: c.stored}
+		if brokers > 0 {
+			today.PerBroker = today.Bytes / calc.Bytes(brokers)
+			today.Exceeds = disk > 0 && today.PerBroker > disk
+		}
+		meanwhile = today
+	}
+	if c.Loss != nil {
+		d.Add(brief.Entry{Rank: brief.Loss, Alerts: []brief.Part{brief.DeletesRecords{}}, Causes: []brief.Part{c.Loss, meanwhile}})
+	} else {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: meanwhile})
+	}
 }

@@ -41,7 +41,7 @@ func (v *verifier) attemptAtBound(settings []calc.Pair, b *bound) *Fix {
 	if after == nil || after.Counts.Deletions == 0 || !b.holds(after) || after.Counts.MemoryMaps*v.Replicas > outcome.MapLimit {
 		return nil
 	}
-	return &Fix{Settings: change, Effect: b.promise, Change: effect.OfSettings(v.Simulated.Scenario.Input(), change...)}
+	return &Fix{Settings: change, Effect: b.promise, Change: v.sinceToday(effect.OfSettings(v.Simulated.Scenario.Input(), change...), change)}
 }
 
 // hasOnlyBounds reports whether the topic has neither a throughput nor scheduled changes.

@@ -56,7 +56,8 @@ type Hardware func(*usage.Evaluation) []brief.Fix
 
 // Search finds fixes for one topic, alone or in a cluster.
 type Search struct {
-	*Trial // today's settings
+	*Trial            // the settings that were asked about
+	Today  calc.Input // those of the running topic, or the same
 	Units  format.Units
 
 	// Try simulates changed settings. s is the scenario of the outcome with them. It returns nil if that fails or is canceled.

@@ -146,7 +146,7 @@ func (v *verifier) trial(settings []calc.Pair) (fix *Fix, resolved bool) {
 	if after == nil {
 		return nil, false
 	}
-	fix = &Fix{Settings: change, After: after, Until: after.GrowsAfter, Change: effect.OfRuns(v.Simulated, after.Simulated)}
+	fix = &Fix{Settings: change, After: after, Until: after.GrowsAfter, Change: v.sinceToday(effect.OfRuns(v.Simulated, after.Simulated), change)}
 	resolved = true
 	for _, p := range after.Problems {
 		switch {
@@ -182,4 +182,15 @@ func (v *verifier) isWorse(fix *Fix) bool {
 		}
 		return p.Row < v.target.Row
 	})
+}
+
+// sinceToday returns the effect of a change on the running topic. asked is its effect on the settings that were asked about,
+// which may keep records that do not exist yet.
+func (s *Search) sinceToday(asked effect.Effect, change []calc.Pair) effect.Effect {
+	today, planned := effect.ConfigOf(s.Today), effect.ConfigOf(s.Simulated.Scenario.Input())
+	isWhatIf := func(p calc.Pair) bool { return today[p.Key] != planned[p.Key] }
+	if !slices.ContainsFunc(change, isWhatIf) {
+		return asked
+	}
+	return effect.OfSettings(s.Today, change...)
 }

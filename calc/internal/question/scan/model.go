@@ -139,6 +139,9 @@ func newModel(in Input) (*model, error) {
 		m.topics = append(m.topics, t)
 	}
 	problems = append(problems, m.changeLogDirs()...)
+	if in.WhatIfHorizon != nil && problems == nil && len(m.whatIf()) > 0 {
+		m.horizon = cmp.Or(in.WhatIfHorizon(), m.horizon)
+	}
 	m.estimateRates(resolver)
 	for _, t := range m.topics {
 		m.diagnose(t)

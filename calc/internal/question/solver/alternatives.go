@@ -154,7 +154,7 @@ func (s *solver) otherPlacement(a *attempt) (other *attempt, found bool) {
 			return nil, false
 		}
 		other, err = o.search()
-	case len(s.spread) == len(s.topics.Topics) && s.target == Brokers:
+	case cluster.AssumedCounts(s.topics) == len(s.topics.Topics) && s.target == Brokers:
 		return nil, false // one partition per broker is balanced
 	default:
 		other, err = o.searchWith(a.workload)

@@ -178,7 +178,7 @@ func retentionConfig(r *Solution, hottest calc.Scenario) map[string]int64 {
 
 func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	w := a.workload
-	r.Assumed = append(r.Assumed, cluster.MergeAssumptions(a.partitions, w.Assumed)...)
+	r.Assumed = append(r.Assumed, cluster.MergeAssumptions(cluster.CountAssumptions(a.topics), w.Assumed)...)
 	if s.target == SizeLimit { // the limit needs no throughput
 		r.Assumed = slices.DeleteFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "topic.produce" && a.Value == "0/s" })
 	}
@@ -194,7 +194,7 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	if slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return uploadsFallBehind(p, 1) }) {
 		r.Warnings = append(r.Warnings, "uploads to remote storage fall behind, so the disks keep filling; add partitions or raise remote.upload.rate")
 	}
-	if s.topics.Horizon > 0 && a.topics.Horizon > s.topics.Horizon {
+	if s.topics.Horizon > 0 && !cluster.HorizonAssumed(s.topics) && a.topics.Horizon > s.topics.Horizon {
 		r.Warnings = append(r.Warnings, fmt.Sprintf("horizon=%s ends before any data expires, so the simulation, with any growth, continues until %s",
 			s.topics.Horizon.Text(), format.Duration(a.topics.Horizon)))
 	}

@@ -49,11 +49,10 @@ type attempt struct {
 	placement  *usage.Placement
 	evaluation *usage.Evaluation // nil until it is needed
 	brokers    int
-	disk       calc.Bytes        // per broker
-	internal   calc.Bytes        // of that disk, the bound of the internal topics and the metadata log
-	retention  calc.Millis       // of the varied topics
-	sizeLimit  calc.Bytes        // likewise
-	partitions []calc.Assumption // their count, if they are spread over the disks
+	disk       calc.Bytes  // per broker
+	internal   calc.Bytes  // of that disk, the bound of the internal topics and the metadata log
+	retention  calc.Millis // of the varied topics
+	sizeLimit  calc.Bytes  // likewise
 	// traffic is the solved throughput per topic in bytes per day, or the factor for all throughputs in millionths.
 	traffic  int64
 	open     bool // a higher throughput may fit too
@@ -85,7 +84,7 @@ func (s *solver) place(w *workload, brokers int) *usage.Placement {
 // try finds the limiting case of topics on the solver's disk. With quick, it gives up at the first log directory that does
 // not fit.
 func (s *solver) try(d *cluster.Description, w *workload, p *usage.Placement, quick bool) (*attempt, error) {
-	a := &attempt{topics: d, workload: w, placement: p, brokers: len(p.Brokers), disk: s.disk, partitions: s.partitions}
+	a := &attempt{topics: d, workload: w, placement: p, brokers: len(p.Brokers), disk: s.disk}
 	e := s.evaluate(a)
 	var err error
 	if s.service.PerBroker() {

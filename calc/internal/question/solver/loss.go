@@ -22,7 +22,7 @@ func (s *solver) effectOf(f Fix) (worst effect.Effect) {
 		return worst
 	}
 	for i := range s.topics.Topics {
-		worst = worst.Or(effect.OfSettings(s.topics.TopicInput(&s.topics.Topics[i]), setting))
+		worst = worst.Or(effect.OfSettings(cluster.InputToday(s.topics, &s.topics.Topics[i]), setting))
 		if worst.Loss == effect.Retained {
 			break
 		}
@@ -45,7 +45,7 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 		if !slices.Contains(s.varied, i) {
 			continue
 		}
-		today, shown := s.logToday(t)
+		today, shown := s.keptToday(t)
 		loss := topicLoss{topic: t.Name, clause: fit.Deletes(today, cluster.LogOf(a.topics, &a.topics.Topics[i]))}
 		if !shown || loss.clause == "" {
 			continue
@@ -118,7 +118,7 @@ func (s *solver) mayLose(a *attempt) bool {
 	}
 	for _, i := range s.varied {
 		t := &s.topics.Topics[i]
-		today, shown := s.logToday(t)
+		today, shown := s.keptToday(t)
 		today.RetentionMs = calc.Unlimited
 		if !shown && !today.TieredCopy() && fit.Deletes(today, cluster.LogOf(a.topics, &a.topics.Topics[i])) != "" {
 			return true
@@ -127,23 +127,13 @@ func (s *solver) mayLose(a *attempt) bool {
 	return false
 }
 
-// logToday returns the configuration of a topic, with the longest retention that the input shows. shown is false if nothing
-// says that the topic exists, or how long it keeps its records.
-func (s *solver) logToday(t *cluster.Topic) (log calc.LogConfig, shown bool) {
-	log = cluster.LogOf(s.topics, t)
-	in := cluster.InputOf(s.topics, t)
-	shown = t.Place.File != "" || t.Present != nil || in.IsSet("retention.ms") || in.IsSet("topic.size") || in.IsSet("partition.size")
-	for _, key := range []string{cluster.MeasuredRetention, "oldest.record"} {
-		text, valid := in.KafkaValue(key)
-		age, err := calc.ParseMillis(text)
-		if !valid || err != nil {
-			continue
-		}
-		longer := log.RetentionMs >= 0 && (age < 0 || age > log.RetentionMs)
-		if longer || key == cluster.MeasuredRetention && !in.IsSet("retention.ms") && !log.TieredCopy() {
-			log.RetentionMs = age
-		}
-		shown = true
+// keptToday returns today's configuration of a topic, with a retention time that covers its oldest record. shown is false if
+// nothing says that the topic exists, or how long it keeps its records.
+func (s *solver) keptToday(t *cluster.Topic) (log calc.LogConfig, shown bool) {
+	log = cluster.LogToday(s.topics, t)
+	in := cluster.InputToday(s.topics, t)
+	if age, err := calc.ParseMillis(in.Get("oldest.record")); err == nil && log.RetentionMs >= 0 {
+		log.RetentionMs = max(log.RetentionMs, age)
 	}
-	return log, shown
+	return log, t.Place.File != "" || t.Present != nil || in.IsSet("retention.ms") || slices.ContainsFunc(cluster.SizeKeys, in.IsSet)
 }

@@ -32,8 +32,6 @@ type solver struct {
 	service      scenario.Service
 	varied       []int // the topics whose retention is solved for
 	unknownRates cluster.UnknownRates
-	spread       []int             // the topics whose partition count is assumed
-	partitions   []calc.Assumption // that count, unless it is one or follows a solved number of brokers
 
 	brokers, racks   int        // 0: not specified
 	disk             calc.Bytes // per broker; 0: not specified
@@ -70,9 +68,7 @@ func (s *solver) warn(format string, args ...any) {
 
 // newSolver validates a question. The solver is never nil, so that its warnings can be shown.
 func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) {
-	if in.Spread != cluster.SpreadLater { // the number of disks may be open, so the solver spreads the topics itself
-		in = in.Edited(func(in *scenario.Input) { in.Spread = cluster.SpreadLater })
-	}
+	in = in.Solving()
 	s := &solver{scenario: in, question: q, target: q.For, progress: p}
 	var open []string
 	if q.For == Disk || q.For == Brokers {
@@ -108,7 +104,6 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	if err := checkLocalStorage(&s.service, s.topics); err != nil {
 		return s, err
 	}
-	cluster.ReachSteadyState(s.topics)
 	s.takeBrokers(c.Typed)
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
 	if target := s.chooseTarget(c.Typed); target != nil || s.checkThroughput() != nil {
@@ -153,7 +148,7 @@ func (s *solver) takeBrokers(typed []calc.Pair) {
 		s.units = format.UnitsOf(s.service.Limits.DiskStep, format.Decimal) // as the service sells it
 	}
 	for _, a := range cluster.Assumed(d) {
-		if a.Key != "brokers" && (a.Key != "racks" || s.racks > 0) {
+		if a.Key != "brokers" && !cluster.IsCountAssumption(a) && (a.Key != "racks" || s.racks > 0) {
 			s.assumed = append(s.assumed, a)
 		}
 	}
@@ -191,15 +186,14 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 	}
 	d.Brokers, d.Changes = nil, steps
 	s.reassigns = dropped || s.template.Balanced || s.target == Brokers && cluster.Sizes(d) != nil
-	s.spread = cluster.SpreadPlanned.Topics(d, s.target == SizeLimit || s.target == Throughput && !s.unknownRates.Others)
-	if s.target != Brokers {
-		s.topics, s.partitions = s.spreadOver(d, s.brokers)
+	if s.target == SizeLimit || s.target == Throughput && !s.unknownRates.Others {
+		cluster.AwaitLoad(d)
 	}
-}
-
-// spreadOver assumes the missing partition counts for a number of brokers.
-func (s *solver) spreadOver(d *cluster.Description, brokers int) (*cluster.Description, []calc.Assumption) {
-	return cluster.SpreadPartitions(d, s.spread, s.template.Resized(brokers), s.question.PerBroker)
+	brokers := s.brokers
+	if s.target == Brokers {
+		brokers = s.fewestBrokers()
+	}
+	s.topics = cluster.OnBrokers(d, s.template.Resized(min(brokers, maxBrokers)))
 }
 
 // setsSolved reports whether a step changes the retention setting that is solved for.

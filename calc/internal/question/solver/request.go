@@ -69,7 +69,6 @@ type Question struct {
 	IgnoreSolved bool
 	FirstScreen  bool // only [Solution.Draft] must be complete
 	AnswerOnly   bool // leaves out the cases and alternatives that decide nothing
-	PerBroker    bool // see [scenario.Sizing]
 }
 
 // Load returns the scenario and the question of a request.

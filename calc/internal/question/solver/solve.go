@@ -3,6 +3,7 @@ package solver
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -42,8 +43,22 @@ func SolveScenario(in *scenario.Scenario, q Question, onProgress func(percent in
 	return r, nil
 }
 
-// search solves the question.
+// search solves the question. An assumed partition count depends on the solved load, so a second search may be needed to find
+// the value that fits once it is entered.
 func (s *solver) search() (*attempt, error) {
+	a, err := s.searchOnce()
+	if err != nil || !a.fits || s.target == Disk || s.target == Brokers {
+		return a, err
+	}
+	counts := cluster.ChoicesOf(cluster.OnBrokers(a.topics, a.placement.Cluster)).Partitions
+	if maps.Equal(counts, cluster.ChoicesOf(s.topics).Partitions) {
+		return a, nil
+	}
+	s.topics = cluster.WithCounts(s.topics, a.placement.Cluster, counts)
+	return s.searchOnce()
+}
+
+func (s *solver) searchOnce() (*attempt, error) {
 	switch s.target {
 	case Retention:
 		return s.longestRetention()
@@ -143,7 +158,7 @@ var errTooManyBrokers = errors.New("too many brokers") //text:no
 func (s *solver) fewestThatFit(w *workload) (*attempt, error) {
 	search := usage.BrokerSearch{
 		Workload: w.sizes, Limit: s.usageLimit(s.disk), Survive: failures[s.survive], Racks: s.racks, Dirs: s.template.FewestDirs(),
-		Least: s.fewestBrokers(), WholeRacks: s.service.Limits.Zones > 0, Spread: s.spread != nil,
+		Least: s.fewestBrokers(), WholeRacks: s.service.Limits.Zones > 0, Spread: cluster.AssumedCounts(s.topics) > 0,
 	}
 	if most := int(s.service.Limits.MaxReplicasPerBroker); most > 0 {
 		search.Least = max(search.Least, (replicasOf(s.topics)-1)/most+1)
@@ -170,14 +185,14 @@ func (s *solver) fewestThatFit(w *workload) (*attempt, error) {
 
 // tryBrokers places the simulated topics on a number of brokers.
 func (s *solver) tryBrokers(w *workload, brokers int) (a *attempt, err error) {
-	d, assumed := s.spreadOver(s.topics, brokers)
-	if assumed != nil {
+	d := s.topics
+	if cluster.AssumedCounts(d) > 0 {
+		d = cluster.OnBrokers(d, s.template.Resized(brokers))
 		if w, err = s.simulate(d); err != nil {
 			return nil, err
 		}
 	}
 	a, err = s.try(d, w, s.place(w, brokers), true)
-	a.partitions = assumed
 	if err == nil && s.service.Throttles(a.load().Rate) && brokers < replicasOf(d) {
 		a.fits = false
 	}

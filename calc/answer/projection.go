@@ -1,0 +1,95 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// addProjection keeps a verdict on the disks from being favourable only because the simulation has ended.
+func (j *job) addProjection(q Question, a *Answer) {
+	if a.Status == Fails || a.draft == nil {
+		return
+	}
+	disks := a.disks
+	if disks == nil {
+		disks = j.unfinishedCluster(q, a)
+	}
+	if disks == nil {
+		return
+	}
+	fact, fails := disks.Projected()
+	entry := brief.Entry{Rank: brief.Risk, Says: fact}
+	if service, _ := q.(Service); fails && service.ID == "all" { // each has its own disks
+		entry.Clause = brief.Words{}.Say("this check ends before the disks fill up")
+	} else if fails {
+		a.Status = Fails
+		entry = brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: brief.Finding{Fact: fact}}
+	} else if j.observed(q) == nil {
+		return
+	}
+	draft := a.draft
+	a.draft = func() brief.Draft {
+		d := draft()
+		d.Add(entry)
+		return d
+	}
+}
+
+// unfinishedCluster simulates the disks that a question has judged. It returns nil unless they can fill up after its horizon.
+func (j *job) unfinishedCluster(q Question, a *Answer) *fit.Cluster {
+	hasDisk := a.Fullest != nil && a.Fullest.Size > 0
+	var s *Scenario
+	switch q := q.(type) {
+	case Partition:
+		s = j.withAllTopics()
+	case Compare:
+		s = q.With.withAllTopics()
+	case Service:
+		if r := &a.Instance.Request; r.Service == nil {
+			s, hasDisk = j.Scenario, true
+		} else if r.Limits().Scope == provider.BrokerStorage && !r.Service.AlwaysTiered {
+			s = j.edited(func(in *scenario.Input) { in.ServiceID = r.Service.ID })
+		}
+	}
+	if s == nil || !hasDisk {
+		return nil
+	}
+	c, err := s.in.Cluster()
+	if err != nil {
+		return nil
+	}
+	return j.simulateIfUnfinished(s.in, c)
+}
+
+func (j *job) simulateIfUnfinished(s *scenario.Scenario, c *scenario.Cluster) *fit.Cluster {
+	if _, early := cluster.EndsEarly(c.Description); !early {
+		return nil
+	}
+	r, err := cluster.RunWorst(c.Description, 0, j.step)
+	if err != nil {
+		return nil
+	}
+	return fit.OfCluster(s, c, r)
+}
+
+// withAllTopics returns the scenario of a question about one topic, for a question about all.
+func (s *Scenario) withAllTopics() *Scenario {
+	if s.in.Selected == "" {
+		return s
+	}
+	return s.edited(func(in *scenario.Input) {
+		in.Settings = slices.Clone(in.Settings)
+		for i, p := range in.Settings {
+			if link.IsTopicSetting(p.Key) { // a cluster would apply it to every topic
+				in.Settings[i].Key = in.Selected + ":" + p.Key
+			}
+		}
+		in.Selected = ""
+	})
+}

@@ -1,0 +1,55 @@
+package cluster
+
+import (
+	"cmp"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+)
+
+// This file says what a topic has today. Every loss of records is measured against that.
+
+// Shown returns the values that the files show for a topic. complete reports that it runs, and has no other overrides.
+type Shown func(topic string) (values calc.Input, complete bool)
+
+// InputToday returns the settings of a topic before the user's changes. For a topic that is not known to exist, they are the
+// planned ones.
+func InputToday(d *Description, t *Topic) calc.Input {
+	in := d.TopicInput(t)
+	if d.shown != nil {
+		if shown, complete := d.shown(t.Name); complete || t.size != nil {
+			for _, key := range effect.DeletingKeys() {
+				if hasKey(t.inferred, key) {
+					continue
+				}
+				if value, valid := shown.KafkaValue(key); valid && shown.IsSet(key) {
+					_ = in.Set(key, value) // it is valid
+				} else if complete && (key != "retention.ms" || d.hasBrokerConfig || d.scanned) {
+					in.Reset(key) // without the brokers' config, a typed retention time may be their default
+				}
+			}
+		}
+	}
+	if retention, given := in.Given(MeasuredRetention); given {
+		_ = in.Set(measuredKey(d, t, retention), retention) // the run reports an invalid one
+	}
+	return in
+}
+
+// measuredKey returns the setting that had the value of [MeasuredRetention]. Only the local log of a tiered topic is measured.
+func measuredKey(d *Description, t *Topic, retention string) string {
+	log := LogOf(d, t)
+	if before, _ := calc.ParseMillis(retention); log.TieredCopy() && (log.RetentionMs < 0 || 0 <= before && before <= log.RetentionMs) {
+		return "local.retention.ms"
+	}
+	return "retention.ms"
+}
+
+// LogToday is [LogOf] for [InputToday].
+func LogToday(d *Description, t *Topic) calc.LogConfig {
+	return cmp.Or(d.cache, new(infer.Cache)).Log(InputToday(d, t))
+}
+
+// IsBelowMeasured reports whether a topic's disks keep records for less than the [MeasuredRetention] of its size.
+func IsBelowMeasured(d *Description, t *Topic) bool { return t.size != nil && d.shortensRetention(t) }
