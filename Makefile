@@ -1,17 +1,17 @@
 # Partsize's tasks. CI runs the same ones.
 #
 #   make run           build the site and serve it; prints the address
+#   make test          the tests of every package and the browser journeys; installs Chromium with apt-get if it is missing
 #   make site          the static site, in dist/; PO=app/text/de.po builds it in that language
+#   make lint          gofmt, go vet, staticcheck, eslint and tsc; installs Node.js and npm with apt-get if they are missing
+#
 #   make dist          release archives of the site and the CLI, with checksums, in build/release/
 #   make test-quick    the tests of what decides a status, a finding or a fix
-#   make test          the main packages' tests and the browser journeys; PARTSIZE_TESTS=full adds what CI requires;
-#                      installs Chromium, and for CI also Node.js and npm, with apt-get if they are missing
 #   make test-native   the native tests of all packages; needs nothing but Go
 #   make test-e2e      the browser tests only; RUN=TestName selects some
 #   make test-wasm     the engine's tests in WebAssembly
 #   make test-language check that a translated CLI gives the same statuses and figures
 #   make test-full     every test, with a new seed, and each fuzz target for FUZZTIME
-#   make lint          gofmt, go vet, staticcheck, eslint and tsc
 #   make compat        check the Go API, the CLI, links and Markdown blocks against the releases;
 #                      COMPAT=-v prints every difference, COMPAT=-draft entries for corrections.txt
 #   make bench         print engine and browser timings; never fails
@@ -80,14 +80,12 @@ dist: site
 	rm -rf build/release
 	$(GORUN) ./cmd/dist -site $(OUT) -out build/release -version $(VERSION)
 
-# The CLI, the questions, the page's state and Kafka's traces. Compiling the other packages' tests would add minutes to a first run.
-MAIN_PACKAGES := ./calc/trace ./calc/placement/trace ./cmd/partsize ./calc/answer ./app/... ./calc ./calc/sim ./calc/internal/question/...
-PACKAGES      := ./...
+PACKAGES := ./...
 
+# PARTSIZE_TESTS=full adds the slow tests, which CI requires.
 ifeq ($(PARTSIZE_TESTS),)
 test:
-	@$(MAKE) --no-print-directory -j2 test-native test-e2e PACKAGES='$(MAIN_PACKAGES)'
-	@echo "make test-native tests the other packages too, and .ci/run adds the slow tests."
+	@$(MAKE) --no-print-directory -j2 test-native test-e2e
 else
 test: test-native test-e2e
 endif

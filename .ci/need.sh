@@ -6,13 +6,18 @@ set -eu
 
 say() { echo "need.sh: $*" >&2; }
 
+# macOS has no browser in PATH.
+chrome_app="Applications/Google Chrome.app/Contents/MacOS/Google Chrome"
+chromium_app="Applications/Chromium.app/Contents/MacOS/Chromium"
+
 find_chromium() {
 	if [ -n "${CHROMIUM:-}" ]; then
 		command -v "$CHROMIUM" && return
 		say "CHROMIUM=$CHROMIUM: no such program"
 		exit 1
 	fi
-	for name in chromium chromium-browser google-chrome google-chrome-stable; do
+	for name in chromium chromium-browser google-chrome google-chrome-stable \
+		"/$chrome_app" "${HOME:-}/$chrome_app" "/$chromium_app" "${HOME:-}/$chromium_app"; do
 		# Ubuntu's chromium-browser is a stub that fails where snaps are unavailable.
 		"$name" --version >/dev/null 2>&1 && command -v "$name" && return
 	done

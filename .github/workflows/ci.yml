@@ -1,4 +1,5 @@
 name: test
+# Only checks that give the same result every time. New seeds and real brokers run weekly.
 on:
   push:
     branches: [main]
@@ -13,27 +14,18 @@ env:
   CHROMIUM: google-chrome
 jobs:
   test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
         with:
           go-version: "1.26"
           cache-dependency-path: "**/go.sum"
-      # The conformance check runs Kafka's own log layer.
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "21"
-          cache: maven
-          cache-dependency-path: calc/**/pom.xml
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: screenshots-and-differences
-          path: |
-            build/shots
-            build/conformance
+          name: screenshots
+          path: build/shots
           if-no-files-found: ignore

@@ -1,10 +1,8 @@
 name: pages
-# Publishes the site from main after its tests have passed. All URLs in the site
+# Publishes the site from main if make test passes. A manual run skips the tests. All URLs in the site
 # are relative, so the build does not need to know its address.
 on:
-  workflow_run:
-    workflows: [test]
-    types: [completed]
+  push:
     branches: [main]
   workflow_dispatch:
 permissions:
@@ -14,16 +12,19 @@ concurrency:
   cancel-in-progress: false
 jobs:
   build:
-    if: github.event_name == 'workflow_dispatch' || (github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push')
-    runs-on: ubuntu-latest
-    timeout-minutes: 15
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
-        with:
-          ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - uses: actions/setup-go@v7
         with:
           go-version: "1.26"
+          cache-dependency-path: "**/go.sum"
+      - if: github.event_name == 'push'
+        run: make test
+        env:
+          # Ubuntu allows Chrome's sandbox only for the packaged browser.
+          CHROMIUM: google-chrome
       - run: make site
       # The build must be reproducible, so that anyone can verify the published files.
       - run: |
@@ -37,7 +38,7 @@ jobs:
           include-hidden-files: true # .nojekyll
   publish:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
       pages: write

@@ -11,7 +11,7 @@ env:
   CHROMIUM: google-chrome
 jobs:
   release:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7

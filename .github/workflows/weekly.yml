@@ -1,5 +1,5 @@
 name: weekly
-# The exhaustive tests. Property tests draw new values in each run.
+# The exhaustive tests and the comparison with Kafka itself. Both draw new values in each run.
 on:
   schedule:
     - cron: "17 3 * * 1"
@@ -11,7 +11,7 @@ env:
   CHROMIUM: google-chrome
 jobs:
   test-full:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
@@ -30,4 +30,30 @@ jobs:
             build/shots
             **/testdata/rapid
             **/testdata/fuzz
+          if-no-files-found: ignore
+  conformance:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.26"
+          cache: false
+      # The model has the hash order of Java 17.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+      # Only root can mount the volumes that the tests of a full disk fill.
+      - run: |
+          first=$((GITHUB_RUN_NUMBER * 50 + 1))
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" make conformance SEEDS="$first-$((first + 49))"
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: differences
+          path: build/conformance
           if-no-files-found: ignore

@@ -180,8 +180,9 @@ type externalRequests struct {
 	urls []string
 }
 
-// chromiumHosts are contacted by Chromium itself, whatever the page does.
-var chromiumHosts = regexp.MustCompile(`^(accounts|(android\.)?clients\d*|update|optimizationguide-pa|content-autofill|safebrowsing|redirector)\.(google|googleapis|gvt1)\.com$`)
+// chromiumHosts are the domains that Chromium and Chrome contact by themselves, with hosts that vary between releases.
+// A tab's listener still reports a request of the page to one of them.
+var chromiumHosts = regexp.MustCompile(`(^|\.)(google|googleapis|googleusercontent|gstatic|gvt\d)\.com$`)
 
 func (e *externalRequests) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	e.mu.Lock()
