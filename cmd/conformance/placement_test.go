@@ -1,6 +1,9 @@
 package main
 
 import (
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -31,4 +34,20 @@ func TestPlacementScenarios(t *testing.T) {
 	assert.NotEqual(t, dirsScenario("d", "/data", 1), dirsScenario("d", "/data", 2))
 	assert.Greater(t, steps, 1000)
 	assert.Greater(t, moves, 50, "moves that end are drawn")
+}
+
+func TestHashOrderIsComparedOnlyWithItsJava(t *testing.T) {
+	const recorded = "../../calc/placement/testdata/golden/4.3.1/creation/creation.json"
+	data, err := os.ReadFile(recorded)
+	require.NoError(t, err)
+	for java, compared := range map[string]int{"17": 1, "21": 0} {
+		var out strings.Builder
+		c := placementRun{options: options{kafka: "4.3.1"}, directory: t.TempDir(), stdout: &out}
+		copied := strings.Replace(string(data), `"java_version":"17"`, `"java_version":"`+java+`"`, 1)
+		require.NoError(t, os.Mkdir(filepath.Join(c.directory, "traces"), 0o755))
+		require.NoError(t, os.WriteFile(filepath.Join(c.directory, "traces", "creation.json"), []byte(copied), 0o644))
+		require.NoError(t, c.compare(recorded, ""))
+		assert.Equal(t, compared, c.agree, java)
+		assert.Equal(t, compared == 0, strings.Contains(out.String(), "this is Java "+java), java)
+	}
 }
