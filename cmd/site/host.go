@@ -56,6 +56,10 @@ func (h *host) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	name, ok := strings.CutPrefix(r.URL.Path, h.prefix)
+	if !ok && r.URL.Path == "/" {
+		http.Redirect(w, r, h.prefix, http.StatusFound) // not permanent, because other programs use this port too
+		return
+	}
 	if !ok {
 		http.Error(w, "the site is at "+h.prefix, http.StatusNotFound)
 		return

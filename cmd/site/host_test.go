@@ -42,7 +42,7 @@ func TestHostAnswersLikeGitHubPages(t *testing.T) {
 		{"GET", "/x/web/", 404, "text/html; charset=utf-8", "nothing here"},
 		{"GET", "/x/../secret", 404, "", ""},
 		{"GET", "/x/%2e%2e/secret", 404, "", ""},
-		{"GET", "/", 404, "", ""},
+		{"GET", "/other", 404, "", ""},
 		{"POST", "/x/", 405, "", ""},
 	} {
 		w := httptest.NewRecorder()
@@ -62,6 +62,13 @@ func TestHostAnswersLikeGitHubPages(t *testing.T) {
 		assert.Equal(t, http.StatusMovedPermanently, w.Code, from)
 		assert.Equal(t, to, w.Header().Get("Location"))
 	}
+}
+
+func TestRootLeadsToThePage(t *testing.T) {
+	w := httptest.NewRecorder()
+	newHost(t.TempDir(), "/x/").ServeHTTP(w, httptest.NewRequest("GET", "/", nil))
+	assert.Equal(t, http.StatusFound, w.Code)
+	assert.Equal(t, "/x/", w.Header().Get("Location"))
 }
 
 func TestHostCompressesAndRevalidates(t *testing.T) {
