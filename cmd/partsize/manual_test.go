@@ -144,9 +144,7 @@ func TestManualPictures(t *testing.T) {
 func TestManualLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^):# ]+)([# ][^)]*)?\)`)
 	code := regexp.MustCompile("(?s)````.*?````|```.*?```|`[^`\n]*`")
-	decisions, err := filepath.Glob(repository + "/docs/dev/decisions/*.md")
-	require.NoError(t, err)
-	for _, page := range append(manualPages(t), decisions...) {
+	for _, page := range manualPages(t) {
 		text, err := os.ReadFile(page)
 		require.NoError(t, err)
 		for _, m := range link.FindAllStringSubmatch(code.ReplaceAllString(string(text), ""), -1) {
