@@ -4,7 +4,7 @@ import (
 	"io"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/input/pullrequest"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/diff"
@@ -24,11 +24,11 @@ type Diff struct {
 
 // IsTerraformPlan reports whether a file is a plan that has the state before it. Among the new files of a [Diff], that state
 // replaces the old Terraform files.
-func IsTerraformPlan(f inventory.Source) bool { return scenario.HasBothSides(cluster.File(f)) }
+func IsTerraformPlan(f inventory.Source) bool { return pullrequest.HasBothSides(cluster.File(f)) }
 
 func (q Diff) ask(j *job) (*Answer, error) {
 	common, before, after := j.in.WithoutPlans(filesOf(q.Before), filesOf(q.After))
-	change, err := common.Change(before, after)
+	change, err := pullrequest.Apply(common, before, after)
 	var r *diff.Result
 	if err == nil {
 		r, err = diff.Compare(change, q.MaxIncrease, j.step)

@@ -4,26 +4,28 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
-// declarations is what some files state, before it is merged with other files.
-type declarations struct {
-	broker map[string]bool // the keys of broker settings
-	topics map[string]*declaredTopic
+// Declarations is what some files state, before it is merged with other files.
+type Declarations struct {
+	Broker map[string]bool // the keys of broker settings
+	Topics map[string]*DeclaredTopic
 }
 
-// declaredTopic is what some files state about a topic.
-type declaredTopic struct {
-	keys       map[string]bool
-	partitions int64            // 0 if no file states it
-	file       *inventory.File  // the last one
+// DeclaredTopic is what some files state about a topic.
+type DeclaredTopic struct {
+	Keys       map[string]bool
+	Partitions int64            // 0 if no file states it
+	File       *inventory.File  // the last one
 	read       *kafkaconf.Topic // in that file
 }
 
-func declaredIn(files []inventory.File) declarations {
-	all := declarations{map[string]bool{}, map[string]*declaredTopic{}}
+// DeclaredIn returns what some files state.
+func DeclaredIn(files []inventory.File) Declarations {
+	all := Declarations{map[string]bool{}, map[string]*DeclaredTopic{}}
 	for i := range files {
 		f := &files[i]
 		if f.Document == nil || f.Document.Err != nil || f.Document.Config == nil {
@@ -31,34 +33,34 @@ func declaredIn(files []inventory.File) declarations {
 		}
 		read := &f.Document.Config.Read
 		for key := range read.Broker {
-			all.broker[key] = true
+			all.Broker[key] = true
 		}
 		for k := range read.Topics {
 			topic := &read.Topics[k]
-			t := all.topics[topic.Name]
+			t := all.Topics[topic.Name]
 			if t == nil {
-				t = &declaredTopic{keys: map[string]bool{}}
-				all.topics[topic.Name] = t
+				t = &DeclaredTopic{Keys: map[string]bool{}}
+				all.Topics[topic.Name] = t
 			}
-			if t.file, t.read = f, topic; topic.Partitions != nil {
-				t.partitions = *topic.Partitions
+			if t.File, t.read = f, topic; topic.Partitions != nil {
+				t.Partitions = *topic.Partitions
 			}
 			for key := range topic.Config {
-				t.keys[key] = true
+				t.Keys[key] = true
 			}
 		}
 	}
 	return all
 }
 
-// sets reports whether the files set a key for a topic.
-func (d declarations) sets(topic, key string) bool {
-	t := d.topics[topic]
-	return t != nil && t.keys[key]
+// Sets reports whether the files set a key for a topic.
+func (d Declarations) Sets(topic, key string) bool {
+	t := d.Topics[topic]
+	return t != nil && t.Keys[key]
 }
 
-// affectsSize reports whether a key is that of a simulated setting.
-func affectsSize(key string) bool {
+// AffectsSize reports whether a key is that of a simulated setting.
+func AffectsSize(key string) bool {
 	row, _, ok := calc.SettingOf(key)
 	return ok && row.Followed && row.Group != calc.NoEffect
 }
@@ -73,4 +75,13 @@ func (s *Scenario) editing() *Scenario {
 // without returns a copy of a list without some of its items.
 func without[T any](items []T, remove func(T) bool) []T {
 	return slices.DeleteFunc(slices.Clone(items), remove)
+}
+
+// TopicNames returns the names of the topics in the scenario's files.
+func (s *Scenario) TopicNames() map[string]bool {
+	names := map[string]bool{}
+	for _, t := range s.merge(nil, cluster.Options{AsEntered: true}).Topics {
+		names[t.Name] = true
+	}
+	return names
 }

@@ -91,7 +91,7 @@ func placeholder(key string) string {
 
 // gapOf describes what is missing. An effect that it does not know leaves everything open.
 func gapOf(n inventory.Notice) gap.Gap {
-	file := baseName(n.File)
+	file := BaseName(n.File)
 	if file == "" {
 		file = "the files" //text:yes
 	}
@@ -132,7 +132,7 @@ func gapOf(n inventory.Notice) gap.Gap {
 		g.Missing = fmt.Sprintf("the meaning of the numbers under %s", n.Subject)
 		g.Of = n.File
 	case kafkaconf.UnreadFile:
-		g.Missing = fmt.Sprintf("%s, which was not read", baseName(n.Subject))
+		g.Missing = fmt.Sprintf("%s, which was not read", BaseName(n.Subject))
 	}
 	return g
 }
@@ -169,6 +169,6 @@ func joinGaps(a, b gap.Gap) gap.Gap {
 	return a
 }
 
-func baseName(name string) string {
+func BaseName(name string) string {
 	return calc.Printable(name[strings.LastIndexAny(name, `/\`)+1:])
 }

@@ -28,25 +28,25 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 	for _, f := range baseline.Inventory.Files {
 		inBaseline[f.Name] = true
 	}
-	old := declaredIn(baseline.Inventory.Files)
-	added := declaredIn(without(s.Inventory.Files, func(f inventory.File) bool { return inBaseline[f.Name] }))
-	if len(added.broker) > 0 {
-		o.keep("the broker configuration", s.missingKeys(baseline.Inventory.Broker, added.broker))
+	old := DeclaredIn(baseline.Inventory.Files)
+	added := DeclaredIn(without(s.Inventory.Files, func(f inventory.File) bool { return inBaseline[f.Name] }))
+	if len(added.Broker) > 0 {
+		o.keep("the broker configuration", s.missingKeys(baseline.Inventory.Broker, added.Broker))
 	}
-	if topic == nil || len(added.topics) == 0 || added.topics[""] != nil || old.topics[topic.Name] == nil {
+	if topic == nil || len(added.Topics) == 0 || added.Topics[""] != nil || old.Topics[topic.Name] == nil {
 		return o
 	}
-	name, was, now := calc.Printable(topic.Name), old.topics[topic.Name], added.topics[topic.Name]
+	name, was, now := calc.Printable(topic.Name), old.Topics[topic.Name], added.Topics[topic.Name]
 	if now == nil {
 		o.Kept = append(o.Kept, fmt.Sprintf("the added files lack topic %s, so it stays as in the baseline; %s", name, useBefore))
 		return o
 	}
-	missing := s.missingKeys(topic.Settings, now.keys)
-	if f := now.file.Format; f != was.file.Format || f != kafkaconf.FormatTerraform && f != kafkaconf.FormatTopics {
+	missing := s.missingKeys(topic.Settings, now.Keys)
+	if f := now.File.Format; f != was.File.Format || f != kafkaconf.FormatTerraform && f != kafkaconf.FormatTopics {
 		o.keep("topic "+name, missing)
 		return o
 	}
-	o.remove(topic.Name, missing, was.file.Name, now.file.Name)
+	o.remove(topic.Name, missing, was.File.Name, now.File.Name)
 	return o
 }
 
@@ -54,7 +54,7 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 func (s *Scenario) missingKeys(settings []inventory.Setting, added map[string]bool) (keys []string) {
 	for _, v := range settings {
 		row, _, _ := calc.SettingOf(v.Key)
-		if affectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !hasKey(s.Settings, v.Key, row.Key) {
+		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !hasKey(s.Settings, v.Key, row.Key) {
 			keys = append(keys, v.Key)
 		}
 	}

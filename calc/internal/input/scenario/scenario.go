@@ -108,7 +108,7 @@ func Load(in Input) *Scenario {
 	last := map[string]int{}
 	for i, p := range in.Settings {
 		key := KafkaKey(p.Key)
-		if k, repeated := last[key]; repeated && in.Settings[k].Value != p.Value && isStorageKey(key) {
+		if k, repeated := last[key]; repeated && in.Settings[k].Value != p.Value && IsStorageKey(key) {
 			s.Warnings = append(s.Warnings, fmt.Sprintf("%s is specified more than once; using %s, not %s", key, p.Value, in.Settings[k].Value))
 		}
 		last[key] = i
@@ -197,8 +197,8 @@ func KafkaKey(key string) string {
 	return key[:start] + provider.KafkasName(key[start:])
 }
 
-// isStorageKey reports whether a key, with or without a topic, is one of Partsize's. Other values may be secrets.
-func isStorageKey(key string) bool {
+// IsStorageKey reports whether a key, with or without a topic, is one of Partsize's. Other values may be secrets.
+func IsStorageKey(key string) bool {
 	key = withoutTopic(key)
 	_, _, setting := calc.SettingOf(key)
 	_, option := provider.OptionOf(key)

@@ -128,7 +128,7 @@ func (s *Scenario) requestOf(m *cluster.Merged, service *provider.Service) (r pr
 		read[inv.Topics[i].Name] = &inv.Topics[i]
 	}
 	var topics []provider.Topic
-	unknown, named := unknownConfigs(inv), s.namedTopics()
+	unknown, named := UnknownConfigs(inv), s.namedTopics()
 	for i := range m.Topics {
 		source := &m.Topics[i]
 		t := provider.Topic{Name: source.Name, Config: cluster.InputOf(m.Description, source)}
@@ -201,9 +201,9 @@ func sizePerReplica(r *provider.Request, d *cluster.Description) {
 	}
 }
 
-// unknownConfigs returns, by topic, the configs that files declare and that Apache Kafka does not know. What a running cluster
+// UnknownConfigs returns, by topic, the configs that files declare and that Apache Kafka does not know. What a running cluster
 // lists is valid there.
-func unknownConfigs(inv *inventory.Inventory) map[string][]string {
+func UnknownConfigs(inv *inventory.Inventory) map[string][]string {
 	keys := map[string][]string{}
 	for _, f := range inv.Files {
 		if f.Document == nil || f.Document.Config == nil || f.Format == kafkaconf.FormatTopics || f.Format == kafkaconf.FormatDescribe {

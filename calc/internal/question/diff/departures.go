@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/input/pullrequest"
 	"github.com/partsize/partsize/calc/internal/output/changes"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -14,18 +14,20 @@ import (
 // This file has what the tools do in place of what the files suggest.
 
 // isReplaced reports whether the topic is deleted and created again.
-func (t *Topic) isReplaced() bool { return slices.ContainsFunc(t.outcomes, scenario.Outcome.Destroys) }
+func (t *Topic) isReplaced() bool {
+	return slices.ContainsFunc(t.outcomes, pullrequest.Outcome.Destroys)
+}
 
 // isRefused reports whether a tool refuses a part of the change, or certainly destroys a topic whose resource stays.
 func (r *Result) isRefused() bool {
-	return slices.ContainsFunc(r.Departures, func(d scenario.Departure) bool {
-		return isAlert(d.Outcome) && d.Outcome != scenario.Renamed
+	return slices.ContainsFunc(r.Departures, func(d pullrequest.Departure) bool {
+		return isAlert(d.Outcome) && d.Outcome != pullrequest.Renamed
 	})
 }
 
 // mayStay reports whether an outcome can leave the topic as it was.
-func mayStay(o scenario.Outcome) bool {
-	return slices.Contains([]scenario.Outcome{scenario.TieringRefused, scenario.Rejected, scenario.MayReplace, scenario.ConfigsStay, scenario.Unaltered}, o)
+func mayStay(o pullrequest.Outcome) bool {
+	return slices.Contains([]pullrequest.Outcome{pullrequest.TieringRefused, pullrequest.Rejected, pullrequest.MayReplace, pullrequest.ConfigsStay, pullrequest.Unaltered}, o)
 }
 
 // dropUncertainSavings gives each topic that may stay as it was its old settings, unless the change makes it grow. It returns
@@ -59,14 +61,14 @@ func (r *Result) departureGaps(saving map[string]bool) (gaps []gap.Gap) {
 			gaps = append(gaps, gap.Gap{Missing: missing, Of: d.Topic, Next: next})
 		}
 		switch {
-		case d.Outcome == scenario.MayReplace:
-			add(fmt.Sprintf("the effect of another replication factor on %s", d.Topic), scenario.NextStep(d.Tool))
-		case d.Outcome == scenario.ConfigsStay && saving[d.Topic]:
+		case d.Outcome == pullrequest.MayReplace:
+			add(fmt.Sprintf("the effect of another replication factor on %s", d.Topic), pullrequest.NextStep(d.Tool))
+		case d.Outcome == pullrequest.ConfigsStay && saving[d.Topic]:
 			add(fmt.Sprintf("the values of the configs that are removed from %s", d.Topic),
 				gap.Advise("the new values in the files, instead of removing the configs"))
-		case d.Outcome == scenario.Unaltered && saving[d.Topic]:
+		case d.Outcome == pullrequest.Unaltered && saving[d.Topic]:
 			add(fmt.Sprintf("a command that alters %s", d.Topic), gap.Do("alter the topic with Kafka's tools"))
-		case d.Outcome != scenario.Renamed:
+		case d.Outcome != pullrequest.Renamed:
 		case d.Tool != inventory.ToolTerraform:
 			add(fmt.Sprintf("the protection of %s against deletion", d.From),
 				gap.Do("keep the name of the resource, or detach it from the topic in an earlier change"))
@@ -101,4 +103,4 @@ func (r *Result) departures(q quote) (parts []changes.Departure) {
 }
 
 // isAlert reports whether an outcome belongs in every headline.
-func isAlert(o scenario.Outcome) bool { return o.Destroys() || o.IsRefusal() }
+func isAlert(o pullrequest.Outcome) bool { return o.Destroys() || o.IsRefusal() }

@@ -13,7 +13,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/input/pullrequest"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/changes"
@@ -60,7 +60,7 @@ type Topic struct {
 	Flags         []Flag
 
 	before, after *state // nil where it does not exist
-	outcomes      []scenario.Outcome
+	outcomes      []pullrequest.Outcome
 }
 
 // Setting is the effective value of a setting on both sides, in Kafka's notation.
@@ -80,7 +80,7 @@ func (t *Topic) losesBound() bool { return t.before != nil && t.Before.addsUp() 
 type Result struct {
 	Topics     []Topic // the largest changes first
 	Unchanged  int
-	Departures []scenario.Departure
+	Departures []pullrequest.Departure
 	// Before and After are the sums of the figures that add up, over all topics of a side.
 	Before, After calc.Bytes
 	MaxIncrease   *calc.Bytes // nil if there is none
@@ -100,8 +100,8 @@ type Result struct {
 	growsAfter                        calc.Millis // the simulated time, if the new logs still grow at its end
 	uncounted                         []*state    // as in [tally], also without a disk
 	brokerChanges                     []changes.Brokers
-	change                            *scenario.Change
-	metadata                          scenario.MetadataChange
+	change                            *pullrequest.Change
+	metadata                          pullrequest.MetadataChange
 	unitChoice                        format.Choice
 
 	// The gaps could make the change fail: input that can hide a part of it, what a tool will do, and the size of topics.
@@ -109,7 +109,7 @@ type Result struct {
 }
 
 // Compare calculates the effect of a change. progress and the error are as in [cluster.Run].
-func Compare(c *scenario.Change, maxIncrease *calc.Bytes, progress func(done, all int) bool) (*Result, error) {
+func Compare(c *pullrequest.Change, maxIncrease *calc.Bytes, progress func(done, all int) bool) (*Result, error) {
 	r := &Result{MaxIncrease: maxIncrease, Departures: c.Departures, change: c}
 	r.unitChoice = cluster.UnitChoice(c.After.Description)
 	if r.unitChoice == format.PerThroughput() { // only the old side may have a size
@@ -161,8 +161,8 @@ func Compare(c *scenario.Change, maxIncrease *calc.Bytes, progress func(done, al
 }
 
 // match pairs the topics of both sides by name, and finds the settings that differ.
-func match(before, after *side, departures []scenario.Departure) (topics []Topic) {
-	outcomes := map[string][]scenario.Outcome{}
+func match(before, after *side, departures []pullrequest.Departure) (topics []Topic) {
+	outcomes := map[string][]pullrequest.Outcome{}
 	for _, d := range departures {
 		outcomes[d.Topic] = append(outcomes[d.Topic], d.Outcome)
 	}
@@ -226,7 +226,7 @@ func (t *Topic) flags() (flags []Flag) {
 	if old.log.TieredCopy() && !now.log.TieredCopy() {
 		flags = append(flags, TieringRemoved)
 	}
-	if t.after.Partitions < t.before.Partitions || slices.Contains(t.outcomes, scenario.PartitionsRefused) {
+	if t.after.Partitions < t.before.Partitions || slices.Contains(t.outcomes, pullrequest.PartitionsRefused) {
 		flags = append(flags, FewerPartitions)
 	}
 	return flags

@@ -15,7 +15,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
-	pr "github.com/partsize/partsize/calc/internal/input/scenario/changetest"
+	pr "github.com/partsize/partsize/calc/internal/input/pullrequest/changetest"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/diff"
 	"github.com/partsize/partsize/cmd/partsize/formats"

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	pr "github.com/partsize/partsize/calc/internal/input/scenario/changetest"
+	pr "github.com/partsize/partsize/calc/internal/input/pullrequest/changetest"
 )
 
 func TestOnlyAChangedTopicHasItsFaultsNamed(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/input/pullrequest"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/format"
 )
@@ -51,13 +51,13 @@ type departureJSON struct {
 	Pool    string `json:"pool,omitempty"`
 }
 
-var outcomeNames = map[scenario.Outcome]string{
-	scenario.Renamed: "resource_renamed", scenario.Recreated: "recreated", scenario.Protected: "destroy_prevented",
-	scenario.PartitionsRefused: "partitions_refused", scenario.NameRefused: "name_refused", scenario.StorageRefused: "storage_refused",
-	scenario.CannotShrink: "cannot_shrink", scenario.ReplicasStay: "needs_reassignment", scenario.Unaltered: "not_altered",
-	scenario.NameReplaced: "name_replaced", scenario.TieringRefused: "tiering_refused",
-	scenario.Replaced: "replaced", scenario.Rejected: "rejected", scenario.MayReplace: "may_be_replaced", scenario.ConfigsStay: "configs_may_stay",
-	scenario.Ignored: "ignored", scenario.Retained: "retained",
+var outcomeNames = map[pullrequest.Outcome]string{
+	pullrequest.Renamed: "resource_renamed", pullrequest.Recreated: "recreated", pullrequest.Protected: "destroy_prevented",
+	pullrequest.PartitionsRefused: "partitions_refused", pullrequest.NameRefused: "name_refused", pullrequest.StorageRefused: "storage_refused",
+	pullrequest.CannotShrink: "cannot_shrink", pullrequest.ReplicasStay: "needs_reassignment", pullrequest.Unaltered: "not_altered",
+	pullrequest.NameReplaced: "name_replaced", pullrequest.TieringRefused: "tiering_refused",
+	pullrequest.Replaced: "replaced", pullrequest.Rejected: "rejected", pullrequest.MayReplace: "may_be_replaced", pullrequest.ConfigsStay: "configs_may_stay",
+	pullrequest.Ignored: "ignored", pullrequest.Retained: "retained",
 }
 
 type diskJSON struct {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/input/pullrequest"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/brief"
@@ -67,7 +67,7 @@ func nameList(topics []*Topic, q quote) string {
 
 // loss says which records the change deletes from a topic that remains, or returns "".
 func (t *Topic) loss() string {
-	if t.before == nil || t.after == nil || t.isReplaced() || slices.Contains(t.outcomes, scenario.Rejected) {
+	if t.before == nil || t.after == nil || t.isReplaced() || slices.Contains(t.outcomes, pullrequest.Rejected) {
 		return ""
 	}
 	return fit.Deletes(t.before.log, t.after.log)

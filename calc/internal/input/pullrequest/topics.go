@@ -1,10 +1,11 @@
-package scenario
+package pullrequest
 
 import (
 	"cmp"
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -123,7 +124,7 @@ func blockOf(r *inventory.Resource) identity {
 // apply applies the change of an existing topic.
 func (c *topicChange) apply(name string) []Departure {
 	old, now := c.old[name], c.now[name]
-	isDeclared := c.after.declared.topics[name] != nil
+	isDeclared := c.after.declared.Topics[name] != nil
 	isDropped := old != nil && (!isDeclared || now != nil && old.Address != "" && now.Address != "" && identityOf(old) != identityOf(now))
 	switch {
 	case !isDropped || isDeclared && old.Retained:
@@ -138,8 +139,8 @@ func (c *topicChange) apply(name string) []Departure {
 			d.Tool = inventory.ToolTerraform // also for a manifest
 		}
 		if d.LeavesState && old.Root != "" && now.Root != "" {
-			d.From = fmt.Sprintf("%s in %s", d.From, baseName(old.Root))
-			d.To = fmt.Sprintf("%s in %s", d.To, baseName(now.Root))
+			d.From = fmt.Sprintf("%s in %s", d.From, scenario.BaseName(old.Root))
+			d.To = fmt.Sprintf("%s in %s", d.To, scenario.BaseName(now.Root))
 		}
 		return []Departure{d}
 	}
@@ -164,7 +165,7 @@ func (c *topicChange) keep(r *inventory.Resource, o Outcome) []Departure {
 	} else {
 		inv.Topics = append(inv.Topics, *c.oldTopics[r.Topic])
 	}
-	c.after.declared.topics[r.Topic] = c.before.declared.topics[r.Topic]
+	c.after.declared.Topics[r.Topic] = c.before.declared.Topics[r.Topic]
 	return []Departure{{Outcome: o, Tool: r.Tool, Topic: r.Topic}}
 }
 
@@ -173,8 +174,8 @@ func (c *topicChange) keep(r *inventory.Resource, o Outcome) []Departure {
 // Source: customDiff of Mongey/terraform-provider-kafka, and BatchingTopicController of Strimzi.
 func (c *topicChange) alter(name string, r *inventory.Resource) (departures []Departure) {
 	i, exists := c.position[name]
-	declared := c.after.declared.topics[name]
-	if !exists || declared == nil || c.oldTopics[name] == nil || r == nil && declared.file.Format != kafkaconf.FormatYAML {
+	declared := c.after.declared.Topics[name]
+	if !exists || declared == nil || c.oldTopics[name] == nil || r == nil && declared.File.Format != kafkaconf.FormatYAML {
 		return nil // a listing shows what has happened
 	}
 	r = cmp.Or(r, &inventory.Resource{Tool: listOfTopics})
@@ -213,7 +214,7 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 		depart(ReplicasStay)
 	}
 	isRemoved := func(s inventory.Setting) bool {
-		return affectsSize(s.Key) && c.before.declared.sets(name, s.Key) && !c.after.declared.sets(name, s.Key)
+		return scenario.AffectsSize(s.Key) && c.before.declared.Sets(name, s.Key) && !c.after.declared.Sets(name, s.Key)
 	}
 	if !known.removedConfig && slices.ContainsFunc(old.Settings, isRemoved) {
 		depart(ConfigsStay)
@@ -223,10 +224,10 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 
 // ignore gives some keys of a topic their old values. The keys are as in [inventory.Resource.Ignored].
 func (c *topicChange) ignore(old, now *inventory.Topic, keys []string) {
-	declared := c.after.declared.topics[now.Name]
+	declared := c.after.declared.Topics[now.Name]
 	if slices.Contains(keys, "partitions") {
 		now.Partitions = old.Partitions
-		declared.partitions = 0 // so the replicas of the running cluster stay
+		declared.Partitions = 0 // so the replicas of the running cluster stay
 	}
 	if slices.Contains(keys, "replication.factor") {
 		now.Replication = old.Replication
@@ -236,7 +237,7 @@ func (c *topicChange) ignore(old, now *inventory.Topic, keys []string) {
 	for _, s := range old.Settings {
 		if isIgnored(s.Key) {
 			now.Settings = append(now.Settings, s)
-			declared.keys[s.Key] = c.before.declared.sets(now.Name, s.Key)
+			declared.Keys[s.Key] = c.before.declared.Sets(now.Name, s.Key)
 		}
 	}
 	slices.SortFunc(now.Settings, func(a, b inventory.Setting) int { return cmp.Compare(a.Key, b.Key) })

@@ -1,4 +1,5 @@
-package scenario
+// Package pullrequest applies a change to the files of a cluster as their tools would, and returns the cluster before and after it.
+package pullrequest
 
 import (
 	"cmp"
@@ -8,14 +9,16 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
 
 // Change is a cluster before and after its files change. After is what their tools leave behind.
 type Change struct {
-	Before, After *Cluster
+	Before, After *scenario.Cluster
 	Departures    []Departure
 	// Rebalances reports that an operator moves replicas to added brokers.
 	Rebalances bool
@@ -33,13 +36,13 @@ type Change struct {
 	requests      []provider.Request // both sides for their service; nil without one
 }
 
-// Change returns the cluster with each of two versions of its files. The scenario itself is the input that applies to both,
-// such as the settings and the state of the running cluster. The error is as in [Scenario.Cluster].
-func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
+// Apply returns the cluster with each of two versions of its files. The scenario itself is the input that applies to both,
+// such as the settings and the state of the running cluster. The error is as in [scenario.Scenario.Cluster].
+func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, error) {
 	oldFiles, newFiles, state := separateState(withPriorStates(oldFiles, newFiles), newFiles)
-	old := s.withFiles(state, oldFiles)
+	old := withFiles(s, state, oldFiles)
 	changed := old.With(nil, nil) // a change of old, because sizes were measured with the old settings
-	changed.Input = s.withFiles(state, newFiles).Input
+	changed.Input = withFiles(s, state, newFiles).Input
 	before, after := newSide(old, oldFiles), newSide(changed, newFiles)
 	after.isAfter = true
 	after.keepPoolOrder(before)
@@ -79,28 +82,28 @@ func (s *Scenario) Change(oldFiles, newFiles []cluster.File) (*Change, error) {
 	c.After.Topics = after.existing(c.After, before)
 	cluster.Align(c.Before.Description, c.After.Description)
 	if len(c.Before.Topics)+len(c.After.Topics) == 0 && !before.hasBrokers() && !after.hasBrokers() {
-		return c, InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
+		return c, scenario.InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
 	}
 	c.Departures = append(c.Departures, c.refusals()...)
 	stays := func(topic string) bool {
-		return before.declared.topics[topic] != nil && after.declared.topics[topic] != nil
+		return before.declared.Topics[topic] != nil && after.declared.Topics[topic] != nil
 	}
 	overridden, disagreement := overrides(defined, common, stays)
 	lost := lostStorage(before.Inventory, after.Inventory, paired.old, cluster.BrokersOf(c.After.Description).Balanced)
 	unread := unaccounted(resources)
 	oneSided, twoSided := splitNotices(before.noticesOf(c.Before), after.noticesOf(c.After))
 	// A gap that names a field says more than one about its file.
-	unnamed := without(s.GapsOf(oneSided, Plan{}), func(g gap.Gap) bool {
-		return slices.ContainsFunc(unread, func(named gap.Gap) bool { return baseName(named.Of) == baseName(g.Of) })
+	unnamed := without(s.GapsOf(oneSided, scenario.Plan{}), func(g gap.Gap) bool {
+		return slices.ContainsFunc(unread, func(named gap.Gap) bool { return scenario.BaseName(named.Of) == scenario.BaseName(g.Of) })
 	})
 	c.Gaps = slices.Concat(stale, unread, ignored, overridden, lost, unnamed)
 	if planned == nil {
 		c.Gaps = append(c.Gaps, serviceChanges(before.Inventory, after.Inventory)...)
 	}
-	c.Standing = slices.Concat(disagreement, s.GapsOf(without(twoSided, isOfOthers), Plan{}))
+	c.Standing = slices.Concat(disagreement, s.GapsOf(without(twoSided, isOfOthers), scenario.Plan{}))
 	c.OfOthers = s.GapsOf(without(twoSided, func(n inventory.Notice) bool {
 		return !isOfOthers(n) || len(after.running) > 0 && after.own[n.File] // the cluster shows what that file has done
-	}), Plan{})
+	}), scenario.Plan{})
 	for i := range c.OfOthers {
 		if len(after.running) == 0 {
 			c.OfOthers[i].Next = gap.Advise("a snapshot of partsize scan")
@@ -126,16 +129,16 @@ func (s *side) hasBrokers() bool { return s.Inventory.HasBroker || len(s.Invento
 
 // side is the scenario with one version of the files.
 type side struct {
-	*Scenario
+	*scenario.Scenario
 	isAfter  bool
-	own      map[string]bool  // the names of its own files
-	running  map[string]bool  // the names of the common files that show the running cluster
-	files    []inventory.File // all others
-	declared declarations     // by files
+	own      map[string]bool       // the names of its own files
+	running  map[string]bool       // the names of the common files that show the running cluster
+	files    []inventory.File      // all others
+	declared scenario.Declarations // by files
 }
 
 // withFiles returns a new scenario that has the input of s and more files, and that knows their resources.
-func (s *Scenario) withFiles(state, files []cluster.File) *Scenario {
+func withFiles(s *scenario.Scenario, state, files []cluster.File) *scenario.Scenario {
 	in := s.Input
 	in.Files = slices.Concat(in.Files, state, files)
 	in.Inventory = nil
@@ -145,10 +148,10 @@ func (s *Scenario) withFiles(state, files []cluster.File) *Scenario {
 			return s.Read(sources, options)
 		}
 	}
-	return Load(in)
+	return scenario.Load(in)
 }
 
-func newSide(s *Scenario, files []cluster.File) *side {
+func newSide(s *scenario.Scenario, files []cluster.File) *side {
 	side := &side{Scenario: s, own: map[string]bool{}, running: map[string]bool{}}
 	for _, f := range files {
 		side.own[f.Name] = true
@@ -160,14 +163,14 @@ func newSide(s *Scenario, files []cluster.File) *side {
 			side.files = append(side.files, f)
 		}
 	}
-	side.declared = declaredIn(side.files)
+	side.declared = scenario.DeclaredIn(side.files)
 	return side
 }
 
 // removeSettings removes the settings that the running cluster has because the old files declared them.
 func (s *side) removeSettings(before *side) {
 	inv := s.Inventory
-	removedFromBroker := func(key string) bool { return before.declared.broker[key] && !s.declared.broker[key] }
+	removedFromBroker := func(key string) bool { return before.declared.Broker[key] && !s.declared.Broker[key] }
 	inv.Broker = without(inv.Broker, func(b inventory.Setting) bool { return s.running[b.File] && removedFromBroker(b.Key) })
 	for i := range inv.Topics {
 		t := &inv.Topics[i]
@@ -175,7 +178,7 @@ func (s *side) removeSettings(before *side) {
 			if v.Inherited != nil {
 				return s.running[v.File] && removedFromBroker(v.Inherited.Key)
 			}
-			return s.running[v.File] && before.declared.sets(t.Name, v.Key) && !s.declared.sets(t.Name, v.Key)
+			return s.running[v.File] && before.declared.Sets(t.Name, v.Key) && !s.declared.Sets(t.Name, v.Key)
 		})
 	}
 }
@@ -191,11 +194,11 @@ func (s *side) repartition(before *side) {
 	changed := map[string]bool{}
 	for i := range inv.Topics {
 		t := &inv.Topics[i]
-		now, old := s.declared.topics[t.Name], before.declared.topics[t.Name]
-		if now == nil || now.partitions == 0 || old != nil && old.partitions == now.partitions {
+		now, old := s.declared.Topics[t.Name], before.declared.Topics[t.Name]
+		if now == nil || now.Partitions == 0 || old != nil && old.Partitions == now.Partitions {
 			continue
 		}
-		if now.partitions != max(running[t.Name], int64(len(t.Replicas))) {
+		if now.Partitions != max(running[t.Name], int64(len(t.Replicas))) {
 			t.Replicas, changed[t.Name] = nil, true
 		}
 	}
@@ -219,7 +222,7 @@ func (s *side) dropSettingsOfMissingTopics(other *side) {
 	if !slices.ContainsFunc(s.Settings, isForOneTopic) {
 		return
 	}
-	own, others := s.topicNames(), other.topicNames()
+	own, others := s.TopicNames(), other.TopicNames()
 	s.Settings = without(s.Settings, func(p calc.Pair) bool {
 		name, _, _ := strings.Cut(p.Key, ":")
 		return isForOneTopic(p) && !own[name] && others[name]
@@ -228,17 +231,9 @@ func (s *side) dropSettingsOfMissingTopics(other *side) {
 
 func isForOneTopic(p calc.Pair) bool { return strings.Contains(p.Key, ":") }
 
-func (s *side) topicNames() map[string]bool {
-	names := map[string]bool{}
-	for _, t := range s.merge(nil, cluster.Options{}).Topics {
-		names[t.Name] = true
-	}
-	return names
-}
-
 // existing returns the topics of a side's cluster that exist on that side. The common input may also mention topics that
 // the change adds or deletes.
-func (s *side) existing(c *Cluster, other *side) []cluster.Topic {
+func (s *side) existing(c *scenario.Cluster, other *side) []cluster.Topic {
 	running := map[string]bool{}
 	for _, t := range s.Inventory.Topics {
 		running[t.Name] = t.Live
@@ -248,9 +243,16 @@ func (s *side) existing(c *Cluster, other *side) []cluster.Topic {
 		switch {
 		case definedBySettings && t.Place.File == "":
 			return len(other.Inventory.Topics) > 0
-		case s.declared.topics[t.Name] != nil || other.declared.topics[t.Name] == nil || s.own[t.Place.File]:
+		case s.declared.Topics[t.Name] != nil || other.declared.Topics[t.Name] == nil || s.own[t.Place.File]:
 			return false
 		}
 		return s.isAfter || !running[t.Name] && t.Present == nil
 	})
 }
+
+// without returns a copy of a list without some of its items.
+func without[T any](items []T, remove func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(items), remove)
+}
+
+func hasKey(pairs link.Pairs, keys ...string) bool { return len(pairs.Only(keys...)) > 0 }

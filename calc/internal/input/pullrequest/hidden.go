@@ -1,4 +1,4 @@
-package scenario
+package pullrequest
 
 import (
 	"cmp"
@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -137,7 +138,7 @@ func (s *side) definitions() map[subject][]inventory.Setting {
 				}
 			}
 			for key, v := range t.Config {
-				if affectsSize(key) && v.Origin() != kafkaconf.OriginInherited {
+				if scenario.AffectsSize(key) && v.Origin() != kafkaconf.OriginInherited {
 					add(subject{topic: t.Name, key: key}, "", v.String(), v.Line())
 				}
 			}
@@ -168,7 +169,7 @@ func brokerDefaults(broker map[string]kafkaconf.Value) map[string]inventory.Sett
 	all := map[string]inventory.Setting{}
 	for key, v := range broker {
 		row, _, _ := calc.SettingOf(key)
-		if old, ok := all[row.Key]; affectsSize(key) && (!ok || synonymRank(key) < synonymRank(old.Key)) {
+		if old, ok := all[row.Key]; scenario.AffectsSize(key) && (!ok || synonymRank(key) < synonymRank(old.Key)) {
 			all[row.Key] = inventory.Setting{Key: key, Value: key + "=" + v.String(), Place: inventory.Place{Line: v.Line()}}
 		}
 	}

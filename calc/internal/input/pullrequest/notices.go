@@ -1,10 +1,11 @@
-package scenario
+package pullrequest
 
 import (
 	"cmp"
 	"regexp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -17,7 +18,7 @@ func (s *side) overridesRunning(n inventory.Notice) bool {
 }
 
 // noticesOf returns the notices of the side's cluster that can be gaps. Where its own files disagree, [overrides] decides.
-func (s *side) noticesOf(c *Cluster) []inventory.Notice {
+func (s *side) noticesOf(c *scenario.Cluster) []inventory.Notice {
 	notices := without(c.Notices, func(n inventory.Notice) bool {
 		return s.overridesRunning(n) || n.Kind == kafkaconf.Override && s.own[n.File] && s.own[n.Other.File]
 	})
@@ -37,7 +38,7 @@ func (s *side) noticesOf(c *Cluster) []inventory.Notice {
 // sides are in different directories, and lines move.
 func splitNotices(old, now []inventory.Notice) (oneSided, twoSided []inventory.Notice) {
 	meaning := func(n inventory.Notice) inventory.Notice {
-		return inventory.Notice{Effect: n.Effect, Kind: n.Kind, Key: n.Key, Subject: baseName(n.Subject), Digest: n.Digest}
+		return inventory.Notice{Effect: n.Effect, Kind: n.Kind, Key: n.Key, Subject: scenario.BaseName(n.Subject), Digest: n.Digest}
 	}
 	unmatched := map[inventory.Notice][]inventory.Notice{}
 	for _, n := range old {
@@ -69,9 +70,9 @@ func isOfOthers(n inventory.Notice) bool {
 var terraformInput = regexp.MustCompile(`\.(?:tf|tfvars|hcl|tofu)(?:\.json)?$`) //text:no
 
 // warningsOf returns the warnings of the new side s, and those of the old one that differ in more than their place.
-func (s *side) warningsOf(before, after *Cluster) (warnings []string) {
-	shownBy := map[string]*Cluster{}
-	for _, c := range []*Cluster{after, before} {
+func (s *side) warningsOf(before, after *scenario.Cluster) (warnings []string) {
+	shownBy := map[string]*scenario.Cluster{}
+	for _, c := range []*scenario.Cluster{after, before} {
 		for i, warning := range c.Warnings {
 			n := inventory.Notice{Text: warning}
 			if i < len(c.Notices) {

@@ -1,4 +1,4 @@
-package scenario
+package pullrequest
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // This file applies the user's settings to the values that the files leave open, such as those known only after apply.
@@ -23,7 +24,7 @@ func fillUnresolved(before, after *side) []calc.Pair {
 	for _, s := range []*side{before, after} {
 		s.Settings = slices.Clone(common)
 		for _, p := range s.Inventory.Problems {
-			if value := cmp.Or(valueOf(filling, settingFor(p)), valueOf(filling, p.Key)); value != "" && !hasKey(s.Settings, settingFor(p)) {
+			if value := cmp.Or(link.Pairs(filling).Get(settingFor(p)), link.Pairs(filling).Get(p.Key)); value != "" && !hasKey(s.Settings, settingFor(p)) {
 				s.Settings = append(s.Settings, calc.Pair{Key: settingFor(p), Value: value})
 			}
 		}
@@ -38,7 +39,7 @@ func (s *side) ownOpenKeys(other *side) (keys []string) {
 		shared[settingFor(p)] = true
 	}
 	for _, p := range s.Inventory.Problems {
-		if !shared[settingFor(p)] && (p.Topic == "" || other.declared.topics[p.Topic] != nil) {
+		if !shared[settingFor(p)] && (p.Topic == "" || other.declared.Topics[p.Topic] != nil) {
 			keys = append(keys, p.Key, settingFor(p))
 		}
 	}

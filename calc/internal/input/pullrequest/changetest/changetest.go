@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/pullrequest"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
@@ -45,14 +46,14 @@ func (in Input) With(settings string) Input {
 func (in Input) On(running string) Input { return Input{in.Files, in.settings, running} }
 
 // Load reads both sides. The readers are a parameter, because they are not part of the engine.
-func (in Input) Load(read func([]inventory.Source, inventory.Options) *inventory.Inventory) (*scenario.Scenario, *scenario.Change, error) {
+func (in Input) Load(read func([]inventory.Source, inventory.Options) *inventory.Inventory) (*scenario.Scenario, *pullrequest.Change, error) {
 	common := cluster.Input{Files: Side("", []string{"running.txt", in.running})}
 	for pair := range strings.FieldsSeq(in.settings) {
 		key, value, _ := strings.Cut(pair, "=")
 		common.Settings = append(common.Settings, calc.Pair{Key: key, Value: value})
 	}
 	s := scenario.Load(scenario.Input{Input: common, Read: read})
-	c, err := s.Change(Side("base", in.Files), Side("head", in.Files))
+	c, err := pullrequest.Apply(s, Side("base", in.Files), Side("head", in.Files))
 	return s, c, err
 }
 

@@ -1,4 +1,4 @@
-package scenario_test
+package pullrequest_test
 
 import (
 	"fmt"
@@ -9,8 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/internal/input/pullrequest"
+	pr "github.com/partsize/partsize/calc/internal/input/pullrequest/changetest"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
-	pr "github.com/partsize/partsize/calc/internal/input/scenario/changetest"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -34,7 +35,7 @@ var outcomes = strings.Fields(`Replaced Renamed Recreated NameReplaced TieringRe
 
 // facts lists the departures, the gaps (?), and the topics and brokers that the change removes (-) or sets (+).
 func facts(t *testing.T, in pr.Input) string {
-	require.Len(t, outcomes, int(scenario.Retained)+1)
+	require.Len(t, outcomes, int(pullrequest.Retained)+1)
 	_, c, err := in.Load(formats.ReadFiles)
 	if err != nil {
 		problem, _, _ := strings.Cut(err.Error(), ";")
@@ -42,7 +43,7 @@ func facts(t *testing.T, in pr.Input) string {
 	}
 	var all []string
 	for _, d := range c.Departures {
-		if d.Outcome == scenario.Rejected {
+		if d.Outcome == pullrequest.Rejected {
 			assert.NotEmpty(t, d.Cause)
 			d.Cause = ""
 		}

@@ -1,4 +1,4 @@
-package scenario
+package pullrequest
 
 import (
 	"cmp"
@@ -7,7 +7,9 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -85,11 +87,11 @@ func (c *Change) Refusal(settings ...string) string {
 // changedTopics reports for each declared topic whether it is new or differs.
 func (c *Change) changedTopics() map[string]bool {
 	changed := map[string]bool{}
-	oldKeys := unknownConfigs(c.before.Inventory)
-	newKeys := unknownConfigs(c.after.Inventory)
+	oldKeys := scenario.UnknownConfigs(c.before.Inventory)
+	newKeys := scenario.UnknownConfigs(c.after.Inventory)
 	old := topicsByName(c.before.Inventory)
 	for name, t := range topicsByName(c.after.Inventory) {
-		if d := c.after.declared.topics[name]; d != nil && !showsRunningCluster(d.file.Format) {
+		if d := c.after.declared.Topics[name]; d != nil && !showsRunningCluster(d.File.Format) {
 			changed[name] = old[name] == nil || !sameTopic(old[name], t) || !slices.Equal(oldKeys[name], newKeys[name])
 		}
 	}
@@ -149,7 +151,7 @@ func (s *side) untieredBrokers(before *side) (departures []Departure) {
 	inv := s.Inventory
 	turnedOff := before.brokerValue(tieringKey) == "true" && inv.HasBroker
 	isKnown := turnedOff || inv.CompleteBroker || inv.Service == "amazon-msk" && inv.Pools != nil
-	if !isKnown || cmp.Or(valueOf(s.Settings, tieringKey), s.brokerValue(tieringKey)) == "true" {
+	if !isKnown || cmp.Or(link.Pairs(s.Settings).Get(tieringKey), s.brokerValue(tieringKey)) == "true" {
 		return nil
 	}
 	isTiered := func(t *inventory.Topic) bool {

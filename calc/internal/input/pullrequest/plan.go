@@ -1,4 +1,4 @@
-package scenario
+package pullrequest
 
 import (
 	"slices"
@@ -50,7 +50,7 @@ func (p plan) destroyedClusters() (departures []Departure) {
 
 // follow applies the actions of a topic's resource.
 func (c *topicChange) follow(r *inventory.Resource) []Departure {
-	isDeclared := c.after.declared.topics[r.Topic] != nil
+	isDeclared := c.after.declared.Topics[r.Topic] != nil
 	switch {
 	case slices.Contains(r.Actions, "delete") && (isDeclared || slices.Contains(r.Actions, "create")):
 		return []Departure{{Outcome: Replaced, Tool: r.Tool, Topic: r.Topic}}

@@ -1,4 +1,4 @@
-package scenario
+package pullrequest
 
 import (
 	"bytes"
@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -55,7 +56,7 @@ func withPriorStates(oldFiles, newFiles []cluster.File) []cluster.File {
 		if prior := readTerraformJSON(f).PriorState; bytes.HasPrefix(prior, []byte("{")) && !isStale {
 			states = append(states, cluster.File{Name: f.Name + "#prior_state.json", Data: prior})
 		} else {
-			others[baseName(f.Name)] = true
+			others[scenario.BaseName(f.Name)] = true
 		}
 	}
 	if states == nil {
@@ -63,7 +64,7 @@ func withPriorStates(oldFiles, newFiles []cluster.File) []cluster.File {
 	}
 	return append(without(oldFiles, func(f cluster.File) bool {
 		isTerraform := inventory.Detect(f.Data, f.Name) == kafkaconf.FormatTerraform || readTerraformJSON(f).Version != ""
-		return isTerraform && !others[baseName(f.Name)]
+		return isTerraform && !others[scenario.BaseName(f.Name)]
 	}), states...)
 }
 

@@ -1,10 +1,11 @@
-package scenario
+package pullrequest
 
 import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -15,7 +16,7 @@ const tieringKey = "remote.log.storage.system.enable"
 
 // MetadataChange is the risk to remote segments before and after a change. Each is as in [Scenario.MetadataRisk].
 type MetadataChange struct {
-	Before, After *MetadataRisk
+	Before, After *scenario.MetadataRisk
 	// Gaps has one if the new files are safe only with a retention that the brokers do not apply to the existing topic.
 	// After is then for the old retention.
 	Gaps []gap.Gap

@@ -1,4 +1,4 @@
-package scenario
+package pullrequest
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -139,12 +140,12 @@ func (f fieldChange) describe(r *inventory.Resource) string {
 	switch {
 	case f.path == nil:
 		return fmt.Sprintf("the effect of changing %s", where)
-	case r.Tool != inventory.ToolKafka || isStorageKey(f.path[0]) || kafkaconf.IsBrokerSetting(f.path[0]):
+	case r.Tool != inventory.ToolKafka || scenario.IsStorageKey(f.path[0]) || kafkaconf.IsBrokerSetting(f.path[0]):
 		return fmt.Sprintf("the effect of changing %s in %s", shown(pathText(f.path)), where)
 	case f.now == nil:
-		return fmt.Sprintf("the effect of removing line %d of %s", f.Line, baseName(f.File))
+		return fmt.Sprintf("the effect of removing line %d of %s", f.Line, scenario.BaseName(f.File))
 	}
-	return fmt.Sprintf("the effect of changing line %d of %s", f.Line, baseName(f.File))
+	return fmt.Sprintf("the effect of changing line %d of %s", f.Line, scenario.BaseName(f.File))
 }
 
 // pathText returns the last keys of a path, such as kafka.template.pod.

@@ -1,4 +1,4 @@
-package scenario
+package pullrequest
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -126,7 +127,7 @@ func isHarmless(tool inventory.Tool, f fieldChange) bool {
 	if last == "bootstrap_servers" { // it is the same cluster if one address stays
 		return len(f.removedItems()) < len(itemsOf(f.old))
 	}
-	if affectsSize(last) && strings.Contains(last, ".") {
+	if scenario.AffectsSize(last) && strings.Contains(last, ".") {
 		return false
 	}
 	for i := range f.path {
@@ -149,7 +150,7 @@ func isHarmless(tool inventory.Tool, f fieldChange) bool {
 
 // isHarmlessSetting is [isHarmless] for a setting of a broker or a topic.
 func isHarmlessSetting(key string, f fieldChange) bool {
-	row, _, known := calc.SettingOf(KafkaKey(key))
+	row, _, known := calc.SettingOf(scenario.KafkaKey(key))
 	switch {
 	case row.Key == "compression.type":
 		return !isCodec(f.old) && (isCodec(f.now) || !slices.Contains(f.now, "uncompressed"))
