@@ -22,6 +22,28 @@ type Plan struct {
 	Solved           []calc.Pair
 	MaxUsagePermille int64
 	BinaryUnits      bool
+
+	SolvedText string // Solved in words, such as "58 brokers"
+	// Placements has the answer for balanced replicas, and then for Kafka's placement. It is nil if they do not differ. With
+	// AnswerOnly, only a solved disk size or number of brokers has it.
+	Placements []PlanPlacement
+	// MorePartitions is nil unless more partitions for new topics come close to balancing, and with [Size.AnswerOnly].
+	MorePartitions *PlanOffer
+}
+
+// PlanPlacement is the answer under one value of the setting placement.
+type PlanPlacement struct {
+	Setting  string // "balanced" or "kafka"
+	Label    string
+	Value    string // such as "16 brokers", or "65 %" for [Cluster]
+	Note     string // a sentence, or ""
+	Selected bool
+}
+
+// PlanOffer is a change of settings, and the answer that it has under Kafka's placement.
+type PlanOffer struct {
+	Label, Value string
+	Settings     []calc.Pair
 }
 
 // PlanTopic is a topic of a [Plan].
@@ -31,12 +53,13 @@ type PlanTopic struct {
 	Bytes calc.Bytes    // sum of the peaks of all replicas
 }
 
-// PlanCase is the disks in normal operation or after a failure, in the worst placement.
+// PlanCase is the disks in normal operation or after a failure, in the chosen placement.
 type PlanCase struct {
 	Kind            sizing.Kind
 	Title, Sentence string
 	Disks           []PlanDisk // nil if the case does not apply; Sentence says why
 	Deciding        bool
+	Moves           bool // the failure can move replicas to other disks
 	Pending         bool // it was left out for [Size.AnswerOnly] or [Cluster.AnswerOnly], and Disks is nil
 
 	// The other fields describe the fullest disk.
@@ -90,6 +113,11 @@ func (a *Answer) Plan() *Plan {
 		return nil
 	}
 	out := &Plan{Solved: p.Solved, MaxUsagePermille: p.MaxUsage / 10, BinaryUnits: p.Units == format.Binary}
+	out.SolvedText = p.SolvedText
+	out.MorePartitions = (*PlanOffer)(p.MorePartitions)
+	for _, one := range p.Placements {
+		out.Placements = append(out.Placements, PlanPlacement(one))
+	}
 	for _, t := range p.Topics {
 		out.Topics = append(out.Topics, PlanTopic(t))
 	}
@@ -119,6 +147,7 @@ func planLines(lines []solver.Line) (out []PlanLine) {
 
 func planCase(c solver.DiskCase, limit brief.Limit, diskText func(calc.Bytes) string) PlanCase {
 	out := PlanCase{Kind: c.Kind, Title: c.Title, Sentence: c.Sentence, Deciding: c.Limiting, Pending: c.Pending, Course: c.Fullest.Course, Span: c.Span}
+	out.Moves = c.Moves
 	if c.Contents == nil {
 		return out
 	}

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"cmp"
 	"io"
 	"sync"
 
@@ -14,11 +15,14 @@ import (
 // answer also has the format [Description]. The question about a link is the one in the link.
 type Size struct {
 	For   sizing.Target // also "throughput" or "retention.bytes"; "": the one that the scenario does not specify
-	Seeds int           // random placements to try; 0: 20, or fewer for a large cluster
+	Seeds int           // the answer is for the worst of this many random placements; with 0, it holds for 95 of 100
 	// FirstScreen skips slow searches that the brief does not show. Detail and the other outputs then lack their alternatives.
 	FirstScreen bool
 	// AnswerOnly also leaves out what decides nothing: all alternatives, and the cases that are [PlanCase.Pending].
 	AnswerOnly bool
+	// Topic is the only topic whose retention is solved for. With "", it is the one that a plan or a link has chosen, or else those
+	// without a retention time, or else all.
+	Topic string
 }
 
 func (q Size) ask(j *job) (*Answer, error) {
@@ -27,12 +31,21 @@ func (q Size) ask(j *job) (*Answer, error) {
 		asked := scenario.SizingOfLink(j.link.settings, j.link.options)
 		in = scenario.Load(asked.Input)
 		question = solver.Question{For: sizing.Target(asked.For), IgnoreSolved: true, FirstScreen: q.FirstScreen}
+		question.Topic = asked.Topic
 	}
 	question.AnswerOnly = q.AnswerOnly
 	if d := in.Document; d != nil { // a plan keeps the value that is solved for
 		question.IgnoreSolved = true
-		in = in.ForSizing(string(q.For))
+		replaced := string(q.For)
+		if q.For == sizing.Retention {
+			question.Topic = d.ChosenTopic()
+			if q.Topic != "" && q.Topic != question.Topic { // the other topics keep their values
+				replaced = ""
+			}
+		}
+		in = in.ForSizing(replaced)
 	}
+	question.Topic = cmp.Or(q.Topic, question.Topic)
 	r, err := solver.SolveScenario(in, question, j.percent)
 	if err != nil {
 		return nil, j.invalidCluster(err, r.Warnings, r.JSON)

@@ -13,9 +13,10 @@ const sizeHelp = `usage: partsize size [FILE …] [key=value …] [--for QUANTIT
 
 Finds the smallest disk per broker, the fewest brokers, the longest retention or
 the highest throughput for your topics. Specify the other three. Every answer is
-checked by simulating the cluster with Kafka's own replica placement. It also
-shows a lost broker, a lost rack and doubled throughput. With nothing left to
-solve for, it says whether the disks fit.
+checked by simulating the cluster with Kafka's own replica placement. If balanced
+replicas need much less, it has both figures. --details adds a lost broker, a
+lost rack and doubled throughput. With nothing left to solve for, it says
+whether the disks fit.
 
 Files are cluster descriptions and anything that "partsize read" accepts.
 A plan that the page has saved brings its own question and service.
@@ -47,9 +48,10 @@ compression, and headroom=30% to keep that share of the disk free.
                     What to solve for (default: the one that is missing).
                     retention.bytes is the largest size limit per partition,
                     and needs no throughput
+  --topic NAME      Solve the retention of this topic; the others keep theirs
   --service NAME    Apply a managed service's defaults, limits and sizes
-  --seeds N         Random placements to try (default 20, fewer for large
-                    clusters)
+  --seeds N         Size for the worst of N random placements (default: the
+                    answer holds for 95 of 100)
   --series FILE     The measured throughput of a topic, as in "simulate"
   --series-scope partition|topic
                     What the series measures (default: one partition)
@@ -73,6 +75,7 @@ func size(t *terminal, args []string) error {
 	t.screenFlags(flags)
 	formatChoice := formatFlag(flags, "text", "json", "cluster")
 	target := flags.String("for", "", "")
+	topic := flags.String("topic", "", "")
 	service := flags.String("service", "", "")
 	seeds := flags.Int("seeds", 0, "")
 	source := seriesFlags(flags)
@@ -92,6 +95,13 @@ func size(t *terminal, args []string) error {
 		fits = answer.Service{ID: *service, Sum: true}
 	}
 	q := answer.Size{For: sizing.Target(targetNames.Replace(strings.ToLower(*target))), Seeds: *seeds, FirstScreen: t.showsFirstScreen(format)}
+	if *topic != "" {
+		q.Topic = *topic
+		q.For = cmp.Or(q.For, sizing.Retention)
+		if q.For != sizing.Retention && q.For != "retention.bytes" {
+			return bad("", "--topic selects the topic whose retention is solved for; remove it, or use --for retention")
+		}
+	}
 	scenario := answer.Load(in)
 	switch saved := scenario.Question().(type) {
 	case nil:

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -46,42 +47,64 @@ func (r *Result) Drawn() bool {
 // Draw repeats Kafka's placement with n seeds, starting at the description's, and
 // stores the summaries in r.Draws. progress is as in [Run].
 func (r *Result) Draw(n int, progress func(done, all int) bool) error {
-	_, err := r.draw(n, progress)
+	_, err := r.draw(r.firstSeeds(n), nil, progress)
 	return err
 }
 
-// draw is [Result.Draw], and returns the seed of the worst placement: the first to fill a log directory, or else the one
-// with the fullest.
-func (r *Result) draw(n int, progress func(done, all int) bool) (worstSeed int64, err error) {
-	n = max(0, min(n, MaxDraws))
+// firstSeeds returns n seeds, starting at the description's.
+func (r *Result) firstSeeds(n int) (seeds []int64) {
+	for i := range min(n, MaxDraws) {
+		seeds = append(seeds, usage.SeedOf(r.layout.d.Seed, i, r.layout.mixesTopics()))
+	}
+	return seeds
+}
+
+// draw is [Result.Draw] for some seeds. It returns the worst of those that are chosen, or of all if that is nil: the first to fill a
+// log directory, or else the one with the fullest.
+func (r *Result) draw(seeds, chosen []int64, progress func(done, all int) bool) (worstSeed int64, err error) {
 	var all []Choice
-	worst := choiceOf(r)
-	for i := range n {
-		if progress != nil && !progress(i, n) {
+	worst := draw{Choice{Seed: r.Seed, Full: calc.Never}, -1}
+	for i, seed := range seeds {
+		if progress != nil && !progress(i, len(seeds)) {
 			return 0, ErrStopped
 		}
-		seed := usage.SeedOf(r.layout.d.Seed, i, r.layout.mixesTopics())
-		if c, ok := r.layout.again(seed).choice(placement.FewestLogs, seed, r.Span); ok {
-			if all = append(all, c.Choice); cmp.Or(cmp.Compare(worst.Full, c.Full), cmp.Compare(c.fullness, worst.fullness)) > 0 {
-				worst = c
-			}
+		c, ok := r.layout.again(seed).choice(placement.FewestLogs, seed, r.Span)
+		if !ok {
+			continue
+		}
+		all = append(all, c.Choice)
+		isWorse := cmp.Or(cmp.Compare(worst.Full, c.Full), cmp.Compare(c.fullness, worst.fullness)) > 0
+		if isWorse && (chosen == nil || slices.Contains(chosen, seed)) {
+			worst = c
 		}
 	}
 	r.Draws = all
 	return worst.Seed, nil
 }
 
-// RunWorst simulates a cluster with a number of seeds, and returns the result for the worst placement. 0 selects the
-// default, and a negative number none. If the description selects one placement, the result is for that one.
-func RunWorst(d *Description, seeds int, progress func(done, all int) bool) (*Result, error) {
+// RunWorst simulates a cluster, and returns the result for the worst of n placements. With 0, the result holds for 95 of 100, and
+// with a negative number it is for the first. If the description selects one placement, the result is for that one.
+func RunWorst(d *Description, n int, progress func(done, all int) bool) (*Result, error) {
 	r, err := Run(d, progress)
 	if err != nil {
 		return nil, err
 	}
-	if seeds == 0 {
-		seeds = r.UsualDraws()
+	seeds, brokers := r.firstSeeds(cmp.Or(n, r.UsualDraws())), &r.layout.runner.cluster
+	if n != 0 || !StaysAsPlaced(r) { // a ranking cannot follow scheduled moves
+		brokers.Seeds = cmp.Or(brokers.Seeds, len(seeds), 1)
 	}
-	seed, err := r.draw(seeds, progress)
+	var chosen []int64
+	if brokers.Seeds == 0 && seeds != nil && !d.balanced {
+		e := EvaluationOf(r)
+		e.Alive = func() bool { return progress == nil || progress(0, len(seeds)) }
+		if chosen, err = e.ChosenSeeds(); err != nil {
+			return nil, err
+		}
+		if last := chosen[len(chosen)-1]; !slices.Contains(seeds, last) {
+			seeds[len(seeds)-1] = last
+		}
+	}
+	seed, err := r.draw(seeds, chosen, progress)
 	if err != nil || seed == r.Seed || d.selectsPlacement() {
 		return r, err
 	}
@@ -90,6 +113,15 @@ func RunWorst(d *Description, seeds int, progress func(done, all int) bool) (*Re
 		worst.Draws = r.Draws
 	}
 	return worst, err
+}
+
+// oddsText returns a sentence that says which of the random placements a result shows.
+func oddsText(r *Result) string {
+	odds := EvaluationOf(r).Odds()
+	if odds.Most {
+		return fmt.Sprintf("The peak holds for 95 of 100 random placements (%d were drawn; this is seed=%d).", odds.Drawn, r.Seed)
+	}
+	return fmt.Sprintf("This is the worst of %d random placements (seed=%d).", odds.Drawn, r.Seed)
 }
 
 // selectsPlacement reports whether the description is about one placement: it names a seed, or moves a particular replica.

@@ -1,6 +1,6 @@
 package usage
 
-import "github.com/partsize/partsize/calc/units"
+import "slices"
 
 // WorstAssignment returns the broker IDs and log directories of each partition, in the placement with the fullest log
 // directory.
@@ -31,20 +31,6 @@ func (e *Evaluation) assignment(l *layout) (brokers [][]int32, dirs [][]string) 
 
 // PlacementsDiffer reports whether the fullest log directory depends on the random placement.
 func (e *Evaluation) PlacementsDiffer() bool {
-	var first units.Bytes
-	for i := range e.Placements() {
-		l, err := e.layout(i)
-		if err != nil {
-			return false
-		}
-		var most units.Bytes
-		for dir, partitions := range l.partitionsOf {
-			most = max(most, e.scale(dir, e.bound(partitions), e.disk))
-		}
-		if i > 0 && most != first {
-			return true
-		}
-		first = most
-	}
-	return false
+	layouts, _ := e.chosenLayouts() // after an error, there are none
+	return slices.ContainsFunc(layouts, func(l *layout) bool { return e.score(l, NoFailure) != e.score(layouts[0], NoFailure) })
 }

@@ -40,7 +40,7 @@ func (e *Evaluation) Contents(c Case) []Contents {
 	l, _ := e.layout(e.numberOf(c.Seed)) // the replicas have been placed
 	var lost []int32
 	for _, group := range e.lostTogether(c.Failure) {
-		if slices.Contains(group, int32(c.Lost)) {
+		if slices.Contains(group, int32(c.Lost)) && !c.Returned() {
 			lost = group
 		}
 	}
@@ -49,6 +49,9 @@ func (e *Evaluation) Contents(c Case) []Contents {
 	all := make([]Contents, len(e.Dirs))
 	for i, dir := range e.Dirs {
 		broker, own := e.Brokers[dir.Broker], l.partitionsOf[i]
+		if c.Returned() && dir.Broker == c.Lost {
+			own = c.refilled.partitionsOf[i]
+		}
 		partitions := slices.Concat(own, received[i])
 		course := Raise(e.Sum(nil, partitions), dir.Other)
 		all[i] = Contents{

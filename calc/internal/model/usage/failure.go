@@ -18,17 +18,16 @@ const (
 	// GeneratedPlan is a lost broker with the plan of kafka-reassign-partitions.sh --generate. That plan places every
 	// replica anew, and the old replicas stay until the new ones are in sync.
 	GeneratedPlan
+	// BrokerReturned is a lost broker that returns with empty disks.
+	BrokerReturned
 )
 
-// loseEach tries the failures of one kind for placement number i.
-func (c *contest) loseEach(failure Failure, i int) {
-	if failure == NoFailure {
-		return
-	}
+// loseEach tries the failures of one kind for placement i of n.
+func (c *contest) loseEach(failure Failure, i, n int) {
 	groups := c.lostTogether(failure)
 	if failure == GeneratedPlan { // each plan is as large as the cluster, so there are only as many as the usual seeds
 		groups = nil
-		for k := i; k < Seeds(3*c.partitions); k += c.Placements() {
+		for k := i; k < Seeds(3*c.partitions); k += n {
 			groups = append(groups, []int32{int32(k % len(c.Brokers))})
 		}
 	}
@@ -37,16 +36,16 @@ func (c *contest) loseEach(failure Failure, i int) {
 		if c.best.Scaled > c.GiveUpAbove || c.stopped() {
 			return
 		}
-		reassign := func() [][]int32 {
-			var moves []move
-			if failure == GeneratedPlan {
-				moves = c.generate(lost[0], ControllerSeed(c.placed.seed)<<16+int64(k)+1)
-			} else {
-				moves = repair.replace(lost)
-			}
-			return c.byUnit(c.scope, repair.store(moves))
+		id := reassignment{failure, c.scope, k, lost[0]}
+		var deliveries []delivery
+		if failure == GeneratedPlan {
+			deliveries = c.placed.deliveries(id, func() [][]int32 {
+				return c.byUnit(c.scope, repair.store(c.generate(lost[0], ControllerSeed(c.placed.seed)<<16+int64(k)+1)))
+			})
+		} else {
+			deliveries = repair.deliveries(id, lost)
 		}
-		for _, received := range c.placed.deliveries(reassignment{failure, c.scope, k, lost[0]}, reassign) {
+		for _, received := range deliveries {
 			c.best.Moved = true
 			if c.challenge(received.unit, received.partitions) {
 				c.best.Lost = int(lost[0])

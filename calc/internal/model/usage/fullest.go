@@ -24,7 +24,10 @@ type Evaluation struct {
 	disk      units.Bytes // of the smallest broker
 	profileOf []int32     // by partition
 	counts    []int64     // scratch space, by profile; all zero between calls
-	balanced  *layout
+	// Copies of an evaluation share these.
+	balanced *lazyLayout
+	rankings *[BrokerReturned + 1]ranking
+
 	overflows bool
 	staggered bool // see [Workload.Staggered]
 }
@@ -34,6 +37,7 @@ func Evaluate(w *Workload, p *Placement) *Evaluation {
 	e := &Evaluation{
 		Workload: w.Staggered(len(p.Dirs)), Placement: p, GiveUpAbove: math.MaxInt64, disk: p.Disk(), overflows: w.Overflows(),
 		profileOf: make([]int32, 0, p.partitions), counts: make([]int64, len(w.Profiles)),
+		balanced: new(lazyLayout), rankings: new([BrokerReturned + 1]ranking),
 	}
 	e.staggered = e.Workload != w
 	for _, t := range w.Topics {
@@ -51,12 +55,12 @@ func (e *Evaluation) Under(balanced bool) *Evaluation {
 	return &other
 }
 
-// Placements returns the number of placements that are compared.
+// Placements returns the number of placements that are drawn.
 func (e *Evaluation) Placements() int {
 	if e.Balanced || !e.Random {
 		return 1
 	}
-	return e.Seeds
+	return e.draws
 }
 
 // layout returns placement number i.
@@ -65,10 +69,8 @@ func (e *Evaluation) layout(i int) (*layout, error) {
 	if err != nil || !e.Balanced {
 		return l, err
 	}
-	if e.balanced == nil {
-		e.balanced = e.balance(l)
-	}
-	return e.balanced, nil
+	e.balanced.once.Do(func() { e.balanced.layout = e.balance(l) })
+	return e.balanced.layout, nil
 }
 
 func (e *Evaluation) stopped() bool { return e.Alive != nil && !e.Alive() }
@@ -123,7 +125,7 @@ const (
 	Broker
 )
 
-// Fullest is the fullest log directory or broker of all placements. A log directory is compared by the share of its size
+// Fullest is the fullest log directory or broker of the chosen placements. A log directory is compared by the share of its size
 // that is used, and a broker by its bytes.
 type Fullest struct {
 	Broker int32 // ID
@@ -143,23 +145,47 @@ type Fullest struct {
 	Received int         // replicas that it receives after a failure
 	Lost     int         // index of a lost broker
 	Moved    bool        // some failure moves replicas, in some placement
+
+	refilled *layout // see [Fullest.Returned]
 }
 
 // Fullest returns the fullest log directory or broker in normal operation, or after the worst failure of one kind.
 func (e *Evaluation) Fullest(scope Scope, failure Failure) (Fullest, error) {
+	if scope == LogDir {
+		if i, found := e.likelyTooFull(failure); found {
+			if fullest, err := e.fullestOf([]int{i}, scope, failure); err != nil || fullest.Scaled > e.GiveUpAbove {
+				return fullest, err
+			}
+		}
+	}
+	numbers, err := e.chosen(failure)
+	if err != nil {
+		return Fullest{}, err
+	}
+	return e.fullestOf(numbers, scope, failure)
+}
+
+// fullestOf is [Evaluation.Fullest] for the draws with some numbers.
+func (e *Evaluation) fullestOf(numbers []int, scope Scope, failure Failure) (Fullest, error) {
 	best := Fullest{Peak: -1, Scaled: -1}
-	for i := range e.Placements() {
-		l, err := e.layout(i)
+	for k, i := range numbers {
+		l, err := e.draw(failure, i)
 		if err != nil {
 			return best, err
 		}
 		c := e.newContest(scope, l, &best)
 		for unit := range c.partitionsOf {
-			if c.challenge(unit, nil) {
+			if !c.challenge(unit, nil) {
+				continue
+			}
+			if failure == BrokerReturned {
+				best.Lost = c.brokerOf(unit)
+				best.refilled = l
+			} else {
 				best.Lost = e.apartFrom(c.brokerOf(unit))
 			}
 		}
-		c.loseEach(failure, i)
+		c.loseEach(failure, k, len(numbers))
 		if e.stopped() {
 			return best, ErrStopped
 		}
@@ -268,15 +294,15 @@ func (c *contest) challenge(unit int, received []int32) bool {
 	return true
 }
 
-// FirstAt returns the start of the first interval in which any log directory of any placement reaches a mark, which is
+// FirstAt returns the start of the first interval in which any log directory of a chosen placement reaches a mark, which is
 // compared with [Fullest.Scaled]. It returns Never if none does.
 func (e *Evaluation) FirstAt(mark units.Bytes) (units.Millis, error) {
 	first, earlier := units.Never, e
-	for i := range e.Placements() {
-		l, err := e.layout(i)
-		if err != nil {
-			return first, err
-		}
+	layouts, err := e.chosenLayouts()
+	if err != nil {
+		return first, err
+	}
+	for _, l := range layouts {
 		for dir, partitions := range l.partitionsOf {
 			reached := func(b units.Bytes) bool { return e.scale(dir, intmath.Add(b, e.Dirs[dir].Other), e.disk) >= mark }
 			if !reached(earlier.bound(partitions)) {
@@ -313,14 +339,14 @@ func (e *Evaluation) FullAt() (units.Millis, error) {
 	return e.FirstAt(e.disk)
 }
 
-// Most returns the largest sum of a quantity in any log directory or on any broker, for any placement. amount returns the
+// Most returns the largest sum of a quantity in any log directory or on any broker, for a chosen placement. amount returns the
 // quantity for one replica of a partition.
 func (e *Evaluation) Most(scope Scope, amount func(partition int32) int64) (most int64, err error) {
-	for i := range e.Placements() {
-		l, err := e.layout(i)
-		if err != nil {
-			return 0, err
-		}
+	layouts, err := e.chosenLayouts()
+	if err != nil {
+		return 0, err
+	}
+	for _, l := range layouts {
 		for _, partitions := range e.byUnit(scope, l.partitionsOf) {
 			var sum int64
 			for _, p := range partitions {

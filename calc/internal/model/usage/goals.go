@@ -28,7 +28,8 @@ type Case struct {
 	Failure Failure
 }
 
-// Worst returns the worst of the cases that a cluster must survive. [RackLost] includes the loss of one broker.
+// Worst returns the worst of the cases that a cluster must survive. [RackLost] includes the loss of one broker, and that
+// includes its return with empty disks.
 func (e *Evaluation) Worst(scope Scope, survive Failure) (worst Case, err error) {
 	worst.Scaled = -1
 	// The largest failure is tried first, because it is the most likely to exceed GiveUpAbove.
@@ -40,6 +41,14 @@ func (e *Evaluation) Worst(scope Scope, survive Failure) (worst Case, err error)
 			worst = Case{fullest, failure}
 		}
 		worst.Moved = moved
+	}
+	if err != nil || survive == NoFailure || scope != LogDir || worst.Scaled > e.GiveUpAbove {
+		return worst, err
+	}
+	returned, err := e.AfterReturn()
+	if returned.Scaled > worst.Scaled {
+		returned.Moved = worst.Moved
+		worst = Case{returned, BrokerLost}
 	}
 	return worst, err
 }

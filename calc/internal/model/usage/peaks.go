@@ -8,19 +8,15 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// Peaks returns the peak of each log directory in [Placement.Dirs], in the placement that is worst for it.
+// Peaks returns the peak of each log directory in [Placement.Dirs], in the chosen placement that is worst for it.
 func (e *Evaluation) Peaks() ([]units.Bytes, error) {
 	proceed := func() bool { return !e.stopped() }
-	if !parallel.For(e.Placements(), proceed, func(i int) { _, _ = e.Placement.layout(i) }) { // it keeps the results
+	if !parallel.For(min(e.Placements(), e.compared), proceed, func(i int) { _, _ = e.Placement.layout(i) }) { // it keeps the results
 		return nil, ErrStopped
 	}
-	var layouts []*layout
-	for i := range e.Placements() {
-		l, err := e.layout(i)
-		if err != nil {
-			return nil, err
-		}
-		layouts = append(layouts, l)
+	layouts, err := e.chosenLayouts()
+	if err != nil {
+		return nil, err
 	}
 	peaks := make([]units.Bytes, len(e.Dirs))
 	newWorker := func() func(int) {

@@ -16,11 +16,12 @@ type Cluster struct {
 	Version  units.Version
 	Brokers  []placement.BrokerSpec
 	Seed     int64 // of the first placement
-	Seeds    int   // number of placements; 0 selects [Seeds]
+	Seeds    int   // the figures are for the worst of this many placements; with 0, they hold for 95 of 100
 	Balanced bool  // the replicas are reassigned to level the bytes
 	Internal bool  // Kafka's internal topics are created first
 	Other    OtherData
 	Order    Order
+	Today    *Today // nil unless the files show a running cluster
 }
 
 // DefaultLogDir is the log directory of a broker for which the input names none.
@@ -59,6 +60,7 @@ func (c Cluster) Resized(count int) Cluster {
 		if b.Dirs = slices.Clone(b.Dirs); i >= len(existing) {
 			like := existing[racks[i%len(racks)][0]]
 			b.ID, b.Rack, b.Racked, next = next, like.Rack, like.Racked, next+1
+			b.Fenced = false
 		}
 		c.Brokers[i] = b
 	}
@@ -149,7 +151,7 @@ const (
 // Placeable reports whether a cluster is within the limits of a placement.
 func Placeable(replicas, dirs int64) bool { return replicas <= MaxReplicas && dirs <= MaxDirs }
 
-// Seeds returns the usual number of random placements for a number of replicas: 20, or fewer for a large cluster.
+// Seeds returns how many random placements of some replicas are added up over time: 20, or fewer for a large cluster.
 func Seeds(replicas int) int { return min(20, max(1, 400_000/max(1, replicas))) }
 
 // Dir is a log directory.
@@ -172,6 +174,8 @@ type Placement struct {
 	internal   int     // number of internal topics
 	replicas   int     // with those of the internal topics
 	mixes      bool    // see [Cluster.MixesTopics]
+	draws      int     // number of random placements
+	compared   int     // the most of them that are added up over time
 	layouts    []lazyLayout
 	shape      func() shape
 
@@ -187,7 +191,8 @@ type layout struct {
 	internalIn   []int     // by log directory, the number of replicas of internal topics
 
 	repairs    repairPlanner
-	mutex      sync.Mutex // for reassigned
+	mutex      sync.Mutex // for the fields below
+	refills    []*layout  // see [Placement.refilled]
 	reassigned map[reassignment][]delivery
 }
 
@@ -226,8 +231,9 @@ func NewPlacement(c Cluster, topics []Topic) *Placement {
 	}
 	p.shape = sync.OnceValue(p.newShape)
 	p.candidates = sync.OnceValue(p.candidateDirs)
-	p.Seeds = cmp.Or(p.Seeds, Seeds(replicas))
-	p.layouts = make([]lazyLayout, p.Seeds)
+	p.draws = cmp.Or(p.Seeds, p.drawCount(replicas))
+	p.compared = cmp.Or(p.Seeds, Seeds(replicas))
+	p.layouts = make([]lazyLayout, p.draws)
 	return p
 }
 
@@ -240,7 +246,7 @@ func (p *Placement) layout(i int) (*layout, error) {
 
 // numberOf returns the number of the placement that has a seed.
 func (p *Placement) numberOf(seed int64) (i int) {
-	for i < p.Seeds-1 && SeedOf(p.Seed, i, p.mixes) != seed {
+	for i < p.draws-1 && SeedOf(p.Seed, i, p.mixes) != seed {
 		i++
 	}
 	return i

@@ -64,6 +64,11 @@ func (r *repair) replace(lost []int32) []move {
 	return moves
 }
 
+// deliveries returns what each log directory or broker receives when only the replicas of lost brokers move.
+func (r *repair) deliveries(id reassignment, lost []int32) []delivery {
+	return r.placed.deliveries(id, func() [][]int32 { return r.byUnit(id.scope, r.store(r.replace(lost))) })
+}
+
 // store returns the partitions that each log directory receives, without the internal topics. A broker takes the log
 // directory with the fewest logs, whatever their size.
 //

@@ -16,7 +16,7 @@ const (
 )
 
 // arrivals is the cycle in which the placements of an answer try them.
-var arrivals = [...]arrival{oneTopicAtATime, inOneRequest, onEmptyDisks, inOneRequest}
+var arrivals = [...]arrival{oneTopicAtATime, inOneRequest}
 
 // MaxSeeds is the highest number of placements.
 const MaxSeeds = 1000
@@ -81,17 +81,4 @@ func CreateTopics(c *placement.Cluster, seed int64, topics []placement.TopicSpec
 		request.Topics = append(request.Topics, t)
 	}
 	return c.Apply(request)
-}
-
-// AfterReplacement returns the fullest log directory of brokers that have returned with empty disks, for a plan of a single
-// new topic. Its own placements leave that case out, because only the internal topics can disturb it. Otherwise ok is false.
-func (e *Evaluation) AfterReplacement() (dir Fullest, ok bool) {
-	if len(e.Topics) != 1 || e.Topics[0].Dirs != nil || e.Balanced || len(e.Dirs) == len(e.Brokers) {
-		return dir, false
-	}
-	replaced := *e
-	replaced.Placement = NewPlacement(e.Cluster, e.Topics)
-	replaced.mixes, replaced.Random = true, true
-	dir, err := replaced.Fullest(LogDir, NoFailure)
-	return dir, err == nil
 }

@@ -55,7 +55,7 @@ func TestInternalTopicsDisturbOneTopicOnAReplacedBroker(t *testing.T) {
 	t.Parallel()
 	e := busyAndIdle(Cluster{Seed: 1, Brokers: UniformBrokers(6, 3, placement.DirSpec{Path: "/a"}, placement.DirSpec{Path: "/b"})}, 12, "events")
 	assert.EqualValues(t, 3, fullest(t, e, NoFailure).Peak)
-	replaced, ok := e.AfterReplacement()
-	require.True(t, ok)
+	replaced, err := e.AfterReturn()
+	require.NoError(t, err)
 	assert.GreaterOrEqual(t, replaced.Peak, units.Bytes(5))
 }

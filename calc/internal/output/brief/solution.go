@@ -30,6 +30,8 @@ type Solved struct {
 	Count  int         // of brokers
 	Time   calc.Millis // of retention; it may be unlimited
 
+	About    bool   // it depends on Kafka's random placement
+	Chosen   string // the name of the one topic that the question is about
 	AtLeast  bool   // some topics are left out, or higher values were not tried
 	Topics   string // those that it applies to, unless that is all
 	AtLimits bool   // the topics count at their size limits
@@ -43,8 +45,14 @@ func (s Solved) Phrase(w Words) (p Phrase) {
 	}
 	if s.AtLeast {
 		value = w.Say("at least %s", value)
+	} else if s.About {
+		value = w.Say("about %s", value)
 	}
 	switch {
+	case s.Chosen != "" && s.Sought == LocalRetention:
+		return w.Say("topic %s can keep %s of data on the brokers", s.Chosen, s.Time)
+	case s.Chosen != "":
+		return w.Say("topic %s can keep %s of data", s.Chosen, s.Time)
 	case s.Sought == DiskPerBroker:
 		p = w.Say("each broker needs %s", value)
 	case s.Sought == SizeLimit && s.Time > 0:
@@ -73,6 +81,24 @@ func (s Solved) Phrase(w Words) (p Phrase) {
 		p = w.Say("%s for partitions at their size limit", p)
 	}
 	return p
+}
+
+// IfBalanced is the solution for balanced replicas, and may have the figure for Kafka's placement.
+type IfBalanced struct {
+	Balanced  Part
+	Otherwise string
+	About     bool // Otherwise depends on luck
+}
+
+// Phrase returns words such as "the cluster needs 16 brokers if you balance the replicas, and about 58 if you do not".
+func (b IfBalanced) Phrase(w Words) Phrase {
+	switch {
+	case b.Otherwise == "":
+		return w.Say("%s if you balance the replicas", b.Balanced)
+	case b.About:
+		return w.Say("%s if you balance the replicas, and about %s if you do not", b.Balanced, b.Otherwise)
+	}
+	return w.Say("%s if you balance the replicas, and %s if you do not", b.Balanced, b.Otherwise)
 }
 
 // Priced is a solution with its monthly cost, in cents.
@@ -182,22 +208,6 @@ type OnlyUntil calc.Millis
 
 // Phrase returns the condition.
 func (t OnlyUntil) Phrase(w Words) Phrase { return w.Say("for the next %s only", calc.Millis(t)) }
-
-// ToReplaceBroker is the disk with which a lost broker's replicas fit too.
-type ToReplaceBroker struct{ Size string }
-
-// Phrase returns the alternative.
-func (b ToReplaceBroker) Phrase(w Words) Phrase {
-	return w.Say("with room for the data of a lost broker, each needs %s", b.Size)
-}
-
-// WithoutRoom is the disk that is enough in normal operation, beside an answer [WithRoomFor] a failure.
-type WithoutRoom struct{ Size string }
-
-// Phrase returns the alternative.
-func (r WithoutRoom) Phrase(w Words) Phrase {
-	return w.Say("without that room, each broker needs %s", r.Size)
-}
 
 // WithRoomFor is the failure that decides a solution.
 type WithRoomFor Lost

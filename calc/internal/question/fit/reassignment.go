@@ -14,15 +14,21 @@ import (
 // of a disk during the plan of kafka-reassign-partitions.sh --generate, or 0 if it is not known.
 func OnlyLostReplicas(generated, disk calc.Bytes, units format.Units) brief.Entry {
 	if disk == 0 || generated < disk {
-		return brief.Entry{Rank: brief.Note, Says: brief.Text("The figure for a lost broker assumes that you move only the lost replicas. kafka-reassign-partitions.sh --generate moves all, and can need more space.")}
+		return brief.Entry{Rank: brief.Detail, Says: brief.Text("The figure for a lost broker assumes that you move only the lost replicas. kafka-reassign-partitions.sh --generate moves all, and can need more space.")}
 	}
 	text := fmt.Sprintf("After a lost broker, move only the lost replicas. kafka-reassign-partitions.sh --generate moves all, which would overfill a disk of %s (%s).",
 		format.Disk(units, disk), format.Share(generated, disk))
 	return brief.Entry{Rank: brief.Risk, Says: brief.Text(text)}
 }
 
-// AddReassignment adds [OnlyLostReplicas] if the disks must survive a failure after which replicas move.
+// ReturnDecides names the case behind a figure for which [usage.Fullest.Returned] is true.
+const ReturnDecides = "The worst case is a broker that returns with empty disks. Kafka then fills its log directories unevenly."
+
+// AddReassignment says which repair of a failure the disks must survive.
 func AddReassignment(d *brief.Draft, e *usage.Evaluation, worst usage.Case) {
+	if worst.Returned() {
+		d.Say(brief.Risk, ReturnDecides)
+	}
 	fullAnyway := worst.Failure == usage.NoFailure && worst.Size > 0 && worst.Peak >= worst.Size
 	if !worst.Moved || fullAnyway {
 		return
@@ -39,9 +45,17 @@ func AddReplacement(d *brief.Draft, e *usage.Evaluation, fullest usage.Fullest) 
 	if e == nil || fullest.Peak >= fullest.Size {
 		return
 	}
-	dir, ok := e.AfterReplacement()
-	if size := cmp.Or(dir.Size, fullest.Size); ok && dir.Peak >= size {
-		d.Say(brief.Warning, fmt.Sprintf("If a broker returns with empty disks, Kafka fills them unevenly, and one log directory can need %s. Move replicas between them while it catches up.",
-			format.Share(dir.Peak, size)))
+	dir, err := e.AfterReturn()
+	if size := cmp.Or(dir.Size, fullest.Size); err == nil && dir.Peak >= size {
+		d.Say(brief.Warning, fmt.Sprintf("If a broker returns with empty disks, one log directory can need %s. "+
+			"Move replicas between its disks while it catches up.", format.Share(dir.Peak, size)))
 	}
+}
+
+// OddsText says which random placements a figure is for.
+func OddsText(odds usage.Odds) string {
+	if odds.Most {
+		return "holds for 95 of 100 placements"
+	}
+	return fmt.Sprintf("the worst of %d placements", odds.Drawn)
 }

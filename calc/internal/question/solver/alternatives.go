@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/advice"
@@ -23,6 +24,11 @@ import (
 func (s *solver) with(key, value string) (*solver, error) {
 	in := s.scenario.With(nil, []calc.Pair{{Key: key, Value: value}})
 	in.Settings = slices.DeleteFunc(in.Settings, func(p calc.Pair) bool { return strings.HasSuffix(p.Key, ":"+key) })
+	return s.withScenario(in)
+}
+
+// withScenario returns the solver for the same question about changed input.
+func (s *solver) withScenario(in *scenario.Scenario) (*solver, error) {
 	q := s.question
 	q.For = s.target
 	other, err := newSolver(in, q, s.progress)
@@ -50,7 +56,7 @@ func (s *solver) solved(a *attempt) int64 {
 // better reports whether an attempt fits, and improves on another by more than 10 %.
 func (s *solver) better(a, than *attempt) bool {
 	x, y := s.solved(a), s.solved(than)
-	return a.fits && (!than.fits || usage.Differ(x, y) && x < y == (s.target == Disk || s.target == Brokers))
+	return a.fits && (!than.fits || usage.Differ(x, y) && x < y == s.buysHardware())
 }
 
 // addAlternatives adds the other placement, smaller segments and a local retention to the first lines, where they matter.
@@ -66,19 +72,15 @@ func (s *solver) addAlternatives(r *Solution, a *attempt) {
 		r.Alternatives = append(r.Alternatives, Fix{key, value, text})
 	}
 	findings := slices.Clip(r.findings)
-	if other, found := s.otherPlacement(a); found && s.template.Balanced {
-		answer := "nothing fits"
-		if other.fits {
-			answer = fmt.Sprintf("the answer is %s", s.shortAnswer(other))
+	if s.balancingHelps(r) {
+		add(s.otherPlacementSetting(r.both))
+		r.MorePartitions = s.morePartitions(r.both)
+		if !s.template.Balanced || r.showsBoth() { // a fix or the headline says it
+			r.findings = findings
 		}
-		add("placement", "kafka", fmt.Sprintf("This needs a reassignment. Without one (placement=kafka), %s.", answer))
-	} else if found {
-		add("placement", "balanced", fmt.Sprintf("After a reassignment that levels the bytes (placement=balanced), the answer is %s.", s.shortAnswer(other)))
-		if effect := fmt.Sprintf("after a reassignment, %s", s.shortAnswer(other)); !a.fits {
-			r.preferFix(s.fix(r, "placement", "balanced", effect))
-			r.findings, r.misfit = findings, brief.AsKafkaPlaces{Fact: r.misfit}
-		} else if !a.costly {
-			r.findings, r.ifBalanced = findings, effect
+		if !a.fits {
+			r.preferFix(s.fix(r, "placement", "balanced", fmt.Sprintf("after a reassignment, %s", s.shortAnswer(r.both.balanced))))
+			r.misfit = brief.AsKafkaPlaces{Fact: r.misfit}
 		}
 	}
 	if a.costly && a.fits { // the first screen does not wait for a second search
@@ -140,32 +142,22 @@ func (r *Solution) preferFix(first Fix) {
 	r.Fixes = fixes
 }
 
-// otherPlacement solves the question for the other value of placement. found is false unless the answers differ by more
-// than 10 %.
-func (s *solver) otherPlacement(a *attempt) (other *attempt, found bool) {
-	o := *s
-	o.template.Balanced, o.assumed = !s.template.Balanced, nil
-	var err error
-	switch {
-	case a.costly && a.fits && s.question.FirstScreen:
-		return nil, false
-	case s.target != Disk && s.target != Brokers: // a second search is worth its time only if the peaks differ
-		if _, differs := s.evaluate(a).Alternative(a.limiting.Fullest); !differs {
-			return nil, false
-		}
-		other, err = o.search()
-	case cluster.AssumedCounts(s.topics) == len(s.topics.Topics) && s.target == Brokers:
-		return nil, false // one partition per broker is balanced
-	default:
-		other, err = o.searchWith(a.workload)
+// balancingHelps reports whether the balanced placement improves the answer by more than 10 %.
+func (s *solver) balancingHelps(r *Solution) bool {
+	return r.both != nil && s.better(r.both.balanced, r.both.kafka)
+}
+
+// otherPlacementSetting returns the other value of placement, and a sentence with its answer.
+func (s *solver) otherPlacementSetting(both *placements) (key, value, text string) {
+	if !s.template.Balanced {
+		return "placement", "balanced",
+			fmt.Sprintf("After a reassignment that levels the bytes (placement=balanced), the answer is %s.", s.shortAnswer(both.balanced))
 	}
-	if err != nil {
-		return nil, false
+	answer := "nothing fits"
+	if both.kafka.fits {
+		answer = fmt.Sprintf("the answer is %s", s.shortAnswer(both.kafka))
 	}
-	if s.template.Balanced {
-		return other, s.better(a, other)
-	}
-	return other, s.better(other, a)
+	return "placement", "kafka", fmt.Sprintf("Without balancing (placement=kafka), %s.", answer)
 }
 
 // otherPeak returns the limiting log directory under the other value of placement, and whether it differs by more than 10 %.

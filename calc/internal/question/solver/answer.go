@@ -30,7 +30,8 @@ func (s *solver) answer() (*Solution, error) {
 	r.Racks = s.racks
 	r.Survive = s.survive
 	r.Horizon = w.Horizon
-	r.Seeds = a.placement.Seeds
+	r.odds = s.evaluate(a).Odds()
+	r.Seeds = r.odds.Drawn
 	r.MaxUsagePermille = s.maxUsage() / 10
 	r.LimitBytes = s.limit(a)
 	r.BinaryUnits = s.units == format.Binary
@@ -73,7 +74,9 @@ func (s *solver) answer() (*Solution, error) {
 		r.say(cluster.SkippedSteps)
 	}
 	s.explainThroughputs(r, a)
+	s.comparePlacements(r, a)
 	if r.Fits {
+		r.fact = s.solvedFact(r, a)
 		r.Headline = format.SpellOut(brief.Words{Units: s.units}.Join("", r.finding()).Capital())
 	}
 	s.addAlternatives(r, a)
@@ -224,6 +227,10 @@ func (s *solver) describe(a *attempt) *cluster.Description {
 	}
 	cluster.Pin(&d, a.limiting.Seed)
 	cluster.Balance(&d, a.placement.Balanced)
+	if a.limiting.Returned() {
+		cluster.Pin(&d, usage.ReturnedSeed(a.limiting.Seed))
+		return &d
+	}
 	lost := d.Brokers[a.limiting.Lost]
 	switch a.limiting.kind {
 	case BrokerLost:

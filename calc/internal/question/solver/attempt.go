@@ -37,6 +37,14 @@ func (w *workload) settled() calc.Millis {
 	return min(at, w.Horizon)
 }
 
+// bytesOf returns the sum of the peaks of a topic's replicas.
+func (w *workload) bytesOf(t *usage.Topic) (sum calc.Bytes) {
+	for partition, i := range t.Profiles {
+		sum += w.Profiles[i].Peak * calc.Bytes(t.Replicas(partition))
+	}
+	return sum
+}
+
 // growing reports whether some topic has no steady state at the horizon.
 func (w *workload) growing() bool {
 	return slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing })
@@ -140,6 +148,9 @@ func outcomeOf(c usage.Case) outcome {
 func brokerOf(e *usage.Evaluation, o outcome) (usage.Fullest, error) {
 	if len(e.Dirs) == len(e.Brokers) && o.Scaled == o.Peak {
 		return o.Fullest, nil
+	}
+	if o.Returned() {
+		return e.Fullest(usage.Broker, usage.NoFailure)
 	}
 	return e.Fullest(usage.Broker, failures[o.kind])
 }

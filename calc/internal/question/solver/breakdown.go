@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/layout"
@@ -24,7 +25,7 @@ type Line struct {
 }
 
 // mostTopicLines limits the lines for topics. The last one then has all the smaller topics.
-const mostTopicLines = 7
+const mostTopicLines = 3
 
 // breakdown returns the sum that the page and the terminal show, with at most some lines for topics.
 func (s *solver) breakdown(r *Solution, a *attempt, topics int) (lines []Line) {
@@ -32,16 +33,28 @@ func (s *solver) breakdown(r *Solution, a *attempt, topics int) (lines []Line) {
 		return s.instanceLines(r, a, topics)
 	}
 	needed := s.neededDisk(a, r.deciding())
-	sum := &format.Sum{Unit: s.units.UnitFor(needed)}
-	if s.service.Limits.DiskStep == calc.GiB {
-		sum.Unit = format.Binary.UnitFor(calc.GiB)
-	}
+	sum := &format.Sum{Unit: s.sumUnit(needed)}
 	if r.measured != nil {
 		lines = s.measuredLines(r, a, sum)
 	} else {
 		lines = s.plannedLines(r, a, sum, topics)
 	}
 	return slices.Concat(lines, s.diskLines(r, a, sum, needed), s.totalLines(r, a))
+}
+
+// sumUnit returns the unit of a sum that leads to a disk size.
+func (s *solver) sumUnit(disk calc.Bytes) format.Unit {
+	if s.service.Limits.DiskStep == calc.GiB {
+		return format.Binary.UnitFor(calc.GiB)
+	}
+	return s.units.UnitFor(disk)
+}
+
+func (l Line) roundsToZero() bool { return l.Kind == "term" && strings.HasPrefix(l.Value, "0.00") }
+
+// received returns the products of the topics, with their daily peaks and the overhead of their records.
+func (c *clusterSum) received() calc.Bytes {
+	return c.product + c.additions["daily_peak"] + c.additions["overhead"]
 }
 
 // sum returns the sum of the solution's own attempt, which it calculates once.
@@ -63,7 +76,7 @@ func termLine(sum *format.Sum, label, note string, b calc.Bytes) Line {
 // plannedLines returns the steps from the topics, through the average log directory, to the peak of the fullest.
 func (s *solver) plannedLines(r *Solution, a *attempt, sum *format.Sum, topics int) []Line {
 	c := s.sum(r, a)
-	total := &format.Sum{Unit: s.units.UnitFor(c.product + c.additions["daily_peak"] + c.additions["overhead"])}
+	total := &format.Sum{Unit: s.units.UnitFor(c.received())}
 	lines := s.topicLines(c, total, topics)
 	lines = append(lines, s.loadLines(c, total)...)
 	average := total.Bytes / calc.Bytes(len(a.placement.Dirs))
@@ -83,8 +96,8 @@ func (s *solver) diskLines(r *Solution, a *attempt, sum *format.Sum, needed calc
 	switch {
 	case s.service.Offer != nil:
 		headroom.Note = "for the limits and sizes of the service"
-	case s.limit(a) < s.usageLimit(a.disk):
-		headroom.Note = "for the internal topics and the metadata log"
+	case s.reserveDecides(a, r.deciding().Fullest):
+		headroom.Note = "the most that internal topics and the metadata log need"
 	default:
 		headroom.Note = fmt.Sprintf("to stay below %s", brief.Limit(s.maxUsage()))
 	}
@@ -93,6 +106,8 @@ func (s *solver) diskLines(r *Solution, a *attempt, sum *format.Sum, needed calc
 		disk.Label = format.SpellOut(fmt.Sprintf("Disk needed for %s", format.Duration(a.workload.Horizon)))
 	}
 	switch size, dirs := r.deciding().Fullest.Size, len(a.placement.Dirs); {
+	case s.target == Brokers && dirs > 1:
+		disk.Note = fmt.Sprintf("%d disks of %s, %s in total", dirs, s.diskSize(size), s.size(a.placement.Capacity()))
 	case s.target != Disk && size > 0 && dirs > 1:
 		disk.Note = fmt.Sprintf("you have %d disks of %s, %s in total", dirs, s.diskSize(size), s.size(a.placement.Capacity()))
 	case s.target != Disk && size > 0:
@@ -110,7 +125,7 @@ func (s *solver) termNote(r *Solution, a *attempt, t Term) string {
 	if profiles := a.workload.Profiles; len(profiles) == 1 && !profiles[0].Scenario.Log().Compact && normal.Fullest.Peak%max(profiles[0].Peak, 1) == 0 {
 		replicas = int64(normal.Fullest.Peak / max(profiles[0].Peak, 1))
 	}
-	switch placements := s.evaluate(a).Placements(); {
+	switch e := s.evaluate(a); {
 	case t.Kind == "growth":
 		return fmt.Sprintf("within %s", format.Duration(a.workload.Horizon))
 	case t.Kind == "traffic":
@@ -121,14 +136,13 @@ func (s *solver) termNote(r *Solution, a *attempt, t Term) string {
 		return "Kafka deletes only whole segments"
 	case t.Kind == "compaction" && t.Bytes > 0:
 		return s.compactionNote(a, t.Bytes)
+	case t.Kind == "placement" && e.PlacementsDiffer():
+		return fit.OddsText(e.Odds())
 	case t.Kind == "placement" && replicas > 0:
 		tenths := (20*a.workload.replicas[0]/int64(len(a.placement.Dirs)) + 1) / 2
-		if s.evaluate(a).PlacementsDiffer() {
-			return fmt.Sprintf("%s, not %s; worst of %d placements", textfmt.Count(replicas, "replica", "replicas"), textfmt.Decimal(tenths, 1), placements)
-		}
 		return fmt.Sprintf("%s; the average is %s", textfmt.Count(replicas, "replica", "replicas"), textfmt.Decimal(tenths, 1))
-	case t.Kind == "placement" && placements > 1:
-		return fmt.Sprintf("the worst of %d placements", placements)
+	case t.Kind == "failure" && deciding.Returned():
+		return "Kafka fills its empty disks unevenly"
 	case t.Kind == "failure" && replicas > 0:
 		more := int64(len(deciding.Partitions)+deciding.Received) - replicas
 		return fmt.Sprintf("%s × %s", textfmt.Count(more, "more replica", "more replicas"), s.size(a.workload.Profiles[0].Peak))
@@ -168,7 +182,8 @@ func diskTerms(r *Solution, a *attempt, average calc.Bytes, ofCluster map[string
 	byKind, largest := map[string]calc.Bytes{}, "segments"
 	for _, t := range terms {
 		byKind[t.Kind] = ofCluster[t.Kind] / dirs
-		if t.Kind != "growth" && t.Kind != "traffic" && magnitude(ofCluster[t.Kind]) > magnitude(ofCluster[largest]) {
+		specified := t.Kind == "growth" || t.Kind == "traffic" || t.Kind == "stated_overhead"
+		if !specified && magnitude(ofCluster[t.Kind]) > magnitude(ofCluster[largest]) {
 			largest = t.Kind
 		}
 	}
@@ -177,6 +192,9 @@ func diskTerms(r *Solution, a *attempt, average calc.Bytes, ofCluster map[string
 	rest := peak - average
 	for _, t := range slices.Backward(terms) {
 		t.Bytes = byKind[t.Kind]
+		if t.Kind == "failure" && r.deciding().Fullest.Returned() {
+			t.Label = "Replaced broker"
+		}
 		if t.Kind == largest || magnitude(t.Bytes) >= least {
 			shown = append(shown, t)
 			rest -= t.Bytes
@@ -197,10 +215,16 @@ func (s *solver) neededDisk(a *attempt, c DiskCase) calc.Bytes {
 	} else {
 		needed = s.units.Up(needed)
 	}
-	if s.target != Disk && c.WithinLimit && c.Fullest.Size > 0 {
+	if s.target != Disk && c.WithinLimit && c.Fullest.Size > 0 && !s.reserveDecides(a, c.Fullest) { // only the rounding exceeds it
 		return min(needed, c.Fullest.Size)
 	}
 	return needed
+}
+
+// reserveDecides reports whether the bound of the internal topics needs more headroom than max.disk.usage leaves.
+func (s *solver) reserveDecides(a *attempt, dir usage.Fullest) bool {
+	peak := dir.Peak * a.dirsOf(dir.Broker)
+	return s.smallestDisk(a, peak) > s.smallestDisk(&attempt{}, peak)
 }
 
 // disksText counts the log directories, which are brokers if each has one.
@@ -248,8 +272,7 @@ func (s *solver) sumTable(r *Solution, a *attempt) brief.Sum {
 		table := layout.Table{Remarks: true}
 		for i, line := range s.breakdown(r, a, min(topics, mostTopicLines)) {
 			isTotal := line.Kind == "average" && len(a.placement.Dirs) == 1 && i == 1
-			roundsToZero := line.Kind == "term" && strings.HasPrefix(line.Value, "0.00")
-			if isTotal || roundsToZero || slices.Contains([]string{"head", "subtotal", "peak", "broker", "writes", "cost"}, line.Kind) {
+			if isTotal || line.roundsToZero() || slices.Contains([]string{"head", "subtotal", "peak", "broker", "writes", "cost"}, line.Kind) {
 				continue
 			}
 			remark := line.Label

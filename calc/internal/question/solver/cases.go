@@ -3,6 +3,7 @@ package solver
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -12,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -21,6 +23,7 @@ type DiskCase struct {
 	Label, Note string // for its bar
 	Fullest     usage.Fullest
 	Span        calc.Millis // of the course of Fullest
+	Moves       bool        // replicas can change their log directory
 	Pending     bool        // see [Question.AnswerOnly]
 	// Contents returns all log directories. It is nil if the case does not apply, or is pending.
 	Contents func() []usage.Contents
@@ -108,20 +111,28 @@ func (s *solver) fullAt(a *attempt) calc.Bytes {
 	return max(1, a.disk-4096*calc.Bytes(s.template.FewestDirs()))
 }
 
-// newCase returns the case for a fullest log directory, and its fullest broker.
-func (s *solver) newCase(a *attempt, e *usage.Evaluation, o outcome) (DiskCase, usage.Fullest, error) {
-	broker, err := brokerOf(e, o)
+// dirCase returns the figures of a case that depend only on its fullest log directory.
+func (s *solver) dirCase(a *attempt, o outcome) DiskCase {
 	c := caseOf(o.kind, "")
-	c.Bytes = &broker.Peak
 	c.UsagePermille = format.Permille(o.Scaled, a.disk)
-	c.Replicas = len(broker.Partitions) + broker.Received
 	c.WithinLimit = a.disk == 0 || o.Scaled <= s.limit(a)
 	c.Full = a.disk > 0 && o.Scaled >= s.fullAt(a)
 	c.Limiting = o.kind == a.limiting.kind
-	c.Fullest, c.Span = o.Fullest, e.Span
+	c.Moves = o.Moved || o.Returned()
+	c.Fullest = o.Fullest
 	if s.target == Disk {
 		c.Fullest.Size = a.disk / a.dirsOf(o.Broker)
 	}
+	return c
+}
+
+// newCase returns the case for a fullest log directory, and its fullest broker.
+func (s *solver) newCase(a *attempt, e *usage.Evaluation, o outcome) (DiskCase, usage.Fullest, error) {
+	broker, err := brokerOf(e, o)
+	c := s.dirCase(a, o)
+	c.Bytes = &broker.Peak
+	c.Replicas = len(broker.Partitions) + broker.Received
+	c.Span = e.Span
 	c.Contents = sync.OnceValue(func() []usage.Contents {
 		all := e.Contents(usage.Case{Fullest: o.Fullest, Failure: failures[o.kind]})
 		for i := 0; i < len(all) && s.target == Disk; i++ {
@@ -139,8 +150,10 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 		return caseOf(kind, "Set racks to simulate the loss of a rack."), nil
 	case a.brokers < 2:
 		return caseOf(kind, "The cluster has only one broker. All data is unavailable while it is down."), nil
-	case s.question.AnswerOnly && kind == RackLost && s.survive != RackLost && a.limiting.kind != RackLost:
-		return pendingCase(kind), nil
+	case s.question.AnswerOnly && s.survive != kind && a.limiting.kind != kind && (kind == RackLost || len(a.workload.Topics) > 1):
+		c := pendingCase(kind)
+		c.Moves = slices.ContainsFunc(a.workload.sizes.Topics, func(t usage.Topic) bool { return 1 < t.Replication && t.Replication < a.brokers })
+		return c, nil
 	}
 	e, o := s.evaluate(a), a.limiting
 	if o.kind != kind {
@@ -156,6 +169,10 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 	c.UnmovedBytes = &r.FullestBrokerBytes
 	c.Sentence = "Kafka moves no replicas by itself, so disk usage does not change."
 	switch own := len(broker.Partitions); {
+	case o.Returned():
+		c.Title = "Broker replaced, with empty disks"
+		c.Label = "Broker replaced"
+		c.Sentence = fit.ReturnDecides
 	case s.replication() == 1:
 		c.Note = "data is lost"
 		c.Sentence += " With one replica, nothing can replace the lost data."
@@ -167,7 +184,7 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 	default:
 		c.Sentence += " " + fmt.Sprintf("With a plan that moves only the lost replicas, one broker grows from %d to %d replicas.", own, own+broker.Received)
 	}
-	if !o.Moved {
+	if !c.Moves {
 		c.Label = map[Kind]string{BrokerLost: "Broker lost", RackLost: "Rack lost"}[kind]
 	}
 	if kind == BrokerLost && o.Moved && a.disk > 0 && !s.question.AnswerOnly {
@@ -196,7 +213,7 @@ func (s *solver) generatedPlan(r *Solution, a *attempt, e *usage.Evaluation, los
 	if err != nil {
 		return "", err
 	}
-	if dir.Scaled < lostOnly.Scaled {
+	if dir.Scaled < lostOnly.Scaled && !lostOnly.Returned() {
 		dir = lostOnly.Fullest
 	}
 	r.GeneratedPlan = &GeneratedPlan{dir.Peak, format.Permille(dir.Scaled, a.disk), s.smallestDisk(a, dir.Scaled)}

@@ -19,6 +19,7 @@ const failureLabel = "Replicas of lost brokers"
 var terms = []Term{
 	{Kind: "failure", Label: failureLabel, Why: "A reassignment moves them to the remaining brokers."},
 	{Kind: "placement", Label: "Uneven placement", Why: "The fullest broker has more or larger replicas than the average one."},
+	{Kind: "stated_overhead", Label: "Overhead", Why: "The share that you specified is added to the data."},
 	{Kind: "segments", Label: "Data past retention", Why: "Kafka deletes only whole, rolled segments, at the next retention check."},
 	{Kind: "uploads", Label: "Waiting for upload", Why: "Uploads to remote storage fall behind, and Kafka deletes only uploaded segments."},
 	{Kind: "indexes", Label: "Indexes and snapshots", Why: "Each segment has index files, and files use whole blocks."},

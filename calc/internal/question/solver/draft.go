@@ -10,8 +10,10 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
@@ -21,16 +23,22 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	d := brief.Draft{
 		Question: s.words(a, topics), Limit: brief.Limit(s.usage), Units: s.units,
 		Ignores: gap.Capacity, Unused: s.unused, Assumed: r.Assumed,
-		Next: []brief.Step{{Type: "--details", For: "reassignment plans, notes, assumptions"}},
+		Next: []brief.Step{{Type: "--details", For: "other cases and findings"}},
+	}
+	if s.solvesOneOfSeveral() {
+		d.Question += ". " + "The other topics keep their retention."
 	}
 	if s.target != Disk {
 		d.Ignores = 0
 	}
-	if !r.noDisks || r.StorageBytes != nil {
+	if r.showsBoth() {
+		d.Sum = func(int) layout.Table { return s.bothSums(r.both) }
+	} else if !r.noDisks || r.StorageBytes != nil {
 		d.Sum = s.sumTable(r, a)
 	}
 	if s.target == Brokers {
-		d.Say(brief.Warning, brief.OnlyDiskSized)
+		d.Footnote = strings.TrimSpace(s.luckNote(a) + "\n" + brief.OnlyDiskSized)
+		d.Say(brief.Detail, brief.OnlyDiskSized)
 	}
 	d.Say(brief.Warning, r.findings...)
 	own := brief.Entry{Rank: brief.Answer}
@@ -41,6 +49,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		for _, f := range r.Fixes {
 			own.Fixes = append(own.Fixes, brief.Fix{Settings: []string{f.Key + "=" + f.Value}, Effect: r.answers[f], Change: s.effectOf(f)})
 		}
+		s.addMorePartitions(&d, &own, r)
 		d.Add(own)
 		return d
 	}
@@ -48,11 +57,18 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	d.Add(s.faults(r, a)...)
 	own.Headline = r.finding()
 	d.Gist = r.gist
-	if r.ifBalanced != "" {
-		own.Fixes = []brief.Fix{{Settings: []string{"placement=balanced"}, Effect: r.ifBalanced}}
+	if s.balancingHelps(r) && !s.template.Balanced && !a.costly {
+		effect := fmt.Sprintf(`%s; "partsize export" gives the commands`, s.figure(r.both.balanced))
+		own.Fixes = []brief.Fix{{Settings: []string{"placement=balanced"}, Effect: effect}}
+	}
+	s.addMorePartitions(&d, &own, r)
+	if s.template.Balanced {
+		own.Next = append(own.Next, brief.Step{Type: "partsize export", For: "the commands that balance the replicas"})
 	}
 	if s.reassigns {
 		own.Clause = brief.NeedsReassignment{}
+	} else if s.template.Balanced && !r.showsBoth() {
+		own.Headline.Fact = brief.IfBalanced{Balanced: own.Headline.Fact}
 	}
 	if s.target == Throughput && s.question.For == "" && s.unknownRates.Others && a.traffic < factorOne {
 		// Nobody has asked for a throughput, so the measured one is judged.
@@ -75,20 +91,26 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		d.Gaps = []gap.Gap{fit.ThroughputGap(cluster.NamesOf(open), len(topics) > 1)}
 	}
 	own.Says = brief.Text(r.order)
-	if len(r.Topics) == 1 && r.Topics[0].Config != nil && a.retention != calc.Unlimited {
+	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })
+	if solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "") && a.retention != calc.Unlimited {
 		purpose := brief.SetOnTopic{Deletes: losses != nil, MayDelete: s.mayLose(a)}
-		own.Next = append(own.Next, brief.Step{Type: s.settingsOf(r.Topics[0].Config), For: purpose.Phrase(d.Words()).String()})
+		own.Next = append(own.Next, brief.Step{Type: s.settingsOf(r.Topics[solved].Config), For: purpose.Phrase(d.Words()).String()})
+	}
+	if s.target == Retention && len(s.varied) > 1 {
+		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
 	}
 	if r.noDisks && r.StorageBytes == nil {
 		own.Headline.Fact = brief.NoStorageSold{Service: s.service.Offer.Name, Fact: own.Headline.Fact}
 	}
-	if r.Cost != nil {
+	if r.Cost != nil && r.showsBoth() {
+		d.Say(brief.Note, fmt.Sprintf("With %s, the storage costs %s per month in total.", s.figure(a), format.Money(r.cents)))
+	} else if r.Cost != nil {
 		own.Headline.Fact = brief.Priced{Fact: own.Headline.Fact, Cents: r.cents}
 	}
 	if growing && cluster.HorizonAssumed(a.topics) { // a scan may stop there, but a disk is bought for longer
 		own.Despite = []brief.Open{{Gap: fit.HorizonGap}}
 	}
-	if s.target == Brokers {
+	if s.target == Brokers && !r.showsBoth() {
 		own.Headline.Fact = brief.Finding{Fact: own.Headline.Fact, Only: []brief.Part{brief.Writes(a.load())}}
 	}
 	if s.onlyLoad {
@@ -109,6 +131,17 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	d.Say(brief.Note, s.volumeLimit(r, a))
 	d.Add(own)
 	return d
+}
+
+// addMorePartitions adds that offer as the fix after balancing.
+func (s *solver) addMorePartitions(d *brief.Draft, own *brief.Entry, r *Solution) {
+	if r.MorePartitions == nil || s.template.Balanced {
+		return
+	}
+	own.Fixes = slices.Insert(own.Fixes, min(1, len(own.Fixes)), r.MorePartitions.fix)
+	if r.MorePartitions.fix.Short != "" {
+		d.Next[0].For = "those topics, other cases and findings"
+	}
 }
 
 func isInLogDirs(p brief.Part) bool {
@@ -153,7 +186,11 @@ func (s *solver) faults(r *Solution, a *attempt) []brief.Entry {
 
 // finding returns the solved value and its conditions.
 func (r *Solution) finding() brief.Finding {
-	return brief.Finding{Fact: r.value, Only: slices.Clone(r.only)}
+	only := slices.Clone(r.only)
+	if r.showsBoth() { // the sum has the log directories of each figure
+		only = slices.DeleteFunc(only, isInLogDirs)
+	}
+	return brief.Finding{Fact: r.fact, Only: only}
 }
 
 // nothingFits returns the verdict for a question without a solution.
@@ -197,6 +234,7 @@ func (s *solver) settingsOf(config map[string]int64) string {
 
 // addBars adds a bar per case.
 func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
+	d.BarsInDetails = true
 	d.BarsTitle = fmt.Sprintf("Peak of the fullest broker, on a disk of %s", s.diskText(a.disk))
 	if r.LogDirs > 1 {
 		d.BarsTitle = fmt.Sprintf("Peak of the fullest log directory, on a disk of %s", s.sizeUp(r.deciding().Fullest.Size))
@@ -214,18 +252,30 @@ func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a *attempt) {
 	if a.limiting.kind != Normal {
 		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(s.scenario.Goals.OfDisks().Survive))
-		if s.target == Disk && s.service.Offer == nil {
-			d.Alternative = brief.WithoutRoom{Size: s.sizeUp(s.smallestDisk(a, r.diskCases[0].Fullest.Scaled))}
+		if s.ordersVolumes() {
+			without := s.sizeUp(s.smallestDisk(a, s.evaluate(a).WithMargin(r.diskCases[0].Fullest)))
+			own.Next = append(own.Next, brief.Step{Type: "survive=none", For: fmt.Sprintf("%s, without that room", without)})
 		}
 	}
-	lost := r.Failures[0]
-	if s.survive != Normal || lost.Bytes == nil || lost.WithinLimit {
+	if s.survive != Normal || a.brokers < 2 || s.question.AnswerOnly || r.showsBoth() {
 		return
 	}
-	own.Next = append(own.Next, brief.Step{Type: "survive=broker", For: "leave room for the replicas of a lost broker"})
-	if s.target == Disk && d.Gaps == nil && s.service.Offer == nil {
-		d.Alternative = brief.ToReplaceBroker{Size: s.sizeUp(s.smallestDisk(a, r.diskCases[1].Fullest.Scaled))}
+	e := s.evaluate(a)
+	lost, err := e.Worst(usage.LogDir, usage.BrokerLost)
+	if err != nil || lost.Scaled <= s.limit(a) {
+		return
 	}
+	step := brief.Step{Type: "survive=broker", For: "leave room for a lost broker's data"}
+	if s.ordersVolumes() && d.Gaps == nil {
+		disk := s.smallestDisk(a, e.WithMargin(lost.Fullest))
+		if cluster.AssumedCounts(s.topics) > 0 { // they change with survive
+			if other, _ := s.improvement(a, "survive", "broker"); other != nil {
+				disk = other.disk
+			}
+		}
+		step.For = fmt.Sprintf("%s, with room for a lost broker's data", s.sizeUp(disk))
+	}
+	own.Next = append(own.Next, step)
 }
 
 // keysInAll returns the keys of the largest topic whose size a count per partition decides, or nil.

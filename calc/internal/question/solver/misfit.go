@@ -94,7 +94,7 @@ func (s *solver) testedFixes(r *Solution, a *attempt) []Fix {
 					if t := found.topics.Topics; len(t) == 1 && t[0].Partitions != a.topics.Topics[0].Partitions { // an assumed count follows the brokers
 						answer = fmt.Sprintf("%s with partitions=%d", answer, t[0].Partitions)
 					}
-					more := brief.OnMoreBrokers{Effect: answer, Writes: brief.Writes(found.load()), Balanced: found.placement.Balanced}
+					more := brief.OnMoreBrokers{Effect: answer}
 					answer = more.Phrase(brief.Words{Units: s.units}).String()
 				}
 				fixes = append(fixes, s.fix(r, key, value, answer))

@@ -10,10 +10,12 @@ import (
 
 // addPlacementNotes says which placement and which reassignment the figures of a solution are for.
 func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
-	if broker := r.deciding(); broker.Kind == BrokerLost && slices.ContainsFunc(r.diskCases, func(c DiskCase) bool {
+	if broker := r.deciding(); broker.Fullest.Returned() {
+		d.Say(brief.Risk, fit.ReturnDecides)
+	} else if broker.Kind == BrokerLost && slices.ContainsFunc(r.diskCases, func(c DiskCase) bool {
 		return c.Kind == RackLost && c.Fullest.Received > 0 && c.Fullest.Peak < broker.Fullest.Peak
 	}) {
-		d.Say(brief.Note, "A lost broker needs more than a lost rack: its own rack takes its replicas.")
+		d.Say(brief.Detail, "A lost broker needs more than a lost rack: its own rack takes its replicas.")
 	}
 	if plan := r.GeneratedPlan; plan != nil && s.survive != Normal {
 		size := r.deciding().Fullest.Size
@@ -22,10 +24,8 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 		}
 		d.Add(fit.OnlyLostReplicas(plan.DirBytes, size, s.units))
 	}
-	e := s.evaluate(a)
-	fit.AddReplacement(d, e, r.deciding().Fullest)
-	if e.PlacementsDiffer() {
-		d.Question += fit.WorstOf(e.Placements())
+	if !s.question.AnswerOnly {
+		fit.AddReplacement(d, s.evaluate(a), r.deciding().Fullest)
 	}
 	lost := slices.IndexFunc(r.diskCases, func(c DiskCase) bool { return c.Kind == BrokerLost })
 	if plan := r.GeneratedPlan; plan != nil && s.survive == Normal {
@@ -34,12 +34,14 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 			fullest.Size = s.units.Up(max(fullest.Size, s.smallestDisk(a, fullest.Scaled)/a.dirsOf(fullest.Broker)))
 		}
 		if fullest.Peak < fullest.Size && plan.DirBytes >= fullest.Size {
-			d.Add(brief.Entry{Rank: brief.Note, Says: fit.OnlyLostReplicas(plan.DirBytes, fullest.Size, s.units).Says})
+			d.Add(brief.Entry{Rank: brief.Detail, Says: fit.OnlyLostReplicas(plan.DirBytes, fullest.Size, s.units).Says})
 		}
 	}
-	if lost >= 0 {
-		d.Say(brief.Note, unevenTakeover(r.diskCases[lost]))
+	rank := brief.Detail
+	if r.diskCases[lost].Limiting {
+		rank = brief.Note
 	}
+	d.Say(rank, unevenTakeover(r.diskCases[lost]))
 }
 
 // unevenTakeover explains a log directory that the moved replicas make much fuller than its broker, or returns "".

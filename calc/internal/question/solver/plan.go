@@ -20,13 +20,16 @@ import (
 
 // Plan shows why the disks have their size.
 type Plan struct {
-	Topics    []PlanTopic
-	Cases     []DiskCase
-	Breakdown []Line
-	MaxUsage  int64 // hundredths of a percent
-	Solved    []calc.Pair
-	Units     format.Units
-	DiskText  func(calc.Bytes) string // formats the size of a log directory
+	Topics         []PlanTopic
+	Cases          []DiskCase
+	Breakdown      []Line
+	MaxUsage       int64 // hundredths of a percent
+	Solved         []calc.Pair
+	SolvedText     string
+	Placements     []PlanPlacement
+	MorePartitions *PlanOffer
+	Units          format.Units
+	DiskText       func(calc.Bytes) string // formats the size of a log directory
 }
 
 // PlanTopic is a topic's throughput, and the sum of the peaks of its replicas.
@@ -46,14 +49,15 @@ func (s *solver) plan(r *Solution, a *attempt) *Plan {
 		p.DiskText = s.diskText
 	}
 	for _, t := range a.workload.sizes.Topics {
-		topic := PlanTopic{Name: t.Name, Rate: t.Rate}
-		for partition, i := range t.Profiles {
-			topic.Bytes += a.workload.Profiles[i].Peak * calc.Bytes(t.Replicas(partition))
-		}
-		p.Topics = append(p.Topics, topic)
+		p.Topics = append(p.Topics, PlanTopic{t.Name, t.Rate, a.workload.bytesOf(&t)})
 	}
 	if r.Fits {
 		p.Solved = s.solvedSettings(a)
+		p.SolvedText = s.figure(a)
+	}
+	p.Placements = s.solvedPlacements(r)
+	if r.MorePartitions != nil {
+		p.MorePartitions = &r.MorePartitions.offer
 	}
 	return p
 }
@@ -74,10 +78,14 @@ func (s *solver) solvedSettings(a *attempt) (settings []calc.Pair) {
 		switch in := a.topics.TopicInput(t); {
 		case slices.Contains(s.varied, i):
 			key := retentionKey(in)
+			value := in.Get(key)
 			if s.target == SizeLimit {
 				key = sizeKey(in)
+				value = in.Get(key)
+			} else if millisOf(in, key) == a.retention {
+				value = s.shownRetention(a).Text()
 			}
-			settings = append(settings, calc.Pair{Key: prefix + key, Value: in.Get(key)})
+			settings = append(settings, calc.Pair{Key: prefix + key, Value: value})
 		case s.target != Throughput || t.Produce.Zero():
 		case t.Produce.Records():
 			settings = append(settings, calc.Pair{Key: prefix + "topic.produce", Value: t.Produce.Text()})
@@ -105,7 +113,11 @@ func PlanOfCluster(c *scenario.Cluster, result *cluster.Result, deciding usage.C
 	} else if s.addFailures(r, a) != nil {
 		return nil
 	}
-	return s.plan(r, a)
+	p := s.plan(r, a)
+	if cluster.StaysAsPlaced(result) && !q.AnswerOnly {
+		p.Placements = s.usedPlacements(a, c.OfDisks().Survive)
+	}
+	return p
 }
 
 // simulatedCase returns normal operation in a simulated cluster, with its scheduled changes.
@@ -150,6 +162,7 @@ func solutionOfCluster(c *scenario.Cluster, result *cluster.Result, deciding usa
 		topics: c.Description, workload: &workload{cluster.WorkloadOf(result), e.Workload, e.ReplicasByProfile()},
 		placement: e.Placement, brokers: len(e.Brokers), disk: e.Disk(), limiting: outcomeOf(deciding),
 	}
+	a.internal, _ = e.InternalBytes() // the replicas have been placed
 	r := &Solution{Result: newResult(nil), BrokerWrites: e.Writes(a.brokers), diskCases: []DiskCase{s.simulatedCase(result, a)}}
 	r.ClusterBytes = slices.Max(e.Total())
 	r.FullestBrokerBytes = r.diskCases[0].Fullest.Peak

@@ -30,7 +30,8 @@ type solver struct {
 	topics       *cluster.Description // without brokers, and without the steps that change them
 	template     usage.Cluster        // the brokers of the input; at least one
 	service      scenario.Service
-	varied       []int // the topics whose retention is solved for
+	varied       []int  // the topics whose retention is solved for
+	running      []bool // by topic: it may exist already
 	unknownRates cluster.UnknownRates
 
 	brokers, racks   int        // 0: not specified
@@ -42,7 +43,7 @@ type solver struct {
 	racksAssumed     bool
 	onlyLoad         bool // neither brokers nor a disk was specified
 	defaultRetention bool // the answer rests on it, because no topic has a retention setting
-	reassigns        bool // the answer needs replicas to be moved
+	reassigns        bool // under any placement, the answer needs replicas to be moved
 	skipsSteps       bool // the input has steps that only the cluster simulation follows
 
 	unused   []string // keys
@@ -105,6 +106,10 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 		return s, err
 	}
 	s.takeBrokers(c.Typed)
+	for i := range s.topics.Topics {
+		t := &s.topics.Topics[i]
+		s.running = append(s.running, cluster.IsRunning(t) || len(in.Today(t.Name).Overrides) > 0)
+	}
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
 	if target := s.chooseTarget(c.Typed); target != nil || s.checkThroughput() != nil {
 		if s.target == Brokers && s.checkService() != nil { // no further input would help
@@ -174,7 +179,8 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 		}
 	}
 	_, counted := typedValue(typed, "brokers")
-	keep := s.target != Brokers && len(d.Brokers) == s.brokers && (!counted || len(used) == s.brokers || s.scenario.KeepsReplicas())
+	staysOnMore := s.scenario.KeepsReplicas() || s.template.Balanced
+	keep := s.target != Brokers && len(d.Brokers) == s.brokers && (!counted || len(used) == s.brokers || staysOnMore)
 	dropped := false
 	for i := range d.Topics {
 		if t := &d.Topics[i]; !keep || existing[t.Name].Assignment == nil {
@@ -185,7 +191,7 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 		s.warn("the current replica assignment is not used; the replicas are placed as for new topics")
 	}
 	d.Brokers, d.Changes = nil, steps
-	s.reassigns = dropped || s.template.Balanced || s.target == Brokers && cluster.Sizes(d) != nil
+	s.reassigns = dropped || s.target == Brokers && cluster.Sizes(d) != nil
 	if s.target == SizeLimit || s.target == Throughput && !s.unknownRates.Others {
 		cluster.AwaitLoad(d)
 	}
@@ -199,6 +205,9 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 // setsSolved reports whether a step changes the retention setting that is solved for.
 func (s *solver) setsSolved(c cluster.Change) bool {
 	set, _ := c.Do.(cluster.Set)
+	if s.question.Topic != "" && set.Topic != "" && set.Topic != s.question.Topic {
+		return false
+	}
 	return slices.ContainsFunc(set.Settings, func(p calc.Pair) bool {
 		return s.target == SizeLimit && strings.HasSuffix(p.Key, "retention.bytes") ||
 			s.target == Retention && strings.HasSuffix(p.Key, "retention.ms") && p.Key != "delete.retention.ms"

@@ -37,7 +37,7 @@ type Request struct {
 	cluster.Input
 	For     Target // "": the one of the three that is not specified
 	Service string // ID of a managed service; "" for self-managed brokers
-	Seeds   int    // random placements to try; 0: 20, or fewer for a large cluster
+	Seeds   int    // the answer is for the worst of this many placements; with 0, it holds for 95 of 100
 	// IgnoreSolved accepts a setting for the quantity to solve for, and ignores it. It is for forms
 	// that keep all three values.
 	IgnoreSolved bool
@@ -65,6 +65,7 @@ func Options() []Option {
 // Question is a [Request] without its input.
 type Question struct {
 	For          Target
+	Topic        string // the only one whose retention is solved for; "": see [solver.chooseVaried]
 	Seeds        int
 	IgnoreSolved bool
 	FirstScreen  bool // only [Solution.Draft] must be complete

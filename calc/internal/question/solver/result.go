@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/layout"
@@ -80,6 +81,9 @@ type Solution struct {
 	GeneratedPlan   *GeneratedPlan `json:"generated_plan"`                // nil if no replica can be moved
 	// Alternatives are other settings that change the answer markedly. Each has been solved.
 	Alternatives []Fix `json:"alternatives"`
+	// OtherPlacement is nil if it was not solved, because it would make little difference.
+	OtherPlacement *OtherPlacement `json:"other_placement"`
+	MorePartitions *MorePartitions `json:"more_partitions"` // nil unless they are enough
 
 	cents   int64             // of Cost
 	order   string            // a sentence on what to order from the service
@@ -92,12 +96,14 @@ type Solution struct {
 	Unknown      []string              `json:"unknown_throughput"` // topics
 
 	value   brief.Solved   // if the question has an answer
+	fact    brief.Part     // the value as the headline has it
 	only    []brief.Part   // its conditions
 	misfit  brief.Part     // the verdict otherwise
 	answers map[Fix]string // with each of Fixes
 	growing string         // the warning about topics that are still growing, or ""
 
-	ifBalanced string // the answer with placement=balanced, if that is clearly better
+	both *placements // nil if only one was solved
+	odds usage.Odds
 
 	diskCases []DiskCase   // Normal, and then Failures
 	sum       *clusterSum  // see [solver.sum]

@@ -53,6 +53,17 @@ func (s *solver) longestRetention() (*attempt, error) {
 	}
 }
 
+// shownRetention returns a solved retention time as the headline shows it: rounded down to its two largest units.
+func (s *solver) shownRetention(a *attempt) calc.Millis {
+	steps := [...]calc.Millis{calc.Day, calc.Hour, calc.Minute, calc.Second}
+	for i, unit := range steps[1:] {
+		if a.retention >= steps[i] && s.service.Limits.RetentionStep == 0 {
+			return a.retention / unit * unit
+		}
+	}
+	return a.retention
+}
+
 // isStepped reports whether the simulation of a partition visits every segment, and cannot fast-forward.
 func isStepped(p cluster.Profile) bool {
 	return new(p.Scenario.Log()).TieredCopy() || p.Scenario.Input().IsSet("produce.growth")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
@@ -41,12 +42,14 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 			r.only = append(r.only, brief.InLogDirs{Count: r.LogDirs, Size: size})
 		}
 	}
-	switch a.limiting.kind {
-	case Normal:
+	switch kind := a.limiting.kind; {
+	case a.limiting.Returned():
+		r.Sentence = fmt.Sprintf("If a broker returns with empty disks, the %s", result)
+	case kind == Normal:
 		r.Sentence = fmt.Sprintf("The %s", result)
-	case BrokerLost:
+	case kind == BrokerLost:
 		r.Sentence = fmt.Sprintf("If a broker is lost and only its replicas are moved, the %s", result)
-	case RackLost:
+	case kind == RackLost:
 		r.Sentence = fmt.Sprintf("If a rack is lost and only its replicas are moved, the %s", result)
 	}
 	if r.StorageBytes != nil {
@@ -54,8 +57,8 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	}
 	r.Sentence = strings.TrimSpace(r.order+" "+r.Sentence) + cluster.Premise(r.Assumed, len(r.Topics)) + "."
 	r.gist = r.Sentence
-	if s.target == Disk && a.limiting.kind != Normal {
-		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", s.sizeUp(s.smallestDisk(a, r.FullestDirBytes*calc.Bytes(r.LogDirs)))))
+	if s.target == Disk && a.limiting.kind != Normal && r.LogDirs == 1 {
+		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", s.sizeUp(s.smallestDisk(a, r.FullestDirBytes))))
 	}
 	s.explainInternal(r, a)
 	if s.ordersVolumes() {
@@ -158,6 +161,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	}
 	if len(s.topics.Topics) > 1 {
 		r.value.Topics = cmp.Or(s.variedNames(), "every topic")
+		r.value.Chosen = textfmt.Clip(s.question.Topic, 60)
 	}
 	if _, guarded := config[sizeKey]; !guarded {
 		r.Notes = append(r.Notes, fmt.Sprintf("Set %s=%d. %s cannot protect the disk without deleting data earlier: "+

@@ -101,7 +101,9 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	}
 	check(Disk, s.disk > 0 || s.target == SizeLimit, "disk=4TB")
 	check(Brokers, s.brokers > 0, "brokers=3")
-	if s.target == Retention && !idle {
+	if s.question.Topic != "" && (s.target == Retention || s.target == SizeLimit) {
+		errs = append(errs, s.chooseTopic())
+	} else if s.target == Retention && !idle {
 		errs = append(errs, s.chooseVaried())
 	} else if s.target == SizeLimit {
 		errs = append(errs, s.chooseLimited())

@@ -61,7 +61,9 @@ func (r *Result) cases() []Case { return append([]Case{r.Normal}, r.Failures...)
 func (r *Solution) caseTable() layout.Table {
 	t := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Case", "peak", "used", ""}}} //text:yes
 	t.Title = fmt.Sprintf("Fullest of %s with %s each", textfmt.Count(*r.Brokers, "broker", "brokers"), r.Size(r.units().Up(*r.DiskBytes)))
-	if r.Seeds > 1 {
+	if r.Seeds > 1 && r.odds.Most {
+		t.Title += " " + fmt.Sprintf("(for 95 of 100 placements; %d were drawn)", r.Seeds)
+	} else if r.Seeds > 1 {
 		t.Title += " " + fmt.Sprintf("(worst of %d random placements)", r.Seeds)
 	}
 	perDir := r.LogDirs > 1 && r.diskCases != nil

@@ -1,0 +1,205 @@
+package usage
+
+import (
+	"math"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file chooses among Kafka's random placements. Many are drawn and ranked by a cheap score, and the rare worst ones are left
+// out. A figure is then the worst of a few that remain, so only those are added up over time.
+
+const (
+	// mostDraws is the number of placements for an ordinary plan.
+	mostDraws = 200
+	// One in this many draws of each order of creation is left out. That is half of what 95 of 100 would allow, because the draws are
+	// only a sample, and because each failure leaves out its own.
+	drawsPerOutlier = 40
+	// fewestForOdds is the number of draws whose worst holds for 95 of 100 placements, on average.
+	fewestForOdds = 19
+)
+
+// drawCount returns the default number of placements for some replicas. It is lower where a placement takes longer.
+func (p *Placement) drawCount(replicas int) int {
+	budget := 400_000
+	if slices.ContainsFunc(p.topics, func(t Topic) bool { return t.Dirs != nil }) {
+		budget /= 4
+	}
+	return min(mostDraws, max(Seeds(replicas), budget/max(1, replicas)))
+}
+
+// Odds says which of Kafka's random placements a figure is for.
+type Odds struct {
+	Drawn int
+	Most  bool // it holds for 95 of 100; otherwise it is the worst of those drawn
+}
+
+// Odds returns those of normal operation.
+func (e *Evaluation) Odds() Odds {
+	_, _ = e.chosen(NoFailure) // after an error, there is no figure
+	orders := 1
+	if e.mixes {
+		orders = 2
+	}
+	drawn := max(e.compared, len(e.rankings[NoFailure].scores))
+	return Odds{drawn, e.Seeds == 0 && drawn >= orders*fewestForOdds}
+}
+
+// ChosenSeeds returns the seeds of the placements whose worst gives the figures for normal operation.
+func (e *Evaluation) ChosenSeeds() (seeds []int64, err error) {
+	numbers, err := e.chosen(NoFailure)
+	for _, i := range numbers {
+		seeds = append(seeds, SeedOf(e.Seed, i, e.mixes))
+	}
+	return seeds, err
+}
+
+// ranking is the state of the choice for one failure.
+type ranking struct {
+	scores []units.Bytes // by number of the draw
+	chosen []int         // nil until all are drawn
+}
+
+// drawsFor returns the number of draws for a failure.
+func (e *Evaluation) drawsFor(failure Failure) int {
+	switch {
+	case failure != BrokerReturned:
+		return e.Placements()
+	case e.Balanced || !e.Random: // only the topics' IDs are random
+		return Seeds(10 * e.replicas)
+	}
+	return max(e.compared, e.draws/2)
+}
+
+// draw returns placement number i, on which a failure is tried.
+func (e *Evaluation) draw(failure Failure, i int) (*layout, error) {
+	l, err := e.layout(i % e.Placements())
+	if err != nil || failure != BrokerReturned {
+		return l, err
+	}
+	return e.refilled(l, i/e.Placements())
+}
+
+// ranks reports whether the draws for a failure are ranked. Otherwise all of them count.
+func (e *Evaluation) ranks(failure Failure) bool {
+	return !e.Balanced && e.Random && e.drawsFor(failure) > e.compared
+}
+
+// chosen returns the numbers of the draws that count for a failure, in ascending order: the worst that is not left out, and those
+// of the first few that are no worse.
+func (e *Evaluation) chosen(failure Failure) (numbers []int, err error) {
+	if failure == GeneratedPlan {
+		failure = NoFailure
+	}
+	if !e.ranks(failure) {
+		for i := range e.drawsFor(failure) {
+			numbers = append(numbers, i)
+		}
+		return numbers, nil
+	}
+	r := &e.rankings[failure]
+	if r.chosen != nil {
+		return r.chosen, nil
+	}
+	if _, err := e.drawUntil(failure, math.MaxInt64); err != nil {
+		return nil, err
+	}
+	highest := e.highestScore(failure)
+	for i, score := range r.scores[:e.compared-1] {
+		if score <= highest {
+			r.chosen = append(r.chosen, i)
+		}
+	}
+	if worst := slices.Index(r.scores, highest); worst >= e.compared-1 {
+		r.chosen = append(r.chosen, worst)
+	}
+	return r.chosen, nil
+}
+
+// chosenLayouts returns the placements that count in normal operation.
+func (e *Evaluation) chosenLayouts() ([]*layout, error) {
+	numbers, err := e.chosen(NoFailure)
+	layouts := make([]*layout, len(numbers))
+	for k, i := range numbers {
+		if layouts[k], err = e.layout(i); err != nil {
+			return nil, err
+		}
+	}
+	return layouts, err
+}
+
+// outliers returns the number of orders of creation, among which the draws alternate, and how many draws of each are left out.
+func (e *Evaluation) outliers(failure Failure) (orders, each int) {
+	orders = 1
+	if e.mixes && failure != BrokerReturned {
+		orders = 2
+	}
+	return orders, e.drawsFor(failure) / orders / drawsPerOutlier
+}
+
+// highestScore returns the highest score so far that is not left out. Further draws can only raise it.
+func (e *Evaluation) highestScore(failure Failure) (highest units.Bytes) {
+	orders, outliers := e.outliers(failure)
+	byOrder := make([][]units.Bytes, orders)
+	for i, score := range e.rankings[failure].scores {
+		byOrder[i%orders] = append(byOrder[i%orders], score)
+	}
+	for _, scores := range byOrder {
+		if len(scores) > outliers {
+			slices.Sort(scores)
+			highest = max(highest, scores[len(scores)-1-outliers])
+		}
+	}
+	return highest
+}
+
+// drawUntil scores the draws for a failure. It stops early, and reports that, once [Evaluation.highestScore] exceeds a limit.
+func (e *Evaluation) drawUntil(failure Failure, limit units.Bytes) (exceeds bool, err error) {
+	r := &e.rankings[failure]
+	for i := len(r.scores); i < e.drawsFor(failure); i++ {
+		if i == e.compared && len(e.Topics) == 1 && slices.Min(r.scores) == slices.Max(r.scores) {
+			break // Kafka spreads the equal partitions of one topic in the same way every time
+		}
+		l, err := e.draw(failure, i)
+		if err != nil {
+			return false, err
+		}
+		if e.stopped() {
+			return false, ErrStopped
+		}
+		r.scores = append(r.scores, e.score(l, failure))
+		if r.scores[i] > limit && e.highestScore(failure) > limit {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// likelyTooFull returns a draw that is not left out and whose score exceeds GiveUpAbove, if one is found before all are drawn.
+func (e *Evaluation) likelyTooFull(failure Failure) (number int, found bool) {
+	if failure == GeneratedPlan || !e.ranks(failure) {
+		return 0, false
+	}
+	if exceeds, _ := e.drawUntil(failure, e.GiveUpAbove); !exceeds { // the full search reports an error
+		return 0, false
+	}
+	return slices.Index(e.rankings[failure].scores, e.highestScore(failure)), true
+}
+
+// score returns the summed peaks in the fullest log directory, after the worst failure of one kind. It is scaled like
+// [Fullest.Scaled].
+func (e *Evaluation) score(l *layout, failure Failure) (most units.Bytes) {
+	sums := make([]units.Bytes, len(e.Dirs))
+	for dir, partitions := range l.partitionsOf {
+		sums[dir] = intmath.Add(e.bound(partitions), e.Dirs[dir].Other)
+		most = max(most, e.scale(dir, sums[dir], e.disk))
+	}
+	for k, lost := range e.lostTogether(failure) {
+		for _, d := range e.newRepair(l).deliveries(reassignment{failure, LogDir, k, lost[0]}, lost) {
+			most = max(most, e.scale(d.unit, intmath.Add(sums[d.unit], e.bound(d.partitions)), e.disk))
+		}
+	}
+	return most
+}

@@ -1,0 +1,150 @@
+package solver
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+)
+
+// This file offers partition counts that are a multiple of the brokers. Kafka spreads such a topic evenly by itself.
+
+// MorePartitions is the answer with more partitions for the largest new topics, under Kafka's placement.
+type MorePartitions struct {
+	Settings  []string   `json:"settings"` // as key=value
+	DiskBytes calc.Bytes `json:"disk_bytes"`
+	Brokers   int        `json:"brokers"`
+
+	offer PlanOffer
+	fix   brief.Fix
+}
+
+// PlanOffer is a change of settings and its answer. Package answer describes its fields.
+type PlanOffer struct {
+	Label, Value string
+	Settings     []calc.Pair
+}
+
+// morePartitions returns the offer, or nil unless it is clearly better than Kafka's placement and within 25 % of the balanced one.
+func (s *solver) morePartitions(both *placements) *MorePartitions {
+	if !s.buysHardware() || !s.service.PerBroker() || s.question.AnswerOnly {
+		return nil
+	}
+	const mostTries = 8
+	largest := s.largestNewTopics(both.balanced)
+	from, to, group := both.balanced.brokers, both.balanced.brokers, 1
+	if s.target == Brokers {
+		to, group = withinQuarter(from), s.racks // only equal racks are filled evenly
+	}
+	step := ((to-from)/group/mostTries + 1) * group
+	for brokers := roundUp(from, group); brokers <= to && s.progress.alive(); brokers += step {
+		settings := roundedCounts(largest, brokers, len(s.topics.Topics) > 1)
+		a := s.solveWithCounts(settings, brokers)
+		if a != nil && s.better(a, both.kafka) && s.solved(a) <= withinQuarter(s.solved(both.balanced)) {
+			return s.describeOffer(a, settings, brokers)
+		}
+	}
+	return nil
+}
+
+func roundUp(n, multiple int) int { return (n + multiple - 1) / multiple * multiple }
+
+// largestNewTopics returns those that hold 95 % of the new data, except the ones whose total would grow with their partitions.
+func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
+	var added []int
+	var total calc.Bytes
+	sizes, simulated := make([]calc.Bytes, len(a.topics.Topics)), a.workload.sizes.Topics
+	for i, t := range a.topics.Topics {
+		count := max(t.Count, 1)
+		if !s.running[i] {
+			sizes[i] = a.workload.bytesOf(&simulated[0]) * calc.Bytes(count)
+			total += sizes[i]
+			added = append(added, i)
+		}
+		simulated = simulated[count:]
+	}
+	topics := a.topics.Topics
+	slices.SortFunc(added, func(i, k int) int {
+		return cmp.Or(cmp.Compare(sizes[k], sizes[i]), cmp.Compare(topics[i].Name, topics[k].Name))
+	})
+	rest := total
+	for _, i := range added {
+		if rest > total/20 && cluster.SharesItsLoad(a.topics, &topics[i]) {
+			largest = append(largest, &topics[i])
+		}
+		rest -= sizes[i]
+	}
+	return largest
+}
+
+// roundedCounts returns the settings that round the partition counts of some topics up to a multiple of the brokers.
+func roundedCounts(topics []*cluster.Topic, brokers int, named bool) (settings []calc.Pair) {
+	for _, t := range topics {
+		key := "partitions"
+		if named {
+			key = t.Name + ":" + key
+		}
+		if count := roundUp(t.Partitions, brokers); count > t.Partitions {
+			settings = append(settings, calc.Pair{Key: key, Value: strconv.Itoa(count)})
+		}
+	}
+	return settings
+}
+
+// solveWithCounts returns the answer with some partition counts, or nil unless they fit on the brokers that they are meant for.
+func (s *solver) solveWithCounts(settings []calc.Pair, brokers int) *attempt {
+	if settings == nil {
+		return nil
+	}
+	o, err := s.withScenario(s.scenario.With(nil, settings))
+	if err != nil {
+		return nil
+	}
+	o = o.under(false)
+	w, err := o.simulate(o.topics)
+	if err != nil {
+		return nil
+	}
+	if s.target == Brokers {
+		if a, err := o.tryBrokers(w, brokers); err != nil || !a.fits {
+			return nil
+		}
+	}
+	a, err := o.searchWith(w)
+	if err != nil || !a.fits || !o.accepted(a) {
+		return nil
+	}
+	return a
+}
+
+func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int) *MorePartitions {
+	m := &MorePartitions{DiskBytes: a.disk, Brokers: a.brokers, offer: PlanOffer{Value: s.figure(a), Settings: settings}}
+	for _, p := range settings {
+		m.Settings = append(m.Settings, p.Key+"="+p.Value)
+	}
+	m.fix.Settings = m.Settings
+	count, topics := settings[0].Value, len(settings)
+	switch {
+	case topics == 1:
+		name := "the topic"
+		if topic, named := strings.CutSuffix(settings[0].Key, ":partitions"); named {
+			name = cluster.TopicList([]string{topic})
+		}
+		m.offer.Label = fmt.Sprintf("Give %s %s partitions", name, count)
+		m.fix.Effect = fmt.Sprintf("%s, if the topic is created with this count", m.offer.Value)
+	case slices.ContainsFunc(settings, func(p calc.Pair) bool { return p.Value != count }):
+		m.offer.Label = fmt.Sprintf("Round the partitions of %d large topics up to a multiple of %d", topics, brokers)
+		m.fix.Short = "TOPIC:partitions=N"
+		m.fix.Effect = fmt.Sprintf("%s, with a multiple of %d for %d large topics", m.offer.Value, brokers, topics)
+	default:
+		m.offer.Label = fmt.Sprintf("Give the %d largest topics %s partitions each", topics, count)
+		m.fix.Short = "TOPIC:partitions=" + count
+		m.fix.Effect = fmt.Sprintf("%s, if set for the %d largest topics", m.offer.Value, topics)
+	}
+	return m
+}

@@ -1,0 +1,210 @@
+package solver
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file sets the answer for Kafka's placement beside the one for balanced replicas.
+
+// placements is one question, solved for both values of placement.
+type placements struct {
+	balanced, kafka *attempt
+	farApart        bool // Kafka's placement needs over 25 % more disk space or brokers
+}
+
+// OtherPlacement is the answer under the other value of placement.
+type OtherPlacement struct {
+	Placement string      `json:"placement"`
+	Fits      bool        `json:"fits"`
+	Answer    string      `json:"answer"`     // the solved value in words
+	DiskBytes *calc.Bytes `json:"disk_bytes"` // nil if nothing fits, as is Brokers
+	Brokers   *int        `json:"brokers"`
+}
+
+// PlanPlacement is the answer under one value of placement. Package answer describes its fields.
+type PlanPlacement struct {
+	Setting, Label, Value, Note string
+	Selected                    bool
+}
+
+// buysHardware reports whether the answer is a disk size or a number of brokers.
+func (s *solver) buysHardware() bool { return s.target == Disk || s.target == Brokers }
+
+// withinQuarter returns the largest value that is at most 25 % above another.
+func withinQuarter[N int | int64](n N) N { return n + n/4 }
+
+// under returns the solver for Kafka's placement or for the balanced one.
+func (s *solver) under(balanced bool) *solver {
+	o := *s
+	o.template.Balanced = balanced
+	o.assumed = nil
+	return &o
+}
+
+// solveOtherPlacement solves the question for the other value of placement. It returns nil if that is not worth its time.
+func (s *solver) solveOtherPlacement(a *attempt) (*attempt, error) {
+	o := s.under(!s.template.Balanced)
+	switch {
+	case s.service.Limits.Scope == provider.ReservedStorage, a.costly && a.fits && s.question.FirstScreen:
+		return nil, nil
+	case !s.template.Balanced && a.fits && s.isLevel(a):
+		return nil, nil
+	case s.target == Disk && s.reassigns && !s.template.Balanced: // unlike this answer, balancing starts from today's replicas
+		o, err := s.with("placement", "balanced")
+		if err != nil {
+			return nil, err
+		}
+		return o.search()
+	case s.target == Disk:
+		return o.searchWith(a.workload)
+	case s.target == Brokers:
+		return o.search()
+	case s.question.AnswerOnly && a.fits:
+		return nil, nil
+	}
+	if _, differs := s.evaluate(a).Alternative(a.limiting.Fullest); !differs {
+		return nil, nil
+	}
+	return o.search()
+}
+
+// isLevel reports whether an attempt leaves nothing to gain by balancing.
+func (s *solver) isLevel(a *attempt) bool {
+	if s.target == Brokers {
+		followsBrokers := len(a.topics.Topics) == 1 && cluster.AssumedCounts(s.topics) == 1 && len(a.workload.Profiles) == 1
+		return followsBrokers || a.brokers <= max(s.fewestBrokers(), a.workload.sizes.EvenBrokers(s.limit(a)))
+	}
+	average := slices.Max(s.evaluate(a).Total()) / calc.Bytes(a.brokers)
+	return s.target == Disk && a.limiting.Scaled <= average+average/200
+}
+
+// comparePlacements adds the answer for the other value of placement.
+func (s *solver) comparePlacements(r *Solution, a *attempt) {
+	other, err := s.solveOtherPlacement(a)
+	if other == nil || err != nil {
+		return
+	}
+	r.OtherPlacement = &OtherPlacement{Placement: "balanced", Fits: other.fits, Answer: s.figure(other)}
+	if other.fits {
+		r.OtherPlacement.DiskBytes, r.OtherPlacement.Brokers = &other.disk, &other.brokers
+	}
+	both := &placements{balanced: other, kafka: a}
+	if s.template.Balanced {
+		r.OtherPlacement.Placement = "kafka"
+		both = &placements{balanced: a, kafka: other}
+	}
+	if s.buysHardware() && s.service.PerBroker() && r.Fits && other.fits {
+		both.farApart = s.solved(both.kafka) > withinQuarter(s.solved(both.balanced))
+	}
+	r.both = both
+}
+
+// figure returns only the solved value of an attempt.
+func (s *solver) figure(a *attempt) string {
+	switch {
+	case !a.fits:
+		return "nothing fits"
+	case s.target == Disk:
+		return s.diskText(a.disk)
+	case s.target == Brokers:
+		return textfmt.Count(a.brokers, "broker", "brokers")
+	case s.target == Retention && a.retention != calc.Unlimited:
+		return format.SpellOut(format.Duration(a.retention))
+	}
+	return s.shortAnswer(a)
+}
+
+// dependsOnLuck reports whether the answer of an attempt could differ with other random placements. A number of brokers does not
+// if no placement could do with fewer, and the disks have room to spare.
+func (s *solver) dependsOnLuck(a *attempt) bool {
+	if s.target == Brokers && a.brokers == s.fewestBrokers() && a.needs < s.limit(a)/2 {
+		return false
+	}
+	return s.evaluate(a).PlacementsDiffer()
+}
+
+// solvedFact returns the solved value for the headline, with both figures if they are far apart.
+func (s *solver) solvedFact(r *Solution, a *attempt) brief.Part {
+	value := r.value
+	if !r.showsBoth() {
+		value.About = s.target == Brokers && s.dependsOnLuck(a)
+		return value
+	}
+	balanced, kafka := r.both.balanced, r.both.kafka
+	value.Value, value.Count = s.figure(balanced), balanced.brokers
+	fact := brief.IfBalanced{Balanced: value, Otherwise: s.figure(kafka), About: s.dependsOnLuck(kafka)}
+	if s.target == Brokers {
+		fact.Otherwise = textfmt.Number(kafka.brokers)
+	}
+	return fact
+}
+
+func (r *Solution) showsBoth() bool { return r.Fits && r.both != nil && r.both.farApart }
+
+// luckNote says that a number of brokers is not certain, or returns "".
+func (s *solver) luckNote(kafka *attempt) string {
+	if s.target != Brokers || !kafka.fits || !s.dependsOnLuck(kafka) {
+		return ""
+	}
+	return fmt.Sprintf("Kafka's placement is partly random, so even %d brokers can be too few.", kafka.brokers)
+}
+
+// planPlacements returns the two figures of a plan, or nil if they are equal.
+func (s *solver) planPlacements(balanced, kafka string, w *usage.Workload) []PlanPlacement {
+	if balanced == kafka {
+		return nil
+	}
+	both := []PlanPlacement{
+		{Setting: "balanced", Label: "Balanced", Value: balanced, Selected: s.template.Balanced},
+		{Setting: "kafka", Label: kafkaLabel(w), Value: kafka, Selected: !s.template.Balanced},
+	}
+	if !slices.ContainsFunc(w.Topics, isAssigned) && !slices.Contains(s.running, true) {
+		both[0].Note = "Kafka does not balance by size, so create the topics with the exported commands."
+		both[1].Note = "Kafka places replicas without regard to their size."
+	}
+	return both
+}
+
+func isAssigned(t usage.Topic) bool { return t.Assignment != nil }
+
+func kafkaLabel(w *usage.Workload) string {
+	if slices.ContainsFunc(w.Topics, isAssigned) {
+		return "As placed today"
+	}
+	return "Kafka's own placement"
+}
+
+// solvedPlacements returns the two answers of a solution.
+func (s *solver) solvedPlacements(r *Solution) []PlanPlacement {
+	if r.both == nil {
+		return nil
+	}
+	both := s.planPlacements(s.figure(r.both.balanced), s.figure(r.both.kafka), r.both.kafka.workload.sizes)
+	if both != nil {
+		both[1].Note = cmp.Or(s.luckNote(r.both.kafka), both[1].Note)
+	}
+	return both
+}
+
+// usedPlacements returns how full the fullest disk of a given cluster gets under both placements.
+func (s *solver) usedPlacements(a *attempt, survive usage.Failure) []PlanPlacement {
+	other, err := s.evaluate(a).Under(!s.template.Balanced).Worst(usage.LogDir, survive)
+	if err != nil || other.Size == 0 || a.limiting.Size == 0 {
+		return nil
+	}
+	balanced, kafka := format.Share(other.Peak, other.Size), format.Share(a.limiting.Peak, a.limiting.Size)
+	if s.template.Balanced {
+		balanced, kafka = kafka, balanced
+	}
+	return s.planPlacements(balanced, kafka, a.workload.sizes)
+}
