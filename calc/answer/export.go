@@ -72,6 +72,15 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 			changed = asBrokerDefaults(changed)
 		}
 		warnings = slices.Concat(topic.warnings, cmp.Or(c.Running, c.After).deletions(changed))
+		if c.Running != nil && o.Text != "" {
+			warnings = append(warnings, c.Running.With(nil, changed...).fullDisk(ctx)...)
+		} else if o.Text != "" {
+			warnings = append(warnings, c.After.forSelected().fullDisk(ctx)...)
+		}
+		if (format == export.Strimzi || format == export.Terraform) && c.After.isBalanced() {
+			o.Incomplete = true
+			o.warn(cannotAssign)
+		}
 	}
 	o.Warnings = slices.Concat(warnings, c.After.Risks(ctx), o.Warnings)
 	return o, nil

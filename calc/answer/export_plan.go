@@ -3,6 +3,7 @@ package answer
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"maps"
@@ -29,10 +30,36 @@ const KafkaTopics export.Format = "kafka-topics"
 // ExportTopics writes all topics of a plan, as commands or in a format of package export other than JSON. The commands create
 // the topics, and alter only those whose config was read from a running cluster.
 //
+// With placement=balanced, the commands assign the brokers; see also [ExportPlacement].
+//
 // a is the plan's answer, which supplies the solved retention and the counts that nobody has specified. If it is nil, they
-// are those of a saved plan's own question, or else of [Size]. The error is an [*Invalid].
+// are those of a saved plan's own question, or else those that every question assumes. The error is an [*Invalid].
 func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.Format) (Exported, error) {
+	r, err := resolvePlan(ctx, s, a, nil)
+	if err != nil {
+		return Exported{}, err
+	}
+	if format == export.KafkaConfigs {
+		format = KafkaTopics
+	}
+	e, err := r.writeTopics(ctx, format)
+	switch {
+	case err != nil || e.Needs != nil:
+	case r.guide != nil:
+		r.addPlacement(&e, format)
+	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails):
+		e.Warnings = append(r.solved().fullDisk(ctx), e.Warnings...)
+	}
+	return e, err
+}
+
+// writeTopics writes the selected topic, or else all.
+func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (Exported, error) {
+	s := r.source
 	topics, warnings, err := s.in.StatedTopics()
+	if err == nil {
+		err = collidingNames(topics)
+	}
 	if name := s.in.Selected; err == nil && name != "" && s.link == nil {
 		topics = slices.DeleteFunc(topics, func(t scenario.StatedTopic) bool { return t.Name != name })
 		if len(topics) == 0 {
@@ -40,21 +67,9 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 		}
 	}
 	if err != nil {
-		return Exported{}, (&job{ctx, s}).invalidCluster(err, warnings, func() ([]byte, error) { return cluster.ProblemsJSON(err, warnings) })
+		return Exported{}, s.invalid(ctx, err, warnings)
 	}
-	switch {
-	case a != nil:
-	case s.in.Document != nil || s.link != nil: // only the question validates their values
-		if a, err = Ask(ctx, s, cmp.Or[Question](s.Question(), Cluster{Seeds: 1})); err != nil {
-			return Exported{}, err
-		}
-	case slices.ContainsFunc(topics, lacksCount):
-		a, _ = Ask(ctx, s, Size{For: sizing.Disk, Seeds: 1, FirstScreen: true}) // without an answer, the brokers' defaults apply
-	}
-	if format == export.KafkaConfigs {
-		format = KafkaTopics
-	}
-	p := planExport{source: s, format: format, answered: answeredSettings(a)}
+	p := planExport{resolvedPlan: r, format: format}
 	if lone := p.answered[""]; lone != nil && len(topics) == 1 { // the check of a service does not name it
 		p.answered[topics[0].Name] = lone
 	}
@@ -63,7 +78,7 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 	}
 	p.addMetadata()
 	for _, t := range topics {
-		if !strings.HasPrefix(t.Name, "__") || t.Runs && t.Name != calc.MetadataTopicName { // Kafka creates its own topics
+		if !cluster.IsCreatedByKafka(t.Name) || t.Runs && t.Name != calc.MetadataTopicName {
 			p.add(t)
 		}
 	}
@@ -73,10 +88,27 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 	return p.Exported, nil
 }
 
+// collidingNames returns a problem for each new topic that Kafka would refuse beside another.
+//
+// Kafka: Topic.hasCollision.
+func collidingNames(topics []scenario.StatedTopic) error {
+	var problems []error
+	seen := map[string]scenario.StatedTopic{}
+	for _, t := range topics {
+		key := strings.ReplaceAll(t.Name, ".", "_")
+		if other, taken := seen[key]; taken && (!t.Runs || !other.Runs) {
+			problems = append(problems, scenario.InputError("topic.name",
+				"the topic names %s and %s collide, because Kafka treats a dot as an underscore; rename one", other.Name, t.Name))
+		}
+		seen[key] = t
+	}
+	return errors.Join(problems...)
+}
+
 var countKeys = []string{"partitions", "replication.factor"}
 
-func lacksCount(t scenario.StatedTopic) bool {
-	return !t.Runs && len(t.Settings.Only(countKeys...)) < len(countKeys)
+func countSettings(partitions, replicas string) link.Pairs {
+	return link.Pairs{{Key: "partitions", Value: partitions}, {Key: "replication.factor", Value: replicas}}
 }
 
 // answeredSettings returns the counts and the solved retention of each topic of an answer, which may be nil.
@@ -85,9 +117,7 @@ func answeredSettings(a *Answer) map[string]link.Pairs {
 	if a == nil {
 		return all
 	}
-	count := func(topic, partitions, replicas string) {
-		all[topic] = link.Pairs{{Key: "partitions", Value: partitions}, {Key: "replication.factor", Value: replicas}}
-	}
+	count := func(topic, partitions, replicas string) { all[topic] = countSettings(partitions, replicas) }
 	switch r := a.Detail.(type) {
 	case *sizing.Result:
 		for _, t := range r.Topics {
@@ -133,9 +163,8 @@ func solvedConfigs(a *Answer) (settings []calc.Pair) {
 // planExport is the export of a plan in progress.
 type planExport struct {
 	Exported
-	source   *Scenario
-	format   export.Format
-	answered map[string]link.Pairs
+	*resolvedPlan
+	format export.Format
 
 	// Names of topics, for the warnings.
 	losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
@@ -218,6 +247,17 @@ func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
 	if t.Runs { // a count that only the sizes suggest is no change
 		own = slices.DeleteFunc(own, func(s calc.Pair) bool { return slices.Contains(countKeys, s.Key) && t.Today.Overrides.Get(s.Key) == "" })
 	}
+	var ofBrokers []string
+	for _, s := range t.Shared {
+		row, synonym, _ := calc.SettingOf(s.Key)
+		isTyped := slices.Contains(p.source.in.Settings, s) && s.Key != effect.MetadataRetention
+		if t.Runs && isTyped && !row.Own && (row.Broker || synonym != nil) {
+			ofBrokers = append(ofBrokers, s.Key+"="+s.Value)
+		}
+	}
+	if ofBrokers != nil {
+		p.leaveToBrokers(ofBrokers)
+	}
 	today := slices.Concat(t.Shared.Only("kafka.version"), t.Today.Brokers, t.Today.Overrides)
 	change := &TopicChange{
 		Name: t.Name, Typed: slices.Concat(t.Today.Overrides, own), today: t.Today,
@@ -230,7 +270,7 @@ func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
 		}
 		p.altered = append(p.altered, settings...)
 		p.alter(change)
-	case settings != nil && !strings.HasPrefix(t.Name, "__"):
+	case settings != nil && !cluster.IsCreatedByKafka(t.Name):
 		p.unread = append(p.unread, t.Name)
 	}
 }
@@ -265,11 +305,14 @@ func (p *planExport) create(t *TopicChange) {
 	}
 	name, _ := t.After.Given("topic.name")
 	name = cmp.Or(name, t.Name)
-	p.Text += advice.ExportCreate(name, count("partitions"), count("replication.factor"), configs)
+	if p.guide != nil && p.guide.Created[t.Name] != nil {
+		p.Text += advice.ExportCreateOn(name, p.guide.Created[t.Name], configs)
+	} else {
+		p.Text += advice.ExportCreate(name, count("partitions"), count("replication.factor"), configs)
+	}
 	p.warn(advice.CreateKeepsExisting)
 	if pairs := elsewhere[export.BrokerScope]; pairs != nil {
-		p.warn(fmt.Sprintf("Set %s on the brokers. Broker settings are not included.", textfmt.And(pairs)))
-		p.Incomplete = true
+		p.leaveToBrokers(pairs)
 	}
 	if pairs := elsewhere[export.ProducerScope]; pairs != nil {
 		p.warn(fmt.Sprintf("Set %s in the producers. Producer settings are not included.", textfmt.And(pairs)))
@@ -278,6 +321,12 @@ func (p *planExport) create(t *TopicChange) {
 		p.warn("Scheduled changes (steps) are not included. Export each of them as a change of its own.")
 		p.Incomplete = true
 	}
+}
+
+// leaveToBrokers names broker settings, as key=value, that the plan was sized with.
+func (p *planExport) leaveToBrokers(pairs []string) {
+	p.warn(fmt.Sprintf("Set %s on the brokers. Broker settings are not included.", textfmt.And(pairs)))
+	p.Incomplete = true
 }
 
 // review adds the warnings that name several topics.

@@ -66,6 +66,8 @@ type File struct {
 	NeedsParser bool             `json:"needs_parser,omitempty"` // the file, or a part, was not read because [Options.Parser] is nil
 	// Segments reports whether the file describes individual segments, as ls -l and a broker's log do.
 	Segments bool `json:"segments,omitempty"`
+	// Extract is nil without [Options.Extracts]. It is a file that reads as this one does, and has nothing that the reader skipped.
+	Extract []byte `json:"extract,omitempty"`
 	// Document is the file's own content before merging. It does not survive JSON.
 	Document *Document `json:"-"`
 }
@@ -132,6 +134,10 @@ type Topic struct {
 	Settings    []Setting `json:"settings,omitempty"`    // sorted by key
 	// Replicas lists the brokers of each partition, preferred leader first.
 	Replicas map[int32][]int32 `json:"replicas,omitempty"`
+	// OutOfSync lists those of Replicas that are known not to be in sync. Without a leader, none is in sync.
+	OutOfSync map[int32][]int32 `json:"out_of_sync,omitempty"`
+	// Reassigning has the partitions that are being reassigned to other brokers.
+	Reassigning map[int32]bool `json:"reassigning,omitempty"`
 	// Live reports whether the topic was printed by Kafka's tools, and not declared in a manifest.
 	Live bool `json:"live,omitempty"`
 	// Unknown lists the settings that matter for this topic and that no file shows.

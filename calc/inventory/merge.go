@@ -264,6 +264,7 @@ func (m *merger) addTopic(read *kafkaconf.Topic, d *Document, at Place) {
 	}
 	next := Topic{
 		ID: read.ID, Replicas: read.Replicas, Settings: settingsOf(read.Config, at.File, d.Levels),
+		OutOfSync: read.OutOfSync, Reassigning: read.Reassigning,
 		Live: d.Format == kafkaconf.FormatTopics || d.Format == kafkaconf.FormatDescribe,
 	}
 	next.addWorkload(read.Name, d, at)
@@ -345,7 +346,20 @@ func (m *merger) update(t, next *Topic) {
 			}
 		}
 		t.Replicas = replicas
+		t.OutOfSync = updated(t.OutOfSync, next.OutOfSync, next.Replicas)
+		t.Reassigning = updated(t.Reassigning, next.Reassigning, next.Replicas)
 	}
+}
+
+// updated returns the next states of some listed partitions, and the old states of the others.
+func updated[State any](old, next map[int32]State, listed map[int32][]int32) map[int32]State {
+	if len(old) == 0 {
+		return next
+	}
+	all := maps.Clone(old)
+	maps.DeleteFunc(all, func(partition int32, _ State) bool { return listed[partition] != nil })
+	maps.Copy(all, next)
+	return all
 }
 
 func settingsOf(values map[string]kafkaconf.Value, file string, levels map[int64]Level) []Setting {

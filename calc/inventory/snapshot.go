@@ -174,6 +174,7 @@ func (r *snapshotReader) readTopics() {
 					into.Replicas, into.Replication = map[int32][]int32{}, new(int64)
 				}
 				into.Replicas[p.ID], *into.Replication = target, max(*into.Replication, int64(len(target)))
+				readState(into, &p)
 			}
 			for _, l := range p.Logs {
 				read.Sizes = append(read.Sizes, kafkaconf.Size{
@@ -185,6 +186,25 @@ func (r *snapshotReader) readTopics() {
 		if rate := r.Estimates[i].Throughput; rate.Known() {
 			r.Rates = append(r.Rates, Rate{Topic: t.Name, BytesPerSecond: max(rate.Mean.PerSecond(), min(int64(rate.Mean), 1))})
 		}
+	}
+}
+
+// readState notes the replicas of a partition that are out of sync, and whether it is being reassigned.
+func readState(t *kafkaconf.Topic, p *snapshot.Partition) {
+	leaderless := p.Leader != nil && *p.Leader < 0
+	for _, id := range t.Replicas[p.ID] {
+		if leaderless || p.ISR != nil && !slices.Contains(p.ISR, id) || slices.Contains(p.Offline, id) {
+			if t.OutOfSync == nil {
+				t.OutOfSync = map[int32][]int32{}
+			}
+			t.OutOfSync[p.ID] = append(t.OutOfSync[p.ID], id)
+		}
+	}
+	if len(p.Adding)+len(p.Removing) > 0 {
+		if t.Reassigning == nil {
+			t.Reassigning = map[int32]bool{}
+		}
+		t.Reassigning[p.ID] = true
 	}
 }
 

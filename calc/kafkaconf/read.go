@@ -93,6 +93,10 @@ type Topic struct {
 	ID string `json:"-"`
 	// Replicas is the brokers of each partition, the preferred leader first; nil: the file does not say.
 	Replicas map[int32][]int32 `json:"replicas,omitempty"`
+	// OutOfSync lists those of Replicas that are known not to be in sync. Without a leader, none is in sync.
+	OutOfSync map[int32][]int32 `json:"-"`
+	// Reassigning has the partitions that are being reassigned to other brokers.
+	Reassigning map[int32]bool `json:"-"`
 	// Line is the first line about the topic, which also has Partitions and Replication; 0 if unknown.
 	Line int64 `json:"-"`
 

@@ -154,4 +154,30 @@ func (d *describeReader) partitionLine(t *Topic, fields map[string]string, numbe
 		t.Replicas = map[int32][]int32{}
 	}
 	t.Replicas[int32(partition)] = ids
+	t.readState(int32(partition), fields)
+}
+
+// readState notes the replicas of a partition that are out of sync, and whether it is being reassigned.
+//
+//text:no
+func (t *Topic) readState(partition int32, fields map[string]string) {
+	delete(t.OutOfSync, partition)
+	delete(t.Reassigning, partition)
+	isr, listed := fields["Isr"]
+	inSync := slices.Collect(textfmt.SplitList(isr))
+	leaderless := fields["Leader"] == "none" || fields["Leader"] == "-1"
+	for _, id := range t.Replicas[partition] {
+		if leaderless || listed && !slices.Contains(inSync, strconv.Itoa(int(id))) {
+			if t.OutOfSync == nil {
+				t.OutOfSync = map[int32][]int32{}
+			}
+			t.OutOfSync[partition] = append(t.OutOfSync[partition], id)
+		}
+	}
+	if fields["Adding Replicas"]+fields["Removing Replicas"] != "" {
+		if t.Reassigning == nil {
+			t.Reassigning = map[int32]bool{}
+		}
+		t.Reassigning[partition] = true
+	}
 }

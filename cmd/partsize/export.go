@@ -30,6 +30,10 @@ because brokers read their property for it only when they create the topic.
 If the files have the topic's KafkaTopic or Terraform resource, --format strimzi
 or terraform prints that resource with the change, and keeps the rest of it.
 
+With placement=balanced, kafka-topics assigns the brokers of new topics, and
+reassignment has the moves between brokers and disks. Both need the real broker
+IDs, racks and paths, such as those in a snapshot from "partsize scan --save".
+
 Examples:
   partsize export retention.ms=3d segment.bytes=256MiB --topic orders
   partsize export topics.yaml --topic orders retention.ms=3d --format strimzi
@@ -37,6 +41,7 @@ Examples:
   partsize export topic.produce=5MB/s --with retention.ms=3d --format md
   partsize export __remote_log_metadata:retention.ms=32d
   partsize export topics.txt log-dirs.txt --format reassignment > moves.json
+  partsize export snapshot.json placement=balanced --format reassignment
 
 Formats:
   kafka-configs     A kafka-configs.sh --alter command (the default; also text)

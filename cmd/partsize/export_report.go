@@ -11,7 +11,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
-	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -102,21 +101,22 @@ func (t *terminal) exportCluster(source *inputFlags, args []string, hasChanges b
 	}
 	in := t.input(source, args)
 	s := answer.Load(in)
+	if format == "reassignment" {
+		o, err := answer.ExportReassignment(context.Background(), s)
+		t.endProgress()
+		if err != nil {
+			return t.refuse(err, "text")
+		}
+		return t.writeExport(o)
+	}
 	a, err := t.ask(s, answer.Cluster{}, "text")
 	if err != nil {
 		return err
 	}
-	if format == "cluster-md" {
-		r := a.Report()
-		for _, f := range in.Files {
-			r.Inputs = append(r.Inputs, calc.Pair{Key: "file", Value: f.Name})
-		}
-		r.Inputs = append(r.Inputs, in.Settings...)
-		return t.writeExport(export.Output{Text: r.Markdown()})
+	r := a.Report()
+	for _, f := range in.Files {
+		r.Inputs = append(r.Inputs, calc.Pair{Key: "file", Value: f.Name})
 	}
-	o := export.Reassignment(a.Detail.(*fleet.Result), s.Inventory())
-	if o.Text == "" {
-		o.Warnings = []string{"No moves are suggested. Moves are only between the log directories of one broker."}
-	}
-	return t.writeExport(o)
+	r.Inputs = append(r.Inputs, in.Settings...)
+	return t.writeExport(export.Output{Text: r.Markdown()})
 }

@@ -104,9 +104,25 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 			s.restateCount(&t, "partitions", read[t.Name].Partitions)
 			s.restateCount(&t, "replication.factor", read[t.Name].Replication)
 		}
-		topics = append(topics, StatedTopic{FurtherTopic: t, Shared: shared, Today: s.Today(t.Name), Runs: runs[t.Name]})
+		today := s.Today(t.Name)
+		_, typed := link.SplitSettings(t.Settings) // the merge gives each topic the user's broker settings
+		typed = without(typed, func(p calc.Pair) bool { return slices.Contains(today.Brokers, p) })
+		topics = append(topics, StatedTopic{FurtherTopic: t, Shared: slices.Concat(shared, typed), Today: today, Runs: runs[t.Name]})
 	}
 	return topics, c.Warnings, nil
+}
+
+// OnCluster returns a plan with the files of the cluster that it is to run on. They then say which of its topics exist.
+func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
+	return s.Edited(func(in *Input) {
+		in.Files, in.Inventory, in.link = slices.Concat(in.Files, files), nil, nil
+		in.Settings = slices.Clone(in.Settings)
+		for i, p := range in.Settings {
+			if len(in.Topics) == 1 && link.IsTopicSetting(p.Key) { // a lone topic has not needed its name
+				in.Settings[i].Key = in.Topics[0] + ":" + p.Key
+			}
+		}
+	})
 }
 
 // restateCount gives a running topic the count of the files, unless a setting replaces it. A description keeps the replicas

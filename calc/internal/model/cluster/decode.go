@@ -369,7 +369,7 @@ func (d *decoder) brokers() {
 		next.Dirs = specsOf(dirs, sizes)
 		d.out.Brokers = append(d.out.Brokers, next)
 	}
-	d.out.brokerPlaces = append(d.out.brokerPlaces, brokerPlace{b.ID, int32(count), place})
+	d.out.brokerPlaces = append(d.out.brokerPlaces, brokerPlace{b.ID, int32(count), given["id"], place})
 }
 
 // sizes reads the size of every directory, or a list with one for each.

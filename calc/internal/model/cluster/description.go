@@ -47,6 +47,7 @@ type Description struct {
 	unknown         []inventory.Unknown // settings that no file shows for any topic
 	other           usage.OtherData     // of a running cluster
 	order           usage.Order         // in which the topics are created; nil: as they are listed
+	live            live                // what the files prove about the real cluster
 	pinned          bool                // the seed was specified, so it selects one placement
 	balanced        bool                // placement=balanced
 	inferred        bool                // the measured sizes have been explained
@@ -62,13 +63,16 @@ func SetUnits(d *Description, units format.Choice) { d.units = units }
 // brokerPlace is the input location of a range of broker IDs.
 type brokerPlace struct {
 	first, count int32
+	named        bool // a file has the first ID
 	Place
 }
+
+func (p brokerPlace) has(id int32) bool { return p.first <= id && id-p.first < p.count }
 
 // placeOf returns the input location of a broker.
 func (d *Description) placeOf(id int32) Place {
 	for _, p := range d.brokerPlaces {
-		if p.first <= id && id-p.first < p.count {
+		if p.has(id) {
 			return p.Place
 		}
 	}

@@ -140,7 +140,9 @@ func Merge(in Input, o Options) *Merged {
 		l.addMeasured(in.Settings)
 	}
 	l.assumePurges()
+	l.addLive(in)
 	l.defineBrokers(in.Settings)
+	l.applyLiveRacks()
 	l.editCounts()
 	if o.Complete != nil && len(l.Brokers) > 0 && !l.incomplete {
 		for _, p := range o.Complete(l.Description) {
@@ -254,6 +256,6 @@ func Locate(d *Description, file string) {
 		}
 	}
 	if d.settings = (Place{File: file, Path: "settings"}); len(d.Brokers) > 0 {
-		d.brokerPlaces = []brokerPlace{{d.Brokers[0].ID, int32(len(d.Brokers)), at("brokers", 0)}}
+		d.brokerPlaces = []brokerPlace{{d.Brokers[0].ID, int32(len(d.Brokers)), false, at("brokers", 0)}}
 	}
 }

@@ -64,6 +64,9 @@ func (r *Result) periodOfMoves() *period {
 func (r *Result) suggestMoves() {
 	last := r.periodOfMoves()
 	r.MovesAt = last.from
+	if r.layout.d.balanced && !MovesReplicas(r.layout.d) {
+		return // the planner has chosen the log directories
+	}
 	byBroker := map[int32][]int{}
 	standIn := calc.Bytes(1)
 	for i := range r.Dirs {

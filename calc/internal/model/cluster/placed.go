@@ -16,6 +16,7 @@ import (
 // BrokersOf returns the brokers of a description, and how replicas are placed on them.
 func BrokersOf(d *Description) usage.Cluster {
 	c := usage.Cluster{Version: cmp.Or(d.Version, defaultVersion()), Brokers: d.Brokers, Seed: d.Seed, Balanced: d.balanced, Internal: d.addsInternal(), Other: d.other, Order: d.order}
+	c.Today = d.live.today
 	if d.selectsPlacement() {
 		c.Seeds = 1
 	}
@@ -55,11 +56,22 @@ func (r *runner) balance() {
 	if !r.d.balanced {
 		return
 	}
-	brokers, dirs, _ := e.BalancedAssignment() // the placement has just succeeded
-	for _, t := range initial {
-		n := len(t.classes)
-		t.Assignment, t.Dirs, brokers, dirs = brokers[:n], dirs[:n], brokers[n:], dirs[n:]
+	r.unbalanced = w.Topics
+	for i, t := range balancedTopics(e) {
+		initial[i].Assignment, initial[i].Dirs = t.Assignment, t.Dirs
 	}
+}
+
+// balancedTopics returns the topics of an evaluation in the balanced placement. They must be valid.
+func balancedTopics(e *usage.Evaluation) []usage.Topic {
+	brokers, dirs, _ := e.BalancedAssignment()
+	topics := slices.Clone(e.Topics)
+	for i := range topics {
+		n := len(topics[i].Profiles)
+		topics[i].Assignment, brokers = brokers[:n], brokers[n:]
+		topics[i].Dirs, dirs = dirs[:n], dirs[n:]
+	}
+	return topics
 }
 
 // AlternativeText returns a sentence about the other value of placement, or "" if it makes little difference. alternative
@@ -125,7 +137,7 @@ func fullness(peak, size calc.Bytes, sized bool) int64 {
 // EvaluationOf returns the simulated topics of a result on its initial brokers, for the same placements.
 func EvaluationOf(r *Result) *usage.Evaluation {
 	w, c := r.layout.runner.sizes(), r.layout.runner.cluster
-	c.Seeds = cmp.Or(c.Seeds, len(r.Draws), 1)
+	copy(w.Topics, r.layout.unbalanced)
 	return usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
 }
 

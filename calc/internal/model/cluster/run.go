@@ -29,6 +29,7 @@ type runner struct {
 	cluster      usage.Cluster // before the internal topics are added
 	noBrokers    bool          // only the topics are simulated
 	alternative  string        // see [AlternativeText]
+	unbalanced   []usage.Topic // the initial topics before placement=balanced has placed them; nil without it
 	unknownRates UnknownRates
 	highest      measured.PerDay // see [runner.highestThroughput]
 	extendedTo   calc.Millis     // see [runner.laterHorizon]

@@ -12,6 +12,27 @@ import (
 	"github.com/partsize/partsize/calc/placement"
 )
 
+// ValidCounts validates a description as [Run] does, but needs no brokers. It returns the counts of each topic.
+func ValidCounts(d *Description) (map[string]Counts, error) {
+	counts := map[string]Counts{}
+	if len(d.Topics) == 0 {
+		return counts, nil
+	}
+	r := newRunner(d, nil)
+	r.noBrokers = len(d.Brokers) == 0
+	err := r.check()
+	for _, t := range r.topics {
+		counts[t.Name] = Counts{t.Partitions, t.mostReplicas()}
+	}
+	return counts, err
+}
+
+// IsCreatedByKafka reports whether the brokers create a topic themselves. Users' topics may start with two underscores too.
+func IsCreatedByKafka(topic string) bool {
+	_, internal := internalConfigs[topic]
+	return internal || topic == "__cluster_metadata"
+}
+
 // check fills in defaults and finds all mistakes in the description, without simulating.
 func (r *runner) check() error {
 	r.complete()

@@ -2,81 +2,18 @@ package usage
 
 import (
 	"cmp"
-	"container/heap"
+	"math"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/balance"
+	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/units"
 )
 
-// balance returns the result of a reassignment that levels the bytes. The largest partitions are placed first, each replica
-// in the emptiest log directory that it may use: on a broker without the partition, in a rack with the fewest of its
-// replicas. The internal topics stay where they are in kafka.
-func (e *Evaluation) balance(kafka *layout) *layout {
-	racks := e.Racks()
-	queues := make([]dirQueue, len(racks))
-	for k, brokers := range racks {
-		for _, b := range brokers {
-			from, to := e.dirsOfBroker(int(b))
-			for dir := from; dir < to; dir++ {
-				if !slices.Contains(e.Brokers[b].Cordoned, e.Dirs[dir].Path) {
-					queues[k] = append(queues[k], dirLoad{dir: dir, rank: dir - from, bytes: e.Dirs[dir].Other, fill: e.fill(dir, e.Dirs[dir].Other)})
-				}
-			}
-		}
-		heap.Init(&queues[k])
-	}
-	order := make([]int32, e.partitions)
-	for i := range order {
-		order[i] = int32(i)
-	}
-	slices.SortStableFunc(order, func(a, b int32) int { return cmp.Compare(e.peakOf(b), e.peakOf(a)) })
+// This file asks package balance for the placement behind placement=balanced.
 
-	dirsOf, inRack := slices.Clone(kafka.dirsOf), make([]int, len(racks))
-	type taken struct {
-		rack int
-		dirLoad
-	}
-	var aside []taken // the chosen directories, and others of the same brokers
-	for _, partition := range order {
-		var dirs []int32
-		holds := func(dir int) bool {
-			return slices.ContainsFunc(dirs, func(d int32) bool { return e.Dirs[d].Broker == e.Dirs[dir].Broker })
-		}
-		for range kafka.dirsOf[partition] {
-			best := -1
-			for k := range queues {
-				for len(queues[k]) > 0 && holds(queues[k][0].dir) {
-					aside = append(aside, taken{k, heap.Pop(&queues[k]).(dirLoad)})
-				}
-				if len(queues[k]) > 0 && (best < 0 || cmp.Or(inRack[k]-inRack[best], queues[k][0].compare(queues[best][0])) < 0) {
-					best = k
-				}
-			}
-			d := heap.Pop(&queues[best]).(dirLoad)
-			d.bytes, d.replicas = d.bytes+e.peakOf(partition), d.replicas+1
-			d.fill = e.fill(d.dir, d.bytes)
-			dirs, aside = append(dirs, int32(d.dir)), append(aside, taken{best, d})
-			inRack[best]++
-		}
-		for _, t := range aside {
-			heap.Push(&queues[t.rack], t.dirLoad)
-			inRack[t.rack] = 0
-		}
-		dirsOf[partition], aside = dirs, aside[:0]
-	}
-	return e.newLayout(kafka.seed, dirsOf)
-}
-
-// fill returns some bytes relative to the size of a log directory.
-func (e *Evaluation) fill(dir int, bytes units.Bytes) units.Bytes {
-	if e.Dirs[dir].Size == 0 && e.disk > 0 {
-		return bytes
-	}
-	return e.scale(dir, bytes, e.disk)
-}
-
-// BalancedAssignment returns the broker IDs and log directories of each partition after the reassignment that levels the
-// bytes.
+// BalancedAssignment returns the broker IDs and log directories of each partition in the balanced placement.
 func (e *Evaluation) BalancedAssignment() (brokers [][]int32, dirs [][]string, err error) {
 	kafka, err := e.Placement.layout(0)
 	if err != nil {
@@ -86,27 +23,142 @@ func (e *Evaluation) BalancedAssignment() (brokers [][]int32, dirs [][]string, e
 	return brokers, dirs, nil
 }
 
-// dirLoad is a log directory while replicas are being assigned.
-type dirLoad struct {
-	dir, rank   int // rank is the position on its broker; it spreads equal loads over the brokers first
-	replicas    int
-	bytes, fill units.Bytes // fill is relative to the directory's size
+// balance returns the balanced placement. Assigned replicas start where they are in kafka. The internal topics whose size is
+// unknown stay there.
+func (e *Evaluation) balance(kafka *layout) *layout {
+	isAssigned := func(t Topic) bool { return t.Assignment != nil }
+	b := balancing{Evaluation: e, kafka: kafka}
+	if slices.ContainsFunc(e.Topics, isAssigned) {
+		b.today = *cmp.Or(e.Today, &Today{})
+		b.safeIntervals = e.intervalsBeforeFull(kafka)
+	}
+	if e.overflows {
+		b.shift = 24
+	}
+	c, order := b.disks(), b.canonicalOrder()
+	c.Topics = b.partitionsIn(order)
+	dirsOf := slices.Clone(kafka.dirsOf)
+	for i, planned := range balance.Plan(c) {
+		copy(dirsOf[e.firstPartition[order[i]]:], planned)
+	}
+	l := e.newLayout(kafka.seed, dirsOf)
+	isOptional := !slices.ContainsFunc(e.Topics, func(t Topic) bool { return !isAssigned(t) })
+	for i, broker := range c.Brokers {
+		if broker.Down { // it cannot replace another lost broker either
+			l.repairs.once.Do(func() { l.repairs.prepare(e.Placement, l) })
+			l.repairs.planner.Exclude(int32(i))
+			isOptional = false
+		}
+	}
+	if isOptional && e.scaledPeak(l) > e.scaledPeak(kafka) { // the planner adds up peaks, which need not coincide
+		return kafka
+	}
+	return l
 }
 
-func (d dirLoad) compare(o dirLoad) int {
-	return cmp.Or(cmp.Compare(d.fill, o.fill), d.replicas-o.replicas, d.rank-o.rank, d.dir-o.dir)
+// balancing prepares the input of the planner.
+type balancing struct {
+	*Evaluation
+	kafka         *layout
+	today         Today
+	safeIntervals int // in which no log directory may fill up
+	shift         int // bits by which sizes are reduced, so that their sum fits
 }
 
-// dirQueue is a heap with the emptiest log directory first.
-type dirQueue []dirLoad
+// disks returns the cluster without its topics.
+func (b *balancing) disks() balance.Cluster {
+	c := balance.Cluster{Brokers: make([]balance.Broker, len(b.Brokers)), WithinBrokers: b.today.WithinBrokers}
+	for rack, members := range b.Racks() {
+		for _, i := range members {
+			c.Brokers[i] = balance.Broker{Rack: rack, Down: b.Brokers[i].Fenced || slices.Contains(b.today.Down, b.Brokers[i].ID)}
+		}
+	}
+	for _, dir := range b.Dirs {
+		broker := &b.Brokers[dir.Broker]
+		other := intmath.Add(dir.Other, b.today.Uncounted[DirID{broker.ID, dir.Path}])
+		size := cmp.Or(dir.Size, cmp.Or(b.disk, units.TiB)/units.Bytes(len(broker.Dirs)), 1)
+		d := balance.Disk{
+			Broker: dir.Broker, Weight: int64(size), Other: min(other>>b.shift, maxSum/MaxDirs), Room: math.MaxInt64,
+			Closed: slices.Contains(broker.Cordoned, dir.Path) || slices.Contains(b.today.Closed, broker.ID),
+		}
+		if dir.Size > 0 && b.safeIntervals > 0 {
+			d.Room = max(dir.Size-1-other, 0) >> b.shift
+		}
+		c.Disks = append(c.Disks, d)
+	}
+	return c
+}
 
-func (q dirQueue) Len() int           { return len(q) }
-func (q dirQueue) Less(i, j int) bool { return q[i].compare(q[j]) < 0 }
-func (q dirQueue) Swap(i, j int)      { q[i], q[j] = q[j], q[i] }
-func (q *dirQueue) Push(d any)        { *q = append(*q, d.(dirLoad)) }
+// canonicalOrder returns the indexes of the topics in an order that does not depend on that of the input.
+func (b *balancing) canonicalOrder() []int {
+	order, sizes := make([]int, len(b.Topics)), make([]units.Bytes, len(b.Topics))
+	for i, t := range b.Topics {
+		order[i] = i
+		for _, profile := range t.Profiles {
+			sizes[i] = intmath.Add(sizes[i], b.Profiles[profile].Peak)
+		}
+	}
+	slices.SortStableFunc(order, func(i, k int) int {
+		x, y := &b.Topics[i], &b.Topics[k]
+		return cmp.Or(cmp.Compare(sizes[k], sizes[i]), y.Replication-x.Replication, len(y.Profiles)-len(x.Profiles),
+			slices.CompareFunc(x.Assignment, y.Assignment, slices.Compare), cmp.Compare(x.Name, y.Name))
+	})
+	return order
+}
 
-func (q *dirQueue) Pop() any {
-	last := (*q)[len(*q)-1]
-	*q = (*q)[:len(*q)-1]
-	return last
+// partitionsIn returns the partitions of the topics with some indexes.
+func (b *balancing) partitionsIn(order []int) (topics [][]balance.Partition) {
+	staying := map[placement.Partition]bool{}
+	for _, p := range b.today.Staying {
+		staying[p] = true
+	}
+	early := make([]units.Bytes, len(b.Profiles))
+	for i, p := range b.Profiles {
+		early[i] = p.Peak
+		if 0 < b.safeIntervals && b.safeIntervals < len(p.High) {
+			early[i] = slices.Max(p.High[:b.safeIntervals])
+		}
+	}
+	for _, i := range order {
+		t := &b.Topics[i]
+		partitions, unplaced := make([]balance.Partition, len(t.Profiles)), slices.Repeat([]int32{balance.New}, t.Replication)
+		for n, profile := range t.Profiles {
+			p := balance.Partition{
+				Disks: unplaced, Peak: b.Profiles[profile].Peak >> b.shift, Early: early[profile] >> b.shift,
+				Rate: max(1, t.Rate/units.ByteRate(len(t.Profiles))),
+			}
+			if t.Assignment != nil {
+				p.Disks = b.kafka.dirsOf[b.firstPartition[i]+n]
+				p.Stays = staying[placement.Partition{Topic: t.Name, Number: int32(n)}]
+			}
+			partitions[n] = p
+		}
+		topics = append(topics, partitions)
+	}
+	return topics
+}
+
+// intervalsBeforeFull returns the number of intervals before the first log directory of a layout is full, and at least 1.
+func (e *Evaluation) intervalsBeforeFull(l *layout) int {
+	first := e.Len()
+	for i, dir := range e.Dirs {
+		fills := func(b units.Bytes) bool { return dir.Size > 0 && b >= dir.Size-dir.Other }
+		if first > 1 && fills(e.bound(l.partitionsOf[i])) {
+			if at := slices.IndexFunc(e.Sum(nil, l.partitionsOf[i]), fills); at >= 0 {
+				first = min(first, at)
+			}
+		}
+	}
+	return max(first, 1)
+}
+
+// scaledPeak returns [Fullest.Scaled] of the fullest log directory of a layout.
+func (e *Evaluation) scaledPeak(l *layout) (most units.Bytes) {
+	for i, dir := range e.Dirs {
+		scaled := func(b units.Bytes) units.Bytes { return e.scale(i, intmath.Add(b, dir.Other), e.disk) }
+		if scaled(e.bound(l.partitionsOf[i])) > most {
+			most = max(most, scaled(slices.Max(e.Sum(nil, l.partitionsOf[i]))))
+		}
+	}
+	return most
 }

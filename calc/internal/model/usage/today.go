@@ -8,4 +8,6 @@ type Today struct {
 	Closed    []int32               // IDs of running brokers that cannot receive replicas
 	Staying   []placement.Partition // partitions that must not move
 	Uncounted OtherData             // logs that no assignment includes, such as the copies of a move in progress
+	// WithinBrokers allows only moves between the log directories of a broker.
+	WithinBrokers bool
 }

@@ -182,7 +182,12 @@ func ExportCreate(topic, partitions, replicas string, configs []calc.Pair) strin
 	if replicas != "" {
 		counts += " --replication-factor " + replicas
 	}
-	lines := []string{"kafka-topics.sh" + exportedServer + " --create --if-not-exists", counts}
+	return create(counts, configs)
+}
+
+//text:no
+func create(flags string, configs []calc.Pair) string {
+	lines := []string{"kafka-topics.sh" + exportedServer + " --create --if-not-exists", flags}
 	for _, c := range configs {
 		lines = append(lines, "--config "+quote.Shell(c.Key+"="+c.Value))
 	}

@@ -1,0 +1,129 @@
+package answer
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/rollout"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/sizing"
+)
+
+// resolvedPlan is a valid scenario with everything that its answer has decided. Every export of several topics starts from it.
+type resolvedPlan struct {
+	source   *Scenario
+	answer   *Answer               // nil if the scenario asks nothing
+	answered map[string]link.Pairs // the counts and the solved retention of each topic
+
+	// These are set with placement=balanced.
+	simulated *Answer
+	guide     *rollout.Guide
+	shortfall string // says that the real cluster is smaller than planned, or ""
+}
+
+// resolvePlan resolves a scenario with its answer, which may be nil, and with further files of the real cluster.
+func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.Source) (r *resolvedPlan, err error) {
+	if q := s.Question(); a == nil && q != nil {
+		if a, err = Ask(ctx, s, q); err != nil {
+			return nil, err
+		}
+	}
+	r = &resolvedPlan{source: s, answer: a, answered: answeredSettings(a)}
+	if a == nil {
+		if err := r.addCounts(ctx); err != nil {
+			return nil, err
+		}
+	}
+	if len(scan) > 0 {
+		r.source, a = &Scenario{in: s.in.OnCluster(filesOf(scan)), progress: s.progress}, nil
+	}
+	if s.isBalanced() {
+		err = r.place(ctx, a)
+	}
+	return r, err
+}
+
+// addCounts validates the scenario as every question does, and notes the counts of its topics.
+func (r *resolvedPlan) addCounts(ctx context.Context) error {
+	c, err := r.source.forSelected().in.Cluster()
+	var counts map[string]cluster.Counts
+	if err == nil {
+		counts, err = cluster.ValidCounts(c.Description)
+	}
+	if err != nil {
+		return r.source.invalid(ctx, err, c.Warnings)
+	}
+	for name, count := range counts {
+		r.answered[name] = countSettings(strconv.Itoa(count.Partitions), strconv.Itoa(count.Replication))
+	}
+	return nil
+}
+
+func (s *Scenario) invalid(ctx context.Context, err error, warnings []string) error {
+	return (&job{ctx, s}).invalidCluster(err, warnings, func() ([]byte, error) { return cluster.ProblemsJSON(err, warnings) })
+}
+
+// solved returns the scenario with the values that its answer has chosen.
+func (r *resolvedPlan) solved() *Scenario {
+	s := r.source.forSelected()
+	if r.answer == nil {
+		return s
+	}
+	settings := solvedConfigs(r.answer)
+	if solution, ok := r.answer.Detail.(*sizing.Result); ok && solution.Fits {
+		if solution.SolvedFor == sizing.Brokers && solution.Brokers != nil {
+			settings = append(settings, calc.Pair{Key: "brokers", Value: strconv.Itoa(*solution.Brokers)})
+		} else if solution.SolvedFor == sizing.Disk && solution.DiskBytes != nil && !s.in.KeepsReplicas() {
+			settings = append(settings, calc.Pair{Key: "disk", Value: solution.DiskBytes.ShortText()})
+		}
+	}
+	if d := s.in.Document; d != nil { // an omitted count would otherwise follow the real brokers
+		for _, row := range d.Topics {
+			if count := r.answered[row.Label()].Get("partitions"); count != "" && len(row.Today) == 0 {
+				settings = append(settings, calc.Pair{Key: row.Label() + ":partitions", Value: count})
+			}
+		}
+	}
+	return s.With(nil, settings...)
+}
+
+// forSelected returns the scenario in which topic settings without a name apply only to the selected topic, in any question.
+func (s *Scenario) forSelected() *Scenario {
+	if s.in.Selected == "" || s.link != nil || len(s.in.Inventory.Topics) == 1 {
+		return s
+	}
+	return s.edited(func(in *scenario.Input) {
+		in.Settings = slices.Clone(in.Settings)
+		for i, p := range in.Settings {
+			if link.IsTopicSetting(p.Key) {
+				in.Settings[i].Key = in.Selected + ":" + p.Key
+			}
+		}
+	})
+}
+
+// fullDisk returns a warning if a disk of the scenario fills up.
+func (s *Scenario) fullDisk(ctx context.Context) []string {
+	if c, err := s.in.Cluster(); err != nil || cluster.BrokersOf(c.Description).Disk() == 0 {
+		return nil
+	}
+	a, err := Ask(ctx, s, Cluster{AnswerOnly: true})
+	if err != nil {
+		return nil // a change of one topic does not need a valid cluster
+	}
+	first := calc.Never
+	for _, dir := range a.Detail.(*fleet.Result).Dirs {
+		first = min(first, dir.Crosses[len(dir.Crosses)-1])
+	}
+	if first == calc.Never {
+		return nil
+	}
+	return []string{fmt.Sprintf("After this change, a disk is full %s.", rollout.When(first))}
+}

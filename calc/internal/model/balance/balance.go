@@ -1,0 +1,79 @@
+// Package balance plans where replicas go so that the disks are equally full at their future peaks. One algorithm serves new
+// topics, added brokers or disks, and lost brokers:
+//
+//  1. Each new or lost replica goes to the emptiest disk that may have it, the largest first.
+//  2. Fuller disks pass replicas to emptier ones. After a loss, no other existing replica moves.
+//  3. The partitions whose brokers change get their preferred leaders.
+//
+// A disk only gives existing replicas, or only receives them. In any order of the copies, it thus holds no more than before or
+// than afterwards. No move lowers the number of racks that a partition is in.
+package balance
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Cluster is the input of a plan. The sum of all its sizes must fit in 61 bits.
+type Cluster struct {
+	Brokers []Broker
+	Disks   []Disk
+	Topics  [][]Partition // their order decides between equal choices
+	// WithinBrokers keeps existing replicas on their brokers.
+	WithinBrokers bool
+}
+
+// Broker is a broker with at least one disk.
+type Broker struct {
+	Rack int  // from 0, and below the number of brokers
+	Down bool // its replicas are lost
+}
+
+// Disk is a log directory.
+type Disk struct {
+	Broker int         // index in Cluster.Brokers
+	Weight int64       // in proportion to its size; above 0
+	Other  units.Bytes // data that cannot move
+	Room   units.Bytes // the limit for the sum of [Partition.Early]
+	Closed bool        // it receives nothing
+}
+
+// New stands for the disk of a replica that does not exist yet.
+const New = -1
+
+// Partition has no more replicas than there are brokers.
+type Partition struct {
+	Disks []int32     // index in Cluster.Disks or [New] for each replica, the preferred leader first
+	Peak  units.Bytes // of one replica
+	Early units.Bytes // its peak in the time during which no disk may fill up
+	Rate  units.ByteRate
+	Stays bool // its replicas exist, and must not move
+}
+
+// Plan returns the disks of each partition of each topic, the preferred leader first.
+//
+// A partition stays as it is if it has no replica left to copy, or if too few brokers can replace its lost ones. A new or lost
+// replica exceeds [Disk.Room] only if every disk that keeps its spread over the racks lacks room.
+func Plan(c Cluster) [][][]int32 {
+	p := newPlanner(c)
+	p.place()
+	p.level()
+	p.lead()
+	planned, disks := make([][][]int32, len(p.topics)), make([]int32, 0, len(p.replicas))
+	for i, t := range p.topics {
+		planned[i] = make([][]int32, len(t.partitions))
+		for n := range t.partitions {
+			partition, start := &t.partitions[n], len(disks)
+			for _, r := range partition.replicas {
+				disks = append(disks, r.disk.index)
+			}
+			own := slices.Clip(disks[start:])
+			for k := partition.leader; k > 0; k-- {
+				own[k-1], own[k] = own[k], own[k-1]
+			}
+			planned[i][n] = own
+		}
+	}
+	return planned
+}

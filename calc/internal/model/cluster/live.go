@@ -1,0 +1,221 @@
+package cluster
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// live is what the files prove about a real cluster. Settings and assumptions never change it, so an export can rely on it.
+type live struct {
+	today     *usage.Today // nil unless the files list log directories
+	brokers   map[int32][]placement.DirSpec
+	racks     map[int32]string // "" for a broker that is known to have none
+	oneRack   bool             // the user has set racks=1
+	topics    map[string]*inventory.Topic
+	sizes     []inventory.Size
+	obstacles map[placement.Partition]Obstacle
+}
+
+// Obstacle is the reason why a partition is not moved.
+type Obstacle int
+
+// The obstacles.
+const (
+	Unlisted    Obstacle = iota // the files do not prove its whole replica list, or its size
+	Offline                     // no running replica is in sync
+	Reassigning                 // it is being moved, between brokers or log directories
+	NoBroker                    // no broker is left for a lost replica
+	NoRoom                      // its copy would fill a disk
+	Lagging                     // a replica on a running broker is out of sync
+)
+
+// addLive notes the real cluster, before settings change the brokers. It adds the brokers that are down.
+func (l *loader) addLive(in Input) {
+	racks, _ := parseCount(valueOf(in.Settings, "racks")) // defineBrokers reports an invalid count
+	l.live = live{
+		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
+		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, obstacles: map[placement.Partition]Obstacle{},
+	}
+	for i := range l.Inventory.Topics {
+		if t := &l.Inventory.Topics[i]; t.Live {
+			l.live.topics[t.Name] = t
+		}
+	}
+	l.addLiveBrokers()
+	if len(l.Inventory.LogDirs) > 0 && !l.incomplete {
+		l.live.today = &usage.Today{Uncounted: usage.OtherData{}}
+		l.addAbsentBrokers()
+		l.addObstacles()
+	}
+	l.applyLiveRacks()
+}
+
+func (l *loader) hasFormat(formats ...kafkaconf.Format) bool {
+	return slices.ContainsFunc(l.Inventory.Files, func(f inventory.File) bool { return slices.Contains(formats, f.Format) })
+}
+
+// addLiveBrokers notes the IDs, paths and racks. What Kafka has printed outranks a description.
+func (l *loader) addLiveBrokers() {
+	brokers := l.live.brokers
+	hasIDs := !l.hasFormat(kafkaconf.FormatListing) || l.hasFormat(snapshot.Format, kafkaconf.FormatLogDirs) // ls shows none
+	for _, dir := range l.Inventory.LogDirs {
+		if hasIDs && dir.Broker >= 0 && dir.Error == "" {
+			brokers[dir.Broker] = append(brokers[dir.Broker], placement.DirSpec{Path: dir.Path, Size: dir.Total})
+		}
+	}
+	for _, b := range l.Brokers {
+		if !slices.ContainsFunc(l.brokerPlaces, func(p brokerPlace) bool { return p.named && p.has(b.ID) }) {
+			continue
+		}
+		if brokers[b.ID] == nil {
+			brokers[b.ID] = slices.Clone(b.Dirs)
+		}
+		if b.Racked {
+			l.live.racks[b.ID] = b.Rack
+		}
+	}
+	for _, b := range l.scannedBrokers() {
+		_, described := l.live.racks[b.ID]
+		if b.Rack != "" || !described && (b.State == snapshot.Running || b.State == snapshot.Unreachable) {
+			l.live.racks[b.ID] = b.Rack
+		}
+	}
+}
+
+func (l *loader) scannedBrokers() []snapshot.Broker {
+	if c := Observed(l.Inventory); c != nil {
+		return c.Brokers
+	}
+	return nil
+}
+
+// addAbsentBrokers finds the brokers that cannot receive replicas. One that is assigned, but neither listed nor in sync, is down.
+func (l *loader) addAbsentBrokers() {
+	runs, listed, today := map[int32]bool{}, map[int32]bool{}, l.live.today
+	for _, t := range l.live.topics {
+		for n, ids := range t.Replicas {
+			for _, id := range ids {
+				runs[id] = runs[id] || !slices.Contains(t.OutOfSync[n], id)
+			}
+		}
+	}
+	for _, b := range l.scannedBrokers() {
+		if b.State != "" {
+			runs[b.ID] = b.State != snapshot.Stopped
+		}
+	}
+	for _, dir := range l.Inventory.LogDirs {
+		listed[dir.Broker] = true
+		if dir.Error != "" { // Kafka: LogManager.getOrCreateLog can then refuse a replica
+			today.Closed = append(today.Closed, dir.Broker)
+		}
+	}
+	index := l.brokerIndex()
+	for _, id := range slices.Sorted(maps.Keys(runs)) {
+		switch {
+		case listed[id]:
+		case runs[id]:
+			today.Closed = append(today.Closed, id)
+		default:
+			today.Down = append(today.Down, id)
+			l.broker(index, id)
+			l.warn(inventory.Place{}, "broker %d is down; its replicas count as if it returns, unless placement=balanced replaces them", id)
+		}
+	}
+}
+
+// addObstacles finds the partitions that must stay. Without any replica list, nothing is exported, so the figure may move all.
+func (l *loader) addObstacles() {
+	logs := map[placement.Partition][]*inventory.Size{}
+	for i := range l.live.sizes {
+		if s := &l.live.sizes[i]; s.Broker != nil {
+			p := placement.Partition{Topic: s.Topic, Number: s.Partition}
+			logs[p] = append(logs[p], s)
+		}
+	}
+	today, hasLists, scanned := l.live.today, l.live.hasLists(), l.hasFormat(snapshot.Format)
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		stray := t.isStray()
+		for n, ids := range t.Assignment {
+			p := placement.Partition{Topic: t.Name, Number: int32(n)}
+			obstacle, found := l.live.obstacleOf(p, logs[p], scanned)
+			found = found && hasLists && !stray
+			if found {
+				l.live.obstacles[p] = obstacle
+			}
+			if found || stray || today.Down == nil && !p.Movable() {
+				today.Staying = append(today.Staying, p)
+			}
+			for _, s := range logs[p] {
+				if s.Future || !slices.Contains(ids, *s.Broker) {
+					today.Uncounted[usage.DirID{Broker: *s.Broker, Path: s.Dir}] += max(s.Bytes, t.presentAt(n))
+				}
+			}
+		}
+	}
+}
+
+// presentAt returns what a partition stores today.
+func (t *Topic) presentAt(partition int) calc.Bytes {
+	if partition < len(t.Present) {
+		return t.Present[partition]
+	}
+	return 0
+}
+
+// hasLists reports whether Kafka has listed the replicas of some topic.
+func (v *live) hasLists() bool {
+	for name := range v.topics {
+		if v.lists(name) {
+			return true
+		}
+	}
+	return false
+}
+
+// lists reports whether Kafka has listed the replicas of all partitions of a topic.
+func (v *live) lists(topic string) bool {
+	t := v.topics[topic]
+	return t != nil && t.Partitions != nil && len(t.Replicas) > 0 && int64(len(t.Replicas)) == t.Partitions.N
+}
+
+func (v *live) isDown(id int32) bool { return v.today != nil && slices.Contains(v.today.Down, id) }
+
+// obstacleOf judges a partition with its logs. Unlike a scan, two listings may be cut off, or be from different times.
+func (v *live) obstacleOf(p placement.Partition, logs []*inventory.Size, scanned bool) (_ Obstacle, found bool) {
+	if !v.lists(p.Topic) {
+		return Unlisted, true
+	}
+	t := v.topics[p.Topic]
+	ids, inSync, lagging, unlocated := t.Replicas[p.Number], false, false, false
+	for _, id := range ids {
+		switch {
+		case v.isDown(id):
+		case slices.Contains(t.OutOfSync[p.Number], id):
+			lagging = true
+		default:
+			inSync = true
+			unlocated = unlocated || !slices.ContainsFunc(logs, func(s *inventory.Size) bool { return *s.Broker == id })
+		}
+	}
+	isElsewhere := func(s *inventory.Size) bool { return !slices.Contains(ids, *s.Broker) }
+	switch {
+	case t.Reassigning[p.Number], slices.ContainsFunc(logs, func(s *inventory.Size) bool { return s.Future }):
+		return Reassigning, true
+	case ids == nil, !scanned && (slices.ContainsFunc(logs, isElsewhere) || t.Replication != nil && int64(len(ids)) < t.Replication.N):
+		return Unlisted, true
+	case !inSync:
+		return Offline, true
+	case unlocated:
+		return Unlisted, true
+	}
+	return Lagging, lagging && v.today.Down == nil
+}

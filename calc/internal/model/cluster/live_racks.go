@@ -1,0 +1,67 @@
+package cluster
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// applyLiveRacks puts the brokers into their real racks, if all are known. Only a different number of racks is a what-if.
+func (l *loader) applyLiveRacks() {
+	names := slices.Compact(slices.Sorted(maps.Values(l.live.racks)))
+	typed, _ := parseCount(valueOf(l.Use.Overrides, "racks"))
+	if len(names) == 0 || slices.Max(names) == "" || typed > 0 && typed != len(names) || !l.live.knowsRacksOf(l.Brokers) {
+		return
+	}
+	for i := range l.Brokers {
+		b := &l.Brokers[i]
+		rack, known := l.live.racks[b.ID]
+		if !known {
+			rack = l.live.likelyRack(b.ID, names)
+		}
+		b.Rack, b.Racked = rack, rack != ""
+	}
+}
+
+// knowsRacksOf reports whether the files show the rack of each broker that runs, or that it has none.
+func (v *live) knowsRacksOf(brokers []placement.BrokerSpec) bool {
+	return !slices.ContainsFunc(brokers, func(b placement.BrokerSpec) bool {
+		_, known := v.racks[b.ID]
+		return !known && !v.isDown(b.ID)
+	})
+}
+
+// likelyRack returns the rack that most partitions of a stopped broker lack, or else a rack of its own. No move depends on it.
+func (v *live) likelyRack(stopped int32, names []string) string {
+	peers, partitions := map[string]int{}, 0
+	for _, t := range v.topics {
+		for _, ids := range t.Replicas {
+			if !slices.Contains(ids, stopped) {
+				continue
+			}
+			partitions++
+			for _, id := range ids {
+				if rack, known := v.racks[id]; known {
+					peers[rack]++
+				}
+			}
+		}
+	}
+	if rack := slices.MinFunc(names, func(a, b string) int { return peers[a] - peers[b] }); 4*peers[rack] <= partitions || len(names) == 1 {
+		return rack
+	}
+	return "broker-" + strconv.Itoa(int(stopped))
+}
+
+// contradictsRacksOf reports whether some brokers share racks in another way than the files show.
+func (v *live) contradictsRacksOf(brokers []placement.BrokerSpec) bool {
+	pairs, actual, planned := map[[2]string]bool{}, map[string]bool{}, map[string]bool{}
+	for _, b := range brokers {
+		if rack, known := v.racks[b.ID]; known {
+			pairs[[2]string{rack, b.Rack}], actual[rack], planned[b.Rack] = true, true, true
+		}
+	}
+	return len(pairs) != len(actual) || len(pairs) != len(planned)
+}

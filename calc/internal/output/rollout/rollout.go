@@ -1,0 +1,274 @@
+// Package rollout describes how to carry out a balanced placement: what is missing, what is copied, and the steps.
+package rollout
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/output/advice"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// Guide has the words for a rollout.
+type Guide struct {
+	*cluster.Rollout
+	units   format.Units
+	version calc.Version
+}
+
+// Of returns the guide for a result, or nil if it has Kafka's placement.
+func Of(r *cluster.Result) *Guide {
+	o := cluster.RolloutOf(r)
+	if o == nil {
+		return nil
+	}
+	return &Guide{o, cluster.UnitsOf(r), r.Version}
+}
+
+// Title says what is done.
+func (g *Guide) Title() string {
+	switch {
+	case len(g.Created) > 0:
+		return fmt.Sprintf("Create %s on %s", textfmt.Count(len(g.Created), "balanced topic", "balanced topics"), brokerCount(len(g.Brokers)))
+	case g.Copies > 0:
+		return fmt.Sprintf("Move %s to %s", replicaCount(g.Copies), brokerList(g.Receivers))
+	case g.Incomplete():
+		return "No replica can be moved yet"
+	}
+	return "No replica needs to move"
+}
+
+// Summary says who receives how much, or is "".
+func (g *Guide) Summary() string {
+	if g.Copies == 0 {
+		return ""
+	}
+	sentence := textfmt.Plural(len(g.Receivers), "%s receives %s with %s.", "%s receive %s with %s.")
+	return textfmt.Capital(fmt.Sprintf(sentence, brokerList(g.Receivers), replicaCount(g.Copies), g.units.Size(g.Copied)))
+}
+
+// Cluster describes the real brokers, or is "".
+func (g *Guide) Cluster() string {
+	if g.Proof != cluster.Proven || g.LacksRacks {
+		return ""
+	}
+	c, racks := usage.Cluster{Brokers: g.Brokers}, "no racks"
+	if n := len(c.Racks()); n > 1 {
+		racks = textfmt.Count(n, "rack", "racks")
+	}
+	dirs := textfmt.Count(c.DirCount(), "log directory", "log directories")
+	return fmt.Sprintf("The commands are for %s, %s and %s.", brokerCount(len(g.Brokers)), dirs, racks)
+}
+
+// Missing says what the input lacks, or is "".
+func (g *Guide) Missing() string {
+	switch g.Proof {
+	case cluster.BrokersUnnamed:
+		return "A balanced placement needs your real broker IDs, racks and absolute paths. " +
+			"Add a scan of the cluster, or a cluster description that names them."
+	case cluster.BrokersDiffer:
+		return "The plan has other brokers, log directories or racks than the files show. " +
+			"Change the cluster and scan it again, or remove brokers, log.dirs and racks from the settings."
+	case cluster.ReplicasUnlisted:
+		return "Moves need the whole replica list and the size of each partition. " +
+			"Add a scan, or the output of both kafka-topics.sh --describe and kafka-log-dirs.sh --describe."
+	case cluster.CountsDiffer:
+		return fmt.Sprintf("The plan changes the partitions or the replication factor of %s. "+
+			"Make that change first, with placement=kafka, and scan again.", cluster.TopicList(g.Recounted))
+	case cluster.TooFewBrokers:
+		return "Too few brokers can receive the replicas of the new topics. Repair or add brokers, and scan again."
+	}
+	switch {
+	case !g.LacksRacks:
+		return ""
+	case g.Moves != nil:
+		return "These moves stay within each broker, because the files do not show each broker's rack. " +
+			"To balance the brokers too, add a scan, or set racks=1 if they have no racks."
+	}
+	return "Assigning replicas to brokers needs each broker's rack. Add a scan, or set racks=1 if the brokers have no racks."
+}
+
+// Incomplete reports whether input is missing, or a partition is left out that may have to move.
+func (g *Guide) Incomplete() bool {
+	for obstacle := range g.LeftOut {
+		if obstacle != cluster.Lagging {
+			return true
+		}
+	}
+	return g.Proof != cluster.Proven || g.LacksRacks
+}
+
+// Outage is the first thing to know while some brokers are down. It is "" if there are none.
+func Outage(down []int32) string {
+	if down == nil {
+		return ""
+	}
+	state := fmt.Sprintf(textfmt.Plural(len(down), "%s is down.", "%s are down."), brokerList(down))
+	return textfmt.Sentences(textfmt.Capital(state), "A broker that returns under its old ID needs no moves between brokers.")
+}
+
+var obstacles = [...]string{
+	cluster.Unlisted:    "Left out, because the files do not show every replica: %s. Add a new scan of the whole cluster.",
+	cluster.Offline:     "Left out, because no running replica is in sync: %s. Keep the disks of the stopped brokers, which have the records.",
+	cluster.Reassigning: "Left out, because a reassignment is in progress: %s. Export again when it has ended.",
+	cluster.NoBroker:    "Left out, because no other broker can replace the lost replica: %s. Add a broker.",
+	cluster.NoRoom:      "Left out, because the copy would fill a disk: %s. Free some space, or add disks or brokers.",
+	cluster.Lagging:     "Not moved, because a replica is out of sync: %s.",
+}
+
+// Warnings returns what to know before the first step, after the [Outage].
+func (g *Guide) Warnings() (all []string) {
+	if g.Proof != cluster.Proven {
+		return nil
+	}
+	if g.Down != nil && g.Copies > 0 {
+		all = append(all, "Only the lost replicas move. Balance the others after the repair.")
+	}
+	for obstacle, sentence := range obstacles {
+		if partitions := g.LeftOut[cluster.Obstacle(obstacle)]; partitions != nil {
+			all = append(all, fmt.Sprintf(sentence, PartitionList(partitions)))
+		}
+	}
+	switch {
+	case g.Full == calc.Never:
+	case g.Full >= g.FullBefore:
+		all = append(all, fmt.Sprintf("Even with this placement, a disk is full %s.", When(g.Full)))
+	case g.FullBefore == calc.Never:
+		all = append(all, fmt.Sprintf("After this change, a disk is full %s. Without it, none fills up.", When(g.Full)))
+	default:
+		all = append(all, fmt.Sprintf("After this change, a disk is full %s instead of %s.", When(g.Full), When(g.FullBefore)))
+	}
+	isUnsized := func(b placement.BrokerSpec) bool {
+		return slices.Contains(g.Receivers, b.ID) && slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return d.Size == 0 })
+	}
+	if slices.ContainsFunc(g.Brokers, isUnsized) {
+		all = append(all, "The disk sizes are unknown, so all brokers count as equal. Set the disk size to check that the copies fit.")
+	}
+	return all
+}
+
+// When says how soon a disk is full.
+func When(at calc.Millis) string {
+	if at == 0 {
+		return "almost at once"
+	}
+	return format.SpellOut(fmt.Sprintf("in about %s", format.RoundedDown(at)))
+}
+
+// Figure is a number about a move.
+type Figure struct{ Label, Value, Note string }
+
+// Figures returns how much is copied, and how full the fullest disk is now, meanwhile and afterwards. It is nil without copies.
+func (g *Guide) Figures() []Figure {
+	if g.Copies == 0 || g.Now.Used == 0 {
+		return nil
+	}
+	level := func(label string, l cluster.Level) Figure {
+		if l.Size == 0 {
+			return Figure{Label: label, Value: g.Level(l)}
+		}
+		return Figure{label, g.Level(l), g.units.Size(l.Used)}
+	}
+	after := level("Afterwards", g.After)
+	if peak := g.Level(g.Peak); peak != after.Value {
+		after.Note = fmt.Sprintf("%s at its future peak", peak)
+	}
+	return []Figure{
+		{"To copy", g.units.Size(g.Copied), fmt.Sprintf("%s of %s", textfmt.Number(g.Copies), replicaCount(g.Replicas))},
+		level("Fullest disk now", g.Now), {"During the move", g.Level(g.During), "At most, plus any growth"}, after,
+	}
+}
+
+// Level returns the usage of a disk as a share, or in bytes if its size is unknown.
+func (g *Guide) Level(l cluster.Level) string {
+	if l.Size == 0 {
+		return g.units.Size(l.Used)
+	}
+	return format.Share(l.Used, l.Size)
+}
+
+// Steps returns the steps of the reassignment, or nil if there is none to export. The first has its file.
+func (g *Guide) Steps() []advice.Step {
+	if g.Proof != cluster.Proven || g.Moves == nil {
+		return nil
+	}
+	plan := make([]advice.Assignment, len(g.Moves))
+	for i, m := range g.Moves {
+		plan[i] = advice.Assignment{Topic: m.Topic, Partition: m.Number, Replicas: m.Brokers}
+		for _, path := range m.Dirs {
+			plan[i].LogDirs = append(plan[i].LogDirs, cmp.Or(path, "any"))
+		}
+	}
+	save := advice.Step{
+		Text: fmt.Sprintf("Save the moves as %s.", advice.MovesFile), Code: advice.ReassignmentFile(plan), File: advice.MovesFile,
+		Note: "If partitions or replicas change before you start, export again from new files.",
+	}
+	if len(g.Created) > 0 {
+		save.Note = "Run them before any producer starts. If one of the new topics existed before, scan the cluster and export again."
+	}
+	moves := advice.Moves{
+		Partitions: len(plan), Version: g.version, Copies: g.Copies > 0, Repairs: g.Down != nil, Reorders: g.Reorders,
+		Additional: g.LeftOut[cluster.Reassigning] != nil,
+	}
+	return append([]advice.Step{save}, moves.Steps()...)
+}
+
+// Flat returns the file of the reassignment, and everything else as paragraphs. A command ends its paragraph.
+func (g *Guide) Flat() (file string, paragraphs []string) {
+	paragraphs = append([]string{Outage(g.Down), g.Missing()}, g.Warnings()...)
+	if g.Figures() != nil {
+		paragraphs = append(paragraphs, fmt.Sprintf("The move copies %s in %s of %s. "+
+			"The fullest disk is at %s now, at most %s plus any growth during the move, and %s afterwards. Its future peak is %s.",
+			g.units.Size(g.Copied), textfmt.Number(g.Copies), replicaCount(g.Replicas),
+			g.Level(g.Now), g.Level(g.During), g.Level(g.After), g.Level(g.Peak)))
+	}
+	if len(g.Created) > 0 && g.Proof == cluster.Proven && !g.LacksRacks {
+		paragraphs = append(paragraphs, "First create the new topics: export the same input with --format kafka-topics.")
+	}
+	for i, s := range g.Steps() {
+		if s.File != "" {
+			file, s.Code = s.Code, ""
+		} else {
+			s.Code = fmt.Sprintf("Run: %s", s.Code)
+		}
+		paragraphs = append(paragraphs, textfmt.Sentences(strconv.Itoa(i+1)+".", s.Text, s.Note, s.Code))
+	}
+	if file == "" && !g.Incomplete() {
+		paragraphs = append(paragraphs, "No replica needs to move: no safe move makes the disks clearly more even.")
+	}
+	return file, slices.DeleteFunc(paragraphs, func(text string) bool { return text == "" })
+}
+
+// PartitionList names the first of some partitions.
+func PartitionList(partitions []placement.Partition) string {
+	const most = 20
+	names := make([]string, len(partitions))
+	for i, p := range partitions {
+		names[i] = calc.Printable(p.Topic) + "-" + strconv.Itoa(int(p.Number))
+	}
+	return textfmt.And(textfmt.First(names, most))
+}
+
+// brokerList names a few brokers, or counts many.
+func brokerList(ids []int32) string {
+	const most = 4
+	if len(ids) > most {
+		return brokerCount(len(ids))
+	}
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = strconv.Itoa(int(id))
+	}
+	return fmt.Sprintf(textfmt.Plural(len(ids), "broker %s", "brokers %s"), textfmt.And(names))
+}
+
+func brokerCount(n int) string { return textfmt.Count(n, "broker", "brokers") }
+
+func replicaCount(n int) string { return textfmt.Count(n, "replica", "replicas") }
