@@ -104,7 +104,7 @@ func OtherPlacementText(r *Result) string { return r.layout.alternative }
 func WorstDrawText(r *Result) string {
 	differs := slices.ContainsFunc(r.Draws, func(c Choice) bool { return c.Bytes.Largest != r.Draws[0].Bytes.Largest })
 	if differs && !r.layout.d.selectsPlacement() {
-		return joinSentences(fmt.Sprintf("This is the worst of %d random placements (seed=%d).", len(r.Draws), r.Seed), usage.ArrivalText(r.Seed))
+		return joinSentences(oddsText(r), usage.ArrivalText(r.Seed))
 	}
 	return ""
 }
