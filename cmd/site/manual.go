@@ -83,7 +83,7 @@ func writeManual(dir string, repo fs.FS) error {
 			}
 		}
 	}
-	if files[searchPath], err = searchIndex(lines); err != nil {
+	if files[searchPath], err = searchIndex(parts, lines); err != nil {
 		return err
 	}
 	for _, page := range pages {

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// searchPath is the list of what web/search.js can find. It is a script, so that the policy need not allow connections.
+// searchPath is the list of what web/search.js can find.
 const searchPath = manualDir + "/search-index.js"
 
 // searchEntry is a page, a section or a setting.
@@ -20,13 +20,28 @@ type searchEntry struct {
 	URL   string `json:"url"`   // relative to the manual's directory
 	Label string `json:"label"` // of a page, in the index
 	Text  string `json:"text"`  // up to the next heading, or that of a setting's row
+	Rank  int    `json:"rank"`  // 2 for the common questions, 1 for the other pages before the reference, and otherwise 0
 }
 
+const (
+	questionsSource = manualDir + "/questions.md"
+	// leadingParts is the number of the index's parts that precede the reference.
+	leadingParts = 2
+)
+
 // searchIndex returns the content of searchPath, in the order of the index.
-func searchIndex(lines []*entry) ([]byte, error) {
+func searchIndex(parts, lines []*entry) ([]byte, error) {
 	var found []searchEntry
 	for _, line := range lines {
-		found = append(found, searchEntries(line)...)
+		part := slices.IndexFunc(parts, func(part *entry) bool { return slices.Contains(part.entries, line) })
+		for _, e := range searchEntries(line) {
+			if line.page.source == questionsSource {
+				e.Rank = 2
+			} else if 0 <= part && part < leadingParts {
+				e.Rank = 1
+			}
+			found = append(found, e)
+		}
 	}
 	data, err := json.Marshal(found)
 	return fmt.Appendf(nil, "window.manualSearchIndex = %s;\n", data), err

@@ -185,11 +185,11 @@ func TestSearchIndex(t *testing.T) {
 	var entries []searchEntry
 	require.NoError(t, json.Unmarshal([]byte(list), &entries))
 	assert.Equal(t, []searchEntry{
-		{"Z", "black and white", "z.html", "Zebra", "Key Default Field Meaning a b"},
-		{"retention.ms", "Z", "z.html#key-retention-ms", "", "retention.ms 7d"},
-		{"A", "", "a.html", "a & b", ""},
-		{"Exit codes", "A", "a.html#exit-codes", "", "Z"},
-		{"Size", "", "json/size.html", "Size", ""},
+		{"Z", "black and white", "z.html", "Zebra", "Key Default Field Meaning a b", 1},
+		{"retention.ms", "Z", "z.html#key-retention-ms", "", "retention.ms 7d", 1},
+		{"A", "", "a.html", "a & b", "", 1},
+		{"Exit codes", "A", "a.html#exit-codes", "", "Z", 1},
+		{"Size", "", "json/size.html", "Size", "", 0},
 	}, entries)
 	assert.Contains(t, site["docs/z.html"], `<tr id="key-retention-ms">`)
 }
