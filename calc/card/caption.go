@@ -8,7 +8,11 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
@@ -80,20 +84,88 @@ func (b *builder) omitUndecisive(a *calc.Answer) {
 	}
 }
 
+// describeTopics states the total of a link's topics, if it has several. The caption then lists only the settings that all have.
+func (b *builder) describeTopics() {
+	others := link.FurtherTopics(b.options)
+	if len(others) == 0 {
+		return
+	}
+	own, shared := link.SplitSettings(b.settings)
+	topics := []calc.Input{link.Input(b.settings)}
+	for _, t := range others {
+		topics = append(topics, link.Input(slices.Concat(shared, t.Settings)))
+	}
+	total := textfmt.Count(len(topics), "topic", "topics")
+	if !slices.ContainsFunc(topics, func(in calc.Input) bool { return !in.IsSet("partitions") }) {
+		total = fit.Topics(unitsOf(b.settings), topics...)
+	} else if rate, known := totalRate(topics); known {
+		total = fmt.Sprintf("%s with %s in total", total, rate.Text(unitsOf(b.settings)))
+	}
+	b.inputs = append(b.inputs, total)
+	b.unlisted = append(b.unlisted, "produce", "topic.produce", "partitions", "topic.name", "topic.size")
+	for _, p := range own {
+		if slices.ContainsFunc(topics, func(in calc.Input) bool { return !isCurrent(in, p) }) {
+			b.unlisted = append(b.unlisted, p.Key)
+		}
+	}
+	for _, t := range append(others, link.FurtherTopic{Settings: own}) {
+		for _, p := range t.Settings {
+			row, _, _ := calc.SettingOf(p.Key)
+			isCommon := own.Get(p.Key) != "" && !slices.Contains(b.unlisted, p.Key)
+			if !row.Own && !isCommon && p.Key != "partitions" && !slices.Contains(b.perTopic, p.Key) {
+				b.perTopic = append(b.perTopic, p.Key)
+			}
+		}
+	}
+}
+
+// totalRate adds the throughputs of some topics. known is false unless each has one in bytes for the whole topic.
+func totalRate(topics []calc.Input) (total measured.PerDay, known bool) {
+	for _, in := range topics {
+		rate, err := calc.ParseRate(in.Get("topic.produce"))
+		if err != nil || rate.Records() {
+			return 0, false
+		}
+		total = intmath.Add(total, measured.Over(calc.Bytes(rate.Amount()), rate.Per()))
+	}
+	return total, true
+}
+
+// unitsOf returns the units in which the size or the throughput of a topic was written.
+func unitsOf(settings link.Pairs) format.Units {
+	written := cmp.Or(settings.Get("topic.size"), settings.Get("partition.size"), settings.Get("topic.produce"), settings.Get("produce"))
+	if size, _, _ := strings.Cut(written, "/"); strings.Contains(size, "i") {
+		return format.Binary
+	}
+	return format.Decimal
+}
+
 // caption states the inputs, the assumptions, and the settings that are not simulated.
 func (b *builder) caption() {
 	given := b.settings
 	if b.files != nil && b.showsCluster() {
-		given = slices.DeleteFunc(slices.Clone(b.files.Settings), func(p calc.Pair) bool { return b.shownOptions.Get(p.Key) != "" })
+		given = slices.DeleteFunc(applied(b.files.Settings, b.changes), func(p calc.Pair) bool { return b.shownOptions.Get(p.Key) != "" })
 		for _, f := range b.files.Files {
 			name := f.Name[strings.LastIndexAny(f.Name, `/\`)+1:] // the directory differs between machines
 			b.inputs = append(b.inputs, textfmt.Clip(name, 40))
 		}
 	}
-	if inputs := slices.Concat(b.inputs, phrases(append(given.Without("kafka.version", b.unused).Without(b.unlisted...), b.shownOptions.Without(link.Service)...))); len(inputs) > 0 {
+	given = given.Without("kafka.version", b.unused).Without(b.unlisted...)
+	if rate := given.Get("topic.produce"); rate != "" && b.hasOthers {
+		name := textfmt.Clip(cmp.Or(given.Get("topic.name"), "this topic"), 24)
+		b.inputs = append(b.inputs, fmt.Sprintf("%s for %s", textfmt.Clip(rate, 32), name))
+		given = given.Without("topic.produce", "topic.name")
+	}
+	if inputs := slices.Concat(b.inputs, phrases(append(given, b.shownOptions.Without(link.Service)...))); len(inputs) > 0 {
 		b.Inputs = strings.Join(inputs, ", ") + "."
 	}
 	var sentences []string
+	if b.inferred {
+		sentences = append(sentences, "The throughput is inferred from today's size.")
+	}
+	if len(b.perTopic) > 0 {
+		sentences = append(sentences, fmt.Sprintf("Set per topic: %s.", strings.Join(b.perTopic, ", ")))
+	}
 	if len(b.ignored) > 0 {
 		sentences = append(sentences, fmt.Sprintf("Not simulated: %s.", strings.Join(b.ignored, ", ")))
 	}

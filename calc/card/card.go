@@ -71,6 +71,9 @@ type Source struct {
 	Files *fleet.Input
 	// Yield may be nil. It is called periodically, and New returns [ErrStopped] if it returns false.
 	Yield func() bool
+	// Changes are settings to try on the scenario, as with [answer.Scenario.With]: a measured topic keeps its throughput. A key
+	// applies to the topics that the view is about, or to one as "topic:key".
+	Changes []calc.Pair
 }
 
 // ErrStopped is the error of a card that [Source.Yield] canceled.
@@ -91,6 +94,7 @@ type builder struct {
 	Card
 	settings, options link.Pairs
 	files             *answer.Input // what the card answers for, if it is not the link
+	changes           link.Pairs    // of the files
 	unlinked          bool          // the files say more than a link can hold
 	ctx               context.Context
 	cancel            context.CancelFunc
@@ -107,6 +111,9 @@ type builder struct {
 	shownOptions link.Pairs // options that the caption lists
 	unused       string     // a setting that the answer ignores
 	unlisted     []string   // further settings that the caption leaves out
+	perTopic     []string   // configs in which the topics differ
+	inferred     bool       // a throughput of the settings replaces a measured size
+	hasOthers    bool       // the settings describe one of several topics
 	assumed      []calc.Assumption
 	ignored      []string // settings and other inputs that are not simulated
 }
@@ -145,14 +152,17 @@ func collect(source Source, varied bool) (*builder, error) {
 		}
 		return nil, fmt.Errorf("unknown view %q; use %s", textfmt.Clip(string(b.View), 40), textfmt.Or(names))
 	}
+	var err error
 	if source.Files != nil {
-		var err error
-		if source.State, err = b.addFiles(source.Files, source.State); err != nil {
-			return nil, err
-		}
+		source.State, err = b.addFiles(source.Files, source.State, source.Changes)
+	} else if len(source.Changes) > 0 {
+		source.State, err = b.changed(source.State, source.Changes)
+	}
+	if err != nil {
+		return nil, err
 	}
 	b.settings, b.options = source.State.Pairs(), source.State.Options.Only(OptionsOf(b.View)...)
-	if typed, given := source.State.Settings.Given("retention.ms"); given && (b.showsCluster() || b.View == Service) {
+	if typed, given := source.State.Settings.Given("retention.ms"); given && b.showsAllTopics() {
 		b.settings = b.settings.With("retention.ms", typed) // it equals the default, but is not assumed
 	}
 	if b.View != Cluster && b.View != Metadata { // the link may have the log directories as an option of that view
@@ -232,10 +242,13 @@ func (b *builder) progress(_, _ int64) { b.alive() }
 
 // load returns the scenario of the files, or else that of the link.
 func (b *builder) load() *answer.Scenario {
-	if b.files != nil {
-		return answer.Load(*b.files)
+	switch {
+	case b.files == nil:
+		return answer.LoadLink(b.settings, b.options, b.progress)
+	case len(b.changes) > 0:
+		return answer.Load(*b.files).With(nil, b.changes...)
 	}
-	return answer.LoadLink(b.settings, b.options, b.progress)
+	return answer.Load(*b.files)
 }
 
 // ask answers the card's question. The picture does not show its warnings.

@@ -63,12 +63,12 @@ func (b *builder) describeCluster(d *fleet.Description) {
 	}
 	topics := d.Topics
 	if b.options.Get(link.ClusterSource) == link.FromScenario {
-		topics = topics[1:] // the settings describe it
+		topics = nil
+		b.describeTopics()
 	} else { // the cluster has its own topics and brokers
 		b.settings = b.settings.Without("produce", "topic.produce", "skew", "partitions", "replication.factor", "brokers", "disk", "topic.name")
 	}
-	if len(d.Topics) > 3 {
-		b.unlisted = []string{"produce", "topic.produce", "partitions", "topic.name"} // they describe only the first topic
+	if len(topics) > 3 {
 		b.inputs, topics = append(b.inputs, fmt.Sprintf("%d topics", len(d.Topics))), nil
 	}
 	for _, t := range topics {

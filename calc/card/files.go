@@ -16,8 +16,12 @@ import (
 // showsCluster reports whether the view is about all topics alike, and selects none.
 func (b *builder) showsCluster() bool { return b.View == Sizing || b.View == Cluster }
 
+// showsAllTopics reports whether the view's verdict is about all topics of a link.
+func (b *builder) showsAllTopics() bool { return b.showsCluster() || b.View == Service }
+
 // addFiles makes the card answer for files, with the options of a state. It returns the state for the caption and the link.
-func (b *builder) addFiles(files *fleet.Input, state link.State) (link.State, error) {
+func (b *builder) addFiles(files *fleet.Input, state link.State, changes link.Pairs) (link.State, error) {
+	b.changes = slices.Clone(changes)
 	options := state.Options.Only(slices.Concat(OptionsOf(b.View), brokerOptions)...)
 	in := answer.Input{Inventory: files.Inventory, Topics: files.Topics, Settings: slices.Clone(files.Settings), Service: options.Get(link.Service), Progress: b.progress}
 	for _, f := range files.Files {
@@ -25,10 +29,9 @@ func (b *builder) addFiles(files *fleet.Input, state link.State) (link.State, er
 	}
 	if !b.showsCluster() && len(in.Topics) > 0 {
 		in.Topic, in.Topics = in.Topics[0], nil
-		for i, p := range in.Settings {
-			if (b.View == Service || b.View == Metadata) && link.IsTopicSetting(p.Key) { // these checks select no topic themselves
-				in.Settings[i].Key = in.Topic + ":" + p.Key
-			}
+		if b.View == Service || b.View == Metadata { // these checks select no topic themselves
+			nameTopic(in.Settings, in.Topic)
+			nameTopic(b.changes, in.Topic)
 		}
 	}
 	in.Settings = slices.Concat(in.Settings, options.Only(link.SizingKeys...).Without(link.SolveFor, "spread"), options.Only("volumes"))
@@ -42,7 +45,11 @@ func (b *builder) addFiles(files *fleet.Input, state link.State) (link.State, er
 	if b.files, b.unlinked = &in, true; b.showsCluster() {
 		return state, nil
 	}
-	l, _, err := scenario.Load(inLink).Link() // the question reports the problems
+	linked := scenario.Load(inLink)
+	if len(b.changes) > 0 {
+		linked = linked.With(nil, b.changes)
+	}
+	l, _, err := linked.Link() // the question reports the problems
 	b.unlinked = err != nil || l.Lost != nil
 	if in.Topic != "" && !slices.ContainsFunc(l.Topics, func(t link.FurtherTopic) bool { return t.Name == in.Topic }) {
 		if _, err := b.load().Topic(b.ctx); err != nil { // it explains why the topic was not found
@@ -50,6 +57,15 @@ func (b *builder) addFiles(files *fleet.Input, state link.State) (link.State, er
 		}
 	}
 	return b.stateOf(l, state), nil
+}
+
+// nameTopic makes the topic settings among some settings apply to one topic.
+func nameTopic(settings []calc.Pair, topic string) {
+	for i, p := range settings {
+		if link.IsTopicSetting(p.Key) {
+			settings[i].Key = topic + ":" + p.Key
+		}
+	}
 }
 
 func isOfMetadata(p calc.Pair) bool { return strings.HasPrefix(p.Key, calc.MetadataTopicName+":") }

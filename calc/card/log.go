@@ -35,6 +35,9 @@ func (b *builder) log() error {
 		b.sayMoment(log)
 	case log.Account == nil && !log.Source().Stored:
 		b.sayPeak(a, log.Stay)
+		if log.Source().Basis == present.Simulated { // the sentence may be about another moment
+			b.note(fmt.Sprintf("Drawn after %s.", report.Span(b.row.At)))
+		}
 	}
 	return nil
 }

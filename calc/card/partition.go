@@ -119,6 +119,7 @@ func (b *builder) metadata() error {
 
 // otherTopics mentions the topics of a list in the caption.
 func (b *builder) otherTopics(n int) {
+	b.hasOthers = n > 0
 	if n == 1 {
 		b.inputs = append(b.inputs, "1 other topic")
 	} else if n > 1 {

@@ -49,7 +49,11 @@ func (b *builder) service() error {
 	}
 	b.record(a)
 	b.shownOptions = b.options.Without(link.PasteKeys...).Without(link.Service, link.Plan, link.ServiceTopics, link.MoreTopics)
-	b.otherTopics(len(s.Topics) - 1)
+	if len(s.Topics)-1 == len(link.FurtherTopics(b.options)) {
+		b.describeTopics()
+	} else {
+		b.otherTopics(len(s.Topics) - 1)
+	}
 	b.assumed = checked.Assumed
 	for _, p := range s.Defaults {
 		if b.settings.Get(p.Key) == "" && !slices.ContainsFunc(b.assumed, func(a calc.Assumption) bool { return a.Key == p.Key }) {

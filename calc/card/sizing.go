@@ -23,7 +23,7 @@ func (b *builder) sizing() error {
 		if _, err := b.scenario(); err != nil {
 			return err
 		}
-		b.otherTopics(len(link.FurtherTopics(b.options)))
+		b.describeTopics()
 		_, example = answer.SizeOfLink(b.settings, b.options)
 	}
 	a, err := answer.Ask(b.ctx, b.load(), answer.Size{For: sizing.Target(b.options.Get(link.SolveFor))})

@@ -313,14 +313,19 @@ func (d *document) draw(b *markdownBlock, number int) (p picture) {
 	for i, line := range b.content {
 		var errs []error
 		if isLink(line) && strings.Contains(line, "v=") && !strings.HasPrefix(line, "# ") || strings.HasPrefix(line, "http") {
+			address := line
+			if words := blockKeyword.FindStringIndex(line); words != nil {
+				address = line[:words[0]]
+			}
 			if in.fromLink || len(in.pairs) > 0 {
 				errs = append(errs, errors.New("a block can have one link, before its settings"))
 			} else {
 				view := in.view
-				errs = append(errs, in.readLink(line))
+				errs = append(errs, in.readLink(address))
+				p.varied = p.varied || in.vary != nil
 				in.view = cmp.Or(view, in.view)
 			}
-			line = ""
+			line = line[len(address):]
 		}
 		pairs, err := blockSettings(line)
 		errs = append(errs, err)
@@ -368,6 +373,9 @@ func (d *document) draw(b *markdownBlock, number int) (p picture) {
 	p.markdown, p.headline, _ = strings.Cut(strings.TrimSpace(figure.Markdown(placement)), "\n\n")
 	return p
 }
+
+// blockKeyword ends a link. Other words may belong to it, because the values of a link can have spaces.
+var blockKeyword = regexp.MustCompile(`\s(vary|view|name|theme)=`)
 
 // blockWord matches key=value, with the value in double quotes if it has spaces, or any other word.
 var blockWord = regexp.MustCompile(`([^\s="]+)\s*=(?:"([^"]*)"|(\S*))|\S+`)

@@ -37,7 +37,8 @@ vary=segment.ms:7d,1d,6h draws a card for each of two to five values. With
 --format html, readers get a button for each.
 
   --view partition|sizing|tiered|metadata|service|cluster|log
-                    The question to answer (default: the link's, or partition)
+                    The question to answer (default: that of the link or the
+                    saved plan, or partition)
   --format svg|md|html
                     svg is the picture. md is the picture linked to the live
                     scenario, with the headline as text. html also lets readers
@@ -190,11 +191,37 @@ func (t *terminal) addCardFiles(source *card.Source, flags *inputFlags, files []
 	if in.Topic != "" {
 		source.Files.Topics = []string{in.Topic}
 	}
+	if in.Topic == "" {
+		askAsPlan(source, s.Question())
+	}
 	if len(in.Problems) > 0 {
 		_, err := answer.Ask(context.Background(), s, answer.Cluster{})
 		return t.refuse(err, "text")
 	}
 	return nil
+}
+
+// askAsPlan makes a card answer the question of a saved plan, unless it has its own. q may be nil.
+func askAsPlan(source *card.Source, q answer.Question) {
+	choose := func(view card.View, option, value string) {
+		source.View = cmp.Or(source.View, view)
+		if source.View == view && source.State.Options.Get(option) == "" {
+			source.State = source.State.With(option, value)
+		}
+	}
+	switch q := q.(type) {
+	case answer.Size:
+		choose(card.Sizing, link.SolveFor, string(q.For))
+	case answer.Cluster:
+		source.View = cmp.Or(source.View, card.Cluster)
+		if q.Policy != (answer.Cluster{}).Policy {
+			choose(card.Cluster, link.ClusterPolicy, q.Policy.String())
+		}
+	case answer.Service:
+		if q.ID != "all" { // no card compares services
+			choose(card.Service, link.Service, q.ID)
+		}
+	}
 }
 
 // cardInput collects a link and key=value settings, from the command line or from a Markdown block.
@@ -203,6 +230,7 @@ type cardInput struct {
 	typed    []string    // the keys that do not come from the link
 	given    []calc.Pair // the settings that override files
 	vary     *variation
+	changes  link.Pairs // one value of vary
 	fromLink bool
 	view     card.View
 	site     string
@@ -237,6 +265,13 @@ func (in *cardInput) readLink(text string) (err error) {
 		errs = append(errs, bad("copy the whole link again, and put it in quotes", "invalid link: %s", problem))
 	}
 	in.fromLink, in.pairs, in.lock = true, slices.Concat(state.Options, state.Pairs()), embed.Locked
+	if typed, given := state.Settings.Given("retention.ms"); given { // it may equal the default, but is not assumed
+		in.pairs = in.pairs.With("retention.ms", typed)
+	}
+	if vary := link.Decode(fragment).Get(varyKey); vary != "" {
+		in.pairs = in.pairs.Without(varyKey)
+		errs = append(errs, in.setVary(vary))
+	}
 	in.theme, _ = parseTheme(link.Decode(fragment).Get(link.Theme))
 	if in.view = card.ViewOf(state); embed.Has(link.PartMetadata) {
 		in.view = card.Metadata
@@ -254,13 +289,22 @@ func (in *cardInput) set(p calc.Pair) (err error) {
 		return in.setVary(p.Value)
 	}
 	p = realSetting(p)
-	if _, err := link.ReadSetting(p.Key, p.Value); err != nil && !isSettingKey(p.Key) && !link.IsOption(p.Key) && !strings.Contains(p.Key, ":") {
-		if calc.Problems(err)[0].Problem != calc.ProblemUnknownSetting { // a usual name, such as retention, with an invalid value
-			return err
-		}
+	if err := checkNotation(p); err != nil {
+		return err
 	}
 	in.given = append(in.given, p)
 	return in.apply(p)
+}
+
+// checkNotation reports a usual name, such as retention, with an invalid value. The card reports all other problems.
+func checkNotation(p calc.Pair) error {
+	if isSettingKey(p.Key) || link.IsOption(p.Key) || strings.Contains(p.Key, ":") {
+		return nil
+	}
+	if _, err := link.ReadSetting(p.Key, p.Value); err != nil && calc.Problems(err)[0].Problem != calc.ProblemUnknownSetting {
+		return err
+	}
+	return nil
 }
 
 // realSetting returns a setting under the key that a link has for it. The meaning of an option can depend on the service, so
@@ -302,7 +346,8 @@ func (in *cardInput) apply(p calc.Pair) (err error) {
 }
 
 func (in *cardInput) source() card.Source {
-	source := card.Source{View: in.view}
+	source := card.Source{View: in.view, Changes: in.changes}
+	has := func(key string) bool { return in.pairs.Get(key) != "" || in.changes.Get(key) != "" }
 	for _, p := range link.WithKeys(in.pairs) {
 		if link.IsOption(p.Key) {
 			source.State = source.State.With(p.Key, p.Value)
@@ -315,11 +360,11 @@ func (in *cardInput) source() card.Source {
 		source.View = card.Log
 	case in.view == "" && in.pairs.Get(link.Service) != "":
 		source.View = card.Service
-	case in.view == card.Sizing && !in.fromLink && in.pairs.Get(link.SolveFor) == "" && in.pairs.Get("disk") != "":
+	case in.view == card.Sizing && !in.fromLink && in.pairs.Get(link.SolveFor) == "" && has("disk"):
 		// As in "partsize size", the missing value is the one to solve for.
-		if in.pairs.Get("brokers") == "" {
+		if !has("brokers") {
 			source.State = source.State.With(link.SolveFor, "brokers")
-		} else if !source.State.Settings.IsSet("retention.ms") {
+		} else if !source.State.Settings.IsSet("retention.ms") && !link.Input(in.changes).IsSet("retention.ms") {
 			source.State = source.State.With(link.SolveFor, "retention")
 		}
 	case in.view == card.Cluster && in.pairs.Get(link.ClusterTopics) == "" && (!in.fromLink || in.pairs.Get(link.View) != link.ClusterView):

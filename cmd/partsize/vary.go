@@ -20,7 +20,8 @@ const (
 
 // variation is a setting, and the values for which a figure has a card.
 type variation struct {
-	key    string
+	topic  string // "TOPIC:", or "" for all topics
+	name   string // as written
 	values []string
 }
 
@@ -38,14 +39,17 @@ func (in *cardInput) setVary(text string) error {
 	if !found || key == "" || strings.Contains(key, "=") {
 		return bad(varyExample, "vary needs a setting, a colon and its values")
 	}
-	name := key
-	if second, rest, scoped := strings.Cut(list, ":"); scoped && isSettingKey(second) { // TOPIC:key
-		key, name, list = key+":"+second, second, rest
+	topic, name := "", key
+	if second, rest, scoped := strings.Cut(list, ":"); scoped && !isSettingKey(key) && !link.IsOption(key) || scoped && isSettingKey(second) {
+		topic, name = key+":", second
+		key = topic + name
+		list = rest
 	}
 	values := strings.Split(list, ",")
 	for i := range values {
 		values[i] = strings.TrimSpace(values[i])
 	}
+	vary := &variation{topic, name, values}
 	name = realSetting(calc.Pair{Key: name, Value: values[0]}).Key
 	switch {
 	case name == link.View || !isSettingKey(name) && !link.IsOption(name):
@@ -61,8 +65,26 @@ func (in *cardInput) setVary(text string) error {
 	case len(slices.Compact(slices.Sorted(slices.Values(values)))) < len(values):
 		return bad("remove one", "vary lists a value of %s twice", key)
 	}
-	in.vary = &variation{key, values}
+	in.vary = vary
 	return nil
+}
+
+// variant returns the input for one value of vary, and the change to try on it. An option, such as the moment to draw, and
+// the metadata topic describe no measured log, so they are part of the input.
+func (in cardInput) variant(value string) (_ cardInput, err error) {
+	p := calc.Pair{Key: in.vary.name, Value: value}
+	if err := checkNotation(realSetting(p)); err != nil {
+		return in, err
+	}
+	p = link.WithKeys(append(link.Pairs{realSetting(p)}, in.pairs.Only(link.Service)...))[0]
+	p.Key = in.vary.topic + p.Key
+	if link.IsOption(p.Key) || in.vary.topic == calc.MetadataTopicName+":" {
+		in.typed, in.given = slices.Clone(in.typed), slices.Clone(in.given)
+		err = in.set(p)
+	} else {
+		in.changes = link.Pairs{p}
+	}
+	return in, err
 }
 
 // variants returns the scenario for each value of vary, or the only one. addFiles may be nil.
@@ -73,9 +95,8 @@ func (in *cardInput) variants(addFiles func(source *card.Source, settings []calc
 	}
 	for _, value := range values {
 		own := *in
-		if in.vary != nil { // like any setting, it overrides an earlier one
-			own.typed, own.given = slices.Clone(in.typed), slices.Clone(in.given)
-			if err := own.set(calc.Pair{Key: in.vary.key, Value: value}); err != nil {
+		if in.vary != nil {
+			if own, err = in.variant(value); err != nil {
 				return nil, err
 			}
 		}
@@ -94,7 +115,7 @@ func (in *cardInput) variants(addFiles func(source *card.Source, settings []calc
 func (in *cardInput) figure(variants []card.Variant) (f *card.Figure, warnings []string, err error) {
 	key := ""
 	if in.vary != nil {
-		key = in.vary.key
+		key = in.vary.topic + in.vary.name
 	}
 	if f, err = card.NewFigure(key, variants); err != nil {
 		return nil, nil, err

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/link"
@@ -53,24 +52,18 @@ func (j *job) card() (v view.Card) {
 // variants returns the scenario of a card. For the snippets of a log, Try follows. key is the setting that it changes, if
 // that is only one.
 func (j *job) variants() (key string, variants []card.Variant) {
-	variant := func(value string, settings view.Pairs) card.Variant {
-		state := link.State{Settings: link.Input(settings), Options: j.Options}
-		return card.Variant{Value: value, Source: card.Source{State: state, View: card.View(j.Item), Yield: j.alive}}
+	variant := func(value string, changes view.Pairs) card.Variant {
+		state := link.State{Settings: link.Input(j.Settings), Options: j.Options}
+		return card.Variant{Value: value, Source: card.Source{State: state, View: card.View(j.Item), Yield: j.alive, Changes: changes}}
 	}
 	changes := view.Tried(j.Options)
 	if len(changes) == 0 || j.Item != link.PartLog || j.Options.Get(view.CardSite) == "" {
-		return "", []card.Variant{variant("", j.Settings)}
+		return "", []card.Variant{variant("", nil)}
 	}
 	ctx, today, tried := j.scenarios()
 	before, after := j.topicOf(ctx, today), j.topicOf(ctx, tried)
-
-	// The measurements describe today's log. With other settings, they would imply another throughput.
-	settings := view.WithChanges(j.Settings, changes).Without(view.SizeKeys...).Without("oldest.record", "measured.retention.ms")
-	if s, err := calc.NewScenario(after); err == nil && after.HasThroughput() && !link.Input(settings).HasThroughput() {
-		settings = settings.With("topic.produce", s.TopicRate().ShortText())
-	}
 	if key = changes[0].Key; len(changes) > 1 || before.Get(key) == after.Get(key) {
-		return "", []card.Variant{variant("Today", j.Settings), variant("Try", settings)}
+		return "", []card.Variant{variant("Today", nil), variant("Try", changes)}
 	}
-	return key, []card.Variant{variant(cmp.Or(before.Get(key), "Not set"), j.Settings), variant(cmp.Or(after.Get(key), "Not set"), settings)}
+	return key, []card.Variant{variant(cmp.Or(before.Get(key), "Not set"), nil), variant(cmp.Or(after.Get(key), "Not set"), changes)}
 }

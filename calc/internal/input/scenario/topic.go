@@ -150,6 +150,9 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 		t.badArgument("--config", file, "contains no broker or topic settings", fmt.Sprintf(`add a file with settings; "partsize read %s" shows what this one contains`, file))
 	case err == nil:
 	case name == "" && hasSettings && !declared(&d.Topics[indexes[0]]): // a new topic among measured ones
+	case len(s.Files) == 0 && s.Document != nil:
+		t.NoSelection = name == ""
+		t.badArgument("--topic", name, err.Error(), "select a topic with --topic NAME")
 	case len(s.Files) == 0:
 		t.badArgument("--topic", name, "no file was specified", "specify a file that contains the topic")
 	case len(indexes) == 0:
