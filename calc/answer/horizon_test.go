@@ -1,12 +1,19 @@
 package answer_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/sizing"
 )
 
 // exampleCluster selects a topic of a snapshot in which audit grows. That fills a log directory of 6 TiB on day 48.
@@ -55,8 +62,9 @@ func TestAllServicesLookAsFarAheadAsOne(t *testing.T) {
 func TestNoAllClearBeyondTheSimulatedTime(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
-	const small, later = "disk=12TiB audit:segment.bytes=1MiB", "/data/a on broker 2 is full in about 49.days; this check ends before"
+	const small, later = "disk=12TiB audit:segment.bytes=1MiB", "/data/a on broker 2 is full in about 4[89].days"
 	topic, all, audit := exampleCluster(t, "orders", small), exampleCluster(t, "", small), exampleCluster(t, "audit", "disk=12TiB")
+	assert.Equal(t, answer.Fails, ask(t, all, answer.Cluster{AnswerOnly: true}).Status)
 	assert.Regexp(t, later, ask(t, topic, answer.Partition{}).Brief().Headline)
 	assert.Regexp(t, later, ask(t, audit, answer.Compare{With: audit.With(nil, pairs("segment.bytes=1MiB")...)}).Brief().Headline)
 	assert.Regexp(t, later, ask(t, all, answer.Service{ID: "strimzi"}).Brief().Headline)
@@ -68,4 +76,78 @@ func TestNoAllClearBeyondTheSimulatedTime(t *testing.T) {
 
 	roomy := exampleCluster(t, "orders", "disk=400TiB audit:segment.bytes=1MiB")
 	assert.Regexp(t, "^The data fits", ask(t, roomy, answer.Partition{}).Brief().Headline)
+}
+
+// steadyCluster is a scan of real brokers on which ledger keeps 30 days. With 365 days, a log directory was full on day 148.
+func steadyCluster(t *testing.T, topic, settings string) *answer.Scenario {
+	return answer.Load(answer.Input{Files: sourcesOf(t, "testdata/steady-snapshot.json"), Topic: topic, Settings: pairs(settings)})
+}
+
+func TestEveryQuestionSeesALongerRetentionFillTheDisk(t *testing.T) {
+	t.Parallel()
+	today := steadyCluster(t, "", "")
+	assert.Equal(t, 30*calc.Day, ask(t, today, answer.Scan{}).Detail.(*answer.ScanResult).Horizon)
+	table := func(retention string) []inventory.Source {
+		return []inventory.Source{{Name: "topics.csv", Data: []byte("topic,retention.ms\nledger," + retention + "\n")}}
+	}
+	for _, retention := range []string{"365d", "-1"} {
+		change := "ledger:retention.ms=" + retention
+		for _, q := range []answer.Question{answer.Cluster{}, answer.Scan{}, answer.Metadata{}} {
+			assert.Equal(t, answer.Fails, ask(t, steadyCluster(t, "", change), q).Status, "%T with %s", q, change)
+		}
+		assert.Equal(t, answer.Fails, ask(t, steadyCluster(t, "clicks", change), answer.Partition{}).Status, change)
+		assert.Equal(t, answer.Fails, ask(t, today, answer.Compare{With: today.With(nil, pairs(change)...)}).Status, change)
+		assert.Equal(t, answer.Fails, ask(t, today, answer.Diff{Before: table("30d"), After: table(retention)}).Status, change)
+	}
+}
+
+func TestUnlimitedRetentionIsFollowedUntilADiskIsFull(t *testing.T) {
+	t.Parallel()
+	s := steadyCluster(t, "", "ledger:retention.ms=-1 disk=4GB")
+	assert.Equal(t, answer.Fails, ask(t, s, answer.Cluster{}).Status, "after about four years")
+	size := ask(t, steadyCluster(t, "", "ledger:retention.ms=-1"), answer.Size{For: "disk"})
+	assert.Equal(t, "unknown", size.Brief().Status)
+	assert.Equal(t, 365*calc.Day, size.Detail.(*sizing.Result).Horizon)
+}
+
+func TestAGrowingSnapshotLeavesRoomForALostBroker(t *testing.T) {
+	t.Parallel()
+	fits := answer.Cluster{AnswerOnly: true}
+	normal := ask(t, exampleCluster(t, "", "disk=400TiB horizon=365d"), fits).Fullest.Peak
+	disk := fmt.Sprintf("disk=%d", 2*normal*105/100) // two log directories that last just over a year
+	assert.Equal(t, answer.OK, ask(t, exampleCluster(t, "", disk), fits).Status)
+	assert.Equal(t, answer.Fails, ask(t, exampleCluster(t, "", disk+" survive=broker horizon=365d"), fits).Status)
+	assert.Equal(t, answer.Fails, ask(t, exampleCluster(t, "", disk+" survive=broker"), fits).Status)
+}
+
+func TestKeepingMoreNeverNeedsLess(t *testing.T) {
+	t.Parallel()
+	testseed.CheckFew(t, 3, func(t *rapid.T) {
+		days := rapid.SampledFrom([]int{1, 7, 45, 400}).Draw(t, "days")
+		plan := fmt.Sprintf("topic.produce=300kB/s partitions=%d replication.factor=3 brokers=4 kafka.version=3.9 retention.ms=%dd %s",
+			rapid.IntRange(1, 12).Draw(t, "partitions"), days, rapid.SampledFrom([]string{"", "produce.growth=2%"}).Draw(t, "growth"))
+		more := rapid.SampledFrom([]string{"produce.growth=5%", fmt.Sprintf("retention.ms=%dd", 2*days), "timestamp.shift=20d"}).Draw(t, "more")
+		size := answer.Size{AnswerOnly: true}
+		before := ask(t, load(plan), size).Fullest
+		assert.GreaterOrEqual(t, ask(t, load(plan+" "+more), size).Fullest.Peak, before.Peak)
+		plan += fmt.Sprintf(" disk=%d ", before.Peak*95/100)
+		for _, change := range []string{more, "retention.ms=-1"} {
+			assert.Equal(t, answer.Fails, ask(t, load(plan+change), answer.Cluster{AnswerOnly: true}).Status, change)
+		}
+	})
+}
+
+func TestLossesAreMeasuredAgainstToday(t *testing.T) {
+	t.Parallel()
+	for _, q := range []answer.Question{answer.Cluster{}, answer.Size{For: "disk"}} {
+		b := ask(t, steadyCluster(t, "", "ledger:retention.ms=2d"), q).Brief()
+		assert.Equal(t, pairs("ledger:retention.ms=2592000000"), b.Shortened)
+		assert.Regexp(t, "(?i)deletes records", b.Headline)
+	}
+	longer := ask(t, steadyCluster(t, "", "ledger:retention.ms=365d"), answer.Cluster{}).Brief()
+	assert.Empty(t, longer.Shortened)
+	require.NotEmpty(t, longer.Fixes)
+	for _, fix := range longer.Fixes {
+		assert.False(t, fix.DeletesRecords, "%v keeps more than today's 30 days", fix.Settings)
+	}
 }

@@ -102,7 +102,8 @@ func TestOneAssumedPartitionDoesNotFail(t *testing.T) {
 	t.Parallel()
 	const plan = "topic.produce=5MB/s replication.factor=3 retention.ms=7d "
 	for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Service{ID: "apache-kafka"}} {
-		a := ask(t, load(plan+"brokers=6 disk=2TB"), q)
+		assert.Equal(t, "ok", ask(t, load(plan+"brokers=6 disk=2TB"), q).Brief().Status, "a new topic is spread")
+		a := ask(t, load(plan+"brokers=6 disk=2TB", `{"format": "partsize-cluster/1", "topics": [{"name": "orders"}]}`), q)
 		assert.Equal(t, answer.InputNeeded, a.Status)
 		assert.Equal(t, "unknown", a.Brief().Status)
 		assert.Regexp(t, "76 %.*152 %.*one partition", a.Brief().Headline)
