@@ -8,7 +8,6 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/pullrequest"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/request"
@@ -151,11 +150,11 @@ func (s *Store) replace(state link.State) {
 
 // Set sets a setting or an option. Empty text unsets it. Consecutive changes of one key are one undo step.
 func (s *Store) Set(key, value string) {
-	pullrequest.Apply(s, key, view.Pairs{{Key: key, Value: value}})
+	s.Change(key, view.Pairs{{Key: key, Value: value}})
 }
 
 // Apply sets several keys in one undo step.
-func (s *Store) Apply(pairs ...view.Pair) { pullrequest.Apply(s, "", pairs) }
+func (s *Store) Apply(pairs ...view.Pair) { s.Change("", pairs) }
 
 // Applied returns a state with several keys set.
 func Applied(state link.State, pairs view.Pairs) link.State {
