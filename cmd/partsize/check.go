@@ -15,7 +15,7 @@ Without --service: checks that __remote_log_metadata is retained longer than the
 remote segments it describes. If it is not, a restart or reassignment can orphan
 segments, which no broker can then read or delete (KAFKA-15682).
 
-  partsize check server.properties topics.txt topic.produce=5MB/s
+  partsize check server.properties topics.txt throughput=5MB/s
   partsize check server.properties topics.txt restart.all=20d
   partsize check retention.ms=30d __remote_log_metadata:retention.ms=7d
 
@@ -23,6 +23,7 @@ All topics with remote.storage.enable=true are checked together. Include the
 broker config, or use the output of kafka-configs.sh --describe --all:
 kafka-topics.sh does not show a retention that brokers set in hours. Without a
 tiered topic and with disk=SIZE, the answer is that of "partsize cluster".
+Files that show no tiered storage, disk or service have nothing to check.
 
   restart.all              time at which all brokers restart
   remote.price             price of remote storage per GiB-month
@@ -32,12 +33,12 @@ tiered topic and with disk=SIZE, the answer is that of "partsize cluster".
 With --service: checks topics against the limits of a managed service.
 
   partsize check --service ibm-event-streams topics.txt storage=2TB
-  partsize check --service amazon-msk topic.produce=5MB/s brokers=6 disk=2TiB
+  partsize check --service amazon-msk throughput=5MB/s brokers=6 disk=2TiB
   partsize check --service all retention.bytes=50GiB partitions=36 storage=2TB
 
 FILE is any file that "partsize read" accepts. key=value sets an instance option
 (storage=2TB) or a setting of all topics (segment.bytes=1GiB). NAME:key=value
-sets it for one topic. Topics with produce or topic.produce are simulated.
+sets it for one topic. Topics with a throughput are simulated.
 disk is the size per broker. racks, log.dirs and placement are as in "cluster",
 and the verdict is for the fullest log directory.
 docs/services.md lists the services, their rules and their options.

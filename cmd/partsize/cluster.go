@@ -28,7 +28,7 @@ Topics with the same name are merged. Settings override the files:
   max.disk.usage=80%    the usage above which a disk is too full
   seed=N                show this placement, and not the worst
   horizon=TIME          the simulated time (default: until the steady state)
-  KEY=VALUE             a setting for every topic, such as topic.produce=5MB/s
+  KEY=VALUE             a setting for every topic, such as throughput=5MB/s
   TOPIC:KEY=VALUE       a setting for one topic
 
   --format FORMAT   text, json, or csv (usage of each log directory over time)
@@ -42,7 +42,7 @@ Topics with the same name are merged. Settings override the files:
                     what the series measures (default: one partition)
 ` + screenHelp + `
 Example:
-  partsize cluster topic.produce=50MB/s partitions=24 replication.factor=3 \
+  partsize cluster throughput=50MB/s partitions=24 replication.factor=3 \
     retention.ms=3d brokers=6 disk=8TB
 
 Exit codes: 0 done, 1 a log directory fills up, 2 bad input.

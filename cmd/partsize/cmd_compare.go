@@ -18,8 +18,8 @@ the changed settings, the difference in every figure, and the findings that
 appear or disappear. The arguments before --with are the baseline, as in
 "partsize simulate". The settings and files after it are applied on top.
 
-  partsize compare topic.produce=5MB/s retention.ms=7d --with retention.ms=3d
-  partsize compare topics.txt --topic orders topic.produce=1MB/s \
+  partsize compare throughput=5MB/s retention.ms=7d --with retention.ms=3d
+  partsize compare topics.txt --topic orders throughput=1MB/s \
       --with segment.bytes=128MiB segment.ms=1h
 
   --with key=value  Start of the changes

@@ -17,7 +17,7 @@ const completionHelp = `usage: partsize completion bash|zsh|fish
 
 Prints a script that completes commands, flags, setting keys and service names.
 
-  bash  add to ~/.bashrc:  source <(partsize completion bash)
+  bash  add to ~/.bashrc:  eval "$(partsize completion bash)"
   zsh   add to ~/.zshrc, after compinit:  source <(partsize completion zsh)
   fish  add to ~/.config/fish/config.fish:  partsize completion fish | source
 

@@ -8,7 +8,10 @@ import (
 	"io"
 	"os"
 	"runtime"
+	"slices"
 	"strings"
+
+	"github.com/partsize/partsize/calc/answer"
 )
 
 // Exit codes.
@@ -49,21 +52,21 @@ func commands() []command {
 const about = `partsize: how much disk does Apache Kafka need, and when is it full?
 
 PLAN
-  size       Which disks, how many brokers, or how much retention?
-  simulate   How large does one topic get, and why?
-  cluster    Do these topics fit these disks? Which one fills up first?
+  size       Which disks, how many brokers, how much retention? Does it fit?
 OPERATE
-  scan       What uses the disks of a running cluster? How do I free space?
+  scan       What uses my disks? When are they full? How do I free space?
+  simulate   Why is my data still there, or gone? How large does a topic get?
 REVIEW
   compare    What does a change or a pull request do to the disks?
   check      Does a managed service accept it? Is tiered metadata safe?
 MORE
-  export, read, settings, render, docs, completion, version
+  cluster, export, read, settings, render, docs, completion, version
 
 EXAMPLES
-  partsize size throughput=50MB/s retention=3d rf=3 brokers=6
+  partsize size throughput=50MB/s retention=3d replicas=3 brokers=6
+  partsize size topics.csv brokers=6 disk=4TB
   partsize scan --bootstrap-server kafka-1:9092
-  partsize simulate topic.size=39GB retention.ms=1d partitions=3
+  partsize simulate retention=1d oldest.record=6d
 
 Settings are Kafka's keys and Partsize's own; "partsize settings" marks which.
 Files can be CSV, server.properties, Kafka tool output, manifests or Terraform.
@@ -85,6 +88,7 @@ func (t *terminal) run(args []string) int {
 		return exitBad
 	}
 	name, rest := args[0], args[1:]
+	t.keepsKeys = slices.ContainsFunc(rest, func(arg string) bool { return answer.UsualNames(arg) != arg })
 	switch name {
 	case "help", "-h", "-help", "--help":
 		if len(rest) > 0 && strings.HasPrefix(rest[0], "-") {

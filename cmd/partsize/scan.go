@@ -38,7 +38,7 @@ A broker's server.log or log-cleaner.log adds the failures that it shows.
 Settings change the forecast, for every topic or as TOPIC:key=value for one:
   horizon=TIME          how far to look ahead (default 30d)
   disk=SIZE             the disk size per broker
-  topic.produce=RATE    the write throughput
+  throughput=RATE       the write throughput
   cluster.produce=RATE  the total, shared among the topics that lack one
   topic.keys=N          the distinct keys of a compacted topic
   retention.ms=TIME     or any other topic or broker config

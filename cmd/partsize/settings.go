@@ -30,7 +30,7 @@ throughput=100MB/s, "messages=2 billion/day" and "retention=6 months".
 
 Examples:
   partsize settings
-  partsize settings retention.ms record.keys
+  partsize settings retention.ms throughput
 `
 
 // settingInfo describes a setting for the settings command and for docs/settings.md.
@@ -133,7 +133,10 @@ func clusterSettings() (infos []settingInfo) {
 	for _, o := range append(sizing.Options(), sizing.Option{Key: volumes.Key, Label: volumes.Label, Default: volumes.Default, Doc: volumes.Doc},
 		sizing.Option{Key: "cluster.produce", Label: "Write throughput (all topics)",
 			Doc: "Total throughput before replication. The topics with a measured size and no throughput of their own share it."}) {
-		infos = append(infos, settingInfo{Key: o.Key, Label: o.Label, Group: "Cluster", Type: "setting of the cluster", Default: o.Default, Description: o.Doc, Source: "model", Own: true})
+		infos = append(infos, settingInfo{
+			Key: o.Key, Label: o.Label, Group: "Cluster", Type: "setting of the cluster", Default: o.Default, Description: o.Doc,
+			Source: "model", Own: o.Key != "log.dirs",
+		})
 	}
 	return infos
 }
@@ -148,7 +151,8 @@ func lookUpSettings(keys []string) (infos []settingInfo, err error) {
 		return append(infos, ofCluster...), nil
 	}
 	var unknown []error
-	for _, key := range keys {
+	for _, name := range keys {
+		key := keyOf(name)
 		if s, _, ok := calc.SettingOf(provider.KafkasName(key)); ok {
 			info := infoOf(s)
 			info.Change = answer.ChangeOf(provider.KafkasName(key)) // a broker default may need a restart
@@ -163,9 +167,17 @@ func lookUpSettings(keys []string) (infos []settingInfo, err error) {
 		if near := calc.NearestKey(strings.ToLower(key)); near != "" {
 			hint = "did you mean " + near + "?"
 		}
-		unknown = append(unknown, bad(hint, "unknown setting %q", key))
+		unknown = append(unknown, bad(hint, "unknown setting %q", name))
 	}
 	return infos, errors.Join(unknown...)
+}
+
+// keyOf returns the key for a usual name. A name that looks like a broker's key is none, because Kafka would ignore it.
+func keyOf(name string) string {
+	if strings.HasPrefix(name, "log.") || provider.KafkasName(name) != name {
+		return name
+	}
+	return answer.KeyOf(name)
 }
 
 func listSettings(b *strings.Builder, infos []settingInfo) {
@@ -185,7 +197,7 @@ func listSettings(b *strings.Builder, infos []settingInfo) {
 		if s.Own {
 			s.Label += " *"
 		}
-		fmt.Fprintf(b, "  %-40s %-20s %s\n", s.Key, s.Default, s.Label)
+		fmt.Fprintf(b, "  %-40s %-20s %s\n", answer.UsualNames(s.Key), s.Default, s.Label)
 	}
 	b.WriteString("\n* Partsize's own key. The others are configs of Kafka.\n")
 }
@@ -195,10 +207,14 @@ func describeSetting(b *strings.Builder, name string, s settingInfo) {
 	fmt.Fprintf(b, "%s\n", name)
 	if key := provider.KafkasName(name); key != name {
 		fmt.Fprintf(b, "  A managed service's name for %s.\n", key)
+	} else if name != s.Key && name == answer.UsualNames(s.Key) {
+		fmt.Fprintf(b, "  The key in JSON and links is %s.\n", s.Key)
+	} else if keyOf(name) != name {
+		fmt.Fprintf(b, "  Another name for %s.\n", keyOf(name))
 	} else if name != s.Key {
 		fmt.Fprintf(b, "  The broker default for the topic setting %s.\n", s.Key)
 	}
-	fmt.Fprintf(b, "  %s\n", s.Description)
+	fmt.Fprintf(b, "  %s\n", answer.UsualNames(s.Description))
 	if s.Own && name == s.Key {
 		b.WriteString("  This is Partsize's own key, not a config of Kafka.\n")
 	}

@@ -17,16 +17,16 @@ several topics without --topic, the answer is that of "partsize cluster".
 
 Examples:
   partsize simulate topic.size=39GB oldest.record=20h retention.ms=1d
-  partsize simulate topic.produce=50MB/s partitions=24 replication.factor=3 \
+  partsize simulate throughput=50MB/s partitions=24 replication.factor=3 \
       brokers=6 disk=2TB
   partsize simulate server.properties topics.txt --topic orders topic.size=2GB
   partsize simulate cleanup.policy=compact record.key=16 record.keys=1000000
-  partsize simulate topic.produce=5MB/s 'steps=8d retention.ms=1d'
+  partsize simulate throughput=5MB/s 'steps=8d retention.ms=1d'
   partsize simulate --series traffic.csv retention.bytes=50GiB
 
 Common settings ("partsize settings" lists all of them):
   produce           Write throughput per partition, in bytes or records
-  topic.produce     Write throughput of the whole topic, before replication
+  throughput        Write throughput of the whole topic, before replication
   topic.size        Instead of it, the measured size with all replicas. Add
                     oldest.record=AGE if the log may still be filling up.
   brokers, racks    Number of brokers and racks. Replicas are placed as Kafka

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -20,6 +21,7 @@ type terminal struct {
 	taken    bool      // standard input has been read
 	working  *progress // of the question that is being answered; may be nil
 
+	keepsKeys       bool // the user has typed a key in place of its usual name, so messages do the same
 	details, strict bool // the flags of a question
 }
 
@@ -80,7 +82,11 @@ func splitErrors(err error) []error {
 
 // report writes one line to standard error, with control characters escaped.
 func (t *terminal) report(format string, args ...any) {
-	fmt.Fprintf(t.err, "partsize: %s\n", calc.Printable(fmt.Sprintf(format, args...)))
+	message := fmt.Sprintf(format, args...)
+	if !t.keepsKeys {
+		message = answer.UsualNames(message)
+	}
+	fmt.Fprintf(t.err, "partsize: %s\n", calc.Printable(message))
 }
 
 // printJSON writes a value to standard output as indented JSON.

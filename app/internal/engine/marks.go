@@ -28,7 +28,7 @@ func forPage(text string) string {
 	for _, span := range answer.Marks(calc.Printable(text)) {
 		b.WriteString(cmp.Or(places[span.Argument], span.Text))
 	}
-	return b.String()
+	return answer.UsualNames(b.String())
 }
 
 // withStrongFigures emphasizes the quantities of a sentence.

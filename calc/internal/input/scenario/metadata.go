@@ -180,7 +180,8 @@ func (c *MetadataCheck) assumedOfMetadata() []calc.Assumption {
 	return all
 }
 
-// takeTopics takes the topics of a merge. If there are none, it assumes one tiered topic.
+// takeTopics takes the topics of a merge. If there are none, it assumes one tiered topic, unless the input is files
+// without a sign of tiered storage.
 func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
 	read, named := map[string]*inventory.Topic{}, s.namedTopics()
 	for i := range c.inv.Topics {
@@ -211,18 +212,36 @@ func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
 	if len(c.Topics) > 0 {
 		return
 	}
-	if len(s.Files) > 0 {
-		c.Warnings = append(c.Warnings, "the files contain no topics, so one tiered topic with one partition and the broker config is assumed; add the output of kafka-topics.sh --describe")
-	}
 	in := m.TopicInput(&cluster.Topic{})
 	in.Reset("partitions")
 	in.Reset("replication.factor")
 	if m.Selected >= 0 {
 		in = cluster.InputOf(m.Description, &m.Topics[m.Selected])
 	}
+	if len(s.Files) > 0 && s.link == nil && c.metadata == nil && !isAboutTiering(in, s.Settings) {
+		return
+	}
+	if len(s.Files) > 0 {
+		c.Warnings = append(c.Warnings, "the files contain no topics, so one tiered topic with one partition and the broker config is assumed; add the output of kafka-topics.sh --describe")
+	}
 	c.assumesTiering = !isTiered(in) && !strings.EqualFold(valueOf(s.Settings, "remote.storage.enable"), "true")
 	_ = in.Set("remote.storage.enable", "true") // a valid value
 	c.Topics = []calc.TopicInput{{Input: in}}
+}
+
+// isAboutTiering reports whether a broker config uses tiered storage, or typed settings describe a topic to check.
+func isAboutTiering(in calc.Input, typed []calc.Pair) bool {
+	isRemote := func(key string) bool { return strings.Contains(key, "remote") || strings.Contains(key, "local.") }
+	if slices.ContainsFunc(typed, func(p calc.Pair) bool { return isRemote(p.Key) || p.Key == "restart.all" }) {
+		return true
+	}
+	if enabled, given := in.Given("remote.log.storage.system.enable"); given {
+		return strings.EqualFold(strings.TrimSpace(enabled), "true")
+	}
+	if slices.ContainsFunc(calc.Settings(), func(s calc.Setting) bool { return isRemote(s.Key) && in.IsSet(s.Key) }) {
+		return true
+	}
+	return slices.ContainsFunc(typed, func(p calc.Pair) bool { return p.Key != "kafka.version" }) && valueOf(typed, "disk") == ""
 }
 
 // complete takes the broker count from the files if the user sets none, and the retention that the metadata topic inherits.

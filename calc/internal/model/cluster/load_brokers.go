@@ -48,6 +48,7 @@ type brokerOverrides struct {
 	volumes      int
 	disk         calc.Bytes // per broker
 	dirs         []string
+	counted      bool // dirs were specified as a number
 }
 
 // parsePlacement reports whether the value of placement is balanced.
@@ -83,11 +84,13 @@ func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) 
 			switch n, err := strconv.Atoi(strings.TrimSpace(p.Value)); {
 			case err != nil:
 				o.dirs = l.parseLogDirs(p, Place{})
+				o.counted = false
 			case n < 1 || n > MaxCountedDirs:
 				l.reject("", &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count",
 					Hint: fmt.Sprintf("use a whole number from 1 to %d, or paths that are separated by commas", MaxCountedDirs)})
 			default:
 				o.dirs = CountedDirs(n)
+				o.counted = true
 			}
 		case "volumes":
 			o.volumes = count(p)
@@ -156,6 +159,12 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 	if !described {
 		l.addBrokers(o, len(settings) > 0 || l.Select != nil)
 	}
+	dirCount := l.Edits.Dirs
+	if l.hasMeasuredDirs() && (o.counted || o.dirs == nil && o.volumes > 0) { // the existing ones keep their paths and sizes
+		dirCount = max(len(o.dirs), o.volumes)
+		o.dirs = nil
+		o.volumes = 0
+	}
 	dirs := o.dirs
 	if dirs == nil && len(d.Brokers) > 0 {
 		dirs = l.addConfiguredDirs(described)
@@ -164,7 +173,7 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 	if len(d.Brokers) == 0 {
 		return
 	}
-	l.editDirs()
+	l.editDirs(dirCount)
 	if o.count > 0 && o.count != len(d.Brokers) {
 		l.resize(o.count)
 	}
@@ -175,6 +184,13 @@ func (l *loader) defineBrokers(settings []calc.Pair) {
 		d.Brokers = BrokersOf(d).WithDisk(o.disk).Brokers
 		l.Use.Parts |= inventory.Volumes
 	}
+}
+
+// hasMeasuredDirs reports whether the brokers are those of a running cluster, with the capacity of their volumes.
+func (l *loader) hasMeasuredDirs() bool {
+	return len(l.brokerPlaces) == 0 && slices.ContainsFunc(l.Brokers, func(b placement.BrokerSpec) bool {
+		return len(b.Dirs) > 0 && b.Dirs[0].Size > 0
+	})
 }
 
 // addConfiguredDirs returns the log directories of the broker configuration, and adds them to the brokers for which a
@@ -336,13 +352,17 @@ func (l *loader) addVolumes(paths []string, o brokerOverrides, described bool) {
 		}
 	}
 	allUsed := true
+	replace := replaceDirs
+	if l.hasMeasuredDirs() {
+		replace = keepSizes
+	}
 	for i := range d.Brokers {
 		b := &d.Brokers[i]
 		volumes := l.volumesOf(i)
 		if o.volumes > 0 && o.volumes != len(b.Dirs) && len(paths) != o.volumes {
-			b.Dirs = replaceDirs(b.Dirs, VolumeDirs(o.volumes))
+			b.Dirs = replace(b.Dirs, VolumeDirs(o.volumes))
 		} else if b.Dirs == nil || o.dirs != nil {
-			b.Dirs = replaceDirs(b.Dirs, newDirs(paths, len(volumes)))
+			b.Dirs = replace(b.Dirs, newDirs(paths, len(volumes)))
 		}
 		for k := range b.Dirs {
 			dir, size := &b.Dirs[k], capacity[b.ID]/calc.Bytes(len(b.Dirs))
@@ -376,6 +396,19 @@ func replaceDirs(old, dirs []placement.DirSpec) []placement.DirSpec {
 		dirs[i].Size = total / calc.Bytes(len(dirs))
 		if k := slices.IndexFunc(old, func(d placement.DirSpec) bool { return d.Path == dirs[i].Path }); k >= 0 && len(old) == len(dirs) {
 			dirs[i].Size = old[k].Size
+		}
+	}
+	return dirs
+}
+
+// keepSizes gives log directories their measured sizes. A new one is as large as the last.
+func keepSizes(measured, dirs []placement.DirSpec) []placement.DirSpec {
+	for i := range dirs {
+		for _, old := range measured {
+			dirs[i].Size = old.Size
+			if old.Path == dirs[i].Path {
+				break
+			}
 		}
 	}
 	return dirs

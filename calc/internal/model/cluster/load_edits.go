@@ -38,9 +38,9 @@ func (l *loader) deleteTopics() {
 	}
 }
 
-// editDirs gives each broker [Edits.Dirs] log directories. A new one is empty, and as large as the broker's last.
-func (l *loader) editDirs() {
-	count, index := l.Edits.Dirs, l.brokerIndex()
+// editDirs gives each broker a number of log directories, unless that is 0. A new one is empty, and as large as the broker's last.
+func (l *loader) editDirs(count int) {
+	index := l.brokerIndex()
 	if count == 0 {
 		return
 	}

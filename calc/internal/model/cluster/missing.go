@@ -66,8 +66,8 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 		if t.isStray() || t.partial || t.Partitions < 1 {
 			continue
 		}
-		fromFile := t.Place.Path == "" && (t.Place.File != "" || t.origins["produce"].File != "" || t.Present != nil && !t.sizeTyped)
-		running = running || t.Present != nil && !t.sizeTyped
+		fromFile := t.isFromFile()
+		running = running || t.isListed()
 		if t.lacksReplicas() || len(t.unmeasured) > 0 && (t.size == nil || !t.size.Specified) {
 			sizes.add(t, d.mostInOneDir(t, 0))
 		}
@@ -77,10 +77,12 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 		if !fromFile && len(d.unknown)+len(t.unknown) == 0 {
 			continue // its defaults are the user's choice
 		}
-		in, log := d.TopicInput(t), LogOf(d, t)
-		hidden := in.IsUnknown("retention.ms")
-		// The brokers' default says nothing about a topic whose own configs no file shows.
-		if _, own := in.Given("retention.ms"); log.Delete && !in.IsSet("local.retention.ms") && (hidden || fromFile && !t.declared && !own) {
+		log := LogOf(d, t)
+		switch {
+		case !d.lacksRetention(t):
+		case t.isListed() && (d.Horizon == 0 || HorizonAssumed(d)): // it may have no limit at all
+			retention.add(t, d.mostInOneDir(t, usage.LongestFill))
+		default:
 			retention.add(t, d.mostInOneDir(t, horizon))
 		}
 		hasPartitions, hasReplicas := Specified(t)
@@ -111,6 +113,33 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 		gaps = append(gaps, gap.Gap{Missing: "the size of the disks", Next: gap.Set("", "disk=SIZE"), About: gap.Capacity})
 	}
 	return gaps
+}
+
+// isListed reports whether a file shows the replicas of a topic.
+func (t *Topic) isListed() bool { return t.Present != nil && !t.sizeTyped }
+
+func (t *Topic) isFromFile() bool {
+	return t.Place.Path == "" && (t.Place.File != "" || t.origins["produce"].File != "" || t.isListed())
+}
+
+// lacksRetention reports whether a default stands in for the retention time that a topic has. The brokers' default says nothing
+// about a topic whose own configs no file shows.
+func (d *Description) lacksRetention(t *Topic) bool {
+	in := d.TopicInput(t)
+	_, own := in.Given("retention.ms")
+	hidden := in.IsUnknown("retention.ms") || t.isFromFile() && !t.declared && !own
+	return hidden && !in.IsSet("local.retention.ms") && LogOf(d, t).Delete
+}
+
+// OfUnknownRetention returns the indexes of the running topics that have a throughput, and whose retention time nothing shows.
+func OfUnknownRetention(d *Description) (topics []int) {
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if t.isListed() && !t.isStray() && !t.Produce.Zero() && d.lacksRetention(t) && !d.TopicInput(t).IsSet("retention.ms") {
+			topics = append(topics, i)
+		}
+	}
+	return topics
 }
 
 // lacksReplicas reports whether a listing shows fewer replicas of some partition than the topic has.

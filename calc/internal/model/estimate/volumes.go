@@ -71,7 +71,31 @@ func volumesOf(s *snapshot.Snapshot) (volumes []Volume) {
 			}
 		}
 	}
-	return volumes
+	return separateEmpty(volumes)
+}
+
+// separateEmpty undoes the grouping of log directories without data, where those of the other brokers are separate. Two empty
+// volumes report the same free space, and so look like one.
+func separateEmpty(volumes []Volume) (all []Volume) {
+	isEmpty := func(v Volume) bool { return v.Replicas() <= v.Total/1000 }
+	peers := slices.DeleteFunc(slices.Clone(volumes), func(v Volume) bool { return isEmpty(v) || v.Total == 0 })
+	alone := map[string]bool{} // by path: whether it has a volume to itself on every broker that stores data in it
+	for _, v := range peers {
+		for _, d := range v.Dirs {
+			before, seen := alone[d.Path]
+			alone[d.Path] = len(v.Dirs) == 1 && (before || !seen)
+		}
+	}
+	for _, v := range volumes {
+		if len(v.Dirs) == 1 || !isEmpty(v) || slices.ContainsFunc(v.Dirs, func(d Dir) bool { return d.Mount != "" || !alone[d.Path] }) {
+			all = append(all, v)
+			continue
+		}
+		for _, d := range v.Dirs {
+			all = append(all, Volume{[]Dir{d}, v.Total, min(*d.Usable, v.Total)})
+		}
+	}
+	return all
 }
 
 // maxCandidates is the number of earlier volumes that a log directory is compared with.

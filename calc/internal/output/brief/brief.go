@@ -85,6 +85,7 @@ type Fix struct {
 	Short    string        // if set, it stands for many settings on a first screen
 	Unset    []string      // keys to remove
 	Effect   string        // such as "peaks at 79 %"
+	Until    calc.Millis   // if not 0, it only buys this time
 	Change   effect.Effect // what it does to a running cluster
 }
 
@@ -128,21 +129,8 @@ func (d Draft) Brief() *Brief {
 	}
 	causes := b.collect()
 	b.writeHeadline(causes)
-	b.writeQuestion()
-	return b
-}
-
-// writeQuestion completes the line below the headline. An alternative to the answer follows only if that answer leads.
-func (b *Brief) writeQuestion() {
 	b.Question = within(format.SpellOut(b.Question), 4)
-	if b.Alternative == nil || b.Status != OK {
-		return
-	}
-	if both := b.Question + ". " + b.Words().Sentences(b.Alternative); within(both, 3) == plain(both) {
-		b.Question = plain(both)
-	} else {
-		b.Findings = slices.Insert(b.Findings, len(b.Findings)-b.Folded, format.SpellOut(b.Words().Sentences(b.Alternative)))
-	}
+	return b
 }
 
 // weighGaps puts the gaps first that can turn the verdict.

@@ -74,7 +74,7 @@ Input
   1 /data    ▒▒▒▒▒▒▒▒············   40 %   40 GB
   Rack lost  ▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▶ 200 %  200 GB
 
-Add      audit:topic.produce=RATE
+Add      audit:throughput=RATE
 `, d.Brief().Screen(brief.Style{}))
 	var m layout.Markdown
 	d.Brief().Markdown(&m)

@@ -57,7 +57,7 @@ func (m OnMoreBrokers) Phrase(w Words) Phrase {
 	if m.Unbalanced > 0 {
 		return w.Say("%s if balanced; Kafka's own placement needs %d brokers", m.Effect, m.Unbalanced)
 	}
-	return w.Say("%s %s", m.Effect, Reassigned{})
+	return w.Say("%s; existing topics need a reassignment", m.Effect)
 }
 
 // AsKafkaPlaces is a verdict that a reassignment turns.

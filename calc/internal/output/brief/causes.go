@@ -18,16 +18,12 @@ func (m ReplicasMoved) Phrase(w Words) Phrase {
 // LargestTopic is the topic that has the largest share of the fullest disk's peak.
 type LargestTopic struct {
 	Topic       string // such as "topic orders"
-	Retention   string // such as "for 7 d"
 	Bytes, Peak calc.Bytes
 }
 
 // Phrase names the topic and its share.
 func (t LargestTopic) Phrase(w Words) Phrase {
-	if t.Bytes >= t.Peak-t.Peak/100 {
-		return w.Say("the fullest disk holds %s of %s, which keeps records %s", t.Bytes, t.Topic, t.Retention)
-	}
-	return w.Say("%s of the fullest disk's peak is in %s, which keeps records %s", format.Share(t.Bytes, t.Peak), t.Topic, t.Retention)
+	return w.Say("%s of the fullest disk's peak is in %s", format.Share(t.Bytes, t.Peak), t.Topic)
 }
 
 // NoSingleTopic is a largest topic that is too small to be the cause.

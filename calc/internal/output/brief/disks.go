@@ -258,6 +258,7 @@ func (CleanerKeepsUp) Phrase(w Words) Phrase { return w.Say("the log cleaner is 
 // Assuming is the assumptions that a favourable verdict depends on.
 type Assuming struct {
 	Values    []string // such as "retention.ms=7d"
+	Decisive  []string // those of them that the size is proportional to; a long headline keeps these
 	OnlyWhere bool     // some topics specify their own
 }
 

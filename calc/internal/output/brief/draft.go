@@ -16,10 +16,9 @@ type Draft struct {
 	Premise Part // the assumptions of a favourable answer
 	Price   Part // it ends any headline, or else the cause
 
-	Question    string
-	Alternative Part     // a sentence that follows the question, such as the answer with room for a lost broker
-	Gist        string   // sentences for a card that has neither a cause nor a finding to show; "" if those of the summary will do
-	WhatIf      []string // settings that replace measured ones, as key=value
+	Question string
+	Gist     string   // sentences for a card that has neither a cause nor a finding to show; "" if those of the summary will do
+	WhatIf   []string // settings that replace measured ones, as key=value
 
 	Limit     Limit
 	Units     format.Units
@@ -123,7 +122,7 @@ const (
 	ItsCause    Claims = 1 << iota
 	ItsFindings        // also the hypotheses and the chart
 	ItsFixes
-	ItsLargerDisk // only the fixes that need one
+	ItsLargerDisk // only the fixes that need one, and that claim to last
 	ItsFigures    // its bars and its table
 )
 
@@ -153,4 +152,13 @@ func (d *Draft) Answer() Entry {
 		}
 	}
 	return Entry{Rank: Answer}
+}
+
+// OnlyDisksFail reports whether a disk of the answer fills up, and no other entry fails.
+func (d *Draft) OnlyDisksFail() bool {
+	fills := func(bar Bar) bool {
+		return !bar.Aside && Worst(bar.Status, d.Limit.Status(bar.Peak, bar.Size)) == Fails
+	}
+	fails := func(e Entry) bool { return e.Rank != Answer && e.Status == Fails }
+	return slices.ContainsFunc(d.Bars, fills) && !slices.ContainsFunc(d.entries, fails)
 }

@@ -68,15 +68,16 @@ func (b *Brief) undecided() Finding {
 	if holds.Fact == nil {
 		return Finding{Fact: unknownWithout(open)}
 	}
-	switch {
-	case len(open) == 0:
-	case slices.ContainsFunc(b.Bars, func(bar Bar) bool { return b.Limit.Status(bar.Used, bar.Size) != OK }): // that is urgent whatever is missing
-		holds.Verdict = nil
-		holds.Fact = despite{holds.Fact, unknownWithout(open), true}
-	default:
-		holds.Verdict = nil
-		holds.Fact = despite{holds.Fact, unknownWithout(open), false}
+	if len(open) == 0 {
+		return holds
 	}
+	fact := despite{fact: holds.Fact, unknown: open}
+	fact.urgent = slices.ContainsFunc(b.Bars, func(bar Bar) bool { return b.Limit.Status(bar.Used, bar.Size) != OK })
+	measured := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })
+	unread := slices.ContainsFunc(open, func(g gap.Gap) bool { return g.About == 0 }) // it may contradict the fact
+	fact.leads = fact.urgent || measured && !unread
+	holds.Verdict = nil
+	holds.Fact = fact
 	return holds
 }
 
@@ -139,13 +140,19 @@ func (h *headline) shorten() bool {
 	if growing, ok := f.Fact.(StillGrowing); ok && growing.After == 0 && !growing.Tight && len(h.clauses) > 0 { // a clause may say why it grows
 		outline, isOutline = Outline{Long: growing, Short: h.Say("disk usage is still growing")}, true
 	}
-	switch {
+	switch premise, _ := f.Premise.(Assuming); {
+	case premise.Decisive != nil:
+		f.Only = append(slices.Clip(f.Only), Assuming{Values: premise.Decisive, OnlyWhere: premise.OnlyWhere})
+		f.Premise = nil
 	case f.Premise != nil:
 		f.Premise = nil
 	case h.cost != nil:
 		h.cost = nil
 	case len(f.Also) > 0:
 		h.moveLastFact()
+	case isOpen && open.urgent:
+		h.moveBelow(open.unknown)
+		f.Fact = open.fact
 	case isOpen:
 		h.moveBelow(Finding{Fact: open.fact, Only: f.Only})
 		*f = Finding{Fact: open.unknown}
@@ -183,7 +190,7 @@ func (h *headline) trim() bool {
 		h.moveLastFact()
 	case abridged(f.Fact) != nil:
 		f.Fact = abridged(f.Fact)
-	case isOpen && !open.urgent:
+	case isOpen && !open.leads:
 		h.moveBelow(Finding{Fact: open.fact, Only: f.Only, Premise: f.Premise})
 		*f = Finding{Fact: open.unknown}
 	default:
@@ -194,7 +201,10 @@ func (h *headline) trim() bool {
 
 func (h *headline) moveLastFact() {
 	f := &h.finding
-	h.moveBelow(f.Also[len(f.Also)-1])
+	last := f.Also[len(f.Also)-1]
+	if _, inBars := last.(MoreFillUp); !inBars {
+		h.moveBelow(last)
+	}
 	f.Also = f.Also[:len(f.Also)-1]
 }
 
@@ -261,11 +271,12 @@ func (gaps unknownWithout) missing(w Words) Phrase {
 type despite struct {
 	fact    Part
 	unknown unknownWithout
-	urgent  bool // the fact comes first
+	leads   bool // the fact comes first
+	urgent  bool // it stays, even if the gaps then have no room
 }
 
 func (d despite) Phrase(w Words) Phrase {
-	if d.urgent {
+	if d.leads {
 		return w.Say("%s; the rest is unknown without %s", d.fact, d.unknown.missing(w))
 	}
 	if passed, ok := d.passedSettings(); ok {
@@ -289,7 +300,7 @@ func (d despite) Abridged() Part {
 }
 
 func (d despite) first() Part {
-	if d.urgent {
+	if d.leads {
 		return d.fact
 	}
 	if _, ok := d.passedSettings(); ok {

@@ -90,7 +90,7 @@ func TestHeadlineThatHoldsForMissingInput(t *testing.T) {
 	b := d.Brief()
 	assert.Equal(t, brief.Unknown, b.Status)
 	assert.Equal(t, "Records stay for 1 day", b.Headline)
-	assert.Contains(t, b.Screen(brief.Style{}), "Add      topic.produce=RATE  for the disk usage")
+	assert.Contains(t, b.Screen(brief.Style{}), "Add      throughput=RATE  for the disk usage")
 
 	d.Gaps = append(d.Gaps, unread)
 	assert.Equal(t, "The result is unknown without the file orders.yaml. So far, records stay for 1 day", d.Brief().Headline)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/internal/output/quote"
 )
@@ -36,7 +37,7 @@ func (b *Brief) Markdown(m *layout.Markdown) {
 func (b *Brief) Remarks() []string {
 	items := b.AllFindings()
 	for _, g := range b.Gaps {
-		items = append(items, fmt.Sprintf("Missing: %s. Add: %s", g.Missing, g.Next))
+		items = append(items, fmt.Sprintf("Missing: %s. Add: %s", g.Missing, format.UsualNames(g.Next.Text)))
 	}
 	for _, f := range b.Fixes {
 		items = append(items, fmt.Sprintf("Fix: %s (%s)", strings.Join(f.Settings, " "), f.effect()))

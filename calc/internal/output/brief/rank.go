@@ -135,7 +135,8 @@ func (e Entry) without(refuted Claims) Entry {
 	}
 	if refuted&ItsLargerDisk != 0 {
 		e.Fixes = slices.DeleteFunc(slices.Clone(e.Fixes), func(f Fix) bool {
-			return slices.ContainsFunc(f.Settings, func(s string) bool { return strings.HasPrefix(s, "disk=") })
+			buysTime := f.Until > 0 && !f.Change.Deletes() && !f.Change.Restart
+			return !buysTime && slices.ContainsFunc(f.Settings, func(s string) bool { return strings.HasPrefix(s, "disk=") })
 		})
 	}
 	return e

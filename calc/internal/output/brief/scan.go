@@ -77,8 +77,8 @@ func (u InReplicas) Phrase(w Words) Phrase {
 
 // VolumeUsage is how full the volume of a log directory was when it was measured.
 type VolumeUsage struct {
-	Name   string
-	Shared bool // with other log directories
+	Name   string // "" for the only one
+	Shared bool   // with other log directories
 	Amount
 	Full bool
 	Date string
@@ -87,7 +87,9 @@ type VolumeUsage struct {
 // Phrase returns words such as "/data/a on broker 2 is 82 % full".
 func (u VolumeUsage) Phrase(w Words) Phrase {
 	subject := w.Say("%s", u.Name)
-	if u.Shared {
+	if u.Name == "" {
+		subject = TheDisk.Phrase(w)
+	} else if u.Shared {
 		subject = w.Say("the volume of %s", u.Name)
 	}
 	switch share := format.Share(u.Bytes, u.Size); {

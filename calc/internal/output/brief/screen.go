@@ -362,6 +362,7 @@ func (s *screen) steps() (text string) {
 		if slices.ContainsFunc(rows, func(r row) bool { return r.label == label }) {
 			label = map[string]string{"Fix": "   or"}[label]
 		}
+		step.Type = format.UsualNames(step.Type)
 		rows = append(rows, row{label, step})
 	}
 	asked := s.Gaps[:min(s.Deciding, s.room.fixes)]
@@ -394,7 +395,9 @@ func (s *screen) steps() (text string) {
 	}
 	var assumed, missing []string
 	for _, a := range s.Assumed {
-		assumed = append(assumed, strings.TrimSuffix(a.Key+"="+a.Value, "="))
+		if s.style.Details || !isMinor(a) {
+			assumed = append(assumed, strings.TrimSuffix(a.Key+"="+a.Value, "="))
+		}
 	}
 	for _, g := range s.Gaps[s.Deciding:] {
 		missing = append(missing, g.Missing)
@@ -440,6 +443,15 @@ func (s *screen) steps() (text string) {
 		text += s.paint("1", r.label) + lines[min(utf8.RuneCountInString(r.label), len(indent)):]
 	}
 	return text
+}
+
+// isMinor reports whether nearly every compacted topic or running cluster has an assumption.
+func isMinor(a calc.Assumption) bool {
+	switch a.Key[strings.LastIndexByte(a.Key, ':')+1:] {
+	case "record.keys.distribution", "record.key":
+		return true
+	}
+	return strings.HasPrefix(a.Key, "__consumer_offsets:")
 }
 
 var longLine = regexp.MustCompile(`(?m)(.{79})(.{2})`)

@@ -133,10 +133,11 @@ var words = regexp.MustCompile(`[^ ]*\d (?:%|(?:[kKMGTPE]i?B|B|d|h|min|m?s)\b)[^
 func KeepUnits(text string) string { return words.ReplaceAllStringFunc(text, NoBreak) }
 
 // Wrap breaks text into lines of at most 80 columns, with one prefix for the first line and another for the rest.
+// It uses the [UsualNames].
 func Wrap(text, first, rest string) string {
 	var b strings.Builder
 	line, empty := first, true
-	for _, word := range words.FindAllString(text, -1) {
+	for _, word := range words.FindAllString(UsualNames(text), -1) {
 		if !empty && utf8.RuneCountInString(line+word) >= 80 {
 			b.WriteString(line + "\n")
 			line, empty = rest, true

@@ -159,6 +159,7 @@ type OldRecord struct {
 	Age, Most calc.Millis // Most is 0 if there is no maximum
 	Delay     Delay
 	Retention calc.Millis
+	Written   bool // its throughput is known, so the partition is not idle
 	Busy      bool // Retention is so short that a pause between two writes can empty the partition
 }
 
@@ -185,7 +186,10 @@ func (o OldRecord) sum(w brief.Words) brief.Phrase {
 func (o OldRecord) Explain(w brief.Words) Explanation {
 	e := Explanation{Causes: append([]brief.Part{o.sum(w)}, o.Delay.explain(w)...), Tells: "or topic.size=SIZE, for the disk usage"}
 	if o.Delay.Kind == outcome.WholeSegments && o.Most > 0 {
-		e.Causes = []brief.Part{o.sum(w), w.Say("Kafka deletes only whole segments, which roll at segment.bytes or segment.ms"), emptied(w, o.Retention)}
+		e.Causes = []brief.Part{o.sum(w), w.Say("Kafka deletes only whole segments, which roll at segment.bytes or segment.ms")}
+		if !o.Written {
+			e.Causes = append(e.Causes, emptied(w, o.Retention))
+		}
 	}
 	if o.Most > 0 && o.Busy {
 		e.Figures = [][]string{{"Records stay", cell(w, about(o.Most)), "at most"}}
@@ -282,6 +286,26 @@ func (d DeletedEarly) Describe(w brief.Words) Description {
 	return describe("Records are deleted before retention.ms", "retention.bytes", RuleDeletable, d.Explain(w).Causes...)
 }
 
+// NotForever is a size limit beside an unlimited retention time.
+type NotForever struct {
+	Limit calc.Bytes
+	Kept  calc.Millis // 0 if it is unknown
+}
+
+// Phrase says which setting wins.
+func (n NotForever) Phrase(w brief.Words) brief.Phrase {
+	if n.Kept == 0 {
+		return w.Say("records do not stay forever: retention.bytes=%s deletes the oldest, despite retention.ms=-1", n.Limit.ShortText())
+	}
+	return w.Say("records stay for about %s, not forever: retention.bytes=%s deletes them", about(n.Kept), n.Limit.ShortText())
+}
+
+// Describe implements [Fault].
+func (NotForever) Describe(w brief.Words) Description {
+	return describe("A size limit deletes records despite an unlimited retention time", "retention.bytes", RuleDeletable,
+		w.Say("to keep every record, also set retention.bytes to -1"))
+}
+
 // OldTimestamps are timestamps in the past, which shorten the retention time.
 type OldTimestamps struct {
 	Behind, Retention calc.Millis
@@ -354,6 +378,11 @@ func (n NotTiered) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("%s does nothing without remote.storage.enable=true, so all retained records stay on the brokers", string(n))
 }
 
+// Describe implements [Fault].
+func (n NotTiered) Describe(brief.Words) Description {
+	return describe("The local retention is ignored", string(n), RuleDeletable)
+}
+
 // FirstLimit is a topic with a retention time and a size limit, and without a throughput.
 type FirstLimit struct {
 	Stay Stay
@@ -394,4 +423,9 @@ func (t TieredInVain) Explain(w brief.Words) Explanation {
 		e.Figures = [][]string{{"Disk usage", t.Disk.perRate(w).String()}}
 	}
 	return e
+}
+
+// Describe implements [Fault].
+func (TieredInVain) Describe(brief.Words) Description {
+	return describe("The brokers keep as much as remote storage", "local.retention.ms", RuleDeletable)
 }

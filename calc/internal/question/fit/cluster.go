@@ -77,11 +77,8 @@ func (c *Cluster) Draft() brief.Draft {
 	if cluster.MovesReplicas(c.input.Description) {
 		d.Question += ", " + fmt.Sprintf("and %s", textfmt.Count(len(r.Changes), "scheduled change", "scheduled changes"))
 	}
-	if cluster.WorstDrawText(r) != "" {
-		d.Question += WorstOf(len(r.Draws))
-		if fulls, _, _ := cluster.Fulls(r.Draws); fulls == len(r.Draws) {
-			d.Question += " " + "(all fill up)"
-		}
+	if fulls, _, _ := cluster.Fulls(r.Draws); r.Full() && 0 < fulls && fulls < len(r.Draws) {
+		d.Question += "; " + fmt.Sprintf("a disk fills up in %d of %d placements", fulls, len(r.Draws))
 	}
 	if c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK { // otherwise the headline names the failure
 		c.addSamePeak(&d)
@@ -95,7 +92,7 @@ func (c *Cluster) Draft() brief.Draft {
 	own, answered := c.judge(&d)
 	d.Unused = append(d.Unused, c.Given("role", "fetch.batches")...)
 	largest, share := c.largest()
-	c.addPremise(&d, c.Worst.Peak < c.Worst.Size, len(topics))
+	c.addPremise(&d, c.Worst.Size > 0 && !c.fullNow, c.Worst.Peak < c.Worst.Size, len(topics))
 	if largest != nil && unknown.Open == nil && !answered && (c.Fails() || c.limit().Status(c.Worst.Peak, c.Worst.Size) != brief.OK) {
 		c.advise(&own, largest, share)
 	}
@@ -119,7 +116,8 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	d.Say(brief.Warning, cluster.MismatchText(c.input.Description, c.Units))
 	d.Add(Faults(Suspects(c.input.Description), len(c.Cluster.Brokers), c.Units)...)
-	d.Say(brief.Note, limits, placed)
+	d.Say(brief.Note, limits)
+	d.Say(c.rankOfPlacement(c.Worst), placed)
 	return d
 }
 
@@ -239,11 +237,6 @@ func (c *Cluster) addSamePeak(d *brief.Draft) {
 	if survive != usage.NoFailure && c.Worst.Failure == usage.NoFailure && !lacksRacks {
 		d.Question += ". " + d.Words().Sentences(brief.SamePeak{Lost: brief.Lost(survive), Moved: c.Worst.Moved})
 	}
-}
-
-// WorstOf continues the line below a headline, for random placements that differ.
-func WorstOf(placements int) string {
-	return ", " + fmt.Sprintf("in the worst of %d placements", placements)
 }
 
 // addBars adds a bar per log directory, and returns the verdict on the first that is full, if there is one.

@@ -77,10 +77,8 @@ func (c *Cluster) advise(e *brief.Entry, t *cluster.Topic, share calc.Bytes) {
 		cause = brief.NoSingleTopic{Name: textfmt.Shown(t.Name), Bytes: share, Peak: peak}
 	case hottest != nil && hottest.Cause() != nil:
 		cause = brief.OfTopic{Name: name, Fact: brief.Text(brief.Words{Units: c.Units}.Sentences(hottest.Cause()...))}
-	default:
-		cause = brief.LargestTopic{
-			Topic: cluster.TopicList([]string{t.Name}), Retention: retention(cluster.InputOf(c.input.Description, t)), Bytes: share, Peak: peak,
-		}
+	case len(c.input.Topics) > 1:
+		cause = brief.LargestTopic{Topic: cluster.TopicList([]string{t.Name}), Bytes: share, Peak: peak}
 	}
 	e.Causes = []brief.Part{cause}
 }
@@ -146,7 +144,7 @@ func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic)
 	s.Topics = int64(len(c.input.Topics))
 	s.Placed = c.placed
 	s.Today = cluster.InputToday(c.input.Description, t)
-	if c.KeepsReplicas() && c.input.TopicInput(t).IsSet("timestamp.shift") { // no disk cures it, so that must not displace a size limit
+	if c.KeepsReplicas() && c.input.TopicInput(t).IsSet("timestamp.shift") { // a larger disk is a fix of its own, and only buys time
 		s.LargerDisk = func(*usage.Evaluation) []brief.Fix { return nil }
 	}
 	for i := range c.placed.Topics {

@@ -21,7 +21,7 @@ func EndlessOf(w *cluster.Workload) (e brief.Endless, found bool) {
 	daily := make([]calc.Bytes, len(w.Profiles))
 	for i := range w.Profiles {
 		if p := &w.Profiles[i]; p.Growing && p.Settles == calc.Never && keepsForever(p.Scenario.Log()) {
-			daily[i] = p.Scenario.MeanBytes(calc.Day)
+			daily[i] = growthPerDay(p, w.Horizon)
 		}
 	}
 	for _, t := range w.Topics {
@@ -42,6 +42,15 @@ func EndlessOf(w *cluster.Workload) (e brief.Endless, found bool) {
 		e.Topics = brief.Some{Count: len(names), Names: cluster.TopicList(names)}
 	}
 	return e, names != nil && own >= all/100
+}
+
+// growthPerDay returns what a log without a limit gains on average. The data that it has at the start is no growth.
+func growthPerDay(p *cluster.Profile, horizon calc.Millis) calc.Bytes {
+	stored := calc.Bytes(numberIn(p.Scenario.Input(), "backlog"))
+	if stored == 0 {
+		return p.Scenario.MeanBytes(calc.Day)
+	}
+	return calc.Bytes(intmath.MulDiv(int64(max(p.Peak-stored, 0)), int64(calc.Day), int64(horizon)))
 }
 
 func keepsForever(log calc.LogConfig) bool {

@@ -117,6 +117,9 @@ func (d Disks) Bar(c usage.Case, full calc.Millis) brief.Bar {
 	if c.Failure != usage.NoFailure {
 		bar.Label = brief.Lost(c.Failure).Label()
 	}
+	if c.Returned() {
+		bar.Label = "Broker replaced"
+	}
 	switch status := d.limit().Status(c.Peak, c.Size); {
 	case full != calc.Never:
 		bar.Status = brief.Fails
@@ -134,13 +137,22 @@ func lostCause(c usage.Case) brief.Part {
 	return brief.ReplicasMoved{Before: len(c.Partitions), After: len(c.Partitions) + c.Received}
 }
 
-// addPremise adds the cost, and the assumptions of a favourable finding.
-func (d Disks) addPremise(draft *brief.Draft, favourable bool, topics int) {
+// addPremise adds the cost, and the assumptions of a verdict on the disks. One that they are too small names only those that
+// the size is proportional to.
+func (d Disks) addPremise(draft *brief.Draft, judged, fits bool, topics int) {
 	draft.Price = d.Price()
-	if favourable {
-		values, ofTopics := cluster.Premises(draft.Assumed)
-		draft.Premise = brief.Assuming{Values: values, OnlyWhere: ofTopics && topics > 1}
+	if !judged {
+		return
 	}
+	factors := slices.DeleteFunc(slices.Clone(draft.Assumed), func(a calc.Assumption) bool {
+		return d.limited || a.Key != "record.value" && a.Key != "retention.ms" && (a.Key != "replication.factor" || a.Value != "1" || !fits)
+	})
+	decisive, ofTopics := cluster.Premises(factors)
+	values := decisive
+	if fits {
+		values, ofTopics = cluster.Premises(draft.Assumed)
+	}
+	draft.Premise = brief.Assuming{Values: values, Decisive: decisive, OnlyWhere: ofTopics && topics > 1}
 }
 
 // ThroughputGap is the gap for topics without a throughput. several reports whether the scenario has more than one topic.
@@ -168,3 +180,12 @@ func unexplainedGap(topic string) gap.Gap {
 
 // HorizonGap is the gap for a disk usage that is still growing at the default horizon.
 var HorizonGap = gap.Gap{Missing: "the time to plan for", Next: gap.Set("", "horizon=TIME"), About: gap.Usage}
+
+// rankOfPlacement returns the rank of the figure for the other placement. On disks of a known size, a reassignment that is needed
+// and that helps is among the fixes.
+func (d Disks) rankOfPlacement(worst usage.Case) brief.Rank {
+	if d.Cluster.Balanced || worst.Size == 0 {
+		return brief.Note
+	}
+	return brief.Detail
+}

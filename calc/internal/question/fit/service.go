@@ -90,7 +90,7 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		d.Add(brief.Entry{Rank: brief.Failure, Clause: brief.FullAnyway{}})
 	}
 	if r.Rows == nil {
-		disks.addPremise(&d, !r.Breach(), len(topics))
+		disks.addPremise(&d, !r.Breach() || slices.ContainsFunc(d.Bars, isOverfull), !r.Breach(), len(topics))
 		brokers := 0
 		if r.Usage != nil && r.Usage.Scope == provider.BrokerStorage {
 			brokers = int(r.Usage.Brokers)
@@ -138,3 +138,5 @@ func writesOf(topics []calc.Input, brokers int) usage.Load {
 	}
 	return w.Load(brokers)
 }
+
+func isOverfull(bar brief.Bar) bool { return !bar.Aside && 0 < bar.Size && bar.Size <= bar.Peak }

@@ -129,7 +129,7 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 		AddReassignment(&d, nil, t.Worst)
 	}
 	if t.Worst.Size > 0 {
-		t.addPremise(&d, answer.Subject == why.Disk && t.Worst.Peak < t.Worst.Size, 1)
+		t.addPremise(&d, answer.Subject == why.Disk, t.Worst.Peak < t.Worst.Size, 1)
 	} else if t.input.HasThroughput() && t.Goals.Price > 0 {
 		d.Price = t.storage().Price(t.Goals.Price)
 		d.Unused = slices.DeleteFunc(d.Unused, func(key string) bool { return key == "disk.price" })
@@ -263,7 +263,7 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		d.Add(entry)
 	}
 	if tooFull && t.input.HasThroughput() {
-		d.Say(brief.Note, cluster.AlternativeText(t.placed.Alternative, t.placed.Balanced, t.placed.DirsInUse, t.Units))
+		d.Say(t.rankOfPlacement(t.Worst), cluster.AlternativeText(t.placed.Alternative, t.placed.Balanced, t.placed.DirsInUse, t.Units))
 	}
 }
 

@@ -164,13 +164,6 @@ func retentionOf(in calc.Input) (compacted bool, settings []string) {
 	return compacted, settings
 }
 
-// retention describes how long a topic keeps its records.
-func retention(in calc.Input) string {
-	var keeps lead.Keeps
-	keeps.Compacted, keeps.Settings = retentionOf(in)
-	return keeps.Phrase(brief.Words{}).String()
-}
-
 // Inputs returns the input of each topic of a description.
 func Inputs(d *cluster.Description) (all []calc.Input) {
 	for i := range d.Topics {

@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/observe"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
 // This file has the failures of the log cleaner that a broker's log shows.
@@ -61,4 +63,49 @@ func (m *model) unmatchedStalls(reported []Finding) (all []Finding) {
 		}
 	}
 	return all
+}
+
+// hugeInternalLog is a size that a partition of Kafka's own compacted topics hardly reaches while it is cleaned: about 50 of their
+// segments.
+const hugeInternalLog = 5 * calc.GiB
+
+const cleanerErrors = "grep -hE 'ERROR|WARN' log-cleaner.log*" //text:no
+
+// suspectedStall returns the finding for a huge partition of one of Kafka's own compacted topics, or nil. It needs only sizes.
+func (m *model) suspectedStall(t *topic) *Finding {
+	c := &t.today
+	if t.Name != "__consumer_offsets" && t.Name != "__transaction_state" || c.policyKnown && !c.log.Compact || c.log.MinCompactionLagMs > 0 {
+		return nil
+	}
+	var largest, smallest *replica
+	for r := range t.replicas {
+		if r.orphan || r.Bytes == 0 {
+			continue
+		}
+		if largest == nil || r.Bytes > largest.Bytes {
+			largest = r
+		}
+		if smallest == nil || r.Bytes < smallest.Bytes {
+			smallest = r
+		}
+	}
+	if largest == nil || largest.Bytes < hugeInternalLog || c.segmentKnown && largest.Bytes/10 < c.log.SegmentBytes {
+		return nil
+	}
+	if largest.partition.openTransaction || largest.Cleaned != nil && !c.leavesDirty(largest.Log) {
+		return nil
+	}
+	f := &Finding{
+		ID: CleanerStalled, Broker: idOf(largest.dir.Broker), Path: &largest.dir.Path,
+		Title:    fmt.Sprintf("One partition of %s uses %s", t.Name, m.units.Size(largest.Bytes)),
+		Cause:    fmt.Sprintf("The log cleaner has probably stopped compacting partition %d.", largest.partition.ID),
+		Evidence: "Compaction normally keeps this topic small.",
+	}
+	f.fact = brief.Title(f.Title)
+	if smallest.Bytes < hugeInternalLog/5 && smallest.partition != largest.partition {
+		f.Evidence = fmt.Sprintf("Compaction normally keeps this topic small: partition %d uses %s.",
+			smallest.partition.ID, m.units.Size(smallest.Bytes))
+	}
+	m.onBroker(f, "Look for errors of the log cleaner. Do not delete these files or set a retention: they hold current state.", cleanerErrors)
+	return f
 }

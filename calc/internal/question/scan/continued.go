@@ -164,7 +164,8 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 		o.Limited = f.ID == RetentionBlocked && log.RetentionBytes >= 0 && !log.RemoteStorage
 		o.Findings = []string{sentences(f.Cause, f.Evidence)}
 	}
-	o.Findings = append(o.Findings, m.observations()...)
+	changes, _ := m.observations()
+	o.Findings = append(o.Findings, changes...)
 	for _, v := range m.volumes {
 		if pending := m.pendingTopics(v); pending != nil && v.total > 0 {
 			o.Gaps = append(o.Gaps, pendingGap(pending))

@@ -13,7 +13,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/layout"
-	"github.com/partsize/partsize/calc/internal/output/lead"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
@@ -24,6 +23,10 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		Question: strings.TrimSuffix(r.scope(), "."),
 		Limit:    brief.Limit(goals.UsageLimit()), Units: r.Units, Gaps: GapsOf(r), Unused: Unused(r.model.in.Settings),
 		Next: []brief.Step{{Type: "--details", For: "all rows, findings and commands"}},
+	}
+	if s.unseen == (brief.UnseenBrokers{}) { // that is so for every listing, and the question says it
+		d.Add(brief.Entry{Rank: brief.Detail, Says: s.unseen})
+		s.unseen = nil
 	}
 	own := r.answer(s)
 	if len(r.WhatIf) > 0 {
@@ -37,11 +40,13 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		d.Gaps = []gap.Gap{{Missing: "a forecast", Next: gap.Pass("--details")}}
 	}
 	r.addBars(&d, &own, goals.Price)
-	listed := r.addListing(&d, own.Holds.Fact)
-	_, diagnosed := listed.Holds.Fact.(lead.Diagnosis)
+	own.Request = r.request(d.Gaps)
+	listed, diagnosed := r.addListing(&d, own.Holds.Fact)
 	r.addFindings(&d, diagnosed)
 	d.Say(brief.Note, r.model.deletedUnread())
-	for _, seen := range r.model.observations() { // the forecast rests on them
+	changes, dips := r.model.observations()
+	d.Say(brief.Detail, dips...)
+	for _, seen := range changes { // the forecast rests on them
 		if seen != s.growth.Observation {
 			d.Say(brief.Warning, seen)
 		}
@@ -60,6 +65,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		for i, row := range d.Figures.Rows {
 			d.Figures.Rows[i] = slices.Delete(row, 4, 5) // the source of the throughput
 		}
+		dropUnknownColumns(d.Figures.Rows)
 	}
 	if r.Failure != nil {
 		d.Recovery = r.Failure.shortRecovery()
@@ -76,6 +82,17 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	return d
 }
 
+// dropUnknownColumns removes the columns that say nothing about any row. The first row is the header.
+func dropUnknownColumns(rows [][]string) {
+	for column := len(rows[0]) - 1; column > 1; column-- {
+		if !slices.ContainsFunc(rows[1:], func(row []string) bool { return row[column] != "" && row[column] != unknown }) {
+			for i := range rows {
+				rows[i] = slices.Delete(rows[i], column, column+1)
+			}
+		}
+	}
+}
+
 // addFindings adds the findings that are not minor. diagnosed reports that the headline has the title of the worst.
 func (r *Result) addFindings(d *brief.Draft, diagnosed bool) {
 	first, others := r.FindingGroups()
@@ -85,8 +102,16 @@ func (r *Result) addFindings(d *brief.Draft, diagnosed bool) {
 			continue
 		}
 		text := sentences(f.Title+".", f.Evidence)
-		if diagnosed && rank == brief.Cause {
+		switch inHeadline := diagnosed && rank == brief.Cause; {
+		case inHeadline && f.fact != nil: // the cause has the rest
+			text = ""
+		case inHeadline:
 			text = f.Evidence
+		case f.fact != nil && f.ID == CleanerStalled: // its title does not name the fault
+			text = sentences(f.Title+".", f.Cause, f.Evidence)
+		}
+		if f.ID == EmptyBroker && r.Failure == nil {
+			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: "cluster … placement=balanced", For: "the disks after those moves"}}})
 		}
 		if others[i] != nil {
 			text += " " + fmt.Sprintf("Also affected: %s.", firstOf(others[i], 3))
@@ -160,7 +185,9 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 			}
 		case Fits:
 			bar.Peak = valueOf(dir.VolumePeak)
-			bar.Note = fmt.Sprintf("peaks at %s", format.Share(max(bar.Used, bar.Peak), bar.Size))
+			if bar.Peak > 0 {
+				bar.Note = fmt.Sprintf("peaks at %s", format.Share(max(bar.Used, bar.Peak), bar.Size))
+			}
 		}
 		if dir.Verdict != Offline && seen[dir.Volume] {
 			continue
@@ -177,7 +204,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 	if len(d.Bars) > 0 {
 		d.BarsTitle = "Broker, log directory, and usage now"
 	}
-	explained := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor })
+	explained := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor && f.ID != EmptyBroker })
 	tooFull := slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return d.Limit.Status(b.Peak, b.Size) != brief.OK })
 	if tooFull && !explained && r.Failure == nil && len(d.Gaps) == 0 && r.Target == nil {
 		disk := d.Limit.Disk(peak) * slices.Max(slices.Collect(maps.Values(volumes)))

@@ -147,7 +147,7 @@ func (m *model) estimateAssumptions() (all []calc.Assumption) {
 		all = append(all, calc.Assumption{Key: cluster.TotalKey, Why: fmt.Sprintf(
 			"The throughput of %s is estimated: the total is shared by size and retention time.", list)})
 	}
-	return all
+	return append(all, m.quietAssumptions()...)
 }
 
 // restsOnEstimate reports whether an option changes a topic whose throughput is estimated.

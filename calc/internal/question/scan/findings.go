@@ -41,6 +41,7 @@ func (m *model) findings() []Finding {
 	}
 	slices.Reverse(all)
 	all = append(all, m.unmatchedStalls(all)...)
+	all = append(all, m.emptyBrokers()...)
 	for _, v := range m.volumes {
 		all = append(all, m.spaceFindings(v)...)
 	}
@@ -62,7 +63,7 @@ func (m *model) findings() []Finding {
 // urgency orders the findings: first what loses data, then what grows and should not, last what only takes space.
 var urgency = []string{
 	ExpiresOnArrival, RetentionBlocked, UploadLags, OpenTransaction, CleanerStalled, UnlimitedGrowth, SegmentNotRolled,
-	StrayDirectory, NotInReplicas, RetentionPending,
+	StrayDirectory, NotInReplicas, EmptyBroker, RetentionPending,
 }
 
 func (f Finding) risksData() bool {
@@ -262,7 +263,7 @@ func (m *model) cleanerStalled(t *topic) *Finding {
 		}
 	}
 	if worst == nil {
-		return nil
+		return m.suspectedStall(t)
 	}
 	for r := range t.replicas {
 		if incident := m.cleanerFailure(r); incident != nil {

@@ -163,6 +163,7 @@ func (m *model) forecast(progress Progress) bool {
 					sum(to.highCopy, l.highCopy), sum(to.guess, l.guess)}
 			}
 		}
+		m.excuseQuiet(v)
 		f.lookFurther(v)
 	}
 	return progress(total, total)

@@ -189,7 +189,11 @@ func (r *Result) usage(d *LogDir, date string) brief.Part {
 	}
 	if d.Capacity != nil {
 		amount := brief.Amount{Bytes: valueOf(d.VolumeUsed), Size: *d.Capacity}
-		return brief.VolumeUsage{Name: d.Name, Shared: len(d.dir.volume.dirs) > 1, Amount: amount, Full: d.Verdict == Full, Date: date}
+		u := brief.VolumeUsage{Name: d.Name, Shared: len(d.dir.volume.dirs) > 1, Amount: amount, Full: d.Verdict == Full, Date: date}
+		if len(r.LogDirs) == 1 && d.Broker == nil && !u.Full {
+			u.Name = ""
+		}
+		return u
 	}
 	u := brief.InReplicas{Name: d.Name, Used: *d.Used, Partial: r.model.isPartial(d.dir.volume), Date: date}
 	if d.Peak != nil {

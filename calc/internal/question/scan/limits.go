@@ -111,7 +111,8 @@ func (m *model) assumptions() []calc.Assumption {
 	}
 	add("horizon", m.horizon.Text(), fmt.Sprintf("Traffic follows its history for %s. Configs, faults and the space that is not in replicas stay as they are.",
 		format.Duration(m.horizon)))
-	for _, text := range m.observations() {
+	changes, dips := m.observations()
+	for _, text := range append(changes, dips...) {
 		add("topic.produce", "", text)
 	}
 	about("retention.ms", "", "An application deletes the records of %s, and goes on doing so.", func(t *topic) bool { return t.estimate.IsPurged() })

@@ -100,6 +100,7 @@ type volume struct {
 	total, usable calc.Bytes // total is 0 if it is unknown
 	replicas      calc.Bytes
 	unmeasured    []string
+	quiet         []string              // see [model.excuseQuiet]
 	guessed       map[*topic]calc.Bytes // the growth until the horizon that rests on unknown configs
 	usage
 	// See [forecaster.lookFurther] for these. lasting is nil unless it reaches the capacity, or the usage does.

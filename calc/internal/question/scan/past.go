@@ -114,16 +114,22 @@ func multiple(ratio int64) string {
 	return fmt.Sprintf("%d times", (ratio+500)/1000)
 }
 
-// observations returns the sentences about the topics whose traffic can matter for a disk, the largest first.
-func (m *model) observations() (all []string) {
+// observations returns the sentences about the topics whose traffic can matter for a disk, the largest first. dips are
+// those that change no forecast noticeably.
+func (m *model) observations() (changes, dips []string) {
 	var total calc.Bytes
 	for _, t := range m.topics {
 		total = sum(total, t.bytes)
 	}
 	for _, t := range m.largest {
-		if text := t.observation(); text != "" && len(all) < 5 && t.weight() > total/minorShare {
-			all = append(all, text)
+		switch text := t.observation(); {
+		case text == "" || t.weight() <= total/minorShare:
+		case t.Internal && t.bytes < calc.MiB, t.estimate.Change.Kind == traffic.Dipped && t.estimate.Repacked == 0 && !t.estimate.IsPurged():
+			dips = append(dips, text)
+		default:
+			changes = append(changes, text)
 		}
 	}
-	return all
+	const most = 5
+	return changes[:min(len(changes), most)], dips[:min(len(dips), most)]
 }

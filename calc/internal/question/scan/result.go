@@ -189,6 +189,7 @@ type Finding struct {
 
 	subject string     // the topic or log directory, for a list of similar findings
 	bytes   calc.Bytes // orders the findings
+	fact    brief.Part // if not nil, the measured fact that Cause probably explains
 	logged  bool       // a broker's log shows it, so it is never minor
 }
 
@@ -206,6 +207,7 @@ const (
 	ExpiresOnArrival = "expires-on-arrival"
 	RetentionPending = "retention-pending"
 	MetadataLost     = "metadata-lost"
+	EmptyBroker      = "empty-broker"
 	SegmentsEmptied  = "segments-emptied"
 )
 

@@ -104,6 +104,9 @@ func (t *Topic) oldRecord() *Finding {
 	}
 	if !t.hasRate() && !ages.Merged && ages.Most < limit.Forever {
 		fact.Most = ages.Most
+	} else if stay := t.Ages.Readable; t.hasRate() && !ages.Merged && !stay.Empty() && stay.High >= t.Age-t.Age/20 {
+		fact.Most = max(stay.High, t.Age)
+		fact.Written = true
 	}
 	a := headlineOnly(Age, fact).about(lateDeletion)
 	a.needsNoFix = fact.Delay.Kind != outcome.WholeSegments
@@ -172,6 +175,18 @@ func (t *Topic) deletedEarly() *Finding {
 	return f
 }
 
+// foreverLimited finds a size limit on a topic whose retention time was set to unlimited.
+func (t *Topic) foreverLimited() *Finding {
+	if !t.Log.Delete || t.Log.RetentionMs >= 0 || t.Log.RetentionBytes < 0 || !t.isSet("retention.ms") || t.IsPurged() || t.hasSteps() {
+		return nil
+	}
+	fact := lead.NotForever{Limit: t.Log.RetentionBytes}
+	if daily := t.scenario().MeanBytes(calc.Day); t.hasRate() && daily > 0 && !t.Log.Compact {
+		fact.Kept = outcome.TimeFor(fact.Limit, daily, calc.Day)
+	}
+	return note(fact).ranked(brief.Loss).leadsIf(false, Loss)
+}
+
 func (t *Topic) outlives() *Finding {
 	if t.Log.Compact {
 		return nil
@@ -210,9 +225,9 @@ func (t *Topic) notTiered() *Finding {
 	switch log := &t.Log; {
 	case log.RemoteStorage || t.scenario().Log().RemoteStorage:
 	case log.LocalRetentionMs >= 0 && t.Typed("local.retention.ms"):
-		return say(Size, lead.NotTiered("local.retention.ms"))
+		return defeated(lead.NotTiered("local.retention.ms"))
 	case log.LocalRetentionBytes >= 0 && t.Typed("local.retention.bytes"):
-		return say(Size, lead.NotTiered("local.retention.bytes"))
+		return defeated(lead.NotTiered("local.retention.bytes"))
 	}
 	return nil
 }
@@ -228,8 +243,11 @@ func (t *Topic) tieredInVain() *Finding {
 	if !t.hasRate() && size < 0 {
 		fact.Disk = new(t.perRate())
 	}
-	return say(Size, fact)
+	return defeated(fact)
 }
+
+// defeated returns the finding for a setting that does not save the space that it is meant to.
+func defeated(fault lead.Fault) *Finding { return note(fault).ranked(brief.Cause).leadsIf(true, Size) }
 
 // stay answers with the range of ages.
 func (t *Topic) stay() *Finding {

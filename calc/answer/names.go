@@ -1,0 +1,21 @@
+package answer
+
+import (
+	"github.com/partsize/partsize/calc/internal/input/names"
+	"github.com/partsize/partsize/calc/internal/input/notation"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// UsualNames replaces keys in a message with the names that answers show, such as throughput for topic.produce.
+func UsualNames(message string) string { return format.UsualNames(message) }
+
+// KeyOf returns the key that the name of an argument most likely stands for, such as replication.factor for rf. It returns an
+// unknown name as it is.
+func KeyOf(name string) string {
+	for _, f := range notation.FieldsOf(name) {
+		if f.Use >= names.IfReadable {
+			return f.Key
+		}
+	}
+	return name
+}

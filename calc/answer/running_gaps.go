@@ -1,0 +1,41 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/question/scan"
+)
+
+// weighRunningGaps says how much the gaps of running topics can change an answer about today's disks.
+func (a *Answer) weighRunningGaps(d *brief.Draft, j *job, q Question) {
+	s := j.in
+	if compare, ok := q.(Compare); ok {
+		s = compare.With.in
+	}
+	isOfTopics := func(g gap.Gap) bool { return g.Next.Key == "retention.ms" || g.Next.Key == "topic.produce" }
+	if a.topic == nil && a.disks == nil || len(s.Files) == 0 || !slices.ContainsFunc(d.Gaps, isOfTopics) {
+		return
+	}
+	all := s.Omissions(scenario.Plan{OneTopic: a.disks == nil}).Description
+	fit.AddUnknownRetention(d, all, s.Goals.OfDisks().Survive, j.step)
+	observed := cluster.Observed(s.Inventory)
+	if observed == nil {
+		return
+	}
+	names := cluster.NamesOf(cluster.UnknownRatesOf(all).Open)
+	if len(names) == 0 {
+		return
+	}
+	most, quiet := new(scan.Lender).Logs(observed, s.Inventory, s.Settings).QuietGrowth(names, max(all.Horizon, 30*calc.Day))
+	if disk := a.tightest(d); quiet && most < disk.Size-disk.Peak {
+		missing := fit.ThroughputGap(names, true)
+		d.Gaps = slices.DeleteFunc(d.Gaps, func(g gap.Gap) bool { return g == missing })
+		d.Add(brief.Entry{Rank: brief.Detail, Says: brief.QuietTopics(cluster.TopicList(names))})
+	}
+}

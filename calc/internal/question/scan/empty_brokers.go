@@ -1,0 +1,64 @@
+package scan
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// emptyBrokers returns the finding for brokers without data, if they could relieve the others.
+func (m *model) emptyBrokers() []Finding {
+	stored := map[*snapshot.Broker]calc.Bytes{}
+	var most calc.Bytes
+	for _, d := range m.dirs {
+		stored[d.Broker] = sum(stored[d.Broker], d.Replicas)
+		if len(d.replicas) > 1 { // a single replica is as large anywhere else
+			most = max(most, stored[d.Broker])
+		}
+	}
+	var ids []int32
+	for i := range m.Brokers {
+		b := &m.Brokers[i]
+		if bytes, seen := stored[b]; seen && bytes == 0 && most > 0 && m.isSpare(b) {
+			ids = append(ids, b.ID)
+		}
+	}
+	if ids == nil {
+		return nil
+	}
+	fact := brief.EmptyBrokers(someBrokers(ids))
+	f := Finding{
+		ID: EmptyBroker, Broker: &ids[0], Title: fact.Phrase(brief.Words{}).Capital(), fact: fact,
+		Cause: sentences(fmt.Sprintf(textfmt.Plural(len(ids), "Broker %s is probably new.", "Brokers %s are probably new."), fact.Names),
+			"Kafka does not move existing replicas to a new broker."),
+		Evidence: fmt.Sprintf("The fullest broker stores %s.", m.units.Size(most)),
+		Next:     "Plan a reassignment with placement=balanced, and export its moves.",
+	}
+	if !slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.total == 0 }) {
+		var used, total calc.Bytes
+		for _, v := range m.volumes {
+			used = sum(used, v.used())
+			total = sum(total, v.total)
+		}
+		f.Evidence = fmt.Sprintf("If you move replicas there, the disks are %s full on average.", format.Share(used, total))
+	}
+	return []Finding{f}
+}
+
+// isSpare reports whether a broker without data can take replicas. One that is assigned data has lost it, or is catching up.
+func (m *model) isSpare(b *snapshot.Broker) bool {
+	unusable := func(d snapshot.LogDir) bool { return d.Error != "" || d.Cordoned }
+	if b.ID < 0 || b.State == snapshot.Stopped || slices.ContainsFunc(b.LogDirs, unusable) || m.notGiven(snapshot.GapLogDirs, b) {
+		return false
+	}
+	isAssigned := func(p *partition) bool {
+		hasLog := slices.ContainsFunc(p.Logs, func(l snapshot.Log) bool { return l.Broker == b.ID })
+		return p.size() > 0 && (hasLog || slices.Contains(p.Replicas, b.ID))
+	}
+	return !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.any(isAssigned) })
+}
