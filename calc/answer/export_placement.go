@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
@@ -59,7 +60,7 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 	g := r.guide
 	p := Placement{
 		Title: g.Title(), Summary: g.Summary(), Brokers: g.Cluster(), Missing: r.missing(), NeedsRacks: g.LacksRacks,
-		Warnings: append(nonEmpty(rollout.Outage(g.Down)), g.Warnings()...),
+		Warnings: slices.Concat(nonEmpty(rollout.Outage(g.Down)), g.Warnings(), r.pendingConfigs()),
 	}
 	p.NeedsScan = p.Missing != nil
 	p.Incomplete = g.Incomplete() || p.NeedsScan
@@ -107,7 +108,7 @@ func ExportReassignment(ctx context.Context, s *Scenario) (o export.Output, err 
 		return export.Output{Warnings: r.missing(), Incomplete: true}, nil
 	}
 	o.Text, o.Warnings = r.guide.Flat()
-	o.Warnings = append(o.Warnings, r.simulated.Warnings...)
+	o.Warnings = slices.Concat(o.Warnings, r.pendingConfigs(), r.simulated.Warnings)
 	o.Incomplete = r.guide.Incomplete()
 	return o, nil
 }
@@ -129,6 +130,19 @@ func (s *Scenario) isBalanced() bool {
 
 // missing says why the balanced placement cannot be exported in full.
 func (r *resolvedPlan) missing() []string { return nonEmpty(r.guide.Missing(), r.shortfall) }
+
+// pendingConfigs warns if the moves were planned for configs that the cluster may not have yet.
+func (r *resolvedPlan) pendingConfigs() []string {
+	isConfig := func(p calc.Pair) bool {
+		row, _, known := calc.SettingOf(p.Key[strings.LastIndexByte(p.Key, ':')+1:])
+		return known && !row.Own
+	}
+	changes := slices.ContainsFunc(r.source.in.Settings, isConfig) || r.answer != nil && solvedConfigs(r.answer) != nil
+	if !changes || r.guide.Copies == 0 || len(r.guide.Created) > 0 { // the commands for new topics have the changes
+		return nil
+	}
+	return []string{"The moves are planned for your changed settings, but do not apply them. Export those separately."}
+}
 
 // place simulates the balanced placement on the real brokers. a is the plan's answer, or nil if it has none for these files.
 func (r *resolvedPlan) place(ctx context.Context, a *Answer) (err error) {

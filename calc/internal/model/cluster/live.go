@@ -37,8 +37,8 @@ const (
 )
 
 // addLive notes the real cluster, before settings change the brokers. It adds the brokers that are down.
-func (l *loader) addLive(in Input) {
-	racks, _ := parseCount(valueOf(in.Settings, "racks")) // defineBrokers reports an invalid count
+func (l *loader) addLive(settings []calc.Pair) {
+	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count
 	l.live = live{
 		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
 		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, obstacles: map[placement.Partition]Obstacle{},
@@ -187,7 +187,14 @@ func (v *live) lists(topic string) bool {
 	return t != nil && t.Partitions != nil && len(t.Replicas) > 0 && int64(len(t.Replicas)) == t.Partitions.N
 }
 
-func (v *live) isDown(id int32) bool { return v.today != nil && slices.Contains(v.today.Down, id) }
+func (v *live) down() []int32 {
+	if v.today == nil {
+		return nil
+	}
+	return v.today.Down
+}
+
+func (v *live) isDown(id int32) bool { return slices.Contains(v.down(), id) }
 
 // obstacleOf judges a partition with its logs. Unlike a scan, two listings may be cut off, or be from different times.
 func (v *live) obstacleOf(p placement.Partition, logs []*inventory.Size, scanned bool) (_ Obstacle, found bool) {

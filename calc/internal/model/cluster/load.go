@@ -140,7 +140,7 @@ func Merge(in Input, o Options) *Merged {
 		l.addMeasured(in.Settings)
 	}
 	l.assumePurges()
-	l.addLive(in)
+	l.addLive(in.Settings)
 	l.defineBrokers(in.Settings)
 	l.applyLiveRacks()
 	l.editCounts()

@@ -50,7 +50,7 @@ func (r *runner) balance() {
 	if err != nil {
 		return // validation has already reported this error
 	}
-	if len(r.d.Changes) == 0 {
+	if len(r.d.Changes) == 0 && r.d.live.down() == nil { // with a lost broker, the other placement is a repair
 		r.alternative = AlternativeText(report.Alternative, r.d.balanced, report.DirsInUse, UnitChoice(r.d).For(r.cluster.Disk(), format.Binary))
 	}
 	if !r.d.balanced {

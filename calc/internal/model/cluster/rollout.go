@@ -348,7 +348,7 @@ func IsMovable(r *Result, p placement.Partition, brokers []int32) bool {
 }
 
 // DownBrokers returns the IDs of the brokers that the files show to be down.
-func DownBrokers(r *Result) []int32 { return cmp.Or(r.layout.d.live.today, &usage.Today{}).Down }
+func DownBrokers(r *Result) []int32 { return r.layout.d.live.down() }
 
 // LiveKeys returns those of [BrokerKeys] whose real value the files show.
 func LiveKeys(d *Description) (keys []string) {
