@@ -55,7 +55,7 @@ var importRules = []struct{ path, may, why string }{
 	{"calc/internal/model/estimate", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/input/snapshot calc/internal/model/traffic", "estimates are functions of a snapshot alone"},
 	{"calc/internal/question/scan", "*" + impure, "is a function of a snapshot, and uses package time only to print dates"},
 	{"calc/internal/output/format", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/base/textfmt", "formats quantities, and knows no answer"},
-	{"calc/internal/model/usage", "*" + impure + " -time -calc calc/units calc/sim calc/placement calc/internal/base/intmath calc/internal/base/memo calc/internal/base/parallel calc/internal/model/balance calc/internal/model/hashorder calc/internal/model/measured calc/internal/model/reassign", "adds up simulated sizes, and reads no input"},
+	{"calc/internal/model/usage", "*" + impure + " -time -calc calc/units calc/sim calc/placement calc/internal/base/intmath calc/internal/base/memo calc/internal/base/parallel calc/internal/model/balance calc/internal/model/hashorder calc/internal/model/measured calc/internal/model/reassign calc/internal/model/striped", "adds up simulated sizes, and reads no input"},
 	{"calc/internal/output/render", "*" + impure + " -time -calc/internal/model/usage -calc/internal/model/cluster -calc/internal/input/scenario -calc/inventory", "writes results, and calculates none"},
 	{"calc/internal/question/solver", "*" + impure + " -time -calc/inventory -calc/link -calc/kafkaconf", "takes its input from package scenario"},
 	{"calc/internal/model/infer", "*" + impure + " -time -calc/inventory -calc/link -calc/internal/model/cluster", "knows one topic's settings and size"},
