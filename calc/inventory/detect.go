@@ -39,7 +39,7 @@ var (
 	yamlSection   = regexp.MustCompile(`(?m)^ *[A-Za-z"][\w"-]*: *(?:[|>][-+]?|&\w+)? *(?:#.*)?\n(?:\s*(?:#.*)?\n)*(?: +|- )(?:[\w"'.-]+[:=]|- |\w+$)`)
 	yamlValue     = regexp.MustCompile(`(?m)^ *(?:- )?[a-z]+[A-Z]\w*: +\S|^ *- name: |^[a-z]\w*: +[{\[]|^ *(?:retention|segment|cleanup|local|remote)\.[a-z.]+: +\S`)
 	variableLine  = regexp.MustCompile(`(?m)^[^#\n]*\bKAFKA_[A-Z_]+(?:=|: )|^ENV +KAFKA_`)
-	diskUsageLine = regexp.MustCompile(`(?m)^ *\d[\d.,]* ?[kKMGTP]?i?B?(?:[ \t]+(?:\S+[ \t]+){0,2}|\n\.?/)\S+-\d+/? *$`)
+	diskUsageLine = regexp.MustCompile(`(?m)^ *\d[\d.,']* ?[kKMGTP]?i?B?(?:[ \t]+(?:\S+[ \t]+){0,2}|\n\.?/)\S+-\d+/? *$`)
 	listingLine   = regexp.MustCompile(`(?m)^[ \d.KMG]*-[-rwxsStT]{9}.* \S*\d{20}\.\w+`)
 	commandLine   = regexp.MustCompile(`(?m)^[^#\n]*(?:kafka-(?:topics|configs)(?:\\\n|[^\n])*--(?:create|alter)|\brpk (?:.* )?topic +(?:create|alter-config))\b`)
 	brokerSetting = regexp.MustCompile(`(?m)^(?:log\.|(?:export )?KAFKA_(?:CFG_)?LOG_)`)

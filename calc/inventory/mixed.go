@@ -12,7 +12,7 @@ import (
 //text:no
 var (
 	lsLine = regexp.MustCompile(`^(?:[ \d.KMG]*[-dl][-rwxsStT]{9}\S? |total \d)`)
-	duLine = regexp.MustCompile(`^ *\d[\d.,]* ?[kKMGTP]?i?B?[ \t]+[^\s=,:]+ *$`)
+	duLine = regexp.MustCompile(`^ *\d[\d.,']* ?[kKMGTP]?i?B?[ \t]+[^\s=,:]+ *$`)
 )
 
 // logDirsLine matches the lines that kafka-log-dirs.sh prints.

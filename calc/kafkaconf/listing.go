@@ -5,6 +5,7 @@ import (
 	"path"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/shell"
 )
 
@@ -36,4 +37,11 @@ func ListedFiles(text Text) (all []ListedFile) {
 		}
 	}
 	return all
+}
+
+// ParseListedSize reads a size as ls, du and df print it. A plain number counts blocks of the given size, and si selects powers of
+// 1000 for a size such as 1.5G. step is the value of the last digit of a rounded size, and 0 for an exact one.
+func ParseListedSize(text string, block int64, si bool) (size, step int64, ok bool) {
+	bytes, last, ok := shell.ParseRoundedSize(text, calc.Bytes(block), si)
+	return int64(bytes), int64(last), ok
 }

@@ -3,7 +3,6 @@ package formats
 import (
 	"cmp"
 	"errors"
-	"math"
 	"path"
 	"regexp"
 	"slices"
@@ -15,36 +14,10 @@ import (
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
-var humanSize = regexp.MustCompile(`^(\d+)(?:[.,](\d{1,2}))?([kKMGTP])(i?B?)$`)
-
-// parseSize parses a size of ls or du. A plain number counts blocks, and K, M, G, T and P are powers of base. step is the
-// value of the last digit of a rounded size, and 0 for an exact one.
-func parseSize(text string, block, base int64) (size, step int64, ok bool) {
-	if groupedNumber.MatchString(text) {
-		text = strings.ReplaceAll(text, ",", "")
-	}
-	if bytes, plain := strings.CutSuffix(text, "B"); plain && strings.Trim(bytes, "0123456789") == "" { // macOS
-		text, block = bytes, 1
-	}
-	if n, err := strconv.ParseInt(text, 10, 64); err == nil {
-		return n * block, 0, n >= 0 && n <= math.MaxInt64/block
-	}
-	m := humanSize.FindStringSubmatch(text)
-	if m == nil {
-		return 0, 0, false
-	}
-	if m[4] == "B" { // du -BMB
-		base = 1000
-	}
-	unit := math.Pow(float64(base), float64(1+strings.Index("KMGTP", strings.ToUpper(m[3]))))
-	n, _ := strconv.ParseFloat(m[1]+"."+m[2], 64)
-	return int64(math.Round(n * unit)), int64(unit / math.Pow10(len(m[2]))), n*unit < math.MaxInt64/2
-}
-
 // duOptions are the options of du that change the meaning of its numbers.
 type duOptions struct {
-	block, base int64 // block is 0 if the command does not set it
-	apparent    bool
+	block        int64 // 0 if the command does not set it
+	apparent, si bool
 }
 
 var duCommand = regexp.MustCompile(`(?:^|[\s'"$#>/])du\s+([^|;&]*)`)
@@ -55,12 +28,11 @@ func parseDuCommand(line string) (o duOptions, ok bool) {
 	if m == nil {
 		return o, false
 	}
-	o = duOptions{base: 1024}
 	blockSize := func(text string) {
 		if text != "" && (text[0] < '0' || text[0] > '9') {
 			text = "1" + text
 		}
-		if size, _, ok := parseSize(text, 1, 1024); ok && size > 0 {
+		if size, _, ok := kafkaconf.ParseListedSize(strings.Replace(text, "k", "K", 1), 1, false); ok && size > 0 {
 			o.block = size
 		}
 	}
@@ -70,7 +42,7 @@ func parseDuCommand(line string) (o duOptions, ok bool) {
 		case long == "--bytes":
 			o.block, o.apparent = 1, true
 		case long == "--si":
-			o.base = 1000
+			o.si = true
 		case long == "--block-size" && value == "":
 			blockSize(words[i+1])
 		case long == "--block-size":
@@ -105,7 +77,7 @@ func unwrapDiskUsage(text string) string {
 	return text[:len(text)-len(rest)] + brokenPath.ReplaceAllString(brokenAtSpace.ReplaceAllString(rest, "$1 $2\n"), "$1$2\n")
 }
 
-// duEntry is a line of du. step is as in [parseSize].
+// duEntry is a line of du. step is as in [kafkaconf.ParseListedSize].
 type duEntry struct {
 	path              string
 	bytes, step, line int64
@@ -156,7 +128,7 @@ var duTotals = keys("total insgesamt totale totaal totalt razem итого 合�
 // readDiskUsage reads the output of du for the partitions of a log directory.
 func (f *file) readDiskUsage() error {
 	var entries []duEntry
-	options, rounded, guessed := duOptions{base: 1024}, false, false
+	options, rounded, guessed := duOptions{}, false, false
 	parents := map[string]bool{} // of partitions: a log directory can be named like one, such as data-0
 	block := int64(1024)
 	if strings.Contains(f.Full, "512-blocks") { // as the df of macOS shows
@@ -173,9 +145,9 @@ func (f *file) readDiskUsage() error {
 			return
 		}
 		name := path.Clean(fields[len(fields)-1])
-		bytes, step, ok := parseSize(fields[0], cmp.Or(options.block, block), options.base)
-		if len(fields) > 2 && humanSize.MatchString(fields[0]+fields[1]) { // 5.3 GiB
-			bytes, step, ok = parseSize(fields[0]+fields[1], cmp.Or(options.block, block), options.base)
+		bytes, step, ok := kafkaconf.ParseListedSize(fields[0]+" "+fields[1], 1, options.si) // 5.3 GiB
+		if !ok || len(fields) == 2 {
+			bytes, step, ok = kafkaconf.ParseListedSize(fields[0], cmp.Or(options.block, block), options.si)
 		}
 		if !ok {
 			f.warn(kafkaconf.Incomplete, number, "skipped a line that does not start with a size")

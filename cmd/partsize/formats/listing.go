@@ -67,7 +67,7 @@ func (l *listing) add(listed kafkaconf.ListedFile) {
 		}
 		return
 	}
-	size, step, ok := parseSize(written, 1, 1024)
+	size, step, ok := kafkaconf.ParseListedSize(written, 1, false)
 	if !ok {
 		l.warn(kafkaconf.Incomplete, number, "skipped a line, because its size is not a number")
 		l.inexact = true
