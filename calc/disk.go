@@ -90,7 +90,7 @@ func (s *Scenario) diskUse(t *Timeline, r *usage.Report) *DiskUse {
 	}
 	measure, dir := diskMeasure{s.sparseFiles}, &r.Dir
 	u := DiskUse{Size: dir.Size, Replicas: dir.Replicas, Full: Moment{At: Never}}
-	if s.shares == nil && r.OtherTopics == 0 && !r.Staggered && dir.Replicas > 0 && dir.Other == 0 &&
+	if s.shares == nil && r.OtherTopics == 0 && !r.Staggered && dir.Replicas > 0 && dir.Other == 0 && usage.OverheadOf(s.input.Given) == 0 &&
 		s.site().Continuer == nil { // all replicas are equal, so the timeline has the exact times
 		u.Most = momentTimes(measure.peak(t.Peak()), dir.Replicas)
 		if r.FullAt != Never {

@@ -92,6 +92,15 @@ func (in *Input) setUnknown(key, value string) error {
 			e.Hint = fmt.Sprintf("use %s, with the unit in its value", e.Nearest)
 		}
 	}
+	switch row, synonym, _ := SettingOf(e.Nearest); {
+	case e.Nearest == "" && names.IsOtherKafkaKey(key):
+		e.Hint = "Kafka has this config, but Partsize does not use it here, so remove it"
+	case !names.LooksLikeBrokerKey(key) || e.Nearest == names.Dotted(key):
+	case synonym != nil || row.Broker:
+		e.Hint = fmt.Sprintf("Kafka ignores it too; %s", e.Hint)
+	case row.Inherits != nil:
+		e.Hint = fmt.Sprintf("Kafka ignores it too, and the broker's key is %s; %s", row.Inherits[0].Key, e.Hint)
+	}
 	return e
 }
 

@@ -84,6 +84,10 @@ func (s *Scenario) measure(hottest *Timeline) (m measurement) {
 	if site := s.site(); site.Continuer != nil && site.Continuer.Follows(site.Name, len(profiles)) {
 		own.Profiles = s.continued(site, own.Axis, profiles)
 	}
+	overhead := usage.OverheadOf(s.input.Given)
+	for i, p := range own.Profiles {
+		own.Profiles[i] = overhead.OnProfile(p)
+	}
 	own.Topics = []usage.Topic{s.topic(profiles)}
 	if m.report = new(usage.Report); s.brokers > 0 || s.disk > 0 {
 		m.report = s.report(own, s.site())

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
 // This file turns the loads of a whole topic, topic.keys and topic.peak, into those of one partition.
@@ -70,6 +71,9 @@ func (r *resolver) dailyPeak(s *Scenario, w *workload) {
 		return
 	}
 	w.peakTime = Millis(r.number("topic.peak.hours"))
+	if r.flag("topic.peak.included") {
+		w.daily[1] = usage.OffPeak(w.daily[1], w.daily[0], w.peakTime)
+	}
 	r.checkTraffic(w)
 }
 

@@ -129,13 +129,16 @@ func SettingOf(key string) (row Setting, synonym *Synonym, ok bool) {
 }
 
 // NearestKey returns the key that an unknown key probably means: that of a usual name, or the closest spelling. It returns "" if
-// there is none.
+// there is none, or if the key is another config of Kafka.
 func NearestKey(key string) string {
-	dotted := strings.TrimPrefix(strings.ToLower(strings.Join(names.Words(key), ".")), "kafka.")
+	dotted := names.Dotted(key)
 	for _, same := range [...]string{key, dotted, "log." + dotted, strings.TrimPrefix(dotted, "log.")} {
 		if _, ok := slotOf[same]; ok {
 			return same
 		}
+	}
+	if names.IsOtherKafkaKey(key) {
+		return ""
 	}
 	misspelled := textfmt.Nearest(key, allKeys())
 	if words := names.Words(key); !strings.Contains(key, ".") && len(words) > 1 { // a phrase with another word is no typing error

@@ -3,9 +3,9 @@ package kafkaconf
 import (
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/names"
 )
 
 // field is how the value of a key is read.
@@ -119,7 +119,7 @@ func isTopicOnly(key string) bool {
 
 // isBrokerKey reports whether Kafka's broker knows a key, or may: plugins read keys of their own.
 func isBrokerKey(key string) bool {
-	if _, ok := brokerField(key); ok || brokerNames()[key] {
+	if _, ok := brokerField(key); ok || names.IsOtherBrokerKey(key) {
 		return true
 	}
 	return hasPluginPrefix(key)
@@ -189,15 +189,6 @@ func similarTopicKey(key string) string {
 	}
 	return ""
 }
-
-// brokerNames are the broker's settings that say nothing about a log.
-var brokerNames = sync.OnceValue(func() map[string]bool {
-	names := map[string]bool{}
-	for name := range strings.FieldsSeq(otherBrokerNames) {
-		names[name] = true
-	}
-	return names
-})
 
 var toDots = strings.NewReplacer("_", ".", "-", ".")
 

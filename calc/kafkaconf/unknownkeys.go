@@ -13,7 +13,7 @@ import (
 func (r *reader) otherBrokerKey(g given) bool {
 	if f := r.known(g.key).topic; f != nil {
 		if len(f.row.Inherits) > 0 {
-			r.warn(Harmless, g.line, "%s is a topic setting, which a broker ignores; use %s", g, f.row.Inherits[0].Key)
+			r.warnOfIgnored(g, f.row.Inherits[0].Key, "%s is a topic setting, which a broker ignores; use %s")
 		} else {
 			r.warn(Harmless, g.line, "%s is a topic setting, which a broker ignores; set it on each topic", g)
 		}
@@ -21,7 +21,7 @@ func (r *reader) otherBrokerKey(g given) bool {
 	}
 	if !isBrokerKey(g.key) {
 		if similar := r.similar(g.key, similarBrokerKey); similar != "" {
-			r.warn(Harmless, g.line, "unknown setting %s is ignored; did you mean %s?", g, similar)
+			r.warnOfIgnored(g, similar, "unknown setting %s is ignored; did you mean %s?")
 			// A value that is not a number would be wrong under the right name too.
 			f := r.known(similar).broker
 			if _, problem := parseValue(f.typ, f.words, g.value); problem != "" && f.typ.numeric() && r.result.Format == FormatProperties {
@@ -31,6 +31,11 @@ func (r *reader) otherBrokerKey(g given) bool {
 		}
 	}
 	return r.warnNotApplied(g)
+}
+
+// warnOfIgnored warns of a name that stands for a broker's key. format has a verb for each.
+func (r *reader) warnOfIgnored(g given, key, format string) {
+	r.notice(Notice{Line: int64(g.line), Effect: Harmless, Kind: IgnoredKey, Subject: g.String(), Key: key}, format, g, key)
 }
 
 // otherTopicKey reports a key in a topic's configuration that Kafka's topics do not have.

@@ -3,6 +3,7 @@ package link
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/names"
@@ -28,24 +29,44 @@ func ReadSetting(name, text string) (Reading, error) {
 	if r.Key == names.Topics {
 		return Reading{}, &calc.FieldError{Key: name, Value: text, Problem: "is not a setting", Hint: "add a row for each topic"}
 	}
+	if key := notation.RealKey(name, r.Key); key != "" {
+		r.Doubt = cmp.Or(r.Doubt, notation.IgnoredText(name, key))
+	}
 	return Reading{r.Key, r.Value, r.Doubt, r.Other}, nil
 }
 
 // WithKeys returns the pairs of a link with keys in place of usual names. It changes a value only if the key cannot hold it as it is
-// written. The pairs that [ReadSetting] cannot read, and the options of the link's service, stay as they are.
+// written. The pairs that [ReadSetting] cannot read, and the options of the link's service, stay as they are. What a name says beyond
+// its key follows as further pairs.
 func WithKeys(pairs Pairs) Pairs {
 	service, read := pairs.Get(Service), slices.Clone(pairs)
+	var ignored []string
+	isAverage := false
 	for i, p := range pairs {
 		name := provider.KafkasName(p.Key)
-		if IsOption(name) && !notation.IsKey(name) && !yieldsToName(pairs, name, service) || !notation.NeedsReading(name) {
+		if IsOption(name) && !notation.IsKey(name) && !yieldsToName(pairs, p, service) || !notation.NeedsReading(name) {
 			continue
 		}
 		if row, _, _ := calc.SettingOf(name); row.Kind == calc.KindFlag { // a link has only true and false
 			continue
 		}
-		if r, err := notation.Read(name, p.Value); err == nil && notation.IsKey(r.Key) && r.Pair != p && new(calc.Input).Set(name, p.Value) != nil {
+		r, err := notation.Read(name, p.Value)
+		if err != nil || !notation.IsKey(r.Key) {
+			continue
+		}
+		if r.Pair != p && (r.Key == names.Overhead || new(calc.Input).Set(name, p.Value) != nil) {
 			read[i] = r.Pair
 		}
+		isAverage = isAverage || r.IsAverageThroughput() && name != r.Key
+		if isOfService := service != "" && name != p.Key; !isOfService && notation.RealKey(p.Key, r.Key) != "" {
+			ignored = append(ignored, p.Key+":"+read[i].Value)
+		}
+	}
+	if isAverage && read.Get("topic.peak") != "" && read.Get(notation.PeakIncluded.Key) == "" {
+		read = append(read, notation.PeakIncluded)
+	}
+	if ignored != nil {
+		read = read.With(notation.WrittenOption, strings.Join(ignored, "/"))
 	}
 	return withPeakRate(read)
 }
@@ -61,6 +82,11 @@ func withPeakRate(pairs Pairs) Pairs {
 
 // yieldsToName reports whether an option is the usual name of the write throughput. A stored link may have one that is left from
 // another service.
-func yieldsToName(pairs Pairs, option, service string) bool {
-	return option == "throughput" && !serviceoption.SellsThroughput(service) && len(pairs.Only("produce", "topic.produce", "topic.size", "partition.size")) == 0
+func yieldsToName(pairs Pairs, option calc.Pair, service string) bool {
+	if option.Key != "throughput" || slices.ContainsFunc(pairs.Without(option.Key), notation.IsLoad) {
+		return false
+	}
+	hasLoad := strings.Contains(pairs.Get(ServiceTopics), "produce") ||
+		slices.ContainsFunc(FurtherTopics(pairs), func(t FurtherTopic) bool { return slices.ContainsFunc(t.Settings, notation.IsLoad) })
+	return !serviceoption.IsPurchased(service, option.Value, hasLoad)
 }

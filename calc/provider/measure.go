@@ -250,6 +250,7 @@ func (tr *Traffic) follow(a *calc.Answer) {
 	if !a.Scenario.SparseFiles() {
 		peak = a.Timeline.Peak().Apparent
 	}
+	peak.Bytes = usage.OverheadOf(a.Scenario.Input().Given).On(peak.Bytes)
 	tr.Peak, tr.Worst, tr.growsAfter = peak.Bytes, false, 0
 	if a.Scenario.HorizonGiven() && outcome.KeepsGrowing(a) {
 		tr.growsAfter = a.Timeline.Until()
@@ -286,7 +287,8 @@ func trafficOf(s calc.Scenario) *Traffic {
 	}
 	if tr.Peak = withIndexes(s, bound.OnDisk); !bound.OK {
 		_, steady := s.SteadyHorizon()
-		tr.Peak, tr.Unbounded = s.MostBytes(s.Horizon()), !steady && !s.HorizonGiven()
+		tr.Peak = usage.OverheadOf(s.Input().Given).On(s.MostBytes(s.Horizon()))
+		tr.Unbounded = !steady && !s.HorizonGiven()
 		if !steady && s.HorizonGiven() {
 			tr.growsAfter = s.Horizon()
 		}
@@ -307,14 +309,14 @@ const indexEntryBytes = 8 + 12
 // smallestBatch is the header of a record batch. A batch has at most one entry in each index.
 const smallestBatch = 61
 
-// withIndexes adds the index files to the size of a log's batches.
+// withIndexes adds the index files and the setting overhead to the size of a log's batches.
 func withIndexes(s calc.Scenario, batches calc.Bytes) calc.Bytes {
 	log := s.Log()
 	indexes := calc.Bytes(intmath.MulDivUp(int64(batches), indexEntryBytes, max(int64(log.IndexIntervalBytes), smallestBatch)))
 	if !s.SparseFiles() {
 		indexes += 2 * log.SegmentIndexBytes
 	}
-	return intmath.Add(batches, indexes)
+	return usage.OverheadOf(s.Input().Given).On(intmath.Add(batches, indexes))
 }
 
 // boundPartitions calculates the worst case of each partition of a skewed topic. With bursts, a series or steps, all

@@ -132,10 +132,10 @@ var amazonMSK = Service{
 		{ID: "writes.large", Says: "The volume of a large or xlarge broker writes at most 250 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "large"}, Effect: Slowed,
 			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(250 * calc.MiB)}, Source: mskVolume,
 			Pass: "broker.size=large retention.ms=1h horizon=2h produce=249MiB/s", Break: "broker.size=large retention.ms=1h horizon=2h produce=251MiB/s"},
-		{ID: "writes.2xlarge", Says: "The volume of an m7g.2xlarge broker writes at most 312.5 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "2xlarge"}, Effect: Slowed,
+		{ID: "writes.2xlarge", Says: "The volume of an m7g.2xlarge broker writes at most 312.5 MiB/s, and that of an m5.2xlarge 250 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "2xlarge"}, Effect: Slowed,
 			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(625 * calc.MiB / 2)}, Source: mskVolume,
 			Pass: "broker.size=2xlarge retention.ms=1h horizon=2h produce=312MiB/s", Break: "broker.size=2xlarge retention.ms=1h horizon=2h produce=313MiB/s"},
-		{ID: "writes.4xlarge", Says: "The volume of the largest brokers writes at most 1,000 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "4xlarge"}, Effect: Slowed,
+		{ID: "writes.4xlarge", Says: "The volume of the largest brokers writes at most 1,000 MiB/s: 593 MiB/s on m5.4xlarge, 625 MiB/s on m7g.4xlarge, and 850 MiB/s on m5.8xlarge.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "4xlarge"}, Effect: Slowed,
 			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(1000 * calc.MiB)}, Source: mskVolume,
 			Pass: "broker.size=4xlarge retention.ms=1h horizon=2h produce=999MiB/s", Break: "broker.size=4xlarge retention.ms=1h horizon=2h produce=1001MiB/s"},
 		{ID: "writes.provisioned", Says: "More than 250 MiB/s per broker needs provisioned storage throughput: up to 312.5 MiB/s on m7g.2xlarge, 593 MiB/s on m5.4xlarge, 625 MiB/s on m7g.4xlarge, and more on larger brokers.", Plans: []string{"provisioned"}, Effect: Noted,
@@ -183,7 +183,10 @@ func (r *Request) brokerCount(rule *Rule) *Verdict {
 
 // brokerWrites checks the writes of the busiest broker, with replication. Topics without a throughput can only add to them.
 func (r *Request) brokerWrites(rule *Rule) *Verdict {
-	limit := rule.Bound.Most
+	limit, size := rule.Bound.Most, rule.If.Value
+	if lower, ok := lowerWriteLimits[r.text("broker.size")]; ok && rule.Effect != Noted {
+		limit, size = int64(lower), r.text("broker.size")
+	}
 	var ingress int64
 	for i := range r.Topics {
 		share, _ := r.share(&r.Topics[i], "traffic.total.mean")
@@ -200,9 +203,25 @@ func (r *Request) brokerWrites(rule *Rule) *Verdict {
 		return stating(fmt.Sprintf("The busiest broker writes %s, and more than %s needs provisioned storage throughput.", calc.ByteRate(writes), calc.ByteRate(limit)),
 			"Its maximum depends on the instance type.")
 	}
-	v := stating(fmt.Sprintf("The busiest broker must write %s, and its volume allows %s with broker.size=%s.", calc.ByteRate(writes), calc.ByteRate(limit), rule.If.Value))
+	v := stating(fmt.Sprintf("The busiest broker must write %s, and its volume allows %s with broker.size=%s.", calc.ByteRate(writes), calc.ByteRate(limit), size))
 	v.Fixes = append(r.suggestFixes(nil, rule, calc.KindRate, limit), largerChoices(rule)...)
 	return v
+}
+
+// lowerWriteLimits are the bytes per second of the instance types that write less than others of their size. See mskVolume.
+//
+//text:no
+var lowerWriteLimits = map[string]calc.Bytes{
+	"kafka.m5.2xlarge": 250 * calc.MiB, "kafka.m5.4xlarge": 593 * calc.MiB, "kafka.m7g.4xlarge": 625 * calc.MiB,
+	"kafka.m5.8xlarge": 850 * calc.MiB,
+}
+
+// storedBrokerSize is [brokerSizeOf], but keeps an instance type that has a limit of its own.
+func storedBrokerSize(text string) string {
+	if name := "kafka." + strings.TrimPrefix(strings.ToLower(strings.TrimSpace(text)), "kafka."); lowerWriteLimits[name] > 0 {
+		return name
+	}
+	return brokerSizeOf(text)
 }
 
 // brokerSizeOf returns the value of broker.size for an instance type such as kafka.m5.large. It returns any other text unchanged.

@@ -88,6 +88,12 @@ func (o *Option) parse(text string) (int64, error) {
 	switch o.Kind {
 	case calc.KindWord:
 		word := strings.ToLower(strings.TrimSpace(text))
+		if o.Key == "broker.size" {
+			if strings.HasPrefix(word, "express.") {
+				return 0, &calc.FieldError{Key: o.Key, Value: text, Problem: "is an Express broker", Hint: "replace it with plan=express"}
+			}
+			word = brokerSizeOf(word)
+		}
 		if len(o.Words) > 0 && !slices.Contains(o.Words, word) {
 			return 0, &calc.FieldError{Key: o.Key, Value: text, Problem: "is not one of " + strings.Join(o.Words, ", "), Nearest: closest(word, slices.Values(o.Words))}
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	usual "github.com/partsize/partsize/calc/internal/input/names"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -100,7 +101,7 @@ func (r *Request) Set(key, value string) error {
 	}
 	if o, ok := OptionOf(key); ok {
 		if key == "broker.size" {
-			value = brokerSizeOf(value)
+			value = storedBrokerSize(value)
 		}
 		i := slices.IndexFunc(r.options, func(p calc.Pair) bool { return p.Key == key })
 		if i < 0 {
@@ -124,7 +125,8 @@ func (r *Request) Set(key, value string) error {
 		return err
 	}
 	// An unknown key may be a misspelled option.
-	if near := closest(strings.ToLower(key), optionKeys()); near != "" && calc.NearestKey(strings.ToLower(key)) == "" {
+	isUnknown := calc.NearestKey(strings.ToLower(key)) == "" && !usual.IsOtherKafkaKey(key)
+	if near := closest(strings.ToLower(key), optionKeys()); near != "" && isUnknown {
 		return &calc.FieldError{Key: key, Value: value, Problem: "unknown setting or option", Nearest: near, Hint: "did you mean " + near + "?"}
 	}
 	return err
@@ -261,6 +263,9 @@ func (r *Request) word(key string) string {
 	a := r.amountOf(&Topic{}, key)
 	if a.known && a.kind == calc.KindCount {
 		return strconv.FormatInt(a.n, 10)
+	}
+	if key == "broker.size" {
+		return brokerSizeOf(a.text)
 	}
 	return a.text
 }

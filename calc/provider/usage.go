@@ -118,7 +118,7 @@ func (r *Request) occupied(t *Topic) (b calc.Bytes, basis string, ok bool) {
 	if b, ok = limit.OfReplica(log); !ok {
 		return 0, "neither a size limit nor the write throughput is specified", false
 	}
-	return b, fmt.Sprintf("%s for each replica", limit.Formula(log)), true
+	return usage.OverheadOf(t.Config.Given).On(b), fmt.Sprintf("%s for each replica", limit.Formula(log)), true
 }
 
 // occupiedAt returns the peak size of one replica of a partition.

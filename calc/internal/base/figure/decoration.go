@@ -1,7 +1,9 @@
 package figure
 
 import (
+	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -60,8 +62,10 @@ var (
 // respell returns a text without markup and remark, and with the grammar's words for some fixed phrases.
 func respell(text string, want Quantity) string {
 	text, remark := CutRemark(strings.ReplaceAll(TrimMarkup(strings.Map(toASCII, text)), "**", "^"))
-	if changesMeaning(text, remark) {
+	if changesMeaning(text, remark, want) {
 		text += " " + remark
+	} else if scope := ScopeIn(remark); scope != "" && want == Rate {
+		text += " per " + scope //text:no
 	}
 	switch {
 	case want == Decimal:
@@ -80,11 +84,11 @@ func respell(text string, want Quantity) string {
 
 // changesMeaning reports whether a remark is part of a figure, as in "7 (days)" and "1 MB/s (per partition)". One with a number
 // of its own, as in "604800000 (7 days)", only explains it.
-func changesMeaning(text, remark string) bool {
+func changesMeaning(text, remark string, want Quantity) bool {
 	if remark == "" || strings.ContainsAny(remark, "0123456789") {
 		return false
 	}
-	token, rest := cutToken(TrimEstimate(strings.TrimSpace(remark)))
+	token, rest := cutToken(TrimEstimate(strings.ToLower(strings.TrimSpace(remark))))
 	next, _ := cutToken(rest)
 	switch Lookup(token).Class {
 	case Per:
@@ -94,9 +98,41 @@ func changesMeaning(text, remark string) bool {
 	case Records:
 		return Lookup(next).Class == Per
 	case Periodic:
-		return rest == "" && strings.HasSuffix(text, "%")
+		return rest == "" && (strings.HasSuffix(text, "%") || want == Rate && !strings.Contains(text, "/") && !strings.Contains(text, "per "))
 	}
 	return Lookup(token).Class == saving || token == "total"
+}
+
+//text:no
+var (
+	// scopePhrase matches "per producer", "for each of the 500 devices", "/host" and a final "each".
+	scopePhrase = regexp.MustCompile(`(?:\b(?:per|each|every|apiece)\b|^/)(?:[\s\d,_-]|(?:of|the|our|single|active)\b)*(\pL*)`)
+	// citation matches a "per" that names a source.
+	citation = regexp.MustCompile(
+		`\bas per\b|\bper (?:the|our|spec|docs|design|policy|sla|contract|estimate|forecast|monitoring|grafana|prometheus|datadog)\b`)
+)
+
+// ScopeIn returns the "producer" of a remark such as "average per producer", or "". After a number, as in "1 kB/s per producer",
+// a scope belongs to that number.
+//
+//text:no
+func ScopeIn(remark string) string {
+	if remark == "" {
+		return ""
+	}
+	remark = citation.ReplaceAllString(strings.ToLower(remark), "")
+	for _, at := range scopePhrase.FindAllStringSubmatchIndex(remark, -1) {
+		clause := remark[strings.LastIndexAny(remark[:at[0]], ",;")+1 : at[0]]
+		noun := cmp.Or(remark[at[2]:at[3]], "item")
+		if !slices.ContainsFunc(strings.Fields(clause), isNumber) && Lookup(noun).Class != Time {
+			return noun
+		}
+	}
+	return ""
+}
+
+func isNumber(word string) bool {
+	return startsWithDigit(TrimEstimate(word)) || Lookup(word).Class == numeral
 }
 
 // toASCII replaces the full-width characters of East Asian keyboards, and the digits of other scripts.

@@ -55,6 +55,10 @@ func (p *parser) wrongUnit(w Word, token string) *Error {
 // unknownUnit corrects a single typing error. A word that is further from every unit may be another unit, such as microseconds.
 func (p *parser) unknownUnit(token, expected string, classes ...Class) *Error {
 	e := &Error{Problem: fmt.Sprintf("%s is not %s", textfmt.Shown(token), expected), Hint: p.want.units()}
+	if strings.EqualFold(token, "mio") {
+		e.Hint = "write million for a count, or MiB for a size"
+		return e
+	}
 	near := nearestWord(token, classes...)
 	if near == "" || len(token) < 3 || len(token) > 8 || Lookup(token).Class != 0 || Lookup(near).PerSecond || strings.Count(p.text, token) != 1 {
 		return e

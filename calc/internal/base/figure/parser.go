@@ -74,7 +74,10 @@ func (p *parser) checkEach() *Error {
 	if p.each == "" || p.product && slices.Contains(p.counted, singular(p.each)) {
 		return nil
 	}
-	return &Error{Problem: fmt.Sprintf("is per %s, but lacks their number", textfmt.Shown(p.each)), Hint: "write a product, such as 5000 devices x 2 msg/s"}
+	return &Error{
+		Problem: fmt.Sprintf("is per %s, but lacks their number", textfmt.Shown(p.each)),
+		Hint:    "write a product, such as 5000 devices x 2 msg/s, or only the rate if it is that of the whole topic",
+	}
 }
 
 func singular(noun string) string { return strings.TrimRight(strings.ToLower(noun), "eisy") }
@@ -235,6 +238,7 @@ func (p *parser) readPer(operator string) *Error {
 	}
 	var token string
 	token, p.rest = cutToken(p.rest)
+	isTimed := p.Period != 0 || p.Context.Period != 0 && operator != "/"
 	switch w := Lookup(token); {
 	case token == "" && (p.want == Rate && p.Period == 0 || (p.want == Size || p.want == Rate && p.product) && operator == "each"):
 		return nil
@@ -248,7 +252,7 @@ func (p *parser) readPer(operator string) *Error {
 		return nil
 	case w.Class == Part || w.Symbol == "record":
 		return p.setScope(w.Symbol, "/"+token)
-	case p.want == Rate && p.each == "" && token != "" && (slices.Contains(p.counted, singular(token)) || p.Period != 0 && (w.Class == 0 || w.Class == Records)):
+	case p.want == Rate && p.each == "" && token != "" && (slices.Contains(p.counted, singular(token)) || isTimed && (w.Class == 0 || w.Class == Records)):
 		p.each, p.Plain = token, false
 		return nil
 	case p.hasPeriod() && p.Period == 0 && token != "":

@@ -154,6 +154,9 @@ var rowsByGist = sync.OnceValue(func() map[string][]int {
 //
 //text:no
 func Of(name string) (meanings []Meaning) {
+	if IsOtherKafkaKey(name) {
+		return nil
+	}
 	unit, words := CutUnit(Words(name))
 	if unit.Text == "m" || unit.Text == "s" && strings.HasSuffix(name, ".s") { // retention.ms with a typing error
 		return nil
@@ -196,3 +199,14 @@ func isInbound(words []string) bool {
 }
 
 func isData(word string) bool { return strings.EqualFold(word, "data") }
+
+// IsMeaningful reports whether a word is part of some usual name, and so may change what another name means.
+func IsMeaningful(word string) bool {
+	concept := gist([]string{word})
+	for name := range rowsByGist() {
+		if concept != "" && slices.Contains(strings.Split(name, ","), concept) {
+			return true
+		}
+	}
+	return false
+}

@@ -14,9 +14,11 @@ const (
 // The meanings that are no keys.
 const (
 	Headroom = "headroom" // the share of a disk that stays free
-	Overhead = "overhead" // a share on top of the data
 	Topics   = "topics"   // the number of equal topics
 )
+
+// Overhead is the key of a share on top of the data.
+const Overhead = "overhead"
 
 // Saved is the unit of a compression that is written as the share that it saves.
 const Saved = "% saved" //text:no
@@ -129,8 +131,8 @@ var synonyms = []string{
 	"dirs dir directories",
 }
 
-// fillers are the words that do not change what a name means.
+// fillers are the words that do not change which setting a name stands for. Package notation notes an average.
 //
 //text:no
 const fillers = "avg average mean expected estimated est typical sustained steady baseline normal approx target planned number num nb nr n no count of in on the kafka msk " +
-	"write incoming inbound input data log"
+	"cfg write incoming inbound input data log"

@@ -17,6 +17,9 @@ type Field struct {
 	names.Meaning
 	ByKey bool // the name is the key, so a plain number has the key's own unit
 	Mark  byte // the decimal separator, or 0 if it is not known
+
+	Average, Total bool   // the name has such a word
+	BrokerKey      string // see [RealKey]
 }
 
 // clusterKeys are the keys that are not in the table of settings. Those that take words have no quantity.
@@ -39,6 +42,20 @@ func IsKey(name string) bool {
 func FieldsOf(name string) (fields []Field) {
 	if IsKey(name) {
 		return []Field{{Meaning: names.Meaning{Key: name, Use: names.Anywhere}, ByKey: true}}
+	}
+	fields = usualFields(name)
+	words := strings.Join(names.Words(name), " ")
+	for i := range fields {
+		f := &fields[i]
+		f.Average, f.Total = saysAverage.MatchString(words), saysTotal.MatchString(words)
+		f.BrokerKey = RealKey(name, f.Key)
+	}
+	return fields
+}
+
+func usualFields(name string) (fields []Field) {
+	if names.Dotted(name) == "log.dir" {
+		return FieldsOf("log.dirs")
 	}
 	if f, ok := spelledKey(name); ok {
 		return []Field{f}
@@ -134,6 +151,9 @@ func (f Field) Context() figure.Context {
 
 // Nearest returns the key that an unknown name probably stands for, or "".
 func Nearest(name string) string {
+	if names.IsOtherKafkaKey(name) {
+		return calc.NearestKey(strings.ToLower(name))
+	}
 	for _, f := range FieldsOf(name) {
 		if f.Unit == (names.Unit{}) {
 			return f.Key

@@ -24,10 +24,11 @@ type Reading struct {
 	Other calc.Pair // the meaning that was not used
 
 	Figure figure.Figure // the zero value if the text is none
-	OnTop  bool          // it is an overhead, which adds to a headroom
 	NoUnit bool          // neither the name nor the text has the unit, so it was guessed, or is an error
 
 	IsFactor bool // it is a peak such as 3x, which needs the throughput
+	Average  bool // a throughput includes its daily peak
+	Total    bool // it may be the sum of several topics
 }
 
 // NeedsReading reports whether a name is a usual one, or the key of a figure or a flag. Other values, such as a long series, have
@@ -90,13 +91,19 @@ func (f Field) Read(text string) (Reading, *calc.FieldError) {
 	if r.Key = f.keyFor(r.Figure.Scope); r.Key == "" {
 		return r, &calc.FieldError{Value: text, Problem: fmt.Sprintf("has another scope than %s", f.Key), Hint: scopeHint(f.Key)}
 	}
+	if problem := f.judgeWords(&r, text); problem != nil {
+		return Reading{}, problem
+	}
+	var problem *calc.FieldError
 	switch f.Key {
 	case names.Headroom:
-		return readHeadroom(r, text)
+		r, problem = readHeadroom(r, text)
 	case names.Overhead:
-		return readOverhead(r, text)
+		r, problem = readOverhead(r, text)
+	default:
+		problem = f.judgeMissingUnit(&r, text)
 	}
-	if problem := f.judgeMissingUnit(&r, text); problem != nil {
+	if problem != nil {
 		return r, problem
 	}
 	r.doubt(r.Figure.Doubt)
@@ -160,6 +167,9 @@ func (f Field) readOther(r Reading, err *figure.Error) (Reading, *calc.FieldErro
 	if f.Key == "log.dirs" && f.ByKey {
 		return r, nil
 	}
+	if problem := f.misplaced(r.Value); problem != nil {
+		return Reading{}, problem
+	}
 	e := units.InvalidNearest(r.Value, err.Problem, err.Nearest).WithHint(err.Hint)
 	if r.NoUnit = err.NoUnit; err.Readings != nil {
 		return r, e.WithHint(err.Readings.Hint(f.Key))
@@ -178,6 +188,24 @@ func (f Field) readOther(r Reading, err *figure.Error) (Reading, *calc.FieldErro
 		e.Hint = "enter one number"
 	}
 	return r, e
+}
+
+// nextSetting matches the start of a second setting in a list, as kafka-configs.sh takes it.
+var nextSetting = regexp.MustCompile(`[,;]\s*[a-z][a-z.]+=`) //text:no
+
+// misplaced returns the problem of a text that belongs under another key, or nil.
+func (f Field) misplaced(text string) *calc.FieldError {
+	_, noSize := calc.ParseBytes(text)
+	switch {
+	case nextSetting.MatchString(text):
+		start := text[:nextSetting.FindStringIndex(text)[1]] + "…" // the other value may be a secret
+		return &calc.FieldError{Value: start, Problem: "has several settings", Hint: "separate them with spaces"}
+	case f.Key == names.Overhead && noSize == nil && strings.ContainsAny(text, "Bb"):
+		return &calc.FieldError{Value: text, Problem: "is a size", Hint: "add it to message.size, or use a percentage such as 20%"}
+	case f.Key == "compression.ratio" && check(calc.Pair{Key: "compression.type", Value: strings.ToLower(text)}, text) == nil:
+		return &calc.FieldError{Value: text, Problem: "is a codec", Hint: "use the ratio that it reaches with your records, such as 4x"}
+	}
+	return nil
 }
 
 // humanSize matches a size as du -h and ls -h print it.
@@ -227,7 +255,16 @@ func scopeHint(key string) string {
 	if scope, _ := scopeOf(key); scope != "" {
 		return fmt.Sprintf("calculate the value per %s", scope)
 	}
+	if key == "brokers" || key == "racks" || key == names.Topics {
+		return "calculate the number for the whole cluster"
+	}
 	return "enter only the value"
+}
+
+// mayBeFactor reports whether a share without a unit is a number such as 1.5.
+func mayBeFactor(f figure.Figure) bool {
+	factor, _ := f.Number.Times(figure.Whole, 1)
+	return f.Unit.Class == 0 && figure.Whole < factor && factor <= 3*figure.Whole
 }
 
 // readHeadroom converts the share of a disk that stays free, or a factor on the data, to the share that may be used.
@@ -235,7 +272,7 @@ func readHeadroom(r Reading, text string) (Reading, *calc.FieldError) {
 	const whole = figure.Whole
 	percent := func(share int64) string { return textfmt.Decimal(share, 2) + "%" }
 	share, class := r.Figure.Value, r.Figure.Unit.Class
-	if factor, _ := r.Figure.Number.Times(whole, 1); class == 0 && whole < factor && factor <= 3*whole {
+	if factor, _ := r.Figure.Number.Times(whole, 1); mayBeFactor(r.Figure) {
 		share, class = factor, figure.Times
 	}
 	r.Key = maxUsage
@@ -256,18 +293,21 @@ func readHeadroom(r Reading, text string) (Reading, *calc.FieldError) {
 	return r, nil
 }
 
-// readOverhead converts a share on top of the data, or a factor, to the share of a disk that the data may use.
+// readOverhead converts a share on top of the data, or a factor, to a percentage.
 func readOverhead(r Reading, text string) (Reading, *calc.FieldError) {
 	const whole = figure.Whole
 	factor := intmath.Add(whole, r.Figure.Value)
-	if written, _ := r.Figure.Number.Times(whole, 1); r.Figure.Unit.Class == figure.Times || r.Figure.Unit.Class == 0 && whole < written && written <= 3*whole {
+	if written, _ := r.Figure.Number.Times(whole, 1); r.Figure.Unit.Class == figure.Times || mayBeFactor(r.Figure) {
 		factor = written
 	}
 	if factor < whole || factor > 100*whole {
-		return r, &calc.FieldError{Value: text, Problem: "is not an overhead", Hint: addPercent}
+		return Reading{}, &calc.FieldError{Value: text, Problem: "is not an overhead", Hint: addPercent}
 	}
-	r.Key, r.Value, r.OnTop = maxUsage, textfmt.Decimal(whole*whole/factor, 2)+"%", true
-	r.Doubt = fmt.Sprintf("read as space on top of the data, which alone is %s=%s; add headroom=20%% to keep space free too", r.Key, r.Value)
+	r.Value = textfmt.Decimal(factor-whole, 2) + "%"
+	if mayBeFactor(r.Figure) {
+		r.doubt(figure.Readings{{Text: r.Value}, {Text: r.Figure.String(), When: "for a percentage"}})
+	}
+	r.Figure.Value = factor - whole
 	return r, nil
 }
 
@@ -320,6 +360,9 @@ func (f Field) judgeMissingUnit(r *Reading, text string) *calc.FieldError {
 	case want == figure.Growth && !f.ByKey && strings.HasPrefix(number, "0."):
 		r.NoUnit = true
 		return &calc.FieldError{Value: text, Problem: noUnit, Hint: addPercent}
+	case want == figure.Growth && r.Figure.Period != 0 && mayBeFactor(r.Figure):
+		period := "/" + figure.PeriodText(r.Figure.Period)
+		r.doubt(figure.Readings{{Text: number + "%" + period}, {Text: number + "x" + period, When: "for a factor"}})
 	case f.ByKey && n < 1000 && slices.Contains(longTimes, f.Key):
 		r.doubt(in("ms", "d"))
 	case f.ByKey && n < 10_000 && slices.Contains(largeSizes, f.Key):
@@ -352,4 +395,14 @@ const (
 var unitNames = map[string]string{
 	"ms": "for milliseconds", "s": "for seconds", "h": "for hours", "d": "for days", "B": "for bytes", "kB": "for kilobytes", "GB": "for gigabytes",
 	"/month": "for monthly growth", "/year": "for yearly growth",
+}
+
+// IsLoad reports whether a setting, for one topic or for all, says how much is written.
+func IsLoad(p calc.Pair) bool {
+	_, name := cutTopic(p.Key)
+	if !IsKey(name) {
+		r, _ := Read(name, p.Value)
+		name = r.Key
+	}
+	return slices.Contains([]string{"topic.produce", "produce", "cluster.produce", "produce.series", "topic.size", "partition.size"}, name)
 }

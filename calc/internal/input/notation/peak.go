@@ -28,6 +28,14 @@ func WithPeakRates(settings []calc.Pair) []calc.Pair {
 
 const peakKey = "topic.peak"
 
+// PeakIncluded is the setting for a daily peak beside a throughput that is a [Reading.Average].
+var PeakIncluded = calc.Pair{Key: "topic.peak.included", Value: "true"}
+
+// IsAverageThroughput reports whether the reading is a throughput that includes its daily peak.
+func (r Reading) IsAverageThroughput() bool {
+	return r.Average && r.Figure.Value > 0 && (r.Key == "topic.produce" || r.Key == "produce")
+}
+
 // readFactor reads a peak that is a multiple of the throughput. Only [WithPeakRates] makes it a valid setting.
 func (f Field) readFactor(text string) (r Reading, ok bool) {
 	const most = 1_000_000

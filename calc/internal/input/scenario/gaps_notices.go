@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // GapsOf returns the gaps that the readers' notices leave in the answer to a question. It is the only place that decides
@@ -22,6 +23,7 @@ func (s *Scenario) GapsOf(notices []inventory.Notice, p Plan) (gaps []gap.Gap) {
 		}
 		g := gapOf(n)
 		if open := s.openKeys(n); n.Kind == kafkaconf.UnusedNumbers && n.Key != "" {
+			g.Missing = cmp.Or(missingValues[open[0]], g.Missing)
 			g.Next = gap.Set("", open[0]+"="+placeholder(open[0]))
 		}
 		if p.Observes {
@@ -35,6 +37,13 @@ func (s *Scenario) GapsOf(notices []inventory.Notice, p Plan) (gaps []gap.Gap) {
 		}
 	}
 	return gaps
+}
+
+// missingValues name the settings that a table needs. A warning names the unread columns that may have them.
+var missingValues = map[string]string{
+	"topic.produce": "the throughput", "record.value": "the message size", "retention.ms": "the retention time",
+	"topic.peak.hours": "the length of the daily peak", "topic.keys": "the number of keys", "partitions": "the number of partitions",
+	"replication.factor": "the replication factor",
 }
 
 // readPerBroker are the settings in which brokers may differ, because a scan reads them for each one.
@@ -75,9 +84,18 @@ func (s *Scenario) settles(n inventory.Notice) bool {
 
 // openKeys returns the keys of a notice that the user has not set.
 func (s *Scenario) openKeys(n inventory.Notice) []string {
+	isOfColumn := n.Kind == kafkaconf.UnusedNumbers || n.Kind == kafkaconf.UnusedSetting
 	return without(strings.Split(n.Key, ","), func(key string) bool {
 		row, _, _ := calc.SettingOf(key)
-		return hasKey(s.Settings, key, row.Key, n.Subject+":"+key)
+		return hasKey(s.Settings, key, row.Key, n.Subject+":"+key) || isOfColumn && s.isSetForEachRow(n.File, key)
+	})
+}
+
+// isSetForEachRow reports whether the user has set a key for some topics, and all other topics of a table have it.
+func (s *Scenario) isSetForEachRow(file, key string) bool {
+	return s.Given(key) != nil && !slices.ContainsFunc(s.Inventory.Topics, func(t inventory.Topic) bool {
+		value, _ := valueInFile(&t, key)
+		return t.File == file && value == "" && !hasKey(s.Settings, t.Name+":"+key)
 	})
 }
 
@@ -131,6 +149,13 @@ func gapOf(n inventory.Notice) gap.Gap {
 	case kafkaconf.UnusedNumbers:
 		g.Missing = fmt.Sprintf("the meaning of the numbers under %s", n.Subject)
 		g.Of = n.File
+	case kafkaconf.UnusedSetting:
+		g.Missing = fmt.Sprintf("%s, which the column %s may describe", n.Key, n.Subject)
+		g.Of = n.File
+		g.Next = gap.Advise(fmt.Sprintf("a column with the header %s", n.Key))
+		if !link.IsTopicSetting(n.Key) {
+			g.Next = gap.Set("", n.Key+"="+placeholder(n.Key))
+		}
 	case kafkaconf.UnreadFile:
 		g.Missing = fmt.Sprintf("%s, which was not read", BaseName(n.Subject))
 	}

@@ -78,7 +78,7 @@ func isLimited(offer *provider.Service, key string) bool {
 // needs has the settings that only refine another.
 var needs = map[string]string{
 	"burst.every": "burst.rate", "burst.for": "burst.rate", "burst.start": "burst.rate",
-	"backlog.rate": "backlog", "backlog.age": "backlog", "topic.peak.hours": "topic.peak",
+	"backlog.rate": "backlog", "backlog.age": "backlog", "topic.peak.hours": "topic.peak", "topic.peak.included": "topic.peak",
 }
 
 // isIdle reports whether the other settings of a topic leave one without an effect.

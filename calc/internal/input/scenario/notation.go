@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	usual "github.com/partsize/partsize/calc/internal/input/names"
 	"github.com/partsize/partsize/calc/internal/input/notation"
+	"github.com/partsize/partsize/calc/internal/input/planfile"
 	"github.com/partsize/partsize/calc/internal/input/serviceoption"
 	"github.com/partsize/partsize/calc/internal/input/sheet"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
@@ -22,15 +24,14 @@ import (
 // the other problems to each question. warn is false if the settings have been read before.
 func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn bool) (read []calc.Pair) {
 	service := cmp.Or(in.askedOf, in.ServiceID, serviceOfFiles)
-	if !serviceoption.SellsThroughput(service) || !hasKey(settings, "throughput") {
-		settings = notation.WithPeakRates(settings)
-	}
-	var overheads []calc.Pair
-	for _, p := range settings {
+	isKept := func(p calc.Pair) bool { return in.staysOption(p, settings, service) }
+	totals := map[int]calc.Pair{}   // as typed, by their index in read
+	overheads := map[string]int64{} // by name
+	for _, p := range withPeakRates(settings, isKept) {
 		name := withoutTopic(KafkaKey(p.Key))
 		topic := strings.TrimSuffix(KafkaKey(p.Key), name)
-		if staysOption(p, settings, service) || !notation.NeedsReading(name) {
-			if p.Key == "throughput" && (service == "all" || serviceoption.SellsThroughput(service)) {
+		if isKept(p) || !notation.NeedsReading(name) {
+			if p.Key == "throughput" && serviceoption.IsPurchased(service, p.Value, true) {
 				in.warnOfPurchased(p, service == "all")
 			}
 			read = append(read, p)
@@ -47,14 +48,17 @@ func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn 
 			if isOption(p.Key) {
 				in.asNames = append(slices.Clip(in.asNames), optionAsName{p, r.Pair})
 			}
-			if r.OnTop && topic == "" {
-				overheads = append(overheads, r.Pair)
-			} else {
-				read = append(read, calc.Pair{Key: topic + r.Key, Value: r.Value})
+			if warn {
+				in.noteWords(p, topic, r, service)
 			}
-			if warn && r.Doubt != "" {
-				in.warn("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), strings.ReplaceAll(r.Doubt, r.Key+"=", topic+r.Key+"="))
+			if topic+r.Key == usual.Overhead {
+				overheads[name] = r.Figure.Value
+				continue
 			}
+			if topic == "" && (r.Total || r.Key == cluster.TotalKey) {
+				totals[len(read)] = p
+			}
+			read = append(read, calc.Pair{Key: topic + r.Key, Value: r.Value})
 		case r.Key != "":
 			read = append(read, p)
 		default:
@@ -62,20 +66,25 @@ func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn 
 			in.unreadable = append(slices.Clip(in.unreadable), err)
 		}
 	}
-	return withOverheads(read, overheads)
+	if warn {
+		read = in.withAverages(in.shareTotals(read, totals))
+	}
+	return withOverhead(read, overheads)
 }
 
-// withOverheads lowers max.disk.usage by each overhead, so that it adds to a headroom.
-func withOverheads(settings, overheads []calc.Pair) []calc.Pair {
-	for _, p := range overheads {
-		share, _ := parseUsage(p, p.Value)
-		limit, err := parseUsage(p, cmp.Or(valueOf(settings, p.Key), "100%"))
-		if err == nil { // an invalid limit is reported later
-			p.Value = textfmt.Decimal(limit*share/Whole, 2) + "%"
-			settings = append(without(settings, func(other calc.Pair) bool { return other.Key == p.Key }), p)
+// withPeakRates is [notation.WithPeakRates] for settings among which some are options of a service, and no load.
+func withPeakRates(settings []calc.Pair, isKept func(calc.Pair) bool) []calc.Pair {
+	resolved := slices.Clone(settings)
+	for i, p := range settings {
+		if isKept(p) {
+			resolved[i] = calc.Pair{}
 		}
 	}
-	return settings
+	resolved = notation.WithPeakRates(resolved)
+	for i, p := range settings {
+		resolved[i] = cmp.Or(resolved[i], p)
+	}
+	return resolved
 }
 
 // addEqualTopics applies topics=N. The other settings are then those of each topic.
@@ -87,6 +96,7 @@ func (in *Input) addEqualTopics(p calc.Pair, count int64) {
 	case count < 1 || count > most:
 		in.unreadable = append(slices.Clip(in.unreadable), invalid(p, "is not a valid count", fmt.Sprintf("use a whole number from 1 to %d", most)))
 	case count > 1:
+		in.words.equalTopics = count
 		for n := range count {
 			in.Topics = append(in.Topics, fmt.Sprintf("topic-%d", n+1))
 		}
@@ -101,19 +111,47 @@ func isOption(key string) bool {
 	return known && !notation.IsKey(key)
 }
 
-// isOptionAt reports whether a service, which may be "", gives the name of an option its own meaning.
-func isOptionAt(service, key string) bool {
-	return service != "" && (key != "throughput" || serviceoption.SellsThroughput(service))
+// isOptionAt reports whether a service, which may be "", gives one of some settings the meaning of its option.
+func (in *Input) isOptionAt(service string, p calc.Pair, settings []calc.Pair) bool {
+	if p.Key != "throughput" || service == "" {
+		return service != ""
+	}
+	isOtherLoad := func(other calc.Pair) bool {
+		wasThroughput := slices.ContainsFunc(in.asNames, func(o optionAsName) bool { return o.read == other && o.typed.Key == p.Key })
+		return other.Key != p.Key && !wasThroughput && notation.IsLoad(other)
+	}
+	hasLoad := in.filesHaveLoad() || slices.ContainsFunc(slices.Concat(in.Settings, settings), isOtherLoad)
+	return serviceoption.IsPurchased(service, p.Value, hasLoad)
+}
+
+// filesHaveLoad reports whether a file or a plan says how much is written.
+func (in *Input) filesHaveLoad() bool {
+	rowHasLoad := func(r planfile.Row) bool { return slices.ContainsFunc(r.Settings, notation.IsLoad) }
+	if in.Series != nil || in.Document != nil && slices.ContainsFunc(in.Document.Topics, rowHasLoad) {
+		return true
+	}
+	if slices.ContainsFunc(in.Files, describesLoad) {
+		return true
+	}
+	inv := cmp.Or(in.Inventory, &inventory.Inventory{})
+	isLoad := func(s inventory.Setting) bool { return notation.IsLoad(calc.Pair{Key: s.Key, Value: s.Value}) }
+	return len(inv.Sizes)+len(inv.Rates)+len(inv.Series) > 0 ||
+		slices.ContainsFunc(inv.Topics, func(t inventory.Topic) bool { return slices.ContainsFunc(t.Settings, isLoad) })
+}
+
+// describesLoad reports whether a file is a description of a cluster with a throughput. The inventory has no descriptions.
+func describesLoad(f cluster.File) bool {
+	return len(cluster.Sources([]cluster.File{f})) == 0 && bytes.Contains(f.Data, []byte(`produce"`))
 }
 
 // staysOption reports whether a setting is left to a service. A question may still select one, so an option becomes a usual name only
 // if that can be undone: it is readable, and no other setting has its key.
-func staysOption(p calc.Pair, settings []calc.Pair, service string) bool {
+func (in *Input) staysOption(p calc.Pair, settings []calc.Pair, service string) bool {
 	if !isOption(strings.TrimPrefix(p.Key, "was:")) {
 		return false
 	}
 	r, err := notation.Read(p.Key, p.Value)
-	return err != nil || isOptionAt(service, p.Key) || slices.ContainsFunc(settings, func(other calc.Pair) bool {
+	return err != nil || in.isOptionAt(service, p, settings) || slices.ContainsFunc(settings, func(other calc.Pair) bool {
 		same, _ := notation.Read(other.Key, other.Value)
 		return other.Key != p.Key && (same.Key == r.Key || "topic."+same.Key == r.Key)
 	})
@@ -136,7 +174,9 @@ func (s *Scenario) AskedOf(service string) *Scenario {
 	return s.Edited(func(in *Input) {
 		in.Settings, in.asNames, in.askedOf = slices.Clone(in.Settings), nil, service
 		for _, o := range s.asNames {
-			if i := slices.Index(in.Settings, o.read); i >= 0 && isOptionAt(service, o.typed.Key) {
+			if i := slices.Index(in.Settings, o.read); i >= 0 && s.isOptionAt(service, o.typed, nil) {
+				replaced := s.replacedCells(o.read)
+				in.Warnings = without(in.Warnings, func(warning string) bool { return warning == replaced })
 				in.Settings[i] = o.typed
 			}
 		}
@@ -153,10 +193,9 @@ func (in *Input) warnOfPurchased(p calc.Pair, ofAll bool) {
 
 // hasOtherLoad reports whether anything but a peak describes the traffic.
 func (in *Input) hasOtherLoad(settings []calc.Pair) bool {
-	loads := []string{"topic.produce", "produce", "produce.series", "topic.size", "partition.size", "topic.peak.hours"}
 	return len(in.Files) > 0 || in.Series != nil || in.loaded || in.Document != nil || slices.ContainsFunc(settings, func(p calc.Pair) bool {
 		r, _ := notation.Read(withoutTopic(p.Key), p.Value)
-		return slices.Contains(loads, r.Key)
+		return r.Key == "topic.peak.hours" || notation.IsLoad(p)
 	})
 }
 
@@ -168,28 +207,46 @@ func (in *Input) warn(format string, args ...any) {
 
 // warnOfReplacedCells names the values of a table that a setting for all topics replaces. It may have been meant for the empty cells.
 func (s *Scenario) warnOfReplacedCells() {
+	for _, p := range s.Settings {
+		if warning := s.replacedCells(p); warning != "" {
+			s.warn("%s", warning)
+		}
+	}
+}
+
+// replacedCells returns that warning for one setting, or "".
+func (s *Scenario) replacedCells(p calc.Pair) string {
+	if !notation.IsKey(p.Key) {
+		return ""
+	}
+	tables := s.tables()
+	if len(tables) == 0 {
+		return ""
+	}
+	var replaced []string
+	used := sheet.Stored(p)
+	for i := range s.Inventory.Topics {
+		t := &s.Inventory.Topics[i]
+		if value, file := valueInFile(t, p.Key); value != "" && value != used && tables[file] && (s.Selected == "" || s.Selected == t.Name) {
+			replaced = append(replaced, t.Name)
+		}
+	}
+	if replaced == nil {
+		return ""
+	}
+	return fmt.Sprintf("%s=%s replaces the table's value for %s; to set it for one topic, use TOPIC:%[1]s=%[2]s",
+		p.Key, textfmt.Shown(p.Value), cluster.TopicList(replaced))
+}
+
+// tables returns the names of the files that are tables of topics.
+func (in *Input) tables() map[string]bool {
 	tables := map[string]bool{}
-	for _, f := range s.Inventory.Files {
+	for _, f := range cmp.Or(in.Inventory, &inventory.Inventory{}).Files {
 		if f.Format == sheet.Format {
 			tables[f.Name] = true
 		}
 	}
-	for _, p := range s.Settings {
-		if len(tables) == 0 || !notation.IsKey(p.Key) {
-			continue
-		}
-		var replaced []string
-		used := sheet.Stored(p)
-		for i := range s.Inventory.Topics {
-			t := &s.Inventory.Topics[i]
-			if value, file := valueInFile(t, p.Key); value != "" && value != used && tables[file] && (s.Selected == "" || s.Selected == t.Name) {
-				replaced = append(replaced, t.Name)
-			}
-		}
-		if replaced != nil {
-			s.warn("%s=%s replaces the table's value for %s; to set it for one topic, use TOPIC:%[1]s=%[2]s", p.Key, textfmt.Shown(p.Value), cluster.TopicList(replaced))
-		}
-	}
+	return tables
 }
 
 // valueInFile returns a topic's own value of a key, or "".

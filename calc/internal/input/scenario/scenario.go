@@ -63,6 +63,7 @@ type Input struct {
 	loaded     bool               // the input is that of a scenario, so Warnings has those about its notation
 	unreadable []*calc.FieldError // the settings that were removed because no key can hold them
 	asNames    []optionAsName
+	words      words
 	askedOf    string // the service that a question has selected; see [Scenario.AskedOf]
 	// KafkaDefaults keeps the service's defaults away from a question about one topic, as an exported change requires.
 	KafkaDefaults bool

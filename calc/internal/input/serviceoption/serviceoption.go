@@ -4,11 +4,39 @@ package serviceoption
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
-// SellsThroughput reports whether "throughput" is the purchased capacity at a service, and not the write throughput.
-func SellsThroughput(service string) bool {
-	offer, err := provider.ServiceOf(service) // fails for "" and "all"
-	return err == nil && slices.ContainsFunc(offer.Rules, func(r provider.Rule) bool { return r.If.Key == "throughput" })
+// IsPurchased reports whether a value of "throughput" is the purchased capacity, and not the write throughput. service may be "" or
+// "all". hasLoad reports whether other input says how much is written.
+func IsPurchased(service, value string, hasLoad bool) bool {
+	onSale := throughputsOnSale(service)
+	if onSale == nil && service != "all" {
+		return false
+	}
+	rate, err := calc.ParseRate(value)
+	_, noCount := units.ParseCount(value)
+	if hasLoad || err != nil {
+		return hasLoad || noCount == nil
+	}
+	return slices.ContainsFunc(onSale, func(megabytes string) bool {
+		offered, _ := calc.ParseRate(megabytes + "MB/s") //text:no
+		return !rate.Records() && rate.PerSecond() == offered.PerSecond()
+	})
+}
+
+// throughputsOnSale returns the capacities that a service sells, in MB/s.
+func throughputsOnSale(service string) (all []string) {
+	offer, err := provider.ServiceOf(service)
+	if err != nil {
+		return nil
+	}
+	for i := range offer.Rules {
+		if condition := offer.Rules[i].If; condition.Key == "throughput" {
+			all = append(all, condition.Value)
+		}
+	}
+	return all
 }

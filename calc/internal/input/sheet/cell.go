@@ -22,6 +22,7 @@ type cell struct {
 	workload  bool
 	records   bool // it is a rate of records
 	factor    bool // it is a peak such as 3x
+	average   bool // it is a throughput that includes its daily peak
 	doubt     string
 	problem   *calc.FieldError
 	noUnit    bool
@@ -129,6 +130,7 @@ func (t *table) readCell(c *column, text string) cell {
 	}
 	read := cell{Pair: r.Pair, setting: settingOf(r.Key), stored: Stored(r.Pair), workload: IsWorkload(r.Key), doubt: strings.ReplaceAll(r.Doubt, r.Key+"=", "")}
 	read.factor = r.IsFactor
+	read.average = r.IsAverageThroughput() && !c.peak
 	read.records = read.setting == throughputKey && r.Figure.CountsRecords() && r.Figure.Value > 0
 	if !read.workload && read.Key != read.setting { // a row has no broker settings
 		read.Pair = calc.Pair{Key: read.setting, Value: read.stored}

@@ -27,6 +27,9 @@ type column struct {
 	notation.Field // without a key if the column is not read
 	header         string
 	candidates     []notation.Field // what the header may mean
+	remark         string           // the words in the header that were skipped
+	hinted         string           // see [column.suspectInHeader]
+	suspected      string           // a setting that the column seems to have, and that is not read from it
 
 	chosen  bool // by the user
 	peak    bool // it has a peak throughput without its hours, which counts only where no column has the average
@@ -40,7 +43,11 @@ type column struct {
 // columnOf interprets a header. Its cells decide between several meanings later.
 func columnOf(header string) *column {
 	c := &column{header: figure.TrimMarkup(header)}
-	c.candidates = slices.DeleteFunc(notation.FieldsOf(c.header), func(f notation.Field) bool {
+	fields := notation.FieldsOf(c.header)
+	if name, remark := cutHeaderRemark(c.header); fields == nil && remark != "" {
+		fields, c.remark = notation.FieldsOf(name), remark
+	}
+	c.candidates = slices.DeleteFunc(fields, func(f notation.Field) bool {
 		return f.Use == names.Suggested || f.Key != nameKey && !isOfTopic(f.Key)
 	})
 	if len(c.candidates) > 0 && !strings.EqualFold(c.header, "partition") && !strings.EqualFold(c.header, "replica") { // these have IDs
@@ -109,10 +116,12 @@ func (t *table) anyCell(i int, test func(text string) bool) bool {
 func (t *table) chooseMeanings() {
 	for i, c := range t.columns {
 		c.numeric = t.anyCell(i, isFigure)
+		c.hinted = c.suspectInHeader()
 		if !c.chosen && c.Key != "" && i != t.name {
 			c.Field = t.fieldOf(i)
 		}
 	}
+	t.dropRivals()
 	hasPeak := t.has(throughputKey) && t.has("topic.peak.hours")
 	for i, c := range t.columns {
 		isFactor := func(text string) bool { r, _ := c.Read(text); return r.IsFactor }

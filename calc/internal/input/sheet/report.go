@@ -30,7 +30,7 @@ type Table struct {
 // Column is a column of a [Table].
 type Column struct {
 	Header  string
-	Meaning string // a [Meaning.ID], or "" if it has numbers whose setting or unit is not known
+	Meaning string // a [Meaning.ID], or "" if it has values whose setting or unit is not known
 	Numeric bool
 }
 
@@ -105,6 +105,7 @@ func (t *table) widen() {
 func (t *table) correct(corrections Corrections, first int) {
 	for i, c := range t.columns {
 		if f, ok := fieldWithID(corrections.Columns[first+i]); ok {
+			f.Average = c.Average
 			c.Field, c.chosen = f, true
 			if f.Key == nameKey {
 				t.name = i
@@ -139,7 +140,10 @@ func (report *Table) addRow(t *table, read reading, width int) {
 	}
 	for _, v := range read.values {
 		r.Settings = append(r.Settings, v.Pair)
-		cells[v.column].Doubt = v.doubt
+		cells[v.column].Doubt = cmp.Or(cells[v.column].Doubt, v.doubt)
+		if len(report.Rows) == 0 {
+			cells[v.column].Doubt = cmp.Or(cells[v.column].Doubt, t.columns[v.column].doubt())
+		}
 	}
 	for _, v := range read.problems {
 		if c := t.columns[v.column]; v.noUnit && !c.chosen {
@@ -163,7 +167,7 @@ func (report *Table) addColumns(t *table) {
 		case i == t.name:
 			m = meaningOf(field(nameKey, "", 0))
 		case c.chosen:
-		case c.noUnit || c.hasUnreadNumbers():
+		case c.noUnit || c.hasUnreadNumbers() || c.suspected != "" && c.Key == "":
 			m = Meaning{}
 		case !c.used && c.numeric: // another column has the same setting
 			m = meaningOf(notation.Field{})

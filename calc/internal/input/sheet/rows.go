@@ -68,6 +68,8 @@ func (rr *rowReader) read(t *table, r row) reading {
 	}
 	rr.readName(t, &read)
 	t.readValues(&read)
+	read.includePeak()
+	t.findSuspects(&read)
 	return read
 }
 
@@ -163,6 +165,32 @@ func (t *table) readValues(read *reading) {
 			read.resolvePeak(&read.values[i])
 		}
 	}
+}
+
+// stored returns the row's value of a setting, or "".
+func (read *reading) stored(setting string) string {
+	for _, v := range read.values {
+		if v.setting == setting {
+			return v.stored
+		}
+	}
+	return ""
+}
+
+// includePeak adds topic.peak.included to a row that has a peak and an average.
+func (read *reading) includePeak() {
+	included := notation.PeakIncluded
+	i := slices.IndexFunc(read.values, func(v value) bool { return v.average })
+	if i >= 0 && read.stored(peakKey) != "" && read.stored(included.Key) == "" {
+		flag := cell{Pair: included, setting: included.Key, stored: included.Value, workload: true}
+		read.values = append(read.values, value{flag, read.values[i].column})
+	}
+}
+
+// growsWithPartitions reports whether a row has a load or a limit per partition.
+func (read *reading) growsWithPartitions() bool {
+	keys := []string{"produce", "partition.size", "record.keys", "retention.bytes", "local.retention.bytes"}
+	return slices.ContainsFunc(read.values, func(v value) bool { return slices.Contains(keys, v.Key) && v.stored != "-1" })
 }
 
 // resolvePeak multiplies a peak such as 3x by the row's throughput. Without one, it stays a factor, which a plan may complete.

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/names"
+	"github.com/partsize/partsize/calc/internal/input/tabular"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
@@ -86,17 +87,13 @@ func tablesOf(text string, t *table) ([]*table, error) {
 	if t == nil {
 		return nil, errors.New("the table has no header; add one, such as Topic,Partitions,Throughput (MB/s)")
 	}
-	tables, count := []*table{t}, 0
+	if err := t.checkLimits(text); err != nil {
+		return nil, err
+	}
+	tables := []*table{t}
 	for r := range rowsOf(text, t.delimiter) {
 		if r.number <= t.headerRow {
 			continue
-		}
-		count++
-		if count > maxRows {
-			return nil, fmt.Errorf("the table has more than %s rows; keep only the relevant topics", textfmt.Number(maxRows))
-		}
-		if r.cells == nil || len(r.cells) > maxColumns {
-			return nil, fmt.Errorf("row %d has more than %d cells or %s; remove the columns that are not settings", r.number, maxColumns, calc.Bytes(maxRowBytes))
 		}
 		var next *table
 		if r.text[0] != '#' && (len(t.rows) == 0 || strings.EqualFold(t.nameIn(r), t.columns[t.name].header)) && !slices.ContainsFunc(r.cells, isFigure) {
@@ -117,6 +114,28 @@ func tablesOf(text string, t *table) ([]*table, error) {
 	return tables, nil
 }
 
+// checkLimits refuses a text with too many rows or cells, before any are stored.
+func (t *table) checkLimits(text string) error {
+	splitter, count := tabular.Splitter{Delimiter: t.delimiter}, 0
+	for r := range linesOf(text, t.delimiter) {
+		if r.number > t.headerRow {
+			count++
+		}
+		if count > maxRows {
+			return fmt.Errorf("the table has more than %s rows; keep only the relevant topics", textfmt.Number(maxRows))
+		}
+	}
+	for r := range linesOf(text, t.delimiter) {
+		line := withoutBorders(r.text, t.delimiter)
+		mayBeWide := strings.Count(line, string(t.delimiter)) >= maxColumns
+		if r.number > t.headerRow && (len(r.text) > maxRowBytes || mayBeWide && len(splitter.Split(line)) > maxColumns) {
+			return fmt.Errorf("row %d has more than %d cells or %s; remove the columns that are not settings",
+				r.number, maxColumns, calc.Bytes(maxRowBytes))
+		}
+	}
+	return nil
+}
+
 func (r *reader) readTable(t *table) {
 	t.prepare()
 	r.Topics = slices.Grow(r.Topics, len(t.rows))
@@ -130,7 +149,7 @@ func (r *reader) readTable(t *table) {
 		r.failRow(t, &read)
 		r.Topics = append(r.Topics, read.topic())
 		for _, key := range read.assumed() {
-			assumed[key] = true
+			assumed[key] = assumed[key] || key != "partitions" || read.growsWithPartitions()
 		}
 		for _, v := range read.values {
 			if v.doubt != "" {
@@ -139,6 +158,7 @@ func (r *reader) readTable(t *table) {
 			}
 		}
 	}
+	r.warnOfHeaders(t)
 	r.warnOfUnused(t, assumed)
 }
 

@@ -36,12 +36,23 @@ type row struct {
 func rowsOf(text string, delimiter byte) iter.Seq[row] {
 	return func(yield func(row) bool) {
 		splitter := tabular.Splitter{Delimiter: delimiter}
-		for number, rest := 1, text; rest != ""; number++ {
-			r := row{number: number}
-			r.text, rest = cutRow(rest, delimiter)
+		for r := range linesOf(text, delimiter) {
 			if len(r.text) <= maxRowBytes {
 				r.cells = splitter.Split(withoutBorders(r.text, delimiter))
 			}
+			if !yield(r) {
+				return
+			}
+		}
+	}
+}
+
+// linesOf is [rowsOf] without the cells.
+func linesOf(text string, delimiter byte) iter.Seq[row] {
+	return func(yield func(row) bool) {
+		for number, rest := 1, text; rest != ""; number++ {
+			r := row{number: number}
+			r.text, rest = cutRow(rest, delimiter)
 			if !tabular.IsBlankRow(strings.TrimLeft(r.text, "#")) && !yield(r) {
 				return
 			}
@@ -120,12 +131,12 @@ func findTable(text string) *table {
 
 // tableOf returns the table that a row is the header of, or nil. A header names the topic and a setting, or several settings.
 func tableOf(header row, delimiter byte) *table {
-	if len(header.cells) < 2 || len(header.cells) > maxColumns || tabular.StartsWithNumber(header.cells[1]) {
+	if len(header.cells) < 2 || tabular.StartsWithNumber(header.cells[1]) {
 		return nil
 	}
 	t := &table{delimiter: delimiter, headerRow: header.number, name: -1}
 	settings, certain := 0, 0
-	for i, cell := range header.cells {
+	for i, cell := range header.cells[:min(len(header.cells), maxColumns)] { // [table.checkLimits] refuses wider rows
 		c := columnOf(cell)
 		t.columns = append(t.columns, c)
 		switch {

@@ -23,6 +23,9 @@ func (c *column) hasUnreadNumbers() bool {
 // and the input is incomplete.
 func (r *reader) warnOfUnused(t *table, assumed map[string]bool) {
 	var keys, headers, harmless, deciding []string
+	if !t.has("partitions") && slices.ContainsFunc(t.columns, (*column).mayCountPartitions) {
+		assumed["partitions"] = true
+	}
 	for _, e := range essentials {
 		if assumed[e.key] {
 			keys = append(keys, e.key)
@@ -32,14 +35,14 @@ func (r *reader) warnOfUnused(t *table, assumed map[string]bool) {
 		}
 	}
 	for i, c := range t.columns {
-		if c.used || i == t.name || !t.anyCell(i, func(text string) bool { return !isUnset(c, text) }) {
-			continue
-		}
 		name := strconv.Quote(textfmt.Clip(c.header, names.Longest))
 		if c.header == "" {
 			name = strconv.Itoa(i + 1)
 		}
 		switch guess := c.guess(); {
+		case c.suspected != "" && !(c.hasUnreadNumbers() && (assumed[c.suspected] || guess == c.suspected)):
+			r.warnOfSuspect(t, c, name)
+		case c.used || i == t.name || !t.anyCell(i, func(text string) bool { return !isUnset(c, text) }):
 		case !c.hasUnreadNumbers():
 			harmless = append(harmless, name)
 		case guess == nameKey || multiplier.MatchString(c.header) && !t.has("topic.size"):
@@ -61,6 +64,12 @@ func (r *reader) warnOfUnused(t *table, assumed map[string]bool) {
 	if harmless != nil {
 		r.warn(kafkaconf.Notice{Line: int64(t.headerRow), Text: unusedColumns(harmless), Effect: kafkaconf.Harmless})
 	}
+}
+
+var partitionCount = regexp.MustCompile(`(?i)^(?:p|#p|pt\w*)$|part|shard|parallel`) //text:no
+
+func (c *column) mayCountPartitions() bool {
+	return c.hasUnreadNumbers() && partitionCount.MatchString(c.header)
 }
 
 // multiplier matches the headers that may say how many topics a row stands for. In a list of measured sizes, they count records.

@@ -325,7 +325,8 @@ func (l *loader) override(settings []calc.Pair) {
 			}
 		}
 	}
-	if len(d.Topics) > 1 && hasKey(shared, "topic.produce") {
+	hasFiles := len(l.Inventory.Files) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Place.File != "" })
+	if len(d.Topics) > 1 && hasKey(shared, "topic.produce") && hasFiles {
 		l.warn(inventory.Place{}, "topic.produce applies to each topic; use NAME:topic.produce for one, or %s for the total of measured topics", TotalKey)
 	}
 	for _, key := range SizeKeys {

@@ -83,11 +83,19 @@ func (r *runner) simulate(i int, shortcut *growth.Shortcut, spent *calc.Timeline
 	c := &r.classes[i]
 	changesConfig := slices.ContainsFunc(r.d.Changes, func(c Change) bool { _, sets := c.Do.(Set); return sets })
 	if c.running > 0 || changesConfig { // the result then depends on more than its input
-		return r.simulateAnew(i, shortcut, spent)
+		spent = r.simulateAnew(i, shortcut, spent)
+		if _, borrows := r.lenders[i]; !borrows {
+			c.addOverhead()
+		}
+		for _, k := range r.borrowers[i] {
+			r.classes[k].addOverhead()
+		}
+		return spent
 	}
 	key := logKey{scenarioKey{c.key, r.d.Horizon}, c.scenario.Horizon(), r.axis(), c.stops, shortcut.PeaksOnly && !c.isConstant()}
 	c.simulated = *recentLogs.Get(key, func() *simulated {
 		spent = r.simulateAnew(i, shortcut, spent)
+		c.addOverhead()
 		c.low, c.high = c.low.Trimmed(), c.high.Trimmed()
 		return new(c.simulated)
 	})

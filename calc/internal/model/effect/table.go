@@ -99,7 +99,7 @@ var harmless = map[Scope][]string{
 	Producer:      {"batch.size", "linger.ms", "enable.idempotence"},
 	Hardware:      {"brokers", "disk", "disk.sparse.files"},
 	Scenario: {
-		"topic.keys", "topic.peak", "topic.peak.hours",
+		"topic.keys", "topic.peak", "topic.peak.hours", "topic.peak.included", "overhead",
 		"horizon", "steps", "seed", "produce", "topic.produce", "topic.size", "partition.size", "oldest.record", "measured.retention.ms",
 		"skew", "produce.daily", "produce.weekly", "produce.growth", "produce.start", "produce.stop", "produce.series", "burst.rate",
 		"burst.every", "burst.for", "burst.start", "backlog", "backlog.rate", "backlog.age", "record.key", "record.value",

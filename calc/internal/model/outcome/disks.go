@@ -35,7 +35,8 @@ func TopicPeak(a *calc.Answer) calc.Bytes {
 func PartitionsPeak(a *calc.Answer) calc.Bytes {
 	sum := a.AllPartitions.Allocated.Bytes
 	if own := Placed(a).Own; own != nil && a.Scenario.Skewed() && a.Scenario.SparseFiles() && !own.Overflows() {
-		return slices.Max(own.Total()) / calc.Bytes(a.Scenario.ReplicationFactor())
+		sum = slices.Max(own.Total()) / calc.Bytes(a.Scenario.ReplicationFactor())
+		sum -= usage.OverheadOf(a.Scenario.Input().Given).In(sum) // it counts only on the disks
 	}
 	return sum
 }
@@ -101,7 +102,7 @@ type SizeLimit struct {
 func SizeLimitOf(a *calc.Answer) (l SizeLimit, limited bool) {
 	c := FinalConfig(a)
 	if l.Replica, limited = limit.OfReplica(c); limited && Placed(a).Evaluation != nil {
-		l.Dir = Placed(a).AtSize(l.Replica)
+		l.Dir = Placed(a).AtSize(usage.OverheadOf(a.Scenario.Input().Given).On(l.Replica))
 	}
 	l.Key = LocalRetention(c).BytesKey
 	return l, limited

@@ -28,6 +28,7 @@ type Topic struct {
 	Record, Compression string // the size of a record and the factor by which it shrinks, if the throughput counts records
 	Peak                string // as a figure; "" if there is none
 	PeakTime            calc.Millis
+	Average             bool // Throughput includes the peak
 
 	Keys, Partitions, Replicas int64
 }
@@ -66,7 +67,11 @@ func (t Topic) throughput(w brief.Words) brief.Phrase {
 	if t.Record != "" {
 		p = w.Say("%s of %s each", p, t.Record)
 	}
-	if t.Peak != "" && t.Throughput != "" {
+	switch {
+	case t.Peak == "" || t.Throughput == "":
+	case t.Average:
+		p = w.Say("%s on average", p)
+	default:
 		p = w.Say("%s off-peak", p)
 	}
 	if t.Compression != "" {

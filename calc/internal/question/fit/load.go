@@ -62,3 +62,9 @@ func DailyPeakOf(in calc.Input) (peak calc.Rate, length calc.Millis) {
 	}
 	return peak, length
 }
+
+// IncludesPeak reports whether the throughput is the average of the day, and not that outside its peak.
+func IncludesPeak(in calc.Input) bool {
+	included, _ := in.KafkaValue("topic.peak.included")
+	return included == "true"
+}

@@ -23,12 +23,15 @@ import (
 // Qualify adds to the draft of any planning question what its topics say about the future and the present, and returns the
 // gaps that follow. judged reports that the draft is about the disks of the input as they are.
 func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, judged bool) (gaps []gap.Gap) {
-	var steps, compressed string
+	var steps, compressed, highPeak string
+	var overhead usage.Overhead
 	var growths []int64 // in hundredths of a percent per month
 	for i := range all.Topics {
 		t := &all.Topics[i]
 		in := cluster.InputOf(all, t)
 		compressed = cmp.Or(compressed, ifUncompressed(in, t, len(all.Topics) > 1))
+		highPeak = cmp.Or(highPeak, ifPeakExceedsAverage(in, t))
+		overhead = max(overhead, usage.OverheadOf(in.Given))
 		text, _ := in.Given("steps")
 		steps = cmp.Or(steps, text)
 		g := cluster.GrowthOf(in)
@@ -49,13 +52,16 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 	if s.Goals.MaxUsage > 0 && !slices.Contains(d.Unused, "max.disk.usage") {
 		d.Question += "; " + fmt.Sprintf("disks at most %s full", brief.Limit(s.Goals.MaxUsage))
 	}
-	d.Say(brief.Doubt, compressed)
+	if overhead > 0 {
+		d.Question += "; " + fmt.Sprintf("%s %% of overhead on the disks", textfmt.Decimal(int64(overhead), 2))
+	}
+	d.Say(brief.Doubt, compressed, highPeak)
 	if steps != "" {
 		d.Question += "; " + fmt.Sprintf("steps: %s", steps)
 	}
 	if slices.Contains(d.Unused, cluster.TotalKey) {
 		d.Say(brief.Doubt, "cluster.produce is shared only among topics with a measured size and no throughput. "+
-			"Add the output of kafka-log-dirs.sh, or set topic.produce, which applies to each topic.")
+			"Add the output of kafka-log-dirs.sh, or set throughput, which applies to each topic.")
 	}
 	if stuck := cluster.Unexplained(all); stuck != nil {
 		gaps = append(gaps, unexplainedGap(stuck[0]))
@@ -82,7 +88,21 @@ func ifUncompressed(in calc.Input, t *cluster.Topic, several bool) string {
 	size, period, _ := strings.Cut(written, "/")
 	amount, _ := calc.ParseBytes(size) // it has just been formatted
 	onDisk := unitsOf(size).SettingUp(calc.Bytes(intmath.MulDivUp(int64(amount), record.Compressed, record.Plain)))
-	return fmt.Sprintf("If %s is the throughput before compression, set %s=%s/%s.", written, key, onDisk, period)
+	return fmt.Sprintf("If %s is the throughput before compression, set %s=%s/%s, which writes %s as much.",
+		written, key, onDisk, period, format.Share(calc.Bytes(record.Compressed), calc.Bytes(record.Plain)))
+}
+
+// ifPeakExceedsAverage returns sentences for a daily peak that alone writes more than the average that includes it, or "".
+func ifPeakExceedsAverage(in calc.Input, t *cluster.Topic) string {
+	peak, length := DailyPeakOf(in)
+	if peak.Zero() || !IncludesPeak(in) || peak.Records() != t.Produce.Records() {
+		return ""
+	}
+	if !peak.Scaled(int64(length), int64(calc.Day)).Above(t.Produce) {
+		return ""
+	}
+	return fmt.Sprintf("The daily peak alone writes more than the average of %s, so the other hours count as idle. "+
+		"If that is the throughput of the other hours, set topic.peak.included=false.", t.Produce.ShortText())
 }
 
 // addUnexplained adds today's usage for a topic that keeps more than retention explains. The simulation may have started without

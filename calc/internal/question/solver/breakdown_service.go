@@ -31,6 +31,9 @@ func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
 	if growth := c.additions["growth"]; growth != 0 {
 		lines = append(lines, termLine(sum, "Growth", fmt.Sprintf("within %s", format.Duration(a.workload.Horizon)), growth))
 	}
+	if overhead := c.additions["stated_overhead"]; overhead != 0 {
+		lines = append(lines, termLine(sum, "Overhead", "the share that you specified", overhead))
+	}
 	used, _ := r.request.DiskUsage() // every topic has been simulated
 	lines = append(lines, termLine(sum, "Cleanup", "the service deletes data by its own rules", used.Used-sum.Bytes))
 	lines = append(lines, termLine(sum, "Headroom", "for the limits and sizes of the service", storage-sum.Bytes))
@@ -86,7 +89,8 @@ func partitionLines(r provider.Request, units format.Units) []Line {
 func storageLines(account *provider.Account, limits provider.Limits, units format.Units) []Line {
 	const mostTopics = 6
 	needed := account.Needed()
-	sum := runningSum{Sum: format.Sum{Unit: units.UnitFor(needed)}, lines: []Line{{Kind: "head", Label: "Partitions × reservation"}}}
+	onSale := unitsOnSale(limits, units)
+	sum := runningSum{Sum: format.Sum{Unit: onSale.UnitFor(needed)}, lines: []Line{{Kind: "head", Label: "Partitions × reservation"}}}
 	topics := account.Topics
 	if len(topics) > mostTopics {
 		topics = slices.SortedStableFunc(slices.Values(topics), func(a, b provider.Reserved) int { return cmp.Compare(b.Total, a.Total) })[:mostTopics-1]
@@ -102,13 +106,14 @@ func storageLines(account *provider.Account, limits provider.Limits, units forma
 	sum.add("term", "Headroom", fmt.Sprintf("to stay within %s", format.Share(account.Reserved, needed)), needed-account.Reserved)
 	offered, ok := limits.Purchasable(needed)
 	if ok && len(limits.Sizes) > 0 {
-		sum.add("term", "Next available size", fmt.Sprintf("from %s to %s", units.Size(limits.Sizes[0]), units.Size(slices.Max(limits.Sizes))), offered-needed)
+		sizes := fmt.Sprintf("from %s to %s", onSale.Size(limits.Sizes[0]), onSale.Size(slices.Max(limits.Sizes)))
+		sum.add("term", "Next available size", sizes, offered-needed)
 	}
 	note := ""
 	if !ok {
 		note = "more than the service offers"
 	} else if account.Known {
-		note = fmt.Sprintf("the instance has %s", units.Size(account.Storage))
+		note = fmt.Sprintf("the instance has %s", onSale.Size(account.Storage))
 	}
 	sum.conclude("disk", "Storage needed", note)
 	return sum.lines

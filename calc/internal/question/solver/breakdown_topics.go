@@ -115,6 +115,20 @@ func (l *replicaLoad) timeAtPeak() calc.Millis {
 	return l.kept/calc.Day*l.peakTime + min(l.kept%calc.Day, l.peakTime)
 }
 
+// withinRetention returns the most that the throughput and its daily peak write within the retention time, by some measure.
+func (l *replicaLoad) withinRetention(written func(calc.Rate, calc.Millis) calc.Bytes) calc.Bytes {
+	atPeak := l.timeAtPeak()
+	if l.peak.Zero() || !fit.IncludesPeak(l.Scenario.Input()) {
+		return written(l.rate, l.kept-atPeak) + written(l.peak, atPeak)
+	}
+	daily := usage.OffPeak(during(l.rate, calc.Day), during(l.peak, calc.Day), l.peakTime)
+	if daily > 0 && l.kept%calc.Day == 0 { // whole days have the average
+		return written(l.rate, l.kept)
+	}
+	offPeak := calc.RateOf(calc.Bytes(daily), calc.Day).Counting(l.rate.Records())
+	return written(offPeak, l.kept-atPeak) + written(l.peak, atPeak)
+}
+
 // divide returns the product that the sum starts from, and passes the rest of the replica's peak to add.
 func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (product calc.Bytes) {
 	data := l.Peak
@@ -162,9 +176,7 @@ func (l *replicaLoad) window() calc.Millis {
 
 // divideWrites returns the most that is written within the retention time, and passes its additions to add.
 func (l *replicaLoad) divideWrites(data calc.Bytes, add func(kind string, b calc.Bytes)) calc.Bytes {
-	atPeak := l.timeAtPeak()
-	payload := l.payload(l.rate, l.kept-atPeak) + l.payload(l.peak, atPeak)
-	steady := l.stored(l.rate, l.kept-atPeak) + l.stored(l.peak, atPeak)
+	payload, steady := l.withinRetention(l.payload), l.withinRetention(l.stored)
 	add("daily_peak", payload-l.payload(l.rate, l.kept))
 	add("overhead", steady-payload)
 	if !l.varies() {
@@ -205,7 +217,10 @@ func (s *solver) sumOf(a *attempt) *clusterSum {
 	w, staggered := a.workload, s.evaluate(a).Profiles
 	c := &clusterSum{loads: make([]replicaLoad, len(w.Profiles)), additions: map[string]calc.Bytes{}}
 	for i := range w.Profiles {
-		c.loads[i] = loadOf(&w.Profiles[i], w.Horizon)
+		bare, overhead := w.Profiles[i], cluster.OverheadOf(&w.Profiles[i])
+		bare.Peak -= overhead
+		c.loads[i] = loadOf(&bare, w.Horizon)
+		c.additions["stated_overhead"] += overhead * calc.Bytes(w.replicas[i])
 		c.additions["compaction"] -= (w.Profiles[i].Peak - staggered[i].Peak) * calc.Bytes(w.replicas[i])
 	}
 	for i := range w.sizes.Topics {
@@ -301,7 +316,7 @@ func (s *solver) topicLines(c *clusterSum, sum *format.Sum, most int) (lines []L
 func (s *solver) loadLines(c *clusterSum, sum *format.Sum) (lines []Line) {
 	if b := c.additions["daily_peak"]; b > 0 {
 		note := "the writes above the usual throughput"
-		if t := c.topics[0]; len(c.topics) == 1 {
+		if t := c.topics[0]; len(c.topics) == 1 && !fit.IncludesPeak(c.first(t).Scenario.Input()) {
 			rate, peak := c.rates(t)
 			more := calc.RateOf(calc.Bytes(during(peak, calc.Day)-during(rate, calc.Day)), calc.Day).Counting(peak.Records())
 			note = fmt.Sprintf("another %s × %s of peaks × %d", s.rateFactors(c.first(t), more), format.Duration(c.first(t).timeAtPeak()), t.Replication)

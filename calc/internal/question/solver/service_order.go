@@ -63,6 +63,20 @@ func (s *solver) diskText(disk calc.Bytes) string {
 	return s.sizeUp(disk)
 }
 
+// storageText formats the storage of an instance, rounded up.
+func (s *solver) storageText(size calc.Bytes) string {
+	units := unitsOnSale(s.service.Limits, s.units)
+	return units.Size(units.Up(size))
+}
+
+// unitsOnSale returns the units of the fixed sizes that a service sells, or else the usual ones.
+func unitsOnSale(limits provider.Limits, usual format.Units) format.Units {
+	if len(limits.Sizes) > 0 && limits.Sizes[0]%calc.GiB != 0 {
+		return format.Decimal
+	}
+	return usual
+}
+
 // checkAgainstService adds the order and the service's verdicts to an answer.
 func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 	svc := &s.service
@@ -115,7 +129,7 @@ func (s *solver) buyStorage(r *Solution, a *attempt, req *provider.Request) {
 	size, sold := svc.Limits.Purchasable(storage)
 	if !sold {
 		r.problem(key, "the topics reserve %s of storage, and the maximum on %s is %s; lower retention.bytes or the partition count, or use several instances",
-			s.sizeUp(storage), svc.Offer.Name, s.size(slices.Max(svc.Limits.Sizes)))
+			s.storageText(storage), svc.Offer.Name, s.storageText(slices.Max(svc.Limits.Sizes)))
 		return
 	}
 	r.StorageBytes, r.StorageKey = &size, key
@@ -177,7 +191,7 @@ func (s *solver) orderSentence(r *Solution, a *attempt, req *provider.Request) s
 			s.size(used.Used), format.Share(used.Used, *r.StorageBytes))
 	case r.StorageBytes != nil:
 		return fmt.Sprintf("On %s, order %s for the instance. The service reserves storage by retention.bytes and segment size, however much data is stored",
-			name, s.sizeUp(*r.StorageBytes))
+			name, s.storageText(*r.StorageBytes))
 	case !s.service.PerBroker() || len(req.Service.Rules) == 0:
 		return ""
 	}

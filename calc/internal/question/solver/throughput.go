@@ -189,33 +189,33 @@ func (s *solver) checkThroughput() error {
 	solved := s.target == Throughput && !s.unknownRates.Others
 	scalable := s.unknownRates.Scalable()
 	var errs []error
+	var lacking []*cluster.Topic
 	for _, t := range s.unknownRates.Open {
 		if t.Present != nil || solved && slices.Contains(scalable, t) || len(errs) == 10 {
 			continue
 		}
-		problem := &cluster.Problem{Setting: "topic.produce", Topic: t.Name}
+		if !solved {
+			lacking = append(lacking, t)
+			continue
+		}
+		problem := &cluster.Problem{Topic: t.Name}
 		log, prefix := cluster.LogOf(s.topics, t), ""
 		if len(s.topics.Topics) > 1 {
 			prefix = t.Name + ":"
 		}
-		switch {
-		case solved && log.Compact:
+		if log.Compact {
 			problem.Setting = "record.keys"
 			problem.Text = fmt.Sprintf("topic %q is compacted, so its size depends on the number of distinct keys; set %stopic.keys (or record.keys per partition), "+
 				"or set horizon to size for a fixed time", t.Name, prefix)
-		case solved:
+		} else {
 			problem.Setting = "retention.ms"
 			problem.Text = fmt.Sprintf("topic %q has unlimited retention, so any throughput fills the disk; set %sretention.ms or %sretention.bytes, "+
 				"or set horizon to size for a fixed time", t.Name, prefix, prefix)
-		default:
-			problem.Text = fmt.Sprintf("topic %q has no write throughput; set a rate (%[2]stopic.produce=5MB/s), a daily volume (%[2]stopic.produce=400GB/d), "+
-				"a measured size (%[2]stopic.size=2TB) or a size limit (%[2]sretention.bytes)", t.Name, prefix)
-			if size, limited := limit.PerThroughput(log, cluster.CheckInterval(s.topics, t), int64(t.Replication)); limited && !log.Compact {
-				problem.Text += "; " + fmt.Sprintf("each 1 MB/s needs %s in the cluster, plus up to %s of whole segments",
-					s.size(size), s.size(limit.WholeSegments(log, int64(t.Partitions*t.Replication))))
-			}
 		}
 		errs = append(errs, problem)
+	}
+	if lacking != nil {
+		return s.askForThroughput(lacking)
 	}
 	switch known := s.unknownRates.Others || slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) }); {
 	case errs != nil || known || solved && scalable != nil || s.unknownRates.Limited != nil:
@@ -229,6 +229,36 @@ func (s *solver) checkThroughput() error {
 	}
 	return scenario.InputError("topic.produce", "no topic has a write throughput above 0; set a rate (topic.produce=50MB/s), "+
 		"a daily volume (topic.produce=400GB/d) or a measured size (topic.size=2TB)")
+}
+
+// askForThroughput returns one request for all topics that nothing bounds. Its examples are for the first.
+func (s *solver) askForThroughput(topics []*cluster.Topic) error {
+	t := topics[0]
+	log, prefix := cluster.LogOf(s.topics, t), ""
+	if len(s.topics.Topics) > 1 {
+		prefix = t.Name + ":"
+	}
+	text := fmt.Sprintf("topic %q has no write throughput", t.Name)
+	if len(topics) > 1 {
+		text = fmt.Sprintf("%s have no write throughput", cluster.TopicList(cluster.NamesOf(topics)))
+	}
+	if log.Compact && !log.Delete && log.RetentionBytes >= 0 {
+		text = fmt.Sprintf("Kafka ignores retention.bytes on the compacted topic %q; %s", t.Name, text)
+	}
+	ways := []string{fmt.Sprintf("a rate (%stopic.produce=5MB/s)", prefix)}
+	if log.Delete {
+		ways = append(ways, fmt.Sprintf("a daily volume (%stopic.produce=400GB/d)", prefix),
+			fmt.Sprintf("a measured size (%stopic.size=2TB)", prefix), fmt.Sprintf("a size limit (%sretention.bytes)", prefix))
+	} else if log.Compact && !s.topics.TopicInput(t).IsSet("record.keys") {
+		ways[0] = fmt.Sprintf("%s and the number of keys (%stopic.keys=1M)", ways[0], prefix)
+	}
+	text += "; " + fmt.Sprintf("set %s", textfmt.Or(ways))
+	size, limited := limit.PerThroughput(log, cluster.CheckInterval(s.topics, t), int64(t.Replication))
+	if limited && !log.Compact && len(topics) == 1 {
+		text += "; " + fmt.Sprintf("each 1 MB/s needs %s in the cluster, plus up to %s of whole segments",
+			s.size(size), s.size(limit.WholeSegments(log, int64(t.Partitions*t.Replication))))
+	}
+	return &cluster.Problem{Setting: "topic.produce", Topic: t.Name, Text: text}
 }
 
 // explainThroughputs qualifies an answer whose throughputs are inferred or unknown.

@@ -1,7 +1,61 @@
-package kafkaconf
+package names
 
-// otherBrokerNames are the settings of a broker of Kafka 4.3, and those of earlier versions since 2.0, that are neither in
-// the table nor in [clusterFields] nor known by their prefix. A key that is in none of these is reported as unknown.
+import (
+	"strings"
+	"sync"
+)
+
+// This file knows the configs of Kafka that are not in the table of settings.
+
+// IsOtherBrokerKey reports whether a key is one of the [otherBrokerNames].
+func IsOtherBrokerKey(key string) bool { return brokerKeys()[key] }
+
+// IsOtherKafkaKey reports whether a name, in any spelling, is a config of a broker or client that the table of settings lacks.
+func IsOtherKafkaKey(name string) bool {
+	key := Dotted(name)
+	return brokerKeys()[key] || clientKeys()[key]
+}
+
+// Dotted spells a name as Kafka does, without the prefix of an environment variable.
+func Dotted(name string) string {
+	return strings.TrimPrefix(strings.TrimPrefix(strings.ToLower(strings.Join(Words(name), ".")), "kafka."), "cfg.")
+}
+
+// LooksLikeBrokerKey reports whether a name may have been copied from a broker's config file or environment.
+//
+//text:no
+func LooksLikeBrokerKey(name string) bool {
+	return !strings.Contains(name, " ") && (strings.HasPrefix(name, "KAFKA_") || strings.HasPrefix(Dotted(name), "log."))
+}
+
+var (
+	brokerKeys = setOf(otherBrokerNames)
+	clientKeys = setOf(clientNames)
+)
+
+func setOf(list string) func() map[string]bool {
+	return sync.OnceValue(func() map[string]bool {
+		set := map[string]bool{}
+		for name := range strings.FieldsSeq(list) {
+			set[name] = true
+		}
+		return set
+	})
+}
+
+// clientNames are the common configs of producers and consumers.
+//
+//text:no
+const clientNames = `
+acks auto.commit.interval.ms auto.offset.reset bootstrap.servers buffer.memory client.id client.rack delivery.timeout.ms
+enable.auto.commit fetch.max.wait.ms fetch.min.bytes group.id heartbeat.interval.ms isolation.level max.block.ms
+max.in.flight.requests.per.connection max.partition.fetch.bytes max.poll.interval.ms max.poll.records max.request.size
+metadata.max.age.ms partitioner.class receive.buffer.bytes retries retry.backoff.ms send.buffer.bytes session.timeout.ms
+transaction.timeout.ms transactional.id
+`
+
+// otherBrokerNames are the settings of a broker of Kafka 4.3, and those of earlier versions since 2.0, that are not in the
+// table of settings. Of the families that package kafkaconf knows by their prefix, only some are listed.
 //
 // Source: kafka-configs.sh --describe --all of a broker 4.3.1; the upgrade notes for what is gone.
 //
@@ -53,4 +107,10 @@ transaction.abort.timed.out.transaction.cleanup.interval.ms transaction.max.time
 transaction.partition.verification.enable transaction.remove.expired.transaction.cleanup.interval.ms
 transaction.state.log.load.buffer.size transaction.state.log.min.isr transaction.two.phase.commit.enable
 transactional.id.expiration.ms zookeeper.connect
+broker.id cordoned.log.dirs log.cleaner.io.max.bytes.per.second metadata.log.dir metadata.log.segment.bytes metadata.log.segment.ms
+metadata.max.retention.bytes metadata.max.retention.ms metrics.num.samples metrics.sample.window.ms node.id
+offsets.topic.num.partitions offsets.topic.replication.factor offsets.topic.segment.bytes remote.log.index.file.cache.total.size.bytes
+remote.log.metadata.custom.metadata.max.bytes replica.fetch.max.bytes share.coordinator.state.topic.num.partitions
+share.coordinator.state.topic.replication.factor share.coordinator.state.topic.segment.bytes socket.request.max.bytes
+transaction.state.log.num.partitions transaction.state.log.replication.factor transaction.state.log.segment.bytes
 `

@@ -1,0 +1,21 @@
+package cluster
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// addOverhead adds the setting overhead to the sizes of a class that has just been simulated.
+func (c *class) addOverhead() {
+	overhead := usage.OverheadOf(c.input.Given)
+	if overhead == 0 {
+		return
+	}
+	p := overhead.OnProfile(usage.Profile{High: c.high, Peak: c.load.Bytes, Daily: c.daily, Margin: c.margin, Cleaning: c.cleaning})
+	c.low, c.high = overhead.OnCourse(c.low), p.High
+	c.load.Bytes, c.daily, c.margin = p.Peak, p.Daily, p.Margin
+	c.cleaning = p.Cleaning
+}
+
+// OverheadOf returns the part of a replica's peak that the setting overhead adds.
+func OverheadOf(p *Profile) calc.Bytes { return usage.OverheadOf(p.Scenario.Input().Given).In(p.Peak) }
