@@ -30,7 +30,11 @@ func (j *job) brief(a *answer.Answer) view.Brief {
 	if v.Level == view.Unknown && slices.ContainsFunc(b.Bars, isAboveLimit) { // that was measured, whatever else is missing
 		v.Level = view.Warning
 	}
-	for _, text := range append([]string{b.Cause}, b.Findings...) {
+	shown := len(b.Findings) - b.Folded
+	for _, text := range b.Findings[shown:] {
+		v.Details = append(v.Details, markKeys(forPage(text)))
+	}
+	for _, text := range append([]string{b.Cause}, b.Findings[:shown]...) {
 		if text != "" {
 			v.Causes = append(v.Causes, markKeys(forPage(text)))
 		}

@@ -34,15 +34,18 @@ type planned struct {
 
 func (j *job) plan() (v view.Plan) {
 	const mostAssumptions = 40
-	if j.lacksDisk() {
-		return view.Plan{Result: view.Result{Brief: view.Brief{Headline: view.Plain("Enter a disk size.")}}, Incomplete: true}
+	if j.Plan.Question == "throughput" && j.lacksDisk() {
+		return j.askFor("disk")
 	}
 	if j.lacksLoad() {
 		return j.sizePerThroughput()
 	}
 	p, problems := j.askPlan()
 	if problems != nil {
-		return view.Plan{Problems: problems}
+		if wrong := slices.DeleteFunc(slices.Clone(problems), j.isMissing); len(wrong) > 0 {
+			return view.Plan{Problems: wrong}
+		}
+		return j.askFor(problems[0].Field)
 	}
 	v = view.Plan{Source: j.source(p.scenario), Target: p.target, Solved: j.fieldsOf(p.solved), Topics: map[string]view.TopicResult{}}
 	v.Brief, v.Notices, v.Assumptions = j.planBrief(p.Answer), warningNotices(p.Warnings), p.Assumed[:min(len(p.Assumed), mostAssumptions)]
@@ -58,13 +61,16 @@ func (j *job) plan() (v view.Plan) {
 			v.Findings = append(v.Findings, view.Notice{Text: markKeys(forPage(note))})
 		}
 	}
+	if len(v.Solved) == 1 {
+		v.SolvedText = v.Solved[0].Value
+	}
 	v.Counts = j.assumedCounts(p.Answer)
 	if p.plan != nil {
 		j.markNewDisks(p)
 		j.sortAsRows(p.plan)
 		j.addDisks(&v, p)
-		v.Placement = j.placement(p)
-		offerBalancing(&v, p)
+		j.addPlacements(&v, p)
+		j.askForDisk(&v, p)
 	}
 	if p.service != nil {
 		j.addService(&v, p.service)
@@ -78,25 +84,10 @@ func (j *job) plan() (v view.Plan) {
 	return v
 }
 
-// offerBalancing puts the better solution with balanced replicas beside the headline.
-func offerBalancing(v *view.Plan, p *planned) {
-	for _, fix := range p.Brief().Fixes {
-		if p.target != "" && onlyBalances(fix) {
-			v.Placement = slices.Concat(v.Placement, view.Plain(" "), withStrongFigures(view.Sentence(fix.Effect)))
-			v.OffersBalancing = true
-		}
-	}
-}
-
 // defersFixes reports whether the plan is so large that its picture should not wait for the fixes, or for cases that decide nothing.
 func (j *job) defersFixes() bool {
 	const manyTopics = 10
 	return j.Panel == view.PlanPanel.Name && len(j.Plan.Topics) >= manyTopics
-}
-
-// lacksDisk reports whether the plan asks for the highest throughput, but names no space to fill.
-func (j *job) lacksDisk() bool {
-	return j.Plan.Question == "throughput" && len(j.valuesOf(view.ClusterRow).Only("disk", "storage")) == 0
 }
 
 // lacksLoad reports whether the plan asks to size a lone topic of which nothing says how much data it has.
@@ -207,6 +198,9 @@ var sumClasses = map[string]string{"head": "head", "topic": "item", "term": "ter
 
 func sumLines(lines []answer.PlanLine) (all []view.SumLine) {
 	for _, l := range lines {
+		if l.Kind == "writes" { // "Disks in detail" has it
+			continue
+		}
 		figure := strings.TrimSpace(strings.TrimPrefix(l.Sign, "=") + " " + l.Value)
 		all = append(all, view.SumLine{Class: cmp.Or(sumClasses[l.Kind], "aside"), Label: calc.Printable(l.Label), Note: l.Note, Figure: figure})
 	}

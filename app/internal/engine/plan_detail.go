@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/provider"
@@ -24,7 +25,7 @@ func (j *job) planDetail() (v view.PlanDetail) {
 	}
 	v.Cases = map[string]view.CaseDetail{}
 	for _, c := range cmp.Or(p.plan, &answer.Plan{}).Cases {
-		if c.Disks == nil {
+		if !isPictured(c) {
 			continue
 		}
 		detail := view.CaseDetail{Disks: diskTable(p.plan, c, p.disks.Units())}
@@ -32,6 +33,9 @@ func (j *job) planDetail() (v view.PlanDetail) {
 			detail.Chart = new(outlook(p, c))
 		}
 		v.Cases[string(c.Kind)] = detail
+	}
+	if p.plan != nil {
+		v.Load = loadOf(p.plan, p.disks.Units())
 	}
 	if r, isSimulated := p.Detail.(*fleet.Result); isSimulated {
 		v.Moves = len(r.Moves)
@@ -47,12 +51,27 @@ func (j *job) planDetail() (v view.PlanDetail) {
 	return v
 }
 
+// loadOf says what each broker writes, and what twice the throughput would need.
+func loadOf(plan *answer.Plan, units answer.Units) (sentences []view.Words) {
+	for _, line := range plan.Breakdown {
+		if line.Kind == "writes" {
+			sentences = append(sentences, view.Sprintf("%s: %s. %s", line.Label, view.Strong(line.Value), view.Sentence(line.Note)))
+		}
+	}
+	cases, _ := card.PlanDisks(plan, units)
+	for _, c := range cases {
+		if c.Kind == sizing.TrafficDoubled && c.Sentence != nil {
+			sentences = append(sentences, c.Sentence)
+		}
+	}
+	return sentences
+}
+
 // outlook draws the fullest disk of a case over time.
 func outlook(p *planned, c answer.PlanCase) view.Chart {
 	disk := c.Disks[c.Fullest]
 	return chart.Outlook{
 		Usage: c.Course, Span: c.Span, Size: disk.Size, SizeText: disk.SizeText, Limit: p.disks.UsageLimit(disk.Size), BinaryUnits: p.plan.BinaryUnits,
-		Untimed: c.Kind == sizing.TrafficDoubled,
 	}.Chart()
 }
 
@@ -60,8 +79,7 @@ func outlook(p *planned, c answer.PlanCase) view.Chart {
 func diskTable(plan *answer.Plan, c answer.PlanCase, units answer.Units) view.Table {
 	const mostRows = 200
 	t := view.Table{ID: "peaks", Caption: fmt.Sprintf("Each disk: %s", caseLabels[c.Kind]), Columns: view.Columns(2, 6, "Disk", "Largest topic", "Replicas", "Size", "Peak", "Usage")}
-	// The doubling starts later than its simulation, so only the case's sentence has its times.
-	isTimed := c.Kind != sizing.TrafficDoubled && slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return d.LimitAt != calc.Never })
+	isTimed := slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return d.LimitAt != calc.Never })
 	if isTimed {
 		t.Columns = append(t.Columns, view.Columns(0, 2, "At the limit in", "Full in")...)
 	}

@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
@@ -15,35 +16,50 @@ import (
 
 // This file converts the disks of an answer, which package card draws.
 
-var caseLabels = map[sizing.Kind]string{sizing.Normal: "Normal", sizing.BrokerLost: "Broker lost", sizing.RackLost: "Rack lost", sizing.TrafficDoubled: "Throughput doubled"}
+var caseLabels = map[sizing.Kind]string{sizing.Normal: "Normal", sizing.BrokerLost: "Broker lost", sizing.RackLost: "Rack lost"}
 
 func caseOf(d card.Disks) view.Case {
-	return view.Case{ID: string(d.Kind), Label: caseLabels[d.Kind], Figure: d.Figure, Caption: d.Caption, Sentence: d.Sentence, Drawing: d.Drawing, Legend: d.Legend}
+	return view.Case{ID: string(d.Kind), Label: caseLabels[d.Kind], Figure: d.Figure, Sentence: d.Sentence, Drawing: d.Drawing, Legend: d.Legend}
+}
+
+// drawTopics adds the colours and the rates of a plan's topics, and returns the drawing of each case.
+func drawTopics(v *view.Plan, p *answer.Plan, units answer.Units) []card.Disks {
+	cases, fills := card.PlanDisks(p, units)
+	for i, t := range p.Topics {
+		v.Topics[t.Name] = view.TopicResult{Class: fills[i], Rate: typedRate(units, t.Rate)}
+	}
+	return cases
+}
+
+// isPictured reports whether a case is normal operation, or a failure that changes the disks.
+func isPictured(c answer.PlanCase) bool {
+	return c.Kind == sizing.Normal || c.Kind != sizing.TrafficDoubled && (c.Moves || c.Deciding) && (c.Disks != nil || c.Pending)
+}
+
+// mustSurvive reports whether the plan has to fit in a case. A lost rack includes a lost broker.
+func (j *job) mustSurvive(c answer.PlanCase) bool {
+	survive := sizing.Kind(j.Plan.Cluster.Get(link.Survive))
+	return c.Kind == sizing.Normal || c.Deciding || c.Kind == survive || survive == sizing.RackLost
 }
 
 func (j *job) addDisks(v *view.Plan, answered *planned) {
-	a, p := answered.disks, answered.plan
-	cases, fills := card.PlanDisks(p, a.Units())
-	for i, t := range p.Topics {
-		v.Topics[t.Name] = view.TopicResult{Class: fills[i], Rate: typedRate(a.Units(), t.Rate)}
-	}
+	a, p := answered.disks, new(*answered.plan)
+	p.Cases = slices.DeleteFunc(slices.Clone(p.Cases), func(c answer.PlanCase) bool { return !isPictured(c) })
+	cases := drawTopics(v, p, a.Units())
 	for i, c := range p.Cases {
 		drawn := caseOf(cases[i])
 		drawn.Deciding, drawn.Pending = c.Deciding, c.Pending
 		switch {
 		case c.Pending:
-			drawn.Figure = "Calculating…"
-		case c.Disks == nil && c.Kind == sizing.RackLost && (p.Cases[1].Disks != nil || p.Cases[1].Pending):
-			drawn.Figure = "Set racks"
-		case c.Disks == nil:
-			drawn.Figure = "Does not apply"
+			drawn.Figure = "…"
+		case !j.mustSurvive(c):
 		case c.Percent != "" && levels[c.Status] == view.OK && a.Status == answer.InputNeeded: // the figure is a lower bound
 			drawn.Level = view.Unknown
 		case levels[c.Status] == view.OK && a.Status == answer.Fails && j.Plan.Question == "disk" && v.Solved.Get("disk") == "": // it is not for sale
 		case c.Percent != "":
 			drawn.Level = levels[c.Status]
 		}
-		if c.Disks != nil && c.Kind != sizing.TrafficDoubled && j.Plan.Grows() { // the doubled throughput is that of the last month
+		if c.Disks != nil && j.Plan.Grows() {
 			drawn.Chart = new(outlook(answered, c))
 			if c.Kind == sizing.Normal {
 				drawn.Sentence = view.Sprintf("The fullest disk reaches %s within %s.", view.Strong(sizeText(a.Units(), c.Disks[c.Fullest].Peak)), plannedTime(c))
@@ -54,8 +70,10 @@ func (j *job) addDisks(v *view.Plan, answered *planned) {
 		}
 		v.Cases = append(v.Cases, drawn)
 	}
+	v.SolvedText = p.SolvedText
 	if v.Solved.Get("disk") != "" && j.eachDisk(p.Solved[0].Value) != p.Solved[0].Value { // a share of the rounded total would be rounded twice
 		v.Solved = v.Solved.With("disk", strings.Join(strings.Fields(p.Cases[0].Disks[0].SizeText), ""))
+		v.SolvedText = fmt.Sprintf("%s per disk", p.Cases[0].Disks[0].SizeText)
 	}
 	v.Breakdown = sumLines(p.Breakdown)
 }
@@ -93,7 +111,10 @@ func (j *job) addReservation(v *view.Plan, r *answer.Reservation, units answer.U
 		drawn := caseOf(c)
 		switch {
 		case c.Drawing == "":
-			drawn.Figure = "Needs a throughput"
+			continue
+		case c.Kind == sizing.TrafficDoubled:
+			v.Details = append(v.Details, c.Sentence)
+			continue
 		case r.Rejected >= 0:
 			drawn.Level = view.Error
 		case r.Storage > 0:

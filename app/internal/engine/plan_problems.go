@@ -16,7 +16,6 @@ import (
 var missingTexts = map[string]string{
 	"topic.produce": "Enter a throughput such as 5MB/s, a message rate, or a measured size.",
 	"topic.keys":    "Enter the number of distinct keys in the topic.",
-	"disk":          "Enter the disk size, such as 2TB.",
 
 	view.MeasuredRetention: "The files do not show the retention time that this topic has today. Enter it, or the throughput.",
 }

@@ -3,16 +3,13 @@ package engine
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
-	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // This file starts a plan from the files of a running cluster.
@@ -100,51 +97,4 @@ func (j *job) sortAsRows(plan *answer.Plan) {
 			}
 		}
 	}
-}
-
-// placement says whether an answer leaves the replicas where they are. If it does, it adds what a reassignment would change.
-func (j *job) placement(p *planned) view.Words {
-	disks := strconv.Itoa(len(p.plan.Cases[0].Disks))
-	leavesChoice := func(row view.Row) bool { return row.Settings.Get("replication.factor") != disks }
-	switch {
-	case disks == "1" || !slices.ContainsFunc(j.Plan.Topics, leavesChoice): // every disk has every partition
-		return nil
-	case j.Plan.Resolved().Cluster.Get("placement") == "balanced":
-		return view.Plain("This answer holds after a reassignment that levels the disks.")
-	case len(j.Files) == 0 || !showsReplicas(p.scenario.Inventory()):
-		return view.Plain("This answer is for new topics with Kafka's own placement, which does not level the disks.")
-	}
-	words := view.Plain("The replicas stay where they are.")
-	if slices.ContainsFunc(p.plan.Cases[0].Disks, func(d answer.PlanDisk) bool { return d.New }) {
-		words = view.Plain("Kafka moves no replica to a new disk or broker.")
-	}
-	if p.target != "" || j.defersFixes() || j.Plan.Cluster.Get(link.ClusterSteps) != "" {
-		return words
-	}
-	ctx, balanced := j.loadPlan(*j.Plan, view.Pair{Key: "placement", Value: "balanced"})
-	a, _ := j.ask(ctx, balanced, answer.Cluster{AnswerOnly: true})
-	if a == nil || a.Fullest == nil || a.Fullest.Size == 0 {
-		return words
-	}
-	full := calc.Never
-	for _, dir := range a.Detail.(*fleet.Result).Dirs {
-		full = min(full, dir.Crosses[len(dir.Crosses)-1])
-	}
-	if 0 < full && full < calc.Never { // the horizons may differ, so the peaks do not compare
-		return append(words, view.Sprintf(" After a reassignment, the first disk is full in %s.", view.Strong(view.Span(full)))...)
-	}
-	percent := answer.Percent(a.Fullest.Peak, a.Fullest.Size)
-	if percent == p.plan.Cases[0].Percent {
-		return words
-	}
-	share := view.Strong(strings.ReplaceAll(percent, " ", "\u00a0"))
-	if a.Status == answer.InputNeeded {
-		return append(words, view.Sprintf(" After a reassignment, the fullest disk reaches at least %s.", share)...)
-	}
-	return append(words, view.Sprintf(" After a reassignment, the fullest disk reaches %s in normal operation.", share)...)
-}
-
-// showsReplicas reports whether some files say where replicas are.
-func showsReplicas(inv *inventory.Inventory) bool {
-	return len(inv.Sizes) > 0 || slices.ContainsFunc(inv.Topics, func(t inventory.Topic) bool { return len(t.Replicas) > 0 })
 }

@@ -130,7 +130,12 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 		Hardware:      s.disks(), Effect: s.effect(), Changes: s.changes(false),
 	}
 	v.OnePartition = isOnePartition(s.ScanResult) && !view.HasSnapshot(j.Files)
+	if s.HasForecast() {
+		v.Request = s.answer.Brief().Request
+	}
+	v.OnlySizes = len(s.LogDirs) > 0
 	for _, t := range s.Topics {
+		v.OnlySizes = v.OnlySizes && t.Produce == nil && (t.Policy == nil || strings.HasPrefix(t.Name, "__"))
 		v.NeedsRecordSize = v.NeedsRecordSize || t.Bytes == nil && t.Produce == nil && t.Records != nil
 		v.NeedsThroughput = v.NeedsThroughput || t.Bytes != nil && (t.Produce == nil || *t.Source == "estimate")
 	}
@@ -184,6 +189,7 @@ func (s *scanned) addFindings(v *view.Running) {
 		if finding.Others = strings.Join(others[i][:min(len(others[i]), maxNames)], ", "); len(others[i]) > maxNames {
 			finding.Others += fmt.Sprintf(" and %s more", view.Number(len(others[i])-maxNames))
 		}
+		v.CanBalance = v.CanBalance || f.ID == "empty-broker"
 		v.Findings = append(v.Findings, finding)
 	}
 	if first == nil {

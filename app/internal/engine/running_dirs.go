@@ -119,6 +119,7 @@ func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 	}
 	d := s.selected(measured.Name)
 	v.Bar, v.Level, v.When = s.bar(d, true), s.level(d), editable("", s.when(d), s.measured.when(measured))
+	v.Untimed = d.Verdict == "unknown" && d.FullIn.Earliest == nil && d.FullIn.Latest == nil
 	if v.When.Measured != "" {
 		v.When.Measured = insteadOf(v.When.Text, v.When.Measured)
 	}
@@ -218,6 +219,9 @@ func (s *scanned) legend(dirs []answer.ScanLogDir) (items []view.LegendItem) {
 			continue
 		}
 		for _, p := range s.parts(&dirs[i]) {
+			if len(s.LogDirs) == 1 {
+				p.label += " " + s.size(p.bytes)
+			}
 			if item := (view.LegendItem{Swatch: chart.Swatch(p.class), Label: p.label}); p.bytes > 0 && !slices.Contains(items, item) {
 				items = append(items, item)
 			}

@@ -3,6 +3,7 @@ package ui
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
@@ -52,11 +53,12 @@ func drawBars(bars []view.Gauge) Node {
 // The fixes of a stale brief were verified for other input, so they cannot be applied.
 func (p *Page) Advice(id string, b *view.Brief, stale bool, more ...any) any {
 	const shownCauses, shownGaps = 3, 3
-	if len(b.Causes)+len(b.Fixes)+len(b.Gaps)+len(more) == 0 {
+	if len(b.Causes)+len(b.Details)+len(b.Fixes)+len(b.Gaps)+len(more) == 0 {
 		return nil
 	}
 	line := func(w view.Words) Node { return El("li", w) }
 	causes, others := b.Causes[:min(len(b.Causes), shownCauses)], b.Causes[min(len(b.Causes), shownCauses):]
+	others = slices.Concat(others, b.Details)
 	var rows []Node
 	for _, g := range b.Gaps[:min(len(b.Gaps), shownGaps)] {
 		rows = append(rows, El("div.gap", El("dt", "Missing"), El("dd",
@@ -75,7 +77,7 @@ func (p *Page) Advice(id string, b *view.Brief, stale bool, more ...any) any {
 	}
 	// After a fix, another one takes the place of its button, so the focus must move away.
 	return El("div.findings", Attrs{"id", id, "data-focus-after", "answer"},
-		When(len(causes) > 0, El("div.causes", El("ul", Each(causes, line)),
+		When(len(causes)+len(others) > 0, El("div.causes", El("ul", Each(causes, line)),
 			When(len(others) > 0, p.Disclosure("more-"+id, view.Count(len(others), "%s more finding", "%s more findings"), func() any { return El("ul", Each(others, line)) })))),
 		When(rows != nil, El("dl.remedies", rows)), more)
 }

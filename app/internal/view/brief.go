@@ -19,6 +19,7 @@ type Brief struct {
 	Question Words
 	Bars     []Gauge
 	Causes   []Words  // the main cause, and then the findings
+	Details  []Words  `json:",omitempty"` // findings that belong in a fold
 	Fixes    []Action // alternatives; one without an Act can only be read
 	Gaps     []Gap
 }

@@ -23,6 +23,9 @@ const (
 // ActExport opens the dialog that exports the format in its Value.
 const ActExport = "export-open"
 
+// ActExportBalanced is [ActExport], after selecting the balanced placement.
+const ActExportBalanced = "export-balanced"
+
 // Export is an exported text, and what its user must know.
 type Export struct {
 	Text       string

@@ -115,14 +115,21 @@ type Plan struct {
 	Incomplete bool      // there is only a brief, because the load or the disk size is missing
 	LacksFixes bool      // the fixes and the pending cases were left to [PlanFixesPanel], which has the same answer
 
-	Source          string // names the running cluster that the plan starts from, or ""
-	Placement       Words  // says which placement of the replicas the answer is for
-	OffersBalancing bool   // Placement also has a clearly better solution after a reassignment
+	Missing *Field   `json:",omitempty"` // a value to ask for below the headline
+	Actions []Action `json:",omitempty"` // further buttons there
+	Source  string   // names the running cluster that the plan starts from, or ""
 
-	Target string                 // what was solved for; "" if the question is whether it fits
-	Solved Pairs                  // the solution, as fields of the form with their texts
-	Counts Pairs                  // the partitions that the solution assumes, which another question would not
-	Topics map[string]TopicResult // by name; most topics of a large plan have none
+	Placement      Words       // what the picture's sentence must add about the placement of the replicas
+	Placements     []Placement `json:",omitempty"` // the balanced one first; nil unless their figures differ
+	Assignment     *Way        `json:",omitempty"` // exports new topics with balanced replicas
+	MorePartitions *Way        `json:",omitempty"`
+	Uneven         bool        // Assignment is much better than Kafka's placement, or the answer depends on it
+
+	Target     string                 // what was solved for; "" if the question is whether it fits
+	Solved     Pairs                  // the solution, as fields of the form with their texts
+	SolvedText string                 // the solution in words; "" if it has several values
+	Counts     Pairs                  // the partitions that the solution assumes, which another question would not
+	Topics     map[string]TopicResult // by name; most topics of a large plan have none
 
 	Ranking []int // the rows: a rejected one, and then from the largest
 
@@ -133,6 +140,27 @@ type Plan struct {
 
 	Breakdown []SumLine
 	Findings  []Notice
+}
+
+// The setting for where the replicas are, and its value for even disks.
+const PlacementKey, Balanced = "placement", "balanced"
+
+// IsBalanced reports whether the answer to a plan is for balanced replicas. Fewer brokers or disks than today imply that.
+func IsBalanced(d Document) bool {
+	d.Topics = nil
+	return d.Resolved().Cluster.Get(PlacementKey) == Balanced
+}
+
+// Placement is the answer for one placement of the replicas.
+type Placement struct {
+	Label, Figure string
+	Balanced      bool
+}
+
+// Way is a button that leads to even disks, with the answer that then holds.
+type Way struct {
+	Action  Action
+	Outcome Words
 }
 
 // TopicResult is what an answer adds to a topic's row.
@@ -153,17 +181,17 @@ func HasCalculatedRate(row Row) bool {
 	return HasVolume(row.Settings)
 }
 
-// Case is the disks in normal operation, after a failure, or with more throughput.
+// Case is the disks in normal operation, or after a failure.
 type Case struct {
-	ID, Label       string
-	Level           Level
-	Figure, Caption string // of the fullest disk; without a Drawing, Figure says why the case does not apply
-	Pending         bool   // [PlanFixesPanel] calculates it
-	Chart           *Chart `json:",omitempty"` // with growth, it is shown in place of the drawing
-	Deciding        bool
-	Sentence        Words
-	Drawing         string // an svg element
-	Legend          []LegendItem
+	ID, Label string
+	Level     Level
+	Figure    string // of the fullest disk
+	Pending   bool   // [PlanFixesPanel] calculates it
+	Chart     *Chart `json:",omitempty"` // with growth, it is shown in place of the drawing
+	Deciding  bool
+	Sentence  Words
+	Drawing   string // an svg element
+	Legend    []LegendItem
 }
 
 // SumLine is a line of the breakdown.
@@ -179,6 +207,7 @@ type Plot struct {
 // PlanDetail is the fold "Disks in detail".
 type PlanDetail struct {
 	Cases       map[string]CaseDetail // by [Case.ID]
+	Load        []Words               // the writes per broker, and what twice the throughput needs
 	Autoscaling *Plot                 // of a service whose disks grow
 	Moves       int                   // suggested between log directories
 	Answers     []Notice              // to the plan's questions about a service

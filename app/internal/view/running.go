@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"slices"
 
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -81,6 +82,10 @@ type Running struct {
 
 	NeedsCapacity, NeedsRecordSize, NeedsThroughput bool
 
+	Request    *answer.Request `json:",omitempty"` // the one input to ask for; the gaps are then under Files
+	OnlySizes  bool            // nothing else is known about the topics
+	CanBalance bool            // moves to an empty broker would help
+
 	Hardware Words // the disks that would hold the cluster; nil if that is unknown
 	Effect   Words // of the what-ifs, beside the measured state; nil without any
 	Changes  []RunningChange
@@ -127,6 +132,7 @@ type RunningLogDir struct {
 	Capacity    Editable
 	When        Editable
 	Level       Level
+	Untimed     bool // When says only that there is no forecast
 	Offline     bool
 	Bar         Chart
 }

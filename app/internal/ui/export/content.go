@@ -255,7 +255,7 @@ func (c *content) report(p *ui.Page) string {
 	for _, t := range c.tables {
 		r.Tables = append(r.Tables, reportTable(t))
 	}
-	for _, cause := range c.result.Causes {
+	for _, cause := range slices.Concat(c.result.Causes, c.result.Details) {
 		r.Findings = append(r.Findings, view.ReportFinding("", cause))
 	}
 	for _, fix := range c.result.Fixes {

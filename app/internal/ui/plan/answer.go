@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
@@ -22,6 +23,7 @@ type triedFix struct {
 	value        string
 	fields       view.Pairs
 	alternatives []view.Action
+	way          *view.Way // if it is not among the alternatives
 	revision     int
 }
 
@@ -35,7 +37,11 @@ func (v *View) toggleFix(value string) {
 		return
 	}
 	p, alternatives := v.page, v.answer.Fixes
-	if v.isTrying() {
+	way := v.answer.MorePartitions
+	if way != nil && way.Action.Value != value {
+		way = nil
+	}
+	if v.isTrying() && way == nil { // a way was calculated for the plan on screen
 		alternatives = v.tried.alternatives
 		if p.Undo(); value == v.tried.value {
 			return
@@ -43,11 +49,11 @@ func (v *View) toggleFix(value string) {
 	}
 	before, fields := p.Revision, link.Decode(value)
 	if p.SetFields("", fields...); p.Revision != before {
-		v.tried = triedFix{value, fields, alternatives, p.Revision}
+		v.tried = triedFix{value, fields, alternatives, way, p.Revision}
 	}
 }
 
-// fixes draws the fixes and the first findings.
+// fixes draws the fixes, the first findings and what is missing.
 func (v *View) fixes() ui.Node {
 	const shownFindings = 2
 	fixes, trying := v.answer.Fixes, v.isTrying()
@@ -55,12 +61,13 @@ func (v *View) fixes() ui.Node {
 		fixes = v.tried.alternatives
 	}
 	_, findings := v.causes()
-	return ui.El("section.plan-fixes#findings", v.dimmed("Fixes and warnings"),
+	return ui.El("section.plan-fixes#findings", v.dimmed("Fixes and warnings"), v.ways(),
 		ui.When(len(fixes) > 0, ui.El("div", ui.El("b.pill", "Try"), ui.El("ul", ui.Each(fixes, func(fix view.Action) ui.Node {
 			return ui.El("li.fix", ui.Button("", fix, "aria-pressed", ui.Bool(trying && fix.Value == v.tried.value), "aria-disabled", ui.If(!v.canFix(), "true")),
 				ui.El("span", fix.Effect, " ", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution))))
 		})))),
-		ui.Each(findings[:min(len(findings), shownFindings)], func(w view.Words) ui.Node { return ui.El("div.warning", ui.Icon(view.Warning), ui.El("p", w)) }))
+		ui.Each(findings[:min(len(findings), shownFindings)], func(w view.Words) ui.Node { return ui.El("div.warning", ui.Icon(view.Warning), ui.El("p", w)) }),
+		v.page.Advice("gaps", &view.Brief{Gaps: v.answer.Gaps}, v.outdated))
 }
 
 func (v *View) breakdown() any {
@@ -68,7 +75,9 @@ func (v *View) breakdown() any {
 		return nil
 	}
 	const title = "How it adds up"
-	return ui.El("section.adds#breakdown", v.dimmed(title), ui.El("h2", title), ui.Memo(v.answer.Breakdown, drawSum))
+	return ui.El("section.adds#breakdown", v.dimmed(title), ui.Attrs{"class", ui.If(v.answer.Incomplete, "alone")},
+		ui.El("h2", title), ui.Memo(v.answer.Breakdown, drawSum),
+		ui.When(!v.answer.Incomplete, ui.El("p.cap", "Network, CPU and memory are not sized.")))
 }
 
 func drawSum(lines []view.SumLine) ui.Node {
@@ -87,16 +96,17 @@ func (v *View) folds() any {
 	p.OpenWhen(detailID, len(p.Plan.Cluster.Only(link.QuestionKeys...)) > 0)
 	var detail any
 	if a.Limits == nil && (v.service.Scope != view.ReservedStorage || p.IsOpen(detailID)) { // a reservation has no disks
-		detail = p.Fold(detailID, "Disks in detail", ui.If(a.Cases != nil, "One row per disk, the fullest first"), v.detail)
+		detail = p.Fold(detailID, "Disks in detail", ui.If(a.Cases != nil, "Each disk, and doubled throughput"), v.detail)
 	}
+	count := len(a.Causes) + len(a.Details) + len(a.Findings) + len(a.Assumptions)
 	return ui.El("div.folds",
-		p.Fold("all-findings", title, ui.Int(len(a.Causes)+len(a.Findings)+len(a.Assumptions)), func() any { return ui.Memo(a, drawFindings) }),
+		p.Fold("all-findings", title, ui.Int(count), func() any { return ui.Memo(a, drawFindings) }),
 		detail, ui.El("div.printed", ui.El("h2", title), ui.Memo(a, drawPrintedFindings), v.printedSettings()))
 }
 
 func drawFindings(a *view.Plan) ui.Node {
 	return ui.El("ul.lines",
-		ui.Each(a.Causes, func(w view.Words) ui.Node { return ui.El("li", w) }),
+		ui.Each(slices.Concat(a.Causes, a.Details), func(w view.Words) ui.Node { return ui.El("li", w) }),
 		ui.Each(a.Findings, drawFinding),
 		ui.Each(a.Assumptions, func(assumed view.Assumption) ui.Node {
 			return ui.El("li", view.Sprintf("Assumed: %s. %s", view.Code(assumed.Key+"="+view.Clip(assumed.Value)), assumed.Why))

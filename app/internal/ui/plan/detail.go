@@ -33,6 +33,7 @@ func (v *View) detail() any {
 		ui.When(d.WhyAt != "", ui.El("div#why-expired", ui.El("h3", "Why is an expired message still there?"), ui.El("div.cells",
 			question(link.WhyTopic, "Topic", v.plan.Topics[0].Label()), question(link.WhyRecord, "Written at", "0"), question(link.WhyAt, "Looked for at", d.WhyAt)))),
 		ui.When(d.Answers != nil, ui.El("ul.finds#answers", ui.Each(d.Answers, ui.Finding))),
+		ui.When(d.Load != nil, ui.El("div#disk-load", ui.Each(d.Load, func(w view.Words) ui.Node { return ui.El("p", w) }))),
 		chart, table, autoscaling,
 		ui.When(d.Moves > 0 && p.Embed == nil, ui.El("p", ui.Button("#export-moves", export))))
 }

@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // Looks of a field, each a CSS class. Without one, its text was entered and its placeholder is a default.
@@ -15,6 +18,7 @@ const (
 	fromFix    = "from-fix"
 	fromScan   = "from-scan"
 	calculated = "calculated"
+	solving    = "solving"  // the question solves for it
 	unchosen   = "unchosen" // a select that shows its default
 )
 
@@ -23,13 +27,31 @@ type field struct {
 	view.Field
 	Look       string
 	Code, Hint string // one of them is below the label
-	Change     string // from the running cluster; it replaces both
+	Help       string // below its section, while it has the focus
+	Note       string // on its border
+	Solution   string // for a field that is solved for
 	Spoken     string // its name, if the label does not say all
 	Wide       bool
 	Disabled   bool
 }
 
-const none, even = "none", "even" //text:yes
+const none, notSet, automatic = "none", "not set", "auto" //text:yes
+
+// helps explain the fields of the first screen.
+var helps = map[string]string{
+	store.PerTopic:       "The throughput is per topic, after compression, such as 50MB/s or 400GB/d.",
+	store.Messages:       "Enter messages per second, or add a period, such as 400 million a day.",
+	"record.value":       "record.value is the average size of a message, before compression.",
+	"compression.ratio":  "compression.ratio is 4:1 if the producers compress to a quarter.",
+	"retention.ms":       "retention.ms is a time, such as 36h or 2 weeks, or -1 for no limit.",
+	"retention.bytes":    "retention.bytes limits each partition, and not the whole topic.",
+	"partitions":         "Without a number, the answer assumes one that spreads the topic evenly.",
+	"replication.factor": "replication.factor counts all copies, including the leader.",
+	link.Racks:           "racks is their number. The brokers are assigned to them in turn.",
+	view.LogDirs:         "log.dirs is the number of log directories, each on its own disk.",
+	link.Survive:         "survive leaves room to move the lost replicas to the other brokers.",
+	link.MaxUsage:        "max.disk.usage is the limit for the fullest disk at its peak.",
+}
 
 // fieldName returns the name of a field of a topic, or of [view.ClusterRow].
 func fieldName(row int, key string) string {
@@ -64,9 +86,22 @@ func (v *View) field(row int, key, label, fallback string) field {
 		f.Problem = store.SettingProblem(setting, entered.Get(setting))
 	}
 	f.Problem = cmp.Or(f.Problem, v.problemOf(name))
+	f.Help = helps[key]
+	if was := today.Get(key); was != "" && f.Text != "" && strings.TrimSpace(f.Text) != was {
+		f.Note = fmt.Sprintf("%s today", view.Clip(was))
+	}
 	switch {
-	case p.IsSolved(name):
-		f.Text, f.Placeholder, f.Look = "", p.Solved.Get(name), ui.If(key != store.Messages, calculated)
+	case p.IsSolved(name) && (key != store.Messages || f.Text != ""):
+		f.Look = solving
+		f.Solution = p.Solved.Get(fieldName(row, setting))
+		f.Placeholder = cmp.Or(today.Get(key), "see answer")
+		switch own := cmp.Or(f.Text, today.Get(key)); {
+		case f.Solution != "" && f.Solution == cmp.Or(entered.Get(setting), own):
+		case len(p.Solved) > 1 && f.Solution != "": // the headline cannot name them all
+			f.Note = "→ " + f.Solution
+		case own != "":
+			f.Note = "not used"
+		}
 	case f.Text == "" && today.Get(key) != "":
 		f.Look, f.Placeholder = fromScan, today.Get(key)
 	case v.isTrying() && v.tried.fields.Get(name) != "":
@@ -90,16 +125,16 @@ func (f field) withChoices(choices []view.Choice) field {
 }
 
 // value returns the text that applies.
-func (f field) value() string { return cmp.Or(f.Text, f.Placeholder) }
+func (f field) value() string { return cmp.Or(f.Solution, f.Text, f.Placeholder) }
 
 // isUsed reports whether a field has more than a default.
 func (f field) isUsed() bool {
-	return f.Text != "" || f.Problem != "" || f.Look == calculated || f.Look == fromScan
+	return f.Text != "" || f.Problem != "" || f.Look == solving || f.Look == fromScan
 }
 
 // enabledIf disables an unused field that has no effect.
 func (f field) enabledIf(applies bool) field {
-	if !applies && f.Text+f.Problem == "" && f.Look != calculated {
+	if !applies && f.Text+f.Problem == "" && f.Look != solving {
 		f.Disabled, f.Placeholder, f.Look = true, "", ""
 	}
 	return f
@@ -108,11 +143,21 @@ func (f field) enabledIf(applies bool) field {
 func (v *View) problemOf(name string) string { return ui.ProblemOf(v.problems, name) }
 
 func (f field) control() ui.Node {
-	attributes := []string{"class", f.Look, "aria-label", view.EscapeBidi(f.Spoken), "aria-invalid", ui.Bool(f.Problem != ""), "aria-describedby", ui.If(f.Problem != "", f.ID+"-err")}
+	attributes := []string{"class", f.Look, "aria-label", view.EscapeBidi(cmp.Or(f.Spoken, f.Label)), "aria-invalid", ui.Bool(f.Problem != ""),
+		"aria-describedby", ui.If(f.Problem != "", f.ID+"-err"), "aria-description", strings.TrimSpace(view.Sentence(f.Note) + " " + cmp.Or(f.Hint, f.Help))}
 	if f.Choices != nil && !f.Locked {
 		return ui.Select(f.ID, f.Key, f.Choices, f.Text, attributes...)
 	}
+	attributes = append(attributes, "size", ui.Int(f.length()+1)) // for browsers without field-sizing
 	return ui.Input(f.ID, f.Key, f.Text, append(attributes, "placeholder", f.Placeholder, "readonly", ui.If(f.Locked, "true"), "disabled", ui.If(f.Disabled, "true"))...)
+}
+
+// length returns the number of characters that a field shows.
+func (f field) length() int { return utf8.RuneCountInString(cmp.Or(f.Text, f.Placeholder)) }
+
+// noted draws a field with its note and its help.
+func (f field) noted() []any {
+	return []any{ui.Attrs{"data-help", f.Help}, ui.Text("small.field-note"+ui.If(f.Look != solving, ".differs"), f.Note), f.control()}
 }
 
 // drawEntries draws fields with their labels and keys, and then their problems.
@@ -121,8 +166,10 @@ func drawEntries(fields []field) ui.Node {
 }
 
 func drawEntry(f field) ui.Node {
-	below := cmp.Or(ui.Text("small.differs", f.Change), ui.Text("small", f.Hint), ui.Text("code", f.Code))
-	return ui.El("label.entry", ui.Attrs{"class", ui.If(f.Wide, "whole-line")}, ui.El("span", f.Label, " ", below), f.control())
+	const halfLine = 9 // characters
+	isWide := f.Wide || f.Choices == nil && f.length() > halfLine && (f.Text != "" || f.Look == fromScan)
+	below := cmp.Or(ui.Text("small", f.Hint), ui.Text("code", f.Code))
+	return ui.El("label.entry", ui.Attrs{"class", ui.If(isWide, "whole-line")}, ui.El("span", f.Label, " ", below), ui.El("span", f.noted()))
 }
 
 func drawProblems(fields []field) ui.Node {

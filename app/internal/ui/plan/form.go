@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -18,20 +17,18 @@ func (v *View) form() ui.Node {
 	// The form is never submitted. This action keeps Chromium's slow autofill from scanning it.
 	return ui.El("form.plan-inputs#settings", ui.Attrs{"action", "search", "aria-label", "Topics and cluster"},
 		v.documentBar(), v.topics(),
-		ui.El("section#cluster", ui.El("h2", "Cluster"), drawEntries(v.clusterFields()),
-			ui.When(p.ViewName() == link.ClusterView && !p.ShowsFiles(), ui.El("p.cap", "For unequal brokers, list their disk sizes, such as 2TB, 2TB, 4TB."))),
-		v.questions(),
-		ui.El("p.cap.origins", "Grey values are defaults.", " ", ui.When(p.Embed != nil, ui.Button(".bare.cap", reset))),
+		ui.El("section#cluster", ui.El("h2", "Cluster"), drawEntries(v.clusterFields())),
+		ui.When(p.Embed != nil, []any{v.questions(), ui.El("p.origins", ui.Button(".bare.cap", reset))}), // an embed may show only the form
 		v.otherSettings())
 }
 
 // option returns a field of the cluster.
 func (v *View) option(key, label, fallback string) field {
-	if key == "brokers" || key == view.BrokerSize {
+	if key == "brokers" || key == view.BrokerSize || key == link.Racks && v.answer.Assumed(key) != "1" {
 		fallback = cmp.Or(v.answer.Assumed(key), fallback)
 	}
 	f := v.field(view.ClusterRow, key, label, fallback)
-	f.Code, f.Change = key, view.ClusterNote(*v.plan, key)
+	f.Code = key
 	return f
 }
 
@@ -57,33 +54,34 @@ func (v *View) clusterFields() []field {
 		}
 	}
 	for i := range fields {
-		fields[i].Wide, fields[i].Code = true, ""
+		fields[i].Wide = true
 	}
-	return append(fields, v.storageFields()...)
+	fields = append(fields, v.storageFields()...)
+	for i := range fields {
+		fields[i].Code = ""
+	}
+	return fields
 }
 
 var brokerSizes = []view.Choice{
 	{Value: "small", Label: "t3.small"}, {Value: "large", Label: "large or xlarge"}, {Value: "2xlarge", Label: "2xlarge"}, {Value: "4xlarge", Label: "4xlarge or larger"},
 }
 
-// fitsNarrowField is the most characters that a field of half a line shows.
-const fitsNarrowField = 9
-
 // storageFields returns the fields for what a customer of the service chooses, and any other that has a value.
 func (v *View) storageFields() (fields []field) {
 	const nothing = "nothing" //text:yes
 	scope := v.scope()
 	if scope == view.ReservedStorage || v.page.Text(link.Service) == view.AllServices {
-		fields = append(fields, v.option("storage", "Instance storage", ""))
+		fields = append(fields, v.option("storage", "Instance storage", notSet))
 	}
-	disk := v.option("disk", cmp.Or(ui.If(scope == view.InstanceStorage, "Instance disk"), labels["disk"]), "")
-	disk.Wide = len(disk.value()) > fitsNarrowField
+	disk := v.option("disk", cmp.Or(ui.If(scope == view.InstanceStorage, "Instance disk"), labels["disk"]), notSet)
+	disk.Help = ui.If(scope == view.BrokerStorage, "For unequal brokers, list their disk sizes, such as 2TB, 2TB, 4TB.")
 	if total := view.ScaledSize(disk.value(), v.plan.DisksPerBroker(), 1); total != disk.value() {
-		disk.Code = fmt.Sprintf("%s per broker", view.Clip(total))
+		disk.Hint = fmt.Sprintf("%s per broker", view.Clip(total))
 	}
 	losses := []view.Choice{{Value: "none", Label: nothing}, {Value: "broker", Label: "a broker"}, {Value: "rack", Label: "a rack"}}
 	for _, f := range []field{
-		v.option("brokers", labels["brokers"], "Not set"), v.option(link.Racks, labels[link.Racks], none), v.option(view.LogDirs, labels[view.LogDirs], "1"), disk,
+		v.option("brokers", labels["brokers"], notSet), v.option(link.Racks, labels[link.Racks], none), v.option(view.LogDirs, labels[view.LogDirs], "1"), disk,
 		v.option(link.Survive, "Survive losing", "none").withChoices(losses), v.option(link.MaxUsage, "Maximum usage", "80%"),
 	} {
 		if f.Text != "" || scope == view.BrokerStorage || scope == view.InstanceStorage && f.Key == "disk" {
@@ -91,24 +89,6 @@ func (v *View) storageFields() (fields []field) {
 		}
 	}
 	return fields
-}
-
-var questionLabels = map[string]string{
-	"disk": "Disk size", "brokers": "Brokers", "retention": "Retention", "retention.bytes": "Retention size", "throughput": "Throughput", view.Fit: "Does it fit?",
-}
-
-// questions draws the choice of what to solve for.
-func (v *View) questions() any {
-	questions := store.Questions(v.plan.Cluster)
-	if !slices.Contains(questions, v.plan.Question) {
-		questions = slices.Insert(questions, len(questions)-1, v.plan.Question)
-	}
-	var choices []view.Choice
-	for _, q := range questions {
-		choices = append(choices, view.Choice{Value: q, Label: cmp.Or(ui.If(q == "disk" && v.scope() != view.BrokerStorage, "Storage"), questionLabels[q], view.Clip(q))})
-	}
-	const title = "Solve for"
-	return ui.When(len(choices) > 1, ui.El("section#solve", ui.El("h2", title), ui.Switch(".fill", title, actQuestion, "", choices, v.plan.Question)))
 }
 
 // otherFields returns the fields of the fold "All other settings".
@@ -128,7 +108,7 @@ func (v *View) otherFields() (fields []field) {
 		v.option("produce.growth", "Growth per 30 d", "0%"), v.option("horizon", "Time to plan", cmp.Or(ui.If(v.grows, "1y"), "auto")),
 		v.option(link.DiskPrice, "Price, GiB-month", none), setting("remote.price", "Remote price"),
 		setting("segment.bytes", "Segment size"), setting("segment.ms", "Roll time"), setting("skew", "Partition skew"))
-	if v.scope() == view.BrokerStorage && !v.page.ShowsFiles() {
+	if v.scope() == view.BrokerStorage {
 		fields = append(fields, v.option("placement", "Placement", "kafka").withChoices([]view.Choice{{Value: "kafka", Label: "Kafka's own"}, {Value: "balanced", Label: "Balanced"}}))
 	}
 	return append(fields, setting("kafka.version", "Kafka version"))

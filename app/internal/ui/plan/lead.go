@@ -5,13 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
 
-// lead draws the examples, the headline, and what is wrong with the input.
+// lead draws the question, the headline, what to do with it, and what is wrong with the input.
 func (v *View) lead() ui.Node {
 	p, a := v.page, v.answer
 	headline := a.Headline
@@ -20,16 +19,22 @@ func (v *View) lead() ui.Node {
 	}
 	isSolution := len(a.Solved) > 0
 	summary, _ := v.causes()
-	return ui.El("section.answer.lead", v.dimmed("Result"),
-		ui.When(p.Embed == nil, ui.El("div.plan-examples", p.ExampleLinks(store.PlanExamples),
-			ui.Button(".bare.to-inputs", view.Action{Label: "Enter my values", Act: view.ActGo, Key: store.PerTopic}))),
-		ui.El("div.pinnable", ui.El("div.headline#sentence", ui.Attrs{"data-verdict", a.Status},
-			ui.El("p.title", ui.Attrs{"class", ui.If(isSolution, "solution")}, ui.When(!isSolution || a.Level != view.OK, ui.Icon(a.Level)), headline),
-			ui.El("p.summary", summary), ui.El("p.summary#placed", a.Placement)), v.pinButton()),
-		v.placementSwitch(), v.pinned(),
-		p.Advice("gaps", &view.Brief{Gaps: a.Gaps}, v.outdated),
-		p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), a.Notices)...))
+	var missing any
+	if a.Missing != nil && !p.IsLocked(a.Missing.Key) {
+		missing = ui.Ask(*a.Missing)
+	}
+	isLarge := isSolution && len(headline.String()) <= shortHeadline
+	actions := slices.DeleteFunc(slices.Clone(a.Actions), func(a view.Action) bool { return a.Act == view.ActExport && p.Embed != nil })
+	return ui.El("section.answer.lead", v.dimmed("Result"), ui.When(p.Embed == nil, v.questions()),
+		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", a.Status},
+			ui.El("p.title", ui.Attrs{"class", ui.If(isLarge, "solution")}, ui.When(!isSolution || a.Level != view.OK, ui.Icon(a.Level)), headline),
+			ui.El("p.summary", summary)),
+		missing, p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), a.Notices)...),
+		ui.El("div.acts", v.placementSwitch(), v.useButton(), ui.Buttons("", actions), v.pinButton()), v.pinned())
 }
+
+// shortHeadline is the most characters of a headline whose figure is enlarged. A longer one has a condition that matters as much.
+const shortHeadline = 60
 
 func (v *View) problemNotices() (notices []view.Notice) {
 	const most = 3
@@ -65,21 +70,4 @@ func (v *View) stepNotices() []view.Notice {
 	}
 	return []view.Notice{view.Noticef(view.Info, "Kafka puts only new replicas into a new log directory. Existing ones must be moved.").
 		With(view.Action{Label: "Show the suggested moves", Act: view.ActUnfold, Key: detailID})}
-}
-
-// placementSwitch draws the choice of whether the replicas stay where Kafka puts them. A new cluster has it only if it matters.
-func (v *View) placementSwitch() any {
-	choices := []view.Choice{{Label: "As placed today"}, {Value: "balanced", Label: "After a reassignment"}}
-	if !v.page.ShowsFiles() {
-		if !v.answer.OffersBalancing && v.page.Text("placement") != "balanced" && !v.switchesPlacement {
-			return nil
-		}
-		choices[0].Label, v.switchesPlacement = "Kafka's own placement", true
-	}
-	// Fewer brokers or disks, and any number of brokers that is solved for, need a reassignment.
-	untouched := view.Document{Cluster: v.plan.Cluster.Without("placement"), Today: v.plan.Today, Question: v.plan.Question}
-	if needed := untouched.Resolved().Cluster.Get("placement"); needed != "" {
-		return ui.Switch("#placement", "Replica placement", view.ActSet, "placement", choices[1:], needed)
-	}
-	return ui.Switch("#placement", "Replica placement", view.ActSet, "placement", choices, v.page.Text("placement"))
 }

@@ -26,16 +26,16 @@ func (v *View) picture() any {
 	if shown.Chart != nil {
 		legend = shown.Chart.Legend
 	}
+	tab := func(c view.Case) ui.Node {
+		return ui.El("button#case-"+c.ID,
+			ui.Attrs{"type", "button", "data-act", actCase, "data-value", c.ID, "aria-pressed", ui.Bool(c.ID == shown.ID)},
+			ui.El("span", c.Label), " ", ui.El("b", ui.Icon(c.Level), c.Figure), v.pinnedCase(c.ID))
+	}
 	return ui.El("section.plan-picture#picture", v.dimmed("Disks at their peak"), alone,
-		ui.El("div.cases", ui.Attrs{"role", "group", "aria-label", "Case to show"}, ui.Each(a.Cases, func(c view.Case) ui.Node {
-			return ui.El("button#case-"+c.ID,
-				ui.Attrs{"type", "button", "data-act", actCase, "data-value", c.ID, "aria-pressed", ui.Bool(c.ID == shown.ID), "disabled", ui.If(!applies(c), "true")},
-				ui.El("span", c.Label), " ", ui.El("b", ui.Icon(c.Level), c.Figure, " ", ui.Text("small", c.Caption)), v.pinnedCase(c.ID))
-		})),
-		ui.El("p#case-why", ui.Attrs{"aria-live", "polite"}, shown.Sentence), ui.Memo(shown, drawing), ui.Legend(legend))
+		ui.When(len(a.Cases) > 1, ui.El("div.cases", ui.Attrs{"role", "group", "aria-label", "Case to show"}, ui.Each(a.Cases, tab))),
+		ui.El("p#case-why", ui.Attrs{"aria-live", "polite"}, shown.Sentence, " ", ui.El("span#placed", a.Placement)),
+		ui.Memo(shown, drawing), ui.When(len(legend) > 0, ui.Legend(legend)))
 }
-
-func applies(c view.Case) bool { return c.Drawing != "" || c.Pending }
 
 // selectedCase returns the case that the user has chosen, or else the deciding one. It is empty if the answer has no cases.
 func (v *View) selectedCase() *view.Case {
@@ -43,7 +43,7 @@ func (v *View) selectedCase() *view.Case {
 	if len(cases) == 0 {
 		return &view.Case{}
 	}
-	i := slices.IndexFunc(cases, func(c view.Case) bool { return c.ID == v.shownCase && applies(c) })
+	i := slices.IndexFunc(cases, func(c view.Case) bool { return c.ID == v.shownCase })
 	if i < 0 {
 		i = max(0, slices.IndexFunc(cases, func(c view.Case) bool { return c.Deciding }))
 	}

@@ -53,7 +53,7 @@ func (v *View) pinnedCase(id string) any {
 
 // comparison names the first values in which two plans differ.
 func comparison(pinned, current *view.Document) (words view.Words) {
-	const most, notSet = 3, "not set"
+	const most = 3
 	count := 0
 	add := func(label, before, after string) {
 		if before == after {

@@ -30,7 +30,7 @@ type View struct {
 	rowsOf   int        // the rowsVersion of answer
 	problems []view.Problem
 
-	switchesPlacement bool // the switch has been shown, and stays so that it keeps the focus
+	placements []view.Placement // of the last answer that has calculated them
 
 	shownCase string // "" for the deciding one
 	tried     triedFix
@@ -83,6 +83,7 @@ func (v *View) follow(p *ui.Page) {
 		v.draft = draft{}
 	}
 	v.plan, v.planID, v.rowsVersion = p.Plan, p.PlanID, p.RowsVersion
+	v.outdated = true // until the next render
 	v.defaults, v.missing = store.TopicDefaults(p.Plan), nil
 	v.service, v.grows = view.ServiceOf(p.Plan.Cluster), p.Plan.Grows()
 	v.checkUnits(view.ClusterRow, p.Plan.Cluster.Without(p.Plan.Question))
@@ -111,11 +112,7 @@ func (v *View) dimmed(label string) ui.Attrs {
 	return ui.Attrs{"class", ui.If(v.outdated, "old"), "aria-label", label}
 }
 
-// Actions of this tab.
-const (
-	actCase     = "case"
-	actQuestion = "question"
-)
+const actCase = "case"
 
 // Handle implements [ui.View].
 func (v *View) Handle(p *ui.Page, e ui.Event) bool {
@@ -129,8 +126,7 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 		v.shownCase = e.Value
 	case e.Act == actPin:
 		v.togglePin()
-	case e.Act == actQuestion:
-		p.SolveFor(e.Value)
+	case v.handleQuestion(e):
 	case e.Act == view.ActFix:
 		v.toggleFix(e.Value)
 	case e.Act == view.ActGo:
@@ -159,16 +155,6 @@ func (v *View) enter(e ui.Event) {
 		v.outdated = true
 		p.RenderWithAnswer()
 	}
-}
-
-// assumedBrokerSize returns the broker size on screen, which the next question must keep, unless the answer fails with it.
-func (v *View) assumedBrokerSize() view.Pairs {
-	for _, a := range v.answer.Assumptions {
-		if a.Key == view.BrokerSize && !v.outdated && v.answer.Level != view.Error {
-			return view.Pairs{{Key: a.Key, Value: a.Value}}
-		}
-	}
-	return nil
 }
 
 func isField(name string) bool {

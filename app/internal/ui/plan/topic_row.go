@@ -25,7 +25,7 @@ const (
 var labels = map[string]string{
 	view.NameKey: "Name", store.PerTopic: "Write throughput", store.PerPartition: "Write throughput per partition",
 	"retention.ms": "Retention time", "retention.bytes": "Size limit", "partitions": "Partitions", "replication.factor": "Replication factor",
-	store.Messages: "Messages/s", "record.value": "Message size", "compression.ratio": "Compression",
+	store.Messages: "Messages", "record.value": "Message size", "compression.ratio": "Compression",
 	peak: "Daily peak", peakHours: "Hours per day", policy: "Cleanup", keyCount: "Keys in the topic", tiering: "Tiered storage", localRetention: "Local retention",
 	store.TopicSize: "Measured size", store.PartitionSize: "Measured size", view.MeasuredRetention: "At retention",
 	"brokers": "Brokers", link.Racks: "Racks or zones", view.LogDirs: "Disks per broker", "disk": "Size of each disk",
@@ -41,7 +41,7 @@ var shortLabels = map[string]string{
 	store.PerTopic: "Throughput", store.PerPartition: "Per partition", "retention.ms": "Retention", "replication.factor": "Replication", "retention.bytes": "Size limit",
 }
 
-const off, on = "off", "on" //text:yes
+const off, on, unknown = "off", "on", "unknown" //text:yes
 
 var (
 	policies    = view.Choices("delete", "compact", "compact,delete") //text:no
@@ -95,7 +95,9 @@ func (v *View) fallback(key string) string {
 	}
 	switch key {
 	case "partitions":
-		return cmp.Or(v.plan.Cluster.Get("num.partitions"), ui.If(v.plan.Cluster.Get("spread") == "none" || v.scope() != view.BrokerStorage, v.defaults(key)), even)
+		return cmp.Or(v.plan.Cluster.Get("num.partitions"), ui.If(v.plan.Cluster.Get("spread") == "none" || v.scope() != view.BrokerStorage, v.defaults(key)), automatic)
+	case store.Messages:
+		return "per second"
 	case "compression.ratio":
 		return "1:1"
 	case peak, store.TopicSize:
@@ -117,13 +119,16 @@ func (v *View) cell(row int, key string) field {
 	case view.NameKey:
 		f.Placeholder, f.Locked = topic.Label(), f.Locked || topic.Today != nil
 	case store.PerTopic:
-		if f.Look != calculated && view.HasCalculatedRate(topic) {
+		if topic.Today != nil {
+			f.Placeholder = cmp.Or(f.Placeholder, unknown)
+		}
+		if f.Look != solving && view.HasCalculatedRate(topic) {
 			f.Look, f.Placeholder = calculated, v.answer.Topics[topic.Label()].Rate
 			f.Problem = ui.If(topic.Settings.Get(key) == "", f.Problem) // otherwise the field for messages has it
 		}
 	case "retention.ms":
 		if topic.LacksRetention() && f.Look == "" {
-			f.Placeholder = cmp.Or(v.plan.Cluster.Get(key), topic.Settings.Get(view.MeasuredRetention), "?")
+			f.Placeholder = cmp.Or(v.plan.Cluster.Get(key), topic.Settings.Get(view.MeasuredRetention), unknown)
 		}
 		return f.enabledIf(v.applied(topic, policy) != "compact")
 	case policy:
@@ -178,6 +183,9 @@ func summary(fields []field) string {
 		default:
 			parts = append(parts, f.Label+" "+f.value()+ui.If(key == "retention.bytes" || key == store.PartitionSize, " "+f.Hint))
 		}
+		if f.Note != "" && f.Look != solving {
+			parts[len(parts)-1] += " (" + f.Note + ")"
+		}
 	}
 	return strings.Join(parts, " · ")
 }
@@ -185,18 +193,18 @@ func summary(fields []field) string {
 // rowFields is what is on screen of a topic.
 type rowFields struct {
 	Index                      int
-	Name, Summary, Change      string
+	Name, Summary              string
 	Result                     view.TopicResult
 	Columns, Messages, Details []field // the first column is the name
 	Asked                      []field // details that are shown in any case
 	Day                        dayNote
-	HasLog, CanRemove          bool
+	IsNew, HasLog, CanRemove   bool
 }
 
 // row draws a topic. Its details are fields if the user has opened them or one has a problem, and otherwise a summary.
 func (v *View) row(row int) ui.Node {
 	t, name := &v.table, v.plan.Topics[row].Label()
-	d := rowFields{Index: row, Name: name, Result: v.answer.Topics[name], Change: view.RowNote(*v.plan, row),
+	d := rowFields{Index: row, Name: name, Result: v.answer.Topics[name], IsNew: len(v.plan.Today) > 0 && len(v.plan.Topics[row].Today) == 0,
 		Columns: v.cells(row, v.columnKeys(row)...), Day: v.dayNote(row), HasLog: v.page.Embed == nil}
 	if v.hasOnlyColumns(row) {
 		return ui.Memo(d, drawRow)
@@ -249,15 +257,17 @@ func drawRow(d rowFields) ui.Node {
 		drawMessages(d.Messages), drawProblems(slices.Concat(d.Columns, d.Messages)),
 		ui.When(d.Asked != nil, drawEntries(d.Asked)),
 		ui.When(d.Details != nil, drawEntries(d.Details[:ofPeak])), d.Day.draw(), ui.When(d.Details != nil, drawEntries(d.Details[ofPeak:])),
-		ui.Text("p.row-note", d.Summary), ui.Text("p.row-note.differs", d.Change),
+		ui.Text("p.row-note", d.Summary),
 		ui.When(d.Result.Rejection != "", ui.El("p.err", ui.Verdict(view.Error, d.Result.Rejection))),
 		ui.When(d.CanRemove, ui.El("p", ui.Button(".bare", view.Action{Label: "Remove this topic", Act: actRemoveTopic, Value: index}))))
 }
 
 func drawColumns(d rowFields) ui.Node {
-	return ui.El("div.values", ui.El("div.topic-name", ui.Swatch(cmp.Or(d.Result.Class, view.OtherTopicsClass)), d.Columns[0].control()),
+	const added = "new" //text:yes
+	swatch := ui.Swatch(cmp.Or(d.Result.Class, view.OtherTopicsClass))
+	return ui.El("div.values", ui.El("div.topic-name", swatch, d.Columns[0].control(), ui.When(d.IsNew, ui.El("small.differs", added))),
 		ui.Each(d.Columns[1:], func(f field) ui.Node {
-			return ui.El("div", ui.Attrs{"data-label", cmp.Or(shortLabels[f.Code], f.Label), "data-column", f.Code}, f.control())
+			return ui.El("div", ui.Attrs{"data-label", cmp.Or(shortLabels[f.Code], f.Label), "data-column", f.Code}, f.noted())
 		}))
 }
 
@@ -266,8 +276,11 @@ func drawMessages(f []field) any {
 	if f == nil {
 		return nil
 	}
-	const unit, compression = "messages/s", "compression" //text:yes
-	word := cmp.Or(ui.If(f[0].Text != "", "from"), "or")  //text:yes
+	const size, compression = "× size", "compression"                     //text:yes
+	messages := cmp.Or(ui.If(f[0].Text != "", "messages"), "or messages") //text:yes
+	part := func(selector, label string, f field) ui.Node {
+		return ui.El(selector, ui.Attrs{"data-help", f.Help}, label, f.control())
+	}
 	return ui.El("div.load", ui.Attrs{"class", ui.If(f[0].Text == "", "unused")},
-		ui.El("label", word, f[0].control(), unit), ui.El("label", "×", f[1].control()), ui.El("label.short", compression, f[2].control()))
+		part("label", messages, f[0]), part("label", size, f[1]), part("label.short", compression, f[2]))
 }

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -45,9 +46,13 @@ const (
 
 // topics draws the table of topics.
 func (v *View) topics() ui.Node {
-	const longName = 9
+	const longName, veryLongName = 13, 25
 	p, all, rows := v.page, v.plan.Topics, v.shownRows()
-	hasLongNames := slices.ContainsFunc(rows, func(row int) bool { return len(all[row].Name) > longName })
+	longest := 0
+	for _, row := range rows {
+		longest = max(longest, len(all[row].Name))
+	}
+	names := cmp.Or(ui.If(longest > veryLongName, "very-long-names"), ui.If(longest > longName, "long-names"))
 	hidden := len(all) - len(rows)
 	more := view.Action{Label: view.Count(hidden, "%s more topic", "%s more topics"), Act: actMoreTopics}
 	if v.table.ranked && !v.table.touched && v.table.filter == "" {
@@ -55,30 +60,9 @@ func (v *View) topics() ui.Node {
 	}
 	return ui.El("section#topics", ui.El("h2", "Topics"), ui.El("div#"+printedID),
 		ui.When(len(all) > 2*firstRows || v.table.filter != "", ui.Input(filterField, filterField, v.table.filter, "aria-label", "Filter the topics", "placeholder", "Filter by name")),
-		ui.El("div.plan-topics", ui.Attrs{"class", ui.If(hasLongNames, "long-names")}, ui.Memo(v.lastColumn(), drawHeadings), ui.Each(rows, v.row)).On("paste", v.onPaste),
+		ui.El("div.plan-topics", ui.Attrs{"class", names}, ui.Memo(v.lastColumn(), drawHeadings), ui.Each(rows, v.row)).On("paste", v.onPaste),
 		ui.When(hidden > 0, ui.El("p", ui.Button(".bare#more-topics", more))),
-		ui.El("p.cap", v.tableHint(rows)),
 		ui.El("p.adders", ui.Button("#add-topic", view.Action{Label: "Add a topic", Act: actAddTopic}), ui.When(p.Embed == nil, pasteButton())))
-}
-
-// tableHint explains the fields that some rows use.
-func (v *View) tableHint(rows []int) string {
-	count := func(key string) (n int) {
-		for _, row := range rows {
-			if topic := v.plan.Topics[row]; topic.Settings.Get(key)+topic.Today.Get(key) != "" {
-				n++
-			}
-		}
-		return n
-	}
-	hint := "Throughput is per topic, after compression, such as 50MB/s or 400GB/d."
-	if v.lastColumn() == "retention.bytes" {
-		hint = "Throughput is per topic. The size limit is per partition."
-	}
-	if count("partitions") < len(rows) && v.fallback("partitions") == even {
-		hint += " " + "Without a number of partitions, a topic is spread evenly over the disks."
-	}
-	return hint
 }
 
 func headings(lastColumn string) []string {
@@ -117,6 +101,9 @@ func (v *View) shownRows() (rows []int) {
 		}
 	}
 	rows = slices.AppendSeq(rows, maps.Keys(t.kept))
+	if chosen := v.plan.ChosenRow(); chosen >= 0 && v.plan.Question == "retention" {
+		rows = append(rows, chosen)
+	}
 	slices.Sort(rows)
 	return slices.Compact(rows)
 }

@@ -42,6 +42,7 @@ func (s *state) findings() ui.Node {
 	hint := cmp.Or(s.NoFindings, ui.If(len(s.Findings) > 0, view.Count(len(s.Findings), "%s, with its next step", "%s, with their next steps")))
 	return s.page.Fold(findingsID, "Findings", hint, func() any {
 		return []any{s.oldWarning(true), ui.Text("p.small", s.NoFindings), ui.When(len(s.Findings) > 0, ui.El("ul.diagnoses", ui.Each(s.Findings, s.finding))),
+			ui.Each(s.Details, func(w view.Words) ui.Node { return ui.El("p.small", w) }),
 			ui.When(len(s.NotChecked) > 0, ui.El("div#not-checked", ui.El("h3", "Not checked"),
 				ui.El("ul.lines", ui.Each(s.NotChecked, func(text string) ui.Node { return ui.El("li", text) }))))}
 	})

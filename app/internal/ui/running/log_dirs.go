@@ -20,9 +20,13 @@ func (v *View) logDirs(s *state) any {
 	if s.Chart.Height > 0 {
 		caption += " " + fmt.Sprintf("Dashed: highest peak within %s.", view.Span(s.Horizon))
 	}
+	isPlain := s.Chart.Height == 0 && !s.Old // the bars then need no explanation
 	content := []any{ui.El("section.rows#running-dirs", ui.Attrs{"aria-labelledby", "h-dirs"},
-		ui.El("div.row.split", ui.El("h2#h-dirs", "Log directories, worst first"), ui.El("p.cap", caption)),
+		ui.El("div.row.split", ui.Attrs{"class", ui.If(isPlain, "vh")}, ui.El("h2#h-dirs", "Log directories, worst first"), ui.El("p.cap", caption)),
 		ui.El("ul.vols", ui.Each(s.Dirs, func(d view.RunningLogDir) ui.Node {
+			if s.Request != nil && d.Untimed { // the request says why
+				d.When = view.Editable{}
+			}
 			return ui.Memo(bar{d, s.editable(d.Capacity, fmt.Sprintf("Capacity of %s", d.Name)), d.Name == s.Selected}, drawBar)
 		})),
 		ui.When(s.MoreDirs > 0, ui.El("p", ui.Button(".bare#more-dirs", view.Action{
@@ -31,11 +35,11 @@ func (v *View) logDirs(s *state) any {
 	if s.Chart.Height > 0 || p.Running.Settings.Get("horizon") != "" {
 		content = append(content, ui.El("section.rows#running-chart", ui.Attrs{"aria-labelledby", "h-time"},
 			ui.El("div.row.split", ui.El("h2#h-time", fmt.Sprintf("%s over time", s.Selected)),
-				ui.El("label.horizon", "Forecast for ", editable{Field: s.field("horizon", "Forecast for", view.Span(s.Horizon), "")}.draw())),
+				ui.El("label.horizon", "Forecast for ", editable{Field: s.field("horizon", "Forecast for", view.Span(s.Horizon))}.draw())),
 			ui.Chart(s.Chart),
 			ui.El("div.twins", p.Disclosure("running-chart-twin", "Chart as a table", func() any { return ui.Table(&s.ChartTable) }), ui.Legend(s.Chart.Legend))))
 	}
-	return ui.El("div.cols.block", ui.Attrs{"class", ui.If(s.stale, "outdated-part")}, content, s.hardware(v.withBrokers))
+	return ui.El("div.cols"+ui.If(!isPlain, ".block"), ui.Attrs{"class", ui.If(s.stale, "outdated-part")}, content, s.hardware(v.withBrokers))
 }
 
 type bar struct {

@@ -4,7 +4,6 @@ package running
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -25,6 +24,7 @@ type View struct {
 	noPlan               []string // why no plan can start from the files
 	filter               string
 	openedLog            bool // the log of a lone partition has been shown
+	foldsTopics          bool // the files have only sizes
 	withBrokers          bool // the user has asked for their number
 }
 
@@ -86,6 +86,7 @@ func (v *View) update(p *ui.Page) *state {
 	if result.Data != nil && !result.Stale {
 		if s.problems = result.Data.Problems; s.problems == nil {
 			v.last = result.Data
+			v.foldsTopics = v.foldsTopics || v.last.OnlySizes
 		}
 	}
 	s.Running, s.stale = v.last, s.problems != nil || (s.forecast.Stale || result.Stale) && v.last != nil && v.last.HasForecast
@@ -114,11 +115,17 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 		v.openedLog = true
 		p.Debounce(ui.CursorTimer, 0, func() { p.Navigate(p.ScannedAddress(0)) })
 	}
+	lead, rest := s.Brief, s.Brief
+	if s.Request != nil && len(s.Causes) > 0 {
+		lead.Question, rest.Causes = s.Causes[0], s.Causes[1:]
+	}
+	moves := ui.Button(".solid#plan-moves", view.Action{Label: "Plan the moves", Act: actPlan, Value: view.Balanced})
 	return ui.Layout{Result: &s.Result, Top: []any{
 		source(p),
-		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &s.Brief), s.wayOut()),
-		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale, "old")}, v.notices(s), s.advice(), s.neededFields()),
-		v.logDirs(s), v.topics(s), s.changes(), s.folds(), s.services(),
+		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.wayOut()),
+		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale, "old")}, v.notices(s), s.advice(rest),
+			ui.El("div.acts", ui.When(s.CanBalance, moves), s.inputFields())),
+		v.logDirs(s), s.request(), v.topics(s), s.changes(), s.folds(v.foldedTopics(s)), s.servicesButton(), s.services(),
 	}}
 }
 
@@ -140,21 +147,14 @@ func source(p *ui.Page) ui.Node {
 }
 
 // advice draws the causes and the gaps, with the buttons that lead to the next steps.
-func (s *state) advice() any {
-	b := s.Brief
-	b.Gaps = nil
-	for _, g := range s.Gaps {
-		if g.Command != "" && slices.ContainsFunc(b.Gaps, func(earlier view.Gap) bool { return strings.Contains(earlier.Command, g.Command) }) {
-			continue
-		}
-		g.Actions = append(removeActions(s.page, g.Advice), g.Actions...)
-		b.Gaps = append(b.Gaps, g)
-	}
+func (s *state) advice(b view.Brief) any {
+	b.Gaps, _ = s.gaps()
+	b.Details = nil // they are under Findings
 	next := ui.El("div.row.next",
 		ui.When(len(s.Findings) > 0, ui.Button("", view.Action{Label: "Next steps", Act: view.ActUnfold, Key: findingsID})),
 		ui.When(s.Selected != "", ui.Button(".solid#free-space", view.Action{Label: "Free space", Act: view.ActUnfold, Key: freeID})))
 	if len(b.Causes)+len(b.Gaps)+len(b.Fixes) == 0 {
-		return ui.When(b.Level == view.Error || b.Level == view.Warning, next)
+		return ui.When(b.Level == view.Error || b.Level == view.Warning && s.Request == nil, next)
 	}
 	return s.page.Advice("findings", &b, s.stale, next)
 }
@@ -199,8 +199,8 @@ func (v *View) notices(s *state) ui.Node {
 }
 
 // field returns the field of a what-if.
-func (s *state) field(key, label, placeholder, hint string) view.Field {
-	f := view.Field{ID: view.FieldID(key), Key: whatIfField + key, Label: label, Text: s.page.Running.Settings.Get(key), Placeholder: placeholder, Reading: hint}
+func (s *state) field(key, label, placeholder string) view.Field {
+	f := view.Field{ID: view.FieldID(key), Key: whatIfField + key, Label: label, Text: s.page.Running.Settings.Get(key), Placeholder: placeholder}
 	f.Problem = strings.TrimPrefix(ui.ProblemOf(s.problems, key), key+"="+f.Text+": ")
 	if meant := store.WithUnit(key, f.Text); meant != "" {
 		f.Problem = fmt.Sprintf("Add a unit, such as %s.", meant)
@@ -208,29 +208,14 @@ func (s *state) field(key, label, placeholder, hint string) view.Field {
 	return f
 }
 
-// asksFor reports whether a what-if supplies what the files lack. Its field stays while it has a value or the focus.
-func (s *state) asksFor(key string, needed bool) bool {
-	if needed {
-		s.page.SetOpen(whatIfField+key+ui.Int(s.page.Running.FilesID), true)
-	}
-	return s.page.IsOpen(whatIfField+key+ui.Int(s.page.Running.FilesID)) || s.page.Running.Settings.Get(key) != ""
-}
-
-// neededFields draws the fields for what the files do not show.
-func (s *state) neededFields() any {
-	disk, record := s.asksFor("disk", s.NeedsCapacity), s.asksFor("record.value", s.NeedsRecordSize)
-	total := s.asksFor("cluster.produce", s.NeedsThroughput)
-	return ui.When(disk || total || record, ui.El("div.cells",
-		ui.When(disk, ui.Cell(s.field("disk", "Disk size per broker", "such as 2TB", "Shared evenly by its volumes."))),
-		ui.When(total, ui.Cell(s.field("cluster.produce", "Total write throughput", "such as 50MB/s", "Of all topics, before replication."))),
-		ui.When(record, ui.Cell(s.field("record.value", "Average record size", "such as 1KiB", "As stored, after compression.")))))
-}
-
-func (s *state) folds() ui.Node {
+func (s *state) folds(topics any) ui.Node {
 	p := s.page
-	p.OpenWhen("running-files", len(s.Dirs) == 0 && !s.NeedsRecordSize && p.Running.Settings.Get("record.value") == "")
-	return ui.El("div.folds", s.findings(), s.freeSpace(),
-		p.Fold("running-files", "Files", "add what is missing", func() any { return []any{files(p), sources(p, false)} }),
+	p.OpenWhen("running-files", len(s.Dirs) == 0 && s.HasForecast && s.Request == nil &&
+		!s.NeedsRecordSize && p.Running.Settings.Get("record.value") == "")
+	return ui.El("div.folds", topics, s.findings(), s.freeSpace(),
+		p.Fold("running-files", "Files", "What was read, and what else you can add", func() any {
+			return []any{files(p), s.otherRequests(), sources(p, false)}
+		}),
 		ui.When(len(s.Assumptions) > 0, p.Fold("running-assumed", "Assumptions", ui.Int(len(s.Assumptions)), func() any {
 			return ui.El("ul.lines", ui.Each(s.Assumptions, func(a view.Assumption) ui.Node { return ui.El("li", a.Why) }))
 		})))
@@ -246,8 +231,8 @@ func files(p *ui.Page) ui.Node {
 	return ui.El("ul.lines#running-file-list", items)
 }
 
-// startPlan opens a plan with the files and the what-ifs.
-func (v *View) startPlan(p *ui.Page) {
+// startPlan opens a plan with the files and the what-ifs. placement may be "".
+func (v *View) startPlan(p *ui.Page, placement string) {
 	r := p.RunningRequest()
 	store.Ask(p.Store, view.ScanPlanPanel, r, func(started *view.ScanPlan) {
 		if !p.ShowsRunning() || p.Running.FilesID != r.FilesID {
@@ -255,6 +240,7 @@ func (v *View) startPlan(p *ui.Page) {
 		}
 		if v.noPlan = started.Errors; v.noPlan == nil {
 			started.Document.Files = r.Files
+			started.Document.Cluster = started.Document.Cluster.With(view.PlacementKey, placement)
 			p.OpenPlan(started.Document)
 		}
 	})
@@ -267,6 +253,11 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	switch {
 	case isInput && isWhatIf:
 		p.SetWhatIfs(e.Key, view.Pair{Key: key, Value: e.Value})
+	case e.Act == ui.ActCalculate:
+		p.SetWhatIfs("", p.Asked(e)...)
+	case e.Act == view.ActGo:
+		p.SetOpen(topicsID, true) // it has the fields of the topics
+		p.GoTo(e.Key)
 	case e.Act == view.ActFix:
 		p.SetWhatIfs("", link.Decode(e.Value)...)
 	case isInput && e.Key == filterField:
@@ -283,7 +274,7 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	case e.Act == actScroll:
 		browser.ScrollTo(e.Key)
 	case e.Act == actPlan:
-		v.startPlan(p)
+		v.startPlan(p, e.Value)
 	case e.Act == actBrokers:
 		v.withBrokers = true
 	case e.Act == actServices:

@@ -18,10 +18,25 @@ type topicRow struct {
 	Log                                        string // the fragment that opens it
 }
 
+const topicsID, topicsTitle = "running-topics", "Largest topics"
+
+// topics draws the table of topics, unless it is folded.
 func (v *View) topics(s *state) any {
-	if s.AllTopics == 0 {
+	if s.AllTopics == 0 || v.foldsTopics {
 		return nil
 	}
+	return ui.El("section.block#"+topicsID, ui.Attrs{"aria-label", topicsTitle}, v.topicTable(s))
+}
+
+func (v *View) foldedTopics(s *state) any {
+	if s.AllTopics == 0 || !v.foldsTopics {
+		return nil
+	}
+	hint := fmt.Sprintf("%s with %s", view.Count(s.AllTopics, "%s topic", "%s topics"), s.Total.Size)
+	return s.page.Fold(topicsID, topicsTitle, hint, func() any { return v.topicTable(s) })
+}
+
+func (v *View) topicTable(s *state) []any {
 	heads := []any{ui.El("th", ui.Attrs{"scope", "col"}, "Topic")}
 	for _, label := range topicColumns {
 		heads = append(heads, ui.El("th.n", ui.Attrs{"scope", "col"}, label))
@@ -37,12 +52,14 @@ func (v *View) topics(s *state) any {
 		return ui.Memo(row, drawTopic)
 	})
 	more := ui.Button(".bare#more-topics", view.Action{Label: view.Count(s.MoreTopics, "%s more topic", "%s more topics"), Act: actMoreTopics})
-	return ui.El("section.block#running-topics", ui.Attrs{"aria-labelledby", "h-topics"},
-		ui.El("div.row.heading", ui.El("h2#h-topics", "Largest topics"), ui.El("p.cap", "Select a topic to see its log. Type over a retention or a throughput to see its effect.", " ", s.TopicsNote),
+	return []any{
+		ui.El("div.row.heading", ui.When(!v.foldsTopics, ui.El("h2", topicsTitle)),
+			ui.El("p.cap", "Select a topic to see its log. Type over a retention or a throughput to see its effect.", " ", s.TopicsNote),
 			ui.When(s.AllTopics > firstTopics, ui.Input(filterField, filterField, v.filter, "aria-label", "Filter by name", "placeholder", "Filter by name"))),
-		ui.El("table.data.topics", ui.Attrs{"aria-labelledby", "h-topics"}, ui.El("thead", ui.El("tr", heads)), ui.El("tbody", rows),
+		ui.El("table.data.topics", ui.Attrs{"aria-label", topicsTitle}, ui.El("thead", ui.El("tr", heads)), ui.El("tbody", rows),
 			ui.El("tfoot", ui.When(s.MoreTopics > 0, sumRow(more, s.Rest)), sumRow(s.Total.Name, s.Total))),
-		ui.When(len(s.Topics) == 0, ui.El("p.small", ui.Attrs{"role", "status"}, "No topic has this in its name.")))
+		ui.When(len(s.Topics) == 0, ui.El("p.small", ui.Attrs{"role", "status"}, "No topic has this in its name.")),
+	}
 }
 
 // figure returns the cell of a column. On a narrow screen, it shows the column's heading.

@@ -22,7 +22,7 @@ func (s *state) editable(e view.Editable, label string) editable {
 	if e.Key == "" {
 		return editable{Field: view.Field{Placeholder: e.Text}}
 	}
-	return editable{s.field(e.Key, label, e.Text, ""), e.Measured}
+	return editable{s.field(e.Key, label, e.Text), e.Measured}
 }
 
 func (e editable) draw() any {
@@ -86,15 +86,15 @@ func (s *state) commands(title string, c view.RunningChange, deletes bool) any {
 		s.page.Commands(fmt.Sprintf("undo %s", title), c.Undo...)}
 }
 
-// hardware draws the disks or brokers that would hold the cluster, and the way to the managed services.
+// hardware draws the disks or brokers that would hold the cluster.
 func (s *state) hardware(withBrokers bool) any {
 	const fewTopics = 12 // with more, the search for the brokers takes many seconds
-	if s.AllTopics == 0 || len(s.WayOut) > 0 {
+	if s.Hardware == nil || len(s.WayOut) > 0 {
 		return nil
 	}
 	var brokers any
 	switch {
-	case s.Hardware == nil || s.Level == view.OK || s.stale:
+	case s.Level == view.OK || s.stale:
 	case !withBrokers && s.AllTopics > fewTopics:
 		brokers = ui.Button(".bare#find-brokers", view.Action{Label: "Or how many brokers?", Act: actBrokers})
 	default:
@@ -103,8 +103,13 @@ func (s *state) hardware(withBrokers bool) any {
 			brokers = *result.Data
 		}
 	}
-	return ui.El("div.row.split.hardware", ui.El("p#hardware", s.Hardware, " ", brokers),
-		ui.Button(".bare#check-services", view.Action{Label: "Check against managed services…", Act: actServices}, "aria-haspopup", "dialog"))
+	return ui.El("p.hardware#hardware", s.Hardware, " ", brokers)
+}
+
+func (s *state) servicesButton() any {
+	check := view.Action{Label: "Check against managed services…", Act: actServices}
+	isUseful := s.AllTopics > 0 && len(s.Dirs) > 0 && len(s.WayOut) == 0
+	return ui.When(isUseful, ui.El("p", ui.Button(".bare#check-services", check, "aria-haspopup", "dialog")))
 }
 
 func (s *state) services() ui.Node {

@@ -37,6 +37,7 @@ func (sh *Shell) onClick(ctx app.Context, e app.Event) {
 		if !e.Get("ctrlKey").Bool() && !e.Get("metaKey").Bool() && !e.Get("shiftKey").Bool() {
 			e.PreventDefault()
 			browser.SetBusy(true)
+			browser.HidePopovers()
 			sh.paste.Close()
 			sh.navigate(strings.TrimPrefix(fragment, "#"))
 			sh.fallback = "answer"

@@ -4,6 +4,7 @@ package diskview
 import (
 	"fmt"
 	"html"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -34,7 +35,11 @@ type drawing struct {
 func (p *Picture) HTML() string {
 	const leastHeight = 176
 	d := p.layOut(p.Capacity)
-	d.add("<svg class='disks rows-%d' aria-hidden='true'>", p.rows())
+	overflow := ""
+	if slices.ContainsFunc(p.disks, func(one disk) bool { return one.used() > p.Capacity }) {
+		overflow = " overflowing"
+	}
+	d.add("<svg class='disks rows-%d%s' aria-hidden='true'>", p.rows(), overflow)
 	d.shapes()
 	for _, width := range []int{260, 420, 640} {
 		d.add("<g class='disk-labels from-%d'>", width)

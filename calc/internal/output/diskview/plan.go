@@ -190,7 +190,7 @@ func (p *Plan) addLegend(picture *Picture, c answer.PlanCase) {
 		picture.explain(len(p.Topics) > 1 && p.Fills[i] != otherTopics, p.Fills[i], clip(t.Name))
 	}
 	fullest := c.Disks[c.Fullest]
-	if replicas, _ := replicasOn(fullest); replicas > 0 {
+	if replicas, _ := replicasOn(fullest); replicas > 1 {
 		average := (fullest.Peak - fullest.Other) / calc.Bytes(replicas)
 		picture.explain(len(p.Topics) == 1, p.Fills[0], fmt.Sprintf("One replica, %s on average", p.units.Size(average)))
 	}
@@ -207,23 +207,20 @@ func (p *Plan) addLegend(picture *Picture, c answer.PlanCase) {
 // sentence says what the picture of a case shows.
 func (p *Plan) sentence(c answer.PlanCase) report.Words {
 	fullest := c.Disks[c.Fullest]
-	replicas, moved := replicasOn(fullest)
-	peak, count := p.units.Size(fullest.Peak), replicaCount(replicas)
+	_, moved := replicasOn(fullest)
+	peak := p.units.Size(fullest.Peak)
 	lost := slices.IndexFunc(c.Disks, func(d answer.PlanDisk) bool { return d.Lost })
 	switch {
 	case c.Kind == sizing.TrafficDoubled && c.Note != "":
-		return sentence("Producers write twice as much. The fullest disk needs *%s*, and is *%s*.", peak, c.Note)
+		return sentence("With twice the throughput, the fullest disk needs *%s*, and is *%s*.", peak, c.Note)
 	case c.Kind == sizing.TrafficDoubled:
-		return sentence("Producers write twice as much. The fullest disk peaks at *%s*.", peak)
+		return sentence("With twice the throughput, the fullest disk peaks at *%s*.", peak)
+	case c.Kind == sizing.Normal && len(c.Disks) == 1:
+		return sentence("The disk peaks at *%s*.", peak)
+	case c.Kind == sizing.Normal && slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return p.units.Size(d.Peak) != peak }):
+		return sentence("The fullest disk peaks at *%s*.", peak)
 	case c.Kind == sizing.Normal:
-		if len(fullest.Parts) > 1 {
-			largest := slices.MaxFunc(fullest.Parts, func(a, b answer.PlanPart) int { return cmp.Compare(a.Bytes, b.Bytes) })
-			count = fmt.Sprintf("%s, %d of them of %s", count, largest.Replicas, clip(p.Topics[largest.Topic].Name))
-		}
-		if least := p.units.Size(Emptiest(c).Peak); least != peak {
-			return sentence("The fullest disk stores *%s*, and needs *%s*. The emptiest needs *%s*.", count, peak, least)
-		}
-		return sentence("The fullest disk stores *%s*, and needs *%s*.", count, peak)
+		return sentence("Each disk peaks at *%s*.", peak)
 	case moved == 0 || lost < 0:
 		return svgtext.StrongFigures(c.Sentence)
 	}

@@ -52,7 +52,7 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 	}
 	if today := m.byTopic[most.Topic]; len(m.Filling) > 1 && most.Bytes > today && s.size(most.Bytes) != s.size(today) {
 		label, note = "Other topics", "their change at the peak"
-		growth := fmt.Sprintf("grows from %s to %s in %s", s.size(today), s.size(most.Bytes), horizon)
+		growth := s.growthNote(a, most, today)
 		lines = append(lines, termLine(sum, fmt.Sprintf("Topic %s", most.Topic), growth, most.Bytes-today))
 	}
 	if rest := r.diskCases[0].Fullest.Peak - sum.Bytes; rest != 0 {
@@ -62,4 +62,19 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 		lines = append(lines, termLine(sum, failureLabel, "after a reassignment", moved))
 	}
 	return lines
+}
+
+// growthNote says how a topic grows on a log directory. It names the horizon only if the topic is still growing then.
+func (s *solver) growthNote(a *attempt, share cluster.Share, today calc.Bytes) string {
+	w := a.workload
+	for _, t := range w.sizes.Topics {
+		if t.Name != share.Topic || len(t.Profiles) == 0 || w.Profiles[t.Profiles[0]].Growing {
+			continue
+		}
+		if load := loadOf(&w.Profiles[t.Profiles[0]], w.Horizon); today == 0 && load.basis == byThroughput && !load.varies() {
+			return fmt.Sprintf("new; full size after %s", format.Duration(load.kept))
+		}
+		return fmt.Sprintf("grows from %s to %s", s.size(today), s.size(share.Bytes))
+	}
+	return fmt.Sprintf("grows from %s to %s in %s", s.size(today), s.size(share.Bytes), format.Duration(w.Horizon))
 }

@@ -1,0 +1,101 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// This file has the choice of what to solve for, and the button that enters the solution.
+
+const (
+	actQuestion = "question"
+	actUse      = "use-answer"
+	topicField  = "solved-topic"
+)
+
+var questionLabels = map[string]string{
+	"disk": "Disk size", "brokers": "Brokers", "retention": "Retention", "retention.bytes": "Retention size",
+	"throughput": "Throughput", view.Fit: "Does it fit?",
+}
+
+// questions draws the choice of what to solve for.
+func (v *View) questions() ui.Node {
+	questions := store.Questions(v.plan.Cluster)
+	if !slices.Contains(questions, v.plan.Question) {
+		questions = slices.Insert(questions, len(questions)-1, v.plan.Question)
+	}
+	var choices []view.Choice
+	for _, q := range questions {
+		label := cmp.Or(ui.If(q == "disk" && v.scope() != view.BrokerStorage, "Storage"), questionLabels[q], view.Clip(q))
+		choices = append(choices, view.Choice{Value: q, Label: label})
+	}
+	const title = "Solve for"
+	toInputs := view.Action{Label: "Enter my values", Act: view.ActGo, Key: store.PerTopic}
+	return ui.El("section#solve",
+		ui.When(len(choices) > 1, []any{ui.El("h2", title), ui.Switch(".fill", title, actQuestion, "", choices, v.plan.Question)}),
+		v.topicChoice(), ui.When(v.page.Embed == nil, ui.Button(".bare.to-inputs", toInputs)))
+}
+
+// topicChoice draws the menu of the topic whose retention is solved for. A large plan offers the rows that its table shows.
+func (v *View) topicChoice() any {
+	if v.plan.Question != "retention" || len(v.plan.Topics) == 1 {
+		return nil
+	}
+	var choices []view.Choice
+	shown := v.shownRows()
+	for row, topic := range v.plan.Topics {
+		if len(v.plan.Topics) <= moreRows || slices.Contains(shown, row) {
+			choices = append(choices, view.Choice{Value: ui.Int(row), Label: view.Clip(topic.Label())})
+		}
+	}
+	choices = append(choices, view.Choice{Value: ui.Int(view.ClusterRow), Label: "All topics"})
+	return ui.El("label", "Topic", ui.Select(topicField, topicField, choices, ui.Int(v.plan.ChosenRow())))
+}
+
+// useButton draws the button that enters the solution, unless the fields already have it.
+func (v *View) useButton() any {
+	p := v.page
+	isLocked := func(field view.Pair) bool {
+		_, key := view.ParseField(field.Key)
+		return p.IsLocked(key)
+	}
+	if len(p.Solved) == 0 || p.UsesSolution() || !p.HasForm() || slices.ContainsFunc(p.Solved, isLocked) {
+		return nil
+	}
+	use := view.Action{Label: "Use these values", Act: actUse}
+	if v.answer.SolvedText != "" {
+		use.Label = fmt.Sprintf("Use %s", v.answer.SolvedText)
+	}
+	return ui.Button("#"+actUse, use, "aria-disabled", ui.If(v.outdated, "true"))
+}
+
+// assumedBrokerSize returns the broker size that the solution depends on, unless the answer fails with it.
+func (v *View) assumedBrokerSize() view.Pairs {
+	if size := v.answer.Assumed(view.BrokerSize); size != "" && v.answer.Level != view.Error {
+		return view.Pairs{{Key: view.BrokerSize, Value: size}}
+	}
+	return nil
+}
+
+func (v *View) handleQuestion(e ui.Event) bool {
+	switch p := v.page; {
+	case e.Act == actQuestion:
+		p.SolveFor(e.Value)
+	case e.Act == ui.ActInput && e.Key == topicField:
+		row, _ := strconv.Atoi(e.Value)
+		p.ChooseTopic(row)
+	case e.Act == ui.ActCalculate:
+		p.SetFields("", p.Asked(e)...)
+	case e.Act == actUse && !v.outdated:
+		p.UseSolution(v.assumedBrokerSize()...)
+	default:
+		return false
+	}
+	return true
+}
