@@ -78,6 +78,7 @@ func (j *job) plan() (v view.Plan) {
 	if v.Usage != nil {
 		v.Breakdown = j.storageSum(p)
 	}
+	j.addLosses(&v, p.Brief().Shortened)
 	v.Ranking = j.rankRows(v.Topics, p.plan)
 	v.Topics = j.shownResults(v.Topics)
 	j.check()

@@ -27,7 +27,7 @@ func (p *Page) Commands(name string, commands ...string) any {
 			status = "The browser blocked copying. Select the text instead."
 		}
 	}
-	return El("div.cmd", Memo(commands, drawCommands),
+	return El("div.cmd", CommandLines(commands),
 		Button("", view.Action{Label: "Copy", Act: actCopyCommand, Value: text}, "aria-label", view.EscapeBidi("Copy: "+name)), //text:yes
 		El("p.cap", Attrs{"role", "status"}, status))
 }
@@ -36,6 +36,9 @@ func (p *Page) Commands(name string, commands ...string) any {
 func (p *Page) UndoCommands(undo []view.Undo) any {
 	return Each(undo, func(u view.Undo) Node { return El("div", El("p.small", u.Title), p.Commands(u.Title, u.Commands...)) })
 }
+
+// CommandLines draws the text of [Page.Commands].
+func CommandLines(commands []string) Node { return Memo(commands, drawCommands) }
 
 // drawCommands keeps each flag on one line with its value.
 func drawCommands(commands []string) Node {

@@ -1,11 +1,24 @@
 package view
 
-import "github.com/partsize/partsize/calc/export"
+import (
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/export"
+)
 
 // Panels of the Export menu. The request has all options of the link.
 var (
 	DataPanel   = Panel[Export]{Name: "export-data"}   // Item is ExportCSV or ExportJSON
 	ConfigPanel = Panel[Export]{Name: "export-config"} // Item is a format of package export, or ExportMoves
+)
+
+// BalancingPanel is the steps that carry out the balanced placement of a plan. The last Index files are not the plan's: they show
+// the real brokers.
+var BalancingPanel = Panel[Balancing]{Name: "plan-balancing"}
+
+// Those steps, and one of them.
+type (
+	Balancing = answer.Placement
+	BalancingStep = answer.PlacementStep
 )
 
 // Items of the Export menu's panels.

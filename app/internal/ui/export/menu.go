@@ -32,6 +32,8 @@ type Menu struct {
 	format  string   // shown in the dialog
 	text    string   // shown in the dialog; empty unless it is up to date
 	status  string
+
+	balancing balancing
 }
 
 // Render draws the menu's button, the menu and the dialog. Call it after the view has been rendered.
@@ -46,10 +48,17 @@ func (m *Menu) Render(p *ui.Page, heading string, result *view.Result) []any {
 	if m.content != nil {
 		items = m.items(p)
 	}
+	title := "Export the change"
+	var dialog any
+	if p.IsOpen(dialogID) && m.balances(p) {
+		title, dialog = m.balancingDialog(p)
+	} else if p.IsOpen(dialogID) {
+		dialog = m.dialog(p)
+	}
 	return []any{
 		ui.El("div.menu#"+menuID, ui.Attrs{"popover", "auto", "role", "region", "aria-label", "Export"}, items,
 			ui.El("p.status#export-said", ui.Attrs{"role", "status"}, ui.If(!p.IsOpen(dialogID), m.status))),
-		p.Dialog(dialogID, "Export the change", func() any { return m.dialog(p) }),
+		p.Dialog(dialogID, title, nil, dialog),
 	}
 }
 
@@ -107,6 +116,13 @@ func (m *Menu) items(p *ui.Page) []any {
 
 // Handle reacts to the events of the menu and the dialog.
 func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
+	if m.handleBalancing(p, e) {
+		return true
+	}
+	if e.Act == view.ActExportBalanced {
+		p.SetFields("", view.Pair{Key: view.PlacementKey, Value: view.Balanced})
+		e.Act = view.ActExport
+	}
 	if !strings.HasPrefix(e.Act, "export-") {
 		return false
 	}

@@ -102,7 +102,9 @@ func (sh *Shell) onDrag(ctx app.Context, e app.Event) {
 	}
 	if hasFiles && e.Get("type").String() == "drop" {
 		browser.SetBusy(true)
-		sh.paste.ReadFiles(transfer.Get("files"))
+		if files := transfer.Get("files"); !sh.menu.TakeFiles(sh.Page, files) {
+			sh.paste.ReadFiles(files)
+		}
 	} else {
 		ctx.PreventUpdate()
 	}

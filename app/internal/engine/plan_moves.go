@@ -1,0 +1,64 @@
+package engine
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+)
+
+// This file has the steps that carry out a balanced placement.
+
+func init() { handle(view.BalancingPanel, (*job).balancing) }
+
+func (j *job) balancing() (v view.Balancing) {
+	own := len(j.Files) - int(j.Index)
+	added := j.Files[own:]
+	j.Files = j.Files[:own:own]
+	p, problems := j.askPlan()
+	if problems != nil {
+		return view.Balancing{Missing: []string{problems[0].Text}, Incomplete: true}
+	}
+	ctx, scenario := j.loadPlan(*j.Plan)
+	v, err := answer.ExportPlacement(ctx, scenario, p.Answer, added...)
+	if j.check(); err != nil {
+		return view.Balancing{Missing: []string{view.Sentence(calc.Printable(err.Error()))}, NeedsScan: true, Incomplete: true}
+	}
+	return v
+}
+
+// addMoves says what must move in a running cluster before a balanced answer holds.
+func (j *job) addMoves(v *view.Plan, p *planned) {
+	v.Actions = append(v.Actions, view.Action{Label: "Export the moves…", Act: view.ActExport, Value: view.ExportMoves})
+	v.Placement = view.Plain("This holds only after you have moved the replicas.")
+	if p.target != "" {
+		return
+	}
+	leadWithDrop(v, p)
+	if j.defersFixes() {
+		return
+	}
+	ctx, _ := j.context()
+	moves, _ := answer.ExportPlacement(ctx, p.scenario, p.disks) // the dialog reports an error
+	if moves.Summary != "" {
+		v.Placement = withStrongFigures(moves.Summary)
+	}
+	if moves.NeedsRacks {
+		v.Placement = slices.Concat(v.Placement, view.Plain(" This assumes that the brokers have no racks."))
+	}
+}
+
+// leadWithDrop makes the effect of the moves the headline, if the files have nothing but today's sizes.
+func leadWithDrop(v *view.Plan, p *planned) {
+	hasRate := func(t answer.PlanTopic) bool { return t.Rate > 0 }
+	normal := p.plan.Cases[0]
+	if len(v.Placements) != 2 || v.Status != "unknown" || levels[normal.Status] != view.OK || slices.ContainsFunc(p.plan.Topics, hasRate) {
+		return
+	}
+	v.Headline = view.Sprintf("The fullest disk drops from %s to %s if you balance the replicas",
+		v.Placements[1].Figure, view.Strong(v.Placements[0].Figure))
+	v.Question = view.Plain("These are today's sizes. To see whether they grow, enter the throughput and retention of each topic.")
+	v.Level = view.Unknown
+	v.Gaps = slices.DeleteFunc(v.Gaps, func(g view.Gap) bool { return g.Actions != nil })
+}

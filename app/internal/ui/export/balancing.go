@@ -1,0 +1,158 @@
+package export
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/browser"
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file is the dialog for a plan with balanced replicas: the steps that create its topics, or that move them.
+
+const (
+	actCopyStep = "export-step-copy" // Value is the index of the step
+	actSaveStep = "export-step-save"
+	actShowAll  = "export-show-all"
+	actInstead  = "export-instead" // closes the dialog, and applies the fields in Value
+)
+
+// balancing is the state of that dialog.
+type balancing struct {
+	scan     scan
+	shown    *view.Balancing // nil unless it is up to date
+	showsAll bool
+}
+
+// balances reports whether the dialog's format carries out a balanced placement.
+func (m *Menu) balances(p *ui.Page) bool {
+	creates := m.format == view.ExportCommand && len(p.Plan.Today) == 0
+	return p.ShowsPlan() && (creates || m.format == view.ExportMoves) && view.IsBalanced(*p.Plan)
+}
+
+func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
+	const anyTitle = "Balance the replicas"
+	b := &m.balancing
+	result := store.Use(p.Store, view.BalancingPanel, b.scan.request(p))
+	b.shown = nil
+	if result.Stale || m.content.blocked != "" {
+		return anyTitle, ui.El("div.sub", ui.El("p.small.working", m.content.waitingText(p)), ui.Each(p.Status(), ui.Notice))
+	}
+	out := result.Data
+	b.shown = out
+
+	var figures []view.Figure
+	for _, f := range out.Figures {
+		figures = append(figures, view.Figure{Label: f.Label, Value: view.Parts(f.Value), Caption: view.Parts(f.Note)})
+	}
+	var steps []any
+	asks := out.NeedsScan || out.NeedsRacks || len(out.Steps) == 0 && len(out.Missing) > 0 && b.scan.files != nil
+	if asks {
+		steps = b.scan.steps(p)
+	}
+	for i, step := range out.Steps {
+		steps = append(steps, b.step(p, i, step))
+	}
+	if asks && len(out.Steps) == 0 {
+		steps = append(steps, ui.El("li.not-yet", "The commands will appear here."))
+	}
+	return cmp.Or(out.Title, anyTitle), ui.El("div.sub#balancing",
+		ui.When(figures != nil, ui.Figures(figures, true)), b.scan.summary(out), b.notices(), ui.When(steps != nil, ui.El("ol.way-out", steps)),
+		ui.When(asks && len(p.Plan.Today) == 0, alternatives(p)),
+		ui.El("p.small#export-dialog-said", ui.Attrs{"role", "status"}, m.status))
+}
+
+// waitingText says why the dialog has no steps.
+func (c *content) waitingText(p *ui.Page) string { return cmp.Or(ui.If(p.Busy(), "Calculating…"), c.blocked) }
+
+func (b *balancing) notices() ui.Node {
+	out := b.shown
+	warning := func(text string) ui.Node { return ui.Notice(view.Noticef(view.Warning, "%s", text)) }
+	missing := warning
+	if out.NeedsScan && b.scan.files == nil && out.Figures == nil { // nothing is wrong yet
+		missing = func(text string) ui.Node { return ui.El("p", text) }
+	}
+	noRacks := view.Action{Label: "The brokers have no racks", Act: view.ActSet, Key: link.Racks, Value: "1"}
+	return ui.El("div.export-notices#export-notices", ui.Attrs{"role", "status"}, ui.Each(out.Warnings, warning), ui.Each(out.Missing, missing),
+		ui.When(out.NeedsRacks, ui.El("p", ui.Button("#no-racks", noRacks, "data-focus-after", dialogID))))
+}
+
+// step draws a step. Of a script it shows the first command, and of any other file the name.
+func (b *balancing) step(p *ui.Page, index int, step view.BalancingStep) ui.Node {
+	lead, rest := step.Text, ""
+	if end := strings.Index(step.Text, ". "); end > 0 {
+		lead, rest = step.Text[:end+1], step.Text[end+1:]
+	}
+	commands := commandsOf(step.Code)
+	code := p.Commands(lead, commands...)
+	if step.File != "" {
+		code = b.file(index, step.File, commands)
+	}
+	return ui.El("li", ui.El("b", lead), rest, code, ui.Text("p.cap", step.Note))
+}
+
+func (b *balancing) file(index int, name string, commands []string) []any {
+	if !strings.HasSuffix(name, ".sh") {
+		commands = []string{name}
+	}
+	shown, several := commands, len(commands) > 1
+	if several && !b.showsAll {
+		shown = commands[:1]
+	}
+	button := func(label, act string) ui.Node {
+		return ui.Button("", view.Action{Label: label, Act: act, Value: ui.Int(index)}, "aria-label", label+": "+name)
+	}
+	showAll := ui.Button(".bare.cap", view.Action{Label: "Show all", Act: actShowAll}, "data-focus-after", dialogID)
+	return []any{
+		ui.El("div.cmd", ui.Attrs{"class", ui.If(several, "several")}, ui.CommandLines(shown),
+			ui.El("div.row", button(cmp.Or(ui.If(several, "Copy all"), "Copy"), actCopyStep), button("Download", actSaveStep))),
+		ui.When(len(shown) < len(commands), ui.El("p.cap", fmt.Sprintf("This is the first of %d commands.", len(commands)), " ", showAll)),
+	}
+}
+
+// commandsOf returns each command of a script on one line.
+func commandsOf(script string) []string {
+	lines := strings.Split(strings.ReplaceAll(script, "\\\n  ", ""), "\n")
+	return slices.DeleteFunc(lines, func(line string) bool { return line == "" || strings.HasPrefix(line, "#") })
+}
+
+// alternatives draws what somebody without a cluster, or without kafka-topics.sh, can do.
+func alternatives(p *ui.Page) ui.Node {
+	var instead any
+	plan := cmp.Or(store.Shown(p.Store, view.PlanFixesPanel).Data, store.Shown(p.Store, view.PlanPanel).Data, &view.Plan{})
+	if more := plan.MorePartitions; more != nil {
+		instead = ui.El("p", "Strimzi and Terraform cannot assign replicas.", " ",
+			ui.Button(".bare", view.Action{Label: "Add partitions instead.", Act: actInstead, Value: more.Action.Value}), " ", more.Outcome)
+	}
+	save := ui.Button(".bare", view.Action{Label: "Save the plan for later.", Act: view.ActSavePlan})
+	return ui.El("div.small.block", ui.El("div", ui.El("p", "Does the cluster not exist yet?", " ", save), instead))
+}
+
+func (m *Menu) handleBalancing(p *ui.Page, e ui.Event) bool {
+	b := &m.balancing
+	index, _ := strconv.Atoi(e.Value)
+	hasStep := b.shown != nil && index < len(b.shown.Steps)
+	switch {
+	case b.scan.handle(p, e):
+	case e.Act == actShowAll:
+		b.showsAll = true
+	case e.Act == actInstead:
+		browser.CloseDialog(dialogID)
+		p.SetFields("", link.Decode(e.Value)...)
+	case e.Act == actSaveStep && hasStep:
+		step := b.shown.Steps[index]
+		browser.Download(step.File, "application/octet-stream", step.Code) // the commands need exactly this name
+		m.status = fmt.Sprintf("Downloaded %s.", step.File)
+	case e.Act == actCopyStep && hasStep:
+		browser.Copy(b.shown.Steps[index].Code, func(ok bool) { m.finish(p, ok, "Copied.", "The browser blocked copying. Download the file instead.") })
+	default:
+		return false
+	}
+	return true
+}
