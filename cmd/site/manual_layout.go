@@ -8,8 +8,8 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// manualPolicy also allows the frame of a live card.
-const manualPolicy = servicesPolicy + "; frame-src 'self'"
+// manualPolicy also allows the frame of a live card, and web/manual.js to read the pictures.
+const manualPolicy = servicesPolicy + "; frame-src 'self'; connect-src 'self'"
 
 //go:embed manual.html
 var manualHTML string

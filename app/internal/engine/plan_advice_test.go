@@ -14,8 +14,8 @@ import (
 func TestFewerBalancedBrokersStandBesideTheHeadline(t *testing.T) {
 	t.Parallel()
 	p := open(t, "#v=1&view=sizing&for=brokers&topic.produce=50MB/s&partitions=24&replication.factor=3&disk=4TB&retention.ms=7d")
-	assert.True(t, p.plan().OffersBalancing)
-	assert.Regexp(t, `Kafka's own placement.*After a reassignment, 36.brokers`, plain(p.plan().Placement))
+	assert.True(t, p.plan().Uneven)
+	assert.Equal(t, view.Placement{Label: "Balanced", Figure: "36 brokers", Balanced: true}, p.plan().Placements[0])
 	p.Enter("placement", "balanced")
 	assert.Regexp(t, `needs 36.brokers`, p.headline())
 }
@@ -31,14 +31,11 @@ func TestUnlimitedRetentionAsksForTheTimeToPlan(t *testing.T) {
 	plan := p.plan()
 	assert.Contains(t, p.headline(), "grows without limit")
 	assert.Equal(t, "horizon", plan.Gaps[0].Actions[0].Key)
-	assert.InDelta(t, 2*leadingNumber(t, plan.Cases[0].Figure), leadingNumber(t, plan.Cases[3].Figure), 2, "the cases are for the same time")
+	var normal, doubled float64
+	_, err := fmt.Sscanf(plain(plan.Cases[0].Sentence[1:2])+" "+plain(get(p, view.PlanDetailPanel).Load[1][1:2]), "%f TB %f TB", &normal, &doubled)
+	require.NoError(t, err)
+	assert.InEpsilon(t, 2*normal, doubled, 0.02, "the cases are for the same time")
 
 	p.SetFields("", link.Decode(plan.Fixes[0].Value)...)
 	assert.Regexp(t, `fits for the next 365.days.*grows without limit`, p.headline())
-}
-
-func leadingNumber(t *testing.T, text string) (n int) {
-	_, err := fmt.Sscanf(text, "%d", &n)
-	require.NoError(t, err)
-	return n
 }

@@ -43,6 +43,7 @@ func (p *page) typeInto(field, text string) {
 // askIfItFits enters the solution, and asks whether it fits.
 func (p *page) askIfItFits() *view.Plan {
 	p.Solved = p.plan().Solved
+	p.UseSolution()
 	p.SolveFor(view.Fit)
 	return p.plan()
 }
@@ -115,7 +116,7 @@ func TestPlanProblemsNameTheirFields(t *testing.T) {
 	t.Parallel()
 	const row = "&more.topics=b,1,1,1kB/s,,;"
 	for change, field := range map[string]string{
-		"view=sizing&racks=x": link.Racks, "view=sizing&for=brokers": "disk", "view=cluster&racks=0": link.Racks,
+		"view=sizing&racks=x": link.Racks, "view=sizing&for=brokers&disk=x": "disk", "view=cluster&racks=0": link.Racks,
 		"view=cluster&c-if=dir,0,,all,,;lose,soon,1": "c-if.1.1", "view=cluster&brokers=3&c-if=dir,0,,all,,;lose,0,9": "c-if.1.2",
 		"view=service&service=ibm-event-streams&storage=x":       "storage",
 		"view=sizing" + row + "c,3,1,1MB/s,,retention.ms%3Dsoon": "topics.2.retention.ms",
@@ -245,9 +246,8 @@ func TestReservationBesideTheUsage(t *testing.T) {
 	p := open(t, "view=service")
 	plan := p.plan()
 	assert.Equal(t, "Rejected: only 12 of its 16 partitions fit.", plan.Topics["audit"].Rejection)
-	for i, used := range []int{28, 55} {
-		assert.Equal(t, fmt.Sprintf("99 %% reserved, %d %% used", used), plain(view.Plain(plan.Cases[i].Figure+" "+plan.Cases[i].Caption)))
-	}
+	assert.Equal(t, "99 %", plain(view.Plain(plan.Cases[0].Figure)))
+	assert.Contains(t, plain(plan.Details[len(plan.Details)-1]), "twice")
 	p.SolveFor("retention.bytes")
 	assert.Len(t, p.plan().Solved, 3)
 	assert.Equal(t, view.OK, p.plan().Cases[0].Level)
@@ -326,7 +326,7 @@ func TestLargePlanDoesNotWaitForMoreBrokers(t *testing.T) {
 	first, whole := *p.plan(), *get(p, view.PlanFixesPanel)
 	assert.True(t, first.LacksFixes)
 	assert.Contains(t, whole.Fixes[1].Label, "brokers")
-	assert.Equal(t, []bool{true, false}, []bool{first.Cases[3].Pending, whole.Cases[3].Pending})
+	assert.Equal(t, []bool{true, false}, []bool{first.Cases[1].Pending, whole.Cases[1].Pending})
 	assert.Equal(t, []any{whole.Headline, whole.Cases[0], whole.Breakdown}, []any{first.Headline, first.Cases[0], first.Breakdown})
 }
 

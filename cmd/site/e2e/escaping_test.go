@@ -151,7 +151,7 @@ func TestPastedTextIsEscaped(t *testing.T) {
 		for _, format := range []string{"log dirs", "topics", "describe", "table"} {
 			p.follow(planLink)
 			p.drop(text, files[format])
-			p.waitFor("#placement, #paste[open]")
+			p.waitFor("#plan-source, #paste[open]")
 			p.run(`dispatchEvent(new Event("beforeprint"))`)
 			p.assertEscaped(text, format+" of a plan")
 			p.closePaste()

@@ -24,22 +24,22 @@ func TestPlanFromARunningCluster(t *testing.T) {
 	p.click(`[data-topic=audit] [aria-expanded]`)
 	p.set(field("log.dirs"), "3")
 	p.waitText("#placed", "moves no replica")
-	p.waitText("#case-none", "96 %")
+	p.waitText(fullest, "96 %")
 	p.waitText("#cluster", "2 today")
 	p.unfold("disk-detail")
 	p.waitText("#peaks tbody tr:last-child", "/data/c")
 	assert.Contains(t, p.text("#peaks tbody tr:last-child"), "0 B")
 
-	p.waitChange("#case-none", func() { p.pressOn(`#placement [data-value=balanced]`, kb.Enter) })
-	p.waitText("#placed", "holds after a reassignment")
+	p.waitChange(fullest, func() { p.pressOn(balanced, kb.Enter) })
+	p.waitText(".acts", "Export the moves")
 	p.waitIdle()
-	assert.Regexp(t, `5\d %`, p.text("#case-none"))
+	assert.Regexp(t, `5\d %`, p.text(fullest))
 	p.run(recordExports)
 	result, file := p.text("#sentence .title"), p.export("#plan-save")
 	assert.NotRegexp(t, "audit|kafka-1", p.url()+eval[string](p, `JSON.stringify([{...localStorage}, {...sessionStorage}, history.state])`))
 
 	p.click("#plan-new")
-	p.waitGone("#placement")
+	p.waitGone("#plan-source")
 	p.drop("plan.json", file)
 	p.waitText("#sentence", result)
 }
@@ -48,15 +48,14 @@ func TestPlanFromLogDirsKeepsTheFullDisk(t *testing.T) {
 	detail(t)
 	p := visit(t, "#v=1&view=sizing")
 	p.drop("log-dirs.txt", projectFile(t, measuredFile+"log-dirs.txt"))
-	p.waitFor("#placement")
+	p.waitFor("#plan-source")
 	p.set(field("disk"), "2TB")
-	p.waitText("#case-none", "93 %")
-	p.waitText("#placed", "stay where they are")
+	p.waitText(fullest, "93 %")
 
 	p.set(field("retention.ms"), "14d")
 	p.waitFor(field("measured.retention.ms") + "[aria-invalid=true]:enabled")
 	p.set(field("measured.retention.ms"), "7d")
-	p.wait(`/14[78]/.test(textOf("#case-none"))`, `textOf("#case-none")`) // 1.08 TB more
+	p.wait(`/14[78]/.test(textOf(".fullest .tag"))`, `textOf(".fullest .tag")`) // 1.08 TB more
 }
 
 func TestGrowthChartAndTableFollowTheCase(t *testing.T) {
@@ -80,7 +79,7 @@ func TestMarkdownListsEveryTopic(t *testing.T) {
 		rows = append(rows, fmt.Sprintf("t%d,6,3,1MB/s,,", i))
 	}
 	p := visit(t, "#v=1&view=sizing&topic.produce=1MB/s&partitions=6&brokers=3&more.topics="+strings.Join(rows, ";"))
-	p.waitText("#case-traffic", "%")
+	p.waitFor(disks)
 	p.run(recordExports)
 	p.pressOn("#export", kb.Enter)
 	assert.Equal(t, 26, strings.Count(p.export("#export-report"), "| 1MB/s |"))

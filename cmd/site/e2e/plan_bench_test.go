@@ -15,7 +15,7 @@ import (
 func BenchmarkPlan(b *testing.B) {
 	const typeRate = `setValue($("[data-column='topic.produce'] input"), (60 + 5 * i) + "MB/s")`
 	const typePartitions = `setValue($("[data-column=partitions] input"), String(40 + i))` // the replicas are placed anew
-	const switchCase = `$(i % 2 ? "#case-none" : "#case-traffic").click()`
+	const switchCase = `$(i % 2 ? "#case-none" : "#case-broker").click()`
 	const sixtyBrokers = planLink + "&brokers=60&racks=3&survive=broker"
 	for _, c := range []struct {
 		name, link, action string
@@ -27,7 +27,7 @@ func BenchmarkPlan(b *testing.B) {
 		{"partitions-50-topics", sixtyBrokers, typePartitions, 50, 7},
 		{"key-50-topics-with-fixes", sixtyBrokers + "&view=cluster&c-source=scenario&disk=2TB", typeRate, 50, 3},
 		{"key-1000-topics", sixtyBrokers, typeRate, 1000, 1},
-		{"switch-1-topic", planLink, switchCase, 0, 15},
+		{"switch-1-topic", threeRacks, switchCase, 0, 15},
 		{"switch-50-topics", sixtyBrokers, switchCase, 50, 15},
 	} {
 		b.Run(c.name, func(b *testing.B) {

@@ -68,7 +68,7 @@ func (p *tab) pasteIntoCell(text string) {
 func (p *tab) pasteAsFiles(text string) {
 	p.t.Helper()
 	p.paste(text)
-	p.waitFor("#placement")
+	p.waitFor("#plan-source")
 }
 
 func TestPlanByKeyboard(t *testing.T) {
@@ -91,7 +91,7 @@ func TestPlanByKeyboard(t *testing.T) {
 	p.tabTo(solveFor("brokers"))
 	p.press(kb.Enter)
 	p.waitText("#sentence .title", "brokers")
-	p.waitFor(field("brokers") + ".calculated")
+	p.waitFor(field("brokers") + ".solving")
 }
 
 func TestSpreadsheetToALogAndBack(t *testing.T) {
@@ -169,11 +169,10 @@ func TestFixAndItsUndo(t *testing.T) {
 func TestPlanExamplesAreAccessibleAndPrintOnOneSheet(t *testing.T) {
 	exhaustive(t)
 	axe, p := axeSource(t), visit(t, planLink)
-	examples := eval[[]string](p, `$$(".examples a").map((a) => a.hash)`)
+	examples := eval[[]string](p, `$$("#examples-menu a").map((a) => a.hash)`)
 	require.Len(t, examples, 6)
 	for _, example := range examples {
 		p.follow(example)
-		p.waitFor(".examples [aria-current]")
 		p.waitFor(disks)
 		p.assertAccessible(axe, "light", 390)
 		p.assertAccessible(axe, "dark", 1440)
@@ -206,6 +205,7 @@ func TestMeasuredSizeAsksForItsRetention(t *testing.T) {
 func TestRetentionWithoutAThroughputIsASizeLimit(t *testing.T) {
 	detail(t)
 	p := visit(t, planLink)
+	p.click(useAnswer)
 	p.click(solveFor("retention"))
 	p.typeOver(field("topic.produce"), kb.Delete)
 	p.waitText("#sentence .title", "retention.bytes")
@@ -257,6 +257,7 @@ func TestThousandTopics(t *testing.T) {
 func TestLogDirectoryIsAddedToAllBrokers(t *testing.T) {
 	detail(t)
 	p := visit(t, threeRacks)
+	p.click(useAnswer)
 	p.click(p.reveal("#add-dir"))
 	p.waitLink("view=cluster", "disk=8.15TB")
 	assert.Equal(t, 18, p.count(disks))
@@ -272,6 +273,7 @@ func TestRunsOn(t *testing.T) {
 	p := visit(t, planLink+"&"+largeTopic)
 	p.fill("service", "amazon-msk")
 	assert.Regexp(t, `13,?\d{3} GiB`, p.text("#sentence .title"))
+	p.click(useAnswer)
 	p.click(solveFor("fit"))
 	p.waitText("#sentence .title", "accepts")
 	assert.Equal(t, 9, p.count(disks))
@@ -295,6 +297,6 @@ func TestUnequalBrokersStayInThePlan(t *testing.T) {
 	p.press(kb.Escape)
 	p.switchTo("partition")
 	p.switchTo("sizing")
-	p.waitFor("#placement")
+	p.waitFor("#plan-source")
 	p.waitLink("!brokers")
 }

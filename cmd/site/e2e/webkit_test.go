@@ -54,6 +54,33 @@ func TestWebKit(t *testing.T) {
 	w.waitFor(elementFrame(0) + `?.clientHeight > 200`)
 }
 
+func TestPlanInWebKit(t *testing.T) {
+	exhaustive(t)
+	s, w := serve(t), startWebKit(t)
+	w.goTo(s.url + longTexts)
+	w.waitFor(started + ` && ` + clippedFields + `.length === 0`)
+	w.click("#paste-open")
+	w.waitFor(`$("#paste").open`)
+	require.NoError(t, w.run(`$("#paste-text").value = `+quote(spreadsheet(3)), nil))
+	w.click("#paste-fill")
+	w.waitFor(`$("#paste-add")?.getBoundingClientRect().bottom < $("#paste").getBoundingClientRect().bottom`)
+	w.click("#paste-add")
+	w.waitFor(`$$(".plan-topic").length === 4`)
+	require.NoError(t, w.run(`(() => {`+recordExports+`})()`, nil))
+	w.click("#plan-save")
+	w.waitFor(`window.exported?.includes('"t2"')`)
+
+	// The figures of the manual follow the theme of the page, although the system is light.
+	require.NoError(t, w.run(`localStorage.setItem("partsize.theme", "dark")`, nil))
+	w.goTo(s.url + "docs/how-kafka-uses-your-disk.html")
+	w.waitFor(`(() => {
+		const canvas = document.createElement("canvas").getContext("2d");
+		canvas.drawImage($("partsize-figure").shadowRoot.querySelector("img"), 0, 0);
+		const [red, , , alpha] = canvas.getImageData(8, 8, 1, 1).data;
+		return red < 64 && alpha === 255;
+	})()`)
+}
+
 // webKit is a WebKitGTK window, driven over WebDriver.
 type webKit struct {
 	t       *testing.T

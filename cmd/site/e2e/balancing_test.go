@@ -1,0 +1,66 @@
+package e2e
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+)
+
+const balanced = "#placement [data-value=balanced]"
+
+// emptyCluster returns the snapshot of brokers with one disk of 4 TB each. Their IDs start at 101.
+func emptyCluster(count int) string {
+	var brokers []string
+	for i := range count {
+		brokers = append(brokers, fmt.Sprintf(`{"id":%d,"state":"running","address":"kafka-%[1]d:9092",
+			"log_dirs":[{"path":"/data","total_bytes":4000000000000,"usable_bytes":4000000000000}]}`, 101+i))
+	}
+	return `{"format":"partsize-snapshot/1","taken_at_ms":1791900600000,"brokers":[` + strings.Join(brokers, ",") + `],"topics":[]}`
+}
+
+func TestTwoWaysToEvenDisks(t *testing.T) {
+	detail(t)
+	axe, p := axeSource(t), visit(t, planLink)
+	p.run(recordExports)
+	p.drop("plan.json", projectFile(t, engineData+"uneven-plan.json"))
+	p.waitText("#sentence", "16 brokers if you balance")
+	p.pressOn("#more-partitions", kb.Enter)
+	p.waitText(useAnswer, "18 brokers")
+	p.waitFocus("#more-partitions[aria-pressed=true]")
+	p.press(kb.Enter)
+	p.waitText("#sentence", "16 brokers if you balance")
+
+	p.pressOn("#export-balanced", kb.Enter)
+	p.waitText("#h-exporting", "25 balanced topics on 16 brokers")
+	p.assertAccessible(axe, "dark", 390)
+	p.drop("cluster.json", emptyCluster(12))
+	p.waitFor("#export-notices .warn")
+	assert.NotContains(t, p.text("#exporting"), "--create")
+	p.drop("cluster.json", emptyCluster(16))
+	assert.Equal(t, 25, strings.Count(p.export("[data-act=export-step-save]"), "--replica-assignment 1"))
+
+	p.press(kb.Escape)
+	p.waitFor(balanced + "[aria-pressed=true]")
+	assert.Equal(t, "12", p.value(field("brokers")), "the scan does not change the plan")
+}
+
+func TestFromAnEmptyBrokerToItsMoves(t *testing.T) {
+	detail(t)
+	p := visit(t, runningLink)
+	p.drop("log-dirs.txt", projectFile(t, engineData+"idle-broker-a.txt"))
+	p.pressOn("#request #disk", "1TB"+kb.Enter)
+	p.waitText("#sentence", "86 %")
+	p.waitFor("#request #cluster-produce")
+	assert.Zero(t, p.count("main .gap, main table"))
+
+	p.click("#plan-moves")
+	p.waitText("#sentence", "from 86 % to 65 %")
+	p.waitText("#placed", "no racks")
+	p.click(".acts [data-act=export-open]")
+	p.waitText("#balancing .figures", "645 GB")
+	p.waitFor("#export-scan")
+	assert.NotContains(t, p.text("#exporting"), "--execute", "this listing does not prove the replicas of a partition")
+}
