@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/model/hashorder"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -298,6 +299,6 @@ func (b *Broker) Names(dir string) []string {
 		names = append(names, name)
 	}
 	names = append(names, d.stray...)
-	slices.SortStableFunc(names, func(a, b string) int { return compareUTF16(a, b) })
+	slices.SortStableFunc(names, hashorder.Compare)
 	return names
 }

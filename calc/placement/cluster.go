@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/striped"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -103,8 +104,8 @@ type Cluster struct {
 	names   []string // of topics, in order of creation
 
 	// Reused from topic to topic.
-	placer     *placer
-	candidates []Candidate
+	placer     *striped.Placer
+	candidates []striped.Broker
 	unordered  []newLog // of the next update, on brokers with one log directory
 }
 
@@ -285,15 +286,15 @@ func (c *Cluster) Replicas(yield func(Replica) bool) {
 }
 
 // currentPlacer returns the placer for the brokers that are not lost.
-func (c *Cluster) currentPlacer() *placer {
+func (c *Cluster) currentPlacer() *striped.Placer {
 	c.candidates = c.candidates[:0]
 	for _, m := range c.brokers {
 		if !m.lost {
-			c.candidates = append(c.candidates, Candidate{m.spec.ID, m.spec.Rack, m.spec.Racked, m.spec.Fenced})
+			c.candidates = append(c.candidates, striped.Broker{ID: m.spec.ID, Rack: m.spec.Rack, Racked: m.spec.Racked, Fenced: m.spec.Fenced})
 		}
 	}
-	if c.placer == nil || !slices.Equal(c.placer.brokers, c.candidates) {
-		c.placer = newPlacer(slices.Clone(c.candidates))
+	if c.placer == nil || !slices.Equal(c.placer.Brokers(), c.candidates) {
+		c.placer = striped.New(slices.Clone(c.candidates))
 	}
 	return c.placer
 }

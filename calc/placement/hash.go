@@ -3,28 +3,9 @@ package placement
 import (
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc/internal/model/hashorder"
 )
-
-// compareUTF16 orders as Java's String.compareTo does.
-func compareUTF16(a, b string) int {
-	for a != "" && b != "" {
-		x, n := utf8.DecodeRuneInString(a)
-		y, m := utf8.DecodeRuneInString(b)
-		if x == y {
-			a, b = a[n:], b[m:]
-			continue
-		}
-		// A surrogate pair comes before the units from U+E000 on.
-		if (x > 0xffff) != (y > 0xffff) && min(x, y) >= 0xe000 {
-			return int(y) - int(x)
-		}
-		return int(x) - int(y)
-	}
-	return len(a) - len(b)
-}
 
 // scalaHash is what a Scala 2.13 immutable HashMap makes of a key's hash code.
 //

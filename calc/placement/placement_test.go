@@ -72,12 +72,12 @@ func TestJavaHash(t *testing.T) {
 
 // Reference: String.compareTo compares UTF-16 units: a pair of surrogates comes before U+FF5E.
 func TestCompareUTF16(t *testing.T) {
-	assert.Negative(t, compareUTF16("\U0001F600", "\uff5e"))
-	assert.Positive(t, compareUTF16("\uff5e", "\U0001F600"))
-	assert.Negative(t, compareUTF16("a", "ab"))
-	assert.Positive(t, compareUTF16("b", "ab"))
-	assert.Negative(t, compareUTF16("\ud7ff", "\U0001F600"))
-	assert.Zero(t, compareUTF16("rack", "rack"))
+	assert.Negative(t, hashorder.Compare("\U0001F600", "\uff5e"))
+	assert.Positive(t, hashorder.Compare("\uff5e", "\U0001F600"))
+	assert.Negative(t, hashorder.Compare("a", "ab"))
+	assert.Positive(t, hashorder.Compare("b", "ab"))
+	assert.Negative(t, hashorder.Compare("\ud7ff", "\U0001F600"))
+	assert.Zero(t, hashorder.Compare("rack", "rack"))
 }
 
 func text(s string) *string { return &s }

@@ -3,7 +3,7 @@ package placement
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/model/hashorder"
+	"github.com/partsize/partsize/calc/internal/model/striped"
 )
 
 // Candidate is a broker that the controller knows.
@@ -14,49 +14,6 @@ type Candidate struct {
 	Fenced bool // it takes no leaders, and followers only when no other broker of its rack can
 }
 
-// rack is the name of a rack; no rack is one too.
-type rack struct {
-	name  string
-	named bool
-}
-
-func (r rack) hash() uint32 {
-	if !r.named {
-		return 0
-	}
-	return hashorder.String(r.name)
-}
-
-// ring is brokers taken in turn.
-//
-// Kafka: StripedReplicaPlacer.BrokerList.
-type ring struct {
-	sorted, ids          []int32
-	index, offset, epoch int
-}
-
-// next is the next broker of an epoch; ok is false when all were taken.
-func (r *ring) next(epoch int) (id int32, ok bool) {
-	n := len(r.ids)
-	if n == 0 {
-		return 0, false
-	}
-	if r.epoch != epoch {
-		r.epoch, r.index, r.offset = epoch, 0, (r.offset+1)%n
-	}
-	if r.index >= n {
-		return 0, false
-	}
-	r.index++
-	return r.ids[(r.index-1+r.offset)%n], true
-}
-
-// rackRings is the brokers of a rack.
-type rackRings struct {
-	rack
-	fenced, unfenced ring
-}
-
 // Place assigns the replicas of new partitions as the controller does: it cycles through the racks
 // and through the brokers of each rack from random offsets, and reshuffles after every broker has
 // led once. The first replica is the preferred leader. The order of brokers matters only for racks
@@ -65,160 +22,31 @@ type rackRings struct {
 //
 // Kafka: StripedReplicaPlacer.place.
 func Place(brokers []Candidate, partitions, replicationFactor int, draws Draws) ([][]int32, error) {
-	return newPlacer(brokers).place(partitions, replicationFactor, draws)
+	known := make([]striped.Broker, len(brokers))
+	for i, b := range brokers {
+		known[i] = striped.Broker(b)
+	}
+	return place(striped.New(known), partitions, replicationFactor, draws)
 }
 
-func (p *placer) place(partitions, replicationFactor int, draws Draws) ([][]int32, error) {
-	p.start(draws)
+func place(p *striped.Placer, partitions, replicationFactor int, draws Draws) ([][]int32, error) {
+	p.Start(draws)
 	switch {
 	case replicationFactor <= 0:
 		return nil, refuse(invalidFactor, "must be positive", "Invalid replication factor %d: the replication factor must be positive.", replicationFactor)
-	case p.unfenced == 0:
+	case p.Unfenced() == 0:
 		return nil, refuse(invalidFactor, "All brokers are currently fenced", "All brokers are currently fenced, or have all their log directories cordoned.")
-	case replicationFactor > len(p.brokers):
+	case replicationFactor > len(p.Brokers()):
 		return nil, refuse(invalidFactor, "cannot be reached because only",
 			"The target replication factor of %d cannot be reached because only %d broker(s) are registered or some brokers have all their log directories cordoned.",
-			replicationFactor, len(p.brokers))
+			replicationFactor, len(p.Brokers()))
 	}
 	out, room := make([][]int32, 0, partitions), make([]int32, partitions*replicationFactor)
 	for replicas := range slices.Chunk(room, replicationFactor) {
-		if err := p.partition(replicas); err != nil {
-			return nil, err
+		if !p.Next(replicas) {
+			return nil, refuse("", "does not return", "Kafka does not return: its search for a broker for the replica never ends")
 		}
 		out = append(out, replicas)
 	}
 	return out, nil
-}
-
-// placer places topics on some brokers. Nothing but the random numbers carries over from one topic to the next.
-type placer struct {
-	brokers  []Candidate
-	mapOrder []*rackRings // as Java's HashMap returns them
-	byName   []*rackRings
-	unfenced int
-
-	draws  Draws
-	racks  []*rackRings // in the order in which they take turns
-	offset int          // whose turn it is, in racks
-	epoch  int
-}
-
-func newPlacer(brokers []Candidate) *placer {
-	p, rings, byHash := &placer{brokers: brokers}, map[rack]*rackRings{}, new(hashorder.Map[rack])
-	for _, b := range brokers {
-		name := rack{b.Rack, b.Racked}
-		r := rings[name]
-		if r == nil {
-			r = &rackRings{rack: name}
-			rings[name] = r
-			byHash.Put(name, name.hash())
-			p.byName = append(p.byName, r)
-		}
-		if b.Fenced {
-			r.fenced.sorted = append(r.fenced.sorted, b.ID)
-		} else {
-			r.unfenced.sorted = append(r.unfenced.sorted, b.ID)
-			p.unfenced++
-		}
-	}
-	for _, name := range byHash.Keys() {
-		slices.Sort(rings[name].fenced.sorted)
-		slices.Sort(rings[name].unfenced.sorted)
-		p.mapOrder = append(p.mapOrder, rings[name])
-	}
-	slices.SortStableFunc(p.byName, func(a, b *rackRings) int {
-		if a.named != b.named {
-			if a.named {
-				return 1
-			}
-			return -1
-		}
-		return compareUTF16(a.name, b.name)
-	})
-	return p
-}
-
-// start draws the offsets for a new topic.
-func (p *placer) start(draws Draws) {
-	p.draws, p.racks, p.epoch = draws, append(p.racks[:0], p.byName...), 0
-	for _, rings := range p.mapOrder {
-		for _, r := range []*ring{&rings.fenced, &rings.unfenced} {
-			if n := len(r.sorted); n > 0 {
-				*r = ring{sorted: r.sorted, ids: append(r.ids[:0], r.sorted...), offset: int(draws.Below(int32(n)))}
-			}
-		}
-	}
-	if len(p.racks) > 0 {
-		p.offset = int(draws.Below(int32(len(p.racks))))
-	}
-}
-
-// shuffle orders everything anew. The rings go on where they were.
-func (p *placer) shuffle() {
-	shuffle(p.racks, p.draws)
-	for _, r := range p.mapOrder {
-		shuffle(r.fenced.ids, p.draws)
-		shuffle(r.unfenced.ids, p.draws)
-	}
-}
-
-// shuffle is java.util.Collections.shuffle.
-func shuffle[T any](items []T, draws Draws) {
-	for k := len(items); k > 1; k-- {
-		j := draws.Below(int32(k))
-		items[k-1], items[j] = items[j], items[k-1]
-	}
-}
-
-// patience is how many times round the racks without a broker it takes to know that there will be none.
-const patience = 4
-
-// partition fills room with the replicas of the next partition.
-func (p *placer) partition(room []int32) error {
-	if p.epoch == p.unfenced && p.unfenced > 1 {
-		p.shuffle()
-		p.epoch = 0
-	}
-	if p.offset == len(p.racks) {
-		p.offset = 0
-	}
-	replicas := room[:0]
-	turn, tries := p.offset, 0
-	for {
-		if id, ok := p.racks[turn].unfenced.next(p.epoch); ok {
-			replicas = append(replicas, id)
-			break
-		}
-		turn = (turn + 1) % len(p.racks)
-		if tries++; tries > patience*len(p.racks) {
-			return errNoReturn()
-		}
-	}
-	leader := turn
-	turn, tries = p.offset, 0
-	for len(replicas) < len(room) {
-		rings := p.racks[turn]
-		var id int32
-		var ok bool
-		if turn == leader {
-			leader = -1
-		} else if id, ok = rings.unfenced.next(p.epoch); !ok {
-			id, ok = rings.fenced.next(p.epoch)
-		}
-		turn = (turn + 1) % len(p.racks)
-		tries++
-		if ok {
-			replicas = append(replicas, id)
-			tries = 0
-		} else if tries > patience*len(p.racks) {
-			return errNoReturn()
-		}
-	}
-	p.epoch++
-	p.offset++
-	return nil
-}
-
-func errNoReturn() error {
-	return refuse("", "does not return", "Kafka does not return: its search for a broker for the replica never ends")
 }

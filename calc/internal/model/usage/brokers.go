@@ -1,6 +1,7 @@
 package usage
 
 import (
+	"math/bits"
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -38,7 +39,7 @@ func (w *Workload) EvenBrokers(limit units.Bytes) int {
 // Fewest returns the smallest count that fits, or else the largest that was tried, which is 0 if none was worth trying.
 //
 // More brokers are not always better, for example with uneven racks, so it tries each count from the even spread upwards. If
-// that takes too long, it doubles its steps and then bisects; one broker fewer than the answer never fits.
+// that takes too long or leaves half the space unused, it lengthens its steps and then bisects; one broker fewer than the answer never fits.
 func (q BrokerSearch) Fewest(fits func(brokers int) (bool, error)) (int, error) {
 	group := 1 // brokers are added in groups of this size; the search counts groups
 	if q.WholeRacks {
@@ -52,6 +53,7 @@ func (q BrokerSearch) Fewest(fits func(brokers int) (bool, error)) (int, error) 
 	}
 	most := min(MaxDirs/group/q.Dirs, (to+group-1)/group)
 	n := min(most, (from+group-1)/group)
+	wasteful := max(24, 2*q.EvenBrokers(q.Limit))
 	tooFew, step, work := n-1, 1, 0
 	for {
 		ok, err := fits(n * group)
@@ -68,7 +70,12 @@ func (q BrokerSearch) Fewest(fits func(brokers int) (bool, error)) (int, error) 
 		if work > scannedReplicas {
 			step *= 2
 		}
-		tooFew, n = n, min(most, n+step)
+		next := n + step
+		if n*group >= wasteful { // only luck decides here, and trying every count would find the luckiest
+			coarse := max(1, 1<<bits.Len(uint(n))/8)
+			next = max(next, (n/coarse+1)*coarse)
+		}
+		tooFew, n = n, min(most, next)
 	}
 	for n-tooFew > 1 {
 		middle := (tooFew + n) / 2

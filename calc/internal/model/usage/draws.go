@@ -3,6 +3,7 @@ package usage
 import (
 	"math"
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
@@ -19,13 +20,15 @@ const (
 	drawsPerOutlier = 40
 	// fewestForOdds is the number of draws whose worst holds for 95 of 100 placements, on average.
 	fewestForOdds = 19
+	// layoutBudget limits the replicas of all draws that need a whole layout: for a failure, or for several log directories.
+	layoutBudget = 120_000
 )
 
 // drawCount returns the default number of placements for some replicas. It is lower where a placement takes longer.
 func (p *Placement) drawCount(replicas int) int {
-	budget := 400_000
-	if slices.ContainsFunc(p.topics, func(t Topic) bool { return t.Dirs != nil }) {
-		budget /= 4
+	budget := 400_000 // replicas of all draws
+	if len(p.Dirs) > len(p.Brokers) {
+		budget = layoutBudget
 	}
 	return min(mostDraws, max(Seeds(replicas), budget/max(1, replicas)))
 }
@@ -37,13 +40,13 @@ type Odds struct {
 }
 
 // Odds returns those of normal operation.
-func (e *Evaluation) Odds() Odds {
-	_, _ = e.chosen(NoFailure) // after an error, there is no figure
-	orders := 1
-	if e.mixes {
-		orders = 2
-	}
-	drawn := max(e.compared, len(e.rankings[NoFailure].scores))
+func (e *Evaluation) Odds() Odds { return e.OddsAfter(NoFailure) }
+
+// OddsAfter returns those of a failure.
+func (e *Evaluation) OddsAfter(failure Failure) Odds {
+	_, _ = e.chosen(failure) // after an error, there is no figure
+	orders, _ := e.outliers(failure)
+	drawn := max(e.compared, len(e.rankings[failure].scores))
 	return Odds{drawn, e.Seeds == 0 && drawn >= orders*fewestForOdds}
 }
 
@@ -65,12 +68,16 @@ type ranking struct {
 // drawsFor returns the number of draws for a failure.
 func (e *Evaluation) drawsFor(failure Failure) int {
 	switch {
-	case failure != BrokerReturned:
+	case failure == NoFailure:
 		return e.Placements()
-	case e.Balanced || !e.Random: // only the topics' IDs are random
-		return Seeds(10 * e.replicas)
+	case failure == BrokerReturned && (e.Balanced || !e.Random): // only the topics' IDs are random
+		return Seeds(20 * e.replicas)
 	}
-	return max(e.compared, e.draws/2)
+	n := layoutBudget / max(1, e.replicas)
+	if failure == BrokerReturned { // it has only one order of creation
+		n = min(n, mostDraws) / 2
+	}
+	return min(e.Placements(), max(e.compared, n))
 }
 
 // draw returns placement number i, on which a failure is tried.
@@ -158,19 +165,20 @@ func (e *Evaluation) highestScore(failure Failure) (highest units.Bytes) {
 // drawUntil scores the draws for a failure. It stops early, and reports that, once [Evaluation.highestScore] exceeds a limit.
 func (e *Evaluation) drawUntil(failure Failure, limit units.Bytes) (exceeds bool, err error) {
 	r := &e.rankings[failure]
+	scorer := sync.OnceValue(func() func(int) (units.Bytes, error) { return e.scorer(failure) })
 	for i := len(r.scores); i < e.drawsFor(failure); i++ {
 		if i == e.compared && len(e.Topics) == 1 && slices.Min(r.scores) == slices.Max(r.scores) {
 			break // Kafka spreads the equal partitions of one topic in the same way every time
 		}
-		l, err := e.draw(failure, i)
+		score, err := scorer()(i)
 		if err != nil {
 			return false, err
 		}
 		if e.stopped() {
 			return false, ErrStopped
 		}
-		r.scores = append(r.scores, e.score(l, failure))
-		if r.scores[i] > limit && e.highestScore(failure) > limit {
+		r.scores = append(r.scores, score)
+		if score > limit && e.highestScore(failure) > limit {
 			return true, nil
 		}
 	}
@@ -188,6 +196,20 @@ func (e *Evaluation) likelyTooFull(failure Failure) (number int, found bool) {
 	return slices.Index(e.rankings[failure].scores, e.highestScore(failure)), true
 }
 
+// scorer returns [Evaluation.score] by the number of the draw.
+func (e *Evaluation) scorer(failure Failure) func(i int) (units.Bytes, error) {
+	if failure == NoFailure && !e.overflows {
+		return e.sketchScorer()
+	}
+	return func(i int) (units.Bytes, error) {
+		l, err := e.draw(failure, i)
+		if err != nil {
+			return 0, err
+		}
+		return e.score(l, failure), nil
+	}
+}
+
 // score returns the summed peaks in the fullest log directory, after the worst failure of one kind. It is scaled like
 // [Fullest.Scaled].
 func (e *Evaluation) score(l *layout, failure Failure) (most units.Bytes) {
@@ -196,8 +218,9 @@ func (e *Evaluation) score(l *layout, failure Failure) (most units.Bytes) {
 		sums[dir] = intmath.Add(e.bound(partitions), e.Dirs[dir].Other)
 		most = max(most, e.scale(dir, sums[dir], e.disk))
 	}
+	repair := e.newRepair(l)
 	for k, lost := range e.lostTogether(failure) {
-		for _, d := range e.newRepair(l).deliveries(reassignment{failure, LogDir, k, lost[0]}, lost) {
+		for _, d := range repair.deliveries(reassignment{failure, LogDir, k, lost[0]}, lost) {
 			most = max(most, e.scale(d.unit, intmath.Add(sums[d.unit], e.bound(d.partitions)), e.disk))
 		}
 	}

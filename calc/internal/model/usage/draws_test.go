@@ -59,6 +59,29 @@ func TestTheFigureHoldsForPlacementsThatWereNotDrawn(t *testing.T) {
 	}
 }
 
+func TestASketchHasThePlacementOfItsLayout(t *testing.T) {
+	t.Parallel()
+	w := unevenPlan(6)
+	w.Topics[2] = Topic{Name: "running", Replication: 2, Profiles: []int{0, 1}, Assignment: [][]int32{{3, 1}, {2}}}
+	for racks := 1; racks <= 3; racks++ {
+		c := brokersWith(7, 1)
+		AssignRacks(c.Brokers, racks)
+		slices.Reverse(c.Brokers)
+		c.Brokers[1].ID = 100
+		c.Brokers[2].Fenced = true
+		c.Order = Order{{"running"}, {"topic-5", "topic-0"}}
+		e := Evaluate(w, NewPlacement(c, w.Topics))
+		for i := range 30 {
+			l, err := e.layout(i)
+			require.NoError(t, err)
+			require.Equal(t, e.sketchOf(l), e.newController().sketch(l.seed))
+			score, err := e.sketchScorer()(i)
+			require.NoError(t, err)
+			require.Equal(t, e.score(l, NoFailure), score)
+		}
+	}
+}
+
 func TestGivingUpEarlyChangesNoVerdict(t *testing.T) {
 	t.Parallel()
 	w, c := unevenPlan(10), brokersWith(7, 2)

@@ -162,7 +162,17 @@ func (e *Evaluation) Fullest(scope Scope, failure Failure) (Fullest, error) {
 	if err != nil {
 		return Fullest{}, err
 	}
-	return e.fullestOf(numbers, scope, failure)
+	fullest, err := e.fullestOf(numbers, scope, failure)
+	if err != nil || failure != BrokerLost && failure != RackLost || !e.ranks(NoFailure) || fullest.Scaled > e.GiveUpAbove {
+		return fullest, err
+	}
+	// A failure has its own choice of placements, which must not make it look better than normal operation.
+	normal, err := e.Fullest(scope, NoFailure)
+	if normal.Scaled > fullest.Scaled {
+		normal.Moved = fullest.Moved
+		return normal, err
+	}
+	return fullest, err
 }
 
 // fullestOf is [Evaluation.Fullest] for the draws with some numbers.

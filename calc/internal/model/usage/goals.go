@@ -2,6 +2,7 @@ package usage
 
 import (
 	"cmp"
+	"math"
 
 	"github.com/partsize/partsize/calc/units"
 )
@@ -31,8 +32,13 @@ type Case struct {
 // Worst returns the worst of the cases that a cluster must survive. [RackLost] includes the loss of one broker, and that
 // includes its return with empty disks.
 func (e *Evaluation) Worst(scope Scope, survive Failure) (worst Case, err error) {
+	if survive != NoFailure && e.GiveUpAbove < math.MaxInt64 { // normal operation is the cheapest to rule out
+		if normal, err := e.Fullest(scope, NoFailure); err != nil || normal.Scaled > e.GiveUpAbove {
+			return Case{Fullest: normal}, err
+		}
+	}
 	worst.Scaled = -1
-	// The largest failure is tried first, because it is the most likely to exceed GiveUpAbove.
+	// The largest failure is tried next, because it is the most likely to exceed GiveUpAbove.
 	for failure := survive; failure >= NoFailure && err == nil && worst.Scaled <= e.GiveUpAbove; failure-- {
 		var fullest Fullest
 		fullest, err = e.Fullest(scope, failure)
