@@ -106,7 +106,7 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 // Otherwise it returns nil, and the room that is left on that disk.
 func (j *job) askIfFull(q Question, mean LogDir) (upper *Answer, free calc.Bytes) {
 	if size, ok := q.(Size); ok && j.link == nil && j.in.Document == nil {
-		question := solver.Question{For: size.For, Seeds: size.Seeds}
+		question := solver.Question{For: size.For, Topic: size.Topic, Seeds: size.Seeds}
 		peak, fits, err := solver.Peak(j.in, question, func(percent int) bool { return j.step(percent, 100) })
 		if err == nil && fits && peak < mean.Size {
 			return nil, mean.Size - max(peak, mean.Peak)

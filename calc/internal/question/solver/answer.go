@@ -30,7 +30,7 @@ func (s *solver) answer() (*Solution, error) {
 	r.Racks = s.racks
 	r.Survive = s.survive
 	r.Horizon = w.Horizon
-	r.odds = s.evaluate(a).Odds()
+	r.odds = s.evaluate(a).OddsAfter(failures[a.limiting.kind])
 	r.Seeds = r.odds.Drawn
 	r.MaxUsagePermille = s.maxUsage() / 10
 	r.LimitBytes = s.limit(a)

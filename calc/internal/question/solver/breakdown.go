@@ -115,6 +115,9 @@ func (s *solver) diskLines(r *Solution, a *attempt, sum *format.Sum, needed calc
 	case dirs > 1:
 		disk.Note = fmt.Sprintf("%d disks, %s in total", dirs, s.size(calc.Bytes(intmath.Mul(int64(needed), int64(dirs)))))
 	}
+	if c := r.deciding(); s.target != Disk && c.WithinLimit && 0 < c.Fullest.Size && c.Fullest.Size < needed {
+		disk.Note = fmt.Sprintf("your %s is enough while the internal topics stay small", s.diskSize(c.Fullest.Size))
+	}
 	return append(lines, headroom, disk)
 }
 
