@@ -138,6 +138,7 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 	}
 	d.Gaps = append(d.Gaps, s.in.Gaps...)
 	d.Add(brief.Entry{Rank: brief.Doubt, Causes: []brief.Part{brief.Text(fit.MissingUnit(typed))}}) // it explains all the rest
+	a.addIgnoredKeys(&d, s.in, q)
 	a.weighRunningGaps(&d, j, q)
 	addMetadataRisk(&d, j, q)
 	return d.Brief()

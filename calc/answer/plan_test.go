@@ -94,7 +94,7 @@ func TestTheFixHasTheBrokersOfSize(t *testing.T) {
 	} {
 		assert.Regexp(t, `^The cluster needs 12 brokers, each writing \S+ MB/s`, ask(t, load(plan), answer.Size{}).Brief().Headline)
 		fixes := ask(t, load(plan+" brokers=9").WithPartitionsSpread(), answer.Cluster{}).Brief().Fixes
-		assert.Regexp(t, `\[brokers=12\] peaks at 7\d % with Kafka's own placement, each writing`, fmt.Sprint(fixes))
+		assert.Regexp(t, `\[brokers=12\] peaks at 7\d %; existing topics need a reassignment`, fmt.Sprint(fixes))
 	}
 }
 
@@ -182,8 +182,8 @@ func TestEveryCostHasRemoteStorage(t *testing.T) {
 	}
 }
 
-func TestAServiceFixHasTheWritesPerBroker(t *testing.T) {
+func TestAServiceFixWithMoreBrokersNeedsAReassignment(t *testing.T) {
 	t.Parallel()
 	plan := load("topic.produce=20MB/s partitions=60 replication.factor=3 brokers=3 retention.ms=7d disk=4TiB")
-	assert.Regexp(t, `\[brokers=15\] peaks at 55 % with Kafka's own placement, each writing 3.81 MiB/s`, fmt.Sprint(ask(t, plan, answer.Service{ID: "amazon-msk"}).Brief().Fixes))
+	assert.Regexp(t, `\[brokers=15\] peaks at 55 %; existing topics need a reassignment`, fmt.Sprint(ask(t, plan, answer.Service{ID: "amazon-msk"}).Brief().Fixes))
 }

@@ -133,7 +133,7 @@ func TestSizeCanBeOrdered(t *testing.T) {
 	const topic = "racks=3 partitions=36 replication.factor=3 brokers=9 topic.produce=80MB/s retention.ms=5d"
 	for settings, wants := range map[string][]string{
 		topic:                     {"On Amazon MSK Provisioned, use 9 brokers in 3 zones with 13,455 GiB each."},
-		topic + " survive=broker": {"No available disk is large enough", "the maximum on Amazon MSK is 16,384 GiB", "13,455 GiB per broker with Kafka's own placement"},
+		topic + " survive=broker": {"No available disk is large enough", "the maximum on Amazon MSK is 16,384 GiB", "13,455 GiB per broker; existing topics"},
 		"topic.produce=200MB/s retention.ms=7d brokers=3":                 {"No available disk is large enough", "With brokers=27:"},
 		"topic.produce=6MB/s partitions=1800 retention.ms=1d brokers=3":   {"(broker.size=2xlarge), use 3 brokers"},
 		"topic.produce=6MB/s partitions=1800 retention.ms=1d disk=16TiB":  {"use 6 brokers", "1,000 replicas per broker"},

@@ -27,7 +27,7 @@ func (s IfSpread) Phrase(w Words) Phrase {
 		format.Share(s.Spread.Bytes, s.Spread.Size), format.Share(s.One.Bytes, s.One.Size))
 }
 
-// Writes follows every proposed number of brokers.
+// Writes is the load that goes with a number of brokers.
 type Writes usage.Load
 
 // Phrase returns words such as "each writing 12.5 MB/s".
@@ -47,9 +47,7 @@ const OnlyDiskSized = "Network, CPU and memory are not sized."
 // OnMoreBrokers is the effect of a fix that adds brokers.
 type OnMoreBrokers struct {
 	Effect     string
-	Writes     Writes
-	Balanced   bool // Effect is that of placement=balanced
-	Unbalanced int  // the brokers that Kafka's own placement needs instead, or 0
+	Unbalanced int // the brokers that Kafka's own placement needs instead, or 0
 }
 
 // Phrase returns the effect with its conditions.

@@ -16,11 +16,8 @@ type Service struct {
 	Internal  []string    // internal topics, which are not checked
 	Volumes   int         // log directories per broker, which share the disk that the user specifies
 	PerBroker brief.Usage // the conditions of a broker's usage, such as a lost broker; it has no amount
-	Balanced  bool        // the input has placement=balanced
-	// Writes returns the load on each of some brokers. It may be nil.
-	Writes   func(brokers int) brief.Writes
-	Assumed  []calc.Assumption
-	Warnings []string
+	Assumed   []calc.Assumption
+	Warnings  []string
 
 	// Rows is the result for all services. The fields below it are for one.
 	Rows     []provider.Row

@@ -78,6 +78,9 @@ func (c *Service) addHeadline(own *brief.Entry, limit brief.Limit, disk brief.Fi
 		own.Status = cmp.Or(own.Status, brief.Tight)
 		own.Headline = brief.Finding{Verdict: serviceVerdict{effect: decides.Effect, service: name}, Fact: c.usage()}
 		own.Causes = []brief.Part{brief.Text(threshold), brief.Text(details)}
+		if decides.Effect == provider.Blocked && c.Usage.Used >= c.Usage.Size { // the headline says that the disk is full
+			own.Causes = own.Causes[1:]
+		}
 		if decides.Rule == "" && disk.Fact != nil {
 			own.Headline = disk
 		}
@@ -279,9 +282,8 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 		if u, ok := changed.DiskUsage(); ok && u.Size > 0 {
 			fix.Effect = fmt.Sprintf("peaks at %s", format.Share(u.Used, u.Size))
 			switch w := (brief.Words{Units: c.Units()}); {
-			case f.Key == "brokers" && u.Brokers > 0 && c.Writes != nil:
-				balanced := c.Balanced || slices.Contains(fix.Settings, "placement=balanced")
-				fix.Effect = brief.OnMoreBrokers{Effect: fix.Effect, Writes: c.Writes(int(u.Brokers)), Balanced: balanced}.Phrase(w).String()
+			case f.Key == "brokers" && u.Brokers > 0:
+				fix.Effect = brief.OnMoreBrokers{Effect: fix.Effect}.Phrase(w).String()
 			case f.Key == "placement":
 				fix.Effect += " " + brief.Reassigned{}.Phrase(w).String()
 			}

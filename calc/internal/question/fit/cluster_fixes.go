@@ -59,6 +59,9 @@ func (c *Cluster) advise(e *brief.Entry, t *cluster.Topic, share calc.Bytes) {
 	default:
 		s, full := c.searchFor(t, prefix, hottest), why.FullDisk()
 		fixes, _ := s.Fixes(full.Problem(), full.Fixes)
+		if c.isBlocked(t) && cluster.HorizonAssumed(c.input.Description) {
+			e.Fixes = append(e.Fixes, c.hardwareToBuyTime()...)
+		}
 		for _, found := range fixes {
 			e.Fixes = append(e.Fixes, c.describe(s.Trial, found, prefix))
 			if found.ChangesKafka() {
@@ -137,6 +140,12 @@ func (c *Cluster) throughputGrows(t cluster.Topic) bool {
 	return err != nil || outcome.ThroughputGrows(s)
 }
 
+// isBlocked reports whether future timestamps delay the retention of a running topic.
+func (c *Cluster) isBlocked(t *cluster.Topic) bool {
+	running := c.KeepsReplicas() || cluster.ContinuerOf(c.input.Description, t) != nil
+	return running && c.input.TopicInput(t).IsSet("timestamp.shift")
+}
+
 // searchFor returns the search for settings of one topic.
 func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic) *remedy.Search {
 	s := c.search(trialOf(hottest), t.Name, c.input.TopicInput(t))
@@ -144,8 +153,11 @@ func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic)
 	s.Topics = int64(len(c.input.Topics))
 	s.Placed = c.placed
 	s.Today = cluster.InputToday(c.input.Description, t)
-	if c.KeepsReplicas() && c.input.TopicInput(t).IsSet("timestamp.shift") { // a larger disk is a fix of its own, and only buys time
+	if c.isBlocked(t) { // hardware only buys time, so it is a fix of its own, and must not displace a size limit
 		s.LargerDisk = func(*usage.Evaluation) []brief.Fix { return nil }
+		if cluster.HorizonAssumed(c.input.Description) {
+			s.Hardware = s.LargerDisk
+		}
 	}
 	for i := range c.placed.Topics {
 		if includes(t, c.placed.Topics[i].Name) {

@@ -87,13 +87,31 @@ func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry) {
 }
 
 // hardwareForYears returns the hardware that lasts until the end of the year in which today's is full.
-func (c *Cluster) hardwareForYears() (fixes []brief.Fix) {
+func (c *Cluster) hardwareForYears() []brief.Fix {
 	const year = 365 * calc.Day
-	full := c.result.Horizon
-	for _, dir := range c.result.Dirs {
+	return c.hardwareFor(fmt.Sprintf("%dy", int64(c.lasts()/year)+1))
+}
+
+// hardwareToBuyTime returns the hardware that lasts at least two weeks longer than today's, in whole months.
+func (c *Cluster) hardwareToBuyTime() []brief.Fix {
+	months := (c.lasts()+brief.Month/2)/brief.Month + 1
+	return c.hardwareFor((months * brief.Month).Text())
+}
+
+// lasts returns the simulated time for which no disk is full.
+func (c *Cluster) lasts() calc.Millis { return min(c.result.Horizon, firstFull(c.result)) }
+
+// firstFull returns when the first log directory is full, or Never.
+func firstFull(r *cluster.Result) calc.Millis {
+	full := calc.Never
+	for _, dir := range r.Dirs {
 		full = min(full, dir.Crosses[len(cluster.Levels)-1])
 	}
-	horizon, disks := fmt.Sprintf("%dy", int64(full/year)+1), c.Disks
+	return full
+}
+
+func (c *Cluster) hardwareFor(horizon string) (fixes []brief.Fix) {
+	disks := c.Disks
 	disks.Scenario = c.With(nil, []calc.Pair{{Key: "horizon", Value: horizon}})
 	planned, err := disks.Scenario.Cluster()
 	if err != nil {

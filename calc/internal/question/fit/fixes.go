@@ -137,7 +137,7 @@ func (d Disks) fewestBrokers(e *usage.Evaluation, most int) (count int, effect b
 			verified[0].Effect = fmt.Sprintf("%s with %s partitions", verified[0].Effect, assumed[0].Value)
 		}
 		if verified != nil {
-			count, effect = n, brief.OnMoreBrokers{Effect: verified[0].Effect, Writes: brief.Writes(w.Load(n)), Balanced: e.Balanced}
+			count, effect = n, brief.OnMoreBrokers{Effect: verified[0].Effect}
 		}
 		return verified != nil, nil
 	})

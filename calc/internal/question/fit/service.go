@@ -5,10 +5,8 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
@@ -59,8 +57,6 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		disks.Goals.Survive = ""
 		disks.Goals.Price = 0
 	}
-	r.Writes = func(brokers int) brief.Writes { return brief.Writes(writesOf(topics, brokers)) }
-	r.Balanced = disks.Cluster.Balanced
 	if r.Rows == nil && disks.Goals.Price > 0 {
 		disks.remote = remoteOf(s)
 	}
@@ -118,25 +114,6 @@ func decidingFailure(s *scenario.Scenario, r *render.Service) (failure usage.Fai
 		return usage.NoFailure, false
 	}
 	return failure, normal.Size > 0 && normal.Used >= normal.Size
-}
-
-// writesOf returns the load of some topics, as far as it is known.
-func writesOf(topics []calc.Input, brokers int) usage.Load {
-	var w usage.Workload
-	for _, in := range topics {
-		growth := cluster.GrowthOf(in)
-		in.Reset("produce.growth")
-		s, err := calc.NewScenario(in)
-		if err != nil || !in.HasThroughput() {
-			continue
-		}
-		skew, _ := calc.ParseSkew(in.Get("skew")) // the scenario is valid
-		shares, all, _ := skew.Shares(int(s.Partitions()))
-		rate := calc.ByteRate(intmath.MulDiv(int64(s.MeanRate()), all, slices.Max(shares)))
-		w.Topics = append(w.Topics, usage.Topic{Rate: rate, Growth: growth, Replication: int(s.ReplicationFactor())})
-		w.Horizon = max(w.Horizon, s.Horizon())
-	}
-	return w.Load(brokers)
 }
 
 func isOverfull(bar brief.Bar) bool { return !bar.Aside && 0 < bar.Size && bar.Size <= bar.Peak }

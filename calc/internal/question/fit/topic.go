@@ -80,6 +80,9 @@ func (t *Topic) Fails() bool {
 		t.input.HasThroughput() && t.limit().Status(t.Worst.Peak, t.Worst.Size) == brief.Fails
 }
 
+// IsObserved reports whether the input has the age or the size of the topic's log.
+func (t *Topic) IsObserved() bool { return t.input.Age > 0 || t.input.Measured != nil }
+
 // Draft returns the answer for the topic, its cause and the fixes.
 func (t *Topic) Draft() brief.Draft { return t.draft(nil, true) }
 

@@ -73,9 +73,5 @@ func roomWithoutRetention(all *cluster.Description, topics []int, progress func(
 	if err != nil {
 		return 0
 	}
-	room := calc.Never
-	for _, dir := range r.Dirs {
-		room = min(room, dir.Crosses[len(cluster.Levels)-1])
-	}
-	return room
+	return firstFull(r)
 }

@@ -153,6 +153,7 @@ func (p *partition) setTopicRate(rate estimate.PerDay) {
 	switch mean := p.topic.rate.Mean; {
 	case mean == 0:
 		p.rate = share(estimate.Rate{Mean: rate, Low: rate, High: rate, Source: sourceSetting}, 1, estimate.PerDay(len(p.topic.partitions)))
+	case rate > 0 && rate == scaled(estimate.PerDay(mean.PerSecond()), calc.Day, calc.Second): // an inventory has whole bytes per second
 	case rate > mean+mean/1000 || rate < mean-mean/1000: // more than a rounding
 		p.rate = share(p.rate, rate, mean)
 	}

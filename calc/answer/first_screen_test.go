@@ -1,0 +1,100 @@
+package answer_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/answer"
+)
+
+// brokersWith returns the output of kafka-log-dirs.sh for brokers that each store some partitions of 100 GB.
+func brokersWith(counts ...int) string {
+	var brokers []string
+	for i, count := range counts {
+		var logs []string
+		for n := range count {
+			logs = append(logs, fmt.Sprintf(`{"partition":"orders-%d","size":100000000000}`, n))
+		}
+		brokers = append(brokers,
+			fmt.Sprintf(`{"broker":%d,"logDirs":[{"logDir":"/data","error":null,"partitions":[%s]}]}`, i+1, strings.Join(logs, ",")))
+	}
+	return `{"version":1,"brokers":[` + strings.Join(brokers, ",") + "]}\n"
+}
+
+func TestADefaultRetentionDoesNotJudgeARunningTopic(t *testing.T) {
+	t.Parallel()
+	const fresh = " fresh:topic.produce=5MB/s fresh:partitions=2 fresh:replication.factor=2"
+	for settings, want := range map[string]string{
+		"disk=1TB":                         answer.StatusUnknown,
+		"disk=20TB":                        answer.StatusUnknown,
+		"disk=20TB horizon=30d":            answer.StatusOK,
+		"disk=20TB orders:retention.ms=7d": answer.StatusOK,
+		"disk=1TB orders:retention.ms=7d":  answer.StatusFails,
+		"disk=800GB":                       answer.StatusFails,
+		"disk=1TB" + fresh:                 answer.StatusFails,
+	} {
+		b := askAbout(t, answer.Cluster{}, "orders:topic.produce=2MB/s "+settings, brokersWith(9, 9)).Brief()
+		assert.Equal(t, want, b.Status, "%s: %s", settings, b.Headline)
+	}
+	for _, q := range []answer.Question{answer.Cluster{}, answer.Partition{}, answer.Scan{}} {
+		b := askAbout(t, q, "topic.produce=2MB/s disk=1TB", brokersWith(9, 9)).Brief()
+		assert.Regexp(t, `room for at least 1[23] hours`, b.Headline, "100 GB at 2 MB/s")
+		assert.Empty(t, b.Fixes)
+	}
+}
+
+func TestAnEmptyBrokerLeads(t *testing.T) {
+	t.Parallel()
+	b := askAbout(t, answer.Scan{}, "disk=1TB", brokersWith(9, 9, 0)).Brief()
+	assert.Equal(t, "2 brokers are 90 % full, and broker 3 is empty", b.Headline)
+	assert.Contains(t, b.Cause, "60 % full on average")
+	assert.Equal(t, answer.StatusUnknown, b.Status)
+	require.NotNil(t, b.Request)
+	assert.Equal(t, "cluster.produce", b.Request.Setting)
+
+	assert.Equal(t, "disk", askAbout(t, answer.Scan{}, "", brokersWith(9, 9, 0)).Brief().Request.Setting)
+	for _, listing := range []string{brokersWith(1, 1, 0), "$ kafka-log-dirs.sh --describe --topic-list orders\n" + brokersWith(9, 9, 0)} {
+		assert.Empty(t, askAbout(t, answer.Scan{}, "disk=1TB", listing).Detail.(*answer.ScanResult).Findings)
+	}
+}
+
+func TestAHugeOffsetsPartitionPointsToTheCleaner(t *testing.T) {
+	t.Parallel()
+	const session = "$ df -h /data\nFilesystem Size Used Avail Use%% Mounted on\n/dev/sdb 100G 90G 10G 90%% /data\n" +
+		"$ du -sh /data/* | sort -rh | head\n80G\t/data/%s-7\n9G\t/data/clicks-0\n98M\t/data/__consumer_offsets-4\n"
+	b := askAbout(t, answer.Scan{}, "", fmt.Sprintf(session, "__consumer_offsets")).Brief()
+	assert.Equal(t, "The disk is 90 % full, and one partition of __consumer_offsets uses 80 GiB", b.Headline)
+	assert.Contains(t, b.Cause, "probably stopped compacting partition 7")
+	assert.Contains(t, b.Request.Command, "log-cleaner.log")
+	assert.Equal(t, answer.StatusUnknown, b.Status)
+
+	b = askAbout(t, answer.Scan{}, "", fmt.Sprintf(session, "orders")).Brief()
+	assert.Contains(t, b.Headline, "orders uses 80 GiB")
+	assert.NotContains(t, b.Cause, "cleaner")
+}
+
+func TestAKeyThatKafkaIgnores(t *testing.T) {
+	t.Parallel()
+	const fact = "Kafka ignores log.retention.days"
+	for _, observed := range []string{"oldest.record=6d", "topic.size=50GB", "topic.size=50GB disk=10GB"} {
+		assert.Contains(t, askAbout(t, answer.Partition{}, "log.retention.days=1 "+observed).Brief().Headline, fact)
+	}
+	b := askAbout(t, answer.Partition{}, "oldest.record=6d", "log.retention.days=1\nnum.partitions=1\n").Brief()
+	assert.Contains(t, b.Headline, fact)
+	assert.Empty(t, b.Fixes)
+	assert.Contains(t, askAbout(t, answer.Size{}, "log.retention.days=1 throughput=1MB/s").Brief().Findings[0], fact)
+}
+
+func TestUsualNames(t *testing.T) {
+	for text, want := range map[string]string{
+		"set orders:topic.produce=RATE, or topic.produce.":    "set orders:throughput=RATE, or throughput.",
+		"my.topic.produce topic.produce.v2 topic.producers":   "my.topic.produce topic.produce.v2 topic.producers",
+		"throughput=150 is purchased; use topic.produce=1B/s": "throughput=150 is purchased; use topic.produce=1B/s",
+	} {
+		assert.Equal(t, want, answer.UsualNames(text))
+	}
+}

@@ -1,0 +1,36 @@
+package answer
+
+import (
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+)
+
+// addIgnoredKeys names the settings that Kafka would ignore. Beside an observed age or size, the first is the headline.
+func (a *Answer) addIgnoredKeys(d *brief.Draft, s *scenario.Scenario, q Question) {
+	_, isOfLog := q.(Partition)
+	if compare, ok := q.(Compare); ok {
+		s = compare.With.in
+	}
+	w := d.Words()
+	for i, key := range s.IgnoredKeys() {
+		fact := brief.IgnoredKey(key)
+		entry := brief.Entry{Rank: brief.Doubt}
+		observed := s.Given("oldest.record", "topic.size", "partition.size") != nil || a.topic != nil && a.topic.IsObserved()
+		switch {
+		case i > 0 || !observed:
+			entry.Says = brief.Text(w.Sentences(fact, fact.OfFigures(w)))
+		case !isOfLog || a.topic == nil || a.Status == Fails || a.topic.Cluster.Disk() > 0: // the verdict stays in the headline
+			entry.Alerts = []brief.Part{fact}
+			entry.Says = fact.OfFigures(w)
+		default:
+			entry.Headline.Fact = fact
+			entry.Holds.Fact = fact
+			entry.Despite = d.Answer().Despite
+			entry.Causes = []brief.Part{fact.OfLog(w)}
+			entry.Refutes = brief.ItsCause | brief.ItsFindings | brief.ItsFixes
+			d.Figures.Rows = nil
+			d.BarsInDetails = true
+		}
+		d.Add(entry)
+	}
+}
