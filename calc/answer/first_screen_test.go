@@ -98,3 +98,22 @@ func TestUsualNames(t *testing.T) {
 		assert.Equal(t, want, answer.UsualNames(text))
 	}
 }
+
+func TestAQuietCompactedTopicKeepsTheForecast(t *testing.T) {
+	t.Parallel()
+	const snapshot = `{"format":"partsize-snapshot/1","taken_at_ms":1800000011000,"bootstrap_server":"a:1","brokers":[{"id":1,
+		"state":"running","log_dirs":[{"path":"/data","total_bytes":4000000000000,"usable_bytes":3999994000000}]}],
+		"topics":[{"name":"users","partition_count":1,"config":{"cleanup.policy":"compact"},"partitions":[{"id":0,"leader":1,
+		"replicas":[1],"isr":[1],"logs":[{"broker":1,"dir":0,"bytes":6000000}],%s
+		"readings":[[1800000000000,0,900,900,6000000],[1800000010000,0,900,900,6000000]]}]}]}`
+	undated := fmt.Sprintf(snapshot, "")
+	dated := fmt.Sprintf(snapshot, `"max_timestamp":[899,1799990000000],"lookups":[[0,0,1799000000000]],`)
+	for _, q := range []answer.Question{answer.Scan{}, answer.Cluster{}} {
+		for _, file := range []string{undated, dated} {
+			b := askAbout(t, q, "", file).Brief()
+			assert.Equal(t, answer.StatusOK, b.Status, "%T: %s", q, b.Headline)
+		}
+		assert.Equal(t, answer.StatusUnknown, askAbout(t, q, "disk=1GB", undated).Brief().Status)
+		assert.Equal(t, answer.StatusUnknown, askAbout(t, q, "log.cleaner.enable=false", undated).Brief().Status)
+	}
+}

@@ -12,7 +12,7 @@ const clusterHelp = `usage: partsize cluster [FILE …] [key=value …] [--forma
 
 Simulates the disk usage of a whole cluster. It places every replica as Kafka
 does, and reports how full each log directory gets and when. Kafka's placement
-is random, so the answer is for the worst of 20.
+is random, so the answer holds for 95 of 100 placements.
 
 Files, in any order ("-" is standard input):
   a saved plan or cluster description (partsize-cluster/1, see docs/cluster.md)
@@ -26,15 +26,14 @@ Topics with the same name are merged. Settings override the files:
   placement=balanced    level the bytes with a reassignment first
   survive=FAILURE       broker or rack: judge the disks after that loss
   max.disk.usage=80%    the usage above which a disk is too full
-  seed=N                show this placement, and not the worst
+  seed=N                show only this placement
   horizon=TIME          the simulated time (default: until the steady state)
   KEY=VALUE             a setting for every topic, such as throughput=5MB/s
   TOPIC:KEY=VALUE       a setting for one topic
 
   --format FORMAT   text, json, or csv (usage of each log directory over time)
   --json            same as --format json
-  --seeds N         the number of random placements to compare (default 20,
-                    fewer for large clusters; 0 shows only the first)
+  --seeds N         show the worst of N random placements (0: only the first)
   --service NAME    apply a managed service's defaults and rules (default: the
                     one that the files name)
   --series FILE     the measured throughput of a topic, as in "simulate"

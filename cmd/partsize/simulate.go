@@ -30,7 +30,7 @@ Common settings ("partsize settings" lists all of them):
   topic.size        Instead of it, the measured size with all replicas. Add
                     oldest.record=AGE if the log may still be filling up.
   brokers, racks    Number of brokers and racks. Replicas are placed as Kafka
-                    does, and the worst of 20 random placements is shown.
+                    does, and the answer holds for 95 of 100 placements.
   placement         kafka, or balanced for the result of a reassignment
   log.dirs          Paths of each broker's log directories, which share the disk
   disk              Disk size per broker. Without brokers, the disk stores one

@@ -13,7 +13,7 @@ type QuietTopics string
 
 // Phrase says how they are counted.
 func (q QuietTopics) Phrase(w Words) Phrase {
-	return w.Say("the forecast uses today's size of %s: compacted, without writes during the scan, and too small to fill a disk", string(q))
+	return w.Say("the forecast uses today's size of %s: compacted, and too small to fill a disk", string(q))
 }
 
 // RoomFor is the time until a disk is full if the topics of unknown retention delete nothing.

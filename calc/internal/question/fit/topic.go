@@ -53,6 +53,7 @@ func OfTopic(s *scenario.Scenario, input *scenario.Topic, a *calc.Answer) *Topic
 	t.Normal = usage.Case{Fullest: placed.Dir.Fullest}
 	t.Worst = placed.Worst
 	if size, limited := limit.OfReplica(a.Scenario.Log()); !input.HasThroughput() && limited {
+		size = usage.OverheadOf(a.Scenario.Input().Given).On(size)
 		t.Normal.Fullest = placed.AtSize(size).Fullest
 		t.limited = true
 		t.Worst, _ = placed.EvaluationAt(size).Worst(usage.LogDir, placed.Survive) // the replicas have been placed

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -75,6 +76,7 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 		holds.Fact = brief.IfKeysUnique{Fact: holds.Fact}
 	}
 	keys := gap.Gap{Missing: "the number of keys", Next: gap.Set("", "topic.keys=N"), About: gap.Usage, MayExcuse: mayExcuse}
+	keys.AtMost = c.mostOfNewKeys()
 	if all := c.input.Description; len(all.Topics) > 1 { // other topics may have their own count
 		lacksKeys := func(t cluster.Topic) bool {
 			return cluster.LogOf(all, &t).Compact && !all.TopicInput(&t).IsSet("record.keys")
@@ -84,6 +86,23 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 		}
 	}
 	own.Despite = append(own.Despite, brief.Open{Gap: keys, Tells: "the topic's distinct keys, for the size after compaction"})
+}
+
+// mostOfNewKeys returns what the compacted topics without a key count receive in a year. It is 0 unless they are all running at
+// a measured throughput.
+func (c *Cluster) mostOfNewKeys() (most calc.Bytes) {
+	all, observed := c.input.Description, cluster.Observed(c.Inventory)
+	for i := range all.Topics {
+		t := &all.Topics[i]
+		if observed == nil || !cluster.LogOf(all, t).Compact || all.TopicInput(t).IsSet("record.keys") {
+			continue
+		}
+		if e := observed.Estimate(t.Name); e == nil || e.Keys == nil || !e.Throughput.Known() || t.Produce.Records() {
+			return 0
+		}
+		most = intmath.Add(most, max(perDay(t.Produce).In(365*calc.Day), 1))
+	}
+	return most
 }
 
 // AddOverrun adds the gap for topics that a draft has counted at their size limits, unless it already lacks a throughput. disk

@@ -109,6 +109,7 @@ func oneTopic(in calc.Input) lead.Topic {
 	}
 	if peak, length := DailyPeakOf(in); !peak.Zero() {
 		t.Peak, t.PeakTime = throughputText(peak, in.Get("topic.peak")), length
+		t.Average = IncludesPeak(in)
 	}
 	t.Keys = numberIn(in, "topic.keys")
 	return t
