@@ -5,6 +5,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/planfile"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/sizing"
@@ -55,6 +56,10 @@ func (s *Scenario) Question() Question {
 // NewDocument returns a plan that starts from the scenario's files, such as a snapshot. Their replicas stay where they are, unless
 // the plan sets placement=balanced. The error has one line per problem.
 func (s *Scenario) NewDocument() (Document, error) { return s.in.NewDocument() }
+
+// Extracts returns the scenario's files for [Document].Files. They give the same answers, but have only what was read from each
+// config file, and none of its text. The error names the files that [Input.Read] cannot read.
+func (s *Scenario) Extracts() ([]inventory.Source, error) { return s.in.Extracts() }
 
 // Scanned returns the bootstrap server and the Unix time of the scenario's snapshot, as far as they are known.
 func (s *Scenario) Scanned() (server string, at calc.Millis) {

@@ -38,29 +38,44 @@ func identitySettings(body string, format kafkaconf.Format) (all []kafkaconf.Set
 	return all
 }
 
-// add records the racks in a file with a broker configuration.
-func (c *rackCounter) add(s Source, format kafkaconf.Format) {
+// rackVariable stands for any reference, whose default may be a secret.
+const rackVariable = "${}"
+
+// identityOf returns the racks and IDs in a file with a broker configuration, or nil if it has no rack.
+func identityOf(s Source, format kafkaconf.Format) []kafkaconf.Setting {
 	text, _ := kafkaconf.Normalize(s.Data) // the reader has accepted it
 	body := text.Body
 	if format == kafkaconf.FormatBrokerLog {
 		body = text.Full
 	}
 	if !strings.Contains(body, "broker.rack") {
-		return
+		return nil
 	}
+	all := identitySettings(body, format)
+	for i, setting := range all {
+		if strings.Contains(setting.Value, "${") || strings.Contains(setting.Value, "{{") {
+			all[i].Value = rackVariable
+		}
+	}
+	return all
+}
+
+// add records the result of [identityOf] for a file.
+func (c *rackCounter) add(file string, identity []kafkaconf.Setting) {
 	if c.racks == nil {
 		c.racks, c.brokers = map[string]bool{}, map[string]bool{}
 	}
-	for _, setting := range identitySettings(body, format) {
+	for _, setting := range identity {
 		switch value := strings.TrimSpace(setting.Value); {
 		case value == "" || value == "null" || value == "-1":
 		case setting.Key != "broker.rack":
 			c.brokers[value] = true
 		default:
 			if len(c.racks) == 0 {
-				c.first = Place{s.Name, int64(setting.Line)}
+				c.first = Place{file, int64(setting.Line)}
 			}
-			c.racks[value], c.unresolved = true, c.unresolved || strings.Contains(value, "${") || strings.Contains(value, "{{")
+			c.racks[value] = true
+			c.unresolved = c.unresolved || value == rackVariable
 		}
 	}
 }

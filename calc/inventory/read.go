@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/extract"
 	"github.com/partsize/partsize/calc/internal/input/sheet"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -31,6 +32,8 @@ type Options struct {
 	Parser Parser            `json:"-"`
 	// Resources makes the parser fill in [Document.Resources] and [Document.Moves], which only a comparison needs.
 	Resources bool `json:"resources,omitempty"`
+	// Extracts fills in [File.Extract] for each file that was read completely, unless it is a snapshot.
+	Extracts bool `json:"extracts,omitempty"`
 }
 
 // Parser reads the formats that are not Kafka's own, and returns one document per text. It receives all such texts at
@@ -93,9 +96,15 @@ func Read(sources []Source, options Options) *Inventory {
 	var texts []Text
 	var indexes []int
 	logDirs := map[int]*Document{} // of the files that have them beside another tool's output
+	identities := make([][]kafkaconf.Setting, len(sources))
 	for i, s := range sources {
 		if err := checkSize(s.Data); err != nil && !snapshot.Is(s.Data) { // a snapshot has a higher limit
 			documents[i] = &Document{Err: err}
+			continue
+		}
+		if extract.Settings.Is(s.Data) {
+			c := readExtract(s.Data)
+			documents[i], logDirs[i], identities[i] = c.Document, c.logDirs, c.identity
 			continue
 		}
 		format := Detect(s.Data, s.Name)
@@ -143,8 +152,15 @@ func Read(sources []Source, options Options) *Inventory {
 		if m.add(sources[i].Name, d); partlyRead[i] {
 			m.inv.Files[i].NeedsParser = true
 		}
-		if d.Err == nil && !NeedsParser(d.Format) && d.Config != nil && d.Config.Read.Broker != nil && d.Format != snapshot.Format {
-			m.racks.add(sources[i], d.Format)
+		if d.Err != nil || d.Format == snapshot.Format {
+			continue
+		}
+		if !NeedsParser(d.Format) && d.Config != nil && d.Config.Read.Broker != nil && !extract.Settings.Is(sources[i].Data) {
+			identities[i] = identityOf(sources[i], d.Format)
+		}
+		m.racks.add(sources[i].Name, identities[i])
+		if options.Extracts && !partlyRead[i] {
+			m.inv.Files[i].Extract = content{d, logDirs[i], identities[i]}.extract()
 		}
 	}
 	return m.finish()

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/provider"
@@ -32,7 +33,7 @@ Supported formats:
   Terraform    .tf and .tfvars files, terraform show -json
   Sizes        du, ls -l, Prometheus metrics, Cruise Control's load
   Snapshots    the file that "partsize scan --save" writes
-  Plans        a spreadsheet of topics, saved as CSV
+  Plans        a spreadsheet of topics, saved as CSV; a plan that the page saved
   Throughput   CSV time series
 
 Pass files that refer to each other together, such as main.tf and variables.tf.
@@ -151,6 +152,12 @@ func (t *terminal) readEach(names []string) ([]reading, error) {
 	var sources []inventory.Source
 	var indexes []int
 	addSource := func(s inventory.Source) {
+		if answer.IsDocument(s.Data) {
+			plan, err := readPlan(s)
+			add(s.Name, err)
+			all[len(all)-1].take(plan)
+			return
+		}
 		sources, indexes = append(sources, s), append(indexes, len(all))
 		add(s.Name, nil)
 	}

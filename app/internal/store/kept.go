@@ -2,6 +2,7 @@ package store
 
 import (
 	"encoding/json"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -248,8 +249,20 @@ func (s *Store) TakeLastAddress() string {
 
 // SavePlan passes the file of the plan to a function. The plan then counts as saved.
 func (s *Store) SavePlan(write func(file string)) {
-	s.savedPlan = s.Plan
-	write(string(view.EncodeDocument(*s.Plan)))
+	plan := s.Plan
+	done := func(saved *view.SavedPlan) {
+		if saved.Error != "" {
+			s.LinkProblems = []string{fmt.Sprintf("The plan was not saved. %s.", saved.Error)}
+			return
+		}
+		s.savedPlan = plan
+		write(saved.File)
+	}
+	if len(plan.Files) == 0 {
+		done(&view.SavedPlan{File: s.writtenPlan().File})
+	} else {
+		Ask(s, view.SavedPlanPanel, s.PlanRequest(), done)
+	}
 }
 
 // IsUnsaved reports whether the plan has changes that neither the browser nor a file keeps.

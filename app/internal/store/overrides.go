@@ -17,7 +17,9 @@ import (
 // planOptions are the keys of a plan's cluster that are not settings.
 var planOptions = slices.DeleteFunc(
 	slices.Concat(link.SizingKeys, link.InstanceKeys, link.QuestionKeys, []string{link.ClusterPolicy, link.ClusterFiles, link.ClusterMaps, link.ClusterSeed}),
-	func(key string) bool { return key == link.SolveFor || key == link.ServiceTopics })
+	func(key string) bool {
+		return key == link.SolveFor || key == link.SolveTopic || key == link.ServiceTopics
+	})
 
 // IsClusterKey reports whether the cluster of a plan can have a key.
 func IsClusterKey(key string) bool {

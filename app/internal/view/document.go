@@ -59,7 +59,7 @@ func followsDisks(cluster Pairs) bool {
 	return len(cluster.Only(link.ClusterSteps, link.ClusterPolicy)) > 0 || answer.DiskSizes(cluster.Get("disk")) != nil
 }
 
-// EncodeDocument returns the file of a plan.
+// EncodeDocument returns the file of a plan without files; see [SavedPlanPanel].
 func EncodeDocument(d Document) []byte { return d.Encode() }
 
 // DecodeDocument reads the file of a plan. The plan has a question and a row. The error has one line per problem.
@@ -72,8 +72,8 @@ func DecodeDocument(name string, data []byte) (Document, error) {
 	return d, err
 }
 
-// IsDocument reports whether a file is for [DecodeDocument], even if it is damaged. A description that rows cannot hold is for
-// [ScanPlanPanel].
+// IsDocument reports whether a file is for [DecodeDocument], even if it is damaged. A plan with parts that have no field
+// is for [ScanPlanPanel], which shows their values.
 func IsDocument(data []byte) bool {
 	if !answer.IsDocument(data) {
 		return false
@@ -81,6 +81,24 @@ func IsDocument(data []byte) bool {
 	d, _ := answer.DecodeDocument("", data)
 	return d.Files == nil || d.Today != nil
 }
+
+// FilesOfPlan returns the files for a plan that starts from some others. A saved plan among them stands for its own.
+func FilesOfPlan(files []File) (all []File) {
+	for _, f := range files {
+		if !answer.IsDocument(f.Data) {
+			all = append(all, f)
+		} else if d, err := answer.DecodeDocument(f.Name, f.Data); err == nil {
+			all = append(all, d.Files...)
+		}
+	}
+	return all
+}
+
+// SavedPlanPanel writes the request's plan with what is read from its files, in place of their text.
+var SavedPlanPanel = Panel[SavedPlan]{Name: "plan-saved"}
+
+// SavedPlan is the file of a plan, or the reason why there is none.
+type SavedPlan struct{ File, Error string }
 
 // ScanPlanPanel starts a plan from the request's files, whose replicas stay where they are.
 var ScanPlanPanel = Panel[ScanPlan]{Name: "scan-plan"}

@@ -84,7 +84,7 @@ func (d *Dialog) planFromCluster() {
 		case scanned.Errors != nil:
 			d.failPlan(scanned.Errors)
 		default:
-			scanned.Document.Files = files
+			scanned.Document.Files = view.FilesOfPlan(files)
 			d.openPlan(scanned.Document)
 		}
 	})

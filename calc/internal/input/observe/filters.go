@@ -1,10 +1,12 @@
 package observe
 
 import (
+	"bytes"
 	"regexp"
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/extract"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -57,7 +59,11 @@ func addFilters(sources []inventory.Source, inv *inventory.Inventory) {
 				continue
 			}
 			text, _ := kafkaconf.Normalize(s.Data[:min(len(s.Data), 1<<20)]) // its reader has accepted it
-			if p.MatchString(text.Full) {
+			omits := p.MatchString(text.Full)
+			if extract.Settings.Is(s.Data) {
+				omits = bytes.Contains(s.Data, omissionLine(p.format, p.kind))
+			}
+			if omits {
 				inv.Warnings = append(inv.Warnings, filteredNotice(s.Name, p.kind))
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/input/extract"
 	"github.com/partsize/partsize/calc/internal/input/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -31,6 +32,9 @@ type output struct {
 // IsBrokerOutput reports whether the first MiB of a file has the output of df or of ls -l on a log directory, or that of
 // du with a broker's ID.
 func IsBrokerOutput(data []byte) bool {
+	if extract.Listing.Is(data) || extract.Settings.Is(data) {
+		return extract.Listing.Is(data)
+	}
 	text, err := kafkaconf.Normalize(data[:min(len(data), 1<<20)])
 	if err != nil {
 		return false
@@ -97,7 +101,7 @@ func readOutput(source inventory.Source) (*output, error) {
 		out.rest = []byte(strings.Join(lines, "\n"))
 	}
 	out.volumes, out.exhausted = df.volumes, df.exhausted
-	if out.listing, err = ls.finish(); err == errNoPartition && (hasSizes || out.volumes != nil) {
+	if out.listing, err = ls.finish(); err == errNoPartition && (hasSizes || out.volumes != nil || extract.Listing.Is(source.Data)) {
 		err = nil
 	}
 	return out, err

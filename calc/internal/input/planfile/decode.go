@@ -33,8 +33,8 @@ func Is(data []byte) bool {
 	return problem == nil && bytes.Contains(text, []byte(`"partsize-cluster/`)) && addition.Match(text)
 }
 
-// Decode reads a plan. A description that rows cannot hold, such as one with steps or a replica assignment, becomes the file of
-// a plan without rows. The error joins one [*cluster.Problem] per mistake.
+// Decode reads a plan. The parts that have no field in a plan, such as steps, become a description among its files. The error joins
+// one [*cluster.Problem] per mistake.
 func Decode(name string, data []byte) (Document, error) {
 	text, problem := cluster.TextOf(data)
 	d := decoder{Reader: strictjson.NewReader(text)}
@@ -49,22 +49,22 @@ func Decode(name string, data []byte) (Document, error) {
 			errs = append(errs, &cluster.Problem{Place: cluster.Place{File: name, Path: e.Place, Line: e.Line}, Text: e.Problem})
 		}
 	}
-	switch {
-	case errs != nil:
+	if errs != nil {
 		return Document{}, errors.Join(errs...)
-	case d.exceedsRows:
-		return Document{Question: d.out.Question, Cluster: d.out.Cluster.Only(keysOf(goalFields)...), Files: []inventory.Source{{Name: name, Data: data}}}, nil
+	}
+	if described := d.described.file(d.out.Cluster); described != nil {
+		d.out.Files = append(d.out.Files, inventory.Source{Name: name, Data: described})
 	}
 	return d.out, nil
 }
 
 type decoder struct {
 	strictjson.Reader
-	out         Document
-	even        []int // the topics that have "even" in the field partitions
-	hasHorizon  bool  // the file has that field, even as null
-	uncounted   []int // the new topics without the field partitions
-	exceedsRows bool
+	out        Document
+	even       []int // the topics that have "even" in the field partitions
+	hasHorizon bool  // the file has that field, even as null
+	uncounted  []int // the new topics without the field partitions
+	described  description
 }
 
 func (d *decoder) document() {
@@ -79,7 +79,7 @@ func (d *decoder) document() {
 				d.Note("%q is not a question; use one of %s", strictjson.Shorten(out.Question), strings.Join(questions, ", "))
 			}
 		case "brokers":
-			d.Array(cluster.MaxDirs, d.brokers)
+			d.brokers()
 		case "settings":
 			out.Cluster = append(out.Cluster, d.pairs()...)
 		case "topics":
@@ -89,7 +89,7 @@ func (d *decoder) document() {
 		case "files":
 			d.Array(maxFiles, d.file)
 		case "steps", "internal":
-			d.leaveToDescription()
+			d.described.add(name, d.take())
 		default:
 			d.hasHorizon = d.hasHorizon || name == "horizon"
 			return d.field(clusterFields, name, &out.Cluster)
@@ -113,12 +113,6 @@ func (d *decoder) document() {
 			row.Settings = row.Settings.With("partitions", "1")
 		}
 	}
-}
-
-// leaveToDescription skips a value that only package cluster can read.
-func (d *decoder) leaveToDescription() {
-	d.exceedsRows = true
-	d.Skip()
 }
 
 // field reads a value into pairs, if it has one of the fields. null stands for no value.
@@ -146,14 +140,18 @@ func (d *decoder) pairs() (pairs link.Pairs) {
 	return pairs
 }
 
-func (d *decoder) brokers(group int) {
+func (d *decoder) brokers() {
+	if !hasEqualBrokers(d.Raw()) {
+		d.Array(cluster.MaxDirs, func(int) { d.described.addTo("brokers", d.describedBrokers()) })
+		return
+	}
+	d.Array(1, d.equalBrokers)
+}
+
+func (d *decoder) equalBrokers(int) {
 	counted := false
 	d.Object(func(name string) bool {
 		counted = counted || name == "count"
-		if group > 0 || name == "id" || name == "rack" || name == "fenced" || d.Peek() == '[' {
-			d.leaveToDescription()
-			return true
-		}
 		return d.field(brokerFields, name, &d.out.Cluster)
 	})
 	if !counted {
@@ -161,7 +159,11 @@ func (d *decoder) brokers(group int) {
 	}
 }
 
-func (d *decoder) row(index int) {
+func (d *decoder) row(int) {
+	if !isRow(d.Raw()) {
+		d.described.addTo("topics", d.describedTopic())
+		return
+	}
 	var row Row
 	var fields link.Pairs
 	d.Object(func(name string) bool {
@@ -178,8 +180,6 @@ func (d *decoder) row(index int) {
 			row.Today = d.pairs()
 		case "topic.produce":
 			return d.field(topicFields, "produce", &fields)
-		case "count", "weights", "keys", "assignment":
-			d.leaveToDescription()
 		default:
 			return d.field(topicFields, name, &fields)
 		}
@@ -188,10 +188,10 @@ func (d *decoder) row(index int) {
 	if count := fields.Get("partitions"); count == Even || count == Automatic {
 		fields = fields.Without("partitions")
 		if count == Even {
-			d.even = append(d.even, index)
+			d.even = append(d.even, len(d.out.Topics))
 		}
 	} else if count == "" && row.Today == nil {
-		d.uncounted = append(d.uncounted, index)
+		d.uncounted = append(d.uncounted, len(d.out.Topics))
 	}
 	row.Settings = append(fields, row.Settings...)
 	d.out.Topics = append(d.out.Topics, row)

@@ -14,8 +14,8 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// Encode returns the plan as a file. Each topic has one line, so that two versions are easy to compare. Credentials in
-// its files are hidden.
+// Encode returns the plan as a file. Each topic has one line, so that two versions are easy to compare. Its Files
+// are written as they are, so take them from Scenario.NewDocument or Scenario.Extracts of package answer.
 //
 //text:no
 func (d Document) Encode() []byte {
@@ -63,7 +63,6 @@ func (d Document) encodeRow(r Row) (topic object) {
 //text:no
 func encodeFile(f inventory.Source) (file object) {
 	file.add("name", quoted(f.Name))
-	f.Data = withoutSecrets(f.Data)
 	if utf8.Valid(f.Data) {
 		file.add("text", quoted(string(f.Data)))
 	} else {

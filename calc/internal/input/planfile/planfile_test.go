@@ -88,41 +88,12 @@ func TestOmittedCountsKeepTheDefaultsOfADescription(t *testing.T) {
 	assert.Equal(t, "1", d.Topics[0].Settings.Get("partitions"))
 }
 
-func TestEmbeddedFilesLoseTheirSecrets(t *testing.T) {
-	saved := func(text string) string {
-		d, err := planfile.Decode("", planfile.Document{Files: []inventory.Source{{Data: []byte(text)}}}.Encode())
-		require.NoError(t, err)
-		return string(d.Files[0].Data)
-	}
-	for _, text := range []string{
-		"ssl.key.password = two hunter2\r\nkept=1",
-		"#ssl.key.password=hunter2\nkept=1",
-		"sasl.jaas.config=Plain required \\\n  user_admin=\"hunter2\";\nkept=1",
-		"docker run -e KAFKA_SSL_KEY_PASSWORD=hunter2 -e kept=1",
-		"- name: API_KEY\n  value: hunter2\n- name: kept",
-		"jaas: |\n  Plain required password=\"hunter2\";\nkept: 1",
-		`{"password":"hunter2","Env":["TOKEN=hunter2"],"kept":1}`,
-		"url=https://me:hunter2@kept",
-		"-----BEGIN PRIVATE KEY-----\nhunter2\n-----END PRIVATE KEY-----\nkept",
-		"\xff\xfe" + strings.Join(strings.Split("password=hunter2\nkept=1\n", ""), "\x00") + "\x00",
-	} {
-		assert.NotContains(t, saved(text), "hunter2")
-		assert.Contains(t, saved(text), "kept")
-	}
-	for _, topic := range []string{
-		"/data/tokens-0:\ntotal 4\n", "tokens:0:125\n", "Topic: tokens\tPartitionCount: 3\n", `{"partition":"tokens-0","size":5}`, "tokens:\n  partitions: 3\n",
-	} {
-		assert.Equal(t, topic, saved(topic))
-	}
-}
-
 func FuzzDecode(f *testing.F) {
 	f.Add([]byte(stored))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		if d, err := planfile.Decode("plan.json", data); err == nil {
 			again, err := planfile.Decode("plan.json", d.Encode())
 			require.NoError(t, err)
-			again.Files = d.Files // their secrets are hidden
 			assert.True(t, d.Equal(again))
 		}
 	})

@@ -69,7 +69,12 @@ func (s *Scenario) WithoutPlans(before, after []cluster.File) (_ *Scenario, _, _
 // WithDocument returns the input with the topics, settings and files of a plan. The input's own settings override them.
 func (in Input) WithDocument(typed planfile.Document) Input {
 	in.Document = &typed
-	typed, overrides := overridden(typed, in.readSettings(in.Settings, typed.Cluster.Get(link.Service), true))
+	arguments := in.readSettings(in.Settings, typed.Cluster.Get(link.Service), true)
+	typed, overrides := overridden(typed, arguments)
+	if solvedArgument(typed, typed.Question, arguments) != "" {
+		typed.Question = planfile.Fit
+	}
+	in.arguments = arguments
 	d := typed.Resolved()
 	in.Document = &d
 	if service := d.Cluster.Get(link.Service); service != planfile.AllServices {
@@ -127,6 +132,50 @@ func overridden(d planfile.Document, settings []calc.Pair) (_ planfile.Document,
 	return d, rest
 }
 
+// solvedKeys are the settings that the solution of each question replaces.
+//
+//text:no
+var solvedKeys = map[string][]string{
+	"disk": {"disk", "storage"}, "brokers": {"brokers"}, "throughput": {"topic.produce", "produce"},
+	"retention": {"retention.ms", "local.retention.ms"}, "retention.bytes": {"retention.bytes", "local.retention.bytes"},
+}
+
+// solvedArgument returns the key of an argument that the solution of a question would replace, or "". d has the arguments.
+func solvedArgument(d planfile.Document, question string, arguments []calc.Pair) string {
+	for _, p := range arguments {
+		key := withoutTopic(p.Key)
+		isForAll := key == p.Key
+		if row, _, ok := calc.SettingOf(key); ok {
+			key = row.Key
+		}
+		if !slices.Contains(solvedKeys[question], key) {
+			continue
+		}
+		isSolved := func(r planfile.Row) bool {
+			return (isForAll || strings.HasPrefix(p.Key, r.Label()+":")) && (question != "retention" || key == localRetentionKey(r))
+		}
+		isOpen := func(r planfile.Row) bool { return r.Settings.Get(key)+r.Today.Get(key)+d.Cluster.Get(key) == "" }
+		rows := d.Topics
+		if chosen := d.ChosenRow(); chosen >= 0 && question == d.Question {
+			rows = rows[chosen : chosen+1]
+		} else if !isForAll && slices.ContainsFunc(rows, isOpen) { // only those are solved for
+			continue
+		}
+		if len(rows) == 0 || slices.ContainsFunc(rows, isSolved) {
+			return p.Key
+		}
+	}
+	return ""
+}
+
+// localRetentionKey returns the setting that limits how long a topic's records stay on the brokers.
+func localRetentionKey(row planfile.Row) string {
+	if in := link.Input(link.Override(row.Today, row.Settings)); isTiered(in) && in.Get("remote.log.copy.disable") != "true" {
+		return "local.retention.ms"
+	}
+	return "retention.ms"
+}
+
 // countOf returns a count, or 0 if it is missing or invalid.
 func countOf(text string) int {
 	const most = 1 << 30
@@ -158,6 +207,10 @@ func diskPerBroker(d planfile.Document) string {
 func (s *Scenario) ForSizing(target string) *Scenario {
 	return s.Edited(func(in *Input) {
 		d := *in.Document
+		if key := solvedArgument(d, target, in.arguments); key != "" && target != "throughput" { // that solution is a multiple of it
+			problem := fmt.Sprintf("%[1]s is specified and is also the value to solve for; remove %[1]s, or solve for another value", key)
+			in.Problems = append(slices.Clip(in.Problems), &calc.FieldError{Problem: problem})
+		}
 		if len(d.Cluster.Only(link.ClusterSteps, link.ClusterPolicy)) > 0 {
 			in.Warnings = append(slices.Clip(in.Warnings), "only the question whether the disks fit follows the scheduled changes and the log directory strategy")
 		}
@@ -184,11 +237,11 @@ func (s *Scenario) ForSizing(target string) *Scenario {
 // solvedRetentions returns the retention times of a plan that a solved one replaces, and that nothing shows to be today's. If
 // some topic has none, only that one is solved for.
 func solvedRetentions(d planfile.Document) (keys []string) {
+	if chosen := d.ChosenRow(); chosen >= 0 {
+		d.Topics = d.Topics[chosen : chosen+1]
+	}
 	for _, row := range d.Topics {
-		in, key := link.Input(row.Settings), "retention.ms"
-		if isTiered(in) && in.Get("remote.log.copy.disable") != "true" {
-			key = "local.retention.ms"
-		}
+		in, key := link.Input(row.Settings), localRetentionKey(row)
 		explainsSize := !in.HasThroughput() && !in.IsSet(cluster.MeasuredRetention)
 		switch {
 		case in.Get("cleanup.policy") == "compact":

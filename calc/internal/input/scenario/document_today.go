@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/observe"
 	"github.com/partsize/partsize/calc/internal/input/planfile"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -29,20 +30,46 @@ func (s *Scenario) NewDocument() (planfile.Document, error) {
 	}
 	units := s.Units.For(cluster.BrokersOf(c.Description).Disk(), format.Decimal)
 	d := planfile.Document{Question: planfile.Fit, Today: brokersToday(c.Description, units)}
-	if s.Document != nil {
-		d.Question, d.Cluster = cmp.Or(s.Document.Question, d.Question), s.Document.Cluster
+	d.Files, err = s.Extracts()
+	if err != nil {
+		return planfile.Document{}, err
 	}
-	for _, f := range s.Files {
-		d.Files = append(d.Files, inventory.Source(f))
+	hasRow := map[string]bool{}
+	if plan := s.Document; plan != nil { // its values are not today's
+		d.Question = cmp.Or(plan.Question, d.Question)
+		d.Cluster = plan.Cluster
+		for _, p := range plan.Cluster {
+			d.Today = d.Today.With(p.Key, plan.Today.Get(p.Key))
+		}
+		d.Topics = slices.Clone(plan.Topics)
+		for _, row := range plan.Topics {
+			hasRow[row.Label()] = true
+		}
 	}
 	topics := slices.SortedStableFunc(slices.Values(c.Topics), func(a, b cluster.Topic) int { return cmp.Compare(storedBytes(&b), storedBytes(&a)) })
 	for _, t := range topics {
-		if cluster.IsUserTopic(&t) {
+		if cluster.IsUserTopic(&t) && !hasRow[t.Name] {
 			origins := link.Pairs{}.With(link.Today, s.Today(t.Name).linkText(false))
 			d.Topics = append(d.Topics, planfile.Row{Name: t.Name, Origins: origins, Today: topicToday(c.Description, t, units)})
 		}
 	}
 	return d, nil
+}
+
+// Extracts returns the scenario's files as a saved plan has them; see [observe.Extracts].
+func (s *Scenario) Extracts() ([]inventory.Source, error) {
+	read := s.Read
+	if read == nil {
+		read = inventory.Read
+	}
+	files, err := observe.Extracts(cluster.Sources(s.Files), ReadOptions(s.Settings), read)
+	for _, f := range s.Files {
+		if cluster.IsDescription(f.Data) {
+			text, _ := cluster.TextOf(f.Data) // without comments; the question reports a problem
+			files = append(files, inventory.Source{Name: f.Name, Data: text})
+		}
+	}
+	return files, err
 }
 
 // storedBytes returns the measured size of a topic with all replicas.

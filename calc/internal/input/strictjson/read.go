@@ -448,3 +448,13 @@ func Shorten(text string) string {
 	}
 	return strings.ToValidUTF8(text[:28], "") + "…" + strings.ToValidUTF8(text[len(text)-28:], "")
 }
+
+// Raw returns the text of the next value, without reading it. It is "" if that is no JSON.
+func (r *Reader) Raw() string {
+	r.Peek()
+	ahead := NewReader(r.data[r.pos:])
+	if ahead.Skip(); ahead.Err != nil {
+		return ""
+	}
+	return string(ahead.data[:ahead.pos])
+}
