@@ -15,6 +15,8 @@ const (
 
 	// corpusTest is the page's test that opens every link of the corpus.
 	corpusTest = "TestOldLinks"
+	// plansTest opens commands/plans.txtar and kept.json of each release that has them.
+	plansTest = "TestReleasedPlans"
 )
 
 // corpusLinks returns the entries of the link corpus under app, one line each: the link, then its
@@ -65,9 +67,11 @@ func checkLinks(corrections) (violations []string, err error) {
 			}
 		}
 	}
-	out, err := output(workingTree, "go", "test", "-trimpath", "-vet=off", "-v", "-run", "^"+corpusTest+"$", "./app/...")
-	if err == nil && !bytes.Contains(out, []byte("--- PASS: "+corpusTest)) {
-		err = errors.New("no package under app has " + corpusTest)
+	out, err := output(workingTree, "go", "test", "-trimpath", "-vet=off", "-v", "-run", "^("+corpusTest+"|"+plansTest+")$", "./app/...")
+	for _, test := range []string{corpusTest, plansTest} {
+		if err == nil && !bytes.Contains(out, []byte("--- PASS: "+test)) {
+			err = errors.New("no package under app has " + test)
+		}
 	}
 	return violations, err
 }

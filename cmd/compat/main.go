@@ -5,7 +5,7 @@
 //	source  the released CLI's source builds against the library
 //	cli     commands keep their exit codes, JSON and CSV, and links of every view their answers
 //	blocks  Markdown that the released "partsize docs" wrote keeps its text, pictures and links
-//	links   the page opens the released links
+//	links   the page opens the released links, and the plans that a release saved or kept
 //
 // Added output is compatible, and prose is not compared. A figure that was wrong in a release is
 // listed with its reason in corrections.txt; -draft prints the entries that are missing.
@@ -39,7 +39,7 @@ const (
 type release string
 
 // releases lists the newest first.
-var releases = []release{"491a3531", "7f5b4f4", "97c4b6d", "df807f2", "66695dc", "f1cc9d7"}
+var releases = []release{"d2fd5884", "491a3531", "7f5b4f4", "97c4b6d", "df807f2", "66695dc", "f1cc9d7"}
 
 // path returns the location of a file of the release's recording.
 func (r release) path(name string) string { return filepath.Join("testdata", string(r), name) }
