@@ -155,7 +155,8 @@ func TestPinnedAnswerStays(t *testing.T) {
 	p.waitText("#case-none b", "76 %")
 	p.waitText("#case-none .pinned-case", "51 %")
 	assert.Regexp(t, "12TB.*8TB", p.text("#pinned-answer"))
-	p.click(".examples a")
+	p.click("#plan-examples")
+	p.click("#examples-menu a")
 	p.waitValue(field("brokers"), "9")
 	p.waitText("#case-none .pinned-case", "51 %")
 	p.pressOn("#pin-answer", kb.Enter)
@@ -183,18 +184,17 @@ var planStates = map[string]func(*tab){
 		p.fill("brokers", "4")
 		p.click("#plan-new")
 		p.click("#plan-open")
-		p.waitFor("#recent")
+		p.pressOn("#recent [data-act=kept-delete]", kb.Enter)
+		p.waitFocus("#kept-restore")
+		p.waitGone("#recent .kept")
+		p.press(kb.Enter)
+		p.waitFor("#recent .kept")
 	},
-	"replaced values": func(p *tab) {
-		p.typeOver(field("disk"), "4TB")
-		p.click(`[data-act=question][data-value=retention]`)
-		p.waitText("#sentence", "allow")
-		p.click(`[data-act=question][data-value=fit]`)
-		p.waitText("#notices", "Retention time (7d)")
-		p.pressOn("[data-act=restore]", kb.Enter)
-		p.waitText("#sentence", "does not fit")
-		p.click("#undo")
-		p.waitFor("[data-act=restore]")
+	"unsaved edits": func(p *tab) {
+		p.pasteAsFiles(logDirs)
+		p.fill("disk", "2TB")
+		p.click("#plan-new")
+		p.waitFocus("#discard-save")
 	},
 	"growth": func(p *tab) {
 		p.typeOver(field("disk"), "10TB")
@@ -205,7 +205,7 @@ var planStates = map[string]func(*tab){
 	"snapshot": func(p *tab) {
 		p.follow(runningLink)
 		p.click("#plan-from-cluster")
-		p.waitFor("#placement")
+		p.waitFor("#plan-source")
 		p.fill("log.dirs", "3")
 		p.waitText("#cluster", "2 today")
 	},
@@ -269,4 +269,40 @@ func TestLeavingAnUnsavedPlanIsConfirmed(t *testing.T) {
 	assert.True(t, eval[bool](p, leaves))
 	p.click("#plan-new")
 	p.waitGone("#pinned-answer")
+}
+
+func TestNewAsksBeforeItDiscardsEdits(t *testing.T) {
+	detail(t)
+	p := visit(t, planLink)
+	p.run(recordExports)
+	planStates["unsaved edits"](p)
+	p.press(kb.Escape)
+	p.waitGone("#discard[open]")
+	p.waitValue(field("disk"), "2TB")
+
+	p.click("#plan-examples")
+	p.click("#examples-menu a")
+	p.waitFocus("#discard-save")
+	assert.Contains(t, p.export("#discard-save"), "2TB")
+	p.waitGone("#discard[open]")
+	p.waitValue(field("brokers"), "9")
+	p.waitLink("brokers=9")
+}
+
+func TestSaveLeavesOutTheTextOfHelmValues(t *testing.T) {
+	detail(t)
+	const values = "extraConfig: |\n  log.retention.hours=72\nsasl:\n  client:\n    passwords:\n      - hunter2\n"
+	p := visit(t, planLink)
+	p.run(recordExports)
+	p.run(`const dataTransfer = new DataTransfer();
+		dataTransfer.items.add(new File([` + quote(logDirs) + `], "dirs.txt"));
+		dataTransfer.items.add(new File([` + quote(values) + `], "values.yaml"));
+		$("#answer").dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}))`)
+	p.waitFor("#plan-source")
+	result, file := p.text("#sentence"), p.export("#plan-save")
+	assert.NotContains(t, file, "hunter2")
+	p.click("#plan-new")
+	p.waitGone("#plan-source")
+	p.chooseFile("plan.json", file)
+	p.waitText("#sentence", result)
 }
