@@ -38,7 +38,7 @@ func (s *Scenario) Question() Question {
 	case d.Cluster.Get(link.Service) == planfile.AllServices && s.in.ServiceID == "":
 		return Service{ID: "all"}
 	case d.Question != planfile.Fit:
-		return Size{For: sizing.Target(d.Question)}
+		return Size{For: sizing.Target(d.Question), Topic: d.ChosenTopic()}
 	}
 	// A service's rules know only equal disks that stay as they are.
 	if s.in.ServiceID != "" && len(d.Cluster.Only(link.ClusterSteps, link.ClusterPolicy)) == 0 && DiskSizes(d.Cluster.Get("disk")) == nil {
