@@ -113,11 +113,15 @@ func TestUnlimitedRetentionIsFollowedUntilADiskIsFull(t *testing.T) {
 func TestAGrowingSnapshotLeavesRoomForALostBroker(t *testing.T) {
 	t.Parallel()
 	fits := answer.Cluster{AnswerOnly: true}
-	normal := ask(t, exampleCluster(t, "", "disk=400TiB horizon=365d"), fits).Fullest.Peak
-	disk := fmt.Sprintf("disk=%d", 2*normal*105/100) // two log directories that last just over a year
-	assert.Equal(t, answer.OK, ask(t, exampleCluster(t, "", disk), fits).Status)
-	assert.Equal(t, answer.Fails, ask(t, exampleCluster(t, "", disk+" survive=broker horizon=365d"), fits).Status)
-	assert.Equal(t, answer.Fails, ask(t, exampleCluster(t, "", disk+" survive=broker"), fits).Status)
+	// A new topic, whose two replicas can move to the third broker, has filled 85 % of the disks when it settles.
+	plan := func(settings string) *answer.Scenario {
+		return answer.Load(answer.Input{Files: sourcesOf(t, "testdata/steady-snapshot.json"), Topics: []string{"archive"},
+			Settings: pairs("archive:topic.produce=1MB/s archive:partitions=24 archive:replication.factor=2 archive:retention.ms=200d " + settings)})
+	}
+	disk := fmt.Sprintf("disk=%d", 2*ask(t, plan("disk=100TB"), fits).Fullest.Peak*100/85)
+	assert.Equal(t, answer.OK, ask(t, plan(disk), fits).Status)
+	assert.Equal(t, answer.OK, ask(t, plan(disk+" survive=broker horizon=30d"), fits).Status)
+	assert.Equal(t, answer.Fails, ask(t, plan(disk+" survive=broker"), fits).Status)
 }
 
 func TestKeepingMoreNeverNeedsLess(t *testing.T) {

@@ -55,8 +55,8 @@ func (s *Scenario) Risks(ctx context.Context) (sentences []string) {
 	case risk.SizeLimited:
 		sentences = append(sentences, w.Sentences(fit.MetadataCauses(risk)...))
 	}
-	if loss := fit.CutOf(s.in.Omissions(scenario.Plan{OneTopic: true}), nil).Loss; loss != nil {
-		sentences = append(sentences, w.Sentences(loss))
+	if cut := fit.CutOf(s.in.Omissions(scenario.Plan{OneTopic: true}), nil); cut.Shrinks && cut.Loss != nil {
+		sentences = append(sentences, w.Sentences(cut.Loss))
 	}
 	for _, loss := range fit.Losses(j.suspects(), w.Units) {
 		sentences = append(sentences, w.Sentences(loss.Says))

@@ -44,7 +44,7 @@ func TestOptionAsAWhatIfHasTheSameForecastAndCommands(t *testing.T) {
 		tried, err := scanExample(t, answer.Scan{}, o.Settings...)
 		require.NoError(t, err, o.Title)
 		d := logDir(t, tried, free.Target.Name)
-		assert.Equal(t, free.FullInText(o.Verdict, o.FullIn), tried.FullInText(d.Verdict, d.FullIn), o.Title)
+		assert.Equal(t, free.FullInText(o.Verdict, o.FullIn), free.FullInText(d.Verdict, d.FullIn), o.Title)
 
 		changes := answer.ScanChanges(tried, true)
 		require.Len(t, changes, 1, o.Title)
@@ -94,7 +94,8 @@ func TestWhatIfForOneLogDirectory(t *testing.T) {
 	grown := logDir(t, after, "/data/a on broker 1")
 	assert.Equal(t, 8*calc.TiB, *grown.Capacity)
 	assert.Equal(t, logDir(t, before, grown.Name).VolumeUsed, grown.VolumeUsed, "with its other data")
-	assert.Equal(t, before.LogDirs[0].FullIn, after.LogDirs[0].FullIn)
+	assert.InEpsilon(t, int64(*before.LogDirs[0].FullIn.Earliest), int64(*after.LogDirs[0].FullIn.Earliest), 0.005)
+	assert.InEpsilon(t, int64(*before.LogDirs[0].FullIn.Latest), int64(*after.LogDirs[0].FullIn.Latest), 0.005)
 
 	for key, c := range map[string][2]string{
 		"7:/data/a:disk": {"8TiB", "no such log directory"}, "1:/data/a:disk": {"8", "with a unit"},

@@ -58,8 +58,8 @@ func (j *job) scan(settings view.Pairs, q answer.Scan) (*answer.Answer, *answer.
 		return a, nil
 	}
 	q.Earlier = answers[scanKey{key.settings, answer.Scan{SkipUnreadable: true, Now: q.Now}}]
-	if c := &j.scans; c.memo == nil || c.horizon != settings.Get("horizon") { // nothing would be used again
-		c.memo, c.horizon = &answer.ScanMemo{}, settings.Get("horizon")
+	if c := &j.scans; c.memo == nil || c.horizon != j.Settings.Get("horizon") { // nothing would be used again
+		c.memo, c.horizon = &answer.ScanMemo{}, j.Settings.Get("horizon")
 	}
 	q.Memo = j.scans.memo
 	a, invalid := j.ask(ctx, scenario, q)
@@ -98,8 +98,14 @@ func (j *job) scanned(q answer.Scan) (*scanned, *answer.Invalid) {
 	if invalid != nil || len(s.WhatIf) == 0 {
 		return s, invalid
 	}
-	s.measured, invalid = of(slices.DeleteFunc(slices.Clone(j.Settings), func(p view.Pair) bool { return slices.Contains(s.WhatIf, p.Key+"="+p.Value) }))
+	asMeasured := slices.DeleteFunc(slices.Clone(j.Settings), func(p view.Pair) bool { return slices.Contains(s.WhatIf, p.Key+"="+p.Value) })
+	if s.Horizon > 30*calc.Day && asMeasured.Get("horizon") == "" { // a what-if is followed further than a plain scan
+		s.measured, invalid = of(asMeasured.With("horizon", s.Horizon.Text()))
+	} else {
+		s.measured, invalid = of(asMeasured)
+	}
 	if invalid == nil {
+		s.measured.settings = asMeasured
 		s.order = s.measured.order
 	}
 	return s, invalid

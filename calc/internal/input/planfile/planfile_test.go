@@ -32,7 +32,10 @@ func TestStoredFile(t *testing.T) {
 		Question: "disk", Cluster: link.Decode("brokers=6&log.dirs=2&survive=broker&produce.growth=5%25"),
 		Topics: []planfile.Row{{Name: "orders", Settings: link.Decode("topic.produce=20 MB/s&retention.ms=5 days&replication.factor=3")}},
 	}
-	assert.Equal(t, stored, string(want.Encode()))
+	current := strings.NewReplacer(`"even"`, `"auto"`, `  "brokers"`, "  \"horizon\": null,\n  \"brokers\"").Replace(stored)
+	assert.Equal(t, current, string(want.Encode()))
+	want.Cluster = want.Cluster.With("horizon", "1y")
+	want.Topics[0].Settings = want.Topics[0].Settings.With("partitions", "even")
 	for _, text := range []string{stored, "\ufeff" + stored, strings.ReplaceAll(stored, "\n", "\r\n"), "// our plan\n" + stored} {
 		assert.True(t, planfile.Is([]byte(text)))
 		got, err := planfile.Decode("plan.json", []byte(text))

@@ -15,7 +15,7 @@ type Cut struct {
 	Today []calc.Pair // today's value of each setting that deletes them, as TOPIC:key
 
 	stored  calc.Bytes // by the measured topics
-	shrinks bool       // the simulation starts without the data that a lower retention time removes
+	Shrinks bool       // the simulation starts without the data that a lower retention time removes
 }
 
 // CutOf compares the topics with what they have today. It skips those for which solved, which may be nil, returns true.
@@ -32,7 +32,7 @@ func CutOf(o scenario.Omissions, solved func(topic string) bool) (cut Cut) {
 			continue
 		}
 		today, planned := cluster.LogToday(o.Description, t), cluster.LogOf(o.Description, t)
-		cut.shrinks = cut.shrinks || planned.Delete && cluster.IsBelowMeasured(o.Description, t)
+		cut.Shrinks = cut.Shrinks || planned.Delete && cluster.IsBelowMeasured(o.Description, t)
 		loss := Deletes(today, planned) // a lower local retention alone leaves the records in remote storage
 		if loss == "" {
 			continue
@@ -58,7 +58,7 @@ func CutOf(o scenario.Omissions, solved func(topic string) bool) (cut Cut) {
 // unknown.
 func (c Cut) AddTo(d *brief.Draft, brokers int, disk calc.Bytes) {
 	var meanwhile brief.Part
-	if c.shrinks {
+	if c.Shrinks {
 		today := brief.StoredToday{Bytes: c.stored}
 		if brokers > 0 {
 			today.PerBroker = today.Bytes / calc.Bytes(brokers)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 )
 
 const (
@@ -119,7 +120,13 @@ func (m *model) forecast(progress Progress) bool {
 	for _, d := range m.dirs {
 		replicas += len(d.replicas)
 	}
-	m.times = forecastTimes(m.horizon, replicas)
+	// The days of a plain scan have the same times for any longer horizon, so that a what-if changes only what it affects.
+	m.times = forecastTimes(min(m.horizon, estimate.DefaultHorizon), replicas)
+	for _, t := range forecastTimes(m.horizon, replicas) {
+		if t > estimate.DefaultHorizon {
+			m.times = append(m.times, t)
+		}
+	}
 	for _, d := range m.dirs {
 		d.usage = make(usage, len(m.times))
 		for k := range layers {

@@ -64,7 +64,7 @@ func TestHeadlineNamesTheTopicThatGrows(t *testing.T) {
 
 func TestAllClearHasThePeakOfTheBars(t *testing.T) {
 	t.Parallel()
-	a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Files: []inventory.Source{example().file()}, Settings: []calc.Pair{{Key: "disk", Value: "20TB"}}}), answer.Scan{})
+	a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Files: []inventory.Source{example().file()}, Settings: []calc.Pair{{Key: "disk", Value: "20TB"}, {Key: "horizon", Value: "30d"}}}), answer.Scan{})
 	require.NoError(t, err)
 	b := a.Brief()
 	peaks := regexp.MustCompile(`the fullest peaks at (\d+)\s%, or at most (\d+)\s%`).FindStringSubmatch(b.Headline)

@@ -9,7 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 )
 
-const tieredTopic = "brokers=1 remote.storage.enable=true retention.ms=3d remote.upload.latency=0 remote.upload.rate=10MB/s "
+const tieredTopic = "partitions=1 brokers=1 remote.storage.enable=true retention.ms=3d remote.upload.latency=0 remote.upload.rate=10MB/s "
 
 func TestDoubledThroughputOutrunsTheUploads(t *testing.T) {
 	t.Parallel()
