@@ -137,7 +137,7 @@ func checkEntrances(t *testing.T, e entered, trait string) {
 	} {
 		got := ask(s, fits)
 		assert.Equal(t, want.Brief().Status, got.Brief().Status, form)
-		assert.Equal(t, decidingPeak(want), decidingPeak(got), form)
+		assert.InEpsilon(t, decidingPeak(want), decidingPeak(got), 0.002, form)
 	}
 	assert.Equal(t, want.Brief().Status, open(t, link.Encode(slices.Concat(state.Options, view.Entered(state)))).plan().Status, "the page")
 

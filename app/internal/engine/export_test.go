@@ -141,6 +141,6 @@ func TestAnEvenTopicIsExportedAsItWasSized(t *testing.T) {
 		}
 	}
 	p := open(t, "view=sizing")
-	p.OpenPlan(documentOf(view.Fit, "brokers=6&service="+view.AllServices, "a topic.produce=1kB/s&retention.ms=1d"))
+	p.OpenPlan(documentOf(view.Fit, "brokers=6&service="+view.AllServices, "a topic.produce=1kB/s&retention.ms=1d&partitions=even"))
 	assert.Contains(t, get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand }).Text, "--partitions 6 \\\n")
 }

@@ -339,7 +339,7 @@ func TestOnlyUntouchedTopicsAreASample(t *testing.T) {
 
 func TestValueForAllPastedTopicsSparesThoseOfThePlan(t *testing.T) {
 	t.Parallel()
-	p := open(t, "view=sizing&topic.name=a&topic.produce=1MB/s&replication.factor=2")
+	p := open(t, "view=sizing&spread=auto&topic.name=a&topic.produce=1MB/s&replication.factor=2")
 	p.AddTopics(p.PastedTopics(p.readForPlan("Topic,MB/s\na,5\nb,6\n"), link.Decode("replication.factor=3")), nil)
 	assert.ElementsMatch(t, link.Decode("topic.produce=5MB/s&replication.factor=2"), p.Plan.Topics[0].Settings)
 	assert.ElementsMatch(t, link.Decode("topic.produce=6MB/s&replication.factor=3"), p.Plan.Topics[1].Settings)

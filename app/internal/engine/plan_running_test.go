@@ -62,6 +62,7 @@ func TestBothTabsAgreeOnASnapshot(t *testing.T) {
 	t.Parallel()
 	d := examplePlan(t, "")
 	d.Question = "disk"
+	d.Cluster = d.Cluster.With("horizon", "30d") // that of a scan
 	plan, running := panelOf(t, view.PlanPanel, d), panelOf(t, view.RunningPanel, d)
 	assert.Equal(t, "5.39TiB", plan.Solved.Get("disk"))
 	assert.Regexp(t, "needs 5.39 TiB. At the upper end .* 6.10 TiB", plain(running.Hardware))

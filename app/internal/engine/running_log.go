@@ -42,6 +42,9 @@ func (j *job) scannedTopic() (v view.ScannedTopic) {
 		own := linked.Topics[i]
 		v.Settings, v.Origins = link.Override(v.Settings, own.Settings).With("topic.name", t.Name), own.Origins
 	}
+	if _, at := j.scans.loaded.Scanned(); at > 0 { // the log is followed for as long as the table that it was opened from
+		v.Settings = v.Settings.With("horizon", scanned.Horizon.Text())
+	}
 	for i := range v.Settings {
 		v.Settings[i].Value = readable(v.Settings[i])
 	}

@@ -202,7 +202,7 @@ func TestWhatIfIsShownBesideTheMeasuredState(t *testing.T) {
 	assert.Contains(t, asked.Commands[0], "--add-config retention.ms=259200000")
 	assert.NotEmpty(t, asked.Undo)
 
-	p.whatIf(v.Dirs[0].Capacity.Key, "16TiB")
+	p.whatIf(v.Dirs[0].Capacity.Key, "64TiB") // a what-if must last for a year
 	v = scanned(p, view.RunningPanel)
 	assert.Equal(t, measured.Dirs[0].Name, v.Dirs[0].Name, "a bar stays in place")
 	assert.Equal(t, view.OK, v.Dirs[0].Level)

@@ -215,6 +215,9 @@ func meaningOf(d Document, spread string) link.State {
 	options = options.With(spreadOption, spread)
 	var further []link.Topic
 	for _, row := range d.Topics[1:] {
+		if first.Settings.Get("produce.growth") != "" { // a link applies the growth of its first topic to those without their own
+			row.Settings = row.Settings.With("produce.growth", cmp.Or(row.Settings.Get("produce.growth"), d.Cluster.Get("produce.growth"), "0%"))
+		}
 		further = append(further, link.MoreList.NewTopic(row.Label(), slices.Concat(row.Settings, row.Origins)))
 	}
 	shared := slices.DeleteFunc(slices.Clone(d.Cluster), func(p Pair) bool { return link.IsOption(p.Key) })

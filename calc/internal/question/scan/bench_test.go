@@ -60,3 +60,14 @@ func BenchmarkScan5000Topics(b *testing.B) {
 		})
 	}
 }
+
+func BenchmarkWhatIf7500Partitions(b *testing.B) {
+	files := large(12, 625, 12)
+	for _, settings := range [][]string{nil, {"topic-6:retention.ms=365d"}} {
+		b.Run(fmt.Sprint(settings), func(b *testing.B) {
+			for b.Loop() {
+				ask(b, answer.Scan{}, files, settings...)
+			}
+		})
+	}
+}
