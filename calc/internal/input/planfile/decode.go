@@ -24,6 +24,8 @@ const (
 
 var addition = regexp.MustCompile(`"(?:question|` + strings.Join(keysOf(goalFields), "|") + `)"\s*:\s*["\d]`) //text:no
 
+var hasQuestion = regexp.MustCompile(`"question"\s*:`) //text:no
+
 // Is reports whether a file is a description with a question or a goal, valid or not.
 func Is(data []byte) bool {
 	if !cluster.IsDescription(data) {
@@ -38,6 +40,7 @@ func Is(data []byte) bool {
 func Decode(name string, data []byte) (Document, error) {
 	text, problem := cluster.TextOf(data)
 	d := decoder{Reader: strictjson.NewReader(text)}
+	d.isOrdered = !hasQuestion.Match(text) || bytes.Contains(text, []byte(`"seed"`))
 	d.Most = maxProblems
 	d.Err = problem
 	if problem == nil {
@@ -64,6 +67,7 @@ type decoder struct {
 	even       []int // the topics that have "even" in the field partitions
 	hasHorizon bool  // the file has that field, even as null
 	uncounted  []int // the new topics without the field partitions
+	isOrdered  bool  // the topics are created in their order, as those of any description
 	described  description
 }
 
@@ -83,7 +87,7 @@ func (d *decoder) document() {
 		case "settings":
 			out.Cluster = append(out.Cluster, d.pairs()...)
 		case "topics":
-			d.Array(maxTopics, d.row)
+			d.topics()
 		case "today":
 			out.Today = d.pairs()
 		case "files":
@@ -159,11 +163,27 @@ func (d *decoder) equalBrokers(int) {
 	}
 }
 
-func (d *decoder) row(int) {
-	if !isRow(d.Raw()) {
-		d.described.addTo("topics", d.describedTopic())
-		return
+func (d *decoder) topics() {
+	last := -1 // described topics are created before the rows, so those that precede one cannot be rows
+	if d.isOrdered {
+		ahead := strictjson.NewReader([]byte(d.Raw()))
+		ahead.Array(maxTopics, func(i int) {
+			if !isRow(ahead.Raw()) {
+				last = i
+			}
+			ahead.Skip()
+		})
 	}
+	d.Array(maxTopics, func(i int) {
+		if i > last && isRow(d.Raw()) {
+			d.row()
+		} else {
+			d.described.addTo("topics", d.describedTopic())
+		}
+	})
+}
+
+func (d *decoder) row() {
 	var row Row
 	var fields link.Pairs
 	d.Object(func(name string) bool {

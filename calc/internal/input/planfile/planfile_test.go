@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/internal/input/planfile"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -100,4 +101,20 @@ func FuzzDecode(f *testing.F) {
 			assert.True(t, d.Equal(again))
 		}
 	})
+}
+
+func TestDescribedPartsKeepTheirLinesAndOrder(t *testing.T) {
+	d, err := planfile.Decode("plan.json", []byte(`{"format": "partsize-cluster/1", "survive": "broker",
+		"brokers": [{"count": 4, "racks": ["a", "b"], "log.dirs": 2}],
+		"topics": [{"name": "first"},
+			{"name": "copied", "count": 2},
+			{"name": "last"}]}`))
+	require.NoError(t, err)
+	require.Len(t, d.Files, 1)
+	described, err := cluster.Decode(d.Files[0].Data)
+	require.NoError(t, err)
+	assert.Len(t, described.Brokers[3].Dirs, 2)
+	assert.Equal(t, "first", described.Topics[0].Name)
+	assert.Equal(t, 4, described.Topics[1].Place.Line)
+	assert.Equal(t, "last", d.Topics[0].Name)
 }

@@ -234,6 +234,20 @@ func (s *Scenario) ForSizing(target string) *Scenario {
 	})
 }
 
+// ForRetentionOf is [Scenario.ForSizing] for the retention of one topic, whichever the plan has chosen.
+func (s *Scenario) ForRetentionOf(topic string) *Scenario {
+	d, target := *s.Document, ""
+	d.Question = "retention"
+	d.Topics = slices.Clone(d.Topics)
+	for i, row := range d.Topics {
+		d.Topics[i].Chosen = row.Label() == topic
+		if row.Label() == topic {
+			target = d.Question
+		}
+	}
+	return s.Edited(func(in *Input) { in.Document = &d }).ForSizing(target)
+}
+
 // solvedRetentions returns the retention times of a plan that a solved one replaces, and that nothing shows to be today's. If
 // some topic has none, only that one is solved for.
 func solvedRetentions(d planfile.Document) (keys []string) {
