@@ -49,11 +49,10 @@ func (j *job) observed(q Question) *estimate.Cluster {
 // askWithRange asks a question at the mean traffic. A scan raises its alarm at the upper end, so if a disk fills up only
 // there, that is the answer.
 func (j *job) askWithRange(q Question) (*Answer, error) {
-	a, err := q.ask(j)
+	j, a, err := j.askWithProjection(q)
 	if err != nil {
 		return nil, err
 	}
-	j.addProjection(q, a)
 	c := j.observed(q)
 	if c == nil {
 		return a, nil

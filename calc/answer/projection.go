@@ -11,27 +11,41 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
-// addProjection keeps a verdict on the disks from being favourable only because the simulation has ended.
-func (j *job) addProjection(q Question, a *Answer) {
-	if a.Status == Fails || a.draft == nil {
-		return
+// askWithProjection keeps a verdict on the disks from being favourable only because the simulation has ended. A straight line
+// overstates a log that is about to be cleaned, so a projected failure is simulated if the limits allow that.
+func (j *job) askWithProjection(q Question) (*job, *Answer, error) {
+	a, err := q.ask(j)
+	if err != nil || a.Status == Fails || a.draft == nil {
+		return j, a, err
 	}
 	disks := a.disks
 	if disks == nil {
 		disks = j.unfinishedCluster(q, a)
 	}
 	if disks == nil {
-		return
+		return j, a, nil
 	}
 	fact, fails := disks.Projected()
+	if fails && cluster.ReachesHorizon(disks.Description()) && j.in.Rules().Like.Horizon == 0 {
+		longer := &job{j.ctx, j.withRules(func(r *cluster.Rules) { r.Like.Horizon = cluster.PlannedTime })}
+		if compare, ok := q.(Compare); ok {
+			q = Compare{compare.With.withRules(func(r *cluster.Rules) { r.Like.Horizon = cluster.PlannedTime })}
+		}
+		return longer.askWithProjection(q)
+	}
+	if fails || j.observed(q) != nil {
+		a.addProjection(q, fact, fails)
+	}
+	return j, a, nil
+}
+
+func (a *Answer) addProjection(q Question, fact brief.Part, fails bool) {
 	entry := brief.Entry{Rank: brief.Risk, Says: fact}
 	if service, _ := q.(Service); fails && service.ID == "all" { // each has its own disks
 		entry.Clause = brief.Words{}.Say("this check ends before the disks fill up")
 	} else if fails {
 		a.Status = Fails
 		entry = brief.Entry{Rank: brief.Failure, Status: brief.Fails, Headline: brief.Finding{Fact: fact}}
-	} else if j.observed(q) == nil {
-		return
 	}
 	draft := a.draft
 	a.draft = func() brief.Draft {
