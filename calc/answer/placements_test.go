@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
