@@ -48,7 +48,7 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 	case r.guide != nil:
 		r.addPlacement(&e, format)
 	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails):
-		e.Warnings = append(r.solved().fullDisk(ctx), e.Warnings...)
+		e.Warnings = append(e.Warnings, r.solved().fullDisk(ctx)...)
 	}
 	return e, err
 }

@@ -81,10 +81,10 @@ func (m Moves) Steps() []Step {
 			textfmt.Count(m.Partitions, "partition", "partitions")),
 		Code: reassignTool + " --verify --preserve-throttles", //text:no
 	}}
-	if m.Reorders {
+	if m.Reorders { // an election of all partitions fails while one of them is offline
 		steps = append(steps, Step{
-			Text: "Elect the preferred leaders.",
-			Code: "kafka-leader-election.sh" + exportedServer + " --election-type preferred --all-topic-partitions", //text:no
+			Text: "Elect the preferred leaders of those partitions.",
+			Code: "kafka-leader-election.sh" + exportedServer + " --election-type preferred --path-to-json-file " + MovesFile, //text:no
 		})
 	}
 	return steps
