@@ -62,6 +62,9 @@ func (r *resolvedPlan) addCounts(ctx context.Context) error {
 	}
 	for name, count := range counts {
 		r.answered[name] = countSettings(strconv.Itoa(count.Partitions), strconv.Itoa(count.Replication))
+		if count.Replication == 0 {
+			r.answered[name] = r.answered[name].Only("partitions")
+		}
 	}
 	return nil
 }

@@ -65,6 +65,13 @@ func TestAnAddedBrokerReceivesOnlyItsShare(t *testing.T) {
 	assert.Equal(t, 15, moved)
 }
 
+func TestALargePartitionKeepsItsDiskToItself(t *testing.T) {
+	c := emptyCluster(4, 1, 1)
+	c.Topics = [][]Partition{{{Disks: []int32{New}, Peak: 4000}}, slices.Repeat([]Partition{{Disks: []int32{New}, Peak: 100}}, 120)}
+	planned := Plan(c)
+	assert.NotContains(t, planned[1], planned[0][0])
+}
+
 func randomCluster(random *rand.Rand) Cluster {
 	brokers := 3 + random.IntN(8)
 	c := emptyCluster(brokers, 1+random.IntN(3), 1+random.IntN(3))

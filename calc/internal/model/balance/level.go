@@ -15,6 +15,9 @@ const (
 	copyParts  = 20
 	// A move must gain one part in gainParts of the average replica.
 	gainParts = 20
+	// A topic stays spread over the brokers, because its throughput may change, unless that costs one part in spreadParts of
+	// the fullest disk.
+	spreadParts = 5
 	// maxRounds limits how often each disk is tried again after the others have changed.
 	maxRounds = 6
 )
@@ -25,6 +28,7 @@ type leveller struct {
 	ranking   ranking
 	average   int64 // the fill of every disk if all were level
 	leastGain units.Bytes
+	gathers   bool     // a broker may have any number of a topic's replicas
 	refused   [][]bool // by source and target, in this round; nil until a source is refused
 }
 
@@ -57,6 +61,28 @@ func (p *planner) level() {
 		}
 	}
 	l.average = intmath.MulDiv(int64(all), fullWeight, max(p.weight, 1))
+	l.run()
+	l.gather()
+}
+
+// gather levels the disks without regard to each topic's spread, and takes that back unless it gains much.
+func (l *leveller) gather() {
+	fullest := func() int64 { return l.ranking[len(l.ranking)-1].fill }
+	goal := fullest() - fullest()/spreadParts
+	if l.average >= goal {
+		return
+	}
+	spread := slices.Clone(l.replicas)
+	l.gathers = true
+	l.run()
+	if fullest() > goal {
+		for i, r := range spread {
+			l.replicas[i].moveTo(r.disk)
+		}
+	}
+}
+
+func (l *leveller) run() {
 	for range maxRounds {
 		if !l.round() {
 			return
@@ -154,8 +180,8 @@ func (l *leveller) allows(r *replica, to *disk) bool {
 	case l.within && r.home != nil, r.peersIn(to.broker.rack) > r.peersIn(from.broker.rack), r.isOn(to.broker):
 		return false
 	}
-	share := l.share(r.topic, to.broker) // a topic stays spread, because its throughput may change
-	return r.topic.countOn(to.broker) <= share+share/10
+	share := l.share(r.topic, to.broker)
+	return l.gathers || r.topic.countOn(to.broker) <= share+share/10
 }
 
 func (l *leveller) move(it item, to *disk) {

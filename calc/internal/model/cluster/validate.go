@@ -12,7 +12,8 @@ import (
 	"github.com/partsize/partsize/calc/placement"
 )
 
-// ValidCounts validates a description as [Run] does, but needs no brokers. It returns the counts of each topic.
+// ValidCounts validates a description as [Run] does, but needs no brokers. It returns the counts of each topic. One without
+// a load has no replication factor, because the brokers' default is safer than an assumed single replica.
 func ValidCounts(d *Description) (map[string]Counts, error) {
 	counts := map[string]Counts{}
 	if len(d.Topics) == 0 {
@@ -22,7 +23,11 @@ func ValidCounts(d *Description) (map[string]Counts, error) {
 	r.noBrokers = len(d.Brokers) == 0
 	err := r.check()
 	for _, t := range r.topics {
-		counts[t.Name] = Counts{t.Partitions, t.mostReplicas()}
+		if d.hasLoad(t) || d.hasLoadPerPartition(t) {
+			counts[t.Name] = Counts{t.Partitions, t.mostReplicas()}
+		} else if t.Partitions > 1 {
+			counts[t.Name] = Counts{Partitions: t.Partitions}
+		}
 	}
 	return counts, err
 }
