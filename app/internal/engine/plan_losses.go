@@ -2,8 +2,10 @@ package engine
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -21,18 +23,33 @@ func (j *job) addLosses(v *view.Plan, today view.Pairs) {
 			v.Cases[i].Level = ""
 		}
 	}
-	var entered view.Pairs
+	var restored view.Pairs
+	keep := view.Action{Label: "Keep today's retention", Act: view.ActApply}
 	for _, field := range j.fieldsOf(today) {
-		if row, _ := view.ParseField(field.Key); row != view.ClusterRow && v.Solved.Get(field.Key) == "" {
-			entered = append(entered, field)
+		row, key := view.ParseField(field.Key)
+		if row == view.ClusterRow || v.Solved.Get(field.Key) != "" {
+			continue
 		}
+		if time, err := calc.ParseMillis(field.Value); err == nil && time > 0 && strings.HasSuffix(key, ".ms") {
+			field.Value = time.Text()
+			if len(today) == 1 {
+				keep.Label = fmt.Sprintf("Keep %s", spelledOut(time))
+			}
+		}
+		if j.Plan.Topics[row].Today.Get(key) != "" { // the empty field shows it
+			field.Value = ""
+		}
+		restored = append(restored, field)
 	}
-	if entered == nil {
-		return
+	if restored != nil {
+		keep.Value = link.Encode(restored)
+		v.Actions = append(v.Actions, keep)
 	}
-	keep := view.Action{Label: "Keep today's retention", Act: view.ActApply, Value: link.Encode(entered)}
-	if len(entered) == 1 && entered[0].Value != "-1" {
-		keep.Label = fmt.Sprintf("Keep %s", entered[0].Value)
+}
+
+func spelledOut(time calc.Millis) string {
+	if time%calc.Day == 0 {
+		return view.Count(time/calc.Day, "%s day", "%s days")
 	}
-	v.Actions = append(v.Actions, keep)
+	return view.Span(time)
 }

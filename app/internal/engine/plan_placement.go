@@ -2,6 +2,7 @@ package engine
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
@@ -38,6 +39,12 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 			v.Assignment.Outcome = slices.Concat(j.outcome(v.Placements[0].Figure), view.Plain(" The partitions stay as shown."))
 		}
 	}
+	if v.Uneven && p.target == "brokers" && v.Placements != nil {
+		v.Headline = withStrongCount(v.Headline, strings.Fields(v.Placements[1].Figure)[0])
+		if !isBalanced && v.Cases[0].Level == view.OK { // some placements need more
+			v.Cases[0].Level = ""
+		}
+	}
 	if offer := p.plan.MorePartitions; offer != nil {
 		fields := append(j.fieldsOf(offer.Settings), view.Pair{Key: view.PlacementKey})
 		v.Fixes = slices.DeleteFunc(v.Fixes, func(fix view.Action) bool { return fields.Get(fix.Key) != "" })
@@ -46,6 +53,18 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 			Outcome: slices.Concat(j.outcome(offer.Value), view.Plain(" Create the topics as usual.")),
 		}
 	}
+}
+
+// withStrongCount emphasizes a number that has no unit.
+func withStrongCount(words view.Words, count string) (marked view.Words) {
+	for _, word := range words {
+		if before, after, found := strings.Cut(word.Text, " "+count+" "); found && !word.Strong {
+			marked = append(marked, view.Sprintf("%s %s %s", before, view.Strong(count), after)...)
+		} else {
+			marked = append(marked, word)
+		}
+	}
+	return marked
 }
 
 // outcome says that a change leads to another answer.

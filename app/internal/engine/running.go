@@ -139,6 +139,13 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	if s.HasForecast() {
 		v.Request = s.answer.Brief().Request
 	}
+	if v.Request != nil && len(s.WhatIf) == 0 {
+		v.FileNotes, v.Notices = v.Notices, nil
+	}
+	if s.repeatsLogDir() {
+		v.Notices = append(v.Notices, view.Noticef(view.Info,
+			"Each listing counts as another broker. If some show one broker at different times, remove all but the newest."))
+	}
 	v.OnlySizes = len(s.LogDirs) > 0
 	for _, t := range s.Topics {
 		v.OnlySizes = v.OnlySizes && t.Produce == nil && (t.Policy == nil || strings.HasPrefix(t.Name, "__"))
@@ -160,9 +167,6 @@ func (j *job) scanResult(s *scanned) view.Result {
 	r.Notices = warningNotices(slices.DeleteFunc(slices.Clone(s.Warnings), func(warning string) bool {
 		return slices.ContainsFunc(r.Gaps, func(g view.Gap) bool { return g.Advice == calc.Printable(warning) })
 	}))
-	if s.repeatsLogDir() {
-		r.Notices = append(r.Notices, view.Noticef(view.Info, "Each listing counts as another broker. If some show one broker at different times, remove all but the newest."))
-	}
 	for _, a := range s.Assumed {
 		a.Why = forPage(a.Why)
 		r.Assumptions = append(r.Assumptions, a)

@@ -113,6 +113,9 @@ func editable(key, text, measured string) view.Editable {
 // logDir returns the bar of a measured log directory, with the what-ifs.
 func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 	v := view.RunningLogDir{Name: measured.Name, Label: labelOf(measured), Level: view.Error, Offline: measured.Used == nil}
+	if len(s.LogDirs) == 1 && measured.Broker == nil {
+		v.Label = cmp.Or(calc.Printable(measured.Path), v.Label)
+	}
 	if v.Offline {
 		v.Used, v.When.Text = view.Plain(calc.Printable(measured.Error)), s.when(measured)
 		return v

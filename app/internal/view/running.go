@@ -83,6 +83,7 @@ type Running struct {
 	NeedsCapacity, NeedsRecordSize, NeedsThroughput bool
 
 	Request    *answer.Request `json:",omitempty"` // the one input to ask for; the gaps are then under Files
+	FileNotes  []Notice        `json:",omitempty"` // how the files were read; without a request, these are among the notices
 	OnlySizes  bool            // nothing else is known about the topics
 	CanBalance bool            // moves to an empty broker would help
 

@@ -161,8 +161,8 @@ func TestChosenFiles(t *testing.T) {
 	detail(t)
 	p := visit(t, planLink)
 	p.chooseFile("topic.yaml", strimziTopic)
-	p.click("#paste-add")
-	p.waitValue(cell(1, "retention.ms"), "1d")
+	p.click("#paste-replace")
+	p.waitValue(field("retention.ms"), "1d")
 	p.chooseFile("dirs.txt", logDirs)
 	p.waitFor("[data-topic=t]")
 

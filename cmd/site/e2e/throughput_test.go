@@ -33,7 +33,7 @@ func TestSizingSolvesForTheThroughput(t *testing.T) {
 	p := visit(t, "#v=1&view=sizing&retention.ms=3d")
 	p.waitText("#sentence", "1 MB/s")
 	p.click(solveFor("throughput"))
-	p.waitText("#sentence", "Enter a disk size")
+	p.waitText("#sentence", "How large is each disk?")
 	p.fill("disk", "2TB")
 	p.waitText("#sentence", "allow up to 6.15")
 
@@ -47,7 +47,7 @@ func TestSizingSolvesForTheThroughput(t *testing.T) {
 	// An emptied disk size keeps its field.
 	p.follow("#v=1&view=sizing&for=throughput&disk=4TB")
 	p.fill("disk", "")
-	p.waitText("#sentence", "Enter a disk size")
+	p.waitText("#sentence", "How large is each disk?")
 	p.waitFor(field("disk"))
 }
 

@@ -3,13 +3,14 @@ package plan
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-const actAverage = "as-average"
+const actAverage, peakIncluded = "as-average", "topic.peak.included"
 
 // dayNote says what the throughput of a topic with a daily peak means, because many people enter an average.
 type dayNote struct {
@@ -28,11 +29,18 @@ func (v *View) dayNote(row int) (n dayNote) {
 		return n
 	}
 	day, ok := v.dayOf(row)
+	if strings.EqualFold(v.applied(v.plan.Topics[row], peakIncluded), "true") {
+		n.Text = view.Plain("The throughput is the daily average, including the peak.")
+		if rest := day.AsAverage.Get(store.PerTopic); rest != "" {
+			n.Text = append(n.Text, view.Sprintf(" That leaves %s for the other %s.", view.Strong(rest), day.OtherHours.String())...)
+		}
+		return n
+	}
 	if !ok {
 		return dayNote{Text: view.Plain("With a daily peak, the throughput applies to the other hours. It is not the daily average.")}
 	}
 	n.Text = view.Sprintf("The daily average is %s, because %s applies to the other %s.", view.Strong(day.Average), day.OffPeak, day.OtherHours.String())
-	isTyped := !v.page.IsSolved(view.RowField(row, store.PerTopic)) && v.plan.Topics[row].Settings.Get(store.PerTopic) != v.table.offPeak[row]
+	isTyped := !v.page.IsSolved(view.RowField(row, store.PerTopic))
 	if day.AsAverage != nil && isTyped && v.page.Embed == nil {
 		n.AsAverage = view.Action{Label: fmt.Sprintf("Use %s as the average", day.OffPeak), Act: actAverage, Value: ui.Int(row)}
 	}
@@ -43,16 +51,8 @@ func (n dayNote) draw() any {
 	return ui.When(n.Text != nil, ui.El("p.day-note", n.Text, " ", ui.When(n.AsAverage.Label != "", ui.Button(".bare", n.AsAverage))))
 }
 
-// useAsAverage lowers a topic's throughput until the entered one is its daily average.
+// useAsAverage declares a topic's throughput to be its daily average.
 func (v *View) useAsAverage(row int) {
-	if v.dayNote(row).AsAverage.Label == "" { // a second click must not lower it again
-		return
-	}
-	day, _ := v.dayOf(row)
-	v.table.offPeak[row] = day.AsAverage.Get(store.PerTopic)
-	for i, p := range day.AsAverage {
-		day.AsAverage[i].Key = view.RowField(row, p.Key)
-	}
-	v.page.SetFields("", day.AsAverage...)
+	v.page.SetFields("", view.Pair{Key: view.RowField(row, peakIncluded), Value: "true"})
 	v.page.Focus(fieldID(row, store.PerTopic))
 }

@@ -21,7 +21,6 @@ type tableState struct {
 	kept       map[int]bool   // rows that are shown whatever the filter and the limit
 	opened     map[int]bool   // rows with all their fields
 	inMessages map[int]bool   // rows whose line for messages has had a value, and must not vanish while it is edited
-	offPeak    map[int]string // the throughputs that were calculated from an average
 	reported   []view.Problem // by the last response
 
 	// order has the rows from the largest, as the first answer ranked them. Rows must not move while the user types.
@@ -32,7 +31,7 @@ type tableState struct {
 const firstRows, moreRows = 8, 50
 
 func newTableState(filter string, limit int) tableState {
-	return tableState{filter: filter, limit: limit, kept: map[int]bool{}, opened: map[int]bool{}, inMessages: map[int]bool{}, offPeak: map[int]string{}}
+	return tableState{filter: filter, limit: limit, kept: map[int]bool{}, opened: map[int]bool{}, inMessages: map[int]bool{}}
 }
 
 // Actions and fields of the table.

@@ -27,7 +27,8 @@ func (v *View) logDirs(s *state) any {
 			if s.Request != nil && d.Untimed { // the request says why
 				d.When = view.Editable{}
 			}
-			return ui.Memo(bar{d, s.editable(d.Capacity, fmt.Sprintf("Capacity of %s", d.Name)), d.Name == s.Selected}, drawBar)
+			isChosen := d.Name == s.Selected
+			return ui.Memo(bar{d, s.editable(d.Capacity, fmt.Sprintf("Capacity of %s", d.Name)), isChosen}, drawBar)
 		})),
 		ui.When(s.MoreDirs > 0, ui.El("p", ui.Button(".bare#more-dirs", view.Action{
 			Label: view.Count(s.MoreDirs, "%s more log directory", "%s more log directories"), Act: actMoreDirs}))),

@@ -79,7 +79,7 @@ func (s *state) gaps() (shown, folded []view.Gap) {
 // otherRequests draws what else is missing.
 func (s *state) otherRequests() []any {
 	_, folded := s.gaps()
-	content := []any{s.page.Advice("other-gaps", &view.Brief{Gaps: folded}, s.stale)}
+	content := []any{ui.El("div.notices", ui.Each(s.FileNotes, ui.Notice)), s.page.Advice("other-gaps", &view.Brief{Gaps: folded}, s.stale)}
 	for _, f := range inputs {
 		isOther := s.Request != nil && s.Request.Setting != f.Key
 		content = append(content, ui.When(isOther && s.needs(f.Key) && !s.hasField(f.Key), ui.Ask(f)))

@@ -47,7 +47,6 @@ func (sh *Shell) header() ui.Node {
 	return ui.El("header.top",
 		ui.El("a.brand", ui.Attrs{"href", "./", "data-link", "#", "aria-current", ui.If(sh.AtStart, "page")}, icon, "Partsize"), //text:no
 		ui.El("nav.views", ui.Attrs{"aria-label", "Views"}, tabs, ui.Anchor("docs/", "Manual")),
-		inView(ui.El("p.purpose", "Disk usage calculator for Apache Kafka")),
 		ui.El("div.row",
 			inView(ui.IconButton(".icon#undo", "↶", view.Action{Label: "Undo", Act: actUndo}, "disabled", ui.If(!sh.CanUndo(), "true"))),
 			inView(ui.IconButton(".icon#redo", "↷", view.Action{Label: "Redo", Act: actRedo}, "disabled", ui.If(!sh.CanRedo(), "true"))),
