@@ -19,7 +19,8 @@ import (
 var caseLabels = map[sizing.Kind]string{sizing.Normal: "Normal", sizing.BrokerLost: "Broker lost", sizing.RackLost: "Rack lost"}
 
 func caseOf(d card.Disks) view.Case {
-	return view.Case{ID: string(d.Kind), Label: caseLabels[d.Kind], Figure: d.Figure, Sentence: d.Sentence, Drawing: d.Drawing, Legend: d.Legend}
+	return view.Case{ID: string(d.Kind), Label: caseLabels[d.Kind], Figure: d.Figure,
+		Sentence: d.Sentence, Drawing: d.Drawing, Legend: d.Legend}
 }
 
 // drawTopics adds the colours and the rates of a plan's topics, and returns the drawing of each case.

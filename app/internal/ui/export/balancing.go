@@ -69,7 +69,9 @@ func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 }
 
 // waitingText says why the dialog has no steps.
-func (c *content) waitingText(p *ui.Page) string { return cmp.Or(ui.If(p.Busy(), "Calculating…"), c.blocked) }
+func (c *content) waitingText(p *ui.Page) string {
+	return cmp.Or(ui.If(p.Busy(), "Calculating…"), c.blocked)
+}
 
 func (b *balancing) notices() ui.Node {
 	out := b.shown
@@ -79,7 +81,8 @@ func (b *balancing) notices() ui.Node {
 		missing = func(text string) ui.Node { return ui.El("p", text) }
 	}
 	noRacks := view.Action{Label: "The brokers have no racks", Act: view.ActSet, Key: link.Racks, Value: "1"}
-	return ui.El("div.export-notices#export-notices", ui.Attrs{"role", "status"}, ui.Each(out.Warnings, warning), ui.Each(out.Missing, missing),
+	return ui.El("div.export-notices#export-notices", ui.Attrs{"role", "status"},
+		ui.Each(out.Warnings, warning), ui.Each(out.Missing, missing),
 		ui.When(out.NeedsRacks, ui.El("p", ui.Button("#no-racks", noRacks, "data-focus-after", dialogID))))
 }
 
@@ -150,7 +153,9 @@ func (m *Menu) handleBalancing(p *ui.Page, e ui.Event) bool {
 		browser.Download(step.File, "application/octet-stream", step.Code) // the commands need exactly this name
 		m.status = fmt.Sprintf("Downloaded %s.", step.File)
 	case e.Act == actCopyStep && hasStep:
-		browser.Copy(b.shown.Steps[index].Code, func(ok bool) { m.finish(p, ok, "Copied.", "The browser blocked copying. Download the file instead.") })
+		browser.Copy(b.shown.Steps[index].Code, func(ok bool) {
+			m.finish(p, ok, "Copied.", "The browser blocked copying. Download the file instead.")
+		})
 	default:
 		return false
 	}

@@ -43,7 +43,8 @@ func (s *scan) steps(p *ui.Page) []any {
 			ui.Anchor("docs/install.html", "Install the CLI"), p.Commands("the scan command", ui.ScanCommand)),
 		ui.El("li", ui.El("b", "Add cluster.json here."), " ", "It does not leave this browser.",
 			ui.When(s.problem != "", ui.El("p.notice.bad", ui.Attrs{"role", "alert"}, s.problem)),
-			ui.El("textarea.text.zone#"+scanTextID, ui.Attrs{"aria-label", "The scan", "placeholder", "Paste or drop the file"}).On("paste", s.onPaste(p)),
+			ui.El("textarea.text.zone#"+scanTextID, ui.Attrs{"aria-label", "The scan", "placeholder", "Paste or drop the file"}).
+				On("paste", s.onPaste(p)),
 			ui.El("div.row", ui.El("input.vh#"+scanFileID, ui.Attrs{"type", "file", "name", scanFileID, "multiple", "true"}),
 				ui.El("label.file", ui.Attrs{"for", scanFileID}, "Choose a file…"))),
 	}

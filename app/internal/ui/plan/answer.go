@@ -66,7 +66,9 @@ func (v *View) fixes() ui.Node {
 			return ui.El("li.fix", ui.Button("", fix, "aria-pressed", ui.Bool(trying && fix.Value == v.tried.value), "aria-disabled", ui.If(!v.canFix(), "true")),
 				ui.El("span", fix.Effect, " ", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution))))
 		})))),
-		ui.Each(findings[:min(len(findings), shownFindings)], func(w view.Words) ui.Node { return ui.El("div.warning", ui.Icon(view.Warning), ui.El("p", w)) }),
+		ui.Each(findings[:min(len(findings), shownFindings)], func(w view.Words) ui.Node {
+			return ui.El("div.warning", ui.Icon(view.Warning), ui.El("p", w))
+		}),
 		v.page.Advice("gaps", &view.Brief{Gaps: v.answer.Gaps}, v.outdated))
 }
 

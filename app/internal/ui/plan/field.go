@@ -144,7 +144,8 @@ func (v *View) problemOf(name string) string { return ui.ProblemOf(v.problems, n
 
 func (f field) control() ui.Node {
 	attributes := []string{"class", f.Look, "aria-label", view.EscapeBidi(cmp.Or(f.Spoken, f.Label)), "aria-invalid", ui.Bool(f.Problem != ""),
-		"aria-describedby", ui.If(f.Problem != "", f.ID+"-err"), "aria-description", strings.TrimSpace(view.Sentence(f.Note) + " " + cmp.Or(f.Hint, f.Help))}
+		"aria-describedby", ui.If(f.Problem != "", f.ID+"-err"),
+		"aria-description", strings.TrimSpace(view.Sentence(f.Note) + " " + cmp.Or(f.Hint, f.Help))}
 	if f.Choices != nil && !f.Locked {
 		return ui.Select(f.ID, f.Key, f.Choices, f.Text, attributes...)
 	}

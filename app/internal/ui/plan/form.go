@@ -81,7 +81,8 @@ func (v *View) storageFields() (fields []field) {
 	}
 	losses := []view.Choice{{Value: "none", Label: nothing}, {Value: "broker", Label: "a broker"}, {Value: "rack", Label: "a rack"}}
 	for _, f := range []field{
-		v.option("brokers", labels["brokers"], notSet), v.option(link.Racks, labels[link.Racks], none), v.option(view.LogDirs, labels[view.LogDirs], "1"), disk,
+		v.option("brokers", labels["brokers"], notSet), v.option(link.Racks, labels[link.Racks], none),
+		v.option(view.LogDirs, labels[view.LogDirs], "1"), disk,
 		v.option(link.Survive, "Survive losing", "none").withChoices(losses), v.option(link.MaxUsage, "Maximum usage", "80%"),
 	} {
 		if f.Text != "" || scope == view.BrokerStorage || scope == view.InstanceStorage && f.Key == "disk" {

@@ -95,7 +95,8 @@ func (v *View) fallback(key string) string {
 	}
 	switch key {
 	case "partitions":
-		return cmp.Or(v.plan.Cluster.Get("num.partitions"), ui.If(v.plan.Cluster.Get("spread") == "none" || v.scope() != view.BrokerStorage, v.defaults(key)), automatic)
+		return cmp.Or(v.plan.Cluster.Get("num.partitions"),
+			ui.If(v.plan.Cluster.Get("spread") == "none" || v.scope() != view.BrokerStorage, v.defaults(key)), automatic)
 	case store.Messages:
 		return "per second"
 	case "compression.ratio":

@@ -22,7 +22,8 @@ func (v *View) logDirs(s *state) any {
 	}
 	isPlain := s.Chart.Height == 0 && !s.Old // the bars then need no explanation
 	content := []any{ui.El("section.rows#running-dirs", ui.Attrs{"aria-labelledby", "h-dirs"},
-		ui.El("div.row.split", ui.Attrs{"class", ui.If(isPlain, "vh")}, ui.El("h2#h-dirs", "Log directories, worst first"), ui.El("p.cap", caption)),
+		ui.El("div.row.split", ui.Attrs{"class", ui.If(isPlain, "vh")},
+			ui.El("h2#h-dirs", "Log directories, worst first"), ui.El("p.cap", caption)),
 		ui.El("ul.vols", ui.Each(s.Dirs, func(d view.RunningLogDir) ui.Node {
 			if s.Request != nil && d.Untimed { // the request says why
 				d.When = view.Editable{}

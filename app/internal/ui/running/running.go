@@ -200,7 +200,8 @@ func (v *View) notices(s *state) ui.Node {
 
 // field returns the field of a what-if.
 func (s *state) field(key, label, placeholder string) view.Field {
-	f := view.Field{ID: view.FieldID(key), Key: whatIfField + key, Label: label, Text: s.page.Running.Settings.Get(key), Placeholder: placeholder}
+	f := view.Field{ID: view.FieldID(key), Key: whatIfField + key, Label: label,
+		Text: s.page.Running.Settings.Get(key), Placeholder: placeholder}
 	f.Problem = strings.TrimPrefix(ui.ProblemOf(s.problems, key), key+"="+f.Text+": ")
 	if meant := store.WithUnit(key, f.Text); meant != "" {
 		f.Problem = fmt.Sprintf("Add a unit, such as %s.", meant)
