@@ -354,7 +354,5 @@ func TestUnknownKeyInALinkDoesNotPreventTheAnswer(t *testing.T) {
 
 func TestRetentionWithoutAThroughputAsksForTheDisk(t *testing.T) {
 	t.Parallel()
-	problems := get(open(t, "view=sizing&for=retention&brokers=3"), view.PlanPanel).Problems
-	require.NotEmpty(t, problems)
-	assert.Equal(t, "disk", problems[0].Field)
+	assert.Contains(t, allText(t, get(open(t, "view=sizing&for=retention&brokers=3"), view.PlanPanel).Missing), "disk")
 }

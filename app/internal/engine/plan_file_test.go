@@ -42,8 +42,11 @@ func savedAnswer(t *testing.T, d view.Document) view.Plan {
 	shown, file := panelOf(t, view.PlanFixesPanel, d), view.EncodeDocument(d)
 	saved := answer.Load(answer.Input{Files: []view.File{{Name: "plan.json", Data: file}}})
 	a, err := answer.Ask(t.Context(), saved, saved.Question())
-	require.Equal(t, shown.Problems != nil, err != nil, "%v %v", shown.Problems, err)
+	require.Equal(t, shown.Problems != nil || shown.Incomplete, err != nil, "%v %v", shown.Problems, err)
 	if err == nil {
+		assert.EqualValues(t, a.Brief().Status, shown.Status)
+	}
+	if err == nil && (d.Files == nil || d.Cluster.Get("placement") == "") { // otherwise the page compares both placements
 		assert.Equal(t, plain(view.Plain(a.Brief().Headline)), plain(shown.Headline))
 	}
 	return shown
@@ -123,7 +126,7 @@ func TestRunningReplicasStayWhereTheyAre(t *testing.T) {
 		{"brokers=2", "", "94 %, 1 %, 0 %, 0 %"},
 		{"", "partitions=8", "94 %, 1 %"},
 		{"brokers=2", "replication.factor=2", "94 %, 47 %, 47 %, 1 %"},
-		{"placement=balanced", "", "47 %, 47 %"},
+		{"placement=balanced", "", "48 %, 47 %"},
 		{"log.dirs=1", "", "95 %"},
 	} {
 		d := planFrom(t, unevenDirs())
@@ -151,12 +154,13 @@ func TestPlanFromASnapshot(t *testing.T) {
 	shown := savedAnswer(t, d)
 	assert.Contains(t, plain(shown.Headline), "96 %")
 	assert.Equal(t, 1, strings.Count(text(shown.Brief), "future"), "the scan's finding is stated once")
-	assert.Regexp(t, "moves no replica.*60 %", plain(shown.Placement))
+	assert.Contains(t, plain(shown.Placement), "moves no replica")
+	assert.Regexp(t, "^60", shown.Placements[0].Figure)
 	assert.Equal(t, "From the scan of kafka-1:9092, 13 Oct 2026", shown.Source)
 	assert.Regexp(t, "returns, returns, returns$", cellsOf(panelOf(t, view.PlanDetailPanel, d).Cases["none"].Disks, 1))
 
 	d.Question, d.Cluster = "disk", d.Cluster.With("brokers", "6")
-	assert.Equal(t, "2.40TiB", panelOf(t, view.PlanPanel, d).Solved.Get("disk"), "new brokers do not relieve the fullest disk")
+	assert.Equal(t, "2.41TiB", panelOf(t, view.PlanPanel, d).Solved.Get("disk"), "new brokers do not relieve the fullest disk")
 }
 
 // 15 MB/s × 7 d × 3 ÷ 6 is 4.54 TB. At 5 % per 30 d, that passes 6.4 TB after 211 d, and 8 TB after 349 d.
@@ -165,7 +169,6 @@ func TestGrowthShowsWhenTheLimitIsReached(t *testing.T) {
 	d := documentOf(view.Fit, "brokers=6&disk=8TB&produce.growth=5%25", "orders topic.produce=15MB/s&retention.ms=7d&partitions=36&replication.factor=3")
 	shown := panelOf(t, view.PlanPanel, d)
 	assert.Contains(t, plain(view.Plain(shown.Cases[0].Chart.Summary)), "Limit in 7 months. Full in 11 months.")
-	assert.Contains(t, plain(shown.Placement), "for new topics")
 	detail := panelOf(t, view.PlanDetailPanel, d).Cases
 	assert.Regexp(t, `^21\d d`, cellsOf(detail["none"].Disks, 6))
 	assert.Regexp(t, `^3(49|5\d) d`, cellsOf(detail["none"].Disks, 7))

@@ -58,6 +58,9 @@ func OverrideChanges(before view.Pairs, text string, accepts func(key string) bo
 		_, value, _ := strings.Cut(text[at[3]:end], "=")
 		key, value := provider.KafkasName(text[at[2]:at[3]]), strings.Trim(value, `" `)
 		if read, err := link.ReadSetting(key, value); err == nil && !accepts(key) { // a usual name, such as rf
+			if read.Doubt != "" {
+				return nil, fmt.Sprintf("%s Enter %s=%s.", view.Sentence(read.Doubt), read.Key, read.Value)
+			}
 			key, value = read.Key, read.Value
 		}
 		switch {

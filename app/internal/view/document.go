@@ -2,11 +2,9 @@ package view
 
 import (
 	"cmp"
-	"fmt"
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -108,36 +106,4 @@ type ScanPlan struct {
 	Document Document
 	Source   string
 	Errors   []string // if there are any, there is no plan
-}
-
-// RowNote says how a topic differs from the running cluster, or returns "".
-func RowNote(d Document, index int) string {
-	row := d.Topics[index]
-	if len(d.Today) == 0 {
-		return ""
-	} else if len(row.Today) == 0 {
-		return "New topic"
-	}
-	var notes []string
-	for _, p := range row.Settings {
-		setting, _, known := calc.SettingOf(p.Key)
-		switch today := row.Today.Get(p.Key); {
-		case !known || today == strings.TrimSpace(p.Value):
-		case row.LacksRetention() && (p.Key == "retention.ms" || p.Key == MeasuredRetention): // a field shows today's
-		case today == "":
-			notes = append(notes, fmt.Sprintf("%s: not in the scan", setting.Label))
-		default:
-			notes = append(notes, fmt.Sprintf("%s: %s today", setting.Label, Clip(today)))
-		}
-	}
-	return strings.Join(notes, ". ")
-}
-
-// ClusterNote returns today's value of a field of the cluster if the plan has another one, or "".
-func ClusterNote(d Document, key string) string {
-	entered, today := strings.TrimSpace(d.Cluster.Get(key)), d.Today.Get(key)
-	if entered == "" || today == "" || entered == today {
-		return ""
-	}
-	return fmt.Sprintf("%s today", Clip(today))
 }

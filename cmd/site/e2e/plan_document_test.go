@@ -246,7 +246,7 @@ func TestAverageAndPartitionsReachTheExport(t *testing.T) {
 	p.fill("topic.peak.hours", "4")
 	p.waitText(".day-note", "13.3")
 	p.pressOn(".day-note button", kb.Enter)
-	p.waitValue(firstThroughput, "6MB/s")
+	p.waitLink("topic.peak.included=true")
 	p.waitGone(".day-note button")
 
 	p.click("#export")
