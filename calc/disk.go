@@ -6,7 +6,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
-// DiskUse describes how the fullest log directory of a scenario fills, in the worst of Kafka's random placements. Usage is
+// DiskUse describes how the fullest log directory of a scenario fills, in 95 of 100 of Kafka's random placements. Usage is
 // counted in blocks, as du counts it, or by file length if disk.sparse.files is false.
 // The simulation continues past a full disk. Kafka would take the log directory
 // offline, and stop a broker that has no other.

@@ -187,7 +187,7 @@ var settings = []Setting{
 		Doc:    "Changes during the simulation, separated by semicolons. Examples: 5d retention.ms=1h; 6d delete-records 1000; 7d restart 60s; 8d hold-high-watermark; 9d follow-high-watermark; 2d record-timestamp +10y; 3d copied-to 5000; 4d copy-every 30s; 1h remote-down 2h; 20d delete-topic.",
 		Source: "model"},
 	{Key: "seed", Label: "Random seed", Group: Scenarios, Kind: KindCount, Default: "1", Max: maxLong, Own: true, Followed: true,
-		Doc: "Seed for the random values of segment.jitter.ms. It also selects one of Kafka's random replica placements, in place of the worst of 20.", Source: "model"},
+		Doc: "Seed for the random values of segment.jitter.ms. It also selects one of Kafka's random replica placements.", Source: "model"},
 
 	{Key: "remote.storage.enable", Label: "Tiered storage", Group: Tiering, Kind: KindFlag, Default: "false", Since: 30600, Followed: true,
 		Doc: "Upload closed segments to remote storage. The local.retention settings then limit what stays on the local disk.", Source: "LogConfig; KIP-405"},

@@ -77,6 +77,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	if !plan.OneTopic && cluster.Sizes(o.Description) == nil {
 		d.Unused = append(d.Unused, s.Given("oldest.record")...)
 	}
+	addCompressed(d, j, q, o.Description)
 	o.Gaps = append(o.Gaps, fit.Qualify(d, s, o.Description, !solved && disk.Size > 0)...)
 	if survive != usage.NoFailure {
 		fit.Survive(d, survive, o.Brokers, cluster.AsMeasured(o.Description).Topics, cluster.AssumesOneReplica(o.Description))

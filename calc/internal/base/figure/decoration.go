@@ -64,7 +64,7 @@ func respell(text string, want Quantity) string {
 	text, remark := CutRemark(strings.ReplaceAll(TrimMarkup(strings.Map(toASCII, text)), "**", "^"))
 	if changesMeaning(text, remark, want) {
 		text += " " + remark
-	} else if scope := ScopeIn(remark); scope != "" && want == Rate {
+	} else if scope := ScopeIn(text, remark); scope != "" && want == Rate {
 		text += " per " + scope //text:no
 	}
 	switch {
@@ -98,7 +98,7 @@ func changesMeaning(text, remark string, want Quantity) bool {
 	case Records:
 		return Lookup(next).Class == Per
 	case Periodic:
-		return rest == "" && (strings.HasSuffix(text, "%") || want == Rate && !strings.Contains(text, "/") && !strings.Contains(text, "per "))
+		return rest == "" && (strings.HasSuffix(text, "%") || want == Rate && !namesPeriod(text))
 	}
 	return Lookup(token).Class == saving || token == "total"
 }
@@ -106,29 +106,47 @@ func changesMeaning(text, remark string, want Quantity) bool {
 //text:no
 var (
 	// scopePhrase matches "per producer", "for each of the 500 devices", "/host" and a final "each".
-	scopePhrase = regexp.MustCompile(`(?:\b(?:per|each|every|apiece)\b|^/)(?:[\s\d,_-]|(?:of|the|our|single|active)\b)*(\pL*)`)
+	scopePhrase   = regexp.MustCompile(`(?:\b(?:per|each|every|apiece)\b|^/)(?:[\s\d,_-]|(?:of|the|our|single|active)\b)*(\pL*)`)
+	bareFactor    = regexp.MustCompile(`^~?[\d,. ]+k? ?[x×*] ?\d|[x×*] ?[\d,. ]+k?$`)
+	countedFactor = regexp.MustCompile(`\dk? (\pL{3,}s)(?: [x×*]|$)`)
+	timeOfWeek    = regexp.MustCompile(`(?:day|night|morning|evening|weekend)s?$`)
 	// citation matches a "per" that names a source.
 	citation = regexp.MustCompile(
 		`\bas per\b|\bper (?:the|our|spec|docs|design|policy|sla|contract|estimate|forecast|monitoring|grafana|prometheus|datadog)\b`)
 )
 
 // ScopeIn returns the "producer" of a remark such as "average per producer", or "". After a number, as in "1 kB/s per producer",
-// a scope belongs to that number.
+// a scope belongs to that number. A value such as "500 x 1 kB/s" has their number already.
 //
 //text:no
-func ScopeIn(remark string) string {
-	if remark == "" {
+func ScopeIn(value, remark string) string {
+	if remark == "" || bareFactor.MatchString(value) {
 		return ""
 	}
 	remark = citation.ReplaceAllString(strings.ToLower(remark), "")
 	for _, at := range scopePhrase.FindAllStringSubmatchIndex(remark, -1) {
 		clause := remark[strings.LastIndexAny(remark[:at[0]], ",;")+1 : at[0]]
 		noun := cmp.Or(remark[at[2]:at[3]], "item")
-		if !slices.ContainsFunc(strings.Fields(clause), isNumber) && Lookup(noun).Class != Time {
+		isTime := Lookup(noun).Class == Time || timeOfWeek.MatchString(noun)
+		counted := countedFactor.FindStringSubmatch(value)
+		isCounted := counted != nil && Lookup(counted[1]).Size == 0 && strings.ContainsAny(value, "x×*") &&
+			(noun == "item" || singular(counted[1]) == singular(noun))
+		if !isTime && !isCounted && !slices.ContainsFunc(strings.Fields(clause), isNumber) {
 			return noun
 		}
 	}
 	return ""
+}
+
+// namesPeriod reports whether a rate has a word for its period.
+func namesPeriod(text string) bool {
+	for token := ""; text != ""; {
+		token, text = cutToken(text)
+		if w := Lookup(token); w.Class == Per || w.Class == Periodic || w.PerSecond {
+			return true
+		}
+	}
+	return false
 }
 
 func isNumber(word string) bool {

@@ -394,12 +394,13 @@ func (p *parser) complete() *Error {
 // adopt takes the unit of the context, unless the text contradicts it.
 func (p *parser) adopt(given *parser) {
 	records := given.Unit.Class == Records
+	value, _ := CutRemark(p.text)
 	switch {
 	case p.letter != "" && (!records || strings.EqualFold(p.letter, "b") && p.Period == second):
 		return
 	case p.letter != "":
 		p.applyLetter()
-	case p.Period != 0 && p.Context.Period != 0 && p.want == Rate && !p.magnified: // 500/s is complete
+	case p.Period != 0 && p.Context.Period != 0 && p.want == Rate && !p.magnified && namesPeriod(value): // 500/s is complete
 		return
 	}
 	if !p.magnified {

@@ -44,13 +44,14 @@ var sameMeaning = map[string]string{
 		"6 msg/min per device x 50k devices|50,000 cars x 6 events per car per minute|50,000 meters x 1 msg/10s each|500 stores x 10 tills x 1/s|" +
 		"messages=50,000 devices x 1 msg/10s|messages/s=50,000 devices x 1 msg/10s|messages/s=50,000 devices x 0.1|432M msg/24*3600s",
 	"topic.produce=1MB/s": "50,000 devices x 1 msg/10s x 200B|50,000 devices x 200 bytes/10s|1000 hosts x 1 kB/s per host|1 kB/s/host x 1000 hosts|" +
+		"200 x 5kB/s (per producer)|200 hosts x 5kB/s (each)|1MB/s (every weekday)|86.4 GB a day (daily)|MB/s=86400 (daily)|" +
 		"50,000 devices x 200B every 10s|50,000 devices x 1 msg/10s x 0.2 kB",
 	"produce=1MB/s":      "topic.produce=1 MB/s per partition|throughput=1MB/s/partition|throughput=1 MB/s (per partition)|MB/s per partition=1",
 	"topic.peak=9MB/s":   "peak_throughput=9MB/s|peak=9 MB/s|Peak MB/s=9",
 	"topic.peak.hours=4": "4h|peak_hours=4|peak duration=4 hours|peak_hours_per_day=4|topic_peak_hours=4",
 	"record.value=1500": "1.5 kB|1,5KB|~1,500 bytes|1.5 kilobytes|1500-byte|1.5 KB/msg|1.5KB per message|1.5 KB avg|1.5 KB each|1.5kB messages|" +
 		"avgMessageSizeBytes=1500|event_size_kb=1.5|bytes per record=1500|payload=1.5kB|MSG_SIZE=1500B|message_bytes=1500",
-	"disk=24TB":            "12 x 2TB|12×2 TB|2TB * 12|12 disks x 2 TB|24 TB SSD|24 TB per broker|24 terabytes|disk_size_gb=24000|diskPerBrokerTB=24|storage per node=24TB",
+	"disk=24TB":            "12 x 2TB (per disk)|12 disks x 2TB (per disk)|12 x 2TB|12×2 TB|2TB * 12|12 disks x 2 TB|24 TB SSD|24 TB per broker|24 terabytes|disk_size_gb=24000|diskPerBrokerTB=24|storage per node=24TB",
 	"retention.bytes=1GiB": "1024^3|2**30|1,073,741,824|1073741824L|1 GiB/partition|1073741824 (1 GiB)|retention=1GiB|retention_size_gib=1",
 	"retention.ms=7d": "one week|a week|1wk|7-day|168 hrs|10,080 minutes|6 days, 24 hours|P7D|PT168H|604_800_000L|7L * 24 * 60 * 60 * 1000|6.048e8|7 (days)|" +
 		"7 days (default)|retentionHours=168|retention_period_days=7|TTL=1w|days retained=7|RETENTION_MS=604800000|log.retention.days=7",
@@ -149,6 +150,7 @@ func TestNoReading(t *testing.T) {
 		"disk=4TB, 500GB", "disk=2TB/disk", "storage=6TB", "retention.bytes=1TB per topic", "max.size=1MB", "retention=5 business days",
 		"max.disk.usage=30% free", "headroom=100%", "buffer.size=32", "compression=zstd", "annual_growth=0.2", "partitions=4 per broker", "name=a",
 		"produce=1 msg/10s per device", "produce=2/s per device x 1kB", "produce=50 stores x 1 msg/s per till", "produce=1 msg/10s x 7 days",
+		"produce=5 msg/s x 200 bytes (each host)", "produce=50 stores x 1/s (per till)",
 		"produce=1000/s x 2k logs", "retention.m=604800000", "retention.s=604800000",
 	} {
 		if r, err := read(form); assert.NotNil(t, err, "%s is read as %v", form, r.Pair) && err.Problem != calc.ProblemUnknownSetting {

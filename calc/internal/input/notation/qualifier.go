@@ -67,8 +67,8 @@ func (f Field) judgeWords(r *Reading, text string) *calc.FieldError {
 	words := negation.ReplaceAllString(ownWords(text), "")
 	r.Average = r.Average || saysAverage.MatchString(words)
 	r.Total = r.Total || saysTotal.MatchString(words)
-	if _, remark := figure.CutRemark(figure.TrimMarkup(text)); r.Figure.Scope == "" && f.isOtherScope(figure.ScopeIn(remark)) {
-		problem := fmt.Sprintf("is per %s", textfmt.Shown(figure.ScopeIn(remark)))
+	if scope := figure.ScopeIn(figure.CutRemark(figure.TrimMarkup(text))); r.Figure.Scope == "" && f.isOtherScope(scope) {
+		problem := fmt.Sprintf("is per %s", textfmt.Shown(scope))
 		return &calc.FieldError{Value: text, Problem: problem, Hint: fmt.Sprintf("%s, or remove the remark", scopeHint(r.Key))}
 	}
 	for _, q := range qualifiers {

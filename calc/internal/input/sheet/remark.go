@@ -15,6 +15,7 @@ import (
 
 //text:no
 var (
+	plainBrackets = strings.NewReplacer("（", "(", "）", ")")
 	// planPeriod matches the time that a figure is planned for.
 	planPeriod = regexp.MustCompile(`(?i)\b(?:(?:year|month|phase|day|y|q) ?\d\d?|(?:next|this|first|last) (?:year|month)|for|total)\b`)
 	// otherFigure matches the remarks that make a column another figure, or give it another unit.
@@ -24,6 +25,7 @@ var (
 
 // cutHeaderRemark returns a header without the last words in its parentheses, unless they may change its meaning.
 func cutHeaderRemark(header string) (name, remark string) {
+	header = plainBrackets.Replace(header)
 	open := strings.LastIndexAny(header, "([")
 	if open < 1 || len(header) > names.Longest || !strings.ContainsAny(header[len(header)-1:], ")]") {
 		return header, ""

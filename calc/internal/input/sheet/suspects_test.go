@@ -31,7 +31,7 @@ func TestUnreadSettingsMakeTheInputIncomplete(t *testing.T) {
 }
 
 func TestRemarksInHeaders(t *testing.T) {
-	for _, header := range []string{"MB/s (40 tenants)", "MB/s [prod]", "MB/s (year 1)", "Throughput (MB/s, 500 producers)", "Rate (MB/s) (2027)"} {
+	for _, header := range []string{"MB/s (40 tenants)", "MB/s（prod）", "MB/s (year 1)", "Throughput (MB/s, 500 producers)", "Rate (MB/s) (2027)"} {
 		assert.Equal(t, "a partitions=3 topic.produce=2MB/s", summary(t, "Topic\tPartitions\t"+header+"\na\t3\t2"), header)
 	}
 	for _, remark := range []string{"per tenant", "each", "out", "replicated", "x1000", "000s", "1000s", "1 tenant", "k", "off-peak", "per host, prod"} {

@@ -23,13 +23,12 @@ import (
 // Qualify adds to the draft of any planning question what its topics say about the future and the present, and returns the
 // gaps that follow. judged reports that the draft is about the disks of the input as they are.
 func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, judged bool) (gaps []gap.Gap) {
-	var steps, compressed, highPeak string
+	var steps, highPeak string
 	var overhead usage.Overhead
 	var growths []int64 // in hundredths of a percent per month
 	for i := range all.Topics {
 		t := &all.Topics[i]
 		in := cluster.InputOf(all, t)
-		compressed = cmp.Or(compressed, ifUncompressed(in, t, len(all.Topics) > 1))
 		highPeak = cmp.Or(highPeak, ifPeakExceedsAverage(in, t))
 		overhead = max(overhead, usage.OverheadOf(in.Given))
 		text, _ := in.Given("steps")
@@ -55,7 +54,7 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 	if overhead > 0 {
 		d.Question += "; " + fmt.Sprintf("%s %% of overhead on the disks", textfmt.Decimal(int64(overhead), 2))
 	}
-	d.Say(brief.Doubt, compressed, highPeak)
+	d.Say(brief.Doubt, highPeak)
 	if steps != "" {
 		d.Question += "; " + fmt.Sprintf("steps: %s", steps)
 	}
@@ -72,24 +71,32 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 	return gaps
 }
 
-// ifUncompressed returns a sentence for a compression ratio beside a throughput in bytes, which it does not reduce, or "".
-func ifUncompressed(in calc.Input, t *cluster.Topic, several bool) string {
-	if !in.IsSet("compression.ratio") || t.Produce.Zero() || t.Produce.Records() || cluster.SizeOf(t).Applies() {
-		return ""
+// Compressed returns the first throughput in bytes that stands beside a compression ratio, which does not reduce it, and the
+// setting for that throughput after compression. written is "" if there is none.
+func Compressed(all *cluster.Description) (written string, setting calc.Pair) {
+	for i := range all.Topics {
+		t := &all.Topics[i]
+		if t.Produce.Zero() || t.Produce.Records() || cluster.SizeOf(t).Applies() {
+			continue
+		}
+		in := all.TopicInput(t)
+		if !in.IsSet("compression.ratio") {
+			continue
+		}
+		record, key := RecordOf(in), "topic.produce"
+		if record.Compressed >= record.Plain {
+			continue
+		}
+		if len(all.Topics) > 1 {
+			key = t.Name + ":" + key
+		}
+		written = t.Produce.ShortText()
+		size, period, _ := strings.Cut(written, "/")
+		amount, _ := calc.ParseBytes(size) // it has just been formatted
+		onDisk := unitsOf(size).SettingUp(calc.Bytes(intmath.MulDivUp(int64(amount), record.Compressed, record.Plain)))
+		return written, calc.Pair{Key: key, Value: onDisk + "/" + period}
 	}
-	record, key := RecordOf(in), "topic.produce"
-	if record.Compressed >= record.Plain {
-		return ""
-	}
-	if several {
-		key = t.Name + ":" + key
-	}
-	written := t.Produce.ShortText()
-	size, period, _ := strings.Cut(written, "/")
-	amount, _ := calc.ParseBytes(size) // it has just been formatted
-	onDisk := unitsOf(size).SettingUp(calc.Bytes(intmath.MulDivUp(int64(amount), record.Compressed, record.Plain)))
-	return fmt.Sprintf("If %s is the throughput before compression, set %s=%s/%s, which writes %s as much.",
-		written, key, onDisk, period, format.Share(calc.Bytes(record.Compressed), calc.Bytes(record.Plain)))
+	return "", setting
 }
 
 // ifPeakExceedsAverage returns sentences for a daily peak that alone writes more than the average that includes it, or "".
