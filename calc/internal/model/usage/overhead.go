@@ -3,13 +3,14 @@ package usage
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // Overhead is the share that the user adds to the size of every replica, in hundredths of a percent.
 type Overhead int64
+
+const hundredPercent = 10_000
 
 // OverheadOf returns the setting overhead of a validated input. given looks up a key.
 func OverheadOf(given func(key string) (string, bool)) Overhead {
@@ -26,12 +27,12 @@ func (o Overhead) On(size units.Bytes) units.Bytes {
 	if o == 0 || size <= 0 {
 		return size
 	}
-	return units.Bytes(intmath.MulDivUp(int64(size), figure.Whole+int64(o), figure.Whole))
+	return units.Bytes(intmath.MulDivUp(int64(size), hundredPercent+int64(o), hundredPercent))
 }
 
 // In returns the part of a result of [Overhead.On] that is overhead.
 func (o Overhead) In(size units.Bytes) units.Bytes {
-	return size - units.Bytes(intmath.MulDiv(int64(size), figure.Whole, figure.Whole+int64(o)))
+	return size - units.Bytes(intmath.MulDiv(int64(size), hundredPercent, hundredPercent+int64(o)))
 }
 
 // OnCourse returns a copy of a course with the overhead.
