@@ -148,6 +148,12 @@ func TestLossesAreMeasuredAgainstToday(t *testing.T) {
 		assert.Equal(t, pairs("ledger:retention.ms=2592000000"), b.Shortened)
 		assert.Regexp(t, "(?i)deletes records", b.Headline)
 	}
+	added := answer.Load(answer.Input{Files: sourcesOf(t, "testdata/steady-snapshot.json"), Topics: []string{"new"},
+		Settings: pairs("new:topic.produce=1kB/s new:segment.bytes=1MiB new:retention.ms=90d")})
+	assert.NotContains(t, ask(t, added, answer.Size{For: "retention", Topic: "new"}).Brief().Headline, "deletes")
+	solved := ask(t, steadyCluster(t, "", "ledger:topic.produce=2kB/s"), answer.Size{For: "retention", Topic: "ledger"})
+	assert.Equal(t, pairs("ledger:retention.ms=2592000000"), solved.Brief().Shortened)
+
 	longer := ask(t, steadyCluster(t, "", "ledger:retention.ms=365d"), answer.Cluster{}).Brief()
 	assert.Empty(t, longer.Shortened)
 	require.NotEmpty(t, longer.Fixes)

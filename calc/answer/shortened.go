@@ -6,6 +6,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/solver"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // addShortened adds the loss by settings that keep less than a topic does today. A comparison and a solved retention name their own.
@@ -33,5 +34,5 @@ func (a *Answer) addShortened(d *brief.Draft, q Question, o scenario.Omissions) 
 	}
 	cut := fit.CutOf(o, func(topic string) bool { return solved[topic] })
 	cut.AddTo(d, brokers, disk)
-	a.shortened = cut.Today
+	a.shortened = link.Override(a.shortened, cut.Today)
 }

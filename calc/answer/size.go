@@ -57,6 +57,7 @@ func (q Size) ask(j *job) (*Answer, error) {
 			JSON: writing(r.JSON), Description: always(func() []byte { return []byte(r.Description) }),
 		},
 	}
+	a.shortened = r.Shortened
 	if r.DiskBytes != nil {
 		a.Fullest.Size = *r.DiskBytes / calc.Bytes(r.LogDirs)
 	}

@@ -53,3 +53,6 @@ func LogToday(d *Description, t *Topic) calc.LogConfig {
 
 // IsBelowMeasured reports whether a topic's disks keep records for less than the [MeasuredRetention] of its size.
 func IsBelowMeasured(d *Description, t *Topic) bool { return t.size != nil && d.shortensRetention(t) }
+
+// IsNew reports whether a snapshot shows that a topic does not exist yet.
+func IsNew(d *Description, t *Topic) bool { return d.scanned && t.observed == nil && t.Present == nil }

@@ -37,11 +37,7 @@ func CutOf(o scenario.Omissions, solved func(topic string) bool) (cut Cut) {
 		if loss == "" {
 			continue
 		}
-		for _, change := range effect.OfLogs(today, planned).Changes {
-			if change.Loss == effect.Retained {
-				cut.Today = append(cut.Today, calc.Pair{Key: t.Name + ":" + change.Key, Value: change.Before})
-			}
-		}
+		cut.Today = append(cut.Today, ShortenedSettings(t.Name, today, planned)...)
 		if losers != nil && loss != clause {
 			loss = "their retention is lower than today's" //text:yes
 		}
@@ -52,6 +48,16 @@ func CutOf(o scenario.Omissions, solved func(topic string) bool) (cut Cut) {
 		cut.Loss = brief.DeletesRecordsOf{Topics: cluster.TopicList(losers), Loss: clause}
 	}
 	return cut
+}
+
+// ShortenedSettings returns today's value of each setting that deletes retained records once it is as planned.
+func ShortenedSettings(topic string, today, planned calc.LogConfig) (settings []calc.Pair) {
+	for _, change := range effect.OfLogs(today, planned).Changes {
+		if change.Loss == effect.Retained {
+			settings = append(settings, calc.Pair{Key: topic + ":" + change.Key, Value: change.Before})
+		}
+	}
+	return settings
 }
 
 // AddTo says what is deleted, and what the disks hold until then. disk is that of one broker. It and brokers are 0 if they are

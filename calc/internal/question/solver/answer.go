@@ -60,6 +60,9 @@ func (s *solver) answer() (*Solution, error) {
 	if a.fits {
 		s.checkAgainstService(r, a)
 		s.addCost(r, a)
+		for _, loss := range s.losses(a) {
+			r.Shortened = append(r.Shortened, loss.today...)
+		}
 		s.summarize(r, a)
 	} else {
 		s.explainMisfit(r, a)

@@ -33,7 +33,8 @@ func (s *solver) effectOf(f Fix) (worst effect.Effect) {
 // topicLoss is what the solved retention deletes of one topic.
 type topicLoss struct {
 	topic, clause string
-	share         int64 // of its retention time that remains, in thousandths; 0 if that is unknown
+	today         []calc.Pair // as in [fit.Cut]
+	share         int64       // of its retention time that remains, in thousandths; 0 if that is unknown
 }
 
 // losses returns the topics of which the input shows records that the solved retention deletes. Those that lose most come first.
@@ -63,6 +64,7 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 				continue
 			}
 		}
+		loss.today = fit.ShortenedSettings(t.Name, today, cluster.LogOf(a.topics, &a.topics.Topics[i]))
 		all = append(all, loss)
 	}
 	slices.SortStableFunc(all, func(x, y topicLoss) int { return cmp.Compare(x.share, y.share) })
@@ -135,5 +137,9 @@ func (s *solver) keptToday(t *cluster.Topic) (log calc.LogConfig, shown bool) {
 	if age, err := calc.ParseMillis(in.Get("oldest.record")); err == nil && log.RetentionMs >= 0 {
 		log.RetentionMs = max(log.RetentionMs, age)
 	}
-	return log, t.Place.File != "" || t.Present != nil || in.IsSet("retention.ms") || slices.ContainsFunc(cluster.SizeKeys, in.IsSet)
+	if t.Present != nil || slices.ContainsFunc(cluster.SizeKeys, in.IsSet) {
+		return log, true
+	}
+	isNewRow := s.scenario.Document != nil && t.Place.File == "" && s.scenario.Today(t.Name).Overrides == nil
+	return log, !isNewRow && !cluster.IsNew(s.topics, t) && (t.Place.File != "" || in.IsSet("retention.ms"))
 }

@@ -85,6 +85,9 @@ type Solution struct {
 	OtherPlacement *OtherPlacement `json:"other_placement"`
 	MorePartitions *MorePartitions `json:"more_partitions"` // nil unless they are enough
 
+	// Shortened is as [fit.Cut.Today], for the solved settings.
+	Shortened []calc.Pair `json:"-"`
+
 	cents   int64             // of Cost
 	order   string            // a sentence on what to order from the service
 	request *provider.Request // that order
