@@ -109,6 +109,7 @@ var findingCases = []struct{ scenario, id, says, fix string }{
 	{"produce=5MiB/s retention.bytes=50GiB horizon=1d", "disk-above-retention-size", `2.82 GiB \(6 %\)`, `^disk=67GiB$`},
 	{"retention.bytes=50GiB", "retention-time-not-reached", `needs about 591 GiB`, `^retention.bytes=600GiB$`},
 	{"retention.ms=-1 retention.bytes=50GiB", "unlimited-retention-limited", `not forever`, ``},
+	{"cleanup.policy=compact,delete record.keys=1000", "compacted-keys-expire", `even the last value`, ``},
 	{"local.retention.ms=1d", "local-retention-ignored", `does nothing without`, ``},
 	{"remote.storage.enable=true", "tiering-frees-no-space", `frees no disk space`, ``},
 	{"retention.bytes=50GiB disk=10GiB", "retention-time-not-reached", ``, `^retention.bytes=600GiB disk=743GiB$`},

@@ -85,6 +85,7 @@ type Entry struct {
 	// Hypotheses are possible causes, each with the commands that test it. A screen never leaves them out.
 	Hypotheses []Item
 	Fixes      []Fix  // the least harmful first
+	ToTryFixes []Step // they follow Next, unless the fixes are refuted
 	Wants      []Step // input that would tell more, and that the status does not depend on
 	Next       []Step
 	Request    *Request // that of the highest rank is used

@@ -51,6 +51,11 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if within(b.Headline, 3) != b.Headline { // a third line is better than half a sentence
 		b.Headline = within(b.Headline, 2)
 	}
+	for _, condition := range append([]Part{h.finding.Premise}, h.finding.Only...) {
+		if assuming, ok := condition.(Assuming); ok {
+			b.premises = append(b.premises, assuming.Values...)
+		}
+	}
 	b.WhatIfLead = plain(h.whatIf.Capital())
 	if fits(h.text()) { // otherwise the lead may have been clipped
 		b.Lead = plain(format.SpellOut(h.lead()))

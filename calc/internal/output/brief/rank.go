@@ -102,7 +102,7 @@ func (b *Brief) collect() (causes []Part) {
 		}
 		b.Hypotheses = append(b.Hypotheses, e.Hypotheses...)
 		b.Wants = appendNew(b.Wants, e.Wants...)
-		next = appendNew(next, e.Next...)
+		next = appendNew(next, slices.Concat(e.Next, e.ToTryFixes)...)
 	}
 	b.addFixes(otherFixes)
 	b.Unused = appendNew(nil, b.Unused...)
@@ -132,6 +132,7 @@ func (e Entry) without(refuted Claims) Entry {
 	}
 	if refuted&ItsFixes != 0 {
 		e.Fixes = nil
+		e.ToTryFixes = nil
 	}
 	if refuted&ItsLargerDisk != 0 {
 		e.Fixes = slices.DeleteFunc(slices.Clone(e.Fixes), func(f Fix) bool {

@@ -395,7 +395,7 @@ func (s *screen) steps() (text string) {
 	}
 	var assumed, missing []string
 	for _, a := range s.Assumed {
-		if s.style.Details || !isMinor(a) {
+		if s.style.Details || !isMinor(a) && !slices.Contains(s.premises, a.Key+"="+a.Value) {
 			assumed = append(assumed, strings.TrimSuffix(a.Key+"="+a.Value, "="))
 		}
 	}

@@ -306,6 +306,20 @@ func (NotForever) Describe(w brief.Words) Description {
 		w.Say("to keep every record, also set retention.bytes to -1"))
 }
 
+// KeysExpire is the default retention time of a topic with cleanup.policy=compact,delete.
+type KeysExpire calc.Millis
+
+// Phrase says what compaction does not keep.
+func (k KeysExpire) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("with compact,delete, Kafka can delete even the last value of a key after the default retention of %s", calc.Millis(k))
+}
+
+// Describe implements [Fault].
+func (KeysExpire) Describe(w brief.Words) Description {
+	return describe("The keys of this compacted topic expire", "cleanup.policy", RuleByTime,
+		w.Say("to keep every key, use cleanup.policy=compact"))
+}
+
 // OldTimestamps are timestamps in the past, which shorten the retention time.
 type OldTimestamps struct {
 	Behind, Retention calc.Millis

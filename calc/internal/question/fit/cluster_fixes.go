@@ -65,7 +65,7 @@ func (c *Cluster) advise(e *brief.Entry, t *cluster.Topic, share calc.Bytes) {
 		for _, found := range fixes {
 			e.Fixes = append(e.Fixes, c.describe(s.Trial, found, prefix))
 			if found.ChangesKafka() {
-				e.Next = keepThroughput(prefix, cluster.SizeOf(t), c.Units)
+				e.ToTryFixes = keepThroughput(prefix, cluster.SizeOf(t), c.Units)
 			}
 		}
 	}

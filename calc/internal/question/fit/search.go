@@ -117,7 +117,7 @@ func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
 		default:
 			e.Fixes = append(e.Fixes, fix)
 			if found.ChangesKafka() && (t.placed.Measured != nil || t.input.Age > 0) {
-				e.Next = append(e.Next, lead.TryOnMeasured)
+				e.ToTryFixes = []brief.Step{lead.TryOnMeasured}
 			}
 		}
 	}

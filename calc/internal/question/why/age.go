@@ -187,6 +187,14 @@ func (t *Topic) foreverLimited() *Finding {
 	return note(fact).ranked(brief.Loss).leadsIf(false, Loss)
 }
 
+// keysExpire finds a compacted topic that also deletes by a retention time that nobody chose.
+func (t *Topic) keysExpire() *Finding {
+	if !t.Log.Compact || !t.expiresByTime() || t.isSet("retention.ms") || t.scenario().Input().IsUnknown("retention.ms") {
+		return nil
+	}
+	return note(lead.KeysExpire(t.Log.RetentionMs)).ranked(brief.Loss).leadsIf(false, Loss)
+}
+
 func (t *Topic) outlives() *Finding {
 	if t.Log.Compact {
 		return nil
@@ -247,7 +255,7 @@ func (t *Topic) tieredInVain() *Finding {
 }
 
 // defeated returns the finding for a setting that does not save the space that it is meant to.
-func defeated(fault lead.Fault) *Finding { return note(fault).ranked(brief.Cause).leadsIf(true, Size) }
+func defeated(fault lead.Fault) *Finding { return note(fault).ranked(brief.Doubt).leadsIf(true, Size) }
 
 // stay answers with the range of ages.
 func (t *Topic) stay() *Finding {

@@ -86,6 +86,7 @@ var table = []row{
 	{id: "disk-above-retention-size", detect: ofTopic((*Topic).justAboveLimit), fixes: remedy.NameDisk},
 	{id: "retention-time-not-reached", detect: ofTopic((*Topic).deletedEarly), needs: settings, leads: onEarlyDeletion, fixes: remedy.RaiseSizeLimit},
 	{id: "unlimited-retention-limited", detect: ofTopic((*Topic).foreverLimited), needs: settings},
+	{id: "compacted-keys-expire", detect: ofTopic((*Topic).keysExpire), needs: settings},
 	{id: "local-retention-ignored", detect: ofTopic((*Topic).notTiered), needs: settings, leads: onTiering},
 	{id: "tiering-frees-no-space", detect: ofTopic((*Topic).tieredInVain), needs: settings, leads: onTiering},
 	{id: "many-segments", detect: ofTopic((*Topic).manySegments), fixes: remedy.FewerSegments},

@@ -172,7 +172,7 @@ func Faults(s calc.Scenario, simulated *calc.Answer, units format.Units) []*Find
 	all := run(Given{Topic: NewTopic(o, units)}, func(r *row) bool {
 		return r.id != "" && r.kind == remedy.Fault && r.needs != measuredSize && (simulated != nil || r.needs == settings)
 	})
-	return slices.DeleteFunc(all, func(f *Finding) bool { return f.OfExample || f.Note == nil || !f.Warn && f.Rank > brief.Cause })
+	return slices.DeleteFunc(all, func(f *Finding) bool { return f.OfExample || f.Note == nil || !f.Warn && f.Rank > brief.Loss })
 }
 
 // Findings returns the findings that have an ID. Warnings come first, the most severe first.
