@@ -34,7 +34,7 @@ func TestADefaultRetentionDoesNotJudgeARunningTopic(t *testing.T) {
 		"disk=20TB horizon=30d":            answer.StatusOK,
 		"disk=20TB orders:retention.ms=7d": answer.StatusOK,
 		"disk=1TB orders:retention.ms=7d":  answer.StatusFails,
-		"disk=800GB":                       answer.StatusFails,
+		"disk=900GB":                       answer.StatusFails,
 		"disk=1TB" + fresh:                 answer.StatusFails,
 	} {
 		b := askAbout(t, answer.Cluster{}, "orders:topic.produce=2MB/s "+settings, brokersWith(9, 9)).Brief()

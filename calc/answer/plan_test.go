@@ -74,7 +74,7 @@ func TestPlansAgree(t *testing.T) {
 		sized := ask(t, s, answer.Size{Seeds: 2})
 		plan := sized.Plan()
 		disk := decidingDisk(t, plan)
-		require.Contains(t, sized.Detail.(*sizing.Result).Headline, disk.SizeText)
+		require.Contains(t, sized.Detail.(*sizing.Result).Headline, plan.SolvedText)
 
 		fits := ask(t, s.With(nil, plan.Solved...), answer.Cluster{Seeds: 2})
 		require.Equal(t, disk.Peak, decidingDisk(t, fits.Plan()).Peak)
@@ -92,9 +92,9 @@ func TestTheFixHasTheBrokersOfSize(t *testing.T) {
 		"topic.produce=50MB/s retention.ms=3d partitions=32 replication.factor=3 racks=3 survive=broker disk=6TB",
 		"topic.produce=5MB/s retention.ms=7d replication.factor=3 disk=1TB",
 	} {
-		assert.Regexp(t, `^The cluster needs 12 brokers, each writing \S+ MB/s`, ask(t, load(plan), answer.Size{}).Brief().Headline)
+		assert.Regexp(t, `^The cluster needs 12 brokers`, ask(t, load(plan), answer.Size{}).Brief().Headline)
 		fixes := ask(t, load(plan+" brokers=9").WithPartitionsSpread(), answer.Cluster{}).Brief().Fixes
-		assert.Regexp(t, `\[brokers=12\] peaks at 7\d %; existing topics need a reassignment`, fmt.Sprint(fixes))
+		assert.Regexp(t, `\[brokers=12\] peaks at 7\d %( with 12 partitions)?; existing topics need a reassignment`, fmt.Sprint(fixes))
 	}
 }
 

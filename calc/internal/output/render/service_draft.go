@@ -78,9 +78,6 @@ func (c *Service) addHeadline(own *brief.Entry, limit brief.Limit, disk brief.Fi
 		own.Status = cmp.Or(own.Status, brief.Tight)
 		own.Headline = brief.Finding{Verdict: serviceVerdict{effect: decides.Effect, service: name}, Fact: c.usage()}
 		own.Causes = []brief.Part{brief.Text(threshold), brief.Text(details)}
-		if decides.Effect == provider.Blocked && c.Usage.Used >= c.Usage.Size { // the headline says that the disk is full
-			own.Causes = own.Causes[1:]
-		}
 		if decides.Rule == "" && disk.Fact != nil {
 			own.Headline = disk
 		}
