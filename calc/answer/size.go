@@ -36,14 +36,14 @@ func (q Size) ask(j *job) (*Answer, error) {
 	question.AnswerOnly = q.AnswerOnly
 	if d := in.Document; d != nil { // a plan keeps the value that is solved for
 		question.IgnoreSolved = true
-		replaced := string(q.For)
 		if q.For == sizing.Retention {
 			question.Topic = d.ChosenTopic()
-			if q.Topic != "" && q.Topic != question.Topic { // the other topics keep their values
-				replaced = ""
-			}
 		}
-		in = in.ForSizing(replaced)
+		if q.For == sizing.Retention && q.Topic != "" {
+			in = in.ForRetentionOf(q.Topic)
+		} else {
+			in = in.ForSizing(string(q.For))
+		}
 	}
 	question.Topic = cmp.Or(q.Topic, question.Topic)
 	r, err := solver.SolveScenario(in, question, j.percent)

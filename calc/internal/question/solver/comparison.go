@@ -39,14 +39,16 @@ func (s *solver) causes(a *attempt) (thumb calc.Bytes, byKind map[string]calc.By
 	for i := range w.Profiles {
 		p, count := &w.Profiles[i], calc.Bytes(w.replicas[i])
 		product := productOf(p, w.Horizon, w.replicas[i])
-		data := batchesOf(p) * count
+		overhead := cluster.OverheadOf(p) * count
+		data := min(batchesOf(p)*count, p.Peak*count-overhead)
 		if p.Rate == 0 {
-			data = p.Peak * count
+			data = p.Peak*count - overhead
 		}
 		thumb += product
 		byKind[reasonFor(p, data-product)] += data - product
 		byKind["compaction"] -= (p.Peak - staggered[i].Peak) * count
-		byKind["indexes"] += p.Peak*count - data
+		byKind["indexes"] += p.Peak*count - overhead - data
+		byKind["stated_overhead"] += overhead
 	}
 	for _, d := range a.placement.Dirs {
 		byKind["not_in_replicas"] += d.Other

@@ -21,7 +21,7 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	case Disk:
 		r.value = brief.Solved{Sought: brief.DiskPerBroker, Value: s.diskText(a.disk)}
 		if r.StorageBytes != nil {
-			r.value = brief.Solved{Sought: brief.Storage, Value: s.sizeUp(*r.StorageBytes)}
+			r.value = brief.Solved{Sought: brief.Storage, Value: s.storageText(*r.StorageBytes)}
 		}
 	case Brokers:
 		r.value = brief.Solved{Sought: brief.BrokerCount, Count: a.brokers}
