@@ -31,7 +31,7 @@ func asArguments(settings []calc.Pair) (text string) {
 
 func TestBothFiguresAndMorePartitionsComeTrue(t *testing.T) {
 	t.Parallel()
-	for _, settings := range []string{"disk=1TB", "brokers=12", "brokers=12 survive=broker"} {
+	for _, settings := range []string{"disk=2TB", "brokers=12", "brokers=12 survive=broker"} {
 		kafka := ask(t, load(settings, unevenTopics), answer.Size{})
 		balanced := ask(t, load(settings+" placement=balanced", unevenTopics), answer.Size{AnswerOnly: true})
 		plan := kafka.Plan()
@@ -53,6 +53,14 @@ func TestBothFiguresAndMorePartitionsComeTrue(t *testing.T) {
 		assert.NotContains(t, counts, "audit", "it holds under 5 % of the data")
 		assert.Equal(t, plan.MorePartitions.Value, ask(t, load(settings+counts, unevenTopics), answer.Size{}).Plan().SolvedText)
 	}
+}
+
+func TestTheBalancedFigureLeadsIfNothingFitsOtherwise(t *testing.T) {
+	t.Parallel()
+	b := ask(t, load("disk=1TB", unevenTopics), answer.Size{}).Brief()
+	assert.Equal(t, "fails", b.Status)
+	assert.Equal(t, "The cluster needs 12 brokers if you balance the replicas; nothing fits with Kafka's own placement", b.Headline)
+	assert.Equal(t, []string{"placement=balanced"}, b.Fixes[0].Settings)
 }
 
 func TestMorePartitionsAreOnlyForNewTopicsThatDoNotGrowWithThem(t *testing.T) {

@@ -21,7 +21,7 @@ whether the disks fit.
 Files are cluster descriptions and anything that "partsize read" accepts.
 A plan that the page has saved brings its own question and service.
 Settings override the files, for every topic or as TOPIC:key=value for one:
-  topic.produce=RATE      write throughput per topic, before replication, such
+  throughput=RATE         write throughput per topic, before replication, such
                           as 5MB/s or 400GB/d
   topic.size=SIZE         instead of it, the measured size with all replicas;
                           add oldest.record=AGE if the log is still filling up
@@ -41,7 +41,7 @@ Settings override the files, for every topic or as TOPIC:key=value for one:
   produce.growth=PERCENT  growth per 30 days; set horizon to the time to plan
   disk.price=PRICE        price per GiB-month, to show the monthly cost
 "partsize settings" lists the other keys, such as skew and segment.bytes.
-Usual names work too: throughput, messages, message.size, retention, rf, growth,
+Usual names work too: messages, message.size, retention, rf, growth,
 compression, and headroom=30% to keep that share of the disk free.
 
   --for disk|brokers|retention|retention.bytes|throughput
@@ -60,7 +60,7 @@ compression, and headroom=30% to keep that share of the disk free.
   --json            Same as --format json
 ` + screenHelp + `
 Example:
-  partsize size topic.produce=50MB/s partitions=24 replication.factor=3 \
+  partsize size throughput=50MB/s partitions=24 replication.factor=3 \
     brokers=6 retention.ms=3d
 
 Only disk space is sized, not network, CPU or memory.

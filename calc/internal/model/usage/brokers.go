@@ -39,7 +39,7 @@ func (w *Workload) EvenBrokers(limit units.Bytes) int {
 // Fewest returns the smallest count that fits, or else the largest that was tried, which is 0 if none was worth trying.
 //
 // More brokers are not always better, for example with uneven racks, so it tries each count from the even spread upwards. If
-// that takes too long or leaves half the space unused, it lengthens its steps and then bisects; one broker fewer than the answer never fits.
+// that takes too long, it lengthens its steps and then bisects; one broker fewer than the answer never fits.
 func (q BrokerSearch) Fewest(fits func(brokers int) (bool, error)) (int, error) {
 	group := 1 // brokers are added in groups of this size; the search counts groups
 	if q.WholeRacks {
@@ -53,6 +53,7 @@ func (q BrokerSearch) Fewest(fits func(brokers int) (bool, error)) (int, error) 
 	}
 	most := min(MaxDirs/group/q.Dirs, (to+group-1)/group)
 	n := min(most, (from+group-1)/group)
+	needsLayouts := q.Dirs > 1 || q.Survive != NoFailure
 	wasteful := max(24, 2*q.EvenBrokers(q.Limit))
 	tooFew, step, work := n-1, 1, 0
 	for {
@@ -71,7 +72,7 @@ func (q BrokerSearch) Fewest(fits func(brokers int) (bool, error)) (int, error) 
 			step *= 2
 		}
 		next := n + step
-		if n*group >= wasteful { // only luck decides here, and trying every count would find the luckiest
+		if needsLayouts && n*group >= wasteful { // the odds change slowly here, and each try needs many draws
 			coarse := max(1, 1<<bits.Len(uint(n))/8)
 			next = max(next, (n/coarse+1)*coarse)
 		}

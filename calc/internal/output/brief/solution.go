@@ -101,6 +101,14 @@ func (b IfBalanced) Phrase(w Words) Phrase {
 	return w.Say("%s if you balance the replicas, and %s if you do not", b.Balanced, b.Otherwise)
 }
 
+// OnlyIfBalanced is a solution that Kafka's placement does not have.
+type OnlyIfBalanced struct{ Balanced Part }
+
+// Phrase returns the solution first.
+func (b OnlyIfBalanced) Phrase(w Words) Phrase {
+	return w.Say("%s; nothing fits with Kafka's own placement", IfBalanced{Balanced: b.Balanced})
+}
+
 // Priced is a solution with its monthly cost, in cents.
 type Priced struct {
 	Fact  Part

@@ -17,6 +17,9 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
+// heavyWrites is a throughput per broker at which its network or its volumes may limit it before the disk space does.
+const heavyWrites calc.ByteRate = 50_000_000
+
 // draft returns the verdict of a solution.
 func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	topics := fit.Inputs(a.topics)
@@ -44,7 +47,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	own := brief.Entry{Rank: brief.Answer}
 	if !r.Fits {
 		own.Status = brief.Fails
-		own.Headline.Fact = r.misfit
+		own.Headline.Fact = s.misfitFact(r)
 		own.Causes = []brief.Part{brief.Text(format.Sentence(r.Problems[0].Text))}
 		for _, f := range r.Fixes {
 			own.Fixes = append(own.Fixes, brief.Fix{Settings: []string{f.Key + "=" + f.Value}, Effect: r.answers[f], Change: s.effectOf(f)})
@@ -90,7 +93,11 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if open := cluster.UnknownRatesOf(a.topics).Open; open != nil {
 		d.Gaps = []gap.Gap{fit.ThroughputGap(cluster.NamesOf(open), len(topics) > 1)}
 	}
-	own.Says = brief.Text(r.order)
+	if s.orderRepeatsHeadline(r) {
+		d.Say(brief.Detail, r.order)
+	} else {
+		own.Says = brief.Text(r.order)
+	}
 	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })
 	if solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "") && a.retention != calc.Unlimited {
 		purpose := brief.SetOnTopic{Deletes: losses != nil, MayDelete: s.mayLose(a)}
@@ -110,8 +117,8 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if growing && cluster.HorizonAssumed(a.topics) { // a scan may stop there, but a disk is bought for longer
 		own.Despite = []brief.Open{{Gap: fit.HorizonGap}}
 	}
-	if s.target == Brokers && !r.showsBoth() {
-		own.Headline.Fact = brief.Finding{Fact: own.Headline.Fact, Only: []brief.Part{brief.Writes(a.load())}}
+	if load := a.load(); s.target == Brokers && !r.showsBoth() && (load.Grown || load.Rate >= heavyWrites) {
+		own.Headline.Fact = brief.Finding{Fact: own.Headline.Fact, Only: []brief.Part{brief.Writes(load)}}
 	}
 	if s.onlyLoad {
 		own.Headline.Fact = brief.InTotal{Data: r.ClusterBytes, Brokers: a.brokers, Fact: own.Headline.Fact}
@@ -142,6 +149,15 @@ func (s *solver) addMorePartitions(d *brief.Draft, own *brief.Entry, r *Solution
 	if r.MorePartitions.fix.Short != "" {
 		d.Next[0].For = "those topics, other cases and findings"
 	}
+}
+
+// orderRepeatsHeadline reports whether the order from a service is only the solved disk for the given brokers.
+func (s *solver) orderRepeatsHeadline(r *Solution) bool {
+	if r.request == nil || s.target != Disk || !s.service.PerBroker() {
+		return false
+	}
+	_, needsSize := typedValue(r.request.Given(), "broker.size")
+	return !needsSize
 }
 
 func isInLogDirs(p brief.Part) bool {

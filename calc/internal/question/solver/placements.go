@@ -149,6 +149,15 @@ func (s *solver) solvedFact(r *Solution, a *attempt) brief.Part {
 	return fact
 }
 
+// misfitFact returns the headline if nothing fits. It starts with the number of brokers that would do with balanced replicas.
+func (s *solver) misfitFact(r *Solution) brief.Part {
+	if s.target != Brokers || r.both == nil || r.both.kafka.fits || !r.both.balanced.fits || !s.accepted(r.both.balanced) {
+		return r.misfit
+	}
+	count := brief.Solved{Sought: brief.BrokerCount, Count: r.both.balanced.brokers, AtLeast: s.unknownRates.Open != nil}
+	return brief.OnlyIfBalanced{Balanced: count}
+}
+
 func (r *Solution) showsBoth() bool { return r.Fits && r.both != nil && r.both.farApart }
 
 // luckNote says that a number of brokers is not certain, or returns "".

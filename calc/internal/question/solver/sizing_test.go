@@ -12,6 +12,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -166,7 +167,7 @@ func TestService(t *testing.T) {
 	tooLarge := at("amazon-msk", Disk, orders+"brokers=3 retention.ms=7d")
 	assert.False(t, tooLarge.Fits, "38 TB exceed 16 TiB per broker")
 	assert.Nil(t, tooLarge.DiskBytes)
-	assert.Contains(t, tooLarge.Fixes, Fix{"brokers", "9", "With brokers=9: 11,767 GiB per broker with Kafka's own placement, each writing 15.9 MiB/s (only disk space is sized); existing topics need a reassignment."})
+	assert.Contains(t, tooLarge.Fixes, Fix{"brokers", "9", "With brokers=9: 11,767 GiB per broker; existing topics need a reassignment."})
 
 	open := at("huawei-dms", "", "topic.produce=5MB/s partitions=12 replication.factor=3 brokers=3 disk=1TB")
 	assert.Equal(t, Retention, open.SolvedFor, "the service's default retention is not the user's choice")
