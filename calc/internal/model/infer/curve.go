@@ -98,7 +98,7 @@ func (c *curve) simulate(rate measured.PerDay) band {
 	if _, period, _ := s.Steady(); period >= calc.Day || in.IsSet("burst.rate") { // a deletion may fall at any time of the pattern
 		b.least = min(b.least, leastBytes(s, c.retention))
 	}
-	untilCheck := s.MostBytes(c.check - s.Broker().RetentionCheckInterval)
+	untilCheck := mostBytes(s, c.check-s.Broker().RetentionCheckInterval)
 	times := func(size calc.Bytes) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(size), scale, 1)) }
 	return band{times(b.least), times(b.mean + untilCheck/2), intmath.Add(times(b.most+untilCheck), c.omittedBlocks(s, rate)), b.valid}
 }
@@ -143,6 +143,11 @@ func envelopeFrom(t *calc.Timeline, from calc.Millis) band {
 	b.least = min(b.least, highest)
 	b.mean = b.least + (highest-b.least)/2
 	return b
+}
+
+// mostBytes returns the most bytes that a scenario appends in a window, which may be longer than its horizon.
+func mostBytes(s calc.Scenario, window calc.Millis) calc.Bytes {
+	return calc.Bytes(intmath.MulDivUp(int64(s.MostBytes(window)), int64(max(window, s.Horizon())), int64(s.Horizon())))
 }
 
 // leastBytes returns a lower bound of the bytes that a scenario appends in any window of a length.

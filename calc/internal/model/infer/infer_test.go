@@ -108,6 +108,13 @@ func TestSettingsExplainThePeakOfManySmallSegments(t *testing.T) {
 	}
 }
 
+// The log grows for a whole hour, although it would settle within minutes with frequent checks.
+func TestSettingsExplainTheWaitForARareCheck(t *testing.T) {
+	const settings = "retention.ms=14d segment.bytes=16MiB log.retention.check.interval.ms=1h record.value=20000 " +
+		"remote.storage.enable=true local.retention.ms=5min"
+	assert.Equal(t, measured.Agrees, explain(t, settings, 163_926_016, 0, perSecond(51*calc.KiB)).Agreement)
+}
+
 func TestTheRangeIsAsNarrowAsTheSawTooth(t *testing.T) {
 	large := explain(t, "retention.ms=7d", 180e9, 0)
 	assert.InEpsilon(t, int64(180e9)/7, int64(large.Rate), 0.005)
