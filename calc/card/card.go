@@ -18,6 +18,7 @@ import (
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/input/notation"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/output/diskview"
 	"github.com/partsize/partsize/calc/internal/output/logview"
@@ -168,10 +169,16 @@ func collect(source Source, varied bool) (*builder, error) {
 	if b.View != Cluster && b.View != Metadata { // the link may have the log directories as an option of that view
 		b.options = b.options.With("log.dirs", scenario.BrokersOfLink(source.State.Options).Get("log.dirs"))
 	}
-	for _, list := range b.options.Only(link.PasteKeys...) {
+	for _, list := range b.options.Only(link.PasteKeys...).Without(notation.WrittenOption) {
 		keys := slices.DeleteFunc(strings.Split(list.Value, ","), func(key string) bool { return !isSetting(key) })
 		b.options = b.options.With(list.Key, strings.Join(keys, ","))
 	}
+	written := slices.DeleteFunc(strings.Split(b.options.Get(notation.WrittenOption), "/"), func(item string) bool {
+		name, value, _ := strings.Cut(item, ":")
+		_, err := link.ReadSetting(name, value)
+		return err != nil
+	})
+	b.options = b.options.With(notation.WrittenOption, strings.Join(written, "/"))
 	if b.View == Cluster && b.options.Get(link.ClusterSource) != link.FromScenario {
 		b.options = b.options.Without(link.ServiceKeys...) // a separate cluster does not use them
 	} else if b.View == Cluster {
@@ -179,7 +186,7 @@ func collect(source Source, varied bool) (*builder, error) {
 	}
 	var errs []error
 	for _, t := range link.FurtherTopics(b.options) {
-		for _, origin := range t.Origins.Without(link.Today) {
+		for _, origin := range t.Origins.Without(link.Today, notation.WrittenOption) {
 			for key := range strings.SplitSeq(origin.Value, ",") {
 				t.Settings = append(t.Settings, calc.Pair{Key: key})
 			}
@@ -206,7 +213,7 @@ func collect(source Source, varied bool) (*builder, error) {
 
 // OptionsOf returns the options of a link that a view's card depends on.
 func OptionsOf(v View) []string {
-	keys := []string{link.Unknown}
+	keys := []string{link.Unknown, notation.WrittenOption}
 	switch v {
 	case Sizing:
 		return slices.Concat(keys, link.SizingKeys, link.ServiceKeys)

@@ -17,7 +17,7 @@ func (b *builder) sizing() error {
 		b.options = b.options.Without(link.InstanceKeys...)
 	}
 	b.options = b.options.Without(link.ServiceTopics)
-	b.shownOptions = b.options.Without(link.Unknown, link.SolveFor, link.MoreTopics, "spread")
+	b.shownOptions = b.options.Without(link.PasteKeys...).Without(link.SolveFor, link.MoreTopics, "spread")
 	example := false
 	if b.files == nil {
 		if _, err := b.scenario(); err != nil {

@@ -182,7 +182,15 @@ func (t *terminal) addCardFiles(source *card.Source, flags *inputFlags, files []
 	if in.Topic != "" && (source.View == card.Sizing || source.View == card.Cluster) {
 		return bad("remove --topic", "--topic: the %s view uses all topics of the files", source.View)
 	}
-	in.Settings = slices.DeleteFunc(link.WithKeys(settings), func(p calc.Pair) bool { return link.IsOption(p.Key) || p.Key == link.Theme })
+	for i, p := range link.WithKeys(settings) {
+		switch {
+		case link.IsOption(p.Key) || p.Key == link.Theme:
+		case source.View == card.Service && i < len(settings) && link.IsOption(settings[i].Key):
+			in.Settings = append(in.Settings, settings[i]) // the files decide whether it is the load or the purchased throughput
+		default:
+			in.Settings = append(in.Settings, p)
+		}
+	}
 	s := answer.Load(in)
 	source.Files = &fleet.Input{Inventory: s.Inventory(), Settings: in.Settings}
 	for _, f := range in.Files {
@@ -229,6 +237,7 @@ type cardInput struct {
 	pairs    link.Pairs
 	typed    []string    // the keys that do not come from the link
 	given    []calc.Pair // the settings that override files
+	written  link.Pairs  // the same, under the names that were typed
 	vary     *variation
 	changes  link.Pairs // one value of vary
 	fromLink bool
@@ -288,6 +297,7 @@ func (in *cardInput) set(p calc.Pair) (err error) {
 	if p.Key == varyKey {
 		return in.setVary(p.Value)
 	}
+	in.written = append(slices.Clip(in.written), p)
 	p = realSetting(p)
 	if err := checkNotation(p); err != nil {
 		return err
@@ -348,7 +358,8 @@ func (in *cardInput) apply(p calc.Pair) (err error) {
 func (in *cardInput) source() card.Source {
 	source := card.Source{View: in.view, Changes: in.changes}
 	has := func(key string) bool { return in.pairs.Get(key) != "" || in.changes.Get(key) != "" }
-	for _, p := range link.WithKeys(in.pairs) {
+	implied := link.WithKeys(in.written)[len(in.written):] // what the names say beyond their keys
+	for _, p := range append(link.WithKeys(in.pairs), implied...) {
 		if link.IsOption(p.Key) {
 			source.State = source.State.With(p.Key, p.Value)
 		} else {

@@ -115,3 +115,8 @@ func TestRenderDrawsTheQuestionOfAPlan(t *testing.T) {
 	_, messages, _ = runScript(t, dir, "partsize render plan.json --view log")
 	assert.Contains(t, messages, "clicks")
 }
+
+func TestCardKeepsANameThatKafkaIgnores(t *testing.T) {
+	t.Parallel()
+	assert.Contains(t, drawBlock(t, "view=log log.retention.days=1 oldest.record=6d"), "written=log.retention.days:1d")
+}
