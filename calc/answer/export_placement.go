@@ -69,7 +69,7 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 	}
 	if len(g.Created) > 0 {
 		if p.NeedsScan {
-			return p, nil
+			return Placement{Title: p.Title, Missing: p.Missing, NeedsScan: true, NeedsRacks: p.NeedsRacks, Incomplete: true}, nil
 		}
 		topics, err := r.writeTopics(ctx, KafkaTopics)
 		p.Incomplete = p.Incomplete || topics.Incomplete
@@ -78,6 +78,7 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 			return p, err
 		}
 		create := PlacementStep{Text: "Create the topics before any producer starts.", Code: topics.Text, File: "create-topics.sh"}
+		create.Note = advice.CreateKeepsExisting
 		p.Steps = []PlacementStep{create, PlacementStep(advice.CheckCreation())}
 	}
 	for _, step := range g.Steps() {
@@ -153,15 +154,18 @@ func (r *resolvedPlan) place(ctx context.Context, a *Answer) (err error) {
 		}
 	}
 	if d := s.in.Document; d != nil && len(d.Today) == 0 && len(s.in.Files) > 0 {
-		s, a = s.onRealBrokers(), nil
+		s = s.onRealBrokers()
+		a = nil
 	}
 	if a != nil {
 		if result, ok := a.Detail.(*fleet.Result); ok {
-			r.simulated, r.guide = a, rollout.Of(result)
+			r.simulated = a
+			r.guide = rollout.Of(result)
 		}
 	}
 	if r.guide == nil {
-		if r.simulated, err = Ask(ctx, s, Cluster{Seeds: 1, AnswerOnly: true}); err != nil {
+		r.simulated, err = Ask(ctx, s, Cluster{Seeds: 1, AnswerOnly: true})
+		if err != nil {
 			return err
 		}
 		r.guide = rollout.Of(r.simulated.Detail.(*fleet.Result))
@@ -202,14 +206,14 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 		*e = Exported{} // plain commands would give Kafka's own placement
 		needs = r.missing()
 	case g.Copies > 0 || g.Proof != cluster.Proven || g.LacksRacks:
-		needs = []string{"The balanced placement also moves existing replicas. Export the same input with --format reassignment."}
+		needs = []string{"The balanced placement also moves existing replicas. Export the reassignment for the same input too."}
 	case g.Moves != nil:
 		needs = []string{"These commands cannot choose log directories. " +
-			"Export the same input with --format reassignment, and run it before any producer starts."}
+			"Export the reassignment for the same input too, and run it before any producer starts."}
 	}
 	e.Incomplete = e.Incomplete || needs != nil
 	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings())
 }
 
 const cannotAssign = "This format cannot assign replicas to brokers, so it does not give the balanced placement. " +
-	"Use the commands for Kafka's own tools, or size the cluster with placement=kafka."
+	"Use the commands for Kafka's own tools, or size the cluster for Kafka's own placement."

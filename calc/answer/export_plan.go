@@ -43,6 +43,9 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 		format = KafkaTopics
 	}
 	e, err := r.writeTopics(ctx, format)
+	if r.creates {
+		e.warn(advice.CreateKeepsExisting)
+	}
 	switch {
 	case err != nil || e.Needs != nil:
 	case r.guide != nil:
@@ -183,10 +186,12 @@ func (p *planExport) askForPartitions(topics []scenario.StatedTopic) (asked Expo
 		counts := p.answered[t.Name]
 		replicas := cmp.Or(counts.Get("replication.factor"), "1")
 		if counts.Get("partitions") == "1" && replicas != "1" && !t.Runs && !t.Today.Complete && t.Origin("partitions") == scenario.Assumed {
-			names, asked.Needs = append(names, t.Name), append(asked.Needs, calc.Pair{Key: t.Name + ":partitions", Value: replicas})
+			names = append(names, t.Name)
+			asked.Needs = append(asked.Needs, calc.Pair{Key: t.Name + ":partitions", Value: replicas})
 		}
 	}
-	if asked.Incomplete = names != nil; asked.Incomplete {
+	if names != nil {
+		asked.Incomplete = true
 		asked.Warnings = []string{fmt.Sprintf("Set the number of partitions of %s first. The answer assumes one, and each further partition can need more space.", cluster.TopicList(names))}
 	}
 	return asked
@@ -310,7 +315,7 @@ func (p *planExport) create(t *TopicChange) {
 	} else {
 		p.Text += advice.ExportCreate(name, count("partitions"), count("replication.factor"), configs)
 	}
-	p.warn(advice.CreateKeepsExisting)
+	p.creates = true
 	if pairs := elsewhere[export.BrokerScope]; pairs != nil {
 		p.leaveToBrokers(pairs)
 	}

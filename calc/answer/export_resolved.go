@@ -22,6 +22,8 @@ type resolvedPlan struct {
 	answer   *Answer               // nil if the scenario asks nothing
 	answered map[string]link.Pairs // the counts and the solved retention of each topic
 
+	creates bool // [resolvedPlan.writeTopics] has written a command that creates a topic
+
 	// These are set with placement=balanced.
 	simulated *Answer
 	guide     *rollout.Guide
@@ -42,7 +44,8 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 		}
 	}
 	if len(scan) > 0 {
-		r.source, a = &Scenario{in: s.in.OnCluster(filesOf(scan)), progress: s.progress}, nil
+		r.source = &Scenario{in: s.in.OnCluster(filesOf(scan)), progress: s.progress}
+		a = nil
 	}
 	if s.isBalanced() {
 		err = r.place(ctx, a)
