@@ -105,7 +105,9 @@ type Answer struct {
 	plan    func() *solver.Plan  // may be nil
 	storage func() []solver.Line // may be nil
 
-	shortened []calc.Pair // as in [Brief]; set by draft
+	othersGrowUntil calc.Millis // as in [scenario.Topic]
+	shortenedTo     []calc.Pair // the planned values of the keys in shortened, which may be from files
+	shortened       []calc.Pair // as in [Brief]; set by draft
 
 	topic      *fit.Topic      // of a [Partition]
 	disks      *fit.Cluster    // of a [Cluster]

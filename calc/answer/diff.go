@@ -46,7 +46,7 @@ func (q Diff) ask(j *job) (*Answer, error) {
 	if r.Fails() {
 		a.Status = Fails
 	} else if r.Disk != nil && r.Increase() > 0 && !cluster.ReachesHorizon(change.After.Description) {
-		a.disks = j.simulateIfUnfinished(common, change.After)
+		a.disks = j.simulateDisks(common, change.After)
 	}
 	a.formats = map[Format]func(io.Writer) error{
 		JSON:     a.withSummary("headline", r.JSON),

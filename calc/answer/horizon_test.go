@@ -2,6 +2,7 @@ package answer_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -148,8 +149,8 @@ func TestLossesAreMeasuredAgainstToday(t *testing.T) {
 		assert.Equal(t, pairs("ledger:retention.ms=2592000000"), b.Shortened)
 		assert.Regexp(t, "(?i)deletes records", b.Headline)
 	}
-	added := answer.Load(answer.Input{Files: sourcesOf(t, "testdata/steady-snapshot.json"), Topics: []string{"new"},
-		Settings: pairs("new:topic.produce=1kB/s new:segment.bytes=1MiB new:retention.ms=90d")})
+	row := inventory.Source{Name: "new.csv", Data: []byte("topic,topic.produce,segment.bytes,retention.ms\nnew,1kB/s,1MiB,90d\n")}
+	added := scenarioOf("", append(sourcesOf(t, "testdata/steady-snapshot.json"), row)...)
 	assert.NotContains(t, ask(t, added, answer.Size{For: "retention", Topic: "new"}).Brief().Headline, "deletes")
 	solved := ask(t, steadyCluster(t, "", "ledger:topic.produce=2kB/s"), answer.Size{For: "retention", Topic: "ledger"})
 	assert.Equal(t, pairs("ledger:retention.ms=2592000000"), solved.Brief().Shortened)
@@ -160,4 +161,23 @@ func TestLossesAreMeasuredAgainstToday(t *testing.T) {
 	for _, fix := range longer.Fixes {
 		assert.False(t, fix.DeletesRecords, "%v keeps more than today's 30 days", fix.Settings)
 	}
+}
+
+func TestAnUnlimitedNeighbourLimitsTheAnswerForATopic(t *testing.T) {
+	t.Parallel()
+	// audit fills its one disk in five years, and would take thirty to fill all six.
+	s := answer.Load(answer.Input{Topics: []string{"clicks", "audit"}, Topic: "clicks", Settings: pairs(
+		"brokers=6 disk=1TB topic.produce=1MB/s retention.ms=1d audit:topic.produce=6kB/s audit:retention.ms=-1 audit:partitions=1")})
+	a := ask(t, s, answer.Partition{})
+	assert.Equal(t, answer.Fails, a.Status)
+	require.NotEmpty(t, a.Brief().Fixes)
+	assert.Regexp(t, "^for the next .* only", a.Brief().Fixes[0].Effect)
+}
+
+func TestAFixOfAComparisonIsMeasuredAgainstItsBaseline(t *testing.T) {
+	t.Parallel()
+	s := load("topic.produce=20MB/s replication.factor=3 retention.ms=2d brokers=6 disk=3TB")
+	fixes := ask(t, s, answer.Compare{With: s.With(nil, pairs("retention.ms=4d")...)}).Brief().Fixes
+	assert.Contains(t, fmt.Sprint(fixes), "retention.ms=65h")
+	assert.False(t, slices.ContainsFunc(fixes, func(f answer.Fix) bool { return f.DeletesRecords }))
 }

@@ -64,7 +64,7 @@ func (j *job) partitionAnswer(judged *fit.Topic, simulated *calc.Answer, t *scen
 	judged.Alive = func() bool { return j.advance(1, 1) }
 	a := &Answer{
 		Assumed:  append(report.Assumptions(simulated), t.Assumed...),
-		Warnings: t.Warnings, Detail: simulated, draft: judged.Draft,
+		Warnings: t.Warnings, Detail: simulated, draft: judged.Draft, othersGrowUntil: t.OthersGrowUntil,
 	}
 	if judged.Normal.Course != nil {
 		a.Fullest = &LogDir{judged.Normal.Peak, judged.Normal.Size}

@@ -3,6 +3,7 @@ package answer
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
@@ -26,12 +27,18 @@ func (j *job) askWithProjection(q Question) (*job, *Answer, error) {
 		return j, a, nil
 	}
 	fact, fails := disks.Projected()
-	if fails && cluster.ReachesHorizon(disks.Description()) && j.in.Rules().Like.Horizon == 0 {
-		longer := &job{j.ctx, j.withRules(func(r *cluster.Rules) { r.Like.Horizon = cluster.PlannedTime })}
+	var needed calc.Millis
+	if fails && cluster.ReachesHorizon(disks.Description()) {
+		needed = cluster.PlannedTime
+	} else if disks.Fails() && 0 < a.othersGrowUntil && a.othersGrowUntil < disks.Horizon() {
+		needed = disks.Horizon() // only the placement shows when an unlimited topic fills its own disks
+	}
+	if needed > 0 && j.in.Rules().Like.Horizon == 0 {
+		extend := func(r *cluster.Rules) { r.Like.Horizon = needed }
 		if compare, ok := q.(Compare); ok {
-			q = Compare{compare.With.withRules(func(r *cluster.Rules) { r.Like.Horizon = cluster.PlannedTime })}
+			q = Compare{compare.With.withRules(extend)}
 		}
-		return longer.askWithProjection(q)
+		return (&job{j.ctx, j.withRules(extend)}).askWithProjection(q)
 	}
 	if fails || j.observed(q) != nil {
 		a.addProjection(q, fact, fails)
@@ -78,13 +85,13 @@ func (j *job) unfinishedCluster(q Question, a *Answer) *fit.Cluster {
 	if err != nil {
 		return nil
 	}
-	return j.simulateIfUnfinished(s.in, c)
-}
-
-func (j *job) simulateIfUnfinished(s *scenario.Scenario, c *scenario.Cluster) *fit.Cluster {
-	if _, early := cluster.EndsEarly(c.Description); !early {
+	if _, early := cluster.EndsEarly(c.Description); !early && (c.Horizon > 0 || a.othersGrowUntil == 0) {
 		return nil
 	}
+	return j.simulateDisks(s.in, c)
+}
+
+func (j *job) simulateDisks(s *scenario.Scenario, c *scenario.Cluster) *fit.Cluster {
 	r, err := cluster.RunWorst(c.Description, 0, j.step)
 	if err != nil {
 		return nil

@@ -34,5 +34,6 @@ func (a *Answer) addShortened(d *brief.Draft, q Question, o scenario.Omissions) 
 	}
 	cut := fit.CutOf(o, func(topic string) bool { return solved[topic] })
 	cut.AddTo(d, brokers, disk)
+	a.shortenedTo = cut.Planned
 	a.shortened = link.Override(a.shortened, cut.Today)
 }

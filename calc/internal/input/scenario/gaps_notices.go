@@ -171,6 +171,9 @@ func gapOfConflict(n inventory.Notice, file string) gap.Gap {
 		g.Next = gap.Advise("remove one of the two files")
 	case n.Kind == kafkaconf.Override && n.Other.File != n.File:
 		g.Missing = fmt.Sprintf("one value of %s, on which the files disagree", n.Key)
+		if link.IsTopicSetting(n.Key) { // without its topic, the setting would change all others too
+			g.Next = gap.Set(n.Subject, n.Key+"=VALUE")
+		}
 	default:
 		g.Missing = fmt.Sprintf("one value of %s, of which %s has several", n.Key, file)
 	}

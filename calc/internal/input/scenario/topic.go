@@ -31,6 +31,9 @@ type Topic struct {
 	Name     string      // in the description
 	Age      calc.Millis // of its oldest record, as specified; 0 if it is not
 
+	// OthersGrowUntil is the time for which the other topics were simulated, if some still grow then. Otherwise it is 0.
+	OthersGrowUntil calc.Millis
+
 	merged  *cluster.Merged
 	written calc.Input  // before a size from the files is added
 	typed   []calc.Pair // the user's settings that apply to it, without a topic name
@@ -293,11 +296,17 @@ func (t *Topic) addOthers(site *usage.Site, progress func(done, all int) bool) {
 	if known == nil {
 		return
 	}
-	_, others, err := cluster.SimulateSizes(&d, progress)
+	w, others, err := cluster.SimulateSizes(&d, progress)
 	if err != nil {
 		site.Unknown = append(site.Unknown, known...)
 		t.Warnings = append(t.Warnings, fmt.Sprintf("the other topics are not counted: %v", cluster.ProblemsOf(err)[0]))
 		return
+	}
+	for _, topic := range w.Topics {
+		grows := func(i int) bool { return w.Profiles[i].Growing || cluster.GrowthOf(w.Profiles[i].Scenario.Input()) > 0 }
+		if topic.Name != site.Name && slices.ContainsFunc(topic.Profiles, grows) {
+			t.OthersGrowUntil = w.Horizon
+		}
 	}
 	if site.Position = slices.IndexFunc(others.Topics, func(topic usage.Topic) bool { return topic.Name == site.Name }); site.Position >= 0 {
 		others.Topics = slices.Delete(others.Topics, site.Position, site.Position+1)

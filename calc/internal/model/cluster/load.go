@@ -210,7 +210,7 @@ func (l *loader) disagree(topic, key, described, filed string) {
 		}
 	}
 	if key = row.Key; !hasKey(l.Use.Overrides, key) && !hasKey(l.Use.Overrides, topic+":"+key) {
-		l.omit(fmt.Sprintf("one value of %s, on which the files disagree", key), gap.Set("", key+"=VALUE"), 0)
+		l.omit(fmt.Sprintf("one value of %s, on which the files disagree", key), gap.Set(topic, key+"=VALUE"), 0)
 	}
 }
 

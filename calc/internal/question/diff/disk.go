@@ -82,7 +82,8 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 			return err
 		}
 	}
-	r.placed, r.oneReplicaAssumed = l.evaluate(now, newTopics, progress), cluster.AssumesOneReplica(after.Description)
+	r.placed = l.evaluate(now, newTopics, progress)
+	r.oneReplicaAssumed = cluster.AssumesOneReplica(after.Description)
 	newDirs, err := peaks(r.placed, d.survives)
 	if err != nil {
 		return err

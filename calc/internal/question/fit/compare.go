@@ -18,6 +18,7 @@ import (
 
 // Compare returns the draft for a changed topic, beside its baseline.
 func Compare(before, after *Topic) brief.Draft {
+	after.baseline = before.input
 	d := after.draft(before, true)
 	question := lead.Changed{Baseline: before.question()}
 	for _, s := range outcome.ChangedSettings(before.answer, after.answer) {

@@ -37,3 +37,6 @@ func (c *Cluster) Projected() (fact brief.Part, fails bool) {
 	}
 	return brief.Text(text), endsEarly && p.Full <= until && !cluster.KeysAssumed(r)
 }
+
+// Horizon returns the simulated time.
+func (c *Cluster) Horizon() calc.Millis { return c.result.Horizon }

@@ -1,6 +1,7 @@
 package fit
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -93,7 +94,7 @@ func (t *Topic) try(changed calc.Scenario, change []calc.Pair) *remedy.Trial {
 func (t *Topic) Search() *remedy.Search {
 	s := t.search(trialOf(t.Why()), t.input.Name, t.answer.Scenario.Input())
 	s.Try = t.try
-	s.Today = t.input.InputToday()
+	s.Today = cmp.Or(t.baseline, t.input).InputToday()
 	if _, given := t.answer.Scenario.Brokers(); !given && t.placed.DirsInUse <= 1 { // there is only a disk
 		s.Hardware = s.LargerDisk
 	}
@@ -108,6 +109,9 @@ func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
 	s := t.Search()
 	fixes, _ := s.Fixes(f.Problem(), f.Fixes)
 	for _, found := range fixes {
+		if f.Problem().Kind.IsOfDisk() {
+			found.Until = cmp.Or(found.Until, t.input.OthersGrowUntil)
+		}
 		fix := t.describe(s.Trial, found, "")
 		switch {
 		case found.OnlyHorizon():

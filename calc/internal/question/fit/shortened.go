@@ -11,8 +11,9 @@ import (
 
 // Cut is what the planned settings do to the topics that exist.
 type Cut struct {
-	Loss  brief.Part  // nil unless records are deleted that are retained today
-	Today []calc.Pair // today's value of each setting that deletes them, as TOPIC:key
+	Loss    brief.Part  // nil unless records are deleted that are retained today
+	Today   []calc.Pair // today's value of each setting that deletes them, as TOPIC:key
+	Planned []calc.Pair // the new values of the same keys
 
 	stored  calc.Bytes // by the measured topics
 	Shrinks bool       // the simulation starts without the data that a lower retention time removes
@@ -31,13 +32,16 @@ func CutOf(o scenario.Omissions, solved func(topic string) bool) (cut Cut) {
 		if solved != nil && solved(t.Name) {
 			continue
 		}
-		today, planned := cluster.LogToday(o.Description, t), cluster.LogOf(o.Description, t)
+		today := cluster.LogToday(o.Description, t)
+		planned := cluster.LogOf(o.Description, t)
 		cut.Shrinks = cut.Shrinks || planned.Delete && cluster.IsBelowMeasured(o.Description, t)
 		loss := Deletes(today, planned) // a lower local retention alone leaves the records in remote storage
 		if loss == "" {
 			continue
 		}
-		cut.Today = append(cut.Today, ShortenedSettings(t.Name, today, planned)...)
+		old, now := ShortenedSettings(t.Name, today, planned)
+		cut.Today = append(cut.Today, old...)
+		cut.Planned = append(cut.Planned, now...)
 		if losers != nil && loss != clause {
 			loss = "their retention is lower than today's" //text:yes
 		}
@@ -50,14 +54,15 @@ func CutOf(o scenario.Omissions, solved func(topic string) bool) (cut Cut) {
 	return cut
 }
 
-// ShortenedSettings returns today's value of each setting that deletes retained records once it is as planned.
-func ShortenedSettings(topic string, today, planned calc.LogConfig) (settings []calc.Pair) {
+// ShortenedSettings returns both values of each setting that deletes retained records once it is as planned.
+func ShortenedSettings(topic string, today, planned calc.LogConfig) (old, now []calc.Pair) {
 	for _, change := range effect.OfLogs(today, planned).Changes {
 		if change.Loss == effect.Retained {
-			settings = append(settings, calc.Pair{Key: topic + ":" + change.Key, Value: change.Before})
+			old = append(old, calc.Pair{Key: topic + ":" + change.Key, Value: change.Before})
+			now = append(now, calc.Pair{Key: topic + ":" + change.Key, Value: change.After})
 		}
 	}
-	return settings
+	return old, now
 }
 
 // AddTo says what is deleted, and what the disks hold until then. disk is that of one broker. It and brokers are 0 if they are

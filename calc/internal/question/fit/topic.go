@@ -27,12 +27,13 @@ type Topic struct {
 	Normal, Worst usage.Case
 	Unknown       []string // other topics whose size is unknown
 
-	input  *scenario.Topic
-	answer *calc.Answer
-	placed *usage.Report
-	run    outcome.Runner
-	why    *why.Topic               // see [Topic.Why]
-	trials map[string]*remedy.Trial // by their change; see [Topic.try]
+	input    *scenario.Topic
+	baseline *scenario.Topic // of a comparison; may be nil
+	answer   *calc.Answer
+	placed   *usage.Report
+	run      outcome.Runner
+	why      *why.Topic               // see [Topic.Why]
+	trials   map[string]*remedy.Trial // by their change; see [Topic.try]
 }
 
 // OfTopic finds the worst case of a simulated topic. Without a throughput, the topic counts at its size limit.
@@ -219,6 +220,9 @@ func (t *Topic) judge(d *brief.Draft, given *why.Topic) brief.Finding {
 		return t.findingAtLimits(t.Worst)
 	case isFit && given.FillsLater():
 		fit.Until = t.answer.Timeline.Until()
+		verdict.Verdict = fit
+	case isFit && t.input.OthersGrowUntil > 0 && fit.Status != brief.Fails:
+		fit.Until = t.input.OthersGrowUntil
 		verdict.Verdict = fit
 	case isFit && given.EndsEarly():
 		verdict.Fact = brief.StillGrowing{Fact: verdict.Fact, After: t.answer.Timeline.Until(), Tight: fit.Status == brief.Tight}

@@ -187,7 +187,8 @@ func (v *verifier) isWorse(fix *Fix) bool {
 // sinceToday returns the effect of a change on the running topic. asked is its effect on the settings that were asked about,
 // which may keep records that do not exist yet.
 func (s *Search) sinceToday(asked effect.Effect, change []calc.Pair) effect.Effect {
-	today, planned := effect.ConfigOf(s.Today), effect.ConfigOf(s.Simulated.Scenario.Input())
+	today := effect.ConfigOf(s.Today)
+	planned := effect.ConfigOf(s.Simulated.Scenario.Input())
 	isWhatIf := func(p calc.Pair) bool { return today[p.Key] != planned[p.Key] }
 	if !slices.ContainsFunc(change, isWhatIf) {
 		return asked

@@ -64,7 +64,7 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 				continue
 			}
 		}
-		loss.today = fit.ShortenedSettings(t.Name, today, cluster.LogOf(a.topics, &a.topics.Topics[i]))
+		loss.today, _ = fit.ShortenedSettings(t.Name, today, cluster.LogOf(a.topics, &a.topics.Topics[i]))
 		all = append(all, loss)
 	}
 	slices.SortStableFunc(all, func(x, y topicLoss) int { return cmp.Compare(x.share, y.share) })
