@@ -38,6 +38,12 @@ func Is(data []byte) bool {
 // Decode reads a plan. The parts that have no field in a plan, such as steps, become a description among its files. The error joins
 // one [*cluster.Problem] per mistake.
 func Decode(name string, data []byte) (Document, error) {
+	d, _, err := Read(name, data)
+	return d, err
+}
+
+// Read is [Decode], and also returns the rows that have one partition only because the file omits their count.
+func Read(name string, data []byte) (_ Document, single []int, _ error) {
 	text, problem := cluster.TextOf(data)
 	d := decoder{Reader: strictjson.NewReader(text)}
 	d.isOrdered = !hasQuestion.Match(text) || bytes.Contains(text, []byte(`"seed"`))
@@ -53,12 +59,12 @@ func Decode(name string, data []byte) (Document, error) {
 		}
 	}
 	if errs != nil {
-		return Document{}, errors.Join(errs...)
+		return Document{}, nil, errors.Join(errs...)
 	}
 	if described := d.described.file(d.out.Cluster); described != nil {
 		d.out.Files = append(d.out.Files, inventory.Source{Name: name, Data: described})
 	}
-	return d.out, nil
+	return d.out, d.single, nil
 }
 
 type decoder struct {
@@ -67,6 +73,7 @@ type decoder struct {
 	even       []int // the topics that have "even" in the field partitions
 	hasHorizon bool  // the file has that field, even as null
 	uncounted  []int // the new topics without the field partitions
+	single     []int // those of them that got one partition
 	isOrdered  bool  // the topics are created in their order, as those of any description
 	described  description
 }
@@ -115,6 +122,7 @@ func (d *decoder) document() {
 	for _, i := range d.uncounted {
 		if row := &out.Topics[i]; len(slices.Concat(out.Cluster, row.Settings).Only("partitions", "num.partitions")) == 0 {
 			row.Settings = row.Settings.With("partitions", "1")
+			d.single = append(d.single, i)
 		}
 	}
 }

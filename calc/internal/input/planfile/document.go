@@ -142,7 +142,8 @@ func (d Document) Resolved() Document {
 	if d.hasFewer("brokers") || d.hasFewer("log.dirs") || d.Question == "brokers" && len(d.Today) > 0 { // the replicas must move
 		others = others.With("placement", "balanced")
 	}
-	d.Cluster, d.Topics = others, slices.Clone(d.Topics)
+	d.Cluster = others
+	d.Topics = slices.Clone(d.Topics)
 	for i := range d.Topics {
 		row := &d.Topics[i]
 		row.Origins = row.Origins.Only(link.PasteKeys...)
@@ -173,7 +174,8 @@ func (d Document) hasFewer(key string) bool {
 func changes(entered, today link.Pairs) (changed link.Pairs) {
 	for _, p := range entered {
 		isBlank := p.Value != "" && strings.TrimSpace(p.Value) == ""
-		if p.Value = strings.TrimSpace(p.Value); !isBlank && !slices.Contains(today, p) {
+		p.Value = strings.TrimSpace(p.Value)
+		if !isBlank && !slices.Contains(today, p) {
 			changed = append(changed, p)
 		}
 	}

@@ -37,11 +37,17 @@ func (in Input) withSavedPlan() Input {
 			in.Problems = append(slices.Clip(in.Problems), &calc.FieldError{Value: f.Name, Problem: "only one plan is allowed", Hint: sizeEachPlan})
 			continue
 		}
-		d, err := planfile.Decode(f.Name, f.Data)
+		d, single, err := planfile.Read(f.Name, f.Data)
 		for _, p := range cluster.ProblemsOf(err) {
 			in.Problems = append(slices.Clip(in.Problems), &calc.FieldError{Problem: p.Error()})
 		}
 		in = in.WithDocument(d)
+		single = without(single, func(row int) bool { return in.Document.Topics[row].Settings.Get("partitions") != "1" })
+		if len(single) > 0 && d.Question != "" {
+			in.Warnings = append(slices.Clip(in.Warnings), fmt.Sprintf(
+				`%s: a topic without "partitions", such as %s, has 1 partition; set a count, or "auto" to spread it over the disks`,
+				f.Name, calc.Printable(d.Topics[single[0]].Label())))
+		}
 	}
 	return in
 }
