@@ -60,7 +60,7 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 	g := r.guide
 	p := Placement{
 		Title: g.Title(), Summary: g.Summary(), Brokers: g.Cluster(), Missing: r.missing(), NeedsRacks: g.LacksRacks,
-		Warnings: slices.Concat(nonEmpty(rollout.Outage(g.Down)), g.Warnings(), r.pendingConfigs()),
+		Warnings: slices.Concat(nonEmpty(rollout.Outage(g.Down)), g.Warnings(), r.caveats()),
 	}
 	p.NeedsScan = p.Missing != nil
 	p.Incomplete = g.Incomplete() || p.NeedsScan
@@ -109,7 +109,7 @@ func ExportReassignment(ctx context.Context, s *Scenario) (o export.Output, err 
 		return export.Output{Warnings: r.missing(), Incomplete: true}, nil
 	}
 	o.Text, o.Warnings = r.guide.Flat()
-	o.Warnings = slices.Concat(o.Warnings, r.pendingConfigs(), r.simulated.Warnings)
+	o.Warnings = slices.Concat(o.Warnings, r.caveats(), r.simulated.Warnings)
 	o.Incomplete = r.guide.Incomplete()
 	return o, nil
 }
@@ -131,6 +131,10 @@ func (s *Scenario) isBalanced() bool {
 
 // missing says why the balanced placement cannot be exported in full.
 func (r *resolvedPlan) missing() []string { return nonEmpty(r.guide.Missing(), r.shortfall) }
+
+func (r *resolvedPlan) caveats() []string {
+	return append(r.simulated.fullAfterFailure(), r.pendingConfigs()...)
+}
 
 // pendingConfigs warns if the moves were planned for configs that the cluster may not have yet.
 func (r *resolvedPlan) pendingConfigs() []string {
@@ -212,7 +216,7 @@ func (r *resolvedPlan) addPlacement(e *Exported, format export.Format) {
 			"Export the reassignment for the same input too, and run it before any producer starts."}
 	}
 	e.Incomplete = e.Incomplete || needs != nil
-	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings())
+	e.Warnings = slices.Concat(nonEmpty(rollout.Outage(g.Down)), needs, e.Warnings, g.Warnings(), r.simulated.fullAfterFailure())
 }
 
 const cannotAssign = "This format cannot assign replicas to brokers, so it does not give the balanced placement. " +

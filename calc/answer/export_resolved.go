@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/rollout"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
@@ -37,6 +38,9 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 			return nil, err
 		}
 	}
+	if a == nil {
+		a = s.forSelected().solveBrokers(ctx)
+	}
 	r = &resolvedPlan{source: s, answer: a, answered: answeredSettings(a)}
 	if a == nil {
 		if err := r.addCounts(ctx); err != nil {
@@ -51,6 +55,19 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 		err = r.place(ctx, a)
 	}
 	return r, err
+}
+
+// solveBrokers returns the answer of [Size] for a scenario with a disk size and no broker count, or nil if it has none.
+func (s *Scenario) solveBrokers(ctx context.Context) *Answer {
+	c, err := s.in.Cluster()
+	if err != nil || s.link != nil || !c.BrokersAssumed() || len(s.in.Inventory.Sizes) > 0 || cluster.BrokersOf(c.Description).Disk() == 0 {
+		return nil
+	}
+	a, err := Ask(ctx, s, Size{For: sizing.Brokers, AnswerOnly: true})
+	if err != nil || a.Status != OK {
+		return nil // the assumed brokers apply
+	}
+	return a
 }
 
 // addCounts validates the scenario as every question does, and notes the counts of its topics.
@@ -129,7 +146,20 @@ func (s *Scenario) fullDisk(ctx context.Context) []string {
 		first = min(first, dir.Crosses[len(dir.Crosses)-1])
 	}
 	if first == calc.Never {
-		return nil
+		return a.fullAfterFailure()
 	}
 	return []string{fmt.Sprintf("After this change, a disk is full %s.", rollout.When(first))}
+}
+
+// fullAfterFailure returns a warning if a disk of a [Cluster] answer fills up in a failure that it must survive.
+func (a *Answer) fullAfterFailure() []string {
+	worst := a.disks.Worst
+	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < worst.Size {
+		return nil
+	}
+	sentence := "After this change, the data does not fit if a broker is lost: the fullest disk would need %s."
+	if worst.Failure == usage.RackLost {
+		sentence = "After this change, the data does not fit if a rack is lost: the fullest disk would need %s."
+	}
+	return []string{fmt.Sprintf(sentence, Percent(worst.Peak, worst.Size))}
 }

@@ -99,7 +99,11 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	l.addOrigins(s, "")
 	_, shared := link.SplitSettings(l.Shared)
 	shared = without(shared, func(p calc.Pair) bool { return slices.Contains(s.Today("").Brokers, p) })
+	assumed := cluster.ChoicesOf(c.Description).Partitions
 	for _, t := range l.Topics {
+		if assumed[t.Name] > 0 {
+			t.Settings = t.Settings.Without("partitions")
+		}
 		if runs[t.Name] {
 			s.restateCount(&t, "partitions", read[t.Name].Partitions)
 			s.restateCount(&t, "replication.factor", read[t.Name].Replication)

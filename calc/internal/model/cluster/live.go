@@ -126,7 +126,7 @@ func (l *loader) addAbsentBrokers() {
 		default:
 			today.Down = append(today.Down, id)
 			l.broker(index, id)
-			l.warn(inventory.Place{}, "broker %d is down; its replicas count as if it returns, unless placement=balanced replaces them", id)
+			l.warn(inventory.Place{}, "broker %d is down; placement=kafka assumes that it returns, and placement=balanced replaces it", id)
 		}
 	}
 }
