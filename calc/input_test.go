@@ -311,7 +311,8 @@ func TestUnknownSettingsDoNotShowTheirValue(t *testing.T) {
 	for _, key := range []string{"ssl.key.password", "sasl.jaas.config", "bootstrap.servers"} {
 		var in Input
 		err := in.Set(key, "s3cr3t")
-		require.EqualError(t, err, key+": unknown setting")
+		require.ErrorContains(t, err, key+": unknown setting")
+		assert.NotContains(t, err.Error(), "s3cr3t")
 		assert.Empty(t, Problems(err)[0].Value)
 	}
 	var in Input

@@ -70,11 +70,18 @@ func (inv *Inventory) Review(use Use) (warnings []Notice, problems []Problem) {
 		if resolved[valueAt{w.Place, w.Key}] {
 			w.Effect = kafkaconf.Harmless
 		}
-		if at := (valueAt{w.Place, w.Key}); !reported[at] && !supplied[at] {
+		if at := (valueAt{w.Place, w.Key}); !reported[at] && !supplied[at] && !use.replacesColumn(w) {
 			warnings = append(warnings, w)
 		}
 	}
 	return slices.Concat(warnings, inv.shadowed(use), inv.tieringDisabled(use), inv.unused(use)), problems
+}
+
+// replacesColumn reports whether the user has set everything that an unread column seems to have.
+func (use Use) replacesColumn(n Notice) bool {
+	return n.Kind == kafkaconf.UnusedSetting && !slices.ContainsFunc(strings.Split(n.Key, ","), func(key string) bool {
+		return !slices.ContainsFunc(use.Overrides, func(p calc.Pair) bool { return strings.HasSuffix(":"+key, ":"+p.Key) })
+	})
 }
 
 // tieringDisabled warns of a tiered topic on a broker whose configuration does not enable tiered storage.

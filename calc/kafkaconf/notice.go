@@ -63,7 +63,7 @@ const (
 	Unexplained         // the log directory Subject uses more space than the replicas that the file lists
 	NewTopic            // a file declares the topic Subject, which the snapshot does not have
 	UnusedNumbers       // the columns Subject have numbers that are not read, and may be the settings in Key, a list with commas
-	UnusedSetting       // the column Subject is not read, or not in full, and seems to have the setting Key
+	UnusedSetting       // the column Subject is not read, or not in full, and seems to have the settings in Key, each as key or TOPIC:key
 	IgnoredKey          // a broker ignores the name Subject, which stands for its key Key
 )
 

@@ -54,7 +54,7 @@ func WithKeys(pairs Pairs) Pairs {
 		if err != nil || !notation.IsKey(r.Key) {
 			continue
 		}
-		if r.Pair != p && (r.Key == names.Overhead || new(calc.Input).Set(name, p.Value) != nil) {
+		if r.Pair != p && new(calc.Input).Set(name, p.Value) != nil {
 			read[i] = r.Pair
 		}
 		isAverage = isAverage || r.IsAverageThroughput() && name != r.Key

@@ -75,7 +75,7 @@ func (p *parser) checkEach() *Error {
 		return nil
 	}
 	return &Error{
-		Problem: fmt.Sprintf("is per %s, but lacks their number", textfmt.Shown(p.each)),
+		Problem: fmt.Sprintf("is per %s, and must be multiplied by their number", textfmt.Shown(p.each)),
 		Hint:    "write a product, such as 5000 devices x 2 msg/s, or only the rate if it is that of the whole topic",
 	}
 }

@@ -47,7 +47,8 @@ func FieldsOf(name string) (fields []Field) {
 	words := strings.Join(names.Words(name), " ")
 	for i := range fields {
 		f := &fields[i]
-		f.Average, f.Total = saysAverage.MatchString(words), saysTotal.MatchString(words)
+		f.Average = saysAverage.MatchString(words)
+		f.Total = saysTotal.MatchString(words)
 		f.BrokerKey = RealKey(name, f.Key)
 	}
 	return fields

@@ -65,7 +65,8 @@ func Read(name, text string) (r Reading, err *calc.FieldError) {
 			return r, nil
 		}
 	}
-	if err.Key = name; r.Key != name {
+	err.Key = name
+	if r.Key != name || r.Key == names.Overhead { // its key would take an ambiguous number for a percentage
 		r.Key = ""
 	}
 	return r, err
@@ -88,7 +89,8 @@ func (f Field) Read(text string) (Reading, *calc.FieldError) {
 		return f.readOther(r, err)
 	}
 	r.Value = f.plain(&r.Figure, text)
-	if r.Key = f.keyFor(r.Figure.Scope); r.Key == "" {
+	r.Key = f.keyFor(r.Figure.Scope)
+	if r.Key == "" {
 		return r, &calc.FieldError{Value: text, Problem: fmt.Sprintf("has another scope than %s", f.Key), Hint: scopeHint(f.Key)}
 	}
 	if problem := f.judgeWords(&r, text); problem != nil {
@@ -171,7 +173,8 @@ func (f Field) readOther(r Reading, err *figure.Error) (Reading, *calc.FieldErro
 		return Reading{}, problem
 	}
 	e := units.InvalidNearest(r.Value, err.Problem, err.Nearest).WithHint(err.Hint)
-	if r.NoUnit = err.NoUnit; err.Readings != nil {
+	r.NoUnit = err.NoUnit
+	if err.Readings != nil {
 		return r, e.WithHint(err.Readings.Hint(f.Key))
 	}
 	if _, _, isSetting := calc.SettingOf(f.Key); isSetting && (err.Problem == figure.ProblemNegative || e.WayOut() == "") {
@@ -347,7 +350,8 @@ func (f Field) minutesOrMonths(read figure.Figure, text string) figure.Readings 
 //
 //text:no
 func (f Field) judgeMissingUnit(r *Reading, text string) *calc.FieldError {
-	want, n, number := f.Quantity(), r.Figure.Value, r.Figure.Number.String()
+	want := f.Quantity()
+	n, number := r.Figure.Value, r.Figure.Number.String()
 	in := func(first, second string) figure.Readings {
 		return figure.Readings{{Text: number + first, When: unitNames[first]}, {Text: number + second, When: unitNames[second]}}
 	}

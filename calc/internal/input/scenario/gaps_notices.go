@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -18,13 +19,16 @@ import (
 // what a notice means, and it never reads a notice's text.
 func (s *Scenario) GapsOf(notices []inventory.Notice, p Plan) (gaps []gap.Gap) {
 	for _, n := range notices {
-		if !p.concerns(n) || s.settles(n) {
+		if !p.concerns(n) || s.settles(n) || !p.Observes && s.isPlannedChange(n) {
 			continue
 		}
 		g := gapOf(n)
 		if open := s.openKeys(n); n.Kind == kafkaconf.UnusedNumbers && n.Key != "" {
 			g.Missing = cmp.Or(missingValues[open[0]], g.Missing)
 			g.Next = gap.Set("", open[0]+"="+placeholder(open[0]))
+		}
+		if n.Kind == kafkaconf.UnusedSetting && n.Key != "" {
+			g = gapOfColumn(n, s.openKeys(n)[0])
 		}
 		if p.Observes {
 			g.AtMost = 0 // a scan with such a gap has no peak to add it to
@@ -82,12 +86,20 @@ func (s *Scenario) settles(n inventory.Notice) bool {
 	return n.Key != "" && len(s.openKeys(n)) == 0
 }
 
+// isPlannedChange reports whether a table changes the retention of a running topic, whose config is known.
+func (s *Scenario) isPlannedChange(n inventory.Notice) bool {
+	if n.Kind != kafkaconf.Override || !slices.Contains(effect.DeletingKeys(), n.Key) {
+		return false
+	}
+	tables := s.tables()
+	return tables[n.File] && !tables[n.Other.File] && s.today(n.Subject).Complete
+}
+
 // openKeys returns the keys of a notice that the user has not set.
 func (s *Scenario) openKeys(n inventory.Notice) []string {
-	isOfColumn := n.Kind == kafkaconf.UnusedNumbers || n.Kind == kafkaconf.UnusedSetting
 	return without(strings.Split(n.Key, ","), func(key string) bool {
-		row, _, _ := calc.SettingOf(key)
-		return hasKey(s.Settings, key, row.Key, n.Subject+":"+key) || isOfColumn && s.isSetForEachRow(n.File, key)
+		row, _, _ := calc.SettingOf(withoutTopic(key))
+		return hasKey(s.Settings, key, row.Key, n.Subject+":"+key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
 	})
 }
 
@@ -149,22 +161,47 @@ func gapOf(n inventory.Notice) gap.Gap {
 	case kafkaconf.UnusedNumbers:
 		g.Missing = fmt.Sprintf("the meaning of the numbers under %s", n.Subject)
 		g.Of = n.File
-	case kafkaconf.UnusedSetting:
-		g.Missing = fmt.Sprintf("%s, which the column %s may describe", n.Key, n.Subject)
-		g.Of = n.File
-		g.Next = gap.Advise(fmt.Sprintf("a column with the header %s", n.Key))
-		if !link.IsTopicSetting(n.Key) {
-			g.Next = gap.Set("", n.Key+"="+placeholder(n.Key))
-		}
 	case kafkaconf.UnreadFile:
 		g.Missing = fmt.Sprintf("%s, which was not read", BaseName(n.Subject))
 	}
 	return g
 }
 
+// gapOfColumn asks for a setting, as key or TOPIC:key, that a column seems to have.
+func gapOfColumn(n inventory.Notice, setting string) gap.Gap {
+	key := withoutTopic(setting)
+	topic := strings.TrimSuffix(strings.TrimSuffix(setting, key), ":")
+	g := gap.Gap{Missing: fmt.Sprintf("%s, which the column %s may describe", key, n.Subject), Of: n.File}
+	g.Next = gap.Set(topic, key+"="+placeholder(key))
+	if topic == "" && link.IsTopicSetting(key) { // one value would not suit all rows
+		g.Next = gap.Advise(fmt.Sprintf("a column with the header %s", key))
+	}
+	return g
+}
+
+// UnreadConfigs returns the notices about columns that may have a topic config which nothing else specifies. An export would create
+// those topics without it.
+func (s *Scenario) UnreadConfigs() []inventory.Notice {
+	isConfig := func(key string) bool {
+		row, _, known := calc.SettingOf(withoutTopic(key))
+		return known && !row.Own
+	}
+	return without(s.Inventory.Warnings, func(n inventory.Notice) bool {
+		return !isOfColumn(n) || !slices.ContainsFunc(s.openKeys(n), isConfig)
+	})
+}
+
+func isOfColumn(n inventory.Notice) bool {
+	return n.Kind == kafkaconf.UnusedNumbers || n.Kind == kafkaconf.UnusedSetting
+}
+
 // gapOfConflict describes a setting, or a measurement without a key, that has two values.
 func gapOfConflict(n inventory.Notice, file string) gap.Gap {
-	g := gap.Gap{Of: cmp.Or(n.Subject, n.File), Next: gap.Set("", n.Key+"=VALUE"), About: gap.Configs, AtMost: n.AtMost}
+	topic := ""
+	if n.Kind == kafkaconf.Override {
+		topic = n.Subject
+	}
+	g := gap.Gap{Of: cmp.Or(n.Subject, n.File), Next: gap.Set(topic, n.Key+"=VALUE"), About: gap.Configs, AtMost: n.AtMost}
 	switch {
 	case n.Key == "":
 		g.Missing = "one measurement of the sizes, on which the files disagree"

@@ -30,6 +30,7 @@ type column struct {
 	remark         string           // the words in the header that were skipped
 	hinted         string           // see [column.suspectInHeader]
 	suspected      string           // a setting that the column seems to have, and that is not read from it
+	suspects       []string         // those settings as TOPIC:key; nil if they concern all topics, or many
 
 	chosen  bool // by the user
 	peak    bool // it has a peak throughput without its hours, which counts only where no column has the average
@@ -45,7 +46,8 @@ func columnOf(header string) *column {
 	c := &column{header: figure.TrimMarkup(header)}
 	fields := notation.FieldsOf(c.header)
 	if name, remark := cutHeaderRemark(c.header); fields == nil && remark != "" {
-		fields, c.remark = notation.FieldsOf(name), remark
+		fields = notation.FieldsOf(name)
+		c.remark = remark
 	}
 	c.candidates = slices.DeleteFunc(fields, func(f notation.Field) bool {
 		return f.Use == names.Suggested || f.Key != nameKey && !isOfTopic(f.Key)

@@ -161,7 +161,8 @@ func (t *table) readValues(read *reading) {
 		}
 	}
 	for i, v := range read.values {
-		if t.columns[v.column].used = true; v.factor {
+		t.columns[v.column].used = true
+		if v.factor {
 			read.resolvePeak(&read.values[i])
 		}
 	}

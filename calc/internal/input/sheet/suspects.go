@@ -1,6 +1,7 @@
 package sheet
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
@@ -59,13 +60,22 @@ func (t *table) findSuspects(read *reading) {
 		if c.Key != "" || i == t.name {
 			_, text = figure.CutRemark(text)
 		}
-		if text == "" || c.suspected != "" || c.chosen || isUnset(c, text) {
+		if text == "" || c.suspected != "" && c.suspects == nil || c.chosen || isUnset(c, text) {
 			continue
 		}
+		key := ""
 		if c.hinted != "" && c.Key == "" && i != t.name && read.lacks(c.hinted) && !saysNo.MatchString(text) {
-			c.suspected = c.hinted
+			key = c.hinted
 		} else if len(text) >= len("compact") {
-			c.suspected = read.suspectIn(text)
+			key = read.suspectIn(text)
+		}
+		if key == "" {
+			continue
+		}
+		c.suspected = cmp.Or(c.suspected, key)
+		c.suspects = append(c.suspects, read.name+":"+key)
+		if len(c.suspects) > maxProblems || !isOfTopic(key) {
+			c.suspects = nil
 		}
 	}
 }
@@ -101,12 +111,15 @@ func (read *reading) suspectIn(text string) string {
 
 // warnOfSuspect makes the input incomplete. name is that of the column in a message.
 func (r *reader) warnOfSuspect(t *table, c *column, name string) {
-	fix := fmt.Sprintf("put the values into one column with the header %s", c.suspected)
+	fix := fmt.Sprintf("state it in a column with the header %s", c.suspected)
+	if c.suspected == policyKey {
+		fix = "write compact or delete in a column with the header cleanup.policy"
+	}
 	if !isOfTopic(c.suspected) {
 		fix = fmt.Sprintf("set %s for all topics", c.suspected)
 	}
 	r.warn(kafkaconf.Notice{
-		Line: int64(t.headerRow), Kind: kafkaconf.UnusedSetting, Subject: name, Key: c.suspected,
+		Line: int64(t.headerRow), Kind: kafkaconf.UnusedSetting, Subject: name, Key: cmp.Or(strings.Join(c.suspects, ","), c.suspected),
 		Text: fmt.Sprintf("the column %s seems to have a setting that is not used; %s, or remove that text", name, fix),
 	})
 }

@@ -23,7 +23,7 @@ func TestUnreadSettingsMakeTheInputIncomplete(t *testing.T) {
 		var open []string
 		for _, n := range s.Warnings {
 			if n.Effect != kafkaconf.Harmless {
-				open = append(open, n.Key)
+				open = append(open, strings.TrimPrefix(n.Key, "a:"))
 			}
 		}
 		assert.Equal(t, c[2], strings.Join(open, " "), c)

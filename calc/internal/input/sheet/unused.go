@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/names"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -52,6 +53,9 @@ func (r *reader) warnOfUnused(t *table, assumed map[string]bool) {
 			r.warnOfNumbers(t, []string{name}, nil, "each row counts as one topic, so add a row for each, or remove the column")
 		case guess != "" && !t.has(guess) && !assumed[guess] && c.candidates[0].Use == names.IfReadable && guess != peakKey:
 			r.warnOfNumbers(t, []string{name}, []string{guess}, fmt.Sprintf("if it is %s, add its unit to the header, and otherwise remove it", guess))
+		case assumed[throughputKey] && figure.ScopeIn("", c.header) != "" && isRateHeader(c.header):
+			fix := fmt.Sprintf("it is per %s, so multiply it by their number, and remove that from the header", figure.ScopeIn("", c.header))
+			r.warnOfNumbers(t, []string{name}, keys, fix)
 		case keys != nil:
 			deciding = append(deciding, name)
 		default:
@@ -64,6 +68,11 @@ func (r *reader) warnOfUnused(t *table, assumed map[string]bool) {
 	if harmless != nil {
 		r.warn(kafkaconf.Notice{Line: int64(t.headerRow), Text: unusedColumns(harmless), Effect: kafkaconf.Harmless})
 	}
+}
+
+func isRateHeader(header string) bool {
+	unit, _ := names.CutUnit(names.Words(header))
+	return unit.Period != 0
 }
 
 var partitionCount = regexp.MustCompile(`(?i)^(?:p|#p|pt\w*)$|part|shard|parallel`) //text:no

@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -81,6 +82,21 @@ func (l *loader) settingsWhenMeasured(t *Topic, now calc.Input) calc.Input {
 			_ = in.Set(key, value) // calc.NewScenario reports invalid values
 		} else if key != "partitions" && key != "replication.factor" && row.Key != "retention.ms" && row.Key != "local.retention.ms" {
 			t.tried = true
+		}
+	}
+	return l.withoutPlannedCells(t, in)
+}
+
+// withoutPlannedCells restores the configs of a running topic that a table changes. A table is a plan, so it explains no size.
+func (l *loader) withoutPlannedCells(t *Topic, in calc.Input) calc.Input {
+	for _, key := range effect.DeletingKeys() {
+		file := t.origins[key].File
+		isTable := func(f inventory.File) bool { return f.Name == file && f.Format == inventory.FormatTable }
+		if l.shown == nil || file == "" || !slices.ContainsFunc(l.Inventory.Files, isTable) {
+			continue
+		}
+		if today, complete := l.shown(t.Name); complete && today.IsSet(key) {
+			_ = in.Set(key, today.Get(key)) // a cluster has accepted it
 		}
 	}
 	return in

@@ -152,20 +152,6 @@ func (b Beside) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("beside %s", textfmt.Count(int(b), "other topic", "other topics"))
 }
 
-// Keeps is the retention of a topic, as the cause of its size.
-type Keeps struct {
-	Compacted bool
-	Settings  []string // as key=value
-}
-
-// Phrase continues "which keeps records".
-func (k Keeps) Phrase(w brief.Words) brief.Phrase {
-	if k.Compacted {
-		return w.Say("until they are compacted")
-	}
-	return w.Say("by %s", textfmt.And(k.Settings)) //text:yes
-}
-
 // Changed is the input of a comparison.
 type Changed struct {
 	Settings [][3]string // the key, and its values before and after; "" if it is not set
