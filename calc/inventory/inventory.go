@@ -67,7 +67,7 @@ type File struct {
 	// Segments reports whether the file describes individual segments, as ls -l and a broker's log do.
 	Segments bool `json:"segments,omitempty"`
 	// Extract is nil without [Options.Extracts]. It is a file that reads as this one does, and has nothing that the reader skipped.
-	Extract []byte `json:"extract,omitempty"`
+	Extract string `json:"extract,omitempty"`
 	// Document is the file's own content before merging. It does not survive JSON.
 	Document *Document `json:"-"`
 }

@@ -160,7 +160,7 @@ func Read(sources []Source, options Options) *Inventory {
 		}
 		m.racks.add(sources[i].Name, identities[i])
 		if options.Extracts && !partlyRead[i] {
-			m.inv.Files[i].Extract = content{d, logDirs[i], identities[i]}.extract()
+			m.inv.Files[i].Extract = string(content{d, logDirs[i], identities[i]}.extract())
 		}
 	}
 	return m.finish()

@@ -40,10 +40,10 @@ func Extracts(sources []inventory.Source, options inventory.Options, read Reader
 	for i, f := range inv.Files {
 		switch data := sources[i].Data; {
 		case snapshot.Is(data) || extract.Settings.Is(data) || onlyListsReplicas(f.Format, data):
-		case f.Extract == nil:
+		case f.Extract == "":
 			return nil, errorIn(f.Name, errors.New("the file was not read completely"))
 		default:
-			sources[i].Data = append(f.Extract, omissionsOf(data)...)
+			sources[i].Data = append([]byte(f.Extract), omissionsOf(data)...)
 		}
 	}
 	return append(sources, listings...), nil
