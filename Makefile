@@ -63,7 +63,7 @@ build/text/overlay.json: FORCE
 
 # Inlining makes the download a seventh larger, so it is off in COLD, apart from where the simulation spends its time.
 MODULE  := github.com/partsize/partsize
-HOT     := sim units placement internal/model/usage internal/model/reassign internal/base/intmath internal/base/chunked
+HOT     := sim units placement internal/model/usage internal/model/reassign internal/model/striped internal/model/balance internal/base/intmath internal/base/chunked
 COLD    := $(MODULE)/... compress/... crypto/... math/big mime/... net/... regexp/... time vendor/... github.com/maxence-charriere/...
 GCFLAGS := $(COLD:%=-gcflags=%=-l) $(HOT:%=-gcflags=$(MODULE)/calc/%=)
 
