@@ -117,3 +117,25 @@ func TestAQuietCompactedTopicKeepsTheForecast(t *testing.T) {
 		assert.Equal(t, answer.StatusUnknown, askAbout(t, q, "log.cleaner.enable=false", undated).Brief().Status)
 	}
 }
+
+func TestAFixBesideAnEndlessTopicHasItsTime(t *testing.T) {
+	t.Parallel()
+	in := answer.InputOf("a:throughput=200kB/s", "a:retention=1d", "b:throughput=1kB/s", "b:retention=-1", "brokers=1", "disk=40GB")
+	in.Topic = "a"
+	b := ask(t, answer.Load(in), answer.Partition{}).Brief()
+	assert.Contains(t, fmt.Sprint(b.Findings), "b grows without limit")
+	require.NotEmpty(t, b.Fixes)
+	for _, fix := range b.Fixes {
+		assert.Contains(t, fix.Effect, "for the next")
+	}
+}
+
+func TestAFixAboveTheBaselineDeletesNothing(t *testing.T) {
+	t.Parallel()
+	today := load("topic.produce=20MB/s retention.ms=2d partitions=6 replication.factor=3 brokers=6 disk=3TB")
+	fixes := ask(t, today, answer.Compare{With: today.With(nil, pairs("retention.ms=4d")...)}).Brief().Fixes
+	require.Contains(t, fmt.Sprint(fixes), "retention.ms=65h")
+	for _, fix := range fixes {
+		assert.False(t, fix.DeletesRecords, fix.Settings)
+	}
+}

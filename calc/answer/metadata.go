@@ -43,7 +43,8 @@ func (j *job) answerMetadata(c *scenario.MetadataCheck) (*Answer, error) {
 		}
 		r.Finding = &finding
 		r.Throughput = c.Throughput()
-		r.Assumed, r.HasThroughput = c.Assumed(), c.HasThroughput()
+		r.Assumed = c.Assumed()
+		r.HasThroughput = c.HasThroughput()
 	}
 	if err := invalidTopics(&c.Review, calc.Input{}, report.ProblemsJSON); err != nil {
 		return nil, err

@@ -60,7 +60,11 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if fits(h.text()) { // otherwise the lead may have been clipped
 		b.Lead = plain(format.SpellOut(h.lead()))
 	}
-	b.Cause = format.SpellOut(h.Sentences(slices.Concat(h.below, causes, []Part{h.costLeftOut(b.Price)})...))
+	sentences := slices.Concat(h.below, causes)
+	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Loss && e.Alerts != nil && e.Causes != nil }) {
+		sentences = slices.Concat(causes, h.below) // the cause continues the alert
+	}
+	b.Cause = format.SpellOut(h.Sentences(append(sentences, h.costLeftOut(b.Price))...))
 }
 
 // undecided returns the finding for input with a gap that can turn the verdict.
@@ -143,7 +147,8 @@ func (h *headline) shorten() bool {
 	open, isOpen := f.Fact.(despite)
 	outline, isOutline := f.Fact.(Outline)
 	if growing, ok := f.Fact.(StillGrowing); ok && growing.After == 0 && !growing.Tight && len(h.clauses) > 0 { // a clause may say why it grows
-		outline, isOutline = Outline{Long: growing, Short: h.Say("disk usage is still growing")}, true
+		outline = Outline{Long: growing, Short: h.Say("disk usage is still growing")}
+		isOutline = true
 	}
 	switch premise, _ := f.Premise.(Assuming); {
 	case premise.Decisive != nil:

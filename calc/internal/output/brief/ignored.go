@@ -11,12 +11,12 @@ func (k IgnoredKey) Phrase(w Words) Phrase {
 	return w.Say("Kafka ignores %s: the real key is %s", k.Typed, k.Real)
 }
 
-// OfFigures says which value an answer has used.
+// OfFigures qualifies an answer that has used the value. Otherwise it is empty.
 func (k IgnoredKey) OfFigures(w Words) Phrase {
 	if k.Applied {
 		return w.Say("the figures hold only once you set %s", k.Real)
 	}
-	return w.Say("the figures do not use %s either", k.Typed)
+	return Phrase{}
 }
 
 // OfLog says what the name means for a log that somebody has observed.

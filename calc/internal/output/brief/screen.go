@@ -400,7 +400,9 @@ func (s *screen) steps() (text string) {
 		}
 	}
 	for _, g := range s.Gaps[s.Deciding:] {
-		missing = append(missing, g.Missing)
+		if !slices.ContainsFunc(s.Wants, func(asked Step) bool { return asked.Type == g.Next.Text }) {
+			missing = append(missing, g.Missing)
+		}
 	}
 	if missing != nil {
 		add("Missing", Step{For: listed(missing, ", ")})
@@ -448,7 +450,7 @@ func (s *screen) steps() (text string) {
 // isMinor reports whether nearly every compacted topic or running cluster has an assumption.
 func isMinor(a calc.Assumption) bool {
 	switch a.Key[strings.LastIndexByte(a.Key, ':')+1:] {
-	case "record.keys.distribution", "record.key":
+	case "record.keys.distribution", "record.key", "disk.sparse.files":
 		return true
 	}
 	return strings.HasPrefix(a.Key, "__consumer_offsets:")

@@ -75,7 +75,7 @@ func (p MostlyRetained) Phrase(w brief.Words) brief.Phrase {
 	case p.WouldFit:
 		return w.Say("the data that %s retains would fit, but Kafka stores more than that", p.Key)
 	}
-	return w.Say("%s alone retains %s for %s", p.Key, p.Bytes, replicas(p.Replicas))
+	return w.Say("%s alone retains %s for %s on one disk", p.Key, p.Bytes, replicas(p.Replicas))
 }
 
 // CompactedPeak is the parts of a compacted partition at its peak.

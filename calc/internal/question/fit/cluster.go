@@ -115,7 +115,12 @@ func (c *Cluster) Draft() brief.Draft {
 		limits = "" // the cause says it
 	}
 	d.Say(brief.Warning, cluster.MismatchText(c.input.Description, c.Units))
-	d.Add(Faults(Suspects(c.input.Description), len(c.Cluster.Brokers), c.Units)...)
+	_, endless := own.Clause.(brief.Endless)
+	suspects := Suspects(c.input.Description)
+	for i := range suspects {
+		suspects[i].GrowthNamed = endless
+	}
+	d.Add(Faults(suspects, len(c.Cluster.Brokers), c.Units)...)
 	d.Say(brief.Note, limits)
 	d.Say(c.rankOfPlacement(c.Worst), placed)
 	return d
@@ -211,8 +216,10 @@ func (c *Cluster) fullWithoutCompacted() bool {
 // AddFailure adds the failure that the cluster must survive to the draft of another question.
 func (c *Cluster) AddFailure(d *brief.Draft) {
 	c.Units = d.Units
-	bar := c.Bar(usage.Case{Fullest: c.Worst.Fullest, Failure: c.Goals.OfDisks().Survive}, calc.Never)
-	if !c.Worst.Moved {
+	lost := c.Worst
+	lost.Failure = c.Goals.OfDisks().Survive
+	bar := c.Bar(lost, calc.Never)
+	if !c.Worst.Moved && !c.Worst.Returned() {
 		bar.Label = c.Fullest().Label()
 	}
 	entry := brief.Entry{Rank: brief.Risk, Refutes: brief.ItsFixes}

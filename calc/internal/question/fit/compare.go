@@ -3,6 +3,8 @@ package fit
 import (
 	"cmp"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -11,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/changes"
+	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/internal/output/lead"
 	"github.com/partsize/partsize/calc/link"
@@ -22,7 +25,7 @@ func Compare(before, after *Topic) brief.Draft {
 	d := after.draft(before, true)
 	question := lead.Changed{Baseline: before.question()}
 	for _, s := range outcome.ChangedSettings(before.answer, after.answer) {
-		question.Settings = append(question.Settings, [3]string{s.Key, s.Before, s.After})
+		question.Settings = append(question.Settings, [3]string{s.Key, withUnit(s.Key, s.Before), withUnit(s.Key, s.After)})
 	}
 	for _, key := range [...]string{"log.dirs", "racks", "placement", "survive", "max.disk.usage"} { // no topic has these
 		old := link.Pairs(before.Settings).Get(key)
@@ -53,6 +56,14 @@ func Compare(before, after *Topic) brief.Draft {
 		compareBars(&d, before, after)
 	}
 	return d
+}
+
+// withUnit adds a unit to a time that is written in milliseconds, as in Kafka's files.
+func withUnit(key, value string) string {
+	if ms, err := strconv.ParseInt(value, 10, 64); err == nil && ms > 0 && strings.HasSuffix(key, ".ms") {
+		return calc.Millis(ms).Text()
+	}
+	return value
 }
 
 // reassigns reports whether the figures of a changed topic have the replicas of its baseline in other places. Kafka moves none
@@ -127,7 +138,8 @@ func compareBars(d *brief.Draft, before, after *Topic) {
 // formerly returns the usage of the baseline's disk, as a condition of a verdict that has the same figure.
 func formerly(before *Topic, verdict brief.Finding) []brief.Part {
 	now, isUsage := verdict.Fact.(brief.Usage)
-	if !isUsage || now.Size == 0 || before.Worst.Size == 0 || now.Bytes == before.Worst.Peak && now.Size == before.Worst.Size {
+	if !isUsage || now.Size == 0 || before.Worst.Size == 0 ||
+		format.Share(now.Bytes, now.Size) == format.Share(before.Worst.Peak, before.Worst.Size) {
 		return nil
 	}
 	return []brief.Part{lead.Formerly{Bytes: before.Worst.Peak, Size: before.Worst.Size}}

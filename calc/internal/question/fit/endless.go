@@ -6,8 +6,10 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 )
@@ -73,7 +75,7 @@ func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry) {
 		return
 	}
 	if t, _ := c.largest(); t != nil && len(c.input.Topics) > 1 && c.result.Full() && keepsForever(cluster.LogOf(c.input.Description, t)) {
-		own.Causes = nil // the headline and a finding name the topic
+		own.Causes = nil // the headline names the topic
 	}
 	own.Causes = slices.Insert(own.Causes, 0, brief.Part(brief.SizesAfter(c.result.Horizon)))
 	if c.input.Horizon > 0 {
@@ -126,4 +128,28 @@ func (c *Cluster) hardwareFor(horizon string) (fixes []brief.Fix) {
 		fixes = append(fixes, fix.OnlyUntil(sizes.Horizon))
 	}
 	return fixes
+}
+
+// neighbours is what the other topics on the disks of a topic do after the simulated time.
+type neighbours struct {
+	growAfter calc.Millis // that time, if they keep growing; otherwise 0
+	endless   brief.Part  // nil unless some have no limit
+}
+
+func (t *Topic) findNeighbours() (n neighbours) {
+	if t.placed.OtherTopics == 0 || t.Worst.Size == 0 {
+		return n
+	}
+	all := t.Omissions(scenario.Plan{OneTopic: true}).Description
+	w, _, err := cluster.SimulateSizes(all, func(int, int) bool { return t.alive() })
+	if err != nil {
+		return n
+	}
+	if slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Growing || outcome.ThroughputGrows(p.Scenario) }) {
+		n.growAfter = t.placed.Evaluation.Horizon
+	}
+	if endless, found := EndlessOf(w); found && !t.Why().Endless() {
+		n.endless = endless
+	}
+	return n
 }

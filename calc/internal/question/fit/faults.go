@@ -38,6 +38,8 @@ type Suspect struct {
 	LimitOrigin scenario.Origin
 	// AnyTime reports that nobody has asked to keep records for the retention time, which may be such a default.
 	AnyTime bool
+	// GrowthNamed reports that the headline names the topics without a limit.
+	GrowthNamed bool
 }
 
 // canSimulate reports whether the topic's known settings alone decide its size. They do not if the files hide its retention, or if
@@ -45,6 +47,11 @@ type Suspect struct {
 func (t Suspect) canSimulate() bool {
 	hidden := t.Input.IsUnknown("retention.ms")
 	return !hidden && t.LimitOrigin != scenario.Inferred && !estimate.IsRepartition(t.Name) && !estimate.IsRepartition(t.Input.Get("topic.name"))
+}
+
+func (t Suspect) keepsForever() bool {
+	s, err := calc.NewScenario(t.Input)
+	return err == nil && keepsForever(s.Log())
 }
 
 // SuspectOf returns a topic of a description.
@@ -256,6 +263,9 @@ func entryOf(f *why.Finding, t Suspect, others []string, several bool) brief.Ent
 		short = brief.KeptOnly{Kept: cut.Kept, Wanted: cut.Wanted}
 	}
 	entry := brief.Entry{Rank: f.Rank, Says: says}
+	if t.GrowthNamed && f.ID == "unlimited-growth" && t.keepsForever() {
+		entry.Rank = brief.Detail
+	}
 	if inHeadline {
 		entry.Clause = brief.InTopic{Name: name, Fact: short}
 	}

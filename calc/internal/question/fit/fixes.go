@@ -98,7 +98,8 @@ func (d Disks) moreBrokers(e *usage.Evaluation) []brief.Fix {
 	if !e.Balanced {
 		if fewer, balanced := d.fewestBrokers(e.Under(true), most); 0 < fewer && fewer <= most {
 			balanced.Unbalanced = count
-			count, effect, placement = fewer, balanced, []string{"placement=balanced"}
+			count, effect = fewer, balanced
+			placement = []string{"placement=balanced"}
 		}
 	}
 	if count == 0 {

@@ -85,6 +85,9 @@ func (t *Topic) try(changed calc.Scenario, change []calc.Pair) *remedy.Trial {
 	after := OfTopic(t.Scenario, &input, a)
 	after.run = t.run
 	trial := trialOf(after.Why())
+	if trial.GrowsAfter == 0 && trial.Worst.Size > 0 {
+		trial.GrowsAfter = t.neighbours().growAfter
+	}
 	t.Why().Canceled = trial.Canceled
 	t.trials[key] = trial
 	return trial
@@ -95,6 +98,9 @@ func (t *Topic) Search() *remedy.Search {
 	s := t.search(trialOf(t.Why()), t.input.Name, t.answer.Scenario.Input())
 	s.Try = t.try
 	s.Today = cmp.Or(t.baseline, t.input).InputToday()
+	if s.TooFull {
+		s.GrowsAfter = max(s.GrowsAfter, t.neighbours().growAfter)
+	}
 	if _, given := t.answer.Scenario.Brokers(); !given && t.placed.DirsInUse <= 1 { // there is only a disk
 		s.Hardware = s.LargerDisk
 	}
@@ -120,7 +126,7 @@ func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
 			e.Next = append(e.Next, lead.CompareWith(fix.Settings[0], fix.Effect, fix.Change))
 		default:
 			e.Fixes = append(e.Fixes, fix)
-			if found.ChangesKafka() && (t.placed.Measured != nil || t.input.Age > 0) {
+			if found.ChangesKafka() && t.baseline == nil && (t.placed.Measured != nil || t.input.Age > 0) {
 				e.ToTryFixes = []brief.Step{lead.TryOnMeasured}
 			}
 		}

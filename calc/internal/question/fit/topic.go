@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"io"
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
@@ -27,13 +28,14 @@ type Topic struct {
 	Normal, Worst usage.Case
 	Unknown       []string // other topics whose size is unknown
 
-	input    *scenario.Topic
-	baseline *scenario.Topic // of a comparison; may be nil
-	answer   *calc.Answer
-	placed   *usage.Report
-	run      outcome.Runner
-	why      *why.Topic               // see [Topic.Why]
-	trials   map[string]*remedy.Trial // by their change; see [Topic.try]
+	input      *scenario.Topic
+	answer     *calc.Answer
+	placed     *usage.Report
+	run        outcome.Runner
+	baseline   *scenario.Topic // of a comparison, or nil
+	neighbours func() neighbours
+	why        *why.Topic               // see [Topic.Why]
+	trials     map[string]*remedy.Trial // by their change; see [Topic.try]
 }
 
 // OfTopic finds the worst case of a simulated topic. Without a throughput, the topic counts at its size limit.
@@ -41,6 +43,7 @@ func OfTopic(s *scenario.Scenario, input *scenario.Topic, a *calc.Answer) *Topic
 	placed := outcome.Placed(a)
 	disk, _ := a.Scenario.Disk()
 	t := &Topic{Disks: Disks{Scenario: s, Goals: s.Goals, Units: format.SizesOf(disk, a.Scenario.Input().Given).Units}, input: input, answer: a, placed: placed, Unknown: placed.Unknown}
+	t.neighbours = sync.OnceValue(t.findNeighbours)
 	t.trials = map[string]*remedy.Trial{}
 	t.run = func(s calc.Scenario) (calc.Answer, bool) {
 		alive := func(calc.Millis) bool { return t.alive() }
@@ -271,6 +274,7 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		d.Add(entry)
 	}
 	if tooFull && t.input.HasThroughput() {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: t.neighbours().endless})
 		d.Say(t.rankOfPlacement(t.Worst), cluster.AlternativeText(t.placed.Alternative, t.placed.Balanced, t.placed.DirsInUse, t.Units))
 	}
 }

@@ -88,10 +88,14 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 	own.Despite = append(own.Despite, brief.Open{Gap: keys, Tells: "the topic's distinct keys, for the size after compaction"})
 }
 
-// mostOfNewKeys returns what the compacted topics without a key count receive in a year. It is 0 unless they are all running at
-// a measured throughput.
+// mostOfNewKeys returns what the compacted topics without a key count receive in the year after an assumed horizon. It is 0 unless
+// they are all running at a measured throughput.
 func (c *Cluster) mostOfNewKeys() (most calc.Bytes) {
 	all, observed := c.input.Description, cluster.Observed(c.Inventory)
+	var later calc.Millis
+	if all.Horizon == 0 || cluster.HorizonAssumed(all) {
+		later = 365 * calc.Day
+	}
 	for i := range all.Topics {
 		t := &all.Topics[i]
 		if observed == nil || !cluster.LogOf(all, t).Compact || all.TopicInput(t).IsSet("record.keys") {
@@ -100,7 +104,7 @@ func (c *Cluster) mostOfNewKeys() (most calc.Bytes) {
 		if e := observed.Estimate(t.Name); e == nil || e.Keys == nil || !e.Throughput.Known() || t.Produce.Records() {
 			return 0
 		}
-		most = intmath.Add(most, max(perDay(t.Produce).In(365*calc.Day), 1))
+		most = intmath.Add(most, max(perDay(t.Produce).In(later), 1))
 	}
 	return most
 }

@@ -101,14 +101,16 @@ func oneTopic(in calc.Input) lead.Topic {
 	case rate.Records():
 		t.Throughput = throughputText(rate, text)
 		record := RecordOf(in)
-		t.Record, t.Compression = record.Size(unitsOf(in.Get("record.value"))), record.Shrinks()
+		t.Record = record.Size(unitsOf(in.Get("record.value")))
+		t.Compression = record.Shrinks()
 	case (strings.HasSuffix(in.Get("topic.produce"), "/d") || strings.HasSuffix(in.Get("topic.produce"), "/day")) && t.Size == "":
 		t.Throughput = unitsOf(text).Size(calc.Bytes(perDay(rate))) + "/d"
 	default:
 		t.Throughput = throughputText(rate, text)
 	}
 	if peak, length := DailyPeakOf(in); !peak.Zero() {
-		t.Peak, t.PeakTime = throughputText(peak, in.Get("topic.peak")), length
+		t.Peak = throughputText(peak, in.Get("topic.peak"))
+		t.PeakTime = length
 		t.Average = IncludesPeak(in)
 	}
 	t.Keys = numberIn(in, "topic.keys")
