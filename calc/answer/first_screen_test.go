@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
 // brokersWith returns the output of kafka-log-dirs.sh for brokers that each store some partitions of 100 GB.
@@ -27,7 +29,6 @@ func brokersWith(counts ...int) string {
 
 func TestADefaultRetentionDoesNotJudgeARunningTopic(t *testing.T) {
 	t.Parallel()
-	const fresh = " fresh:topic.produce=5MB/s fresh:partitions=2 fresh:replication.factor=2"
 	for settings, want := range map[string]string{
 		"disk=1TB":                         answer.StatusUnknown,
 		"disk=20TB":                        answer.StatusUnknown,
@@ -35,11 +36,13 @@ func TestADefaultRetentionDoesNotJudgeARunningTopic(t *testing.T) {
 		"disk=20TB orders:retention.ms=7d": answer.StatusOK,
 		"disk=1TB orders:retention.ms=7d":  answer.StatusFails,
 		"disk=900GB":                       answer.StatusFails,
-		"disk=1TB" + fresh:                 answer.StatusFails,
 	} {
 		b := askAbout(t, answer.Cluster{}, "orders:topic.produce=2MB/s "+settings, brokersWith(9, 9)).Brief()
 		assert.Equal(t, want, b.Status, "%s: %s", settings, b.Headline)
 	}
+	const fresh = "Topic,Partitions,RF,Throughput\nfresh,2,2,5MB/s\n"
+	withNew := askAbout(t, answer.Cluster{}, "orders:topic.produce=2MB/s disk=1TB", brokersWith(9, 9), fresh)
+	assert.Equal(t, answer.StatusFails, withNew.Brief().Status, "a new topic has Kafka's default")
 	for _, q := range []answer.Question{answer.Cluster{}, answer.Partition{}, answer.Scan{}} {
 		b := askAbout(t, q, "topic.produce=2MB/s disk=1TB", brokersWith(9, 9)).Brief()
 		assert.Regexp(t, `room for at least 1[23] hours`, b.Headline, "100 GB at 2 MB/s")
@@ -122,6 +125,8 @@ func TestAFixBesideAnEndlessTopicHasItsTime(t *testing.T) {
 	t.Parallel()
 	in := answer.InputOf("a:throughput=200kB/s", "a:retention=1d", "b:throughput=1kB/s", "b:retention=-1", "brokers=1", "disk=40GB")
 	in.Topic = "a"
+	in.Files = []inventory.Source{{Name: "topics.csv", Data: []byte("Topic,Partitions,RF\na,1,1\nb,1,1\n")}}
+	in.Read = formats.ReadFiles
 	b := ask(t, answer.Load(in), answer.Partition{}).Brief()
 	assert.Contains(t, fmt.Sprint(b.Findings), "b grows without limit")
 	require.NotEmpty(t, b.Fixes)

@@ -107,6 +107,9 @@ func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
 		}
 	}
 	unsized := func(b placement.BrokerSpec) bool {
+		if d.balanced && d.live.isDown(b.ID) { // its replicas have moved
+			return false
+		}
 		return slices.ContainsFunc(b.Dirs, func(dir placement.DirSpec) bool { return dir.Size == 0 })
 	}
 	if slices.ContainsFunc(d.Brokers, unsized) && (running && ofDisks || BrokersOf(d).Disk() > 0) {

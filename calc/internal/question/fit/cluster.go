@@ -97,6 +97,9 @@ func (c *Cluster) Draft() brief.Draft {
 		c.advise(&own, largest, share)
 	}
 	c.addEndless(&d, &own)
+	if c.Cluster.Balanced && !c.Fails() {
+		own.Next = append(own.Next, c.exportStep())
+	}
 	brief.LosslessFirst(own.Fixes)
 	d.Add(own)
 	if c.AnswerOnly {
@@ -124,6 +127,15 @@ func (c *Cluster) Draft() brief.Draft {
 	d.Say(brief.Note, limits)
 	d.Say(c.rankOfPlacement(c.Worst), placed)
 	return d
+}
+
+// exportStep returns the export that carries out a balanced placement.
+func (c *Cluster) exportStep() brief.Step {
+	step := brief.Step{Type: "export … --format reassignment", For: "the commands for this placement"}
+	if slices.ContainsFunc(c.input.Topics, func(t cluster.Topic) bool { return t.Assignment == nil }) {
+		step.Type = "export … --format kafka-topics"
+	}
+	return step
 }
 
 // Summary returns the result in a few sentences, without simulating anything.
@@ -258,6 +270,9 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 	for _, i := range cluster.ByUrgency(r) {
 		dir := &r.Dirs[i]
 		_, peak := dir.Peak()
+		if peak == 0 && dir.Size == 0 && slices.Contains(cluster.DownBrokers(r), dir.Broker) {
+			continue
+		}
 		at := dir.Crosses[full]
 		timed := at != calc.Never && (!cluster.UnknownRatesIn(r).Any() || dir.Surely[full] != calc.Never)
 		if !timed {

@@ -74,7 +74,7 @@ func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry) {
 	if !c.Fails() {
 		return
 	}
-	if t, _ := c.largest(); t != nil && len(c.input.Topics) > 1 && c.result.Full() && keepsForever(cluster.LogOf(c.input.Description, t)) {
+	if t, _ := c.largest(); t != nil && c.result.Full() && keepsForever(cluster.LogOf(c.input.Description, t)) {
 		own.Causes = nil // the headline names the topic
 	}
 	own.Causes = slices.Insert(own.Causes, 0, brief.Part(brief.SizesAfter(c.result.Horizon)))
