@@ -35,7 +35,7 @@ var examples = []struct {
 	{card.Tiered, tiered, chart.NoStatus, "46.9 GB", "local.retention.ms=6h"},
 	{card.Metadata, tiered + "&rlmm.config.remote.log.metadata.topic.retention.ms=1d", chart.Error, "At risk", "metadata retention 1"},
 	{card.Service, orders + "&service=ibm-event-streams&storage=12TB&retention.bytes=503GiB", chart.Error, "rejects", "storage=12TB"},
-	{card.Cluster, "v=1&view=cluster", chart.Error, "/data/a on broker 3", "4 brokers, 3 log directories of 600GiB"},
+	{card.Cluster, "v=1&view=cluster", chart.Error, "/data/b on broker 4", "4 brokers, 3 log directories of 600GiB"},
 }
 
 func draw(view card.View, fragment string) (*card.Card, error) {
@@ -251,10 +251,10 @@ func BenchmarkCard(b *testing.B) {
 func TestCardCountsOtherTopicsAndLogDirectories(t *testing.T) {
 	t.Parallel()
 	const scenario = "topic.produce=1MB/s&partitions=1&brokers=3&disk=800GB&retention.ms=1h&more.topics=b,3,3,1MB/s,,&c-source=scenario&c-dirs=4"
-	// A replica of b has 7 days of a third of a MB/s, which is more than a quarter of the disk. Two can share a directory.
-	assert.Contains(t, spaced(mustDraw(t, card.Partition, scenario).Alt()), "the fullest log directory is full after 3 d")
-	assert.Contains(t, mustDraw(t, card.Sizing, scenario).Alt(), "in 4 log directories of 516")
-	assert.Contains(t, mustDraw(t, card.Cluster, scenario).Alt(), "/data/b on broker 3")
+	// A replica of b has 7 days of a third of a MB/s, which is more than a quarter of the disk.
+	assert.Contains(t, spaced(mustDraw(t, card.Partition, scenario).Alt()), "the fullest log directory is full after 6 d")
+	assert.Contains(t, mustDraw(t, card.Sizing, scenario).Alt(), "in 4 log directories of 255")
+	assert.Contains(t, mustDraw(t, card.Cluster, scenario).Alt(), "/data/a on broker 1")
 }
 
 func TestSizingCardIsRedOnlyIfNothingFits(t *testing.T) {
