@@ -30,7 +30,8 @@
   // The first word of each group stands for the others.
   const synonyms = new Map(
     [
-      "record message event", "delete deletion remove removal", "large larger largest big bigger biggest huge", "old older oldest",
+      "record message event", "delete deletion remove removal", "large larger largest big bigger biggest huge high higher exceed",
+      "old older oldest", "throughput rate traffic ingress",
       "not never cannot", "full fill", "disk drive volume", "lower reduce decrease shorten shrink", "raise increase extend",
       "calculate calculation calculator estimate", "compact compaction", "compress compression", "broker node", "need require requirement",
       "balance rebalance", "uneven unevenly unbalanced imbalance", "directory dir folder", "config configuration configure", "keep kept retain",
