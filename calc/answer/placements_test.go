@@ -1,6 +1,7 @@
 package answer_test
 
 import (
+	"os"
 	"slices"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -124,5 +126,32 @@ func TestDiskNeededIsTheSameWithAndWithoutADisk(t *testing.T) {
 	want := needed(ask(t, load(small), answer.Size{}))
 	for _, disk := range []string{" disk=8GB", " disk=100GB"} {
 		assert.Equal(t, want, needed(ask(t, load(small+disk), answer.Cluster{})))
+	}
+}
+
+func TestASolvedDiskSaysWhenTodaysIsFull(t *testing.T) {
+	t.Parallel()
+	const running = `{"format": "partsize-cluster/1", "brokers": [{"count": 1, "log.dirs": [{"path": "/data", "size": "1TB"}]}],
+		"topics": [{"name": "orders", "produce": "100GB/d", "assignment": [[1]]}]}`
+	headline := func(settings string) string {
+		return ask(t, load(settings, running), answer.Size{For: sizing.Disk}).Brief().Headline
+	}
+	assert.Regexp(t, "today's disks is full after (9|10).days", headline("retention=30d"))
+	assert.NotContains(t, headline("retention=3d"), "today")
+}
+
+// BenchmarkBrokersForAnUnevenPlan tries about 50 counts of brokers, with and without the draws of an earlier answer.
+func BenchmarkBrokersForAnUnevenPlan(b *testing.B) {
+	plan, err := os.ReadFile("../../app/internal/engine/testdata/uneven-plan.json")
+	require.NoError(b, err)
+	for _, name := range []string{"first", "again"} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				if name == "first" {
+					memo.ClearAll()
+				}
+				ask(b, load("", string(plan)), answer.Size{For: sizing.Brokers, AnswerOnly: true}).Brief()
+			}
+		})
 	}
 }

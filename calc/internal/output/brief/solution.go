@@ -288,6 +288,17 @@ func (l AllReplicasLost) Phrase(w Words) Phrase {
 	return w.Say("%s has only one replica, so data is lost", l.Topic)
 }
 
+// TodaysDisksFill is when the first disk of a running cluster is full, unless it gets the solved size.
+type TodaysDisksFill calc.Millis
+
+// Phrase returns the clause.
+func (at TodaysDisksFill) Phrase(w Words) Phrase {
+	if at == 0 {
+		return w.Say("today's disks are too small")
+	}
+	return w.Say("one of today's disks is %s", FullAt{At: calc.Millis(at)})
+}
+
 // TooSmallToday precedes a highest throughput that is below the measured one.
 type TooSmallToday struct{}
 

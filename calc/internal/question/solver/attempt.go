@@ -165,6 +165,18 @@ func (a *attempt) subject() string {
 	return "broker" //text:yes
 }
 
+// usedDirs returns the number of log directories that share the replicas. Balancing leaves none on a broker that is down.
+func (a *attempt) usedDirs() int {
+	p := a.placement
+	dirs := len(p.Dirs)
+	for _, b := range p.Brokers {
+		if p.Balanced && p.Today != nil && !p.Today.WithinBrokers && slices.Contains(p.Today.Down, b.ID) {
+			dirs -= len(b.Dirs)
+		}
+	}
+	return max(dirs, 1)
+}
+
 // dirsOf returns the number of log directories that a broker has at the start.
 func (a *attempt) dirsOf(broker int32) calc.Bytes {
 	for _, b := range a.placement.Brokers {

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
@@ -79,7 +80,7 @@ func (s *solver) plannedLines(r *Solution, a *attempt, sum *format.Sum, topics i
 	total := &format.Sum{Unit: s.units.UnitFor(c.received())}
 	lines := s.topicLines(c, total, topics)
 	lines = append(lines, s.loadLines(c, total)...)
-	average := total.Bytes / calc.Bytes(len(a.placement.Dirs))
+	average := total.Bytes / calc.Bytes(a.usedDirs())
 	lines = append(lines, Line{"average", "", "Average per disk", fmt.Sprintf("%s ÷ %s", total, a.disksText()), sum.Add(average), average})
 	for _, t := range diskTerms(r, a, average, c.additions, max(r.deciding().Fullest.Peak/400, sum.Unit.Size/100)) {
 		lines = append(lines, termLine(sum, t.Label, s.termNote(r, a, t), t.Bytes))
@@ -105,7 +106,7 @@ func (s *solver) diskLines(r *Solution, a *attempt, sum *format.Sum, needed calc
 	if a.workload.growing() {
 		disk.Label = format.SpellOut(fmt.Sprintf("Disk needed for %s", format.Duration(a.workload.Horizon)))
 	}
-	switch size, dirs := r.deciding().Fullest.Size, len(a.placement.Dirs); {
+	switch size, dirs := r.deciding().Fullest.Size, a.usedDirs(); {
 	case s.target == Brokers && dirs > 1:
 		disk.Note = fmt.Sprintf("%d disks of %s, %s in total", dirs, s.diskSize(size), s.size(a.placement.Capacity()))
 	case s.target != Disk && size > 0 && dirs > 1:
@@ -133,6 +134,8 @@ func (s *solver) termNote(r *Solution, a *attempt, t Term) string {
 		return fmt.Sprintf("within %s", format.Duration(a.workload.Horizon))
 	case t.Kind == "traffic":
 		return "the busiest retention period counts"
+	case t.Kind == "segments" && shortensStoredData(a.topics):
+		return "with today's data, until it is deleted"
 	case t.Kind == "segments" && s.sum(r, a).waitsForChecks():
 		return "waits for the next retention check"
 	case t.Kind == "segments":
@@ -142,7 +145,7 @@ func (s *solver) termNote(r *Solution, a *attempt, t Term) string {
 	case t.Kind == "placement" && e.PlacementsDiffer():
 		return fit.OddsText(e.Odds())
 	case t.Kind == "placement" && replicas > 0:
-		tenths := (20*a.workload.replicas[0]/int64(len(a.placement.Dirs)) + 1) / 2
+		tenths := (20*a.workload.replicas[0]/int64(a.usedDirs()) + 1) / 2
 		return fmt.Sprintf("%s; the average is %s", textfmt.Count(replicas, "replica", "replicas"), textfmt.Decimal(tenths, 1))
 	case t.Kind == "failure" && deciding.Returned():
 		return "Kafka fills its empty disks unevenly"
@@ -161,10 +164,23 @@ func (s *solver) termNote(r *Solution, a *attempt, t Term) string {
 	return brief.Title(t.Why).Phrase(brief.Words{}).String()
 }
 
+// shortensStoredData reports whether a topic starts with records that are older than its planned retention time.
+func shortensStoredData(d *cluster.Description) bool {
+	return slices.ContainsFunc(d.Topics, func(t cluster.Topic) bool {
+		if t.Present == nil {
+			return false
+		}
+		today, _ := cluster.LogToday(d, &t).LocalRetention()
+		planned, _ := cluster.LogOf(d, &t).LocalRetention()
+		return planned >= 0 && (today < 0 || planned < today)
+	})
+}
+
 // compactionNote explains what compaction adds to a log directory. It has figures if that is the old segments of equal logs.
 func (s *solver) compactionNote(a *attempt, added calc.Bytes) string {
 	if w := a.workload; len(w.Profiles) == 1 {
-		logs, old := w.replicas[0]/int64(len(a.placement.Dirs)), w.Profiles[0].AtPeak.AwaitingLog
+		logs := w.replicas[0] / int64(a.usedDirs())
+		old := w.Profiles[0].AtPeak.AwaitingLog
 		if magnitude(old*calc.Bytes(logs)-added) <= added/50 {
 			return fmt.Sprintf("%s × about %s, kept beside the cleaned copy", textfmt.Count(logs, "old log", "old logs"), s.size(old))
 		}
@@ -180,7 +196,7 @@ func (r *Solution) deciding() DiskCase {
 // diskTerms returns the steps from the average log directory to the fullest. Those below least count towards the largest step
 // within the replicas, and so do peaks that do not coincide.
 func diskTerms(r *Solution, a *attempt, average calc.Bytes, ofCluster map[string]calc.Bytes, least calc.Bytes) (shown []Term) {
-	dirs := calc.Bytes(len(a.placement.Dirs))
+	dirs := calc.Bytes(a.usedDirs())
 	normal, peak := r.diskCases[0].Fullest.Peak, r.deciding().Fullest.Peak
 	byKind, largest := map[string]calc.Bytes{}, "segments"
 	for _, t := range terms {
@@ -232,10 +248,11 @@ func (s *solver) reserveDecides(a *attempt, dir usage.Fullest) bool {
 
 // disksText counts the log directories, which are brokers if each has one.
 func (a *attempt) disksText() string {
-	if dirs := len(a.placement.Dirs); dirs > a.brokers {
+	dirs := a.usedDirs()
+	if a.placement.DirCount() > a.brokers {
 		return fmt.Sprintf("%d log directories", dirs)
 	}
-	return textfmt.Count(a.brokers, "broker", "brokers")
+	return textfmt.Count(dirs, "broker", "brokers")
 }
 
 // totalLines returns the figures that stand beside the sum.
@@ -246,7 +263,8 @@ func (s *solver) totalLines(r *Solution, a *attempt) (lines []Line) {
 	if r.BrokerWrites > 0 {
 		note, writes := "only disk space is sized", r.BrokerWrites
 		if more := s.sum(r, a).peakWrites(a.workload.replicas); more > 0 {
-			note, writes = "at the peak; only disk space is sized", writes+more/calc.ByteRate(a.brokers)
+			note = "at the peak; only disk space is sized"
+			writes += more / calc.ByteRate(a.brokers)
 		}
 		if load := a.load(); load.Grown {
 			note, writes = "average after the growth; only disk space is sized", load.Rate
@@ -274,7 +292,7 @@ func (s *solver) sumTable(r *Solution, a *attempt) brief.Sum {
 	return func(topics int) layout.Table {
 		table := layout.Table{Remarks: true}
 		for i, line := range s.breakdown(r, a, min(topics, mostTopicLines)) {
-			isTotal := line.Kind == "average" && len(a.placement.Dirs) == 1 && i == 1
+			isTotal := line.Kind == "average" && a.usedDirs() == 1 && i == 1
 			if isTotal || line.roundsToZero() || slices.Contains([]string{"head", "subtotal", "peak", "broker", "writes", "cost"}, line.Kind) {
 				continue
 			}

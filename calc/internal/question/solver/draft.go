@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
@@ -61,8 +62,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	own.Headline = r.finding()
 	d.Gist = r.gist
 	if s.balancingHelps(r) && !s.template.Balanced && !a.costly {
-		effect := fmt.Sprintf(`%s; "partsize export" gives the commands`, s.figure(r.both.balanced))
-		own.Fixes = []brief.Fix{{Settings: []string{"placement=balanced"}, Effect: effect}}
+		own.Fixes = []brief.Fix{s.balancingFix(r.both.balanced)}
 	}
 	s.addMorePartitions(&d, &own, r)
 	if s.template.Balanced {
@@ -126,6 +126,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	own.Holds = own.Headline
 	if !r.noDisks {
 		s.addBars(&d, r, a)
+		s.addTodaysDisks(&d, a)
 		s.addLostBroker(&d, &own, r, a)
 		s.addPlacementNotes(&d, r, a)
 	}
@@ -138,6 +139,28 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	d.Say(brief.Note, s.volumeLimit(r, a))
 	d.Add(own)
 	return d
+}
+
+// balancingFix returns the fix that leads to a balanced attempt. Its solved retention may still be shorter than today's.
+func (s *solver) balancingFix(balanced *attempt) brief.Fix {
+	fix := brief.Fix{Settings: []string{"placement=balanced"}}
+	fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, s.figure(balanced))
+	if s.varied != nil && s.losses(balanced) != nil {
+		fix.Change.Loss = effect.Retained
+	}
+	return fix
+}
+
+// addTodaysDisks says when the disks that a running cluster has now are full, beside the size that it needs.
+func (s *solver) addTodaysDisks(d *brief.Draft, a *attempt) {
+	w := a.workload.sizes
+	if s.target != Disk || s.disk == 0 || len(s.template.Brokers) != a.brokers || !slices.ContainsFunc(w.Topics, isAssigned) {
+		return
+	}
+	at, err := usage.Evaluate(w, usage.NewPlacement(s.template, w.Topics)).FullAt()
+	if err == nil && at != calc.Never {
+		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.TodaysDisksFill(at)})
+	}
 }
 
 // addMorePartitions adds that offer as the fix after balancing.

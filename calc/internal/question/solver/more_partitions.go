@@ -37,16 +37,19 @@ func (s *solver) morePartitions(both *placements) *MorePartitions {
 	}
 	const mostTries = 8
 	largest := s.largestNewTopics(both.balanced)
-	from, to, group := both.balanced.brokers, both.balanced.brokers, 1
+	from := both.balanced.brokers
+	to := from
+	group := 1
 	if s.target == Brokers {
-		to, group = withinQuarter(from), s.racks // only equal racks are filled evenly
+		to = withinQuarter(from)
+		group = s.racks // only equal racks are filled evenly
 	}
 	step := ((to-from)/group/mostTries + 1) * group
 	for brokers := roundUp(from, group); brokers <= to && s.progress.alive(); brokers += step {
-		settings := roundedCounts(largest, brokers, len(s.topics.Topics) > 1)
+		settings := roundedCounts(both.balanced.topics, largest, brokers)
 		a := s.solveWithCounts(settings, brokers)
 		if a != nil && s.better(a, both.kafka) && s.solved(a) <= withinQuarter(s.solved(both.balanced)) {
-			return s.describeOffer(a, settings, brokers)
+			return s.describeOffer(a, settings, brokers, len(settings) == len(largest) && !slices.Contains(s.running, true))
 		}
 	}
 	return nil
@@ -54,11 +57,12 @@ func (s *solver) morePartitions(both *placements) *MorePartitions {
 
 func roundUp(n, multiple int) int { return (n + multiple - 1) / multiple * multiple }
 
-// largestNewTopics returns those that hold 95 % of the new data, except the ones whose total would grow with their partitions.
+// largestNewTopics returns those that hold 95 % of the new data.
 func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 	var added []int
 	var total calc.Bytes
-	sizes, simulated := make([]calc.Bytes, len(a.topics.Topics)), a.workload.sizes.Topics
+	sizes := make([]calc.Bytes, len(a.topics.Topics))
+	simulated := a.workload.sizes.Topics
 	for i, t := range a.topics.Topics {
 		count := max(t.Count, 1)
 		if !s.running[i] {
@@ -74,7 +78,7 @@ func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 	})
 	rest := total
 	for _, i := range added {
-		if rest > total/20 && cluster.SharesItsLoad(a.topics, &topics[i]) {
+		if rest > total/20 {
 			largest = append(largest, &topics[i])
 		}
 		rest -= sizes[i]
@@ -82,14 +86,15 @@ func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 	return largest
 }
 
-// roundedCounts returns the settings that round the partition counts of some topics up to a multiple of the brokers.
-func roundedCounts(topics []*cluster.Topic, brokers int, named bool) (settings []calc.Pair) {
+// roundedCounts returns the settings that round the partition counts of some topics up to a multiple of the brokers. It leaves
+// out those whose total would grow.
+func roundedCounts(d *cluster.Description, topics []*cluster.Topic, brokers int) (settings []calc.Pair) {
 	for _, t := range topics {
 		key := "partitions"
-		if named {
+		if len(d.Topics) > 1 {
 			key = t.Name + ":" + key
 		}
-		if count := roundUp(t.Partitions, brokers); count > t.Partitions {
+		if count := roundUp(t.Partitions, brokers); count > t.Partitions && cluster.SharesItsLoad(d, t) {
 			settings = append(settings, calc.Pair{Key: key, Value: strconv.Itoa(count)})
 		}
 	}
@@ -122,7 +127,7 @@ func (s *solver) solveWithCounts(settings []calc.Pair, brokers int) *attempt {
 	return a
 }
 
-func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int) *MorePartitions {
+func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int, areLargest bool) *MorePartitions {
 	m := &MorePartitions{DiskBytes: a.disk, Brokers: a.brokers, offer: PlanOffer{Value: s.figure(a), Settings: settings}}
 	for _, p := range settings {
 		m.Settings = append(m.Settings, p.Key+"="+p.Value)
@@ -137,7 +142,7 @@ func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int) *M
 		}
 		m.offer.Label = fmt.Sprintf("Give %s %s partitions", name, count)
 		m.fix.Effect = fmt.Sprintf("%s, if the topic is created with this count", m.offer.Value)
-	case slices.ContainsFunc(settings, func(p calc.Pair) bool { return p.Value != count }):
+	case !areLargest || slices.ContainsFunc(settings, func(p calc.Pair) bool { return p.Value != count }):
 		m.offer.Label = fmt.Sprintf("Round the partitions of %d large topics up to a multiple of %d", topics, brokers)
 		m.fix.Short = "TOPIC:partitions=N"
 		m.fix.Effect = fmt.Sprintf("%s, with a multiple of %d for %d large topics", m.offer.Value, brokers, topics)
@@ -145,6 +150,10 @@ func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int) *M
 		m.offer.Label = fmt.Sprintf("Give the %d largest topics %s partitions each", topics, count)
 		m.fix.Short = "TOPIC:partitions=" + count
 		m.fix.Effect = fmt.Sprintf("%s, if set for the %d largest topics", m.offer.Value, topics)
+	}
+	if topics == 2 { // they fit on a line
+		m.fix.Short = ""
+		m.fix.Effect = fmt.Sprintf("%s, if the topics are created with these counts", m.offer.Value)
 	}
 	return m
 }

@@ -141,7 +141,8 @@ func (s *solver) solvedFact(r *Solution, a *attempt) brief.Part {
 		return value
 	}
 	balanced, kafka := r.both.balanced, r.both.kafka
-	value.Value, value.Count = s.figure(balanced), balanced.brokers
+	value.Value = s.figure(balanced)
+	value.Count = balanced.brokers
 	fact := brief.IfBalanced{Balanced: value, Otherwise: s.figure(kafka), About: s.dependsOnLuck(kafka)}
 	if s.target == Brokers {
 		fact.Otherwise = textfmt.Number(kafka.brokers)
@@ -211,7 +212,8 @@ func (s *solver) usedPlacements(a *attempt, survive usage.Failure) []PlanPlaceme
 	if err != nil || other.Size == 0 || a.limiting.Size == 0 {
 		return nil
 	}
-	balanced, kafka := format.Share(other.Peak, other.Size), format.Share(a.limiting.Peak, a.limiting.Size)
+	balanced := format.Share(other.Peak, other.Size)
+	kafka := format.Share(a.limiting.Peak, a.limiting.Size)
 	if s.template.Balanced {
 		balanced, kafka = kafka, balanced
 	}
