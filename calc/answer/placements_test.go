@@ -65,6 +65,15 @@ func TestTheBalancedFigureLeadsIfNothingFitsOtherwise(t *testing.T) {
 	assert.Equal(t, []string{"placement=balanced"}, b.Fixes[0].Settings)
 }
 
+func TestALongHeadlineKeepsTheSelectedFigure(t *testing.T) {
+	t.Parallel()
+	const sheet = "name,partitions,topic.size,measured.retention.ms\nclicks,5,4TB,30d\norders,4,3TB,30d\n"
+	a := ask(t, load("brokers=9 replicas=3 retention=3d", sheet), answer.Size{})
+	require.Contains(t, a.Summary, "if you balance the replicas, and")
+	assert.Contains(t, a.Brief().Headline, "deletes records")
+	assert.Contains(t, a.Brief().Headline, a.Plan().SolvedText)
+}
+
 func TestMorePartitionsAreOnlyForNewTopicsThatDoNotGrowWithThem(t *testing.T) {
 	t.Parallel()
 	offer := func(settings string, files ...string) *answer.PlanOffer {
@@ -131,7 +140,7 @@ func TestDiskNeededIsTheSameWithAndWithoutADisk(t *testing.T) {
 
 func TestASolvedDiskSaysWhenTodaysIsFull(t *testing.T) {
 	t.Parallel()
-	const running = `{"format": "partsize-cluster/1", "brokers": [{"count": 1, "log.dirs": [{"path": "/data", "size": "1TB"}]}],
+	const running = `{"format": "partsize-cluster/1", "brokers": [{"count": 1, "log.dirs": ["/data"], "size": "1TB"}],
 		"topics": [{"name": "orders", "produce": "100GB/d", "assignment": [[1]]}]}`
 	headline := func(settings string) string {
 		return ask(t, load(settings, running), answer.Size{For: sizing.Disk}).Brief().Headline

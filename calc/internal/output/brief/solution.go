@@ -88,6 +88,7 @@ type IfBalanced struct {
 	Balanced  Part
 	Otherwise string
 	About     bool // Otherwise depends on luck
+	Selected  Part // the solution for the selected placement alone; nil without Otherwise
 }
 
 // Phrase returns words such as "the cluster needs 16 brokers if you balance the replicas, and about 58 if you do not".
@@ -95,6 +96,8 @@ func (b IfBalanced) Phrase(w Words) Phrase {
 	switch {
 	case b.Otherwise == "":
 		return w.Say("%s if you balance the replicas", b.Balanced)
+	case w.OneFigure:
+		return b.Selected.Phrase(w)
 	case b.About:
 		return w.Say("%s if you balance the replicas, and about %s if you do not", b.Balanced, b.Otherwise)
 	}

@@ -231,7 +231,9 @@ func (s *solver) describe(a *attempt) *cluster.Description {
 	cluster.Pin(&d, a.limiting.Seed)
 	cluster.Balance(&d, a.placement.Balanced)
 	if a.limiting.Returned() {
-		cluster.Pin(&d, usage.ReturnedSeed(a.limiting.Seed))
+		if !a.placement.Balanced {
+			cluster.Pin(&d, usage.ReturnedSeed(a.limiting.Seed))
+		}
 		return &d
 	}
 	lost := d.Brokers[a.limiting.Lost]

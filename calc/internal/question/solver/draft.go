@@ -66,7 +66,11 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 	s.addMorePartitions(&d, &own, r)
 	if s.template.Balanced {
-		own.Next = append(own.Next, brief.Step{Type: "partsize export", For: "the commands that balance the replicas"})
+		command := "partsize export --format kafka-topics" //text:no
+		if !slices.Contains(s.running, false) {
+			command = "partsize export --format reassignment" //text:no
+		}
+		own.Next = append(own.Next, brief.Step{Type: command, For: "the commands that balance"})
 	}
 	if s.reassigns {
 		own.Clause = brief.NeedsReassignment{}

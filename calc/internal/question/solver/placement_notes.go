@@ -50,6 +50,7 @@ func unevenTakeover(c DiskCase) string {
 	if c.Bytes == nil || !c.Full && !c.Limiting || dir.Received < 2 || dir.Scaled < *c.Bytes+*c.Bytes/2 {
 		return ""
 	}
-	return fmt.Sprintf("Kafka can put many of a lost broker's replicas into the same log directory, which then grows from %d to %d replicas.",
+	return fmt.Sprintf("Kafka can put many of a lost broker's replicas into one log directory, which grows from %d to %d replicas. "+
+		"To avoid that, set log_dirs in the reassignment.",
 		len(dir.Partitions), len(dir.Partitions)+dir.Received)
 }

@@ -136,14 +136,19 @@ func (s *solver) dependsOnLuck(a *attempt) bool {
 // solvedFact returns the solved value for the headline, with both figures if they are far apart.
 func (s *solver) solvedFact(r *Solution, a *attempt) brief.Part {
 	value := r.value
+	value.About = s.target == Brokers && s.dependsOnLuck(a)
 	if !r.showsBoth() {
-		value.About = s.target == Brokers && s.dependsOnLuck(a)
 		return value
 	}
+	var selected brief.Part = value
+	if s.template.Balanced {
+		selected = brief.IfBalanced{Balanced: value}
+	}
+	value.About = false
 	balanced, kafka := r.both.balanced, r.both.kafka
 	value.Value = s.figure(balanced)
 	value.Count = balanced.brokers
-	fact := brief.IfBalanced{Balanced: value, Otherwise: s.figure(kafka), About: s.dependsOnLuck(kafka)}
+	fact := brief.IfBalanced{Balanced: value, Otherwise: s.figure(kafka), About: s.dependsOnLuck(kafka), Selected: selected}
 	if s.target == Brokers {
 		fact.Otherwise = textfmt.Number(kafka.brokers)
 	}
