@@ -1,6 +1,7 @@
 package answer_test
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"testing"
@@ -72,6 +73,15 @@ func TestALongHeadlineKeepsTheSelectedFigure(t *testing.T) {
 	require.Contains(t, a.Summary, "if you balance the replicas, and")
 	assert.Contains(t, a.Brief().Headline, "deletes records")
 	assert.Contains(t, a.Brief().Headline, a.Plan().SolvedText)
+}
+
+func TestRetentionHasBothFigures(t *testing.T) {
+	t.Parallel()
+	q := answer.Size{For: sizing.Retention, AnswerOnly: true}
+	kafka := ask(t, load("brokers=12 disk=2TB", unevenTopics), q)
+	balanced := ask(t, load("brokers=12 disk=2TB placement=balanced", unevenTopics), q)
+	want := fmt.Sprintf("%s .* if you balance the replicas, and about %s if you do not", balanced.Plan().SolvedText, kafka.Plan().SolvedText)
+	assert.Regexp(t, want, kafka.Summary)
 }
 
 func TestMorePartitionsAreOnlyForNewTopicsThatDoNotGrowWithThem(t *testing.T) {

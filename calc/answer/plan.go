@@ -25,7 +25,7 @@ type Plan struct {
 
 	SolvedText string // Solved in words, such as "58 brokers"
 	// Placements has the answer for balanced replicas, and then for Kafka's placement. It is nil if they do not differ. With
-	// AnswerOnly, only a solved disk size or number of brokers has it.
+	// AnswerOnly, only a solved disk size, number of brokers or retention time has it.
 	Placements []PlanPlacement
 	// MorePartitions is nil unless more partitions for new topics come close to balancing, and with [Size.AnswerOnly].
 	MorePartitions *PlanOffer

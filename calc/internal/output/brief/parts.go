@@ -101,7 +101,10 @@ func (p Phrase) Capital() string {
 }
 
 // Words writes parts in the units of an answer.
-type Words struct{ Units format.Units }
+type Words struct {
+	Units     format.Units
+	OneFigure bool // a part with two figures has room for only one
+}
 
 // Say is like [fmt.Sprintf]. Begin the message in lower case. For %s, it writes a [Part] in its words, a size or a throughput in
 // the answer's units, and a time in its two largest units. A string is a name, which keeps its case at the start of a sentence.
@@ -165,4 +168,4 @@ func (w Words) Sentences(parts ...Part) string {
 }
 
 // Words returns the writer for the draft's units.
-func (d *Draft) Words() Words { return Words{d.Units} }
+func (d *Draft) Words() Words { return Words{Units: d.Units} }

@@ -35,7 +35,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if s.target != Disk {
 		d.Ignores = 0
 	}
-	if r.showsBoth() {
+	if r.showsBoth() && s.buysHardware() {
 		d.Sum = func(int) layout.Table { return s.bothSums(r.both) }
 	} else if !r.noDisks || r.StorageBytes != nil {
 		d.Sum = s.sumTable(r, a)

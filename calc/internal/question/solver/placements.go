@@ -19,7 +19,7 @@ import (
 // placements is one question, solved for both values of placement.
 type placements struct {
 	balanced, kafka *attempt
-	farApart        bool // Kafka's placement needs over 25 % more disk space or brokers
+	farApart        bool // Kafka's placement needs over 25 % more disk space or brokers, or balancing allows over 25 % more retention
 }
 
 // OtherPlacement is the answer under the other value of placement.
@@ -69,7 +69,7 @@ func (s *solver) solveOtherPlacement(a *attempt) (*attempt, error) {
 		return o.searchWith(a.workload)
 	case s.target == Brokers:
 		return o.search()
-	case s.question.AnswerOnly && a.fits:
+	case s.question.AnswerOnly && a.fits && s.target != Retention:
 		return nil, nil
 	}
 	if _, differs := s.evaluate(a).Alternative(a.limiting.Fullest); !differs {
@@ -103,8 +103,12 @@ func (s *solver) comparePlacements(r *Solution, a *attempt) {
 		r.OtherPlacement.Placement = "kafka"
 		both = &placements{balanced: a, kafka: other}
 	}
-	if s.buysHardware() && s.service.PerBroker() && r.Fits && other.fits {
-		both.farApart = s.solved(both.kafka) > withinQuarter(s.solved(both.balanced))
+	switch balanced, kafka := s.solved(both.balanced), s.solved(both.kafka); {
+	case !s.service.PerBroker() || !r.Fits || !other.fits || a.costly:
+	case s.buysHardware():
+		both.farApart = kafka > withinQuarter(balanced)
+	case s.target == Retention && both.balanced.retention != calc.Unlimited:
+		both.farApart = balanced > withinQuarter(kafka)
 	}
 	r.both = both
 }
@@ -147,6 +151,7 @@ func (s *solver) solvedFact(r *Solution, a *attempt) brief.Part {
 	value.About = false
 	balanced, kafka := r.both.balanced, r.both.kafka
 	value.Value = s.figure(balanced)
+	value.Time = balanced.retention
 	value.Count = balanced.brokers
 	fact := brief.IfBalanced{Balanced: value, Otherwise: s.figure(kafka), About: s.dependsOnLuck(kafka), Selected: selected}
 	if s.target == Brokers {
