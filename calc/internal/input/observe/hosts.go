@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/input/sheet"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -24,11 +25,17 @@ var hostPatterns = []*regexp.Regexp{
 // maxHosts limits the parts of a file. One with more is not split, and is rejected if it shows anything twice.
 const maxHosts = 1000
 
+// isLargeTable reports whether a file is a table of topics that would take long to search for prompts.
+func isLargeTable(data []byte) bool {
+	const large, start = 1 << 20, 64 << 10
+	return len(data) > large && sheet.Is(string(data[:start]), false)
+}
+
 // byHost replaces each file that has the output of ls, du or df from several hosts by one file per host, named "FILE (on HOST)".
 // The lines keep their numbers.
 func byHost(sources []inventory.Source) (all []inventory.Source) {
 	for _, s := range sources {
-		if snapshot.Is(s.Data) {
+		if snapshot.Is(s.Data) || isLargeTable(s.Data) {
 			all = append(all, s)
 			continue
 		}

@@ -179,12 +179,12 @@ func gapOfColumn(n inventory.Notice, setting string) gap.Gap {
 	return g
 }
 
-// UnreadConfigs returns the notices about columns that may have a topic config which nothing else specifies. An export would create
+// UnreadConfigs returns the notices about columns that may have a topic config or count which nothing else specifies. An export would create
 // those topics without it.
 func (s *Scenario) UnreadConfigs() []inventory.Notice {
 	isConfig := func(key string) bool {
 		row, _, known := calc.SettingOf(withoutTopic(key))
-		return known && !row.Own
+		return known && (!row.Own || row.Inherits != nil)
 	}
 	return without(s.Inventory.Warnings, func(n inventory.Notice) bool {
 		return !isOfColumn(n) || !slices.ContainsFunc(s.openKeys(n), isConfig)

@@ -141,7 +141,7 @@ func (in *Input) filesHaveLoad() bool {
 
 // describesLoad reports whether a file is a description of a cluster with a throughput. The inventory has no descriptions.
 func describesLoad(f cluster.File) bool {
-	return len(cluster.Sources([]cluster.File{f})) == 0 && bytes.Contains(f.Data, []byte(`produce"`))
+	return cluster.IsDescription(f.Data) && bytes.Contains(f.Data, []byte(`produce"`))
 }
 
 // staysOption reports whether a setting is left to a service. A question may still select one, so an option becomes a usual name only
