@@ -159,3 +159,11 @@ func TestPurchasedThroughput(t *testing.T) {
 		assert.Equal(t, c.purchased, state.Options.Get("throughput") != "", c)
 	}
 }
+
+func TestUnreadConfigsAreSettledPerTopic(t *testing.T) {
+	var in scenario.Input
+	in.Files = []cluster.File{{Name: "topics.csv", Data: []byte("Topic,Retention,Compacted?\na,1d,yes\nb,1d,no\nc,1d,yes")}}
+	assert.Equal(t, []string{"a:cleanup.policy", "c:cleanup.policy"}, scenario.Load(in).UnreadConfigs())
+	in.Settings = []calc.Pair{{Key: "a:cleanup.policy", Value: "compact"}}
+	assert.Equal(t, []string{"c:cleanup.policy"}, scenario.Load(in).UnreadConfigs())
+}

@@ -179,16 +179,22 @@ func gapOfColumn(n inventory.Notice, setting string) gap.Gap {
 	return g
 }
 
-// UnreadConfigs returns the notices about columns that may have a topic config or count which nothing else specifies. An export would create
-// those topics without it.
-func (s *Scenario) UnreadConfigs() []inventory.Notice {
-	isConfig := func(key string) bool {
-		row, _, known := calc.SettingOf(withoutTopic(key))
-		return known && (!row.Own || row.Inherits != nil)
+// UnreadConfigs returns the topic configs and counts, as key or TOPIC:key, that an unread column may have and that nothing else
+// specifies. An export would create the topics without them.
+func (s *Scenario) UnreadConfigs() (keys []string) {
+	for _, n := range s.Inventory.Warnings {
+		if !isOfColumn(n) {
+			continue
+		}
+		for _, key := range s.openKeys(n) {
+			row, _, known := calc.SettingOf(withoutTopic(key))
+			if known && (!row.Own || row.Inherits != nil && n.Kind == kafkaconf.UnusedSetting) {
+				keys = append(keys, key)
+			}
+		}
 	}
-	return without(s.Inventory.Warnings, func(n inventory.Notice) bool {
-		return !isOfColumn(n) || !slices.ContainsFunc(s.openKeys(n), isConfig)
-	})
+	slices.Sort(keys)
+	return slices.Compact(keys)
 }
 
 func isOfColumn(n inventory.Notice) bool {
