@@ -44,10 +44,12 @@ func TestADefaultRetentionDoesNotJudgeARunningTopic(t *testing.T) {
 	withNew := askAbout(t, answer.Cluster{}, "orders:topic.produce=2MB/s disk=1TB", brokersWith(9, 9), fresh)
 	assert.Equal(t, answer.StatusFails, withNew.Brief().Status, "a new topic has Kafka's default")
 	for _, q := range []answer.Question{answer.Cluster{}, answer.Partition{}, answer.Scan{}} {
-		b := askAbout(t, q, "topic.produce=2MB/s disk=1TB", brokersWith(9, 9)).Brief()
+		b := askAbout(t, q, "cluster.produce=2MB/s disk=1TB", brokersWith(9, 9)).Brief()
 		assert.Regexp(t, `room for at least 1[23] hours`, b.Headline, "100 GB at 2 MB/s")
 		assert.Empty(t, b.Fixes)
 	}
+	alarm := askAbout(t, answer.Scan{}, "topic.produce=2MB/s disk=1TB", brokersWith(9, 9)).Brief()
+	assert.Contains(t, alarm.Headline, "may fill up in 13 hours or later", "a scan keeps its alarm for a topic's own throughput")
 }
 
 func TestAnEmptyBrokerLeads(t *testing.T) {

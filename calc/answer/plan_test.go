@@ -82,6 +82,10 @@ func TestPlansAgree(t *testing.T) {
 		// The description has the failure as a step, which the model of Kafka's LogManager follows.
 		description := inventory.Source{Name: "answer.json", Data: []byte(sized.Detail.(*sizing.Result).Description)}
 		stepped := ask(t, answer.Load(answer.Input{Files: []inventory.Source{description}}), answer.Cluster{Seeds: -1})
+		r := sized.Detail.(*sizing.Result)
+		if strings.Contains(r.Description, `"balanced"`) && strings.Contains(r.Failures[0].Title, "empty disks") {
+			disk.Peak = sized.Fullest.Peak // no step refills a balanced broker, so the description has normal operation
+		}
 		require.InEpsilon(t, int64(disk.Peak), int64(stepped.Fullest.Peak), 0.02)
 	})
 }

@@ -160,6 +160,8 @@ func (h *headline) shorten() bool {
 		h.cost = nil
 	case len(f.Also) > 0:
 		h.moveLastFact()
+	case !h.OneFigure:
+		h.OneFigure = true
 	case isOpen && open.urgent:
 		h.moveBelow(open.unknown)
 		f.Fact = open.fact
