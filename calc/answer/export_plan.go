@@ -20,7 +20,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/output/advice"
-	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -80,9 +79,9 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if asked := p.askForPartitions(topics); asked.Incomplete {
 		return asked, nil
 	}
-	if unused := s.unusedConfigs(); unused != nil {
+	if unused := s.in.UnreadConfigs(); unused != nil {
 		const loss = "No topic is exported, because the files may set %s in a way that was not read. Without it, a topic can lose records."
-		p.warn(fmt.Sprintf(loss, textfmt.And(unused)))
+		p.warn(fmt.Sprintf(loss, textfmt.And(textfmt.First(unused, 3))))
 		p.warn(warnings...)
 		p.Incomplete = true
 		return p.Exported, nil
@@ -97,19 +96,6 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	p.warn(warnings...) // what the commands do matters more than how the files were read
 	p.Warnings = slices.Concat(s.Risks(ctx), p.Warnings)
 	return p.Exported, nil
-}
-
-// unusedConfigs returns the topic configs that the files seem to have, and that were neither read nor set by the user.
-func (s *Scenario) unusedConfigs() (keys []string) {
-	for _, n := range s.in.Inventory.Warnings {
-		row, _, _ := calc.SettingOf(n.Key)
-		isConfig := link.IsTopicSetting(n.Key) && !row.Own || slices.Contains(countKeys, n.Key)
-		if n.Kind == kafkaconf.UnusedSetting && n.Effect == kafkaconf.Incomplete && isConfig && s.in.Given(n.Key) == nil {
-			keys = append(keys, n.Key)
-		}
-	}
-	slices.Sort(keys)
-	return slices.Compact(keys)
 }
 
 // collidingNames returns a problem for each new topic that Kafka would refuse beside another.
