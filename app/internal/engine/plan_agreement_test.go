@@ -127,7 +127,12 @@ func TestPlanAgreesWithItselfAndTheCLI(t *testing.T) {
 				assert.Equal(t, disk, capacity)
 				assert.Equal(t, disk, bytesOf(t, plan.Solved.Get("disk")))
 				if plan.Status != "fails" { // a lost only replica takes the headline
-					perBroker := bytesOf(t, quantities.FindString(plain(plan.Headline)))
+					figure := quantities.FindString(plain(plan.Headline))
+					if plan.Placements != nil { // the balanced figure may come first
+						figure = plan.Placements[1].Figure
+						assert.Contains(t, plain(plan.Headline), figure)
+					}
+					perBroker := bytesOf(t, figure)
 					assert.InEpsilon(t, perBroker, disk*float64(p.Plan.DisksPerBroker()), 0.01, "both are rounded up")
 				}
 			}

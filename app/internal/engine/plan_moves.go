@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
@@ -56,9 +57,19 @@ func leadWithDrop(v *view.Plan, p *planned) {
 	if len(v.Placements) != 2 || v.Status != "unknown" || levels[normal.Status] != view.OK || slices.ContainsFunc(p.plan.Topics, hasRate) {
 		return
 	}
+	// The replicas of a broker that is down can raise the usage, and a loss of records must stay in the headline.
+	if percentOf(v.Placements[0]) >= percentOf(v.Placements[1]) || len(p.Brief().Shortened) > 0 {
+		return
+	}
 	v.Headline = view.Sprintf("The fullest disk drops from %s to %s if you balance the replicas",
 		v.Placements[1].Figure, view.Strong(v.Placements[0].Figure))
 	v.Question = view.Plain("These are today's sizes. To see whether they grow, enter the throughput and retention of each topic.")
 	v.Level = view.Unknown
 	v.Gaps = slices.DeleteFunc(v.Gaps, func(g view.Gap) bool { return g.Actions != nil })
+}
+
+// percentOf returns the usage of the fullest disk under a placement, or 0 if its figure is not a number.
+func percentOf(p view.Placement) (percent float64) {
+	_, _ = fmt.Sscan(p.Figure, &percent)
+	return percent
 }

@@ -49,12 +49,13 @@ func TestSnapshotPlanLooksBeyondTheScan(t *testing.T) {
 func TestSnapshotPlanAboveItsLimitHasAFix(t *testing.T) {
 	t.Parallel()
 	shown := panelOf(t, view.PlanFixesPanel, examplePlan(t, ""))
-	require.Len(t, shown.Fixes, 1)
-	assert.Contains(t, shown.Fixes[0].Label, "retention.bytes of audit")
-	assert.Equal(t, "Deletes records", shown.Fixes[0].Caution)
+	require.Len(t, shown.Fixes, 2)
+	assert.Contains(t, shown.Fixes[0].Effect, "30 d only")
+	assert.Contains(t, shown.Fixes[1].Label, "retention.bytes of audit")
+	assert.Equal(t, "Deletes records", shown.Fixes[1].Caution)
 
 	fixed := examplePlan(t, "")
-	fixed.Topics[1].Settings = view.Pairs{{Key: "retention.bytes", Value: link.Decode(shown.Fixes[0].Value)[0].Value}}
+	fixed.Topics[1].Settings = view.Pairs{{Key: "retention.bytes", Value: link.Decode(shown.Fixes[1].Value)[0].Value}}
 	assert.Contains(t, plain(panelOf(t, view.PlanPanel, fixed).Headline), "only on the first day")
 }
 

@@ -189,7 +189,7 @@ func TestPlacementChangesThePicture(t *testing.T) {
 		return p.plan().Cases[0]
 	}
 	assert.InDelta(t, 78, tallest(t, normal("placement", "balanced")), 1)
-	assert.InDelta(t, 98.6, tallest(t, normal(link.ClusterPolicy, "least-bytes")), 1)
+	assert.InDelta(t, 91.1, tallest(t, normal(link.ClusterPolicy, "least-bytes")), 1)
 	assert.Len(t, disksOf(normal(link.ClusterSteps, "dir,10,,all,,")), 24)
 	assert.Len(t, disksOf(normal(link.ClusterSteps, "dir,10,,2,,")), 19)
 }

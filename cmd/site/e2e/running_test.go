@@ -128,7 +128,7 @@ func TestJobWhatIfOnTheExample(t *testing.T) {
 	assert.Contains(t, p.text("#running-free .change"), "This restores the old setting")
 
 	p.typeOver(whatIf("2:/data/a:disk"), "8TiB")
-	p.waitText("#running-dirs .vol", "Not full within 30 d")
+	p.waitText("#running-dirs .vol", "Full in 63 to 97 d")
 	p.assertStillTyping("8TiB")
 	p.click("#what-if-reset")
 	p.waitGone("#what-if")
