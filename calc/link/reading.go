@@ -58,8 +58,8 @@ func WithKeys(pairs Pairs) Pairs {
 			read[i] = r.Pair
 		}
 		isAverage = isAverage || r.IsAverageThroughput() && name != r.Key
-		if isOfService := service != "" && name != p.Key; !isOfService && notation.RealKey(p.Key, r.Key) != "" {
-			ignored = append(ignored, p.Key+":"+read[i].Value)
+		if notation.RealKey(name, r.Key) != "" {
+			ignored = append(ignored, name+":"+read[i].Value)
 		}
 	}
 	if isAverage && read.Get("topic.peak") != "" && read.Get(notation.PeakIncluded.Key) == "" {

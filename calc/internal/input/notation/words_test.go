@@ -110,7 +110,6 @@ func TestNamesThatKafkaIgnores(t *testing.T) {
 	for argument, key := range map[string]string{
 		"log.retention.days=1": "log.retention.hours", "log.retention.hour=1": "log.retention.hours", "log.segment.ms=600000": "log.roll.ms",
 		"KAFKA_RETENTION_MS=60000": "log.retention.ms", "KAFKA_CFG_LOG_RETENTION_SIZE=1GB": "log.retention.bytes",
-		"log.segment.size=1GB":        "log.segment.bytes",
 		"KAFKA_LOG_RETENTION_HOURS=1": "", "KAFKA_NUM_PARTITIONS=3": "", "log.roll.ms=60000": "", "retention_days=1": "",
 		"Log retention (days)=1": "", "log_volume=1GB/day": "",
 	} {
@@ -126,6 +125,8 @@ func TestNamesThatKafkaIgnores(t *testing.T) {
 		state, _ = link.Parse(state.String())
 		assert.Equal(t, want, scenario.Load(scenario.OfLink(state.Pairs(), state.Options)).IgnoredKeys(), "link with %s", argument)
 	}
+	assert.Len(t, load("", "log.segment.size=1GB").IgnoredKeys(), 1)
+	assert.Empty(t, load("ibm-event-streams", "log.segment.size=1GB").IgnoredKeys(), "it is the service's own name")
 	for text, applied := range map[string]bool{"Topic,log.retention.days\na,1": true, "num.partitions=3\nlog.retention.days=1": false} {
 		var in scenario.Input
 		in.Files = []cluster.File{{Name: "input", Data: []byte(text)}}
