@@ -13,7 +13,7 @@ const sizeHelp = `usage: partsize size [FILE …] [key=value …] [--for QUANTIT
 
 Finds the smallest disk per broker, the fewest brokers, the longest retention or
 the highest throughput for your topics. Specify the other three. Every answer is
-checked by simulating the cluster with Kafka's own replica placement. If balanced
+checked by simulating the cluster with Kafka's own placement. If balanced
 replicas need much less, it has both figures. --details adds a lost broker, a
 lost rack and doubled throughput. With nothing left to solve for, it says
 whether the disks fit.
