@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // This file has the steps that carry out a balanced placement.
@@ -24,7 +25,11 @@ func (j *job) balancing() (v view.Balancing) {
 	ctx, scenario := j.loadPlan(*j.Plan)
 	v, err := answer.ExportPlacement(ctx, scenario, p.Answer, added...)
 	if j.check(); err != nil {
-		return view.Balancing{Missing: []string{view.Sentence(calc.Printable(err.Error()))}, NeedsScan: true, Incomplete: true}
+		reason := view.Sentence(calc.Printable(err.Error()))
+		if len(added) > 0 {
+			reason = "The plan cannot be calculated with these files. Check that they show the right cluster." + " " + reason
+		}
+		return view.Balancing{Missing: []string{reason}, NeedsScan: true, Incomplete: true}
 	}
 	return v
 }
@@ -45,7 +50,8 @@ func (j *job) addMoves(v *view.Plan, p *planned) {
 	if moves.Summary != "" {
 		v.Placement = withStrongFigures(moves.Summary)
 	}
-	if moves.NeedsRacks {
+	showsRacks := view.HasSnapshot(j.Files) || j.valuesOf(view.ClusterRow).Get(link.Racks) != ""
+	if moves.NeedsRacks || moves.NeedsScan && !showsRacks {
 		v.Placement = slices.Concat(v.Placement, view.Plain(" This assumes that the brokers have no racks."))
 	}
 }

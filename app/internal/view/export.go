@@ -17,9 +17,12 @@ var BalancingPanel = Panel[Balancing]{Name: "plan-balancing"}
 
 // Those steps, and one of them.
 type (
-	Balancing = answer.Placement
+	Balancing     = answer.Placement
 	BalancingStep = answer.PlacementStep
 )
+
+// IsWholeCluster reports whether a file is a snapshot or a description, as opposed to a listing that others complete.
+func IsWholeCluster(f File) bool { return HasSnapshot([]File{f}) || answer.IsDocument(f.Data) }
 
 // Items of the Export menu's panels.
 const (

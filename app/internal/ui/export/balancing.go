@@ -52,19 +52,18 @@ func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 		figures = append(figures, view.Figure{Label: f.Label, Value: view.Parts(f.Value), Caption: view.Parts(f.Note)})
 	}
 	var steps []any
-	asks := out.NeedsScan || out.NeedsRacks || len(out.Steps) == 0 && len(out.Missing) > 0 && b.scan.files != nil
-	if asks {
+	if out.NeedsScan {
 		steps = b.scan.steps(p)
 	}
 	for i, step := range out.Steps {
 		steps = append(steps, b.step(p, i, step))
 	}
-	if asks && len(out.Steps) == 0 {
+	if out.NeedsScan && len(out.Steps) == 0 {
 		steps = append(steps, ui.El("li.not-yet", "The commands will appear here."))
 	}
 	return cmp.Or(out.Title, anyTitle), ui.El("div.sub#balancing",
 		ui.When(figures != nil, ui.Figures(figures, true)), b.scan.summary(out), b.notices(), ui.When(steps != nil, ui.El("ol.way-out", steps)),
-		ui.When(asks && len(p.Plan.Today) == 0, alternatives(p)),
+		ui.When(out.NeedsScan && len(p.Plan.Today) == 0, alternatives(p)),
 		ui.El("p.small#export-dialog-said", ui.Attrs{"role", "status"}, m.status))
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
@@ -52,8 +53,13 @@ func (s *scan) steps(p *ui.Page) []any {
 
 // summary draws what the files show, or nil without files.
 func (s *scan) summary(out *view.Balancing) any {
+	var names []string
+	for _, f := range s.files {
+		names = append(names, view.Clip(f.Name))
+	}
+	added := fmt.Sprintf("You have added %s.", strings.Join(names, ", "))
 	again := ui.Button(".bare", view.Action{Label: "Use another scan", Act: actNewScan}, "data-focus-after", dialogID)
-	return ui.When(s.files != nil, ui.El("p.small", out.Brokers, " ", again))
+	return ui.When(s.files != nil, ui.El("p.small", added, " ", out.Brokers, " ", again))
 }
 
 func (s *scan) onPaste(p *ui.Page) app.EventHandler {
@@ -88,10 +94,12 @@ func (s *scan) read(p *ui.Page, list app.Value) {
 	}
 }
 
-// add adds a listing to the earlier ones. A snapshot replaces them.
+// add adds a listing to the earlier ones. Any other file stands alone.
 func (s *scan) add(p *ui.Page, file view.File) {
-	isSnapshot := view.HasSnapshot([]view.File{file})
-	kept := slices.DeleteFunc(slices.Clone(s.files), func(old view.File) bool { return isSnapshot || old.Name == file.Name })
+	isReplaced := func(old view.File) bool {
+		return old.Name == file.Name || view.IsWholeCluster(file) || view.IsWholeCluster(old)
+	}
+	kept := slices.DeleteFunc(slices.Clone(s.files), isReplaced)
 	*s = scan{files: append(kept, file), filesID: p.NewFilesID()}
 	p.Focus(dialogID)
 }
