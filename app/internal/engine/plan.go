@@ -70,7 +70,6 @@ func (j *job) plan() (v view.Plan) {
 		j.sortAsRows(p.plan)
 		j.addDisks(&v, p)
 		j.addPlacements(&v, p)
-		j.askForDisk(&v, p)
 	}
 	if p.service != nil {
 		j.addService(&v, p.service)
@@ -78,6 +77,7 @@ func (j *job) plan() (v view.Plan) {
 	if v.Usage != nil {
 		v.Breakdown = j.storageSum(p)
 	}
+	j.askForDisk(&v, p)
 	j.addLosses(&v, p.Brief().Shortened)
 	v.Ranking = j.rankRows(v.Topics, p.plan)
 	v.Topics = j.shownResults(v.Topics)

@@ -71,12 +71,21 @@ func (j *job) addDisks(v *view.Plan, answered *planned) {
 		}
 		v.Cases = append(v.Cases, drawn)
 	}
+	v.Racks = racksOf(p.Cases[0].Disks)
 	v.SolvedText = p.SolvedText
 	if v.Solved.Get("disk") != "" && j.eachDisk(p.Solved[0].Value) != p.Solved[0].Value { // a share of the rounded total would be rounded twice
 		v.Solved = v.Solved.With("disk", strings.Join(strings.Fields(p.Cases[0].Disks[0].SizeText), ""))
 		v.SolvedText = fmt.Sprintf("%s per disk", p.Cases[0].Disks[0].SizeText)
 	}
 	v.Breakdown = sumLines(p.Breakdown)
+}
+
+func racksOf(disks []answer.PlanDisk) int {
+	racks := map[string]bool{}
+	for _, d := range disks {
+		racks[d.Rack] = true
+	}
+	return len(racks)
 }
 
 // plannedTime returns the length of a case's simulation in words.

@@ -88,12 +88,13 @@ func addTopicSum(v *view.Plan, lines []answer.PlanLine) {
 	v.Question = append(v.Question, view.Sprintf(" The topics keep %s with all replicas.", view.Strong(total))...)
 }
 
-// askForDisk adds the field for the disk size to the usage of disks whose size is unknown.
+// askForDisk adds the field for the size to an answer that has only the usage.
 func (j *job) askForDisk(v *view.Plan, p *planned) {
-	normal := p.plan.Cases[0]
-	if view.ViewOf(*j.Plan) == link.SizingView || normal.Percent != "" || !j.lacksDisk() {
-		return
+	_, field := j.request("disk")
+	asksForIt := func(g view.Gap) bool { return len(g.Actions) > 0 && g.Actions[0].Key == field.Key }
+	isUnsized := p.plan != nil && p.plan.Cases[0].Percent == "" || slices.ContainsFunc(v.Gaps, asksForIt)
+	if isUnsized && j.lacksDisk() && view.ViewOf(*j.Plan) != link.SizingView {
+		v.Missing = field
+		v.Gaps = slices.DeleteFunc(v.Gaps, asksForIt)
 	}
-	_, v.Missing = j.request("disk")
-	v.Gaps = slices.DeleteFunc(v.Gaps, func(g view.Gap) bool { return len(g.Actions) > 0 && g.Actions[0].Key == "disk" })
 }

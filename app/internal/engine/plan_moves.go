@@ -71,6 +71,10 @@ func leadWithDrop(v *view.Plan, p *planned) {
 		v.Placements[1].Figure, view.Strong(v.Placements[0].Figure))
 	v.Question = view.Plain("These are today's sizes. To see whether they grow, enter the throughput and retention of each topic.")
 	v.Level = view.Unknown
+	if len(v.Causes) == 1 { // the usage without the moves, which the headline now has
+		v.Details = append(v.Details, v.Causes[0])
+		v.Causes = nil
+	}
 	v.Gaps = slices.DeleteFunc(v.Gaps, func(g view.Gap) bool { return g.Actions != nil })
 }
 

@@ -60,6 +60,7 @@ const (
 // Service is what the form needs to know of the selected service.
 type Service struct {
 	Scope   StorageScope
+	Zoned   bool // it spreads its brokers over zones
 	Plan    string
 	Plans   []Choice
 	Options []Field // those that the plan's rules use, with their defaults as placeholders
@@ -68,7 +69,7 @@ type Service struct {
 // ServiceOf describes the service of a link.
 func ServiceOf(options Pairs) Service {
 	instance := InstanceOf(options)
-	s := Service{Scope: instance.Limits().Scope, Plan: instance.Plan().ID}
+	s := Service{Scope: instance.Limits().Scope, Zoned: instance.Limits().Zones > 0, Plan: instance.Plan().ID}
 	for _, plan := range instance.Service.Plans {
 		s.Plans = append(s.Plans, Choice{plan.ID, plan.Name})
 	}
@@ -131,6 +132,7 @@ type Plan struct {
 	Counts     Pairs                  // the partitions that the solution assumes, which another question would not
 	Topics     map[string]TopicResult // by name; most topics of a large plan have none
 
+	Racks   int   `json:",omitempty"` // in the picture
 	Ranking []int // the rows: a rejected one, and then from the largest
 
 	// The picture is one of these.

@@ -61,7 +61,7 @@ func TestFromAnEmptyBrokerToItsMoves(t *testing.T) {
 	p.waitText("#sentence", "from 86 % to 65 %")
 	p.waitText("#placed", "no racks")
 	p.click(".acts [data-act=export-open]")
-	p.waitText("#balancing .figures", "645 GB")
+	p.waitText("#balancing .figures", "65 %")
 	p.waitFor("#export-scan")
 	assert.NotContains(t, p.text("#exporting"), "--execute", "this listing does not prove the replicas of a partition")
 }

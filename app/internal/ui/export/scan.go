@@ -42,7 +42,8 @@ func (s *scan) steps(p *ui.Page) []any {
 	return []any{
 		ui.El("li", ui.El("b", collect), " ", "This takes about ten seconds, and changes nothing.", " ",
 			ui.Anchor("docs/install.html", "Install the CLI"), p.Commands("the scan command", ui.ScanCommand)),
-		ui.El("li", ui.El("b", "Add cluster.json here."), " ", "It does not leave this browser.",
+		ui.El("li", ui.El("b", "Add cluster.json here."), " ", "It does not leave this browser.", " ",
+			ui.Anchor("docs/balance.html#what-the-export-needs", "Other files that work"),
 			ui.When(s.problem != "", ui.El("p.notice.bad", ui.Attrs{"role", "alert"}, s.problem)),
 			ui.El("textarea.text.zone#"+scanTextID, ui.Attrs{"aria-label", "The scan", "placeholder", "Paste or drop the file"}).
 				On("paste", s.onPaste(p)),

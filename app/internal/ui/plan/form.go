@@ -24,7 +24,7 @@ func (v *View) form() ui.Node {
 
 // option returns a field of the cluster.
 func (v *View) option(key, label, fallback string) field {
-	if key == "brokers" || key == view.BrokerSize || key == link.Racks && v.answer.Assumed(key) != "1" {
+	if key == "brokers" || key == view.BrokerSize {
 		fallback = cmp.Or(v.answer.Assumed(key), fallback)
 	}
 	f := v.field(view.ClusterRow, key, label, fallback)
@@ -79,9 +79,10 @@ func (v *View) storageFields() (fields []field) {
 	if total := view.ScaledSize(disk.value(), v.plan.DisksPerBroker(), 1); total != disk.value() {
 		disk.Hint = fmt.Sprintf("%s per broker", view.Clip(total))
 	}
+	racks := cmp.Or(ui.If(v.answer.Racks > 1, ui.Int(v.answer.Racks)), ui.If(v.service.Zoned, automatic), none)
 	losses := []view.Choice{{Value: "none", Label: nothing}, {Value: "broker", Label: "a broker"}, {Value: "rack", Label: "a rack"}}
 	for _, f := range []field{
-		v.option("brokers", labels["brokers"], notSet), v.option(link.Racks, labels[link.Racks], none),
+		v.option("brokers", labels["brokers"], notSet), v.option(link.Racks, labels[link.Racks], racks),
 		v.option(view.LogDirs, labels[view.LogDirs], "1"), disk,
 		v.option(link.Survive, "Survive losing", "none").withChoices(losses), v.option(link.MaxUsage, "Maximum usage", "80%"),
 	} {

@@ -65,7 +65,8 @@ func (v *View) useButton() any {
 		_, key := view.ParseField(field.Key)
 		return p.IsLocked(key)
 	}
-	if len(p.Solved) == 0 || p.UsesSolution() || !p.HasForm() || slices.ContainsFunc(p.Solved, isLocked) {
+	isUsable := len(p.Solved) > 0 && v.answer.Level != view.Error
+	if !isUsable || p.UsesSolution() || !p.HasForm() || slices.ContainsFunc(p.Solved, isLocked) {
 		return nil
 	}
 	use := view.Action{Label: "Use these values", Act: actUse}
@@ -75,9 +76,9 @@ func (v *View) useButton() any {
 	return ui.Button("#"+actUse, use, "aria-disabled", ui.If(v.outdated, "true"))
 }
 
-// assumedBrokerSize returns the broker size that the solution depends on, unless the answer fails with it.
+// assumedBrokerSize returns the broker size that the solution depends on.
 func (v *View) assumedBrokerSize() view.Pairs {
-	if size := v.answer.Assumed(view.BrokerSize); size != "" && v.answer.Level != view.Error {
+	if size := v.answer.Assumed(view.BrokerSize); size != "" {
 		return view.Pairs{{Key: view.BrokerSize, Value: size}}
 	}
 	return nil

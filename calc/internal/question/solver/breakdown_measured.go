@@ -35,10 +35,12 @@ func measuredDirOf(d *cluster.Description, result *cluster.Result) *measuredDir 
 func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line {
 	m := r.measured
 	name := brief.LogDir{Broker: m.Broker, Path: m.Path}.Phrase(brief.Words{}).String()
+	start := "Measured today"
 	if s.template.Balanced {
+		start = "After the moves"
 		name = fmt.Sprintf("the replicas that a reassignment leaves in %s", name)
 	}
-	lines := []Line{{"average", "", "Measured today", name, sum.Add(m.used), m.used}}
+	lines := []Line{{"average", "", start, name, sum.Add(m.used), m.used}}
 	var most cluster.Share
 	for _, share := range m.Filling {
 		if share.Bytes-m.byTopic[share.Topic] > most.Bytes-m.byTopic[most.Topic] {
