@@ -64,7 +64,7 @@ func (j *job) plan() (v view.Plan) {
 	if len(v.Solved) == 1 {
 		v.SolvedText = v.Solved[0].Value
 	}
-	v.Counts = j.assumedCounts(p.Answer)
+	v.Counts = j.assumedCounts(p.Answer, p.plan)
 	if p.plan != nil {
 		j.markNewDisks(p)
 		j.sortAsRows(p.plan)

@@ -41,22 +41,43 @@ func (j *job) fieldsOf(settings view.Pairs) (fields view.Pairs) {
 	return fields
 }
 
-// assumedCounts returns the empty fields for partitions that an answer has filled.
-func (j *job) assumedCounts(a *answer.Answer) (fields view.Pairs) {
+// assumedCounts returns the partition counts that an answer has chosen. plan may be nil.
+func (j *job) assumedCounts(a *answer.Answer, plan *answer.Plan) (fields view.Pairs) {
 	partitions := map[string]string{} // "" stands for all topics
 	if r, isSized := a.Detail.(*sizing.Result); isSized {
 		for _, t := range r.Topics {
 			partitions[t.Name] = strconv.Itoa(t.Partitions)
 		}
 	} else if i := slices.IndexFunc(a.Assumed, func(assumed calc.Assumption) bool { return assumed.Key == "partitions" }); i >= 0 {
-		partitions[""] = a.Assumed[i].Value
+		partitions = j.placedCounts(plan)
+		partitions[""] = a.Assumed[i].Value // the highest
 	}
 	for i, row := range j.Plan.Topics {
-		if count := cmp.Or(partitions[row.Label()], partitions[""], "1"); count != "1" && j.valuesOf(i).Get("partitions") == "" {
+		entered := j.valuesOf(i).Get("partitions")
+		if count := cmp.Or(partitions[row.Label()], partitions[""], "1"); count != "1" && entered == "" || view.IsCountRule(entered) {
 			fields = append(fields, view.Pair{Key: view.RowField(i, "partitions"), Value: count})
 		}
 	}
 	return fields
+}
+
+// placedCounts returns the partitions on the disks, for each row that has a replication factor.
+func (j *job) placedCounts(plan *answer.Plan) map[string]string {
+	counts, replicas := map[string]string{}, map[string]int{}
+	if plan == nil || j.Plan.Cluster.Get(link.ClusterSteps) != "" { // a moved replica may be on two disks
+		return counts
+	}
+	for _, disk := range plan.Cases[0].Disks {
+		for _, part := range disk.Parts {
+			replicas[plan.Topics[part.Topic].Name] += part.Replicas
+		}
+	}
+	for _, row := range j.Plan.Resolved().Topics {
+		if factor, _ := strconv.Atoi(row.Settings.Get("replication.factor")); factor > 0 && replicas[row.Label()] >= factor {
+			counts[row.Label()] = strconv.Itoa(replicas[row.Label()] / factor)
+		}
+	}
+	return counts
 }
 
 // perTopic repeats each topic setting that names no topic for all of them.

@@ -43,3 +43,12 @@ func TestOnlyCasesThatApplyArePictured(t *testing.T) {
 	assert.Contains(t, plain(load[0]), "10 MB/s")
 	assert.Contains(t, plain(load[1]), "12.1 TB")
 }
+
+func TestEachRowHasItsOwnAssumedCount(t *testing.T) {
+	t.Parallel()
+	want := view.Pairs{{Key: view.RowField(0, "partitions"), Value: "6"}, {Key: view.RowField(1, "partitions"), Value: "2"}}
+	for _, question := range []string{"disk", view.Fit} {
+		d := documentOf(question, "brokers=6&disk=8TB&replication.factor=3&retention.ms=1d", "a topic.produce=5MB/s", "b topic.produce=2GB/d")
+		assert.Equal(t, want, panelOf(t, view.PlanPanel, d).Counts, question)
+	}
+}

@@ -89,6 +89,13 @@ var TopicSettings = sync.OnceValue(func() (keys []string) {
 	return keys
 })
 
+// IsCountRule reports whether the text of a partition count names a rule that chooses it.
+//
+//text:no
+func IsCountRule(text string) bool {
+	return slices.Contains([]string{"auto", "even"}, strings.ToLower(strings.TrimSpace(text)))
+}
+
 // BrokerSize is the option for the instance type of a service's brokers.
 const BrokerSize = "broker.size"
 

@@ -83,3 +83,12 @@ func TestRetentionOfOneTopic(t *testing.T) {
 	p.click(".acts [data-act=apply]")
 	p.waitFor("#sentence .i-ok")
 }
+
+func TestReleasedLinkWithoutAPartitionCountIsValid(t *testing.T) {
+	detail(t)
+	p := visit(t, planLink+"&brokers=6&replication.factor=3&topic.produce=5MB/s")
+	p.waitValue(field("partitions"), "even")
+	assert.Zero(t, p.count("[aria-invalid=true]"))
+	p.click(".log-link")
+	p.waitLink("partitions=6")
+}

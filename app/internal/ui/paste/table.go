@@ -155,7 +155,7 @@ func (r *review) missingFields(topics int, defaults func(string) string) ui.Node
 	return ui.El("div.for-all", ui.Each(r.Table.Missing, func(key string) ui.Node {
 		text, fallback := r.forAll.Get(key), defaults(key)
 		if key == "partitions" {
-			fallback = "even" //text:yes
+			fallback = "auto" //text:yes
 		}
 		problem := store.SettingProblem(key, text)
 		return ui.El("label", ui.El("span", fmt.Sprintf("%s for all %s", forAllLabels[key], view.Number(topics)), " ",

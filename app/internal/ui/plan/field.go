@@ -82,7 +82,8 @@ func (v *View) field(row int, key, label, fallback string) field {
 		topic := v.plan.Topics[row]
 		entered, today, f.Text = topic.Settings, topic.Today, store.FieldText(topic, key)
 	}
-	if f.Text != "" && key != "disk" && key != peak { // which may be a list and a factor, so the answer validates them
+	isRule := key == "partitions" && view.IsCountRule(f.Text)
+	if f.Text != "" && !isRule && key != "disk" && key != peak { // which may be a list and a factor, so the answer validates them
 		f.Problem = store.SettingProblem(setting, entered.Get(setting))
 	}
 	f.Problem = cmp.Or(f.Problem, v.problemOf(name))
