@@ -8,8 +8,9 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// manualPolicy also allows the frame of a live card, and web/manual.js to read the pictures.
-const manualPolicy = servicesPolicy + "; frame-src 'self'; connect-src 'self'"
+// manualPolicy is [servicesPolicy] with the frame of a live card, and with the copies of pictures that web/manual.js makes.
+const manualPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; " +
+	"form-action 'none'; frame-src 'self'; connect-src 'self'"
 
 //go:embed manual.html
 var manualHTML string

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
@@ -13,7 +14,7 @@ import (
 // lead draws the question, the headline, what to do with it, and what is wrong with the input.
 func (v *View) lead() ui.Node {
 	p, a := v.page, v.answer
-	headline := a.Headline
+	headline := joinFigures(a.Headline)
 	if headline == nil {
 		headline = view.Plain(cmp.Or(ui.If(v.problems != nil, "Complete the input to get an answer"), "Simulating…"))
 	}
@@ -31,6 +32,19 @@ func (v *View) lead() ui.Node {
 			ui.El("p.summary", summary)),
 		missing, p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), a.Notices)...),
 		ui.El("div.acts", v.placementSwitch(), v.useButton(), ui.Buttons("", actions), v.pinButton()), v.pinned())
+}
+
+// joinFigures makes one word of a figure with two units, such as 3 days 12 hours, so that all of it is enlarged.
+func joinFigures(words view.Words) (joined view.Words) {
+	for _, word := range words {
+		if n := len(joined); n >= 2 && word.Strong && joined[n-2].Strong && strings.TrimSpace(joined[n-1].Text) == "" {
+			joined[n-2].Text += " " + word.Text
+			joined = joined[:n-1]
+		} else {
+			joined = append(joined, word)
+		}
+	}
+	return joined
 }
 
 // shortHeadline is the most characters of a headline whose figure is enlarged. A longer one has a condition that matters as much.
