@@ -208,6 +208,6 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 	tooFull := slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return d.Limit.Status(b.Peak, b.Size) != brief.OK })
 	if tooFull && !explained && r.Failure == nil && len(d.Gaps) == 0 && r.Target == nil {
 		disk := d.Limit.Disk(peak) * slices.Max(slices.Collect(maps.Values(volumes)))
-		own.Fixes = []brief.Fix{{Settings: []string{"disk=" + r.Units.SettingUp(disk)}, Effect: fmt.Sprintf("stays within %s for %s", d.Limit, format.Duration(r.Horizon))}}
+		own.Fixes = []brief.Fix{{Settings: []string{"disk=" + r.Units.SettingUp(disk)}, Effect: fmt.Sprintf("per broker; stays within %s for %s", d.Limit, format.Duration(r.Horizon))}}
 	}
 }
