@@ -72,6 +72,9 @@ func drawCluster(t *rapid.T) (c cluster) {
 	c.ordered = dirs == 1 || len(c.topics) == 1
 	c.description = `{"format":"partsize-cluster/1","topics":[` + strings.Join(described, ",") + `]}`
 	c.link = "v=1&c-source=scenario&" + strings.ReplaceAll(c.settings, " ", "&") + "&" + c.link + "&more.topics=" + strings.Join(rows, ";")
+	if !c.ordered {
+		c.link += "&spread=auto" // an older link lists its topics in the order of creation, as a description does
+	}
 	return c
 }
 

@@ -21,7 +21,7 @@ func TestEveryQuestionDoubtsTheSameInput(t *testing.T) {
 		{"topic.produce=10MB/s partitions=12 replication.factor=1 brokers=3 disk=2TB retention.ms=1d survive=broker", "fails", "only one replica"},
 		{"topic.produce=5MB/s partitions=12 brokers=3 disk=2TB retention.ms=7d", "unknown", "fill up with 3 replicas"},
 		{"topic.produce=1MB/s partitions=12 brokers=3 disk=2TB retention.ms=7d", "ok", ""},
-		{threeReplicas + "topic.produce=1MB/s disk=1TB retention.ms=7d produce.growth=10%", "unknown", "still growing after 30 d"},
+		{threeReplicas + "topic.produce=1MB/s disk=1TB retention.ms=7d produce.growth=10%", "fails", ""},
 		{threeReplicas + "topic.produce=1MB/s disk=1TB retention.ms=7d produce.growth=10% horizon=30d", "ok", ""},
 		{threeReplicas + "topic.size=1400GB disk=500GB retention.ms=1d oldest.record=20d", "unknown", "93 %"},
 		{threeReplicas + "topic.produce=5MB/s disk=2TB retention.ms=168", "ok", "did you mean 168h?"},

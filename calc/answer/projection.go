@@ -16,7 +16,8 @@ import (
 // overstates a log that is about to be cleaned, so a projected failure is simulated if the limits allow that.
 func (j *job) askWithProjection(q Question) (*job, *Answer, error) {
 	a, err := q.ask(j)
-	if err != nil || a.Status == Fails || a.draft == nil {
+	service, _ := q.(Service)
+	if err != nil || a.Status == Fails && service.ID != "all" || a.draft == nil {
 		return j, a, err
 	}
 	disks := a.disks
@@ -49,6 +50,7 @@ func (j *job) askWithProjection(q Question) (*job, *Answer, error) {
 func (a *Answer) addProjection(q Question, fact brief.Part, fails bool) {
 	entry := brief.Entry{Rank: brief.Risk, Says: fact}
 	if service, _ := q.(Service); fails && service.ID == "all" { // each has its own disks
+		entry.Rank = brief.Failure
 		entry.Clause = brief.Words{}.Say("this check ends before the disks fill up")
 	} else if fails {
 		a.Status = Fails

@@ -59,6 +59,6 @@ func TestEveryQuestionHasTheUnitsOfTheThroughput(t *testing.T) {
 func TestTheLineBelowTheHeadlineShowsWhatWasUnderstood(t *testing.T) {
 	t.Parallel()
 	s := load("topic.produce=2000000/d record.value=500 compression.ratio=0.25 topic.peak=100/s topic.peak.hours=1.5 retention.ms=48h brokers=1 max.disk.usage=70%")
-	assert.Equal(t, "2 million records/d of 500 B each off-peak, compressed 4:1, a peak of 100 records/s for 1 hour 30 minutes a day, 2 days of retention, "+
+	assert.Equal(t, "2 million records/d of 500 B each on average, compressed 4:1, a peak of 100 records/s for 1 hour 30 minutes a day, 2 days of retention, "+
 		"1 partition × 1 replica, on 1 broker; disks at most 70 % full", ask(t, s, answer.Size{}).Brief().Question)
 }

@@ -148,7 +148,7 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	switch {
 	case !u.known:
 		return &Verdict{Effect: Unknown, decisive: hasDisk, Missing: []string{"produce"}, Sentence: fmt.Sprintf(
-			"Disk usage cannot be calculated, because %s. Specify the write throughput%s (produce or topic.produce) or retention.bytes.", u.basis, r.without())}
+			"Disk usage cannot be calculated, because %s. Specify the write throughput%s (topic.produce) or retention.bytes.", u.basis, r.without())}
 	case u.growing != nil && r.lacksKeys(u.growing) && (!hasDisk || !l.Rungs[0].reached(u.bytes, disk)):
 		return r.askForKeys(u.growing, true)
 	case u.growing != nil && !r.lacksKeys(u.growing):

@@ -186,14 +186,14 @@ func (r *Request) limitSize(t *Topic, room int64) []Fix {
 func (r *Request) missing(fact string) (keys []string, request string) {
 	switch {
 	case needsTraffic(fact):
-		return []string{"produce"}, fmt.Sprintf("specify the write throughput%s (produce or topic.produce).", r.without())
+		return []string{"produce"}, fmt.Sprintf("specify the write throughput%s (topic.produce).", r.without())
 	case fact == "disk.vcpu":
 		keys = slices.DeleteFunc([]string{"disk", "vcpus"}, func(key string) bool { return r.text(key) != "" })
 		return keys, fmt.Sprintf("specify %s.", textfmt.And(textfmt.First(keys, 2)))
 	case fact == "stored.partition":
-		return []string{"produce", "record.keys"}, "specify the write throughput (produce or topic.produce) and record.keys."
+		return []string{"produce", "record.keys"}, "specify the write throughput (topic.produce) and record.keys."
 	}
-	return []string{"produce"}, fmt.Sprintf("specify the write throughput%s (produce or topic.produce) or retention.bytes.", r.without())
+	return []string{"produce"}, fmt.Sprintf("specify the write throughput%s (topic.produce) or retention.bytes.", r.without())
 }
 
 // lacks caches what several rules need during one evaluation.

@@ -13,7 +13,7 @@ func TestUsualNamesGiveTheAnswerOfTheirKeys(t *testing.T) {
 		{"size brokers=3", "throughput=~2MB/s retention_days=2 rf=3x headroom=30%",
 			"topic.produce=2MB/s retention.ms=2d replication.factor=3 max.disk.usage=70%", "headroom=30% is read as max.disk.usage=70%"},
 		{"size", "daily.volume=9GB keep=72hrs copies=3", "topic.produce=9GB/d retention.ms=72hrs replication.factor=3", ""},
-		{"size logs=1MB/s", "overhead=25% headroom=25%", "max.disk.usage=60%", "on top of the data"},
+		{"size logs=1MB/s", "overhead=25% headroom=25%", "overhead=25% max.disk.usage=75%", "headroom=25%"},
 		{"size", "peak_throughput=2MB/s", "topic.produce=2MB/s", "whole day"},
 		{"size", "peak=2MB/s throughput=1MB/s", "topic.peak=2MB/s topic.produce=1MB/s", ""},
 		{"check --service amazon-msk", "throughput=2MB/s", "topic.produce=2MB/s", ""},
@@ -32,8 +32,8 @@ func TestUsualNamesGiveTheAnswerOfTheirKeys(t *testing.T) {
 func TestTableAsksOnceForWhatIsMissing(t *testing.T) {
 	t.Parallel()
 	table := fileWith(t, "topics.csv", "Topic,Partitions,MB/s,Days kept\na,3,1,90\nb,3,1,9\n")
-	_, screen, _ := runIn(t, "cluster", table, "brokers=3", "disk=2TB", "rf=3")
-	assert.Contains(t, screen, "Days kept")
+	_, screen, unread := runIn(t, "cluster", table, "brokers=3", "disk=2TB", "rf=3")
+	assert.Contains(t, unread, "Days kept")
 	assert.Equal(t, 1, strings.Count(screen, "retention.ms=TIME"), screen)
 	assert.NotContains(t, screen, "=N")
 

@@ -176,10 +176,11 @@ func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
 	identity := func(p calc.Pair) string {
 		return strings.NewReplacer("topic.produce", "produce", "topic.size", "partition.size").Replace(KafkaKey(p.Key))
 	}
+	isForSelected := func(p, old calc.Pair) bool { return s.link == nil && s.Selected+":"+identity(p) == identity(old) }
 	in.Settings = append(slices.DeleteFunc(slices.Clone(in.Settings), func(old calc.Pair) bool {
 		return slices.ContainsFunc(settings, func(p calc.Pair) bool {
 			isForAllRows := s.Document != nil && link.IsTopicSetting(p.Key)
-			return identity(p) == identity(old) || isForAllRows && identity(p) == withoutTopic(identity(old))
+			return identity(p) == identity(old) || isForSelected(p, old) || isForAllRows && identity(p) == withoutTopic(identity(old))
 		})
 	}), settings...)
 	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && s.Read != nil {

@@ -97,7 +97,7 @@ func (s *Scenario) mergeForService() *cluster.Merged {
 		key := withoutTopic(p.Key)
 		return !cluster.IsBrokerKey(p.Key) && (strings.HasPrefix(p.Key, "was:") || !slices.Contains(mergedForService, key) || new(calc.Input).Set(key, p.Value) != nil)
 	})
-	o := cluster.Options{Earlier: s.measuredSizes(false)}
+	o := cluster.Options{Earlier: s.measuredSizes(false), SomeSettings: true}
 	o.Like = cluster.ChoicesOf(s.mergeAll(false).Description) // they depend on all settings
 	if len(s.Inventory.Topics)+len(s.Inventory.Sizes)+len(s.Topics) == 0 && len(s.Files) == len(s.Inventory.Files) {
 		// Only the settings describe a topic, which has no name.

@@ -112,6 +112,7 @@ type Topic struct {
 	size         *measured.Size      // what Present says; nil if there is none
 	observed     *estimate.Topic     // what a snapshot shows; nil without one
 	inferred     []calc.Pair         // see [Configured]
+	defaults     []calc.Pair         // those of Settings that a service has supplied
 	continuer    usage.Continuer     // nil unless it is a running topic with the traffic that was observed
 	unmeasured   []int               // partitions whose size no file shows
 	rule         PartitionRule       // for an omitted partition count

@@ -75,6 +75,8 @@ type Options struct {
 	Rules
 	// NeedsDisk applies the zero Rules if no disk size is known. AsEntered assumes neither partition counts nor a horizon.
 	NeedsDisk, AsEntered bool
+	// SomeSettings reports that settings were left out, so that the horizon of Like applies as it is.
+	SomeSettings bool
 	// ForScan does only what the horizon of a scan depends on.
 	ForScan bool
 	Shown   Shown // may be nil
@@ -133,7 +135,7 @@ func Merge(in Input, o Options) *Merged {
 	l.inheritCounts()
 	l.addObserved(in.Settings)
 	if o.Defaults != nil {
-		l.zones = o.Defaults(l.Description)
+		l.applyDefaults()
 	}
 	l.addSeries()
 	if !o.ForScan {
@@ -182,6 +184,16 @@ type loader struct {
 	Options
 	zones func(brokers int) (int, calc.Assumption)
 	filed map[string]calc.Input // see [loader.rememberSettings]
+}
+
+// applyDefaults applies [Options.Defaults], and notes the keys that it adds.
+func (l *loader) applyDefaults() {
+	before := convert(l.Topics, func(t Topic) []calc.Pair { return t.Settings })
+	l.zones = l.Defaults(l.Description)
+	for i, own := range before {
+		t := &l.Topics[i]
+		t.defaults = slices.DeleteFunc(slices.Clone(t.Settings), func(p calc.Pair) bool { return hasKey(own, p.Key) })
+	}
 }
 
 func (l *loader) warn(at inventory.Place, format string, args ...any) {

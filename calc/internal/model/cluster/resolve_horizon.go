@@ -29,6 +29,10 @@ type future struct {
 }
 
 func (l *loader) chooseHorizon(followsGrowth bool) {
+	if l.SomeSettings && l.Like.Horizon > 0 {
+		l.assumeHorizon(l.Like.Horizon)
+		return
+	}
 	grows := followsGrowth && slices.ContainsFunc(l.Topics, func(t Topic) bool {
 		return hasAnyKey([]string{"produce.growth"}, l.Settings, t.Settings) && GrowthOf(l.TopicInput(&t)) > 0
 	})

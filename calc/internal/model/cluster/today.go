@@ -20,7 +20,7 @@ func InputToday(d *Description, t *Topic) calc.Input {
 	if d.shown != nil {
 		if shown, complete := d.shown(t.Name); complete || t.size != nil {
 			for _, key := range effect.DeletingKeys() {
-				if hasKey(t.inferred, key) {
+				if hasKey(t.inferred, key) || hasKey(t.defaults, key) { // neither is a change
 					continue
 				}
 				if value, valid := shown.KafkaValue(key); valid && shown.IsSet(key) {

@@ -168,7 +168,7 @@ func (h *headline) shorten() bool {
 	case isOpen:
 		h.moveBelow(Finding{Fact: open.fact, Only: f.Only})
 		*f = Finding{Fact: open.unknown}
-	case len(f.Only) > 0:
+	case len(f.Only) > 0 && (len(h.clauses) < 2 || !slices.ContainsFunc(f.Only, isTimeLimit)):
 		h.moveCondition()
 	case isOutline:
 		h.moveBelow(outline.Long)
@@ -323,3 +323,9 @@ func (d despite) first() Part {
 
 // UnknownWithout returns the verdict for some gaps, of which there is at least one.
 func UnknownWithout(gaps ...gap.Gap) Part { return unknownWithout(gaps) }
+
+// isTimeLimit reports whether a condition says for how long a figure holds. It outlasts all clauses but the first.
+func isTimeLimit(p Part) bool {
+	_, is := p.(OnlyUntil)
+	return is
+}

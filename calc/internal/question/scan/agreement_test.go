@@ -77,7 +77,7 @@ func TestOtherQuestionsFindNoFaultInAHealthyTopic(t *testing.T) {
 	}
 }
 
-// Every question about a snapshot has the scan's peak, with its faults and its other data, for the same 30 days.
+// Every question about a snapshot has the scan's peak, with its faults and its other data, unless a log settles later.
 func TestAllQuestionsContinueTheSameLogs(t *testing.T) {
 	testsize.Slow(t)
 	for name, c := range map[string]topic{
@@ -95,8 +95,8 @@ func TestAllQuestionsContinueTheSameLogs(t *testing.T) {
 		for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Size{}, answer.Compare{With: s}} {
 			a, err := answer.Ask(t.Context(), s, q)
 			require.NoError(t, err, "%s: %T", name, q)
-			if plans := q == (answer.Size{}) || q == (answer.Cluster{}); plans && name == "a retention beyond 30 d" {
-				assert.InEpsilon(t, 90*86_400*1e6, int64(a.Fullest.Peak), 0.02, "a plan goes on to the steady state")
+			if name == "a retention beyond 30 d" {
+				assert.InEpsilon(t, 90*86_400*1e6, int64(a.Fullest.Peak), 0.02, "every question goes on to the steady state")
 			} else {
 				assert.InEpsilon(t, int64(want), int64(a.Fullest.Peak), 0.002, "%s: %T", name, q)
 			}
