@@ -8,6 +8,8 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/render"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -45,6 +47,7 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 	a := &Answer{Warnings: c.Warnings, formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)}, details: r.WriteDetails}
 	a.draft = func() brief.Draft {
 		d := fit.Service(j.in, c, r)
+		j.addTimeOfPeak(&d, a)
 		if q.Sum && c.Request.Service != nil {
 			d.Sum = j.sumAt(&c.Request)
 		}
@@ -146,4 +149,22 @@ func sharedAssumptions(rows []provider.Row) []calc.Assumption {
 		}
 	}
 	return shared
+}
+
+// addTimeOfPeak says when a growing cluster fills the disks of a service, whose own verdict has no time.
+func (j *job) addTimeOfPeak(d *brief.Draft, a *Answer) {
+	service := a.Instance.Request.Service
+	if service == nil || a.Fullest == nil || a.Fullest.Peak < a.Fullest.Size || a.Status != Fails || j.observed(Service{}) == nil {
+		return
+	}
+	disks, err := Cluster{AnswerOnly: true}.ask(&job{j.ctx, j.edited(func(in *scenario.Input) { in.ServiceID = service.ID })})
+	if err != nil || !cluster.HorizonAssumed(disks.disks.Description()) || disks.disks.Horizon() <= estimate.DefaultHorizon {
+		return
+	}
+	own := disks.disks.Draft()
+	var when brief.Part = d.Words().Say("that is the peak within %s", disks.disks.Horizon())
+	if full, fills := own.Answer().Headline.Fact.(brief.FillsUp); fills && service.Fills { // other services join the disks of a broker
+		when = full
+	}
+	d.Add(brief.Entry{Rank: brief.Failure, Clause: when})
 }

@@ -163,6 +163,9 @@ func collect(source Source, varied bool) (*builder, error) {
 		return nil, err
 	}
 	b.settings, b.options = source.State.Pairs(), source.State.Options.Only(OptionsOf(b.View)...)
+	if spread := source.State.Options.Get("spread"); spread == "auto" { // the defaults of a plan apply in every view
+		b.options = b.options.With("spread", spread)
+	}
 	if typed, given := source.State.Settings.Given("retention.ms"); given && b.showsAllTopics() {
 		b.settings = b.settings.With("retention.ms", typed) // it equals the default, but is not assumed
 	}

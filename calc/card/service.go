@@ -48,7 +48,7 @@ func (b *builder) service() error {
 		return ErrStopped
 	}
 	b.record(a)
-	b.shownOptions = b.options.Without(link.PasteKeys...).Without(link.Service, link.Plan, link.ServiceTopics, link.MoreTopics)
+	b.shownOptions = b.options.Without(link.PasteKeys...).Without(link.Service, link.Plan, link.ServiceTopics, link.MoreTopics, "spread")
 	if len(s.Topics)-1 == len(link.FurtherTopics(b.options)) {
 		b.describeTopics()
 	} else {

@@ -219,6 +219,7 @@ func TestDisksOrBrokersThatHoldARunningCluster(t *testing.T) {
 	require.NoError(t, err, each)
 	assert.Contains(t, plain(*scanned(p, view.BrokersPanel)), "Today's disks need 9 brokers, after")
 
+	p.whatIf("horizon", "30d")               // the time that the sentence names
 	p.whatIf("disk", (2 * size).ShortText()) // each broker has two
 	assert.Equal(t, "ok", scanned(p, view.RunningPanel).Status)
 	assert.Greater(t, len(scanned(p, view.ServicesPanel).Table.Rows), 15)

@@ -72,7 +72,11 @@ func withCountedDirs(state link.State) link.State {
 }
 
 func planOfLink(state link.State) view.Document {
-	return WithMeasuredRetentions(view.DocumentOfLink(AsPlan(state)))
+	plan := view.DocumentOfLink(AsPlan(state))
+	if state.Options.Get(link.View) == link.ClusterView && state.ClusterState().Options.Get(link.ClusterSource) != link.FromScenario {
+		plan.Cluster = plan.Cluster.With("spread", "none") // a separate cluster has the defaults of a description, and keeps its order
+	}
+	return WithMeasuredRetentions(plan)
 }
 
 // PlanWith returns the state of the Partition tab as a plan, with the topics of one of its lists.

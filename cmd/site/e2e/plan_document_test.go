@@ -148,12 +148,12 @@ func TestPinnedAnswerStays(t *testing.T) {
 	detail(t)
 	p := visit(t, planLink)
 	p.typeOver(field("disk"), "12TB")
-	p.waitText("#case-none b", "51 %")
+	p.waitText("#sentence", "51 %")
 	p.pressOn("#pin-answer", kb.Enter)
 	p.waitFocus("#pinned-answer #pin-answer")
 	p.typeOver(field("disk"), "8TB")
-	p.waitText("#case-none b", "76 %")
-	p.waitText("#case-none .pinned-case", "51 %")
+	p.waitText("#sentence", "76 %")
+	p.waitText("#pinned-answer", "51 %")
 	assert.Regexp(t, "12TB.*8TB", p.text("#pinned-answer"))
 	p.click("#plan-examples")
 	p.click("#examples-menu a")
@@ -217,7 +217,7 @@ var planStates = map[string]func(*tab){
 		p.fill("retention.ms", "9d")
 		p.fill("measured.retention.ms", "7d")
 		p.fill("partitions", "3")
-		p.waitFor(".row-note.differs")
+		p.waitFor(".plan-topic .field-note.differs")
 	},
 }
 

@@ -56,7 +56,8 @@ func rulesOfLink(options link.Pairs) *cluster.Rules {
 // rulesOfPlan returns the rules of a plan as it was typed.
 func rulesOfPlan(d planfile.Document) *cluster.Rules {
 	rules := &cluster.Rules{Sorted: true, FollowsGrowth: strings.TrimSpace(d.Cluster.Get("horizon")) != planfile.Automatic}
-	if d.Cluster.Get("spread") != "" {
+	if d.Cluster.Get("spread") != "" { // the plan is from an older link
+		rules.Sorted = false
 		return rules
 	}
 	rules.Partitions = cluster.Automatic
