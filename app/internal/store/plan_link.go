@@ -32,6 +32,7 @@ func withClusterAsScenario(state link.State) link.State {
 		state = withDefaultsOfCreatedTopics(state).With(link.ClusterTopics, link.ClusterOption(state.Options, link.ClusterTopics))
 		state.Options = state.Options.Without(link.InstanceKeys...).Without("placement", view.LogDirs) // a separate cluster ignores them
 		state = state.AdoptCluster().With(link.ClusterSource, link.FromScenario)
+		state = state.With("spread", "none") // it has the defaults of a description, and keeps its order
 	}
 	state = withCountedDirs(state)
 	if brokers := state.Options.Get(link.ClusterBrokers); brokers != "" {
@@ -72,11 +73,7 @@ func withCountedDirs(state link.State) link.State {
 }
 
 func planOfLink(state link.State) view.Document {
-	plan := view.DocumentOfLink(AsPlan(state))
-	if state.Options.Get(link.View) == link.ClusterView && state.ClusterState().Options.Get(link.ClusterSource) != link.FromScenario {
-		plan.Cluster = plan.Cluster.With("spread", "none") // a separate cluster has the defaults of a description, and keeps its order
-	}
-	return WithMeasuredRetentions(plan)
+	return WithMeasuredRetentions(view.DocumentOfLink(AsPlan(state)))
 }
 
 // PlanWith returns the state of the Partition tab as a plan, with the topics of one of its lists.

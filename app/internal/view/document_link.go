@@ -117,6 +117,8 @@ func addLinkDefaults(d *Document, spread string) {
 		return
 	}
 	switch {
+	case spread == "none":
+		d.Cluster = d.Cluster.With(spreadOption, spread)
 	case !slices.ContainsFunc(d.Topics, lacksPartitions) || d.Cluster.Get("partitions") != "":
 	case d.Question == Fit:
 		d.Cluster = d.Cluster.With(spreadOption, "none")

@@ -157,7 +157,8 @@ func TestJobPartialFiles(t *testing.T) {
 	p.pressOn("#cluster-produce", "5MB/s"+kb.Enter)
 	p.waitText("#running-topics tfoot", "B/s")
 
-	p.click("#running-close")
+	p.pressOn("#running-close", kb.Enter)
+	p.waitGone("#running-files") // it has a field for more text too
 	p.set("#running-text", projectFile(t, partial+"scan-refuses-partition-listing-a.txt"))
 	p.click("#running-show")
 	p.click("#way-back") // one partition opens its log

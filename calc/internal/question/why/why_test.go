@@ -140,7 +140,9 @@ func TestAFixThatDeletesYoungRecordsSaysSo(t *testing.T) {
 
 func TestAGrowingThroughputFillsADiskAtItsOwnPace(t *testing.T) {
 	t.Parallel()
-	b := briefOf(t, load("topic.produce=1kB/s retention.ms=2d segment.bytes=4MiB produce.growth=20% disk=1GB"), answer.Partition{})
+	const growing = "topic.produce=1kB/s retention.ms=2d segment.bytes=4MiB produce.growth=20% disk=1GB"
+	assert.Regexp(t, `full after 2[789]\d.d`, briefOf(t, load(growing), answer.Partition{}).Headline)
+	b := briefOf(t, load(growing+" horizon=30d"), answer.Partition{})
 	assert.Regexp(t, `full after (about )?2[789]\d d`, strings.Join(b.Findings, " ")) // from 18 %, it takes 9 months
 }
 
