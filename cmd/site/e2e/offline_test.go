@@ -154,7 +154,7 @@ func assertStaysInside(p *tab, s *site) {
 	for _, url := range eval[[]string](p, `$$("a[href], link, script, img")
 		.filter((e) => e.localName !== "a" || new URL(e.getAttribute("href"), location).origin === location.origin)
 		.map((e) => new URL(e.getAttribute("href") ?? e.getAttribute("src"), location).href)`) {
-		assert.True(p.t, strings.HasPrefix(url, s.url), url)
+		assert.True(p.t, strings.HasPrefix(url, s.url) || strings.HasPrefix(url, "data:image/"), url)
 	}
 }
 
