@@ -81,7 +81,7 @@ type NeedsMoves struct{}
 
 // Phrase returns the clause.
 func (NeedsMoves) Phrase(w Words) Phrase {
-	return w.Say("Kafka does not place replicas like this, so you must move them")
+	return w.Say("Kafka does not place replicas like this")
 }
 
 // FullAnyway keeps a lost broker from being blamed for a full disk.
