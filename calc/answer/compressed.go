@@ -19,7 +19,8 @@ func addCompressed(d *brief.Draft, j *job, q Question, all *cluster.Description)
 	if len(all.Topics) == 1 && j.link == nil &&
 		j.in.Given("topic.peak") == nil && !cluster.LogOf(all, &all.Topics[0]).Compact {
 		topic := all.Topics[0].Name + ":" // it overrides every other value
-		onDisk, plain := calc.Pair{Key: topic + setting.Key, Value: setting.Value}, calc.Pair{Key: topic + "compression.ratio", Value: "1"}
+		onDisk := calc.Pair{Key: topic + setting.Key, Value: setting.Value}
+		plain := calc.Pair{Key: topic + "compression.ratio", Value: "1"}
 		if result := j.resultWith(q, onDisk, plain); result != nil {
 			words := brief.Words{Units: d.Units}
 			text += " " + words.Sentences(words.Say("then %s", result))

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,6 +19,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/output/advice"
+	"github.com/partsize/partsize/calc/internal/output/quote"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -290,14 +290,13 @@ func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
 func (p *planExport) alter(t *TopicChange) {
 	o := t.Diff(t.Before).Write(p.format)
 	// Names such as a.b and a-b have the same label. The first keeps it, because Terraform replaces a topic whose label changes.
-	if start := terraformResource.FindString(o.Text); start != "" && strings.Contains(p.Text, start+`"`) {
+	start := `resource "kafka_topic" "` + quote.TerraformLabel(t.Name) //text:no
+	if strings.Contains(p.Text, start+`"`) {
 		o.Text = strings.Replace(o.Text, start, fmt.Sprintf("%s_%08x", start, crc32.ChecksumIEEE([]byte(t.Name))), 1)
 	}
 	p.join(o, p.format)
 	p.addUndo(t, p.format)
 }
-
-var terraformResource = regexp.MustCompile(`(?m)^resource "\w+" "\w+`) //text:no
 
 func (p *planExport) create(t *TopicChange) {
 	var configs []calc.Pair

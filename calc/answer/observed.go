@@ -157,19 +157,27 @@ func addObserved(d *brief.Draft, o scan.Observed, isPlan bool) {
 	traffic := o.Findings
 	if o.Fault != "" {
 		traffic = o.Findings[1:]
-		fault := brief.Entry{
-			Rank: brief.Cause, Causes: []brief.Part{brief.Text(o.Findings[0])}, Refutes: brief.ItsCause | brief.ItsLargerDisk,
-			Next: []brief.Step{{Type: "partsize scan", For: "how to remove the cause, and how to free space"}},
-		}
-		if isPlan && o.Limited { // the fault no longer explains a full disk
-			fault = brief.Entry{Rank: brief.Warning, Says: d.Words().Say("%s, so only its size limit deletes records", brief.Title(o.Fault))}
-		} else if isPlan {
-			fault.Causes = slices.Insert(fault.Causes, 0, brief.Part(brief.Title(o.Fault)))
-		} else if o.Failure == "" {
-			fault.Clause = brief.Title(o.Fault)
-		}
-		d.Add(fault)
+		d.Add(observedFault(o, isPlan))
 	}
 	d.Add(brief.Entry{Rank: brief.Risk, Causes: []brief.Part{o.Doubt}})
 	d.Say(brief.Risk, traffic...)
+}
+
+// observedFault returns the entry for the fault that the first of a scan's findings describes.
+func observedFault(o scan.Observed, isPlan bool) brief.Entry {
+	title := brief.Title(o.Fault)
+	if isPlan && o.Limited { // the fault no longer explains a full disk
+		return brief.Entry{Rank: brief.Warning, Says: brief.OnlySizeLimit{Fault: title}}
+	}
+	fault := brief.Entry{
+		Rank: brief.Cause, Refutes: brief.ItsCause | brief.ItsLargerDisk,
+		Next: []brief.Step{{Type: "partsize scan", For: "how to remove the cause, and how to free space"}},
+	}
+	if isPlan {
+		fault.Causes = []brief.Part{title}
+	} else if o.Failure == "" {
+		fault.Clause = title
+	}
+	fault.Causes = append(fault.Causes, brief.Text(o.Findings[0]))
+	return fault
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/output/advice"
+	"github.com/partsize/partsize/calc/internal/output/quote"
 )
 
 // Format is a way to write a [Change].
@@ -352,7 +353,7 @@ func (c *Change) writeTerraform(o *Output) {
 			config = append(config, calc.Pair{Key: hclString(s.Key), Value: hclString(s.After)})
 		}
 	}
-	o.Text = fmt.Sprintf("%sresource \"kafka_topic\" %q {\n%s%s", comment, terraformLabel(c.topicName()), hclArguments("  ", arguments), removed) //text:no
+	o.Text = fmt.Sprintf("%sresource \"kafka_topic\" %q {\n%s%s", comment, quote.TerraformLabel(c.topicName()), hclArguments("  ", arguments), removed) //text:no
 	if config != nil {
 		o.Text += "\n  config = {\n" + hclArguments("    ", config) + "  }\n" //text:no
 	}

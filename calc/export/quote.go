@@ -2,7 +2,6 @@
 package export
 
 import (
-	"cmp"
 	"fmt"
 	"hash/fnv"
 	"regexp"
@@ -35,8 +34,7 @@ func hclString(text string) string {
 }
 
 var (
-	dnsName         = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$`)
-	notAlphanumeric = regexp.MustCompile(`[^a-z0-9]+`)
+	dnsName = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$`)
 )
 
 // resourceName returns a valid Kubernetes name for a topic. If it differs from the topic's name, a hash keeps the names
@@ -47,22 +45,7 @@ func resourceName(topic string) string {
 	}
 	hash := fnv.New32a()
 	hash.Write([]byte(topic))
-	return fmt.Sprintf("%s-%08x", slug(topic, "-"), hash.Sum32())
-}
-
-// terraformLabel returns a valid resource name for a topic.
-func terraformLabel(topic string) string {
-	label := slug(topic, "_")
-	if label[0] <= '9' {
-		return "topic_" + label
-	}
-	return label
-}
-
-// slug joins the lower-case letters and digits of a name with a separator. It is never empty.
-func slug(name, separator string) string {
-	name = notAlphanumeric.ReplaceAllString(strings.ToLower(name), separator)
-	return cmp.Or(strings.Trim(name[:min(len(name), 200)], separator), "topic")
+	return fmt.Sprintf("%s-%08x", quote.Slug(topic, "-"), hash.Sum32())
 }
 
 var markdownBlock = regexp.MustCompile(`^\s*(?:[-+=]|\d+[.)](?:\s|$))`)

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -53,8 +54,8 @@ func (out *output) isMeasurement() bool {
 func readKeepingSnapshot(sources []inventory.Source, options inventory.Options, read Reader) *inventory.Inventory {
 	inv := read(sources, options)
 	for i, f := range slices.Backward(inv.Files) {
-		if *private.Of(inv) == nil && f.Format == snapshot.Format && f.Error == "" {
-			*private.Of(inv) = *private.Of(inventory.Read(sources[i:i+1], options))
+		if cluster.Observed(inv) == nil && f.Format == snapshot.Format && f.Error == "" {
+			*private.Of(inv) = cluster.Observed(inventory.Read(sources[i:i+1], options))
 		}
 	}
 	return inv
@@ -71,7 +72,8 @@ func addMeasurements(inv *inventory.Inventory, s *snapshot.Snapshot, outputs []*
 		})
 	}
 	measured := inventory.Read([]inventory.Source{{Name: name, Data: s.JSON()}}, options)
-	inv.Sizes, inv.LogDirs, *private.Of(inv) = measured.Sizes, measured.LogDirs, *private.Of(measured)
+	inv.Sizes, inv.LogDirs = measured.Sizes, measured.LogDirs
+	*private.Of(inv) = cluster.Observed(measured)
 	known := map[string]bool{}
 	for _, r := range inv.Rates {
 		known[r.Topic] = true
@@ -197,7 +199,7 @@ func Cluster(sources []inventory.Source, inv *inventory.Inventory, options inven
 	if err != nil {
 		return nil, nil, err
 	}
-	if c := *private.Of(inv); c != nil && len(outputs) == 0 {
+	if c := cluster.Observed(inv); c != nil && len(outputs) == 0 {
 		return c, inv, errorsOf(inv)
 	}
 	s, err := build(inv, outputs, options, true)

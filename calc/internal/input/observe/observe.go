@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -66,7 +66,7 @@ func build(inv *inventory.Inventory, outputs []*output, options inventory.Option
 		}
 	}
 	b := newBuilder()
-	if c := *private.Of(inv); c != nil {
+	if c := cluster.Observed(inv); c != nil {
 		b.addSnapshot(c)
 	} else {
 		b.addInventory(inv, options)

@@ -16,6 +16,14 @@ func (q QuietTopics) Phrase(w Words) Phrase {
 	return w.Say("the forecast uses today's size of %s: compacted, and too small to fill a disk", string(q))
 }
 
+// OnlySizeLimit is a fault that blocks the retention time of a topic which also has a size limit.
+type OnlySizeLimit struct{ Fault Part }
+
+// Phrase names the fault, and the limit that still applies.
+func (o OnlySizeLimit) Phrase(w Words) Phrase {
+	return w.Say("%s, so only its size limit deletes records", o.Fault)
+}
+
 // RoomFor is the time until a disk is full if the topics of unknown retention delete nothing.
 type RoomFor calc.Millis
 

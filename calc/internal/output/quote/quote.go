@@ -1,4 +1,4 @@
-// Package quote keeps names and paths plain text in shell commands and in Markdown.
+// Package quote keeps names and paths plain text in shell commands, manifests and Markdown.
 //
 //text:no
 package quote

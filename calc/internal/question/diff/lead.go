@@ -52,7 +52,8 @@ func (t *Topic) losesLocalRecords() bool {
 
 // finding returns what the change does: first what makes it fail, then its brokers and its main topic. It has no fact if an
 // alert or a gap is all there is to say.
-func (r *Result) finding(q quote) brief.Finding {
+// total follows the topics; it is [Result.totalParts], or nil to leave that out.
+func (r *Result) finding(q quote, total []brief.Part) brief.Finding {
 	var failure, parts []brief.Part
 	disk := r.Disk.parts(q)
 	if r.Disk != nil && r.Disk.Exceeded {
@@ -64,7 +65,7 @@ func (r *Result) finding(q quote) brief.Finding {
 	for _, b := range r.brokerChanges {
 		parts = append(parts, b)
 	}
-	parts = append(parts, r.topicParts(q)...)
+	parts = slices.Concat(parts, r.topicParts(q), total)
 	if r.ExceedsMaxIncrease() {
 		parts = append(parts, changes.ExceedsIncrease(*r.MaxIncrease))
 	}
@@ -90,7 +91,7 @@ func (r *Result) isEmpty() bool {
 	return len(r.Topics)+len(r.brokerChanges)+len(r.defaults.Settings)+len(r.Departures) == 0
 }
 
-// topicParts returns the main topic, the number of the others, and the total. The main topic is the one that grows most, or
+// topicParts returns the main topic and the number of the others. The main topic is the one that grows most, or
 // else the largest change that no alert has described.
 func (r *Result) topicParts(q quote) (parts []brief.Part) {
 	undescribed := r.filter(func(t *Topic) bool { return t.after != nil && !t.unchanged() })
@@ -100,10 +101,15 @@ func (r *Result) topicParts(q quote) (parts []brief.Part) {
 			parts = append(parts, changes.MoreTopics(len(r.Topics)-1))
 		}
 	}
-	if r.Increase() != 0 {
-		parts = append(parts, r.total())
-	}
 	return parts
+}
+
+// totalParts returns the change of all topics together, or nil if there is none.
+func (r *Result) totalParts() []brief.Part {
+	if r.Increase() == 0 {
+		return nil
+	}
+	return []brief.Part{r.total()}
 }
 
 // grows reports whether the topic may need more space after the change.

@@ -37,7 +37,7 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 		first.Missing = escape.Markdown(first.Missing)
 		verdict = brief.UnknownWithout(first)
 	}
-	found := r.finding(code)
+	found := r.finding(code, r.totalParts())
 	headline := slices.Concat([]brief.Part{verdict}, r.alerts(code), []brief.Part{found.Fact}, found.Also)
 	fmt.Fprintf(&m, "**%s**\n", format.SpellOut(r.words().Sentences(headline...)))
 	alerts := r.findings(code, headline...)

@@ -24,7 +24,11 @@ func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 	d.Assumed = r.Assumed
 	d.Next = []brief.Step{{Type: "--details", For: "all topics and settings, the method"}}
 	d.Question = r.question()
-	own := brief.Entry{Rank: brief.Answer, Alerts: r.alerts(q), Headline: r.finding(q)}
+	total := r.totalParts()
+	if s.Goals.Price > 0 && r.topicParts(q) != nil {
+		total = nil // to make room for the cost
+	}
+	own := brief.Entry{Rank: brief.Answer, Alerts: r.alerts(q), Headline: r.finding(q, total)}
 	d.Say(brief.Risk, r.findings(q, append(slices.Clone(own.Alerts), own.Headline.Fact)...)...)
 	d.Figures = r.topicTable(4)
 	// What the change does holds without the sizes, but not without input that can hide a part of it.
@@ -58,7 +62,6 @@ func (r *Result) Draft(s *scenario.Scenario) brief.Draft {
 	if price := s.Goals.Price; price > 0 && (r.Increase() != 0 || r.comparableBefore.Remote+r.comparableAfter.Remote > 0) {
 		d.Price = changes.DataCost{Before: r.comparableBefore.Total(price), After: r.comparableAfter.Total(price)}
 		d.Unused = slices.DeleteFunc(d.Unused, func(key string) bool { return key == "disk.price" })
-		own.Headline.Also = slices.DeleteFunc(own.Headline.Also, func(p brief.Part) bool { return p == r.total() }) // to make room for the cost
 	}
 	own.Holds = own.Headline
 	if open := slices.Concat(r.outcomeGaps, r.sizeGaps); len(open) > 0 && len(r.inputGaps) == 0 {

@@ -26,7 +26,7 @@ type quote func(string) string
 // Summary returns what the change does, and the input that was not compared.
 func (r *Result) Summary() string {
 	d := brief.Draft{Units: r.units(), Gaps: r.inputGaps}
-	found := r.finding(calc.Printable)
+	found := r.finding(calc.Printable, r.totalParts())
 	d.Add(brief.Entry{Rank: brief.Answer, Alerts: r.alerts(calc.Printable), Headline: found, Holds: found})
 	return d.Summary()
 }

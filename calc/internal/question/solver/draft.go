@@ -45,15 +45,19 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		d.Say(brief.Detail, brief.OnlyDiskSized)
 	}
 	d.Say(brief.Warning, r.findings...)
+	var morePartitions []brief.Fix
+	if offer := r.MorePartitions; offer != nil && !s.template.Balanced {
+		morePartitions = []brief.Fix{offer.fix}
+		if offer.fix.Short != "" {
+			d.Next[0].For = "those topics, other cases and findings"
+		}
+	}
 	own := brief.Entry{Rank: brief.Answer}
 	if !r.Fits {
 		own.Status = brief.Fails
 		own.Headline.Fact = s.misfitFact(r)
 		own.Causes = []brief.Part{brief.Text(format.Sentence(r.Problems[0].Text))}
-		for _, f := range r.Fixes {
-			own.Fixes = append(own.Fixes, brief.Fix{Settings: []string{f.Key + "=" + f.Value}, Effect: r.answers[f], Change: s.effectOf(f)})
-		}
-		s.addMorePartitions(&d, &own, r)
+		own.Fixes = s.misfitFixes(r, morePartitions)
 		d.Add(own)
 		return d
 	}
@@ -64,7 +68,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if s.balancingHelps(r) && !s.template.Balanced && !a.costly {
 		own.Fixes = []brief.Fix{s.balancingFix(r.both.balanced)}
 	}
-	s.addMorePartitions(&d, &own, r)
+	own.Fixes = append(own.Fixes, morePartitions...)
 	if s.template.Balanced {
 		command := "partsize export --format kafka-topics" //text:no
 		if !slices.Contains(s.running, false) {
@@ -167,15 +171,12 @@ func (s *solver) addTodaysDisks(d *brief.Draft, a *attempt) {
 	}
 }
 
-// addMorePartitions adds that offer as the fix after balancing.
-func (s *solver) addMorePartitions(d *brief.Draft, own *brief.Entry, r *Solution) {
-	if r.MorePartitions == nil || s.template.Balanced {
-		return
+// misfitFixes returns the fixes if nothing fits. More partitions come second, because balancing is simpler.
+func (s *solver) misfitFixes(r *Solution, morePartitions []brief.Fix) (fixes []brief.Fix) {
+	for _, f := range r.Fixes {
+		fixes = append(fixes, brief.Fix{Settings: []string{f.Key + "=" + f.Value}, Effect: r.answers[f], Change: s.effectOf(f)})
 	}
-	own.Fixes = slices.Insert(own.Fixes, min(1, len(own.Fixes)), r.MorePartitions.fix)
-	if r.MorePartitions.fix.Short != "" {
-		d.Next[0].For = "those topics, other cases and findings"
-	}
+	return slices.Insert(fixes, min(1, len(fixes)), morePartitions...)
 }
 
 // orderRepeatsHeadline reports whether the order from a service is only the solved disk for the given brokers.
