@@ -173,16 +173,7 @@ func withoutGoals(settings []calc.Pair) []calc.Pair {
 func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
 	in := s.Input
 	settings = in.readSettings(settings, s.Inventory.Service, true)
-	identity := func(p calc.Pair) string {
-		return strings.NewReplacer("topic.produce", "produce", "topic.size", "partition.size").Replace(KafkaKey(p.Key))
-	}
-	isForSelected := func(p, old calc.Pair) bool { return s.link == nil && s.Selected+":"+identity(p) == identity(old) }
-	in.Settings = append(slices.DeleteFunc(slices.Clone(in.Settings), func(old calc.Pair) bool {
-		return slices.ContainsFunc(settings, func(p calc.Pair) bool {
-			isForAllRows := s.Document != nil && link.IsTopicSetting(p.Key)
-			return identity(p) == identity(old) || isForSelected(p, old) || isForAllRows && identity(p) == withoutTopic(identity(old))
-		})
-	}), settings...)
+	in.Settings = append(slices.DeleteFunc(slices.Clone(in.Settings), s.replacedBy(settings)), settings...)
 	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && s.Read != nil {
 		in.Files, in.Inventory = slices.Concat(in.Files, files), nil
 	}
@@ -191,6 +182,28 @@ func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
 		changed.base = s
 	}
 	return changed
+}
+
+// anyScope gives the same name to a topic's figure and to that of its partitions.
+var anyScope = strings.NewReplacer("topic.produce", "produce", "topic.size", "partition.size")
+
+// replacedBy returns a function that reports whether some new settings replace an old one.
+func (s *Scenario) replacedBy(settings []calc.Pair) func(old calc.Pair) bool {
+	keys, ofAllRows := map[string]bool{}, map[string]bool{}
+	for _, p := range settings {
+		key := anyScope.Replace(KafkaKey(p.Key))
+		keys[key] = true
+		if s.link == nil {
+			keys[s.Selected+":"+key] = true
+		}
+		if s.Document != nil && link.IsTopicSetting(p.Key) {
+			ofAllRows[key] = true
+		}
+	}
+	return func(old calc.Pair) bool {
+		key := anyScope.Replace(KafkaKey(old.Key))
+		return keys[key] || ofAllRows[withoutTopic(key)]
+	}
 }
 
 // KafkaKey translates a service's name for a setting to Kafka's key, also in "topic:key".
