@@ -90,6 +90,8 @@ var diskCases = []testCase{
 	{"at the maximum", onDisks(topic(limits(10, 80))), "ok; 10 → 80"},
 	{"above the maximum", onDisks(topic(limits(10, 81))), "tight, exceeded; 10 → 81; fix disk=102GiB"},
 	{"full", onDisks(topic(limits(10, 100))), "fails, exceeded; 10 → 100; fix disk=125GiB"},
+	{"full with the overhead", onDisks(topic(limits(10, 80))).With("overhead=50%"), "fails, exceeded; 15 → 120; fix disk=150GiB"},
+	{"a limit is added, with an overhead", onDisks(topic(hour, pr.Added(limit(60)))).With("overhead=50%"), "ok; 90 → 90"},
 	{"rises while above", onDisks(topic(limits(90, 91))), "tight, exceeded; 90 → 91; fix disk=114GiB"},
 	{"falls while above", onDisks(topic(limits(91, 90))), "ok; 91 → 90"},
 	{"unchanged", onDisks(topic(limit(90)), unsized), "ok; 90 → 90"},

@@ -222,17 +222,21 @@ func (l *layout) profilesOf(s, other *state, isAfter bool) (profiles []int, coun
 	if s.profiles != nil {
 		return s.profiles, true
 	}
-	each := s.sizeLimit
+	overhead := usage.OverheadOf(s.input.Given)
+	each := overhead.On(s.sizeLimit)
 	if !s.hasSizeLimit && other != nil && other.figure().addsUp() {
 		if isAfter || !s.hasTimeLimit || other.hasTimeLimit && other.atOneMBPerSecond() <= s.atOneMBPerSecond() {
 			each = other.figure().Bytes / calc.Bytes(other.Replication*s.Partitions)
+			if other.profiles == nil { // a simulated peak already has it
+				each = overhead.On(each)
+			}
 		}
 	}
 	profiles = make([]int, s.Partitions)
 	for i := range profiles {
 		size := each
 		if i < len(s.measured) && !s.hasSizeLimit {
-			size = max(size, s.measured[i])
+			size = max(size, overhead.On(s.measured[i]))
 		}
 		if _, known := l.flat[size]; !known {
 			l.flat[size] = len(l.Profiles)
