@@ -114,6 +114,7 @@ func TestJobWhatIfOnTheExample(t *testing.T) {
 
 	p.typeOver(whatIf("orders:retention.ms"), "3")
 	p.waitText("#running-topics", "Add a unit")
+	p.waitText("#sentence[data-verdict=unknown]", "Add a unit to orders:retention.ms=3, such as 3d")
 	p.press("d")
 	p.waitText("#what-if", "Full in 7 to 12 d, instead of 3 to 6 d")
 	p.assertStillTyping("3d")

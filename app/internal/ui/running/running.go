@@ -93,6 +93,7 @@ func (v *View) update(p *ui.Page) *state {
 	if s.problems != nil {
 		s.Running = cmp.Or(v.last, v.earlier)
 	}
+	s.askForUnit()
 	return s
 }
 

@@ -35,6 +35,20 @@ func (e editable) draw() any {
 	}
 }
 
+// askForUnit replaces the verdict while a what-if lacks its unit. That value is not tried, so the verdict would be about
+// other settings than those on the screen.
+func (s *state) askForUnit() {
+	for _, p := range s.page.Running.Settings {
+		if meant := store.WithUnit(p.Key, p.Value); meant != "" && s.Running != nil {
+			s.Running = new(*s.Running)
+			s.Headline = view.Plain(fmt.Sprintf("Add a unit to %s, such as %s", view.Clip(p.Key+"="+p.Value), meant))
+			s.Status, s.Level = "unknown", view.Unknown
+			s.stale = true
+			return
+		}
+	}
+}
+
 // undo returns a button that removes the what-ifs of some changes.
 func undo(label string, changes ...view.RunningChange) view.Action {
 	var pairs view.Pairs
