@@ -37,7 +37,8 @@ func TestTwoWaysToEvenDisks(t *testing.T) {
 	p.pressOn("#export-balanced", kb.Enter)
 	p.waitText("#h-exporting", "25 balanced topics on 16 brokers")
 	p.assertAccessible(axe, "dark", 390)
-	p.drop("cluster.json", emptyCluster(12))
+	p.run(fmt.Sprintf(`$("#export-scan").focus(); document.execCommand("insertText", false, %q)`, emptyCluster(12))) // not a paste
+	p.press(kb.Tab)
 	p.waitFor("#export-notices .warn")
 	assert.NotContains(t, p.text("#exporting"), "--create")
 	p.drop("cluster.json", emptyCluster(16))

@@ -46,7 +46,7 @@ func (s *scan) steps(p *ui.Page) []any {
 			ui.Anchor("docs/balance.html#what-the-export-needs", "Other files that work"),
 			ui.When(s.problem != "", ui.El("p.notice.bad", ui.Attrs{"role", "alert"}, s.problem)),
 			ui.El("textarea.text.zone#"+scanTextID, ui.Attrs{"aria-label", "The scan", "placeholder", "Paste or drop the file"}).
-				On("paste", s.onPaste(p)),
+				On("paste", s.onPaste(p)).On("change", s.onChange(p)),
 			ui.El("div.row", ui.El("input.vh#"+scanFileID, ui.Attrs{"type", "file", "name", scanFileID, "multiple", "true"}),
 				ui.El("label.file", ui.Attrs{"for", scanFileID}, "Choose a file…"))),
 	}
@@ -68,10 +68,25 @@ func (s *scan) onPaste(p *ui.Page) app.EventHandler {
 		e.PreventDefault()
 		data := e.Get("clipboardData")
 		if text := data.Call("getData", "text").String(); data.Get("files").Length() == 0 && text != "" {
-			s.add(p, view.File{Name: fmt.Sprintf("Added text %d", len(s.files)+1), Data: []byte(text)})
+			s.addText(p, text)
 		}
 		s.read(p, data.Get("files"))
 	}
+}
+
+// onChange reads text that has arrived without a paste event, such as from the clipboard of a phone's keyboard.
+func (s *scan) onChange(p *ui.Page) app.EventHandler {
+	return func(_ app.Context, e app.Event) {
+		field := e.Get("target")
+		if text := field.Get("value").String(); strings.TrimSpace(text) != "" {
+			field.Set("value", "")
+			s.addText(p, text)
+		}
+	}
+}
+
+func (s *scan) addText(p *ui.Page, text string) {
+	s.add(p, view.File{Name: fmt.Sprintf("Added text %d", len(s.files)+1), Data: []byte(text)})
 }
 
 func (s *scan) read(p *ui.Page, list app.Value) {
