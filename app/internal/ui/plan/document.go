@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/partsize/partsize/app/internal/browser"
@@ -26,8 +27,9 @@ func (v *View) documentBar() any {
 	if p.Embed != nil {
 		return nil
 	}
+	source := cmp.Or(v.answer.Source, "From your files") // an invalid plan has no answer
 	aside := ui.Text("p.cap#plan-source",
-		ui.If(v.answer.Source != "", fmt.Sprintf("%s. The browser does not keep this plan, so save it as a file.", v.answer.Source)))
+		ui.If(len(p.Plan.Files) > 0, fmt.Sprintf("%s. The browser does not keep this plan, so save it as a file.", source)))
 	if len(p.Kept) > 0 && p.IsNewPlan() && p.Kept[0].ID != p.PlanID {
 		aside = ui.El("p#plan-continue", ui.Anchor("#"+store.KeptAddress(p.Kept[0].ID), fmt.Sprintf("Continue your last plan (%s)", ui.KeptFacts(p.Kept[0]))))
 	}
