@@ -76,12 +76,12 @@ func TestActionsBeforeTheProgramStarts(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			page := "partition.html"
+			page, height := "partition.html", int64(600)
 			if name == "form scroll" { // the form of a partition scrolls with the page
-				page = "sizing.html"
+				page, height = "sizing.html", 450 // lower than the form
 			}
 			s, p := loading(t, page)
-			p.resize(1280, 600).run(c.action + `; await nextFrame(); await nextFrame()`)
+			p.resize(1280, height).run(c.action + `; await nextFrame(); await nextFrame()`)
 			s.release()
 			p.ready().wait(c.after, "scrollY", "window.top0", "document.activeElement.id")
 		})

@@ -11,8 +11,8 @@ import (
 
 // Heights of the live calculator in a column of 640 pixels.
 const (
-	planHeight      = 1500
-	topicHeight     = 135
+	planHeight      = 1440
+	topicHeight     = 150
 	partitionHeight = 1220
 	fieldHeight     = 65
 	tryHeight       = 170
