@@ -45,7 +45,7 @@ func (b *builder) changed(today link.State, changes link.Pairs) (link.State, err
 	for _, p := range changes {
 		switch topic, key, scoped := strings.Cut(p.Key, ":"); {
 		case scoped && !slices.Contains(names, topic):
-			return after, fmt.Errorf("there is no topic %.60q; use %s", topic, textfmt.Clip(calc.Printable(textfmt.Or(names)), 200))
+			return after, fmt.Errorf("unknown topic %.60q; use %s", topic, textfmt.Clip(calc.Printable(textfmt.Or(names)), 200))
 		case scoped && !link.IsTopicSetting(key):
 			return after, fmt.Errorf("%.60q applies to all topics; remove the topic's name", key)
 		}

@@ -42,7 +42,7 @@ func TestWrongVaryChangesNoFile(t *testing.T) {
 		"": "a setting, a colon", "segment.ms": "a setting, a colon", "segment.ms:7d": "2 to 5 values", "at:1d,2d,3d,4d,5d,6d": "2 to 5 values",
 		"segment.ms:7d,": "is empty", "segment.ms:1d,1d": "twice", "segmnt.ms:7d,1d": "did you mean segment.ms", "view:log,sizing": "not a setting",
 		"segment.ms:7d,soon": "soon", "at:1d,400d": "at=400d", "disk.price:1,2": "ignores disk.price", "at:1d,2d vary=at:3d,4d": "set twice",
-		"clicks:retention:1d,2d": `no topic "clicks"`, "topic:brokers:1,2": "applies to all topics", "retention:1d,soon": "soon",
+		"clicks:retention:1d,2d": `unknown topic "clicks"`, "topic:brokers:1,2": "applies to all topics", "retention:1d,soon": "soon",
 	} {
 		dir := t.TempDir()
 		name, before := filepath.Join(dir, "a.md"), "```partsize\nproduce=1KiB/s\n```\n"+fmt.Sprintf(variedBlock, value)

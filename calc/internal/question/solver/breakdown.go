@@ -98,7 +98,7 @@ func (s *solver) diskLines(r *Solution, a *attempt, sum *format.Sum, needed calc
 	case s.service.Offer != nil:
 		headroom.Note = "for the limits and sizes of the service"
 	case s.reserveDecides(a, r.deciding().Fullest):
-		headroom.Note = "the most that internal topics and the metadata log need"
+		headroom.Note = "the maximum for internal topics and the metadata log"
 	default:
 		headroom.Note = fmt.Sprintf("to stay below %s", brief.Limit(s.maxUsage()))
 	}
