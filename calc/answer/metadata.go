@@ -41,7 +41,12 @@ func (j *job) answerMetadata(c *scenario.MetadataCheck) (*Answer, error) {
 		if err != nil {
 			c.Arguments = append(c.Arguments, &calc.FieldError{Problem: err.Error()})
 		}
+		if c.LacksTopics { // a real topic may keep its records longer than the assumed one
+			finding.Least.Advised = calc.Unlimited
+			finding.Advised = finding.Default
+		}
 		r.Finding = &finding
+		r.HasTopics = !c.LacksTopics
 		r.Throughput = c.Throughput()
 		r.Assumed = c.Assumed()
 		r.HasThroughput = c.HasThroughput()

@@ -24,6 +24,8 @@ type MetadataCheck struct {
 
 	// Hypothetical reports that the main topic of a link is not tiered, and is checked as if it were.
 	Hypothetical bool
+	// LacksTopics reports that neither the files nor the settings show how long the tiered topics keep their records.
+	LacksTopics bool
 	// Unmeasured names the further topics of a link that get the main topic's throughput per partition.
 	Unmeasured []string
 
@@ -222,6 +224,7 @@ func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
 		return
 	}
 	if len(s.Files) > 0 {
+		c.LacksTopics = s.link == nil && !hasKey(s.Settings, "retention.ms")
 		c.Warnings = append(c.Warnings, "the files contain no topics, so one tiered topic with one partition and the broker config is assumed; add the output of kafka-topics.sh --describe")
 	}
 	c.assumesTiering = !isTiered(in) && !strings.EqualFold(valueOf(s.Settings, "remote.storage.enable"), "true")

@@ -2,6 +2,7 @@ package render
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
@@ -15,6 +16,7 @@ type Metadata struct {
 	Assumed    []calc.Assumption
 	Warnings   []string
 
+	HasTopics     bool // otherwise one with the broker defaults stands in for them
 	HasThroughput bool // of every topic; otherwise the times are those of an example
 }
 
@@ -26,8 +28,16 @@ func (m *Metadata) Sentence() string {
 	if m.Finding == nil {
 		return "No topic has remote.storage.enable=true."
 	}
+	if m.dependsOnTopics() && !Unsafe(m.Finding) {
+		return brief.Words{}.Sentences(brief.UnknownWithout(topicsGap))
+	}
 	return metadataSummary(m.Finding, m.Assumed)
 }
+
+var topicsGap = gap.Gap{Missing: "the retention of the tiered topics", Next: gap.RunTool("kafka-topics.sh --describe"), About: gap.Configs}
+
+// dependsOnTopics reports whether a topic that the input lacks can outlive its metadata.
+func (m *Metadata) dependsOnTopics() bool { return !m.HasTopics && m.Finding.Retention >= 0 }
 
 const nothingToCheck = "nothing to check" //text:no
 
@@ -37,7 +47,9 @@ func (m *Metadata) JSON() ([]byte, error) {
 		return format.IndentedJSON(metadataJSON{Sentence: m.Sentence(), Assumed: []calc.Assumption{}, Format: metadataFormat,
 			Verdict: nothingToCheck, Topics: []metadataTopicJSON{}, Traps: []trapJSON{}, Warnings: append([]string{}, m.Warnings...)})
 	}
-	return format.IndentedJSON(metadataJSONOf(m.Finding, m.Assumed, m.Warnings))
+	j := metadataJSONOf(m.Finding, m.Assumed, m.Warnings)
+	j.Sentence = m.Sentence()
+	return format.IndentedJSON(j)
 }
 
 // Draft returns the verdict and its cause. The caller adds the question and the fix.
@@ -59,6 +71,9 @@ func (m *Metadata) Draft() brief.Draft {
 		if m.HasThroughput {
 			own.Causes = append(own.Causes, restartOf(f))
 		}
+	}
+	if m.dependsOnTopics() {
+		d.Gaps = []gap.Gap{topicsGap}
 	}
 	d.Add(own)
 	for _, trap := range f.TrapGroups() {
@@ -93,10 +108,16 @@ func (m *Metadata) finding() brief.Finding {
 	return brief.Finding{Verdict: brief.NotAlwaysSafe, Fact: brief.MetadataTooShort{}}
 }
 
-// assuming returns the retention values that a safe result assumes, as its condition.
+// assuming returns the retention values that a safe result assumes, as its condition. It names only the first, because a
+// headline leaves out a condition that is too long.
 func assuming(assumed []calc.Assumption) []brief.Part {
-	if retention := assumedRetention(assumed); len(retention) > 0 {
-		return []brief.Part{brief.Assuming{Values: []string{provider.ListAssumptions(retention)}}}
+	retention := assumedRetention(assumed)
+	if len(retention) == 0 {
+		return nil
 	}
-	return nil
+	values := []string{provider.ListAssumptions(retention[:1])}
+	if more := len(retention) - 1; more > 0 {
+		values = append(values, textfmt.Count(more, "more default", "more defaults"))
+	}
+	return []brief.Part{brief.Assuming{Values: values}}
 }

@@ -112,7 +112,7 @@ func metadataJSONOf(f *calc.MetadataFinding, assumed []calc.Assumption, warnings
 		Least:   &leastJSON{Retention: some(f.Least.Time), Why: f.Least.Why, Advised: some(f.Least.Advised)},
 		Disk: &metadataDisksJSON{diskOfMetadata(f.Disk), diskOfMetadata(f.Advised), diskOfMetadata(f.Default),
 			f.PerYear, f.Events},
-		Sentence: metadataSummary(f, assumed), Assumed: append([]calc.Assumption{}, assumed...),
+		Assumed:  append([]calc.Assumption{}, assumed...),
 		Warnings: append([]string{}, warnings...),
 	}
 	for i := range f.Topics {

@@ -88,7 +88,12 @@ func (m *Metadata) WriteDetails(l layout.Writer) {
 
 func (m *Metadata) retentionTable() layout.Table {
 	f := m.Finding
-	t := layout.Table{Remarks: true, Rows: [][]string{{"Setting", ""}, {"Metadata retention", limit(f.Retention)}}}
+	exact := func(time calc.Millis) string { return fmt.Sprintf("%s (%d ms)", time, int64(time)) }
+	current := limit(f.Retention)
+	if f.Least.OK && current == limit(f.Least.Time) { // rounding hides which is longer
+		current = exact(f.Retention)
+	}
+	t := layout.Table{Remarks: true, Rows: [][]string{{"Setting", ""}, {"Metadata retention", current}}}
 	if size := f.Config.Log.RetentionBytes; size >= 0 {
 		t.Rows = append(t.Rows, []string{"Metadata size limit", fmt.Sprintf("%s per partition", size)})
 	}
@@ -96,7 +101,10 @@ func (m *Metadata) retentionTable() layout.Table {
 		t.Rows = append(t.Rows, []string{"Minimum safe retention", fmt.Sprintf("unlimited: %s", f.Least.Why)})
 		return t
 	}
-	exact := func(time calc.Millis) string { return fmt.Sprintf("%s (%d ms)", time, int64(time)) }
+	if !m.HasTopics {
+		t.Rows = append(t.Rows, []string{"Recommended retention", "unlimited, until the tiered topics are known"})
+		return t
+	}
 	t.Rows = append(t.Rows, []string{"Minimum safe retention", exact(f.Least.Time)}, []string{"Recommended retention", fmt.Sprintf("%s for __remote_log_metadata", exact(f.Least.Advised))})
 	t.Rows = append(t.Rows, []string{"Safe only if", "no other tiered topic has a longer retention"})
 	return t
