@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
@@ -64,6 +65,10 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		if metadata != nil && link.Pairs(metadata.Typed).Get("retention.ms") != "" { // that replaces the broker property
 			copySetting(&topic.After, topic.Before, effect.MetadataRetention)
 		}
+		isResource := format == export.Strimzi || format == export.Terraform // its tool removes the configs that it lacks
+		if cluster.IsCreatedByKafka(topic.Name) && len(c.After.in.Files) == 0 && c.After.link == nil && !isResource {
+			topic.keepOtherConfigs()
+		}
 		topic.today.Complete = topic.today.Complete || format == export.Properties // they replace the brokers' values
 		o.join(write(topic), format)
 		o.addUndo(topic, format)
@@ -77,7 +82,7 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		} else if o.Text != "" {
 			warnings = append(warnings, c.After.forSelected().fullDisk(ctx)...)
 		}
-		if (format == export.Strimzi || format == export.Terraform) && c.After.isBalanced() {
+		if isResource && c.After.isBalanced() {
 			o.Incomplete = true
 			o.warn(cannotAssign)
 		}

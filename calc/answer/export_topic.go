@@ -63,6 +63,16 @@ func (t *TopicChange) Diff(before calc.Input) *export.Change {
 	return change
 }
 
+// keepOtherConfigs limits the change to the user's settings. The simulation also gives an internal topic the configs that Kafka
+// creates it with, but the running topic may have others.
+func (t *TopicChange) keepOtherConfigs() {
+	for _, row := range calc.Settings() {
+		if !row.Own && !row.Broker && !t.Overrides(row.Key) {
+			copyValue(&t.After, t.Before, row.Key)
+		}
+	}
+}
+
 // settings returns the changed topic configs, as topic:key.
 func (t *TopicChange) settings() (changed []calc.Pair) {
 	for _, s := range t.Diff(t.Before).Settings {

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/quote"
 )
@@ -117,6 +118,9 @@ func (c *Change) consequences() []string {
 	e := c.effect()
 	if e.Loss == effect.Retained && estimate.IsRepartition(c.Topic) {
 		return append([]string{advice.LosesUnprocessed}, advice.Consequences(e)...)
+	}
+	if e.Loss == effect.Retained && slices.Contains(usage.InternalTopics, c.Topic) {
+		return append([]string{advice.LosesCoordinatorState}, advice.Consequences(e)...)
 	}
 	return advice.Consequences(e)
 }

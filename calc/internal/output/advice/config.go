@@ -214,3 +214,7 @@ const MorePartitions = "Adding partitions changes which partition a key is writt
 func ExportPartitions(topic string, count int64) string {
 	return fmt.Sprintf("kafka-topics.sh%s --alter%s--topic %s --partitions %d\n", exportedServer, nextLine, quote.Shell(regexp.QuoteMeta(topic)), count)
 }
+
+// LosesCoordinatorState warns of a change that deletes records of __consumer_offsets or __transaction_state.
+const LosesCoordinatorState = "This internal topic must have cleanup.policy=compact. " +
+	"If retention deletes its records, committed offsets or transactions are lost."

@@ -66,7 +66,8 @@ func deletion(c effect.Change) string {
 		return fmt.Sprintf("Kafka permanently deletes the records beyond the new %s at the next retention check, "+
 			"also from remote storage.", c.Key)
 	case effect.MetadataRetention:
-		return fmt.Sprintf("If %s has a longer retention today, Kafka permanently deletes its events that are older than the new one.", calc.MetadataTopicName)
+		return fmt.Sprintf("If %s has a longer retention today, Kafka permanently deletes its events that are older than the new one. "+
+			"Remote segments without their events become unreadable after a restart.", calc.MetadataTopicName)
 	case "delete.retention.ms":
 		return "With a lower delete.retention.ms, Kafka permanently deletes tombstones that a slow consumer may not have read."
 	case "min.compaction.lag.ms":
