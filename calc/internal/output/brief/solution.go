@@ -195,7 +195,7 @@ type WhileWritesBelow calc.ByteRate
 
 // Phrase returns the condition.
 func (rate WhileWritesBelow) Phrase(w Words) Phrase {
-	return w.Say("while each disk writes less than %s", w.Units.Rate(calc.ByteRate(w.Units.Down(calc.Bytes(rate)))))
+	return w.Say("but a disk fills up if it receives %s", w.Units.Rate(calc.ByteRate(w.Units.Down(calc.Bytes(rate)))))
 }
 
 // IfDefaultRetention is the condition of a throughput that was inferred from an assumed retention.
