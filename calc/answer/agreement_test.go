@@ -98,7 +98,22 @@ func TestQuestionsAgreeOnACluster(t *testing.T) {
 	})
 }
 
-func checkSameFullestLogDirectory(t *rapid.T, c cluster, sized *answer.Answer) {
+// Two equal topics share one simulation. With a second one, this plan would be too large to be simulated in full.
+func TestTheMainTopicOfALinkIsLikeAnyOther(t *testing.T) {
+	t.Parallel()
+	c := cluster{
+		ordered: true, settings: "brokers=9 racks=2",
+		description: `{"format":"partsize-cluster/1","topics":[
+			{"name":"orders","partitions":2,"replication.factor":1,"produce":"9MB/s","settings":{"retention.ms":"24h"}},
+			{"name":"clicks","partitions":2,"replication.factor":1,"produce":"9MB/s","settings":{"retention.ms":"24h"}},
+			{"name":"audit","partitions":13,"replication.factor":2,"produce":"2MB/s","skew":"zipf","settings":{"retention.ms":"72h"}}]}`,
+		link: "v=1&c-source=scenario&brokers=9&racks=2&topic.name=orders&partitions=2&replication.factor=1&topic.produce=9MB/s&skew=even" +
+			"&retention.ms=24h&more.topics=clicks,2,1,9MB/s,even,retention.ms%3D24h;audit,13,2,2MB/s,zipf,retention.ms%3D72h",
+	}
+	checkSameFullestLogDirectory(t, c, ask(t, c.load(""), answer.Size{}))
+}
+
+func checkSameFullestLogDirectory(t require.TestingT, c cluster, sized *answer.Answer) {
 	disk := "disk=" + strconv.FormatInt(int64(*sized.Detail.(*sizing.Result).DiskBytes), 10)
 	s := c.load(disk)
 	state, problems := link.Parse(c.link + "&" + disk)

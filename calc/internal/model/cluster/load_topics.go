@@ -311,6 +311,7 @@ func (l *loader) override(settings []calc.Pair) {
 		switch {
 		case scoped && (IsBrokerKey(key) || key == "horizon" || key == "kafka.version"):
 			l.reject(name, &calc.FieldError{Key: key, Value: p.Value, Problem: "applies to the whole cluster", Hint: "set it once, and not for a topic"})
+		case scoped && key == "topic.name" && p.Value == name && l.Select == nil: // it would keep equal topics from sharing a simulation
 		case scoped:
 			own[name] = append(own[name], calc.Pair{Key: key, Value: p.Value})
 		case IsBrokerKey(p.Key) || p.Key == "topic.name" && l.Select == nil:
