@@ -26,6 +26,8 @@ const (
 	fewEvents = 100_000
 	// From manyRemoteSegments on, one more or less does not matter for the size in remote storage.
 	manyRemoteSegments = 600
+	// segmentSlack is one block for each file of a segment.
+	segmentSlack = 16 * calc.KiB
 )
 
 // varyingKeys are the settings with which a log does not simply repeat itself.
@@ -46,6 +48,8 @@ type sawtooth struct {
 	// The peak is known from a time on, as soon as the batches on disk have reached a size.
 	knownFrom calc.Millis
 	knownAt   calc.Bytes
+	// lateDirty is what a compacted log has not yet cleaned at its peak, if that cleaning starts as late as it can.
+	lateDirty calc.Bytes
 
 	// If segments expire before they are uploaded, the peak needs a roll, an upload and a retention check to coincide.
 	// That is so rare that the peak still rises after mostCycles.
@@ -76,22 +80,35 @@ func sawtoothOf(s calc.Scenario, settles calc.Millis) *sawtooth {
 	w.tooth, w.size, w.knownAt = s.MostBytes(w.cycle), worst.OnDisk, worst.OnDisk-worst.OnDisk/nearWorstCase
 	w.awaitsUpload = slices.ContainsFunc(worst.Terms, func(t calc.Term) bool { return slices.Contains(t.Keys, "remote.upload.rate") })
 	if w.period > 0 {
-		retention, _ := log.LocalRetention()
+		retention, sizeLimit := log.LocalRetention()
 		window := max(retention, 0)%w.period + limit.Window(log, check)
 		w.wave = max(s.MostBytes(window)-s.MeanBytes(window), 0) + max(w.tooth-s.MeanBytes(w.cycle), 0)
+		// Under a size limit, the same data can be in more segments on another day, and each of them ends in partly used blocks.
+		if sizeLimit >= 0 && calc.Bytes(settles/log.MaxSegmentMs())*segmentSlack > w.size/nearWorstCase {
+			w.knownFrom = max(settles, mostPeriods*w.period)
+		}
 	}
 	return w
 }
 
-// ofCompacted completes the sawtooth of a compacted log. Its worst case is never reached, so it is followed for a fixed time:
-// until it has all keys, and one of its cleanings has started nearly a whole log.cleaner.backoff.ms late.
+// isPeak reports whether the highest usage so far is close enough to the worst case.
+func (w *sawtooth) isPeak(u *sim.Usage) bool {
+	batches := u.Log + u.AwaitingLog
+	return batches >= w.knownAt && u.Dirty >= w.lateDirty-batches/nearWorstCase
+}
+
+// ofCompacted completes the sawtooth of a compacted log. Its worst case is never reached, so it is followed until it has all
+// keys, and one of its cleanings has started nearly a whole log.cleaner.backoff.ms late. That takes longest if the time between
+// two rolls is close to a multiple of the backoff.
 func (w *sawtooth) ofCompacted(s calc.Scenario, settles, rolls calc.Millis) *sawtooth {
 	worst := calc.CompactedOf(s)
 	if !worst.OK || s.Log().Delete {
 		return nil
 	}
-	late := min(intmath.Mul(mostCycles, int64(s.Plan().Cleaner.Backoff)), intmath.Mul(nearWorstCase, int64(rolls)))
+	log, backoff := s.Log(), s.Plan().Cleaner.Backoff
+	late := min(intmath.Mul(mostCycles, int64(backoff)), intmath.Mul(nearWorstCase, int64(rolls)))
 	w.cycle, w.knownFrom = max(rolls, (settles-w.period)/4), max(4*settles, calc.Millis(late), mostPeriods*w.period)
+	w.lateDirty = s.MeanBytes(intmath.Add(backoff, intmath.Add(log.MinCompactionLagMs, log.FileDeleteDelayMs)))
 	w.tooth, w.size = worst.OnDisk, min(worst.Log, s.MostBytes(rolls))
 	return w
 }
@@ -198,7 +215,7 @@ func (r *runner) surveyConstant(c *class, spent *calc.Timeline) *calc.Timeline {
 		latest = r.horizon
 	}
 	enough := func(now calc.Millis, peak *sim.Usage) bool {
-		return c.stops && now >= earliest && (peak.Log+peak.AwaitingLog >= w.knownAt || now >= latest)
+		return c.stops && now >= earliest && (w.isPeak(peak) || now >= latest)
 	}
 	if earliest+r.span() < s.Horizon() { // most logs stop within their own horizon
 		spent = sim.SurveyUntil(s.Plan(), spent, r.span(), enough)

@@ -102,12 +102,21 @@ func TestConstantLogsStopNearTheirFullPeak(t *testing.T) {
 	})
 }
 
-func TestACompactedLogWithADailyPatternPeaksLate(t *testing.T) {
+func TestSomeLogsPeakLate(t *testing.T) {
 	t.Parallel()
 	const large = `{"name":"large","partitions":12,"produce":"20MB/s"}`
-	const daily = `{"name":"daily","partitions":4,"produce":"968000B/s","settings":{"cleanup.policy":"compact","record.keys":"100000",
-		"segment.ms":"1d","produce.daily":"300,20,80","disk.sparse.files":"false"}}`
-	assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic, large, daily))
+	for _, late := range []string{
+		`{"name":"daily","partitions":4,"produce":"968000B/s","settings":{"cleanup.policy":"compact","record.keys":"100000",
+			"segment.ms":"1d","produce.daily":"300,20,80","disk.sparse.files":"false"}}`,
+		`{"name":"rolls-in-step-with-the-cleaner","partitions":8,"produce":"1348800B/s","settings":{"cleanup.policy":"compact",
+			"record.keys":"1000","record.keys.distribution":"zipf","segment.bytes":"256MiB","disk.sparse.files":"false"}}`,
+		`{"name":"varying-segment-count","partitions":9,"produce":"15426B/s","settings":{"retention.ms":"3d","retention.bytes":"100MB",
+			"segment.bytes":"256MiB","segment.ms":"1h","produce.daily":"300,20,80"}}`,
+	} {
+		for _, horizon := range []calc.Millis{30 * calc.Day, 120 * calc.Day} {
+			assertNearFullSimulation(t, simulatedTopics(t, horizon, busyTopic, large, late))
+		}
+	}
 }
 
 func TestALogThatAwaitsItsUploadsPeaksLate(t *testing.T) {
