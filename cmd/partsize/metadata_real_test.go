@@ -75,7 +75,7 @@ func TestRealBrokersMetadataRetention(t *testing.T) {
 	t.Logf("with the fix: %d of %d records are readable after a restart, %d of them only in remote storage",
 		left, tieredRecords, b.offset(t, "fixed", earliestLocal))
 
-	undo := regexp.MustCompile(`undoes the change: (.*)`).FindStringSubmatch(warnings)
+	undo := regexp.MustCompile(`To restore the old setting.*: (kafka-configs.sh .*)`).FindStringSubmatch(warnings)
 	require.NotNil(t, undo, warnings)
 	b.Shell(t, server+undo[1])
 	b.eventually(t, "the undo has no effect", func() bool { return b.metadataRetention(t) == shortRetention })

@@ -286,7 +286,7 @@ func (c scannedCluster) testExport(t *testing.T) {
 	c.Shell(t, fmt.Sprintf(`BOOTSTRAP_SERVER=%s; %s --all > configs.txt
 		partsize export configs.txt retention.ms=1h segment.ms=10min > change.sh 2> warnings.txt
 		. ./change.sh; %[2]s | grep segment.ms=600000
-		eval "$(tr '\n' ' ' < warnings.txt | sed 's/.*undoes the change: //')"`, c.Address(1, kafkatest.Plaintext), describe))
+		eval "$(tr '\n' ' ' < warnings.txt | sed 's/.*To restore the old setting[^:]*: //')"`, c.Address(1, kafkatest.Plaintext), describe))
 	assert.Equal(t, before, c.Shell(t, describe))
 	c.remove(t, "exported")
 }
