@@ -100,8 +100,11 @@ func (q BrokerSearch) bounds() (from, to, replicas int) {
 		fewestCopies, mostCopies = min(fewestCopies, t.Replication), max(mostCopies, t.Replication)
 	}
 	even := q.EvenBrokers(q.Limit)
-	if q.Survive == RackLost && q.Racks > 1 && fewestCopies > 1 && even >= mostCopies { // the remaining racks then hold all replicas
-		even = even * q.Racks / (q.Racks - 1)
+	if q.Survive == RackLost && q.Racks > 1 && fewestCopies > 1 {
+		// The remaining racks hold all replicas, unless they have fewer brokers than a partition has replicas.
+		if remaining := even * (q.Racks - 1) / q.Racks; remaining >= mostCopies {
+			even = even * q.Racks / (q.Racks - 1)
+		}
 	}
 	from = max(q.Least, even)
 	if q.Spread { // beyond that, the segments of the added partitions take the added space

@@ -120,6 +120,16 @@ func TestAnswerIsTight(t *testing.T) {
 	})
 }
 
+// Each of three brokers has every partition already, so a lost rack adds nothing to the others.
+func TestALostRackNeedsNoRoomWhereNoReplicaCanMove(t *testing.T) {
+	t.Parallel()
+	const settings = "topic.produce=115kB/s partitions=3 replication.factor=3 remote.storage.enable=true retention.ms=20d " +
+		"local.retention.ms=200h max.disk.usage=54% survive=rack disk=201GB "
+	for _, racks := range []string{"racks=2", "racks=3"} {
+		require.Equal(t, 3, *solve(t, ask(Brokers, settings+racks)).Brokers, racks)
+	}
+}
+
 // Any settings give an answer or a problem, and never a panic.
 func FuzzSolve(f *testing.F) {
 	f.Add("topic.produce=5MB/s partitions=4 replication.factor=2 brokers=3 retention.ms=1d survive=broker")
