@@ -33,14 +33,18 @@ var completionScripts = map[string]string{
   local line=${COMP_LINE:0:COMP_POINT} words
   read -ra words <<<"$line"
   [[ $line == *[[:space:]] ]] && words+=("")
-  local word=${words[${#words[@]}-1]} IFS=$'\n'
-  COMPREPLY=($(partsize __complete "${words[@]:1}" 2>/dev/null))
+  local word=${words[${#words[@]}-1]}
+  # Bash 3.2 joins the words of a slice if IFS has no space.
+  local candidates=$(partsize __complete "${words[@]:1}" 2>/dev/null)
+  local IFS=$'\n'
+  COMPREPLY=($candidates)
   if [[ ${#COMPREPLY[@]} == 1 && ${COMPREPLY[0]} == *= ]]; then
     compopt -o nospace 2>/dev/null
   fi
   # Bash replaces only the part of the word after "=".
   if [[ $word == *=* && $COMP_WORDBREAKS == *=* ]]; then
-    COMPREPLY=("${COMPREPLY[@]#*=}")
+    local i
+    for ((i = 0; i < ${#COMPREPLY[@]}; i++)); do COMPREPLY[i]=${COMPREPLY[i]#*=}; done
   elif [[ ${#words[@]} -gt 2 && ${#COMPREPLY[@]} -gt 0 && ${words[${#words[@]}-2]} != -* ]]; then
     COMPREPLY+=($(compgen -f -- "$word"))
   fi
