@@ -29,9 +29,9 @@ var hostile = []string{
 const injections = `(() => {
 	const found = [];
 	if (window.injected) found.push("a script has run");
-	const ownForm = document.querySelector("form#settings[action=search]");
+	const ownForms = "form#settings[action=search], form.ask[method=dialog]:not([action])";
 	for (const e of document.querySelectorAll("body *")) {
-		if (e !== ownForm && /^(script|iframe|object|embed|style|link|base|meta|form)$/i.test(e.localName)) found.push("<" + e.localName + ">");
+		if (!e.matches(ownForms) && /^(script|iframe|object|embed|style|link|base|meta|form)$/i.test(e.localName)) found.push("<" + e.localName + ">");
 		if (e.localName === "img" && !e.src.endsWith("/web/icon.svg")) found.push("<img " + e.src + ">");
 		for (const a of e.attributes) {
 			if (/^on/i.test(a.name) || a.name === "style" || a.name === "srcdoc") found.push(e.localName + " " + a.name);
