@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
@@ -37,7 +36,7 @@ func Export(ctx context.Context, c Change, format export.Format) (export.Output,
 }
 
 // Export writes the change of __remote_log_metadata, if there is one, and then that of the selected topic. Every value in
-// it was read or specified. The error is an [*Invalid].
+// it was read or specified, except those that keep the records of an internal topic in a resource. The error is an [*Invalid].
 func (c Change) Export(ctx context.Context, format export.Format) (o Exported, err error) {
 	write := c.Write
 	if write == nil {
@@ -58,16 +57,13 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		if metadata != nil && format == export.JSON {
 			return o, twoTopicsInJSON()
 		}
-		topic, err := c.ofTopic(ctx)
+		isResource := format == export.Strimzi || format == export.Terraform
+		topic, err := c.ofTopic(ctx, isResource)
 		if err != nil {
 			return o, err
 		}
 		if metadata != nil && link.Pairs(metadata.Typed).Get("retention.ms") != "" { // that replaces the broker property
 			copySetting(&topic.After, topic.Before, effect.MetadataRetention)
-		}
-		isResource := format == export.Strimzi || format == export.Terraform // its tool removes the configs that it lacks
-		if cluster.IsCreatedByKafka(topic.Name) && len(c.After.in.Files) == 0 && c.After.link == nil && !isResource {
-			topic.keepOtherConfigs()
 		}
 		topic.today.Complete = topic.today.Complete || format == export.Properties // they replace the brokers' values
 		o.join(write(topic), format)

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -63,12 +64,12 @@ func (t *TopicChange) Diff(before calc.Input) *export.Change {
 	return change
 }
 
-// keepOtherConfigs limits the change to the user's settings. The simulation also gives an internal topic the configs that Kafka
-// creates it with, but the running topic may have others.
-func (t *TopicChange) keepOtherConfigs() {
+// ignoreBrokerDefaults makes each of the user's topic configs a change, even if it equals the brokers' default. Kafka's own topics
+// override those defaults.
+func (t *TopicChange) ignoreBrokerDefaults() {
 	for _, row := range calc.Settings() {
-		if !row.Own && !row.Broker && !t.Overrides(row.Key) {
-			copyValue(&t.After, t.Before, row.Key)
+		if !row.Own && !row.Broker && t.Overrides(row.Key) {
+			copySetting(&t.Before, calc.Input{}, row.Key)
 		}
 	}
 }
@@ -95,8 +96,8 @@ func (c Change) today(topic string, stated []calc.Pair) scenario.Today {
 	return today
 }
 
-// ofTopic returns the change of the selected topic.
-func (c Change) ofTopic(ctx context.Context) (*TopicChange, error) {
+// ofTopic returns the change of the selected topic. isResource is true for a format that declares the whole topic.
+func (c Change) ofTopic(ctx context.Context, isResource bool) (*TopicChange, error) {
 	if c.After.link != nil {
 		return c.ofLink(), nil
 	}
@@ -106,6 +107,9 @@ func (c Change) ofTopic(ctx context.Context) (*TopicChange, error) {
 	}
 	name, _ := changed.Input.Given("topic.name")
 	t := &TopicChange{Name: cmp.Or(c.After.in.Selected, name), After: changed.topic.Exportable(), Read: changed.Read, warnings: changed.Warnings}
+	if isResource {
+		t.After = changed.topic.AsResource()
+	}
 	if t.Read != nil {
 		t.Name = cmp.Or(t.Name, t.Read.Name)
 	}
@@ -123,6 +127,9 @@ func (c Change) ofTopic(ctx context.Context) (*TopicChange, error) {
 	case len(c.After.in.Files) > 0:
 		files, invalid := c.After.edited(func(in *scenario.Input) { in.Settings = nil }).Topic(ctx)
 		t.Before = revertToFiles(t.After, files.topic.Exportable(), invalid)
+		if t.Read == nil && cluster.IsCreatedByKafka(t.Name) {
+			t.ignoreBrokerDefaults()
+		}
 	}
 	return t, nil
 }

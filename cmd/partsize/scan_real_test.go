@@ -47,6 +47,7 @@ func TestRealBrokersScan(t *testing.T) {
 	t.Run("stalled move", c.testStalledMove)
 	t.Run("old timestamps", c.testOldTimestamps)
 	t.Run("export", c.testExport)
+	t.Run("export of an internal topic", c.testExportInternal)
 	t.Run("findings", c.testFindings)
 	t.Run("stray directory", c.testStrayDirectory)
 }
@@ -289,6 +290,29 @@ func (c scannedCluster) testExport(t *testing.T) {
 		eval "$(tr '\n' ' ' < warnings.txt | sed 's/.*To restore the old setting[^:]*: //')"`, c.Address(1, kafkatest.Plaintext), describe))
 	assert.Equal(t, before, c.Shell(t, describe))
 	c.remove(t, "exported")
+}
+
+// The topic has another segment.bytes than Kafka creates it with, which the broker config does not show.
+func (c scannedCluster) testExportInternal(t *testing.T) {
+	const topic = "__consumer_offsets"
+	kafkatest.CreateTopic(t, c.Client, "consumed", [][]int32{{1}})
+	kafkatest.Commit(t, c.Client, "reader", "consumed", 0, 0)
+	configs := "kafka-configs.sh " + c.admin + " --entity-type topics --entity-name " + topic
+	c.Shell(t, configs+" --alter --add-config segment.bytes=52428800")
+	records := func() int64 {
+		return c.offsets(t, topic, "latest")[topic+"-0"] - c.offsets(t, topic, "earliest")[topic+"-0"]
+	}
+	before := records()
+	require.Positive(t, before)
+
+	after := c.Shell(t, fmt.Sprintf(`BOOTSTRAP_SERVER=%s
+		partsize export '%s' --topic %s segment.ms=1d > change.sh 2> warnings.txt
+		. ./change.sh; %s --describe`, c.Address(1, kafkatest.Plaintext), c.ServerProperties(1), topic, configs))
+	for _, config := range []string{"segment.ms=86400000", "segment.bytes=52428800", "cleanup.policy=compact"} {
+		assert.Contains(t, after, config+" sensitive")
+	}
+	assert.GreaterOrEqual(t, records(), before)
+	c.remove(t, "consumed")
 }
 
 func (c scannedCluster) testFreeByMoves(t *testing.T) {
