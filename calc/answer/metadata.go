@@ -37,13 +37,9 @@ func (j *job) answerMetadata(c *scenario.MetadataCheck) (*Answer, error) {
 	r := &render.Metadata{Warnings: c.Warnings}
 	disksOnly := j.link == nil && j.in.Given("disk") != nil && !mentionsTiering(j.in, c)
 	if c.Check != nil && !disksOnly {
-		finding, err := c.Check.Run(func(permille int64) bool { return j.advance(permille, 1000) })
+		finding, err := c.Run(func(permille int64) bool { return j.advance(permille, 1000) })
 		if err != nil {
 			c.Arguments = append(c.Arguments, &calc.FieldError{Problem: err.Error()})
-		}
-		if c.LacksTopics { // a real topic may keep its records longer than the assumed one
-			finding.Least.Advised = calc.Unlimited
-			finding.Advised = finding.Default
 		}
 		r.Finding = &finding
 		r.HasTopics = !c.LacksTopics

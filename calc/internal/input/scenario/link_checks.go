@@ -84,6 +84,7 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 	}
 	if c.Topics = others; isTiered(main.Input) || len(others) == 0 {
 		c.Hypothetical = !isTiered(main.Input)
+		c.LacksTopics = c.Hypothetical && !hasKey(l.settings, "retention.ms")
 		_ = main.Input.Set("remote.storage.enable", "true") // a valid value
 		c.Topics = slices.Insert(others, 0, main)
 	}

@@ -104,6 +104,17 @@ func (s *Scenario) Metadata(wanted func() bool) *MetadataCheck {
 	return c
 }
 
+// Run runs [MetadataCheck.Check]. Without topics it recommends no limit, because a real topic may keep its records longer than
+// the assumed one.
+func (c *MetadataCheck) Run(progress func(permille int64) bool) (calc.MetadataFinding, error) {
+	finding, err := c.Check.Run(progress)
+	if c.LacksTopics {
+		finding.Least.Advised = calc.Unlimited
+		finding.Advised = finding.Default
+	}
+	return finding, err
+}
+
 // Throughput describes the write throughput per partition.
 func (c *MetadataCheck) Throughput() string {
 	describe := func(in calc.Input) string {

@@ -19,6 +19,8 @@ type MetadataRisk struct {
 	SizeLimited bool
 	// Compacted reports that the metadata topic is compacted, which implies Orphans.
 	Compacted bool
+	// HasTopics is false if a topic with the broker defaults stands in for the tiered topics.
+	HasTopics bool
 
 	Topics    []string    // those that are concerned, the longest retention first; a topic without a name is ""
 	Kept      calc.Millis // the longest retention of a tiered topic; negative if it is unlimited
@@ -53,11 +55,14 @@ func (s *Scenario) MetadataRisk(wanted func() bool) *MetadataRisk {
 	if err != nil {
 		return nil
 	}
-	f, err := check.Run(func(int64) bool { return wanted() })
+	c.Check = &check
+	f, err := c.Run(func(int64) bool { return wanted() })
 	if err != nil || !wanted() || f.Verdict == calc.VerdictUnbounded {
 		return nil
 	}
-	return riskOf(&f, topics)
+	risk := riskOf(&f, topics)
+	risk.HasTopics = !c.LacksTopics
+	return risk
 }
 
 // riskOf summarizes a finding. The topic with the longest retention is the first.

@@ -52,10 +52,17 @@ func (LimitedMetadata) Phrase(w Words) Phrase {
 }
 
 // SafeMetadata says that the metadata has a retention time, and that it is long enough.
-type SafeMetadata struct{ Retention calc.Millis }
+type SafeMetadata struct {
+	Retention calc.Millis
+	HasTopics bool // otherwise it is long enough only for an assumed topic
+}
 
 // Phrase implements [Part].
 func (m SafeMetadata) Phrase(w Words) Phrase {
+	if !m.HasTopics {
+		return w.Say("%s is retained for %s, which is unsafe if a tiered topic keeps its segments that long. The files show no topics",
+			calc.MetadataTopicName, m.Retention)
+	}
 	return w.Say("the remote log metadata is safe: its retention of %s outlasts every remote segment", m.Retention)
 }
 

@@ -28,7 +28,7 @@ func (m *Metadata) Sentence() string {
 	if m.Finding == nil {
 		return "No topic has remote.storage.enable=true."
 	}
-	if m.dependsOnTopics() && !Unsafe(m.Finding) {
+	if m.isUnknown() {
 		return brief.Words{}.Sentences(brief.UnknownWithout(topicsGap))
 	}
 	return metadataSummary(m.Finding, m.Assumed)
@@ -39,7 +39,14 @@ var topicsGap = gap.Gap{Missing: "the retention of the tiered topics", Next: gap
 // dependsOnTopics reports whether a topic that the input lacks can outlive its metadata.
 func (m *Metadata) dependsOnTopics() bool { return !m.HasTopics && m.Finding.Retention >= 0 }
 
-const nothingToCheck = "nothing to check" //text:no
+// isUnknown reports whether the metadata is safe only for the assumed topic.
+func (m *Metadata) isUnknown() bool { return m.dependsOnTopics() && !Unsafe(m.Finding) }
+
+// The values of "verdict" that are no [calc.Verdict].
+const (
+	nothingToCheck = "nothing to check" //text:no
+	unknownVerdict = "unknown"          //text:no
+)
 
 // JSON returns the result as partsize-metadata-check/1.
 func (m *Metadata) JSON() ([]byte, error) {
@@ -49,6 +56,10 @@ func (m *Metadata) JSON() ([]byte, error) {
 	}
 	j := metadataJSONOf(m.Finding, m.Assumed, m.Warnings)
 	j.Sentence = m.Sentence()
+	if m.isUnknown() {
+		j.Verdict = unknownVerdict
+		j.Covered = false
+	}
 	return format.IndentedJSON(j)
 }
 

@@ -20,7 +20,7 @@ func MetadataCauses(r *scenario.MetadataRisk) (causes []brief.Part) {
 		causes = append(causes, brief.LimitedMetadata{})
 	}
 	if causes == nil && !r.Orphans {
-		causes = append(causes, brief.SafeMetadata{Retention: r.Retention})
+		causes = append(causes, brief.SafeMetadata{Retention: r.Retention, HasTopics: r.HasTopics})
 	}
 	return causes
 }
