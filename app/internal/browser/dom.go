@@ -41,6 +41,9 @@ func Width(id string) (width int) {
 	return width
 }
 
+// RemoveLoader removes the notice that the program is loading. The page of a link is hidden until then, and has no width.
+func RemoveLoader() { with("app-wasm-loader", func(element app.Value) { element.Call("remove") }) }
+
 // SetHTML replaces the content of an element that go-app does not look into.
 func SetHTML(id, html string) { with(id, func(element app.Value) { element.Set("innerHTML", html) }) }
 

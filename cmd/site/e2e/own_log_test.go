@@ -62,6 +62,20 @@ func TestThePageIsBusyUntilItsLogIsMeasured(t *testing.T) {
 	assert.NotContains(t, eval[[]int](p, `rowsWhenIdle`), 3)
 }
 
+// On busy cores, the program can finish all its renders before the page's scripts notice the first.
+func TestTheLogIsMeasuredIfScriptsRunLate(t *testing.T) {
+	detail(t)
+	p := newTab(t).beforeLoad(`window.MutationObserver = class extends MutationObserver {
+		constructor(notice) {
+			super(async (...changes) => {
+				while (document.documentElement.hasAttribute("data-busy")) await new Promise((done) => setTimeout(done, 10));
+				notice(...changes);
+			});
+		}
+	}`).load(siteURL() + "#v=1&partition.size=300MB&oldest.record=6d&retention.ms=2d")
+	assert.Equal(t, 1, p.count("#log-today .log-row"))
+}
+
 func TestAnExampleLeavesNothingBehind(t *testing.T) {
 	detail(t)
 	p := visit(t, quietLink)

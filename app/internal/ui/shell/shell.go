@@ -109,6 +109,7 @@ func New(s *store.Store, dispatch func(func()), fragment string, embedded bool) 
 
 // Mount starts listening to the browser.
 func (sh *Shell) Mount() {
+	browser.RemoveLoader() // web/host.js can do that only when the program pauses, which may be after the last render
 	listen := func(event string, handle func(app.Event)) {
 		sh.stop = append(sh.stop, browser.Listen(event, func(e app.Event) {
 			browser.SetBusy(true)
