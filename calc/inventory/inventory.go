@@ -107,11 +107,11 @@ type Setting struct {
 // Level is the place of a broker setting in Kafka's order of precedence. A higher level wins in any order of the files.
 type Level int
 
-// The levels of a broker setting.
+// The levels of a broker setting. Saved plans have their numbers, which are permanent.
 const (
-	Static         Level = iota // server.properties, or Kafka's default
-	DynamicDefault              // kafka-configs.sh --entity-default
-	DynamicBroker               // kafka-configs.sh --entity-name ID
+	Static         Level = 0 // server.properties, or Kafka's default
+	DynamicDefault Level = 1 // kafka-configs.sh --entity-default
+	DynamicBroker  Level = 2 // kafka-configs.sh --entity-name ID
 )
 
 // LevelOf returns the level for one of Kafka's config sources, such as DYNAMIC_BROKER_CONFIG.

@@ -30,41 +30,41 @@ func (n Notice) String() string {
 // Effect is what a notice means for a verdict.
 type Effect uint8
 
-// The effects. Their numbers are part of an inventory's JSON.
+// The effects. Saved plans and an inventory's JSON have their numbers, which are permanent.
 const (
-	Incomplete Effect = iota // anything may be missing
-	NoCapacity               // only the size of a disk is missing
-	NoBrokers                // only the number of brokers is missing
-	NoPools                  // only the number of brokers and their disks are missing
-	Conflict                 // Key has two values, and the unused one may fill a disk sooner
-	Overridden               // Key has two values, and the unused one cannot fill a disk sooner
+	Incomplete Effect = 0 // anything may be missing
+	NoCapacity Effect = 1 // only the size of a disk is missing
+	NoBrokers  Effect = 2 // only the number of brokers is missing
+	NoPools    Effect = 3 // only the number of brokers and their disks are missing
+	Conflict   Effect = 4 // Key has two values, and the unused one may fill a disk sooner
+	Overridden Effect = 5 // Key has two values, and the unused one cannot fill a disk sooner
 	// Harmless input is ignored by Kafka or its tool too, was read completely, or is replaced by an assumption that can
 	// only raise the usage.
-	Harmless
+	Harmless Effect = 6
 )
 
 // Kind identifies the notices that a question treats differently from the others.
 type Kind uint8
 
-// The kinds. Their numbers are part of an inventory's JSON.
+// The kinds. Saved plans and an inventory's JSON have their numbers, which are permanent.
 const (
-	General        Kind = iota
-	UnreadFile          // the file or object Subject may have storage settings, and was not read
-	OtherCluster        // the resource Subject belongs to a cluster that is not read
-	NeedsKustomize      // the files mean something else after kustomize build
-	Unlisted            // no Kustomization lists the file
-	Override            // the value of Key replaces that of another file
-	Unused              // the question does not use part of the file
-	NoInodes            // the volume Subject has almost no free inodes
-	PartialBroker       // the file shows only part of a broker's configuration
-	SomeReplicas        // the output omits replicas, as with kafka-log-dirs.sh --topic-list
-	SomeBrokers         // the output omits brokers, as with --broker-list
-	SomeTopics          // the output omits topics, as with kafka-topics.sh --topics-with-overrides
-	Unexplained         // the log directory Subject uses more space than the replicas that the file lists
-	NewTopic            // a file declares the topic Subject, which the snapshot does not have
-	UnusedNumbers       // the columns Subject have numbers that are not read, and may be the settings in Key, a list with commas
-	UnusedSetting       // the column Subject is not read, or not in full, and seems to have the settings in Key, each as key or TOPIC:key
-	IgnoredKey          // a broker ignores the name Subject, which stands for its key Key
+	General        Kind = 0
+	UnreadFile     Kind = 1  // the file or object Subject may have storage settings, and was not read
+	OtherCluster   Kind = 2  // the resource Subject belongs to a cluster that is not read
+	NeedsKustomize Kind = 3  // the files mean something else after kustomize build
+	Unlisted       Kind = 4  // no Kustomization lists the file
+	Override       Kind = 5  // the value of Key replaces that of another file
+	Unused         Kind = 6  // the question does not use part of the file
+	NoInodes       Kind = 7  // the volume Subject has almost no free inodes
+	PartialBroker  Kind = 8  // the file shows only part of a broker's configuration
+	SomeReplicas   Kind = 9  // the output omits replicas, as with kafka-log-dirs.sh --topic-list
+	SomeBrokers    Kind = 10 // the output omits brokers, as with --broker-list
+	SomeTopics     Kind = 11 // the output omits topics, as with kafka-topics.sh --topics-with-overrides
+	Unexplained    Kind = 12 // the log directory Subject uses more space than the replicas that the file lists
+	NewTopic       Kind = 13 // a file declares the topic Subject, which the snapshot does not have
+	UnusedNumbers  Kind = 14 // the columns Subject have numbers that are not read, and may be the settings in Key, a list with commas
+	UnusedSetting  Kind = 15 // the column Subject is not read, or not in full, and seems to have the settings in Key, each as key or TOPIC:key
+	IgnoredKey     Kind = 16 // a broker ignores the name Subject, which stands for its key Key
 )
 
 // growing are the settings whose higher values never need less disk space. Their negative values mean no limit.

@@ -53,13 +53,14 @@ func (v Value) InputSetting(key string) (inputKey, value string) {
 // coverage tells which of a topic's effective settings a source lists.
 type coverage uint8
 
+// Saved plans have these numbers, which are permanent.
 const (
-	coversUnstated  coverage = iota // a declaration, such as a manifest or a list of settings
-	coversSome                      // a broker's log, or a topic list without Configs or from ZooKeeper
-	coversFiltered                  // some lines of kafka-configs.sh --describe
-	coversOverrides                 // kafka-configs.sh --describe
-	coversTopicList                 // kafka-topics.sh --describe
-	coversAll                       // kafka-configs.sh --describe --all
+	coversUnstated  coverage = 0 // a declaration, such as a manifest or a list of settings
+	coversSome      coverage = 1 // a broker's log, or a topic list without Configs or from ZooKeeper
+	coversFiltered  coverage = 2 // some lines of kafka-configs.sh --describe
+	coversOverrides coverage = 3 // kafka-configs.sh --describe
+	coversTopicList coverage = 4 // kafka-topics.sh --describe
+	coversAll       coverage = 5 // kafka-configs.sh --describe --all
 )
 
 // Unknown is a setting that a topic has, but that its source does not show.

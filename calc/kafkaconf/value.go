@@ -28,12 +28,13 @@ func (v Value) Line() int64 { return int64(v.line) }
 
 type valueKind uint8
 
+// Saved plans have these numbers, which are permanent.
 const (
-	wordValue valueKind = iota // also several words with commas between, as in cleanup.policy
-	wholeValue
-	decimalValue
-	flagValue
-	listValue
+	wordValue    valueKind = 0 // also several words with commas between, as in cleanup.policy
+	wholeValue   valueKind = 1
+	decimalValue valueKind = 2
+	flagValue    valueKind = 3
+	listValue    valueKind = 4
 )
 
 // String formats the value as in a .properties file.
