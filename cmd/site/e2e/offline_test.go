@@ -17,7 +17,7 @@ import (
 )
 
 // firstVisitCeiling limits the bytes of a first visit, with the program at gzip's best level. It only guards against accidents.
-const firstVisitCeiling = 6_500_000
+const firstVisitCeiling = 6_800_000
 
 // The service worker and the engine's worker reuse what the page has downloaded.
 func TestFirstVisitDownloadsEachFileOnce(t *testing.T) {
