@@ -15,8 +15,9 @@ const (
 
 	// corpusTest is the page's test that opens every link of the corpus.
 	corpusTest = "TestOldLinks"
-	// plansTest opens commands/plans.txtar and kept.json of each release that has them.
-	plansTest = "TestReleasedPlans"
+	// plansTest opens commands/plans.txtar and kept.json of d2fd5884, and extractsTest commands/extracts.txtar of 89e558e9.
+	plansTest    = "TestReleasedPlans"
+	extractsTest = "TestReleasedPlansWithExtracts"
 )
 
 // corpusLinks returns the entries of the link corpus under app, one line each: the link, then its
@@ -67,9 +68,10 @@ func checkLinks(corrections) (violations []string, err error) {
 			}
 		}
 	}
-	out, err := output(workingTree, "go", "test", "-trimpath", "-vet=off", "-v", "-run", "^("+corpusTest+"|"+plansTest+")$", "./app/...")
-	for _, test := range []string{corpusTest, plansTest} {
-		if err == nil && !bytes.Contains(out, []byte("--- PASS: "+test)) {
+	tests := []string{corpusTest, plansTest, extractsTest}
+	out, err := output(workingTree, "go", "test", "-trimpath", "-vet=off", "-v", "-run", "^("+strings.Join(tests, "|")+")$", "./app/...")
+	for _, test := range tests {
+		if err == nil && !bytes.Contains(out, []byte("--- PASS: "+test+" ")) {
 			err = errors.New("no package under app has " + test)
 		}
 	}

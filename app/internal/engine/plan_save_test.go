@@ -96,6 +96,35 @@ func TestReleasedPlans(t *testing.T) {
 	assert.Len(t, local.texts, 4, "each file equals its kept plan")
 }
 
+// The extracts in these plans have the numbers of constants, such as the kind of a value and the effect of a notice.
+func TestReleasedPlansWithExtracts(t *testing.T) {
+	t.Parallel()
+	want := map[string]struct{ status, headline string }{
+		"saved-listing.json":    {"ok", "97.5 GB"},
+		"saved-properties.json": {"unknown", "40 %"},
+		"saved-levels.json":     {"unknown", "configs.txt"},
+		"saved-configs.json":    {"unknown", "80 %"},
+		"saved-filtered.json":   {"fails", "1 day 11 hours"},
+		"saved-manifests.json":  {"fails", "1 day 11 hours"},
+		"saved-session.json":    {"unknown", "40 %"},
+	}
+	archive, err := txtar.ParseFile("../../../cmd/compat/testdata/89e558e9/commands/extracts.txtar")
+	require.NoError(t, err)
+	require.Len(t, archive.Files, len(want))
+	for _, f := range archive.Files {
+		t.Run(f.Name, func(t *testing.T) {
+			b := newBrowserTab(t, newStorage(), "")
+			b.engine.ReadAll = readAllAsJSON
+			b.openFile(string(f.Data))
+			assert.EqualValues(t, want[f.Name].status, b.plan().Status)
+			assert.Contains(t, b.headline(), want[f.Name].headline)
+			outcome := b.outcome()
+			b.openFile(b.save())
+			assert.Equal(t, outcome, b.outcome())
+		})
+	}
+}
+
 func TestPlanIsNotSavedWithoutAFileThatCannotBeRead(t *testing.T) {
 	t.Parallel()
 	p, plan := open(t, ""), planFrom(t, unevenDirs())
