@@ -161,18 +161,11 @@ func (l *loader) addSizes(brokersGiven bool) {
 		d.assume("brokers", strconv.Itoa(numberBrokers(sizes)),
 			"The sizes do not name a broker. Each file is treated as one broker, or as several if it lists a partition more than once.")
 	}
-	largest := map[placement.Partition]calc.Bytes{}
-	if slices.ContainsFunc(sizes, func(s inventory.Size) bool { return s.Future }) {
-		for _, s := range sizes {
-			p := placement.Partition{Topic: s.Topic, Number: s.Partition}
-			largest[p] = max(largest[p], s.Bytes)
-		}
-	}
 	for _, s := range sizes {
 		switch {
 		case s.Future:
 			l.warn(s.Place, "%s-%d is being moved; its future replica is not simulated", s.Topic, s.Partition)
-			l.omit("the replicas that are being moved", gap.Advise("measure again after the move"), max(largest[placement.Partition{Topic: s.Topic, Number: s.Partition}], 1))
+			l.omit("the replicas that are being moved", gap.Advise("measure again after the move"), 0) // without retention, nothing bounds them
 		case s.Broker != nil && s.Dir != "":
 			d.addDir(index, *s.Broker, placement.DirSpec{Path: s.Dir})
 		case s.Broker != nil:

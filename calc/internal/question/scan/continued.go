@@ -102,6 +102,7 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 	config.log, config.broker = c.Log, c.Broker
 	r := *p.fullest()
 	r.partition = &p
+	r.pause = pause{} // it stands for all replicas; [Logs.Observed] reports the pause
 	buffer := slices.Grow(f.usage[:0], len(m.times))[:len(m.times)]
 	*f = forecaster{model: &m, usage: buffer, course: f.course, shapes: map[shape]*sample{}, noLow: c.PeaksOnly, noHigh: !l.upper}
 	u := f.usageOf(&r, &config)
@@ -166,12 +167,10 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 	}
 	changes, _ := m.observations()
 	o.Findings = append(o.Findings, changes...)
-	for _, v := range m.volumes {
-		if pending := m.pendingTopics(v); pending != nil && v.total > 0 {
-			o.Gaps = append(o.Gaps, pendingGap(pending))
-			break
-		}
+	if i := slices.IndexFunc(r.Findings, Finding.isPause); i >= 0 {
+		o.Findings = append(o.Findings, sentences(r.Findings[i].Title+".", r.Findings[i].Evidence))
 	}
+	o.Gaps = m.retentionGaps()
 	if hidden, topics := m.mostHidden(); 0 < free && free <= hidden {
 		o.Gaps = append(o.Gaps, hiddenGap(topics))
 		o.Doubt = topics[0].doubt()
@@ -194,6 +193,26 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 		o.Gaps = append(o.Gaps, g)
 	}
 	return o
+}
+
+// retentionGaps returns what the cluster awaits before retention can be relied on. The gap for a copy that Kafka reports is
+// not among them, because every question has it already.
+func (m *model) retentionGaps() (gaps []gap.Gap) {
+	anyHas := func(condition func(*replica) bool) bool {
+		return slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.has(condition) })
+	}
+	if anyHas(isMovingReplica) && !anyHas(func(r *replica) bool { return r.Future }) {
+		gaps = append(gaps, m.moveGap())
+	}
+	if anyHas(exceedsLimit) {
+		return append(gaps, m.excessGap())
+	}
+	for _, v := range m.volumes {
+		if pending := m.pendingTopics(v); pending != nil && v.total > 0 {
+			return append(gaps, pendingGap(pending))
+		}
+	}
+	return gaps
 }
 
 // faultMatters reports whether what a topic writes while its fault lasts adds a tenth to what the cluster stores anyway.

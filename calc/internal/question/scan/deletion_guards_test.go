@@ -116,8 +116,13 @@ func offersACommand(t *testing.T, g *guarded) bool {
 
 func TestGuardsOfALowerRetention(t *testing.T) {
 	checkGuards(t, runningTopic, offersACommand, againstAnyLoss, withNothingToFree, obstacles{
-		"unknown retention":    withUnknown("retention.ms"),
-		"purged":               purged,
+		"unknown retention": withUnknown("retention.ms"),
+		"purged":            purged,
+		"moving between log directories": func(g *guarded) {
+			g.Brokers[0].LogDirs = append(g.Brokers[0].LogDirs, snapshot.LogDir{Path: "/data/b"})
+			copiedTo(1, GiB)(g.partition)
+		},
+		"above its size limit": withConfig("retention.bytes", "30000000000"),
 		"files of the cleaner": func(g *guarded) { g.partition.Logs[0].CleanerBytes = new(calc.MiB) },
 		"nothing uploaded":     withConfig("remote.storage.enable", "true"),
 		"uploads disabled": func(g *guarded) {

@@ -59,6 +59,15 @@ func (m *model) diagnose(t *topic) {
 		} else if p.ahead == 0 && p.sawNoFuture() {
 			p.pending, p.overdue = p.overdue, 0
 		}
+		if p.movesBetweenDirs() { // that explains the expired segments
+			p.pending, p.overdue = 0, 0
+		}
+		m.findExcess(p)
+		for _, r := range p.replicas {
+			if !r.orphan && !r.stalled && !r.skipsRetention() && (p.retained == nil || r.Bytes > p.retained.Bytes) {
+				p.retained = r.Log
+			}
+		}
 	}
 }
 
@@ -145,8 +154,8 @@ func (m *model) findStalled(p *partition) {
 		scaled(c.log.SegmentBytes, 3, int64(1)))
 	for i := range p.replicas {
 		r := &p.replicas[i]
-		r.stalled = !r.orphan && (m.cleanerIsOff(r.dir.Broker) && r.Bytes > 0 || r.Bytes > sum(healthy, healthy/4) ||
-			c.leavesDirty(r.Log))
+		isBehind := r.movesTo == nil && (r.Bytes > sum(healthy, healthy/4) || c.leavesDirty(r.Log))
+		r.stalled = !r.orphan && (m.cleanerIsOff(r.dir.Broker) && r.Bytes > 0 || isBehind)
 	}
 }
 
@@ -289,7 +298,7 @@ func (t *topic) rollsLate() bool {
 	retention, _ := c.localTime()
 	var late, all calc.Bytes
 	for _, p := range t.partitions {
-		if p.blocked() || p.pending > 0 || p.expiresOnArrival {
+		if p.blocked() || p.pending > 0 || p.expiresOnArrival || p.skipsRetention() {
 			return false
 		}
 		if p.largest == nil {

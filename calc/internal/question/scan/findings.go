@@ -23,7 +23,7 @@ func (m *model) findings() []Finding {
 	all := []Finding{}
 	for _, find := range []func(*topic) *Finding{
 		m.oldTimestamps, m.retentionBlocked, m.retentionPending, m.unlimitedGrowth, m.segmentNotRolled, m.cleanerStalled,
-		m.openTransaction, m.uploadLags,
+		m.openTransaction, m.uploadLags, m.retentionPaused, m.aboveSizeLimit,
 	} {
 		var weight int64 // many small topics add up
 		for _, t := range slices.Backward(m.largest) {
@@ -31,7 +31,7 @@ func (m *model) findings() []Finding {
 				f.Topic = &t.Name
 				f.subject = t.Name
 				f.bytes = t.bytes
-				if own := m.weight(t); !f.risksData() && !f.logged && weight+own < minorBelow {
+				if own := m.weight(t); !f.risksData() && !f.logged && !f.isPause() && weight+own < minorBelow {
 					f.Minor = true
 					weight = weight + own
 				}
@@ -62,8 +62,8 @@ func (m *model) findings() []Finding {
 
 // urgency orders the findings: first what loses data, then what grows and should not, last what only takes space.
 var urgency = []string{
-	ExpiresOnArrival, RetentionBlocked, UploadLags, OpenTransaction, CleanerStalled, UnlimitedGrowth, SegmentNotRolled,
-	StrayDirectory, NotInReplicas, EmptyBroker, RetentionPending,
+	ExpiresOnArrival, RetentionBlocked, RetentionPaused, AboveSizeLimit, UploadLags, OpenTransaction, CleanerStalled, UnlimitedGrowth,
+	SegmentNotRolled, StrayDirectory, NotInReplicas, EmptyBroker, RetentionPending,
 }
 
 func (f Finding) risksData() bool {

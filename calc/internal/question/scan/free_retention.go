@@ -63,7 +63,7 @@ func (p *planner) candidates() (topics []*topic) {
 	for _, t := range slices.SortedFunc(maps.Keys(sizes), func(a, b *topic) int {
 		return cmp.Or(descending(sizes[a], sizes[b]), cmp.Compare(a.Name, b.Name))
 	}) {
-		if reason := cmp.Or(p.unknownStorage(t.Topic), p.policyObstacle(t), p.doubtfulSize(t), retentionObstacle(t)); reason != "" {
+		if reason := cmp.Or(p.unknownStorage(t.Topic), p.policyObstacle(t), p.doubtfulSize(t), p.pauseObstacle(t), retentionObstacle(t)); reason != "" {
 			excluded[reason] = append(excluded[reason], t.Name)
 		} else {
 			topics = append(topics, t)

@@ -103,10 +103,10 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	if v.doubtful != nil {
 		all = append(all, volumeGap{"hidden", hiddenGap(v.doubtful)})
 	}
-	if pending := m.pendingTopics(v); pending != nil {
+	if pending := m.pendingTopics(v); pending != nil && !v.has(exceedsLimit) { // that asks for the same
 		all = append(all, volumeGap{"pending", pendingGap(pending)})
 	}
-	return all
+	return append(all, m.pauseGaps(v)...)
 }
 
 func (t *topic) isUnmodeled() bool { return t.estimate.Unmodeled != "" }

@@ -69,6 +69,7 @@ type partition struct {
 	estimated bool // rate is not measured; see estimates.go
 	replicas  []replica
 	largest   *snapshot.Log // the healthy replica that stands for all in a simulation; nil if there is none
+	retained  *snapshot.Log // the same among those on which retention runs
 	symptoms
 }
 
@@ -79,6 +80,7 @@ type replica struct {
 	dir       *logDir
 	orphan    bool // the partition is not assigned to its broker
 	stalled   bool // the log cleaner does not clean it
+	pause
 }
 
 func (r *replica) size() calc.Bytes { return estimate.LogBytes(r.Log) }
@@ -139,6 +141,7 @@ func newModel(in Input) (*model, error) {
 		t.inferConfig()
 		m.topics = append(m.topics, t)
 	}
+	m.findMoves()
 	problems = append(problems, m.changeLogDirs()...)
 	if in.WhatIfHorizon != nil && problems == nil && len(m.whatIf()) > 0 {
 		m.horizon = cmp.Or(in.WhatIfHorizon(), m.horizon)

@@ -138,7 +138,7 @@ func (p *partition) rediagnose(c config) {
 
 func (p *partition) outlook(c *config, undated bool) present.Outlook {
 	switch {
-	case p.overdue > 0 && p.ahead == 0, p.topic.isUnmodeled():
+	case p.overdue > 0 && p.ahead == 0, p.skipsRetention(), p.topic.isUnmodeled():
 		return present.Unexplained
 	case !c.limitKnown():
 		return present.NoRetention

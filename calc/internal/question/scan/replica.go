@@ -1,6 +1,7 @@
 package scan
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 
@@ -65,6 +66,9 @@ func (f *forecaster) usageOf(r *replica, c *config) usage {
 		return u
 	}
 	f.combine(next)
+	if r.skipsRetention() {
+		f.withoutRetention(r.partition, next.size)
+	}
 	if shared {
 		f.shapes[key] = &sample{next.size, slices.Clone(u)}
 	}
@@ -78,10 +82,13 @@ func (r *replica) keepsSize() bool {
 
 // standIn returns the log whose forecast is that of a replica.
 func (r *replica) standIn() *snapshot.Log {
-	if r.keepsSize() || r.stalled {
+	switch {
+	case r.keepsSize() || r.stalled:
 		return r.Log
+	case r.skipsRetention():
+		return r.source()
 	}
-	return r.partition.largest
+	return cmp.Or(r.partition.retained, r.partition.largest)
 }
 
 // combine sets the usage to the forecast for a log.
@@ -135,7 +142,7 @@ func (f *forecaster) shapeOf(r *replica, c *config) (s shape, ok bool) {
 	p := r.partition
 	t := r.partition.topic
 	e := r.partition.estimate
-	if !t.isSmall || r.stalled || p.blocked() || p.openTransaction || p.notUploaded > 0 || p.isReplay() || e.Purged > 0 ||
+	if !t.isSmall || r.stalled || p.blocked() || p.skipsRetention() || p.openTransaction || p.notUploaded > 0 || p.isReplay() || e.Purged > 0 ||
 		t.shape() != nil || e.Future > 0 || !c.timeKnown || !c.limitKnown() || t.keyBytes > 0 || p.rate.Mean == 0 || p.largest.Bytes == 0 {
 		return s, false
 	}

@@ -206,6 +206,8 @@ const (
 	MetadataAtRisk   = "metadata-at-risk"
 	ExpiresOnArrival = "expires-on-arrival"
 	RetentionPending = "retention-pending"
+	RetentionPaused  = "retention-paused"
+	AboveSizeLimit   = "above-size-limit"
 	MetadataLost     = "metadata-lost"
 	EmptyBroker      = "empty-broker"
 	SegmentsEmptied  = "segments-emptied"
