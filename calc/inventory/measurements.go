@@ -42,6 +42,7 @@ func replaceRepeated[T any, K comparable](all []T, key func(T) (k K, file string
 // mergeMeasurements applies the rule for files that disagree to sizes, log directories, loads and rates.
 func (m *merger) mergeMeasurements() {
 	inv := &m.inv
+	m.dropOlderSizes()
 	if len(inv.Files) < 2 {
 		return
 	}
@@ -69,7 +70,7 @@ func (m *merger) mergeMeasurements() {
 		return LogDir{Broker: d.Broker, Path: d.Path}, d.File, true
 	}, func(old, next LogDir) {
 		if old.Total != next.Total || old.Error != next.Error { // the reader has warned of an error
-			m.disagree(replacedMeasurement(Notice{Place: next.Place, Key: "disk"}, old.Place, gain(old.Total, next.Total)),
+			m.disagree(replacedMeasurement(Notice{Place: next.Place, Key: "disk"}, old.Place, 0),
 				"broker %d: the size or state of the log directory %s overrides that from %s", next.Broker, textfmt.Clip(next.Path, 80), old.File)
 		}
 	})

@@ -30,15 +30,16 @@ type merger struct {
 	hidesConflict bool     // a warning beyond maxConflicts was not harmless
 	inferred      *Setting // kafka.version, if the settings of a running cluster suggest one
 	racks         rackCounter
-	scanned       map[string][]Unknown // what a snapshot does not show of each of its topics
-	filtered      map[string]bool      // the topics whose unknown settings may be overrides that a filter has removed
-	declared      map[string]Topic     // the last declaration of each topic that has both counts
+	scanned       map[string][]Unknown      // what a snapshot does not show of each of its topics
+	filtered      map[string]bool           // the topics whose unknown settings may be overrides that a filter has removed
+	declared      map[string]Topic          // the last declaration of each topic that has both counts
+	outdated      map[*kafkaconf.Topic]bool // see [merger.findOlderTopics]
 }
 
 func newMerger() *merger {
 	return &merger{
 		topics: map[string]int{}, pools: map[string]int{}, scanned: map[string][]Unknown{}, filtered: map[string]bool{},
-		declared: map[string]Topic{},
+		declared: map[string]Topic{}, outdated: map[*kafkaconf.Topic]bool{},
 	}
 }
 
@@ -223,7 +224,9 @@ func (m *merger) addConfig(file string, d *Document) {
 		inv.CompleteBroker = inv.CompleteBroker || full && !d.PartialBroker && d.Format != kafkaconf.FormatTerraform
 	}
 	for i := range read.Topics {
-		m.addTopic(&read.Topics[i], d, Place{file, cmp.Or(d.TopicLines[read.Topics[i].Name], read.Topics[i].Line)})
+		if t := &read.Topics[i]; !m.outdated[t] {
+			m.addTopic(t, d, Place{file, cmp.Or(d.TopicLines[t.Name], t.Line)})
+		}
 	}
 	for _, s := range read.Sizes {
 		inv.Sizes = append(inv.Sizes, Size{s.Broker, s.Dir, s.Topic, s.Partition, calc.Bytes(s.Size), s.Future, Place{file, s.Line}})

@@ -139,6 +139,7 @@ func Read(sources []Source, options Options) *Inventory {
 		}
 	}
 	m := newMerger()
+	m.findOlderTopics(sources, documents)
 	for i, d := range documents {
 		if d.Err == nil && d.Empty() {
 			d.Err = errNothingRead

@@ -62,9 +62,9 @@ type logDirsReader struct {
 	*reader
 	line      int // where the current JSON document starts
 	replicas  map[replicaKey]int
-	dirs      map[LogDir]bool // by broker and path
-	unwrapped bool            // joining wrapped lines has been tried
-	used      bool            // the current document had a directory or a partition
+	dirs      map[LogDir]int // the index in the result, by broker and path
+	unwrapped bool           // joining wrapped lines has been tried
+	used      bool           // the current document had a directory or a partition
 }
 
 type replicaKey struct {
@@ -83,7 +83,7 @@ func (r *reader) readLogDirs(text string) error {
 	if objects := strings.Count(text, "{"); max(objects, objects+strings.Count(text, ",")-strings.Count(text, `":`)) > maxJSONElements {
 		return fmt.Errorf("the JSON has more than %s entries; select fewer with --broker-list or --topic-list", textfmt.Number(maxJSONElements))
 	}
-	l := logDirsReader{reader: r, line: 1, replicas: map[replicaKey]int{}, dirs: map[LogDir]bool{}}
+	l := logDirsReader{reader: r, line: 1, replicas: map[replicaKey]int{}, dirs: map[LogDir]int{}}
 	for text != "" {
 		length := len(text) - len(strings.TrimLeft(text, " \t\n"))
 		if length == 0 {
@@ -226,12 +226,13 @@ func (l *logDirsReader) directory(o *logDirsObject, broker *int32) {
 		found.Error = *o.Error
 		l.warn(Incomplete, l.line, "log directory %s reports the error %s", name, quoted(*o.Error))
 	}
-	switch {
+	switch at, again := l.dirs[key]; {
 	case broker == nil:
-	case l.dirs[key]:
-		l.warn(Harmless, l.line, "duplicate log directory %s", name)
+	case again:
+		l.warn(Harmless, l.line, "duplicate log directory %s; the later entry replaces the earlier one", name)
+		l.result.Read.LogDirs[at] = found
 	default:
-		l.dirs[key] = true
+		l.dirs[key] = len(l.result.Read.LogDirs)
 		l.result.Read.LogDirs = append(l.result.Read.LogDirs, found)
 	}
 }
@@ -280,7 +281,9 @@ func (l *logDirsReader) replica(o replicaObject, broker *int32, dir string) {
 		key.broker = *broker
 	}
 	if at, again := l.replicas[key]; again {
-		l.warn(Harmless, l.line, "duplicate partition %s on one broker; the last entry is used", clipped(o.Partition))
+		if l.result.Read.Sizes[at].Line == size.Line || dir == "" { // otherwise the warning about its log directory says it
+			l.warn(Harmless, l.line, "duplicate partition %s on one broker; the last entry is used", clipped(o.Partition))
+		}
 		l.result.Read.Sizes[at] = size
 		return
 	}

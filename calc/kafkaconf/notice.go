@@ -65,6 +65,7 @@ const (
 	UnusedNumbers  Kind = 14 // the columns Subject have numbers that are not read, and may be the settings in Key, a list with commas
 	UnusedSetting  Kind = 15 // the column Subject is not read, or not in full, and seems to have the settings in Key, each as key or TOPIC:key
 	IgnoredKey     Kind = 16 // a broker ignores the name Subject, which stands for its key Key
+	Replaced                 // the output replaces an earlier one of the same command
 )
 
 // growing are the settings whose higher values never need less disk space. Their negative values mean no limit.

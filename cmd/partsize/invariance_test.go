@@ -283,8 +283,6 @@ func TestOrderDecidesNothing(t *testing.T) {
 		"two broker counts":  {ofSizes, append([]string{"topic.yaml", manifest("@topic", 12, 1, "retention.ms="+raisedToADay)}, pair("part.yaml", nodePool("a", 12, "5Gi"), nodePool("a", 1, "5Gi"))...), "fails"},
 		"two resources":      {ofTopics, pair("part.tf", terraformTopic("@topic", raisedToADay), terraformTopic("@topic", year)), "fails"},
 		"two creations":      {ofTopics, pair("part.sh", createCommand("@topic", raisedToADay), createCommand("@topic", year)), "fails"},
-		"two listings":       {ofSizes + " disk=200GB", pair("part.txt", described, strings.Replace(described, raisedToADay, year, 1)), "fails"},
-		"two capacities":     {ofSizes, append(pair("txt", sampleLogDirs(4.5e9, 200e9), sampleLogDirs(4.5e9, 10e9)), "c.txt", described), "fails"},
 		"two broker configs": {ofTopics, append([]string{"topic.yaml", manifest("@topic", 3, 3)}, pair("properties", "log.retention.hours=24\n", "log.retention.hours=9000\n")...), "fails"},
 		"two Helm strings": {"topic.produce=1MB/s", []string{
 			"topic.yaml", manifest("@topic", 3, 3), "a.yaml", sampleValues, "b.yaml", "controller:\n  extraConfig: log.segment.bytes=536870912\n",

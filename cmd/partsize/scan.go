@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"errors"
@@ -34,6 +35,8 @@ Without a connection, pass a saved snapshot, or any of these:
   the output of kafka-topics.sh, kafka-configs.sh or kafka-log-dirs.sh
   server.properties
 A broker's server.log or log-cleaner.log adds the failures that it shows.
+Without a file or a server, the scan reads a pipe. Of two outputs of the same
+command, the later one replaces the earlier one.
 
 Settings change the forecast, for every topic or as TOPIC:key=value for one:
   horizon=TIME          how far to look ahead (default 30d)
@@ -90,8 +93,11 @@ func scan(t *terminal, args []string) error {
 	if err != nil {
 		return err
 	}
-	in := t.input(&inputFlags{flags: flags, contents: map[string][]byte{}}, others)
 	_, files := splitArguments(others)
+	if len(files) == 0 && options.BootstrapServer+options.CommandConfig+*save == "" && t.hasPipedInput() {
+		files, others = []string{"-"}, append(others, "-")
+	}
+	in := t.input(&inputFlags{flags: flags, contents: map[string][]byte{}}, others)
 	// With files alone, --command-config only completes the printed commands.
 	connects := options.BootstrapServer != "" || options.CommandConfig != "" && len(files) == 0
 	in.Problems = append(in.Problems, checkScanFlags(&q, *free, *save, connects, len(files))...)
@@ -125,6 +131,19 @@ func scan(t *terminal, args []string) error {
 	return t.write(a, format, a.Status == answer.Fails)
 }
 
+// hasPipedInput reports whether standard input is a pipe or a file with content. It never waits for a terminal.
+func (t *terminal) hasPipedInput() bool {
+	if file, ok := t.in.(*os.File); ok {
+		if info, err := file.Stat(); err != nil || info.Mode()&os.ModeCharDevice != 0 {
+			return false
+		}
+	}
+	buffered := bufio.NewReader(t.in)
+	t.in = buffered
+	_, err := buffered.Peek(1)
+	return err == nil
+}
+
 // checkScanFlags sets the size to free, and returns the mistakes in the flags.
 func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int) (problems []*calc.FieldError) {
 	add := func(flag, value, problem, hint string) {
@@ -141,7 +160,7 @@ func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int)
 	}
 	switch {
 	case !connects && files == 0:
-		add("", "", "scan needs a cluster or files", `use --bootstrap-server HOST:PORT, or pass a snapshot; see "partsize help scan"`)
+		add("", "", "scan needs a cluster or files", `use --bootstrap-server HOST:PORT, or pass or pipe the output of df or kafka-log-dirs.sh; see "partsize help scan"`)
 	case save == "":
 	case !connects:
 		add("--save", save, "needs a connection", "add --bootstrap-server HOST:PORT")

@@ -190,7 +190,7 @@ func TestScanNamesWhatIsMissing(t *testing.T) {
 		"all replicas of /data on broker 1": {"a", twoPartitions, "b", "$ kafka-log-dirs.sh --describe --topic-list orders\n" + sizes},
 		"all replicas of /data":             {"a", twoPartitions, "b", logDirsOf(1e9)},
 		"the disk usage of broker 3":        {"a", twoPartitions + strings.ReplaceAll(strings.NewReplacer("1,2", "3,3", "2,1", "3,3").Replace(twoPartitions), "orders", "b"), "b", sizes},
-		"one value of retention.ms":         {"a", twoPartitions, "b", sizes, "c", strings.Replace(twoPartitions, "864", "1", 1)},
+		"one value of retention.ms":         {"a", twoPartitions, "b", sizes, "c", "Dynamic configs for topic orders are:\n  retention.ms=1000000 sensitive=false synonyms={}\n"},
 		"c, which cannot be read":           {"a", twoPartitions, "b", sizes, "c", "hello"},
 	} {
 		a, err := scanTexts(t, answer.Scan{SkipUnreadable: true}, append(files, rate...)...)

@@ -24,7 +24,7 @@ const formatVolumes kafkaconf.Format = "df"
 // directories, the inventory gets the brokers, capacities and rates that these show. Otherwise the result is that of read.
 func Inventory(sources []inventory.Source, options inventory.Options, read Reader) *inventory.Inventory {
 	parts := byHost(sources)
-	if outputs, others, err := split(parts); err == nil && slices.ContainsFunc(outputs, (*output).isMeasurement) {
+	if outputs, others, err := split(parts); err == nil && areMeasurements(outputs) {
 		inv := readKeepingSnapshot(others, options, read)
 		addFilters(parts, inv)
 		if s, err := build(inv, outputs, options, false); err == nil {
@@ -44,10 +44,17 @@ func Inventory(sources []inventory.Source, options inventory.Options, read Reade
 	return inv
 }
 
-// isMeasurement reports whether an output shows more than the sizes of its files: a capacity, dates, or that lines are missing.
-func (out *output) isMeasurement() bool {
-	l := out.listing
-	return len(out.volumes) > 0 || l != nil && !l.unnamed && (l.latest > 0 || l.missing > 0)
+// areMeasurements reports whether some outputs show more than the sizes of their files: a capacity, dates, that lines are
+// missing, that a broker is empty, or that one of them is newer.
+func areMeasurements(outputs []*output) bool {
+	for i, out := range outputs {
+		l := out.listing
+		if len(out.volumes) > 0 || l != nil && !l.unnamed && (l.latest > 0 || l.missing > 0) ||
+			out.duDirs != nil && out.rest == nil || slices.ContainsFunc(outputs[:i], out.isSameBroker) {
+			return true
+		}
+	}
+	return false
 }
 
 // readKeepingSnapshot restores the snapshot of an inventory that has crossed a program boundary as JSON.
@@ -85,7 +92,9 @@ func addMeasurements(inv *inventory.Inventory, s *snapshot.Snapshot, outputs []*
 	}
 	for _, out := range outputs {
 		f := inventory.File{Name: out.name, Format: kafkaconf.FormatListing}
-		if out.listing == nil {
+		if out.listing == nil && out.duDirs != nil {
+			f.Format = kafkaconf.FormatDiskUsage
+		} else if out.listing == nil {
 			f.Format = formatVolumes
 		}
 		if f.Document = (&inventory.Document{Format: f.Format}); out.rest == nil {
@@ -207,7 +216,7 @@ func Cluster(sources []inventory.Source, inv *inventory.Inventory, options inven
 		return nil, nil, err
 	}
 	if len(snapshots) == 0 {
-		markLeaderless(s, others)
+		markLeaderless(s, others, inv)
 	}
 	return estimate.New(s), inv, nil
 }

@@ -73,6 +73,7 @@ func (r *dfReader) line(line string) error {
 	if r.commanded = false; len(r.asked) > 0 {
 		v.asked, r.asked = path.Clean(r.asked[0]), r.asked[1:]
 	}
+	var coarsest units.Bytes
 	for i, into := range []*units.Bytes{&v.total, &v.used, &v.usable} {
 		if strings.HasPrefix(row[i+1], "-") { // BSD, when the reserved blocks are in use
 			continue
@@ -80,11 +81,11 @@ func (r *dfReader) line(line string) error {
 		if r.decimal && strings.ContainsAny(row[i+1], "KMGTP") && !strings.HasSuffix(row[i+1], "B") {
 			row[i+1] += "B"
 		}
-		size, rounded, ok := shell.ParseSize(row[i+1], r.unit)
+		size, step, ok := shell.ParseRoundedSize(row[i+1], r.unit, false)
 		if !ok {
 			return errors.New("invalid size in the output of df; use df -B1")
 		}
-		*into, v.rounded = size, v.rounded || rounded
+		*into, v.rounded, coarsest = size, v.rounded || step > 0, max(coarsest, step)
 	}
 	// The same volume may be shown again in other units, which round its size.
 	earlier := slices.IndexFunc(r.volumes, func(o volume) bool {
@@ -98,9 +99,22 @@ func (r *dfReader) line(line string) error {
 	case earlier >= 0 && !v.isSystem():
 		return fmt.Errorf("the volume %s is listed twice, at %d %% and at %d %%; %s", textfmt.Shown(v.mount), r.volumes[earlier].percent, v.percent, splitAdvice)
 	case v.total > 0:
-		r.volumes = append(r.volumes, v)
+		r.volumes = append(r.volumes, v.withUsedSpace(coarsest))
 	}
 	return nil
+}
+
+// withUsedSpace returns the volume with a size and a free space that differ by its used space, if their rounding to some step
+// would hide that. On an emptier volume, the used space is the most exact of the three.
+func (v volume) withUsedSpace(step units.Bytes) volume {
+	switch rest := v.total - v.used - v.usable; {
+	case step == 0 || v.used >= v.usable:
+	case rest < 0:
+		v.usable = v.total - v.used
+	case rest <= step && rest > v.used/10:
+		v.total = v.used + v.usable
+	}
+	return v
 }
 
 // header reads a line that is no row. The header of df says more than its command.
@@ -111,7 +125,7 @@ func (r *dfReader) header(line string) {
 		flag := strings.Join(dfFlag.FindAllString(command[1], -1), "")
 		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, commanded: true, decimal: strings.Contains(flag, "H") || strings.Contains(flag, "--si")}
 		r.inodes = strings.Contains(strings.ReplaceAll(flag, "--si", ""), "i")
-		r.asked = slices.DeleteFunc(strings.Fields(strings.Trim(command[1], `'" `)), func(word string) bool { return word[0] != '/' })
+		r.asked = slices.DeleteFunc(shell.Words(command[1]), func(word string) bool { return !path.IsAbs(word) })
 		if strings.ContainsAny(command[1], "*?{$") || len(r.asked) > 1 && strings.Contains(line, "|") {
 			r.asked = nil
 		}

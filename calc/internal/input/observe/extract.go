@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/extract"
 	"github.com/partsize/partsize/calc/internal/input/shell"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/output/quote"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -22,11 +23,11 @@ func Extracts(sources []inventory.Source, options inventory.Options, read Reader
 	options.Extracts = true
 	var listings []inventory.Source
 	parts := byHost(sources)
-	if outputs, others, err := split(parts); err == nil && slices.ContainsFunc(outputs, (*output).isMeasurement) {
+	if outputs, others, err := split(parts); err == nil && areMeasurements(outputs) {
 		if _, err := build(readKeepingSnapshot(others, options, read), outputs, options, false); err == nil {
 			sources = others
 			for _, part := range parts {
-				if IsBrokerOutput(part.Data) {
+				if isOutput(part) {
 					listings = append(listings, inventory.Source{Name: part.Name, Data: extractListing(part.Data)})
 				}
 			}
@@ -101,6 +102,10 @@ func extractListing(data []byte) []byte {
 				lines = append(lines, df.command(), l.Text)
 			} else if id := idLine.FindStringSubmatch(l.Text); id != nil {
 				lines = append(lines, "node.id="+id[1])
+			} else if dir := duDirIn(l.Text); dir != "" {
+				lines = append(lines, "0 "+dir+"/meta.properties")
+			} else if host := commandHost(l.Text); host != "" {
+				lines = append(lines, "ssh "+host+" echo")
 			}
 			_ = df.line(l.Text)
 			continue
@@ -137,5 +142,8 @@ func (r *dfReader) command() string {
 	if r.unit > 0 {
 		words = append(words, fmt.Sprintf("-B%d", int64(r.unit)))
 	}
-	return strings.Join(append(words, r.asked[:min(len(r.asked), 1)]...), " ")
+	if len(r.asked) > 0 {
+		words = append(words, quote.Shell(r.asked[0]))
+	}
+	return strings.Join(words, " ")
 }

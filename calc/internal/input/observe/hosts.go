@@ -40,26 +40,45 @@ func byHost(sources []inventory.Source) (all []inventory.Source) {
 			continue
 		}
 		text, _ := kafkaconf.Normalize(s.Data) // its reader reports an error
-		var hosts []string
-		var starts []int // of the first output after each change of the host
-		host, start, offset := "", 0, 0
-		for line := range strings.Lines(text.Full) {
-			if named := hostIn(line); named != "" && named != host {
-				host, start = named, offset
-			}
-			if (hosts == nil || hosts[len(hosts)-1] != host) && showsUsage(strings.TrimSpace(line)) {
-				hosts, starts = append(hosts, host), append(starts, start)
-			}
-			offset += len(line)
+		hosts, starts := sections(text.Full, brokerIn)
+		if len(hosts) < 2 || hosts[0] == "" { // an ID may also follow its output
+			hosts, starts = sections(text.Full, hostIn)
 		}
 		if len(hosts) < 2 || len(hosts) > maxHosts {
 			all = append(all, s)
 			continue
 		}
-		starts[0] = 0
-		all = append(all, splitHosts(s.Name, text.Full, hosts, append(starts, offset))...)
+		all = append(all, splitHosts(s.Name, text.Full, hosts, append(starts, len(text.Full)))...)
 	}
 	return all
+}
+
+// sections returns the hosts that have output in a text, in their order, and the offsets of the lines that name them.
+func sections(text string, hostIn func(line string) string) (hosts []string, starts []int) {
+	host, start, offset := "", 0, 0
+	for line := range strings.Lines(text) {
+		if named := hostIn(line); named != "" && named != host {
+			host, start = named, offset
+		}
+		if (hosts == nil || hosts[len(hosts)-1] != host) && showsUsage(strings.TrimSpace(line)) {
+			hosts, starts = append(hosts, host), append(starts, start)
+		}
+		offset += len(line)
+	}
+	return hosts, starts
+}
+
+// announcedID matches the line node.id=2, and the command that prints it.
+var announcedID = regexp.MustCompile(`(?:^|\becho +['"]?)(?:node|broker)\.id=(\d{1,9})\b`) //text:no
+
+// brokerIn returns the broker that a line announces, as the name of a host, or "".
+func brokerIn(line string) string {
+	if len(line) < 1000 && strings.Contains(line, ".id=") {
+		if m := announcedID.FindStringSubmatch(line); m != nil {
+			return "broker " + m[1] //text:no
+		}
+	}
+	return ""
 }
 
 // splitHosts returns one file per host, sorted by name. The section of hosts[i] is text[starts[i]:starts[i+1]]. Blank lines
@@ -67,7 +86,16 @@ func byHost(sources []inventory.Source) (all []inventory.Source) {
 func splitHosts(name, text string, hosts []string, starts []int) (parts []inventory.Source) {
 	data, ends := map[string][]byte{}, map[string]int{} // ends: the lines of the file up to the host's last section
 	lines := 0
+	// A loop has its command only once, and that says which unit the sizes have.
+	loop := loopCommand.FindString(text[:starts[0]])
+	if loop != "" {
+		loop = "$ " + loop
+	}
+	starts[0] = 0
 	for i, host := range hosts {
+		if data[host] == nil && lines > 0 {
+			data[host] = []byte(loop)
+		}
 		section := text[starts[i]:starts[i+1]]
 		data[host] = append(append(data[host], strings.Repeat("\n", lines-ends[host])...), section...)
 		lines += strings.Count(section, "\n")
@@ -78,6 +106,8 @@ func splitHosts(name, text string, hosts []string, starts []int) (parts []invent
 	}
 	return parts
 }
+
+var loopCommand = regexp.MustCompile(`\bd[uf] +-[\w =-]+`) //text:no
 
 const (
 	hostMark    = " (on " //text:no
@@ -102,7 +132,20 @@ func hostIn(line string) string {
 	return ""
 }
 
+// ownCommand matches a line with df, du or ls. On a jump host, other commands can show any broker.
+var ownCommand = regexp.MustCompile(`[\s'"(](?:df|du|l[sl]|echo)(?:\s|$)`) //text:no
+
+// commandHost returns the host on which a line runs df, du or ls, or "".
+func commandHost(line string) string {
+	host := hostIn(line)
+	isRemote := strings.Contains(line, "exec ") || strings.Contains(line, "ssh ")
+	if host == "" || isRemote && !hostPatterns[0].MatchString(line) || !ownCommand.MatchString(line) && !hostPatterns[1].MatchString(line) {
+		return ""
+	}
+	return host
+}
+
 // showsUsage reports whether a line is from df, or from ls or du on a partition.
 func showsUsage(line string) bool {
-	return len(line) < 1000 && (matchRow(line) != nil || duLine.MatchString(line) || strings.HasSuffix(line, ".log") && segmentLine.MatchString(line))
+	return len(line) < 1000 && (matchRow(line) != nil || duLine.MatchString(line) || duDirIn(line) != "" || strings.HasSuffix(line, ".log") && segmentLine.MatchString(line))
 }

@@ -35,8 +35,10 @@ type listing struct {
 type listedDir struct {
 	path     string
 	complete bool // the directory itself is listed, and so is each of its partition directories
-	replicas []replica
-	other    []snapshot.Entry
+	// hasMetaFile reports that du shows the files of the directory itself, so that it was not run for some topics alone.
+	hasMetaFile bool
+	replicas    []replica
+	other       []snapshot.Entry
 }
 
 type replica struct {

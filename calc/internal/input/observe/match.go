@@ -24,6 +24,8 @@ type matcher struct {
 	stopped  map[int32]bool
 	ids      map[*output]int32
 	outputs  []*output
+	// unmatched are the outputs of df whose broker is unknown. They are not among the outputs.
+	unmatched []*output
 }
 
 func (b *builder) newMatcher(outputs []*output) *matcher {
@@ -49,7 +51,8 @@ func (b *builder) newMatcher(outputs []*output) *matcher {
 
 const idAdvice = "add a line such as node.id=2 to the file, or name it like broker-2.txt"
 
-// match assigns a broker to each output. The broker of a listing that no other file describes gets a negative ID.
+// match assigns a broker to each listing, and to the outputs of df that name one. The broker of a listing that no other file
+// describes gets a negative ID.
 func (m *matcher) match() error {
 	candidates := map[*output][]int32{}
 	for _, out := range m.outputs {
@@ -106,12 +109,11 @@ func (m *matcher) match() error {
 		return errors.Join(problems...)
 	}
 	for _, out := range m.outputs {
-		if _, done := m.ids[out]; !done && !m.matchVolumes(out) {
-			err := fmt.Errorf("the broker of this df output is unknown; append it to the broker's listing, %s", idAdvice)
-			problems = append(problems, errorIn(out.name, err))
+		if _, done := m.ids[out]; !done {
+			m.matchVolumes(out)
 		}
 	}
-	return errors.Join(problems...)
+	return nil
 }
 
 // candidates returns the brokers whose replicas agree best with a listing. The file name decides a tie. It also decides for a
@@ -182,7 +184,7 @@ func (f fit) compare(other fit) int {
 // volumesOf returns the volumes that df shows on a broker.
 func (m *matcher) volumesOf(broker int32) (volumes []volume) {
 	for _, out := range m.outputs {
-		if m.ids[out] == broker {
+		if id, done := m.ids[out]; done && id == broker {
 			volumes = append(volumes, out.volumes...)
 		}
 	}
@@ -208,34 +210,6 @@ func (m *matcher) rival(out *output, id int32) *output {
 		}
 	}
 	return nil
-}
-
-// matchVolumes finds the broker of a df output without a listing: by a listing with a similar name, by the ID in its
-// name, or because there is only one choice.
-func (m *matcher) matchVolumes(out *output) bool {
-	similar, listed := map[int32]bool{}, map[int32]bool{}
-	for _, other := range m.outputs {
-		if other.listing != nil {
-			listed[m.ids[other]] = true
-			if stem(other.name) == stem(out.name) {
-				similar[m.ids[other]] = true
-			}
-		}
-	}
-	choices := slices.Collect(maps.Keys(similar))
-	if id, ok := idInName(out.name); len(choices) != 1 && ok {
-		if choices = nil; m.dirs[id] != nil || listed[id] {
-			choices = []int32{id}
-		}
-	} else if len(choices) != 1 && !slices.ContainsFunc(m.outputs, func(o *output) bool { return o != out && len(o.volumes) > 0 }) {
-		if choices = slices.Collect(maps.Keys(listed)); len(choices) == 0 {
-			choices = slices.Collect(maps.Keys(m.dirs))
-		}
-	}
-	if len(choices) == 1 {
-		m.ids[out] = choices[0]
-	}
-	return len(choices) == 1
 }
 
 //text:no

@@ -13,27 +13,41 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// addOutputs adds the listings and the volumes to their brokers.
-func (b *builder) addOutputs(m *matcher) error {
-	outputs := m.outputs
+// addListings adds the listings to their brokers.
+func (b *builder) addListings(m *matcher) error {
 	if err := m.match(); err != nil {
 		return err
 	}
-	for _, out := range outputs {
-		if err := b.checkListingAge(b.broker(m.ids[out]), out); err != nil {
+	for _, out := range m.outputs {
+		id, matched := m.ids[out]
+		if !matched && b.scanned { // a guess could hide the full disk of a broker that has failed
+			return errorIn(out.name, fmt.Errorf("the broker of this df output is unknown; %s", idAdvice))
+		} else if !matched {
+			continue
+		}
+		if err := b.checkListingAge(b.broker(id), out); err != nil {
 			return err
 		}
 	}
-	for _, out := range outputs {
+	for _, out := range m.outputs {
 		if out.listing != nil {
 			b.addListing(b.broker(m.ids[out]), out, m.dirs[m.ids[out]])
 		}
 	}
-	outdated := false
-	for _, out := range outputs {
+	return nil
+}
+
+// addCapacities adds the volumes to their brokers.
+func (b *builder) addCapacities(m *matcher) error {
+	outdated, stored := false, b.storedBytes()
+	for _, out := range m.outputs {
 		broker := b.broker(m.ids[out])
 		wasFull := hasFullVolume(broker)
-		b.addVolumes(broker, out.volumes)
+		b.addVolumes(broker, out.volumes, stored[broker.ID])
+		isSized := func(d snapshot.LogDir) bool { return d.Total != nil }
+		if len(out.volumes) > 0 && len(broker.LogDirs) > 0 && !slices.ContainsFunc(broker.LogDirs, isSized) {
+			b.brokerGap(broker.ID, snapshot.GapCapacity, snapshot.Failed, "df shows no volume that can hold the log directories")
+		}
 		if broker.State != snapshot.Running || !hasFullVolume(broker) || !b.isAfterScan(out, wasFull) {
 			continue
 		}
@@ -159,19 +173,22 @@ func (b *builder) removeLogs(broker, dir int32) {
 	}
 }
 
-// addVolumes sets the capacity of each log directory whose volume df shows.
-func (b *builder) addVolumes(broker *snapshot.Broker, volumes []volume) {
-	if len(volumes) == 0 {
-		return
+// storedBytes returns the size of the replicas in each log directory, by broker.
+func (b *builder) storedBytes() map[int32][]units.Bytes {
+	stored := map[int32][]units.Bytes{}
+	for id, broker := range b.brokers {
+		stored[id] = make([]units.Bytes, len(broker.LogDirs))
 	}
-	stored := make([]units.Bytes, len(broker.LogDirs))
 	for _, p := range b.partitions {
 		for _, l := range p.Logs {
-			if l.Broker == broker.ID {
-				stored[l.Dir] = intmath.Add(stored[l.Dir], cmp.Or(l.DiskBytes, l.Bytes))
-			}
+			stored[l.Broker][l.Dir] = intmath.Add(stored[l.Broker][l.Dir], cmp.Or(l.DiskBytes, l.Bytes))
 		}
 	}
+	return stored
+}
+
+// addVolumes sets the capacity of each log directory whose volume df shows.
+func (b *builder) addVolumes(broker *snapshot.Broker, volumes []volume, stored []units.Bytes) {
 	for i := range broker.LogDirs {
 		dir := &broker.LogDirs[i]
 		b.setVolume(broker, dir, volumeOf(volumes, path.Clean(dir.Path), stored[i]))

@@ -30,10 +30,10 @@ func Read(sources []inventory.Source, options inventory.Options) (*snapshot.Snap
 	return s, inv, err
 }
 
-// split reads the output of ls and df, and returns the other sources.
+// split reads the output of ls, du and df, and returns the other sources.
 func split(sources []inventory.Source) (outputs []*output, others []inventory.Source, err error) {
 	for _, source := range sources {
-		if !IsBrokerOutput(source.Data) {
+		if !isOutput(source) {
 			others = append(others, source)
 		} else if out, problem := readOutput(source); problem != nil {
 			err = errors.Join(err, errorIn(source.Name, problem))
@@ -56,6 +56,7 @@ func build(inv *inventory.Inventory, outputs []*output, options inventory.Option
 	if err != nil {
 		return nil, err
 	}
+	outputs = withoutOlder(outputs, inv)
 	for _, out := range outputs {
 		if out.exhausted != nil && bare {
 			mount := textfmt.Shown(out.exhausted[0])
@@ -74,7 +75,11 @@ func build(inv *inventory.Inventory, outputs []*output, options inventory.Option
 	sized := b.scanned || len(inv.LogDirs) > 0
 	m := b.newMatcher(joinOutputs(outputs, sized))
 	b.identify(m, sized)
-	if err := b.addOutputs(m); err != nil {
+	if err := b.addListings(m); err != nil {
+		return nil, err
+	}
+	inv.Warnings = append(inv.Warnings, b.guessBrokers(m)...)
+	if err := b.addCapacities(m); err != nil {
 		return nil, err
 	}
 	settleUnexplained(inv, m, b.brokers)
@@ -94,6 +99,11 @@ func build(inv *inventory.Inventory, outputs []*output, options inventory.Option
 	}
 	if !b.scanned {
 		b.addOmissions(inv, m.outputs, m.ids)
+	}
+	for _, out := range m.unmatched {
+		if bare {
+			b.addUnmatched(out)
+		}
 	}
 	if len(b.topics) == 0 && len(b.brokers) == 0 {
 		return nil, errors.New("the files describe no topic or log directory; add the output of kafka-log-dirs.sh --describe, " +

@@ -273,7 +273,7 @@ func TestMatching(t *testing.T) {
 	assert.Equal(t, "ls-a.txt", s.Broker(-1).Listing)
 	assert.Equal(t, 10000*units.KiB, *s.Broker(-1).LogDirs[0].Total)
 	assert.Equal(t, 20000*units.KiB, *s.Broker(-2).LogDirs[0].Total)
-	assert.ErrorContains(t, readError(source("a", first), source("b", both), source("c", df(10000))), "c: the broker of this df output is unknown")
+	assert.Equal(t, "c", mustRead(t, source("a", first), source("b", both), source("c", df(10000))).Broker(-3).Listing, "its broker is unknown")
 	s = mustRead(t, append(recorded(t, "log-dirs.txt"), source("df-broker-3.txt", strings.ReplaceAll(df(9000000), "9000 ", "900000 ")))...)
 	assert.NotNil(t, s.Broker(3).LogDirs[1].Total)
 	assert.Nil(t, s.Broker(2).LogDirs[1].Total)

@@ -3,6 +3,7 @@ package observe
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -23,7 +24,9 @@ type output struct {
 	name      string
 	id        *int32 // from a line such as node.id=2
 	named     *int32 // from the name of the file, or from the only output of df
+	host      string // on which the commands ran, or ""
 	listing   *listing
+	duDirs    []string // the log directories whose own files du shows, even if they have no partition
 	volumes   []volume
 	exhausted []string // see [dfReader]
 	rest      []byte   // the output of du or of a Kafka tool in the same file, with the other lines blank; nil if there is none
@@ -44,12 +47,37 @@ func IsBrokerOutput(data []byte) bool {
 	}
 	hasID, hasSizes := false, false
 	for l := range shell.Lines(strings.Split(text.Full, "\n")) {
-		hasID, hasSizes = hasID || idLine.MatchString(l.Text), hasSizes || duLine.MatchString(l.Text)
+		hasID, hasSizes = hasID || idLine.MatchString(l.Text), hasSizes || duLine.MatchString(l.Text) || duDirIn(l.Text) != ""
 		if l.File != nil && isKafkaFile(l.File.Name) || matchRow(l.Text) != nil || hasID && hasSizes {
 			return true
 		}
 	}
 	return false
+}
+
+// isOutput reports whether a file is for [readOutput].
+func isOutput(s inventory.Source) bool {
+	return IsBrokerOutput(s.Data) || inventory.Detect(s.Data, s.Name) == kafkaconf.FormatDiskUsage
+}
+
+// duFile matches a line of du for a file that each log directory has.
+var duFile = regexp.MustCompile(`^\d[\d.,]* ?[kKM]?i?B?[ \t]+(?:[\d-]+ [\d:]+[ \t]+)?((?:[^\d\s].*)?/)?(?:meta\.properties|[a-z-]+-offset-checkpoint)$`) //text:no
+
+// duDirIn returns the log directory that a line of du shows by one of its own files, or "".
+func duDirIn(line string) string {
+	if !strings.HasSuffix(line, "meta.properties") && !strings.HasSuffix(line, "-checkpoint") {
+		return ""
+	}
+	if match := duFile.FindStringSubmatch(line); match != nil {
+		return path.Clean(match[1])
+	}
+	return ""
+}
+
+// isLargeEntry reports whether a line starts with a size that an empty log directory cannot explain.
+func isLargeEntry(line string) bool {
+	size, _, ok := shell.ParseSize(strings.Fields(line)[0], units.KiB)
+	return ok && size >= 100*units.MiB
 }
 
 // duLine matches a line of du for a partition, or its second half.
@@ -79,7 +107,7 @@ func readOutput(source inventory.Source) (*output, error) {
 	out := newOutput(source.Name)
 	ls, df := newListingReader(), dfReader{}
 	lines := strings.Split(text.Full, "\n")
-	hasSizes := false
+	hasSizes, hasLarge, hosts := false, false, map[string]bool{}
 	for l := range shell.Lines(lines) {
 		line := l.Text
 		handled, err := ls.line(l)
@@ -90,6 +118,14 @@ func readOutput(source inventory.Source) (*output, error) {
 			return nil, fmt.Errorf("line %d: %w", l.Index+1, err)
 		}
 		hasSizes = hasSizes || !handled && duLine.MatchString(line) && matchRow(line) == nil
+		if !handled && matchRow(line) == nil {
+			hasLarge = hasLarge || isLargeEntry(line)
+			if dir := duDirIn(line); dir != "" && !slices.Contains(out.duDirs, dir) {
+				out.duDirs = append(out.duDirs, dir)
+			} else if host := commandHost(line); host != "" {
+				out.host, hosts[host] = host, true
+			}
+		}
 		// The reader of du needs the block size of macOS.
 		if handled || matchRow(line) != nil || dfHeaderLine(line) && df.unit != 512 || idLine.MatchString(line) || l.Dir != "" && !kafkaLine.MatchString(line) {
 			if lines[l.Index] = ""; l.Wrapped {
@@ -97,6 +133,11 @@ func readOutput(source inventory.Source) (*output, error) {
 			}
 		}
 	}
+	if len(hosts) > 1 {
+		out.host = ""
+	}
+	// The reader of du says what is wrong with an output that shows neither partitions nor an empty log directory.
+	hasSizes = hasSizes || out.duDirs != nil && hasLarge && df.volumes == nil || out.duDirs == nil && !IsBrokerOutput(source.Data)
 	if hasSizes || slices.ContainsFunc(lines, func(line string) bool { return line != "" && kafkaLine.MatchString(line) }) {
 		out.rest = []byte(strings.Join(lines, "\n"))
 	}

@@ -18,25 +18,24 @@ import (
 // withDiskUsage returns the outputs with those of du, which the inventory has read. The sizes of Kafka's tools are more
 // exact, and replace them.
 func withDiskUsage(outputs []*output, inv *inventory.Inventory) ([]*output, error) {
-	byFile, seen := map[string]*output{}, map[inventory.Size]bool{}
+	var files []string
+	byFile, seen := map[string]*listing{}, map[inventory.Size]bool{}
+	if len(inv.LogDirs) > 0 {
+		return outputs, nil
+	}
 	for _, size := range inv.Sizes {
-		if size.Broker != nil || size.Dir == "" || len(inv.LogDirs) > 0 {
+		if size.Broker != nil || size.Dir == "" {
 			continue
 		}
-		out := byFile[size.File]
-		if out == nil {
-			out = newOutput(size.File)
-			if i := slices.IndexFunc(outputs, func(o *output) bool { return o.name == size.File }); i >= 0 {
-				out.id = outputs[i].id
-			}
-			out.listing, byFile[size.File], outputs = &listing{ofDu: true}, out, append(slices.Clip(outputs), out)
+		if byFile[size.File] == nil {
+			byFile[size.File], files = &listing{ofDu: true}, append(files, size.File)
 		}
 		key := inventory.Size{Topic: size.Topic, Partition: size.Partition, Place: inventory.Place{File: size.File}}
 		if seen[key] {
 			return nil, errorIn(size.File, fmt.Errorf("line %d: the partition %s-%d is listed twice; %s",
 				size.Line, textfmt.Shown(size.Topic), size.Partition, splitAdvice))
 		}
-		dir := out.listing.logDir(size.Dir)
+		dir := byFile[size.File].logDir(size.Dir)
 		if seen[key] = true; kindOf(size.Topic) == snapshot.KindStray {
 			dir.other = append(dir.other, snapshot.Entry{Name: size.Topic, Kind: snapshot.KindStray, Bytes: size.Bytes})
 		} else if name := fmt.Sprintf("%s-%d", size.Topic, size.Partition); name == metadataDir {
@@ -45,7 +44,24 @@ func withDiskUsage(outputs []*output, inv *inventory.Inventory) ([]*output, erro
 			dir.replicas = append(dir.replicas, replica{partitionName: partitionName{size.Topic, size.Partition}, log: snapshot.Log{Bytes: size.Bytes}})
 		}
 	}
-	return outputs, nil
+	all := slices.Clone(outputs)
+	for _, out := range outputs {
+		if l := byFile[out.name]; l != nil || out.duDirs != nil {
+			l = cmp.Or(l, &listing{ofDu: true})
+			for _, dir := range out.duDirs {
+				l.logDir(dir).hasMetaFile = true
+			}
+			all = append(all, &output{name: out.name, id: out.id, named: out.named, host: out.host, listing: l})
+			delete(byFile, out.name)
+		}
+	}
+	for _, name := range files { // these have du beside the output of a Kafka tool
+		if byFile[name] != nil {
+			out := newOutput(name)
+			out.listing, all = byFile[name], append(all, out)
+		}
+	}
+	return all, nil
 }
 
 // logDir returns the log directory at a path, and adds it if it is new.
@@ -67,7 +83,8 @@ func joinOutputs(outputs []*output, sized bool) (joined []*output) {
 	for _, out := range outputs {
 		i := slices.IndexFunc(joined, func(o *output) bool {
 			sameID := o.anyID() != nil && out.anyID() != nil && !sized
-			return single || o.complements(out) && (sameID || out.listing != nil && out.listing.ofDu && stem(duWord.ReplaceAllString(out.name, "$1")) == stem(o.name))
+			sameHost := o.host != "" && o.host == out.host && (o.listing == nil || out.listing == nil)
+			return single || o.complements(out) && (sameID || sameHost || out.listing != nil && out.listing.ofDu && stem(duWord.ReplaceAllString(out.name, "$1")) == stem(o.name))
 		})
 		if i < 0 {
 			joined = append(joined, new(*out))

@@ -86,9 +86,26 @@ func readCommand(line, cwd string) (newCwd, listed string) {
 	if m == nil {
 		return cwd, ""
 	}
-	paths := slices.DeleteFunc(strings.Fields(m[1]), func(word string) bool { return word[0] == '-' || word == "2" })
+	paths := slices.DeleteFunc(Words(m[1]), func(word string) bool { return word[0] == '-' || word == "2" })
 	if len(paths) != 1 || paths[0] == "." || strings.ContainsAny(paths[0], "*?$") {
 		return cwd, cwd
 	}
-	return cwd, strings.Trim(paths[0], `'"`)
+	return cwd, paths[0]
+}
+
+// word matches an argument, and quoted a part of it whose characters are literal.
+var (
+	word   = regexp.MustCompile(`(?:'[^']*'|"[^"]*"|\\.|[^\s'"])+`)
+	quoted = regexp.MustCompile(`'([^']*)'|"([^"]*)"|\\(.)`)
+)
+
+// Words splits the arguments of a command as a shell does, without empty ones. It skips a quote that nothing closes, such as
+// the end of ssh HOST 'COMMAND'.
+func Words(arguments string) (words []string) {
+	for _, text := range word.FindAllString(arguments, -1) {
+		if text = quoted.ReplaceAllString(text, "$1$2$3"); text != "" {
+			words = append(words, text)
+		}
+	}
+	return words
 }

@@ -1,0 +1,127 @@
+package inventory
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/input/newer"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// This file lets a later output of one of Kafka's tools replace an earlier one, for the brokers and topics that both show.
+
+// dropOlderSizes keeps the last listing of each log directory. A listing may omit topics, so it replaces only the replicas
+// of those that it shows on some broker. An output is a JSON document, of which a file can have several.
+func (m *merger) dropOlderSizes() {
+	inv := &m.inv
+	type dirID struct {
+		broker int32
+		path   string
+	}
+	type topicIn struct {
+		Place
+		topic string
+	}
+	order := map[string]int{}
+	for i, f := range inv.Files {
+		order[f.Name] = i
+	}
+	compare := func(a, b Place) int {
+		return cmp.Or(cmp.Compare(order[a.File], order[b.File]), cmp.Compare(a.Line, b.Line))
+	}
+	listings, shows := map[dirID][]Place{}, map[topicIn]bool{}
+	for _, d := range inv.LogDirs {
+		id := dirID{d.Broker, d.Path}
+		listings[id] = append(listings[id], d.Place)
+	}
+	for _, s := range inv.Sizes {
+		shows[topicIn{s.Place, s.Topic}] = true
+	}
+	replacedBy, kept := map[Place]Place{}, map[Place]bool{}
+	inv.Sizes = slices.DeleteFunc(inv.Sizes, func(s Size) bool {
+		if s.Broker == nil {
+			return false
+		}
+		for _, later := range slices.Backward(listings[dirID{*s.Broker, s.Dir}]) {
+			if compare(later, s.Place) > 0 && shows[topicIn{later, s.Topic}] {
+				replacedBy[s.Place] = later
+				return true
+			}
+		}
+		kept[s.Place] = true
+		return false
+	})
+	for _, older := range slices.SortedFunc(maps.Keys(replacedBy), compare) {
+		m.noteReplaced(older, replacedBy[older], "kafka-log-dirs.sh", kept[older])
+		if !kept[older] {
+			inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n Notice) bool { return n.Place == older })
+		}
+	}
+}
+
+// findOlderTopics notes the descriptions of topics that a later document replaces. It precedes the merge.
+func (m *merger) findOlderTopics(sources []Source, documents []*Document) {
+	type description struct {
+		*kafkaconf.Topic
+		document int
+	}
+	later := map[string][]description{} // by topic
+	for i, d := range slices.Backward(documents) {
+		if d.Err != nil || d.Config == nil || d.Format != kafkaconf.FormatTopics && d.Format != kafkaconf.FormatDescribe {
+			continue
+		}
+		topics, replaced, by := d.Config.Read.Topics, 0, 0
+		for k := range topics {
+			old := &topics[k]
+			at := slices.IndexFunc(later[old.Name], func(next description) bool {
+				// The output of both tools has the format of the first.
+				isSameCommand := documents[next.document].Format == d.Format || next.Partitions != nil && showsInherited(next.Topic)
+				return old.Name != "" && isSameCommand && describesAsMuch(next.Topic, old)
+			})
+			if at < 0 {
+				later[old.Name] = append(later[old.Name], description{old, i})
+				continue
+			}
+			m.outdated[old] = true
+			replaced, by = replaced+1, later[old.Name][at].document
+		}
+		if replaced > 0 {
+			command := "kafka-configs.sh"
+			if d.Format == kafkaconf.FormatTopics {
+				command = "kafka-topics.sh"
+			}
+			m.noteReplaced(Place{File: sources[i].Name}, Place{File: sources[by].Name}, command, replaced < len(topics))
+		}
+	}
+}
+
+// describesAsMuch reports whether a description shows everything about a topic that another does. A topic with another ID
+// may be that of another cluster.
+func describesAsMuch(next, old *kafkaconf.Topic) bool {
+	isSameTopic := next.ID == old.ID || next.ID == "" || old.ID == ""
+	hasCounts := next.Partitions != nil || old.Partitions == nil
+	hasConfigs := !next.Filtered() && (showsInherited(next) || !showsInherited(old))
+	return isSameTopic && hasCounts && hasConfigs && len(next.Replicas) >= len(old.Replicas)
+}
+
+// showsInherited reports whether a topic has a value that only kafka-configs.sh --all lists.
+func showsInherited(t *kafkaconf.Topic) bool {
+	for _, value := range t.Config {
+		if value.Origin() == kafkaconf.OriginInherited {
+			return true
+		}
+	}
+	return false
+}
+
+func (m *merger) noteReplaced(older, next Place, command string, partly bool) {
+	name := older.File
+	if name == next.File {
+		name = "the same file"
+	}
+	m.inv.Warnings = append(m.inv.Warnings, Notice{
+		Text:  newer.Replaces(command, name, partly),
+		Place: Place{File: next.File}, Other: older, Effect: kafkaconf.Harmless, Kind: kafkaconf.Replaced,
+	})
+}
