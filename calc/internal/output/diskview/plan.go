@@ -3,7 +3,6 @@ package diskview
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -45,14 +44,15 @@ func (p *Plan) Picture(c answer.PlanCase) *Picture {
 	})
 	severalRacks := brokers[0][0].Rack != brokers[len(brokers)-1][0].Rack
 	severalDisks := slices.ContainsFunc(brokers, func(disks []answer.PlanDisk) bool { return len(disks) > 1 })
-	for _, d := range slices.Concat(brokers...) {
+	short := shortPaths(brokers)
+	for i, d := range slices.Concat(brokers...) {
 		bar := p.disk(d, picture.Capacity)
 		bar.fullest = isSameDisk(d, fullest)
 		if severalDisks {
-			bar.name = []string{clip(d.Path), shortPath(d.Path)}
+			bar.name = []string{clip(d.Path), short[i]}
 		}
 		if severalDisks && d.New {
-			bar.name = []string{fmt.Sprintf("%s, new", shortPath(d.Path)), "new", shortPath(d.Path)}
+			bar.name = []string{fmt.Sprintf("%s, new", short[i]), "new", short[i]}
 		}
 		if severalRacks {
 			bar.rack = rackName(d.Rack)
@@ -104,12 +104,6 @@ func (p *Plan) disk(d answer.PlanDisk, capacity calc.Bytes) disk {
 
 func rackName(rack string) string {
 	return fmt.Sprintf("Rack %s", clip(strings.TrimPrefix(rack, "rack-")))
-}
-
-// shortPath returns the end of a path, such as a for /data/a and 2 for /data-2.
-func shortPath(dir string) string {
-	base := path.Base(dir)
-	return clip(base[strings.LastIndexByte(base, '-')+1:])
 }
 
 func isSameDisk(a, b answer.PlanDisk) bool { return a.Broker == b.Broker && a.Path == b.Path }
