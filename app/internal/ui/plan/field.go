@@ -42,15 +42,15 @@ var helps = map[string]string{
 	store.PerTopic:       "The throughput is per topic, after compression, such as 50MB/s or 400GB/d.",
 	store.Messages:       "Enter messages per second, or add a period, such as 400 million a day.",
 	"record.value":       "record.value is the average size of a message, before compression.",
-	"compression.ratio":  "compression.ratio is 4:1 if the producers compress to a quarter.",
+	"compression.ratio":  "Enter 4:1 if the producers compress the data to a quarter of its size.",
 	"retention.ms":       "retention.ms is a time, such as 36h or 2 weeks, or -1 for no limit.",
 	"retention.bytes":    "retention.bytes limits each partition, and not the whole topic.",
-	"partitions":         "Without a number, the answer assumes one that spreads the topic evenly.",
+	"partitions":         "If this is empty, a count that spreads the topic evenly is assumed.",
 	"replication.factor": "replication.factor counts all copies, including the leader.",
-	link.Racks:           "racks is their number. The brokers are assigned to them in turn.",
-	view.LogDirs:         "log.dirs is the number of log directories, each on its own disk.",
-	link.Survive:         "survive leaves room to move the lost replicas to the other brokers.",
-	link.MaxUsage:        "max.disk.usage is the limit for the fullest disk at its peak.",
+	link.Racks:           "Enter the number of racks or zones. The brokers are spread evenly.",
+	view.LogDirs:         "Enter the number of log directories per broker, each on its own disk.",
+	link.Survive:         "The other brokers keep enough free space for the lost replicas.",
+	link.MaxUsage:        "The fullest disk must stay below this usage, even at its peak.",
 }
 
 // fieldName returns the name of a field of a topic, or of [view.ClusterRow].
