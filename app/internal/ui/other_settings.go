@@ -3,6 +3,9 @@ package ui
 import (
 	"slices"
 
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
+
+	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 )
@@ -18,7 +21,7 @@ type otherSettings struct {
 	keys []string // that have a field, which must not vanish when it is cleared
 	set  int      // how many of them had a value in the last render
 
-	text, problem string     // of the field [Overrides], until another field is edited
+	text, problem string     // of the field [Overrides], until the user has finished it
 	typed         view.Pairs // what that text has set
 }
 
@@ -48,8 +51,9 @@ func (p *Page) OtherSettings(shown []string, hint string, top func() any) Node {
 			first = top()
 		}
 		keys := slices.DeleteFunc(slices.Clone(o.keys), func(key string) bool { return slices.Contains(shown, key) })
+		add := Cell(view.Field{ID: view.FieldID(Overrides), Key: Overrides, Label: "Add any setting", Text: o.text, Placeholder: OverridesHint, Problem: o.problem})
 		return []any{first, El("div", Each(keys, func(key string) Node { return Field(p.Store.Field(key)) })),
-			Cell(view.Field{ID: view.FieldID(Overrides), Key: Overrides, Label: "Add any setting", Text: o.text, Placeholder: OverridesHint, Problem: o.problem}),
+			El("div", add).On("keydown", p.finishOverrides).On("focusout", p.finishOverrides),
 			El("p.cap", AllKeysLink())}
 	})
 }
@@ -66,6 +70,19 @@ func (p *Page) FoldSettings() {
 		p.open[OtherSettingsID] = false
 	}
 	p.others = otherSettings{}
+}
+
+// finishOverrides empties the field [Overrides] on Enter, or when the user leaves it. Its settings keep their own fields, so
+// that the next text does not replace them.
+func (p *Page) finishOverrides(ctx app.Context, e app.Event) {
+	o := &p.others
+	isKey := browser.Text(e.Get("type")) == "keydown" //text:no
+	if o.problem != "" || o.text == "" || isKey && browser.Text(e.Get("key")) != "Enter" {
+		ctx.PreventUpdate()
+		return
+	}
+	e.PreventDefault() // web/host.js then lets the page change the field
+	o.text, o.typed = "", nil
 }
 
 // handleOverrides takes the text of the field [Overrides], and empties it when another field is edited.

@@ -368,3 +368,29 @@ func TestAnySettingIsReachableAsKeyAndValue(t *testing.T) {
 		p.waitLink("!preallocate", "!log.roll.hours")
 	}
 }
+
+func TestAddedSettingIsKeptBesideTheNextOne(t *testing.T) {
+	detail(t)
+	p := visit(t, defaults)
+	p.typeOver(field("overrides"), "segment.index.bytes=2MiB"+kb.Enter)
+	p.waitValue(field("overrides"), "")
+	p.press("record.value=300B" + kb.Tab)
+	p.waitValue(field("overrides"), "")
+	p.typeOver(field("overrides"), "prealocate=true"+kb.Enter)
+	p.waitText(field("overrides")+"-err", "preallocate")
+	p.waitValue(field("overrides"), "prealocate=true")
+	p.waitLink("segment.index.bytes=2MiB", "record.value=300B")
+}
+
+func TestPartitionClipsNoTypedValue(t *testing.T) {
+	detail(t)
+	p := visit(t, defaults)
+	for _, css := range []string{field("produce"), tryField("produce")} {
+		p.set(css, "2500 MB/day")
+	}
+	for _, width := range []int64{390, 1440} {
+		p.resize(width, 900).waitIdle()
+		assert.Empty(t, eval[[]string](p, `$$("#settings input").filter((e) => e.scrollWidth > e.clientWidth).map((e) => e.id)`), width)
+		p.assertFits("a long value")
+	}
+}
