@@ -133,7 +133,10 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	v = view.Running{
 		Result: j.scanResult(s), HasForecast: s.HasForecast(), Old: s.IsOld(s.now), Horizon: s.Horizon, NotChecked: s.NotChecked,
 		NeedsCapacity: slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.Used != nil && d.Capacity == nil }),
-		Hardware:      s.disks(), Effect: s.effect(), Changes: s.changes(false),
+		Hardware:      s.disks(), Tried: s.tried(), Inputs: s.measured.settings, OnlyVolumes: s.onlyVolumes(),
+	}
+	if cause := s.answer.Brief().Cause; cause != "" && v.Causes != nil {
+		v.Summary = v.Causes[0]
 	}
 	v.OnePartition = isOnePartition(s.ScanResult) && !view.HasSnapshot(j.Files)
 	if s.HasForecast() {
@@ -174,6 +177,12 @@ func (j *job) scanResult(s *scanned) view.Result {
 	return r
 }
 
+// onlyVolumes reports whether the files have only the output of df.
+func (s *scanned) onlyVolumes() bool {
+	return len(s.Topics) == 0 && len(s.LogDirs) > 0 &&
+		!slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.Capacity == nil || d.NotInReplicas != nil })
+}
+
 // repeatsLogDir reports whether several listings without a broker ID show the same path.
 func (s *scanned) repeatsLogDir() bool {
 	seen := map[string]bool{}
@@ -200,7 +209,14 @@ func (s *scanned) addFindings(v *view.Running) {
 			finding.Others += fmt.Sprintf(" and %s more", view.Number(len(others[i])-maxNames))
 		}
 		v.CanBalance = v.CanBalance || f.ID == "empty-broker"
+		v.HasCause = v.HasCause || !f.Minor
 		v.Findings = append(v.Findings, finding)
+	}
+	for _, remark := range s.answer.Brief().Findings {
+		isInFull := func(f *answer.ScanFinding) bool { return strings.HasPrefix(remark, f.Title) || remark == f.Evidence }
+		if !slices.ContainsFunc(first, isInFull) {
+			v.Remarks = append(v.Remarks, markKeys(forPage(remark)))
+		}
 	}
 	if first == nil {
 		v.NoFindings = s.NoFindings()

@@ -230,28 +230,48 @@ func (p *coursePlot) stack(parts []part, size func(calc.Bytes) string, before []
 	return labels
 }
 
+type usageTick struct {
+	bytes float64
+	label string
+}
+
+// usageTicks returns the quarters of a log directory's capacity. Without one, the ticks reach the highest usage in at most
+// four steps of 1, 2 or 5 times a power of ten.
+func (s *scanned) usageTicks(d *answer.ScanLogDir, highest calc.Bytes) (ticks []usageTick) {
+	if d.Capacity != nil {
+		for quarter := range calc.Bytes(5) {
+			ticks = append(ticks, usageTick{float64(*d.Capacity) * float64(quarter) / 4, answer.Percent(quarter, 4)})
+		}
+		return ticks
+	}
+	unit := s.Units.UnitFor(highest)
+	top, step := max(float64(highest)/float64(unit.Size), 1), 0.5
+	for i := 0; 4*step < top; i++ {
+		step *= [...]float64{2, 2, 2.5}[i%3]
+	}
+	ticks = []usageTick{{0, "0"}}
+	for at := step; at-step < top; at += step {
+		ticks = append(ticks, usageTick{at * float64(unit.Size), fmt.Sprintf("%g\u00a0%s", at, unit.Name)}) //text:no
+	}
+	return ticks
+}
+
 // overTime draws a log directory from the past into the forecast, and returns the same as a table. measured is the
 // directory without the what-ifs.
 func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Table) {
 	p := &coursePlot{course: s.courseOf(d)}
-	if p.top = max(slices.Max(p.high), 1); d.Capacity != nil {
-		p.top = float64(*d.Capacity)
-	}
-	var axis drawing
-	for quarter := range 5 {
-		bytes := p.top * float64(quarter) / 4
-		label := s.size(calc.Bytes(bytes))
-		if d.Capacity != nil {
-			label = answer.Percent(calc.Bytes(quarter), 4)
-		}
-		axis.text("", "end", 100, -8, p.y(bytes)+4, label)
-		p.line("grid", 0, p.y(bytes), 100, p.y(bytes))
-	}
 	var before []float64
 	if m := measured.Series; m != nil && !slices.Equal(m.High, d.Series.High) {
 		for _, t := range p.times {
 			before = append(before, valueAt(m.Times, m.High, t))
 		}
+	}
+	ticks := s.usageTicks(d, calc.Bytes(slices.Max(slices.Concat(p.high, before))))
+	p.top = ticks[len(ticks)-1].bytes
+	var axis drawing
+	for _, tick := range ticks {
+		axis.text("", "end", 100, -8, p.y(tick.bytes)+4, tick.label)
+		p.line("grid", 0, p.y(tick.bytes), 100, p.y(tick.bytes))
 	}
 	labels := p.stack(s.parts(d), s.size, before)
 	if d.Capacity != nil {

@@ -24,19 +24,47 @@ func (s *scanned) selected(name string) (worst *answer.ScanLogDir) {
 	return worst
 }
 
+// drawnDirs returns the worst log directories and the other disks of the worst broker. The worst broker is first, and a broker's
+// disks are sorted by path. dirs has the worst first.
+func drawnDirs(dirs []answer.ScanLogDir, worst int) (drawn []answer.ScanLogDir) {
+	for i, d := range dirs {
+		if i < worst || sameBroker(d, dirs[0]) && len(drawn) < 2*worst {
+			drawn = append(drawn, d)
+		}
+	}
+	rank := func(d answer.ScanLogDir) int {
+		return slices.IndexFunc(dirs, func(other answer.ScanLogDir) bool { return sameBroker(d, other) || d.Name == other.Name })
+	}
+	slices.SortStableFunc(drawn, func(a, b answer.ScanLogDir) int {
+		return cmp.Or(rank(a)-rank(b), len(a.Path)-len(b.Path), cmp.Compare(a.Path, b.Path)) // /data2 precedes /data10
+	})
+	return drawn
+}
+
+// sameBroker reports whether two log directories are known to be on one broker.
+func sameBroker(a, b answer.ScanLogDir) bool {
+	return a.Broker != nil && b.Broker != nil && *a.Broker == *b.Broker
+}
+
 // addLogDirs keeps the measured order, so that a bar stays in place while its capacity is edited.
 func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 	measured := s.measured.LogDirs
-	shown = min(shown, len(measured))
-	v.MoreDirs, v.Legend = len(measured)-shown, s.legend(measured[:shown])
+	drawn := drawnDirs(measured, shown)
+	v.MoreDirs, v.Legend = len(measured)-len(drawn), s.legend(drawn)
 	for i := range measured {
-		d := &measured[i]
-		if d.Used != nil {
+		if d := &measured[i]; d.Used != nil {
 			v.Selectable = append(v.Selectable, view.Choice{Value: d.Name, Label: labelOf(d)})
 		}
-		if i < shown {
-			v.Dirs = append(v.Dirs, s.logDir(d))
+	}
+	var firsts []int // of the brokers after the worst
+	for i := range drawn {
+		v.Dirs = append(v.Dirs, s.logDir(&drawn[i]))
+		if i > 0 && !sameBroker(drawn[i-1], drawn[i]) {
+			firsts = append(firsts, i)
 		}
+	}
+	for _, i := range firsts {
+		v.Dirs[i].NextBroker = len(firsts)+1 < len(drawn)
 	}
 	if before := s.measured.selected(selected); before != nil {
 		d := s.selected(before.Name)
@@ -46,7 +74,7 @@ func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 	}
 }
 
-const dash = "–"
+const dash = view.NoFigure
 
 func (s *scanned) sizeOrDash(b *calc.Bytes) string {
 	if b == nil {
@@ -122,7 +150,6 @@ func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 	}
 	d := s.selected(measured.Name)
 	v.Bar, v.Level, v.When = s.bar(d, true), s.level(d), editable("", s.when(d), s.measured.when(measured))
-	v.Untimed = d.Verdict == "unknown" && d.FullIn.Earliest == nil && d.FullIn.Latest == nil
 	if v.When.Measured != "" {
 		v.When.Measured = insteadOf(v.When.Text, v.When.Measured)
 	}
@@ -158,8 +185,10 @@ func (s *scanned) when(d *answer.ScanLogDir) string {
 		return fmt.Sprintf("Not full before %s", s.date(s.Horizon))
 	case d.Verdict == "fits":
 		return fmt.Sprintf("Not full within %s", view.Span(s.Horizon))
+	case full.Earliest == nil && full.Latest == nil && d.Verdict == "unknown":
+		return ""
 	case full.Earliest == nil && full.Latest == nil:
-		return "Time to full unknown"
+		return "May fill up"
 	case old && full.Latest != nil:
 		return fmt.Sprintf("Full by %s", s.date(*full.Latest))
 	case old && d.Verdict != "unknown":
@@ -207,6 +236,9 @@ func (s *scanned) parts(d *answer.ScanLogDir) []part {
 		if parts[0].bytes = max(*cmp.Or(d.NotInReplicas, new(*d.VolumeUsed-*d.Used)), 0); d.NotInReplicas == nil {
 			parts[0].label = "Not listed"
 		}
+		if d.NotInReplicas == nil && len(s.Topics) == 0 {
+			parts[0].label = "Used"
+		}
 		parts[1].bytes = max(*d.VolumeUsed-parts[0].bytes-*d.Used, 0)
 	}
 	for _, k := range s.order {
@@ -217,6 +249,9 @@ func (s *scanned) parts(d *answer.ScanLogDir) []part {
 
 // legend explains the parts that some log directories have.
 func (s *scanned) legend(dirs []answer.ScanLogDir) (items []view.LegendItem) {
+	if s.onlyVolumes() { // the one part has its label
+		return nil
+	}
 	for i := range dirs {
 		if dirs[i].Used == nil {
 			continue

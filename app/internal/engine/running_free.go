@@ -61,7 +61,7 @@ func (j *job) freeSpace() (v view.FreeSpace) {
 	if invalid != nil {
 		return v
 	}
-	v.Changes = slices.DeleteFunc(tried.changes(true), func(c view.RunningChange) bool { return c.Loss == "" })
+	v.Changes = slices.DeleteFunc(tried.changes(), func(c view.RunningChange) bool { return c.Commands == nil })
 	s := *tried.measured
 	q, problem := j.freeQuestion(&s)
 	if d := s.toFree(j.Options.Get(view.RunningDir)); d != nil {

@@ -75,18 +75,37 @@ func (j *job) brokers() view.Words {
 	return view.Sprintf("Today's disks need %s, after a reassignment that levels them.", view.Strong(count))
 }
 
-func (s *scanned) changes(mayDelete bool) (all []view.RunningChange) {
-	for _, c := range answer.ScanChanges(s.ScanResult, mayDelete) {
+// changes returns the what-ifs with all their commands.
+func (s *scanned) changes() (all []view.RunningChange) {
+	for _, c := range answer.ScanChanges(s.ScanResult, true) {
 		all = append(all, view.RunningChange(c))
 	}
 	return all
 }
 
-// effect compares the worst log directory with the worst one as measured.
-func (s *scanned) effect() view.Words {
+// tried returns the result of the what-ifs, or nil if there are none.
+func (s *scanned) tried() *view.RunningTrial {
 	if s.measured == s {
 		return nil
 	}
+	v := &view.RunningTrial{Effect: s.effect()}
+	var losses []string
+	for _, c := range s.changes() {
+		if c.Loss != "" {
+			losses = append(losses, c.Loss)
+		}
+		if c.Commands != nil {
+			v.HasCommands = true
+		} else if c.Note != "" { // it says why there is none
+			v.Notes = append(v.Notes, markKeys(forPage(c.Note)))
+		}
+	}
+	v.Loss = markKeys(forPage(strings.Join(losses, " ")))
+	return v
+}
+
+// effect compares the worst log directory with the worst one as measured.
+func (s *scanned) effect() view.Words {
 	after, before := s.outlook(), s.measured.outlook()
 	switch {
 	case after == "" || before == "":

@@ -136,9 +136,9 @@ func TestRunningClusterWithoutCapacityOrThroughput(t *testing.T) {
 	assert.Equal(t, view.Warning, v.Level, "the disk is above its limit, whatever the throughput")
 	assert.Regexp(t, `is 93 % full\. Topic ledger has no retention limit`, plain(v.Headline))
 	assert.True(t, v.NeedsThroughput)
-	assert.Nil(t, v.Effect, "the capacity only completes the input")
+	assert.Nil(t, v.Tried, "the capacity only completes the input")
 	assert.Nil(t, v.Hardware)
-	assert.Equal(t, "Time to full unknown", v.Dirs[0].When.Text)
+	assert.Empty(t, v.Dirs[0].When.Text)
 	assert.Zero(t, v.Chart.Height)
 
 	for topic, rate := range map[string]string{"orders": "1.79MB/s", "clicks": "4.86MB/s", "ledger": "350kB/s"} {
@@ -188,16 +188,15 @@ func TestWhatIfIsShownBesideTheMeasuredState(t *testing.T) {
 	p := openRunning(t)
 	measured := scanned(p, view.RunningPanel)
 	p.whatIf(measured.Topics[0].Retention.Key, "3")
-	assert.Nil(t, scanned(p, view.RunningPanel).Effect, "a retention without a unit is not tried")
+	assert.Nil(t, scanned(p, view.RunningPanel).Tried, "a retention without a unit is not tried")
 
 	p.whatIf(measured.Topics[0].Retention.Key, "3d")
 	v := scanned(p, view.RunningPanel)
-	assert.Equal(t, "Full in 7 to 12 d, instead of 3 to 6 d", plain(v.Effect))
+	assert.Equal(t, "Full in 7 to 12 d, instead of 3 to 6 d", plain(v.Tried.Effect))
 	assert.Equal(t, view.Editable{Key: "orders:retention.ms", Text: "3 d", Measured: "7 d"}, v.Topics[0].Retention)
 	assert.Contains(t, v.Chart.Plot, "l-measured")
-	require.Len(t, v.Changes, 1)
-	assert.Regexp(t, `older than 3 d.* Not yet read by group warehouse`, v.Changes[0].Loss)
-	assert.Empty(t, v.Changes[0].Commands, "it deletes records")
+	assert.Regexp(t, `older than 3 d.* Not yet read by group warehouse`, plain(v.Tried.Loss))
+	assert.NotContains(t, allText(t, v.Tried), "--alter", "it deletes records")
 	asked := scanned(p, view.FreeSpacePanel).Changes[0]
 	assert.Contains(t, asked.Commands[0], "--add-config retention.ms=259200000")
 	assert.NotEmpty(t, asked.Undo)
@@ -206,8 +205,8 @@ func TestWhatIfIsShownBesideTheMeasuredState(t *testing.T) {
 	v = scanned(p, view.RunningPanel)
 	assert.Equal(t, measured.Dirs[0].Name, v.Dirs[0].Name, "a bar stays in place")
 	assert.Equal(t, view.OK, v.Dirs[0].Level)
-	assert.Equal(t, view.Error, v.Dirs[1].Level)
-	assert.Equal(t, "Full in 8 to 15 d, instead of 3 to 6 d", plain(v.Effect))
+	assert.Equal(t, view.Error, v.Dirs[2].Level)
+	assert.Equal(t, "Full in 8 to 15 d, instead of 3 to 6 d", plain(v.Tried.Effect))
 }
 
 func TestDisksOrBrokersThatHoldARunningCluster(t *testing.T) {

@@ -75,7 +75,10 @@ type Running struct {
 	Result
 	Problems []Problem // if there are any, the other fields are empty
 
+	Summary Words // the line below the headline
+
 	OnePartition bool // the files only list the segments of one partition
+	OnlyVolumes  bool // they show how full the disks are, but not with what
 	HasForecast  bool
 	Old          bool
 	Horizon      Millis
@@ -87,11 +90,11 @@ type Running struct {
 	OnlySizes  bool            // nothing else is known about the topics
 	CanBalance bool            // moves to an empty broker would help
 
-	Hardware Words // the disks that would hold the cluster; nil if that is unknown
-	Effect   Words // of the what-ifs, beside the measured state; nil without any
-	Changes  []RunningChange
+	Hardware Words         // the disks that would hold the cluster; nil if that is unknown
+	Tried    *RunningTrial `json:",omitempty"` // nil without what-ifs
+	Inputs   Pairs         // the settings that complete the files, and so are no what-ifs
 
-	Dirs     []RunningLogDir // the worst ones as measured
+	Dirs     []RunningLogDir // the worst ones as measured, by broker
 	MoreDirs int
 	Legend   []LegendItem
 
@@ -108,11 +111,21 @@ type Running struct {
 
 	WayOut     []RunningStep    // after a failure, in order
 	Findings   []RunningFinding // one per cause
+	Remarks    []Words          // what else the brief has found
+	HasCause   bool             // a finding is not minor
 	NoFindings string
 	NotChecked []string
 }
 
-// RunningChange is what-ifs with the command that carries them out. One that deletes records has commands only in [FreeSpace].
+// RunningTrial is the result of the what-ifs. Their commands are in [FreeSpace].
+type RunningTrial struct {
+	Effect      Words // beside the measured state
+	Loss        Words // nil if no record is deleted
+	Notes       []Words
+	HasCommands bool
+}
+
+// RunningChange is what-ifs with the command that carries them out.
 type RunningChange struct {
 	Settings       []Pair
 	Note, Loss     string
@@ -133,10 +146,13 @@ type RunningLogDir struct {
 	Capacity    Editable
 	When        Editable
 	Level       Level
-	Untimed     bool // When says only that there is no forecast
+	NextBroker  bool // it follows the several log directories of another broker
 	Offline     bool
 	Bar         Chart
 }
+
+// NoFigure stands for an unknown figure.
+const NoFigure = "–"
 
 // RunningTopicRow is a topic with all its replicas.
 type RunningTopicRow struct {
@@ -172,7 +188,7 @@ type FreeSpace struct {
 	Problem string
 	Dir     string          // the name of the log directory
 	Offline []Choice        // further log directories, in which space can be freed although they have no forecast
-	Changes []RunningChange // the what-ifs that delete records
+	Changes []RunningChange // the what-ifs that have commands
 	Options []FreeOption
 	Steps   []RunningStep // instead of options, for a log directory that is down
 	Notes   []string

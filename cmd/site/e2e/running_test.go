@@ -118,13 +118,13 @@ func TestJobWhatIfOnTheExample(t *testing.T) {
 	p.press("d")
 	p.waitText("#what-if", "Full in 7 to 12 d, instead of 3 to 6 d")
 	p.assertStillTyping("3d")
-	p.run(`$("#running-changes").scrollIntoView()`)
+	p.run(`$("#running-files").scrollIntoView()`)
 	assert.Zero(t, eval[int](p, `Math.round($("#what-if").getBoundingClientRect().top)`), "the effect stays in view")
 	assert.Contains(t, p.text("#sentence"), "(what-if): At risk: /data/a on broker 2 is 82 % full, and fills up in 7 to 12 d")
 	assert.Contains(t, p.text("#running-chart"), "As measured")
-	assert.Contains(t, p.text("#running-changes"), "Permanently lost")
+	assert.Contains(t, p.text("#findings .alarm"), "Permanently lost")
 	assert.NotContains(t, p.text("main"), "--alter", "nobody has asked for a command that deletes")
-	p.click("#running-changes [data-act=unfold]")
+	p.click("#free-space")
 	p.waitText("#running-free .change", "--add-config retention.ms=259200000")
 	assert.Contains(t, p.text("#running-free .change"), "This restores the old setting")
 
@@ -137,7 +137,7 @@ func TestJobWhatIfOnTheExample(t *testing.T) {
 
 	p.click("#running-free .try")
 	p.waitText("#what-if", "Full in 4 to 8 d, instead of 3 to 6 d")
-	assert.Contains(t, p.text("#running-changes"), "kafka-reassign-partitions.sh")
+	p.waitText("#running-free .change", "kafka-reassign-partitions.sh")
 }
 
 // People have df, du or the listing of one partition when the alert fires.
@@ -181,10 +181,10 @@ func TestSnapshotOpensFromAnyView(t *testing.T) {
 
 	// A file that cannot be read is a gap.
 	p.drop("notes.txt", "hello")
-	p.waitText("#findings .gap", "notes.txt")
+	p.waitText("#gaps .gap", "notes.txt")
 	assert.Contains(t, p.text("#sentence"), "was 82 % full")
-	p.click("#findings [data-act=remove-running]")
-	p.waitGone("#findings .gap")
+	p.click("#gaps [data-act=remove-running]")
+	p.waitGone("#gaps .gap")
 }
 
 // largeSnapshot returns a snapshot of 12 brokers and topics of three partitions, of which no two are alike.

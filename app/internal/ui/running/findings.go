@@ -38,11 +38,17 @@ func (s *state) oldWarning(withCommand bool) any {
 		ui.When(withCommand, s.page.Commands("a new scan", ui.ScanCommand))))
 }
 
-func (s *state) findings() ui.Node {
+func (s *state) findings() any {
+	if s.OnlyVolumes && len(s.Findings) == 0 {
+		return nil
+	}
 	hint := cmp.Or(s.NoFindings, ui.If(len(s.Findings) > 0, view.Count(len(s.Findings), "%s, with its next step", "%s, with their next steps")))
+	if len(s.Findings) == 0 && len(s.Remarks) > 0 {
+		hint = view.Count(len(s.Remarks), "%s note", "%s notes")
+	}
 	return s.page.Fold(findingsID, "Findings", hint, func() any {
-		return []any{s.oldWarning(true), ui.Text("p.small", s.NoFindings), ui.When(len(s.Findings) > 0, ui.El("ul.diagnoses", ui.Each(s.Findings, s.finding))),
-			ui.Each(s.Details, func(w view.Words) ui.Node { return ui.El("p.small", w) }),
+		return []any{s.oldWarning(true), ui.When(len(s.Findings) > 0, ui.El("ul.diagnoses", ui.Each(s.Findings, s.finding))),
+			ui.Each(s.Remarks, func(w view.Words) ui.Node { return ui.El("p.small", w) }), ui.Text("p.small", s.NoFindings),
 			ui.When(len(s.NotChecked) > 0, ui.El("div#not-checked", ui.El("h3", "Not checked"),
 				ui.El("ul.lines", ui.Each(s.NotChecked, func(text string) ui.Node { return ui.El("li", text) }))))}
 	})
@@ -63,9 +69,14 @@ func (s *state) finding(f view.RunningFinding) ui.Node {
 	return ui.El("li.find", ui.Attrs{"data-finding", f.ID}, ui.Icon(view.Warning), ui.El("div", ui.El("h3", f.Title), ui.El("dl.reasons", reasons)))
 }
 
+// hasFreeSpace reports whether there can be options to free space, or the command of a what-if.
+func (s *state) hasFreeSpace() bool {
+	return s.Selected != "" && !s.OnlyVolumes || s.Tried != nil && s.Tried.HasCommands
+}
+
 // freeSpace draws the ways to free space in the selected log directory. Only this fold has commands that delete records.
 func (s *state) freeSpace() any {
-	return ui.When(s.Selected != "", s.page.Fold(freeID, "Free space", "The options, with their commands", s.freeOptions))
+	return ui.When(s.hasFreeSpace(), s.page.Fold(freeID, "Free space", "The options, with their commands", s.freeOptions))
 }
 
 func (s *state) freeOptions() any {
@@ -75,8 +86,7 @@ func (s *state) freeOptions() any {
 		result = store.Use(p.Store, view.FreeSpacePanel, p.FreeRequest())
 	}
 	free := cmp.Or(result.Data, &view.FreeSpace{})
-	options := []any{ui.When(len(free.Changes) > 0, ui.El("h3", "Your changes that delete data")),
-		ui.Each(free.Changes, func(c view.RunningChange) ui.Node { return s.change(c, result.Stale) })}
+	var options []any
 	for i, o := range free.Options {
 		switch {
 		case i > 0 && o.Deletes == free.Options[i-1].Deletes:
@@ -88,11 +98,13 @@ func (s *state) freeOptions() any {
 		options = append(options, s.option(o, result.Stale))
 	}
 	return ui.El("div.rows.wide-gap",
-		ui.El("p.small", "Partsize never runs a command. The options start from the cluster as it was measured."),
-		ui.El("div.cells",
+		ui.El("p.small", "Partsize never runs a command. The options start from the cluster as it was measured."), s.oldWarning(false),
+		ui.When(len(free.Changes) > 0, ui.El("div.opts", ui.Attrs{"class", ui.If(result.Stale, "outdated-part"), "data-focus-after", "answer"},
+			ui.El("h3", "Apply the what-if"), ui.Each(free.Changes, func(c view.RunningChange) ui.Node { return s.change(c, result.Stale) }))),
+		ui.When(s.Selected != "", ui.El("div.cells",
 			ui.Cell(view.Field{Key: freeField, Label: "Free at least", Text: p.Running.Free, Placeholder: free.Amount, Problem: free.Problem}),
-			ui.Cell(view.Field{Key: dirField, Label: "In log directory", Text: cmp.Or(free.Dir, s.Selected), Choices: slices.Concat(free.Offline, s.Selectable)})),
-		s.oldWarning(false), ui.When(result.Data == nil && s.problems == nil, ui.Working()), ui.Progress(result.Progress),
+			ui.Cell(view.Field{Key: dirField, Label: "In log directory", Text: cmp.Or(free.Dir, s.Selected), Choices: slices.Concat(free.Offline, s.Selectable)}))),
+		ui.When(result.Data == nil && s.problems == nil, ui.Working()), ui.Progress(result.Progress),
 		ui.When(free.Lasting != "" && !result.Stale, ui.El("p", free.Lasting)),
 		ui.El("div.opts", ui.Attrs{"class", ui.If(result.Stale, "outdated-part")}, options,
 			ui.When(len(free.Steps) > 0 && !result.Stale, s.steps(free.Steps)),

@@ -7,12 +7,20 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// logDirs draws the bars, and the chart of the selected one.
-func (v *View) logDirs(s *state) any {
+// picture draws the bars and the chart of the selected one, and then the typed values and the request for more input.
+func (v *View) picture(s *state) any {
+	isPlain := s.Chart.Height == 0 && !s.Old // the bars then need no explanation
+	shown, _ := s.gaps()
+	return ui.El("div.cols"+ui.If(!isPlain, ".block"), ui.Attrs{"class", ui.If(s.stale, "outdated-part")},
+		s.logDirs(isPlain), s.chart(),
+		ui.El("div.asked", ui.El("div.acts", s.inputFields()), s.request(), s.page.Advice("gaps", &view.Brief{Gaps: shown}, s.stale)),
+		s.hardware(v.withBrokers))
+}
+
+func (s *state) logDirs(isPlain bool) any {
 	if len(s.Dirs) == 0 {
 		return nil
 	}
-	p := s.page
 	caption := "Solid: used now."
 	if s.Old {
 		caption = "Solid: used at the snapshot."
@@ -20,28 +28,28 @@ func (v *View) logDirs(s *state) any {
 	if s.Chart.Height > 0 {
 		caption += " " + fmt.Sprintf("Dashed: highest peak within %s.", view.Span(s.Horizon))
 	}
-	isPlain := s.Chart.Height == 0 && !s.Old // the bars then need no explanation
-	content := []any{ui.El("section.rows#running-dirs", ui.Attrs{"aria-labelledby", "h-dirs"},
+	return ui.El("section.rows#running-dirs", ui.Attrs{"aria-labelledby", "h-dirs"},
 		ui.El("div.row.split", ui.Attrs{"class", ui.If(isPlain, "vh")},
-			ui.El("h2#h-dirs", "Log directories, worst first"), ui.El("p.cap", caption)),
+			ui.El("h2#h-dirs", "Log directories, worst broker first"), ui.El("p.cap", caption)),
 		ui.El("ul.vols", ui.Each(s.Dirs, func(d view.RunningLogDir) ui.Node {
-			if s.Request != nil && d.Untimed { // the request says why
-				d.When = view.Editable{}
-			}
-			isChosen := d.Name == s.Selected
-			return ui.Memo(bar{d, s.editable(d.Capacity, fmt.Sprintf("Capacity of %s", d.Name)), isChosen}, drawBar)
+			return ui.Memo(bar{d, s.editable(d.Capacity, fmt.Sprintf("Capacity of %s", d.Name)), d.Name == s.Selected}, drawBar)
 		})),
 		ui.When(s.MoreDirs > 0, ui.El("p", ui.Button(".bare#more-dirs", view.Action{
 			Label: view.Count(s.MoreDirs, "%s more log directory", "%s more log directories"), Act: actMoreDirs}))),
-		ui.Legend(s.Legend))}
-	if s.Chart.Height > 0 || p.Running.Settings.Get("horizon") != "" {
-		content = append(content, ui.El("section.rows#running-chart", ui.Attrs{"aria-labelledby", "h-time"},
-			ui.El("div.row.split", ui.El("h2#h-time", fmt.Sprintf("%s over time", s.Selected)),
-				ui.El("label.horizon", "Forecast for ", editable{Field: s.field("horizon", "Forecast for", view.Span(s.Horizon))}.draw())),
-			ui.Chart(s.Chart),
-			ui.El("div.twins", p.Disclosure("running-chart-twin", "Chart as a table", func() any { return ui.Table(&s.ChartTable) }), ui.Legend(s.Chart.Legend))))
+		ui.When(len(s.Legend) > 0, ui.Legend(s.Legend)))
+}
+
+// chart draws the selected log directory over time. A typed horizon keeps its field.
+func (s *state) chart() any {
+	p := s.page
+	if len(s.Dirs) == 0 || s.Chart.Height == 0 && p.Running.Settings.Get("horizon") == "" {
+		return nil
 	}
-	return ui.El("div.cols"+ui.If(!isPlain, ".block"), ui.Attrs{"class", ui.If(s.stale, "outdated-part")}, content, s.hardware(v.withBrokers))
+	return ui.El("section.rows#running-chart", ui.Attrs{"aria-labelledby", "h-time"},
+		ui.El("div.row.split", ui.El("h2#h-time", fmt.Sprintf("%s over time", s.Selected)),
+			ui.El("label.horizon", "Forecast for ", editable{Field: s.field("horizon", "Forecast for", view.Span(s.Horizon))}.draw())),
+		ui.Chart(s.Chart),
+		ui.El("div.twins", p.Disclosure("running-chart-twin", "Chart as a table", func() any { return ui.Table(&s.ChartTable) }), ui.Legend(s.Chart.Legend)))
 }
 
 type bar struct {
@@ -55,6 +63,6 @@ func drawBar(d bar) ui.Node {
 	if d.Offline {
 		name = ui.El("b", d.Label)
 	}
-	return ui.El("li.vol", ui.Attrs{"class", ui.If(d.Selected, "chosen")}, name, ui.El("p.used", d.Used, " ", d.Field.draw()),
+	return ui.El("li.vol", ui.Attrs{"class", ui.If(d.Selected, "chosen"), "class", ui.If(d.NextBroker, "next-broker")}, name, ui.El("p.used", d.Used, " ", d.Field.draw()),
 		ui.El("p.when", ui.El("span", ui.Attrs{"class", ui.If(d.Level == view.Error, "alarm")}, d.When.Text), " ", ui.Text("span.cap", d.When.Measured)), ui.Chart(d.Bar))
 }

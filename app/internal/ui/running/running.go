@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
@@ -39,7 +38,6 @@ const (
 	actMoreTopics = "more-topics"
 	actBrokers    = "find-brokers"
 	actPlan       = "plan-from-cluster"
-	actScroll     = "scroll"
 	actServices   = "running-services" // also the ID of its dialog
 
 	whatIfField = "what-if:"
@@ -107,7 +105,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	s := v.update(p)
 	if s.Running == nil {
 		headline := view.Plain(cmp.Or(ui.If(s.problems != nil, "This input cannot be read."), "Reading the files…"))
-		return ui.Layout{Top: []any{source(p),
+		return ui.Layout{Top: []any{source(p, &view.Running{}),
 			ui.El("section.answer", ui.Attrs{"aria-label", "Result"}, ui.El("div.headline#sentence", ui.El("p.title", headline)), v.notices(s)),
 			ui.When(s.problems != nil, ui.El("section.block", ui.El("h2", "Files"), files(p), ui.El("div.narrow.rows", p.DropZone("Add files", false)))),
 		}}
@@ -116,48 +114,30 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 		v.openedLog = true
 		p.Debounce(ui.CursorTimer, 0, func() { p.Navigate(p.ScannedAddress(0)) })
 	}
-	lead, rest := s.Brief, s.Brief
-	if s.Request != nil && len(s.Causes) > 0 {
-		lead.Question, rest.Causes = s.Causes[0], s.Causes[1:]
-	}
-	moves := ui.Button(".solid#plan-moves", view.Action{Label: "Plan the moves", Act: actPlan, Value: view.Balanced})
+	lead := s.Brief
+	lead.Question = s.Summary
 	return ui.Layout{Result: &s.Result, Top: []any{
-		source(p),
+		source(p, s.Running),
 		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.wayOut()),
-		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale, "old")}, v.notices(s), s.advice(rest),
-			ui.El("div.acts", ui.When(s.CanBalance, moves), s.inputFields())),
-		v.logDirs(s), s.request(), v.topics(s), s.changes(), s.folds(v.foldedTopics(s)), s.servicesButton(), s.services(),
+		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale, "old")}, v.notices(s), s.advice()),
+		v.picture(s), v.topics(s), s.folds(v.foldedTopics(s)), s.servicesButton(), s.services(),
 	}}
 }
 
-// source draws what is open.
-func source(p *ui.Page) ui.Node {
+// source draws what is open, and what it covers.
+func source(p *ui.Page, r *view.Running) ui.Node {
 	files := p.Running.Files
-	facts := []any{ui.El("b", view.Clip(files[0].Name))}
+	facts := []any{ui.El("b", view.Clip(files[0].Name)), ui.When(len(files) > 1, " "+view.Count(len(files)-1, "and %s more file", "and %s more files")),
+		ui.When(r.Question != nil, []any{" · ", r.Question})}
 	leave := ui.Button("#running-close", view.Action{Label: "Close", Act: ui.ActOwnCluster}, "aria-label", "Close the running cluster")
-	switch {
-	case p.Running.Example:
-		facts = []any{ui.El("b.pill#running-is-example", "Example"), " ", "An invented cluster. Your own files are never stored or put in a link."}
+	if p.Running.Example {
+		facts = []any{ui.El("b.pill#running-is-example", "Example"), " ", ui.When(r.Question != nil, []any{r.Question, ". "}),
+			"An invented cluster. Your own files are never stored or put in a link."}
 		leave = ui.Button(".solid#running-close", view.Action{Label: "Use my own cluster", Act: ui.ActOwnCluster})
-	case len(files) > 1:
-		facts = append(facts, " ", view.Count(len(files)-1, "and %s more file", "and %s more files"))
 	}
 	return ui.El("div.source", ui.El("p#running-source", facts), ui.El("div.row",
-		ui.Button("#"+actPlan, view.Action{Label: "Plan from this cluster", Act: actPlan}),
+		ui.When(!r.OnlyVolumes, ui.Button("#"+actPlan, view.Action{Label: "Plan from this cluster", Act: actPlan})),
 		ui.Button(".drop#paste-open", view.Action{Label: "Paste or drop files", Act: ui.ActPaste}, "aria-haspopup", "dialog"), leave))
-}
-
-// advice draws the causes and the gaps, with the buttons that lead to the next steps.
-func (s *state) advice(b view.Brief) any {
-	b.Gaps, _ = s.gaps()
-	b.Details = nil // they are under Findings
-	next := ui.El("div.row.next",
-		ui.When(len(s.Findings) > 0, ui.Button("", view.Action{Label: "Next steps", Act: view.ActUnfold, Key: findingsID})),
-		ui.When(s.Selected != "", ui.Button(".solid#free-space", view.Action{Label: "Free space", Act: view.ActUnfold, Key: freeID})))
-	if len(b.Causes)+len(b.Gaps)+len(b.Fixes) == 0 {
-		return ui.When(b.Level == view.Error || b.Level == view.Warning && s.Request == nil, next)
-	}
-	return s.page.Advice("findings", &b, s.stale, next)
 }
 
 // removeActions returns the button that removes the file whose name starts a problem.
@@ -273,8 +253,6 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 		v.moreDirs += moreRows
 	case e.Act == actMoreTopics:
 		v.moreTopics += moreRows
-	case e.Act == actScroll:
-		browser.ScrollTo(e.Key)
 	case e.Act == actPlan:
 		v.startPlan(p, e.Value)
 	case e.Act == actBrokers:

@@ -8,12 +8,34 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// topicColumns are the headings after that of the name.
-var topicColumns = []string{"Size", "Expected", "Retention", "Oldest record", "Write throughput"}
+// The columns of figures.
+const (
+	sizeColumn = iota
+	expectedColumn
+	retentionColumn
+	oldestColumn
+	throughputColumn
+)
+
+var topicColumns = [...]string{"Size", "Expected", "Retention", "Oldest record", "Write throughput"}
+
+// optionalColumns says which columns have content in some row. Those with a field for every topic are always shown.
+type optionalColumns struct{ Size, Expected, Oldest, History bool }
+
+func columnsOf(topics []view.RunningTopicRow) (has optionalColumns) {
+	for _, t := range topics {
+		has.Size = has.Size || t.Size != view.NoFigure
+		has.Expected = has.Expected || t.Expected != view.NoFigure || t.NeedsKeys
+		has.Oldest = has.Oldest || t.Oldest != view.NoFigure
+		has.History = has.History || len(t.History) > 1
+	}
+	return has
+}
 
 // topicRow is a topic with its fields.
 type topicRow struct {
 	view.RunningTopicRow
+	Has                                        optionalColumns
 	RetentionField, ThroughputField, KeysField editable
 	Log                                        string // the fragment that opens it
 }
@@ -37,13 +59,12 @@ func (v *View) foldedTopics(s *state) any {
 }
 
 func (v *View) topicTable(s *state) []any {
-	heads := []any{ui.El("th", ui.Attrs{"scope", "col"}, "Topic")}
-	for _, label := range topicColumns {
-		heads = append(heads, ui.El("th.n", ui.Attrs{"scope", "col"}, label))
-	}
-	heads = append(heads, ui.El("th", ui.Attrs{"scope", "col"}, "History"))
+	has := columnsOf(s.Topics)
+	head := func(column int) ui.Node { return ui.El("th.n", ui.Attrs{"scope", "col"}, topicColumns[column]) }
+	heads := []any{ui.El("th", ui.Attrs{"scope", "col"}, "Topic"), ui.When(has.Size, head(sizeColumn)), ui.When(has.Expected, head(expectedColumn)),
+		head(retentionColumn), ui.When(has.Oldest, head(oldestColumn)), head(throughputColumn), ui.When(has.History, ui.El("th", ui.Attrs{"scope", "col"}, "History"))}
 	rows := ui.Each(s.Topics, func(t view.RunningTopicRow) ui.Node {
-		row := topicRow{RunningTopicRow: t, RetentionField: s.editable(t.Retention, fmt.Sprintf("Retention time of %s", t.Name)),
+		row := topicRow{RunningTopicRow: t, Has: has, RetentionField: s.editable(t.Retention, fmt.Sprintf("Retention time of %s", t.Name)),
 			ThroughputField: s.editable(t.Throughput, fmt.Sprintf("Write throughput of %s", t.Name))}
 		row.Log = "#" + s.page.ScannedAddress(t.Rank)
 		if t.NeedsKeys {
@@ -57,7 +78,7 @@ func (v *View) topicTable(s *state) []any {
 			ui.El("p.cap", "Select a topic to see its log. Type over a retention or a throughput to see its effect.", " ", s.TopicsNote),
 			ui.When(s.AllTopics > firstTopics, ui.Input(filterField, filterField, v.filter, "aria-label", "Filter by name", "placeholder", "Filter by name"))),
 		ui.El("table.data.topics", ui.Attrs{"aria-label", topicsTitle}, ui.El("thead", ui.El("tr", heads)), ui.El("tbody", rows),
-			ui.El("tfoot", ui.When(s.MoreTopics > 0, sumRow(more, s.Rest)), sumRow(s.Total.Name, s.Total))),
+			ui.El("tfoot", ui.When(s.MoreTopics > 0, sumRow(more, s.Rest, has)), sumRow(s.Total.Name, s.Total, has))),
 		ui.When(len(s.Topics) == 0, ui.El("p.small", ui.Attrs{"role", "status"}, "No topic has this in its name.")),
 	}
 }
@@ -71,15 +92,18 @@ func drawTopic(t topicRow) ui.Node {
 	return ui.El("tr",
 		ui.El("th", ui.Attrs{"scope", "row"}, ui.Swatch(t.Class),
 			ui.El("a", ui.Attrs{"href", t.Log, "data-link", t.Log, "data-topic", t.Name}, t.Name), ui.El("span.cap", t.Layout)),
-		figure(0, ui.El("span", ui.Attrs{"class", ui.If(t.Excess != "", "alarm")}, t.Size), ui.Text("span.cap", t.Excess)),
-		figure(1, t.Expected, ui.When(t.NeedsKeys, ui.El("span.keys", t.KeysField.draw()))), figure(2, t.RetentionField.draw()), figure(3, t.Oldest),
-		figure(4, t.ThroughputField.draw(), ui.Text("span.cap", ui.If(t.Throughput.Measured == "", t.Source))),
-		ui.El("td", sparkline(t.History, t.HistorySpan)...))
+		ui.When(t.Has.Size, figure(sizeColumn, ui.El("span", ui.Attrs{"class", ui.If(t.Excess != "", "alarm")}, t.Size), ui.Text("span.cap", t.Excess))),
+		ui.When(t.Has.Expected, figure(expectedColumn, t.Expected, ui.When(t.NeedsKeys, ui.El("span.keys", t.KeysField.draw())))),
+		figure(retentionColumn, t.RetentionField.draw()),
+		ui.When(t.Has.Oldest, figure(oldestColumn, t.Oldest)),
+		figure(throughputColumn, t.ThroughputField.draw(), ui.Text("span.cap", ui.If(t.Throughput.Measured == "", t.Source))),
+		ui.When(t.Has.History, ui.El("td", sparkline(t.History, t.HistorySpan)...)))
 }
 
-func sumRow(name any, sum view.RunningTopicRow) ui.Node {
-	return ui.El("tr", ui.El("th", ui.Attrs{"scope", "row"}, name), figure(0, sum.Size), ui.El("td", ui.Attrs{"colspan", "3"}),
-		figure(4, sum.Throughput.Text), ui.El("td"))
+func sumRow(name any, sum view.RunningTopicRow, has optionalColumns) ui.Node {
+	return ui.El("tr", ui.El("th", ui.Attrs{"scope", "row"}, name), ui.When(has.Size, figure(sizeColumn, sum.Size)),
+		ui.When(has.Expected, ui.El("td")), ui.El("td"), ui.When(has.Oldest, ui.El("td")),
+		figure(throughputColumn, sum.Throughput.Text), ui.When(has.History, ui.El("td")))
 }
 
 // sparkline draws a throughput from 0 to its highest value.

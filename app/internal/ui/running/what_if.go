@@ -2,6 +2,7 @@ package running
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/store"
@@ -9,8 +10,6 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
-
-const changesID = "h-changes"
 
 // editable is a measured value with the field that replaces it. A field without a key is only text.
 type editable struct {
@@ -49,35 +48,25 @@ func (s *state) askForUnit() {
 	}
 }
 
-// undo returns a button that removes the what-ifs of some changes.
-func undo(label string, changes ...view.RunningChange) view.Action {
+// undo returns a button that removes some what-ifs.
+func undo(settings view.Pairs) view.Action {
 	var pairs view.Pairs
-	for _, c := range changes {
-		for _, p := range c.Settings {
-			pairs = append(pairs, view.Pair{Key: p.Key})
-		}
+	for _, p := range settings {
+		pairs = append(pairs, view.Pair{Key: p.Key})
 	}
-	return view.Action{Label: label, Act: view.ActFix, Value: link.Encode(pairs)}
+	return view.Action{Label: "Reset", Act: view.ActFix, Value: link.Encode(pairs)}
 }
 
-// undoAll returns a button that removes all what-ifs, also the invalid ones that no result lists.
-func (s *state) undoAll() view.Action {
-	return undo("Reset", view.RunningChange{Settings: s.page.Running.Settings})
-}
-
-// effect draws the result of the what-ifs. It stays in view while the table of topics is edited.
+// effect draws the result of the what-ifs. It stays in view while the table of topics is edited. Its button also removes the
+// invalid what-ifs that no result lists, but keeps what completes the files.
 func (s *state) effect() any {
-	return ui.When(s.Effect != nil, ui.El("div.effect#what-if", ui.Attrs{"class", ui.If(s.stale, "outdated-part"), "data-focus-after", "answer"},
-		ui.El("p", ui.Attrs{"role", "status"}, ui.El("span.pill", "What-if"), " ", s.Effect),
-		ui.El("div.row", ui.Button(".bare", view.Action{Label: view.Count(len(s.Changes), "%s change", "%s changes"), Act: actScroll, Key: changesID}),
-			ui.Button("#what-if-reset", s.undoAll()))))
-}
-
-// changes lists the what-ifs with their commands.
-func (s *state) changes() any {
-	return ui.When(len(s.Changes) > 0, ui.El("section.block#running-changes", ui.Attrs{"aria-labelledby", changesID, "data-focus-after", "answer"},
-		ui.El("h2", ui.Attrs{"id", changesID, "tabindex", "-1"}, "Your changes"), s.oldWarning(false),
-		ui.El("div.opts", ui.Attrs{"class", ui.If(s.stale, "outdated-part")}, ui.Each(s.Changes, func(c view.RunningChange) ui.Node { return s.change(c, s.stale) }))))
+	if s.Tried == nil {
+		return nil
+	}
+	whatIfs := slices.DeleteFunc(slices.Clone(s.page.Running.Settings), func(p view.Pair) bool { return s.Inputs.Get(p.Key) != "" })
+	return ui.El("div.effect#what-if", ui.Attrs{"class", ui.If(s.stale, "outdated-part"), "data-focus-after", "answer"},
+		ui.El("p", ui.Attrs{"role", "status"}, ui.El("span.pill", "What-if"), " ", s.Tried.Effect),
+		ui.El("div.row", ui.Button("#what-if-reset", undo(whatIfs))))
 }
 
 // change draws a what-if. The commands of an outdated one cannot be copied.
@@ -88,9 +77,8 @@ func (s *state) change(c view.RunningChange, stale bool) ui.Node {
 	}
 	title := strings.Join(settings, " ")
 	return ui.El("div.card.change", ui.Attrs{"inert", ui.If(stale, "true")},
-		ui.El("div.row.split", ui.El("h3", ui.El("code", title)), ui.Button(".bare", undo("Reset", c), "aria-label", view.EscapeBidi(fmt.Sprintf("Reset %s", title)))),
-		ui.Text("p.alarm", c.Loss), ui.Text("p", c.Note), s.commands(title, c, c.Loss != ""),
-		ui.When(c.Loss != "" && c.Commands == nil, ui.El("p", ui.Button("", view.Action{Label: "Show the command under “Free space”", Act: view.ActUnfold, Key: freeID}))))
+		ui.El("div.row.split", ui.El("h4", ui.El("code", title)), ui.Button(".bare", undo(c.Settings), "aria-label", view.EscapeBidi(fmt.Sprintf("Reset %s", title)))),
+		ui.Text("p.alarm", c.Loss), ui.Text("p", c.Note), s.commands(title, c, c.Loss != ""))
 }
 
 // commands draws the commands of a change, with the way back.
