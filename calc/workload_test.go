@@ -183,9 +183,12 @@ func amountBy(w *workload, until Millis) []*big.Rat {
 		for range t / month {
 			f.Mul(f, big.NewRat(10_000+w.growth, 10_000))
 		}
-		hour := int64(t % month / Hour)
+		halfHours := 2 * int64(t%month/Hour)
+		if max(w.growth, -w.growth) <= 1000 { // the average of the day's hours
+			halfHours = 48*int64(t%month/Day) + 23
+		}
 		next := new(big.Rat).Mul(f, big.NewRat(10_000+w.growth, 10_000))
-		next.Sub(next, f).Mul(next, big.NewRat(hour, 720))
+		next.Sub(next, f).Mul(next, big.NewRat(halfHours, 1440))
 		return f.Add(f, next)
 	}
 	ratio := func(r Rate) *big.Rat {
@@ -254,6 +257,21 @@ func TestAmountIsRight(t *testing.T) {
 			}
 		}
 	})
+}
+
+// TestSlowGrowthChangesDaily checks the number of runs, and that each hour's throughput stays near that of even growth.
+func TestSlowGrowthChangesDaily(t *testing.T) {
+	for growth, perDay := range map[string]int{"0.5%": 1, "10%": 1, "-10%": 1, "10.01%": 24, "-50%": 24} {
+		s := scenario(t, "produce", "1MB/s", "produce.growth", growth, "produce.stop", "90d", "horizon", "90d")
+		assert.Len(t, runsOf(s), 90*perDay, growth)
+		src := s.work.newSource(nil)
+		for at := Millis(0); at < 90*Day; at += Hour {
+			rate, _ := src.rateAt(at)
+			even := s.work.rate.Scaled(s.work.grown(at), growthOne)
+			require.InEpsilon(t, s.work.units(even), rate, 0.002, "%s at %s", growth, at)
+			require.LessOrEqual(t, rate, s.work.units(s.work.peak())+rate/1e8, "%s at %s", growth, at)
+		}
+	}
 }
 
 // TestBoundsOfTraffic checks what a scenario says about its traffic against every call: most bytes in a time, largest
@@ -360,7 +378,7 @@ func TestWorkloadState(t *testing.T) {
 	for _, ok := src.Next(); ok; _, ok = src.Next() {
 		n++
 	}
-	assert.Equal(t, 10*365*24, n)
+	assert.Equal(t, 10*365*23, n, "the two hours at 120 % are one run")
 	src = s.Plan().Steps
 	// An Append in a Step is the only thing that is allocated.
 	assert.LessOrEqual(t, testing.AllocsPerRun(1000, func() { src.Next() }), 1.0)

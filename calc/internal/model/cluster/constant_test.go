@@ -119,6 +119,25 @@ func TestSomeLogsPeakLate(t *testing.T) {
 	}
 }
 
+func TestBusyCompactedLogsStopNearTheirFullPeak(t *testing.T) {
+	t.Parallel()
+	testseed.CheckFew(t, 4, func(t *rapid.T) {
+		segment := rapid.SampledFrom([]int{128, 256, 1024}).Draw(t, "MiB per segment")
+		rolls := rapid.IntRange(2_000, 74_000).Draw(t, "milliseconds per segment")
+		topic := fmt.Sprintf(`{"name":"t","produce":"%dB/s","settings":{"cleanup.policy":"compact","record.keys":"%d","segment.bytes":"%dMiB"}}`,
+			segment<<20*1000/rolls, rapid.SampledFrom([]int{1000, 100_000}).Draw(t, "keys"), segment)
+		r := simulatedTopics(t, 20_000*calc.Millis(rolls), busyTopic, topic)
+		require.NotZero(t, r.classes[1].sawtooth.busySegment)
+		assertNearFullSimulation(t, r)
+	})
+}
+
+func TestABusyCompactedLogStopsEarly(t *testing.T) {
+	t.Parallel()
+	r := simulatedTopics(t, 30*calc.Day, `{"name":"t","produce":"47MB/s","settings":{"cleanup.policy":"compact","record.keys":"100000"}}`)
+	assert.Less(t, len(r.classes[0].high), r.axis().Len()/10)
+}
+
 func TestALogThatAwaitsItsUploadsPeaksLate(t *testing.T) {
 	t.Parallel()
 	for _, local := range []string{`"local.retention.ms":"1s"`, `"local.retention.bytes":"1MB"`} {

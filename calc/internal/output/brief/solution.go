@@ -146,6 +146,7 @@ func (o OnlyWith) Phrase(w Words) Phrase {
 type NothingFits struct {
 	Sought  Sought
 	Service string // if it is the service that rejects every value
+	UpTo    int    // the most brokers that were tried, if the search stopped there
 }
 
 // Phrase returns words such as "no available disk is large enough".
@@ -153,6 +154,8 @@ func (n NothingFits) Phrase(w Words) Phrase {
 	switch {
 	case n.Service != "":
 		return w.Say("nothing fits the limits of %s", n.Service)
+	case n.UpTo > 0:
+		return w.Say("the data does not fit on up to %s brokers", textfmt.Number(n.UpTo))
 	case n.Sought == BrokerCount:
 		return w.Say("the data does not fit on any number of brokers")
 	case n.Sought == Retention:

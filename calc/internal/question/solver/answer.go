@@ -27,6 +27,7 @@ func (s *solver) answer() (*Solution, error) {
 	r := &Solution{Result: newResult(append(s.warnings, w.Warnings...)), Placement: "kafka", LogDirs: s.template.FewestDirs(), InternalBytes: a.internal}
 	r.SolvedFor = s.target
 	r.Fits = a.fits
+	r.SearchCutShort = a.cutShort
 	r.Racks = s.racks
 	r.Survive = s.survive
 	r.Horizon = w.Horizon
@@ -71,7 +72,7 @@ func (s *solver) answer() (*Solution, error) {
 	if !r.Fits {
 		r.Headline = "No solution"
 		r.Sentence = format.Sentence(r.Problems[0].Text)
-		r.misfit = s.nothingFits(r)
+		r.misfit = s.nothingFits(r, a)
 	}
 	if s.skipsSteps && r.Fits {
 		r.say(cluster.SkippedSteps)

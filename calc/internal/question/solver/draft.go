@@ -238,9 +238,12 @@ func (r *Solution) finding() brief.Finding {
 }
 
 // nothingFits returns the verdict for a question without a solution.
-func (s *solver) nothingFits(r *Solution) brief.Part {
+func (s *solver) nothingFits(r *Solution, a *attempt) brief.Part {
 	if r.Problems[0].Key == "service" {
 		return brief.NothingFits{Service: s.service.Offer.Name}
+	}
+	if s.target == Brokers && a.cutShort {
+		return brief.NothingFits{Sought: brief.BrokerCount, UpTo: a.brokers}
 	}
 	return brief.NothingFits{Sought: map[Target]brief.Sought{Brokers: brief.BrokerCount, Retention: brief.Retention, SizeLimit: brief.SizeLimit, Throughput: brief.Throughput}[s.target]}
 }

@@ -29,6 +29,8 @@ type OtherPlacement struct {
 	Answer    string      `json:"answer"`     // the solved value in words
 	DiskBytes *calc.Bytes `json:"disk_bytes"` // nil if nothing fits, as is Brokers
 	Brokers   *int        `json:"brokers"`
+	// SearchCutShort is as in [Solution].
+	SearchCutShort bool `json:"search_cut_short"`
 }
 
 // PlanPlacement is the answer under one value of placement. Package answer describes its fields.
@@ -94,7 +96,7 @@ func (s *solver) comparePlacements(r *Solution, a *attempt) {
 	if other == nil || err != nil {
 		return
 	}
-	r.OtherPlacement = &OtherPlacement{Placement: "balanced", Fits: other.fits, Answer: s.figure(other)}
+	r.OtherPlacement = &OtherPlacement{Placement: "balanced", Fits: other.fits, Answer: s.figure(other), SearchCutShort: other.cutShort}
 	if other.fits {
 		r.OtherPlacement.DiskBytes, r.OtherPlacement.Brokers = &other.disk, &other.brokers
 	}
@@ -116,6 +118,8 @@ func (s *solver) comparePlacements(r *Solution, a *attempt) {
 // figure returns only the solved value of an attempt.
 func (s *solver) figure(a *attempt) string {
 	switch {
+	case !a.fits && s.target == Brokers && a.cutShort:
+		return fmt.Sprintf("over %s brokers", textfmt.Number(a.brokers))
 	case !a.fits:
 		return "nothing fits"
 	case s.target == Disk:

@@ -79,6 +79,8 @@ type Solution struct {
 	InternalBytes   calc.Bytes     `json:"internal_bound_bytes"`          // per broker, with the metadata log
 	BrokerWrites    calc.ByteRate  `json:"broker_write_bytes_per_second"` // on average, with replication
 	GeneratedPlan   *GeneratedPlan `json:"generated_plan"`                // nil if no replica can be moved
+	// SearchCutShort is set if the search stopped before it found the limit: a higher value, or more brokers, may fit.
+	SearchCutShort bool `json:"search_cut_short"`
 	// Alternatives are other settings that change the answer markedly. Each has been solved.
 	Alternatives []Fix `json:"alternatives"`
 	// OtherPlacement is nil if it was not solved, because it would make little difference.

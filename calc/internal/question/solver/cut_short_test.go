@@ -1,0 +1,60 @@
+package solver
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/internal/base/testsize"
+)
+
+// answerOnly solves a question without its other cases.
+func answerOnly(t *testing.T, target Target, settings string) *Solution {
+	in, q := Load(ask(target, settings))
+	q.AnswerOnly = true
+	r, err := SolveScenario(in, q, nil)
+	require.NoError(t, err, settings)
+	return r
+}
+
+func TestACostlySearchStopsAtAFastBroker(t *testing.T) {
+	t.Parallel()
+	const plan = "topic.produce=100MB/s partitions=3 replication.factor=3 brokers=3 "
+	costly := answerOnly(t, Throughput, plan+"disk=2TB cleanup.policy=compact record.keys=10000 segment.bytes=128MiB")
+	assert.True(t, costly.SearchCutShort)
+	assert.Contains(t, costly.Headline, "at least")
+	assert.GreaterOrEqual(t, costly.BrokerWrites, fastestBroker*99/100)
+
+	cheap := answerOnly(t, Throughput, plan+"disk=16TB retention.ms=1h")
+	assert.False(t, cheap.SearchCutShort)
+	assert.InEpsilon(t, 0.8*16e12/(3600+300+60), int64(cheap.BrokerWrites), 0.01)
+}
+
+func TestASearchForBrokersSaysWhereItStopped(t *testing.T) {
+	testsize.Slow(t)
+	t.Parallel()
+	// The two hottest replicas fit a disk only apart, and Kafka places the replicas of neighbouring partitions together.
+	const plan = "topic.produce=50MB/s partitions=400 replication.factor=3 retention.ms=1d skew=zipf "
+	stopped := answerOnly(t, Brokers, plan+"disk=840GB")
+	assert.False(t, stopped.Fits)
+	assert.True(t, stopped.SearchCutShort)
+	assert.Contains(t, stopped.Sentence, "With 1000 brokers")
+	assert.Contains(t, stopped.Sentence, "More brokers were not tried")
+	assert.False(t, stopped.OtherPlacement.SearchCutShort)
+
+	hopeless := answerOnly(t, Brokers, plan+"disk=500GB")
+	assert.False(t, hopeless.Fits)
+	assert.False(t, hopeless.SearchCutShort)
+	assert.Contains(t, hopeless.Sentence, "More brokers do not help")
+	assert.Equal(t, 1, hopeless.Seeds)
+}
+
+func TestASizeLimitBelowTheFirstGuessIsFound(t *testing.T) {
+	t.Parallel()
+	const plan = "topic.produce=1MB/s partitions=300 replication.factor=1 brokers=3 segment.bytes=64MiB "
+	r := answerOnly(t, SizeLimit, plan+"disk=100GB")
+	require.True(t, r.Fits)
+	assert.Less(t, *r.RetentionBytes, firstSizeLimit)
+	assert.Greater(t, *r.RetentionBytes, firstSizeLimit/2)
+}
