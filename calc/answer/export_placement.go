@@ -87,33 +87,6 @@ func ExportPlacement(ctx context.Context, s *Scenario, a *Answer, scan ...invent
 	return p, nil
 }
 
-// ExportReassignment is [export.Reassignment] for a scenario. With placement=balanced, it belongs to the commands of
-// [ExportTopics]. The error is an [*Invalid].
-func ExportReassignment(ctx context.Context, s *Scenario) (o export.Output, err error) {
-	if !s.isBalanced() {
-		a, err := Ask(ctx, s, Cluster{})
-		if err != nil {
-			return o, err
-		}
-		o = export.Reassignment(a.Detail.(*fleet.Result), s.Inventory())
-		o.Warnings = append(o.Warnings, a.Warnings...)
-		if o.Text == "" && !o.Incomplete {
-			o.Warnings = append(o.Warnings, "No moves are suggested within any broker. For moves between brokers, set placement=balanced.")
-		}
-		return o, nil
-	}
-	r, err := resolvePlan(ctx, s, nil, nil)
-	if err != nil {
-		return o, err
-	} else if r.shortfall != "" {
-		return export.Output{Warnings: r.missing(), Incomplete: true}, nil
-	}
-	o.Text, o.Warnings = r.guide.Flat()
-	o.Warnings = slices.Concat(o.Warnings, r.caveats(), r.simulated.Warnings)
-	o.Incomplete = r.guide.Incomplete()
-	return o, nil
-}
-
 func nonEmpty(sentences ...string) (all []string) {
 	for _, sentence := range sentences {
 		if sentence != "" {

@@ -285,11 +285,26 @@ func (c *Cluster) Replicas(yield func(Replica) bool) {
 	}
 }
 
-// currentPlacer returns the placer for the brokers that are not lost.
-func (c *Cluster) currentPlacer() *striped.Placer {
+// isRetiring reports whether all log directories of a broker are cordoned.
+func (c *Cluster) isRetiring(m *member) bool {
+	return m.spec.Cordoned != nil && c.version >= firstCordon &&
+		!slices.ContainsFunc(m.spec.Dirs, func(d DirSpec) bool { return !slices.Contains(m.spec.Cordoned, d.Path) })
+}
+
+// currentPlacer returns the placer for the brokers that are neither lost nor retiring. If those are too few for a replication
+// factor, Kafka creates the topic only once the cordons are lifted, so the retiring ones count too.
+//
+// Kafka: ClusterControlManager.usableBrokers.
+func (c *Cluster) currentPlacer(replicationFactor int) *striped.Placer {
+	open := 0
+	for _, m := range c.brokers {
+		if !m.lost && !c.isRetiring(m) {
+			open++
+		}
+	}
 	c.candidates = c.candidates[:0]
 	for _, m := range c.brokers {
-		if !m.lost {
+		if !m.lost && (open < replicationFactor || !c.isRetiring(m)) {
 			c.candidates = append(c.candidates, striped.Broker{ID: m.spec.ID, Rack: m.spec.Rack, Racked: m.spec.Racked, Fenced: m.spec.Fenced})
 		}
 	}

@@ -74,7 +74,7 @@ func (c *Cluster) replacements() (all []replacement) {
 	for i, m := range c.brokers {
 		if m.lost {
 			lost = append(lost, int32(i))
-		} else if m.spec.Fenced {
+		} else if m.spec.Fenced || c.isRetiring(m) {
 			planner.Exclude(int32(i))
 		}
 	}

@@ -71,7 +71,7 @@ func (c *Cluster) assign(t *topic) error {
 	first, assignment := len(t.partitions), t.spec.Assignment
 	if assignment == nil {
 		var err error
-		if assignment, err = place(c.currentPlacer(), len(t.spec.Partitions)-first, t.spec.ReplicationFactor, c.draws); err != nil {
+		if assignment, err = place(c.currentPlacer(t.spec.ReplicationFactor), len(t.spec.Partitions)-first, t.spec.ReplicationFactor, c.draws); err != nil {
 			return err
 		}
 	}

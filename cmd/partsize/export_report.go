@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"flag"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -86,6 +87,22 @@ func asInFiles(in answer.Input) *answer.Scenario {
 	return answer.Load(in)
 }
 
+// exportMoves writes a reassignment to standard output, and its steps to standard error.
+func (t *terminal) exportMoves(s *answer.Scenario) error {
+	moves, err := answer.ExportMoves(context.Background(), s, nil)
+	t.endProgress()
+	if err != nil {
+		return t.refuse(err, "text")
+	}
+	err = t.writeExport(moves.Output)
+	steps := moves.Instructions()
+	if steps != "" && len(moves.Warnings) > 0 {
+		steps = "\n" + steps
+	}
+	fmt.Fprint(t.err, steps)
+	return err
+}
+
 func (t *terminal) exportCluster(source *inputFlags, args []string, hasChanges bool, format string) error {
 	var misplaced []error
 	if hasChanges {
@@ -102,12 +119,7 @@ func (t *terminal) exportCluster(source *inputFlags, args []string, hasChanges b
 	in := t.input(source, args)
 	s := answer.Load(in)
 	if format == "reassignment" {
-		o, err := answer.ExportReassignment(context.Background(), s)
-		t.endProgress()
-		if err != nil {
-			return t.refuse(err, "text")
-		}
-		return t.writeExport(o)
+		return t.exportMoves(s)
 	}
 	a, err := t.ask(s, answer.Cluster{}, "text")
 	if err != nil {

@@ -164,6 +164,14 @@ func (s *Scenario) review() Review {
 }
 
 // withoutGoals returns the settings that describe topics, brokers and the service.
+// GoalsOf returns the goals among some settings, without the invalid ones.
+func GoalsOf(settings []calc.Pair) (g Goals) {
+	for _, p := range settings {
+		_ = g.set(p) // [Load] reports it
+	}
+	return g
+}
+
 func withoutGoals(settings []calc.Pair) []calc.Pair {
 	return without(settings, func(p calc.Pair) bool { return IsGoal(p.Key) })
 }
@@ -257,6 +265,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	}
 	o.Forecast = s.Forecast
 	o.Cache = s.cache
+	o.MaxUsage = s.Goals.MaxUsage
 	s.addRules(&o)
 	m := cluster.Merge(in, o)
 	m.Warnings = slices.Concat(s.Warnings, m.Warnings)

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Sort puts brokers and partitions in order of ID, and topics in order of name. The look-up methods rely on it.
@@ -57,6 +59,22 @@ func (s *Snapshot) BrokerConfig(b *Broker) map[string]string {
 		return nil
 	}
 	return merge(s.BrokerDefaults, b.Config)
+}
+
+// IsCordoned reports whether a log directory accepts no replica, by the broker's answer or by its config.
+func (s *Snapshot) IsCordoned(b *Broker, d *LogDir) bool {
+	const key = "cordoned.log.dirs"
+	list, own := b.Config[key]
+	if !own {
+		list = s.BrokerDefaults[key]
+	}
+	return d.Cordoned || Cordons(list, d.Path)
+}
+
+// Cordons reports whether a value of cordoned.log.dirs includes a log directory.
+func Cordons(list, path string) bool {
+	paths := slices.Collect(textfmt.SplitList(list))
+	return slices.Contains(paths, "*") || slices.Contains(paths, path)
 }
 
 func merge(defaults, overrides map[string]string) map[string]string {

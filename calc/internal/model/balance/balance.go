@@ -2,11 +2,13 @@
 // topics, added brokers or disks, and lost brokers:
 //
 //  1. Each new or lost replica goes to the emptiest disk that may have it, the largest first.
-//  2. Fuller disks pass replicas to emptier ones. After a loss, no other existing replica moves.
-//  3. The partitions whose brokers change get their preferred leaders.
+//  2. Partitions that are in too few racks get the others, as far as the disks stay within their limits.
+//  3. Fuller disks pass replicas to emptier ones. After a loss, no other existing replica moves.
+//  4. The partitions whose brokers change get their preferred leaders.
 //
 // A disk only gives existing replicas, or only receives them. In any order of the copies, it thus holds no more than before or
-// than afterwards. No move lowers the number of racks that a partition is in.
+// than afterwards. Only in step 2 may it do both, if it stays within its limit with all of them. No move lowers the number of
+// racks that a partition is in.
 package balance
 
 import (
@@ -36,6 +38,7 @@ type Disk struct {
 	Weight int64       // in proportion to its size; above 0
 	Other  units.Bytes // data that cannot move
 	Room   units.Bytes // the limit for the sum of [Partition.Early]
+	Limit  units.Bytes // the most that it may hold at its peak after a move that adds a rack; with 0, it receives none
 	Closed bool        // it receives nothing
 }
 
@@ -58,6 +61,7 @@ type Partition struct {
 func Plan(c Cluster) [][][]int32 {
 	p := newPlanner(c)
 	p.place()
+	p.spread()
 	p.level()
 	p.lead()
 	planned, disks := make([][][]int32, len(p.topics)), make([]int32, 0, len(p.replicas))

@@ -47,7 +47,9 @@ type disk struct {
 	open     bool
 
 	load, room     units.Bytes
-	fill           int64 // see [disk.fillWith]
+	limit          units.Bytes
+	given          units.Bytes // the peaks of the replicas that it gave
+	fill           int64       // see [disk.fillWith]
 	replicas       int
 	gave, received int // existing replicas
 	created        int // new replicas
@@ -104,7 +106,7 @@ func (p *planner) addDisks(c Cluster) {
 		b := &p.brokers[given.Broker]
 		d := disk{
 			index: int32(i), position: b.disks, broker: b, weight: max(1, intmath.MulDiv(given.Weight, fullWeight, largest)),
-			open: !given.Closed && !b.down, load: given.Other, room: given.Room,
+			open: !given.Closed && !b.down, load: given.Other, room: given.Room, limit: given.Limit,
 		}
 		d.fill = d.fillWith(0)
 		b.disks++
@@ -186,6 +188,7 @@ func (r *replica) book(sign int) {
 		d.created += sign
 	} else if r.home != d {
 		r.home.gave += sign
+		r.home.given += units.Bytes(sign) * r.Peak
 		d.received += sign
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -20,28 +21,24 @@ type live struct {
 	oneRack   bool             // the user has set racks=1
 	topics    map[string]*inventory.Topic
 	sizes     []inventory.Size
-	obstacles map[placement.Partition]Obstacle
+	obstacles map[placement.Partition]permit.Obstacle // of the partitions that must not move
+	lagging   map[placement.Partition]bool            // a replica on a running broker is out of sync, so balancing leaves them alone
+	partial   bool                                    // the sizes are those of only some topics
+	version   calc.Version                            // as in [permit.Cluster]
+	limit     int64                                   // the same
 }
-
-// Obstacle is the reason why a partition is not moved.
-type Obstacle int
-
-// The obstacles.
-const (
-	Unlisted    Obstacle = iota // the files do not prove its whole replica list, or its size
-	Offline                     // no running replica is in sync
-	Reassigning                 // it is being moved, between brokers or log directories
-	NoBroker                    // no broker is left for a lost replica
-	NoRoom                      // its copy would fill a disk
-	Lagging                     // a replica on a running broker is out of sync
-)
 
 // addLive notes the real cluster, before settings change the brokers. It adds the brokers that are down.
 func (l *loader) addLive(settings []calc.Pair) {
 	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count
 	l.live = live{
 		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
-		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, obstacles: map[placement.Partition]Obstacle{},
+		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, limit: usage.Goals{MaxUsage: l.MaxUsage}.Limit(),
+		obstacles: map[placement.Partition]permit.Obstacle{}, lagging: map[placement.Partition]bool{},
+		version: ScannedVersion(l.Inventory, settings),
+		partial: slices.ContainsFunc(l.Inventory.Warnings, func(n inventory.Notice) bool {
+			return n.Kind == kafkaconf.SomeReplicas && n.Effect != kafkaconf.Harmless
+		}),
 	}
 	for i := range l.Inventory.Topics {
 		if t := &l.Inventory.Topics[i]; t.Live {
@@ -55,6 +52,19 @@ func (l *loader) addLive(settings []calc.Pair) {
 		l.addObstacles()
 	}
 	l.applyLiveRacks()
+}
+
+// ScannedVersion returns the version of the oldest broker in a scan, or 0 without one. The setting kafka.version can lower it.
+func ScannedVersion(inv *inventory.Inventory, settings []calc.Pair) calc.Version {
+	c := Observed(inv)
+	if c == nil || inv.Version == nil || !slices.ContainsFunc(c.Brokers, func(b snapshot.Broker) bool { return b.VersionGuess != "" }) {
+		return 0
+	}
+	version, _ := calc.ParseVersion(inv.Version.Value) // 0 if it is invalid
+	if typed, err := calc.ParseVersion(valueOf(settings, "kafka.version")); err == nil {
+		version = min(version, typed)
+	}
+	return version
 }
 
 func (l *loader) hasFormat(formats ...kafkaconf.Format) bool {
@@ -143,15 +153,19 @@ func (l *loader) addObstacles() {
 	today, hasLists, scanned := l.live.today, l.live.hasLists(), l.hasFormat(snapshot.Format)
 	for i := range l.Topics {
 		t := &l.Topics[i]
-		stray := t.isStray()
+		stray, sized := t.isStray(), false
 		for n, ids := range t.Assignment {
 			p := placement.Partition{Topic: t.Name, Number: int32(n)}
-			obstacle, found := l.live.obstacleOf(p, logs[p], scanned)
-			found = found && hasLists && !stray
-			if found {
+			facts, lags := l.live.factsOf(p, logs[p], scanned)
+			switch obstacle := facts.Obstacle(); {
+			case !hasLists || stray:
+			case obstacle != permit.None:
 				l.live.obstacles[p] = obstacle
+			case lags && today.Down == nil:
+				l.live.lagging[p] = true
 			}
-			if found || stray || today.Down == nil && !p.Movable() {
+			sized = sized || logs[p] != nil || !facts.Served
+			if l.live.obstacleOf(p) != permit.None || l.live.lagging[p] || stray || today.Down == nil && !p.Movable() {
 				today.Staying = append(today.Staying, p)
 			}
 			for _, s := range logs[p] {
@@ -159,6 +173,9 @@ func (l *loader) addObstacles() {
 					today.Uncounted[usage.DirID{Broker: *s.Broker, Path: s.Dir}] += max(s.Bytes, t.presentAt(n))
 				}
 			}
+		}
+		if !sized && !scanned && l.live.lists(t.Name) && today.Closed == nil {
+			l.live.partial = true
 		}
 	}
 }
@@ -196,33 +213,34 @@ func (v *live) down() []int32 {
 
 func (v *live) isDown(id int32) bool { return slices.Contains(v.down(), id) }
 
-// obstacleOf judges a partition with its logs. Unlike a scan, two listings may be cut off, or be from different times.
-func (v *live) obstacleOf(p placement.Partition, logs []*inventory.Size, scanned bool) (_ Obstacle, found bool) {
+// obstacleOf returns what forbids every move of a partition.
+func (v *live) obstacleOf(p placement.Partition) permit.Obstacle {
+	if obstacle, found := v.obstacles[p]; found {
+		return obstacle
+	}
+	return permit.None
+}
+
+// factsOf judges a partition with its logs. Unlike a scan, two listings may be cut off, or be from different times.
+func (v *live) factsOf(p placement.Partition, logs []*inventory.Size, scanned bool) (f permit.Facts, lags bool) {
 	if !v.lists(p.Topic) {
-		return Unlisted, true
+		return permit.Facts{Settled: true}, false
 	}
 	t := v.topics[p.Topic]
-	ids, inSync, lagging, unlocated := t.Replicas[p.Number], false, false, false
+	ids, unlocated := t.Replicas[p.Number], false
 	for _, id := range ids {
 		switch {
 		case v.isDown(id):
 		case slices.Contains(t.OutOfSync[p.Number], id):
-			lagging = true
+			lags = true
 		default:
-			inSync = true
+			f.Served = true
 			unlocated = unlocated || !slices.ContainsFunc(logs, func(s *inventory.Size) bool { return *s.Broker == id })
 		}
 	}
 	isElsewhere := func(s *inventory.Size) bool { return !slices.Contains(ids, *s.Broker) }
-	switch {
-	case t.Reassigning[p.Number], slices.ContainsFunc(logs, func(s *inventory.Size) bool { return s.Future }):
-		return Reassigning, true
-	case ids == nil, !scanned && (slices.ContainsFunc(logs, isElsewhere) || t.Replication != nil && int64(len(ids)) < t.Replication.N):
-		return Unlisted, true
-	case !inSync:
-		return Offline, true
-	case unlocated:
-		return Unlisted, true
-	}
-	return Lagging, lagging && v.today.Down == nil
+	isCut := slices.ContainsFunc(logs, isElsewhere) || t.Replication != nil && int64(len(ids)) < t.Replication.N
+	f.Listed = ids != nil && !unlocated && (scanned || !isCut)
+	f.Settled = !t.Reassigning[p.Number] && !slices.ContainsFunc(logs, func(s *inventory.Size) bool { return s.Future })
+	return f, lags
 }

@@ -81,6 +81,8 @@ type Options struct {
 	ForScan bool
 	Shown   Shown // may be nil
 
+	MaxUsage int64 // as in [usage.Goals]
+
 	Edits Edits
 	// Complete, if not nil, finishes a description that has brokers and no problems so far.
 	Complete func(d *Description) []*Problem

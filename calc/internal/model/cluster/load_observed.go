@@ -36,11 +36,10 @@ func (l *loader) addObserved(typed []calc.Pair) {
 		if spec := l.broker(index, b.ID); racked && len(l.brokerPlaces) == 0 {
 			spec.Rack, spec.Racked = b.Rack, true
 		}
-		if slices.ContainsFunc(b.LogDirs, func(d snapshot.LogDir) bool { return !d.Cordoned && d.Error == "" }) {
-			for _, d := range b.LogDirs {
-				if spec := l.broker(index, b.ID); d.Cordoned && d.Error == "" && !slices.Contains(spec.Cordoned, d.Path) {
-					spec.Cordoned = append(slices.Clip(spec.Cordoned), d.Path)
-				}
+		for _, d := range b.LogDirs {
+			isCordoned := d.Cordoned || b.State != "" && c.IsCordoned(&b, &d) // addCordons applies the config of a file
+			if spec := l.broker(index, b.ID); isCordoned && d.Error == "" && !slices.Contains(spec.Cordoned, d.Path) {
+				spec.Cordoned = append(slices.Clip(spec.Cordoned), d.Path)
 			}
 		}
 	}

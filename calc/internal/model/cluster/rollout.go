@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
@@ -17,14 +18,27 @@ type Rollout struct {
 	// LacksRacks reports that replicas would have to be assigned to brokers whose racks are unknown. Moves then has only moves
 	// within brokers, and nothing may be created.
 	LacksRacks bool
+	// Partial reports that the files have the sizes of only some topics. Nothing is then copied, and no level is known.
+	Partial bool
 
 	Brokers   []placement.BrokerSpec // that run
 	Down      []int32
 	Created   map[string][][]int32 // the brokers of each partition of the new topics
+	Unsized   []string             // those of them that count as empty, because their throughput is unknown
 	Moves     []Move
-	LeftOut   map[Obstacle][]placement.Partition
-	Reorders  bool // a move changes a preferred leader
+	LeftOut   map[permit.Obstacle][]placement.Partition
+	Lagging   []placement.Partition // they stay, because a replica is out of sync
+	Reorders  bool                  // a move changes a preferred leader
 	Receivers []int32
+	Targets   []permit.Place // the log directories that receive copies, in order
+
+	CrossesBrokers bool
+	Precautions    permit.Precautions
+
+	// FewRacks are the partitions that end in fewer racks than they had, or could have. LosesRacks is for the first case.
+	FewRacks   []placement.Partition
+	LosesRacks bool
+	Limit      int64 // max.disk.usage, in hundredths of a percent
 
 	Copies, Replicas   int // the replicas that are copied, and all that exist
 	Copied             calc.Bytes
@@ -65,19 +79,22 @@ func RolloutOf(r *Result) *Rollout {
 	w := run.sizes()
 	planned := w.Topics[:len(run.unbalanced)]
 	w.Topics = run.unbalanced
-	o := newRollout(run, w, planned)
-	if v := &run.d.live; o.Proof != Proven || v.oneRack || v.knowsRacksOf(run.d.Brokers) || !o.crossesBrokers && len(o.Created) == 0 {
+	replan := func(change func(*usage.Today)) *rollout {
+		c := run.cluster
+		c.Today = new(*c.Today)
+		change(c.Today)
+		return newRollout(run, w, balancedTopics(usage.Evaluate(w, usage.NewPlacement(c, w.Topics))))
+	}
+	o := newRollout(run, w, planned).withOtherReceivers(replan)
+	if v := &run.d.live; o.Proof != Proven || v.oneRack || v.knowsRacksOf(run.d.Brokers) || !o.CrossesBrokers && len(o.Created) == 0 {
 		return &o.Rollout
 	}
 	if len(o.Created) > 0 {
 		o.LacksRacks, o.Moves = true, nil
 		return &o.Rollout
 	}
-	c := run.cluster
-	c.Today = new(*c.Today)
-	c.Today.WithinBrokers = true
-	within := newRollout(run, w, balancedTopics(usage.Evaluate(w, usage.NewPlacement(c, w.Topics))))
-	delete(within.LeftOut, NoBroker)
+	within := replan(func(t *usage.Today) { t.WithinBrokers = true })
+	delete(within.LeftOut, permit.NoBroker)
 	const percent = 100
 	promised := o.fullness(o.Peak)
 	within.LacksRacks = o.Down != nil || within.fullness(within.Peak)-promised > promised/percent
@@ -87,88 +104,72 @@ func RolloutOf(r *Result) *Rollout {
 // rollout is a [Rollout] in progress.
 type rollout struct {
 	Rollout
-	run            *runner
-	live           *live
-	dirs           map[usage.DirID]*copyingDir
-	dirCounts      map[int32]int
-	sizes          map[replicaID]calc.Bytes
-	sized          bool // the size of some log directory is known
-	crossesBrokers bool
+	*Permits
+	dirCounts map[int32]int
+	sized     bool    // the size of some log directory is known
+	exposing  []int32 // the brokers behind [permit.Exposes]
 }
 
-type replicaID struct {
-	placement.Partition
-	broker int32
+// withOtherReceivers returns the rollout that leaves out the fewest partitions, if some brokers cannot receive theirs safely.
+func (o *rollout) withOtherReceivers(replan func(func(*usage.Today)) *rollout) *rollout {
+	leftOut := func(o *rollout) (n int) {
+		for _, partitions := range o.LeftOut {
+			n += len(partitions)
+		}
+		return n
+	}
+	best := o
+	for closed := []int32(nil); slices.ContainsFunc(o.exposing, func(id int32) bool { return !slices.Contains(closed, id) }); {
+		closed = append(closed, o.exposing...)
+		o = replan(func(t *usage.Today) { t.Closed = slices.Concat(t.Closed, closed) })
+		if o.Proof == best.Proof && leftOut(o) < leftOut(best) && o.Copies > 0 {
+			best = o
+		}
+	}
+	return best
 }
-
-// copyingDir is a log directory with today's data.
-type copyingDir struct{ size, now, incoming, outgoing calc.Bytes }
 
 // newRollout compares the topics of a workload with their planned places.
 func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *rollout {
-	o := &rollout{run: run, live: &run.d.live, sized: run.cluster.Disk() > 0}
-	o.Created, o.LeftOut = map[string][][]int32{}, map[Obstacle][]placement.Partition{}
-	o.measure()
+	o := &rollout{Permits: newPermits(run), sized: run.cluster.Disk() > 0, dirCounts: map[int32]int{}}
+	o.Created, o.LeftOut = map[string][][]int32{}, map[permit.Obstacle][]placement.Partition{}
+	o.Partial, o.Limit = o.live.partial, o.live.limit
+	for _, b := range run.d.Brokers {
+		if o.isDown(b) {
+			o.Down = append(o.Down, b.ID)
+		} else {
+			o.Brokers = append(o.Brokers, b)
+			o.dirCounts[b.ID] = len(b.Dirs)
+		}
+	}
 	o.Proof = o.proveBrokers()
-	exported := *today
-	exported.Topics = slices.Clone(planned)
+	var existing []int // they come last, because a log directory that a new topic names cannot be cordoned
 	for i, t := range today.Topics {
 		own := run.topics[run.byName[t.Name]]
 		if t.Assignment == nil && o.live.topics[t.Name] == nil && (own.Present == nil || own.sizeTyped) {
-			o.create(planned[i])
+			o.create(own, planned[i])
 		} else if o.proveReplicas(t) {
-			exported.Topics[i] = o.reassign(own, t, planned[i])
+			existing = append(existing, i)
 		}
 	}
-	slices.Sort(o.Receivers)
-	o.Receivers = slices.Compact(o.Receivers)
+	exported := *today
+	exported.Topics = slices.Clone(planned)
+	for _, i := range existing {
+		exported.Topics[i] = o.reassign(today.Topics[i], planned[i])
+	}
+	o.countRacks(today.Topics, exported.Topics)
+	o.Rollout.Precautions = o.ledger.Precautions()
+	slices.SortFunc(o.Targets, func(a, b permit.Place) int {
+		return cmp.Or(cmp.Compare(a.Broker, b.Broker), cmp.Compare(a.Path, b.Path))
+	})
+	o.Targets = slices.Compact(o.Targets)
+	o.Receivers = slices.Compact(convert(o.Targets, func(p permit.Place) int32 { return p.Broker }))
 	o.addLevels()
 	if o.Replicas > 0 {
 		_, o.FullBefore = o.forecast(today)
 	}
 	o.Peak, o.Full = o.forecast(&exported)
 	return o
-}
-
-// measure notes the brokers, and what their log directories hold today.
-func (o *rollout) measure() {
-	o.dirs, o.dirCounts, o.sizes = map[usage.DirID]*copyingDir{}, map[int32]int{}, map[replicaID]calc.Bytes{}
-	for _, b := range o.run.d.Brokers {
-		if b.Fenced || o.live.isDown(b.ID) {
-			o.Down = append(o.Down, b.ID)
-			continue
-		}
-		o.Brokers = append(o.Brokers, b)
-		o.dirCounts[b.ID] = len(b.Dirs)
-		for _, dir := range b.Dirs {
-			d := &copyingDir{size: dir.Size, now: o.run.d.other.In(b.ID, dir.Path, dir.Size)}
-			for _, actual := range o.live.brokers[b.ID] { // a larger disk in the settings may not have been bought yet
-				if actual.Path == dir.Path && actual.Size > 0 {
-					d.size = min(cmp.Or(d.size, actual.Size), actual.Size)
-				}
-			}
-			o.dirs[usage.DirID{Broker: b.ID, Path: dir.Path}] = d
-		}
-	}
-	for _, s := range o.live.sizes {
-		if s.Broker == nil {
-			continue
-		}
-		p, d := placement.Partition{Topic: s.Topic, Number: s.Partition}, o.dir(*s.Broker, s.Dir)
-		d.now += s.Bytes
-		o.sizes[replicaID{p, *s.Broker}] = s.Bytes
-		if obstacle := o.live.obstacles[p]; obstacle == Reassigning || obstacle == Lagging { // it is catching up
-			d.incoming += max(0, o.run.topics[o.run.byName[s.Topic]].presentAt(int(s.Partition))-s.Bytes)
-		}
-	}
-}
-
-// dir returns a log directory, or one that counts nowhere if it is lost or unknown.
-func (o *rollout) dir(broker int32, path string) *copyingDir {
-	if d := o.dirs[usage.DirID{Broker: broker, Path: path}]; d != nil {
-		return d
-	}
-	return &copyingDir{}
 }
 
 func (o *rollout) isClosed(id int32) bool {
@@ -225,92 +226,111 @@ func (o *rollout) proveReplicas(t usage.Topic) bool {
 }
 
 // create adds a new topic. Only a reassignment can choose its log directories.
-func (o *rollout) create(t usage.Topic) {
+func (o *rollout) create(own *Topic, t usage.Topic) {
 	o.Created[t.Name] = t.Assignment
+	if own.Present == nil && slices.Contains(NamesOf(o.run.unknownRates.Open), t.Name) {
+		o.Unsized = append(o.Unsized, t.Name)
+	}
 	for n, ids := range t.Assignment {
-		if slices.ContainsFunc(ids, o.isClosed) {
+		if slices.ContainsFunc(ids, func(id int32) bool { return !o.ledger.Receives(id) }) {
 			o.Proof = min(o.Proof, TooFewBrokers)
 		}
-		m := Move{placement.Partition{Topic: t.Name, Number: int32(n)}, ids, make([]string, len(ids))}
+		m := permit.Move{Partition: placement.Partition{Topic: t.Name, Number: int32(n)}}
 		for k, id := range ids {
-			if o.dirCounts[id] > 1 {
-				m.Dirs[k] = t.Dirs[n][k]
-			}
+			m.To = append(m.To, permit.Replica{Place: permit.Place{Broker: id, Path: t.Dirs[n][k]}})
 		}
-		if slices.Max(m.Dirs) != "" {
-			o.Moves = append(o.Moves, m)
+		if row := o.rowOf(m); slices.Max(row.Dirs) != "" {
+			o.ledger.Add(m)
+			o.Moves = append(o.Moves, row)
 		}
 	}
 }
 
 // reassign adds the moves of an existing topic, and returns it as they leave it.
-func (o *rollout) reassign(own *Topic, today, planned usage.Topic) usage.Topic {
+func (o *rollout) reassign(today, planned usage.Topic) usage.Topic {
 	planned.Assignment, planned.Dirs = slices.Clone(planned.Assignment), slices.Clone(planned.Dirs)
 	for n, ids := range today.Assignment {
 		p := placement.Partition{Topic: today.Name, Number: int32(n)}
-		from, to := Move{p, ids, make([]string, len(ids))}, Move{p, planned.Assignment[n], planned.Dirs[n]}
+		from := Move{p, ids, make([]string, len(ids))}
 		if today.Dirs != nil {
 			from.Dirs = today.Dirs[n]
 		}
 		o.Replicas += len(ids)
-		obstacle, found := o.live.obstacles[p]
-		switch {
-		case found:
-		case slices.ContainsFunc(to.Brokers, func(id int32) bool { return slices.Contains(o.Down, id) }):
-			obstacle = NoBroker
-		case o.move(from, to, own.presentAt(n)):
+		m := o.moveOf(from, Move{p, planned.Assignment[n], planned.Dirs[n]})
+		switch obstacle := o.check(m); {
+		case o.live.lagging[p]:
+			o.Lagging = append(o.Lagging, p)
+		case obstacle == permit.None:
+			o.add(m)
 			continue
+		case obstacle == permit.Exposes:
+			o.exposing = append(o.exposing, o.ledger.Exposing(m)...)
+			fallthrough
 		default:
-			obstacle = NoRoom
+			o.LeftOut[obstacle] = append(o.LeftOut[obstacle], p)
 		}
-		o.LeftOut[obstacle] = append(o.LeftOut[obstacle], p)
 		planned.Assignment[n], planned.Dirs[n] = from.Brokers, from.Dirs
 	}
 	return planned
 }
 
-// beyond returns the indexes of the replicas that another place of the partition does not have. An unknown path matches any.
-func (m Move) beyond(other Move) (indexes []int) {
-	for i, id := range m.Brokers {
-		if k := slices.Index(other.Brokers, id); k < 0 || m.Dirs[i] != other.Dirs[k] && m.Dirs[i] != "" && other.Dirs[k] != "" {
-			indexes = append(indexes, i)
-		}
+// add adds the move of a partition, if its place changes.
+func (o *rollout) add(m permit.Move) {
+	copies := m.Copies()
+	if copies == nil {
+		return
 	}
-	return indexes
+	for _, r := range copies {
+		o.Copies++
+		o.Copied += r.Bytes
+		o.Targets = append(o.Targets, r.Place)
+		o.CrossesBrokers = o.CrossesBrokers || !slices.ContainsFunc(m.From, func(old permit.Replica) bool { return old.Broker == r.Broker })
+	}
+	o.ledger.Add(m)
+	o.Reorders = o.Reorders || m.From[0].Broker != m.To[0].Broker
+	o.Moves = append(o.Moves, o.rowOf(m))
 }
 
-// reserveParts keeps one part of a disk in so many free for what is written during a move.
-const reserveParts = 50
+// rowOf names the log directory of each copy whose broker has a choice.
+func (o *rollout) rowOf(m permit.Move) Move {
+	row, copies := Move{Partition: m.Partition, Dirs: make([]string, len(m.To))}, m.Copies()
+	for i, r := range m.To {
+		row.Brokers = append(row.Brokers, r.Broker)
+		if o.dirCounts[r.Broker] > 1 && slices.Contains(copies, r) {
+			row.Dirs[i] = r.Path
+		}
+	}
+	return row
+}
 
-// move adds the move of a partition, if its place changes. It reports false if a copy does not fit.
-func (o *rollout) move(from, to Move, size calc.Bytes) bool {
-	copies := to.beyond(from)
-	if copies == nil {
-		return true
+// countRacks finds the existing partitions that end in too few racks. A reassignment in progress is not judged.
+func (o *rollout) countRacks(today, exported []usage.Topic) {
+	if !o.live.knowsRacksOf(o.run.d.Brokers) {
+		return
 	}
-	for _, i := range copies {
-		if d := o.dir(to.Brokers[i], to.Dirs[i]); d.size > 0 && d.now+d.incoming+size > d.size-d.size/reserveParts {
-			return false
+	rackOf, open := map[int32]string{}, map[string]bool{}
+	for _, b := range o.run.d.Brokers {
+		rackOf[b.ID] = b.Rack
+		if o.ledger.Receives(b.ID) {
+			open[b.Rack] = true
 		}
 	}
-	m := Move{to.Partition, to.Brokers, make([]string, len(to.Brokers))}
-	for _, i := range copies {
-		id := to.Brokers[i]
-		o.dir(id, to.Dirs[i]).incoming += size
-		o.Copies++
-		o.Copied += size
-		o.Receivers = append(o.Receivers, id)
-		o.crossesBrokers = o.crossesBrokers || !slices.Contains(from.Brokers, id)
-		if o.dirCounts[id] > 1 {
-			m.Dirs[i] = to.Dirs[i]
+	racks := func(ids []int32) int {
+		return len(slices.Compact(slices.Sorted(slices.Values(convert(ids, func(id int32) string { return rackOf[id] })))))
+	}
+	for i, t := range today {
+		for n, ids := range t.Assignment {
+			p := placement.Partition{Topic: t.Name, Number: int32(n)}
+			if obstacle := o.live.obstacleOf(p); !o.live.lists(t.Name) || obstacle == permit.Reassigning {
+				continue
+			}
+			before, after := racks(ids), racks(exported[i].Assignment[n])
+			if after < max(before, min(len(ids), len(open))) {
+				o.FewRacks = append(o.FewRacks, p)
+				o.LosesRacks = o.LosesRacks || after < before
+			}
 		}
 	}
-	for _, i := range from.beyond(to) {
-		o.dir(from.Brokers[i], from.Dirs[i]).outgoing += o.sizes[replicaID{from.Partition, from.Brokers[i]}]
-	}
-	o.Reorders = o.Reorders || from.Brokers[0] != to.Brokers[0]
-	o.Moves = append(o.Moves, m)
-	return true
 }
 
 func (o *rollout) fullness(l Level) int64 { return fullness(l.Used, l.Size, o.sized) }
@@ -321,12 +341,11 @@ func (o *rollout) addLevels() {
 			*fullest = l
 		}
 	}
-	for _, b := range o.Brokers {
-		for _, dir := range b.Dirs {
-			d := o.dir(b.ID, dir.Path)
-			raise(&o.Now, Level{d.now, d.size})
-			raise(&o.During, Level{d.now + d.incoming, d.size})
-			raise(&o.After, Level{d.now + d.incoming - d.outgoing, d.size})
+	for _, b := range o.ledger.Brokers {
+		for _, d := range b.Dirs {
+			raise(&o.Now, Level{d.Used, d.Size})
+			raise(&o.During, Level{d.Used + d.Incoming, d.Size})
+			raise(&o.After, Level{d.Used + d.Incoming - d.Outgoing, d.Size})
 		}
 	}
 }
@@ -341,10 +360,19 @@ func (o *rollout) forecast(w *usage.Workload) (Level, calc.Millis) {
 	return Level{fullest.Peak, fullest.Size}, full
 }
 
-// IsMovable reports whether the files show no obstacle to a move of a partition, and whether all its brokers run.
-func IsMovable(r *Result, p placement.Partition, brokers []int32) bool {
-	v := &r.layout.d.live
-	return v.obstacles[p] != Offline && v.obstacles[p] != Reassigning && !slices.ContainsFunc(brokers, v.isDown)
+// IsLevel reports whether a result has the balanced placement, and every replica is there already.
+func IsLevel(r *Result) bool {
+	run := r.layout.runner
+	if !run.d.balanced || run.d.live.today == nil || run.d.live.down() != nil {
+		return false
+	}
+	for _, t := range run.unbalanced {
+		planned := run.topics[run.byName[t.Name]]
+		if t.Dirs == nil || !slices.EqualFunc(t.Assignment, planned.Assignment, slices.Equal) || !slices.EqualFunc(t.Dirs, planned.Dirs, slices.Equal) {
+			return false
+		}
+	}
+	return true
 }
 
 // DownBrokers returns the IDs of the brokers that the files show to be down.

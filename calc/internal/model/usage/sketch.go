@@ -29,13 +29,14 @@ var recentSketches = memo.New(16_000_000, func(k layoutKey, _ *sketchbook) int {
 // sketcher returns a function for the sketch of draw number i.
 func (p *Placement) sketcher() func(i int) (sketch, error) {
 	book := recentSketches.Get(layoutKey{p.shape(), p.Seed, p.draws * p.replicas}, func() *sketchbook { return new(sketchbook) })
+	cordons := slices.ContainsFunc(p.Brokers, func(b placement.BrokerSpec) bool { return b.Cordoned != nil })
 	direct := sync.OnceValue(p.newController)
 	return func(i int) (sketch, error) {
 		book.mutex.Lock()
 		defer book.mutex.Unlock()
 		for n := len(book.sketches); n <= i; n++ {
 			var s sketch
-			if n > 0 && len(p.Dirs) == len(p.Brokers) { // the first layout has validated the input
+			if n > 0 && len(p.Dirs) == len(p.Brokers) && !cordons { // the first layout has validated the input
 				s = direct().sketch(SeedOf(p.Seed, n, p.mixes))
 			}
 			if s == nil {

@@ -5,7 +5,8 @@
 //  2. Promises are bounds: both also refuse to delete without a stated loss.
 //  3. "None" needs complete evidence: see [Unread] and [NoFindings].
 //  4. State the conditions, and
-//  5. state side effects and the way back: every [Advice] has them. No command sets or removes a throttle.
+//  5. state side effects and the way back: every [Advice] has them. A command sets or removes a throttle only to
+//     keep a disk from filling up; see [Moves].
 //  6. Deleting is asked for: see [Printer.MayDelete]. Only the commands in files.go touch a broker's files. Each says that
 //     the broker must be stopped, and has a drill on real brokers.
 //  7. A what-if says so: see [WhatIf].

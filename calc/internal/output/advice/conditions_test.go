@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 func TestUndoWarnsAlsoIfTheOldValueIsUnknown(t *testing.T) {
@@ -15,9 +17,10 @@ func TestUndoWarnsAlsoIfTheOldValueIsUnknown(t *testing.T) {
 
 // Without --additional, Kafka refuses a move while another is running. That protects a reassignment that the scan has not seen.
 func TestMoveJoinsOnlyAReassignmentThatWasSeen(t *testing.T) {
-	plan := []Assignment{{Topic: "orders", Replicas: []int32{1}, LogDirs: []string{"any"}}}
+	partitions := []Assignment{{Topic: "orders", Replicas: []int32{1}, LogDirs: []string{"any"}}}
 	for others, want := range map[Reassignments]bool{NotRead: false, NoneRunning: false, Running: true} {
-		a := Printer{}.Reassign(plan, plan, others)
+		plan := Plan{Moves{Others: others}, partitions}
+		a := Printer{}.Reassign(plan, plan, format.Binary)
 		assert.Equal(t, want, strings.Contains(a.Commands[1], "--additional"), a.Commands[1])
 		assert.Equal(t, want, strings.Contains(a.Undo[1], "--additional"), a.Undo[1])
 	}

@@ -3,6 +3,8 @@ package advice
 import (
 	"encoding/json"
 
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/quote"
 )
 
@@ -14,64 +16,45 @@ type Assignment struct {
 	LogDirs   []string `json:"log_dirs"` // of each replica; "any" leaves it where it is
 }
 
-// Reassignments is what is known about reassignments in progress.
-type Reassignments int
-
-// The states.
-const (
-	NotRead Reassignments = iota
-	NoneRunning
-	Running
-)
-
-const (
-	refusedWhileRunning = "Kafka refuses the move while another reassignment is running."
-	notThrottled        = "The copy is not throttled, and existing throttles stay."
-)
-
 // These introduce the [Advice.Undo] of [Printer.Reassign].
 const (
 	MoveBackTitle         = "To move back:"
 	RestoreFollowersTitle = "Later, once the broker runs and has room, restore the replication factor:"
 )
 
-// Reassign moves replicas. It sets no throttle, because that would replace the existing ones. back is the present
-// assignment: before Kafka 4.2, the one that the tool prints omits the log directories.
-func (p Printer) Reassign(plan, back []Assignment, others Reassignments) (a Advice) {
-	switch others {
-	case Running:
-		a.Notes = []string{"Another reassignment is running. This move is added to it, and shares its bandwidth and throttles."}
-	case NotRead:
-		a.Notes = []string{refusedWhileRunning}
+// Plan is a reassignment with its file.
+type Plan struct {
+	Moves
+	Partitions []Assignment
+}
+
+// Reassign moves replicas. back restores the present assignment: before Kafka 4.2, the one that the tool prints omits the log
+// directories.
+func (p Printer) Reassign(plan, back Plan, units format.Units) (a Advice) {
+	a.Commands, a.Notes = p.execute(plan, "move.json")
+	a.Notes = append(plan.Warnings(units), a.Notes...)
+	a.Undo, _ = p.execute(back, "move-back.json")
+	if back.Exposed != nil {
+		a.Notes = append(a.Notes, "The commands to move back protect a nearly full log directory. Run them one by one, and stop if one fails.")
 	}
-	a.Notes = append(a.Notes, "Repeat the last command until the move is complete.", notThrottled)
-	a.Commands = p.execute(plan, "move.json", others)
-	a.Undo = p.execute(back, "move-back.json", others)
 	return a
 }
 
-// execute returns the commands that write a plan to a file, run it, and report its progress.
-//
-//text:no
-func (p Printer) execute(plan []Assignment, file string, others Reassignments) []string {
-	const tool = "kafka-reassign-partitions.sh"
-	flags := []string{"--execute", "--reassignment-json-file", file}
-	if others == Running {
-		flags = append(flags, "--additional")
+// execute returns the commands that write a plan to a file and carry it out, and what their steps say.
+func (p Printer) execute(plan Plan, file string) (commands, notes []string) {
+	text, _ := json.Marshal(plan.Partitions)                                                                      // it has only strings and numbers
+	commands = []string{"printf %s " + quote.Shell(`{"version":1,"partitions":`+string(text)+"}") + " > " + file} //text:no
+	for _, s := range (reassignment{plan.Moves, file, p.Tool}).steps() {
+		if s.starts {
+			s.text = ""
+		}
+		commands = append(commands, s.commands...)
+		if note := textfmt.Sentences(s.text, s.note); note != "" {
+			notes = append(notes, note)
+		}
 	}
-	text, _ := json.Marshal(plan) // it has only strings and numbers
-	return []string{
-		"printf %s " + quote.Shell(`{"version":1,"partitions":`+string(text)+"}") + " > " + file,
-		p.Tool(tool, flags...),
-		p.Tool(tool, "--verify", "--preserve-throttles", "--reassignment-json-file", file),
-	}
+	return commands, notes
 }
-
-// ExportedPlan says how to run a reassignment that was written to a file.
-const ExportedPlan = "Run kafka-reassign-partitions.sh with --reassignment-json-file FILE --execute, then with --verify " +
-	"--preserve-throttles. All listed brokers must be running, and the assignment must be the current one. " +
-	refusedWhileRunning + " " + notThrottled + " To move back, run the plan that --execute prints. " +
-	"Before Kafka 4.2, that plan omits the log directories, so first note them with kafka-log-dirs.sh --describe."
 
 // CancelMove says how to remove the -future directory of a move between log directories.
 const CancelMove = "Cancel the move: run kafka-reassign-partitions.sh with --cancel --preserve-throttles and the file that started it. " +

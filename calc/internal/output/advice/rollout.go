@@ -2,12 +2,10 @@ package advice
 
 import (
 	"encoding/json"
-	"fmt"
 	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/output/quote"
 )
 
@@ -56,60 +54,4 @@ func CheckCreation() Step {
 		Text: "Check the result. The replicas of each partition should match its command.",
 		Code: "kafka-topics.sh" + exportedServer + " --describe", //text:no
 	}
-}
-
-// Moves is what the commands for a [ReassignmentFile] depend on.
-type Moves struct {
-	Partitions int
-	Version    calc.Version
-	Copies     bool // the partitions have data
-	Repairs    bool // a broker is down
-	Additional bool // another reassignment is running
-	Reorders   bool // a preferred leader changes
-}
-
-//text:no
-const (
-	reassignTool = "kafka-reassign-partitions.sh" + exportedServer + " --reassignment-json-file " + MovesFile
-	keepsFactor  = "--disallow-replication-factor-change"
-)
-
-// Steps returns the commands that run the file, and wait for its end.
-func (m Moves) Steps() []Step {
-	steps := []Step{m.start(), {
-		Text: fmt.Sprintf("Repeat this until it reports %s as completed. Its exit code does not tell you.",
-			textfmt.Count(m.Partitions, "partition", "partitions")),
-		Code: reassignTool + " --verify --preserve-throttles", //text:no
-	}}
-	if m.Reorders { // an election of all partitions fails while one of them is offline
-		steps = append(steps, Step{
-			Text: "Elect the preferred leaders of those partitions.",
-			Code: "kafka-leader-election.sh" + exportedServer + " --election-type preferred --path-to-json-file " + MovesFile, //text:no
-		})
-	}
-	return steps
-}
-
-func (m Moves) start() Step {
-	s := Step{Text: "Start the move. Keep the output, which has the assignment to go back to."}
-	s.Code = reassignTool + " --execute" //text:no
-	var notes []string
-	switch {
-	case m.Repairs:
-		s.Text = "Start the move."
-		notes = append(notes, "Do not add --throttle: the tool then fails, because a broker is down.")
-	case m.Copies:
-		notes = append(notes, "This sets no speed limit. To set one, add --throttle with bytes per second, "+
-			"and omit --preserve-throttles in the next step.")
-	}
-	if m.Additional {
-		s.Code += " --additional" //text:no
-		notes = append(notes, "The move shares the bandwidth and throttles of the reassignment that is running.")
-	}
-	if m.Version >= calc.V4_1 { // KIP-860
-		s.Code += " " + keepsFactor
-		notes = append(notes, fmt.Sprintf("Before Kafka 4.1, omit %s.", keepsFactor))
-	}
-	s.Note = strings.Join(notes, " ")
-	return s
 }

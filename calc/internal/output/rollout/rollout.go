@@ -1,4 +1,4 @@
-// Package rollout describes how to carry out a balanced placement: what is missing, what is copied, and the steps.
+// Package rollout describes how to carry out a balanced placement or the suggested moves: what is missing, what is copied, and the steps.
 package rollout
 
 import (
@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/format"
@@ -37,9 +38,13 @@ func (g *Guide) Title() string {
 	switch {
 	case len(g.Created) > 0:
 		return fmt.Sprintf("Create %s on %s", textfmt.Count(len(g.Created), "balanced topic", "balanced topics"), brokerCount(len(g.Brokers)))
-	case g.Copies > 0:
+	case g.Copies > 0 && g.CrossesBrokers:
 		return fmt.Sprintf("Move %s to %s", replicaCount(g.Copies), brokerList(g.Receivers))
-	case g.Incomplete():
+	case len(g.Targets) == 1:
+		return fmt.Sprintf("Move %s to %s on %s", replicaCount(g.Copies), calc.Printable(g.Targets[0].Path), brokerList(g.Receivers))
+	case g.Copies > 0:
+		return fmt.Sprintf("Move %s between the log directories of %s", replicaCount(g.Copies), brokerList(g.Receivers))
+	case g.Incomplete() || g.FewRacks != nil:
 		return "No replica can be moved yet"
 	}
 	return "No replica needs to move"
@@ -51,6 +56,9 @@ func (g *Guide) Summary() string {
 		return ""
 	}
 	sentence := textfmt.Plural(len(g.Receivers), "%s receives %s with %s.", "%s receive %s with %s.")
+	if !g.CrossesBrokers {
+		sentence = textfmt.Plural(len(g.Receivers), "%s moves %s with %s between its log directories.", "%s move %s with %s between their log directories.")
+	}
 	return textfmt.Capital(fmt.Sprintf(sentence, brokerList(g.Receivers), replicaCount(g.Copies), g.units.Size(g.Copied)))
 }
 
@@ -66,6 +74,9 @@ func (g *Guide) Cluster() string {
 	dirs := textfmt.Count(c.DirCount(), "log directory", "log directories")
 	return fmt.Sprintf("The commands are for %s, %s and %s.", brokerCount(len(g.Brokers)), dirs, racks)
 }
+
+const wholeListing = "The files have the sizes of only some topics, so it is unknown how full the disks are. " +
+	"Add a scan, or the whole output of kafka-log-dirs.sh --describe and kafka-topics.sh --describe, for all topics."
 
 // Missing says what the input lacks, or is "".
 func (g *Guide) Missing() string {
@@ -86,6 +97,8 @@ func (g *Guide) Missing() string {
 		return "Too few brokers can receive the replicas of the new topics. Repair or add brokers, and scan again."
 	}
 	switch {
+	case g.Partial:
+		return wholeListing
 	case !g.LacksRacks:
 		return ""
 	case g.Moves != nil:
@@ -97,12 +110,7 @@ func (g *Guide) Missing() string {
 
 // Incomplete reports whether input is missing, or a partition is left out that may have to move.
 func (g *Guide) Incomplete() bool {
-	for obstacle := range g.LeftOut {
-		if obstacle != cluster.Lagging {
-			return true
-		}
-	}
-	return g.Proof != cluster.Proven || g.LacksRacks
+	return len(g.LeftOut) > 0 || g.Proof != cluster.Proven || g.LacksRacks || g.Partial
 }
 
 // Outage is the first thing to know while some brokers are down. It is "" if there are none.
@@ -114,27 +122,71 @@ func Outage(down []int32) string {
 	return textfmt.Sentences(textfmt.Capital(state), "A broker that returns under its old ID needs no moves between brokers.")
 }
 
-var obstacles = [...]string{
-	cluster.Unlisted:    "Left out, because the files do not show every replica: %s. Add a new scan of the whole cluster.",
-	cluster.Offline:     "Left out, because no running replica is in sync: %s. Keep the disks of the stopped brokers, which have the records.",
-	cluster.Reassigning: "Left out, because a reassignment is in progress: %s. Export again when it has ended.",
-	cluster.NoBroker:    "Left out, because no other broker can replace the lost replica: %s. Add a broker.",
-	cluster.NoRoom:      "Left out, because the copy would fill a disk: %s. Free some space, or add disks or brokers.",
-	cluster.Lagging:     "Not moved, because a replica is out of sync: %s.",
+var obstacles = [permit.None]string{
+	permit.Unlisted:    "Left out, because the files do not show every replica: %s. Add a new scan of the whole cluster.",
+	permit.Offline:     "Left out, because no running replica is in sync: %s. Keep the disks of the stopped brokers, which have the records.",
+	permit.Reassigning: "Left out, because a reassignment is in progress: %s. Export again when it has ended.",
+	permit.NoBroker:    "Left out, because no other broker can replace the lost replica: %s. Add a broker.",
+	permit.LosesRack:   "Left out, because more replicas would share a rack: %s.",
+	permit.Closed:      "Left out, because the destination accepts no replica: %s.",
+	permit.LongName:    "Left out, because Kafka cannot move a partition with so long a name between log directories: %s.",
+	permit.Unseen:      "Left out, because the files do not show how full the destination is: %s.",
+	permit.NoRoom:      "Left out, because the copy would fill a disk: %s. Free some space, or add disks or brokers.",
+	permit.Exposes: "Left out, because Kafka could first create the copy in a nearly full log directory, and neither a cordon nor " +
+		"a throttle is possible: %s. Free some space on the fullest disks, or add a broker.",
+}
+
+// leftOutWarnings names the partitions that are left out, by their obstacles.
+func leftOutWarnings(partitions map[permit.Obstacle][]placement.Partition) (all []string) {
+	for obstacle, sentence := range obstacles {
+		if some := partitions[permit.Obstacle(obstacle)]; some != nil {
+			all = append(all, fmt.Sprintf(sentence, partitionList(some, mostLeftOut)))
+		}
+	}
+	return all
+}
+
+// rackWarning counts the partitions that end in too few racks, or is "".
+func (g *Guide) rackWarning() string {
+	n, names := len(g.FewRacks), partitionList(g.FewRacks, 3)
+	const risk = "If that rack fails, writes can stop."
+	switch {
+	case n == 0:
+		return ""
+	case g.LosesRacks:
+		count := textfmt.Plural(n, "After the repair, %s partition has several replicas in one rack: %s.",
+			"After the repair, %s partitions have several replicas in one rack: %s.")
+		return textfmt.Sentences(fmt.Sprintf(count, textfmt.Number(n), names), risk,
+			"To avoid this, first add a broker in the lost rack, and scan again.")
+	}
+	count := textfmt.Plural(n, "%s partition keeps several replicas in one rack, and none in another: %s.",
+		"%s partitions keep several replicas in one rack, and none in another: %s.")
+	remedy := fmt.Sprintf("Balancing restores the spread only as far as the disks stay below %s. "+
+		"Balance again after any move, or add disks or brokers in the other racks.", format.Share(calc.Bytes(g.Limit), 100*100))
+	if g.Down != nil {
+		remedy = "Balance the cluster after the repair to restore the spread."
+	}
+	return textfmt.Sentences(fmt.Sprintf(count, textfmt.Number(n), names), risk, remedy)
 }
 
 // Warnings returns what to know before the first step, after the [Outage].
 func (g *Guide) Warnings() (all []string) {
-	if g.Proof != cluster.Proven {
+	if g.Proof != cluster.Proven || g.Partial {
 		return nil
 	}
 	if g.Down != nil && g.Copies > 0 {
 		all = append(all, "Only the lost replicas move. Balance the others after the repair.")
 	}
-	for obstacle, sentence := range obstacles {
-		if partitions := g.LeftOut[cluster.Obstacle(obstacle)]; partitions != nil {
-			all = append(all, fmt.Sprintf(sentence, PartitionList(partitions)))
-		}
+	if warning := g.rackWarning(); warning != "" {
+		all = append(all, warning)
+	}
+	all = slices.Concat(all, g.moves().Warnings(g.units), leftOutWarnings(g.LeftOut))
+	if g.Lagging != nil {
+		all = append(all, fmt.Sprintf("Not moved, because a replica is out of sync: %s.", partitionList(g.Lagging, mostLeftOut)))
+	}
+	if g.Unsized != nil {
+		all = append(all, fmt.Sprintf("The throughput of %s is unknown, so the balance leaves out its size. Set the throughput, and export again.",
+			cluster.TopicList(g.Unsized)))
 	}
 	switch {
 	case g.Full == calc.Never:
@@ -180,9 +232,15 @@ func (g *Guide) Figures() []Figure {
 	if peak := g.Level(g.Peak); peak != after.Value {
 		after.Note = fmt.Sprintf("%s at its future peak", peak)
 	}
+	during := Figure{"During the move", g.Level(g.During), "At most, plus any growth"}
+	if g.Precautions.Throttle > 0 {
+		during.Value, during.Note = "Unknown", "See the warning"
+	} else if g.Precautions.Detours {
+		during.Note = "Plus any growth, and new replicas on their way to another log directory"
+	}
 	return []Figure{
 		{"To copy", g.units.Size(g.Copied), fmt.Sprintf("%s of %s", textfmt.Number(g.Copies), replicaCount(g.Replicas))},
-		level("Fullest disk now", g.Now), {"During the move", g.Level(g.During), "At most, plus any growth"}, after,
+		level("Fullest disk now", g.Now), during, after,
 	}
 }
 
@@ -196,7 +254,7 @@ func (g *Guide) Level(l cluster.Level) string {
 
 // Steps returns the steps of the reassignment, or nil if there is none to export. The first has its file.
 func (g *Guide) Steps() []advice.Step {
-	if g.Proof != cluster.Proven || g.Moves == nil {
+	if g.Proof != cluster.Proven || g.Partial || g.Moves == nil {
 		return nil
 	}
 	plan := make([]advice.Assignment, len(g.Moves))
@@ -206,49 +264,65 @@ func (g *Guide) Steps() []advice.Step {
 			plan[i].LogDirs = append(plan[i].LogDirs, cmp.Or(path, "any"))
 		}
 	}
-	save := advice.Step{
-		Text: fmt.Sprintf("Save the moves as %s.", advice.MovesFile), Code: advice.ReassignmentFile(plan), File: advice.MovesFile,
-		Note: "If partitions or replicas change before you start, export again from new files.",
-	}
+	save := saveStep(plan)
 	if len(g.Created) > 0 {
 		save.Note = "Run them before any producer starts. If one of the new topics existed before, scan the cluster and export again."
 	}
-	moves := advice.Moves{
-		Partitions: len(plan), Version: g.version, Copies: g.Copies > 0, Repairs: g.Down != nil, Reorders: g.Reorders,
-		Additional: g.LeftOut[cluster.Reassigning] != nil,
-	}
-	return append([]advice.Step{save}, moves.Steps()...)
+	return append([]advice.Step{save}, g.moves().Steps()...)
 }
 
-// Flat returns the file of the reassignment, and everything else as paragraphs. A command ends its paragraph.
-func (g *Guide) Flat() (file string, paragraphs []string) {
-	paragraphs = append([]string{Outage(g.Down), g.Missing()}, g.Warnings()...)
-	if g.Figures() != nil {
-		paragraphs = append(paragraphs, fmt.Sprintf("The move copies %s in %s of %s. "+
-			"The fullest disk is at %s now, at most %s plus any growth during the move, and %s afterwards. Its future peak is %s.",
-			g.units.Size(g.Copied), textfmt.Number(g.Copies), replicaCount(g.Replicas),
-			g.Level(g.Now), g.Level(g.During), g.Level(g.After), g.Level(g.Peak)))
+func saveStep(plan []advice.Assignment) advice.Step {
+	return advice.Step{
+		Text: fmt.Sprintf("Save the moves as %s.", advice.MovesFile), Code: advice.ReassignmentFile(plan), File: advice.MovesFile,
+		Note: "If partitions or replicas change before you start, export again from new files.",
 	}
-	if len(g.Created) > 0 && g.Proof == cluster.Proven && !g.LacksRacks {
-		paragraphs = append(paragraphs, "First create the new topics: export the same input with --format kafka-topics.")
-	}
-	for i, s := range g.Steps() {
-		if s.File != "" {
-			file, s.Code = s.Code, ""
-		} else {
-			s.Code = fmt.Sprintf("Run: %s", s.Code)
-		}
-		paragraphs = append(paragraphs, textfmt.Sentences(strconv.Itoa(i+1)+".", s.Text, s.Note, s.Code))
-	}
-	if file == "" && !g.Incomplete() {
-		paragraphs = append(paragraphs, "No replica needs to move: no safe move makes the disks clearly more even.")
-	}
-	return file, slices.DeleteFunc(paragraphs, func(text string) bool { return text == "" })
 }
 
-// PartitionList names the first of some partitions.
-func PartitionList(partitions []placement.Partition) string {
-	const most = 20
+func (g *Guide) moves() advice.Moves {
+	m := advice.Moves{Precautions: g.Precautions, Others: advice.NoneRunning, Version: g.version, Reorders: g.Reorders}
+	if g.LeftOut[permit.Reassigning] != nil {
+		m.Others = advice.Running
+	}
+	return m
+}
+
+// levels is [Guide.Figures] in sentences.
+func (g *Guide) levels() string {
+	if g.Figures() == nil {
+		return ""
+	}
+	copied := fmt.Sprintf("The move copies %s in %s of %s.", g.units.Size(g.Copied), textfmt.Number(g.Copies), replicaCount(g.Replicas))
+	levels := fmt.Sprintf("The fullest disk is at %s now, at most %s plus any growth during the move, and %s afterwards.",
+		g.Level(g.Now), g.Level(g.During), g.Level(g.After))
+	if g.Precautions.Throttle > 0 {
+		levels = fmt.Sprintf("The fullest disk is at %s now, and at %s afterwards.", g.Level(g.Now), g.Level(g.After))
+	} else if g.Precautions.Detours {
+		levels = textfmt.Sentences(levels, "A disk can briefly hold more, because a new replica can start in another log directory of its broker.")
+	}
+	return textfmt.Sentences(copied, levels, fmt.Sprintf("The future peak is %s.", g.Level(g.Peak)))
+}
+
+// Reassignment returns the export of the moves alone.
+func (g *Guide) Reassignment() Reassignment {
+	r := Reassignment{Summary: g.levels(), Steps: g.Steps(), Incomplete: g.Incomplete()}
+	r.Warnings = append([]string{Outage(g.Down), g.Missing()}, g.Warnings()...)
+	if len(g.Created) > 0 && g.Missing() == "" {
+		r.Warnings = append(r.Warnings, "First create the new topics: export the same input with --format kafka-topics.")
+	}
+	if r.Steps != nil {
+		r.File = r.Steps[0].Code
+	} else if !r.Incomplete && g.FewRacks == nil {
+		r.Summary = "No replica needs to move: no safe move makes the disks clearly more even."
+	}
+	r.Warnings = slices.DeleteFunc(r.Warnings, func(text string) bool { return text == "" })
+	return r
+}
+
+// mostLeftOut is the number of partitions that a warning names if they are left out.
+const mostLeftOut = 20
+
+// partitionList names the first of some partitions.
+func partitionList(partitions []placement.Partition, most int) string {
 	names := make([]string, len(partitions))
 	for i, p := range partitions {
 		names[i] = calc.Printable(p.Topic) + "-" + strconv.Itoa(int(p.Number))

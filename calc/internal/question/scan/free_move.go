@@ -8,7 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 )
 
@@ -42,19 +42,11 @@ func (p *planner) moves() []Option {
 	return []Option{o}
 }
 
-// mayReassign reports whether Kafka's tool can move a replica. It needs a leader, and refuses a plan with a stopped broker.
-func (m *model) mayReassign(r *replica) bool {
-	part := r.partition
-	return slices.Contains(part.Replicas, r.Broker) && valueOf(part.Leader) >= 0 && !slices.ContainsFunc(part.Replicas, func(id int32) bool {
-		return id != r.Broker && valueOf(m.Broker(id)).State == snapshot.Stopped
-	})
-}
-
 // planMoves returns moves that free enough, or as much as they can, and the usage of their destinations afterwards.
 func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[*volume]usage) {
 	var candidates []*replica // largest first
 	for _, r := range p.dir.replicas {
-		if r.Bytes > 0 && !r.orphan && !r.partition.isMoving() && (p.down && p.isWorthMoving(r) || !p.down && p.mayReassign(r)) {
+		if r.Bytes > 0 && !r.orphan && (p.down && !r.partition.isMoving() && p.isWorthMoving(r) || !p.down && p.mayReassign(r)) {
 			candidates = append(candidates, r)
 		}
 	}
@@ -69,11 +61,11 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 		return nil, 0, nil
 	}
 	slices.SortStableFunc(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
-	destinations = map[*volume]usage{}
+	destinations, ledger := map[*volume]usage{}, p.newLedger()
 	for tries := 0; freed < p.need && len(candidates) > 0 && len(moves) < maxMoves && tries < maxTries && p.proceed(); tries++ {
 		i := bestFit(candidates, p.need-freed)
 		r := candidates[i]
-		if to := p.destination(r, destinations); to != nil {
+		if to := p.destination(r, destinations, ledger); to != nil {
 			moves = append(moves, move{r, to})
 			freed += r.Bytes
 			if p.down { // it catches up elsewhere
@@ -84,7 +76,7 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 	}
 	if moves == nil {
 		p.notes = append(p.notes, "No other volume can take a replica: it would be over 90 % full, fill up sooner than this one, "+
-			"or hold a second copy in one broker or rack.")
+			"hold a second copy in one broker or rack, or accept no replica safely.")
 	}
 	return moves, freed, destinations
 }
@@ -104,9 +96,9 @@ func (p *planner) describeDestinations(moves []move, planned map[*volume]usage) 
 	return fmt.Sprintf("%s can then fill up in %s.", first.to.name(), roundedDown(firstFull(first)))
 }
 
-// destination finds a log directory on another volume for a replica, and adds the replica to the volume's usage. It prefers
-// the same broker, and then the emptiest volume. The destination must not fill up before the source would have.
-func (p *planner) destination(r *replica, planned map[*volume]usage) *logDir {
+// destination finds a log directory on another volume for a replica, and adds the replica to the volume's usage and to the
+// ledger. It prefers the same broker, and then the emptiest volume. The destination must not fill up before the source would have.
+func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *permit.Ledger) *logDir {
 	source, size := p.dir.volume, r.size()
 	var u usage
 	deadline := calc.Millis(-1)
@@ -130,7 +122,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage) *logDir {
 		return usageOf(v)[0].high
 	}
 	dirs := slices.DeleteFunc(slices.Clone(p.dirs), func(d *logDir) bool {
-		return d.volume == source || (d.volume.total == 0) != (source.total == 0) || d.Cordoned || !p.mayMove(r, d)
+		return d.volume == source || (d.volume.total == 0) != (source.total == 0) || !p.mayMove(move{r, d}, ledger)
 	})
 	isRemote := func(d *logDir) int { return int(min(max(d.Broker.ID-r.Broker, r.Broker-d.Broker.ID), 1)) }
 	slices.SortStableFunc(dirs, func(a, b *logDir) int {
@@ -147,6 +139,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage) *logDir {
 		}
 		if hasRoom {
 			planned[v] = with
+			ledger.Add(p.permitOf(move{r, d}))
 			return d
 		}
 	}
@@ -163,28 +156,17 @@ func (m *model) firstFull(v *volume, u usage) calc.Millis {
 
 // mayMove reports whether a replica can get to a log directory. From one that is down, its files move by hand within the
 // broker, or another broker copies them from the leader.
-func (p *planner) mayMove(r *replica, to *logDir) bool {
-	if !p.down {
-		return p.mayHost(to.Broker, r)
-	}
-	if to.volume.total == 0 || len(r.Segments) == 0 {
+func (p *planner) mayMove(m move, ledger *permit.Ledger) bool {
+	switch {
+	case !p.down:
+	case m.to.volume.total == 0 || len(m.Segments) == 0:
+		return false
+	case m.to.Broker == p.dir.Broker:
+		return !p.IsCordoned(m.to.Broker, m.to.LogDir) && (m.to.Mount == "" || m.to.Mount != p.dir.Mount)
+	case !p.hasOtherCopy(m.replica):
 		return false
 	}
-	if to.Broker == p.dir.Broker {
-		return to.Mount == "" || to.Mount != p.dir.Mount
-	}
-	return p.hasOtherCopy(r) && p.mayHost(to.Broker, r)
-}
-
-// mayHost reports whether a replica can move to a broker without losing a broker or a rack.
-func (m *model) mayHost(b *snapshot.Broker, r *replica) bool {
-	if b.ID < 0 || b.State != "" && b.State != snapshot.Running {
-		return false
-	}
-	return b.ID == r.Broker || !slices.ContainsFunc(r.partition.Replicas, func(id int32) bool {
-		other := m.Broker(id)
-		return id == b.ID || id != r.Broker && other != nil && b.Rack != "" && other.Rack == b.Rack && b.Rack != r.dir.Broker.Rack
-	})
+	return ledger.Check(p.permitOf(m)) == permit.None
 }
 
 // assignedTo returns an assignment of a partition that leaves the choice of log directories to the brokers.
@@ -205,19 +187,21 @@ func (r *replica) assignedAt(broker int32, dir string) advice.Assignment {
 }
 
 // reassign returns the commands for some moves, and for the way back to the log directories that were observed.
-func (m *model) reassign(printer advice.Printer, moves []move) advice.Advice {
-	var plan, back []advice.Assignment
+func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Ledger) advice.Advice {
+	plan, back := m.planWith(ledger.Precautions()), m.planWith(ledger.Back().Precautions())
 	for _, mv := range moves {
-		plan = append(plan, mv.assignedAt(mv.to.Broker.ID, mv.to.Path))
-		back = append(back, mv.assignedAt(mv.Broker, m.Broker(mv.Broker).LogDirs[mv.Dir].Path))
+		plan.Partitions = append(plan.Partitions, mv.assignedAt(mv.to.Broker.ID, mv.to.Path))
+		back.Partitions = append(back.Partitions, mv.assignedAt(mv.Broker, m.observedPath(mv.replica)))
 	}
-	return printer.Reassign(plan, back, m.reassignments())
+	return printer.Reassign(plan, back, m.units)
 }
 
 func (p *planner) moveOption(moves []move) Option {
 	o := Option{Kind: KindMove, Loss: "Nothing is lost.", Unread: []string{}, Bounded: true}
 	var names, destinations []string
+	ledger := p.newLedger()
 	for _, m := range moves {
+		ledger.Add(p.permitOf(m))
 		part := m.partition
 		names = append(names, m.name())
 		o.Settings = append(o.Settings, m.setting())
@@ -231,7 +215,10 @@ func (p *planner) moveOption(moves []move) Option {
 	o.Within = sum(o.Within, moveSetup, max(c.broker.SegmentDeleteDelay, c.log.FileDeleteDelayMs))
 	o.Title = fmt.Sprintf("Move %s%s to %s", textfmt.Plural(len(moves), "replica ", "replicas "), firstOf(names, 3),
 		firstOf(destinations, 2))
-	a := p.reassign(p.reassigner(), moves)
+	if throttle := ledger.Precautions().Throttle; throttle > 0 {
+		o.Within = sum(o.Within, scaled(calc.Second, bytesMoved(moves), throttle))
+	}
+	a := p.reassign(p.reassigner(), moves, ledger)
 	o.Commands = a.Commands
 	o.Undo = a.Undo
 	o.Note = a.Note()
@@ -242,6 +229,13 @@ func (p *planner) moveOption(moves []move) Option {
 		o.Note = "The racks are unknown. " + o.Note
 	}
 	return o
+}
+
+func bytesMoved(moves []move) (size calc.Bytes) {
+	for _, m := range moves {
+		size = sum(size, m.Bytes)
+	}
+	return size
 }
 
 func appendNew(list []string, item string) []string {

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 )
 
@@ -369,17 +370,17 @@ func (p *planner) followersToDrop(plan *plan, need calc.Bytes) (dropped []*repli
 
 // dropFollowers takes a broker out of the assignments of some partitions.
 func (p *planner) dropFollowers(replicas []*replica) Step {
-	var plan, back []advice.Assignment
+	plan, back := p.planWith(permit.Precautions{}), p.planWith(permit.Precautions{}) // nothing is copied to another broker
 	var topics []string
 	fewest := len(replicas[0].partition.Replicas)
 	for _, r := range replicas {
 		others := slices.DeleteFunc(slices.Clone(r.partition.Replicas), func(id int32) bool { return id == r.Broker })
-		plan = append(plan, r.partition.assignedTo(others))
-		back = append(back, r.partition.assignedTo(r.partition.Replicas))
+		plan.Partitions = append(plan.Partitions, r.partition.assignedTo(others))
+		back.Partitions = append(back.Partitions, r.partition.assignedTo(r.partition.Replicas))
 		topics = appendNew(topics, r.partition.topic.Name)
 		fewest = min(fewest, len(others))
 	}
-	a := p.reassigner().Reassign(plan, back, p.reassignments())
+	a := p.reassigner().Reassign(plan, back, p.units)
 	title := fmt.Sprintf("Give up this broker's follower of %s", replicaList(replicas))
 	text := fmt.Sprintf("No record is lost, and min.insync.replicas still holds. The replication factor falls to %d, "+
 		"so restore it once the broker has room.", fewest)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/permit"
 )
 
 // This file has the what-ifs about log directories, and the commands that would carry out any what-if.
@@ -79,8 +80,10 @@ func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
 			continue
 		}
 		r := from.replicas[i]
-		if r.partition.isMoving() || !m.mayReassign(r) || !m.mayHost(to.Broker, r) ||
-			slices.ContainsFunc(m.moved, func(other move) bool { return other.partition == r.partition }) {
+		ledger, _ := m.triedLedger()
+		obstacle := ledger.Check(m.permitOf(move{r, to}))
+		isPossible := slices.Contains([]permit.Obstacle{permit.None, permit.NoRoom, permit.Exposes, permit.Unseen}, obstacle)
+		if !m.mayReassign(r) || !isPossible || slices.ContainsFunc(m.moved, func(other move) bool { return other.partition == r.partition }) {
 			return "this replica cannot move there", "move one replica per partition, to a running broker in a free rack"
 		}
 		from.replicas = slices.Delete(from.replicas, i, i+1)
@@ -100,6 +103,20 @@ func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
 	return "no such replica is online", "name it as TOPIC-PARTITION@BROKER"
 }
 
+// triedLedger returns the ledger with the moves of the what-ifs, and whether all are permitted.
+func (m *model) triedLedger() (ledger *permit.Ledger, permitted bool) {
+	ledger, permitted = m.newLedger(), true
+	for _, mv := range m.moved { // the volumes count them as done
+		ledger.Dir(permit.Place{Broker: mv.Broker, Path: m.observedPath(mv.replica)}).Used += mv.size()
+		ledger.Dir(permit.Place{Broker: mv.to.Broker.ID, Path: mv.to.Path}).Used -= mv.size()
+	}
+	for _, mv := range m.moved {
+		permitted = permitted && ledger.Check(m.permitOf(mv)) == permit.None
+		ledger.Add(m.permitOf(mv))
+	}
+	return ledger, permitted
+}
+
 // Change is what-ifs that one command carries out, or a single one that no command does.
 type Change struct {
 	Settings []calc.Pair
@@ -117,10 +134,12 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 		for _, mv := range m.moved {
 			c.Settings = append(c.Settings, mv.setting())
 		}
-		a := m.reassign(m.printer(), m.moved)
-		c.Commands = a.Commands
-		c.Undo = a.Undo
-		c.Note = a.Note()
+		if ledger, permitted := m.triedLedger(); permitted {
+			a := m.reassign(m.printer(), m.moved, ledger)
+			c.Commands, c.Undo, c.Note = a.Commands, a.Undo, a.Note()
+		} else {
+			c.Note = "No command is shown, because a copy could fill a disk."
+		}
 		changes = append(changes, c)
 	}
 	for _, text := range r.WhatIf {

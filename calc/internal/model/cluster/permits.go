@@ -1,0 +1,145 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// Permits gives package permit what the files show of a real cluster, for the moves of one export.
+type Permits struct {
+	run    *runner
+	live   *live
+	ledger *permit.Ledger
+	sizes  map[replicaID]calc.Bytes
+}
+
+type replicaID struct {
+	placement.Partition
+	broker int32
+}
+
+// PermitsOf returns the permits for the suggested moves of a result.
+func PermitsOf(r *Result) *Permits { return newPermits(r.layout.runner) }
+
+func newPermits(run *runner) *Permits {
+	p := &Permits{run: run, live: &run.d.live, sizes: map[replicaID]calc.Bytes{}}
+	c := permit.Cluster{Limit: p.live.limit, Version: p.live.version, Repairs: true}
+	for _, b := range run.d.Brokers {
+		c.Brokers = append(c.Brokers, p.brokerOf(b))
+	}
+	p.ledger = permit.New(c)
+	p.measure()
+	return p
+}
+
+func (p *Permits) isDown(b placement.BrokerSpec) bool { return b.Fenced || p.live.isDown(b.ID) }
+
+// brokerOf returns a broker without its replicas.
+func (p *Permits) brokerOf(spec placement.BrokerSpec) permit.Broker {
+	b := permit.Broker{ID: spec.ID, Rack: spec.Rack, State: permit.Running}
+	if p.isDown(spec) {
+		b.State = permit.Down
+		return b
+	} else if p.live.today != nil && slices.Contains(p.live.today.Closed, spec.ID) {
+		b.State = permit.Impaired
+	}
+	for _, dir := range spec.Dirs {
+		d := permit.Dir{
+			Path: dir.Path, Size: dir.Size, Used: p.run.d.other.In(spec.ID, dir.Path, dir.Size),
+			Cordoned: slices.Contains(spec.Cordoned, dir.Path), Unseen: p.live.partial,
+		}
+		for _, actual := range p.live.brokers[spec.ID] {
+			if actual.Path == dir.Path {
+				d.Size = permit.RealSize(d.Size, actual.Size)
+			}
+		}
+		b.Dirs = append(b.Dirs, d)
+	}
+	return b
+}
+
+// measure adds the replicas that the log directories hold today.
+func (p *Permits) measure() {
+	for _, s := range p.live.sizes {
+		if s.Broker == nil {
+			continue
+		}
+		partition := placement.Partition{Topic: s.Topic, Number: s.Partition}
+		p.sizes[replicaID{partition, *s.Broker}] = s.Bytes
+		d := p.ledger.Dir(permit.Place{Broker: *s.Broker, Path: s.Dir})
+		if d == nil {
+			continue
+		}
+		d.Used += s.Bytes
+		if p.live.obstacleOf(partition) == permit.Reassigning || p.live.lagging[partition] { // it is catching up
+			d.Incoming += max(0, p.sizeOf(partition)-s.Bytes)
+		}
+	}
+}
+
+// sizeOf returns what the largest replica of a partition holds today.
+func (p *Permits) sizeOf(partition placement.Partition) calc.Bytes {
+	i, known := p.run.byName[partition.Topic]
+	if !known {
+		return 0
+	}
+	return p.run.topics[i].presentAt(int(partition.Number))
+}
+
+// moveOf returns the move between two places of a partition.
+func (p *Permits) moveOf(from, to Move) permit.Move {
+	m := permit.Move{Partition: from.Partition}
+	for i, id := range from.Brokers {
+		m.From = append(m.From, permit.Replica{Place: permit.Place{Broker: id, Path: from.Dirs[i]}, Bytes: p.sizes[replicaID{m.Partition, id}]})
+	}
+	for i, id := range to.Brokers {
+		m.To = append(m.To, permit.Replica{Place: permit.Place{Broker: id, Path: to.Dirs[i]}, Bytes: p.sizeOf(m.Partition)})
+	}
+	return m
+}
+
+func (p *Permits) check(m permit.Move) permit.Obstacle {
+	if obstacle := p.live.obstacleOf(m.Partition); obstacle != permit.None {
+		return obstacle
+	}
+	return p.ledger.Check(m)
+}
+
+// Suggest adds one of [Result.Moves], or returns what forbids it. brokers are those of its partition. Whether the files list
+// them is for the caller to check, because it also shows the moves of a simulated cluster.
+func (p *Permits) Suggest(suggested placement.LevelMove, brokers []int32) permit.Obstacle {
+	at := func(path string) Move {
+		m := Move{suggested.Partition, brokers, make([]string, len(brokers))}
+		if i := slices.Index(brokers, suggested.Broker); i >= 0 {
+			m.Dirs[i] = path
+		}
+		return m
+	}
+	m := p.moveOf(at(suggested.From), at(suggested.To))
+	obstacle := p.check(m)
+	if obstacle == permit.Unlisted {
+		obstacle = p.ledger.Check(m)
+	}
+	isAdded := p.ledger.Dir(permit.Place{Broker: suggested.Broker, Path: suggested.To}) == nil // by a step
+	if obstacle != permit.None && !(obstacle == permit.Closed && isAdded) {
+		return obstacle
+	}
+	p.ledger.Add(m)
+	return permit.None
+}
+
+// Precautions returns those of the moves that were added.
+func (p *Permits) Precautions() permit.Precautions { return p.ledger.Precautions() }
+
+// IsReassigning reports whether the files show a reassignment in progress.
+func (p *Permits) IsReassigning() bool {
+	for _, obstacle := range p.live.obstacles {
+		if obstacle == permit.Reassigning {
+			return true
+		}
+	}
+	return false
+}

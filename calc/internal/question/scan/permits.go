@@ -1,0 +1,89 @@
+package scan
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/internal/output/advice"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// This file gives package permit the facts that its rules need.
+
+// mayReassign reports whether Kafka's tool can move a replica. It needs a leader, and refuses a plan with a stopped broker.
+func (m *model) mayReassign(r *replica) bool {
+	part := r.partition
+	facts := permit.Facts{Settled: !part.isMoving(), Listed: slices.Contains(part.Replicas, r.Broker), Served: valueOf(part.Leader) >= 0}
+	return facts.Obstacle() == permit.None && !slices.ContainsFunc(part.Replicas, func(id int32) bool {
+		return id != r.Broker && valueOf(m.Broker(id)).State == snapshot.Stopped
+	})
+}
+
+// newLedger returns the cluster as it is, without moves.
+func (m *model) newLedger() *permit.Ledger {
+	c := permit.Cluster{Limit: scenario.GoalsOf(m.in.Settings).UsageLimit(), Version: cluster.ScannedVersion(m.in.Inventory, m.in.Settings)}
+	dirs := map[*snapshot.Broker][]permit.Dir{}
+	for _, d := range m.dirs {
+		v := d.volume
+		dirs[d.Broker] = append(dirs[d.Broker], permit.Dir{
+			Path: d.Path, Size: permit.RealSize(v.total, valueOf(d.Total)), Used: v.used(), Cordoned: m.IsCordoned(d.Broker, d.LogDir),
+			Unseen: v.total > 0 && d.Usable == nil && m.isPartial(v),
+		})
+	}
+	for i := range m.Brokers {
+		if b := &m.Brokers[i]; b.ID >= 0 {
+			c.Brokers = append(c.Brokers, permit.Broker{ID: b.ID, Rack: b.Rack, State: stateOf(b), Dirs: dirs[b]})
+		}
+	}
+	return permit.New(c)
+}
+
+// newLedger counts the broker of a log directory that is down as stopped, as it is during the recovery.
+func (p *planner) newLedger() *permit.Ledger {
+	ledger := p.model.newLedger()
+	for i := range ledger.Brokers {
+		if b := &ledger.Brokers[i]; p.down && b.ID == p.dir.Broker.ID {
+			b.State = permit.Down
+		}
+	}
+	return ledger
+}
+
+func stateOf(b *snapshot.Broker) permit.State {
+	switch {
+	case b.State == snapshot.Stopped:
+		return permit.Down
+	case b.State != "" && b.State != snapshot.Running:
+		return permit.Silent
+	case slices.ContainsFunc(b.LogDirs, func(d snapshot.LogDir) bool { return d.Error != "" }):
+		return permit.Impaired
+	}
+	return permit.Running
+}
+
+// observedPath returns the log directory of a replica before any what-if.
+func (m *model) observedPath(r *replica) string { return m.Broker(r.Broker).LogDirs[r.Dir].Path }
+
+// permitOf returns a move with all replicas of its partition. The copy is as large as the leader's, which may be ahead.
+func (m *model) permitOf(mv move) permit.Move {
+	part := mv.partition
+	whole := permit.Move{Partition: placement.Partition{Topic: part.topic.Name, Number: part.ID}}
+	for _, id := range part.Replicas {
+		from := permit.Replica{Place: permit.Place{Broker: id}}
+		to := from
+		if id == mv.Broker {
+			from.Path, from.Bytes = m.observedPath(mv.replica), mv.size()
+			to = permit.Replica{Place: permit.Place{Broker: mv.to.Broker.ID, Path: mv.to.Path}, Bytes: max(mv.size(), part.largestBytes())}
+		}
+		whole.From, whole.To = append(whole.From, from), append(whole.To, to)
+	}
+	return whole
+}
+
+// planWith returns a reassignment without its partitions.
+func (m *model) planWith(p permit.Precautions) advice.Plan {
+	return advice.Plan{Moves: advice.Moves{Precautions: p, Others: m.reassignments()}}
+}
