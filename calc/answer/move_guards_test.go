@@ -172,7 +172,7 @@ func TestTheTitleNamesTheDisk(t *testing.T) {
 		"Move 2 replicas between the log directories of brokers 1 and 2": twoListings("1,2", "1,2 1,2", "1,2 1,2"),
 		"Move 1 replica to /b on broker 2":                               twoListings("1,2,3", "1,2 1,2", "3,2 3,2"),
 	} {
-		p, err := answer.ExportPlacement(t.Context(), load("racks=1 disk=2TB", files...), nil)
+		p, err := answer.ExportPlacement(t.Context(), load("disk=2TB", files...), nil)
 		require.NoError(t, err)
 		assert.Equal(t, title, p.Title)
 	}
