@@ -11,7 +11,7 @@ import (
 
 var (
 	releaseHeading = regexp.MustCompile(`(?m)^## (\d+\.\d+\.\d+)(?: \(.*commit (\w+)\))?$`)
-	pinnedVersion  = regexp.MustCompile(`(version=|/partsize:)v\d+\.\d+\.\d+`)
+	pinnedVersion  = regexp.MustCompile(`(version=|/partsize[:@])v\d+\.\d+\.\d+`)
 )
 
 func readPage(t *testing.T, page string) string {
