@@ -22,6 +22,20 @@ func Example() {
 	// Output: Each broker needs 8.14 TB. The fullest broker peaks at 6.51 TB, which is 80 % of its disk.
 }
 
+// This example reads the size of each disk as a number.
+func Example_diskSize() {
+	in := answer.InputOf("throughput=50MB/s", "partitions=24", "replicas=3", "brokers=6", "retention=3d")
+	a, err := answer.Ask(context.Background(), answer.Load(in), answer.Size{})
+	if err != nil {
+		log.Fatal(err)
+	}
+	if brief := a.Brief(); brief.Status != answer.StatusOK {
+		log.Fatal(brief.Headline)
+	}
+	fmt.Println(int64(a.Fullest.Size), "bytes per disk")
+	// Output: 8137868206081 bytes per disk
+}
+
 const ordersManifest = `
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
