@@ -1,10 +1,10 @@
-// cmd/site puts this script in front of web/program.js and of the service worker.
+// cmd/site puts this script in front of web/program.js, web/reader.js and the service worker.
 "use strict";
 
 /**
  * Restores the program from the order that compresses best. cmd/site/pack.go has the format.
- * @param {Response} response the response for web/packed-app.wasm
- * @returns {Promise<Response>} the content of web/app.wasm
+ * @param {Response} response the response for a packed program
+ * @returns {Promise<Response>} the program
  */
 async function unpack(response) {
   if (!response.ok) return response;

@@ -34,7 +34,7 @@ const (
 	appWasm      = "web/app.wasm"
 	packedWasm   = "web/packed-app.wasm" // what a first visit downloads; hosts compress it because of its extension
 	unpackScript = "unpack.js"
-	readerWasm   = "web/reader.wasm"
+	packedReader = "web/packed-reader.wasm"
 	styleSheet   = "web/style.css"
 
 	workerTemplate = "sw.js.tmpl"
@@ -85,8 +85,10 @@ func build(o options) (version string, err error) {
 	if err := copyWeb(filepath.Join(tmp, "web"), o.web); err != nil {
 		return "", err
 	}
-	if err := rewrite(filepath.Join(tmp, "web", "program.js"), func(script []byte) ([]byte, error) { return slices.Concat(unpack, script), nil }); err != nil {
-		return "", err
+	for _, name := range []string{"web/program.js", "web/reader.js"} {
+		if err := rewrite(filepath.Join(tmp, name), func(script []byte) ([]byte, error) { return slices.Concat(unpack, script), nil }); err != nil {
+			return "", err
+		}
 	}
 	for _, name := range minified {
 		if err := rewrite(filepath.Join(tmp, name), minify); err != nil {
@@ -111,9 +113,11 @@ func build(o options) (version string, err error) {
 		".nojekyll":    nil, // GitHub Pages: publish the files as they are
 	}
 	if o.reader != "" {
-		if files[readerWasm], err = os.ReadFile(o.reader); err != nil {
+		reader, err := os.ReadFile(o.reader)
+		if err != nil {
 			return "", fmt.Errorf("-reader: %w; make site builds it", err)
 		}
+		files[packedReader] = pack(reader)
 	}
 	for name, picture := range icons() {
 		files["web/"+name] = picture

@@ -28,7 +28,7 @@ var uncached = map[string]bool{
 
 // onDemand are the files that the service worker keeps once they have been asked for: what a first visit does not need.
 var onDemand = map[string]bool{
-	readerWasm:         true,
+	packedReader:       true,
 	"cluster.html":     true,
 	"partition.html":   true,
 	"running.html":     true,

@@ -46,7 +46,7 @@ func TestFirstVisitDownloadsEachFileOnce(t *testing.T) {
 	}
 	assert.Equal(t, 1, requested[program])
 	assert.Zero(t, requested["web/app.wasm"], "the service worker unpacks it")
-	assert.Zero(t, requested["web/reader.wasm"], "the YAML and HCL reader loads on first use")
+	assert.Zero(t, requested["web/packed-reader.wasm"], "the YAML and HCL reader loads on first use")
 	fmt.Printf("A first visit downloads %.2f MB, or %.2f MB at the default level of gzip.\n", float64(total)/1e6, float64(served)/1e6)
 	assert.LessOrEqual(t, total, int64(firstVisitCeiling))
 }

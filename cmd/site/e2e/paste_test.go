@@ -111,7 +111,7 @@ func TestPasteEverySample(t *testing.T) {
 		assert.Empty(t, eval[string](p, `textOf("`+pasteErrors+`") ?? ""`), filepath.Base(path))
 		assert.NotEmpty(t, p.text("#sentence"), filepath.Base(path))
 	}
-	assert.Equal(t, 1, s.takeDownloads()["web/reader.wasm"])
+	assert.Equal(t, 1, s.takeDownloads()["web/packed-reader.wasm"])
 }
 
 // The reader of further formats is kept once someone has opened a place to paste files.
@@ -121,7 +121,7 @@ func TestReaderOffline(t *testing.T) {
 	p := newTab(t).withFocus().load(s.url + defaults)
 	p.waitInstalled()
 	p.click("#paste-open")
-	p.until(`await caches.match("web/reader.wasm")`)
+	p.until(`await caches.match("web/packed-reader.wasm")`)
 	s.setOffline(true)
 	p.load(s.url + "?again" + defaults).paste("3.0G\t/data/orders-0\n3.0G\t/data/orders-1\n")
 	p.waitLink("partitions=2")
