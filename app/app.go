@@ -145,5 +145,9 @@ func (r *Root) Render() app.UI {
 	if r.isMounted {
 		r.ctx.Defer(func(app.Context) { r.shell.Rendered() })
 	}
-	return r.shell.Render()
+	page := r.shell.Render()
+	if !app.IsClient {
+		return page.(app.HTMLElem).Attr("data-fragment", r.fragment).Attr(responsesAttribute, r.backend.prerendered.encode())
+	}
+	return page
 }

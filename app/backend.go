@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// firstRenderBudget is how long the first render may compute on the page's own thread. That keeps
-	// the prerendered result on screen while the worker starts.
+	// firstRenderBudget is how long the first render may compute on the page's own thread. A quick answer
+	// to a link then does not wait for the worker.
 	firstRenderBudget = 250 * time.Millisecond
 
 	// How long the engine works before it checks for a newer request.
@@ -34,6 +34,8 @@ type backend struct {
 	store                  *store.Store
 	foreground, background worker.Client
 
+	prerendered prerenderedResponses // collected while the site is built, and used up in a browser
+
 	undrawn  bool           // a batched response waits for the next render
 	direct   *engine.Engine // nil after the first render
 	deadline time.Time      // for direct, in a browser
@@ -41,7 +43,7 @@ type backend struct {
 
 // newBackend returns a backend that receives responses through dispatch, and calls render when they are to be drawn.
 func newBackend(dispatch func(func()), render func()) *backend {
-	b := &backend{direct: &engine.Engine{}, deadline: time.Now().Add(firstRenderBudget)}
+	b := &backend{prerendered: readPrerenderedResponses(), direct: &engine.Engine{}, deadline: time.Now().Add(firstRenderBudget)}
 	for _, c := range []*worker.Client{&b.foreground, &b.background} {
 		c.Dial = dialer(dispatch)
 		c.Receive = func(r view.Request, response view.Response) {
@@ -76,10 +78,17 @@ func (b *backend) client(r view.Request) *worker.Client {
 
 // Send implements [store.Backend].
 func (b *backend) Send(r view.Request) {
+	if response, ok := b.prerendered.take(r); ok && app.IsClient {
+		b.store.Receive(r, response)
+		return
+	}
 	onTop := !r.Background || r.Panel == view.BriefPanel.Name
 	inTime := func(int) bool { return !app.IsClient || onTop && time.Now().Before(b.deadline) }
 	if b.direct != nil && inTime(0) {
 		if response := b.direct.Handle(r, inTime); !response.Canceled {
+			if !app.IsClient {
+				b.prerendered.add(r, response)
+			}
 			b.store.Receive(r, response)
 			return
 		}

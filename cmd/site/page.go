@@ -49,9 +49,9 @@ func wholeAnswer() *html.Node {
 func fixView(rendered []byte, view, title string) ([]byte, error) {
 	return fix(rendered, func(page, head *html.Node) {
 		setAttr(page, "data-of", view)
-		for n := range page.Descendants() { // the last current link is that of the view or of its example
-			if attr(n, "aria-current") != "" && attr(n, "data-link") != "" {
-				setAttr(page, "data-example", strings.TrimPrefix(attr(n, "data-link"), "#"))
+		for n := range page.Descendants() {
+			if fragment := attr(n, "data-fragment"); fragment != "" { // the input that the page shows
+				setAttr(page, "data-example", fragment)
 			}
 		}
 		head.AppendChild(element(atom.Meta, "http-equiv", "Content-Security-Policy", "content", policy("'none'")))

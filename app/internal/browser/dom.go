@@ -26,6 +26,14 @@ func Attribute(element app.Value, name string) string {
 	return Text(element.Call("getAttribute", name))
 }
 
+// FindAttribute returns the value of an attribute on the first element that has it.
+func FindAttribute(name string) string {
+	if !app.IsClient {
+		return ""
+	}
+	return Attribute(app.Window().Get("document").Call("querySelector", "["+name+"]"), name)
+}
+
 // Value returns the text of a field.
 func Value(id string) (text string) {
 	with(id, func(field app.Value) { text = Text(field.Get("value")) })

@@ -36,6 +36,37 @@ func TestPrerenderedPage(t *testing.T) {
 	}
 }
 
+// The prerendered answer needs no worker. It is never the answer to other input.
+func TestPrerenderedAnswerWhileTheWorkerIsLate(t *testing.T) {
+	detail(t)
+	const headline = `textOf("#sentence > p")`
+	for _, page := range []string{"sizing.html", "cluster.html", "service.html", "running.html", "partition.html", "tiered.html"} {
+		s := serve(t)
+		prerendered := eval[string](newTab(t).navigate(s.url+page+withoutProgram), headline)
+		require.NotEmpty(t, prerendered, page)
+
+		s.hold("web/worker.js")
+		// Without time for the first render, only the prerendered responses can fill it.
+		p := newTab(t).beforeLoad(`const now = performance.now.bind(performance);
+			let skipped = 0;
+			performance.now = () => now() + (document.getElementById("app-wasm-loader") ? skipped += 300 : skipped);`).navigate(s.url + page)
+		p.until(started)
+		assert.Equal(t, prerendered, eval[string](p, headline), page)
+		assert.NotContains(t, eval[string](p, `textOf("main")`), "Simulating…", page)
+		s.release()
+		assert.Equal(t, prerendered, eval[string](p.ready(), headline), page)
+
+		if page == "sizing.html" {
+			other := serve(t)
+			other.hold("web/worker.js")
+			p = newTab(t).navigate(other.url + page + "#v=1&topic.produce=77MB/s&retention.ms=9d")
+			p.until(started)
+			assert.NotEqual(t, prerendered, eval[string](p, headline))
+			other.release()
+		}
+	}
+}
+
 // Each view has a prerendered page, which continues as the whole app with the link's scenario.
 func TestPrerenderedViews(t *testing.T) {
 	detail(t)

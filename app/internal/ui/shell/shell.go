@@ -65,7 +65,6 @@ type Shell struct {
 	Defer func(func())
 
 	tabs  []Tab
-	start *start.Page
 	paste paste.Dialog
 	menu  export.Menu
 	share share.Dialog
@@ -85,8 +84,6 @@ func New(s *store.Store, dispatch func(func()), fragment string, embedded bool) 
 	sh.Visit = sh.visit
 	if embedded {
 		sh.Embed, s.Embedded = &link.Embed{}, true
-	} else {
-		sh.start = start.New()
 	}
 	if app.IsClient {
 		browser.SetBusy(true) // until the first call of Rendered
@@ -248,7 +245,7 @@ func (sh *Shell) Render() ui.Node {
 	defer sh.EndRender()
 	p, tab := sh.Page, sh.tab(sh.ViewName())
 	if sh.AtStart {
-		return sh.root("div.app", skipLink("Skip to the content"), sh.header(), updateNotice(), sh.start.Render(p),
+		return sh.root("div.app", skipLink("Skip to the content"), sh.header(), updateNotice(), start.Render(p),
 			ui.Memo(sh.KafkaVersion(), footer), sh.helpPopover(), sh.paste.Render())
 	}
 	top := []any{ui.El("h1.vh", tab.Heading), ui.El("p.vh#spoken", ui.Attrs{"role", "status"})}

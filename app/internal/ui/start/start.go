@@ -3,13 +3,9 @@ package start
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 	"strings"
 
-	"github.com/maxence-charriere/go-app/v10/pkg/app"
-
-	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
@@ -31,32 +27,11 @@ func IsAddress(fragment string) bool {
 	return slices.Contains([]string{"", planID, runningID, partitionID}, strings.TrimPrefix(fragment, "#"))
 }
 
-// figuresAttribute carries the figures from the site's build to the program, which then need not simulate them again.
-const figuresAttribute = "data-figures"
-
-// Page is the start page.
-type Page struct {
-	figures *view.Start // nil until they are known
-}
-
-// New returns the start page, with the figures of the prerendered one if the visit began there.
-func New() *Page {
-	s := &Page{}
-	if main := app.Window().GetElementByID("answer"); main.Truthy() {
-		_ = json.Unmarshal([]byte(browser.Attribute(main, figuresAttribute)), &s.figures) // a view's page has none
-	}
-	return s
-}
-
 // Render draws the page's main element.
-func (s *Page) Render(p *ui.Page) ui.Node {
-	if s.figures == nil {
-		examples := view.Pairs{{Key: view.StartPlan, Value: view.Fragment(view.LinkOfDocument(store.NewPlan()))}, {Key: view.StartPartition, Value: store.StartOf(link.PartitionView)}}
-		s.figures = store.Use(p.Store, view.StartPanel, view.Request{Options: examples}).Data
-	}
-	figures := cmp.Or(s.figures, &view.Start{})
-	encoded, _ := json.Marshal(s.figures) // it was decoded from JSON
-	return ui.El("main.start#answer", ui.Attrs{"tabindex", "-1", figuresAttribute, string(encoded)},
+func Render(p *ui.Page) ui.Node {
+	examples := view.Pairs{{Key: view.StartPlan, Value: view.Fragment(view.LinkOfDocument(store.NewPlan()))}, {Key: view.StartPartition, Value: store.StartOf(link.PartitionView)}}
+	figures := cmp.Or(store.Use(p.Store, view.StartPanel, view.Request{Options: examples}).Data, &view.Start{})
+	return ui.El("main.start#answer", ui.Attrs{"tabindex", "-1"},
 		ui.El("div", ui.El("h1", view.Sprintf("See how %s fills your disks", view.Strong("Apache Kafka"))),
 			ui.El("p.claim", "A disk usage calculator that simulates every segment.")),
 		loop(figures.Loop),
