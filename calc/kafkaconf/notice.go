@@ -48,24 +48,25 @@ type Kind uint8
 
 // The kinds. Saved plans and an inventory's JSON have their numbers, which are permanent.
 const (
-	General        Kind = 0
-	UnreadFile     Kind = 1  // the file or object Subject may have storage settings, and was not read
-	OtherCluster   Kind = 2  // the resource Subject belongs to a cluster that is not read
-	NeedsKustomize Kind = 3  // the files mean something else after kustomize build
-	Unlisted       Kind = 4  // no Kustomization lists the file
-	Override       Kind = 5  // the value of Key replaces that of another file
-	Unused         Kind = 6  // the question does not use part of the file
-	NoInodes       Kind = 7  // the volume Subject has almost no free inodes
-	PartialBroker  Kind = 8  // the file shows only part of a broker's configuration
-	SomeReplicas   Kind = 9  // the output omits replicas, as with kafka-log-dirs.sh --topic-list
-	SomeBrokers    Kind = 10 // the output omits brokers, as with --broker-list
-	SomeTopics     Kind = 11 // the output omits topics, as with kafka-topics.sh --topics-with-overrides
-	Unexplained    Kind = 12 // the log directory Subject uses more space than the replicas that the file lists
-	NewTopic       Kind = 13 // a file declares the topic Subject, which the snapshot does not have
-	UnusedNumbers  Kind = 14 // the columns Subject have numbers that are not read, and may be the settings in Key, a list with commas
-	UnusedSetting  Kind = 15 // the column Subject is not read, or not in full, and seems to have the settings in Key, each as key or TOPIC:key
-	IgnoredKey     Kind = 16 // a broker ignores the name Subject, which stands for its key Key
-	Replaced                 // the output replaces an earlier one of the same command
+	General         Kind = 0
+	UnreadFile      Kind = 1  // the file or object Subject may have storage settings, and was not read
+	OtherCluster    Kind = 2  // the resource Subject belongs to a cluster that is not read
+	NeedsKustomize  Kind = 3  // the files mean something else after kustomize build
+	Unlisted        Kind = 4  // no Kustomization lists the file
+	Override        Kind = 5  // the value of Key replaces that of another file
+	Unused          Kind = 6  // the question does not use part of the file
+	NoInodes        Kind = 7  // the volume Subject has almost no free inodes
+	PartialBroker   Kind = 8  // the file shows only part of a broker's configuration
+	SomeReplicas    Kind = 9  // the output omits replicas, as with kafka-log-dirs.sh --topic-list
+	SomeBrokers     Kind = 10 // the output omits brokers, as with --broker-list
+	SomeTopics      Kind = 11 // the output omits topics, as with kafka-topics.sh --topics-with-overrides
+	Unexplained     Kind = 12 // the log directory Subject uses more space than the replicas that the file lists
+	NewTopic        Kind = 13 // a file declares the topic Subject, which the snapshot does not have
+	UnusedNumbers   Kind = 14 // the columns Subject have numbers that are not read, and may be the settings in Key, a list with commas
+	UnusedSetting   Kind = 15 // the column Subject is not read, or not in full, and seems to have the settings in Key, each as key or TOPIC:key
+	IgnoredKey      Kind = 16 // a broker ignores the name Subject, which stands for its key Key
+	Replaced        Kind = 17 // the output replaces an earlier one of the same command
+	UnusedVariables Kind = 18 // variables are not applied, and are named after the settings in Key, a list with commas
 )
 
 // growing are the settings whose higher values never need less disk space. Their negative values mean no limit.

@@ -41,19 +41,13 @@ func (f *file) compose(services *yaml.Node) {
 	var all []container
 	lookup := f.interpolation(services)
 	for name, service := range pairs(services) {
-		c := container{name: "service " + name.Value, line: name.Line, interpolate: lookup}
-		var missing []keyAt
-		layers := []*yaml.Node{service}
-		for extends := child(service, "extends"); extends != nil && len(layers) < 10; extends = child(layers[0], "extends") {
-			base := byName[cmp.Or(text(extends), text(child(extends, "service")))]
-			if other := child(extends, "file"); other != nil || base == nil {
-				missing = append(missing, keyAt{"the extended service " + text(other), extends.Line})
-				break
-			}
-			layers = slices.Insert(layers, 0, base)
+		if f.set.extended[service] {
+			continue
 		}
-		for _, layer := range layers {
-			missing = append(missing, f.addService(&c, layer)...)
+		c := container{name: "service " + name.Value, line: name.Line, interpolate: lookup}
+		layers, missing := f.layersOf(service, services)
+		for _, l := range layers {
+			missing = append(missing, f.addService(&c, l)...)
 		}
 		c.image, _, _ = interpolate(c.image, c.interpolate)
 		if c.isBroker(true) || len(missing) > 0 && len(c.variables) == 0 && c.image == "" && isKafkaChart(name.Value) {
@@ -108,28 +102,37 @@ func (c container) isSetup(services *yaml.Node) bool {
 
 // addService adds the definition of a service to a container. It returns the files that the service needs but that were not
 // provided.
-func (f *file) addService(c *container, service *yaml.Node) (missing []keyAt) {
+func (f *file) addService(c *container, l definition) (missing []keyAt) {
+	service := l.service
 	c.image = cmp.Or(text(child(service, "image")), c.image)
-	c.command = append(c.command, child(service, "entrypoint"), child(service, "command"))
+	for _, command := range []*yaml.Node{child(service, "entrypoint"), child(service, "command")} {
+		if command != nil && l.file != f {
+			command, c.bases = copyAt(command, l.line), append(c.bases, l.file)
+		}
+		c.command = append(c.command, command)
+	}
 	for _, n := range envFileEntries(service) {
-		name := envFileName(n)
-		if env := f.envFile(name); env != nil {
+		name, line := envFileName(n), cmp.Or(l.line, n.Line)
+		if env := l.file.envFile(name); env != nil {
 			for _, v := range env.variables {
-				v.line = n.Line
+				v.line = line
 				c.variables = append(c.variables, v)
 			}
 		} else {
-			missing = append(missing, keyAt{"env_file " + name, n.Line})
+			missing = append(missing, keyAt{"env_file " + name, line})
 		}
 	}
-	c.variables = append(c.variables, f.variablesOf(child(service, "environment"))...)
+	for _, v := range l.file.variablesOf(child(service, "environment")) {
+		v.line = cmp.Or(l.line, v.line)
+		c.variables = append(c.variables, v)
+	}
 	for _, v := range items(child(service, "volumes")) {
 		source, destination, _ := strings.Cut(text(v), ":")
 		destination, _, _ = strings.Cut(cmp.Or(destination, text(child(v, "target"))), ":")
 		if brokerFile.MatchString(path.Base(destination)) {
 			f.doc.PartialBroker = true
 			source = safe(cmp.Or(source, text(child(v, "source"))))
-			f.warnOfKind(kafkaconf.UnreadFile, source, v.Line, "%s mounts %s; add that file to apply its settings", safe(c.name), source)
+			f.warnOfKind(kafkaconf.UnreadFile, source, cmp.Or(l.line, v.Line), "%s mounts %s; add that file to apply its settings", safe(c.name), source)
 		}
 	}
 	return missing

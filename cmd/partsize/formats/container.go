@@ -27,6 +27,7 @@ type container struct {
 	line        int
 	variables   []variable // later ones override earlier ones
 	command     []*yaml.Node
+	bases       []*file // the other files that have a part of its command
 	// interpolate resolves ${NAME} in values. It may be nil.
 	interpolate func(name string) (string, bool)
 }
@@ -35,6 +36,7 @@ type container struct {
 type imageRule struct {
 	broker  bool // the image is known to be a broker
 	other   bool // the image is known not to be a broker
+	foreign bool // the image is a broker other than Apache Kafka, with settings of its own
 	plain   bool // KAFKA_LOG_RETENTION_HOURS is applied
 	cfg     bool // KAFKA_CFG_LOG_RETENTION_HOURS is applied
 	bitnami bool // see bitnamiAliases
@@ -48,6 +50,9 @@ type imageRule struct {
 var apacheImages = regexp.MustCompile(`(?:^|/)apache/kafka(?:-native)?$`)
 
 var confluentImages = keys("cp-kafka cp-server cp-enterprise-kafka confluent-local")
+
+// foreignBrokers matches the programs that speak Kafka's protocol, and read no KAFKA_ variable.
+var foreignBrokers = regexp.MustCompile(`redpanda|warpstream|bufstream|tansu|pulsar|eventhubs`)
 
 // ruleOf returns the rule of an image. An unknown image is assumed to apply both kinds of variables.
 func ruleOf(image string) imageRule {
@@ -67,6 +72,8 @@ func ruleOf(image string) imageRule {
 		return imageRule{broker: true, plain: true, topics: true, logDir: "/kafka"}
 	case strings.HasSuffix(repository, "strimzi/kafka"): // configured with --override only
 		return imageRule{broker: true, strimzi: true}
+	case foreignBrokers.MatchString(name) && !otherComponent.MatchString(name):
+		return imageRule{foreign: true}
 	}
 	return imageRule{other: otherComponent.MatchString(name), plain: true, cfg: true, topics: true}
 }
@@ -115,8 +122,22 @@ func (c container) setsStorage() bool {
 // identityKeys are settings that only a broker's container has.
 var identityKeys = keys("broker.id node.id broker.rack listeners advertised.listeners advertised.host.name process.roles")
 
+// isForeign reports whether a container runs a broker other than Apache Kafka. Its command can show that in any image.
+func (c container) isForeign() bool {
+	words := c.words()
+	for i := 1; i < len(words); i++ {
+		if baseName(words[i-1].key) == "redpanda" && words[i].key == "start" {
+			return true
+		}
+	}
+	return ruleOf(c.image).foreign
+}
+
 // isBroker reports whether a container runs a broker. If lenient, storage settings are enough for an unknown image.
 func (c container) isBroker(lenient bool) bool {
+	if c.isForeign() { // it matters only if it seems to have Kafka's settings
+		return c.setsStorage()
+	}
 	rule := ruleOf(c.image)
 	identified := slices.ContainsFunc(c.variables, func(v variable) bool {
 		key, _ := rule.settingOf(v.name)
@@ -188,8 +209,12 @@ func (f *file) addContainers(all []container) (brokers []container) {
 }
 
 // containerSettings returns the broker settings of a container in order of precedence, and adds the topics that it creates.
-// isBroker is false for a dedicated KRaft controller.
+// isBroker is false for a dedicated KRaft controller, and for a broker other than Apache Kafka.
 func (f *file) containerSettings(c container) (all []kafkaconf.Setting, isBroker bool) {
+	if c.isForeign() {
+		f.skipForeign(c)
+		return nil, false
+	}
 	rule := ruleOf(c.image)
 	c.variables = slices.Concat(c.variables, f.exported(c))
 	last := map[string]int{}
@@ -244,6 +269,17 @@ func (f *file) containerSettings(c container) (all []kafkaconf.Setting, isBroker
 	return all, true
 }
 
+// skipForeign warns of the storage variables of a broker that ignores them. Its real settings are not among the files.
+func (f *file) skipForeign(c container) {
+	for _, v := range c.variables {
+		if key, _ := (imageRule{}).settingOf(v.name); kafkaconf.IsBrokerSetting(key) && isStorageKey(key) || v.name == createTopics {
+			v.markUsed(f)
+			f.warn(kafkaconf.Incomplete, v.line, "%s is not applied, because %s is not Apache Kafka, and ignores it; remove it, and specify the broker's real value as a setting",
+				safe(v.name), safe(cmp.Or(c.image, c.name)))
+		}
+	}
+}
+
 func (v variable) markUsed(by *file) {
 	if v.file == nil {
 		return
@@ -277,7 +313,9 @@ func (f *file) overrides(c container) (all []kafkaconf.Setting) {
 		if value, ok = f.expand(c, variable{name: key, value: strings.Trim(value, `"'`), line: word.line}, key); ok {
 			all = append(all, kafkaconf.Setting{Key: key, Value: value, Line: word.line})
 		}
-		f.useText(key)
+		for _, in := range append([]*file{f}, c.bases...) {
+			in.useText(key)
+		}
 	}
 	return all
 }

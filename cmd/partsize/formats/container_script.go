@@ -27,6 +27,9 @@ func (f *file) exported(c container) (all []variable) {
 				if f.affectsStorage(key) && !slices.Contains(identityKeys, key) && !strings.HasPrefix(key, "log.dir") {
 					v.file = f
 					all = append(all, v)
+					for _, base := range c.bases {
+						base.useText(v.name)
+					}
 				}
 			}
 		}

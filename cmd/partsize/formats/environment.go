@@ -60,7 +60,7 @@ func (f *file) loadEnvironment() {
 			add(m[1], unquoted(m[2]), number)
 		}
 		for _, m := range imageName.FindAllStringSubmatch(uncommented, -1) {
-			if ruleOf(m[1]).broker {
+			if rule := ruleOf(m[1]); rule.broker || rule.foreign {
 				f.image = m[1]
 			}
 		}

@@ -32,6 +32,7 @@ type fileSet struct {
 	service        declaredService
 	kafkaDirs      map[string]bool // the directories with topics or brokers at any depth
 	envFiles       []*file
+	extended       map[*yaml.Node]bool // the compose services that another file extends
 	terraform      *terraformSet
 	placeholder    map[string]bool // names given to topics whose real name is unresolved
 }
@@ -299,11 +300,7 @@ func (f *file) finish() *inventory.Document {
 		return d
 	}
 	if unapplied != nil {
-		d.Warnings = append(d.Warnings, kafkaconf.Notice{
-			Line:   int64(unapplied[0].line),
-			Text:   "not applied (unsupported key or position): " + listKeys(unapplied),
-			Effect: effectOfUnapplied(unapplied),
-		})
+		d.Warnings = append(d.Warnings, noticeOfUnapplied(unapplied))
 	}
 	d.Warnings = append(d.Warnings, f.Warnings...)
 	slices.SortStableFunc(d.Warnings, func(a, b kafkaconf.Notice) int { return cmp.Compare(a.Line, b.Line) })

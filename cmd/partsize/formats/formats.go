@@ -41,6 +41,7 @@ func (s *fileSet) parse(texts []inventory.Text) []*inventory.Document {
 	}
 	s.clusters.selectCluster()
 	s.mergeComposeOverrides()
+	s.findExtendedServices()
 	s.mergeTerraformOverrides()
 	s.linkModules()
 	for _, pass := range []func(*file){(*file).readTerraformClusters, (*file).read, (*file).readUnreferenced} {

@@ -59,12 +59,32 @@ func hasWord(key string, words []string) bool {
 	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(key, word) })
 }
 
-// effectOfUnapplied returns what an answer lacks without some keys.
-func effectOfUnapplied(keys []keyAt) kafkaconf.Effect {
-	if slices.ContainsFunc(keys, func(k keyAt) bool { return !hasWord(k.key, capacityWords) }) {
-		return kafkaconf.Incomplete
+// noticeOfUnapplied names some keys, and says what an answer lacks without them.
+func noticeOfUnapplied(keys []keyAt) kafkaconf.Notice {
+	n := kafkaconf.Notice{Line: int64(keys[0].line), Text: "not applied (unsupported key or position): " + listKeys(keys)}
+	var settings []string
+	for _, k := range keys {
+		settings = append(settings, settingOfVariable(k.key))
 	}
-	return kafkaconf.NoCapacity
+	switch {
+	case !slices.Contains(settings, ""): // the variables cannot matter once those settings are specified
+		n.Kind, n.Key = kafkaconf.UnusedVariables, strings.Join(settings, ",")
+	case !slices.ContainsFunc(keys, func(k keyAt) bool { return !hasWord(k.key, capacityWords) }):
+		n.Effect = kafkaconf.NoCapacity
+	}
+	return n
+}
+
+// variablePrefix matches the words that precede the name of a setting in a variable such as KAFKA_TOPIC_PARTITIONS.
+var variablePrefix = regexp.MustCompile(`^KAFKA_(?:CFG_)?(?:TOPICS?_)?`)
+
+// settingOfVariable returns the setting that a variable is named after, or "". Any other key may belong to a topic that was not read.
+func settingOfVariable(name string) string {
+	prefix := variablePrefix.FindString(name)
+	if key := strings.ToLower(underscores.Replace(name[len(prefix):])); prefix != "" && isLogSetting(key) {
+		return key
+	}
+	return ""
 }
 
 // isKafkaKey reports whether a storage-related key is Kafka's own, in any spelling, or is named after Kafka.

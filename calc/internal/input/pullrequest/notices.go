@@ -63,7 +63,8 @@ func splitNotices(old, now []inventory.Notice) (oneSided, twoSided []inventory.N
 
 // isOfOthers reports whether a notice is about skipped input that cannot alter what was read, as Terraform's variables can.
 func isOfOthers(n inventory.Notice) bool {
-	isSkipped := n.Effect == kafkaconf.Incomplete && n.Key == "" && (n.Kind == kafkaconf.UnreadFile || n.Kind == kafkaconf.General)
+	isSkipped := n.Kind == kafkaconf.UnusedVariables ||
+		n.Effect == kafkaconf.Incomplete && n.Key == "" && (n.Kind == kafkaconf.UnreadFile || n.Kind == kafkaconf.General)
 	return isSkipped && !terraformInput.MatchString(n.File)
 }
 
