@@ -91,7 +91,7 @@ func withPeakRates(settings []calc.Pair, isKept func(calc.Pair) bool) []calc.Pai
 func (in *Input) addEqualTopics(p calc.Pair, count int64) {
 	const most = 10_000
 	switch {
-	case len(in.Files)+len(in.Topics) > 0 || in.Document != nil || in.loaded || strings.Contains(p.Key, ":"):
+	case in.filesListTopics() || len(in.Topics) > 0 || in.Document != nil || in.loaded || strings.Contains(p.Key, ":"):
 		in.unreadable = append(slices.Clip(in.unreadable), invalid(p, "applies only if nothing else lists the topics", "remove it, or add a row for each topic to a table"))
 	case count < 1 || count > most:
 		in.unreadable = append(slices.Clip(in.unreadable), invalid(p, "is not a valid count", fmt.Sprintf("use a whole number from 1 to %d", most)))
@@ -101,6 +101,13 @@ func (in *Input) addEqualTopics(p calc.Pair, count int64) {
 			in.Topics = append(in.Topics, fmt.Sprintf("topic-%d", n+1))
 		}
 	}
+}
+
+// filesListTopics reports whether a file may have topics, and not only brokers. The inventory has no descriptions.
+func (in *Input) filesListTopics() bool {
+	inv := cmp.Or(in.Inventory, &inventory.Inventory{})
+	return len(inv.Topics)+len(inv.Sizes)+len(inv.Rates)+len(inv.Series) > 0 ||
+		slices.ContainsFunc(in.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
 }
 
 // optionAsName is the option of a service that was read as a usual name, such as keep=3d.
