@@ -35,10 +35,13 @@ func Formula(c sim.LogConfig) string {
 // Forever is the retention time above which none applies, because no cluster is that old.
 const Forever = 25 * 365 * units.Day
 
+// IsForever reports whether a retention time never ends. People write -1 for that, or a time such as the largest long.
+func IsForever(retention units.Millis) bool { return retention < 0 || retention > Forever }
+
 // Expires reports whether a retention time limits the local log.
 func Expires(c sim.LogConfig) bool {
 	retention, _ := c.LocalRetention()
-	return c.Delete && retention >= 0 && retention <= Forever
+	return c.Delete && !IsForever(retention)
 }
 
 // PerThroughput returns the bytes on the brokers for each 1 MB/s, or false if no time limits the log. Data stays for the retention

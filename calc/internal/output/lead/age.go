@@ -25,13 +25,14 @@ func (s Stay) Phrase(w brief.Words) brief.Phrase {
 	subject := w.Say("records stay")
 	if s.Local {
 		subject = w.Say("brokers keep records")
-	} else if s.Merged {
-		subject = w.Say("the last record of a key stays")
 	}
 	if s.Retention == 0 && !s.Local {
 		return w.Say("records stay only until the next retention check, which runs every %s", s.Check)
 	}
-	if s.Retention < s.Check && s.Check <= s.Segment && s.Segment <= limit.Forever && !s.Merged && !s.Local && s.Least > 0 {
+	if s.Merged {
+		return w.Say("Kafka can delete even the last value of a key after %s, and does so when its partition is idle for that long", s.Retention)
+	}
+	if s.Retention < s.Check && s.Check <= s.Segment && s.Segment <= limit.Forever && !s.Local && s.Least > 0 {
 		return w.Say("retention checks run only every %s, and records can stay for up to %s while writes continue", s.Check, about(s.Most))
 	}
 	if s.Least == 0 {
@@ -44,7 +45,7 @@ func (s Stay) longest(w brief.Words) brief.Phrase {
 	switch {
 	case s.Segment > limit.Forever:
 		return w.Say("on a quiet partition until their segment is full")
-	case s.Merged || s.Idle:
+	case s.Idle:
 		return w.Say("for %s or longer on a quiet partition", about(s.Most))
 	case s.Check > s.Segment:
 		return w.Say("for up to %s: retention checks run only every %s", s.most(w), s.Check)
@@ -86,7 +87,7 @@ func (s Stay) Explain(w brief.Words) Explanation {
 	}
 	if s.Idle {
 		e.Causes = append(e.Causes, w.Say("before Kafka 3.7, an idle partition never rolls"))
-	} else if !s.Local {
+	} else if !s.Local && !s.Merged {
 		e.Causes = append(e.Causes, emptied(w, s.Retention))
 	}
 	if s.Local && s.Total >= 0 {
@@ -288,12 +289,16 @@ func (d DeletedEarly) Describe(w brief.Words) Description {
 
 // NotForever is a size limit beside an unlimited retention time.
 type NotForever struct {
-	Limit calc.Bytes
-	Kept  calc.Millis // 0 if it is unknown
+	Limit  calc.Bytes
+	Kept   calc.Millis // 0 if it is unknown
+	Finite bool        // retention.ms is not -1, but longer than any cluster runs
 }
 
 // Phrase says which setting wins.
 func (n NotForever) Phrase(w brief.Words) brief.Phrase {
+	if n.Kept == 0 && n.Finite {
+		return w.Say("records do not stay forever: retention.bytes=%s deletes the oldest, however long retention.ms is", n.Limit.ShortText())
+	}
 	if n.Kept == 0 {
 		return w.Say("records do not stay forever: retention.bytes=%s deletes the oldest, despite retention.ms=-1", n.Limit.ShortText())
 	}
@@ -306,12 +311,18 @@ func (NotForever) Describe(w brief.Words) Description {
 		w.Say("to keep every record, also set retention.bytes to -1"))
 }
 
-// KeysExpire is the default retention time of a topic with cleanup.policy=compact,delete.
-type KeysExpire calc.Millis
+// KeysExpire is the retention time of a topic with cleanup.policy=compact,delete.
+type KeysExpire struct {
+	Retention calc.Millis
+	Rare      bool // keys are written less often than that; otherwise Retention is a default
+}
 
 // Phrase says what compaction does not keep.
 func (k KeysExpire) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("with compact,delete, Kafka can delete even the last value of a key after the default retention of %s", calc.Millis(k))
+	if k.Rare {
+		return w.Say("Kafka deletes even the last value of a key, because keys are written less often than retention.ms (%s)", k.Retention)
+	}
+	return w.Say("with compact,delete, Kafka can delete even the last value of a key after the default retention of %s", k.Retention)
 }
 
 // Describe implements [Fault].

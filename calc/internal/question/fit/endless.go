@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
@@ -57,7 +58,7 @@ func growthPerDay(p *cluster.Profile, horizon calc.Millis) calc.Bytes {
 
 func keepsForever(log calc.LogConfig) bool {
 	ms, size := log.LocalRetention()
-	return !log.Compact && (!log.Delete || ms < 0 && size < 0)
+	return !log.Compact && (!log.Delete || limit.IsForever(ms) && size < 0)
 }
 
 // addEndless says that the data grows without limit. If the disks are too small and nobody has chosen a time to plan for, it asks

@@ -5,6 +5,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -59,7 +60,7 @@ func shortRetention(t Suspect, keep calc.Millis) (entry brief.Entry, found bool)
 		return entry, false
 	}
 	switch log := s.Log(); {
-	case !log.Delete || log.RetentionMs < 0:
+	case !log.Delete || limit.IsForever(log.RetentionMs):
 	case log.RetentionMs < keep-keep/20:
 		cut := brief.CutShort{Topic: topicWords(t.Name), Kept: log.RetentionMs, Wanted: keep, ByTime: true}
 		return brief.Entry{Rank: brief.Loss, Clause: brief.KeptOnly{Kept: cut.Kept, Wanted: keep}, Says: cut}, true

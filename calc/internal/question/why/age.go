@@ -130,7 +130,7 @@ func (t *Topic) youngRecord() *Finding {
 // mean throughput, or with growth that of the busiest week.
 func CutShort(s calc.Scenario) *brief.CutShort {
 	log := s.Log()
-	if !log.Delete || log.RetentionBytes < 0 || !s.Input().IsSet("retention.ms") || s.MeanBytes(calc.Day) == 0 {
+	if !log.Delete || log.RetentionBytes < 0 || !s.Input().IsSet("retention.ms") || limit.IsForever(log.RetentionMs) || s.MeanBytes(calc.Day) == 0 {
 		return nil
 	}
 	kept := outcome.TimeFor(log.RetentionBytes, s.MeanBytes(calc.Day), calc.Day)
@@ -146,7 +146,7 @@ func CutShort(s calc.Scenario) *brief.CutShort {
 // deletedEarly finds a size limit that ends the retention time early. It leads if it at least halves a specified one.
 func (t *Topic) deletedEarly() *Finding {
 	s, retention := t.scenario(), t.Log.RetentionMs
-	if !t.hasRate() || t.Log.Compact || t.Log.RetentionBytes < 0 || t.IsPurged() || retention < 0 || retention > outcome.MaxHorizon {
+	if !t.hasRate() || t.Log.Compact || t.Log.RetentionBytes < 0 || t.IsPurged() || limit.IsForever(retention) {
 		return nil
 	}
 	fact := lead.DeletedEarly{Retention: retention, Replica: s.MeanBytes(retention)}
@@ -175,24 +175,50 @@ func (t *Topic) deletedEarly() *Finding {
 	return f
 }
 
-// foreverLimited finds a size limit on a topic whose retention time was set to unlimited.
+// foreverLimited finds a size limit on a topic whose retention time was set to unlimited. It does not lead for -1 beside the topic's
+// own limit, which is the usual way to delete only by size.
 func (t *Topic) foreverLimited() *Finding {
-	if !t.Log.Delete || t.Log.RetentionMs >= 0 || t.Log.RetentionBytes < 0 || !t.isSet("retention.ms") || t.IsPurged() || t.hasSteps() {
+	if !t.Log.Delete || !limit.IsForever(t.Log.RetentionMs) || t.Log.RetentionBytes < 0 || !t.isSet("retention.ms") || t.IsPurged() || t.hasSteps() {
 		return nil
 	}
-	fact := lead.NotForever{Limit: t.Log.RetentionBytes}
+	fact := lead.NotForever{Limit: t.Log.RetentionBytes, Finite: t.Log.RetentionMs > 0}
 	if daily := t.scenario().MeanBytes(calc.Day); t.hasRate() && daily > 0 && !t.Log.Compact {
 		fact.Kept = outcome.TimeFor(fact.Limit, daily, calc.Day)
 	}
-	return note(fact).ranked(brief.Loss).leadsIf(false, Loss)
+	inherited := t.Typed("retention.ms") && !t.Typed("retention.bytes")
+	return note(fact).ranked(brief.Loss).leadsIf(fact.Finite || inherited, Loss)
 }
 
-// keysExpire finds a compacted topic that also deletes by a retention time that nobody chose.
+// keysExpire finds a compacted topic that also deletes by a retention time that nobody chose. It leads, for any retention time, if
+// most keys expire before they are written again.
 func (t *Topic) keysExpire() *Finding {
-	if !t.Log.Compact || !t.expiresByTime() || t.isSet("retention.ms") || t.scenario().Input().IsUnknown("retention.ms") {
+	if !t.Log.Compact || !t.expiresByTime() || limit.IsForever(t.Log.RetentionMs) || t.scenario().Input().IsUnknown("retention.ms") {
 		return nil
 	}
-	return note(lead.KeysExpire(t.Log.RetentionMs)).ranked(brief.Loss).leadsIf(false, Loss)
+	fact := lead.KeysExpire{Retention: t.Log.RetentionMs, Rare: t.writesKeysRarely()}
+	if !fact.Rare && t.isSet("retention.ms") {
+		return nil
+	}
+	return note(fact).about(keyExpiry).ranked(brief.Loss).leadsIf(fact.Rare, Loss)
+}
+
+// writesKeysRarely reports whether the throughput is too low to write the specified keys again before their segment expires.
+func (t *Topic) writesKeysRarely() bool {
+	s := t.scenario()
+	k, _ := s.Compaction()
+	daily := s.MeanBytes(calc.Day)
+	if !t.hasRate() || t.hasSteps() || daily == 0 || k.Keys == 0 {
+		return false
+	}
+	timeFor := func(records int64) calc.Millis {
+		return outcome.TimeFor(calc.Bytes(intmath.MulDiv(records, s.Batch().MilliBytesPerRecord, 1000)), daily, calc.Day)
+	}
+	if timeFor(1) > t.Log.RetentionMs { // the whole log expires between two writes
+		return true
+	}
+	// The log cleaner merges fewer keys into one segment, which each write keeps alive.
+	ages, _ := t.ages()
+	return k.LiveBytes > t.Log.SegmentBytes && timeFor(k.Keys) > intmath.Add(ages.Retention, t.activeFor(ages))
 }
 
 func (t *Topic) outlives() *Finding {
@@ -272,6 +298,9 @@ func (t *Topic) stay() *Finding {
 	}
 	if readable, _ := t.readable(); ages.Local && t.isSet("retention.ms") && log.RetentionMs >= 0 && readable.Most < limit.Forever {
 		a.Note = lead.StayRemote(readable.Most)
+	}
+	if ages.Merged {
+		a.about(keyExpiry)
 	}
 	a.needsNoFix = !t.isSet(ages.Key)
 	return a

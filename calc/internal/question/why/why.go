@@ -46,6 +46,7 @@ const (
 	ownMatter matter = iota
 	lateDeletion
 	sizeLimit
+	keyExpiry
 )
 
 // Finding is the result of one row of the table.
