@@ -87,10 +87,18 @@ func (c *Change) write(format Format) (o Output) {
 	if o.Text != "" && c.Topic == calc.MetadataTopicName && format != Properties {
 		o.warn("%s", advice.MetadataBeforeRestart)
 	}
-	if o.Text != "" && (format == Properties || format == Strimzi || format == Terraform) {
+	if o.Text != "" && (format == Properties || c.showsTopic() && (format == Strimzi || format == Terraform)) {
 		o.warn("%s", advice.RevertFile)
 	}
 	return o
+}
+
+// showsTopic reports whether the topic has a count or a config of its own before the change. Otherwise it may have no file yet.
+func (c *Change) showsTopic() bool {
+	return c.count(partitionsKey).before > 0 || slices.ContainsFunc(calc.Settings(), func(row calc.Setting) bool {
+		_, given := c.before.Given(row.Key)
+		return given && !row.Own && !row.Broker
+	})
 }
 
 // advised returns settings for package advice. An old value that is only Kafka's default is unknown, because the brokers

@@ -27,8 +27,9 @@ the baseline already has the same value. The baseline is everything before
 The retention of __remote_log_metadata is exported as a change of that topic,
 because brokers read their property for it only when they create the topic.
 
-If the files have the topic's KafkaTopic or Terraform resource, --format strimzi
-or terraform prints that resource with the change, and keeps the rest of it.
+For the new topics of a table or a plan, --format strimzi or terraform prints
+one resource each. If the files have the topic's KafkaTopic or Terraform
+resource, it prints that resource with the change, and keeps the rest of it.
 
 With placement=balanced, kafka-topics assigns the brokers of new topics, and
 reassignment has the moves between brokers and disks. Both need the real broker
@@ -38,7 +39,7 @@ Examples:
   partsize export retention.ms=3d segment.bytes=256MiB --topic orders
   partsize export topics.yaml --topic orders retention.ms=3d --format strimzi
   partsize export topics.csv brokers=6 --format kafka-topics
-  partsize export topic.produce=5MB/s --with retention.ms=3d --format md
+  partsize export throughput=5MB/s --with retention.ms=3d --format md
   partsize export __remote_log_metadata:retention.ms=32d
   partsize export topics.txt log-dirs.txt --format reassignment > moves.json
   partsize export snapshot.json placement=balanced --format reassignment
@@ -105,7 +106,9 @@ func exportCommand(t *terminal, args []string) error {
 	case format == string(answer.KafkaTopics) && *fromDefaults:
 		return bad("remove the flag", "--from-defaults does not apply to --format %s", format)
 	case format == string(answer.KafkaTopics):
-		return t.exportTopics(source, baseArgs, changes)
+		in := t.input(source, baseArgs)
+		_, plan := t.changedTopic(source, &in, changes)
+		return t.exportTopics(plan, answer.KafkaTopics)
 	case format == "cluster-md" || format == "reassignment":
 		return t.exportCluster(source, baseArgs, len(changes) > 0, format)
 	}
@@ -116,14 +119,12 @@ func exportCommand(t *terminal, args []string) error {
 	return t.exportReport(source, baseArgs, changes, *fromDefaults, site)
 }
 
-// exportTopics writes the commands that carry out a plan.
-func (t *terminal) exportTopics(source *inputFlags, baseArgs, changes []string) error {
-	in := t.input(source, baseArgs)
-	_, plan := t.changedTopic(source, &in, changes)
-	e, err := answer.ExportTopics(context.Background(), plan, nil, answer.KafkaTopics)
+// exportTopics writes the commands or the resources that carry out a plan.
+func (t *terminal) exportTopics(plan *answer.Scenario, format export.Format) error {
+	e, err := answer.ExportTopics(context.Background(), plan, nil, format)
 	t.endProgress()
 	if err != nil {
-		return t.refuse(err, string(answer.KafkaTopics))
+		return t.refuse(err, string(format))
 	}
 	if e.Text == "" && !e.Incomplete {
 		e.Warnings = append(e.Warnings, "No topic is new or changed. Add a table of topics, or TOPIC:key=value changes.")
@@ -131,15 +132,20 @@ func (t *terminal) exportTopics(source *inputFlags, baseArgs, changes []string) 
 	return t.writeExport(e.Flat())
 }
 
-// exportChange writes a change of configs.
+// exportChange writes a change of configs. Resources for new topics are no change, and have all their settings.
 func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, fromDefaults bool, format export.Format) error {
 	in := t.input(source, baseArgs)
+	files := declaringFiles(source, slices.Concat(baseArgs, changes))
+	if isResource := format == export.Strimzi || format == export.Terraform; isResource && len(changes) == 0 {
+		if plan := answer.Load(in); createsTopics(plan, in.Topic, files) {
+			return t.exportTopics(plan, format)
+		}
+	}
 	in.KafkaDefaults = true // a service's defaults are not a change
 	before, after := t.changedTopic(source, &in, changes)
 	if len(changes) == 0 {
 		before = nil
 	}
-	files := declaringFiles(source, slices.Concat(baseArgs, changes))
 	unchanged := true
 	write := func(topic *answer.TopicChange) export.Output {
 		o := (&configExport{topic, after.Inventory().Broker, files, fromDefaults}).write(format)
@@ -153,13 +159,23 @@ func (t *terminal) exportChange(source *inputFlags, baseArgs, changes []string, 
 	switch {
 	case err != nil:
 		return t.refuse(err, string(format))
+	case o.Text != "" || o.Incomplete:
 	case !unchanged:
+		o.Warnings = append(o.Warnings, "The export is empty, so nothing changes.")
+	case createsTopics(after, in.Topic, files) && len(changes) == 0:
+		o.Warnings = append(o.Warnings, "No setting differs from the files. To create the topic, use --format kafka-topics.")
 	case fromDefaults || len(changes)+len(in.Files) == 0:
 		o.Warnings = append(o.Warnings, "No topic or broker setting differs from Kafka's defaults.")
 	default:
 		o.Warnings = append(o.Warnings, "No topic or broker setting differs from the baseline. Add key=value changes, or use --from-defaults.")
 	}
 	return t.writeExport(o)
+}
+
+// createsTopics reports whether a plan has a topic that neither runs nor has a declaration. selected is "" for any topic.
+func createsTopics(plan *answer.Scenario, selected string, files declaration.Files) bool {
+	declared := declaration.Topics(files)
+	return slices.ContainsFunc(plan.NewTopics(), func(name string) bool { return (selected == "" || name == selected) && !declared[name] })
 }
 
 // declaringFiles returns the files of the command line that may declare a topic. They have been read.

@@ -65,6 +65,20 @@ type Files struct {
 	Options inventory.Options
 }
 
+// Topics returns the names of the topics in manifests and Terraform files.
+func Topics(files Files) map[string]bool {
+	names := map[string]bool{}
+	declaring := []kafkaconf.Format{kafkaconf.FormatTerraform, kafkaconf.FormatYAML, kafkaconf.FormatJSON}
+	for _, file := range formats.ReadFiles(files.Sources, files.Options).Files {
+		if file.Document != nil && slices.Contains(declaring, file.Format) {
+			for _, topic := range inventory.Of(file.Name, file.Document).Topics {
+				names[topic.Name] = true
+			}
+		}
+	}
+	return names
+}
+
 // Find returns the declaration of a topic, or nil if the files only describe it. Of several, it returns the last one.
 func Find(files Files, topic string) (found *Declaration) {
 	for i, file := range formats.ReadFiles(files.Sources, files.Options).Files {

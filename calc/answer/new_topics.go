@@ -1,0 +1,22 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// NewTopics returns the topics that the files or topics=N name, and that no file shows on a running cluster. It is empty for
+// invalid input.
+func (s *Scenario) NewTopics() (names []string) {
+	topics, _, _ := s.in.StatedTopics()
+	isDescribed := slices.ContainsFunc(s.in.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
+	for _, t := range topics {
+		isListed := slices.Contains(s.in.Topics, t.Name) || slices.ContainsFunc(s.in.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == t.Name })
+		if (isListed || isDescribed || s.in.Document != nil) && !t.Runs && !cluster.IsCreatedByKafka(t.Name) {
+			names = append(names, t.Name)
+		}
+	}
+	return names
+}
