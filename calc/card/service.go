@@ -23,7 +23,7 @@ func (b *builder) service() error {
 		return err
 	}
 	if id := b.options.Get(link.Service); id == "" {
-		return errors.New(`no service is selected; set service=NAME to one that docs/services.md lists`)
+		return errors.New(`no service is selected; set service=NAME to one that https://partsize.github.io/partsize/docs/services.html lists`)
 	} else if _, err := provider.ServiceOf(id); err != nil {
 		return errors.New(report.ProblemText(calc.Problems(err)[0]))
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 )
 
 // parseArguments parses flags and other arguments in any order. Everything after "--" is an argument. It returns
@@ -103,7 +104,7 @@ func flagError(flags *flag.FlagSet, err error) error {
 			hint = `only "partsize scan" connects to a cluster; its --save writes a snapshot that every command reads`
 		} else if near := closest("--"+name, names); near != "" {
 			hint = "did you mean " + near + "?"
-		} else if key := calc.NearestKey(name); key != "" {
+		} else if key := answer.NearestName(name); key != "" {
 			hint = fmt.Sprintf("settings are written without dashes, as in %s=VALUE; %s", key, hint)
 		}
 	}

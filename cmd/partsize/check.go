@@ -41,7 +41,7 @@ FILE is any file that "partsize read" accepts. key=value sets an instance option
 sets it for one topic. Topics with a throughput are simulated.
 disk is the size per broker. racks, log.dirs and placement are as in "cluster",
 and the verdict is for the fullest log directory.
-docs/services.md lists the services, their rules and their options.
+Services and options: ` + manualSite + `services.html
 
   --service NAME    The service to check, or all
   --before FILE     The configuration before a change, to check settings that

@@ -2,6 +2,7 @@ package main
 
 import (
 	"flag"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -29,7 +30,8 @@ With --before: shows the disk effect of a change to all topics, such as a pull
 request. NEW and OLD are files or directories. Each side is read on its own, so
 removed settings and topics count. Settings are as in "partsize cluster". They
 apply to both sides, and so does a snapshot. A Terraform plan has both sides,
-so it needs no --before. See docs/pull-requests.md.
+so it needs no --before.
+See ` + manualSite + `pull-requests.html
 
   partsize compare head/ --before base/ --strict --format md
   partsize compare head/ --before base/ brokers=3 disk=2TiB max.disk.usage=75%
@@ -51,9 +53,10 @@ Flags of both:
   --json            Same as --format json
   --config FILE     A file for both scenarios
 ` + screenHelp + `
-docs/json/simulate.md and docs/json/diff.md describe the JSON. The exit code is
-2 for invalid input. With --before, it is 1 if the change exceeds max.disk.usage
-(default 80%) or --max-increase. Otherwise it is 0.
+JSON of --with: ` + manualSite + `json/simulate.html
+JSON of --before: ` + manualSite + `json/diff.html
+The exit code is 2 for invalid input. With --before, it is 1 if the change
+exceeds max.disk.usage (default 80%) or --max-increase. Otherwise it is 0.
 `
 
 func compareScenarios(t *terminal, args []string) error {
@@ -93,6 +96,9 @@ func compareScenarios(t *terminal, args []string) error {
 		return bad("use text or json, or --before", "unknown output format %q for --with", format)
 	case *maxIncrease != "":
 		return bad("use: partsize compare NEW --before OLD --max-increase SIZE", "--max-increase needs --before")
+	}
+	if _, files := splitArguments(first); !hasWith && len(files) == 2 && format == "text" {
+		return bad(fmt.Sprintf("if %[1]s is the old version, use: partsize compare %[2]s --before %[1]s", files[0], files[1]), "compare: --before or --with is missing")
 	}
 	if len(second) == 0 {
 		in.Problems = append(in.Problems, &calc.FieldError{Key: "--with", Problem: "no changes were specified",

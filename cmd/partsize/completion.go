@@ -109,8 +109,12 @@ func (t *terminal) complete(words []string) error {
 	return err
 }
 
-// helpFlag matches a flag in a help text, with its choices if they follow as a|b.
-var helpFlag = regexp.MustCompile(`(?m)(?:^ +|\[|; )(--[a-z][a-z-]*)(?: ([a-z]+(?:\|[a-z]+)+))?`)
+var (
+	// helpFlag matches a flag in a help text, with its choices if they follow as a|b, or else with a placeholder such as NAME.
+	helpFlag = regexp.MustCompile(`(?m)(?:^ +|\[|; )(--[a-z][a-z-]*)(?: ([a-z.-]+(?:\|[a-z.-]+)+)| ([A-Z]{2,}|N)\b)?`)
+	// helpFormat matches an entry in the section "Formats" of a help text.
+	helpFormat = regexp.MustCompile(`(?m)^  ([a-z][a-z-]*)  `)
+)
 
 // candidates returns every word that may stand at the position of the last of words.
 func candidates(words []string) []string {
@@ -122,16 +126,21 @@ func candidates(words []string) []string {
 		return nil
 	}
 	previous, word := words[len(words)-2], words[len(words)-1]
-	flags := []string{"--help", "--json"}
+	flags, needsValue := []string{"--help", "--json"}, false
 	for _, m := range helpFlag.FindAllStringSubmatch(c.help, -1) {
 		if m[1] == previous && m[2] != "" {
 			return strings.Split(m[2], "|")
 		}
 		flags = append(flags, m[1])
+		needsValue = needsValue || m[1] == previous && m[3] != ""
 	}
 	switch {
 	case previous == "--service":
 		return serviceNames()
+	case previous == "--format":
+		return listedFormats(c.help)
+	case needsValue:
+		return nil
 	case strings.HasPrefix(word, "-"):
 		return flags
 	case c.name == "completion":
@@ -151,7 +160,7 @@ func candidates(words []string) []string {
 		}
 	}
 	if c.name == "scan" {
-		keys = slices.DeleteFunc(keys, func(key string) bool { return !answer.ScanAccepts(strings.TrimSuffix(key, "=")) })
+		keys = slices.DeleteFunc(keys, func(key string) bool { return !answer.ScanAccepts(answer.KeyOf(strings.TrimSuffix(key, "="))) })
 	}
 	if c.name == "size" {
 		for _, option := range sizing.Options() {
@@ -159,6 +168,16 @@ func candidates(words []string) []string {
 		}
 	}
 	return keys
+}
+
+// listedFormats returns the output formats that a help text lists in a section of their own.
+func listedFormats(help string) (formats []string) {
+	_, section, _ := strings.Cut(help, "\nFormats:\n")
+	section, _, _ = strings.Cut(section, "\n\n")
+	for _, m := range helpFormat.FindAllStringSubmatch(section, -1) {
+		formats = append(formats, m[1])
+	}
+	return formats
 }
 
 func serviceNames() []string {
@@ -169,9 +188,12 @@ func serviceNames() []string {
 	return names
 }
 
-// settingKeys returns all topic and broker keys, each followed by suffix.
+// settingKeys returns all topic and broker keys and the usual names, each followed by suffix.
 func settingKeys(suffix string) []string {
 	var keys []string
+	for _, name := range answer.TaughtNames() {
+		keys = append(keys, name+suffix)
+	}
 	for _, s := range calc.Settings() {
 		keys = append(keys, s.Key+suffix)
 		for _, synonym := range s.Inherits {

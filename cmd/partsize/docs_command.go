@@ -30,7 +30,7 @@ A directory stands for its .md, .markdown and .mdx files at any depth.
 
 A block contains a link, or settings as for "partsize render", or both:
   view=sizing
-  topic.produce=50MB/s partitions=24 replication.factor=3
+  throughput=50MB/s partitions=24 replication.factor=3
   brokers=6 retention.ms=3d   # a comment
 name=NAME names the picture (default: its number in the file), and theme=THEME
 sets its theme. To hide a block from readers, put it between the lines
@@ -44,9 +44,10 @@ setting or of at, with links that the site's script turns into buttons.
   --site URL        Where the site is hosted (default: the link's site,
                     $PARTSIZE_SITE, or ` + defaultSite + `)
 
-See docs/embedding.md. Exit codes: 0 all pictures are up to date, 1 --check
-found one that is not, 2 bad input. An invalid block is left as it is. If it has
-vary, no file is changed.
+See ` + manualSite + `embedding.html
+Exit codes: 0 all pictures are up to date, 1 --check found one that is not,
+2 bad input. An invalid block is left as it is. If it has vary, no file is
+changed.
 `
 
 const maxMarkdownSize = 64 << 20

@@ -5,6 +5,7 @@
 package main
 
 import (
+	"cmp"
 	"io"
 	"os"
 	"runtime"
@@ -49,6 +50,9 @@ func commands() []command {
 	}
 }
 
+// manualSite is the address of the manual. An installed program has no copy of it.
+const manualSite = defaultSite + "docs/"
+
 const about = `partsize: how much disk does Apache Kafka need, and when is it full?
 
 PLAN
@@ -70,7 +74,7 @@ EXAMPLES
 
 Settings are Kafka's keys and Partsize's own; "partsize settings" marks which.
 Files can be CSV, server.properties, Kafka tool output, manifests or Terraform.
-Help: partsize help COMMAND   Manual: https://partsize.github.io/partsize/docs/
+Help: partsize help COMMAND   Manual: ` + manualSite + `
 `
 
 func main() {
@@ -107,6 +111,9 @@ func (t *terminal) run(args []string) int {
 	return t.code(c.run(t, rest))
 }
 
+// commandOfTask has the commands for what the help and the page call a task.
+var commandOfTask = map[string]string{"plan": "size", "operate": "scan", "running": "scan", "partition": "simulate", "review": "compare", "diff": "compare"}
+
 // findCommand looks up a command. The error suggests the closest name.
 func findCommand(name string) (command, error) {
 	for _, c := range commands() {
@@ -115,7 +122,7 @@ func findCommand(name string) (command, error) {
 		}
 	}
 	hint := `run "partsize help" for the list of commands`
-	if near := closest(name, commandNames()); near != "" {
+	if near := cmp.Or(commandOfTask[strings.ToLower(name)], closest(name, commandNames())); near != "" {
 		hint = "did you mean " + near + "?"
 	} else if strings.HasPrefix(name, "-") {
 		hint = "put flags after the command, as in: partsize simulate " + name

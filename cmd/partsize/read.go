@@ -37,10 +37,11 @@ Supported formats:
   Throughput   CSV time series
 
 Pass files that refer to each other together, such as main.tf and variables.tf.
-docs/input-formats.md describes each format and its limits.
+Formats and limits: ` + manualSite + `input-formats.html
 
   --format text|json   output format (default text)
-  --json               same as --format json; see docs/json/read.md
+  --json               same as --format json; see
+                       ` + manualSite + `json/read.html
 
 Exit codes: 0 all files were read, 2 a file could not be read.
 `

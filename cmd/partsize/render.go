@@ -53,9 +53,10 @@ vary=segment.ms:7d,1d,6h draws a card for each of two to five values. With
   --topic NAME      The topic to use, if the files contain several
 
 Example:
-  partsize render topic.produce=50MB/s partitions=24 retention.ms=3d
+  partsize render throughput=50MB/s partitions=24 retention.ms=3d
 
-See docs/embedding.md. Exit codes: 0 a card, whatever its verdict, 2 bad input.
+See ` + manualSite + `embedding.html
+Exit codes: 0 a card, whatever its verdict, 2 bad input.
 `
 
 const defaultSite = "https://partsize.github.io/partsize/"

@@ -59,14 +59,15 @@ moves a replica.
   --details             show all rows, commands and assumptions
   --strict              exit with 1 unless the status is ok
   --format text|json|md output format
-  --json                same as --format json; see docs/json/scan.md
+  --json                same as --format json; see
+                        ` + manualSite + `json/scan.html
 
 Examples:
   partsize scan --bootstrap-server kafka-1:9092 --save snapshot.json
   partsize scan snapshot.json --free 200GiB --on 2:/data/a
   partsize scan snapshot.json orders:retention.ms=3d
 
-docs/scan-reference.md lists the requests and the rights that they need.
+Required rights: ` + manualSite + `scan-reference.html
 Exit codes: 0 no risk found, 1 something has failed, a log directory may fill up
 within the horizon, or data is at risk, 2 bad input or no connection. A forecast
 that is unknown exits with 0, unless you add --strict.
@@ -220,4 +221,4 @@ func (t *terminal) collect(options collect.Options, path string) ([]byte, error)
 	return data, err
 }
 
-const noBrokerAdvice = "if a full disk has stopped the broker, do not start it; scan a listing of its files, as docs/disk-full.md shows"
+const noBrokerAdvice = "if a full disk has stopped the broker, do not start it; scan a listing of its files, as " + manualSite + "disk-full.html shows"

@@ -22,7 +22,7 @@ func TestRefusedConnectionPointsToTheWayOut(t *testing.T) {
 
 	_, err = (&terminal{out: out, err: out}).collect(collect.Options{BootstrapServer: broker.Addr().String()}, "")
 	assert.ErrorContains(t, err, "do not start it")
-	assert.ErrorContains(t, err, "docs/disk-full.md")
+	assert.ErrorContains(t, err, "docs/disk-full.html")
 }
 
 func TestRecoveryMentionsWhatTheBrokerHasMissed(t *testing.T) {

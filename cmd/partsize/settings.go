@@ -164,7 +164,7 @@ func lookUpSettings(keys []string) (infos []settingInfo, err error) {
 			continue
 		}
 		hint := `run "partsize settings" for the list`
-		if near := calc.NearestKey(strings.ToLower(key)); near != "" {
+		if near := answer.NearestName(key); near != "" {
 			hint = "did you mean " + near + "?"
 		}
 		unknown = append(unknown, bad(hint, "unknown setting %q", name))

@@ -64,8 +64,8 @@ Flags:
   --json            Same as --format json
   --config FILE     Same as a FILE argument
 ` + screenHelp + `
-docs/json/simulate.md describes the JSON. The exit code is 0 for an answer, even
-with findings, and 2 for invalid input.
+JSON: ` + manualSite + `json/simulate.html
+The exit code is 0 for an answer, even with findings, and 2 for invalid input.
 `
 
 // eventsInJSON is the default number of events in JSON.

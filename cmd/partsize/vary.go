@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -53,8 +54,8 @@ func (in *cardInput) setVary(text string) error {
 	name = realSetting(calc.Pair{Key: name, Value: values[0]}).Key
 	switch {
 	case name == link.View || !isSettingKey(name) && !link.IsOption(name):
-		hint := "use at, or a key of docs/settings.md"
-		if near := calc.NearestKey(name); near != "" {
+		hint := `use at, or a key that "partsize settings" lists`
+		if near := answer.NearestName(name); near != "" {
 			hint = fmt.Sprintf("did you mean %s?", near)
 		}
 		return bad(hint, "vary: %.60q is not a setting", name)

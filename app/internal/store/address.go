@@ -151,7 +151,7 @@ func (s *Store) openPlanLink(state link.State) {
 	}
 	if unknown != nil {
 		problem := fmt.Sprintf("The link has unknown settings, which are ignored: %s.", view.Clip(strings.Join(unknown, ", ")))
-		s.LinkProblems = append(s.LinkProblems, view.Suggesting(problem, calc.NearestKey(strings.ToLower(unknown[0]))))
+		s.LinkProblems = append(s.LinkProblems, view.Suggesting(problem, nearestName(unknown[0])))
 	}
 	if !s.Embedded {
 		state = orStart(state)

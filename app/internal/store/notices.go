@@ -30,7 +30,7 @@ func (s *Store) Notices() []view.Notice {
 			break
 		}
 		n := view.Noticef(view.Warning, "Unknown setting %s. It is ignored, but stays in the link.", view.Code(view.Clip(key)+"="+view.Clip(value)))
-		if nearest := calc.NearestKey(strings.ToLower(key)); nearest != "" {
+		if nearest := nearestName(key); nearest != "" {
 			n = n.With(view.Action{Label: "Use " + nearest, Act: view.ActRename, Key: key, Value: nearest})
 		}
 		notices = append(notices, n.With(view.Action{Label: "Remove " + view.Clip(key), Act: view.ActReset, Key: key}))

@@ -41,6 +41,16 @@ func OverridesText(settings view.Pairs) string {
 // overrideKey matches a key with its equals sign, and a quoted value, in which there are no keys.
 var overrideKey = regexp.MustCompile(`(?:^|[\s,;]+)([^\s,;="]+)\s*=("[^"]*"?)?`) //text:no
 
+// nearestName returns the key or the usual name that a name probably stands for, or "".
+func nearestName(name string) string {
+	near := calc.NearestKey(strings.ToLower(name))
+	_, err := link.ReadSetting(name, "")
+	if problems := calc.Problems(err); near == "" && problems != nil && problems[0].Problem == calc.ProblemUnknownSetting {
+		return problems[0].Nearest
+	}
+	return near
+}
+
 // OverrideChanges returns the changes that turn some settings into those of a text. An empty value unsets its key. An invalid
 // value is taken as it is, but a key that accepts rejects is a problem, and nothing changes.
 func OverrideChanges(before view.Pairs, text string, accepts func(key string) bool) (changes view.Pairs, problem string) {
@@ -65,7 +75,7 @@ func OverrideChanges(before view.Pairs, text string, accepts func(key string) bo
 		}
 		switch {
 		case !accepts(key) && before.Get(key) == "":
-			return nil, view.Suggesting(fmt.Sprintf("%s cannot be set here.", view.Clip(key)), calc.NearestKey(strings.ToLower(key)))
+			return nil, view.Suggesting(fmt.Sprintf("%s cannot be set here.", view.Clip(key)), nearestName(key))
 		case value == "":
 			return nil, fmt.Sprintf("Enter a value for %s.", key)
 		case typed.Get(key) != "":

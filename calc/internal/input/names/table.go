@@ -108,6 +108,12 @@ var usualNames = []struct {
 	{"role", "", Suggested, "leader, follower"},
 }
 
+// taught are the spellings of [usualNames] that the manual teaches.
+//
+//text:no
+const taught = "throughput messages message.size retention local.retention segment replicas rf compression growth peak peak.hours keys " +
+	"total.keys total.throughput avg.throughput headroom topics"
+
 // synonyms are the words that mean the same as the first of their line. Package figure has those for records, partitions and brokers.
 //
 //text:no

@@ -160,6 +160,6 @@ func Nearest(name string) string {
 			return f.Key
 		}
 	}
-	known := append(slices.Sorted(maps.Keys(clusterKeys)), names.Headroom, "throughput")
-	return cmp.Or(calc.NearestKey(strings.ToLower(name)), textfmt.Nearest(strings.ToLower(name), slices.Values(known)))
+	name = strings.ToLower(name)
+	return cmp.Or(calc.NearestKey(name), textfmt.Nearest(name, slices.Values(slices.Sorted(maps.Keys(clusterKeys)))), names.Misspelled(name))
 }

@@ -65,11 +65,16 @@ func Read(name, text string) (r Reading, err *calc.FieldError) {
 			return r, nil
 		}
 	}
-	err.Key = name
+	err.Key, err.Hint = name, Renamed(err.Hint, fields[0].Key, "", name)
 	if r.Key != name || r.Key == names.Overhead { // its key would take an ambiguous number for a percentage
 		r.Key = ""
 	}
 	return r, err
+}
+
+// Renamed returns a hint about a key in the terms of somebody who has typed a name for it. topic is "" or TOPIC:.
+func Renamed(hint, key, topic, typed string) string {
+	return strings.ReplaceAll(hint, " "+key+"=", " "+topic+names.InHints(key, typed)+"=")
 }
 
 // Read reads a value of the field, and checks its bounds. The error has no key.

@@ -38,7 +38,7 @@ type IgnoredKey struct {
 func (in *Input) noteWords(p calc.Pair, topic string, r notation.Reading, service string) {
 	name := withoutTopic(p.Key)
 	if r.Doubt != "" {
-		in.warn("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), strings.ReplaceAll(r.Doubt, r.Key+"=", topic+r.Key+"="))
+		in.warn("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), notation.Renamed(r.Doubt, r.Key, topic, name))
 	}
 	if name != r.Key && r.Key == "topic.produce" && r.Figure.Scope == "" && strings.HasPrefix(usual.Dotted(name)+".", "produce.") {
 		in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Key))
@@ -170,7 +170,8 @@ func (in *Input) doubtTotal(typed, total calc.Pair) calc.Pair {
 	case total.Key == "topic.keys": // its usual name is total.keys
 		in.warn("%s is read as the keys of each topic; use TOPIC:%s to divide them", textfmt.Shown(typed.Key), total.Key)
 	case slices.Contains([]string{"topic.produce", "topic.peak", "topic.size", "partitions"}, total.Key):
-		hint := fmt.Sprintf("use TOPIC:%s for the share of each, or %s if each has that much", total.Key, figure.Argument(total.Key, total.Value))
+		name := usual.InHints(total.Key, typed.Key)
+		hint := fmt.Sprintf("use TOPIC:%s for the share of each, or %s if each has that much", name, figure.Argument(name, total.Value))
 		in.unreadable = append(slices.Clip(in.unreadable), invalid(typed, fmt.Sprintf("is a total of %d topics that may differ", count), hint))
 		return refusedTotal
 	}

@@ -23,7 +23,7 @@ func (s *scan) takeReadings(ctx context.Context) error {
 		s.eachBroker(ctx, fmt.Sprintf("reading sizes and offsets (%d of %d)", i+1, readingCount), maxBusyBrokers, s.takeReading)
 		if len(s.topics) == 0 && s.hasGap(gapLogDirs, denied) {
 			return &Error{StepRights, "the user may describe neither the cluster nor any topic. It needs the operations " +
-				"Describe and DescribeConfigs on both; docs/scan.md has the commands. Check allow.everyone.if.no.acl.found first: " +
+				"Describe and DescribeConfigs on both; https://partsize.github.io/partsize/docs/scan.html has the commands. Check allow.everyone.if.no.acl.found first: " +
 				"if it is true, as on Amazon MSK by default, a new ACL on all topics or on the cluster locks out other clients"}
 		}
 		s.refreshLeaders(ctx)
