@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -38,6 +39,28 @@ type Brief struct {
 	Folded int `json:"-"`
 	// Request, if not nil, is the one input that a first screen asks for in place of the Gaps.
 	Request *Request `json:"-"`
+	// Remedy is set by [Scan.Remedy]. It is nil for a healthy cluster, after a failure, and with a what-if.
+	Remedy *Remedy `json:"-"`
+	// Tried is nil except for the forecast of a [Scan] with what-ifs.
+	Tried *Tried `json:"-"`
+}
+
+// Remedy is the first thing to do about a disk that is too full. Its text is whole sentences, and has no command.
+type Remedy struct {
+	Text     string // the change and its effect
+	Loss     string // "" if no record is deleted
+	Note     string // conditions, and the input that further options need
+	Balances bool   // the change is placement=balanced
+	// Free and On are those of the [Scan] whose first option Text describes. Free is 0 if no option was searched.
+	Free calc.Bytes
+	On   string
+}
+
+// Tried is the effect of the what-ifs of a scan. Each text may be "".
+type Tried struct {
+	Text   string // such as "Frees about 560 GiB per broker, and deletes records"
+	Loss   string // the records that are deleted
+	Unread string // the consumer groups that have not read them
 }
 
 // Request is the input that tells most about a fact. Either Setting or Command is set, as in [Gap].
@@ -112,6 +135,12 @@ func (a *Answer) Brief() Brief {
 		Shortened:  a.shortened,
 		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), Folded: b.Folded,
 	}
+	if r := b.Remedy; r != nil {
+		out.Remedy = &Remedy{Text: r.Text, Loss: r.Loss, Note: r.Note, Balances: r.Balances, Free: r.Free, On: r.On}
+	}
+	if b.Tried != nil {
+		out.Tried = new(Tried(*b.Tried))
+	}
 	if r := b.Request; r != nil {
 		step := gapOf(gap.Gap{Next: r.Next}, false)
 		out.Request = &Request{Question: r.Question, Help: r.Help, Setting: step.Setting, Command: step.Command}
@@ -138,6 +167,9 @@ func (a *Answer) decide(j *job, q Question) *brief.Brief {
 	}
 	d.Gaps = append(d.Gaps, s.in.Gaps...)
 	d.Add(brief.Entry{Rank: brief.Doubt, Causes: []brief.Part{brief.Text(fit.MissingUnit(typed))}}) // it explains all the rest
+	if _, isScan := q.(Scan); !isScan {
+		d.Unused = append(d.Unused, s.in.Given(scenario.GrowthKey)...)
+	}
 	a.addIgnoredKeys(&d, s.in, q)
 	a.weighRunningGaps(&d, j, q)
 	addMetadataRisk(&d, j, q)

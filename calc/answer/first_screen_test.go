@@ -72,13 +72,13 @@ func TestAHugeOffsetsPartitionPointsToTheCleaner(t *testing.T) {
 	const session = "$ df -h /data\nFilesystem Size Used Avail Use%% Mounted on\n/dev/sdb 100G 90G 10G 90%% /data\n" +
 		"$ du -sh /data/* | sort -rh | head\n80G\t/data/%s-7\n9G\t/data/clicks-0\n98M\t/data/__consumer_offsets-4\n"
 	b := askAbout(t, answer.Scan{}, "", fmt.Sprintf(session, "__consumer_offsets")).Brief()
-	assert.Equal(t, "The disk is 90 % full, and one partition of __consumer_offsets uses 80 GiB", b.Headline)
+	assert.Equal(t, "/data is 90 % full, and one partition of __consumer_offsets uses 80 GiB", b.Headline)
 	assert.Contains(t, b.Cause, "probably stopped compacting partition 7")
 	assert.Contains(t, b.Request.Command, "log-cleaner.log")
 	assert.Equal(t, answer.StatusUnknown, b.Status)
 
 	b = askAbout(t, answer.Scan{}, "", fmt.Sprintf(session, "orders")).Brief()
-	assert.Contains(t, b.Headline, "orders uses 80 GiB")
+	assert.Contains(t, b.Headline, "orders uses 90 % of the listed data")
 	assert.NotContains(t, b.Cause, "cleaner")
 }
 

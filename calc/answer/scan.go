@@ -30,6 +30,8 @@ type Scan struct {
 	// else the fullest.
 	Free calc.Bytes
 	On   string
+	// Remedy adds [Brief.Remedy], unless Free is set. It can take as long as the forecast.
+	Remedy bool
 	// Earlier is an answer to a Scan of the same scenario. If it is set, its forecast is used again.
 	Earlier *Answer
 	// Memo, if not nil, makes further scans of the same files with other what-ifs faster. The answers are the same.
@@ -62,6 +64,9 @@ type ScanMemo struct{ memo scan.Memo }
 
 // ScanAccepts reports whether a key is a what-if of a [Scan].
 func ScanAccepts(key string) bool { return scan.Accepts(key) }
+
+// ScanAmount suggests a value of [Scan.Free] for the log directory with a name. It is 0 if there is none.
+func ScanAmount(r *ScanResult, name string) calc.Bytes { return scan.Amount(r, name) }
 
 // ScanChange is what-ifs that one command carries out, or a single one that no command does.
 type ScanChange struct {
@@ -97,6 +102,12 @@ func (q Scan) ask(j *job) (*Answer, error) {
 			return nil, invalidScan(calc.Problems(err), warnings)
 		}
 	}
+	var remedy *brief.Remedy
+	if q.Remedy && q.Free == 0 && !q.SizesOnly {
+		if remedy, err = scan.Remedy(r, j.balanced, j.step); err != nil {
+			return nil, err
+		}
+	}
 	a := &Answer{
 		Summary: r.Summary, Assumed: r.Assumed, Warnings: r.Warnings, Detail: r,
 		formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)},
@@ -121,13 +132,14 @@ func (q Scan) ask(j *job) (*Answer, error) {
 	}
 	a.draft = func() brief.Draft {
 		d := scan.Draft(r, j.in.Goals, q.Now)
+		d.Remedy = remedy
 		if lost != nil {
 			lost.AddFailure(&d)
 		} else if j.in.Goals.OfDisks().Survive != usage.NoFailure {
 			d.Unused = append(d.Unused, "survive")
 		}
 		if !slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return b.Size > 0 }) {
-			d.Unused = append(d.Unused, j.in.Given("max.disk.usage", "disk.price")...)
+			d.Unused = append(d.Unused, j.in.Given("max.disk.usage", "disk.price", scenario.GrowthKey)...)
 		}
 		return d
 	}
@@ -141,6 +153,23 @@ func (j *job) survival(horizon calc.Millis) *fit.Cluster {
 		return nil
 	}
 	return a.disks
+}
+
+// balanced plans the balanced placement of the scanned cluster, as the question [Cluster] does. It returns nil if the input does
+// not allow that.
+func (j *job) balanced() *scan.Balanced {
+	a, err := Cluster{Seeds: 1, AnswerOnly: true}.ask(&job{j.ctx, j.With(nil, calc.Pair{Key: "placement", Value: "balanced"})})
+	if err != nil {
+		return nil
+	}
+	r := a.Detail.(*cluster.Result)
+	_, placed := cluster.FullestToday(r)
+	moves := cluster.RolloutOf(r)
+	b := &scan.Balanced{Fullest: brief.Level{Bytes: placed.Used, Size: placed.Size}, FullIn: moves.Full}
+	if !b.Fullest.IsBelow(brief.Level{Bytes: moves.After.Used, Size: moves.After.Size}) { // otherwise it leaves some moves out
+		b.Copied = moves.Copied
+	}
+	return b
 }
 
 func (q Scan) scan(j *job) (*scan.Result, error) {
@@ -170,7 +199,7 @@ func (q Scan) scan(j *job) (*scan.Result, error) {
 // scanInput reads the scenario's files as observations. The input has no cluster if they cannot be read.
 func (j *job) scanInput(skipUnreadable bool) (in scan.Input, problems []*calc.FieldError) {
 	s := j.in
-	in = scan.Input{Settings: s.Settings, Warnings: slices.Clone(s.Warnings)}
+	in = scan.Input{Settings: s.Settings, Goals: s.Goals, Warnings: slices.Clone(s.Warnings)}
 	problems = slices.Concat(s.Problems, s.InvalidGoals)
 	for _, f := range s.Files {
 		if cluster.IsDescription(f.Data) {

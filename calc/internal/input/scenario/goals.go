@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -12,11 +13,15 @@ import (
 // Whole is a usage of 100 % in hundredths of a percent.
 const Whole = 10_000
 
-// Goals are the settings that say what a cluster must achieve, and what it costs. A zero field is not set.
+// GrowthKey is the setting for the observed growth of each disk.
+const GrowthKey = "disk.growth"
+
+// Goals are the settings that say what a cluster must achieve, what it costs, and how fast its disks grow. A zero field is not set.
 type Goals struct {
-	MaxUsage int64  // hundredths of a percent
-	Survive  string // none, broker or rack
-	Price    int64  // billionths per GiB-month
+	MaxUsage int64      // hundredths of a percent
+	Survive  string     // none, broker or rack
+	Price    int64      // billionths per GiB-month
+	Growth   calc.Bytes // of each disk, per day; only a scan uses it
 }
 
 // UsageLimit returns max.disk.usage or its default, in hundredths of a percent.
@@ -29,7 +34,7 @@ func (g Goals) OfDisks() usage.Goals {
 
 // IsGoal reports whether a key is that of one of the [Goals].
 func IsGoal(key string) bool {
-	return key == "max.disk.usage" || key == "survive" || key == "disk.price"
+	return key == "max.disk.usage" || key == "survive" || key == "disk.price" || key == GrowthKey
 }
 
 // set parses a setting if it is a goal.
@@ -43,6 +48,14 @@ func (g *Goals) set(p calc.Pair) (err *calc.FieldError) {
 			return invalid(p, "is not a failure to survive", "use none, broker or rack")
 		}
 		g.Survive = text
+	case GrowthKey:
+		rate, invalidRate := calc.ParseRate(p.Value)
+		if g.Growth = 0; invalidRate == nil && !rate.Records() {
+			g.Growth = calc.Bytes(intmath.MulDiv(rate.Amount(), int64(calc.Day), int64(rate.Per())))
+		}
+		if g.Growth <= 0 {
+			return invalid(p, "is not a size per period", "specify how fast each disk grows, such as 40GB/day")
+		}
 	case "disk.price":
 		g.Price, _ = units.ParseScaled(text, 1e9, false) // 0 if it is invalid
 		if g.Price == 0 || g.Price > 1000*1e9 {

@@ -76,6 +76,12 @@ type NeedsReassignment struct{}
 // Phrase returns the clause.
 func (NeedsReassignment) Phrase(w Words) Phrase { return w.Say("this needs a reassignment") }
 
+// AfterBalancing begins a headline about the balanced placement.
+type AfterBalancing struct{}
+
+// Phrase returns the condition.
+func (AfterBalancing) Phrase(w Words) Phrase { return w.Say("after balancing") }
+
 // NeedsMoves qualifies the result of a log directory strategy that Kafka does not have.
 type NeedsMoves struct{}
 

@@ -25,6 +25,10 @@ type Draft struct {
 	BarsTitle string
 	Bars      []Bar // those of the answer, the most urgent first
 
+	When   Part    // as in [Finding], for whichever fact leads
+	Remedy *Remedy // may be nil
+	Tried  *Tried  // may be nil
+
 	Gaps []gap.Gap
 	// Ignores are the subjects that the verdict does not depend on, such as the capacity if the question is to find it.
 	Ignores gap.Subject
@@ -72,8 +76,9 @@ type Entry struct {
 
 	// Headline leads if the entry has the worst status and, among those, the highest rank, unless a gap can turn the verdict.
 	Headline Finding
-	// Holds is true whatever the gaps hide, such as "the fullest disk needs at least 40 %". That of the highest rank follows
-	// "Unknown without …". If all deciding gaps are among Despite, it is the whole headline, and the status is still Unknown.
+	// Holds is true whatever the gaps hide, such as "the fullest disk needs at least 40 %". That of the highest rank is the whole
+	// headline if all deciding gaps are among Despite, or if the disks were measured; the status is still Unknown. Otherwise, it follows
+	// "Unknown without …".
 	Holds   Finding
 	Despite []Open
 	// Alerts are sentences that precede any headline, such as a broker that is down. The first is never left out.

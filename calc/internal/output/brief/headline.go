@@ -34,8 +34,13 @@ func (b *Brief) writeHeadline(causes []Part) {
 			h.clauses = append(h.clauses, e.Clause)
 		}
 	}
+	var caveat Part
 	if b.Deciding > 0 {
-		h.finding = b.undecided()
+		h.finding, caveat = b.undecided()
+	}
+	h.finding.When = b.When
+	if _, isOpen := h.finding.Fact.(despite); isOpen { // the cause would read as that of the gap
+		h.moveReason()
 	}
 	for !fits(h.text()) {
 		if !h.shorten() {
@@ -60,34 +65,35 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if fits(h.text()) { // otherwise the lead may have been clipped
 		b.Lead = plain(format.SpellOut(h.lead()))
 	}
-	sentences := slices.Concat(h.below, causes)
+	sentences := slices.Concat(h.below, []Part{caveat}, causes)
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Loss && e.Alerts != nil && e.Causes != nil }) {
-		sentences = slices.Concat(causes, h.below) // the cause continues the alert
+		sentences = slices.Concat(causes, h.below, []Part{caveat}) // the cause continues the alert
 	}
 	b.Cause = format.SpellOut(h.Sentences(append(sentences, h.costLeftOut(b.Price))...))
 }
 
-// undecided returns the finding for input with a gap that can turn the verdict.
-func (b *Brief) undecided() Finding {
+// undecided returns the finding for input with a gap that can turn the verdict. If the disks were measured, a fact leads, and
+// caveat names the gaps. Only input that could not be read then stays in the headline, because it may contradict the fact.
+func (b *Brief) undecided() (_ Finding, caveat Part) {
 	holder := b.holder()
 	open := slices.DeleteFunc(slices.Clone(b.Gaps[:b.Deciding]), func(g gap.Gap) bool {
 		return slices.ContainsFunc(holder.Despite, func(o Open) bool { return o.Gap == g })
 	})
 	holds := holder.Holds
 	if holds.Fact == nil {
-		return Finding{Fact: unknownWithout(open)}
+		return Finding{Fact: unknownWithout(open)}, nil
 	}
 	if len(open) == 0 {
-		return holds
+		return holds, nil
 	}
-	fact := despite{fact: holds.Fact, unknown: open}
-	fact.urgent = slices.ContainsFunc(b.Bars, func(bar Bar) bool { return b.Limit.Status(bar.Used, bar.Size) != OK })
-	measured := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })
-	unread := slices.ContainsFunc(open, func(g gap.Gap) bool { return g.About == 0 }) // it may contradict the fact
-	fact.leads = fact.urgent || measured && !unread
 	holds.Verdict = nil
-	holds.Fact = fact
-	return holds
+	measured := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })
+	if measured && !slices.ContainsFunc(open, func(g gap.Gap) bool { return g.About == 0 }) {
+		return holds, NotRuledOut(open)
+	}
+	urgent := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return b.Limit.Status(bar.Used, bar.Size) != OK })
+	holds.Fact = despite{fact: holds.Fact, unknown: open, urgent: urgent}
+	return holds, nil
 }
 
 // tells returns what the input of a gap would add, or "" if no entry says so.
@@ -129,8 +135,9 @@ func (h *headline) lead() string {
 	if len(h.alerts) > 0 {
 		first = h.alerts[0]
 	}
+	var when Part
 	if f, ok := first.(Finding); ok {
-		first = f.Fact
+		first, when = f.Fact, f.When
 		if f.Verdict != nil {
 			first = f.Verdict
 		}
@@ -138,7 +145,7 @@ func (h *headline) lead() string {
 	if d, ok := first.(despite); ok {
 		first = d.first()
 	}
-	return strings.TrimRight(h.Join("", first).Capital(), ":.")
+	return strings.TrimRight(h.Join(", ", when, first).Capital(), ":.")
 }
 
 // shorten leaves out the least important part, and reports whether there was one.
@@ -160,6 +167,8 @@ func (h *headline) shorten() bool {
 		h.cost = nil
 	case len(f.Also) > 0:
 		h.moveLastFact()
+	case f.Reason.Cause != nil:
+		h.moveReason()
 	case !h.OneFigure:
 		h.OneFigure = true
 	case isOpen && open.urgent:
@@ -200,9 +209,11 @@ func (h *headline) trim() bool {
 	switch {
 	case len(f.Also) > 0:
 		h.moveLastFact()
+	case f.Reason.Cause != nil:
+		h.moveReason()
 	case abridged(f.Fact) != nil:
 		f.Fact = abridged(f.Fact)
-	case isOpen && !open.leads:
+	case isOpen && !open.urgent:
 		h.moveBelow(Finding{Fact: open.fact, Only: f.Only, Premise: f.Premise})
 		*f = Finding{Fact: open.unknown}
 	default:
@@ -218,6 +229,11 @@ func (h *headline) moveLastFact() {
 		h.moveBelow(last)
 	}
 	f.Also = f.Also[:len(f.Also)-1]
+}
+
+func (h *headline) moveReason() {
+	h.moveBelow(h.finding.Reason.Cause)
+	h.finding.Reason = Reason{}
 }
 
 func abridged(fact Part) Part {
@@ -283,12 +299,11 @@ func (gaps unknownWithout) missing(w Words) Phrase {
 type despite struct {
 	fact    Part
 	unknown unknownWithout
-	leads   bool // the fact comes first
-	urgent  bool // it stays, even if the gaps then have no room
+	urgent  bool // the fact comes first, and stays even if the gaps then have no room
 }
 
 func (d despite) Phrase(w Words) Phrase {
-	if d.leads {
+	if d.urgent {
 		return w.Say("%s; the rest is unknown without %s", d.fact, d.unknown.missing(w))
 	}
 	if passed, ok := d.passedSettings(); ok {
@@ -312,7 +327,7 @@ func (d despite) Abridged() Part {
 }
 
 func (d despite) first() Part {
-	if d.leads {
+	if d.urgent {
 		return d.fact
 	}
 	if _, ok := d.passedSettings(); ok {

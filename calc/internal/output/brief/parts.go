@@ -28,25 +28,46 @@ type Outline struct{ Long, Short Part }
 // Phrase returns the long form.
 func (o Outline) Phrase(w Words) Phrase { return o.Long.Phrase(w) }
 
-// Finding is the result of a question. It is written as "Verdict Fact, Only, Only, Premise; Also; Also".
+// Finding is the result of a question. It is written as "When, Verdict Fact, Only, Only, Reason, Premise; Also; Also".
 //
-// If a headline is too long, whole parts move below it: first those of Also and then those of Only, the last first. The verdict
-// and the fact stay, so a condition without which they would mislead belongs in one of them.
+// If a headline is too long, whole parts move below it: first those of Also, then the reason, and then those of Only, the last
+// first. The verdict and the fact stay, so a condition without which they would mislead belongs in one of them.
 type Finding struct {
+	When    Part   // what must happen first, such as "after balancing"; it is never left out
 	Verdict Part   // such as [AtRisk]; nil if the fact is the whole answer
 	Fact    Part   // the subject, the figure that decides, and the rule
 	Only    []Part // conditions that continue the fact, such as "for the next 30 d only"
+	Reason  Reason
 	Premise Part   // assumptions; the first part to be left out, because they also have their own line
 	Also    []Part // further facts, which can stand alone, such as "1 more fills up too"
 }
 
 // Phrase returns the finding with all its parts, so that it can be a part of another.
 func (f Finding) Phrase(w Words) Phrase {
-	p := w.Join(" ", f.Verdict, f.Fact)
+	p := w.Join(", ", f.When, w.Join(" ", f.Verdict, f.Fact))
 	p = w.Join(", ", append([]Part{p}, f.Only...)...)
+	if f.Reason.Cause != nil {
+		p = w.Say([...]string{And: "%s, and %s", Because: "%s, because %s", While: "%s, while %s"}[f.Reason.Link], p, f.Reason.Cause)
+	}
 	p = w.Join(", ", p, f.Premise)
 	return w.Join("; ", append([]Part{p}, f.Also...)...)
 }
+
+// Reason is the one cause of a fact. The cause can also stand alone, and may be nil.
+type Reason struct {
+	Link  Link
+	Cause Part
+}
+
+// Link is the word between a fact and its cause.
+type Link uint8
+
+// The links.
+const (
+	And Link = iota
+	Because
+	While
+)
 
 // Verdict is a verdict that has no figures. Its words end with the mark or the word that leads to the fact.
 type Verdict string

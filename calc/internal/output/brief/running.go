@@ -62,17 +62,6 @@ func (e EquallyFull) Phrase(w Words) Phrase {
 	return w.Say("%d brokers are %s full", e.Brokers, format.Share(e.Bytes, e.Size))
 }
 
-// Both is two facts in one sentence. First may be nil.
-type Both struct{ First, Second Part }
-
-// Phrase joins the facts.
-func (b Both) Phrase(w Words) Phrase {
-	if b.First == nil {
-		return b.Second.Phrase(w)
-	}
-	return w.Say("%s, and %s", b.First, b.Second)
-}
-
 // FitsToday is all that is known of topics whose future size is unknown.
 type FitsToday struct{}
 

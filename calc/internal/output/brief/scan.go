@@ -120,6 +120,7 @@ type Outlook struct {
 	Chance           Chance
 	Earliest, Latest *calc.Millis // nil if unknown
 	Horizon          calc.Millis
+	About            bool // both times are the same estimate
 }
 
 // Phrase returns words such as "fills up in 3 to 5 d", or none if nothing is known.
@@ -127,6 +128,8 @@ func (o Outlook) Phrase(w Words) Phrase {
 	switch {
 	case o.Chance == RuledOut:
 		return w.Say("does not fill up within %s", o.Horizon)
+	case o.About:
+		return w.Say("fills up in about %s", format.RoundedDown(*o.Earliest))
 	case o.Chance == Certain && o.Earliest != nil:
 		return w.Say("fills up in %s", format.TimeRange(*o.Earliest, *o.Latest))
 	case o.Chance == Certain:

@@ -365,6 +365,9 @@ func (s *screen) steps() (text string) {
 		step.Type = format.UsualNames(step.Type)
 		rows = append(rows, row{label, step})
 	}
+	if s.Remedy != nil && s.Remedy.Step.Type != "" {
+		add("Fix", s.Remedy.Step)
+	}
 	asked := s.Gaps[:min(s.Deciding, s.room.fixes)]
 	if s.Request != nil && !s.style.Details {
 		add("Add", Step{s.Request.Next.Text, textfmt.Sentences(s.Request.Question, s.Request.Help)})
@@ -375,7 +378,7 @@ func (s *screen) steps() (text string) {
 			add("To do", Step{For: g.Next.Text})
 		} else if tells := s.tells(g); tells != "" {
 			add("Add", Step{g.Next.Text, tells})
-		} else if s.Deciding == 1 && g.Next.Kind == gap.Setting { // the headline says what it is for
+		} else if s.Deciding == 1 && g.Next.Kind == gap.Setting { // the headline or the cause says what it is for
 			add("Add", Step{Type: g.Next.Text})
 		} else if g.Next.Kind == gap.Advice && len(g.Next.Text) > layout.Columns-len("Assumed  ") { // words wrap, unlike a command
 			add("Add", Step{For: g.Next.Text})
@@ -404,7 +407,7 @@ func (s *screen) steps() (text string) {
 			missing = append(missing, g.Missing)
 		}
 	}
-	if missing != nil {
+	if missing != nil && (s.Request == nil || s.style.Details) {
 		add("Missing", Step{For: listed(missing, ", ")})
 	}
 	if assumed != nil {
@@ -417,6 +420,9 @@ func (s *screen) steps() (text string) {
 		add("Source", Step{For: s.Source})
 	}
 	for _, step := range s.Next {
+		if s.Remedy != nil && step.Type == s.Remedy.Step.Type {
+			continue
+		}
 		if step.Type != "--details" || !s.style.Details && s.room.density < noPointers {
 			add("Next", step)
 		}

@@ -115,8 +115,3 @@ func (l Largest) Abridged() brief.Part {
 	l.Path = ""
 	return l
 }
-
-// Explain says what the headline does not tell.
-func (Largest) Explain(w brief.Words) Explanation {
-	return Explanation{Causes: []brief.Part{w.Say("this input gives no forecast, so the disk may still fill up")}}
-}

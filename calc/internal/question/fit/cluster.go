@@ -97,6 +97,7 @@ func (c *Cluster) Draft() brief.Draft {
 		c.advise(&own, largest, share)
 	}
 	c.addEndless(&d, &own)
+	c.addRelief(&d)
 	if c.Cluster.Balanced && !c.Fails() {
 		own.Next = append(own.Next, c.exportStep())
 	}

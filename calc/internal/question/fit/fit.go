@@ -39,7 +39,7 @@ func (d Disks) limit() brief.Limit { return brief.Limit(d.Goals.UsageLimit()) }
 func (d Disks) Draft(unused []string) brief.Draft {
 	draft := brief.Draft{Limit: d.limit(), Units: d.Units, Unused: slices.Clone(unused)}
 	if d.Cluster.Balanced {
-		draft.Add(brief.Entry{Rank: brief.Risk, Clause: brief.NeedsReassignment{}})
+		draft.When = brief.AfterBalancing{}
 	}
 	switch survive := d.Goals.OfDisks().Survive; {
 	case len(d.Cluster.Brokers) == 0:

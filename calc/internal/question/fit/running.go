@@ -14,6 +14,24 @@ import (
 // Description returns the topics and the brokers that were simulated.
 func (c *Cluster) Description() *cluster.Description { return c.input.Description }
 
+func isMeasured(d *brief.Draft) bool {
+	return slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return b.Used > 0 })
+}
+
+// addRelief adds what balancing does to today's fullest disk. That holds whatever the input lacks about the future.
+func (c *Cluster) addRelief(d *brief.Draft) {
+	if !c.Cluster.Balanced || c.Fails() || c.Worst.Failure != usage.NoFailure {
+		return
+	}
+	before, after := cluster.FullestToday(c.result)
+	drop := brief.Shift{Disk: c.Fullest(), From: levelOf(before), To: levelOf(after), Exact: true}
+	if drop.To.IsBelow(drop.From) && drop.Shows(d.Words()) {
+		d.Add(brief.Entry{Rank: brief.Risk, Holds: brief.Finding{Fact: drop}})
+	}
+}
+
+func levelOf(l cluster.Level) brief.Level { return brief.Level{Bytes: l.Used, Size: l.Size} }
+
 // ofRealDisk returns a verdict as one claim, about a disk that the reader knows by name.
 func (c *Cluster) ofRealDisk(verdict brief.Finding) brief.Finding {
 	verdict.Also = nil // the bars show the others

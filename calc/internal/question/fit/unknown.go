@@ -42,6 +42,11 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 		}
 	default:
 		missing := ThroughputGap(cluster.NamesOf(unknown.Open), topics > 1)
+		if isMeasured(d) && !unknown.NothingKnown() { // the next line names the gap
+			own.Holds.Fact = atLeast
+			d.Gaps = append(d.Gaps, missing)
+			break
+		}
 		own.Despite = []brief.Open{{Gap: missing}}
 		own.Holds.Fact = lead.DependsOn{Fact: atLeast, Missing: missing.Missing}
 		if unknown.NothingKnown() {

@@ -65,6 +65,12 @@ func (m *model) unreadText(groups []string) string {
 
 // whatIfDeletion says what the what-ifs delete, or returns "". unread reports whether a consumer group is known to be behind.
 func (m *model) whatIfDeletion() (text string, unread bool) {
+	loss, groups, unread := m.whatIfLoss()
+	return sentences(loss, groups), unread
+}
+
+// whatIfLoss is [model.whatIfDeletion] with the sentence about the consumer groups apart.
+func (m *model) whatIfLoss() (loss, groups string, unread bool) {
 	var all deletion
 	var others []string
 	for _, t := range m.largest {
@@ -77,12 +83,12 @@ func (m *model) whatIfDeletion() (text string, unread bool) {
 		}
 	}
 	if all.records == nil {
-		return "", false
+		return "", "", false
 	}
 	if others != nil {
 		all.records = append(all.records, fmt.Sprintf("records of %s", topicList(others)))
 	}
-	return sentences(advice.Lost(strings.Join(all.records, "; ")), m.unreadText(all.groups)), all.groups != nil
+	return advice.Lost(strings.Join(all.records, "; ")), m.unreadText(all.groups), all.groups != nil
 }
 
 // Deletion says which records the settings delete and who has not read them, or returns "". unread reports whether a

@@ -28,21 +28,28 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		d.Add(brief.Entry{Rank: brief.Detail, Says: s.unseen})
 		s.unseen = nil
 	}
-	own := r.answer(s)
+	deleted := ""
 	if len(r.WhatIf) > 0 {
-		d.WhatIf = r.WhatIf
-		deleted, _ := r.model.whatIfDeletion()
+		d.WhatIf, d.Tried = r.WhatIf, r.effect()
+		deleted, _ = r.model.whatIfDeletion()
 		d.Say(brief.Loss, deleted)
+	}
+	if !r.AtRisk && !r.Decided() && len(d.Gaps) == 0 {
+		d.Gaps = []gap.Gap{{Missing: "a forecast", Next: gap.Pass("--details"), About: gap.Usage}}
+	}
+	var own brief.Entry
+	var named *Finding
+	if r.AtRisk && (r.Failure != nil || len(s.alerts) > 0) {
+		own = r.alarm(s)
+	} else {
+		own, named = r.lead(&d, s, now)
 	}
 	if r.AtRisk {
 		own.Status = brief.Fails
-	} else if !r.Decided() && len(d.Gaps) == 0 {
-		d.Gaps = []gap.Gap{{Missing: "a forecast", Next: gap.Pass("--details")}}
 	}
 	r.addBars(&d, &own, goals.Price)
 	own.Request = r.request(d.Gaps)
-	listed, diagnosed := r.addListing(&d, own.Holds.Fact)
-	r.addFindings(&d, diagnosed)
+	r.addFindings(&d, named)
 	d.Say(brief.Note, r.model.deletedUnread())
 	changes, dips := r.model.observations()
 	d.Say(brief.Detail, dips...)
@@ -51,16 +58,15 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 			d.Say(brief.Warning, seen)
 		}
 	}
-	if list := r.model.topicsWhere(func(t *topic) bool { return t.estimated }); list != "" {
-		own.Causes = append(own.Causes, brief.EstimatedThroughput{Topics: list})
-	}
 	switch {
 	case r.Target != nil && len(r.Free) == 0 && r.Failure.freesByHand(): // the recovery steps are the answer
 	case r.Target != nil:
 		var options layout.Terminal
 		r.writeOptions(&options)
 		d.Asked = options.String()
-	case r.Failure == nil && len(r.Topics) > 0 && (len(r.LogDirs) > 0 || listed.Despite == nil): // a log shows only names
+	case r.Failure == nil && r.model.tried.total > 0:
+		d.Figures = layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Freed", fmt.Sprintf("about %s", r.freedText())}}}
+	case r.Failure == nil && deleted == "" && slices.ContainsFunc(r.Topics, Topic.hasFigures): // the loss needs the room
 		d.Figures = r.topicTable(3)
 		for i, row := range d.Figures.Rows {
 			d.Figures.Rows[i] = slices.Delete(row, 4, 5) // the source of the throughput
@@ -71,8 +77,8 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		d.Recovery = r.Failure.shortRecovery()
 		d.Next[0].For = "other ways to make room, undo commands, all rows"
 	}
-	if size := r.sizeToFree(&d); size != "" && r.Target == nil {
-		step := brief.Step{Type: "--free " + size, For: "the ways to free space, with their commands"}
+	if flags := r.flagsToFree(); flags != "" && r.Target == nil {
+		step := brief.Step{Type: flags, For: "the ways to free space, with their commands"}
 		if slices.ContainsFunc(r.LogDirs, func(dir LogDir) bool { return dir.Reserve != nil && r.model.roomAt(dir.at, nil).missed > 0 }) {
 			step.For = "the ways to free this, plus what the broker has missed"
 		}
@@ -80,6 +86,11 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	d.Add(own)
 	return d
+}
+
+// hasFigures reports whether more is known of a topic than its name, which a broker's log shows too.
+func (t Topic) hasFigures() bool {
+	return t.Bytes != nil || t.Produce != nil || t.Records != nil || t.RetentionMs != nil || t.Policy != nil
 }
 
 // dropUnknownColumns removes the columns that say nothing about any row. The first row is the header.
@@ -93,8 +104,8 @@ func dropUnknownColumns(rows [][]string) {
 	}
 }
 
-// addFindings adds the findings that are not minor. diagnosed reports that the headline has the title of the worst.
-func (r *Result) addFindings(d *brief.Draft, diagnosed bool) {
+// addFindings adds the findings that are not minor. named is the one that the headline has, or nil.
+func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 	first, others := r.FindingGroups()
 	rank := brief.Cause // of the worst
 	for i, f := range first {
@@ -102,16 +113,16 @@ func (r *Result) addFindings(d *brief.Draft, diagnosed bool) {
 			continue
 		}
 		text := sentences(f.Title+".", f.Evidence)
-		switch inHeadline := diagnosed && rank == brief.Cause; {
-		case inHeadline && f.fact != nil: // the cause has the rest
+		switch {
+		case f == named && (f.fact != nil || f.isOfPlacement()): // the cause has the rest
 			text = ""
-		case inHeadline:
+		case f == named:
 			text = f.Evidence
 		case f.fact != nil && f.ID == CleanerStalled: // its title does not name the fault
 			text = sentences(f.Title+".", f.Cause, f.Evidence)
 		}
-		if f.ID == EmptyBroker && r.Failure == nil {
-			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: "cluster … placement=balanced", For: "the disks after those moves"}}})
+		if r.Failure == nil && (f.ID == EmptyBroker || f.ID == UnevenDisks && !r.AtRisk && len(r.WhatIf) == 0) {
+			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: balanceStep, For: "the disks after balancing"}}})
 		}
 		if others[i] != nil {
 			text += " " + fmt.Sprintf("Also affected: %s.", firstOf(others[i], 3))
@@ -121,43 +132,41 @@ func (r *Result) addFindings(d *brief.Draft, diagnosed bool) {
 	}
 }
 
-// sizeToFree suggests a value for --free, or returns "". In a log directory that is down, the last resort deletes segments, so
-// it is no more than a start needs.
-func (r *Result) sizeToFree(d *brief.Draft) string {
+// flagsToFree suggests the flags that list the ways to free space, or returns "".
+func (r *Result) flagsToFree() string {
+	down := false
 	for _, dir := range r.LogDirs {
-		if dir.Reserve != nil && r.model.lacksRoom(dir.at) {
-			return r.Units.SettingUp(*dir.Reserve)
+		if down = down || dir.Reserve != nil; dir.Reserve != nil && r.model.lacksRoom(dir.at) {
+			return "--free " + r.Units.SettingUp(Amount(r, dir.Name))
 		}
 	}
-	i := slices.IndexFunc(d.Bars, func(b brief.Bar) bool { return b.Status == brief.Fails || b.Peak > d.Limit.Of(b.Size) })
-	if i < 0 || d.Bars[i].Size == 0 || slices.ContainsFunc(r.LogDirs, func(dir LogDir) bool { return dir.Reserve != nil }) {
+	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool {
+		peak := valueOf(d.VolumePeak)
+		return d.Verdict == Full || d.fillsUp() || d.Verdict == Fits && peak > r.model.limit().Of(*d.Capacity)
+	})
+	if i < 0 || down || r.Failure == nil && (len(r.Topics) == 0 || r.model.tried.total > 0 && !r.AtRisk) {
 		return ""
 	}
-	bar := d.Bars[i]
-	return r.Units.SettingDown(max(bar.Used-d.Limit.Of(bar.Size), bar.Size/10))
+	return r.freeStep(&r.LogDirs[i])
 }
 
-// answer returns the parts of a summary that neither the bars nor the gaps show.
-func (r *Result) answer(s summary) brief.Entry {
-	s.state.OneSentence = r.AtRisk && r.Failure == nil
-	alerts := s.alerts
+// alarm returns the entry for a failure, or for data at risk. The alerts come first.
+func (r *Result) alarm(s summary) brief.Entry {
+	s.state.OneSentence = r.Failure == nil
+	if r.Failure == nil { // a failure is its own verdict
+		s.alerts[0] = brief.Finding{Verdict: brief.AtRisk, Fact: s.alerts[0]}
+	}
 	state := brief.Finding{Fact: s.fact(), Also: []brief.Part{s.allClear, s.unknown}}
-	if !r.AtRisk && state.Fact == nil && len(alerts) > 0 { // there are no figures, and the alert says why
-		state.Fact = alerts[0]
-		alerts = alerts[1:]
+	causes := append(s.dated, s.doubt, s.notice, s.growth, s.unseen, r.estimate())
+	return brief.Entry{Rank: brief.Answer, Alerts: s.alerts, Headline: state, Holds: state, Causes: causes}
+}
+
+// estimate names the topics whose throughput is estimated, or is nil.
+func (r *Result) estimate() brief.Part {
+	if list := r.model.topicsWhere(func(t *topic) bool { return t.estimated }); list != "" {
+		return brief.EstimatedThroughput{Topics: list}
 	}
-	headline := state
-	switch {
-	case !r.AtRisk && s.allClear != nil:
-		headline = brief.Finding{Fact: s.allClear, Also: []brief.Part{s.unknown}}
-	case !r.AtRisk || r.Failure != nil: // a failure is its own verdict
-	case len(alerts) > 0:
-		alerts[0] = brief.Finding{Verdict: brief.AtRisk, Fact: alerts[0]}
-	default:
-		headline.Verdict = brief.AtRisk
-	}
-	causes := append(s.dated, s.doubt, s.notice, s.growth, s.unseen)
-	return brief.Entry{Rank: brief.Answer, Alerts: alerts, Headline: headline, Holds: state, Causes: causes}
+	return nil
 }
 
 // addBars adds a bar per volume, the cost of the volumes, and a larger disk if no finding is to blame.
@@ -204,7 +213,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 	if len(d.Bars) > 0 {
 		d.BarsTitle = "Broker, log directory, and usage now"
 	}
-	explained := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor && f.ID != EmptyBroker })
+	explained := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor && !f.isOfPlacement() })
 	tooFull := slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return d.Limit.Status(b.Peak, b.Size) != brief.OK })
 	if tooFull && !explained && r.Failure == nil && len(d.Gaps) == 0 && r.Target == nil {
 		disk := d.Limit.Disk(peak) * slices.Max(slices.Collect(maps.Values(volumes)))

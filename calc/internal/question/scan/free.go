@@ -173,10 +173,10 @@ func (p *planner) options() []Option {
 	all := slices.Concat(p.moves(), p.retentionChanges())
 	if slices.ContainsFunc(all, func(o Option) bool { return o.Enough }) {
 		all = slices.DeleteFunc(all, func(o Option) bool { return !o.Enough })
-	} else if p.isPartial(p.dir.volume) {
-		p.notes = append(p.notes, fmt.Sprintf("The input does not show all replicas. For more options, add the output of %s and of %s.", p.dir.volume.listCommand(), configsCommand))
-	} else if p.need > p.dir.Replicas {
+	} else if unchecked := p.unchecked(p.dir); p.need > p.dir.Replicas && !p.isPartial(p.dir.volume) {
 		p.notes = append(p.notes, fmt.Sprintf("The replicas in this log directory use only %s.", p.units.Size(p.dir.Replicas)))
+	} else if unchecked != "" {
+		p.notes = append(p.notes, unchecked)
 	} else {
 		p.notes = append(p.notes, "No option frees enough. Enlarge the volume, or ask for less.")
 	}

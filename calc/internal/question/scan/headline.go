@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/advice"
@@ -145,7 +146,7 @@ func (m *model) whatIf() []string {
 		}
 		row, _, _ := calc.SettingOf(key)
 		measured := func(t *topic) bool { return (name == "" || name == t.Name) && t.estimate.Throughput.Known() }
-		if key == cluster.TotalKey {
+		if key == cluster.TotalKey || key == scenario.GrowthKey {
 			continue // it replaces no measurement
 		}
 		if Accepts(key) && !row.Own || strings.HasSuffix(key, "produce") && Accepts(key) && slices.ContainsFunc(m.topics, measured) ||
@@ -240,7 +241,7 @@ func (r *Result) describe(s *summary, d *LogDir) {
 		}
 	default:
 		s.state.Outlook = r.outlook(d.Verdict, d.FullIn)
-		s.state.Unmeasured = len(d.Unmeasured) > 0
+		s.state.Unmeasured = len(d.Unmeasured) > 0 && !r.model.isByGrowth(d.FullIn)
 	}
 }
 
@@ -280,7 +281,8 @@ func (r *Result) describePast(s *summary, d *LogDir, now calc.Millis) {
 // empty if there is no such time or topic.
 func (r *Result) explainGrowth() brief.Growth {
 	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.dir != nil })
-	if i < 0 || r.LogDirs[i].Verdict != Fills && r.LogDirs[i].Verdict != MayFill || len(r.LogDirs[i].Unmeasured) > 0 {
+	if i < 0 || r.LogDirs[i].Verdict != Fills && r.LogDirs[i].Verdict != MayFill || len(r.LogDirs[i].Unmeasured) > 0 ||
+		r.model.isByGrowth(r.LogDirs[i].FullIn) || !r.HasForecast() || len(r.Topics) == 0 {
 		return brief.Growth{}
 	}
 	d, f := &r.LogDirs[i], r.model.newForecaster()
@@ -336,7 +338,7 @@ func (r *Result) outlook(v Verdict, full Period) brief.Outlook {
 	if v == Full || v == Offline {
 		return brief.Outlook{}
 	}
-	return brief.Outlook{Chance: chance, Earliest: full.Earliest, Latest: full.Latest, Horizon: r.Horizon}
+	return brief.Outlook{Chance: chance, Earliest: full.Earliest, Latest: full.Latest, Horizon: r.Horizon, About: r.model.isByGrowth(full)}
 }
 
 // prospect returns a prefix and a clause such as "fills up in 3 to 5 d", or "" if nothing is known.

@@ -1,6 +1,7 @@
 package scan
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -11,46 +12,244 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/why"
 )
 
-// addListing adds and returns what files do answer if they decide no verdict. state is that of the fullest disk. Input that could
-// not be read is still named in the headline. It also reports whether the headline has the main finding.
-func (r *Result) addListing(d *brief.Draft, state brief.Part) (brief.Entry, bool) {
-	m := r.model
-	if r.AtRisk || r.Failure != nil || m.BootstrapServer != "" || m.in.Inventory == nil || len(d.Gaps) == 0 {
-		return brief.Entry{}, false
-	}
-	given := &why.Listing{Files: m.in.Inventory, Largest: r.largestTopic()}
-	main := r.mainFinding()
-	if main != nil {
-		given.Diagnosis = r.diagnosis(*main)
-	}
-	answer := why.Ask(why.Given{Listing: given})
-	if answer == nil {
-		return brief.Entry{}, false
-	}
-	named := m.in.Gaps // the headline still names these
-	largest, isLargest := answer.Headline.Fact.(lead.Largest)
-	if isLargest && largest.Bytes <= m.mostOfAnotherTopic() {
-		named = slices.Concat(named, m.unlistedReplicas())
-	}
-	var absent []brief.Open
-	for _, g := range d.Gaps {
-		if !slices.Contains(named, g) && g.Next != (gap.Next{}) {
-			absent = append(absent, brief.Open{Gap: g})
+// This file selects the headline of a scan in which nothing has failed: one fact and at most one cause. The next line has the facts
+// that those displace, and what cannot be ruled out.
+
+// statement is a headline with its next line.
+type statement struct {
+	brief.Finding
+	next    []brief.Part
+	dir     *LogDir  // the subject, or nil if there is no single one
+	finding *Finding // the one that the headline names, or nil
+}
+
+// lead returns the entry with the headline, and the finding that it names.
+func (r *Result) lead(d *brief.Draft, s summary, now calc.Millis) (brief.Entry, *Finding) {
+	own := slices.DeleteFunc(slices.Clone(d.Gaps), func(g gap.Gap) bool { return slices.Contains(r.model.in.Gaps, g) })
+	entry := brief.Entry{Rank: brief.Answer}
+	var st statement
+	switch deleted := r.loggedDeletion(d); {
+	case deleted != nil:
+		st = statement{Finding: deleted.Headline, next: append(deleted.Causes, s.fact())}
+		if slices.ContainsFunc(r.LogDirs, r.isAboveLimit) { // a risk comes first
+			entry.Alerts, st.next = []brief.Part{s.fact()}, deleted.Causes
 		}
+	case len(r.LogDirs) == 0:
+		st = r.withoutSizes(s)
+	default:
+		st = r.aboutDisks(s, now, len(d.Gaps) > 0)
+	}
+	entry.Headline, entry.Holds = st.Finding, st.Finding
+	entry.Causes = slices.Concat(st.next, s.dated, []brief.Part{s.doubt, s.notice, s.growth, s.unseen})
+	if r.AtRisk {
+		entry.Headline.Verdict = brief.AtRisk
+		entry.Causes = append(entry.Causes, s.unknown, r.estimate())
+		return entry, st.finding
+	}
+	for _, g := range own {
+		entry.Despite = append(entry.Despite, brief.Open{Gap: g})
+	}
+	entry.Causes = append(entry.Causes, r.caveat(own, st.dir == nil)...)
+	return entry, st.finding
+}
+
+// loggedDeletion returns the answer for the deletions in a broker's log, unless the other files decide a verdict.
+func (r *Result) loggedDeletion(d *brief.Draft) *brief.Entry {
+	m := r.model
+	if r.AtRisk || m.BootstrapServer != "" || m.in.Inventory == nil || len(d.Gaps) == 0 {
+		return nil
+	}
+	answer := why.Ask(why.Given{Listing: &why.Listing{Files: m.in.Inventory}})
+	if answer == nil {
+		return nil
 	}
 	found, _ := answer.Lead(d)
-	entry := found.OnlyDespite(absent...)
-	_, diagnosed := answer.Headline.Fact.(lead.Diagnosis)
-	switch sized := isLargest && r.LogDirs[0].Capacity != nil; {
-	case diagnosed && main.fact != nil:
-		r.leadWithFact(&entry, main, state)
-	case sized && largest.Bytes == largest.Total: // there is no other topic to compare it with
-		entry.Holds.Fact = state
-	case sized, slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return d.Limit.Status(b.Used, b.Size) != brief.OK }):
-		entry.Alerts = []brief.Part{state} // a risk comes first, and the share of a topic must not read as that of the disk
+	return &found
+}
+
+// withoutSizes returns the statement for input that shows no log directory.
+func (r *Result) withoutSizes(s summary) (st statement) {
+	none := brief.NoDiskUsage{}
+	if len(s.alerts) > 0 {
+		none, _ = s.alerts[0].(brief.NoDiskUsage)
 	}
-	d.Add(entry)
-	return entry, diagnosed
+	listed := brief.Listed{Topics: len(r.Topics)}
+	for _, t := range r.Topics {
+		listed.Partitions += t.Partitions
+	}
+	st.next = []brief.Part{none}
+	switch main := r.mainFinding(); {
+	case main != nil && r.model.BootstrapServer == "":
+		st.finding, st.Fact = main, main.fact
+		if main.fact == nil {
+			st.Fact = r.diagnosis(main)
+		}
+		st.next = append(main.explanation(), none)
+	case none.Unsupported || listed.Topics == 0:
+		st.Fact, st.next = none, nil
+	default:
+		st.Fact = listed
+	}
+	return st
+}
+
+// aboutDisks returns the statement for input with sizes. undecided reports that there are gaps.
+func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st statement) {
+	worst := &r.LogDirs[0]
+	shift, shifts := r.shift()
+	switch {
+	case shifts && !r.IsOld(now):
+		st.Fact = shift
+		if !undecided && worst.Verdict == Fits {
+			st.next = []brief.Part{brief.NoneFullWithin(r.Horizon)}
+		}
+	case shifts:
+		st.Fact, st.next = brief.Shift{Disk: shift.Disk, From: shift.From, To: shift.To, Exact: shift.Exact, Within: shift.Within}, []brief.Part{s.fact()}
+	case r.AtRisk:
+		st = r.atRisk(s, r.IsOld(now))
+	case !undecided && s.allClear != nil:
+		st.Fact = s.allClear
+	case !undecided && r.IsOld(now):
+		st.Fact = s.fact()
+	default:
+		st = r.today(s, now)
+	}
+	st.next = slices.Insert(st.next, 0, brief.Part(brief.Text(r.model.tried.unfreed())))
+	if _, named := st.Reason.Cause.(brief.FullAtGrowth); !named && !r.model.isByGrowth(worst.FullIn) {
+		st.next = append(st.next, r.fullAtGrowth(st.dir))
+	}
+	return st
+}
+
+// atRisk returns when the worst log directory fills up, and why. A time that rests on a typed or an estimated throughput does not
+// displace the measured usage.
+func (r *Result) atRisk(s summary, isOld bool) statement {
+	m, d := r.model, &r.LogDirs[0]
+	v, byGrowth := d.dir.volume, m.isByGrowth(d.FullIn)
+	s.state.OneSentence = true
+	st := statement{Finding: brief.Finding{Fact: s.state}, dir: d}
+	isMeasured := !s.state.Unmeasured && v.topicsWhere(func(t *topic) bool { return t.estimated || t.rate.Source == sourceSetting }) == nil
+	if !isOld && d.fillsUp() && (byGrowth || isMeasured) {
+		st.Fact = brief.Due{Disk: r.subject(d), Outlook: s.state.Outlook}
+		st.next = []brief.Part{brief.Stored{Disk: brief.TheDisk, Level: v.level()}}
+	}
+	cause := slices.IndexFunc(r.Findings, func(f Finding) bool {
+		return !f.Minor && f.Topic != nil && *f.Topic == r.growth.Topic && f.ID != RetentionPending
+	})
+	switch guessed := v.guessedTopics(); {
+	case byGrowth:
+		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(v), Growth: brief.DailyGrowth(m.growth)})
+	case cause >= 0 && !isOld:
+		st.finding = &r.Findings[cause]
+		st.Reason = brief.Reason{Link: brief.Because, Cause: brief.Title(st.finding.Title)}
+	case guessed != nil && d.Verdict == MayFill:
+		st.Only = []brief.Part{brief.IfRetentionAllows{}}
+		st.next = append(st.next, brief.RetentionGuessed(topicList(guessed)))
+	}
+	return st
+}
+
+// today returns the usage of the fullest log directory and its cause, for input that decides no verdict.
+func (r *Result) today(s summary, now calc.Millis) statement {
+	m, d, main := r.model, r.fullestBy((*LogDir).used), r.mainFinding()
+	st := statement{dir: d}
+	st.Fact = brief.Stored{Disk: r.subject(d), Level: d.levelOf(d.used()), Partial: m.isPartial(d.dir.volume)}
+	switch {
+	case r.IsOld(now):
+		st.Fact = r.usage(d, r.date(0))
+	case r.isSameOnEachBroker((*LogDir).used):
+		st.Fact, st.dir = brief.Stored{Disk: brief.EachBroker{}, Level: d.levelOf(d.used()), Partial: m.isPartial(d.dir.volume)}, nil
+	case main != nil && main.ID == EmptyBroker && r.equallyFull(d) > 1:
+		st.Fact, st.dir = brief.EquallyFull{Brokers: r.equallyFull(d), Amount: brief.Amount(d.levelOf(d.used()))}, nil
+	}
+	share, room := r.largestShare(), cmp.Or(r.fullAtGrowth(st.dir), r.roomFor(now))
+	switch {
+	case main != nil:
+		r.addFinding(&st, main, d)
+		if main.ID == UnevenDisks {
+			st.next = append(st.next, share)
+		}
+		st.next = append(st.next, r.roomFor(now))
+	case room != nil:
+		st.Reason.Cause, st.next = room, []brief.Part{share}
+	case len(r.LogDirs) == 1 && d.Capacity == nil && *d.Used > 0 && !r.IsOld(now):
+		st.Fact = r.largestTopic()
+	default:
+		st.Reason.Cause = share
+	}
+	if d.Capacity != nil && d.Replicas == 0 {
+		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(d.dir.volume)})
+	}
+	isGuess := len(d.dir.volume.guessed) > 0 || slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady })
+	if d.Capacity == nil && d.PeakHigh != nil && !isGuess {
+		st.next = append(st.next, brief.PeaksAt{Bytes: *r.fullestBy(func(d *LogDir) calc.Bytes { return valueOf(d.PeakHigh) }).PeakHigh, Horizon: r.Horizon})
+	}
+	st.next = append(st.next, s.allClear)
+	return st
+}
+
+// roomFor returns the least time until a disk is full, if that is known although the verdict is not. Otherwise it is nil.
+func (r *Result) roomFor(now calc.Millis) brief.Part {
+	if r.IsOld(now) || slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict == Unknown && d.FullIn.Earliest == nil }) {
+		return nil
+	}
+	if first := r.LogDirs[0].FullIn.Earliest; first != nil {
+		return brief.RoomFor(*first)
+	}
+	return nil
+}
+
+// addFinding makes a finding the cause of a statement about a log directory. Without a capacity, one with a figure is the fact.
+func (r *Result) addFinding(st *statement, f *Finding, d *LogDir) {
+	st.finding, st.next = f, f.explanation()
+	diagnosis := r.diagnosis(f)
+	switch {
+	case f.ID == UnevenDisks:
+		st.Reason = brief.Reason{Link: brief.While, Cause: brief.Emptiest(r.spread.emptiest.level())}
+	case f.fact != nil && d.Capacity == nil:
+		st.Fact = f.fact
+	case f.fact != nil:
+		st.Reason.Cause = f.fact
+	case diagnosis.Oldest > 0 && d.Capacity == nil:
+		st.Fact = diagnosis
+	default:
+		st.Reason.Cause = brief.Title(f.Title)
+	}
+	if f.ID == CleanerStalled && f.fact != nil && d.Capacity != nil {
+		st.next = append(st.next, brief.FreeSpace{Bytes: r.model.freeOn(d.dir.volume)})
+	}
+}
+
+// explanation returns the sentences that follow the fact of a finding, if it has one.
+func (f *Finding) explanation() []brief.Part {
+	if f.fact == nil {
+		return nil
+	}
+	return []brief.Part{brief.Text(f.Cause), brief.Text(f.Evidence)}
+}
+
+// caveat says what some gaps leave open, so that no fact reads as a promise.
+func (r *Result) caveat(gaps []gap.Gap, several bool) []brief.Part {
+	m, estimate := r.model, r.estimate()
+	if len(gaps) == 0 || len(r.LogDirs) == 0 || !r.HasForecast() {
+		return []brief.Part{estimate}
+	}
+	doubt := brief.MayStillFill{Several: several && len(r.LogDirs) > 1}
+	switch {
+	case m.BootstrapServer != "" || slices.ContainsFunc(m.topics, (*topic).isUnmodeled): // the gaps say why
+		return []brief.Part{brief.NotRuledOut(gaps)}
+	case r.LogDirs[0].Peak == nil && m.growth > 0 && r.LogDirs[0].Capacity != nil:
+		doubt.Because = brief.OnlyGrowth
+	case r.LogDirs[0].Peak == nil:
+		doubt.Because = brief.NoForecast
+	case !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady }):
+		return []brief.Part{estimate, brief.NotRuledOut(gaps)}
+	case m.tried.estimated:
+		doubt.Because = brief.EstimatedDeletion
+	default:
+		doubt.Because = brief.Estimated
+	}
+	return []brief.Part{doubt}
 }
 
 // mainFinding returns the first finding that is not minor, or nil.
@@ -61,52 +260,35 @@ func (r *Result) mainFinding() *Finding {
 	return nil
 }
 
-// leadWithFact joins the usage of the fullest disk and the fact of a finding, and adds the likely cause.
-func (r *Result) leadWithFact(e *brief.Entry, f *Finding, state brief.Part) {
-	w := brief.Words{Units: r.Units}
-	both := brief.Both{Second: f.fact}
-	e.Rank = brief.Cause
-	e.Causes = []brief.Part{brief.Text(f.Cause), brief.Text(f.Evidence)}
-	forecast, _ := state.(brief.Forecast)
-	if usage, sized := forecast.Usage.(brief.VolumeUsage); sized {
-		both.First = usage
-		if n := r.equallyFull(usage.Amount); n > 1 && usage.Date == "" {
-			both.First = brief.EquallyFull{Brokers: n, Amount: usage.Amount}
-		}
-		if w.Sentences(forecast.Outlook) != "" && !forecast.Unmeasured {
-			e.Holds.Also = []brief.Part{w.Say("the fullest disk %s", forecast.Outlook)}
-		} else if f.ID == CleanerStalled && usage.Date == "" {
-			e.Causes = append(e.Causes, w.Say("the disk has %s left, and may still be filling up", usage.Size-usage.Bytes))
+func (r *Result) diagnosis(f *Finding) lead.Diagnosis {
+	d := lead.Diagnosis{Title: f.Title}
+	for _, t := range r.Topics {
+		if f.Topic != nil && t.Name == *f.Topic && (f.ID == RetentionBlocked || f.ID == SegmentNotRolled) {
+			d.Oldest = valueOf(t.Oldest)
 		}
 	}
-	e.Holds.Fact = both
+	return d
 }
 
-// equallyFull returns the number of brokers with the same percentage as some usage, or 0 unless each has one log directory.
-func (r *Result) equallyFull(usage brief.Amount) (brokers int) {
-	if len(r.LogDirs) != r.Brokers || r.model.brokersWithoutSizes() != nil {
-		return 0
+// largestTopic returns the largest topic of input that has one.
+func (r *Result) largestTopic() lead.Largest {
+	largest := lead.Largest{Topic: calc.Printable(r.Topics[0].Name), Bytes: valueOf(r.Topics[0].Bytes), Dirs: len(r.LogDirs)}
+	for _, t := range r.Topics {
+		largest.Total = sum(largest.Total, valueOf(t.Bytes))
 	}
-	for _, d := range r.LogDirs {
-		if d.Capacity != nil && format.Share(*d.VolumeUsed, *d.Capacity) == format.Share(usage.Bytes, usage.Size) {
-			brokers++
-		}
+	if len(r.LogDirs) == 1 {
+		largest.Path = shownPath(r.LogDirs[0].Path)
 	}
-	return brokers
+	return largest
 }
 
-// mostOfAnotherTopic returns the size that the second largest topic has if all space that is not listed belongs to it.
-func (m *model) mostOfAnotherTopic() (most calc.Bytes) {
-	if len(m.largest) > 1 {
-		most = m.largest[1].bytes
+// largestShare returns the share of the largest topic, or nil if there is no other one to compare it with.
+func (r *Result) largestShare() brief.Part {
+	if len(r.Topics) < 2 || valueOf(r.Topics[1].Bytes) == 0 {
+		return nil
 	}
-	for _, v := range m.volumes {
-		if v.total == 0 || m.disk > 0 { // its usage was not measured
-			return calc.Bytes(calc.Never)
-		}
-		most = sum(most, v.outside())
-	}
-	return most
+	t := r.largestTopic()
+	return brief.TopicShare{Topic: t.Topic, Bytes: t.Bytes, Total: t.Total, Partial: r.model.unlistedReplicas() != nil}
 }
 
 // unlistedReplicas returns the gaps of the volumes that are listed only in part. Another topic may be the largest there.
@@ -121,30 +303,75 @@ func (m *model) unlistedReplicas() (gaps []gap.Gap) {
 	return gaps
 }
 
-func (r *Result) diagnosis(f Finding) *lead.Diagnosis {
-	d := &lead.Diagnosis{Title: f.Title}
-	for _, t := range r.Topics {
-		if f.Topic != nil && t.Name == *f.Topic && (f.ID == RetentionBlocked || f.ID == SegmentNotRolled) {
-			d.Oldest = valueOf(t.Oldest)
-		}
+// subject names a log directory, or the volume that it shares.
+func (r *Result) subject(d *LogDir) brief.Part {
+	switch {
+	case d.Capacity != nil && len(d.dir.volume.dirs) > 1:
+		return brief.Words{}.Say("the volume of %s", d.Name)
+	case len(r.LogDirs) == 1 && d.Broker == nil && shownPath(d.Path) != d.Path:
+		return brief.TheDisk
+	case len(r.LogDirs) == 1 && d.Broker == nil:
+		return brief.Name(d.Path)
 	}
-	return d
+	return brief.Name(d.Name)
 }
 
-// largestTopic returns the largest topic and its share, unless the worst log directory has a forecast.
-func (r *Result) largestTopic() *lead.Largest {
-	if len(r.Topics) == 0 || len(r.LogDirs) == 0 || r.LogDirs[0].Verdict != Unknown || r.LogDirs[0].Peak != nil && len(r.LogDirs[0].Unmeasured) == 0 {
-		return nil
+// used returns the usage of the volume of a log directory that is online, or that of its replicas if the capacity is unknown.
+func (d *LogDir) used() calc.Bytes { return *cmp.Or(d.VolumeUsed, d.Used) }
+
+func (d *LogDir) levelOf(size calc.Bytes) brief.Level {
+	return brief.Level{Bytes: size, Size: valueOf(d.Capacity)}
+}
+
+func (d *LogDir) fillsUp() bool { return d.Verdict == Fills || d.Verdict == MayFill }
+
+func (r *Result) isAboveLimit(d LogDir) bool {
+	return d.Capacity != nil && r.model.limit().Status(*d.VolumeUsed, *d.Capacity) != brief.OK
+}
+
+// fullness orders log directories by a size: by its share of the capacity if any is known, and else by the size itself.
+func (m *model) fullness(d *LogDir, size calc.Bytes) int64 {
+	switch {
+	case d.Capacity != nil:
+		return scaled(int64(1_000_000), size, *d.Capacity)
+	case slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.total > 0 }):
+		return -1
 	}
-	largest := &lead.Largest{Topic: calc.Printable(r.Topics[0].Name), Bytes: valueOf(r.Topics[0].Bytes), Dirs: len(r.LogDirs)}
-	for _, t := range r.Topics {
-		largest.Total = sum(largest.Total, valueOf(t.Bytes))
+	return int64(size)
+}
+
+// fullestBy returns the log directory in which a size is largest. All must be online.
+func (r *Result) fullestBy(size func(*LogDir) calc.Bytes) *LogDir {
+	fullest := &r.LogDirs[0]
+	for i := range r.LogDirs {
+		if d := &r.LogDirs[i]; r.model.fullness(d, size(d)) > r.model.fullness(fullest, size(fullest)) {
+			fullest = d
+		}
 	}
-	if len(r.LogDirs) == 1 {
-		largest.Path = shownPath(r.LogDirs[0].Path)
+	return fullest
+}
+
+// isSameOnEachBroker reports whether all of several brokers have one log directory, and a size shows as the same figure in each.
+func (r *Result) isSameOnEachBroker(size func(*LogDir) calc.Bytes) bool {
+	w, first := brief.Words{Units: r.Units}, &r.LogDirs[0]
+	return r.hasOneDirEach() && !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool {
+		return d.levelOf(size(&d)).Phrase(w) != first.levelOf(size(first)).Phrase(w)
+	})
+}
+
+func (r *Result) hasOneDirEach() bool {
+	return r.Brokers > 1 && len(r.LogDirs) == r.Brokers && r.model.brokersWithoutSizes() == nil
+}
+
+// equallyFull returns the number of brokers with the same percentage as a log directory, or 0 unless each has only one.
+func (r *Result) equallyFull(fullest *LogDir) (brokers int) {
+	if !r.hasOneDirEach() || fullest.Capacity == nil {
+		return 0
 	}
-	if largest.Bytes == 0 {
-		return nil
+	for _, d := range r.LogDirs {
+		if d.Capacity != nil && format.Share(*d.VolumeUsed, *d.Capacity) == format.Share(*fullest.VolumeUsed, *fullest.Capacity) {
+			brokers++
+		}
 	}
-	return largest
+	return brokers
 }

@@ -29,8 +29,8 @@ func (m *model) pendingTopics(v *volume) (names []string) {
 	return names
 }
 
-// judge returns when a volume is full with the given replicas.
-func (m *model) judge(v *volume, u usage) (Verdict, Period) {
+// judgeForecast returns when a volume is full with the given replicas.
+func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
 	room := v.room()
 	switch {
 	case v.total == 0:
@@ -64,7 +64,7 @@ func (m *model) logDirResults() []LogDir {
 	all := []LogDir{}
 	for n, v := range m.volumes {
 		verdict, full := m.judge(v, v.usage)
-		if full.Earliest != nil && v.lasting != nil && v.notice == nil && verdict != Full {
+		if full.Earliest != nil && v.lasting != nil && v.notice == nil && verdict != Full && !m.isByGrowth(full) {
 			full.Earliest = new(min(*full.Earliest, *m.reach(v.room(), func(i int) calc.Bytes { return v.lasting[i] })))
 		}
 		partial := m.isPartial(v)
@@ -76,6 +76,7 @@ func (m *model) logDirResults() []LogDir {
 				at: place{d.Broker, d.LogDir},
 			}
 			r.Reserve = m.reserveAt(r.at)
+			r.After = m.tried.after(d, r.Shares)
 			if v.total > 0 {
 				r.Capacity = new(v.total)
 				r.VolumeUsed = new(v.used())

@@ -33,6 +33,7 @@ type Result struct {
 
 	model  *model
 	growth brief.Growth // see [Result.explainGrowth]
+	spread *spread      // may be nil
 }
 
 // Failure is the state of a cluster in which something has failed.
@@ -111,6 +112,7 @@ type LogDir struct {
 	// Shares has the three largest topics of the cluster, and then all others with the name "".
 	Shares []Share `json:"-"`
 	Series *Series `json:"-"` // nil without a forecast, or with unmeasured topics
+	After  *After  `json:"-"` // nil unless the what-ifs delete records on its volume
 
 	dir *logDir // nil if it is offline
 	at  place
@@ -210,6 +212,7 @@ const (
 	AboveSizeLimit   = "above-size-limit"
 	MetadataLost     = "metadata-lost"
 	EmptyBroker      = "empty-broker"
+	UnevenDisks      = "uneven-disks"
 	SegmentsEmptied  = "segments-emptied"
 )
 

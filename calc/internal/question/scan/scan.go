@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/gap"
 	"github.com/partsize/partsize/calc/internal/input/observe"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/inventory"
@@ -26,6 +27,7 @@ type Input struct {
 	Cluster   *estimate.Cluster
 	Inventory *inventory.Inventory // the configs of the same cluster
 	Settings  []calc.Pair          // what-ifs, as "key" or "topic:key"
+	Goals     scenario.Goals       // those among the settings
 	Warnings  []string
 	Gaps      []gap.Gap // input that was not read, or that was overridden
 
@@ -57,7 +59,7 @@ func Sizes(in Input) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	return m.result(), nil
+	return m.result().withUneven(), nil
 }
 
 // Forecast returns the whole result. The errors are those of [Sizes], and [ErrStopped].
@@ -69,8 +71,9 @@ func Forecast(in Input, progress Progress) (*Result, error) {
 	if !m.forecast(progress) {
 		return nil, ErrStopped
 	}
+	m.try()
 	m.checkMetadata()
-	return m.result(), nil
+	return m.result().withUneven(), nil
 }
 
 func (m *model) result() *Result {

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
 // whatIfs are the user's settings.
@@ -18,8 +19,11 @@ type whatIfs struct {
 	horizon calc.Millis
 	disk    calc.Bytes      // per broker; 0 if it is not set
 	total   estimate.PerDay // cluster.produce; 0 if it is not set
+	growth  calc.Bytes      // disk.growth per day; 0 if it is not set
 	shared  []calc.Pair
 	own     map[string][]calc.Pair // by topic
+
+	tried tried // their effect, after the forecast
 }
 
 // ownKeys are Partsize's own keys that a scan accepts. The last ones are for the metadata check.
@@ -31,7 +35,7 @@ var ownKeys = []string{
 // Accepts reports whether a setting can change the result of a scan.
 func Accepts(key string) bool {
 	row, _, ok := calc.SettingOf(key)
-	return key == cluster.TotalKey || ok && (slices.Contains(ownKeys, key) || !row.Own && row.Group != calc.Records)
+	return key == cluster.TotalKey || key == scenario.GrowthKey || ok && (slices.Contains(ownKeys, key) || !row.Own && row.Group != calc.Records)
 }
 
 // isUnused reports whether a setting of the scenario has no effect on a scan.
@@ -53,6 +57,7 @@ func Unused(settings []calc.Pair) (keys []string) {
 // readSettings sorts the what-ifs by topic, and returns the problems that do not depend on a topic's config.
 func (m *model) readSettings() (problems []error) {
 	m.horizon, m.own = estimate.DefaultHorizon, map[string][]calc.Pair{}
+	m.growth = m.in.Goals.Growth
 	for _, p := range m.in.Settings {
 		colon := strings.LastIndexByte(p.Key, ':')
 		topic, key := p.Key[:max(colon, 0)], p.Key[colon+1:]
@@ -105,6 +110,8 @@ func (m *model) readSettings() (problems []error) {
 	}
 	return problems
 }
+
+func (m *model) limit() brief.Limit { return brief.Limit(m.in.Goals.UsageLimit()) }
 
 // settingsOf returns the what-ifs of a topic. Later ones win.
 func (w *whatIfs) settingsOf(topic string) []calc.Pair { return slices.Concat(w.shared, w.own[topic]) }

@@ -27,6 +27,8 @@ func (r *Result) FullInText(v Verdict, full Period) string {
 		return "now" //text:yes
 	case v == Fits:
 		return "> " + roundedDown(r.Horizon)
+	case r.model != nil && r.model.isByGrowth(full):
+		return fmt.Sprintf("about %s", roundedDown(*full.Earliest))
 	case full.Earliest != nil && full.Latest != nil:
 		return timeRange(*full.Earliest, *full.Latest)
 	case full.Earliest != nil:
@@ -48,6 +50,9 @@ func timeRange(earliest, latest calc.Millis) string { return format.TimeRange(ea
 // scope returns the time and the extent of the snapshot.
 func (r *Result) scope() string {
 	text := textfmt.Count(r.Brokers, "broker", "brokers") + ", " + textfmt.Count(len(r.Topics), "topic", "topics")
+	if len(r.Topics) == 0 && len(r.LogDirs) > 0 && r.model.BootstrapServer == "" { // df shows nothing else
+		text = textfmt.Count(len(r.LogDirs), "disk", "disks")
+	}
 	if r.TakenAt != nil {
 		text += ", " + time.UnixMilli(int64(*r.TakenAt)).UTC().Format("2006-01-02 15:04 UTC") //text:no
 	}

@@ -1,0 +1,22 @@
+package cluster
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+)
+
+// FullestToday returns the fullest log directory with today's data: where the files show the replicas, and where a result places them.
+func FullestToday(r *Result) (measured, placed Level) {
+	sized, listed := r.layout.runner.cluster.Disk() > 0, listedBytes(r.layout.d.live.sizes)
+	raise := func(fullest *Level, used, size calc.Bytes) {
+		if fullness(used, size, sized) > fullness(fullest.Used, fullest.Size, sized) {
+			*fullest = Level{used, size}
+		}
+	}
+	for i, present := range Present(r) {
+		dir := &r.Dirs[i]
+		raise(&measured, intmath.Add(r.layout.otherIn(&dir.Directory), listed[listedDir{dir.Broker, dir.Path}]), dir.Size)
+		raise(&placed, present, dir.Size)
+	}
+	return measured, placed
+}

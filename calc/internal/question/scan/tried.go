@@ -1,0 +1,224 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+)
+
+// This file says what the what-ifs free: the difference between the forecasts with and without them, just after the deletion.
+
+// After is a log directory just after the what-ifs have deleted records.
+type After struct {
+	Freed  calc.Bytes   // on its volume
+	Shares []calc.Bytes // in the order of [LogDir.Shares]
+}
+
+// tried is the effect of the what-ifs that lower a retention. The zero value has none.
+type tried struct {
+	freed     map[*logDir][layers]calc.Bytes
+	total     calc.Bytes
+	estimated bool   // a freed size rests on an estimated throughput
+	unknown   bool   // the input does not show what some change frees
+	obstacle  string // a sentence about the largest topic on which retention does not run, or ""
+	lowered   bool
+}
+
+func (t *tried) freedIn(d *logDir) calc.Bytes {
+	freed := t.freed[d]
+	return sum(freed[:]...)
+}
+
+func (t *tried) freedOn(v *volume) (freed calc.Bytes) {
+	for _, d := range v.dirs {
+		freed = sum(freed, t.freedIn(d))
+	}
+	return freed
+}
+
+// after returns a log directory with some shares once the records are deleted, or nil if its volume loses none.
+func (t *tried) after(d *logDir, shares []Share) *After {
+	a := &After{Freed: t.freedOn(d.volume)}
+	if a.Freed == 0 {
+		return nil
+	}
+	for k, share := range shares {
+		a.Shares = append(a.Shares, share.Bytes-t.freed[d][k])
+	}
+	return a
+}
+
+// lowersRetention reports whether the what-ifs tighten a limit of the local log. One that no file shows is only completed.
+func (t *topic) lowersRetention() bool {
+	ms, bytes := t.today.log.LocalRetention()
+	newMs, newBytes := t.planned.log.LocalRetention()
+	return t.today.timeKnown && isTighter(newMs, ms) || t.today.sizeKnown && isTighter(newBytes, bytes) ||
+		t.today.policyKnown && t.planned.log.Delete && !t.today.log.Delete
+}
+
+// isTighter compares two limits, of which a negative one is none.
+func isTighter[T ~int64](limit, other T) bool { return limit >= 0 && (other < 0 || limit < other) }
+
+// try measures the effect of the what-ifs. It needs the times of the forecast.
+func (m *model) try() {
+	effect := tried{freed: map[*logDir][layers]calc.Bytes{}}
+	without, with := m.newForecaster(), m.newForecaster()
+	for _, t := range m.largest {
+		if !t.lowersRetention() {
+			continue
+		}
+		effect.lowered = true
+		at, _ := slices.BinarySearch(m.times, t.planned.deletionTime())
+		at = min(at+1, len(m.times)-1) // a usage is the peak since the previous time
+		before, paused := effect.total, pause{}
+		for r := range t.replicas {
+			if r.skipsRetention() {
+				paused = r.pause
+				continue
+			}
+			if r.keepsSize() {
+				effect.unknown = effect.unknown || t.planned.log.Delete && !r.orphan && r.Bytes > 0
+				continue
+			}
+			kept := min(without.usageOf(r, &t.today)[at].mean, r.size())
+			freed := max(kept-with.usageOf(r, &t.planned)[at].mean, 0)
+			shares := effect.freed[r.dir]
+			shares[t.layer] += freed
+			effect.freed[r.dir] = shares
+			effect.total = sum(effect.total, freed)
+		}
+		effect.estimated = effect.estimated || t.estimated && effect.total > before
+		effect.obstacle = cmp.Or(effect.obstacle, t.retentionStops(paused, effect.total > before))
+	}
+	m.tried = effect
+}
+
+// retentionStops says why a lower retention does not apply to some replicas of a topic, or returns "".
+func (t *topic) retentionStops(paused pause, frees bool) string {
+	switch {
+	case !t.planned.log.Delete:
+		return fmt.Sprintf("Retention does not run on topic %s, because its cleanup.policy does not include delete.", t.Name)
+	case paused.movesTo != nil:
+		return fmt.Sprintf("Retention does not run on the replicas of %s that are moving between log directories, so it frees nothing there.", t.Name)
+	case paused.skipsRetention():
+		return fmt.Sprintf("Retention may not run on the replicas of %s that exceed their size limit, so nothing counts as freed there.", t.Name)
+	case !frees && t.isBlocked():
+		return fmt.Sprintf("Retention by time is blocked in topic %s.", t.Name)
+	}
+	return ""
+}
+
+// freedText returns the freed size with its scope, such as "560 GiB per broker".
+func (r *Result) freedText() string {
+	t := &r.model.tried
+	switch {
+	case len(r.LogDirs) == 1:
+		return r.Units.Size(t.total)
+	case r.Brokers > 1 && r.model.isAlikeOnAllBrokers(t.freedIn):
+		return fmt.Sprintf("%s per broker", r.Units.Size(t.total/calc.Bytes(r.Brokers)))
+	}
+	return fmt.Sprintf("%s in total", r.Units.Size(t.total))
+}
+
+// isAlikeOnAllBrokers reports whether the sum of some size is within a twentieth on all brokers.
+func (m *model) isAlikeOnAllBrokers(size func(*logDir) calc.Bytes) bool {
+	sums := map[*snapshot.Broker]calc.Bytes{}
+	for _, d := range m.dirs {
+		sums[d.Broker] = sum(sums[d.Broker], size(d))
+	}
+	least, most := calc.Bytes(calc.Never), calc.Bytes(0)
+	for _, bytes := range sums {
+		least, most = min(least, bytes), max(most, bytes)
+	}
+	return len(sums) == m.brokerCount() && most-least <= most/20
+}
+
+// effect says what the what-ifs free and lose. It is nil without any, or without a forecast.
+func (r *Result) effect() *brief.Tried {
+	if len(r.WhatIf) == 0 || !r.HasForecast() {
+		return nil
+	}
+	t, e := &r.model.tried, &brief.Tried{}
+	e.Loss, e.Unread, _ = r.model.whatIfLoss()
+	switch {
+	case t.total > 0:
+		e.Text = fmt.Sprintf("Frees about %s", r.freedText())
+	case t.unknown:
+		e.Text = "The input does not show what this frees"
+	case t.lowered || e.Loss != "":
+		e.Text = "Frees nothing now"
+	}
+	if e.Loss != "" && t.total > 0 {
+		e.Text = fmt.Sprintf("%s, and deletes records", e.Text)
+	}
+	return e
+}
+
+// unfreed returns the sentences about what a lower retention does not free, or "".
+func (t *tried) unfreed() string {
+	switch {
+	case !t.lowered || t.total > 0:
+		return t.obstacle
+	case t.unknown:
+		return sentences("The input does not show what the change frees.", t.obstacle)
+	}
+	return sentences("The change frees nothing now.", cmp.Or(t.obstacle, "No whole segment is beyond the new limit."))
+}
+
+// shift returns the usage of the disk that matters most, before and after the what-ifs. ok is false if they do not change it.
+func (r *Result) shift() (s brief.Shift, ok bool) {
+	m, w := r.model, brief.Words{Units: r.Units}
+	if len(r.WhatIf) == 0 || !r.HasForecast() {
+		return s, false
+	}
+	moved := m.movedFrom()
+	before := func(d *LogDir) calc.Bytes { return d.dir.volume.used() + moved[d.dir.volume] }
+	after := func(d *LogDir) calc.Bytes { return d.dir.volume.used() - m.tried.freedOn(d.dir.volume) }
+	from, to := r.fullestBy(before), r.fullestBy(after)
+	if worst := &r.LogDirs[0]; worst.fillsUp() {
+		from, to, s.Still = worst, worst, r.outlook(worst.Verdict, worst.FullIn)
+	}
+	s.From, s.To = from.levelOf(before(from)), to.levelOf(after(to))
+	s.Exact = m.tried.total == 0
+	switch {
+	case !from.fillsUp() && r.isSameOnEachBroker(before) && r.isSameOnEachBroker(after):
+		s.Disk = brief.EachBroker{}
+	case from == to:
+		s.Disk = r.subject(from)
+	default:
+		s.Disk = brief.FullestDisk{}
+	}
+	if s.Shows(w) && m.fullness(to, after(to)) < m.fullness(from, before(from)) {
+		return s, true
+	}
+	return r.rise()
+}
+
+// rise is [Result.shift] for what-ifs that let a disk grow by over a tenth, if the forecast gives no verdict.
+func (r *Result) rise() (s brief.Shift, ok bool) {
+	changed := func(t *topic) bool { return t.planned != t.today && t.today.limitKnown() }
+	if r.LogDirs[0].Verdict != Unknown || !slices.ContainsFunc(r.model.topics, changed) ||
+		slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Peak == nil || len(d.dir.volume.guessed) > 0 }) {
+		return s, false
+	}
+	peak := func(d *LogDir) calc.Bytes { return valueOf(cmp.Or(d.VolumePeak, d.Peak)) }
+	d := r.fullestBy(peak)
+	s = brief.Shift{Disk: r.subject(d), From: d.levelOf(d.used()), To: d.levelOf(peak(d)), Within: r.Horizon}
+	return s, peak(d) > sum(d.used(), d.used()/10)
+}
+
+// movedFrom returns the bytes that the moves among the what-ifs take from each volume. They are negative for a destination.
+func (m *model) movedFrom() map[*volume]calc.Bytes {
+	moved := map[*volume]calc.Bytes{}
+	for _, mv := range m.moved {
+		moved[mv.to.volume] -= mv.size()
+		if i := slices.IndexFunc(m.dirs, func(d *logDir) bool { return d.Broker.ID == mv.Broker && d.Index == mv.Dir }); i >= 0 {
+			moved[m.dirs[i].volume] += mv.size()
+		}
+	}
+	return moved
+}

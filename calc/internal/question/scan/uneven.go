@@ -1,0 +1,179 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/balance"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+)
+
+// This file finds disks that a reassignment would relieve. It needs only today's sizes.
+
+// leastUneven is the size that balancing must take from the fullest disk to be worth a finding.
+const leastUneven = 64 * calc.MiB
+
+// spread is how the data is spread over the volumes.
+type spread struct {
+	fullest, emptiest *volume
+	even              bool        // no volume is noticeably above the average
+	helps             bool        // balancing takes a tenth from the fullest
+	balanced          brief.Level // of the fullest volume afterwards, if it helps
+}
+
+// level returns the usage of a volume.
+func (v *volume) level() brief.Level { return brief.Level{Bytes: v.used(), Size: v.total} }
+
+// findSpread returns nil unless several volumes are known with all their replicas, and nothing has failed.
+func (m *model) findSpread() *spread {
+	spansBrokers := func(v *volume) bool { return v.dirs[0].Broker != v.dirs[len(v.dirs)-1].Broker }
+	volumes := slices.DeleteFunc(slices.Clone(m.volumes), m.isPartial)
+	if len(volumes) < 2 || m.anyHasFailed() || slices.ContainsFunc(volumes, spansBrokers) {
+		return nil
+	}
+	disks, loads := balancedDisks(volumes)
+	var used, size calc.Bytes
+	for i, load := range loads {
+		used, size = sum(used, load), sum(size, calc.Bytes(disks[i].Weight))
+	}
+	if used == 0 || max(used, size) > 1<<60 {
+		return nil
+	}
+	const million = int64(1_000_000)
+	share := func(i int) int64 { return scaled(million, loads[i], calc.Bytes(disks[i].Weight)) }
+	ends := func() (emptiest, fullest int) {
+		for i := range loads {
+			if share(i) < share(emptiest) {
+				emptiest = i
+			} else if share(i) > share(fullest) {
+				fullest = i
+			}
+		}
+		return emptiest, fullest
+	}
+	emptiest, fullest := ends()
+	before, average := share(fullest), scaled(million, used, size)
+	s := &spread{fullest: volumes[fullest], emptiest: volumes[emptiest], even: before <= average+average/50}
+	isWorthIt := func(after int64) bool {
+		return after <= before-before/10 && scaled(loads[fullest], before-after, before) >= leastUneven
+	}
+	if !isWorthIt(average) {
+		return s
+	}
+	c := m.balancedCluster(volumes, disks)
+	for i, partitions := range balance.Plan(c) {
+		for n, planned := range partitions {
+			p := &c.Topics[i][n]
+			for k := range planned {
+				loads[p.Disks[k]] -= p.Peak
+				loads[planned[k]] += p.Peak
+			}
+		}
+	}
+	if _, after := ends(); share(after) <= before-before/10 {
+		v := volumes[after]
+		s.helps, s.balanced = true, brief.Level{Bytes: max(loads[after], 0), Size: v.total}
+	}
+	return s
+}
+
+// balancedDisks returns the volumes as the planner sees them, and their usage. One of unknown capacity counts like the largest.
+// Other data counts only from a tenth of a volume on, so that the rounded figures of df -h decide nothing.
+func balancedDisks(volumes []*volume) (disks []balance.Disk, loads []calc.Bytes) {
+	brokers := map[*snapshot.Broker]int{}
+	largest := slices.MaxFunc(volumes, func(a, b *volume) int { return cmp.Compare(a.total, b.total) }).total
+	for _, v := range volumes {
+		b := v.dirs[0].Broker
+		if _, seen := brokers[b]; !seen {
+			brokers[b] = len(brokers)
+		}
+		d := balance.Disk{Broker: brokers[b], Weight: int64(cmp.Or(v.total, largest, calc.TiB)), Room: calc.Bytes(calc.Never)}
+		d.Closed = !slices.ContainsFunc(v.dirs, func(d *logDir) bool { return !d.Cordoned })
+		if v.outside() > v.total/10 {
+			d.Other = v.outside()
+		}
+		disks, loads = append(disks, d), append(loads, sum(d.Other, v.replicas))
+	}
+	return disks, loads
+}
+
+// balancedCluster returns the input of the planner. A partition counts with its smallest replica, and all other bytes stay.
+func (m *model) balancedCluster(volumes []*volume, disks []balance.Disk) balance.Cluster {
+	c := balance.Cluster{Disks: slices.Clone(disks)}
+	index, racks := map[*volume]int32{}, map[string]int{}
+	for i, v := range volumes {
+		index[v] = int32(i)
+		c.Disks[i].Other += v.replicas
+		if disks[i].Broker < len(c.Brokers) {
+			continue
+		}
+		rack := v.dirs[0].Broker.Rack
+		if _, seen := racks[rack]; !seen {
+			racks[rack] = len(racks)
+		}
+		c.Brokers = append(c.Brokers, balance.Broker{Rack: racks[rack]})
+	}
+	for _, t := range m.largest {
+		var partitions []balance.Partition
+		for i := range t.partitions {
+			part := &t.partitions[i]
+			p := balance.Partition{Peak: calc.Bytes(calc.Never), Rate: 1}
+			for k := range part.replicas {
+				r := &part.replicas[k]
+				disk, known := index[r.dir.volume]
+				if known && !r.orphan && !slices.ContainsFunc(p.Disks, func(other int32) bool { return disks[other].Broker == disks[disk].Broker }) {
+					p.Disks, p.Peak = append(p.Disks, disk), min(p.Peak, r.size())
+				}
+			}
+			if p.Disks == nil || p.Peak <= 0 || part.isMoving() {
+				continue
+			}
+			for _, disk := range p.Disks {
+				c.Disks[disk].Other = max(c.Disks[disk].Other-p.Peak, 0)
+			}
+			partitions = append(partitions, p)
+		}
+		if partitions != nil {
+			c.Topics = append(c.Topics, partitions)
+		}
+	}
+	return c
+}
+
+// withUneven adds the finding for uneven disks, unless an empty broker explains them. It is minor if all disks stay within the limit.
+func (r *Result) withUneven() *Result {
+	s := r.model.findSpread()
+	r.spread = s
+	if s == nil || !s.helps || slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.ID == EmptyBroker }) {
+		return r
+	}
+	w, fullest, limit := brief.Words{Units: r.Units}, s.fullest.dirs[0], r.model.limit()
+	f := Finding{
+		ID: UnevenDisks, Broker: idOf(fullest.Broker), Path: &fullest.Path, Title: "The disks are used unevenly",
+		Cause: "Kafka does not balance by size.",
+		Evidence: w.Sentences(brief.Stored{Disk: brief.Name(fullest.name()), Level: s.fullest.level()}) + " " +
+			fmt.Sprintf("Balancing brings the fullest disk to about %s.", s.balanced.Phrase(w)),
+		Next:     "Plan a reassignment with placement=balanced, and export its moves.",
+		Commands: []string{}, Undo: []string{},
+		Minor: !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool {
+			return d.Verdict != Fits || limit.Status(valueOf(d.VolumePeak), *d.Capacity) != brief.OK
+		}),
+	}
+	at := slices.IndexFunc(r.Findings, func(other Finding) bool { return other.Minor })
+	if at < 0 || f.Minor {
+		at = len(r.Findings)
+	}
+	r.Findings = slices.Insert(r.Findings, at, f)
+	return r
+}
+
+// isOfPlacement reports whether a reassignment removes a finding.
+func (f Finding) isOfPlacement() bool { return f.ID == EmptyBroker || f.ID == UnevenDisks }
+
+// balancingHelps reports whether a reassignment would relieve the fullest disk, and whether that matters.
+func (r *Result) balancingHelps() bool {
+	return r.Failure == nil && slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.isOfPlacement() && !f.Minor })
+}
