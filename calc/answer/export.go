@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
@@ -62,6 +63,9 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 		if err != nil {
 			return o, err
 		}
+		if err := c.unnamedInternal(topic); err != nil && format != export.Properties {
+			return o, err
+		}
 		if metadata != nil && link.Pairs(metadata.Typed).Get("retention.ms") != "" { // that replaces the broker property
 			copySetting(&topic.After, topic.Before, effect.MetadataRetention)
 		}
@@ -85,6 +89,20 @@ func (c Change) Export(ctx context.Context, format export.Format) (o Exported, e
 	}
 	o.Warnings = slices.Concat(warnings, c.After.Risks(ctx), o.Warnings)
 	return o, nil
+}
+
+// unnamedInternal returns an error if settings would alter one of Kafka's own topics only because the files have no other.
+func (c Change) unnamedInternal(t *TopicChange) error {
+	in := c.After.in
+	isNamed := c.After.link != nil || in.Selected != "" || len(in.Files) == 0 || link.Pairs(in.Settings).Get("topic.name") != ""
+	if isNamed || !cluster.IsCreatedByKafka(t.Name) || !slices.ContainsFunc(in.Settings, cluster.AltersTopic) {
+		return nil
+	}
+	problem := &calc.FieldError{
+		Problem: fmt.Sprintf("the only topic in the files is %s, which is one of Kafka's own", t.Name),
+		Hint:    fmt.Sprintf("to alter it, add --topic %s", t.Name),
+	}
+	return invalidTopics(&scenario.Review{Arguments: []*calc.FieldError{problem}}, calc.Input{}, report.ProblemsJSON)
 }
 
 func twoTopicsInJSON() error {

@@ -177,8 +177,8 @@ type planExport struct {
 	format export.Format
 
 	// Names of topics, for the warnings.
-	losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
-	altered                                                              []calc.Pair // as topic:key
+	existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
+	altered                                                                        []calc.Pair // as topic:key
 }
 
 // askForPartitions asks for the count of each new topic that a plan leaves open and has sized as one replicated partition. One
@@ -210,7 +210,7 @@ func (p *planExport) addMetadata() {
 	switch {
 	case t == nil:
 	case p.format != KafkaTopics || p.source.in.Today(t.Name).Complete:
-		p.alter(t)
+		p.alterExisting(t, t.Before)
 	default:
 		p.unread = append(p.unread, t.Name)
 		if retention, _ := t.After.KafkaValue("retention.ms"); t.After.IsSet("retention.ms") {
@@ -277,14 +277,22 @@ func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
 	}
 	switch settings := change.settings(); {
 	case t.Today.Complete:
-		if effect.Of(effect.SetIn(t.Today.Input()), effect.SetIn(change.After)).Loss == effect.Retained {
-			p.losing = append(p.losing, t.Name)
-		}
 		p.altered = append(p.altered, settings...)
-		p.alter(change)
+		p.alterExisting(change, t.Today.Input())
 	case settings != nil && !cluster.IsCreatedByKafka(t.Name):
 		p.unread = append(p.unread, t.Name)
 	}
+}
+
+// alterExisting adds the change of a topic that exists, and notes what it does to the topic's config of today.
+func (p *planExport) alterExisting(t *TopicChange, today calc.Input) {
+	if effect.Of(effect.SetIn(today), effect.SetIn(t.After)).Loss == effect.Retained {
+		p.losing = append(p.losing, t.Name)
+	}
+	if t.Diff(t.Before).Write(export.KafkaConfigs).Text != "" { // a resource is also written without a change
+		p.existing = append(p.existing, t.Name)
+	}
+	p.alter(t)
 }
 
 func (p *planExport) alter(t *TopicChange) {
@@ -357,5 +365,26 @@ func (p *planExport) review() {
 		first = append(first, "The plan's scheduled changes are not included.")
 	}
 	p.Incomplete = p.Incomplete || p.unread != nil
-	p.Warnings = slices.Concat(p.source.deletions(p.altered), first, p.Warnings)
+	deletions := p.source.deletions(p.altered)
+	p.Warnings = slices.Concat(deletions, first, p.Warnings)
+	if p.existing != nil && p.Text != "" && p.format != export.Properties {
+		p.Text = p.heading(deletions) + p.Text
+	}
+}
+
+// heading returns the comment that starts an export which alters existing topics. A saved file is read without the warnings.
+func (p *planExport) heading(deletions []string) (comment string) {
+	const mostNames = 10
+	names := textfmt.And(textfmt.First(p.existing, mostNames))
+	sentences := []string{fmt.Sprintf("This script alters existing topics: %s.", names)}
+	if p.format != KafkaTopics {
+		sentences[0] = fmt.Sprintf("Applying this file alters existing topics: %s.", names)
+	}
+	if p.losing != nil {
+		sentences = append(sentences, fmt.Sprintf("It can delete records of %s.", cluster.TopicList(p.losing)))
+	}
+	for _, sentence := range append(sentences, deletions...) {
+		comment += fleet.Wrap(sentence, "# ", "# ")
+	}
+	return comment
 }

@@ -120,7 +120,7 @@ func TestExportOmitsWhatAListingOnlySuggests(t *testing.T) {
 	require.NoError(t, os.WriteFile(offsets, bytes.ReplaceAll(data, []byte("profiles"), []byte("__consumer_offsets")), 0o600))
 	typed := calc.Pair{Key: "segment.ms", Value: "3600000"}
 	compact := calc.Pair{Key: "cleanup.policy", Value: "compact"} // without it, the resource would delete committed offsets
-	for file, want := range map[string][]calc.Pair{listing: {typed}, offsets: {compact, typed}} {
+	for file, want := range map[string][]calc.Pair{listing: {typed}, offsets + " --topic __consumer_offsets": {compact, typed}} {
 		_, text, _ := runWords(t, "export "+file+" segment.ms=1h --format terraform --from-defaults")
 		assert.Equal(t, want, exportedConfigs(t, "terraform", text))
 		assert.NotRegexp(t, `partitions|replication_factor`, text)

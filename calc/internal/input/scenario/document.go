@@ -123,7 +123,9 @@ func overridden(d planfile.Document, settings []calc.Pair) (_ planfile.Document,
 	for _, p := range settings {
 		key, entered := withoutTopic(p.Key), false
 		for i := range d.Topics {
-			if row := &d.Topics[i]; p.Key == row.Label()+":"+key || link.IsTopicSetting(p.Key) {
+			row := &d.Topics[i]
+			isSpared := len(d.Topics) > 1 && cluster.IsCreatedByKafka(row.Label()) && cluster.AltersTopic(p)
+			if p.Key == row.Label()+":"+key || link.IsTopicSetting(p.Key) && !isSpared {
 				row.Settings, entered = link.Override(row.Settings, link.Pairs{{Key: key, Value: p.Value}}), true
 			}
 		}

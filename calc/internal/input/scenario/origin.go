@@ -79,6 +79,16 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 		}
 		return topics, s.Warnings, nil
 	}
+	if cluster.IsCreatedByKafka(s.Selected) { // it is named, so the settings for all topics are meant for it
+		s = s.Edited(func(in *Input) {
+			in.Settings = slices.Clone(in.Settings)
+			for i, p := range in.Settings {
+				if cluster.AltersTopic(p) {
+					in.Settings[i].Key = in.Selected + ":" + p.Key
+				}
+			}
+		})
+	}
 	c, err := s.cluster(false, nil, cluster.Options{})
 	if err != nil {
 		return nil, c.Warnings, err

@@ -44,6 +44,21 @@ func (l *loader) addInternalConfigs() {
 	}
 }
 
+// SharedWith returns those of the settings for all topics that apply to one. Kafka's own topics keep their configs and their
+// counts, because brokers and consumers depend on them. Only their names, and broker settings, change those.
+func SharedWith(topic string, settings []calc.Pair) []calc.Pair {
+	if !IsCreatedByKafka(topic) {
+		return settings
+	}
+	return slices.DeleteFunc(slices.Clone(settings), AltersTopic)
+}
+
+// AltersTopic reports whether a setting is a topic config or a count, and not a broker's default or a workload.
+func AltersTopic(p calc.Pair) bool {
+	row, synonym, known := calc.SettingOf(p.Key)
+	return p.Key == "partitions" || p.Key == "replication.factor" || known && synonym == nil && !row.Own && !row.Broker
+}
+
 // brokerSetting returns a key of the broker configuration in the files, or the zero Setting.
 func (l *loader) brokerSetting(key string) inventory.Setting {
 	if i := slices.IndexFunc(l.Inventory.Broker, func(s inventory.Setting) bool { return s.Key == key }); i >= 0 {

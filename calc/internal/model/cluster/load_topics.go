@@ -328,12 +328,21 @@ func (l *loader) override(settings []calc.Pair) {
 			l.warn(inventory.Place{}, "%s applies to each topic; use NAME:%s to set it for one", key, key)
 		}
 	}
+	isNamed := len(d.Topics) == 1 && !hasFiles // the user has entered its name, so the settings are for it
+	if i := slices.IndexFunc(shared, AltersTopic); i >= 0 && !isNamed && len(d.Topics) > 0 &&
+		!slices.ContainsFunc(d.Topics, func(t Topic) bool { return !IsCreatedByKafka(t.Name) }) {
+		l.warn(inventory.Place{}, "%s does not apply to Kafka's own topics; use NAME:%[1]s to set it for one", shared[i].Key)
+	}
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		if t.isStray() {
 			continue
 		}
-		l.overrideTopic(t, shared, "")
+		if isNamed {
+			l.overrideTopic(t, shared, "")
+		} else {
+			l.overrideTopic(t, SharedWith(t.Name, shared), "")
+		}
 		l.overrideTopic(t, own[t.Name], t.Name)
 		// produce is per partition, so it depends on the final partition count.
 		if value, ok := lastValue(t.Settings, "produce"); ok {
