@@ -44,6 +44,7 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 	a, err := j.askWithRange(q)
 	if err == nil {
 		j.doubtOnePartition(q, a)
+		j.doubtSharedVolume(q, a)
 	}
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
@@ -105,6 +106,7 @@ type Answer struct {
 	plan    func() *solver.Plan  // may be nil
 	storage func() []solver.Line // may be nil
 
+	sharedVolume    string      // a warning for exports; see [job.doubtSharedVolume]
 	othersGrowUntil calc.Millis // as in [scenario.Topic]
 	shortenedTo     []calc.Pair // the planned values of the keys in shortened, which may be from files
 	shortened       []calc.Pair // as in [Brief]; set by draft

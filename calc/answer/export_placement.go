@@ -106,7 +106,7 @@ func (s *Scenario) isBalanced() bool {
 func (r *resolvedPlan) missing() []string { return nonEmpty(r.guide.Missing(), r.shortfall) }
 
 func (r *resolvedPlan) caveats() []string {
-	return append(r.simulated.fullAfterFailure(), r.pendingConfigs()...)
+	return slices.Concat(r.simulated.fullAfterFailure(), nonEmpty(r.simulated.sharedVolume), r.pendingConfigs())
 }
 
 // pendingConfigs warns if the moves were planned for configs that the cluster may not have yet.

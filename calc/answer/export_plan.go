@@ -50,6 +50,7 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 	case err != nil || e.Needs != nil:
 	case r.guide != nil:
 		r.addPlacement(&e, format)
+		e.warn(r.simulated.sharedVolume)
 	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails):
 		e.Warnings = append(e.Warnings, r.solved().fullDisk(ctx)...)
 	}

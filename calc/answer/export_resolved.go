@@ -148,7 +148,7 @@ func (s *Scenario) fullDisk(ctx context.Context) []string {
 	if first == calc.Never {
 		return a.fullAfterFailure()
 	}
-	return []string{fmt.Sprintf("After this change, a disk is full %s.", rollout.When(first))}
+	return nonEmpty(fmt.Sprintf("After this change, a disk is full %s.", rollout.When(first)), a.sharedVolume)
 }
 
 // fullAfterFailure returns a warning if a disk of a [Cluster] answer fills up in a failure that it must survive.

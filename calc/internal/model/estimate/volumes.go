@@ -2,6 +2,7 @@ package estimate
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -14,6 +15,8 @@ import (
 type Volume struct {
 	Dirs          []Dir
 	Total, Usable units.Bytes // both 0 if the capacity is unknown
+	// MayBeSeveral reports that its log directories hold too little to tell one volume from several of that size.
+	MayBeSeveral bool
 }
 
 // Dir is a log directory that is online.
@@ -67,7 +70,7 @@ func volumesOf(s *snapshot.Snapshot) (volumes []Volume) {
 				v.Dirs, v.Usable = append(v.Dirs, d), min(v.Usable, *d.Usable)
 			} else {
 				byTotal[*d.Total] = append(byTotal[*d.Total], len(volumes))
-				volumes = append(volumes, Volume{[]Dir{d}, *d.Total, min(*d.Usable, *d.Total)})
+				volumes = append(volumes, Volume{Dirs: []Dir{d}, Total: *d.Total, Usable: min(*d.Usable, *d.Total)})
 			}
 		}
 	}
@@ -75,7 +78,7 @@ func volumesOf(s *snapshot.Snapshot) (volumes []Volume) {
 }
 
 // separateEmpty undoes the grouping of log directories without data, where those of the other brokers are separate. Two empty
-// volumes report the same free space, and so look like one.
+// volumes report the same free space, and so look like one. If no broker shows which it is, they stay grouped, and are marked.
 func separateEmpty(volumes []Volume) (all []Volume) {
 	isEmpty := func(v Volume) bool { return v.Replicas() <= v.Total/1000 }
 	peers := slices.DeleteFunc(slices.Clone(volumes), func(v Volume) bool { return isEmpty(v) || v.Total == 0 })
@@ -88,14 +91,51 @@ func separateEmpty(volumes []Volume) (all []Volume) {
 	}
 	for _, v := range volumes {
 		if len(v.Dirs) == 1 || !isEmpty(v) || slices.ContainsFunc(v.Dirs, func(d Dir) bool { return d.Mount != "" || !alone[d.Path] }) {
+			// Separate volumes would not have the same amount of other data, apart from their reserved blocks.
+			v.MayBeSeveral = len(v.Dirs) > 1 && isEmpty(v) && v.Outside() <= v.Total/10 && slices.ContainsFunc(v.Dirs, func(d Dir) bool {
+				_, seen := alone[d.Path]
+				return d.Mount == "" && !seen
+			})
 			all = append(all, v)
 			continue
 		}
 		for _, d := range v.Dirs {
-			all = append(all, Volume{[]Dir{d}, v.Total, min(*d.Usable, v.Total)})
+			all = append(all, Volume{Dirs: []Dir{d}, Total: v.Total, Usable: min(*d.Usable, v.Total)})
 		}
 	}
 	return all
+}
+
+// Paths returns the distinct paths of the log directories on the volume.
+func (v *Volume) Paths() (paths []string) {
+	for _, d := range v.Dirs {
+		if !slices.Contains(paths, d.Path) {
+			paths = append(paths, d.Path)
+		}
+	}
+	return paths
+}
+
+// DiskIfSeparate returns the first volume that may be several, and the disk size of the smallest broker if all of those are. It
+// returns nil if there is none.
+func (c *Cluster) DiskIfSeparate() (first *Volume, disk units.Bytes) {
+	disks := map[*snapshot.Broker]units.Bytes{}
+	for i := range c.Volumes {
+		v := &c.Volumes[i]
+		share := v.Total / units.Bytes(len(v.Dirs))
+		if v.MayBeSeveral {
+			first, share = cmp.Or(first, v), v.Total
+		}
+		for _, d := range v.Dirs {
+			if share > 0 {
+				disks[d.Broker] = intmath.Add(disks[d.Broker], share)
+			}
+		}
+	}
+	if first == nil {
+		return nil, 0
+	}
+	return first, slices.Min(slices.Collect(maps.Values(disks)))
 }
 
 // maxCandidates is the number of earlier volumes that a log directory is compared with.

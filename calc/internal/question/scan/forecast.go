@@ -171,6 +171,7 @@ func (m *model) forecast(progress Progress) bool {
 			}
 		}
 		m.excuseQuiet(v)
+		m.doubtSharing(v)
 		f.lookFurther(v)
 	}
 	return progress(total, total)

@@ -100,6 +100,9 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	if names := v.undecidedKeys(); names != nil {
 		all = append(all, volumeGap{"keys", keysGap(names)})
 	}
+	if v.sharingDecides {
+		all = append(all, volumeGap{"sharing", m.sharingGap()})
+	}
 	if v.doubtful != nil {
 		all = append(all, volumeGap{"hidden", hiddenGap(v.doubtful)})
 	}

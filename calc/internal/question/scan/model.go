@@ -98,12 +98,13 @@ type logDir struct {
 const layers = 4
 
 type volume struct {
-	dirs          []*logDir
-	total, usable calc.Bytes // total is 0 if it is unknown
-	replicas      calc.Bytes
-	unmeasured    []string
-	quiet         []string              // see [model.excuseQuiet]
-	guessed       map[*topic]calc.Bytes // the growth until the horizon that rests on unknown configs
+	dirs                         []*logDir
+	total, usable                calc.Bytes // total is 0 if it is unknown
+	replicas                     calc.Bytes
+	unmeasured                   []string
+	quiet                        []string              // see [model.excuseQuiet]
+	guessed                      map[*topic]calc.Bytes // the growth until the horizon that rests on unknown configs
+	mayBeSeveral, sharingDecides bool                  // see [model.doubtSharing]
 	usage
 	// See [forecaster.lookFurther] for these. lasting is nil unless it reaches the capacity, or the usage does.
 	lasting  []calc.Bytes
@@ -191,8 +192,9 @@ func (m *model) addVolumes() map[dirID]*logDir {
 		observed := &m.Volumes[i]
 		var v *volume
 		for k, d := range observed.Dirs {
-			if k == 0 || m.disk > 0 && d.Broker != observed.Dirs[k-1].Broker {
+			if k == 0 || m.disk > 0 && d.Broker != observed.Dirs[k-1].Broker || observed.MayBeSeveral && m.exceedsOneVolume(observed.Total) {
 				v = &volume{total: observed.Total, usable: observed.Usable, guessed: map[*topic]calc.Bytes{}}
+				v.mayBeSeveral = observed.MayBeSeveral && m.disk == 0
 				m.volumes = append(m.volumes, v)
 				outside = append(outside, 0)
 				perBroker[d.Broker.ID]++

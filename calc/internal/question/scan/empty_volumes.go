@@ -1,0 +1,41 @@
+package scan
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// doubtSharing leaves the forecast of a volume open if its log directories may be separate disks, which would have a better
+// verdict. Their growth then is a guess.
+func (m *model) doubtSharing(v *volume) {
+	if !v.mayBeSeveral {
+		return
+	}
+	status := func(u usage) string {
+		_, peak := u.peak()
+		return brief.Limit(scenario.Goals{}.UsageLimit()).Status(sum(v.outside(), peak), v.total)
+	}
+	shared := status(v.usage)
+	v.sharingDecides = !slices.ContainsFunc(v.dirs, func(d *logDir) bool { return status(d.usage) == shared })
+	for i := 0; i < len(v.usage) && v.sharingDecides; i++ {
+		l := &v.usage[i]
+		l.low = min(l.low, v.replicas)
+		l.guess = max(l.highest()-v.replicas, 0)
+	}
+}
+
+// sharingGap asks for the disk size that makes each log directory of an empty volume a disk.
+func (m *model) sharingGap() gap.Gap {
+	v, disk := m.DiskIfSeparate()
+	g := brief.DiskCountGap(gap.Set("", "disk="+format.UnitsOf(v.Total, format.Decimal).SettingDown(disk)))
+	g.MayExcuse = false // another volume fails either way
+	return g
+}
+
+// exceedsOneVolume reports whether disk=SIZE is so large that it must be the sum of several volumes of some size.
+func (m *model) exceedsOneVolume(size calc.Bytes) bool { return m.disk > size+size/2 }
