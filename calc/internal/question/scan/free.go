@@ -257,7 +257,7 @@ func (r *Result) UnreadText(o *Option) string {
 // WithinText returns how soon an option frees the space, such as "within 6 min".
 func (r *Result) WithinText(o *Option) string {
 	if o.Kind == KindMove {
-		return fmt.Sprintf("in about %s at %s", roundedUp(o.Within), format.Binary.Rate(calc.ByteRate(moveSpeed)))
+		return fmt.Sprintf("in about %s at %s", roundedUp(o.Within), format.Binary.Rate(calc.ByteRate(cmp.Or(o.throttle, moveSpeed))))
 	}
 	return fmt.Sprintf("within %s", roundedUp(o.Within))
 }

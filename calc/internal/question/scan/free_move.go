@@ -198,26 +198,27 @@ func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Le
 
 func (p *planner) moveOption(moves []move) Option {
 	o := Option{Kind: KindMove, Loss: "Nothing is lost.", Unread: []string{}, Bounded: true}
-	var names, destinations []string
 	ledger := p.newLedger()
 	for _, m := range moves {
 		ledger.Add(p.permitOf(m))
+	}
+	o.throttle = ledger.Precautions().Throttle
+	limit := cmp.Or(o.throttle, moveSpeed)
+	var names, destinations []string
+	for _, m := range moves {
 		part := m.partition
 		names = append(names, m.name())
 		o.Settings = append(o.Settings, m.setting())
 		o.Topics = appendNew(o.Topics, part.topic.Name)
 		destinations = appendNew(destinations, m.to.name())
 		// The copy must also catch up with new records.
-		speed := max(moveSpeed-calc.Bytes(part.rate.High.PerSecond()), moveSpeed/10)
+		speed := max(limit-calc.Bytes(part.rate.High.PerSecond()), limit/10)
 		o.Within = sum(o.Within, scaled(calc.Second, m.Bytes, speed))
 	}
 	c := &moves[0].partition.topic.today
 	o.Within = sum(o.Within, moveSetup, max(c.broker.SegmentDeleteDelay, c.log.FileDeleteDelayMs))
 	o.Title = fmt.Sprintf("Move %s%s to %s", textfmt.Plural(len(moves), "replica ", "replicas "), firstOf(names, 3),
 		firstOf(destinations, 2))
-	if throttle := ledger.Precautions().Throttle; throttle > 0 {
-		o.Within = sum(o.Within, scaled(calc.Second, bytesMoved(moves), throttle))
-	}
 	a := p.reassign(p.reassigner(), moves, ledger)
 	o.Commands = a.Commands
 	o.Undo = a.Undo
@@ -229,13 +230,6 @@ func (p *planner) moveOption(moves []move) Option {
 		o.Note = "The racks are unknown. " + o.Note
 	}
 	return o
-}
-
-func bytesMoved(moves []move) (size calc.Bytes) {
-	for _, m := range moves {
-		size = sum(size, m.Bytes)
-	}
-	return size
 }
 
 func appendNew(list []string, item string) []string {
