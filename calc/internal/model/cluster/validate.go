@@ -75,12 +75,22 @@ func (r *runner) complete() {
 	}
 }
 
+// maxTopics limits the topics of a cluster, without the internal ones.
+const maxTopics = 100_000
+
 // prepare checks the topics and finds the classes of their partitions.
 func (r *runner) prepare() {
-	replicas := 0
+	replicas, topics := 0, 0
 	for i := range r.d.Topics {
 		t := &r.d.Topics[i]
-		t.Count = max(t.Count, 1)
+		if t.Count = max(t.Count, 1); !t.internal() {
+			topics += t.Count
+		}
+		if topics > maxTopics {
+			r.problem(t.Place.Key("count"), "topic %q: the cluster would exceed the limit of %d topics; lower count, or list fewer topics", t.Name, maxTopics)
+			r.huge = true
+			return
+		}
 		if t.Partitions < 1 {
 			if !t.partial {
 				r.problem(t.Place, "topic %q has no partitions", t.Name)
