@@ -234,7 +234,7 @@ func (s *Simulation) skipRetention() {
 		return
 	}
 	ms, bytes := l.config.localRetention()
-	if bytes >= 0 && (!s.skipsBySize || l.config.RemoteStorage || l.cleaner != nil) {
+	if bytes >= 0 && (!s.skipsBySize || l.cleaner != nil) {
 		return
 	}
 	if l.config.RemoteStorage && !s.expiresLater(ms) || l.segments.len() == 0 || !l.active().hasTimes {
