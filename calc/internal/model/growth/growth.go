@@ -24,6 +24,9 @@ const (
 // irregularKeys are the settings with which the peak may be at another time, or far below the worst case.
 var irregularKeys = []string{"steps", "produce.start", "produce.stop", "burst.rate", "topic.peak", "timestamp.shift", "timestamps", "segment.jitter.ms"}
 
+// Regular reports whether the traffic of an input has only a pattern and growth.
+func Regular(in calc.Input) bool { return !slices.ContainsFunc(irregularKeys, in.IsSet) }
+
 // Replica is the size of a growing replica.
 type Replica struct {
 	Low, High []calc.Bytes // in each interval
@@ -45,7 +48,7 @@ type Shortcut struct {
 // at most 0.5 % above it. The result is nil if that is not certain. spent is as in [calc.Survey].
 func (c *Shortcut) Bound(s calc.Scenario, settles calc.Millis, spent *calc.Timeline) *Replica {
 	log, in := s.Log(), s.Input()
-	regular := limit.Expires(log) && !log.Compact && !log.RemoteStorage && s.SparseFiles() && !slices.ContainsFunc(irregularKeys, in.IsSet)
+	regular := limit.Expires(log) && !log.Compact && !log.RemoteStorage && s.SparseFiles() && Regular(in)
 	if !in.IsSet("produce.growth") || !regular || s.Rate().Zero() || s.Horizon() != c.Horizon || c.Horizon < shortestHorizon {
 		return nil
 	}

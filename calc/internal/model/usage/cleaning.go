@@ -44,6 +44,14 @@ func (a Axis) CleaningOf(t *sim.Timeline, high Course, sparseFiles bool, log sim
 	return c
 }
 
+// Joined returns the second copy of a replica that was simulated in two parts, of which c is the last. join combines their courses.
+func (c *Cleaning) Joined(first *Cleaning, join func(first, last Course) Course) *Cleaning {
+	if c == nil || first == nil {
+		return nil
+	}
+	return &Cleaning{join(first.without, c.without), c.copy, c.most}
+}
+
 // Staggered returns the workload with the second copies reduced to what the log cleaners of some disks can cause together.
 // Each replica keeps the same share of its copy. It returns w itself if nothing is reduced.
 func (w *Workload) Staggered(disks int) *Workload {

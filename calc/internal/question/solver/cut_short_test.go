@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 )
 
 // answerOnly solves a question without its other cases.
@@ -57,4 +58,31 @@ func TestASizeLimitBelowTheFirstGuessIsFound(t *testing.T) {
 	require.True(t, r.Fits)
 	assert.Less(t, *r.RetentionBytes, firstSizeLimit)
 	assert.Greater(t, *r.RetentionBytes, firstSizeLimit/2)
+}
+
+func TestAThroughputBeyondAFullSimulationHasNoLateStart(t *testing.T) {
+	t.Parallel()
+	r := answerOnly(t, Throughput, "topic.produce=10MB/s partitions=1 replication.factor=3 brokers=3 disk=16TB retention.ms=6h "+
+		"segment.bytes=128MiB produce.growth=2% horizon=3650d")
+	require.True(t, r.Fits)
+	assert.NotContains(t, r.Description, "produce.start")
+	assert.Equal(t, r.FullestBrokerBytes, r.Chart.Bytes[0], "only the peak is known")
+}
+
+// Only the ends of these logs are simulated in a search.
+func TestASolvedValueFitsInAFullSimulation(t *testing.T) {
+	t.Parallel()
+	const growing = "partitions=1 replication.factor=3 brokers=3 produce.growth=4% horizon=180d topic.produce=2MB/s "
+	for target, settings := range map[Target]string{
+		Throughput: "disk=100GB max.disk.usage=2% cleanup.policy=compact record.keys=1000",
+		Disk:       "remote.storage.enable=true local.retention.ms=1d retention.ms=30d",
+		SizeLimit:  "disk=500GB retention.ms=3d",
+	} {
+		r := answerOnly(t, target, growing+settings)
+		require.True(t, r.Fits, settings)
+		assert.NotContains(t, r.Description, "produce.start")
+		d, err := cluster.Decode([]byte(r.Description))
+		require.NoError(t, err)
+		assert.LessOrEqual(t, fullestBroker(t, d), r.LimitBytes, settings)
+	}
 }

@@ -1,0 +1,114 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/growth"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// A log that soon forgets its past has its peak where its throughput is highest. So a search simulates only the first and the
+// last weeks of a growing log, and interpolates the months between. Package growth has a bound for the simplest of these logs.
+
+const (
+	// The last part in sampledPart of the horizon is simulated in the steady state.
+	sampledPart = 24
+	// fewestSampledEvents are worth it. Such a log rolls several times in each interval, so its sawtooth does not show.
+	fewestSampledEvents = 20_000
+	// A sample counts if its peak is within one part in sampleTolerance of the worst case.
+	sampleTolerance = 300
+	// A compacted log has no worst case that it reaches. Its margin is one part in compactedMargin.
+	compactedMargin = 500
+)
+
+// warmUp returns the time after which a growing log no longer depends on when it began. ok is false if it may peak before
+// the end, or is not worth sampling.
+func (r *runner) warmUp(c *class) (t calc.Millis, ok bool) {
+	s, log := c.scenario, c.scenario.Log()
+	regular := growth.Regular(c.input) && !c.input.IsSet("backlog") && !c.input.IsSet("produce.series") && s.SparseFiles() && !c.unknown
+	if !regular || GrowthOf(c.input) <= 0 || s.Horizon() != r.horizon || c.events < fewestSampledEvents || c.settles > r.horizon {
+		return 0, false
+	}
+	t = c.settles
+	if log.Compact {
+		// Segments that roll by time grow with the throughput. Fewer of them then start a cleaning, which can lower the peak.
+		initial := calc.Bytes(intmath.Mul(int64(c.rateAt(0)), int64(log.MaxSegmentMs()/calc.Second)))
+		if log.Delete || log.RemoteStorage || initial/8 < log.SegmentBytes {
+			return 0, false
+		}
+		t *= 4 // until it has all keys
+	}
+	if log.RemoteStorage {
+		busiest := calc.ByteRate(s.MostBytes(calc.Hour) / 3600)
+		if _, known := remotePeak(s, log.SegmentBytes, r.horizon); !known || log.RetentionBytes >= 0 || s.UploadsFallBehind(busiest) {
+			return 0, false
+		}
+	}
+	t = max(t, calc.Day)
+	return t, t <= r.horizon/10
+}
+
+// simulateSampled records a growing log from its two ends. It returns nil if the log must be simulated in full. spent is as
+// in [calc.Survey].
+func (r *runner) simulateSampled(c *class, spent *calc.Timeline) *calc.Timeline {
+	warmUp, ok := r.warmUp(c)
+	if !ok {
+		return nil
+	}
+	settled := r.horizon - max(r.horizon/sampledPart, warmUp)
+	late := c.input
+	_ = late.Set("produce.start", (settled - warmUp).Text()) // it is a valid time
+	last, errOfLast := scenarioFor(late, r.horizon)
+	first, errOfFirst := scenarioFor(c.input, 2*warmUp)
+	if errOfLast != nil || errOfFirst != nil {
+		return nil
+	}
+	t := calc.Survey(last.Plan(), spent)
+	margin, known := sampleMargin(last, t.AtPeak())
+	if !known || t.Err() != nil {
+		return nil
+	}
+	start := *c
+	r.record(&start, calc.Survey(first.Plan(), nil))
+	r.record(c, t)
+	join := func(first, last usage.Course) usage.Course { return r.joined(c, first, last, settled) }
+	c.high, c.cleaning = join(start.high, c.high), c.cleaning.Joined(start.cleaning, join)
+	c.load.Bytes, c.margin = slices.Max(c.high), margin
+	if log := c.scenario.Log(); log.RemoteStorage {
+		c.remote, _ = remotePeak(c.scenario, log.SegmentBytes, r.horizon)
+	}
+	return t
+}
+
+// sampleMargin returns by how much a full simulation may exceed the peak of a sample. known is false if that is too much.
+func sampleMargin(s calc.Scenario, peak calc.Usage) (margin calc.Bytes, known bool) {
+	if s.Log().Compact {
+		return peak.Allocated / compactedMargin, true
+	}
+	worst := calc.BoundOf(s)
+	margin = shortfall(worst.OnDisk, peak)
+	return margin, worst.OK && margin <= peak.Allocated/sampleTolerance
+}
+
+// joined returns the course of a growing log from those of its first weeks and of its last, which has settled at a time.
+func (r *runner) joined(c *class, first, last usage.Course, settled calc.Millis) usage.Course {
+	const one = 1 << 30
+	span, grows := r.span(), GrowthOf(c.input)
+	from := len(first) - 1 // it has the steady state of the first weeks
+	before, peak := int64(first[from]), int64(slices.Max(last))
+	low, high := grows.After(one, calc.Millis(from)*span), grows.After(one, r.horizon)
+	_, sizeLimit := c.scenario.Log().LocalRetention()
+	course := last.Expanded(r.axis().Len())
+	copy(course, first)
+	for i := from; i <= int(settled/span); i++ {
+		factor := grows.After(one, calc.Millis(i)*span)
+		size := before + intmath.MulDiv(max(peak-before, 0), factor-low, max(high-low, 1))
+		if sizeLimit >= 0 && !c.scenario.Log().Compact { // it follows the throughput until it reaches the limit
+			size = min(intmath.MulDiv(before, factor, low), peak)
+		}
+		course[i] = calc.Bytes(size)
+	}
+	return course
+}

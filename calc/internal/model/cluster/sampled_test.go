@@ -1,0 +1,83 @@
+package cluster
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/testseed"
+)
+
+var sampledKinds = []string{
+	`"cleanup.policy":"compact","record.keys":"10000"`,
+	`"cleanup.policy":"compact","record.keys":"300000","produce.daily":"50,100,150,100"`,
+	`"remote.storage.enable":"true","local.retention.ms":"6h","retention.ms":"30d"`,
+	`"remote.storage.enable":"true","local.retention.ms":"1d","retention.ms":"-1","produce.daily":"50,100,150,100"`,
+	`"retention.ms":"1d","retention.bytes":"100GB"`,
+	`"retention.ms":"1h"`,
+}
+
+// sampledClass returns the runner of a growing topic, and reports whether its ends were enough.
+func sampledClass(t require.TestingT, rate, growth int, settings string) (r *runner, sampled bool) {
+	d, err := Decode([]byte(describe(fmt.Sprintf(
+		`{"name":"t","produce":"%dkB/s","settings":{"segment.bytes":"256MiB","produce.growth":"%d%%",%s}}`, rate, growth, settings), "")))
+	require.NoError(t, err)
+	d.Horizon = 180 * calc.Day
+	r = newRunner(d, nil)
+	r.noBrokers = true
+	require.NoError(t, r.check())
+	return r, r.simulateSampled(&r.classes[0], nil) != nil
+}
+
+// assertNearFullCourse compares a sampled log with its full simulation.
+func assertNearFullCourse(t require.TestingT, r *runner) {
+	c := &r.classes[0]
+	timeline := calc.Survey(c.scenario.Plan(), nil)
+	_, high := r.axis().Course(timeline, true)
+	peak := timeline.Peak().Allocated.Bytes
+	assert.LessOrEqual(t, peak, c.load.Bytes+c.margin)
+	assert.LessOrEqual(t, c.load.Bytes+c.margin, peak+peak/200)
+	assert.InDelta(t, int64(timeline.Peak().Remote.Bytes), int64(c.remote), float64(c.remote)/500)
+	var highest calc.Bytes
+	for i, size := range high {
+		if highest = max(highest, size); i%100 == 99 && i < 900 {
+			assert.InEpsilon(t, int64(highest), int64(c.high[i]), 0.03, "interval %d", i)
+		}
+	}
+}
+
+func TestTheEndsOfAGrowingLogHaveItsPeak(t *testing.T) {
+	t.Parallel()
+	for _, kind := range sampledKinds {
+		r, sampled := sampledClass(t, 777, 8, kind)
+		if assert.True(t, sampled, kind) {
+			assertNearFullCourse(t, r)
+		}
+	}
+	testseed.CheckFew(t, 3, func(t *rapid.T) {
+		kind := rapid.SampledFrom(sampledKinds).Draw(t, "kind")
+		if r, sampled := sampledClass(t, rapid.IntRange(200, 5000).Draw(t, "kB/s"), rapid.IntRange(1, 15).Draw(t, "growth"), kind); sampled {
+			assertNearFullCourse(t, r)
+		}
+	})
+}
+
+func TestALogThatMayPeakEarlierIsNotSampled(t *testing.T) {
+	t.Parallel()
+	for _, settings := range []string{
+		`"cleanup.policy":"compact","record.keys":"100000","segment.ms":"2min"`,
+		`"cleanup.policy":"compact,delete","record.keys":"100000"`,
+		`"remote.storage.enable":"true","local.retention.ms":"6h","retention.ms":"30d","remote.upload.rate":"1MB/s"`,
+		`"retention.ms":"1h","produce.stop":"90d"`,
+		`"retention.ms":"60d"`,
+	} {
+		_, sampled := sampledClass(t, 777, 8, settings)
+		assert.False(t, sampled, settings)
+	}
+	_, sampled := sampledClass(t, 777, -8, sampledKinds[0])
+	assert.False(t, sampled, "a falling throughput")
+}
