@@ -105,6 +105,7 @@ type Cluster struct {
 
 	// Reused from topic to topic.
 	placer     *striped.Placer
+	placerFor  int // the replication factor
 	candidates []striped.Broker
 	unordered  []newLog // of the next update, on brokers with one log directory
 }
@@ -296,6 +297,10 @@ func (c *Cluster) isRetiring(m *member) bool {
 //
 // Kafka: ClusterControlManager.usableBrokers.
 func (c *Cluster) currentPlacer(replicationFactor int) *striped.Placer {
+	if c.counted != nil && c.placer != nil && c.placerFor == replicationFactor { // its brokers never change
+		return c.placer
+	}
+	c.placerFor = replicationFactor
 	open := 0
 	for _, m := range c.brokers {
 		if !m.lost && !c.isRetiring(m) {

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // Unavailable is the replica count of a broker that receives nothing.
@@ -20,6 +21,7 @@ type Planner struct {
 	excluded   []int32
 	// The many small replicas of internal topics are counted separately, so that they do not make the others uneven.
 	ofUsers, internal []int
+	tallies           func() (ofUsers, internal *tally) // of those, once all partitions are added
 }
 
 type partition struct {
@@ -40,13 +42,16 @@ type Move struct{ Partition, To int32 }
 // NewPlanner returns a planner for empty brokers.
 func NewPlanner(racks *Racks) *Planner {
 	brokers := len(racks.ids)
-	return &Planner{racks: racks, held: make([][]int32, brokers), ofUsers: make([]int, brokers), internal: make([]int, brokers)}
+	p := &Planner{racks: racks, held: make([][]int32, brokers), ofUsers: make([]int, brokers), internal: make([]int, brokers)}
+	p.tallies = sync.OnceValues(func() (*tally, *tally) { return newTally(racks, p.ofUsers), newTally(racks, p.internal) })
+	return p
 }
 
 // Exclude keeps new replicas from a broker, such as a fenced one.
 func (p *Planner) Exclude(broker int32) { p.excluded = append(p.excluded, broker) }
 
-// Add adds a partition with the brokers of its replicas. Those of one topic must be added one after the other.
+// Add adds a partition with the brokers of its replicas. Those of one topic must be added one after the other, and all
+// before the first call of [Planner.Replace].
 func (p *Planner) Add(name string, brokers []int32) {
 	counts := p.ofUsers
 	if isInternal(name) {
@@ -69,7 +74,8 @@ func (p *Planner) Add(name string, brokers []int32) {
 // Replace returns the moves that replace the replicas of lost brokers, by partition. Nothing else moves, and a partition
 // that has lost all its replicas has no move. Each topic is spread as evenly as possible, so the plan suits any sizes.
 func (p *Planner) Replace(lost []int32) []Move {
-	ofUsers, internal := slices.Clone(p.ofUsers), slices.Clone(p.internal)
+	ofUsers, internal := p.tallies()
+	ofUsers, internal = ofUsers.clone(), internal.clone()
 	unavailable := slices.Concat(lost, p.excluded)
 	var replicas []int32
 	for _, b := range lost {

@@ -5,10 +5,11 @@ import "slices"
 // topicPlan has the moves of one topic.
 type topicPlan struct {
 	*Planner
-	lost           []int32
-	moves          []Move // by partition
-	counts, totals []int  // by broker: the replicas of this topic, and of all
-	scratch        []int32
+	lost    []int32
+	moves   []Move // by partition
+	counts  []int  // by broker: the replicas of this topic
+	totals  *tally // those of all topics
+	scratch []int32
 }
 
 // holders returns the brokers that have the partition of a move, or receive it through another move. The result is valid
@@ -35,7 +36,7 @@ func (t *topicPlan) replace(partition int32) {
 	last := len(t.moves)
 	t.moves = append(t.moves, Move{Partition: partition})
 	holders := t.holders(last)
-	to, ok := t.racks.Pick(holders, t.counts, t.totals)
+	to, ok := t.racks.pickAmong(t.totals.byRack, true, holders, t.counts, t.totals.counts)
 	if !ok || len(holders) == 0 {
 		t.moves = t.moves[:last]
 		return
@@ -46,7 +47,7 @@ func (t *topicPlan) replace(partition int32) {
 
 func (t *topicPlan) count(broker int32, replicas int) {
 	t.counts[broker] += replicas
-	t.totals[broker] += replicas
+	t.totals.add(broker, replicas)
 }
 
 // improve swaps destinations for as long as that lowers the fullest receiving broker. An early move can take the only
@@ -55,7 +56,7 @@ func (t *topicPlan) improve() {
 	for len(t.moves) > 1 {
 		fullest := slices.MaxFunc(t.moves, func(a, b Move) int { return t.counts[a.To] - t.counts[b.To] }).To
 		room := t.counts[fullest] - 2 // a broker with more would become as full
-		if slices.Min(t.counts) > room {
+		if room < 0 || slices.Min(t.counts) > room {
 			return
 		}
 		visited := make([]bool, len(t.counts))

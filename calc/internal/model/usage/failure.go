@@ -3,6 +3,7 @@ package usage
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/model/striped"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -82,18 +83,18 @@ func (c Cluster) apartFrom(broker int) int {
 //
 // Kafka: ReassignPartitionsCommand.calculateAssignment.
 func (c *contest) generate(lost int32, seed int64) (moves []move) {
-	var remaining []placement.Candidate
+	var remaining []striped.Broker
 	for i, b := range c.Brokers {
 		if int32(i) != lost {
-			remaining = append(remaining, placement.Candidate{ID: int32(i), Rack: b.Rack, Racked: b.Racked})
+			remaining = append(remaining, striped.Broker{ID: int32(i), Rack: b.Rack, Racked: b.Racked})
 		}
 	}
-	draws := placement.NewRandom(seed)
+	placer, draws, room := striped.New(remaining), placement.NewRandom(seed), make([]int32, len(remaining))
 	for _, i := range c.CreationOrder(seed, len(c.Topics), func(i int) string { return c.Topics[i].Name }) {
 		t, first := &c.Topics[i], c.firstPartition[i]
-		plan, _ := placement.Place(remaining, len(t.Profiles), t.Replication, draws)
-		for n, brokers := range plan {
-			for _, b := range brokers {
+		placer.Start(draws)
+		for n := 0; n < len(t.Profiles) && 0 < t.Replication && t.Replication <= len(room) && placer.Next(room[:t.Replication]); n++ {
+			for _, b := range room[:t.Replication] {
 				if !slices.ContainsFunc(c.placed.dirsOf[first+n], func(dir int32) bool { return c.Dirs[dir].Broker == int(b) }) {
 					moves = append(moves, move{int32(first + n), b})
 				}
