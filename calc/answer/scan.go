@@ -30,7 +30,8 @@ type Scan struct {
 	// else the fullest.
 	Free calc.Bytes
 	On   string
-	// Remedy adds [Brief.Remedy], unless Free is set. It can take as long as the forecast.
+	// Remedy adds [Brief.Remedy], unless Free is set. With Earlier, nothing else waits for it, so it is more thorough,
+	// and can take longer than the forecast.
 	Remedy bool
 	// Earlier is an answer to a Scan of the same scenario. If it is set, its forecast is used again.
 	Earlier *Answer
@@ -104,7 +105,7 @@ func (q Scan) ask(j *job) (*Answer, error) {
 	}
 	var remedy *brief.Remedy
 	if q.Remedy && q.Free == 0 && !q.SizesOnly {
-		if remedy, err = scan.Remedy(r, j.balanced, j.step); err != nil {
+		if remedy, err = scan.Remedy(r, j.balanced, q.Earlier == nil, j.step); err != nil {
 			return nil, err
 		}
 	}

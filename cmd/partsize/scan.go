@@ -41,6 +41,7 @@ command, the later one replaces the earlier one.
 Settings change the forecast, for every topic or as TOPIC:key=value for one:
   horizon=TIME          how far to look ahead (default 30d)
   disk=SIZE             the disk size per broker
+  disk.growth=RATE      how fast each disk grows, such as 40GB/day
   throughput=RATE       the write throughput
   cluster.produce=RATE  the total, shared among the topics that lack one
   topic.keys=N          the distinct keys of a compacted topic
@@ -103,6 +104,7 @@ func scan(t *terminal, args []string) error {
 	connects := options.BootstrapServer != "" || options.CommandConfig != "" && len(files) == 0
 	in.Problems = append(in.Problems, checkScanFlags(&q, *free, *save, connects, len(files))...)
 	q.CommandConfig = options.CommandConfig
+	q.Remedy = format == "text" && *save != "-"
 	if *save == "-" && (format != "text" || t.details || *free != "") {
 		return bad("save the snapshot, then pass it to partsize scan FILE with those flags",
 			"--save - writes only the snapshot, so --format, --json, --details and --free have no effect")

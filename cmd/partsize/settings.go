@@ -132,7 +132,9 @@ func clusterSettings() (infos []settingInfo) {
 	volumes, _ := provider.OptionOf("volumes")
 	for _, o := range append(sizing.Options(), sizing.Option{Key: volumes.Key, Label: volumes.Label, Default: volumes.Default, Doc: volumes.Doc},
 		sizing.Option{Key: "cluster.produce", Label: "Write throughput (all topics)",
-			Doc: "Total throughput before replication. The topics with a measured size and no throughput of their own share it."}) {
+			Doc: "Total throughput before replication. The topics with a measured size and no throughput of their own share it."},
+		sizing.Option{Key: "disk.growth", Label: "Disk growth",
+			Doc: "How fast the used space of each disk grows, such as 40GB/day. Only a scan uses it, for the time until a disk is full."}) {
 		infos = append(infos, settingInfo{
 			Key: o.Key, Label: o.Label, Group: "Cluster", Type: "setting of the cluster", Default: o.Default, Description: o.Doc,
 			Source: "model", Own: o.Key != "log.dirs",

@@ -99,7 +99,7 @@ func TestRunningExample(t *testing.T) {
 	assert.Empty(t, sizes.Dirs[0].When.Text)
 
 	v := scanned(p, view.RunningPanel)
-	assert.Equal(t, "At risk: /data/a on broker 2 is 82 % full, and fills up in 3 to 6 days", plain(v.Headline), "the example is never old")
+	assert.Equal(t, "At risk: /data/a on broker 2 fills up in 3 to 6 days, because a future timestamp blocks retention in topic audit", plain(v.Headline), "the example is never old")
 	assert.Equal(t, view.Error, v.Dirs[0].Level)
 	assert.Equal(t, "Full in 3 to 6 d", v.Dirs[0].When.Text)
 	assert.Equal(t, "6 × expected", v.Topics[1].Excess)
@@ -134,7 +134,7 @@ func TestRunningClusterWithoutCapacityOrThroughput(t *testing.T) {
 	p.whatIf("disk", "2TB")
 	v = scanned(p, view.RunningPanel)
 	assert.Equal(t, view.Warning, v.Level, "the disk is above its limit, whatever the throughput")
-	assert.Regexp(t, `is 93 % full\. Topic ledger has no retention limit`, plain(v.Headline))
+	assert.Regexp(t, `is 93 % full, and topic ledger has no retention limit`, plain(v.Headline))
 	assert.True(t, v.NeedsThroughput)
 	assert.Nil(t, v.Tried, "the capacity only completes the input")
 	assert.Nil(t, v.Hardware)

@@ -20,6 +20,7 @@ type live struct {
 	racks     map[int32]string // "" for a broker that is known to have none
 	oneRack   bool             // the user has set racks=1
 	topics    map[string]*inventory.Topic
+	recounted []string // see [loader.recounts]
 	sizes     []inventory.Size
 	obstacles map[placement.Partition]permit.Obstacle // of the partitions that must not move
 	lagging   map[placement.Partition]bool            // a replica on a running broker is out of sync, so balancing leaves them alone
@@ -43,6 +44,9 @@ func (l *loader) addLive(settings []calc.Pair) {
 	for i := range l.Inventory.Topics {
 		if t := &l.Inventory.Topics[i]; t.Live {
 			l.live.topics[t.Name] = t
+			if l.recounts(t) {
+				l.live.recounted = append(l.live.recounted, t.Name)
+			}
 		}
 	}
 	l.addLiveBrokers()
@@ -202,6 +206,21 @@ func (v *live) hasLists() bool {
 func (v *live) lists(topic string) bool {
 	t := v.topics[topic]
 	return t != nil && t.Partitions != nil && len(t.Replicas) > 0 && int64(len(t.Replicas)) == t.Partitions.N
+}
+
+// recounts reports whether a table or a manifest gives a listed topic another partition count than Kafka's tools have shown.
+func (l *loader) recounts(t *inventory.Topic) bool {
+	isOutput := func(f inventory.File) bool {
+		return f.Name == t.Partitions.File && (f.Format == kafkaconf.FormatTopics || f.Format == snapshot.Format)
+	}
+	return t.Partitions != nil && len(t.Replicas) > 0 && int64(len(t.Replicas)) != t.Partitions.N && !slices.ContainsFunc(l.Inventory.Files, isOutput)
+}
+
+// lacksOnlyNewPartitions reports whether the partitions of a topic that have no size are those that the plan adds.
+func (l *loader) lacksOnlyNewPartitions(t *Topic) bool {
+	return len(t.unmeasured) > 0 && slices.ContainsFunc(l.Inventory.Topics, func(read inventory.Topic) bool {
+		return read.Name == t.Name && l.recounts(&read) && slices.Min(t.unmeasured) >= len(read.Replicas)
+	})
 }
 
 func (v *live) down() []int32 {

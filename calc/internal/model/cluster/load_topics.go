@@ -254,7 +254,7 @@ func (l *loader) capacityOf(dir inventory.LogDir, listed calc.Bytes) calc.Bytes 
 func (l *loader) warnMissingSizes() {
 	var partial []string
 	for _, t := range l.Topics {
-		if len(t.unmeasured) > 0 || t.lacksReplicas() {
+		if (len(t.unmeasured) > 0 || t.lacksReplicas()) && !l.lacksOnlyNewPartitions(&t) {
 			partial = append(partial, t.Name)
 		}
 	}

@@ -209,6 +209,10 @@ func (o *rollout) proveReplicas(t usage.Topic) bool {
 	switch {
 	case o.live.today == nil:
 		o.Proof = min(o.Proof, ReplicasUnlisted)
+	case slices.Contains(o.live.recounted, t.Name):
+		o.Proof = min(o.Proof, CountsDiffer)
+		o.Recounted = append(o.Recounted, t.Name)
+		return false
 	case o.live.lists(t.Name):
 		listed := o.live.topics[t.Name].Replicas
 		same := len(listed) == len(t.Assignment)

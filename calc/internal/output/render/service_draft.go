@@ -44,7 +44,7 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 			if g := missing(v.Missing[0]); decides.Effect == provider.Unknown && provider.Decide([]provider.Verdict{{Effect: provider.Accepted}, v}).Effect == provider.Unknown {
 				d.Gaps = append(d.Gaps, g)
 			} else {
-				d.Say(rank, fmt.Sprintf("Not checked without %s.", g.Next))
+				d.Say(rank, fmt.Sprintf("The limits that depend on %s were not checked. Add %s.", g.Missing, g.Next))
 			}
 		} else if !isSummary(v) && (v.Sentence != decides.Sentence || decides.Effect >= provider.Noted) {
 			d.Say(rank, d.Words().Sentences(brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}))

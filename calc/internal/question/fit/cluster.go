@@ -69,6 +69,9 @@ func (c *Cluster) Draft() brief.Draft {
 	d := c.Disks.Draft(c.input.Unused)
 	d.Question = Topics(c.Units, topics...) + Brokers(c.Cluster, c.Units)
 	d.Sum = c.Sum
+	if cluster.IsLevel(r) {
+		d.When = nil
+	}
 	d.Assumed = slices.Clone(r.Assumed)
 	d.Assumed = slices.DeleteFunc(d.Assumed, func(a calc.Assumption) bool { // the headline says so
 		return a.Key == "topic.produce" || a.Key == "disk" && a.Value == "unlimited"

@@ -74,7 +74,7 @@ func forAnyThroughput(d *brief.Draft, given *why.Cluster, several bool) (brief.E
 func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 	holds := &own.Holds
 	_, isUsage := holds.Fact.(brief.Usage)
-	if isUsage {
+	if isUsage && cluster.UnknownRatesIn(c.result).Open == nil { // otherwise it stays a lower bound
 		holds.Fact = c.Usage(c.Worst, brief.Needed)
 	}
 	if all := c.input.Description; isUsage || slices.ContainsFunc(all.Topics, func(t cluster.Topic) bool { return cluster.LogOf(all, &t).Compact && !cluster.Unknown(all, &t) }) {

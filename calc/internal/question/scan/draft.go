@@ -104,7 +104,7 @@ func dropUnknownColumns(rows [][]string) {
 	}
 }
 
-// addFindings adds the findings that are not minor. named is the one that the headline has, or nil.
+// addFindings adds the findings that are not minor. named is the one that the headline or the cause has, or nil.
 func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 	first, others := r.FindingGroups()
 	rank := brief.Cause // of the worst

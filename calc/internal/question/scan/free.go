@@ -35,7 +35,10 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 	with := *r
 	with.Target, with.Free = &Target{Broker: d.Broker, Path: d.Path, Name: d.Name, Bytes: size}, []Option{}
 	if !p.down {
-		with.Free = p.options()
+		with.Free = p.options(p.moves())
+		for i := 0; i < len(with.Free) && p.proceed(); i++ {
+			with.Free[i].forecast()
+		}
 	} else {
 		var others []place
 		if on == "" {
@@ -169,8 +172,8 @@ func (p *planner) proceed() bool {
 }
 
 // options returns the options that free enough, best first. If there is none, it returns those that free most.
-func (p *planner) options() []Option {
-	all := slices.Concat(p.moves(), p.retentionChanges())
+func (p *planner) options(moves []Option) []Option {
+	all := slices.Concat(moves, p.retentionChanges())
 	if slices.ContainsFunc(all, func(o Option) bool { return o.Enough }) {
 		all = slices.DeleteFunc(all, func(o Option) bool { return !o.Enough })
 	} else if unchecked := p.unchecked(p.dir); p.need > p.dir.Replicas && !p.isPartial(p.dir.volume) {
@@ -210,8 +213,8 @@ func (p *planner) options() []Option {
 	return options
 }
 
-// finish sets what an option frees, and the forecast for the target's volume afterwards.
-func (p *planner) finish(o *Option, freed calc.Bytes, after usage) {
+// finish sets what an option frees. forecast returns the usage of the target's volume afterwards; see [Option.forecast].
+func (p *planner) finish(o *Option, freed calc.Bytes, forecast func() usage) {
 	o.Freed = p.units.Down(freed)
 	o.Enough = freed >= p.need
 	if o.Enough {
@@ -228,12 +231,24 @@ func (p *planner) finish(o *Option, freed calc.Bytes, after usage) {
 	if o.estimated {
 		o.Note = sentences("The freed size is no bound: it rests on an estimated throughput, and a higher one frees less.", o.Note)
 	}
-	after[0].low, after[0].high = v.replicas-freed, v.replicas-freed
-	for i := 1; i < len(after) && p.times[i-1] < o.Within; i++ { // the note covers the time until it takes effect
-		after[i].low = min(after[i].low, after[0].low)
-		after[i].high = min(after[i].high, after[0].high)
+	within := o.Within
+	o.judge = func() (Verdict, Period) {
+		after := forecast()
+		after[0].low, after[0].high = v.replicas-freed, v.replicas-freed
+		for i := 1; i < len(after) && p.times[i-1] < within; i++ { // the note covers the time until it takes effect
+			after[i].low = min(after[i].low, after[0].low)
+			after[i].high = min(after[i].high, after[0].high)
+		}
+		return p.judge(v, after)
 	}
-	o.Verdict, o.FullIn = p.judge(v, after)
+}
+
+// forecast sets when the volume is full after an option. That takes a simulation, so it is left until the option is shown.
+func (o *Option) forecast() {
+	if o.judge != nil {
+		o.Verdict, o.FullIn = o.judge()
+		o.judge = nil
+	}
 }
 
 // roundTime rounds a time down to the largest unit of which it has at least five.

@@ -37,7 +37,7 @@ func (p *planner) moves() []Option {
 		after.add(p.usageOf(m.replica, &m.partition.topic.planned), m.size(), -1)
 	}
 	o := p.moveOption(moves)
-	p.finish(&o, freed, after)
+	p.finish(&o, freed, func() usage { return after })
 	o.Note = sentences(p.describeDestinations(moves, destinations), o.Note)
 	return []Option{o}
 }

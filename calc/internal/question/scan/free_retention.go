@@ -371,7 +371,6 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 	}
 	o = Option{Kind: changes[0].kind, Unread: []string{}, Bounded: true, lost: lossOf(changes)}
 	var titles, losses, notes []string
-	after := slices.Clone(p.dir.volume.usage)
 	for _, c := range changes {
 		t := c.topic
 		title, loss := p.describe(&c)
@@ -408,14 +407,6 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 		for _, note := range a.Notes {
 			notes = appendNew(notes, note)
 		}
-		changed := t.planned
-		_, _ = changed.log.Set(c.key, c.setting().Value) // a number for a known key
-		for r := range t.replicas {
-			if r.dir.volume == p.dir.volume {
-				after.add(p.usageOf(r, &t.planned), 0, -1)
-				after.add(p.usageOf(r, &changed), 0, 1)
-			}
-		}
 	}
 	o.Title = "Set " + textfmt.And(titles)
 	o.Loss = advice.Lost(strings.Join(losses, "; "))
@@ -433,8 +424,25 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 	} else if len(o.Unread) == 0 && !p.sawAllGroups() {
 		o.Unread = nil
 	}
-	p.finish(&o, freedBy(changes), after)
+	p.finish(&o, freedBy(changes), func() usage { return p.usageWith(changes) })
 	return o, true
+}
+
+// usageWith returns the forecast for the target's volume with some changes.
+func (p *planner) usageWith(changes []change) usage {
+	after := slices.Clone(p.dir.volume.usage)
+	for _, c := range changes {
+		t := c.topic
+		changed := t.planned
+		_, _ = changed.log.Set(c.key, c.setting().Value) // a number for a known key
+		for r := range t.replicas {
+			if r.dir.volume == p.dir.volume {
+				after.add(p.usageOf(r, &t.planned), 0, -1)
+				after.add(p.usageOf(r, &changed), 0, 1)
+			}
+		}
+	}
+	return after
 }
 
 func (p *partition) isBackdated() bool { return p.estimate.Backdated }

@@ -20,7 +20,7 @@ type statement struct {
 	brief.Finding
 	next    []brief.Part
 	dir     *LogDir  // the subject, or nil if there is no single one
-	finding *Finding // the one that the headline names, or nil
+	finding *Finding // the one that they name, or nil
 }
 
 // lead returns the entry with the headline, and the finding that it names.
@@ -113,6 +113,12 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 		st.Fact = s.fact()
 	default:
 		st = r.today(s, now)
+	}
+	if main := r.mainFinding(); main != nil && st.finding == nil && len(r.WhatIf) == 0 && r.pressed() != nil { // the remedy may need its room
+		st.finding, st.next = main, append(st.next, brief.Text(main.Title))
+		if main.ID == CleanerStalled {
+			st.next = append(st.next, main.explanation()...)
+		}
 	}
 	st.next = slices.Insert(st.next, 0, brief.Part(brief.Text(r.model.tried.unfreed())))
 	if _, named := st.Reason.Cause.(brief.FullAtGrowth); !named && !r.model.isByGrowth(worst.FullIn) {

@@ -169,6 +169,7 @@ func TestRemedy(t *testing.T) {
 	assert.Regexp(t, `^Setting retention.bytes of clicks to .* brings each broker to about (7\d|80) %\.$`, spaced(deletion.Text))
 	options := ask(t, answer.Scan{Free: deletion.Free, On: deletion.On}, evenPaste.both(), "disk=1.35TB").Free
 	assert.Equal(t, options[0].Loss, deletion.Loss)
+	assert.NotContains(t, deletion.Note, "not checked")
 
 	unchecked := remedy([]inventory.Source{evenPaste.logDirs()}, "disk=1.35TB")
 	assert.Contains(t, unchecked.Note, "kafka-configs.sh")
@@ -177,6 +178,10 @@ func TestRemedy(t *testing.T) {
 	filling := remedy([]inventory.Source{example().file()})
 	assert.False(t, filling.Balances, "the disks are uneven, but balancing does not last")
 	assert.Equal(t, "Moving replica orders-3 to /data/b on broker 2 brings the disk to 72 %, but it still fills up in 5 to 9 days.", spaced(filling.Text))
+	_, earlier := briefOf(t, answer.Scan{}, []inventory.Source{example().file()})
+	apart, _ := briefOf(t, answer.Scan{Remedy: true, Earlier: earlier}, []inventory.Source{example().file()})
+	assert.Equal(t, filling.Text, apart.Remedy.Text)
+	assert.Contains(t, spaced(apart.Remedy.Note), "The first option that lasts for 30 days deletes records of audit.")
 	assert.False(t, remedy(unevenPaste.both(), "disk=2x1TB", "disk.growth=50GB/day").Balances)
 }
 

@@ -21,17 +21,25 @@ type Balanced struct {
 	FullIn  calc.Millis // or [calc.Never]
 }
 
-// mostPlannedReplicas is the size of a cluster up to which its plan takes no noticeable time. A larger one gets an estimate.
-const mostPlannedReplicas = 1000
+// mostPlannedReplicas is the size of a cluster up to which its plan takes no noticeable time.
+const mostPlannedReplicas = 300
 
 // balanceStep is the command that plans the moves.
 const balanceStep = "cluster … placement=balanced"
 
 // Remedy returns the first thing to do about a result of [Forecast], or nil. A failure has its recovery steps instead, and a what-if
-// its effect. plan is called at most once, and may return nil. The error is [ErrStopped].
-func Remedy(r *Result, plan func() *Balanced, progress Progress) (*brief.Remedy, error) {
+// its effect. plan is called at most once, and may return nil. If the rest of the answer waits for the remedy, a large cluster
+// gets an estimate in place of its plan, and only the first option is searched. The error is [ErrStopped].
+func Remedy(r *Result, plan func() *Balanced, awaited bool, progress Progress) (*brief.Remedy, error) {
 	if r.Failure != nil || len(r.WhatIf) > 0 || len(r.LogDirs) == 0 || len(r.Topics) == 0 {
 		return nil, nil
+	}
+	replicas := 0
+	for _, d := range r.LogDirs {
+		replicas += d.Replicas
+	}
+	if awaited && replicas > mostPlannedReplicas {
+		plan = func() *Balanced { return nil }
 	}
 	var balancing *brief.Remedy
 	if r.balancingHelps() {
@@ -47,16 +55,19 @@ func Remedy(r *Result, plan func() *Balanced, progress Progress) (*brief.Remedy,
 		}
 		return balancing, nil
 	}
-	amount := Amount(r, d.Name)
-	with, err := r.WithFree(amount, d.Name, progress)
-	if err != nil {
-		return nil, err
+	p := &planner{forecaster: r.model.newForecaster(), dir: d.dir, need: Amount(r, d.Name), progress: progress}
+	options := p.moves()
+	if !awaited || options == nil || !options[0].Enough {
+		options = p.options(options)
 	}
-	if len(with.Free) == 0 && balancing != nil {
+	if p.stopped {
+		return nil, ErrStopped
+	}
+	if len(options) == 0 && balancing != nil {
 		return balancing, nil
 	}
-	remedy := with.firstOption(d)
-	remedy.Free, remedy.On, remedy.Step.Type = amount, d.Name, r.freeStep(d)
+	remedy := r.firstOption(d, options)
+	remedy.Free, remedy.On, remedy.Step.Type = p.need, d.Name, r.freeStep(d)
 	return remedy, nil
 }
 
@@ -119,11 +130,7 @@ func (r *Result) balancing(plan func() *Balanced) (_ *brief.Remedy, lasts bool) 
 		b = &Balanced{Fullest: r.spread.balanced, FullIn: calc.Never}
 		level = w.Say("about %s", b.Fullest)
 	}
-	replicas := 0
-	for _, d := range m.dirs {
-		replicas += len(d.replicas)
-	}
-	if replicas <= mostPlannedReplicas && (b == nil || m.lastsFrom(b.Fullest)) {
+	if b == nil || m.lastsFrom(b.Fullest) {
 		now := r.fullestBy((*LogDir).used)
 		if planned := plan(); planned != nil && (planned.Fullest.Size > 0) == (now.Capacity != nil) && planned.Fullest.IsBelow(now.levelOf(now.used())) {
 			b, level = planned, planned.Fullest
@@ -170,10 +177,10 @@ func (m *model) lastsFrom(l brief.Level) bool {
 }
 
 // firstOption describes the first way to free space in a log directory, or says why there is none.
-func (r *Result) firstOption(d *LogDir) *brief.Remedy {
+func (r *Result) firstOption(d *LogDir, options []Option) *brief.Remedy {
 	m, w := r.model, brief.Words{Units: r.Units}
 	unchecked := m.unchecked(d.dir)
-	if len(r.Free) == 0 {
+	if len(options) == 0 {
 		remedy := &brief.Remedy{Text: "No move and no lower retention frees space on this disk.", Note: "Add disk space."}
 		if unchecked != "" {
 			remedy.Text, remedy.Note = "No way to free space is known yet.", unchecked
@@ -181,7 +188,10 @@ func (r *Result) firstOption(d *LogDir) *brief.Remedy {
 		remedy.Step.For = sentences(remedy.Text, remedy.Note)
 		return remedy
 	}
-	o := &r.Free[0]
+	o := &options[0]
+	if d.fillsUp() {
+		o.forecast()
+	}
 	level := brief.Part(d.levelOf(*o.VolumeUsed))
 	if o.Kind != KindMove {
 		level = w.Say("about %s", level)
@@ -201,7 +211,7 @@ func (r *Result) firstOption(d *LogDir) *brief.Remedy {
 		harm = remedy.Loss
 		remedy.Note = sentences(unchecked, r.whyNotBalancing(), "To keep all records, add disk space.")
 	} else {
-		remedy.Note = sentences(o.Loss, r.lastingOption(), r.whyNotBalancing())
+		remedy.Note = sentences(o.Loss, r.lastingOption(options), r.whyNotBalancing())
 		unchecked = "" // it could only add options that are worse
 	}
 	if r.balancingHelps() {
@@ -243,13 +253,17 @@ func (r *Result) doing(o *Option) brief.Phrase {
 	return w.Say("setting %s of %s to %s", key, name, size)
 }
 
-// lastingOption says what the first option costs after which the disk does not fill up, unless that is the first of all.
-func (r *Result) lastingOption() string {
-	i := slices.IndexFunc(r.Free, func(o Option) bool { return o.Verdict == Fits })
-	if i <= 0 || !r.Free[i].deletes() {
-		return ""
+// lastingOption says what it takes to keep the disk from filling up, if the first option does not, and a later one deletes records.
+func (r *Result) lastingOption(options []Option) string {
+	for i := 1; i < len(options) && (options[0].Verdict == Fills || options[0].Verdict == MayFill); i++ {
+		o := &options[i]
+		if o.forecast(); o.Verdict == Fits && o.deletes() {
+			return format.SpellOut(fmt.Sprintf("The first option that lasts for %s deletes records of %s.", format.Duration(r.Horizon), firstOf(o.Topics, 2)))
+		} else if o.Verdict == Fits {
+			break
+		}
 	}
-	return format.SpellOut(fmt.Sprintf("The first option that lasts for %s deletes records of %s.", format.Duration(r.Horizon), firstOf(r.Free[i].Topics, 2)))
+	return ""
 }
 
 // whyNotBalancing says why balancing is not the remedy, if that is known.
@@ -271,7 +285,7 @@ func (m *model) unchecked(d *logDir) string {
 	var assignment, configs, rates bool
 	for _, r := range d.replicas {
 		if p, t := r.partition, r.partition.topic; r.Bytes > 0 && !r.orphan {
-			assignment = assignment || p.Leader == nil
+			assignment = assignment || !slices.Contains(p.Replicas, r.Broker)
 			configs = configs || !t.holdsState() && (!t.today.timeKnown || m.unknownStorage(t.Topic) == notRead)
 			rates = rates || !t.holdsState() && !p.rate.Known()
 		}

@@ -251,9 +251,10 @@ type Option struct {
 	// Settings are the what-ifs that have the same effect.
 	Settings []calc.Pair `json:"-"`
 
-	throttle  calc.Bytes // per second, if the commands of a move set one
-	estimated bool       // Freed is no bound
-	lost      int64      // see [lossOf]
+	throttle  calc.Bytes               // per second, if the commands of a move set one
+	estimated bool                     // Freed is no bound
+	judge     func() (Verdict, Period) // simulates Verdict and FullIn; nil once they are set
+	lost      int64                    // see [lossOf]
 }
 
 // The kinds of options, from the best to the worst.
