@@ -51,7 +51,10 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 		}
 	}
 	if isOptional && e.scaledPeak(l) > e.scaledPeak(kafka) { // the planner adds up peaks, which need not coincide
-		return kafka
+		l = e.newLayout(kafka.seed, kafka.dirsOf) // other evaluations share kafka and its repairs
+	}
+	if e.repairsBySize() {
+		l.improveRepair = func(lost []int32, byCount []move) []move { return b.improveRepair(l, lost, byCount) }
 	}
 	return l
 }

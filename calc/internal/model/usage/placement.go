@@ -190,6 +190,9 @@ type layout struct {
 	partitionsOf [][]int32 // by log directory, ascending, without the internal topics
 	internalIn   []int     // by log directory, the number of replicas of internal topics
 
+	// improveRepair may be nil. It returns better moves than those by count, or the same.
+	improveRepair func(lost []int32, byCount []move) []move
+
 	repairs    repairPlanner
 	mutex      sync.Mutex // for the fields below
 	refills    []*layout  // see [Placement.refilled]

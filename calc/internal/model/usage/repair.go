@@ -61,6 +61,9 @@ func (r *repair) replace(lost []int32) []move {
 	for i, m := range planned {
 		moves[i] = move{shared.created[m.Partition], m.To}
 	}
+	if improve := r.placed.improveRepair; improve != nil {
+		return improve(lost, moves)
+	}
 	return moves
 }
 
