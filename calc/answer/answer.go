@@ -114,6 +114,7 @@ type Answer struct {
 	topic      *fit.Topic      // of a [Partition]
 	disks      *fit.Cluster    // of a [Cluster]
 	service    *render.Service // of a [Service]
+	balanced   bool            // a [Size] or a [Cluster] is for balanced replicas
 	screenOnly bool            // Text has no details
 }
 

@@ -54,6 +54,7 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails):
 		e.Warnings = append(e.Warnings, r.solved().fullDisk(ctx)...)
 	}
+	r.warnOfUnbalanced(ctx, &e, format)
 	return e, err
 }
 

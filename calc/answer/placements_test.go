@@ -41,7 +41,7 @@ func TestBothFiguresAndMorePartitionsComeTrue(t *testing.T) {
 		require.Len(t, plan.Placements, 2, settings)
 		assert.Equal(t, balanced.Plan().SolvedText, plan.Placements[0].Value)
 		assert.Equal(t, plan.SolvedText, plan.Placements[1].Value)
-		assert.Contains(t, kafka.Brief().Headline, plan.Placements[0].Value+" if you balance the replicas, and about ")
+		assert.Regexp(t, plan.Placements[0].Value+"( if you balance the replicas, and about |, with balanced replicas)", kafka.Brief().Headline)
 		assert.Equal(t, kafka.Brief().Lead, balanced.Brief().Lead)
 
 		var out struct {
@@ -62,17 +62,42 @@ func TestTheBalancedFigureLeadsIfNothingFitsOtherwise(t *testing.T) {
 	t.Parallel()
 	b := ask(t, load("disk=1TB", unevenTopics), answer.Size{}).Brief()
 	assert.Equal(t, "fails", b.Status)
-	assert.Equal(t, "The cluster needs 12 brokers if you balance the replicas; nothing fits with Kafka's own placement", b.Headline)
+	assert.Equal(t, "The cluster needs 12 brokers, with balanced replicas", b.Headline)
 	assert.Equal(t, []string{"placement=balanced"}, b.Fixes[0].Settings)
 }
 
-func TestALongHeadlineKeepsTheSelectedFigure(t *testing.T) {
+func TestALongHeadlineKeepsTheLeadingFigure(t *testing.T) {
 	t.Parallel()
 	const sheet = "name,partitions,topic.size,measured.retention.ms\nclicks,5,4TB,30d\norders,4,3TB,30d\n"
 	a := ask(t, load("brokers=9 replicas=3 retention=3d", sheet), answer.Size{})
 	require.Contains(t, a.Summary, "if you balance the replicas, and")
 	assert.Contains(t, a.Brief().Headline, "deletes records")
-	assert.Contains(t, a.Brief().Headline, a.Plan().SolvedText)
+	assert.Contains(t, a.Brief().Headline, a.Plan().Placements[0].Value+" if you balance")
+}
+
+func TestAChosenPlacementLeads(t *testing.T) {
+	t.Parallel()
+	q := answer.Size{AnswerOnly: true, Leading: true}
+	open := ask(t, load("disk=1TB", unevenTopics), q).Plan()
+	assert.Equal(t, pairs("brokers=12 placement=balanced"), open.Solved)
+	assert.Len(t, open.Unbalanced.Cases[0].Disks, 12)
+	assert.Equal(t, "fails", open.Unbalanced.Cases[0].Status)
+	assert.Equal(t, pairs("brokers=12"), ask(t, load("disk=1TB placement=balanced", unevenTopics), q).Plan().Solved)
+	assert.Empty(t, ask(t, load("disk=1TB placement=kafka", unevenTopics), q).Plan().Solved)
+	assert.Regexp(t, `^Each broker needs [^,]*, or .* if you balance`, ask(t, load("brokers=12 placement=kafka", unevenTopics), q).Brief().Headline)
+}
+
+func TestPartitionsThatExceedADiskAreSplit(t *testing.T) {
+	t.Parallel()
+	const sheet = "name,partitions,replicas,throughput,retention\norders,6,3,20MB/s,7d\nclicks,2,3,10MB/s,7d\naudit,3,3,10kB/s,7d\n"
+	for _, settings := range []string{"disk=2TB", "disk=2TB placement=balanced"} {
+		offer := ask(t, load(settings, sheet), answer.Size{}).Plan().MorePartitions
+		require.NotNil(t, offer, settings)
+		counts := asArguments(offer.Settings)
+		assert.Regexp(t, `^ orders:partitions=\d+ clicks:partitions=\d+$`, counts)
+		assert.Equal(t, offer.Value, ask(t, load(settings+counts, sheet), answer.Size{AnswerOnly: true}).Plan().SolvedText)
+	}
+	assert.Nil(t, ask(t, load("disk=2TB retention.bytes=9TB", sheet), answer.Size{}).Plan().MorePartitions, "the topics would grow")
 }
 
 func TestRetentionHasBothFigures(t *testing.T) {

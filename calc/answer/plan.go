@@ -29,6 +29,9 @@ type Plan struct {
 	Placements []PlanPlacement
 	// MorePartitions is nil unless more partitions for new topics come close to balancing, and with [Size.AnswerOnly].
 	MorePartitions *PlanOffer
+	// Unbalanced is the same brokers under Kafka's placement. It is nil unless the plan is for a balanced number of brokers, and
+	// Kafka's placement needs over twice as many.
+	Unbalanced *Plan
 }
 
 // PlanPlacement is the answer under one value of the setting placement.
@@ -102,18 +105,22 @@ type PlanLine struct {
 	Bytes              calc.Bytes // the exact value of a size
 }
 
-// Plan returns the disks of a [Size] or [Cluster] question. If nothing fits, they are those of the closest attempt. It may
-// simulate, under the context of [Ask]. The result is nil if that is canceled, or if the answer has no disks per broker.
+// Plan returns the disks of a [Size] or [Cluster] question. If nothing fits, they are those of the closest attempt, and
+// the breakdown ends before them. It may simulate, under the context of [Ask]. The result is nil if that is canceled, or if the answer has no disks per broker.
 func (a *Answer) Plan() *Plan {
 	if a.plan == nil {
 		return nil
 	}
-	p := a.plan()
+	return planOf(a.plan())
+}
+
+func planOf(p *solver.Plan) *Plan {
 	if p == nil {
 		return nil
 	}
 	out := &Plan{Solved: p.Solved, MaxUsagePermille: p.MaxUsage / 10, BinaryUnits: p.Units == format.Binary}
 	out.SolvedText = p.SolvedText
+	out.Unbalanced = planOf(p.Unbalanced)
 	out.MorePartitions = (*PlanOffer)(p.MorePartitions)
 	for _, one := range p.Placements {
 		out.Placements = append(out.Placements, PlanPlacement(one))

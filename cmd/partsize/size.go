@@ -16,7 +16,8 @@ the highest throughput for your topics. Specify the other three. Every answer is
 checked by simulating the cluster with Kafka's own placement. If balanced
 replicas need much less, it has both figures. --details adds a lost broker, a
 lost rack and doubled throughput. With nothing left to solve for, it says
-whether the disks fit.
+whether the disks fit. Without a throughput, it first says whether the size
+limits fit.
 
 Files are cluster descriptions and anything that "partsize read" accepts.
 A plan that the page has saved brings its own question and service.
@@ -64,7 +65,8 @@ Example:
     brokers=6 retention.ms=3d
 
 Only disk space is sized, not network, CPU or memory.
-Exit codes: 0 an answer, 1 nothing fits, 2 bad input.
+Exit codes: 0 an answer, 1 nothing fits or the size limits exceed a disk,
+2 bad input.
 `
 
 // targetNames lets --for name a quantity by its key.

@@ -204,7 +204,7 @@ func (d *decoder) field(key string) bool {
 	case "seed":
 		out.Seed, out.pinned = d.Number(math.MinInt64, math.MaxInt64), true
 	case "placement":
-		out.balanced = quantity(d, parsePlacement)
+		out.balanced, out.hasPlacement = quantity(d, parsePlacement), true
 	case "question", "service", "survive", "max.disk.usage", "disk.price":
 		d.Scalar() // package planfile reads them
 	case "internal":

@@ -50,6 +50,7 @@ type Description struct {
 	live            live                // what the files prove about the real cluster
 	pinned          bool                // the seed was specified, so it selects one placement
 	balanced        bool                // placement=balanced
+	hasPlacement    bool                // placement is set, to either value
 	inferred        bool                // the measured sizes have been explained
 	leastBrokers    int                 // to assume; see [AssumedBrokers]
 	cache           *infer.Cache        // may be nil

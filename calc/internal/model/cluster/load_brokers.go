@@ -96,6 +96,7 @@ func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) 
 			o.volumes = count(p)
 		case "placement":
 			var err error
+			l.hasPlacement = true
 			if l.balanced, err = parsePlacement(p.Value); err != nil {
 				l.reject("", calc.Problems(err)[0].At(p.Key, p.Value))
 			}

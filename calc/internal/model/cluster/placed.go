@@ -32,6 +32,9 @@ func defaultVersion() calc.Version {
 // Pin makes a description select the placement of one seed.
 func Pin(d *Description, seed int64) { d.Seed, d.pinned = seed, true }
 
+// ChoosesPlacement reports whether the input decides between Kafka's placement and the balanced one.
+func ChoosesPlacement(d *Description) bool { return d.hasPlacement || d.balanced }
+
 // Balance sets the placement of a description to the balanced one, or to Kafka's.
 func Balance(d *Description, balanced bool) { d.balanced = balanced }
 

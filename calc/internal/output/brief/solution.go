@@ -83,35 +83,6 @@ func (s Solved) Phrase(w Words) (p Phrase) {
 	return p
 }
 
-// IfBalanced is the solution for balanced replicas, and may have the figure for Kafka's placement.
-type IfBalanced struct {
-	Balanced  Part
-	Otherwise string
-	About     bool // Otherwise depends on luck
-	Selected  Part // the solution for the selected placement alone; nil without Otherwise
-}
-
-// Phrase returns words such as "the cluster needs 16 brokers if you balance the replicas, and about 58 if you do not".
-func (b IfBalanced) Phrase(w Words) Phrase {
-	switch {
-	case b.Otherwise == "":
-		return w.Say("%s if you balance the replicas", b.Balanced)
-	case w.OneFigure:
-		return b.Selected.Phrase(w)
-	case b.About:
-		return w.Say("%s if you balance the replicas, and about %s if you do not", b.Balanced, b.Otherwise)
-	}
-	return w.Say("%s if you balance the replicas, and %s if you do not", b.Balanced, b.Otherwise)
-}
-
-// OnlyIfBalanced is a solution that Kafka's placement does not have.
-type OnlyIfBalanced struct{ Balanced Part }
-
-// Phrase returns the solution first.
-func (b OnlyIfBalanced) Phrase(w Words) Phrase {
-	return w.Say("%s; nothing fits with Kafka's own placement", IfBalanced{Balanced: b.Balanced})
-}
-
 // Priced is a solution with its monthly cost, in cents.
 type Priced struct {
 	Fact  Part

@@ -8,13 +8,23 @@ import (
 
 // Rounded formats a count as people say it, such as "20 000" or "38 million".
 func Rounded(n int64) string {
+	return inWords(n, func(scale int64) string {
+		if scale == 1 {
+			return textfmt.Number(n)
+		}
+		return textfmt.Decimal((n/(scale/2000)+1)/2, 3)
+	})
+}
+
+// inWords formats a count with the word for its scale. number formats the count divided by that scale.
+func inWords(n int64, number func(scale int64) string) string {
 	switch {
 	case n >= 1e9:
-		return fmt.Sprintf("%s billion", textfmt.Decimal((n/5e5+1)/2, 3))
+		return fmt.Sprintf("%s billion", number(1e9))
 	case n >= 1e6:
-		return fmt.Sprintf("%s million", textfmt.Decimal((n/500+1)/2, 3))
+		return fmt.Sprintf("%s million", number(1e6))
 	}
-	return textfmt.Number(n)
+	return number(1)
 }
 
 // PerPeriod formats the count of a day for the shortest period in which it is a whole number, such as "20 000" and "/s".

@@ -1,7 +1,6 @@
 package fit
 
 import (
-	"fmt"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -44,14 +43,6 @@ func (r Record) Shrinks() string {
 		return ""
 	}
 	return textfmt.Decimal((intmath.MulDiv(r.Plain, 200, max(r.Compressed, 1))+1)/2, 2)
-}
-
-// Factors returns the record's part of a formula, such as "500 B ÷ 4".
-func (r Record) Factors(u format.Units) string {
-	if r.Shrinks() == "" {
-		return r.Size(u)
-	}
-	return fmt.Sprintf("%s ÷ %s", r.Size(u), r.Shrinks())
 }
 
 // DailyPeakOf returns topic.peak and its length. The rate is zero if it is not set.

@@ -23,8 +23,17 @@ func (s *solver) answer() (*Solution, error) {
 	if err != nil {
 		return nil, err
 	}
+	both := s.comparePlacements(a)
+	if s.question.Leading && s.leadsWithOther(both) {
+		return both.leader().solution(both.balanced, both)
+	}
+	return s.solution(a, both)
+}
+
+// solution describes the attempt that a search has found. both may be nil.
+func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	w := a.workload
-	r := &Solution{Result: newResult(append(s.warnings, w.Warnings...)), Placement: "kafka", LogDirs: s.template.FewestDirs(), InternalBytes: a.internal}
+	r := &Solution{Result: newResult(slices.Concat(s.warnings, w.Warnings)), Placement: "kafka", LogDirs: s.template.FewestDirs(), InternalBytes: a.internal}
 	r.SolvedFor = s.target
 	r.Fits = a.fits
 	r.SearchCutShort = a.cutShort
@@ -52,6 +61,7 @@ func (s *solver) answer() (*Solution, error) {
 	if err := s.addCases(r, a); err != nil {
 		return nil, err
 	}
+	ofInput := len(r.Warnings) // the others depend on the solved value
 	s.addTopics(r, a)
 	s.addComparison(r, a)
 	s.addAssumptions(r, a)
@@ -78,12 +88,18 @@ func (s *solver) answer() (*Solution, error) {
 		r.say(cluster.SkippedSteps)
 	}
 	s.explainThroughputs(r, a)
-	s.comparePlacements(r, a)
+	s.addOtherPlacement(r, both)
 	if r.Fits {
 		r.fact = s.solvedFact(r, a)
 		r.Headline = format.SpellOut(brief.Words{Units: s.units}.Join("", r.finding()).Capital())
 	}
 	s.addAlternatives(r, a)
+	if err := s.judgeLimits(r, a); err != nil {
+		return nil, err
+	} else if r.limits != nil {
+		r.Warnings = r.Warnings[:ofInput]
+	}
+	r.hasNoFigure = !r.Fits && s.target != Disk && (!a.fits || r.Problems[0].Key != "service")
 	r.Notes = append(r.Notes,
 		"Throughput is the average rate from producers, after compression and before replication.",
 		brief.OnlyDiskSized)

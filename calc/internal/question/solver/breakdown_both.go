@@ -4,15 +4,22 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/layout"
 )
 
 // bothSums returns the sums for both placements side by side.
-func (s *solver) bothSums(both *placements) layout.Table {
+func (s *solver) bothSums(both *placements) brief.Sum {
+	table := sync.OnceValue(func() layout.Table { return s.sideBySide(both) })
+	return func(int) layout.Table { return table() }
+}
+
+func (s *solver) sideBySide(both *placements) layout.Table {
 	table := layout.Table{Rows: [][]string{{"", "Balanced", kafkaLabel(both.kafka.workload.sizes)}}}
 	if s.target == Brokers {
 		table.Add("  "+"Brokers", textfmt.Number(both.balanced.brokers), textfmt.Number(both.kafka.brokers)) //text:yes
@@ -40,21 +47,19 @@ func (s *solver) bothSums(both *placements) layout.Table {
 
 // diskSum returns the lines of an attempt from the average log directory to the size that the fullest needs.
 func (s *solver) diskSum(a *attempt, unit format.Unit) []Line {
-	e := s.evaluate(a)
-	r := &Solution{Result: &Result{ClusterBytes: slices.Max(e.Total())}}
-	normal, err := worst(e, Normal)
+	r, err := s.sketch(a)
 	if err != nil {
 		return nil
 	}
-	r.diskCases = []DiskCase{s.dirCase(a, normal), s.dirCase(a, a.limiting)}
 	sum := &format.Sum{Unit: unit}
-	lines := s.plannedLines(r, a, sum, 1)
+	lines := s.plannedLines(r, a, sum, mostTopicLines)
 	lines = lines[slices.IndexFunc(lines, func(l Line) bool { return l.Kind == "average" }):]
-	total := format.Sum{Unit: s.units.UnitFor(r.sum.received()), Bytes: r.sum.received()}
+	_, total := s.retained(r.sum, mostTopicLines)
+	total = dividend(total, unit)
 	switch {
 	case s.target == Disk:
 		lines[0].Label = lines[0].Note
-	case len(e.Dirs) > a.brokers:
+	case len(a.placement.Dirs) > a.brokers:
 		lines[0].Label = fmt.Sprintf("%s ÷ log directories", total)
 	default:
 		lines[0].Label = fmt.Sprintf("%s ÷ brokers", total)

@@ -51,7 +51,11 @@ func (s *runningSum) add(kind, label, note string, b calc.Bytes) {
 	if s.Bytes > 0 {
 		line.Sign = "+"
 	}
-	line.Value = s.Add(b)
+	if kind == "topic" {
+		line.Value = s.AddResult(b, b)
+	} else {
+		line.Value = s.Add(b)
+	}
 	s.lines = append(s.lines, line)
 }
 
@@ -96,8 +100,8 @@ func storageLines(account *provider.Account, limits provider.Limits, units forma
 		topics = slices.SortedStableFunc(slices.Values(topics), func(a, b provider.Reserved) int { return cmp.Compare(b.Total, a.Total) })[:mostTopics-1]
 	}
 	for _, t := range topics {
-		unit := units.UnitFor(t.Each)
-		sum.add("topic", t.Topic, fmt.Sprintf("%s × %s %s reserved", textfmt.Count(t.Partitions, "partition", "partitions"), unit.Number(t.Each, 2), unit.Name), t.Total)
+		each := (&format.Product{Unit: sum.Unit, Bytes: t.Total}).Size(units, int64(t.Each), 1)
+		sum.add("topic", t.Topic, fmt.Sprintf("%s × %s reserved", textfmt.Count(t.Partitions, "partition", "partitions"), each), t.Total)
 	}
 	if rest := len(account.Topics) - len(topics); rest > 0 {
 		sum.add("topic", fmt.Sprintf("%d other topics", rest), "", account.Reserved-sum.Bytes)

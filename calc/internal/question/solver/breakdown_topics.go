@@ -264,37 +264,6 @@ func (c *clusterSum) rates(t topicSum) (rates, peaks calc.Rate) {
 	return rates, peaks
 }
 
-// topicFormula returns the factors of a topic's product.
-func (s *solver) topicFormula(c *clusterSum, t topicSum) string {
-	l, replicas := c.first(t), textfmt.Count(t.Replication, "replica", "replicas")
-	switch t.basis {
-	case byMeasuredSize:
-		return "current size, without a throughput"
-	case bySizeLimit:
-		size := format.Sizes{Units: s.units, HasDisk: true}.Setting(l.limit)
-		return fmt.Sprintf("%s limit × %s × %s", size, textfmt.Count(len(t.Profiles), "partition", "partitions"), replicas)
-	case byKeys:
-		k, _ := l.Scenario.Compaction()
-		return fmt.Sprintf("%s keys × %s × %s", format.Rounded(intmath.Mul(k.Keys, int64(len(t.Profiles)))), l.record.Factors(s.units), replicas)
-	}
-	rate, _ := c.rates(t)
-	return fmt.Sprintf("%s × %s × %s", s.rateFactors(l, rate), format.Duration(l.kept), replicas)
-}
-
-// rateFactors formats a throughput, with the size of a record if it counts records.
-func (s *solver) rateFactors(l *replicaLoad, rate calc.Rate) string {
-	perDay := during(rate, calc.Day)
-	if !rate.Records() {
-		return s.rateText(calc.RateOf(calc.Bytes(perDay), calc.Day))
-	}
-	count, period := format.PerPeriod(perDay)
-	if perDay < 100 { // whole records per day would be too coarse
-		count = rate.Decimal()
-		period = ""
-	}
-	return fmt.Sprintf("%s%s × %s", count, period, l.record.Factors(s.units))
-}
-
 // topicLines returns a line for each topic. Beyond some number of lines, the last has all the smaller topics.
 func (s *solver) topicLines(c *clusterSum, sum *format.Sum, most int) (lines []Line) {
 	for i, t := range c.topics {
@@ -307,7 +276,7 @@ func (s *solver) topicLines(c *clusterSum, sum *format.Sum, most int) (lines []L
 			line.Value = sum.Add(line.Bytes)
 			return append(lines, line)
 		}
-		lines = append(lines, Line{"topic", "", t.Name, s.topicFormula(c, t), sum.Add(t.product), t.product})
+		lines = append(lines, Line{"topic", "", t.Name, s.topicFormula(c, t, sum.Unit), sum.AddResult(t.product, t.product), t.product})
 	}
 	return lines
 }
@@ -315,13 +284,14 @@ func (s *solver) topicLines(c *clusterSum, sum *format.Sum, most int) (lines []L
 // loadLines returns the additions to what the topics receive.
 func (s *solver) loadLines(c *clusterSum, sum *format.Sum) (lines []Line) {
 	if b := c.additions["daily_peak"]; b > 0 {
-		note := "the writes above the usual throughput"
+		line := Line{"term", "+", "Daily peak", "the writes above the usual throughput", sum.AddResult(b, b), b}
 		if t := c.topics[0]; len(c.topics) == 1 && !fit.IncludesPeak(c.first(t).Scenario.Input()) {
 			rate, peak := c.rates(t)
 			more := calc.RateOf(calc.Bytes(during(peak, calc.Day)-during(rate, calc.Day)), calc.Day).Counting(peak.Records())
-			note = fmt.Sprintf("another %s × %s of peaks × %d", s.rateFactors(c.first(t), more), format.Duration(c.first(t).timeAtPeak()), t.Replication)
+			factors := s.rateFactors(&format.Product{Unit: sum.Unit, Bytes: b}, c.first(t), more)
+			line.Note = fmt.Sprintf("another %s × %s of peaks × %d", factors, format.ExactDuration(c.first(t).timeAtPeak()), t.Replication)
 		}
-		lines = append(lines, termLine(sum, "Daily peak", note, b))
+		lines = append(lines, line)
 	}
 	if b := c.additions["overhead"]; b != 0 {
 		note := "Kafka adds headers to records and batches"

@@ -14,7 +14,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
@@ -23,9 +22,18 @@ const heavyWrites calc.ByteRate = 50_000_000
 
 // draft returns the verdict of a solution.
 func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
-	topics := fit.Inputs(a.topics)
+	if r.both.isOnlyBalanced() && !s.template.Balanced {
+		if d, err := s.balancedDraft(r, a); err == nil { // otherwise the question was canceled
+			return d
+		}
+	}
+	leading := a
+	if r.Fits && s.leadsWithOther(r.both) {
+		leading = r.both.balanced
+	}
+	topics := fit.Inputs(leading.topics)
 	d := brief.Draft{
-		Question: s.words(a, topics), Limit: brief.Limit(s.usage), Units: s.units,
+		Question: s.words(leading, topics), Limit: brief.Limit(s.usage), Units: s.units,
 		Ignores: gap.Capacity, Unused: s.unused, Assumed: r.Assumed,
 		Next: []brief.Step{{Type: "--details", For: "other cases and findings"}},
 	}
@@ -35,18 +43,21 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if s.target != Disk {
 		d.Ignores = 0
 	}
-	if r.showsBoth() && s.buysHardware() {
-		d.Sum = func(int) layout.Table { return s.bothSums(r.both) }
-	} else if !r.noDisks || r.StorageBytes != nil {
-		d.Sum = s.sumTable(r, a)
+	if r.limits != nil {
+		s.addLimits(&d, r)
+		return d
 	}
+	d.Sum = s.leadingSum(r, a)
 	if s.target == Brokers {
 		d.Footnote = strings.TrimSpace(s.luckNote(a) + "\n" + brief.OnlyDiskSized)
 		d.Say(brief.Detail, brief.OnlyDiskSized)
 	}
 	d.Say(brief.Warning, r.findings...)
+	if r.segments.Causes != nil {
+		d.Add(r.segments)
+	}
 	var morePartitions []brief.Fix
-	if offer := r.MorePartitions; offer != nil && !s.template.Balanced {
+	if offer := r.MorePartitions; offer != nil && (!s.template.Balanced || s.leadsUnchosen || !r.Fits) {
 		morePartitions = []brief.Fix{offer.fix}
 		if offer.fix.Short != "" {
 			d.Next[0].For = "those topics, other cases and findings"
@@ -55,9 +66,14 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	own := brief.Entry{Rank: brief.Answer}
 	if !r.Fits {
 		own.Status = brief.Fails
-		own.Headline.Fact = s.misfitFact(r)
+		own.Headline.Fact = r.misfit
 		own.Causes = []brief.Part{brief.Text(format.Sentence(r.Problems[0].Text))}
-		own.Fixes = s.misfitFixes(r, morePartitions)
+		own.Fixes = s.misfitFixes(r)
+		position := 0
+		if s.balancingHelps(r) { // that is simpler
+			position = min(1, len(own.Fixes))
+		}
+		own.Fixes = slices.Insert(own.Fixes, position, morePartitions...)
 		d.Add(own)
 		return d
 	}
@@ -65,11 +81,11 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	d.Add(s.faults(r, a)...)
 	own.Headline = r.finding()
 	d.Gist = r.gist
-	if s.balancingHelps(r) && !s.template.Balanced && !a.costly {
+	if s.balancingHelps(r) && (!s.template.Balanced || s.leadsUnchosen) && !a.costly {
 		own.Fixes = []brief.Fix{s.balancingFix(r.both.balanced)}
 	}
 	own.Fixes = append(own.Fixes, morePartitions...)
-	if s.template.Balanced {
+	if s.template.Balanced && !s.leadsUnchosen {
 		command := "partsize export --format kafka-topics" //text:no
 		if !slices.Contains(s.running, false) {
 			command = "partsize export --format reassignment" //text:no
@@ -78,7 +94,11 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 	if s.reassigns {
 		own.Clause = brief.NeedsReassignment{}
-	} else if s.template.Balanced && !r.showsBoth() {
+	}
+	if r.both.isOnlyBalanced() {
+		own.Headline.Fact = brief.OnlyBalanced{Balanced: r.value}
+		s.addUnbalanced(&d, r.both)
+	} else if !s.reassigns && s.template.Balanced && !r.showsBoth() {
 		own.Headline.Fact = brief.IfBalanced{Balanced: own.Headline.Fact}
 	}
 	if s.target == Throughput && s.question.For == "" && s.unknownRates.Others && a.traffic < factorOne {
@@ -109,7 +129,11 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })
 	if solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "") && a.retention != calc.Unlimited {
 		purpose := brief.SetOnTopic{Deletes: losses != nil, MayDelete: s.mayLose(a)}
-		own.Next = append(own.Next, brief.Step{Type: s.settingsOf(r.Topics[solved].Config), For: purpose.Phrase(d.Words()).String()})
+		step := brief.Step{Type: s.settingsOf(r.Topics[solved].Config), For: purpose.Phrase(d.Words()).String()}
+		if leading != a {
+			step.For = fmt.Sprintf("without balancing, %s", step.For)
+		}
+		own.Next = append(own.Next, step)
 	}
 	if s.target == Retention && len(s.varied) > 1 {
 		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
@@ -135,7 +159,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if !r.noDisks {
 		s.addBars(&d, r, a)
 		s.addTodaysDisks(&d, a)
-		s.addLostBroker(&d, &own, r, a)
+		s.addLostBroker(&d, &own, r, leading)
 		s.addPlacementNotes(&d, r, a)
 	}
 	if assumed := s.decidingAssumptions(r, s.sum(r, a)); assumed != nil {
@@ -149,9 +173,11 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	return d
 }
 
+const balancedSetting = "placement=balanced"
+
 // balancingFix returns the fix that leads to a balanced attempt. Its solved retention may still be shorter than today's.
 func (s *solver) balancingFix(balanced *attempt) brief.Fix {
-	fix := brief.Fix{Settings: []string{"placement=balanced"}}
+	fix := brief.Fix{Settings: []string{balancedSetting}}
 	fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, s.figure(balanced))
 	if s.varied != nil && s.losses(balanced) != nil {
 		fix.Change.Loss = effect.Retained
@@ -171,12 +197,12 @@ func (s *solver) addTodaysDisks(d *brief.Draft, a *attempt) {
 	}
 }
 
-// misfitFixes returns the fixes if nothing fits. More partitions come second, because balancing is simpler.
-func (s *solver) misfitFixes(r *Solution, morePartitions []brief.Fix) (fixes []brief.Fix) {
+// misfitFixes returns the fixes if nothing fits.
+func (s *solver) misfitFixes(r *Solution) (fixes []brief.Fix) {
 	for _, f := range r.Fixes {
 		fixes = append(fixes, brief.Fix{Settings: []string{f.Key + "=" + f.Value}, Effect: r.answers[f], Change: s.effectOf(f)})
 	}
-	return slices.Insert(fixes, min(1, len(fixes)), morePartitions...)
+	return fixes
 }
 
 // orderRepeatsHeadline reports whether the order from a service is only the solved disk for the given brokers.
@@ -199,9 +225,9 @@ func (s *solver) decidingAssumptions(r *Solution, c *clusterSum) (settings []str
 		var decides bool
 		switch a.Key {
 		case "replication.factor":
-			decides = a.Value == "1"
+			decides = a.Value == "1" && !s.limitsByTime()
 		case "brokers":
-			decides = s.target == SizeLimit && s.service.PerBroker()
+			decides = s.target == SizeLimit && !s.limitsByTime() && s.service.PerBroker()
 		case "retention.ms":
 			decides = s.defaultRetention
 		case "partitions": // a topic that is created from its file gets num.partitions
@@ -286,6 +312,9 @@ func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 	if r.LogDirs > 1 {
 		d.BarsTitle = fmt.Sprintf("Peak of the fullest log directory, on a disk of %s", s.sizeUp(r.deciding().Fullest.Size))
 	}
+	if s.leadsWithOther(r.both) {
+		d.BarsTitle += ", " + fmt.Sprintf("with Kafka's own placement on %d brokers", a.brokers)
+	}
 	for _, c := range r.diskCases {
 		if c.Bytes != nil {
 			bar := c.Bar()
@@ -298,8 +327,8 @@ func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 // addLostBroker says whether the answer has room for the replicas of a lost broker.
 func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a *attempt) {
 	if a.limiting.kind != Normal {
-		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(s.scenario.Goals.OfDisks().Survive))
-		if s.ordersVolumes() {
+		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(failures[a.limiting.kind]))
+		if s.ordersVolumes() && !r.showsBoth() {
 			without := s.sizeUp(s.smallestDisk(a, s.evaluate(a).WithMargin(r.diskCases[0].Fullest)))
 			own.Next = append(own.Next, brief.Step{Type: "survive=none", For: fmt.Sprintf("%s, without that room", without)})
 		}

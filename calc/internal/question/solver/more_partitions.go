@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
@@ -32,23 +33,56 @@ type PlanOffer struct {
 
 // morePartitions returns the offer, or nil unless it is clearly better than Kafka's placement and within 25 % of the balanced one.
 func (s *solver) morePartitions(both *placements) *MorePartitions {
-	if !s.buysHardware() || !s.service.PerBroker() || s.question.AnswerOnly {
+	if !s.buysHardware() {
+		return nil
+	}
+	from, to := both.balanced.brokers, both.balanced.brokers
+	if s.target == Brokers {
+		to = withinQuarter(from)
+	}
+	return s.under(false).firstOffer(both.balanced, from, to, func(a *attempt) bool {
+		return s.better(a, both.kafka) && s.solved(a) <= withinQuarter(s.solved(both.balanced))
+	})
+}
+
+// splitOversized returns the offer for a question in which one partition exceeds a disk, so that no number of brokers helps.
+func (s *solver) splitOversized(a *attempt) *MorePartitions {
+	oversized := false
+	for i := range a.workload.sizes.Topics {
+		oversized = oversized || s.isOversized(a, &a.workload.sizes.Topics[i])
+	}
+	if !oversized {
+		return nil
+	}
+	even := max(s.fewestBrokers(), a.workload.sizes.EvenBrokers(s.limit(a)))
+	fits := func(*attempt) bool { return true }
+	if offer := s.firstOffer(a, even, withinQuarter(even), fits); offer != nil {
+		return offer
+	}
+	return s.firstOffer(a, withinQuarter(even)+1, 2*even+s.racks, fits) // a lost broker or a small cluster needs more
+}
+
+// isOversized reports whether a partition of a topic is too large for any number of brokers.
+func (s *solver) isOversized(a *attempt, t *usage.Topic) bool {
+	room := s.limit(a) / calc.Bytes(s.template.FewestDirs())
+	return s.target == Brokers && slices.ContainsFunc(t.Profiles, func(i int) bool { return a.workload.Profiles[i].Peak > room })
+}
+
+// firstOffer tries partition counts for the topics of an attempt, each a multiple of a number of brokers in some range.
+func (s *solver) firstOffer(sized *attempt, from, to int, isGood func(*attempt) bool) *MorePartitions {
+	if !s.service.PerBroker() || s.question.AnswerOnly {
 		return nil
 	}
 	const mostTries = 8
-	largest := s.largestNewTopics(both.balanced)
-	from := both.balanced.brokers
-	to := from
+	largest := s.largestNewTopics(sized)
 	group := 1
 	if s.target == Brokers {
-		to = withinQuarter(from)
 		group = s.racks // only equal racks are filled evenly
 	}
 	step := ((to-from)/group/mostTries + 1) * group
 	for brokers := roundUp(from, group); brokers <= to && s.progress.alive(); brokers += step {
-		settings := roundedCounts(both.balanced.topics, largest, brokers)
-		a := s.solveWithCounts(settings, brokers)
-		if a != nil && s.better(a, both.kafka) && s.solved(a) <= withinQuarter(s.solved(both.balanced)) {
+		settings := roundedCounts(sized.topics, largest, brokers)
+		if a := s.solveWithCounts(settings, brokers); a != nil && isGood(a) {
 			return s.describeOffer(a, settings, brokers, len(settings) == len(largest) && !slices.Contains(s.running, true))
 		}
 	}
@@ -57,16 +91,18 @@ func (s *solver) morePartitions(both *placements) *MorePartitions {
 
 func roundUp(n, multiple int) int { return (n + multiple - 1) / multiple * multiple }
 
-// largestNewTopics returns those that hold 95 % of the new data.
+// largestNewTopics returns those that hold 95 % of the new data, and those with a partition that exceeds a disk.
 func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 	var added []int
 	var total calc.Bytes
 	sizes := make([]calc.Bytes, len(a.topics.Topics))
+	oversized := make([]bool, len(a.topics.Topics))
 	simulated := a.workload.sizes.Topics
 	for i, t := range a.topics.Topics {
 		count := max(t.Count, 1)
 		if !s.running[i] {
 			sizes[i] = a.workload.bytesOf(&simulated[0]) * calc.Bytes(count)
+			oversized[i] = s.isOversized(a, &simulated[0])
 			total += sizes[i]
 			added = append(added, i)
 		}
@@ -78,7 +114,7 @@ func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 	})
 	rest := total
 	for _, i := range added {
-		if rest > total/20 {
+		if rest > total/20 || oversized[i] {
 			largest = append(largest, &topics[i])
 		}
 		rest -= sizes[i]
@@ -90,12 +126,8 @@ func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 // out those whose total would grow.
 func roundedCounts(d *cluster.Description, topics []*cluster.Topic, brokers int) (settings []calc.Pair) {
 	for _, t := range topics {
-		key := "partitions"
-		if len(d.Topics) > 1 {
-			key = t.Name + ":" + key
-		}
 		if count := roundUp(t.Partitions, brokers); count > t.Partitions && cluster.SharesItsLoad(d, t) {
-			settings = append(settings, calc.Pair{Key: key, Value: strconv.Itoa(count)})
+			settings = append(settings, calc.Pair{Key: keyOf(d, t, "partitions"), Value: strconv.Itoa(count)})
 		}
 	}
 	return settings
@@ -110,7 +142,7 @@ func (s *solver) solveWithCounts(settings []calc.Pair, brokers int) *attempt {
 	if err != nil {
 		return nil
 	}
-	o = o.under(false)
+	o = o.under(s.template.Balanced)
 	w, err := o.simulate(o.topics)
 	if err != nil {
 		return nil

@@ -15,7 +15,11 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 	} else if broker.Kind == BrokerLost && slices.ContainsFunc(r.diskCases, func(c DiskCase) bool {
 		return c.Kind == RackLost && c.Fullest.Received > 0 && c.Fullest.Peak < broker.Fullest.Peak
 	}) {
-		d.Say(brief.Detail, "A lost broker needs more than a lost rack: its own rack takes its replicas.")
+		rank := brief.Detail
+		if s.survive == RackLost { // the headline names another failure than the user did
+			rank = brief.Note
+		}
+		d.Say(rank, "This also covers a lost rack. A lost broker needs more, because its replicas stay in its own rack.")
 	}
 	if plan := r.GeneratedPlan; plan != nil && s.survive != Normal {
 		size := r.deciding().Fullest.Size

@@ -19,7 +19,11 @@ import (
 // placements is one question, solved for both values of placement.
 type placements struct {
 	balanced, kafka *attempt
-	farApart        bool // Kafka's placement needs over 25 % more disk space or brokers, or balancing allows over 25 % more retention
+	balancer        *solver // of balanced
+	farApart        bool    // Kafka's placement needs over 25 % more disk space or brokers, or balancing allows over 25 % more retention
+	balancedLeads   bool    // the headline starts with its figure
+	// unbalanced is the balanced number of brokers under Kafka's placement. It is nil unless the headline has only that number.
+	unbalanced *attempt
 }
 
 // OtherPlacement is the answer under the other value of placement.
@@ -49,23 +53,24 @@ func withinQuarter[N int | int64](n N) N { return n + n/4 }
 func (s *solver) under(balanced bool) *solver {
 	o := *s
 	o.template.Balanced = balanced
-	o.assumed = nil
+	o.assumed = slices.Clip(s.assumed)
 	return &o
 }
 
 // solveOtherPlacement solves the question for the other value of placement. It returns nil if that is not worth its time.
-func (s *solver) solveOtherPlacement(a *attempt) (*attempt, error) {
-	o := s.under(!s.template.Balanced)
+// o is the solver for that value, and may be replaced.
+func (s *solver) solveOtherPlacement(a *attempt, o *solver) (*attempt, error) {
 	switch {
 	case s.service.Limits.Scope == provider.ReservedStorage, a.costly && a.fits && s.question.FirstScreen:
 		return nil, nil
 	case !s.template.Balanced && a.fits && s.isLevel(a):
 		return nil, nil
 	case s.target == Disk && s.reassigns && !s.template.Balanced: // unlike this answer, balancing starts from today's replicas
-		o, err := s.with("placement", "balanced")
+		fromToday, err := s.with("placement", "balanced")
 		if err != nil {
 			return nil, err
 		}
+		*o = *fromToday
 		return o.search()
 	case s.target == Disk:
 		return o.searchWith(a.workload)
@@ -90,29 +95,46 @@ func (s *solver) isLevel(a *attempt) bool {
 	return s.target == Disk && a.limiting.Scaled <= average+average/200
 }
 
-// comparePlacements adds the answer for the other value of placement.
-func (s *solver) comparePlacements(r *Solution, a *attempt) {
-	other, err := s.solveOtherPlacement(a)
+// comparePlacements returns an attempt together with that for the other value of placement, or nil.
+func (s *solver) comparePlacements(a *attempt) *placements {
+	o := s.under(!s.template.Balanced)
+	other, err := s.solveOtherPlacement(a, o)
 	if other == nil || err != nil {
-		return
+		return nil
 	}
-	r.OtherPlacement = &OtherPlacement{Placement: "balanced", Fits: other.fits, Answer: s.figure(other), SearchCutShort: other.cutShort}
-	if other.fits {
-		r.OtherPlacement.DiskBytes, r.OtherPlacement.Brokers = &other.disk, &other.brokers
-	}
-	both := &placements{balanced: other, kafka: a}
+	both := &placements{balanced: other, kafka: a, balancer: o}
 	if s.template.Balanced {
-		r.OtherPlacement.Placement = "kafka"
-		both = &placements{balanced: a, kafka: other}
+		both = &placements{balanced: a, kafka: other, balancer: s}
 	}
 	switch balanced, kafka := s.solved(both.balanced), s.solved(both.kafka); {
-	case !s.service.PerBroker() || !r.Fits || !other.fits || a.costly:
+	case !s.service.PerBroker() || !a.fits || !other.fits || a.costly:
 	case s.buysHardware():
 		both.farApart = kafka > withinQuarter(balanced)
 	case s.target == Retention && both.balanced.retention != calc.Unlimited:
 		both.farApart = balanced > withinQuarter(kafka)
 	}
-	r.both = both
+	if s.chooseLead(both) != nil {
+		return nil
+	}
+	return both
+}
+
+// addOtherPlacement adds the answer for the other value of placement. both may be nil.
+func (s *solver) addOtherPlacement(r *Solution, both *placements) {
+	if r.both = both; both == nil {
+		return
+	}
+	other := both.balanced
+	if s.template.Balanced {
+		other = both.kafka
+	}
+	r.OtherPlacement = &OtherPlacement{Placement: "balanced", Fits: other.fits, Answer: s.figure(other), SearchCutShort: other.cutShort}
+	if s.template.Balanced {
+		r.OtherPlacement.Placement = "kafka"
+	}
+	if other.fits {
+		r.OtherPlacement.DiskBytes, r.OtherPlacement.Brokers = &other.disk, &other.brokers
+	}
 }
 
 // figure returns only the solved value of an attempt.
@@ -145,35 +167,30 @@ func (s *solver) dependsOnLuck(a *attempt) bool {
 func (s *solver) solvedFact(r *Solution, a *attempt) brief.Part {
 	value := r.value
 	value.About = s.target == Brokers && s.dependsOnLuck(a)
-	if !r.showsBoth() {
+	if r.both == nil || !r.both.farApart {
 		return value
 	}
-	var selected brief.Part = value
-	if s.template.Balanced {
-		selected = brief.IfBalanced{Balanced: value}
+	balanced, kafka := r.both.balanced, r.both.kafka
+	second := func(a *attempt) string {
+		if s.target == Brokers {
+			return textfmt.Number(a.brokers)
+		}
+		return s.figure(a)
+	}
+	if !r.both.balancedLeads {
+		return brief.OrIfBalanced{Kafka: value, Balanced: second(balanced)}
 	}
 	value.About = false
-	balanced, kafka := r.both.balanced, r.both.kafka
 	value.Value = s.figure(balanced)
 	value.Time = balanced.retention
 	value.Count = balanced.brokers
-	fact := brief.IfBalanced{Balanced: value, Otherwise: s.figure(kafka), About: s.dependsOnLuck(kafka), Selected: selected}
-	if s.target == Brokers {
-		fact.Otherwise = textfmt.Number(kafka.brokers)
-	}
-	return fact
+	return brief.IfBalanced{Balanced: value, Otherwise: second(kafka), About: s.dependsOnLuck(kafka)}
 }
 
-// misfitFact returns the headline if nothing fits. It starts with the number of brokers that would do with balanced replicas.
-func (s *solver) misfitFact(r *Solution) brief.Part {
-	if s.target != Brokers || r.both == nil || r.both.kafka.fits || !r.both.balanced.fits || !s.accepted(r.both.balanced) {
-		return r.misfit
-	}
-	count := brief.Solved{Sought: brief.BrokerCount, Count: r.both.balanced.brokers, AtLeast: s.unknownRates.Open != nil}
-	return brief.OnlyIfBalanced{Balanced: count}
+// showsBoth reports whether the first screen has the figures of both placements.
+func (r *Solution) showsBoth() bool {
+	return r.Fits && r.both != nil && r.both.farApart && !r.both.isOnlyBalanced()
 }
-
-func (r *Solution) showsBoth() bool { return r.Fits && r.both != nil && r.both.farApart }
 
 // luckNote says that a number of brokers is not certain, or returns "".
 func (s *solver) luckNote(kafka *attempt) string {

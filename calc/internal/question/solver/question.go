@@ -41,6 +41,8 @@ type solver struct {
 	units            format.Units
 	usageAssumed     bool
 	racksAssumed     bool
+	choosesPlacement bool // the input has a value of placement
+	leadsUnchosen    bool // the solver is for balanced replicas only because their figure leads
 	onlyLoad         bool // neither brokers nor a disk was specified
 	defaultRetention bool // the answer rests on it, because no topic has a retention setting
 	reassigns        bool // under any placement, the answer needs replicas to be moved
@@ -76,7 +78,8 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 		open = []string{string(q.For)}
 	}
 	c, err := in.Cluster(open...)
-	if err == nil && len(c.Topics) == 0 && (len(c.Settings) > 0 || q.For == SizeLimit) { // the brokers' defaults describe a new topic
+	describesTopic := slices.ContainsFunc(in.Settings, func(p calc.Pair) bool { return p.Key == "cleanup.policy" })
+	if err == nil && len(c.Topics) == 0 && (len(c.Settings) > 0 || describesTopic || q.For == SizeLimit) { // the brokers' defaults describe a new topic
 		s.scenario = in.Edited(func(in *scenario.Input) { in.Topics = []string{new(calc.Input).Get("topic.name")} })
 		c, err = s.scenario.Cluster(open...)
 	}
@@ -135,6 +138,7 @@ func (s *solver) takeBrokers(typed []calc.Pair) {
 	d := s.topics
 	s.template = cluster.BrokersOf(d)
 	s.template.Seeds = s.question.Seeds
+	s.choosesPlacement = cluster.ChoosesPlacement(d)
 	if len(d.Brokers) == 0 {
 		s.template.Brokers = usage.DefaultSite().Brokers
 	} else if !d.BrokersAssumed() {

@@ -107,6 +107,10 @@ type Solution struct {
 	answers map[Fix]string // with each of Fixes
 	growing string         // the warning about topics that are still growing, or ""
 
+	hasNoFigure bool         // nothing fits, so there is no value for a sum to explain
+	limits      *givenLimits // nil unless they are the verdict
+	segments    brief.Entry  // about a solved size limit that is below segment.bytes
+
 	both *placements // nil if only one was solved
 	odds usage.Odds
 

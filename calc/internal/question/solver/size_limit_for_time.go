@@ -17,7 +17,8 @@ import (
 
 // limitsByTime reports whether the size limit has no disk or storage to fit.
 func (s *solver) limitsByTime() bool {
-	return s.target == SizeLimit && s.disk == 0 && s.service.Option("storage") == ""
+	hasSpace := s.disk > 0 && s.service.PerBroker() || s.service.Option("storage") != ""
+	return s.target == SizeLimit && !hasSpace
 }
 
 // chooseTimed keeps the varied topics that have a throughput and a retention time.

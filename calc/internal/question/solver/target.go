@@ -45,10 +45,11 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 			limited = limited || key == "" || in.IsSet(key) || in.IsSet("retention.ms") || in.IsSet("retention.bytes") || in.IsSet("local.retention.bytes")
 		}
 	}
-	const allGiven = "disk, brokers and retention are all specified, so there is nothing to solve for"
 	_, diskTyped := typedValue(typed, string(Disk))
 	switch {
 	case s.target != "":
+	case idle && s.unknownRates.Limited == nil && (len(s.topics.Topics) == 0 || s.disk == 0 || s.brokers == 0 || !deleting) && cluster.Observed(s.scenario.Inventory) == nil:
+		return nil // only the load is missing, which [solver.checkThroughput] asks for
 	case cluster.Observed(s.scenario.Inventory) != nil && !diskTyped && limited: // a running cluster has all three
 		s.target = Disk
 	case cluster.Observed(s.scenario.Inventory) != nil && !open && !slices.ContainsFunc(typed, func(p calc.Pair) bool { return p.Key == string(Brokers) }):
@@ -60,8 +61,8 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	case s.disk > 0 && s.brokers > 0 && !deleting:
 		return scenario.InputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
 	case s.disk > 0 && s.brokers > 0:
-		return scenario.InputError("for", "%s; remove one of them, use --for throughput, or use --for to replace a file's value. "+
-			"To see whether and when the disks fill up, use \"partsize cluster\" or the Cluster view", allGiven)
+		return scenario.InputError("for", "disk, brokers and retention are all specified, so there is nothing to solve for; "+
+			"remove one of them, or name the value to solve for. To check whether the disks fit, use \"partsize cluster\", or answer.Cluster in Go")
 	case s.brokers > 0 && (limited || !idle):
 		s.target = Disk
 	case s.disk > 0 && (limited || !idle):
@@ -71,14 +72,7 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 		s.onlyLoad = true
 		s.assumeBrokers()
 	default:
-		var missing []string
-		for key, absent := range map[string]bool{"brokers": s.brokers == 0, "disk": s.disk == 0, "retention.ms": !limited && idle} {
-			if absent {
-				missing = append(missing, key)
-			}
-		}
-		slices.Sort(missing)
-		return scenario.InputError(missing[0], "%s are missing; specify two of disk, brokers and retention.ms to solve for the third", textfmt.And(missing))
+		return scenario.InputError("brokers", "brokers and disk are both missing; set brokers to solve for the disk size, or disk to solve for the brokers")
 	}
 	if s.target == Retention && idle && s.unknownRates.Any() { // without a throughput, only a size can be solved for
 		s.target = SizeLimit

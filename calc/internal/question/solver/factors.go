@@ -1,0 +1,71 @@
+package solver
+
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+)
+
+// This file writes the factors of a sum's products, so that a reader can check them.
+
+// topicFormula returns the factors of a topic's product, which is printed in some unit.
+func (s *solver) topicFormula(c *clusterSum, t topicSum, unit format.Unit) string {
+	l, replicas := c.first(t), textfmt.Count(t.Replication, "replica", "replicas")
+	p := &format.Product{Unit: unit, Bytes: t.product}
+	switch t.basis {
+	case byMeasuredSize:
+		return "current size, without a throughput"
+	case bySizeLimit:
+		size := p.Size(format.UnitsOf(l.limit, s.units), int64(l.limit), 1)
+		return fmt.Sprintf("%s limit × %s × %s", size, textfmt.Count(len(t.Profiles), "partition", "partitions"), replicas)
+	case byKeys:
+		k, _ := l.Scenario.Compaction()
+		return fmt.Sprintf("%s keys × %s × %s", p.Count(intmath.Mul(k.Keys, int64(len(t.Profiles))), 1), s.recordFactors(p, l.record), replicas)
+	}
+	rate, _ := c.rates(t)
+	return fmt.Sprintf("%s × %s × %s", s.rateFactors(p, l, rate), format.ExactDuration(l.kept), replicas)
+}
+
+var periodsPerDay = map[string]int64{"/s": 86_400, "/min": 1440, "/h": 24, "/d": 1}
+
+// rateFactors formats a throughput, with the size of a record if it counts records.
+func (s *solver) rateFactors(p *format.Product, l *replicaLoad, rate calc.Rate) string {
+	const days = 1000 // whole records per day would be too coarse
+	perDay := during(rate, calc.Day)
+	switch {
+	case rate.Records():
+		_, period := format.PerPeriod(perDay)
+		if perDay == 0 {
+			period = "/d"
+		}
+		return fmt.Sprintf("%s%s × %s", p.Count(during(rate, days*calc.Day), days*periodsPerDay[period]), period, s.recordFactors(p, l.record))
+	case s.isDailyVolume(calc.Bytes(perDay)) || 0 < perDay && perDay < periodsPerDay["/s"]:
+		return p.Size(s.units, perDay, 1) + "/d"
+	}
+	return p.Size(s.units, perDay, periodsPerDay["/s"]) + "/s"
+}
+
+// isDailyVolume reports whether the bytes of a day are a round figure, unlike those of a second.
+func (s *solver) isDailyVolume(daily calc.Bytes) bool {
+	return daily%86_400 != 0 && daily == s.units.Down(daily)
+}
+
+// recordFactors returns a record's part of a formula, such as "500 B ÷ 4".
+func (s *solver) recordFactors(p *format.Product, r fit.Record) string {
+	if r.Compressed == r.Plain {
+		return r.Size(s.units)
+	}
+	return fmt.Sprintf("%s ÷ %s", r.Size(s.units), p.Divisor(r.Plain, max(r.Compressed, 1)))
+}
+
+// dividend returns the total of the topics as it is divided among the disks. It is as precise as the unit of the result.
+func dividend(total format.Sum, result format.Unit) format.Sum {
+	if total.Unit.Size <= result.Size {
+		return total
+	}
+	return format.Sum{Unit: result, Bytes: total.Bytes}
+}

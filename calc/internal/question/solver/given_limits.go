@@ -1,0 +1,125 @@
+package solver
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
+)
+
+// This file says whether the size limits of topics without a throughput fit. Nobody has asked for the throughput that is solved for,
+// so it comes second, and no warning rests on it.
+
+// givenLimits is the cluster with every partition at its size limit.
+type givenLimits struct {
+	*attempt
+	sketch *Solution
+	status string
+}
+
+// judgeLimits makes the size limits the verdict of a solution, if that is the question.
+func (s *solver) judgeLimits(r *Solution, solved *attempt) error {
+	if s.target != Throughput || s.question.For != "" || s.unknownRates.Others || s.unknownRates.Limited == nil {
+		return nil
+	}
+	w, err := s.simulateAny(s.topics)
+	if err != nil {
+		return err
+	}
+	l := &givenLimits{}
+	if l.attempt, err = s.try(s.topics, w, solved.placement, false); err != nil {
+		return err
+	}
+	l.status = brief.Limit(s.maxUsage()).Status(l.limiting.Scaled, l.disk)
+	if !r.Fits && (l.status == brief.OK || l.status == brief.Tight && solved.fits) { // something else fails
+		return nil
+	}
+	if l.sketch, err = s.sketch(l.attempt); err != nil {
+		return err
+	}
+	r.limits = l
+	r.Headline = brief.Words{Units: s.units}.Join("", s.limitsFinding(l)).Capital()
+	if r.Fits {
+		r.Sentence = format.SpellOut(brief.Words{Units: s.units}.Sentences(r.finding())) + " " + r.Sentence
+	}
+	return nil
+}
+
+// Fails reports whether nothing fits, or the size limits that were asked about do not.
+func (r *Solution) Fails() bool {
+	if r.limits != nil {
+		return r.limits.status == brief.Fails
+	}
+	return !r.Fits
+}
+
+func (s *solver) limitsFinding(l *givenLimits) brief.Finding {
+	verdict := brief.LimitsFit{Status: l.status, Limit: brief.Limit(s.maxUsage())}
+	if s.unknownRates.Open != nil {
+		verdict.Topics = cluster.TopicList(cluster.NamesOf(s.unknownRates.Limited))
+	}
+	fact := brief.CanReach{Disk: brief.FullestBroker, Amount: brief.Amount{Bytes: l.limiting.Peak, Size: l.limiting.Size}}
+	if len(l.placement.Dirs) > l.brokers {
+		fact.Disk = brief.FullestLogDir
+	}
+	if l.limiting.kind != Normal {
+		fact.Lost = brief.Lost(failures[l.limiting.kind])
+	}
+	return brief.Finding{Verdict: verdict, Fact: fact}
+}
+
+// addLimits completes the draft of a solution whose verdict is that on its size limits.
+func (s *solver) addLimits(d *brief.Draft, r *Solution) {
+	l := r.limits
+	d.Sum = s.sumTable(l.sketch, l.attempt)
+	s.addBars(d, l.sketch, l.attempt)
+	d.Add(s.faults(r, l.attempt)...)
+	own := brief.Entry{Rank: brief.Answer, Status: l.status, Headline: s.limitsFinding(l)}
+	own.Holds = own.Headline
+	if assumed := s.decidingAssumptions(r, s.sum(l.sketch, l.attempt)); assumed != nil {
+		own.Headline.Only = []brief.Part{brief.Assuming{Values: assumed}}
+	}
+	if r.Fits {
+		own.Causes = []brief.Part{r.finding()}
+	}
+	if l.status != brief.OK {
+		own.Says = brief.Text(s.unknownRates.LimitText())
+		own.Fixes = s.limitsFixes(l)
+	}
+	d.Add(own)
+}
+
+// limitsFixes returns the disk that holds the size limits, and the largest limit that the disks hold.
+func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
+	if s.service.Offer == nil {
+		disk := s.units.Up(s.smallestDisk(l.attempt, l.needs))
+		effect := fmt.Sprintf("the limits allow %s", format.Share(l.limiting.Scaled, disk))
+		fixes = append(fixes, brief.Fix{Settings: []string{"disk=" + strings.ReplaceAll(s.size(disk), " ", "")}, Effect: effect})
+	}
+	if s.question.AnswerOnly || len(s.unknownRates.Open) > 0 || !sameLimit(s.topics, s.unknownRates.Limited) {
+		return fixes
+	}
+	o, err := newSolver(s.scenario, Question{For: SizeLimit, Seeds: s.question.Seeds, IgnoreSolved: true}, s.progress)
+	if err != nil {
+		return fixes
+	}
+	if a, ok := o.usefulAnswer(); ok && len(o.varied) == len(s.topics.Topics) {
+		key, value, _ := strings.Cut(o.limitSetting(a), "=")
+		effect := fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk))
+		fixes = append(fixes, brief.Fix{Settings: []string{key + "=" + value}, Effect: effect, Change: s.effectOf(Fix{Key: key, Value: value})})
+	}
+	return fixes
+}
+
+// sameLimit reports whether one size limit can replace those of some topics without raising any.
+func sameLimit(d *cluster.Description, topics []*cluster.Topic) bool {
+	first := cluster.LogOf(d, topics[0])
+	for _, t := range topics[1:] {
+		if log := cluster.LogOf(d, t); log.RetentionBytes != first.RetentionBytes || log.LocalRetentionBytes != first.LocalRetentionBytes {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,91 @@
+package solver
+
+import (
+	"cmp"
+	"fmt"
+	"math/bits"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/output/brief"
+)
+
+// This file finds the segment size for a solved size limit that is below segment.bytes. Kafka deletes only whole segments, so such a
+// partition grows to over twice its limit.
+
+// belowSegment returns the varied topics whose size limit is below segment.bytes.
+func (s *solver) belowSegment(a *attempt) (topics []*cluster.Topic) {
+	for _, i := range s.varied {
+		t := &a.topics.Topics[i]
+		log := cluster.LogOf(a.topics, t)
+		if _, limit := log.LocalRetention(); s.target == SizeLimit && a.fits && 0 <= limit && limit < log.SegmentBytes {
+			topics = append(topics, t)
+		}
+	}
+	return topics
+}
+
+// segmentFor returns a segment size of at most a quarter of a size limit, or else the smallest that is accepted.
+func (s *solver) segmentFor(a *attempt, limit calc.Bytes) calc.Bytes {
+	least, _ := s.serviceBounds(a, "segment.bytes")
+	return max(calc.Bytes(1)<<(bits.Len64(uint64(limit/4)|1)-1), least, calc.MiB)
+}
+
+// addSegmentFix says that a size limit does not hold for some topics, and adds the segment sizes with which it does.
+func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic) {
+	r.segments = brief.Entry{Rank: brief.Warning, Causes: []brief.Part{brief.BelowSegment(a.largestOf(topics))}}
+	var settings []calc.Pair
+	for _, t := range topics {
+		log := cluster.LogOf(a.topics, t)
+		if _, limit := log.LocalRetention(); s.segmentFor(a, limit) < log.SegmentBytes {
+			settings = append(settings, calc.Pair{Key: keyOf(a.topics, t, "segment.bytes"), Value: s.segmentFor(a, limit).Text()})
+		}
+	}
+	o, err := s.withScenario(s.scenario.With(nil, settings))
+	if settings == nil || err != nil {
+		return
+	}
+	smaller, ok := o.usefulAnswer()
+	if !ok {
+		return
+	}
+	fix := brief.Fix{Effect: fmt.Sprintf("the disks then allow %s", o.limitSetting(smaller))}
+	if s.limitsByTime() {
+		fix.Effect = fmt.Sprintf("a partition then peaks at %s", s.size(smaller.largestOf(topics)))
+	}
+	fix.Change = s.effectOf(Fix{Key: "segment.bytes", Value: settings[0].Value})
+	for _, p := range settings {
+		fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
+		r.Alternatives = append(r.Alternatives, Fix{p.Key, p.Value, fmt.Sprintf("With %s=%s, %s.", p.Key, p.Value, fix.Effect)})
+	}
+	if len(settings) > 2 {
+		fix.Short = "TOPIC:segment.bytes=SIZE"
+	}
+	r.segments.Fixes = []brief.Fix{fix}
+}
+
+// keyOf returns the key of a topic's own setting. The only topic needs no name.
+func keyOf(d *cluster.Description, t *cluster.Topic, key string) string {
+	if len(d.Topics) > 1 {
+		return t.Name + ":" + key
+	}
+	return key
+}
+
+// largestOf returns the highest peak of a partition of some topics.
+func (a *attempt) largestOf(topics []*cluster.Topic) (most calc.Bytes) {
+	names, w := map[string]bool{}, a.workload
+	for _, t := range topics {
+		names[t.Name] = true
+	}
+	next := 0
+	for _, t := range a.topics.Topics {
+		if names[t.Name] {
+			hottest := slices.MaxFunc(w.Topics[next].Profiles, func(x, y int) int { return cmp.Compare(w.Profiles[x].Peak, w.Profiles[y].Peak) })
+			most = max(most, w.Profiles[hottest].Peak)
+		}
+		next += max(t.Count, 1)
+	}
+	return most
+}
