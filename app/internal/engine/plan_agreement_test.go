@@ -113,7 +113,12 @@ func TestPlanAgreesWithItselfAndTheCLI(t *testing.T) {
 			cli, err := answer.Ask(t.Context(), answer.Load(d.cli), map[string]answer.Question{"disk": answer.Size{}, view.Fit: answer.Cluster{}}[d.asks])
 			require.NoError(t, err)
 			assert.Equal(t, plain(view.Plain(cli.Brief().Headline)), plain(plan.Headline))
-			assert.InDelta(t, min(100*float64(cli.Fullest.Peak)/float64(cli.Fullest.Size), cutOff), tallest(t, plan.Cases[0]), 0.05)
+			leading := cli
+			if plan.LeadsBalanced {
+				leading, err = answer.Ask(t.Context(), answer.Load(d.cli).With(nil, view.Pair{Key: view.PlacementKey, Value: view.Balanced}), answer.Size{})
+				require.NoError(t, err)
+			}
+			assert.InDelta(t, min(100*float64(leading.Fullest.Peak)/float64(leading.Fullest.Size), cutOff), tallest(t, plan.Cases[0]), 0.05)
 			assertSameJSON(t, cli, get(p, view.PlanExportPanel, asJSON))
 			shared, err := card.New(card.Source{State: p.Scenario()})
 			require.NoError(t, err)
@@ -128,10 +133,6 @@ func TestPlanAgreesWithItselfAndTheCLI(t *testing.T) {
 				assert.Equal(t, disk, bytesOf(t, plan.Solved.Get("disk")))
 				if plan.Status != "fails" { // a lost only replica takes the headline
 					figure := quantities.FindString(plain(plan.Headline))
-					if plan.Placements != nil { // the balanced figure may come first
-						figure = plan.Placements[1].Figure
-						assert.Contains(t, plain(plan.Headline), figure)
-					}
 					perBroker := bytesOf(t, figure)
 					assert.InEpsilon(t, perBroker, disk*float64(p.Plan.DisksPerBroker()), 0.01, "both are rounded up")
 				}

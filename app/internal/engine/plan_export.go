@@ -2,6 +2,7 @@ package engine
 
 import (
 	"bytes"
+	"cmp"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
@@ -38,6 +39,10 @@ func (j *job) exportPlan() view.Export {
 			panic(err) // the menu offers only the formats of the question
 		}
 		return view.Export{Text: text.String()}
+	}
+	if j.Item == view.ExportCommand && len(j.Plan.Today) == 0 && view.IsBalanced(*j.Plan) { // the balancing panel assigns the brokers
+		j.place(view.KafkaPlaces)
+		p.Answer = cmp.Or(p.disks, p.Answer)
 	}
 	ctx, scenario := j.loadPlan(*j.Plan)
 	topics, err := answer.ExportTopics(ctx, scenario, p.Answer, export.Format(j.Item))

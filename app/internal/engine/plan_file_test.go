@@ -159,7 +159,7 @@ func TestPlanFromASnapshot(t *testing.T) {
 	assert.Equal(t, "From the scan of kafka-1:9092, 13 Oct 2026", shown.Source)
 	assert.Regexp(t, "returns, returns, returns$", cellsOf(panelOf(t, view.PlanDetailPanel, d).Cases["none"].Disks, 1))
 
-	d.Question, d.Cluster = "disk", d.Cluster.With("brokers", "6")
+	d.Question, d.Cluster = "disk", d.Cluster.With("brokers", "6").With(view.PlacementKey, view.KafkaPlaces)
 	assert.Equal(t, "2.41TiB", panelOf(t, view.PlanPanel, d).Solved.Get("disk"), "new brokers do not relieve the fullest disk")
 }
 

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -8,9 +9,25 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/sizing"
 )
 
 // This file shows how the placement of the replicas changes an answer, and how to get the better one.
+
+// followLead makes the rest of the request that of a balanced plan, if the balanced figure leads the answer.
+func (j *job) followLead(p *planned) {
+	if p.leadsBalanced = p.solved.Get(view.PlacementKey) != ""; p.leadsBalanced {
+		p.solved = p.solved.Without(view.PlacementKey)
+		j.place(view.Balanced)
+		_, p.scenario = j.loadPlan(*j.Plan)
+	}
+}
+
+// place sets the placement for the rest of the request.
+func (j *job) place(value string) {
+	j.Plan = new(*j.Plan)
+	j.Plan.Cluster = j.Plan.Cluster.With(view.PlacementKey, value)
+}
 
 // addPlacements adds the figure of each placement, and the ways to the balanced one.
 func (j *job) addPlacements(v *view.Plan, p *planned) {
@@ -26,6 +43,7 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 			v.Placement = view.Plain(placement.Note)
 		}
 	}
+	v.LeadsBalanced = p.leadsBalanced
 	switch {
 	case isRunning && isBalanced:
 		j.addMoves(v, p)
@@ -39,18 +57,48 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 			v.Assignment.Outcome = slices.Concat(j.outcome(v.Placements[0].Figure), view.Plain(" The partitions stay as shown."))
 		}
 	}
-	if v.Uneven && p.target == "brokers" && v.Placements != nil {
-		v.Headline = withStrongCount(v.Headline, strings.Fields(v.Placements[1].Figure)[0])
+	switch {
+	case v.Placements == nil || p.target != "brokers":
+	case p.plan.Unbalanced != nil:
+		j.addUnbalanced(v, p)
+	case len(p.solved) == 0:
+	case v.Uneven:
+		for _, placement := range v.Placements {
+			v.Headline = withStrongCount(v.Headline, strings.Fields(placement.Figure)[0])
+		}
 		if !isBalanced && v.Cases[0].Level == view.OK { // some placements need more
 			v.Cases[0].Level = ""
 		}
 	}
 	if offer := p.plan.MorePartitions; offer != nil {
-		fields := append(j.fieldsOf(offer.Settings), view.Pair{Key: view.PlacementKey})
+		fields, outcome := j.fieldsOf(offer.Settings), j.outcome(offer.Value)
+		if v.Placements != nil || !isBalanced { // the offer is for Kafka's placement
+			fields = append(fields, view.Pair{Key: view.PlacementKey})
+			outcome = slices.Concat(outcome, view.Plain(" Create the topics as usual."))
+		}
 		v.Fixes = slices.DeleteFunc(v.Fixes, func(fix view.Action) bool { return fields.Get(fix.Key) != "" })
 		v.MorePartitions = &view.Way{
 			Action:  view.Action{Label: offer.Label, Act: view.ActFix, Key: fields[0].Key, Value: link.Encode(fields)},
-			Outcome: slices.Concat(j.outcome(offer.Value), view.Plain(" Create the topics as usual.")),
+			Outcome: outcome,
+		}
+	}
+}
+
+// addUnbalanced adds the balanced number of brokers under Kafka's placement. The switch then compares how full they get.
+func (j *job) addUnbalanced(v *view.Plan, p *planned) {
+	other := *p
+	other.plan = p.plan.Unbalanced
+	other.plan.Cases = slices.DeleteFunc(other.plan.Cases, func(c answer.PlanCase) bool { return c.Kind != sizing.Normal && !c.Deciding })
+	j.sortAsRows(other.plan)
+	drawn := view.Plan{Topics: map[string]view.TopicResult{}}
+	j.addDisks(&drawn, &other)
+	v.Unbalanced = &view.Drawn{Cases: drawn.Cases, Breakdown: drawn.Breakdown}
+	v.Unbalanced.Placement = view.Plain("Kafka places replicas without regard to their size.")
+	for i, cases := range [][]view.Case{v.Cases, drawn.Cases} {
+		deciding := cases[max(0, slices.IndexFunc(cases, func(c view.Case) bool { return c.Deciding }))]
+		v.Placements[i].Figure = fmt.Sprintf("%s full", deciding.Figure)
+		if deciding.Level != view.OK {
+			v.Placements[i].Level = deciding.Level
 		}
 	}
 }

@@ -21,6 +21,12 @@ func (s *Store) PlanRequest() view.Request {
 	return view.Request{Plan: s.Plan, Files: s.Plan.Files, FilesID: s.planFilesID}
 }
 
+// ShowsBalanced reports whether the answer on screen is for balanced replicas.
+func (s *Store) ShowsBalanced() bool {
+	shown := Shown(s, view.PlanPanel).Data
+	return view.IsBalanced(*s.Plan) || shown != nil && shown.LeadsBalanced
+}
+
 // NewPlan returns the plan that the tab starts with. All of its values are on the first screen.
 func NewPlan() view.Document {
 	return view.Document{
@@ -128,7 +134,10 @@ func (s *Store) RunOn(service, servicePlan string) {
 	s.editPlan("", func(plan *view.Document) {
 		plan.Cluster = plan.Cluster.With(link.Service, service).With(link.Plan, servicePlan)
 		if questions := Questions(plan.Cluster); !slices.Contains(questions, plan.Question) {
-			plan.Question = questions[0]
+			plan.Question = view.Fit
+			if slices.Contains(questions, "disk") {
+				plan.Question = "disk"
+			}
 		}
 		if service == view.AllServices {
 			return
@@ -147,14 +156,16 @@ func (s *Store) RunOn(service, servicePlan string) {
 func Questions(cluster view.Pairs) []string {
 	instance := view.InstanceOf(cluster)
 	switch scope := instance.Limits().Scope; {
-	case cluster.Get(link.Service) == view.AllServices || scope == provider.NoStorage || instance.Service.AlwaysTiered:
+	case cluster.Get(link.Service) == view.AllServices || instance.Service.AlwaysTiered:
 		return []string{view.Fit}
+	case scope == provider.NoStorage:
+		return []string{"retention.bytes", view.Fit}
 	case scope == provider.ReservedStorage: // a reservation does not depend on the time
 		return []string{"disk", "retention.bytes", view.Fit}
-	case scope == provider.InstanceStorage:
+	case scope == provider.InstanceStorage: // the service deletes by disk usage, and not by retention.bytes
 		return []string{"disk", "retention", "throughput", view.Fit}
 	}
-	return []string{"disk", "brokers", "retention", "throughput", view.Fit}
+	return []string{"disk", "brokers", "retention", "retention.bytes", "throughput", view.Fit}
 }
 
 // AddTopic adds a topic with the partition count and the replication factor of the last one. It has no throughput, because

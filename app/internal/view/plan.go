@@ -132,6 +132,8 @@ type Plan struct {
 	Assignment     *Way        `json:",omitempty"` // exports new topics with balanced replicas
 	MorePartitions *Way        `json:",omitempty"`
 	Uneven         bool        // Assignment is much better than Kafka's placement, or the answer depends on it
+	LeadsBalanced  bool        // the answer is for balanced replicas, although the plan has no placement
+	Unbalanced     *Drawn      `json:",omitempty"` // the same brokers under Kafka's placement, if that needs far more
 
 	Target     string                 // what was solved for; "" if the question is whether it fits
 	Solved     Pairs                  // the solution, as fields of the form with their texts
@@ -151,8 +153,15 @@ type Plan struct {
 	Findings  []Notice
 }
 
-// The setting for where the replicas are, and its value for even disks.
-const PlacementKey, Balanced = "placement", "balanced"
+// The setting for where the replicas are, its value for even disks, and that for Kafka's own placement.
+const PlacementKey, Balanced, KafkaPlaces = "placement", "balanced", "kafka"
+
+// Drawn is the disks and their sum, as in [Plan].
+type Drawn struct {
+	Cases     []Case
+	Placement Words
+	Breakdown []SumLine
+}
 
 // IsBalanced reports whether the answer to a plan is for balanced replicas. Fewer brokers or disks than today imply that.
 func IsBalanced(d Document) bool {
@@ -164,6 +173,7 @@ func IsBalanced(d Document) bool {
 type Placement struct {
 	Label, Figure string
 	Balanced      bool
+	Level         Level // "" unless Figure is a usage above the limit
 }
 
 // Way is a button that leads to even disks, with the answer that then holds.

@@ -207,7 +207,7 @@ func (c *content) addPlan(p *ui.Page) {
 	if p.ShowsFiles() {
 		c.findings = append(slices.Clip(c.findings), view.Noticef(view.Info, "The result is for pasted files, which a link cannot hold."))
 	}
-	if p.ViewName() == link.ClusterView || p.ShowsFiles() && view.IsBalanced(*p.Plan) {
+	if p.ViewName() == link.ClusterView || p.ShowsFiles() && p.ShowsBalanced() {
 		c.formats = slices.Concat(c.formats, moveFormats)
 	}
 }

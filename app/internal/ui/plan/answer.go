@@ -77,8 +77,8 @@ func (v *View) breakdown() any {
 		return nil
 	}
 	const title = "How it adds up"
-	return ui.El("section.adds#breakdown", v.dimmed(title), ui.Attrs{"class", ui.If(v.answer.Incomplete, "alone")},
-		ui.El("h2", title), ui.Memo(v.answer.Breakdown, drawSum),
+	return ui.El("section.adds#breakdown", v.dimmed(title), ui.Attrs{"class", ui.If(v.answer.Incomplete || v.picture() == nil, "alone")},
+		ui.El("h2", title), ui.Memo(v.drawn().Breakdown, drawSum),
 		ui.When(!v.answer.Incomplete, ui.El("p.cap", "Network, CPU and memory are not sized.")))
 }
 

@@ -11,7 +11,7 @@ import (
 
 // picture draws the disks of the selected case, or what a service has in their place.
 func (v *View) picture() any {
-	a := v.answer
+	a, drawn := v.answer, v.drawn()
 	alone := ui.Attrs{"class", ui.If(len(a.Breakdown) == 0, "alone")}
 	switch {
 	case a.Usage != nil:
@@ -32,14 +32,14 @@ func (v *View) picture() any {
 			ui.El("span", c.Label), " ", ui.El("b", ui.Icon(c.Level), c.Figure), v.pinnedCase(c.ID))
 	}
 	return ui.El("section.plan-picture#picture", v.dimmed("Disks at their peak"), alone,
-		ui.When(len(a.Cases) > 1, ui.El("div.cases", ui.Attrs{"role", "group", "aria-label", "Case to show"}, ui.Each(a.Cases, tab))),
-		ui.El("p#case-why", ui.Attrs{"aria-live", "polite"}, shown.Sentence, " ", ui.El("span#placed", a.Placement)),
+		ui.When(len(drawn.Cases) > 1, ui.El("div.cases", ui.Attrs{"role", "group", "aria-label", "Case to show"}, ui.Each(drawn.Cases, tab))),
+		ui.El("p#case-why", ui.Attrs{"aria-live", "polite"}, shown.Sentence, " ", ui.El("span#placed", drawn.Placement)),
 		ui.Memo(shown, drawing), ui.When(len(legend) > 0, ui.Legend(legend)))
 }
 
 // selectedCase returns the case that the user has chosen, or else the deciding one. It is empty if the answer has no cases.
 func (v *View) selectedCase() *view.Case {
-	cases := v.answer.Cases
+	cases := v.drawn().Cases
 	if len(cases) == 0 {
 		return &view.Case{}
 	}

@@ -9,6 +9,17 @@ import (
 
 // This file has the choice of where the replicas are, and the ways to even disks.
 
+// actPicture draws the solved brokers under the placement in Value, and changes no input.
+const actPicture = "picture-placement"
+
+// drawn returns the disks and the sum on screen.
+func (v *View) drawn() *view.Drawn {
+	if v.showsUnbalanced {
+		return v.answer.Unbalanced
+	}
+	return &view.Drawn{Cases: v.answer.Cases, Placement: v.answer.Placement, Breakdown: v.answer.Breakdown}
+}
+
 // placementSwitch draws the answer for each placement. It stays while a large plan waits for them, so that it keeps the focus.
 func (v *View) placementSwitch() any {
 	isPending := v.answer.LacksFixes && v.answer.Placements == nil
@@ -18,11 +29,16 @@ func (v *View) placementSwitch() any {
 	if v.placements == nil {
 		return nil
 	}
-	isBalanced := v.page.Text(view.PlacementKey) == view.Balanced
+	chosen := v.page.Text(view.PlacementKey)
+	isBalanced := chosen == view.Balanced || chosen == "" && v.answer.LeadsBalanced
+	act, kafka := view.ActSet, ui.If(v.plan.Question != view.Fit, view.KafkaPlaces) // only a solution can lead with another placement
+	if v.answer.Unbalanced != nil {
+		act, isBalanced = actPicture, !v.showsUnbalanced
+	}
 	button := func(p view.Placement) ui.Node {
 		return ui.El("button", ui.Attrs{"type", "button", "aria-pressed", ui.Bool(p.Balanced == isBalanced)},
-			ui.Attrs{"data-act", view.ActSet, "data-key", view.PlacementKey, "data-value", ui.If(p.Balanced, view.Balanced)},
-			p.Label, " ", ui.El("b", cmp.Or(ui.If(isPending, "…"), p.Figure)))
+			ui.Attrs{"data-act", act, "data-key", view.PlacementKey, "data-value", cmp.Or(ui.If(p.Balanced, view.Balanced), kafka)},
+			p.Label, " ", ui.El("b", ui.Icon(p.Level), cmp.Or(ui.If(isPending, "…"), p.Figure)))
 	}
 	return ui.El("div.seg-ctl#placement", ui.Attrs{"role", "group", "aria-label", "Replica placement"}, ui.Each(v.placements, button))
 }

@@ -32,6 +32,8 @@ type View struct {
 
 	placements []view.Placement // of the last answer that has calculated them
 
+	showsUnbalanced bool // see [view.Plan.Unbalanced]
+
 	shownCase string // "" for the deciding one
 	tried     triedFix
 	table     tableState
@@ -59,6 +61,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	} else if v.problems != nil && v.rowsOf != v.rowsVersion { // the last answer is about other topics
 		v.answer, v.rowsOf = &view.Plan{}, v.rowsVersion
 	}
+	v.showsUnbalanced = v.showsUnbalanced && v.answer.Unbalanced != nil
 
 	layout := ui.Layout{Top: []any{v.lead(), v.picture(), v.fixes()}, Form: v.form(), Rest: []any{v.breakdown(), v.folds()}}
 	if v.problems == nil && v.answer.Headline != nil {
@@ -124,6 +127,8 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	case v.handleTable(e) || v.handleSteps(e) || v.handleService(e) || v.handleOverrides(e) || v.handleDocument(e):
 	case e.Act == actCase:
 		v.shownCase = e.Value
+	case e.Act == actPicture:
+		v.showsUnbalanced = e.Value != view.Balanced && v.answer.Unbalanced != nil
 	case e.Act == actPin:
 		v.togglePin()
 	case v.handleQuestion(e):

@@ -24,11 +24,22 @@ var questionLabels = map[string]string{
 	"throughput": "Throughput", view.Fit: "Does it fit?",
 }
 
+var retentionKinds = []view.Choice{{Value: "retention", Label: "Time"}, {Value: "retention.bytes", Label: "Size limit"}}
+
 // questions draws the choice of what to solve for.
 func (v *View) questions() ui.Node {
 	questions := store.Questions(v.plan.Cluster)
 	if !slices.Contains(questions, v.plan.Question) {
 		questions = slices.Insert(questions, len(questions)-1, v.plan.Question)
+	}
+	pressed := v.plan.Question
+	var byTimeOrSize any
+	if slices.Contains(questions, "retention") && slices.Contains(questions, "retention.bytes") { // they share a button, so that all fit on a phone
+		questions = slices.DeleteFunc(questions, func(q string) bool { return q == "retention.bytes" })
+		if pressed == "retention" || pressed == "retention.bytes" {
+			byTimeOrSize = ui.Switch("#retention-kind", "Retention setting", actQuestion, "retention-kind", retentionKinds, pressed)
+			pressed = "retention"
+		}
 	}
 	var choices []view.Choice
 	for _, q := range questions {
@@ -38,8 +49,8 @@ func (v *View) questions() ui.Node {
 	const title = "Solve for"
 	toInputs := view.Action{Label: "Enter my values", Act: view.ActGo, Key: store.PerTopic}
 	return ui.El("section#solve",
-		ui.When(len(choices) > 1, []any{ui.El("h2", title), ui.Switch(".fill", title, actQuestion, "", choices, v.plan.Question)}),
-		v.topicChoice(), ui.When(v.page.Embed == nil, ui.Button(".bare.to-inputs", toInputs)))
+		ui.When(len(choices) > 1, []any{ui.El("h2", title), ui.Switch(".fill", title, actQuestion, "", choices, pressed)}),
+		byTimeOrSize, v.topicChoice(), ui.When(v.page.Embed == nil, ui.Button(".bare.to-inputs", toInputs)))
 }
 
 // topicChoice draws the menu of the topic whose retention is solved for. A large plan offers the rows that its table shows.
@@ -65,8 +76,8 @@ func (v *View) useButton() any {
 		_, key := view.ParseField(field.Key)
 		return p.IsLocked(key)
 	}
-	isUsable := len(p.Solved) > 0 && v.answer.Level != view.Error
-	if !isUsable || p.UsesSolution() || !p.HasForm() || slices.ContainsFunc(p.Solved, isLocked) {
+	isUsable := len(p.Solved) > 0 && v.answer.Level != view.Error && !v.showsUnbalanced
+	if !isUsable || p.UsesSolution() && !v.answer.LeadsBalanced || !p.HasForm() || slices.ContainsFunc(p.Solved, isLocked) {
 		return nil
 	}
 	use := view.Action{Label: "Use these values", Act: actUse}
@@ -76,12 +87,15 @@ func (v *View) useButton() any {
 	return ui.Button("#"+actUse, use, "aria-disabled", ui.If(v.outdated, "true"))
 }
 
-// assumedBrokerSize returns the broker size that the solution depends on.
-func (v *View) assumedBrokerSize() view.Pairs {
+// premises returns the broker size and the placement that the solution depends on, unless the plan has them.
+func (v *View) premises() (fields view.Pairs) {
 	if size := v.answer.Assumed(view.BrokerSize); size != "" {
-		return view.Pairs{{Key: view.BrokerSize, Value: size}}
+		fields = fields.With(view.BrokerSize, size)
 	}
-	return nil
+	if v.answer.LeadsBalanced {
+		fields = fields.With(view.PlacementKey, view.Balanced)
+	}
+	return fields
 }
 
 func (v *View) handleQuestion(e ui.Event) bool {
@@ -94,7 +108,7 @@ func (v *View) handleQuestion(e ui.Event) bool {
 	case e.Act == ui.ActCalculate:
 		p.SetFields("", p.Asked(e)...)
 	case e.Act == actUse && !v.outdated:
-		p.UseSolution(v.assumedBrokerSize()...)
+		p.UseSolution(v.premises()...)
 	default:
 		return false
 	}
