@@ -22,11 +22,12 @@ type Engine struct {
 	// ReadAll reads files that need the YAML or HCL parser. If it is nil, such files are rejected.
 	ReadAll func([]inventory.Source, inventory.Options) (*inventory.Inventory, error)
 
-	runs  []*run // most recently used first
-	topic topicCache
-	logs  *stage
-	risks riskCache
-	scans scanCache
+	runs      []*run // most recently used first
+	topic     topicCache
+	logs      *stage
+	risks     riskCache
+	scans     scanCache
+	diskCache diskCache
 }
 
 // handlers holds the handler of each panel, by name.
@@ -53,6 +54,7 @@ func (e *Engine) Handle(r view.Request, progress func(permille int) bool) (respo
 			response = view.Response{Error: fmt.Sprint(failure)}
 		}
 	}()
+	j.sizeEachDisk()
 	data, err := view.EncodeData(handlers[r.Panel](j))
 	if err != nil {
 		return view.Response{Error: err.Error()}
@@ -64,10 +66,11 @@ func (e *Engine) Handle(r view.Request, progress func(permille int) bool) (respo
 type job struct {
 	*Engine
 	view.Request
-	progress func(permille int) bool
-	permille int
-	canceled bool
-	cancels  []context.CancelFunc
+	progress  func(permille int) bool
+	permille  int
+	canceled  bool
+	cancels   []context.CancelFunc
+	typedDisk string // as typed; see [job.sizeEachDisk]
 }
 
 // alive reports whether the request is still wanted. It is the yield function of package calc's long calls.

@@ -28,7 +28,10 @@ func (j *job) scanPlan() (v view.ScanPlan) {
 	if len(d.Topics) == 0 {
 		d.Topics = []view.Row{{}}
 	}
-	return view.ScanPlan{Document: withWhatIfs(d, j.Settings), Source: j.source(scenario)}
+	if d = withWhatIfs(d, j.Settings); j.typedDisk != "" {
+		d.Cluster = d.Cluster.With("disk", j.typedDisk)
+	}
+	return view.ScanPlan{Document: d, Source: j.source(scenario)}
 }
 
 // withWhatIfs enters the what-ifs of a running cluster that a plan has a field for.

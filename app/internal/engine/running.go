@@ -119,6 +119,9 @@ func (j *job) number(option string) int64 {
 func (s *scanned) size(b calc.Bytes) string { return s.Units.Text(b) }
 
 func (j *job) running(q answer.Scan) (v view.Running) {
+	if v.Problems = j.diskProblems(); v.Problems != nil {
+		return v
+	}
 	s, invalid := j.scanned(q)
 	if invalid != nil {
 		for _, p := range invalid.Problems {
@@ -145,6 +148,7 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	if v.Request != nil && len(s.WhatIf) == 0 {
 		v.FileNotes, v.Notices = v.Notices, nil
 	}
+	j.showReplaced(&v)
 	if s.repeatsLogDir() {
 		v.Notices = append(v.Notices, view.Noticef(view.Info,
 			"Each listing counts as another broker. If some show one broker at different times, remove all but the newest."))

@@ -150,7 +150,9 @@ var unitKeys = []string{"retention.ms", "local.retention.ms", view.MeasuredReten
 // WithUnit returns what a bare number probably means, if it is too small for a retention time or a measured size. Otherwise it
 // returns "". The key may start with a topic.
 func WithUnit(key, text string) string {
-	key = key[strings.LastIndexByte(key, ':')+1:]
+	if key = key[strings.LastIndexByte(key, ':')+1:]; key == view.EachDisk {
+		key = "disk"
+	}
 	if !slices.Contains(unitKeys, key) || strings.ContainsFunc(text, unicode.IsLetter) {
 		return ""
 	}

@@ -127,8 +127,10 @@ func (s *Store) cancel(e *entry) {
 	}
 }
 
-// EndRender cancels the requests of the panels that were not used since the last call.
+// EndRender cancels the requests of the panels that were not used since the last call. It also asks for what a plan
+// lacks of its cluster's files.
 func (s *Store) EndRender() {
+	s.followRunning()
 	for _, e := range s.entries {
 		if e.hidden, e.used = !e.used, false; e.hidden && e.then == nil {
 			s.cancel(e)

@@ -15,10 +15,14 @@ type Running struct {
 	Example   bool
 	Forgotten bool       // the address is that of files which were open before the page was loaded
 	Added     bool       // the last change of the files has added some to earlier ones
+	Replaced  []string   // the names of the files that it has replaced
 	Settings  view.Pairs // what-ifs as typed, such as disk or TOPIC:topic.produce
 
 	Dir  string // see [view.RunningDir]
 	Free string // see [view.RunningFree]
+
+	planID  string   // of the plan that is about this cluster
+	refused []string // why that plan cannot use the files
 }
 
 // ShowsRunning reports whether the view is that of a running cluster.
@@ -29,17 +33,14 @@ func (s *Store) OpenRunning(files []view.File, example bool) {
 	s.changeRunning("", Running{Files: files, FilesID: s.NewFilesID(), Example: example})
 }
 
-// AddToRunning adds files to the running cluster. A file replaces an earlier one of the same name, and a snapshot
-// replaces the whole cluster.
+// AddToRunning adds files to the running cluster, and so to its plan. They replace the example.
 func (s *Store) AddToRunning(files []view.File) {
-	if s.Running.Example || view.HasSnapshot(files) {
+	if s.Running.Example {
 		s.OpenRunning(files, false)
 		return
 	}
-	kept := slices.DeleteFunc(slices.Clone(s.Running.Files), func(old view.File) bool {
-		return slices.ContainsFunc(files, func(f view.File) bool { return f.Name == old.Name })
-	})
-	s.setRunningFiles(append(kept, files...), true)
+	all, replaced := joined(s.Running.Files, files)
+	s.changeRunning("", s.Running.withFiles(all, s.NewFilesID(), replaced))
 }
 
 // RemoveFromRunning removes the file with an index.
@@ -48,14 +49,14 @@ func (s *Store) RemoveFromRunning(i int) {
 	case len(files) == 1:
 		s.OpenRunning(nil, false)
 	case 0 <= i && i < len(files):
-		s.setRunningFiles(slices.Delete(slices.Clone(files), i, i+1), false)
+		s.changeRunning("", s.Running.withFiles(slices.Delete(slices.Clone(files), i, i+1), s.NewFilesID(), nil))
 	}
 }
 
-func (s *Store) setRunningFiles(files []view.File, added bool) {
-	r := s.Running
-	r.Files, r.FilesID, r.Added = files, s.NewFilesID(), added
-	s.changeRunning("", r)
+func (r Running) withFiles(files []view.File, id int, replaced []string) Running {
+	r.Added = len(files)+len(replaced) > len(r.Files) && len(replaced) < len(r.Files)
+	r.Files, r.FilesID, r.Replaced, r.Forgotten, r.refused = files, id, replaced, false, nil
+	return r
 }
 
 // SetWhatIfs sets what-ifs of the running cluster. An empty value unsets its key. Consecutive changes with the same gesture

@@ -13,6 +13,9 @@ import (
 // ActOwnCluster closes the running cluster, and shows the ways to collect the data of one.
 const ActOwnCluster = "own-cluster"
 
+// WantsCluster counts as open while a dialog takes the files of the open plan's cluster.
+const WantsCluster = "wants-cluster"
+
 // ScanCommand saves the snapshot of a running cluster.
 const ScanCommand = "partsize scan --bootstrap-server HOST:9092 --command-config client.properties --save cluster.json" //text:no
 
@@ -70,6 +73,13 @@ const (
 // passes them to [Page.OpenRunningCluster].
 func (p *Page) DropZone(title string, withExample bool) []any {
 	example := Button(".bare#running-example", view.Action{Label: "Open an example snapshot", Act: actExample}, "data-early", "true")
+	return p.zone(title, "Show the cluster", When(withExample, example))
+}
+
+// ClusterZone is [Page.DropZone] for a dialog that has set [WantsCluster].
+func (p *Page) ClusterZone(title string) []any { return p.zone(title, "Use this text", nil) }
+
+func (p *Page) zone(title, submit string, other any) []any {
 	return []any{
 		El("div.rows.grow", El("h3", El("label", Attrs{"for", zoneID}, title)),
 			El("textarea.text.zone", Attrs{
@@ -77,9 +87,9 @@ func (p *Page) DropZone(title string, withExample bool) []any {
 				"placeholder", "cluster.json, or the output of kafka-log-dirs.sh, kafka-topics.sh, df, du or ls -l",
 			}).On("paste", p.OnPaste)),
 		El("div.rows",
-			El("div.row", Button("#running-show", view.Action{Label: "Show the cluster", Act: actShowZone}, "data-early", "true"),
+			El("div.row", Button("#running-show", view.Action{Label: submit, Act: actShowZone}, "data-early", "true"),
 				El("input.vh", Attrs{"type", "file", "id", zoneFileID, "name", FileField, "multiple", "true"}),
-				El("label.file", Attrs{"for", zoneFileID}, "Choose files"), When(withExample, example)),
+				El("label.file", Attrs{"for", zoneFileID}, "Choose files"), other),
 			El("div", Attrs{"id", zoneID + "-note"},
 				When(p.emptyZone, El("p.err", Attrs{"role", "alert"}, "Paste some text first, or choose a file.")),
 				El("p.cap", "Nothing leaves this browser tab."))),

@@ -11,8 +11,8 @@ var (
 	ConfigPanel = Panel[Export]{Name: "export-config"} // Item is a format of package export, or ExportMoves
 )
 
-// BalancingPanel is the steps that carry out the balanced placement of a plan. The last Index files are not the plan's: they show
-// the real brokers.
+// BalancingPanel is the steps that carry out the balanced placement of a plan. If Index is not 0, the plan is for a new cluster,
+// and its request has that many files of the running cluster, which show the real brokers.
 var BalancingPanel = Panel[Balancing]{Name: "plan-balancing"}
 
 // Those steps, and one of them.
@@ -20,9 +20,6 @@ type (
 	Balancing     = answer.Placement
 	BalancingStep = answer.PlacementStep
 )
-
-// IsWholeCluster reports whether a file is a snapshot or a description, as opposed to a listing that others complete.
-func IsWholeCluster(f File) bool { return HasSnapshot([]File{f}) || answer.IsDocument(f.Data) }
 
 // Items of the Export menu's panels.
 const (

@@ -25,7 +25,6 @@ const (
 
 // balancing is the state of that dialog.
 type balancing struct {
-	scan     scan
 	shown    *view.Balancing // nil unless it is up to date
 	showsAll bool
 }
@@ -39,9 +38,9 @@ func (m *Menu) balances(p *ui.Page) bool {
 func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 	const anyTitle = "Balance the replicas"
 	b := &m.balancing
-	result := store.Use(p.Store, view.BalancingPanel, b.scan.request(p))
+	result := store.Use(p.Store, view.BalancingPanel, p.BalancingRequest())
 	b.shown = nil
-	if result.Stale || m.content.blocked != "" {
+	if result.Stale || p.AwaitsFiles() || m.content.blocked != "" {
 		return anyTitle, ui.El("div.sub", ui.El("p.small.working", m.content.waitingText(p)), ui.Each(p.Status(), ui.Notice))
 	}
 	out := result.Data
@@ -53,7 +52,7 @@ func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 	}
 	var steps []any
 	if out.NeedsScan {
-		steps = b.scan.steps(p)
+		steps = collectSteps(p, out)
 	}
 	for i, step := range out.Steps {
 		steps = append(steps, b.step(p, i, step))
@@ -62,7 +61,7 @@ func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 		steps = append(steps, ui.El("li.not-yet", "The commands will appear here."))
 	}
 	return cmp.Or(out.Title, anyTitle), ui.El("div.sub#balancing",
-		ui.When(figures != nil, ui.Figures(figures, true)), b.scan.summary(out), b.notices(), ui.When(steps != nil, ui.El("ol.way-out", steps)),
+		ui.When(figures != nil, ui.Figures(figures, true)), clusterSummary(p, out), b.notices(p), ui.When(steps != nil, ui.El("ol.way-out", steps)),
 		ui.When(out.NeedsScan && len(p.Plan.Today) == 0, alternatives(p)),
 		ui.El("p.small#export-dialog-said", ui.Attrs{"role", "status"}, m.status))
 }
@@ -72,16 +71,16 @@ func (c *content) waitingText(p *ui.Page) string {
 	return cmp.Or(ui.If(p.Busy(), "Calculating…"), c.blocked)
 }
 
-func (b *balancing) notices() ui.Node {
+func (b *balancing) notices(p *ui.Page) ui.Node {
 	out := b.shown
 	warning := func(text string) ui.Node { return ui.Notice(view.Noticef(view.Warning, "%s", text)) }
 	missing := warning
-	if out.NeedsScan && b.scan.files == nil && out.Figures == nil { // nothing is wrong yet
+	if out.NeedsScan && len(p.ClusterFiles()) == 0 && out.Figures == nil { // nothing is wrong yet
 		missing = func(text string) ui.Node { return ui.El("p", text) }
 	}
 	noRacks := view.Action{Label: "The brokers have no racks", Act: view.ActSet, Key: link.Racks, Value: "1"}
 	return ui.El("div.export-notices#export-notices", ui.Attrs{"role", "status"},
-		ui.Each(out.Warnings, warning), ui.Each(out.Missing, missing),
+		ui.Each(p.FilesNotices(), ui.Notice), ui.Each(out.Warnings, warning), ui.Each(out.Missing, missing),
 		ui.When(out.NeedsRacks, ui.El("p", ui.Button("#no-racks", noRacks, "data-focus-after", dialogID))))
 }
 
@@ -141,7 +140,6 @@ func (m *Menu) handleBalancing(p *ui.Page, e ui.Event) bool {
 	index, _ := strconv.Atoi(e.Value)
 	hasStep := b.shown != nil && index < len(b.shown.Steps)
 	switch {
-	case b.scan.handle(p, e):
 	case e.Act == actShowAll:
 		b.showsAll = true
 	case e.Act == actInstead:

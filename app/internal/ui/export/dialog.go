@@ -123,7 +123,7 @@ func (m *Menu) openDialog(p *ui.Page, format string) {
 		browser.HidePopovers()
 	}
 	m.format = format
-	m.balancing = balancing{} // an earlier scan may be out of date
+	m.balancing = balancing{}
 	p.ShowDialog(dialogID, "export-copy")
 }
 

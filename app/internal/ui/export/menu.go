@@ -50,7 +50,7 @@ func (m *Menu) Render(p *ui.Page, heading string, result *view.Result) []any {
 	}
 	title := "Export the change"
 	var dialog any
-	if p.IsOpen(dialogID) && m.balances(p) {
+	if p.SetOpen(ui.WantsCluster, p.IsOpen(dialogID) && m.balances(p)); p.IsOpen(ui.WantsCluster) {
 		title, dialog = m.balancingDialog(p)
 	} else if p.IsOpen(dialogID) {
 		dialog = m.dialog(p)

@@ -162,7 +162,7 @@ func (d *Dialog) OnPaste(_ app.Context, e app.Event) {
 
 // isLoneTable reports whether a pasted text can go to its review at once, because nothing else is to be read with it.
 func (d *Dialog) isLoneTable(text string) bool {
-	return d.Page.ShowsPlan() && browser.Value(textID) == "" && view.IsTable([]view.File{{Data: []byte(text)}})
+	return d.Page.ShowsPlan() && !d.Page.IsOpen(ui.WantsCluster) && browser.Value(textID) == "" && view.IsTable([]view.File{{Data: []byte(text)}})
 }
 
 func (d *Dialog) show(result view.Paste) {
@@ -177,6 +177,12 @@ func (d *Dialog) Close() {
 	d.review, d.reading, d.opening = nil, false, false
 	d.Page.SetOpen(dialogID, false)
 	browser.CloseDialog(dialogID)
+}
+
+// finish closes the dialog after its text has been used. The next paste must not repeat that text.
+func (d *Dialog) finish() {
+	browser.SetValue(textID, "")
+	d.Close()
 }
 
 // tooLarge reports an error if size exceeds the limit.
@@ -226,13 +232,15 @@ func (d *Dialog) Read(files []view.File) {
 	case len(files) == 1 && files[0].Name == "" && strings.TrimSpace(string(files[0].Data)) == "":
 		d.fail("Paste some text first, or choose a file.")
 	case d.tooLarge(len(files[0].Data)):
+	case p.IsOpen(ui.WantsCluster) && !p.PlanIsOfExample():
+		d.addToPlan(files)
 	case len(files) == 1 && view.IsDocument(files[0].Data):
 		d.openFile(files[0])
 	case p.ShowsPlan() && !p.AtStart, p.AtStart && view.IsTable(files):
 		d.readForPlan(files)
 	case p.AtStart, p.ShowsRunning(), view.HasSnapshot(files):
 		p.OpenRunningCluster(named(files, p.Running.Files))
-		d.Close()
+		d.finish()
 	case p.ShowsOneTopic() && view.ListsSegments(files):
 		p.Visit(func() { p.OpenListing(named(files, p.Running.Files)) })
 		d.Close()

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
@@ -42,7 +41,7 @@ func (d *Dialog) openFile(file view.File) {
 }
 
 func (d *Dialog) openPlan(plan view.Document) {
-	d.Close()
+	d.finish()
 	d.Page.OpenPlan(plan)
 }
 
@@ -58,7 +57,7 @@ func (d *Dialog) readForPlan(files []view.File) {
 	d.request = view.Request{Settings: p.Plan.Cluster.Only("kafka.version"), Files: files, FilesID: p.NewFilesID()}
 	d.result, d.review, d.reading = view.Paste{}, nil, true
 	p.ShowDialog(dialogID, "")
-	if view.HasSnapshot(files) {
+	if view.HasSnapshot(files) || d.joinsPlan() {
 		d.planFromCluster()
 		return
 	}
@@ -75,12 +74,31 @@ func (d *Dialog) readForPlan(files []view.File) {
 	})
 }
 
-// planFromCluster opens a plan whose replicas are where the files show them.
+// joinsPlan reports whether the files may be further ones of the open plan's cluster.
+func (d *Dialog) joinsPlan() bool {
+	return len(d.Page.Plan.Files) > 0 && !d.Page.PlanIsOfExample() && !d.opening && view.ShowsCluster(d.request.Files)
+}
+
+// addToPlan adds files to the cluster of the open plan.
+func (d *Dialog) addToPlan(files []view.File) {
+	p := d.Page
+	p.AddToPlan(named(files, p.ClusterFiles()), func(problems []string) {
+		if problems != nil {
+			d.failPlan(problems)
+		} else {
+			d.finish()
+		}
+	})
+}
+
+// planFromCluster opens a plan whose replicas are where the files show them, unless they show the cluster of the open plan.
 func (d *Dialog) planFromCluster() {
-	p, files := d.Page, named(d.request.Files, nil)
+	p, files := d.Page, named(slices.Clone(d.request.Files), nil)
 	store.Ask(p.Store, view.ScanPlanPanel, view.Request{Files: files, FilesID: p.NewFilesID()}, func(scanned *view.ScanPlan) {
 		switch {
 		case !p.IsOpen(dialogID):
+		case d.joinsPlan() && (!hasMeasuredTopic(scanned.Document) || store.SharesTopics(scanned.Document, *p.Plan)):
+			d.addToPlan(d.request.Files)
 		case scanned.Errors != nil:
 			d.failPlan(scanned.Errors)
 		default:
@@ -88,6 +106,10 @@ func (d *Dialog) planFromCluster() {
 			d.openPlan(scanned.Document)
 		}
 	})
+}
+
+func hasMeasuredTopic(plan view.Document) bool {
+	return slices.ContainsFunc(plan.Topics, func(row view.Row) bool { return len(row.Today.Only(store.TopicSize, "topic.produce")) > 0 })
 }
 
 func (d *Dialog) startReview(read *view.PlanPaste) {
@@ -172,8 +194,7 @@ func (d *Dialog) decide(act string) {
 	default:
 		p.AddTopics(topics, p.PastedFields(r.PlanPaste))
 	}
-	browser.SetValue(textID, "")
-	d.Close()
+	d.finish()
 }
 
 func (d *Dialog) readCorrections(then func()) {

@@ -10,22 +10,42 @@ import (
 
 // This file asks for what the files do not show: for one input below the picture, and for the rest under Files.
 
+const growthKey = "disk.growth"
+
 // inputs are the what-ifs that complete the files.
 var inputs = []view.Field{
+	{Key: view.EachDisk, Label: "Size of each disk", Placeholder: "such as 2 TB"},
 	{Key: "disk", Label: "Disk size per broker", Placeholder: "such as 2 TB"},
+	{Key: growthKey, Label: "Growth per day", Placeholder: "such as 50 GB"},
 	{Key: "cluster.produce", Label: "Total write throughput", Placeholder: "such as 50 MB/s"},
 	{Key: "record.value", Label: "Average record size", Placeholder: "such as 1 KiB"},
 }
 
 func (s *state) needs(key string) bool {
-	return key == "disk" && s.NeedsCapacity || key == "cluster.produce" && s.NeedsThroughput || key == "record.value" && s.NeedsRecordSize
+	switch key {
+	case view.EachDisk:
+		return s.NeedsCapacity
+	case growthKey:
+		return !s.NeedsCapacity && len(s.Dirs) > 0
+	case "cluster.produce":
+		return s.NeedsThroughput
+	}
+	return key == "record.value" && s.NeedsRecordSize
 }
 
-// hasField reports whether an input has a field below the headline. Once shown, it stays, because it may have the focus.
+// fieldOf returns the key of the field for a setting that the engine asks for. The page asks for the size of each disk.
+func fieldOf(setting string) string {
+	if setting == "disk" || strings.HasSuffix(setting, ":disk") {
+		return view.EachDisk
+	}
+	return setting
+}
+
+// hasField reports whether an input has been typed. Once shown, its field stays, because it may have the focus.
 func (s *state) hasField(key string) bool {
 	p := s.page
 	id := whatIfField + key + ui.Int(p.Running.FilesID)
-	if p.Running.Settings.Get(key) != "" || s.needs(key) && s.Request == nil && s.HasForecast {
+	if p.Running.Settings.Get(key) != "" {
 		p.SetOpen(id, true)
 	}
 	return p.IsOpen(id)
@@ -34,30 +54,60 @@ func (s *state) hasField(key string) bool {
 // inputFields draws those fields.
 func (s *state) inputFields() (fields []any) {
 	for _, f := range inputs {
-		field := editable{Field: s.field(f.Key, f.Label, f.Placeholder)}
-		fields = append(fields, ui.When(s.hasField(f.Key), ui.El("label.small", f.Label, " ", field.draw())))
+		if s.hasField(f.Key) {
+			fields = append(fields, ui.El("label.small", f.Label, " ", editable{Field: s.field(f.Key, f.Label, f.Placeholder)}.draw()))
+		}
 	}
 	return fields
 }
 
-// request draws the one input that would add most to the answer.
-func (s *state) request() any {
-	r := s.Request
-	if r == nil {
-		return nil
+// asked returns the field that the request has, or the zero Field. Without a request, that is the first input that no file shows.
+func (s *state) asked() view.Field {
+	key := ""
+	if s.Request != nil {
+		key = fieldOf(s.Request.Setting)
+	} else if s.HasForecast && len(s.WayOut) == 0 {
+		if i := slices.IndexFunc(inputs, func(f view.Field) bool { return f.Key != growthKey && s.needs(f.Key) && !s.hasField(f.Key) }); i >= 0 {
+			key = inputs[i].Key
+		}
 	}
-	var field any
-	if i := slices.IndexFunc(inputs, func(f view.Field) bool { return f.Key == r.Setting }); i >= 0 {
-		field = ui.Ask(inputs[i])
-	} else if r.Setting != "" {
-		field = ui.Ask(view.Field{Key: r.Setting, Label: r.Setting})
+	if i := slices.IndexFunc(inputs, func(f view.Field) bool { return f.Key == key }); i >= 0 {
+		return inputs[i]
 	}
-	paste := ui.Button(".drop", view.Action{Label: "Paste the output", Act: ui.ActPaste}, "aria-haspopup", "dialog")
-	return ui.El("section.card.request#request", ui.El("h2", r.Question), ui.Text("p.small", r.Help), field,
-		ui.When(r.Command != "", []any{s.page.Commands(r.Question, r.Command), paste}))
+	return view.Field{Key: key, Label: key}
 }
 
-// gaps divides what is missing. Beside a request, only files that could not be read stay in view.
+// request draws the one input that would add most to the answer.
+func (s *state) request() any {
+	r, p := s.Request, s.page
+	var field any
+	if f := s.asked(); f.Key != "" && p.Running.Settings.Get(f.Key) == "" { // an invalid value has its own field
+		field = ui.Ask(f)
+	}
+	if r == nil {
+		return ui.When(field != nil, ui.El("div.request#request", field))
+	}
+	var commands any
+	if r.Command != "" {
+		paste := ui.Button(".drop#request-paste", view.Action{Label: "Paste the output", Act: ui.ActPaste}, "aria-haspopup", "dialog")
+		commands = []any{p.Commands(r.Question, strings.Split(r.Command, "\n")...), paste}
+	}
+	content := []any{ui.Text("p.small", r.Help), field, commands}
+	if field != nil && commands != nil { // the help introduces the commands
+		content[0], content[1] = content[1], content[0]
+	}
+	return ui.El("section.card.request#request", ui.El("h2", r.Question), content)
+}
+
+// replacedFiles says which files the last ones have replaced.
+func (s *state) replacedFiles() (notices []view.Notice) {
+	if names := s.page.Running.Replaced; names != nil {
+		notices = append(notices, view.Noticef(view.Info, "The new input replaces the earlier %s. Undo restores it.", view.Clip(strings.Join(names, ", "))))
+	}
+	return notices
+}
+
+// gaps divides what is missing. Only files that could not be read stay in view.
 func (s *state) gaps() (shown, folded []view.Gap) {
 	commands := ""
 	for _, g := range s.Gaps {
@@ -67,7 +117,12 @@ func (s *state) gaps() (shown, folded []view.Gap) {
 		commands += g.Command + "\n"
 		remove := removeActions(s.page, g.Advice)
 		g.Actions = append(remove, g.Actions...)
-		if s.Request == nil || remove != nil {
+		for i, a := range g.Actions {
+			if a.Act == view.ActGo {
+				g.Actions[i].Key = fieldOf(a.Key)
+			}
+		}
+		if remove != nil {
 			shown = append(shown, g)
 		} else {
 			folded = append(folded, g)
@@ -81,8 +136,7 @@ func (s *state) otherRequests() []any {
 	_, folded := s.gaps()
 	content := []any{ui.El("div.notices", ui.Each(s.FileNotes, ui.Notice)), s.page.Advice("other-gaps", &view.Brief{Gaps: folded}, s.stale)}
 	for _, f := range inputs {
-		isOther := s.Request != nil && s.Request.Setting != f.Key
-		content = append(content, ui.When(isOther && s.needs(f.Key) && !s.hasField(f.Key), ui.Ask(f)))
+		content = append(content, ui.When(s.asked().Key != f.Key && s.needs(f.Key) && !s.hasField(f.Key), ui.Ask(f)))
 	}
 	return content
 }

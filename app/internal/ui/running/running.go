@@ -4,6 +4,7 @@ package running
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -32,7 +33,6 @@ const firstDirs, firstTopics, moreRows = 6, 7, 50
 
 // Actions and fields of this view. The field of a what-if is its key after whatIfField.
 const (
-	actRemove     = "remove-running"
 	actSelect     = "select-dir"
 	actMoreDirs   = "more-dirs"
 	actMoreTopics = "more-topics"
@@ -144,7 +144,7 @@ func source(p *ui.Page, r *view.Running) ui.Node {
 func removeActions(p *ui.Page, problem string) (actions []view.Action) {
 	for k, f := range p.Running.Files {
 		if strings.HasPrefix(problem, f.Name+":") {
-			actions = append(actions, view.Action{Label: "Remove this file", Act: actRemove, Value: ui.Int(k)})
+			actions = append(actions, view.Action{Label: "Remove this file", Act: view.ActRemoveFile, Value: ui.Int(k)})
 		}
 	}
 	return actions
@@ -174,7 +174,7 @@ func (v *View) notices(s *state) ui.Node {
 		if s.problems != nil {
 			notices = append(notices, view.Noticef(view.Error, "The result shown is for the last valid input."))
 		}
-		notices = append(notices, s.Notices...)
+		notices = slices.Concat(notices, s.replacedFiles(), s.Notices)
 	}
 	return ui.El("div.notices#notices", ui.Each(notices, ui.Notice))
 }
@@ -208,7 +208,7 @@ func files(p *ui.Page) ui.Node {
 	for i, f := range p.Running.Files {
 		name := view.Clip(f.Name)
 		items = append(items, ui.El("li", name, " ",
-			ui.Button(".bare", view.Action{Label: "Remove", Act: actRemove, Value: ui.Int(i)}, "aria-label", fmt.Sprintf("Remove %s", name))))
+			ui.Button(".bare", view.Action{Label: "Remove", Act: view.ActRemoveFile, Value: ui.Int(i)}, "aria-label", fmt.Sprintf("Remove %s", name))))
 	}
 	return ui.El("ul.lines#running-file-list", items)
 }
@@ -221,9 +221,8 @@ func (v *View) startPlan(p *ui.Page, placement string) {
 			return
 		}
 		if v.noPlan = started.Errors; v.noPlan == nil {
-			started.Document.Files = r.Files
 			started.Document.Cluster = started.Document.Cluster.With(view.PlacementKey, placement)
-			p.OpenPlan(started.Document)
+			p.PlanRunning(started.Document)
 		}
 	})
 }
@@ -259,7 +258,7 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 		v.withBrokers = true
 	case e.Act == actServices:
 		p.ShowDialog(actServices, "")
-	case e.Act == actRemove:
+	case e.Act == view.ActRemoveFile:
 		i, _ := strconv.Atoi(e.Value)
 		p.RemoveFromRunning(i)
 	default:

@@ -102,9 +102,7 @@ func (sh *Shell) onDrag(ctx app.Context, e app.Event) {
 	}
 	if hasFiles && e.Get("type").String() == "drop" {
 		browser.SetBusy(true)
-		if files := transfer.Get("files"); !sh.menu.TakeFiles(sh.Page, files) {
-			sh.paste.ReadFiles(files)
-		}
+		sh.paste.ReadFiles(transfer.Get("files"))
 	} else {
 		ctx.PreventUpdate()
 	}

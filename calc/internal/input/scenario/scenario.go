@@ -259,6 +259,9 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	if s.Document != nil {
 		o.Edits, in.Settings = s.editsOf(in.Settings)
 		o.Complete = s.completeDocument
+	} else if sizes := without(in.Settings, func(p calc.Pair) bool { return !IsDirSize(p.Key) }); len(sizes) > 0 {
+		in.Settings = without(in.Settings, func(p calc.Pair) bool { return IsDirSize(p.Key) })
+		o.Complete = func(d *cluster.Description) []*cluster.Problem { return resizeDirs(d, sizes) }
 	}
 	if s.Form != nil {
 		o.Described = s.Form.Description

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 )
 
@@ -63,10 +64,21 @@ func (m *model) resize(p calc.Pair) (problem, hint string) {
 	case err != nil || size < calc.MiB:
 		return "is not the size of a disk", "specify one with a unit, such as 2TiB"
 	}
+	if m.disk == 0 && d.Total == nil {
+		m.units = format.UnitsOf(size, m.units)
+	}
 	used := d.volume.used() // before the total changes
 	d.volume.total = size
 	d.volume.usable = size - used
 	return "", ""
+}
+
+// replacesCapacity reports whether a setting of the disk size replaces a known one. dir is the log directory in its key, or "".
+func (m *model) replacesCapacity(dir string) bool {
+	if d := m.dirNamed(dir); dir != "" && d != nil {
+		return m.disk > 0 || d.Total != nil
+	}
+	return slices.ContainsFunc(m.dirs, func(d *logDir) bool { return d.Total != nil })
 }
 
 func (m *model) moveReplica(p calc.Pair) (problem, hint string) {

@@ -1,0 +1,148 @@
+package engine
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file has what the page adds to the files of a running cluster: the size of each disk, and the way back to replaced output.
+
+// disk is a volume as the files show it.
+type disk struct {
+	name, key string // of its first log directory, and of the setting that resizes it
+	broker    string
+	used      calc.Bytes
+	hasSize   bool
+}
+
+// diskCache holds the disks of the last running cluster.
+type diskCache struct {
+	filesID int
+	disks   []disk
+}
+
+func (j *job) measuredDisks() []disk {
+	if j.diskCache.filesID == j.FilesID {
+		return j.diskCache.disks
+	}
+	ctx, scenario := j.observed(nil)
+	a, invalid := j.ask(ctx, scenario, answer.Scan{SizesOnly: true, SkipUnreadable: true})
+	if invalid != nil {
+		return nil // the panel reports it
+	}
+	var disks []disk
+	seen := map[int]bool{}
+	for _, d := range a.Detail.(*answer.ScanResult).LogDirs {
+		if d.Used == nil || seen[d.Volume] {
+			continue
+		}
+		seen[d.Volume] = true
+		next := disk{name: d.Name, key: d.Name + ":disk", used: *cmp.Or(d.VolumeUsed, d.Used), hasSize: d.Capacity != nil}
+		if next.broker = strings.TrimPrefix(d.Name, d.Path); d.Broker != nil {
+			next.key = fmt.Sprintf("%d:%s:disk", *d.Broker, d.Path) //text:no
+		}
+		disks = append(disks, next)
+	}
+	j.diskCache = diskCache{j.FilesID, disks}
+	return disks
+}
+
+// sizeEachDisk replaces [view.EachDisk] among the request's settings by those of the CLI. The size is for the disks whose size
+// the files do not show. If they show all, it is a what-if.
+func (j *job) sizeEachDisk() {
+	typed := j.Settings.Get(view.EachDisk)
+	if typed == "" {
+		return
+	}
+	if j.Settings = j.Settings.Without(view.EachDisk); j.Settings.Get("disk") != "" {
+		return
+	}
+	j.typedDisk = typed
+	size, valid := diskSize(typed)
+	if !valid {
+		return
+	}
+	disks, counts := j.sizedDisks(), map[string]int{}
+	for _, d := range disks {
+		counts[d.broker]++
+	}
+	if distinct := slices.Compact(slices.Sorted(maps.Values(counts))); len(distinct) == 1 && len(disks) == len(j.measuredDisks()) {
+		j.Settings = j.Settings.With("disk", view.ScaledSize(size.ShortText(), distinct[0], 1))
+		return
+	}
+	for _, d := range disks {
+		if j.Settings.Get(d.key) == "" {
+			j.Settings = append(slices.Clip(j.Settings), view.Pair{Key: d.key, Value: size.ShortText()})
+		}
+	}
+}
+
+// sizedDisks returns the disks that [view.EachDisk] applies to.
+func (j *job) sizedDisks() []disk {
+	all := j.measuredDisks()
+	if open := slices.DeleteFunc(slices.Clone(all), func(d disk) bool { return d.hasSize }); len(open) > 0 {
+		return open
+	}
+	return all
+}
+
+func diskSize(text string) (size calc.Bytes, valid bool) {
+	read, err := link.ReadSetting("disk", text)
+	if err == nil {
+		size, err = calc.ParseBytes(read.Value)
+	}
+	return size, err == nil && size > 0
+}
+
+// diskProblems returns the problem of a size of each disk that is invalid, or below what a disk already stores.
+func (j *job) diskProblems() []view.Problem {
+	if j.typedDisk == "" {
+		return nil
+	}
+	size, valid := diskSize(j.typedDisk)
+	if !valid {
+		return []view.Problem{{Field: view.EachDisk, Text: "Enter the size of each disk with a unit, such as 2 TB."}}
+	}
+	disks := j.sizedDisks()
+	if len(disks) == 0 {
+		return nil
+	}
+	fullest := slices.MaxFunc(disks, func(a, b disk) int { return cmp.Compare(a.used, b.used) })
+	if size >= fullest.used {
+		return nil
+	}
+	used := fullest.used.Decimal()
+	if strings.Contains(j.typedDisk, "i") {
+		used = fullest.used.String()
+	}
+	text := fmt.Sprintf("Enter a larger size for each disk, because %s already stores %s.", calc.Printable(fullest.name), used)
+	return []view.Problem{{Field: view.EachDisk, Text: text}}
+}
+
+// showReplaced keeps the warnings about replaced output in view, each with the way back.
+func (j *job) showReplaced(v *view.Running) {
+	for _, w := range j.scans.loaded.Inventory().Warnings {
+		if w.Kind != kafkaconf.Replaced {
+			continue
+		}
+		for _, warning := range warningNotices([]string{w.String()}) {
+			isSame := func(n view.Notice) bool { return n.Text.String() == warning.Text.String() }
+			v.FileNotes, v.Notices = slices.DeleteFunc(v.FileNotes, isSame), slices.DeleteFunc(v.Notices, isSame)
+		}
+		n := view.Noticef(view.Info, "%s", calc.Printable(fmt.Sprintf("%s %s.", w.File, w.Text)))
+		if i := slices.IndexFunc(j.Files, func(f view.File) bool { return f.Name == w.File }); i >= 0 && w.Other.File != w.File {
+			n = n.With(view.Action{Label: fmt.Sprintf("Remove %s", view.Clip(w.File)), Act: view.ActRemoveFile, Value: strconv.Itoa(i)})
+		}
+		v.Notices = append(v.Notices, n)
+	}
+}

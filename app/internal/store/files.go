@@ -1,0 +1,189 @@
+package store
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file keeps one set of files for the running cluster and the plan that was started from it. Any other plan has its own.
+
+// joined returns some files after earlier ones, which the readers replace where they show the same. A file replaces an earlier one
+// of the same name, and a snapshot replaces all.
+func joined(earlier, files []view.File) (all []view.File, replaced []string) {
+	isWhole := slices.ContainsFunc(files, view.IsWholeCluster)
+	for _, old := range earlier {
+		if isWhole || slices.ContainsFunc(files, func(f view.File) bool { return f.Name == old.Name }) {
+			replaced = append(replaced, old.Name)
+		} else {
+			all = append(all, old)
+		}
+	}
+	return append(all, files...), replaced
+}
+
+// PlanRunning is [Store.OpenPlan] for a plan that starts from the running cluster, and shares its files from then on.
+func (s *Store) PlanRunning(plan view.Document) {
+	plan.Files = s.Running.Files
+	id := s.Running.FilesID
+	share := func() { s.Running.planID, s.planFilesID = s.PlanID, id }
+	s.OpenPlan(plan)
+	if open := s.waiting; open != nil {
+		s.waiting = func() { open(); share() }
+	} else {
+		share()
+	}
+}
+
+// planIsOfRunning reports whether the open plan is about the running cluster.
+func (s *Store) planIsOfRunning() bool { return s.Running.planID == s.PlanID }
+
+// PlanIsOfExample reports whether the open plan is about the example cluster, which no file can join.
+func (s *Store) PlanIsOfExample() bool { return s.planIsOfRunning() && s.Running.Example }
+
+// ClusterFiles returns the files that show the real brokers of the open plan.
+func (s *Store) ClusterFiles() []view.File {
+	if s.planIsOfRunning() {
+		return s.Running.Files
+	}
+	return s.Plan.Files
+}
+
+// AwaitsFiles reports whether the open plan does not have the latest files of its cluster yet.
+func (s *Store) AwaitsFiles() bool {
+	return s.planIsOfRunning() && len(s.Plan.Files) > 0 && s.planFilesID != s.Running.FilesID && s.Running.refused == nil
+}
+
+// followRunning gives the open plan the latest files of its cluster. That is no undo step, because adding them was one.
+func (s *Store) followRunning() {
+	if !s.ShowsPlan() || !s.AwaitsFiles() || s.stopped || IsAsking(s, view.ScanPlanPanel) {
+		return
+	}
+	id, files := s.Running.FilesID, s.Running.Files
+	s.replan(files, id, func(plan view.Document, problems []string) {
+		switch {
+		case s.Running.FilesID != id || !s.planIsOfRunning():
+		case problems != nil:
+			s.Running.refused = problems
+		case !SharesTopics(plan, *s.Plan): // it is another cluster
+			s.Running.planID = ""
+		default:
+			s.setPlanFiles(plan, id)
+		}
+	})
+}
+
+// FilesNotices says why the open plan does not have the latest files of its cluster.
+func (s *Store) FilesNotices() []view.Notice {
+	if !s.planIsOfRunning() || s.Running.refused == nil {
+		return nil
+	}
+	return []view.Notice{view.Noticef(view.Error, "This plan still uses the earlier files, because it cannot use those under Running cluster. %s",
+		s.Running.refused[0])}
+}
+
+// AddToPlan adds files to the cluster of the open plan, in one undo step. If the plan cannot use them, it changes nothing, and passes
+// the problems to done. A plan for a new cluster stays as it is, and the files become the running cluster.
+func (s *Store) AddToPlan(files []view.File, done func(problems []string)) {
+	if len(s.Plan.Files) == 0 {
+		if !s.planIsOfRunning() {
+			s.OpenRunning(files, false)
+			s.Running.planID = s.PlanID
+		} else {
+			s.AddToRunning(files)
+		}
+		done(nil)
+		return
+	}
+	all, replaced := joined(s.ClusterFiles(), files)
+	id := s.NewFilesID()
+	s.replan(all, id, func(plan view.Document, problems []string) {
+		if problems == nil {
+			if s.remember(""); s.planIsOfRunning() {
+				s.Running = s.Running.withFiles(all, id, replaced)
+			}
+			s.setPlanFiles(plan, id)
+		}
+		done(problems)
+	})
+}
+
+// BalancingRequest returns the request for the steps of a balanced plan; see [view.BalancingPanel].
+func (s *Store) BalancingRequest() view.Request {
+	r := s.PlanRequest()
+	if len(r.Files) == 0 && s.planIsOfRunning() {
+		r.Files, r.FilesID, r.Index = s.Running.Files, s.Running.FilesID, int64(len(s.Running.Files))
+	}
+	return r
+}
+
+// replan passes the open plan with other files to a function, unless another plan is open by then.
+func (s *Store) replan(files []view.File, id int, then func(plan view.Document, problems []string)) {
+	planID := s.PlanID
+	Ask(s, view.ScanPlanPanel, view.Request{Files: s.Plan.Files, FilesID: s.planFilesID}, func(before *view.ScanPlan) {
+		Ask(s, view.ScanPlanPanel, view.Request{Files: files, FilesID: id}, func(after *view.ScanPlan) {
+			if s.PlanID == planID {
+				plan := withToday(*s.Plan, before.Document, after.Document)
+				plan.Files = files
+				then(plan, after.Errors)
+			}
+		})
+	})
+}
+
+func (s *Store) setPlanFiles(plan view.Document, id int) {
+	hadEdits := s.IsUnsaved()
+	s.planFilesID = id
+	s.setPlan(plan)
+	s.renumberRows()
+	if !hadEdits && s.planIsOfRunning() { // the cluster has the files, so leaving the plan loses nothing
+		s.savedPlan = s.Plan
+	}
+}
+
+// withToday returns a plan with what newer files show. before and after are the unchanged plans of the earlier and the newer
+// files. Typed values stay, and so does the removal of a row.
+func withToday(plan, before, after view.Document) view.Document {
+	known, shown := existingRows(before), existingRows(after)
+	rows := plan.Topics
+	plan.Today, plan.Topics = after.Today, nil
+	for _, row := range rows {
+		now, exists := shown[row.Name]
+		isEdited := len(row.Settings) > 0
+		if !exists && !isEdited && (row.Today != nil || row.Name == "") {
+			continue
+		}
+		known[row.Name] = row
+		row.Today, row.Origins = now.Today, row.Origins.With(link.Today, now.Origins.Get(link.Today))
+		plan.Topics = append(plan.Topics, row)
+	}
+	for _, row := range after.Topics {
+		if _, isKnown := known[row.Name]; !isKnown && row.Today != nil {
+			plan.Topics = append(plan.Topics, row)
+		}
+	}
+	return plan
+}
+
+// existingRows returns the rows of the topics that a plan's files show, by name.
+func existingRows(plan view.Document) map[string]view.Row {
+	rows := map[string]view.Row{}
+	for _, row := range plan.Topics {
+		if row.Today != nil {
+			rows[row.Name] = row
+		}
+	}
+	return rows
+}
+
+// SharesTopics reports whether the files of two plans can be those of one cluster: they have a topic in common, or one has none.
+func SharesTopics(a, b view.Document) bool {
+	ofA, ofB := existingRows(a), existingRows(b)
+	for name := range ofA {
+		if _, shared := ofB[name]; shared {
+			return true
+		}
+	}
+	return len(ofA) == 0 || len(ofB) == 0
+}
