@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/output/advice"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/question/scan"
 )
 
 // Brief is the top part of an answer in every format: the verdict, its cause and the fix. In JSON it is the field "brief",
@@ -63,10 +64,14 @@ type Tried struct {
 	Unread string // the consumer groups that have not read them
 }
 
-// Request is the input that tells most about a fact. Either Setting or Command is set, as in [Gap].
+// Request is the input that tells most about a fact. Setting and Command are as in [Gap]. If both are set, either will do.
 type Request struct {
 	Question, Help   string
-	Setting, Command string
+	Setting, Command string // Command may have several lines, whose output is one file
+
+	// File, unless it is "", has an output of df that may be from any of Brokers.
+	File    string
+	Brokers []int32
 }
 
 // Bar is the usage of one disk, or of the fullest disk in one case, such as a lost broker.
@@ -107,10 +112,8 @@ func gapOf(g gap.Gap, decides bool) Gap {
 	switch g.Next.Kind {
 	case gap.Setting:
 		out.Setting = strings.TrimPrefix(g.Next.Topic+":"+g.Next.Key, ":")
-	case gap.Command:
-		out.Command = g.Next.Text
-	case gap.KafkaTool:
-		out.Command = g.Next.Text + " --bootstrap-server HOST:9092" //text:no
+	case gap.Command, gap.KafkaTool:
+		out.Command = g.Next.CommandLine()
 	case gap.Advice, gap.Task:
 		out.Advice = g.Next.Text
 	}
@@ -141,9 +144,16 @@ func (a *Answer) Brief() Brief {
 	if b.Tried != nil {
 		out.Tried = new(Tried(*b.Tried))
 	}
-	if r := b.Request; r != nil {
-		step := gapOf(gap.Gap{Next: r.Next}, false)
-		out.Request = &Request{Question: r.Question, Help: r.Help, Setting: step.Setting, Command: step.Command}
+	if scanned, isScan := a.Detail.(*scan.Result); isScan && b.Request != nil {
+		r := scan.RequestOf(scanned)
+		var commands []string
+		for _, c := range r.Commands {
+			commands = append(commands, c.CommandLine())
+		}
+		out.Request = &Request{
+			Question: r.Question, Help: r.Instruction(), Setting: gapOf(gap.Gap{Next: r.Next}, false).Setting, Command: strings.Join(commands, "\n"),
+			File: r.File, Brokers: r.Brokers,
+		}
 	}
 	for _, bar := range b.Bars {
 		out.Bars = append(out.Bars, Bar{bar.Label, bar.Used, bar.Peak, bar.Size, bar.Note, bar.Aside, bar.Status})

@@ -102,6 +102,18 @@ func TestTheSizeOfEachDisk(t *testing.T) {
 	assert.NotContains(t, plain(v.Headline), "what-if")
 }
 
+func TestThePageAsksForTheBrokerOfADf(t *testing.T) {
+	t.Parallel()
+	p := openFiles(t, listedDirs("sizes", "a-0", "a-1"))
+	p.AddToRunning(textFile("Pasted text 2", "Filesystem Size Used Avail Use% Mounted on\n/dev/sdb 200G 94G 106G 47% /d1\n"))
+	r := scanned(p, view.RunningPanel).Request
+	require.Equal(t, []int32{1, 2}, r.Brokers)
+	p.SetBroker(r.File, 2)
+	v := scanned(p, view.RunningPanel)
+	assert.Equal(t, map[string]string{"/d1 on broker 1": "", "/d1 on broker 2": "200 GiB"}, capacities(v))
+	assert.NotContains(t, v.Request.Command, "df")
+}
+
 func TestAClusterAndItsPlanHaveOneSetOfFiles(t *testing.T) {
 	t.Parallel()
 	rows := func(p *page) (all []string) {

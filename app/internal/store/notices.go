@@ -2,7 +2,7 @@ package store
 
 import (
 	"cmp"
-	"strings"
+	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
@@ -18,7 +18,7 @@ func (s *Store) Notices() []view.Notice {
 
 	switch s.tab {
 	case planTab:
-		return append(notices, s.planNotices()...)
+		return slices.Concat(notices, s.FilesNotices(), s.planNotices())
 	case runningTab:
 		return notices
 	}

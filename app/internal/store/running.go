@@ -1,6 +1,7 @@
 package store
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -41,6 +42,17 @@ func (s *Store) AddToRunning(files []view.File) {
 	}
 	all, replaced := joined(s.Running.Files, files)
 	s.changeRunning("", s.Running.withFiles(all, s.NewFilesID(), replaced))
+}
+
+// SetBroker says which broker a file of the running cluster is from, by its name.
+func (s *Store) SetBroker(file string, broker int32) {
+	files := slices.Clone(s.Running.Files)
+	for i, f := range files {
+		if f.Name == file {
+			files[i].Name = fmt.Sprintf("%s (broker %d)", file, broker) //text:no
+		}
+	}
+	s.changeRunning("", s.Running.withFiles(files, s.NewFilesID(), nil))
 }
 
 // RemoveFromRunning removes the file with an index.

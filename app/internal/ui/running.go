@@ -13,6 +13,9 @@ import (
 // ActOwnCluster closes the running cluster, and shows the ways to collect the data of one.
 const ActOwnCluster = "own-cluster"
 
+// ActSetBroker says that the file in its Key is from the broker in its Value.
+const ActSetBroker = "set-broker"
+
 // WantsCluster counts as open while a dialog takes the files of the open plan's cluster.
 const WantsCluster = "wants-cluster"
 
@@ -45,6 +48,9 @@ func (p *Page) handleRunning(e Event) bool {
 		p.openLog(slices.Index(p.Topic.Names, e.Value))
 	case e.Act == ActInput && e.Key == exampleMenu:
 		p.Navigate(cmp.Or(e.Value, p.Address()))
+	case e.Act == ActSetBroker:
+		id, _ := strconv.ParseInt(e.Value, 10, 32)
+		p.SetBroker(e.Key, int32(id))
 	case e.Act == actShowZone:
 		p.showZone()
 	case e.Key == zoneID:

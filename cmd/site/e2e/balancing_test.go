@@ -37,8 +37,8 @@ func TestTwoWaysToEvenDisks(t *testing.T) {
 	p.pressOn("#export-balanced", kb.Enter)
 	p.waitText("#h-exporting", "25 balanced topics on 16 brokers")
 	p.assertAccessible(axe, "dark", 390)
-	p.run(fmt.Sprintf(`$("#export-scan").focus(); document.execCommand("insertText", false, %q)`, emptyCluster(12))) // not a paste
-	p.press(kb.Tab)
+	p.set("#exporting #running-text", emptyCluster(12))
+	p.click("#exporting #running-show")
 	p.waitFor("#export-notices .warn")
 	assert.NotContains(t, p.text("#exporting"), "--create")
 	p.drop("cluster.json", emptyCluster(16))
@@ -53,9 +53,9 @@ func TestFromAnEmptyBrokerToItsMoves(t *testing.T) {
 	detail(t)
 	p := visit(t, runningLink)
 	p.drop("log-dirs.txt", projectFile(t, engineData+"idle-broker-a.txt"))
-	p.pressOn("#request #disk", "1TB"+kb.Enter)
+	p.pressOn("#request #each-disk", "1TB"+kb.Enter)
 	p.waitText("#sentence", "86 %")
-	p.waitFor("#request #cluster-produce")
+	p.waitText("#request", "kafka-topics.sh")
 	assert.Zero(t, p.count("main .gap, main table"))
 
 	p.click("#plan-moves")
@@ -63,6 +63,6 @@ func TestFromAnEmptyBrokerToItsMoves(t *testing.T) {
 	p.waitText("#placed", "no racks")
 	p.click(".acts [data-act=export-open]")
 	p.waitText("#balancing .figures", "65 %")
-	p.waitFor("#export-scan")
+	p.waitText("#export-collect", "kafka-topics.sh")
 	assert.NotContains(t, p.text("#exporting"), "--execute", "this listing does not prove the replicas of a partition")
 }

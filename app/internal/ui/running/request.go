@@ -1,6 +1,7 @@
 package running
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -92,11 +93,24 @@ func (s *state) request() any {
 		paste := ui.Button(".drop#request-paste", view.Action{Label: "Paste the output", Act: ui.ActPaste}, "aria-haspopup", "dialog")
 		commands = []any{p.Commands(r.Question, strings.Split(r.Command, "\n")...), paste}
 	}
-	content := []any{ui.Text("p.small", r.Help), field, commands}
+	content := []any{ui.Text("p.small", r.Help), field, commands, s.brokerChoices()}
 	if field != nil && commands != nil { // the help introduces the commands
 		content[0], content[1] = content[1], content[0]
 	}
 	return ui.El("section.card.request#request", ui.El("h2", r.Question), content)
+}
+
+// brokerChoices draws a button for each broker that an output may be from.
+func (s *state) brokerChoices() any {
+	r := s.Request
+	if r.File == "" {
+		return nil
+	} else if !slices.ContainsFunc(s.page.Running.Files, func(f view.File) bool { return f.Name == r.File }) {
+		return ui.El("p.small", "This file has several hosts. Put a line such as node.id=2 before the output of each, and add it again.")
+	}
+	return ui.El("div.row", ui.Attrs{"data-focus-after", "answer"}, ui.Each(r.Brokers, func(id int32) ui.Node {
+		return ui.Button("", view.Action{Label: fmt.Sprintf("Broker %d", id), Act: ui.ActSetBroker, Key: r.File, Value: ui.Int(int(id))})
+	}))
 }
 
 // replacedFiles says which files the last ones have replaced.

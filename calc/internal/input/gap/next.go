@@ -26,6 +26,14 @@ type Next struct {
 // String returns the text of the step.
 func (n Next) String() string { return n.Text }
 
+// CommandLine returns the complete command of a step of the kind [Command] or [KafkaTool]. It may have placeholders.
+func (n Next) CommandLine() string {
+	if n.Kind == KafkaTool {
+		return n.Text + " --bootstrap-server HOST:9092" //text:no
+	}
+	return n.Text
+}
+
 // Set returns the step of entering settings, such as "topic.produce=RATE", for one topic or, if it is empty, for all.
 func Set(topic string, settings ...string) Next {
 	key, _, _ := strings.Cut(settings[0], "=")

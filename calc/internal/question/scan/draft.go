@@ -48,7 +48,11 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		own.Status = brief.Fails
 	}
 	r.addBars(&d, &own, goals.Price)
-	own.Request = r.request(d.Gaps)
+	if len(d.Gaps) > 0 {
+		if request := RequestOf(r); request != nil {
+			request.addTo(&own)
+		}
+	}
 	r.addFindings(&d, named)
 	d.Say(brief.Note, r.model.deletedUnread())
 	changes, dips := r.model.observations()

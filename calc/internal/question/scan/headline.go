@@ -150,7 +150,7 @@ func (m *model) whatIf() []string {
 			continue // it replaces no measurement
 		}
 		if Accepts(key) && !row.Own || strings.HasSuffix(key, "produce") && Accepts(key) && slices.ContainsFunc(m.topics, measured) ||
-			key == "move" || key == "disk" && slices.ContainsFunc(m.dirs, func(d *logDir) bool { return d.Total != nil || name != "" && m.disk > 0 }) {
+			key == "move" || key == "disk" && m.replacesCapacity(name) {
 			all = append(all, p.Key+"="+p.Value)
 		}
 	}

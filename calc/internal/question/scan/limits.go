@@ -134,7 +134,9 @@ func (m *model) assumptions() []calc.Assumption {
 		func(v *volume) bool { return len(v.dirs) == 1 || v.dirs[0].Mount != "" && v.isOnOneBroker() }); len(shared) > 0 {
 		add("volumes", "", "Log directories with the same capacity and free space share a volume.")
 	}
-	isTyped := func(v *volume) bool { return v.total > 0 && v.dirs[0].Total == nil && len(v.dirs[0].Broker.LogDirs) > 1 }
+	isTyped := func(v *volume) bool {
+		return v.total > 0 && v.dirs[0].Total == nil && len(v.dirs[0].Broker.LogDirs) > 1
+	}
 	if m.disk > 0 && len(m.volumes) > len(m.Brokers) {
 		add("disk", m.disk.ShortText(), "Each log directory of a broker is assumed to have its own disk, and all of them the same size.")
 	} else if slices.ContainsFunc(m.volumes, isTyped) {

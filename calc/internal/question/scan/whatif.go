@@ -8,8 +8,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // This file has the what-ifs about log directories, and the commands that would carry out any what-if.
@@ -19,7 +20,7 @@ const moveKey = ":move"
 
 // OfLogDir reports whether a key is a what-if about a log directory, which no other question accepts.
 func OfLogDir(key string) bool {
-	return strings.HasSuffix(key, moveKey) || strings.HasSuffix(key, ":disk") && strings.Contains(key, "/")
+	return strings.HasSuffix(key, moveKey) || scenario.IsDirSize(key)
 }
 
 // dirNamed returns the online log directory that is named BROKER:PATH or as in a sentence, or nil.
