@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
 )
 
