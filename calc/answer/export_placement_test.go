@@ -95,11 +95,12 @@ func (c *movingCluster) apply(t *testing.T, commands, moves string) (copies int)
 		require.NoError(t, json.Unmarshal([]byte("[["+strings.NewReplacer(",", "],[", ":", ",").Replace(match[2])+"]]"), &assignment))
 		c.add(match[1], map[string]string{}, 0, assignment)
 	}
-	gives, receives := map[*snapshot.LogDir]bool{}, map[*snapshot.LogDir]calc.Bytes{}
+	gives, receives, addsRack := map[*snapshot.LogDir]bool{}, map[*snapshot.LogDir]calc.Bytes{}, false
 	for _, m := range movesIn(t, moves) {
 		p := &c.Topics[slices.IndexFunc(c.Topics, func(t snapshot.Topic) bool { return t.Name == m.Topic })].Partitions[m.Partition]
 		require.Len(t, slices.Compact(slices.Sorted(slices.Values(m.Replicas))), len(p.Replicas))
 		require.GreaterOrEqual(t, c.racksOf(m.Replicas), c.racksOf(p.Replicas))
+		addsRack = addsRack || c.racksOf(m.Replicas) > c.racksOf(p.Replicas)
 		var logs []snapshot.Log
 		for i, id := range m.Replicas {
 			dirs, l := c.broker(id).LogDirs, snapshot.Log{Broker: id, Bytes: p.Logs[0].Bytes}
@@ -122,7 +123,7 @@ func (c *movingCluster) apply(t *testing.T, commands, moves string) (copies int)
 		p.Replicas, p.ISR, p.Logs = m.Replicas, m.Replicas, logs
 	}
 	for dir, size := range receives {
-		assert.False(t, gives[dir])
+		assert.False(t, gives[dir] && !addsRack, "only a move that adds a rack lets a disk both give and receive")
 		assert.Less(t, size, *dir.Usable)
 	}
 	return copies

@@ -27,6 +27,8 @@ type live struct {
 	partial   bool                                    // the sizes are those of only some topics
 	version   calc.Version                            // as in [permit.Cluster]
 	limit     int64                                   // the same
+
+	unnamedCordon bool // all log directories of some broker are cordoned, and no file says of which
 }
 
 // addLive notes the real cluster, before settings change the brokers. It adds the brokers that are down.

@@ -15,6 +15,9 @@ func (l *loader) applyLiveRacks() {
 	if len(names) == 0 || slices.Max(names) == "" || typed > 0 && typed != len(names) || !l.live.knowsRacksOf(l.Brokers) {
 		return
 	}
+	if l.live.today != nil {
+		l.live.today.RackLimit = l.live.limit
+	}
 	for i := range l.Brokers {
 		b := &l.Brokers[i]
 		rack, known := l.live.racks[b.ID]

@@ -9,8 +9,8 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
@@ -222,15 +222,27 @@ func (l *loader) addConfiguredDirs(described bool) (paths []string) {
 	return paths
 }
 
-// addCordons applies cordoned.log.dirs to every broker that keeps another log directory. Before Kafka 4.3, it has no effect.
+// addCordons applies cordoned.log.dirs of the broker configuration. A value that leaves a broker no log directory is that of one
+// broker, which its file must name. Before Kafka 4.3, the setting has no effect.
 func (l *loader) addCordons() {
 	const key = "cordoned.log.dirs"
-	cordoned := slices.Collect(textfmt.SplitList(l.brokerSetting(key).Value))
-	for i := 0; i < len(l.Brokers) && cordoned != nil && cmp.Or(l.Version, defaultVersion()) >= calc.V4_3; i++ {
-		b := &l.Brokers[i]
-		paths := slices.DeleteFunc(convert(b.Dirs, func(d placement.DirSpec) string { return d.Path }), func(path string) bool { return !slices.Contains(cordoned, path) })
-		if 0 < len(paths) && len(paths) < len(b.Dirs) {
-			b.Cordoned, l.Use.BrokerKeys = paths, append(l.Use.BrokerKeys, key)
+	setting := l.brokerSetting(key)
+	if setting.Value == "" || cmp.Or(l.Version, defaultVersion()) < calc.V4_3 {
+		return
+	}
+	id := cmp.Or(l.brokerSetting("node.id"), l.brokerSetting("broker.id"))
+	isNamed := id.Key != "" && id.File == setting.File
+	for i := range l.Brokers {
+		b := l.Brokers[i]
+		b.Cordoned = slices.DeleteFunc(convert(b.Dirs, func(d placement.DirSpec) string { return d.Path }), func(path string) bool {
+			return !snapshot.Cordons(setting.Value, path) && !slices.Contains(b.Cordoned, path)
+		})
+		switch retires := usage.IsRetiring(b); {
+		case len(b.Cordoned) == 0:
+		case !retires, isNamed && id.Value == strconv.Itoa(int(b.ID)):
+			l.Brokers[i], l.Use.BrokerKeys = b, append(l.Use.BrokerKeys, key)
+		case !isNamed && !l.scanned:
+			l.live.unnamedCordon = true
 		}
 	}
 }

@@ -54,6 +54,7 @@ type Proof int
 const (
 	BrokersUnnamed   Proof = iota // no file has their IDs and paths
 	BrokersDiffer                 // the settings change their number, their log directories or their racks
+	CordonUnnamed                 // a config cordons all log directories, and does not name its broker
 	ReplicasUnlisted              // the files lack the replica lists or the sizes of the existing topics
 	CountsDiffer                  // the settings change the partitions or the replication factor of existing topics
 	TooFewBrokers                 // a new topic needs a broker that cannot receive replicas
@@ -200,6 +201,9 @@ func (o *rollout) proveBrokers() Proof {
 	}
 	if o.live.contradictsRacksOf(o.Brokers) {
 		return BrokersDiffer
+	}
+	if o.live.unnamedCordon {
+		return CordonUnnamed
 	}
 	return Proven
 }

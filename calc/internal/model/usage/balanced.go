@@ -50,7 +50,7 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 			isOptional = false
 		}
 	}
-	if isOptional && e.scaledPeak(l) > e.scaledPeak(kafka) { // the planner adds up peaks, which need not coincide
+	if isOptional && e.scaledPeak(l) > e.scaledPeak(kafka) && !b.addsRacks(l) { // the planner adds up peaks, which need not coincide
 		l = e.newLayout(kafka.seed, kafka.dirsOf) // other evaluations share kafka and its repairs
 	}
 	if e.repairsBySize() {
@@ -76,12 +76,14 @@ func (b *balancing) disks() balance.Cluster {
 			c.Brokers[i] = balance.Broker{Rack: rack, Down: b.Brokers[i].Fenced || slices.Contains(b.today.Down, b.Brokers[i].ID)}
 		}
 	}
-	for _, dir := range b.Dirs {
+	limits := b.rackLimits()
+	for i, dir := range b.Dirs {
 		broker := &b.Brokers[dir.Broker]
 		other := intmath.Add(dir.Other, b.today.Uncounted[DirID{broker.ID, dir.Path}])
 		size := cmp.Or(dir.Size, cmp.Or(b.disk, units.TiB)/units.Bytes(len(broker.Dirs)), 1)
 		d := balance.Disk{
 			Broker: dir.Broker, Weight: int64(size), Other: min(other>>b.shift, maxSum/MaxDirs), Room: math.MaxInt64,
+			Limit:  limits[i] >> b.shift,
 			Closed: slices.Contains(broker.Cordoned, dir.Path) || slices.Contains(b.today.Closed, broker.ID),
 		}
 		if dir.Size > 0 && b.safeIntervals > 0 {

@@ -61,10 +61,18 @@ func (c Cluster) Resized(count int) Cluster {
 			like := existing[racks[i%len(racks)][0]]
 			b.ID, b.Rack, b.Racked, next = next, like.Rack, like.Racked, next+1
 			b.Fenced = false
+			if IsRetiring(b) {
+				b.Cordoned = nil
+			}
 		}
 		c.Brokers[i] = b
 	}
 	return c
+}
+
+// IsRetiring reports whether all log directories of a broker are cordoned, so that it receives nothing.
+func IsRetiring(b placement.BrokerSpec) bool {
+	return b.Cordoned != nil && !slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return !slices.Contains(b.Cordoned, d.Path) })
 }
 
 // WithDisk returns a copy of the cluster in which the log directories of each broker share a disk equally. A disk of 0 is

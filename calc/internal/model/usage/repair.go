@@ -46,7 +46,7 @@ func (r *repairPlanner) prepare(p *Placement, l *layout) {
 		}
 	}
 	for i, b := range p.Brokers {
-		if b.Fenced {
+		if b.Fenced || IsRetiring(b) {
 			r.planner.Exclude(int32(i))
 		}
 	}

@@ -29,7 +29,7 @@ var recentSketches = memo.New(16_000_000, func(k layoutKey, _ *sketchbook) int {
 // sketcher returns a function for the sketch of draw number i.
 func (p *Placement) sketcher() func(i int) (sketch, error) {
 	book := recentSketches.Get(layoutKey{p.shape(), p.Seed, p.draws * p.replicas}, func() *sketchbook { return new(sketchbook) })
-	cordons := slices.ContainsFunc(p.Brokers, func(b placement.BrokerSpec) bool { return b.Cordoned != nil })
+	cordons := slices.ContainsFunc(p.Brokers, IsRetiring)
 	direct := sync.OnceValue(p.newController)
 	return func(i int) (sketch, error) {
 		book.mutex.Lock()

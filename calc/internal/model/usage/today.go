@@ -8,6 +8,9 @@ type Today struct {
 	Closed    []int32               // IDs of running brokers that cannot receive replicas
 	Staying   []placement.Partition // partitions that must not move
 	Uncounted OtherData             // logs that no assignment includes, such as the copies of a move in progress
+	// RackLimit is the usage up to which balancing restores the spread over the racks, in hundredths of a percent. It is 0 if
+	// the racks are only assumed.
+	RackLimit int64
 	// WithinBrokers allows only moves between the log directories of a broker.
 	WithinBrokers bool
 }

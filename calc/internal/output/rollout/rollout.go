@@ -87,6 +87,8 @@ func (g *Guide) Missing() string {
 	case cluster.BrokersDiffer:
 		return "The plan has other brokers, log directories or racks than the files show. " +
 			"Change the cluster and scan it again, or remove brokers, log.dirs and racks from the settings."
+	case cluster.CordonUnnamed:
+		return "A broker config cordons all log directories, but does not name its broker. Add its node.id to that file, or add a scan."
 	case cluster.ReplicasUnlisted:
 		return "Moves need the whole replica list and the size of each partition. " +
 			"Add a scan, or the output of both kafka-topics.sh --describe and kafka-log-dirs.sh --describe."

@@ -66,7 +66,10 @@ func (c *Cluster) Draft() brief.Draft {
 	r := c.result
 	unknown := cluster.UnknownRatesIn(c.result)
 	topics := Inputs(c.input.Description)
-	d := c.Disks.Draft(c.input.Unused)
+	d, isLevel := c.Disks.Draft(c.input.Unused), cluster.IsLevel(r)
+	if isLevel {
+		d.When = nil
+	}
 	d.Question = Topics(c.Units, topics...) + Brokers(c.Cluster, c.Units)
 	d.Sum = c.Sum
 	if cluster.IsLevel(r) {
@@ -101,7 +104,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	c.addEndless(&d, &own)
 	c.addRelief(&d)
-	if c.Cluster.Balanced && !c.Fails() {
+	if c.Cluster.Balanced && !c.Fails() && !isLevel {
 		own.Next = append(own.Next, c.exportStep())
 	}
 	brief.LosslessFirst(own.Fixes)
