@@ -64,6 +64,23 @@ func TestASettingForAllTopicsSparesKafkasOwn(t *testing.T) {
 	}
 }
 
+func TestNoAnswerCountsOnAlteringKafkasOwnTopics(t *testing.T) {
+	t.Parallel()
+	running := snapshotOf("__share_group_state", "orders")
+	for _, q := range []answer.Question{answer.Scan{}, answer.Cluster{}} {
+		bars := func(settings string) any { return ask(t, scenarioOf(settings, running), q).Fullest }
+		assert.Equal(t, bars("orders:retention.ms=1d"), bars("retention.ms=1d"), "%T", q)
+		assert.NotEqual(t, bars("orders:retention.ms=1d __share_group_state:retention.ms=1d"), bars("retention.ms=1d"), "%T", q)
+	}
+	for _, target := range []answer.Size{{For: "retention"}, {For: "retention.bytes"}} {
+		s := scenarioOf("", running)
+		e, err := answer.ExportTopics(t.Context(), s, ask(t, s, target), answer.KafkaTopics)
+		require.NoError(t, err)
+		assert.Contains(t, e.Text, "orders")
+		assert.NotContains(t, e.Text, "__share_group_state")
+	}
+}
+
 func TestItsNameAltersOneOfKafkasOwnTopics(t *testing.T) {
 	t.Parallel()
 	const altered = `--entity-name __consumer_offsets \\\n  --add-config segment.ms=3600000`

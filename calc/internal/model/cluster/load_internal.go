@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -51,6 +52,15 @@ func SharedWith(topic string, settings []calc.Pair) []calc.Pair {
 		return settings
 	}
 	return slices.DeleteFunc(slices.Clone(settings), AltersTopic)
+}
+
+// SharedWithNone returns a warning if a setting for all topics has no effect, because all of them are Kafka's own. Otherwise it returns "".
+func SharedWithNone(topics []string, settings []calc.Pair) string {
+	i := slices.IndexFunc(settings, AltersTopic)
+	if i < 0 || len(topics) == 0 || slices.ContainsFunc(topics, func(name string) bool { return !IsCreatedByKafka(name) }) {
+		return ""
+	}
+	return fmt.Sprintf("%s does not apply to Kafka's own topics; use NAME:%[1]s to set it for one", settings[i].Key)
 }
 
 // AltersTopic reports whether a setting is a topic config or a count, and not a broker's default or a workload.

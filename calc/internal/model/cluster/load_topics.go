@@ -329,9 +329,9 @@ func (l *loader) override(settings []calc.Pair) {
 		}
 	}
 	isNamed := len(d.Topics) == 1 && !hasFiles // the user has entered its name, so the settings are for it
-	if i := slices.IndexFunc(shared, AltersTopic); i >= 0 && !isNamed && len(d.Topics) > 0 &&
-		!slices.ContainsFunc(d.Topics, func(t Topic) bool { return !IsCreatedByKafka(t.Name) }) {
-		l.warn(inventory.Place{}, "%s does not apply to Kafka's own topics; use NAME:%[1]s to set it for one", shared[i].Key)
+	names := convert(d.Topics, func(t Topic) string { return t.Name })
+	if warning := SharedWithNone(names, shared); warning != "" && !isNamed {
+		l.warn(inventory.Place{}, "%s", warning)
 	}
 	for i := range d.Topics {
 		t := &d.Topics[i]
@@ -351,7 +351,6 @@ func (l *loader) override(settings []calc.Pair) {
 			l.setPartitionRate(t, value)
 		}
 	}
-	names := convert(d.Topics, func(t Topic) string { return t.Name })
 	for _, name := range slices.Sorted(maps.Keys(own)) {
 		switch {
 		case slices.Contains(names, name) || l.incomplete:

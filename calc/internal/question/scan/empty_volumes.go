@@ -5,7 +5,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
 )
@@ -18,7 +17,7 @@ func (m *model) doubtSharing(v *volume) {
 	}
 	status := func(u usage) string {
 		_, peak := u.peak()
-		return brief.Limit(scenario.Goals{}.UsageLimit()).Status(sum(v.outside(), peak), v.total)
+		return m.limit().Status(sum(v.outside(), peak), v.total)
 	}
 	shared := status(v.usage)
 	v.sharingDecides = !slices.ContainsFunc(v.dirs, func(d *logDir) bool { return status(d.usage) == shared })

@@ -108,13 +108,22 @@ func (m *model) readSettings() (problems []error) {
 			}
 		}
 	}
+	var names []string
+	for _, t := range m.Topics {
+		names = append(names, t.Name)
+	}
+	if warning := cluster.SharedWithNone(names, m.shared); warning != "" {
+		m.warnings = append(m.warnings, warning)
+	}
 	return problems
 }
 
 func (m *model) limit() brief.Limit { return brief.Limit(m.in.Goals.UsageLimit()) }
 
 // settingsOf returns the what-ifs of a topic. Later ones win.
-func (w *whatIfs) settingsOf(topic string) []calc.Pair { return slices.Concat(w.shared, w.own[topic]) }
+func (w *whatIfs) settingsOf(topic string) []calc.Pair {
+	return slices.Concat(cluster.SharedWith(topic, w.shared), w.own[topic])
+}
 
 // The sources of a throughput that is not from the snapshot.
 const (

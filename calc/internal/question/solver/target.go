@@ -121,7 +121,8 @@ func (s *solver) chooseVaried() error {
 		t := &s.topics.Topics[i]
 		in := s.topics.TopicInput(t)
 		key := retentionKey(in)
-		if key == "" || !s.written(t) || estimate.IsRepartition(t.Name) {
+		isSpared := cluster.IsCreatedByKafka(t.Name) && len(s.topics.Topics) > 1 // only its name changes it
+		if key == "" || !s.written(t) || estimate.IsRepartition(t.Name) || isSpared {
 			continue
 		}
 		deleting = append(deleting, i)
