@@ -100,18 +100,39 @@ func (c balancedCluster) listings(t *testing.T) string {
 	return fileWith(t, "topics.txt", describe("kafka-topics.sh")) + " " + fileWith(t, "log-dirs.txt", describe("kafka-log-dirs.sh"))
 }
 
-var printedCommand = regexp.MustCompile(`kafka-\S+ --bootstrap-server .*`)
+var printedCommand = regexp.MustCompile(`(?m)^ +(kafka-\S+ --bootstrap-server .*)$`)
+
+// follow runs printed commands in order, and repeats the one that waits. prepare writes their file.
+func (c balancedCluster) follow(t *testing.T, prepare string, commands []string) {
+	for _, command := range commands {
+		output := c.shell(t, prepare+"\n"+command)
+		for deadline := time.Now().Add(10 * time.Minute); strings.Contains(command, "--verify") && strings.Contains(output, "in progress"); {
+			require.True(t, time.Now().Before(deadline), output)
+			time.Sleep(5 * time.Second)
+			output = c.shell(t, prepare+"\n"+command)
+		}
+		t.Log(output)
+		for line := range strings.Lines(output) {
+			if strings.HasPrefix(line, "Reassignment of ") {
+				assert.Contains(t, line, "completed")
+			}
+		}
+	}
+}
 
 // reassign runs the printed commands, and checks that every replica is where it was planned.
 func (c balancedCluster) reassign(t *testing.T, files string, wantExit int) (rows []reassigned, warnings string) {
 	exit, text, warnings := runIn(t, strings.Fields("export --format reassignment "+files+" "+c.plan)...)
-	t.Log(warnings)
+	t.Log(warnings, text)
 	require.Equal(t, wantExit, exit)
 	var file struct{ Partitions []reassigned }
 	require.NoError(t, json.Unmarshal([]byte(text), &file))
-	commands, before := printedCommand.FindAllString(warnings, -1), c.partitions(t)
-	c.shell(t, fmt.Sprintf("cp %s moves.json\n%s\n%s", fileWith(t, "moves.json", text), untilComplete(commands[:2]),
-		strings.Join(commands[2:], "\n")))
+	var commands []string
+	for _, match := range printedCommand.FindAllStringSubmatch(warnings, -1) {
+		commands = append(commands, match[1])
+	}
+	before := c.partitions(t)
+	c.follow(t, "cp "+fileWith(t, "moves.json", text)+" moves.json", commands)
 	require.EventuallyWithT(t, func(check *assert.CollectT) {
 		after := c.partitions(t)
 		for _, r := range file.Partitions {
@@ -126,7 +147,7 @@ func (c balancedCluster) reassign(t *testing.T, files string, wantExit int) (row
 				}
 			}
 		}
-	}, time.Minute, time.Second)
+	}, 3*time.Minute, time.Second)
 	return file.Partitions, warnings
 }
 

@@ -30,6 +30,7 @@ type Options struct {
 	Tiered     bool             // enables tiered storage in a local directory
 	Properties []string         // further lines of server.properties
 	LogDirs    map[int][]string // by broker; the default is two temporary directories
+	Racks      int              // the brokers are in these in turn; the default is a rack for each
 	// Defaults leaves every config at Kafka's default, except those that a node needs to start. Only the [Plaintext] listener
 	// exists, and the brokers log at their usual level.
 	Defaults bool
@@ -151,7 +152,7 @@ func (c *Cluster) serverProperties(id int, options Options) string {
 		roles, listeners = "broker,controller", append(listeners, string(controller)+"://"+c.Address(id, controller))
 	}
 	lines := []string{
-		fmt.Sprint("node.id=", id), fmt.Sprint("broker.rack=rack-", id), "process.roles=" + roles,
+		fmt.Sprint("node.id=", id), fmt.Sprint("broker.rack=rack-", (id-1)%cmp.Or(options.Racks, options.Brokers)+1), "process.roles=" + roles,
 		"listeners=" + strings.Join(listeners, ","), "advertised.listeners=" + advertised,
 		"listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_SSL:SASL_SSL",
 		"controller.listener.names=CONTROLLER", "controller.quorum.voters=1@" + c.Address(1, controller),
