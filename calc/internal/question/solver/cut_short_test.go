@@ -1,6 +1,7 @@
 package solver
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -85,4 +86,21 @@ func TestASolvedValueFitsInAFullSimulation(t *testing.T) {
 		require.NoError(t, err)
 		assert.LessOrEqual(t, fullestBroker(t, d), r.LimitBytes, settings)
 	}
+}
+
+func TestMorePartitionsAreOfferedForFewTopics(t *testing.T) {
+	t.Parallel()
+	offer := func(topics int) *MorePartitions {
+		req := ask(Disk, "topic.produce=1MB/s partitions=1 replication.factor=1 retention.ms=7d brokers=10")
+		req.Seeds = 2
+		for i := range topics {
+			req.Topics = append(req.Topics, fmt.Sprint("t", i))
+		}
+		in, q := Load(req)
+		r, err := SolveScenario(in, q, nil)
+		require.NoError(t, err)
+		return r.MorePartitions
+	}
+	assert.NotNil(t, offer(100))
+	assert.Nil(t, offer(110))
 }

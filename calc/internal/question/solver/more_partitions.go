@@ -31,9 +31,12 @@ type PlanOffer struct {
 	Settings     []calc.Pair
 }
 
+// mostRoundedTopics limits the offer. Balancing is simpler than changing more topics, and each try simulates all of them again.
+const mostRoundedTopics = 100
+
 // morePartitions returns the offer, or nil unless it is clearly better than Kafka's placement and within 25 % of the balanced one.
 func (s *solver) morePartitions(both *placements) *MorePartitions {
-	if !s.buysHardware() {
+	if !s.buysHardware() || len(s.largestNewTopics(both.balanced)) > mostRoundedTopics {
 		return nil
 	}
 	from, to := both.balanced.brokers, both.balanced.brokers
