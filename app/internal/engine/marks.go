@@ -47,6 +47,14 @@ func markKeys(text string) (words view.Words) {
 	return words
 }
 
+// withAllMarks emphasizes the quantities of a sentence, and shows its keys as code.
+func withAllMarks(text string) (words view.Words) {
+	for _, span := range answer.Marks(text) {
+		words = appendWord(words, report.Word{Text: unbroken(span), Strong: span.Figure, Code: span.Key || span.Argument != ""})
+	}
+	return words
+}
+
 // unbroken keeps a quantity on one line.
 func unbroken(span answer.Span) string {
 	if span.Figure {

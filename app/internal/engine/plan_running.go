@@ -43,7 +43,7 @@ func withWhatIfs(d view.Document, settings view.Pairs) view.Document {
 			d.Topics[row].Settings = d.Topics[row].Settings.With(key, p.Value)
 		} else if p.Key == "disk" {
 			d.Cluster = d.Cluster.With(key, view.ScaledSize(p.Value, 1, d.DisksPerBroker()))
-		} else if topic == "" {
+		} else if topic == "" && key != view.DiskGrowth {
 			d.Cluster = d.Cluster.With(key, p.Value)
 		}
 	}

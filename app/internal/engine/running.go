@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
@@ -46,7 +47,16 @@ func (j *job) observed(settings view.Pairs) (context.Context, *answer.Scenario) 
 		c.loaded = answer.Load(answer.Input{Files: j.Files, Read: j.read, Progress: func(done, total int64) { c.progress(done, total) }})
 	}
 	c.progress = progress
-	return ctx, c.loaded.With(nil, settings...)
+	return ctx, c.loaded.With(nil, withDailyGrowth(settings)...)
+}
+
+// withDailyGrowth adds the period to a growth that is a size, because its field asks for one per day.
+func withDailyGrowth(settings view.Pairs) view.Pairs {
+	growth := strings.TrimSpace(settings.Get(view.DiskGrowth))
+	if _, err := calc.ParseBytes(growth); err != nil || !strings.ContainsFunc(growth, unicode.IsLetter) {
+		return settings
+	}
+	return settings.With(view.DiskGrowth, growth+"/day") //text:no
 }
 
 // scan answers a question about the request's running cluster.
@@ -138,6 +148,9 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 		NeedsCapacity: slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.Used != nil && d.Capacity == nil }),
 		Hardware:      s.disks(), Tried: s.tried(), Inputs: s.measured.settings, OnlyVolumes: s.onlyVolumes(),
 	}
+	if slices.ContainsFunc(v.Inputs, func(p view.Pair) bool { return p.Key == "disk" || strings.HasSuffix(p.Key, ":disk") }) {
+		v.Inputs = v.Inputs.With(view.EachDisk, j.typedDisk)
+	}
 	if cause := s.answer.Brief().Cause; cause != "" && v.Causes != nil {
 		v.Summary = v.Causes[0]
 	}
@@ -167,9 +180,8 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 
 func (j *job) scanResult(s *scanned) view.Result {
 	r := view.Result{Brief: j.brief(s.answer)}
-	if r.Bars = nil; !s.HasForecast() && !s.AtRisk { // the brief would call the forecast missing
-		headline, _ := s.Headline(s.now)
-		r.Brief = view.Brief{Headline: withStrongFigures(strings.TrimSuffix(calc.Printable(headline), ".")), Question: r.Question}
+	if r.Bars = nil; !s.HasForecast() && !s.AtRisk { // the status would call the forecast missing
+		r.Brief = view.Brief{Headline: r.Headline, Question: r.Question, Causes: r.Causes}
 	}
 	r.Notices = warningNotices(slices.DeleteFunc(slices.Clone(s.Warnings), func(warning string) bool {
 		return slices.ContainsFunc(r.Gaps, func(g view.Gap) bool { return g.Advice == calc.Printable(warning) })
@@ -212,8 +224,8 @@ func (s *scanned) addFindings(v *view.Running) {
 		if finding.Others = strings.Join(others[i][:min(len(others[i]), maxNames)], ", "); len(others[i]) > maxNames {
 			finding.Others += fmt.Sprintf(" and %s more", view.Number(len(others[i])-maxNames))
 		}
-		v.CanBalance = v.CanBalance || f.ID == "empty-broker"
-		v.HasCause = v.HasCause || !f.Minor
+		finding.Balances = f.ID == "empty-broker" || f.ID == "uneven-disks"
+		v.HasCause = v.HasCause || !f.Minor && !finding.Balances
 		v.Findings = append(v.Findings, finding)
 	}
 	for _, remark := range s.answer.Brief().Findings {

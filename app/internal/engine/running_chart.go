@@ -41,15 +41,19 @@ func inkOn(class string) string {
 	return "on-light"
 }
 
-// bar draws the used space of a log directory, and its forecast peak. Only a bar on the page is wide enough for labels.
+// bar draws the used space of a log directory, and its forecast peak or what a deletion frees.
+// Only a bar on the page is wide enough for labels.
 func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 	const height = 24
 	var whole calc.Bytes
+	frees := s.frees()
 	if d.Capacity != nil {
 		whole = *d.Capacity
 	} else {
-		for i := range s.LogDirs {
-			whole = max(whole, *cmp.Or(s.LogDirs[i].PeakHigh, s.LogDirs[i].Used, &whole))
+		for _, other := range s.LogDirs {
+			if whole = max(whole, *cmp.Or(other.Used, &whole)); other.PeakHigh != nil && !frees {
+				whole = max(whole, *other.PeakHigh)
+			}
 		}
 	}
 	var shapes, labels drawing
@@ -72,14 +76,18 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 	}
 	var used calc.Bytes
 	var spoken []string
-	for _, p := range s.parts(d) {
+	for _, p := range s.parts(afterDeletion(d)) {
 		if p.bytes > 0 {
 			add(p.class, p.label, p.bytes, 0.5)
 			used, spoken = used+p.bytes, append(spoken, p.label+" "+s.size(p.bytes))
 		}
 	}
 	now := x
-	if peak := peakOf(d); peak != nil && *peak > used {
+	if peak := peakOf(d); d.After != nil {
+		label := fmt.Sprintf("Freed %s", s.size(d.After.Freed))
+		add("ahead", label, d.After.Freed, 3)
+		spoken = append(spoken, label)
+	} else if peak != nil && *peak > used && !frees {
 		label, class := fmt.Sprintf("Peak %s", s.peakText(d)), "ahead"
 		if s.level(d) == view.Error {
 			class = "ahead fills" //text:no
@@ -278,6 +286,10 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 		s.drawCapacity(p, d)
 	}
 	now := p.x(0)
+	byGrowth := s.fillsByGrowth(d)
+	if byGrowth {
+		p.line("l-lasting", now, p.y(float64(*afterDeletion(d).VolumeUsed)), p.x(*d.FullIn.Latest), p.y(float64(*d.Capacity)))
+	}
 	p.line("axis", now, 0, now, courseBottom)
 	p.line("axis", 0, courseBottom, 100, courseBottom)
 	if now >= 25 {
@@ -320,7 +332,16 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 	if p.lasting != nil {
 		c.Legend = append(c.Legend, view.LegendItem{Label: lastingLabel(d), Swatch: lineSwatch("l-lasting")})
 	}
+	if byGrowth {
+		c.Legend = append(c.Legend, view.LegendItem{Label: "At the growth that you entered", Swatch: lineSwatch("l-lasting")})
+	}
 	return c, table
+}
+
+// fillsByGrowth reports whether the growth that was entered fills a volume sooner than its series does.
+func (s *scanned) fillsByGrowth(d *answer.ScanLogDir) bool {
+	at := d.FullIn.Latest
+	return s.settings.Get(view.DiskGrowth) != "" && at != nil && valueAt(d.Series.Times, d.Series.High, *at) < float64(*d.Capacity)
 }
 
 //text:no

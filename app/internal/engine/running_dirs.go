@@ -56,6 +56,7 @@ func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 			v.Selectable = append(v.Selectable, view.Choice{Value: d.Name, Label: labelOf(d)})
 		}
 	}
+	v.Frees = s.frees()
 	var firsts []int // of the brokers after the worst
 	for i := range drawn {
 		v.Dirs = append(v.Dirs, s.logDir(&drawn[i]))
@@ -106,6 +107,8 @@ func peakOf(d *answer.ScanLogDir) *calc.Bytes {
 		return d.PeakHigh
 	case d.Verdict == "unknown":
 		return nil
+	case d.Verdict == "fills": // perhaps only by the growth that was entered
+		return d.Capacity
 	}
 	return d.VolumePeakHigh
 }
@@ -153,17 +156,47 @@ func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 	if v.When.Measured != "" {
 		v.When.Measured = insteadOf(v.When.Text, v.When.Measured)
 	}
-	if d.Capacity == nil || measured.Capacity == nil {
-		v.Used = view.Sprintf("%s in replicas", view.Strong(s.size(*d.Used)))
+	if v.Used = s.usedText(d, measured.Capacity != nil); d.Capacity == nil || measured.Capacity == nil {
 		return v
 	}
 	key := d.Name + ":disk"
 	if d.Broker != nil {
 		key = fmt.Sprintf("%d:%s:disk", *d.Broker, d.Path) //text:no
 	}
-	v.Used = view.Sprintf("%s · %s of", view.Strong(percentOrDash(d.VolumeUsed, d.Capacity)), s.size(*d.VolumeUsed))
 	v.Capacity = view.Editable{Key: key, Text: s.size(*d.Capacity)}
 	return v
+}
+
+// usedText returns the usage of a log directory, after any deletion. With a capacity, the field for that follows the text.
+func (s *scanned) usedText(d *answer.ScanLogDir, withCapacity bool) view.Words {
+	withCapacity = withCapacity && d.Capacity != nil
+	switch {
+	case withCapacity && d.After != nil:
+		after := *d.VolumeUsed - d.After.Freed
+		return view.Sprintf("%s instead of %s · %s of", view.Strong(percentOrDash(&after, d.Capacity)), percentOrDash(d.VolumeUsed, d.Capacity), s.size(after))
+	case withCapacity:
+		return view.Sprintf("%s · %s of", view.Strong(percentOrDash(d.VolumeUsed, d.Capacity)), s.size(*d.VolumeUsed))
+	case d.After != nil:
+		return view.Sprintf("%s instead of %s", view.Strong(s.size(*afterDeletion(d).Used)), s.size(*d.Used))
+	}
+	return view.Sprintf("%s in replicas", view.Strong(s.size(*d.Used)))
+}
+
+// afterDeletion returns a log directory with the sizes that it has once the what-ifs have deleted their records.
+func afterDeletion(d *answer.ScanLogDir) *answer.ScanLogDir {
+	if d.After == nil {
+		return d
+	}
+	after, used := *d, *d.Used
+	after.Used, after.Shares = &used, slices.Clone(d.Shares)
+	for k, bytes := range d.After.Shares {
+		used -= d.Shares[k].Bytes - bytes
+		after.Shares[k].Bytes = bytes
+	}
+	if d.VolumeUsed != nil {
+		after.VolumeUsed = new(*d.VolumeUsed - d.After.Freed)
+	}
+	return &after
 }
 
 // date returns the day, in UTC, that is some time after the snapshot.

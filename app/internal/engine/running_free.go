@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -41,20 +40,6 @@ func (s *scanned) toFree(name string) *answer.ScanLogDir {
 	return s.selected(name)
 }
 
-// suggestedAmount returns a tenth of a log directory's capacity, but at most a quarter of its replicas, with one digit. In one
-// that is down, it is what a start needs.
-func (s *scanned) suggestedAmount(d *answer.ScanLogDir) calc.Bytes {
-	if d.Reserve != nil {
-		return *d.Reserve
-	}
-	amount := max(min(*cmp.Or(d.Capacity, d.Used)/10, *d.Used/4), 1)
-	step := s.Units.UnitFor(amount).Size
-	for step <= amount/10 {
-		step *= 10
-	}
-	return amount / step * step
-}
-
 // freeSpace starts from the measured cluster, because that is what the commands change.
 func (j *job) freeSpace() (v view.FreeSpace) {
 	tried, invalid := j.scanned(answer.Scan{})
@@ -67,7 +52,7 @@ func (j *job) freeSpace() (v view.FreeSpace) {
 	if d := s.toFree(j.Options.Get(view.RunningDir)); d != nil {
 		v.Dir = d.Name
 		if q.Free == 0 && problem == "" {
-			q = answer.Scan{Free: s.suggestedAmount(d), On: d.Name}
+			q = answer.Scan{Free: answer.ScanAmount(s.ScanResult, d.Name), On: d.Name}
 		}
 	}
 	for i := range s.LogDirs {

@@ -16,6 +16,10 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
+// dayOfOrders is the output of kafka-topics.sh for one partition on broker 1.
+const dayOfOrders = "Topic: orders\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=86400000\n" +
+	"\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"
+
 // withSizes returns a page with the output of kafka-log-dirs.sh. Each disk of each broker has one replica of the topic orders.
 func withSizes(t *testing.T, brokers [][]int64, more ...view.File) *page {
 	var listed []any
@@ -74,8 +78,7 @@ func TestPictureHidesNoneOfTheFullestDisks(t *testing.T) {
 
 func TestByteTicksAreRound(t *testing.T) {
 	t.Parallel()
-	topics := view.File{Name: "topics.txt", Data: []byte("Topic: orders\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=86400000\n" +
-		"\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n")}
+	topics := view.File{Name: "topics.txt", Data: []byte(dayOfOrders)}
 	tick := regexp.MustCompile(`>([\d.]+)\x{a0}\w+<`)
 	for size := int64(5 << 30); size < 3<<40; size = size * 9 / 5 {
 		ticks := tick.FindAllStringSubmatch(scanned(withSizes(t, [][]int64{{size}}, topics), view.RunningPanel).Chart.Labels, -1)

@@ -35,7 +35,7 @@ func (j *job) askAbout(settings view.Pairs, q answer.Question) (*answer.Answer, 
 }
 
 // disks names the size of the log directories that would hold the forecast peak: the expected one, as a plan does, and the
-// highest. It is nil if that is unknown.
+// highest. It is nil if that is unknown, or if the user has entered a growth, which the peak does not include.
 func (s *scanned) disks() view.Words {
 	var expected, peak calc.Bytes
 	for _, d := range s.LogDirs {
@@ -45,7 +45,7 @@ func (s *scanned) disks() view.Words {
 		expected = max(expected, *cmp.Or(d.VolumePeak, d.VolumePeakHigh))
 		peak = max(peak, *d.VolumePeakHigh)
 	}
-	if peak == 0 || s.Failure != nil || len(s.answer.Brief().Gaps) > 0 {
+	if peak == 0 || s.Failure != nil || s.settings.Get(view.DiskGrowth) != "" || len(s.answer.Brief().Gaps) > 0 {
 		return nil
 	}
 	const whole = 10_000
@@ -88,32 +88,45 @@ func (s *scanned) tried() *view.RunningTrial {
 	if s.measured == s {
 		return nil
 	}
-	v := &view.RunningTrial{Effect: s.effect()}
-	var losses []string
+	brief := cmp.Or(s.answer.Brief().Tried, &answer.Tried{})
+	v := &view.RunningTrial{Effect: s.effect(brief.Text)}
+	var losses, notes []string
 	for _, c := range s.changes() {
-		if c.Loss != "" {
-			losses = append(losses, c.Loss)
-		}
+		losses = append(losses, c.Loss)
 		if c.Commands != nil {
 			v.HasCommands = true
-		} else if c.Note != "" { // it says why there is none
-			v.Notes = append(v.Notes, markKeys(forPage(c.Note)))
+		} else {
+			notes = append(notes, c.Note) // it says why there is none
 		}
 	}
-	v.Loss = markKeys(forPage(strings.Join(losses, " ")))
+	// A command warns of a loss also if the files do not show today's config.
+	v.Loss = markKeys(forPage(cmp.Or(brief.Loss, strings.TrimSpace(strings.Join(losses, " ")))))
+	for _, note := range slices.Compact(slices.Insert(notes, 0, brief.Unread)) {
+		if note != "" {
+			v.Notes = append(v.Notes, markKeys(forPage(note)))
+		}
+	}
 	return v
 }
 
-// effect compares the worst log directory with the worst one as measured.
-func (s *scanned) effect() view.Words {
+// frees reports whether the what-ifs free space at once.
+func (s *scanned) frees() bool {
+	return slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.After != nil })
+}
+
+// effect says what the what-ifs free. Unless that settles it, it compares the worst log directory with the worst one as measured.
+func (s *scanned) effect(freed string) view.Words {
 	after, before := s.outlook(), s.measured.outlook()
+	known := after != "" && before != ""
 	switch {
-	case after == "" || before == "":
+	case freed != "" && (s.frees() && !s.AtRisk || !known || after == before):
+		return withStrongFigures(freed)
+	case !known:
 		return view.Plain("The input does not show its effect on the disks")
 	case after == before:
 		return withStrongFigures(fmt.Sprintf("%s, as before", after))
 	}
-	return slices.Concat(withStrongFigures(after), view.Plain(", "+insteadOf(after, before)))
+	return slices.Concat(withStrongFigures(strings.TrimSpace(view.Sentence(freed)+" "+after)), view.Plain(", "+insteadOf(after, before)))
 }
 
 // outlook returns when the first log directory is full, or else the highest peak.

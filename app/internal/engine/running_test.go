@@ -94,12 +94,13 @@ func TestRunningExample(t *testing.T) {
 	t.Parallel()
 	p := openRunning(t)
 	sizes := scanned(p, view.SizesPanel)
-	assert.Equal(t, "/data/a on broker 2 is 82 % full", plain(sizes.Headline))
+	assert.Contains(t, plain(sizes.Headline), "/data/a on broker 2 is 82 % full")
 	assert.Zero(t, sizes.Chart.Height)
 	assert.Empty(t, sizes.Dirs[0].When.Text)
 
 	v := scanned(p, view.RunningPanel)
 	assert.Equal(t, "At risk: /data/a on broker 2 fills up in 3 to 6 days, because a future timestamp blocks retention in topic audit", plain(v.Headline), "the example is never old")
+	assert.Contains(t, plain(v.Summary), "82 % full")
 	assert.Equal(t, view.Error, v.Dirs[0].Level)
 	assert.Equal(t, "Full in 3 to 6 d", v.Dirs[0].When.Text)
 	assert.Equal(t, "6 × expected", v.Topics[1].Excess)
@@ -192,10 +193,11 @@ func TestWhatIfIsShownBesideTheMeasuredState(t *testing.T) {
 
 	p.whatIf(measured.Topics[0].Retention.Key, "3d")
 	v := scanned(p, view.RunningPanel)
-	assert.Equal(t, "Full in 7 to 12 d, instead of 3 to 6 d", plain(v.Tried.Effect))
+	assert.Equal(t, "Frees about 710 GiB per broker, and deletes records. Full in 7 to 12 d, instead of 3 to 6 d", plain(v.Tried.Effect))
 	assert.Equal(t, view.Editable{Key: "orders:retention.ms", Text: "3 d", Measured: "7 d"}, v.Topics[0].Retention)
 	assert.Contains(t, v.Chart.Plot, "l-measured")
-	assert.Regexp(t, `older than 3 d.* Not yet read by group warehouse`, plain(v.Tried.Loss))
+	assert.Contains(t, plain(v.Tried.Loss), "older than 3 d")
+	assert.Contains(t, plain(v.Tried.Notes...), "Not yet read by group warehouse")
 	assert.NotContains(t, allText(t, v.Tried), "--alter", "it deletes records")
 	asked := scanned(p, view.FreeSpacePanel).Changes[0]
 	assert.Contains(t, asked.Commands[0], "--add-config retention.ms=259200000")
@@ -206,7 +208,7 @@ func TestWhatIfIsShownBesideTheMeasuredState(t *testing.T) {
 	assert.Equal(t, measured.Dirs[0].Name, v.Dirs[0].Name, "a bar stays in place")
 	assert.Equal(t, view.OK, v.Dirs[0].Level)
 	assert.Equal(t, view.Error, v.Dirs[2].Level)
-	assert.Equal(t, "Full in 8 to 15 d, instead of 3 to 6 d", plain(v.Tried.Effect))
+	assert.Contains(t, plain(v.Tried.Effect), "Full in 8 to 15 d, instead of 3 to 6 d")
 }
 
 func TestDisksOrBrokersThatHoldARunningCluster(t *testing.T) {

@@ -23,6 +23,8 @@ var (
 	RunningPanel    = Panel[Running]{Name: "running", Background: true}
 	FreeSpacePanel  = Panel[FreeSpace]{Name: "running-free", Background: true}
 	ScanExportPanel = Panel[ScanExport]{Name: "running-export", Background: true} // Item is ExportJSON or ""
+	// RemedyPanel can take as long as the forecast, so the picture does not include it.
+	RemedyPanel = Panel[Remedy]{Name: "running-remedy", Background: true}
 	// BrokersPanel names the number of brokers that would hold the cluster.
 	BrokersPanel  = Panel[Words]{Name: "running-hardware", Background: true}
 	ServicesPanel = Panel[ServiceCheck]{Name: "running-services", Background: true}
@@ -38,6 +40,9 @@ const (
 	RunningTopic  = "running.topic"  // the topic whose log is shown
 	RunningNow    = "running.now"    // Unix time in milliseconds; absent for the example, which is never old
 )
+
+// DiskGrowth is the key of the observed growth of each disk. The page also accepts a size, which is then per day.
+const DiskGrowth = "disk.growth"
 
 // TimeLayout formats the time of a snapshot in UTC.
 const TimeLayout = "2 Jan 2006, 15:04 UTC" //text:no
@@ -85,10 +90,9 @@ type Running struct {
 
 	NeedsCapacity, NeedsRecordSize, NeedsThroughput bool
 
-	Request    *answer.Request `json:",omitempty"` // the one input to ask for; the gaps are then under Files
-	FileNotes  []Notice        `json:",omitempty"` // how the files were read; without a request, these are among the notices
-	OnlySizes  bool            // nothing else is known about the topics
-	CanBalance bool            // moves to an empty broker would help
+	Request   *answer.Request `json:",omitempty"` // the one input to ask for; the gaps are then under Files
+	FileNotes []Notice        `json:",omitempty"` // how the files were read; without a request, these are among the notices
+	OnlySizes bool            // nothing else is known about the topics
 
 	Hardware Words         // the disks that would hold the cluster; nil if that is unknown
 	Tried    *RunningTrial `json:",omitempty"` // nil without what-ifs
@@ -96,6 +100,7 @@ type Running struct {
 
 	Dirs     []RunningLogDir // the worst ones as measured, by broker
 	MoreDirs int
+	Frees    bool // the bars show the disks after a deletion
 	Legend   []LegendItem
 
 	Selected   string   // the name of a log directory; "" if none is online
@@ -112,9 +117,17 @@ type Running struct {
 	WayOut     []RunningStep    // after a failure, in order
 	Findings   []RunningFinding // one per cause
 	Remarks    []Words          // what else the brief has found
-	HasCause   bool             // a finding is not minor
+	HasCause   bool             // a finding is neither minor nor about the placement
 	NoFindings string
 	NotChecked []string
+}
+
+// Remedy is the first thing to do about the disks. A healthy cluster has no Text.
+type Remedy struct {
+	Text, Loss Words
+	Notes      []Words
+	Balances   bool   // it is a balanced placement
+	FreeIn     string // the log directory whose first option in [FreeSpace] it is, or ""
 }
 
 // RunningTrial is the result of the what-ifs. Their commands are in [FreeSpace].
@@ -171,6 +184,7 @@ type RunningTopicRow struct {
 type RunningFinding struct {
 	ID, Title, Cause, Evidence, Others, Next string
 	Commands, Undo                           []string
+	Balances                                 bool // a balanced placement resolves it
 }
 
 // RunningStep is a recovery step, or one of its actions.

@@ -120,7 +120,7 @@ func TestJobWhatIfOnTheExample(t *testing.T) {
 	p.assertStillTyping("3d")
 	p.run(`$("#running-files").scrollIntoView()`)
 	assert.Zero(t, eval[int](p, `Math.round($("#what-if").getBoundingClientRect().top)`), "the effect stays in view")
-	assert.Contains(t, p.text("#sentence"), "(what-if): At risk: /data/a on broker 2 is 82 % full, and fills up in 7 to 12 d")
+	assert.Contains(t, p.text("#sentence"), "(what-if): At risk: /data/a on broker 2 drops from 82 % to about 59 %, but it still fills up in 7 to 12 d")
 	assert.Contains(t, p.text("#running-chart"), "As measured")
 	assert.Contains(t, p.text("#findings .alarm"), "Permanently lost")
 	assert.NotContains(t, p.text("main"), "--alter", "nobody has asked for a command that deletes")
@@ -181,10 +181,10 @@ func TestSnapshotOpensFromAnyView(t *testing.T) {
 
 	// A file that cannot be read is a gap.
 	p.drop("notes.txt", "hello")
-	p.waitText("#gaps .gap", "notes.txt")
+	p.waitText("#notices .warn", "notes.txt")
 	assert.Contains(t, p.text("#sentence"), "was 82 % full")
-	p.click("#gaps [data-act=remove-running]")
-	p.waitGone("#gaps .gap")
+	p.click("#notices [data-act=remove-running]")
+	p.waitGone("#notices .warn")
 }
 
 // largeSnapshot returns a snapshot of 12 brokers and topics of three partitions, of which no two are alike.

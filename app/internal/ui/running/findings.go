@@ -64,7 +64,7 @@ func (s *state) finding(f view.RunningFinding) ui.Node {
 	add("Cause", f.Cause, nil)
 	add("Evidence", f.Evidence, nil)
 	add("Also in", f.Others, nil)
-	add("Next step", f.Next, s.page.Commands(f.Title, f.Commands...))
+	add("Next step", f.Next, []any{s.page.Commands(f.Title, f.Commands...), ui.When(f.Balances, ui.El("p", movesButton("")))})
 	add("To undo", ui.If(len(f.Undo) > 0, "This restores the old setting."), s.page.Commands("undo", f.Undo...))
 	return ui.El("li.find", ui.Attrs{"data-finding", f.ID}, ui.Icon(view.Warning), ui.El("div", ui.El("h3", f.Title), ui.El("dl.reasons", reasons)))
 }

@@ -9,11 +9,10 @@ import (
 
 // picture draws the bars and the chart of the selected one, and then the typed values and the request for more input.
 func (v *View) picture(s *state) any {
-	isPlain := s.Chart.Height == 0 && !s.Old // the bars then need no explanation
-	shown, _ := s.gaps()
+	isPlain := s.Chart.Height == 0 && !s.Old && !s.Frees // the bars then need no explanation
 	return ui.El("div.cols"+ui.If(!isPlain, ".block"), ui.Attrs{"class", ui.If(s.stale, "outdated-part")},
 		s.logDirs(isPlain), s.chart(),
-		ui.El("div.asked", ui.El("div.acts", s.inputFields()), s.request(), s.page.Advice("gaps", &view.Brief{Gaps: shown}, s.stale)),
+		ui.El("div.asked", ui.El("div.acts", s.inputFields()), s.request()),
 		s.hardware(v.withBrokers))
 }
 
@@ -25,7 +24,9 @@ func (s *state) logDirs(isPlain bool) any {
 	if s.Old {
 		caption = "Solid: used at the snapshot."
 	}
-	if s.Chart.Height > 0 {
+	if s.Frees {
+		caption = "Solid: after the change. Dashed: freed."
+	} else if s.Chart.Height > 0 {
 		caption += " " + fmt.Sprintf("Dashed: highest peak within %s.", view.Span(s.Horizon))
 	}
 	return ui.El("section.rows#running-dirs", ui.Attrs{"aria-labelledby", "h-dirs"},

@@ -11,13 +11,11 @@ import (
 
 // This file asks for what the files do not show: for one input below the picture, and for the rest under Files.
 
-const growthKey = "disk.growth"
-
 // inputs are the what-ifs that complete the files.
 var inputs = []view.Field{
 	{Key: view.EachDisk, Label: "Size of each disk", Placeholder: "such as 2 TB"},
 	{Key: "disk", Label: "Disk size per broker", Placeholder: "such as 2 TB"},
-	{Key: growthKey, Label: "Growth per day", Placeholder: "such as 50 GB"},
+	{Key: view.DiskGrowth, Label: "Growth per day", Placeholder: "such as 50 GB"},
 	{Key: "cluster.produce", Label: "Total write throughput", Placeholder: "such as 50 MB/s"},
 	{Key: "record.value", Label: "Average record size", Placeholder: "such as 1 KiB"},
 }
@@ -26,7 +24,7 @@ func (s *state) needs(key string) bool {
 	switch key {
 	case view.EachDisk:
 		return s.NeedsCapacity
-	case growthKey:
+	case view.DiskGrowth:
 		return !s.NeedsCapacity && len(s.Dirs) > 0
 	case "cluster.produce":
 		return s.NeedsThroughput
@@ -68,7 +66,7 @@ func (s *state) asked() view.Field {
 	if s.Request != nil {
 		key = fieldOf(s.Request.Setting)
 	} else if s.HasForecast && len(s.WayOut) == 0 {
-		if i := slices.IndexFunc(inputs, func(f view.Field) bool { return f.Key != growthKey && s.needs(f.Key) && !s.hasField(f.Key) }); i >= 0 {
+		if i := slices.IndexFunc(inputs, func(f view.Field) bool { return f.Key != view.DiskGrowth && s.needs(f.Key) && !s.hasField(f.Key) }); i >= 0 {
 			key = inputs[i].Key
 		}
 	}

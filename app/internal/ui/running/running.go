@@ -19,6 +19,7 @@ type View struct {
 	filesID int           // that the other fields belong to
 	last    *view.Running // the last valid result
 	earlier *view.Running // that before files were added; it is shown if they are invalid
+	remedy  *view.Remedy  // the last one that has arrived
 	// The user has asked for this many more rows.
 	moreDirs, moreTopics int
 	noPlan               []string // why no plan can start from the files
@@ -52,6 +53,7 @@ type state struct {
 	page          *ui.Page
 	problems      []view.Problem
 	stale         bool // the result is for earlier what-ifs
+	remedy        store.Result[view.Remedy]
 	forecast      store.Result[struct{}]
 }
 
@@ -92,6 +94,7 @@ func (v *View) update(p *ui.Page) *state {
 		s.Running = cmp.Or(v.last, v.earlier)
 	}
 	s.askForUnit()
+	v.updateRemedy(s)
 	return s
 }
 
@@ -119,7 +122,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	return ui.Layout{Result: &s.Result, Top: []any{
 		source(p, s.Running),
 		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.wayOut()),
-		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale, "old")}, v.notices(s), s.advice()),
+		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale || s.remedy.Stale && s.mayHaveRemedy(), "old")}, v.notices(s), s.advice()),
 		v.picture(s), v.topics(s), s.folds(v.foldedTopics(s)), s.servicesButton(), s.services(),
 	}}
 }
@@ -173,6 +176,10 @@ func (v *View) notices(s *state) ui.Node {
 	if s.Running != nil {
 		if s.problems != nil {
 			notices = append(notices, view.Noticef(view.Error, "The result shown is for the last valid input."))
+		}
+		unreadable, _ := s.gaps()
+		for _, g := range unreadable {
+			notices = append(notices, view.Noticef(view.Warning, "%s", g.Advice).With(g.Actions...))
 		}
 		notices = slices.Concat(notices, s.replacedFiles(), s.Notices)
 	}
@@ -248,6 +255,9 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 		p.Resume()
 	case isInput && e.Key == dirField, e.Act == actSelect:
 		p.Running.Dir = e.Value
+	case e.Act == view.ActUnfold && e.Value != "": // the log directory whose options it shows
+		p.Running.Dir = e.Value
+		p.Unfold(e.Key)
 	case e.Act == actMoreDirs:
 		v.moreDirs += moreRows
 	case e.Act == actMoreTopics:
