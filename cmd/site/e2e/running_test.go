@@ -144,10 +144,7 @@ func TestJobWhatIfOnTheExample(t *testing.T) {
 func TestJobPartialFiles(t *testing.T) {
 	detail(t)
 	const partial = "app/internal/engine/testdata/"
-	p := visit(t, runningLink)
-	p.click("[data-act=own-cluster]")
-	p.set("#running-text", projectFile(t, partial+"df-and-du-a.txt"))
-	p.click("#running-show")
+	p := showPasted(t, projectFile(t, partial+"df-and-du-a.txt"))
 	p.waitText("#sentence", "88 % full")
 	p.drop("du.txt", projectFile(t, partial+"df-and-du-a.du.txt"))
 	p.unfold("running-topics")
