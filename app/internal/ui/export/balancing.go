@@ -20,6 +20,7 @@ const (
 	actCopyStep = "export-step-copy" // Value is the index of the step
 	actSaveStep = "export-step-save"
 	actShowAll  = "export-show-all"
+	actSkip     = "export-unbalanced"
 	actInstead  = "export-instead" // closes the dialog, and applies the fields in Value
 )
 
@@ -27,12 +28,13 @@ const (
 type balancing struct {
 	shown    *view.Balancing // nil unless it is up to date
 	showsAll bool
+	skipped  bool // the user wants the commands that leave the placement to Kafka
 }
 
 // balances reports whether the dialog's format carries out a balanced placement.
 func (m *Menu) balances(p *ui.Page) bool {
 	creates := m.format == view.ExportCommand && len(p.Plan.Today) == 0
-	return p.ShowsPlan() && (creates || m.format == view.ExportMoves) && view.IsBalanced(*p.Plan)
+	return p.ShowsPlan() && (creates || m.format == view.ExportMoves) && p.ShowsBalanced() && !m.balancing.skipped
 }
 
 func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
@@ -132,7 +134,8 @@ func alternatives(p *ui.Page) ui.Node {
 			ui.Button(".bare", view.Action{Label: "Add partitions instead.", Act: actInstead, Value: more.Action.Value}), " ", more.Outcome)
 	}
 	save := ui.Button(".bare", view.Action{Label: "Save the plan for later.", Act: view.ActSavePlan})
-	return ui.El("div.small.block", ui.El("div", ui.El("p", "Does the cluster not exist yet?", " ", save), instead))
+	skip := ui.Button(".bare#export-unbalanced", view.Action{Label: "Export the topics without balancing.", Act: actSkip})
+	return ui.El("div.small.block", ui.El("div", ui.El("p", "Does the cluster not exist yet?", " ", save, " ", skip), instead))
 }
 
 func (m *Menu) handleBalancing(p *ui.Page, e ui.Event) bool {
@@ -142,6 +145,9 @@ func (m *Menu) handleBalancing(p *ui.Page, e ui.Event) bool {
 	switch {
 	case e.Act == actShowAll:
 		b.showsAll = true
+	case e.Act == actSkip:
+		b.skipped = true
+		p.Focus("export-copy")
 	case e.Act == actInstead:
 		browser.CloseDialog(dialogID)
 		p.SetFields("", link.Decode(e.Value)...)
