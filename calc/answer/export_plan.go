@@ -247,7 +247,10 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 	change := &TopicChange{Name: t.Name, Typed: all, After: link.Input(all), today: t.Today}
 	if p.format != KafkaTopics {
 		change.Before = link.Input(t.Today.Overrides.Only(countKeys...))
-		p.alter(change)
+		p.write(change)
+		if len(t.Today.Overrides) > 0 || p.format == export.Properties { // a new topic has no old values to restore
+			p.addUndo(change, p.format)
+		}
 		return
 	}
 	if t.Origin("retention.ms") == scenario.Assumed && !change.After.IsSet("retention.ms") && change.After.Get("cleanup.policy") != "compact" {
@@ -298,6 +301,11 @@ func (p *planExport) alterExisting(t *TopicChange, today calc.Input) {
 }
 
 func (p *planExport) alter(t *TopicChange) {
+	p.write(t)
+	p.addUndo(t, p.format)
+}
+
+func (p *planExport) write(t *TopicChange) {
 	o := t.Diff(t.Before).Write(p.format)
 	// Names such as a.b and a-b have the same label. The first keeps it, because Terraform replaces a topic whose label changes.
 	start := `resource "kafka_topic" "` + quote.TerraformLabel(t.Name) //text:no
@@ -305,7 +313,6 @@ func (p *planExport) alter(t *TopicChange) {
 		o.Text = strings.Replace(o.Text, start, fmt.Sprintf("%s_%08x", start, crc32.ChecksumIEEE([]byte(t.Name))), 1)
 	}
 	p.join(o, p.format)
-	p.addUndo(t, p.format)
 }
 
 func (p *planExport) create(t *TopicChange) {
