@@ -94,6 +94,14 @@ func (p Priced) Phrase(w Words) Phrase {
 	return w.Say("%s (%s per month in total)", p.Fact, format.Money(p.Cents))
 }
 
+// StorageToOrder is the solution for a service that reserves storage. The size to order is often much larger.
+type StorageToOrder struct{ Reserved, Storage string }
+
+// Phrase returns the reservation first.
+func (r StorageToOrder) Phrase(w Words) Phrase {
+	return w.Say("the topics reserve %s, so the instance needs %s of storage", r.Reserved, r.Storage)
+}
+
 // NoStorageSold is a solution for a service that sells neither disks nor storage.
 type NoStorageSold struct {
 	Service string

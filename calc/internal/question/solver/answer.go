@@ -202,7 +202,7 @@ func retentionConfig(r *Solution, hottest calc.Scenario) map[string]int64 {
 func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	w := a.workload
 	r.Assumed = append(r.Assumed, cluster.MergeAssumptions(cluster.CountAssumptions(a.topics), w.Assumed)...)
-	if s.target == SizeLimit { // the limit needs no throughput
+	if s.target == SizeLimit || s.ordersReservation() { // neither needs a throughput
 		r.Assumed = slices.DeleteFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "topic.produce" && a.Value == "0/s" })
 	}
 	for _, d := range s.assumed {

@@ -110,8 +110,7 @@ func storageLines(account *provider.Account, limits provider.Limits, units forma
 	sum.add("term", "Headroom", fmt.Sprintf("to stay within %s", format.Share(account.Reserved, needed)), needed-account.Reserved)
 	offered, ok := limits.Purchasable(needed)
 	if ok && len(limits.Sizes) > 0 {
-		sizes := fmt.Sprintf("from %s to %s", onSale.Size(limits.Sizes[0]), onSale.Size(slices.Max(limits.Sizes)))
-		sum.add("term", "Next available size", sizes, offered-needed)
+		sum.add("term", "Unused", fmt.Sprintf("the next available size is %s", onSale.Size(offered)), offered-needed)
 	}
 	note := ""
 	if !ok {

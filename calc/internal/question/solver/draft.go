@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // heavyWrites is a throughput per broker at which its network or its volumes may limit it before the disk space does.
@@ -138,6 +139,10 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if s.target == Retention && len(s.varied) > 1 {
 		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
 	}
+	if s.ordersReservation() && r.StorageBytes != nil {
+		account, _ := provider.NewAccount(*r.request)
+		own.Headline.Fact = brief.StorageToOrder{Reserved: unitsOnSale(s.service.Limits, s.units).Size(account.Reserved), Storage: r.value.Value}
+	}
 	if r.noDisks && r.StorageBytes == nil {
 		own.Headline.Fact = brief.NoStorageSold{Service: s.service.Offer.Name, Fact: own.Headline.Fact}
 	}
@@ -205,10 +210,10 @@ func (s *solver) misfitFixes(r *Solution) (fixes []brief.Fix) {
 	return fixes
 }
 
-// orderRepeatsHeadline reports whether the order from a service is only the solved disk for the given brokers.
+// orderRepeatsHeadline reports whether the order from a service is only the solved storage, or disk for the given brokers.
 func (s *solver) orderRepeatsHeadline(r *Solution) bool {
 	if r.request == nil || s.target != Disk || !s.service.PerBroker() {
-		return false
+		return s.ordersReservation()
 	}
 	_, needsSize := typedValue(r.request.Given(), "broker.size")
 	return !needsSize

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file puts a solution into words.
@@ -83,6 +84,11 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 
 // ordersVolumes reports whether the answer is a disk size for self-managed brokers.
 func (s *solver) ordersVolumes() bool { return s.target == Disk && s.service.Offer == nil }
+
+// ordersReservation reports whether the answer is the storage of a service that reserves it by the size limits.
+func (s *solver) ordersReservation() bool {
+	return s.target == Disk && s.service.Limits.Scope == provider.ReservedStorage
+}
 
 // volumeLimit says that a solved log directory is larger than a usual cloud volume, or returns "".
 func (s *solver) volumeLimit(r *Solution, a *attempt) string {
