@@ -10,8 +10,9 @@ import (
 )
 
 // addLosses takes the ticks from an answer that deletes records of running topics, and offers to keep them. today has their
-// settings as they are.
+// settings as they are. It also warns of entered retentions that the answer would lower.
 func (j *job) addLosses(v *view.Plan, today view.Pairs) {
+	j.warnOfShortened(v)
 	if len(today) == 0 {
 		return
 	}
