@@ -110,7 +110,7 @@ var findingCases = []struct{ scenario, id, says, fix string }{
 	{"retention.bytes=50GiB", "retention-time-not-reached", `needs about 591 GiB`, `^retention.bytes=600GiB$`},
 	{"retention.ms=-1 retention.bytes=50GiB", "unlimited-retention-limited", `not forever`, ``},
 	{"cleanup.policy=compact,delete record.keys=1000", "compacted-keys-expire", `even the last value`, ``},
-	{"local.retention.ms=1d", "local-retention-ignored", `does nothing without`, ``},
+	{"local.retention.ms=1d", "local-retention-ignored", `does nothing without`, `remote.storage.enable=true`},
 	{"remote.storage.enable=true", "tiering-frees-no-space", `frees no disk space`, ``},
 	{"retention.bytes=50GiB disk=10GiB", "retention-time-not-reached", ``, `^retention.bytes=600GiB disk=743GiB$`},
 	{"retention.bytes=50GiB disk=100GiB", "retention-time-not-reached", ``, `^retention.bytes=600GiB disk=743GiB$`},

@@ -191,6 +191,9 @@ func (r *runner) warnings() (all []string) {
 	compacts := slices.ContainsFunc(r.classes, func(c class) bool { return c.scenario.Log().Compact }) // then the keys are for those topics
 	for i := range r.classes {
 		for _, n := range r.classes[i].scenario.NotFollowed() {
+			if strings.HasPrefix(n.Key, "local.retention.") { // a finding says so
+				continue
+			}
 			if row, _, _ := calc.SettingOf(n.Key); row.Group != calc.NoEffect && !seen[n.Key] && !(compacts && (n.Key == "topic.keys" || strings.HasPrefix(n.Key, "record.keys"))) {
 				if n.Key == "topic.keys" || n.Key == "topic.peak" { // the class may have only its share
 					n.Value = r.d.TopicInput(r.classes[i].topic).Get(n.Key)

@@ -214,6 +214,9 @@ func (o Outgrown) Text(t calc.Millis) string {
 // MoreFillUp is the number of further disks that get full.
 type MoreFillUp int
 
+// ShownBelow marks it as a count that the bars have.
+func (MoreFillUp) ShownBelow() {}
+
 // Phrase returns words such as "1 more disk fills up too".
 func (n MoreFillUp) Phrase(w Words) Phrase {
 	return w.Say("%s", textfmt.Count(int(n), "more disk fills up too", "more disks fill up too"))

@@ -222,10 +222,13 @@ func (h *headline) trim() bool {
 	return true
 }
 
+// shownBelow is a count that the bars or the table of a screen have too, so a headline can simply leave it out.
+type shownBelow interface{ ShownBelow() }
+
 func (h *headline) moveLastFact() {
 	f := &h.finding
 	last := f.Also[len(f.Also)-1]
-	if _, inBars := last.(MoreFillUp); !inBars {
+	if _, isShown := last.(shownBelow); !isShown {
 		h.moveBelow(last)
 	}
 	f.Also = f.Also[:len(f.Also)-1]

@@ -19,6 +19,11 @@ func (b *Brief) rank() {
 	if !slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Answer }) {
 		b.Add(Entry{Rank: Answer})
 	}
+	for i, e := range b.entries {
+		if b.OfSample && e.OfThroughput {
+			b.entries[i].Rank, b.entries[i].Clause = Detail, nil
+		}
+	}
 	slices.SortStableFunc(b.entries, func(x, y Entry) int { return cmp.Compare(x.Rank, y.Rank) })
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Refutes&ItsFigures != 0 }) {
 		b.Bars, b.Sum = nil, nil
@@ -51,6 +56,11 @@ func (b *Brief) statusOf(bar Bar) string {
 		return Fails
 	}
 	return Worst(bar.Status, b.Limit.Status(max(bar.Used, bar.Peak), bar.Size))
+}
+
+// covers reports whether a first screen need not list a key as assumed or unused.
+func (b *Brief) covers(key string) bool {
+	return slices.ContainsFunc(b.entries, func(e Entry) bool { return slices.Contains(e.Covers, key) })
 }
 
 // Leading returns the finding that leads unless a gap can turn the verdict.

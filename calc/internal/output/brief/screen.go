@@ -398,7 +398,7 @@ func (s *screen) steps() (text string) {
 	}
 	var assumed, missing []string
 	for _, a := range s.Assumed {
-		if s.style.Details || !isMinor(a) && !slices.Contains(s.premises, a.Key+"="+a.Value) {
+		if s.style.Details || !isMinor(a) && !s.covers(a.Key) && !slices.Contains(s.premises, a.Key+"="+a.Value) {
 			assumed = append(assumed, strings.TrimSuffix(a.Key+"="+a.Value, "="))
 		}
 	}
@@ -413,8 +413,8 @@ func (s *screen) steps() (text string) {
 	if assumed != nil {
 		add("Assumed", Step{For: listed(assumed, " ")})
 	}
-	if len(s.Unused) > 0 {
-		add("Unused", Step{For: strings.Join(s.Unused, " ")})
+	if unused := slices.DeleteFunc(slices.Clone(s.Unused), s.covers); len(unused) > 0 {
+		add("Unused", Step{For: strings.Join(unused, " ")})
 	}
 	if s.Source != "" {
 		add("Source", Step{For: s.Source})

@@ -123,6 +123,9 @@ func (t Topic) Abridged() brief.Part {
 // MoreTopics is the number of changed topics that a headline does not name.
 type MoreTopics int
 
+// ShownBelow marks it as a count that the question has.
+func (MoreTopics) ShownBelow() {}
+
 // Phrase returns words such as "2 more topics change".
 func (n MoreTopics) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("%s", textfmt.Count(int(n), "more topic changes", "more topics change"))

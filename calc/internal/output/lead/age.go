@@ -408,6 +408,19 @@ func (n NotTiered) Describe(brief.Words) Description {
 	return describe("The local retention is ignored", string(n), RuleDeletable)
 }
 
+// IfTiered is the size on the brokers of a topic without a throughput, once its local retention applies.
+type IfTiered PerRate
+
+// Phrase implements [brief.Part].
+func (t IfTiered) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("the brokers then need about %s for each 1 MB/s", t.Bytes)
+}
+
+// Explain names the setting to add.
+func (t IfTiered) Explain(w brief.Words) Explanation {
+	return Explanation{Add: []brief.Step{{Type: "remote.storage.enable=true", For: t.Phrase(w).String()}}}
+}
+
 // FirstLimit is a topic with a retention time and a size limit, and without a throughput.
 type FirstLimit struct {
 	Stay Stay

@@ -87,11 +87,15 @@ func (f Rejected) Describe(w brief.Words) Description {
 // IndexFull is segments that roll because an index is full.
 type IndexFull struct {
 	Early, Rolls int64
-	Index        calc.Bytes
+	Index, Limit calc.Bytes // segment.index.bytes and segment.bytes
+	Average      calc.Bytes // the size of a segment, if all roll early; otherwise 0
 }
 
 // Phrase implements [brief.Part].
 func (f IndexFull) Phrase(w brief.Words) brief.Phrase {
+	if f.Average > 0 {
+		return w.Say("a segment reaches only about %s, and segment.bytes is %s", f.Average, setting(f.Limit))
+	}
 	return w.Say("%s of %s rolled before reaching segment.bytes", textfmt.Number(f.Early), textfmt.Count(f.Rolls, "segment", "segments"))
 }
 
@@ -99,6 +103,14 @@ func (f IndexFull) Phrase(w brief.Words) brief.Phrase {
 func (f IndexFull) Describe(w brief.Words) Description {
 	return describe("Segments roll early because an index is full", "segment.index.bytes", RuleRoll,
 		w.Say("an index of %s (segment.index.bytes) has no room for more entries", setting(f.Index)))
+}
+
+// SegmentsEffect is the effect of a fix on the number of segments.
+type SegmentsEffect struct{ Before, After int64 }
+
+// Phrase returns words such as "565 segments per partition, not 13 896".
+func (e SegmentsEffect) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("%s per partition, not %s", textfmt.Count(e.After, "segment", "segments"), textfmt.Number(e.Before))
 }
 
 func rolledBy(w brief.Words, key string) brief.Part {

@@ -41,7 +41,7 @@ func (t Topic) Phrase(w brief.Words) brief.Phrase {
 		settings = w.Say("%s of retention", t.Retention)
 	}
 	if t.Keys > 0 {
-		copies = w.Say("%s keys, %s", format.Rounded(t.Keys), copies)
+		copies = w.Say(textfmt.Plural(t.Keys, "%s key, %s", "%s keys, %s"), format.Rounded(t.Keys), copies)
 	}
 	given := w.Join(", ", t.throughput(w), t.measured(w))
 	switch {

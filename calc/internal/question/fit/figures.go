@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/internal/output/layout"
 	"github.com/partsize/partsize/calc/internal/output/lead"
@@ -14,21 +15,26 @@ import (
 
 // This file has the table and the chart of a topic that has a throughput.
 
-func (t *Topic) figures() layout.Table {
+// figures returns the figures that the fact of the headline does not have.
+func (t *Topic) figures(headline brief.Part) layout.Table {
 	a, size := t.answer, t.Units.Size
 	peak, log := a.Timeline.Peak(), a.Scenario.Log()
 	table := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"One partition", size(peak.Allocated.Bytes), "at its peak"}}}
 	if _, steady := a.Timeline.Band(); !steady && a.Timeline.Counts().Deletions == 0 {
 		table.Rows[0][2] = fmt.Sprintf("after %s", format.Duration(a.Timeline.Until()))
 	}
+	said, isSaid := headline.(lead.Peak)
+	isSaid = isSaid && said.Growth != lead.Endless && said.Growth != lead.StillGrowing
 	_, key := log.LocalRetentionKeys()
 	if _, limit := log.LocalRetention(); log.Delete && limit >= 0 && peak.Allocated.Bytes > limit {
 		if log.LocalRetentionBytes < 0 {
 			key = "retention.bytes"
 		}
 		table.Rows[0][2] = fmt.Sprintf("%s above %s", size(peak.Allocated.Bytes-limit), key)
+	} else if isSaid && said.Broker == 0 {
+		table.Rows = nil
 	}
-	if a.Scenario.Partitions()*a.Scenario.ReplicationFactor() > 1 {
+	if a.Scenario.Partitions()*a.Scenario.ReplicationFactor() > 1 && !isSaid {
 		table.Rows = append(table.Rows, []string{"Whole topic", size(outcome.TopicPeak(a)), "with all replicas"})
 	}
 	if peak.Remote.Bytes > 0 {

@@ -151,6 +151,10 @@ func (d Disks) describe(before *remedy.Trial, found remedy.Fix, prefix string) b
 			result = brief.Text(d.peaksAt(after.Worst))
 		} else if predicts {
 			result = lead.SizeEffect(after.Peak.Allocated.Bytes)
+			size, segments := before.Peak.Allocated.Bytes, lead.SegmentsEffect{Before: before.Counts.Segments, After: after.Counts.Segments}
+			if change := after.Peak.Allocated.Bytes - size; max(change, -change) < size/100 && segments.After < segments.Before {
+				result = segments // the size would only repeat the answer
+			}
 		}
 		from := effect.Life(before.Simulated)
 		if to := effect.Life(after.Simulated); to > 0 && predicts && max(to-from, from-to) > from/20 {

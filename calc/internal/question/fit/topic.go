@@ -129,6 +129,9 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 		d.Bars[0].Label = lead.IfRetentionWorks
 	}
 	t.addGaps(&d, &own, given.Topic, answer, cmp.Or(tells, lead.TellsUsage))
+	if answer.Subject == why.Age && !t.input.HasThroughput() && len(d.Bars)+len(d.Figures.Rows) == 0 { // no size is shown
+		own.Covers = append(own.Covers, "partitions", "replication.factor")
+	}
 	d.Add(own)
 	if whole && t.input.HasThroughput() {
 		AddReassignment(&d, t.placed.Evaluation, t.Worst)
@@ -253,7 +256,7 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		return
 	}
 	if predicts {
-		d.Figures = t.figures()
+		d.Figures = t.figures(answer.Headline.Fact)
 		d.Extra = chart(t.answer, t.Units)
 	}
 	toFix := answer.ToFix()

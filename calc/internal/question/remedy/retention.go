@@ -148,3 +148,8 @@ func StopGrowth(s *Search) []Option {
 	}
 	return []Option{limit}
 }
+
+// EnableTiering makes a local retention apply.
+func EnableTiering(*Search) []Option {
+	return []Option{either(set("remote.storage.enable", "true"))}
+}

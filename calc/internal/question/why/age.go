@@ -169,6 +169,7 @@ func (t *Topic) deletedEarly() *Finding {
 		return note(fact).withoutNote()
 	}
 	f := note(fact).ranked(brief.Loss).leadsIf(fact.To <= retention/2 && !t.hasSteps(), Loss)
+	f.OfThroughput = true
 	if cut != nil && !t.hasSteps() {
 		f.Note = *cut
 	}
@@ -199,7 +200,9 @@ func (t *Topic) keysExpire() *Finding {
 	if !fact.Rare && t.isSet("retention.ms") {
 		return nil
 	}
-	return note(fact).about(keyExpiry).ranked(brief.Loss).leadsIf(fact.Rare, Loss)
+	f := note(fact).about(keyExpiry).ranked(brief.Loss).leadsIf(fact.Rare, Loss)
+	f.OfThroughput = fact.Rare && t.isSet("retention.ms")
+	return f
 }
 
 // writesKeysRarely reports whether the throughput is too low to write the specified keys again before their segment expires.
@@ -256,14 +259,25 @@ func (t *Topic) outlivesLocally() *Finding {
 
 // notTiered answers for a local retention on a topic without tiered storage.
 func (t *Topic) notTiered() *Finding {
+	var key string
 	switch log := &t.Log; {
 	case log.RemoteStorage || t.scenario().Log().RemoteStorage:
+		return nil
 	case log.LocalRetentionMs >= 0 && t.Typed("local.retention.ms"):
-		return defeated(lead.NotTiered("local.retention.ms"))
+		key = "local.retention.ms"
 	case log.LocalRetentionBytes >= 0 && t.Typed("local.retention.bytes"):
-		return defeated(lead.NotTiered("local.retention.bytes"))
+		key = "local.retention.bytes"
+	default:
+		return nil
 	}
-	return nil
+	f := defeated(lead.NotTiered(key))
+	f.Covers, f.needsNoFix = []string{key}, !t.hasRate()
+	tiered := t.Log
+	tiered.RemoteStorage = true
+	if s := t.scenario(); !t.hasRate() && !tiered.Compact && limit.Expires(tiered) {
+		f.explainer = lead.IfTiered(perRate(tiered, limit.CheckInterval(s, tiered), s.Partitions(), s.ReplicationFactor()))
+	}
+	return f
 }
 
 // tieredInVain answers for a tiered topic whose brokers keep as much as remote storage does.

@@ -60,7 +60,11 @@ func (t *Topic) indexFull() *Finding {
 	if t.IndexRolls() == 0 {
 		return nil
 	}
-	return warning(lead.IndexFull{Early: t.IndexRolls(), Rolls: t.Counts.Rolls, Index: t.Log.SegmentIndexBytes})
+	fact := lead.IndexFull{Early: t.IndexRolls(), Rolls: t.Counts.Rolls, Limit: t.Log.SegmentBytes, Index: t.Log.SegmentIndexBytes}
+	if fact.Early == fact.Rolls {
+		fact.Average = t.scenario().MeanBytes(t.Simulated.Timeline.Until()) / calc.Bytes(fact.Rolls)
+	}
+	return warning(fact)
 }
 
 func (t *Topic) tooManyMaps() *Finding {

@@ -87,7 +87,7 @@ var table = []row{
 	{id: "retention-time-not-reached", detect: ofTopic((*Topic).deletedEarly), needs: settings, leads: onEarlyDeletion, fixes: remedy.RaiseSizeLimit},
 	{id: "unlimited-retention-limited", detect: ofTopic((*Topic).foreverLimited), needs: settings, leads: onEarlyDeletion},
 	{id: "compacted-keys-expire", detect: ofTopic((*Topic).keysExpire), needs: settings, leads: onEarlyDeletion},
-	{id: "local-retention-ignored", detect: ofTopic((*Topic).notTiered), needs: settings, leads: onTiering},
+	{id: "local-retention-ignored", detect: ofTopic((*Topic).notTiered), needs: settings, leads: onTiering, fixes: remedy.EnableTiering},
 	{id: "tiering-frees-no-space", detect: ofTopic((*Topic).tieredInVain), needs: settings, leads: onTiering},
 	{id: "many-segments", detect: ofTopic((*Topic).manySegments), fixes: remedy.FewerSegments},
 	{id: "preallocated-files", detect: ofTopic((*Topic).preallocated), fixes: remedy.PreallocateLess},

@@ -57,6 +57,9 @@ type Finding struct {
 	Warn      bool   // the configuration probably does not do what was intended
 	Ask       string // a setting that would give a better answer, or ""
 	OfExample bool   // it rests on the example throughput, so no first screen shows it
+	// OfThroughput reports that the fault would not exist at some other throughput.
+	OfThroughput bool
+	Covers       []string // as in [brief.Entry]
 
 	Rank brief.Rank // among the entries of a question about several topics
 	// Headline has no fact unless the finding can be the answer to this input.
@@ -117,7 +120,7 @@ func (a *Answer) Repeats(f *Finding) bool { return f.matter != ownMatter && f.ma
 // ToFix returns the finding whose fixes a first screen shows, or nil.
 func (a *Answer) ToFix() *Finding {
 	first := FirstToFix(append([]*Finding{a.Finding}, a.Others...))
-	if first == nil && a.ID == "" && a.Fixes != nil {
+	if first == nil && (a.ID == "" || table[a.row].leads == onTiering) && a.Fixes != nil {
 		return a.Finding
 	}
 	return first
@@ -141,7 +144,7 @@ func FirstToFix(all []*Finding) (first *Finding) {
 // the caller completes and adds, and what a throughput would add.
 func (a *Answer) Lead(d *brief.Draft) (entry brief.Entry, tells string) {
 	w := d.Words()
-	entry = brief.Entry{Rank: brief.Answer, Headline: a.Headline}
+	entry = brief.Entry{Rank: brief.Answer, Headline: a.Headline, Covers: a.Covers}
 	if a.Bars != nil {
 		d.Bars = a.Bars(w)
 	}
@@ -232,6 +235,7 @@ func run(g Given, wanted func(*row) bool) (all []*Finding) {
 		f.row = i
 		f.ID = r.id
 		f.OfExample = r.id != "" && r.needs == throughput && !g.Topic.hasRate()
+		f.OfThroughput = f.OfThroughput || r.id != "" && r.needs == throughput && !f.IsCause()
 		if !f.needsNoFix {
 			f.Fixes = r.fixes
 		}

@@ -1,0 +1,54 @@
+package engine_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+func TestOnlyAnEnteredThroughputRaisesAnAlarm(t *testing.T) {
+	t.Parallel()
+	const alarm = "not 7 days"
+	for _, service := range []string{"", "ibm-event-streams"} {
+		p := open(t, "")
+		p.OpenPlan(store.NewPlan())
+		p.RunOn(service, "")
+		p.typeInto("partitions", "20")
+		p.typeInto("retention.bytes", "3GiB")
+		assert.NotContains(t, p.headline(), alarm, service)
+		if service != "" {
+			assert.Contains(t, p.headline(), "The topics reserve")
+		}
+		assert.Contains(t, open(t, p.Link()).headline(), alarm, "a link states its throughput")
+		p.typeInto("topic.produce", "10MB/s")
+		assert.Contains(t, p.headline(), alarm, service)
+		p.Undo()
+		assert.NotContains(t, p.headline(), alarm, service)
+	}
+}
+
+func TestSolutionForAllTopicsNamesThoseThatItShortens(t *testing.T) {
+	t.Parallel()
+	row := func(name, retention string) view.Row {
+		return view.Row{Name: name, Settings: view.Pairs{{Key: "topic.produce", Value: "1MB/s"}, {Key: "retention.ms", Value: retention}}}
+	}
+	p := open(t, "")
+	p.OpenPlan(view.Document{
+		Question: "retention", Cluster: view.Pairs{{Key: "brokers", Value: "1"}, {Key: "disk", Value: "2TB"}},
+		Topics: []view.Row{row("audit", "90 days"), row("clicks", "1d"), row("ledger", "-1")},
+	})
+	notices := func() (text string) {
+		for _, n := range p.plan().Notices {
+			text += plain(n.Text)
+		}
+		return text
+	}
+	p.ChooseTopic(view.ClusterRow)
+	assert.Contains(t, notices(), "shortens the retention of audit (now 90 days), ledger (now -1).")
+	p.Solved = p.plan().Solved
+	p.UseSolution()
+	assert.NotContains(t, notices(), "shortens")
+}
