@@ -20,7 +20,7 @@ func TestManualTerminalPicture(t *testing.T) {
 	const file = "docs/examples/snapshot.json"
 	data, err := os.ReadFile(repository + "/" + file)
 	require.NoError(t, err)
-	a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Files: []inventory.Source{{Name: file, Data: data}}}), answer.Scan{})
+	a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Files: []inventory.Source{{Name: file, Data: data}}}), answer.Scan{Remedy: true})
 	require.NoError(t, err)
 	var screen strings.Builder
 	require.NoError(t, answer.Terminal{Color: true}.Write(&screen, a))

@@ -196,7 +196,8 @@ func TestScanNamesWhatIsMissing(t *testing.T) {
 		a, err := scanTexts(t, answer.Scan{SkipUnreadable: true}, append(files, rate...)...)
 		require.NoError(t, err, missing)
 		assert.Equal(t, "unknown", a.Brief().Status, missing)
-		assert.Contains(t, a.Brief().Headline, missing)
+		assert.Contains(t, a.Brief().Headline+" "+a.Brief().Cause, missing)
+		assert.Equal(t, strings.Contains(missing, "cannot be read"), strings.Contains(a.Brief().Headline, missing), "only that leads")
 		if !strings.Contains(missing, "broker 3") {
 			assert.EqualValues(t, "unknown", a.Detail.(*answer.ScanResult).LogDirs[0].Verdict, missing)
 		}
@@ -209,7 +210,7 @@ func TestScanNamesWhatIsMissing(t *testing.T) {
 	timedOut := `{"format":"partsize-snapshot/1","bootstrap_server":"a:1","brokers":[{"id":1,"state":"running"}],"topics":[{"name":"t","config":{},"partitions":[]}],` +
 		`"gaps":[{"what":"log_dirs","reason":"failed","detail":"no response in time","brokers":[1]}]}`
 	_, brief = mustScan(t, "s.json", timedOut)
-	assert.Contains(t, brief.Headline, "broker 1 (a request timed out)")
+	assert.Contains(t, brief.Cause, "broker 1 (a request timed out)")
 
 	// Kafka 2.8 writes no partition.metadata, so nothing dates a log that has not rolled.
 	const date = " 2026-03-09 01:10:00.000000000 +0000 "

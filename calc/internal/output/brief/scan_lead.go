@@ -58,10 +58,12 @@ type Stored struct {
 // Phrase returns words such as "each broker is 88 % full" or "/data on broker 2 stores 846 GiB".
 func (s Stored) Phrase(w Words) Phrase {
 	switch {
-	case s.Size > 0:
+	case s.Size > 0 && s.Partial && s.Bytes >= s.Size/100:
+		return w.Say("%s is at least %s full", s.Disk, s.Level)
+	case s.Size > 0 && !s.Partial:
 		return w.Say("%s is %s full", s.Disk, s.Level)
 	case s.Partial:
-		return w.Say("%s stores at least %s", s.Disk, s.Level)
+		return w.Say("%s stores at least %s", s.Disk, s.Bytes)
 	}
 	return w.Say("%s stores %s", s.Disk, s.Level)
 }

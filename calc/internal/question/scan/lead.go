@@ -159,12 +159,13 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 func (r *Result) today(s summary, now calc.Millis) statement {
 	m, d, main := r.model, r.fullestBy((*LogDir).used), r.mainFinding()
 	st := statement{dir: d}
-	st.Fact = brief.Stored{Disk: r.subject(d), Level: d.levelOf(d.used()), Partial: m.isPartial(d.dir.volume)}
+	partial := m.isPartial(d.dir.volume) && d.dir.Usable == nil // df measures all that is there
+	st.Fact = brief.Stored{Disk: r.subject(d), Level: d.levelOf(d.used()), Partial: partial}
 	switch {
 	case r.IsOld(now):
 		st.Fact = r.usage(d, r.date(0))
 	case r.isSameOnEachBroker((*LogDir).used):
-		st.Fact, st.dir = brief.Stored{Disk: brief.EachBroker{}, Level: d.levelOf(d.used()), Partial: m.isPartial(d.dir.volume)}, nil
+		st.Fact, st.dir = brief.Stored{Disk: brief.EachBroker{}, Level: d.levelOf(d.used()), Partial: partial}, nil
 	case main != nil && main.ID == EmptyBroker && r.equallyFull(d) > 1:
 		st.Fact, st.dir = brief.EquallyFull{Brokers: r.equallyFull(d), Amount: brief.Amount(d.levelOf(d.used()))}, nil
 	}
@@ -237,12 +238,13 @@ func (f *Finding) explanation() []brief.Part {
 // caveat says what some gaps leave open, so that no fact reads as a promise.
 func (r *Result) caveat(gaps []gap.Gap, several bool) []brief.Part {
 	m, estimate := r.model, r.estimate()
-	if len(gaps) == 0 || len(r.LogDirs) == 0 || !r.HasForecast() {
+	if len(gaps) == 0 || len(r.LogDirs) == 0 && m.BootstrapServer == "" || !r.HasForecast() {
 		return []brief.Part{estimate}
 	}
+	isPartlyListed := func(v *volume) bool { return v.replicas > 0 && m.isPartial(v) }
 	doubt := brief.MayStillFill{Several: several && len(r.LogDirs) > 1}
 	switch {
-	case m.BootstrapServer != "" || slices.ContainsFunc(m.topics, (*topic).isUnmodeled): // the gaps say why
+	case m.BootstrapServer != "" || slices.ContainsFunc(m.topics, (*topic).isUnmodeled) || slices.ContainsFunc(m.volumes, isPartlyListed): // the gaps say why
 		return []brief.Part{brief.NotRuledOut(gaps)}
 	case r.LogDirs[0].Peak == nil && m.growth > 0 && r.LogDirs[0].Capacity != nil:
 		doubt.Because = brief.OnlyGrowth

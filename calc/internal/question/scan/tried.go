@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // This file says what the what-ifs free: the difference between the forecasts with and without them, just after the deletion.
@@ -144,6 +145,7 @@ func (r *Result) effect() *brief.Tried {
 	}
 	t, e := &r.model.tried, &brief.Tried{}
 	e.Loss, e.Unread, _ = r.model.whatIfLoss()
+	e.Loss = format.SpellOut(e.Loss)
 	switch {
 	case t.total > 0:
 		e.Text = fmt.Sprintf("Frees about %s", r.freedText())
