@@ -122,7 +122,7 @@ func (m *model) allowedExcess(r *replica) calc.Bytes {
 }
 
 // fastestPartition stands in for a throughput that nobody has measured or specified.
-const fastestPartition = estimate.PerDay(100*calc.MiB) * estimate.PerDay(calc.Day/calc.Second)
+const fastestPartition = estimate.PerDay(50*calc.MiB) * estimate.PerDay(calc.Day/calc.Second)
 
 // mostWritten returns the most that a replica has received in the last period. Look-ups and segment dates show a burst
 // that an average hides.

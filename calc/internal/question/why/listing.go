@@ -15,9 +15,7 @@ import (
 
 // Listing is what the files of a running cluster show, if they do not decide whether its disks fill up.
 type Listing struct {
-	Files     *inventory.Inventory
-	Diagnosis *lead.Diagnosis // nil without a finding
-	Largest   *lead.Largest   // nil if there is a forecast, or no size
+	Files *inventory.Inventory
 }
 
 func ofListing(answer func(*Listing) *Finding) func(Given) *Finding {
@@ -27,20 +25,6 @@ func ofListing(answer func(*Listing) *Finding) func(Given) *Finding {
 		}
 		return answer(g.Listing)
 	}
-}
-
-func (l *Listing) diagnosis() *Finding {
-	if l.Diagnosis == nil {
-		return nil
-	}
-	return headlineOnly(Size, *l.Diagnosis)
-}
-
-func (l *Listing) largest() *Finding {
-	if l.Largest == nil {
-		return nil
-	}
-	return headlineOnly(Size, *l.Largest)
 }
 
 // deletion is the segments of one topic that one setting has deleted.

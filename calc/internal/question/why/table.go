@@ -33,7 +33,7 @@ type occasion uint8
 const (
 	onFailure       occasion = iota + 1 // Does it fit?
 	onChange                            // What does it do?
-	onListing                           // Why is my data gone? Why are old files there? What uses the disk?
+	onListing                           // Why is my data gone?
 	onTimestamps                        // Why too early or too late?
 	onIdleSetting                       // Why does it still grow?
 	onMismatch                          // What is wrong?
@@ -97,8 +97,6 @@ var table = []row{
 	{leads: onFailure, detect: ofTopic((*Topic).failure)},
 	{leads: onChange, detect: change},
 	{leads: onListing, detect: ofListing((*Listing).deletions)},
-	{leads: onListing, detect: ofListing((*Listing).diagnosis)},
-	{leads: onListing, detect: ofListing((*Listing).largest)},
 	{leads: onTightDisk, detect: ofTopic((*Topic).tight)},
 	{leads: onObservation, detect: ofTopic((*Topic).oldRecord), fixes: remedy.LowerAgeBound},
 	{leads: onObservation, detect: ofTopic((*Topic).lastValue)},
