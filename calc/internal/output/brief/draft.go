@@ -39,6 +39,7 @@ type Draft struct {
 	// The rest is only for the first screen of a terminal.
 	BarsInDetails bool // the first screen leaves out the bars
 
+	Subline  Part         // a sentence that follows the headline; a detail must repeat it for the other formats
 	Recovery string       // the steps after a failure; they follow the headline
 	Asked    string       // the answer to a further question; it precedes the screen, or follows one with Recovery
 	Figures  layout.Table // below the bars, without a header

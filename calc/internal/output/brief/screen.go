@@ -158,6 +158,9 @@ func (s *screen) text() string {
 	for line := range strings.Lines(wrapClauses(s.Headline)) {
 		top += s.paint(bold, strings.TrimSuffix(line, "\n")) + "\n"
 	}
+	if s.Subline != nil && !s.style.Details {
+		top += wrap(s.Words().Sentences(s.Subline), "", "")
+	}
 	extra := ""
 	if s.room.extra {
 		extra = s.Extra
