@@ -37,7 +37,7 @@ func (v *View) questions() ui.Node {
 	if slices.Contains(questions, "retention") && slices.Contains(questions, "retention.bytes") { // they share a button, so that all fit on a phone
 		questions = slices.DeleteFunc(questions, func(q string) bool { return q == "retention.bytes" })
 		if pressed == "retention" || pressed == "retention.bytes" {
-			byTimeOrSize = ui.Switch("#retention-kind", "Retention setting", actQuestion, "retention-kind", retentionKinds, pressed)
+			byTimeOrSize = ui.Switch(".fill#retention-kind", "Retention setting", actQuestion, "retention-kind", retentionKinds, pressed)
 			pressed = "retention"
 		}
 	}
