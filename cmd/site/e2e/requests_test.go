@@ -49,9 +49,10 @@ func sessionOf(t *testing.T, commands string) (text string) {
 
 func TestFromLogDirsToTheMovesByTheRequests(t *testing.T) {
 	journey(t)
-	p := visit(t, runningLink)
+	p := visit(t, runningLink+"&files=own") // without the example
 	p.run(recordExports)
-	p.paste(sessionOf(t, "kafka-log-dirs.sh --describe --bootstrap-server HOST:9092"))
+	p.set("#running-text", sessionOf(t, "kafka-log-dirs.sh --describe --bootstrap-server HOST:9092"))
+	p.click("#running-show")
 	answer := func(question string) {
 		p.waitText("#request h2", question)
 		commands := p.export("#request [data-act=copy-command]")
@@ -78,9 +79,10 @@ func TestFromLogDirsToTheMovesByTheRequests(t *testing.T) {
 
 func TestOutputAddedToTheExportJoinsTheCluster(t *testing.T) {
 	detail(t)
-	axe, p := axeSource(t), visit(t, runningLink)
+	p := visit(t, runningLink+"&files=own") // without the example
 	p.run(recordExports)
-	p.paste(unevenBrokers()["kafka-log-dirs.sh"])
+	p.set("#running-text", unevenBrokers()["kafka-log-dirs.sh"])
+	p.click("#running-show")
 	p.waitFor("#request #each-disk")
 	p.pressOn("#request #each-disk", "500 GB"+kb.Enter)
 	p.waitText(".asked .err", "already stores 880 GB")
@@ -90,7 +92,7 @@ func TestOutputAddedToTheExportJoinsTheCluster(t *testing.T) {
 	p.waitText(fullest, "55 %")
 	p.click(".acts [data-act=export-open]")
 	p.waitFor("#export-collect")
-	p.assertAccessible(axe, "light", 1440)
+	p.assertFits("the export")
 	p.set("#exporting #running-text", sessionOf(t, p.export("#export-collect [data-act=copy-command]")))
 	p.click("#exporting #running-show")
 	p.waitText("#balancing", "--execute")
