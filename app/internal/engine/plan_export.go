@@ -7,10 +7,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
-	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -29,8 +26,7 @@ func (j *job) exportPlan() view.Export {
 	sized, isSized := p.Detail.(*sizing.Result)
 	switch {
 	case j.Item == view.ExportMoves:
-		moves := export.Reassignment(p.Detail.(*fleet.Result), j.read(j.Files, inventory.Options{Names: provider.Names()}))
-		return j.shownExport(answer.Exported{Output: moves}, nil)
+		return j.exportMoves(p.Answer)
 	case j.Item == view.ExportCSV && isSized:
 		return view.Export{Text: export.SizingCSV(sized)}
 	case j.Item == view.ExportCSV || j.Item == view.ExportJSON:
@@ -48,5 +44,14 @@ func (j *job) exportPlan() view.Export {
 	topics, err := answer.ExportTopics(ctx, scenario, p.Answer, export.Format(j.Item))
 	v := j.shownExport(topics, err)
 	v.Needs = j.fieldsOf(topics.Needs)
+	return v
+}
+
+// exportMoves returns the moves that an answer suggests within its brokers.
+func (j *job) exportMoves(a *answer.Answer) view.Export {
+	ctx, scenario := j.loadPlan(*j.Plan)
+	moves, err := answer.ExportMoves(ctx, scenario, a)
+	v := j.shownExport(answer.Exported{Output: moves.Output}, err)
+	v.Steps = moves.Steps
 	return v
 }

@@ -45,7 +45,8 @@ type Export struct {
 	Warnings   []string
 	Incomplete bool // applying Text would not lead to the simulated result
 	Undo       []Undo
-	Needs      Pairs // the partition counts that a plan lacks, as fields with suggested values
+	Steps      []BalancingStep // that run the suggested moves
+	Needs      Pairs           // the partition counts that a plan lacks, as fields with suggested values
 }
 
 // Undo is commands that restore the old values, or that show them before the change.

@@ -79,8 +79,19 @@ func (m *Menu) dialog(p *ui.Page) []any {
 			ui.Button("#export-copy", view.Action{Label: "Copy", Act: actCopy}, "aria-disabled", disabled, "aria-describedby", "export-notices"),
 			ui.Button("#export-save", view.Action{Label: "Download", Act: actSave}, "aria-disabled", disabled),
 			ui.El("span.small#export-dialog-said", ui.Attrs{"role", "status"}, m.status)),
+		ui.When(m.text != "" && len(out.Steps) > 0, m.moveSteps(p, out.Steps)),
 		ui.When(p.IsValid() && !result.Stale, p.UndoCommands(out.Undo)),
 	}
+}
+
+// moveSteps draws the steps that run the exported text.
+func (m *Menu) moveSteps(p *ui.Page, steps []view.BalancingStep) ui.Node {
+	return ui.El("ol.way-out", ui.Each(steps, func(step view.BalancingStep) ui.Node {
+		if step.File != "" { // the dialog shows it above
+			step.File, step.Code = "", ""
+		}
+		return m.balancing.step(p, 0, step)
+	}))
 }
 
 // countActions offers to fill in the partition counts that a plan lacks. Stale fields may be those of other rows.
