@@ -44,7 +44,7 @@ var settings = []Setting{
 		Doc: "Share that is added to the data on each disk. Kafka's record headers and indexes are counted without it.", Source: "model"},
 
 	{Key: "produce", Label: "Write throughput (per partition)", Group: Traffic, Kind: KindRate, Default: "1MiB/s", Max: 1 << 40, Own: true, Followed: true,
-		Doc:    "Bytes per second on disk, as the broker metric BytesInPerSec counts them, or records per second. With skew, this is the average partition.",
+		Doc:    "Write throughput of one partition, in bytes or records per second. Bytes count after compression, as in the broker metric BytesInPerSec. With skew, this is the average partition.",
 		Source: "BrokerTopicMetrics"},
 	{Key: "topic.produce", Label: "Write throughput (per topic)", Group: Traffic, Kind: KindRate, Max: 1 << 40, Own: true, Followed: true,
 		Doc: "Throughput of the whole topic before replication, in bytes or records per second. Use it instead of produce.", Source: "BrokerTopicMetrics"},
