@@ -67,7 +67,10 @@ func Remedy(r *Result, plan func() *Balanced, awaited bool, progress Progress) (
 		return balancing, nil
 	}
 	remedy := r.firstOption(d, options)
-	remedy.Free, remedy.On, remedy.Step.Type = p.need, d.Name, r.freeStep(d)
+	remedy.Free, remedy.On = p.need, d.Name
+	if remedy.Step.For != "" {
+		remedy.Step.Type = r.freeStep(d)
+	}
 	return remedy, nil
 }
 
@@ -180,11 +183,11 @@ func (m *model) lastsFrom(l brief.Level) bool {
 func (r *Result) firstOption(d *LogDir, options []Option) *brief.Remedy {
 	m, w := r.model, brief.Words{Units: r.Units}
 	unchecked := m.unchecked(d.dir)
+	if len(options) == 0 && unchecked != "" { // it has no step, because the first screen already asks for the input
+		return &brief.Remedy{Text: "No way to free space is known yet.", Note: unchecked}
+	}
 	if len(options) == 0 {
 		remedy := &brief.Remedy{Text: "No move and no lower retention frees space on this disk.", Note: "Add disk space."}
-		if unchecked != "" {
-			remedy.Text, remedy.Note = "No way to free space is known yet.", unchecked
-		}
 		remedy.Step.For = sentences(remedy.Text, remedy.Note)
 		return remedy
 	}
