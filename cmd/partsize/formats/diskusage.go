@@ -200,7 +200,7 @@ func (f *file) addRetired(dir string, size calc.Bytes, line int64) {
 	switch m := retiredName.FindStringSubmatch(path.Base(dir)); {
 	case m == nil:
 	case m[1] == "stray":
-		f.warn(kafkaconf.Harmless, int(line), "%s is a stray replica, which Kafka never deletes; remove the directory to free %s", m[0], size)
+		f.warn(kafkaconf.Harmless, int(line), "%s is a stray replica, which Kafka never deletes; it uses %s, and may be the only copy of its records", m[0], size)
 		f.doc.Sizes = append(f.doc.Sizes, inventory.Size{Dir: path.Dir(dir), Topic: m[0], Bytes: size, Place: inventory.Place{Line: line}})
 	default:
 		f.warn(kafkaconf.Harmless, int(line), "%s (%s) is not counted; it is being deleted or moved", m[0], size)
