@@ -198,6 +198,11 @@ func TestTheBrokerOfABareDf(t *testing.T) {
 	assert.Equal(t, "unknown", brief.Status)
 	assert.Contains(t, r.Warnings[0], "the broker of this df output is unknown")
 
+	ownPath := strings.Replace(even.logDirs(), `"broker":2,"logDirs":[{"logDir":"/data"`, `"broker":2,"logDirs":[{"logDir":"/other"`, 1)
+	r, _ = mustScan(t, "sizes", ownPath, "df", "Filesystem 1G-blocks Used Available Use% Mounted on\n/dev/sdb 1000 800 200 80% /other\n")
+	require.Len(t, r.LogDirs, 3)
+	assert.Contains(t, r.Warnings[0], "counts for broker 2, because no other has a log directory on these volumes")
+
 	session := func(first int) (text string) {
 		for id := 1; id <= 3; id++ {
 			text += fmt.Sprintf("$ kubectl exec kafka-%d -- df -BG /data\n%s", first+id-1, even.df(id))

@@ -40,7 +40,7 @@ func (m *matcher) matchVolumes(out *output) {
 	}
 }
 
-// guessBrokers matches the remaining outputs by their hosts or by their usage, once the sizes of all replicas are known. It returns
+// guessBrokers matches the remaining outputs by their hosts, usage or paths, once the sizes of all replicas are known. It returns
 // a warning for each. Those that it cannot match leave the matcher's outputs, and become its unmatched ones.
 func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
 	open := slices.DeleteFunc(slices.Clone(m.outputs), func(out *output) bool { _, done := m.ids[out]; return done })
@@ -53,6 +53,9 @@ func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
 		} else if broker := b.brokerByUsage(out); broker != nil && m.volumesOf(broker.ID) == nil {
 			m.ids[out] = broker.ID
 			n.Text = fmt.Sprintf("the output of df counts for %s, because it matches the size of its replicas", brokerName(broker))
+		} else if broker := b.brokerByPaths(out); broker != nil && m.volumesOf(broker.ID) == nil {
+			m.ids[out] = broker.ID
+			n.Text = fmt.Sprintf("the output of df counts for %s, because no other has a log directory on these volumes", brokerName(broker))
 		} else {
 			m.unmatched = append(m.unmatched, out)
 			n.Text, n.Effect = "the broker of this df output is unknown; "+idAdvice, kafkaconf.NoCapacity
@@ -115,6 +118,25 @@ func (b *builder) brokerByUsage(out *output) (found *snapshot.Broker) {
 		if matches && found != nil {
 			return nil
 		} else if matches {
+			found = broker
+		}
+	}
+	return found
+}
+
+// brokerByPaths returns the only one of several brokers that has a log directory on the volumes, or nil. Every broker must be
+// known with its absolute paths.
+func (b *builder) brokerByPaths(out *output) (found *snapshot.Broker) {
+	if len(b.brokers) < 2 {
+		return nil
+	}
+	isRelative := func(dir snapshot.LogDir) bool { return !path.IsAbs(dir.Path) }
+	isShown := func(dir snapshot.LogDir) bool { return volumeOf(out.volumes, path.Clean(dir.Path), 0) != nil }
+	for _, broker := range b.brokers {
+		shown := slices.ContainsFunc(broker.LogDirs, isShown)
+		if len(broker.LogDirs) == 0 || slices.ContainsFunc(broker.LogDirs, isRelative) || shown && found != nil {
+			return nil
+		} else if shown {
 			found = broker
 		}
 	}
