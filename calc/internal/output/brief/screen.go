@@ -208,6 +208,22 @@ func (s *screen) distinctBars() []Bar {
 	return bars[:1]
 }
 
+// crowdedFirst moves the disks that are above the limit today before all others that do not fail. A scan lists a disk with a
+// forecast after those without one, so a short screen would leave it out.
+func (s *screen) crowdedFirst(bars []Bar) {
+	first := slices.IndexFunc(bars, func(bar Bar) bool { return bar.Status != Fails })
+	if first < 0 || bars[first].Used == 0 && bars[first].Peak > 0 { // the bars of a plan keep their order
+		return
+	}
+	rank := func(bar Bar) int {
+		if s.Limit.Status(bar.Used, bar.Size) != OK {
+			return 0
+		}
+		return 1
+	}
+	slices.SortStableFunc(bars[first:], func(a, b Bar) int { return rank(a) - rank(b) })
+}
+
 func (s *screen) recovery() string {
 	if s.style.Details { // they have all ways
 		return ""
@@ -262,6 +278,7 @@ func (s *screen) bars() string {
 	if len(bars) == 0 || s.room.bars == 0 || s.BarsInDetails && !s.style.Details {
 		return ""
 	}
+	s.crowdedFirst(bars)
 	shown := layout.FirstRows(bars, s.room.bars)
 	var rows [][]string
 	for _, bar := range shown {

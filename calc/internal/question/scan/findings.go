@@ -193,7 +193,7 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 	}
 	f := &Finding{
 		ID: UnlimitedGrowth, Title: fmt.Sprintf("Topic %s grows without limit", t.Name),
-		Cause: "Neither retention.ms nor retention.bytes limits it.", Evidence: "Its throughput is unknown.",
+		Cause: "Neither retention.ms nor retention.bytes limits it.", Evidence: fmt.Sprintf("The throughput of %s is unknown.", t.Name),
 		Next: "If that is not intended, --free SIZE shows what a retention would delete.",
 	}
 	if !t.rate.Known() && t.estimate.Records.Mean == 0 && t.estimate.AtLeast == 0 {

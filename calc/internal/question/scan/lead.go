@@ -260,12 +260,18 @@ func (r *Result) caveat(gaps []gap.Gap, several bool) []brief.Part {
 	return []brief.Part{doubt}
 }
 
-// mainFinding returns the first finding that is not minor, or nil.
+// mainFinding returns the first finding that is not minor, or nil. Stray replicas give way to other data that uses more space.
 func (r *Result) mainFinding() *Finding {
-	if i := slices.IndexFunc(r.Findings, func(f Finding) bool { return !f.Minor }); i >= 0 {
-		return &r.Findings[i]
+	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return !f.Minor })
+	if i < 0 {
+		return nil
 	}
-	return nil
+	first := &r.Findings[i]
+	other := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.ID == NotInReplicas && f.bytes > first.bytes })
+	if first.ID == StrayDirectory && other >= 0 {
+		return &r.Findings[other]
+	}
+	return first
 }
 
 func (r *Result) diagnosis(f *Finding) lead.Diagnosis {

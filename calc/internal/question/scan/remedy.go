@@ -188,6 +188,9 @@ func (r *Result) firstOption(d *LogDir, options []Option) *brief.Remedy {
 	}
 	if len(options) == 0 {
 		remedy := &brief.Remedy{Text: "No move and no lower retention frees space on this disk.", Note: "Add disk space."}
+		if other := r.otherDataOn(d.dir.volume); other > 0 {
+			remedy.Note = fmt.Sprintf("Look for the %s that is not in replicas, or add disk space.", r.Units.Size(other))
+		}
 		remedy.Step.For = sentences(remedy.Text, remedy.Note)
 		return remedy
 	}
@@ -222,6 +225,16 @@ func (r *Result) firstOption(d *LogDir, options []Option) *brief.Remedy {
 	}
 	remedy.Step.For = sentences(remedy.Text, harm, unchecked)
 	return remedy
+}
+
+// otherDataOn returns the space on a volume that is not in replicas, or 0 if it is too little for a finding.
+func (r *Result) otherDataOn(v *volume) calc.Bytes {
+	for _, f := range r.Findings {
+		if f.ID == NotInReplicas && f.subject == v.dirs[0].name() {
+			return f.bytes
+		}
+	}
+	return 0
 }
 
 func (o *Option) deletes() bool { return o.Kind != KindMove && o.Kind != KindLocal }
