@@ -69,7 +69,11 @@ type Request struct {
 	Question, Help   string
 	Setting, Command string // Command may have several lines, whose output is one file
 
-	// File, unless it is "", has an output of df that may be from any of Brokers.
+	Choice *BrokerChoice // nil unless the request is for the broker of a file
+}
+
+// BrokerChoice is a file with an output of df, and the brokers that it may be from.
+type BrokerChoice struct {
 	File    string
 	Brokers []int32
 }
@@ -152,7 +156,9 @@ func (a *Answer) Brief() Brief {
 		}
 		out.Request = &Request{
 			Question: r.Question, Help: r.Instruction(), Setting: gapOf(gap.Gap{Next: r.Next}, false).Setting, Command: strings.Join(commands, "\n"),
-			File: r.File, Brokers: r.Brokers,
+		}
+		if r.File != "" {
+			out.Request.Choice = &BrokerChoice{File: r.File, Brokers: r.Brokers}
 		}
 	}
 	for _, bar := range b.Bars {

@@ -100,8 +100,8 @@ func (s *state) request() any {
 
 // brokerChoices draws a button for each broker that an output may be from.
 func (s *state) brokerChoices() any {
-	r := s.Request
-	if r.File == "" {
+	r := s.Request.Choice
+	if r == nil {
 		return nil
 	} else if !slices.ContainsFunc(s.page.Running.Files, func(f view.File) bool { return f.Name == r.File }) {
 		return ui.El("p.small", "This file has several hosts. Put a line such as node.id=2 before the output of each, and add it again.")
