@@ -356,9 +356,13 @@ func (s *screen) findings() (text string) {
 	if s.Cause != "" {
 		all = append([]string{s.Cause}, all...)
 	}
-	for _, finding := range all {
+	for i, finding := range all {
+		lines := 4
+		if i == 0 && s.Cause != "" { // it ends with what cannot be ruled out
+			lines = 7
+		}
 		if !s.style.Details {
-			finding = within(finding, 4)
+			finding = within(finding, lines)
 		}
 		text += s.paint("1", "!") + wrap(plain(finding), "  ", "  ")[1:]
 	}
