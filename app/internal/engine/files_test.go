@@ -106,7 +106,7 @@ func TestThePageAsksForTheBrokerOfADf(t *testing.T) {
 	t.Parallel()
 	p := openFiles(t, listedDirs("sizes", "a-0", "a-1"))
 	p.AddToRunning(textFile("Pasted text 2", "Filesystem Size Used Avail Use% Mounted on\n/dev/sdb 200G 94G 106G 47% /d1\n"))
-	r := scanned(p, view.RunningPanel).Request
+	r := scanned(p, view.RunningPanel).Request.Choice
 	require.Equal(t, []int32{1, 2}, r.Brokers)
 	p.SetBroker(r.File, 2)
 	v := scanned(p, view.RunningPanel)
@@ -207,4 +207,17 @@ func TestWhichFilesShowACluster(t *testing.T) {
 	} {
 		assert.Equal(t, want, view.ShowsCluster(textFile("", text)), text)
 	}
+}
+
+// A disk without replicas has a forecast, unlike the others, and so comes last among the log directories.
+func TestThePictureHasTheDiskThatOtherFilesFill(t *testing.T) {
+	t.Parallel()
+	const brokers = 9
+	replicas := make([]string, brokers)
+	for i := range brokers - 1 {
+		replicas[i] = fmt.Sprintf("a-%d", i)
+	}
+	p := openFiles(t, listedDirs("sizes", replicas...))
+	p.AddToRunning(textFile("broker-9.txt", "Filesystem Size Used Avail Use% Mounted on\n/dev/sdb 200G 180G 20G 90% /d1\n"))
+	assert.Equal(t, "200 GiB", capacities(scanned(p, view.RunningPanel))["/d1 on broker 9"])
 }

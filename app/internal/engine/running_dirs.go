@@ -24,11 +24,14 @@ func (s *scanned) selected(name string) (worst *answer.ScanLogDir) {
 	return worst
 }
 
-// drawnDirs returns the worst log directories and the other disks of the worst broker. The worst broker is first, and a broker's
-// disks are sorted by path. dirs has the worst first.
-func drawnDirs(dirs []answer.ScanLogDir, worst int) (drawn []answer.ScanLogDir) {
+// drawnDirs returns the worst log directories, the other disks of the worst broker, and the disks above the usage limit. The worst
+// broker is first, and a broker's disks are sorted by path. dirs has the worst first.
+func (s *scanned) drawnDirs(dirs []answer.ScanLogDir, worst int) (drawn []answer.ScanLogDir) {
+	const whole = 1000
+	limit := s.answer.UsageLimit(whole)
 	for i, d := range dirs {
-		if i < worst || sameBroker(d, dirs[0]) && len(drawn) < 2*worst {
+		isAboveLimit := d.Capacity != nil && d.VolumeUsed != nil && *d.VolumeUsed > *d.Capacity/whole*limit
+		if i < worst || (isAboveLimit || sameBroker(d, dirs[0])) && len(drawn) < 2*worst {
 			drawn = append(drawn, d)
 		}
 	}
@@ -49,7 +52,7 @@ func sameBroker(a, b answer.ScanLogDir) bool {
 // addLogDirs keeps the measured order, so that a bar stays in place while its capacity is edited.
 func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 	measured := s.measured.LogDirs
-	drawn := drawnDirs(measured, shown)
+	drawn := s.drawnDirs(measured, shown)
 	v.MoreDirs, v.Legend = len(measured)-len(drawn), s.legend(drawn)
 	for i := range measured {
 		if d := &measured[i]; d.Used != nil {

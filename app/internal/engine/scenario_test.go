@@ -126,7 +126,7 @@ func TestViewsAgreeOnTheFullestLogDirectory(t *testing.T) {
 			p := open(t, scenario+"&disk="+size.Text())
 			assert.Equal(t, full, strings.Contains(p.top(), "full after"), "Partition: %s", scenario)
 			assert.Equal(t, full, p.in(link.ServiceView).Level == view.Error, "Service: %s", scenario)
-			assert.Equal(t, full, strings.Contains(text(p.in(link.ClusterView).Brief), "The data does not fit"), "Cluster: %s", scenario)
+			assert.Equal(t, full, strings.Contains(text(p.in(link.ClusterView).Brief), "data does not fit"), "Cluster: %s", scenario)
 		}
 	}
 }
