@@ -104,7 +104,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		"Throughput is the average rate from producers, after compression and before replication.",
 		brief.OnlyDiskSized)
 	if r.BrokerWrites > 0 && s.service.PerBroker() {
-		r.Notes = append(r.Notes, fmt.Sprintf("Each broker writes %s on average, with replication and before any growth.", s.units.Rate(r.BrokerWrites)))
+		s.addWrites(r, a)
 	}
 	r.noDisks = !s.service.PerBroker()
 	r.Draft = func() brief.Draft { return s.draft(r, a) }
@@ -113,6 +113,25 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		r.Storage = func() []Line { return s.breakdown(r, a, mostTopicLines) }
 	}
 	return r, nil
+}
+
+// addWrites adds the note on what each broker writes. The details have it for the figure of the headline.
+func (s *solver) addWrites(r *Solution, a *attempt) {
+	note := func(a *attempt) string {
+		return fmt.Sprintf("Each broker writes %s on average, with replication and before any growth.", s.units.Rate(a.workload.sizes.Writes(a.brokers)))
+	}
+	r.detailNotes = slices.Clone(r.Notes)
+	r.Notes = append(r.Notes, note(a))
+	switch {
+	case s.target == Brokers && s.leadsWithOther(r.both):
+		a = r.both.balanced
+		r.detailNotes = append(r.detailNotes, note(a)+" "+fmt.Sprintf("That is for %s with balanced replicas.", s.figure(a)))
+	case !a.fits && (s.target == Brokers || s.target == Throughput): // the rate is that of the search's last attempt
+	case r.limits != nil:
+		r.detailNotes = append(r.detailNotes, note(a)+" "+"That is at the highest throughput.")
+	default:
+		r.detailNotes = nil
+	}
 }
 
 // sharedRetention returns retention.ms if all topics with throughput have the same, or nil.

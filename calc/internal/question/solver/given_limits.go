@@ -91,12 +91,13 @@ func (s *solver) addLimits(d *brief.Draft, r *Solution) {
 	d.Add(own)
 }
 
-// limitsFixes returns the disk that holds the size limits, and the largest limit that the disks hold.
+// limitsFixes returns the disk that holds the size limits, the segment size with which they hold, and the largest limit that fits.
 func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 	if s.service.Offer == nil {
-		disk := s.units.Up(s.smallestDisk(l.attempt, l.needs))
-		effect := fmt.Sprintf("the limits allow %s", format.Share(l.limiting.Scaled, disk))
-		fixes = append(fixes, brief.Fix{Settings: []string{"disk=" + strings.ReplaceAll(s.size(disk), " ", "")}, Effect: effect})
+		fixes = append(fixes, s.withLargerDisk(brief.Fix{}, l.attempt))
+	}
+	if fix, ok := s.limitsSegmentFix(l); ok {
+		fixes = append(fixes, fix)
 	}
 	if s.question.AnswerOnly || len(s.unknownRates.Open) > 0 || !sameLimit(s.topics, s.unknownRates.Limited) {
 		return fixes
@@ -111,6 +112,40 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 		fixes = append(fixes, brief.Fix{Settings: []string{key + "=" + value}, Effect: effect, Change: s.effectOf(Fix{Key: key, Value: value})})
 	}
 	return fixes
+}
+
+// withLargerDisk completes a fix with the disk that holds the size limits of an attempt.
+func (s *solver) withLargerDisk(fix brief.Fix, a *attempt) brief.Fix {
+	disk := s.units.Up(s.smallestDisk(a, a.needs))
+	fix.Settings = append(fix.Settings, "disk="+strings.ReplaceAll(s.size(disk), " ", ""))
+	fix.Effect = fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, disk))
+	return fix
+}
+
+// limitsSegmentFix returns smaller segments for the limits that are below segment.bytes, with a larger disk if they still need one.
+func (s *solver) limitsSegmentFix(l *givenLimits) (fix brief.Fix, ok bool) {
+	settings := s.segmentsForLimits(l.attempt, s.unknownRates.Limited)
+	if settings == nil || s.question.AnswerOnly {
+		return fix, false
+	}
+	o, err := s.withScenario(s.scenario.With(nil, settings))
+	if err != nil {
+		return fix, false
+	}
+	w, err := o.simulateAny(o.topics)
+	if err != nil {
+		return fix, false
+	}
+	a, err := o.try(o.topics, w, l.placement, false)
+	if err != nil {
+		return fix, false
+	}
+	fix = s.segmentFix(settings)
+	if a.fits {
+		fix.Effect = fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk))
+		return fix, true
+	}
+	return o.withLargerDisk(fix, a), s.service.Offer == nil && fix.Short == "" && withinQuarter(int64(a.needs)) < int64(l.needs)
 }
 
 // sameLimit reports whether one size limit can replace those of some topics without raising any.

@@ -34,6 +34,9 @@ type PlanOffer struct {
 // mostRoundedTopics limits the offer. Balancing is simpler than changing more topics, and each try simulates all of them again.
 const mostRoundedTopics = 100
 
+// mostListedSettings is the number of topics whose settings a fix lists on a first screen. The details list all.
+const mostListedSettings = 5
+
 // morePartitions returns the offer, or nil unless it is clearly better than Kafka's placement and within 25 % of the balanced one.
 func (s *solver) morePartitions(both *placements) *MorePartitions {
 	if !s.buysHardware() || len(s.largestNewTopics(both.balanced)) > mostRoundedTopics {
@@ -186,7 +189,7 @@ func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int, ar
 		m.fix.Short = "TOPIC:partitions=" + count
 		m.fix.Effect = fmt.Sprintf("%s, if set for the %d largest topics", m.offer.Value, topics)
 	}
-	if topics == 2 { // they fit on a line
+	if topics > 1 && topics <= mostListedSettings {
 		m.fix.Short = ""
 		m.fix.Effect = fmt.Sprintf("%s, if the topics are created with these counts", m.offer.Value)
 	}

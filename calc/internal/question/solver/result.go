@@ -122,6 +122,8 @@ type Solution struct {
 	findings  []string // the sentences that qualify the answer
 	noDisks   bool     // the service sells no disk per broker
 
+	detailNotes []string // replace Notes in the details, unless nil
+
 	// Draft returns the verdict. It is nil for bad input.
 	Draft func() brief.Draft `json:"-"`
 	// Plan returns the disks and their breakdown, or nil if the service sells none.

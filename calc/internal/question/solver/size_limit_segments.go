@@ -11,7 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/output/brief"
 )
 
-// This file finds the segment size for a solved size limit that is below segment.bytes. Kafka deletes only whole segments, so such a
+// This file finds the segment size for a size limit that is below segment.bytes. Kafka deletes only whole segments, so such a
 // partition grows to over twice its limit.
 
 // belowSegment returns the varied topics whose size limit is below segment.bytes.
@@ -35,13 +35,7 @@ func (s *solver) segmentFor(a *attempt, limit calc.Bytes) calc.Bytes {
 // addSegmentFix says that a size limit does not hold for some topics, and adds the segment sizes with which it does.
 func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic) {
 	r.segments = brief.Entry{Rank: brief.Warning, Causes: []brief.Part{brief.BelowSegment(a.largestOf(topics))}}
-	var settings []calc.Pair
-	for _, t := range topics {
-		log := cluster.LogOf(a.topics, t)
-		if _, limit := log.LocalRetention(); s.segmentFor(a, limit) < log.SegmentBytes {
-			settings = append(settings, calc.Pair{Key: keyOf(a.topics, t, "segment.bytes"), Value: s.segmentFor(a, limit).Text()})
-		}
-	}
+	settings := s.segmentsForLimits(a, topics)
 	o, err := s.withScenario(s.scenario.With(nil, settings))
 	if settings == nil || err != nil {
 		return
@@ -50,19 +44,38 @@ func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic)
 	if !ok {
 		return
 	}
-	fix := brief.Fix{Effect: fmt.Sprintf("the disks then allow %s", o.limitSetting(smaller))}
+	fix := s.segmentFix(settings)
+	fix.Effect = fmt.Sprintf("the disks then allow %s", o.limitSetting(smaller))
 	if s.limitsByTime() {
 		fix.Effect = fmt.Sprintf("a partition then peaks at %s", s.size(smaller.largestOf(topics)))
 	}
-	fix.Change = s.effectOf(Fix{Key: "segment.bytes", Value: settings[0].Value})
 	for _, p := range settings {
-		fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
 		r.Alternatives = append(r.Alternatives, Fix{p.Key, p.Value, fmt.Sprintf("With %s=%s, %s.", p.Key, p.Value, fix.Effect)})
 	}
-	if len(settings) > 2 {
+	r.segments.Fixes = []brief.Fix{fix}
+}
+
+// segmentsForLimits returns the segment sizes for those of some topics whose size limit is below segment.bytes.
+func (s *solver) segmentsForLimits(a *attempt, topics []*cluster.Topic) (settings []calc.Pair) {
+	for _, t := range topics {
+		log := cluster.LogOf(a.topics, t)
+		if _, limit := log.LocalRetention(); 0 <= limit && limit < log.SegmentBytes && s.segmentFor(a, limit) < log.SegmentBytes {
+			settings = append(settings, calc.Pair{Key: keyOf(a.topics, t, "segment.bytes"), Value: s.segmentFor(a, limit).Text()})
+		}
+	}
+	return settings
+}
+
+// segmentFix returns the fix with some segment sizes, without its effect.
+func (s *solver) segmentFix(settings []calc.Pair) brief.Fix {
+	fix := brief.Fix{Change: s.effectOf(Fix{Key: "segment.bytes", Value: settings[0].Value})}
+	for _, p := range settings {
+		fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
+	}
+	if len(settings) > mostListedSettings {
 		fix.Short = "TOPIC:segment.bytes=SIZE"
 	}
-	r.segments.Fixes = []brief.Fix{fix}
+	return fix
 }
 
 // keyOf returns the key of a topic's own setting. The only topic needs no name.

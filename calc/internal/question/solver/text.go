@@ -47,7 +47,11 @@ func (r *Solution) WriteDetails(l layout.Writer) {
 	if r.Cost != nil {
 		l.List("", []string{r.Cost.Sentence})
 	}
-	l.List("", r.Notes)
+	if r.detailNotes != nil {
+		l.List("", r.detailNotes)
+	} else {
+		l.List("", r.Notes)
+	}
 	layout.Assumptions(l, r.Assumed)
 }
 
@@ -61,6 +65,9 @@ func (r *Result) cases() []Case { return append([]Case{r.Normal}, r.Failures...)
 func (r *Solution) caseTable() layout.Table {
 	t := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Case", "peak", "used", ""}}} //text:yes
 	t.Title = fmt.Sprintf("Fullest of %s with %s each", textfmt.Count(*r.Brokers, "broker", "brokers"), r.Size(r.units().Up(*r.DiskBytes)))
+	if r.limits != nil && r.Fits { // the bars above it are at the size limits
+		t.Title += ", " + fmt.Sprintf("at the solved %s", r.value.Value)
+	}
 	if r.Seeds > 1 && r.odds.Most {
 		t.Title += " " + fmt.Sprintf("(for 95 of 100 placements; %d were drawn)", r.Seeds)
 	} else if r.Seeds > 1 {
