@@ -37,6 +37,8 @@ type Inventory struct {
 	Racks     *Count    `json:"racks,omitempty"`   // number of racks or zones
 	// CompleteBroker reports whether a file has the whole configuration of a self-managed broker.
 	CompleteBroker bool `json:"complete_broker,omitempty"`
+	// Cordons has cordoned.log.dirs of each broker that a file names, by its ID. What a broker reports has the level [DynamicBroker].
+	Cordons map[int32]Setting `json:"cordons,omitempty"`
 	// Unknown lists the cluster-wide settings that the files leave open.
 	Unknown []Unknown `json:"unknown,omitempty"`
 

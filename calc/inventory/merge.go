@@ -60,6 +60,7 @@ func (m *merger) add(file string, d *Document) {
 	}
 	if d.Config != nil {
 		m.addConfig(file, d)
+		m.addCordons(file, d.Config.Read)
 	}
 	m.addWarnings(file, d.Warnings)
 	if d.infersVersion() {

@@ -150,8 +150,6 @@ func (p Problem) resolvedBy(override calc.Pair) bool {
 	return p.Unresolved && ok && row.Key == key
 }
 
-const cordonedDirs = "cordoned.log.dirs"
-
 // unused returns one warning per file that lists what the caller did not use.
 func (inv *Inventory) unused(use Use) []Notice {
 	items := map[string][]string{}

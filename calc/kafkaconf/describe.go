@@ -109,6 +109,7 @@ func (r *reader) readDescribe(text string, filtered bool) error {
 	d.unwrap(text, d.record)
 	d.skipPending()
 	d.checkPartitionCounts()
+	d.takeCordons()
 	d.finishBrokers()
 	if len(r.result.Read.Topics) == 0 && r.result.Read.Broker == nil {
 		return r.nothingRead("no topic or broker was found; use the output of kafka-topics.sh or kafka-configs.sh --describe")
@@ -383,6 +384,23 @@ func (d *describeReader) topicSetting(g given) {
 	if kept && !g.isDefault {
 		d.checkVersion(f, g)
 		d.checkBounds(f, v, g)
+	}
+}
+
+// takeCordons keeps the cordons of each broker, because the merged settings are those of only one.
+func (d *describeReader) takeCordons() {
+	read := &d.result.Read
+	for _, name := range d.order {
+		id, err := strconv.ParseInt(name, 10, 32)
+		for _, g := range d.brokers[name] {
+			if err != nil || g.key != "cordoned.log.dirs" || g.value == "" {
+				continue
+			}
+			if read.Cordons == nil {
+				read.Cordons = map[int32]string{}
+			}
+			read.Cordons[int32(id)] = g.value
+		}
 	}
 }
 

@@ -63,6 +63,8 @@ type Read struct {
 	Effective map[string]Value `json:"effective,omitzero"` // the values of a topic without overrides, by the topic's keys
 	Sizes     []Size           `json:"sizes,omitempty"`    // of replicas
 	LogDirs   []LogDir         `json:"-"`                  // of the brokers that the sizes are about
+	// Cordons has cordoned.log.dirs of each broker for which kafka-configs.sh shows a value, by the broker's ID.
+	Cordons map[int32]string `json:"-"`
 	// Events are the segment rolls and deletions in a broker's log, in the order of the file.
 	Events []SegmentEvent `json:"segment_events,omitempty"`
 }

@@ -11,6 +11,7 @@ import (
 // This file has the form of a result in a saved plan. Its names are permanent, and so are the numbers of valueKind and coverage.
 
 type storedResult struct {
+	Cordons     map[int32]string       `json:"cordons,omitempty"`
 	Format      Format                 `json:"format"`
 	Broker      map[string]storedValue `json:"broker,omitzero"`
 	Effective   map[string]storedValue `json:"effective,omitzero"`
@@ -82,7 +83,7 @@ func convertValues[From, To any](values map[string]From, convert func(From) To) 
 func (r *Result) Encode() []byte {
 	s := storedResult{
 		Format: r.Format, Broker: convertValues(r.Read.Broker, Value.stored), Effective: convertValues(r.Read.Effective, Value.stored),
-		WholeBroker: r.wholeBroker, LogDirs: r.Read.LogDirs, Events: r.Read.Events,
+		WholeBroker: r.wholeBroker, LogDirs: r.Read.LogDirs, Cordons: r.Read.Cordons, Events: r.Read.Events,
 		Warnings: r.Warnings, Refused: r.Refused, Version: r.KafkaVersion,
 	}
 	for _, t := range r.Read.Topics {
@@ -112,7 +113,7 @@ func DecodeResult(data []byte) (*Result, error) {
 	r := &Result{Format: s.Format, Warnings: s.Warnings, Refused: s.Refused, KafkaVersion: s.Version, wholeBroker: s.WholeBroker}
 	r.Read = Read{
 		Broker: convertValues(s.Broker, storedValue.value), Effective: convertValues(s.Effective, storedValue.value),
-		LogDirs: s.LogDirs, Events: s.Events,
+		LogDirs: s.LogDirs, Cordons: s.Cordons, Events: s.Events,
 	}
 	for _, t := range s.Topics {
 		topic := Topic{

@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -70,6 +71,19 @@ func (b *builder) addTopic(from *inventory.Topic) {
 		b.partition(partitionName{from.Name, id}).Replicas = replicas
 		for _, broker := range replicas {
 			b.broker(broker)
+		}
+	}
+}
+
+// addCordons gives each known broker its own cordons, if a file names the broker of any.
+func (b *builder) addCordons(inv *inventory.Inventory) {
+	for id, broker := range b.brokers {
+		var paths []string
+		for _, d := range broker.LogDirs {
+			paths = append(paths, d.Path)
+		}
+		if cordoned, unnamed := cluster.CordonsOf(inv, id, paths); len(inv.Cordons) > 0 && id >= 0 && !unnamed {
+			broker.Config = map[string]string{cluster.CordonKey: strings.Join(cordoned, ",")}
 		}
 	}
 }

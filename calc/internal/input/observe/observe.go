@@ -99,6 +99,7 @@ func build(inv *inventory.Inventory, outputs []*output, options inventory.Option
 	}
 	if !b.scanned {
 		b.addOmissions(inv, m.outputs, m.ids)
+		b.addCordons(inv)
 	}
 	for _, out := range m.unmatched {
 		if bare {

@@ -28,6 +28,7 @@ type live struct {
 	version   calc.Version                            // as in [permit.Cluster]
 	limit     int64                                   // the same
 
+	listedTopics  int  // as in [Rollout]
 	unnamedCordon bool // all log directories of some broker are cordoned, and no file says of which
 }
 
@@ -157,9 +158,16 @@ func (l *loader) addObstacles() {
 		}
 	}
 	today, hasLists, scanned := l.live.today, l.live.hasLists(), l.hasFormat(snapshot.Format)
+	sizedTopics := map[string]bool{}
+	for p := range logs {
+		sizedTopics[p.Topic] = true
+	}
+	if !scanned && !slices.ContainsFunc(l.Inventory.LogDirs, func(d inventory.LogDir) bool { return d.Total > 0 }) {
+		l.live.listedTopics = len(sizedTopics)
+	}
 	for i := range l.Topics {
 		t := &l.Topics[i]
-		stray, sized := t.isStray(), false
+		stray, sized := t.isStray(), sizedTopics[t.Name]
 		for n, ids := range t.Assignment {
 			p := placement.Partition{Topic: t.Name, Number: int32(n)}
 			facts, lags := l.live.factsOf(p, logs[p], scanned)
@@ -170,7 +178,7 @@ func (l *loader) addObstacles() {
 			case lags && today.Down == nil:
 				l.live.lagging[p] = true
 			}
-			sized = sized || logs[p] != nil || !facts.Served
+			sized = sized || !facts.Served
 			if l.live.obstacleOf(p) != permit.None || l.live.lagging[p] || stray || today.Down == nil && !p.Movable() {
 				today.Staying = append(today.Staying, p)
 			}
@@ -180,7 +188,7 @@ func (l *loader) addObstacles() {
 				}
 			}
 		}
-		if !sized && !scanned && l.live.lists(t.Name) && today.Closed == nil {
+		if !sized && !scanned && hasLists && l.live.topics[t.Name] != nil && today.Closed == nil {
 			l.live.partial = true
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
@@ -220,31 +219,6 @@ func (l *loader) addConfiguredDirs(described bool) (paths []string) {
 		l.Use.BrokerKeys = append(l.Use.BrokerKeys, "log.dirs", "log.dir")
 	}
 	return paths
-}
-
-// addCordons applies cordoned.log.dirs of the broker configuration. A value that leaves a broker no log directory is that of one
-// broker, which its file must name. Before Kafka 4.3, the setting has no effect.
-func (l *loader) addCordons() {
-	const key = "cordoned.log.dirs"
-	setting := l.brokerSetting(key)
-	if setting.Value == "" || cmp.Or(l.Version, defaultVersion()) < calc.V4_3 {
-		return
-	}
-	id := cmp.Or(l.brokerSetting("node.id"), l.brokerSetting("broker.id"))
-	isNamed := id.Key != "" && id.File == setting.File
-	for i := range l.Brokers {
-		b := l.Brokers[i]
-		b.Cordoned = slices.DeleteFunc(convert(b.Dirs, func(d placement.DirSpec) string { return d.Path }), func(path string) bool {
-			return !snapshot.Cordons(setting.Value, path) && !slices.Contains(b.Cordoned, path)
-		})
-		switch retires := usage.IsRetiring(b); {
-		case len(b.Cordoned) == 0:
-		case !retires, isNamed && id.Value == strconv.Itoa(int(b.ID)):
-			l.Brokers[i], l.Use.BrokerKeys = b, append(l.Use.BrokerKeys, key)
-		case !isNamed && !l.scanned:
-			l.live.unnamedCordon = true
-		}
-	}
 }
 
 // addRacks assigns the brokers to the user's racks, or else to those of the files or of the service.

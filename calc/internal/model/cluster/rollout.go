@@ -20,6 +20,8 @@ type Rollout struct {
 	LacksRacks bool
 	// Partial reports that the files have the sizes of only some topics. Nothing is then copied, and no level is known.
 	Partial bool
+	// ListedTopics is the number of topics that the levels count, if no volume is measured. Otherwise it is 0.
+	ListedTopics int
 
 	Brokers   []placement.BrokerSpec // that run
 	Down      []int32
@@ -38,6 +40,8 @@ type Rollout struct {
 	// FewRacks are the partitions that end in fewer racks than they had, or could have. LosesRacks is for the first case.
 	FewRacks   []placement.Partition
 	LosesRacks bool
+	ClosedRack bool  // one of them lacks a rack whose brokers run, but accept no replica
+	Spread     int   // the partitions that end in more racks than they had
 	Limit      int64 // max.disk.usage, in hundredths of a percent
 
 	Copies, Replicas   int // the replicas that are copied, and all that exist
@@ -134,7 +138,7 @@ func (o *rollout) withOtherReceivers(replan func(func(*usage.Today)) *rollout) *
 func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *rollout {
 	o := &rollout{Permits: newPermits(run), sized: run.cluster.Disk() > 0, dirCounts: map[int32]int{}}
 	o.Created, o.LeftOut = map[string][][]int32{}, map[permit.Obstacle][]placement.Partition{}
-	o.Partial, o.Limit = o.live.partial, o.live.limit
+	o.Partial, o.Limit, o.ListedTopics = o.live.partial, o.live.limit, o.live.listedTopics
 	for _, b := range run.d.Brokers {
 		if o.isDown(b) {
 			o.Down = append(o.Down, b.ID)
@@ -319,9 +323,14 @@ func (o *rollout) countRacks(today, exported []usage.Topic) {
 	rackOf, open := map[int32]string{}, map[string]bool{}
 	for _, b := range o.run.d.Brokers {
 		rackOf[b.ID] = b.Rack
-		if o.ledger.Receives(b.ID) {
-			open[b.Rack] = true
-		}
+	}
+	for _, b := range o.Brokers {
+		open[b.Rack] = open[b.Rack] || o.ledger.Receives(b.ID)
+	}
+	lacksClosedRack := func(ids []int32) bool {
+		return slices.ContainsFunc(o.Brokers, func(b placement.BrokerSpec) bool {
+			return !open[b.Rack] && !slices.ContainsFunc(ids, func(id int32) bool { return rackOf[id] == b.Rack })
+		})
 	}
 	racks := func(ids []int32) int {
 		return len(slices.Compact(slices.Sorted(slices.Values(convert(ids, func(id int32) string { return rackOf[id] })))))
@@ -336,6 +345,10 @@ func (o *rollout) countRacks(today, exported []usage.Topic) {
 			if after < max(before, min(len(ids), len(open))) {
 				o.FewRacks = append(o.FewRacks, p)
 				o.LosesRacks = o.LosesRacks || after < before
+				o.ClosedRack = o.ClosedRack || lacksClosedRack(exported[i].Assignment[n])
+			}
+			if after > before {
+				o.Spread++
 			}
 		}
 	}

@@ -59,7 +59,15 @@ func (g *Guide) Summary() string {
 	if !g.CrossesBrokers {
 		sentence = textfmt.Plural(len(g.Receivers), "%s moves %s with %s between its log directories.", "%s move %s with %s between their log directories.")
 	}
-	return textfmt.Capital(fmt.Sprintf(sentence, brokerList(g.Receivers), replicaCount(g.Copies), g.units.Size(g.Copied)))
+	return textfmt.Sentences(textfmt.Capital(fmt.Sprintf(sentence, brokerList(g.Receivers), replicaCount(g.Copies), g.units.Size(g.Copied))), g.spread())
+}
+
+// spread counts the partitions that the moves put into more racks, or is "".
+func (g *Guide) spread() string {
+	if g.Spread == 0 {
+		return ""
+	}
+	return fmt.Sprintf("This spreads %s over more racks.", textfmt.Count(g.Spread, "partition", "partitions"))
 }
 
 // Cluster describes the real brokers, or is "".
@@ -90,8 +98,11 @@ func (g *Guide) Missing() string {
 	case cluster.CordonUnnamed:
 		return "A broker config cordons all log directories, but does not name its broker. Add its node.id to that file, or add a scan."
 	case cluster.ReplicasUnlisted:
+		if g.Partial {
+			return wholeListing
+		}
 		return "Moves need the whole replica list and the size of each partition. " +
-			"Add a scan, or the output of both kafka-topics.sh --describe and kafka-log-dirs.sh --describe."
+			"Add a scan, or the output of both kafka-topics.sh --describe and kafka-log-dirs.sh --describe, for all topics."
 	case cluster.CountsDiffer:
 		return fmt.Sprintf("The plan changes the partitions or the replication factor of %s. "+
 			"Make that change first, with placement=kafka, and scan again.", cluster.TopicList(g.Recounted))
@@ -165,7 +176,10 @@ func (g *Guide) rackWarning() string {
 		"%s partitions keep several replicas in one rack, and none in another: %s.")
 	remedy := fmt.Sprintf("Balancing restores the spread only as far as the disks stay below %s. "+
 		"Balance again after any move, or add disks or brokers in the other racks.", format.Share(calc.Bytes(g.Limit), 100*100))
-	if g.Down != nil {
+	switch {
+	case g.ClosedRack:
+		remedy = "In a missing rack, every broker is cordoned or cannot receive replicas. Lift a cordon, or repair or add a broker there, and scan again."
+	case g.Down != nil:
 		remedy = "Balance the cluster after the repair to restore the spread."
 	}
 	return textfmt.Sentences(fmt.Sprintf(count, textfmt.Number(n), names), risk, remedy)
@@ -301,18 +315,22 @@ func (g *Guide) levels() string {
 	} else if g.Precautions.Detours {
 		levels = textfmt.Sentences(levels, "A disk can briefly hold more, because a new replica can start in another log directory of its broker.")
 	}
-	return textfmt.Sentences(copied, levels, fmt.Sprintf("The future peak is %s.", g.Level(g.Peak)))
+	counted := ""
+	if g.ListedTopics > 0 {
+		counted = fmt.Sprintf("These figures count only the %s in the listings.", textfmt.Count(g.ListedTopics, "topic", "topics"))
+	}
+	return textfmt.Sentences(copied, g.spread(), levels, fmt.Sprintf("The future peak is %s.", g.Level(g.Peak)), counted)
 }
 
 // Reassignment returns the export of the moves alone.
 func (g *Guide) Reassignment() Reassignment {
-	r := Reassignment{Summary: g.levels(), Steps: g.Steps(), Incomplete: g.Incomplete()}
+	r := Reassignment{Steps: g.Steps(), Incomplete: g.Incomplete()}
 	r.Warnings = append([]string{Outage(g.Down), g.Missing()}, g.Warnings()...)
 	if len(g.Created) > 0 && g.Missing() == "" {
 		r.Warnings = append(r.Warnings, "First create the new topics: export the same input with --format kafka-topics.")
 	}
 	if r.Steps != nil {
-		r.File = r.Steps[0].Code
+		r.File, r.Summary = r.Steps[0].Code, g.levels()
 	} else if !r.Incomplete && g.FewRacks == nil {
 		r.Summary = "No replica needs to move: no safe move makes the disks clearly more even."
 	}

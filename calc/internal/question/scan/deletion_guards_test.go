@@ -148,7 +148,9 @@ func TestGuardsOfALowerRetention(t *testing.T) {
 func TestGuardsOfACandidate(t *testing.T) {
 	checkGuards(t, runningTopic, func(t *testing.T, g *guarded) bool {
 		withUnknown("retention.ms")(g)
-		return strings.Contains(strings.Join(g.ask(t, 10*GiB).Target.Notes, " "), g.topic.Name)
+		return slices.ContainsFunc(g.ask(t, 10*GiB).Target.Notes, func(note string) bool {
+			return strings.Contains(note, g.topic.Name) && !strings.HasPrefix(note, "No replica can be moved.")
+		})
 	}, withNothingToFree)
 }
 

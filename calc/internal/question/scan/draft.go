@@ -116,12 +116,16 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 		if f.Minor {
 			continue
 		}
-		text := sentences(f.Title+".", f.Evidence)
+		evidence, also := f.Evidence, "Also affected: %s."
+		if f.ID == NotInReplicas { // the size of the replicas would read as that of all the log directories
+			evidence, also = f.entries, "Data outside replicas also takes space on %s."
+		}
+		text := sentences(f.Title+".", evidence)
 		switch {
 		case f == named && (f.fact != nil || f.isOfPlacement()): // the cause has the rest
 			text = ""
 		case f == named:
-			text = f.Evidence
+			text = evidence
 		case f.fact != nil && f.ID == CleanerStalled: // its title does not name the fault
 			text = sentences(f.Title+".", f.Cause, f.Evidence)
 		}
@@ -129,7 +133,7 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: balanceStep, For: "the disks after balancing"}}})
 		}
 		if others[i] != nil {
-			text += " " + fmt.Sprintf("Also affected: %s.", firstOf(others[i], 3))
+			text = sentences(text, fmt.Sprintf(also, firstOf(others[i], 3)))
 		}
 		d.Say(rank, text)
 		rank = brief.Note

@@ -405,7 +405,8 @@ func (m *model) spaceFindings(v *volume) (all []Finding) {
 		f.Commands = []string{advice.Command("du", "-xh", "--max-depth", "2", advice.Path(cmp.Or(d.Mount, d.Path))), "lsof +L1"} //text:no
 	}
 	if len(listed) > 0 {
-		f.Evidence += " The largest other entries are " + m.largestEntries(listed) + "."
+		f.entries = fmt.Sprintf("The largest other entries are %s.", m.largestEntries(listed))
+		f.Evidence = sentences(f.Evidence, f.entries)
 	}
 	return append(all, f)
 }

@@ -56,8 +56,7 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 		p.notes = append(p.notes, "No replica can be moved until the broker is known. Add a line such as node.id=2 to its file.")
 		return nil, 0, nil
 	} else if len(candidates) == 0 {
-		p.notes = append(p.notes, "No replica can be moved. A move needs the assignment from kafka-topics.sh --describe, "+
-			"running brokers, and no reassignment of the same partition.")
+		p.notes = append(p.notes, p.whyNoneMoves())
 		return nil, 0, nil
 	}
 	slices.SortStableFunc(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
@@ -79,6 +78,35 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 			"hold a second copy in one broker or rack, or accept no replica safely.")
 	}
 	return moves, freed, destinations
+}
+
+// whyNoneMoves names what keeps the replicas of the log directory in their place.
+func (p *planner) whyNoneMoves() string {
+	var moving, unlisted, stopped []string
+	for _, r := range p.dir.replicas {
+		switch part := r.partition; {
+		case r.Bytes == 0 || r.orphan:
+		case part.isMoving():
+			moving = append(moving, r.name())
+		case p.down: // it is too small to be worth a move
+		case !slices.Contains(part.Replicas, r.Broker):
+			unlisted = append(unlisted, r.name())
+		case !p.mayReassign(r):
+			stopped = append(stopped, r.name())
+		}
+	}
+	reason := func(names []string, format string) string {
+		if names == nil {
+			return ""
+		}
+		return fmt.Sprintf(format, firstOf(names, 3))
+	}
+	reasons := sentences(
+		reason(moving, "A move of %s is in progress."),
+		reason(unlisted, "A move needs the assignment of %s from kafka-topics.sh --describe."),
+		reason(stopped, "A move of %s needs a known leader, and running brokers."),
+	)
+	return sentences("No replica can be moved.", cmp.Or(reasons, "The assigned replicas here are too small to free the space."))
 }
 
 // bestFit returns the index of the smallest replica that frees a size, or else of the largest. The largest is the first.

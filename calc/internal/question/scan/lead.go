@@ -114,7 +114,7 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 	default:
 		st = r.today(s, now)
 	}
-	if main := r.mainFinding(); main != nil && st.finding == nil && len(r.WhatIf) == 0 && r.pressed() != nil { // the remedy may need its room
+	if main := r.mainFinding(); main != nil && st.finding == nil && !main.isElsewhere(st.dir) && len(r.WhatIf) == 0 && r.pressed() != nil { // the remedy may need its room
 		st.finding, st.next = main, append(st.next, brief.Text(main.Title))
 		if main.ID == CleanerStalled {
 			st.next = append(st.next, main.explanation()...)
@@ -125,6 +125,14 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 		st.next = append(st.next, r.fullAtGrowth(st.dir))
 	}
 	return st
+}
+
+// isElsewhere reports whether a finding is about the files on another volume than that of a log directory, which may be nil.
+func (f *Finding) isElsewhere(d *LogDir) bool {
+	if d == nil || f.Path == nil || f.Broker == nil || f.isOfPlacement() {
+		return false
+	}
+	return !slices.ContainsFunc(d.dir.volume.dirs, func(own *logDir) bool { return own.Broker.ID == *f.Broker && own.Path == *f.Path })
 }
 
 // atRisk returns when the worst log directory fills up, and why. A time that rests on a typed or an estimated throughput does not

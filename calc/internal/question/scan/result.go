@@ -192,6 +192,7 @@ type Finding struct {
 	subject string     // the topic or log directory, for a list of similar findings
 	bytes   calc.Bytes // orders the findings
 	fact    brief.Part // if not nil, the measured fact that Cause probably explains
+	entries string     // the part of Evidence that names the files that are not in replicas
 	logged  bool       // a broker's log shows it, so it is never minor
 }
 
