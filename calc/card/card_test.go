@@ -265,7 +265,10 @@ func TestSizingCardIsRedOnlyIfNothingFits(t *testing.T) {
 		assert.NotContains(t, svg, red, goal)
 		assert.Equal(t, goal != "", strings.Contains(svg, ">Lost<"), "the deciding case is drawn")
 	}
-	assert.Contains(t, mustDraw(t, card.Sizing, orders+"&partitions=3&for=brokers&disk=2TB").SVG(chart.Light), red)
+	hopeless := mustDraw(t, card.Sizing, orders+"&partitions=3&for=brokers&disk=2TB").SVG(chart.Light)
+	assert.Contains(t, hopeless, "does not fit on any number of brokers")
+	assert.NotContains(t, hopeless, "Broker 1", "the search's last attempt is not drawn")
+	assert.Contains(t, mustDraw(t, card.Sizing, orders+"&brokers=6&for=retention&disk=1MB").SVG(chart.Light), red)
 }
 
 func TestCardOfTheDefaultsDoesNotLeadToTheStartPage(t *testing.T) {

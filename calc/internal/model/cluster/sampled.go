@@ -17,10 +17,9 @@ const (
 	sampledPart = 24
 	// fewestSampledEvents are worth it. Such a log rolls several times in each interval, so its sawtooth does not show.
 	fewestSampledEvents = 20_000
-	// A sample counts if its peak is within one part in sampleTolerance of the worst case.
+	// A sample counts if its peak is within one part in sampleTolerance of the worst case. A compacted log has no worst case
+	// that it reaches, so it gets that whole margin.
 	sampleTolerance = 300
-	// A compacted log has no worst case that it reaches. Its margin is one part in compactedMargin.
-	compactedMargin = 500
 )
 
 // warmUp returns the time after which a growing log no longer depends on when it began. ok is false if it may peak before
@@ -85,7 +84,7 @@ func (r *runner) simulateSampled(c *class, spent *calc.Timeline) *calc.Timeline 
 // sampleMargin returns by how much a full simulation may exceed the peak of a sample. known is false if that is too much.
 func sampleMargin(s calc.Scenario, peak calc.Usage) (margin calc.Bytes, known bool) {
 	if s.Log().Compact {
-		return peak.Allocated / compactedMargin, true
+		return peak.Allocated / sampleTolerance, true
 	}
 	worst := calc.BoundOf(s)
 	margin = shortfall(worst.OnDisk, peak)

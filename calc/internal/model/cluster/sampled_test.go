@@ -58,6 +58,8 @@ func TestTheEndsOfAGrowingLogHaveItsPeak(t *testing.T) {
 			assertNearFullCourse(t, r)
 		}
 	}
+	r, _ := sampledClass(t, 205, 11, sampledKinds[1]) // its last week is 0.28 % below its peak
+	assertNearFullCourse(t, r)
 	testseed.CheckFew(t, 3, func(t *rapid.T) {
 		kind := rapid.SampledFrom(sampledKinds).Draw(t, "kind")
 		if r, sampled := sampledClass(t, rapid.IntRange(200, 5000).Draw(t, "kB/s"), rapid.IntRange(1, 15).Draw(t, "growth"), kind); sampled {

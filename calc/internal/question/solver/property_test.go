@@ -92,7 +92,11 @@ func TestAnswerIsTight(t *testing.T) {
 			return int64(worstBySimulation(t, *d, seeds, brokers, racks, survive))*100 < int64(disk)*usage
 		}
 		require.Equal(t, r.Fits, fits(d, len(d.Brokers), disk))
-		require.Equal(t, worstBySimulation(t, *d, seeds, len(d.Brokers), racks, Normal), r.FullestBrokerBytes)
+		tried := seeds
+		if !r.Fits && r.Seeds == 1 { // one placement shows that a replica exceeds a disk
+			tried = 1
+		}
+		require.Equal(t, worstBySimulation(t, *d, tried, len(d.Brokers), racks, Normal), r.FullestBrokerBytes)
 
 		sum := r.RuleOfThumb.BrokerBytes
 		for _, term := range r.RuleOfThumb.Differences {

@@ -50,7 +50,7 @@ func TestHeadlines(t *testing.T) {
 		{"retention.ms=1s", "unknown", "checks run only every 5 minutes"},
 		{"retention.ms=1min segment.ms=1s horizon=1h", "unknown", "up to 6 minutes 1 second: retention checks run only every 5 minutes"},
 		{"retention.ms=1d segment.ms=9223372036854775807", "unknown", "until their segment is full"},
-		{"cleanup.policy=compact,delete retention.ms=2d", "unknown", "9 days or longer"},
+		{"cleanup.policy=compact,delete retention.ms=2d", "unknown", "can delete even the last value of a key after 2 days"},
 		{"retention.ms=-1", "unknown", "Nothing is ever deleted: each 1 MB/s adds 86.4 GB per day"},
 		{"retention.ms=-1 disk=1TB", "unknown", "so the disk fills up"},
 		{"retention.ms=7d steps=8d_retention.ms=1d", "unknown", "After the scheduled changes, records stay for at least 1 day"},
