@@ -72,7 +72,7 @@ func TestStartPageOpensARunningCluster(t *testing.T) {
 	p.waitFor(startPage)
 	p.drop("dirs.txt", logDirs)
 	p.waitText("#running-source", "dirs.txt")
-	p.waitText("#sentence", "2 log directories")
+	p.waitText("#sentence", "/one on broker 1")
 }
 
 func TestStartPageBeforeTheProgramStarts(t *testing.T) {
