@@ -23,7 +23,8 @@ const firstVisitCeiling = 6_800_000
 func TestFirstVisitDownloadsEachFileOnce(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	p := newTab(t).load(s.url + defaults)
+	// A new profile is private, and its HTTP cache is too small for the program. No other test uses the browser's own profile.
+	p := attach(t, chromium).withFocus().load(s.url + defaults)
 	p.waitInstalled()
 	p.waitChange("#peak", func() { p.fill("retention.ms", "1d") })
 	p.follow("#v=1&view=cluster")
