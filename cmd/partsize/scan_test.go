@@ -131,6 +131,10 @@ func TestScanAndClusterGiveOneStatus(t *testing.T) {
 		if gaps := planned.Brief().Gaps; want == "ok" && len(gaps) == 1 && gaps[0].Decides && strings.HasSuffix(gaps[0].Setting, "topic.keys") {
 			want = "unknown"
 		}
+		// Without any throughput, scan has no forecast. cluster says up to which throughput the size limits hold.
+		if want == "unknown" && strings.Contains(planned.Brief().Headline, "while writes stay below") {
+			want = "ok"
+		}
 		assert.Equal(t, want, planned.Brief().Status, name)
 	}
 }
