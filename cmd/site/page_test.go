@@ -76,7 +76,8 @@ func TestHead(t *testing.T) {
 
 // withoutSources is a page without its links to Kafka's source, which a reader may follow.
 func withoutSources(page string) string {
-	return strings.NewReplacer(`href="https://github.com/apache/kafka/`, "", `href="https://github.com/partsize/partsize`, "").Replace(page)
+	const inResponses = `&#34;https://github.com/apache/kafka/` // the same links, in the prerendered responses
+	return strings.NewReplacer(`href="https://github.com/apache/kafka/`, "", inResponses, "", `href="https://github.com/partsize/partsize`, "").Replace(page)
 }
 
 // The page for frames is told apart, is not installed and not found by itself, and may have no other base than its own host's.
