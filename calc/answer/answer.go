@@ -40,6 +40,9 @@ func Ask(ctx context.Context, s *Scenario, q Question) (*Answer, error) {
 		asked.in = s.in.AskedOf(service.ID)
 		s = &asked
 	}
+	if size, ok := q.(Size); ok && s.link != nil {
+		s, q = size.ofLink(s)
+	}
 	j := &job{ctx, s}
 	a, err := j.askWithRange(q)
 	if err == nil {

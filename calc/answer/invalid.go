@@ -2,12 +2,14 @@ package answer
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -77,6 +79,9 @@ func (j *job) invalidCluster(err error, warnings []string, asJSON func() ([]byte
 		one := Problem{Text: p.Error(), Key: cmp.Or(p.Setting, p.Path), Topic: p.Topic, Field: j.in.FieldOf(p)}
 		if p.File == scenario.FormFile {
 			one.Text = p.Text
+		}
+		if j.in.FieldOfLink != nil && link.IsOption(strings.TrimRight(one.Field, ".0123456789")) && !scenario.IsStorageKey(one.Field) {
+			one.Text = fmt.Sprintf("%s: %s", one.Field, one.Text) // the text names the plan's key, which the link does not have
 		}
 		if i < len(j.in.Problems) { // the caller's own come first
 			one.Hint = j.in.Problems[i].Hint

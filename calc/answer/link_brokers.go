@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/input/planfile"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/placement"
@@ -14,9 +15,9 @@ import (
 // replication factor, and write the same link.
 const formerBrokers = 3
 
-// assumesFewerBrokers reports whether a cluster is that of a link, and has fewer than [formerBrokers] that nobody specified.
+// assumesFewerBrokers reports whether a cluster is that of a plan, as of any link, and has fewer than [formerBrokers] that nobody specified.
 func (j *job) assumesFewerBrokers(c *scenario.Cluster) bool {
-	return j.in.Form != nil && j.in.Form.BrokersAssumed && len(c.Brokers) < formerBrokers
+	return j.in.Document != nil && len(j.in.Files) == 0 && c.BrokersAssumed() && len(c.Brokers) < formerBrokers
 }
 
 // withFormerBrokers adds the verdict for [formerBrokers] to a draft, if it differs.
@@ -52,4 +53,4 @@ func (s *Scenario) FitsInLink() bool {
 }
 
 // DiskSizes reads a value of link.ClusterSize that has a size per broker, such as "2TB, 2TB, 4TB". It returns nil for any other.
-func DiskSizes(list string) []calc.Bytes { return scenario.DiskSizes(list) }
+func DiskSizes(list string) []calc.Bytes { return planfile.DiskSizes(list) }

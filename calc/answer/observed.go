@@ -104,7 +104,7 @@ func (j *job) askWithRange(q Question) (*Answer, error) {
 // askIfFull returns the answer of a job at the upper end of the traffic, if it fails or fills the disk of the answer at the mean.
 // Otherwise it returns nil, and the room that is left on that disk.
 func (j *job) askIfFull(q Question, mean LogDir) (upper *Answer, free calc.Bytes) {
-	if size, ok := q.(Size); ok && j.link == nil && j.in.Document == nil {
+	if size, ok := q.(Size); ok && j.in.Document == nil {
 		question := solver.Question{For: size.For, Topic: size.Topic, Seeds: size.Seeds}
 		peak, fits, err := solver.Peak(j.in, question, func(percent int) bool { return j.step(percent, 100) })
 		if err == nil && fits && peak < mean.Size {

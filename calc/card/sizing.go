@@ -18,6 +18,9 @@ func (b *builder) sizing() error {
 	}
 	b.options = b.options.Without(link.ServiceTopics)
 	b.shownOptions = b.options.Without(link.PasteKeys...).Without(link.SolveFor, link.MoreTopics, "spread")
+	for _, p := range b.restoring {
+		b.shownOptions = b.shownOptions.Without(p.Key)
+	}
 	example := false
 	if b.files == nil {
 		if _, err := b.scenario(); err != nil {

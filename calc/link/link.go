@@ -139,6 +139,19 @@ func (s State) Pairs() (pairs Pairs) {
 	return pairs
 }
 
+// Entered returns all settings that the user entered. Unlike [State.Pairs], it keeps those that equal Kafka's default: the
+// brokers may have another one, so an export must include them.
+func (s State) Entered() Pairs {
+	pairs := s.Pairs()
+	for i := range settings {
+		key := settings[i].Key
+		if value, given := s.Settings.Given(key); given && len(pairs.Only(key)) == 0 {
+			pairs = append(pairs, calc.Pair{Key: key, Value: value})
+		}
+	}
+	return pairs
+}
+
 // Input returns the input with the given settings.
 func Input(settings Pairs) (in calc.Input) {
 	for _, p := range settings {

@@ -72,7 +72,7 @@ func (s State) WithMainTopic(row int) State {
 		return s
 	}
 	next := FurtherTopics(s.Options)[row]
-	own, _ := SplitSettings(s.givenSettings())
+	own, _ := SplitSettings(s.Entered())
 	rows[row] = MoreList.NewTopic(MainTopicName(own), slices.Concat(own.Without("topic.name"), s.Options.Only(PasteKeys...)))
 	return s.withMainTopic(next).With(MoreTopics, MoreList.Format(rows))
 }
@@ -124,19 +124,8 @@ func (s State) WithoutMainTopic() State {
 	return s.withMainTopic(FurtherTopics(s.Options)[0]).With(MoreTopics, MoreList.Format(rows[1:]))
 }
 
-// givenSettings is [State.Pairs] with the settings that the user set to their default.
-func (s State) givenSettings() Pairs {
-	pairs := s.Pairs()
-	for i := range settings {
-		if value, given := s.Settings.Given(settings[i].Key); given {
-			pairs = pairs.With(settings[i].Key, value)
-		}
-	}
-	return pairs
-}
-
 func (s State) withMainTopic(t FurtherTopic) State {
-	own, _ := SplitSettings(s.givenSettings())
+	own, _ := SplitSettings(s.Entered())
 	for _, p := range own {
 		s.Settings.Reset(p.Key)
 	}
@@ -213,7 +202,7 @@ func (s State) AdoptCluster() State {
 
 // hasTopicsOrBrokers reports whether the user has entered topics or brokers.
 func (s State) hasTopicsOrBrokers() bool {
-	entered := s.givenSettings().Only("produce", "topic.produce", "produce.series", "topic.size", "partition.size",
+	entered := s.Entered().Only("produce", "topic.produce", "produce.series", "topic.size", "partition.size",
 		"partitions", "replication.factor", "brokers", "disk")
 	return len(entered)+len(s.Options.Only(MoreTopics, Racks)) > 0
 }

@@ -3,6 +3,7 @@ package request
 import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/internal/input/planlink"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -22,8 +23,10 @@ func ScenarioOf(d *fleet.Description) (s Scenario) {
 //
 // Deprecated: Use answer.LoadLink and answer.Size.
 func Sizing(settings, options link.Pairs) sizing.Request {
-	q := scenario.SizingOfLink(settings, options)
-	return sizing.Request{Input: q.Input.Input, For: sizing.Target(q.For), Service: q.ServiceID, IgnoreSolved: true, Assumed: q.Assumed}
+	plan := planlink.ReadSizing(settings, options)
+	target := plan.Document.Question
+	in := scenario.Load(plan.Input).ForSizing(target).Input
+	return sizing.Request{Input: in.Input, For: sizing.Target(target), Service: in.ServiceID, IgnoreSolved: true, Assumed: in.Assumed}
 }
 
 // SizingField returns the field of the page for a problem of a request from [Sizing].
@@ -94,7 +97,7 @@ type Cluster struct {
 	Assumed     []calc.Assumption
 	Decimal     bool // sizes are shown in TB and not in TiB, as the disk size was entered
 
-	form *scenario.Form
+	state *link.State
 }
 
 // Problem is an invalid option of the Cluster view.
@@ -108,8 +111,8 @@ type Problem struct {
 //
 // Deprecated: Use answer.LoadCluster.
 func NewCluster(state link.State, hasFiles bool) *Cluster {
-	f := scenario.NewForm(state, hasFiles)
-	c := &Cluster{Description: f.Description, Warnings: f.Warnings, Assumed: f.Assumed, Decimal: f.Decimal, form: f}
+	f := planlink.LoadCluster(state, scenario.Input{}, hasFiles)
+	c := &Cluster{Description: f.Description, Warnings: f.Warnings, Assumed: f.Assumed, Decimal: f.Decimal, state: &state}
 	for _, p := range f.Problems {
 		c.Problems = append(c.Problems, Problem(p))
 	}
@@ -117,4 +120,4 @@ func NewCluster(state link.State, hasFiles bool) *Cluster {
 }
 
 // FieldOf returns the field for a JSON path of the description, such as topics[2].partitions, or "".
-func (c *Cluster) FieldOf(path string) string { return c.form.FieldOf(path) }
+func (c *Cluster) FieldOf(path string) string { return planlink.FieldOfPath(*c.state, path) }

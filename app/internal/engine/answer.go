@@ -33,10 +33,10 @@ func (j *job) topicBrief() view.Brief {
 	}
 	ctx, scenario := j.load(j.Settings, j.Options.Without(link.Baseline))
 	var q answer.Question = answer.Partition{}
-	if pinned, _ := link.Parse(j.Options.Get(link.Baseline)); j.Options.Get(link.Baseline) != "" && !slices.Equal(view.Entered(pinned), j.Settings) {
+	if pinned, _ := link.Parse(j.Options.Get(link.Baseline)); j.Options.Get(link.Baseline) != "" && !slices.Equal(pinned.Entered(), j.Settings) {
 		if _, err := calc.NewScenario(pinned.Settings); err == nil { // the answer reports an invalid one
 			q = answer.Compare{With: scenario}
-			ctx, scenario = j.load(view.Entered(pinned), j.Options.Without(link.Baseline))
+			ctx, scenario = j.load(pinned.Entered(), j.Options.Without(link.Baseline))
 		}
 	}
 	a, invalid := j.ask(ctx, scenario, q)

@@ -134,7 +134,7 @@ func (j *job) settingsFor(a *answer.Answer, p view.Pair) view.Pairs {
 }
 
 func hasSizes(s link.State) bool {
-	return view.HasSize(view.Entered(s)) || strings.Contains(s.Options.Get(link.MoreTopics), ".size")
+	return view.HasSize(s.Entered()) || strings.Contains(s.Options.Get(link.MoreTopics), ".size")
 }
 
 // topicAndKey splits "topic:key". A key without a topic is one of the main topic.

@@ -17,7 +17,7 @@ func (j *job) baseline() (*run, error) {
 		return nil, nil
 	}
 	state, _ := link.Parse(fragment)
-	return j.runOf(j.inputOf(view.Entered(state)))
+	return j.runOf(j.inputOf(state.Entered()))
 }
 
 // comparedFigures maps the ID of a figure to its row in a report.Comparison.

@@ -50,7 +50,7 @@ func get[T any](p *page, panel view.Panel[T], changes ...func(*view.Request)) *T
 	case isOfPlan:
 		r = view.Request{Plan: new(p.PlanWith(link.MoreList))}
 	case p.ShowsPlan():
-		r.Settings, r.Options = view.Entered(p.Scenario()), p.Scenario().Options
+		r.Settings, r.Options = p.Scenario().Entered(), p.Scenario().Options
 	}
 	for _, change := range changes {
 		change(&r)
@@ -105,7 +105,7 @@ func (p *page) visitAll() {
 	get(p, view.TieredPanel)
 	get(p, view.MetadataPanel)
 	for _, name := range []string{link.SizingView, link.ClusterView, link.ServiceView} {
-		p.Replace(store.AsPlan(p.With(link.View, name)))
+		p.Replace(view.LinkOfDocument(view.DocumentOfLink(p.With(link.View, name))))
 		get(p, view.PlanPanel)
 	}
 	get(p, view.PlanDetailPanel)
@@ -124,7 +124,7 @@ func TestGarbageInSettingsKeepsTheLastResult(t *testing.T) {
 			p.Set(row.Key, value)
 			again, problems := link.Parse(p.Link())
 			assert.Empty(t, problems, p.Link())
-			assert.Equal(t, p.Pairs(), view.Entered(again))
+			assert.Equal(t, p.Pairs(), again.Entered())
 			if p.Field(row.Key).Problem != "" {
 				assert.Equal(t, valid, p.Valid, p.Link())
 				assert.NotEmpty(t, p.Notices(), p.Link())

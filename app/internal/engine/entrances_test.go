@@ -139,7 +139,7 @@ func checkEntrances(t *testing.T, e entered, trait string) {
 		assert.Equal(t, want.Brief().Status, got.Brief().Status, form)
 		assert.InEpsilon(t, decidingPeak(want), decidingPeak(got), 0.002, form)
 	}
-	assert.Equal(t, want.Brief().Status, open(t, link.Encode(slices.Concat(state.Options, view.Entered(state)))).plan().Status, "the page")
+	assert.Equal(t, want.Brief().Status, open(t, link.Encode(slices.Concat(state.Options, state.Entered()))).plan().Status, "the page")
 
 	first := answer.Load(answer.Input{Files: e.table(), Settings: e.brokers(), Topic: "t0"})
 	others := map[string]*answer.Answer{"simulate": ask(first, answer.Partition{})}

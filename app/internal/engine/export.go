@@ -57,7 +57,7 @@ func (j *job) exportChange() view.Export {
 	}
 	if fragment := j.Options.Get(link.Baseline); fragment != "" {
 		baseline, _ := link.Parse(fragment)
-		return j.exportFrom(answer.LoadLink(view.Entered(baseline), baseline.Options, nil), j.Settings, j.Item)
+		return j.exportFrom(answer.LoadLink(baseline.Entered(), baseline.Options, nil), j.Settings, j.Item)
 	}
 	return j.exportFrom(nil, j.Settings, j.Item)
 }

@@ -36,7 +36,7 @@ func (j *job) inferredRate(topic string) string {
 	if state.Settings.HasThroughput() {
 		return ""
 	}
-	text, _ := j.topicOf(j.load(view.Entered(state), state.Options.Without(link.MoreTopics))).Given("topic.produce")
+	text, _ := j.topicOf(j.load(state.Entered(), state.Options.Without(link.MoreTopics))).Given("topic.produce")
 	if rate, err := calc.ParseRate(text); err == nil {
 		return rateSetting(answer.DecimalUnits(), rate)
 	}

@@ -36,7 +36,9 @@ func (j *job) pasteIntoPlan() (v view.PlanPaste) {
 		v.Warnings = append(v.Warnings, view.Sentence(warning))
 	}
 	v.Cluster = read.Shared.Without(link.ClusterSource, link.ClusterDirs).With(view.LogDirs, read.Shared.Get(link.ClusterDirs))
-	v.Cluster = v.Cluster.With("disk", view.ScaledSize(v.Cluster.Get("disk"), 1, view.SharingDirs(v.Cluster)))
+	if v.Cluster.Get("volumes") == "" { // otherwise, disk is the size of each
+		v.Cluster = v.Cluster.With("disk", view.ScaledSize(v.Cluster.Get("disk"), 1, view.Document{Cluster: v.Cluster}.DisksPerBroker()))
+	}
 	for _, t := range read.Topics {
 		for i, p := range t.Settings {
 			t.Settings[i].Value = readable(p) // the cells are narrow

@@ -98,7 +98,7 @@ func (j *job) perTopic(settings view.Pairs) (all view.Pairs) {
 func (j *job) eachDisk(perBroker string) string {
 	dirs := j.Plan.DisksPerBroker()
 	size, err := calc.ParseBytes(perBroker)
-	isPerVolume := j.Plan.Cluster.Get("volumes") != "" && view.ViewOf(*j.Plan) == link.ServiceView && !view.InstanceOf(j.Plan.Cluster).Service.Fills
+	isPerVolume := j.Plan.Cluster.Get("volumes") != "" && j.Plan.View() == link.ServiceView && !view.InstanceOf(j.Plan.Cluster).Service.Fills
 	if err != nil || dirs <= 1 || isPerVolume {
 		return perBroker
 	}
@@ -154,7 +154,7 @@ func (j *job) settingsOfRow(a *answer.Answer, p view.Pair) view.Pairs {
 	}
 	state := view.LinkOfDocument(view.Document{Question: view.Fit, Cluster: j.Plan.Cluster, Topics: j.Plan.Topics[row : row+1]})
 	defer func(r view.Request) { j.Request = r }(j.Request)
-	j.Settings, j.Options = view.Entered(state), state.Options
+	j.Settings, j.Options = state.Entered(), state.Options
 	return j.settingsFor(a, p)
 }
 

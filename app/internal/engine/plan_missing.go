@@ -93,7 +93,7 @@ func (j *job) askForDisk(v *view.Plan, p *planned) {
 	_, field := j.request("disk")
 	asksForIt := func(g view.Gap) bool { return len(g.Actions) > 0 && g.Actions[0].Key == field.Key }
 	isUnsized := p.plan != nil && p.plan.Cases[0].Percent == "" || slices.ContainsFunc(v.Gaps, asksForIt)
-	if isUnsized && j.lacksDisk() && view.ViewOf(*j.Plan) != link.SizingView {
+	if isUnsized && j.lacksDisk() && j.Plan.View() != link.SizingView {
 		v.Missing = field
 		v.Gaps = slices.DeleteFunc(v.Gaps, asksForIt)
 	}

@@ -24,7 +24,7 @@ func init() {
 // askExample answers a question about a link of ours, which is valid.
 func (j *job) askExample(fragment string, q answer.Question) *answer.Answer {
 	state, _ := link.Parse(fragment)
-	ctx, scenario := j.load(view.Entered(state), state.Options)
+	ctx, scenario := j.load(state.Entered(), state.Options)
 	a, invalid := j.ask(ctx, scenario, q)
 	if invalid != nil {
 		panic(invalid)

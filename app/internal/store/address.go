@@ -155,7 +155,10 @@ func (s *Store) openPlanLink(state link.State) {
 	if !s.Embedded {
 		state = orStart(state)
 	}
-	if state = AsPlan(state); len(state.Options.Only(link.ServiceTopics, link.TieredTopics)) > 0 && !s.Embedded {
+	if state.Options.Get(link.View) == link.ServiceView {
+		state = state.ShareTopics(link.ServiceList)
+	}
+	if len(state.Options.Only(link.ServiceTopics, link.TieredTopics)) > 0 && !s.Embedded {
 		s.openPartition(state.With(link.View, link.PartitionView))
 		s.LinkProblems = append(s.LinkProblems, "This link also has topics that its plan does not use. They are under Partition.")
 	}
@@ -171,7 +174,7 @@ func (s *Store) isOpen(linked view.Document) bool {
 		return false
 	}
 	own, _ := link.Parse(s.writtenPlan().Link)
-	return linked.Equal(view.DocumentOfLink(AsPlan(own)))
+	return linked.Equal(view.DocumentOfLink(own))
 }
 
 // openKept shows the plan with an ID, or the log of one of its rows. A plan that is not stored may be in the undo history.
@@ -193,7 +196,7 @@ func (s *Store) openKept(id, row string) {
 func (s *Store) openLogLink(state link.State) {
 	row, err := strconv.Atoi(state.Settings.Get(openedRank))
 	state.Settings.Reset(openedRank)
-	if err != nil || row < 0 || row >= len(s.Plan.Topics) || s.Plan.Topics[row].Name != view.Entered(state).Get(view.NameKey) {
+	if err != nil || row < 0 || row >= len(s.Plan.Topics) || s.Plan.Topics[row].Name != state.Entered().Get(view.NameKey) {
 		s.openPartition(state)
 		return
 	}

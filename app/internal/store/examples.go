@@ -58,7 +58,7 @@ func orStart(state link.State) link.State {
 
 // inputOf returns the settings and the options that the answers of a state depend on.
 func inputOf(state link.State) view.Pairs {
-	return slices.Concat(view.Entered(state), state.Options.Without(link.View, link.Try))
+	return slices.Concat(state.Entered(), state.Options.Without(link.View, link.Try))
 }
 
 // openedExample is an example as the page needs it in every render.

@@ -19,7 +19,7 @@ func (s *Store) OpenListing(files []view.File) {
 	var entered listing
 	if s.Topic == nil || s.ShowsScannedTopic() && view.ListsSegments(s.Running.Files) {
 		state := s.BeforePaste()
-		entered.settings = view.Entered(state).Without(volumeKeys...).Without(view.NameKey)
+		entered.settings = state.Entered().Without(volumeKeys...).Without(view.NameKey)
 		entered.options = slices.Concat(state.Options.Only(link.Inherited, link.MaybeInherited, link.Solved), s.Options.Only(link.Try))
 	}
 	s.OpenRunning(files, false)

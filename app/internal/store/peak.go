@@ -17,7 +17,7 @@ const (
 // withPeakRate returns a state with a rate in place of a peak such as 3x.
 func withPeakRate(state link.State) link.State {
 	if state.Settings.IsSet(Peak) {
-		return with(state, Peak, link.WithKeys(view.Entered(state)).Get(Peak))
+		return with(state, Peak, link.WithKeys(state.Entered()).Get(Peak))
 	}
 	return state
 }

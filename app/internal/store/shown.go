@@ -27,5 +27,5 @@ func (s *Store) shownResult() *view.Result {
 
 // IsValid reports whether the results are for the settings as typed.
 func (s *Store) IsValid() bool {
-	return s.tab != partitionTab || !s.Outdated && slices.Equal(s.Valid, view.Entered(withPeakRate(s.State)))
+	return s.tab != partitionTab || !s.Outdated && slices.Equal(s.Valid, withPeakRate(s.State).Entered())
 }

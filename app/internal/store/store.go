@@ -97,7 +97,7 @@ func New(backend Backend) *Store {
 func (s *Store) ViewName() string {
 	switch s.tab {
 	case planTab:
-		return view.ViewOf(*s.Plan)
+		return s.Plan.View()
 	case runningTab:
 		return view.RunningView
 	}
@@ -125,7 +125,7 @@ func (s *Store) Text(key string) string {
 }
 
 // Pairs returns the settings as typed.
-func (s *Store) Pairs() view.Pairs { return view.Entered(s.State) }
+func (s *Store) Pairs() view.Pairs { return s.State.Entered() }
 
 func (s *Store) differsFrom(state link.State) bool {
 	return view.Fragment(state) != view.Fragment(s.State)
@@ -141,7 +141,7 @@ func (s *Store) Replace(state link.State) {
 }
 
 func (s *Store) replace(state link.State) {
-	if !slices.Equal(view.Entered(state), s.Pairs()) {
+	if !slices.Equal(state.Entered(), s.Pairs()) {
 		s.Cursor, s.Range = view.AutoCursor, view.TimeRange{}
 	}
 	s.State = state
@@ -280,7 +280,7 @@ func (s *Store) validate() {
 	for range 3 {
 		scenario, err := calc.NewScenario(withUnknown(state))
 		if s.Outdated = err != nil; err == nil {
-			s.scenario, s.Valid = scenario, view.Entered(state)
+			s.scenario, s.Valid = scenario, state.Entered()
 			return
 		}
 		for _, p := range calc.Problems(err) {

@@ -173,8 +173,14 @@ func WithMeasuredRetentions(plan view.Document) view.Document {
 	defaults := TopicDefaults(&plan)
 	plan.Topics = slices.Clone(plan.Topics)
 	for i, row := range plan.Topics {
-		if key := MissingRetention(row, defaults); key != "" {
-			plan.Topics[i].Settings = row.Settings.With(key, localRetention(row, defaults))
+		key := MissingRetention(row, defaults)
+		if key == "" {
+			continue
+		}
+		plan.Topics[i].Settings = row.Settings.With(key, localRetention(row, defaults))
+		if key == view.MeasuredRetention && plan.Question == "retention" && row.Settings.Get("retention.ms") == "" { // the answer says so
+			inherited := strings.TrimPrefix(row.Origins.Get(link.Inherited)+","+key, ",")
+			plan.Topics[i].Origins = row.Origins.With(link.Inherited, inherited)
 		}
 	}
 	return plan

@@ -45,7 +45,7 @@ func (s *Store) IsTried(fix view.Pairs) bool {
 func (s *Store) changesOf(fix view.Pairs) (changes view.Pairs, ok bool) {
 	today := link.State{Settings: s.Settings, Options: s.Options.Only(link.MoreTopics, link.ServiceTopics, link.TieredTopics)}
 	fixed := Applied(today, fix)
-	if changes = differences(view.Entered(today), view.Entered(fixed)); view.HasSize(s.Pairs()) {
+	if changes = differences(today.Entered(), fixed.Entered()); view.HasSize(s.Pairs()) {
 		changes = changes.Without(volumeKeys...)
 	}
 	return changes, len(changes) > 0 && slices.Equal(today.Options, fixed.Options)
@@ -85,7 +85,7 @@ func withBaselineAsToday(state link.State) link.State {
 	if state.Options.Get(link.Record)+state.Options.Get(link.Try) != "" { // they ask about the link's own settings
 		return state
 	}
-	return today.With(link.Try, link.Encode(differences(view.Entered(today), view.Entered(state))))
+	return today.With(link.Try, link.Encode(differences(today.Entered(), state.Entered())))
 }
 
 // TriedSettings returns today's valid settings with the changes to try.

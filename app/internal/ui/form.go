@@ -160,7 +160,7 @@ func (p *Page) Form(o FormOptions) Node {
 	})
 	// The author's other settings would open the fold with all settings, for which no frame has room.
 	var authored []Node
-	for _, pair := range view.Entered(link.State{Settings: p.Home}) {
+	for _, pair := range (link.State{Settings: p.Home}).Entered() {
 		if key := store.RowKey(pair.Key); p.Embed != nil && store.IsSetting(key) && !slices.Contains(shown, key) {
 			shown, authored = append(shown, key), append(authored, Field(p.Store.Field(key)))
 		}

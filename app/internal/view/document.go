@@ -40,22 +40,14 @@ func ParseField(name string) (row int, key string) {
 	return row, key
 }
 
-// ViewOf returns the view of a plan's link, which says what it asks.
-func ViewOf(d Document) string {
-	service := d.Cluster.Get(link.Service)
-	switch {
-	case service == AllServices || d.Question == Fit && service != "" && !followsDisks(d.Cluster):
-		return link.ServiceView
-	case d.Question == Fit:
-		return link.ClusterView
-	}
-	return link.SizingView
-}
+// LinkOfDocument returns the link to a plan without files.
+func LinkOfDocument(d Document) link.State { return answer.LinkOfDocument(d) }
 
-// followsDisks reports whether a cluster has settings that only the simulation of each disk applies.
-func followsDisks(cluster Pairs) bool {
-	return len(cluster.Only(link.ClusterSteps, link.ClusterPolicy)) > 0 || answer.DiskSizes(cluster.Get("disk")) != nil
-}
+// DocumentOfLink returns the plan of a link.
+func DocumentOfLink(state link.State) Document { return answer.DocumentOfLink(state) }
+
+// ScaledSize multiplies a size by a fraction, and keeps its unit if it can. Any other text stays as it is.
+func ScaledSize(text string, times, by int) string { return answer.ScaledSize(text, times, by) }
 
 // EncodeDocument returns the file of a plan without files; see [SavedPlanPanel].
 func EncodeDocument(d Document) []byte { return d.Encode() }

@@ -3,7 +3,6 @@ package view
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 
@@ -27,11 +26,6 @@ func IsPlan(name string) bool {
 
 // AllServices is the value of link.SolveFor with which link.ServiceView compares all services.
 const AllServices = "services"
-
-// ComparesServices reports whether a link asks for the verdict of every service.
-func ComparesServices(options Pairs) bool {
-	return options.Get(link.View) == link.ServiceView && options.Get(link.SolveFor) == AllServices
-}
 
 // InstanceOf returns the service of a link with its plan and options, and without topics. An unknown service is self-managed
 // Kafka.
@@ -101,20 +95,6 @@ const BrokerSize = "broker.size"
 
 // LogDirs is the option for the log directories of each broker: their number, or their paths.
 const LogDirs = "log.dirs"
-
-// SharingDirs returns the number of log directories that share the setting disk. It is 1 for an invalid value.
-func SharingDirs(options Pairs) int {
-	const most = 100
-	text := strings.TrimSpace(options.Get(LogDirs))
-	count, err := strconv.Atoi(text)
-	if err != nil {
-		count = len(strings.FieldsFunc(text, func(r rune) bool { return r == ',' }))
-	}
-	if count < 1 || count > most || options.Get("volumes") != "" {
-		return 1
-	}
-	return count
-}
 
 // Plan is the answer of the Plan tab. The Value of each of its fixes encodes fields of the form with their texts.
 type Plan struct {

@@ -15,7 +15,7 @@ import (
 // CardRequest returns the request for a card. name is empty for that of the current view.
 func CardRequest(p *ui.Page, name, theme string) view.Request {
 	state := p.Scenario()
-	return view.Request{Item: name, Settings: view.Entered(state), Options: state.Options.With(link.Theme, theme)}
+	return view.Request{Item: name, Settings: state.Entered(), Options: state.Options.With(link.Theme, theme)}
 }
 
 // Picture draws a card's image.
@@ -114,7 +114,7 @@ func cardKeys(p *ui.Page, metadata bool) []string {
 	case name == link.TieredView:
 		return []string{throughput, "local.retention.ms", "retention.ms"}
 	case name == link.SizingView && p.Text(link.SolveFor) == "throughput",
-		name == link.SizingView && p.Text(link.SolveFor) == "" && authored.IsSet("disk") && !view.HasVolume(view.Entered(link.State{Settings: authored})):
+		name == link.SizingView && p.Text(link.SolveFor) == "" && authored.IsSet("disk") && !view.HasVolume(link.State{Settings: authored}.Entered()):
 		return []string{"disk", "retention.ms", "brokers"}
 	case name == link.SizingView && p.Text(link.SolveFor) == "brokers":
 		return []string{throughput, "retention.ms", "disk"}

@@ -42,7 +42,7 @@ func Sections(p *ui.Page, layout ui.Layout) (content []any) {
 // inputList names the scenario for a reader who cannot see the form.
 func inputList(p *ui.Page) any {
 	state := view.Sanitize(p.Scenario())
-	pairs := view.Entered(state)
+	pairs := state.Entered()
 	switch p.ViewName() {
 	case link.SizingView:
 		pairs = slices.Concat(pairs.Without(p.UnusedKey()), state.Options.Only(link.SizingKeys...).Without(link.SolveFor), state.Options.Only(link.InstanceKeys...))

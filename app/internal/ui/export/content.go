@@ -55,7 +55,7 @@ func collect(p *ui.Page, heading string, result *view.Result) *content {
 	state := view.Sanitize(p.Scenario())
 	c := &content{
 		request: view.Request{Settings: p.Valid, Options: state.Options.With(link.Try, p.ValidTry())}, formats: configFormats, dataNote: "one partition",
-		heading: heading, result: result, inputs: view.Entered(state), stale: result == nil, data: view.DataPanel, config: view.ConfigPanel,
+		heading: heading, result: result, inputs: state.Entered(), stale: result == nil, data: view.DataPanel, config: view.ConfigPanel,
 	}
 	switch p.ViewName() {
 	case view.RunningView:

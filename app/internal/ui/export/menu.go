@@ -154,7 +154,7 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 		}
 		r := view.Request{Settings: p.Valid, Options: c.request.Options.With(link.Theme, theme())}
 		if state := view.Sanitize(p.Scenario()); p.ShowsPlan() {
-			r.Settings, r.Options = view.Entered(state), state.Options.With(link.Theme, theme())
+			r.Settings, r.Options = state.Entered(), state.Options.With(link.Theme, theme())
 		}
 		r.Item = ui.If(p.ShowsOneTopic(), link.PartLog)
 		m.status = "Preparing the file…"

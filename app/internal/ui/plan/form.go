@@ -34,7 +34,7 @@ func (v *View) option(key, label, fallback string) field {
 
 // scope returns the kind of storage that the plan sizes.
 func (v *View) scope() view.StorageScope {
-	if view.ViewOf(*v.plan) == link.ClusterView {
+	if v.plan.View() == link.ClusterView {
 		return view.BrokerStorage
 	}
 	return v.service.Scope

@@ -7,13 +7,14 @@ func (d *decoder) addStoredDefaults() {
 		out.Cluster = out.Cluster.With("horizon", "1y")
 	}
 	for _, i := range d.even {
-		if row := &out.Topics[i]; !out.hasSharedCount() && row.Settings.Get("partitions") == "" {
+		if row := &out.Topics[i]; !HasSharedCount(*out) && row.Settings.Get("partitions") == "" {
 			row.Settings = row.Settings.With("partitions", Even)
 		}
 	}
 }
 
-// hasSharedCount reports whether a value for all topics decides the partition counts that the rows omit.
-func (d Document) hasSharedCount() bool {
-	return len(d.Cluster.Only("partitions", "num.partitions", "spread")) > 0
+// HasSharedCount reports whether a value for all topics decides the partition counts that the rows omit.
+func HasSharedCount(d Document) bool {
+	spread := d.Cluster.Get("spread")
+	return len(d.Cluster.Only("partitions", "num.partitions")) > 0 || spread != "" && spread != Listed
 }

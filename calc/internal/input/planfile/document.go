@@ -53,6 +53,7 @@ const (
 	Fit         = "fit"      // the question whether the disks fit
 	AllServices = "services" // the service that compares all of them
 	Even        = "even"     // the partition count of one per log directory
+	Listed      = "listed"   // as the value of spread, it creates the topics in the order of the rows, as older links do
 	Automatic   = "auto"     // the default partition count; as a horizon, the steady state even with growth
 )
 
@@ -158,11 +159,22 @@ func (d Document) Resolved() Document {
 		if today := row.Settings.Get(cluster.MeasuredRetention); row.LacksRetention() && row.Settings.Get("retention.ms") == "" {
 			row.Settings = row.Settings.With("retention.ms", today) // it stays, and does not become the default
 		}
+		if d.repeatsDefaultRetention(*row) {
+			row.Settings = row.Settings.Without(cluster.MeasuredRetention)
+		}
 		if count := strings.ToLower(row.Settings.Get("partitions")); count == Even || count == Automatic {
 			row.Settings = row.Settings.Without("partitions")
 		}
 	}
 	return d
+}
+
+// repeatsDefaultRetention reports whether nobody has entered the retention that a topic's size was measured with, and it only
+// repeats Kafka's default. An answer then names that assumption.
+func (d Document) repeatsDefaultRetention(row Row) bool {
+	in := link.Input(slices.Concat(d.Cluster, row.Settings))
+	isInherited := slices.Contains(strings.Split(row.Origins.Get(link.Inherited), ","), cluster.MeasuredRetention)
+	return isInherited && d.Cluster.Get(link.Service) == "" && !in.IsSet("local.retention.ms") && in.Get("retention.ms") == row.Settings.Get(cluster.MeasuredRetention)
 }
 
 // hasFewer reports whether a count of the cluster is below today's, which may be a range such as 2–3.

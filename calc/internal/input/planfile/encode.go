@@ -48,7 +48,7 @@ func (d Document) encodeRow(r Row) (topic object) {
 		topic.add("solve", "true")
 	}
 	settings, word := r.Settings, link.Pairs(nil)
-	if count := settings.Only("partitions"); count.Get("partitions") == Automatic || count.Get("partitions") == Even && d.hasSharedCount() {
+	if count := settings.Only("partitions"); count.Get("partitions") == Automatic || count.Get("partitions") == Even && HasSharedCount(d) {
 		word = count // in the field, it stands for an empty one
 	} else if len(count)+len(r.Today) == 0 {
 		settings = settings.With("partitions", Automatic)

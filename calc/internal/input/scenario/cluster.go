@@ -42,7 +42,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	for _, p := range s.InvalidGoals {
 		errs = append(errs, InputError(p.Key, "%v", p))
 	}
-	if s.Form != nil && s.Form.Problems != nil { // further problems would be consequences
+	if s.Defaults != nil && s.Defaults.Problems != nil { // further problems would be consequences
 		return c, errors.Join(errs...)
 	}
 	var options []calc.Pair

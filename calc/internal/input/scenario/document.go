@@ -160,7 +160,7 @@ func solvedArgument(d planfile.Document, question string, arguments []calc.Pair)
 			continue
 		}
 		isSolved := func(r planfile.Row) bool {
-			return (isForAll || strings.HasPrefix(p.Key, r.Label()+":")) && (question != "retention" || key == localRetentionKey(r))
+			return (isForAll || strings.HasPrefix(p.Key, r.Label()+":")) && (question != "retention" || key == LocalRetentionKey(r))
 		}
 		isOpen := func(r planfile.Row) bool { return r.Settings.Get(key)+r.Today.Get(key)+d.Cluster.Get(key) == "" }
 		rows := d.Topics
@@ -176,8 +176,8 @@ func solvedArgument(d planfile.Document, question string, arguments []calc.Pair)
 	return ""
 }
 
-// localRetentionKey returns the setting that limits how long a topic's records stay on the brokers.
-func localRetentionKey(row planfile.Row) string {
+// LocalRetentionKey returns the setting that limits how long a topic's records stay on the brokers.
+func LocalRetentionKey(row planfile.Row) string {
 	if in := link.Input(link.Override(row.Today, row.Settings)); isTiered(in) && in.Get("remote.log.copy.disable") != "true" {
 		return "local.retention.ms"
 	}
@@ -197,7 +197,7 @@ func countOf(text string) int {
 // diskPerBroker returns the setting disk of a plan. Kafka places replicas by their count, so of several sizes the smallest decides.
 func diskPerBroker(d planfile.Document) string {
 	each := d.Cluster.Get("disk")
-	if sizes := DiskSizes(each); sizes != nil {
+	if sizes := planfile.DiskSizes(each); sizes != nil {
 		each = strings.TrimSpace(strings.Split(each, ",")[slices.Index(sizes, slices.Min(sizes))])
 	}
 	size, err := calc.ParseBytes(each)
@@ -263,7 +263,7 @@ func solvedRetentions(d planfile.Document) (keys []string) {
 		d.Topics = d.Topics[chosen : chosen+1]
 	}
 	for _, row := range d.Topics {
-		in, key := link.Input(row.Settings), localRetentionKey(row)
+		in, key := link.Input(row.Settings), LocalRetentionKey(row)
 		explainsSize := !in.HasThroughput() && !in.IsSet(cluster.MeasuredRetention)
 		switch {
 		case in.Get("cleanup.policy") == "compact":

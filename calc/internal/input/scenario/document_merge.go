@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -44,7 +43,7 @@ func (s *Scenario) editsOf(settings []calc.Pair) (edits cluster.Edits, rest []ca
 // completeDocument gives a merged description the disk sizes, the limits and the scheduled changes of the plan.
 func (s *Scenario) completeDocument(d *cluster.Description) (problems []*cluster.Problem) {
 	options := s.Document.Cluster
-	f := &Form{state: link.State{Options: options}, racks: d.Racks(), dirs: len(d.Brokers[0].Dirs), dirSize: d.Brokers[0].Dirs[0].Size}
+	f := &form{options: options, racks: d.Racks(), dirs: len(d.Brokers[0].Dirs), dirSize: d.Brokers[0].Dirs[0].Size}
 	if valueOf(s.Settings, "disk") == diskPerBroker(*s.Document) { // otherwise a fix has replaced it
 		f.sizeDisks(d, options.Get("disk"))
 	}
@@ -54,27 +53,11 @@ func (s *Scenario) completeDocument(d *cluster.Description) (problems []*cluster
 	for _, b := range d.Brokers {
 		f.brokers = max(f.brokers, int(b.ID))
 	}
-	if options.Get(link.ClusterSeed) != "" {
-		cluster.Pin(d, f.integer(f.option(link.ClusterSeed), 0, maxExact))
-	}
-	if options.Get(link.ClusterFiles) != "" {
-		d.Limits.OpenFiles = f.integer(f.option(link.ClusterFiles), 1, maxExact)
-	}
-	if options.Get(link.ClusterMaps) != "" {
-		d.Limits.MemoryMaps = f.integer(f.option(link.ClusterMaps), 1, maxExact)
-	}
 	if count, inMinutes := strings.CutSuffix(options.Get("horizon"), "m"); inMinutes && countOf(count) > 0 {
 		f.fail(field{name: "horizon"}, "horizon=%[1]dm may be months or minutes; use %[1]dmonths or %[1]dmin", countOf(count))
 	}
-	d.Changes = slices.Clip(d.Changes)
-	for row, step := range link.ParseSteps(options.Get(link.ClusterSteps)) {
-		for _, one := range perBroker(step, d) {
-			change := f.change(row, one)
-			change.Place = cluster.Place{File: FormFile, Path: fmt.Sprintf("steps[%d]", row)} //text:no
-			d.Changes = append(d.Changes, change)
-		}
-	}
-	for _, p := range f.Problems {
+	f.addOptions(d)
+	for _, p := range f.problems {
 		problems = append(problems, &cluster.Problem{Text: p.Text, Setting: p.Field})
 	}
 	return append(problems, s.unknownRetentions(d)...)
@@ -97,24 +80,8 @@ func (s *Scenario) unknownRetentions(d *cluster.Description) (problems []*cluste
 	return problems
 }
 
-// sizeDisks gives every log directory a size, or those of each broker the next of a list.
-func (f *Form) sizeDisks(d *cluster.Description, text string) {
-	if f.unequal = DiskSizes(text); len(f.unequal) > len(d.Brokers) {
-		f.fail(field{name: "disk"}, "Enter at least %d brokers, or fewer disk sizes.", len(f.unequal))
-	}
-	sizes := f.unequal
-	if size, err := calc.ParseBytes(text); err == nil {
-		sizes = []calc.Bytes{size}
-	}
-	for i := 0; i < len(d.Brokers) && sizes != nil; i++ {
-		for k := range d.Brokers[i].Dirs {
-			d.Brokers[i].Dirs[k].Size = sizes[i%len(sizes)]
-		}
-	}
-}
-
-// stepField returns the field of a plan's scheduled change for a path such as steps[2].at.
-func stepField(path string) string {
+// StepField returns the field of a plan's scheduled change for a path such as steps[2].at.
+func StepField(path string) string {
 	const timeColumn, firstArgument = 1, 2
 	number, key, _ := strings.Cut(strings.TrimPrefix(path, "steps["), "]")
 	if key == ".at" {

@@ -17,27 +17,27 @@ import (
 // field is the text of a form field, with the name under which its problem is reported.
 type field struct{ name, text string }
 
-func (f *Form) option(key string) field {
-	return field{key, strings.TrimSpace(link.ClusterOption(f.state.Options, key))}
+func (f *form) option(key string) field {
+	return field{key, strings.TrimSpace(f.options.Get(key))}
 }
 
-func (f *Form) fail(at field, format string, args ...any) {
-	if !slices.ContainsFunc(f.Problems, func(p FormProblem) bool { return p.Field == at.name }) {
-		f.Problems = append(f.Problems, FormProblem{Field: at.name, Text: fmt.Sprintf(format, args...)})
+func (f *form) fail(at field, format string, args ...any) {
+	if !slices.ContainsFunc(f.problems, func(p FormProblem) bool { return p.Field == at.name }) {
+		f.problems = append(f.problems, FormProblem{Field: at.name, Text: fmt.Sprintf(format, args...)})
 	}
 }
 
-func (f *Form) check(at field, err error) {
-	if n := len(f.Problems); err != nil {
-		if f.fail(at, "%s", err); len(f.Problems) > n {
-			f.Problems[n].Cause = err
+func (f *form) check(at field, err error) {
+	if n := len(f.problems); err != nil {
+		if f.fail(at, "%s", err); len(f.problems) > n {
+			f.problems[n].Cause = err
 		}
 	}
 }
 
 func quote(text string) string { return calc.Printable(textfmt.Clip(text, 40)) }
 
-func (f *Form) integer(at field, low, high int64) int64 {
+func (f *form) integer(at field, low, high int64) int64 {
 	n, err := units.ParseCount(at.text)
 	if err != nil || n < low || n > high {
 		f.fail(at, "“%s” is not a whole number from %s to %s.", quote(at.text), textfmt.Number(low), textfmt.Number(high))
@@ -46,10 +46,10 @@ func (f *Form) integer(at field, low, high int64) int64 {
 	return n
 }
 
-func (f *Form) broker(at field) int32 { return int32(f.integer(at, 0, math.MaxInt32)) }
+func (f *form) broker(at field) int32 { return int32(f.integer(at, 0, math.MaxInt32)) }
 
 // size returns 0 for an empty field.
-func (f *Form) size(at field) calc.Bytes {
+func (f *form) size(at field) calc.Bytes {
 	if at.text == "" {
 		return 0
 	}
@@ -58,14 +58,14 @@ func (f *Form) size(at field) calc.Bytes {
 	return size
 }
 
-func (f *Form) rate(at field) calc.Rate {
+func (f *form) rate(at field) calc.Rate {
 	rate, err := calc.ParseRate(at.text)
 	f.check(at, err)
 	return rate
 }
 
 // throttle returns 0, which means no throttle, for an empty field.
-func (f *Form) throttle(at field) calc.ByteRate {
+func (f *form) throttle(at field) calc.ByteRate {
 	if at.text == "" {
 		return 0
 	}
@@ -76,14 +76,14 @@ func (f *Form) throttle(at field) calc.ByteRate {
 	return rate
 }
 
-func (f *Form) required(at field) string {
+func (f *form) required(at field) string {
 	if at.text == "" {
 		f.fail(at, "A name or path is missing.")
 	}
 	return at.text
 }
 
-func (f *Form) partition(at field) placement.Partition {
+func (f *form) partition(at field) placement.Partition {
 	p, ok := placement.ParsePartition(at.text)
 	if !ok {
 		f.fail(at, "“%s” is not a partition. Enter a value such as orders-0.", quote(at.text))
@@ -91,16 +91,7 @@ func (f *Form) partition(at field) placement.Partition {
 	return p
 }
 
-func (f *Form) skew(at field) (skew cluster.Skew) {
-	if at.text != "" {
-		var err error
-		skew, err = cluster.ParseSkew(at.text)
-		f.check(at, err)
-	}
-	return skew
-}
-
-func (f *Form) settings(at field) []calc.Pair {
+func (f *form) settings(at field) []calc.Pair {
 	pairs := link.WordPairs(at.text)
 	for _, p := range pairs {
 		if cluster.OwnKey(p.Key) {

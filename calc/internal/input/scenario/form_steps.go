@@ -33,7 +33,7 @@ func perBroker(step link.Step, d *cluster.Description) (steps []link.Step) {
 }
 
 // change reads a step. Its fields are the kind, the time, and the arguments of [link.StepKinds].
-func (f *Form) change(i int, step link.Step) (c cluster.Change) {
+func (f *form) change(i int, step link.Step) (c cluster.Change) {
 	when := field{link.FieldName(link.ClusterSteps, i, 1), strings.TrimSpace(step.Day)}
 	if _, err := strconv.Atoi(when.text); err == nil {
 		when.text += "d"

@@ -29,11 +29,8 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 		}
 		return resolved[i]
 	}
-	used, entered := map[string]bool{}, s.Settings
-	if s.Form != nil {
-		entered = slices.Concat(s.Form.entered, entered)
-	}
-	for _, p := range entered {
+	used := map[string]bool{}
+	for _, p := range s.Settings {
 		name, _, scoped := strings.Cut(p.Key, ":")
 		key := withoutTopic(p.Key)
 		if row, _, known := calc.SettingOf(key); !known || isLimited(offer, row.Key) {

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/planfile"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -45,11 +44,6 @@ func OfLink(settings, options link.Pairs) Input {
 		in.Topics[0], in.Topics[row] = in.Topics[row], in.Topics[0]
 	}
 	return in
-}
-
-// hasPlanDefaults reports whether a link treats its topics as a plan does: all alike, and spread evenly in every question.
-func hasPlanDefaults(options link.Pairs) bool {
-	return options.Get("spread") == planfile.Even || options.Get("spread") == planfile.Automatic
 }
 
 // serviceOptions returns the options of the link's service, without those that describe the brokers.
@@ -115,10 +109,10 @@ func (t *Topic) LinkOptions() (options link.Pairs) {
 // FieldOf returns the field of the page that a problem of the cluster belongs to, or "".
 func (s *Scenario) FieldOf(p *cluster.Problem) string {
 	switch {
-	case s.Form != nil && p.File == FormFile:
-		return s.Form.FieldOf(p.Path)
-	case s.Document != nil && p.File == FormFile:
-		return stepField(p.Path)
+	case p.File == FormFile:
+		return StepField(p.Path)
+	case s.FieldOfLink != nil:
+		return s.FieldOfLink(p)
 	case s.Document == nil && s.link != nil:
 		var rows []string
 		for _, t := range s.link.topics {
@@ -139,7 +133,12 @@ func TopicField(topics []string, topic, key string) string {
 	if row < 0 || topic == "" && key != "topic.name" {
 		return key
 	}
-	columns := link.MoreList.AllColumns()
+	return ListField(link.MoreList, row, key)
+}
+
+// ListField returns the [link.FieldName] for a key of a row of a topic list.
+func ListField(list *link.TopicList, row int, key string) string {
+	columns := list.AllColumns()
 	column := slices.Index(columns, key)
 	switch {
 	case key == "topic.name":
@@ -147,5 +146,5 @@ func TopicField(topics []string, topic, key string) string {
 	case column < 0:
 		column = len(columns) - 1 // the overrides
 	}
-	return link.FieldName(link.MoreTopics, row, column)
+	return link.FieldName(list.Key, row, column)
 }

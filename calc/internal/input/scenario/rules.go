@@ -56,9 +56,11 @@ func rulesOfLink(options link.Pairs) *cluster.Rules {
 // rulesOfPlan returns the rules of a plan as it was typed.
 func rulesOfPlan(d planfile.Document) *cluster.Rules {
 	rules := &cluster.Rules{Sorted: true, FollowsGrowth: strings.TrimSpace(d.Cluster.Get("horizon")) != planfile.Automatic}
-	if d.Cluster.Get("spread") != "" { // the plan is from an older link
+	if spread := d.Cluster.Get("spread"); spread != "" { // the plan is from an older link
 		rules.Sorted = false
-		return rules
+		if spread != planfile.Listed {
+			return rules
+		}
 	}
 	rules.Partitions = cluster.Automatic
 	rules.PartitionsOf = map[string]cluster.PartitionRule{}

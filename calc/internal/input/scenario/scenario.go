@@ -52,8 +52,10 @@ type Input struct {
 	Document *planfile.Document
 	// arguments are the settings that override Document.
 	arguments []calc.Pair
-	// Form is the cluster of a link's Cluster view; see [Input.WithForm]. It may be nil.
-	Form *Form
+	// FieldOfLink names the part of a link that has a problem. It is nil unless Document was read from a link.
+	FieldOfLink func(*cluster.Problem) string
+	// Defaults are set by [Input.WithLinkDefaults], and may be nil.
+	Defaults *LinkDefaults
 	// DirSize is the size of the log directories that have none, and Feed the total throughput of the measured topics that
 	// have none. Only [Scenario.Cluster] uses them.
 	DirSize, Feed string
@@ -163,7 +165,6 @@ func (s *Scenario) review() Review {
 	return Review{Arguments: slices.Clone(s.Problems), Problems: slices.Clone(s.InvalidGoals)}
 }
 
-// withoutGoals returns the settings that describe topics, brokers and the service.
 // GoalsOf returns the goals among some settings, without the invalid ones.
 func GoalsOf(settings []calc.Pair) (g Goals) {
 	for _, p := range settings {
@@ -172,6 +173,7 @@ func GoalsOf(settings []calc.Pair) (g Goals) {
 	return g
 }
 
+// withoutGoals returns the settings that describe topics, brokers and the service.
 func withoutGoals(settings []calc.Pair) []calc.Pair {
 	return without(settings, func(p calc.Pair) bool { return IsGoal(p.Key) })
 }
@@ -263,8 +265,8 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 		in.Settings = without(in.Settings, func(p calc.Pair) bool { return IsDirSize(p.Key) })
 		o.Complete = func(d *cluster.Description) []*cluster.Problem { return resizeDirs(d, sizes) }
 	}
-	if s.Form != nil {
-		o.Described = s.Form.Description
+	if s.Defaults != nil {
+		o.Described = s.Defaults.Description
 	}
 	o.Forecast = s.Forecast
 	o.Cache = s.cache

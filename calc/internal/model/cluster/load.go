@@ -61,7 +61,7 @@ type Options struct {
 	Select  func(d *Description) int
 	OfTopic func(key string) bool
 
-	// Described, if not nil, is the description unless a file has one. It is not changed.
+	// Described, if not nil, is the description unless a file has one. It has neither brokers nor topics, and is not changed.
 	Described *Description
 
 	// Series is a traffic series in addition to those of the inventory. SeriesScope is "partition", "topic" or "".
@@ -246,7 +246,6 @@ func (l *loader) readDescription(files []File) {
 	}
 	if l.Description == nil && l.Described != nil {
 		own := *l.Described
-		own.Topics, own.Brokers, own.assumed = slices.Clone(own.Topics), BrokersOf(&own).Resized(len(own.Brokers)).Brokers, slices.Clip(own.assumed)
 		l.Description = &own
 	} else if l.Description == nil {
 		l.Description = &Description{Internal: true, Seed: 1}
@@ -254,22 +253,3 @@ func (l *loader) readDescription(files []File) {
 }
 
 func placeIn(p inventory.Place) Place { return Place{File: p.File, Line: int(p.Line)} }
-
-// Locate gives the parts of a description the places that they would have in a file, so that problems name them.
-func Locate(d *Description, file string) {
-	at := func(list string, i int) Place { return Place{File: file, Path: fmt.Sprintf("%s[%d]", list, i)} }
-	for i := range d.Topics {
-		d.Topics[i].Place = at("topics", i)
-	}
-	for i := range d.Changes {
-		c := &d.Changes[i]
-		c.Place = at("steps", i)
-		if create, ok := c.Do.(Create); ok {
-			create.Topic.Place = c.Place.Key("create")
-			c.Do = create
-		}
-	}
-	if d.settings = (Place{File: file, Path: "settings"}); len(d.Brokers) > 0 {
-		d.brokerPlaces = []brokerPlace{{d.Brokers[0].ID, int32(len(d.Brokers)), false, at("brokers", 0)}}
-	}
-}

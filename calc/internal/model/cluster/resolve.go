@@ -49,8 +49,7 @@ func ChoicesOf(d *Description) Choices {
 
 // resolve chooses the omitted partition counts, the order of creation and the horizon.
 func (l *loader) resolve(files []File) {
-	isDescribed := slices.ContainsFunc(files, func(f File) bool { return IsDescription(f.Data) }) ||
-		l.Described != nil && len(l.Described.Topics) > 0
+	isDescribed := slices.ContainsFunc(files, func(f File) bool { return IsDescription(f.Data) })
 	if l.NeedsDisk && BrokersOf(l.Description).Disk() == 0 {
 		l.Rules = Rules{Like: l.Like}
 	}
