@@ -2,7 +2,6 @@ package observe
 
 import (
 	"errors"
-	"strings"
 
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -14,8 +13,7 @@ type fileError struct {
 }
 
 func errorIn(file string, err error) error {
-	whole, _, _ := strings.Cut(file, hostMark)
-	return fileError{whole, errors.New(inventory.Place{File: file}.Prefix(err.Error()))}
+	return fileError{wholeFile(file), errors.New(inventory.Place{File: file}.Prefix(err.Error()))}
 }
 
 // Unreadable returns the error of each file that an error of [Cluster] blames, by name.

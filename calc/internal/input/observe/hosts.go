@@ -32,7 +32,7 @@ func isLargeTable(data []byte) bool {
 }
 
 // byHost replaces each file that has the output of ls, du or df from several hosts by one file per host, named "FILE (on HOST)".
-// The lines keep their numbers.
+// It also applies [byRun]. The lines keep their numbers.
 func byHost(sources []inventory.Source) (all []inventory.Source) {
 	for _, s := range sources {
 		if snapshot.Is(s.Data) || isLargeTable(s.Data) {
@@ -44,11 +44,18 @@ func byHost(sources []inventory.Source) (all []inventory.Source) {
 		if len(hosts) < 2 || hosts[0] == "" { // an ID may also follow its output
 			hosts, starts = sections(text.Full, hostIn)
 		}
-		if len(hosts) < 2 || len(hosts) > maxHosts {
-			all = append(all, s)
-			continue
+		var parts []inventory.Source
+		if len(hosts) == 1 {
+			parts = byRun(s.Name, text.Full)
+		} else if len(hosts) > 1 && len(hosts) <= maxHosts {
+			for _, part := range splitHosts(s.Name, text.Full, hosts, append(starts, len(text.Full))) {
+				parts = append(parts, byRun(part.Name, string(part.Data))...)
+			}
 		}
-		all = append(all, splitHosts(s.Name, text.Full, hosts, append(starts, len(text.Full)))...)
+		if len(hosts) < 2 && len(parts) < 2 || parts == nil {
+			parts = []inventory.Source{s}
+		}
+		all = append(all, parts...)
 	}
 	return all
 }
@@ -114,11 +121,22 @@ const (
 	splitAdvice = "use one file per broker, or keep the prompt or the command that names each of up to 1,000 hosts"
 )
 
-// withoutFile returns the host in a name that [byHost] has made, and any other name as it is.
-func withoutFile(name string) string {
+// HostOf returns the host in the name of a part of a file that has the output of several, or "".
+func HostOf(name string) string {
+	name, _, _ = strings.Cut(name, runMark)
 	_, host, _ := strings.Cut(name, hostMark)
-	return cmp.Or(host, name)
+	return strings.TrimSuffix(host, ")")
 }
+
+// wholeFile returns the name of the file that [byHost] has taken a part from.
+func wholeFile(name string) string {
+	name, _, _ = strings.Cut(name, runMark)
+	name, _, _ = strings.Cut(name, hostMark)
+	return name
+}
+
+// withoutFile returns the host in a name that [byHost] has made, or else the name of the file.
+func withoutFile(name string) string { return cmp.Or(HostOf(name), wholeFile(name)) }
 
 func hostIn(line string) string {
 	if len(line) > 1000 || !strings.ContainsAny(line, "@|%") && !strings.Contains(line, "exec ") && !strings.Contains(line, "ssh ") {

@@ -7,9 +7,12 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -193,6 +196,28 @@ func (b *builder) addVolumes(broker *snapshot.Broker, volumes []volume, stored [
 		dir := &broker.LogDirs[i]
 		b.setVolume(broker, dir, volumeOf(volumes, path.Clean(dir.Path), stored[i]))
 	}
+}
+
+// implausibleVolumes returns a warning for each log directory whose volume is not used, because df shows too little on it.
+func (b *builder) implausibleVolumes(m *matcher) (warnings []inventory.Notice) {
+	stored := b.storedBytes()
+	for _, out := range m.outputs {
+		id := m.ids[out]
+		if len(out.volumes) == 0 || b.brokers[id] == nil {
+			continue
+		}
+		for i, dir := range b.brokers[id].LogDirs {
+			name := path.Clean(dir.Path)
+			v := volumeOf(out.volumes, name, 0)
+			if v == nil || !path.IsAbs(name) || volumeOf(m.volumesOf(id), name, stored[id][i]) != nil {
+				continue
+			}
+			warnings = append(warnings, inventory.Notice{Place: inventory.Place{File: out.name}, Effect: kafkaconf.Harmless, Text: fmt.Sprintf(
+				"the volume %s is skipped, because df shows %s in use, and the replicas in %s have %s; run df on that directory again",
+				textfmt.Shown(v.mount), v.used, textfmt.Shown(name), stored[id][i])})
+		}
+	}
+	return warnings
 }
 
 // setVolume sets the capacity of a log directory, unless the volume is nil.
