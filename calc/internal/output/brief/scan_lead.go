@@ -1,6 +1,8 @@
 package brief
 
 import (
+	"fmt"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -277,3 +279,11 @@ type Remedy struct {
 
 // Tried is the effect of the what-ifs of a scan.
 type Tried struct{ Text, Loss, Unread string }
+
+// Frees returns the text of a [Tried] change that frees some space.
+func Frees(amount string, deletes bool) string {
+	if deletes {
+		return fmt.Sprintf("Frees about %s, and deletes records", amount)
+	}
+	return fmt.Sprintf("Frees about %s", amount)
+}

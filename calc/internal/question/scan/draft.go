@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/input/gap"
+	"github.com/partsize/partsize/calc/internal/input/observe"
 	"github.com/partsize/partsize/calc/internal/input/scenario"
 	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/output/format"
@@ -30,7 +31,8 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	deleted := ""
 	if len(r.WhatIf) > 0 {
-		d.WhatIf, d.Tried = r.WhatIf, r.effect()
+		d.WhatIf = r.WhatIf
+		d.Tried = r.effect()
 		deleted, _ = r.model.whatIfDeletion()
 		d.Say(brief.Loss, deleted)
 	}
@@ -144,7 +146,8 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 func (r *Result) flagsToFree() string {
 	down := false
 	for _, dir := range r.LogDirs {
-		if down = down || dir.Reserve != nil; dir.Reserve != nil && r.model.lacksRoom(dir.at) {
+		down = down || dir.Reserve != nil
+		if dir.Reserve != nil && r.model.lacksRoom(dir.at) {
 			return "--free " + r.Units.SettingUp(Amount(r, dir.Name))
 		}
 	}
@@ -185,6 +188,8 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 		bar := brief.Bar{Label: shownPath(dir.Path), Used: valueOf(cmp.Or(dir.VolumeUsed, dir.Used)), Size: valueOf(dir.Capacity)}
 		if dir.Broker != nil {
 			bar.Label = fmt.Sprintf("%d %s", *dir.Broker, bar.Label)
+		} else if host := observe.HostOf(dir.at.broker.Listing); host != "" {
+			bar.Label = host + " " + bar.Label
 		} else if r.Brokers > 1 {
 			bar.Label = dir.Name
 		}

@@ -216,7 +216,8 @@ func (r *replica) assignedAt(broker int32, dir string) advice.Assignment {
 
 // reassign returns the commands for some moves, and for the way back to the log directories that were observed.
 func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Ledger) advice.Advice {
-	plan, back := m.planWith(ledger.Precautions()), m.planWith(ledger.Back().Precautions())
+	plan := m.planWith(ledger.Precautions())
+	back := m.planWith(ledger.Back().Precautions())
 	for _, mv := range moves {
 		plan.Partitions = append(plan.Partitions, mv.assignedAt(mv.to.Broker.ID, mv.to.Path))
 		back.Partitions = append(back.Partitions, mv.assignedAt(mv.Broker, m.observedPath(mv.replica)))

@@ -32,7 +32,8 @@ func (r *Result) lead(d *brief.Draft, s summary, now calc.Millis) (brief.Entry, 
 	case deleted != nil:
 		st = statement{Finding: deleted.Headline, next: append(deleted.Causes, s.fact())}
 		if slices.ContainsFunc(r.LogDirs, r.isAboveLimit) { // a risk comes first
-			entry.Alerts, st.next = []brief.Part{s.fact()}, deleted.Causes
+			entry.Alerts = []brief.Part{s.fact()}
+			st.next = deleted.Causes
 		}
 	case len(r.LogDirs) == 0:
 		st = r.withoutSizes(s)
@@ -104,7 +105,8 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 			st.next = []brief.Part{brief.NoneFullWithin(r.Horizon)}
 		}
 	case shifts:
-		st.Fact, st.next = brief.Shift{Disk: shift.Disk, From: shift.From, To: shift.To, Exact: shift.Exact, Within: shift.Within}, []brief.Part{s.fact()}
+		st.Fact = brief.Shift{Disk: shift.Disk, From: shift.From, To: shift.To, Exact: shift.Exact, Within: shift.Within}
+		st.next = []brief.Part{s.fact()}
 	case r.AtRisk:
 		st = r.atRisk(s, r.IsOld(now))
 	case !undecided && s.allClear != nil:
@@ -115,7 +117,8 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 		st = r.today(s, now)
 	}
 	if main := r.mainFinding(); main != nil && st.finding == nil && !main.isElsewhere(st.dir) && len(r.WhatIf) == 0 && r.pressed() != nil { // the remedy may need its room
-		st.finding, st.next = main, append(st.next, brief.Text(main.Title))
+		st.finding = main
+		st.next = append(st.next, brief.Text(main.Title))
 		if main.ID == CleanerStalled {
 			st.next = append(st.next, main.explanation()...)
 		}
@@ -128,8 +131,9 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 }
 
 // isElsewhere reports whether a finding is about the files on another volume than that of a log directory, which may be nil.
+// The title of a finding about a topic names it, so that one is true of the whole cluster.
 func (f *Finding) isElsewhere(d *LogDir) bool {
-	if d == nil || f.Path == nil || f.Broker == nil || f.isOfPlacement() {
+	if d == nil || f.Path == nil || f.Broker == nil || f.Topic != nil || f.isOfPlacement() {
 		return false
 	}
 	return !slices.ContainsFunc(d.dir.volume.dirs, func(own *logDir) bool { return own.Broker.ID == *f.Broker && own.Path == *f.Path })
@@ -159,13 +163,18 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 	case guessed != nil && d.Verdict == MayFill:
 		st.Only = []brief.Part{brief.IfRetentionAllows{}}
 		st.next = append(st.next, brief.RetentionGuessed(topicList(guessed)))
+		if largest := r.largestTopic(); len(r.Topics) > 1 && largest.Bytes > largest.Total/2 { // the request leaves no room for the table
+			st.next = append(st.next, largest)
+		}
 	}
 	return st
 }
 
 // today returns the usage of the fullest log directory and its cause, for input that decides no verdict.
 func (r *Result) today(s summary, now calc.Millis) statement {
-	m, d, main := r.model, r.fullestBy((*LogDir).used), r.mainFinding()
+	m := r.model
+	d := r.fullestBy((*LogDir).used)
+	main := r.mainFinding()
 	st := statement{dir: d}
 	partial := m.isPartial(d.dir.volume) && d.dir.Usable == nil // df measures all that is there
 	st.Fact = brief.Stored{Disk: r.subject(d), Level: d.levelOf(d.used()), Partial: partial}
@@ -173,9 +182,11 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 	case r.IsOld(now):
 		st.Fact = r.usage(d, r.date(0))
 	case r.isSameOnEachBroker((*LogDir).used):
-		st.Fact, st.dir = brief.Stored{Disk: brief.EachBroker{}, Level: d.levelOf(d.used()), Partial: partial}, nil
+		st.Fact = brief.Stored{Disk: brief.EachBroker{}, Level: d.levelOf(d.used()), Partial: partial}
+		st.dir = nil
 	case main != nil && main.ID == EmptyBroker && r.equallyFull(d) > 1:
-		st.Fact, st.dir = brief.EquallyFull{Brokers: r.equallyFull(d), Amount: brief.Amount(d.levelOf(d.used()))}, nil
+		st.Fact = brief.EquallyFull{Brokers: r.equallyFull(d), Amount: brief.Amount(d.levelOf(d.used()))}
+		st.dir = nil
 	}
 	share, room := r.largestShare(), cmp.Or(r.fullAtGrowth(st.dir), r.roomFor(now))
 	switch {
@@ -216,7 +227,8 @@ func (r *Result) roomFor(now calc.Millis) brief.Part {
 
 // addFinding makes a finding the cause of a statement about a log directory. Without a capacity, one with a figure is the fact.
 func (r *Result) addFinding(st *statement, f *Finding, d *LogDir) {
-	st.finding, st.next = f, f.explanation()
+	st.finding = f
+	st.next = f.explanation()
 	diagnosis := r.diagnosis(f)
 	switch {
 	case f.ID == UnevenDisks:

@@ -244,3 +244,17 @@ func TestEarlierOfGrowthAndForecastLeads(t *testing.T) {
 		assert.ErrorContains(t, err, "disk.growth", value)
 	}
 }
+
+// Typed throughputs without the configs give a forecast that is a guess. It must not displace what the sizes show.
+func TestAGuessedForecastKeepsTheMeasuredFacts(t *testing.T) {
+	t.Parallel()
+	settings := []string{"disk=2x1200GB", "clicks:throughput=2MB/s", "orders:throughput=300kB/s"}
+	for want, p := range map[string]pasted{
+		`clicks uses [\d.]+ TB of the`: {dirs: 2, clicks: 70e9, orders: 10e9},
+		"pauses retention of clicks":  {dirs: 2, clicks: 70e9, orders: 70e9, copying: true},
+	} {
+		b, _ := briefOf(t, answer.Scan{}, []inventory.Source{p.logDirs()}, settings...)
+		assert.Equal(t, "fails", b.Status, want)
+		assert.Regexp(t, want, spaced(b.Headline+" "+b.Cause))
+	}
+}

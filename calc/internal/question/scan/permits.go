@@ -75,10 +75,12 @@ func (m *model) permitOf(mv move) permit.Move {
 		from := permit.Replica{Place: permit.Place{Broker: id}}
 		to := from
 		if id == mv.Broker {
-			from.Path, from.Bytes = m.observedPath(mv.replica), mv.size()
+			from.Path = m.observedPath(mv.replica)
+			from.Bytes = mv.size()
 			to = permit.Replica{Place: permit.Place{Broker: mv.to.Broker.ID, Path: mv.to.Path}, Bytes: max(mv.size(), part.largestBytes())}
 		}
-		whole.From, whole.To = append(whole.From, from), append(whole.To, to)
+		whole.From = append(whole.From, from)
+		whole.To = append(whole.To, to)
 	}
 	return whole
 }

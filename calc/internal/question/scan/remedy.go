@@ -21,24 +21,17 @@ type Balanced struct {
 	FullIn  calc.Millis // or [calc.Never]
 }
 
-// mostPlannedReplicas is the size of a cluster up to which its plan takes no noticeable time.
-const mostPlannedReplicas = 300
-
 // balanceStep is the command that plans the moves.
 const balanceStep = "cluster … placement=balanced"
 
 // Remedy returns the first thing to do about a result of [Forecast], or nil. A failure has its recovery steps instead, and a what-if
-// its effect. plan is called at most once, and may return nil. If the rest of the answer waits for the remedy, a large cluster
+// its effect. plan is called at most once, and may return nil. If the rest of the answer waits for the remedy, balancing
 // gets an estimate in place of its plan, and only the first option is searched. The error is [ErrStopped].
 func Remedy(r *Result, plan func() *Balanced, awaited bool, progress Progress) (*brief.Remedy, error) {
 	if r.Failure != nil || len(r.WhatIf) > 0 || len(r.LogDirs) == 0 || len(r.Topics) == 0 {
 		return nil, nil
 	}
-	replicas := 0
-	for _, d := range r.LogDirs {
-		replicas += d.Replicas
-	}
-	if awaited && replicas > mostPlannedReplicas {
+	if awaited {
 		plan = func() *Balanced { return nil }
 	}
 	var balancing *brief.Remedy
@@ -273,7 +266,8 @@ func (r *Result) doing(o *Option) brief.Phrase {
 func (r *Result) lastingOption(options []Option) string {
 	for i := 1; i < len(options) && (options[0].Verdict == Fills || options[0].Verdict == MayFill); i++ {
 		o := &options[i]
-		if o.forecast(); o.Verdict == Fits && o.deletes() {
+		o.forecast()
+		if o.Verdict == Fits && o.deletes() {
 			return format.SpellOut(fmt.Sprintf("The first option that lasts for %s deletes records of %s.", format.Duration(r.Horizon), firstOf(o.Topics, 2)))
 		} else if o.Verdict == Fits {
 			break

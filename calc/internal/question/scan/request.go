@@ -111,7 +111,8 @@ func (r *Result) askForDiskSize() *Request {
 	if worst := r.LogDirs[0].dir; m.platform != inMSK && !m.hasDf() {
 		request = m.runOn(worst.Broker, advice.Command("df", append([]string{"-B1"}, pathsOf(worst.Broker)...)...))
 	}
-	request.Question, request.Next = "How full are the disks?", gap.Set("", m.diskSetting())
+	request.Question = "How full are the disks?"
+	request.Next = gap.Set("", m.diskSetting())
 	return request
 }
 
@@ -155,7 +156,8 @@ func (r *Result) askForTopics() *Request {
 	switch {
 	case lacksLists && r.balancingHelps() && request.Commands == nil:
 		request.Question = "Which commands move the replicas?"
-		if need(topicsCommand, "This needs the replica lists."); m.lacksConfigs() {
+		need(topicsCommand, "This needs the replica lists.")
+		if m.lacksConfigs() {
 			need(configsCommand, "The topic configs add a forecast.")
 		}
 	case lacksLists && m.lacksConfigs():
@@ -181,7 +183,8 @@ func (m *model) lacksConfigs() bool {
 func (m *model) lacksFor(lacks func(*topic) bool) bool {
 	var all, lacking calc.Bytes
 	for _, t := range m.topics {
-		if all = sum(all, t.bytes, 1); lacks(t) {
+		all = sum(all, t.bytes, 1)
+		if lacks(t) {
 			lacking = sum(lacking, t.bytes, 1)
 		}
 	}

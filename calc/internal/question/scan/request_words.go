@@ -68,6 +68,7 @@ func (r *Request) addTo(e *brief.Entry) {
 	case r.On == "":
 		e.Request.Next = gap.Run(block)
 	default:
-		e.Request.Next, e.Request.Help = gap.Run(block), fmt.Sprintf("Run it %s.", r.On)
+		e.Request.Next = gap.Run(block)
+		e.Request.Help = fmt.Sprintf("Run it %s.", r.On)
 	}
 }

@@ -133,7 +133,8 @@ func (m *model) isAlikeOnAllBrokers(size func(*logDir) calc.Bytes) bool {
 	}
 	least, most := calc.Bytes(calc.Never), calc.Bytes(0)
 	for _, bytes := range sums {
-		least, most = min(least, bytes), max(most, bytes)
+		least = min(least, bytes)
+		most = max(most, bytes)
 	}
 	return len(sums) == m.brokerCount() && most-least <= most/20
 }
@@ -148,14 +149,11 @@ func (r *Result) effect() *brief.Tried {
 	e.Loss = format.SpellOut(e.Loss)
 	switch {
 	case t.total > 0:
-		e.Text = fmt.Sprintf("Frees about %s", r.freedText())
+		e.Text = brief.Frees(r.freedText(), e.Loss != "")
 	case t.unknown:
 		e.Text = "The input does not show what this frees"
 	case t.lowered || e.Loss != "":
 		e.Text = "Frees nothing now"
-	}
-	if e.Loss != "" && t.total > 0 {
-		e.Text = fmt.Sprintf("%s, and deletes records", e.Text)
 	}
 	return e
 }
@@ -182,9 +180,11 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 	after := func(d *LogDir) calc.Bytes { return d.dir.volume.used() - m.tried.freedOn(d.dir.volume) }
 	from, to := r.fullestBy(before), r.fullestBy(after)
 	if worst := &r.LogDirs[0]; worst.fillsUp() {
-		from, to, s.Still = worst, worst, r.outlook(worst.Verdict, worst.FullIn)
+		from, to = worst, worst
+		s.Still = r.outlook(worst.Verdict, worst.FullIn)
 	}
-	s.From, s.To = from.levelOf(before(from)), to.levelOf(after(to))
+	s.From = from.levelOf(before(from))
+	s.To = to.levelOf(after(to))
 	s.Exact = m.tried.total == 0
 	switch {
 	case !from.fillsUp() && r.isSameOnEachBroker(before) && r.isSameOnEachBroker(after):

@@ -37,7 +37,8 @@ func (m *model) findSpread() *spread {
 	disks, loads := balancedDisks(volumes)
 	var used, size calc.Bytes
 	for i, load := range loads {
-		used, size = sum(used, load), sum(size, calc.Bytes(disks[i].Weight))
+		used = sum(used, load)
+		size = sum(size, calc.Bytes(disks[i].Weight))
 	}
 	if used == 0 || max(used, size) > 1<<60 {
 		return nil
@@ -75,7 +76,8 @@ func (m *model) findSpread() *spread {
 	}
 	if _, after := ends(); share(after) <= before-before/10 {
 		v := volumes[after]
-		s.helps, s.balanced = true, brief.Level{Bytes: max(loads[after], 0), Size: v.total}
+		s.helps = true
+		s.balanced = brief.Level{Bytes: max(loads[after], 0), Size: v.total}
 	}
 	return s
 }
@@ -95,7 +97,8 @@ func balancedDisks(volumes []*volume) (disks []balance.Disk, loads []calc.Bytes)
 		if v.outside() > v.total/10 {
 			d.Other = v.outside()
 		}
-		disks, loads = append(disks, d), append(loads, sum(d.Other, v.replicas))
+		disks = append(disks, d)
+		loads = append(loads, sum(d.Other, v.replicas))
 	}
 	return disks, loads
 }
@@ -125,7 +128,8 @@ func (m *model) balancedCluster(volumes []*volume, disks []balance.Disk) balance
 				r := &part.replicas[k]
 				disk, known := index[r.dir.volume]
 				if known && !r.orphan && !slices.ContainsFunc(p.Disks, func(other int32) bool { return disks[other].Broker == disks[disk].Broker }) {
-					p.Disks, p.Peak = append(p.Disks, disk), min(p.Peak, r.size())
+					p.Disks = append(p.Disks, disk)
+					p.Peak = min(p.Peak, r.size())
 				}
 			}
 			if p.Disks == nil || p.Peak <= 0 || part.isMoving() {
@@ -150,7 +154,9 @@ func (r *Result) withUneven() *Result {
 	if s == nil || !s.helps || slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.ID == EmptyBroker }) {
 		return r
 	}
-	w, fullest, limit := brief.Words{Units: r.Units}, s.fullest.dirs[0], r.model.limit()
+	w := brief.Words{Units: r.Units}
+	fullest := s.fullest.dirs[0]
+	limit := r.model.limit()
 	f := Finding{
 		ID: UnevenDisks, Broker: idOf(fullest.Broker), Path: &fullest.Path, Title: "The disks are used unevenly",
 		Cause: "Kafka does not balance by size.",

@@ -118,7 +118,8 @@ func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
 
 // triedLedger returns the ledger with the moves of the what-ifs, and whether all are permitted.
 func (m *model) triedLedger() (ledger *permit.Ledger, permitted bool) {
-	ledger, permitted = m.newLedger(), true
+	ledger = m.newLedger()
+	permitted = true
 	for _, mv := range m.moved { // the volumes count them as done
 		ledger.Dir(permit.Place{Broker: mv.Broker, Path: m.observedPath(mv.replica)}).Used += mv.size()
 		ledger.Dir(permit.Place{Broker: mv.to.Broker.ID, Path: mv.to.Path}).Used -= mv.size()
@@ -149,7 +150,9 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 		}
 		if ledger, permitted := m.triedLedger(); permitted {
 			a := m.reassign(m.printer(), m.moved, ledger)
-			c.Commands, c.Undo, c.Note = a.Commands, a.Undo, a.Note()
+			c.Commands = a.Commands
+			c.Undo = a.Undo
+			c.Note = a.Note()
 		} else {
 			c.Note = "No command is shown, because a copy could fill a disk."
 		}
