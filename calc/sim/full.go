@@ -17,7 +17,8 @@ func (t *Timeline) firstReaches(disk Bytes, measure func(Usage) Bytes) Millis {
 		if measure(Usage{Allocated: b.Allocated.High, Apparent: b.Apparent.High}) < disk {
 			continue
 		}
-		sim, before := t.At(b.From), b.From
+		start, before := t.At(b.From), b.From
+		sim := start.Clone()
 		for measure(sim.Usage()) < disk {
 			if _, ok := sim.Next(); !ok {
 				return Never
@@ -25,15 +26,15 @@ func (t *Timeline) firstReaches(disk Bytes, measure func(Usage) Bytes) Millis {
 			before = max(b.From, sim.Now())
 			sim.StepBefore(b.To, false)
 		}
-		return t.reached(disk, measure, before, max(b.From, sim.Now()))
+		t.advance(start, before) // a log with many segments has no checkpoints, so another seek would start from the beginning
+		return reached(start, disk, measure, before, max(b.From, sim.Now()))
 	}
 	return Never
 }
 
 // reached returns the first millisecond between from and to after which usage is at least disk. Only appends happen in
-// that range, so usage only rises.
-func (t *Timeline) reached(disk Bytes, measure func(Usage) Bytes, from, to Millis) Millis {
-	sim := t.At(from)
+// that range, so usage only rises. sim is the state just after from.
+func reached(sim *Simulation, disk Bytes, measure func(Usage) Bytes, from, to Millis) Millis {
 	if measure(sim.Usage()) >= disk {
 		return from
 	}

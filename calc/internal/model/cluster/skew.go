@@ -2,8 +2,10 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // SkewKind is how a topic's throughput is distributed over its partitions.
@@ -67,4 +69,19 @@ func (s Skew) weights(partitions int) (shares []int64, sum int64, err error) {
 		err = fmt.Errorf("the skew %s; %s", problems[0].Problem, problems[0].WayOut())
 	}
 	return shares, sum, err
+}
+
+// HottestWith returns what becomes of the throughput of a topic's hottest partition with another partition count, as a
+// fraction. It is 0 if the skew does not allow that count.
+func HottestWith(t *Topic, count int) (num, den int64) {
+	if t.Skew.Kind == Even {
+		return int64(t.Partitions), int64(count)
+	}
+	const whole = 1 << 40
+	before, sumBefore, errBefore := t.Skew.weights(t.Partitions)
+	after, sumAfter, errAfter := t.Skew.weights(count)
+	if errBefore != nil || errAfter != nil {
+		return 0, 1
+	}
+	return intmath.MulDiv(slices.Max(after), whole, sumAfter), intmath.MulDiv(slices.Max(before), whole, sumBefore)
 }

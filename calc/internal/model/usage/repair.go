@@ -105,14 +105,16 @@ func (r *repair) inCreationOrder(moves []move) []move {
 	if len(r.Dirs) == len(r.Brokers) {
 		return moves // no broker has a choice
 	}
-	logs := make([]hashorder.Logs[move], len(r.Brokers))
-	for _, m := range moves {
+	sorted := slices.Clone(moves)
+	slices.SortStableFunc(sorted, func(a, b move) int { return cmp.Compare(a.to, b.to) })
+	var logs hashorder.Logs[move]
+	first := 0 // of the moves to one broker
+	for k, m := range sorted {
 		i := r.topicOf(m.partition)
-		logs[m.to].Add(cmp.Or(r.topics[i].Name, unnamed), m.partition-int32(r.firstPartition[i]), m)
-	}
-	sorted := make([]move, 0, len(moves))
-	for i := range logs {
-		sorted = append(sorted, logs[i].Take()...)
+		logs.Add(cmp.Or(r.topics[i].Name, unnamed), m.partition-int32(r.firstPartition[i]), m)
+		if k+1 == len(sorted) || sorted[k+1].to != m.to {
+			first += copy(sorted[first:], logs.Take())
+		}
 	}
 	return sorted
 }

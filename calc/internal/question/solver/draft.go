@@ -69,12 +69,11 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Status = brief.Fails
 		own.Headline.Fact = r.misfit
 		own.Causes = []brief.Part{brief.Text(format.Sentence(r.Problems[0].Text))}
-		own.Fixes = s.misfitFixes(r)
-		position := 0
+		fixes, position := s.misfitFixes(r), 0
 		if s.balancingHelps(r) { // that is simpler
-			position = min(1, len(own.Fixes))
+			position = min(1, len(fixes))
 		}
-		own.Fixes = slices.Insert(own.Fixes, position, morePartitions...)
+		own.Fixes = slices.Concat(fixes[:position], morePartitions, fixes[position:])
 		d.Add(own)
 		return d
 	}

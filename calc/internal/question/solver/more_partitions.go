@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/output/brief"
@@ -74,6 +75,27 @@ func (s *solver) isOversized(a *attempt, t *usage.Topic) bool {
 	return s.target == Brokers && slices.ContainsFunc(t.Profiles, func(i int) bool { return a.workload.Profiles[i].Peak > room })
 }
 
+// isWorthTrying reports whether a topic of an attempt may fit with more partitions, and can be simulated soon. A replica with a
+// part of the throughput has at least that part of the size, so the hottest one needs no simulation to be ruled out.
+func (s *solver) isWorthTrying(a *attempt, name string, count int) bool {
+	i := slices.IndexFunc(a.topics.Topics, func(t cluster.Topic) bool { return t.Name == name })
+	k := slices.IndexFunc(a.workload.sizes.Topics, func(t usage.Topic) bool { return t.Name == name })
+	if s.target != Brokers || i < 0 || k < 0 {
+		return true
+	}
+	t := &a.topics.Topics[i]
+	if t.Skew.Kind != cluster.Even && count > 10*manyProfiles { // its partitions all differ
+		return false
+	}
+	var largest calc.Bytes
+	for _, profile := range a.workload.sizes.Topics[k].Profiles {
+		largest = max(largest, a.workload.Profiles[profile].Peak)
+	}
+	num, den := cluster.HottestWith(t, count)
+	least := calc.Bytes(intmath.MulDiv(int64(largest-largest/10), num, den)) // the margin covers the phase of the segments
+	return least <= s.limit(a)/calc.Bytes(s.template.FewestDirs())
+}
+
 // firstOffer tries partition counts for the topics of an attempt, each a multiple of a number of brokers in some range.
 func (s *solver) firstOffer(sized *attempt, from, to int, isGood func(*attempt) bool) *MorePartitions {
 	if !s.service.PerBroker() || s.question.AnswerOnly {
@@ -87,6 +109,12 @@ func (s *solver) firstOffer(sized *attempt, from, to int, isGood func(*attempt) 
 	}
 	step := ((to-from)/group/mostTries + 1) * group
 	for brokers := roundUp(from, group); brokers <= to && s.progress.alive(); brokers += step {
+		isHopeless := func(t *cluster.Topic) bool {
+			return !s.isWorthTrying(sized, t.Name, roundUp(t.Partitions, brokers))
+		}
+		if slices.ContainsFunc(largest, isHopeless) {
+			continue
+		}
 		settings := roundedCounts(sized.topics, largest, brokers)
 		if a := s.solveWithCounts(settings, brokers); a != nil && isGood(a) {
 			return s.describeOffer(a, settings, brokers, len(settings) == len(largest) && !slices.Contains(s.running, true))

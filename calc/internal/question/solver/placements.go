@@ -121,7 +121,8 @@ func (s *solver) comparePlacements(a *attempt) *placements {
 
 // addOtherPlacement adds the answer for the other value of placement. both may be nil.
 func (s *solver) addOtherPlacement(r *Solution, both *placements) {
-	if r.both = both; both == nil {
+	r.both = both
+	if both == nil {
 		return
 	}
 	other := both.balanced
