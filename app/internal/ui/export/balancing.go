@@ -88,16 +88,12 @@ func (b *balancing) notices(p *ui.Page) ui.Node {
 
 // step draws a step. Of a script it shows the first command, and of any other file the name.
 func (b *balancing) step(p *ui.Page, index int, step view.BalancingStep) ui.Node {
-	lead, rest := step.Text, ""
-	if end := strings.Index(step.Text, ". "); end > 0 {
-		lead, rest = step.Text[:end+1], step.Text[end+1:]
-	}
 	commands := commandsOf(step.Code)
-	code := p.Commands(lead, commands...)
+	code := p.Commands(step.Text, commands...)
 	if step.File != "" {
 		code = b.file(index, step.File, commands)
 	}
-	return ui.El("li", ui.El("b", lead), rest, code, ui.Text("p.cap", step.Note))
+	return ui.El("li", ui.El("b", step.Text), code, ui.Text("p.cap", step.Note))
 }
 
 func (b *balancing) file(index int, name string, commands []string) []any {

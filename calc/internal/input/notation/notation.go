@@ -65,7 +65,8 @@ func Read(name, text string) (r Reading, err *calc.FieldError) {
 			return r, nil
 		}
 	}
-	err.Key, err.Hint = name, Renamed(err.Hint, fields[0].Key, "", name)
+	err.Key = name
+	err.Hint = Renamed(err.Hint, fields[0].Key, "", name)
 	if r.Key != name || r.Key == names.Overhead { // its key would take an ambiguous number for a percentage
 		r.Key = ""
 	}

@@ -11,7 +11,7 @@ import (
 
 // Step is one step of carrying out a placement.
 type Step struct {
-	Text string // what to do
+	Text string // what to do, in one sentence
 	Code string // commands, or the content of File
 	File string // the name under which to save Code, or ""
 	Note string // conditions and side effects
@@ -51,7 +51,7 @@ func ExportCreateOn(topic string, brokers [][]int32, configs []calc.Pair) string
 // CheckCreation shows whether [ExportCreateOn] has had its effect.
 func CheckCreation() Step {
 	return Step{
-		Text: "Check the result. The replicas of each partition should match its command.",
+		Text: "Check that the replicas of each partition match its command.",
 		Code: "kafka-topics.sh" + exportedServer + " --describe", //text:no
 	}
 }

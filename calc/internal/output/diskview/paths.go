@@ -29,7 +29,8 @@ func differingParts(paths []string) []string {
 		for _, path := range paths {
 			parts := strings.Split(strings.Trim(path, "/"), "/")
 			name := parts[max(len(parts)-fromEnd, 0)]
-			names, ends = append(names, name), append(ends, name[strings.LastIndexByte(name, '-')+1:])
+			names = append(names, name)
+			ends = append(ends, name[strings.LastIndexByte(name, '-')+1:])
 			depth = max(depth, len(parts))
 		}
 		for _, labels := range [][]string{ends, names} {

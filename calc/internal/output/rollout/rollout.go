@@ -330,7 +330,8 @@ func (g *Guide) Reassignment() Reassignment {
 		r.Warnings = append(r.Warnings, "First create the new topics: export the same input with --format kafka-topics.")
 	}
 	if r.Steps != nil {
-		r.File, r.Summary = r.Steps[0].Code, g.levels()
+		r.File = r.Steps[0].Code
+		r.Summary = g.levels()
 	} else if !r.Incomplete && g.FewRacks == nil {
 		r.Summary = "No replica needs to move: no safe move makes the disks clearly more even."
 	}

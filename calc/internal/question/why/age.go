@@ -271,7 +271,8 @@ func (t *Topic) notTiered() *Finding {
 		return nil
 	}
 	f := defeated(lead.NotTiered(key))
-	f.Covers, f.needsNoFix = []string{key}, !t.hasRate()
+	f.Covers = []string{key}
+	f.needsNoFix = !t.hasRate()
 	tiered := t.Log
 	tiered.RemoteStorage = true
 	if s := t.scenario(); !t.hasRate() && !tiered.Compact && limit.Expires(tiered) {
