@@ -3,8 +3,8 @@ package calc
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Bound is the worst case of a scenario in closed form. No simulation exceeds it, whenever the

@@ -3,8 +3,6 @@
 package calc_test
 
 import (
-	"encoding/json"
-	"io"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -20,18 +18,43 @@ import (
 
 const module = "github.com/partsize/partsize"
 
+// layers lists the folders of calc/internal from the lowest to the highest, each with the public packages of its layer. A
+// package imports only its own layer and lower ones.
+var layers = []struct {
+	folder string
+	public []string
+}{
+	{"base", []string{"calc/units"}},
+	{"model", []string{"calc", "calc/sim", "calc/placement", "calc/placement/trace", "calc/trace"}},
+	{"markup", nil},
+	{"parse", []string{"calc/kafkaconf", "calc/inventory"}},
+	{"cluster", []string{"calc/fleet", "calc/provider"}},
+	{"load", []string{"calc/link"}},
+	{"wording", nil},
+	{"question", nil},
+	{"", []string{"calc/answer", "calc/report", "calc/scene", "calc/chart", "calc/export", "calc/sizing", "calc/request"}},
+	{"picture", []string{"calc/card"}},
+}
+
+// layerOf returns the index of a package's layer, or -1.
+func layerOf(path string) int {
+	for i, layer := range layers {
+		if slices.Contains(layer.public, path) || strings.HasPrefix(path+"/", "calc/internal/"+layer.folder+"/") {
+			return i
+		}
+	}
+	return -1
+}
+
 // impure is what no package under calc may import: the model has no I/O, clock or unseeded randomness, and knows no user
 // interface. Equal input gives an equal result on every platform.
 const impure = " -os -net -syscall -unsafe -log -crypto/rand -math/rand -app -cmd -github.com/maxence-charriere" +
 	" -go.yaml.in -github.com/hashicorp"
 
-// utility is what the general-purpose packages may import.
-const utility = "*" + impure + " -time -calc calc/internal/base/textfmt"
-
 // goApp is the user interface framework.
 const goApp = " -github.com/maxence-charriere"
 
-// importRules limit what each package of the module may import directly. A rule applies to its path and to the packages
+// importRules limit further what each package of the module may import directly. A rule applies to its path and to the packages
 // below it; the first rule that matches counts. In a list, * allows everything, a name allows that package, and -name
 // forbids every package whose path starts with name. The last matching word counts.
 //
@@ -40,26 +63,16 @@ var importRules = []struct{ path, may, why string }{
 	{"calc/kafkaconf", "*" + impure, "reads the bytes it is given, and uses package time only to parse dates"},
 	{"calc/trace", "*" + impure + " -time math/rand/v2", "draws random scenarios from a seed, with a named generator"},
 	{"calc/internal/base/testsize", "os", "only tests import it, and it reads one environment variable"},
-	{"calc/internal/base/chunked", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/base/figure", utility + " calc/internal/base/intmath", "the grammar of figures knows no settings"},
-	{"calc/internal/base/intmath", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/base/memo", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/base/parallel", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/base/private", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/input/strictjson", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/base/textfmt", utility, "utilities know nothing of Kafka"},
-	{"calc/internal/input/snapshot", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/input/strictjson calc/internal/base/textfmt", "a stored format depends on no model"},
-	{"calc/internal/input/shell", "*" + impure + " -calc calc/units calc/internal/base/intmath", "reads lines, and uses package time only to parse dates"},
-	{"calc/internal/input/observe", "*" + impure, "reads the bytes it is given, and uses package time only to parse dates"},
+	{"calc/internal/model/snapshot", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/base/strictjson calc/internal/base/textfmt", "a stored format depends on no model"},
+	{"calc/internal/parse/shell", "*" + impure + " -calc calc/units calc/internal/base/intmath", "reads lines, and uses package time only to parse dates"},
+	{"calc/internal/load/observe", "*" + impure, "reads the bytes it is given, and uses package time only to parse dates"},
 	{"calc/internal/model/traffic", "*" + impure + " -time -calc calc/units calc/internal/base/intmath", "forecasts a series, and knows no snapshot"},
-	{"calc/internal/model/estimate", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/input/snapshot calc/internal/model/traffic", "estimates are functions of a snapshot alone"},
+	{"calc/internal/model/estimate", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/model/snapshot calc/internal/model/traffic", "estimates are functions of a snapshot alone"},
 	{"calc/internal/question/scan", "*" + impure, "is a function of a snapshot, and uses package time only to print dates"},
-	{"calc/internal/output/format", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/base/textfmt", "formats quantities, and knows no answer"},
 	{"calc/internal/model/usage", "*" + impure + " -time -calc calc/units calc/sim calc/placement calc/internal/base/intmath calc/internal/base/memo calc/internal/base/parallel calc/internal/model/balance calc/internal/model/hashorder calc/internal/model/measured calc/internal/model/reassign calc/internal/model/striped", "adds up simulated sizes, and reads no input"},
-	{"calc/internal/output/render", "*" + impure + " -time -calc/internal/model/usage -calc/internal/model/cluster -calc/internal/input/scenario -calc/inventory", "writes results, and calculates none"},
+	{"calc/internal/wording/render", "*" + impure + " -time -calc/internal/model/usage -calc/internal/cluster -calc/internal/load/scenario -calc/inventory", "writes results, and calculates none"},
 	{"calc/internal/question/solver", "*" + impure + " -time -calc/inventory -calc/link -calc/kafkaconf", "takes its input from package scenario"},
-	{"calc/internal/model/infer", "*" + impure + " -time -calc/inventory -calc/link -calc/internal/model/cluster", "knows one topic's settings and size"},
-	{"calc/units", "*" + impure + " -time -calc calc/internal/base/figure calc/internal/base/intmath calc/internal/base/textfmt", "quantities know nothing of logs or settings"},
+	{"calc/internal/model/infer", "*" + impure + " -time -calc/inventory -calc/link -calc/internal/cluster", "knows one topic's settings and size"},
 	{"calc/sim", "*" + impure + " -time -calc calc/units calc/internal/base/chunked calc/internal/base/intmath calc/internal/base/textfmt", "the engine takes resolved settings"},
 	{"calc", "*" + impure + " -time", "the model is a pure function"},
 	{"app/internal/ui", "* -calc calc/link -cmd -app/internal/engine", "the page draws view data and never simulates"},
@@ -74,25 +87,34 @@ var importRules = []struct{ path, may, why string }{
 	{"cmd", "* -app" + goApp, "commands have no page in them"},
 }
 
-// Direct imports only: fmt itself imports os.
-func TestImportRules(t *testing.T) {
-	out, err := exec.Command("go", "list", "-json=ImportPath,Imports", module+"/...").Output()
+// imports returns the direct imports of each package of the module. Paths in the module are relative to it.
+func imports(t *testing.T) map[string][]string {
+	out, err := exec.Command("go", "list", "-f", `{{.ImportPath}} {{join .Imports " "}}`, module+"/...").Output()
 	require.NoError(t, err)
-	packages := 0
-	for decoder := json.NewDecoder(strings.NewReader(string(out))); ; packages++ {
-		var p struct {
-			ImportPath string
-			Imports    []string
+	all := map[string][]string{}
+	for line := range strings.Lines(strings.ReplaceAll(string(out), module+"/", "")) {
+		if names := strings.Fields(line); !strings.HasPrefix(names[0], "build/") {
+			all[names[0]] = names[1:]
 		}
-		if err := decoder.Decode(&p); err == io.EOF {
-			break
-		} else {
-			require.NoError(t, err)
-		}
-		path := strings.TrimPrefix(p.ImportPath, module+"/")
-		if strings.HasPrefix(path, "build/") {
+	}
+	require.Contains(t, all["calc/answer"], "calc/internal/question/solver")
+	return all
+}
+
+func TestNoImportPointsUpwards(t *testing.T) {
+	for path, names := range imports(t) {
+		if !strings.HasPrefix(path, "calc") || !assert.GreaterOrEqual(t, layerOf(path), 0, "%s is in no layer", path) {
 			continue
 		}
+		for _, name := range names {
+			assert.LessOrEqual(t, layerOf(name), layerOf(path), "%s imports %s, which is in a higher layer", path, name)
+		}
+	}
+}
+
+// Direct imports only: fmt itself imports os.
+func TestImportRules(t *testing.T) {
+	for path, names := range imports(t) {
 		rule := slices.IndexFunc(importRules, func(r struct{ path, may, why string }) bool {
 			return r.path == path || strings.HasPrefix(path, r.path+"/")
 		})
@@ -100,21 +122,9 @@ func TestImportRules(t *testing.T) {
 			continue
 		}
 		r := importRules[rule]
-		for _, name := range p.Imports {
-			assert.True(t, allowed(r.may, strings.TrimPrefix(name, module+"/")), "%s imports %s: %s", path, name, r.why)
+		for _, name := range names {
+			assert.True(t, allowed(r.may, name), "%s imports %s: %s", path, name, r.why)
 		}
-	}
-	assert.GreaterOrEqual(t, packages, 6)
-}
-
-// What reads, models or decides must not depend on what presents its results, not even indirectly.
-func TestNothingDependsOnItsPresentation(t *testing.T) {
-	out, err := exec.Command("go", "list", "-deps", "./internal/input/...", "./internal/model/...", "./internal/question/...").Output()
-	require.NoError(t, err)
-	dependencies := strings.Fields(string(out))
-	require.Contains(t, dependencies, module+"/calc/internal/question/why")
-	for _, name := range []string{"answer", "card", "chart", "export", "report", "scene"} {
-		assert.NotContains(t, dependencies, module+"/calc/"+name)
 	}
 }
 
@@ -145,4 +155,4 @@ func TestNoFloats(t *testing.T) {
 	assert.NoError(t, err)
 }
 
-var mayUseFloats = regexp.MustCompile(`^(report|chart|internal/output/(logview|diskview|svgtext))/|expected`)
+var mayUseFloats = regexp.MustCompile(`^(report|chart|internal/picture)/|expected`)

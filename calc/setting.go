@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/input/names"
 )
 
 // Kind is the syntax of a setting's value.

@@ -6,12 +6,13 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/output/advice"
-	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // Brief is the top part of an answer in every format: the verdict, its cause and the fix. In JSON it is the field "brief",
@@ -127,7 +128,7 @@ func gapOf(g gap.Gap, decides bool) Gap {
 // Percent formats the higher of a bar's usage and its peak as a share of its size. A volume that was measured as full is at least
 // 100 %.
 func (b Bar) Percent() string {
-	if b.Peak > b.Size || !brief.IsFull(b.Used, b.Size) {
+	if b.Peak > b.Size || !measured.IsFull(b.Used, b.Size) {
 		return Percent(max(b.Used, b.Peak), b.Size)
 	}
 	return brief.UsedShare(b.Used, b.Size)

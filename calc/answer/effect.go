@@ -2,8 +2,8 @@ package answer
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/internal/output/advice"
 )
 
 // Effect is what a change of a topic's settings does to a running cluster.

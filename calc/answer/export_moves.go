@@ -8,8 +8,8 @@ import (
 
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/internal/output/layout"
-	"github.com/partsize/partsize/calc/internal/output/rollout"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/wording/rollout"
 )
 
 // Moves is the file for kafka-reassign-partitions.sh, with the steps that run it. The steps are not among the warnings.

@@ -8,13 +8,13 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // planned returns the answer to a planning question, whose brief has the gaps of the input. A scan and a diff find their own.
@@ -84,7 +84,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		fit.Survive(d, survive, o.Brokers, cluster.AsMeasured(o.Description).Topics, cluster.AssumesOneReplica(o.Description))
 	}
 	if !solved && disk.Peak < disk.Size && j.fillsIfReplicated(q, o.Description) {
-		fact := lead.FillsIfReplicated{Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Replicas: min(3, len(o.Brokers))}
+		fact := explain.FillsIfReplicated{Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Replicas: min(3, len(o.Brokers))}
 		d.Add(brief.Entry{Rank: brief.Failure, Holds: brief.Finding{Fact: fact}, Despite: []brief.Open{{Gap: fit.ReplicationGap}}})
 	}
 	var hidden calc.Bytes
@@ -167,9 +167,9 @@ func addYoungLog(d *brief.Draft, logs []cluster.Young, disk LogDir, solved bool)
 		d.Gaps = append(d.Gaps, g)
 		return
 	}
-	fact := lead.FillsIfYoung{Topic: cluster.TopicList([]string{worst.Topic}), Younger: (age + unit - 1) / unit * unit}
+	fact := explain.FillsIfYoung{Topic: cluster.TopicList([]string{worst.Topic}), Younger: (age + unit - 1) / unit * unit}
 	fact.Amount = brief.Amount{Bytes: disk.Peak, Size: disk.Size}
-	young := brief.Entry{Rank: brief.Risk, Despite: []brief.Open{{Gap: g, Tells: lead.TellsAge}}}
+	young := brief.Entry{Rank: brief.Risk, Despite: []brief.Open{{Gap: g, Tells: explain.TellsAge}}}
 	if own := d.Answer().Headline; solved {
 		fact.Solution = own.Fact
 		for _, condition := range own.Only {

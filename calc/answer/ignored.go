@@ -1,8 +1,8 @@
 package answer
 
 import (
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // addIgnoredKeys names the settings that Kafka would ignore. Beside an observed age or size, the first is the headline.

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // The values of [Brief.Status] and [Bar.Status]. Only StatusOK is an all-clear.

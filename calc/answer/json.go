@@ -7,7 +7,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/base/format"
 )
 
 // This file puts the brief into the JSON of a question. The writers of that JSON are released, and take no brief.

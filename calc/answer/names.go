@@ -1,9 +1,9 @@
 package answer
 
 import (
-	"github.com/partsize/partsize/calc/internal/input/names"
-	"github.com/partsize/partsize/calc/internal/input/notation"
-	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
 )
 
 // UsualNames replaces keys in a message with the names that answers show, such as throughput for topic.produce.

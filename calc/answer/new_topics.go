@@ -3,7 +3,7 @@ package answer
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 )
 

@@ -4,13 +4,14 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/internal/question/solver"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -134,7 +135,7 @@ func (j *job) fullVolume(q Question, c *estimate.Cluster) brief.Part {
 	}
 	for _, b := range c.Brokers {
 		for _, dir := range b.LogDirs {
-			if dir.Total != nil && dir.Usable != nil && brief.IsFull(*dir.Total-*dir.Usable, *dir.Total) {
+			if dir.Total != nil && dir.Usable != nil && measured.IsFull(*dir.Total-*dir.Usable, *dir.Total) {
 				return brief.FillsUp{Disk: brief.LogDir{Broker: b.ID, Path: dir.Path}, FullAt: brief.FullAt{Now: true}}
 			}
 		}

@@ -1,6 +1,6 @@
 package answer
 
-import "github.com/partsize/partsize/calc/internal/output/advice"
+import "github.com/partsize/partsize/calc/internal/markup/advice"
 
 // SettingChange says in words what it does to change a setting on a running cluster. All fields are "" for a key that
 // changes nothing in Kafka, such as a throughput.

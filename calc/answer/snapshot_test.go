@@ -17,7 +17,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 )
 
-const steadySnapshot = "../internal/input/snapshot/testdata/steady.json"
+const steadySnapshot = "../internal/model/snapshot/testdata/steady.json"
 
 func sourcesOf(t testing.TB, patterns ...string) (all []inventory.Source) {
 	for _, pattern := range patterns {
@@ -96,7 +96,7 @@ func TestTopicOfASnapshot(t *testing.T) {
 }
 
 func TestListingsGiveRatesAndCapacity(t *testing.T) {
-	const dir = "../internal/input/observe/testdata/cluster/"
+	const dir = "../internal/load/observe/testdata/cluster/"
 	files := sourcesOf(t, dir+"topics.txt", dir+"ls-*.txt")
 	last := &files[len(files)-1]
 	last.Data = append(last.Data, "Filesystem 1B-blocks Used Available Use% Mounted on\n/dev/sdb 2000000000 90000000 1910000000 5% /\n"...)

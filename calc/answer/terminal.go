@@ -3,8 +3,8 @@ package answer
 import (
 	"io"
 
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/layout"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // Terminal writes answers for a terminal of 80 columns. The zero Terminal writes the first screen, which has at most 24 lines.

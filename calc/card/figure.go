@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/output/diskview"
-	"github.com/partsize/partsize/calc/internal/output/logview"
+	"github.com/partsize/partsize/calc/internal/picture/diskview"
+	"github.com/partsize/partsize/calc/internal/picture/logview"
 	"github.com/partsize/partsize/calc/link"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/private"
-	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/report"
 )
 

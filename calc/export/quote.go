@@ -11,7 +11,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/output/quote"
+	"github.com/partsize/partsize/calc/internal/markup/quote"
 )
 
 // yamlString returns a double-quoted scalar. YAML has all of Go's escapes.

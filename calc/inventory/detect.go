@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/input/sheet"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/sheet"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 

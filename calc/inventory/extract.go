@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/input/extract"
+	"github.com/partsize/partsize/calc/internal/parse/extract"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 

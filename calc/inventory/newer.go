@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/input/newer"
+	"github.com/partsize/partsize/calc/internal/parse/newer"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 

@@ -3,7 +3,7 @@ package inventory
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/input/sheet"
+	"github.com/partsize/partsize/calc/internal/parse/sheet"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 

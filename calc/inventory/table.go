@@ -1,6 +1,6 @@
 package inventory
 
-import "github.com/partsize/partsize/calc/internal/input/sheet"
+import "github.com/partsize/partsize/calc/internal/parse/sheet"
 
 // FormatTable is the format of a table of topics.
 const FormatTable = sheet.Format

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/names"
+	"github.com/partsize/partsize/calc/internal/base/names"
 )
 
 // field is how the value of a key is read.

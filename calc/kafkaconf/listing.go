@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/shell"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
 )
 
 // ListedFile is a regular file in the output of ls -l.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/input/tabular"
+	"github.com/partsize/partsize/calc/internal/parse/tabular"
 )
 
 // RateUnit is what the rates of a [Series] count.

@@ -12,7 +12,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/input/tabular"
+	"github.com/partsize/partsize/calc/internal/parse/tabular"
 )
 
 // measure is what the numbers of a column mean.

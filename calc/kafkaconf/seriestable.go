@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/input/tabular"
+	"github.com/partsize/partsize/calc/internal/parse/tabular"
 )
 
 // table is the first lines of a file, divided into the header and the rows.

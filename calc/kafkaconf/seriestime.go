@@ -9,7 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
-	"github.com/partsize/partsize/calc/internal/input/tabular"
+	"github.com/partsize/partsize/calc/internal/parse/tabular"
 )
 
 // timeKind is how a file writes its times.

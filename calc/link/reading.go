@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/names"
-	"github.com/partsize/partsize/calc/internal/input/notation"
-	"github.com/partsize/partsize/calc/internal/input/serviceoption"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/load/serviceoption"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/provider"
 )
 

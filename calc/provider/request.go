@@ -9,8 +9,8 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	usual "github.com/partsize/partsize/calc/internal/input/names"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	usual "github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/units"
 )
 

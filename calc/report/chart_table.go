@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Row is one row of a chart's data table.

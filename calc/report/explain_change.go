@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Change describes the effect of changing retention at a point in time: how much space is freed, and when.

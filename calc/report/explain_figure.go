@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Receipt is the breakdown of a figure. Its lines add up to the total exactly.

@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // MetadataLives charts the lifetime of one remote segment above the lifetime of its metadata. X values are

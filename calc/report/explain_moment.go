@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // Moment describes the log at a point in time: its files, the sizes that tools report, and the next events.

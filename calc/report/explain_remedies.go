@@ -6,15 +6,15 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/advice"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/lead"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file presents the fixes of package remedy under their released names.
@@ -143,11 +143,11 @@ func differences(old, after *outcome.Outcome) (effects []string) {
 		effects = append(effects, "The peak changes from "+from+" to "+to+perPartition(old.Simulated)+".")
 	}
 	if from, to := old.Ages.Readable, after.Ages.Readable; after.Counts.Deletions > 0 && !to.Empty() && (from.Empty() || max(to.High-from.High, from.High-to.High) > from.High/20) {
-		effects = append(effects, "Records stay for up to "+lead.Age(to.High)+".")
+		effects = append(effects, "Records stay for up to "+explain.Age(to.High)+".")
 	}
 	_, before, _ := old.Cleaner()
 	if _, stats, ok := after.Cleaner(); ok && stats.OldestTombstone < before.OldestTombstone/10*9 {
-		effects = append(effects, "Tombstones stay for up to "+lead.Age(stats.OldestTombstone)+".")
+		effects = append(effects, "Tombstones stay for up to "+explain.Age(stats.OldestTombstone)+".")
 	}
 	switch u := after.Simulated.Disk; {
 	case u == nil:

@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // TieredSentence summarizes the answer for a tiered partition. If effect is not nil, it describes that outage instead.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/output/layout"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
 )
 
 // Outline is a value of [Options.Events] that makes [Text] list the first events and those from the first deletion on.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // Rule names the class and method of Kafka 4.3.1 that implements a behavior.
@@ -14,27 +14,27 @@ type Rule string
 // The rules that breakdowns and findings cite.
 const (
 	ruleNone        Rule = ""
-	ruleAppend      Rule = lead.RuleAppend
-	ruleRoll        Rule = lead.RuleRoll
-	ruleOpen        Rule = lead.RuleOpen
-	ruleNewest      Rule = lead.RuleNewest
-	ruleDeletable   Rule = lead.RuleDeletable
-	ruleBySize      Rule = lead.RuleBySize
-	ruleByTime      Rule = lead.RuleByTime
+	ruleAppend      Rule = explain.RuleAppend
+	ruleRoll        Rule = explain.RuleRoll
+	ruleOpen        Rule = explain.RuleOpen
+	ruleNewest      Rule = explain.RuleNewest
+	ruleDeletable   Rule = explain.RuleDeletable
+	ruleBySize      Rule = explain.RuleBySize
+	ruleByTime      Rule = explain.RuleByTime
 	ruleByStart     Rule = "UnifiedLog.deleteLogStartOffsetBreachedSegments"
-	ruleCheck       Rule = lead.RuleCheck
+	ruleCheck       Rule = explain.RuleCheck
 	rulePerLog      Rule = "LogManager.getOrCreateLog"
 	ruleRemove      Rule = "LocalLog.deleteSegmentFiles"
 	ruleIndex       Rule = "LogSegment.append"
-	rulePreallocate Rule = lead.RulePreallocate
+	rulePreallocate Rule = explain.RulePreallocate
 	ruleTimes       Rule = "TimeIndex.maybeAppend"
 	ruleOffsets     Rule = "OffsetIndex.append"
 	ruleAborted     Rule = "TransactionIndex.append"
 	ruleSnapshot    Rule = "ProducerStateManager.takeSnapshot"
 	ruleCheckpoint  Rule = "PartitionMetadataFile.write"
-	ruleCleaner     Rule = lead.RuleCleaner
-	ruleCleanable   Rule = lead.RuleCleanable
-	ruleCleaned     Rule = lead.RuleCleaned
+	ruleCleaner     Rule = explain.RuleCleaner
+	ruleCleanable   Rule = explain.RuleCleanable
+	ruleCleaned     Rule = explain.RuleCleaned
 	ruleSwap        Rule = "LocalLog.replaceSegments"
 )
 

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/strictjson"
+	"github.com/partsize/partsize/calc/internal/base/strictjson"
 )
 
 // Limits of [Decode].

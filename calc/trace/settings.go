@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/strictjson"
+	"github.com/partsize/partsize/calc/internal/base/strictjson"
 )
 
 // topicSetting is a topic setting that affects files, with Kafka's default and its numeric bounds.

@@ -24,7 +24,7 @@ const (
 	oneDay   = "retention.ms=86400000"
 	twoDays  = "retention.ms=172800000"
 
-	steadySnapshot = repository + "/calc/internal/input/snapshot/testdata/steady.json"
+	steadySnapshot = repository + "/calc/internal/model/snapshot/testdata/steady.json"
 )
 
 // manifest returns a Strimzi topic. config has key=value pairs.

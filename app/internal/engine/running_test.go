@@ -23,8 +23,8 @@ import (
 )
 
 const (
-	observedFiles = "../../../calc/internal/input/observe/testdata/cluster/"
-	snapshotFiles = "../../../calc/internal/input/snapshot/testdata/"
+	observedFiles = "../../../calc/internal/load/observe/testdata/cluster/"
+	snapshotFiles = "../../../calc/internal/model/snapshot/testdata/"
 	checkFiles    = "testdata/"
 )
 

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/internal/input/observe"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -25,14 +25,14 @@ func load(t testing.TB, path string) []byte {
 }
 
 func scanned(t testing.TB, name string) *snapshot.Snapshot {
-	s, err := snapshot.Read(load(t, "../../input/snapshot/testdata/"+name))
+	s, err := snapshot.Read(load(t, "../../model/snapshot/testdata/"+name))
 	require.NoError(t, err)
 	return s
 }
 
 // listed returns the snapshot of the recorded files that match a pattern, after edit has changed their text.
 func listed(t testing.TB, pattern string, edit func(string) string) *snapshot.Snapshot {
-	paths, err := filepath.Glob("../../input/observe/testdata/cluster/" + pattern)
+	paths, err := filepath.Glob("../../load/observe/testdata/cluster/" + pattern)
 	require.NoError(t, err)
 	var sources []inventory.Source
 	for _, path := range paths {
@@ -155,7 +155,7 @@ func TestPartialScans(t *testing.T) {
 
 // FuzzTopics checks that no snapshot that can be read gives a negative or an inverted figure.
 func FuzzTopics(f *testing.F) {
-	f.Add(load(f, "../../input/snapshot/testdata/collected.json"))
+	f.Add(load(f, "../../model/snapshot/testdata/collected.json"))
 	for _, s := range []*snapshot.Snapshot{scanned(f, "steady.json"), listed(f, "ls-1.txt", strings.Clone)} {
 		for _, topic := range s.Topics {
 			topic.Partitions = topic.Partitions[:1]

@@ -3,7 +3,7 @@ package estimate
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/units"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/output/format"
 	"github.com/partsize/partsize/calc/units"
 )
 

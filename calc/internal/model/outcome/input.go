@@ -2,8 +2,8 @@ package outcome
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/measured"
-	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // This file says what the input of a simulation has left open.

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/input/pullrequest"
-	"github.com/partsize/partsize/calc/internal/output/changes"
+	"github.com/partsize/partsize/calc/internal/load/pullrequest"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/wording/changes"
 	"github.com/partsize/partsize/calc/inventory"
 )
 

@@ -15,9 +15,9 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
-	pr "github.com/partsize/partsize/calc/internal/input/pullrequest/changetest"
-	"github.com/partsize/partsize/calc/internal/output/brief"
+	pr "github.com/partsize/partsize/calc/internal/load/pullrequest/changetest"
 	"github.com/partsize/partsize/calc/internal/question/diff"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 

@@ -1,8 +1,8 @@
 package diff
 
 import (
-	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // faults returns the faults that the changed topics have after the change.

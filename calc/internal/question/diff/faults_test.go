@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	pr "github.com/partsize/partsize/calc/internal/input/pullrequest/changetest"
+	pr "github.com/partsize/partsize/calc/internal/load/pullrequest/changetest"
 )
 
 func TestOnlyAChangedTopicHasItsFaultsNamed(t *testing.T) {

@@ -6,12 +6,12 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/changes"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	output "github.com/partsize/partsize/calc/internal/output/layout"
-	escape "github.com/partsize/partsize/calc/internal/output/quote"
+	output "github.com/partsize/partsize/calc/internal/markup/layout"
+	escape "github.com/partsize/partsize/calc/internal/markup/quote"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/changes"
 )
 
 const (

@@ -2,11 +2,11 @@ package fit
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // AddExpiredInLog adds the topics whose records were already expired when they were written, as a broker's log shows. For the
@@ -29,7 +29,7 @@ func AddExpiredInLog(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions)
 		if behind[t.Name] == 0 || o.Selected >= 0 && i != o.Selected {
 			continue
 		}
-		fact := lead.OldTimestamps{Behind: behind[t.Name], Retention: cluster.LogOf(o.Description, t).RetentionMs}
+		fact := explain.OldTimestamps{Behind: behind[t.Name], Retention: cluster.LogOf(o.Description, t).RetentionMs}
 		switch stamp, _ := o.TopicInput(t).KafkaValue("message.timestamp.type"); {
 		case fact.Retention < 0 || stamp == "LogAppendTime": // the settings have changed since
 		case i == o.Selected:

@@ -5,13 +5,14 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -39,7 +40,7 @@ func OfCluster(s *scenario.Scenario, input *scenario.Cluster, r *cluster.Result)
 		c.Worst.Peak, c.Worst.Size = peak, dir.Size
 	}
 	for i, used := range cluster.Present(r) {
-		c.fullNow = c.fullNow || brief.IsFull(used, r.Dirs[i].Size)
+		c.fullNow = c.fullNow || measured.IsFull(used, r.Dirs[i].Size)
 	}
 	if !cluster.StaysAsPlaced(r) {
 		c.Goals.Survive = ""
@@ -296,7 +297,7 @@ func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 			name.Path = dir.Path
 		}
 		when := brief.FullAt{At: at}
-		if brief.IsFull(present[i], dir.Size) && present[i] <= dir.Size {
+		if measured.IsFull(present[i], dir.Size) && present[i] <= dir.Size {
 			timed = true
 			when = brief.FullAt{Now: true}
 		} else if present[i] > dir.Size {

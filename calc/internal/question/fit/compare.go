@@ -7,15 +7,15 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/advice"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/changes"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/layout"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -23,7 +23,7 @@ import (
 func Compare(before, after *Topic) brief.Draft {
 	after.baseline = before.input
 	d := after.draft(before, true)
-	question := lead.Changed{Baseline: before.question()}
+	question := explain.Changed{Baseline: before.question()}
 	for _, s := range outcome.ChangedSettings(before.answer, after.answer) {
 		question.Settings = append(question.Settings, [3]string{s.Key, withUnit(s.Key, s.Before), withUnit(s.Key, s.After)})
 	}
@@ -41,7 +41,7 @@ func Compare(before, after *Topic) brief.Draft {
 	case had && has:
 		d.Figures = changedFigures(d.Words(), before.answer, after.answer)
 	case !had && !has:
-		d.Figures = layout.Table{Indented: true, Rows: lead.BoundsTable(d.Words(), before.Why().Bounds(), after.Why().Bounds())}
+		d.Figures = layout.Table{Indented: true, Rows: explain.BoundsTable(d.Words(), before.Why().Bounds(), after.Why().Bounds())}
 	}
 	addLoss(&d, effect.OfRuns(before.answer, after.answer))
 	if after.reassigns(before) {
@@ -85,14 +85,14 @@ func (t *Topic) reassigns(before *Topic) bool {
 
 // changedFigures returns the figures of two simulations that a first screen compares.
 func changedFigures(w brief.Words, before, after *calc.Answer) layout.Table {
-	figures := func(a *calc.Answer) lead.Simulated {
+	figures := func(a *calc.Answer) explain.Simulated {
 		peak := a.Timeline.Peak()
-		return lead.Simulated{
+		return explain.Simulated{
 			Replica: peak.Allocated.Bytes, Topic: outcome.TopicPeak(a), Remote: peak.Remote.Bytes, Age: effect.Life(a),
 			Record: calc.Bytes(a.Scenario.Batch().MilliBytesPerRecord+500) / 1000, Segments: a.Timeline.Counts().Segments,
 		}
 	}
-	return layout.Table{Indented: true, Rows: lead.SimulatedTable(w, figures(before), figures(after))}
+	return layout.Table{Indented: true, Rows: explain.SimulatedTable(w, figures(before), figures(after))}
 }
 
 // addLoss adds what a change does to a running cluster.
@@ -105,15 +105,15 @@ func addLoss(d *brief.Draft, e effect.Effect) {
 		d.Say(brief.Note, advice.Cautions(effect.Effect{Loss: effect.Expired})...)
 		return
 	}
-	loss := lead.Loss{Expired: e.Loss == effect.Expired, Clause: advice.LossClause(e)}
+	loss := explain.Loss{Expired: e.Loss == effect.Expired, Clause: advice.LossClause(e)}
 	entry := brief.Entry{Rank: brief.Loss}
 	switch {
 	case len(e.Changes) == 1 && e.Changes[0].Key == "retention.ms" && e.Retention >= 0:
-		entry.Alerts = []brief.Part{lead.DeletesOlder(e.Retention)}
+		entry.Alerts = []brief.Part{explain.DeletesOlder(e.Retention)}
 	case len(e.Changes) == 1 && e.Changes[0].Key == "remote.storage.enable":
 		entry.Alerts = []brief.Part{changes.DeletesRemote{}}
 	case len(e.Changes) > 0 && e.Changes[0].Key == "cleanup.policy": // the warning alone would not say what the change does
-		entry.Alerts = []brief.Part{brief.Finding{Verdict: lead.Deletes, Fact: brief.Text(loss.Clause)}}
+		entry.Alerts = []brief.Part{brief.Finding{Verdict: explain.Deletes, Fact: brief.Text(loss.Clause)}}
 	default:
 		entry.Alerts = []brief.Part{loss}
 		entry.Causes = loss.Explain(d.Words()).Causes
@@ -142,5 +142,5 @@ func formerly(before *Topic, verdict brief.Finding) []brief.Part {
 		format.Share(now.Bytes, now.Size) == format.Share(before.Worst.Peak, before.Worst.Size) {
 		return nil
 	}
-	return []brief.Part{lead.Formerly{Bytes: before.Worst.Peak, Size: before.Worst.Size}}
+	return []brief.Part{explain.Formerly{Bytes: before.Worst.Peak, Size: before.Worst.Size}}
 }

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/layout"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the table and the chart of a topic that has a throughput.
@@ -23,8 +23,8 @@ func (t *Topic) figures(headline brief.Part) layout.Table {
 	if _, steady := a.Timeline.Band(); !steady && a.Timeline.Counts().Deletions == 0 {
 		table.Rows[0][2] = fmt.Sprintf("after %s", format.Duration(a.Timeline.Until()))
 	}
-	said, isSaid := headline.(lead.Peak)
-	isSaid = isSaid && said.Growth != lead.Endless && said.Growth != lead.StillGrowing
+	said, isSaid := headline.(explain.Peak)
+	isSaid = isSaid && said.Growth != explain.Endless && said.Growth != explain.StillGrowing
 	_, key := log.LocalRetentionKeys()
 	if _, limit := log.LocalRetention(); log.Delete && limit >= 0 && peak.Allocated.Bytes > limit {
 		if log.LocalRetentionBytes < 0 {
@@ -41,7 +41,7 @@ func (t *Topic) figures(headline brief.Part) layout.Table {
 		table.Rows = append(table.Rows, []string{"Remote storage", size(cmp.Or(a.AllPartitions.Remote.Bytes, peak.Remote.Bytes)), "for the whole topic"})
 	}
 	if oldest := LongestStay(a, t.Scenario.Offer()); oldest > 0 && !a.Scenario.Input().IsSet("steps") {
-		table.Rows = append(table.Rows, []string{"Records stay", lead.Age(oldest), "at most"})
+		table.Rows = append(table.Rows, []string{"Records stay", explain.Age(oldest), "at most"})
 	}
 	if m := t.placed.Measured; m.Applies() && m.Bytes > 0 {
 		table.Rows = append(table.Rows, []string{"Measured", size(m.AllReplicas()), fmt.Sprintf("implies %s", m.Range(t.Units))})

@@ -5,14 +5,14 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // AddIdleChange leads a comparison in which only idle settings change, so that equal figures are not taken for their effect.
 func AddIdleChange(d *brief.Draft, before, after *scenario.Scenario, idle []string) {
-	var changed lead.IdleChange
+	var changed explain.IdleChange
 	var reasons []brief.Part
 	for _, p := range after.Settings {
 		if slices.Contains(before.Settings, p) {

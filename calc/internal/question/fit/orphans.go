@@ -1,8 +1,8 @@
 package fit
 
 import (
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // OrphansAlert leads the headline of an input whose remote segments can outlive their metadata.

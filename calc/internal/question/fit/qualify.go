@@ -8,16 +8,16 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // Qualify adds to the draft of any planning question what its topics say about the future and the present, and returns the
@@ -122,9 +122,9 @@ func (d Disks) addUnexplained(draft *brief.Draft, topic string, w *usage.Workloa
 	own := draft.Answer()
 	now := d.Usage(usage.Case{Fullest: fullest}, brief.Measured)
 	entry := brief.Entry{Rank: brief.Cause, Holds: own.Holds}
-	entry.Despite = append(own.Despite, brief.Open{Gap: unexplainedGap(topic), Tells: lead.TellsCause})
+	entry.Despite = append(own.Despite, brief.Open{Gap: unexplainedGap(topic), Tells: explain.TellsCause})
 	if own.Hypotheses == nil { // otherwise the answer is about this topic
-		entry.Holds = brief.Finding{Fact: lead.UnexplainedTopic{Topic: cluster.TopicList([]string{topic}), Now: now}}
+		entry.Holds = brief.Finding{Fact: explain.UnexplainedTopic{Topic: cluster.TopicList([]string{topic}), Now: now}}
 	} else if draft.Limit.Status(now.Bytes, now.Size) == brief.Tight {
 		entry.Alerts = []brief.Part{now} // the risk comes before its cause
 	}

@@ -5,9 +5,9 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // OnlyLostReplicas returns the finding that names the reassignment behind a figure for a lost broker. generated is the peak

@@ -11,10 +11,10 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file connects a topic and its disks to the search for fixes.
@@ -123,11 +123,11 @@ func (t *Topic) addFixes(e *brief.Entry, f *why.Finding) {
 		case found.OnlyHorizon():
 			e.Next = append(e.Next, brief.Step{Type: fix.Settings[0], For: "simulate further"})
 		case f.IsOfBareSettings():
-			e.Next = append(e.Next, lead.CompareWith(fix.Settings[0], fix.Effect, fix.Change))
+			e.Next = append(e.Next, explain.CompareWith(fix.Settings[0], fix.Effect, fix.Change))
 		default:
 			e.Fixes = append(e.Fixes, fix)
 			if found.ChangesKafka() && t.baseline == nil && (t.placed.Measured != nil || t.input.Age > 0) {
-				e.ToTryFixes = []brief.Step{lead.TryOnMeasured}
+				e.ToTryFixes = []brief.Step{explain.TryOnMeasured}
 			}
 		}
 	}
@@ -150,15 +150,15 @@ func (d Disks) describe(before *remedy.Trial, found remedy.Fix, prefix string) b
 		if after.Worst.Size > 0 {
 			result = brief.Text(d.peaksAt(after.Worst))
 		} else if predicts {
-			result = lead.SizeEffect(after.Peak.Allocated.Bytes)
-			size, segments := before.Peak.Allocated.Bytes, lead.SegmentsEffect{Before: before.Counts.Segments, After: after.Counts.Segments}
+			result = explain.SizeEffect(after.Peak.Allocated.Bytes)
+			size, segments := before.Peak.Allocated.Bytes, explain.SegmentsEffect{Before: before.Counts.Segments, After: after.Counts.Segments}
 			if change := after.Peak.Allocated.Bytes - size; max(change, -change) < size/100 && segments.After < segments.Before {
 				result = segments // the size would only repeat the answer
 			}
 		}
 		from := effect.Life(before.Simulated)
 		if to := effect.Life(after.Simulated); to > 0 && predicts && max(to-from, from-to) > from/20 {
-			age = lead.StayEffect(to)
+			age = explain.StayEffect(to)
 		}
 		if s := after.Simulated.Scenario; predicts && s.Input().IsSet("produce.growth") { // the longest stay is at the start
 			if cut := why.CutShort(s); cut != nil {

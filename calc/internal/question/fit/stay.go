@@ -3,15 +3,15 @@ package fit
 import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // stay is the longest time for which a topic keeps a record, beside its retention time.
 type stay struct{ longest, retention calc.Millis }
 
 func (s stay) Phrase(w brief.Words) brief.Phrase {
-	longest, retention := lead.Age(s.longest), lead.Age(s.retention)
+	longest, retention := explain.Age(s.longest), explain.Age(s.retention)
 	if longest == retention {
 		return w.Say("records stay for about %s", longest)
 	}
@@ -22,7 +22,7 @@ func (s stay) Phrase(w brief.Words) brief.Phrase {
 // headline says no more than its peak.
 func (t *Topic) Stay() string {
 	d, log := t.draft(nil, false), t.answer.Scenario.Log()
-	_, isPeak := d.Answer().Headline.Fact.(lead.Peak)
+	_, isPeak := d.Answer().Headline.Fact.(explain.Peak)
 	fact := stay{LongestStay(t.answer, t.Scenario.Offer()), log.RetentionMs}
 	byTime := log.Delete && !log.Compact && !log.RemoteStorage && 0 < fact.retention && fact.retention < fact.longest && !outcome.LimitedBySize(t.answer)
 	if !isPeak || !byTime || t.answer.Timeline.Counts().Deletions == 0 || t.answer.Scenario.Input().IsSet("steps") {

@@ -7,18 +7,18 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/lead"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // Topic is one simulated topic and the worst case of its disks.
@@ -126,9 +126,9 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 		t.addSimulation(&d, &own, answer, whole)
 	}
 	if own.Hypotheses != nil && len(d.Bars) > 0 && t.input.HasThroughput() {
-		d.Bars[0].Label = lead.IfRetentionWorks
+		d.Bars[0].Label = explain.IfRetentionWorks
 	}
-	t.addGaps(&d, &own, given.Topic, answer, cmp.Or(tells, lead.TellsUsage))
+	t.addGaps(&d, &own, given.Topic, answer, cmp.Or(tells, explain.TellsUsage))
 	if answer.Subject == why.Age && !t.input.HasThroughput() && len(d.Bars)+len(d.Figures.Rows) == 0 { // no size is shown
 		own.Covers = append(own.Covers, "partitions", "replication.factor")
 	}
@@ -173,10 +173,10 @@ func (t *Topic) question() brief.Part {
 	if in.IsSet("brokers") && len(t.Cluster.Brokers) > 0 {
 		all.Only = append(all.Only, brokersOf(t.Cluster))
 	} else if t.Cluster.Disk() > 0 {
-		all.Only = append(all.Only, lead.Brokers{Size: t.Cluster.Disk()})
+		all.Only = append(all.Only, explain.Brokers{Size: t.Cluster.Disk()})
 	}
 	if t.placed.OtherTopics > 0 {
-		all.Only = append(all.Only, lead.Beside(t.placed.OtherTopics))
+		all.Only = append(all.Only, explain.Beside(t.placed.OtherTopics))
 	}
 	return all
 }
@@ -219,7 +219,7 @@ func (t *Topic) judge(d *brief.Draft, given *why.Topic) brief.Finding {
 	verdict := t.Finding(t.Worst)
 	switch fit, isFit := verdict.Verdict.(brief.Fit); {
 	case t.answer.Timeline.Err() != nil:
-		return brief.Finding{Fact: lead.Failed{Replica: t.answer.Timeline.Peak().Allocated.Bytes}}
+		return brief.Finding{Fact: explain.Failed{Replica: t.answer.Timeline.Peak().Allocated.Bytes}}
 	case t.fullAt() != calc.Never:
 		return brief.Finding{Verdict: brief.Fit{Status: brief.Fails}, Fact: brief.FillsUp{Disk: t.Fullest(), FullAt: brief.FullAt{At: t.fullAt()}}}
 	case !t.input.HasThroughput():
@@ -300,7 +300,7 @@ func (t *Topic) addGaps(d *brief.Draft, own *brief.Entry, given *why.Topic, answ
 		d.Add(brief.Entry{Rank: brief.Risk, Wants: []brief.Step{{Type: "topic.produce=RATE", For: tells}}})
 	}
 	if given.TooOld() && t.Cluster.Disk() > 0 {
-		open = append(open, brief.Open{Gap: unexplainedGap(t.input.Name), Tells: lead.TellsCause})
+		open = append(open, brief.Open{Gap: unexplainedGap(t.input.Name), Tells: explain.TellsCause})
 	}
 	longEnough := t.answer.Scenario.HorizonGiven() || given.Endless() && t.answer.Timeline.Until() >= usage.LongestFill
 	if given.EndsEarly() && !longEnough && t.Worst.Size > 0 {
@@ -311,7 +311,7 @@ func (t *Topic) addGaps(d *brief.Draft, own *brief.Entry, given *why.Topic, answ
 	}
 	if given.AssumesKeys() {
 		excusable := t.Worst.Size == 0 || t.placed.AtSize(0).Peak < t.Worst.Size // unless the other topics fill the disk
-		open = append(open, brief.Open{Gap: keysGap(excusable), Tells: lead.TellsKeys})
+		open = append(open, brief.Open{Gap: keysGap(excusable), Tells: explain.TellsKeys})
 		if isVerdict && holds.Verdict != nil {
 			holds = brief.Finding{Fact: brief.IfKeysUnique{Fact: holds.Fact}}
 		} else if isVerdict {
@@ -322,7 +322,7 @@ func (t *Topic) addGaps(d *brief.Draft, own *brief.Entry, given *why.Topic, answ
 		others := ThroughputGap(t.Unknown, true)
 		open = append(open, brief.Open{Gap: others})
 		if answer.Subject == why.Disk && !given.AssumesKeys() {
-			holds = brief.Finding{Fact: lead.DependsOn{Fact: t.knownUsage(), Missing: others.Missing}}
+			holds = brief.Finding{Fact: explain.DependsOn{Fact: t.knownUsage(), Missing: others.Missing}}
 		}
 	}
 	if open == nil && isVerdict && t.Worst.Size > 0 { // any other gap can only add to it

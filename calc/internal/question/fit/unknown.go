@@ -6,12 +6,12 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file says what holds for a cluster whatever its missing throughputs and keys are.
@@ -48,9 +48,9 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 			break
 		}
 		own.Despite = []brief.Open{{Gap: missing}}
-		own.Holds.Fact = lead.DependsOn{Fact: atLeast, Missing: missing.Missing}
+		own.Holds.Fact = explain.DependsOn{Fact: atLeast, Missing: missing.Missing}
 		if unknown.NothingKnown() {
-			own.Holds.Fact = lead.Unbounded{Topics: cluster.TopicList(cluster.NamesOf(given.Unbounded()))}
+			own.Holds.Fact = explain.Unbounded{Topics: cluster.TopicList(cluster.NamesOf(given.Unbounded()))}
 		}
 	}
 	return own, answered

@@ -4,10 +4,11 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // AddUnknownRetention keeps a default from deciding whether running topics fit, if no file shows their retention time. Disks fail
@@ -43,14 +44,14 @@ func fitsAtTodaysSize(all *cluster.Description, topics []int, survive usage.Fail
 	if err != nil {
 		return false
 	}
-	measured := map[string][]calc.Bytes{}
+	present := map[string][]calc.Bytes{}
 	for _, i := range topics {
-		measured[all.Topics[i].Name] = all.Topics[i].Present
+		present[all.Topics[i].Name] = all.Topics[i].Present
 	}
 	w := &usage.Workload{Axis: simulated.Axis, Topics: slices.Clone(simulated.Topics), Profiles: slices.Clone(simulated.Profiles)}
 	for i := range w.Topics {
 		t := &w.Topics[i]
-		sizes := measured[t.Name]
+		sizes := present[t.Name]
 		t.Profiles = slices.Clone(t.Profiles)
 		for n, size := range sizes[:min(len(sizes), len(t.Profiles))] {
 			t.Profiles[n] = len(w.Profiles)
@@ -58,7 +59,7 @@ func fitsAtTodaysSize(all *cluster.Description, topics []int, survive usage.Fail
 		}
 	}
 	worst, err := usage.Evaluate(w, usage.NewPlacement(cluster.BrokersOf(all), w.Topics)).Worst(usage.LogDir, survive)
-	return err == nil && worst.Size > 0 && !brief.IsFull(worst.Peak, worst.Size)
+	return err == nil && worst.Size > 0 && !measured.IsFull(worst.Peak, worst.Size)
 }
 
 // roomWithoutRetention returns when the first disk is full if some topics have no retention time. It is 0 if that is unknown.

@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -66,8 +66,8 @@ func perDay(rate calc.Rate) measured.PerDay {
 	return measured.Over(calc.Bytes(rate.Amount()), rate.Per())
 }
 
-func allTopics(units format.Units, topics []calc.Input) lead.Topics {
-	all := lead.Topics{Count: len(topics)}
+func allTopics(units format.Units, topics []calc.Input) explain.Topics {
+	all := explain.Topics{Count: len(topics)}
 	var total measured.PerDay
 	complete := true
 	for _, in := range topics {
@@ -82,8 +82,8 @@ func allTopics(units format.Units, topics []calc.Input) lead.Topics {
 	return all
 }
 
-func oneTopic(in calc.Input) lead.Topic {
-	t := lead.Topic{Varying: in.IsSet("produce.series"), Partitions: numberIn(in, "partitions"), Replicas: numberIn(in, "replication.factor")}
+func oneTopic(in calc.Input) explain.Topic {
+	t := explain.Topic{Varying: in.IsSet("produce.series"), Partitions: numberIn(in, "partitions"), Replicas: numberIn(in, "replication.factor")}
 	t.Compacted, t.Settings = retentionOf(in)
 	t.Age, _ = calc.ParseMillis(in.Get("oldest.record")) // 0 if it is not set
 	size, given := in.Given("topic.size")
@@ -185,8 +185,8 @@ func Brokers(c usage.Cluster, units format.Units) string {
 	return ", " + brokersOf(c).Phrase(brief.Words{Units: units}).String()
 }
 
-func brokersOf(c usage.Cluster) lead.Brokers {
-	brokers := lead.Brokers{Count: len(c.Brokers), Racks: len(c.Racks())}
+func brokersOf(c usage.Cluster) explain.Brokers {
+	brokers := explain.Brokers{Count: len(c.Brokers), Racks: len(c.Racks())}
 	first := c.Brokers[0].Dirs
 	differs := func(b placement.BrokerSpec) bool {
 		return len(b.Dirs) != len(first) || slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return d.Size != first[0].Size })

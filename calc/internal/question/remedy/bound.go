@@ -8,8 +8,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the fixes for a topic without a throughput. Each is simulated at the throughput that reaches its bound.
@@ -71,7 +71,7 @@ func LowerAgeBound(s *Search) []Option {
 	after, _ := limit.AgesOf(s.Simulated.Scenario, log)
 	return s.atBound(set("segment.ms", log.SegmentMs.Text()), &bound{
 		rate:    measured.Over(log.SegmentBytes/2, ages.Segment), // a segment does not fill before it rolls
-		promise: lead.StayEffect(after.Most),
+		promise: explain.StayEffect(after.Most),
 		holds:   func(t *Trial) bool { return t.Ages.AtDeletion.High <= after.Most },
 	})
 }
@@ -93,7 +93,7 @@ func LowerSizeBound(s *Search) []Option {
 	window := intmath.Add(limit.Window(log, limit.CheckInterval(scenario, log)), limit.UploadWait(scenario, log))
 	return s.atBound(set("segment.bytes", log.SegmentBytes.Text()), &bound{
 		rate:    rate,
-		promise: lead.LimitEffect(replica),
+		promise: explain.LimitEffect(replica),
 		holds:   func(t *Trial) bool { return t.Peak.Log.Bytes <= replica+rate.In(window) },
 	})
 }

@@ -3,7 +3,7 @@ package remedy
 import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the candidates that make retention do what its settings say.
@@ -142,7 +142,7 @@ func StopGrowth(s *Search) []Option {
 		return []Option{either(set("remote.upload.rate", faster+"/s"))}
 	case s.Growth == outcome.GrowthNoRetention:
 		limit.attempts = [][]calc.Pair{{set("retention.ms", "7d")}}
-		limit.caveat = lead.OnlyTheDefault
+		limit.caveat = explain.OnlyTheDefault
 	case s.Growth == outcome.GrowthNoPolicy:
 		limit.attempts = [][]calc.Pair{{set("cleanup.policy", "delete")}}
 	}

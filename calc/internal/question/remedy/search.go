@@ -6,13 +6,13 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // Kind is what the search must know about a finding.
@@ -36,7 +36,7 @@ type Problem struct {
 	Row   int // in the table of findings, where the most severe comes first
 	Kind  Kind
 	Warn  bool
-	Fault lead.Fault
+	Fault explain.Fault
 }
 
 // Trial is a topic that was simulated on its disks. In a cluster, the outcome is that of the topic's hottest partition.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
 // symptoms are the ways in which a partition differs from what its configs allow. They decide the findings, and the

@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
 // This file has the state of a cluster after a failure. recovery.go has the steps that follow from it.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -113,7 +113,7 @@ func TestMetadataAtRisk(t *testing.T) {
 }
 
 func TestPartialSnapshot(t *testing.T) {
-	r := ask(t, answer.Scan{}, read(t, "../../input/snapshot/testdata/collected.json"))
+	r := ask(t, answer.Scan{}, read(t, "../../model/snapshot/testdata/collected.json"))
 	assert.Equal(t, "/data/b on broker 1 is offline. Broker 2 is down. Partition __consumer_offsets-0 has no leader. "+
 		"/data/b on broker 0 is full. 2 other log directories have no forecast, and may fill up sooner. The disk usage of broker 2 is unknown.", r.Summary)
 	assert.True(t, r.AtRisk)

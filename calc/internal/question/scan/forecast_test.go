@@ -17,14 +17,14 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
 const (
-	scanned  = "../../input/snapshot/testdata/steady.json"
-	recorded = "../../input/observe/testdata/cluster/"
+	scanned  = "../../model/snapshot/testdata/steady.json"
+	recorded = "../../load/observe/testdata/cluster/"
 )
 
 // testdata/measured.json has the peaks that the real brokers of the recordings reached afterwards.

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
-	"github.com/partsize/partsize/calc/internal/output/advice"
-	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
 // This file has the last resort for a log directory that is down: its oldest segments are deleted by hand.

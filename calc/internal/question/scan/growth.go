@@ -2,7 +2,7 @@ package scan
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // This file applies disk.growth, which the user has observed for each disk.

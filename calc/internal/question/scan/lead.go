@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/gap"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file selects the headline of a scan in which nothing has failed: one fact and at most one cause. The next line has the facts
@@ -294,8 +294,8 @@ func (r *Result) mainFinding() *Finding {
 	return first
 }
 
-func (r *Result) diagnosis(f *Finding) lead.Diagnosis {
-	d := lead.Diagnosis{Title: f.Title}
+func (r *Result) diagnosis(f *Finding) explain.Diagnosis {
+	d := explain.Diagnosis{Title: f.Title}
 	for _, t := range r.Topics {
 		if f.Topic != nil && t.Name == *f.Topic && (f.ID == RetentionBlocked || f.ID == SegmentNotRolled) {
 			d.Oldest = valueOf(t.Oldest)
@@ -305,8 +305,8 @@ func (r *Result) diagnosis(f *Finding) lead.Diagnosis {
 }
 
 // largestTopic returns the largest topic of input that has one.
-func (r *Result) largestTopic() lead.Largest {
-	largest := lead.Largest{Topic: calc.Printable(r.Topics[0].Name), Bytes: valueOf(r.Topics[0].Bytes), Dirs: len(r.LogDirs)}
+func (r *Result) largestTopic() explain.Largest {
+	largest := explain.Largest{Topic: calc.Printable(r.Topics[0].Name), Bytes: valueOf(r.Topics[0].Bytes), Dirs: len(r.LogDirs)}
 	for _, t := range r.Topics {
 		largest.Total = sum(largest.Total, valueOf(t.Bytes))
 	}

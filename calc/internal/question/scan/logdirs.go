@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
-func fullBelow(total calc.Bytes) calc.Bytes { return brief.FullBelow(total) }
+func fullBelow(total calc.Bytes) calc.Bytes { return measured.FullBelow(total) }
 
 // pendingTopics returns the topics on a volume whose expired segments await a retention check, if they would fill it without
 // one. A single scan cannot tell whether that check runs.

@@ -22,8 +22,8 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
-	"github.com/partsize/partsize/calc/internal/input/observe"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -154,6 +154,6 @@ func TestExtremeNumbers(t *testing.T) {
 
 func FuzzScan(f *testing.F) {
 	f.Add(newCluster(2, 2, TiB).add(topic{name: "t", replicas: 2, rate: 1e5, age: 8 * day}).file().Data)
-	f.Add(read(f, "../../input/snapshot/testdata/collected.json")[0].Data)
+	f.Add(read(f, "../../model/snapshot/testdata/collected.json")[0].Data)
 	f.Fuzz(answerAll)
 }

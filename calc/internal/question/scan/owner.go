@@ -3,7 +3,7 @@ package scan
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/output/advice"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 )
 
 // ownerOf returns the tool that manages a topic. In a Strimzi cluster, any topic but Kafka's own can have a KafkaTopic.

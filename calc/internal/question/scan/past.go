@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
-	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // This file shows what the history of the topics says: in the chart, and in words.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // excuseQuiet gives a volume its forecast if all its topics of unknown throughput are quiet and compacted, and cannot fill it.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
-	"github.com/partsize/partsize/calc/internal/output/advice"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
 // This file orders the steps after a failure. Restarts and producers stop first. Then come the ways that lose nothing, and

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/output/advice"
-	"github.com/partsize/partsize/calc/internal/output/layout"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
 )
 
 // This file writes the recovery steps.

@@ -2,8 +2,8 @@ package scan
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // Format is the value of the JSON field "format". docs/json/scan.md is its specification.

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
 // This file calculates the free space that a broker needs before it starts. Recovery writes a producer snapshot and

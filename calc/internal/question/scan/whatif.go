@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/permit"
-	"github.com/partsize/partsize/calc/internal/output/format"
 )
 
 // This file has the what-ifs about log directories, and the commands that would carry out any what-if.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/model/cluster"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // This file says whether the size limits of topics without a throughput fit. Nobody has asked for the throughput that is solved for,

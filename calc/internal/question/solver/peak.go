@@ -2,7 +2,7 @@ package solver
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 )
 
 // Peak returns only the peak of the fullest log directory in the solution, and whether that solution fits. It saves the

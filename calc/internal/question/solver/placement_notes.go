@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/output/brief"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // addPlacementNotes says which placement and which reassignment the figures of a solution are for.

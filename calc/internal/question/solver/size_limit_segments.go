@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
-	"github.com/partsize/partsize/calc/internal/output/brief"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // This file finds the segment size for a size limit that is below segment.bytes. Kafka deletes only whole segments, so such a

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/layout"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
 )
 
 // maxTopicRows limits the table of topics. JSON has all of them.

@@ -9,8 +9,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the rows about how long records stay.
@@ -27,7 +27,7 @@ func (t *Topic) hasOneTimestamp() bool { return t.scenario().Input().Get("timest
 
 // oldTimestamps finds records that are old when they are written, as in a replay or with timestamps in seconds.
 func (t *Topic) oldTimestamps() *Finding {
-	fact := lead.OldTimestamps{Behind: t.scenario().MostBehind(), Retention: t.Log.RetentionMs}
+	fact := explain.OldTimestamps{Behind: t.scenario().MostBehind(), Retention: t.Log.RetentionMs}
 	fact.Fixed = t.hasOneTimestamp() && fact.Behind > 0 && fact.Retention <= limit.Forever
 	asked := fact.Fixed || t.shifts(fact.Behind) && !t.isSet("backlog")
 	if !t.expiresByTime() || !asked && fact.Behind <= fact.Retention {
@@ -41,7 +41,7 @@ func (t *Topic) futureTimestamps() *Finding {
 	if ahead <= 0 || !t.expiresByTime() {
 		return nil
 	}
-	fact := lead.FutureTimestamps{Ahead: ahead, Least: intmath.Add(ahead, retention), Retention: retention, Limited: t.Log.RetentionBytes >= 0}
+	fact := explain.FutureTimestamps{Ahead: ahead, Least: intmath.Add(ahead, retention), Retention: retention, Limited: t.Log.RetentionBytes >= 0}
 	return warning(fact).about(lateDeletion).leadsIf(t.shifts(ahead) && !t.hasOneTimestamp(), Age)
 }
 
@@ -68,9 +68,9 @@ func (t *Topic) activeFor(ages limit.Ages) calc.Millis {
 }
 
 // mainDelay ranks the causes of an age above the retention time. The largest leads, if together they are large enough.
-func (t *Topic) mainDelay(ages limit.Ages, age calc.Millis) lead.Delay {
+func (t *Topic) mainDelay(ages limit.Ages, age calc.Millis) explain.Delay {
 	excess := age - ages.Retention
-	delays := []lead.Delay{
+	delays := []explain.Delay{
 		{Kind: outcome.WholeSegments, Time: t.activeFor(ages)}, {Kind: outcome.RetentionCheck, Time: ages.Check}, {Kind: outcome.FutureTimestamp, Time: ages.Ahead},
 	}
 	explained := ages.Upload
@@ -81,11 +81,11 @@ func (t *Topic) mainDelay(ages limit.Ages, age calc.Millis) lead.Delay {
 	case ages.Check >= excess: // it is enough by itself, and delays even an idle partition
 		return delays[1]
 	case explained >= excess-age/20:
-		return slices.MaxFunc(delays, func(a, b lead.Delay) int { return cmp.Compare(a.Time, b.Time) })
+		return slices.MaxFunc(delays, func(a, b explain.Delay) int { return cmp.Compare(a.Time, b.Time) })
 	case ages.Merged:
-		return lead.Delay{Kind: outcome.MergedSegments}
+		return explain.Delay{Kind: outcome.MergedSegments}
 	}
-	return lead.Delay{}
+	return explain.Delay{}
 }
 
 // oldRecord answers for an age that is clearly above the retention time, and within its bound.
@@ -97,7 +97,7 @@ func (t *Topic) oldRecord() *Finding {
 	if t.isSet("measured.retention.ms") {
 		return nil // the age is that under an earlier retention
 	}
-	fact := lead.OldRecord{Age: t.Age, Delay: t.mainDelay(ages, t.Age), Retention: ages.Retention}
+	fact := explain.OldRecord{Age: t.Age, Delay: t.mainDelay(ages, t.Age), Retention: ages.Retention}
 	fact.Busy = !t.hasRate() && ages.Retention < ages.Check && t.Age > ages.Retention+ages.Check && fact.Delay.Kind == outcome.WholeSegments
 	if fact.Delay.Kind == outcome.NoCause {
 		return nil
@@ -119,7 +119,7 @@ func (t *Topic) youngRecord() *Finding {
 	if !expires || t.Age == 0 || t.Age > ages.Retention-ages.Retention/10 || ages.Merged || t.size() != nil || t.hasRate() || t.hasSteps() || t.hasDisk() {
 		return nil
 	}
-	fact := lead.YoungRecord{Age: t.Age, Retention: ages.Retention, Topic: t.shellName()}
+	fact := explain.YoungRecord{Age: t.Age, Retention: ages.Retention, Topic: t.shellName()}
 	if size := t.Log.RetentionBytes; size > 0 {
 		fact.Limited = measured.Over(size, t.Age)
 	}
@@ -149,7 +149,7 @@ func (t *Topic) deletedEarly() *Finding {
 	if !t.hasRate() || t.Log.Compact || t.Log.RetentionBytes < 0 || t.IsPurged() || limit.IsForever(retention) {
 		return nil
 	}
-	fact := lead.DeletedEarly{Retention: retention, Replica: s.MeanBytes(retention)}
+	fact := explain.DeletedEarly{Retention: retention, Replica: s.MeanBytes(retention)}
 	cut := CutShort(s)
 	switch ages := t.Ages.Readable; {
 	case !t.IsSimulated() && cut != nil:
@@ -182,7 +182,7 @@ func (t *Topic) foreverLimited() *Finding {
 	if !t.Log.Delete || !limit.IsForever(t.Log.RetentionMs) || t.Log.RetentionBytes < 0 || !t.isSet("retention.ms") || t.IsPurged() || t.hasSteps() {
 		return nil
 	}
-	fact := lead.NotForever{Limit: t.Log.RetentionBytes, Finite: t.Log.RetentionMs > 0}
+	fact := explain.NotForever{Limit: t.Log.RetentionBytes, Finite: t.Log.RetentionMs > 0}
 	if daily := t.scenario().MeanBytes(calc.Day); t.hasRate() && daily > 0 && !t.Log.Compact {
 		fact.Kept = outcome.TimeFor(fact.Limit, daily, calc.Day)
 	}
@@ -196,7 +196,7 @@ func (t *Topic) keysExpire() *Finding {
 	if !t.Log.Compact || !t.expiresByTime() || limit.IsForever(t.Log.RetentionMs) || t.scenario().Input().IsUnknown("retention.ms") {
 		return nil
 	}
-	fact := lead.KeysExpire{Retention: t.Log.RetentionMs, Rare: t.writesKeysRarely()}
+	fact := explain.KeysExpire{Retention: t.Log.RetentionMs, Rare: t.writesKeysRarely()}
 	if !fact.Rare && t.isSet("retention.ms") {
 		return nil
 	}
@@ -244,7 +244,7 @@ func (t *Topic) overstays() *Finding {
 	if o == nil {
 		return nil
 	}
-	fact := lead.Outlives{Age: o.Age, Retention: o.Retention, Delay: lead.Delay(o.Causes[0]), Compacted: t.Log.Compact}
+	fact := explain.Outlives{Age: o.Age, Retention: o.Retention, Delay: explain.Delay(o.Causes[0]), Compacted: t.Log.Compact}
 	asked := t.isSet("retention.ms") && o.Age/2 >= o.Retention && !t.hasSteps() && fact.Delay.Key != ""
 	return warning(fact).about(lateDeletion).leadsIf(asked, Age)
 }
@@ -254,7 +254,7 @@ func (t *Topic) outlivesLocally() *Finding {
 	if o == nil {
 		return nil
 	}
-	return note(lead.Outlives{Age: o.Age, Retention: o.Retention, Delay: lead.Delay(o.Causes[0]), Local: true}).leadsIf(false, Age)
+	return note(explain.Outlives{Age: o.Age, Retention: o.Retention, Delay: explain.Delay(o.Causes[0]), Local: true}).leadsIf(false, Age)
 }
 
 // notTiered answers for a local retention on a topic without tiered storage.
@@ -270,13 +270,13 @@ func (t *Topic) notTiered() *Finding {
 	default:
 		return nil
 	}
-	f := defeated(lead.NotTiered(key))
+	f := defeated(explain.NotTiered(key))
 	f.Covers = []string{key}
 	f.needsNoFix = !t.hasRate()
 	tiered := t.Log
 	tiered.RemoteStorage = true
 	if s := t.scenario(); !t.hasRate() && !tiered.Compact && limit.Expires(tiered) {
-		f.explainer = lead.IfTiered(perRate(tiered, limit.CheckInterval(s, tiered), s.Partitions(), s.ReplicationFactor()))
+		f.explainer = explain.IfTiered(perRate(tiered, limit.CheckInterval(s, tiered), s.Partitions(), s.ReplicationFactor()))
 	}
 	return f
 }
@@ -288,7 +288,7 @@ func (t *Topic) tieredInVain() *Finding {
 	if !log.TieredCopy() || retention != log.RetentionMs || size != log.RetentionBytes {
 		return nil
 	}
-	fact := lead.TieredInVain{Retention: retention, Limit: size, Set: log.LocalRetentionMs != -2 || log.LocalRetentionBytes != -2}
+	fact := explain.TieredInVain{Retention: retention, Limit: size, Set: log.LocalRetentionMs != -2 || log.LocalRetentionBytes != -2}
 	if !t.hasRate() && size < 0 {
 		fact.Disk = new(t.perRate())
 	}
@@ -296,7 +296,9 @@ func (t *Topic) tieredInVain() *Finding {
 }
 
 // defeated returns the finding for a setting that does not save the space that it is meant to.
-func defeated(fault lead.Fault) *Finding { return note(fault).ranked(brief.Doubt).leadsIf(true, Size) }
+func defeated(fault explain.Fault) *Finding {
+	return note(fault).ranked(brief.Doubt).leadsIf(true, Size)
+}
 
 // stay answers with the range of ages.
 func (t *Topic) stay() *Finding {
@@ -305,14 +307,14 @@ func (t *Topic) stay() *Finding {
 		return nil
 	}
 	log := &t.Log
-	fact := lead.Stay{Ages: ages, Quiet: measured.Over(log.SegmentBytes, ages.Segment), Disk: t.perRate(), Total: log.RetentionMs}
+	fact := explain.Stay{Ages: ages, Quiet: measured.Over(log.SegmentBytes, ages.Segment), Disk: t.perRate(), Total: log.RetentionMs}
 	a := t.ofSettings(Age, fact)
 	if _, limited := limit.OfReplica(*log); limited && t.isSet(ages.Key) && t.Age == 0 && t.size() == nil && !t.hasSteps() && ages.Retention > 0 {
 		_, size := log.LocalRetention()
-		a.Note = lead.FirstLimit{Stay: fact, Rate: measured.Over(size, ages.Retention)}
+		a.Note = explain.FirstLimit{Stay: fact, Rate: measured.Over(size, ages.Retention)}
 	}
 	if readable, _ := t.readable(); ages.Local && t.isSet("retention.ms") && log.RetentionMs >= 0 && readable.Most < limit.Forever {
-		a.Note = lead.StayRemote(readable.Most)
+		a.Note = explain.StayRemote(readable.Most)
 	}
 	if ages.Merged {
 		a.about(keyExpiry)

@@ -12,13 +12,13 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
-	"github.com/partsize/partsize/calc/internal/input/scenario"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // draftOf returns the draft for some settings, and their input.
@@ -108,11 +108,11 @@ func TestTheSimulationKeepsEveryBoundOfAHeadline(t *testing.T) {
 			}
 		}
 		switch fact := d.Answer().Headline.Fact.(type) {
-		case lead.Overrun:
-			if fact.Scope == lead.OfTopic {
+		case explain.Overrun:
+			if fact.Scope == explain.OfTopic {
 				checkBreakEven(t, at, fact.Rate, 0)
 			}
-		case lead.LiveKeys:
+		case explain.LiveKeys:
 			partitions, _ := strconv.ParseFloat(in.Get("partitions"), 64)
 			for _, share := range []float64{0.0001, 0.03, 1} {
 				at(share*partitions*float64(fact.Rate)/86_400, func(a *calc.Answer, about string) {
@@ -120,7 +120,7 @@ func TestTheSimulationKeepsEveryBoundOfAHeadline(t *testing.T) {
 					assert.LessOrEqual(t, u.Log+u.AwaitingLog, fact.Peak, about)
 				})
 			}
-		case lead.Holds:
+		case explain.Holds:
 			checkBreakEven(t, at, fact.Rate, fact.Within)
 		default:
 			for _, perSecond := range []float64{0, 0.05, 20, 2e3, 1e5, 5e6, 3e8} {
@@ -128,7 +128,7 @@ func TestTheSimulationKeepsEveryBoundOfAHeadline(t *testing.T) {
 			}
 		}
 	}
-	for _, kind := range []string{"lead.Stay", "lead.Limits", "lead.Uncompacted", "lead.LiveKeys", "lead.Holds", "lead.Overrun"} {
+	for _, kind := range []string{"explain.Stay", "explain.Limits", "explain.Uncompacted", "explain.LiveKeys", "explain.Holds", "explain.Overrun"} {
 		assert.GreaterOrEqual(t, checked[kind], draws/kinds, kind)
 	}
 }
@@ -154,7 +154,7 @@ func checkBound(t *testing.T, fact brief.Part, a *calc.Answer, about string) {
 		return calc.Bytes(float64(per)*float64(s.MeanBytes(calc.Day))*float64(s.Partitions())/86_400e6) + s.LargestAppend()*replicas
 	}
 	switch fact := fact.(type) {
-	case lead.Stay:
+	case explain.Stay:
 		if s.Log().Compact {
 			assert.True(t, fact.Disk.Cleaned, "the copies are not named: %s", about)
 			assert.LessOrEqual(t, timeline.Peak().Log.Bytes*replicas, written(fact.Disk.Bytes)+fact.Disk.Segments, about)
@@ -172,15 +172,15 @@ func checkBound(t *testing.T, fact brief.Part, a *calc.Answer, about string) {
 			assert.GreaterOrEqual(t, band.Log.Low+2*s.LargestAppend(), s.MeanBytes(fact.Least), about)
 		}
 		assert.LessOrEqual(t, records, written(fact.Disk.Bytes)+fact.Disk.Segments, about)
-	case lead.Limits:
+	case explain.Limits:
 		if fact.Cleaned { // the headline names the copies
 			records = timeline.Peak().Log.Bytes * replicas
 		}
 		assert.LessOrEqual(t, records, fact.Topic+written(fact.PerRate), about)
 		assert.Equal(t, fact.Replica*replicas, fact.Topic, about)
-	case lead.FutureTimestamps:
+	case explain.FutureTimestamps:
 		assert.Greater(t, timeline.Counts().FirstDeletion, fact.Least, about)
-	case lead.Uncompacted:
+	case explain.Uncompacted:
 		stats, _ := timeline.Cleaner()
 		assert.LessOrEqual(t, stats.LargestActive, fact.Roll.Bytes, about)
 		if perDay := s.MeanBytes(calc.Day); perDay > 0 {

@@ -5,9 +5,9 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // Cause returns the main cause of the simulated peak, and then what scheduled changes free. There is no cause if retention
@@ -24,7 +24,7 @@ func (t *Topic) Cause() []brief.Part {
 
 // IsCause reports whether [Topic.Cause] states the finding.
 func (f *Finding) IsCause() bool {
-	_, is := f.Fault.(lead.EndlessGrowth)
+	_, is := f.Fault.(explain.EndlessGrowth)
 	return is
 }
 
@@ -36,34 +36,34 @@ func (t *Topic) peakCause() []brief.Part {
 	tooFull := full || t.diskTight() != nil
 	switch at := a.Timeline.AtPeak(); {
 	case tooFull && dir.Others > dir.Peak/2:
-		return []brief.Part{lead.MostlyOthers(dir.Others)}
+		return []brief.Part{explain.MostlyOthers(dir.Others)}
 	case outcome.ReplicaPeak(a)/2 > t.Peak.Allocated.Bytes:
-		return []brief.Part{lead.MostlyPreallocated(t.PreallocationKey())}
+		return []brief.Part{explain.MostlyPreallocated(t.PreallocationKey())}
 	case t.Log.Compact:
 		if cleaner, _ := a.Timeline.Cleaner(); cleaner.LargestActive > at.Allocated/2 { // at the peak, it has just been rolled or cleaned
-			return []brief.Part{lead.MostlyActive(cleaner.LargestActive)}
+			return []brief.Part{explain.MostlyActive(cleaner.LargestActive)}
 		}
-		return []brief.Part{lead.CompactedPeak{Clean: at.Clean, Dirty: at.Log - at.Clean, Replaced: at.AwaitingAllocated}}
+		return []brief.Part{explain.CompactedPeak{Clean: at.Clean, Dirty: at.Log - at.Clean, Replaced: at.AwaitingAllocated}}
 	case t.Counts.Deletions == 0:
 		return nil
 	case outcome.FarAhead(a, t.Log) && !outcome.LimitedBySize(a):
-		return []brief.Part{lead.MainCause{Kind: outcome.FutureTimestamp, Time: a.Scenario.MostAhead()}}
+		return []brief.Part{explain.MainCause{Kind: outcome.FutureTimestamp, Time: a.Scenario.MostAhead()}}
 	}
 	retained, key := t.Retained()
-	top := lead.MainCause(t.SizeCauses()[0])
+	top := explain.MainCause(t.SizeCauses()[0])
 	switch {
 	case top.Bytes > retained:
 		return []brief.Part{top}
 	case !tooFull:
 		return nil
 	case a.Scenario.Skewed():
-		return []brief.Part{lead.MostlyRetained{Key: key}}
+		return []brief.Part{explain.MostlyRetained{Key: key}}
 	}
 	room := u.Size
 	if !full {
 		room = remedy.Room(t.placed().Goals, t.placed().Worst, dir.Peak)
 	}
-	fact := lead.MostlyRetained{Key: key, Bytes: outcome.Times(retained, u.Replicas), Replicas: u.Replicas}
+	fact := explain.MostlyRetained{Key: key, Bytes: outcome.Times(retained, u.Replicas), Replicas: u.Replicas}
 	fact.WouldFit = fact.Bytes < room-dir.Others
 	if fact.WouldFit {
 		return []brief.Part{fact, top}
@@ -76,7 +76,7 @@ func Freed(a *calc.Answer) (parts []brief.Part) {
 	s := a.Scenario
 	_, hasBrokers := s.Brokers()
 	for _, freed := range outcome.FreedBySteps(a) {
-		fact := lead.Frees{Freed: freed, Skewed: s.Skewed()}
+		fact := explain.Frees{Freed: freed, Skewed: s.Skewed()}
 		switch replicas := s.Partitions() * s.ReplicationFactor(); {
 		case s.Skewed():
 		case (hasBrokers || a.Disk != nil) && s.ReplicasPerDisk() > 1:

@@ -2,11 +2,11 @@ package why
 
 import (
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // change answers with both values, or the ratio, of the figure that a change affects most. If the two sides have no figure in
@@ -22,7 +22,7 @@ func change(g Given) *Finding {
 	from := before.highest()
 	to := after.highest()
 	if from > 0 && to > 0 && differ(from, to, 50) {
-		return headlineOnly(Disk, lead.HoldsChange{From: from, To: to})
+		return headlineOnly(Disk, explain.HoldsChange{From: from, To: to})
 	}
 	if fact := boundChange(before, after); fact != nil && !after.hasDisk() {
 		return headlineOnly(Size, fact).about(sizeLimit)
@@ -35,30 +35,30 @@ func differ[T ~int64](a, b T, parts T) bool { return max(a, b)-min(a, b) > max(a
 
 func simulatedChange(before, after *Topic) *Finding {
 	old, now := before.simulatedPeak(), after.simulatedPeak()
-	growing := old.Growth != lead.Settled || now.Growth != lead.Settled
+	growing := old.Growth != explain.Settled || now.Growth != explain.Settled
 	switch {
 	case after.Worst.Size > 0:
 		return after.verdict()
-	case old.Growth == lead.Endless && now.Growth == lead.Settled && !before.AssumesKeys():
-		return after.ifKeysUnique(headlineOnly(Size, lead.StopsGrowing{Peak: now}))
-	case growing && (old.Until != now.Until || old.Growth == lead.Settled):
+	case old.Growth == explain.Endless && now.Growth == explain.Settled && !before.AssumesKeys():
+		return after.ifKeysUnique(headlineOnly(Size, explain.StopsGrowing{Peak: now}))
+	case growing && (old.Until != now.Until || old.Growth == explain.Settled):
 		return nil
 	}
-	size := lead.SizeChange{Figure: lead.TopicPeak, From: old.Topic, To: now.Topic}
-	remote := lead.SizeChange{Figure: lead.RemotePeak, From: before.Simulated.AllPartitions.Remote.Bytes, To: after.Simulated.AllPartitions.Remote.Bytes}
+	size := explain.SizeChange{Figure: explain.TopicPeak, From: old.Topic, To: now.Topic}
+	remote := explain.SizeChange{Figure: explain.RemotePeak, From: before.Simulated.AllPartitions.Remote.Bytes, To: after.Simulated.AllPartitions.Remote.Bytes}
 	switch {
 	case old.Broker > 0 && now.Broker > 0 && differ(old.Broker, now.Broker, 100):
-		size = lead.SizeChange{Figure: lead.BrokerPeak, From: old.Broker, To: now.Broker}
+		size = explain.SizeChange{Figure: explain.BrokerPeak, From: old.Broker, To: now.Broker}
 	case !differ(old.Topic, now.Topic, 100) && differ(remote.From, remote.To, 100):
 		size = remote
 	case before.replicas() == 1 && after.replicas() == 1:
-		size.Figure = lead.PartitionPeak
+		size.Figure = explain.PartitionPeak
 	}
 	a := headlineOnly(Size, size)
 	if growing {
-		a.Headline.Only = []brief.Part{lead.AfterTime(now.Until)}
+		a.Headline.Only = []brief.Part{explain.AfterTime(now.Until)}
 	}
-	if age := (lead.AgeChange{From: effect.Life(before.Simulated), To: effect.Life(after.Simulated)}); age.From > 0 && age.To > 0 && differ(age.From, age.To, 10) {
+	if age := (explain.AgeChange{From: effect.Life(before.Simulated), To: effect.Life(after.Simulated)}); age.From > 0 && age.To > 0 && differ(age.From, age.To, 10) {
 		if before.Log.RetentionMs == after.Log.RetentionMs && age.To > age.From { // otherwise it is no surprise, or the loss says it
 			a.Headline.Also = []brief.Part{age}
 		}
@@ -71,7 +71,7 @@ func simulatedChange(before, after *Topic) *Finding {
 }
 
 // Bounds returns the figures that need no throughput.
-func (t *Topic) Bounds() (b lead.Bounds) {
+func (t *Topic) Bounds() (b explain.Bounds) {
 	b.Compacted = t.Log.Compact
 	if l, limited := t.sizeLimits(); limited {
 		b.Limit = l.Topic
@@ -95,9 +95,9 @@ func boundChange(before, after *Topic) brief.Part {
 	case limited != wasLimited:
 		return nil
 	case limited && differ(oldLimit.Topic, newLimit.Topic, 100):
-		return lead.SizeChange{Figure: lead.TopicLimit, From: oldLimit.Topic, To: newLimit.Topic}
+		return explain.SizeChange{Figure: explain.TopicLimit, From: oldLimit.Topic, To: newLimit.Topic}
 	case limited && oldLimit.Broker > 0 && newLimit.Broker > 0 && differ(oldLimit.Broker, newLimit.Broker, 100):
-		return lead.SizeChange{Figure: lead.BrokerLimit, From: oldLimit.Broker, To: newLimit.Broker}
+		return explain.SizeChange{Figure: explain.BrokerLimit, From: oldLimit.Broker, To: newLimit.Broker}
 	}
 	old, now := before.Bounds(), after.Bounds()
 	oldAges, _ := before.ages()
@@ -108,17 +108,17 @@ func boundChange(before, after *Topic) brief.Part {
 	case differ(old.PerRate, now.PerRate, 50):
 		// A quiet topic stores what it receives in the longest time that a record stays.
 		quiet := ratio(intmath.Mul(int64(oldAges.Most), before.scenario().ReplicationFactor()), intmath.Mul(int64(newAges.Most), after.scenario().ReplicationFactor()))
-		return lead.RatioChange{Busy: ratio(int64(old.PerRate), int64(now.PerRate)), Quiet: quiet, Limited: limited}
+		return explain.RatioChange{Busy: ratio(int64(old.PerRate), int64(now.PerRate)), Quiet: quiet, Limited: limited}
 	case differ(old.Most, now.Most, 50):
-		return lead.AgeChange{From: old.Most, To: now.Most}
+		return explain.AgeChange{From: old.Most, To: now.Most}
 	case differ(oldAges.Most, newAges.Most, 50):
 		return nil // only the brokers' copy of a tiered topic is affected
 	case differ(old.Segments, now.Segments, 50):
-		return lead.SizeChange{Figure: lead.WholeSegments, From: old.Segments, To: now.Segments}
+		return explain.SizeChange{Figure: explain.WholeSegments, From: old.Segments, To: now.Segments}
 	}
 	return nil
 }
 
-func ratio(from, to int64) lead.Ratio {
-	return lead.Ratio(format.Permille(calc.Bytes(to), calc.Bytes(from)))
+func ratio(from, to int64) explain.Ratio {
+	return explain.Ratio(format.Permille(calc.Bytes(to), calc.Bytes(from)))
 }

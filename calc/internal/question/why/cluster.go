@@ -5,13 +5,13 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // Cluster is a simulated cluster that does not certainly fail. The table has answers for it if topics lack a throughput.
@@ -23,11 +23,11 @@ type Cluster struct {
 	Disks
 }
 
-func (c *Cluster) highest() lead.Throughput {
+func (c *Cluster) highest() explain.Throughput {
 	if len(c.Unknown.Names()) == 1 && c.Description.Topics[0].Count <= 1 {
-		return lead.Throughput{Rate: c.Highest}
+		return explain.Throughput{Rate: c.Highest}
 	}
-	return lead.Throughput{Rate: c.Highest, Scope: lead.OfEachTopic}
+	return explain.Throughput{Rate: c.Highest, Scope: explain.OfEachTopic}
 }
 
 func (c *Cluster) isCompacted(t *cluster.Topic) bool { return cluster.LogOf(c.Description, t).Compact }
@@ -70,7 +70,7 @@ func (c *Cluster) holds() *Finding {
 	if !c.Unknown.NothingKnown() || found.Rate == 0 {
 		return nil
 	}
-	a := headlineOnly(Disk, lead.Holds{Throughput: found, Several: c.Fullest != brief.TheDisk})
+	a := headlineOnly(Disk, explain.Holds{Throughput: found, Several: c.Fullest != brief.TheDisk})
 	if slices.ContainsFunc(c.Unknown.Open, c.isCompacted) {
 		a.Headline.Also = []brief.Part{brief.CleanerKeepsUp{}}
 	}
@@ -85,7 +85,7 @@ func (c *Cluster) unlimited() *Finding {
 	if len(endless) == 0 || c.Worst.Size == 0 || c.Description.Horizon > 0 {
 		return nil
 	}
-	a := headlineOnly(Disk, lead.NeverDeleted{Topics: cluster.TopicList(cluster.NamesOf(endless))})
+	a := headlineOnly(Disk, explain.NeverDeleted{Topics: cluster.TopicList(cluster.NamesOf(endless))})
 	if c.Unknown.Limited == nil && !c.Unknown.NothingKnown() {
 		a.Headline.Also = []brief.Part{brief.Usage{Disk: c.Fullest, Amount: brief.Amount{Bytes: c.Worst.Peak, Size: c.Worst.Size}, Basis: brief.LowerBound}}
 	}
@@ -98,7 +98,7 @@ func (c *Cluster) perRate() *Finding {
 	if !c.Unknown.NothingKnown() || slices.ContainsFunc(open, c.isCompacted) {
 		return nil
 	}
-	var sum lead.PerRate
+	var sum explain.PerRate
 	for _, t := range open {
 		ahead, _ := calc.ParseMillis(c.Description.TopicInput(t).Get("timestamp.shift")) // 0 if they are behind
 		one := perRate(cluster.LogOf(c.Description, t), intmath.Add(cluster.CheckInterval(c.Description, t), max(ahead, 0)), int64(t.Partitions), int64(t.Replication))

@@ -4,7 +4,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the rows about compacted topics.
@@ -14,7 +14,7 @@ func (t *Topic) cleanerDisabled() *Finding {
 	if cleaner, _ := t.scenario().Compaction(); !t.Log.Compact || cleaner.Enabled {
 		return nil
 	}
-	fact := lead.CleanerDisabled{Key: t.CleanerKey(), Value: t.scenario().Input().Get(t.CleanerKey()), Delete: t.Log.Delete}
+	fact := explain.CleanerDisabled{Key: t.CleanerKey(), Value: t.scenario().Input().Get(t.CleanerKey()), Delete: t.Log.Delete}
 	if t.Growth == outcome.GrowthNoCleaner && t.hasRate() {
 		fact.Daily = t.dailyGrowth()
 	}
@@ -32,7 +32,7 @@ func (t *Topic) retentionIgnored() *Finding {
 	}
 	asked := t.Log.RetentionMs >= 0 && t.Log.RetentionMs <= limit.Forever && t.Typed("retention.ms") || t.Log.RetentionBytes >= 0 && t.Typed("retention.bytes")
 	// A broker's retention is meant for its other topics, and matters only if this one keeps growing.
-	return warningIf(ofTopic || t.Growth != outcome.GrowthEnds, lead.RetentionIgnored{Keys: keys}).leadsIf(asked, Size)
+	return warningIf(ofTopic || t.Growth != outcome.GrowthEnds, explain.RetentionIgnored{Keys: keys}).leadsIf(asked, Size)
 }
 
 // AssumesKeys reports whether the figures rest on the assumption that every key is unique.
@@ -42,7 +42,7 @@ func (t *Topic) keysMissing() *Finding {
 	if _, _, cleaned := t.Cleaner(); !cleaned || !outcome.KeysAssumed(t.Simulated) {
 		return nil
 	}
-	f := warning(lead.KeysMissing{}).withoutNote()
+	f := warning(explain.KeysMissing{}).withoutNote()
 	f.Ask = "record.keys"
 	return f
 }
@@ -58,7 +58,7 @@ func (t *Topic) longActive() *Finding {
 	if !cleaned || !neverRolls && !dominates && !overdue {
 		return nil
 	}
-	fact := lead.LongActive{Time: stats.LongestActive, Bytes: stats.LargestActive, RollKey: t.LongestRollKey(), NeverRolls: neverRolls}
+	fact := explain.LongActive{Time: stats.LongestActive, Bytes: stats.LargestActive, RollKey: t.LongestRollKey(), NeverRolls: neverRolls}
 	if dominates {
 		fact.Live = k.LiveBytes
 	}
@@ -75,7 +75,7 @@ func (t *Topic) oldTombstones() *Finding {
 	if !cleaned || stats.OldestTombstone-retention <= max(retention, calc.Hour) {
 		return nil
 	}
-	return warning(lead.OldTombstones{Age: stats.OldestTombstone, Retention: retention, MinLag: t.Log.MinCompactionLagMs, Pause: stats.LongestGap})
+	return warning(explain.OldTombstones{Age: stats.OldestTombstone, Retention: retention, MinLag: t.Log.MinCompactionLagMs, Pause: stats.LongestGap})
 }
 
 func (t *Topic) smallDedupeBuffer() *Finding {
@@ -83,15 +83,15 @@ func (t *Topic) smallDedupeBuffer() *Finding {
 	if !cleaned || stats.Partial == 0 || outcome.KeysAssumed(t.Simulated) {
 		return nil
 	}
-	return warning(lead.SmallDedupeBuffer{Partial: stats.Partial, Cleanings: stats.Cleanings, Keys: k.MapKeys})
+	return warning(explain.SmallDedupeBuffer{Partial: stats.Partial, Cleanings: stats.Cleanings, Keys: k.MapKeys})
 }
 
 // roll returns when the active segment rolls. The log cleaner never compacts it.
 //
 // Kafka: LogCleanerManager.cleanableOffsets, LogConfig.maxSegmentMs.
-func (t *Topic) roll() lead.Roll {
+func (t *Topic) roll() explain.Roll {
 	log := &t.Log
-	r := lead.Roll{Bytes: log.SegmentBytes, Time: log.MaxSegmentMs(), TimeKey: "segment.ms"}
+	r := explain.Roll{Bytes: log.SegmentBytes, Time: log.MaxSegmentMs(), TimeKey: "segment.ms"}
 	if r.Time < log.SegmentMs {
 		r.TimeKey = "max.compaction.lag.ms"
 	}
@@ -103,7 +103,7 @@ func (t *Topic) lastValue() *Finding {
 	if !t.onlyCompacted() || t.Age == 0 || t.size() != nil || t.hasRate() && t.hasDisk() {
 		return nil
 	}
-	return headlineOnly(Age, lead.LastValue(t.Age))
+	return headlineOnly(Age, explain.LastValue(t.Age))
 }
 
 // compactedSize answers for the measured size of a compacted topic.
@@ -112,7 +112,7 @@ func (t *Topic) compactedSize() *Finding {
 	if s == nil || !t.onlyCompacted() || t.hasRate() || t.cleanerDisabled() != nil {
 		return nil
 	}
-	fact := lead.CompactedSize{Measured: t.measuredSize(), Average: s.Bytes / calc.Bytes(t.scenario().Partitions()), Roll: t.roll()}
+	fact := explain.CompactedSize{Measured: t.measuredSize(), Average: s.Bytes / calc.Bytes(t.scenario().Partitions()), Roll: t.roll()}
 	fact.MinLag = t.Log.MinCompactionLagMs
 	fact.KeysKnown = t.isSet("record.keys")
 	fact.Keys = t.keySizes()
@@ -133,7 +133,7 @@ func (t *Topic) uncompacted() *Finding {
 	if !t.onlyCompacted() || t.hasRate() {
 		return nil
 	}
-	fact := lead.Uncompacted{Roll: t.roll(), MinLag: log.MinCompactionLagMs, Tombstones: -1, KeysKnown: t.isSet("record.keys")}
+	fact := explain.Uncompacted{Roll: t.roll(), MinLag: log.MinCompactionLagMs, Tombstones: -1, KeysKnown: t.isSet("record.keys")}
 	if log.MaxCompactionLagMs > limit.Forever {
 		fact.DirtyRatio = log.MinCleanableRatio
 	}

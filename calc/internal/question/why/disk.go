@@ -8,8 +8,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the rows about the disks of one topic.
@@ -46,7 +46,7 @@ func (t *Topic) verdict() *Finding {
 // upTo returns the condition under which the disks hold the size limits.
 func (d Disks) upTo(window calc.Millis) brief.Part {
 	rate, _ := d.overrunRate(window)
-	return lead.UpTo(rate.Down(d.Units))
+	return explain.UpTo(rate.Down(d.Units))
 }
 
 // Overruns reports whether the topic has no throughput, and a plausible one fills a disk that holds its size limits.
@@ -63,13 +63,13 @@ func (d Disks) overrunRate(window calc.Millis) (rate measured.PerDay, plausible 
 }
 
 // overrun returns the break-even point of size limits. If no search has found one, it is that of the writes to the fullest disk.
-func (d Disks) overrun(found lead.Throughput, window calc.Millis) lead.Overrun {
+func (d Disks) overrun(found explain.Throughput, window calc.Millis) explain.Overrun {
 	if found.Rate == 0 {
-		found.Scope = lead.OfDisk
+		found.Scope = explain.OfDisk
 		found.Rate, _ = d.overrunRate(window)
 		found.Rate = found.Rate.Down(d.Units)
 	}
-	return lead.Overrun{Disk: d.Fullest, Throughput: found, Amount: brief.Amount{Bytes: d.Worst.Peak, Size: d.Worst.Size}, Lost: d.Worst.Failure, Window: window}
+	return explain.Overrun{Disk: d.Fullest, Throughput: found, Amount: brief.Amount{Bytes: d.Worst.Peak, Size: d.Worst.Size}, Lost: d.Worst.Failure, Window: window}
 }
 
 // highest returns the throughput of the topic that fills a disk in the worst case, or 0 if none was found.
@@ -108,19 +108,19 @@ func (t *Topic) overrun() *Finding {
 		return nil
 	}
 	l, _ := t.sizeLimits()
-	fact := t.Disks.overrun(lead.Throughput{Rate: t.highest()}, l.Window)
+	fact := t.Disks.overrun(explain.Throughput{Rate: t.highest()}, l.Window)
 	fact.Others = t.placed().OtherTopics > 0
 	if !t.isSet("partitions") && t.Worst.Peak < t.Worst.Size/2 {
 		fact.Partitions = intmath.MulDivUp(int64(t.Worst.Size), 1, int64(l.Replica))
 	}
 	a := say(Disk, fact).about(sizeLimit)
 	a.Bars = func(w brief.Words) []brief.Bar {
-		bars := []brief.Bar{{Label: lead.LimitsLabel, Peak: t.Worst.Peak, Size: t.Worst.Size}}
-		if fact.Scope != lead.OfTopic || t.tooFull() {
+		bars := []brief.Bar{{Label: explain.LimitsLabel, Peak: t.Worst.Peak, Size: t.Worst.Size}}
+		if fact.Scope != explain.OfTopic || t.tooFull() {
 			return bars
 		}
 		if within := t.highestWithin(fact.Rate); within > 0 {
-			return append(bars, brief.Bar{Label: lead.AtRate(w, within), Peak: t.Limit.Of(t.Worst.Size), Size: t.Worst.Size, Aside: true})
+			return append(bars, brief.Bar{Label: explain.AtRate(w, within), Peak: t.Limit.Of(t.Worst.Size), Size: t.Worst.Size, Aside: true})
 		}
 		return bars
 	}
@@ -132,7 +132,7 @@ func (t *Topic) holds() *Finding {
 	if _, limited := t.sizeLimits(); limited && !t.Fails || t.highest() == 0 {
 		return nil
 	}
-	fact := lead.Holds{Throughput: lead.Throughput{Rate: t.highest()}, Limit: t.Limit, Several: t.Fullest != brief.TheDisk, Lost: t.placed().Worst.Failure}
+	fact := explain.Holds{Throughput: explain.Throughput{Rate: t.highest()}, Limit: t.Limit, Several: t.Fullest != brief.TheDisk, Lost: t.placed().Worst.Failure}
 	if !t.Fails {
 		fact.Within = t.highestWithin(fact.Rate)
 	}

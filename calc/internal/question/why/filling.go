@@ -5,14 +5,14 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the rows about a simulated disk that fills up, unlimited growth and the horizon.
 
-func (t *Topic) sizedDisk(size calc.Bytes) lead.SizedDisk {
-	disk := lead.SizedDisk{Disk: brief.TheDisk, Size: size}
+func (t *Topic) sizedDisk(size calc.Bytes) explain.SizedDisk {
+	disk := explain.SizedDisk{Disk: brief.TheDisk, Size: size}
 	if n, given := t.scenario().Brokers(); t.placed().DirsInUse > 1 {
 		disk.Disk = brief.FullestLogDir
 	} else if given && n > 1 {
@@ -21,8 +21,8 @@ func (t *Topic) sizedDisk(size calc.Bytes) lead.SizedDisk {
 	return disk
 }
 
-func (t *Topic) perPartition(b calc.Bytes) lead.PartitionSize {
-	return lead.PartitionSize{Bytes: b, Skewed: t.scenario().Skewed()}
+func (t *Topic) perPartition(b calc.Bytes) explain.PartitionSize {
+	return explain.PartitionSize{Bytes: b, Skewed: t.scenario().Skewed()}
 }
 
 func (t *Topic) diskFull() *Finding {
@@ -30,7 +30,7 @@ func (t *Topic) diskFull() *Finding {
 	if u == nil || u.Full.At == calc.Never {
 		return nil
 	}
-	fact := lead.DiskFull{Disk: t.sizedDisk(u.Size), At: u.Full.At, Replicas: u.Replicas, KeysAssumed: outcome.KeysAssumed(a), Reserve: outcome.ReserveOf(a)}
+	fact := explain.DiskFull{Disk: t.sizedDisk(u.Size), At: u.Full.At, Replicas: u.Replicas, KeysAssumed: outcome.KeysAssumed(a), Reserve: outcome.ReserveOf(a)}
 	if u.Before && t.Counts.FirstDeletion != calc.Never && !t.Log.Compact {
 		fact.FirstDeletion = t.Counts.FirstDeletion
 	}
@@ -47,7 +47,7 @@ func (t *Topic) diskTight() *Finding {
 	if u == nil || u.Full.At != calc.Never || most.Status(worst.Peak, worst.Size) == brief.OK {
 		return nil
 	}
-	fact := lead.DiskTight{Disk: t.sizedDisk(worst.Size), Peak: worst.Peak, Limit: most, Lost: worst.Failure != usage.NoFailure}
+	fact := explain.DiskTight{Disk: t.sizedDisk(worst.Size), Peak: worst.Peak, Limit: most, Lost: worst.Failure != usage.NoFailure}
 	fact.Reserve = max(outcome.ReserveOf(t.Simulated), u.Size-most.Of(u.Size))
 	return warningIf(fact.Lost, fact).withoutNote()
 }
@@ -63,7 +63,7 @@ func (t *Topic) diskFullLater() *Finding {
 	if u == nil || u.Full.At != calc.Never {
 		return nil
 	}
-	fact := lead.DiskFullLater{Disk: t.sizedDisk(u.Size), At: calc.Never, Until: t.Simulated.Timeline.Until()}
+	fact := explain.DiskFullLater{Disk: t.sizedDisk(u.Size), At: calc.Never, Until: t.Simulated.Timeline.Until()}
 	if extended := t.BeyondHorizon(); extended != nil {
 		fact.At = extended.Disk.Full.At
 	} else if t.Endless() || outcome.Times(t.EventualSize(), u.Replicas) > u.Size && !t.scenario().Skewed() {
@@ -89,7 +89,7 @@ func (t *Topic) limitPerPartition() *Finding {
 	if !l.ExceedsDisk() && t.isSet("partitions") && fitting >= 2*l.Dir.Replicas {
 		return nil
 	}
-	fact := lead.LimitPerPartition{SizeLimit: l, Disk: t.sizedDisk(0).Disk, Formula: limit.Formula(t.Log), TooMany: fitting + 1}
+	fact := explain.LimitPerPartition{SizeLimit: l, Disk: t.sizedDisk(0).Disk, Formula: limit.Formula(t.Log), TooMany: fitting + 1}
 	f := warningIf(l.ExceedsDisk(), fact).about(sizeLimit)
 	f.needsNoFix = !f.Warn
 	return f
@@ -99,7 +99,7 @@ func (t *Topic) shortHorizon() *Finding {
 	if t.Growth != outcome.GrowthEnds {
 		return nil
 	}
-	fact := lead.ShortHorizon{Until: t.Simulated.Timeline.Until()}
+	fact := explain.ShortHorizon{Until: t.Simulated.Timeline.Until()}
 	extended := t.BeyondHorizon()
 	if extended == nil || t.Endless() {
 		if !outcome.StillGrowing(t.Simulated) {
@@ -122,8 +122,8 @@ func (t *Topic) shortHorizon() *Finding {
 	return warning(fact)
 }
 
-func (t *Topic) dailyGrowth() lead.DailyGrowth {
-	daily := lead.DailyGrowth{PerDay: t.perPartition(t.scenario().MeanBytes(calc.Day))}
+func (t *Topic) dailyGrowth() explain.DailyGrowth {
+	daily := explain.DailyGrowth{PerDay: t.perPartition(t.scenario().MeanBytes(calc.Day))}
 	if size, slow := t.SlowGrowth(); slow {
 		daily.TenYears = size
 	}
@@ -137,7 +137,7 @@ func (t *Topic) endlessGrowth() *Finding {
 		return nil
 	}
 	_, slow := t.SlowGrowth()
-	return warningIf(!slow, lead.EndlessGrowth{
+	return warningIf(!slow, explain.EndlessGrowth{
 		Reason: t.Growth, Limits: outcome.LocalRetention(t.Log), UploadKey: outcome.UploadLimit(a), Daily: t.dailyGrowth(), Until: a.Timeline.Until(),
 	})
 }
@@ -146,5 +146,5 @@ func (t *Topic) remoteGrowth() *Finding {
 	if !t.Log.TieredCopy() || !limit.IsForever(t.Log.RetentionMs) || t.Log.RetentionBytes >= 0 || t.Peak.Remote.Bytes == 0 || !outcome.KeepsProducing(t.Simulated) {
 		return nil
 	}
-	return note(lead.RemoteGrowth(t.scenario().MeanBytes(calc.Day)))
+	return note(explain.RemoteGrowth(t.scenario().MeanBytes(calc.Day)))
 }

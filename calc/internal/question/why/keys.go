@@ -5,13 +5,13 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/model/cluster"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file bounds the size of a compacted topic without a throughput.
@@ -43,7 +43,7 @@ func keyBound(in calc.Input) (bound calc.Bound, rate measured.PerDay, ok bool) {
 }
 
 // keySizes returns what the specified keys of a topic without a throughput need, or nil.
-func (t *Topic) keySizes() *lead.LiveKeys {
+func (t *Topic) keySizes() *explain.LiveKeys {
 	if !t.Log.Compact || t.hasRate() || !t.isSet("record.keys") {
 		return nil
 	}
@@ -52,7 +52,7 @@ func (t *Topic) keySizes() *lead.LiveKeys {
 		return nil
 	}
 	k, _ := t.scenario().Compaction()
-	return &lead.LiveKeys{Keys: k.Keys, Live: k.LiveBytes, Peak: bound.OnDisk, Rate: rate, Replicas: t.replicas(), SizeKnown: t.isSet("record.value")}
+	return &explain.LiveKeys{Keys: k.Keys, Live: k.LiveBytes, Peak: bound.OnDisk, Rate: rate, Replicas: t.replicas(), SizeKnown: t.isSet("record.value")}
 }
 
 // liveKeys answers for a number of keys, unless the input asks about tombstones or retention.
@@ -100,7 +100,7 @@ func (d Disks) withCopies(copies calc.Bytes) *Finding {
 	if d.Worst.Peak >= d.Worst.Size || copies < d.Worst.Size-d.Worst.Peak {
 		return nil
 	}
-	return say(Disk, lead.CopiesFill{Disk: d.Fullest, Amount: brief.Amount{Bytes: d.Worst.Peak, Size: d.Worst.Size}}).about(sizeLimit)
+	return say(Disk, explain.CopiesFill{Disk: d.Fullest, Amount: brief.Amount{Bytes: d.Worst.Peak, Size: d.Worst.Size}}).about(sizeLimit)
 }
 
 func (t *Topic) copies() *Finding {

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -29,7 +29,7 @@ func ofListing(answer func(*Listing) *Finding) func(Given) *Finding {
 
 // deletion is the segments of one topic that one setting has deleted.
 type deletion struct {
-	lead.Deleted
+	explain.Deleted
 	topic string
 }
 
@@ -62,10 +62,10 @@ func (l *Listing) deletions() *Finding {
 }
 
 // LoggedDeletion returns the most surprising deletion of one topic in the brokers' logs, if there is one.
-func LoggedDeletion(files *inventory.Inventory, topic string) (lead.Deleted, bool) {
+func LoggedDeletion(files *inventory.Inventory, topic string) (explain.Deleted, bool) {
 	all := slices.DeleteFunc((&Listing{Files: files}).loggedDeletions(), func(d *deletion) bool { return d.topic != topic })
 	if len(all) == 0 {
-		return lead.Deleted{}, false
+		return explain.Deleted{}, false
 	}
 	return slices.MinFunc(all, func(a, b *deletion) int { return cmp.Compare(a.rank(), b.rank()) }).Deleted, true
 }

@@ -4,8 +4,8 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the rows about segments, their files, and what they add to a size limit.
@@ -17,17 +17,17 @@ func (t *Topic) segmentAboveLimit() *Finding {
 	if !t.Log.Delete || local.Bytes <= 0 || size <= local.Bytes || t.Peak.Log.Bytes <= local.Bytes {
 		return nil
 	}
-	return warning(lead.SegmentAboveLimit{Log: t.Peak.Log.Bytes, Limit: local.Bytes, Segment: size, LimitKey: local.BytesKey, RollKey: key}).about(sizeLimit)
+	return warning(explain.SegmentAboveLimit{Log: t.Peak.Log.Bytes, Limit: local.Bytes, Segment: size, LimitKey: local.BytesKey, RollKey: key}).about(sizeLimit)
 }
 
 // aboveLimit returns by how much the peak exceeds the retention size, if that is the limit that deletes.
-func (t *Topic) aboveLimit() (fact lead.AboveLimit, found bool) {
+func (t *Topic) aboveLimit() (fact explain.AboveLimit, found bool) {
 	local, peak := outcome.LocalRetention(t.Log), t.Peak.Allocated
 	if size, _ := t.LargestSegment(); local.Bytes <= 0 || size > local.Bytes || t.Log.Compact || !outcome.LimitedBySize(t.Simulated) {
 		return fact, false
 	}
 	earlier := outcome.ConfigAt(t.Simulated, peak.At-limit.Window(t.Log, t.scenario().Broker().RetentionCheckInterval))
-	fact = lead.AboveLimit{Excess: peak.Bytes - local.Bytes, Limit: local.Bytes, Key: local.BytesKey, Cause: lead.MainCause(t.SizeCauses()[0])}
+	fact = explain.AboveLimit{Excess: peak.Bytes - local.Bytes, Limit: local.Bytes, Key: local.BytesKey, Cause: explain.MainCause(t.SizeCauses()[0])}
 	fact.Far = fact.Excess > fact.Limit/5
 	return fact, fact.Excess > 0 && outcome.LocalRetention(earlier).Bytes == local.Bytes
 }
@@ -53,14 +53,14 @@ func (t *Topic) checkVolume() *Finding {
 	if t.Counts.Deletions == 0 || t.Log.Compact || interval <= outcome.Negligible/3 || between < t.Peak.Log.Bytes/5 {
 		return nil
 	}
-	return note(lead.CheckVolume{Between: between, Log: t.Peak.Log.Bytes, Interval: interval})
+	return note(explain.CheckVolume{Between: between, Log: t.Peak.Log.Bytes, Interval: interval})
 }
 
 func (t *Topic) indexFull() *Finding {
 	if t.IndexRolls() == 0 {
 		return nil
 	}
-	fact := lead.IndexFull{Early: t.IndexRolls(), Rolls: t.Counts.Rolls, Limit: t.Log.SegmentBytes, Index: t.Log.SegmentIndexBytes}
+	fact := explain.IndexFull{Early: t.IndexRolls(), Rolls: t.Counts.Rolls, Limit: t.Log.SegmentBytes, Index: t.Log.SegmentIndexBytes}
 	if fact.Early == fact.Rolls {
 		fact.Average = t.scenario().MeanBytes(t.Simulated.Timeline.Until()) / calc.Bytes(fact.Rolls)
 	}
@@ -71,7 +71,7 @@ func (t *Topic) tooManyMaps() *Finding {
 	if t.BrokerMaps() <= outcome.MapLimit {
 		return nil
 	}
-	fault := lead.TooManyMaps{Replicas: t.Replicas, Maps: t.BrokerMaps(), RollKey: t.MainRollKey()}
+	fault := explain.TooManyMaps{Replicas: t.Replicas, Maps: t.BrokerMaps(), RollKey: t.MainRollKey()}
 	if outcome.KeepsGrowing(t.Simulated) {
 		fault.GrowsAfter = t.Simulated.Timeline.Until()
 	}
@@ -82,7 +82,7 @@ func (t *Topic) manySegments() *Finding {
 	if t.Counts.Segments < outcome.ManySegmentsFrom || t.BrokerMaps() > outcome.MapLimit {
 		return nil
 	}
-	return note(lead.ManySegments{Segments: t.Counts.Segments, Files: t.Counts.OpenFiles, RollKey: t.MainRollKey()})
+	return note(explain.ManySegments{Segments: t.Counts.Segments, Files: t.Counts.OpenFiles, RollKey: t.MainRollKey()})
 }
 
 func (t *Topic) preallocated() *Finding {
@@ -90,7 +90,7 @@ func (t *Topic) preallocated() *Finding {
 	if unused := apparent - written; unused < apparent/2 || unused < calc.MiB {
 		return nil
 	}
-	return note(lead.Preallocated{
+	return note(explain.Preallocated{
 		Apparent: apparent, Written: written, Segment: t.Log.SegmentBytes, Index: t.Log.SegmentIndexBytes,
 		Key: t.PreallocationKey(), Replicas: t.Replicas, Sparse: t.scenario().SparseFiles(),
 	})

@@ -10,15 +10,15 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the rows about how large a topic gets.
 
 // sizeLimits returns what the topic's size limit allows, or false if it has none.
-func (t *Topic) sizeLimits() (l lead.Limits, limited bool) {
+func (t *Topic) sizeLimits() (l explain.Limits, limited bool) {
 	s, log := t.scenario(), t.Log
 	l.Replica, limited = outcome.ReplicaAtLimit(s, log)
 	if !limited {
@@ -60,7 +60,7 @@ func (t *Topic) withinLimits() *Finding {
 	if t.hasRate() && t.hasDisk() || t.tooFull() || t.deletedEarly().mayLead() {
 		return nil
 	}
-	fact := lead.WithinLimits{Measured: t.measuredSize(), Limits: l, PerPartition: t.replicas() > 1 && !t.Typed("partition.size")}
+	fact := explain.WithinLimits{Measured: t.measuredSize(), Limits: l, PerPartition: t.replicas() > 1 && !t.Typed("partition.size")}
 	largest := slices.Max(s.Sizes)
 	atLimit := largest >= l.Limit-l.Limit/100
 	if largest-largest/10 > l.Replica || !atLimit && !(fact.PerPartition && t.Typed("topic.size") && fact.Measured > l.Limit) {
@@ -75,7 +75,7 @@ func (t *Topic) unlimited() *Finding {
 	if _, limited := limit.OfReplica(*log); limited || limit.Expires(*log) || log.Compact || t.hasRate() {
 		return nil
 	}
-	fact := lead.Unlimited{PerRate: t.perRate(), NoPolicy: !log.Delete}
+	fact := explain.Unlimited{PerRate: t.perRate(), NoPolicy: !log.Delete}
 	dir := t.placed().Dir
 	dir.Peak = 0
 	if today, measured := t.Today(); measured {
@@ -105,24 +105,24 @@ func (t *Topic) peakAsMeasured(a *calc.Answer) calc.Bytes {
 	return outcome.TopicPeak(a)
 }
 
-// young answers for a size without an age. With a disk, [lead.FillsIfYoung] is added to the verdict of every question.
+// young answers for a size without an age. With a disk, [explain.FillsIfYoung] is added to the verdict of every question.
 func (t *Topic) young() *Finding {
 	s := t.sizeAlone()
 	ages, expires := t.ages()
-	if !s.Applies() || s.Source != measured.FromSize || !expires || t.hasDisk() || t.isSet("measured.retention.ms") || t.growth() != lead.Settled {
+	if !s.Applies() || s.Source != measured.FromSize || !expires || t.hasDisk() || t.isSet("measured.retention.ms") || t.growth() != explain.Settled {
 		return nil
 	}
 	if slices.Max(s.Sizes) <= t.Log.SegmentBytes && t.isSet(ages.Key) && ages.Retention < ages.Segment {
-		return headlineOnly(Age, lead.InActive{Measured: t.measuredSize(), Retention: ages.Retention, Roll: t.roll()})
+		return headlineOnly(Age, explain.InActive{Measured: t.measuredSize(), Retention: ages.Retention, Roll: t.roll()})
 	}
-	fact := lead.Young{Retention: ages.Retention, Steady: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size")}
+	fact := explain.Young{Retention: ages.Retention, Steady: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size")}
 	for _, age := range slices.Compact([]calc.Millis{remedy.RoundTime(ages.Retention / 168), remedy.RoundTime(ages.Retention / 7), remedy.RoundTime(ages.Retention / 2)}) {
 		scenario, ok := infer.At(t.scenario().Input(), measured.Over(s.Bytes, age))
 		if !ok || age < calc.Minute || infer.Events(scenario) > remedy.QuickEvents {
 			continue
 		}
 		if simulated, ok := t.Run(scenario); ok && simulated.Timeline.Err() == nil {
-			fact.Ages = append(fact.Ages, lead.AtAge{Age: age, Peak: t.peakAsMeasured(&simulated)})
+			fact.Ages = append(fact.Ages, explain.AtAge{Age: age, Peak: t.peakAsMeasured(&simulated)})
 		}
 	}
 	if !t.overstays().mayLead() {
@@ -135,31 +135,31 @@ func (t *Topic) young() *Finding {
 func (t *Topic) filling() *Finding {
 	s := t.sizeAlone()
 	ages, expires := t.ages()
-	if !s.Applies() || t.Age == 0 || s.Age == 0 || !expires || t.Age >= ages.Retention || t.hasDisk() || t.growth() != lead.Settled || s.Bytes >= s.Least-s.Least/50 {
+	if !s.Applies() || t.Age == 0 || s.Age == 0 || !expires || t.Age >= ages.Retention || t.hasDisk() || t.growth() != explain.Settled || s.Bytes >= s.Least-s.Least/50 {
 		return nil
 	}
-	return headlineOnly(Size, lead.Filling{Measured: t.measuredSize(), Peak: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size")})
+	return headlineOnly(Size, explain.Filling{Measured: t.measuredSize(), Peak: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size")})
 }
 
 // growth says whether the simulation has reached the peak.
-func (t *Topic) growth() lead.Growth {
+func (t *Topic) growth() explain.Growth {
 	_, steady := t.Simulated.Timeline.Band()
 	_, limited := limit.OfReplica(t.Log)
 	cleaner, _ := t.scenario().Compaction()
 	switch {
 	case t.endlessGrowth() != nil, t.Log.Compact && !cleaner.Enabled, t.AssumesKeys() && !limited && !limit.Expires(t.Log):
-		return lead.Endless
+		return explain.Endless
 	case !steady && t.shortHorizon() != nil:
-		return lead.StillGrowing
+		return explain.StillGrowing
 	}
-	return lead.Settled
+	return explain.Settled
 }
 
 // simulatedPeak returns the figures of the simulation.
-func (t *Topic) simulatedPeak() lead.Peak {
+func (t *Topic) simulatedPeak() explain.Peak {
 	a := t.Simulated
 	peak := a.Timeline.Peak()
-	p := lead.Peak{Replica: peak.Allocated.Bytes, Topic: outcome.TopicPeak(a), Growth: t.growth(), Until: a.Timeline.Until(), Empty: peak.Log.Bytes == 0}
+	p := explain.Peak{Replica: peak.Allocated.Bytes, Topic: outcome.TopicPeak(a), Growth: t.growth(), Until: a.Timeline.Until(), Empty: peak.Log.Bytes == 0}
 	if _, given := t.scenario().Brokers(); given {
 		p.Broker = outcome.BrokerPeak(a)
 	}
@@ -182,7 +182,7 @@ func (t *Topic) purged() *Finding {
 	if !t.IsPurged() {
 		return nil
 	}
-	var fact lead.Purged
+	var fact explain.Purged
 	if t.hasRate() {
 		fact.Peak = outcome.TopicPeak(t.Simulated)
 	}

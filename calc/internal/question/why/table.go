@@ -2,9 +2,9 @@ package why
 
 import (
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/lead"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // row is one rule.
@@ -144,7 +144,7 @@ func (t *Topic) writesRejected() *Finding {
 	if t.Counts.Rejected == 0 {
 		return nil
 	}
-	return warning(lead.Rejected(t.Counts.Rejected))
+	return warning(explain.Rejected(t.Counts.Rejected))
 }
 
 // compressionExpands finds a ratio above 1, which is possible for tiny batches but is more often written upside down.
@@ -154,7 +154,7 @@ func (t *Topic) compressionExpands() *Finding {
 	if compressed, original := ratio.Terms(); err != nil || compressed <= original {
 		return nil
 	}
-	return warning(lead.Expands(text))
+	return warning(explain.Expands(text))
 }
 
 // smallBatches finds a compression ratio for batches with too little repetition to reach it. A throughput in bytes is that on
@@ -174,7 +174,7 @@ func (t *Topic) smallBatches() *Finding {
 	if records > fewRecords || value*calc.Bytes(records) >= smallBatch {
 		return nil
 	}
-	f := warning(lead.SmallBatches{Ratio: in.Get("compression.ratio"), Records: records})
+	f := warning(explain.SmallBatches{Ratio: in.Get("compression.ratio"), Records: records})
 	f.Rank = brief.Risk
 	return f
 }

@@ -5,14 +5,14 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/lead"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // Topic is one topic, and what has been simulated of it.
@@ -111,7 +111,7 @@ func (t *Topic) agesOf(log calc.LogConfig) (limit.Ages, bool) {
 }
 
 // perRate returns the size for each 1 MB/s.
-func (t *Topic) perRate() lead.PerRate {
+func (t *Topic) perRate() explain.PerRate {
 	s := t.scenario()
 	ages, _ := t.ages()
 	upload := max(limit.UploadWait(s, t.Log)-ages.Retention, 0)
@@ -121,19 +121,19 @@ func (t *Topic) perRate() lead.PerRate {
 }
 
 // perRate returns the size for each 1 MB/s of a log whose segments are deleted some delay after the retention time.
-func perRate(log calc.LogConfig, delay calc.Millis, partitions, replicationFactor int64) lead.PerRate {
+func perRate(log calc.LogConfig, delay calc.Millis, partitions, replicationFactor int64) explain.PerRate {
 	size, expires := limit.PerThroughput(log, delay, replicationFactor)
 	if !expires {
-		return lead.PerRate{Bytes: limit.PerDay(replicationFactor), Endless: true}
+		return explain.PerRate{Bytes: limit.PerDay(replicationFactor), Endless: true}
 	}
-	return lead.PerRate{Bytes: size, Segments: limit.WholeSegments(log, partitions*replicationFactor), Cleaned: log.Compact}
+	return explain.PerRate{Bytes: size, Segments: limit.WholeSegments(log, partitions*replicationFactor), Cleaned: log.Compact}
 }
 
 // ofSettings returns an answer for input without a throughput. With steps, it holds for the settings that they end with.
 func (t *Topic) ofSettings(subject Subject, fact brief.Part) *Finding {
 	a := headlineOnly(subject, fact)
 	if t.hasSteps() {
-		a.Headline.Fact = lead.AfterSteps{Fact: fact}
+		a.Headline.Fact = explain.AfterSteps{Fact: fact}
 		a.explainer = fact
 	}
 	return a
@@ -145,18 +145,18 @@ func (t *Topic) stuck() *Finding {
 		return nil
 	}
 	if _, deleted := t.scenario().TopicDeleted(); deleted {
-		return headlineOnly(Size, lead.Stuck{Deleted: true})
+		return headlineOnly(Size, explain.Stuck{Deleted: true})
 	}
 	if outages := t.scenario().Outages(); len(outages) > 0 && !t.remoteStaysDown() && t.Log.TieredCopy() {
 		longest := slices.MaxFunc(outages, func(a, b calc.Outage) int { return cmp.Compare(a.To-a.From, b.To-b.From) })
 		down := longest.To - longest.From
-		return headlineOnly(Size, lead.Outage{Time: down, PerRate: limit.During(down, t.scenario().ReplicationFactor())})
+		return headlineOnly(Size, explain.Outage{Time: down, PerRate: limit.During(down, t.scenario().ReplicationFactor())})
 	}
 	_, limited := limit.OfReplica(t.Log)
 	if _, settles := t.scenario().SteadyHorizon(); settles || !limited && !limit.Expires(t.Log) || t.Log.TieredCopy() && !t.remoteStaysDown() {
 		return nil
 	}
-	return headlineOnly(Size, lead.Stuck{})
+	return headlineOnly(Size, explain.Stuck{})
 }
 
 func (t *Topic) remoteStaysDown() bool {

@@ -6,11 +6,11 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/lead"
-	"github.com/partsize/partsize/calc/internal/output/quote"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file ranks the causes of an observation that the settings do not explain. An assumed input that would close the gap
@@ -21,7 +21,7 @@ func (t *Topic) unexplainedAge() *Finding {
 	if t.mostAge() == 0 {
 		return nil
 	}
-	return t.unexplained(lead.Unexplained{Age: t.observedAge(), MostAge: t.mostAge(), Hypotheses: t.causesOfAge()})
+	return t.unexplained(explain.Unexplained{Age: t.observedAge(), MostAge: t.mostAge(), Hypotheses: t.causesOfAge()})
 }
 
 // unexplainedSize finds a size beyond its bound.
@@ -29,15 +29,15 @@ func (t *Topic) unexplainedSize() *Finding {
 	if t.mostSize() == 0 {
 		return nil
 	}
-	f := t.unexplained(lead.Unexplained{Size: t.measuredSize(), MostSize: t.asMeasured(t.mostSize()), Hypotheses: t.causesOfSize()})
+	f := t.unexplained(explain.Unexplained{Size: t.measuredSize(), MostSize: t.asMeasured(t.mostSize()), Hypotheses: t.causesOfSize()})
 	if t.mostAge() > 0 { // the age says more about the cause
 		return warning(f.Fault).withoutNote()
 	}
 	return f
 }
 
-func (t *Topic) unexplained(fact lead.Unexplained) *Finding {
-	fact.Hypotheses = append(slices.DeleteFunc(fact.Hypotheses, t.rulesOut), lead.Hypothesis{Suspect: lead.Stalled})
+func (t *Topic) unexplained(fact explain.Unexplained) *Finding {
+	fact.Hypotheses = append(slices.DeleteFunc(fact.Hypotheses, t.rulesOut), explain.Hypothesis{Suspect: explain.Stalled})
 	fact.Topic = t.shellName()
 	f := warning(fact.Bound()).leadsIf(true, Doubt)
 	f.Headline.Fact = fact
@@ -55,7 +55,7 @@ func (t *Topic) smaller() *Finding {
 	if s == nil || s.Agreement != measured.Smaller {
 		return nil
 	}
-	return note(lead.Smaller{Size: s.AllReplicas(), Least: outcome.Times(s.Expected, s.Replicas)})
+	return note(explain.Smaller{Size: s.AllReplicas(), Least: outcome.Times(s.Expected, s.Replicas)})
 }
 
 func (t *Topic) shellName() string {
@@ -91,34 +91,34 @@ func (t *Topic) mostAge() calc.Millis {
 	return most
 }
 
-func (t *Topic) causesOfAge() (all []lead.Hypothesis) {
+func (t *Topic) causesOfAge() (all []explain.Hypothesis) {
 	ages, _ := t.readable()
 	age := t.observedAge()
 	if active := age - (ages.Most - ages.Segment); active > 0 && active <= ages.Segment { // a slower partition explains it
 		if s := t.size(); s != nil {
 			all = t.assumedCounts(s.Bytes, calc.Bytes(intmath.MulDiv(int64(t.Log.SegmentBytes), int64(age), int64(active))))
 		}
-		all = append(all, lead.Hypothesis{Suspect: lead.QuietOnce})
+		all = append(all, explain.Hypothesis{Suspect: explain.QuietOnce})
 	}
-	return append(all, suspects(lead.OverrideOrCompaction, lead.FutureRecord, lead.OldTimestamp)...)
+	return append(all, suspects(explain.OverrideOrCompaction, explain.FutureRecord, explain.OldTimestamp)...)
 }
 
 // assumedCounts returns the numbers of partitions or replicas that nobody specified, and that bring a size down to the most for one.
-func (t *Topic) assumedCounts(size, most calc.Bytes) (all []lead.Hypothesis) {
+func (t *Topic) assumedCounts(size, most calc.Bytes) (all []explain.Hypothesis) {
 	if !t.Typed("topic.size") {
 		return nil
 	}
 	factor := intmath.MulDivUp(int64(size), 1, int64(max(most, 1))*t.scenario().Partitions())
 	if !t.isSet("partitions") {
-		all = append(all, lead.Hypothesis{Suspect: lead.MorePartitions, Count: factor})
+		all = append(all, explain.Hypothesis{Suspect: explain.MorePartitions, Count: factor})
 	}
 	if !t.isSet("replication.factor") && factor <= 3 {
-		all = append(all, lead.Hypothesis{Suspect: lead.MoreReplicas, Count: 3})
+		all = append(all, explain.Hypothesis{Suspect: explain.MoreReplicas, Count: 3})
 	}
 	return all
 }
 
-func (t *Topic) causesOfSize() (all []lead.Hypothesis) {
+func (t *Topic) causesOfSize() (all []explain.Hypothesis) {
 	s := t.size()
 	most := t.mostSize()
 	log := &t.Log
@@ -132,26 +132,26 @@ func (t *Topic) causesOfSize() (all []lead.Hypothesis) {
 	byLimit := limited && (s.Limit > 0 || most >= outcome.Times(replica, partitions)/10*9)
 	all = t.assumedCounts(s.Bytes, most/calc.Bytes(partitions))
 	if !byLimit && !log.Compact && !t.isSet("produce") { // more partitions share the same throughput
-		all = slices.DeleteFunc(all, func(h lead.Hypothesis) bool { return h.Suspect == lead.MorePartitions })
+		all = slices.DeleteFunc(all, func(h explain.Hypothesis) bool { return h.Suspect == explain.MorePartitions })
 	}
 	if fits(s.Replicas) && t.Typed("partition.size") {
-		all = append(all, lead.Hypothesis{Suspect: lead.AllReplicas, Count: s.Replicas})
+		all = append(all, explain.Hypothesis{Suspect: explain.AllReplicas, Count: s.Replicas})
 	}
 	if fits(partitions) && t.Typed("topic.produce") {
-		all = append(all, lead.Hypothesis{Suspect: lead.RatePerPartition})
+		all = append(all, explain.Hypothesis{Suspect: explain.RatePerPartition})
 	}
 	switch {
 	case log.Compact && (!t.hasRate() || s.Bytes/4 > most):
-		return slices.Concat(suspects(lead.CleanerStopped), all, suspects(lead.OpenTransaction, lead.MoreKeys))
+		return slices.Concat(suspects(explain.CleanerStopped), all, suspects(explain.OpenTransaction, explain.MoreKeys))
 	case log.Compact:
-		return append(all, suspects(lead.MoreKeys, lead.CleanerStopped, lead.OpenTransaction)...)
+		return append(all, suspects(explain.MoreKeys, explain.CleanerStopped, explain.OpenTransaction)...)
 	case log.RemoteStorage:
-		return append(all, suspects(lead.UploadsBehind, lead.IncludesRemote, lead.Override)...)
+		return append(all, suspects(explain.UploadsBehind, explain.IncludesRemote, explain.Override)...)
 	case byLimit: // timestamps do not block a size limit
-		all = append(all, lead.Hypothesis{Suspect: lead.OverrideOrCompaction})
+		all = append(all, explain.Hypothesis{Suspect: explain.OverrideOrCompaction})
 		burst := measured.Over(s.Bytes-most, t.scenario().Broker().RetentionCheckInterval)
 		if _, plausible := limit.Overrun((s.Bytes-most)/calc.Bytes(partitions), t.scenario().Broker().RetentionCheckInterval); plausible {
-			all = append(all, lead.Hypothesis{Suspect: lead.Burst, Rate: burst})
+			all = append(all, explain.Hypothesis{Suspect: explain.Burst, Rate: burst})
 		}
 		return all
 	}
@@ -159,33 +159,33 @@ func (t *Topic) causesOfSize() (all []lead.Hypothesis) {
 	if typed := t.scenario().TopicRate(); !typed.Zero() && !typed.Records() {
 		rate = measured.Over(calc.Bytes(typed.Amount()), typed.Per())
 	}
-	higher := lead.Hypothesis{Suspect: lead.HigherRate, Rate: measured.PerDay(intmath.MulDiv(int64(rate), int64(s.Bytes), int64(most)))}
+	higher := explain.Hypothesis{Suspect: explain.HigherRate, Rate: measured.PerDay(intmath.MulDiv(int64(rate), int64(s.Bytes), int64(most)))}
 	if s.Age > 0 { // the age is within its bound, so retention works
 		return append(all, higher)
 	}
 	if s.Bytes/3 < most {
-		return slices.Concat(all, []lead.Hypothesis{higher}, suspects(lead.OverrideOrCompaction, lead.FutureRecord))
+		return slices.Concat(all, []explain.Hypothesis{higher}, suspects(explain.OverrideOrCompaction, explain.FutureRecord))
 	}
-	return slices.Concat(all, suspects(lead.OverrideOrCompaction, lead.FutureRecord), []lead.Hypothesis{higher})
+	return slices.Concat(all, suspects(explain.OverrideOrCompaction, explain.FutureRecord), []explain.Hypothesis{higher})
 }
 
-func suspects(kinds ...lead.Suspect) (all []lead.Hypothesis) {
+func suspects(kinds ...explain.Suspect) (all []explain.Hypothesis) {
 	for _, kind := range kinds {
-		all = append(all, lead.Hypothesis{Suspect: kind})
+		all = append(all, explain.Hypothesis{Suspect: kind})
 	}
 	return all
 }
 
 // rulesOut reports whether the input contradicts a hypothesis.
-func (t *Topic) rulesOut(h lead.Hypothesis) bool {
+func (t *Topic) rulesOut(h explain.Hypothesis) bool {
 	log := &t.Log
 	excess := max(t.observedAge()-t.mostAge(), 0)
 	switch h.Suspect {
-	case lead.Override, lead.OverrideOrCompaction:
+	case explain.Override, explain.OverrideOrCompaction:
 		return t.Described
-	case lead.FutureRecord:
+	case explain.FutureRecord:
 		return log.LogAppendTime || t.isSet("message.timestamp.after.max.ms") && log.TimestampAfterMax <= max(excess, log.RetentionMs/10)
-	case lead.OldTimestamp:
+	case explain.OldTimestamp:
 		return log.LogAppendTime || log.TimestampBeforeMax < excess
 	}
 	return false

@@ -11,12 +11,12 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/output/brief"
-	"github.com/partsize/partsize/calc/internal/output/format"
-	"github.com/partsize/partsize/calc/internal/output/layout"
-	"github.com/partsize/partsize/calc/internal/output/lead"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // Given is what somebody has. A question sets the parts that it knows.
@@ -53,7 +53,7 @@ const (
 type Finding struct {
 	// These are set if the row has an ID.
 	ID        string
-	Fault     lead.Fault
+	Fault     explain.Fault
 	Warn      bool   // the configuration probably does not do what was intended
 	Ask       string // a setting that would give a better answer, or ""
 	OfExample bool   // it rests on the example throughput, so no first screen shows it
@@ -148,9 +148,9 @@ func (a *Answer) Lead(d *brief.Draft) (entry brief.Entry, tells string) {
 	if a.Bars != nil {
 		d.Bars = a.Bars(w)
 	}
-	explainer, explains := a.Headline.Fact.(lead.Explainer)
+	explainer, explains := a.Headline.Fact.(explain.Explainer)
 	if a.explainer != nil {
-		explainer, explains = a.explainer.(lead.Explainer)
+		explainer, explains = a.explainer.(explain.Explainer)
 	}
 	if !explains {
 		return entry, ""
@@ -184,7 +184,7 @@ func (t *Topic) Findings() []*Finding {
 	var warnings, notes []*Finding
 	for _, f := range run(Given{Topic: t}, func(r *row) bool { return r.id != "" }) {
 		at := len(warnings)
-		if _, future := f.Fault.(lead.FutureTimestamps); future && outcome.FarAhead(t.Simulated, t.Log) { // a cause precedes its symptoms
+		if _, future := f.Fault.(explain.FutureTimestamps); future && outcome.FarAhead(t.Simulated, t.Log) { // a cause precedes its symptoms
 			for at > 0 && warnings[at-1].row >= rowOf(tooManyMaps) {
 				at--
 			}
@@ -255,13 +255,13 @@ func headlineOnly(subject Subject, fact brief.Part) *Finding {
 }
 
 // warning returns a finding that needs attention.
-func warning(fault lead.Fault) *Finding { return warningIf(true, fault) }
+func warning(fault explain.Fault) *Finding { return warningIf(true, fault) }
 
 // note returns a finding that informs.
-func note(fault lead.Fault) *Finding { return warningIf(false, fault) }
+func note(fault explain.Fault) *Finding { return warningIf(false, fault) }
 
-func warningIf(warn bool, fault lead.Fault) *Finding {
-	return &Finding{Fault: fault, Warn: warn, Rank: brief.Warning, Note: lead.Titled{Fault: fault}}
+func warningIf(warn bool, fault explain.Fault) *Finding {
+	return &Finding{Fault: fault, Warn: warn, Rank: brief.Warning, Note: explain.Titled{Fault: fault}}
 }
 
 // leadsIf makes the fault the answer, if the input asks about it. Such a fault needs no title.

@@ -1,6 +1,6 @@
 // Package collect takes a snapshot of a running Kafka cluster with read-only requests.
 //
-// The result is JSON in the format of docs/json/snapshot.md, which package calc/internal/input/snapshot reads. This package
+// The result is JSON in the format of docs/json/snapshot.md, which package calc/internal/model/snapshot reads. This package
 // draws no conclusions. Only the CLI links it.
 package collect
 

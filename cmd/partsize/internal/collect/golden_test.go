@@ -22,8 +22,8 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden snapshot")
 
-// goldenPath is the contract with package calc/internal/input/snapshot, whose test reads the same file.
-const goldenPath = "../../../../calc/internal/input/snapshot/testdata/collected.json"
+// goldenPath is the contract with package calc/internal/model/snapshot, whose test reads the same file.
+const goldenPath = "../../../../calc/internal/model/snapshot/testdata/collected.json"
 
 func TestGoldenSnapshot(t *testing.T) {
 	start := time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)

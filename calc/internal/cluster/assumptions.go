@@ -1,0 +1,297 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// assumptionList collects assumptions about topics, one per key, with the topics that share it.
+type assumptionList struct {
+	all    []calc.Assumption
+	topics map[string][]string
+}
+
+func (l *assumptionList) add(t *Topic, a calc.Assumption) {
+	names := l.topics[a.Key]
+	if names == nil {
+		l.all = append(l.all, a)
+	}
+	if len(names) == 0 || names[len(names)-1] != t.Name {
+		l.topics[a.Key] = append(names, t.Name)
+	}
+}
+
+// derivedKeys are the settings whose assumptions are made for the cluster, not for one partition.
+var derivedKeys = []string{"produce", "partitions", "replication.factor", "brokers", "horizon"}
+
+// topicAssumptions lists the inputs about topics that nobody specified.
+func (r *runner) topicAssumptions() []calc.Assumption {
+	list := assumptionList{topics: map[string][]string{}}
+	ofClass := map[int][]calc.Assumption{}
+	count := 0
+	for i := range r.d.Topics {
+		t := &r.d.Topics[i]
+		if len(t.classes) == 0 || t.classes[0] == internalClass {
+			continue
+		}
+		count++
+		assume := func(key, value, why string) { list.add(t, calc.Assumption{Key: key, Value: value, Why: why}) }
+		c := &r.classes[slices.MaxFunc(t.classes, func(a, b int) int { return cmp.Compare(r.classes[a].load.Bytes, r.classes[b].load.Bytes) })]
+		if !t.HasThroughput() && c.idle() {
+			assume("topic.produce", "0/s", "The write throughput is unknown, so the simulation adds no data. A size limit counts in full.")
+		}
+		if a, ok := inferenceAssumption(t); ok {
+			list.add(t, a)
+		}
+		if t.unset.partitions && t.Partitions == 1 && (!t.countAssumed || CountAssumptions(r.d) == nil) {
+			assume("partitions", "1", "No partition count was specified.")
+		}
+		if t.unset.replication && t.Replication == 1 {
+			assume("replication.factor", "1", "No replication factor was specified.")
+		}
+		if c.staysEmpty(t) {
+			continue
+		}
+		in := r.d.TopicInput(t)
+		for _, a := range in.Assumed() {
+			list.add(t, a)
+		}
+		if !in.IsSet("retention.ms") && !r.d.hasBrokerConfig && c.scenario.Log().Delete && (!c.unknown || r.highest > 0 && LogOf(r.d, t).Delete) {
+			assume("retention.ms", in.Get("retention.ms"), "No retention time was specified, so Kafka's default is used.")
+		}
+		if c.idle() && total(t.Present) > 0 && limit.Expires(c.scenario.Log()) {
+			assume("backlog.age", "0", "The age of the existing data is unknown, so it is kept for a full retention time.")
+		}
+		if _, known := ofClass[t.classes[0]]; !known {
+			ofClass[t.classes[0]] = c.scenario.Assumed()
+		}
+		for _, a := range ofClass[t.classes[0]] {
+			// The class may be from another topic, whose source hides other settings.
+			hidden := slices.ContainsFunc(c.topic.unknown, func(u inventory.Unknown) bool { return u.Key == a.Key })
+			if !hidden && !slices.Contains(derivedKeys, a.Key) {
+				list.add(t, a)
+			}
+		}
+	}
+	for i, a := range list.all {
+		if names := list.topics[a.Key]; len(names) < count {
+			list.all[i].Why += " " + fmt.Sprintf("This applies to %s.", TopicList(names))
+		}
+	}
+	return list.all
+}
+
+// staysEmpty reports whether the partitions of a topic in this class are empty with any settings.
+func (c *class) staysEmpty(t *Topic) bool { return c.idle() && t.Present == nil && !c.unknown }
+
+// KeysAssumed reports whether a result treats every key of some compacted topic as unique, because no key count was specified.
+func KeysAssumed(r *Result) bool {
+	return slices.ContainsFunc(r.layout.d.Topics, func(t Topic) bool {
+		return slices.ContainsFunc(t.classes, func(i int) bool {
+			if i == internalClass || r.layout.classes[i].staysEmpty(&t) {
+				return false
+			}
+			c, compacts := r.layout.classes[i].scenario.Compaction()
+			return compacts && c.Enabled && c.KeysAssumed
+		})
+	})
+}
+
+// assumptions lists the inputs that a cluster's result depends on and that nobody specified.
+func (r *runner) assumptions() []calc.Assumption {
+	all := append(r.topicAssumptions(), r.d.assumed...)
+	var smallest calc.Bytes
+	unsized, dirs := 0, 0
+	for _, b := range r.d.Brokers {
+		for _, d := range b.Dirs {
+			if dirs++; d.Size == 0 {
+				unsized++
+			} else {
+				smallest = min(cmp.Or(smallest, d.Size), d.Size)
+			}
+		}
+	}
+	if unsized > 0 {
+		all = append(all, calc.Assumption{Key: "disk", Value: "unlimited", Why: fmt.Sprintf(
+			"The size of %s is unknown, so no usage threshold is checked there.", textfmt.Count(unsized, "log directory", "log directories"))})
+	}
+	if smallest > 0 && r.preallocated()/calc.Bytes(dirs) >= smallest/1000 {
+		all = append(all, SparseFiles)
+	}
+	if r.d.Horizon == 0 && (r.growing() != nil || slices.ContainsFunc(r.classes, func(c class) bool { return c.input.IsSet("produce.growth") })) {
+		all = append(all, calc.Assumption{Key: "horizon", Value: r.horizon.Text(),
+			Why: "Disk usage is still growing at the end of the simulation. Set horizon to see a later time."})
+	}
+	return all
+}
+
+// SparseFiles is the assumption that preallocated files use no space.
+var SparseFiles = calc.Assumption{Key: "disk.sparse.files", Value: "true",
+	Why: "Preallocated index files use no space on a file system with sparse files. Set false for one without."}
+
+// preallocated returns the length of the preallocated files that are assumed to be sparse.
+func (r *runner) preallocated() (sum calc.Bytes) {
+	each := make([]calc.Bytes, len(r.classes))
+	for i := range r.classes {
+		if log := r.classes[i].scenario.Log(); !r.classes[i].input.IsSet("disk.sparse.files") {
+			if each[i] = 2 * log.SegmentIndexBytes; log.Preallocate {
+				each[i] += log.SegmentBytes
+			}
+		}
+	}
+	for _, t := range r.topics {
+		for n, i := range t.classes {
+			if i != internalClass {
+				sum += each[i] * calc.Bytes(t.replicasOf(n))
+			}
+		}
+	}
+	return sum
+}
+
+// growing returns the topics that have not reached a steady state at the horizon.
+func (r *runner) growing() (names []string) {
+	for _, t := range r.topics {
+		deleted := r.deletedBefore(t.Name, calc.Never)
+		if !deleted && slices.ContainsFunc(t.classes, func(i int) bool { return i != internalClass && r.classes[i].growing }) {
+			names = append(names, t.Name)
+		}
+	}
+	return names
+}
+
+// warnings names the settings that were specified and do not take effect, and any approximation.
+func (r *runner) warnings() (all []string) {
+	seen := map[string]bool{}
+	warn := func(key, text string) {
+		if !seen[key] {
+			seen[key], all = true, append(all, text)
+		}
+	}
+	ignore := func(pairs []calc.Pair) {
+		for _, p := range pairs {
+			if why := ignoredKeys[p.Key]; why != "" {
+				warn(p.Key, fmt.Sprintf("%s=%s is not used: %s", p.Key, p.Value, why))
+			}
+		}
+	}
+	ignore(r.d.Settings)
+	for i := range r.d.Topics {
+		ignore(r.d.Topics[i].Settings)
+	}
+	compacts := slices.ContainsFunc(r.classes, func(c class) bool { return c.scenario.Log().Compact }) // then the keys are for those topics
+	for i := range r.classes {
+		for _, n := range r.classes[i].scenario.NotFollowed() {
+			if strings.HasPrefix(n.Key, "local.retention.") { // a finding says so
+				continue
+			}
+			if row, _, _ := calc.SettingOf(n.Key); row.Group != calc.NoEffect && !seen[n.Key] && !(compacts && (n.Key == "topic.keys" || strings.HasPrefix(n.Key, "record.keys"))) {
+				if n.Key == "topic.keys" || n.Key == "topic.peak" { // the class may have only its share
+					n.Value = r.d.TopicInput(r.classes[i].topic).Get(n.Key)
+				}
+				warn(n.Key, fmt.Sprintf("%s=%s: %s", n.Key, textfmt.Clip(n.Value, 60), n.Why))
+			}
+		}
+	}
+	if r.grouped {
+		all = append(all, fmt.Sprintf("more than %d partitions differ in throughput or size; both are rounded by at most 0.4 %%", exactClasses))
+	}
+	return all
+}
+
+// Premise returns the clause that a favourable verdict must end with: ", assuming key=value" for the
+// assumptions that can change it most, or "" if there are none.
+func Premise(assumed []calc.Assumption, topics int) string {
+	parts, ofTopics := Premises(assumed)
+	if parts == nil {
+		return ""
+	}
+	if ofTopics && topics > 1 {
+		return fmt.Sprintf(", assuming %s where not specified", textfmt.And(parts))
+	}
+	return ", assuming " + textfmt.And(parts)
+}
+
+// Premises returns the assumptions that [Premise] names. ofTopics reports whether some are settings of topics.
+func Premises(assumed []calc.Assumption) (parts []string, ofTopics bool) {
+	for _, a := range assumed {
+		switch a.Key {
+		case "oldest.record":
+			parts = append(parts, "that the measured sizes are in their steady state")
+		case "produce", "retention.ms", "retention.bytes", "partitions", "replication.factor", "brokers", "record.value":
+			parts, ofTopics = append(parts, a.Key+"="+a.Value), ofTopics || a.Key != "brokers"
+		}
+	}
+	return parts, ofTopics
+}
+
+// Premise is [Premise] for the result's own topics.
+func (r *Result) Premise() string {
+	topics := 0
+	for _, t := range r.layout.topics {
+		if len(t.classes) > 0 && t.classes[0] != internalClass {
+			topics++
+		}
+	}
+	return Premise(r.Assumed, topics)
+}
+
+// MergeAssumptions joins two lists. For a key that both have, the first one's entry is kept.
+func MergeAssumptions(first, second []calc.Assumption) []calc.Assumption {
+	return append(append([]calc.Assumption{}, first...), slices.DeleteFunc(slices.Clone(second), func(a calc.Assumption) bool {
+		return slices.ContainsFunc(first, func(b calc.Assumption) bool { return a.Key == b.Key })
+	})...)
+}
+
+// Caveat returns the sentences that qualify a favourable verdict, or "": topics that are still growing
+// at the horizon, and other placements in which a log directory fills up.
+func (r *Result) Caveat() string {
+	var sentences []string
+	if r.Growing != nil {
+		sentences = append(sentences, r.growingText())
+	}
+	if fulls, _, _ := Fulls(r.Draws); fulls > 0 && !r.Full() {
+		sentences = append(sentences, fmt.Sprintf("Placement is random, and a log directory does fill up in %d of %d placements.", fulls, len(r.Draws)))
+	}
+	return strings.Join(sentences, " ")
+}
+
+// growingText returns a sentence about the topics that are still growing at the horizon, or "".
+func (r *Result) growingText() string {
+	switch {
+	case r.Growing == nil:
+		return ""
+	case slices.Equal(r.Growing, []string{defaultTopic}):
+		return fmt.Sprintf("Disk usage is still growing after %s.", format.Duration(r.Horizon))
+	}
+	return fmt.Sprintf("Disk usage is still growing after %s (%s).", format.Duration(r.Horizon), TopicList(r.Growing))
+}
+
+// UnevenPlacement returns a sentence if Kafka's placement puts more replicas on a broker than an even
+// spread would, or "".
+func (r *Result) UnevenPlacement() string {
+	counts, total := map[int32]int64{}, int64(0)
+	for _, ref := range r.layout.snapshot[0].refs {
+		if ref.class != internalClass {
+			counts[r.Dirs[ref.dir].Broker]++
+			total++
+		}
+	}
+	if total == 0 || !r.Drawn() {
+		return ""
+	}
+	most, even := slices.Max(slices.Collect(maps.Values(counts))), calc.ReplicasPerBroker(total, int64(len(r.layout.d.Brokers)))
+	if most <= even {
+		return ""
+	}
+	return fmt.Sprintf("Kafka's placement puts up to %d replicas on one broker. An even spread would be %d.", most, even)
+}

@@ -1,0 +1,340 @@
+package cluster
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// Description defines a cluster and its scheduled changes. [Run] validates it.
+type Description struct {
+	Version  calc.Version // 0: the table's default
+	Horizon  calc.Millis  // 0: until the steady state, and at least 30 days
+	Seed     int64        // of the controller's random numbers
+	Settings []calc.Pair  // of every topic that has none of its own
+	Brokers  []placement.BrokerSpec
+	Limits   Limits
+	Topics   []Topic
+	Changes  []Change
+	Internal bool // with the internal topics
+
+	settings        Place // of Settings
+	brokerPlaces    []brokerPlace
+	origins         origins           // of Settings that are not from a description
+	assumed         []calc.Assumption // about the brokers; only for the output
+	horizonAssumed  bool
+	leastHorizon    calc.Millis // of an automatic horizon
+	wantedHorizon   calc.Millis // the assumed horizon before the limits of the simulation shortened it
+	scanned         bool        // a snapshot shows the running cluster
+	survives        bool        // the disks must have room for lost replicas
+	awaitsLoad      bool        // see [AwaitLoad]
+	shown           Shown       // may be nil
+	brokersAssumed  bool
+	hasBrokerConfig bool                // a file has the broker configuration, so its defaults are not assumptions
+	listed          int                 // partitions in listings of Kafka's tools, for the size limit
+	partial         bool                // some brokers could not be read, so no replica can be placed
+	unknown         []inventory.Unknown // settings that no file shows for any topic
+	other           usage.OtherData     // of a running cluster
+	order           usage.Order         // in which the topics are created; nil: as they are listed
+	live            live                // what the files prove about the real cluster
+	pinned          bool                // the seed was specified, so it selects one placement
+	balanced        bool                // placement=balanced
+	hasPlacement    bool                // placement is set, to either value
+	inferred        bool                // the measured sizes have been explained
+	leastBrokers    int                 // to assume; see [AssumedBrokers]
+	cache           *infer.Cache        // may be nil
+	units           format.Choice       // of the answer
+	racked          bool                // the racks were specified, even as one
+}
+
+// SetUnits selects the units of the sentences and tables about a description.
+func SetUnits(d *Description, units format.Choice) { d.units = units }
+
+// brokerPlace is the input location of a range of broker IDs.
+type brokerPlace struct {
+	first, count int32
+	named        bool // a file has the first ID
+	Place
+}
+
+func (p brokerPlace) has(id int32) bool { return p.first <= id && id-p.first < p.count }
+
+// placeOf returns the input location of a broker.
+func (d *Description) placeOf(id int32) Place {
+	for _, p := range d.brokerPlaces {
+		if p.has(id) {
+			return p.Place
+		}
+	}
+	return Place{}
+}
+
+// cordoned returns the cordoned log directories of a broker.
+func (d *Description) cordoned(id int32) []string {
+	if i := slices.IndexFunc(d.Brokers, func(b placement.BrokerSpec) bool { return b.ID == id }); i >= 0 {
+		return d.Brokers[i].Cordoned
+	}
+	return nil
+}
+
+// Limits are the operating system's limits for a broker process. 0 means unknown.
+type Limits struct {
+	OpenFiles  int64 // ulimit -n
+	MemoryMaps int64 // vm.max_map_count
+}
+
+// Topic is a topic, or several of the same kind.
+type Topic struct {
+	Name         string
+	Count        int // of topics like this one, which are then numbered; ≥ 1
+	Partitions   int
+	Replication  int
+	Produce      calc.Rate // of all its partitions together
+	Skew         Skew
+	Settings     []calc.Pair
+	Assignment   [][]int32    // of each partition; nil: the controller places them
+	Dirs         [][]string   // with Assignment; "" where that is not known
+	Present      []calc.Bytes // bytes that each partition has at the start; nil: none
+	Place        Place
+	unset        unsetFields
+	origins      origins
+	unknown      []inventory.Unknown // settings that the topic's source does not show
+	size         *measured.Size      // what Present says; nil if there is none
+	observed     *estimate.Topic     // what a snapshot shows; nil without one
+	inferred     []calc.Pair         // see [Configured]
+	defaults     []calc.Pair         // those of Settings that a service has supplied
+	continuer    usage.Continuer     // nil unless it is a running topic with the traffic that was observed
+	unmeasured   []int               // partitions whose size no file shows
+	rule         PartitionRule       // for an omitted partition count
+	countAssumed bool                // Partitions follows from that rule
+	sizeTyped    bool                // Present is from a setting, and not from a file
+	perPartition bool                // its throughput was specified per partition
+	tried        bool                // a setting other than the retention time differs from when its size was measured
+	shared       bool                // its throughput is a share of a total
+	declared     bool                // a file has its settings
+	unnamed      bool                // its file does not name it
+	partial      bool                // part of it could not be read; it has a name, and no more
+	at           calc.Millis         // when it is created
+	born         int                 // by which change, counted from 1; 0: it is there from the start
+	classes      []int               // of each partition
+	loads        []placement.Load
+}
+
+// Change is a scheduled change. Do is a [placement.Change], [Traffic], [Set], [Create] or
+// [AddPartitions].
+type Change struct {
+	At       calc.Millis
+	Do       any
+	Throttle calc.ByteRate // of what copies, bytes a second; 0: the copy is there at once
+	Place    Place
+}
+
+// Create creates a topic, or several numbered topics.
+type Create struct{ Topic Topic }
+
+// AddPartitions adds partitions to a topic. Each receives an even share of the topic's initial
+// throughput; the existing partitions keep theirs.
+type AddPartitions struct {
+	Topic string
+	N     int // ≥ 1
+}
+
+// Traffic multiplies the throughput of one topic, or of all topics, by Num/Den.
+type Traffic struct {
+	Topic    string // "": all
+	Num, Den int64  // ≥ 0, ≥ 1
+}
+
+// Set changes the config of one topic, or of all topics.
+type Set struct {
+	Topic    string // "": all
+	Settings []calc.Pair
+}
+
+// Limits of a description.
+const (
+	MaxReplicas   = usage.MaxReplicas
+	MaxClasses    = 50_000
+	MaxDirs       = usage.MaxDirs
+	MaxChanges    = 200
+	maxPartitions = 1_000_000
+	maxEvents     = 200_000_000 // of all simulations together
+)
+
+// numbers maps topic names to their index in Topics.
+func (d *Description) numbers() map[string]int {
+	known := make(map[string]int, len(d.Topics))
+	for i := range d.Topics {
+		if t := &d.Topics[i]; t.Count <= 1 {
+			known[t.Name] = i
+		}
+	}
+	return known
+}
+
+// topic finds a topic or adds it.
+func (d *Description) topic(known map[string]int, name string) *Topic {
+	i, ok := known[name]
+	if !ok {
+		i = len(d.Topics)
+		known[name] = i
+		d.Topics = append(d.Topics, Topic{Name: name, Count: 1, Replication: 1, unset: unsetFields{true, true, true}})
+	}
+	return &d.Topics[i]
+}
+
+// century is the longest time in which a rate may be given.
+const century = 100 * 365 * int64(calc.Day)
+
+// scale multiplies a rate by num/den. ok is false on overflow.
+func scale(r calc.Rate, num, den int64) (calc.Rate, bool) {
+	if r.Zero() || num == 0 {
+		return calc.Rate{}, true
+	}
+	amount, per := r.Ratio()
+	reduce := func(a, b *int64) {
+		g := intmath.GCD(*a, *b)
+		*a, *b = *a/g, *b/g
+	}
+	p := int64(per)
+	reduce(&num, &den)
+	reduce(&amount, &den)
+	reduce(&num, &p)
+	if amount > math.MaxInt64/num || p > century/den {
+		const unit = 1 << 24 // milliseconds; the rate is rounded up to a whole amount in that time
+		rounded := intmath.MulDivUp(intmath.MulDivUp(amount, unit, p), num, den)
+		return calc.RateOf(calc.Bytes(rounded), unit).Counting(r.Records()), rounded < math.MaxInt64 && amount/p < math.MaxInt64/unit
+	}
+	if r.Records() {
+		return calc.RecordRateOf(amount*num, calc.Millis(p*den)), true
+	}
+	return calc.RateOf(calc.Bytes(amount*num), calc.Millis(p*den)), true
+}
+
+// each yields every topic, with numbered topics expanded.
+func (d *Description) each(yield func(*Topic) bool) {
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if t.Count <= 1 {
+			if !yield(t) {
+				return
+			}
+			continue
+		}
+		for k := range t.Count {
+			one := *t
+			one.Name, one.Count = fmt.Sprintf("%s-%d", t.Name, k+1), 1
+			if !yield(&one) {
+				return
+			}
+		}
+	}
+}
+
+// unsetFields records which fields of a [Topic] still have their default.
+type unsetFields struct{ partitions, replication, produce bool }
+
+// origins maps a key to the input location of its value.
+type origins map[string]Place
+
+func (o *origins) set(key string, at Place) {
+	if *o == nil {
+		*o = origins{}
+	}
+	(*o)[key] = at
+}
+
+// HasThroughput reports whether the topic's throughput was specified, even as 0.
+func (t *Topic) HasThroughput() bool {
+	return !t.unset.produce || !t.Produce.Zero() || hasKey(t.Settings, "produce.series")
+}
+
+// TopicInput returns the settings of a topic: the cluster's defaults, the topic's overrides, and its
+// partition count and replication factor if they were specified.
+func (d *Description) TopicInput(t *Topic) calc.Input {
+	var in calc.Input
+	for _, p := range slices.Concat(d.Settings, t.Settings) {
+		if _, _, known := calc.SettingOf(p.Key); known && ignoredKeys[p.Key] == "" {
+			_ = in.Set(p.Key, p.Value) // calc.NewScenario reports invalid values
+		}
+	}
+	if d.Version != 0 {
+		_ = in.Set("kafka.version", d.Version.String())
+	}
+	if !t.unset.partitions || t.Partitions > 1 {
+		_ = in.Set("partitions", strconv.Itoa(t.Partitions))
+	}
+	if !t.unset.replication || t.Replication > 1 {
+		_ = in.Set("replication.factor", strconv.Itoa(t.Replication))
+	}
+	for _, u := range slices.Concat(d.unknown, t.unknown) {
+		if u.Key != "disk" { // that of the brokers, which a pool has
+			in.MarkUnknown(u.Key, u.Why)
+		}
+	}
+	return in
+}
+
+// inheritCounts gives topics without a partition count or replication factor the broker's
+// num.partitions and default.replication.factor.
+func (d *Description) inheritCounts() {
+	for i := range d.Topics {
+		d.inheritCountsOf(&d.Topics[i])
+	}
+}
+
+func (d *Description) inheritCountsOf(t *Topic) {
+	inherit := func(key string, field *int, unset *bool) {
+		if !*unset || *field > 1 || t.Assignment != nil {
+			return
+		}
+		if value, ok := lastValue(slices.Concat(d.Settings, t.Settings), key); ok {
+			if n, err := parseCount(value); err == nil {
+				*field, *unset = n, false
+			}
+		}
+	}
+	inherit("num.partitions", &t.Partitions, &t.unset.partitions)
+	inherit("default.replication.factor", &t.Replication, &t.unset.replication)
+}
+
+func hasKey(pairs []calc.Pair, key string) bool {
+	_, ok := lastValue(pairs, key)
+	return ok
+}
+
+func valueOf(pairs []calc.Pair, key string) string {
+	value, _ := lastValue(pairs, key)
+	return value
+}
+
+func lastValue(pairs []calc.Pair, key string) (value string, ok bool) {
+	for _, p := range slices.Backward(pairs) {
+		if p.Key == key {
+			return p.Value, true
+		}
+	}
+	return "", false
+}
+
+// SizeDirs sets the size of every log directory whose size is unknown.
+func (d *Description) SizeDirs(size calc.Bytes) {
+	for i := range d.Brokers {
+		for k := range d.Brokers[i].Dirs {
+			if dir := &d.Brokers[i].Dirs[k]; dir.Size == 0 {
+				dir.Size = size
+			}
+		}
+	}
+}

@@ -1,0 +1,86 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+)
+
+// This file defines the case "the throughput doubles" for every answer: it doubles in the steady state, and the time to a
+// full disk counts from then. For most logs, the new peak is that of the same plan at factor 2, and [usage.AfterDoubling] has
+// the way there. The others are simulated through the change.
+
+// CurveKeys are the settings that make the throughput vary over time.
+var CurveKeys = []string{
+	"produce.daily", "produce.weekly", "produce.growth", "produce.series", "produce.start", "produce.stop",
+	"burst.rate", "burst.every", "burst.for", "burst.start", "topic.peak", "topic.peak.hours",
+}
+
+// DoublesFromEmpty reports whether a log that settles reaches the same peak after a doubling as with twice the throughput from
+// the start.
+func DoublesFromEmpty(s calc.Scenario) bool {
+	if _, tiered := s.Remote(); tiered && s.UploadsFallBehind(2*s.MeanRate()) {
+		return false
+	}
+	return !slices.ContainsFunc([]string{"steps", "backlog"}, s.Input().IsSet) && !slices.ContainsFunc(SizeKeys[:], s.Input().IsSet)
+}
+
+// DoublingTime returns when the throughput doubles for topics that have settled at a time, and the horizon that shows the
+// new steady state.
+func DoublingTime(settled calc.Millis) (at, horizon calc.Millis) {
+	at = max(settled, calc.Minute)
+	at += at / 10
+	return at, 2 * at
+}
+
+// BusiestRate returns the average throughput of a partition in its busiest retention period. settles is when it reaches
+// its steady state.
+func BusiestRate(s calc.Scenario, settles calc.Millis) calc.Rate {
+	window := max(calc.Minute, min(settles, s.Horizon()))
+	if ms, _ := s.Log().LocalRetention(); ms >= 0 {
+		window = max(calc.Minute, min(window, ms))
+	}
+	return calc.RateOf(calc.Bytes(intmath.MulDivUp(int64(s.MostBytes(window)), int64(calc.Hour), int64(window))), calc.Hour)
+}
+
+// DoubledInput returns the input of a topic whose throughput doubles in the steady state, and the time of that, which is 0 if
+// [DoublesFromEmpty]. ok is false if the topic has no steady state within its horizon.
+func DoubledInput(s calc.Scenario) (in calc.Input, at calc.Millis, ok bool) {
+	in = s.Input()
+	settles := settlingTime(in, s, rateStep{})
+	if _, deleted := s.TopicDeleted(); deleted || settles >= s.Horizon() {
+		return in, 0, false
+	}
+	average := s.TopicRate().Scaled(1, s.Partitions())
+	if slices.ContainsFunc(CurveKeys, in.IsSet) {
+		skew, _ := calc.ParseSkew(in.Get("skew")) // the scenario is valid
+		shares, sum, _ := skew.Shares(int(s.Partitions()))
+		average = BusiestRate(s, settles).Scaled(sum, slices.Max(shares)*s.Partitions())
+	}
+	for _, key := range append([]string{"produce", "topic.produce"}, CurveKeys...) {
+		in.Reset(key)
+	}
+	if DoublesFromEmpty(s) {
+		in.Reset("horizon")
+		if s.Horizon() > minHorizon || infer.Events(s) > fewEvents {
+			_ = in.Set("horizon", min(infer.ShortHorizon(s, settles), s.Horizon()).Text()) // it is a valid time
+		}
+		return in, 0, in.Set("produce", average.Scaled(2, 1).Text()) == nil
+	}
+	at, horizon := DoublingTime(settles)
+	series := seriesText([]rateStep{{0, average}, {at, average.Scaled(2, 1)}})
+	return in, at, in.Set("produce.series", series) == nil && in.Set("horizon", horizon.Text()) == nil
+}
+
+// DoubledFullText says how long after the doubling a disk is full, such as "after 18 h 2 min". The time is known to within
+// an interval of length span.
+func DoubledFullText(after, span calc.Millis) string {
+	if after < span {
+		return fmt.Sprintf("within %s", format.Duration(2*span))
+	}
+	return fmt.Sprintf("after %s", format.Duration(after))
+}

@@ -1,0 +1,275 @@
+package cluster
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// live is what the files prove about a real cluster. Settings and assumptions never change it, so an export can rely on it.
+type live struct {
+	today     *usage.Today // nil unless the files list log directories
+	brokers   map[int32][]placement.DirSpec
+	racks     map[int32]string // "" for a broker that is known to have none
+	oneRack   bool             // the user has set racks=1
+	topics    map[string]*inventory.Topic
+	recounted []string // see [loader.recounts]
+	sizes     []inventory.Size
+	obstacles map[placement.Partition]permit.Obstacle // of the partitions that must not move
+	lagging   map[placement.Partition]bool            // a replica on a running broker is out of sync, so balancing leaves them alone
+	partial   bool                                    // the sizes are those of only some topics
+	version   calc.Version                            // as in [permit.Cluster]
+	limit     int64                                   // the same
+
+	listedTopics  int  // as in [Rollout]
+	unnamedCordon bool // all log directories of some broker are cordoned, and no file says of which
+}
+
+// addLive notes the real cluster, before settings change the brokers. It adds the brokers that are down.
+func (l *loader) addLive(settings []calc.Pair) {
+	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count
+	l.live = live{
+		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
+		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, limit: usage.Goals{MaxUsage: l.MaxUsage}.Limit(),
+		obstacles: map[placement.Partition]permit.Obstacle{}, lagging: map[placement.Partition]bool{},
+		version: ScannedVersion(l.Inventory, settings),
+		partial: slices.ContainsFunc(l.Inventory.Warnings, func(n inventory.Notice) bool {
+			return n.Kind == kafkaconf.SomeReplicas && n.Effect != kafkaconf.Harmless
+		}),
+	}
+	for i := range l.Inventory.Topics {
+		if t := &l.Inventory.Topics[i]; t.Live {
+			l.live.topics[t.Name] = t
+			if l.recounts(t) {
+				l.live.recounted = append(l.live.recounted, t.Name)
+			}
+		}
+	}
+	l.addLiveBrokers()
+	if len(l.Inventory.LogDirs) > 0 && !l.incomplete {
+		l.live.today = &usage.Today{Uncounted: usage.OtherData{}}
+		l.addAbsentBrokers()
+		l.addObstacles()
+	}
+	l.applyLiveRacks()
+}
+
+// ScannedVersion returns the version of the oldest broker in a scan, or 0 without one. The setting kafka.version can lower it.
+func ScannedVersion(inv *inventory.Inventory, settings []calc.Pair) calc.Version {
+	c := Observed(inv)
+	if c == nil || inv.Version == nil || !slices.ContainsFunc(c.Brokers, func(b snapshot.Broker) bool { return b.VersionGuess != "" }) {
+		return 0
+	}
+	version, _ := calc.ParseVersion(inv.Version.Value) // 0 if it is invalid
+	if typed, err := calc.ParseVersion(valueOf(settings, "kafka.version")); err == nil {
+		version = min(version, typed)
+	}
+	return version
+}
+
+func (l *loader) hasFormat(formats ...kafkaconf.Format) bool {
+	return slices.ContainsFunc(l.Inventory.Files, func(f inventory.File) bool { return slices.Contains(formats, f.Format) })
+}
+
+// addLiveBrokers notes the IDs, paths and racks. What Kafka has printed outranks a description.
+func (l *loader) addLiveBrokers() {
+	brokers := l.live.brokers
+	hasIDs := !l.hasFormat(kafkaconf.FormatListing) || l.hasFormat(snapshot.Format, kafkaconf.FormatLogDirs) // ls shows none
+	for _, dir := range l.Inventory.LogDirs {
+		if hasIDs && dir.Broker >= 0 && dir.Error == "" {
+			brokers[dir.Broker] = append(brokers[dir.Broker], placement.DirSpec{Path: dir.Path, Size: dir.Total})
+		}
+	}
+	for _, b := range l.Brokers {
+		if !slices.ContainsFunc(l.brokerPlaces, func(p brokerPlace) bool { return p.named && p.has(b.ID) }) {
+			continue
+		}
+		if brokers[b.ID] == nil {
+			brokers[b.ID] = slices.Clone(b.Dirs)
+		}
+		if b.Racked {
+			l.live.racks[b.ID] = b.Rack
+		}
+	}
+	for _, b := range l.scannedBrokers() {
+		_, described := l.live.racks[b.ID]
+		if b.Rack != "" || !described && (b.State == snapshot.Running || b.State == snapshot.Unreachable) {
+			l.live.racks[b.ID] = b.Rack
+		}
+	}
+}
+
+func (l *loader) scannedBrokers() []snapshot.Broker {
+	if c := Observed(l.Inventory); c != nil {
+		return c.Brokers
+	}
+	return nil
+}
+
+// addAbsentBrokers finds the brokers that cannot receive replicas. One that is assigned, but neither listed nor in sync, is down.
+func (l *loader) addAbsentBrokers() {
+	runs, listed, today := map[int32]bool{}, map[int32]bool{}, l.live.today
+	for _, t := range l.live.topics {
+		for n, ids := range t.Replicas {
+			for _, id := range ids {
+				runs[id] = runs[id] || !slices.Contains(t.OutOfSync[n], id)
+			}
+		}
+	}
+	for _, b := range l.scannedBrokers() {
+		if b.State != "" {
+			runs[b.ID] = b.State != snapshot.Stopped
+		}
+	}
+	for _, dir := range l.Inventory.LogDirs {
+		listed[dir.Broker] = true
+		if dir.Error != "" { // Kafka: LogManager.getOrCreateLog can then refuse a replica
+			today.Closed = append(today.Closed, dir.Broker)
+		}
+	}
+	index := l.brokerIndex()
+	for _, id := range slices.Sorted(maps.Keys(runs)) {
+		switch {
+		case listed[id]:
+		case runs[id]:
+			today.Closed = append(today.Closed, id)
+		default:
+			today.Down = append(today.Down, id)
+			l.broker(index, id)
+			l.warn(inventory.Place{}, "broker %d is down; placement=kafka assumes that it returns, and placement=balanced replaces it", id)
+		}
+	}
+}
+
+// addObstacles finds the partitions that must stay. Without any replica list, nothing is exported, so the figure may move all.
+func (l *loader) addObstacles() {
+	logs := map[placement.Partition][]*inventory.Size{}
+	for i := range l.live.sizes {
+		if s := &l.live.sizes[i]; s.Broker != nil {
+			p := placement.Partition{Topic: s.Topic, Number: s.Partition}
+			logs[p] = append(logs[p], s)
+		}
+	}
+	today, hasLists, scanned := l.live.today, l.live.hasLists(), l.hasFormat(snapshot.Format)
+	sizedTopics := map[string]bool{}
+	for p := range logs {
+		sizedTopics[p.Topic] = true
+	}
+	if !scanned && !slices.ContainsFunc(l.Inventory.LogDirs, func(d inventory.LogDir) bool { return d.Total > 0 }) {
+		l.live.listedTopics = len(sizedTopics)
+	}
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		stray, sized := t.isStray(), sizedTopics[t.Name]
+		for n, ids := range t.Assignment {
+			p := placement.Partition{Topic: t.Name, Number: int32(n)}
+			facts, lags := l.live.factsOf(p, logs[p], scanned)
+			switch obstacle := facts.Obstacle(); {
+			case !hasLists || stray:
+			case obstacle != permit.None:
+				l.live.obstacles[p] = obstacle
+			case lags && today.Down == nil:
+				l.live.lagging[p] = true
+			}
+			sized = sized || !facts.Served
+			if l.live.obstacleOf(p) != permit.None || l.live.lagging[p] || stray || today.Down == nil && !p.Movable() {
+				today.Staying = append(today.Staying, p)
+			}
+			for _, s := range logs[p] {
+				if s.Future || !slices.Contains(ids, *s.Broker) {
+					today.Uncounted[usage.DirID{Broker: *s.Broker, Path: s.Dir}] += max(s.Bytes, t.presentAt(n))
+				}
+			}
+		}
+		if !sized && !scanned && hasLists && l.live.topics[t.Name] != nil && today.Closed == nil {
+			l.live.partial = true
+		}
+	}
+}
+
+// presentAt returns what a partition stores today.
+func (t *Topic) presentAt(partition int) calc.Bytes {
+	if partition < len(t.Present) {
+		return t.Present[partition]
+	}
+	return 0
+}
+
+// hasLists reports whether Kafka has listed the replicas of some topic.
+func (v *live) hasLists() bool {
+	for name := range v.topics {
+		if v.lists(name) {
+			return true
+		}
+	}
+	return false
+}
+
+// lists reports whether Kafka has listed the replicas of all partitions of a topic.
+func (v *live) lists(topic string) bool {
+	t := v.topics[topic]
+	return t != nil && t.Partitions != nil && len(t.Replicas) > 0 && int64(len(t.Replicas)) == t.Partitions.N
+}
+
+// recounts reports whether a table or a manifest gives a listed topic another partition count than Kafka's tools have shown.
+func (l *loader) recounts(t *inventory.Topic) bool {
+	isOutput := func(f inventory.File) bool {
+		return f.Name == t.Partitions.File && (f.Format == kafkaconf.FormatTopics || f.Format == snapshot.Format)
+	}
+	return t.Partitions != nil && len(t.Replicas) > 0 && int64(len(t.Replicas)) != t.Partitions.N && !slices.ContainsFunc(l.Inventory.Files, isOutput)
+}
+
+// lacksOnlyNewPartitions reports whether the partitions of a topic that have no size are those that the plan adds.
+func (l *loader) lacksOnlyNewPartitions(t *Topic) bool {
+	return len(t.unmeasured) > 0 && slices.ContainsFunc(l.Inventory.Topics, func(read inventory.Topic) bool {
+		return read.Name == t.Name && l.recounts(&read) && slices.Min(t.unmeasured) >= len(read.Replicas)
+	})
+}
+
+func (v *live) down() []int32 {
+	if v.today == nil {
+		return nil
+	}
+	return v.today.Down
+}
+
+func (v *live) isDown(id int32) bool { return slices.Contains(v.down(), id) }
+
+// obstacleOf returns what forbids every move of a partition.
+func (v *live) obstacleOf(p placement.Partition) permit.Obstacle {
+	if obstacle, found := v.obstacles[p]; found {
+		return obstacle
+	}
+	return permit.None
+}
+
+// factsOf judges a partition with its logs. Unlike a scan, two listings may be cut off, or be from different times.
+func (v *live) factsOf(p placement.Partition, logs []*inventory.Size, scanned bool) (f permit.Facts, lags bool) {
+	if !v.lists(p.Topic) {
+		return permit.Facts{Settled: true}, false
+	}
+	t := v.topics[p.Topic]
+	ids, unlocated := t.Replicas[p.Number], false
+	for _, id := range ids {
+		switch {
+		case v.isDown(id):
+		case slices.Contains(t.OutOfSync[p.Number], id):
+			lags = true
+		default:
+			f.Served = true
+			unlocated = unlocated || !slices.ContainsFunc(logs, func(s *inventory.Size) bool { return *s.Broker == id })
+		}
+	}
+	isElsewhere := func(s *inventory.Size) bool { return !slices.Contains(ids, *s.Broker) }
+	isCut := slices.ContainsFunc(logs, isElsewhere) || t.Replication != nil && int64(len(ids)) < t.Replication.N
+	f.Listed = ids != nil && !unlocated && (scanned || !isCut)
+	f.Settled = !t.Reassigning[p.Number] && !slices.ContainsFunc(logs, func(s *inventory.Size) bool { return s.Future })
+	return f, lags
+}

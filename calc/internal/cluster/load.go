@@ -1,0 +1,255 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// File is an input file. Name appears in messages.
+type File struct {
+	Name string
+	Data []byte
+}
+
+// Input is everything that defines a cluster. All parts are optional.
+type Input struct {
+	// Files are at most one description and any files that package inventory reads.
+	Files []File
+	// Inventory is the content of [Sources] of Files, for callers that read them with a parser for
+	// YAML and Terraform. If it is nil, only Kafka's own formats are read.
+	Inventory *inventory.Inventory
+	// Topics names topics in addition to those in the files.
+	Topics []string
+	// Settings override the files. A key applies to all topics, or to one as "topic:key". brokers,
+	// racks, disk (per broker) and log.dirs define the brokers.
+	Settings []calc.Pair
+	// Used are the parts of the inventory that the caller applies itself.
+	Used inventory.Parts
+}
+
+// Sources returns the files that are not descriptions, for [inventory.Read].
+func Sources(files []File) []inventory.Source {
+	var sources []inventory.Source
+	for _, f := range files {
+		if !IsDescription(f.Data) {
+			sources = append(sources, inventory.Source(f))
+		}
+	}
+	return sources
+}
+
+// Load merges an input into one description, and validates it. The warnings name everything that affects storage and is
+// not used. The error joins one [*Problem] per mistake; if there is one, it includes those that [Run] would find.
+func Load(in Input) (d *Description, warnings []string, err error) {
+	m := Merge(in, Options{})
+	warnings, err = m.Review()
+	return m.Description, warnings, err
+}
+
+// Options adapts [Merge] to a question.
+type Options struct {
+	// Select, if not nil, returns the index of the one topic that the question is about, after all files are merged. If it
+	// returns -1, a topic without settings is added. Settings for which OfTopic returns true apply to that topic alone.
+	Select  func(d *Description) int
+	OfTopic func(key string) bool
+
+	// Described, if not nil, is the description unless a file has one. It has neither brokers nor topics, and is not changed.
+	Described *Description
+
+	// Series is a traffic series in addition to those of the inventory. SeriesScope is "partition", "topic" or "".
+	Series      *inventory.Series
+	SeriesScope string
+
+	// Earlier has the measured sizes of the scenario that this one is a change of, by topic. They were measured with its
+	// settings, so its inferred throughputs apply.
+	Earlier map[string]*measured.Size
+
+	Rules
+	// NeedsDisk applies the zero Rules if no disk size is known. AsEntered assumes neither partition counts nor a horizon.
+	NeedsDisk, AsEntered bool
+	// SomeSettings reports that settings were left out, so that the horizon of Like applies as it is.
+	SomeSettings bool
+	// ForScan does only what the horizon of a scan depends on.
+	ForScan bool
+	Shown   Shown // may be nil
+
+	MaxUsage int64 // as in [usage.Goals]
+
+	Edits Edits
+	// Complete, if not nil, finishes a description that has brokers and no problems so far.
+	Complete func(d *Description) []*Problem
+
+	// Forecast continues the logs that a snapshot or a listing shows. If it is nil, they are simulated from their sizes alone.
+	Forecast Forecast
+	// Cache, if not nil, is shared with other merges of the same files.
+	Cache *infer.Cache
+
+	// Defaults, if not nil, completes the topics before the brokers are defined. It returns the number of racks to assume
+	// for a number of brokers, or nil.
+	Defaults func(d *Description) (zones func(brokers int) (int, calc.Assumption))
+}
+
+// Merged is the result of [Merge].
+type Merged struct {
+	*Description
+	Inventory *inventory.Inventory
+	Selected  int           // index of the topic of [Options.Select]
+	Use       inventory.Use // what was used of the inventory
+	Warnings  []string      // without those of the inventory
+	Unused    []string      // keys of the user's settings that have no effect
+	Gaps      []gap.Gap     // what the merge has left out of the files; see also [Missing]
+
+	problems   Problems
+	incomplete bool // part of the input is missing, so further errors would only be consequences
+}
+
+// Merge merges an input into one description. Settings win over the other files, and those win over the description.
+func Merge(in Input, o Options) *Merged {
+	l := loader{Merged: &Merged{Inventory: in.Inventory, Use: inventory.Use{Parts: in.Used, Overrides: in.Settings}, Selected: -1}, Options: o}
+	if l.Inventory == nil {
+		l.Inventory = inventory.Read(Sources(in.Files), inventory.Options{})
+	}
+	l.readDescription(in.Files)
+	l.cache = o.Cache
+	l.shown = o.Shown
+	for _, f := range l.Inventory.Files {
+		if f.Error != "" {
+			for line := range strings.SplitSeq(f.Error, "\n") {
+				l.problems.add(Place{File: f.Name}, "%s", line)
+			}
+			l.incomplete = true
+		}
+	}
+	l.addInventory(in.Settings)
+	l.deleteTopics()
+	l.addTopics(in.Topics, in.Settings)
+	l.addInternalConfigs()
+	l.rememberSettings(in.Settings)
+	l.override(in.Settings)
+	l.inheritCounts()
+	l.addObserved(in.Settings)
+	if o.Defaults != nil {
+		l.applyDefaults()
+	}
+	l.addSeries()
+	if !o.ForScan {
+		l.addMeasured(in.Settings)
+	}
+	l.assumePurges()
+	l.addLive(in.Settings)
+	l.defineBrokers(in.Settings)
+	l.applyLiveRacks()
+	l.editCounts()
+	if o.Complete != nil && len(l.Brokers) > 0 && !l.incomplete {
+		for _, p := range o.Complete(l.Description) {
+			l.problems.put(p)
+			l.incomplete = true
+		}
+	}
+	l.resolve(in.Files)
+	return l.Merged
+}
+
+// Review adds the inventory's own warnings and problems to those of the merge. The results are as in [Load].
+func (m *Merged) Review() (warnings []string, err error) {
+	notices, problems := m.Inventory.Review(m.Use)
+	for _, p := range problems {
+		m.problems.put(&Problem{Place: placeIn(p.Place), Text: p.FieldError().Error(), Setting: p.Key, Topic: p.Topic})
+		m.incomplete = true
+	}
+	if m.problems.all != nil && !m.incomplete {
+		m.problems.join(newRunner(m.Description, nil).check())
+	}
+	return append(convert(notices, inventory.Notice.String), m.Warnings...), m.problems.err()
+}
+
+// Problems yields the problems of the merge. cause is the error of a setting of the user, and nil for a problem in a file.
+func (m *Merged) Problems(yield func(p *Problem, cause *calc.FieldError) bool) {
+	for _, p := range ProblemsOf(m.problems.err()) {
+		if !yield(p, m.problems.causes[p]) {
+			return
+		}
+	}
+}
+
+// loader holds the state of one [Merge].
+type loader struct {
+	*Merged
+	Options
+	zones func(brokers int) (int, calc.Assumption)
+	filed map[string]calc.Input // see [loader.rememberSettings]
+}
+
+// applyDefaults applies [Options.Defaults], and notes the keys that it adds.
+func (l *loader) applyDefaults() {
+	before := convert(l.Topics, func(t Topic) []calc.Pair { return t.Settings })
+	l.zones = l.Defaults(l.Description)
+	for i, own := range before {
+		t := &l.Topics[i]
+		t.defaults = slices.DeleteFunc(slices.Clone(t.Settings), func(p calc.Pair) bool { return hasKey(own, p.Key) })
+	}
+}
+
+func (l *loader) warn(at inventory.Place, format string, args ...any) {
+	if len(l.Warnings) < maxProblems {
+		l.Warnings = append(l.Warnings, at.Prefix(fmt.Sprintf(format, args...)))
+	}
+}
+
+// omit records a gap in the usage. atMost is as in [gap.Gap].
+func (l *loader) omit(missing string, next gap.Next, atMost calc.Bytes) {
+	if i := slices.IndexFunc(l.Gaps, func(g gap.Gap) bool { return g.Missing == missing }); i >= 0 {
+		l.Gaps[i].AtMost = intmath.Add(l.Gaps[i].AtMost, atMost)
+	} else {
+		l.Gaps = append(l.Gaps, gap.Gap{Missing: missing, Of: next.Topic, Next: next, About: gap.Usage, AtMost: atMost})
+	}
+}
+
+// disagree records that the description and another file differ in a key, unless the user settles it.
+func (l *loader) disagree(topic, key, described, filed string) {
+	var a, b calc.Input
+	row, _, _ := calc.SettingOf(key)
+	if a.Set(key, filed) == nil && (b.Set(row.Key, described) == nil || b.Set(key, described) == nil) {
+		x, _ := a.KafkaValue(row.Key)
+		if y, _ := b.KafkaValue(row.Key); x == y {
+			return // they are only written differently
+		}
+	}
+	if key = row.Key; !hasKey(l.Use.Overrides, key) && !hasKey(l.Use.Overrides, topic+":"+key) {
+		l.omit(fmt.Sprintf("one value of %s, on which the files disagree", key), gap.Set(topic, key+"=VALUE"), 0)
+	}
+}
+
+func (l *loader) readDescription(files []File) {
+	for _, f := range files {
+		if !IsDescription(f.Data) {
+			continue
+		}
+		described, whole, wrong := decodeAll(f.Name, f.Data)
+		l.problems.join(wrong.err())
+		switch {
+		case !whole:
+			l.incomplete = true
+		case l.Description != nil:
+			l.problems.add(Place{File: f.Name}, "only one cluster description is allowed; merge the descriptions")
+		default:
+			l.Description = described
+		}
+	}
+	if l.Description == nil && l.Described != nil {
+		own := *l.Described
+		l.Description = &own
+	} else if l.Description == nil {
+		l.Description = &Description{Internal: true, Seed: 1}
+	}
+}
+
+func placeIn(p inventory.Place) Place { return Place{File: p.File, Line: int(p.Line)} }

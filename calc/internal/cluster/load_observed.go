@@ -1,0 +1,193 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// Forecast returns what continues the logs of a running cluster under the user's settings.
+type Forecast func(*estimate.Cluster, *inventory.Inventory, []calc.Pair) usage.Continuer
+
+// addObserved merges what a snapshot or a listing shows beyond sizes and rates: racks, other data, skew, keys and
+// future timestamps. It changes nothing that the user has set.
+func (l *loader) addObserved(typed []calc.Pair) {
+	c := Observed(l.Inventory)
+	if c == nil {
+		return
+	}
+	index := l.brokerIndex()
+	racked := !slices.ContainsFunc(l.Brokers, func(b placement.BrokerSpec) bool {
+		return c.Broker(b.ID) == nil || c.Broker(b.ID).Rack == ""
+	})
+	for _, b := range c.Brokers {
+		if spec := l.broker(index, b.ID); racked && len(l.brokerPlaces) == 0 {
+			spec.Rack, spec.Racked = b.Rack, true
+		}
+		for _, d := range b.LogDirs {
+			isCordoned := d.Cordoned || b.State != "" && c.IsCordoned(&b, &d) // addCordons applies the config of a file
+			if spec := l.broker(index, b.ID); isCordoned && d.Error == "" && !slices.Contains(spec.Cordoned, d.Path) {
+				spec.Cordoned = append(slices.Clip(spec.Cordoned), d.Path)
+			}
+		}
+	}
+	var compacted, blocked []string
+	scanned := slices.ContainsFunc(l.Inventory.Files, func(f inventory.File) bool { return f.Format == snapshot.Format })
+	l.addOtherData(c)
+	l.scanned = scanned || l.ForScan
+	var continuer usage.Continuer
+	if l.Forecast != nil {
+		continuer = l.Forecast(c, l.Inventory, typed)
+	}
+	for i := range l.Topics {
+		t := &l.Topics[i]
+		e := c.Estimate(t.Name)
+		if e != nil && (scanned || e.Throughput.Known()) {
+			t.observed = e
+		}
+		if e == nil || !e.Throughput.Known() {
+			continue
+		}
+		settings := slices.Concat(l.Settings, t.Settings)
+		set := func(key, value string) {
+			if !hasKey(settings, key) && new(calc.Input).Set(key, value) == nil {
+				t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: key, Value: value})
+			}
+		}
+		skewed := t.Skew.Kind != Even || hasKey(l.Use.Overrides, "skew") || hasKey(l.Use.Overrides, t.Name+":skew")
+		if !skewed && !slices.ContainsFunc(settings, changesTraffic) {
+			t.continuer = continuer
+		}
+		if weights := observedWeights(e, t.Partitions); weights != nil && !skewed {
+			t.Skew = Skew{Kind: Weights, Weights: weights}
+		}
+		if e.Keys != nil && e.Keys.Repeat && e.Keys.Likely > 0 && !hasKey(settings, "record.keys") && !hasKey(settings, "topic.keys") && !hasKey(settings, "record.value") {
+			size := calc.KiB
+			if measured := slices.MaxFunc(e.Partitions, func(a, b estimate.Partition) int { return int(a.RecordBytes - b.RecordBytes) }); measured.RecordBytes > 0 {
+				size = min(measured.RecordBytes, 512*calc.KiB)
+			}
+			if !c.Topic(t.Name).KnowsConfig("cleanup.policy") && !hasKey(settings, "cleanup.policy") {
+				t.infer("cleanup.policy", "compact") // the listing shows cleaned segments
+			}
+			set("record.value", strconv.FormatInt(int64(size), 10))
+			set("record.keys", strconv.FormatInt(int64(e.Keys.Likely/size)/int64(len(e.Partitions))+1, 10))
+			compacted = append(compacted, t.Name)
+		} else if e.Keys == nil && e.Future > 0 && !hasKey(settings, "timestamp.shift") && !hasKey(settings, "timestamps") {
+			shift := min(e.Future, calc.Millis(century)).Text()
+			if limit, _ := calc.ParseMillis(l.TopicInput(t).Get("message.timestamp.after.max.ms")); limit < e.Future {
+				t.infer("timestamp.shift", shift) // today's config would reject it
+				t.infer("message.timestamp.after.max.ms", calc.Never.Text())
+			} else {
+				set("timestamp.shift", shift)
+			}
+			blocked = append(blocked, t.Name)
+		}
+	}
+	assume := func(topic, key, why string) {
+		l.assume(topic+":"+key, valueOf(l.Topics[l.numbers()[topic]].Settings, key), why)
+	}
+	if compacted != nil {
+		assume(compacted[0], "record.keys", fmt.Sprintf("The key count of %s is estimated from the stored size, and is assumed not to grow.", TopicList(compacted)))
+	}
+	if blocked != nil {
+		assume(blocked[0], "timestamp.shift", fmt.Sprintf("Future timestamps keep delaying retention in %s. Set timestamp.shift=0 to see the result without them.", TopicList(blocked)))
+	}
+}
+
+// Observed returns the running cluster that an inventory's snapshot or listings show, or nil.
+func Observed(inv *inventory.Inventory) *estimate.Cluster { return *private.Of(inv) }
+
+// addOtherData notes the space that is neither free nor in replicas. The directories on one volume share it equally.
+func (l *loader) addOtherData(c *estimate.Cluster) {
+	l.other = usage.OtherData{}
+	for i := range c.Volumes {
+		v := &c.Volumes[i]
+		if hasKey(l.Use.Overrides, "disk") && v.Dirs[0].Broker != v.Dirs[len(v.Dirs)-1].Broker {
+			continue // a disk per broker replaces a volume that brokers share
+		}
+		share := v.Outside() / calc.Bytes(len(v.Dirs))
+		for _, d := range v.Dirs {
+			l.other[usage.DirID{Broker: d.Broker.ID, Path: d.Path}] = share
+		}
+	}
+}
+
+// changesTraffic reports whether a setting describes what is written, in a way that a scan does not follow.
+func changesTraffic(p calc.Pair) bool {
+	row, _, _ := calc.SettingOf(p.Key)
+	return row.Own && (row.Group == calc.Traffic && !strings.HasSuffix(p.Key, "produce") || strings.HasPrefix(p.Key, "timestamp") ||
+		strings.HasPrefix(p.Key, "record.keys.") || strings.HasPrefix(p.Key, "remote.") && p.Key != "remote.price" || p.Key == "steps" ||
+		slices.Contains(SizeKeys, p.Key))
+}
+
+// ContinuerOf returns what continues the logs of a running topic. It is nil if the description changes what is written to
+// them, or replaces them.
+func ContinuerOf(d *Description, t *Topic) usage.Continuer {
+	stepped := slices.ContainsFunc(d.Changes, func(c Change) bool {
+		switch do := c.Do.(type) {
+		case Traffic:
+			return do.Topic == "" || names(do.Topic, t)
+		case Set:
+			return do.Topic == "" || names(do.Topic, t)
+		}
+		return false
+	})
+	if t.continuer == nil || stepped || t.Present == nil || t.Produce.Records() || hasKey(t.Settings, "produce.series") ||
+		!t.continuer.Follows(t.Name, t.Partitions) {
+		return nil
+	}
+	return t.continuer
+}
+
+// observedWeights returns the share of each partition in percent of the average. It returns nil if the topic is even or
+// has another partition count. A rate from the seconds of a scan says little about one partition.
+func observedWeights(e *estimate.Topic, partitions int) []int64 {
+	if e.Throughput.Mean == 0 || e.Throughput.Source == estimate.Readings || partitions > maxPartitions ||
+		int(e.Partitions[len(e.Partitions)-1].ID) != partitions-1 {
+		return nil
+	}
+	weights := make([]int64, partitions) // a listing of one broker lacks some
+	for _, p := range e.Partitions {
+		weights[p.ID] = intmath.MulDivUp(int64(p.Throughput.Mean), 100*int64(partitions), int64(e.Throughput.Mean))
+	}
+	if slices.Max(weights) <= 110 {
+		return nil
+	}
+	return weights
+}
+
+// explainObserved returns what the size of a topic says, given what a snapshot shows of it. A throughput that the scan could
+// not measure stays unknown. A log whose oldest record is not overdue is not too large, because its traffic may have dropped.
+func explainObserved(cache *infer.Cache, t infer.Topic, e *estimate.Topic) *measured.Size {
+	s := cache.Explain(t)
+	if s == nil || t.Age > 0 || s.Bytes == 0 {
+		return s
+	}
+	if !s.Specified && s.Known() {
+		return &measured.Size{
+			Throughput: measured.Throughput{Topic: t.Name, High: measured.Unbounded, Source: measured.NotMeasured},
+			Bytes:      s.Bytes, Replicas: s.Replicas, Retained: -1, Retention: s.Retention,
+		}
+	}
+	if s.Agreement == measured.Smaller && e.Throughput.Known() { // the scan has seen why: a young log, a rise or compaction
+		s.Agreement, s.Expected = "", 0
+	}
+	if s.Agreement == measured.Larger && e.Oldest != nil && e.Oldest.Low >= calc.Second && e.Keys == nil {
+		if t.Age = e.Oldest.Low; cache.Explain(t).MaxAge == 0 {
+			s.Agreement, s.Expected, s.Age = "", 0, t.Age
+		}
+	}
+	return s
+}

@@ -1,0 +1,484 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// defaultTopic is the name of a topic that the input does not name.
+const defaultTopic = "topic"
+
+// addInventory merges the settings, topics, sizes and rates of the files.
+func (l *loader) addInventory(overrides []calc.Pair) {
+	d, inv := l.Description, l.Inventory
+	l.Use.Parts |= inventory.BrokerSettings | inventory.Topics | inventory.Sizes | inventory.Rates
+	d.hasBrokerConfig, d.unknown = inv.HasBroker, inv.Unknown
+	described := d.Settings
+	l.addBrokerSettings()
+	known := d.numbers()
+	for i := range inv.Topics {
+		name := inv.Topics[i].Name
+		if name == "" && len(d.Topics) == 1 {
+			name = d.Topics[0].Name
+		}
+		t := d.topic(known, cmp.Or(name, defaultTopic))
+		t.unnamed = name == ""
+		l.addTopic(t, &inv.Topics[i], described)
+	}
+	for _, r := range inv.Rates {
+		if r.Topic == "" {
+			l.warn(r.Place, "the measured throughput is not used, because it does not name a topic")
+			continue
+		}
+		t := d.topic(known, r.Topic)
+		if t.HasThroughput() && (t.origins["produce"].File == "" || t.origins["topic.produce"].File != "") {
+			l.warn(r.Place, "topic %s: the measured throughput is not used, because another file specifies one", r.Topic)
+			if r.BytesPerSecond > t.Produce.PerSecond() && !hasKey(overrides, r.Topic+":topic.produce") && !hasKey(overrides, "topic.produce") {
+				l.omit("one throughput, on which the plan and the measurement disagree", gap.Set(r.Topic, "topic.produce=RATE"), 0)
+			}
+			continue
+		}
+		t.Produce, t.unset.produce = calc.RateOf(calc.Bytes(r.BytesPerSecond), calc.Second), false
+		t.origins.set("produce", placeIn(r.Place))
+	}
+	l.addSizes(hasKey(overrides, "brokers"))
+	for i := range d.Topics {
+		if t := &d.Topics[i]; t.unset.partitions {
+			t.Partitions = max(t.Partitions, 1)
+		}
+	}
+}
+
+func (l *loader) addBrokerSettings() {
+	d := l.Description
+	var settings []calc.Pair
+	for _, s := range l.Inventory.Settings(nil) {
+		row, _, _ := calc.SettingOf(s.Key)
+		switch {
+		case s.Key == "kafka.version":
+			if v, err := calc.ParseVersion(s.Value); d.Version == 0 && err == nil {
+				d.Version = v
+			} else if v != d.Version {
+				l.warn(s.Place, "kafka.version=%s is not used, because the description sets it", s.Value)
+			}
+		case hasKey(d.Settings, s.Key) || hasKey(d.Settings, row.Key):
+			l.warn(s.Place, "%s=%s is not used, because the description sets %s", s.Key, s.Value, row.Key)
+			l.disagree("", s.Key, cmp.Or(valueOf(d.Settings, row.Key), valueOf(d.Settings, s.Key)), s.Value)
+		default:
+			settings = append(settings, calc.Pair{Key: s.Key, Value: s.Value})
+			d.origins.set(s.Key, placeIn(s.Place))
+		}
+	}
+	d.Settings = append(settings, d.Settings...)
+}
+
+// addTopic merges one topic of the files into t. described are the description's settings for all topics.
+func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []calc.Pair) {
+	if t.Place.File == "" {
+		t.Place = placeIn(read.Place)
+	}
+	t.unknown, t.declared = read.Unknown, true
+	settings := l.Inventory.Settings(read)
+	for i, s := range settings {
+		_, own := read.Setting(s.Key)
+		if shared, has := lastValue(l.Settings, s.Key); !own && s.Key != "partitions" && s.Key != "replication.factor" {
+			row, _, _ := calc.SettingOf(s.Key)
+			replaced := slices.ContainsFunc(settings[i+1:], func(later inventory.Setting) bool { return later.Key == s.Key })
+			if replaced || has && shared == s.Value || s.Key == "kafka.version" || hasKey(described, s.Key) || hasKey(described, row.Key) {
+				continue // the topic has it from the cluster's settings
+			}
+		}
+		if own && slices.ContainsFunc(settings[i+1:], func(later inventory.Setting) bool { return later.Key == s.Key }) {
+			continue // the broker's value of a key that the topic overrides
+		}
+		old, set := lastValue(t.Settings, s.Key)
+		n, _ := strconv.Atoi(s.Value)
+		switch {
+		case s.Key == "partitions":
+			old, set = strconv.Itoa(t.Partitions), !t.unset.partitions
+			t.Partitions, t.unset.partitions = n, false
+		case s.Key == "replication.factor":
+			if old, set = strconv.Itoa(t.Replication), !t.unset.replication; len(t.Assignment) > 0 {
+				old = strconv.Itoa(len(t.Assignment[0]))
+			}
+			if n > 0 { // -1 selects the broker's default
+				t.Replication, t.unset.replication = n, false
+			}
+		case s.Key == "topic.produce":
+			old, set = t.Produce.ShortText(), t.HasThroughput()
+			_ = t.Set(s.Key, s.Value) // the reader has validated it
+			t.origins.set("produce", placeIn(s.Place))
+		case s.Key == "skew":
+			_ = t.Set(s.Key, s.Value) // the reader has validated it
+		default:
+			t.Settings = append(t.Settings, calc.Pair{Key: s.Key, Value: s.Value})
+		}
+		if set && old != s.Value {
+			l.warn(s.Place, "topic %s: %s=%s overrides the value %s in the description", t.Name, s.Key, s.Value, old)
+			l.disagree(t.Name, s.Key, old, s.Value)
+		}
+		t.origins.set(s.Key, placeIn(s.Place))
+	}
+	l.assign(t, read.Replicas, &l.problems)
+}
+
+// addSizes merges log directories and replica sizes. If nothing else defines the brokers, each file
+// of sizes without broker IDs, such as the output of du, stands for one broker.
+func (l *loader) addSizes(brokersGiven bool) {
+	d, inv := l.Description, l.Inventory
+	if tooManyPartitions(inv.Sizes) {
+		l.problems.add(Place{File: inv.Sizes[0].File}, "the cluster would exceed the limit of %d replicas", MaxReplicas)
+		l.incomplete = true
+		return
+	}
+	index := d.brokerIndex()
+	listed := listedBytes(inv.Sizes)
+	for _, dir := range inv.LogDirs {
+		if dir.Error != "" {
+			l.warn(dir.Place, "log directory %s of broker %d is offline and is not simulated", dir.Path, dir.Broker)
+			l.omit("the replicas in an offline log directory", gap.Run("partsize scan"), 0)
+			continue
+		}
+		d.addDir(index, dir.Broker, placement.DirSpec{Path: dir.Path, Size: l.capacityOf(dir, listed[listedDir{dir.Broker, dir.Path}])})
+	}
+	sizes := slices.Clone(inv.Sizes)
+	anonymous := len(d.Brokers)+len(inv.Pools)+len(inv.Loads) == 0 && !brokersGiven &&
+		!slices.ContainsFunc(sizes, func(s inventory.Size) bool { return s.Broker != nil }) &&
+		!slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Assignment != nil })
+	if anonymous && len(sizes) > 0 {
+		d.brokersAssumed = true
+		d.assume("brokers", strconv.Itoa(numberBrokers(sizes)),
+			"The sizes do not name a broker. Each file is treated as one broker, or as several if it lists a partition more than once.")
+	}
+	for _, s := range sizes {
+		switch {
+		case s.Future:
+			l.warn(s.Place, "%s-%d is being moved; its future replica is not simulated", s.Topic, s.Partition)
+			l.omit("the replicas that are being moved", gap.Advise("measure again after the move"), 0) // without retention, nothing bounds them
+		case s.Broker != nil && s.Dir != "":
+			d.addDir(index, *s.Broker, placement.DirSpec{Path: s.Dir})
+		case s.Broker != nil:
+			d.broker(index, *s.Broker)
+		}
+	}
+	d.addSizes(sizes, &l.problems)
+	l.warnMissingSizes()
+}
+
+// tooManyPartitions reports whether the topics of some sizes have more than [MaxReplicas] partitions,
+// counting those below the highest listed number. It needs little memory.
+func tooManyPartitions(sizes []inventory.Size) bool {
+	partitions, sum := map[string]int64{}, int64(0)
+	for _, s := range sizes {
+		more := max(0, min(int64(s.Partition)+1, maxPartitions)-partitions[s.Topic])
+		partitions[s.Topic] += more
+		if sum += more; sum > MaxReplicas {
+			return true
+		}
+	}
+	return false
+}
+
+// numberBrokers assigns broker IDs to sizes that have none, and returns the number of brokers. A file
+// is one broker. A broker has at most one replica of a partition, so in a file that repeats a partition
+// each log directory is a broker, and so is each repetition within a log directory.
+func numberBrokers(sizes []inventory.Size) int {
+	type replica struct {
+		file, dir string
+		placement.Partition
+	}
+	repeats, inFile := map[string]bool{}, map[replica]bool{}
+	for _, s := range sizes {
+		if r := (replica{file: s.File, Partition: placement.Partition{Topic: s.Topic, Number: s.Partition}}); !s.Future {
+			repeats[s.File], inFile[r] = repeats[s.File] || inFile[r], true
+		}
+	}
+	type broker struct {
+		file, dir string
+		copy      int
+	}
+	ids, copies := map[broker]*int32{}, map[replica]int{}
+	for i, s := range sizes {
+		b := broker{file: s.File}
+		if r := (replica{s.File, s.Dir, placement.Partition{Topic: s.Topic, Number: s.Partition}}); repeats[s.File] && !s.Future {
+			b.dir, b.copy = s.Dir, copies[r]
+			copies[r]++
+		}
+		if ids[b] == nil {
+			ids[b] = new(int32(len(ids) + 1))
+		}
+		sizes[i].Broker = ids[b]
+	}
+	return len(ids)
+}
+
+type listedDir struct {
+	broker int32
+	path   string
+}
+
+func listedBytes(sizes []inventory.Size) map[listedDir]calc.Bytes {
+	listed := map[listedDir]calc.Bytes{}
+	for _, s := range sizes {
+		if s.Broker != nil {
+			listed[listedDir{*s.Broker, s.Dir}] += s.Bytes
+		}
+	}
+	return listed
+}
+
+// capacityOf returns the space that a log directory's replicas can use. If over a twentieth of its volume is used by
+// something other than the listed replicas, that space does not count.
+func (l *loader) capacityOf(dir inventory.LogDir, listed calc.Bytes) calc.Bytes {
+	other := dir.Total - dir.Usable - listed
+	if dir.Usable == 0 || other <= dir.Total/20 {
+		return dir.Total
+	}
+	l.warn(dir.Place, "broker %d: %s of the volume of %s is not used by the listed replicas and not free, so it does not count as capacity",
+		dir.Broker, other, dir.Path)
+	return dir.Total - other
+}
+
+// warnMissingSizes reports topics for which the files show only some of the partitions or replicas.
+func (l *loader) warnMissingSizes() {
+	var partial []string
+	for _, t := range l.Topics {
+		if (len(t.unmeasured) > 0 || t.lacksReplicas()) && !l.lacksOnlyNewPartitions(&t) {
+			partial = append(partial, t.Name)
+		}
+	}
+	if partial != nil {
+		l.warn(inventory.Place{}, "the files do not show every replica of %s; the missing data is not counted", TopicList(partial))
+	}
+}
+
+// addTopics adds the named topics. Settings without any topic define a single one.
+func (l *loader) addTopics(names []string, settings []calc.Pair) {
+	d := l.Description
+	definesTopic := slices.ContainsFunc(settings, func(p calc.Pair) bool {
+		return slices.Contains([]string{"topic.produce", "produce", "produce.series", "partitions", "retention.ms", "retention.bytes", "topic.size", "partition.size", TotalKey}, p.Key)
+	})
+	definesTopic = definesTopic || l.Series != nil || len(l.Inventory.Series) > 0
+	mainName, _ := lastValue(settings, "topic.name")
+	if mainName = cmp.Or(mainName, defaultTopic); len(names)+len(d.Topics) == 0 && definesTopic && l.Select == nil {
+		names = []string{mainName}
+	}
+	known, named := d.numbers(), map[string]bool{}
+	for _, name := range names {
+		if err := calc.CheckTopicName(name); err != nil {
+			l.problems.put(&Problem{Text: fmt.Sprintf("topic %v", err), Setting: "topic.name", Topic: name})
+		} else if named[name] {
+			l.problems.put(&Problem{Text: fmt.Sprintf("duplicate topic %q", name), Setting: "topic.name", Topic: name})
+		}
+		named[name] = true
+		t := d.topic(known, name)
+		t.Partitions = max(t.Partitions, 1)
+	}
+	if l.Select == nil {
+		return
+	}
+	if l.Selected = l.Select(d); l.Selected < 0 {
+		t := d.topic(known, mainName)
+		t.Partitions, l.Selected = max(t.Partitions, 1), known[mainName]
+	}
+}
+
+// override applies the user's settings: first those for all topics, then those for one.
+func (l *loader) override(settings []calc.Pair) {
+	d := l.Description
+	shared := make([]calc.Pair, 0, len(settings))
+	own := map[string][]calc.Pair{}
+	for _, p := range settings {
+		name, key, scoped := strings.Cut(p.Key, ":")
+		switch {
+		case scoped && (IsBrokerKey(key) || key == "horizon" || key == "kafka.version"):
+			l.reject(name, &calc.FieldError{Key: key, Value: p.Value, Problem: "applies to the whole cluster", Hint: "set it once, and not for a topic"})
+		case scoped && key == "topic.name" && p.Value == name && l.Select == nil: // it would keep equal topics from sharing a simulation
+		case scoped:
+			own[name] = append(own[name], calc.Pair{Key: key, Value: p.Value})
+		case IsBrokerKey(p.Key) || p.Key == "topic.name" && l.Select == nil:
+		default:
+			if err := new(calc.Input).Set(p.Key, p.Value); err != nil {
+				l.reject("", err)
+			} else if l.Select != nil && l.OfTopic(p.Key) {
+				name := d.Topics[l.Selected].Name
+				own[name] = append(own[name], p)
+			} else if !d.setClusterKey(p) {
+				shared = append(shared, p)
+			}
+		}
+	}
+	hasFiles := len(l.Inventory.Files) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Place.File != "" })
+	if len(d.Topics) > 1 && hasKey(shared, "topic.produce") && hasFiles {
+		l.warn(inventory.Place{}, "topic.produce applies to each topic; use NAME:topic.produce for one, or %s for the total of measured topics", TotalKey)
+	}
+	for _, key := range SizeKeys {
+		if len(d.Topics) > 1 && hasKey(shared, key) {
+			l.warn(inventory.Place{}, "%s applies to each topic; use NAME:%s to set it for one", key, key)
+		}
+	}
+	isNamed := len(d.Topics) == 1 && !hasFiles // the user has entered its name, so the settings are for it
+	names := convert(d.Topics, func(t Topic) string { return t.Name })
+	if warning := SharedWithNone(names, shared); warning != "" && !isNamed {
+		l.warn(inventory.Place{}, "%s", warning)
+	}
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if t.isStray() {
+			continue
+		}
+		if isNamed {
+			l.overrideTopic(t, shared, "")
+		} else {
+			l.overrideTopic(t, SharedWith(t.Name, shared), "")
+		}
+		l.overrideTopic(t, own[t.Name], t.Name)
+		// produce is per partition, so it depends on the final partition count.
+		if value, ok := lastValue(t.Settings, "produce"); ok {
+			t.Settings = slices.DeleteFunc(t.Settings, func(p calc.Pair) bool { return p.Key == "produce" })
+			l.inheritCountsOf(t)
+			l.setPartitionRate(t, value)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(own)) {
+		switch {
+		case slices.Contains(names, name) || l.incomplete:
+		case name == calc.MetadataTopicName:
+			l.checkMetadataLimits(own[name])
+		default:
+			l.problems.put(&Problem{Text: fmt.Sprintf("unknown topic %q; the input has %s", name, TopicList(names)), Topic: name})
+		}
+	}
+}
+
+// checkMetadataLimits validates the settings of the metadata topic if no file describes it. The topic is then not simulated, but
+// every question checks its retention, and must accept the fix for it.
+func (l *loader) checkMetadataLimits(settings []calc.Pair) {
+	for _, p := range settings {
+		err := new(calc.Input).Set(p.Key, p.Value)
+		if err == nil && p.Key != "retention.ms" && p.Key != "retention.bytes" {
+			err = &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "needs a file that describes this topic",
+				Hint: "add the output of kafka-topics.sh --describe"}
+		}
+		if err != nil {
+			l.problems.put(&Problem{Text: fmt.Sprintf("topic %q: %v", calc.MetadataTopicName, err), Topic: calc.MetadataTopicName})
+		}
+	}
+}
+
+// setClusterKey applies a valid setting if it belongs to the cluster and not to a topic.
+func (d *Description) setClusterKey(p calc.Pair) bool {
+	switch p.Key {
+	case "horizon":
+		d.Horizon, _ = calc.ParseMillis(p.Value)
+	case "kafka.version":
+		d.Version, _ = calc.ParseVersion(p.Value)
+	case "seed":
+		seed, _ := parseCount(p.Value)
+		d.Seed, d.pinned = int64(seed), true
+	default:
+		return false
+	}
+	return true
+}
+
+// overrideTopic applies settings to a topic. scope is the topic's name if they are for it alone.
+func (l *loader) overrideTopic(t *Topic, settings []calc.Pair, scope string) {
+	if value, ok := lastValue(settings, "produce"); ok && hasKey(settings, "topic.produce") {
+		l.reject(scope, &calc.FieldError{Key: "produce", Value: value, Problem: "conflicts with topic.produce", Hint: "set only one of them"})
+	}
+	for _, p := range settings {
+		if err := t.Set(p.Key, p.Value); err != nil {
+			l.reject(scope, err)
+		}
+	}
+}
+
+func (l *loader) setPartitionRate(t *Topic, value string) {
+	rate, _ := calc.ParseRate(value)
+	total, ok := scale(rate, int64(t.Partitions), 1)
+	if !ok {
+		l.reject(t.Name, &calc.FieldError{Key: "produce", Value: value, Problem: "is out of range", Hint: "use a lower rate"})
+	}
+	t.Produce, t.unset.produce, t.perPartition = total, false, true
+}
+
+// reject reports an invalid setting of the user.
+func (l *loader) reject(topic string, err error) {
+	for _, p := range calc.Problems(err) {
+		text := p.Error()
+		if topic != "" {
+			text = fmt.Sprintf("topic %q: %s", topic, text)
+		}
+		problem := &Problem{Text: text, Setting: p.Key, Topic: topic}
+		if l.problems.put(problem); l.problems.causes == nil {
+			l.problems.causes = map[*Problem]*calc.FieldError{}
+		}
+		l.problems.causes[problem] = p
+	}
+	l.incomplete = true
+}
+
+// Set overrides one setting of the topic. It accepts the keys of [calc.Input.Set]; partitions,
+// replication.factor, topic.produce and skew set the topic's fields. The error is a
+// [*calc.FieldError].
+func (t *Topic) Set(key, value string) error {
+	if err := new(calc.Input).Set(key, value); err != nil {
+		return err
+	}
+	t.origins = maps.Clone(t.origins) // copies of the topic share the map and the slice
+	t.origins.set(key, Place{})
+	t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), func(p calc.Pair) bool {
+		return p.Key == key || p.Key == "produce" && key == "topic.produce"
+	})
+	setCount := func(field *int, unset *bool) {
+		n, _ := parseCount(value)
+		if n != *field {
+			t.Assignment, t.Dirs = nil, nil
+		}
+		*field, *unset = n, false
+	}
+	switch key {
+	case "partitions":
+		setCount(&t.Partitions, &t.unset.partitions)
+		t.countAssumed = false
+	case "replication.factor":
+		setCount(&t.Replication, &t.unset.replication)
+	case "topic.produce":
+		t.Produce, _ = calc.ParseRate(value)
+		t.unset.produce = false
+	case "skew":
+		t.Skew, _ = ParseSkew(value)
+	default:
+		t.Settings = append(t.Settings, calc.Pair{Key: key, Value: value})
+	}
+	return nil
+}
+
+// parseCount parses a whole number in the notation of settings.
+func parseCount(text string) (int, error) {
+	n, err := units.ParseCount(text)
+	return int(n), err
+}
+
+// TopicList names the first few of some topics: "topic a" or "topics a, b and c".
+func TopicList(names []string) string {
+	if len(names) == 0 {
+		return "no topics"
+	} else if len(names) == 1 && names[0] == defaultTopic {
+		return "the topic"
+	}
+	shown := convert(textfmt.First(names, 3), func(name string) string { return textfmt.Clip(calc.Printable(name), 60) })
+	return textfmt.Plural(len(names), "topic ", "topics ") + textfmt.And(shown) //text:yes
+}

@@ -1,0 +1,453 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// This file gives topics the throughput that their measured sizes imply.
+
+// SizeKeys are the settings of a measured size.
+var SizeKeys = []string{"topic.size", "partition.size", "oldest.record", MeasuredRetention}
+
+// MeasuredRetention is the setting for the retention time with which a size was measured.
+const MeasuredRetention = "measured.retention.ms"
+
+// TotalKey is the setting for the throughput of all measured topics together.
+const TotalKey = "cluster.produce"
+
+// maxRate is the highest throughput of a setting, in bytes per second.
+const maxRate = 1 << 40
+
+// SizeOf returns what a topic's measured size says, or nil if it has none.
+func SizeOf(t *Topic) *measured.Size { return t.size }
+
+// Sizes returns the measured sizes of all topics that have one.
+func Sizes(d *Description) (all []*measured.Size) {
+	for i := range d.Topics {
+		if size := d.Topics[i].size; size != nil {
+			all = append(all, size)
+		}
+	}
+	return all
+}
+
+// Unknown reports whether a topic's throughput is neither specified nor inferred. Kafka's own topics have a bound instead.
+func Unknown(d *Description, t *Topic) bool {
+	if t.HasThroughput() || t.isStray() || strings.HasPrefix(t.Name, "__") {
+		return false
+	}
+	return !slices.ContainsFunc([]string{"produce.series", "burst.rate", "backlog"}, func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) })
+}
+
+// rememberSettings notes the settings that the files give the measured topics, before the user's settings override them.
+func (l *loader) rememberSettings(settings []calc.Pair) {
+	l.filed = map[string]calc.Input{}
+	isSize := func(p calc.Pair) bool {
+		return strings.HasSuffix(p.Key, "topic.size") || strings.HasSuffix(p.Key, "partition.size")
+	}
+	all := slices.ContainsFunc(settings, isSize) || slices.ContainsFunc(l.Settings, isSize)
+	for i := range l.Topics {
+		if t := &l.Topics[i]; t.Present != nil || all || slices.ContainsFunc(t.Settings, isSize) {
+			l.filed[t.Name] = l.TopicInput(t)
+		}
+	}
+}
+
+// settingsWhenMeasured returns the settings that explain a size. A setting of the user is a change to try if the files show
+// the real value, and otherwise it is the real value.
+func (l *loader) settingsWhenMeasured(t *Topic, now calc.Input) calc.Input {
+	in, known := l.filed[t.Name]
+	if !known {
+		return now
+	}
+	filed := in
+	for key, value := range now.Changed() {
+		row, _, _ := calc.SettingOf(key)
+		typed := hasKey(l.Use.Overrides, key) || hasKey(l.Use.Overrides, t.Name+":"+key)
+		_, shown := filed.Given(key) // without the topic's own configs, the brokers' value may not be the real one
+		shown = shown || (t.declared || t.Place.Path != "") && filed.IsSet(row.Key) || t.declared && l.hasBrokerConfig
+		if !typed || row.Own || !shown {
+			_ = in.Set(key, value) // calc.NewScenario reports invalid values
+		} else if key != "partitions" && key != "replication.factor" && row.Key != "retention.ms" && row.Key != "local.retention.ms" {
+			t.tried = true
+		}
+	}
+	return l.withoutPlannedCells(t, in)
+}
+
+// withoutPlannedCells restores the configs of a running topic that a table changes. A table is a plan, so it explains no size.
+func (l *loader) withoutPlannedCells(t *Topic, in calc.Input) calc.Input {
+	for _, key := range effect.DeletingKeys() {
+		file := t.origins[key].File
+		isTable := func(f inventory.File) bool { return f.Name == file && f.Format == inventory.FormatTable }
+		if l.shown == nil || file == "" || !slices.ContainsFunc(l.Inventory.Files, isTable) {
+			continue
+		}
+		if today, complete := l.shown(t.Name); complete && today.IsSet(key) {
+			_ = in.Set(key, today.Get(key)) // a cluster has accepted it
+		}
+	}
+	return in
+}
+
+// addMeasured infers the throughputs, and applies the user's total.
+func (l *loader) addMeasured(settings []calc.Pair) {
+	l.inferThroughputs(l.Earlier, l.settingsWhenMeasured)
+	for i := 0; i < len(l.Topics) && !l.incomplete; i++ {
+		for _, p := range sizeProblems(l.Description, &l.Topics[i]) {
+			l.reject(l.Topics[i].Name, p)
+		}
+	}
+	text, given := lastValue(settings, TotalKey)
+	if !given {
+		return
+	}
+	switch total, err := ParseTotal(text); {
+	case err != nil:
+		l.reject("", err)
+	case slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.sharesTotal() }):
+		l.problems.join(l.FeedPresent(total))
+	case len(l.Topics) == 1 && l.Topics[0].Count <= 1 && !l.Topics[0].HasThroughput():
+		l.Topics[0].Produce, l.Topics[0].unset.produce = total, false
+	default:
+		l.Unused = append(l.Unused, TotalKey)
+		l.warn(inventory.Place{}, "%s is not used: it is shared among topics with a measured size and no throughput; "+
+			"add the output of kafka-log-dirs.sh, or use NAME:topic.produce", TotalKey)
+	}
+}
+
+// ParseTotal parses the value of [TotalKey]. The error is a [*calc.FieldError].
+func ParseTotal(text string) (calc.Rate, error) {
+	total, err := calc.ParseRate(text)
+	if err != nil || total.Records() || total.Zero() || total.PerSecond() > maxRate {
+		return calc.Rate{}, &calc.FieldError{Key: TotalKey, Value: text, Problem: "is not a throughput in bytes", Hint: "use a rate such as 50MB/s or 4TB/d"}
+	}
+	return total, nil
+}
+
+// inferThroughputs explains all measured sizes, once. earlier has the results for the scenario that this one is a change of,
+// by topic. past may be nil.
+func (d *Description) inferThroughputs(earlier map[string]*measured.Size, past func(t *Topic, now calc.Input) calc.Input) {
+	if d.inferred {
+		return
+	}
+	d.inferred = true
+	cache := cmp.Or(d.cache, new(infer.Cache))
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		typed := slices.ContainsFunc(SizeKeys[:2], func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) })
+		if t.Present == nil && !typed || t.isStray() || t.partial || t.Partitions < 1 || t.Partitions > maxPartitions {
+			continue
+		}
+		in := d.TopicInput(t)
+		if t.sizeTyped = typed; typed && !t.spread(in) {
+			continue
+		}
+		before, changed := earlier[t.Name]
+		changed = changed && (typed || total(t.completeSizes()) == before.Bytes)
+		if changed && typed { // the same data, in partitions and replicas that may differ
+			t.distribute(before.Bytes)
+		}
+		if past != nil {
+			in = past(t, in)
+		}
+		switch {
+		case changed && !t.HasThroughput():
+			t.size = before
+		case changed:
+			t.size = &measured.Size{Throughput: before.Throughput, Bytes: before.Bytes, Sizes: before.Sizes, Replicas: before.Replicas, Age: before.Age, Specified: true, Retained: -1}
+		default:
+			t.size = d.explain(cache, t, in, d.specifiedRates(t))
+		}
+		if t.size.Applies() {
+			t.setInferred(t.size.Rate, t.size.Weights())
+		}
+		if typed && t.size.Applies() && d.shortensRetention(t) {
+			t.Present = nil // the first retention check deletes the excess, so the answer is for the steady state
+		}
+	}
+}
+
+// explain returns what a topic's size says under some settings. rates are the specified throughputs, or nil.
+func (d *Description) explain(cache *infer.Cache, t *Topic, in calc.Input, rates []measured.PerDay) *measured.Size {
+	in = whenMeasured(in)
+	evidence := append([]string{"retention.ms", "retention.bytes", "cleanup.policy"}, SizeKeys...)
+	if !t.declared && t.Place.Path == "" && !d.hasBrokerConfig && !slices.ContainsFunc(evidence, in.IsSet) {
+		// Only a list of sizes names the topic, and Kafka's default retention is no evidence.
+		return &measured.Size{
+			Throughput: measured.Throughput{Topic: t.Name, High: measured.Unbounded, Source: measured.NoSettings},
+			Bytes:      total(t.Present), Sizes: t.Present, Replicas: int64(t.Replication), Retained: -1, Specified: rates != nil,
+		}
+	}
+	age, _ := calc.ParseMillis(in.Get("oldest.record")) // 0 if it is not set; the run reports an invalid one
+	topic := infer.Topic{Name: t.Name, Input: in, Sizes: t.completeSizes(), Replicas: int64(t.Replication), Age: age, Rates: rates}
+	if t.observed != nil && !in.IsSet("topic.size") && !in.IsSet("partition.size") {
+		return explainObserved(cache, topic, t.observed)
+	}
+	return cache.Explain(topic)
+}
+
+// shortensRetention reports whether a topic's retention time is below its [MeasuredRetention].
+func (d *Description) shortensRetention(t *Topic) bool {
+	text, given := d.TopicInput(t).Given(MeasuredRetention)
+	if !given {
+		return false
+	}
+	before, err := calc.ParseMillis(text)
+	now, _ := LogOf(d, t).LocalRetention()
+	return err == nil && 0 <= now && (now < before || before < 0)
+}
+
+// whenMeasured returns an input with the retention time that its size was measured with.
+func whenMeasured(in calc.Input) calc.Input {
+	retention, given := in.Given(MeasuredRetention)
+	if !given {
+		return in
+	}
+	key := "retention.ms"
+	if strings.EqualFold(strings.TrimSpace(in.Get("remote.storage.enable")), "true") && !strings.EqualFold(strings.TrimSpace(in.Get("remote.log.copy.disable")), "true") {
+		_ = in.Set(key, "-1") // a valid value
+		key = "local.retention.ms"
+	}
+	_ = in.Set(key, retention) // the run reports an invalid one
+	return in
+}
+
+func (t *Topic) setInferred(rate measured.PerDay, weights []int64) {
+	t.Produce, t.unset.produce = rate.Rate(), false
+	if len(weights) == t.Partitions && t.Skew.Kind == Even {
+		t.Skew = Skew{Kind: Weights, Weights: weights}
+	}
+}
+
+// spread sets the size of each partition from topic.size or partition.size. It returns false if they are invalid.
+func (t *Topic) spread(in calc.Input) bool {
+	whole, wholeErr := calc.ParseBytes(in.Get("topic.size"))
+	one, oneErr := calc.ParseBytes(in.Get("partition.size"))
+	switch {
+	case (wholeErr == nil) == (oneErr == nil) || max(whole, one) < 1:
+		return false
+	case wholeErr == nil:
+		return t.distribute(whole / calc.Bytes(max(t.Replication, 1)))
+	}
+	return t.distribute(calc.Bytes(intmath.MulDiv(int64(one), int64(t.Partitions), 1)))
+}
+
+// distribute divides one copy of a topic's data among its partitions, in proportion to their throughputs.
+func (t *Topic) distribute(all calc.Bytes) bool {
+	shares, sum, err := t.Skew.weights(t.Partitions)
+	if err == nil {
+		t.Present, t.unmeasured = convert(shares, func(share int64) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(all), share, sum)) }), nil
+	}
+	return err == nil
+}
+
+// completeSizes returns the size of each partition. Those that no file shows have the average of the others.
+func (t *Topic) completeSizes() []calc.Bytes {
+	sizes, sum, known := slices.Clone(t.Present), total(t.Present), len(t.Present)-len(t.unmeasured)
+	for _, n := range t.unmeasured {
+		sizes[n] = sum / calc.Bytes(max(known, 1))
+	}
+	return sizes
+}
+
+func total(sizes []calc.Bytes) (sum calc.Bytes) {
+	for _, size := range sizes {
+		sum = intmath.Add(sum, size)
+	}
+	return sum
+}
+
+// specifiedRates returns the average throughput of each measured partition, or nil if none was specified.
+func (d *Description) specifiedRates(t *Topic) []measured.PerDay {
+	if !t.HasThroughput() && !hasKey(d.Settings, "produce.series") {
+		return nil
+	}
+	total := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
+	if t.Produce.Zero() || t.Produce.Records() {
+		in := InputOf(d, t)
+		in.Reset("skew")
+		if s, err := calc.NewScenario(in); err == nil {
+			total = measured.PerDay(intmath.MulDiv(int64(s.MeanBytes(calc.Day)), int64(t.Partitions), 1))
+		}
+	}
+	rates := slices.Repeat([]measured.PerDay{total / measured.PerDay(len(t.Present))}, len(t.Present))
+	if shares, sum, err := t.Skew.weights(len(t.Present)); err == nil {
+		rates = convert(shares, func(share int64) measured.PerDay { return measured.PerDay(intmath.MulDiv(int64(total), share, sum)) })
+	}
+	return rates
+}
+
+// sizeProblems returns the problems of a topic's size settings, which its partitions are not simulated with.
+func sizeProblems(d *Description, t *Topic) []*calc.FieldError {
+	if !slices.ContainsFunc(SizeKeys, func(key string) bool { return hasKey(t.Settings, key) || hasKey(d.Settings, key) }) {
+		return nil
+	}
+	in := InputOf(d, t)
+	_ = in.Set("horizon", "1s") // a valid value
+	if t.size.Applies() && t.size.Rate.In(calc.Second) > maxRate {
+		key := SizeKeys[slices.IndexFunc(SizeKeys, in.IsSet)]
+		return []*calc.FieldError{{Key: key, Value: in.Get(key), Problem: "implies a throughput above 1 TiB/s, the maximum that can be simulated",
+			Hint: "check the size and the retention time"}}
+	}
+	_, err := calc.NewScenario(in)
+	return slices.DeleteFunc(calc.Problems(err), func(p *calc.FieldError) bool { return p.Key != "backlog" && !slices.Contains(SizeKeys, p.Key) })
+}
+
+// sharesTotal reports whether a topic gets a part of a total throughput.
+func (t *Topic) sharesTotal() bool {
+	if t.size == nil || t.size.Bytes == 0 || t.Count > 1 || strings.HasPrefix(t.Name, "__") && !t.size.Known() {
+		return false
+	}
+	return !t.size.Specified || t.Produce.Zero() && t.Skew.Kind == Even && !hasKey(t.Settings, "produce.series")
+}
+
+// SizeSettings returns the settings from which a topic's throughput can be inferred again, whatever its retention time. It
+// returns nil if it has none, or if more than the retention time has changed since the size was measured.
+func SizeSettings(t *Topic) []calc.Pair {
+	if !t.size.Applies() || t.shared || t.tried || t.size.Bytes == 0 {
+		return nil
+	}
+	settings := []calc.Pair{{Key: "partition.size", Value: MeanSize(t).ShortText()}}
+	if hasKey(t.Settings, "topic.size") {
+		settings = nil
+	}
+	if key, value, _ := strings.Cut(t.size.Retention, "="); strings.HasSuffix(key, ".ms") && !t.size.DefaultRetention {
+		settings = append(settings, calc.Pair{Key: MeasuredRetention, Value: value})
+	}
+	return append([]calc.Pair{}, settings...)
+}
+
+// FeedPresent distributes a total throughput over the topics that have data but no specified throughput. Topics whose size
+// implies a throughput share it in that proportion. If there are others, the former keep their throughput, and the others share
+// the rest by size.
+func (d *Description) FeedPresent(produce calc.Rate) error {
+	d.inferThroughputs(nil, nil)
+	var fed []*Topic
+	var implied measured.PerDay
+	var others calc.Bytes
+	cache := cmp.Or(d.cache, new(infer.Cache))
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if !t.sharesTotal() {
+			continue
+		}
+		if t.size.Specified { // as zero, by a caller that built the description
+			t.size = d.explain(cache, t, d.TopicInput(t), nil)
+		}
+		if t.size == nil {
+			continue // the run reports its invalid settings
+		}
+		if fed = append(fed, t); t.size.Known() {
+			implied = intmath.Add(implied, t.size.Rate)
+		} else {
+			others = intmath.Add(others, t.size.Bytes)
+		}
+	}
+	total := measured.Over(calc.Bytes(produce.Amount()), produce.Per())
+	if total == measured.Unbounded {
+		return fmt.Errorf("produce=%s is out of range; specify a lower rate", produce.Text())
+	}
+	rest := total - implied
+	if others == 0 || rest < 0 || produce.Records() && implied > 0 {
+		rest = 0
+	}
+	for _, t := range fed {
+		share, weights := measured.PerDay(intmath.MulDiv(int64(total-rest), int64(t.size.Rate), int64(max(implied, 1)))), t.size.Weights()
+		if !t.size.Known() {
+			share = measured.PerDay(intmath.MulDiv(int64(rest), int64(t.size.Bytes), int64(others)))
+			weights = measured.Weights(t.completeSizes())
+		}
+		if share > 0 || t.size.Known() {
+			t.setInferred(share, weights)
+			t.Produce, t.shared = t.Produce.Counting(produce.Records()), true
+		}
+	}
+	return nil
+}
+
+// totalText returns the sentences about a total throughput that the measured sizes do not explain, or "".
+func totalText(d *Description, units format.Units) string {
+	var implied, applied, rest measured.PerDay
+	var others []string
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		switch rate := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per()); {
+		case !t.shared || t.Produce.Records():
+		case t.size.Known():
+			implied, applied = intmath.Add(implied, t.size.Rate), intmath.Add(applied, rate)
+		default:
+			rest, others = intmath.Add(rest, rate), append(others, t.Name)
+		}
+	}
+	switch {
+	case others != nil:
+		return fmt.Sprintf("This assumes that %s of the total throughput is written to %s, in proportion to size.", rest.Text(units), TopicList(others))
+	case usage.Differ(implied, applied):
+		return fmt.Sprintf("This is for the specified total of %s, but the measured sizes imply %s.", applied.Text(units), implied.Text(units))
+	}
+	return ""
+}
+
+// inferenceAssumption returns the assumption behind a topic's inferred throughput. ok is false if there is none.
+func inferenceAssumption(t *Topic) (a calc.Assumption, ok bool) {
+	if !t.size.Applies() || t.size.Source != measured.FromSize || t.size.Bytes == 0 || t.shared {
+		return a, false
+	}
+	return calc.Assumption{Key: "oldest.record", Value: t.size.SteadyAge().Text(), Why: measured.SteadyState}, true
+}
+
+// MeanSize returns the measured size of an average replica of a topic, or 0 if it has none.
+func MeanSize(t *Topic) calc.Bytes {
+	if t.size == nil || t.size.Bytes == 0 {
+		return 0
+	}
+	return max(1, t.size.Bytes/calc.Bytes(t.Partitions))
+}
+
+// SetSize makes an input start with the topic's measured size, unless it already does.
+func SetSize(in *calc.Input, t *Topic) {
+	if t.size == nil || t.size.Bytes == 0 || in.IsSet("backlog") {
+		return
+	}
+	typed := Topic{Partitions: t.Partitions, Replication: t.Replication}
+	if one := MeanSize(t); !typed.spread(*in) || max(one-typed.Present[0], typed.Present[0]-one) > 2 {
+		in.Reset("topic.size")
+		_ = in.Set("partition.size", one.ShortText()) // calc.NewScenario reports an invalid value
+	}
+	if t.observed != nil && t.size.Age > 0 && !in.IsSet("oldest.record") {
+		_ = in.Set("oldest.record", t.size.Age.Text())
+	}
+}
+
+// AtUpperEnd returns a copy of a description in which each inferred throughput is at the upper end of its range. wide is
+// false if that changes none by more than 10 %.
+func AtUpperEnd(d *Description) (upper *Description, wide bool) {
+	with := *d
+	with.Topics = slices.Clone(d.Topics)
+	for i := range with.Topics {
+		if t := &with.Topics[i]; t.size.Applies() && !t.shared && t.size.Bytes > 0 {
+			t.Produce, wide = t.size.High.Rate(), wide || usage.Differ(t.size.High, t.size.Rate)
+		}
+	}
+	return &with, wide
+}
+
+// Redistribute spreads a topic's measured size over its partitions, after their number has changed.
+func Redistribute(t *Topic) {
+	if t.size != nil && t.Present != nil {
+		t.distribute(t.size.Bytes)
+	}
+}

@@ -1,0 +1,251 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// This file finds what the files leave open about a merged description. [UnknownRatesOf] has the topics without a throughput.
+
+// MarkUnknown records settings that the source of a topic did not show.
+func MarkUnknown(t *Topic, keys []string, why string) {
+	for _, key := range keys {
+		t.unknown = append(slices.Clip(t.unknown), inventory.Unknown{Key: key, Why: why})
+	}
+}
+
+// omission is one kind of missing input, and the topics that lack it.
+type omission struct {
+	what     string
+	settings []string // that complete it; without any, the sizes must be measured
+	topics   []string
+	atMost   calc.Bytes
+}
+
+func (o *omission) add(t *Topic, atMost calc.Bytes) {
+	o.topics, o.atMost = append(o.topics, t.Name), intmath.Add(o.atMost, max(atMost, 1))
+}
+
+// gap asks once for a setting that all topics lack, and otherwise names the topics.
+func (o *omission) gap(d *Description) gap.Gap {
+	g := gap.Gap{Missing: fmt.Sprintf("%s of %s", o.what, TopicList(o.topics)), Of: o.topics[0], About: gap.Usage, AtMost: o.atMost % unbounded}
+	switch {
+	case o.settings == nil:
+		g.Next = gap.Advise("kafka-log-dirs.sh for all brokers")
+	case len(o.topics) < len(d.Topics):
+		g.Next = gap.Set(o.topics[0], o.settings...)
+	default:
+		g.Missing, g.Next = o.what, gap.Set("", o.settings...)
+	}
+	return g
+}
+
+const unbounded = calc.Bytes(1<<63 - 1)
+
+// Missing returns the gaps of a description whose topics and brokers are from files. ofDisks reports that the question
+// is about the disks, so that those of a running cluster must have a size.
+func Missing(d *Description, ofDisks bool) (gaps []gap.Gap) {
+	retention := &omission{what: "the retention time", settings: []string{"retention.ms=TIME"}}
+	counts := &omission{what: "the partitions and replicas", settings: []string{"partitions=N", "replication.factor=N"}}
+	partitions := &omission{what: "the number of partitions", settings: counts.settings[:1]}
+	replicas := &omission{what: "the replication factor", settings: counts.settings[1:]}
+	sizes := &omission{what: "the size of some replicas"}
+	running, horizon := false, max(d.Horizon, 30*calc.Day)
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if t.isStray() || t.partial || t.Partitions < 1 {
+			continue
+		}
+		fromFile := t.isFromFile()
+		running = running || t.isListed()
+		if t.lacksReplicas() || len(t.unmeasured) > 0 && (t.size == nil || !t.size.Specified) {
+			sizes.add(t, d.mostInOneDir(t, 0))
+		}
+		if t.Produce.Zero() && !hasKey(t.Settings, "produce.series") || strings.HasPrefix(t.Name, "__") && t.Present == nil {
+			continue // its size does not depend on the rest, or is unknown anyway
+		}
+		if !fromFile && len(d.unknown)+len(t.unknown) == 0 {
+			continue // its defaults are the user's choice
+		}
+		log := LogOf(d, t)
+		switch {
+		case !d.lacksRetention(t):
+		case t.isListed() && (d.Horizon == 0 || HorizonAssumed(d)): // it may have no limit at all
+			retention.add(t, d.mostInOneDir(t, usage.LongestFill))
+		default:
+			retention.add(t, d.mostInOneDir(t, horizon))
+		}
+		hasPartitions, hasReplicas := Specified(t)
+		hasPartitions = hasPartitions || t.countAssumed
+		if fromFile && (!hasPartitions || !hasReplicas) && (!t.declared || !d.hasBrokerConfig) {
+			kept, _ := log.LocalRetention()
+			if kept < 0 || !log.Delete {
+				kept = horizon
+			}
+			lacking := counts
+			if hasPartitions {
+				lacking = replicas
+			} else if hasReplicas {
+				lacking = partitions
+			}
+			lacking.add(t, d.mostInOneDir(t, kept))
+		}
+	}
+	for _, o := range []*omission{sizes, retention, counts, partitions, replicas} {
+		if o.topics != nil {
+			gaps = append(gaps, o.gap(d))
+		}
+	}
+	unsized := func(b placement.BrokerSpec) bool {
+		if d.balanced && d.live.isDown(b.ID) { // its replicas have moved
+			return false
+		}
+		return slices.ContainsFunc(b.Dirs, func(dir placement.DirSpec) bool { return dir.Size == 0 })
+	}
+	if slices.ContainsFunc(d.Brokers, unsized) && (running && ofDisks || BrokersOf(d).Disk() > 0) {
+		gaps = append(gaps, gap.Gap{Missing: "the size of the disks", Next: gap.Set("", "disk=SIZE"), About: gap.Capacity})
+	}
+	return gaps
+}
+
+// isListed reports whether a file shows the replicas of a topic.
+func (t *Topic) isListed() bool { return t.Present != nil && !t.sizeTyped }
+
+func (t *Topic) isFromFile() bool {
+	return t.Place.Path == "" && (t.Place.File != "" || t.origins["produce"].File != "" || t.isListed())
+}
+
+// lacksRetention reports whether a default stands in for the retention time that a topic has. The brokers' default says nothing
+// about a topic whose own configs no file shows.
+func (d *Description) lacksRetention(t *Topic) bool {
+	in := d.TopicInput(t)
+	_, own := in.Given("retention.ms")
+	hidden := in.IsUnknown("retention.ms") || t.isFromFile() && !t.declared && !own
+	return hidden && !in.IsSet("local.retention.ms") && LogOf(d, t).Delete
+}
+
+// OfUnknownRetention returns the indexes of the running topics that have a throughput, and whose retention time nothing shows.
+func OfUnknownRetention(d *Description) (topics []int) {
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if t.isListed() && !t.isStray() && !t.Produce.Zero() && d.lacksRetention(t) && !d.TopicInput(t).IsSet("retention.ms") {
+			topics = append(topics, i)
+		}
+	}
+	return topics
+}
+
+// lacksReplicas reports whether a listing shows fewer replicas of some partition than the topic has.
+func (t *Topic) lacksReplicas() bool {
+	return t.Present != nil && slices.ContainsFunc(t.Assignment, func(ids []int32) bool { return len(ids) < t.Replication })
+}
+
+// mostInOneDir returns the most that a topic can store in one log directory, which has at most one replica of each partition.
+// kept is the longest time for which records stay, or 0 if the throughput may be wrong too.
+func (d *Description) mostInOneDir(t *Topic, kept calc.Millis) calc.Bytes {
+	most, log, count := unbounded, LogOf(d, t), int64(max(t.Count, 1))
+	replicas := int64(t.Partitions) * count
+	if counted, _ := Specified(t); !counted {
+		if replicas = maxPartitions; t.perPartition {
+			return unbounded
+		}
+	}
+	if kept > 0 && !t.Produce.Zero() && !t.Produce.Records() {
+		rate := measured.PerDay(intmath.Mul(int64(measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())), count))
+		active := min(rate.In(log.MaxSegmentMs()), calc.Bytes(intmath.Mul(int64(log.SegmentBytes), replicas)))
+		most = intmath.Add(rate.In(intmath.Add(kept, calc.Hour)), active) // an hour covers the retention check and the delete delay
+	}
+	if size, limited := limit.OfReplica(log); limited {
+		most = min(most, calc.Bytes(intmath.Mul(int64(size), replicas)))
+	}
+	return most
+}
+
+// Unexplained returns the topics whose measured size or age shows that retention may not work. A scan finds that out itself.
+func Unexplained(d *Description) (names []string) {
+	for i := range d.Topics {
+		if t, s := &d.Topics[i], d.Topics[i].size; s != nil && t.observed == nil && (s.MaxAge > 0 || s.Limit > 0 || s.Agreement == measured.Larger) {
+			names = append(names, t.Name)
+		}
+	}
+	return names
+}
+
+// AsMeasured returns the topics at their measured sizes, without a simulation. The others are empty.
+func AsMeasured(d *Description) *usage.Workload {
+	w := &usage.Workload{Axis: usage.NewAxis(calc.Day, 1), Profiles: []usage.Profile{{}}}
+	for t := range d.each {
+		if t.isStray() || t.partial || t.Partitions < 1 {
+			continue
+		}
+		topic := usage.Topic{Name: t.Name, Replication: t.mostReplicas(), Profiles: make([]int, t.Partitions), Assignment: t.Assignment, Dirs: t.Dirs}
+		for n, size := range t.Present[:min(len(t.Present), t.Partitions)] {
+			topic.Profiles[n], w.Profiles = len(w.Profiles), append(w.Profiles, usage.Profile{Peak: size})
+		}
+		w.Topics = append(w.Topics, topic)
+	}
+	return w
+}
+
+// Young is a measured topic whose throughput was inferred for the steady state, although it may still be filling up.
+type Young struct {
+	Topic     string
+	Age       calc.Millis // of its oldest record in the steady state
+	Largest   calc.Bytes  // of its partitions
+	Permille  int64       // its share of all stored bytes
+	MostTimes int64       // how many thousandths of its size it reaches at most, if it is as young as is plausible
+}
+
+// YoungestLog is the lowest age at which a measured log is assumed to have been measured, unless its retention is short.
+const YoungestLog = calc.Hour
+
+// YoungLogs returns the topics whose measured size has no age.
+func YoungLogs(d *Description) (all []Young) {
+	var stored calc.Bytes
+	for i := range d.Topics {
+		if t := &d.Topics[i]; t.size != nil {
+			stored = intmath.Add(stored, t.size.AllReplicas())
+		}
+	}
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if _, inferred := inferenceAssumption(t); !inferred {
+			continue
+		}
+		log, mean, age := LogOf(d, t), MeanSize(t), t.size.SteadyAge()
+		most := unbounded
+		if local, _ := log.LocalRetention(); local >= 0 {
+			most = intmath.Add(measured.Over(mean, min(YoungestLog, age/4)).In(local), log.SegmentBytes)
+		}
+		if size, limited := limit.OfReplica(log); limited {
+			most = min(most, size)
+		}
+		all = append(all, Young{
+			Topic: t.Name, Age: age, Largest: slices.Max(t.size.Sizes), Permille: intmath.MulDivUp(int64(t.size.AllReplicas()), 1000, int64(stored)),
+			MostTimes: intmath.MulDiv(int64(most), 1000, int64(mean)),
+		})
+	}
+	return all
+}
+
+// CriticalAge returns the age below which a log can fill a disk that peaks at some size in the steady state. It is 0 if no
+// plausible age does.
+func (y Young) CriticalAge(peak, size calc.Bytes) calc.Millis {
+	part := min(max(calc.Bytes(intmath.MulDiv(int64(peak), y.Permille, 1000)), y.Largest), peak)
+	needed := intmath.Add(part, size-peak) // what the topic must reach
+	age := calc.Millis(intmath.MulDivUp(int64(y.Age), int64(part), int64(max(needed, 1))))
+	if age < min(YoungestLog, y.Age/4) || intmath.MulDiv(int64(part), y.MostTimes, 1000) < int64(needed) {
+		return 0
+	}
+	return age
+}

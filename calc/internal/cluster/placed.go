@@ -1,0 +1,158 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file connects a description with package usage, which places replicas for all other questions.
+
+// BrokersOf returns the brokers of a description, and how replicas are placed on them.
+func BrokersOf(d *Description) usage.Cluster {
+	c := usage.Cluster{Version: cmp.Or(d.Version, defaultVersion()), Brokers: d.Brokers, Seed: d.Seed, Balanced: d.balanced, Internal: d.addsInternal(), Other: d.other, Order: d.order}
+	c.Today = d.live.today
+	if d.selectsPlacement() {
+		c.Seeds = 1
+	}
+	return c
+}
+
+func defaultVersion() calc.Version {
+	row, _, _ := calc.SettingOf("kafka.version")
+	version, _ := calc.ParseVersion(row.Default) // the table's defaults are valid
+	return version
+}
+
+// Pin makes a description select the placement of one seed.
+func Pin(d *Description, seed int64) { d.Seed, d.pinned = seed, true }
+
+// ChoosesPlacement reports whether the input decides between Kafka's placement and the balanced one.
+func ChoosesPlacement(d *Description) bool { return d.hasPlacement || d.balanced }
+
+// Balance sets the placement of a description to the balanced one, or to Kafka's.
+func Balance(d *Description, balanced bool) { d.balanced = balanced }
+
+// HasRacks reports whether the racks were specified, even as one.
+func HasRacks(d *Description) bool { return d.racked }
+
+// balance reassigns the initial topics for placement=balanced, and notes how the other placement differs.
+func (r *runner) balance() {
+	w := r.sizes()
+	initial := slices.DeleteFunc(slices.Clone(r.topics), func(t *Topic) bool { return t.internal() || t.born > 0 })
+	if w.Topics = w.Topics[:len(initial)]; len(initial) == 0 {
+		return
+	}
+	e := usage.Evaluate(w, usage.NewPlacement(r.cluster, w.Topics))
+	report, err := e.Report(0, usage.Goals{})
+	if err != nil {
+		return // validation has already reported this error
+	}
+	if len(r.d.Changes) == 0 && r.d.live.down() == nil { // with a lost broker, the other placement is a repair
+		r.alternative = AlternativeText(report.Alternative, r.d.balanced, report.DirsInUse, UnitChoice(r.d).For(r.cluster.Disk(), format.Binary))
+	}
+	if !r.d.balanced {
+		return
+	}
+	r.unbalanced = w.Topics
+	for i, t := range balancedTopics(e) {
+		initial[i].Assignment, initial[i].Dirs = t.Assignment, t.Dirs
+	}
+}
+
+// balancedTopics returns the topics of an evaluation in the balanced placement. They must be valid.
+func balancedTopics(e *usage.Evaluation) []usage.Topic {
+	brokers, dirs, _ := e.BalancedAssignment()
+	topics := slices.Clone(e.Topics)
+	for i := range topics {
+		n := len(topics[i].Profiles)
+		topics[i].Assignment, brokers = brokers[:n], brokers[n:]
+		topics[i].Dirs, dirs = dirs[:n], dirs[n:]
+	}
+	return topics
+}
+
+// AlternativeText returns a sentence about the other value of placement, or "" if it makes little difference. alternative
+// is as in [usage.Report], and may be nil. dirs is the number of log directories per broker.
+func AlternativeText(alternative func() (usage.Fullest, bool), balanced bool, dirs int, units format.Units) string {
+	if alternative == nil {
+		return ""
+	}
+	other, differs := alternative()
+	if !differs {
+		return ""
+	}
+	subject, size := "broker", units.Size(other.Peak) //text:yes
+	if dirs > 1 {
+		subject = "log directory"
+	}
+	if other.Size > 0 {
+		size += " (" + format.Share(other.Peak, other.Size) + ")"
+	}
+	if balanced {
+		return fmt.Sprintf("This needs a reassignment. Without one (placement=kafka), the fullest %s needs %s.", subject, size)
+	}
+	return fmt.Sprintf("After a reassignment that levels the bytes (placement=balanced), the fullest %s needs %s.", subject, size)
+}
+
+// OtherPlacementText returns the [AlternativeText] of a result.
+func OtherPlacementText(r *Result) string { return r.layout.alternative }
+
+// WorstDrawText returns a sentence if a result shows the worst of several random placements that differ, or "".
+func WorstDrawText(r *Result) string {
+	differs := slices.ContainsFunc(r.Draws, func(c Choice) bool { return c.Bytes.Largest != r.Draws[0].Bytes.Largest })
+	if differs && !r.layout.d.selectsPlacement() {
+		return joinSentences(oddsText(r), usage.ArrivalText(r.Seed))
+	}
+	return ""
+}
+
+// FullestDir returns the log directory that uses the largest share of its size, or has the most bytes if no size is known.
+// It returns nil if all are empty.
+func FullestDir(r *Result) (fullest *Dir, peak calc.Bytes) {
+	most, sized := int64(0), r.layout.runner.cluster.Disk() > 0
+	for i := range r.Dirs {
+		d := &r.Dirs[i]
+		_, b := d.Peak()
+		if share := fullness(b, d.Size, sized); share > most {
+			fullest, most, peak = d, share, b
+		}
+	}
+	return fullest, peak
+}
+
+// fullness ranks a log directory. sized says whether any size is known.
+func fullness(peak, size calc.Bytes, sized bool) int64 {
+	switch {
+	case !sized:
+		return int64(peak)
+	case size == 0:
+		return 0
+	}
+	return intmath.MulDivUp(int64(peak), 1<<44, int64(size))
+}
+
+// EvaluationOf returns the simulated topics of a result on its initial brokers, for the same placements.
+func EvaluationOf(r *Result) *usage.Evaluation {
+	w, c := r.layout.runner.sizes(), r.layout.runner.cluster
+	copy(w.Topics, r.layout.unbalanced)
+	return usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
+}
+
+// Hottest returns the scenario and the peak of a topic's largest partition. ok is false if nothing is written to it.
+func Hottest(r *Result, topic string) (s calc.Scenario, peak calc.Bytes, ok bool) {
+	run := r.layout.runner
+	if i, known := run.byName[topic]; known && !run.topics[i].internal() {
+		for _, k := range run.topics[i].classes {
+			if c := &run.classes[k]; !c.idle() && c.load.Bytes > peak {
+				s, peak = c.scenario, c.load.Bytes
+			}
+		}
+	}
+	return s, peak, peak > 0
+}

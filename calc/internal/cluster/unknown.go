@@ -1,0 +1,299 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	output "github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file handles topics whose throughput is unknown. Nothing is written to them in the simulation. The upper end of their
+// size is their size limit, if they have one.
+
+// raiseToLimit raises the maximum size of a class to the size limit that applies at each time.
+func (c *class) raiseToLimit(axis usage.Axis) {
+	log, steps := c.scenario.Log(), c.scenario.Steps()
+	c.high = c.high.Expanded(axis.Len())
+	for i := int(c.start / axis.Span); i < len(c.high); i++ {
+		for ; len(steps) > 0 && steps[0].At <= calc.Millis(i)*axis.Span; steps = steps[1:] {
+			if change, ok := steps[0].Do.(calc.Configure); ok {
+				log = change.Log
+			}
+		}
+		if allowed, limited := limit.OfReplica(log); limited {
+			c.high[i] = max(c.high[i], min(allowed, 1<<56))
+		}
+	}
+}
+
+// UnknownRates are the topics whose throughput is unknown.
+type UnknownRates struct {
+	Limited []*Topic // they count at their size limit
+	Open    []*Topic // they count at their measured size, or not at all
+	Others  bool     // some topic has a throughput
+
+	d *Description
+}
+
+// UnknownRatesOf returns the topics of a description whose throughput is unknown.
+func UnknownRatesOf(d *Description) UnknownRates {
+	u := UnknownRates{d: d}
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		if !Unknown(d, t) {
+			u.Others = u.Others || !t.Produce.Zero() || hasKey(t.Settings, "produce.series")
+		} else if _, limited := limit.OfReplica(LogOf(d, t)); limited {
+			u.Limited = append(u.Limited, t)
+		} else {
+			u.Open = append(u.Open, t)
+		}
+	}
+	return u
+}
+
+// LogOf returns a topic's log configuration, or the zero one if its settings are invalid.
+func LogOf(d *Description, t *Topic) calc.LogConfig {
+	return cmp.Or(d.cache, new(infer.Cache)).Log(d.TopicInput(t))
+}
+
+// CheckInterval returns the time between the retention checks of a topic.
+func CheckInterval(d *Description, t *Topic) calc.Millis {
+	interval, _ := calc.ParseMillis(d.TopicInput(t).Get("log.retention.check.interval.ms")) // an invalid value is reported elsewhere
+	return interval
+}
+
+// Any reports whether any throughput is unknown.
+func (u UnknownRates) Any() bool { return len(u.Limited)+len(u.Open) > 0 }
+
+// NothingKnown reports whether no topic has a throughput, a size limit or a measured size.
+func (u UnknownRates) NothingKnown() bool {
+	return u.Open != nil && u.Limited == nil && !u.Others && !slices.ContainsFunc(u.d.Topics, func(t Topic) bool { return t.Present != nil })
+}
+
+// Names returns the names of all topics. The result is never nil.
+func (u UnknownRates) Names() []string { return NamesOf(slices.Concat(u.Open, u.Limited)) }
+
+// NamesOf returns the names of some topics.
+func NamesOf(topics []*Topic) []string {
+	return convert(topics, func(t *Topic) string { return t.Name })
+}
+
+// LimitText returns the sentences about the topics that count at their size limit, or "".
+func (u UnknownRates) LimitText() string {
+	if u.Limited == nil {
+		return ""
+	}
+	log := LogOf(u.d, u.Limited[0])
+	_, key := log.LocalRetentionKeys()
+	if log.LocalRetentionBytes < 0 {
+		key = "retention.bytes"
+	}
+	if !u.Others && u.Open == nil {
+		return key + " " + measured.PerPartition
+	}
+	return fmt.Sprintf("That counts %s at the size limit, because the throughput is unknown. %s %s", TopicList(NamesOf(u.Limited)), key, measured.PerPartition)
+}
+
+// OpenText returns the sentences about the topics that nothing bounds, or "". The first continues a clause such as "The
+// time to a full disk is unknown".
+func (u UnknownRates) OpenText(clause string, units format.Units) string {
+	if u.Open == nil {
+		return ""
+	}
+	bytes := func(t *Topic) calc.Bytes {
+		if t.size == nil {
+			return -1
+		}
+		return t.size.Bytes
+	}
+	open := slices.Clone(u.Open)
+	slices.SortStableFunc(open, func(a, b *Topic) int { return cmp.Compare(bytes(b), bytes(a)) })
+	t, prefix := open[0], ""
+	if len(u.d.Topics) > 1 {
+		prefix = calc.Printable(t.Name) + ":"
+	}
+	text := fmt.Sprintf("%s, because the throughput of %s is unknown.", clause, TopicList(NamesOf(open)))
+	if prefix == "" && t.Name == defaultTopic {
+		text = fmt.Sprintf("%s, because the throughput is unknown.", clause)
+	}
+	if t.size != nil {
+		why, remedy := t.size.WhyUnknown(prefix)
+		return fmt.Sprintf("%s The size of %s does not give the throughput, because %s. %s", text, TopicList([]string{t.Name}), why, remedy)
+	}
+	if per := limit.PerThroughputText(LogOf(u.d, t), CheckInterval(u.d, t), int64(t.Replication), units); per != "" && len(open) == 1 {
+		text += " " + per
+	}
+	return text + " " + strings.ReplaceAll(measured.HowToSpecify, "(topic.", "("+prefix+"topic.")
+}
+
+// Scalable returns the topics for which a highest throughput exists: those that retention limits.
+func (u UnknownRates) Scalable() []*Topic {
+	return slices.DeleteFunc(slices.Concat(u.Open, u.Limited), func(t *Topic) bool {
+		_, limited := limit.OfReplica(LogOf(u.d, t))
+		return !limited && !u.settles(t)
+	})
+}
+
+// settles reports whether something other than a size limit ends the growth of a topic.
+func (u UnknownRates) settles(t *Topic) bool {
+	if u.d.Horizon > 0 {
+		return true
+	}
+	log := LogOf(u.d, t)
+	return limit.Expires(log) || log.Compact && u.d.TopicInput(t).IsSet("record.keys")
+}
+
+// AtAnyThroughput returns the description that even the lowest throughput leads to: the topics that only a size limit
+// bounds are at that limit, and the other scalable ones are empty. It returns nil if there are no such topics.
+func (u UnknownRates) AtAnyThroughput() *Description {
+	if !slices.ContainsFunc(u.Limited, func(t *Topic) bool { return !u.settles(t) }) {
+		return nil
+	}
+	return WithThroughput(u.d, slices.DeleteFunc(u.Scalable(), func(t *Topic) bool { return !u.settles(t) }), 0)
+}
+
+// WithThroughput returns a copy of a description in which some topics each have a throughput, and start empty.
+func WithThroughput(d *Description, topics []*Topic, rate measured.PerDay) *Description {
+	with, chosen := *d, map[string]bool{}
+	for _, t := range topics {
+		chosen[t.Name] = true
+	}
+	with.Topics = slices.Clone(d.Topics)
+	for i := range with.Topics {
+		if t := &with.Topics[i]; chosen[t.Name] {
+			t.Produce, t.unset.produce, t.Present = rate.Rate(), false, nil
+		}
+	}
+	return &with
+}
+
+// WithFactor returns a copy of a description in which every throughput is multiplied by num/den. The topics start empty.
+func WithFactor(d *Description, num, den int64) *Description {
+	scaled := func(pairs []calc.Pair) []calc.Pair {
+		return convert(pairs, func(p calc.Pair) calc.Pair {
+			if rate, err := calc.ParseRate(p.Value); (p.Key == "burst.rate" || p.Key == "topic.peak") && err == nil {
+				p.Value = rate.Scaled(num, den).Text()
+			} else if p.Key == "produce.series" {
+				p.Value = scaleSeries(p.Value, num, den)
+			}
+			return p
+		})
+	}
+	with := *d
+	with.Settings, with.Topics = scaled(d.Settings), slices.Clone(d.Topics)
+	for i := range with.Topics {
+		if t := &with.Topics[i]; t.HasThroughput() {
+			rate := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
+			t.Produce = measured.PerDay(intmath.MulDiv(int64(rate), num, den)).Rate().Counting(t.Produce.Records())
+			t.Settings, t.Present = scaled(t.Settings), nil
+		}
+	}
+	return &with
+}
+
+// highestThroughput returns the throughput per topic at which the first log directory is full, if no topic has one. It
+// returns 0 if there is none.
+func (r *runner) highestThroughput(d *Description) measured.PerDay {
+	u, disk := r.unknownRates, r.cluster.Disk()
+	topics := u.Scalable()
+	if u.Others || disk == 0 || len(d.Changes) > 0 || len(topics) == 0 || len(topics) < len(u.Open) || len(r.classes) > exactClasses {
+		return 0
+	}
+	var placed *usage.Placement
+	fullestOf := func(d *Description) (calc.Bytes, bool) {
+		probe := newRunner(Shortened(d), func(int, int) bool { r.tick(0); return !r.stopped })
+		if probe.noBrokers = true; probe.check() != nil || probe.work() > infer.MostProbeEvents+10_000*int64(len(probe.classes)) {
+			return 0, false
+		}
+		for i := range probe.classes {
+			s := probe.classes[i].scenario
+			if _, tiered := s.Remote(); tiered && u.d.Horizon == 0 && s.UploadsFallBehind(s.MeanRate()) {
+				return 2 * disk, true // any disk fills up in the end
+			}
+		}
+		if probe.simulateAll(); r.stopped {
+			return 0, false
+		}
+		sizes := probe.sizes()
+		if placed == nil {
+			placed = usage.NewPlacement(r.cluster, sizes.Topics)
+		}
+		fullest, err := usage.Evaluate(sizes, placed).Fullest(usage.LogDir, usage.NoFailure)
+		return fullest.Scaled, err == nil
+	}
+	if least := u.AtAnyThroughput(); least != nil {
+		if used, ok := fullestOf(least); ok && used >= disk {
+			return 0 // the size limits fill it at any throughput
+		}
+	}
+	rate, bounded := infer.Highest(int64(infer.FirstGuess), int64(infer.Fastest), disk-1, func(rate int64) (calc.Bytes, bool) {
+		return fullestOf(WithThroughput(d, topics, measured.PerDay(rate)))
+	})
+	if !bounded {
+		return 0
+	}
+	return measured.PerDay(rate - rate/1000).Down(UnitChoice(d).For(disk, format.Binary))
+}
+
+// UnknownRatesIn returns the topics of a result whose throughput is unknown.
+func UnknownRatesIn(r *Result) UnknownRates { return r.layout.unknownRates }
+
+// Highest returns the throughput of each topic that fills a disk, if no topic has one. It may be 0.
+func Highest(r *Result) measured.PerDay { return r.layout.highest }
+
+func joinSentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
+}
+
+// MismatchText returns the sentences about measured sizes and ages that their settings and throughputs do not explain, or "".
+func MismatchText(d *Description, units format.Units) string {
+	var larger, smaller, older []string
+	for _, s := range Sizes(d) {
+		switch {
+		case s.MaxAge > 0:
+			older = append(older, s.Topic)
+		case s.Agreement == measured.Larger || s.Limit > 0:
+			larger = append(larger, s.Topic)
+		case s.Agreement == measured.Smaller:
+			smaller = append(smaller, s.Topic)
+		}
+	}
+	all := []string{totalText(d, units)}
+	if smaller != nil {
+		all = append(all, fmt.Sprintf("The measured size of %s is less than the throughput explains, so it is assumed to be still growing.", TopicList(smaller)))
+	}
+	if larger != nil {
+		all = append(all, fmt.Sprintf("The measured size of %s is larger than the settings explain.", TopicList(larger)))
+	}
+	if older != nil {
+		all = append(all, fmt.Sprintf("The oldest record of %s is older than the settings explain.", TopicList(older)))
+	}
+	if larger != nil || older != nil {
+		all = append(all, "The figures assume that retention works; \"partsize simulate\" lists the possible causes.")
+	}
+	return joinSentences(all...)
+}
+
+// InferredTable lists the inferred throughputs. It has no rows if there are none.
+func InferredTable(d *Description, units format.Units) (t output.Table) {
+	all := slices.DeleteFunc(Sizes(d), func(s *measured.Size) bool { return s.Specified || s.Bytes == 0 })
+	if len(all) == 0 {
+		return t
+	}
+	slices.SortStableFunc(all, func(a, b *measured.Size) int { return cmp.Compare(b.AllReplicas(), a.AllReplicas()) })
+	t = output.Table{Title: "Measured size with all replicas, and the throughput that it implies", Indented: true, Remarks: true,
+		Rows: [][]string{{"Topic", "size", "throughput"}}, More: seeJSON(len(all) - maxRows)} //text:yes
+	for _, s := range all[:min(len(all), maxRows)] {
+		t.Rows = append(t.Rows, []string{s.Topic, units.Size(s.AllReplicas()), s.Range(units)})
+	}
+	return t
+}

@@ -1,0 +1,222 @@
+package observe
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// Reader reads files as [inventory.Read] does, possibly in more formats.
+type Reader = func([]inventory.Source, inventory.Options) *inventory.Inventory
+
+// formatVolumes is the format of a file that has only the output of df.
+const formatVolumes kafkaconf.Format = "df"
+
+// Inventory reads files for a question other than a scan. If they have the output of df, or dated listings of log
+// directories, the inventory gets the brokers, capacities and rates that these show. Otherwise the result is that of read.
+func Inventory(sources []inventory.Source, options inventory.Options, read Reader) *inventory.Inventory {
+	parts := byHost(sources)
+	if outputs, others, err := split(parts); err == nil && areMeasurements(outputs) {
+		inv := readKeepingSnapshot(others, options, read)
+		addFilters(parts, inv)
+		if s, err := build(inv, outputs, options, false); err == nil {
+			reviewFilters(inv, s, outputs[0].name)
+			addMeasurements(inv, s, outputs, options)
+			return inv
+		} else if slices.ContainsFunc(outputs, func(out *output) bool { return len(out.volumes) > 0 }) {
+			if inv.Err() == nil { // no other reader knows df
+				inv.Files = append(inv.Files, inventory.File{Error: err.Error(), Document: &inventory.Document{Err: err}})
+			}
+			return inv
+		}
+	}
+	inv := readKeepingSnapshot(sources, options, read)
+	addFilters(sources, inv)
+	addUnsizedDirs(inv)
+	return inv
+}
+
+// areMeasurements reports whether some outputs show more than the sizes of their files: a capacity, dates, that lines are
+// missing, that a broker is empty, or that one of them is newer.
+func areMeasurements(outputs []*output) bool {
+	for i, out := range outputs {
+		l := out.listing
+		if len(out.volumes) > 0 || l != nil && !l.unnamed && (l.latest > 0 || l.missing > 0) ||
+			out.duDirs != nil && out.rest == nil || slices.ContainsFunc(outputs[:i], out.isSameBroker) {
+			return true
+		}
+	}
+	return false
+}
+
+// readKeepingSnapshot restores the snapshot of an inventory that has crossed a program boundary as JSON.
+func readKeepingSnapshot(sources []inventory.Source, options inventory.Options, read Reader) *inventory.Inventory {
+	inv := read(sources, options)
+	for i, f := range slices.Backward(inv.Files) {
+		if cluster.Observed(inv) == nil && f.Format == snapshot.Format && f.Error == "" {
+			*private.Of(inv) = cluster.Observed(inventory.Read(sources[i:i+1], options))
+		}
+	}
+	return inv
+}
+
+// addMeasurements replaces the sizes and log directories of an inventory by those of a snapshot that was built from it, and
+// adds the rates that it lacks.
+func addMeasurements(inv *inventory.Inventory, s *snapshot.Snapshot, outputs []*output, options inventory.Options) {
+	name := outputs[0].name
+	if numberUnnamedBrokers(s) {
+		inv.Warnings = append(inv.Warnings, inventory.Notice{
+			Text: "a listing does not show its broker's ID, so one is made up; " + idAdvice, Place: inventory.Place{File: name},
+			Effect: kafkaconf.Harmless,
+		})
+	}
+	measured := inventory.Read([]inventory.Source{{Name: name, Data: s.JSON()}}, options)
+	inv.Sizes, inv.LogDirs = measured.Sizes, measured.LogDirs
+	*private.Of(inv) = cluster.Observed(measured)
+	known := map[string]bool{}
+	for _, r := range inv.Rates {
+		known[r.Topic] = true
+	}
+	for _, r := range measured.Rates {
+		if !known[r.Topic] {
+			inv.Rates = append(inv.Rates, r)
+		}
+	}
+	for _, out := range outputs {
+		f := inventory.File{Name: out.name, Format: kafkaconf.FormatListing}
+		if out.listing == nil && out.duDirs != nil {
+			f.Format = kafkaconf.FormatDiskUsage
+		} else if out.listing == nil {
+			f.Format = formatVolumes
+		}
+		if f.Document = (&inventory.Document{Format: f.Format}); out.rest == nil {
+			inv.Files = append(inv.Files, f)
+		}
+	}
+}
+
+// numberUnnamedBrokers gives the brokers with negative IDs the next free ones, and reports whether there were any.
+func numberUnnamedBrokers(s *snapshot.Snapshot) bool {
+	if len(s.Brokers) == 0 || s.Brokers[0].ID >= 0 {
+		return false
+	}
+	highest := max(s.Brokers[len(s.Brokers)-1].ID, 0)
+	renumber := func(id *int32) {
+		if *id < 0 {
+			*id = highest - *id
+		}
+	}
+	for i := range s.Brokers {
+		renumber(&s.Brokers[i].ID)
+	}
+	for _, t := range s.Topics {
+		for _, p := range t.Partitions {
+			for i := range p.Logs {
+				renumber(&p.Logs[i].Broker)
+			}
+		}
+	}
+	s.Sort()
+	return true
+}
+
+// addSnapshot starts from a copy of a snapshot.
+func (b *builder) addSnapshot(c *estimate.Cluster) {
+	b.Snapshot = *c.Snapshot
+	b.Brokers, b.Topics, b.Gaps, b.scanned = []snapshot.Broker{}, []snapshot.Topic{}, slices.Clone(c.Gaps), true
+	for _, broker := range c.Brokers {
+		broker.LogDirs, broker.Other = slices.Clone(broker.LogDirs), slices.Clone(broker.Other)
+		b.brokers[broker.ID] = &broker
+	}
+	for _, t := range c.Topics {
+		for _, p := range t.Partitions {
+			p.Logs = slices.Clone(p.Logs)
+			b.partitions[partitionName{t.Name, p.ID}] = &p
+			for _, id := range p.Replicas {
+				b.broker(id)
+			}
+		}
+		t.Partitions = []snapshot.Partition{}
+		b.topics[t.Name] = &t
+	}
+}
+
+// newTopics returns a notice for each topic of all files that the snapshot among them does not have.
+func newTopics(all, scanned *inventory.Inventory) (notices []inventory.Notice) {
+	exists := map[string]bool{"": true}
+	for _, t := range scanned.Topics {
+		exists[t.Name] = true
+	}
+	for _, t := range all.Topics {
+		if !exists[t.Name] {
+			notices = append(notices, inventory.Notice{
+				Text:  fmt.Sprintf("topic %s is not in the snapshot, so the scan does not count it; use \"partsize cluster\"", textfmt.Shown(t.Name)),
+				Place: t.Place, Effect: kafkaconf.Incomplete, Kind: kafkaconf.NewTopic, Subject: t.Name,
+			})
+		}
+	}
+	return notices
+}
+
+// Cluster returns the cluster that files show, for a scan, with the inventory of its configs. inv is the result of
+// [Inventory] for the same files. It and read may be nil. Of files beside a snapshot, only the output of ls and df is used.
+func Cluster(sources []inventory.Source, inv *inventory.Inventory, options inventory.Options,
+	read Reader) (*estimate.Cluster, *inventory.Inventory, error) {
+	if read == nil {
+		read = inventory.Read
+	}
+	if parts := byHost(sources); len(parts) > len(sources) {
+		sources, inv = parts, nil
+	}
+	outputs, others, err := split(sources)
+	snapshots := slices.DeleteFunc(slices.Clone(others), func(s inventory.Source) bool { return !snapshot.Is(s.Data) })
+	if inv == nil && (len(outputs) == 0 || len(snapshots) > 0) {
+		inv = Inventory(sources, options, read)
+	}
+	switch {
+	case len(snapshots) > 1:
+		return nil, nil, errorIn(snapshots[1].Name, errors.New("a scan reads only one snapshot"))
+	case len(snapshots) == 1 && len(others) > 1 && inv.Err() == nil:
+		all := inv
+		inv = inventory.Read(snapshots, options)
+		inv.Warnings = append(inv.Warnings, newTopics(all, inv)...)
+		for _, f := range all.Files { // either may be newer, so a config that Kafka's tools show can still forbid a deletion
+			if f.Format == kafkaconf.FormatTopics || f.Format == kafkaconf.FormatDescribe {
+				inv.Files = slices.Insert(inv.Files, 0, f)
+			}
+		}
+		for _, s := range others {
+			if !snapshot.Is(s.Data) {
+				inv.Warnings = append(inv.Warnings, inventory.Notice{
+					Text: "its settings are not used, because the snapshot has the configs; use key=value to change them", Place: inventory.Place{File: s.Name},
+					Effect: kafkaconf.Harmless, Kind: kafkaconf.Unused,
+				})
+			}
+		}
+	case len(outputs) > 0:
+		inv = readKeepingSnapshot(others, options, read)
+		addFilters(sources, inv)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	if c := cluster.Observed(inv); c != nil && len(outputs) == 0 {
+		return c, inv, errorsOf(inv)
+	}
+	s, err := build(inv, outputs, options, true)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(snapshots) == 0 {
+		markLeaderless(s, others, inv)
+	}
+	return estimate.New(s), inv, nil
+}

@@ -1,0 +1,319 @@
+package observe
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Incident is a failure that a broker has logged.
+type Incident struct {
+	Kind      IncidentKind
+	Broker    *int32 // nil if the log does not show it
+	Topic     string // "" if the incident is not about one partition
+	Partition int32
+	Offset    units.Offset // of the first record that recovery has deleted
+	At        units.Millis // of a NoSpace or a Started, read as UTC; 0 if the line has no time
+	inventory.Place
+}
+
+// IncidentKind says what has failed.
+type IncidentKind int
+
+// The kinds of incidents.
+const (
+	Emptied     IncidentKind = iota // recovery has emptied a segment
+	Uncleanable                     // the log cleaner skips a partition
+	CleanerDied                     // no cleaner thread is left
+	NoSpace                         // a write has failed on a full disk, and the broker has not started since
+	Started                         // the last start, with no failed write after it; only beside a snapshot
+)
+
+// Replica returns the name of the partition's directory, or "".
+func (i Incident) Replica() string {
+	if i.Topic == "" {
+		return ""
+	}
+	return fmt.Sprintf("%s-%d", i.Topic, i.Partition)
+}
+
+// Kafka: LogLoader.recoverLog, LogCleaner.startup, CleanerThread.tryCleanFilthiestLog, ShutdownableThread.run.
+//
+//text:no
+const (
+	emptiedMessage      = "Found invalid offset during recovery"
+	cleanerThreadPrefix = "kafka-log-cleaner-thread-"
+	cleanerStartMessage = "Starting the log cleaner"
+	brokerStartMessage  = "Kafka Server started"
+	uncleanableMessage  = ") as uncleanable"
+)
+
+//text:no
+var (
+	emptiedPartition = regexp.MustCompile(`(?:partition=|for log )([\w.-]+-\d+)\b`)
+	emptiedOffset    = regexp.MustCompile(`starting offset (\d{1,18})`)
+	markedPartition  = regexp.MustCompile(`Marking its partition \(([\w.-]+)\) as uncleanable`)
+	threadEvent      = regexp.MustCompile(`\[kafka-log-cleaner-thread-(\d+)\][:,]? *(Starting|Error due to)`)
+	loggedBroker     = regexp.MustCompile(`\[(?:BrokerServer id|KafkaServer id|KafkaRaftServer nodeId)=(\d{1,9})\]`)
+	loggedTime       = regexp.MustCompile(`(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)`)
+	noSpace          = regexp.MustCompile(`Exception: .*No space left on device`) // a shell prints the same words
+	loggedLevel      = regexp.MustCompile(`\d\d:\d\d:\d\d\S* +(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) `)
+	stackTrace       = regexp.MustCompile(`\sat [\w.$/<>@-]+\(|\.\.\. \d+ more|\w(?:Exception|Error)\b`)
+	containerPrefix  = regexp.MustCompile(`^([\w.-]{1,79}) *\| `)
+)
+
+// logLine is a line about a full disk, recovery, the log cleaner or a start.
+type logLine struct {
+	text string
+	time string // sorts as text; "" if the line has none
+	inventory.Place
+}
+
+// at returns the time of the line as if it were in UTC, or 0.
+func (l logLine) at() units.Millis {
+	t, err := time.Parse(time.DateOnly+time.TimeOnly, l.time)
+	if err != nil {
+		return 0
+	}
+	return units.Millis(t.UnixMilli())
+}
+
+// brokerLog is the lines of one broker, from one or several files.
+type brokerLog struct {
+	id    *int32
+	lines []logLine
+}
+
+// Incidents reads the failures in the brokers' logs among some files. It omits a failure that a later start has
+// ended. rest are the files that a scan has any other use for.
+func Incidents(sources []inventory.Source) (incidents []Incident, rest []inventory.Source) {
+	hasSnapshot := slices.ContainsFunc(sources, func(s inventory.Source) bool { return snapshot.Is(s.Data) })
+	var logs []*brokerLog
+	onlyLogs := true
+	for _, s := range sources {
+		found := readLogs(s)
+		logs = joinLogs(logs, found)
+		if found == nil && !isUneventfulLog(s) || IsBrokerOutput(s.Data) {
+			onlyLogs = false
+			rest = append(rest, s)
+		} else if !hasSnapshot && hasConfigs(s) {
+			rest = append(rest, s)
+		}
+	}
+	for _, log := range logs {
+		incidents = append(incidents, log.incidents()...)
+	}
+	if !hasSnapshot {
+		incidents = slices.DeleteFunc(incidents, func(i Incident) bool { return i.Kind == Started })
+	}
+	if len(incidents) == 0 {
+		incidents = nil
+	}
+	switch {
+	case onlyLogs && incidents != nil:
+		return incidents, nil
+	case onlyLogs:
+		return nil, sources
+	}
+	return incidents, rest
+}
+
+// NoCluster is the result of [Cluster] for logs that show only incidents.
+func NoCluster() (*estimate.Cluster, *inventory.Inventory, error) {
+	return estimate.New(&snapshot.Snapshot{Format: snapshot.Format}), &inventory.Inventory{}, nil
+}
+
+// hasConfigs reports whether the reader of broker logs finds anything in a file.
+func hasConfigs(s inventory.Source) bool {
+	_, err := kafkaconf.Parse(s.Data, kafkaconf.Options{Name: s.Name})
+	return err == nil
+}
+
+// isUneventfulLog reports whether a file without any line of interest is still a broker's log, and has no configs. Brokers
+// start a new log every hour, so most are like that.
+func isUneventfulLog(s inventory.Source) bool {
+	text, err := kafkaconf.Normalize(s.Data[:min(len(s.Data), 1<<16)])
+	if err != nil || snapshot.Is(s.Data) {
+		return false
+	}
+	var logged, other int
+	for line := range strings.Lines(text.Full) {
+		switch {
+		case loggedLevel.MatchString(line):
+			logged++
+		case strings.TrimSpace(line) != "" && !stackTrace.MatchString(line):
+			other++
+		}
+	}
+	return logged > other && !hasConfigs(s)
+}
+
+func isOfInterest(text string) bool {
+	for _, message := range []string{emptiedMessage, cleanerThreadPrefix, cleanerStartMessage, brokerStartMessage, uncleanableMessage} {
+		if strings.Contains(text, message) {
+			return true
+		}
+	}
+	return noSpace.MatchString(text)
+}
+
+// readLogs returns the logs in a file, or nil. Docker Compose interleaves those of several containers.
+func readLogs(s inventory.Source) (logs []*brokerLog) {
+	if snapshot.Is(s.Data) {
+		return nil
+	}
+	text, err := kafkaconf.Normalize(s.Data)
+	if err != nil || !isOfInterest(text.Full) {
+		return nil
+	}
+	byContainer := map[string]*brokerLog{}
+	var number int64
+	var failure string // the last line that an exception can follow, which has no time of its own
+	for line := range strings.Lines(text.Full) {
+		number++
+		if strings.Contains(line, " ERROR ") || strings.Contains(line, " WARN ") {
+			failure = line
+		}
+		id := loggedID(line)
+		if id == nil && !isOfInterest(line) || strings.HasPrefix(strings.TrimSpace(line), "#") {
+			continue
+		}
+		container := containerPrefix.FindString(line)
+		log := byContainer[container]
+		if log == nil {
+			log = &brokerLog{}
+			byContainer[container] = log
+			logs = append(logs, log)
+		}
+		log.id = cmp.Or(id, log.id)
+		if isOfInterest(line) {
+			time := timeOf(line)
+			if time == "" && noSpace.MatchString(line) {
+				time = timeOf(failure)
+			}
+			log.lines = append(log.lines, logLine{line, time, inventory.Place{File: s.Name, Line: number}})
+		}
+	}
+	if id, ok := idInName(s.Name); ok && len(logs) == 1 && logs[0].id == nil {
+		logs[0].id = &id
+	}
+	return logs
+}
+
+func loggedID(line string) *int32 {
+	if !strings.Contains(line, "Server ") {
+		return nil
+	}
+	match := loggedBroker.FindStringSubmatch(line)
+	if match == nil {
+		return nil
+	}
+	id, _ := strconv.Atoi(match[1])
+	return new(int32(id))
+}
+
+func timeOf(line string) string {
+	if match := loggedTime.FindStringSubmatch(line); match != nil {
+		return match[1] + match[2]
+	}
+	return ""
+}
+
+// joinLogs adds logs to others. The files of one broker, such as server.log and log-cleaner.log, become one log if their lines
+// can be put in order.
+func joinLogs(logs, more []*brokerLog) []*brokerLog {
+	for _, log := range more {
+		i := slices.IndexFunc(logs, func(other *brokerLog) bool {
+			return other.isDated() && log.isDated() && other.id != nil && log.id != nil && *other.id == *log.id
+		})
+		if i < 0 {
+			logs = append(logs, log)
+			continue
+		}
+		logs[i].lines = append(logs[i].lines, log.lines...)
+		slices.SortStableFunc(logs[i].lines, func(a, b logLine) int { return strings.Compare(a.time, b.time) })
+	}
+	return logs
+}
+
+func (l *brokerLog) isDated() bool {
+	return !slices.ContainsFunc(l.lines, func(line logLine) bool { return line.time == "" })
+}
+
+// incidents returns the emptied segments, and the failures of writes and of the log cleaner since their last start.
+func (l *brokerLog) incidents() []Incident {
+	var emptied, skipped []Incident
+	var died, last *Incident
+	alive := map[string]bool{} // by the number of the cleaner thread
+	sawStart := false
+	for _, line := range l.lines {
+		incident := Incident{Broker: l.id, Place: line.Place}
+		thread := threadEvent.FindStringSubmatch(line.text)
+		if noSpace.MatchString(line.text) {
+			last = &Incident{Kind: NoSpace, Broker: l.id, At: line.at(), Place: line.Place}
+		} else if strings.Contains(line.text, brokerStartMessage) {
+			last = &Incident{Kind: Started, Broker: l.id, At: line.at(), Place: line.Place}
+		}
+		switch {
+		case strings.Contains(line.text, emptiedMessage):
+			incident.Kind = Emptied
+			incident.setPartition(emptiedPartition, line.text)
+			if match := emptiedOffset.FindStringSubmatch(line.text); match != nil {
+				offset, _ := strconv.ParseInt(match[1], 10, 64)
+				incident.Offset = units.Offset(offset)
+			}
+			emptied = append(emptied, incident)
+		case markedPartition.MatchString(line.text):
+			incident.Kind = Uncleanable
+			incident.setPartition(markedPartition, line.text)
+			skipped = append(skipped, incident)
+		case strings.Contains(line.text, brokerStartMessage) && sawStart: // the cleaner starts, and can fail, before this line
+			sawStart = false
+		case strings.Contains(line.text, cleanerStartMessage), strings.Contains(line.text, brokerStartMessage):
+			sawStart = strings.Contains(line.text, cleanerStartMessage)
+			skipped = nil
+			died = nil
+			clear(alive)
+		case thread == nil:
+		case thread[2] == "Starting": //text:no
+			alive[thread[1]] = true
+			if thread[1] == "0" { // the first line of a start, if the log lacks the other ones
+				skipped = nil
+			}
+		default:
+			incident.Kind = CleanerDied
+			died = &incident
+			delete(alive, thread[1])
+		}
+	}
+	if died != nil && len(alive) == 0 {
+		skipped = append(skipped, *died)
+	}
+	if last != nil {
+		skipped = append(skipped, *last)
+	}
+	return append(emptied, skipped...)
+}
+
+// setPartition reads the partition that a pattern finds in a line.
+func (i *Incident) setPartition(pattern *regexp.Regexp, line string) {
+	match := pattern.FindStringSubmatch(line)
+	if match == nil {
+		return
+	}
+	if name := partitionDir.FindStringSubmatch(match[1]); name != nil {
+		id, _ := strconv.Atoi(name[2])
+		i.Topic = name[1]
+		i.Partition = int32(id)
+	}
+}

@@ -1,0 +1,115 @@
+package observe
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// addInventory adds the configs, the assignment and the sizes that Kafka's tools printed.
+func (b *builder) addInventory(inv *inventory.Inventory, options inventory.Options) {
+	b.TopicDefaults = map[string]string{}
+	for i := range inv.Topics {
+		if inv.Topics[i].Name != "" {
+			b.addTopic(&inv.Topics[i])
+		}
+	}
+	if inv.HasBroker {
+		b.addBrokerConfig(inv, options)
+	}
+	for _, d := range inv.LogDirs {
+		broker := b.broker(d.Broker)
+		index := logDir(broker, d.Path)
+		dir := &broker.LogDirs[index]
+		if dir.Error = d.Error; d.Total > 0 {
+			dir.Total, dir.Usable = &d.Total, &d.Usable
+		}
+	}
+	for _, size := range inv.Sizes {
+		if size.Dir == "" || size.Broker == nil && len(inv.LogDirs) > 0 { // otherwise they are those of du
+			b.gap(snapshot.GapLogDirs, snapshot.NotGiven, size.Prefix("sizes without a broker and a log directory were not used"))
+			break
+		}
+	}
+	for _, size := range inv.Sizes {
+		if size.Broker != nil && size.Dir != "" {
+			log := snapshot.Log{Broker: *size.Broker, Dir: logDir(b.broker(*size.Broker), size.Dir), Bytes: size.Bytes, Future: size.Future}
+			b.setLog(partitionName{size.Topic, size.Partition}, log)
+		}
+	}
+}
+
+func (b *builder) addTopic(from *inventory.Topic) {
+	t := b.topic(from.Name)
+	t.ID, t.Config = from.ID, map[string]string{}
+	if from.Partitions != nil {
+		t.PartitionCount = int32(min(from.Partitions.N, math.MaxInt32))
+	}
+	for _, s := range from.Settings {
+		if row, _, _ := calc.SettingOf(s.Key); row.Group == calc.NoEffect && s.Key != "min.insync.replicas" {
+			continue
+		}
+		if shared, ok := b.TopicDefaults[s.Key]; s.Origin != kafkaconf.OriginInherited || ok && shared != s.Value {
+			t.Config[s.Key] = s.Value
+		} else {
+			b.TopicDefaults[s.Key] = s.Value
+		}
+	}
+	for _, u := range from.Unknown {
+		t.UnknownConfig = append(t.UnknownConfig, u.Key)
+	}
+	for id, replicas := range from.Replicas {
+		b.partition(partitionName{from.Name, id}).Replicas = replicas
+		for _, broker := range replicas {
+			b.broker(broker)
+		}
+	}
+}
+
+// addCordons gives each known broker its own cordons, if a file names the broker of any.
+func (b *builder) addCordons(inv *inventory.Inventory) {
+	for id, broker := range b.brokers {
+		var paths []string
+		for _, d := range broker.LogDirs {
+			paths = append(paths, d.Path)
+		}
+		if cordoned, unnamed := cluster.CordonsOf(inv, id, paths); len(inv.Cordons) > 0 && id >= 0 && !unnamed {
+			broker.Config = map[string]string{cluster.CordonKey: strings.Join(cordoned, ",")}
+		}
+	}
+}
+
+// addBrokerConfig applies the broker configuration to all brokers. What a topic is shown to inherit takes precedence.
+func (b *builder) addBrokerConfig(inv *inventory.Inventory, options inventory.Options) {
+	b.BrokerDefaults = map[string]string{}
+	settings := []kafkaconf.Setting{}
+	for _, s := range inv.Broker {
+		if s.Key != "node.id" && s.Key != "broker.id" && s.Key != "broker.rack" {
+			b.BrokerDefaults[s.Key] = s.Value
+			settings = append(settings, kafkaconf.Setting{Key: s.Key, Value: s.Value})
+		}
+	}
+	for dir := range strings.SplitSeq(cmp.Or(b.BrokerDefaults["log.dirs"], b.BrokerDefaults["log.dir"]), ",") {
+		if dir = strings.TrimSpace(dir); path.IsAbs(dir) {
+			b.configuredDirs = append(b.configuredDirs, path.Clean(dir))
+		}
+	}
+	effective := kafkaconf.Assemble(kafkaconf.FormatProperties, settings, nil, kafkaconf.Options{Version: options.Version}).Read.Effective
+	for _, key := range slices.Sorted(maps.Keys(effective)) {
+		row, _, _ := calc.SettingOf(key)
+		_, shown := b.TopicDefaults[key]
+		isSet := func(s calc.Synonym) bool { _, ok := b.BrokerDefaults[s.Key]; return ok }
+		if !shown && slices.ContainsFunc(row.Inherits, isSet) {
+			b.TopicDefaults[key] = effective[key].String()
+		}
+	}
+}

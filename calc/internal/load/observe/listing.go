@@ -1,0 +1,365 @@
+package observe
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// listing is what ls shows of a broker's log directories.
+type listing struct {
+	logDirs  []*listedDir
+	outside  []snapshot.Entry // directories that are in no log directory
+	latest   units.Millis     // the last write in any log directory; 0 if there are no dates
+	zoned    bool             // the dates have a time zone
+	subMilli bool             // the dates are more precise than milliseconds
+	rounded  bool
+	missing  int  // number of partition directories whose files are not listed
+	unnamed  bool // a partition directory has no name, and counts as [unnamedTopic]
+	ofDu     bool // it has only the sizes of du
+	withDu   bool // du shows the partitions that it omits
+}
+
+// listedDir is a log directory in a listing.
+type listedDir struct {
+	path     string
+	complete bool // the directory itself is listed, and so is each of its partition directories
+	// hasMetaFile reports that du shows the files of the directory itself, so that it was not run for some topics alone.
+	hasMetaFile bool
+	replicas    []replica
+	other       []snapshot.Entry
+}
+
+type replica struct {
+	partitionName
+	log snapshot.Log
+	cut bool // the listing omits some of its files, so log has only a size, which may be too low
+	// unchecked reports that it is cut or was listed alone, as with tail, and that no total shows its size.
+	unchecked bool
+}
+
+// Kafka: LogFileUtils, and UnifiedLog.parseTopicPartitionName.
+//
+//text:no
+var (
+	partitionDir = regexp.MustCompile(`^([\w.-]+)-(\d{1,9})$`)
+	retiredDir   = regexp.MustCompile(`^[\w.-]+-\d+\.[\w-]+-(stray|delete|future)$`)
+	segmentFile  = regexp.MustCompile(`^\d{20}\.`)
+)
+
+const metadataDir = "__cluster_metadata-0"
+
+// unnamedTopic stands for the topic of a listing that does not show its directory.
+const unnamedTopic = "TOPIC"
+
+// isCheckpoint reports whether a file is one that each log directory has.
+func isCheckpoint(name string) bool {
+	return name == "recovery-point-offset-checkpoint" || name == "replication-offset-checkpoint"
+}
+
+func isKafkaFile(name string) bool {
+	return isCheckpoint(path.Base(name)) || segmentFile.MatchString(path.Base(name))
+}
+
+// finish interprets the directories. It returns nil if there are none.
+func (r *listingReader) finish() (*listing, error) {
+	if len(r.dirs) == 0 {
+		return nil, nil
+	}
+	l, coarse := new(listing), false
+	r.dateYearless()
+	for _, d := range r.dirs {
+		for _, f := range d.files {
+			coarse = coarse || f.Coarse
+			l.zoned, l.subMilli, l.rounded = l.zoned || f.Zoned, l.subMilli || f.SubMilli, l.rounded || f.Rounded
+		}
+		l.latest = max(l.latest, d.lastWrite())
+	}
+	r.dropTruncated()
+	logDirs, replicas := map[string]*listedDir{}, map[string]bool{}
+	logDirAt := func(name string) *listedDir {
+		if logDirs[name] == nil {
+			logDirs[name] = &listedDir{path: name, complete: r.byPath[name] != nil && !r.byPath[name].elided && !l.unnamed}
+			l.logDirs = append(l.logDirs, logDirs[name])
+		}
+		return logDirs[name]
+	}
+	for _, d := range r.dirs {
+		if slices.ContainsFunc(d.files, func(f shell.File) bool { return isCheckpoint(f.Name) }) {
+			logDirAt(d.path)
+		}
+		name, ok := parsePartitionDir(path.Base(d.path))
+		if !ok && len(r.dirs) == 1 && kindOf(path.Base(d.path)) == snapshot.KindOther && slices.ContainsFunc(d.files, isSegment) {
+			name, ok, l.unnamed = partitionName{unnamedTopic, 0}, true, true
+		}
+		if !ok || !slices.ContainsFunc(d.files, isSegment) {
+			continue
+		}
+		log, err := l.readLog(d)
+		parent, cut := logDirAt(path.Dir(d.path)), d.elided || d.lacksSegments(log.Segments)
+		if cut {
+			log, parent.complete = snapshot.Log{Bytes: max(d.allocated(), d.leastTotal())}, false
+			l.missing++
+		} else if err != nil {
+			return nil, err
+		}
+		parent.replicas, replicas[d.path] = append(parent.replicas, replica{name, log, cut, (cut || len(r.dirs) == 1) && (!d.hasTotal || cut && d.leastTotal() < d.total)}), true
+	}
+	for _, name := range r.denied { // it may be another log directory
+		if base := path.Base(name); len(replicas) > 0 && base != "lost+found" && base[0] != '.' &&
+			!slices.ContainsFunc(l.logDirs, func(d *listedDir) bool { return isWithin(name, d.path) || isWithin(d.path, name) }) {
+			logDirAt(name)
+			l.missing++
+		}
+	}
+	for _, dir := range l.logDirs {
+		l.setListedAt(dir, r.byPath[dir.path])
+	}
+	l.addOther(r, logDirs, replicas)
+	if coarse {
+		l.dropCoarseDates()
+	}
+	if len(l.logDirs) == 0 || len(replicas) == 0 && l.missing > 0 {
+		return nil, errNoPartition
+	}
+	return l, nil
+}
+
+var errNoPartition = errors.New("the listing shows no partition directory with its segments; run ls -lR --full-time on the log directories")
+
+// lastWrite returns the latest date of a directory's segments and of the checkpoint that a running broker writes every
+// five seconds. Other files do not count, because a broker that fails to start also touches them.
+func (d *directory) lastWrite() (date units.Millis) {
+	for _, f := range d.files {
+		if f.Name == "replication-offset-checkpoint" || isSegment(f) && path.Base(d.path) != metadataDir {
+			date = max(date, f.Modified)
+		}
+	}
+	return date
+}
+
+// setListedAt dates the logs of a log directory. If it has failed, that date is earlier than the listing's.
+func (l *listing) setListedAt(dir *listedDir, d *directory) {
+	date := l.latest
+	if d != nil && d.lastWrite() > 0 {
+		date = d.lastWrite()
+		for _, r := range dir.replicas {
+			date = max(date, r.log.ListedAt)
+		}
+	}
+	for i := range dir.replicas {
+		if !dir.replicas[i].cut {
+			dir.replicas[i].log.ListedAt = date
+		}
+	}
+}
+
+// dropTruncated removes the last directory if it lacks the files that ls prints after the segments, and either
+// the other directories have them, or its total shows more.
+func (r *listingReader) dropTruncated() {
+	hasEnd := func(d *directory) bool {
+		return slices.ContainsFunc(d.files, func(f shell.File) bool {
+			return f.Name == "leader-epoch-checkpoint" || f.Name == "partition.metadata"
+		})
+	}
+	last := r.dirs[len(r.dirs)-1]
+	isShort := r.byPath[path.Dir(last.path)] != nil && len(last.files) > 0 && last.files[0].Zoned && last.unlisted() > units.MiB
+	if _, ok := parsePartitionDir(path.Base(last.path)); ok && !hasEnd(last) && (isShort || slices.ContainsFunc(r.dirs, hasEnd)) {
+		r.dirs = r.dirs[:len(r.dirs)-1]
+		delete(r.byPath, last.path)
+	}
+}
+
+// leastTotal returns the lowest size that a directory's total can stand for. BSD counts half kilobytes.
+func (d *directory) leastTotal() units.Bytes {
+	if d.totalHasUnit || d.files[0].Zoned {
+		return d.total
+	}
+	return d.total / 2
+}
+
+// unlisted returns by how much a directory's total exceeds its files.
+func (d *directory) unlisted() units.Bytes {
+	rest := d.total
+	for _, f := range d.files {
+		rest = intmath.Add(rest, -f.Size)
+	}
+	return rest
+}
+
+// lacksSegments reports whether lines were removed from the listing of a partition without a mark. The total shows that, but XFS
+// allocates up to twice their size again for the newest files. Within that margin, or without a total, the offsets must jump too.
+func (d *directory) lacksSegments(segments []snapshot.Segment) bool {
+	margin, unlisted := 32*units.MiB, d.unlisted() // for indexes that a filter has removed
+	for _, s := range segments[max(len(segments)-2, 0):] {
+		margin = intmath.Add(margin, intmath.Add(s.Bytes, s.Bytes))
+	}
+	offsets := func(i int) int64 { return int64(segments[i+1].Base - segments[i].Base) }
+	for i := 1; i < len(segments)-2; i++ {
+		size := int64(segments[i].Bytes)
+		like := func(k int) int64 { return intmath.MulDiv(offsets(k), size, max(int64(segments[k].Bytes), 1)) }
+		if usual := max(like(i-1), like(i+1), offsets(i-1), offsets(i+1)); offsets(i)-usual > usual-usual/5 &&
+			(!d.hasTotal || int64(unlisted) > size/2) {
+			return true
+		}
+	}
+	return unlisted-(d.total-d.leastTotal()) > margin
+}
+
+func parsePartitionDir(name string) (partitionName, bool) {
+	match := partitionDir.FindStringSubmatch(name)
+	if match == nil || name == metadataDir {
+		return partitionName{}, false
+	}
+	id, _ := strconv.Atoi(match[2])
+	return partitionName{match[1], int32(id)}, true
+}
+
+func isSegment(f shell.File) bool {
+	return f.Name[min(20, len(f.Name)):] == ".log" && segmentFile.MatchString(f.Name)
+}
+
+// readLog returns the log in a partition directory.
+func (l *listing) readLog(d *directory) (snapshot.Log, error) {
+	log := snapshot.Log{DiskBytes: d.allocated(), ListedAt: d.lastWrite()}
+	files := slices.SortedFunc(slices.Values(d.files), func(a, b shell.File) int { return strings.Compare(a.Name, b.Name) })
+	var cleaned int32
+	var copied units.Bytes
+	for _, f := range files {
+		if strings.HasSuffix(f.Name, ".deleted") {
+			log.DeletedBytes = intmath.Add(log.DeletedBytes, f.Size)
+		}
+		if strings.HasSuffix(f.Name, ".log.cleaned") {
+			copied = intmath.Add(copied, f.Size)
+			log.CleanerBytes = &copied
+		}
+		if !isSegment(f) {
+			continue
+		}
+		base, err := strconv.ParseInt(f.Name[:20], 10, 64)
+		if n := len(log.Segments); err != nil || n > 0 && log.Segments[n-1].Base == units.Offset(base) {
+			return log, fmt.Errorf("the segment %s in %s is invalid or listed twice", f.Name, textfmt.Shown(d.path))
+		}
+		log.Segments = append(log.Segments, snapshot.Segment{Base: units.Offset(base), Bytes: f.Size, Modified: f.Modified})
+		log.Bytes = intmath.Add(log.Bytes, f.Size)
+		// The log cleaner copies the modification time of the old segment, in milliseconds. Kafka: Cleaner.cleanSegments.
+		if !f.SubMilli {
+			cleaned = int32(len(log.Segments))
+		}
+	}
+	if l.subMilli && int(cleaned) < len(log.Segments) {
+		log.Cleaned = &cleaned
+	}
+	// Kafka writes a producer snapshot at each roll, and partition.metadata when it creates the log.
+	witness := fmt.Sprintf("%020d.snapshot", log.Segments[0].Base)
+	if log.Segments[0].Base == 0 {
+		witness = "partition.metadata"
+	}
+	i := slices.IndexFunc(files, func(f shell.File) bool { return f.Name == witness })
+	if i >= 0 && files[i].Modified <= log.Segments[0].Modified {
+		log.Created = max(files[i].Modified, 0)
+	}
+	return log, nil
+}
+
+// allocated returns the disk space of a directory's entries. It uses the total only with the dates of GNU and BusyBox,
+// because BSD counts in another unit. Otherwise it adds up the sizes without the indexes, which may be sparse.
+func (d *directory) allocated() (sum units.Bytes) {
+	if d.hasTotal && len(d.files) > 0 && d.files[0].Zoned {
+		return d.total
+	}
+	for _, f := range d.files {
+		if !strings.HasSuffix(f.Name, "index") {
+			sum = intmath.Add(sum, f.Size)
+		}
+	}
+	return sum
+}
+
+// addOther records everything that is not a replica, summed up by the entry of the log directory that contains it.
+func (l *listing) addOther(r *listingReader, logDirs map[string]*listedDir, replicas map[string]bool) {
+	entries := map[string]*snapshot.Entry{} // by path
+	for _, d := range r.dirs {
+		if replicas[d.path] || logDirs[d.path] != nil {
+			continue
+		}
+		top := d.path
+		for logDirs[path.Dir(top)] == nil && path.Dir(top) != top {
+			top = path.Dir(top)
+		}
+		if logDirs[path.Dir(top)] == nil {
+			if size := d.allocated(); size >= units.MiB || path.Base(d.path) == metadataDir {
+				l.outside = append(l.outside,
+					snapshot.Entry{Name: d.path, Kind: kindOf(path.Base(d.path)), Bytes: size, Modified: d.latest()})
+			}
+			continue
+		}
+		if entries[top] == nil {
+			entries[top] = &snapshot.Entry{Name: path.Base(top), Kind: kindOf(path.Base(top))}
+		}
+		e := entries[top]
+		e.Bytes, e.Modified = intmath.Add(e.Bytes, d.allocated()), max(e.Modified, d.latest())
+	}
+	for name, e := range entries {
+		logDirs[path.Dir(name)].other = append(logDirs[path.Dir(name)].other, *e)
+	}
+	for _, dir := range l.logDirs {
+		if d := r.byPath[dir.path]; d != nil && !l.unnamed {
+			l.addLooseFiles(r, dir, d)
+		}
+		slices.SortFunc(dir.other, func(a, b snapshot.Entry) int {
+			return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), cmp.Compare(a.Name, b.Name))
+		})
+	}
+}
+
+// addLooseFiles records the files in a log directory itself, and counts the subdirectories that the listing omits.
+func (l *listing) addLooseFiles(r *listingReader, dir *listedDir, d *directory) {
+	small := snapshot.Entry{Name: "*", Kind: snapshot.KindOther}
+	for _, f := range d.files {
+		switch {
+		case f.Type == 'd':
+			_, isPartition := parsePartitionDir(f.Name)
+			if (isPartition || kindOf(f.Name) != snapshot.KindOther) && r.byPath[path.Join(d.path, f.Name)] == nil {
+				dir.complete = false
+				l.missing++
+			}
+		case f.Size >= units.MiB:
+			dir.other = append(dir.other,
+				snapshot.Entry{Name: f.Name, Kind: snapshot.KindOther, Bytes: f.Size, Modified: max(f.Modified, 0)})
+		default:
+			small.Bytes += f.Size
+		}
+	}
+	if small.Bytes > 0 {
+		dir.other = append(dir.other, small)
+	}
+}
+
+func (d *directory) latest() (date units.Millis) {
+	for _, f := range d.files {
+		date = max(date, f.Modified)
+	}
+	return date
+}
+
+func kindOf(name string) string {
+	if name == metadataDir {
+		return snapshot.KindMetadata
+	}
+	if match := retiredDir.FindStringSubmatch(name); match != nil {
+		return match[1]
+	}
+	return snapshot.KindOther
+}

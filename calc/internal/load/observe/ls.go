@@ -1,0 +1,115 @@
+package observe
+
+import (
+	"errors"
+	"fmt"
+	"path"
+	"regexp"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// directory is a section of ls -lR.
+type directory struct {
+	path         string
+	total        units.Bytes // allocated by its entries
+	hasTotal     bool
+	totalHasUnit bool
+	files        []shell.File
+	elided       bool // a line such as "..." stands for some of its lines
+}
+
+// totalLine matches "total 60" in any language.
+var totalLine = regexp.MustCompile(`^\pL+(?:[:：] ?| )(\d[\d.,']*[kKMGT]?)$`) //text:no
+
+//text:no
+var (
+	ellipsis = regexp.MustCompile(`(?i)^[\[(<]? ?(?:(?:\. ?){2,}|…|⋮|-*snip|.{0,30}\b(?:truncated|omitted|more (?:lines|files))\b)[^/]*$`)
+	// lsError matches a message of ls about an absolute path, in any language.
+	lsError = regexp.MustCompile(`^ls: [^/]*?[ '"‘„«]?(/[^\s'"’“»:]+)`)
+)
+
+// listingReader splits the lines of ls -lR into directories.
+type listingReader struct {
+	dirs    []*directory
+	byPath  map[string]*directory
+	header  string     // the last header or command, until a file or a total confirms that it names a directory
+	current *directory // nil before the first file
+	last    *directory // that of the last line that is not blank; nil if that is no part of the listing
+	denied  []string   // the paths that ls could not read
+}
+
+func newListingReader() *listingReader { return &listingReader{byPath: map[string]*directory{}} }
+
+// line reads a line, and reports whether it is a file or a total.
+func (r *listingReader) line(l shell.Line) (handled bool, err error) {
+	line := l.Text
+	if l.File == nil && r.last != nil && ellipsis.MatchString(line) {
+		r.last.elided = true
+		return true, nil
+	}
+	if l.File != nil {
+		return true, r.addFile(*l.File)
+	}
+	if match := totalLine.FindStringSubmatch(line); match != nil && (r.header != "" || strings.HasPrefix(line, "total")) {
+		if err := r.open(); err != nil {
+			return true, err
+		}
+		r.current.total, r.current.totalHasUnit, r.current.hasTotal = shell.ParseSize(match[1], units.KiB)
+		return true, nil
+	}
+	r.last = nil
+	if m := lsError.FindStringSubmatch(line); m != nil && !strings.Contains(line, "No such file") {
+		r.denied = append(r.denied, path.Clean(m[1]))
+	}
+	if l.Dir != "" {
+		r.header = l.Dir
+		return false, nil
+	}
+	if segmentLine.MatchString(line) && !strings.Contains(line, "?????") && !strings.HasPrefix(line, "ls:") {
+		return true, errors.New("the line names a segment, but is not in the format of ls -l; " +
+			"use the unchanged output of ls -lR --full-time")
+	}
+	return false, nil // this includes the messages of ls about files that were deleted while it ran
+}
+
+var segmentLine = regexp.MustCompile(`\d{20}\.log$`)
+
+// open starts the directory that the last header names.
+func (r *listingReader) open() error {
+	name := path.Clean(r.header)
+	if r.byPath[name] != nil {
+		return fmt.Errorf("the directory %s is listed twice; %s", textfmt.Shown(name), splitAdvice)
+	}
+	r.header, r.current, r.last = "", r.directory(name), r.directory(name)
+	return nil
+}
+
+func (r *listingReader) directory(name string) *directory {
+	if r.byPath[name] == nil {
+		r.byPath[name] = &directory{path: name}
+		r.dirs = append(r.dirs, r.byPath[name])
+	}
+	return r.byPath[name]
+}
+
+func (r *listingReader) addFile(f shell.File) error {
+	if strings.Contains(f.Name, "/") { // ls -l /data/*/*
+		d := r.directory(path.Dir(f.Name))
+		f.Name = path.Base(f.Name)
+		d.files, r.last = append(d.files, f), d
+		return nil
+	}
+	if r.header != "" || r.current == nil {
+		if err := r.open(); err != nil {
+			return err
+		}
+	}
+	if f.Name != "." && f.Name != ".." {
+		r.current.files, r.last = append(r.current.files, f), r.current
+	}
+	return nil
+}

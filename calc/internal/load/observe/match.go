@@ -1,0 +1,245 @@
+package observe
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+)
+
+// matcher finds the broker of each output of ls and df.
+type matcher struct {
+	// dirs has the replicas that Kafka's tools show on each broker, with their log directory if it is known.
+	dirs     map[int32]map[partitionName]string
+	topics   map[string]bool // the topics of those replicas
+	assigned bool            // the files show the assignment, so every broker with a replica is known
+	stopped  map[int32]bool
+	ids      map[*output]int32
+	outputs  []*output
+	// unmatched are the outputs of df whose broker is unknown. They are not among the outputs.
+	unmatched []*output
+}
+
+func (b *builder) newMatcher(outputs []*output) *matcher {
+	m := &matcher{dirs: map[int32]map[partitionName]string{}, topics: map[string]bool{}, ids: map[*output]int32{}, outputs: outputs}
+	m.stopped = map[int32]bool{}
+	for id, broker := range b.brokers {
+		m.stopped[id] = broker.State == snapshot.Stopped
+		m.dirs[id] = map[partitionName]string{}
+	}
+	for name, p := range b.partitions {
+		m.topics[name.topic] = true
+		for _, id := range p.Replicas {
+			m.dirs[id][name], m.assigned = "", true
+		}
+		for _, log := range p.Logs {
+			if !log.Future {
+				m.dirs[log.Broker][name] = path.Clean(b.brokers[log.Broker].LogDirs[log.Dir].Path)
+			}
+		}
+	}
+	return m
+}
+
+const idAdvice = "add a line such as node.id=2 to the file, or name it like broker-2.txt"
+
+// match assigns a broker to each listing, and to the outputs of df that name one. The broker of a listing that no other file
+// describes gets a negative ID.
+func (m *matcher) match() error {
+	candidates := map[*output][]int32{}
+	for _, out := range m.outputs {
+		if out.id != nil {
+			m.ids[out] = *out.id
+		} else if out.listing != nil {
+			candidates[out] = m.candidates(out)
+		}
+	}
+	// A broker whose log directory one listing shows is no candidate for another listing of that directory.
+	for progress := true; progress; {
+		progress = false
+		for _, out := range m.outputs {
+			open := slices.DeleteFunc(slices.Clone(candidates[out]), func(id int32) bool { return m.rival(out, id) != nil })
+			if _, done := m.ids[out]; !done && len(open) == 1 {
+				m.ids[out], progress = open[0], true
+			}
+		}
+	}
+	var problems []error
+	unnamed := int32(0)
+	for _, out := range m.outputs {
+		id, done := m.ids[out]
+		named, hasName := idInName(out.name)
+		var err error
+		switch found := candidates[out]; {
+		case out.listing == nil:
+		case len(found) > 1 && !done:
+			err = fmt.Errorf("the replicas match the brokers %s equally; %s", joinIDs(found), idAdvice)
+		case len(found) == 1 && !done:
+			id, done = found[0], true
+		case done:
+		case m.assigned && m.sharesTopic(out):
+			err = errors.New("the replicas match no broker in the other files; " +
+				"take all files at the same time, or add a line such as node.id=2")
+		case hasName && len(m.dirs[named]) == 0:
+			id, done = named, true
+		default:
+			unnamed--
+			id, done = unnamed, true
+		}
+		if done && out.listing != nil {
+			if rival := m.rival(out, id); rival != nil {
+				err = fmt.Errorf("%s also lists broker %d; use one listing of each log directory", cmp.Or(rival.name, "another file"), id)
+			} else {
+				m.ids[out] = id
+			}
+		}
+		if err != nil {
+			problems = append(problems, errorIn(out.name, err))
+		}
+	}
+	if problems != nil {
+		return errors.Join(problems...)
+	}
+	for _, out := range m.outputs {
+		if _, done := m.ids[out]; !done {
+			m.matchVolumes(out)
+		}
+	}
+	return nil
+}
+
+// candidates returns the brokers whose replicas agree best with a listing. The file name decides a tie. It also decides for a
+// stopped broker, which keeps the files of replicas that were reassigned to others.
+func (m *matcher) candidates(out *output) (best []int32) {
+	var bestFit fit
+	for _, id := range slices.Sorted(maps.Keys(m.dirs)) {
+		f := m.fitOf(out.listing, m.dirs[id])
+		if f.common == 0 || f.common < 3*f.different {
+			continue
+		}
+		if order := f.compare(bestFit); best == nil || order > 0 {
+			best, bestFit = []int32{id}, f
+		} else if order == 0 {
+			best = append(best, id)
+		}
+	}
+	if id, ok := idInName(out.name); ok && (slices.Contains(best, id) || m.stopped[id]) {
+		return []int32{id}
+	}
+	return best
+}
+
+// fit is how well a listing agrees with a broker.
+type fit struct {
+	common    int  // replicas that both have
+	different int  // replicas that only one has, although the other would show them
+	sameDir   int  // common replicas in the same log directory
+	whole     bool // the listing has every replica of the broker
+}
+
+func (m *matcher) fitOf(l *listing, known map[partitionName]string) (f fit) {
+	listed, complete := map[partitionName]bool{}, map[string]bool{}
+	for _, dir := range l.logDirs {
+		complete[dir.path] = dir.complete
+		for _, r := range dir.replicas {
+			listed[r.partitionName] = true
+			if at, ok := known[r.partitionName]; ok {
+				if f.common++; at == dir.path || at == "" { // a stopped broker shows no directory, and must not lose to its mirror
+					f.sameDir++
+				}
+			} else if m.topics[r.topic] {
+				f.different++
+			}
+		}
+	}
+	for name, at := range known {
+		if complete[at] && !listed[name] {
+			f.different++
+		}
+	}
+	f.whole = f.common == len(known) && slices.ContainsFunc(l.logDirs, func(d *listedDir) bool { return d.complete })
+	return f
+}
+
+// compare returns a positive number if f is the better fit.
+func (f fit) compare(other fit) int {
+	order := cmp.Or(cmp.Compare(f.common-f.different, other.common-other.different), cmp.Compare(f.sameDir, other.sameDir))
+	switch {
+	case order != 0 || f.whole == other.whole:
+		return order
+	case f.whole:
+		return 1
+	}
+	return -1
+}
+
+// volumesOf returns the volumes that df shows on a broker.
+func (m *matcher) volumesOf(broker int32) (volumes []volume) {
+	for _, out := range m.outputs {
+		if id, done := m.ids[out]; done && id == broker {
+			volumes = append(volumes, out.volumes...)
+		}
+	}
+	return volumes
+}
+
+func (m *matcher) sharesTopic(out *output) bool {
+	return slices.ContainsFunc(out.listing.logDirs, func(d *listedDir) bool {
+		return slices.ContainsFunc(d.replicas, func(r replica) bool { return m.topics[r.topic] })
+	})
+}
+
+// rival returns another listing of a broker that has one of the same log directories, or nil.
+func (m *matcher) rival(out *output, id int32) *output {
+	for _, other := range m.outputs {
+		if otherID, done := m.ids[other]; other == out || !done || otherID != id || other.listing == nil {
+			continue
+		}
+		for _, dir := range out.listing.logDirs {
+			if slices.ContainsFunc(other.listing.logDirs, func(d *listedDir) bool { return d.path == dir.path }) {
+				return other
+			}
+		}
+	}
+	return nil
+}
+
+//text:no
+var (
+	brokerInName  = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:broker|node)[-_. ]?(\d{1,9})(?:\D|$)`)
+	nameSeparator = regexp.MustCompile(`[^\pL\d]+`)
+)
+
+// idInName returns the last broker ID in a path such as ls-broker-2.txt.
+func idInName(name string) (int32, bool) {
+	matches := brokerInName.FindAllStringSubmatch(withoutFile(name), -1)
+	if matches == nil {
+		return 0, false
+	}
+	id, _ := strconv.Atoi(matches[len(matches)-1][1])
+	return int32(id), true
+}
+
+// stem returns what the names of a broker's listing and of its df output have in common.
+func stem(name string) string {
+	words := slices.DeleteFunc(nameSeparator.Split(strings.ToLower(withoutFile(name)), -1), func(word string) bool {
+		return slices.Contains([]string{"", "ls", "listing", "df", "txt", "out", "log"}, word)
+	})
+	return strings.Join(words, "-")
+}
+
+func joinIDs(ids []int32) string {
+	var words []string
+	for _, id := range ids {
+		words = append(words, strconv.Itoa(int(id)))
+	}
+	return textfmt.And(words)
+}

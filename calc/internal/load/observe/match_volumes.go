@@ -1,0 +1,164 @@
+package observe
+
+import (
+	"fmt"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file finds the broker of a df output that has neither an ID nor a listing.
+
+// matchVolumes finds it by a listing with a similar name, by the ID in its name, or because there is only one choice.
+func (m *matcher) matchVolumes(out *output) {
+	similar, listed := map[int32]bool{}, map[int32]bool{}
+	for _, other := range m.outputs {
+		if other.listing != nil {
+			listed[m.ids[other]] = true
+			if stem(other.name) == stem(out.name) {
+				similar[m.ids[other]] = true
+			}
+		}
+	}
+	choices := slices.Collect(maps.Keys(similar))
+	if len(choices) != 1 && out.named != nil {
+		choices = []int32{*out.named}
+	} else if len(choices) != 1 && !slices.ContainsFunc(m.outputs, func(o *output) bool { return o != out && len(o.volumes) > 0 }) {
+		if choices = slices.Collect(maps.Keys(listed)); len(choices) == 0 {
+			choices = slices.Collect(maps.Keys(m.dirs))
+		}
+	}
+	if len(choices) == 1 {
+		m.ids[out] = choices[0]
+	}
+}
+
+// guessBrokers matches the remaining outputs by their hosts, usage or paths, once the sizes of all replicas are known. It returns
+// a warning for each. Those that it cannot match leave the matcher's outputs, and become its unmatched ones.
+func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
+	open := slices.DeleteFunc(slices.Clone(m.outputs), func(out *output) bool { _, done := m.ids[out]; return done })
+	numbered := b.brokersByHost(open)
+	for _, out := range open {
+		n := inventory.Notice{Place: inventory.Place{File: out.name}, Effect: kafkaconf.Harmless}
+		if id, ok := numbered[out.host]; ok {
+			m.ids[out] = id
+			n.Text = fmt.Sprintf("the output of df counts for broker %d, because of the number of its host", id)
+		} else if broker := b.brokerByUsage(out); broker != nil && m.volumesOf(broker.ID) == nil {
+			m.ids[out] = broker.ID
+			n.Text = fmt.Sprintf("the output of df counts for %s, because it matches the size of its replicas", brokerName(broker))
+		} else if broker := b.brokerByPaths(out); broker != nil && m.volumesOf(broker.ID) == nil {
+			m.ids[out] = broker.ID
+			n.Text = fmt.Sprintf("the output of df counts for %s, because no other has a log directory on these volumes", brokerName(broker))
+		} else {
+			m.unmatched = append(m.unmatched, out)
+			n.Text, n.Effect = "the broker of this df output is unknown; "+idAdvice, kafkaconf.NoCapacity
+		}
+		warnings = append(warnings, n)
+	}
+	m.outputs = slices.DeleteFunc(m.outputs, func(out *output) bool { return slices.Contains(m.unmatched, out) })
+	return warnings
+}
+
+func brokerName(broker *snapshot.Broker) string {
+	if broker.ID < 0 {
+		return fmt.Sprintf("the broker of %s", broker.Listing)
+	}
+	return fmt.Sprintf("broker %d", broker.ID)
+}
+
+var hostNumber = regexp.MustCompile(`^[^.]*?(\d{1,9})(?:\.|$)`)
+
+// brokersByHost returns the broker of each host, if the hosts are numbered exactly as the brokers are. Otherwise it returns nil.
+func (b *builder) brokersByHost(outputs []*output) map[string]int32 {
+	ids, seen := map[string]int32{}, map[int32]bool{}
+	for _, out := range outputs {
+		match := hostNumber.FindStringSubmatch(out.host)
+		if match == nil {
+			return nil
+		}
+		number, _ := strconv.Atoi(match[1])
+		id := int32(number)
+		if b.brokers[id] == nil || seen[id] {
+			return nil
+		}
+		ids[out.host], seen[id] = id, true
+	}
+	if len(ids) < len(b.brokers) {
+		return nil
+	}
+	return ids
+}
+
+// brokerByUsage returns the only broker whose replicas explain the used space of the volumes, or nil. Every broker must be
+// known with its sizes.
+func (b *builder) brokerByUsage(out *output) (found *snapshot.Broker) {
+	stored := b.storedBytes()
+	for _, broker := range b.brokers {
+		if len(broker.LogDirs) == 0 {
+			return nil
+		}
+		replicas, used := map[string]units.Bytes{}, map[string]units.Bytes{} // by mount point
+		for i, dir := range broker.LogDirs {
+			if v := volumeOf(out.volumes, path.Clean(dir.Path), 0); v != nil {
+				replicas[v.mount] += stored[broker.ID][i]
+				used[v.mount] = v.used
+			}
+		}
+		matches := len(used) > 0
+		for mount, size := range used { // df -h rounds up by as much as a tenth, and a volume has other files too
+			matches = matches && replicas[mount] <= size+size/50 && replicas[mount] >= size-size/8-units.GiB
+		}
+		if matches && found != nil {
+			return nil
+		} else if matches {
+			found = broker
+		}
+	}
+	return found
+}
+
+// brokerByPaths returns the only one of several brokers that has a log directory on the volumes, or nil. Every broker must be
+// known with its absolute paths.
+func (b *builder) brokerByPaths(out *output) (found *snapshot.Broker) {
+	if len(b.brokers) < 2 {
+		return nil
+	}
+	isRelative := func(dir snapshot.LogDir) bool { return !path.IsAbs(dir.Path) }
+	isShown := func(dir snapshot.LogDir) bool { return volumeOf(out.volumes, path.Clean(dir.Path), 0) != nil }
+	for _, broker := range b.brokers {
+		shown := slices.ContainsFunc(broker.LogDirs, isShown)
+		if len(broker.LogDirs) == 0 || slices.ContainsFunc(broker.LogDirs, isRelative) || shown && found != nil {
+			return nil
+		} else if shown {
+			found = broker
+		}
+	}
+	return found
+}
+
+// addUnmatched shows the volumes of a df output as those of a broker without an ID, so that their usage counts.
+func (b *builder) addUnmatched(out *output) {
+	known := slices.Sorted(maps.Keys(b.brokers))
+	broker := b.broker(slices.Min(append(known, 0)) - 1)
+	for _, id := range known {
+		for _, dir := range b.brokers[id].LogDirs {
+			if v := volumeOf(out.volumes, path.Clean(dir.Path), 0); v != nil {
+				index := logDir(broker, dir.Path)
+				b.setVolume(broker, &broker.LogDirs[index], v)
+			}
+		}
+	}
+	if broker.LogDirs == nil {
+		b.addBareVolumes(broker, out.volumes, false)
+	}
+	broker.Listing = out.name
+	b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "the broker of this df output is unknown; "+idAdvice)
+	b.brokerGap(broker.ID, snapshot.GapListing, snapshot.NotGiven, listingAdvice)
+}

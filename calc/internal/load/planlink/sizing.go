@@ -1,0 +1,35 @@
+package planlink
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// Sizing is the question of a link's Sizing view.
+type Sizing struct {
+	scenario.Input // the plan
+	// Example reports that a lone topic has an example throughput, because nothing else decides the question.
+	Example bool
+}
+
+// ReadSizing returns the question for a link with valid settings. Without [link.SolveFor], it asks for the disk size, or
+// for the throughput if there is a disk size and no topic has a throughput or a measured size.
+func ReadSizing(settings, options link.Pairs) Sizing {
+	state := link.State{Settings: link.Input(settings), Options: options.With(link.View, link.SizingView)}
+	d := Read(state)
+	q := Sizing{Input: scenario.Input{}.WithDocument(d)}
+	q.FieldOfLink = fieldsOf(state, d)
+
+	main, _ := calc.NewScenario(state.Settings)
+	_, isLimited := limit.OfReplica(main.Log())
+	q.Example = len(d.Topics) == 1 && !hasVolume(settings) && !isLimited && (d.Question == "disk" || d.Question == "brokers")
+	if q.Example {
+		q.Settings = append(q.Settings, calc.Pair{Key: d.Topics[0].Label() + ":produce", Value: main.Input().Get("produce")})
+		q.Assumed = slices.DeleteFunc(slices.Clone(main.Assumed()), func(a calc.Assumption) bool { return a.Key != "produce" })
+	}
+	return q
+}

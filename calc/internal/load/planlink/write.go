@@ -1,0 +1,64 @@
+package planlink
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// Write returns the link to a plan without files. [Read] returns the same plan for it.
+func Write(d planfile.Document) link.State {
+	if len(d.Topics) == 0 {
+		d.Topics = []planfile.Row{{}}
+	}
+	forAll := slices.DeleteFunc(slices.Clone(d.Cluster), func(p calc.Pair) bool { return !isTopicSetting(p) })
+	state := meaningOf(d.Resolved(), spreadOf(d)).With(forAllOption, link.Encode(forAll))
+	plan := Read(state)
+	if plan.Cluster.Get(spreadOption) == planfile.Listed && d.Cluster.Get(spreadOption) != planfile.Listed {
+		plan.Cluster = plan.Cluster.Without(spreadOption) // that default is added after the entries are applied
+	}
+	typed := differences("", plan.Cluster, d.Cluster)
+	for i, row := range plan.Topics {
+		typed = append(typed, differences(strconv.Itoa(i), nil, d.Topics[i].Origins.Only(typedMessages))...)
+		if want := d.Topics[i]; row.Name != want.Name || !slices.Equal(row.Settings, want.Settings) {
+			typed = append(typed, differences(strconv.Itoa(i), row.Settings.With(nameKey, row.Name), want.Settings.With(nameKey, want.Name))...)
+		}
+	}
+	return state.With(typedOption, link.Encode(typed))
+}
+
+// meaningOf returns the link that has the answer of a resolved plan.
+//
+//text:no
+func meaningOf(d planfile.Document, spread string) link.State {
+	first, disk := d.Topics[0], d.Cluster.Get("disk")
+	options := link.Override(d.Cluster.Only(planOptions...), first.Origins)
+	switch {
+	case d.Cluster.Get(link.Service) == planfile.AllServices:
+		options = options.Without(link.Service).With(link.SolveFor, planfile.AllServices)
+	case d.Question != planfile.Fit:
+		options = options.With(link.SolveFor, d.Question).With(link.SolveTopic, d.ChosenTopic())
+	case d.View() == link.ClusterView:
+		options = options.With(link.ClusterSource, link.FromScenario)
+	}
+	if sizes := planfile.DiskSizes(disk); sizes != nil {
+		options = options.With(link.ClusterSize, disk)
+		disk = slices.Min(sizes).ShortText()
+	}
+	options = options.With(spreadOption, spread)
+	var further []link.Topic
+	for _, row := range d.Topics[1:] {
+		if first.Settings.Get("produce.growth") != "" { // a link applies the growth of its first topic to those without their own
+			row.Settings = row.Settings.With("produce.growth", cmp.Or(row.Settings.Get("produce.growth"), d.Cluster.Get("produce.growth"), "0%"))
+		}
+		further = append(further, link.MoreList.NewTopic(row.Label(), slices.Concat(row.Settings, row.Origins)))
+	}
+	shared := slices.DeleteFunc(slices.Clone(d.Cluster), func(p calc.Pair) bool { return link.IsOption(p.Key) })
+	settings := slices.Concat(shared.With("disk", ScaledSize(disk, sharingDirs(options), 1)), first.Settings.With(nameKey, first.Name))
+	options = slices.Concat(link.Pairs{{Key: link.View, Value: d.View()}}, options).With(link.MoreTopics, link.MoreList.Format(further))
+	return link.State{Settings: link.Input(settings), Options: options}
+}

@@ -1,0 +1,258 @@
+// Package pullrequest applies a change to the files of a cluster as their tools would, and returns the cluster before and after it.
+package pullrequest
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// Change is a cluster before and after its files change. After is what their tools leave behind.
+type Change struct {
+	Before, After *scenario.Cluster
+	Departures    []Departure
+	// Rebalances reports that an operator moves replicas to added brokers.
+	Rebalances bool
+	Warnings   []string
+	// Gaps are input that changes and is not applied, or that can hide a change.
+	Gaps []gap.Gap
+	// Standing are the gaps of both sides, such as a value on which the files disagree. They matter only if something changes.
+	Standing []gap.Gap
+	// OfOthers are the files that neither side reads. They matter only if the change can add to the disks.
+	OfOthers []gap.Gap
+	// Undeclared reports that the brokers may have created topics which the input does not show.
+	Undeclared bool
+
+	before, after *side
+	requests      []provider.Request // both sides for their service; nil without one
+}
+
+// Apply returns the cluster with each of two versions of its files. The scenario itself is the input that applies to both,
+// such as the settings and the state of the running cluster. The error is as in [scenario.Scenario.Cluster].
+func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, error) {
+	oldFiles, newFiles, state := separateState(withPriorStates(oldFiles, newFiles), newFiles)
+	old := withFiles(s, state, oldFiles)
+	changed := old.With(nil, nil) // a change of old, because sizes were measured with the old settings
+	changed.Input = withFiles(s, state, newFiles).Input
+	before, after := newSide(old, oldFiles), newSide(changed, newFiles)
+	after.isAfter = true
+	after.keepPoolOrder(before)
+	before.excuseUnchanged(after)
+	after.excuseUnchanged(before)
+	common := fillUnresolved(before, after)
+
+	paired := pairResources(before, after)
+	planned, stale := paired.takePlan(before, after)
+	resources := paired.changes()
+	c := &Change{
+		Departures: slices.Concat(planned.destroyedClusters(), after.applyTopicChanges(before, paired, planned), after.refuseStorage(before, resources)),
+		Undeclared: len(after.running) == 0 && paired.createsTopics(),
+		Rebalances: slices.ContainsFunc(paired.now, func(r inventory.Resource) bool { return r.Rebalances }),
+		before:     before, after: after,
+	}
+	kept, ignored := after.keepIgnored(before, paired.now)
+	after.removeSettings(before)
+	c.Departures = slices.Concat(c.Departures, kept, after.untieredBrokers(before))
+	after.repartition(before)
+	after.resizeVolumes(before)
+	before.dropSettingsOfMissingTopics(after)
+	after.dropSettingsOfMissingTopics(before)
+
+	var oldErr, newErr error
+	c.Before, oldErr = before.Cluster()
+	c.After, newErr = after.Cluster()
+	defined := definitionsOf(before, after)
+	hidden := cmp.Or(kustomizeChanges(before, after), hiddenChanges(defined))
+	if hidden == nil { // otherwise they describe a merge that must not be used
+		c.Warnings = after.warningsOf(c.Before, c.After)
+	}
+	if err := distinctProblems(errors.Join(newErr, oldErr, hidden)); err != nil {
+		return c, err
+	}
+	c.Before.Topics = before.existing(c.Before, after)
+	c.After.Topics = after.existing(c.After, before)
+	cluster.Align(c.Before.Description, c.After.Description)
+	if len(c.Before.Topics)+len(c.After.Topics) == 0 && !before.hasBrokers() && !after.hasBrokers() {
+		return c, scenario.InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
+	}
+	c.Departures = append(c.Departures, c.refusals()...)
+	stays := func(topic string) bool {
+		return before.declared.Topics[topic] != nil && after.declared.Topics[topic] != nil
+	}
+	overridden, disagreement := overrides(defined, common, stays)
+	lost := lostStorage(before.Inventory, after.Inventory, paired.old, cluster.BrokersOf(c.After.Description).Balanced)
+	unread := unaccounted(resources)
+	oneSided, twoSided := splitNotices(before.noticesOf(c.Before), after.noticesOf(c.After))
+	// A gap that names a field says more than one about its file.
+	unnamed := without(s.GapsOf(oneSided, scenario.Plan{}), func(g gap.Gap) bool {
+		return slices.ContainsFunc(unread, func(named gap.Gap) bool { return scenario.BaseName(named.Of) == scenario.BaseName(g.Of) })
+	})
+	c.Gaps = slices.Concat(stale, unread, ignored, overridden, lost, unnamed)
+	if planned == nil {
+		c.Gaps = append(c.Gaps, serviceChanges(before.Inventory, after.Inventory)...)
+	}
+	c.Standing = slices.Concat(disagreement, s.GapsOf(without(twoSided, isOfOthers), scenario.Plan{}))
+	c.OfOthers = s.GapsOf(without(twoSided, func(n inventory.Notice) bool {
+		return !isOfOthers(n) || len(after.running) > 0 && after.own[n.File] // the cluster shows what that file has done
+	}), scenario.Plan{})
+	for i := range c.OfOthers {
+		if len(after.running) == 0 {
+			c.OfOthers[i].Next = gap.Advise("a snapshot of partsize scan")
+		}
+	}
+	return c, nil
+}
+
+// distinctProblems returns the problems of an error, each once.
+func distinctProblems(err error) error {
+	var problems []error
+	seen := map[string]bool{}
+	for _, p := range cluster.ProblemsOf(err) {
+		if !seen[p.Error()] {
+			seen[p.Error()] = true
+			problems = append(problems, p)
+		}
+	}
+	return errors.Join(problems...)
+}
+
+func (s *side) hasBrokers() bool { return s.Inventory.HasBroker || len(s.Inventory.Pools) > 0 }
+
+// side is the scenario with one version of the files.
+type side struct {
+	*scenario.Scenario
+	isAfter  bool
+	own      map[string]bool       // the names of its own files
+	running  map[string]bool       // the names of the common files that show the running cluster
+	files    []inventory.File      // all others
+	declared scenario.Declarations // by files
+}
+
+// withFiles returns a new scenario that has the input of s and more files, and that knows their resources.
+func withFiles(s *scenario.Scenario, state, files []cluster.File) *scenario.Scenario {
+	in := s.Input
+	in.Files = slices.Concat(in.Files, state, files)
+	in.Inventory = nil
+	if s.Read != nil {
+		in.Read = func(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
+			options.Resources = true
+			return s.Read(sources, options)
+		}
+	}
+	return scenario.Load(in)
+}
+
+func newSide(s *scenario.Scenario, files []cluster.File) *side {
+	side := &side{Scenario: s, own: map[string]bool{}, running: map[string]bool{}}
+	for _, f := range files {
+		side.own[f.Name] = true
+	}
+	for _, f := range side.Inventory.Files {
+		if !side.own[f.Name] && showsRunningCluster(f.Format) {
+			side.running[f.Name] = true
+		} else {
+			side.files = append(side.files, f)
+		}
+	}
+	side.declared = scenario.DeclaredIn(side.files)
+	return side
+}
+
+// removeSettings removes the settings that the running cluster has because the old files declared them.
+func (s *side) removeSettings(before *side) {
+	inv := s.Inventory
+	removedFromBroker := func(key string) bool { return before.declared.Broker[key] && !s.declared.Broker[key] }
+	inv.Broker = without(inv.Broker, func(b inventory.Setting) bool { return s.running[b.File] && removedFromBroker(b.Key) })
+	for i := range inv.Topics {
+		t := &inv.Topics[i]
+		t.Settings = without(t.Settings, func(v inventory.Setting) bool {
+			if v.Inherited != nil {
+				return s.running[v.File] && removedFromBroker(v.Inherited.Key)
+			}
+			return s.running[v.File] && before.declared.Sets(t.Name, v.Key) && !s.declared.Sets(t.Name, v.Key)
+		})
+	}
+}
+
+// repartition removes the replicas of the topics whose partition count changes from that of the running cluster. A
+// merge would restore the partitions that they lose, and report those that they gain as not measured.
+func (s *side) repartition(before *side) {
+	inv := s.Inventory
+	running := map[string]int64{}
+	for _, size := range inv.Sizes {
+		running[size.Topic] = max(running[size.Topic], int64(size.Partition)+1)
+	}
+	changed := map[string]bool{}
+	for i := range inv.Topics {
+		t := &inv.Topics[i]
+		now, old := s.declared.Topics[t.Name], before.declared.Topics[t.Name]
+		if now == nil || now.Partitions == 0 || old != nil && old.Partitions == now.Partitions {
+			continue
+		}
+		if now.Partitions != max(running[t.Name], int64(len(t.Replicas))) {
+			t.Replicas, changed[t.Name] = nil, true
+		}
+	}
+	inv.Sizes = without(inv.Sizes, func(size inventory.Size) bool { return changed[size.Topic] })
+}
+
+// resizeVolumes lets volume sizes that the change declares replace those of the running cluster.
+func (s *side) resizeVolumes(before *side) {
+	old, _ := before.Inventory.SmallestVolume()
+	if now, ok := s.Inventory.SmallestVolume(); !ok || old.Bytes == 0 || old.Bytes == now.Bytes {
+		return
+	}
+	s.Inventory.LogDirs = slices.Clone(s.Inventory.LogDirs)
+	for i := range s.Inventory.LogDirs {
+		s.Inventory.LogDirs[i].Total, s.Inventory.LogDirs[i].Usable = 0, 0
+	}
+}
+
+// dropSettingsOfMissingTopics removes the user's settings for topics that only the other side has.
+func (s *side) dropSettingsOfMissingTopics(other *side) {
+	if !slices.ContainsFunc(s.Settings, isForOneTopic) {
+		return
+	}
+	own, others := s.TopicNames(), other.TopicNames()
+	s.Settings = without(s.Settings, func(p calc.Pair) bool {
+		name, _, _ := strings.Cut(p.Key, ":")
+		return isForOneTopic(p) && !own[name] && others[name]
+	})
+}
+
+func isForOneTopic(p calc.Pair) bool { return strings.Contains(p.Key, ":") }
+
+// existing returns the topics of a side's cluster that exist on that side. The common input may also mention topics that
+// the change adds or deletes.
+func (s *side) existing(c *scenario.Cluster, other *side) []cluster.Topic {
+	running := map[string]bool{}
+	for _, t := range s.Inventory.Topics {
+		running[t.Name] = t.Live
+	}
+	definedBySettings := len(s.Inventory.Topics)+len(s.Inventory.Rates)+len(s.Inventory.Sizes) == 0
+	return without(c.Topics, func(t cluster.Topic) bool {
+		switch {
+		case definedBySettings && t.Place.File == "":
+			return len(other.Inventory.Topics) > 0
+		case s.declared.Topics[t.Name] != nil || other.declared.Topics[t.Name] == nil || s.own[t.Place.File]:
+			return false
+		}
+		return s.isAfter || !running[t.Name] && t.Present == nil
+	})
+}
+
+// without returns a copy of a list without some of its items.
+func without[T any](items []T, remove func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(items), remove)
+}
+
+func hasKey(pairs link.Pairs, keys ...string) bool { return len(pairs.Only(keys...)) > 0 }

@@ -1,0 +1,146 @@
+package scenario
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// Cluster is all topics and brokers of a scenario, with the defaults of its service.
+type Cluster struct {
+	*cluster.Description
+	Goals
+	Service Service
+	// Typed are the user's settings, without the goals and the service's options.
+	Typed    []calc.Pair
+	Assumed  []calc.Assumption // by the caller, and about the service
+	Warnings []string
+	Notices  []inventory.Notice // about the files; they are the first of the warnings
+	Unused   []string           // as in [Review]
+}
+
+// Cluster returns all topics and brokers. The settings with one of the keys in open are left out, because the question is
+// to find them. The error joins one [*cluster.Problem] per mistake; the result then has the warnings.
+func (s *Scenario) Cluster(open ...string) (*Cluster, error) {
+	return s.cluster(true, open, cluster.Options{})
+}
+
+// cluster is [Scenario.Cluster] with options for the merge. defaults selects those of the service.
+func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cluster, error) {
+	c := &Cluster{Goals: s.Goals}
+	var errs []error
+	for _, p := range s.Problems {
+		errs = append(errs, &cluster.Problem{Text: ArgumentText(p)})
+	}
+	for _, p := range s.InvalidGoals {
+		errs = append(errs, InputError(p.Key, "%v", p))
+	}
+	if s.Defaults != nil && s.Defaults.Problems != nil { // further problems would be consequences
+		return c, errors.Join(errs...)
+	}
+	var options []calc.Pair
+	for _, p := range s.Settings {
+		_, isOption := provider.OptionOf(p.Key)
+		switch {
+		case IsGoal(p.Key):
+		case cluster.IsBrokerKey(p.Key):
+			c.Typed = append(c.Typed, p)
+		case p.Key == "for":
+			errs = append(errs, Invalid(p, "is not a setting", "use the flag --for"))
+		case isOption && notation.NeedsReading(p.Key) && s.ServiceID == "" && s.Inventory.Service == "":
+			errs = append(errs, InputError(p.Key, "%v", optionProblem(p)))
+		case isOption && s.ServiceID == "" && s.Inventory.Service == "":
+			errs = append(errs, Invalid(p, "applies only to a managed service", "select a service, or remove it"))
+		case isOption:
+			options = append(options, p)
+		case !notation.IsKey(p.Key) && !strings.Contains(p.Key, ":") && notation.Nearest(p.Key) != calc.NearestKey(strings.ToLower(p.Key)):
+			errs = append(errs, Invalid(p, calc.ProblemUnknownSetting, fmt.Sprintf("did you mean %s?", notation.Nearest(p.Key))))
+		default:
+			c.Typed = append(c.Typed, p)
+		}
+	}
+	if c.Service.used = inventory.ServiceOptions; defaults {
+		c.Service.used, o.Defaults = 0, s.serviceDefaults(&c.Service, options)
+	}
+	m := s.merge(without(c.Typed, func(p calc.Pair) bool { return slices.Contains(open, p.Key) }), o)
+	m.Use.Parts |= c.Service.used
+	c.Notices, _ = m.Inventory.Review(m.Use) // the next line reports the problems
+	warnings, err := m.Review()
+	c.Description, c.Warnings, c.Unused = m.Description, append(warnings, c.Service.warnings...), m.Unused
+	cluster.SetUnits(c.Description, s.Units)
+	if offer := c.Service.Offer; offer != nil && !offer.Fills && !hasKey(c.Typed, "volumes") {
+		cluster.JoinDirs(c.Description) // a managed broker has one disk
+	}
+	c.Assumed = slices.Concat(s.Assumed, c.Service.Assumptions())
+	if err = errors.Join(append(errs, err, c.Service.err)...); err != nil {
+		return c, err
+	}
+	return c, c.completeFiles(s.DirSize, s.Feed)
+}
+
+// completeFiles applies [Input.DirSize] and [Input.Feed].
+func (c *Cluster) completeFiles(dirSize, feed string) error {
+	if dirSize != "" {
+		size, err := calc.ParseBytes(dirSize)
+		if err != nil {
+			return fmt.Errorf("size: %w", err)
+		}
+		c.SizeDirs(size)
+	}
+	if feed == "" {
+		return nil
+	}
+	rate, err := calc.ParseRate(feed)
+	if err == nil {
+		err = c.FeedPresent(rate)
+	}
+	if err != nil {
+		return fmt.Errorf("throughput: %w", err)
+	}
+	return nil
+}
+
+// ShareStorage adapts the brokers to a service that does not sell a disk per broker, for a question about each broker.
+func (c *Cluster) ShareStorage() {
+	svc := &c.Service
+	switch {
+	case svc.Limits.Scope == provider.InstanceStorage && hasKey(c.Typed, "disk") && len(c.Brokers) > 0:
+		brokers := cluster.BrokersOf(c.Description)
+		c.Brokers = brokers.WithDisk(brokers.Disk() / calc.Bytes(len(c.Brokers))).Brokers
+		c.Warnings = append(c.Warnings, fmt.Sprintf("at %s, disk is the storage of the whole instance; the brokers share it equally", svc.Offer.Name))
+	case svc.Offer != nil && (!svc.PerBroker() || svc.Offer.AlwaysTiered):
+		c.Warnings = append(c.Warnings, fmt.Sprintf("%s manages the brokers' disks itself; the sizes are those that Apache Kafka would need", svc.Offer.Name))
+	}
+}
+
+// ArgumentText formats a problem with a flag or a file, without its hint.
+func ArgumentText(p *calc.FieldError) string {
+	subject := strings.TrimSpace(p.Key + " " + p.Value)
+	if p.Value != "" && (p.Key == "--config" || p.Key == "--series") {
+		subject = p.Value
+	} else if p.Key == "--config" && p.Hint == "" || subject == "" {
+		return p.Problem
+	}
+	return subject + ": " + p.Problem
+}
+
+// Invalid returns the problem of a setting.
+func Invalid(p calc.Pair, problem, hint string) error {
+	return &cluster.Problem{Text: invalid(p, problem, hint).Error(), Setting: p.Key}
+}
+
+func invalid(p calc.Pair, problem, hint string) *calc.FieldError {
+	return &calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint}
+}
+
+// InputError returns a problem that concerns a key as a whole.
+func InputError(key, format string, args ...any) error {
+	return &cluster.Problem{Text: fmt.Sprintf(format, args...), Setting: key}
+}

@@ -1,0 +1,87 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// Declarations is what some files state, before it is merged with other files.
+type Declarations struct {
+	Broker map[string]bool // the keys of broker settings
+	Topics map[string]*DeclaredTopic
+}
+
+// DeclaredTopic is what some files state about a topic.
+type DeclaredTopic struct {
+	Keys       map[string]bool
+	Partitions int64            // 0 if no file states it
+	File       *inventory.File  // the last one
+	read       *kafkaconf.Topic // in that file
+}
+
+// DeclaredIn returns what some files state.
+func DeclaredIn(files []inventory.File) Declarations {
+	all := Declarations{map[string]bool{}, map[string]*DeclaredTopic{}}
+	for i := range files {
+		f := &files[i]
+		if f.Document == nil || f.Document.Err != nil || f.Document.Config == nil {
+			continue
+		}
+		read := &f.Document.Config.Read
+		for key := range read.Broker {
+			all.Broker[key] = true
+		}
+		for k := range read.Topics {
+			topic := &read.Topics[k]
+			t := all.Topics[topic.Name]
+			if t == nil {
+				t = &DeclaredTopic{Keys: map[string]bool{}}
+				all.Topics[topic.Name] = t
+			}
+			if t.File, t.read = f, topic; topic.Partitions != nil {
+				t.Partitions = *topic.Partitions
+			}
+			for key := range topic.Config {
+				t.Keys[key] = true
+			}
+		}
+	}
+	return all
+}
+
+// Sets reports whether the files set a key for a topic.
+func (d Declarations) Sets(topic, key string) bool {
+	t := d.Topics[topic]
+	return t != nil && t.Keys[key]
+}
+
+// AffectsSize reports whether a key is that of a simulated setting.
+func AffectsSize(key string) bool {
+	row, _, ok := calc.SettingOf(key)
+	return ok && row.Followed && row.Group != calc.NoEffect
+}
+
+// editing returns a copy of the scenario whose inventory, with its list of topics, may be changed.
+func (s *Scenario) editing() *Scenario {
+	edited, inv := s.With(nil, nil), *s.Inventory
+	inv.Topics, edited.Inventory = slices.Clone(inv.Topics), &inv
+	return edited
+}
+
+// without returns a copy of a list without some of its items.
+func without[T any](items []T, remove func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(items), remove)
+}
+
+// TopicNames returns the names of the topics in the scenario's files.
+func (s *Scenario) TopicNames() map[string]bool {
+	names := map[string]bool{}
+	for _, t := range s.merge(nil, cluster.Options{AsEntered: true}).Topics {
+		names[t.Name] = true
+	}
+	return names
+}

@@ -1,0 +1,280 @@
+package scenario
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file turns a plan, from the page or from its file, into topics, settings and files.
+
+// notSettings are the keys of a plan's cluster that do not become settings.
+var notSettings = slices.Concat(link.ClusterKeys, link.QuestionKeys, []string{link.Service, "spread"})
+
+func isPlan(f cluster.File) bool { return planfile.Is(f.Data) }
+
+// withSavedPlan returns the input with the content of the saved plan among its files, if there is one.
+func (in Input) withSavedPlan() Input {
+	for _, f := range in.Files {
+		isSame := func(other cluster.File) bool { return other.Name == f.Name && bytes.Equal(other.Data, f.Data) }
+		isEmbedded := in.Document != nil && slices.ContainsFunc(in.Document.Files, func(own inventory.Source) bool { return isSame(cluster.File(own)) })
+		if isEmbedded || !isPlan(f) {
+			continue
+		}
+		in.Files = without(in.Files, isSame)
+		if in.Document != nil {
+			in.Problems = append(slices.Clip(in.Problems), &calc.FieldError{Value: f.Name, Problem: "only one plan is allowed", Hint: sizeEachPlan})
+			continue
+		}
+		d, single, err := planfile.Read(f.Name, f.Data)
+		for _, p := range cluster.ProblemsOf(err) {
+			in.Problems = append(slices.Clip(in.Problems), &calc.FieldError{Problem: p.Error()})
+		}
+		in = in.WithDocument(d)
+		single = without(single, func(row int) bool { return in.Document.Topics[row].Settings.Get("partitions") != "1" })
+		if len(single) > 0 && d.Question != "" {
+			in.Warnings = append(slices.Clip(in.Warnings), fmt.Sprintf(
+				`%s: a topic without "partitions", such as %s, has 1 partition; set a count, or "auto" to spread it over the disks`,
+				f.Name, calc.Printable(d.Topics[single[0]].Label())))
+		}
+	}
+	return in
+}
+
+const sizeEachPlan = `run "partsize size" for each plan`
+
+// WithoutPlans removes the saved plans from both sides of a change, and returns the scenario that says so. No tool applies a plan,
+// and its values would hide those that change.
+func (s *Scenario) WithoutPlans(before, after []cluster.File) (_ *Scenario, _, _ []cluster.File) {
+	plans := without(slices.Concat(before, after), func(f cluster.File) bool { return !isPlan(f) })
+	if len(plans) == 0 && s.Document == nil {
+		return s, before, after
+	}
+	return s.Edited(func(in *Input) {
+		for _, f := range plans {
+			in.Warnings = append(slices.Clip(in.Warnings), fmt.Sprintf("%s is a saved plan, and is not compared; %s", f.Name, sizeEachPlan))
+		}
+		if in.Document != nil {
+			problem := &calc.FieldError{Problem: "a saved plan would override both versions", Hint: "remove it, and pass the throughputs as settings or as a snapshot"}
+			in.Problems = append(slices.Clip(in.Problems), problem)
+		}
+	}), without(before, isPlan), without(after, isPlan)
+}
+
+// WithDocument returns the input with the topics, settings and files of a plan. The input's own settings override them.
+func (in Input) WithDocument(typed planfile.Document) Input {
+	in.Document = &typed
+	arguments := in.readSettings(in.Settings, typed.Cluster.Get(link.Service), true)
+	typed, overrides := overridden(typed, arguments)
+	if solvedArgument(typed, typed.Question, arguments) != "" {
+		typed.Question = planfile.Fit
+	}
+	in.arguments = arguments
+	d := typed.Resolved()
+	in.Document = &d
+	if service := d.Cluster.Get(link.Service); service != planfile.AllServices {
+		in.ServiceID = cmp.Or(in.ServiceID, service)
+	}
+	in.rules = rulesOfPlan(typed)
+	shared := d.Cluster.Without(notSettings...).With("disk", diskPerBroker(d))
+	if len(d.Files) == 0 && d.Cluster.Get(link.ClusterSteps) != "" { // steps name the log directories as a count does
+		shared = shared.With("log.dirs", cmp.Or(shared.Get("log.dirs"), "1"))
+	}
+	in.Settings, in.Topics = slices.Clone(shared), slices.Clone(in.Topics)
+	var topics []link.FurtherTopic
+	isAlone := len(d.Topics) == 1 && len(in.Topics)+len(in.Files)+len(d.Files) == 0 // the answer then need not name it
+	for _, row := range d.Topics {
+		name := row.Label()
+		topics = append(topics, link.FurtherTopic{Name: name, Settings: row.Settings, Origins: row.Origins})
+		if row.Today.Get(copiesKey) == "" {
+			in.Topics = append(in.Topics, name)
+		}
+		for _, p := range row.Settings {
+			if !isAlone || !link.IsTopicSetting(p.Key) {
+				p.Key = name + ":" + p.Key
+			}
+			in.Settings = append(in.Settings, p)
+		}
+	}
+	in.Settings = append(in.Settings, overrides...)
+	for _, f := range d.Files {
+		in.Files = append(slices.Clip(in.Files), cluster.File(f))
+	}
+	if len(in.Files) == 0 && topics != nil { // the rows say where their values are from, as those of a link do
+		in.link = &linkInput{settings: shared, topics: topics}
+	}
+	return in
+}
+
+// overridden enters settings into a plan, and returns those that it has no field for.
+func overridden(d planfile.Document, settings []calc.Pair) (_ planfile.Document, rest []calc.Pair) {
+	d.Topics = slices.Clone(d.Topics)
+	for _, p := range settings {
+		key, entered := withoutTopic(p.Key), false
+		for i := range d.Topics {
+			row := &d.Topics[i]
+			isSpared := len(d.Topics) > 1 && cluster.IsCreatedByKafka(row.Label()) && cluster.AltersTopic(p)
+			if p.Key == row.Label()+":"+key || link.IsTopicSetting(p.Key) && !isSpared {
+				row.Settings, entered = link.Override(row.Settings, link.Pairs{{Key: key, Value: p.Value}}), true
+			}
+		}
+		switch {
+		case entered:
+		case p.Key == "disk" || p.Key != key || link.IsTopicSetting(key): // the setting disk is that of a whole broker
+			d.Cluster, rest = d.Cluster.Without(p.Key), append(rest, p)
+		default:
+			d.Cluster = append(d.Cluster.Without(key), p)
+		}
+	}
+	return d, rest
+}
+
+// solvedKeys are the settings that the solution of each question replaces.
+//
+//text:no
+var solvedKeys = map[string][]string{
+	"disk": {"disk", "storage"}, "brokers": {"brokers"}, "throughput": {"topic.produce", "produce"},
+	"retention": {"retention.ms", "local.retention.ms"}, "retention.bytes": {"retention.bytes", "local.retention.bytes"},
+}
+
+// solvedArgument returns the key of an argument that the solution of a question would replace, or "". d has the arguments.
+func solvedArgument(d planfile.Document, question string, arguments []calc.Pair) string {
+	for _, p := range arguments {
+		key := withoutTopic(p.Key)
+		isForAll := key == p.Key
+		if row, _, ok := calc.SettingOf(key); ok {
+			key = row.Key
+		}
+		if !slices.Contains(solvedKeys[question], key) {
+			continue
+		}
+		isSolved := func(r planfile.Row) bool {
+			return (isForAll || strings.HasPrefix(p.Key, r.Label()+":")) && (question != "retention" || key == LocalRetentionKey(r))
+		}
+		isOpen := func(r planfile.Row) bool { return r.Settings.Get(key)+r.Today.Get(key)+d.Cluster.Get(key) == "" }
+		rows := d.Topics
+		if chosen := d.ChosenRow(); chosen >= 0 && question == d.Question {
+			rows = rows[chosen : chosen+1]
+		} else if !isForAll && slices.ContainsFunc(rows, isOpen) { // only those are solved for
+			continue
+		}
+		if len(rows) == 0 || slices.ContainsFunc(rows, isSolved) {
+			return p.Key
+		}
+	}
+	return ""
+}
+
+// LocalRetentionKey returns the setting that limits how long a topic's records stay on the brokers.
+func LocalRetentionKey(row planfile.Row) string {
+	if in := link.Input(link.Override(row.Today, row.Settings)); isTiered(in) && in.Get("remote.log.copy.disable") != "true" {
+		return "local.retention.ms"
+	}
+	return "retention.ms"
+}
+
+// countOf returns a count, or 0 if it is missing or invalid.
+func countOf(text string) int {
+	const most = 1 << 30
+	n, err := units.ParseCount(text)
+	if err != nil || n < 0 || n > most {
+		return 0
+	}
+	return int(n)
+}
+
+// diskPerBroker returns the setting disk of a plan. Kafka places replicas by their count, so of several sizes the smallest decides.
+func diskPerBroker(d planfile.Document) string {
+	each := d.Cluster.Get("disk")
+	if sizes := planfile.DiskSizes(each); sizes != nil {
+		each = strings.TrimSpace(strings.Split(each, ",")[slices.Index(sizes, slices.Min(sizes))])
+	}
+	size, err := calc.ParseBytes(each)
+	if err != nil || size <= 0 || d.DisksPerBroker() == 1 || d.Cluster.Get("volumes") != "" {
+		return each
+	}
+	total := calc.Bytes(intmath.Mul(int64(size), int64(d.DisksPerBroker())))
+	if strings.Contains(total.ShortText(), "i") != strings.Contains(each, "i") && total%1000 == 0 { // its unit selects that of the answer
+		return strconv.FormatInt(int64(total/1000), 10) + "kB"
+	}
+	return total.ShortText()
+}
+
+// ForSizing returns the scenario of a plan for a question that solves for something. That has equal disks, and no scheduled changes.
+func (s *Scenario) ForSizing(target string) *Scenario {
+	return s.Edited(func(in *Input) {
+		d := *in.Document
+		if key := solvedArgument(d, target, in.arguments); key != "" && target != "throughput" { // that solution is a multiple of it
+			problem := fmt.Sprintf("%[1]s is specified and is also the value to solve for; remove %[1]s, or solve for another value", key)
+			in.Problems = append(slices.Clip(in.Problems), &calc.FieldError{Problem: problem})
+		}
+		if len(d.Cluster.Only(link.ClusterSteps, link.ClusterPolicy)) > 0 {
+			in.Warnings = append(slices.Clip(in.Warnings), "only the question whether the disks fit follows the scheduled changes and the log directory strategy")
+		}
+		d.Cluster = d.Cluster.Without(link.ClusterKeys...).Without("disk")
+		in.Document = &d
+		if target == "disk" {
+			in.Settings = link.Pairs(in.Settings).Without("storage")
+		}
+		if target == "retention" {
+			in.Settings = link.Pairs(in.Settings).Without(solvedRetentions(d)...)
+		}
+		if target == "brokers" || hasKey(in.Settings, "brokers") || len(in.Files) > 0 {
+			return
+		}
+		replicas := 1
+		for _, row := range d.Topics {
+			replicas = max(replicas, countOf(cmp.Or(row.Settings.Get("replication.factor"), d.Cluster.Get("default.replication.factor"))))
+		}
+		_, count := cluster.AssumedBrokers(replicas, countOf(d.Cluster.Get(link.Racks)), cluster.LeastBrokers(in.ServiceID))
+		in.Settings, in.Assumed = link.Pairs(in.Settings).With(count.Key, count.Value), append(slices.Clip(in.Assumed), count)
+	})
+}
+
+// ForRetentionOf is [Scenario.ForSizing] for the retention of one topic, whichever the plan has chosen.
+func (s *Scenario) ForRetentionOf(topic string) *Scenario {
+	d, target := *s.Document, ""
+	d.Question = "retention"
+	d.Topics = slices.Clone(d.Topics)
+	for i, row := range d.Topics {
+		d.Topics[i].Chosen = row.Label() == topic
+		if row.Label() == topic {
+			target = d.Question
+		}
+	}
+	return s.Edited(func(in *Input) { in.Document = &d }).ForSizing(target)
+}
+
+// solvedRetentions returns the retention times of a plan that a solved one replaces, and that nothing shows to be today's. If
+// some topic has none, only that one is solved for.
+func solvedRetentions(d planfile.Document) (keys []string) {
+	if chosen := d.ChosenRow(); chosen >= 0 {
+		d.Topics = d.Topics[chosen : chosen+1]
+	}
+	for _, row := range d.Topics {
+		in, key := link.Input(row.Settings), LocalRetentionKey(row)
+		explainsSize := !in.HasThroughput() && !in.IsSet(cluster.MeasuredRetention)
+		switch {
+		case in.Get("cleanup.policy") == "compact":
+		case !in.IsSet(key) || explainsSize || len(row.Today) > 0 || row.Origins.Get(link.Today) != "":
+			return nil
+		default:
+			keys = append(keys, key, row.Label()+":"+key)
+		}
+	}
+	return keys
+}
+
+// KeepsReplicas reports whether the scenario is a plan whose files have placed replicas that new brokers do not relieve.
+func (s *Scenario) KeepsReplicas() bool { return s.Document != nil && len(s.Document.Today) > 0 }

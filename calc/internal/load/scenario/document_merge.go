@@ -1,0 +1,91 @@
+package scenario
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file adds to a merge what a plan has beyond settings.
+
+// editsOf separates the settings that would place existing replicas anew, and returns them as edits. Invalid ones stay settings,
+// so that they are reported.
+func (s *Scenario) editsOf(settings []calc.Pair) (edits cluster.Edits, rest []calc.Pair) {
+	if !s.KeepsReplicas() {
+		return edits, settings
+	}
+	edits.Kept, edits.Counts = map[string]bool{}, map[string]cluster.Counts{}
+	for _, row := range s.Document.Topics {
+		if len(row.Today) > 0 {
+			edits.Kept[row.Label()] = true
+		}
+	}
+	for _, p := range settings {
+		topic, key, _ := strings.Cut(p.Key, ":")
+		count, counts := countOf(p.Value), edits.Counts[topic]
+		switch {
+		case count > 0 && p.Key == "log.dirs" && count <= cluster.MaxCountedDirs:
+			edits.Dirs = count
+		case count > 0 && edits.Kept[topic] && key == "partitions":
+			edits.Counts[topic] = cluster.Counts{Partitions: count, Replication: counts.Replication}
+		case count > 0 && edits.Kept[topic] && key == "replication.factor":
+			edits.Counts[topic] = cluster.Counts{Partitions: counts.Partitions, Replication: count}
+		default:
+			rest = append(rest, p)
+		}
+	}
+	return edits, rest
+}
+
+// completeDocument gives a merged description the disk sizes, the limits and the scheduled changes of the plan.
+func (s *Scenario) completeDocument(d *cluster.Description) (problems []*cluster.Problem) {
+	options := s.Document.Cluster
+	f := &form{options: options, racks: d.Racks(), dirs: len(d.Brokers[0].Dirs), dirSize: d.Brokers[0].Dirs[0].Size}
+	if valueOf(s.Settings, "disk") == diskPerBroker(*s.Document) { // otherwise a fix has replaced it
+		f.sizeDisks(d, options.Get("disk"))
+	}
+	for _, dir := range d.Brokers[0].Dirs {
+		f.paths = append(f.paths, dir.Path)
+	}
+	for _, b := range d.Brokers {
+		f.brokers = max(f.brokers, int(b.ID))
+	}
+	if count, inMinutes := strings.CutSuffix(options.Get("horizon"), "m"); inMinutes && countOf(count) > 0 {
+		f.fail(field{name: "horizon"}, "horizon=%[1]dm may be months or minutes; use %[1]dmonths or %[1]dmin", countOf(count))
+	}
+	f.addOptions(d)
+	for _, p := range f.problems {
+		problems = append(problems, &cluster.Problem{Text: p.Text, Setting: p.Field})
+	}
+	return append(problems, s.unknownRetentions(d)...)
+}
+
+// unknownRetentions asks for today's retention time where a plan sets a new one, and only the size says how much is written.
+// Otherwise the new time would explain that size, and the disks would seem to stay as full as they are.
+func (s *Scenario) unknownRetentions(d *cluster.Description) (problems []*cluster.Problem) {
+	inferred := map[string]bool{}
+	for _, size := range cluster.Sizes(d) {
+		inferred[size.Topic] = size.Applies() && size.Bytes > 0
+	}
+	for _, row := range s.Document.Topics {
+		isUnknown := len(row.Today) > 0 && row.Today.Get("retention.ms") == "" && len(row.Settings.Only(cluster.MeasuredRetention, "oldest.record")) == 0
+		if name := row.Label(); isUnknown && inferred[name] && row.Settings.Get("retention.ms") != "" {
+			text := fmt.Sprintf("the files do not show the retention time that topic %s has today; set %s, or its throughput", name, cluster.MeasuredRetention)
+			problems = append(problems, &cluster.Problem{Text: text, Topic: name, Setting: cluster.MeasuredRetention})
+		}
+	}
+	return problems
+}
+
+// StepField returns the field of a plan's scheduled change for a path such as steps[2].at.
+func StepField(path string) string {
+	const timeColumn, firstArgument = 1, 2
+	number, key, _ := strings.Cut(strings.TrimPrefix(path, "steps["), "]")
+	if key == ".at" {
+		return link.FieldName(link.ClusterSteps, countOf(number), timeColumn)
+	}
+	return link.FieldName(link.ClusterSteps, countOf(number), firstArgument)
+}

@@ -1,0 +1,145 @@
+package scenario
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// copiesKey marks a row that stands for the numbered topics of a description.
+const copiesKey = "count"
+
+// NewDocument returns a plan that starts from the scenario's files, and changes nothing yet. Its largest topic comes first. The
+// error is as in [Scenario.Cluster].
+func (s *Scenario) NewDocument() (planfile.Document, error) {
+	c, err := s.Cluster()
+	if err != nil {
+		return planfile.Document{}, err
+	} else if len(c.Brokers) == 0 {
+		return planfile.Document{}, InputError("brokers", "the files show no brokers; add the output of kafka-log-dirs.sh --describe")
+	}
+	units := s.Units.For(cluster.BrokersOf(c.Description).Disk(), format.Decimal)
+	d := planfile.Document{Question: planfile.Fit, Today: brokersToday(c.Description, units)}
+	d.Files, err = s.Extracts()
+	if err != nil {
+		return planfile.Document{}, err
+	}
+	hasRow := map[string]bool{}
+	if plan := s.Document; plan != nil { // its values are not today's
+		d.Question = cmp.Or(plan.Question, d.Question)
+		d.Cluster = plan.Cluster
+		for _, p := range plan.Cluster {
+			d.Today = d.Today.With(p.Key, plan.Today.Get(p.Key))
+		}
+		d.Topics = slices.Clone(plan.Topics)
+		for _, row := range plan.Topics {
+			hasRow[row.Label()] = true
+		}
+	}
+	topics := slices.SortedStableFunc(slices.Values(c.Topics), func(a, b cluster.Topic) int { return cmp.Compare(storedBytes(&b), storedBytes(&a)) })
+	for _, t := range topics {
+		if cluster.IsUserTopic(&t) && !hasRow[t.Name] {
+			origins := link.Pairs{}.With(link.Today, s.Today(t.Name).linkText(false))
+			d.Topics = append(d.Topics, planfile.Row{Name: t.Name, Origins: origins, Today: topicToday(c.Description, t, units)})
+		}
+	}
+	return d, nil
+}
+
+// Extracts returns the scenario's files as a saved plan has them; see [observe.Extracts].
+func (s *Scenario) Extracts() ([]inventory.Source, error) {
+	read := s.Read
+	if read == nil {
+		read = inventory.Read
+	}
+	files, err := observe.Extracts(cluster.Sources(s.Files), ReadOptions(s.Settings), read)
+	for _, f := range s.Files {
+		if cluster.IsDescription(f.Data) {
+			text, _ := cluster.TextOf(f.Data) // without comments; the question reports a problem
+			files = append(files, inventory.Source{Name: f.Name, Data: text})
+		}
+	}
+	return files, err
+}
+
+// storedBytes returns the measured size of a topic with all replicas.
+func storedBytes(t *cluster.Topic) calc.Bytes {
+	return cluster.MeanSize(t) * calc.Bytes(t.Partitions*t.Replication)
+}
+
+func withoutSpaces(text string) string { return strings.Join(strings.Fields(text), "") }
+
+// brokersToday describes the brokers. Where they differ, it has the range.
+func brokersToday(d *cluster.Description, units format.Units) link.Pairs {
+	var counts []int
+	var sizes []calc.Bytes
+	for _, b := range d.Brokers {
+		counts = append(counts, len(b.Dirs))
+		for _, dir := range b.Dirs {
+			sizes = append(sizes, dir.Size)
+		}
+	}
+	today := link.Pairs{}.With("brokers", strconv.Itoa(len(d.Brokers))).With("log.dirs", rangeOf(counts, strconv.Itoa))
+	if d.Racks() > 1 {
+		today = today.With(link.Racks, strconv.Itoa(d.Racks()))
+	}
+	if slices.Min(sizes) > 0 {
+		today = today.With("disk", rangeOf(sizes, func(b calc.Bytes) string { return withoutSpaces(units.Size(b)) }))
+	}
+	return today
+}
+
+func rangeOf[T cmp.Ordered](values []T, text func(T) string) string {
+	return strings.Join(slices.Compact([]string{text(slices.Min(values)), text(slices.Max(values))}), "–")
+}
+
+// topicToday returns the counts, the load and the retention of a topic, and its other configs that differ from Kafka's defaults.
+func topicToday(d *cluster.Description, t cluster.Topic, units format.Units) link.Pairs {
+	t, _ = cluster.Configured(t)
+	cluster.Unassign(&t) // this counts its replicas
+	today := link.Pairs{}.With("partitions", strconv.Itoa(t.Partitions)).With("replication.factor", strconv.Itoa(t.Replication))
+	if t.Count > 1 {
+		today = today.With(copiesKey, strconv.Itoa(t.Count))
+	}
+	switch {
+	case t.Produce.Records():
+		today = today.With("topic.produce", t.Produce.ShortText())
+	case t.HasThroughput():
+		today = today.With("topic.produce", measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per()).Setting(units))
+	case storedBytes(&t) > 0:
+		today = today.With("topic.size", withoutSpaces(units.Size(storedBytes(&t))))
+	}
+	in := d.TopicInput(&t)
+	for _, row := range settings {
+		if row.Own || !link.IsTopicSetting(row.Key) || !in.IsSet(row.Key) {
+			continue
+		}
+		value, _ := in.KafkaValue(row.Key)
+		if standard, _ := new(calc.Input).KafkaValue(row.Key); value != standard || row.Key == "retention.ms" {
+			today = today.With(row.Key, withUnit(row, value))
+		}
+	}
+	return today
+}
+
+// withUnit writes Kafka's value of a time or a size as a user would.
+func withUnit(row calc.Setting, value string) string {
+	switch n, err := strconv.ParseInt(value, 10, 64); {
+	case err != nil || n <= 0:
+	case row.Kind == calc.KindDuration:
+		return calc.Millis(n).Text()
+	case row.Kind == calc.KindSize:
+		return calc.Bytes(n).ShortText()
+	}
+	return value
+}

@@ -1,0 +1,142 @@
+package scenario
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file finds the settings that the user has typed in vain.
+
+// Idle returns the keys of the user's settings that have no effect on any topic that they apply to. A setting that a rule of a
+// service limits has one. offer may be nil.
+func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
+	if len(o.Changes) > 0 || s.Given("steps") != nil {
+		return nil // a step may give any setting an effect
+	}
+	resolved := map[int]*calc.Scenario{} // nil for an invalid topic
+	resolve := func(i int) *calc.Scenario {
+		if _, known := resolved[i]; !known {
+			resolved[i] = nil
+			if topic, err := calc.NewScenario(s.simulatedInput(o, i)); err == nil {
+				resolved[i] = &topic
+			}
+		}
+		return resolved[i]
+	}
+	used := map[string]bool{}
+	for _, p := range s.Settings {
+		name, _, scoped := strings.Cut(p.Key, ":")
+		key := withoutTopic(p.Key)
+		if row, _, known := calc.SettingOf(key); !known || isLimited(offer, row.Key) {
+			continue
+		}
+		for i := 0; i < len(o.Topics) && !used[key]; i++ {
+			if scoped && o.Topics[i].Name != name || o.Selected >= 0 && i != o.Selected {
+				continue
+			}
+			if topic := resolve(i); topic == nil || !isIdle(topic, offer, key) {
+				used[key] = true
+			} else if !slices.Contains(keys, key) {
+				keys = append(keys, key)
+			}
+		}
+	}
+	return slices.DeleteFunc(keys, func(key string) bool { return used[key] })
+}
+
+// simulatedInput returns the settings of a topic. A cluster ignores the role of a replica, but a question about one topic does not.
+func (s *Scenario) simulatedInput(o Omissions, topic int) calc.Input {
+	t := &o.Topics[topic]
+	in := cluster.InputOf(o.Description, t)
+	if topic != o.Selected {
+		return in
+	}
+	for _, p := range slices.Concat(o.Settings, t.Settings, s.Settings) {
+		if p.Key == "role" || p.Key == t.Name+":role" {
+			_ = in.Set("role", p.Value) // calc.NewScenario reports an invalid one
+		}
+	}
+	return in
+}
+
+// isLimited reports whether a rule of a service is about a setting.
+func isLimited(offer *provider.Service, key string) bool {
+	return offer != nil && slices.ContainsFunc(offer.Rules, func(rule provider.Rule) bool {
+		return rule.Bound != nil && rule.Bound.Key == key || rule.Fixed != nil && rule.Fixed.Key == key
+	})
+}
+
+// needs has the settings that only refine another.
+var needs = map[string]string{
+	"burst.every": "burst.rate", "burst.for": "burst.rate", "burst.start": "burst.rate",
+	"backlog.rate": "backlog", "backlog.age": "backlog", "topic.peak.hours": "topic.peak", "topic.peak.included": "topic.peak",
+}
+
+// isIdle reports whether the other settings of a topic leave one without an effect.
+func isIdle(s *calc.Scenario, offer *provider.Service, key string) bool {
+	in, log := s.Input(), s.Log()
+	row, synonym, _ := calc.SettingOf(key)
+	is := func(key, want string) bool {
+		value, _ := in.KafkaValue(key)
+		return value == want
+	}
+	if _, overridden := in.Given(row.Key); synonym != nil && overridden && !row.Own {
+		return true
+	}
+	if !row.Followed || offer != nil && !log.Compact && isCleanupKey(offer, row.Key) {
+		return true
+	}
+	switch row.Key {
+	case "remote.storage.enable", "topic.name":
+		return false
+	case "retention.ms", "retention.bytes":
+		return !log.Delete && !log.RemoteStorage
+	case "timestamps", "timestamp.shift":
+		return is("message.timestamp.type", "LogAppendTime")
+	case "fetch.batches":
+		return is("role", "leader")
+	case "batch.size", "linger.ms", "producer.arrivals":
+		return !is("batch.records", "0")
+	case "skew":
+		return in.IsSet("partitions") && s.Partitions() == 1
+	}
+	switch {
+	case needs[key] != "":
+		return !in.IsSet(needs[key])
+	case row.Group == calc.Compacting:
+		return !log.Compact
+	case row.Group == calc.Tiering:
+		return !log.RemoteStorage
+	}
+	return slices.ContainsFunc(s.NotFollowed(), func(n calc.NotFollowed) bool { return n.Key == key })
+}
+
+// SameRecordsAs returns the throughput of a baseline in records, if the topic has another compression ratio at the same throughput
+// in bytes. Those bytes are already compressed, so the new ratio would otherwise change nothing.
+func (t *Topic) SameRecordsAs(before *Topic) (throughput calc.Pair, ok bool) {
+	was, _ := calc.ParseRatio(before.Input.Get("compression.ratio"))
+	now, _ := calc.ParseRatio(t.Input.Get("compression.ratio"))
+	rate := before.Scenario.TopicRate()
+	if was == now || !before.HasThroughput() || rate.Zero() || rate.Records() || rate != t.Scenario.TopicRate() ||
+		slices.ContainsFunc([]string{"produce.series", "burst.rate", "topic.peak", "steps"}, t.Input.IsSet) {
+		return throughput, false
+	}
+	records := rate.Scaled(1000, before.Scenario.Batch().MilliBytesPerRecord)
+	period := calc.Second
+	if records.PerSecond() < 1000 {
+		period = calc.Day
+	}
+	count := intmath.MulDivUp(records.Amount(), int64(period), int64(records.Per()))
+	key := "topic.produce"
+	if hasKey(t.merged.Use.Overrides, t.Name+":topic.produce", t.Name+":produce") {
+		key = t.Name + ":" + key
+	}
+	throughput = calc.Pair{Key: key, Value: units.RecordRateOf(count, period).Text()}
+	return throughput, !slices.Contains(t.merged.Use.Overrides, throughput)
+}

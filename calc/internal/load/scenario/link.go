@@ -1,0 +1,150 @@
+package scenario
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// hiddenReason explains why a setting in [link.Unknown] has Kafka's default.
+const hiddenReason = "The pasted files do not show this setting, so Kafka's default is used."
+
+// linkInput is the link that an input was made from. Some questions take more from it than topics and settings: the
+// options of the service, the lists that only one view uses, and the origins of settings.
+type linkInput struct {
+	settings, options link.Pairs
+	topics            []link.FurtherTopic // the main one first
+}
+
+// OfLink returns the input of a link. Its main topic is selected.
+func OfLink(settings, options link.Pairs) Input {
+	in := Input{Selected: link.MainTopicName(settings), ServiceID: options.Get(link.Service)}
+	in.rules = rulesOfLink(options)
+	own, shared := link.SplitSettings(settings)
+	for _, p := range settings {
+		if _, _, known := calc.SettingOf(p.Key); !known {
+			shared = append(shared, p) // it is reported
+		}
+	}
+	main := link.FurtherTopic{Name: in.Selected, Settings: own, Origins: options.Only(link.PasteKeys...)}
+	in.link = &linkInput{settings, options, append([]link.FurtherTopic{main}, link.FurtherTopics(options)...)}
+	in.Settings = slices.Concat(shared, BrokersOfLink(options), options.Only(link.MaxUsage, link.Survive, link.DiskPrice))
+	for _, t := range in.link.topics {
+		in.Topics = append(in.Topics, t.Name)
+		for _, p := range t.Settings {
+			in.Settings = append(in.Settings, calc.Pair{Key: t.Name + ":" + p.Key, Value: p.Value})
+		}
+	}
+	if row, _ := strconv.Atoi(options.Get("main.row")); 0 < row && row < len(in.Topics) { // the main topic is not created first
+		in.Topics[0], in.Topics[row] = in.Topics[row], in.Topics[0]
+	}
+	return in
+}
+
+// serviceOptions returns the options of the link's service, without those that describe the brokers.
+func (l *linkInput) serviceOptions() link.Pairs {
+	return l.options.Only(link.InstanceKeys...).Without(link.Service, link.ServiceTopics, "volumes")
+}
+
+// origins returns the [link.PasteKeys] of each topic.
+func (l *linkInput) origins() map[string]link.Pairs {
+	all := map[string]link.Pairs{}
+	for _, t := range slices.Backward(l.topics) {
+		all[t.Name] = t.Origins
+	}
+	return all
+}
+
+// InputOfLink returns a topic of a link on its own. origins are its [link.PasteKeys].
+func InputOfLink(settings, origins link.Pairs) calc.Input {
+	in := link.Input(settings)
+	markUnknown(&in, origins)
+	return in
+}
+
+// markUnknown marks the settings that the source of a pasted topic did not show.
+func markUnknown(in *calc.Input, origins link.Pairs) {
+	for key := range strings.SplitSeq(origins.Get(link.Unknown), ",") {
+		in.MarkUnknown(key, hiddenReason)
+	}
+}
+
+// BrokersOfLink returns the options of a link that describe racks, log directories and the placement, as settings.
+func BrokersOfLink(options link.Pairs) link.Pairs {
+	pairs := options.Only(link.Racks, "placement", "log.dirs", "volumes")
+	dirs, _ := strconv.Atoi(strings.TrimSpace(options.Get(link.ClusterDirs))) // the Cluster view reports an invalid count
+	if options.Get(link.ClusterSource) == link.FromScenario && 1 < dirs && dirs <= cluster.MaxCountedDirs && cmp.Or(pairs.Get("log.dirs"), pairs.Get("volumes")) == "" {
+		pairs = pairs.With("log.dirs", strings.Join(cluster.CountedDirs(dirs), ","))
+	}
+	return pairs
+}
+
+// LinkOptions is the inverse of [BrokersOfLink] for the brokers of a topic. It describes the first broker.
+func (t *Topic) LinkOptions() (options link.Pairs) {
+	d := t.merged.Description
+	if len(d.Brokers) == 0 {
+		return nil
+	}
+	if d.Racks() > 1 {
+		options = options.With(link.Racks, strconv.Itoa(d.Racks()))
+	}
+	if cluster.BrokersOf(d).Balanced {
+		options = options.With("placement", "balanced")
+	}
+	if dirs := d.Brokers[0].Dirs; len(dirs) > 1 {
+		paths := make([]string, len(dirs))
+		for i, dir := range dirs {
+			paths[i] = dir.Path
+		}
+		options = options.With("log.dirs", strings.Join(paths, ","))
+	}
+	return options
+}
+
+// FieldOf returns the field of the page that a problem of the cluster belongs to, or "".
+func (s *Scenario) FieldOf(p *cluster.Problem) string {
+	switch {
+	case p.File == FormFile:
+		return StepField(p.Path)
+	case s.FieldOfLink != nil:
+		return s.FieldOfLink(p)
+	case s.Document == nil && s.link != nil:
+		var rows []string
+		for _, t := range s.link.topics {
+			rows = append(rows, t.Name)
+		}
+		return TopicField(rows, p.Topic, cmp.Or(p.Setting, p.Path))
+	}
+	return ""
+}
+
+// TopicField returns the field of the page for a key of one of a link's topics: a setting, an option, or a
+// [link.FieldName] of [link.MoreList].
+func TopicField(topics []string, topic, key string) string {
+	if name, setting, scoped := strings.Cut(key, ":"); scoped {
+		topic, key = name, setting
+	}
+	row := slices.Index(topics[1:], topic)
+	if row < 0 || topic == "" && key != "topic.name" {
+		return key
+	}
+	return ListField(link.MoreList, row, key)
+}
+
+// ListField returns the [link.FieldName] for a key of a row of a topic list.
+func ListField(list *link.TopicList, row int, key string) string {
+	columns := list.AllColumns()
+	column := slices.Index(columns, key)
+	switch {
+	case key == "topic.name":
+		column = 0
+	case column < 0:
+		column = len(columns) - 1 // the overrides
+	}
+	return link.FieldName(list.Key, row, column)
+}

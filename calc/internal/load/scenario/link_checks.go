@@ -1,0 +1,104 @@
+package scenario
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file adds what only a link has to the service check and the metadata check.
+
+// setLinkOptions applies the options of the link's service. Its plan means nothing at another service.
+func (c *ServiceCheck) setLinkOptions(l *linkInput) {
+	options, service := l.serviceOptions(), c.Request.Service
+	if named := l.options.Get(link.Service); service == nil || named != "" && named != service.ID {
+		options = options.Without(link.Plan)
+	}
+	for _, p := range options {
+		c.set(p, false)
+	}
+}
+
+// addLink gives the topics the origins of their settings, and adds those of [link.ServiceList]. They inherit only the horizon.
+func (c *ServiceCheck) addLink(l *linkInput) {
+	r, origins, names := &c.Request, l.origins(), map[string]bool{}
+	for i := range r.Topics {
+		t := &r.Topics[i]
+		markUnknown(&t.Config, origins[t.Name])
+		t.Inherited, t.MaybeInherited = strings.Split(origins[t.Name].Get(link.Inherited), ","), strings.Split(origins[t.Name].Get(link.MaybeInherited), ",")
+		names[t.Name] = true
+	}
+	if len(l.topics) == 1 {
+		delete(names, r.Topics[0].Name)
+		r.Topics[0].Name = ""
+	}
+	listed, problems := provider.ParseTopics(link.ServiceLines(l.options.Get(link.ServiceTopics)))
+	listed, internal := provider.Apart(listed)
+	c.Problems, c.Internal = append(c.Problems, problems...), append(c.Internal, internal...)
+	for _, t := range listed {
+		if horizon := l.settings.Get("horizon"); horizon != "" && !t.Config.IsSet("horizon") {
+			_ = t.Config.Set("horizon", horizon) // the main topic reports an invalid one
+		}
+		if names[t.Name] {
+			c.add(nameProblem(t.Name), inventory.Place{})
+		} else {
+			r.Topics = append(r.Topics, t)
+		}
+	}
+}
+
+// addLink completes the topics of a link, and adds those of [link.TieredList], which inherit from the main one. If no other
+// topic is tiered, the main one is checked as if it were.
+func (c *MetadataCheck) addLink(l *linkInput) {
+	origins := l.origins()
+	c.Topics = slices.DeleteFunc(c.Topics, func(t calc.TopicInput) bool { return t.Name == "" }) // the editor asks for a name
+	for i := range c.Topics {
+		markUnknown(&c.Topics[i].Input, origins[c.Topics[i].Name])
+	}
+	main, others := calc.TopicInput{Input: c.Topics[0].Input}, without(c.Topics[1:], func(t calc.TopicInput) bool { return !isTiered(t.Input) })
+	simulated, _ := calc.NewScenario(main.Input)
+	for i := range others {
+		if t := &others[i]; !t.Input.HasThroughput() {
+			_ = t.Input.Set("produce", simulated.Input().Get("produce")) // the check reports the main topic's problems
+			c.Unmeasured = append(c.Unmeasured, t.Name)
+		}
+	}
+	own, shared := link.SplitSettings(l.settings)
+	if !link.Input(own).HasThroughput() && main.Input.HasThroughput() { // it is inferred from the size
+		own = own.Without(cluster.SizeKeys...).With("topic.produce", main.Input.Get("topic.produce"))
+	}
+	for _, row := range link.TieredList.Parse(l.options.Get(link.TieredTopics)) {
+		switch name, settings := row[link.NameColumn], link.TieredList.Settings(row); name {
+		case "":
+		case calc.MetadataTopicName:
+			c.Own = append(c.Own, settings...)
+		default:
+			others = append(others, calc.TopicInput{Name: name, Input: InputOfLink(slices.Concat(shared, link.TieredSettings(own, settings)), l.options)})
+		}
+	}
+	if c.Topics = others; isTiered(main.Input) || len(others) == 0 {
+		c.Hypothetical = !isTiered(main.Input)
+		c.LacksTopics = c.Hypothetical && !hasKey(l.settings, "retention.ms")
+		_ = main.Input.Set("remote.storage.enable", "true") // a valid value
+		c.Topics = slices.Insert(others, 0, main)
+	}
+}
+
+// assumedOfLink returns the assumptions of [MetadataCheck.addLink].
+func (c *MetadataCheck) assumedOfLink() (all []calc.Assumption) {
+	if c.Hypothetical {
+		all = append(all, calc.Assumption{Key: "remote.storage.enable", Value: "true", Why: "This topic is not tiered. It is checked as if it were."})
+	}
+	if i := slices.IndexFunc(c.Topics, func(t calc.TopicInput) bool { return slices.Contains(c.Unmeasured, t.Name) }); i >= 0 {
+		all = append(all, calc.Assumption{Key: link.MoreTopics + ":produce", Value: c.Topics[i].Input.Get("produce"), Why: textfmt.Count(len(c.Unmeasured),
+			"topic has no throughput, and is checked with this topic's throughput per partition.",
+			"topics have no throughput, and are checked with this topic's throughput per partition.")})
+	}
+	return all
+}

@@ -1,0 +1,67 @@
+package scenario
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// LinkDefaults is what a link's Cluster view adds to files, which define the brokers and the topics.
+type LinkDefaults struct {
+	Description *cluster.Description // the defaults of all topics, and the steps; incomplete if there are problems
+	Problems    []FormProblem
+	Warnings    []string
+}
+
+// definedByFiles are the settings that describe the main topic and the brokers of a link.
+var definedByFiles = []string{"produce", "topic.produce", "skew", "partitions", "replication.factor", "brokers", "disk", "kafka.version", "horizon", "topic.name"}
+
+// WithLinkDefaults returns the input with the defaults and the steps of a link, unless a file is a description.
+func (in Input) WithLinkDefaults(state link.State) Input {
+	options := state.Options
+	in.Defaults = defaultsOfLink(state)
+	in.Warnings = slices.Concat(in.Warnings, in.Defaults.Warnings)
+	in.rules = rulesOfLink(options)
+	in.Settings = slices.Concat(options.Only(link.MaxUsage, link.Survive, link.DiskPrice), in.Settings)
+	for _, p := range in.Defaults.Problems {
+		in.Problems = append(slices.Clip(in.Problems), &calc.FieldError{Key: p.Field, Problem: p.Text})
+	}
+	in.DirSize, in.Feed = options.Get(link.ClusterSize), options.Get(link.ClusterFeed)
+	return in
+}
+
+func defaultsOfLink(state link.State) *LinkDefaults {
+	d := &cluster.Description{Internal: true, Seed: 1}
+	defaults := &LinkDefaults{Description: d}
+	f := &form{options: state.Options}
+	main, err := calc.NewScenario(state.Settings)
+	if err != nil {
+		f.check(field{}, err)
+		defaults.Problems = f.problems
+		return defaults
+	}
+	if state.Settings.IsSet("kafka.version") {
+		d.Version = main.Version()
+	}
+	if state.Settings.IsSet("horizon") {
+		d.Horizon = main.Horizon()
+	}
+	for _, p := range state.Pairs().Without(definedByFiles...) {
+		if _, _, known := calc.SettingOf(p.Key); known && cluster.OwnKey(p.Key) {
+			defaults.Warnings = append(defaults.Warnings, fmt.Sprintf("The Cluster view ignores %s.", p.Key))
+		} else if known {
+			d.Settings = append(d.Settings, p)
+		}
+	}
+	for _, key := range []string{link.ClusterDirs, link.ClusterFiles, link.ClusterMaps} {
+		f.options = f.options.With(key, link.ClusterOption(state.Options, key))
+	}
+	f.dirs = int(f.integer(f.option(link.ClusterDirs), 1, cluster.MaxCountedDirs))
+	f.dirSize = f.size(f.option(link.ClusterSize))
+	f.addOptions(d)
+	defaults.Problems = f.problems
+	return defaults
+}

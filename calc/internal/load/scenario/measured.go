@@ -1,0 +1,77 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// setsSize reports whether some settings contain a measured size.
+func setsSize(settings []calc.Pair) bool {
+	return slices.ContainsFunc(settings, func(p calc.Pair) bool {
+		return slices.Contains(cluster.SizeKeys, withoutTopic(p.Key))
+	})
+}
+
+// measuredSizes returns what the scenario's measured sizes say, by topic. With oneTopic, topic settings without a name apply
+// to the selected topic alone.
+func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
+	if s.base != nil {
+		return s.base.measuredSizes(oneTopic)
+	}
+	if len(s.Inventory.Sizes) == 0 && len(s.Inventory.Files) == len(s.Files) && !setsSize(s.Settings) {
+		return nil
+	}
+	if sizes, known := s.sizes[oneTopic]; known {
+		return sizes
+	}
+	sizes := map[string]*measured.Size{}
+	for _, size := range cluster.Sizes(s.mergeAll(oneTopic).Description) {
+		sizes[size.Topic] = size
+	}
+	s.sizes[oneTopic] = sizes
+	return sizes
+}
+
+// mergeAll merges all settings as a question about one topic or about all does, without reviewing them.
+func (s *Scenario) mergeAll(oneTopic bool) *cluster.Merged {
+	var o cluster.Options
+	if oneTopic {
+		o.OfTopic, o.Select = link.IsTopicSetting, func(d *cluster.Description) int { return new(Topic).choose(s, d) }
+	}
+	if !oneTopic || !s.KafkaDefaults {
+		o.Defaults = s.serviceDefaults(&Service{}, s.serviceOptions())
+	}
+	return s.merge(without(s.Settings, func(p calc.Pair) bool { return isServiceOption(p.Key) }), o)
+}
+
+// HasThroughput reports whether the topic's throughput is specified or inferred.
+func (t *Topic) HasThroughput() bool { return t.Input.HasThroughput() }
+
+// Written returns the topic's input without what was inferred from its size.
+func (t *Topic) Written() calc.Input {
+	in := t.Input
+	if t.Measured.Applies() {
+		if in.Reset("topic.produce"); !hasKey(t.typed, "skew") {
+			in.Reset("skew")
+		}
+	}
+	return in
+}
+
+// Specifies reports whether a setting is meant for this topic: the user has set it or a synonym, or a file sets the topic's own key.
+func (t *Topic) Specifies(key string) bool {
+	_, own := t.written.Given(key)
+	return own || slices.ContainsFunc(t.typed, func(p calc.Pair) bool {
+		row, _, _ := calc.SettingOf(p.Key)
+		return row.Key == key
+	})
+}
+
+// Described reports whether the files show both the topic's size and the settings that the running topic has.
+func (t *Topic) Described() bool {
+	return t.Measured != nil && t.Read != nil && t.Read.Live && !t.Specifies("topic.size") && !t.Specifies("partition.size")
+}

@@ -1,0 +1,385 @@
+package scenario
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// MetadataCheck is a scenario as the input of the check of __remote_log_metadata.
+type MetadataCheck struct {
+	Review
+	Topics []calc.TopicInput   // the tiered ones
+	Own    []calc.Pair         // settings of the metadata topic
+	Check  *calc.MetadataCheck // nil if the review has failed, or no topic is tiered
+
+	// Hypothetical reports that the main topic of a link is not tiered, and is checked as if it were.
+	Hypothetical bool
+	// LacksTopics reports that neither the files nor the settings show how long the tiered topics keep their records.
+	LacksTopics bool
+	// Unmeasured names the further topics of a link that get the main topic's throughput per partition.
+	Unmeasured []string
+
+	inv            *inventory.Inventory
+	metadata       *inventory.Topic  // the metadata topic, if a file describes it
+	inherits       bool              // the metadata topic exists and has no retention.ms override
+	defaults       []calc.Assumption // of the service that the files name
+	assumesTiering bool              // the input has no topic, and does not turn tiered storage on
+}
+
+// TieredTopics returns the tiered topics of the scenario and the settings of the metadata topic, without a check.
+func (s *Scenario) TieredTopics() *MetadataCheck {
+	m := s.mergeForService()
+	c := &MetadataCheck{Review: s.review(), inv: s.Inventory}
+	c.Warnings = m.Warnings
+	c.takeTopics(s, m)
+	byPrefix := map[string][]*calc.Input{}
+	for i := range c.Topics {
+		for _, prefix := range []string{"", c.Topics[i].Name + ":"} {
+			byPrefix[prefix] = append(byPrefix[prefix], &c.Topics[i].Input)
+		}
+	}
+	for _, p := range withoutGoals(s.Settings) {
+		_, _, setting := calc.SettingOf(p.Key)
+		if key, own := strings.CutPrefix(p.Key, calc.MetadataTopicName+":"); own && s.link != nil { // the row is also a topic of the cluster
+			c.Own = append(c.Own, calc.Pair{Key: key, Value: p.Value})
+		} else if (setting || !cluster.IsBrokerKey(p.Key)) && (p.Key != "produce.series" || s.SeriesScope != "topic") {
+			c.set(p, byPrefix[p.Key[:strings.Index(p.Key, ":")+1]])
+		}
+	}
+	if s.link != nil {
+		c.addLink(s.link)
+	}
+	c.complete(m.Description)
+	typed := without(append(c.Problems, c.mergeProblems(m)...), func(p *calc.FieldError) bool {
+		return s.link != nil && p.Key == "topic.name" && p.Value == "" // the editor asks for it
+	})
+	c.Problems = nil
+	use := m.Use
+	use.Parts &^= inventory.Volumes | inventory.Sizes
+	c.warnFirst(c.addInventory(s.Inventory, use))
+	c.Problems = append(c.Problems, typed...)
+	c.explainOwn()
+	c.Topics = slices.DeleteFunc(c.Topics, func(t calc.TopicInput) bool { return !isTiered(t.Input) })
+	if slices.ContainsFunc(c.Topics, func(in calc.TopicInput) bool { return in.Input.IsSet("skew") }) {
+		c.Warnings = append(c.Warnings, "with skew, this check treats every partition as the hottest, so segment counts and costs are upper bounds")
+	}
+	return c
+}
+
+func isTiered(in calc.Input) bool {
+	return strings.EqualFold(strings.TrimSpace(in.Get("remote.storage.enable")), "true")
+}
+
+// Metadata returns the scenario as a valid check, or with its problems. wanted is as in [calc.NewMetadataCheckWith].
+func (s *Scenario) Metadata(wanted func() bool) *MetadataCheck {
+	c := s.TieredTopics()
+	if len(c.Topics) == 0 || len(c.Arguments) > 0 {
+		return c
+	}
+	c.defaults = s.applyServiceDefaults(c.Topics)
+	check, err := calc.NewMetadataCheckWith(c.Topics, c.Own, wanted)
+	for _, p := range calc.Problems(err) {
+		key := strings.TrimPrefix(p.Key, "rlmm.config.") // the prefix is optional
+		known := func(q *calc.FieldError) bool {
+			own := strings.TrimPrefix(q.Key, "rlmm.config.")
+			return key == own || strings.HasSuffix(key, ":"+own)
+		}
+		if !slices.ContainsFunc(c.Problems, known) {
+			c.Problems = append(c.Problems, p)
+		}
+	}
+	if !c.Failed() {
+		c.Check = &check
+	}
+	return c
+}
+
+// Run runs [MetadataCheck.Check]. Without topics it recommends no limit, because a real topic may keep its records longer than
+// the assumed one.
+func (c *MetadataCheck) Run(progress func(permille int64) bool) (calc.MetadataFinding, error) {
+	finding, err := c.Check.Run(progress)
+	if c.LacksTopics {
+		finding.Least.Advised = calc.Unlimited
+		finding.Advised = finding.Default
+	}
+	return finding, err
+}
+
+// Throughput describes the write throughput per partition.
+func (c *MetadataCheck) Throughput() string {
+	describe := func(in calc.Input) string {
+		switch {
+		case in.IsSet("produce.series"):
+			return "from produce.series"
+		case in.IsSet("topic.produce"):
+			rate, _ := calc.ParseRate(in.Get("produce")) // derived from topic.produce, which is valid
+			return rate.Decimal()
+		case in.HasThroughput():
+			return in.Get("produce")
+		}
+		return in.Get("produce") + " (assumed)"
+	}
+	text := describe(c.Topics[0].Input)
+	if slices.ContainsFunc(c.Topics, func(t calc.TopicInput) bool { return describe(t.Input) != text }) {
+		return "varies by topic"
+	}
+	return text
+}
+
+// HasThroughput reports whether every topic has its own throughput.
+func (c *MetadataCheck) HasThroughput() bool {
+	return !slices.ContainsFunc(c.Topics, func(t calc.TopicInput) bool { return !t.Input.HasThroughput() || slices.Contains(c.Unmeasured, t.Name) })
+}
+
+// Assumed returns the inputs that the result depends on and that nobody specified.
+func (c *MetadataCheck) Assumed() []calc.Assumption {
+	names, lists := make([]string, len(c.Topics)), make([][]calc.Assumption, len(c.Topics))
+	for i, t := range c.Topics {
+		add := func(key, why string) {
+			if !t.Input.IsSet(key) && !slices.ContainsFunc(lists[i], func(a calc.Assumption) bool { return a.Key == key }) {
+				lists[i] = append(lists[i], calc.Assumption{Key: key, Value: t.Input.Get(key), Why: why})
+			}
+		}
+		names[i] = t.Name
+		for _, a := range t.Input.Assumed() {
+			if a.Key == "retention.ms" {
+				add(a.Key, a.Why)
+			}
+		}
+		if !c.inv.HasBroker {
+			add("retention.ms", "No retention was specified, and the broker default may differ from Kafka's. "+addBrokerConfig)
+		}
+		if !t.Input.HasThroughput() {
+			add("produce", "No write throughput was specified, so this is an example. "+measured.HowToSpecify)
+		}
+		add("partitions", "No partition count was specified.")
+	}
+	return slices.Concat(c.assumedOfLink(), c.assumedOfMetadata(), provider.MergeAssumptions(names, lists), c.defaults)
+}
+
+const addBrokerConfig = "Add server.properties, or use the output of kafka-configs.sh --describe --all."
+
+// assumedOfMetadata returns the assumptions about the retention of the metadata topic.
+func (c *MetadataCheck) assumedOfMetadata() []calc.Assumption {
+	var all []calc.Assumption
+	add := func(key, value, why string) {
+		all = append(all, calc.Assumption{Key: calc.MetadataTopicName + ":" + key, Value: value, Why: why})
+	}
+	in := c.Topics[0].Input
+	// brokersSet reports whether a broker setting is known, from a file or from the command line.
+	brokersSet := func(key string) bool { return c.inv.HasBroker || provider.ByBroker(&in, key) }
+	value, known := c.ownOf("retention.ms")
+	switch {
+	case c.inherits && !brokersSet("retention.ms"):
+		add("retention.ms", value, "The topic uses the broker default, which no file shows. "+addBrokerConfig)
+	case !known && !in.IsSet("rlmm.config.remote.log.metadata.topic.retention.ms"):
+		add("retention.ms", "-1", "No file shows the retention of this topic. Add its description from kafka-topics.sh --describe.")
+	}
+	hidden := c.metadata == nil || !c.metadata.Live ||
+		slices.ContainsFunc(c.metadata.Unknown, func(u inventory.Unknown) bool { return u.Key == "retention.bytes" })
+	if _, known := c.ownOf("retention.bytes"); !known && hidden && !brokersSet("retention.bytes") {
+		add("retention.bytes", "-1", "A log.retention.bytes on the brokers would also limit this topic. "+addBrokerConfig)
+	}
+	return all
+}
+
+// takeTopics takes the topics of a merge. If there are none, it assumes one tiered topic, unless the input is files
+// without a sign of tiered storage.
+func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
+	read, named := map[string]*inventory.Topic{}, s.namedTopics()
+	for i := range c.inv.Topics {
+		read[c.inv.Topics[i].Name] = &c.inv.Topics[i]
+	}
+	if metadata := read[calc.MetadataTopicName]; metadata != nil {
+		c.takeMetadataTopic(metadata)
+	}
+	for i := range m.Topics {
+		source := &m.Topics[i]
+		declared := read[source.Name] != nil || source.Place.Path != "" || cluster.Unnamed(source) || named[source.Name]
+		if !declared || source.Name == calc.MetadataTopicName && (s.link == nil || i > 0) {
+			continue
+		}
+		t := calc.TopicInput{Name: source.Name, Input: cluster.InputOf(m.Description, source)}
+		if read[t.Name] != nil {
+			t.ID = read[t.Name].ID
+		} else if cluster.Unnamed(source) {
+			t.Name = ""
+		}
+		for n := 1; n <= max(source.Count, 1); n++ {
+			if source.Count > 1 {
+				t.Name = source.Name + "-" + strconv.Itoa(n)
+			}
+			c.Topics = append(c.Topics, t)
+		}
+	}
+	if len(c.Topics) > 0 {
+		return
+	}
+	in := m.TopicInput(&cluster.Topic{})
+	in.Reset("partitions")
+	in.Reset("replication.factor")
+	if m.Selected >= 0 {
+		in = cluster.InputOf(m.Description, &m.Topics[m.Selected])
+	}
+	if len(s.Files) > 0 && s.link == nil && c.metadata == nil && !isAboutTiering(in, s.Settings) {
+		return
+	}
+	if len(s.Files) > 0 {
+		c.LacksTopics = s.link == nil && !hasKey(s.Settings, "retention.ms")
+		c.Warnings = append(c.Warnings, "the files contain no topics, so one tiered topic with one partition and the broker config is assumed; add the output of kafka-topics.sh --describe")
+	}
+	c.assumesTiering = !isTiered(in) && !strings.EqualFold(valueOf(s.Settings, "remote.storage.enable"), "true")
+	_ = in.Set("remote.storage.enable", "true") // a valid value
+	c.Topics = []calc.TopicInput{{Input: in}}
+}
+
+// isAboutTiering reports whether a broker config uses tiered storage, or typed settings describe a topic to check.
+func isAboutTiering(in calc.Input, typed []calc.Pair) bool {
+	isRemote := func(key string) bool { return strings.Contains(key, "remote") || strings.Contains(key, "local.") }
+	if slices.ContainsFunc(typed, func(p calc.Pair) bool { return isRemote(p.Key) || p.Key == "restart.all" }) {
+		return true
+	}
+	if enabled, given := in.Given("remote.log.storage.system.enable"); given {
+		return strings.EqualFold(strings.TrimSpace(enabled), "true")
+	}
+	if slices.ContainsFunc(calc.Settings(), func(s calc.Setting) bool { return isRemote(s.Key) && in.IsSet(s.Key) }) {
+		return true
+	}
+	return slices.ContainsFunc(typed, func(p calc.Pair) bool { return p.Key != "kafka.version" }) && valueOf(typed, "disk") == ""
+}
+
+// complete takes the broker count from the files if the user sets none, and the retention that the metadata topic inherits.
+func (c *MetadataCheck) complete(d *cluster.Description) {
+	var broker calc.Input // broker settings from the files and the user
+	for i := range c.Topics {
+		in := &c.Topics[i].Input
+		if declared := c.inv.BrokerCount() > 0 || cluster.DescribesBrokers(d); declared && !in.IsSet("brokers") {
+			_ = in.Set("brokers", strconv.Itoa(len(d.Brokers))) // the check reports too few
+		}
+		broker = *in
+	}
+	if c.inherits {
+		broker.Reset("retention.ms")
+		c.Own = append(c.Own, calc.Pair{Key: "retention.ms", Value: broker.Get("retention.ms")})
+	}
+}
+
+// takeMetadataTopic takes the settings of the metadata topic itself.
+func (c *MetadataCheck) takeMetadataTopic(read *inventory.Topic) {
+	c.metadata = read
+	for _, s := range read.Settings {
+		c.Own = append(c.Own, calc.Pair{Key: s.Key, Value: s.Value})
+	}
+	if n := read.Partitions; n != nil {
+		c.Own = append(c.Own, calc.Pair{Key: "partitions", Value: strconv.FormatInt(n.N, 10)})
+	}
+	if n := read.Replication; n != nil {
+		c.Own = append(c.Own, calc.Pair{Key: "replication.factor", Value: strconv.FormatInt(n.N, 10)})
+	}
+	// Brokers set retention.ms when they create the topic, and Kafka's tools print every override.
+	_, set := read.Setting("retention.ms")
+	c.inherits = read.Live && !set
+}
+
+// ownOf returns the last value of one of the metadata topic's settings.
+func (c *MetadataCheck) ownOf(key string) (value string, ok bool) {
+	for _, p := range c.Own {
+		if p.Key == key {
+			value, ok = p.Value, true
+		}
+	}
+	return value, ok
+}
+
+// explainOwn warns if the metadata topic differs from the settings with which brokers would create it.
+func (c *MetadataCheck) explainOwn() {
+	if c.metadata == nil {
+		return
+	}
+	if value, _ := c.ownOf("retention.ms"); c.inherits {
+		c.Warnings = append(c.Warnings, fmt.Sprintf("%s: %s has no retention.ms override, so the broker default applies: %s. Set %s:retention.ms to -1 or to the recommended value",
+			c.metadata.File, calc.MetadataTopicName, value, calc.MetadataTopicName))
+	}
+	const prefix = "rlmm.config.remote.log.metadata.topic."
+	for _, k := range [...]struct{ brokers, own string }{{"retention.ms", "retention.ms"}, {"num.partitions", "partitions"}, {"replication.factor", "replication.factor"}} {
+		own, said := c.ownOf(k.own)
+		if !said || len(c.Topics) == 0 {
+			continue
+		}
+		given, ok := c.Topics[0].Input.Given(prefix + k.brokers)
+		if ok && !sameNumber(own, given) {
+			c.Warnings = append(c.Warnings, fmt.Sprintf("%s%s=%s is ignored: brokers use it only to create %s, which already has %s=%s. To check another value, set %s:%s=%s",
+				prefix, k.brokers, textfmt.Clip(given, 40), calc.MetadataTopicName, k.own, textfmt.Clip(own, 40), calc.MetadataTopicName, k.own, textfmt.Clip(given, 40)))
+		}
+	}
+}
+
+// sameNumber reports whether two texts are the same time or count.
+func sameNumber(a, b string) bool {
+	x, errX := calc.ParseMillis(a)
+	y, errY := calc.ParseMillis(b)
+	return a == b || errX == nil && errY == nil && x == y
+}
+
+// set applies a setting to its topics: all, or one for NAME:key=value. It collects problems in c.
+func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input) {
+	name, key, one := strings.Cut(p.Key, ":")
+	if !one {
+		key = p.Key
+	}
+	if strings.HasPrefix(key, "remote.log.metadata.topic.") {
+		key = "rlmm.config." + key // the metadata manager reads it with this prefix
+	}
+	if one && name == calc.MetadataTopicName {
+		c.setOwn(p, key)
+		return
+	}
+	var wrong error
+	for _, in := range topics {
+		if key == "produce" { // the merge has converted it to the throughput of the topic
+			in.Reset("topic.produce")
+		}
+		if err := in.Set(key, p.Value); err != nil {
+			wrong = err
+		}
+	}
+	switch {
+	case topics == nil && one:
+		c.Problems = append(c.Problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "unknown topic", Hint: "add a file that describes this topic"})
+	case wrong != nil:
+		for _, e := range calc.Problems(wrong) {
+			e.Key = p.Key
+			c.Problems = append(c.Problems, e)
+		}
+	}
+}
+
+// setOwn applies a setting to the metadata topic.
+func (c *MetadataCheck) setOwn(p calc.Pair, key string) {
+	c.Own = append(c.Own, calc.Pair{Key: key, Value: p.Value})
+	if key == "retention.ms" {
+		c.inherits = false
+	}
+	row, _, known := calc.SettingOf(key)
+	var wrong *calc.FieldError
+	var in calc.Input
+	switch err := in.Set(key, p.Value); {
+	case errors.As(err, &wrong):
+	case !known || row.Broker || row.Own && key != "partitions" && key != "replication.factor":
+		wrong = &calc.FieldError{Value: p.Value, Problem: "is not a topic setting", Hint: "remove the topic name"}
+	default:
+		return
+	}
+	wrong.Key = p.Key
+	c.Problems = append(c.Problems, wrong)
+}

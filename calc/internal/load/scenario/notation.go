@@ -1,0 +1,266 @@
+package scenario
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	usual "github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/load/serviceoption"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/internal/parse/sheet"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// readSettings gives the settings their keys and plain values. It records those with a usual name that cannot be read, and leaves
+// the other problems to each question. warn is false if the settings have been read before.
+func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn bool) (read []calc.Pair) {
+	service := cmp.Or(in.askedOf, in.ServiceID, serviceOfFiles)
+	isKept := func(p calc.Pair) bool { return in.staysOption(p, settings, service) }
+	totals := map[int]calc.Pair{}   // as typed, by their index in read
+	overheads := map[string]int64{} // by name
+	for _, p := range withPeakRates(settings, isKept) {
+		name := withoutTopic(KafkaKey(p.Key))
+		topic := strings.TrimSuffix(KafkaKey(p.Key), name)
+		if isKept(p) || !notation.NeedsReading(name) {
+			if p.Key == "throughput" && serviceoption.IsPurchased(service, p.Value, true) {
+				in.warnOfPurchased(p, service == "all")
+			}
+			read = append(read, p)
+			continue
+		}
+		switch r, err := notation.Read(name, p.Value); {
+		case err == nil && r.Key == usual.Topics:
+			in.addEqualTopics(p, r.Figure.Value)
+		case err == nil:
+			if r.Key == "topic.peak" && name != r.Key && !r.IsFactor && !in.hasOtherLoad(settings) {
+				r.Key = "topic.produce"
+				in.warn("%s is read as the throughput of the whole day; for a daily peak, add throughput=RATE and peak.hours=N", textfmt.Shown(p.Key))
+			}
+			if isOption(p.Key) {
+				in.asNames = append(slices.Clip(in.asNames), optionAsName{p, r.Pair})
+			}
+			if warn {
+				in.noteWords(p, topic, r, service)
+			}
+			if topic+r.Key == usual.Overhead {
+				overheads[name] = r.Figure.Value
+				continue
+			}
+			if topic == "" && (r.Total || r.Key == cluster.TotalKey) {
+				totals[len(read)] = p
+			}
+			read = append(read, calc.Pair{Key: topic + r.Key, Value: r.Value})
+		case r.Key != "":
+			read = append(read, p)
+		default:
+			err.Key = p.Key
+			in.unreadable = append(slices.Clip(in.unreadable), err)
+		}
+	}
+	if warn {
+		read = in.withAverages(in.shareTotals(read, totals))
+	}
+	return withOverhead(read, overheads)
+}
+
+// withPeakRates is [notation.WithPeakRates] for settings among which some are options of a service, and no load.
+func withPeakRates(settings []calc.Pair, isKept func(calc.Pair) bool) []calc.Pair {
+	resolved := slices.Clone(settings)
+	for i, p := range settings {
+		if isKept(p) {
+			resolved[i] = calc.Pair{}
+		}
+	}
+	resolved = notation.WithPeakRates(resolved)
+	for i, p := range settings {
+		resolved[i] = cmp.Or(resolved[i], p)
+	}
+	return resolved
+}
+
+// addEqualTopics applies topics=N. The other settings are then those of each topic.
+func (in *Input) addEqualTopics(p calc.Pair, count int64) {
+	const most = 10_000
+	switch {
+	case in.filesListTopics() || len(in.Topics) > 0 || in.Document != nil || in.loaded || strings.Contains(p.Key, ":"):
+		in.unreadable = append(slices.Clip(in.unreadable), invalid(p, "applies only if nothing else lists the topics", "remove it, or add a row for each topic to a table"))
+	case count < 1 || count > most:
+		in.unreadable = append(slices.Clip(in.unreadable), invalid(p, "is not a valid count", fmt.Sprintf("use a whole number from 1 to %d", most)))
+	case count > 1:
+		in.words.equalTopics = count
+		for n := range count {
+			in.Topics = append(in.Topics, fmt.Sprintf("topic-%d", n+1))
+		}
+	}
+}
+
+// filesListTopics reports whether a file may have topics, and not only brokers. The inventory has no descriptions.
+func (in *Input) filesListTopics() bool {
+	inv := cmp.Or(in.Inventory, &inventory.Inventory{})
+	return len(inv.Topics)+len(inv.Sizes)+len(inv.Rates)+len(inv.Series) > 0 ||
+		slices.ContainsFunc(in.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
+}
+
+// optionAsName is the option of a service that was read as a usual name, such as keep=3d.
+type optionAsName struct{ typed, read calc.Pair }
+
+func isOption(key string) bool {
+	_, known := provider.OptionOf(key)
+	return known && !notation.IsKey(key)
+}
+
+// isOptionAt reports whether a service, which may be "", gives one of some settings the meaning of its option.
+func (in *Input) isOptionAt(service string, p calc.Pair, settings []calc.Pair) bool {
+	if p.Key != "throughput" || service == "" {
+		return service != ""
+	}
+	isOtherLoad := func(other calc.Pair) bool {
+		wasThroughput := slices.ContainsFunc(in.asNames, func(o optionAsName) bool { return o.read == other && o.typed.Key == p.Key })
+		return other.Key != p.Key && !wasThroughput && notation.IsLoad(other)
+	}
+	hasLoad := in.filesHaveLoad() || slices.ContainsFunc(slices.Concat(in.Settings, settings), isOtherLoad)
+	return serviceoption.IsPurchased(service, p.Value, hasLoad)
+}
+
+// filesHaveLoad reports whether a file or a plan says how much is written.
+func (in *Input) filesHaveLoad() bool {
+	rowHasLoad := func(r planfile.Row) bool { return slices.ContainsFunc(r.Settings, notation.IsLoad) }
+	if in.Series != nil || in.Document != nil && slices.ContainsFunc(in.Document.Topics, rowHasLoad) {
+		return true
+	}
+	if slices.ContainsFunc(in.Files, describesLoad) {
+		return true
+	}
+	inv := cmp.Or(in.Inventory, &inventory.Inventory{})
+	isLoad := func(s inventory.Setting) bool { return notation.IsLoad(calc.Pair{Key: s.Key, Value: s.Value}) }
+	return len(inv.Sizes)+len(inv.Rates)+len(inv.Series) > 0 ||
+		slices.ContainsFunc(inv.Topics, func(t inventory.Topic) bool { return slices.ContainsFunc(t.Settings, isLoad) })
+}
+
+// describesLoad reports whether a file is a description of a cluster with a throughput. The inventory has no descriptions.
+func describesLoad(f cluster.File) bool {
+	return cluster.IsDescription(f.Data) && bytes.Contains(f.Data, []byte(`produce"`))
+}
+
+// staysOption reports whether a setting is left to a service. A question may still select one, so an option becomes a usual name only
+// if that can be undone: it is readable, and no other setting has its key.
+func (in *Input) staysOption(p calc.Pair, settings []calc.Pair, service string) bool {
+	if !isOption(strings.TrimPrefix(p.Key, "was:")) {
+		return false
+	}
+	r, err := notation.Read(p.Key, p.Value)
+	return err != nil || in.isOptionAt(service, p, settings) || slices.ContainsFunc(settings, func(other calc.Pair) bool {
+		same, _ := notation.Read(other.Key, other.Value)
+		return other.Key != p.Key && (same.Key == r.Key || "topic."+same.Key == r.Key)
+	})
+}
+
+// optionProblem explains an option that was not read as a usual name, although there is no service.
+func optionProblem(p calc.Pair) *calc.FieldError {
+	r, err := notation.Read(p.Key, p.Value)
+	if err != nil {
+		return err
+	}
+	return invalid(p, fmt.Sprintf("is another name for %s", r.Key), "set only one of them")
+}
+
+// AskedOf returns the scenario for a question that selects a service, or "all". Its options are then no usual names.
+func (s *Scenario) AskedOf(service string) *Scenario {
+	if s.asNames == nil {
+		return s
+	}
+	return s.Edited(func(in *Input) {
+		in.Settings, in.asNames, in.askedOf = slices.Clone(in.Settings), nil, service
+		for _, o := range s.asNames {
+			if i := slices.Index(in.Settings, o.read); i >= 0 && s.isOptionAt(service, o.typed, nil) {
+				replaced := s.replacedCells(o.read)
+				in.Warnings = without(in.Warnings, func(warning string) bool { return warning == replaced })
+				in.Settings[i] = o.typed
+			}
+		}
+	})
+}
+
+func (in *Input) warnOfPurchased(p calc.Pair, ofAll bool) {
+	if _, err := calc.ParseRate(p.Value); err == nil {
+		in.warn("throughput=%s is read as the purchased throughput of the instance; use topic.produce=%[1]s for the write throughput", textfmt.Shown(p.Value))
+	} else if ofAll {
+		in.warn("throughput=%s is read as the purchased throughput of IBM Event Streams; the write throughput needs a unit, such as topic.produce=50MB/s", textfmt.Shown(p.Value))
+	}
+}
+
+// hasOtherLoad reports whether anything but a peak describes the traffic.
+func (in *Input) hasOtherLoad(settings []calc.Pair) bool {
+	return len(in.Files) > 0 || in.Series != nil || in.loaded || in.Document != nil || slices.ContainsFunc(settings, func(p calc.Pair) bool {
+		r, _ := notation.Read(withoutTopic(p.Key), p.Value)
+		return r.Key == "topic.peak.hours" || notation.IsLoad(p)
+	})
+}
+
+func (in *Input) warn(format string, args ...any) {
+	if text := fmt.Sprintf(format, args...); !slices.Contains(in.Warnings, text) {
+		in.Warnings = append(slices.Clip(in.Warnings), text)
+	}
+}
+
+// warnOfReplacedCells names the values of a table that a setting for all topics replaces. It may have been meant for the empty cells.
+func (s *Scenario) warnOfReplacedCells() {
+	for _, p := range s.Settings {
+		if warning := s.replacedCells(p); warning != "" {
+			s.warn("%s", warning)
+		}
+	}
+}
+
+// replacedCells returns that warning for one setting, or "".
+func (s *Scenario) replacedCells(p calc.Pair) string {
+	if !notation.IsKey(p.Key) {
+		return ""
+	}
+	tables := s.tables()
+	if len(tables) == 0 {
+		return ""
+	}
+	var replaced []string
+	used := sheet.Stored(p)
+	for i := range s.Inventory.Topics {
+		t := &s.Inventory.Topics[i]
+		if value, file := valueInFile(t, p.Key); value != "" && value != used && tables[file] && (s.Selected == "" || s.Selected == t.Name) {
+			replaced = append(replaced, t.Name)
+		}
+	}
+	if replaced == nil {
+		return ""
+	}
+	return fmt.Sprintf("%s=%s replaces the table's value for %s; to set it for one topic, use TOPIC:%[1]s=%[2]s",
+		p.Key, textfmt.Shown(p.Value), cluster.TopicList(replaced))
+}
+
+// tables returns the names of the files that are tables of topics.
+func (in *Input) tables() map[string]bool {
+	tables := map[string]bool{}
+	for _, f := range cmp.Or(in.Inventory, &inventory.Inventory{}).Files {
+		if f.Format == sheet.Format {
+			tables[f.Name] = true
+		}
+	}
+	return tables
+}
+
+// valueInFile returns a topic's own value of a key, or "".
+func valueInFile(t *inventory.Topic, key string) (value, file string) {
+	if count := map[string]*inventory.Count{"partitions": t.Partitions, "replication.factor": t.Replication}[key]; count != nil {
+		return strconv.FormatInt(count.N, 10), count.File
+	}
+	setting, _ := t.Setting(key)
+	return setting.Value, setting.File
+}

@@ -1,0 +1,162 @@
+package scenario
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// Origin says where the value of a topic's setting comes from.
+type Origin int
+
+// The origins.
+const (
+	Assumed   Origin = iota // nobody has specified it: it is a default
+	Typed                   // by the user, also in a spreadsheet or a cluster description
+	Read                    // the files show that the topic has it today
+	Inherited               // from the brokers or the service
+	Inferred                // from the logs; only the simulation has it, and no [StatedTopic]
+	Solved                  // by the answer of a plan
+)
+
+// StatedTopic is a topic with only the settings that somebody has specified, and their origins.
+type StatedTopic struct {
+	link.FurtherTopic
+	Shared link.Pairs // the user's settings for the brokers and all topics
+	Today  Today
+	Runs   bool // the scenario's files show it on a running cluster
+}
+
+// Origin returns the origin of one of the topic's settings.
+func (t StatedTopic) Origin(key string) Origin {
+	own := t.Settings.Only(key)
+	switch {
+	case t.lists(link.Inherited, key):
+		return Inherited
+	case len(own) == 0 && link.Input(slices.Concat(t.Today.Brokers, t.Shared, t.Settings)).IsSet(key):
+		return Inherited
+	case len(own) == 0:
+		return Assumed
+	case t.lists(link.Solved, key):
+		return Solved
+	}
+	today := t.Today.Overrides.Only(key)
+	old, _ := link.Input(today).KafkaValue(key)
+	if now, valid := link.Input(own).KafkaValue(key); valid && len(today) > 0 && now == old {
+		return Read
+	}
+	return Typed
+}
+
+// IsPastedDefault reports whether one of the shared settings is known to be the brokers' value already.
+func (t StatedTopic) IsPastedDefault(p calc.Pair) bool {
+	row, _, _ := calc.SettingOf(p.Key)
+	return slices.Contains(t.Today.Brokers, p) || t.lists(link.Inherited, row.Key)
+}
+
+func (t StatedTopic) lists(list, key string) bool {
+	return slices.Contains(strings.Split(t.Origins.Get(list), ","), key)
+}
+
+// With returns the topic's own settings that have one of some origins.
+func (t StatedTopic) With(origins ...Origin) link.Pairs {
+	return without(t.Settings, func(p calc.Pair) bool {
+		return !link.IsTopicSetting(p.Key) || !slices.Contains(origins, t.Origin(p.Key))
+	})
+}
+
+// StatedTopics returns the topics in the order of their creation, also those that a step creates. The error is as in
+// [Scenario.Cluster].
+func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err error) {
+	if s.link != nil {
+		for _, name := range s.Topics {
+			topics = append(topics, s.LinkTopic(name))
+		}
+		return topics, s.Warnings, nil
+	}
+	if cluster.IsCreatedByKafka(s.Selected) { // it is named, so the settings for all topics are meant for it
+		s = s.Edited(func(in *Input) {
+			in.Settings = slices.Clone(in.Settings)
+			for i, p := range in.Settings {
+				if cluster.AltersTopic(p) {
+					in.Settings[i].Key = in.Selected + ":" + p.Key
+				}
+			}
+		})
+	}
+	c, err := s.cluster(false, nil, cluster.Options{})
+	if err != nil {
+		return nil, c.Warnings, err
+	}
+	for _, change := range c.Changes {
+		if create, ok := change.Do.(cluster.Create); ok {
+			c.Topics = append(slices.Clip(c.Topics), create.Topic)
+		}
+	}
+	runs, read := map[string]bool{}, map[string]inventory.Topic{}
+	for _, t := range s.Inventory.Topics {
+		runs[t.Name], read[t.Name] = t.Live, t
+	}
+	for _, size := range s.Inventory.Sizes {
+		runs[size.Topic] = true
+	}
+	l := LinkOf(c.Description)
+	l.addOrigins(s, "")
+	_, shared := link.SplitSettings(l.Shared)
+	shared = without(shared, func(p calc.Pair) bool { return slices.Contains(s.Today("").Brokers, p) })
+	assumed := cluster.ChoicesOf(c.Description).Partitions
+	for _, t := range l.Topics {
+		if assumed[t.Name] > 0 {
+			t.Settings = t.Settings.Without("partitions")
+		}
+		if runs[t.Name] {
+			s.restateCount(&t, "partitions", read[t.Name].Partitions)
+			s.restateCount(&t, "replication.factor", read[t.Name].Replication)
+		}
+		today := s.Today(t.Name)
+		_, typed := link.SplitSettings(t.Settings) // the merge gives each topic the user's broker settings
+		typed = without(typed, func(p calc.Pair) bool { return slices.Contains(today.Brokers, p) })
+		topics = append(topics, StatedTopic{FurtherTopic: t, Shared: slices.Concat(shared, typed), Today: today, Runs: runs[t.Name]})
+	}
+	return topics, c.Warnings, nil
+}
+
+// OnCluster returns a plan with the files of the cluster that it is to run on. They then say which of its topics exist.
+func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
+	return s.Edited(func(in *Input) {
+		in.Files, in.Inventory, in.link = slices.Concat(in.Files, files), nil, nil
+		in.Settings = slices.Clone(in.Settings)
+		for i, p := range in.Settings {
+			if len(in.Topics) == 1 && link.IsTopicSetting(p.Key) { // a lone topic has not needed its name
+				in.Settings[i].Key = in.Topics[0] + ":" + p.Key
+			}
+		}
+	})
+}
+
+// restateCount gives a running topic the count of the files, unless a setting replaces it. A description keeps the replicas
+// that exist, even if a plan has fewer.
+func (s *Scenario) restateCount(t *link.FurtherTopic, key string, count *inventory.Count) {
+	if count != nil && len(link.Pairs(s.Settings).Only(key, t.Name+":"+key)) == 0 {
+		t.Settings = t.Settings.With(key, strconv.FormatInt(count.N, 10))
+	}
+}
+
+// LinkTopic returns a topic of a scenario that is from a link.
+func (s *Scenario) LinkTopic(name string) StatedTopic {
+	_, shared := link.SplitSettings(s.link.settings)
+	return StatedTopic{FurtherTopic: s.link.topic(name), Shared: shared, Today: s.Today(name)}
+}
+
+// topic returns the topic with a name, or an empty one.
+func (l *linkInput) topic(name string) link.FurtherTopic {
+	if i := slices.IndexFunc(l.topics, func(t link.FurtherTopic) bool { return t.Name == name }); i >= 0 {
+		return l.topics[i]
+	}
+	return link.FurtherTopic{}
+}

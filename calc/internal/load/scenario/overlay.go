@@ -1,0 +1,103 @@
+package scenario
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+const useBefore = `to compare two versions of the files, run "partsize compare NEW --before OLD"`
+
+// Overlay is a scenario that adds files to a baseline.
+type Overlay struct {
+	*Scenario
+	// Kept says what the baseline's files have and the added ones lack, if they may be a new version and not a patch.
+	Kept    []string
+	Removed []string // warnings about the settings that a new declaration removes
+}
+
+// Overlay returns s, which [Scenario.With] made of a baseline, for a question about a topic of the baseline, which may be
+// nil. A format without patches declares a whole topic, so the settings that such an added file lacks are removed.
+func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay {
+	o, inBaseline := &Overlay{Scenario: s}, map[string]bool{}
+	for _, f := range baseline.Inventory.Files {
+		inBaseline[f.Name] = true
+	}
+	old := DeclaredIn(baseline.Inventory.Files)
+	added := DeclaredIn(without(s.Inventory.Files, func(f inventory.File) bool { return inBaseline[f.Name] }))
+	if len(added.Broker) > 0 {
+		o.keep("the broker configuration", s.missingKeys(baseline.Inventory.Broker, added.Broker))
+	}
+	if topic == nil || len(added.Topics) == 0 || added.Topics[""] != nil || old.Topics[topic.Name] == nil {
+		return o
+	}
+	name, was, now := calc.Printable(topic.Name), old.Topics[topic.Name], added.Topics[topic.Name]
+	if now == nil {
+		o.Kept = append(o.Kept, fmt.Sprintf("the added files lack topic %s, so it stays as in the baseline; %s", name, useBefore))
+		return o
+	}
+	missing := s.missingKeys(topic.Settings, now.Keys)
+	if f := now.File.Format; f != was.File.Format || f != kafkaconf.FormatTerraform && f != kafkaconf.FormatTopics {
+		o.keep("topic "+name, missing)
+		return o
+	}
+	o.remove(topic.Name, missing, was.File.Name, now.File.Name)
+	return o
+}
+
+// missingKeys returns the keys of the simulated settings that neither the added files nor the user's settings have.
+func (s *Scenario) missingKeys(settings []inventory.Setting, added map[string]bool) (keys []string) {
+	for _, v := range settings {
+		row, _, _ := calc.SettingOf(v.Key)
+		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !hasKey(s.Settings, v.Key, row.Key) {
+			keys = append(keys, v.Key)
+		}
+	}
+	return keys
+}
+
+func (o *Overlay) keep(subject string, keys []string) {
+	if len(keys) > 0 {
+		o.Kept = append(o.Kept, fmt.Sprintf("%s keeps %s of the baseline, which the added files do not set; %s", subject, textfmt.And(keys), useBefore))
+	}
+}
+
+// remove removes the settings of a topic that have one of the keys and are from the old file. Those from other files stay.
+func (o *Overlay) remove(topic string, keys []string, oldFile, newFile string) {
+	o.Scenario = o.editing()
+	t := &o.Inventory.Topics[slices.IndexFunc(o.Inventory.Topics, func(t inventory.Topic) bool { return t.Name == topic })]
+	var removed []string
+	t.Settings = without(t.Settings, func(v inventory.Setting) bool {
+		if v.File == oldFile && slices.Contains(keys, v.Key) {
+			removed = append(removed, v.Key)
+		}
+		return slices.Contains(removed, v.Key)
+	})
+	if removed != nil {
+		o.Removed = append(o.Removed, fmt.Sprintf("%s: topic %s is declared again without %s, so the defaults apply",
+			newFile, calc.Printable(topic), textfmt.And(removed)))
+	}
+	o.keep("topic "+calc.Printable(topic), without(keys, func(key string) bool { return slices.Contains(removed, key) }))
+}
+
+// Preface returns the paragraphs that must precede a text about the difference, because it may not be the one that was meant.
+func (o *Overlay) Preface() (text []byte) {
+	for _, kept := range o.Kept {
+		text = append(text, format.Wrap(format.Sentence(kept), "", "")+"\n"...)
+	}
+	return text
+}
+
+// Edited returns the scenario of a changed input.
+func (s *Scenario) Edited(edit func(*Input)) *Scenario {
+	in := s.Input
+	edit(&in)
+	other := Load(in)
+	other.base = s.base
+	return other
+}

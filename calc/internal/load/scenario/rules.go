@@ -1,0 +1,114 @@
+package scenario
+
+import (
+	"cmp"
+	"maps"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file selects the rules by which a merge completes the input. Stored links and plans keep those of their release.
+
+// Rules returns the rules of the input.
+func (in Input) Rules() cluster.Rules {
+	if in.rules != nil {
+		return *in.rules
+	}
+	return cluster.Rules{Partitions: cluster.Automatic, Sorted: true, FollowsGrowth: true}
+}
+
+// WithRules returns the scenario with changed rules.
+func (s *Scenario) WithRules(edit func(*cluster.Rules)) *Scenario {
+	rules := s.Rules()
+	edit(&rules)
+	return s.Edited(func(in *Input) { in.rules = &rules })
+}
+
+// Solving returns the scenario for a question that chooses the disks, the brokers or the load.
+func (s *Scenario) Solving() *Scenario {
+	if s.Rules().Solving {
+		return s
+	}
+	return s.WithRules(func(r *cluster.Rules) {
+		r.Solving = true
+		r.Partitions = cmp.Or(r.Partitions, cluster.OnePerDir) // older links spread their topics only in such a question
+		if s.Document != nil && s.Document.Cluster.Get("spread") == "brokers" {
+			r.Partitions = cluster.OnePerBroker
+		}
+	})
+}
+
+// rulesOfLink returns the rules that the option spread selects.
+func rulesOfLink(options link.Pairs) *cluster.Rules {
+	switch options.Get("spread") {
+	case planfile.Automatic:
+		return nil
+	case planfile.Even:
+		return &cluster.Rules{Partitions: cluster.OnePerDir, Sorted: true}
+	}
+	return &cluster.Rules{}
+}
+
+// rulesOfPlan returns the rules of a plan as it was typed.
+func rulesOfPlan(d planfile.Document) *cluster.Rules {
+	rules := &cluster.Rules{Sorted: true, FollowsGrowth: strings.TrimSpace(d.Cluster.Get("horizon")) != planfile.Automatic}
+	if spread := d.Cluster.Get("spread"); spread != "" { // the plan is from an older link
+		rules.Sorted = false
+		if spread != planfile.Listed {
+			return rules
+		}
+	}
+	rules.Partitions = cluster.Automatic
+	rules.PartitionsOf = map[string]cluster.PartitionRule{}
+	for _, row := range d.Topics {
+		if count := cmp.Or(row.Settings.Get("partitions"), d.Cluster.Get("partitions")); strings.EqualFold(strings.TrimSpace(count), planfile.Even) {
+			rules.PartitionsOf[row.Label()] = cluster.OnePerDir
+		}
+	}
+	return rules
+}
+
+// addRules completes the options of a merge.
+func (s *Scenario) addRules(o *cluster.Options) {
+	like := o.Like
+	o.Rules = s.Rules()
+	o.Survive = s.Goals.OfDisks().Survive
+	if like.Partitions != nil {
+		o.Like = like
+	} else if o.Select != nil { // a question about one topic
+		o.NeedsDisk = s.Document == nil && s.link == nil
+		o.AsEntered = o.AsEntered || s.KafkaDefaults
+	}
+	o.Shown = func(topic string) (calc.Input, bool) {
+		today := s.Today(topic)
+		return today.Input(), today.Complete
+	}
+}
+
+// Aligned returns both sides of a comparison of one topic, with the choices of [cluster.Align].
+func Aligned(before, after *Scenario) (_, _ *Scenario) {
+	old, now := cluster.ChoicesOf(before.mergeAll(true).Description), cluster.ChoicesOf(after.mergeAll(true).Description)
+	if old.Horizon == now.Horizon && maps.Equal(old.Partitions, now.Partitions) {
+		return before, after
+	}
+	now.Horizon = max(now.Horizon, old.Horizon)
+	like := func(r *cluster.Rules) { r.Like = now }
+	return before.WithRules(like), after.WithRules(like)
+}
+
+// WhatIfHorizon returns the time for which a scan follows changed settings, or 0 if they are invalid.
+func (s *Scenario) WhatIfHorizon(settings []calc.Pair) calc.Millis {
+	return s.merge(settings, cluster.Options{ForScan: true}).Horizon
+}
+
+// InputToday is [cluster.InputToday] for the topic.
+func (t *Topic) InputToday() calc.Input {
+	if t.merged == nil {
+		return t.Input
+	}
+	return cluster.InputToday(t.merged.Description, &t.merged.Topics[t.merged.Selected])
+}

@@ -1,0 +1,286 @@
+// Package scenario is the one way in for all input: files, settings and links. [Load] reads them once. Each kind of
+// question then takes its view of the same merge: [Scenario.Cluster], [Scenario.Topic], [Scenario.Service] or
+// [Scenario.Metadata].
+//
+// Whether input is valid depends on the question. A service check, for example, turns an invalid topic into a verdict. So
+// the views report the problems, all at once, and Load reports none.
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// Input is everything that a user specifies. All parts are optional.
+type Input struct {
+	cluster.Input
+	// Read reads the files, unless Inventory is set. If it is nil, only Kafka's own formats are read.
+	Read func([]inventory.Source, inventory.Options) *inventory.Inventory
+
+	Forecast cluster.Forecast // may be nil
+	// rules are those of a link, a plan or a question. If they are nil, those for new input apply.
+	rules *cluster.Rules
+
+	Selected  string // the topic of a question about one
+	ServiceID string // overrides the service that the files name
+
+	Series      *inventory.Series
+	SeriesScope string
+
+	// Assumed lists the settings that the caller supplied in the user's place.
+	Assumed []calc.Assumption
+	// Problems are the caller's own, such as a file that it cannot open. Key is a flag, or "".
+	Problems []*calc.FieldError
+	Warnings []string
+
+	// Document is the resolved plan that the input was made from; see [Input.WithDocument]. It may be nil.
+	Document *planfile.Document
+	// arguments are the settings that override Document.
+	arguments []calc.Pair
+	// FieldOfLink names the part of a link that has a problem. It is nil unless Document was read from a link.
+	FieldOfLink func(*cluster.Problem) string
+	// Defaults are set by [Input.WithLinkDefaults], and may be nil.
+	Defaults *LinkDefaults
+	// DirSize is the size of the log directories that have none, and Feed the total throughput of the measured topics that
+	// have none. Only [Scenario.Cluster] uses them.
+	DirSize, Feed string
+
+	link       *linkInput         // nil unless the input is from a link
+	cache      *infer.Cache       // set by [Load], and shared with the scenario's variants
+	loaded     bool               // the input is that of a scenario, so Warnings has those about its notation
+	unreadable []*calc.FieldError // the settings that were removed because no key can hold them
+	asNames    []optionAsName
+	words      words
+	askedOf    string // the service that a question has selected; see [Scenario.AskedOf]
+	// KafkaDefaults keeps the service's defaults away from a question about one topic, as an exported change requires.
+	KafkaDefaults bool
+}
+
+// Scenario is input whose files have been read.
+type Scenario struct {
+	Input
+	// Goals are parsed from the settings. Every view reports InvalidGoals, which include the unreadable settings, among its problems.
+	Goals        Goals
+	InvalidGoals []*calc.FieldError
+
+	// Units are chosen by [Load], for all questions.
+	Units format.Choice
+
+	// Gaps are recorded by [Load]. The brief of every answer decides whether they can turn its verdict.
+	Gaps []gap.Gap
+
+	// base is the scenario that this one is a change of, or nil. Sizes were measured with its settings.
+	base  *Scenario
+	sizes map[bool]map[string]*measured.Size // see [Scenario.measuredSizes]
+	today func(topic string) Today           // see [TodayIn]
+}
+
+// Load reads the files of an input and normalizes its settings.
+func Load(in Input) *Scenario {
+	in = in.withSavedPlan()
+	if offer, err := provider.ServiceOf(in.ServiceID); err == nil {
+		in.ServiceID = offer.ID
+	}
+	s := &Scenario{Input: in, sizes: map[bool]map[string]*measured.Size{}}
+	s.cache = cmp.Or(in.cache, new(infer.Cache))
+	s.Problems, s.Warnings, s.Settings = slices.Clone(in.Problems), slices.Clone(in.Warnings), nil
+	if s.Inventory == nil {
+		read := s.Read
+		if read == nil {
+			read = inventory.Read
+		}
+		s.Inventory = observe.Inventory(cluster.Sources(s.Files), ReadOptions(in.Settings), read)
+	}
+	in.Settings = s.readSettings(in.Settings, s.Inventory.Service, !in.loaded)
+	s.InvalidGoals, s.loaded = slices.Clone(s.unreadable), true
+	last := map[string]int{}
+	for i, p := range in.Settings {
+		key := KafkaKey(p.Key)
+		if k, repeated := last[key]; repeated && in.Settings[k].Value != p.Value && IsStorageKey(key) {
+			s.Warnings = append(s.Warnings, fmt.Sprintf("%s is specified more than once; using %s, not %s", key, p.Value, in.Settings[k].Value))
+		}
+		last[key] = i
+	}
+	for i, p := range in.Settings {
+		if key := KafkaKey(p.Key); key == "" {
+			s.Problems = append(s.Problems, &calc.FieldError{Value: "=" + p.Value, Problem: "missing key", Hint: "write settings as key=value, such as retention.ms=7d"})
+		} else if last[key] == i {
+			s.Settings = append(s.Settings, calc.Pair{Key: key, Value: p.Value})
+		}
+	}
+	for _, p := range s.Settings {
+		if err := s.Goals.set(p); err != nil {
+			s.InvalidGoals = append(s.InvalidGoals, err)
+		}
+	}
+	s.Units = format.Choose(s.written)
+	if !in.loaded {
+		s.warnOfReplacedCells()
+	}
+	s.today = TodayIn(s.Inventory)
+	s.useDiskAsStorage()
+	return s
+}
+
+// Given returns those of some keys that the user has set, for all topics or for one, in the user's order.
+func (s *Scenario) Given(keys ...string) (given []string) {
+	for _, p := range s.Settings {
+		if key := withoutTopic(p.Key); slices.Contains(keys, key) && !slices.Contains(given, key) {
+			given = append(given, key)
+		}
+	}
+	return given
+}
+
+// written returns the first value of a key as the user wrote it, for all topics or for one.
+func (s *Scenario) written(key string) (string, bool) {
+	for _, p := range s.Settings {
+		if withoutTopic(p.Key) == key {
+			return p.Value, true
+		}
+	}
+	return "", false
+}
+
+// withoutTopic returns the key of "topic:key".
+func withoutTopic(key string) string { return key[strings.LastIndexByte(key, ':')+1:] }
+
+// review returns the problems that every question has.
+func (s *Scenario) review() Review {
+	return Review{Arguments: slices.Clone(s.Problems), Problems: slices.Clone(s.InvalidGoals)}
+}
+
+// GoalsOf returns the goals among some settings, without the invalid ones.
+func GoalsOf(settings []calc.Pair) (g Goals) {
+	for _, p := range settings {
+		_ = g.set(p) // [Load] reports it
+	}
+	return g
+}
+
+// withoutGoals returns the settings that describe topics, brokers and the service.
+func withoutGoals(settings []calc.Pair) []calc.Pair {
+	return without(settings, func(p calc.Pair) bool { return IsGoal(p.Key) })
+}
+
+// With returns the scenario with more files and settings. A setting replaces earlier values of its key, and a throughput
+// or a measured size replaces one of the other scope. Inferred throughputs stay as they are.
+func (s *Scenario) With(files []cluster.File, settings []calc.Pair) *Scenario {
+	in := s.Input
+	settings = in.readSettings(settings, s.Inventory.Service, true)
+	in.Settings = append(slices.DeleteFunc(slices.Clone(in.Settings), s.replacedBy(settings)), settings...)
+	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && s.Read != nil {
+		in.Files, in.Inventory = slices.Concat(in.Files, files), nil
+	}
+	changed := Load(in)
+	if !setsSize(settings) {
+		changed.base = s
+	}
+	return changed
+}
+
+// anyScope gives the same name to a topic's figure and to that of its partitions.
+var anyScope = strings.NewReplacer("topic.produce", "produce", "topic.size", "partition.size")
+
+// replacedBy returns a function that reports whether some new settings replace an old one.
+func (s *Scenario) replacedBy(settings []calc.Pair) func(old calc.Pair) bool {
+	keys, ofAllRows := map[string]bool{}, map[string]bool{}
+	for _, p := range settings {
+		key := anyScope.Replace(KafkaKey(p.Key))
+		keys[key] = true
+		if s.link == nil {
+			keys[s.Selected+":"+key] = true
+		}
+		if s.Document != nil && link.IsTopicSetting(p.Key) {
+			ofAllRows[key] = true
+		}
+	}
+	return func(old calc.Pair) bool {
+		key := anyScope.Replace(KafkaKey(old.Key))
+		return keys[key] || ofAllRows[withoutTopic(key)]
+	}
+}
+
+// KafkaKey translates a service's name for a setting to Kafka's key, also in "topic:key".
+func KafkaKey(key string) string {
+	start := strings.LastIndexByte(key, ':') + 1
+	return key[:start] + provider.KafkasName(key[start:])
+}
+
+// IsStorageKey reports whether a key, with or without a topic, is one of Partsize's. Other values may be secrets.
+func IsStorageKey(key string) bool {
+	key = withoutTopic(key)
+	_, _, setting := calc.SettingOf(key)
+	_, option := provider.OptionOf(key)
+	return setting || option || IsGoal(key) || cluster.IsBrokerKey(key)
+}
+
+// ReadOptions returns the options for reading files. kafka.version among the settings selects the bounds that values are
+// checked against.
+func ReadOptions(settings []calc.Pair) inventory.Options {
+	options := inventory.Options{Names: provider.Names()}
+	options.Version, _ = calc.ParseVersion(valueOf(settings, "kafka.version")) // an invalid version is reported with the other settings
+	return options
+}
+
+func valueOf(pairs []calc.Pair, key string) (value string) {
+	for _, p := range pairs {
+		if p.Key == key {
+			value = p.Value
+		}
+	}
+	return value
+}
+
+func hasKey(pairs []calc.Pair, keys ...string) bool {
+	return slices.ContainsFunc(pairs, func(p calc.Pair) bool { return slices.Contains(keys, p.Key) })
+}
+
+// merge merges the files with some of the settings.
+func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merged {
+	in := s.Input.Input
+	in.Settings, o.Series, o.SeriesScope = withoutGoals(settings), s.Series, s.SeriesScope
+	if s.base != nil && o.Earlier == nil {
+		o.Earlier = s.base.measuredSizes(o.Select != nil)
+	}
+	if s.Document != nil {
+		o.Edits, in.Settings = s.editsOf(in.Settings)
+		o.Complete = s.completeDocument
+	} else if sizes := without(in.Settings, func(p calc.Pair) bool { return !IsDirSize(p.Key) }); len(sizes) > 0 {
+		in.Settings = without(in.Settings, func(p calc.Pair) bool { return IsDirSize(p.Key) })
+		o.Complete = func(d *cluster.Description) []*cluster.Problem { return resizeDirs(d, sizes) }
+	}
+	if s.Defaults != nil {
+		o.Described = s.Defaults.Description
+	}
+	o.Forecast = s.Forecast
+	o.Cache = s.cache
+	o.MaxUsage = s.Goals.MaxUsage
+	s.addRules(&o)
+	m := cluster.Merge(in, o)
+	m.Warnings = slices.Concat(s.Warnings, m.Warnings)
+	return m
+}
+
+// site returns the brokers and the existing replicas of a description, or nil if it has no brokers.
+func (s *Scenario) site(d *cluster.Description) *usage.Site {
+	if len(d.Brokers) == 0 {
+		return nil
+	}
+	return &usage.Site{Cluster: cluster.BrokersOf(d), Goals: s.Goals.OfDisks(), Racked: cluster.HasRacks(d), Existing: cluster.Existing(d)}
+}

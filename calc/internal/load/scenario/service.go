@@ -1,0 +1,233 @@
+package scenario
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// Service is the managed service whose defaults a scenario's topics have. The zero Service is self-managed Kafka.
+type Service struct {
+	Offer   *provider.Service
+	Options []calc.Pair
+	Limits  provider.Limits
+
+	defaults []calc.Pair       // that were applied, as "topic:key"
+	supplied map[string]bool   // the keys of defaults, and of the values that the service overrides
+	assumed  []calc.Assumption // about the options
+	used     inventory.Parts
+	warnings []string
+	err      error
+}
+
+// serviceDefaults returns the function that gives a description's topics the defaults of the scenario's service, and
+// stores the service in svc. A service that the files name counts if the user names none.
+func (s *Scenario) serviceDefaults(svc *Service, options []calc.Pair) func(*cluster.Description) func(int) (int, calc.Assumption) {
+	id := cmp.Or(s.ServiceID, s.Inventory.Service)
+	if id == "" {
+		return nil
+	}
+	return func(d *cluster.Description) func(int) (int, calc.Assumption) {
+		cluster.AssumeAtLeast(d, cluster.LeastBrokers(id))
+		svc.Options = options
+		if s.Inventory.Service == id {
+			for _, o := range s.Inventory.ServiceOptions {
+				if !replacesOption(options, o.Key) && !cluster.IsBrokerKey(o.Key) {
+					svc.Options = append(slices.Clip(svc.Options), calc.Pair{Key: o.Key, Value: o.Value})
+				}
+			}
+			svc.used = inventory.ServiceOptions
+		}
+		if svc.err = svc.apply(id, d); svc.err != nil && s.ServiceID == "" && len(options) == 0 {
+			*svc = Service{warnings: []string{fmt.Sprintf("the defaults of %s are not used: %v", id, cluster.ProblemsOf(svc.err)[0])}}
+		}
+		if svc.Limits.Zones == 0 {
+			return nil
+		}
+		return svc.Zones
+	}
+}
+
+// applyServiceDefaults gives topics the defaults of the service that the files name, and returns those as assumptions.
+func (s *Scenario) applyServiceDefaults(topics []calc.TopicInput) []calc.Assumption {
+	offer, err := provider.ServiceOf(s.Inventory.Service)
+	if err != nil {
+		return nil // they name none
+	}
+	req := provider.Request{Service: offer}
+	for _, o := range s.Inventory.ServiceOptions {
+		_ = req.Set(o.Key, o.Value) // only the plan matters, and the reader has validated it
+	}
+	names, lists := make([]string, len(topics)), make([][]calc.Assumption, len(topics))
+	for i := range topics {
+		t := &topics[i]
+		req.Topics, names[i] = []provider.Topic{{Config: t.Input}}, t.Name
+		in := req.Input(0)
+		for key, value := range in.Changed() {
+			if !t.Input.IsSet(key) {
+				lists[i] = append(lists[i], calc.Assumption{Key: key, Value: value, Why: fmt.Sprintf("This is the default of %s.", offer.Name)})
+			}
+		}
+		t.Input = in
+	}
+	return provider.MergeAssumptions(names, lists)
+}
+
+// replacesOption reports whether the user's options replace one from a file.
+func replacesOption(options []calc.Pair, key string) bool {
+	return hasKey(options, key) || strings.HasPrefix(key, "min.free") && hasKey(options, "min.free", "min.free.ratio")
+}
+
+// apply looks a service up and applies its defaults to the topics of d.
+func (svc *Service) apply(id string, d *cluster.Description) (err error) {
+	if svc.Offer, err = provider.ServiceOf(id); err != nil {
+		return InputError("service", "%v", err)
+	}
+	req, err := svc.Request(d)
+	if err != nil {
+		return err
+	}
+	svc.Options = req.Given() // as the rules write them
+	svc.supplied = map[string]bool{}
+	for i := range d.Topics {
+		t, own, in := &d.Topics[i], req.Topics[i].Config, req.Input(i)
+		for _, row := range settings {
+			value, given := in.Given(row.Key)
+			old, had := own.Given(row.Key)
+			if !given || had && old == value || row.Key == "partitions" && t.Count > 1 {
+				continue
+			}
+			if row.Key == "kafka.version" { // a description has one version for all topics
+				d.Version, _ = calc.ParseVersion(value) // the service's own value is valid
+			} else if t.Set(row.Key, value) != nil {
+				continue
+			}
+			if !had && !isCleanupKey(svc.Offer, row.Key) {
+				svc.defaults = append(svc.defaults, calc.Pair{Key: t.Name + ":" + row.Key, Value: value})
+			}
+			svc.supplied[t.Name+":"+row.Key] = true
+		}
+	}
+	svc.Limits = req.Limits()
+	if len(svc.Offer.Plans) > 1 && svc.Option("plan") == "" {
+		svc.assumed = append(svc.assumed, calc.Assumption{Key: "plan", Value: req.Plan().ID, Why: "No plan was specified."})
+	}
+	if svc.Limits.Scope == provider.InstanceStorage {
+		svc.countCopies(d, req)
+	}
+	return nil
+}
+
+var settings = calc.Settings()
+
+// isCleanupKey reports whether a service's own cleanup takes the place of a setting. Its value is then no default.
+func isCleanupKey(offer *provider.Service, key string) bool {
+	return offer.Cleans && slices.Contains([]string{"segment.ms", "retention.bytes", "log.retention.check.interval.ms", "log.initial.task.delay.ms"}, key)
+}
+
+// Option returns the value of an option, or "".
+func (svc *Service) Option(key string) string { return strings.TrimSpace(valueOf(svc.Options, key)) }
+
+// countCopies gives each topic as many replicas as count towards the disk of an instance. It also settles the edition, on
+// which that number depends.
+func (svc *Service) countCopies(d *cluster.Description, req *provider.Request) {
+	copies := cmp.Or(svc.Option("copies"), "1")
+	for _, a := range provider.Assumptions(*req) {
+		if a.Key == "copies" {
+			copies = a.Value
+		}
+		if a.Key == "copies" || a.Key == "edition" {
+			svc.Options, svc.assumed = append(slices.Clip(svc.Options), calc.Pair{Key: a.Key, Value: a.Value}), append(svc.assumed, a)
+		}
+	}
+	for i := range d.Topics {
+		_ = d.Topics[i].Set("replication.factor", copies) // the option has been validated
+	}
+	svc.defaults = slices.DeleteFunc(svc.defaults, func(p calc.Pair) bool { return strings.HasSuffix(p.Key, ":replication.factor") })
+}
+
+// Zones returns the usual number of availability zones for a broker count, which is 0 if it is open.
+func (svc *Service) Zones(brokers int) (int, calc.Assumption) {
+	zones := usage.Zones(svc.Limits.Zones, brokers)
+	return zones, calc.Assumption{Key: "racks", Value: strconv.Itoa(zones), Why: "The service has the same number of brokers in each availability zone."}
+}
+
+// Request returns the topics of d and the options as a request to the service.
+func (svc *Service) Request(d *cluster.Description) (*provider.Request, error) {
+	req := &provider.Request{Service: svc.Offer}
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		topic := provider.Topic{Name: t.Name, Config: d.TopicInput(t), Partitions: int64(t.Partitions) * int64(max(t.Count, 1))}
+		if topic.Config.IsSet("replication.factor") {
+			topic.Replicas = int64(t.Replication)
+		}
+		req.Topics = append(req.Topics, topic)
+	}
+	var problems []*calc.FieldError
+	for _, p := range svc.Options {
+		problems = append(problems, calc.Problems(req.Set(p.Key, p.Value))...)
+	}
+	var errs []error
+	for _, p := range append(problems, req.Problems()...) {
+		errs = append(errs, InputError(p.Key, "%v", p))
+	}
+	return req, errors.Join(errs...)
+}
+
+// IsDefault reports whether a topic's setting is the service's default, and not the user's choice.
+func (svc *Service) IsDefault(t *cluster.Topic, key string) bool { return svc.supplied[t.Name+":"+key] }
+
+// Assumptions lists the assumed options, and each of the service's defaults that was applied to some topic.
+func (svc *Service) Assumptions() []calc.Assumption { return svc.AssumptionsOf("") }
+
+// AssumptionsOf is [Service.Assumptions] for one topic, or for all if the name is empty.
+func (svc *Service) AssumptionsOf(topic string) []calc.Assumption {
+	assumed := slices.Clone(svc.assumed)
+	for _, p := range svc.defaults {
+		name, key, _ := strings.Cut(p.Key, ":")
+		if (topic == "" || topic == name) && !slices.ContainsFunc(assumed, func(a calc.Assumption) bool { return a.Key == key }) {
+			assumed = append(assumed, calc.Assumption{Key: key, Value: p.Value, Why: fmt.Sprintf("This is the default of %s.", svc.Offer.Name)})
+		}
+	}
+	return assumed
+}
+
+// HasDisks reports whether the customer has disks that the retained records can fill.
+func (svc *Service) HasDisks() bool {
+	return svc.Offer == nil || svc.Limits.Scope == provider.InstanceStorage || svc.PerBroker() && !svc.Offer.AlwaysTiered
+}
+
+// PerBroker reports whether the customer chooses the disk of each broker.
+func (svc *Service) PerBroker() bool {
+	return svc.Offer == nil || svc.Limits.Scope == provider.BrokerStorage
+}
+
+// isServiceOption reports whether a key is an option of a service, and not one of the brokers.
+func isServiceOption(key string) bool {
+	_, option := provider.OptionOf(key)
+	return option && !cluster.IsBrokerKey(key)
+}
+
+// Throttles reports whether the writes of a broker exceed what its size allows, or what any size does if that is open.
+func (svc *Service) Throttles(writes calc.ByteRate) bool {
+	if svc.Offer == nil || !svc.PerBroker() {
+		return false
+	}
+	var most int64
+	for _, rule := range svc.Offer.Rules {
+		size := cmp.Or(svc.Option(rule.If.Key), rule.If.Value)
+		if rule.Bound != nil && rule.Bound.Key == "traffic.broker" && strings.EqualFold(size, rule.If.Value) {
+			most = max(most, rule.Bound.Most)
+		}
+	}
+	return most > 0 && int64(writes) > most
+}

@@ -1,0 +1,361 @@
+package scenario
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// ServiceCheck is a scenario as a request to a managed service. The request applies the service's defaults itself.
+type ServiceCheck struct {
+	Review
+	Request  provider.Request
+	Internal []string          // internal topics in the files, which are not checked
+	Assumed  []calc.Assumption // by the merge
+}
+
+// Service returns the scenario as a request to a service, or to all of them if service is nil. before is the state before
+// a change, and may be nil. Nothing is simulated.
+func (s *Scenario) Service(service *provider.Service, before *Scenario) *ServiceCheck {
+	c := &ServiceCheck{Review: s.review()}
+	if service != nil {
+		s = s.onService(service.ID)
+	}
+	m := s.mergeForService()
+	c.Request, c.Internal = s.requestOf(m, service)
+	var old *cluster.Merged
+	if before != nil {
+		old = before.mergeForService()
+		request, _ := before.requestOf(old, service)
+		c.Request.Before, c.Arguments = &request, append(c.Arguments, before.Problems...)
+	}
+	if s.link != nil {
+		c.setLinkOptions(s.link)
+	}
+	for _, p := range withoutGoals(s.Settings) {
+		if name, _, _ := strings.Cut(p.Key, ":"); s.link != nil && slices.Contains(c.Internal, name) {
+			continue // the other views use it
+		}
+		c.set(p, s.SeriesScope == "topic")
+	}
+	if service == nil && s.ServiceID == "" {
+		c.requireReplicas()
+	}
+	sizePerReplica(&c.Request, m.Description)
+	if s.link != nil {
+		c.addLink(s.link)
+	}
+	c.complete(&c.Request, m, s)
+	if old != nil {
+		c.complete(c.Request.Before, old, before)
+	}
+	for _, p := range c.Request.Problems() {
+		if !c.has(p.Key) {
+			c.add(p, inventory.Place{})
+		}
+	}
+	c.Assumed = slices.DeleteFunc(slices.Clone(cluster.Assumed(m.Description)), func(a calc.Assumption) bool { return a.Key == "brokers" })
+	if !c.Failed() && service != nil {
+		c.warnOfUnusedOptions(s.Settings)
+	}
+	return c
+}
+
+// onService returns the scenario with a service, whose defaults then explain its measured sizes.
+func (s *Scenario) onService(id string) *Scenario {
+	if s == nil || s.ServiceID == id {
+		return s
+	}
+	with := s.AskedOf(id).Edited(func(in *Input) { in.ServiceID = id })
+	with.base = s.base.onService(id)
+	return with
+}
+
+// requireReplicas rejects the size of all replicas without their number, which differs between the services.
+func (c *ServiceCheck) requireReplicas() {
+	for _, t := range c.Request.Topics {
+		if size, given := t.Config.Given("topic.size"); given && t.Replicas == 0 && !t.Config.IsSet("replication.factor") {
+			c.add(&calc.FieldError{Key: "topic.size", Value: size, Problem: "counts all replicas, and each service has its own default number",
+				Hint: "set replication.factor"}, inventory.Place{})
+			return
+		}
+	}
+}
+
+// mergeForService merges the settings that define brokers and topics. The request validates and applies the others.
+func (s *Scenario) mergeForService() *cluster.Merged {
+	settings := slices.DeleteFunc(slices.Clone(s.Settings), func(p calc.Pair) bool {
+		key := withoutTopic(p.Key)
+		return !cluster.IsBrokerKey(p.Key) && (strings.HasPrefix(p.Key, "was:") || !slices.Contains(mergedForService, key) || new(calc.Input).Set(key, p.Value) != nil)
+	})
+	o := cluster.Options{Earlier: s.measuredSizes(false), SomeSettings: true}
+	o.Like = cluster.ChoicesOf(s.mergeAll(false).Description) // they depend on all settings
+	if len(s.Inventory.Topics)+len(s.Inventory.Sizes)+len(s.Topics) == 0 && len(s.Files) == len(s.Inventory.Files) {
+		// Only the settings describe a topic, which has no name.
+		o.OfTopic, o.Select = func(string) bool { return false }, func(*cluster.Description) int { return -1 }
+	}
+	m := s.merge(settings, o)
+	m.Use.Overrides = s.Settings
+	return m
+}
+
+// mergedForService are the topic settings on which the brokers, the placement and a series depend.
+var mergedForService = []string{"partitions", "replication.factor", "seed", "horizon", "kafka.version", "produce", "topic.produce", "produce.series",
+	"topic.size", "partition.size", "oldest.record", cluster.MeasuredRetention}
+
+// namedTopics returns the topics that the input names without a file.
+func (s *Scenario) namedTopics() map[string]bool {
+	named := map[string]bool{}
+	for _, name := range s.Topics {
+		named[name] = true
+	}
+	return named
+}
+
+// requestOf returns the topics of a merge as a request, and the names of the internal ones.
+func (s *Scenario) requestOf(m *cluster.Merged, service *provider.Service) (r provider.Request, internal []string) {
+	inv, read := s.Inventory, map[string]*inventory.Topic{}
+	for i := range inv.Topics {
+		read[inv.Topics[i].Name] = &inv.Topics[i]
+	}
+	var topics []provider.Topic
+	unknown, named := UnknownConfigs(inv), s.namedTopics()
+	for i := range m.Topics {
+		source := &m.Topics[i]
+		t := provider.Topic{Name: source.Name, Config: cluster.InputOf(m.Description, source)}
+		switch {
+		case i == m.Selected && !inv.HasBroker && len(inv.Pools)+len(inv.Series) == 0 && s.Series == nil && len(s.Settings) == 0:
+			continue
+		case i == m.Selected, cluster.Unnamed(source):
+			t.Name = ""
+		case read[t.Name] == nil && source.Place.Path == "" && source.Present == nil && !named[t.Name]:
+			m.Use.Parts &^= inventory.Rates // a rate for a topic that no file declares
+			if provider.Internal(t.Name) {
+				m.Use.Parts |= inventory.Rates
+			}
+			continue
+		}
+		partitions, replication := cluster.Specified(source)
+		if partitions {
+			t.Partitions = int64(source.Partitions)
+		}
+		if replication {
+			t.Replicas = int64(source.Replication)
+		}
+		*private.Of(&t) = unknown[source.Name]
+		if declared := read[t.Name]; declared != nil {
+			for _, setting := range declared.Settings {
+				switch setting.Origin {
+				case kafkaconf.OriginUnclear:
+					t.MaybeInherited = append(t.MaybeInherited, setting.Key)
+				case kafkaconf.OriginInherited:
+					t.Inherited = append(t.Inherited, setting.Key)
+				}
+			}
+		}
+		for n := 1; n <= min(max(source.Count, 1), provider.MaxTopics+1); n++ {
+			if source.Count > 1 {
+				t.Name = source.Name + "-" + strconv.Itoa(n)
+			}
+			topics = append(topics, t)
+		}
+	}
+	main := 0
+	if s.link != nil { // its main topic is checked under any name
+		main = 1
+	}
+	others, internal := provider.Apart(topics[main:])
+	r.Service, r.Topics = service, append(topics[:main:main], others...)
+	*private.Of(&r) = s.site(m.Description)
+	return r, internal
+}
+
+// sizePerReplica replaces topic.size by partition.size, because a request simulates one replica without the replication
+// factor. Invalid sizes stay, so that the request reports them.
+func sizePerReplica(r *provider.Request, d *cluster.Description) {
+	sizes := map[string]*measured.Size{}
+	for _, size := range cluster.Sizes(d) {
+		sizes[size.Topic] = size
+	}
+	for i := range r.Topics {
+		t := &r.Topics[i]
+		size := sizes[t.Name]
+		if len(d.Topics) == 1 {
+			size = cluster.SizeOf(&d.Topics[0]) // it may be unnamed or numbered
+		} else if number := strings.LastIndexByte(t.Name, '-'); size == nil && number > 0 {
+			size = sizes[t.Name[:number]]
+		}
+		if size != nil && t.Config.IsSet("topic.size") { // the merge rejects both sizes for one topic
+			t.Config.Reset("topic.size")
+			_ = t.Config.Set("partition.size", max(1, size.Bytes/calc.Bytes(max(t.Partitions, 1))).ShortText()) // a valid value
+		}
+	}
+}
+
+// UnknownConfigs returns, by topic, the configs that files declare and that Apache Kafka does not know. What a running cluster
+// lists is valid there.
+func UnknownConfigs(inv *inventory.Inventory) map[string][]string {
+	keys := map[string][]string{}
+	for _, f := range inv.Files {
+		if f.Document == nil || f.Document.Config == nil || f.Format == kafkaconf.FormatTopics || f.Format == kafkaconf.FormatDescribe {
+			continue
+		}
+		for i := range f.Document.Config.Read.Topics {
+			t := &f.Document.Config.Read.Topics[i]
+			keys[t.Name] = slices.Compact(slices.Sorted(slices.Values(slices.Concat(keys[t.Name], *private.Of(t)))))
+		}
+	}
+	return keys
+}
+
+// set applies one of the user's settings.
+func (c *ServiceCheck) set(p calc.Pair, seriesScaled bool) {
+	name, key, scoped := strings.Cut(p.Key, ":")
+	if !scoped {
+		key = p.Key
+	}
+	_, option := provider.OptionOf(p.Key)
+	switch {
+	case c.Request.Service == nil && p.Key == "plan":
+		c.add(&calc.FieldError{Key: p.Key, Value: p.Value,
+			Problem: "cannot be combined with --service all, which checks every plan", Hint: "remove it or name a service"}, inventory.Place{})
+		return
+	case scoped && name == calc.MetadataTopicName && (key == "retention.ms" || key == "retention.bytes"):
+		for _, problem := range calc.Problems(new(calc.Input).Set(key, p.Value)) {
+			problem.Key = p.Key
+			c.add(problem, inventory.Place{})
+		}
+		return // only the metadata check uses it
+	case scoped && slices.Contains(c.Internal, name):
+		c.add(&calc.FieldError{Key: p.Key, Value: p.Value, Problem: name + " is an internal topic and is not checked", Hint: "remove this setting"}, inventory.Place{})
+		return
+	case cluster.IsBrokerKey(p.Key) && !option, key == "produce.series" && seriesScaled:
+		return // the merge has applied it
+	case key == "produce" && name != "was": // the merge has converted it to the throughput of the topic
+		for i := range c.Request.Topics {
+			if t := &c.Request.Topics[i]; !scoped || t.Name == name {
+				t.Config.Reset("topic.produce")
+			}
+		}
+	}
+	for _, problem := range calc.Problems(c.Request.Set(p.Key, p.Value)) {
+		c.add(problem, inventory.Place{})
+	}
+}
+
+// complete takes the options, brokers and volumes from the files where the user sets none. It then collects the files'
+// problems, and warnings about everything that was not used.
+func (c *ServiceCheck) complete(r *provider.Request, m *cluster.Merged, s *Scenario) {
+	inv, use := s.Inventory, m.Use
+	set := func(key, value string) {
+		for _, p := range calc.Problems(r.Set(key, value)) {
+			c.add(p, inventory.Place{})
+		}
+	}
+	if r.Service != nil && inv.Service == r.Service.ID { // first, because the plan decides which other options matter
+		use.Parts |= inventory.ServiceOptions
+		for _, o := range inv.ServiceOptions {
+			if !replacesOption(r.Given(), o.Key) {
+				set(o.Key, o.Value)
+			}
+		}
+	}
+	if r.Service != nil && !c.usesOption("brokers") {
+		use.Parts &^= inventory.BrokerCounts | inventory.Volumes | inventory.RackCounts
+	} else {
+		addBrokers(r, m.Description)
+	}
+	for _, p := range c.Review.mergeProblems(m) {
+		if !c.has(p.Key) {
+			c.add(p, inventory.Place{})
+		}
+	}
+	if cluster.MovesReplicas(m.Description) {
+		c.Warnings = append(c.Warnings, `steps that change brokers or replicas are not used; "partsize cluster" simulates them`)
+	}
+	typed := c.Problems
+	c.Problems, c.Warnings = nil, append(c.Warnings, m.Warnings...)
+	c.warnFirst(c.addInventory(inv, use))
+	c.Problems = append(c.Problems, typed...)
+}
+
+// mergeProblems adds the arguments that a merge cannot use, and returns its invalid settings.
+func (r *Review) mergeProblems(m *cluster.Merged) []*calc.FieldError {
+	var own Review
+	own.addMerge(m)
+	r.Unused = own.Unused
+	for _, cause := range m.Problems {
+		if cause != nil && slices.Contains(cluster.SizeKeys, cause.Key) {
+			own.add(cause, inventory.Place{})
+		}
+	}
+	r.Arguments = append(r.Arguments, slices.DeleteFunc(own.Arguments, func(p *calc.FieldError) bool { return p.Key == "" })...) // the request names unknown topics
+	return own.Problems
+}
+
+// addBrokers sets the options that summarize the brokers of a description: their number, and the number and size of their
+// volumes.
+func addBrokers(r *provider.Request, d *cluster.Description) {
+	if len(d.Brokers) == 0 {
+		return
+	}
+	brokers := cluster.BrokersOf(d)
+	set := func(key, value string) { _ = r.Set(key, value) } // Request.Problems reports what the merge has not
+	if !hasKey(r.Given(), "brokers") && (!d.BrokersAssumed() || d.Racks() > 3) {
+		set("brokers", strconv.Itoa(len(d.Brokers)))
+	}
+	if r.Service != nil && !r.Service.Fills && !hasKey(r.Given(), "volumes") { // a managed broker has one disk
+		if disk := brokers.Disk(); disk > 0 && !hasKey(r.Given(), "disk") {
+			set("disk", disk.ShortText())
+		}
+		return
+	}
+	if volumes := brokers.FewestDirs(); volumes > 1 {
+		set("volumes", strconv.Itoa(volumes))
+	}
+	if size := brokers.SmallestDir(); size > 0 && (brokers.FewestDirs() > 1 || !hasKey(r.Given(), "disk")) {
+		set("disk", size.ShortText())
+	}
+}
+
+func (c *ServiceCheck) usesOption(key string) bool {
+	return slices.ContainsFunc(c.Request.Relevant(), func(o provider.Option) bool { return o.Key == key })
+}
+
+// warnOfUnusedOptions names the user's options that no rule of the plan uses.
+func (c *ServiceCheck) warnOfUnusedOptions(settings []calc.Pair) {
+	r := &c.Request
+	for _, p := range settings {
+		if _, option := provider.OptionOf(p.Key); !option || c.usesOption(p.Key) || slices.Contains([]string{"plan", "daily.volume", "keep"}, p.Key) {
+			continue
+		}
+		if p.Key == "volumes" && c.usesOption("brokers") ||
+			p.Key == "storage" && slices.ContainsFunc(provider.Assumptions(*r), func(a calc.Assumption) bool { return a.Key == "disk" }) {
+			continue
+		}
+		warning := fmt.Sprintf("%s=%s is ignored: no rule of %s uses it", p.Key, p.Value, strings.TrimSpace(r.Service.Name+" "+r.Plan().Name))
+		if p.Key == "throughput" {
+			warning += "; did you mean topic.produce?"
+		}
+		c.Warnings, c.Unused = append(c.Warnings, warning), append(c.Unused, p.Key)
+	}
+}
+
+// DefaultsOf returns the service's defaults that differ from Kafka's and apply to a topic of a request.
+func DefaultsOf(r *provider.Request, topic int) (defaults []calc.Pair) {
+	for key, value := range r.Input(topic).Changed() {
+		if given, _ := r.Topics[topic].Config.Given(key); given != value && !isCleanupKey(r.Service, key) {
+			defaults = append(defaults, calc.Pair{Key: key, Value: value})
+		}
+	}
+	return defaults
+}

@@ -1,0 +1,135 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file lets every question ask about the rules of the scenario's service.
+
+// Offer returns the managed service that the user or the files name, or nil.
+func (s *Scenario) Offer() *provider.Service {
+	id := cmp.Or(s.ServiceID, s.Inventory.Service)
+	if id == "" {
+		return nil
+	}
+	offer, _ := provider.ServiceOf(id) // the views report an unknown one
+	return offer
+}
+
+// serviceOptions returns the options of the service that the user has set, without those of the brokers.
+func (s *Scenario) serviceOptions() []calc.Pair {
+	options := without(s.Settings, func(p calc.Pair) bool { return !isServiceOption(p.Key) })
+	if s.link != nil && s.link.options.Get(link.Service) == s.ServiceID {
+		return slices.Concat(s.link.serviceOptions(), options)
+	}
+	return options
+}
+
+// withoutInstance returns the settings without those of the service's instance, which only its rules can judge.
+func (s *Scenario) withoutInstance() []calc.Pair {
+	offer := s.Offer()
+	if offer == nil {
+		return s.Settings
+	}
+	return without(s.Settings, func(p calc.Pair) bool {
+		return isServiceOption(p.Key) || p.Key == "disk" && offer.Cleans && !s.KafkaDefaults
+	})
+}
+
+// addService adds the problems of the service and of its options. Those of a link belong to another view.
+func (t *Topic) addService(s *Scenario, svc *Service) {
+	if svc.err == nil || t.Failed() {
+		return
+	}
+	for _, p := range cluster.ProblemsOf(svc.err) {
+		if s.link != nil {
+			t.Warnings = append(t.Warnings, fmt.Sprintf("the defaults of %s are not used: %v", s.ServiceID, p))
+		} else {
+			t.badArgument("", "", p.Text, "")
+		}
+	}
+}
+
+// ForTopic returns the scenario in which the topic settings without a name are those of one topic, as in [Scenario.Topic].
+func (s *Scenario) ForTopic(name string) *Scenario {
+	return s.Edited(func(in *Input) {
+		in.Settings = slices.Clone(in.Settings)
+		for i, p := range in.Settings {
+			if link.IsTopicSetting(p.Key) {
+				in.Settings[i].Key = name + ":" + p.Key
+			}
+		}
+	})
+}
+
+// requestFor returns a request with the options of the scenario's service, and one topic.
+func (s *Scenario) requestFor(in calc.Input) provider.Request {
+	r := provider.Request{Service: s.Offer()}
+	if s.Inventory.Service == r.Service.ID {
+		for _, o := range s.Inventory.ServiceOptions {
+			_ = r.Set(o.Key, o.Value) // the reader has validated it
+		}
+	}
+	for _, p := range s.serviceOptions() {
+		_ = r.Set(p.Key, p.Value) // the views report an invalid one
+	}
+	partitions, _ := units.ParseCount(in.Get("partitions"))
+	r.Topics = []provider.Topic{{Config: in, Partitions: partitions}}
+	return r
+}
+
+// ServiceRefuses reports whether the scenario's service rejects, overrides or ignores a change of a topic's settings. It is false
+// without a service. Nothing is simulated.
+func (s *Scenario) ServiceRefuses(in calc.Input, change []calc.Pair) bool {
+	offer := s.Offer()
+	if offer == nil {
+		return false
+	}
+	changed := in
+	for _, p := range change {
+		_ = changed.Set(withoutTopic(p.Key), p.Value) // the simulation of the change reports an invalid value
+	}
+	before, after := s.requestFor(in), s.requestFor(changed)
+	after.Before = &before
+	applied := after.Input(0)
+	for _, p := range change {
+		if key := withoutTopic(p.Key); applied.Get(key) != changed.Get(key) {
+			return true
+		}
+	}
+	broken := brokenRules(before)
+	return slices.ContainsFunc(brokenRules(after), func(rule *provider.Rule) bool {
+		return !slices.Contains(broken, rule) || rule.Bound != nil && in.Get(rule.Bound.Key) != changed.Get(rule.Bound.Key)
+	})
+}
+
+// brokenRules returns the rules by which a service does not apply a request as it is.
+func brokenRules(r provider.Request) (rules []*provider.Rule) {
+	for _, v := range provider.Check(r) {
+		rule, ok := r.Service.RuleOf(v.Rule)
+		if ok && (v.Effect == provider.Refused || v.Effect == provider.Changed || v.Effect == provider.Ignored) {
+			rules = append(rules, rule)
+		}
+	}
+	return rules
+}
+
+// useDiskAsStorage renames disk at a service that sells only the storage of an instance, unless that is specified too.
+func (s *Scenario) useDiskAsStorage() {
+	i := slices.IndexFunc(s.Settings, func(p calc.Pair) bool { return p.Key == "disk" })
+	offer := s.Offer()
+	if i < 0 || offer == nil || s.KafkaDefaults || hasKey(s.serviceOptions(), "storage") {
+		return
+	}
+	if r := s.requestFor(calc.Input{}); r.Limits().Scope == provider.ReservedStorage {
+		s.Settings[i].Key = "storage"
+	}
+}

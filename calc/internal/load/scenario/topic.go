@@ -1,0 +1,355 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/private"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// Topic is the selected topic of a scenario, on the scenario's brokers and among its other topics.
+type Topic struct {
+	Review
+	Input    calc.Input
+	Scenario calc.Scenario    // valid unless the review has failed
+	Read     *inventory.Topic // what the files say about it; may be nil
+	// Assumed are the assumptions of the merge, in addition to those of the scenario.
+	Assumed []calc.Assumption
+	// Measured is what the topic's measured size says; nil if it has none.
+	Measured *measured.Size
+	Name     string      // in the description
+	Age      calc.Millis // of its oldest record, as specified; 0 if it is not
+
+	// OthersGrowUntil is the time for which the other topics were simulated, if some still grow then. Otherwise it is 0.
+	OthersGrowUntil calc.Millis
+
+	merged  *cluster.Merged
+	written calc.Input  // before a size from the files is added
+	typed   []calc.Pair // the user's settings that apply to it, without a topic name
+}
+
+// Topic returns the selected topic. Settings of a topic that name none apply to this one alone. progress is as in
+// [cluster.Run], for the simulation of the other topics.
+func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
+	t := &Topic{Review: s.review()}
+	svc := &Service{}
+	o := cluster.Options{OfTopic: link.IsTopicSetting, Select: func(d *cluster.Description) int { return t.choose(s, d) }}
+	if !s.KafkaDefaults {
+		o.Defaults = s.serviceDefaults(svc, s.serviceOptions())
+	}
+	m := s.merge(s.withoutInstance(), o)
+	t.merged, t.Warnings = m, append(m.Warnings, svc.warnings...)
+	t.addMerge(m)
+	own := &m.Topics[m.Selected]
+	if i := slices.IndexFunc(s.Inventory.Topics, func(read inventory.Topic) bool {
+		return read.Name == own.Name || read.Name == "" && len(s.Inventory.Topics) == 1
+	}); i >= 0 {
+		t.Read = &s.Inventory.Topics[i]
+	}
+
+	t.Input = cluster.InputOf(m.Description, own)
+	if stated := s.Inventory.Version; stated != nil {
+		if v, err := calc.ParseVersion(stated.Value); err == nil && v == m.Description.Version {
+			_ = t.Input.Set("kafka.version", stated.Value) // as written: "3.6" does not name a patch release
+		}
+	}
+	early := t.applySettings(s, svc, own.Name)
+	t.Name = own.Name
+	t.Age, _ = calc.ParseMillis(t.Input.Get("oldest.record")) // NewScenario reports an invalid one
+	t.written = t.Input
+	t.Measured = cluster.SizeOf(own)
+	if cluster.SetSize(&t.Input, own); t.Measured != nil && t.Measured.Source == measured.NoSettings {
+		t.Warnings = append(t.Warnings, fmt.Sprintf("the files show the size of %s, but none of its settings", cluster.TopicList([]string{own.Name})))
+	}
+	if s.link != nil {
+		markUnknown(&t.Input, s.link.topics[0].Origins)
+	}
+	t.Assumed = slices.DeleteFunc(slices.Clone(cluster.Assumed(m.Description)), func(a calc.Assumption) bool { return a.Key == "brokers" })
+	t.Assumed = append(t.Assumed, svc.AssumptionsOf(own.Name)...)
+	t.place(s, progress)
+	standIn := cluster.StandIn(m.Description, own)
+	cluster.SetStandIn(&t.Input, standIn)
+	if standIn.Size > 0 {
+		t.Warnings = append(t.Warnings, "the storage of this topic is not simulated, so it is assumed to keep its size")
+	}
+
+	use := m.Use
+	use.Topic, use.Overrides, use.Parts = t.Read, slices.Concat(s.Settings, t.typed), use.Parts|svc.used
+	notices := t.addInventory(s.Inventory, use)
+	var err error
+	t.Scenario, err = calc.NewScenario(t.Input)
+	t.addProblems(early, calc.Problems(err))
+	t.addService(s, svc)
+	t.warnFirst(notices)
+	return t
+}
+
+// Configured returns the input without the settings that were inferred from the topic's logs. See [cluster.Configured].
+func (t *Topic) Configured() calc.Input {
+	in := t.Input
+	topic, inferred := cluster.Configured(t.merged.Topics[t.merged.Selected])
+	read := t.merged.TopicInput(&topic)
+	for _, key := range inferred {
+		in.Reset(key)
+		if value, given := read.Given(key); given {
+			_ = in.Set(key, value) // the merge has validated it
+		}
+	}
+	for _, a := range read.Assumed() {
+		if slices.Contains(inferred, a.Key) {
+			in.MarkUnknown(a.Key, a.Why)
+		}
+	}
+	return in
+}
+
+// choose returns the index of the selected topic, or -1 if the input has none. Topics that files only measure are not
+// candidates if others are declared.
+func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
+	name, candidates := s.Selected, inventory.Inventory{}
+	declared := func(topic *cluster.Topic) bool {
+		return topic.Place.Path != "" || cluster.Unnamed(topic) || slices.Contains(s.Topics, topic.Name) ||
+			slices.ContainsFunc(s.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == topic.Name })
+	}
+	for i := range d.Topics {
+		topic := &d.Topics[i]
+		number, numbered := strings.CutPrefix(name, topic.Name+"-")
+		if n, err := strconv.Atoi(number); topic.Name == name || numbered && err == nil && 1 <= n && n <= topic.Count && topic.Count > 1 {
+			return i
+		}
+	}
+	var indexes []int
+	for _, all := range []bool{false, true} {
+		for i := 0; i < len(d.Topics) && (!all || len(indexes) == i); i++ {
+			if topic := &d.Topics[i]; all || declared(topic) {
+				candidates.Topics, indexes = append(candidates.Topics, inventory.Topic{Name: topic.Name}), append(indexes, i)
+			}
+		}
+		if indexes != nil {
+			break
+		}
+	}
+	inv := s.Inventory
+	hasSettings := inv.HasBroker || inv.Version != nil || len(inv.Pools)+len(inv.Series) > 0 || len(d.Settings)+len(d.Brokers) > 0 && len(inv.Files) < len(s.Files)
+	_, err := candidates.Topic(name)
+	unread := len(t.Arguments) > 0 || inv.Err() != nil
+	switch {
+	case len(indexes) == 1 && (name == "" || cluster.Unnamed(&d.Topics[indexes[0]])):
+		return indexes[0]
+	case len(indexes) == 0 && unread: // the topic may be in a file that was not read
+	case err == nil && len(inv.Files) > 0 && !hasSettings:
+		file := inv.Files[0].Name
+		t.badArgument("--config", file, "contains no broker or topic settings", fmt.Sprintf(`add a file with settings; "partsize read %s" shows what this one contains`, file))
+	case err == nil:
+	case name == "" && hasSettings && !declared(&d.Topics[indexes[0]]): // a new topic among measured ones
+	case len(s.Files) == 0 && s.Document != nil:
+		t.NoSelection = name == ""
+		t.badArgument("--topic", name, err.Error(), "select a topic with --topic NAME")
+	case len(s.Files) == 0:
+		t.badArgument("--topic", name, "no file was specified", "specify a file that contains the topic")
+	case len(indexes) == 0:
+		t.badArgument("--topic", name, "the files contain no topics", "add a file that contains the topic, or remove --topic")
+	case name == "":
+		t.NoSelection = true
+		t.badArgument("--config", cmp.Or(d.Topics[indexes[len(indexes)-1]].Place.File, s.Files[0].Name), err.Error(), "select a topic with --topic NAME")
+	default:
+		t.badArgument("--topic", name, err.Error(), "select a topic with --topic NAME")
+	}
+	return -1
+}
+
+// applySettings sets the user's settings as they were written, valid or not, and returns their problems.
+func (t *Topic) applySettings(s *Scenario, svc *Service, name string) (problems []*calc.FieldError) {
+	for _, scoped := range []bool{false, true} {
+		for _, p := range withoutGoals(s.withoutInstance()) {
+			topic, key, hasTopic := strings.Cut(p.Key, ":")
+			if !hasTopic {
+				key = p.Key
+			}
+			_, _, known := calc.SettingOf(key)
+			if hasTopic == scoped && (!hasTopic || topic == name) && (known || !cluster.IsBrokerKey(key)) && !svc.supplied[name+":"+key] {
+				t.typed = append(t.typed, calc.Pair{Key: key, Value: p.Value})
+			}
+		}
+	}
+	series, _ := t.Input.Given("produce.series")
+	if hasKey(t.typed, "produce", "topic.produce", "produce.series") && (series == "" || hasKey(t.typed, "produce.series")) {
+		t.Input.Reset("topic.produce")
+	}
+	stepped := len(t.merged.Changes) > 0 // the description's steps have been merged with these keys
+	for _, p := range t.typed {
+		if (p.Key == "produce.series" || stepped && (p.Key == "steps" || strings.HasSuffix(p.Key, "produce") && series != "")) && t.Input.Get(p.Key) != "" &&
+			new(calc.Input).Set(p.Key, p.Value) == nil {
+			continue
+		}
+		problems = append(problems, calc.Problems(t.Input.Set(p.Key, p.Value))...)
+	}
+	t.warnIfShadowed()
+	return problems
+}
+
+// warnIfShadowed warns about the user's broker configs that a key of higher precedence overrides.
+func (t *Topic) warnIfShadowed() {
+	for _, p := range t.typed {
+		row, synonym, ok := calc.SettingOf(p.Key)
+		if !ok || synonym == nil {
+			continue
+		}
+		if t.Read != nil && !hasKey(t.typed, row.Key) {
+			if s, listed := t.Read.Setting(row.Key); listed && s.Origin == kafkaconf.OriginUnclear {
+				continue // Inventory.Review warns about this case
+			}
+		}
+		keys := []string{row.Key}
+		for _, s := range row.Inherits {
+			keys = append(keys, s.Key)
+		}
+		for _, key := range keys[:slices.Index(keys, p.Key)] {
+			if value, given := t.Input.Given(key); given && value != t.Input.Get(p.Key) {
+				t.Warnings = append(t.Warnings, fmt.Sprintf("%s=%s is overridden by %s=%s", p.Key, p.Value, key, value))
+				break
+			}
+		}
+	}
+}
+
+// place puts the topic on the scenario's brokers, among the other topics.
+func (t *Topic) place(s *Scenario, progress func(done, all int) bool) {
+	d := t.merged.Description
+	site, own := s.site(d), &d.Topics[t.merged.Selected]
+	if site == nil && t.Measured != nil {
+		site = usage.DefaultSite()
+		site.Seed, site.Seeds, site.Measured = d.Seed, cluster.BrokersOf(d).Seeds, t.Measured
+		*private.Of(&t.Input) = site
+	}
+	if len(d.Brokers) == 0 {
+		return
+	}
+	site.Measured, site.Continuer = t.Measured, cluster.ContinuerOf(d, own)
+	set := func(key, value string) { _ = t.Input.Set(key, value) } // the merge has validated the value
+	brokers := len(d.Brokers)
+	switch {
+	case hasKey(t.typed, "brokers"):
+	case brokers < own.Replication:
+		t.Warnings = append(t.Warnings, fmt.Sprintf("the broker count %d is ignored, because it is below replication.factor=%d; Kafka cannot create this topic on that cluster",
+			brokers, own.Replication))
+	case !d.BrokersAssumed():
+		set("brokers", strconv.Itoa(brokers))
+	case brokers > own.Replication:
+		set("brokers", strconv.Itoa(brokers))
+		t.Assumed = append(t.Assumed, slices.DeleteFunc(slices.Clone(cluster.Assumed(d)), func(a calc.Assumption) bool { return a.Key != "brokers" })...)
+	}
+	if disk := site.Disk(); disk > 0 && (!hasKey(t.typed, "disk") || hasKey(s.Settings, "volumes")) {
+		set("disk", disk.ShortText())
+	}
+	if site.Name = own.Name; own.Count > 1 {
+		site.Name = cmp.Or(strings.TrimPrefix(s.Selected, own.Name), "-1")
+		site.Name = own.Name + site.Name
+	}
+	if site.SkipsSteps = cluster.MovesReplicas(d); site.SkipsSteps {
+		t.Warnings = append(t.Warnings, `steps that change brokers or replicas are not used; "partsize cluster" simulates them`)
+	}
+	if (len(d.Topics) > 1 || own.Count > 1) && (t.Input.IsSet("brokers") || t.Input.IsSet("disk")) && !t.Failed() {
+		t.addOthers(site, progress)
+	}
+	*private.Of(&t.Input) = site
+}
+
+// addOthers simulates the topics that share the disks.
+func (t *Topic) addOthers(site *usage.Site, progress func(done, all int) bool) {
+	d, invalid := *t.merged.Description, map[string]bool{}
+	for p := range t.merged.Problems {
+		invalid[p.Topic] = true
+	}
+	for _, p := range t.merged.Inventory.Problems {
+		invalid[p.Topic] = true
+	}
+	selected := d.Topics[t.merged.Selected].Name
+	var known []string
+	d.Topics = slices.DeleteFunc(slices.Clone(d.Topics), func(topic cluster.Topic) bool {
+		unknown := cluster.Unknown(&d, &topic)
+		if _, limited := limit.OfReplica(cluster.LogOf(&d, &topic)); unknown && topic.Present != nil && !limited && topic.Name != selected {
+			site.Unknown = append(site.Unknown, topic.Name) // it counts as it is today
+		}
+		switch {
+		case topic.Name == selected && topic.Count <= 1:
+			return false
+		case (topic.HasThroughput() || topic.Present != nil) && !invalid[topic.Name]:
+			known = append(known, topic.Name)
+			return false
+		case !strings.HasPrefix(topic.Name, "__"):
+			site.Unknown = append(site.Unknown, topic.Name)
+		}
+		return true
+	})
+	if known == nil {
+		return
+	}
+	w, others, err := cluster.SimulateSizes(&d, progress)
+	if err != nil {
+		site.Unknown = append(site.Unknown, known...)
+		t.Warnings = append(t.Warnings, fmt.Sprintf("the other topics are not counted: %v", cluster.ProblemsOf(err)[0]))
+		return
+	}
+	for _, topic := range w.Topics {
+		grows := func(i int) bool { return w.Profiles[i].Growing || cluster.GrowthOf(w.Profiles[i].Scenario.Input()) > 0 }
+		if topic.Name != site.Name && slices.ContainsFunc(topic.Profiles, grows) {
+			t.OthersGrowUntil = w.Horizon
+		}
+	}
+	if site.Position = slices.IndexFunc(others.Topics, func(topic usage.Topic) bool { return topic.Name == site.Name }); site.Position >= 0 {
+		others.Topics = slices.Delete(others.Topics, site.Position, site.Position+1)
+	}
+	site.Others, site.Position = others, max(site.Position, 0)
+}
+
+// addProblems adds the problems that Input.Set and NewScenario found, with their places and without duplicates.
+func (t *Topic) addProblems(early, late []*calc.FieldError) {
+	has := func(problems []*calc.FieldError, key string) bool {
+		return slices.ContainsFunc(problems, func(p *calc.FieldError) bool { return p.Key == key })
+	}
+	for p, cause := range t.merged.Problems { // a size whose throughput is out of range is the mistake, and not that throughput
+		if i := slices.IndexFunc(late, func(p *calc.FieldError) bool { return p.Key == "topic.produce" }); i >= 0 && t.Measured.Applies() &&
+			cause != nil && p.Topic == t.Measured.Topic && slices.Contains(cluster.SizeKeys, cause.Key) {
+			late[i] = cause
+		}
+	}
+	rejected := t.Problems
+	for _, p := range early {
+		if !has(late, p.Key) && !t.has(p.Key) {
+			t.add(p, inventory.Place{})
+		}
+	}
+	for _, p := range late {
+		if at, inFile := t.OriginOf(p.Key); !inFile || !has(rejected, p.Key) {
+			t.add(p, at)
+		}
+	}
+	for p, cause := range t.merged.Problems { // of the other topics
+		if cause != nil && p.Topic != "" && p.Topic != t.merged.Topics[t.merged.Selected].Name && !cluster.IsBrokerKey(cause.Key) {
+			t.add(cause.At(p.Topic+":"+cause.Key, cause.Value), inventory.Place{})
+		}
+	}
+}
+
+// OriginOf returns where a file sets one of the topic's settings. ok is false if the value is not from a file.
+func (t *Topic) OriginOf(key string) (at inventory.Place, ok bool) {
+	if hasKey(t.typed, key) {
+		return at, false
+	}
+	if key == "kafka.version" && t.merged.Inventory.Version != nil {
+		return t.merged.Inventory.Version.Place, true
+	}
+	return cluster.OriginOf(t.merged.Description, &t.merged.Topics[t.merged.Selected], key)
+}

@@ -1,0 +1,191 @@
+package scenario
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
+
+	usual "github.com/partsize/partsize/calc/internal/base/names"
+)
+
+// This file applies what the words of a setting say beyond its key and its value.
+
+// words is what a scenario remembers of them.
+type words struct {
+	ignored     []IgnoredKey
+	averages    []string // "TOPIC:", or "" for all topics, if the throughput includes the daily peak
+	equalTopics int64    // topics=N, or 0
+}
+
+// IgnoredKey is a name that looks like a broker's key, but that Kafka ignores.
+type IgnoredKey struct {
+	Typed, Real string
+	Applied     bool // the answer still uses its value, because it is not from a config file
+}
+
+// noteWords records and reports what the reading of a typed setting has found. topic is "TOPIC:" or "".
+func (in *Input) noteWords(p calc.Pair, topic string, r notation.Reading, service string) {
+	name := withoutTopic(p.Key)
+	if r.Doubt != "" {
+		in.warn("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), notation.Renamed(r.Doubt, r.Key, topic, name))
+	}
+	if name != r.Key && r.Key == "topic.produce" && r.Figure.Scope == "" && strings.HasPrefix(usual.Dotted(name)+".", "produce.") {
+		in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Key))
+	}
+	isOfService := service != "" && KafkaKey(name) != name
+	if key := notation.RealKey(name, r.Key); key != "" && !isOfService {
+		in.words.ignored = append(slices.Clip(in.words.ignored), IgnoredKey{name, key, true})
+		in.warn("%s", notation.IgnoredText(name, key))
+	}
+	isField := name == r.Key && (in.Document != nil || in.link != nil) // the page labels it as off-peak
+	if r.IsAverageThroughput() && !isField {
+		in.words.averages = append(slices.Clip(in.words.averages), topic)
+	}
+}
+
+// IgnoredKeys returns the names in all input that look like a broker's storage settings, but that Kafka ignores.
+func (s *Scenario) IgnoredKeys() (all []IgnoredKey) {
+	found, tables := slices.Concat(s.words.ignored, s.ignoredInLink()), s.tables()
+	for _, n := range s.Inventory.Warnings {
+		if n.Kind == kafkaconf.IgnoredKey {
+			found = append(found, IgnoredKey{n.Subject, n.Key, tables[n.File]})
+		}
+	}
+	for _, key := range found {
+		if row, _, _ := calc.SettingOf(key.Real); row.Followed && !slices.Contains(all, key) {
+			all = append(all, key)
+		}
+	}
+	return all
+}
+
+// ignoredInLink returns the names that a link had in place of keys, unless their values have been edited since.
+func (s *Scenario) ignoredInLink() (all []IgnoredKey) {
+	if s.link == nil {
+		return nil
+	}
+	for _, t := range s.link.topics {
+		for written := range strings.SplitSeq(t.Origins.Get(notation.WrittenOption), "/") {
+			name, value, isPair := strings.Cut(written, ":")
+			if !isPair {
+				continue
+			}
+			r, _ := notation.Read(name, value)
+			if key := notation.RealKey(name, r.Key); key != "" && t.Settings.Get(r.Key) == value {
+				all = append(all, IgnoredKey{name, key, true})
+			}
+		}
+	}
+	return all
+}
+
+// withAverages adds topic.peak.included for the topics that have an average throughput and a daily peak.
+func (in *Input) withAverages(settings []calc.Pair) []calc.Pair {
+	const peak = "topic.peak"
+	all, included := slices.Concat(in.Settings, settings), notation.PeakIncluded
+	if hasKey(all, included.Key) || !slices.ContainsFunc(all, func(p calc.Pair) bool { return withoutTopic(p.Key) == peak }) {
+		return settings
+	}
+	for _, topic := range in.words.averages {
+		if (topic == "" || hasKey(all, peak, topic+peak)) && !hasKey(all, topic+included.Key) {
+			settings = append(settings, calc.Pair{Key: topic + included.Key, Value: included.Value})
+		}
+	}
+	if in.words.averages == nil && len(in.tables()) > 0 {
+		in.warn("the table's throughput is read as that outside the peak; if it is the average, add %s=%s", included.Key, included.Value)
+	}
+	return settings
+}
+
+// shareTotals divides the settings that were typed as the sum of all topics. The peak of such a throughput is a sum too.
+func (in *Input) shareTotals(settings []calc.Pair, typed map[int]calc.Pair) []calc.Pair {
+	isShared := false
+	for _, i := range slices.Sorted(maps.Keys(typed)) {
+		settings[i] = in.shareOf(typed[i], settings[i])
+		isShared = isShared || settings[i].Key == "topic.produce"
+	}
+	for i, p := range settings {
+		switch _, isTotal := typed[i]; {
+		case isTotal || in.words.equalTopics == 0:
+		case p.Key == "topic.peak" && isShared:
+			settings[i] = in.shareOf(p, p)
+		case p.Key == "topic.produce":
+			in.warn("the throughput applies to each topic; use total.throughput for their sum")
+		}
+	}
+	return without(settings, func(p calc.Pair) bool { return p == refusedTotal })
+}
+
+// shareOf returns the setting of each topic for a total. Only equal topics can share one.
+func (in *Input) shareOf(typed, total calc.Pair) calc.Pair {
+	count := in.words.equalTopics
+	if count == 0 {
+		return in.doubtTotal(typed, total)
+	}
+	switch total.Key {
+	case "topic.produce", cluster.TotalKey:
+		total.Key = "topic.produce"
+		fallthrough
+	case "topic.peak":
+		if rate, err := calc.ParseRate(total.Value); err == nil { // a factor without a throughput is reported later
+			total.Value = rate.Scaled(1, count).ShortText()
+		}
+	case "topic.size":
+		size, _ := calc.ParseBytes(total.Value) // it has been read
+		total.Value = calc.Bytes(intmath.MulDivUp(int64(size), 1, count)).ShortText()
+	case "partitions":
+		n, _ := units.ParseCount(total.Value) // it has been read
+		total.Value = strconv.FormatInt(intmath.MulDivUp(n, 1, count), 10)
+	default:
+		return in.doubtTotal(typed, total)
+	}
+	return total
+}
+
+// refusedTotal stands in for a total that cannot be divided, until it is removed.
+var refusedTotal = calc.Pair{Key: "="}
+
+// doubtTotal reports a total that would apply to each of several topics, and returns the setting to use.
+func (in *Input) doubtTotal(typed, total calc.Pair) calc.Pair {
+	count := len(in.Topics)
+	if in.Document != nil {
+		count = max(count, len(in.Document.Topics))
+	}
+	if in.Inventory != nil {
+		count = max(count, len(in.Inventory.Topics))
+	}
+	switch {
+	case count < 2 || in.Selected != "":
+	case total.Key == "topic.keys": // its usual name is total.keys
+		in.warn("%s is read as the keys of each topic; use TOPIC:%s to divide them", textfmt.Shown(typed.Key), total.Key)
+	case slices.Contains([]string{"topic.produce", "topic.peak", "topic.size", "partitions"}, total.Key):
+		name := usual.InHints(total.Key, typed.Key)
+		hint := fmt.Sprintf("use TOPIC:%s for the share of each, or %s if each has that much", name, figure.Argument(name, total.Value))
+		in.unreadable = append(slices.Clip(in.unreadable), invalid(typed, fmt.Sprintf("is a total of %d topics that may differ", count), hint))
+		return refusedTotal
+	}
+	return total
+}
+
+// withOverhead adds one setting for the overheads of all names, each on top of the others. They are in hundredths of a percent.
+func withOverhead(settings []calc.Pair, overheads map[string]int64) []calc.Pair {
+	if len(overheads) == 0 {
+		return settings
+	}
+	factor := int64(Whole)
+	for _, share := range slices.Sorted(maps.Values(overheads)) {
+		factor = intmath.MulDivUp(factor, Whole+share, Whole)
+	}
+	return append(settings, calc.Pair{Key: usual.Overhead, Value: textfmt.Decimal(factor-Whole, 2) + "%"})
+}

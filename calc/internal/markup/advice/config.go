@@ -1,0 +1,220 @@
+package advice
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/markup/quote"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+)
+
+// Setting is a change of one config, in Kafka's units.
+type Setting struct {
+	Key, Before, After string // Before is "" if it is unknown
+	Overridden         bool   // Before is the topic's own value
+	Inherited          bool   // the topic is known to have no value of its own
+	Remove             bool   // the override is removed
+}
+
+// EffectOf returns what some settings do to a topic. known has its other configs, as far as they are known.
+func EffectOf(known effect.Config, settings ...Setting) effect.Effect {
+	before, after := effect.Config{}, effect.Config{}
+	maps.Copy(before, known)
+	for _, s := range settings {
+		before[s.Key] = cmp.Or(s.Before, effect.Unknown)
+		after[s.Key] = s.After
+		if s.Remove {
+			after[s.Key] = effect.Unknown
+		}
+	}
+	return effect.Of(before, after)
+}
+
+// CanUndo reports whether it is known for each setting what the topic had before.
+func CanUndo(settings []Setting) bool {
+	return !slices.ContainsFunc(settings, func(s Setting) bool { return !s.Overridden && !s.Inherited })
+}
+
+// undo returns the settings that restore the old values. It leaves tiered storage on, because Kafka rejects the whole
+// command otherwise; [effect.TieringStays] says so.
+func undo(settings []Setting) (back []Setting) {
+	for _, s := range settings {
+		if s.Key != "remote.storage.enable" || s.After != "true" {
+			back = append(back, Setting{Key: s.Key, After: s.Before, Remove: !s.Overridden})
+		}
+	}
+	return back
+}
+
+// UndoLoss returns a sentence if restoring the old values deletes records that the new ones keep, or "".
+func UndoLoss(known effect.Config, settings []Setting) string {
+	var back []Setting
+	for _, s := range settings {
+		if s.Key != "remote.storage.enable" {
+			back = append(back, Setting{Key: s.Key, Before: s.After, After: s.Before, Remove: s.Before == ""})
+		}
+	}
+	if EffectOf(known, back...).Loss != effect.Retained {
+		return ""
+	}
+	return "Restoring the old setting later deletes any records that only the new one keeps."
+}
+
+// configFlags returns the flags of kafka-configs.sh for some settings, each with its value.
+//
+//text:no
+func configFlags(settings []Setting) (flags []string) {
+	var add, remove []string
+	for _, s := range settings {
+		switch {
+		case s.Remove:
+			remove = append(remove, s.Key)
+		case s.After == "" || strings.Contains(s.After, ","):
+			add = append(add, s.Key+"=["+s.After+"]")
+		default:
+			add = append(add, s.Key+"="+s.After)
+		}
+	}
+	if add != nil {
+		flags = append(flags, "--add-config "+quote.Shell(strings.Join(add, ",")))
+	}
+	if remove != nil {
+		flags = append(flags, "--delete-config "+strings.Join(remove, ","))
+	}
+	return flags
+}
+
+// Alter changes the configs of a topic. loss names the records that are deleted at most. ok is false if the rules forbid
+// the change.
+func (p Printer) Alter(t Topic, loss string, changes ...calc.Pair) (a Advice, ok bool) {
+	var settings []Setting
+	for _, c := range changes {
+		own, overridden := t.Overrides[c.Key]
+		settings = append(settings, Setting{Key: c.Key, Before: cmp.Or(own, t.Values[c.Key]), After: c.Value, Overridden: overridden, Inherited: !overridden && t.Complete})
+	}
+	e := EffectOf(t.Values, settings...)
+	if e.Deletes() {
+		if !p.mayDelete(t, loss) {
+			return Advice{}, false
+		}
+		a.Loss = Lost(loss)
+	}
+	a.Notes = SideEffects(e)
+	// A fix lowers a limit whose value is unknown, unless it removes the limit.
+	raised := slices.DeleteFunc(slices.Clone(settings), func(s Setting) bool { return s.Before == "" && s.After != "-1" })
+	if text := UndoLoss(t.Values, raised); text != "" {
+		a.Notes = append(a.Notes, text)
+	}
+	alter := p.Tool("kafka-configs.sh", "--alter", "--entity-type", "topics", "--entity-name", t.Name) + " "
+	a.Commands = []string{alter + strings.Join(configFlags(settings), " ")}
+	if !CanUndo(settings) {
+		a.Commands = slices.Insert(a.Commands, 0, p.Tool("kafka-configs.sh", "--describe", "--entity-type", "topics", "--entity-name", t.Name))
+		a.Notes = append(a.Notes, "Keep the output of --describe to undo the change, because Kafka keeps no old values.")
+	} else if back := undo(settings); back != nil {
+		a.Undo = []string{alter + strings.Join(configFlags(back), " ")}
+	}
+	return a, true
+}
+
+// UndoTitle introduces [Advice.Undo].
+func UndoTitle(deletes bool) string {
+	if deletes {
+		return "To restore the old setting (deleted records do not return):"
+	}
+	return "To restore the old setting:"
+}
+
+// The parts of an exported command. It has no comments, because an interactive zsh would run them.
+//
+//text:no
+const (
+	exportedServer = ` --bootstrap-server "$BOOTSTRAP_SERVER"`
+	nextLine       = " \\\n  "
+)
+
+// Export returns the command for a change that the user has specified. The caller adds the [Consequences] and [ExportUndo].
+func Export(topic string, settings []Setting) string {
+	return strings.Join(exported(topic, settings), nextLine) + "\n"
+}
+
+//text:no
+func exported(topic string, settings []Setting) []string {
+	return append([]string{"kafka-configs.sh" + exportedServer + " --alter", "--entity-type topics --entity-name " + quote.Shell(topic)},
+		configFlags(settings)...)
+}
+
+// PlaceholderTopic stands for a topic whose name is unknown.
+const PlaceholderTopic = "my-topic"
+
+// ExportUndo returns the command that undoes an [Export], or the one that shows the old values if they are unknown. It returns
+// none if nothing can be undone.
+func ExportUndo(topic string, settings []Setting) (title, command string) {
+	topic = cmp.Or(topic, PlaceholderTopic)
+	switch back := undo(settings); {
+	case back == nil:
+		return "", ""
+	case CanUndo(settings) && len(back) < len(settings):
+		title = "To restore the old settings except tiered storage, which stays on (deleted records do not return):"
+		return title, strings.Join(exported(topic, back), " ")
+	case CanUndo(settings):
+		return UndoTitle(true), strings.Join(exported(topic, back), " ")
+	}
+	command = "kafka-configs.sh" + exportedServer + " --describe --entity-type topics --entity-name " + quote.Shell(topic) //text:no
+	return "Kafka keeps no old values. To be able to undo the change, first save the output of this command:", command
+}
+
+// CreateKeepsExisting is the condition of [ExportCreate].
+const CreateKeepsExisting = "If a topic already exists, --create leaves it unchanged, even if its settings differ from the plan."
+
+// ExportCreate returns the command that creates a topic unless it exists. An empty count is left to the brokers.
+//
+//text:no
+func ExportCreate(topic, partitions, replicas string, configs []calc.Pair) string {
+	counts := "--topic " + quote.Shell(topic)
+	if partitions != "" {
+		counts += " --partitions " + partitions
+	}
+	if replicas != "" {
+		counts += " --replication-factor " + replicas
+	}
+	return create(counts, configs)
+}
+
+//text:no
+func create(flags string, configs []calc.Pair) string {
+	lines := []string{"kafka-topics.sh" + exportedServer + " --create --if-not-exists", flags}
+	for _, c := range configs {
+		lines = append(lines, "--config "+quote.Shell(c.Key+"="+c.Value))
+	}
+	return strings.Join(lines, nextLine) + "\n"
+}
+
+// MetadataBeforeRestart is the condition of a longer retention for __remote_log_metadata.
+const MetadataBeforeRestart = "Change __remote_log_metadata before you restart a broker or raise a topic's retention. The change needs no restart. " +
+	"It does not restore metadata that Kafka has already deleted."
+
+// LosesUnprocessed is the loss of a retention limit or of compaction on a repartition topic.
+const LosesUnprocessed = "This is a Kafka Streams repartition topic. The change can delete unprocessed records whenever the application " +
+	"stops or lags, which corrupts its results."
+
+// RevertFile is the way back from an exported file.
+const RevertFile = "Keep the old file, and apply it again to undo the change."
+
+// MorePartitions is the side effect of [ExportPartitions].
+const MorePartitions = "Adding partitions changes which partition a key is written to, and cannot be undone."
+
+// ExportPartitions returns the command that raises a topic's partition count. The tool selects topics by a pattern.
+//
+//text:no
+func ExportPartitions(topic string, count int64) string {
+	return fmt.Sprintf("kafka-topics.sh%s --alter%s--topic %s --partitions %d\n", exportedServer, nextLine, quote.Shell(regexp.QuoteMeta(topic)), count)
+}
+
+// LosesCoordinatorState warns of a change that deletes records of __consumer_offsets or __transaction_state.
+const LosesCoordinatorState = "This internal topic must have cleanup.policy=compact. " +
+	"If retention deletes its records, committed offsets or transactions are lost."

@@ -1,0 +1,197 @@
+package advice
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/permit"
+)
+
+// This file has the steps of every reassignment, for the exports and for the scan.
+
+// Moves is what the steps of a reassignment depend on.
+type Moves struct {
+	permit.Precautions
+	Others   Reassignments
+	Version  calc.Version // of the brokers, if they are to refuse a file that changes a replication factor
+	Reorders bool         // a preferred leader changes
+}
+
+// Reassignments is what is known about reassignments in progress.
+type Reassignments int
+
+// The states.
+const (
+	NotRead Reassignments = iota
+	NoneRunning
+	Running
+)
+
+// Warnings returns the reasons for the precautions among the steps.
+func (m Moves) Warnings(units format.Units) (all []string) {
+	const most = 6
+	dirs := map[bool][]string{}
+	for _, e := range m.Exposed {
+		dirs[e.Cordons] = append(dirs[e.Cordons], fmt.Sprintf("%s on broker %d (%s free)", calc.Printable(e.Path), e.Broker, units.Size(e.Room)))
+	}
+	add := func(names []string, remedy string) {
+		if names != nil {
+			all = append(all, textfmt.Sentences(fmt.Sprintf("Kafka can create a new replica in any log directory of its broker, and move it afterwards. "+
+				"That could fill %s.", textfmt.And(textfmt.First(names, most))), remedy))
+		}
+	}
+	add(dirs[true], "The steps prevent this with a cordon.")
+	add(dirs[false], "No cordon is possible, so the steps throttle the move. The usage there still rises by an unknown amount, so watch it.")
+	for _, id := range m.Retiring {
+		all = append(all, fmt.Sprintf("All log directories of broker %d are cordoned, so it receives nothing. "+
+			"If Kafka refuses a replica list that keeps this broker, first move its replicas off it.", id))
+	}
+	return all
+}
+
+// Steps returns the steps that run [MovesFile], and wait for its end.
+func (m Moves) Steps() (steps []Step) {
+	exported := func(program string, args ...string) string { return Command(program+exportedServer, args...) }
+	for _, s := range (reassignment{m, MovesFile, exported}).steps() {
+		if s.starts && !m.BrokerDown {
+			s.note = textfmt.Sentences(m.wayBack(), s.note)
+		}
+		steps = append(steps, Step{Text: s.text, Code: strings.Join(s.commands, "\n"), Note: s.note})
+	}
+	return steps
+}
+
+func (m Moves) wayBack() string {
+	const keep = "Keep the output, which has the assignment to go back to."
+	if !m.Within {
+		return keep
+	}
+	return textfmt.Sentences(keep, "Before Kafka 4.2, it omits the log directories, so first note them with kafka-log-dirs.sh --describe.")
+}
+
+// reassignment is the moves in a file, with the way to call Kafka's tools.
+type reassignment struct {
+	Moves
+	file string
+	tool func(program string, args ...string) string
+}
+
+// moveStep is a step of a reassignment. Its text names its command, because a scan lists all texts before all commands.
+type moveStep struct {
+	text, note string
+	commands   []string
+	starts     bool
+}
+
+//text:no
+const (
+	betweenThrottle = "--throttle"
+	withinThrottle  = "--replica-alter-log-dirs-throttle"
+	keepsFactor     = "--disallow-replication-factor-change"
+)
+
+func (r reassignment) steps() (steps []moveStep) {
+	if r.Cordons != nil {
+		steps = append(steps, moveStep{
+			text:     "First cordon the log directories that could fill up.",
+			note:     "Cordons need metadata.version 4.3 or later. If Kafka refuses one, stop, and do not start the move.",
+			commands: r.setCordons(func(c permit.Cordon) []string { return c.During }),
+		})
+	}
+	steps = append(steps, r.start(), moveStep{
+		text:     `Repeat the --verify command until no line says "still in progress".`,
+		note:     `Every line must then say "completed". The exit code does not tell you.`,
+		commands: []string{r.reassign("--verify", "--preserve-throttles")}, //text:no
+	})
+	if r.Cordons != nil {
+		steps = append(steps, moveStep{
+			text:     "Once nothing is in progress, restore the earlier cordon settings.",
+			commands: r.setCordons(func(c permit.Cordon) []string { return c.Before }),
+		})
+	}
+	if r.Reorders { // an election of all partitions fails while one of them is offline
+		steps = append(steps, moveStep{
+			text:     "Elect the preferred leaders of the moved partitions.",
+			commands: []string{r.tool("kafka-leader-election.sh", "--election-type", "preferred", "--path-to-json-file", r.file)}, //text:no
+		})
+	}
+	if r.Throttle > 0 {
+		steps = append(steps, moveStep{
+			text:     "Finally, remove the throttle with the last command.",
+			note:     "It removes the throttles of all brokers, also earlier ones, but only when no reassignment is running.",
+			commands: []string{r.reassign("--verify")}, //text:no
+		})
+	}
+	return steps
+}
+
+//text:no
+func (r reassignment) reassign(flags ...string) string {
+	return r.tool("kafka-reassign-partitions.sh", append(flags, "--reassignment-json-file", r.file)...)
+}
+
+// setCordons returns the commands that set the whole list of each broker.
+//
+//text:no
+func (r reassignment) setCordons(paths func(permit.Cordon) []string) (commands []string) {
+	for _, c := range r.Cordons {
+		alter := r.tool("kafka-configs.sh", "--alter", "--entity-type", "brokers", "--entity-name", strconv.Itoa(int(c.Broker)))
+		list := strings.Join(paths(c), ",")
+		commands = append(commands, alter+" "+configFlags([]Setting{{Key: "cordoned.log.dirs", After: list, Remove: list == ""}})[0])
+	}
+	return commands
+}
+
+func (r reassignment) start() moveStep {
+	command, notes := r.reassign("--execute"), r.speedNotes() //text:no
+	if r.Throttle > 0 {
+		command += " " + betweenThrottle + " " + strconv.FormatInt(int64(r.Throttle), 10)
+	}
+	switch r.Others {
+	case Running:
+		command += " --additional" //text:no
+		notes = append(notes, "Another reassignment is running. This move is added to it, and shares its bandwidth and throttles.")
+	case NotRead:
+		notes = append(notes, "Kafka refuses the move while another reassignment is running.")
+	}
+	if r.Version >= calc.V4_1 { // KIP-860
+		command += " " + keepsFactor
+		notes = append(notes, fmt.Sprintf("Before Kafka 4.1, omit %s.", keepsFactor))
+	}
+	return moveStep{text: "Start the move.", note: textfmt.Sentences(notes...), commands: []string{command}, starts: true}
+}
+
+// speedNotes explains the throttle, or says how to set one. Each of the two flags limits only one kind of copy.
+func (r reassignment) speedNotes() (notes []string) {
+	switch {
+	case r.Throttle > 0:
+		return []string{
+			"The throttle is in bytes per second, and replaces any earlier one. The move ends only if the partitions are written more slowly.",
+			fmt.Sprintf("Do not add %s, which keeps new replicas in the wrong log directory for longer.", withinThrottle),
+		}
+	case !r.Between && !r.Within:
+		return nil
+	}
+	notes = []string{"The copy is not throttled, and existing throttles stay."}
+	limitsBetween := r.Between && !r.BrokerDown
+	switch {
+	case limitsBetween && r.Within:
+		notes = append(notes, fmt.Sprintf("To limit it, add %s for copies between brokers, and a higher %s for copies between log directories, "+
+			"both in bytes per second.", betweenThrottle, withinThrottle))
+	case limitsBetween:
+		notes = append(notes, fmt.Sprintf("To limit it, add %s with bytes per second.", betweenThrottle))
+	case r.Within:
+		notes = append(notes, fmt.Sprintf("To limit the copies between log directories, add %s with bytes per second.", withinThrottle))
+	}
+	if limitsBetween || r.Within {
+		notes = append(notes, "Then omit --preserve-throttles, so that --verify removes all throttles at the end.")
+	}
+	if r.Between && r.BrokerDown {
+		notes = append(notes, fmt.Sprintf("Do not add %s: the tool then fails, because a broker is down.", betweenThrottle))
+	}
+	return notes
+}

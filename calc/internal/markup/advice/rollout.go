@@ -1,0 +1,57 @@
+package advice
+
+import (
+	"encoding/json"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/markup/quote"
+)
+
+// Step is one step of carrying out a placement.
+type Step struct {
+	Text string // what to do, in one sentence
+	Code string // commands, or the content of File
+	File string // the name under which to save Code, or ""
+	Note string // conditions and side effects
+}
+
+// MovesFile is the name under which the commands expect a [ReassignmentFile].
+const MovesFile = "moves.json"
+
+// ReassignmentFile returns the input of kafka-reassign-partitions.sh, or "" if there is nothing to move.
+func ReassignmentFile(plan []Assignment) string {
+	if len(plan) == 0 {
+		return ""
+	}
+	lines := make([]string, len(plan))
+	for i, a := range plan {
+		line, _ := json.Marshal(a) // strings and numbers cannot fail
+		lines[i] = "  " + string(line)
+	}
+	return `{"version":1,"partitions":[` + "\n" + strings.Join(lines, ",\n") + "\n]}\n" //text:no
+}
+
+// ExportCreateOn is [ExportCreate] with the brokers of each partition. Kafka refuses counts beside them.
+//
+//text:no
+func ExportCreateOn(topic string, brokers [][]int32, configs []calc.Pair) string {
+	partitions := make([]string, len(brokers))
+	for n, ids := range brokers {
+		texts := make([]string, len(ids))
+		for i, id := range ids {
+			texts[i] = strconv.Itoa(int(id))
+		}
+		partitions[n] = strings.Join(texts, ":")
+	}
+	return create("--topic "+quote.Shell(topic)+" --replica-assignment "+strings.Join(partitions, ","), configs)
+}
+
+// CheckCreation shows whether [ExportCreateOn] has had its effect.
+func CheckCreation() Step {
+	return Step{
+		Text: "Check that the replicas of each partition match its command.",
+		Code: "kafka-topics.sh" + exportedServer + " --describe", //text:no
+	}
+}

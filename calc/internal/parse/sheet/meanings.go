@@ -1,0 +1,102 @@
+package sheet
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+)
+
+// Meaning is a setting with a unit, which a user can choose for a column.
+type Meaning struct{ ID, Label string }
+
+// ignored is the ID of a column that is not read.
+const ignored = "ignore"
+
+func field(key, unit string, period calc.Millis) notation.Field {
+	last := unit[strings.LastIndexByte(unit, ' ')+1:]
+	return notation.Field{Meaning: names.Meaning{Key: key, Unit: names.Unit{Text: unit, Class: figure.Lookup(last).Class, Period: int64(period)}}}
+}
+
+//text:no
+func usualMeanings() (all []Meaning) {
+	add := func(key string, period calc.Millis, units ...string) {
+		for _, unit := range units {
+			all = append(all, meaningOf(field(key, unit, period)))
+		}
+	}
+	add("", 0, "")
+	add(nameKey, 0, "")
+	add(throughputKey, calc.Second, "B", "kB", "MB", "MiB", "Mbit")
+	add(throughputKey, calc.Day, "MB", "GB", "TB")
+	for _, period := range []calc.Millis{calc.Second, calc.Minute, calc.Hour, calc.Day} {
+		add(throughputKey, period, "records")
+	}
+	add(recordSizeKey, 0, "B", "kB", "KiB")
+	add("partitions", 0, "")
+	add(replicasKey, 0, "")
+	add("retention.ms", 0, "days", "hours", "months", "ms")
+	add("retention.bytes", 0, "B", "GB")
+	add("topic.size", 0, "B", "MB", "GB", "GiB", "TB")
+	add("cleanup.policy", 0, "")
+	add("compression.ratio", 0, "")
+	add("topic.keys", 0, "")
+	add(peakKey, calc.Second, "MB", "records")
+	add(peakKey, 0, "x")
+	add("topic.peak.hours", 0, "hours")
+	add("produce.growth", 30*calc.Day, "%")
+	add("produce.growth", 365*calc.Day, "%")
+	add("local.retention.ms", 0, "days", "hours")
+	add("segment.bytes", 0, "B", "MiB")
+	return all
+}
+
+// shortLabels replace the labels of settings above a narrow column.
+var shortLabels = map[string]string{
+	nameKey: "Name", throughputKey: "Throughput", recordSizeKey: "Message size", "retention.ms": "Retention", "topic.size": "Topic size",
+	peakKey: "Peak", "topic.peak.hours": "Peak duration", "produce.growth": "Growth",
+}
+
+var periodLabels = map[calc.Millis]string{
+	calc.Second: "per second", calc.Minute: "per minute", calc.Hour: "per hour", calc.Day: "per day", 30 * calc.Day: "per month", 365 * calc.Day: "per year",
+}
+
+func meaningOf(f notation.Field) Meaning {
+	if f.Key == "" {
+		return Meaning{ignored, "Ignore"}
+	}
+	if f.ByKey {
+		f.Text = cmp.Or(f.Context().Unit, map[figure.Quantity]string{figure.Size: "B", figure.Duration: "ms"}[f.Quantity()]) //text:no
+	}
+	row, _, _ := calc.SettingOf(f.Key)
+	m := Meaning{strings.TrimSuffix(fmt.Sprintf("%s,%s,%d", row.Key, f.Text, f.Period), ",,0"), cmp.Or(shortLabels[row.Key], row.Label)}
+	period := periodLabels[calc.Millis(f.Period)]
+	switch {
+	case f.Key == throughputKey && f.Text == "records" && period != "":
+		m.Label = fmt.Sprintf("Messages %s", period)
+	case f.Class == figure.Times:
+		m.Label = "Peak factor"
+	case period != "" && (f.Text == "" || calc.Millis(f.Period) > calc.Second):
+		m.Label += ", " + strings.TrimSpace(f.Text+" "+period)
+	case f.Period != 0:
+		m.Label += ", " + f.Text + "/" + figure.PeriodText(f.Period)
+	case f.Text != "":
+		m.Label += ", " + f.Text
+	}
+	return m
+}
+
+// fieldWithID is the inverse of [meaningOf].
+func fieldWithID(id string) (f notation.Field, ok bool) {
+	if id == ignored {
+		return f, true
+	}
+	parts := strings.Split(id+",,0", ",")
+	period, err := strconv.ParseUint(parts[2], 10, 40)
+	return field(parts[0], parts[1], calc.Millis(period)), err == nil && (parts[0] == nameKey || isOfTopic(parts[0]))
+}

@@ -1,0 +1,141 @@
+package logview
+
+import (
+	"fmt"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/present"
+	"github.com/partsize/partsize/calc/internal/picture/svgtext"
+	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/internal/question/why"
+	"github.com/partsize/partsize/calc/report"
+)
+
+// Topic is everything that is known about the topic whose log is drawn.
+type Topic struct {
+	Simulated *calc.Answer
+	Surroundings
+
+	Scan *scan.Result // of the cluster that has the topic; may be nil
+	Name string       // in that cluster
+}
+
+// scanned returns the log that the scan has seen, to be continued with some settings. It may return nil.
+func (t *Topic) scanned(s calc.Scenario) *present.Log {
+	if t.Scan == nil {
+		return nil
+	}
+	return scan.PartitionLog(t.Scan, t.Name, s)
+}
+
+// NewStage returns the stage for the log that a topic has today. changed is the topic with other settings, or nil.
+// Discard the stage if alive has returned false.
+func NewStage(t, changed *Topic, alive func() bool) *Stage {
+	source := t.scanned(t.Simulated.Scenario)
+	switch {
+	case source != nil:
+		source.Run(alive)
+	case t.isDrawable():
+		source = present.Of(t.Simulated, why.Unexplained(t.Simulated), alive)
+	default:
+		source = &present.Log{Answer: *t.Simulated}
+	}
+	s := &Stage{}
+	if !alive() {
+		return s
+	}
+	s.Today = newLog(source, t.Surroundings)
+	if changed != nil && changed.isDrawable() && source.Basis != present.None {
+		s.Today.Yield = alive
+		s.try(t, changed)
+	}
+	return s
+}
+
+// try adds the log that the change makes of today's.
+func (s *Stage) try(t, changed *Topic) {
+	today := s.Today
+	after := today.source.Comparable(changed.Simulated.Scenario)
+	plan := after.Plan()
+	if scanned := t.scanned(after); scanned != nil {
+		plan = scanned.Plan
+	}
+	// Scheduled changes and the check of the metadata count from the start, so that is now.
+	at := today.source.Now
+	isScheduled := after.Input().IsSet("steps") || t.Simulated.Scenario.Input().IsSet("steps")
+	if !isScheduled && len(today.danger().Windows)+len(report.DangerOf(changed.Metadata).Windows) == 0 {
+		at = today.Opening()
+	}
+	tried, at := today.source.Changed(after, plan, at, today.alive)
+	if !today.alive() {
+		return
+	}
+	s.Try = newLog(tried, changed.Surroundings)
+	s.ChangedAt = at
+	s.Try.Yield, s.Try.units = today.Yield, today.units
+
+	sim := s.Try.seek(at).Clone()
+	deleted := s.Try.advance(sim, func(e calc.Event) bool { return e.Kind == calc.Delete })
+	if deleted.At == calc.Never {
+		return
+	}
+	s.freed = point{deleted.At + sim.Config().FileDeleteDelayMs, 0}
+	s.freed.bytes = s.Try.total(s.Try.seek(s.freed.at).Usage())
+	today.stops = []Event{{At: deleted.At, What: "Try deletes its first segments"}, {At: s.freed.at, What: "Try frees disk space"}}
+}
+
+// TryTotal says how much the changed log stores, and what its first deletion leaves.
+func (s *Stage) TryTotal(r *Row) report.Words {
+	total := r.Total()
+	switch expired := r.Local.Bytes(Expired); {
+	case s.ChangedAt <= r.At && r.At < s.freed.at && s.freed.bytes < r.log.total(r.Usage)/10*9:
+		fall := "; falls to *%s* in %s"
+		if r.log.Tiered() {
+			fall = "; the local log falls to *%s* in %s"
+		}
+		return append(total, svgtext.Marked(fmt.Sprintf(fall, r.log.Size(s.freed.bytes), r.in(s.freed.at)))...)
+	case expired > 0 && r.log.source.Outlook == present.Unexplained:
+		return append(total, svgtext.Marked(fmt.Sprintf("; *%s* may be deleted", r.log.Size(expired)))...)
+	case expired > 0 && r.log.source.Outlook != present.Continues:
+		return append(total, svgtext.Marked(fmt.Sprintf("; the next retention check leaves *%s*", r.log.Size(r.Usage.Log-expired)))...)
+	}
+	return total
+}
+
+// Note says what the picture rests on, unless that is only the entered throughput.
+func (l *Log) Note() string {
+	source, in := l.source, l.answer.Scenario.Input()
+	var note string
+	switch {
+	case source.Basis == present.None && l.Crowded != nil:
+		return "No log is drawn, because the disk is so full that its usage decides when the service deletes records."
+	case source.Basis == present.None && !l.isDrawable():
+		return "No log is drawn, because the partition has too many remote segments at risk to list them."
+	case source.Basis == present.None && in.HasThroughput():
+		return "No log is drawn, because these settings do not lead to such a log. Check the measured size and the age."
+	case source.Basis == present.None:
+		return "Enter a write throughput or a measured size to see the log."
+	case source.Basis == present.Illustrated:
+		return fmt.Sprintf("An illustration at %s per day. Enter a throughput or a measured size to see your own log.", l.Size(source.Daily))
+	case source.Basis == present.Listed && source.Undated:
+		note = "The segments are those of the listing. It does not show their ages."
+	case source.Basis == present.Listed:
+		note = "The segments and their dates are those of the listing. The age of the first record is inferred."
+	case source.Basis == present.Scanned:
+		note = fmt.Sprintf("Partition %s, as scanned. Segment boundaries are inferred.", calc.Printable(source.Partition))
+	case !source.Stored:
+		return ""
+	case !in.IsSet("partition.size") && !in.IsSet("topic.size"):
+		note = "The size and the segment boundaries are inferred from the age."
+	case l.answer.Scenario.Log().Compact && source.Outlook == present.Continues:
+		note = "Segment boundaries are inferred, and the measured data counts as not cleaned yet."
+	case !in.IsSet("oldest.record") && !source.Undated:
+		note = "The ages and the segment boundaries are inferred from the size."
+	default:
+		note = "Segment boundaries are inferred."
+	}
+	if config := l.answer.Scenario.Log(); config.TieredCopy() {
+		note += " " + "Only the local log is drawn."
+	}
+	return note
+}

@@ -1,0 +1,227 @@
+// Package brief decides the verdict of an answer, and writes its first screen. A question adds its facts to a [Draft].
+// The terminal, Markdown, the cards and the page show the [Brief] of it, and decide nothing themselves.
+package brief
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+)
+
+// The statuses.
+const (
+	OK      = "ok"
+	Tight   = "tight"   // a disk peaks above max.disk.usage, or a service advises against the input
+	Unknown = "unknown" // nothing is known to fail, but missing input could make it fail
+	Fails   = "fails"   // a disk fills up, a service rejects the input, data is at risk, or nothing fits
+)
+
+// Worst returns the worst of some statuses. "" counts as [OK].
+func Worst(statuses ...string) string {
+	for _, status := range [...]string{Fails, Unknown, Tight} {
+		if slices.Contains(statuses, status) {
+			return status
+		}
+	}
+	return OK
+}
+
+// Limit is max.disk.usage in hundredths of a percent.
+type Limit int64
+
+// Of returns the most that a disk of some size may hold.
+func (l Limit) Of(size calc.Bytes) calc.Bytes {
+	return calc.Bytes(intmath.MulDiv(int64(size), int64(l), 10_000))
+}
+
+// Disk returns the smallest disk on which a peak is within the limit.
+func (l Limit) Disk(peak calc.Bytes) calc.Bytes {
+	return max(calc.Bytes(intmath.MulDivUp(int64(peak), 10_000, int64(l))), intmath.Add(peak, 1))
+}
+
+// Status returns the status of a disk. A size of 0 is unknown, and is never exceeded.
+func (l Limit) Status(peak, size calc.Bytes) string {
+	switch {
+	case size == 0:
+		return OK
+	case peak >= size:
+		return Fails
+	case peak > l.Of(size):
+		return Tight
+	}
+	return OK
+}
+
+// String returns the limit as a percentage, such as "80 %".
+func (l Limit) String() string {
+	return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%02d", l/100, l%100), "0"), ".") + " %"
+}
+
+// Bar is the usage of one disk, or of the fullest disk in one case.
+type Bar struct {
+	Label      string
+	Used, Peak calc.Bytes // Used is the measured usage, or 0
+	Size       calc.Bytes // 0 if unknown
+	Note       string     // such as "full in 22 h"
+	Aside      bool       // it is shown for comparison, and does not decide the status
+	OfDisk     bool       // it is one of a bar per disk
+	Spare      bool       // a screen may leave it out, to make room for the sum
+	Status     string     // set by [Draft.Brief], unless the question has set a worse one
+}
+
+// Fix is a change that has been simulated.
+type Fix struct {
+	Settings []string      // as key=value
+	Short    string        // if set, it stands for many settings on a first screen
+	Unset    []string      // keys to remove
+	Effect   string        // such as "peaks at 79 %"
+	Until    calc.Millis   // if not 0, it only buys this time
+	Change   effect.Effect // what it does to a running cluster
+}
+
+// Step is a flag, a setting or a command, and what it is for.
+type Step struct{ Type, For string }
+
+// Item is a step with its commands.
+type Item struct {
+	Title, Text string
+	Commands    []string
+}
+
+// Brief is the ranked entries of a draft, with the status and the headline.
+type Brief struct {
+	Draft
+	Status   string
+	Headline string
+	// WhatIfLead and Lead are the first words of Headline: those that name a what-if, and after them the verdict.
+	WhatIfLead, Lead string
+	Cause            string
+	Hypotheses       []Item
+	Findings         []string
+	Folded           int      // the number of trailing findings that have the rank [Detail]
+	Request          *Request // may be nil
+	Fixes            []Fix
+	Wants            []Step
+	Deciding         int // the number of leading gaps that can turn the verdict
+
+	premises []string // the assumed settings that the headline names
+	leader   int      // the index of the entry whose Headline leads, unless a gap can turn the verdict
+}
+
+// Brief ranks the entries, decides the status, and writes the headline. If a gap can turn the verdict, the status is Unknown.
+func (d Draft) Brief() *Brief {
+	b := &Brief{Draft: d}
+	b.rank()
+	b.weighGaps()
+	for _, e := range b.entries {
+		if !e.mayLead() { // no gap hides it, and it hides no gap
+			b.Status = Worst(b.Status, e.Status)
+		}
+	}
+	causes := b.collect()
+	b.writeHeadline(causes)
+	b.Question = within(format.SpellOut(b.Question), 4)
+	return b
+}
+
+// weighGaps puts the gaps first that can turn the verdict.
+func (b *Brief) weighGaps() {
+	var deciding, harmless []gap.Gap
+	for _, g := range b.Gaps {
+		switch {
+		case slices.Contains(deciding, g) || slices.Contains(harmless, g):
+		case b.canTurn(g, b.Gaps):
+			deciding = append(deciding, g)
+		default:
+			harmless = append(harmless, g)
+		}
+	}
+	b.Gaps = slices.Concat(deciding, harmless)
+	b.Deciding = len(deciding)
+	if b.Deciding > 0 {
+		b.Status = Unknown
+	}
+}
+
+// Summary returns the headline and the cause, for a format that has no other parts.
+func (b *Brief) Summary() string { return plain(b.Words().Sentences(Text(b.Headline), Text(b.Cause))) }
+
+// Provisional is [Draft.Brief] for a draft that has only the question's own answer. Other entries and gaps could still turn a
+// favourable verdict, so it then states only the figures.
+func (d Draft) Provisional() *Brief {
+	d.entries = slices.Clone(d.entries)
+	for i := range d.entries {
+		headline := &d.entries[i].Headline
+		verdict, isFit := headline.Verdict.(Fit)
+		if !isFit || verdict.Status == Fails {
+			continue
+		}
+		headline.Verdict = nil
+		if fact, isUsage := headline.Fact.(Usage); isUsage {
+			fact.Lost = verdict.Lost
+			headline.Fact = fact
+		}
+		if growing, ok := headline.Fact.(StillGrowing); ok && verdict.Until > 0 {
+			growing.After = verdict.Until
+			headline.Fact = growing
+		} else if verdict.Until > 0 {
+			headline.Fact = StillGrowing{Fact: headline.Fact, After: verdict.Until}
+		}
+	}
+	return d.Brief()
+}
+
+// Summary returns the headline and the cause of the provisional brief.
+func (d Draft) Summary() string { return d.Provisional().Summary() }
+
+// AllFindings returns the titles of the hypotheses, each with its commands, and then the findings.
+func (b *Brief) AllFindings() (all []string) {
+	for _, h := range b.Hypotheses {
+		all = append(all, textfmt.Sentences(h.Title, h.Text, strings.Join(h.Commands, "; ")))
+	}
+	return append(all, b.Findings...)
+}
+
+// canTurn reports whether the input that a gap lacks could change the status between failing and not failing.
+func (b *Brief) canTurn(g gap.Gap, all []gap.Gap) bool {
+	switch {
+	case g.About != 0 && g.About&^b.Ignores == 0:
+		return false
+	case b.Status == Fails:
+		return g.MayExcuse
+	case g.AtMost == 0:
+		return true
+	}
+	var hidden calc.Bytes
+	for _, other := range all {
+		hidden = intmath.Add(hidden, other.AtMost)
+	}
+	return slices.ContainsFunc(b.Bars, func(bar Bar) bool {
+		return !bar.Aside && b.Limit.Status(intmath.Add(max(bar.Used, bar.Peak), hidden), bar.Size) == Fails
+	})
+}
+
+func fits(headline string) bool { return within(headline, 2) == within(headline, 3) }
+
+// plain returns printable text with single, plain spaces.
+func plain(text string) string { return strings.Join(strings.Fields(calc.Printable(text)), " ") }
+
+// within returns text with plain spaces, shortened to some lines of a terminal.
+func within(text string, lines int) string {
+	text = plain(text)
+	for n := min(utf8.RuneCountInString(text), lines*layout.Columns); ; n-- {
+		if short := textfmt.Clip(text, cmp.Or(n, 1)); strings.Count(format.Wrap(short, "", ""), "\n") <= lines {
+			return short
+		}
+	}
+}

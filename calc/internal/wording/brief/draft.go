@@ -1,0 +1,177 @@
+package brief
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+)
+
+// Draft is what a question has found, as if its input were complete. Entries can only be added, and [Draft.Brief] ranks them.
+type Draft struct {
+	entries []Entry
+
+	Premise Part // the assumptions of a favourable answer
+	Price   Part // it ends any headline, or else the cause
+
+	Question string
+	Gist     string   // sentences for a card that has neither a cause nor a finding to show; "" if those of the summary will do
+	WhatIf   []string // settings that replace measured ones, as key=value
+
+	Limit     Limit
+	Units     format.Units
+	BarsTitle string
+	Bars      []Bar // those of the answer, the most urgent first
+
+	When   Part    // as in [Finding], for whichever fact leads
+	Remedy *Remedy // may be nil
+	Tried  *Tried  // may be nil
+
+	Gaps []gap.Gap
+	// Ignores are the subjects that the verdict does not depend on, such as the capacity if the question is to find it.
+	Ignores gap.Subject
+	Unused  []string // keys that were specified, and that the question does not use
+	// OfSample reports that the throughput is an example that nobody has changed, so what rests on it is only a detail.
+	OfSample bool
+
+	// The rest is only for the first screen of a terminal.
+	BarsInDetails bool // the first screen leaves out the bars
+
+	Subline  Part         // a sentence that follows the headline; a detail must repeat it for the other formats
+	Recovery string       // the steps after a failure; they follow the headline
+	Asked    string       // the answer to a further question; it precedes the screen, or follows one with Recovery
+	Figures  layout.Table // below the bars, without a header
+	Sum      Sum          // may be nil
+	Extra    string       // lines that are shown if there is room, such as a chart
+	Footnote string       // lines between the sum and the steps
+	Assumed  []calc.Assumption
+	Source   string // of the rule that decides
+	Next     []Step // they follow those of the entries
+}
+
+// Sum returns how the size of a disk adds up, with at most some lines for topics.
+type Sum func(topics int) layout.Table
+
+// Rank is the importance of an entry. Entries of one rank keep the order in which they were added.
+type Rank uint8
+
+// The ranks, the most important first.
+const (
+	Doubt   Rank = iota // the input may not be what was meant
+	Loss                // records are lost
+	Failure             // a disk or a broker fails
+	Cause               // a fault that explains the figures
+	Risk                // the answer holds only up to some throughput, time or event
+	Answer              // the question's own result; a draft has one
+	Warning             // a setting does not do what is expected of it
+	Note
+	Detail // true of most answers, so no first screen shows it
+)
+
+// Entry is one thing that was found, with all that belongs to it. Every field but the rank may be empty.
+type Entry struct {
+	Rank Rank
+	// Status is for everything that no bar shows, such as a rejected topic. It is never Unknown: add a gap instead.
+	Status string
+	Bars   []Bar // they precede those of the draft
+
+	// Headline leads if the entry has the worst status and, among those, the highest rank, unless a gap can turn the verdict.
+	Headline Finding
+	// Holds is true whatever the gaps hide, such as "the fullest disk needs at least 40 %". That of the highest rank is the whole
+	// headline if all deciding gaps are among Despite, or if the disks were measured; the status is still Unknown. Otherwise, it follows
+	// "Unknown without …".
+	Holds   Finding
+	Despite []Open
+	// Alerts are sentences that precede any headline, such as a broker that is down. The first is never left out.
+	Alerts []Part
+	Clause Part // it continues any headline, and outlasts its conditions
+
+	Causes []Part // sentences; those of the highest rank are the cause, and the others become findings
+	Says   Part   // one of the findings below the cause
+	// Hypotheses are possible causes, each with the commands that test it. A screen never leaves them out.
+	Hypotheses []Item
+	Fixes      []Fix  // the least harmful first
+	ToTryFixes []Step // they follow Next, unless the fixes are refuted
+	Wants      []Step // input that would tell more, and that the status does not depend on
+	Next       []Step
+	Request    *Request // that of the highest rank is used
+
+	Refutes Claims // of the answer, the warnings and the notes
+	// Covers are keys that a first screen need not list as assumed or unused, because the entry says so, or holds for any value.
+	Covers []string
+	// OfThroughput reports that the entry would not exist at some other throughput.
+	OfThroughput bool
+}
+
+// Request is the one input to ask for after a fact. On a first screen, it replaces the steps of all gaps.
+type Request struct {
+	Question string // what the input answers
+	Help     string // whole sentences
+	Next     gap.Next
+}
+
+// OnlyDespite returns the entry as a risk whose headline leads only as long as some gaps are open.
+func (e Entry) OnlyDespite(open ...Open) Entry {
+	e.Rank = Risk
+	e.Holds = e.Headline
+	e.Headline = Finding{}
+	e.Despite = open
+	return e
+}
+
+// Open is a gap for which a finding holds at any value.
+type Open struct {
+	Gap   gap.Gap
+	Tells string // what the input would add, such as "for the disk usage"; it may be ""
+}
+
+// Claims are the parts of an answer that other evidence can show to be wrong. They are combined with |.
+type Claims uint8
+
+// The claims.
+const (
+	ItsCause    Claims = 1 << iota
+	ItsFindings        // also the hypotheses and the chart
+	ItsFixes
+	ItsLargerDisk // only the fixes that need one, and that claim to last
+	ItsFigures    // its bars and its table
+)
+
+// Add adds entries, and the gaps despite which they hold.
+func (d *Draft) Add(entries ...Entry) {
+	d.entries = slices.Concat(d.entries, entries) // a draft may be a copy
+	for _, e := range entries {
+		for _, open := range e.Despite {
+			d.Gaps = appendNew(d.Gaps, open.Gap)
+		}
+	}
+}
+
+// Say adds findings that are already written. Empty ones are not shown.
+func (d *Draft) Say(rank Rank, findings ...string) {
+	for _, text := range findings {
+		d.Add(Entry{Rank: rank, Says: Text(text)})
+	}
+}
+
+// Answer returns a copy of the question's own entry.
+func (d *Draft) Answer() Entry {
+	for _, e := range d.entries {
+		if e.Rank == Answer {
+			e.Despite = slices.Clip(e.Despite)
+			return e
+		}
+	}
+	return Entry{Rank: Answer}
+}
+
+// OnlyDisksFail reports whether a disk of the answer fills up, and no other entry fails.
+func (d *Draft) OnlyDisksFail() bool {
+	fills := func(bar Bar) bool {
+		return !bar.Aside && Worst(bar.Status, d.Limit.Status(bar.Peak, bar.Size)) == Fails
+	}
+	fails := func(e Entry) bool { return e.Rank != Answer && e.Status == Fails }
+	return slices.ContainsFunc(d.Bars, fills) && !slices.ContainsFunc(d.entries, fails)
+}

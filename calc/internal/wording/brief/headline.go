@@ -1,0 +1,349 @@
+package brief
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+)
+
+// mostWords is the length of a headline that is read at a glance: about 20 words, and the units of its figures.
+const mostWords = 24
+
+// headline is the parts of a headline, while they are reduced to two lines.
+type headline struct {
+	Words
+	whatIf  Phrase
+	alerts  []Part
+	finding Finding
+	clauses []Part
+	cost    Part
+
+	below []Part // what was left out, and is shown before the causes
+}
+
+// writeHeadline sets the headline and the cause, once the status and the deciding gaps are known.
+func (b *Brief) writeHeadline(causes []Part) {
+	h := headline{Words: b.Words(), whatIf: b.whatIf(), finding: b.Leading(), cost: b.Price}
+	for _, e := range b.entries {
+		h.alerts = append(h.alerts, e.Alerts...)
+		if e.Clause != nil {
+			h.clauses = append(h.clauses, e.Clause)
+		}
+	}
+	var caveat Part
+	if b.Deciding > 0 {
+		h.finding, caveat = b.undecided()
+	}
+	h.finding.When = b.When
+	if _, isOpen := h.finding.Fact.(despite); isOpen { // the cause would read as that of the gap
+		h.moveReason()
+	}
+	for !fits(h.text()) {
+		if !h.shorten() {
+			break
+		}
+	}
+	for len(strings.Fields(h.text())) > mostWords {
+		if !h.trim() {
+			break
+		}
+	}
+	b.Headline = plain(h.text())
+	if within(b.Headline, 3) != b.Headline { // a third line is better than half a sentence
+		b.Headline = within(b.Headline, 2)
+	}
+	for _, condition := range append([]Part{h.finding.Premise}, h.finding.Only...) {
+		if assuming, ok := condition.(Assuming); ok {
+			b.premises = append(b.premises, assuming.Values...)
+		}
+	}
+	b.WhatIfLead = plain(h.whatIf.Capital())
+	if fits(h.text()) { // otherwise the lead may have been clipped
+		b.Lead = plain(format.SpellOut(h.lead()))
+	}
+	sentences := slices.Concat(h.below, []Part{caveat}, causes)
+	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Loss && e.Alerts != nil && e.Causes != nil }) {
+		sentences = slices.Concat(causes, h.below, []Part{caveat}) // the cause continues the alert
+	}
+	b.Cause = format.SpellOut(h.Sentences(append(sentences, h.costLeftOut(b.Price))...))
+}
+
+// undecided returns the finding for input with a gap that can turn the verdict. If the disks were measured, a fact leads, and
+// caveat names the gaps. Only input that could not be read then stays in the headline, because it may contradict the fact.
+func (b *Brief) undecided() (_ Finding, caveat Part) {
+	holder := b.holder()
+	open := slices.DeleteFunc(slices.Clone(b.Gaps[:b.Deciding]), func(g gap.Gap) bool {
+		return slices.ContainsFunc(holder.Despite, func(o Open) bool { return o.Gap == g })
+	})
+	holds := holder.Holds
+	if holds.Fact == nil {
+		return Finding{Fact: unknownWithout(open)}, nil
+	}
+	if len(open) == 0 {
+		return holds, nil
+	}
+	holds.Verdict = nil
+	measured := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })
+	if measured && !slices.ContainsFunc(open, func(g gap.Gap) bool { return g.About == 0 }) {
+		return holds, NotRuledOut(open)
+	}
+	urgent := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return b.Limit.Status(bar.Used, bar.Size) != OK })
+	holds.Fact = despite{fact: holds.Fact, unknown: open, urgent: urgent}
+	return holds, nil
+}
+
+// tells returns what the input of a gap would add, or "" if no entry says so.
+func (b *Brief) tells(g gap.Gap) string {
+	for _, e := range b.entries {
+		for _, open := range e.Despite {
+			if open.Gap == g {
+				return open.Tells
+			}
+		}
+	}
+	return ""
+}
+
+// whatIf returns the words that begin the headline of a what-if. Settings that are too long for it are added to the question.
+func (b *Brief) whatIf() Phrase {
+	if b.WhatIf == nil {
+		return Phrase{}
+	}
+	w := b.Words()
+	changes := strings.Join(b.WhatIf, " ")
+	if len(changes) > layout.Columns*2/3 {
+		b.Question += "; " + w.Say("what if %s", changes).String()
+		changes = textfmt.Count(len(b.WhatIf), "changed setting", "changed settings")
+	}
+	return w.Say("with %s (what-if):", changes)
+}
+
+func (h *headline) text() string {
+	f := h.finding
+	f.Also = slices.Concat(h.clauses, f.Also, []Part{h.cost})
+	text := h.Sentences(append(slices.Clone(h.alerts), f)...)
+	return textfmt.Sentences(h.whatIf.Capital(), format.SpellOut(strings.TrimSuffix(text, ".")))
+}
+
+// lead returns the first words after the what-if: the first alert or verdict, or else the fact.
+func (h *headline) lead() string {
+	var first Part = h.finding
+	if len(h.alerts) > 0 {
+		first = h.alerts[0]
+	}
+	var when Part
+	if f, ok := first.(Finding); ok {
+		first, when = f.Fact, f.When
+		if f.Verdict != nil {
+			first = f.Verdict
+		}
+	}
+	if d, ok := first.(despite); ok {
+		first = d.first()
+	}
+	return strings.TrimRight(h.Join(", ", when, first).Capital(), ":.")
+}
+
+// shorten leaves out the least important part, and reports whether there was one.
+func (h *headline) shorten() bool {
+	f := &h.finding
+	open, isOpen := f.Fact.(despite)
+	outline, isOutline := f.Fact.(Outline)
+	if growing, ok := f.Fact.(StillGrowing); ok && growing.After == 0 && !growing.Tight && len(h.clauses) > 0 { // a clause may say why it grows
+		outline = Outline{Long: growing, Short: h.Say("disk usage is still growing")}
+		isOutline = true
+	}
+	switch premise, _ := f.Premise.(Assuming); {
+	case premise.Decisive != nil:
+		f.Only = append(slices.Clip(f.Only), Assuming{Values: premise.Decisive, OnlyWhere: premise.OnlyWhere})
+		f.Premise = nil
+	case f.Premise != nil:
+		f.Premise = nil
+	case h.cost != nil:
+		h.cost = nil
+	case len(f.Also) > 0:
+		h.moveLastFact()
+	case f.Reason.Cause != nil:
+		h.moveReason()
+	case !h.OneFigure:
+		h.OneFigure = true
+	case isOpen && open.urgent:
+		h.moveBelow(open.unknown)
+		f.Fact = open.fact
+	case isOpen:
+		h.moveBelow(Finding{Fact: open.fact, Only: f.Only})
+		*f = Finding{Fact: open.unknown}
+	case len(f.Only) > 0 && (len(h.clauses) < 2 || !slices.ContainsFunc(f.Only, isTimeLimit)):
+		h.moveCondition()
+	case isOutline:
+		h.moveBelow(outline.Long)
+		f.Fact = outline.Short
+	case abridged(f.Fact) != nil:
+		f.Fact = abridged(f.Fact)
+	case len(h.clauses) > 0:
+		h.moveBelow(h.clauses[len(h.clauses)-1])
+		h.clauses = h.clauses[:len(h.clauses)-1]
+	case len(h.alerts) > 0 && f.Fact != nil && f.Verdict == nil: // the alerts are the verdict
+		h.moveBelow(*f)
+		*f = Finding{}
+	case len(h.alerts) > 1:
+		h.moveBelow(h.alerts[len(h.alerts)-1])
+		h.alerts = h.alerts[:len(h.alerts)-1]
+	case len(h.alerts) == 1 && f.Fact != nil:
+		h.moveBelow(*f)
+		*f = Finding{}
+	default:
+		return false
+	}
+	return true
+}
+
+// trim is [headline.shorten] for a headline that fits. It keeps every alert and condition.
+func (h *headline) trim() bool {
+	f := &h.finding
+	open, isOpen := f.Fact.(despite)
+	switch {
+	case len(f.Also) > 0:
+		h.moveLastFact()
+	case f.Reason.Cause != nil:
+		h.moveReason()
+	case abridged(f.Fact) != nil:
+		f.Fact = abridged(f.Fact)
+	case isOpen && !open.urgent:
+		h.moveBelow(Finding{Fact: open.fact, Only: f.Only, Premise: f.Premise})
+		*f = Finding{Fact: open.unknown}
+	default:
+		return false
+	}
+	return true
+}
+
+// shownBelow is a count that the bars or the table of a screen have too, so a headline can simply leave it out.
+type shownBelow interface{ ShownBelow() }
+
+func (h *headline) moveLastFact() {
+	f := &h.finding
+	last := f.Also[len(f.Also)-1]
+	if _, isShown := last.(shownBelow); !isShown {
+		h.moveBelow(last)
+	}
+	f.Also = f.Also[:len(f.Also)-1]
+}
+
+func (h *headline) moveReason() {
+	h.moveBelow(h.finding.Reason.Cause)
+	h.finding.Reason = Reason{}
+}
+
+func abridged(fact Part) Part {
+	if a, ok := fact.(Abridger); ok {
+		return a.Abridged()
+	}
+	return nil
+}
+
+func (h *headline) moveBelow(p Part) { h.below = slices.Insert(h.below, 0, p) }
+
+// moveCondition leaves out the last condition. A condition cannot stand alone, so the fact is repeated below with all of them.
+func (h *headline) moveCondition() {
+	f := &h.finding
+	if !slices.ContainsFunc(h.below, isRepeated) {
+		h.moveBelow(repeated{Finding{Fact: f.Fact, Only: f.Only}})
+	}
+	f.Only = f.Only[:len(f.Only)-1]
+}
+
+// repeated is the fact of the headline with all its conditions.
+type repeated struct{ Finding }
+
+func isRepeated(p Part) bool {
+	_, ok := p.(repeated)
+	return ok
+}
+
+// costLeftOut returns the cost if the headline had no room for it.
+func (h *headline) costLeftOut(cost Part) Part {
+	if h.cost != nil {
+		return nil
+	}
+	return cost
+}
+
+// unknownWithout is the verdict for gaps that can turn the status.
+type unknownWithout []gap.Gap
+
+func (gaps unknownWithout) Phrase(w Words) Phrase {
+	return w.Say("the result is unknown without %s", gaps.missing(w))
+}
+
+// Abridged names only the first of two gaps.
+func (gaps unknownWithout) Abridged() Part {
+	if len(gaps) != 2 {
+		return nil
+	}
+	return Words{}.Say("the result is unknown without %s and 1 more input", gaps[0].Missing)
+}
+
+func (gaps unknownWithout) missing(w Words) Phrase {
+	switch len(gaps) {
+	case 1:
+		return w.Say("%s", gaps[0].Missing)
+	case 2:
+		return w.Say("%s and %s", gaps[0].Missing, gaps[1].Missing)
+	}
+	return w.Say("%s and %d more inputs", gaps[0].Missing, len(gaps)-1)
+}
+
+// despite is a fact beside the gaps that leave the verdict open.
+type despite struct {
+	fact    Part
+	unknown unknownWithout
+	urgent  bool // the fact comes first, and stays even if the gaps then have no room
+}
+
+func (d despite) Phrase(w Words) Phrase {
+	if d.urgent {
+		return w.Say("%s; the rest is unknown without %s", d.fact, d.unknown.missing(w))
+	}
+	if passed, ok := d.passedSettings(); ok {
+		return w.Say("%s accepts the settings, but its other limits depend on the throughput", passed.Service)
+	}
+	return w.Say("%s. So far, %s", d.unknown, d.fact)
+}
+
+// passedSettings reports whether a service has no objection, and only the throughput is missing.
+func (d despite) passedSettings() (NoLimitExceeded, bool) {
+	passed, ok := d.fact.(NoLimitExceeded)
+	return passed, ok && len(d.unknown) == 1 && d.unknown[0].Next.Key == "topic.produce"
+}
+
+func (d despite) Abridged() Part {
+	d.fact = abridged(d.fact)
+	if d.fact == nil {
+		return nil
+	}
+	return d
+}
+
+func (d despite) first() Part {
+	if d.urgent {
+		return d.fact
+	}
+	if _, ok := d.passedSettings(); ok {
+		return d
+	}
+	return d.unknown
+}
+
+// UnknownWithout returns the verdict for some gaps, of which there is at least one.
+func UnknownWithout(gaps ...gap.Gap) Part { return unknownWithout(gaps) }
+
+// isTimeLimit reports whether a condition says for how long a figure holds. It outlasts all clauses but the first.
+func isTimeLimit(p Part) bool {
+	_, is := p.(OnlyUntil)
+	return is
+}

@@ -1,0 +1,180 @@
+package brief
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+)
+
+// This file is the only place that orders, selects or leaves out what the questions have found.
+
+func (e Entry) mayLead() bool { return e.Rank == Answer || e.Headline.Fact != nil }
+
+// rank sorts the entries, and selects the leader and the status as if the input were complete.
+func (b *Brief) rank() {
+	b.entries = slices.Clone(b.entries)
+	if !slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Answer }) {
+		b.Add(Entry{Rank: Answer})
+	}
+	for i, e := range b.entries {
+		if b.OfSample && e.OfThroughput {
+			b.entries[i].Rank, b.entries[i].Clause = Detail, nil
+		}
+	}
+	slices.SortStableFunc(b.entries, func(x, y Entry) int { return cmp.Compare(x.Rank, y.Rank) })
+	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Refutes&ItsFigures != 0 }) {
+		b.Bars, b.Sum = nil, nil
+		b.Figures = layout.Table{}
+	}
+	var bars []Bar
+	for i := range b.entries {
+		e := &b.entries[i]
+		if e.Rank == Answer {
+			e.Bars = slices.Concat(e.Bars, b.Bars)
+			e.Headline.Premise = b.Premise
+		}
+		for _, bar := range e.Bars {
+			bar.Status = b.statusOf(bar)
+			bars = append(bars, bar)
+			if !bar.Aside {
+				e.Status = Worst(e.Status, bar.Status)
+			}
+		}
+		if worst := Worst(b.Status, e.Status); e.mayLead() && worst != b.Status {
+			b.Status = worst
+			b.leader = i
+		}
+	}
+	b.Bars = bars
+}
+
+func (b *Brief) statusOf(bar Bar) string {
+	if measured.IsFull(bar.Used, bar.Size) {
+		return Fails
+	}
+	return Worst(bar.Status, b.Limit.Status(max(bar.Used, bar.Peak), bar.Size))
+}
+
+// covers reports whether a first screen need not list a key as assumed or unused.
+func (b *Brief) covers(key string) bool {
+	return slices.ContainsFunc(b.entries, func(e Entry) bool { return slices.Contains(e.Covers, key) })
+}
+
+// Leading returns the finding that leads unless a gap can turn the verdict.
+func (b *Brief) Leading() Finding { return b.entries[b.leader].Headline }
+
+// holder returns the entry that leads if a gap can turn the verdict. It is empty if nothing is known to hold.
+func (b *Brief) holder() Entry {
+	for _, e := range b.entries {
+		if e.Holds.Fact != nil {
+			return e
+		}
+	}
+	return Entry{}
+}
+
+// collect fills the lists of the brief from the sorted entries, and returns the sentences of the cause.
+func (b *Brief) collect() (causes []Part) {
+	var refuted Claims
+	for _, e := range b.entries {
+		refuted |= e.Refutes
+	}
+	if refuted&ItsFindings != 0 {
+		b.Extra = ""
+	}
+	var next []Step
+	var otherFixes []Fix
+	for i, e := range b.entries {
+		if e.Rank >= Answer {
+			e = e.without(refuted)
+		}
+		if b.isDisplaced(i) {
+			b.addFinding(e.Headline)
+		}
+		before := len(b.Findings)
+		if b.Words().Sentences(causes...) == "" && e.Rank != Detail {
+			causes = e.Causes
+		} else {
+			b.addFinding(e.Causes...)
+		}
+		b.addFinding(e.Says)
+		if e.Rank == Detail {
+			b.Folded += len(b.Findings) - before
+		}
+		b.Request = cmp.Or(b.Request, e.Request)
+		if i == b.leader {
+			b.addFixes(e.Fixes)
+		} else {
+			otherFixes = append(otherFixes, e.Fixes...)
+		}
+		b.Hypotheses = append(b.Hypotheses, e.Hypotheses...)
+		b.Wants = appendNew(b.Wants, e.Wants...)
+		next = appendNew(next, slices.Concat(e.Next, e.ToTryFixes)...)
+	}
+	b.addFixes(otherFixes)
+	b.Unused = appendNew(nil, b.Unused...)
+	b.Next = appendNew(next, b.Next...)
+	return causes
+}
+
+// isDisplaced reports whether an entry fails in a way that the headline does not tell: a loss of records that a gap has displaced,
+// or a failure that the loss has.
+func (b *Brief) isDisplaced(i int) bool {
+	switch {
+	case b.entries[b.leader].Rank != Loss || b.entries[i].Status != Fails:
+		return false
+	case b.Deciding > 0:
+		return i == b.leader
+	}
+	return i != b.leader
+}
+
+func (e Entry) without(refuted Claims) Entry {
+	if refuted&ItsCause != 0 {
+		e.Causes = nil
+	}
+	if refuted&ItsFindings != 0 {
+		e.Says = nil
+		e.Hypotheses = nil
+	}
+	if refuted&ItsFixes != 0 {
+		e.Fixes = nil
+		e.ToTryFixes = nil
+	}
+	if refuted&ItsLargerDisk != 0 {
+		e.Fixes = slices.DeleteFunc(slices.Clone(e.Fixes), func(f Fix) bool {
+			buysTime := f.Until > 0 && !f.Change.Deletes() && !f.Change.Restart
+			return !buysTime && slices.ContainsFunc(f.Settings, func(s string) bool { return strings.HasPrefix(s, "disk=") })
+		})
+	}
+	return e
+}
+
+func (b *Brief) addFinding(sentences ...Part) {
+	if text := format.SpellOut(b.Words().Sentences(sentences...)); text != "" {
+		b.Findings = appendNew(b.Findings, text)
+	}
+}
+
+func (b *Brief) addFixes(fixes []Fix) {
+	for _, fix := range fixes {
+		isSame := func(f Fix) bool { return slices.Equal(f.Settings, fix.Settings) && slices.Equal(f.Unset, fix.Unset) }
+		if !slices.ContainsFunc(b.Fixes, isSame) {
+			b.Fixes = append(b.Fixes, fix)
+		}
+	}
+}
+
+// appendNew appends the items that a list does not have yet.
+func appendNew[T comparable](list []T, items ...T) []T {
+	for _, item := range items {
+		if !slices.Contains(list, item) {
+			list = append(list, item)
+		}
+	}
+	return list
+}

@@ -1,0 +1,503 @@
+package brief
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+)
+
+// Lines is the height of the first screen.
+const Lines = 24
+
+// cells is the length of a bar for a whole disk.
+const cells = 20
+
+// labelWidth is the room that the label of a bar gets, whatever its note needs.
+const labelWidth = 24
+
+// Style says how a screen is written.
+type Style struct {
+	Color   bool
+	Details bool // the details follow, so the screen does not point to them
+}
+
+// room is how many of each part a screen shows.
+type room struct {
+	extra                          bool
+	bars, figures, findings, fixes int
+	topics                         int // in the sum; 0: it is left out
+	density                        density
+}
+
+// density says what a screen leaves out to make room for the sum. Each level includes those before.
+type density uint8
+
+const (
+	spacious   density = iota
+	noPointers         // to --details, and the title of the bars
+	noSpareBars
+	fewerEmptyLines
+)
+
+// rooms are tried in turn, until the screen fits.
+var rooms = [...]room{
+	{extra: true, bars: 8, figures: 12, findings: 2, fixes: 3, topics: 7},
+	{bars: 8, figures: 12, findings: 2, fixes: 3},
+	{bars: 3, figures: 12, findings: 2, fixes: 3},
+	{bars: 3, figures: 8, findings: 1, fixes: 3},
+	{bars: 2, figures: 5, findings: 1, fixes: 3},
+	{bars: 2, figures: 5, findings: 1, fixes: 2},
+	{bars: 1, figures: 5, fixes: 2},
+	{bars: 3, findings: 1, fixes: 1},
+	{bars: 1, fixes: 1},
+}
+
+// roomsWithSum are tried first if there is a sum. It never displaces a finding or a fix.
+var roomsWithSum = [...]room{
+	rooms[0],
+	{bars: 3, figures: 12, findings: 2, fixes: 3, topics: 3},
+	{bars: 3, figures: 12, findings: 2, fixes: 3, topics: 3, density: noPointers},
+	{bars: 3, figures: 12, findings: 2, fixes: 3, topics: 1, density: noPointers},
+	{bars: 1, figures: 12, findings: 2, fixes: 3, topics: 3, density: noSpareBars},
+	{bars: 1, figures: 12, findings: 2, fixes: 3, topics: 1, density: noSpareBars},
+	{bars: 1, figures: 12, findings: 2, fixes: 3, topics: 1, density: fewerEmptyLines},
+}
+
+// Screen returns the first screen for a terminal: at most [Lines] lines of 80 columns. Before the details, it may be longer,
+// and has all findings and fixes.
+func (b *Brief) Screen(style Style) string {
+	if style.Details {
+		all := rooms[0]
+		all.fixes = max(len(b.Fixes), b.Deciding)
+		return (&screen{b, style, all}).text()
+	}
+	text := b.fitted(style)
+	switch {
+	case b.Asked == "":
+		return text
+	case b.Recovery != "":
+		return text + "\n" + b.Asked
+	}
+	return b.Asked + "\n" + text
+}
+
+// fitted returns the screen in the first room that is small enough. Recovery steps displace everything else.
+func (b *Brief) fitted(style Style) (text string) {
+	tried := rooms[:]
+	if measured := len(b.Bars) > 0 && b.Bars[0].Used > 0; b.Sum != nil && !measured { // today's usage matters more than the sum
+		tried = slices.Concat(roomsWithSum[:], rooms[1:])
+	}
+	for _, r := range tried {
+		text = (&screen{b, style, r}).text()
+		if strings.Count(text, "\n") <= Lines {
+			return text
+		}
+	}
+	if b.Recovery != "" {
+		return (&screen{b, style, room{}}).text()
+	}
+	return text
+}
+
+type screen struct {
+	*Brief
+	style Style
+	room  room
+}
+
+// sgr has the terminal's codes for each status. Yellow and green are hard to read on white, so only bars and marks have them.
+var sgr = map[string]string{OK: "32", Tight: "33", Unknown: "33", Fails: "31"}
+
+func (s *screen) paint(code, text string) string {
+	if !s.style.Color || text == "" {
+		return text
+	}
+	return "\x1b[" + code + "m" + text + "\x1b[0m"
+}
+
+func wrap(text, first, rest string) string { return format.Wrap(calc.Printable(text), first, rest) }
+
+// wrapClauses breaks text after its commas and colons, unless that needs more lines.
+func wrapClauses(text string) string {
+	plain := wrap(text, "", "")
+	broken := ""
+	line := ""
+	for _, clause := range strings.SplitAfter(clauseEnds.Replace(text), "\n") {
+		clause = strings.TrimSpace(clause)
+		if line != "" && utf8.RuneCountInString(line+clause) >= layout.Columns {
+			broken = broken + wrap(line, "", "")
+			line = ""
+		}
+		line = strings.TrimSpace(line + " " + clause)
+	}
+	broken += wrap(line, "", "")
+	if strings.Count(broken, "\n") > strings.Count(plain, "\n") {
+		return plain
+	}
+	return broken
+}
+
+var clauseEnds = strings.NewReplacer(", ", ",\n", "; ", ";\n", ": ", ":\n", ". ", ".\n")
+
+func (s *screen) text() string {
+	bold, top := "1", ""
+	if s.Status == Fails {
+		bold += ";" + sgr[Fails]
+	}
+	for line := range strings.Lines(wrapClauses(s.Headline)) {
+		top += s.paint(bold, strings.TrimSuffix(line, "\n")) + "\n"
+	}
+	if s.Subline != nil && !s.style.Details {
+		top += wrap(s.Words().Sentences(s.Subline), "", "")
+	}
+	extra := ""
+	if s.room.extra {
+		extra = s.Extra
+	}
+	parts := []string{
+		top + wrapClauses(s.Question), s.recovery(), s.bars(), s.figures(), s.hypotheses(), s.findings(), extra,
+		s.sum(), s.footnote(), s.steps(),
+	}
+	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
+	joined := 0 // the first parts, which no empty line follows
+	if s.room.density >= fewerEmptyLines {
+		excess := strings.Count(strings.Join(parts, "\n"), "\n") - Lines
+		joined = min(max(excess, 0), len(parts)-1)
+	}
+	return strings.Join(parts[:joined], "") + strings.Join(parts[joined:], "\n")
+}
+
+func (s *screen) footnote() (text string) {
+	for line := range strings.Lines(s.Footnote) {
+		text += wrap(strings.TrimSpace(line), "", "")
+	}
+	return text
+}
+
+func (s *screen) sum() string {
+	if s.Sum == nil || s.room.topics == 0 {
+		return ""
+	}
+	var t layout.Terminal
+	t.Table(s.Sum(s.room.topics))
+	return t.String()
+}
+
+// distinctBars returns the bars that a screen can show. One stands for all disks if they would look the same.
+func (s *screen) distinctBars() []Bar {
+	bars := slices.DeleteFunc(slices.Clone(s.Bars), func(bar Bar) bool { return bar.Spare && s.room.density >= noSpareBars })
+	differs := func(bar Bar) bool {
+		bar.Label = bars[0].Label
+		return !bar.OfDisk || bar != bars[0]
+	}
+	if len(bars) < 2 || slices.ContainsFunc(bars, differs) {
+		return bars
+	}
+	bars[0].Label = fmt.Sprintf("Each of %d disks", len(bars))
+	return bars[:1]
+}
+
+// crowdedFirst moves the disks that are above the limit today before all others that do not fail. A scan lists a disk with a
+// forecast after those without one, so a short screen would leave it out.
+func (s *screen) crowdedFirst(bars []Bar) {
+	first := slices.IndexFunc(bars, func(bar Bar) bool { return bar.Status != Fails })
+	if first < 0 || bars[first].Used == 0 && bars[first].Peak > 0 { // the bars of a plan keep their order
+		return
+	}
+	rank := func(bar Bar) int {
+		if s.Limit.Status(bar.Used, bar.Size) != OK {
+			return 0
+		}
+		return 1
+	}
+	slices.SortStableFunc(bars[first:], func(a, b Bar) int { return rank(a) - rank(b) })
+}
+
+func (s *screen) recovery() string {
+	if s.style.Details { // they have all ways
+		return ""
+	}
+	return s.Recovery
+}
+
+func (s *screen) hypotheses() string {
+	var t layout.Terminal
+	for i, h := range s.Hypotheses {
+		t.Item(fmt.Sprintf("%d.", i+1), h.Title, h.Text, h.Commands)
+	}
+	return t.String()
+}
+
+// cells returns the figures of a bar: its percentage, and its size in words.
+func (b *Brief) cells(bar Bar) (share, size string) {
+	shown := cmp.Or(bar.Used, bar.Peak)
+	if shown == 0 && bar.Size == 0 {
+		return "", ""
+	} else if bar.Size == 0 {
+		return "", b.Units.Size(shown)
+	}
+	return bar.Share(), format.OnDisk(b.Units, shown, bar.Size)
+}
+
+// glyphs draws a bar: █ is used now, ▒ is forecast, · is free, and ▶ is beyond the disk.
+func glyphs(bar Bar) (filled, free string) {
+	if bar.Size == 0 {
+		return "", strings.Repeat(" ", cells+1)
+	}
+	count := func(b calc.Bytes) int {
+		if b <= 0 || b >= bar.Size {
+			return cells * int(min(max(b, 0), 1))
+		}
+		return min(max(int(intmath.MulDiv(int64(b), 2*cells, int64(bar.Size))+1)/2, 1), cells-1)
+	}
+	used, peak := count(bar.Used), count(max(bar.Used, bar.Peak))
+	if measured.IsFull(bar.Used, bar.Size) {
+		used = cells
+		peak = cells
+	}
+	filled = strings.Repeat("█", used) + strings.Repeat("▒", peak-used)
+	if bar.Peak > bar.Size {
+		return filled + "▶", ""
+	}
+	return filled, strings.Repeat("·", cells-peak) + " "
+}
+
+func (s *screen) bars() string {
+	bars := s.distinctBars()
+	if len(bars) == 0 || s.room.bars == 0 || s.BarsInDetails && !s.style.Details {
+		return ""
+	}
+	s.crowdedFirst(bars)
+	shown := layout.FirstRows(bars, s.room.bars)
+	var rows [][]string
+	for _, bar := range shown {
+		share, size := s.cells(bar)
+		rows = append(rows, []string{calc.Printable(bar.Label), share, size, calc.Printable(bar.Note)})
+	}
+	w := layout.Widths(rows)
+	drawn := slices.ContainsFunc(shown, func(bar Bar) bool { return bar.Size > 0 })
+	w[0] = min(w[0], max(layout.Columns-cells-10-w[1]-w[2]-w[3], labelWidth))
+	layout.ShortenPaths(rows, w[0])
+	w[0] = min(w[0], layout.Widths(rows)[0])
+	text := ""
+	if s.BarsTitle != "" && s.room.density < noPointers {
+		text = wrap(s.BarsTitle, "", "")
+	}
+	_, timed := s.Leading().Fact.(FillsUp)
+	for i, row := range rows {
+		text += fmt.Sprintf("  %-*s", w[0], textfmt.Clip(row[0], w[0]))
+		if filled, free := glyphs(shown[i]); drawn {
+			text += fmt.Sprintf("  %s%s %*s", s.paint(sgr[shown[i].Status], filled), free, w[1], row[1])
+		}
+		rest := fmt.Sprintf("  %*s  %s", w[2], row[2], row[3])
+		room := layout.Columns - cells - 6 - w[0] - w[1]
+		if utf8.RuneCountInString(rest) > room && i == 0 && timed && s.Deciding == 0 { // the headline has the note
+			rest = fmt.Sprintf("  %*s", w[2], row[2])
+		} else if utf8.RuneCountInString(rest) > room {
+			rest = "  " + row[3]
+		}
+		text += textfmt.Clip(strings.TrimRight(rest, " "), room) + "\n"
+	}
+	if rest := bars[len(shown):]; len(rest) > 0 {
+		text += "  … " + moreBars(shown, rest) + "\n"
+	}
+	return text
+}
+
+// moreBars describes the bars that are left out.
+func moreBars(shown, rest []Bar) string {
+	byPeak := func(a, b Bar) int {
+		return cmp.Compare(format.Permille(a.Peak, a.Size)*int64(min(a.Size, 1)), format.Permille(b.Peak, b.Size)*int64(min(b.Size, 1)))
+	}
+	fullest := slices.MaxFunc(rest, byPeak)
+	ofDisk := func(b Bar) bool { return b.OfDisk }
+	if fullest.OfDisk && fullest.Size > 0 && !slices.ContainsFunc(shown, ofDisk) { // only a failure is shown
+		return fmt.Sprintf("in normal operation, the disks peak at up to %s", format.Share(fullest.Peak, fullest.Size))
+	}
+	hidesPeak := fullest.Used == 0 && byPeak(fullest, slices.MaxFunc(shown, byPeak)) > 0 // the first to fill up need not be the fullest
+	if !hidesPeak && !slices.ContainsFunc(rest, func(b Bar) bool { return b.Status != Fails }) {
+		return fmt.Sprintf("%s more, all at risk", textfmt.Number(len(rest)))
+	} else if fullest.Size == 0 || fullest.Peak == 0 {
+		return fmt.Sprintf("%s more", textfmt.Number(len(rest)))
+	}
+	return fmt.Sprintf("%s more, which peak at up to %s", textfmt.Number(len(rest)), format.Share(fullest.Peak, fullest.Size))
+}
+
+func (s *screen) figures() string {
+	table := s.Figures
+	if len(table.Rows) == 0 || s.room.figures == 0 {
+		return ""
+	}
+	table.Rows = layout.FirstRows(table.Rows, s.room.figures)
+	if len(table.Rows) < len(s.Figures.Rows) {
+		table.More = "more with --details"
+	}
+	var t layout.Terminal
+	t.Table(table)
+	return t.String()
+}
+
+func (s *screen) findings() (text string) {
+	all := s.Findings
+	if !s.style.Details {
+		all = all[:min(len(all)-s.Folded, s.room.findings)]
+	}
+	if s.Cause != "" {
+		all = append([]string{s.Cause}, all...)
+	}
+	for i, finding := range all {
+		lines := 4
+		if i == 0 && s.Cause != "" { // it ends with what cannot be ruled out
+			lines = 7
+		}
+		if !s.style.Details {
+			finding = within(finding, lines)
+		}
+		text += s.paint("1", "!") + wrap(plain(finding), "  ", "  ")[1:]
+	}
+	return text
+}
+
+// effect returns what a fix does, and what it costs.
+func (f Fix) effect() string {
+	return strings.Trim(f.Effect+"; "+advice.Caution(f.Change), "; ")
+}
+
+// steps returns the last block: the fixes, what is missing, assumed or unused, and what to try next.
+func (s *screen) steps() (text string) {
+	const indent = "         "
+	type row struct {
+		label string
+		Step
+	}
+	var rows []row
+	add := func(label string, step Step) {
+		if slices.ContainsFunc(rows, func(r row) bool { return r.label == label }) {
+			label = map[string]string{"Fix": "   or"}[label]
+		}
+		step.Type = format.UsualNames(step.Type)
+		rows = append(rows, row{label, step})
+	}
+	if s.Remedy != nil && s.Remedy.Step.Type != "" {
+		add("Fix", s.Remedy.Step)
+	}
+	asked := s.Gaps[:min(s.Deciding, s.room.fixes)]
+	if s.Request != nil && !s.style.Details {
+		add("Add", Step{s.Request.Next.Text, textfmt.Sentences(s.Request.Question, s.Request.Help)})
+		asked = nil
+	}
+	for _, g := range asked {
+		if g.Next.Kind == gap.Task {
+			add("To do", Step{For: g.Next.Text})
+		} else if tells := s.tells(g); tells != "" {
+			add("Add", Step{g.Next.Text, tells})
+		} else if s.Deciding == 1 && g.Next.Kind == gap.Setting { // the headline or the cause says what it is for
+			add("Add", Step{Type: g.Next.Text})
+		} else if g.Next.Kind == gap.Advice && len(g.Next.Text) > layout.Columns-len("Assumed  ") { // words wrap, unlike a command
+			add("Add", Step{For: g.Next.Text})
+		} else if g.Next.Text != "" {
+			add("Add", Step{g.Next.Text, fmt.Sprintf("for %s", g.Missing)})
+		}
+	}
+	for _, f := range s.Fixes[:min(len(s.Fixes), s.room.fixes)] {
+		settings := f.Short
+		if settings == "" || s.style.Details {
+			settings = strings.Join(f.Settings, " ")
+		}
+		add("Fix", Step{settings, format.SpellOut(f.effect())})
+	}
+	for _, step := range s.Wants {
+		add("Add", step)
+	}
+	var assumed, missing []string
+	for _, a := range s.Assumed {
+		if s.style.Details || !isMinor(a) && !s.covers(a.Key) && !slices.Contains(s.premises, a.Key+"="+a.Value) {
+			assumed = append(assumed, strings.TrimSuffix(a.Key+"="+a.Value, "="))
+		}
+	}
+	for _, g := range s.Gaps[s.Deciding:] {
+		if !slices.ContainsFunc(s.Wants, func(asked Step) bool { return asked.Type == g.Next.Text }) {
+			missing = append(missing, g.Missing)
+		}
+	}
+	if missing != nil && (s.Request == nil || s.style.Details) {
+		add("Missing", Step{For: listed(missing, ", ")})
+	}
+	if assumed != nil {
+		add("Assumed", Step{For: listed(assumed, " ")})
+	}
+	if unused := slices.DeleteFunc(slices.Clone(s.Unused), s.covers); len(unused) > 0 {
+		add("Unused", Step{For: strings.Join(unused, " ")})
+	}
+	if s.Source != "" {
+		add("Source", Step{For: s.Source})
+	}
+	for _, step := range s.Next {
+		if s.Remedy != nil && step.Type == s.Remedy.Step.Type {
+			continue
+		}
+		if step.Type != "--details" || !s.style.Details && s.room.density < noPointers {
+			add("Next", step)
+		}
+	}
+	width := 0
+	for _, r := range rows {
+		if n := utf8.RuneCountInString(r.Type); n <= 32 {
+			width = max(width, n)
+		}
+	}
+	for _, r := range rows {
+		typed, rest := calc.Printable(r.Type), indent+strings.Repeat(" ", width+2)
+		var lines string
+		switch {
+		case typed == "":
+			lines = wrap(r.For, indent, indent)
+		case utf8.RuneCountInString(typed) > width && utf8.RuneCountInString(indent+typed+r.For)+2 > layout.Columns:
+			// A shell joins the parts of a word that is broken without a space.
+			lines = longLine.ReplaceAllString(layout.Command(typed, indent), "$1\\\n$2")
+			if r.For != "" {
+				lines += wrap(r.For, indent+"  ", indent+"  ")
+			}
+		default:
+			lines = strings.TrimRight(wrap(r.For, fmt.Sprintf("%s%-*s  ", indent, width, typed), rest), " \n") + "\n"
+		}
+		text += s.paint("1", r.label) + lines[min(utf8.RuneCountInString(r.label), len(indent)):]
+	}
+	return text
+}
+
+// isMinor reports whether nearly every compacted topic or running cluster has an assumption.
+func isMinor(a calc.Assumption) bool {
+	switch a.Key[strings.LastIndexByte(a.Key, ':')+1:] {
+	case "record.keys.distribution", "record.key", "disk.sparse.files":
+		return true
+	}
+	return strings.HasPrefix(a.Key, "__consumer_offsets:")
+}
+
+var longLine = regexp.MustCompile(`(?m)(.{79})(.{2})`)
+
+// listed joins as many items as fit on a line, and counts the others.
+func listed(items []string, separator string) string {
+	for n := len(items); ; n-- {
+		text := strings.Join(items[:n], separator)
+		if n < len(items) {
+			text = fmt.Sprintf("%s and %d more", text, len(items)-n)
+		}
+		if n == 1 || utf8.RuneCountInString(text) <= layout.Columns-9 {
+			return within(text, 2)
+		}
+	}
+}

@@ -1,0 +1,293 @@
+package brief
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+)
+
+// This file has the parts of an answer of "size". A size or a throughput is a string here, because the solver rounds it so that
+// it can be ordered or set.
+
+// Sought is what "size" solves for.
+type Sought uint8
+
+// The values that can be sought.
+const (
+	DiskPerBroker Sought = iota
+	Storage              // of a service's whole instance
+	BrokerCount
+	Retention
+	LocalRetention
+	Throughput
+	SizeLimit
+)
+
+// Solved is the value that fits.
+type Solved struct {
+	Sought Sought
+	Value  string      // a size, a throughput, or a size limit as key=value
+	Count  int         // of brokers
+	Time   calc.Millis // of retention; it may be unlimited
+
+	About    bool   // it depends on Kafka's random placement
+	Chosen   string // the name of the one topic that the question is about
+	AtLeast  bool   // some topics are left out, or higher values were not tried
+	Topics   string // those that it applies to, unless that is all
+	AtLimits bool   // the topics count at their size limits
+}
+
+// Phrase returns words such as "each broker needs 8.14 TB".
+func (s Solved) Phrase(w Words) (p Phrase) {
+	value := w.Say("%s", s.Value)
+	if s.Sought == BrokerCount {
+		value = w.Say("%s", textfmt.Count(s.Count, "broker", "brokers"))
+	}
+	if s.AtLeast {
+		value = w.Say("at least %s", value)
+	} else if s.About {
+		value = w.Say("about %s", value)
+	}
+	switch {
+	case s.Chosen != "" && s.Sought == LocalRetention:
+		return w.Say("topic %s can keep %s of data on the brokers", s.Chosen, s.Time)
+	case s.Chosen != "":
+		return w.Say("topic %s can keep %s of data", s.Chosen, s.Time)
+	case s.Sought == DiskPerBroker:
+		p = w.Say("each broker needs %s", value)
+	case s.Sought == SizeLimit && s.Time > 0:
+		p = w.Say("%s per partition keeps %s of data", value, s.Time)
+	case s.Sought == SizeLimit:
+		p = w.Say("the disks allow up to %s per partition", value)
+	case s.Sought == Storage:
+		p = w.Say("the instance needs %s of storage", value)
+	case s.Sought == BrokerCount:
+		p = w.Say("the cluster needs %s", value)
+	case s.Sought == Throughput && s.AtLeast:
+		p = w.Say("the disks allow %s", value)
+	case s.Sought == Throughput:
+		p = w.Say("the disks allow up to %s", value)
+	case s.Time == calc.Unlimited:
+		p = w.Say("the disks allow any retention time")
+	case s.Sought == LocalRetention:
+		p = w.Say("the disks allow %s of local retention", s.Time)
+	default:
+		p = w.Say("the disks allow %s of retention", s.Time)
+	}
+	if s.Topics != "" {
+		p = w.Say("%s for %s", p, s.Topics)
+	}
+	if s.AtLimits {
+		p = w.Say("%s for partitions at their size limit", p)
+	}
+	return p
+}
+
+// Priced is a solution with its monthly cost, in cents.
+type Priced struct {
+	Fact  Part
+	Cents int64
+}
+
+// Phrase returns words such as "each broker needs 8.14 TB (3,638.00 per month in total)".
+func (p Priced) Phrase(w Words) Phrase {
+	return w.Say("%s (%s per month in total)", p.Fact, format.Money(p.Cents))
+}
+
+// StorageToOrder is the solution for a service that reserves storage. The size to order is often much larger.
+type StorageToOrder struct{ Reserved, Storage string }
+
+// Phrase returns the reservation first.
+func (r StorageToOrder) Phrase(w Words) Phrase {
+	return w.Say("the topics reserve %s, so the instance needs %s of storage", r.Reserved, r.Storage)
+}
+
+// NoStorageSold is a solution for a service that sells neither disks nor storage.
+type NoStorageSold struct {
+	Service string
+	Fact    Part
+}
+
+// Phrase returns what Apache Kafka would need.
+func (n NoStorageSold) Phrase(w Words) Phrase {
+	return w.Say("%s sells no storage; with Apache Kafka, %s", n.Service, n.Fact)
+}
+
+// OnlyWith is a solution that needs another setting.
+type OnlyWith struct{ Answer, Key, Value string }
+
+// Phrase returns the solution with its condition.
+func (o OnlyWith) Phrase(w Words) Phrase {
+	return w.Say("the disks allow %s, but only with %s=%s", o.Answer, o.Key, o.Value)
+}
+
+// NothingFits is the verdict for a question without a solution.
+type NothingFits struct {
+	Sought  Sought
+	Service string // if it is the service that rejects every value
+	UpTo    int    // the most brokers that were tried, if the search stopped there
+}
+
+// Phrase returns words such as "no available disk is large enough".
+func (n NothingFits) Phrase(w Words) Phrase {
+	switch {
+	case n.Service != "":
+		return w.Say("nothing fits the limits of %s", n.Service)
+	case n.UpTo > 0:
+		return w.Say("the data does not fit on up to %s brokers", textfmt.Number(n.UpTo))
+	case n.Sought == BrokerCount:
+		return w.Say("the data does not fit on any number of brokers")
+	case n.Sought == Retention:
+		return w.Say("the data does not fit with any retention time")
+	case n.Sought == SizeLimit:
+		return w.Say("the data does not fit with any retention.bytes")
+	case n.Sought == Throughput:
+		return w.Say("the data does not fit at any throughput")
+	}
+	return w.Say("no available disk is large enough")
+}
+
+// InLogDirs is the division of a broker's disk.
+type InLogDirs struct {
+	Count int
+	Size  calc.Bytes
+}
+
+// Phrase returns words such as "in 2 log directories of 4 TB".
+func (d InLogDirs) Phrase(w Words) Phrase {
+	return w.Say("in %d log directories of %s", d.Count, d.Size)
+}
+
+// KeptBySize is the time for which a size limit keeps records.
+type KeptBySize calc.Millis
+
+// Phrase returns the condition.
+func (t KeptBySize) Phrase(w Words) Phrase {
+	return w.Say("but the size limit keeps %s of data", calc.Millis(t))
+}
+
+// Keeps is the time for which a solved size limit keeps records.
+type Keeps calc.Millis
+
+// Phrase returns words such as "which keeps 3 d of data".
+func (t Keeps) Phrase(w Words) Phrase { return w.Say("which keeps %s of data", calc.Millis(t)) }
+
+// WhileWritesBelow is the throughput up to which a size limit keeps a disk from filling up.
+type WhileWritesBelow calc.ByteRate
+
+// Phrase returns the condition.
+func (rate WhileWritesBelow) Phrase(w Words) Phrase {
+	return w.Say("but a disk fills up if it receives %s", w.Units.Rate(calc.ByteRate(w.Units.Down(calc.Bytes(rate)))))
+}
+
+// IfDefaultRetention is the condition of a throughput that was inferred from an assumed retention.
+type IfDefaultRetention struct{}
+
+// Phrase returns the condition.
+func (IfDefaultRetention) Phrase(w Words) Phrase {
+	return w.Say("if today's retention is Kafka's default")
+}
+
+// IfNoGrowth is the topics of unknown throughput, which count at their size.
+type IfNoGrowth Some
+
+// Phrase returns the condition.
+func (g IfNoGrowth) Phrase(w Words) Phrase {
+	return w.Say(textfmt.Plural(g.Count, "if %s does not grow", "if %s do not grow"), g.Names)
+}
+
+// OnlyUntil is the horizon of a solution for topics that keep growing.
+type OnlyUntil calc.Millis
+
+// Phrase returns the condition.
+func (t OnlyUntil) Phrase(w Words) Phrase { return w.Say("for the next %s only", calc.Millis(t)) }
+
+// WithRoomFor is the failure that decides a solution.
+type WithRoomFor Lost
+
+// Phrase returns words such as "with room for a lost rack's data".
+func (r WithRoomFor) Phrase(w Words) Phrase { return w.Say("with room for %s's data", Lost(r)) }
+
+// DeletesRecordsOf is the cause of [DeletesRecords].
+type DeletesRecordsOf struct {
+	Topics string // such as "topic orders"
+	Loss   string // a clause that says which records
+}
+
+// Phrase names the records.
+func (d DeletesRecordsOf) Phrase(w Words) Phrase {
+	return w.Say("this deletes records of %s: %s", d.Topics, d.Loss)
+}
+
+// StoredToday is the measured data of topics that are planned with a lower retention.
+type StoredToday struct {
+	Bytes     calc.Bytes // with all replicas
+	PerBroker calc.Bytes // on average; 0 if the number of brokers is open
+	Exceeds   bool       // the disks of the answer cannot hold it
+}
+
+// Phrase says what the disks must hold until the lower retention applies.
+func (s StoredToday) Phrase(w Words) Phrase {
+	if s.Exceeds {
+		return w.Say("today's %s (%s per broker) does not fit on these disks until the retention is lowered", s.Bytes, s.PerBroker)
+	}
+	return w.Say("the disks must hold today's %s until the retention is lowered", s.Bytes)
+}
+
+// SetOnTopic is the purpose of the step that applies a solved retention.
+type SetOnTopic struct {
+	Deletes   bool // records that the topic has
+	MayDelete bool // if the topic exists, and has a longer retention
+}
+
+// Phrase returns the step with its loss.
+func (s SetOnTopic) Phrase(w Words) Phrase {
+	switch {
+	case s.Deletes:
+		return w.Say("set this on the topic; deletes records")
+	case s.MayDelete:
+		return w.Say("set this on the topic; deletes any older records")
+	}
+	return w.Say("set this on the topic")
+}
+
+// DoesNotSurvive is the verdict for a failure that takes all replicas of a partition.
+type DoesNotSurvive Lost
+
+// Phrase returns words such as "the cluster does not survive a lost broker:".
+func (d DoesNotSurvive) Phrase(w Words) Phrase {
+	return w.Say("the cluster does not survive %s:", Lost(d))
+}
+
+// AllReplicasLost is the topic that loses data in a failure.
+type AllReplicasLost struct {
+	Topic   string // such as "topic orders"
+	OneRack bool   // it has several replicas, in one rack
+}
+
+// Phrase says why the data is lost.
+func (l AllReplicasLost) Phrase(w Words) Phrase {
+	if l.OneRack {
+		return w.Say("one rack holds all replicas of a partition of %s, so data is lost", l.Topic)
+	}
+	return w.Say("%s has only one replica, so data is lost", l.Topic)
+}
+
+// TodaysDisksFill is when the first disk of a running cluster is full, unless it gets the solved size.
+type TodaysDisksFill calc.Millis
+
+// Phrase returns the clause.
+func (at TodaysDisksFill) Phrase(w Words) Phrase {
+	if at == 0 {
+		return w.Say("today's disks are too small")
+	}
+	return w.Say("one of today's disks is %s", FullAt{At: calc.Millis(at)})
+}
+
+// TooSmallToday precedes a highest throughput that is below the measured one.
+type TooSmallToday struct{}
+
+// Phrase returns the sentence.
+func (TooSmallToday) Phrase(w Words) Phrase {
+	return w.Say("the disks are too small for today's throughput")
+}

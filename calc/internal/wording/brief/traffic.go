@@ -1,0 +1,87 @@
+package brief
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+)
+
+// This file has the parts about traffic that may fill a disk, but raises no alarm.
+
+// EarlyNotice is a log directory that fills up if a change of the traffic lasts.
+type EarlyNotice struct {
+	Topic, Name string
+	Gradual     bool // the traffic grows from day to day
+	FullIn      calc.Millis
+	Date        string // replaces FullIn for an old snapshot
+}
+
+// Phrase returns words such as "if the rise of orders lasts, /data is full in 3 d".
+func (n EarlyNotice) Phrase(w Words) Phrase {
+	condition := w.Say("if the rise of %s lasts", n.Topic)
+	if n.Gradual {
+		condition = w.Say("if the growth of %s lasts", n.Topic)
+	}
+	if n.Date != "" {
+		return w.Say("%s, %s is full on %s", condition, n.Name, n.Date)
+	}
+	return w.Say("%s, %s is full in %s", condition, n.Name, format.RoundedDown(n.FullIn))
+}
+
+// UnseenPeak is a topic whose log is shorter than a day.
+type UnseenPeak struct {
+	Topic     string
+	Retention calc.Millis
+}
+
+// Phrase says what the log cannot show, and what would.
+func (u UnseenPeak) Phrase(w Words) Phrase {
+	return w.Say("%s keeps only %s, less than a day, and a daily peak that its log cannot show could fill a disk. "+
+		"Scan at its busiest hour, and set the throughput that you see then", u.Topic, u.Retention)
+}
+
+// MayResume is a silent topic whose log is shorter than a week.
+type MayResume struct {
+	Topic   string
+	Silence calc.Millis // 0 if the log is empty
+}
+
+// Phrase says what the log cannot show, and how to confirm an end.
+func (r MayResume) Phrase(w Words) Phrase {
+	state := w.Say("%s has received nothing for %s", r.Topic, format.RoundedDown(r.Silence))
+	if r.Silence == 0 {
+		state = w.Say("all records of %s have expired", r.Topic)
+	}
+	return w.Say("%s. It may only be resting, as on a weekend, and could fill a disk if it resumes. If it has ended, set %s", state, r.Topic+":topic.produce=0")
+}
+
+// Paused is a topic that was busy until some hours ago.
+type Paused struct {
+	Topic   string
+	Rate    calc.ByteRate
+	Silence calc.Millis
+}
+
+// Phrase says what the topic has received, and how to confirm an end.
+func (p Paused) Phrase(w Words) Phrase {
+	return w.Say("%s received %s until %s ago. A disk fills up if its producers resume. If they have ended, set %s",
+		p.Topic, w.Units.Rate(p.Rate), format.RoundedDown(p.Silence), p.Topic+":topic.produce=0")
+}
+
+// NeedsPurges is a topic that fits only as long as a client deletes its records.
+type NeedsPurges struct{ Topic string }
+
+// Phrase names the assumption.
+func (n NeedsPurges) Phrase(w Words) Phrase {
+	return w.Say("a disk fills up unless an application keeps deleting the records of %s, and nothing shows that one does", n.Topic)
+}
+
+// LargerRecords is a topic whose new records are larger than the stored ones.
+type LargerRecords struct {
+	Topic string
+	By    int64 // in thousandths
+}
+
+// Phrase says what the scan has seen.
+func (l LargerRecords) Phrase(w Words) Phrase {
+	return w.Say("during the scan, the records of %s were %s larger than the stored ones. At that size, a disk fills up", l.Topic, format.Percent(l.By))
+}

@@ -1,0 +1,253 @@
+package explain
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file says what a change of settings does.
+
+// Figure is a size that a change affects.
+type Figure uint8
+
+// The figures.
+const (
+	TopicPeak Figure = iota
+	PartitionPeak
+	BrokerPeak
+	RemotePeak
+	TopicLimit
+	BrokerLimit
+	WholeSegments
+)
+
+// SizeChange is a size before and after a change.
+type SizeChange struct {
+	Figure   Figure
+	From, To calc.Bytes
+
+	short bool
+}
+
+// Abridged leaves out both sizes, which the table has.
+func (c SizeChange) Abridged() brief.Part {
+	if c.short {
+		return nil
+	}
+	c.short = true
+	return c
+}
+
+// Phrase returns words such as "the topic grows by 108 GiB, from 24.2 GiB to 132 GiB".
+func (c SizeChange) Phrase(w brief.Words) brief.Phrase {
+	messages := [...]struct{ same, up, down string }{
+		TopicPeak:     {"the topic stays at %s", "the topic grows by %s", "the topic shrinks by %s"},
+		PartitionPeak: {"peak disk usage stays at %s per partition", "peak disk usage rises by %s per partition", "peak disk usage falls by %s per partition"},
+		BrokerPeak:    {"the fullest broker stays at %s", "the fullest broker needs %s more", "the fullest broker needs %s less"},
+		RemotePeak:    {"remote storage stays at %s", "remote storage grows by %s", "remote storage shrinks by %s"},
+		TopicLimit:    {"the topic can still reach %s", "the topic can grow by %s", "the size limits allow the topic %s less"},
+		BrokerLimit:   {"a broker can still reach %s", "a broker can grow by %s", "the size limits allow a broker %s less"},
+		WholeSegments: {"whole segments still add up to %s", "whole segments can add %s more", "whole segments can add %s less"},
+	}[c.Figure]
+	switch {
+	case w.Units.Size(c.From) == w.Units.Size(c.To):
+		return w.Say(messages.same, c.To)
+	case c.short && c.To < c.From:
+		return w.Say("%s (−%s)", w.Say(messages.down, c.From-c.To), format.Share(c.From-c.To, c.From))
+	case c.short && c.From > 0:
+		return w.Say("%s (+%s)", w.Say(messages.up, c.To-c.From), format.Share(c.To-c.From, c.From))
+	case c.To < c.From:
+		return w.Say("%s, from %s to %s (−%s)", w.Say(messages.down, c.From-c.To), c.From, c.To, format.Share(c.From-c.To, c.From))
+	case c.From == 0:
+		return w.Say(messages.up, c.To)
+	}
+	return w.Say("%s, from %s to %s (+%s)", w.Say(messages.up, c.To-c.From), c.From, c.To, format.Share(c.To-c.From, c.From))
+}
+
+// AgeChange is the highest age of a record before and after a change.
+type AgeChange struct{ From, To calc.Millis }
+
+// Phrase returns words such as "records stay for up to 1 h 15 min instead of 7 d 1 h".
+func (c AgeChange) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("records stay for up to %s instead of %s", about(c.To), about(c.From))
+}
+
+// Ratio is a size after a change, in thousandths of the size before.
+type Ratio int64
+
+// Phrase returns words such as "shrinks by 86 %".
+func (r Ratio) Phrase(w brief.Words) brief.Phrase {
+	switch {
+	case r >= 2000:
+		return w.Say("grows to %s times its size", textfmt.Decimal((int64(r)+50)/100, 1))
+	case r > 1005:
+		return w.Say("grows by %s", format.Percent(int64(r)-1000))
+	case r < 995:
+		return w.Say("shrinks by %s", format.Share(calc.Bytes(1000-max(r, 1)), 1000))
+	}
+	return w.Say("keeps its size")
+}
+
+// RatioChange is what a change does to a topic of unknown throughput. The segments of a quiet topic roll by time.
+type RatioChange struct {
+	Busy, Quiet Ratio
+	Limited     bool // a size limit applies too
+}
+
+// Phrase returns words such as "a busy topic shrinks by 86 %, and a quiet one shrinks by 43 %".
+func (c RatioChange) Phrase(w brief.Words) brief.Phrase {
+	p := w.Say("a busy topic %s, and a quiet one %s", c.Busy, c.Quiet)
+	if max(c.Busy-c.Quiet, c.Quiet-c.Busy) <= c.Busy/100 {
+		p = w.Say("the topic %s", c.Busy)
+	}
+	if c.Limited {
+		return w.Say("below the size limit, %s", p)
+	}
+	return p
+}
+
+// HoldsChange is the throughput that fills the disks before and after a change.
+type HoldsChange struct{ From, To measured.PerDay }
+
+// Phrase returns both throughputs.
+func (c HoldsChange) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("the disks fill up above %s for the topic, instead of %s", rate(c.To), rate(c.From))
+}
+
+// StopsGrowing is a change that limits a topic.
+type StopsGrowing struct{ Peak Peak }
+
+// Phrase returns the new peak.
+func (s StopsGrowing) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("the growth stops: %s", s.Peak)
+}
+
+// AfterTime is the condition that both sides of a comparison are still growing.
+type AfterTime calc.Millis
+
+// Phrase returns the condition.
+func (t AfterTime) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("after %s of growth", about(calc.Millis(t)))
+}
+
+// Formerly is the usage of a disk before a change.
+type Formerly brief.Amount
+
+// Phrase returns words such as "instead of 72 %".
+func (f Formerly) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("instead of %s", format.Share(f.Bytes, f.Size))
+}
+
+// DeletesOlder is a change that shortens the retention time.
+type DeletesOlder calc.Millis
+
+// Phrase returns words such as "the change deletes records older than 1 d".
+func (d DeletesOlder) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("the change deletes records older than %s", calc.Millis(d))
+}
+
+// Deletes introduces the records that a change deletes.
+const Deletes brief.Verdict = "the change deletes records:"
+
+// Loss is any other change that deletes records.
+type Loss struct {
+	Expired bool   // they are past their retention or superseded
+	Clause  string // which records, from package advice
+}
+
+// Phrase returns the warning.
+func (l Loss) Phrase(w brief.Words) brief.Phrase {
+	if l.Expired {
+		return w.Say("the change deletes records sooner")
+	}
+	return brief.DeletesRecords{}.Phrase(w)
+}
+
+// Explain says which records.
+func (l Loss) Explain(w brief.Words) Explanation {
+	return Explanation{Causes: []brief.Part{w.Say("the change deletes records: %s", l.Clause)}}
+}
+
+// Bounds are the figures of a topic that need no throughput. A figure that does not apply is 0.
+type Bounds struct {
+	Limit, PerRate, Segments calc.Bytes
+	Least, Most              calc.Millis
+	Compacted                bool // so that none of them holds
+}
+
+// BoundsTable returns the bounds before and after a change, as rows of a label, two figures and an arrow.
+func BoundsTable(w brief.Words, before, after Bounds) (rows [][]string) {
+	if before.Compacted || after.Compacted {
+		return nil
+	}
+	add := func(label string, value func(Bounds) string) {
+		if from, to := value(before), value(after); from != to {
+			rows = append(rows, []string{label, from, "→", to})
+		}
+	}
+	size := func(b calc.Bytes) string {
+		if b == 0 {
+			return "unlimited" //text:yes
+		}
+		return cell(w, b)
+	}
+	add("Size limit of the topic", func(b Bounds) string { return size(b.Limit) })
+	add("Disk usage per 1 MB/s", func(b Bounds) string { return size(b.PerRate) })
+	if before.Segments > 0 && after.Segments > 0 && (before.PerRate != after.PerRate || before.Segments != after.Segments) {
+		rows = append(rows, []string{"plus whole segments, up to", cell(w, before.Segments), "→", cell(w, after.Segments)})
+	}
+	add("Records stay for", func(b Bounds) string {
+		switch {
+		case b.Most == 0:
+			return "unlimited" //text:yes
+		case b.Least == 0:
+			return w.Say("up to %s", about(b.Most)).String()
+		}
+		return w.Say("%s to %s", b.Least, about(b.Most)).String() //text:yes
+	})
+	return rows
+}
+
+// CompareWith is the step that shows what a setting would change.
+func CompareWith(setting, result string, change effect.Effect) brief.Step {
+	step := brief.Step{Type: "compare … --with " + setting, For: result} //text:no
+	if caution := advice.Caution(change); caution != "" {
+		step.For += "; " + caution
+	}
+	return step
+}
+
+// TryOnMeasured is the step for trying a fix. Beside a measurement, a new setting would count as the one that led to it.
+var TryOnMeasured = CompareWith("KEY=VALUE", "to try a fix on the measured topic", effect.Effect{})
+
+// Simulated are the figures of a topic with a throughput. A figure that does not apply is 0.
+type Simulated struct {
+	Replica, Topic, Remote, Record calc.Bytes
+	Age                            calc.Millis
+	Segments                       int64
+}
+
+// SimulatedTable is [BoundsTable] for simulated figures. The headline has the percentage.
+func SimulatedTable(w brief.Words, before, after Simulated) (rows [][]string) {
+	add := func(label string, from, to any) {
+		if from, to := cell(w, from), cell(w, to); from != to {
+			rows = append(rows, []string{label, from, "→", to})
+		}
+	}
+	add("Peak disk usage per partition", before.Replica, after.Replica)
+	if before.Topic != before.Replica || after.Topic != after.Replica {
+		add("Total for all replicas", before.Topic, after.Topic)
+	}
+	add("Remote storage per partition", before.Remote, after.Remote)
+	if before.Age > 0 && after.Age > 0 {
+		add("Maximum record age", about(before.Age), about(after.Age))
+	}
+	add("Bytes per record on disk", before.Record, after.Record)
+	add("Segments per partition", textfmt.Number(before.Segments), textfmt.Number(after.Segments))
+	return rows
+}

@@ -1,0 +1,184 @@
+package explain
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file repeats the input, so that a wrong value shows at once. It writes settings, and not what people believe they do.
+
+// Topic is the input of one topic.
+type Topic struct {
+	Name       string
+	Throughput string // as a figure; "" if there is none
+	Varying    bool   // the throughput is a series
+	Size       string // measured, as a figure; "" if there is none
+	OfReplica  bool   // Size is that of one replica
+	Age        calc.Millis
+	Compacted  bool     // and nothing else
+	Settings   []string // as key=value
+
+	Retention calc.Millis // replaces Settings if it is the only one
+
+	Record, Compression string // the size of a record and the factor by which it shrinks, if the throughput counts records
+	Peak                string // as a figure; "" if there is none
+	PeakTime            calc.Millis
+	Average             bool // Throughput includes the peak
+
+	Keys, Partitions, Replicas int64
+}
+
+// Phrase returns words such as "50 MB/s, retention.ms=3d, 24 partitions × 3 replicas".
+func (t Topic) Phrase(w brief.Words) brief.Phrase {
+	settings := w.Say("%s", strings.Join(t.Settings, ", "))
+	copies := w.Say("%s × %s", textfmt.Count(t.Partitions, "partition", "partitions"), textfmt.Count(t.Replicas, "replica", "replicas"))
+	if t.Retention > 0 {
+		settings = w.Say("%s of retention", t.Retention)
+	}
+	if t.Keys > 0 {
+		copies = w.Say(textfmt.Plural(t.Keys, "%s key, %s", "%s keys, %s"), format.Rounded(t.Keys), copies)
+	}
+	given := w.Join(", ", t.throughput(w), t.measured(w))
+	switch {
+	case given.String() != "" && t.Compacted:
+		given = w.Join(", ", w.Say("%s in a compacted topic", given), settings)
+	case given.String() != "":
+		given = w.Join(", ", given, settings)
+	case t.Compacted && t.Settings == nil:
+		given = w.Say("a compacted topic")
+	case t.Compacted:
+		given = w.Say("a compacted topic with %s", settings)
+	default:
+		given = w.Say("a topic with %s", settings)
+	}
+	return w.Join(": ", w.Say("%s", t.Name), w.Join(", ", given, copies))
+}
+
+func (t Topic) throughput(w brief.Words) brief.Phrase {
+	if t.Varying {
+		return w.Say("a varying throughput")
+	}
+	p := w.Say("%s", t.Throughput)
+	if t.Record != "" {
+		p = w.Say("%s of %s each", p, t.Record)
+	}
+	switch {
+	case t.Peak == "" || t.Throughput == "":
+	case t.Average:
+		p = w.Say("%s on average", p)
+	default:
+		p = w.Say("%s off-peak", p)
+	}
+	if t.Compression != "" {
+		p = w.Say("%s, compressed %s:1", p, t.Compression)
+	}
+	if t.Peak != "" {
+		p = w.Join(", ", p, w.Say("a peak of %s for %s a day", t.Peak, t.PeakTime))
+	}
+	return p
+}
+
+func (t Topic) measured(w brief.Words) brief.Phrase {
+	size := w.Say("%s", t.Size)
+	if t.OfReplica && t.Partitions*t.Replicas > 1 {
+		size = w.Say("%s per replica", t.Size)
+	}
+	switch {
+	case t.Size != "" && t.Age > 0:
+		return w.Say("now %s, the oldest record is %s old", size, t.Age)
+	case t.Size != "":
+		return w.Say("now %s", size)
+	case t.Age > 0:
+		return w.Say("the oldest record is %s old", t.Age)
+	}
+	return brief.Phrase{}
+}
+
+// Topics is the input of several topics.
+type Topics struct {
+	Count      int
+	Throughput string // in total; "" unless all have one
+	Partitions int64
+}
+
+// Phrase returns words such as "3 topics with 50 MB/s in total, 24 partitions".
+func (t Topics) Phrase(w brief.Words) brief.Phrase {
+	topics := textfmt.Count(t.Count, "topic", "topics")
+	partitions := textfmt.Count(t.Partitions, "partition", "partitions")
+	if t.Throughput == "" {
+		return w.Say("%s, %s", topics, partitions)
+	}
+	return w.Say("%s with %s in total, %s", topics, t.Throughput, partitions)
+}
+
+// Brokers is the input of the brokers. Dirs and Size are 0 if they differ or are unknown.
+type Brokers struct {
+	Count, Racks, Dirs int // Count is 0 if only a disk was specified
+	Size               calc.Bytes
+}
+
+// Phrase returns words such as "on 6 brokers in 3 racks with 2 TB".
+func (b Brokers) Phrase(w brief.Words) brief.Phrase {
+	if b.Count == 0 {
+		return w.Say("on a disk of %s", format.Disk(w.Units, b.Size))
+	}
+	p := w.Say("on %s", textfmt.Count(b.Count, "broker", "brokers"))
+	if b.Racks > 1 {
+		p = w.Say("%s in %d racks", p, b.Racks)
+	}
+	switch {
+	case b.Dirs > 1 && b.Size > 0:
+		return w.Say("%s with %d log directories of %s", p, b.Dirs, format.Disk(w.Units, b.Size))
+	case b.Dirs > 1:
+		return w.Say("%s with %d log directories", p, b.Dirs)
+	case b.Size > 0 && b.Count > 1:
+		return w.Say("%s with %s each", p, format.Disk(w.Units, b.Size))
+	case b.Size > 0:
+		return w.Say("%s with %s", p, format.Disk(w.Units, b.Size))
+	}
+	return p
+}
+
+// Beside is the number of other topics on the disks.
+type Beside int
+
+// Phrase returns words such as "beside 3 other topics".
+func (b Beside) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("beside %s", textfmt.Count(int(b), "other topic", "other topics"))
+}
+
+// Changed is the input of a comparison.
+type Changed struct {
+	Settings [][3]string // the key, and its values before and after; "" if it is not set
+	Baseline brief.Part
+}
+
+// Phrase returns words such as "retention.ms 7d → 1d. Baseline: a topic with retention.ms=7d".
+func (c Changed) Phrase(w brief.Words) brief.Phrase {
+	const most = 3
+	value := func(key, text string) brief.Phrase {
+		if text == "" {
+			return w.Say("not set")
+		}
+		if size, err := strconv.ParseInt(text, 10, 64); err == nil && size > 0 && strings.HasSuffix(key, ".bytes") {
+			text = calc.Bytes(size).ShortText()
+		}
+		return w.Say("%s", text)
+	}
+	var changes []brief.Part
+	for _, s := range c.Settings[:min(len(c.Settings), most)] {
+		changes = append(changes, w.Say("%s %s → %s", s[0], value(s[0], s[1]), value(s[0], s[2])))
+	}
+	list := w.Join(", ", changes...)
+	if len(c.Settings) == 0 {
+		list = w.Say("no setting changes")
+	} else if len(c.Settings) > most {
+		list = w.Say("%s and %d more", list, len(c.Settings)-most)
+	}
+	return w.Say("%s. Baseline: %s", list, c.Baseline)
+}

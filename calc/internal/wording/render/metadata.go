@@ -1,0 +1,134 @@
+package render
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// Metadata is the result of the check of __remote_log_metadata.
+type Metadata struct {
+	Finding    *calc.MetadataFinding // nil if no topic is tiered
+	Throughput string
+	Assumed    []calc.Assumption
+	Warnings   []string
+
+	HasTopics     bool // otherwise one with the broker defaults stands in for them
+	HasThroughput bool // of every topic; otherwise the times are those of an example
+}
+
+// Unsafe reports whether a finding is a violation.
+func Unsafe(f *calc.MetadataFinding) bool { return f.Verdict == calc.VerdictAtRisk || !f.Covered }
+
+// Sentence summarizes the result.
+func (m *Metadata) Sentence() string {
+	if m.Finding == nil {
+		return "No topic has remote.storage.enable=true."
+	}
+	if m.isUnknown() {
+		return brief.Words{}.Sentences(brief.UnknownWithout(topicsGap))
+	}
+	return metadataSummary(m.Finding, m.Assumed)
+}
+
+var topicsGap = gap.Gap{Missing: "the retention of the tiered topics", Next: gap.RunTool("kafka-topics.sh --describe"), About: gap.Configs}
+
+// dependsOnTopics reports whether a topic that the input lacks can outlive its metadata.
+func (m *Metadata) dependsOnTopics() bool { return !m.HasTopics && m.Finding.Retention >= 0 }
+
+// isUnknown reports whether the metadata is safe only for the assumed topic.
+func (m *Metadata) isUnknown() bool { return m.dependsOnTopics() && !Unsafe(m.Finding) }
+
+// The values of "verdict" that are no [calc.Verdict].
+const (
+	nothingToCheck = "nothing to check" //text:no
+	unknownVerdict = "unknown"          //text:no
+)
+
+// JSON returns the result as partsize-metadata-check/1.
+func (m *Metadata) JSON() ([]byte, error) {
+	if m.Finding == nil {
+		return format.IndentedJSON(metadataJSON{Sentence: m.Sentence(), Assumed: []calc.Assumption{}, Format: metadataFormat,
+			Verdict: nothingToCheck, Topics: []metadataTopicJSON{}, Traps: []trapJSON{}, Warnings: append([]string{}, m.Warnings...)})
+	}
+	j := metadataJSONOf(m.Finding, m.Assumed, m.Warnings)
+	j.Sentence = m.Sentence()
+	if m.isUnknown() {
+		j.Verdict = unknownVerdict
+		j.Covered = false
+	}
+	return format.IndentedJSON(j)
+}
+
+// Draft returns the verdict and its cause. The caller adds the question and the fix.
+func (m *Metadata) Draft() brief.Draft {
+	f := m.Finding
+	d := brief.Draft{Assumed: m.Assumed, Ignores: gap.Capacity | gap.Usage}
+	if f == nil {
+		d.Add(brief.Entry{Rank: brief.Answer, Headline: brief.Finding{Verdict: brief.NothingToCheck, Fact: brief.NothingTiered{}}})
+		d.Next = []brief.Step{{Type: "--service NAME", For: "check the limits of a managed service"}, {Type: "disk=SIZE", For: "check whether the disks fit"}}
+		return d
+	}
+	own := brief.Entry{Rank: brief.Answer, Headline: m.finding()}
+	d.Figures, d.Next = m.retentionTable(), []brief.Step{{Type: "--details", For: "the minimum term by term, each topic, all warnings"}}
+	if d.Figures.Indented, d.Figures.Rows = true, d.Figures.Rows[1:]; Unsafe(f) {
+		own.Status = brief.Fails
+	}
+	if f.Verdict == calc.VerdictAtRisk && !f.Config.Log.Compact {
+		own.Causes = []brief.Part{brief.MetadataDeletedFirst{}}
+		if m.HasThroughput {
+			own.Causes = append(own.Causes, restartOf(f))
+		}
+	}
+	if m.dependsOnTopics() {
+		d.Gaps = []gap.Gap{topicsGap}
+	}
+	d.Add(own)
+	for _, trap := range f.TrapGroups() {
+		if trap.Kind != calc.TrapCompacted { // the headline has it
+			d.Say(brief.Warning, trap.Kind.Title())
+		}
+	}
+	return d
+}
+
+// finding returns the verdict of a check that has a tiered topic.
+func (m *Metadata) finding() brief.Finding {
+	f := m.Finding
+	switch {
+	case f.Config.Log.Compact:
+		return brief.Finding{Verdict: brief.AtRisk, Fact: brief.CompactedMetadata{}}
+	case f.Verdict == calc.VerdictAtRisk && !m.HasThroughput:
+		return brief.Finding{Verdict: brief.AtRisk, Fact: brief.CanOrphan{}}
+	case f.Verdict == calc.VerdictAtRisk && len(f.Topics) > 1:
+		return brief.Finding{Verdict: brief.AtRiskFrom(f.From), Fact: brief.CanOrphan{Topic: byRisk(f)[0].Name}}
+	case f.Verdict == calc.VerdictAtRisk:
+		return brief.Finding{Verdict: brief.AtRiskFrom(f.From), Fact: brief.CanOrphan{}}
+	case f.Verdict == calc.VerdictUnbounded && !m.HasThroughput:
+		return brief.Finding{Verdict: brief.SafeBut, Fact: brief.MetadataKeepsGrowing{}, Only: assuming(m.Assumed)}
+	case f.Verdict == calc.VerdictUnbounded:
+		return brief.Finding{Verdict: brief.SafeBut, Fact: brief.MetadataGrows(f.PerYear), Only: assuming(m.Assumed)}
+	case f.Covered:
+		return brief.Finding{Verdict: brief.Safe, Fact: brief.MetadataOutlives{}, Only: assuming(m.Assumed)}
+	case f.Config.Log.RetentionBytes >= 0:
+		return brief.Finding{Verdict: brief.NotAlwaysSafe, Fact: brief.MetadataTooShort{SizeLimit: format.Sizes{HasDisk: true}.Setting(f.Config.Log.RetentionBytes)}}
+	}
+	return brief.Finding{Verdict: brief.NotAlwaysSafe, Fact: brief.MetadataTooShort{}}
+}
+
+// assuming returns the retention values that a safe result assumes, as its condition. It names only the first, because a
+// headline leaves out a condition that is too long.
+func assuming(assumed []calc.Assumption) []brief.Part {
+	retention := assumedRetention(assumed)
+	if len(retention) == 0 {
+		return nil
+	}
+	values := []string{provider.ListAssumptions(retention[:1])}
+	if more := len(retention) - 1; more > 0 {
+		values = append(values, textfmt.Count(more, "more default", "more defaults"))
+	}
+	return []brief.Part{brief.Assuming{Values: values}}
+}

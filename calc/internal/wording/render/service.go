@@ -1,0 +1,77 @@
+package render
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// Service is the result of checking topics against one service, or against all.
+type Service struct {
+	Request   provider.Request
+	Internal  []string    // internal topics, which are not checked
+	Volumes   int         // log directories per broker, which share the disk that the user specifies
+	PerBroker brief.Usage // the conditions of a broker's usage, such as a lost broker; it has no amount
+	Assumed   []calc.Assumption
+	Warnings  []string
+
+	// Rows is the result for all services. The fields below it are for one.
+	Rows     []provider.Row
+	Verdicts []provider.Verdict
+	Decides  provider.Verdict
+	Account  *provider.Account   // nil if the plan reserves no storage
+	Usage    *provider.DiskUsage // nil if the plan has no disk or the usage is unknown
+	Disk     *provider.Disk      // nil unless the service's cleanup was simulated
+}
+
+// Breach reports whether a rule is violated.
+func (c *Service) Breach() bool {
+	return c.Rows == nil && c.Decides.Breach() || slices.ContainsFunc(c.Rows, func(r provider.Row) bool { return r.Verdict.Breach() })
+}
+
+// Headline names the service and the overall result.
+func (c *Service) Headline() string {
+	return planName(c.Request.Service, c.Request.Plan().Name) + ": " + outcome(c.Decides.Effect, c.Assumed)
+}
+
+// JSON returns the result as partsize-check/1 or partsize-check-all/1.
+func (c *Service) JSON() ([]byte, error) {
+	if c.Rows != nil {
+		return format.IndentedJSON(c.tableJSON())
+	}
+	return format.IndentedJSON(c.resultJSON())
+}
+
+// Summary returns the headline and the deciding verdict.
+func (c *Service) Summary() string { return c.Headline() + ". " + explanation(c.Decides) }
+
+// explanation returns the sentences of a verdict that its headline does not repeat.
+func explanation(v provider.Verdict) string {
+	if _, _, details := v.Parts(); details != "" && v.Effect == provider.Accepted {
+		return details
+	}
+	return v.Sentence
+}
+
+// Units returns the family of units that the verdicts use: that of the reserved storage, or else that of the disk.
+func (c *Service) Units() format.Units {
+	given := map[string]calc.Bytes{}
+	for _, p := range c.Request.Given() {
+		given[p.Key], _ = calc.ParseBytes(p.Value) // only the sizes are used
+	}
+	ofTopic := format.Binary
+	if topics := c.Request.Topics; len(topics) > 0 {
+		ofTopic = format.Choose(topics[0].Config.Given).For(0, format.Binary)
+	}
+	switch {
+	case c.Account != nil && c.Account.Admits():
+		return format.UnitsOf(cmp.Or(given["storage"], given["disk"]), ofTopic)
+	case c.Request.Service.Fills:
+		return format.UnitsOf(given["disk"], ofTopic)
+	}
+	return format.UnitsOf(cmp.Or(given["disk"], given["storage"]), ofTopic)
+}

@@ -1,0 +1,291 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// Draft completes a draft that has the question and the limit. disk is the finding for the fullest broker's disk, which
+// is empty unless max.disk.usage applies.
+func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
+	own := brief.Entry{Rank: brief.Answer}
+	if c.Breach() {
+		own.Status = brief.Fails
+	}
+	if d.Assumed = c.Assumed; c.Rows != nil {
+		return c.draftOfAll(d, own)
+	}
+	decides := c.Decides
+	d.Next = append(d.Next, brief.Step{Type: "--details", For: "all findings, with links to the sources"})
+	c.addBars(&d)
+	c.addHeadline(&own, d.Limit, disk)
+	if decides.Rule != "" && decides.Effect < provider.Noted {
+		d.Source = fmt.Sprintf("%s, checked %s", decides.Source.Title, decides.Source.Read)
+	}
+	for _, v := range c.bySeverity() {
+		rank := brief.Note
+		if v.Breach() {
+			rank = brief.Failure
+		} else if v.Effect < provider.Noted {
+			rank = brief.Warning
+		}
+		if v.Effect == provider.Unknown && len(v.Missing) > 0 {
+			// Of all rules that lack input, Decide has selected one that matters.
+			if g := missing(v.Missing[0]); decides.Effect == provider.Unknown && provider.Decide([]provider.Verdict{{Effect: provider.Accepted}, v}).Effect == provider.Unknown {
+				d.Gaps = append(d.Gaps, g)
+			} else {
+				d.Say(rank, fmt.Sprintf("The limits that depend on %s were not checked. Add %s.", g.Missing, g.Next))
+			}
+		} else if !isSummary(v) && (v.Sentence != decides.Sentence || decides.Effect >= provider.Noted) {
+			d.Say(rank, d.Words().Sentences(brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}))
+		}
+	}
+	if decides.Effect == provider.Unknown && len(d.Gaps) == 0 {
+		d.Gaps = []gap.Gap{{Missing: "more input", Next: gap.Pass("--details")}}
+	}
+	own.Fixes = c.fixes(&d)
+	d.Add(own)
+	if cleanup, cleans := CleanupOf(&c.Request); cleans {
+		d.Add(brief.Entry{Rank: brief.Warning, Says: cleanup})
+	}
+	return d
+}
+
+// addHeadline adds the verdict of the deciding rule, with the figure that this rule is about.
+func (c *Service) addHeadline(own *brief.Entry, limit brief.Limit, disk brief.Finding) {
+	decides := c.Decides
+	name := planName(c.Request.Service, c.Request.Plan().Name)
+	_, threshold, details := decides.Parts()
+	figure := c.tightest()
+	switch {
+	case decides.Effect < provider.Noted && c.aboutInstance(decides):
+		own.Status = cmp.Or(own.Status, brief.Tight)
+		own.Headline = brief.Finding{Verdict: serviceVerdict{effect: decides.Effect, service: c.Request.Service.Name}, Fact: c.atThreshold()}
+		if !decides.Breach() { // otherwise the headline names the threshold
+			own.Causes = []brief.Part{brief.Text(threshold)}
+		}
+	case decides.Effect < provider.Noted && c.aboutDisk(decides) && !c.Usage.Unbounded:
+		own.Status = cmp.Or(own.Status, brief.Tight)
+		own.Headline = brief.Finding{Verdict: serviceVerdict{effect: decides.Effect, service: name}, Fact: c.usage()}
+		own.Causes = []brief.Part{brief.Text(threshold), brief.Text(details)}
+		if decides.Rule == "" && disk.Fact != nil {
+			own.Headline = disk
+		}
+	case decides.Effect < provider.Noted:
+		own.Status = cmp.Or(own.Status, brief.Tight)
+		own.Headline.Verdict = serviceVerdict{effect: decides.Effect, service: name, quotes: true}
+		own.Headline.Fact = brief.Outline{Long: statementOf(decides), Short: c.outline(decides)}
+		own.Causes = []brief.Part{brief.Text(details)}
+	case c.outgrows():
+		own.Status = brief.Tight
+		own.Headline = brief.Finding{Verdict: brief.IfEnlarged{Service: name}, Fact: c.usage()}
+	case disk.Fact != nil && limit.Status(c.Usage.Used, c.Usage.Size) != brief.OK:
+		own.Headline = disk
+	default:
+		own.Headline.Verdict = serviceVerdict{effect: provider.Accepted, service: name}
+		own.Headline.Fact = cmp.Or(figure, brief.Part(brief.NoLimitExceeded{}))
+		if u := c.Usage; u != nil && u.GrowsAfter > 0 {
+			own.Headline.Verdict = brief.Words{}.Say("%s accepts this input for the next %s:", name, u.GrowsAfter)
+		}
+	}
+	switch {
+	case figure != nil:
+		own.Holds.Fact = brief.OnService{Service: name, Fact: figure}
+	case decides.Effect >= provider.Noted:
+		own.Holds.Fact = brief.NoLimitExceeded{Service: name}
+	}
+}
+
+// statementOf returns the sentence of a verdict that names the value and the limit, with its topic.
+func statementOf(v provider.Verdict) brief.Part {
+	statement, _, _ := v.Parts()
+	return brief.OfTopic{Name: v.Topic, Fact: brief.Text(statement)}
+}
+
+// outline returns a few words for the rule of a verdict.
+func (c *Service) outline(v provider.Verdict) brief.Part {
+	rule, _ := c.Request.Service.RuleOf(v.Rule)
+	if rule != nil && rule.Reservation != nil && c.reserved() != nil {
+		return brief.Text(brief.Words{Units: c.Units()}.Sentences(c.reserved()))
+	}
+	return brief.Rule{Key: keyOf(rule), OfDisk: rule != nil && (rule.Ladder != nil || rule.Staircase != nil)}
+}
+
+// keyOf returns the setting that a rule is about, or "". rule may be nil.
+func keyOf(rule *provider.Rule) string {
+	switch {
+	case rule != nil && rule.Bound != nil:
+		return rule.Bound.Key
+	case rule != nil && rule.Fixed != nil:
+		return rule.Fixed.Key
+	}
+	return ""
+}
+
+// reserved returns the reserved storage, or nil if there is no such figure.
+func (c *Service) reserved() brief.Part {
+	if a := c.Account; a != nil && !a.Endless {
+		return brief.Reserved{Bytes: a.Reserved, Size: a.Storage}
+	}
+	return nil
+}
+
+// usage returns the usage of the fullest disk. Usage must not be nil.
+func (c *Service) usage() brief.Usage {
+	u := brief.Usage{Disk: c.disk(), Amount: brief.Amount{Bytes: c.Usage.Used, Size: c.Usage.Size}}
+	if c.Usage.Scope == provider.BrokerStorage {
+		u.Lost = c.PerBroker.Lost
+	}
+	return u
+}
+
+func (c *Service) disk() brief.Fullest {
+	if c.Usage.Scope == provider.BrokerStorage {
+		return brief.FullestBroker
+	}
+	return brief.TheInstance
+}
+
+// tightest returns the reserved or the used storage, whichever is nearer to its limit, or nil if there is neither.
+func (c *Service) tightest() brief.Part {
+	u, a := c.Usage, c.Account
+	switch {
+	case u == nil || u.Unbounded:
+		return c.reserved()
+	case c.reserved() == nil || u.Size > 0 && a.Storage > 0 && format.Permille(u.Used, u.Size) > format.Permille(a.Reserved, a.Storage):
+		return c.usage()
+	}
+	return c.reserved()
+}
+
+// missing returns the gap for a setting or an option that a rule needs.
+func missing(key string) gap.Gap {
+	switch key {
+	case "produce":
+		return gap.Gap{Missing: "the throughput", Next: gap.Set("", "topic.produce=RATE")}
+	case "disk", "storage":
+		return gap.Gap{Missing: fmt.Sprintf("the size of the %s", key), Next: gap.Set("", key+"=SIZE")}
+	}
+	return gap.Gap{Missing: key, Next: gap.Set("", key+"=VALUE")}
+}
+
+// aboutDisk reports whether a verdict is that a broker's disk is too full.
+func (c *Service) aboutDisk(v provider.Verdict) bool {
+	rule, ok := c.Request.Service.RuleOf(v.Rule)
+	return c.Usage != nil && c.Usage.Scope == provider.BrokerStorage && (ok && rule.Ladder != nil || !ok && (v.Effect == provider.Blocked || v.Effect == provider.Advised))
+}
+
+// Judged reports whether max.disk.usage applies: the service sells a disk per broker, and neither frees space there nor enlarges it
+// by itself.
+func (c *Service) Judged() bool {
+	if c.outgrows() {
+		return false
+	}
+	return c.Usage != nil && c.Usage.Scope == provider.BrokerStorage && !c.Usage.Unbounded &&
+		!slices.ContainsFunc(c.Request.Limits().Thresholds, func(g provider.Rung) bool { return g.Trims && c.Decides.Effect >= provider.Noted })
+}
+
+// outgrows reports whether the topics exceed a disk, and the service only notes that it will enlarge it.
+func (c *Service) outgrows() bool {
+	u := c.Usage
+	return u != nil && u.Size > 0 && u.Used >= u.Size && c.Decides.Effect == provider.Noted
+}
+
+// addBars adds the reserved and the used storage.
+func (c *Service) addBars(d *brief.Draft) {
+	if a := c.Account; a != nil && !a.Endless {
+		bar := brief.Bar{Label: "Reserved", Peak: a.Reserved, Size: a.Storage, Aside: true}
+		if a.Known && a.Reserved > a.Limit {
+			bar.Status, bar.Note = brief.Fails, fmt.Sprintf("above %s", d.Units.Size(a.Limit))
+		}
+		d.Bars = append(d.Bars, bar)
+	}
+	if u := c.Usage; u != nil && !u.Unbounded {
+		d.Bars = append(d.Bars, brief.Bar{Label: c.disk().Label(), Peak: u.Used, Size: u.Size, Aside: !c.Judged()})
+	}
+}
+
+// fixes returns the fixes of the deciding verdict. If the service has a threshold below max.disk.usage, they aim at that, so
+// the disk for max.disk.usage comes first.
+func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
+	fixes, threshold := c.Decides.Fixes, int64(0)
+	if rungs := c.Request.Limits().Thresholds; len(rungs) > 0 {
+		threshold = rungs[0].Percent
+	}
+	tooFull := c.Judged() && d.Limit.Status(c.Usage.Used, c.Usage.Size) != brief.OK
+	ownTarget := c.aboutDisk(c.Decides) && 0 < threshold && threshold*100 < int64(d.Limit)
+	if tooFull && (ownTarget || c.Decides.Effect >= provider.Noted) {
+		size, sold := c.Request.Limits().Purchasable(d.Limit.Disk(c.Usage.Used))
+		disk, changed := provider.Fix{Key: "disk", Value: d.Units.SettingUp(size)}, c.Request
+		if sold && changed.Apply(disk) == nil && !provider.Decide(provider.Check(changed)).Breach() {
+			all = append(all, c.fix(disk))
+		}
+	}
+	for _, f := range fixes {
+		fix := c.fix(f)
+		if c.Decides.Breach() && !c.aboutDisk(c.Decides) {
+			if changed := c.Request; changed.Apply(f) == nil && c.breachesOther(changed) {
+				fix.Effect = strings.TrimPrefix(fix.Effect+"; "+"not enough by itself", "; ")
+			}
+		}
+		if ownTarget {
+			fix.Effect += ", " + fmt.Sprintf("for the service's %d %% threshold", threshold)
+		}
+		if c.Decides.Effect != provider.Unknown && (fix.Change.Loss < effect.Retained || c.Decides.Effect < provider.Noted || tooFull) { // a note is not worth any records
+			all = append(all, fix)
+		}
+	}
+	if tooFull {
+		brief.LosslessFirst(all)
+	}
+	return all
+}
+
+// breachesOther reports whether a request with a fix still breaks one of the other rules that the input breaks.
+func (c *Service) breachesOther(changed provider.Request) bool {
+	several := slices.ContainsFunc(c.bySeverity(), func(v provider.Verdict) bool { return v.Breach() && !isSummary(v) && v.Sentence != c.Decides.Sentence })
+	return several && provider.Decide(provider.Check(changed)).Breach()
+}
+
+// fix describes a fix that has been verified.
+func (c *Service) fix(f provider.Fix) brief.Fix {
+	fix, changed := brief.Fix{Settings: []string{}, Change: effectOf(f)}, c.Request
+	for _, p := range append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...) {
+		if p.Key == "disk" && c.Volumes > 1 { // the request's is per log directory
+			size, _ := calc.ParseBytes(p.Value)
+			p.Value = c.Units().SettingUp(size * calc.Bytes(c.Volumes))
+		}
+		if p.Key != "" {
+			fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
+		}
+	}
+	if f.Key == "remote.storage.enable" && f.Value == "false" && fix.Change.Loss != effect.Retained { // the rejected input is not today's config
+		fix.Effect = "deletes the remote records if the topic is tiered today"
+	}
+	if len(f.Unset) > 0 {
+		fix.Unset = f.Unset
+		fix.Effect = fmt.Sprintf("remove %s", textfmt.And(f.Unset))
+	} else if c.Usage != nil && (c.aboutDisk(c.Decides) || f.Key == "disk") && changed.Apply(f) == nil {
+		if u, ok := changed.DiskUsage(); ok && u.Size > 0 {
+			fix.Effect = fmt.Sprintf("peaks at %s", format.Share(u.Used, u.Size))
+			switch w := (brief.Words{Units: c.Units()}); {
+			case f.Key == "brokers" && u.Brokers > 0:
+				fix.Effect = brief.OnMoreBrokers{Effect: fix.Effect}.Phrase(w).String()
+			case f.Key == "placement":
+				fix.Effect += " " + brief.Reassigned{}.Phrase(w).String()
+			}
+			return fix.OnlyUntil(u.GrowsAfter)
+		}
+	}
+	return fix
+}

@@ -1,0 +1,104 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file has what a service's check adds to the answers of other questions, and the facts of a service's own cleanup.
+
+// AddVerdicts adds the verdicts for the instance and for one topic, or for all if the name is "". The question judges the disks of
+// brokers itself.
+func (c *Service) AddVerdicts(d *brief.Draft, topic string) {
+	leads := true
+	for _, v := range c.bySeverity() {
+		rule, ok := c.Request.Service.RuleOf(v.Rule)
+		switch {
+		case !ok || v.Effect >= provider.Noted || rule.Staircase != nil || c.aboutDisk(v):
+		case topic != "" && v.Topic != "" && v.Topic != topic:
+		case leads && (v.Breach() || c.aboutInstance(v)):
+			leads = false
+			c.addLeading(d, v)
+		default:
+			d.Add(brief.Entry{Rank: brief.Warning, Says: brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}})
+		}
+	}
+}
+
+// addLeading adds a verdict with the headline and the fixes that it has in the check.
+func (c *Service) addLeading(d *brief.Draft, v provider.Verdict) {
+	alone := *c
+	alone.Decides = v
+	e := brief.Entry{Rank: brief.Failure, Fixes: alone.fixes(d)}
+	if v.Breach() {
+		e.Status = brief.Fails
+	}
+	alone.addHeadline(&e, d.Limit, brief.Finding{})
+	e.Holds = brief.Finding{}
+	if rule, _ := c.Request.Service.RuleOf(v.Rule); c.aboutInstance(v) || rule.Reservation != nil { // the simulated log never comes about
+		e.Refutes = brief.ItsCause | brief.ItsFindings | brief.ItsFixes | brief.ItsFigures
+		d.Units = c.Units()
+	}
+	e.Next = []brief.Step{{Type: "partsize check", For: fmt.Sprintf("with --service %s, for all rules", v.Service)}}
+	d.Add(e)
+}
+
+// AddStorage adds the bars of a service that sells storage per instance, if its size is known.
+func (c *Service) AddStorage(d *brief.Draft) {
+	if c.Request.Limits().Scope == provider.BrokerStorage {
+		return
+	}
+	own := brief.Draft{Units: d.Units}
+	c.addBars(&own)
+	d.Add(brief.Entry{Rank: brief.Risk, Bars: slices.DeleteFunc(own.Bars, func(bar brief.Bar) bool { return bar.Size == 0 })})
+}
+
+// CleanupOf returns the cleanup of a request's service. ok is false if Kafka's retention applies.
+func CleanupOf(r *provider.Request) (cleanup brief.Cleanup, ok bool) {
+	if !r.Service.Cleans {
+		return cleanup, false
+	}
+	cleanup.Service = r.Service.Name
+	cleanup.Daily = slices.ContainsFunc(r.Relevant(), func(o provider.Option) bool { return o.Key == "time.zone" })
+	cleanup.Early = thresholdOf(r, provider.Lost)
+	return cleanup, true
+}
+
+// thresholdOf returns the disk usage in percent that has an effect, or 0.
+func thresholdOf(r *provider.Request, effect provider.Effect) int64 {
+	for _, rung := range r.Limits().Thresholds {
+		if rung.Effect == effect {
+			return rung.Percent
+		}
+	}
+	return 0
+}
+
+// aboutInstance reports whether a verdict is that the disk of an instance is too full.
+func (c *Service) aboutInstance(v provider.Verdict) bool {
+	rule, ok := c.Request.Service.RuleOf(v.Rule)
+	return ok && rule.Ladder != nil && c.Disk != nil && c.Usage != nil
+}
+
+// atThreshold returns the worst that happens on the simulated disk of an instance.
+func (c *Service) atThreshold() brief.Part {
+	for _, mark := range c.Disk.Marks {
+		if mark.Kind == provider.Protected {
+			return brief.ReachesThreshold{Percent: thresholdOf(&c.Request, provider.Blocked), At: mark.At}
+		}
+	}
+	early := slices.DeleteFunc(slices.Clone(c.Disk.Kept), func(k provider.Kept) bool { return k.Forced == 0 })
+	if len(early) == 0 || c.Decides.Effect != provider.Lost {
+		return c.usage()
+	}
+	first := slices.MinFunc(early, func(a, b provider.Kept) int { return cmp.Compare(a.Least, b.Least) })
+	fact := brief.DeletedAfter{Age: first.Least, Retention: first.Configured, Percent: thresholdOf(&c.Request, provider.Lost)}
+	if len(c.Disk.Kept) > 1 {
+		fact.Topic = first.Topic
+	}
+	return fact
+}

@@ -1,0 +1,369 @@
+// Package rollout describes how to carry out a balanced placement or the suggested moves: what is missing, what is copied, and the steps.
+package rollout
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// Guide has the words for a rollout.
+type Guide struct {
+	*cluster.Rollout
+	units   format.Units
+	version calc.Version
+}
+
+// Of returns the guide for a result, or nil if it has Kafka's placement.
+func Of(r *cluster.Result) *Guide {
+	o := cluster.RolloutOf(r)
+	if o == nil {
+		return nil
+	}
+	return &Guide{o, cluster.UnitsOf(r), r.Version}
+}
+
+// Title says what is done.
+func (g *Guide) Title() string {
+	switch {
+	case len(g.Created) > 0:
+		return fmt.Sprintf("Create %s on %s", textfmt.Count(len(g.Created), "balanced topic", "balanced topics"), brokerCount(len(g.Brokers)))
+	case g.Copies > 0 && g.CrossesBrokers:
+		return fmt.Sprintf("Move %s to %s", replicaCount(g.Copies), brokerList(g.Receivers))
+	case len(g.Targets) == 1:
+		return fmt.Sprintf("Move %s to %s on %s", replicaCount(g.Copies), calc.Printable(g.Targets[0].Path), brokerList(g.Receivers))
+	case g.Copies > 0:
+		return fmt.Sprintf("Move %s between the log directories of %s", replicaCount(g.Copies), brokerList(g.Receivers))
+	case g.Incomplete() || g.FewRacks != nil:
+		return "No replica can be moved yet"
+	}
+	return "No replica needs to move"
+}
+
+// Summary says who receives how much, or is "".
+func (g *Guide) Summary() string {
+	if g.Copies == 0 {
+		return ""
+	}
+	sentence := textfmt.Plural(len(g.Receivers), "%s receives %s with %s.", "%s receive %s with %s.")
+	if !g.CrossesBrokers {
+		sentence = textfmt.Plural(len(g.Receivers), "%s moves %s with %s between its log directories.", "%s move %s with %s between their log directories.")
+	}
+	return textfmt.Sentences(textfmt.Capital(fmt.Sprintf(sentence, brokerList(g.Receivers), replicaCount(g.Copies), g.units.Size(g.Copied))), g.spread())
+}
+
+// spread counts the partitions that the moves put into more racks, or is "".
+func (g *Guide) spread() string {
+	if g.Spread == 0 {
+		return ""
+	}
+	return fmt.Sprintf("This spreads %s over more racks.", textfmt.Count(g.Spread, "partition", "partitions"))
+}
+
+// Cluster describes the real brokers, or is "".
+func (g *Guide) Cluster() string {
+	if g.Proof != cluster.Proven || g.LacksRacks {
+		return ""
+	}
+	c, racks := usage.Cluster{Brokers: g.Brokers}, "no racks"
+	if n := len(c.Racks()); n > 1 {
+		racks = textfmt.Count(n, "rack", "racks")
+	}
+	dirs := textfmt.Count(c.DirCount(), "log directory", "log directories")
+	return fmt.Sprintf("The commands are for %s, %s and %s.", brokerCount(len(g.Brokers)), dirs, racks)
+}
+
+const wholeListing = "The files have the sizes of only some topics, so it is unknown how full the disks are. " +
+	"Add a scan, or the whole output of kafka-log-dirs.sh --describe and kafka-topics.sh --describe, for all topics."
+
+// Missing says what the input lacks, or is "".
+func (g *Guide) Missing() string {
+	switch g.Proof {
+	case cluster.BrokersUnnamed:
+		return "A balanced placement needs your real broker IDs, racks and absolute paths. " +
+			"Add a scan of the cluster, or a cluster description that names them."
+	case cluster.BrokersDiffer:
+		return "The plan has other brokers, log directories or racks than the files show. " +
+			"Change the cluster and scan it again, or remove brokers, log.dirs and racks from the settings."
+	case cluster.CordonUnnamed:
+		return "A broker config cordons all log directories, but does not name its broker. Add its node.id to that file, or add a scan."
+	case cluster.ReplicasUnlisted:
+		if g.Partial {
+			return wholeListing
+		}
+		return "Moves need the whole replica list and the size of each partition. " +
+			"Add a scan, or the output of both kafka-topics.sh --describe and kafka-log-dirs.sh --describe, for all topics."
+	case cluster.CountsDiffer:
+		return fmt.Sprintf("The plan changes the partitions or the replication factor of %s. "+
+			"Make that change first, with placement=kafka, and scan again.", cluster.TopicList(g.Recounted))
+	case cluster.TooFewBrokers:
+		return "Too few brokers can receive the replicas of the new topics. Repair or add brokers, and scan again."
+	}
+	switch {
+	case g.Partial:
+		return wholeListing
+	case !g.LacksRacks:
+		return ""
+	case g.Moves != nil:
+		return "These moves stay within each broker, because the files do not show each broker's rack. " +
+			"To balance the brokers too, add a scan, or set racks=1 if they have no racks."
+	}
+	return "Assigning replicas to brokers needs each broker's rack. Add a scan, or set racks=1 if the brokers have no racks."
+}
+
+// Incomplete reports whether input is missing, or a partition is left out that may have to move.
+func (g *Guide) Incomplete() bool {
+	return len(g.LeftOut) > 0 || g.Proof != cluster.Proven || g.LacksRacks || g.Partial
+}
+
+// Outage is the first thing to know while some brokers are down. It is "" if there are none.
+func Outage(down []int32) string {
+	if down == nil {
+		return ""
+	}
+	state := fmt.Sprintf(textfmt.Plural(len(down), "%s is down.", "%s are down."), brokerList(down))
+	return textfmt.Sentences(textfmt.Capital(state), "A broker that returns under its old ID needs no moves between brokers.")
+}
+
+var obstacles = [permit.None]string{
+	permit.Unlisted:    "Left out, because the files do not show every replica: %s. Add a new scan of the whole cluster.",
+	permit.Offline:     "Left out, because no running replica is in sync: %s. Keep the disks of the stopped brokers, which have the records.",
+	permit.Reassigning: "Left out, because a reassignment is in progress: %s. Export again when it has ended.",
+	permit.NoBroker:    "Left out, because no other broker can replace the lost replica: %s. Add a broker.",
+	permit.LosesRack:   "Left out, because more replicas would share a rack: %s.",
+	permit.Closed:      "Left out, because the destination accepts no replica: %s.",
+	permit.LongName:    "Left out, because Kafka cannot move a partition with so long a name between log directories: %s.",
+	permit.Unseen:      "Left out, because the files do not show how full the destination is: %s.",
+	permit.NoRoom:      "Left out, because the copy would fill a disk: %s. Free some space, or add disks or brokers.",
+	permit.Exposes: "Left out, because Kafka could first create the copy in a nearly full log directory, and neither a cordon nor " +
+		"a throttle is possible: %s. Free some space on the fullest disks, or add a broker.",
+}
+
+// leftOutWarnings names the partitions that are left out, by their obstacles.
+func leftOutWarnings(partitions map[permit.Obstacle][]placement.Partition) (all []string) {
+	for obstacle, sentence := range obstacles {
+		if some := partitions[permit.Obstacle(obstacle)]; some != nil {
+			all = append(all, fmt.Sprintf(sentence, partitionList(some, mostLeftOut)))
+		}
+	}
+	return all
+}
+
+// rackWarning counts the partitions that end in too few racks, or is "".
+func (g *Guide) rackWarning() string {
+	n, names := len(g.FewRacks), partitionList(g.FewRacks, 3)
+	const risk = "If that rack fails, writes can stop."
+	switch {
+	case n == 0:
+		return ""
+	case g.LosesRacks:
+		count := textfmt.Plural(n, "After the repair, %s partition has several replicas in one rack: %s.",
+			"After the repair, %s partitions have several replicas in one rack: %s.")
+		return textfmt.Sentences(fmt.Sprintf(count, textfmt.Number(n), names), risk,
+			"To avoid this, first add a broker in the lost rack, and scan again.")
+	}
+	count := textfmt.Plural(n, "%s partition keeps several replicas in one rack, and none in another: %s.",
+		"%s partitions keep several replicas in one rack, and none in another: %s.")
+	remedy := fmt.Sprintf("Balancing restores the spread only as far as the disks stay below %s. "+
+		"Balance again after any move, or add disks or brokers in the other racks.", format.Share(calc.Bytes(g.Limit), 100*100))
+	switch {
+	case g.ClosedRack:
+		remedy = "In a missing rack, every broker is cordoned or cannot receive replicas. Lift a cordon, or repair or add a broker there, and scan again."
+	case g.Down != nil:
+		remedy = "Balance the cluster after the repair to restore the spread."
+	}
+	return textfmt.Sentences(fmt.Sprintf(count, textfmt.Number(n), names), risk, remedy)
+}
+
+// Warnings returns what to know before the first step, after the [Outage].
+func (g *Guide) Warnings() (all []string) {
+	if g.Proof != cluster.Proven || g.Partial {
+		return nil
+	}
+	if g.Down != nil && g.Copies > 0 {
+		all = append(all, "Only the lost replicas move. Balance the others after the repair.")
+	}
+	if warning := g.rackWarning(); warning != "" {
+		all = append(all, warning)
+	}
+	all = slices.Concat(all, g.moves().Warnings(g.units), leftOutWarnings(g.LeftOut))
+	if g.Lagging != nil {
+		all = append(all, fmt.Sprintf("Not moved, because a replica is out of sync: %s.", partitionList(g.Lagging, mostLeftOut)))
+	}
+	if g.Unsized != nil {
+		all = append(all, fmt.Sprintf("The throughput of %s is unknown, so the balance leaves out its size. Set the throughput, and export again.",
+			cluster.TopicList(g.Unsized)))
+	}
+	switch {
+	case g.Full == calc.Never:
+	case g.Full >= g.FullBefore:
+		all = append(all, fmt.Sprintf("Even with this placement, a disk is full %s.", When(g.Full)))
+	case g.FullBefore == calc.Never:
+		all = append(all, fmt.Sprintf("After this change, a disk is full %s. Without it, none fills up.", When(g.Full)))
+	default:
+		all = append(all, fmt.Sprintf("After this change, a disk is full %s instead of %s.", When(g.Full), When(g.FullBefore)))
+	}
+	isUnsized := func(b placement.BrokerSpec) bool {
+		return slices.Contains(g.Receivers, b.ID) && slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return d.Size == 0 })
+	}
+	if slices.ContainsFunc(g.Brokers, isUnsized) {
+		all = append(all, "The disk sizes are unknown, so all brokers count as equal. Set the disk size to check that the copies fit.")
+	}
+	return all
+}
+
+// When says how soon a disk is full.
+func When(at calc.Millis) string {
+	if at == 0 {
+		return "almost at once"
+	}
+	return format.SpellOut(fmt.Sprintf("in about %s", format.RoundedDown(at)))
+}
+
+// Figure is a number about a move.
+type Figure struct{ Label, Value, Note string }
+
+// Figures returns how much is copied, and how full the fullest disk is now, meanwhile and afterwards. It is nil without copies.
+func (g *Guide) Figures() []Figure {
+	if g.Copies == 0 || g.Now.Used == 0 {
+		return nil
+	}
+	level := func(label string, l cluster.Level) Figure {
+		if l.Size == 0 {
+			return Figure{Label: label, Value: g.Level(l)}
+		}
+		return Figure{label, g.Level(l), g.units.Size(l.Used)}
+	}
+	after := level("Afterwards", g.After)
+	if peak := g.Level(g.Peak); peak != after.Value {
+		after.Note = fmt.Sprintf("%s at its future peak", peak)
+	}
+	during := Figure{"During the move", g.Level(g.During), "At most, plus any growth"}
+	if g.Precautions.Throttle > 0 {
+		during.Value, during.Note = "Unknown", "See the warning"
+	} else if g.Precautions.Detours {
+		during.Note = "Plus any growth, and new replicas on their way to another log directory"
+	}
+	return []Figure{
+		{"To copy", g.units.Size(g.Copied), fmt.Sprintf("%s of %s", textfmt.Number(g.Copies), replicaCount(g.Replicas))},
+		level("Fullest disk now", g.Now), during, after,
+	}
+}
+
+// Level returns the usage of a disk as a share, or in bytes if its size is unknown.
+func (g *Guide) Level(l cluster.Level) string {
+	if l.Size == 0 {
+		return g.units.Size(l.Used)
+	}
+	return format.Share(l.Used, l.Size)
+}
+
+// Steps returns the steps of the reassignment, or nil if there is none to export. The first has its file.
+func (g *Guide) Steps() []advice.Step {
+	if g.Proof != cluster.Proven || g.Partial || g.Moves == nil {
+		return nil
+	}
+	plan := make([]advice.Assignment, len(g.Moves))
+	for i, m := range g.Moves {
+		plan[i] = advice.Assignment{Topic: m.Topic, Partition: m.Number, Replicas: m.Brokers}
+		for _, path := range m.Dirs {
+			plan[i].LogDirs = append(plan[i].LogDirs, cmp.Or(path, "any"))
+		}
+	}
+	save := saveStep(plan)
+	if len(g.Created) > 0 {
+		save.Note = "Run them before any producer starts. If one of the new topics existed before, scan the cluster and export again."
+	}
+	return append([]advice.Step{save}, g.moves().Steps()...)
+}
+
+func saveStep(plan []advice.Assignment) advice.Step {
+	return advice.Step{
+		Text: fmt.Sprintf("Save the moves as %s.", advice.MovesFile), Code: advice.ReassignmentFile(plan), File: advice.MovesFile,
+		Note: "If partitions or replicas change before you start, export again from new files.",
+	}
+}
+
+func (g *Guide) moves() advice.Moves {
+	m := advice.Moves{Precautions: g.Precautions, Others: advice.NoneRunning, Version: g.version, Reorders: g.Reorders}
+	if g.LeftOut[permit.Reassigning] != nil {
+		m.Others = advice.Running
+	}
+	return m
+}
+
+// levels is [Guide.Figures] in sentences.
+func (g *Guide) levels() string {
+	if g.Figures() == nil {
+		return ""
+	}
+	copied := fmt.Sprintf("The move copies %s in %s of %s.", g.units.Size(g.Copied), textfmt.Number(g.Copies), replicaCount(g.Replicas))
+	levels := fmt.Sprintf("The fullest disk is at %s now, at most %s plus any growth during the move, and %s afterwards.",
+		g.Level(g.Now), g.Level(g.During), g.Level(g.After))
+	if g.Precautions.Throttle > 0 {
+		levels = fmt.Sprintf("The fullest disk is at %s now, and at %s afterwards.", g.Level(g.Now), g.Level(g.After))
+	} else if g.Precautions.Detours {
+		levels = textfmt.Sentences(levels, "A disk can briefly hold more, because a new replica can start in another log directory of its broker.")
+	}
+	counted := ""
+	if g.ListedTopics > 0 {
+		counted = fmt.Sprintf("These figures count only the %s in the listings.", textfmt.Count(g.ListedTopics, "topic", "topics"))
+	}
+	return textfmt.Sentences(copied, g.spread(), levels, fmt.Sprintf("The future peak is %s.", g.Level(g.Peak)), counted)
+}
+
+// Reassignment returns the export of the moves alone.
+func (g *Guide) Reassignment() Reassignment {
+	r := Reassignment{Steps: g.Steps(), Incomplete: g.Incomplete()}
+	r.Warnings = append([]string{Outage(g.Down), g.Missing()}, g.Warnings()...)
+	if len(g.Created) > 0 && g.Missing() == "" {
+		r.Warnings = append(r.Warnings, "First create the new topics: export the same input with --format kafka-topics.")
+	}
+	if r.Steps != nil {
+		r.File = r.Steps[0].Code
+		r.Summary = g.levels()
+	} else if !r.Incomplete && g.FewRacks == nil {
+		r.Summary = "No replica needs to move: no safe move makes the disks clearly more even."
+	}
+	r.Warnings = slices.DeleteFunc(r.Warnings, func(text string) bool { return text == "" })
+	return r
+}
+
+// mostLeftOut is the number of partitions that a warning names if they are left out.
+const mostLeftOut = 20
+
+// partitionList names the first of some partitions.
+func partitionList(partitions []placement.Partition, most int) string {
+	names := make([]string, len(partitions))
+	for i, p := range partitions {
+		names[i] = calc.Printable(p.Topic) + "-" + strconv.Itoa(int(p.Number))
+	}
+	return textfmt.And(textfmt.First(names, most))
+}
+
+// brokerList names a few brokers, or counts many.
+func brokerList(ids []int32) string {
+	const most = 4
+	if len(ids) > most {
+		return brokerCount(len(ids))
+	}
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = strconv.Itoa(int(id))
+	}
+	return fmt.Sprintf(textfmt.Plural(len(ids), "broker %s", "brokers %s"), textfmt.And(names))
+}
+
+func brokerCount(n int) string { return textfmt.Count(n, "broker", "brokers") }
+
+func replicaCount(n int) string { return textfmt.Count(n, "replica", "replicas") }
