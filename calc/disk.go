@@ -30,7 +30,7 @@ func (s Scenario) SparseFiles() bool { return s.sparseFiles }
 // ReplicasPerDisk returns the highest number of the topic's replicas that Kafka places on one broker. If no broker count was
 // given, that broker has one replica of every partition.
 func (s Scenario) ReplicasPerDisk() int64 {
-	if r := *private.Of(&s); r != nil && r.Broker.Course != nil {
+	if r := *private.Of(&s); r != nil && r.Broker.Series != nil {
 		return r.Broker.Replicas
 	}
 	if s.brokers == 0 {
@@ -98,9 +98,9 @@ func (s *Scenario) diskUse(t *Timeline, r *usage.Report) *DiskUse {
 			u.Full = momentTimes(Moment{At: at, Bytes: measure.usage(t.At(at).Usage())}, dir.Replicas)
 		}
 	} else {
-		u.Most = Moment{At: usage.FirstAt(dir.Course, dir.Peak, r.Span), Bytes: dir.Peak}
+		u.Most = Moment{At: usage.FirstAt(dir.Series, dir.Peak, r.Span), Bytes: dir.Peak}
 		if r.FullAt != Never {
-			u.Full = Moment{At: r.FullAt, Bytes: max(dir.Size, dir.Course[r.FullAt/r.Span])}
+			u.Full = Moment{At: r.FullAt, Bytes: max(dir.Size, dir.Series[r.FullAt/r.Span])}
 		}
 	}
 	u.Before = u.Full.At != Never && u.Full.At <= t.Counts().FirstDeletion

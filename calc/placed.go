@@ -72,7 +72,7 @@ func (s *Scenario) measure(hottest *Timeline) (m measurement) {
 				t = Survey(scaled.Plan(), spent)
 				spent = t
 			}
-			_, high := own.Course(t, s.sparseFiles)
+			_, high := own.Series(t, s.sparseFiles)
 			own.Profiles[i], peaks[i] = usage.NewProfile(high), t.Peak()
 			own.Profiles[i].Daily = usage.DailyWrites(Bytes(intmath.MulDiv(daily, classes[i].scale.num, classes[i].scale.den)), t.AtPeak())
 			own.Profiles[i].Cleaning = own.CleaningOf(t, high, s.sparseFiles, s.log, s.cleaner.threads)

@@ -66,7 +66,7 @@ func (j *job) partitionAnswer(judged *fit.Topic, simulated *calc.Answer, t *scen
 		Assumed:  append(report.Assumptions(simulated), t.Assumed...),
 		Warnings: t.Warnings, Detail: simulated, draft: judged.Draft, othersGrowUntil: t.OthersGrowUntil,
 	}
-	if judged.Normal.Course != nil {
+	if judged.Normal.Series != nil {
 		a.Fullest = &LogDir{judged.Normal.Peak, judged.Normal.Size}
 	}
 	switch {

@@ -153,7 +153,7 @@ func planLines(lines []solver.Line) (out []PlanLine) {
 }
 
 func planCase(c solver.DiskCase, limit brief.Limit, diskText func(calc.Bytes) string) PlanCase {
-	out := PlanCase{Kind: c.Kind, Title: c.Title, Sentence: c.Sentence, Deciding: c.Limiting, Pending: c.Pending, Course: c.Fullest.Course, Span: c.Span}
+	out := PlanCase{Kind: c.Kind, Title: c.Title, Sentence: c.Sentence, Deciding: c.Limiting, Pending: c.Pending, Course: c.Fullest.Series, Span: c.Span}
 	out.Moves = c.Moves
 	if c.Contents == nil {
 		return out
@@ -170,8 +170,8 @@ func planCase(c solver.DiskCase, limit brief.Limit, diskText func(calc.Bytes) st
 		disk := PlanDisk{Broker: dir.Broker, Rack: dir.Rack, Path: dir.Path, Size: dir.Size, Peak: dir.Peak, Other: dir.Other, Lost: dir.Lost}
 		disk.LimitAt, disk.FullAt = calc.Never, calc.Never
 		if dir.Size > 0 {
-			disk.LimitAt = usage.FirstAt(dir.Course, limit.Of(dir.Size)+1, c.Span)
-			disk.FullAt = usage.FirstAt(dir.Course, dir.Size, c.Span)
+			disk.LimitAt = usage.FirstAt(dir.Series, limit.Of(dir.Size)+1, c.Span)
+			disk.FullAt = usage.FirstAt(dir.Series, dir.Size, c.Span)
 			disk.SizeText = diskText(dir.Size)
 			disk.Percent = Percent(dir.Peak, dir.Size)
 		}

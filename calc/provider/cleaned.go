@@ -128,8 +128,8 @@ func (r *Request) keptLonger(rule *Rule, t *Topic) *Verdict {
 	segment, _ := r.number(t, "segment.bytes")
 	rate := t.wholeTopic(t.Traffic.Mean) / t.partitions()
 	fill := calc.Millis(intmath.MulDivUp(segment, 1000, max(rate, 1)))
-	if course := t.averagePartition().Course; rate < 1000 && len(course) > 0 { // whole bytes per second are too coarse
-		end := course[len(course)-1]
+	if cumulative := t.averagePartition().Course; rate < 1000 && len(cumulative) > 0 { // whole bytes per second are too coarse
+		end := cumulative[len(cumulative)-1]
 		fill = calc.Millis(intmath.MulDivUp(segment, int64(end.At), max(int64(end.Bytes), 1)))
 	}
 	if rate == 0 || int64(fill) <= rule.Bound.Most {

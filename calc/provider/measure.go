@@ -274,7 +274,7 @@ func (t *Topic) FollowScenario(s calc.Scenario) {
 // trafficOf returns the throughput of a scenario, and the worst case of its hottest partition.
 func trafficOf(s calc.Scenario) *Traffic {
 	tr := &Traffic{
-		Mean: s.MeanRate(), Course: courseOf(s), Worst: true,
+		Mean: s.MeanRate(), Course: cumulativeOf(s), Worst: true,
 		events: max(s.EventBound(), leastEvents), fromScenario: true, milliBytesPerRecord: s.Batch().MilliBytesPerRecord, assumed: s.Assumed(),
 		example: !s.Input().HasThroughput(),
 	}
@@ -350,20 +350,20 @@ func (tr *Traffic) boundPartitions(s calc.Scenario) {
 	tr.sizes, tr.simulatedPeak = w, tr.Peak
 }
 
-// courseOf samples the cumulative bytes of a scenario, and drops the points that lie on a straight line.
-func courseOf(s calc.Scenario) []Arrived {
+// cumulativeOf samples the cumulative bytes of a scenario, and drops the points that lie on a straight line.
+func cumulativeOf(s calc.Scenario) []Arrived {
 	const points = 1000
 	every := max(calc.Hour, (s.Horizon()+points-1)/points)
-	var course []Arrived
+	var cumulative []Arrived
 	for i, b := range s.Arrivals(every) {
 		p := Arrived{min(calc.Millis(i)*every, s.Horizon()), b}
-		if n := len(course); n >= 2 && straight(course[n-2], course[n-1], p) {
-			course[n-1] = p
+		if n := len(cumulative); n >= 2 && straight(cumulative[n-2], cumulative[n-1], p) {
+			cumulative[n-1] = p
 		} else {
-			course = append(course, p)
+			cumulative = append(cumulative, p)
 		}
 	}
-	return course
+	return cumulative
 }
 
 // straight reports whether b lies on the line from a to c. The tolerance of 0.1 % allows for batching.

@@ -218,7 +218,7 @@ func (r *Request) fullestDisk(l *Ladder) usage.Fullest {
 
 // otherPlacement returns a sentence, with a leading space, about the other value of placement if that matters, or "".
 func (r *Request) otherPlacement(u load) string {
-	if !u.known || u.growing != nil || u.dir.Course == nil || u.dir.Received > 0 {
+	if !u.known || u.growing != nil || u.dir.Series == nil || u.dir.Received > 0 {
 		return ""
 	}
 	e := r.placed()

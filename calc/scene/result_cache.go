@@ -27,10 +27,10 @@ type Look struct {
 // cluster's peak.
 const AtPeak calc.Millis = -1
 
-// Limits of a scene. The last tint is shared by all topics that have none of their own.
+// Limits of a scene. The last color is shared by all topics that have none of their own.
 const (
-	tints    = 6
-	others   = tints - 1
+	colors   = 6
+	others   = colors - 1
 	maxBars  = 40 // with more log directories, each row is a broker
 	maxRows  = 20 // brokers or directories that are shown at once
 	maxHeld  = 50 // replicas that are shown at once
@@ -42,8 +42,8 @@ type Desk struct {
 	by    []*fleet.Result // by policy; nil until it is needed
 	notes []string
 	wrong []Problem      // problems of the last job
-	tint  map[string]int // tint of each of the largest topics
-	names []string       // topic of each tint
+	color map[string]int // color of each of the largest topics
+	names []string       // topic of each color
 }
 
 // maxNotes limits how many warnings or problems are shown.
@@ -75,7 +75,7 @@ func (d *Desk) pickTints(r *fleet.Result) {
 			}
 		}
 	}
-	d.tint, d.names = map[string]int{}, nil
+	d.color, d.names = map[string]int{}, nil
 	for range others {
 		best := ""
 		for name, b := range bytes {
@@ -87,13 +87,13 @@ func (d *Desk) pickTints(r *fleet.Result) {
 			return
 		}
 		delete(bytes, best)
-		d.tint[best] = len(d.names)
+		d.color[best] = len(d.names)
 		d.names = append(d.names, best)
 	}
 }
 
-func (d *Desk) tintOf(topic string) int {
-	if t, ok := d.tint[topic]; ok {
+func (d *Desk) colorOf(topic string) int {
+	if t, ok := d.color[topic]; ok {
 		return t
 	}
 	return others

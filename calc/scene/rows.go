@@ -173,18 +173,18 @@ const (
 	minLabel = 700
 )
 
-// bar draws the replicas of a directory, the topics with a tint first.
+// bar draws the replicas of a directory, the topics with a color first.
 func (v *view) bar(held []fleet.Held, size, scale calc.Bytes) (bar Bar, used calc.Bytes) {
-	byTint := make([][]fleet.Held, tints)
+	byColor := make([][]fleet.Held, colors)
 	for _, h := range held {
 		if h.Internal {
 			continue // the size of an internal topic is only an upper bound
 		}
-		t := v.desk.tintOf(h.Topic)
-		byTint[t] = append(byTint[t], h)
+		t := v.desk.colorOf(h.Topic)
+		byColor[t] = append(byColor[t], h)
 	}
 	bar.Room = along(size, scale)
-	for t, all := range byTint {
+	for t, all := range byColor {
 		var lines strings.Builder
 		from := used
 		last := along(used, scale)
@@ -213,24 +213,24 @@ func (v *view) bar(held []fleet.Held, size, scale calc.Bytes) (bar Bar, used cal
 	return bar, used
 }
 
-// name returns the label of a tint.
-func (d *Desk) name(tint int) string {
-	if tint < len(d.names) {
-		return d.names[tint]
+// name returns the label of a color.
+func (d *Desk) name(color int) string {
+	if color < len(d.names) {
+		return d.names[color]
 	}
 	return "other topics"
 }
 
-// key adds the legend: each tint with its topic and that topic's bytes in dirs.
+// key adds the legend: each color with its topic and that topic's bytes in dirs.
 func (v *view) key(s *Scene, dirs []int) {
 	if s.Skyline != nil {
 		return
 	}
-	var bytes [tints]calc.Bytes
+	var bytes [colors]calc.Bytes
 	for _, i := range dirs {
 		for _, h := range v.Held(i, v.at) {
 			if !h.Internal {
-				bytes[v.desk.tintOf(h.Topic)] += h.Bytes
+				bytes[v.desk.colorOf(h.Topic)] += h.Bytes
 			}
 		}
 	}

@@ -63,7 +63,7 @@ func TestRows(t *testing.T) {
 		assert.Equal(t, along(held, 200*calc.GiB+min(200*calc.GiB/8, most(r)-200*calc.GiB)), row.Bar.End)
 		assert.Contains(t, s.Twin.Rows[i][0].Text, row.Label)
 	}
-	assert.Equal(t, "large", d.names[0], "the largest topic has the first tint")
+	assert.Equal(t, "large", d.names[0], "the largest topic has the first color")
 	assert.Equal(t, []string{"Broker 1", "", "Broker 2", "", "Broker 3", ""}, []string{s.Rows[0].Group, s.Rows[1].Group, s.Rows[2].Group, s.Rows[3].Group, s.Rows[4].Group, s.Rows[5].Group})
 }
 

@@ -99,8 +99,8 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 	return view.Chart{Height: height, Wide: true, Summary: strings.Join(spoken, ", "), Plot: shapes.String() + labels.String()}
 }
 
-// course is the part of a log directory's series that the chart shows.
-type course struct {
+// shownSeries is the part of a log directory's series that the chart shows.
+type shownSeries struct {
 	from, to  calc.Millis
 	times     []calc.Millis
 	low, high []float64
@@ -109,10 +109,10 @@ type course struct {
 	now       int         // the index of time 0
 }
 
-// courseOf cuts the series soon after the latest time at which the volume is full.
-func (s *scanned) courseOf(d *answer.ScanLogDir) *course {
+// shownSeriesOf cuts the series soon after the latest time at which the volume is full.
+func (s *scanned) shownSeriesOf(d *answer.ScanLogDir) *shownSeries {
 	series := d.Series
-	c := &course{to: s.Horizon}
+	c := &shownSeries{to: s.Horizon}
 	latest := d.FullIn.Latest
 	if first := d.FullIn.Earliest; latest == nil && first != nil && d.Verdict != "unknown" { // it may never be full
 		latest = new(3 * *first)
@@ -168,27 +168,27 @@ func valueAt(times []calc.Millis, values []calc.Bytes, t calc.Millis) float64 {
 }
 
 // The vertical layout of the chart over time, in pixels.
-const courseTop, courseBottom, courseHeight = 44.0, 316.0, 340.0
+const plotTop, plotBottom, plotHeight = 44.0, 316.0, 340.0
 
-// coursePlot draws a course.
-type coursePlot struct {
+// forecastPlot draws a series.
+type forecastPlot struct {
 	drawing
-	*course
-	top float64 // the bytes at courseTop, where all lines end
+	*shownSeries
+	top float64 // the bytes at plotTop, where all lines end
 }
 
-func (p *coursePlot) x(t calc.Millis) float64 {
+func (p *forecastPlot) x(t calc.Millis) float64 {
 	return 100 * float64(t-p.from) / float64(max(p.to-p.from, 1))
 }
 
-func (p *coursePlot) y(bytes float64) float64 {
-	return courseBottom - (courseBottom-courseTop)*min(bytes/p.top, 1)
+func (p *forecastPlot) y(bytes float64) float64 {
+	return plotBottom - (plotBottom-plotTop)*min(bytes/p.top, 1)
 }
 
 // shape writes a line through the values from one index to another, or the area between them and lower values.
 //
 //text:no
-func (p *coursePlot) shape(class string, from, to int, values, lower []float64) {
+func (p *forecastPlot) shape(class string, from, to int, values, lower []float64) {
 	tag, points := "polyline", ""
 	for i := from; i <= to; i++ {
 		points += fmt.Sprintf("%.1f,%.1f ", 10*p.x(p.times[i]), p.y(values[i]))
@@ -203,10 +203,10 @@ func (p *coursePlot) shape(class string, from, to int, values, lower []float64) 
 // or nil.
 //
 //text:no
-func (p *coursePlot) stack(parts []part, size func(calc.Bytes) string, before []float64) (labels *drawing) {
+func (p *forecastPlot) stack(parts []part, size func(calc.Bytes) string, before []float64) (labels *drawing) {
 	labels = &drawing{}
 	last, lower := len(p.times)-1, make([]float64, len(p.times))
-	fmt.Fprintf(p, "<svg width='100%%' height='%g' viewBox='0 0 1000 %[1]g' preserveAspectRatio='none'>", courseHeight)
+	fmt.Fprintf(p, "<svg width='100%%' height='%g' viewBox='0 0 1000 %[1]g' preserveAspectRatio='none'>", plotHeight)
 	for k, layer := range p.layers {
 		upper := make([]float64, len(lower))
 		for i := range upper {
@@ -267,7 +267,7 @@ func (s *scanned) usageTicks(d *answer.ScanLogDir, highest calc.Bytes) (ticks []
 // overTime draws a log directory from the past into the forecast, and returns the same as a table. measured is the
 // directory without the what-ifs.
 func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Table) {
-	p := &coursePlot{course: s.courseOf(d)}
+	p := &forecastPlot{shownSeries: s.shownSeriesOf(d)}
 	var before []float64
 	if m := measured.Series; m != nil && !slices.Equal(m.High, d.Series.High) {
 		for _, t := range p.times {
@@ -290,8 +290,8 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 	if byGrowth {
 		p.line("l-lasting", now, p.y(float64(*afterDeletion(d).VolumeUsed)), p.x(*d.FullIn.Latest), p.y(float64(*d.Capacity)))
 	}
-	p.line("axis", now, 0, now, courseBottom)
-	p.line("axis", 0, courseBottom, 100, courseBottom)
+	p.line("axis", now, 0, now, plotBottom)
+	p.line("axis", 0, plotBottom, 100, plotBottom)
 	if now >= 25 {
 		p.text("", "end", now, -8, 12, "History")
 	}
@@ -308,13 +308,13 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 		anchor string
 	}{{p.from, "start"}, {0, "middle"}, {half, "middle"}, {p.to, "end"}} { //text:no
 		x, label := p.x(tick.at), s.timeLabel(tick.at)
-		p.line("axis", x, courseBottom, x, courseBottom+4)
+		p.line("axis", x, plotBottom, x, plotBottom+4)
 		if tick.at == 0 {
-			p.text("strong", tick.anchor, x, 0, courseBottom+18, label)
+			p.text("strong", tick.anchor, x, 0, plotBottom+18, label)
 		} else if tick.at == half && s.IsOld(s.now) { // on a phone, it would overlap "Snapshot"
-			p.text("wide", tick.anchor, x, 0, courseBottom+18, label) //text:no
+			p.text("wide", tick.anchor, x, 0, plotBottom+18, label) //text:no
 		} else if tick.at > 0 || now >= 30 {
-			p.text("", tick.anchor, x, 0, courseBottom+18, label)
+			p.text("", tick.anchor, x, 0, plotBottom+18, label)
 		}
 		table.Rows = append(table.Rows, view.Cells(label, s.usageAt(d, tick.at)))
 	}
@@ -325,7 +325,7 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 	for _, row := range table.Rows {
 		summary += " " + row[0].Text + ": " + row[1].Text + "."
 	}
-	c := view.Chart{Height: courseHeight, Wide: d.Capacity == nil, Summary: summary, Labels: axis.String(), Plot: p.String()}
+	c := view.Chart{Height: plotHeight, Wide: d.Capacity == nil, Summary: summary, Labels: axis.String(), Plot: p.String()}
 	if before != nil {
 		c.Legend = append(c.Legend, view.LegendItem{Label: "As measured", Swatch: lineSwatch("l-measured")})
 	}
@@ -370,7 +370,7 @@ func (s *scanned) noticeTime(d *answer.ScanLogDir) string {
 }
 
 // drawCapacity draws the capacity, and on it the period in which the volume fills up.
-func (s *scanned) drawCapacity(p *coursePlot, d *answer.ScanLogDir) {
+func (s *scanned) drawCapacity(p *forecastPlot, d *answer.ScanLogDir) {
 	y := p.y(float64(*d.Capacity))
 	p.line("capacity", 0, y, 100, y)
 	p.text("halo alarm", "start", 0, 0, y-7, fmt.Sprintf("Capacity %s", s.size(*d.Capacity))) //text:yes

@@ -44,7 +44,7 @@ type resolved struct {
 type simulated struct {
 	end           *calc.Scenario // nil unless only the end was simulated; see package growth
 	daily, margin calc.Bytes     // as in [usage.Profile]
-	low, high     usage.Course   // disk usage
+	low, high     usage.Series   // disk usage
 	load          placement.Load // peak usage and initial throughput
 	cleaning      *usage.Cleaning
 	atPeak        calc.Usage
@@ -341,7 +341,7 @@ func (c *class) idle() bool {
 // record keeps the envelope of a class's simulation. It is called for several classes at once, and changes only c.
 func (r *runner) record(c *class, t *calc.Timeline) {
 	axis, until := r.axis(), t.Until()
-	c.low, c.high = axis.Course(t, c.scenario.SparseFiles())
+	c.low, c.high = axis.Series(t, c.scenario.SparseFiles())
 	if c.running > 0 {
 		rate := c.topic.Produce
 		continued := c.topic.continuer.Continue(c.topic.Name, c.running-1, usage.Conditions{

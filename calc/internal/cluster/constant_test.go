@@ -72,7 +72,7 @@ func assertNearFullSimulation(t require.TestingT, r *runner) {
 		s, err := scenarioFor(c.input, r.horizon)
 		require.NoError(t, err)
 		timeline := calc.Survey(s.Plan(), nil)
-		_, high := r.axis().Course(timeline, s.SparseFiles())
+		_, high := r.axis().Series(timeline, s.SparseFiles())
 		full.Profiles[i] = usage.NewProfile(high)
 		full.Profiles[i].Cleaning = r.axis().CleaningOf(timeline, high, s.SparseFiles(), s.Log(), 1)
 		near(full.Profiles[i].Peak, c.load.Bytes, c.key.config+c.key.own)

@@ -12,7 +12,7 @@ func (c *class) addOverhead() {
 		return
 	}
 	p := overhead.OnProfile(usage.Profile{High: c.high, Peak: c.load.Bytes, Daily: c.daily, Margin: c.margin, Cleaning: c.cleaning})
-	c.low, c.high = overhead.OnCourse(c.low), p.High
+	c.low, c.high = overhead.OnSeries(c.low), p.High
 	c.load.Bytes, c.daily, c.margin = p.Peak, p.Daily, p.Margin
 	c.cleaning = p.Cleaning
 }

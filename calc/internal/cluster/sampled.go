@@ -72,7 +72,7 @@ func (r *runner) simulateSampled(c *class, spent *calc.Timeline) *calc.Timeline 
 	start := *c
 	r.record(&start, calc.Survey(first.Plan(), nil))
 	r.record(c, t)
-	join := func(first, last usage.Course) usage.Course { return r.joined(c, first, last, settled) }
+	join := func(first, last usage.Series) usage.Series { return r.joined(c, first, last, settled) }
 	c.high, c.cleaning = join(start.high, c.high), c.cleaning.Joined(start.cleaning, join)
 	c.load.Bytes, c.margin = slices.Max(c.high), margin
 	if log := c.scenario.Log(); log.RemoteStorage {
@@ -92,7 +92,7 @@ func sampleMargin(s calc.Scenario, peak calc.Usage) (margin calc.Bytes, known bo
 }
 
 // joined returns the course of a growing log from those of its first weeks and of its last, which has settled at a time.
-func (r *runner) joined(c *class, first, last usage.Course, settled calc.Millis) usage.Course {
+func (r *runner) joined(c *class, first, last usage.Series, settled calc.Millis) usage.Series {
 	const one = 1 << 30
 	span, grows := r.span(), GrowthOf(c.input)
 	from := len(first) - 1 // it has the steady state of the first weeks

@@ -37,7 +37,7 @@ func sampledClass(t require.TestingT, rate, growth int, settings string) (r *run
 func assertNearFullCourse(t require.TestingT, r *runner) {
 	c := &r.classes[0]
 	timeline := calc.Survey(c.scenario.Plan(), nil)
-	_, high := r.axis().Course(timeline, true)
+	_, high := r.axis().Series(timeline, true)
 	peak := timeline.Peak().Allocated.Bytes
 	assert.LessOrEqual(t, peak, c.load.Bytes+c.margin)
 	assert.LessOrEqual(t, c.load.Bytes+c.margin, peak+peak/200)

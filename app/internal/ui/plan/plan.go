@@ -63,7 +63,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	}
 	v.showsUnbalanced = v.showsUnbalanced && v.answer.Unbalanced != nil
 
-	layout := ui.Layout{Top: []any{v.lead(), v.picture(), v.fixes()}, Form: v.form(), Rest: []any{v.breakdown(), v.folds()}}
+	layout := ui.Layout{Top: []any{v.headlineSection(), v.picture(), v.fixes()}, Form: v.form(), Rest: []any{v.breakdown(), v.folds()}}
 	if v.problems == nil && v.answer.Headline != nil {
 		layout.Result = &v.answer.Result
 	}

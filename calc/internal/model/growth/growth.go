@@ -75,7 +75,7 @@ func (c *Shortcut) Bound(s calc.Scenario, settles calc.Millis, spent *calc.Timel
 	if r.Timeline.Err() != nil || worst.OnDisk-batches > batches/tolerance {
 		return nil
 	}
-	r.Low, r.High = shape.course(written, worst.OnDisk-written+end.LargestAppend())
+	r.Low, r.High = shape.series(written, worst.OnDisk-written+end.LargestAppend())
 	for i, size := range r.High {
 		r.High[i] = scale(size, peak.Allocated, batches) + size/margin
 	}
@@ -92,7 +92,7 @@ func (c *Shortcut) addBacklog(r *Replica, in calc.Input, settles calc.Millis) bo
 	if err != nil {
 		return false
 	}
-	low, high := c.Course(calc.Survey(start.Plan(), nil), true)
+	low, high := c.Series(calc.Survey(start.Plan(), nil), true)
 	copy(r.Low, low[:intervals])
 	copy(r.High, high[:intervals])
 	return slices.Max(high) < slices.Max(r.High)

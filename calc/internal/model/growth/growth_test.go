@@ -47,7 +47,7 @@ func TestBoundIsJustAboveTheFullSimulation(t *testing.T) {
 		if r == nil {
 			return
 		}
-		_, full := axis.Course(calc.Survey(s.Plan(), nil), true)
+		_, full := axis.Series(calc.Survey(s.Plan(), nil), true)
 		peak := slices.Max(full)
 		require.GreaterOrEqual(t, slices.Max(r.High), peak, settings)
 		require.LessOrEqual(t, slices.Max(r.High), peak+peak/200, settings)

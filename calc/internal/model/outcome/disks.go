@@ -53,7 +53,7 @@ func ReplicaPeak(a *calc.Answer) calc.Bytes {
 // one replica of every partition.
 func BrokerPeak(a *calc.Answer) calc.Bytes {
 	switch r := Placed(a); {
-	case r.Broker.Course != nil:
+	case r.Broker.Series != nil:
 		return r.Broker.Peak
 	case a.Scenario.SparseFiles():
 		return a.AllPartitions.Allocated.Bytes

@@ -20,8 +20,8 @@ const (
 	sides
 )
 
-// course is the throughput on one side.
-type course struct {
+// projection is the throughput on one side.
+type projection struct {
 	level    int64 // now, without the cycle
 	slope    int64 // per day
 	slopeFor units.Millis
@@ -33,33 +33,35 @@ type course struct {
 
 // Shape is how a throughput varies over time. A nil Shape is constant.
 type Shape struct {
-	cycle   []int64 // the relative throughput in each slot
-	batches bool
-	courses [sides]course
-	rates   [sides]int64 // what the ratios of [Shape.Steps] refer to
+	cycle       []int64 // the relative throughput in each slot
+	batches     bool
+	projections [sides]projection
+	rates       [sides]int64 // what the ratios of [Shape.Steps] refer to
 }
 
 // Whole is the ratio 1 in [Shape.Steps].
 const Whole = million
 
-// course returns that of a side, which is empty for a nil Shape.
-func (s *Shape) course(side Side) *course {
+// projection returns that of a side, which is empty for a nil Shape.
+func (s *Shape) projection(side Side) *projection {
 	if s == nil {
-		return &course{}
+		return &projection{}
 	}
-	return &s.courses[side]
+	return &s.projections[side]
 }
 
 // Growth returns the expected growth per day, in thousandths.
-func (s *Shape) Growth() int64 { return signedShare(1000, s.course(Mean).slope, s.course(Mean).level) }
+func (s *Shape) Growth() int64 {
+	return signedShare(1000, s.projection(Mean).slope, s.projection(Mean).level)
+}
 
 // Rises reports whether a constant rate would miss or overstate a rise or a growth on the upper side.
-func (s *Shape) Rises() bool { return s.course(High).extra > 0 || s.course(High).slope > 0 }
+func (s *Shape) Rises() bool { return s.projection(High).extra > 0 || s.projection(High).slope > 0 }
 
 // Exceeds reports whether one side is clearly above another at some time.
 func (s *Shape) Exceeds(side, other Side) bool {
 	return slices.ContainsFunc([]units.Millis{0, week, lastingTrend}, func(t units.Millis) bool {
-		return s.course(side).at(t) > times(s.course(other).at(t), 1000+leastMargin)
+		return s.projection(side).at(t) > times(s.projection(other).at(t), 1000+leastMargin)
 	})
 }
 
@@ -68,11 +70,11 @@ func (s *Shape) Settles(side Side) (from, period units.Millis) {
 	if s == nil {
 		return 0, 0
 	}
-	return max(s.courses[side].slopeFor, s.courses[side].extraFor, leadSpan), units.Millis(len(s.cycle)) * slot
+	return max(s.projections[side].slopeFor, s.projections[side].extraFor, leadSpan), units.Millis(len(s.cycle)) * slot
 }
 
 // at returns the level at a time, without the rise that will end. A decline stops at a quarter.
-func (c *course) at(t units.Millis) int64 {
+func (c *projection) at(t units.Millis) int64 {
 	level := max(c.level+signedShare(int64(min(t, c.slopeFor)), c.slope, int64(day)), c.level/4)
 	if t < leadSpan {
 		return times(level, 1000+c.lead)
@@ -88,7 +90,7 @@ func (s *Shape) Steps(side Side, until units.Millis) iter.Seq2[units.Millis, int
 			yield(until, Whole)
 			return
 		}
-		c := &s.courses[side]
+		c := &s.projections[side]
 		settled, _ := s.Settles(side)
 		for from, to := units.Millis(0), units.Millis(0); from < until; from = to {
 			to = from/slot*slot + slot

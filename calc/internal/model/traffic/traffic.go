@@ -105,7 +105,7 @@ func (p *past) repeated() Forecast {
 		return p.short(f)
 	}
 	last, l := days[:min(len(days), 7)], lineOf(days)
-	base, noise := course{level: intmath.Mean(last)}, l.usual
+	base, noise := projection{level: intmath.Mean(last)}, l.usual
 	f.Shape.cycle = p.cycle(len(last), len(last))
 	if p.longestPause() >= week && intmath.Median(days) == 0 { // batches are rarer than weekly
 		base.level, f.Shape.cycle = intmath.Mean(days), nil
@@ -116,25 +116,25 @@ func (p *past) repeated() Forecast {
 	} else if !isTrend && !l.weekly { // a step before the last week is no growth
 		l = lineOf(last)
 	}
-	trend := course{level: max(base.level+l.slope*int64(len(last))/2, base.level/4), slope: l.slope, slopeFor: units.Millis(l.days) * day}
+	trend := projection{level: max(base.level+l.slope*int64(len(last))/2, base.level/4), slope: l.slope, slopeFor: units.Millis(l.days) * day}
 	spread := ratio(l.spread, base.level)
 	if noise = ratio(noise, base.level); isTrend {
 		base, noise, spread = trend, ratio(l.scatter, base.level), 0
 	}
-	courses := &f.Shape.courses
-	*courses = [sides]course{base, base, base, base, base}
+	projections := &f.Shape.projections
+	*projections = [sides]projection{base, base, base, base, base}
 	if trend.slopeFor = lastingTrend; l.slope > 0 && l.exceeds(noticeErrors) {
-		courses[Lasting], courses[Worst] = trend, trend
+		projections[Lasting], projections[Worst] = trend, trend
 	}
 	if isTrend {
-		courses[Low].slope, courses[Worst].slope = l.slope-l.doubt, l.slope+l.doubt
+		projections[Low].slope, projections[Worst].slope = l.slope-l.doubt, l.slope+l.doubt
 	}
 	f.Margin = p.margin(noise, len(days))
 	f.Shape.widen(f.Margin, f.Margin+2*noise)
 	f.Shape.widenUp(min(p.margin(spread, len(days)), AlarmMargin), 0) // quiet days may have preceded a step, and be no weekend
 	// In restless traffic, a growth may end at any time. But it has reached today's level, which can exceed the margin.
-	if !isTrend && l.exceeds(trendErrors) && trend.level > courses[High].at(week) {
-		courses[High] = course{level: trend.level}
+	if !isTrend && l.exceeds(trendErrors) && trend.level > projections[High].at(week) {
+		projections[High] = projection{level: trend.level}
 	}
 	return f
 }
@@ -153,11 +153,11 @@ func (p *past) margin(noise int64, days int) int64 {
 
 // short completes the forecast for a past that is shorter than a day. Its range is that of the quarters.
 func (p *past) short(f Forecast) Forecast {
-	courses := &f.Shape.courses
+	projections := &f.Shape.projections
 	f.Shape.raise(p.cells.joined().level(), Low, Mean, High, Lasting, Worst)
 	for i := shortCells / 4; i <= len(p.cells); i++ {
 		quarter := p.cells[i-shortCells/4 : i].joined().level()
-		courses[Low].level = min(courses[Low].level, quarter)
+		projections[Low].level = min(projections[Low].level, quarter)
 		f.Shape.raise(quarter, High, Worst)
 	}
 	return f
@@ -187,11 +187,11 @@ func (p *past) afterRise(s shift) (f Forecast) {
 		}
 		f = p.atLevel(s)
 		if f.Shape.raise(now, High); isNew { // it may yet turn out to be a burst
-			f.Shape.courses[Low].level = s.before
+			f.Shape.projections[Low].level = s.before
 		}
 	} else {
 		f, change.Kind = p.inProportion(s), Spiked
-		f.Shape.courses[Worst].extra = max(p.Live-now, 0)
+		f.Shape.projections[Worst].extra = max(p.Live-now, 0)
 	}
 	f.Shape.raise(now, Lasting, Worst)
 	f.Change = change
@@ -207,7 +207,7 @@ func (p *past) inProportion(s shift) Forecast {
 	added := min(times(share(rise, s.weight, wholeDay), goesOn), share(rise, goesOnAtMost, day))
 	extra := max(share(rise, s.weight, share(wholeDay, s.to, day)), p.Live-s.before, 1)
 	for _, side := range []Side{Mean, High, Worst} {
-		c, lift := &f.Shape.courses[side], int64(0)
+		c, lift := &f.Shape.projections[side], int64(0)
 		if s.to > longestBurst {
 			lift = max(share(lastWeek, 1000, 1000+c.margin)-c.level, 0)
 		}
@@ -224,7 +224,7 @@ func (p *past) afterFall(s shift) (f Forecast) {
 	} else {
 		p.setLevel(0, s.to, s.before)
 		f, kind = p.repeated(), Dipped
-		f.Shape.courses[Low].level = s.level
+		f.Shape.projections[Low].level = s.level
 	}
 	f.Change = Change{Kind: kind, For: s.to, Ratio: ratio(s.level, s.before)}
 	return f.withRates()
@@ -233,20 +233,20 @@ func (p *past) afterFall(s shift) (f Forecast) {
 // raise sets the least level of some sides.
 func (s *Shape) raise(level int64, sides ...Side) {
 	for _, side := range sides {
-		s.courses[side].level = max(s.courses[side].level, level)
+		s.projections[side].level = max(s.projections[side].level, level)
 	}
 }
 
 // widen sets the least margins on both sides.
 func (s *Shape) widen(margin, lead int64) {
-	low := &s.courses[Low]
+	low := &s.projections[Low]
 	low.margin = min(low.margin, -min(margin, widestMargin))
 	low.lead = min(low.lead, low.margin, -min(lead, 2*widestMargin))
 	s.widenUp(-low.margin, -low.lead)
 }
 
 func (s *Shape) widenUp(margin, lead int64) {
-	high, worst := &s.courses[High], &s.courses[Worst]
+	high, worst := &s.projections[High], &s.projections[Worst]
 	worst.margin, worst.lead = max(worst.margin, margin), max(worst.lead, margin, lead)
 	high.margin, high.lead = min(worst.margin, AlarmMargin), min(worst.lead, AlarmMargin)
 }
@@ -254,7 +254,7 @@ func (s *Shape) widenUp(margin, lead int64) {
 // withRates returns the forecast with the rates that follow from its shape.
 func (f Forecast) withRates() Forecast {
 	s := f.Shape
-	low, mean, high := &s.courses[Low], &s.courses[Mean], &s.courses[High]
+	low, mean, high := &s.projections[Low], &s.projections[Mean], &s.projections[High]
 	f.Low, f.Mean = times(low.level, 1000+low.margin), mean.level+share(mean.extra, min(mean.extraFor, week), week)
 	f.High = max(times(high.level, 1000+high.margin)+high.extra, f.Mean)
 	s.rates = [sides]int64{f.Low, f.Mean, f.High, f.Mean, f.High}

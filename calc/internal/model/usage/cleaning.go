@@ -15,7 +15,7 @@ import (
 
 // Cleaning separates the second copy from the size of a compacted replica.
 type Cleaning struct {
-	without Course      // the maximum in each interval, without the second copy
+	without Series      // the maximum in each interval, without the second copy
 	copy    units.Bytes // its share of the peak
 	most    units.Bytes // of all second copies on one disk
 }
@@ -24,11 +24,11 @@ type Cleaning struct {
 const cleanerRate = units.GiB
 
 // CleaningOf returns the second copy of a simulated replica, or nil if it has none. high is its maximum in each interval.
-func (a Axis) CleaningOf(t *sim.Timeline, high Course, sparseFiles bool, log sim.LogConfig, threads int64) *Cleaning {
+func (a Axis) CleaningOf(t *sim.Timeline, high Series, sparseFiles bool, log sim.LogConfig, threads int64) *Cleaning {
 	if !log.Compact || t.Counts().Cleanings == 0 {
 		return nil
 	}
-	_, without := a.course(t, func(b *sim.Bucket) sim.Range[units.Bytes] {
+	_, without := a.series(t, func(b *sim.Bucket) sim.Range[units.Bytes] {
 		size := b.Log.High + b.Log.High/128 + 64*units.KiB // with indexes, snapshots and whole blocks
 		if !sparseFiles {
 			size += b.Indexes.High
@@ -44,8 +44,8 @@ func (a Axis) CleaningOf(t *sim.Timeline, high Course, sparseFiles bool, log sim
 	return c
 }
 
-// Joined returns the second copy of a replica that was simulated in two parts, of which c is the last. join combines their courses.
-func (c *Cleaning) Joined(first *Cleaning, join func(first, last Course) Course) *Cleaning {
+// Joined returns the second copy of a replica that was simulated in two parts, of which c is the last. join combines their series.
+func (c *Cleaning) Joined(first *Cleaning, join func(first, last Series) Series) *Cleaning {
 	if c == nil || first == nil {
 		return nil
 	}

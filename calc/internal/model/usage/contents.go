@@ -13,7 +13,7 @@ type Contents struct {
 	Rack              string
 	Size, Peak, Other units.Bytes   // Other and the shares add up to Peak
 	Lost              bool          // the figures are those before the failure
-	Course            []units.Bytes // the maximum in each interval
+	Series            []units.Bytes // the maximum in each interval
 	Shares            []Share
 }
 
@@ -53,12 +53,12 @@ func (e *Evaluation) Contents(c Case) []Contents {
 			own = c.refilled.partitionsOf[i]
 		}
 		partitions := slices.Concat(own, received[i])
-		course := Raise(e.Sum(nil, partitions), dir.Other)
+		series := Raise(e.Sum(nil, partitions), dir.Other)
 		all[i] = Contents{
-			DirID: DirID{broker.ID, dir.Path}, Rack: broker.Rack, Size: dir.Size, Peak: slices.Max(course), Other: dir.Other,
-			Course: course, Lost: slices.Contains(lost, int32(dir.Broker)),
+			DirID: DirID{broker.ID, dir.Path}, Rack: broker.Rack, Size: dir.Size, Peak: slices.Max(series), Other: dir.Other,
+			Series: series, Lost: slices.Contains(lost, int32(dir.Broker)),
 		}
-		at := slices.Index(course, all[i].Peak)
+		at := slices.Index(series, all[i].Peak)
 		for k, partition := range partitions {
 			all[i].Add(e.topicOf(partition), e.Profiles[e.profileOf[partition]].at(at), k >= len(own))
 		}

@@ -65,10 +65,10 @@ func (o OtherData) In(broker int32, path string, size units.Bytes) units.Bytes {
 	return 0
 }
 
-// Raise adds a constant size to a course.
-func Raise(course []units.Bytes, size units.Bytes) []units.Bytes {
-	for i := 0; i < len(course) && size > 0; i++ {
-		course[i] = intmath.Add(course[i], size)
+// Raise adds a constant size to a series.
+func Raise(series []units.Bytes, size units.Bytes) []units.Bytes {
+	for i := 0; i < len(series) && size > 0; i++ {
+		series[i] = intmath.Add(series[i], size)
 	}
-	return course
+	return series
 }

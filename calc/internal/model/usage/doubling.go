@@ -31,7 +31,7 @@ func AfterDoubling(today, twice *Evaluation) *Evaluation {
 	}
 	after := &Workload{NewAxis(longest, Intervals), twice.Topics, make([]Profile, len(before))}
 	for i, p := range twice.Profiles {
-		high := make(Course, 0, rises[i]/after.Span+1)
+		high := make(Series, 0, rises[i]/after.Span+1)
 		for end := after.Span; end < rises[i]; end += after.Span {
 			high = append(high, before[i]+units.Bytes(intmath.MulDiv(int64(p.Peak-before[i]), int64(end), int64(rises[i]))))
 		}

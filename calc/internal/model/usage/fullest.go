@@ -137,7 +137,7 @@ type Fullest struct {
 	// Scaled is the usage of a whole broker with the disk of [Cluster.Disk] that is as full as this log directory. It is
 	// Peak if all brokers have one log directory of the same size, and for a broker.
 	Scaled     units.Bytes
-	Course     []units.Bytes // maximum in each interval
+	Series     []units.Bytes // maximum in each interval
 	Before     []units.Bytes // the same without the received replicas
 	Partitions []int32       // its own replicas, ascending within each log directory
 
@@ -222,13 +222,13 @@ type contest struct {
 	placed       *layout
 	best         *Fullest
 	partitionsOf [][]int32
-	courses      [][]units.Bytes // nil until needed
-	bounds       []units.Bytes   // at least the peak; exact once the course is known
+	sums         [][]units.Bytes // nil until needed
+	bounds       []units.Bytes   // at least the peak; exact once the series is known
 }
 
 func (e *Evaluation) newContest(scope Scope, l *layout, best *Fullest) *contest {
 	c := &contest{Evaluation: e, scope: scope, placed: l, best: best, partitionsOf: e.byUnit(scope, l.partitionsOf)}
-	c.courses = make([][]units.Bytes, len(c.partitionsOf))
+	c.sums = make([][]units.Bytes, len(c.partitionsOf))
 	for unit, partitions := range c.partitionsOf {
 		c.bounds = append(c.bounds, intmath.Add(e.bound(partitions), c.other(unit)))
 	}
@@ -278,24 +278,24 @@ func (c *contest) scaled(unit int, b units.Bytes) units.Bytes {
 func (c *contest) challenge(unit int, received []int32) bool {
 	extra := c.bound(received)
 	mayWin := func() bool { return c.scaled(unit, intmath.Add(c.bounds[unit], extra)) > c.best.Scaled }
-	if c.courses[unit] == nil && mayWin() {
-		c.courses[unit] = Raise(c.Sum(nil, c.partitionsOf[unit]), c.other(unit))
-		c.bounds[unit] = slices.Max(c.courses[unit])
+	if c.sums[unit] == nil && mayWin() {
+		c.sums[unit] = Raise(c.Sum(nil, c.partitionsOf[unit]), c.other(unit))
+		c.bounds[unit] = slices.Max(c.sums[unit])
 	}
 	if !mayWin() {
 		return false
 	}
-	course := c.courses[unit]
+	series := c.sums[unit]
 	if received != nil {
-		course = c.Sum(course, received)
+		series = c.Sum(series, received)
 	}
-	peak := slices.Max(course)
+	peak := slices.Max(series)
 	if c.scaled(unit, peak) <= c.best.Scaled {
 		return false
 	}
 	*c.best = Fullest{
-		Broker: c.Brokers[c.brokerOf(unit)].ID, Seed: c.placed.seed, Peak: peak, Scaled: c.scaled(unit, peak), Course: course,
-		Before: c.courses[unit], Partitions: c.partitionsOf[unit], Other: c.other(unit),
+		Broker: c.Brokers[c.brokerOf(unit)].ID, Seed: c.placed.seed, Peak: peak, Scaled: c.scaled(unit, peak), Series: series,
+		Before: c.sums[unit], Partitions: c.partitionsOf[unit], Other: c.other(unit),
 		Received: len(received), Moved: c.best.Moved,
 	}
 	if c.scope == LogDir {

@@ -35,8 +35,8 @@ func (o Overhead) In(size units.Bytes) units.Bytes {
 	return size - units.Bytes(intmath.MulDiv(int64(size), hundredPercent, hundredPercent+int64(o)))
 }
 
-// OnCourse returns a copy of a course with the overhead.
-func (o Overhead) OnCourse(c Course) Course {
+// OnSeries returns a copy of a series with the overhead.
+func (o Overhead) OnSeries(c Series) Series {
 	c = slices.Clone(c)
 	for i, size := range c {
 		c[i] = o.On(size)
@@ -49,10 +49,10 @@ func (o Overhead) OnProfile(p Profile) Profile {
 	if o == 0 {
 		return p
 	}
-	p.High = o.OnCourse(p.High)
+	p.High = o.OnSeries(p.High)
 	p.Peak, p.Daily, p.Margin = o.On(p.Peak), o.On(p.Daily), o.On(p.Margin)
 	if c := p.Cleaning; c != nil {
-		p.Cleaning = &Cleaning{without: o.OnCourse(c.without), copy: o.On(c.copy), most: o.On(c.most)}
+		p.Cleaning = &Cleaning{without: o.OnSeries(c.without), copy: o.On(c.copy), most: o.On(c.most)}
 	}
 	return p
 }

@@ -51,7 +51,7 @@ func TestFirstAtEqualsTheSumOfEveryLogDirectory(t *testing.T) {
 		w := &Workload{Axis: Axis{Horizon: 199, Span: 10}, Topics: []Topic{{Name: "t", Replication: 2, Profiles: []int{0, 1, 2, 3, 0, 1, 2}}}}
 		for range 4 {
 			sizes := rapid.Map(rapid.IntRange(0, 100), func(n int) units.Bytes { return units.Bytes(n) })
-			w.Profiles = append(w.Profiles, NewProfile(rapid.SliceOfN(sizes, w.Len(), w.Len()).Draw(t, "course")))
+			w.Profiles = append(w.Profiles, NewProfile(rapid.SliceOfN(sizes, w.Len(), w.Len()).Draw(t, "series")))
 		}
 		e := Evaluate(w, NewPlacement(DefaultSite().With(5, 0), w.Topics))
 		mark, want := units.Bytes(rapid.IntRange(1, 300).Draw(t, "mark")), units.Never

@@ -74,7 +74,7 @@ type Report struct {
 	Evaluation  *Evaluation
 	Dir, Broker Part
 	Worst       Case         // of those that the cluster must survive
-	Span        units.Millis // of their courses
+	Span        units.Millis // of their series
 	FullAt      units.Millis // start of the interval in which the first log directory is full; Never
 	DirsInUse   int          // log directories of the broker that has Dir
 	OtherTopics int          // that are counted
@@ -117,7 +117,7 @@ func (e *Evaluation) part(scope Scope, own ...int) (part Part, err error) {
 	others := slices.DeleteFunc(slices.Clone(part.Partitions), func(p int32) bool {
 		return first <= int(p) && int(p) < first+len(own)*len(e.Topics[own[0]].Profiles)
 	})
-	part.Replicas, part.Others = int64(len(part.Partitions)-len(others)), e.Sum(nil, others)[slices.Index(part.Course, part.Peak)]+part.Other
+	part.Replicas, part.Others = int64(len(part.Partitions)-len(others)), e.Sum(nil, others)[slices.Index(part.Series, part.Peak)]+part.Other
 	return part, nil
 }
 

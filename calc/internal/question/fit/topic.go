@@ -49,7 +49,7 @@ func OfTopic(s *scenario.Scenario, input *scenario.Topic, a *calc.Answer) *Topic
 		alive := func(calc.Millis) bool { return t.alive() }
 		return calc.RunWith(s, alive), alive(0)
 	}
-	if placed.Dir.Course == nil {
+	if placed.Dir.Series == nil {
 		return t
 	}
 	t.Cluster = placed.Evaluation.Cluster

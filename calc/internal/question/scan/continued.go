@@ -104,7 +104,7 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 	r.partition = &p
 	r.pause = pause{} // it stands for all replicas; [Logs.Observed] reports the pause
 	buffer := slices.Grow(f.usage[:0], len(m.times))[:len(m.times)]
-	*f = forecaster{model: &m, usage: buffer, course: f.course, shapes: map[shape]*sample{}, noLow: c.PeaksOnly, noHigh: !l.upper}
+	*f = forecaster{model: &m, usage: buffer, sizeSeries: f.sizeSeries, shapes: map[shape]*sample{}, noLow: c.PeaksOnly, noHigh: !l.upper}
 	u := f.usageOf(&r, &config)
 
 	out := sums.Continued{Low: make([]calc.Bytes, c.Len()), High: make([]calc.Bytes, c.Len())}

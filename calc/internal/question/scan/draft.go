@@ -44,7 +44,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	if r.AtRisk && (r.Failure != nil || len(s.alerts) > 0) {
 		own = r.alarm(s)
 	} else {
-		own, named = r.lead(&d, s, now)
+		own, named = r.headlineEntry(&d, s, now)
 	}
 	if r.AtRisk {
 		own.Status = brief.Fails

@@ -49,12 +49,12 @@ func (f *forecaster) setExpected(t *topic) {
 		if r.lifetime() > maxAge/8 {
 			return
 		}
-		r.simulate([]calc.Millis{0, maxAge}, t.parts, &f.course)
-		if !f.course.settled {
+		r.simulate([]calc.Millis{0, maxAge}, t.parts, &f.sizeSeries)
+		if !f.sizeSeries.settled {
 			return
 		}
-		steadyLow = sum(steadyLow, scaled(f.course.steady.Low, g.logs, 1))
-		high = sum(high, scaled(f.course.steady.High, g.logs, 1))
+		steadyLow = sum(steadyLow, scaled(f.sizeSeries.steady.Low, g.logs, 1))
+		high = sum(high, scaled(f.sizeSeries.steady.High, g.logs, 1))
 	}
 	if high > 0 && c.log.Compact {
 		t.expected = Range{new(min(low, steadyLow)), &high}

@@ -13,11 +13,11 @@ import (
 // forecaster simulates replicas. It keeps the last result, which the other replicas of a partition share.
 type forecaster struct {
 	*model
-	log    *snapshot.Log
-	config *config
-	usage  usage
-	course course
-	shapes map[shape]*sample
+	log        *snapshot.Log
+	config     *config
+	usage      usage
+	sizeSeries sizeSeries
+	shapes     map[shape]*sample
 	// A question that needs no lower or no upper end saves its simulations. The lower end is then 0, and the upper the mean.
 	noLow, noHigh bool
 }

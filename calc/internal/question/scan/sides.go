@@ -24,7 +24,7 @@ type continuation struct {
 // since the previous time.
 type sizes struct {
 	size   []calc.Bytes
-	copied []calc.Bytes // as in [course]; nil if nothing is copied
+	copied []calc.Bytes // as in [sizeSeries]; nil if nothing is copied
 }
 
 func (s sizes) copyAt(i int) calc.Bytes {
@@ -51,16 +51,16 @@ func (c *continuation) on(side traffic.Side) sizes {
 		if side == traffic.High && r.isLike(c.runOn(traffic.Mean)) {
 			return c.on(traffic.Mean)
 		}
-		r.simulate(c.times, p.topic.parts, &c.course)
-		out := sizes{size: slices.Clone(c.course.high)}
+		r.simulate(c.times, p.topic.parts, &c.sizeSeries)
+		out := sizes{size: slices.Clone(c.sizeSeries.high)}
 		if side == traffic.Low {
-			copy(out.size, c.course.at)
+			copy(out.size, c.sizeSeries.at)
 		}
 		for i, size := range out.size {
-			out.size[i] = max(sum(size-c.course.at[0], c.size), 0)
+			out.size[i] = max(sum(size-c.sizeSeries.at[0], c.size), 0)
 		}
-		if slices.Max(c.course.copied) > 0 {
-			out.copied = slices.Clone(c.course.copied)
+		if slices.Max(c.sizeSeries.copied) > 0 {
+			out.copied = slices.Clone(c.sizeSeries.copied)
 		}
 		return out
 	})
@@ -82,7 +82,7 @@ func (c *continuation) runOn(side traffic.Side) run {
 	return r
 }
 
-// isLike reports whether the upper end of a log has the same course as its mean.
+// isLike reports whether the upper end of a log has the same series as its mean.
 func (r *run) isLike(mean run) bool {
 	return mean.shape == nil && mean.rate == r.rate && mean.keys == r.keys && mean.shift == r.shift
 }

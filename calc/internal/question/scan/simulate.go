@@ -31,8 +31,8 @@ type run struct {
 	batch calc.Bytes // set by coarsen
 }
 
-// course is the disk usage of a log at each of some times, the first of which is 0.
-type course struct {
+// sizeSeries is the disk usage of a log at each of some times, the first of which is 0.
+type sizeSeries struct {
 	at     []calc.Bytes
 	high   []calc.Bytes // the peak since the previous time, without copied
 	copied []calc.Bytes // the most that a cleaning adds to high until the old files are deleted
@@ -41,8 +41,8 @@ type course struct {
 	steady  calc.Range[calc.Bytes] // of the .log files, if it has settled
 }
 
-func (c *course) reset(n int) {
-	*c = course{at: append(c.at[:0], make([]calc.Bytes, n)...), high: append(c.high[:0], make([]calc.Bytes, n)...),
+func (c *sizeSeries) reset(n int) {
+	*c = sizeSeries{at: append(c.at[:0], make([]calc.Bytes, n)...), high: append(c.high[:0], make([]calc.Bytes, n)...),
 		copied: append(c.copied[:0], make([]calc.Bytes, n)...)}
 }
 
@@ -262,8 +262,8 @@ func (r *run) plan(until calc.Millis, checkInterval calc.Millis) (plan calc.Plan
 // maxWritten limits what is written in one simulation, so that no size overflows.
 const maxWritten calc.Bytes = 1 << 60
 
-// simulate writes the course of the log to c. Once the log has settled, it stops and repeats the last cycles.
-func (r run) simulate(times []calc.Millis, parts int64, c *course) {
+// simulate writes the series of the log to c. Once the log has settled, it stops and repeats the last cycles.
+func (r run) simulate(times []calc.Millis, parts int64, c *sizeSeries) {
 	horizon, checkInterval := times[len(times)-1], r.broker.RetentionCheckInterval
 	r.rate = min(r.rate, scaled(estimate.PerDay(maxWritten), calc.Day, max(horizon, calc.Day)))
 	r.backoff = min(r.backoff, calc.Day)
@@ -284,7 +284,7 @@ func (r run) simulate(times []calc.Millis, parts int64, c *course) {
 	}
 
 	c.reset(len(times))
-	rec := recorder{course: c, times: times, compacts: r.keys > 0, settles: settles, steadyLow: math.MaxInt64}
+	rec := recorder{sizeSeries: c, times: times, compacts: r.keys > 0, settles: settles, steadyLow: math.MaxInt64}
 	c.steady = calc.Range[calc.Bytes]{Low: math.MaxInt64}
 	rec.observe(0, 0, s.Usage())
 	for next, ok := s.Next(); ok; next, ok = s.Next() {
@@ -294,10 +294,10 @@ func (r run) simulate(times []calc.Millis, parts int64, c *course) {
 	rec.finish(stop)
 }
 
-// recorder turns the steps of a simulation into a course. A log grows evenly during a step, so the simulation need not stop
-// at the times of the course.
+// recorder turns the steps of a simulation into a series. A log grows evenly during a step, so the simulation need not stop
+// at the times of the series.
 type recorder struct {
-	*course
+	*sizeSeries
 	times    []calc.Millis
 	done     int // the number of times that are recorded
 	compacts bool

@@ -292,10 +292,10 @@ func failureTime(w *workload) calc.Millis {
 func chartOf(a *attempt) Chart {
 	const fewestPoints, mostPoints = 16, 256
 	w, o := a.workload, &a.limiting
-	scaled := func(course []calc.Bytes) calc.Bytes {
-		return calc.Bytes(intmath.MulDiv(int64(slices.Max(course)), int64(o.Scaled), int64(max(o.Peak, 1))))
+	scaled := func(series []calc.Bytes) calc.Bytes {
+		return calc.Bytes(intmath.MulDiv(int64(slices.Max(series)), int64(o.Scaled), int64(max(o.Peak, 1))))
 	}
-	points := len(o.Course)
+	points := len(o.Series)
 	if !hasGrowth(w) {
 		points = min(points, max(fewestPoints, int(3*w.settled()/w.Span)+1))
 	}
@@ -307,7 +307,7 @@ func chartOf(a *attempt) Chart {
 	}
 	for from := 0; from < points; from += group {
 		to := min(from+group, points)
-		normal, usage := scaled(o.Before[from:to]), scaled(o.Course[from:to])
+		normal, usage := scaled(o.Before[from:to]), scaled(o.Series[from:to])
 		if calc.Millis(from)*w.Span < failure {
 			usage = normal
 		}

@@ -22,7 +22,7 @@ type DiskCase struct {
 	Case
 	Label, Note string // for its bar
 	Fullest     usage.Fullest
-	Span        calc.Millis // of the course of Fullest
+	Span        calc.Millis // of the series of Fullest
 	Moves       bool        // replicas can change their log directory
 	Pending     bool        // see [Question.AnswerOnly]
 	// Contents returns all log directories. It is nil if the case does not apply, or is pending.

@@ -8,14 +8,14 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
-// course is the cumulative data written to a partition: linear between points, then at a constant rate.
-type course struct {
+// cumulative is the cumulative data written to a partition: linear between points, then at a constant rate.
+type cumulative struct {
 	points []Arrived // at least one, in order of time, bytes never falling
 	rate   int64     // bytes a second after the last point
 }
 
 // by returns the bytes written up to time t.
-func (c *course) by(t calc.Millis) int64 {
+func (c *cumulative) by(t calc.Millis) int64 {
 	i, _ := slices.BinarySearchFunc(c.points, t, func(p Arrived, t calc.Millis) int {
 		if p.At <= t {
 			return -1
@@ -34,7 +34,7 @@ func (c *course) by(t calc.Millis) int64 {
 }
 
 // when returns the first time at which b bytes have been written, or math.MaxInt64.
-func (c *course) when(b int64) calc.Millis {
+func (c *cumulative) when(b int64) calc.Millis {
 	i, _ := slices.BinarySearchFunc(c.points, b, func(p Arrived, b int64) int {
 		if int64(p.Bytes) < b {
 			return -1
@@ -55,16 +55,16 @@ func (c *course) when(b int64) calc.Millis {
 	return p.At + calc.Millis(intmath.MulDivUp(b-int64(p.Bytes), int64(q.At-p.At), int64(q.Bytes-p.Bytes)))
 }
 
-// written is a course without the periods in which writes were blocked.
+// written is a cumulative series without the periods in which writes were blocked.
 type written struct {
-	source course
-	played course // up to the last change; its last point is where the rest goes on
+	source cumulative
+	played cumulative // up to the last change; its last point is where the rest goes on
 	paused bool
 }
 
 // newWritten returns a partition that starts with stored bytes, written earlier at the average rate.
 func newWritten(tr *Traffic, stored int64) written {
-	w := written{source: course{points: tr.Course, rate: int64(tr.Mean)}}
+	w := written{source: cumulative{points: tr.Course, rate: int64(tr.Mean)}}
 	if len(tr.Course) == 0 {
 		w.source.points = []Arrived{{}}
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// lead draws the question, the headline, what to do with it, and what is wrong with the input.
-func (v *View) lead() ui.Node {
+// headlineSection draws the question, the headline, what to do with it, and what is wrong with the input.
+func (v *View) headlineSection() ui.Node {
 	p, a := v.page, v.answer
 	headline := joinFigures(a.Headline)
 	if headline == nil {

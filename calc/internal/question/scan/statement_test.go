@@ -251,7 +251,7 @@ func TestAGuessedForecastKeepsTheMeasuredFacts(t *testing.T) {
 	settings := []string{"disk=2x1200GB", "clicks:throughput=2MB/s", "orders:throughput=300kB/s"}
 	for want, p := range map[string]pasted{
 		`clicks uses [\d.]+ TB of the`: {dirs: 2, clicks: 70e9, orders: 10e9},
-		"pauses retention of clicks":  {dirs: 2, clicks: 70e9, orders: 70e9, copying: true},
+		"pauses retention of clicks":   {dirs: 2, clicks: 70e9, orders: 70e9, copying: true},
 	} {
 		b, _ := briefOf(t, answer.Scan{}, []inventory.Source{p.logDirs()}, settings...)
 		assert.Equal(t, "fails", b.Status, want)

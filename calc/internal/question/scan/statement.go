@@ -23,8 +23,8 @@ type statement struct {
 	finding *Finding // the one that they name, or nil
 }
 
-// lead returns the entry with the headline, and the finding that it names.
-func (r *Result) lead(d *brief.Draft, s summary, now calc.Millis) (brief.Entry, *Finding) {
+// headlineEntry returns the entry with the headline, and the finding that it names.
+func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brief.Entry, *Finding) {
 	own := slices.DeleteFunc(slices.Clone(d.Gaps), func(g gap.Gap) bool { return slices.Contains(r.model.in.Gaps, g) })
 	entry := brief.Entry{Rank: brief.Answer}
 	var st statement
