@@ -15,28 +15,38 @@ const runMark = " (from line " //text:no
 // byRun starts a new file, named "FILE (from line N)", wherever a named host repeats a command. The lines keep their numbers.
 // Without a host, the second output may be that of another broker, so the text stays whole.
 func byRun(name, text string) (parts []inventory.Source) {
-	var answered, pending []string // commands, with and without output so far
-	part, start, skipped := name, 0, 0
+	var first, last commandLine // of the current part
+	var answered []string       // the commands of that part that have output
 	end := func(offset int) {
-		parts = append(parts, inventory.Source{Name: part, Data: []byte(strings.Repeat("\n", skipped) + text[start:offset])})
+		part := inventory.Source{Name: name, Data: []byte(strings.Repeat("\n", first.index) + text[first.offset:offset])}
+		if first.index > 0 {
+			part.Name = fmt.Sprintf("%s%s%d)", name, runMark, first.index+1) //text:no
+		}
+		parts = append(parts, part)
 	}
-	offset, lines := 0, 0
+	offset, index := 0, 0
 	for line := range strings.Lines(text) {
-		switch command := repeatableCommand(line); {
-		case command != "" && slices.Contains(answered, command) && len(parts) < maxRuns:
-			end(offset)
-			part, start, skipped = fmt.Sprintf("%s%s%d)", name, runMark, lines+1), offset, lines //text:no
-			answered, pending = nil, []string{command}
-		case command != "":
-			pending = []string{command}
-		case pending != nil && showsUsage(strings.TrimSpace(line)):
-			answered, pending = append(answered, pending...), nil
+		if host := commandHost(line); host != "" {
+			last = commandLine{repeatableCommand(host, line), offset, index}
+		} else if last.command != "" && showsUsage(strings.TrimSpace(line)) {
+			if slices.Contains(answered, last.command) && len(parts) < maxRuns {
+				end(last.offset)
+				first, answered = last, nil
+			}
+			answered = append(answered, last.command)
+			last.command = ""
 		}
 		offset += len(line)
-		lines++
+		index++
 	}
 	end(len(text))
 	return parts
+}
+
+// commandLine is a line with df, du or ls.
+type commandLine struct {
+	command       string // see [repeatableCommand]
+	offset, index int
 }
 
 // maxRuns limits the parts of one host's output. A file with more is rejected if it shows anything twice.
@@ -44,11 +54,7 @@ const maxRuns = 20
 
 // repeatableCommand returns the host and the command of a line that runs df, du or ls on absolute paths, or "". Relative
 // paths may mean other directories each time.
-func repeatableCommand(line string) string {
-	host := commandHost(line)
-	if host == "" {
-		return ""
-	}
+func repeatableCommand(host, line string) string {
 	at := ownCommand.FindStringIndex(line)
 	if at == nil {
 		return ""
