@@ -156,7 +156,10 @@ func TestRemedy(t *testing.T) {
 		b, _ := briefOf(t, answer.Scan{Remedy: true}, files, settings...)
 		return b.Remedy
 	}
-	balance := remedy([]inventory.Source{unevenPaste.logDirs()}, "disk=2x1TB")
+	estimated, earlier := briefOf(t, answer.Scan{Remedy: true}, []inventory.Source{unevenPaste.logDirs()}, "disk=2x1TB")
+	assert.Equal(t, "Balancing brings the fullest disk to about 60 %.", spaced(estimated.Remedy.Text))
+	later, _ := briefOf(t, answer.Scan{Remedy: true, Earlier: earlier}, []inventory.Source{unevenPaste.logDirs()}, "disk=2x1TB")
+	balance := later.Remedy
 	assert.Equal(t, "Balancing brings the fullest disk to 60 %.", spaced(balance.Text))
 	assert.Contains(t, spaced(balance.Note), "The moves copy 210 GB, and delete nothing.")
 	plan, _ := briefOf(t, answer.Cluster{}, []inventory.Source{unevenPaste.logDirs()}, "disk=2x1TB", "placement=balanced")
@@ -178,7 +181,7 @@ func TestRemedy(t *testing.T) {
 	filling := remedy([]inventory.Source{example().file()})
 	assert.False(t, filling.Balances, "the disks are uneven, but balancing does not last")
 	assert.Equal(t, "Moving replica orders-3 to /data/b on broker 2 brings the disk to 72 %, but it still fills up in 5 to 9 days.", spaced(filling.Text))
-	_, earlier := briefOf(t, answer.Scan{}, []inventory.Source{example().file()})
+	_, earlier = briefOf(t, answer.Scan{}, []inventory.Source{example().file()})
 	apart, _ := briefOf(t, answer.Scan{Remedy: true, Earlier: earlier}, []inventory.Source{example().file()})
 	assert.Equal(t, filling.Text, apart.Remedy.Text)
 	assert.Contains(t, spaced(apart.Remedy.Note), "The first option that lasts for 30 days deletes records of audit.")
@@ -248,10 +251,10 @@ func TestEarlierOfGrowthAndForecastLeads(t *testing.T) {
 // Typed throughputs without the configs give a forecast that is a guess. It must not displace what the sizes show.
 func TestAGuessedForecastKeepsTheMeasuredFacts(t *testing.T) {
 	t.Parallel()
-	settings := []string{"disk=2x1200GB", "clicks:throughput=2MB/s", "orders:throughput=300kB/s"}
+	settings := []string{"disk=2x800GB", "clicks:throughput=2MB/s", "orders:throughput=1MB/s"}
 	for want, p := range map[string]pasted{
 		`clicks uses [\d.]+ TB of the`: {dirs: 2, clicks: 70e9, orders: 10e9},
-		"pauses retention of clicks":   {dirs: 2, clicks: 70e9, orders: 70e9, copying: true},
+		"pauses retention of clicks":   {dirs: 2, clicks: 40e9, orders: 40e9, copying: true},
 	} {
 		b, _ := briefOf(t, answer.Scan{}, []inventory.Source{p.logDirs()}, settings...)
 		assert.Equal(t, "fails", b.Status, want)
