@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf16"
@@ -239,20 +240,37 @@ func isLogLine(line string) bool {
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
+// welcomeLength returns the length of the message of the day at the start of a text, or 0. Ubuntu and Debian print it
+// between their greeting and the time of the last login.
+//
+//text:no
+func welcomeLength(text string) int {
+	const longest = 4096
+	if !strings.HasPrefix(text, "Welcome to ") && !strings.HasPrefix(text, "Linux ") {
+		return 0
+	}
+	message, _, found := strings.Cut(text[:min(len(text), longest)], "\nLast login: ")
+	if !found || slices.ContainsFunc(strings.Split(message, "\n"), isPrompt) {
+		return 0
+	}
+	return len(message)
+}
+
 // removeSurroundings sets Body.
 func (t *Text) removeSurroundings() {
 	var b strings.Builder
 	var first, removed int64
 	rest := strings.TrimLeft(t.Full, "\n") // the part of one host starts with a blank line for each line of the others
 	offset, copied, continued := len(t.Full)-len(rest), 0, false
-	number := int64(offset)
+	number, welcomeEnd := int64(offset), 0
 	for line := range strings.Lines(rest) {
 		number++
 		start := offset
 		offset += len(line)
 		line = strings.TrimSuffix(line, "\n")
 		command := continued || isPrompt(line)
-		if !command && !isLogLine(line) {
+		welcomeEnd = max(welcomeEnd, start+welcomeLength(t.Full[start:]))
+		if !command && !isLogLine(line) && start >= welcomeEnd {
 			continue
 		}
 		continued = command && strings.HasSuffix(strings.TrimRight(line, " "), `\`)

@@ -2,21 +2,28 @@ package observe
 
 import (
 	"fmt"
-	"slices"
+	"path"
 	"strings"
 
 	"github.com/partsize/partsize/calc/inventory"
 )
 
-// This file separates the runs of one command in a pasted session, so that the later output replaces the earlier one.
+// This file separates the runs of a command in a pasted session, so that the later output replaces the earlier one.
 
 const runMark = " (from line " //text:no
 
-// byRun starts a new file, named "FILE (from line N)", wherever a named host repeats a command. The lines keep their numbers.
-// Without a host, the second output may be that of another broker, so the text stays whole.
+// maxRuns limits the parts of one host's output. A file with more is rejected if it shows anything twice.
+const maxRuns = 20
+
+// position is the start of a line.
+type position struct{ offset, index int }
+
+// byRun starts a new file, named "FILE (from line N)", at each command of a named host that shows a volume, a partition or a
+// directory again. The lines keep their numbers. Without a host, the second output may be that of another broker, so the text
+// stays whole.
 func byRun(name, text string) (parts []inventory.Source) {
-	var first, last commandLine // of the current part
-	var answered []string       // the commands of that part that have output
+	var first, command, at position // of the part, of the last command with a host, and of the line
+	shownBy := map[string]position{}
 	end := func(offset int) {
 		part := inventory.Source{Name: name, Data: []byte(strings.Repeat("\n", first.index) + text[first.offset:offset])}
 		if first.index > 0 {
@@ -24,45 +31,46 @@ func byRun(name, text string) (parts []inventory.Source) {
 		}
 		parts = append(parts, part)
 	}
-	offset, index := 0, 0
+	var df dfReader // it knows whether the rows count inodes
+	hasHost := false
 	for line := range strings.Lines(text) {
-		if host := commandHost(line); host != "" {
-			last = commandLine{repeatableCommand(host, line), offset, index}
-		} else if last.command != "" && showsUsage(strings.TrimSpace(line)) {
-			if slices.Contains(answered, last.command) && len(parts) < maxRuns {
-				end(last.offset)
-				first, answered = last, nil
-			}
-			answered = append(answered, last.command)
-			last.command = ""
+		trimmed := strings.TrimSpace(line)
+		if commandHost(line) != "" {
+			command, hasHost = at, true
 		}
-		offset += len(line)
-		index++
+		if hasHost && matchRow(trimmed) == nil {
+			_ = df.line(trimmed) // only rows have errors
+		}
+		if subject := subjectOf(trimmed, df.inodes); hasHost && subject != "" {
+			if earlier, shown := shownBy[subject]; shown && earlier != command && earlier.offset >= first.offset && len(parts) < maxRuns {
+				end(command.offset)
+				first = command
+			}
+			shownBy[subject] = command
+		}
+		at = position{at.offset + len(line), at.index + 1}
 	}
 	end(len(text))
 	return parts
 }
 
-// commandLine is a line with df, du or ls.
-type commandLine struct {
-	command       string // see [repeatableCommand]
-	offset, index int
-}
-
-// maxRuns limits the parts of one host's output. A file with more is rejected if it shows anything twice.
-const maxRuns = 20
-
-// repeatableCommand returns the host and the command of a line that runs df, du or ls on absolute paths, or "". Relative
-// paths may mean other directories each time.
-func repeatableCommand(host, line string) string {
-	at := ownCommand.FindStringIndex(line)
-	if at == nil {
+// subjectOf returns the program and the absolute path that a line of df, du or ls is about, or "". A relative path may mean
+// another directory each time.
+//
+//text:no
+func subjectOf(line string, inodes bool) string {
+	last := line[strings.LastIndexAny(line, " \t")+1:]
+	switch {
+	case len(line) > 1000 || !strings.HasPrefix(last, "/"):
 		return ""
-	}
-	words := strings.Fields(line[at[0]+1:])
-	isAbsolute := func(word string) bool { return strings.HasPrefix(strings.Trim(word, `'"`), "/") }
-	if words[0] != "df" && !slices.ContainsFunc(words, isAbsolute) {
+	case last == line && strings.HasSuffix(line, ":"):
+		return "ls " + last
+	case matchRow(line) != nil && inodes:
 		return ""
+	case matchRow(line) != nil:
+		return "df " + last
+	case duLine.MatchString(line):
+		return "du " + path.Clean(last)
 	}
-	return host + " " + strings.Join(words, " ")
+	return ""
 }
