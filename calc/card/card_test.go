@@ -165,6 +165,7 @@ func TestInvalidInputHasNoCard(t *testing.T) {
 	}{
 		{"pie", "", "unknown view"},
 		{card.Partition, "retention.ms=soon&segment.bytes=big", "segment.bytes"},
+		{card.Partition, "retention=3%20dys", "3 dys"},
 		{card.Tiered, "", "remote.storage.enable=true"},
 		{card.Service, "", "service=NAME"},
 		{card.Service, "service=nobody", "nobody"},

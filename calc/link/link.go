@@ -66,7 +66,7 @@ func Parse(fragment string) (s State, problems []string) {
 			_ = s.Settings.Set(provider.KafkasName(p.Key), p.Value) // the form reports invalid values
 		}
 	}
-	return s.withOneList(), problems[:min(len(problems), maxProblems)]
+	return s.withEnteredCluster().withOneList(), problems[:min(len(problems), maxProblems)]
 }
 
 func migrate(pairs Pairs, from int, steps []migration) Pairs {
@@ -164,6 +164,16 @@ func Input(settings Pairs) (in calc.Input) {
 func (s State) With(option, value string) State {
 	s.Options = s.Options.With(option, value)
 	return s.withOneList()
+}
+
+// withEnteredCluster makes the Cluster view of a link that was written by hand show its topics, and not the example. The page
+// has set [ClusterSource] in that case for as long as these keys exist.
+func (s State) withEnteredCluster() State {
+	hasLoad := len(s.Entered().Only("topic.produce", "topic.size", "partition.size"))+len(s.Options.Only(MoreTopics)) > 0
+	if s.Options.Get(View) == ClusterView && hasLoad && !s.editsExample() && s.Options.Get(ClusterSource) == "" {
+		s.Options = s.Options.With(ClusterSource, FromScenario)
+	}
+	return s
 }
 
 // withOneList makes the Cluster view's topics further topics if that view shows the scenario.

@@ -207,6 +207,11 @@ func (s State) hasTopicsOrBrokers() bool {
 	return len(entered)+len(s.Options.Only(MoreTopics, Racks)) > 0
 }
 
+// editsExample reports whether the Cluster view has values of its own.
+func (s State) editsExample() bool {
+	return len(s.Options.Only(ClusterBrokers, ClusterDirs, ClusterSize, ClusterTopics, ClusterSteps)) > 0
+}
+
 // WithView returns the state in another view. The Cluster view shows the scenario if the user has
 // entered one, and the example otherwise. An edited example becomes the scenario if that replaces nothing.
 func (s State) WithView(name string) State {
@@ -216,7 +221,7 @@ func (s State) WithView(name string) State {
 	}
 	switch {
 	case name == ClusterView:
-		if s.hasTopicsOrBrokers() && len(s.Options.Only(ClusterBrokers, ClusterDirs, ClusterSize, ClusterTopics, ClusterSteps)) == 0 {
+		if s.hasTopicsOrBrokers() && !s.editsExample() {
 			s = s.With(ClusterSource, FromScenario)
 		}
 	case s.Options.Get(View) == ClusterView && !s.hasTopicsOrBrokers() && s.adoptionKeepsResult():

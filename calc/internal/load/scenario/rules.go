@@ -55,18 +55,19 @@ func rulesOfLink(options link.Pairs) *cluster.Rules {
 
 // rulesOfPlan returns the rules of a plan as it was typed.
 func rulesOfPlan(d planfile.Document) *cluster.Rules {
-	rules := &cluster.Rules{Sorted: true, FollowsGrowth: strings.TrimSpace(d.Cluster.Get("horizon")) != planfile.Automatic}
-	if spread := d.Cluster.Get("spread"); spread != "" { // the plan is from an older link
-		rules.Sorted = false
-		if spread != planfile.Listed {
-			return rules
-		}
+	rules := &cluster.Rules{FollowsGrowth: strings.TrimSpace(d.Cluster.Get("horizon")) != planfile.Automatic}
+	spread := d.Cluster.Get("spread")
+	rules.Sorted = spread == "" // otherwise, the plan is from an older link
+	if spread == "" || spread == planfile.Listed {
+		rules.Partitions = cluster.Automatic
 	}
-	rules.Partitions = cluster.Automatic
 	rules.PartitionsOf = map[string]cluster.PartitionRule{}
 	for _, row := range d.Topics {
-		if count := cmp.Or(row.Settings.Get("partitions"), d.Cluster.Get("partitions")); strings.EqualFold(strings.TrimSpace(count), planfile.Even) {
+		switch strings.ToLower(strings.TrimSpace(cmp.Or(row.Settings.Get("partitions"), d.Cluster.Get("partitions")))) {
+		case planfile.Even:
 			rules.PartitionsOf[row.Label()] = cluster.OnePerDir
+		case planfile.Automatic:
+			rules.PartitionsOf[row.Label()] = cluster.Automatic
 		}
 	}
 	return rules
