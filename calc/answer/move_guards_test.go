@@ -98,6 +98,10 @@ func TestWhatTheFilesMustShowForAMove(t *testing.T) {
 		"a larger disk is only planned": func(g *guardedMove) {
 			g.settings, g.outside[g.dir(0)], g.outside[g.dir(1)] = "disk=40TB", terabyte/100*92, terabyte/100*92
 		},
+		"today's disks are smaller than a replica": func(g *guardedMove) {
+			g.settings = "disk=2TB"
+			g.dir(0).Total, g.dir(1).Total = new(terabyte/20), new(terabyte/19)
+		},
 		"neither a cordon nor a throttle": func(g *guardedMove) {
 			g.settings = "kafka.version=4.1"
 			nearlyFull(g)

@@ -69,3 +69,17 @@ func TestGuardsOfASavedPlanRefuseAPartlyReadFile(t *testing.T) {
 	assert.ErrorContains(t, err, file.Name)
 	assert.Empty(t, files)
 }
+
+// Only the output of kafka-log-dirs.sh is kept as it is. A manifest on one line may look like it.
+func TestGuardsOfASavedPlanKeepNoOtherJSON(t *testing.T) {
+	t.Parallel()
+	file := inventory.Source{Name: "kafka.json", Data: []byte(`{"logDirs":["/data"],"password":"hunter2"}` + "\n")}
+	asConfigs := func(_ []inventory.Source, options inventory.Options) *inventory.Inventory {
+		return inventory.Read([]inventory.Source{{Name: file.Name, Data: []byte("log.retention.hours=72\n")}}, options)
+	}
+	files, err := answer.Load(answer.Input{Files: []inventory.Source{file}, Read: asConfigs}).Extracts()
+	require.NoError(t, err)
+	require.Len(t, files, 1)
+	assert.Contains(t, string(files[0].Data), "72")
+	assert.NotContains(t, string(files[0].Data), "hunter2")
+}
