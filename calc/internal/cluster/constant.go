@@ -45,6 +45,10 @@ type sawtooth struct {
 	period calc.Millis // of a daily or weekly pattern; 0 without one
 	wave   calc.Bytes  // by which that pattern raises the peak
 
+	// Rolls drift against the retention checks, so the peaks of successive cycles differ by up to drift, and repeat after beat.
+	beat  calc.Millis
+	drift calc.Bytes
+
 	// The peak is known from a time on, as soon as the batches on disk have reached a size.
 	knownFrom calc.Millis
 	knownAt   calc.Bytes
@@ -81,6 +85,11 @@ func sawtoothOf(s calc.Scenario, settles calc.Millis) *sawtooth {
 	check := s.Broker().RetentionCheckInterval
 	w.cycle = max(rolls, check)
 	w.tooth, w.size, w.knownAt = s.MostBytes(w.cycle), worst.OnDisk, worst.OnDisk-worst.OnDisk/nearWorstCase
+	if shorter := max(min(rolls, check), 1); w.cycle%shorter != 0 {
+		shift := min(w.cycle%shorter, shorter-w.cycle%shorter)
+		w.beat = calc.Millis(intmath.MulDiv(int64(w.cycle), int64(shorter), int64(shift)))
+		w.drift = calc.Bytes(intmath.MulDiv(int64(w.tooth), int64(shorter), int64(w.cycle)))
+	}
 	w.awaitsUpload = slices.ContainsFunc(worst.Terms, func(t calc.Term) bool { return slices.Contains(t.Keys, "remote.upload.rate") })
 	if w.period > 0 {
 		retention, sizeLimit := log.LocalRetention()
@@ -128,10 +137,14 @@ func (w *sawtooth) ofCompacted(s calc.Scenario, settles, rolls calc.Millis) *saw
 // isConstant reports whether [runner.simulateConstant] applies. Following a pattern to a distant horizon would take too long.
 func (c *class) isConstant() bool { return c.sawtooth != nil && (c.stops || c.sawtooth.period == 0) }
 
-// excess returns by how much the peak exceeds the maximum of an average interval.
-func (w *sawtooth) excess(span calc.Millis) int64 {
-	visible := int64(max(w.cycle-span, 0))
-	return intmath.MulDiv(intmath.MulDiv(int64(w.tooth), visible, int64(w.cycle)), visible, 2*int64(w.cycle))
+
+// excessOf returns by how much the peak of a sawtooth exceeds the maximum of an average interval.
+func excessOf(tooth calc.Bytes, cycle, span calc.Millis) int64 {
+	if cycle <= span {
+		return 0
+	}
+	visible := int64(cycle - span)
+	return intmath.MulDiv(intmath.MulDiv(int64(tooth), visible, int64(cycle)), visible, 2*int64(cycle))
 }
 
 // chooseStops selects the constant logs that stop early. The peaks of different logs need not coincide, so a sawtooth that shows
@@ -146,7 +159,10 @@ func (r *runner) chooseStops() {
 			constant = append(constant, i)
 			events = intmath.Add(events, c.eventsUntil(r.horizon)+int64(r.axis().Len()))
 			size = intmath.Add(size, intmath.Mul(int64(c.sawtooth.size), replicas[i]))
-			excess[i] = intmath.Mul(c.sawtooth.excess(r.span()), replicas[i])
+			excess[i] = intmath.Mul(excessOf(c.sawtooth.tooth, c.sawtooth.cycle, r.span()), replicas[i])
+			if !inPhase {
+				excess[i] = intmath.Add(excess[i], intmath.Mul(excessOf(c.sawtooth.drift, c.sawtooth.beat, r.span()), replicas[i]))
+			}
 			if !inPhase && c.sawtooth.period > r.span() {
 				excess[i] = intmath.Add(excess[i], intmath.Mul(int64(c.sawtooth.wave), replicas[i]))
 			}
@@ -156,7 +172,8 @@ func (r *runner) chooseStops() {
 	var added int64
 	for _, i := range constant {
 		added = intmath.Add(added, excess[i])
-		r.classes[i].stops = events > fewEvents && added <= size/flatExcess
+		// The excess is an average. The largest one counts twice, because that log can be at its lowest when the others peak.
+		r.classes[i].stops = events > fewEvents && intmath.Add(added, excess[i]) <= size/flatExcess
 	}
 }
 

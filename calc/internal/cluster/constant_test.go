@@ -102,6 +102,17 @@ func TestConstantLogsStopNearTheirFullPeak(t *testing.T) {
 	})
 }
 
+func TestALogWhoseRollsDriftAgainstTheChecksIsNotFlattened(t *testing.T) {
+	t.Parallel()
+	assertNearFullSimulation(t, simulatedTopics(t, 30*calc.Day, busyTopic,
+		`{"name":"t0","partitions":6,"produce":"32520B/s","settings":{"retention.ms":"6h","segment.bytes":"256MiB","segment.ms":"1d"}}`,
+		`{"name":"t1","partitions":11,"produce":"22440B/s","settings":{"retention.ms":"7d","disk.sparse.files":"false"}}`,
+		`{"name":"t2","partitions":9,"produce":"10836000B/s","settings":{"retention.ms":"-1","retention.bytes":"100MB","segment.ms":"1h"}}`,
+		`{"name":"t3","partitions":2,"produce":"404B/s","settings":{"retention.ms":"3d","retention.bytes":"20GB","disk.sparse.files":"false"}}`,
+		`{"name":"t4","partitions":9,"produce":"183600B/s","settings":{"retention.ms":"-1","retention.bytes":"1GiB","segment.bytes":"256MiB",
+			"segment.ms":"1d","produce.daily":"300,20,80","disk.sparse.files":"false"}}`))
+}
+
 func TestSomeLogsPeakLate(t *testing.T) {
 	t.Parallel()
 	const large = `{"name":"large","partitions":12,"produce":"20MB/s"}`

@@ -91,7 +91,7 @@ func sampleMargin(s calc.Scenario, peak calc.Usage) (margin calc.Bytes, known bo
 	return margin, worst.OK && margin <= peak.Allocated/sampleTolerance
 }
 
-// joined returns the course of a growing log from those of its first weeks and of its last, which has settled at a time.
+// joined returns the series of a growing log from those of its first weeks and of its last, which has settled at a time.
 func (r *runner) joined(c *class, first, last usage.Series, settled calc.Millis) usage.Series {
 	const one = 1 << 30
 	span, grows := r.span(), GrowthOf(c.input)

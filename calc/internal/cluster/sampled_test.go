@@ -33,8 +33,8 @@ func sampledClass(t require.TestingT, rate, growth int, settings string) (r *run
 	return r, r.simulateSampled(&r.classes[0], nil) != nil
 }
 
-// assertNearFullCourse compares a sampled log with its full simulation.
-func assertNearFullCourse(t require.TestingT, r *runner) {
+// assertNearFullSeries compares a sampled log with its full simulation.
+func assertNearFullSeries(t require.TestingT, r *runner) {
 	c := &r.classes[0]
 	timeline := calc.Survey(c.scenario.Plan(), nil)
 	_, high := r.axis().Series(timeline, true)
@@ -42,10 +42,13 @@ func assertNearFullCourse(t require.TestingT, r *runner) {
 	assert.LessOrEqual(t, peak, c.load.Bytes+c.margin)
 	assert.LessOrEqual(t, c.load.Bytes+c.margin, peak+peak/200)
 	assert.InDelta(t, int64(timeline.Peak().Remote.Bytes), int64(c.remote), float64(c.remote)/500)
-	var highest calc.Bytes
+	var highest, step calc.Bytes
+	if log := c.scenario.Log(); log.Compact { // its peak rises by a whole segment once another rolls during a cleaning
+		step = log.SegmentBytes
+	}
 	for i, size := range high {
 		if highest = max(highest, size); i%100 == 99 && i < 900 {
-			assert.InEpsilon(t, int64(highest), int64(c.high[i]), 0.03, "interval %d", i)
+			assert.InDelta(t, int64(highest), int64(c.high[i]), float64(highest*3/100+step), "interval %d", i)
 		}
 	}
 }
@@ -55,15 +58,17 @@ func TestTheEndsOfAGrowingLogHaveItsPeak(t *testing.T) {
 	for _, kind := range sampledKinds {
 		r, sampled := sampledClass(t, 777, 8, kind)
 		if assert.True(t, sampled, kind) {
-			assertNearFullCourse(t, r)
+			assertNearFullSeries(t, r)
 		}
 	}
 	r, _ := sampledClass(t, 205, 11, sampledKinds[1]) // its last week is 0.28 % below its peak
-	assertNearFullCourse(t, r)
+	assertNearFullSeries(t, r)
+	r, _ = sampledClass(t, 5000, 4, sampledKinds[1]) // its peak has such a step
+	assertNearFullSeries(t, r)
 	testseed.CheckFew(t, 3, func(t *rapid.T) {
 		kind := rapid.SampledFrom(sampledKinds).Draw(t, "kind")
 		if r, sampled := sampledClass(t, rapid.IntRange(200, 5000).Draw(t, "kB/s"), rapid.IntRange(1, 15).Draw(t, "growth"), kind); sampled {
-			assertNearFullCourse(t, r)
+			assertNearFullSeries(t, r)
 		}
 	})
 }
