@@ -137,7 +137,6 @@ func (w *sawtooth) ofCompacted(s calc.Scenario, settles, rolls calc.Millis) *saw
 // isConstant reports whether [runner.simulateConstant] applies. Following a pattern to a distant horizon would take too long.
 func (c *class) isConstant() bool { return c.sawtooth != nil && (c.stops || c.sawtooth.period == 0) }
 
-
 // excessOf returns by how much the peak of a sawtooth exceeds the maximum of an average interval.
 func excessOf(tooth calc.Bytes, cycle, span calc.Millis) int64 {
 	if cycle <= span {
