@@ -36,7 +36,7 @@
   // what it has compiled. A copy is for web/host.js to count; what a service worker has kept comes at once.
   const kept = performance.getEntriesByType("navigation")[0]?.workerStart > 0;
   if (kept) document.documentElement.dataset.kept = ""; // there is no download to tell of
-  const fetched = fetch(kept ? "web/app.wasm" : "web/packed-app.wasm");
+  const fetched = kept ? fetch("web/app.wasm") : Promise.resolve(fetchPacked());
   const painted = new Promise((done) => { // the answer comes first
     requestAnimationFrame(() => setTimeout(done));
     setTimeout(done, kept ? 0 : 400); // a tab behind others has no frames

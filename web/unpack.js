@@ -2,6 +2,25 @@
 "use strict";
 
 /**
+ * Downloads the parts of the page's packed program, one after the other. cmd/site fills in their paths.
+ * @param {RequestInit} [options]
+ * @returns {Response} the parts, joined as they arrive. Its body fails if one of them does.
+ */
+function fetchPacked(options) {
+  const { readable, writable } = new TransformStream();
+  const join = async () => {
+    for (const path of "{{parts}}".split(" ")) {
+      const { ok, body } = await fetch(path, options);
+      if (!ok || !body) throw new Error(`${path} is missing`);
+      await body.pipeTo(writable, { preventClose: true });
+    }
+    await writable.close();
+  };
+  join().catch((error) => writable.abort(error));
+  return new Response(readable);
+}
+
+/**
  * Restores the program from the order that compresses best. cmd/site/pack.go has the format.
  * @param {Response} response the response for a packed program
  * @returns {Promise<Response>} the program
@@ -21,4 +40,4 @@ async function unpack(response) {
   }
   return new Response(program, { headers: { "Content-Type": "application/wasm" } });
 }
-Object.assign(globalThis, { unpack });
+Object.assign(globalThis, { fetchPacked, unpack });

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -32,7 +33,6 @@ const (
 
 	templateExt  = ".tmpl" // files of web/ that are not copied
 	appWasm      = "web/app.wasm"
-	packedWasm   = "web/packed-app.wasm" // what a first visit downloads; hosts compress it because of its extension
 	unpackScript = "unpack.js"
 	packedReader = "web/packed-reader.wasm"
 	styleSheet   = "web/style.css"
@@ -69,6 +69,8 @@ func build(o options) (version string, err error) {
 	if err != nil {
 		return "", fmt.Errorf("-web: %w", err)
 	}
+	parts := split(pack(program))
+	unpack = bytes.ReplaceAll(unpack, []byte("{{parts}}"), []byte(strings.Join(slices.Sorted(maps.Keys(parts)), " ")))
 	if err := replaceable(o.out); err != nil {
 		return "", err
 	}
@@ -106,12 +108,12 @@ func build(o options) (version string, err error) {
 	}
 	files := map[string][]byte{
 		appWasm:        program,
-		packedWasm:     pack(program),
 		"404.html":     fill(notFoundPage, inline),
 		"offline.html": fill(offlinePage, inline),
 		"robots.txt":   []byte("User-agent: *\nAllow: /\n"),
 		".nojekyll":    nil, // GitHub Pages: publish the files as they are
 	}
+	maps.Copy(files, parts)
 	if o.reader != "" {
 		reader, err := os.ReadFile(o.reader)
 		if err != nil {

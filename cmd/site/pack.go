@@ -2,8 +2,11 @@ package main
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/binary"
+	"fmt"
 	"slices"
+	"strings"
 )
 
 // Most of the program is the same few instruction sequences with different operands, and gzip finds only short matches
@@ -71,3 +74,20 @@ func pack(program []byte) []byte {
 	}
 	return slices.Concat(header, program[:start], bytes.Join(groups, nil), program[end:])
 }
+
+// partPrefix starts the path of each part of the page's packed program.
+const partPrefix = "web/packed-app-"
+
+// split returns the two files that a first visit downloads, by path. In a private window, Chromium caches no response over
+// about 6.5 MB, so each embedded calculator would download its own copy of a single file.
+//
+// The paths contain a hash of the whole, so that no cache can combine the parts of two versions. Hosts compress the files
+// because of their extension.
+func split(packed []byte) map[string][]byte {
+	sum, middle := sha256.Sum256(packed), len(packed)/2
+	path := func(part int) string { return fmt.Sprintf("%s%x-%d.wasm", partPrefix, sum[:8], part) }
+	return map[string][]byte{path(1): packed[:middle], path(2): packed[middle:]}
+}
+
+// isPart reports whether a file of the site comes from [split].
+func isPart(path string) bool { return strings.HasPrefix(path, partPrefix) }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/binary"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -32,5 +33,18 @@ func TestPackIsReversible(t *testing.T) {
 	assert.NotContains(t, string(pack(module)), string(code))
 	for _, program := range [][]byte{module, module[:len(module)/2], []byte(wasmHeader), {}} {
 		assert.Equal(t, program, unpack(pack(program)))
+	}
+}
+
+func TestPartsOfTwoVersionsShareNoPath(t *testing.T) {
+	seen := map[string]bool{}
+	for _, packed := range []string{"first half, second half", "first half, other half.", "other half, second half"} {
+		parts, joined := split([]byte(packed)), ""
+		for _, path := range slices.Sorted(maps.Keys(parts)) {
+			assert.False(t, seen[path], path)
+			seen[path] = true
+			joined += string(parts[path])
+		}
+		assert.Equal(t, packed, joined)
 	}
 }

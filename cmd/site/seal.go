@@ -20,7 +20,6 @@ const versionMark = "@version@"
 // uncached are the files that the service worker does not keep.
 var uncached = map[string]bool{
 	workerFile:   true, // the browser keeps it itself
-	packedWasm:   true, // it keeps the program that this unpacks to
 	"404.html":   true, // answers for unknown paths, and those go to the host
 	"robots.txt": true, // not for the page
 	".nojekyll":  true,
@@ -82,7 +81,7 @@ func seal(dir, workerTemplate string) (version string, err error) {
 	kept, later := map[string]string{}, map[string]string{}
 	for name, sum := range sums {
 		switch {
-		case uncached[name]:
+		case uncached[name], isPart(name): // it keeps the program that the parts unpack to
 		case onDemand[name], inManual(name):
 			later[strings.TrimSuffix(name, "index.html")] = sum // the address under which it is asked for
 		case name == "index.html":

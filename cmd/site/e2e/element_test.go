@@ -2,6 +2,8 @@ package e2e
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -40,7 +42,7 @@ func frameVisible(n int) string {
 func TestElement(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	s.hold("app.wasm")
+	s.hold(".wasm")
 	p := newTab(t).navigate(elementHost(t, s, element(`scenario="`+sizedScenario+`" view="answer,form" label="50 GiB"`, fallbackLink)))
 	f := p.frame("/embed/")
 	f.until(`document.readyState === "complete"`)
@@ -80,7 +82,7 @@ func TestElementKeepsItsFallback(t *testing.T) {
 	assert.True(t, withoutScripts.navigate(host).is(fallbackVisible))
 	assert.Zero(t, s.takeDownloads()["embed/"])
 
-	s.hold("app.wasm")
+	s.hold(".wasm")
 	p := newTab(t).navigate(host)
 	f := p.frame("/embed/").allow(anyError)
 	f.until(`document.readyState === "complete"`)
@@ -94,7 +96,7 @@ func TestElementKeepsItsFallback(t *testing.T) {
 func assertDownloadedOnce(t *testing.T, s *site) {
 	t.Helper()
 	downloads := s.takeDownloads()
-	assert.Contains(t, downloads, "web/packed-app.wasm")
+	assert.Subset(t, slices.Collect(maps.Keys(downloads)), programParts(t))
 	for path, count := range downloads {
 		assert.Equal(t, 1, count, path)
 	}

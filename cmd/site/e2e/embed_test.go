@@ -208,7 +208,7 @@ func TestEmbedThemes(t *testing.T) {
 func TestLoadingEmbedHidesTheDefaultAnswer(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	s.hold("app.wasm")
+	s.hold(".wasm")
 	for fragment, visible := range map[string]bool{"": true, "#view=answer&theme=dark": true, "#v=1&retention.ms=1d": false} {
 		p := newTab(t).navigate(s.url + "embed/" + fragment)
 		assert.Equal(t, visible, p.is(`$("#peak").checkVisibility({visibilityProperty: true})`), fragment)

@@ -5,8 +5,10 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -23,21 +25,19 @@ const firstVisitCeiling = 6_800_000
 func TestFirstVisitDownloadsEachFileOnce(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	// A new profile is private, and its HTTP cache is too small for the program. No other test uses the browser's own profile.
-	p := attach(t, chromium).withFocus().load(s.url + defaults)
+	p := newTab(t).load(s.url + defaults)
 	p.waitInstalled()
 	p.waitChange("#peak", func() { p.fill("retention.ms", "1d") })
 	p.follow("#v=1&view=cluster")
 	p.waitFor(disks)
 
-	const program = "web/packed-app.wasm"
-	var served int64
-	total := bestGzipSize(t, filepath.Join(dist, program))
+	parts := programParts(t)
+	var served, total int64
 	requested := map[string]int{}
 	for _, r := range s.takeRequests() {
 		assert.Less(t, r.status, 400, r.path)
 		served += r.bytes
-		if r.path != program {
+		if !slices.Contains(parts, r.path) {
 			total += r.bytes
 		}
 		// The browser asks for the service worker again to look for an update.
@@ -45,11 +45,22 @@ func TestFirstVisitDownloadsEachFileOnce(t *testing.T) {
 			assert.Equal(t, 1, requested[r.path], r.path)
 		}
 	}
-	assert.Equal(t, 1, requested[program])
+	for _, part := range parts {
+		assert.Equal(t, 1, requested[part], part)
+		total += bestGzipSize(t, filepath.Join(dist, part))
+	}
 	assert.Zero(t, requested["web/app.wasm"], "the service worker unpacks it")
 	assert.Zero(t, requested["web/packed-reader.wasm"], "the YAML and HCL reader loads on first use")
 	fmt.Printf("A first visit downloads %.2f MB, or %.2f MB at the default level of gzip.\n", float64(total)/1e6, float64(served)/1e6)
 	assert.LessOrEqual(t, total, int64(firstVisitCeiling))
+}
+
+// programParts returns the paths of the files that a first visit downloads the program from.
+func programParts(t *testing.T) []string {
+	parts, err := fs.Glob(os.DirFS(dist), "web/packed-app-*.wasm")
+	require.NoError(t, err)
+	require.Len(t, parts, 2)
+	return parts
 }
 
 func bestGzipSize(t *testing.T, path string) int64 {
@@ -66,16 +77,24 @@ func bestGzipSize(t *testing.T, path string) int64 {
 
 func TestDamagedPackedProgramFallsBackToThePlainFile(t *testing.T) {
 	detail(t)
-	s := serveCopy(t, dist, sitePath)
-	require.NoError(t, os.Truncate(filepath.Join(s.dir, "web", "packed-app.wasm"), 1<<20))
-	p := newTab(t).load(s.url + defaults)
-	p.waitChange("#peak", func() { p.fill("retention.ms", "1d") })
-	p.waitInstalled()
-	assert.Positive(t, s.takeDownloads()["web/app.wasm"])
+	parts := programParts(t)
+	for name, damage := range map[string]func(dir string) error{
+		"first part cut short": func(dir string) error { return os.Truncate(filepath.Join(dir, parts[0]), 1<<20) },
+		"last part missing":    func(dir string) error { return os.Remove(filepath.Join(dir, parts[1])) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := serveCopy(t, dist, sitePath)
+			require.NoError(t, damage(s.dir))
+			p := newTab(t).allow("404").load(s.url + defaults)
+			p.waitChange("#peak", func() { p.fill("retention.ms", "1d") })
+			p.waitInstalled()
+			assert.Positive(t, s.takeDownloads()["web/app.wasm"])
 
-	s.setOffline(true)
-	p.load(s.url + "?offline#v=1&produce=1MiB/s&retention.ms=1d")
-	p.waitText("#peak", "86.")
+			s.setOffline(true)
+			p.load(s.url + "?offline#v=1&produce=1MiB/s&retention.ms=1d")
+			p.waitText("#peak", "86.")
+		})
+	}
 }
 
 func TestOfflineAfterOneVisit(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 // loading opens the site with the program's download held back.
 func loading(t *testing.T, path string) (*site, *tab) {
 	s := serve(t)
-	s.hold("app.wasm")
+	s.hold(".wasm")
 	return s, newTab(t).navigate(s.url + path)
 }
 
