@@ -20,6 +20,9 @@ const (
 	// A sample counts if its peak is within one part in sampleTolerance of the worst case. A compacted log has no worst case
 	// that it reaches, so it gets that whole margin.
 	sampleTolerance = 300
+	// With a daily or weekly pattern, the peak of a compacted log depends on the hour in which a cleaning starts. A sample
+	// meets the worst hour only if the log writes its own size fewestTurnovers times a day.
+	fewestTurnovers = 200
 )
 
 // warmUp returns the time after which a growing log no longer depends on when it began. ok is false if it may peak before
@@ -84,7 +87,8 @@ func (r *runner) simulateSampled(c *class, spent *calc.Timeline) *calc.Timeline 
 // sampleMargin returns by how much a full simulation may exceed the peak of a sample. known is false if that is too much.
 func sampleMargin(s calc.Scenario, peak calc.Usage) (margin calc.Bytes, known bool) {
 	if s.Log().Compact {
-		return peak.Allocated / sampleTolerance, true
+		hasPattern := slices.ContainsFunc(CurveKeys, s.Input().IsSet)
+		return peak.Allocated / sampleTolerance, !hasPattern || s.MostBytes(calc.Day)/fewestTurnovers >= peak.Allocated
 	}
 	worst := calc.BoundOf(s)
 	margin = shortfall(worst.OnDisk, peak)

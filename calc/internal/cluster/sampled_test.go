@@ -56,14 +56,16 @@ func assertNearFullSeries(t require.TestingT, r *runner) {
 func TestTheEndsOfAGrowingLogHaveItsPeak(t *testing.T) {
 	t.Parallel()
 	for _, kind := range sampledKinds {
-		r, sampled := sampledClass(t, 777, 8, kind)
+		rate := 777
+		if kind == sampledKinds[1] {
+			rate = 2777 // see TestARarelyCleanedLogWithAPatternIsNotSampled
+		}
+		r, sampled := sampledClass(t, rate, 8, kind)
 		if assert.True(t, sampled, kind) {
 			assertNearFullSeries(t, r)
 		}
 	}
-	r, _ := sampledClass(t, 205, 11, sampledKinds[1]) // its last week is 0.28 % below its peak
-	assertNearFullSeries(t, r)
-	r, _ = sampledClass(t, 5000, 4, sampledKinds[1]) // its peak has such a step
+	r, _ := sampledClass(t, 5000, 4, sampledKinds[1]) // its peak has such a step
 	assertNearFullSeries(t, r)
 	testseed.CheckFew(t, 3, func(t *rapid.T) {
 		kind := rapid.SampledFrom(sampledKinds).Draw(t, "kind")
@@ -71,6 +73,15 @@ func TestTheEndsOfAGrowingLogHaveItsPeak(t *testing.T) {
 			assertNearFullSeries(t, r)
 		}
 	})
+}
+
+// The samples of these logs are 0.28 % below, and 0.25 and 0.18 % above their peaks.
+func TestARarelyCleanedLogWithAPatternIsNotSampled(t *testing.T) {
+	t.Parallel()
+	for rate, growth := range map[int]int{205: 11, 837: 7, 1205: 5} {
+		_, sampled := sampledClass(t, rate, growth, sampledKinds[1])
+		assert.False(t, sampled, rate)
+	}
 }
 
 func TestALogThatMayPeakEarlierIsNotSampled(t *testing.T) {
