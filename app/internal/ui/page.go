@@ -67,6 +67,7 @@ type Page struct {
 	Visit func(show func())
 
 	open        map[string]bool // disclosures and popovers, by ID
+	opening     string          // the dialog that opens after the next render
 	openedFor   map[string]bool // the last condition of each call to OpenWhen
 	others      otherSettings
 	throughput  string // the throughput field that the user chose
@@ -108,6 +109,10 @@ func (p *Page) IsOpen(id string) bool { return p.open[id] }
 // SetOpen records that a disclosure or a popover was opened or closed.
 func (p *Page) SetOpen(id string, open bool) { p.open[id] = open }
 
+// Toggled records the state that the browser reports for an element. A dialog that is about to open stays open, because that
+// report is from its previous use.
+func (p *Page) Toggled(id string, open bool) { p.SetOpen(id, open || id != "" && id == p.opening) }
+
 // Shows reports whether to draw the content of a disclosure or a popover. The prerendered page has
 // all of it, so that it can be read without the program.
 func (p *Page) Shows(id string) bool { return p.open[id] || !app.IsClient }
@@ -136,9 +141,9 @@ func (p *Page) Dialog(id, title string, content func() any, permanent ...any) No
 
 // ShowDialog opens a dialog and focuses one of its elements.
 func (p *Page) ShowDialog(id, focus string) {
-	p.open[id] = true
+	p.open[id], p.opening = true, id
 	p.AfterRender(func() {
-		if p.open[id] {
+		if p.opening = ""; p.open[id] {
 			browser.ShowDialog(id)
 			browser.Focus(focus)
 		}

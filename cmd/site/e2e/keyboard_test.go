@@ -49,6 +49,18 @@ func TestKeyboardOnly(t *testing.T) {
 	p.waitFocus("#paste-open")
 }
 
+// The browser reports a closed dialog later, which can be after the next click.
+func TestADialogOpensRightAfterItWasClosed(t *testing.T) {
+	detail(t)
+	p := visit(t, defaults)
+	p.click("#paste-open")
+	p.waitFocus("#paste-text")
+	p.run(`$("#paste").close(); $("#paste-open").click(); $("#paste").dispatchEvent(new Event("close"))`)
+	p.settle()
+	assert.True(t, p.is(`$("#paste").open`))
+	p.waitFocus("#paste-text")
+}
+
 // When a button disappears with what it changes, the focus moves to something nearby, never to the body.
 func TestFocusIsNeverLost(t *testing.T) {
 	detail(t)

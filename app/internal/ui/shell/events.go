@@ -111,7 +111,7 @@ func (sh *Shell) onDrag(ctx app.Context, e app.Event) {
 // onToggle tracks which disclosures, popovers and dialogs are open.
 func (sh *Shell) onToggle(e app.Event) {
 	if element := e.Get("target"); element.Get("isConnected").Truthy() {
-		sh.SetOpen(browser.Attribute(element, "id"), element.Call("matches", "[open], :popover-open").Bool())
+		sh.Toggled(browser.Attribute(element, "id"), element.Call("matches", "[open], :popover-open").Bool())
 	}
 }
 
