@@ -49,6 +49,9 @@ func (b *builder) service() error {
 	}
 	b.record(a)
 	b.shownOptions = b.options.Without(link.PasteKeys...).Without(link.Service, link.Plan, link.ServiceTopics, link.MoreTopics, "spread")
+	for _, p := range b.restoring {
+		b.shownOptions = b.shownOptions.Without(p.Key)
+	}
 	if len(s.Topics)-1 == len(link.FurtherTopics(b.options)) {
 		b.describeTopics()
 	} else {
