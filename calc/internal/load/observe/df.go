@@ -21,11 +21,7 @@ type volume struct {
 	percent             int
 	total, used, usable units.Bytes
 	rounded             bool
-	usedBefore          units.Bytes // the most that an output of df showed before this one replaced it
 }
-
-// mostUsed returns the highest usage that df has shown. A listing may be from before space was freed.
-func (v volume) mostUsed() units.Bytes { return max(v.used, v.usedBefore) }
 
 // These match GNU, BusyBox and BSD df in any language. A row with a long device name continues on the next line.
 //
@@ -190,7 +186,7 @@ func dataVolumes(volumes []volume) (data []volume) {
 // one volume can hold what the directory stores.
 func volumeOf(volumes []volume, dir string, stored units.Bytes) (found *volume) {
 	// A volume that uses far less than the directory is another one, as it is behind a symbolic link.
-	tooEmpty := func(v volume) bool { return v.mostUsed() < stored/2 }
+	tooEmpty := func(v volume) bool { return v.used < stored/2 }
 	if !path.IsAbs(dir) {
 		if volumes = slices.DeleteFunc(dataVolumes(volumes), tooEmpty); len(volumes) == 1 {
 			return &volumes[0]

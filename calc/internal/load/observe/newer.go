@@ -49,14 +49,6 @@ func (out *output) replaceVolumes(older *output) []inventory.Notice {
 	if len(kept) == len(older.volumes) {
 		return nil
 	}
-	out.volumes = slices.Clone(out.volumes)
-	for i, v := range out.volumes {
-		for _, old := range older.volumes {
-			if old.mount == v.mount {
-				out.volumes[i].usedBefore = max(out.volumes[i].usedBefore, old.mostUsed())
-			}
-		}
-	}
 	for _, old := range older.volumes { // the newer command may not have named the log directory
 		if i := slices.IndexFunc(out.volumes, func(v volume) bool { return v.mount == old.mount }); i >= 0 && old.asked != out.volumes[i].asked {
 			same := out.volumes[i]
