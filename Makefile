@@ -100,7 +100,8 @@ fuzz:
 
 test-quick:
 	@go $(TEST) $(QUICK) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/question/scan
-	@go $(TEST) $(QUICK) $(addprefix ./calc/internal/,question/why question/remedy question/fit question/solver question/diff load/scenario wording/brief)
+	@go $(TEST) $(QUICK) $(addprefix ./calc/internal/,question/why question/remedy question/fit question/solver question/diff \
+	  load/observe load/scenario model/permit parse/shell wording/brief)
 
 test-native:
 	@echo "go $(TEST) $(PACKAGES)"; go $(TEST) $(QUICK) $(PACKAGES)
