@@ -12,7 +12,8 @@ import (
 // releases are the commits whose sites browsers may have cached.
 var releases = []string{"f1cc9d72c838b80665cae566c12c3657dfc178b8", "66695dca9f07f2faa0be4b691f6e9e0937e5556b",
 	"df807f2b970c2ae8a12d3ab685483ae5be0f5435", "97c4b6d0476f7bb3176052e55a52c4f72586df91", "7f5b4f412017061c1c22de8ac25eb789009a6399",
-	"491a35313e2d2fa5791c80d7bab590fe4dce2c00", "d2fd58847dca35a7c663f7f68c92afee21d3eb2b", "89e558e9105f62bab6a292a4e33a1aed0113dc16"}
+	"491a35313e2d2fa5791c80d7bab590fe4dce2c00", "d2fd58847dca35a7c663f7f68c92afee21d3eb2b", "89e558e9105f62bab6a292a4e33a1aed0113dc16",
+	"b9807c62868fbf1d0b42a46927a78c3046c34913"}
 
 const (
 	blueOutline   = "\nhtml{outline-color:rgb(0, 0, 255)}\n"
