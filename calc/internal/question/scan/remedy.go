@@ -56,6 +56,7 @@ func Remedy(r *Result, plan func() *Balanced, awaited bool, progress Progress) (
 	if p.stopped {
 		return nil, ErrStopped
 	}
+	options = slices.DeleteFunc(options, func(o Option) bool { return o.Kind == KindRetention })
 	if len(options) == 0 && balancing != nil {
 		return balancing, nil
 	}
@@ -180,7 +181,7 @@ func (r *Result) firstOption(d *LogDir, options []Option) *brief.Remedy {
 		return &brief.Remedy{Text: "No way to free space is known yet.", Note: unchecked}
 	}
 	if len(options) == 0 {
-		remedy := &brief.Remedy{Text: "No move and no lower retention frees space on this disk.", Note: "Add disk space."}
+		remedy := &brief.Remedy{Text: "No step without loss frees space on this disk.", Note: "Add disk space."}
 		if other := r.otherDataOn(d.dir.volume); other > 0 {
 			remedy.Note = fmt.Sprintf("Look for the %s that is not in replicas, or add disk space.", r.Units.Size(other))
 		}

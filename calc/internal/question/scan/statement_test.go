@@ -168,11 +168,7 @@ func TestRemedy(t *testing.T) {
 	assert.Nil(t, remedy(evenPaste.both(), "disk=2TB"), "below the limit")
 	assert.Equal(t, &answer.Remedy{Text: "The disks are even, so balancing frees nothing."}, remedy(evenPaste.both()))
 
-	deletion := remedy(evenPaste.both(), "disk=1.35TB")
-	assert.Regexp(t, `^Setting retention.bytes of clicks to .* brings each broker to about (7\d|80) %\.$`, spaced(deletion.Text))
-	options := ask(t, answer.Scan{Free: deletion.Free, On: deletion.On}, evenPaste.both(), "disk=1.35TB").Free
-	assert.Equal(t, options[0].Loss, deletion.Loss)
-	assert.NotContains(t, deletion.Note, "not checked")
+	assert.Equal(t, "Add disk space.", remedy(evenPaste.both(), "disk=1.35TB").Note, "only a deletion would free space")
 
 	unchecked := remedy([]inventory.Source{evenPaste.logDirs()}, "disk=1.35TB")
 	assert.Contains(t, unchecked.Note, "kafka-configs.sh")
@@ -184,7 +180,6 @@ func TestRemedy(t *testing.T) {
 	_, earlier = briefOf(t, answer.Scan{}, []inventory.Source{example().file()})
 	apart, _ := briefOf(t, answer.Scan{Remedy: true, Earlier: earlier}, []inventory.Source{example().file()})
 	assert.Equal(t, filling.Text, apart.Remedy.Text)
-	assert.Contains(t, spaced(apart.Remedy.Note), "The first option that lasts for 30 days deletes records of audit.")
 	assert.False(t, remedy(unevenPaste.both(), "disk=2x1TB", "disk.growth=50GB/day").Balances)
 }
 
