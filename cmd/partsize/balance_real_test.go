@@ -102,6 +102,13 @@ func (c balancedCluster) listings(t *testing.T) string {
 
 var printedCommand = regexp.MustCompile(`(?m)^ +(kafka-\S+ --bootstrap-server .*)$`)
 
+func printedCommands(steps string) (commands []string) {
+	for _, match := range printedCommand.FindAllStringSubmatch(steps, -1) {
+		commands = append(commands, match[1])
+	}
+	return commands
+}
+
 // follow runs printed commands in order, and repeats the one that waits. prepare writes their file.
 func (c balancedCluster) follow(t *testing.T, prepare string, commands []string) {
 	for _, command := range commands {
@@ -127,12 +134,8 @@ func (c balancedCluster) reassign(t *testing.T, files string, wantExit int) (row
 	require.Equal(t, wantExit, exit)
 	var file struct{ Partitions []reassigned }
 	require.NoError(t, json.Unmarshal([]byte(text), &file))
-	var commands []string
-	for _, match := range printedCommand.FindAllStringSubmatch(warnings, -1) {
-		commands = append(commands, match[1])
-	}
 	before := c.partitions(t)
-	c.follow(t, "cp "+fileWith(t, "moves.json", text)+" moves.json", commands)
+	c.follow(t, "cp "+fileWith(t, "moves.json", text)+" moves.json", printedCommands(warnings))
 	require.EventuallyWithT(t, func(check *assert.CollectT) {
 		after := c.partitions(t)
 		for _, r := range file.Partitions {

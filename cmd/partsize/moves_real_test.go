@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -50,6 +51,7 @@ func TestRealBrokersMoveSafely(t *testing.T) {
 	shortenScans(t, time.Second)
 
 	t.Run("throttled move between two disks", c.testThrottledMove)
+	t.Run("start that times out", c.testTimeout)
 	t.Run("lost rack that returns", c.testLostRack)
 	t.Run("nearly full second disk", c.testNearlyFullDisk)
 }
@@ -84,6 +86,28 @@ func (c rackedCluster) testThrottledMove(t *testing.T) {
 	assert.NoDirExists(t, filepath.Join(source, "views-0"))
 	c.awaitConfig(t, 2, throttleKey, "")
 	assert.NotContains(t, findingsOf(c.scan(t)), "retention-paused views")
+	c.readEverything(t)
+}
+
+func (c rackedCluster) testTimeout(t *testing.T) {
+	c.create(t, "slow", 100, slices.Repeat([][]int32{{1}}, 8))
+	exit, text, steps := runIn(t, strings.Fields("export --format reassignment "+c.snapshot(t)+" "+c.plan)...)
+	require.Zero(t, exit, steps)
+	require.Contains(t, strings.Join(strings.Fields(steps), " "), "Run it again with --additional.")
+	prepare, commands := "cp "+fileWith(t, "moves.json", text)+" moves.json", printedCommands(steps)
+	require.Contains(t, commands[0], "--timeout 300000")
+
+	// Without any time to wait, the tool fails unless every new replica exists at once.
+	t.Log(c.shell(t, prepare+"\n"+strings.Replace(commands[0], "--timeout 300000", "--timeout 0", 1)+" 2>&1 || true"))
+	commands[0] += " --additional"
+	c.follow(t, prepare, commands)
+	var file struct{ Partitions []reassigned }
+	require.NoError(t, json.Unmarshal([]byte(text), &file))
+	for _, r := range file.Partitions {
+		for _, dir := range slices.DeleteFunc(r.LogDirs, func(dir string) bool { return dir == "any" }) {
+			assert.DirExists(t, filepath.Join(dir, fmt.Sprintf("%s-%d", r.Topic, r.Partition)))
+		}
+	}
 	c.readEverything(t)
 }
 

@@ -147,6 +147,7 @@ func Merge(in Input, o Options) *Merged {
 	l.addLive(in.Settings)
 	l.defineBrokers(in.Settings)
 	l.applyLiveRacks()
+	l.addRoom()
 	l.editCounts()
 	if o.Complete != nil && len(l.Brokers) > 0 && !l.incomplete {
 		for _, p := range o.Complete(l.Description) {

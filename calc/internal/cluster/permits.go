@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/permit"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -33,6 +34,23 @@ func newPermits(run *runner) *Permits {
 	p.ledger = permit.New(c)
 	p.measure()
 	return p
+}
+
+// addRoom tells the balanced placement how full the log directories are today, so that it plans what the export permits.
+func (l *loader) addRoom() {
+	today := l.live.today
+	if today == nil {
+		return
+	}
+	today.Crowded, today.Free = map[usage.DirID]bool{}, map[usage.DirID]calc.Bytes{}
+	ledger := newPermits(&runner{d: l.Description}).ledger
+	for _, b := range ledger.Brokers {
+		for _, d := range b.Dirs {
+			if id := (usage.DirID{Broker: b.ID, Path: d.Path}); d.Size > 0 {
+				today.Crowded[id], today.Free[id] = ledger.IsAboveLimit(permit.Place(id)), d.Room()
+			}
+		}
+	}
 }
 
 func (p *Permits) isDown(b placement.BrokerSpec) bool { return b.Fenced || p.live.isDown(b.ID) }
@@ -124,6 +142,9 @@ func (p *Permits) Suggest(suggested placement.LevelMove, brokers []int32) permit
 		obstacle = p.ledger.Check(m)
 	}
 	isAdded := p.ledger.Dir(permit.Place{Broker: suggested.Broker, Path: suggested.To}) == nil // by a step
+	if obstacle == permit.None && !slices.Equal(p.ledger.Redirect(m).To, m.To) {
+		obstacle = permit.Crowded
+	}
 	if obstacle != permit.None && !(obstacle == permit.Closed && isAdded) {
 		return obstacle
 	}

@@ -159,9 +159,7 @@ func newRollout(run *runner, today *usage.Workload, planned []usage.Topic) *roll
 	}
 	exported := *today
 	exported.Topics = slices.Clone(planned)
-	for _, i := range existing {
-		exported.Topics[i] = o.reassign(today.Topics[i], planned[i])
-	}
+	o.reassign(existing, today.Topics, exported.Topics)
 	o.countRacks(today.Topics, exported.Topics)
 	o.Rollout.Precautions = o.ledger.Precautions()
 	slices.SortFunc(o.Targets, func(a, b permit.Place) int {
@@ -258,32 +256,56 @@ func (o *rollout) create(own *Topic, t usage.Topic) {
 	}
 }
 
-// reassign adds the moves of an existing topic, and returns it as they leave it.
-func (o *rollout) reassign(today, planned usage.Topic) usage.Topic {
-	planned.Assignment, planned.Dirs = slices.Clone(planned.Assignment), slices.Clone(planned.Dirs)
-	for n, ids := range today.Assignment {
-		p := placement.Partition{Topic: today.Name, Number: int32(n)}
-		from := Move{p, ids, make([]string, len(ids))}
-		if today.Dirs != nil {
-			from.Dirs = today.Dirs[n]
-		}
-		o.Replicas += len(ids)
-		m := o.moveOf(from, Move{p, planned.Assignment[n], planned.Dirs[n]})
-		switch obstacle := o.check(m); {
-		case o.live.lagging[p]:
-			o.Lagging = append(o.Lagging, p)
-		case obstacle == permit.None:
-			o.add(m)
-			continue
-		case obstacle == permit.Exposes:
-			o.exposing = append(o.exposing, o.ledger.Exposing(m)...)
-			fallthrough
-		default:
-			o.LeftOut[obstacle] = append(o.LeftOut[obstacle], p)
-		}
-		planned.Assignment[n], planned.Dirs[n] = from.Brokers, from.Dirs
+// reassign adds the moves of some existing topics, and changes them in planned to how the moves leave them.
+func (o *rollout) reassign(existing []int, today, planned []usage.Topic) {
+	type change struct {
+		from  Move
+		topic *usage.Topic
+		permit.Move
 	}
-	return planned
+	var first, last []change
+	for _, i := range existing {
+		t := &planned[i]
+		t.Assignment, t.Dirs = slices.Clone(t.Assignment), slices.Clone(t.Dirs)
+		for n, ids := range today[i].Assignment {
+			p := placement.Partition{Topic: t.Name, Number: int32(n)}
+			from := Move{p, ids, make([]string, len(ids))}
+			if today[i].Dirs != nil {
+				from.Dirs = today[i].Dirs[n]
+			}
+			o.Replicas += len(ids)
+			c := change{from, t, o.moveOf(from, Move{p, t.Assignment[n], t.Dirs[n]})}
+			if o.ledger.Crowds(c.Move) { // it must not rule out the cordon that the others need
+				last = append(last, c)
+			} else {
+				first = append(first, c)
+			}
+		}
+	}
+	for _, c := range slices.Concat(first, last) {
+		if m := o.ledger.Redirect(c.Move); o.addIfPermitted(m) {
+			c.topic.Dirs[m.Number] = convert(m.To, func(r permit.Replica) string { return r.Path })
+		} else {
+			c.topic.Assignment[m.Number], c.topic.Dirs[m.Number] = c.from.Brokers, c.from.Dirs
+		}
+	}
+}
+
+// addIfPermitted adds the move of an existing partition, or notes why it is left out.
+func (o *rollout) addIfPermitted(m permit.Move) bool {
+	switch obstacle := o.check(m); {
+	case o.live.lagging[m.Partition]:
+		o.Lagging = append(o.Lagging, m.Partition)
+	case obstacle == permit.None:
+		o.add(m)
+		return true
+	case obstacle == permit.Exposes:
+		o.exposing = append(o.exposing, o.ledger.Exposing(m)...)
+		fallthrough
+	default:
+		o.LeftOut[obstacle] = append(o.LeftOut[obstacle], m.Partition)
+	}
+	return false
 }
 
 // add adds the move of a partition, if its place changes.

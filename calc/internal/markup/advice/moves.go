@@ -92,6 +92,9 @@ const (
 	betweenThrottle = "--throttle"
 	withinThrottle  = "--replica-alter-log-dirs-throttle"
 	keepsFactor     = "--disallow-replication-factor-change"
+	additional      = "--additional"
+	// By default, the tool gives up after 10 s, although the move has started. Kafka: ReassignPartitionsCommand.executeMoves.
+	longTimeout = "--timeout 300000"
 )
 
 func (r reassignment) steps() (steps []moveStep) {
@@ -153,10 +156,15 @@ func (r reassignment) start() moveStep {
 	}
 	switch r.Others {
 	case Running:
-		command += " --additional" //text:no
+		command += " " + additional
 		notes = append(notes, "Another reassignment is running. This move is added to it, and shares its bandwidth and throttles.")
 	case NotRead:
 		notes = append(notes, "Kafka refuses the move while another reassignment is running.")
+	}
+	if r.Awaits {
+		command += " " + longTimeout
+		notes = append(notes, fmt.Sprintf("If the command times out, the move has started, but not to all of its log directories. "+
+			"Run it again with %s.", additional))
 	}
 	if r.Version >= calc.V4_1 { // KIP-860
 		command += " " + keepsFactor

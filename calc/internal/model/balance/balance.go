@@ -40,6 +40,10 @@ type Disk struct {
 	Room   units.Bytes // the limit for the sum of [Partition.Early]
 	Limit  units.Bytes // the most that it may hold at its peak after a move that adds a rack; with 0, it receives none
 	Closed bool        // it receives nothing
+	// Crowded is for a disk that is too full today. If its broker has an open disk that is not, it gets no existing replica, and a
+	// lost one only if [Partition.Now] exceeds Free on all those others.
+	Crowded bool
+	Free    units.Bytes
 }
 
 // New stands for the disk of a replica that does not exist yet.
@@ -50,6 +54,7 @@ type Partition struct {
 	Disks []int32     // index in Cluster.Disks or [New] for each replica, the preferred leader first
 	Peak  units.Bytes // of one replica
 	Early units.Bytes // its peak in the time during which no disk may fill up
+	Now   units.Bytes // what a copy of it has today
 	Rate  units.ByteRate
 	Stays bool // its replicas exist, and must not move
 }

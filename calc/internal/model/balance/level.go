@@ -173,7 +173,7 @@ func (l *leveller) allows(r *replica, to *disk) bool {
 	from := r.disk
 	wasForced := from.room < 0 && (r.home == nil || r.isLost())
 	switch {
-	case r.home != nil && r.home != to && to.gave > 0, r.Early > to.room && !wasForced:
+	case r.home != nil && r.home != to && to.gave > 0, r.Early > to.room && !wasForced, r.avoids(to):
 		return false
 	case from.broker == to.broker:
 		return true

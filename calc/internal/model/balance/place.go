@@ -100,14 +100,14 @@ func (p *planner) improve(best *offer, g *group, r *replica) {
 	}
 }
 
-// firstOf returns the first of some disks with the lowest [offer.surplus]. It is nil if their brokers all have the partition.
+// firstOf returns the first of some disks with the lowest [offer.surplus]. It is nil if none may have the replica.
 func (p *planner) firstOf(disks ranking, r *replica) (first *disk, lowest int) {
 	for _, d := range disks {
 		surplus := math.MaxInt // where space is short, only space matters
 		if r.Early <= d.room {
 			surplus = p.surplus(r.topic, d.broker)
 		}
-		if first != nil && surplus >= lowest || r.isOn(d.broker) {
+		if first != nil && surplus >= lowest || r.isOn(d.broker) || r.avoids(d) {
 			continue
 		}
 		first, lowest = d, surplus

@@ -80,7 +80,7 @@ func (p *partition) fullestSharing() (fullest *replica) {
 func (p *planner) diskInNewRack(r *replica) (best *disk) {
 	for i := range p.disks {
 		d := &p.disks[i]
-		if !d.open || d.load+d.given+r.Peak > d.limit || r.Early > d.room || r.peersIn(d.broker.rack) > 0 {
+		if !d.open || d.load+d.given+r.Peak > d.limit || r.Early > d.room || r.peersIn(d.broker.rack) > 0 || r.avoids(d) {
 			continue
 		}
 		if best == nil || cmp.Or(p.surplus(r.topic, d.broker)-p.surplus(r.topic, best.broker), compareDisks(d, best)) < 0 {

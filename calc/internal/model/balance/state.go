@@ -1,6 +1,8 @@
 package balance
 
 import (
+	"slices"
+
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -30,7 +32,8 @@ type broker struct {
 	rack   *rack
 	down   bool
 	disks  int
-	weight int64 // of its open disks
+	weight int64   // of its open disks
+	roomy  []*disk // its open disks that are not crowded
 
 	shareOf *topic // the last call of [planner.share]
 	share   int
@@ -45,7 +48,9 @@ type disk struct {
 	broker   *broker
 	weight   int64
 	open     bool
+	crowded  bool
 
+	free           units.Bytes // see [Disk.Free]
 	load, room     units.Bytes
 	limit          units.Bytes
 	given          units.Bytes // the peaks of the replicas that it gave
@@ -102,15 +107,20 @@ func (p *planner) addDisks(c Cluster) {
 	for _, d := range c.Disks {
 		largest = max(largest, d.Weight)
 	}
+	p.disks = make([]disk, len(c.Disks))
 	for i, given := range c.Disks {
 		b := &p.brokers[given.Broker]
 		d := disk{
 			index: int32(i), position: b.disks, broker: b, weight: max(1, intmath.MulDiv(given.Weight, fullWeight, largest)),
 			open: !given.Closed && !b.down, load: given.Other, room: given.Room, limit: given.Limit,
+			crowded: given.Crowded, free: given.Free,
 		}
 		d.fill = d.fillWith(0)
 		b.disks++
-		p.disks = append(p.disks, d)
+		p.disks[i] = d
+		if d.open && !d.crowded {
+			b.roomy = append(b.roomy, &p.disks[i])
+		}
 		if d.open {
 			p.openBrokers += oneIf(b.weight == 0)
 			p.openRacks += oneIf(b.rack.weight == 0)
@@ -190,7 +200,17 @@ func (r *replica) book(sign int) {
 		r.home.gave += sign
 		r.home.given += units.Bytes(sign) * r.Peak
 		d.received += sign
+		d.free -= units.Bytes(sign) * r.Now
 	}
+}
+
+// avoids reports whether a replica must not be copied to a disk, because that is crowded and its broker has a better one.
+func (r *replica) avoids(d *disk) bool {
+	if !d.crowded || r.home == nil || r.home == d {
+		return false
+	}
+	mustMove := r.disk == nil
+	return slices.ContainsFunc(d.broker.roomy, func(other *disk) bool { return !mustMove || r.Now <= other.free })
 }
 
 // fillWith returns what the largest disk would hold if it were as full as this one with some more bytes.

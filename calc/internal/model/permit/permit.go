@@ -24,6 +24,7 @@ const (
 	Unseen                      // the files do not show how full a destination is
 	NoRoom                      // a copy would fill a disk
 	Exposes                     // a copy could fill another log directory of its broker, and nothing can prevent that
+	Crowded                     // a destination is above the usage limit, and its broker has another with room
 	None
 )
 
@@ -103,9 +104,6 @@ func (l *Ledger) Check(m Move) Obstacle {
 	return None
 }
 
-// reserveParts keeps one part of a disk in so many free for what is written during a move.
-const reserveParts = 50
-
 // checkCopy counts on no space that another move frees, because Kafka makes the copies in any order.
 func (l *Ledger) checkCopy(m Move, r Replica) Obstacle {
 	if !l.Accepts(r.Place, isOn(r.Broker, m.From)) {
@@ -116,7 +114,7 @@ func (l *Ledger) checkCopy(m Move, r Replica) Obstacle {
 		return LongName
 	case d.Unseen:
 		return Unseen
-	case d.Size > 0 && d.Used+d.Incoming+r.Bytes > d.Size-d.Size/reserveParts:
+	case r.Bytes > d.Room():
 		return NoRoom
 	}
 	return None

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -19,6 +18,7 @@ import (
 type Precautions struct {
 	Between, Within bool // data is copied between brokers, and between the log directories of a broker
 	Detours         bool // a new replica can start in another log directory than its own
+	Awaits          bool // Kafka's tool must wait for a new replica to exist, to choose its log directory
 	BrokerDown      bool // Kafka's tool then fails to set a throttle between brokers
 
 	Exposed  []Exposure
@@ -60,8 +60,7 @@ func (l *Ledger) exposures(b *Broker) (all []Exposure) {
 	}
 	for _, d := range b.Dirs {
 		room := max(d.Size-d.Used-d.Incoming, 0)
-		isTight := d.Size > 0 && int64(d.Used) > intmath.MulDiv(int64(d.Size), l.Limit, 100*100)
-		if !d.Cordoned && isTight && room < arriving-d.arriving {
+		if !d.Cordoned && l.isAboveLimit(d) && room < arriving-d.arriving {
 			all = append(all, Exposure{Place{b.ID, d.Path}, room, l.mayCordon(d)})
 		}
 	}
@@ -99,6 +98,9 @@ func (l *Ledger) Precautions() Precautions {
 		for _, r := range m.Copies() {
 			p.Within = p.Within || r.Bytes > 0 && isOn(r.Broker, m.From)
 			p.Between = p.Between || r.Bytes > 0 && !isOn(r.Broker, m.From)
+			if b := l.brokers[r.Broker]; b != nil && len(b.Dirs) > 1 && m.From != nil && !isOn(r.Broker, m.From) {
+				p.Awaits = true
+			}
 		}
 		for _, r := range m.To {
 			listed[r.Broker] = true

@@ -79,13 +79,15 @@ func (b *balancing) disks() balance.Cluster {
 	limits := b.rackLimits()
 	for i, dir := range b.Dirs {
 		broker := &b.Brokers[dir.Broker]
-		other := intmath.Add(dir.Other, b.today.Uncounted[DirID{broker.ID, dir.Path}])
+		id := DirID{broker.ID, dir.Path}
+		other := intmath.Add(dir.Other, b.today.Uncounted[id])
 		size := cmp.Or(dir.Size, cmp.Or(b.disk, units.TiB)/units.Bytes(len(broker.Dirs)), 1)
 		d := balance.Disk{
 			Broker: dir.Broker, Weight: int64(size), Other: min(other>>b.shift, maxSum/MaxDirs), Room: math.MaxInt64,
 			Limit:  limits[i] >> b.shift,
 			Closed: slices.Contains(broker.Cordoned, dir.Path) || slices.Contains(b.today.Closed, broker.ID),
 		}
+		d.Crowded, d.Free = b.today.Crowded[id], b.today.Free[id]>>b.shift
 		if dir.Size > 0 && b.safeIntervals > 0 {
 			d.Room = max(dir.Size-1-other, 0) >> b.shift
 		}
@@ -131,6 +133,9 @@ func (b *balancing) partitionsIn(order []int) (topics [][]balance.Partition) {
 			p := balance.Partition{
 				Disks: unplaced, Peak: b.Profiles[profile].Peak >> b.shift, Early: early[profile] >> b.shift,
 				Rate: max(1, t.Rate/units.ByteRate(len(t.Profiles))),
+			}
+			if high := b.Profiles[profile].High; len(high) > 0 {
+				p.Now = high[0] >> b.shift
 			}
 			if t.Assignment != nil {
 				p.Disks = b.kafka.dirsOf[b.firstPartition[i]+n]

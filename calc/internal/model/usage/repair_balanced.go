@@ -25,7 +25,7 @@ func (b *balancing) improveRepair(l *layout, lost []int32, byCount []move) []mov
 		return byCount
 	}
 	after := balancing{Evaluation: b.Evaluation, kafka: l, today: b.today, shift: b.shift}
-	after.today.WithinBrokers, after.today.Staying = false, nil
+	after.today.WithinBrokers, after.today.Staying, after.today.Crowded = false, nil, nil
 	c, order := after.disks(), after.canonicalOrder()
 	c.Topics = after.partitionsIn(order)
 	for _, broker := range lost {

@@ -153,8 +153,14 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 		return d.volume == source || (d.volume.total == 0) != (source.total == 0) || !p.mayMove(move{r, d}, ledger)
 	})
 	isRemote := func(d *logDir) int { return int(min(max(d.Broker.ID-r.Broker, r.Broker-d.Broker.ID), 1)) }
+	isCrowded := func(d *logDir) int {
+		if ledger.Crowds(p.permitOf(move{r, d})) {
+			return 1
+		}
+		return 0
+	}
 	slices.SortStableFunc(dirs, func(a, b *logDir) int {
-		return cmp.Or(cmp.Compare(isRemote(a), isRemote(b)), cmp.Compare(load(a.volume), load(b.volume)))
+		return cmp.Or(cmp.Compare(isRemote(a), isRemote(b)), isCrowded(a)-isCrowded(b), cmp.Compare(load(a.volume), load(b.volume)))
 	})
 	for _, d := range dirs {
 		v, with := d.volume, slices.Clone(usageOf(d.volume))

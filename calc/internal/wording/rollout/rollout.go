@@ -147,6 +147,7 @@ var obstacles = [permit.None]string{
 	permit.NoRoom:      "Left out, because the copy would fill a disk: %s. Free some space, or add disks or brokers.",
 	permit.Exposes: "Left out, because Kafka could first create the copy in a nearly full log directory, and neither a cordon nor " +
 		"a throttle is possible: %s. Free some space on the fullest disks, or add a broker.",
+	permit.Crowded: "Left out, because the destination is above max.disk.usage: %s. Free some space there first.",
 }
 
 // leftOutWarnings names the partitions that are left out, by their obstacles.
