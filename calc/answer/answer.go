@@ -113,6 +113,7 @@ type Answer struct {
 	othersGrowUntil calc.Millis // as in [scenario.Topic]
 	shortenedTo     []calc.Pair // the planned values of the keys in shortened, which may be from files
 	shortened       []calc.Pair // as in [Brief]; set by draft
+	paused          []string    // topics that must not get their solved retention yet
 
 	topic      *fit.Topic      // of a [Partition]
 	disks      *fit.Cluster    // of a [Cluster]

@@ -20,6 +20,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -85,6 +86,11 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 		const loss = "No topic is exported, because the files may set %s in a way that was not read. Without it, a topic can lose records."
 		p.warn(fmt.Sprintf(loss, textfmt.And(textfmt.First(unused, 3))))
 		p.warn(warnings...)
+		p.Incomplete = true
+		return p.Exported, nil
+	}
+	if a := r.answer; a != nil && a.paused != nil {
+		p.warn(textfmt.Sentences("No topic is exported.", solver.PausedWarning(a.paused)))
 		p.Incomplete = true
 		return p.Exported, nil
 	}

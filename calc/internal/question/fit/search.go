@@ -3,10 +3,12 @@ package fit
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -25,6 +27,7 @@ func (d Disks) search(today *remedy.Trial, name string, in calc.Input) *remedy.S
 	return &remedy.Search{
 		Trial: today, Units: d.Units, Goals: goals, Topics: 1, Hardware: d.Hardware,
 		KeepsRetention: estimate.IsRepartition(name) || today.IsPurged() || strings.HasPrefix(name, "_"),
+		Paused:         slices.Contains(cluster.PausedTopics(d.Inventory), name),
 		Refuses:        func(change []calc.Pair) bool { return d.ServiceRefuses(in, change) },
 		LargerDisk: func(e *usage.Evaluation) []brief.Fix {
 			worst, err := e.Worst(usage.LogDir, goals.Survive)

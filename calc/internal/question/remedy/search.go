@@ -65,6 +65,7 @@ type Search struct {
 	// Refuses reports whether the service does not accept a change.
 	Refuses        func(change []calc.Pair) bool
 	KeepsRetention bool  // the topic gets no advice on its retention
+	Paused         bool  // retention does not run on one of its replicas, so it gets no lower limit
 	Topics         int64 // that each trial simulates
 
 	Hardware, LargerDisk Hardware

@@ -117,10 +117,16 @@ func (s *Search) apply(settings []calc.Pair) (change []calc.Pair, changed calc.S
 		change = append(change, p)
 	}
 	changed, err := calc.NewScenario(in)
-	if err != nil || s.Refuses(change) {
+	if err != nil || s.Refuses(change) || s.Paused && retainsLess(s.Simulated.Scenario.Log(), changed.Log()) {
 		return nil, changed
 	}
 	return change, changed
+}
+
+// retainsLess reports whether a change lowers a limit of the local log.
+func retainsLess(before, after calc.LogConfig) bool {
+	from, to := outcome.LocalRetention(before), outcome.LocalRetention(after)
+	return to.Ms >= 0 && (from.Ms < 0 || to.Ms < from.Ms) || to.Bytes >= 0 && (from.Bytes < 0 || to.Bytes < from.Bytes)
 }
 
 var retentionKeys = []string{"retention.ms", "retention.bytes", "cleanup.policy"}

@@ -71,8 +71,12 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	if a.fits {
 		s.checkAgainstService(r, a)
 		s.addCost(r, a)
-		for _, loss := range s.losses(a) {
+		losses := s.losses(a)
+		for _, loss := range losses {
 			r.Shortened = append(r.Shortened, loss.today...)
+		}
+		if r.Paused = s.pausedAmong(losses); r.Paused != nil {
+			r.Notes = append(r.Notes, PausedWarning(r.Paused))
 		}
 		s.summarize(r, a)
 	} else {

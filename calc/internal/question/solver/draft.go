@@ -118,6 +118,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if losses != nil {
 		d.Add(lossEntry(losses))
 	}
+	if r.Paused != nil {
+		d.Say(brief.Loss, PausedWarning(r.Paused))
+	}
 	if open := cluster.UnknownRatesOf(a.topics).Open; open != nil {
 		d.Gaps = []gap.Gap{fit.ThroughputGap(cluster.NamesOf(open), len(topics) > 1)}
 	}
@@ -127,7 +130,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Says = brief.Text(r.order)
 	}
 	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })
-	if solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "") && a.retention != calc.Unlimited {
+	if solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "") && a.retention != calc.Unlimited && r.Paused == nil {
 		purpose := brief.SetOnTopic{Deletes: losses != nil, MayDelete: s.mayLose(a)}
 		step := brief.Step{Type: s.settingsOf(r.Topics[solved].Config), For: purpose.Phrase(d.Words()).String()}
 		if leading != a {

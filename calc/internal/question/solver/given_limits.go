@@ -99,7 +99,7 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 	if fix, ok := s.limitsSegmentFix(l); ok {
 		fixes = append(fixes, fix)
 	}
-	if s.question.AnswerOnly || len(s.unknownRates.Open) > 0 || !sameLimit(s.topics, s.unknownRates.Limited) {
+	if s.question.AnswerOnly || len(s.unknownRates.Open) > 0 || !sameLimit(s.topics, s.unknownRates.Limited) || s.isPaused() {
 		return fixes
 	}
 	o, err := newSolver(s.scenario, Question{For: SizeLimit, Seeds: s.question.Seeds, IgnoreSolved: true}, s.progress)

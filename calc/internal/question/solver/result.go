@@ -89,6 +89,8 @@ type Solution struct {
 
 	// Shortened is as [fit.Cut.Today], for the solved settings.
 	Shortened []calc.Pair `json:"-"`
+	// Paused are those of its topics that must keep their retention until a move between log directories has ended.
+	Paused []string `json:"-"`
 
 	cents   int64             // of Cost
 	order   string            // a sentence on what to order from the service

@@ -1,0 +1,32 @@
+package solver
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/cluster"
+)
+
+// This file withholds a lower retention from topics of which a replica is moving between log directories.
+
+// isPaused reports whether [cluster.PausedTopics] has one of the topics.
+func (s *solver) isPaused() bool {
+	paused := cluster.PausedTopics(s.scenario.Inventory)
+	return slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return slices.Contains(paused, t.Name) })
+}
+
+// pausedAmong returns those of the topics that a solved retention shortens which must not get it yet.
+func (s *solver) pausedAmong(losses []topicLoss) (topics []string) {
+	paused := cluster.PausedTopics(s.scenario.Inventory)
+	for _, loss := range losses {
+		if slices.Contains(paused, loss.topic) {
+			topics = append(topics, loss.topic)
+		}
+	}
+	return topics
+}
+
+// PausedWarning says why a solved retention must not be applied to some topics yet.
+func PausedWarning(topics []string) string {
+	return fmt.Sprintf("Do not lower the retention of %s before the move has ended. The moving replica would keep its size.", cluster.TopicList(topics))
+}
