@@ -52,3 +52,31 @@ func TestSolutionForAllTopicsNamesThoseThatItShortens(t *testing.T) {
 	p.UseSolution()
 	assert.NotContains(t, notices(), "shortens")
 }
+
+func TestAServiceDoesNotWarnOfBrokersThatNobodyEntered(t *testing.T) {
+	t.Parallel()
+	for _, brokers := range []string{"", "5"} {
+		p := open(t, "")
+		p.OpenPlan(store.NewPlan())
+		if brokers != "" {
+			p.SetFields("", view.Pair{Key: "brokers", Value: brokers})
+		}
+		p.RunOn("ibm-event-streams", "")
+		p.SolveFor(view.Fit)
+		assert.Equal(t, brokers, p.Text("brokers"))
+		assert.Equal(t, brokers != "", len(p.plan().Notices) > 0, p.plan().Notices)
+	}
+}
+
+func TestASizeLimitNamesTheTopicThatKeepsTheLeast(t *testing.T) {
+	t.Parallel()
+	row := func(name, rate string) view.Row {
+		return view.Row{Name: name, Settings: view.Pairs{{Key: "topic.produce", Value: rate}, {Key: "retention.ms", Value: "90d"}, {Key: "partitions", Value: "1"}}}
+	}
+	p := open(t, "")
+	p.OpenPlan(view.Document{
+		Question: "retention.bytes", Cluster: view.Pairs{{Key: "brokers", Value: "1"}, {Key: "disk", Value: "2TB"}},
+		Topics: []view.Row{row("audit", "200kB/s"), row("clicks", "1MB/s")},
+	})
+	assert.Contains(t, p.headline(), "of topic clicks")
+}

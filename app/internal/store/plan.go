@@ -143,7 +143,11 @@ func (s *Store) RunOn(service, servicePlan string) {
 			return
 		}
 		foreign := plan.Cluster.Only(link.InstanceKeys...).Without(link.Service, link.Plan)
-		for _, option := range view.InstanceOf(plan.Cluster.Only(link.Service, link.Plan)).Relevant() {
+		instance := view.InstanceOf(plan.Cluster.Only(link.Service, link.Plan))
+		if sample := NewPlan().Cluster.Only("brokers"); instance.Limits().Scope != provider.BrokerStorage && slices.Equal(plan.Cluster.Only("brokers"), sample) {
+			foreign = append(foreign, sample...) // nobody has entered these brokers
+		}
+		for _, option := range instance.Relevant() {
 			foreign = foreign.Without(option.Key)
 		}
 		for _, option := range foreign {

@@ -252,7 +252,8 @@ func (s *Stage) Legend() (items []chart.LegendItem) {
 		swatch.open("svg.sw", "aria-hidden", "true")
 		swatch.path("index-file", indexIcon(2.5, 10.5))
 		swatch.close("svg")
-		items = append(items, chart.LegendItem{Swatch: swatch.String(), Label: "Index files"})
+		label := fmt.Sprintf("Index files (%s preallocated)", s.Today.setting(2*config.SegmentIndexBytes)) // the active segment may be too narrow to say it
+		items = append(items, chart.LegendItem{Swatch: swatch.String(), Label: label})
 	}
 	return items
 }

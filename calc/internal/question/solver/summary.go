@@ -153,7 +153,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	}
 	switch a.retention {
 	case calc.Unlimited:
-		if kept := s.keptBySize(a); kept != calc.Never {
+		if kept := s.keptBySize(a); kept.Time != calc.Never {
 			r.only = append(r.only, brief.KeptBySize(kept))
 		}
 		r.Notes = append(r.Notes, "The size limit (retention.bytes) keeps the topics within the disk.")
@@ -179,15 +179,21 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	}
 }
 
-// keptBySize returns the shortest time for which the size limit of a varied topic keeps its data, or Never.
-func (s *solver) keptBySize(a *attempt) calc.Millis {
-	shortest := calc.Never
-	for _, p := range a.workload.Profiles {
-		if ms, size := p.Scenario.Log().LocalRetention(); size >= 0 && p.Rate > 0 {
-			if kept := keptAt(size, p.Rate); ms < 0 || kept < ms && s.target == SizeLimit {
-				shortest = min(shortest, kept)
+// keptBySize returns the shortest time for which the size limit of a topic keeps its data, which may be Never.
+func (s *solver) keptBySize(a *attempt) brief.Keeps {
+	shortest := brief.Keeps{Time: calc.Never}
+	for _, t := range a.workload.Topics {
+		for _, k := range t.Profiles {
+			p := &a.workload.Profiles[k]
+			if ms, size := p.Scenario.Log().LocalRetention(); size >= 0 && p.Rate > 0 {
+				if kept := keptAt(size, p.Rate); kept < shortest.Time && (ms < 0 || kept < ms && s.target == SizeLimit) {
+					shortest = brief.Keeps{Time: kept, Topic: textfmt.Clip(t.Name, 60)}
+				}
 			}
 		}
+	}
+	if len(s.topics.Topics) == 1 {
+		shortest.Topic = ""
 	}
 	return shortest
 }

@@ -158,19 +158,30 @@ func (d InLogDirs) Phrase(w Words) Phrase {
 	return w.Say("in %d log directories of %s", d.Count, d.Size)
 }
 
-// KeptBySize is the time for which a size limit keeps records.
-type KeptBySize calc.Millis
-
-// Phrase returns the condition.
-func (t KeptBySize) Phrase(w Words) Phrase {
-	return w.Say("but the size limit keeps %s of data", calc.Millis(t))
+// Keeps is the time for which a solved size limit keeps records.
+type Keeps struct {
+	Time  calc.Millis
+	Topic string // the one that keeps the least, if there are several
 }
 
-// Keeps is the time for which a solved size limit keeps records.
-type Keeps calc.Millis
-
 // Phrase returns words such as "which keeps 3 d of data".
-func (t Keeps) Phrase(w Words) Phrase { return w.Say("which keeps %s of data", calc.Millis(t)) }
+func (k Keeps) Phrase(w Words) Phrase {
+	if k.Topic != "" {
+		return w.Say("which keeps %s of topic %s", k.Time, k.Topic)
+	}
+	return w.Say("which keeps %s of data", k.Time)
+}
+
+// KeptBySize is [Keeps] for a limit that was not solved for.
+type KeptBySize Keeps
+
+// Phrase returns the condition.
+func (k KeptBySize) Phrase(w Words) Phrase {
+	if k.Topic != "" {
+		return w.Say("but the size limit keeps %s of topic %s", k.Time, k.Topic)
+	}
+	return w.Say("but the size limit keeps %s of data", k.Time)
+}
 
 // WhileWritesBelow is the throughput up to which a size limit keeps a disk from filling up.
 type WhileWritesBelow calc.ByteRate
