@@ -99,7 +99,7 @@ func want[T any](s *Store, panel view.Panel[T], r view.Request) *entry {
 		}}
 		s.entries[r.Key()] = e
 	}
-	if !sameRequest(e.request, r) {
+	if !SameRequest(e.request, r) {
 		if e.hidden {
 			e.data = nil // it is not on screen, and belongs to another scenario
 		}
@@ -108,7 +108,8 @@ func want[T any](s *Store, panel view.Panel[T], r view.Request) *entry {
 	return e
 }
 
-func sameRequest(a, b view.Request) bool {
+// SameRequest reports whether two requests have the same input.
+func SameRequest(a, b view.Request) bool {
 	a.Files, b.Files = nil, nil // FilesID stands for them
 	return a.Plan == b.Plan && reflect.DeepEqual(a, b)
 }
@@ -141,7 +142,7 @@ func (s *Store) EndRender() {
 // Receive takes a response from the backend.
 func (s *Store) Receive(r view.Request, response view.Response) {
 	e := s.entries[r.Key()]
-	current := sameRequest(e.request, r)
+	current := SameRequest(e.request, r)
 	if response.Progress > 0 {
 		if current && e.sent {
 			e.progress = response.Progress

@@ -36,14 +36,19 @@ func TestPrerenderedPage(t *testing.T) {
 	}
 }
 
-// The prerendered answer needs no worker. It is never the answer to other input.
+// The prerendered answer and its drawing need no worker. They are never the answer to other input.
 func TestPrerenderedAnswerWhileTheWorkerIsLate(t *testing.T) {
 	detail(t)
-	const headline = `textOf("#sentence > p")`
-	for _, page := range []string{"sizing.html", "cluster.html", "service.html", "running.html", "partition.html", "tiered.html"} {
+	const (
+		headline = `textOf("#sentence > p")`
+		drawings = `$$("main [role=img]").filter((e) => e.checkVisibility({contentVisibilityAuto: true}) && !e.closest(".stale")).length`
+	)
+	for _, page := range []string{"sizing.html", "cluster.html", "service.html", "partition.html", "tiered.html", "embed/"} {
 		s := serve(t)
-		prerendered := eval[string](newTab(t).navigate(s.url+page+withoutProgram), headline)
+		static := newTab(t).navigate(s.url + page + withoutProgram)
+		prerendered, drawn := eval[string](static, headline), eval[int](static, drawings)
 		require.NotEmpty(t, prerendered, page)
+		require.NotZero(t, drawn, page)
 
 		s.hold("web/worker.js")
 		// Without time for the first render, only the prerendered responses can fill it.
@@ -51,7 +56,9 @@ func TestPrerenderedAnswerWhileTheWorkerIsLate(t *testing.T) {
 			let skipped = 0;
 			performance.now = () => now() + (document.getElementById("app-wasm-loader") ? skipped += 300 : skipped);`).navigate(s.url + page)
 		p.until(started)
+		p.run(`await nextFrame(); await nextFrame()`)
 		assert.Equal(t, prerendered, eval[string](p, headline), page)
+		assert.Equal(t, drawn, eval[int](p, drawings), page)
 		assert.NotContains(t, eval[string](p, `textOf("main")`), "Simulating…", page)
 		s.release()
 		assert.Equal(t, prerendered, eval[string](p.ready(), headline), page)

@@ -21,6 +21,7 @@ type player struct {
 	rested        view.Millis // where the cursor has last stopped
 	scenario      string      // that the zoom belongs to
 	frame         *view.Frame
+	answered      view.Request // of that frame, without the width: a row that is only being resized is not outdated
 
 	moving, playing bool
 	painted         bool        // the document has a frame that go-app does not know of
@@ -59,7 +60,9 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 	if scenario := link.Encode(p.Valid); scenario != y.scenario {
 		y.scenario, y.stage.Zoom = scenario, view.Window{}
 	}
-	y.measure()
+	if y.frame != nil { // the first frame has every width, as in the prerendered page
+		y.measure()
+	}
 	r := y.request()
 	r.Stage = view.Stage{Zoom: y.stage.Zoom}
 	log := store.Use(p.Store, view.LogPanel, r)
@@ -81,7 +84,10 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 		p.AfterRender(func() { p.Dispatch(func() {}) })
 	}
 	p.AfterRender(y.rendered)
-	log.Stale = log.Stale || frame.Stale && p.Cursor == view.AutoCursor
+	if r.Stage.Width = 0; !frame.Stale {
+		y.answered = r
+	}
+	log.Stale = log.Stale || frame.Stale && p.Cursor == view.AutoCursor && !store.SameRequest(r, y.answered)
 	return log
 }
 
