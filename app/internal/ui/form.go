@@ -116,66 +116,6 @@ func drawCell(f view.Field) Node {
 		When(f.Problem+f.Reading != "", El("span.cap", Attrs{"id", note, "class", If(f.Problem != "", "err")}, cmp.Or(f.Problem, f.Reading))))
 }
 
-// Section is a group of settings that is always visible.
-type Section struct {
-	Title string
-	Keys  []string
-	Extra any // follows the fields
-}
-
-// Throughput stands in a [Section] for the fields of the throughput and the measured size.
-const Throughput = "throughput"
-
-// The sections that most views show.
-var (
-	ClusterSection   = Section{Title: "Topic and cluster", Keys: []string{Throughput, "partitions", "replication.factor", "brokers", "disk"}}
-	RetentionSection = Section{Title: "Retention and segments", Keys: []string{"cleanup.policy", "retention.ms", "retention.bytes", "segment.bytes", "segment.ms"}}
-	compactionKeys   = []string{"record.keys", "record.keys.distribution", "record.tombstones", "record.value", "min.cleanable.dirty.ratio"}
-)
-
-// FormOptions describes the settings form of a view.
-type FormOptions struct {
-	Top      any // precedes the sections
-	Sections []Section
-	Hidden   []string // settings that the view shows elsewhere, or does not use
-}
-
-// Form draws the settings form.
-func (p *Page) Form(o FormOptions) Node {
-	if p.IsCompacted() {
-		o.Sections = append(slices.Clip(o.Sections), Section{Title: "Compaction", Keys: compactionKeys})
-	}
-	shown := slices.Clone(o.Hidden)
-	sections := Each(o.Sections, func(s Section) Node {
-		var fields []any
-		for _, key := range s.Keys {
-			if key == Throughput {
-				volume, keys := p.volumeFields()
-				shown, fields = append(shown, keys...), append(fields, volume...)
-			} else if !slices.Contains(shown, key) {
-				shown, fields = append(shown, key), append(fields, Field(p.Store.Field(key)))
-			}
-		}
-		return El("fieldset", El("legend", s.Title), fields, s.Extra)
-	})
-	// The author's other settings would open the fold with all settings, for which no frame has room.
-	var authored []Node
-	for _, pair := range (link.State{Settings: p.Home}).Entered() {
-		if key := store.RowKey(pair.Key); p.Embed != nil && store.IsSetting(key) && !slices.Contains(shown, key) {
-			shown, authored = append(shown, key), append(authored, Field(p.Store.Field(key)))
-		}
-	}
-	reset := view.Action{Label: "Reset all", Act: ActResetAll}
-	if p.Embed != nil {
-		reset.Label = "Reset to this page's values"
-	}
-	// The form is never submitted. This action keeps Chromium's slow autofill from scanning it.
-	return El("form.settings#settings", Attrs{"action", "search", "aria-label", "Settings"}, El("h2.vh", "Settings"),
-		o.Top, sections, When(authored != nil, El("fieldset", El("legend", "Further settings"), authored)), p.OtherSettings(shown, "", nil),
-		El("p.cap", fmt.Sprintf("Unset values are the defaults of Kafka %s.", p.KafkaVersion()), " ", When(len(p.Pairs()) > 0 || p.Embed == nil && p.Text(link.MoreTopics) != "", Button(".bare.cap", reset))),
-	)
-}
-
 // Actions of the form that package shell handles.
 const (
 	ActPaste    = "paste"

@@ -36,7 +36,8 @@ func (o *otherSettings) reveal(key string) {
 // nil, draws what precedes them. The fold opens when one of its settings is first set, and the user may close it again.
 func (p *Page) OtherSettings(shown []string, hint string, top func() any) Node {
 	o, set := &p.others, p.OtherKeys(shown)
-	if len(set) > o.set && !p.ShowsScannedTopic() {
+	isAuthored := p.Embed != nil && !slices.ContainsFunc(set, func(key string) bool { return !p.Home.IsSet(key) }) // no iframe has room for them
+	if len(set) > o.set && !p.ShowsScannedTopic() && !isAuthored {
 		p.open[OtherSettingsID] = true
 	}
 	if o.set = len(set); o.set > 0 {

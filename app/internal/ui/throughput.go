@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"cmp"
 	"fmt"
 
 	"github.com/partsize/partsize/app/internal/store"
@@ -9,33 +8,6 @@ import (
 )
 
 const actScope = "scope"
-
-// volumeFields draws the throughput, the measured size that can replace it, and the switch for their scope. It also
-// returns their keys. People know a topic's throughput, so that scope is the default. An embed of one partition asks for
-// the partition's, which its author can lock.
-func (p *Page) volumeFields() (fields []any, keys []string) {
-	onePartition := p.Embed != nil && p.ShowsOneTopic()
-	key := p.ThroughputKey(cmp.Or(p.throughput, If(onePartition, store.PerPartition), store.PerTopic))
-	sizeKey := p.SizeKey(cmp.Or(p.sizeScope, key))
-	throughput := p.VolumeField(key)
-	var scope, size, age, measuredWith any
-	if keys = []string{key}; !p.IsLocked(store.PerTopic) && !p.IsLocked(store.PerPartition) {
-		throughput.Label = "Write throughput" // the switch states the scope
-		scope = scopeSwitch(key)
-	}
-	// An embed whose author knows the throughput does not ask for a size.
-	hasSize := p.Settings.IsSet(sizeKey)
-	if hasSize || p.Embed == nil || p.sizeScope != "" || !p.Home.HasThroughput() {
-		size, keys = Field(p.VolumeField(sizeKey)), append(keys, sizeKey)
-	}
-	if hasSize || p.Settings.IsSet(store.OldestRecord) {
-		age, keys = Field(p.Store.Field(store.OldestRecord)), append(keys, store.OldestRecord)
-	}
-	if p.InfersThroughput() || p.Settings.IsSet(view.MeasuredRetention) {
-		measuredWith, keys = Field(p.Store.Field(view.MeasuredRetention)), append(keys, view.MeasuredRetention)
-	}
-	return []any{Field(throughput), scope, size, age, measuredWith}, keys
-}
 
 func scopeSwitch(key string) Node {
 	return Switch(".fill.scope", "Scope of the throughput", actScope, "",

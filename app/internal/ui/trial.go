@@ -8,40 +8,79 @@ import (
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
 )
 
-// TrialForm draws the form of one topic, with the columns Today and Try. results follows those columns.
+// TrialForm draws the form of one topic, with the columns Today and Try. results follows those columns. An embed has only Today.
 func (p *Page) TrialForm(results ...any) Node {
 	throughput := p.ThroughputKey(cmp.Or(p.throughput, store.PerPartition))
-	measured := []string{p.SizeKey(cmp.Or(p.sizeScope, throughput))}
-	if !view.HasThroughput(p.Pairs()) || !p.IsTiered() && !p.IsCompacted() || len(p.Pairs().Only(measured[0], store.OldestRecord)) > 0 {
-		measured = append(measured, store.OldestRecord)
-	}
-	shown := slices.Concat([]string{throughput}, measured, p.mainKeys())
-	if p.CountsRecords() && !slices.Contains(shown, "record.value") {
-		shown = slices.Insert(shown, 1, "record.value")
-	}
-	for _, tried := range p.Tried() {
-		if !slices.Contains(shown, tried.Key) {
-			shown = append(shown, tried.Key)
-		}
-	}
+	measured := p.measuredKeys(throughput)
+	shown := p.trialKeys(throughput, measured)
 	rows := Each(shown, func(key string) Node { return p.trialField(key, !slices.Contains(measured, key)) })
 
 	topic := p.topicSettings(shown, throughput)
-	shown = append(shown, topicKeys...)
 	hint := cmp.Or(LinkText(link.Encode(p.Valid.Only(topicKeys...))), "Partitions, disk, cleanup policy")
-	origin := view.Sprintf("Grey values are the defaults of Kafka %s.", p.KafkaVersion())
+	others := p.OtherSettings(slices.Concat(shown, topicKeys, []string{If(p.Topic != nil, "topic.name")}), hint, func() any { return El("div", topic) })
+	origin := view.Sprintf("Grey values are Kafka %s defaults.", p.KafkaVersion())
 	if p.Text(link.Service) != "" {
-		origin = view.Plain("Grey values are the defaults of the service.")
+		origin = view.Plain("Grey values are the service's defaults.")
 	}
-	return El("form.settings.trial#settings", Attrs{"action", "search", "aria-label", "Settings"},
+	// The form is never submitted. This action keeps Chromium's slow autofill from scanning it.
+	attributes := Attrs{"action", "search", "aria-label", "Settings"}
+	if p.Embed != nil {
+		var last any = origin
+		if !slices.Equal(p.Pairs(), link.State{Settings: p.Home}.Entered()) { // an iframe has no room for a second line
+			last = Button(".bare.cap", view.Action{Label: "Reset to this page's values", Act: ActResetAll})
+		}
+		return El("form.settings.trial#settings", attributes, El("div.fields", rows), results, others, El("p.cap.origin", last))
+	}
+	return El("form.settings.trial#settings", attributes,
 		El("div", El("div.trial-head", El("h2", "Settings"), El("span", Attrs{"aria-hidden", "true"}, "Today"), El("span.tried", Attrs{"aria-hidden", "true"}, "Try")),
 			rows, El("p.cap.origin", origin)),
 		When(p.Text(link.Service) != "", p.serviceField()),
-		results, El("div.row", pasteButton()), p.OtherSettings(append(shown, If(p.Topic != nil, "topic.name")), hint, func() any { return El("div", topic) }),
+		results, El("div.row", pasteButton()), others,
 		When(len(p.Pairs()) > 0 || p.Text(link.MoreTopics) != "", El("p.cap", Button(".bare.cap", view.Action{Label: "Reset all", Act: ActResetAll}))))
+}
+
+// EmbeddedFields returns the number of fields in the form of an embed with the current scenario.
+func (p *Page) EmbeddedFields() int {
+	throughput := p.ThroughputKey(store.PerPartition)
+	return len(p.trialKeys(throughput, authoredMeasures(p.Settings)))
+}
+
+// measuredKeys returns the fields for what was measured of the topic. An embed has only those that its author has set.
+func (p *Page) measuredKeys(throughput string) []string {
+	size := p.SizeKey(cmp.Or(p.sizeScope, throughput))
+	if p.Embed != nil {
+		keys := authoredMeasures(p.Home)
+		if len(keys) > 0 && keys[0] != store.OldestRecord { // the reader may have changed its scope
+			keys[0] = size
+		}
+		return keys
+	}
+	if !view.HasThroughput(p.Pairs()) || !p.IsTiered() && !p.IsCompacted() || len(p.Pairs().Only(size, store.OldestRecord)) > 0 {
+		return []string{size, store.OldestRecord}
+	}
+	return []string{size}
+}
+
+func authoredMeasures(settings calc.Input) []string {
+	return slices.DeleteFunc([]string{store.TopicSize, store.PartitionSize, store.OldestRecord}, func(key string) bool { return !settings.IsSet(key) })
+}
+
+// trialKeys returns the settings that have a row in the form.
+func (p *Page) trialKeys(throughput string, measured []string) []string {
+	keys := slices.Concat([]string{throughput}, measured, p.mainKeys())
+	if p.CountsRecords() && !slices.Contains(keys, "record.value") {
+		keys = slices.Insert(keys, 1, "record.value")
+	}
+	for _, tried := range p.Tried() {
+		if !slices.Contains(keys, tried.Key) {
+			keys = append(keys, tried.Key)
+		}
+	}
+	return keys
 }
 
 // mainKeys returns the settings that matter most for the kind of the topic.
@@ -68,7 +107,9 @@ func (p *Page) topicSettings(shown []string, throughput string) []any {
 	if !p.Shows(OtherSettingsID) {
 		return nil
 	}
-	return []any{scopeSwitch(throughput), Each(keys, func(key string) Node { return Field(p.Store.Field(key)) }), When(p.Text(link.Service) == "", p.serviceField())}
+	return []any{When(!p.IsLocked(store.PerTopic) && !p.IsLocked(store.PerPartition), scopeSwitch(throughput)),
+		Each(keys, func(key string) Node { return Field(p.Store.Field(key)) }),
+		When(p.Text(link.Service) == "" && p.Embed == nil, p.serviceField())}
 }
 
 func (p *Page) serviceField() Node {
@@ -87,14 +128,15 @@ type trial struct {
 // trialField draws a setting in both columns. A value that the user has not typed is a placeholder, so typing replaces it.
 func (p *Page) trialField(key string, canTry bool) Node {
 	tried := p.Tried().Only(key)
-	t := trial{Field: p.VolumeField(key), CanTry: canTry || len(tried) > 0, Tried: tried.Get(key), TryProblem: p.TryProblem(key)}
+	t := trial{Field: p.VolumeField(key), CanTry: p.Embed == nil && (canTry || len(tried) > 0), Tried: tried.Get(key), TryProblem: p.TryProblem(key)}
 	t.Unset = len(tried) > 0 && t.Tried == ""
 	typed := p.Text(key) != ""
 	if !typed && t.Text != "" && !t.Set && t.Choices == nil {
 		t.Origin = "default" //text:no
 		t.Text, t.Placeholder, t.Set, t.Changed = "", t.Text, false, false
 	}
-	if t.Text == "" && !t.Ignored && t.Origin != "" || typed && t.Changed && !t.Ignored {
+	isDefault := t.Origin != "" && !t.Locked && key != store.PerPartition && key != store.PerTopic // a throughput has only an example
+	if !t.Ignored && (isDefault || typed && t.Changed) {
 		t.Mark, t.Changed = "", false // the look of the field says it
 	}
 	if label, scope, ok := strings.Cut(t.Label, " ("); ok { // two columns leave no room for it in the label

@@ -43,13 +43,16 @@ func TestSharedSnippetsWork(t *testing.T) {
 	f.waitText("#log-today", "retention.ms 2 d")
 }
 
-// In a 640 px text column, the suggested iframe fits its content without much to spare.
+// The suggested iframe fits its content without much to spare: a plan in a text column, and a partition on a phone.
 func TestSharedFrameHeight(t *testing.T) {
 	exhaustive(t)
-	for _, scenario := range []string{defaults, "#" + sizedScenario + "&try=retention.ms%3D1h", tieredLink, "#v=1&view=sizing&" + largeTopic, ibmLink + "&produce=1MB/s", clusterLink} {
+	for scenario, width := range map[string]int{
+		defaults: 390, "#" + sizedScenario + "&try=retention.ms%3D1h": 390, tieredLink: 390, "#v=1&produce=20KiB/s&cleanup.policy=compact&record.keys=5000": 390,
+		"#v=1&view=sizing&" + largeTopic: 640, ibmLink + "&produce=1MB/s": 640, clusterLink: 640,
+	} {
 		p := visit(t, scenario)
 		p.click("#share")
-		frame := newTab(t).navigate(hostPage(t, `<main style="width:640px">`+p.value("#share-frame")+"</main>")).frame("/embed/").ready()
+		frame := newTab(t).navigate(hostPage(t, fmt.Sprintf(`<main style="width:%dpx">%s</main>`, width, p.value("#share-frame")))).frame("/embed/").ready()
 		spare := eval[float64](frame, `innerHeight - $("main").getBoundingClientRect().height`)
 		t.Logf("%.0f px to spare for %s", spare, scenario)
 		assert.True(t, 0 <= spare && spare < 200, "%.0f px to spare for %s", spare, scenario)

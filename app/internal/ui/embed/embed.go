@@ -57,6 +57,12 @@ func inputList(p *ui.Page) any {
 		ui.When(more > 0, " · "+view.Count(more, "%s more topic", "%s more topics"))))
 }
 
+// IsCalculator reports whether the page shows only the row of segment files and the form. Their layout keeps the headline
+// next to the fields.
+func IsCalculator(p *ui.Page) bool {
+	return p.Embed.Has(link.PartLog) && p.Embed.Has(link.PartForm) && len(p.Embed.Parts) == 2
+}
+
 // RenderParts draws the parts that the page's parameters select.
 func RenderParts(p *ui.Page, parts Parts) (content []any) {
 	for _, name := range []string{link.PartAnswer, link.PartLog, link.PartChart, link.PartSegments, link.PartLanes, link.PartMetadata, link.PartTable, link.PartForm} {

@@ -28,7 +28,7 @@ func (v *View) embedded(p *ui.Page) ui.Layout {
 	timeline := v.timeline(p, chartTitle(answer.Data), true)
 	a := answer.Data
 	if a == nil {
-		return ui.Layout{Top: []any{p.Result(nil, true), timeline}, Form: form(p)}
+		return ui.Layout{Top: []any{p.Result(nil, true), timeline}, Form: p.TrialForm()}
 	}
 	var tried any
 	if p.ValidTry() != "" {
@@ -36,7 +36,7 @@ func (v *View) embedded(p *ui.Page) ui.Layout {
 	}
 	top, drawn := result(p, answer, a.Figures)
 	return ui.Layout{
-		Result: top, Form: form(p), Top: []any{drawn},
+		Result: top, Form: p.TrialForm(), Top: []any{drawn},
 		Rest: []any{
 			timeline, tried,
 			ui.When(a.Comparison != nil, ui.El("section.block#comparison", ui.El("h2", ui.ExampleTitle("Comparison with the baseline", a.Example)), ui.Table(a.Comparison))),
@@ -52,10 +52,6 @@ func chartTitle(a *view.Answer) string {
 		return title
 	}
 	return ui.ExampleTitle(title, a.Example)
-}
-
-func form(p *ui.Page) ui.Node {
-	return p.Form(ui.FormOptions{Sections: []ui.Section{ui.ClusterSection, ui.RetentionSection}})
 }
 
 // Part draws one part of the view for an embedded page. It returns nil for a part that another one includes.
@@ -91,8 +87,11 @@ func (v *View) Part(p *ui.Page, name string) any {
 	case link.PartTable:
 		return ui.Table(store.Use(p.Store, view.TablePanel, p.RangeRequest()).Data)
 	}
-	store.Use(p.Store, view.AnswerPanel, p.Request(link.Baseline)) // it marks the assumed values
-	return form(p)
+	store.Use(p.Store, view.AnswerPanel, p.Request(link.Baseline))                                    // it marks the assumed values
+	if log := store.Shown(p.Store, view.LogPanel); log.Data != nil && !p.Embed.Has(link.PartAnswer) { // which has the figures too
+		return []any{p.TrialForm(results(p, log)), popovers(p, log.Data.Today)}
+	}
+	return []any{p.TrialForm(nil), nil}
 }
 
 // chartOptions are the options that change the chart.

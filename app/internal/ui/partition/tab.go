@@ -101,17 +101,18 @@ func results(p *ui.Page, log store.Result[view.Log]) any {
 	if log.Data.Try != nil && p.ValidTry() != "" {
 		tried = log.Data.Try.Figures
 	}
+	hasTry := p.Embed == nil || tried != nil
 	text := func(f view.Figure) string { return strings.TrimSpace(f.Value[0].Text + " " + f.Unit) }
 	head := func(label string) ui.Node { return ui.El("th", ui.Attrs{"scope", "col"}, label) }
 	return ui.El("table.results#results", ui.Attrs{"class", ui.If(log.Stale || p.Outdated, "outdated-part")},
-		ui.El("thead.vh", ui.El("tr", head("Result"), head("Today"), head("Try"))),
+		ui.El("thead.vh", ui.El("tr", head("Result"), head("Today"), ui.When(hasTry, head("Try")))),
 		ui.El("tbody", ui.Each(log.Data.Today, func(f view.Figure) ui.Node {
 			try := "–"
 			if i := slices.IndexFunc(tried, func(other view.Figure) bool { return other.ID == f.ID }); i >= 0 {
 				try = text(tried[i])
 			}
 			return ui.El("tr", ui.El("th", ui.Attrs{"scope", "row"}, f.Label), ui.El("td", ui.Attrs{"id", f.ID}, ui.FigureValue(f)),
-				ui.El("td", ui.Attrs{"id", f.ID + "-try", "class", cmp.Or(ui.If(try == "–" || try == text(f), "same"), "tried")}, try))
+				ui.When(hasTry, ui.El("td", ui.Attrs{"id", f.ID + "-try", "class", cmp.Or(ui.If(try == "–" || try == text(f), "same"), "tried")}, try)))
 		})))
 }
 

@@ -4,28 +4,34 @@ import (
 	"fmt"
 	"html"
 
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
 
-// Heights of the live calculator in a column of 640 pixels.
+// Heights of the live calculator. A plan's is for a column of 640 pixels, and a partition's also fits a phone.
 const (
 	planHeight      = 1440
 	topicHeight     = 150
-	partitionHeight = 1220
-	fieldHeight     = 65
-	tryHeight       = 170
+	partitionHeight = 760
+	fieldHeight     = 60
+	figureHeight    = 40
+	tryHeight       = 210
+
+	usualFields, usualFigures = 5, 3
 )
 
-// Frame returns the address and the HTML of an iframe with a link's answer and its form. site has a trailing slash.
-func Frame(site, fragment, theme string) (url, element string) {
+// Frame returns the address and the HTML of an iframe with the page's answer and its form. site has a trailing slash.
+func Frame(p *ui.Page, site, theme string) (url, element string) {
+	fragment := p.Link()
 	state, _ := link.Parse(fragment)
 	parts, height := link.PartSummary+","+link.PartInputs, planHeight+topicHeight*min(len(link.FurtherTopics(state.Options)), 7)
 	if !view.IsPlan(state.Options.Get(link.View)) {
-		parts, height = link.PartLog+","+link.PartForm, partitionHeight
-		further := state.Pairs().Without(ui.ClusterSection.Keys...).Without(ui.RetentionSection.Keys...).Without("produce", "topic.produce")
-		height += fieldHeight * len(further)
+		parts, height = link.PartLog+","+link.PartForm, partitionHeight+fieldHeight*max(p.EmbeddedFields()-usualFields, 0)
+		if log := store.Shown(p.Store, view.LogPanel).Data; log != nil {
+			height += figureHeight * max(len(log.Today)-usualFigures, 0)
+		}
 		if len(view.Tried(state.Options)) > 0 {
 			height += tryHeight
 		}

@@ -44,7 +44,7 @@ func (d *Dialog) Render(p *ui.Page, heading string, result *view.Result) ui.Node
 		if !p.HasLink() {
 			return d.withoutLink(p, heading, result)
 		}
-		frameURL, frame := Frame(browser.SiteURL(), p.Link(), d.theme)
+		frameURL, frame := Frame(p, browser.SiteURL(), d.theme)
 		return []any{
 			ui.When(p.ShowsScannedTopic(), ui.Notice(view.Noticef(view.Info, "A link holds the name and the settings of this topic, but not its scanned log."))),
 			snippet(linkID, "Link", "The scenario is in the part after the #, which is never sent to a server.", browser.SiteURL()+"#"+p.Link(), 2),

@@ -256,7 +256,7 @@ func (sh *Shell) Render() ui.Node {
 		return sh.root("main.card-frame", top[0], sh.card.Render(p))
 	}
 	if sh.Embed != nil && embed.ShowsParts(p) {
-		return sh.root("main.frame", app.Raw(view.Patterns), top, embed.RenderParts(p, parts), sh.helpPopover(), embed.OpenLink(p))
+		return sh.root("main.frame"+ui.If(embed.IsCalculator(p), ".calculator"), app.Raw(view.Patterns), top, embed.RenderParts(p, parts), sh.helpPopover(), embed.OpenLink(p))
 	}
 
 	if tab.Name != sh.ViewName() {

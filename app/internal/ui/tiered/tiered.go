@@ -18,8 +18,6 @@ type View struct {
 	outages outageEditor
 }
 
-var tieredSection = ui.Section{Title: "Tiered storage", Keys: []string{"remote.storage.enable", "local.retention.ms", "local.retention.bytes", "remote.upload.rate"}}
-
 func answerRequest(p *ui.Page) view.Request {
 	r := p.Request()
 	_, selected := p.Outages()
@@ -34,12 +32,11 @@ func Metadata(p *ui.Page) store.Result[view.Metadata] {
 
 // Render draws the view as the parts summary, inputs and details of an embedded page.
 func (v *View) Render(p *ui.Page) ui.Layout {
-	form := ui.FormOptions{Sections: []ui.Section{tieredSection, ui.ClusterSection, ui.RetentionSection}}
 	answer := store.Use(p.Store, view.TieredPanel, answerRequest(p))
 	if answer.Data == nil {
-		return ui.Layout{Top: []any{p.Result(nil, true), ui.El("div.to-come")}, Form: p.Form(form)}
+		return ui.Layout{Top: []any{p.Result(nil, true), ui.El("div.to-come")}, Form: p.TrialForm()}
 	}
-	layout := ui.Layout{Form: p.Form(form)}
+	layout := ui.Layout{Form: p.TrialForm()}
 	lanes, check := v.Part(p, link.PartLanes), Metadata(p)
 	result, stale := p.TopicBrief(answer.Data.Result)
 	outage := outageEffect(p, answer.Data)
