@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -19,6 +20,8 @@ type Invalid struct {
 	Warnings []string
 	// NeedsTopic reports that the question is about one topic, and [Input.Topic] must select it among several.
 	NeedsTopic bool
+	// Outputs is how a [Scan] has read the files.
+	Outputs []inventory.Output
 
 	json func() ([]byte, error)
 }

@@ -2,7 +2,6 @@ package answer
 
 import (
 	"io"
-	"maps"
 	"slices"
 	"strings"
 
@@ -98,9 +97,9 @@ func (q Scan) ask(j *job) (*Answer, error) {
 		}
 	}
 	if q.Free > 0 && !q.SizesOnly {
-		warnings := r.Warnings
+		warnings, outputs := r.Warnings, r.Outputs
 		if r, err = r.WithFree(q.Free, q.On, j.step); err != nil {
-			return nil, invalidScan(calc.Problems(err), warnings)
+			return nil, invalidScan(calc.Problems(err), warnings, outputs)
 		}
 	}
 	var remedy *brief.Remedy
@@ -176,7 +175,7 @@ func (j *job) balanced() *scan.Balanced {
 func (q Scan) scan(j *job) (*scan.Result, error) {
 	in, problems := j.scanInput(q.SkipUnreadable)
 	if in.Cluster == nil {
-		return nil, invalidScan(problems, in.Warnings)
+		return nil, invalidScan(problems, in.Warnings, in.Reading.Outputs)
 	}
 	in.CommandConfig = q.CommandConfig
 	in.Free = q.Free
@@ -192,7 +191,7 @@ func (q Scan) scan(j *job) (*scan.Result, error) {
 		r, err = scan.Forecast(in, j.step)
 	}
 	if problems != nil || err != nil {
-		return nil, invalidScan(append(problems, calc.Problems(err)...), in.Warnings)
+		return nil, invalidScan(append(problems, calc.Problems(err)...), in.Warnings, in.Reading.Outputs)
 	}
 	return r, nil
 }
@@ -213,36 +212,16 @@ func (j *job) scanInput(skipUnreadable bool) (in scan.Input, problems []*calc.Fi
 		return in, problems
 	}
 	in.Owners = observe.Owners(sources, s.Inventory)
-	read := s.Inventory
-	incidents, rest := observe.Incidents(sources)
-	if incidents != nil || len(rest) < len(sources) {
-		in.Incidents = incidents
-		sources = rest
-		read = nil
-	}
-	c, inv, err := observe.Cluster(sources, read, scenario.ReadOptions(s.Settings), s.Read)
-	if len(sources) == 0 && incidents != nil {
-		c, inv, err = observe.NoCluster()
-	}
-	for failed := observe.Unreadable(err); skipUnreadable && len(failed) > 0; {
-		readable := slices.DeleteFunc(slices.Clone(sources), func(f inventory.Source) bool { return failed[f.Name] != "" })
-		if len(readable) == 0 || len(readable) == len(sources) {
-			break
-		}
-		for _, name := range slices.Sorted(maps.Keys(failed)) {
-			in.Warnings = append(in.Warnings, failed[name])
-			in.Gaps = append(in.Gaps, gap.Gap{Missing: name + ", which cannot be read", Of: name, Next: gap.Advise(failed[name])})
-		}
-		var again error
-		sources = readable
-		if c, inv, again = observe.Cluster(sources, nil, scenario.ReadOptions(s.Settings), s.Read); again == nil {
-			err = nil
-		}
-		failed = observe.Unreadable(again)
-	}
+	observed, err := observe.Split(sources, nil).Scan(s.Inventory, scenario.ReadOptions(s.Settings), s.Read, skipUnreadable)
+	in.Incidents, in.Reading = observed.Incidents, observed.Reading
 	if err != nil {
 		return in, append(problems, &calc.FieldError{Problem: err.Error()})
 	}
+	for _, f := range observed.Unreadable {
+		in.Warnings = append(in.Warnings, f.Error)
+		in.Gaps = append(in.Gaps, gap.Gap{Missing: scenario.InFile("", f.File) + ", which cannot be read", Of: f.File, Next: gap.Advise(f.Error), Aside: true})
+	}
+	c, inv := observed.Cluster, observed.Inventory
 	notices, rejected := inv.Review(inventory.Use{
 		Parts:      inventory.BrokerSettings | inventory.Topics | inventory.Sizes | inventory.Rates | inventory.RackCounts | inventory.Segments,
 		BrokerKeys: []string{"log.dir", "log.dirs", "metadata.log.dir", "offsets.", "transaction."}, Overrides: s.Settings,
@@ -277,11 +256,11 @@ func (j *job) scanInput(skipUnreadable bool) (in scan.Input, problems []*calc.Fi
 }
 
 // invalidScan returns the error for some problems. Without any, the scan was canceled.
-func invalidScan(problems []*calc.FieldError, warnings []string) error {
+func invalidScan(problems []*calc.FieldError, warnings []string, outputs []inventory.Output) error {
 	if problems == nil {
 		return scan.ErrStopped
 	}
-	e := &Invalid{Warnings: warnings, json: func() ([]byte, error) { return scan.ProblemsJSON(problems, warnings) }}
+	e := &Invalid{Warnings: warnings, Outputs: outputs, json: func() ([]byte, error) { return scan.ProblemsJSON(problems, warnings) }}
 	for _, p := range problems {
 		if p.Key == "" || strings.HasPrefix(p.Key, "--") {
 			for line := range strings.Lines(scenario.ArgumentText(p)) {

@@ -15,13 +15,14 @@ import (
 // content is all that the merge needs of one source.
 type content struct {
 	*Document
-	logDirs  *Document           // nil unless the file has them beside another tool's output
+	others   []*Document         // of further outputs in the same file
 	identity []kafkaconf.Setting // see [identityOf]
 }
 
 type storedContent struct {
 	storedDocument
-	LogDirs  *storedDocument     `json:"log_dirs,omitempty"`
+	LogDirs  *storedDocument     `json:"log_dirs,omitempty"` // only in older plans
+	Others   []storedDocument    `json:"others,omitempty"`
 	Identity []kafkaconf.Setting `json:"identity,omitempty"`
 }
 
@@ -53,8 +54,8 @@ type storedDocument struct {
 
 func (c content) extract() []byte {
 	stored := storedContent{storedDocument: c.stored(), Identity: c.identity}
-	if c.logDirs != nil {
-		stored.LogDirs = new(c.logDirs.stored())
+	for _, d := range c.others {
+		stored.Others = append(stored.Others, d.stored())
 	}
 	data, _ := json.Marshal(stored) // plain data
 	return slices.Concat([]byte(extract.Settings), data, []byte("\n"))
@@ -67,7 +68,14 @@ func readExtract(data []byte) content {
 	}
 	c := content{Document: stored.document(), identity: stored.Identity}
 	if stored.LogDirs != nil {
-		c.logDirs = stored.LogDirs.document()
+		stored.Others = append(stored.Others, *stored.LogDirs)
+	}
+	for _, other := range stored.Others {
+		d := other.document()
+		if d.Err != nil {
+			return content{Document: d}
+		}
+		c.others = append(c.others, d)
 	}
 	return c
 }

@@ -243,7 +243,8 @@ type Notice struct {
 	Subject string           `json:"subject,omitempty"`
 	// Other is the place of the value that a notice of the kind [kafkaconf.Override] replaces.
 	Other Place `json:"other,omitzero"`
-	// AtMost, if not 0, is the most space that a log directory can lose with the unused value of a conflict.
+	// AtMost, if not 0, is the most space that a log directory can lose with the unused value of a conflict. For the kind
+	// [kafkaconf.EarlierUsage], it is the space that was in use.
 	AtMost calc.Bytes `json:"at_most,omitempty"`
 	// Digest, if not empty, identifies the content behind a notice of the kind [kafkaconf.UnreadFile].
 	Digest string `json:"digest,omitempty"`

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/parse/newer"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -24,7 +26,7 @@ func (m *merger) dropOlderSizes() {
 		topic string
 	}
 	order := map[string]int{}
-	for i, f := range inv.Files {
+	for i, f := range slices.Backward(inv.Files) { // the outputs of a paste may share its name
 		order[f.Name] = i
 	}
 	compare := func(a, b Place) int {
@@ -39,6 +41,16 @@ func (m *merger) dropOlderSizes() {
 		shows[topicIn{s.Place, s.Topic}] = true
 	}
 	replacedBy, kept := map[Place]Place{}, map[Place]bool{}
+	earlier := map[Place]map[string]calc.Bytes{} // by BROKER:PATH
+	for _, s := range inv.Sizes {
+		if s.Broker != nil && len(listings[dirID{*s.Broker, s.Dir}]) > 1 {
+			if earlier[s.Place] == nil {
+				earlier[s.Place] = map[string]calc.Bytes{}
+			}
+			dir := newer.Dir(*s.Broker, s.Dir)
+			earlier[s.Place][dir] = intmath.Add(earlier[s.Place][dir], s.Bytes)
+		}
+	}
 	inv.Sizes = slices.DeleteFunc(inv.Sizes, func(s Size) bool {
 		if s.Broker == nil {
 			return false
@@ -56,6 +68,12 @@ func (m *merger) dropOlderSizes() {
 		m.noteReplaced(older, replacedBy[older], "kafka-log-dirs.sh", kept[older])
 		if !kept[older] {
 			inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n Notice) bool { return n.Place == older })
+		}
+		for _, dir := range slices.Sorted(maps.Keys(earlier[older])) {
+			inv.Warnings = append(inv.Warnings, Notice{
+				Text: newer.Showed(dir, earlier[older][dir]), Place: older, Effect: kafkaconf.Harmless,
+				Kind: kafkaconf.EarlierUsage, Subject: dir, AtMost: earlier[older][dir],
+			})
 		}
 	}
 }
@@ -91,7 +109,7 @@ func (m *merger) findOlderTopics(sources []Source, documents []*Document) {
 			if d.Format == kafkaconf.FormatTopics {
 				command = "kafka-topics.sh"
 			}
-			m.noteReplaced(Place{File: sources[i].Name}, Place{File: sources[by].Name}, command, replaced < len(topics))
+			m.noteReplaced(Place{sources[i].Name, topics[0].Line}, Place{File: sources[by].Name}, command, replaced < len(topics))
 		}
 	}
 }

@@ -90,81 +90,82 @@ type Document struct {
 	observed
 }
 
-// Read reads sources of any supported format and merges them. It always returns an inventory; check [Inventory.Err].
+// Read reads sources of any supported format and merges them. Each output in a paste is read alone. Read always returns an
+// inventory; check [Inventory.Err].
 func Read(sources []Source, options Options) *Inventory {
-	documents, partlyRead := make([]*Document, len(sources)), make([]bool, len(sources))
+	parts, skipped := make([][]*part, len(sources)), make([][]kafkaconf.Notice, len(sources))
 	var texts []Text
-	var indexes []int
-	logDirs := map[int]*Document{} // of the files that have them beside another tool's output
-	identities := make([][]kafkaconf.Setting, len(sources))
+	var parsed []*part
 	for i, s := range sources {
 		if err := checkSize(s.Data); err != nil && !snapshot.Is(s.Data) { // a snapshot has a higher limit
-			documents[i] = &Document{Err: err}
+			parts[i] = []*part{{content: content{Document: &Document{Err: err}}}}
 			continue
 		}
-		if extract.Settings.Is(s.Data) {
-			c := readExtract(s.Data)
-			documents[i], logDirs[i], identities[i] = c.Document, c.logDirs, c.identity
-			continue
-		}
-		format := Detect(s.Data, s.Name)
-		if rest, cut, mixed := cutLogDirs(s, format); mixed {
-			s, format, logDirs[i] = rest, Detect(rest.Data, s.Name), readKafkaFormat(cut, kafkaconf.FormatLogDirs, options)
-		}
-		switch {
-		case format == snapshot.Format:
-			documents[i] = readSnapshot(s.Data, options)
-		case ownReport.Match(s.Data[:min(len(s.Data), 100)]):
-			documents[i] = &Document{Format: format, Err: errOwnReport}
-		case format == sheet.Format:
-			documents[i] = readSheet(s.Data, options)
-		case !NeedsParser(format):
-			rest, sizes, mixed := cutSizes(s, format)
-			if documents[i] = readKafkaFormat(rest, format, options); mixed && documents[i].Err == nil {
-				documents[i].addSizes(sizes, options)
-				partlyRead[i] = options.Parser == nil
-			}
-		case options.Parser == nil:
-			documents[i] = &Document{Format: format, Err: errNeedsParser}
-		default:
-			text, err := kafkaconf.Normalize(s.Data)
-			if documents[i] = (&Document{Format: format, Err: err}); err == nil {
-				texts, indexes = append(texts, Text{s.Name, format, text}), append(indexes, i)
+		parts[i], skipped[i] = partsOf(s)
+		for _, p := range parts[i] {
+			if text := p.read(options); text != nil {
+				texts, parsed = append(texts, *text), append(parsed, p)
 			}
 		}
 	}
 	if len(texts) > 0 {
 		for i, d := range options.Parser(texts, options) {
-			documents[indexes[i]] = d
+			parsed[i].Document = d
 		}
+	}
+	contents, partlyRead, documents := make([]content, len(sources)), make([]bool, len(sources)), make([]*Document, len(sources))
+	for i := range sources {
+		contents[i], partlyRead[i] = joinParts(parts[i], skipped[i])
+		documents[i] = contents[i].Document
 	}
 	m := newMerger()
 	m.findOlderTopics(sources, documents)
-	for i, d := range documents {
-		if d.Err == nil && d.Empty() {
-			d.Err = errNothingRead
-		}
-		if part := logDirs[i]; part != nil && part.Err != nil {
-			d.Err = part.Err
-		} else if part != nil {
-			m.add(sources[i].Name, part)
+	for i, c := range contents {
+		for _, other := range c.others {
+			m.add(sources[i].Name, other)
 			m.inv.Files = m.inv.Files[:i] // one entry per source
 		}
-		if m.add(sources[i].Name, d); partlyRead[i] {
+		if m.add(sources[i].Name, c.Document); partlyRead[i] {
 			m.inv.Files[i].NeedsParser = true
 		}
-		if d.Err != nil || d.Format == snapshot.Format {
+		if c.Err != nil || c.Format == snapshot.Format {
 			continue
 		}
-		if !NeedsParser(d.Format) && d.Config != nil && d.Config.Read.Broker != nil && !extract.Settings.Is(sources[i].Data) {
-			identities[i] = identityOf(sources[i], d.Format)
-		}
-		m.racks.add(sources[i].Name, identities[i])
+		m.racks.add(sources[i].Name, c.identity)
 		if options.Extracts && !partlyRead[i] {
-			m.inv.Files[i].Extract = string(content{d, logDirs[i], identities[i]}.extract())
+			m.inv.Files[i].Extract = string(c.extract())
 		}
 	}
 	return m.finish()
+}
+
+// read sets the content of a part, or returns the text for the parser.
+func (p *part) read(options Options) *Text {
+	if extract.Settings.Is(p.Data) {
+		p.content = readExtract(p.Data)
+		return nil
+	}
+	switch format := Detect(p.Data, p.Name); {
+	case format == snapshot.Format:
+		p.Document = readSnapshot(p.Data, options)
+	case ownReport.Match(p.Data[:min(len(p.Data), 100)]):
+		p.Document = &Document{Format: format, Err: errOwnReport}
+	case format == sheet.Format:
+		p.Document = readSheet(p.Data, options)
+	case !NeedsParser(format):
+		p.Document = readKafkaFormat(p.Source, format, options)
+	case options.Parser == nil:
+		p.Document = &Document{Format: format, Err: errNeedsParser}
+	default:
+		text, err := kafkaconf.Normalize(p.Data)
+		if p.Document = (&Document{Format: format, Err: err}); err == nil {
+			return &Text{p.Name, format, text}
+		}
+	}
+	if p.Err == nil && p.Format != snapshot.Format && p.Config != nil && p.Config.Read.Broker != nil {
+		p.identity = identityOf(p.Source, p.Format)
+	}
+	return nil
 }
 
 // ownReport matches the start of the JSON answers that list topics, but not their settings.

@@ -70,7 +70,7 @@ func (inv *Inventory) Review(use Use) (warnings []Notice, problems []Problem) {
 		if resolved[valueAt{w.Place, w.Key}] {
 			w.Effect = kafkaconf.Harmless
 		}
-		if at := (valueAt{w.Place, w.Key}); !reported[at] && !supplied[at] && !use.replacesColumn(w) {
+		if at := (valueAt{w.Place, w.Key}); !reported[at] && !supplied[at] && !use.replacesColumn(w) && w.Kind != kafkaconf.EarlierUsage {
 			warnings = append(warnings, w)
 		}
 	}

@@ -67,6 +67,8 @@ const (
 	IgnoredKey      Kind = 16 // a broker ignores the name Subject, which stands for its key Key
 	Replaced        Kind = 17 // the output replaces an earlier one of the same command
 	UnusedVariables Kind = 18 // variables are not applied, and are named after the settings in Key, a list with commas
+	SkippedOutput   Kind = 19 // the lines Subject of a paste were not understood, and may have sizes or configs
+	EarlierUsage    Kind = 20 // a replaced output shows that the log directory Subject, as BROKER:PATH, used some space
 )
 
 // growing are the settings whose higher values never need less disk space. Their negative values mean no limit.

@@ -110,7 +110,7 @@ func TestScanJoinsTheFilesOfOneBroker(t *testing.T) {
 	assert.Len(t, r.LogDirs, 2)
 	assert.Equal(t, 120*calc.GiB, *r.Topics[0].Bytes)
 	_, err := scanTexts(t, answer.Scan{}, "a", pastedDu+pastedDu)
-	assert.ErrorContains(t, err, "orders-0 is listed twice")
+	assert.ErrorContains(t, err, "nothing separates the hosts")
 }
 
 func TestScanReadsTheListingOfOnePartition(t *testing.T) {
@@ -197,7 +197,7 @@ func TestScanNamesWhatIsMissing(t *testing.T) {
 		require.NoError(t, err, missing)
 		assert.Equal(t, "unknown", a.Brief().Status, missing)
 		assert.Contains(t, a.Brief().Headline+" "+a.Brief().Cause, missing)
-		assert.Equal(t, strings.Contains(missing, "cannot be read"), strings.Contains(a.Brief().Headline, missing), "only that leads")
+		assert.NotContains(t, a.Brief().Headline, missing)
 		if !strings.Contains(missing, "broker 3") {
 			assert.EqualValues(t, "unknown", a.Detail.(*answer.ScanResult).LogDirs[0].Verdict, missing)
 		}

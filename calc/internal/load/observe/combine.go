@@ -1,7 +1,6 @@
 package observe
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
@@ -20,28 +19,41 @@ type Reader = func([]inventory.Source, inventory.Options) *inventory.Inventory
 // formatVolumes is the format of a file that has only the output of df.
 const formatVolumes kafkaconf.Format = "df"
 
-// Inventory reads files for a question other than a scan. If they have the output of df, or dated listings of log
-// directories, the inventory gets the brokers, capacities and rates that these show. Otherwise the result is that of read.
+// Inventory is [Files.Inventory] for files without a choice of brokers.
 func Inventory(sources []inventory.Source, options inventory.Options, read Reader) *inventory.Inventory {
-	parts := byHost(sources)
-	if outputs, others, err := split(parts); err == nil && areMeasurements(outputs) {
-		inv := readKeepingSnapshot(others, options, read)
-		addFilters(parts, inv)
-		if s, err := build(inv, outputs, options, false); err == nil {
-			reviewFilters(inv, s, outputs[0].name)
-			addMeasurements(inv, s, outputs, options)
-			return inv
-		} else if slices.ContainsFunc(outputs, func(out *output) bool { return len(out.volumes) > 0 }) {
+	return Split(sources, nil).Inventory(options, read)
+}
+
+// Inventory reads the files for a question other than a scan. If they have the output of df, or dated listings of log
+// directories, the inventory gets the brokers, capacities and rates that these show. Otherwise the result is that of read.
+func (f *Files) Inventory(options inventory.Options, read Reader) *inventory.Inventory {
+	r, inv, s := f.inventory(options, read)
+	if s != nil {
+		reviewFilters(inv, s, r.outputs[0].name)
+		addMeasurements(inv, s, r.outputs, options)
+	}
+	return inv
+}
+
+// inventory returns what the readers get of the files, and the snapshot if they are measurements.
+func (f *Files) inventory(options inventory.Options, read Reader) (*reading, *inventory.Inventory, *snapshot.Snapshot) {
+	if areMeasurements(f.outputs) {
+		r := f.begin()
+		inv := r.read(false, options, read)
+		s, err := r.build(inv, options, false)
+		if r.finish(inv); inv.Err() == nil && err == nil {
+			return r, inv, s
+		} else if slices.ContainsFunc(f.outputs, func(out *output) bool { return len(out.volumes) > 0 || out.isStored }) {
 			if inv.Err() == nil { // no other reader knows df
 				inv.Files = append(inv.Files, inventory.File{Error: err.Error(), Document: &inventory.Document{Err: err}})
 			}
-			return inv
+			return r, inv, nil
 		}
 	}
-	inv := readKeepingSnapshot(sources, options, read)
-	addFilters(sources, inv)
+	r := f.begin()
+	inv := r.read(true, options, read)
 	addUnsizedDirs(inv)
-	return inv
+	return r, r.finish(inv), nil
 }
 
 // areMeasurements reports whether some outputs show more than the sizes of their files: a capacity, dates, that lines are
@@ -50,7 +62,7 @@ func areMeasurements(outputs []*output) bool {
 	for i, out := range outputs {
 		l := out.listing
 		if len(out.volumes) > 0 || l != nil && !l.unnamed && (l.latest > 0 || l.missing > 0) ||
-			out.duDirs != nil && out.rest == nil || slices.ContainsFunc(outputs[:i], out.isSameBroker) {
+			out.duDirs != nil && !out.hasSizes || slices.ContainsFunc(outputs[:i], out.isSameBroker) {
 			return true
 		}
 	}
@@ -97,7 +109,7 @@ func addMeasurements(inv *inventory.Inventory, s *snapshot.Snapshot, outputs []*
 		} else if out.listing == nil {
 			f.Format = formatVolumes
 		}
-		if f.Document = (&inventory.Document{Format: f.Format}); out.rest == nil {
+		if f.Document = (&inventory.Document{Format: f.Format}); !out.hasSizes && !slices.ContainsFunc(inv.Files, func(read inventory.File) bool { return read.Name == out.name }) {
 			inv.Files = append(inv.Files, f)
 		}
 	}
@@ -164,59 +176,4 @@ func newTopics(all, scanned *inventory.Inventory) (notices []inventory.Notice) {
 		}
 	}
 	return notices
-}
-
-// Cluster returns the cluster that files show, for a scan, with the inventory of its configs. inv is the result of
-// [Inventory] for the same files. It and read may be nil. Of files beside a snapshot, only the output of ls and df is used.
-func Cluster(sources []inventory.Source, inv *inventory.Inventory, options inventory.Options,
-	read Reader) (*estimate.Cluster, *inventory.Inventory, error) {
-	if read == nil {
-		read = inventory.Read
-	}
-	if parts := byHost(sources); len(parts) > len(sources) {
-		sources, inv = parts, nil
-	}
-	outputs, others, err := split(sources)
-	snapshots := slices.DeleteFunc(slices.Clone(others), func(s inventory.Source) bool { return !snapshot.Is(s.Data) })
-	if inv == nil && (len(outputs) == 0 || len(snapshots) > 0) {
-		inv = Inventory(sources, options, read)
-	}
-	switch {
-	case len(snapshots) > 1:
-		return nil, nil, errorIn(snapshots[1].Name, errors.New("a scan reads only one snapshot"))
-	case len(snapshots) == 1 && len(others) > 1 && inv.Err() == nil:
-		all := inv
-		inv = inventory.Read(snapshots, options)
-		inv.Warnings = append(inv.Warnings, newTopics(all, inv)...)
-		for _, f := range all.Files { // either may be newer, so a config that Kafka's tools show can still forbid a deletion
-			if f.Format == kafkaconf.FormatTopics || f.Format == kafkaconf.FormatDescribe {
-				inv.Files = slices.Insert(inv.Files, 0, f)
-			}
-		}
-		for _, s := range others {
-			if !snapshot.Is(s.Data) {
-				inv.Warnings = append(inv.Warnings, inventory.Notice{
-					Text: "its settings are not used, because the snapshot has the configs; use key=value to change them", Place: inventory.Place{File: s.Name},
-					Effect: kafkaconf.Harmless, Kind: kafkaconf.Unused,
-				})
-			}
-		}
-	case len(outputs) > 0:
-		inv = readKeepingSnapshot(others, options, read)
-		addFilters(sources, inv)
-	}
-	if err != nil {
-		return nil, nil, err
-	}
-	if c := cluster.Observed(inv); c != nil && len(outputs) == 0 {
-		return c, inv, errorsOf(inv)
-	}
-	s, err := build(inv, outputs, options, true)
-	if err != nil {
-		return nil, nil, err
-	}
-	if len(snapshots) == 0 {
-		markLeaderless(s, others, inv)
-	}
-	return estimate.New(s), inv, nil
 }

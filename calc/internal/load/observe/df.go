@@ -2,14 +2,12 @@ package observe
 
 import (
 	"errors"
-	"fmt"
 	"path"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -21,19 +19,18 @@ type volume struct {
 	percent             int
 	total, used, usable units.Bytes
 	rounded             bool
+	written             [2]string // the size and the used space, as df printed them
+	row                 int       // of its output in the list
 }
 
-// These match GNU, BusyBox and BSD df in any language. A row with a long device name continues on the next line.
-//
 //text:no
 var (
-	dfRow = regexp.MustCompile(`(?:^|\s)(\d[\w.,']*)\s+(\d[\w.,']*)\s+(-?\d[\w.,']*)\s+(\d+) ?%\s+` +
-		`(?:\d\S*\s+\d\S*\s+(?:\d+%|-)\s+)?(/.*)$`)
 	// dfBlocks matches the unit in a header, such as 1K-blocks, 1B的块 or blocs de 1K.
 	dfBlocks  = regexp.MustCompile(`(?i)(?:^|\s)(\d+[KMGT]?i?B?)(?:[^\w%]|$)`)
 	dfInodes  = regexp.MustCompile(`(?i)\si-?nod|\sI[^\x00-\x7f]|nœuds|nodos-i|nós-i`)
 	dfCommand = regexp.MustCompile(`(?:^|[\s'"$#>/(])df(?:$| +([^|;&>)]*))`)
 	dfOption  = regexp.MustCompile(`(?:^| )(?:--block-size[= ]|-[a-zA-Z]*B ?)(\w+)|(?:^| )-[a-zA-Z]*([kmg])`)
+	dfHuman   = regexp.MustCompile(`(?:^| )(?:--human|-[a-zA-Z]*h)`)
 	// dfFlag finds -H and -i, and their long forms.
 	dfFlag = regexp.MustCompile(`(?:^| )(?:--(si|inodes)|-[a-zA-Z]*([Hi]))`)
 )
@@ -47,23 +44,18 @@ type dfReader struct {
 	decimal   bool        // the command is df -H
 	asked     []string    // the directories in the command whose rows are still to come
 	commanded bool        // a command has set these, and its header is still to come
-}
-
-// matchRow returns the line, the three sizes, the percentage and the mount point, or nil. A comment in another file is no row.
-func matchRow(line string) []string {
-	if !strings.Contains(line, "%") || strings.HasPrefix(line, "#") {
-		return nil
-	}
-	return dfRow.FindStringSubmatch(line)
+	isDefault bool        // that command sets no unit
+	// keepsSizes is for the plans of releases up to 0.9.0, which corrected a rounded size only on a volume that is half empty.
+	keepsSizes bool
 }
 
 func (r *dfReader) line(line string) error {
-	row := matchRow(line)
+	row := shell.DfRow(line)
 	if row == nil {
 		r.header(line)
 		return nil
 	}
-	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[5])}
+	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[5]), written: [2]string{row[1], row[2]}}
 	if v.percent, _ = strconv.Atoi(row[4]); r.inodes {
 		if v.percent >= 99 && !v.isSystem() {
 			r.exhausted = append(r.exhausted, v.mount)
@@ -73,7 +65,12 @@ func (r *dfReader) line(line string) error {
 	if r.commanded = false; len(r.asked) > 0 {
 		v.asked, r.asked = path.Clean(r.asked[0]), r.asked[1:]
 	}
-	var coarsest units.Bytes
+	if r.unit == 0 && r.isDefault {
+		if r.unit = units.KiB; strings.Count(line, "%") > 1 { // macOS also shows the inodes
+			r.unit = 512
+		}
+	}
+	var steps [3]units.Bytes
 	for i, into := range []*units.Bytes{&v.total, &v.used, &v.usable} {
 		if strings.HasPrefix(row[i+1], "-") { // BSD, when the reserved blocks are in use
 			continue
@@ -85,30 +82,28 @@ func (r *dfReader) line(line string) error {
 		if !ok {
 			return errors.New("invalid size in the output of df; use df -B1")
 		}
-		*into, v.rounded, coarsest = size, v.rounded || step > 0, max(coarsest, step)
+		*into, v.rounded, steps[i] = size, v.rounded || step > 0, step
 	}
-	// The same volume may be shown again in other units, which round its size.
-	earlier := slices.IndexFunc(r.volumes, func(o volume) bool {
-		return o.mount == v.mount && (max(o.percent-v.percent, v.percent-o.percent) > 1 || max(o.total-v.total, v.total-o.total) > v.total/5)
-	})
 	switch {
 	case r.unit == 0 && !v.rounded && row[1] != "0":
 		return errors.New("the unit of df is unknown; include its header line or its command, or use LC_ALL=C df -B1")
 	case v.usable > v.total || v.used > v.total:
 		return errors.New("the columns of df are not size, used and available; use df -B1")
-	case earlier >= 0 && !v.isSystem():
-		return fmt.Errorf("the volume %s is listed twice, at %d %% and at %d %%; %s", textfmt.Shown(v.mount), r.volumes[earlier].percent, v.percent, splitAdvice)
 	case v.total > 0:
-		r.volumes = append(r.volumes, v.withUsedSpace(coarsest))
+		r.volumes = append(r.volumes, v.withUsedSpace(steps, r.keepsSizes))
 	}
 	return nil
 }
 
-// withUsedSpace returns the volume with a size and a free space that differ by its used space, if their rounding to some step
-// would hide that. On an emptier volume, the used space is the most exact of the three.
-func (v volume) withUsedSpace(step units.Bytes) volume {
-	switch rest := v.total - v.used - v.usable; {
-	case step == 0 || v.used >= v.usable:
+// withUsedSpace returns the volume with a size and a free space that differ by its used space, if their rounding would hide
+// that. steps are the values of the last digits of the three.
+func (v volume) withUsedSpace(steps [3]units.Bytes, keepsSize bool) volume {
+	step, rest := slices.Max(steps[:]), v.total-v.used-v.usable
+	switch {
+	case step == 0:
+	case !keepsSize && steps[0] > steps[1]+steps[2] && rest <= step+v.total/16 && rest >= -step:
+		v.total = v.used + v.usable
+	case v.used >= v.usable:
 	case rest < 0:
 		v.usable = v.total - v.used
 	case rest <= step && rest > v.used/10:
@@ -123,8 +118,9 @@ func (r *dfReader) header(line string) {
 		r.asked = nil
 	} else if command := dfCommand.FindStringSubmatch(line); command != nil {
 		flag := strings.Join(dfFlag.FindAllString(command[1], -1), "")
-		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, commanded: true, decimal: strings.Contains(flag, "H") || strings.Contains(flag, "--si")}
+		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, keepsSizes: r.keepsSizes, commanded: true, decimal: strings.Contains(flag, "H") || strings.Contains(flag, "--si")}
 		r.inodes = strings.Contains(strings.ReplaceAll(flag, "--si", ""), "i")
+		r.isDefault = !r.decimal && !dfHuman.MatchString(command[1])
 		r.asked = slices.DeleteFunc(shell.Words(command[1]), func(word string) bool { return !path.IsAbs(word) })
 		if strings.ContainsAny(command[1], "*?{$") || len(r.asked) > 1 && strings.Contains(line, "|") {
 			r.asked = nil
@@ -138,11 +134,11 @@ func (r *dfReader) header(line string) {
 		}
 		return
 	}
-	if !dfHeaderLine(line) {
+	if !shell.IsDfHeader(line) {
 		return
 	}
 	if !r.commanded {
-		*r = dfReader{volumes: r.volumes}
+		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, keepsSizes: r.keepsSizes}
 	}
 	if r.inodes = dfInodes.MatchString(line) && !strings.Contains(line, "Capacity"); r.inodes {
 		return
@@ -150,36 +146,6 @@ func (r *dfReader) header(line string) {
 	if match := dfBlocks.FindStringSubmatch(line); match != nil {
 		r.unit, _, _ = shell.ParseSize(match[1], 1)
 	}
-}
-
-func dfHeaderLine(line string) bool {
-	return strings.Contains(line, "% ") && !strings.Contains(line, " % ") && line[0] != '%' || strings.Contains(line, " Capacity ") || strings.Contains(line, "-blocks ")
-}
-
-// systemVolume matches the device and the mount point of a volume that holds no log directory.
-var systemVolume = regexp.MustCompile(`^(?:\w*tmpfs|udev|devfs|shm|map|none) | /(?:boot|dev|sys|proc|run|snap|etc|System|var/lib/(?:docker|kubelet)/\S*/(?:merged|shm))(?:/|$)`) //text:no
-
-func (v volume) isSystem() bool { return systemVolume.MatchString(v.device + " " + v.mount) }
-
-// namesKafka reports whether a volume is named after Kafka, apart from the usual place of the broker's own log files.
-func (v volume) namesKafka() bool {
-	return strings.Contains(strings.ToLower(v.mount), "kafka") && !isWithin(v.mount, "/var/log")
-}
-
-func (v volume) isNearlyFull() bool { return v.percent >= 90 }
-
-// dataVolumes returns the volumes that may hold log directories: those that are named after Kafka, or else all that are
-// not the system's. Each mount point occurs once.
-func dataVolumes(volumes []volume) (data []volume) {
-	named := slices.ContainsFunc(volumes, volume.namesKafka)
-	for _, v := range slices.Backward(volumes) {
-		if (v.namesKafka() || !named && !v.isSystem() || len(volumes) == 1) &&
-			!slices.ContainsFunc(data, func(other volume) bool { return other.mount == v.mount }) {
-			data = append(data, v)
-		}
-	}
-	slices.Reverse(data)
-	return data
 }
 
 // volumeOf returns the volume with the longest mount point that contains a directory, or nil. A relative path matches if only
@@ -200,6 +166,9 @@ func volumeOf(volumes []volume, dir string, stored units.Bytes) (found *volume) 
 				found, longest = &volumes[i], len(top)
 			}
 		}
+	}
+	if i := slices.IndexFunc(volumes, func(v volume) bool { return v.mount == macDataVolume }); i >= 0 && longest == 1 {
+		found = &volumes[i]
 	}
 	if found == nil || tooEmpty(*found) {
 		return nil

@@ -1,6 +1,8 @@
 package observe
 
 import (
+	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"regexp"
@@ -10,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/extract"
+	"github.com/partsize/partsize/calc/internal/parse/paste"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -17,37 +20,84 @@ import (
 
 // This file reduces files to what is read from them, for a saved plan.
 
-// Extracts returns files for which [Inventory] has the same result. Snapshots and the plain output of kafka-log-dirs.sh
+// Extracts returns files for which [Files.Inventory] has the same result. Snapshots and the plain output of kafka-log-dirs.sh
 // stay as they are.
-func Extracts(sources []inventory.Source, options inventory.Options, read Reader) ([]inventory.Source, error) {
+func (f *Files) Extracts(options inventory.Options, read Reader) ([]inventory.Source, error) {
 	options.Extracts = true
-	var listings []inventory.Source
-	parts := byHost(sources)
-	if outputs, others, err := split(parts); err == nil && areMeasurements(outputs) {
-		if _, err := build(readKeepingSnapshot(others, options, read), outputs, options, false); err == nil {
-			sources = others
-			for _, part := range parts {
-				if isOutput(part) {
-					listings = append(listings, inventory.Source{Name: part.Name, Data: extractListing(part.Data)})
-				}
-			}
-		}
-	}
-	inv := read(sources, options)
+	r, inv, s := f.inventory(options, read)
 	if err := inv.Err(); err != nil {
 		return nil, err
 	}
-	sources = slices.Clone(sources)
-	for i, f := range inv.Files {
+	sources := sourcesOf(r.used)
+	for i, file := range inv.Files[:min(len(sources), len(inv.Files))] {
 		switch data := sources[i].Data; {
-		case snapshot.Is(data) || extract.Settings.Is(data) || onlyListsReplicas(f.Format, data):
-		case f.Extract == "":
-			return nil, errorIn(f.Name, errors.New("the file was not read completely"))
+		case snapshot.Is(data) || extract.Settings.Is(data) || onlyListsReplicas(file.Format, data):
+		case file.Extract == "":
+			return nil, errorIn(file.Name, errors.New("the file was not read completely"))
 		default:
-			sources[i].Data = append([]byte(f.Extract), omissionsOf(data)...)
+			sources[i].Data = append([]byte(file.Extract), omissionsOf(data)...)
 		}
 	}
-	return append(sources, listings...), nil
+	if s != nil {
+		sources = append(sources, r.extractOutputs()...)
+	}
+	return append(sources, extractSkipped(inv)...), nil
+}
+
+// extractSkipped returns a file for each skipped output, which has only its warning. The reason may quote the output.
+func extractSkipped(inv *inventory.Inventory) (sources []inventory.Source) {
+	for _, n := range inv.Warnings {
+		isStored := func(f inventory.File) bool { return f.Name == n.File && f.Format == formatSkipped }
+		if n.Kind == kafkaconf.SkippedOutput && !slices.ContainsFunc(inv.Files, isStored) {
+			warning := kafkaconf.Notice{Text: fmt.Sprintf("skipped %s when the plan was made", n.Subject), Kind: n.Kind, Subject: n.Subject}
+			data, _ := json.Marshal(map[string]any{"format": formatSkipped, "supporting": true, "warnings": []kafkaconf.Notice{warning}}) // plain data
+			sources = append(sources, inventory.Source{Name: n.File, Data: slices.Concat([]byte(extract.Settings), data, []byte("\n"))})
+		}
+	}
+	return sources
+}
+
+const formatSkipped kafkaconf.Format = "skipped output" //text:no
+
+// exactSizes is a line of the extracts whose rounded sizes are corrected on every volume; see [dfReader].
+const exactSizes = "revision 2" //text:no
+
+// extractOutputs returns a file for each output. The evidence of its host is replaced by numbers.
+//
+//text:no
+func (r *reading) extractOutputs() (sources []inventory.Source) {
+	numbers := map[string]int{"": 0}
+	number := func(text string) int {
+		if _, ok := numbers[text]; !ok {
+			numbers[text] = len(numbers)
+		}
+		return numbers[text]
+	}
+	for _, out := range r.outputs {
+		var text []byte
+		var pieces []*shell.Output
+		for _, p := range out.pieces {
+			if (p.Kind == shell.Df || p.Kind == shell.Ls) && r.rows[p.row].problem == nil {
+				pieces = append(pieces, p.Output)
+			}
+		}
+		if out.isStored {
+			text = slices.Clone(r.sources[r.rows[out.rows[0]].source].Data)
+		} else {
+			text = append(extractListing(pieces), exactSizes+"\n"...)
+			for _, dir := range out.duDirs {
+				text = fmt.Appendf(text, "0 %s/meta.properties\n", dir)
+			}
+			if p := out.place; out.host != "" {
+				text = fmt.Appendf(text, "ssh %s echo %d %d %d\n", out.host, number(p.Prompt), number(p.Hop+p.Heading), number(p.Route))
+			}
+		}
+		if out.id != nil && !(out.isStored && out.isStated) {
+			text = fmt.Appendf(text, "node.id=%d\n", *out.id)
+		}
+		sources = append(sources, inventory.Source{Name: out.name, Data: text})
+	}
+	return sources
 }
 
 // logDirsRemark matches the lines that kafka-log-dirs.sh prints beside its JSON.
@@ -82,48 +132,43 @@ func omissionLine(format kafkaconf.Format, kind kafkaconf.Kind) []byte {
 	return fmt.Appendf(nil, "filter %d of %s\n", kind, format)
 }
 
-// extractListing returns the files and volumes of a text that [readOutput] has accepted. Commands and headers are written anew.
+// extractListing returns the files and volumes of some outputs that were read. Commands and headers are written anew.
 //
 //text:no
-func extractListing(data []byte) []byte {
-	text, _ := kafkaconf.Normalize(data)
-	ls, df := newListingReader(), dfReader{}
-	var lines, heading []string
-	for l := range shell.Lines(strings.Split(text.Full, "\n")) {
-		header := ls.header
-		handled, _ := ls.line(l)
-		if header != "" && ls.header == "" {
-			heading = []string{header + ":"}
-		}
-		switch total := totalLine.FindStringSubmatch(l.Text); {
-		case !handled:
+func extractListing(outputs []*shell.Output) []byte {
+	var lines []string
+	for _, o := range outputs {
+		var ls listingReader
+		var df dfReader
+		var heading []string
+		for l := range shell.Lines(textsOf(paste.Rows(o, false))) {
+			header, current := ls.header, ls.current
+			handled, _ := ls.line(l)
+			if ls.current != current {
+				heading = []string{cmp.Or(header, ".") + ":"}
+			}
+			switch total := shell.Total(l.Text); {
+			case !handled:
+				heading = nil
+				before := df
+				if _ = df.line(l.Text); shell.DfRow(l.Text) != nil {
+					before.unit = df.unit
+					lines = append(lines, before.command(), l.Text)
+				}
+				continue
+			case l.File != nil:
+				heading = append(heading, l.Text)
+			case total == "":
+				heading = append(heading, "...")
+			default:
+				heading = append(heading, "total "+total)
+			}
+			lines = append(lines, heading...)
 			heading = nil
-			if matchRow(l.Text) != nil {
-				lines = append(lines, df.command(), l.Text)
-			} else if id := idLine.FindStringSubmatch(l.Text); id != nil {
-				lines = append(lines, "node.id="+id[1])
-			} else if dir := duDirIn(l.Text); dir != "" {
-				lines = append(lines, "0 "+dir+"/meta.properties")
-			} else if host := commandHost(l.Text); host != "" {
-				lines = append(lines, "ssh "+host+" echo")
-			}
-			_ = df.line(l.Text)
-			continue
-		case l.File != nil:
-			heading = append(heading, l.Text)
-		case total == nil:
-			heading = append(heading, "...")
-		default:
-			heading = append(heading, "total "+total[1])
-			if total[1] != "0" && !strings.HasPrefix(l.Text, "total") {
-				continue // unless a file follows, it may be a number in a config file
-			}
 		}
-		lines = append(lines, heading...)
-		heading = nil
-	}
-	for _, path := range ls.denied {
-		lines = append(lines, "ls: cannot open "+path)
+		for _, path := range ls.denied {
+			lines = append(lines, "ls: cannot open "+path)
+		}
 	}
 	return []byte(string(extract.Listing) + strings.Join(lines, "\n") + "\n")
 }
@@ -141,6 +186,8 @@ func (r *dfReader) command() string {
 	}
 	if r.unit > 0 {
 		words = append(words, fmt.Sprintf("-B%d", int64(r.unit)))
+	} else {
+		words = append(words, "-h")
 	}
 	if len(r.asked) > 0 {
 		words = append(words, quote.Shell(r.asked[0]))

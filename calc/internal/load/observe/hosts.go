@@ -2,123 +2,171 @@ package observe
 
 import (
 	"cmp"
-	"maps"
-	"regexp"
+	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/model/snapshot"
-	"github.com/partsize/partsize/calc/internal/parse/sheet"
-	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
 )
 
-// hostPatterns find the host of the lines that follow: in kubectl or docker exec, ssh, Ansible's header, pdsh's prefix, or else the prompt.
-//
-//text:no
-var hostPatterns = []*regexp.Regexp{
-	regexp.MustCompile(`\b(?:exec|ssh)(?: +(?:-[ncuplo]|--namespace|--container|--context|--user) +\S+| +-\S+)* +(?:\S+[@/])?(\w[\w.-]*)(?: |$)`),
-	regexp.MustCompile(`^([\w.-]+)(?: \| [A-Z]+|: +/dev/)`),
-	regexp.MustCompile(`^[^@#$]{0,40}@([\w.-]+)[^@]*?[$#%](?: |$)`),
+// This file decides which outputs of a paste are from one host. Those with one label are, as long as they show different
+// things. One that shows something again needs evidence, and then starts a new run, which replaces the earlier one.
+
+// host is the outputs of df, du and ls from one broker.
+type host struct {
+	label  string
+	id     *int32
+	runs   [][]*piece
+	shown  map[string]sighting // by subject
+	closed bool                // its ID has followed its outputs
 }
 
-// maxHosts limits the parts of a file. One with more is not split, and is rejected if it shows anything twice.
-const maxHosts = 1000
-
-// isLargeTable reports whether a file is a table of topics that would take long to search for prompts.
-func isLargeTable(data []byte) bool {
-	const large, start = 1 << 20, 64 << 10
-	return len(data) > large && sheet.Is(string(data[:start]), false)
+// sighting is the last output of a host that has shown a subject.
+type sighting struct {
+	*piece
+	run int
 }
 
-// byHost replaces each file that has the output of ls, du or df from several hosts by one file per host, named "FILE (on HOST)".
-// It also applies [byRun]. The lines keep their numbers.
-func byHost(sources []inventory.Source) (all []inventory.Source) {
-	for _, s := range sources {
-		if snapshot.Is(s.Data) || isLargeTable(s.Data) {
-			all = append(all, s)
-			continue
+// hostFinder groups the outputs of one file.
+type hostFinder struct {
+	hosts   []*host
+	latest  map[string]*host // by label
+	byPlace map[shell.Place]*host
+	isOne   bool // the name of the file says that all are from one broker
+}
+
+// hostsOf groups the outputs of a file. named reports that its name has a broker's ID.
+func hostsOf(pieces []*piece, named bool) []*host {
+	bindIDs(pieces)
+	f := hostFinder{latest: map[string]*host{}, byPlace: map[shell.Place]*host{}}
+	f.isOne = named && !slices.ContainsFunc(pieces, func(p *piece) bool { return p.Label != pieces[0].Label || p.Looped })
+	first, last := map[string]*piece{}, map[string]*piece{} // by label
+	for _, p := range pieces {
+		first[p.Label], last[p.Label] = cmp.Or(first[p.Label], p), p
+	}
+	for i, p := range pieces {
+		trails := first[p.Label].id == nil && last[p.Label].id != nil
+		h := f.byPlace[p.Place]
+		if h == nil || h.label != p.Label {
+			h = f.latest[p.Label]
 		}
-		text, _ := kafkaconf.Normalize(s.Data) // its reader reports an error
-		hosts, starts := sections(text.Full, brokerIn)
-		if len(hosts) < 2 || hosts[0] == "" { // an ID may also follow its output
-			hosts, starts = sections(text.Full, hostIn)
+		if h == nil || !f.accepts(h, p, pieces[i+1:], trails) {
+			h = &host{label: p.Label, runs: [][]*piece{nil}, shown: map[string]sighting{}}
+			f.hosts = append(f.hosts, h)
 		}
-		var parts []inventory.Source
-		if len(hosts) == 1 {
-			parts = byRun(s.Name, text.Full)
-		} else if len(hosts) > 1 && len(hosts) <= maxHosts {
-			for _, part := range splitHosts(s.Name, text.Full, hosts, append(starts, len(text.Full))) {
-				parts = append(parts, byRun(part.Name, string(part.Data))...)
-			}
+		f.latest[p.Label], f.byPlace[p.Place] = h, h
+		h.add(p)
+		h.closed = trails && p.id != nil
+	}
+	return f.hosts
+}
+
+// bindIDs gives an ID that was typed between outputs the host of the one below it, unless the IDs follow their outputs.
+func bindIDs(pieces []*piece) {
+	if n := len(pieces); n == 0 || pieces[0].id == nil && pieces[n-1].id != nil {
+		return
+	}
+	for i := len(pieces) - 2; i >= 0; i-- {
+		p, below := pieces[i], pieces[i+1]
+		if p.Kind == shell.ID && below.id == nil && (p.Prompt == 0 || i > 0 && pieces[i-1].Prompt == p.Prompt) {
+			p.Label, p.Place = below.Label, below.Place
 		}
-		if len(hosts) < 2 && len(parts) < 2 || parts == nil {
-			parts = []inventory.Source{s}
+	}
+}
+
+// accepts reports whether an output can be from a host with its label. trails reports that IDs follow their outputs.
+func (f *hostFinder) accepts(h *host, p *piece, later []*piece, trails bool) bool {
+	switch {
+	case p.id != nil && h.id != nil:
+		return *p.id == *h.id && !f.contradicts(h, p, later)
+	case h.closed:
+		return false
+	case p.id != nil:
+		return trails || !f.contradicts(h, p, later)
+	}
+	return f.mayJoin(h, p)
+}
+
+// contradicts reports whether the outputs that an ID announces cannot be from a host.
+func (f *hostFinder) contradicts(h *host, id *piece, later []*piece) bool {
+	for _, p := range later[:min(len(later), 20)] {
+		if p.Label == id.Label && p.id != nil {
+			break
+		} else if p.Label == id.Label && !f.mayJoin(h, p) {
+			return true
 		}
-		all = append(all, parts...)
+	}
+	return false
+}
+
+// mayJoin reports whether all that an output shows again on a host comes with evidence, or has not changed.
+func (f *hostFinder) mayJoin(h *host, p *piece) bool {
+	unchanged := map[*piece]int{}
+	for subject, now := range p.subjects {
+		earlier, again := h.shown[subject]
+		switch {
+		case !again || f.isOne || p.Label != "" && p.Place == earlier.Place && p.Prompt != earlier.Prompt:
+		case !p.Looped && p.Place == earlier.Place && now.equals(earlier.subjects[subject]):
+			unchanged[earlier.piece]++
+		default:
+			return false
+		}
+	}
+	for earlier, count := range unchanged { // other hosts have replicas of the same size, so one list must be part of the other
+		if p.hasSizes && (p.Command == "" || earlier.Command == "" || count < min(len(p.subjects), len(earlier.subjects))-1) {
+			return false
+		}
+	}
+	return true
+}
+
+func (h *host) add(p *piece) {
+	run := len(h.runs) - 1
+	for subject := range p.subjects {
+		if earlier, again := h.shown[subject]; again && earlier.run == run {
+			h.runs = append(h.runs, nil)
+			run++
+		}
+	}
+	for subject := range p.subjects {
+		h.shown[subject] = sighting{p, run}
+	}
+	h.runs[run], h.id = append(h.runs[run], p), cmp.Or(p.id, h.id)
+}
+
+// hasOutput reports whether more is known of a host than its ID.
+func (h *host) hasOutput() bool {
+	return slices.ContainsFunc(slices.Concat(h.runs...), func(p *piece) bool { return p.id == nil })
+}
+
+// titles returns a different name for each host: its label, its heading, its broker, or its first line.
+func titles(hosts []*host) []string {
+	var all []string
+	taken := map[string]bool{}
+	for _, h := range hosts {
+		first := h.runs[0][0]
+		title := cmp.Or(h.label, first.Place.Heading)
+		switch {
+		case h.id != nil && (title == "" || taken[title] || slices.ContainsFunc(hosts, func(other *host) bool { return other != h && other.label == title })):
+			title = fmt.Sprintf("broker %d", *h.id) //text:no
+		case title == "":
+			title = fmt.Sprintf("%s%d", unnamedMark, first.First)
+		case taken[title]:
+			title = fmt.Sprintf("%s%s%d", title, twinMark, first.First)
+		}
+		all, taken[title] = append(all, title), true
 	}
 	return all
 }
 
-// sections returns the hosts that have output in a text, in their order, and the offsets of the lines that name them.
-func sections(text string, hostIn func(line string) string) (hosts []string, starts []int) {
-	host, start, offset := "", 0, 0
-	for line := range strings.Lines(text) {
-		if named := hostIn(line); named != "" && named != host {
-			host, start = named, offset
-		}
-		if (hosts == nil || hosts[len(hosts)-1] != host) && showsUsage(strings.TrimSpace(line)) {
-			hosts, starts = append(hosts, host), append(starts, start)
-		}
-		offset += len(line)
-	}
-	return hosts, starts
-}
-
-// announcedID matches the line node.id=2, and the command that prints it.
-var announcedID = regexp.MustCompile(`(?:^|\becho +['"]?)(?:node|broker)\.id=(\d{1,9})\b`) //text:no
-
-// brokerIn returns the broker that a line announces, as the name of a host, or "".
-func brokerIn(line string) string {
-	if len(line) < 1000 && strings.Contains(line, ".id=") {
-		if m := announcedID.FindStringSubmatch(line); m != nil {
-			return "broker " + m[1] //text:no
-		}
-	}
-	return ""
-}
-
-// splitHosts returns one file per host, sorted by name. The section of hosts[i] is text[starts[i]:starts[i+1]]. Blank lines
-// stand for the earlier sections of other hosts.
-func splitHosts(name, text string, hosts []string, starts []int) (parts []inventory.Source) {
-	data, ends := map[string][]byte{}, map[string]int{} // ends: the lines of the file up to the host's last section
-	lines := 0
-	// A loop has its command only once, and that says which unit the sizes have.
-	loop := loopCommand.FindString(text[:starts[0]])
-	if loop != "" {
-		loop = "$ " + loop
-	}
-	starts[0] = 0
-	for i, host := range hosts {
-		if data[host] == nil && lines > 0 {
-			data[host] = []byte(loop)
-		}
-		section := text[starts[i]:starts[i+1]]
-		data[host] = append(append(data[host], strings.Repeat("\n", lines-ends[host])...), section...)
-		lines += strings.Count(section, "\n")
-		ends[host] = lines
-	}
-	for _, host := range slices.Sorted(maps.Keys(data)) {
-		parts = append(parts, inventory.Source{Name: name + hostMark + cmp.Or(host, "the first host") + ")", Data: data[host]})
-	}
-	return parts
-}
-
-var loopCommand = regexp.MustCompile(`\bd[uf] +-[\w =-]+`) //text:no
-
+// The marks in the names of the parts of a file, such as "FILE (on HOST) (from line 12)". Saved plans store these names.
+//
+//text:no
 const (
-	hostMark    = " (on " //text:no
-	splitAdvice = "use one file per broker, or keep the prompt or the command that names each of up to 1,000 hosts"
+	hostMark    = " (on "
+	runMark     = " (from line "
+	twinMark    = " at line " // follows the label of a second host that has it
+	unnamedMark = "the host at line "
 )
 
 // HostOf returns the host in the name of a part of a file that has the output of several, or "".
@@ -128,42 +176,12 @@ func HostOf(name string) string {
 	return strings.TrimSuffix(host, ")")
 }
 
-// wholeFile returns the name of the file that [byHost] has taken a part from.
-func wholeFile(name string) string {
+// FileOf returns the name of the file that a part is from.
+func FileOf(name string) string {
 	name, _, _ = strings.Cut(name, runMark)
 	name, _, _ = strings.Cut(name, hostMark)
 	return name
 }
 
-// withoutFile returns the host in a name that [byHost] has made, or else the name of the file.
-func withoutFile(name string) string { return cmp.Or(HostOf(name), wholeFile(name)) }
-
-func hostIn(line string) string {
-	if len(line) > 1000 || !strings.ContainsAny(line, "@|%") && !strings.Contains(line, "exec ") && !strings.Contains(line, "ssh ") {
-		return ""
-	}
-	for _, pattern := range hostPatterns {
-		if m := pattern.FindStringSubmatch(strings.TrimSpace(line)); m != nil {
-			return m[1]
-		}
-	}
-	return ""
-}
-
-// ownCommand matches a line with df, du or ls. On a jump host, other commands can show any broker.
-var ownCommand = regexp.MustCompile(`[\s'"(](?:df|du|l[sl]|echo)(?:\s|$)`) //text:no
-
-// commandHost returns the host on which a line runs df, du or ls, or "".
-func commandHost(line string) string {
-	host := hostIn(line)
-	isRemote := strings.Contains(line, "exec ") || strings.Contains(line, "ssh ")
-	if host == "" || isRemote && !hostPatterns[0].MatchString(line) || !ownCommand.MatchString(line) && !hostPatterns[1].MatchString(line) {
-		return ""
-	}
-	return host
-}
-
-// showsUsage reports whether a line is from df, or from ls or du on a partition.
-func showsUsage(line string) bool {
-	return len(line) < 1000 && (matchRow(line) != nil || duLine.MatchString(line) || duDirIn(line) != "" || strings.HasSuffix(line, ".log") && segmentLine.MatchString(line))
-}
+// withoutFile returns the host in the name of a part, or else the name of the file.
+func withoutFile(name string) string { return cmp.Or(HostOf(name), FileOf(name)) }

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -67,8 +66,6 @@ var (
 	loggedBroker     = regexp.MustCompile(`\[(?:BrokerServer id|KafkaServer id|KafkaRaftServer nodeId)=(\d{1,9})\]`)
 	loggedTime       = regexp.MustCompile(`(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)`)
 	noSpace          = regexp.MustCompile(`Exception: .*No space left on device`) // a shell prints the same words
-	loggedLevel      = regexp.MustCompile(`\d\d:\d\d:\d\d\S* +(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) `)
-	stackTrace       = regexp.MustCompile(`\sat [\w.$/<>@-]+\(|\.\.\. \d+ more|\w(?:Exception|Error)\b`)
 	containerPrefix  = regexp.MustCompile(`^([\w.-]{1,79}) *\| `)
 )
 
@@ -94,68 +91,16 @@ type brokerLog struct {
 	lines []logLine
 }
 
-// Incidents reads the failures in the brokers' logs among some files. It omits a failure that a later start has
-// ended. rest are the files that a scan has any other use for.
-func Incidents(sources []inventory.Source) (incidents []Incident, rest []inventory.Source) {
-	hasSnapshot := slices.ContainsFunc(sources, func(s inventory.Source) bool { return snapshot.Is(s.Data) })
-	var logs []*brokerLog
-	onlyLogs := true
-	for _, s := range sources {
-		found := readLogs(s)
-		logs = joinLogs(logs, found)
-		if found == nil && !isUneventfulLog(s) || IsBrokerOutput(s.Data) {
-			onlyLogs = false
-			rest = append(rest, s)
-		} else if !hasSnapshot && hasConfigs(s) {
-			rest = append(rest, s)
-		}
-	}
+// incidentsOf returns the failures in some logs. It omits a failure that a later start has ended.
+func incidentsOf(logs []*brokerLog, hasSnapshot bool) (incidents []Incident) {
 	for _, log := range logs {
-		incidents = append(incidents, log.incidents()...)
-	}
-	if !hasSnapshot {
-		incidents = slices.DeleteFunc(incidents, func(i Incident) bool { return i.Kind == Started })
-	}
-	if len(incidents) == 0 {
-		incidents = nil
-	}
-	switch {
-	case onlyLogs && incidents != nil:
-		return incidents, nil
-	case onlyLogs:
-		return nil, sources
-	}
-	return incidents, rest
-}
-
-// NoCluster is the result of [Cluster] for logs that show only incidents.
-func NoCluster() (*estimate.Cluster, *inventory.Inventory, error) {
-	return estimate.New(&snapshot.Snapshot{Format: snapshot.Format}), &inventory.Inventory{}, nil
-}
-
-// hasConfigs reports whether the reader of broker logs finds anything in a file.
-func hasConfigs(s inventory.Source) bool {
-	_, err := kafkaconf.Parse(s.Data, kafkaconf.Options{Name: s.Name})
-	return err == nil
-}
-
-// isUneventfulLog reports whether a file without any line of interest is still a broker's log, and has no configs. Brokers
-// start a new log every hour, so most are like that.
-func isUneventfulLog(s inventory.Source) bool {
-	text, err := kafkaconf.Normalize(s.Data[:min(len(s.Data), 1<<16)])
-	if err != nil || snapshot.Is(s.Data) {
-		return false
-	}
-	var logged, other int
-	for line := range strings.Lines(text.Full) {
-		switch {
-		case loggedLevel.MatchString(line):
-			logged++
-		case strings.TrimSpace(line) != "" && !stackTrace.MatchString(line):
-			other++
+		for _, i := range log.incidents() {
+			if hasSnapshot || i.Kind != Started {
+				incidents = append(incidents, i)
+			}
 		}
 	}
-	return logged > other && !hasConfigs(s)
+	return incidents
 }
 
 func isOfInterest(text string) bool {

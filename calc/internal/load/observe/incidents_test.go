@@ -58,7 +58,7 @@ func TestIncidents(t *testing.T) {
 		"a start in another file":    {[]inventory.Source{log("server.log", 2, started), log("broker-3-cleaner.log", 1, died)}, ""},
 		"another broker starts":      {[]inventory.Source{log("broker-1.log", 1, died), log("server.log", 2, started)}, "died  on 1"},
 	} {
-		incidents, _ := Incidents(c.files)
+		incidents := Split(c.files, nil).begin().incidents(false)
 		var got []string
 		for _, i := range incidents {
 			text := map[IncidentKind]string{Emptied: "emptied ", Uncleanable: "skipped ", CleanerDied: "died ", NoSpace: "full "}[i.Kind] + i.Replica()

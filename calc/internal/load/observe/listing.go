@@ -19,16 +19,18 @@ import (
 
 // listing is what ls shows of a broker's log directories.
 type listing struct {
-	logDirs  []*listedDir
-	outside  []snapshot.Entry // directories that are in no log directory
-	latest   units.Millis     // the last write in any log directory; 0 if there are no dates
-	zoned    bool             // the dates have a time zone
-	subMilli bool             // the dates are more precise than milliseconds
-	rounded  bool
-	missing  int  // number of partition directories whose files are not listed
-	unnamed  bool // a partition directory has no name, and counts as [unnamedTopic]
-	ofDu     bool // it has only the sizes of du
-	withDu   bool // du shows the partitions that it omits
+	logDirs    []*listedDir
+	outside    []snapshot.Entry // directories that are in no log directory
+	latest     units.Millis     // the last write in any log directory; 0 if there are no dates
+	zoned      bool             // the dates have a time zone
+	subMilli   bool             // the dates are more precise than milliseconds
+	rounded    bool
+	missing    int  // number of partition directories whose files are not listed
+	unnamed    bool // a partition directory has no name, and counts as [unnamedTopic]
+	ofDu       bool // it has only the sizes of du
+	filtered   bool // that du leaves out partitions
+	keepsOlder bool // it has replaced only part of an earlier listing
+	withDu     bool // du shows the partitions that it omits
 }
 
 // listedDir is a log directory in a listing.

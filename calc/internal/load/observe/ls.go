@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -22,15 +23,8 @@ type directory struct {
 	elided       bool // a line such as "..." stands for some of its lines
 }
 
-// totalLine matches "total 60" in any language.
-var totalLine = regexp.MustCompile(`^\pL+(?:[:：] ?| )(\d[\d.,']*[kKMGT]?)$`) //text:no
-
-//text:no
-var (
-	ellipsis = regexp.MustCompile(`(?i)^[\[(<]? ?(?:(?:\. ?){2,}|…|⋮|-*snip|.{0,30}\b(?:truncated|omitted|more (?:lines|files))\b)[^/]*$`)
-	// lsError matches a message of ls about an absolute path, in any language.
-	lsError = regexp.MustCompile(`^ls: [^/]*?[ '"‘„«]?(/[^\s'"’“»:]+)`)
-)
+// lsError matches a message of ls about an absolute path, in any language.
+var lsError = regexp.MustCompile(`^ls: [^/]*?[ '"‘„«]?(/[^\s'"’“»:]+)`) //text:no
 
 // listingReader splits the lines of ls -lR into directories.
 type listingReader struct {
@@ -42,23 +36,21 @@ type listingReader struct {
 	denied  []string   // the paths that ls could not read
 }
 
-func newListingReader() *listingReader { return &listingReader{byPath: map[string]*directory{}} }
-
 // line reads a line, and reports whether it is a file or a total.
 func (r *listingReader) line(l shell.Line) (handled bool, err error) {
 	line := l.Text
-	if l.File == nil && r.last != nil && ellipsis.MatchString(line) {
+	if l.File == nil && r.last != nil && shell.IsEllipsis(line) {
 		r.last.elided = true
 		return true, nil
 	}
 	if l.File != nil {
 		return true, r.addFile(*l.File)
 	}
-	if match := totalLine.FindStringSubmatch(line); match != nil && (r.header != "" || strings.HasPrefix(line, "total")) {
+	if total := shell.Total(line); total != "" && (r.header != "" || strings.HasPrefix(line, "total")) {
 		if err := r.open(); err != nil {
 			return true, err
 		}
-		r.current.total, r.current.totalHasUnit, r.current.hasTotal = shell.ParseSize(match[1], units.KiB)
+		r.current.total, r.current.totalHasUnit, r.current.hasTotal = shell.ParseSize(total, units.KiB)
 		return true, nil
 	}
 	r.last = nil
@@ -76,19 +68,26 @@ func (r *listingReader) line(l shell.Line) (handled bool, err error) {
 	return false, nil // this includes the messages of ls about files that were deleted while it ran
 }
 
+const splitAdvice = "put the prompt or the name of each host above its output"
+
 var segmentLine = regexp.MustCompile(`\d{20}\.log$`)
 
 // open starts the directory that the last header names.
 func (r *listingReader) open() error {
 	name := path.Clean(r.header)
-	if r.byPath[name] != nil {
+	if d := r.byPath[name]; d != nil && slices.ContainsFunc(d.files, isSegment) {
 		return fmt.Errorf("the directory %s is listed twice; %s", textfmt.Shown(name), splitAdvice)
+	} else if d != nil {
+		*d = directory{path: name}
 	}
 	r.header, r.current, r.last = "", r.directory(name), r.directory(name)
 	return nil
 }
 
 func (r *listingReader) directory(name string) *directory {
+	if r.byPath == nil {
+		r.byPath = map[string]*directory{}
+	}
 	if r.byPath[name] == nil {
 		r.byPath[name] = &directory{path: name}
 		r.dirs = append(r.dirs, r.byPath[name])

@@ -13,6 +13,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
 )
 
 // matcher finds the broker of each output of ls and df.
@@ -26,11 +27,15 @@ type matcher struct {
 	outputs  []*output
 	// unmatched are the outputs of df whose broker is unknown. They are not among the outputs.
 	unmatched []*output
+	guessed   map[*output]bool
+	// open has the brokers whose replicas a listing matches equally.
+	open   map[*output][]int32
+	reject func(out *output, err error, strict bool, kinds ...shell.Kind) // see [reading.reject]
 }
 
 func (b *builder) newMatcher(outputs []*output) *matcher {
 	m := &matcher{dirs: map[int32]map[partitionName]string{}, topics: map[string]bool{}, ids: map[*output]int32{}, outputs: outputs}
-	m.stopped = map[int32]bool{}
+	m.stopped, m.guessed, m.open = map[int32]bool{}, map[*output]bool{}, map[*output][]int32{}
 	for id, broker := range b.brokers {
 		m.stopped[id] = broker.State == snapshot.Stopped
 		m.dirs[id] = map[partitionName]string{}
@@ -53,7 +58,7 @@ const idAdvice = "add a line such as node.id=2 to the file, or name it like brok
 
 // match assigns a broker to each listing, and to the outputs of df that name one. The broker of a listing that no other file
 // describes gets a negative ID.
-func (m *matcher) match() error {
+func (m *matcher) match(b *builder) {
 	candidates := map[*output][]int32{}
 	for _, out := range m.outputs {
 		if out.id != nil {
@@ -72,16 +77,24 @@ func (m *matcher) match() error {
 			}
 		}
 	}
-	var problems []error
+	numbered := b.brokersByHost(m.outputs)
 	unnamed := int32(0)
+	for _, id := range m.ids {
+		unnamed = min(unnamed, id)
+	}
 	for _, out := range m.outputs {
 		id, done := m.ids[out]
 		named, hasName := idInName(out.name)
 		var err error
 		switch found := candidates[out]; {
 		case out.listing == nil:
-		case len(found) > 1 && !done:
+		case len(found) > 1 && !done && b.scanned:
 			err = fmt.Errorf("the replicas match the brokers %s equally; %s", joinIDs(found), idAdvice)
+		case len(found) > 1 && !done && numbered != nil && slices.Contains(found, numbered[out.host]):
+			id, done, m.guessed[out] = numbered[out.host], true, true
+		case len(found) > 1 && !done:
+			unnamed--
+			id, done, m.open[out] = unnamed, true, found
 		case len(found) == 1 && !done:
 			id, done = found[0], true
 		case done:
@@ -102,18 +115,22 @@ func (m *matcher) match() error {
 			}
 		}
 		if err != nil {
-			problems = append(problems, errorIn(out.name, err))
+			m.reject(out, err, b.scanned, shell.Du, shell.Ls)
+			out.listing = nil
+			if out.id == nil {
+				delete(m.ids, out)
+			}
 		}
 	}
-	if problems != nil {
-		return errors.Join(problems...)
+	m.outputs = slices.DeleteFunc(m.outputs, func(out *output) bool { return out.listing == nil && out.volumes == nil })
+	for _, out := range m.outputs {
+		b.leaveRoomFor(out, m)
 	}
 	for _, out := range m.outputs {
 		if _, done := m.ids[out]; !done {
 			m.matchVolumes(out)
 		}
 	}
-	return nil
 }
 
 // candidates returns the brokers whose replicas agree best with a listing. The file name decides a tie. It also decides for a

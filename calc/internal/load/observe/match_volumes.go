@@ -29,7 +29,7 @@ func (m *matcher) matchVolumes(out *output) {
 	}
 	choices := slices.Collect(maps.Keys(similar))
 	if len(choices) != 1 && out.named != nil {
-		choices = []int32{*out.named}
+		choices, m.guessed[out] = []int32{*out.named}, out.isGuess
 	} else if len(choices) != 1 && !slices.ContainsFunc(m.outputs, func(o *output) bool { return o != out && len(o.volumes) > 0 }) {
 		if choices = slices.Collect(maps.Keys(listed)); len(choices) == 0 {
 			choices = slices.Collect(maps.Keys(m.dirs))
@@ -47,19 +47,25 @@ func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
 	numbered := b.brokersByHost(open)
 	for _, out := range open {
 		n := inventory.Notice{Place: inventory.Place{File: out.name}, Effect: kafkaconf.Harmless}
+		// The number of a host is no proof, but it is reason enough to drop another guess.
+		isPlausible := func(broker *snapshot.Broker) bool {
+			id, isNumbered := numberOf(out.host)
+			return broker != nil && m.volumesOf(broker.ID) == nil && (!isNumbered || b.brokers[id] == nil || id == broker.ID)
+		}
 		if id, ok := numbered[out.host]; ok {
 			m.ids[out] = id
 			n.Text = fmt.Sprintf("the output of df counts for broker %d, because of the number of its host", id)
-		} else if broker := b.brokerByUsage(out); broker != nil && m.volumesOf(broker.ID) == nil {
+		} else if broker := b.brokerByUsage(out); isPlausible(broker) {
 			m.ids[out] = broker.ID
 			n.Text = fmt.Sprintf("the output of df counts for %s, because it matches the size of its replicas", brokerName(broker))
-		} else if broker := b.brokerByPaths(out); broker != nil && m.volumesOf(broker.ID) == nil {
+		} else if broker := b.brokerByPaths(out); isPlausible(broker) {
 			m.ids[out] = broker.ID
 			n.Text = fmt.Sprintf("the output of df counts for %s, because no other has a log directory on these volumes", brokerName(broker))
 		} else {
 			m.unmatched = append(m.unmatched, out)
 			n.Text, n.Effect = "the broker of this df output is unknown; "+idAdvice, kafkaconf.NoCapacity
 		}
+		_, m.guessed[out] = m.ids[out]
 		warnings = append(warnings, n)
 	}
 	m.outputs = slices.DeleteFunc(m.outputs, func(out *output) bool { return slices.Contains(m.unmatched, out) })
@@ -73,19 +79,24 @@ func brokerName(broker *snapshot.Broker) string {
 	return fmt.Sprintf("broker %d", broker.ID)
 }
 
-var hostNumber = regexp.MustCompile(`^[^.]*?(\d{1,9})(?:\.|$)`)
+var hostNumber = regexp.MustCompile(`^\pL[^.]*?(\d{1,9})(?:\.|$)`)
+
+// numberOf returns the number at the end of a host's name. An address has none.
+func numberOf(host string) (int32, bool) {
+	match := hostNumber.FindStringSubmatch(host)
+	if match == nil {
+		return 0, false
+	}
+	number, _ := strconv.Atoi(match[1])
+	return int32(number), true
+}
 
 // brokersByHost returns the broker of each host, if the hosts are numbered exactly as the brokers are. Otherwise it returns nil.
 func (b *builder) brokersByHost(outputs []*output) map[string]int32 {
 	ids, seen := map[string]int32{}, map[int32]bool{}
 	for _, out := range outputs {
-		match := hostNumber.FindStringSubmatch(out.host)
-		if match == nil {
-			return nil
-		}
-		number, _ := strconv.Atoi(match[1])
-		id := int32(number)
-		if b.brokers[id] == nil || seen[id] {
+		id, isNumbered := numberOf(out.host)
+		if !isNumbered || b.brokers[id] == nil || seen[id] {
 			return nil
 		}
 		ids[out.host], seen[id] = id, true
@@ -141,24 +152,4 @@ func (b *builder) brokerByPaths(out *output) (found *snapshot.Broker) {
 		}
 	}
 	return found
-}
-
-// addUnmatched shows the volumes of a df output as those of a broker without an ID, so that their usage counts.
-func (b *builder) addUnmatched(out *output) {
-	known := slices.Sorted(maps.Keys(b.brokers))
-	broker := b.broker(slices.Min(append(known, 0)) - 1)
-	for _, id := range known {
-		for _, dir := range b.brokers[id].LogDirs {
-			if v := volumeOf(out.volumes, path.Clean(dir.Path), 0); v != nil {
-				index := logDir(broker, dir.Path)
-				b.setVolume(broker, &broker.LogDirs[index], v)
-			}
-		}
-	}
-	if broker.LogDirs == nil {
-		b.addBareVolumes(broker, out.volumes, false)
-	}
-	broker.Listing = out.name
-	b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "the broker of this df output is unknown; "+idAdvice)
-	b.brokerGap(broker.ID, snapshot.GapListing, snapshot.NotGiven, listingAdvice)
 }

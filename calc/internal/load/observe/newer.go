@@ -5,24 +5,25 @@ import (
 	"path"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/parse/newer"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file lets a later output of df, du or ls replace an earlier one of the same broker.
 
-// isSameBroker reports whether two outputs name the same broker, or else the same host.
-func (out *output) isSameBroker(other *output) bool {
-	if a, b := out.anyID(), other.anyID(); a != nil && b != nil {
-		return *a == *b
-	}
-	return out.host != "" && out.host == other.host
+// earlierUsage is the usage of a volume or a log directory in a replaced output. No date proves that it is outdated.
+type earlierUsage struct {
+	row         int
+	mount, dir  string // one of them is set
+	used, total units.Bytes
 }
 
 // withoutOlder returns copies of some outputs, without what later ones replace. It adds a warning for each replacement.
-func withoutOlder(outputs []*output, inv *inventory.Inventory) (all []*output) {
-	filters := filtersOf(inv)
+func (r *reading) withoutOlder(outputs []*output, inv *inventory.Inventory) (all []*output) {
 	for _, out := range outputs {
 		out = new(*out)
 		for _, earlier := range all {
@@ -30,15 +31,67 @@ func withoutOlder(outputs []*output, inv *inventory.Inventory) (all []*output) {
 				continue
 			}
 			older, next := earlier, out
-			if a, b := older.listing, next.listing; a != nil && b != nil && a.zoned && b.zoned && a.latest > b.latest { // the dates know better
+			isDated := older.listedAt > 0 && next.listedAt > 0 && older.listedAt != next.listedAt
+			if isDated && older.listedAt > next.listedAt { // the dates know better
 				older, next = next, older
 			}
-			inv.Warnings = append(inv.Warnings, next.replaceVolumes(older)...)
-			inv.Warnings = append(inv.Warnings, next.replaceListing(older, filters[filter{next.name, kafkaconf.SomeReplicas}])...)
+			before := *older
+			notices := append(next.replaceVolumes(older), next.replaceListing(older)...)
+			inv.Warnings = append(inv.Warnings, notices...)
+			if notices != nil {
+				next.earlier, older.earlier = slices.Concat(next.earlier, older.earlier, r.noteReplaced(before, older, next, isDated)), nil
+			}
 		}
 		all = append(all, out)
 	}
 	return all
+}
+
+// noteReplaced marks what the output next has replaced of an older one, and returns its usage, unless the order is dated.
+func (r *reading) noteReplaced(before output, older, next *output, isDated bool) (levels []earlierUsage) {
+	kept := map[int]bool{}
+	for _, v := range next.volumes {
+		kept[v.row] = kept[v.row] || !v.isSystem()
+	}
+	for _, v := range before.volumes {
+		if older.volumes == nil && !kept[v.row] {
+			r.replace(v.row)
+		}
+		if older.volumes == nil {
+			levels = append(levels, earlierUsage{row: v.row, mount: v.mount, used: v.total - v.usable, total: v.total})
+		}
+	}
+	if l := before.listing; l != nil && older.listing == nil {
+		rows := r.listingRows(&before)
+		for _, d := range l.logDirs {
+			level := earlierUsage{row: rows[0], dir: d.path}
+			for _, replica := range d.replicas {
+				level.used = intmath.Add(level.used, cmp.Or(replica.log.DiskBytes, replica.log.Bytes))
+			}
+			levels = append(levels, level)
+		}
+		for _, i := range rows {
+			if !next.listing.keepsOlder {
+				r.replace(i)
+			}
+		}
+	}
+	if isDated {
+		return nil
+	}
+	return levels
+}
+
+// listingRows returns the rows of the listing of an output, or else its first row.
+func (r *reading) listingRows(out *output) []int {
+	rows := slices.DeleteFunc(slices.Clone(out.rows), func(i int) bool {
+		kind := r.rows[i].kind()
+		return !(kind == shell.Du && (out.listing.ofDu || out.listing.withDu) || kind == shell.Ls && !out.listing.ofDu)
+	})
+	if len(rows) == 0 {
+		return out.rows[:1]
+	}
+	return rows
 }
 
 // replaceVolumes takes the volumes of an older output, and keeps its own where both have one.
@@ -60,13 +113,13 @@ func (out *output) replaceVolumes(older *output) []inventory.Notice {
 	return out.replaces(older, "df", false)
 }
 
-// replaceListing takes what only an older listing of the same command shows. filtered reports that the newer command leaves
-// out partitions.
-func (out *output) replaceListing(older *output, filtered bool) []inventory.Notice {
+// replaceListing takes what only an older listing of the same command shows.
+func (out *output) replaceListing(older *output) []inventory.Notice {
 	next, old := out.listing, older.listing
 	if next == nil || old == nil || next.ofDu != old.ofDu || next.unnamed || old.unnamed {
 		return nil
 	}
+	filtered := next.filtered
 	listed, topics := map[partitionName]bool{}, map[string]bool{}
 	for _, d := range next.logDirs {
 		for _, r := range d.replicas {
@@ -101,7 +154,8 @@ func (out *output) replaceListing(older *output, filtered bool) []inventory.Noti
 	if !replaced {
 		return nil
 	}
-	if partly {
+	if merged.keepsOlder = partly; partly {
+		merged.filtered = next.filtered && old.filtered
 		merged.missing, merged.rounded = merged.missing+old.missing, merged.rounded || old.rounded
 	}
 	older.listing, out.listing = nil, &merged
@@ -113,7 +167,7 @@ func (out *output) replaceListing(older *output, filtered bool) []inventory.Noti
 
 // replaces gives an output the broker of the one that it replaces, and returns the warning.
 func (out *output) replaces(older *output, command string, partly bool) []inventory.Notice {
-	out.id, out.named = cmp.Or(out.id, older.id), cmp.Or(out.named, older.named)
+	out.id, out.named, out.isStated = cmp.Or(out.id, older.id), cmp.Or(out.named, older.named), out.isStated || older.isStated
 	return []inventory.Notice{{
 		Text: newer.Replaces(command, older.name, partly), Place: inventory.Place{File: out.name}, Other: inventory.Place{File: older.name},
 		Effect: kafkaconf.Harmless, Kind: kafkaconf.Replaced,

@@ -24,9 +24,7 @@ func (b *builder) addOmissions(inv *inventory.Inventory, outputs []*output, ids 
 		case l == nil || sized[ids[out]] || b.isListed(ids[out]):
 		case !l.ofDu && !l.withDu:
 			b.omit(ids[out], "the listing shows only some partitions")
-		case slices.ContainsFunc(inv.Files, func(f inventory.File) bool {
-			return f.Format == kafkaconf.FormatDiskUsage && filters[filter{f.Name, kafkaconf.SomeReplicas}]
-		}):
+		case l.filtered:
 			b.omit(ids[out], "du shows only some partitions")
 		}
 	}

@@ -9,31 +9,37 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
 // This file uses what people have at hand, such as du, df and the listing of one partition.
 
-// withDiskUsage returns the outputs with those of du, which the inventory has read. The sizes of Kafka's tools are more
-// exact, and replace them.
-func withDiskUsage(outputs []*output, inv *inventory.Inventory) ([]*output, error) {
-	var files []string
-	byFile, seen := map[string]*listing{}, map[inventory.Size]bool{}
+// withDiskUsage returns the outputs, and after each one its sizes of du, which the inventory has read. The sizes of Kafka's tools
+// are more exact, and replace them.
+func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*output) {
 	if len(inv.LogDirs) > 0 {
-		return outputs, nil
+		for i := range r.rows {
+			if row := &r.rows[i]; row.kind() == shell.Du && row.problem == nil {
+				row.isSuperseded, row.Detail = true, "kafka-log-dirs.sh has the same sizes"
+			}
+		}
+		return r.outputs
 	}
+	var files []string
+	byFile, seen, failed := map[string]*listing{}, map[inventory.Size]bool{}, map[string]error{}
+	filters := filtersOf(inv)
 	for _, size := range inv.Sizes {
 		if size.Broker != nil || size.Dir == "" {
 			continue
 		}
 		if byFile[size.File] == nil {
-			byFile[size.File], files = &listing{ofDu: true}, append(files, size.File)
+			byFile[size.File], files = &listing{ofDu: true, filtered: filters[filter{size.File, kafkaconf.SomeReplicas}]}, append(files, size.File)
 		}
 		key := inventory.Size{Topic: size.Topic, Partition: size.Partition, Place: inventory.Place{File: size.File}}
-		if seen[key] {
-			return nil, errorIn(size.File, fmt.Errorf("line %d: the partition %s-%d is listed twice; %s",
-				size.Line, textfmt.Shown(size.Topic), size.Partition, splitAdvice))
+		if seen[key] && failed[size.File] == nil {
+			failed[size.File] = fmt.Errorf("line %d: the partition %s-%d is listed twice; %s", size.Line, textfmt.Shown(size.Topic), size.Partition, splitAdvice)
 		}
 		dir := byFile[size.File].logDir(size.Dir)
 		if seen[key] = true; kindOf(size.Topic) == snapshot.KindStray {
@@ -44,24 +50,29 @@ func withDiskUsage(outputs []*output, inv *inventory.Inventory) ([]*output, erro
 			dir.replicas = append(dir.replicas, replica{partitionName: partitionName{size.Topic, size.Partition}, log: snapshot.Log{Bytes: size.Bytes}})
 		}
 	}
-	all := slices.Clone(outputs)
+	outputs := slices.Clip(r.outputs)
+	for _, name := range files { // a saved plan can have the sizes alone
+		if !slices.ContainsFunc(outputs, func(out *output) bool { return out.name == name }) {
+			out := newOutput(name)
+			out.rows = []int{max(r.rowAt(inventory.Place{File: name}), 0)}
+			outputs = append(outputs, out)
+		}
+	}
 	for _, out := range outputs {
-		if l := byFile[out.name]; l != nil || out.duDirs != nil {
-			l = cmp.Or(l, &listing{ofDu: true})
+		all = append(all, out)
+		if err := failed[out.name]; err != nil {
+			r.reject(out, err, false, shell.Du)
+		} else if l := byFile[out.name]; l != nil || out.duDirs != nil && !out.hasSizes {
+			sizes := new(*out)
+			sizes.listing, sizes.volumes, sizes.exhausted = cmp.Or(l, &listing{ofDu: true}), nil, nil
 			for _, dir := range out.duDirs {
-				l.logDir(dir).hasMetaFile = true
+				sizes.listing.logDir(dir).hasMetaFile = true
 			}
-			all = append(all, &output{name: out.name, id: out.id, named: out.named, host: out.host, listing: l})
+			all = append(all, sizes)
 			delete(byFile, out.name)
 		}
 	}
-	for _, name := range files { // these have du beside the output of a Kafka tool
-		if byFile[name] != nil {
-			out := newOutput(name)
-			out.listing, all = byFile[name], append(all, out)
-		}
-	}
-	return all, nil
+	return all
 }
 
 // logDir returns the log directory at a path, and adds it if it is new.
@@ -78,13 +89,14 @@ func (l *listing) logDir(name string) *listedDir {
 func joinOutputs(outputs []*output, sized bool) (joined []*output) {
 	outputs = slices.DeleteFunc(slices.Clone(outputs), func(o *output) bool { return o.listing == nil && o.volumes == nil })
 	single := !sized && !slices.ContainsFunc(outputs, func(a *output) bool {
-		return slices.ContainsFunc(outputs, func(b *output) bool { return a != b && !a.complements(b) })
+		return slices.ContainsFunc(outputs, func(b *output) bool { return a != b && (!a.complements(b) || a.isElsewhere(b)) })
 	})
 	for _, out := range outputs {
 		i := slices.IndexFunc(joined, func(o *output) bool {
 			sameID := o.anyID() != nil && out.anyID() != nil && !sized
-			sameHost := o.host != "" && o.host == out.host && (o.listing == nil || out.listing == nil)
-			return single || o.complements(out) && (sameID || sameHost || out.listing != nil && out.listing.ofDu && stem(duWord.ReplaceAllString(out.name, "$1")) == stem(o.name))
+			sameLabel := o.host != "" && o.host == out.host && (o.listing == nil || out.listing == nil)
+			sameStem := out.listing != nil && out.listing.ofDu && stem(duWord.ReplaceAllString(out.name, "$1")) == stem(o.name)
+			return single || o.hostKey == out.hostKey || o.complements(out) && (sameID || o.file != out.file && !o.isElsewhere(out) && (sameLabel || sameStem))
 		})
 		if i < 0 {
 			joined = append(joined, new(*out))
@@ -95,7 +107,8 @@ func joinOutputs(outputs []*output, sized bool) (joined []*output) {
 			o.name = out.name
 		}
 		o.id, o.named, o.volumes = cmp.Or(o.id, out.id), cmp.Or(o.named, out.named), slices.Concat(o.volumes, out.volumes)
-		o.listing = joinListings(o.listing, out.listing)
+		o.listing, o.isStated = joinListings(o.listing, out.listing), o.isStated || out.isStated
+		o.rows, o.earlier = slices.Concat(o.rows, out.rows), slices.Concat(o.earlier, out.earlier)
 	}
 	return joined
 }
@@ -131,6 +144,7 @@ func joinListings(a, b *listing) *listing {
 	}
 	l := *a
 	l.logDirs, l.latest, l.rounded, l.withDu = nil, max(a.latest, b.latest), a.rounded || b.rounded, a.withDu || b.ofDu
+	l.filtered = a.filtered && b.filtered || b.filtered && !a.ofDu
 	listed, cut, paths := map[partitionName]*listedDir{}, map[partitionName]bool{}, map[string]string{}
 	for _, d := range a.logDirs {
 		own := new(*d)
@@ -148,7 +162,9 @@ func joinListings(a, b *listing) *listing {
 			}
 		}
 		dir := l.logDir(cmp.Or(paths[d.path], d.path))
-		if !dir.complete {
+		if dir.hasMetaFile = dir.hasMetaFile || d.hasMetaFile; len(dir.replicas) == 0 && !b.ofDu && d.complete {
+			*dir = *d
+		} else if !dir.complete {
 			dir.replicas = append(dir.replicas, slices.DeleteFunc(slices.Clone(d.replicas), func(r replica) bool {
 				return listed[r.partitionName] != nil && !cut[r.partitionName]
 			})...)
@@ -173,50 +189,9 @@ func (b *builder) identify(m *matcher, sized bool) {
 		case out.named != nil && slices.Contains(m.candidates(out), *out.named):
 			out.id = out.named
 		case !sized && len(m.candidates(out)) > 1:
-			out.id = unnamed
+			out.id, m.open[out] = unnamed, m.candidates(out)
 		}
 	}
-}
-
-// addBareVolumes shows the volumes of a broker on which no file shows a log directory. Beside known log directories, only
-// those count that evidently are Kafka's. sized is as in [joinOutputs].
-func (b *builder) addBareVolumes(broker *snapshot.Broker, volumes []volume, sized bool) {
-	located := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total != nil || path.IsAbs(d.Path) })
-	if len(volumes) == 0 || b.scanned && len(broker.LogDirs) > 0 {
-		return
-	}
-	paths := b.configuredDirs
-	if !slices.ContainsFunc(paths, func(dir string) bool { return volumeOf(volumes, dir, 0) != nil }) || len(broker.LogDirs) > 0 {
-		paths = nil
-		for _, v := range dataVolumes(volumes) {
-			unmatched := v.used > v.total/100 && !slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total != nil })
-			unlisted := v.isNearlyFull() && !v.holdsLogDir(broker) && !sized &&
-				(b.configuredDirs == nil || slices.ContainsFunc(b.configuredDirs, func(dir string) bool { return isWithin(dir, v.mount) }))
-			if !located || v.namesKafka() && (unmatched || unlisted) {
-				paths = append(paths, v.mount)
-			}
-		}
-	}
-	for _, dir := range paths {
-		index := logDir(broker, dir)
-		b.setVolume(broker, &broker.LogDirs[index], volumeOf(volumes, dir, 0))
-		b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "df shows no replicas; "+listingAdvice)
-	}
-}
-
-func (v volume) holdsLogDir(broker *snapshot.Broker) bool {
-	return slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Mount == v.mount })
-}
-
-// skippedVolumes returns a warning for each volume that is nearly full, and that the answer does not show.
-func skippedVolumes(broker *snapshot.Broker, out *output) (warnings []inventory.Notice) {
-	for _, v := range out.volumes {
-		if v.isNearlyFull() && !v.isSystem() && !v.holdsLogDir(broker) {
-			warnings = append(warnings, inventory.Notice{Place: inventory.Place{File: out.name}, Effect: kafkaconf.Harmless, Text: fmt.Sprintf(
-				"the volume %s is %d %% full, but is skipped, because no file shows a log directory on it", textfmt.Shown(v.mount), v.percent)})
-		}
-	}
-	return warnings
 }
 
 const listingAdvice = "add the output of ls -lR --full-time on the log directories"

@@ -33,7 +33,7 @@ func stateFormats(files []cluster.File) []kafkaconf.Format {
 			formats[i] = kafkaconf.FormatJSON
 		case showsRunningCluster(format) || slices.Contains(measurements, format):
 			formats[i] = format
-		case format == kafkaconf.FormatUnknown && observe.IsBrokerOutput(f.Data): // df
+		case format == kafkaconf.FormatUnknown && observe.HasMeasurements(inventory.Source(f)): // df
 			formats[i] = kafkaconf.FormatListing
 		}
 	}

@@ -56,13 +56,13 @@ func (s *Scenario) NewDocument() (planfile.Document, error) {
 	return d, nil
 }
 
-// Extracts returns the scenario's files as a saved plan has them; see [observe.Extracts].
+// Extracts returns the scenario's files as a saved plan has them; see [observe.Files.Extracts].
 func (s *Scenario) Extracts() ([]inventory.Source, error) {
 	read := s.Read
 	if read == nil {
 		read = inventory.Read
 	}
-	files, err := observe.Extracts(cluster.Sources(s.Files), ReadOptions(s.Settings), read)
+	files, err := observe.Split(cluster.Sources(s.Files), nil).Extracts(ReadOptions(s.Settings), read)
 	for _, f := range s.Files {
 		if cluster.IsDescription(f.Data) {
 			text, _ := cluster.TextOf(f.Data) // without comments; the question reports a problem

@@ -32,6 +32,7 @@ func (s *Scenario) GapsOf(notices []inventory.Notice, p Plan) (gaps []gap.Gap) {
 		}
 		if p.Observes {
 			g.AtMost = 0 // a scan with such a gap has no peak to add it to
+			g.Aside = g.Aside || g.About == 0 && n.Kind != kafkaconf.NoInodes
 		}
 		i := slices.IndexFunc(gaps, func(other gap.Gap) bool { return other.Missing == g.Missing })
 		if i < 0 {
@@ -135,6 +136,8 @@ func gapOf(n inventory.Notice) gap.Gap {
 	}
 	g := gap.Gap{Missing: fmt.Sprintf("the input that was skipped in %s", file), Of: cmp.Or(n.Subject, n.File), Next: gap.Advise("see the warnings")}
 	switch n.Kind {
+	case kafkaconf.SkippedOutput:
+		return gapOfSkipped(n)
 	case kafkaconf.NoInodes:
 		g.Missing = fmt.Sprintf("free inodes on %s", n.Subject)
 		g.Next = gap.Next{}

@@ -24,4 +24,6 @@ type Gap struct {
 	AtMost units.Bytes
 	// MayExcuse reports that a failure may be due to what was assumed instead. Other gaps can only make things worse.
 	MayExcuse bool
+	// Aside reports that the gap is an output beside those that were read. It withholds an all-clear, but leaves the headline alone.
+	Aside bool
 }

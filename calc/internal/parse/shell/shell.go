@@ -1,5 +1,5 @@
-// Package shell reads a terminal session as people paste it: the output of ls -l in any locale, with or without prompts and
-// commands, and with wrapped lines.
+// Package shell reads a terminal session as people paste it, with or without prompts and commands, and with wrapped lines.
+// [Split] cuts it into outputs, and [Lines] reads the output of ls -l in any locale.
 package shell
 
 import (
@@ -26,15 +26,13 @@ var (
 	lsCommand = regexp.MustCompile(`(?:^|[\s'"$#>/(])l[sl](?:$| +([^|;&>)]*))`)
 	// workDir matches cd, and the directory in prompts such as [kafka@host orders-0]$ and kafka@host:/data/orders-0#.
 	workDir = regexp.MustCompile(`(?:^|\s)cd +([^\s;&]+)|^[^$#%]*?([\w./~-]+)\]? ?[$#%](?: |$)`)
-	// partitionName matches a directory that is named like a partition.
-	partitionName = regexp.MustCompile(`[^/]-\d+/?$`)
-	logFile       = regexp.MustCompile(`(?:^|/)(?:\d{20}\.(?:log|index|timeindex|txnindex|snapshot)(?:\.[a-z]+)?|[a-z-]+-checkpoint|partition\.metadata)$`)
+	logFile = regexp.MustCompile(`(?:^|/)(?:\d{20}\.(?:log|index|timeindex|txnindex|snapshot)(?:\.[a-z]+)?|[a-z-]+-checkpoint|partition\.metadata)$`)
 )
 
 // Lines yields the lines of a text that are not blank.
 func Lines(lines []string) iter.Seq[Line] {
 	return func(yield func(Line) bool) {
-		cwd := "."
+		cwd, base := ".", ""
 		for i := 0; i < len(lines); i++ {
 			l := Line{Index: i, Text: strings.TrimSpace(lines[i])}
 			if l.Text == "" {
@@ -46,7 +44,12 @@ func Lines(lines []string) iter.Seq[Line] {
 			if header, ok := strings.CutSuffix(l.Text, ":"); ok && l.File == nil {
 				l.Dir = unquote(header)
 			} else if l.File == nil && len(l.Text) < 1000 {
-				cwd, l.Dir = readCommand(l.Text, cwd)
+				if cwd, l.Dir = readCommand(l.Text, cwd); l.Dir != "" {
+					base = absoluteCd(l.Text)
+				}
+			}
+			if l.Dir != "" && base != "" && !path.IsAbs(l.Dir) {
+				l.Dir = path.Join(base, l.Dir)
 			}
 			if !yield(l) {
 				return
@@ -76,7 +79,7 @@ func (l *Line) join(next string) bool {
 func readCommand(line, cwd string) (newCwd, listed string) {
 	for _, m := range workDir.FindAllStringSubmatch(line, -1) {
 		// A prompt that shows the host alone, such as kafka@kafka-0$, has no directory.
-		if dir := m[1] + m[2]; !partitionName.MatchString(dir) || strings.Contains(m[0], "@"+dir) || strings.HasPrefix(m[0], dir) && dir[0] != '/' {
+		if dir := m[1] + m[2]; !IsPartition(dir) || strings.Contains(m[0], "@"+dir) || strings.HasPrefix(m[0], dir) && dir[0] != '/' {
 			cwd = "."
 		} else if path.Base(cwd) != dir {
 			cwd = path.Clean(dir)
@@ -91,6 +94,14 @@ func readCommand(line, cwd string) (newCwd, listed string) {
 		return cwd, cwd
 	}
 	return cwd, paths[0]
+}
+
+// absoluteCd returns the absolute path to which a command line changes first, or "".
+func absoluteCd(line string) string {
+	if m := changeDir.FindStringSubmatch(line); m != nil && path.IsAbs(m[1]) {
+		return strings.TrimRight(m[1], ";&")
+	}
+	return ""
 }
 
 // word matches an argument, and quoted a part of it whose characters are literal.

@@ -66,7 +66,7 @@ func (m *model) hasToday(t *snapshot.Topic, key, value string) bool {
 	return !slices.ContainsFunc(shown, func(other string) bool { return other != "" && other != value })
 }
 
-// policyObstacle returns a reason unless a topic is known not to be compacted.
+// policyObstacle returns a reason unless a topic is known not to be compacted, and its outputs are beyond doubt.
 func (m *model) policyObstacle(t *topic) string {
 	for _, p := range t.Partitions {
 		if slices.ContainsFunc(p.Logs, func(log snapshot.Log) bool { return log.CleanerBytes != nil }) {
@@ -76,5 +76,5 @@ func (m *model) policyObstacle(t *topic) string {
 	if !m.hasToday(t.Topic, "cleanup.policy", "delete") {
 		return "an unknown cleanup policy (if a topic is not compacted, add TOPIC:cleanup.policy=delete)"
 	}
-	return ""
+	return m.readingObstacle(t)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -27,6 +28,8 @@ type model struct {
 	volumes []*volume
 	dirs    []*logDir
 	moved   []move // by what-ifs
+
+	disputes []dispute // see [model.findDisputes]
 
 	platform      platform
 	todays        func(topic string) scenario.Today
@@ -129,6 +132,7 @@ func newModel(in Input) (*model, error) {
 	problems := m.readSettings()
 	m.units = format.UnitsOf(m.disk, format.UnitsOf(in.Free, format.Binary))
 	dirs := m.addVolumes()
+	m.findDisputes()
 	m.platform = m.recognizePlatform()
 	m.configSources = configSources(in.Inventory)
 	m.todays = scenario.TodayIn(in.Inventory)
@@ -253,10 +257,14 @@ func (t *topic) replicas(yield func(*replica) bool) {
 func name(b *snapshot.Broker, path string) string {
 	path = shownPath(path)
 	if b.ID < 0 {
-		if b.Listing == "" || b.Listing == "-" || b.Listing == "listing" { //text:no
+		file, host := observe.FileOf(b.Listing), observe.HostOf(b.Listing)
+		switch {
+		case host != "":
+			return fmt.Sprintf("%s on %s", path, host)
+		case file == "" || file == "-" || file == "listing": //text:no
 			return path
 		}
-		return fmt.Sprintf("%s in %s", path, b.Listing)
+		return fmt.Sprintf("%s in %s", path, file)
 	}
 	return fmt.Sprintf("%s on broker %d", path, b.ID)
 }

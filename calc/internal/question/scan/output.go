@@ -49,6 +49,9 @@ func (r *Result) writeBody(l layout.Writer, rows int) {
 	}
 	r.writeFindings(l, rows)
 	r.writeOptions(l)
+	if outputs := r.outputTable(rows); outputs.Rows != nil {
+		l.Table(outputs)
+	}
 	l.List("Not checked", r.NotChecked)
 	var assumed []string
 	for _, a := range r.Assumed {

@@ -23,7 +23,7 @@ const (
 // RequestOf returns the input that adds most to a result with gaps, or nil if every gap must stay in view.
 func RequestOf(r *Result) *Request {
 	m := r.model
-	if m.BootstrapServer != "" || len(m.in.Gaps) > 0 || len(r.LogDirs) == 0 && len(r.Findings) > 0 {
+	if m.BootstrapServer != "" || slices.ContainsFunc(m.in.Gaps, func(g gap.Gap) bool { return !g.Aside || g.Next.Kind == gap.Task }) || len(r.LogDirs) == 0 && len(r.Findings) > 0 {
 		return nil
 	}
 	if request := r.askForBroker(); request != nil || r.Failure != nil {

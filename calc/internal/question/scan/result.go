@@ -4,6 +4,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/inventory"
 )
 
 // Format is the value of the JSON field "format". docs/json/scan.md is its specification.
@@ -20,14 +21,15 @@ type Result struct {
 	Horizon calc.Millis  `json:"horizon_ms"`
 	Brokers int          `json:"brokers"`
 
-	LogDirs    []LogDir          `json:"log_dirs"` // worst first
-	Topics     []Topic           `json:"topics"`   // largest first
-	Findings   []Finding         `json:"findings"`
-	Target     *Target           `json:"free_target"` // nil unless ways to free space were asked for
-	Free       []Option          `json:"free"`        // best first
-	NotChecked []string          `json:"not_checked"`
-	Assumed    []calc.Assumption `json:"assumed"`
-	Warnings   []string          `json:"warnings"`
+	LogDirs    []LogDir           `json:"log_dirs"` // worst first
+	Topics     []Topic            `json:"topics"`   // largest first
+	Findings   []Finding          `json:"findings"`
+	Target     *Target            `json:"free_target"` // nil unless ways to free space were asked for
+	Free       []Option           `json:"free"`        // best first
+	NotChecked []string           `json:"not_checked"`
+	Assumed    []calc.Assumption  `json:"assumed"`
+	Warnings   []string           `json:"warnings"`
+	Outputs    []inventory.Output `json:"outputs"` // how the files were read
 
 	Units format.Units `json:"-"`
 
@@ -85,6 +87,9 @@ type LogDir struct {
 	Name    string  `json:"name"` // such as "/data/a on broker 2"
 	Verdict Verdict `json:"verdict"`
 	Error   string  `json:"error,omitempty"`
+
+	// Candidates are the brokers that it may be on, if Broker is nil and other files show the brokers.
+	Candidates []int32 `json:"-"`
 
 	Replicas int         `json:"replicas"`
 	Used     *calc.Bytes `json:"used_bytes"` // by its replicas

@@ -29,7 +29,8 @@ type Input struct {
 	Settings  []calc.Pair          // what-ifs, as "key" or "topic:key"
 	Goals     scenario.Goals       // those among the settings
 	Warnings  []string
-	Gaps      []gap.Gap // input that was not read, or that was overridden
+	Gaps      []gap.Gap       // input that was not read, or that was overridden
+	Reading   observe.Reading // how the files were read
 
 	Incidents []observe.Incident      // from the brokers' logs
 	Now       calc.Millis             // the present Unix time, or 0
@@ -81,7 +82,7 @@ func (m *model) result() *Result {
 		Format: Format, Horizon: m.horizon, Brokers: m.brokerCount(), Units: m.units, model: m,
 		LogDirs: m.logDirResults(), Topics: []Topic{}, Findings: m.findings(), Free: []Option{},
 		NotChecked: m.notChecked(), Assumed: append(m.assumptions(), m.estimateAssumptions()...), Warnings: append([]string{}, m.warnings...),
-		WhatIf: m.whatIf(), Failure: m.failure(),
+		WhatIf: m.whatIf(), Failure: m.failure(), Outputs: m.outputs(),
 	}
 	if m.TakenAt > 0 {
 		r.TakenAt = new(m.TakenAt)

@@ -52,6 +52,9 @@ func (r *Result) scope() string {
 	text := textfmt.Count(r.Brokers, "broker", "brokers") + ", " + textfmt.Count(len(r.Topics), "topic", "topics")
 	if len(r.Topics) == 0 && len(r.LogDirs) > 0 && r.model.BootstrapServer == "" { // df shows nothing else
 		text = textfmt.Count(len(r.LogDirs), "disk", "disks")
+		if hosts := r.model.in.Reading.Hosts; hosts > 1 {
+			text = fmt.Sprintf("%s on %d hosts", text, hosts)
+		}
 	}
 	if r.TakenAt != nil {
 		text += ", " + time.UnixMilli(int64(*r.TakenAt)).UTC().Format("2006-01-02 15:04 UTC") //text:no

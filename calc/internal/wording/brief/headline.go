@@ -73,7 +73,7 @@ func (b *Brief) writeHeadline(causes []Part) {
 }
 
 // undecided returns the finding for input with a gap that can turn the verdict. If the disks were measured, a fact leads, and
-// caveat names the gaps. Only input that could not be read then stays in the headline, because it may contradict the fact.
+// caveat names the gaps. Only a gap that may contradict the fact then stays in the headline. A skipped output never does.
 func (b *Brief) undecided() (_ Finding, caveat Part) {
 	holder := b.holder()
 	open := slices.DeleteFunc(slices.Clone(b.Gaps[:b.Deciding]), func(g gap.Gap) bool {
@@ -88,7 +88,7 @@ func (b *Brief) undecided() (_ Finding, caveat Part) {
 	}
 	holds.Verdict = nil
 	measured := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })
-	if measured && !slices.ContainsFunc(open, func(g gap.Gap) bool { return g.About == 0 }) {
+	if !slices.ContainsFunc(open, func(g gap.Gap) bool { return !g.Aside && (!measured || g.About == 0) }) {
 		return holds, NotRuledOut(open)
 	}
 	urgent := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return b.Limit.Status(bar.Used, bar.Size) != OK })

@@ -1,0 +1,276 @@
+package observe
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/parse/extract"
+	"github.com/partsize/partsize/calc/internal/parse/paste"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// Files is the user's files, with each paste split into its outputs. It does not change once it is made.
+type Files struct {
+	sources []inventory.Source
+	rows    []row
+	outputs []*output
+	inputs  []input
+	logs    []brokerText
+}
+
+// row is an entry of the list of outputs, with what is known of it before any reader has run.
+type row struct {
+	inventory.Output
+	source  int
+	pasted  *shell.Output // nil for a document
+	problem error         // why it cannot be read
+
+	// A [reading] sets the rest.
+	isRefused    bool // by a reader of package inventory
+	isLog        bool // of a broker, in a scan
+	isSuperseded bool // another kind of output shows the same more exactly
+}
+
+func (r row) kind() shell.Kind {
+	if r.pasted == nil {
+		return shell.Text
+	}
+	return r.pasted.Kind
+}
+
+// input is a file for [inventory.Read].
+type input struct {
+	inventory.Source
+	rows []int
+	// isFallback reports that it counts only if no snapshot is built. The readers of sizes then accept more than this package does.
+	isFallback bool
+}
+
+// brokerText is all of a file that may be the log of one broker.
+type brokerText struct {
+	inventory.Source
+	rows []int
+}
+
+// Split splits the pastes among some files. brokers has the user's choice of a broker, by [inventory.Output.Key], and may be nil.
+func Split(sources []inventory.Source, brokers map[string]int32) *Files {
+	f := &Files{sources: sources}
+	for i, s := range sources {
+		outputs, err := paste.Split(s.Name, s.Data, inventory.Detect)
+		if len(outputs) > 0 {
+			f.addPaste(i, outputs, brokers)
+			continue
+		}
+		r := row{Output: inventory.Output{File: s.Name, State: inventory.OutputRead}, source: i, problem: err}
+		rows := []int{len(f.rows)}
+		switch {
+		case extract.Listing.Is(s.Data):
+			var out *output
+			out, r.problem = readExtract(s.Name, s.Data, len(f.rows))
+			r.Kind, r.Host, r.Key = string(kafkaconf.FormatListing), out.host, out.hostKey
+			if id, chosen := brokers[r.Key]; chosen && out.id == nil {
+				out.id = &id
+			}
+			out.rows, f.outputs = rows, append(f.outputs, out)
+		case err == nil:
+			f.inputs = append(f.inputs, input{Source: s, rows: rows})
+			f.logs = append(f.logs, brokerText{s, rows})
+		}
+		f.rows = append(f.rows, r)
+	}
+	return f
+}
+
+// AreOf reports whether the files were made from some sources.
+func (f *Files) AreOf(sources []inventory.Source) bool {
+	return slices.EqualFunc(f.sources, sources, func(a, b inventory.Source) bool { return a.Name == b.Name && bytes.Equal(a.Data, b.Data) })
+}
+
+// HasMeasurements reports whether a file has the output of df, du or ls.
+func HasMeasurements(s inventory.Source) bool {
+	return len(Split([]inventory.Source{s}, nil).outputs) > 0
+}
+
+// addPaste adds the outputs of a file.
+func (f *Files) addPaste(source int, outputs []*shell.Output, brokers map[string]int32) {
+	s := f.sources[source]
+	var pieces []*piece
+	var labels []string
+	texts, seen := map[string][]int{}, map[shell.Kind]bool{}
+	for i, o := range outputs {
+		at := len(f.rows)
+		r := newRow(s.Name, source, o)
+		switch {
+		case o.Kind.IsOfHost():
+		case o.Kind == shell.Change || o.Kind == shell.Text && !paste.IsDocument(o, inventory.Detect):
+			if r.State = inventory.OutputUnused; paste.WasRetried(outputs, i) {
+				r.State, r.Detail = inventory.OutputReplaced, "the command failed, and was run again"
+			} else if problem := paste.Problem(o); problem != "" {
+				r.problem = errors.New(problem)
+			}
+		case len(outputs) == 1:
+			f.inputs = append(f.inputs, input{Source: s, rows: []int{at}})
+		default:
+			part := inventory.Source{Name: s.Name, Data: paste.Text(o)}
+			if seen[o.Kind] {
+				part.Name = withLine(s.Name, o.First)
+			}
+			f.inputs, seen[o.Kind] = append(f.inputs, input{Source: part, rows: []int{at}}), true
+		}
+		if o.Kind == shell.Log || o.Kind == shell.Text {
+			if texts[o.Label] == nil {
+				labels = append(labels, o.Label)
+			}
+			texts[o.Label] = append(texts[o.Label], at)
+		}
+		if o.Kind.IsOfHost() || (o.Kind == shell.Text || o.Kind == shell.Log) && idIn(o) != nil {
+			p, err := readPiece(o, at)
+			if r.problem = cmp.Or(r.problem, err); p != nil {
+				pieces = append(pieces, p)
+			} else if o.Kind == shell.Ls || o.Mixed && !o.Looped {
+				f.inputs = append(f.inputs, input{Source: inventory.Source{Name: s.Name, Data: paste.Text(o)}, rows: []int{at}, isFallback: true})
+			}
+		}
+		f.rows = append(f.rows, r)
+	}
+	for _, label := range labels {
+		text := brokerText{s, texts[label]}
+		if len(outputs) > 1 {
+			text.Data = paste.Text(f.pasted(text.rows)...)
+		}
+		f.logs = append(f.logs, text)
+	}
+	f.addHosts(source, pieces, brokers)
+}
+
+func newRow(file string, source int, o *shell.Output) row {
+	r := row{source: source, pasted: o}
+	r.Output = inventory.Output{File: file, FirstLine: o.First, LastLine: o.Last, Kind: o.Kind.String(), State: inventory.OutputRead}
+	if o.Kind.IsOfHost() || o.Failed.IsOfHost() {
+		r.Host = o.Label
+	}
+	if r.Kind == "" && o.First <= o.Prompt {
+		r.Kind = o.Program
+	}
+	r.Kind = cmp.Or(o.Failed.String(), r.Kind)
+	return r
+}
+
+func (f *Files) pasted(rows []int) (outputs []*shell.Output) {
+	for _, i := range rows {
+		outputs = append(outputs, f.rows[i].pasted)
+	}
+	return outputs
+}
+
+func withLine(name string, line int) string { return fmt.Sprintf("%s%s%d)", name, runMark, line) } //text:no
+
+// addHosts adds an output for each run on each host of a file.
+func (f *Files) addHosts(source int, pieces []*piece, brokers map[string]int32) {
+	file := f.sources[source].Name
+	_, isNamed := idInName(file)
+	hosts := slices.DeleteFunc(hostsOf(pieces, isNamed), func(h *host) bool { return !h.hasOutput() })
+	for _, p := range pieces {
+		if p.Kind == shell.ID || p.Kind == shell.Text && !paste.IsDocument(p.Output, inventory.Detect) {
+			f.rows[p.row].State = inventory.OutputUnused // unless its host has an output
+		}
+	}
+	taken, twins := map[string]bool{}, map[string]int{}
+	for i, title := range titles(hosts) {
+		h, name := hosts[i], file
+		if len(hosts) > 1 {
+			name += hostMark + title + ")"
+		}
+		twins[h.label]++
+		key := fmt.Sprintf("%s\n%s\n%d", file, h.label, twins[h.label]) //text:no
+		id := h.id
+		if chosen, ok := brokers[key]; ok && id == nil {
+			id = &chosen
+		}
+		for _, run := range h.runs {
+			for _, part := range apartFromTotals(run) {
+				out := newOutput(name)
+				if taken[name] {
+					out.name = withLine(name, part[0].First)
+				}
+				taken[name] = true
+				out.id, out.isStated, out.host = id, h.id != nil, h.label
+				out.place = part[max(slices.IndexFunc(part, func(p *piece) bool { return p.id == nil }), 0)].Place
+				out.file, out.hostKey = strconv.Itoa(source), strconv.Itoa(source)+"\n"+strconv.Itoa(i)
+				out.isGuess = len(hosts) > 1 && out.named != nil && id == nil && (out.place.Heading != title || out.place.Route != "")
+				if len(hosts) > 1 && strings.Contains(title, twinMark) {
+					out.named = nil
+				}
+				for _, p := range part {
+					f.rows[p.row].Key, f.rows[p.row].State = key, inventory.OutputRead
+					if len(hosts) > 1 && p.Kind.IsOfHost() {
+						f.rows[p.row].Host = title
+					}
+				}
+				f.addRun(out, part)
+			}
+		}
+	}
+}
+
+// apartFromTotals gives each output of du that shows no log directory a part of its own, so that its pipe does not count as
+// shortening the list of partitions.
+func apartFromTotals(run []*piece) [][]*piece {
+	parts := [][]*piece{nil}
+	for _, p := range run {
+		if p.Kind == shell.Du && !p.hasSizes && p.duDirs == nil {
+			parts = append(parts, []*piece{p})
+		} else {
+			parts[0] = append(parts[0], p)
+		}
+	}
+	return slices.DeleteFunc(parts, func(part []*piece) bool { return part == nil })
+}
+
+// addRun adds the outputs of one host that show different things.
+func (f *Files) addRun(out *output, run []*piece) {
+	var c content
+	rows := map[shell.Kind][]int{}
+	for _, p := range run {
+		for i := range p.df.volumes {
+			p.df.volumes[i].row = p.row
+		}
+		c.add(p.content)
+		out.rows, rows[p.Kind] = append(out.rows, p.row), append(rows[p.Kind], p.row)
+	}
+	out.pieces = run
+	if err := out.take(c); err != nil {
+		for _, i := range rows[shell.Ls] {
+			f.rows[i].problem = err
+		}
+	}
+	if listed := f.pasted(rows[shell.Ls]); slices.ContainsFunc(listed, paste.ListsSegments) {
+		f.inputs = append(f.inputs, input{Source: inventory.Source{Name: out.name, Data: paste.Text(listed...)}, rows: rows[shell.Ls], isFallback: true})
+	}
+	if sizes := f.pasted(rows[shell.Du]); sizes != nil {
+		// The reader of du says what is wrong with an output that shows neither partitions nor an empty log directory.
+		out.hasSizes = c.hasSizes || c.duDirs == nil || c.hasLarge && c.df.volumes == nil
+		f.inputs = append(f.inputs, input{Source: inventory.Source{Name: out.name, Data: duText(sizes, run)}, rows: rows[shell.Du], isFallback: !out.hasSizes})
+	}
+	f.outputs = append(f.outputs, out)
+}
+
+// duText returns some outputs of du as one file, with the block size of macOS if df shows it.
+//
+//text:no
+func duText(sizes []*shell.Output, run []*piece) []byte {
+	if slices.ContainsFunc(run, func(p *piece) bool { return p.df.unit == 512 }) {
+		for i, o := range sizes {
+			sizes[i] = new(*o)
+			sizes[i].Command = "du -B512" + strings.TrimPrefix(o.Command, "du") // the command's own unit comes later
+		}
+	}
+	return paste.Text(sizes...)
+}

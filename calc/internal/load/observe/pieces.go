@@ -1,0 +1,204 @@
+package observe
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/parse/paste"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file reads each output of df, du or ls alone, and joins those of one run.
+
+// piece is an output about one host.
+type piece struct {
+	*shell.Output
+	row      int // its index in the list of outputs
+	id       *int32
+	subjects map[string]figure // what a second output of its host would show again
+	content
+}
+
+// figure is what an output shows about a subject. The zero value equals nothing.
+type figure struct {
+	size, used string // as they are written
+	percent    int
+}
+
+// equals reports whether two figures are the same, possibly in other units.
+func (f figure) equals(other figure) bool {
+	return f.used != "" && f.percent == other.percent && (f.used == other.used || f.size != other.size)
+}
+
+// maxDuRows is the limit of the reader of du.
+const maxDuRows = 500_000
+
+var errMixed = errors.New("nothing separates the hosts or directories in this output of du; " +
+	"print the name of each host above its lines, and use absolute paths")
+
+// readPiece reads an output of df, du or ls, or one that shows a broker's ID.
+func readPiece(o *shell.Output, row int) (*piece, error) {
+	p := &piece{Output: o, row: row, subjects: map[string]figure{}}
+	switch {
+	case o.Kind == shell.Du && len(o.Rows) > maxDuRows:
+		return nil, fmt.Errorf("the output of du has more than %d lines; split it into several files", maxDuRows)
+	case o.Mixed:
+		return nil, errMixed
+	case o.Kind == shell.Du:
+		p.readDu()
+	case o.Kind == shell.Df || o.Kind == shell.Ls:
+		if err := p.read(paste.Rows(o, false), func(string) {}); err != nil {
+			return nil, err
+		}
+	default:
+		p.id = idIn(o)
+	}
+	for _, v := range p.df.volumes {
+		if !v.isSystem() || len(p.df.volumes) == 1 {
+			p.subjects["df "+v.mount] = figure{v.written[0], v.written[1], v.percent}
+		}
+	}
+	for _, d := range p.ls.dirs {
+		if slices.ContainsFunc(d.files, isSegment) {
+			p.subjects["ls "+d.path] = figure{}
+		}
+	}
+	if o.Looped && len(p.subjects) > 0 {
+		p.subjects[o.Kind.String()] = figure{}
+	}
+	return p, nil
+}
+
+// idIn returns the broker that an output such as server.properties names, or nil unless there is exactly one.
+func idIn(o *shell.Output) (found *int32) {
+	for _, r := range o.Rows {
+		if id, ok := shell.BrokerID(strings.TrimSpace(r.Text)); ok && found != nil && id != *found {
+			return nil
+		} else if ok {
+			found = &id
+		}
+	}
+	return found
+}
+
+// readDu finds the subjects and the log directories. The sizes are for the reader of du.
+func (p *piece) readDu() {
+	totals := map[string]figure{}
+	for _, r := range p.Rows {
+		size, name, ok := shell.DuRow(strings.TrimSpace(r.Text))
+		if !path.IsAbs(name) && path.IsAbs(p.Dir) {
+			name = path.Join(p.Dir, name)
+		}
+		switch {
+		case !ok:
+		case shell.IsPartition(name):
+			p.subjects["du "+path.Base(name)] = figure{used: size}
+		case shell.IsMetaFile(name):
+			p.addDuDir(path.Dir(name))
+		default:
+			totals["total "+name] = figure{used: size}
+			bytes, _, ok := shell.ParseSize(size, units.KiB)
+			p.hasLarge = p.hasLarge || ok && bytes >= 100*units.MiB
+		}
+	}
+	if p.hasSizes = paste.ListsPartitions(p.Output); !p.hasSizes && p.duDirs == nil {
+		p.subjects = totals
+	} else if p.Command != "" { // another host has other partitions
+		p.subjects[p.Dir+" "+p.Command] = figure{}
+	}
+}
+
+// content is what some lines of df, du and ls show.
+type content struct {
+	df       dfReader
+	ls       listingReader
+	duDirs   []string // the log directories whose own files du shows, even if they have no partition
+	hasSizes bool     // du shows partitions
+	hasLarge bool     // du shows an entry that an empty log directory cannot explain
+}
+
+func (c *content) addDuDir(dir string) {
+	if !slices.Contains(c.duDirs, dir) {
+		c.duDirs = append(c.duDirs, dir)
+	}
+}
+
+// read reads lines of df and ls, and passes those that are not from ls on.
+func (c *content) read(rows []shell.Row, other func(line string)) error {
+	for l := range shell.Lines(textsOf(rows)) {
+		handled, err := c.ls.line(l)
+		if !handled {
+			err = c.df.line(l.Text)
+			other(l.Text)
+		}
+		if err != nil {
+			return fmt.Errorf("line %d: %w", rows[l.Index].Number, err)
+		}
+	}
+	return nil
+}
+
+func textsOf(rows []shell.Row) []string {
+	lines := make([]string, len(rows))
+	for i, r := range rows {
+		lines[i] = r.Text
+	}
+	return lines
+}
+
+// add adds what a later output of the same run shows.
+func (c *content) add(other content) {
+	c.df.volumes, c.df.exhausted = append(c.df.volumes, other.df.volumes...), append(c.df.exhausted, other.df.exhausted...)
+	c.hasSizes, c.hasLarge = c.hasSizes || other.hasSizes, c.hasLarge || other.hasLarge
+	c.ls.denied = append(c.ls.denied, other.ls.denied...)
+	for _, d := range other.ls.dirs {
+		*c.ls.directory(d.path) = *d
+	}
+	for _, dir := range other.duDirs {
+		c.addDuDir(dir)
+	}
+}
+
+// storedHost matches the line of an extract that names its host. The numbers stand for the parts of a [shell.Place].
+var storedHost = regexp.MustCompile(`^ssh (\S+) echo(?: (\d+) (\d+) (\d+))?$`) //text:no
+
+// readExtract reads what [extractListing] has written.
+func readExtract(name string, data []byte, row int) (*output, error) {
+	var rows []shell.Row
+	for line := range strings.Lines(string(data)) {
+		rows = append(rows, shell.Row{Number: len(rows) + 1, Text: line})
+	}
+	out, c := newOutput(name), content{}
+	out.hostKey, _, _ = strings.Cut(name, runMark)
+	out.file, out.isStored = FileOf(name), true
+	c.df.keepsSizes = !strings.Contains(string(data), "\n"+exactSizes+"\n")
+	hosts := map[string]bool{}
+	err := c.read(rows, func(line string) {
+		_, file, isDu := shell.DuRow(line)
+		if id, ok := shell.BrokerID(line); ok {
+			out.id, out.isStated = &id, true
+		} else if m := storedHost.FindStringSubmatch(line); m != nil {
+			number := func(i int) string { return strings.TrimPrefix(m[i], "0") }
+			out.host, hosts[m[1]] = m[1], true
+			out.place = shell.Place{Prompt: number(2), Hop: number(3), Route: number(4)}
+		} else if isDu && shell.IsMetaFile(file) {
+			c.addDuDir(path.Dir(file))
+		}
+	})
+	for i := range c.df.volumes {
+		c.df.volumes[i].row = row
+	}
+	if len(hosts) > 1 {
+		out.host = ""
+	}
+	if problem := out.take(c); problem != errNoPartition {
+		err = cmp.Or(err, problem)
+	}
+	return out, err
+}

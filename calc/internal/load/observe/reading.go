@@ -1,0 +1,245 @@
+package observe
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/parse/paste"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// This file keeps the state of each output while the files are read for one question. An output that cannot be read costs only
+// itself. A file of which nothing can be read is an error.
+
+// reading is one use of some files.
+type reading struct {
+	*Files
+	rows []row   // a copy
+	used []input // those that the inventory has, in its order
+	// strict are the rows whose problem is an error although their file has other outputs.
+	strict map[int]bool
+
+	// The rest is set by [reading.build], and described at [Reading].
+	hosts      int
+	guessed    []int32
+	candidates map[int32][]int32
+	others     []OtherVolume
+	outvoting  []Disputed
+}
+
+func (f *Files) begin() *reading {
+	return &reading{Files: f, rows: slices.Clone(f.rows), strict: map[int]bool{}, candidates: map[int32][]int32{}}
+}
+
+// read returns the inventory of the inputs, without the outputs that a reader refuses. With fallback, that includes ls.
+func (r *reading) read(fallback bool, options inventory.Options, read Reader) *inventory.Inventory {
+	inputs := slices.DeleteFunc(slices.Clone(r.inputs), func(in input) bool { return in.isFallback && !fallback })
+	inv := readKeepingSnapshot(sourcesOf(inputs), options, read)
+	r.take(inputs, inv)
+	addFilters(sourcesOf(r.used), inv)
+	return inv
+}
+
+// take records what an inventory has made of some inputs, and removes the outputs that a reader has refused. The error of a
+// document stays.
+func (r *reading) take(inputs []input, inv *inventory.Inventory) {
+	if r.used = inputs; len(inv.Files) != len(inputs) {
+		return
+	}
+	var files []inventory.File
+	r.used = nil
+	for i, file := range inv.Files {
+		for _, at := range inputs[i].rows {
+			row := &r.rows[at]
+			if row.isRefused = file.Error != ""; row.isRefused && (row.problem == nil || !inputs[i].isFallback) {
+				row.problem = errors.New(file.Error)
+			} else if !row.isRefused && inputs[i].isFallback {
+				row.problem = nil
+			}
+			if row.kind() == shell.Text && file.Format != kafkaconf.FormatUnknown {
+				row.Kind = string(file.Format)
+			}
+			row.Detail = detailOf(file)
+		}
+		if file.Error == "" || r.rows[inputs[i].rows[0]].pasted == nil || file.NeedsParser {
+			files, r.used = append(files, file), append(r.used, inputs[i])
+		}
+	}
+	if len(files) < len(inv.Files) {
+		inv.Files = files
+	}
+}
+
+func sourcesOf(inputs []input) (sources []inventory.Source) {
+	for _, in := range inputs {
+		sources = append(sources, in.Source)
+	}
+	return sources
+}
+
+// detailOf counts what the output of one of Kafka's tools shows, or returns "".
+func detailOf(f inventory.File) string {
+	if f.Document == nil || f.Document.Config == nil {
+		return ""
+	}
+	brokers := map[int32]bool{}
+	for _, d := range f.Document.Config.Read.LogDirs {
+		brokers[d.Broker] = true
+	}
+	if len(brokers) > 0 {
+		return textfmt.Count(len(brokers), "broker", "brokers")
+	} else if topics := f.Document.Config.Read.Topics; len(topics) > 0 {
+		return textfmt.Count(len(topics), "topic", "topics")
+	}
+	return ""
+}
+
+// reject records why the pieces of an output cannot be used. Without kinds, that applies to all of them.
+func (r *reading) reject(out *output, err error, strict bool, kinds ...shell.Kind) {
+	for _, i := range out.rows {
+		if row := &r.rows[i]; row.problem == nil && (row.pasted == nil || row.kind().IsOfHost() && kinds == nil || slices.Contains(kinds, row.kind())) {
+			row.problem, r.strict[i] = err, strict
+		}
+	}
+}
+
+// matters reports whether a row that was not read may have sizes or configs.
+func (r row) matters() bool {
+	return r.pasted == nil || paste.MayHaveSizes(r.pasted) || paste.MayHaveConfigs(r.pasted)
+}
+
+// failures returns the problem of each file that has nothing readable, or a strict one, by the index of its source.
+func (r *reading) failures() map[int]error {
+	failed, readable, hasLog, matters := map[int]error{}, map[int]bool{}, map[int]bool{}, map[int]bool{}
+	for _, row := range r.rows {
+		isRead := row.problem == nil && row.State != inventory.OutputUnused && (row.pasted == nil || row.pasted.Failed == shell.Text || row.State == inventory.OutputRead)
+		readable[row.source] = readable[row.source] || isRead && row.kind() != shell.ID
+		hasLog[row.source] = hasLog[row.source] || row.isLog
+		if row.problem != nil && !matters[row.source] {
+			failed[row.source], matters[row.source] = row.problem, row.matters()
+		}
+	}
+	hasContent := slices.Contains(slices.Collect(maps.Values(readable)), true)
+	for source := range r.sources {
+		if failed[source] = cmp.Or(failed[source], errNoOutput); readable[source] || hasLog[source] && hasContent && !matters[source] {
+			delete(failed, source)
+		}
+	}
+	for i, row := range r.rows {
+		if r.strict[i] {
+			failed[row.source] = row.problem
+		}
+	}
+	return failed
+}
+
+var errNoOutput = errors.New("no output of df, du, ls -l or Kafka's tools was found, and no storage setting")
+
+// err joins some failures, each with the name of its file.
+func (r *reading) err(failed map[int]error) (err error) {
+	for i, s := range r.sources {
+		if failed[i] != nil {
+			err = errors.Join(err, errorIn(s.Name, failed[i]))
+		}
+	}
+	return err
+}
+
+func errorIn(file string, err error) error {
+	return errors.New(inventory.Place{File: file}.Prefix(err.Error()))
+}
+
+// addSkipped adds a warning for each output of a paste that was not read, and may have sizes or configs.
+func (r *reading) addSkipped(inv *inventory.Inventory, failed map[int]error) {
+	for _, row := range r.rows {
+		if row.problem != nil && row.pasted != nil && row.matters() && failed[row.source] == nil {
+			n := paste.Skipped(row.pasted, row.problem.Error())
+			inv.Warnings = append(inv.Warnings, inventory.Notice{Text: n.Text, Place: inventory.Place{File: row.File}, Kind: n.Kind, Subject: n.Subject})
+		}
+	}
+}
+
+// finish adds to an inventory what was skipped, and the error of each file that it does not have yet.
+func (r *reading) finish(inv *inventory.Inventory) *inventory.Inventory {
+	failed := r.failures()
+	r.addSkipped(inv, failed)
+	for i, s := range r.sources {
+		isListed := func(f inventory.File) bool { return f.Name == s.Name && f.Error != "" }
+		if err := failed[i]; err != nil && !slices.ContainsFunc(inv.Files, isListed) {
+			format := inventory.Detect(s.Data, s.Name)
+			inv.Files = append(inv.Files, inventory.File{Name: s.Name, Format: format, Error: err.Error(), Document: &inventory.Document{Format: format, Err: err}})
+		}
+	}
+	return inv
+}
+
+// list returns the outputs with their final states.
+func (r *reading) list() []inventory.Output {
+	all := make([]inventory.Output, len(r.rows))
+	for i, row := range r.rows {
+		switch all[i] = row.Output; {
+		case row.isSuperseded:
+			all[i].State = inventory.OutputUnused
+		case row.problem == nil:
+		case row.matters():
+			all[i].State, all[i].Detail, all[i].Withholds = inventory.OutputSkipped, row.problem.Error(), true
+		default:
+			all[i].State, all[i].Detail = inventory.OutputUnused, ""
+		}
+	}
+	return all
+}
+
+// contains reports whether a place is in an output.
+func (r row) contains(p inventory.Place) bool {
+	return (r.File == p.File || r.File == FileOf(p.File)) && (r.pasted == nil || int64(r.FirstLine) <= p.Line && p.Line <= int64(r.LastLine))
+}
+
+// rowAt returns the last row that contains a place, or −1. The lines of hosts can be interleaved.
+func (r *reading) rowAt(p inventory.Place) int {
+	for i, row := range slices.Backward(r.rows) {
+		if row.contains(p) {
+			return i
+		}
+	}
+	return -1
+}
+
+// markReplaced marks the outputs of Kafka's tools of which nothing is left in an inventory.
+func (r *reading) markReplaced(inv *inventory.Inventory) {
+	replaced := map[int]bool{}
+	for _, n := range inv.Warnings {
+		if n.Kind == kafkaconf.Replaced && n.Other.Line > 0 {
+			replaced[r.rowAt(n.Other)] = true
+		}
+	}
+	if len(replaced) == 0 {
+		return
+	}
+	places := map[inventory.Place]bool{}
+	for _, s := range inv.Sizes {
+		places[s.Place] = true
+	}
+	for _, t := range inv.Topics {
+		if t.Partitions != nil {
+			places[t.Partitions.Place] = true
+		}
+		for _, s := range t.Settings {
+			places[s.Place] = true
+		}
+	}
+	for i := range replaced {
+		if i >= 0 && !slices.ContainsFunc(slices.Collect(maps.Keys(places)), r.rows[i].contains) {
+			r.replace(i)
+		}
+	}
+}
+
+func (r *reading) replace(i int) {
+	r.rows[i].State, r.rows[i].Detail = inventory.OutputReplaced, "a later output shows the same"
+}

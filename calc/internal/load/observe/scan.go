@@ -1,0 +1,202 @@
+package observe
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/newer"
+	"github.com/partsize/partsize/calc/internal/parse/paste"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Observation is what some files show of a running cluster.
+type Observation struct {
+	Cluster   *estimate.Cluster    // nil after an error
+	Inventory *inventory.Inventory // its configs
+	Incidents []Incident
+	Reading
+}
+
+// Reading is how the files were read, and what that leaves open.
+type Reading struct {
+	Outputs []inventory.Output
+	// Unreadable are the errors of the files that were left out.
+	Unreadable []Unreadable
+	// Hosts is the number of hosts with an output of df, du or ls. SilentHosts counts those whose only such output was skipped.
+	Hosts, SilentHosts int
+	// SkipsSizes and SkipsConfigs report what the skipped outputs may have.
+	SkipsSizes, SkipsConfigs bool
+	// Guessed are the brokers whose df no file assigns to them.
+	Guessed []int32
+	// Candidates are the brokers that each one with a negative ID may be.
+	Candidates map[int32][]int32
+	Disputed   []Disputed
+	Others     []OtherVolume
+}
+
+// Unreadable is a file of which nothing was read.
+type Unreadable struct{ File, Error string }
+
+// Disputed is the usage of a log directory in an output that another one contradicts. No date shows which is newer.
+type Disputed struct {
+	Output int // its index in the list
+	Broker int32
+	Path   string
+	Used   units.Bytes
+	Counts bool // it has outvoted the other output; otherwise it was replaced
+}
+
+// Scan returns what the files show. inv is the result of [Files.Inventory]. It and read may be nil. Of files beside a snapshot,
+// only the output of ls and df is used. With lenient, a file that cannot be read is left out, unless there is no other.
+// After an error, the observation has only its outputs.
+func (f *Files) Scan(inv *inventory.Inventory, options inventory.Options, read Reader, lenient bool) (o Observation, err error) {
+	if read == nil {
+		read = inventory.Read
+	}
+	r := f.begin()
+	snapshots := slices.DeleteFunc(sourcesOf(f.inputs), func(s inventory.Source) bool { return !snapshot.Is(s.Data) })
+	if inv != nil && inv.Err() == nil && f.areDocuments() {
+		r.take(f.inputs, inv)
+	} else {
+		inv = r.read(false, options, read)
+	}
+	o.Incidents = r.incidents(len(snapshots) > 0)
+	inv = r.withoutFailures(inv)
+	switch {
+	case len(snapshots) > 1:
+		return Observation{Reading: Reading{Outputs: r.list()}}, errorIn(snapshots[1].Name, errors.New("a scan reads only one snapshot"))
+	case len(snapshots) == 1 && len(r.used) > 1 && cluster.Observed(inv) != nil:
+		inv = r.besideSnapshot(snapshots, inv, options)
+	}
+	r.markReplaced(inv)
+	c := cluster.Observed(inv)
+	if len(f.outputs) > 0 || c == nil {
+		var s *snapshot.Snapshot
+		if s, err = r.build(inv, options, true); err == errNoCluster && o.Incidents != nil {
+			s, err = &snapshot.Snapshot{Format: snapshot.Format}, nil
+		}
+		if err == nil && c == nil {
+			markLeaderless(s, sourcesOf(r.used), inv)
+		}
+		if err == nil {
+			c = estimate.New(s)
+		}
+	}
+	failed := r.failures()
+	if o.Outputs = r.list(); len(failed) > 0 && (!lenient || err != nil || len(failed) == len(f.sources)) {
+		return o, r.err(failed)
+	} else if err != nil {
+		return o, err
+	}
+	r.addSkipped(inv, failed)
+	o.Cluster, o.Inventory, o.Guessed, o.Candidates = c, inv, r.guessed, r.candidates
+	r.describe(&o.Reading, inv, failed)
+	return o, nil
+}
+
+// areDocuments reports whether no file is terminal output.
+func (f *Files) areDocuments() bool {
+	return len(f.inputs) == len(f.sources) && !slices.ContainsFunc(f.rows, func(r row) bool { return r.pasted != nil })
+}
+
+// incidents returns the failures in the brokers' logs. A log needs neither a failure nor a config: brokers start a new one every
+// hour, so most have none.
+func (r *reading) incidents(hasSnapshot bool) []Incident {
+	var logs []*brokerLog
+	for _, text := range r.logs {
+		found := readLogs(text.Source)
+		logs = joinLogs(logs, found)
+		for _, i := range text.rows {
+			row := &r.rows[i]
+			isInRow := func(l logLine) bool {
+				return row.pasted == nil || int64(row.FirstLine) <= l.Line && l.Line <= int64(row.LastLine)
+			}
+			hasEvent := slices.ContainsFunc(found, func(log *brokerLog) bool { return slices.ContainsFunc(log.lines, isInRow) })
+			if hasEvent && row.problem != nil || hasEvent && row.State == inventory.OutputUnused {
+				row.problem, row.State, row.Kind = nil, inventory.OutputRead, shell.Log.String()
+			}
+			row.isLog = hasEvent || row.kind() == shell.Log
+		}
+	}
+	return incidentsOf(logs, hasSnapshot)
+}
+
+// withoutFailures returns an inventory without the files that were not read. Their rows have the errors.
+func (r *reading) withoutFailures(inv *inventory.Inventory) *inventory.Inventory {
+	kept := *inv
+	kept.Warnings = slices.DeleteFunc(slices.Clone(inv.Warnings), func(n inventory.Notice) bool {
+		return n.Kind == kafkaconf.UnreadFile && slices.ContainsFunc(inv.Files, func(f inventory.File) bool { return f.Name == n.File && f.Error != "" })
+	})
+	kept.Files = slices.DeleteFunc(slices.Clone(inv.Files), func(f inventory.File) bool { return f.Error != "" })
+	r.used = slices.DeleteFunc(slices.Clone(r.used), func(in input) bool { return r.rows[in.rows[0]].isRefused })
+	return &kept
+}
+
+// besideSnapshot returns the inventory of a snapshot alone, with warnings about the other files among all.
+func (r *reading) besideSnapshot(snapshots []inventory.Source, all *inventory.Inventory, options inventory.Options) *inventory.Inventory {
+	inv := inventory.Read(snapshots, options)
+	inv.Warnings = append(inv.Warnings, newTopics(all, inv)...)
+	for _, f := range all.Files { // either may be newer, so a config that Kafka's tools show can still forbid a deletion
+		if f.Format == kafkaconf.FormatTopics || f.Format == kafkaconf.FormatDescribe {
+			inv.Files = slices.Insert(inv.Files, 0, f)
+		}
+	}
+	for _, in := range r.used {
+		if snapshot.Is(in.Data) || r.rows[in.rows[0]].isLog {
+			continue
+		}
+		inv.Warnings = append(inv.Warnings, inventory.Notice{
+			Text: "its settings are not used, because the snapshot has the configs; use key=value to change them", Place: inventory.Place{File: in.Name},
+			Effect: kafkaconf.Harmless, Kind: kafkaconf.Unused,
+		})
+		for _, i := range in.rows {
+			r.rows[i].Detail = "the snapshot has the configs and sizes"
+			r.rows[i].isSuperseded = true
+		}
+	}
+	return inv
+}
+
+// describe adds what the skipped and the replaced outputs leave open.
+func (r *reading) describe(to *Reading, inv *inventory.Inventory, failed map[int]error) {
+	for i, s := range r.sources {
+		if failed[i] != nil {
+			to.Unreadable = append(to.Unreadable, Unreadable{s.Name, errorIn(s.Name, failed[i]).Error()})
+		}
+	}
+	keys, labels := map[string]bool{}, map[string]bool{}
+	for i, o := range to.Outputs {
+		if kind := r.rows[i].kind(); o.Key != "" && o.State == inventory.OutputRead && kind.IsOfHost() && kind != shell.ID {
+			keys[o.Key], labels[r.rows[i].pasted.Label] = true, true
+		}
+	}
+	to.Hosts, to.Others = r.hosts, r.others
+	for i, row := range r.rows {
+		if !to.Outputs[i].Withholds {
+			continue
+		}
+		p := row.pasted
+		to.SkipsConfigs = to.SkipsConfigs || p == nil || paste.MayHaveConfigs(p)
+		to.SkipsSizes = to.SkipsSizes || p == nil || paste.MayHaveSizes(p)
+		if p != nil && (p.Kind.IsOfHost() || p.Failed.IsOfHost()) && !p.Mixed && !keys[row.Key] && (!labels[p.Label] || p.Looped) {
+			to.SilentHosts++
+			labels[p.Label] = true
+		}
+	}
+	to.Disputed = r.outvoting
+	for _, n := range inv.Warnings {
+		if n.Kind != kafkaconf.EarlierUsage {
+			continue
+		}
+		if i := r.rowAt(n.Place); i >= 0 {
+			broker, path := newer.ParseDir(n.Subject)
+			to.Disputed = append(to.Disputed, Disputed{Output: i, Broker: broker, Path: path, Used: n.AtMost})
+		}
+	}
+}

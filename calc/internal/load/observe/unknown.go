@@ -1,0 +1,182 @@
+package observe
+
+import (
+	"cmp"
+	"maps"
+	"path"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/newer"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file keeps the outputs whose broker is unknown, and records which brokers they may be from.
+
+// addUnmatched shows the volumes of a df output as those of a broker without an ID, so that their usage counts. It returns that ID.
+func (b *builder) addUnmatched(out *output) int32 {
+	known := slices.Sorted(maps.Keys(b.brokers))
+	broker := b.broker(slices.Min(append(known, 0)) - 1)
+	var mounts []*volume
+	paths := map[*volume][]string{}
+	for _, id := range known {
+		for _, dir := range b.brokers[id].LogDirs {
+			if v := volumeOf(out.volumes, path.Clean(dir.Path), 0); v != nil && !slices.Contains(paths[v], dir.Path) {
+				if paths[v] = append(paths[v], dir.Path); len(paths[v]) == 1 {
+					mounts = append(mounts, v)
+				}
+			}
+		}
+	}
+	for _, v := range mounts {
+		name := paths[v][0]
+		if len(paths[v]) > 1 { // as with Strimzi, whose paths have the broker's ID
+			name = v.mount
+		}
+		index := logDir(broker, name)
+		b.setVolume(broker, &broker.LogDirs[index], v)
+	}
+	if broker.LogDirs == nil {
+		b.addBareVolumes(broker, out.volumes, false)
+	}
+	broker.Listing = cmp.Or(out.name, "listing")
+	b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "the broker of this df output is unknown; "+idAdvice)
+	b.brokerGap(broker.ID, snapshot.GapListing, snapshot.NotGiven, listingAdvice)
+	return broker.ID
+}
+
+// leaveRoomFor removes the sizes of one of the brokers that a listing matches equally, so that its replicas count once. All
+// have the same replicas, so it takes the one that the host's number or the sizes suggest. The listing keeps no ID.
+func (b *builder) leaveRoomFor(out *output, m *matcher) {
+	open := slices.DeleteFunc(slices.Clone(m.open[out]), func(id int32) bool {
+		return len(b.brokers[id].LogDirs) == 0 || slices.Contains(slices.Collect(maps.Values(m.ids)), id)
+	})
+	if len(open) == 0 {
+		return
+	}
+	distance := map[int32]units.Bytes{}
+	for _, d := range out.listing.logDirs {
+		for _, r := range d.replicas {
+			for _, log := range b.partition(r.partitionName).Logs {
+				distance[log.Broker] = intmath.Add(distance[log.Broker], max(log.Bytes-r.log.Bytes, r.log.Bytes-log.Bytes))
+			}
+		}
+	}
+	id, isNumbered := numberOf(out.host)
+	if !isNumbered || !slices.Contains(open, id) {
+		id = slices.MinFunc(open, func(a, b int32) int { return cmp.Compare(distance[a], distance[b]) })
+	}
+	// The listing may omit replicas, so it takes over those of the other broker.
+	unnamed := b.broker(m.ids[out])
+	unnamed.LogDirs, b.brokers[id].LogDirs, m.dirs[unnamed.ID] = b.brokers[id].LogDirs, nil, m.dirs[id]
+	for _, p := range b.partitions {
+		for i := range p.Logs {
+			if p.Logs[i].Broker == id {
+				p.Logs[i].Broker = unnamed.ID
+			}
+		}
+	}
+}
+
+// fitting returns the brokers whose replicas fit in the used space of some volumes, among those that have no df. If there is
+// none, the output may be older, and all are returned.
+func (b *builder) fitting(out *output, m *matcher) []int32 {
+	var all, fit []int32
+	stored := b.storedBytes()
+	for _, id := range slices.Sorted(maps.Keys(b.brokers)) {
+		if id < 0 || m.ids[out] != id && m.volumesOf(id) != nil {
+			continue
+		}
+		all = append(all, id)
+		replicas := map[*volume]units.Bytes{}
+		for i, dir := range b.brokers[id].LogDirs {
+			v := volumeOf(out.volumes, path.Clean(dir.Path), 0)
+			replicas[v] = intmath.Add(replicas[v], stored[id][i])
+		}
+		delete(replicas, nil)
+		fits := len(replicas) > 0 || len(b.brokers[id].LogDirs) == 0
+		for v, size := range replicas {
+			fits = fits && size <= v.used+v.used/50
+		}
+		if fits {
+			fit = append(fit, id)
+		}
+	}
+	if fit == nil {
+		return all
+	}
+	return fit
+}
+
+// noteBrokers records the broker of each output, or its candidates, and what the outputs that it has replaced showed.
+func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) {
+	hosts := map[int32]bool{}
+	for _, out := range slices.Concat(m.outputs, m.unmatched) {
+		id, isPlaced := m.ids[out]
+		if !isPlaced {
+			continue
+		}
+		hosts[id], r.others = true, append(r.others, otherVolumes(b.broker(id), out)...)
+		isChosen := out.id != nil && id >= 0 && !out.isStated && out.named == nil
+		candidates := m.open[out]
+		if candidates == nil && (m.guessed[out] || isChosen || id < 0 && out.listing == nil) {
+			if candidates = b.fitting(out, m); id >= 0 && !slices.Contains(candidates, id) {
+				candidates = append(candidates, id)
+			}
+		}
+		if id < 0 && candidates != nil {
+			r.candidates[id] = candidates
+		} else if m.guessed[out] {
+			r.guessed = append(r.guessed, id)
+		}
+		for _, i := range out.rows {
+			row := &r.rows[i]
+			if id >= 0 {
+				row.Broker, row.Guessed = &id, m.guessed[out]
+			}
+			if row.State == inventory.OutputRead && row.problem == nil && !row.isSuperseded && (row.pasted == nil || row.kind() != shell.ID) {
+				row.Candidates, candidates = candidates, nil
+			}
+		}
+		for _, level := range out.earlier {
+			inv.Warnings = append(inv.Warnings, r.earlierNotice(level, b.broker(id))...)
+		}
+	}
+	r.hosts = len(hosts)
+	for _, d := range b.outvoting {
+		d.Output = -1
+		if i := slices.IndexFunc(m.outputs, func(out *output) bool { return m.ids[out] == d.Broker && out.listing != nil }); i >= 0 {
+			d.Output = r.listingRows(m.outputs[i])[0]
+		} else if i := slices.IndexFunc(inv.LogDirs, func(dir inventory.LogDir) bool { return dir.Broker == d.Broker }); i >= 0 {
+			d.Output = r.rowAt(inv.LogDirs[i].Place)
+		}
+		if d.Output >= 0 {
+			r.outvoting = append(r.outvoting, d)
+		}
+	}
+}
+
+// earlierNotice returns the notice for a level on one of a broker's log directories, or nil. A volume may have grown since, so
+// df's level is scaled to today's size.
+func (r *reading) earlierNotice(level earlierUsage, broker *snapshot.Broker) []inventory.Notice {
+	i := slices.IndexFunc(broker.LogDirs, func(d snapshot.LogDir) bool {
+		return d.Mount == level.mount && d.Total != nil && level.mount != "" || path.Clean(d.Path) == level.dir
+	})
+	switch {
+	case i < 0 && (level.mount != "" || len(broker.LogDirs) == 0):
+		return nil
+	case i < 0: // the listing has another path
+		i = 0
+	case level.mount != "":
+		level.used = units.Bytes(intmath.MulDiv(int64(level.used), int64(*broker.LogDirs[i].Total), int64(level.total)))
+	}
+	dir, row := newer.Dir(broker.ID, broker.LogDirs[i].Path), r.rows[level.row]
+	return []inventory.Notice{{
+		Text: newer.Showed(dir, level.used), Place: inventory.Place{File: row.File, Line: int64(row.FirstLine)},
+		Effect: kafkaconf.Harmless, Kind: kafkaconf.EarlierUsage, Subject: dir, AtMost: level.used,
+	}}
+}

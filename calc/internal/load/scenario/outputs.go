@@ -1,0 +1,86 @@
+package scenario
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/parse/newer"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// This file has what the outputs in the files leave open.
+
+// InFile names some lines, or else their file. Standard input and pasted text need no name.
+func InFile(lines, file string) string {
+	switch name := BaseName(observe.FileOf(file)); {
+	case lines == "" && (name == "" || name == "-"):
+		return "the input"
+	case lines == "":
+		return name
+	case name == "" || name == "-":
+		return lines
+	default:
+		return fmt.Sprintf("%s of %s", lines, name)
+	}
+}
+
+// gapOfSkipped returns the gap for a notice of the kind [kafkaconf.SkippedOutput].
+func gapOfSkipped(n inventory.Notice) gap.Gap {
+	return gap.Gap{Missing: fmt.Sprintf("the skipped output in %s", InFile(n.Subject, n.File)), Of: n.File, Next: gap.Advise("see the warnings"), Aside: true}
+}
+
+// GapOfReplaced returns the gap for a replaced output that shows a level above the usage limit.
+func GapOfReplaced(where string, used, size calc.Bytes) gap.Gap {
+	return gap.Gap{
+		Missing: fmt.Sprintf("proof that the earlier %s is outdated", format.Share(used, size)),
+		Next:    gap.Do(fmt.Sprintf("remove %s if it is outdated", where)), About: gap.Usage, Aside: true,
+	}
+}
+
+// replacedLevels returns a gap for each replaced output in which a log directory of a description is above the usage limit.
+func (s *Scenario) replacedLevels(d *cluster.Description) (gaps []gap.Gap) {
+	var places []inventory.Place
+	for _, n := range s.Inventory.Warnings {
+		if n.Kind != kafkaconf.EarlierUsage || slices.Contains(places, n.Place) {
+			continue
+		}
+		id, dir := newer.ParseDir(n.Subject)
+		size := sizeOfDir(d, id, dir)
+		var now calc.Bytes
+		for _, replica := range s.Inventory.Sizes {
+			if size > 0 && replica.Broker != nil && *replica.Broker == id && replica.Dir == dir {
+				now += replica.Bytes
+			}
+		}
+		if size > 0 && n.AtMost > now && int64(n.AtMost) > intmath.MulDiv(int64(size), s.Goals.UsageLimit(), 10_000) {
+			where := InFile("", n.File)
+			if n.Line > 1 {
+				where = InFile(fmt.Sprintf("the output at line %d", n.Line), n.File)
+			}
+			gaps, places = append(gaps, GapOfReplaced(where, n.AtMost, size)), append(places, n.Place)
+		}
+	}
+	return gaps
+}
+
+// sizeOfDir returns the size of a log directory, or else of the smallest one. It is 0 if none is known.
+func sizeOfDir(d *cluster.Description, broker int32, name string) (smallest calc.Bytes) {
+	for _, b := range d.Brokers {
+		for _, dir := range b.Dirs {
+			if b.ID == broker && path.Clean(dir.Path) == path.Clean(name) {
+				return dir.Size
+			} else if smallest == 0 || dir.Size > 0 && dir.Size < smallest {
+				smallest = dir.Size
+			}
+		}
+	}
+	return smallest
+}

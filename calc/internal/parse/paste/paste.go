@@ -1,0 +1,265 @@
+// Package paste decides whether a file is terminal output, and turns the outputs that package shell finds in it into files
+// for the readers. A document, such as a manifest, a table or a snapshot, stays whole.
+package paste
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/extract"
+	"github.com/partsize/partsize/calc/internal/parse/sheet"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// Detector identifies the format of a file, as inventory.Detect does.
+type Detector = func(data []byte, name string) kafkaconf.Format
+
+// The limits of a paste. MaxSize fits a listing of half a million segments.
+const (
+	MaxSize    = 256 << 20
+	maxLines   = 4_000_000
+	maxOutputs = 10_000
+	probeSize  = 1 << 20 // how much of a file decides whether it is terminal output
+
+	// Blank lines keep the line numbers of an output. The readers count them against their own limits.
+	maxPadding = 32 << 20
+	farLine    = 250_000
+)
+
+// Split returns the outputs in a file, or nil if it is a document. A broker's log alone is one output without rows.
+func Split(name string, data []byte, detect Detector) ([]*shell.Output, error) {
+	if snapshot.Is(data) || extract.Settings.Is(data) || extract.Listing.Is(data) {
+		return nil, nil
+	}
+	text, err := kafkaconf.Normalize(data[:min(len(data), probeSize)])
+	if err != nil {
+		return nil, nil // its reader reports that
+	}
+	outputs := shell.Split(text.Full)
+	isLog := has(outputs, shell.Log) && slices.Contains([]kafkaconf.Format{kafkaconf.FormatBrokerLog, kafkaconf.FormatUnknown}, detect(data, name))
+	if !isLog && !isSession(outputs, name, data, detect) {
+		return nil, nil
+	}
+	if len(data) > probeSize {
+		if len(data) > MaxSize {
+			return nil, fmt.Errorf("the file is larger than %d MiB; list one log directory per file", MaxSize>>20)
+		} else if text, err = kafkaconf.Normalize(data); err != nil {
+			return nil, err
+		} else if strings.Count(text.Full, "\n") > maxLines {
+			return nil, fmt.Errorf("the file has more than %d lines; split it into several files", maxLines)
+		}
+		outputs = shell.Split(text.Full)
+	}
+	switch {
+	case isLog && !isSession(outputs, name, data, detect):
+		return []*shell.Output{{Kind: shell.Log, First: outputs[0].First, Last: outputs[len(outputs)-1].Last}}, nil
+	case len(outputs) > maxOutputs:
+		return nil, fmt.Errorf("the file has more than %d outputs; split it into several files", maxOutputs)
+	}
+	padding := 0
+	for _, o := range outputs {
+		padding += o.First
+		o.IsFar = padding > maxPadding || o.First > farLine
+	}
+	return outputs, nil
+}
+
+func has(outputs []*shell.Output, kinds ...shell.Kind) bool {
+	return slices.ContainsFunc(outputs, func(o *shell.Output) bool { return slices.Contains(kinds, o.Kind) })
+}
+
+// isSession reports whether a file has the output of a tool, or of several commands.
+func isSession(outputs []*shell.Output, name string, data []byte, detect Detector) bool {
+	prompts, rows, duRows := map[int]bool{}, 0, 0
+	for _, o := range outputs {
+		if rows += len(o.Rows); o.Prompt > 0 {
+			prompts[o.Prompt] = true
+		}
+		if o.Kind == shell.Du {
+			duRows += len(o.Rows)
+		}
+	}
+	isPartOfDescription := func(o *shell.Output) bool {
+		return o.Kind == shell.Text && MayHaveConfigs(o) && detect(unnumbered(o), "") != kafkaconf.FormatProperties
+	}
+	switch {
+	case has(outputs, shell.Df, shell.LogDirs) || slices.ContainsFunc(outputs, ListsSegments):
+		return true
+	case has(outputs, shell.Topics, shell.Configs):
+		return duRows > 0 || len(prompts) > 0 || !slices.ContainsFunc(outputs, isPartOfDescription)
+	case duRows > 0:
+		plain := []kafkaconf.Format{kafkaconf.FormatDiskUsage, kafkaconf.FormatUnknown, kafkaconf.FormatBrokerLog, kafkaconf.FormatProperties}
+		format := detect(data, name)
+		return len(prompts) > 0 || slices.Contains(plain, format) || format == kafkaconf.FormatYAML && 2*duRows >= rows
+	}
+	// A script or a manual has commands that create topics, which a reader applies.
+	return len(prompts) > 1 && !has(outputs, shell.Change) && !creates.Match(data[:min(len(data), probeSize)])
+}
+
+//text:no
+var (
+	creates   = regexp.MustCompile(`--create\b|\btopic +create\b`)
+	kafkaFile = regexp.MustCompile(`\d{10}\.[a-z]|\b0\d{10}|(?:recovery-point|replication)-offset-checkpoint`)
+	config    = regexp.MustCompile(`(?i)(?:retention|segment|cleanup|compaction|remote[._]storage)(?:[._][\w.]+|ms|bytes|hours|policy)["']? ?[=:\t ] *["'\[]?(?:-?\d|delete|compact|true|\$)|` +
+		`log[._]dirs? ?[=:]|log[._](?:roll|cleaner)[._]|PartitionCount|onfigs for `)
+	size = regexp.MustCompile(`(?i)\d ?% +/|^\s*/\S*\s.*\d ?%|^\s*/dev/\S+\s+\d|Use%|^\s*\d[\d.,]* ?[KMGT]i?B?\s.*\w-\d+\b|^\s*\S+-\d+:?\s+\d[\d.,]* ?(?:[KMGT]i?B?)?\s*$|` +
+		`\d{4}\s.*\d{20}\.log$|"size"|"logDir|no space`)
+	aboutKafka = regexp.MustCompile(`(?i)kafka|topic|partitions`)
+	ofPlan     = regexp.MustCompile(`(?i)retention|throughput|B/s`)
+)
+
+func matches(o *shell.Output, pattern *regexp.Regexp) bool {
+	return slices.ContainsFunc(o.Rows, func(r shell.Row) bool { return pattern.MatchString(r.Text[:min(len(r.Text), 4000)]) })
+}
+
+// ListsSegments reports whether an output is that of ls on a log directory or a partition.
+func ListsSegments(o *shell.Output) bool { return o.Kind == shell.Ls && matches(o, kafkaFile) }
+
+// MayHaveConfigs reports whether an output that was not read may show or change a storage config.
+func MayHaveConfigs(o *shell.Output) bool {
+	kinds := []shell.Kind{shell.Topics, shell.Configs, shell.Change}
+	return slices.Contains(kinds, o.Kind) || slices.Contains(kinds, o.Failed) || o.Kind == shell.Text && matches(o, config)
+}
+
+// MayHaveSizes reports whether an output that was not read may show a usage or the size of a partition.
+func MayHaveSizes(o *shell.Output) bool {
+	kinds := []shell.Kind{shell.Df, shell.Ls, shell.LogDirs}
+	return o.Kind == shell.Df || o.Kind == shell.LogDirs || ListsSegments(o) || ListsPartitions(o) || o.Failed == shell.Du ||
+		slices.Contains(kinds, o.Failed) || o.Kind == shell.Text && matches(o, size)
+}
+
+// ListsPartitions reports whether an output is that of du on partitions.
+func ListsPartitions(o *shell.Output) bool {
+	return o.Kind == shell.Du && slices.ContainsFunc(o.Rows, func(r shell.Row) bool { return shell.IsPartition(strings.TrimSpace(r.Text)) })
+}
+
+// IsDocument reports whether an output of the kind [shell.Text] is for a reader. The readers are lenient, so they would also
+// find topics in a table of consumer groups, or a broker's defaults in any list of variables.
+func IsDocument(o *shell.Output, detect Detector) bool {
+	if o.Kind != shell.Text || o.Failed != shell.Text && o.Failed != shell.LogDirs {
+		return false
+	}
+	switch detect(unnumbered(o), "") {
+	case kafkaconf.FormatUnknown, kafkaconf.FormatDiskUsage, kafkaconf.FormatListing, kafkaconf.FormatSeries:
+		return false
+	case kafkaconf.FormatProperties, kafkaconf.FormatDescribe, kafkaconf.FormatEnv:
+		return matches(o, config)
+	case kafkaconf.FormatYAML, kafkaconf.FormatJSON, kafkaconf.FormatTerraform:
+		return matches(o, config) || matches(o, aboutKafka)
+	case sheet.Format:
+		return matches(o, ofPlan)
+	}
+	return true
+}
+
+// unnumbered returns the rows of an output without the blank lines that would precede them.
+func unnumbered(o *shell.Output) []byte {
+	far := *o
+	far.IsFar = true
+	return Text(&far)
+}
+
+// Text returns some outputs as a file, each below its command. The rows keep their line numbers.
+//
+//text:no
+func Text(outputs ...*shell.Output) (text []byte) {
+	next := 1 // the number of the line that follows
+	inSeveralDirs := slices.ContainsFunc(outputs, func(o *shell.Output) bool { return o.Dir != outputs[0].Dir })
+	for i, o := range outputs {
+		rows := Rows(o, inSeveralDirs)
+		if i > 0 && o.Kind == shell.Ls && o.Command == "" { // the directory of the earlier one ends here
+			rows = slices.Insert(rows, 0, shell.Row{Text: "$ ls"})
+		}
+		for k, r := range rows {
+			if k == 0 && o.IsFar {
+				next = r.Number
+			}
+			for ; next < r.Number; next++ {
+				text = append(text, '\n')
+			}
+			text = append(append(text, r.Text...), '\n')
+			next++
+		}
+	}
+	return text
+}
+
+// Rows returns the rows of an output below its command. The paths of du are resolved if the directory is absolute, or with always.
+//
+//text:no
+func Rows(o *shell.Output, always bool) []shell.Row {
+	rows := make([]shell.Row, 0, len(o.Rows)+2)
+	add := func(text string) { rows = append(rows, shell.Row{Number: o.Rows[0].Number - 1, Text: text}) }
+	switch {
+	case o.Kind == shell.Ls && o.Dir != "" && !strings.ContainsAny(o.Dir, " ;&"):
+		add("$ cd " + o.Dir + " && " + cmp.Or(o.Command, "ls"))
+	case o.Kind != shell.Text && o.Command != "":
+		add("$ " + o.Command)
+	}
+	if o.Header != "" {
+		add(o.Header)
+	}
+	for _, r := range o.Rows {
+		if o.Kind == shell.Du && (always || path.IsAbs(o.Dir)) {
+			r.Text = resolved(strings.TrimSpace(r.Text), o.Dir)
+		}
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+// resolved returns a row of du with its path below a directory.
+func resolved(row, dir string) string {
+	if _, name, ok := shell.DuRow(row); ok && !path.IsAbs(name) && name != "total" { //text:no
+		return strings.TrimSuffix(row, name) + path.Join(dir, name)
+	}
+	return row
+}
+
+// Lines names the lines of an output.
+func Lines(first, last int) string {
+	if first == last {
+		return fmt.Sprintf("line %d", first)
+	}
+	return fmt.Sprintf("lines %d to %d", first, last)
+}
+
+// Skipped returns the warning for an output that may have sizes or configs, and was not read.
+func Skipped(o *shell.Output, why string) kafkaconf.Notice {
+	lines := Lines(o.First, o.Last)
+	text := fmt.Sprintf("skipped %s: %s", lines, why)
+	if o.Label != "" && (o.Kind.IsOfHost() || o.Failed.IsOfHost()) {
+		text = fmt.Sprintf("skipped %s (%s): %s", lines, o.Label, why)
+	}
+	return kafkaconf.Notice{Text: text, Effect: kafkaconf.Incomplete, Kind: kafkaconf.SkippedOutput, Subject: lines}
+}
+
+// Problem says why no reader gets an output that may have sizes or configs, or returns "".
+func Problem(o *shell.Output) string {
+	switch {
+	case o.Kind == shell.Change:
+		return "the command changes a config, which is not applied; describe the topic again, and remove the command"
+	case o.Failed != shell.Text:
+		return fmt.Sprintf("%s failed, or its output was changed; run it again, or remove these lines", o.Failed)
+	case o.Kind == shell.Text && (MayHaveConfigs(o) || MayHaveSizes(o)):
+		return "the format is unknown, and the text may have sizes or configs; remove it if it has none"
+	}
+	return ""
+}
+
+// WasRetried reports whether the tool that has failed in outputs[i] succeeded later on the same host. A refused path must be the same.
+func WasRetried(outputs []*shell.Output, i int) bool {
+	failed := outputs[i]
+	return failed.Failed != shell.Text && !failed.Looped && slices.ContainsFunc(outputs[i+1:], func(o *shell.Output) bool {
+		isSameHost := !o.Kind.IsOfHost() || o.Label == failed.Label && (o.Label != "" || o.Place == failed.Place)
+		return o.Kind == failed.Failed && o.Prompt != failed.Prompt && isSameHost && (o.Command == failed.Command || !matches(failed, denied))
+	})
+}
+
+var denied = regexp.MustCompile(`(?i)permission denied|not permitted|input/output`) //text:no

@@ -1,0 +1,157 @@
+package shell
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// This file names the host of an output. A label joins outputs, and is shown; only a [Place] is evidence.
+
+//text:no
+var (
+	// plainFlag matches the flags before a target that have no value. Any other flag may have one, and that may be a secret.
+	plainFlag = regexp.MustCompile(`^-(?:[itTqAdC46]{2,}|[tTqAdC46]|-stdin|-tty|-interactive)$|=`)
+	hostName  = regexp.MustCompile(`^\w[\w.-]{0,252}$`)
+	fileName  = regexp.MustCompile(`^[~./]|\.(?:pem|key|txt|log|out|sh|json|ya?ml|properties)$`)
+	// containerID matches the default host name of a container.
+	containerID = regexp.MustCompile(`^[0-9a-f]{12}$`)
+	address     = regexp.MustCompile(`^\d+(?:\.\d+){3}$`)
+	brokerName  = regexp.MustCompile(`(?i)\b(broker|node|kafka|host|server) #?(\d+)\b`)
+	headingWord = regexp.MustCompile(`[\w.:=-]*\w`)
+	failure     = regexp.MustCompile(`(?i)denied|cannot|can't|could not|unable|error|exception|unreachable|timed out|timeout|refused|fail|` +
+		`not found|no such|no route|not running|not permitted|closed by|reset by|killed|terminated|invalid|\^C`)
+)
+
+// operands returns the words that are neither options nor their values. Those after "--" count only with all.
+func operands(verb string, words []string, all bool) (found []string) {
+	for i, word := range words {
+		switch {
+		case word == "--" && !all:
+			return found
+		case word[0] == '-' || fileName.MatchString(word) && !all:
+		case i == 0 || words[i-1][0] != '-' || words[i-1] == "--" || plainFlag.MatchString(words[i-1]) || words[i-1] == "-i" && verb == "exec":
+			found = append(found, word)
+		}
+	}
+	return found
+}
+
+// targets returns the hosts that some words may name, the innermost first: the operand of each verb, or else those with a number.
+func targets(words []string) (names []string) {
+	add := func(word string) {
+		if name := word[strings.LastIndexAny(word, "@/")+1:]; hostName.MatchString(name) {
+			names = append(names, shortName(name))
+		}
+	}
+	if len(words) > 0 && lastVerb(words) < 0 {
+		for _, word := range operands("", words[1:], false) {
+			if isNumberedName(word) && !strings.Contains(word, "/") {
+				add(word)
+			}
+		}
+	}
+	for verb := lastVerb(words); verb >= 0; words, verb = words[:verb], lastVerb(words[:verb]) {
+		if found := operands(words[verb], words[verb+1:], false); found != nil {
+			add(found[0])
+		}
+	}
+	return names
+}
+
+func hasDigit(text string) bool { return strings.ContainsAny(text, "0123456789") }
+
+// isNumberedName reports whether a word is an IP address, or a name with a number such as kafka-1.
+func isNumberedName(word string) bool {
+	return address.MatchString(word) || hasDigit(word) && unicode.IsLetter(rune(word[0])) && !strings.ContainsAny(word, ":=")
+}
+
+// shortName removes the domain from a name with a number, as a prompt does.
+func shortName(name string) string {
+	if first, _, _ := strings.Cut(name, "."); first != "" && isNumberedName(first) {
+		return first
+	}
+	return name
+}
+
+// nameIn returns the first name with a number in a line, or "".
+func nameIn(text string) string {
+	if len(text) > 300 {
+		return ""
+	}
+	for _, word := range headingWord.FindAllString(brokerName.ReplaceAllString(text, "$1-$2"), -1) {
+		if word = strings.TrimLeft(word, "=-.:"); isNumberedName(word) {
+			return shortName(word)
+		}
+	}
+	return ""
+}
+
+// headingIn returns the name in a line that can be a heading: its name with a number, or else its only word that is not in
+// capitals. A sentence or a message has none.
+func headingIn(text string) string {
+	if len(text) > 120 || strings.HasSuffix(text, ".") || strings.ContainsAny(text, `"/{`) || failure.MatchString(text) || strings.Contains(text, ": ") && !strings.HasSuffix(text, ":") && len(strings.Fields(text)) > 2 {
+		return ""
+	}
+	words := headingWord.FindAllString(text, -1)
+	if name := nameIn(text); name != "" && (len(words) <= 6 || strings.HasSuffix(text, ":")) {
+		return name
+	}
+	words = slices.DeleteFunc(words, func(word string) bool {
+		word = strings.TrimLeft(word, "=-.:")
+		return !hostName.MatchString(word) || word == strings.ToUpper(word) && (len(words) > 1 || len(word) > 9)
+	})
+	if len(words) != 1 || words[0] == "exit" || words[0] == "logout" { //text:no
+		return ""
+	}
+	return strings.TrimLeft(words[0], "=-.:")
+}
+
+// namesOf returns the names that an output's host may have, the most specific first.
+func namesOf(c *command, at call, h heading) []string {
+	names := targets(at.route)
+	switch {
+	case h.isBelow && h.isName:
+		return []string{h.text}
+	case names == nil && (lastVerb(at.route) >= 0 || c.loopsOverHosts(at)): // the prompt is that of another host
+		return nil
+	case containerID.MatchString(c.host):
+		names = slices.Concat(names, targets(c.hop), []string{c.host})
+	default:
+		names = slices.Concat(names, []string{c.host}, targets(c.hop))
+	}
+	if h.isName {
+		names = append(names, h.text)
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
+}
+
+// label gives each output its first name. A name without a number, such as localhost, gives way to a later one that differs
+// between its outputs.
+func label(outputs []*Output) {
+	second := func(o *Output) string {
+		i := slices.IndexFunc(o.names, hasDigit)
+		if i < 0 {
+			return ""
+		}
+		return o.names[i]
+	}
+	seen, varies := map[string]string{}, map[string]bool{}
+	for _, o := range outputs {
+		if name := second(o); name != "" && o.Kind.IsOfHost() {
+			varies[o.names[0]] = varies[o.names[0]] || cmp.Or(seen[o.names[0]], name) != name
+			seen[o.names[0]] = name
+		}
+	}
+	for _, o := range outputs {
+		switch {
+		case len(o.names) == 0:
+		case varies[o.names[0]] && second(o) != "":
+			o.Label = second(o)
+		default:
+			o.Label = o.names[0]
+		}
+	}
+}

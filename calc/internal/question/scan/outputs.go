@@ -1,0 +1,174 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/parse/paste"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// This file shows how the input was read: the list of outputs, and what the skipped and the replaced ones mean for the answer.
+
+// dispute is the level of a volume in an output that another one contradicts.
+type dispute struct {
+	observe.Disputed
+	volume *volume
+}
+
+// findDisputes keeps the disputed levels that are above the usage limit, the highest of each output. A replaced one is a gap.
+func (m *model) findDisputes() {
+	var all []dispute
+	for _, d := range m.in.Reading.Disputed {
+		at := slices.IndexFunc(m.dirs, func(dir *logDir) bool { return dir.Broker.ID == d.Broker && dir.Path == d.Path })
+		if at < 0 || m.dirs[at].volume.total == 0 {
+			continue
+		}
+		v := m.dirs[at].volume
+		if i := slices.IndexFunc(all, func(other dispute) bool { return other.Output == d.Output && other.volume == v }); i >= 0 {
+			all[i].Used = sum(all[i].Used, d.Used)
+		} else {
+			all = append(all, dispute{d, v})
+		}
+	}
+	share := func(d dispute) int64 { return scaled(int64(1_000_000), d.Used, d.volume.total) }
+	slices.SortStableFunc(all, func(a, b dispute) int { return descending(share(a), share(b)) })
+	for _, d := range all {
+		d.Used = min(d.Used, d.volume.total)
+		isHidden := d.Counts || d.Used > d.volume.used() && format.Share(d.Used, d.volume.total) != format.Share(d.volume.used(), d.volume.total)
+		if !isHidden || d.Used <= m.limit().Of(d.volume.total) || slices.ContainsFunc(m.disputes, func(other dispute) bool { return other.Output == d.Output }) {
+			continue
+		}
+		if m.disputes = append(m.disputes, d); !d.Counts {
+			m.in.Gaps = append(slices.Clip(m.in.Gaps), scenario.GapOfReplaced(m.whereIs(d.Output), d.Used, d.volume.total))
+		}
+	}
+}
+
+// whereIs names an output by its lines, or by its file if that has no other.
+func (m *model) whereIs(output int) string {
+	all := m.in.Reading.Outputs
+	o := all[output]
+	isAlone := (output == 0 || all[output-1].File != o.File) && (output == len(all)-1 || all[output+1].File != o.File)
+	if isAlone || o.FirstLine == 0 {
+		return scenario.InFile("", o.File)
+	}
+	return scenario.InFile(paste.Lines(o.FirstLine, o.LastLine), o.File)
+}
+
+// outputs returns the list of outputs, with those marked that the user may have to remove.
+func (m *model) outputs() []inventory.Output {
+	all := append([]inventory.Output{}, m.in.Reading.Outputs...)
+	for _, d := range m.disputes {
+		o, level := &all[d.Output], format.Share(d.Used, d.volume.total)
+		o.Remove, o.Withholds = true, true
+		if o.Detail = fmt.Sprintf("it shows %s, and no date proves that it is older; remove it if it is outdated", level); d.Counts {
+			o.Detail = fmt.Sprintf("its replicas use %s, more than df shows; remove it if it is outdated", level)
+		}
+	}
+	return all
+}
+
+// addReading limits the answer to what was read, and names the levels that other outputs contradict.
+func (r *Result) addReading(d *brief.Draft, own *brief.Entry) {
+	d.Say(brief.Cause, r.otherVolumes())
+	m, w := r.model, brief.Words{Units: r.Units}
+	var only []brief.Part
+	switch read := m.in.Reading; {
+	case len(r.LogDirs) == 0 || !read.SkipsSizes || r.Failure != nil || m.BootstrapServer != "":
+	case read.SilentHosts > 0 && read.Hosts > 0:
+		only = append(only, w.Say("on %d of %d hosts", read.Hosts, read.Hosts+read.SilentHosts))
+	default:
+		only = append(only, w.Say("in the output that was read"))
+	}
+	var causes []brief.Part
+	for _, d := range m.disputes[:min(len(m.disputes), 1)] {
+		level, where := format.Share(d.Used, d.volume.total), m.whereIs(d.Output)
+		switch {
+		case d.Counts:
+			causes = append(causes, w.Say("that is the size of the replicas, and df shows less. If you have freed space since, remove %s", where))
+		case len(m.volumes) == 1:
+			only = append(only, w.Say("earlier %s", level))
+		default:
+			causes = append(causes, w.Say("%s was at %s in an earlier output", d.volume.dirs[0].name(), level))
+		}
+	}
+	if own.Headline.Fact != nil {
+		own.Headline.Only = append(slices.Clip(own.Headline.Only), only...)
+		own.Holds.Only = append(slices.Clip(own.Holds.Only), only...)
+	}
+	own.Causes = append(causes, own.Causes...)
+}
+
+// otherVolumes names the volumes above the usage limit on which no file shows a log directory, or returns "".
+func (r *Result) otherVolumes() string {
+	m := r.model
+	others := slices.DeleteFunc(slices.Clone(m.in.Reading.Others), func(v observe.OtherVolume) bool { return v.Used <= m.limit().Of(v.Size) })
+	if len(others) == 0 {
+		return ""
+	}
+	share := func(v observe.OtherVolume) int64 { return scaled(int64(1_000_000), v.Used, v.Size) }
+	slices.SortStableFunc(others, func(a, b observe.OtherVolume) int { return descending(share(a), share(b)) })
+	var names []string
+	for _, v := range others {
+		where := v.Mount
+		if len(m.Brokers) > 1 {
+			where = name(m.Broker(v.Broker), v.Mount)
+		}
+		names = append(names, fmt.Sprintf("%s (%s)", calc.Printable(where), format.Share(v.Used, v.Size)))
+	}
+	return fmt.Sprintf("Also above the limit, with no known log directory: %s.", firstOf(names, 3))
+}
+
+// readingObstacle returns why the way in which the input was read forbids a deletion, or "".
+func (m *model) readingObstacle(t *topic) string {
+	if m.in.Reading.SkipsConfigs {
+		return "a config that may be in a skipped output (see the warnings)"
+	}
+	for _, id := range m.in.Reading.Guessed {
+		if t.any(func(p *partition) bool {
+			return slices.ContainsFunc(p.replicas, func(r replica) bool { return r.Broker == id })
+		}) {
+			return fmt.Sprintf("a df that is only guessed to be from broker %d (if it is, add the line node.id=%[1]d above it)", id)
+		}
+	}
+	return ""
+}
+
+// outputTable lists the outputs. It is empty if the input is only documents, all of which were read.
+func (r *Result) outputTable(most int) (t layout.Table) {
+	if !slices.ContainsFunc(r.Outputs, func(o inventory.Output) bool { return o.FirstLine > 0 || o.State != inventory.OutputRead }) {
+		return t
+	}
+	states := map[string]string{ //text:yes
+		inventory.OutputRead: "read", inventory.OutputUnused: "not needed", inventory.OutputReplaced: "replaced", inventory.OutputSkipped: "not understood",
+	}
+	t = layout.Table{Rows: [][]string{{"Input", "output", "host", "state"}}, Remarks: true, Words: []int{1, 2}}
+	for _, o := range layout.FirstRows(r.Outputs, most) {
+		where, host, state := scenario.BaseName(o.File), o.Host, states[o.State]
+		if o.FirstLine > 0 {
+			where = scenario.InFile(paste.Lines(o.FirstLine, o.LastLine), o.File)
+		}
+		if o.Broker != nil && o.Guessed {
+			state = fmt.Sprintf("%s, probably from broker %d", state, *o.Broker)
+		} else if o.Broker != nil {
+			state = fmt.Sprintf("%s, from broker %d", state, *o.Broker)
+		}
+		if o.Detail != "" {
+			state += ": " + o.Detail
+		}
+		t.Rows = append(t.Rows, []string{where, cmp.Or(o.Kind, "text"), calc.Printable(host), calc.Printable(state)})
+	}
+	if more := len(r.Outputs) - (len(t.Rows) - 1); more > 0 {
+		t.More = textfmt.Count(more, "more output", "more outputs")
+	}
+	return t
+}
