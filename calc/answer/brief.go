@@ -47,15 +47,17 @@ type Brief struct {
 	Tried *Tried `json:"-"`
 }
 
-// Remedy is the first thing to do about a disk that is too full. Its text is whole sentences, and has no command.
+// Remedy is the first thing to do about a disk that is too full. It deletes no record that has not expired. Its text is whole sentences.
 type Remedy struct {
 	Text     string // the change and its effect
-	Loss     string // "" if no record is deleted
-	Note     string // conditions, and the input that further options need
+	Loss     string // the expired records or older values that it removes, or ""
+	Note     string // conditions
+	Command  string // if not "", Text is about this command, whose output is further input
 	Balances bool   // the change is placement=balanced
-	// Free and On are those of the [Scan] whose first option Text describes. Free is 0 if no option was searched.
-	Free calc.Bytes
-	On   string
+	// Free and On are those of the [Scan] that lists the ways to free this disk. Free is 0 if there is none.
+	Free   calc.Bytes
+	On     string
+	InFree bool // that scan has the commands of this step
 }
 
 // Tried is the effect of the what-ifs of a scan. Each text may be "".
@@ -144,7 +146,7 @@ func (a *Answer) Brief() Brief {
 		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), Folded: b.Folded,
 	}
 	if r := b.Remedy; r != nil {
-		out.Remedy = &Remedy{Text: r.Text, Loss: r.Loss, Note: r.Note, Balances: r.Balances, Free: r.Free, On: r.On}
+		out.Remedy = &Remedy{Text: r.Text, Loss: r.Loss, Note: r.Note, Balances: r.Balances, Free: r.Free, On: r.On, InFree: r.InFree, Command: r.Command}
 	}
 	if b.Tried != nil {
 		out.Tried = new(Tried(*b.Tried))

@@ -29,8 +29,8 @@ type Scan struct {
 	// else the fullest.
 	Free calc.Bytes
 	On   string
-	// Remedy adds [Brief.Remedy], unless Free is set. With Earlier, nothing else waits for it, so it is more thorough,
-	// and can take longer than the forecast.
+	// Remedy adds the first step to the result, and also as [Brief.Remedy] unless Free is set. With Earlier, nothing else waits
+	// for it, so balancing is planned and not only estimated. That can take longer than the forecast.
 	Remedy bool
 	// Earlier is an answer to a Scan of the same scenario. If it is set, its forecast is used again.
 	Earlier *Answer
@@ -103,9 +103,16 @@ func (q Scan) ask(j *job) (*Answer, error) {
 		}
 	}
 	var remedy *brief.Remedy
-	if q.Remedy && q.Free == 0 && !q.SizesOnly {
-		if remedy, err = scan.Remedy(r, j.balanced, q.Earlier == nil, j.step); err != nil {
+	if q.Remedy && !q.SizesOnly {
+		plan := j.balanced
+		if q.Earlier == nil {
+			plan = nil
+		}
+		if r, err = r.WithFirstStep(plan, j.step); err != nil {
 			return nil, err
+		}
+		if q.Free == 0 {
+			remedy = scan.Remedy(r)
 		}
 	}
 	a := &Answer{

@@ -104,7 +104,7 @@ func scan(t *terminal, args []string) error {
 	connects := options.BootstrapServer != "" || options.CommandConfig != "" && len(files) == 0
 	in.Problems = append(in.Problems, checkScanFlags(&q, *free, *save, connects, len(files))...)
 	q.CommandConfig = options.CommandConfig
-	q.Remedy = format == "text" && *save != "-"
+	q.Remedy = *save != "-"
 	if *save == "-" && (format != "text" || t.details || *free != "") {
 		return bad("save the snapshot, then pass it to partsize scan FILE with those flags",
 			"--save - writes only the snapshot, so --format, --json, --details and --free have no effect")

@@ -31,7 +31,7 @@ func TestScanShowsTheDiskThatOtherFilesFill(t *testing.T) {
 	require.NoError(t, answer.Terminal{}.Write(&screen, a))
 	assert.Regexp(t, `usage now\n  12 /data .* 90.%`, screen.String())
 	require.NotNil(t, a.Brief().Remedy)
-	assert.Regexp(t, `Look for the 90.GiB that is not in replicas`, a.Brief().Remedy.Note)
+	assert.Regexp(t, `To find the 90.GiB, run this on broker 12`, a.Brief().Remedy.Text)
 }
 
 func TestScanNamesTheLargerOfStrayReplicasAndOtherData(t *testing.T) {

@@ -161,7 +161,8 @@ func TestScanEstimatesTheThroughput(t *testing.T) {
 	assert.Equal(t, "estimate", *r.Topics[0].Source)
 	assert.InEpsilon(t, 500e3, *r.Topics[0].Produce, 0.01, "432 GB in 10 d")
 	assert.EqualValues(t, "unknown", r.LogDirs[0].Verdict)
-	assert.Regexp(t, "4[34] % if the logs are in their steady state.*still filling", r.Summary)
+	assert.Contains(t, r.Summary, "lacks the age of the records of orders")
+	assert.InDelta(t, 0.435, float64(*r.LogDirs[0].VolumePeakHigh)/float64(*r.LogDirs[0].Capacity), 0.01, "in the steady state")
 	assert.Equal(t, "unknown", brief.Status)
 
 	r, _ = mustScan(t, append(files, "", "retention.ms=25d")...)
@@ -178,7 +179,7 @@ func TestScanEstimatesTheThroughput(t *testing.T) {
 
 	a, err := scanTexts(t, answer.Scan{Free: 50e9}, files...)
 	require.NoError(t, err)
-	assert.Contains(t, a.Detail.(*answer.ScanResult).Free[0].Note, "no bound")
+	assert.Contains(t, a.Detail.(*answer.ScanResult).Free[0].Note, "is an estimate")
 }
 
 func TestScanNamesWhatIsMissing(t *testing.T) {
@@ -216,6 +217,6 @@ func TestScanNamesWhatIsMissing(t *testing.T) {
 	const date = " 2026-03-09 01:10:00.000000000 +0000 "
 	r, _ := mustScan(t, "ls.txt", "/data:\n-rw-r--r-- 1 k k 9"+date+"replication-offset-checkpoint\n\n/data/orders-0:\n"+
 		"-rw-r--r-- 1 k k 5000"+date+"00000000000000000000.log\n"+pastedDf)
-	assert.Contains(t, r.Summary, "scan with --bootstrap-server")
+	assert.Contains(t, r.Summary, "scan --bootstrap-server")
 	assert.NotContains(t, r.Summary, "ls -lR")
 }

@@ -11,13 +11,13 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 )
 
-func TestRemedyIsTheFirstOptionOfFreeSpace(t *testing.T) {
+func TestRemedyIsThatOfTheCLI(t *testing.T) {
 	t.Parallel()
 	p := openRunning(t)
 	remedy := scanned(p, view.RemedyPanel)
 	cli, _ := p.askCLI(answer.Scan{Remedy: true}, answer.JSON)
 	assert.Equal(t, plain(view.Plain(cli.Brief().Remedy.Text)), plain(remedy.Text))
-	assert.Contains(t, plain(remedy.Text), "orders-3")
+	assert.Contains(t, plain(remedy.Text), "timestamps of the producers of audit")
 	assert.NotContains(t, allText(t, remedy), ".sh ", "commands are only under Free space")
 
 	p.Running.Dir = remedy.FreeIn

@@ -301,10 +301,7 @@ func (l *listing) addOther(r *listingReader, logDirs map[string]*listedDir, repl
 			top = path.Dir(top)
 		}
 		if logDirs[path.Dir(top)] == nil {
-			if size := d.allocated(); size >= units.MiB || path.Base(d.path) == metadataDir {
-				l.outside = append(l.outside,
-					snapshot.Entry{Name: d.path, Kind: kindOf(path.Base(d.path)), Bytes: size, Modified: d.latest()})
-			}
+			l.outside = append(l.outside, d.entries()...)
 			continue
 		}
 		if entries[top] == nil {
@@ -324,6 +321,23 @@ func (l *listing) addOther(r *listingReader, logDirs map[string]*listedDir, repl
 			return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), cmp.Compare(a.Name, b.Name))
 		})
 	}
+}
+
+// entries returns a directory outside the log directories. Each file that has a tenth of its size is an entry of its own.
+func (d *directory) entries() (all []snapshot.Entry) {
+	size := d.allocated()
+	rest := snapshot.Entry{Name: d.path, Kind: kindOf(path.Base(d.path)), Bytes: size, Modified: d.latest()}
+	for _, f := range d.files {
+		if rest.Kind == snapshot.KindOther && f.Type == '-' && f.Size >= max(size/10, units.MiB) && !isKafkaFile(f.Name) {
+			own := min(f.Size, rest.Bytes) // a file can be sparse
+			rest.Bytes -= own
+			all = append(all, snapshot.Entry{Name: path.Join(d.path, f.Name), Kind: snapshot.KindOther, Bytes: own, Modified: max(f.Modified, 0)})
+		}
+	}
+	if rest.Bytes >= units.MiB || rest.Kind == snapshot.KindMetadata {
+		all = append(all, rest)
+	}
+	return all
 }
 
 // addLooseFiles records the files in a log directory itself, and counts the subdirectories that the listing omits.

@@ -85,6 +85,7 @@ const (
 	KindFuture   = "future"   // TOPIC-N.ID-future
 	KindMetadata = "metadata" // __cluster_metadata-0
 	KindOther    = "other"
+	KindTotal    = "total" // a line of du in [Broker.Other]; it includes the entries and log directories below it
 )
 
 // Topic is a topic that the metadata or a log directory names.

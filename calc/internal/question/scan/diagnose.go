@@ -37,6 +37,7 @@ func (m *model) diagnose(t *topic) {
 			if r := &p.replicas[k]; !r.orphan && m.cleanerFailure(r) != nil {
 				r.stalled = true
 			}
+			t.stalls = t.stalls || p.replicas[k].stalled
 		}
 		for _, r := range p.replicas {
 			if !r.orphan && !r.stalled && (p.largest == nil || r.Bytes > p.largest.Bytes) {

@@ -3,7 +3,6 @@ package scan
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -70,7 +69,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	case r.Target != nil:
 		var options layout.Terminal
 		r.writeOptions(&options)
-		d.Asked = options.String()
+		d.Asked, d.AsksItself = options.String(), r.Target.asks
 	case r.Failure == nil && r.model.tried.total > 0:
 		d.Figures = layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Freed", fmt.Sprintf("about %s", r.freedText())}}}
 	case r.Failure == nil && deleted == "" && slices.ContainsFunc(r.Topics, Topic.hasFigures): // the loss needs the room
@@ -86,6 +85,9 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	if flags := r.flagsToFree(); flags != "" && r.Target == nil {
 		step := brief.Step{Type: flags, For: "the ways to free space, with their commands"}
+		if c := blamedOf(r.causes); c != nil && c.topic != nil && !c.topic.holdsState() && (c.id == UnlimitedGrowth || c.id == SizeLimits) {
+			step.For = fmt.Sprintf("what a limit for %s would delete", c.topic.Name)
+		}
 		if slices.ContainsFunc(r.LogDirs, func(dir LogDir) bool { return dir.Reserve != nil && r.model.roomAt(dir.at, nil).missed > 0 }) {
 			step.For = "the ways to free this, plus what the broker has missed"
 		}
@@ -116,7 +118,11 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 	first, others := r.FindingGroups()
 	rank := brief.Cause // of the worst
 	for i, f := range first {
-		if f.Minor {
+		if named != nil && slices.Contains(others[i], named.subject) && f.ID == named.ID && f.kind == named.kind { // it takes the first place
+			others[i][slices.Index(others[i], named.subject)] = f.subject
+			f = named
+		}
+		if f.Minor && f != named {
 			continue
 		}
 		evidence, also := f.Evidence, "Also affected: %s."
@@ -125,7 +131,7 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 		}
 		text := sentences(f.Title+".", evidence)
 		switch {
-		case f == named && (f.fact != nil || f.isOfPlacement()): // the cause has the rest
+		case f == named && (r.explanation(f) != nil || f.isOfPlacement()): // the cause has the rest
 			text = ""
 		case f == named:
 			text = evidence
@@ -152,14 +158,18 @@ func (r *Result) flagsToFree() string {
 			return "--free " + r.Units.SettingUp(Amount(r, dir.Name))
 		}
 	}
-	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool {
-		peak := valueOf(d.VolumePeak)
-		return d.Verdict == Full || d.fillsUp() || d.Verdict == Fits && peak > r.model.limit().Of(*d.Capacity)
-	})
-	if i < 0 || down || r.Failure == nil && (len(r.Topics) == 0 || r.model.tried.total > 0 && !r.AtRisk) {
+	var d *LogDir
+	if i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool {
+		return d.Verdict == Full || d.fillsUp() || d.expectedPeak() > r.model.limit().Of(valueOf(d.Capacity))
+	}); r.Cause != nil {
+		d = r.pressed()
+	} else if i >= 0 {
+		d = &r.LogDirs[i]
+	}
+	if d == nil || down || r.Failure == nil && (len(r.Topics) == 0 || r.model.tried.total > 0 && !r.AtRisk) {
 		return ""
 	}
-	return r.freeStep(&r.LogDirs[i])
+	return r.freeStep(d, Amount(r, d.Name))
 }
 
 // alarm returns the entry for a failure, or for data at risk. The alerts come first.
@@ -183,8 +193,8 @@ func (r *Result) estimate() brief.Part {
 
 // addBars adds a bar per volume, the cost of the volumes, and a larger disk if no finding is to blame.
 func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
-	var capacity, peak calc.Bytes
-	seen, volumes := map[int]bool{}, map[int32]calc.Bytes{}
+	var capacity calc.Bytes
+	seen := map[int]bool{}
 	for _, dir := range r.LogDirs {
 		bar := brief.Bar{Label: shownPath(dir.Path), Used: valueOf(cmp.Or(dir.VolumeUsed, dir.Used)), Size: valueOf(dir.Capacity)}
 		if dir.Broker != nil {
@@ -219,18 +229,15 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 		if dir.Verdict != Offline {
 			seen[dir.Volume] = true
 			capacity = sum(capacity, bar.Size)
-			peak = max(peak, valueOf(dir.VolumePeakHigh))
-			volumes[valueOf(dir.Broker)]++
 		}
 	}
 	d.Price = fit.Storage{Disks: capacity}.Price(price)
 	if len(d.Bars) > 0 {
 		d.BarsTitle = "Broker, log directory, and usage now"
 	}
-	explained := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor && !f.isOfPlacement() })
+	explained := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor && !f.isOfPlacement() && !f.isExplanation() })
 	tooFull := slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return d.Limit.Status(b.Peak, b.Size) != brief.OK })
 	if tooFull && !explained && r.Failure == nil && len(d.Gaps) == 0 && r.Target == nil {
-		disk := d.Limit.Disk(peak) * slices.Max(slices.Collect(maps.Values(volumes)))
-		own.Fixes = []brief.Fix{{Settings: []string{"disk=" + r.Units.SettingUp(disk)}, Effect: fmt.Sprintf("per broker; stays within %s for %s", d.Limit, format.Duration(r.Horizon))}}
+		own.Fixes = []brief.Fix{{Settings: []string{r.diskFix()}, Effect: fmt.Sprintf("per broker; stays within %s for %s", d.Limit, format.Duration(r.Horizon))}}
 	}
 }

@@ -150,7 +150,9 @@ func (m *model) estimateAssumptions() (all []calc.Assumption) {
 	return append(all, m.quietAssumptions()...)
 }
 
-// restsOnEstimate reports whether an option changes a topic whose throughput is estimated.
+// restsOnEstimate reports whether an option changes a topic whose throughput is estimated, or deletes from one whose throughput is unknown.
 func (m *model) restsOnEstimate(o *Option) bool {
-	return slices.ContainsFunc(m.topics, func(t *topic) bool { return t.estimated && slices.Contains(o.Topics, t.Name) })
+	return slices.ContainsFunc(m.topics, func(t *topic) bool {
+		return (t.estimated || o.Kind != KindMove && t.lacksThroughput()) && slices.Contains(o.Topics, t.Name)
+	})
 }

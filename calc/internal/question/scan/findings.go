@@ -3,7 +3,6 @@ package scan
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 
@@ -39,6 +38,7 @@ func (m *model) findings() []Finding {
 			}
 		}
 	}
+	all = append(all, m.explanations(all)...)
 	slices.Reverse(all)
 	all = append(all, m.unmatchedStalls(all)...)
 	all = append(all, m.emptyBrokers()...)
@@ -63,7 +63,7 @@ func (m *model) findings() []Finding {
 // urgency orders the findings: first what loses data, then what grows and should not, last what only takes space.
 var urgency = []string{
 	ExpiresOnArrival, RetentionBlocked, RetentionPaused, AboveSizeLimit, UploadLags, OpenTransaction, CleanerStalled, UnlimitedGrowth,
-	SegmentNotRolled, StrayDirectory, NotInReplicas, EmptyBroker, RetentionPending,
+	SegmentNotRolled, StrayDirectory, NotInReplicas, EmptyBroker, RetentionPending, CompactionLag, ActiveSegment, SizeLimits, HotPartition,
 }
 
 func (f Finding) risksData() bool {
@@ -211,7 +211,7 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 	for r := range t.replicas {
 		daily = sum(daily, written(r.partition.rate.Mean, calc.Day))
 	}
-	if ms, bytes := t.today.log.LocalRetention(); t.today.log.TieredCopy() && (ms >= 0 || bytes >= 0) {
+	if t.hasLocalLimit() {
 		f.Title = fmt.Sprintf("Topic %s grows without limit in remote storage", t.Name)
 		if t.rate.Known() {
 			f.Evidence = fmt.Sprintf("It grows by %s per day.", m.units.Size(written(t.rate.Mean, calc.Day)))
@@ -222,6 +222,12 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 		f.Evidence = fmt.Sprintf("Its replicas use %s, and grow by %s per day.", m.units.Size(t.bytes), m.units.Size(daily))
 	}
 	return f
+}
+
+// hasLocalLimit reports whether a topic is tiered, and a local retention limits what the brokers keep.
+func (t *topic) hasLocalLimit() bool {
+	ms, bytes := t.today.log.LocalRetention()
+	return t.today.log.TieredCopy() && (ms >= 0 || bytes >= 0)
 }
 
 func (m *model) segmentNotRolled(t *topic) *Finding {
@@ -334,126 +340,6 @@ func (m *model) uploadLags(t *topic) *Finding {
 	}
 	return f
 }
-
-// isAbandoned reports whether a directory holds a stray replica, or the copy of a move that has stalled.
-func isAbandoned(e snapshot.Entry, now calc.Millis) bool {
-	return e.Kind == snapshot.KindStray || e.Kind == snapshot.KindFuture && e.Modified > 0 && now-e.Modified > calc.Day
-}
-
-// spaceFindings explains the space on a volume that its replicas do not need.
-func (m *model) spaceFindings(v *volume) (all []Finding) {
-	var listed []snapshot.Entry // neither replicas nor abandoned
-	var abandoned calc.Bytes
-	for _, d := range v.dirs {
-		var strays, futures []snapshot.Entry
-		for _, e := range d.Other {
-			if isAbandoned(e, m.TakenAt) && e.Kind == snapshot.KindFuture {
-				futures = append(futures, e)
-				abandoned = abandoned + e.Bytes
-			} else if isAbandoned(e, m.TakenAt) {
-				strays = append(strays, e)
-				abandoned = abandoned + e.Bytes
-			} else if e.Bytes >= calc.MiB && e.Name != "*" {
-				listed = append(listed, e)
-			}
-		}
-		for _, r := range d.replicas {
-			if r.orphan {
-				strays = append(strays, snapshot.Entry{Name: r.name(), Bytes: r.size()})
-			}
-		}
-		if strays != nil && m.lostMetadata() != "" { // that finding has them
-			strays = nil
-		}
-		for _, entries := range [][]snapshot.Entry{strays, futures} {
-			if entries != nil {
-				all = append(all, m.strayDirectory(d, entries))
-			}
-		}
-	}
-	// Without df, the space includes the file system's reserved blocks. They are 5 % on ext4.
-	d := v.dirs[0]
-	outside := v.outside() - abandoned
-	normal := v.total / 10
-	if d.Used != nil && m.disk == 0 {
-		outside = min(outside, *d.Used-v.replicas-abandoned)
-		normal = v.total / 20
-	}
-	if v.total == 0 {
-		outside = 0
-		normal = max(v.replicas/10, calc.GiB)
-		for _, e := range listed {
-			outside += e.Bytes
-		}
-	}
-	if outside <= normal || v.total > 0 && m.isPartial(v) {
-		return all
-	}
-	f := Finding{
-		ID: NotInReplicas, Broker: idOf(d.Broker), Path: &d.Path, subject: d.name(), bytes: outside,
-		Title:    fmt.Sprintf("%s on the volume of %s is not in replicas", m.units.Size(outside), d.name()),
-		Cause:    "Common causes are stray replicas, deleted files that are still open, and other files on the volume.",
-		Evidence: fmt.Sprintf("The replicas use %s.", m.units.Size(v.replicas)),
-	}
-	m.onBroker(&f, "Run these on the broker, and add the output to the scan:",
-		advice.Command("ls", "-lR", "--full-time", advice.Path(d.Path)), advice.Command("df", "-B1", advice.Path(d.Path)))
-	if d.Used == nil && v.total > 0 {
-		f.Cause = "Common causes are reserved blocks, stray replicas, deleted files that are still open, and other files on the volume."
-	}
-	if d.Listed {
-		f.Next = "Look for other files on the volume, and for deleted files that are still open:"
-		f.Commands = []string{advice.Command("du", "-xh", "--max-depth", "2", advice.Path(cmp.Or(d.Mount, d.Path))), "lsof +L1"} //text:no
-	}
-	if len(listed) > 0 {
-		f.entries = fmt.Sprintf("The largest other entries are %s.", m.largestEntries(listed))
-		f.Evidence = sentences(f.Evidence, f.entries)
-	}
-	return append(all, f)
-}
-
-// largestEntries sorts entries by size, and names the first ones.
-func (m *model) largestEntries(entries []snapshot.Entry) string {
-	slices.SortStableFunc(entries, func(a, b snapshot.Entry) int { return descending(a.Bytes, b.Bytes) })
-	var names []string
-	for _, e := range entries {
-		names = append(names, fmt.Sprintf("%s (%s)", e.Name, m.units.Size(e.Bytes)))
-	}
-	return firstOf(names, 2)
-}
-
-func (m *model) strayDirectory(d *logDir, strays []snapshot.Entry) Finding {
-	var size calc.Bytes
-	for _, e := range strays {
-		size += e.Bytes
-	}
-	list := m.largestEntries(strays)
-	f := Finding{
-		ID: StrayDirectory, Broker: idOf(d.Broker), Path: &d.Path, subject: d.name(), bytes: size,
-		Title:    fmt.Sprintf("Stray replicas use %s in %s", m.units.Size(size), d.name()),
-		Cause:    "The broker is no longer a replica of these partitions, and Kafka does not delete their directories.",
-		Evidence: "It has " + list + ".",
-		Next: "Was the topic deleted, or the replica reassigned, on purpose? If not, keep the directory, which may be the only copy. " +
-			"If so, stop the broker, delete the directory, and start it. " +
-			"A running broker keeps the files open, so deleting them would free nothing.",
-		Minor: size < scaled(cmp.Or(d.volume.total, d.volume.replicas), minorBelow, int64(1_000_000)),
-	}
-	if match := partitionDirectory.FindStringSubmatch(strays[0].Name); match != nil {
-		f.Topic = &match[1]
-		f.Commands = []string{m.tool("kafka-topics.sh", "--describe", "--topic", match[1])}
-	}
-	switch strays[0].Kind {
-	case snapshot.KindFuture:
-		f.Title = fmt.Sprintf("A stalled move between log directories uses %s in %s", m.units.Size(size), d.name())
-		f.Cause = "The broker has not written to its copy for over a day, but still has it open."
-		f.Next = advice.CancelMove
-		f.Commands = nil
-	case "": // the broker still has it open
-		f.Next = "Scan again, because a reassignment may just have ended. A restart of the broker marks the replica as stray."
-	}
-	return f
-}
-
-var partitionDirectory = regexp.MustCompile(`^(.+)-\d+(?:\.[\w-]+-(?:stray|future))?$`) //text:no
 
 // firstOf joins the first few names, and counts the others unless there is only one.
 func firstOf(names []string, most int) string {

@@ -69,6 +69,14 @@ func (u usage) peak() (mean, high calc.Bytes) {
 	return mean, max(high, mean)
 }
 
+// certainPeak returns the peak at the highest throughput, without what rests on unknown configs or keys.
+func (u usage) certainPeak() (peak calc.Bytes) {
+	for _, l := range u {
+		peak = max(peak, l.highest()-l.guess)
+	}
+	return peak
+}
+
 // forecastTimes returns the times from 0 to the horizon at which usage is known. A fill time is interpolated between two of
 // them, so each is at most a third later than the one before. A long horizon then does not blur the next hours.
 func forecastTimes(horizon calc.Millis, replicas int) (times []calc.Millis) {

@@ -45,7 +45,7 @@ func TestForecastOfRealBrokers(t *testing.T) {
 		}
 		assert.ElementsMatch(t, []string{"retention-blocked future-clock", "retention-blocked one-future-record",
 			"unlimited-growth unlimited"},
-			slices.DeleteFunc(found(r), func(f string) bool { return f == scan.NotInReplicas }), name)
+			slices.DeleteFunc(found(r), func(f string) bool { return f == scan.NotInReplicas || f == "hot-partition skewed" }), name)
 	}
 }
 
@@ -135,12 +135,12 @@ func TestUnknownRetentionIsNoCertainty(t *testing.T) {
 	r := ask(t, answer.Scan{}, listing(12))
 	assert.Equal(t, scan.Unknown, r.LogDirs[0].Verdict)
 	assert.False(t, r.AtRisk)
-	assert.Regexp(t, `It has room for at least 9 d\. The retention of topic t is unknown`, r.Summary)
+	assert.Regexp(t, `It has room for at least 9 d\. The forecast lacks the retention of t \(kafka-configs`, r.Summary)
 	assert.Contains(t, r.NoFindings(), "retention was not checked")
 
 	r = ask(t, answer.Scan{}, listing(2))
 	assert.Equal(t, scan.MayFill, r.LogDirs[0].Verdict, "sooner than the log is old")
-	assert.Contains(t, r.Summary, "The retention of topic t is unknown")
+	assert.Contains(t, r.Summary, "The forecast lacks the retention of t")
 
 	assert.Equal(t, scan.Fills, ask(t, answer.Scan{}, listing(12), "retention.ms=-1").LogDirs[0].Verdict)
 	assert.Equal(t, scan.Fits, ask(t, answer.Scan{}, listing(12), "retention.ms=7d").LogDirs[0].Verdict)
@@ -210,7 +210,7 @@ func TestUnknownIsNeverSafe(t *testing.T) {
 	assert.Equal(t, answer.InputNeeded, a.Status)
 	assert.Equal(t, []scan.Verdict{scan.Unknown, scan.Fits}, []scan.Verdict{r.LogDirs[0].Verdict, r.LogDirs[1].Verdict})
 	assert.Nil(t, r.LogDirs[0].Peak)
-	assert.Contains(t, r.Summary, "needs the throughput of topic silent")
+	assert.Contains(t, r.Summary, "lacks the throughput of silent")
 	assert.Equal(t, scan.Fills, c.scan(t, "silent:topic.produce=5MB/s").LogDirs[0].Verdict)
 
 	// The measured topics alone can fill a volume.

@@ -27,14 +27,19 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 	if unlisted := r.model.unlistedFailure(); unlisted != nil && on == "" && (r.distress(d) == notFailed || r.model.isDown(d.at) && !d.at.Listed) {
 		with := *r
 		with.Target = unlisted
-		with.Target.Bytes = size
+		with.Target.Bytes, with.Target.First = size, []FirstStep{}
 		with.Free = []Option{}
 		return &with, nil
 	}
 	p := &planner{forecaster: r.model.newForecaster(), dir: r.model.dirAt(d.at), need: size, down: r.model.isDown(d.at), progress: progress}
 	with := *r
-	with.Target, with.Free = &Target{Broker: d.Broker, Path: d.Path, Name: d.Name, Bytes: size}, []Option{}
+	with.Target, with.Free = &Target{Broker: d.Broker, Path: d.Path, Name: d.Name, Bytes: size, First: []FirstStep{}}, []Option{}
 	if !p.down {
+		a := r.newAdviser(d, r.causesOn(d.dir.volume), nil, progress)
+		if r.Failure == nil {
+			with.Target.First = a.stepsBeforeOptions()
+		}
+		p.blamed, p.stopped = a.planner.blamed, a.planner.stopped
 		with.Free = p.options(p.moves())
 		for i := 0; i < len(with.Free) && p.proceed(); i++ {
 			with.Free[i].forecast()
@@ -49,7 +54,7 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 		with.Failure = new(*r.Failure)
 		with.Failure.Steps = p.recoverySteps(r.Failure, plans)
 	}
-	with.Target.Notes = append([]string{}, p.notes...)
+	with.Target.Notes, with.Target.asks = append([]string{}, p.notes...), p.asks
 	if p.stopped {
 		return nil, ErrStopped
 	}
@@ -154,10 +159,12 @@ func (r *Result) target(on string) (*LogDir, error) {
 // planner finds the ways to free space in one log directory.
 type planner struct {
 	*forecaster
-	dir   *logDir
-	need  calc.Bytes
-	down  bool // see [model.isDown]
-	notes []string
+	dir    *logDir
+	need   calc.Bytes
+	down   bool   // see [model.isDown]
+	blamed *topic // the cause on the volume, or nil
+	notes  []string
+	asks   bool // a note names the commands for more input
 
 	progress Progress
 	steps    int
@@ -179,7 +186,7 @@ func (p *planner) options(moves []Option) []Option {
 	} else if unchecked := p.unchecked(p.dir); p.need > p.dir.Replicas && !p.isPartial(p.dir.volume) {
 		p.notes = append(p.notes, fmt.Sprintf("The replicas in this log directory use only %s.", p.units.Size(p.dir.Replicas)))
 	} else if unchecked != "" {
-		p.notes = append(p.notes, unchecked)
+		p.notes, p.asks = append(p.notes, unchecked), true
 	} else {
 		p.notes = append(p.notes, "No option frees enough. Enlarge the volume, or ask for less.")
 	}
@@ -197,9 +204,14 @@ func (p *planner) options(moves []Option) []Option {
 			"Add the output of ls -lR --full-time for the ways that work without it.")
 	}
 	kinds := []string{KindMove, KindLocal, KindExpired, KindRetention}
+	rank := func(o *Option) int {
+		if o.ofCause {
+			return 2 * slices.Index(kinds, o.Kind)
+		}
+		return 2*slices.Index(kinds, o.Kind) + 1
+	}
 	slices.SortStableFunc(all, func(a, b Option) int {
-		return cmp.Or(cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind)), cmp.Compare(a.lost, b.lost),
-			cmp.Compare(len(a.Topics), len(b.Topics)))
+		return cmp.Or(cmp.Compare(rank(&a), rank(&b)), cmp.Compare(a.lost, b.lost), cmp.Compare(len(a.Topics), len(b.Topics)))
 	})
 	options, lossy := []Option{}, 0
 	for i, o := range all {
@@ -229,7 +241,7 @@ func (p *planner) finish(o *Option, freed calc.Bytes, forecast func() usage) {
 	}
 	o.estimated = p.restsOnEstimate(o)
 	if o.estimated {
-		o.Note = sentences("The freed size is no bound: it rests on an estimated throughput, and a higher one frees less.", o.Note)
+		o.Note = sentences("The freed size is an estimate, and a higher throughput frees less.", o.Note)
 	}
 	within := o.Within
 	o.judge = func() (Verdict, Period) {
@@ -289,4 +301,60 @@ func (r *Result) outcome(o *Option) string {
 	}
 	return fmt.Sprintf("%s Then it is %s full%s.", text, format.Share(*o.VolumeUsed, *r.LogDirs[i].Capacity),
 		r.prospect(", and ", o.Verdict, o.FullIn))
+}
+
+// Amount suggests the size to free in a log directory, or returns 0 for an unknown name. In one that is down, it is what a start needs,
+// because the last resort deletes segments. Otherwise it is the excess over the usage limit. Without an excess, or before a full
+// disk, it is at least a tenth of the capacity, but at most a quarter of the replicas.
+func Amount(r *Result, name string) calc.Bytes {
+	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Name == name })
+	if i < 0 || r.LogDirs[i].Reserve == nil && r.LogDirs[i].Used == nil {
+		return 0
+	}
+	d := &r.LogDirs[i]
+	if d.Reserve != nil {
+		return *d.Reserve
+	}
+	tenth := max(min(*cmp.Or(d.Capacity, d.Used)/10, cmp.Or(*d.Used/4, d.used())), 1)
+	step := r.Units.UnitFor(tenth).Size
+	for step <= tenth/10 {
+		step *= 10
+	}
+	tenth = tenth / step * step // one digit
+	if !r.isAboveLimit(*d) {
+		return tenth
+	}
+	least := tenth / 2
+	if d.Verdict != Fits && d.Verdict != Unknown {
+		least = tenth
+	}
+	return r.Units.Up(max(*d.VolumeUsed-r.model.limit().Of(*d.Capacity), least, 1))
+}
+
+// unchecked names the input that further ways to free space in a log directory need, or returns "".
+func (m *model) unchecked(d *logDir) string {
+	if m.isPartial(d.volume) {
+		return fmt.Sprintf("The input does not show all replicas. For more options, add the output of %s and of %s.", d.volume.listCommand(), configsCommand)
+	}
+	var assignment, configs, rates bool
+	for _, r := range d.replicas {
+		if p, t := r.partition, r.partition.topic; r.Bytes > 0 && !r.orphan {
+			assignment = assignment || !slices.Contains(p.Replicas, r.Broker)
+			configs = configs || !t.holdsState() && (!t.today.timeKnown || m.unknownStorage(t.Topic) == notRead)
+			rates = rates || !t.holdsState() && !p.rate.Known()
+		}
+	}
+	var needs []string
+	if slices.ContainsFunc(d.replicas, isMovingReplica) {
+		needs = append(needs, "A replica is moving between log directories: scan again after the move.")
+	}
+	if assignment {
+		needs = append(needs, "Moves were not checked: add the output of kafka-topics.sh --describe.")
+	}
+	if configs {
+		needs = append(needs, fmt.Sprintf("A lower retention was not checked: add the output of %s.", configsCommand))
+	} else if rates {
+		needs = append(needs, "A lower retention was not checked for all topics: set their throughput.")
+	}
+	return sentences(needs...)
 }

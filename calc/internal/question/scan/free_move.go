@@ -38,6 +38,9 @@ func (p *planner) moves() []Option {
 	}
 	o := p.moveOption(moves)
 	p.finish(&o, freed, func() usage { return after })
+	for v, u := range destinations {
+		o.crowds = o.crowds || sum(v.outside(), u.certainPeak()) > p.limit().Of(v.total)
+	}
 	o.Note = sentences(p.describeDestinations(moves, destinations), o.Note)
 	return []Option{o}
 }

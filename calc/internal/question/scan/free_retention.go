@@ -63,14 +63,17 @@ func (p *planner) candidates() (topics []*topic) {
 	for _, t := range slices.SortedFunc(maps.Keys(sizes), func(a, b *topic) int {
 		return cmp.Or(descending(sizes[a], sizes[b]), cmp.Compare(a.Name, b.Name))
 	}) {
-		if reason := cmp.Or(p.unknownStorage(t.Topic), p.policyObstacle(t), p.doubtfulSize(t), p.pauseObstacle(t), retentionObstacle(t)); reason != "" {
+		if reason := cmp.Or(p.unknownStorage(t.Topic), p.policyObstacle(t), p.doubtfulSize(t), p.pauseObstacle(t), p.retentionObstacle(t)); reason != "" {
 			excluded[reason] = append(excluded[reason], t.Name)
 		} else {
 			topics = append(topics, t)
 		}
 	}
 	for _, reason := range slices.Sorted(maps.Keys(excluded)) {
-		p.notes = append(p.notes, fmt.Sprintf("Nothing is deleted from %s, because of %s.", topicList(excluded[reason]), reason))
+		p.notes = appendNew(p.notes, fmt.Sprintf("Nothing is deleted from %s, because of %s.", topicList(excluded[reason]), reason))
+	}
+	if i := slices.Index(topics, p.blamed); i >= maxCandidates {
+		topics[maxCandidates-1] = p.blamed
 	}
 	return topics[:min(len(topics), maxCandidates)]
 }
@@ -85,8 +88,9 @@ func (p *planner) doubtfulSize(t *topic) string {
 	return fmt.Sprintf("a listing that may be shortened (%s)", v.listCommand())
 }
 
-// retentionObstacle returns why a lower retention is no option for a topic, or "".
-func retentionObstacle(t *topic) string {
+// retentionObstacle returns why a lower retention is no option for a topic, or "". A size limit needs no throughput, but its effect is then
+// uncertain, so only the blamed topic gets one.
+func (p *planner) retentionObstacle(t *topic) string {
 	switch c := &t.today; {
 	case !c.timeKnown:
 		return notRead
@@ -94,15 +98,45 @@ func retentionObstacle(t *topic) string {
 		return "segments that are not uploaded"
 	case t.any(func(p *partition) bool { return p.pending > 0 }):
 		return fmt.Sprintf("expired segments that Kafka should delete by itself within %s", roundedUp(c.deletionTime()))
-	case t.any(func(p *partition) bool { return p.largest != nil && !p.rate.Known() }):
+	case t.any(func(p *partition) bool {
+		return slices.ContainsFunc(p.replicas, func(r replica) bool { return r.overLimit > 0 })
+	}):
+		return "a replica that already exceeds its size limit"
+	case t != p.blamed && t.lacksThroughput():
 		return "an unknown throughput (set TOPIC:topic.produce)"
 	}
 	return ""
 }
 
+func (t *topic) lacksThroughput() bool {
+	return t.any(func(p *partition) bool { return p.largest != nil && !p.rate.Known() })
+}
+
+// localOptions returns the option that lowers the local retention of tiered topics, if there is one.
+func (p *planner) localOptions() []Option {
+	local := slices.DeleteFunc(p.candidates(), func(t *topic) bool { return !t.today.log.TieredCopy() })
+	if o, ok := p.option(p.smallestCut(local[:min(len(local), maxCombined)], nil)); ok {
+		return []Option{o}
+	}
+	return nil
+}
+
+// expiredOption returns the option that deletes only the expired records of a topic, if the input shows that in all its partitions.
+func (p *planner) expiredOption(t *topic) (o Option, ok bool) {
+	if !slices.Contains(p.candidates(), t) || t.today.log.TieredCopy() {
+		return o, false
+	}
+	c := p.removeExpired(t)
+	if c.freed == 0 {
+		return o, false
+	}
+	o, ok = p.option([]change{c})
+	return o, ok && o.Kind == KindExpired && o.Bounded
+}
+
 // retentionChanges returns the options that change topic configs.
 func (p *planner) retentionChanges() (options []Option) {
-	var local, plain, dated []*topic
+	var plain, dated []*topic
 	var expired, rolled []change // a faster roll takes a retention time, so it is not combined with other changes
 	add := func(changes []change) {
 		if o, ok := p.option(changes); ok && !slices.ContainsFunc(options, func(other Option) bool { return slices.Equal(o.Commands, other.Commands) }) {
@@ -111,7 +145,6 @@ func (p *planner) retentionChanges() (options []Option) {
 	}
 	for _, t := range p.candidates() {
 		if t.today.log.TieredCopy() {
-			local = append(local, t)
 			continue
 		}
 		if c := p.removeExpired(t); c.freed > 0 && c.key == "segment.ms" {
@@ -135,7 +168,7 @@ func (p *planner) retentionChanges() (options []Option) {
 		}
 	}
 	single := len(options) > 0
-	add(p.smallestCut(local[:min(len(local), maxCombined)], nil))
+	options = append(options, p.localOptions()...)
 	for _, changes := range [][]change{expired, rolled} {
 		slices.SortStableFunc(changes, func(a, b change) int { return descending(a.freed, b.freed) })
 		n := 0
@@ -146,6 +179,14 @@ func (p *planner) retentionChanges() (options []Option) {
 	}
 	if freedBy(expired) >= p.need {
 		return options
+	}
+	if i := slices.Index(plain, p.blamed); i >= 0 && !slices.ContainsFunc(options, func(o Option) bool { return o.ofCause && o.Enough }) {
+		// The blamed topic is not enough, so others add the rest.
+		topics := slices.Insert(slices.Delete(slices.Clone(plain), i, i+1), 0, p.blamed)
+		if o, ok := p.option(p.smallestCut(topics[:min(len(topics), maxCombined)], expired)); ok && slices.Contains(o.Topics, p.blamed.Name) {
+			o.ofCause = true
+			options = append(options, o)
+		}
 	}
 	changes := p.smallestCut(dated[:min(len(dated), maxCombined)], expired)
 	if freedBy(changes) < p.need && !single {
@@ -369,7 +410,7 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 	if len(changes) == 0 {
 		return o, false
 	}
-	o = Option{Kind: changes[0].kind, Unread: []string{}, Bounded: true, lost: lossOf(changes)}
+	o = Option{Kind: changes[0].kind, Unread: []string{}, Bounded: true, lost: lossOf(changes), ofCause: len(changes) == 1 && changes[0].topic == p.blamed}
 	var titles, losses, notes []string
 	for _, c := range changes {
 		t := c.topic

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"path"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -110,14 +109,10 @@ func (p *plan) removeDeleted() {
 	p.lossless = append(p.lossless, p.onFiles(StepRemoveDeleted, title, text, advice.RemoveDeleted(p.at.Path, files > 0, names)))
 }
 
-// remoteIndexCache is the directory in which a broker with tiered storage caches the indexes of remote segments.
-const remoteIndexCache = "remote-log-index-cache"
-
 // otherFiles returns the listed entries on the volume that the broker does not use, and whether any is a replica.
 func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
 	for _, e := range p.at.Other {
-		kafkas := e.Name == "*" || e.Name == remoteIndexCache || partitionDirectory.MatchString(e.Name)
-		if e.Bytes >= calc.MiB && (e.Kind == snapshot.KindStray || e.Kind == snapshot.KindOther && !kafkas) {
+		if e.Bytes >= calc.MiB && e.Kind == snapshot.KindStray || isForeign(e) {
 			entries = append(entries, e)
 			replicas = replicas || e.Kind == snapshot.KindStray
 		}
@@ -128,20 +123,7 @@ func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
 			replicas = true
 		}
 	}
-	return append(entries, p.besideLogDir()...), replicas
-}
-
-// besideLogDir returns the listed directories on the volume that are in no log directory.
-func (p *plan) besideLogDir() (entries []snapshot.Entry) {
-	for _, e := range p.at.broker.Other {
-		if e.Kind == snapshot.KindOther && p.at.Mount != "" && strings.HasPrefix(e.Name+"/", p.at.Mount+"/") {
-			if strings.HasPrefix(p.at.Path, e.Name+"/") { // only its files, not the log directory below it
-				e.Name = fmt.Sprintf("the files directly in %s", e.Name)
-			}
-			entries = append(entries, e)
-		}
-	}
-	return entries
+	return append(entries, p.at.besideLogDirs()...), replicas
 }
 
 // unlisted returns the used space of the volume that no listing explains, or 0 if that is little.
@@ -161,7 +143,7 @@ func (p *plan) unlisted() calc.Bytes {
 			rest -= e.Bytes
 		}
 	}
-	for _, e := range p.besideLogDir() {
+	for _, e := range p.at.besideLogDirs() {
 		rest -= e.Bytes
 	}
 	if rest <= *p.at.Total/20 {

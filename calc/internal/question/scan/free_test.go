@@ -27,12 +27,12 @@ func titles(r *scan.Result) (all []string) {
 func TestOptionsAreRankedByLoss(t *testing.T) {
 	r := example().free(t, 200*GiB, "")
 	assert.Equal(t, []string{
-		"Move replica orders-3 to /data/b on broker 2", "Set retention.ms of orders to 5 d", "Set retention.bytes of audit to 81.1 GiB",
-	}, titles(r))
-	assert.Equal(t, []string{"warehouse"}, r.Free[1].Unread)
-	assert.Equal(t, 2*day, r.Free[1].LostHistory)
-	assert.False(t, r.Free[2].Bounded, "the future timestamp answers every look-up")
-	assert.Equal(t, scan.Fits, r.Free[2].Verdict)
+		"Move replica orders-3 to /data/b on broker 2", "Set retention.bytes of audit to 81.1 GiB", "Set retention.ms of orders to 5 d",
+	}, titles(r), "audit is to blame")
+	assert.False(t, r.Free[1].Bounded, "the future timestamp answers every look-up")
+	assert.Equal(t, scan.Fits, r.Free[1].Verdict)
+	assert.Equal(t, []string{"warehouse"}, r.Free[2].Unread)
+	assert.Equal(t, 2*day, r.Free[2].LostHistory)
 }
 
 var addedConfig = regexp.MustCompile(`--add-config (\S+)`)

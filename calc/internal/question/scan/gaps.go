@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -119,8 +118,10 @@ func (m *model) unmodeledGap(name string) gap.Gap {
 	return gap.Gap{Missing: fmt.Sprintf("the rules of this storage (%s)", m.Estimate(name).Unmodeled), About: gap.Usage}
 }
 
+var scanAfterIt = gap.Advise("scan again after it")
+
 func pendingGap(names []string) gap.Gap {
-	return gap.Gap{Missing: "the next retention check of " + firstOf(names, 2), Next: gap.Advise("scan again after it"), About: gap.Usage}
+	return gap.Gap{Missing: "the next retention check of " + firstOf(names, 2), Next: scanAfterIt, About: gap.Usage}
 }
 
 func keysGap(names []string) gap.Gap {
@@ -236,9 +237,21 @@ func (v *volume) capacityCommand() string {
 	return advice.Command("df", append([]string{"-B1"}, v.paths()...)...)
 }
 
+// lsCommand returns the command that lists some log directories. Without the final slash, ls would show only a symbolic link.
+func lsCommand(paths []string) string {
+	args := []string{"-lR", "--full-time"}
+	for _, path := range paths {
+		if strings.HasPrefix(path, "/") && !strings.HasSuffix(path, "/") {
+			path += "/"
+		}
+		args = append(args, path)
+	}
+	return advice.Command("ls", args...)
+}
+
 // listCommand returns the command line that shows the segments on a volume, and its capacity if that is unknown.
 func (v *volume) listCommand() string {
-	command := advice.Command("ls", append([]string{"-lR", "--full-time"}, v.paths()...)...)
+	command := lsCommand(v.paths())
 	if v.total == 0 {
 		return command + "; " + v.capacityCommand()
 	}
@@ -260,52 +273,18 @@ func (v *volume) rateAdvice() gap.Next {
 	return gap.Run(v.listCommand())
 }
 
-// missingInput returns the sentences about what the forecast of a log directory lacks, or "".
-func (r *Result) missingInput(d *LogDir) (text string) {
-	m, v := r.model, d.dir.volume
-	if d.Verdict == Fits || d.Verdict == Full && !m.isPartial(v) {
+// lacking returns a sentence for each of the first gaps, unless a log directory has its verdict without them.
+func (r *Result) lacking(d *LogDir) (text string) {
+	if d.Verdict == Fits || d.Verdict == Full && !r.model.isPartial(d.dir.volume) {
 		return ""
 	}
-	say := func(format string, args ...any) { text = sentences(text, fmt.Sprintf(format, args...)) }
-	if outside := valueOf(d.NotInReplicas); d.Verdict == Unknown && outside > valueOf(d.Capacity)/10 {
-		say("%s is not in replicas.", r.Units.Size(outside))
-	}
-	if d.Capacity == nil && !m.isPartial(v) {
-		say("Its capacity is unknown; add the output of df, or set disk=SIZE.")
-	}
-	unmodeled := v.topicsWhere((*topic).isUnmodeled)
-	steady := v.topicsWhere(func(t *topic) bool { return t.steady })
-	guessed := v.guessedTopics()
-	switch failed := m.unanswered("", gap.Next{}, rateRequests...).Missing; {
-	case unmodeled != nil:
-		say("There is no forecast, because Partsize does not simulate the storage of %s: %s.", topicList(unmodeled), m.Estimate(unmodeled[0]).Unmodeled)
-	case m.isPartial(v):
-		say("The input does not show all its replicas; add the output of %s.", v.listCommand())
-	case len(d.Unmeasured) > 0 && failed != "":
-		say("A forecast needs the throughput of %s%s.", topicList(d.Unmeasured), failed)
-	case len(d.Unmeasured) > 0 && m.platform == inMSK:
-		say("A forecast needs the throughput of %s; set TOPIC:topic.produce.", topicList(d.Unmeasured))
-	case len(d.Unmeasured) > 0 && v.hasDates():
-		say("A forecast needs the throughput of %s, which the listing does not show; scan with --bootstrap-server, or set TOPIC:topic.produce.", topicList(d.Unmeasured))
-	case len(d.Unmeasured) > 0:
-		say("A forecast needs the throughput of %s; add the output of ls -lR --full-time, or set TOPIC:topic.produce.", topicList(d.Unmeasured))
-	case steady != nil && d.Verdict == Unknown && d.VolumePeakHigh != nil:
-		say("It peaks at %s if the logs are in their steady state, and may fill up if they are still filling; %s shows which.",
-			format.Share(*d.VolumePeakHigh, *d.Capacity), v.rateAdvice())
-	case guessed != nil:
-		say("The retention of %s is unknown, so the forecast lets %s grow; add the output of %s.", topicList(guessed), textfmt.Plural(len(guessed), "it", "them"), configsCommand)
-	case d.Verdict != Unknown || d.Capacity == nil || !r.HasForecast() || v.doubtful != nil:
-	case v.undecidedKeys() != nil:
-		say("It fills up only if few keys of %s repeat; scan again after the first compaction, or set TOPIC:topic.keys.", topicList(v.undecidedKeys()))
-	case m.pendingTopics(v) != nil:
-		say("The retention of %s was probably just lowered; scan again after the next retention check.", topicList(m.pendingTopics(v)))
-	default:
-		if gaps := GapsOf(r); gaps != nil {
-			say("Whether it fills up is unknown without %s.", gaps[0].Missing)
+	gaps := GapsOf(r)
+	for _, g := range gaps[:min(len(gaps), 2)] {
+		if g.Next.Text == "" {
+			text = sentences(text, fmt.Sprintf("The forecast lacks %s.", g.Missing))
+		} else {
+			text = sentences(text, fmt.Sprintf("The forecast lacks %s (%s).", g.Missing, g.Next.Text))
 		}
-	}
-	if list := v.topicsWhere(func(t *topic) bool { return t.estimated }); list != nil {
-		say("The throughput of %s is an estimate.", topicList(list))
 	}
 	return text
 }

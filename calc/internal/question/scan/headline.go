@@ -114,7 +114,7 @@ func (r *Result) summary(now calc.Millis) summary {
 	s.notice = r.earlyNotice(now)
 	s.doubt = r.doubt()
 	s.growth = r.growth
-	s.missing = brief.Text(r.missingInput(worst))
+	s.missing = brief.Text(r.lacking(worst))
 	others := map[Verdict]int{}
 	for _, d := range r.LogDirs[online:] {
 		if d.Volume != worst.Volume {

@@ -56,9 +56,11 @@ type topic struct {
 	logs        int
 	layer       int // index in [LogDir.Shares]
 	expected    Range
+	stalls      bool // the log cleaner is known to skip one of its replicas
 	guessesKeys bool // see [partition.awaitsCompaction]
 	// largestBytes is the sum over the largest replica of each partition.
 	largestBytes calc.Bytes
+	median       *calc.Bytes // see [topic.medianSize]
 	isSmall      bool        // it is not among the largest of a large cluster
 	parts        int64       // see [run.coarsen]
 	grain        calc.Millis // as in [run]
@@ -83,6 +85,8 @@ type replica struct {
 	dir       *logDir
 	orphan    bool // the partition is not assigned to its broker
 	stalled   bool // the log cleaner does not clean it
+	// overLimit is its size above the size limit, if only a throughput that nobody has measured could explain that.
+	overLimit calc.Bytes
 	pause
 }
 

@@ -33,7 +33,7 @@ func ProblemsJSON(problems []*calc.FieldError, warnings []string) ([]byte, error
 // WriteDetails writes what the brief lacks, with at most some rows in each table.
 func WriteDetails(l layout.Writer, r *Result, rows int) {
 	s := r.summary(0)
-	if text := (brief.Words{Units: r.Units}).Sentences(s.missing, s.atRisk); text != "" {
+	if text := (brief.Words{Units: r.Units}).Sentences(s.atRisk); text != "" {
 		l.Paragraph(text)
 	}
 	r.writeBody(l, rows)
@@ -66,6 +66,13 @@ func (r *Result) writeOptions(l layout.Writer) {
 	t := r.Target
 	if t == nil {
 		return
+	}
+	if len(t.First) > 0 {
+		l.Heading("Before you delete records")
+	}
+	for _, s := range t.First {
+		l.Item("-", s.Text, sentences(s.Loss, s.Note), s.Commands)
+		writeUndo(l, " ", advice.UndoTitle(true), s.Undo)
 	}
 	heading := fmt.Sprintf("To free %s in %s", r.Units.Size(t.Bytes), t.Name)
 	if len(r.Free) > 1 {

@@ -86,6 +86,8 @@ func (m *model) findExcess(p *partition) {
 		}
 		if r.Bytes-limit > m.allowedExcess(r) {
 			r.excess = r.Bytes - limit
+		} else if p.hasUnmeasuredRate() && r.Bytes-limit > r.largestSegment() {
+			r.overLimit = r.Bytes - limit
 		}
 	}
 }
@@ -107,12 +109,7 @@ func (p *partition) catchesUp(r *replica) bool {
 // Kafka: UnifiedLog.deleteRetentionSizeBreachedSegments.
 func (m *model) allowedExcess(r *replica) calc.Bytes {
 	c := &r.partition.topic.today
-	segment := c.log.SegmentBytes
-	if len(r.Segments) > 0 {
-		segment = max(segment, r.Segments[0].Bytes) // it may have been written under a larger segment.bytes
-	} else if !c.segmentKnown {
-		segment = math.MaxInt32
-	}
+	segment := r.largestSegment()
 	period := sum(c.broker.RetentionCheckInterval, c.broker.RetentionCheckInterval, scanDuration)
 	if c.log.RemoteStorage { // as in [model.findNotUploaded]
 		segment = sum(segment, segment)
@@ -120,6 +117,20 @@ func (m *model) allowedExcess(r *replica) calc.Bytes {
 	}
 	return sum(segment, m.mostWritten(r, period))
 }
+
+// largestSegment returns the most that the oldest segment of a replica can use.
+func (r *replica) largestSegment() calc.Bytes {
+	c := &r.partition.topic.today
+	switch {
+	case len(r.Segments) > 0:
+		return max(c.log.SegmentBytes, r.Segments[0].Bytes) // it may have been written under a larger segment.bytes
+	case !c.segmentKnown:
+		return math.MaxInt32
+	}
+	return c.log.SegmentBytes
+}
+
+func (p *partition) hasUnmeasuredRate() bool { return !p.rate.Known() || p.estimated && p.topic.steady }
 
 // fastestPartition stands in for a throughput that nobody has measured or specified.
 const fastestPartition = estimate.PerDay(50*calc.MiB) * estimate.PerDay(calc.Day/calc.Second)
@@ -129,7 +140,7 @@ const fastestPartition = estimate.PerDay(50*calc.MiB) * estimate.PerDay(calc.Day
 func (m *model) mostWritten(r *replica, period calc.Millis) calc.Bytes {
 	p := r.partition
 	rate := max(p.peakRate(), p.estimate.Throughput.High)
-	if !p.rate.Known() || p.estimated && p.topic.steady {
+	if p.hasUnmeasuredRate() {
 		rate = max(rate, fastestPartition)
 	}
 	most := written(rate, period)
@@ -211,8 +222,8 @@ func (m *model) retentionPaused(t *topic) *Finding {
 }
 
 func (m *model) aboveSizeLimit(t *topic) *Finding {
-	r, count := t.largestWhere(exceedsLimit)
-	if r == nil {
+	r, count := t.largestWhere(func(r *replica) bool { return m.bytesOverLimit(r) > 0 })
+	if sure, _ := t.largestWhere(exceedsLimit); sure == nil && (r == nil || m.largestShareOf(t, (*model).bytesOverLimit) < blamedFrom) {
 		return nil
 	}
 	_, limit := t.today.log.LocalRetention()
@@ -260,7 +271,7 @@ func (m *model) moveGap() gap.Gap {
 			}
 		}
 	}
-	return gap.Gap{Missing: "the end of the move of " + firstOf(names, 2), Next: gap.Advise("scan again after it"), About: gap.Usage}
+	return gap.Gap{Missing: "the end of the move of " + firstOf(names, 2), Next: scanAfterIt, About: gap.Usage}
 }
 
 func (m *model) excessGap() gap.Gap {

@@ -222,7 +222,7 @@ func listingCommand(b *snapshot.Broker) string {
 	if b.ID >= 0 {
 		file = fmt.Sprintf("broker-%d.txt", b.ID)
 	}
-	ls := advice.Command("ls", append([]string{"-lR", "--full-time"}, paths...)...)
+	ls := lsCommand(paths)
 	df := advice.Command("df", append([]string{"-B1"}, paths...)...)
 	return fmt.Sprintf("(%s; %s) > %s", ls, df, file) //text:no
 }

@@ -169,7 +169,7 @@ func TestDeletionCoversOnlyWhatOtherWaysLack(t *testing.T) {
 	beside := inventory.Source{Name: listing.Name, Data: regexp.MustCompile(`(?m)% /data/a$`).ReplaceAll(listing.Data, []byte("% /data"))}
 	r = askToFree(t, 1.5e9, c, withLines(beside, "/data/logs", map[string]calc.Bytes{"server.log.1": 3e9}))
 	assert.NotContains(t, kinds(r), "delete-segments")
-	assert.Contains(t, stepOf(t, r, scan.StepMoveOtherFiles).Text, "/data/logs (3 GB)")
+	assert.Contains(t, stepOf(t, r, scan.StepMoveOtherFiles).Text, "/data/logs/server.log.1 (3 GB)")
 
 	r = askToFree(t, 1.5e9, c, withLines(listing, "/data/a/old-0.0123abcd-delete", map[string]calc.Bytes{"00000000000000000000.log": 3e9}))
 	assert.NotContains(t, kinds(r), "delete-segments")

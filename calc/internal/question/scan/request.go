@@ -30,7 +30,7 @@ func RequestOf(r *Result) *Request {
 		return request
 	}
 	for _, ask := range []func() *Request{
-		r.askForCleanerLog, r.askForGrowth, r.askForReplicas, r.askForDiskSize, r.askForTopics, r.askForOtherDisks, r.askForListing, r.askForThroughput,
+		r.askForCleanerLog, r.askForGrowth, r.askForReplicas, r.askForDiskSize, r.askForTopics, r.askForListing, r.askForOtherDisks, r.askForThroughput,
 	} {
 		if request := ask(); request != nil {
 			return request
@@ -222,7 +222,7 @@ func (r *Result) askForThroughput() *Request {
 // listingOf returns the commands that list the files on the broker of a log directory, and the size of its disks if nothing has yet.
 func (m *model) listingOf(d *logDir) *Request {
 	paths := pathsOf(d.Broker)
-	commands := []string{advice.Command("ls", append([]string{"-lR", "--full-time"}, paths...)...)}
+	commands := []string{lsCommand(paths)}
 	if d.volume.total == 0 && !m.hasDf() {
 		commands = append(commands, advice.Command("df", append([]string{"-B1"}, paths...)...))
 	}
@@ -234,7 +234,7 @@ func (m *model) runOn(b *snapshot.Broker, commands ...string) *Request {
 	request := &Request{On: "on the broker"}
 	if b.ID >= 0 {
 		request.On = fmt.Sprintf("on broker %d", b.ID)
-		request.Commands = []gap.Next{gap.Run(fmt.Sprintf("echo node.id=%d", b.ID))} //text:no
+		request.Commands = []gap.Next{gap.Run(idCommand(b.ID))}
 	} else if len(m.Brokers) > 1 && b.Listing != "" {
 		request.On = fmt.Sprintf("on the broker of %s", calc.Printable(b.Listing))
 	}
@@ -244,6 +244,11 @@ func (m *model) runOn(b *snapshot.Broker, commands ...string) *Request {
 	}
 	return request
 }
+
+// idCommand returns the command whose output names the broker of the outputs after it.
+//
+//text:no
+func idCommand(id int32) string { return fmt.Sprintf("echo node.id=%d", id) }
 
 // anyLogDir stands for a log directory whose absolute path is unknown.
 const anyLogDir = "LOG_DIR"

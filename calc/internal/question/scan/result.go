@@ -12,14 +12,18 @@ const Format = "partsize-scan/1"
 
 // Result is the answer of a scan. A nil pointer is an unknown value. Times count from the snapshot.
 type Result struct {
-	Format  string       `json:"format"`
-	Summary string       `json:"summary"`
-	AtRisk  bool         `json:"at_risk"` // something has failed, a log directory may fill up, or data is at risk
-	WhatIf  []string     `json:"what_if"` // the settings that replace measured ones, as key=value
-	Failure *Failure     `json:"failure"` // nil if nothing has failed
-	TakenAt *calc.Millis `json:"taken_at_ms"`
-	Horizon calc.Millis  `json:"horizon_ms"`
-	Brokers int          `json:"brokers"`
+	Format  string   `json:"format"`
+	Summary string   `json:"summary"`
+	AtRisk  bool     `json:"at_risk"` // something has failed, a log directory may fill up, or data is at risk
+	WhatIf  []string `json:"what_if"` // the settings that replace measured ones, as key=value
+	Failure *Failure `json:"failure"` // nil if nothing has failed
+	// Cause is nil after a failure, and if no disk is above the usage limit or fills up.
+	Cause *Cause `json:"cause"`
+	// FirstStep is nil if there is nothing to do, after a failure, with a what-if, and unless it was asked for.
+	FirstStep *FirstStep   `json:"first_step"`
+	TakenAt   *calc.Millis `json:"taken_at_ms"`
+	Horizon   calc.Millis  `json:"horizon_ms"`
+	Brokers   int          `json:"brokers"`
 
 	LogDirs    []LogDir           `json:"log_dirs"` // worst first
 	Topics     []Topic            `json:"topics"`   // largest first
@@ -36,7 +40,55 @@ type Result struct {
 	model  *model
 	growth brief.Growth // see [Result.explainGrowth]
 	spread *spread      // may be nil
+	causes []cause      // on the disk that the headline is about
 }
+
+// Cause is what explains most of the disk that fills up first, or else of the fullest.
+type Cause struct {
+	ID     string      `json:"id"` // of a finding, [TooMuchData] or [UnknownCause]
+	Text   string      `json:"text"`
+	Topic  *string     `json:"topic"` // nil if no topic is to blame
+	Broker *int32      `json:"broker"`
+	Path   string      `json:"path"`
+	Bytes  *calc.Bytes `json:"bytes"` // that it explains, with the known growth; nil if no finding is to blame
+}
+
+// The values of [Cause.ID] that no finding has.
+const (
+	TooMuchData  = "too-much-data"
+	UnknownCause = "unknown" // the input does not show enough
+)
+
+// FirstStep is the first thing to do about a disk that is too full. It deletes no record that has not expired.
+type FirstStep struct {
+	Kind string `json:"kind"`
+	Text string `json:"text"`
+	Loss string `json:"loss"` // the expired records or older values that it removes, or ""
+	Note string `json:"note"`
+
+	Settings []string `json:"settings"` // the what-ifs that have its effect, as key=value
+	Commands []string `json:"commands"` // they only read, except in [Target.First]
+	Undo     []string `json:"undo_commands"`
+
+	typed  string      // what a terminal shows before the text, or ""
+	asks   bool        // the output of Commands is further input
+	enough bool        // the disk is within the usage limit afterwards
+	within calc.Millis // the time until it takes effect
+	free   calc.Bytes  // the value of --free that prints its commands, or 0
+}
+
+// The values of [FirstStep.Kind].
+const (
+	FirstWait      = "wait"
+	FirstCheck     = "check"
+	FirstMoveFiles = "move-files"
+	FirstExpire    = "expired"
+	FirstCompact   = "compact"
+	FirstBalance   = "balance"
+	FirstMove      = "move"
+	FirstLocal     = "local-retention"
+	FirstEnlarge   = "enlarge"
+)
 
 // Failure is the state of a cluster in which something has failed.
 type Failure struct {
@@ -197,6 +249,9 @@ type Finding struct {
 	subject string     // the topic or log directory, for a list of similar findings
 	bytes   calc.Bytes // orders the findings
 	fact    brief.Part // if not nil, the measured fact that Cause probably explains
+	short   brief.Part // if not nil, Title without the name of the log directory
+	volume  *volume    // of a finding about files, or nil
+	kind    string     // of the entries of a [StrayDirectory]
 	entries string     // the part of Evidence that names the files that are not in replicas
 	logged  bool       // a broker's log shows it, so it is never minor
 }
@@ -220,6 +275,10 @@ const (
 	EmptyBroker      = "empty-broker"
 	UnevenDisks      = "uneven-disks"
 	SegmentsEmptied  = "segments-emptied"
+	CompactionLag    = "compaction-lag"
+	ActiveSegment    = "active-segment-not-compacted"
+	SizeLimits       = "size-limits-exceed-disk"
+	HotPartition     = "hot-partition"
 )
 
 // Target is the space to free.
@@ -229,6 +288,10 @@ type Target struct {
 	Name   string     `json:"name"`
 	Bytes  calc.Bytes `json:"bytes"`
 	Notes  []string   `json:"notes"` // why a kind of option is missing
+	// First comes before any option: the step of the cause, and the deletions that are still pending.
+	First []FirstStep `json:"first_steps"`
+
+	asks bool // a note names the commands for more input
 }
 
 // Option is a way to free space in the target directory.
@@ -260,6 +323,8 @@ type Option struct {
 	throttle  calc.Bytes               // per second, if the commands of a move set one
 	estimated bool                     // Freed is no bound
 	judge     func() (Verdict, Period) // simulates Verdict and FullIn; nil once they are set
+	ofCause   bool                     // it changes the topic that is to blame, and others only if that is not enough
+	crowds    bool                     // a move takes its destination above the usage limit
 	lost      int64                    // see [lossOf]
 }
 

@@ -60,7 +60,7 @@ func Sizes(in Input) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	return m.result().withUneven(), nil
+	return m.result().withUneven().withCause(), nil
 }
 
 // Forecast returns the whole result. The errors are those of [Sizes], and [ErrStopped].
@@ -74,7 +74,7 @@ func Forecast(in Input, progress Progress) (*Result, error) {
 	}
 	m.try()
 	m.checkMetadata()
-	return m.result().withUneven(), nil
+	return m.result().withUneven().withCause(), nil
 }
 
 func (m *model) result() *Result {

@@ -2,6 +2,7 @@ package scan
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -85,7 +86,7 @@ func (r *Result) withoutSizes(s summary) (st statement) {
 		if main.fact == nil {
 			st.Fact = r.diagnosis(main)
 		}
-		st.next = append(main.explanation(), none)
+		st.next = append(r.explanation(main), none)
 	case none.Unsupported || listed.Topics == 0:
 		st.Fact, st.next = none, nil
 	default:
@@ -109,19 +110,20 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 		st.next = []brief.Part{s.fact()}
 	case r.AtRisk:
 		st = r.atRisk(s, r.IsOld(now))
-	case !undecided && s.allClear != nil:
+	case !undecided && s.allClear != nil && !r.blamesFinding():
 		st.Fact = s.allClear
 	case !undecided && r.IsOld(now):
 		st.Fact = s.fact()
 	default:
 		st = r.today(s, now)
 	}
-	if main := r.mainFinding(); main != nil && st.finding == nil && !main.isElsewhere(st.dir) && len(r.WhatIf) == 0 && r.pressed() != nil { // the remedy may need its room
-		st.finding = main
-		st.next = append(st.next, brief.Text(main.Title))
-		if main.ID == CleanerStalled {
-			st.next = append(st.next, main.explanation()...)
-		}
+	if r.blamesFinding() && st.finding == nil { // the headline has no room for it
+		st.finding = r.causes[0].finding
+		st.next = append(append(st.next, brief.Text(st.finding.Title)), r.explanation(st.finding)...)
+	}
+	if i := slices.IndexFunc(r.Findings, Finding.isPause); i >= 0 && st.finding == nil && r.Cause != nil && len(r.WhatIf) == 0 { // it is always shown
+		st.finding = &r.Findings[i]
+		st.next = append(st.next, brief.Text(st.finding.Title))
 	}
 	st.next = slices.Insert(st.next, 0, brief.Part(brief.Text(r.model.tried.unfreed())))
 	if _, named := st.Reason.Cause.(brief.FullAtGrowth); !named && !r.model.isByGrowth(worst.FullIn) {
@@ -130,13 +132,9 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 	return st
 }
 
-// isElsewhere reports whether a finding is about the files on another volume than that of a log directory, which may be nil.
-// The title of a finding about a topic names it, so that one is true of the whole cluster.
-func (f *Finding) isElsewhere(d *LogDir) bool {
-	if d == nil || f.Path == nil || f.Broker == nil || f.Topic != nil || f.isOfPlacement() {
-		return false
-	}
-	return !slices.ContainsFunc(d.dir.volume.dirs, func(own *logDir) bool { return own.Broker.ID == *f.Broker && own.Path == *f.Path })
+// blamesFinding reports whether a finding is the cause of a disk that is too full today. A what-if leads with its effect instead.
+func (r *Result) blamesFinding() bool {
+	return r.Cause != nil && blamedOf(r.causes) != nil && len(r.WhatIf) == 0
 }
 
 // atRisk returns when the worst log directory fills up, and why. A time that rests on a typed or an estimated throughput does not
@@ -151,15 +149,18 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 		st.Fact = brief.Due{Disk: r.subject(d), Outlook: s.state.Outlook}
 		st.next = []brief.Part{brief.Stored{Disk: brief.TheDisk, Level: v.level()}}
 	}
-	cause := slices.IndexFunc(r.Findings, func(f Finding) bool {
-		return !f.Minor && f.Topic != nil && *f.Topic == r.growth.Topic && f.ID != RetentionPending
-	})
+	if c := blamedOf(r.causes); c != nil && !isOld {
+		st.finding = c.finding
+		st.Reason.Cause = c.finding.clause()
+		if c.topic != nil && c.topic.Name == r.growth.Topic && c.id != RetentionPending {
+			st.Reason.Link = brief.Because
+		}
+		st.next = append(st.next, r.explanation(c.finding)...)
+	}
 	switch guessed := v.guessedTopics(); {
 	case byGrowth:
 		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(v), Growth: brief.DailyGrowth(m.growth)})
-	case cause >= 0 && !isOld:
-		st.finding = &r.Findings[cause]
-		st.Reason = brief.Reason{Link: brief.Because, Cause: brief.Title(st.finding.Title)}
+	case st.Reason.Link == brief.Because:
 	case guessed != nil && d.Verdict == MayFill:
 		st.Only = []brief.Part{brief.IfRetentionAllows{}}
 		st.next = append(st.next, brief.RetentionGuessed(topicList(guessed)))
@@ -173,7 +174,7 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 // today returns the usage of the fullest log directory and its cause, for input that decides no verdict.
 func (r *Result) today(s summary, now calc.Millis) statement {
 	m := r.model
-	d := r.fullestBy((*LogDir).used)
+	d := cmp.Or(r.pressed(), r.fullestBy((*LogDir).used))
 	main := r.mainFinding()
 	st := statement{dir: d}
 	partial := m.isPartial(d.dir.volume) && d.dir.Usable == nil // df measures all that is there
@@ -228,31 +229,36 @@ func (r *Result) roomFor(now calc.Millis) brief.Part {
 // addFinding makes a finding the cause of a statement about a log directory. Without a capacity, one with a figure is the fact.
 func (r *Result) addFinding(st *statement, f *Finding, d *LogDir) {
 	st.finding = f
-	st.next = f.explanation()
+	st.next = r.explanation(f)
 	diagnosis := r.diagnosis(f)
 	switch {
 	case f.ID == UnevenDisks:
 		st.Reason = brief.Reason{Link: brief.While, Cause: brief.Emptiest(r.spread.emptiest.level())}
 	case f.fact != nil && d.Capacity == nil:
 		st.Fact = f.fact
-	case f.fact != nil:
-		st.Reason.Cause = f.fact
 	case diagnosis.Oldest > 0 && d.Capacity == nil:
 		st.Fact = diagnosis
-	default:
+	case f.volume != nil && f.volume != d.dir.volume:
 		st.Reason.Cause = brief.Title(f.Title)
+	default:
+		st.Reason.Cause = f.clause()
 	}
 	if f.ID == CleanerStalled && f.fact != nil && d.Capacity != nil {
 		st.next = append(st.next, brief.FreeSpace{Bytes: r.model.freeOn(d.dir.volume)})
 	}
 }
 
-// explanation returns the sentences that follow the fact of a finding, if it has one.
-func (f *Finding) explanation() []brief.Part {
-	if f.fact == nil {
+// explanation returns the sentences that follow a finding in the headline. It is nil if its evidence can wait for a line of its own.
+func (r *Result) explanation(f *Finding) []brief.Part {
+	switch {
+	case f.fact != nil:
+		return []brief.Part{brief.Text(f.Cause), brief.Text(f.Evidence)}
+	case !r.blamesFinding() || f != r.causes[0].finding || f.isOfPlacement():
 		return nil
+	case f.ID == NotInReplicas && f.volume.hiddenFromDu() <= f.bytes/2: // the first step names the files
+		return []brief.Part{brief.Text(fmt.Sprintf("Replicas use %s of that disk.", r.Units.Size(f.volume.replicas)))}
 	}
-	return []brief.Part{brief.Text(f.Cause), brief.Text(f.Evidence)}
+	return []brief.Part{brief.Text(f.Evidence)}
 }
 
 // caveat says what some gaps leave open, so that no fact reads as a promise.
@@ -280,18 +286,16 @@ func (r *Result) caveat(gaps []gap.Gap, several bool) []brief.Part {
 	return []brief.Part{doubt}
 }
 
-// mainFinding returns the first finding that is not minor, or nil. Stray replicas give way to other data that uses more space.
+// mainFinding returns the finding that is to blame. If none is and no disk is too full, it returns the first that is not minor, or nil.
 func (r *Result) mainFinding() *Finding {
+	if c := blamedOf(r.causes); c != nil {
+		return c.finding
+	}
 	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return !f.Minor })
-	if i < 0 {
+	if i < 0 || r.Cause != nil {
 		return nil
 	}
-	first := &r.Findings[i]
-	other := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.ID == NotInReplicas && f.bytes > first.bytes })
-	if first.ID == StrayDirectory && other >= 0 {
-		return &r.Findings[other]
-	}
-	return first
+	return &r.Findings[i]
 }
 
 func (r *Result) diagnosis(f *Finding) explain.Diagnosis {

@@ -168,19 +168,19 @@ func TestRemedy(t *testing.T) {
 	assert.Nil(t, remedy(evenPaste.both(), "disk=2TB"), "below the limit")
 	assert.Equal(t, &answer.Remedy{Text: "The disks are even, so balancing frees nothing."}, remedy(evenPaste.both()))
 
-	assert.Equal(t, "Add disk space.", remedy(evenPaste.both(), "disk=1.35TB").Note, "only a deletion would free space")
-
-	unchecked := remedy([]inventory.Source{evenPaste.logDirs()}, "disk=1.35TB")
-	assert.Contains(t, unchecked.Note, "kafka-configs.sh")
-	assert.NotContains(t, unchecked.Note, "disk space")
+	assert.Equal(t, "Enlarge the disks to 1.5 TB, which brings the usage to 80 %.", spaced(remedy(evenPaste.both(), "disk=1.35TB").Text))
+	assert.Equal(t, remedy(evenPaste.both(), "disk=1.35TB"), remedy([]inventory.Source{evenPaste.logDirs()}, "disk=1.35TB"), "missing input replaces no step")
 
 	filling := remedy([]inventory.Source{example().file()})
-	assert.False(t, filling.Balances, "the disks are uneven, but balancing does not last")
-	assert.Equal(t, "Moving replica orders-3 to /data/b on broker 2 brings the disk to 72 %, but it still fills up in 5 to 9 days.", spaced(filling.Text))
+	assert.False(t, filling.Balances, "the disks are uneven, but a fault fills them")
+	assert.Equal(t, "Fix the timestamps of the producers of audit.", spaced(filling.Text))
+	assert.Contains(t, spaced(filling.Note), "also enlarge the disks to 6.10 TiB")
 	_, earlier = briefOf(t, answer.Scan{}, []inventory.Source{example().file()})
 	apart, _ := briefOf(t, answer.Scan{Remedy: true, Earlier: earlier}, []inventory.Source{example().file()})
-	assert.Equal(t, filling.Text, apart.Remedy.Text)
-	assert.False(t, remedy(unevenPaste.both(), "disk=2x1TB", "disk.growth=50GB/day").Balances)
+	assert.Equal(t, filling, apart.Remedy)
+	growing := remedy(unevenPaste.both(), "disk=2x1TB", "disk.growth=50GB/day")
+	assert.Contains(t, spaced(growing.Text), "but the disks can still fill up")
+	assert.Contains(t, spaced(growing.Note), "also enlarge")
 }
 
 func TestUnevenDisksNeedAMoveThatHelps(t *testing.T) {
@@ -231,7 +231,7 @@ func TestEarlierOfGrowthAndForecastLeads(t *testing.T) {
 	assert.Contains(t, b.Headline, "fills up in 3 to 6 days")
 	assert.Empty(t, b.WhatIf)
 	b, _ = briefOf(t, answer.Scan{}, files, "disk.growth=1TB/day")
-	assert.Equal(t, "At risk: /data/a on broker 2 fills up in about 9 hours", b.Headline)
+	assert.Equal(t, "At risk: /data/a on broker 2 fills up in about 9 hours, and a future timestamp blocks retention in topic audit", b.Headline)
 
 	b, _ = briefOf(t, answer.Scan{}, evenPaste.both(), "disk.growth=1TB/day")
 	assert.Equal(t, []string{"disk.growth"}, b.Unused, "without a capacity")

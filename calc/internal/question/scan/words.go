@@ -217,7 +217,7 @@ func (r *Result) RetentionText(t *Topic) string {
 			limits = append(limits, format.Duration(*ms))
 		}
 		if bytes := t.RetentionBytes; bytes != nil && *bytes >= 0 {
-			limits = append(limits, r.Units.Size(*bytes))
+			limits = append(limits, fmt.Sprintf("%s/partition", r.Units.Size(*bytes)))
 		}
 	}
 	return cmp.Or(strings.Join(limits, ", "), "unlimited") //text:yes

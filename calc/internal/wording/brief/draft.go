@@ -39,16 +39,17 @@ type Draft struct {
 	// The rest is only for the first screen of a terminal.
 	BarsInDetails bool // the first screen leaves out the bars
 
-	Subline  Part         // a sentence that follows the headline; a detail must repeat it for the other formats
-	Recovery string       // the steps after a failure; they follow the headline
-	Asked    string       // the answer to a further question; it precedes the screen, or follows one with Recovery
-	Figures  layout.Table // below the bars, without a header
-	Sum      Sum          // may be nil
-	Extra    string       // lines that are shown if there is room, such as a chart
-	Footnote string       // lines between the sum and the steps
-	Assumed  []calc.Assumption
-	Source   string // of the rule that decides
-	Next     []Step // they follow those of the entries
+	Subline    Part         // a sentence that follows the headline; a detail must repeat it for the other formats
+	Recovery   string       // the steps after a failure; they follow the headline
+	Asked      string       // the answer to a further question; it precedes the screen, or follows one with Recovery
+	AsksItself bool         // Asked names the missing input, so the screen does not
+	Figures    layout.Table // below the bars, without a header
+	Sum        Sum          // may be nil
+	Extra      string       // lines that are shown if there is room, such as a chart
+	Footnote   string       // lines between the sum and the steps
+	Assumed    []calc.Assumption
+	Source     string // of the rule that decides
+	Next       []Step // they follow those of the entries
 }
 
 // Sum returns how the size of a disk adds up, with at most some lines for topics.

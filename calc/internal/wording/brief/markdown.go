@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 )
@@ -36,6 +37,9 @@ func (b *Brief) Markdown(m *layout.Markdown) {
 // Remarks returns what a report lists below the cause: the findings, the gaps, the fixes and the unused keys.
 func (b *Brief) Remarks() []string {
 	items := b.AllFindings()
+	if b.Remedy != nil && b.Remedy.Step.For != "" {
+		items = append(items, textfmt.Sentences(fmt.Sprintf("First step: %s", b.Remedy.Step.For), b.Remedy.Command))
+	}
 	for _, g := range b.Gaps {
 		items = append(items, fmt.Sprintf("Missing: %s. Add: %s", g.Missing, format.UsualNames(g.Next.Text)))
 	}

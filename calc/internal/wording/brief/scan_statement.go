@@ -272,9 +272,12 @@ func (gaps NotRuledOut) Phrase(w Words) Phrase {
 type Remedy struct {
 	Text, Loss, Note string
 	Balances         bool
-	Free             calc.Bytes // with On, the question whose first option Text describes; 0 if none was searched
+	Free             calc.Bytes // with On, the question for the ways to free space; 0 if there is none
 	On               string
-	Step             Step // for a terminal; empty if there is nothing to do
+	Settles          gap.Next // the step of the gaps that it completes too
+	InFree           bool     // the answer to that question has the commands of this step
+	Command          string   // its output is further input; "" for most steps
+	Step             Step     // for a terminal; empty if there is nothing to do
 }
 
 // Tried is the effect of the what-ifs of a scan.

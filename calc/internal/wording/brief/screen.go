@@ -390,15 +390,20 @@ func (s *screen) steps() (text string) {
 		step.Type = format.UsualNames(step.Type)
 		rows = append(rows, row{label, step})
 	}
-	if s.Remedy != nil && s.Remedy.Step.Type != "" {
+	if s.Remedy != nil && s.Remedy.Step != (Step{}) {
 		add("Fix", s.Remedy.Step)
 	}
 	asked := s.Gaps[:min(s.Deciding, s.room.fixes)]
-	if s.Request != nil && !s.style.Details {
+	if !s.style.Details && (s.AsksItself || s.Remedy != nil && s.Remedy.Command != "") { // there is one request
+		asked = nil
+	} else if s.Request != nil && !s.style.Details {
 		add("Add", Step{s.Request.Next.Text, textfmt.Sentences(s.Request.Question, s.Request.Help)})
 		asked = nil
 	}
 	for _, g := range asked {
+		if s.Remedy != nil && g.Next.Text != "" && g.Next == s.Remedy.Settles {
+			continue
+		}
 		if g.Next.Kind == gap.Task {
 			add("To do", Step{For: g.Next.Text})
 		} else if tells := s.tells(g); tells != "" {
@@ -416,7 +421,9 @@ func (s *screen) steps() (text string) {
 		if settings == "" || s.style.Details {
 			settings = strings.Join(f.Settings, " ")
 		}
-		add("Fix", Step{settings, format.SpellOut(f.effect())})
+		if s.Remedy == nil || s.Remedy.Step.Type != settings {
+			add("Fix", Step{settings, format.SpellOut(f.effect())})
+		}
 	}
 	for _, step := range s.Wants {
 		add("Add", step)

@@ -1,0 +1,298 @@
+package scan
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file decides why a disk is too full. The headline, the first step and the ways to free space all follow from it.
+
+// causeRow is a kind of finding that can explain the usage of a disk.
+type causeRow struct {
+	id string
+	// explains returns how much of a replica a finding about its topic explains. It is nil for a finding about a volume.
+	explains func(*model, *replica) calc.Bytes
+	step     func(*adviser, *cause) *FirstStep
+}
+
+// causeTable returns the causes. Each byte counts for its earliest row, and an earlier row wins a tie.
+func causeTable() []causeRow {
+	return []causeRow{
+		{AboveSizeLimit, (*model).bytesOverLimit, (*adviser).awaitCheck},
+		{RetentionPending, (*model).bytesExpired, (*adviser).awaitCheck},
+		{RetentionPaused, (*model).bytesOfMove, (*adviser).awaitMove},
+		{StrayDirectory, nil, (*adviser).moveStrays},
+		{NotInReplicas, nil, (*adviser).moveOtherFiles},
+		{RetentionBlocked, (*model).bytesExpired, (*adviser).deleteExpired},
+		{SegmentNotRolled, (*model).bytesExpired, (*adviser).deleteExpired},
+		{UploadLags, (*model).bytesNotUploaded, (*adviser).checkUploads},
+		{OpenTransaction, (*model).bytesBehindTransaction, (*adviser).findTransaction},
+		{CleanerStalled, (*model).bytesNotCleaned, (*adviser).checkCleaner},
+		{CompactionLag, (*model).wholeReplica, (*adviser).lowerLag},
+		{ActiveSegment, (*model).wholeReplica, (*adviser).rollSegments},
+		{UnlimitedGrowth, (*model).bytesWithoutLimit, (*adviser).makeRoomForGrowth},
+		{SizeLimits, (*model).wholeReplica, (*adviser).makeRoomForGrowth},
+		{HotPartition, (*model).bytesAboveSiblings, (*adviser).makeRoomForPartition},
+		{UnevenDisks, nil, (*adviser).balance},
+		{EmptyBroker, nil, (*adviser).balance},
+	}
+}
+
+// blamedFrom is the share of a disk, in millionths, below which a cause is only a finding.
+const blamedFrom = 100_000
+
+// cause is the findings of one row on one volume.
+type cause struct {
+	causeRow
+	finding *Finding   // the one that explains most
+	topic   *topic     // of that finding; nil if it is about the volume
+	today   calc.Bytes // that they explain
+	bytes   calc.Bytes // the same, with the growth that is certain within the horizon
+	peak    calc.Bytes // the same, with the growth at the highest throughput
+	blamed  bool       // it is the first, and large enough
+}
+
+// explained is the part of a volume that a finding explains.
+type explained struct {
+	finding            *Finding
+	topic              *topic
+	today, bytes, peak calc.Bytes // as in [cause]
+}
+
+// causesOn returns the causes on a volume, the one that explains most first.
+func (r *Result) causesOn(v *volume) (all []cause) {
+	parts := r.explain(v, r.HasForecast())
+	if f, bytes := r.misplaced(v, parts); bytes > 0 {
+		parts = append(parts, explained{finding: f, today: bytes, bytes: bytes, peak: bytes})
+	}
+	slices.SortStableFunc(parts, func(a, b explained) int { return descending(a.bytes, b.bytes) })
+	size := v.used()
+	for _, row := range causeTable() {
+		var c *cause
+		for _, part := range parts {
+			if part.finding.ID != row.id {
+				continue
+			}
+			if c == nil || row.explains == nil { // a volume's findings have different steps
+				all = append(all, cause{causeRow: row, finding: part.finding, topic: part.topic})
+				c = &all[len(all)-1]
+			}
+			c.today = sum(c.today, part.today)
+			c.bytes = sum(c.bytes, part.bytes)
+			c.peak = sum(c.peak, part.peak)
+			if part.finding.volume != nil { // without a capacity, the usage has only the replicas
+				size = sum(size, part.today)
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b cause) int { return descending(a.bytes, b.bytes) })
+	if all != nil {
+		all[0].blamed = millionths(all[0].bytes, cmp.Or(v.total, size)) >= blamedFrom
+	}
+	return all
+}
+
+func millionths(part, whole calc.Bytes) int64 { return scaled(int64(1_000_000), part, whole) }
+
+// explain divides the usage of a volume among the findings, apart from those about the placement.
+func (r *Result) explain(v *volume, withGrowth bool) (parts []explained) {
+	m, table := r.model, causeTable()
+	type key struct{ id, topic string }
+	ofTopics := map[key]*Finding{}
+	for i := range r.Findings {
+		if f := &r.Findings[i]; f.volume == v {
+			parts = append(parts, explained{finding: f, today: f.bytes, bytes: f.bytes, peak: f.bytes})
+		} else if f.volume == nil && f.Topic != nil {
+			ofTopics[key{f.ID, *f.Topic}] = f
+		}
+	}
+	index := map[*Finding]int{}
+	add := func(f *Finding, t *topic, today, least, most calc.Bytes) {
+		if _, seen := index[f]; !seen {
+			index[f] = len(parts)
+			parts = append(parts, explained{finding: f, topic: t})
+		}
+		part := &parts[index[f]]
+		part.today = sum(part.today, today)
+		part.bytes = sum(part.bytes, today, max(least, 0))
+		part.peak = sum(part.peak, today, max(most, 0))
+	}
+	forecaster := m.newForecaster()
+	for _, d := range v.dirs {
+		for _, replica := range d.replicas {
+			t, left, grows := replica.partition.topic, replica.size(), withGrowth
+			for _, row := range table {
+				f := ofTopics[key{row.id, t.Name}]
+				if f == nil || row.explains == nil || replica.orphan {
+					continue
+				}
+				today := min(row.explains(m, replica), left)
+				switch {
+				case today <= 0:
+					continue
+				case grows: // the growth counts for the earliest row too
+					u := forecaster.usageOf(replica, &t.planned)
+					add(f, t, today, u[len(u)-1].low-replica.size(), u.certainPeak()-replica.size())
+				default:
+					add(f, t, today, 0, 0)
+				}
+				left, grows = left-today, false
+			}
+		}
+		for _, e := range d.Other { // a listing shows the copy of a moving replica as such an entry
+			if match := partitionDirectory.FindStringSubmatch(e.Name); e.Kind == snapshot.KindFuture && !isAbandoned(e, m.TakenAt) && match != nil {
+				if f := ofTopics[key{RetentionPaused, match[1]}]; f != nil {
+					i, _ := m.TopicIndex(match[1])
+					add(f, m.topics[i], e.Bytes, 0, 0)
+				}
+			}
+		}
+	}
+	return parts
+}
+
+// misplaced returns the finding about the placement, and how far a volume is above the average once the other causes are removed.
+func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
+	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.isOfPlacement() && !f.Minor })
+	if i < 0 {
+		return nil, 0
+	}
+	rest := func(v *volume, parts []explained) calc.Bytes {
+		used := v.used()
+		for _, part := range parts {
+			if v.total > 0 || part.topic != nil { // without a capacity, the usage has only the replicas
+				used -= part.today
+			}
+		}
+		return max(used, 0)
+	}
+	var used, capacity calc.Bytes
+	weight := cmp.Or(v.total, calc.TiB)
+	for _, other := range r.model.volumes {
+		if other == v || !r.model.isPartial(other) {
+			used = sum(used, rest(other, r.explain(other, false)))
+			capacity = sum(capacity, cmp.Or(other.total, weight))
+		}
+	}
+	return &r.Findings[i], rest(v, own) - scaled(used, weight, capacity)
+}
+
+// blamedOf returns the cause that is blamed, or nil.
+func blamedOf(causes []cause) *cause {
+	if len(causes) == 0 || !causes[0].blamed {
+		return nil
+	}
+	return &causes[0]
+}
+
+// withCause finds the causes on the disk that the headline is about. Failures have recovery steps instead.
+func (r *Result) withCause() *Result {
+	if r.Failure != nil || len(r.LogDirs) == 0 {
+		return r
+	}
+	d := r.pressed()
+	r.causes = r.causesOn(cmp.Or(d, r.fullestBy((*LogDir).used)).dir.volume)
+	if d == nil {
+		return r
+	}
+	m, v := r.model, d.dir.volume
+	r.Cause = &Cause{ID: TooMuchData, Broker: d.Broker, Path: d.Path, Text: "No fault explains a tenth of the disk."}
+	if c := blamedOf(r.causes); c != nil {
+		r.Cause.ID, r.Cause.Bytes, r.Cause.Text = c.id, new(c.bytes), c.finding.Title+"."
+		if c.topic != nil {
+			r.Cause.Topic = &c.topic.Name
+		}
+	} else if m.isPartial(v) || m.lacksConfigs() || m.BootstrapServer == "" && !v.hasDates() {
+		r.Cause.ID, r.Cause.Text = UnknownCause, "The input does not show the cause."
+	}
+	return r
+}
+
+// pressed returns the log directory that fills up first, or else the one that is or will be furthest above the usage limit. It is
+// nil if there is none.
+func (r *Result) pressed() *LogDir {
+	if d := &r.LogDirs[0]; d.fillsUp() {
+		return d
+	}
+	if d := r.fullestBy((*LogDir).used); r.isAboveLimit(*d) {
+		return d
+	}
+	if d := r.fullestBy((*LogDir).expectedPeak); d.Capacity != nil && d.expectedPeak() > r.model.limit().Of(*d.Capacity) {
+		return d
+	}
+	return nil
+}
+
+// expectedPeak returns the peak of a volume that is known to fit, or 0.
+func (d *LogDir) expectedPeak() calc.Bytes {
+	if d.Verdict != Fits {
+		return 0
+	}
+	return valueOf(d.VolumePeak)
+}
+
+// clause returns a finding as the second half of a headline, whose first half names the disk.
+func (f *Finding) clause() brief.Part {
+	return cmp.Or(f.fact, f.short, brief.Part(brief.Title(f.Title)))
+}
+
+func (*model) wholeReplica(r *replica) calc.Bytes { return r.size() }
+
+func (*model) bytesOverLimit(r *replica) calc.Bytes { return max(r.excess, r.overLimit) }
+
+// bytesExpired returns the part of a replica that is older than the retention time.
+func (m *model) bytesExpired(r *replica) calc.Bytes {
+	p := r.partition
+	retention, limited := p.topic.today.localTime()
+	if !limited || p.largest == nil || !p.blocked() && p.pending == 0 && p.expired == 0 {
+		return 0
+	}
+	expired := max(p.expired, r.Bytes-m.unexpired(p, retention))
+	if p.ahead > 0 && p.rate.Known() { // a future timestamp makes the look-ups useless, and the log grows even if nothing has expired yet
+		expired = max(expired, r.Bytes-written(p.rate.Mean, retention), 1)
+	}
+	return expired
+}
+
+// bytesOfMove returns the copy of a moving replica, or by how much the replica exceeds those on which retention runs.
+func (*model) bytesOfMove(r *replica) calc.Bytes {
+	switch p := r.partition; {
+	case r.movesTo == nil:
+		return 0
+	case r.Future:
+		return r.size()
+	case p.retained != nil:
+		return r.Bytes - p.retained.Bytes
+	}
+	return r.Bytes - r.partition.topic.medianSize()
+}
+
+func (*model) bytesNotUploaded(r *replica) calc.Bytes { return r.partition.notUploaded }
+
+// bytesBehindTransaction returns the size of a replica whose compaction a transaction stops. Retention goes on.
+func (*model) bytesBehindTransaction(r *replica) calc.Bytes {
+	if p := r.partition; !p.openTransaction || !p.topic.today.log.Compact {
+		return 0
+	}
+	return r.size()
+}
+
+// bytesNotCleaned returns the size of a replica that the log cleaner skips. If a stall is only suspected, that can be any.
+func (*model) bytesNotCleaned(r *replica) calc.Bytes {
+	if t := r.partition.topic; !r.stalled && t.stalls {
+		return 0
+	}
+	return r.size()
+}
+
+// bytesWithoutLimit returns the size of a replica of an unlimited topic, unless a local retention limits it.
+func (*model) bytesWithoutLimit(r *replica) calc.Bytes {
+	if r.partition.topic.hasLocalLimit() {
+		return 0
+	}
+	return r.size()
+}

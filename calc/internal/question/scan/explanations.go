@@ -1,0 +1,273 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+)
+
+// This file has the findings about topics that work as they are configured, and still use much of a disk.
+
+// explanations returns those findings, the smallest topic of each kind first. They are minor below a tenth of a disk. faults are the
+// other findings about topics.
+func (m *model) explanations(faults []Finding) (all []Finding) {
+	overcommitted := m.overcommitted()
+	isFaulty := map[string]bool{}
+	for _, f := range faults {
+		isFaulty[f.subject] = isFaulty[f.subject] || f.isPause() || f.ID == CleanerStalled || f.ID == OpenTransaction || f.ID == UploadLags
+	}
+	for _, kind := range []struct {
+		find  func(*topic) *Finding
+		bytes func(*model, *replica) calc.Bytes
+	}{
+		{m.compactionLag, (*model).wholeReplica},
+		{m.activeSegment, (*model).wholeReplica},
+		{func(t *topic) *Finding { return m.sizeLimits(t, overcommitted) }, (*model).wholeReplica},
+		{m.hotPartition, (*model).bytesAboveSiblings},
+	} {
+		var share int64 // many small topics add up
+		for _, t := range slices.Backward(m.largest) {
+			f := kind.find(t)
+			if f == nil || isFaulty[t.Name] {
+				continue
+			}
+			share = sum(share, m.largestShareOf(t, kind.bytes))
+			f.Topic, f.subject, f.bytes = &t.Name, t.Name, t.bytes
+			f.Minor = share < blamedFrom && len(m.topics) > 1
+			if share >= minorBelow || !f.Minor {
+				all = append(all, *f)
+			}
+		}
+	}
+	return all
+}
+
+// isExplanation reports whether a finding is one of [model.explanations].
+func (f Finding) isExplanation() bool {
+	return f.ID == CompactionLag || f.ID == ActiveSegment || f.ID == SizeLimits || f.ID == HotPartition
+}
+
+// largestShareOf returns the largest share of any volume, in millionths, that some part of a topic's replicas has.
+func (m *model) largestShareOf(t *topic, part func(*model, *replica) calc.Bytes) (most int64) {
+	sizes := map[*volume]calc.Bytes{}
+	for r := range t.replicas {
+		v := r.dir.volume
+		sizes[v] = sum(sizes[v], part(m, r))
+		most = max(most, millionths(sizes[v], cmp.Or(v.total, v.replicas)))
+	}
+	return most
+}
+
+// mostlyIn returns the size of some part of a compacted topic's replicas, and whether that is over half of those with a known part.
+func (t *topic) mostlyIn(part func(*replica) (size calc.Bytes, known bool)) (total calc.Bytes, most bool) {
+	if !t.today.policyKnown || !t.today.log.Compact {
+		return 0, false
+	}
+	var all calc.Bytes
+	for r := range t.replicas {
+		if size, known := part(r); known && !r.orphan {
+			total, all = sum(total, size), sum(all, r.Bytes)
+		}
+	}
+	return total, total > all/2
+}
+
+// bytesWithinLag returns the size of the closed segments that min.compaction.lag.ms keeps from the log cleaner.
+//
+// Kafka: LogCleanerManager.cleanableOffsets.
+func bytesWithinLag(r *replica) (size calc.Bytes, known bool) {
+	p := r.partition
+	lag := p.topic.today.log.MinCompactionLagMs
+	switch {
+	case lag <= 0:
+		return 0, false
+	case len(r.Segments) > 0 && r.ListedAt > 0:
+		for _, s := range r.Segments[:len(r.Segments)-1] {
+			if s.Modified > 0 && r.ListedAt-s.Modified < lag {
+				size = sum(size, s.Bytes)
+			}
+		}
+		return size, true
+	case p.last() == nil || p.hasOneSegment():
+		return 0, false
+	case p.estimate.Oldest != nil && ageOf(p.estimate.Oldest) < lag:
+		return r.Bytes, true
+	}
+	return min(written(p.rate.Mean, lag), r.Bytes), true
+}
+
+func (m *model) compactionLag(t *topic) *Finding {
+	size, most := t.mostlyIn(bytesWithinLag)
+	if !most {
+		return nil
+	}
+	return &Finding{
+		ID: CompactionLag, Title: fmt.Sprintf("A compaction lag keeps topic %s from being compacted", t.Name),
+		Cause: "The log cleaner skips the records that are younger than min.compaction.lag.ms.",
+		Evidence: fmt.Sprintf("Its min.compaction.lag.ms is %s, and %s of its replicas is younger.",
+			format.Duration(t.today.log.MinCompactionLagMs), m.units.Size(size)),
+		Next: "If no consumer needs the older values of a key for that long, lower the lag.",
+	}
+}
+
+// hasOneSegment reports whether a scan shows a compacted log that is too small and too young to have rolled.
+func (p *partition) hasOneSegment() bool {
+	log, oldest := &p.topic.today.log, p.estimate.Oldest
+	return p.last() != nil && oldest != nil && ageOf(oldest) < log.MaxSegmentMs() && p.size() < log.SegmentBytes && !p.topic.keysRepeat()
+}
+
+func bytesInActiveSegment(r *replica) (size calc.Bytes, known bool) {
+	switch p := r.partition; {
+	case len(r.Segments) > 0:
+		return r.Segments[len(r.Segments)-1].Bytes, true
+	case p.hasOneSegment():
+		return r.Bytes, true
+	}
+	return 0, r.partition.last() != nil
+}
+
+func (m *model) activeSegment(t *topic) *Finding {
+	size, most := t.mostlyIn(bytesInActiveSegment)
+	if !most || t.Internal { // Kafka's own topics have small segments
+		return nil
+	}
+	f := &Finding{
+		ID: ActiveSegment, Title: fmt.Sprintf("The active segments of topic %s are not compacted", t.Name),
+		Cause:    "The log cleaner compacts a segment only after it has rolled.",
+		Evidence: fmt.Sprintf("They have %s, and Kafka compacts a segment only after it has rolled.", m.units.Size(size)),
+		Next:     "A lower segment.ms rolls them sooner.",
+	}
+	if t.today.segmentKnown {
+		f.Evidence = fmt.Sprintf("They have %s, and are compacted only after they roll, at %s or after %s.",
+			m.units.Size(size), m.units.Size(t.today.log.SegmentBytes), format.Duration(t.today.log.MaxSegmentMs()))
+	}
+	return f
+}
+
+// roomInLimit returns how much a replica grows until it reaches its size limit, or 0 if a time limit may end the growth sooner.
+func (r *replica) roomInLimit() calc.Bytes {
+	p := r.partition
+	c := &p.topic.today
+	ms, limit := c.log.LocalRetention()
+	switch {
+	case !c.policyKnown || !c.timeKnown || !c.sizeKnown || !c.log.Delete || c.log.Compact || limit < 0 || r.orphan || r.Future:
+		return 0
+	case p.rate.Known() && p.rate.Mean == 0, r.Bytes == 0, p.topic.isUnmodeled(), p.topic.estimate.IsPurged():
+		return 0
+	case ms >= 0 && (p.topic.steady || written(p.rate.Mean, ms) <= limit):
+		return 0
+	}
+	return max(limit-r.Bytes, 0)
+}
+
+// overcommitted returns the growth that size limits allow on each volume whose free space it exceeds.
+func (m *model) overcommitted() map[*volume]calc.Bytes {
+	growth := map[*volume]calc.Bytes{}
+	for _, v := range m.volumes {
+		var room calc.Bytes
+		for _, d := range v.dirs {
+			for _, r := range d.replicas {
+				room = sum(room, r.roomInLimit())
+			}
+		}
+		if v.total > 0 && room > max(v.usable, 0) {
+			growth[v] = room
+		}
+	}
+	return growth
+}
+
+func (m *model) sizeLimits(t *topic, overcommitted map[*volume]calc.Bytes) *Finding {
+	var worst *volume
+	allowed := map[*volume]calc.Bytes{}
+	grows := map[*volume]bool{}
+	for r := range t.replicas {
+		v := r.dir.volume
+		allowed[v] = sum(allowed[v], r.Bytes, r.roomInLimit())
+		grows[v] = grows[v] || overcommitted[v] > 0 && r.roomInLimit() > 0
+		if grows[v] && (worst == nil || millionths(allowed[v], v.total) > millionths(allowed[worst], worst.total)) {
+			worst = v
+		}
+	}
+	if worst == nil {
+		return nil
+	}
+	_, limit := t.today.log.LocalRetention()
+	_, key := t.today.log.LocalRetentionKeys()
+	d := worst.dirs[0]
+	return &Finding{
+		ID: SizeLimits, Broker: idOf(d.Broker), Path: &d.Path,
+		Title: fmt.Sprintf("Size limits let topic %s grow to %s on a disk of %s", t.Name, m.units.Size(allowed[worst]), m.units.Size(worst.total)),
+		Cause: fmt.Sprintf("%s applies to each partition, and no time limit ends the growth sooner.", key),
+		Evidence: fmt.Sprintf("Its %s is %s per partition. In %s, the size limits allow another %s, and only %s is free.",
+			key, m.units.Size(limit), d.name(), m.units.Size(overcommitted[worst]), m.units.Size(max(worst.usable, 0))),
+		Next: "Add disk space. Otherwise, --free SIZE shows what a lower limit would delete.",
+	}
+}
+
+// hotFactor is how many times the median size of its topic's partitions a hot partition exceeds.
+const hotFactor = 3
+
+// smallestSize returns the size of a partition's smallest replica that is up to date. A larger one has a fault of its own.
+func (p *partition) smallestSize() (size calc.Bytes, known bool) {
+	for i := range p.replicas {
+		if r := &p.replicas[i]; !r.orphan && !r.Future && !p.catchesUp(r) && (!known || r.Bytes < size) {
+			size, known = r.Bytes, true
+		}
+	}
+	return size, known
+}
+
+// medianSize returns the median size of a topic's partitions, or 0 if fewer than two are known.
+func (t *topic) medianSize() calc.Bytes {
+	if t.median == nil {
+		var sizes []calc.Bytes
+		for i := range t.partitions {
+			if size, known := t.partitions[i].smallestSize(); known {
+				sizes = append(sizes, size)
+			}
+		}
+		slices.Sort(sizes)
+		t.median = new(calc.Bytes)
+		if len(sizes) > 1 {
+			*t.median = sizes[(len(sizes)-1)/2]
+		}
+	}
+	return *t.median
+}
+
+// excessOverSiblings returns by how much a hot partition exceeds the median of its topic without its expired records, or 0.
+func (m *model) excessOverSiblings(p *partition) calc.Bytes {
+	size, known := p.smallestSize()
+	median := p.topic.medianSize()
+	if !known || median == 0 || size/hotFactor <= median {
+		return 0
+	}
+	size -= m.bytesExpired(p.fullest())
+	if size/hotFactor <= median || size < sum(median, p.topic.today.log.SegmentBytes) { // a deleted segment alone can explain that
+		return 0
+	}
+	return size - median
+}
+
+func (m *model) bytesAboveSiblings(r *replica) calc.Bytes { return m.excessOverSiblings(r.partition) }
+
+func (m *model) hotPartition(t *topic) *Finding {
+	which, p := affected(t, m.excessOverSiblings)
+	if p == nil {
+		return nil
+	}
+	size, _ := p.smallestSize()
+	median := t.medianSize()
+	return &Finding{
+		ID:       HotPartition,
+		Title:    fmt.Sprintf("Partition %s-%d is %s times as large as the others", t.Name, p.ID, textfmt.Number((size+median/2)/median)),
+		Cause:    "The producers probably send most records with a few keys.",
+		Evidence: fmt.Sprintf("It has %s, and the median is %s. This affects %s.", m.units.Size(size), m.units.Size(median), which),
+		Next:     "Check the keys of the records. More partitions do not split a single key.",
+	}
+}

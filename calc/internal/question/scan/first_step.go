@@ -1,0 +1,176 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file selects the first step for a disk that is too full. No step deletes a record that has not expired. cause_steps.go has
+// the steps of the causes, and more_room.go those that make room for data that stays.
+
+const (
+	// byHand is how long a step is assumed to take that a person carries out.
+	byHand = calc.Hour
+	// nearlyFull is the usage, in thousandths, from which a disk without a forecast can be full at any time.
+	nearlyFull = 950
+)
+
+// adviser finds the steps for one log directory.
+type adviser struct {
+	*Result
+	w       brief.Words
+	d       *LogDir
+	causes  []cause
+	planner *planner
+	plan    func() *Balanced
+	need    calc.Bytes // to stay within the usage limit
+	// mayDelete reports that --free has asked, so a step has its commands even if they remove expired records or older values.
+	mayDelete bool
+	room      *FirstStep // see [adviser.makeRoom]
+}
+
+func (r *Result) newAdviser(d *LogDir, causes []cause, plan func() *Balanced, progress Progress) *adviser {
+	a := &adviser{Result: r, w: brief.Words{Units: r.Units}, d: d, causes: causes, plan: func() *Balanced { return nil }}
+	if plan != nil {
+		a.plan = sync.OnceValue(plan)
+	}
+	a.planner = &planner{forecaster: r.model.newForecaster(), dir: d.dir, need: Amount(r, d.Name), progress: progress}
+	if c := blamedOf(causes); c != nil {
+		a.planner.blamed = c.topic
+	}
+	if d.Capacity != nil {
+		a.need = r.peakToHold(d) - r.model.limit().Of(*d.Capacity)
+	}
+	return a
+}
+
+// WithFirstStep returns a copy of a result of [Forecast] with the first step, if there is one. A failure has its recovery steps instead,
+// and a what-if its effect. plan may be nil or return nil, and balancing then gets an estimate. The error is [ErrStopped].
+func (r *Result) WithFirstStep(plan func() *Balanced, progress Progress) (*Result, error) {
+	if r.Failure != nil || len(r.WhatIf) > 0 || len(r.LogDirs) == 0 {
+		return r, nil
+	}
+	with, d := *r, r.pressed()
+	a := r.newAdviser(cmp.Or(d, r.fullestBy((*LogDir).used)), r.causes, plan, progress)
+	if d != nil {
+		with.FirstStep = a.firstStep()
+	} else if step := a.balancing(); step != nil {
+		with.FirstStep = step.finished()
+	}
+	if a.planner.stopped {
+		return nil, ErrStopped
+	}
+	return &with, nil
+}
+
+// firstStep returns the step of the blamed cause. If that is not enough, the step of a smaller cause comes first if it is.
+func (a *adviser) firstStep() *FirstStep {
+	var own *FirstStep
+	for i := range a.causes {
+		c := &a.causes[i]
+		if !c.blamed && c.peak < a.need {
+			continue
+		}
+		step := c.step(a, c)
+		if step.enough {
+			return a.withPrecautions(step, c)
+		} else if c.blamed {
+			own = step
+		}
+	}
+	switch {
+	case own == nil:
+		own = a.makeRoom()
+	case own.Kind != FirstEnlarge:
+		own.Note = sentences(own.Note, fmt.Sprintf("That alone is not enough, so also enlarge %s.", a.largerDisks()))
+	}
+	return a.withPrecautions(own, blamedOf(a.causes))
+}
+
+// withPrecautions adds what a disk needs that is about to be full. done is the cause that the step removes, or nil.
+func (a *adviser) withPrecautions(step *FirstStep, done *cause) *FirstStep {
+	isNearlyFull, earliest := a.d.permille() >= nearlyFull, a.d.FullIn.Earliest
+	if earliest != nil && *earliest < step.within || earliest == nil && a.d.Verdict != Fits && isNearlyFull {
+		step.Text = sentences("Throttle or pause the producers first.", step.Text)
+	}
+	var small []string
+	for i := range a.causes {
+		if c := &a.causes[i]; c != done && c.finding.kind == snapshot.KindStray && !c.finding.Minor {
+			small = append(small, fmt.Sprintf("%s of stray replicas", a.Units.Size(c.today)))
+		}
+	}
+	if files := a.d.dir.volume.otherFiles(); (done == nil || done.id != NotInReplicas) && millionths(sizeOf(files), valueOf(a.d.Capacity)) >= minorBelow {
+		small = append(small, a.model.largestEntries(files))
+	}
+	if isNearlyFull && small != nil {
+		step.Note = sentences(step.Note, fmt.Sprintf("Also check whether you can move %s off the volume.", strings.Join(small, ", and ")))
+	}
+	return step.finished()
+}
+
+// finished returns the step with the lists that its JSON needs.
+func (s *FirstStep) finished() *FirstStep {
+	s.Settings = append([]string{}, s.Settings...)
+	s.Commands = append([]string{}, s.Commands...)
+	s.Undo = append([]string{}, s.Undo...)
+	return s
+}
+
+// stepsBeforeOptions returns what the ways to free space begin with: the step of the cause, and the deletions that are still pending.
+func (a *adviser) stepsBeforeOptions() []FirstStep {
+	steps := []FirstStep{}
+	a.mayDelete = true
+	for i := range a.causes {
+		c := &a.causes[i]
+		if isPending := c.id == AboveSizeLimit || c.id == RetentionPending; !c.blamed && !isPending && (a.need <= 0 || c.peak < a.need) {
+			continue
+		}
+		step := c.step(a, c)
+		isOption := step.Kind == FirstMove || step.Kind == FirstLocal
+		if !isOption && step.Text != "" && !slices.ContainsFunc(steps, func(other FirstStep) bool { return other.Text == step.Text }) {
+			steps = append(steps, *step.finished())
+		}
+	}
+	return steps
+}
+
+// Remedy returns the first step of a result of [Result.WithFirstStep] for a brief, or nil.
+func Remedy(r *Result) *brief.Remedy {
+	s := r.FirstStep
+	switch {
+	case s == nil && r.spread != nil && r.spread.even && r.LogDirs[0].Capacity == nil && len(r.WhatIf) == 0 && r.Failure == nil:
+		return &brief.Remedy{Text: "The disks are even, so balancing frees nothing."}
+	case s == nil:
+		return nil
+	}
+	remedy := &brief.Remedy{
+		Text: s.Text, Loss: s.Loss, Note: s.Note, Balances: s.Kind == FirstBalance, InFree: s.free > 0,
+		Step: brief.Step{Type: s.typed, For: sentences(s.Text, s.Loss, s.Note)},
+	}
+	if s.Kind == FirstWait {
+		remedy.Settles = scanAfterIt
+	}
+	if s.asks {
+		remedy.Command = strings.Join(s.Commands, "\n")
+	}
+	if d := r.pressed(); d != nil && len(r.Topics) > 0 {
+		remedy.Free, remedy.On = cmp.Or(s.free, Amount(r, d.Name)), d.Name
+	}
+	return remedy
+}
+
+// freeStep returns the flags that list the ways to free a size in a log directory.
+func (r *Result) freeStep(d *LogDir, size calc.Bytes) string {
+	step := "--free " + r.Units.SettingUp(size)
+	if usual, _ := r.target(""); usual != d && d.Broker != nil { // it is online, so there is no error
+		step += " --on " + d.at.flag()
+	}
+	return step
+}

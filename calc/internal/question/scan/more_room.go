@@ -1,0 +1,253 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file has the steps that make room for data that stays: balancing, moves, a lower local retention, and larger disks.
+
+// Balanced is the plan of the balanced placement for a scanned cluster.
+type Balanced struct {
+	Fullest brief.Level // with today's data
+	Copied  calc.Bytes  // 0 if unknown
+	FullIn  calc.Millis // or [calc.Never]
+}
+
+// balanceStep is the command that plans the moves.
+const balanceStep = "cluster … placement=balanced"
+
+// makeRoom returns the first of these steps that is enough. Larger disks always are, but do not count as such, so that the step of
+// any cause comes before them.
+func (a *adviser) makeRoom() *FirstStep {
+	if a.room == nil {
+		if a.room = a.balancing(); a.room == nil || !a.room.enough {
+			a.room = a.losslessOption()
+		}
+		if a.room == nil {
+			a.room = a.enlarge()
+		}
+	}
+	return new(*a.room)
+}
+
+func (a *adviser) makeRoomForGrowth(c *cause) *FirstStep {
+	step := a.makeRoom()
+	caution := fmt.Sprintf("Without a limit on %s, the disks can fill up again.", c.topic.Name)
+	if c.id == SizeLimits {
+		caution = fmt.Sprintf("Until the limits of %s fit, the disks can fill up again.", c.topic.Name)
+	}
+	if step.Kind != FirstLocal {
+		step.Note = sentences(step.Note, caution)
+	}
+	return step
+}
+
+func (a *adviser) makeRoomForPartition(c *cause) *FirstStep {
+	step := a.makeRoom()
+	step.Note = sentences(step.Note, fmt.Sprintf("Check the keys that the producers of %s use.", c.topic.Name))
+	return step
+}
+
+// balance returns balancing even if that does not last.
+func (a *adviser) balance(*cause) *FirstStep {
+	if step := a.balancing(); step != nil {
+		return step
+	}
+	return a.makeRoom()
+}
+
+// balancing describes the balanced placement. It is nil if that does not help, if its figure is unknown, or while a replica moves
+// between log directories.
+func (a *adviser) balancing() *FirstStep {
+	r, m, w := a.Result, a.model, a.w
+	if !r.balancingHelps() || slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.has(isMovingReplica) }) {
+		return nil
+	}
+	var level brief.Part
+	var b *Balanced
+	if r.spread != nil && r.spread.helps {
+		b = &Balanced{Fullest: r.spread.balanced, FullIn: calc.Never}
+		level = w.Say("about %s", b.Fullest)
+	}
+	if b == nil || m.lastsFrom(b.Fullest) {
+		now := r.fullestBy((*LogDir).used)
+		if planned := a.plan(); planned != nil && (planned.Fullest.Size > 0) == (now.Capacity != nil) && planned.Fullest.IsBelow(now.levelOf(now.used())) {
+			b, level = planned, planned.Fullest
+		}
+	}
+	if b == nil {
+		return nil
+	}
+	lasts := m.lastsFrom(b.Fullest) && (!r.LogDirs[0].fillsUp() || b.FullIn > r.Horizon)
+	effect := w.Say("balancing brings the fullest disk to %s", level)
+	if b.Fullest.Size == 0 {
+		effect = w.Say("%s, if the disks have the same size", effect)
+	} else if !lasts {
+		effect = w.Say("%s, but the disks can still fill up", effect)
+	}
+	step := &FirstStep{
+		Kind: FirstBalance, Text: w.Sentences(effect), Note: "The moves delete nothing.", Settings: []string{"placement=balanced"},
+		typed: balanceStep, within: byHand, enough: lasts && m.limit().Status(b.Fullest.Bytes, b.Fullest.Size) == brief.OK,
+	}
+	if b.Copied > 0 {
+		step.Note = fmt.Sprintf("The moves copy %s, and delete nothing.", r.Units.Size(b.Copied))
+	}
+	return step
+}
+
+// lastsFrom reports whether a disk has room for the growth of all disks, if that is spread by their capacity.
+func (m *model) lastsFrom(l brief.Level) bool {
+	if l.Size == 0 {
+		return true
+	}
+	var capacity, growth calc.Bytes
+	for i := range m.times {
+		var added calc.Bytes
+		for _, v := range m.volumes {
+			added = sum(added, v.usage[i].highest()-v.usage[i].guess-v.replicas)
+		}
+		growth = max(growth, added)
+	}
+	for _, v := range m.volumes {
+		capacity = sum(capacity, cmp.Or(v.total, l.Size))
+	}
+	free := l.Size - l.Bytes
+	return scaled(growth, l.Size, capacity) < free && m.timeToGrow(free) > m.horizon
+}
+
+// losslessOption returns the moves or the lower local retention after which no disk is too full, or nil.
+func (a *adviser) losslessOption() *FirstStep {
+	p := a.planner
+	if a.d.Capacity == nil {
+		return nil
+	}
+	for _, kind := range []string{FirstMove, FirstLocal} {
+		find := p.moves
+		if kind == FirstLocal {
+			find = p.localOptions
+		}
+		for _, o := range find() {
+			if !o.Enough || o.crowds {
+				continue
+			}
+			if o.forecast(); o.Verdict == Fits || o.Verdict == Unknown && !a.d.fillsUp() {
+				step := a.fromOption(&o, kind)
+				step.Note, step.enough = o.Loss, true
+				return step
+			}
+		}
+	}
+	return nil
+}
+
+// fromOption describes a way to free space as a step. Only --free prints its commands.
+func (a *adviser) fromOption(o *Option, kind string) *FirstStep {
+	level := a.levelWithout(o.Freed)
+	if o.Kind == KindMove {
+		level = a.d.levelOf(*o.VolumeUsed).Phrase(a.w)
+	}
+	step := &FirstStep{
+		Kind: kind, Text: format.SpellOut(a.w.Sentences(a.w.Say("%s brings the disk to %s", a.doing(o), level))),
+		within: o.Within, free: min(a.planner.need, a.Units.Down(o.Freed)),
+	}
+	step.typed = a.freeStep(a.d, step.free)
+	for _, s := range o.Settings {
+		step.Settings = append(step.Settings, s.Key+"="+s.Value)
+	}
+	return step
+}
+
+// doing names an option as the subject of a sentence.
+func (a *adviser) doing(o *Option) brief.Phrase {
+	w := a.w
+	name, key, _ := strings.Cut(o.Settings[0].Key, ":")
+	value := o.Settings[0].Value
+	switch {
+	case o.Kind == KindMove && len(o.Settings) > 1:
+		return w.Say("moving %s", textfmt.Count(len(o.Settings), "replica", "replicas"))
+	case o.Kind == KindMove:
+		partition, _, _ := strings.Cut(name, "@")
+		return w.Say("moving replica %s to %s", partition, a.model.dirNamed(value).name())
+	case len(o.Settings) > 1:
+		return w.Say("lowering the local retention of %s", topicList(o.Topics))
+	case strings.HasSuffix(key, ".ms"):
+		time, _ := calc.ParseMillis(value) // the option has written it
+		return w.Say("setting %s of %s to %s", key, name, time)
+	}
+	size, _ := calc.ParseBytes(value)
+	return w.Say("setting %s of %s to %s", key, name, size)
+}
+
+// enlarge returns the step that enlarges the disks. It has no text if they are large enough, or of unknown size.
+func (a *adviser) enlarge() *FirstStep {
+	step := &FirstStep{Kind: FirstEnlarge, within: byHand}
+	if a.need <= 0 {
+		return step
+	}
+	limit := a.model.limit()
+	step.Text = fmt.Sprintf("Enlarge %s, which brings the usage to %s.", a.largerDisks(), limit)
+	if a.peakToHold(a.d) > a.d.used() {
+		step.Text = format.SpellOut(fmt.Sprintf("Enlarge %s, which keeps the usage within %s for %s.", a.largerDisks(), limit, format.Duration(a.Horizon)))
+	}
+	step.Note = "Nothing is lost."
+	if ofSmall, ofAll := a.diskSizes(); ofSmall == ofAll && a.d.Replicas > 0 {
+		step.typed = a.diskFix()
+		step.Settings = []string{step.typed}
+	}
+	return step
+}
+
+// largerDisks returns words such as "the disks to 550 GiB".
+func (a *adviser) largerDisks() string {
+	bytes, _ := a.diskSizes()
+	size := a.Units.Size(a.Units.Up(bytes))
+	if len(a.model.volumes) == 1 {
+		return fmt.Sprintf("the disk to %s", size)
+	}
+	return fmt.Sprintf("the disks to %s", size)
+}
+
+// peakToHold returns the most that the volume of a log directory is known to use within the horizon.
+func (r *Result) peakToHold(d *LogDir) calc.Bytes {
+	m, v := r.model, d.dir.volume
+	peak := sum(v.used(), scaled(m.growth, r.Horizon, calc.Day))
+	if d.Verdict != Unknown && v.usage != nil {
+		peak = max(peak, sum(v.used()-v.replicas, v.usage.certainPeak()))
+	}
+	return peak
+}
+
+// diskSizes returns the size with which the disks that are too small stay within the usage limit, and that with which any disk does.
+func (r *Result) diskSizes() (ofSmall, ofAll calc.Bytes) {
+	for i := range r.LogDirs {
+		if d := &r.LogDirs[i]; d.dir != nil {
+			size := r.model.limit().Disk(r.peakToHold(d))
+			ofAll = max(ofAll, size)
+			// A disk of unknown size may be like the fullest, if its data fits there.
+			capacity := valueOf(cmp.Or(d.Capacity, r.fullestBy((*LogDir).used).Capacity))
+			if size > capacity && (d.Capacity != nil || d.used() < capacity) {
+				ofSmall = max(ofSmall, size)
+			}
+		}
+	}
+	return ofSmall, ofAll
+}
+
+// diskFix returns the setting that gives all disks a sufficient size. It is the sum of a broker's disks.
+func (r *Result) diskFix() string {
+	volumes := map[int32]calc.Bytes{}
+	for _, v := range r.model.volumes {
+		volumes[v.dirs[0].Broker.ID]++
+	}
+	_, size := r.diskSizes()
+	return "disk=" + r.Units.SettingUp(size*slices.Max(slices.Collect(maps.Values(volumes))))
+}

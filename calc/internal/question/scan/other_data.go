@@ -1,0 +1,250 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file explains the space on a volume that its replicas do not need.
+
+// isAbandoned reports whether a directory holds a stray or a deleted replica, or the copy of a move that has stalled.
+func isAbandoned(e snapshot.Entry, now calc.Millis) bool {
+	return e.Kind == snapshot.KindStray || e.Kind == snapshot.KindDelete && e.Bytes > 0 ||
+		e.Kind == snapshot.KindFuture && e.Modified > 0 && now-e.Modified > calc.Day
+}
+
+// unassigned is the kind of a replica that its broker still has open, although it is not assigned to it.
+const unassigned = "unassigned"
+
+// spaceFindings returns the findings about abandoned replicas and other files on a volume.
+func (m *model) spaceFindings(v *volume) (all []Finding) {
+	var kafkas calc.Bytes // the replicas that the volume does not count as such
+	for _, d := range v.dirs {
+		byKind := map[string][]snapshot.Entry{}
+		for _, e := range d.Other {
+			if isAbandoned(e, m.TakenAt) {
+				byKind[e.Kind] = append(byKind[e.Kind], e)
+			}
+			if isAbandoned(e, m.TakenAt) || e.Kind == snapshot.KindFuture {
+				kafkas = sum(kafkas, e.Bytes)
+			}
+		}
+		for _, r := range d.replicas {
+			if r.orphan {
+				byKind[unassigned] = append(byKind[unassigned], snapshot.Entry{Name: r.name(), Kind: unassigned, Bytes: r.size()})
+			}
+		}
+		if len(byKind) > 0 && m.lostMetadata() != "" { // that finding has them
+			delete(byKind, snapshot.KindStray)
+			delete(byKind, unassigned)
+		}
+		for _, kind := range []string{snapshot.KindStray, unassigned, snapshot.KindDelete, snapshot.KindFuture} {
+			if entries := byKind[kind]; entries != nil {
+				all = append(all, m.strayDirectory(d, entries))
+			}
+		}
+	}
+	if f := m.notInReplicas(v, kafkas); f != nil {
+		all = append(all, *f)
+	}
+	return all
+}
+
+// notInReplicas returns the finding for the other data on a volume, or nil if that is normal. kafkas is the part that has other findings.
+func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
+	d, listed := v.dirs[0], v.otherFiles()
+	for _, dir := range v.dirs {
+		if i := slices.IndexFunc(dir.Other, func(e snapshot.Entry) bool { return e.Kind == snapshot.KindMetadata && e.Bytes >= calc.MiB }); i >= 0 {
+			listed = append(listed, dir.Other[i])
+		}
+	}
+	// Without df, the space includes the file system's reserved blocks. They are 5 % on ext4.
+	outside, normal := v.outside()-kafkas, v.total/10
+	switch {
+	case v.total == 0:
+		outside, normal = sizeOf(listed), max(v.replicas/10, calc.GiB)
+	case m.isPartial(v):
+		outside, normal = v.hiddenFromDu(), v.total/20
+	case d.Used != nil && m.disk == 0:
+		outside, normal = min(outside, *d.Used-v.replicas-kafkas), v.total/20
+	}
+	if outside <= normal {
+		return nil
+	}
+	size := m.units.Size(outside)
+	f := &Finding{
+		ID: NotInReplicas, Broker: idOf(d.Broker), Path: &d.Path, subject: d.name(), bytes: outside, volume: v,
+		Title:    fmt.Sprintf("%s on the volume of %s is not in replicas", size, d.name()),
+		short:    brief.Text(fmt.Sprintf("%s is not in replicas", size)),
+		Cause:    "Common causes are stray replicas, deleted files that are still open, and other files on the volume.",
+		Evidence: fmt.Sprintf("The replicas use %s.", m.units.Size(v.replicas)),
+	}
+	if d.Used == nil && v.total > 0 {
+		f.Cause = "Common causes are reserved blocks, stray replicas, deleted files that are still open, and other files on the volume."
+	}
+	m.onBroker(f, "Run these on the broker, and add the output to the scan:", v.searchCommands()...)
+	if d.Mount != "" {
+		m.onBroker(f, "Look for other files on the volume, and for deleted files that are still open:", append(v.searchCommands(), openFilesCommand)...)
+	}
+	switch hidden := v.hiddenFromDu(); {
+	case hidden > outside/2:
+		f.Cause = "Files that were deleted while they are open still use space. So do files that du may not read."
+		f.entries = fmt.Sprintf("df shows %s in use, but du finds only %s.", m.units.Size(*d.Used), m.units.Size(*d.Used-hidden))
+		f.Evidence = f.entries
+		m.onBroker(f, "Look for deleted files that are still open:", openFilesCommand)
+	case len(listed) > 0:
+		f.entries = fmt.Sprintf("The largest other entries are %s.", m.largestEntries(listed))
+		f.Evidence = sentences(f.Evidence, f.entries)
+		if sizeOf(v.otherFiles()) > outside/2 {
+			f.Next, f.Commands = "Check who uses them, and move them off the volume. An open file frees nothing until it is closed.", nil
+		}
+	}
+	return f
+}
+
+const openFilesCommand = "lsof +L1" //text:no
+
+// searchCommands returns the commands that show the largest files and directories on a volume. Without its mount point, they first
+// show that, and the log directories.
+func (v *volume) searchCommands() []string {
+	if mount := v.dirs[0].Mount; mount != "" {
+		return []string{advice.Command("du", "-xah", "-d2", advice.Path(mount)) + " | sort -h | tail"} //text:no
+	}
+	return []string{lsCommand(v.paths()), v.capacityCommand()}
+}
+
+// hiddenFromDu returns the used space of a volume that du does not find below its mount point, or 0 if no file shows that.
+func (v *volume) hiddenFromDu() calc.Bytes {
+	d := v.dirs[0]
+	for _, e := range d.Broker.Other {
+		if e.Kind == snapshot.KindTotal && e.Name == d.Mount && d.Used != nil {
+			return max(*d.Used-e.Bytes, 0)
+		}
+	}
+	return 0
+}
+
+// remoteIndexCache is the directory in which a broker with tiered storage caches the indexes of remote segments.
+const remoteIndexCache = "remote-log-index-cache"
+
+// isForeign reports whether an entry of a log directory is a large one that the broker does not use.
+func isForeign(e snapshot.Entry) bool {
+	kafkas := e.Name == "*" || e.Name == remoteIndexCache || e.Name == "meta.properties" || strings.HasSuffix(e.Name, "checkpoint") ||
+		partitionDirectory.MatchString(e.Name)
+	return e.Bytes >= calc.MiB && e.Kind == snapshot.KindOther && !kafkas
+}
+
+// otherFiles returns the listed files and directories on a volume that are not Kafka's.
+func (v *volume) otherFiles() (entries []snapshot.Entry) {
+	for _, d := range v.dirs {
+		for _, e := range d.Other {
+			if isForeign(e) {
+				entries = append(entries, e)
+			}
+		}
+	}
+	return append(entries, place{v.dirs[0].Broker, v.dirs[0].LogDir}.besideLogDirs()...)
+}
+
+// besideLogDirs returns the listed files and directories on the volume that neither are in a log directory nor contain one.
+func (at place) besideLogDirs() (entries []snapshot.Entry) {
+	if at.Mount == "" {
+		return nil
+	}
+	for _, e := range at.broker.Other {
+		isElsewhere := func(d snapshot.LogDir) bool { return len(d.Mount) > len(at.Mount) && isWithin(e.Name, d.Mount) }
+		contains := func(d snapshot.LogDir) bool { return isWithin(path.Clean(d.Path), e.Name) }
+		isInside := func(d snapshot.LogDir) bool { return isWithin(e.Name, path.Clean(d.Path)) }
+		switch dirs := at.broker.LogDirs; {
+		case !isWithin(e.Name, at.Mount) || slices.ContainsFunc(dirs, isElsewhere) || slices.ContainsFunc(dirs, isInside):
+		case e.Kind == snapshot.KindOther && slices.ContainsFunc(dirs, contains):
+			e.Name = fmt.Sprintf("the files directly in %s", e.Name)
+			entries = append(entries, e)
+		case e.Kind == snapshot.KindOther, e.Kind == snapshot.KindTotal && e.Bytes >= calc.MiB && !slices.ContainsFunc(dirs, contains) && !at.holdsMetadata(e):
+			entries = append(entries, e)
+		}
+	}
+	totals := slices.DeleteFunc(slices.Clone(entries), func(e snapshot.Entry) bool { return e.Kind != snapshot.KindTotal })
+	return slices.DeleteFunc(entries, func(e snapshot.Entry) bool { // a total has all that is below it
+		return slices.ContainsFunc(totals, func(total snapshot.Entry) bool {
+			return total != e && isWithin(e.Name, total.Name) && (total.Name != e.Name || e.Kind != total.Kind)
+		})
+	})
+}
+
+// holdsMetadata reports whether a directory is known to contain the metadata log.
+func (at place) holdsMetadata(dir snapshot.Entry) bool {
+	return slices.ContainsFunc(at.broker.Other, func(e snapshot.Entry) bool {
+		return path.Base(e.Name) == metadataLog+"-0" && isWithin(e.Name, dir.Name)
+	})
+}
+
+// isWithin reports whether a clean path is a directory or is below it.
+func isWithin(name, dir string) bool {
+	return name == dir || strings.HasPrefix(name, strings.TrimSuffix(dir, "/")+"/")
+}
+
+func sizeOf(entries []snapshot.Entry) (size calc.Bytes) {
+	for _, e := range entries {
+		size = sum(size, e.Bytes)
+	}
+	return size
+}
+
+// largestEntries sorts entries by size, and names the first ones.
+func (m *model) largestEntries(entries []snapshot.Entry) string {
+	slices.SortStableFunc(entries, func(a, b snapshot.Entry) int { return descending(a.Bytes, b.Bytes) })
+	var names []string
+	for _, e := range entries {
+		names = append(names, fmt.Sprintf("%s (%s)", calc.Printable(e.Name), m.units.Size(e.Bytes)))
+	}
+	return firstOf(names, 2)
+}
+
+// strayDirectory returns the finding for abandoned replicas of one kind.
+func (m *model) strayDirectory(d *logDir, strays []snapshot.Entry) Finding {
+	bytes := sizeOf(strays)
+	size, list := m.units.Size(bytes), m.largestEntries(strays)
+	f := Finding{
+		ID: StrayDirectory, Broker: idOf(d.Broker), Path: &d.Path, subject: d.name(), bytes: bytes, volume: d.volume, kind: strays[0].Kind,
+		Title:    fmt.Sprintf("Stray replicas use %s in %s", size, d.name()),
+		short:    brief.Title(fmt.Sprintf("Stray replicas use %s", size)),
+		Cause:    "The broker is no longer a replica of these partitions, and Kafka does not delete their directories.",
+		Evidence: fmt.Sprintf(textfmt.Plural(len(strays), "The directory is %s.", "The directories are %s."), list),
+		Next: "Was the topic deleted, or the replica reassigned, on purpose? If not, keep the directory, which may be the only copy. " +
+			"If so, stop the broker, delete the directory, and start it. " +
+			"A running broker keeps the files open, so deleting them would free nothing.",
+		Minor: millionths(bytes, cmp.Or(d.volume.total, d.volume.replicas)) < minorBelow,
+	}
+	if match := partitionDirectory.FindStringSubmatch(strays[0].Name); match != nil {
+		f.Topic = &match[1]
+		f.Commands = []string{m.tool("kafka-topics.sh", "--describe", "--topic", match[1])}
+	}
+	switch f.kind {
+	case snapshot.KindFuture:
+		f.Title = fmt.Sprintf("A stalled move between log directories uses %s in %s", size, d.name())
+		f.short = brief.Title(fmt.Sprintf("A stalled move uses %s", size))
+		f.Cause = "The broker has not written to its copy for over a day, but still has it open."
+		f.Next, f.Commands = advice.CancelMove, nil
+	case snapshot.KindDelete:
+		f.Title = fmt.Sprintf("Deleted replicas still use %s in %s", size, d.name())
+		f.short = brief.Title(fmt.Sprintf("Deleted replicas still use %s", size))
+		f.Cause = "The broker renames the directory of a deleted replica to -delete, and removes it after log.segment.delete.delay.ms."
+		f.Next = "Scan again in a minute. If the directories remain, look for errors in the broker's log."
+	case unassigned:
+		f.Next = "Scan again, because a reassignment may just have ended. A restart of the broker marks the replica as stray."
+	}
+	return f
+}
+
+var partitionDirectory = regexp.MustCompile(`^(.+)-\d+(?:\.[\w-]+-(?:stray|future|delete))?$`) //text:no
