@@ -142,6 +142,7 @@ func (l *list) Set(s string) error { *l = append(*l, s); return nil }
 // asked prints a command's help if err is flag.ErrHelp, and returns any other error unchanged.
 func (t *terminal) asked(err error, help string) error {
 	if errors.Is(err, flag.ErrHelp) {
+		t.helped = true
 		_, err = io.WriteString(t.out, help)
 	}
 	return err

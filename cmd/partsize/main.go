@@ -108,7 +108,11 @@ func (t *terminal) run(args []string) int {
 	if err != nil {
 		return t.code(err)
 	}
-	return t.code(c.run(t, rest))
+	code := t.code(c.run(t, rest))
+	if !t.helped && !slices.Contains([]string{"settings", "completion", "version", "docs"}, c.name) { // these have no use for "-"
+		t.warnOfUnreadInput()
+	}
+	return code
 }
 
 // commandOfTask has the commands for what the help and the page call a task.

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"errors"
@@ -35,8 +34,8 @@ Without a connection, pass a saved snapshot, or any of these:
   the output of kafka-topics.sh, kafka-configs.sh or kafka-log-dirs.sh
   server.properties
 A broker's server.log or log-cleaner.log adds the failures that it shows.
-Without a file or a server, the scan reads a pipe. Of two outputs of the same
-command, the later one replaces the earlier one.
+Without a file or a server, the scan reads a pipe; beside files, name it as -.
+Of two outputs of the same command, the later one replaces the earlier one.
 
 Settings change the forecast, for every topic or as TOPIC:key=value for one:
   horizon=TIME          how far to look ahead (default 30d)
@@ -96,7 +95,11 @@ func scan(t *terminal, args []string) error {
 		return err
 	}
 	_, files := splitArguments(others)
-	if len(files) == 0 && options.BootstrapServer+options.CommandConfig+*save == "" && t.hasPipedInput() {
+	readsPipe := len(files) == 0 && checkScanFlags(&q, *free, *save, false, 1) == nil
+	flags.Visit(func(f *flag.Flag) { // an empty value is typically an unset shell variable
+		readsPipe = readsPipe && f.Value.String() != "" && f.Name != "bootstrap-server" && f.Name != "command-config"
+	})
+	if readsPipe && t.hasPipedInput() {
 		files, others = []string{"-"}, append(others, "-")
 	}
 	in := t.input(&inputFlags{flags: flags, contents: map[string][]byte{}}, others)
@@ -132,19 +135,6 @@ func scan(t *terminal, args []string) error {
 		format = ""
 	}
 	return t.write(a, format, a.Status == answer.Fails)
-}
-
-// hasPipedInput reports whether standard input is a pipe or a file with content. It never waits for a terminal.
-func (t *terminal) hasPipedInput() bool {
-	if file, ok := t.in.(*os.File); ok {
-		if info, err := file.Stat(); err != nil || info.Mode()&os.ModeCharDevice != 0 {
-			return false
-		}
-	}
-	buffered := bufio.NewReader(t.in)
-	t.in = buffered
-	_, err := buffered.Peek(1)
-	return err == nil
 }
 
 // checkScanFlags sets the size to free, and returns the mistakes in the flags.

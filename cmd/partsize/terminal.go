@@ -19,6 +19,7 @@ type terminal struct {
 	in       io.Reader
 	out, err *os.File
 	taken    bool      // standard input has been read
+	helped   bool      // the command has only printed its help
 	working  *progress // of the question that is being answered; may be nil
 
 	keepsKeys       bool // the user has typed a key in place of its usual name, so messages do the same
