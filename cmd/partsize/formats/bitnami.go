@@ -260,7 +260,7 @@ func (c *chart) readProvisioning() {
 	case enabled == nil:
 		c.warn(kafkaconf.Harmless, topics.Line, "provisioning.topics is not applied, because provisioning.enabled is false by default; set it to true")
 		return
-	case strings.EqualFold(text(enabled), "false") || slices.Contains(keys("no off"), text(enabled)):
+	case isOff(enabled):
 		c.warn(kafkaconf.Harmless, topics.Line, "provisioning.topics is not applied, because provisioning.enabled is false")
 		return
 	}

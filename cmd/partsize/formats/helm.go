@@ -81,7 +81,24 @@ func (c *chart) read() {
 	}
 	c.declaredTopics(values, true)
 	c.readProvisioning()
+	c.skipDisabled(values, nil)
 }
+
+// skipDisabled marks the sections below a path as used that all values together switch off. Their keys change nothing.
+func (c *chart) skipDisabled(n *yaml.Node, path []string) {
+	const deepest = 4 // aliases can form a cycle
+	for key, section := range pairs(n) {
+		own := append(slices.Clip(path), key.Value)
+		if isOff(c.merged(append(own, "enabled")...)) {
+			c.use(section)
+		} else if len(own) < deepest && section.Kind == yaml.MappingNode {
+			c.skipDisabled(section, own)
+		}
+	}
+}
+
+// isOff reports whether a value is false in YAML 1.1, which Helm reads.
+func isOff(n *yaml.Node) bool { return slices.Contains(keys("false no off"), strings.ToLower(text(n))) }
 
 // readVersion reads the Kafka version that the values state.
 func (c *chart) readVersion() {
