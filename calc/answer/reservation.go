@@ -13,7 +13,8 @@ type Reservation struct {
 	// Rejected is the index of the first topic beyond Limit if they are created in order, or -1. Fitting of its partitions fit.
 	Rejected int
 	Fitting  int64
-	// Breakdown has the kinds "head", "topic", "subtotal", "term" and "disk". Each "head" starts a sum.
+	// Breakdown has the kinds "head", "topic" and "subtotal". Each "head" starts a sum, and the first is the service's formula for
+	// one partition. The last line, of the kind "disk", is the storage that the topics need.
 	Breakdown []PlanLine
 }
 
@@ -51,8 +52,7 @@ func (a *Answer) Reservation() *Reservation {
 		}
 		room -= t.Total
 	}
-	units := a.Instance.Units.sizes.Units
-	r.Breakdown = planLines(solver.ReservationLines(onlyTopic(request, max(r.Rejected, 0)), &account, units))
+	r.Breakdown = planLines(solver.ReservationLines(request, a.Instance.Units.sizes.Units, r.Rejected))
 	return r
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/render"
 	"github.com/partsize/partsize/calc/link"
@@ -48,7 +49,9 @@ func (q Service) check(j *job, c *scenario.ServiceCheck) (*Answer, error) {
 	a.draft = func() brief.Draft {
 		d := fit.Service(j.in, c, r)
 		j.addTimeOfPeak(&d, a)
-		if q.Sum && c.Request.Service != nil {
+		if r.Reserves() {
+			d.Sum = solver.ReservationSum(c.Request, r.Units(), false)
+		} else if q.Sum && c.Request.Service != nil {
 			d.Sum = j.sumAt(&c.Request)
 		}
 		return d

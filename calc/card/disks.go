@@ -8,6 +8,8 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/render"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sizing"
@@ -82,7 +84,18 @@ func (b *builder) drawReservation(checked *answer.Answer) bool {
 	}
 	b.disks = diskview.OfReservation(r, checked.Instance.Units).Picture(sizing.Normal)
 	b.Summary = b.disks.Sentence
+	b.note(reservedFormula(checked))
 	b.note("Sizes are without replicas.")
 	b.omitAssumed(append([]string{"brokers", "replication.factor", "segment.ms"}, brokerOptions...)...) // they reserve nothing
 	return true
+}
+
+// reservedFormula returns the service's formula for the first topic of a check, as a sentence.
+func reservedFormula(checked *answer.Answer) string {
+	r := checked.Instance.Request
+	var formula brief.Part = render.ReservedTerms(r, 0)
+	if len(r.Topics) > 1 {
+		formula = brief.OfTopic{Name: cmp.Or(r.Topics[0].Name, "the first topic"), Fact: formula}
+	}
+	return brief.Words{Units: render.UnitsOfTopics(&r)}.Sentences(formula)
 }

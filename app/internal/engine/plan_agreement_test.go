@@ -170,6 +170,10 @@ func checkSum(t *testing.T, lines []view.SumLine) (subtotal, result float64) {
 	first := slices.IndexFunc(lines, func(l view.SumLine) bool { return l.Class == "subtotal" })
 	sum := bytesOf(t, lines[first].Figure)
 	for _, l := range lines[first+1:] {
+		if l.Class == "result" && lines[0].Class == "head" { // the storage for a reservation continues no sum
+			assert.Greater(t, bytesOf(t, l.Figure), sum, "%v", lines)
+			continue
+		}
 		switch l.Class {
 		case "head":
 			sum = 0

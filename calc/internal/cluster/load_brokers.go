@@ -313,10 +313,15 @@ func AssumedBrokers(replication, racks, least int) (int, calc.Assumption) {
 
 // LeastBrokers returns the lowest number of brokers to assume at a service, which may be "". Managed clusters span three zones.
 func LeastBrokers(service string) int {
-	if service == "" || service == "apache-kafka" || service == "strimzi" {
-		return 1
+	if IsManaged(service) {
+		return 3
 	}
-	return 3
+	return 1
+}
+
+// IsManaged reports whether somebody else runs the brokers of a service, which may be "".
+func IsManaged(service string) bool {
+	return service != "" && service != "apache-kafka" && service != "strimzi"
 }
 
 // AssumeAtLeast sets the lowest number of brokers to assume for a description.

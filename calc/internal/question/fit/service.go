@@ -33,6 +33,8 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 	}
 	if r.Rows == nil {
 		disks.Units = r.Units()
+	} else if !s.Units.Made() { // the files may have units
+		disks.Units = format.UnitsOf(disks.Cluster.Disk(), render.UnitsOfTopics(&c.Request))
 	}
 	if r.Usage != nil && r.Usage.Brokers > 0 && len(disks.Cluster.Brokers) > 0 { // the service may assume another number
 		disks.Cluster = disks.Cluster.Resized(int(min(r.Usage.Brokers, usage.MaxDirs)))

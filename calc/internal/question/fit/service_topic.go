@@ -36,6 +36,7 @@ func AddCleanup(d *brief.Draft, checked *render.Service, topic *calc.Scenario) {
 		return
 	}
 	e := inPlaceOfAnswer(d, brief.Cause, fact)
+	cleanup.Named = d.Answer().Status != brief.Fails && len(d.Bars) == 0 // otherwise the disks may lead
 	e.Causes = []brief.Part{cleanup}
 	e.Refutes = brief.ItsCause | brief.ItsFindings
 	d.Add(e)
@@ -69,8 +70,8 @@ func LongestStay(a *calc.Answer, offer *provider.Service) calc.Millis {
 	if life == 0 || offer == nil || !offer.Cleans {
 		return life
 	}
-	if fact, explains := untilFull(brief.Cleanup{}, &a.Scenario); explains && fact.Fill > 0 {
-		return max(life, fact.Most/calc.Hour*calc.Hour) // in whole hours, as in the headline
+	if fact, explains := untilFull(brief.Cleanup{}, &a.Scenario); explains && fact.Fill > 0 && life <= fact.Most {
+		return fact.Most / calc.Hour * calc.Hour // in whole hours, as in the headline
 	}
 	return life
 }
@@ -95,11 +96,16 @@ func AddReservation(d *brief.Draft, checked *render.Service, topic int) {
 		return
 	}
 	e := inPlaceOfAnswer(d, brief.Risk, fact)
-	e.Causes = []brief.Part{d.Answer().Headline}
+	e.Causes, e.Covers = []brief.Part{render.ReservedTerms(*r, topic)}, render.Unreserved(account)
+	used := brief.Entry{Rank: brief.Risk, Says: d.Answer().Headline}
 	if d.Answer().Headline.Verdict == nil { // no disk is judged, and storing less reserves no less
 		e.Refutes = brief.ItsFixes
+		if !r.Topics[topic].Config.HasThroughput() { // the usage is then only another sum of the same settings
+			e.Refutes |= brief.ItsFigures
+			used.Rank = brief.Detail
+		}
 	}
-	d.Add(e)
+	d.Add(e, used)
 }
 
 // inPlaceOfAnswer returns an entry whose fact leads despite the same gaps as the question's own answer.

@@ -33,6 +33,7 @@ type solver struct {
 	varied       []int  // the topics whose retention is solved for
 	running      []bool // by topic: it may exist already
 	unknownRates cluster.UnknownRates
+	finalDirs    []cluster.Dir // the log directories that a cluster's steps leave; nil if no step changes them
 
 	brokers, racks   int        // 0: not specified
 	disk             calc.Bytes // per broker; 0: not specified
@@ -99,7 +100,10 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	if err := errors.Join(errs...); err != nil {
 		return s, err
 	}
-	// A service that only the files name gives its defaults, and no limits unless the files set them, as for Strimzi's quotas.
+	if in.ServiceID == "" && in.Document == nil && suitsServiceOfFiles(c, q) {
+		return newSolver(in.Edited(func(in *scenario.Input) { in.ServiceID = c.Service.Offer.ID }), q, p)
+	}
+	// Any other service of the files gives its defaults, and no limits unless the files set them, as for Strimzi's quotas.
 	s.service = c.Service
 	if in.ServiceID == "" && (c.Service.Offer == nil || !c.Service.Offer.Fills || len(c.Service.Options) == 0) {
 		s.service.Offer, s.service.Limits = nil, provider.Limits{Zones: c.Service.Limits.Zones}
@@ -114,7 +118,16 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 		s.running = append(s.running, cluster.IsRunning(t) || len(in.Today(t.Name).Overrides) > 0)
 	}
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
-	if target := s.chooseTarget(c.Typed); target != nil || s.checkThroughput() != nil {
+	if s.target == "" && s.disk == 0 && s.service.Limits.Scope == provider.ReservedStorage {
+		s.target = Disk
+	}
+	if s.ordersReservation() && len(s.topics.Topics) == 0 {
+		return s, scenario.InputError("partitions", "no topic is specified; set partitions and retention.bytes, or pass a file with topics")
+	}
+	target := s.chooseTarget(c.Typed)
+	if target == nil && s.ordersReservation() {
+		s.omitUnreserved()
+	} else if target != nil || s.checkThroughput() != nil {
 		if s.target == Brokers && s.checkService() != nil { // no further input would help
 			return s, s.checkService()
 		}
@@ -123,6 +136,17 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	s.applyDefaults()
 	s.simplifyTopics(c.Typed)
 	return s, errors.Join(s.checkCluster(), s.checkService())
+}
+
+// suitsServiceOfFiles reports whether a question is about the managed service that the files name. It is about other brokers if it
+// has brokers or disks that the service does not sell.
+func suitsServiceOfFiles(c *scenario.Cluster, q Question) bool {
+	offer := c.Service.Offer
+	if offer == nil || !cluster.IsManaged(offer.ID) || offer.AlwaysTiered {
+		return false
+	}
+	describesBrokers := slices.ContainsFunc(c.Typed, func(p calc.Pair) bool { return p.Key == string(Brokers) || p.Key == string(Disk) })
+	return c.Service.PerBroker() || c.Service.Limits.Scope != provider.NoStorage && !describesBrokers && (q.For == "" || q.For == Disk)
 }
 
 // typedValue returns the value of one of the user's settings.

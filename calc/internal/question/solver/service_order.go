@@ -27,6 +27,11 @@ func (s *solver) request(a *attempt) *provider.Request {
 	for i := range req.Topics {
 		t, config := &a.topics.Topics[i], &req.Topics[i].Config
 		*config = cluster.InputOf(a.topics, t)
+		for _, key := range []string{"retention.ms", "retention.bytes"} {
+			if s.service.IsDefault(t, key) && !cluster.LogOf(a.topics, t).Delete { // a rule would report it as ignored
+				config.Reset(key)
+			}
+		}
 		if t.Count > 1 { // its partitions stand for those of all numbered topics
 			config.Reset("skew")
 			config.Reset("topic.produce")
@@ -105,6 +110,8 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 			r.problem("service", "%s: %s", v.Effect.Label(), v.Sentence)
 		case svc.PerBroker() && slices.ContainsFunc(svc.Offer.Rules, func(rule provider.Rule) bool { return rule.ID == v.Rule && rule.Ladder != nil }):
 			// The answer respects the service's usage thresholds, and its own figure has the real placement.
+		case v.Effect == provider.Unknown && s.ordersReservation(): // the storage does not depend on what is missing
+			r.Notes = append(r.Notes, v.Sentence)
 		case v.Rule != "":
 			r.Warnings = append(r.Warnings, v.Sentence)
 		}
@@ -128,7 +135,7 @@ func (s *solver) buyStorage(r *Solution, a *attempt, req *provider.Request) {
 	}
 	size, sold := svc.Limits.Purchasable(storage)
 	if !sold {
-		r.problem(key, "the topics reserve %s of storage, and the maximum on %s is %s; lower retention.bytes or the partition count, or use several instances",
+		r.problem(key, "the topics need %s of storage, and the maximum on %s is %s; lower retention.bytes or the partition count, or use several instances",
 			s.storageText(storage), svc.Offer.Name, s.storageText(slices.Max(svc.Limits.Sizes)))
 		return
 	}

@@ -60,6 +60,7 @@ var rooms = [...]room{
 	{bars: 2, figures: 5, findings: 1, fixes: 3},
 	{bars: 2, figures: 5, findings: 1, fixes: 2},
 	{bars: 1, figures: 5, fixes: 2},
+	{bars: 3, figures: 2, findings: 1, fixes: 1},
 	{bars: 3, findings: 1, fixes: 1},
 	{bars: 1, fixes: 1},
 }
@@ -485,13 +486,13 @@ func (s *screen) steps() (text string) {
 	return text
 }
 
-// isMinor reports whether nearly every compacted topic or running cluster has an assumption.
+// isMinor reports whether nearly every compacted topic or running cluster has an assumption, or only its reason explains it.
 func isMinor(a calc.Assumption) bool {
 	switch a.Key[strings.LastIndexByte(a.Key, ':')+1:] {
 	case "record.keys.distribution", "record.key", "disk.sparse.files":
 		return true
 	}
-	return strings.HasPrefix(a.Key, "__consumer_offsets:")
+	return a.Value == "" || strings.HasPrefix(a.Key, "__consumer_offsets:")
 }
 
 var longLine = regexp.MustCompile(`(?m)(.{79})(.{2})`)

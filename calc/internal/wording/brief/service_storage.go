@@ -1,6 +1,9 @@
 package brief
 
-import "github.com/partsize/partsize/calc"
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+)
 
 // This file has the parts for services that delete or reserve storage by their own rules.
 
@@ -9,6 +12,7 @@ type Cleanup struct {
 	Service string
 	Daily   bool
 	Early   int64 // the disk usage in percent from which records are deleted before they expire; 0 if there is none
+	Named   bool  // the headline says that the service deletes only full segments
 }
 
 // Phrase returns the rules.
@@ -17,10 +21,14 @@ func (c Cleanup) Phrase(w Words) Phrase {
 	if c.Daily {
 		when = w.Say("daily at 04:00, %s", when)
 	}
-	if c.Early == 0 {
-		return w.Say("%s deletes only full segments, %s", c.Service, when)
+	rule := w.Say("%s deletes only full segments, %s", c.Service, when)
+	if c.Named {
+		rule = w.Say("the service deletes them %s", when)
 	}
-	return w.Say("%s deletes only full segments, %s. From %d %% disk usage, it deletes them early", c.Service, when, c.Early)
+	if c.Early == 0 {
+		return rule
+	}
+	return w.Say("%s. From %d %% disk usage, it deletes them early", rule, c.Early)
 }
 
 // UntilFull is the reason why expired records stay on a service with a [Cleanup].
@@ -96,4 +104,27 @@ func (r Reserves) Phrase(w Words) Phrase {
 		return w.Say("%s instead of %s", amount, r.Before)
 	}
 	return w.Say("%s, however much is stored", amount)
+}
+
+// ReservedTerms is a service's formula for the storage that it reserves for a partition.
+type ReservedTerms struct {
+	Fixed          calc.Bytes // for a compacted topic; the other fields are then 0
+	Limit, Segment calc.Bytes
+	Index          calc.Bytes // one file, of which each of Segments has two
+	Segments       int64
+}
+
+// Indexes returns the size of all index files.
+func (r ReservedTerms) Indexes() calc.Bytes { return 2 * r.Index * calc.Bytes(r.Segments) }
+
+// Total returns the sum of the terms.
+func (r ReservedTerms) Total() calc.Bytes { return r.Fixed + r.Limit + r.Segment + r.Indexes() }
+
+// Phrase returns the formula with its figures.
+func (r ReservedTerms) Phrase(w Words) Phrase {
+	if r.Fixed > 0 {
+		return w.Say("a compacted partition reserves a fixed %s, whatever its settings are", r.Fixed)
+	}
+	return w.Say("a partition reserves retention.bytes (%s) + one segment (%s) + two indexes per segment (%s for %s)",
+		r.Limit, r.Segment, r.Indexes(), textfmt.Count(r.Segments, "segment", "segments"))
 }

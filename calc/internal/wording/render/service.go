@@ -63,10 +63,7 @@ func (c *Service) Units() format.Units {
 	for _, p := range c.Request.Given() {
 		given[p.Key], _ = calc.ParseBytes(p.Value) // only the sizes are used
 	}
-	ofTopic := format.Binary
-	if topics := c.Request.Topics; len(topics) > 0 {
-		ofTopic = format.Choose(topics[0].Config.Given).For(0, format.Binary)
-	}
+	ofTopic := UnitsOfTopics(&c.Request)
 	switch {
 	case c.Account != nil && c.Account.Admits():
 		return format.UnitsOf(cmp.Or(given["storage"], given["disk"]), ofTopic)

@@ -3,6 +3,7 @@ package render
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -43,7 +44,7 @@ func (c *Service) draftOfAll(d brief.Draft, own brief.Entry) brief.Draft {
 	d.Assumed = slices.DeleteFunc(slices.Clone(c.Assumed), func(a calc.Assumption) bool { // if the services differ
 		return slices.ContainsFunc(c.Assumed, func(b calc.Assumption) bool { return a.Key == b.Key && a.Value != b.Value })
 	})
-	d.Figures = layout.Table{Remarks: true, Rows: append(rejectionRows(rejected), verdictRows(others)...)}
+	d.Figures = layout.Table{Remarks: true, Rows: append(verdictRows(others), rejectionRows(rejected)...)}
 	d.Next = []brief.Step{{Type: "--service NAME", For: "the rules, fixes and sources of one service"}, {Type: "--details", For: "the deciding rule of every plan"}}
 	return d
 }
@@ -103,42 +104,30 @@ func (c *Service) mainReason(rejected []provider.Row) brief.Part {
 	return reason
 }
 
-// rejectionRows states the rules that reject most plans, and names the other plans.
+// nameRoom is the length of a list of the services that do not accept the input.
+const nameRoom = 120
+
+// rejectionRows names the plans that reject the input, and states the rule that rejects most of them. The details have the others.
 func rejectionRows(rejected []provider.Row) (rows [][]string) {
-	const stated = 3
-	var w brief.Words
-	groups := groupRows(rejected, func(row provider.Row) string { return row.Service.ID + " " + row.Verdict.Rule })
-	label := ""
-	add := func(of provider.Row, text string) {
-		shown := of.Verdict.Effect.Label()
-		if shown == label {
-			shown = ""
-		}
-		label = of.Verdict.Effect.Label()
-		rows = append(rows, []string{shown, text})
+	for _, group := range groupRows(rejected, func(row provider.Row) string { return row.Verdict.Effect.Label() }) {
+		rows = append(rows, []string{group[0].Verdict.Effect.Label(), serviceNames(group, nameRoom)})
 	}
-	shown := layout.FirstRows(groups, stated)
-	for _, group := range shown {
-		text := w.Join("", statementOf(group[0].Verdict))
-		if len(group) > 1 {
-			text = w.Say("%s, and on %d more of its plans", text, len(group)-1)
-		}
-		add(group[0], text.String())
-	}
-	rest := slices.Concat(groups[len(shown):]...)
-	if rest != nil {
-		slices.SortStableFunc(rest, func(a, b provider.Row) int { return cmp.Compare(a.Service.ID, b.Service.ID) })
-		add(rest[0], fmt.Sprintf("For other reasons: %s", serviceNames(rest, 90)))
+	if groups := groupRows(rejected, func(row provider.Row) string { return row.Service.ID + " " + row.Verdict.Rule }); groups != nil {
+		rows = append(rows, []string{"One reason", brief.Words{}.Join("", statementOf(groups[0][0].Verdict)).String()})
 	}
 	return rows
 }
 
-// verdictRows lists the plans that are not rejected by their verdict, the worst first.
+// verdictRows lists the plans that are not rejected by their verdict. The accepting services come first, and all of them are named.
 func verdictRows(rows []provider.Row) (table [][]string) {
 	groups := groupRows(rows, func(row provider.Row) string { return row.Verdict.Effect.Label() })
-	slices.SortFunc(groups, func(a, b []provider.Row) int { return cmp.Compare(a[0].Verdict.Effect, b[0].Verdict.Effect) })
-	room := 330 / max(len(groups), 2)
+	rank := func(group []provider.Row) provider.Effect { return group[0].Verdict.Effect % provider.Unknown } // Unknown is the last
+	slices.SortFunc(groups, func(a, b []provider.Row) int { return cmp.Compare(rank(b), rank(a)) })
 	for _, group := range groups {
+		room := nameRoom
+		if group[0].Verdict.Effect != provider.Unknown {
+			room = math.MaxInt
+		}
 		var needs []string
 		for _, row := range group {
 			for _, key := range row.Verdict.Missing {

@@ -18,7 +18,11 @@ import (
 // Draft completes a draft that has the question and the limit. disk is the finding for the fullest broker's disk, which
 // is empty unless max.disk.usage applies.
 func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
-	own := brief.Entry{Rank: brief.Answer}
+	// The instance's throughput is assumed to be the lowest on offer, and a verdict names it if it is too low.
+	own := brief.Entry{Rank: brief.Answer, Covers: []string{"throughput"}}
+	if c.Reserves() {
+		own.Covers = append(own.Covers, Unreserved(c.Account)...)
+	}
 	if c.Breach() {
 		own.Status = brief.Fails
 	}
@@ -44,7 +48,8 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 			if g := missing(v.Missing[0]); decides.Effect == provider.Unknown && provider.Decide([]provider.Verdict{{Effect: provider.Accepted}, v}).Effect == provider.Unknown {
 				d.Gaps = append(d.Gaps, g)
 			} else {
-				d.Say(rank, fmt.Sprintf("The limits that depend on %s were not checked. Add %s.", g.Missing, g.Next))
+				d.Say(brief.Detail, fmt.Sprintf("The limits that depend on %s were not checked. Add %s.", g.Missing, g.Next))
+				own.Wants = append(own.Wants, brief.Step{Type: g.Next.Text, For: fmt.Sprintf("to check limits that depend on %s", g.Missing)})
 			}
 		} else if !isSummary(v) && (v.Sentence != decides.Sentence || decides.Effect >= provider.Noted) {
 			d.Say(rank, d.Words().Sentences(brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}))
@@ -56,6 +61,9 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 	own.Fixes = c.fixes(&d)
 	d.Add(own)
 	if cleanup, cleans := CleanupOf(&c.Request); cleans {
+		if decides.Breach() && c.aboutInstance(decides) { // the headline has the threshold
+			cleanup.Early = 0
+		}
 		d.Add(brief.Entry{Rank: brief.Warning, Says: cleanup})
 	}
 	return d
@@ -205,6 +213,7 @@ func (c *Service) outgrows() bool {
 func (c *Service) addBars(d *brief.Draft) {
 	if a := c.Account; a != nil && !a.Endless {
 		bar := brief.Bar{Label: "Reserved", Peak: a.Reserved, Size: a.Storage, Aside: true}
+		d.BarsInDetails = c.Reserves() && !a.Known && c.Usage == nil // the headline and the sum have the figure
 		if a.Known && a.Reserved > a.Limit {
 			bar.Status, bar.Note = brief.Fails, fmt.Sprintf("above %s", d.Units.Size(a.Limit))
 		}

@@ -1,0 +1,212 @@
+package solver
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/render"
+	"github.com/partsize/partsize/calc/provider"
+)
+
+// This file sizes a service that reserves storage by its own formula, and writes that formula as a sum.
+
+// omitUnreserved completes the input that a reservation does not depend on, so that nobody is asked for it.
+func (s *solver) omitUnreserved() {
+	s.topics = cluster.WithThroughput(s.topics, s.unknownRates.Open, 0)
+	s.unknownRates = cluster.UnknownRatesOf(s.topics)
+	keepsGrowing := func(t cluster.Topic) bool {
+		return s.written(&t) && !cluster.LogOf(s.topics, &t).Delete && !s.topics.TopicInput(&t).IsSet("record.keys")
+	}
+	if s.topics.Horizon == 0 && slices.ContainsFunc(s.topics.Topics, keepsGrowing) {
+		s.topics.Horizon = calc.Day
+	}
+}
+
+// reservation is [solver.answer] for the storage that holds a reservation.
+func (s *solver) reservation() (*Solution, error) {
+	a, err := s.search()
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.solution(a, s.comparePlacements(a))
+	if err != nil {
+		return nil, err
+	}
+	misfit := r.Draft
+	r.Draft = func() brief.Draft { return s.reservationDraft(r, a, misfit) }
+	return r, nil
+}
+
+// reservationDraft returns the verdict. misfit returns that of a solution that the service rejects.
+func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.Draft) brief.Draft {
+	d := brief.Draft{
+		Limit: brief.Limit(s.usage), Units: s.units, Gist: r.gist, Ignores: gap.Capacity, Unused: s.unused, Assumed: r.Assumed,
+		Next: []brief.Step{{Type: "--details", For: "other findings and assumptions"}},
+	}
+	aboutUsage := r.findings
+	if !r.Fits {
+		r.findings = nil
+		d = misfit()
+		r.findings = aboutUsage
+	}
+	topics := fit.Inputs(a.topics)
+	for i := range topics {
+		if rate, _ := calc.ParseRate(topics[i].Get("topic.produce")); rate.Zero() { // see [solver.omitUnreserved]
+			topics[i].Reset("topic.produce")
+		}
+	}
+	d.Question = s.words(a, topics)
+	d.Say(brief.Detail, aboutUsage...)
+	account, _ := provider.NewAccount(*r.request)
+	d.Add(brief.Entry{Rank: brief.Detail, Covers: render.Unreserved(&account)})
+	units := render.UnitsOfTopics(r.request)
+	if !account.Endless {
+		d.Sum = ReservationSum(*r.request, units, true)
+	}
+	if !r.Fits {
+		return d
+	}
+	d.Add(s.faults(r, a)...)
+	if losses := s.losses(a); losses != nil {
+		d.Add(lossEntry(losses))
+	}
+	if s.skipsSteps {
+		d.Say(brief.Warning, cluster.SkippedSteps)
+	}
+	d.Say(brief.Detail, r.order)
+	own := brief.Entry{Rank: brief.Answer}
+	own.Headline.Fact = brief.StorageToOrder{Reserved: units.Size(account.Reserved), Storage: r.value.Value}
+	if r.Cost != nil {
+		own.Headline.Fact = brief.Priced{Fact: own.Headline.Fact, Cents: r.cents}
+	}
+	if i := slices.IndexFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "partitions" }); i >= 0 {
+		own.Headline.Only = []brief.Part{brief.Assuming{Values: []string{"partitions=" + r.Assumed[i].Value}}}
+		own.Covers = []string{"partitions"}
+	}
+	own.Holds = own.Headline
+	d.Add(own)
+	return d
+}
+
+// ReservationSum returns [ReservationLines] for a terminal. It ends with the storage to order only if that is the question.
+func ReservationSum(r provider.Request, units format.Units, withStorage bool) brief.Sum {
+	return func(topics int) layout.Table {
+		table := layout.Table{Remarks: true}
+		for _, line := range reservationLines(r, units, -1, min(topics, mostTopicLines)) {
+			if line.Kind == "head" || line.Kind == "disk" && !withStorage {
+				continue
+			}
+			remark := line.Label
+			if line.Note != "" {
+				remark += ": " + line.Note
+			}
+			table.Add(line.Sign, line.Value, remark)
+		}
+		return table
+	}
+}
+
+// ReservationLines returns what a service reserves for a partition of the topic with an index, then for all topics, and the
+// storage that they need. With a negative index, the partition is one of the topic that reserves most.
+func ReservationLines(r provider.Request, units format.Units, topic int) []Line {
+	const mostTopics = 6
+	return reservationLines(r, units, topic, mostTopics)
+}
+
+func reservationLines(r provider.Request, units format.Units, topic, mostTopics int) []Line {
+	account, _ := provider.NewAccount(r)
+	if topic < 0 {
+		most := slices.MaxFunc(account.Topics, byReserved).Total
+		topic = slices.IndexFunc(account.Topics, func(t provider.Reserved) bool { return t.Total == most })
+	}
+	return slices.Concat(partitionLines(r, topic, units), totalLines(&account, units, mostTopics), []Line{storageLine(&account, r.Limits(), units)})
+}
+
+func byReserved(a, b provider.Reserved) int { return cmp.Compare(a.Total, b.Total) }
+
+// runningSum writes lines that add up as printed.
+type runningSum struct {
+	format.Sum
+	lines []Line
+}
+
+func (s *runningSum) add(label, note string, b calc.Bytes) {
+	line := Line{Kind: "topic", Label: label, Note: note, Bytes: b}
+	if s.Bytes > 0 {
+		line.Sign = "+"
+	}
+	line.Value = s.AddResult(b, b)
+	s.lines = append(s.lines, line)
+}
+
+// conclude ends the sum, and returns its lines.
+func (s *runningSum) conclude(label, note string) []Line {
+	return append(s.lines, Line{Kind: "subtotal", Sign: "=", Label: label, Note: note, Value: s.String(), Bytes: s.Bytes})
+}
+
+// partitionLines returns the terms of the service's formula for the topic with an index.
+func partitionLines(r provider.Request, topic int, units format.Units) []Line {
+	terms := render.ReservedTerms(r, topic)
+	head, total := "One partition", "Reserved per partition"
+	if name := r.Topics[topic].Name; name != "" && len(r.Topics) > 1 {
+		head, total = fmt.Sprintf("One partition of %s", name), fmt.Sprintf("Reserved per partition of %s", name)
+	}
+	sum := runningSum{Sum: format.Sum{Unit: units.UnitFor(terms.Total())}, lines: []Line{{Kind: "head", Label: head}}}
+	if terms.Fixed > 0 {
+		sum.add(total, "fixed if it is compacted", terms.Fixed)
+		return sum.lines
+	}
+	sum.add("Retention size", "set by retention.bytes", terms.Limit)
+	sum.add("One segment", "set by segment.bytes", terms.Segment)
+	sum.add("Indexes", fmt.Sprintf("%s × 2 × %s (segment.index.bytes)", textfmt.Count(terms.Segments, "segment", "segments"), terms.Index), terms.Indexes())
+	return sum.conclude(total, "replicas do not count")
+}
+
+// totalLines adds up the reservations of the topics, in at most some lines. A single partition needs none.
+func totalLines(account *provider.Account, units format.Units, most int) []Line {
+	sum := runningSum{Sum: format.Sum{Unit: units.UnitFor(account.Reserved)}, lines: []Line{{Kind: "head", Label: "Partitions × reservation"}}}
+	topics := account.Topics
+	if len(topics) > most {
+		topics = slices.SortedStableFunc(slices.Values(topics), func(a, b provider.Reserved) int { return byReserved(b, a) })[:most-1]
+	}
+	for _, t := range topics {
+		each := (&format.Product{Unit: sum.Unit, Bytes: t.Total}).Size(units, int64(t.Each), 1)
+		sum.add(t.Topic, fmt.Sprintf("%s × %s", textfmt.Count(t.Partitions, "partition", "partitions"), each), t.Total)
+	}
+	if only := &sum.lines[len(sum.lines)-1]; len(account.Topics) == 1 {
+		if topics[0].Partitions == 1 {
+			return nil
+		}
+		only.Kind, only.Label = "subtotal", "Reserved"
+		return sum.lines
+	}
+	if rest := len(account.Topics) - len(topics); len(topics) == 0 {
+		sum.add(fmt.Sprintf("%d topics", rest), "", account.Reserved)
+	} else if rest > 0 {
+		sum.add(fmt.Sprintf("%d other topics", rest), "", account.Reserved-sum.Bytes)
+	}
+	return sum.conclude("Reserved", "")
+}
+
+// storageLine returns the storage that the topics need. It continues no sum, because it can be a million times as large.
+func storageLine(account *provider.Account, limits provider.Limits, units format.Units) Line {
+	needed, onSale := account.Needed(), unitsOnSale(limits, units)
+	share := format.Share(account.Reserved, needed)
+	note := fmt.Sprintf("topics may reserve %s of it", share)
+	if offered, ok := limits.Purchasable(needed); !ok {
+		note = fmt.Sprintf("topics may reserve %s of it; no such size is offered", share)
+	} else if len(limits.Sizes) > 0 {
+		needed, note = offered, fmt.Sprintf("the next size on offer; topics may reserve %s", share)
+	}
+	needed = onSale.Up(needed)
+	return Line{Kind: "disk", Label: "Storage needed", Note: note, Value: onSale.Size(needed), Bytes: needed}
+}
