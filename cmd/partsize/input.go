@@ -68,6 +68,11 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 		in.Problems = append(in.Problems, &calc.FieldError{Key: "service", Value: in.Settings[i].Value, Problem: "is not a setting", Hint: "use the flag --service"})
 		in.Settings = slices.Delete(in.Settings, i, i+1)
 	}
+	if i := slices.IndexFunc(in.Settings, isAddDir); i >= 0 && !slices.Contains([]string{"cluster", "size", "render"}, f.flags.Name()) {
+		in.Problems = append(in.Problems, &calc.FieldError{Key: in.Settings[i].Key, Value: in.Settings[i].Value,
+			Problem: "does not apply to this command", Hint: `use "partsize cluster"`})
+		in.Settings = slices.DeleteFunc(in.Settings, isAddDir)
+	}
 	t.addFiles(&in, f, slices.Concat(slices.DeleteFunc(slices.Clone(f.configs), func(name string) bool { return name == "" }), names))
 	if f.series == "" {
 		return in
@@ -85,6 +90,8 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 	}
 	return in
 }
+
+func isAddDir(p calc.Pair) bool { return p.Key == "add_dir" }
 
 // addFiles reads files and directories into an input.
 func (t *terminal) addFiles(in *answer.Input, f *inputFlags, names []string) {

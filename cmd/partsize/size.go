@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"flag"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc/answer"
@@ -105,6 +106,9 @@ func size(t *terminal, args []string) error {
 		}
 	}
 	scenario := answer.Load(in)
+	if q.For == "" && format != "cluster" && slices.ContainsFunc(in.Settings, isAddDir) {
+		return t.answer(scenario, answer.Cluster{Seeds: *seeds}, format)
+	}
 	switch saved := scenario.Question().(type) {
 	case nil:
 	case answer.Size:

@@ -31,6 +31,9 @@ type layout struct {
 	snapshot []period
 	joined   []calc.Millis // of each directory
 	gone     []calc.Millis // of each directory; Never
+
+	addedDirs []placement.AddDir // so far
+	created   map[int]int        // see [layout.noteCreated]
 }
 
 // moves reports whether replicas are placed after the start, or in log directories that are not the brokers' choice.
@@ -103,7 +106,7 @@ func endOf(do placement.Change) (end placement.FinishCopies, ok bool) {
 
 // layOut applies the changes in order and records the placement between them.
 func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool) {
-	p := &layout{runner: r, policy: policy, topics: slices.Clone(r.topics)}
+	p := &layout{runner: r, policy: policy, topics: slices.Clone(r.topics), created: map[int]int{}}
 	c, err := r.newCluster(policy)
 	if err != nil || r.create(c, 0, 0) != nil || r.stopped {
 		return nil, false // validation has already reported this error
@@ -126,7 +129,10 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 	for i, change := range p.d.Changes {
 		finish(change.At)
 		do, ok := change.Do.(placement.Change)
+		dirs := slices.Clone(c.Dirs())
 		switch own := change.Do.(type) {
+		case placement.AddDir:
+			p.addedDirs = append(p.addedDirs, own)
 		case AddPartitions:
 			do, ok = p.addPartitions(i, own), true
 		case Create:
@@ -139,6 +145,7 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 				return nil, false
 			}
 			p.note(change.At)
+			p.noteCreated(dirs)
 		}
 		if !ok {
 			continue
@@ -149,6 +156,9 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 			return nil, false
 		}
 		p.note(change.At)
+		if _, creates := change.Do.(AddPartitions); creates {
+			p.noteCreated(dirs)
+		}
 		made := p.copying(change.At, result.Span)
 		copied := Copy{Change: i, Replicas: made.Replicas - before.Replicas, Bytes: made.Bytes - before.Bytes, Written: made.Written - before.Written}
 		if copied.Replicas <= 0 {

@@ -16,6 +16,9 @@ type Edits struct {
 	Kept   map[string]bool   // the topics of the files that are not deleted; nil keeps all
 	Counts map[string]Counts // by topic
 	Dirs   int               // log directories per broker; 0 keeps them
+	AddDir string            // the value of [AddDirKey], or ""
+
+	created []string // the topics that are created after AddDir
 }
 
 // Counts are the new partition count and replication factor of a topic. 0 keeps one.

@@ -285,6 +285,7 @@ func (l *loader) addTopics(names []string, settings []calc.Pair) {
 		t := d.topic(known, name)
 		t.Partitions = max(t.Partitions, 1)
 	}
+	l.addNewTopics(settings)
 	if l.Select == nil {
 		return
 	}

@@ -64,6 +64,7 @@ func (l *loader) resolve(files []File) {
 	if !l.AsEntered && !l.incomplete && l.Horizon == 0 {
 		l.chooseHorizon(l.FollowsGrowth && !isDescribed)
 	}
+	l.scheduleAddedDir()
 }
 
 // Align gives both sides of a change the longer of their assumed horizons, and the partition counts assumed for the new side.

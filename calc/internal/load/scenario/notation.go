@@ -30,6 +30,10 @@ func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn 
 	for _, p := range withPeakRates(settings, isKept) {
 		name := withoutTopic(KafkaKey(p.Key))
 		topic := strings.TrimSuffix(KafkaKey(p.Key), name)
+		if name != cluster.AddDirKey && !IsStorageKey(name) && notation.Nearest(name) == cluster.AddDirKey {
+			in.unreadable = append(slices.Clip(in.unreadable), invalid(p, calc.ProblemUnknownSetting, `did you mean add_dir=PATH, for "partsize cluster"?`))
+			continue
+		}
 		if isKept(p) || !notation.NeedsReading(name) {
 			if p.Key == "throughput" && serviceoption.IsPurchased(service, p.Value, true) {
 				in.warnOfPurchased(p, service == "all")

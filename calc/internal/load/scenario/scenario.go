@@ -67,6 +67,8 @@ type Input struct {
 	asNames    []optionAsName
 	words      words
 	askedOf    string // the service that a question has selected; see [Scenario.AskedOf]
+	// AddDir is the value of [cluster.AddDirKey], which [Load] takes out of the settings.
+	AddDir string
 	// KafkaDefaults keeps the service's defaults away from a question about one topic, as an exported change requires.
 	KafkaDefaults bool
 }
@@ -119,6 +121,8 @@ func Load(in Input) *Scenario {
 	for i, p := range in.Settings {
 		if key := KafkaKey(p.Key); key == "" {
 			s.Problems = append(s.Problems, &calc.FieldError{Value: "=" + p.Value, Problem: "missing key", Hint: "write settings as key=value, such as retention.ms=7d"})
+		} else if key == cluster.AddDirKey {
+			s.AddDir = cmp.Or(p.Value, " ") // an empty value is invalid
 		} else if last[key] == i {
 			s.Settings = append(s.Settings, calc.Pair{Key: key, Value: p.Value})
 		}
@@ -216,9 +220,13 @@ func (s *Scenario) replacedBy(settings []calc.Pair) func(old calc.Pair) bool {
 	}
 }
 
-// KafkaKey translates a service's name for a setting to Kafka's key, also in "topic:key".
+// KafkaKey translates a service's name for a setting to Kafka's key, also in "topic:key". It adds the prefix with which brokers
+// pass a key to the manager of the remote log metadata.
 func KafkaKey(key string) string {
 	start := strings.LastIndexByte(key, ':') + 1
+	if strings.HasPrefix(key[start:], "remote.log.metadata.topic.") {
+		return key[:start] + "rlmm.config." + key[start:]
+	}
 	return key[:start] + provider.KafkasName(key[start:])
 }
 
@@ -227,7 +235,7 @@ func IsStorageKey(key string) bool {
 	key = withoutTopic(key)
 	_, _, setting := calc.SettingOf(key)
 	_, option := provider.OptionOf(key)
-	return setting || option || IsGoal(key) || cluster.IsBrokerKey(key)
+	return setting || option || IsGoal(key) || cluster.IsBrokerKey(key) || key == cluster.AddDirKey
 }
 
 // ReadOptions returns the options for reading files. kafka.version among the settings selects the bounds that values are
@@ -269,6 +277,7 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 		o.Described = s.Defaults.Description
 	}
 	o.Forecast = s.Forecast
+	o.Edits.AddDir = s.AddDir
 	o.Cache = s.cache
 	o.MaxUsage = s.Goals.MaxUsage
 	s.addRules(&o)

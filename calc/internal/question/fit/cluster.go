@@ -7,7 +7,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -33,6 +32,7 @@ type Cluster struct {
 // OfCluster finds the worst of the cases that a simulated cluster must survive.
 func OfCluster(s *scenario.Scenario, input *scenario.Cluster, r *cluster.Result) *Cluster {
 	c := &Cluster{Disks: Disks{Scenario: s, Goals: s.Goals, Cluster: cluster.BrokersOf(input.Description), Units: cluster.UnitsOf(r)}, input: input, result: r}
+	c.jbod = len(r.Dirs) > len(r.Brokers)
 	if s.Goals.Price > 0 {
 		c.remote = StorageOf(0, cluster.WorkloadOf(r))
 	}
@@ -82,7 +82,7 @@ func (c *Cluster) Draft() brief.Draft {
 	})
 	d.Next = []brief.Step{{Type: "--details", For: "thresholds, replica moves, open files"}}
 	if cluster.MovesReplicas(c.input.Description) {
-		d.Question += ", " + fmt.Sprintf("and %s", textfmt.Count(len(r.Changes), "scheduled change", "scheduled changes"))
+		d.Question += stepsText(r.Changes)
 	}
 	if fulls, _, _ := cluster.Fulls(r.Draws); r.Full() && 0 < fulls && fulls < len(r.Draws) {
 		d.Question += "; " + fmt.Sprintf("a disk fills up in %d of %d placements", fulls, len(r.Draws))
@@ -110,6 +110,7 @@ func (c *Cluster) Draft() brief.Draft {
 	}
 	brief.LosslessFirst(own.Fixes)
 	d.Add(own)
+	c.addNewReplicas(&d)
 	if c.AnswerOnly {
 		AddReassignment(&d, nil, c.Worst)
 	} else {
@@ -269,7 +270,7 @@ func (c *Cluster) addSamePeak(d *brief.Draft) {
 // addBars adds a bar per log directory, and returns the verdict on the first that is full, if there is one.
 func (c *Cluster) addBars(d *brief.Draft) (verdict brief.Finding) {
 	const full = len(cluster.Levels) - 1
-	r, several := c.result, slices.ContainsFunc(c.Cluster.Brokers, hasSeveralDirs)
+	r, several := c.result, c.Fullest() == brief.FullestLogDir
 	var bars []brief.Bar
 	if c.Worst.Failure != usage.NoFailure {
 		bars = append(bars, c.Bar(c.Worst, calc.Never))

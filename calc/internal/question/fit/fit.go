@@ -29,6 +29,7 @@ type Disks struct {
 
 	remote  Storage // without the disks
 	limited bool    // the topics count at their size limits, so nothing is predicted
+	jbod    bool    // some broker has several log directories, also after steps
 }
 
 func (d Disks) alive() bool { return d.Alive == nil || d.Alive() }
@@ -58,7 +59,7 @@ func (d Disks) Draft(unused []string) brief.Draft {
 // Fullest returns the kind of disk that decides.
 func (d Disks) Fullest() brief.Fullest {
 	switch {
-	case slices.ContainsFunc(d.Cluster.Brokers, hasSeveralDirs):
+	case d.jbod || slices.ContainsFunc(d.Cluster.Brokers, hasSeveralDirs):
 		return brief.FullestLogDir
 	case len(d.Cluster.Brokers) > 1:
 		return brief.FullestBroker

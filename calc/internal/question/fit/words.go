@@ -22,7 +22,9 @@ import (
 // Topics describes some topics, such as "50 MB/s, 3 d of retention, 24 partitions × 3 replicas". The throughput is their total.
 func Topics(units format.Units, topics ...calc.Input) string {
 	var part brief.Part = allTopics(units, topics)
-	if len(topics) == 1 {
+	if len(topics) == 0 { // steps create them
+		part = brief.Text("no topics")
+	} else if len(topics) == 1 {
 		topic := oneTopic(topics[0])
 		if ms, err := calc.ParseMillis(topics[0].Get("retention.ms")); err == nil && ms > 0 && !topic.Compacted && slices.Equal(topic.Settings, []string{"retention.ms=" + ms.Text()}) {
 			topic.Settings, topic.Retention = nil, ms

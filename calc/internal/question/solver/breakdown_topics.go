@@ -160,6 +160,8 @@ func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (p
 		add("size_limit", rest)
 	case rest < 0 && l.Growing:
 		add("horizon", rest)
+	case from == byThroughput && !limit.Expires(log): // nothing is past an unlimited retention
+		add("stored", rest)
 	default:
 		add("segments", rest)
 		add(betweenChecks, min(rest, l.stored(cmp.Or(l.peak, l.rate), l.window())))

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
@@ -21,6 +22,7 @@ var terms = []Term{
 	{Kind: "placement", Label: "Uneven placement", Why: "The fullest broker has more or larger replicas than the average one."},
 	{Kind: "stated_overhead", Label: "Overhead", Why: "The share that you specified is added to the data."},
 	{Kind: "segments", Label: "Data past retention", Why: "Kafka deletes only whole, rolled segments, at the next retention check."},
+	{Kind: "stored", Label: "Stored today", Why: "Without a retention time, the data that a topic already has stays."},
 	{Kind: "uploads", Label: "Waiting for upload", Why: "Uploads to remote storage fall behind, and Kafka deletes only uploaded segments."},
 	{Kind: "indexes", Label: "Indexes and snapshots", Why: "Each segment has index files, and files use whole blocks."},
 	{Kind: "traffic", Label: "Varying throughput", Why: "Growth, peaks and pauses change how much one retention period holds."},
@@ -135,6 +137,8 @@ func reasonFor(p *cluster.Profile, difference calc.Bytes) string {
 		return "traffic"
 	case difference < 0 && p.Growing:
 		return "horizon"
+	case size < 0 && !limit.Expires(log):
+		return "stored"
 	}
 	return "segments"
 }

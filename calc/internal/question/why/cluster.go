@@ -24,7 +24,7 @@ type Cluster struct {
 }
 
 func (c *Cluster) highest() explain.Throughput {
-	if len(c.Unknown.Names()) == 1 && c.Description.Topics[0].Count <= 1 {
+	if topics := slices.Concat(c.Unknown.Open, c.Unknown.Limited); len(topics) == 1 && topics[0].Count <= 1 {
 		return explain.Throughput{Rate: c.Highest}
 	}
 	return explain.Throughput{Rate: c.Highest, Scope: explain.OfEachTopic}

@@ -1,0 +1,129 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/placement"
+)
+
+// This file adds log directories from the command line, and says where the partitions go that are created afterwards.
+
+// AddDirKey is the step add_dir as a setting. Its value is PATH or PATH:SIZE, and applies to every broker.
+const AddDirKey = "add_dir"
+
+// addNewTopics adds the topics that only a setting such as NAME:partitions=12 has. They are created after [Edits.AddDir].
+func (l *loader) addNewTopics(settings []calc.Pair) {
+	known := l.numbers()
+	for _, p := range settings {
+		name, isCount := strings.CutSuffix(p.Key, ":partitions")
+		if _, exists := known[name]; l.Edits.AddDir != "" && isCount && !exists && calc.CheckTopicName(name) == nil {
+			l.topic(known, name).Partitions = 1
+			l.Edits.created = append(l.Edits.created, name)
+		}
+	}
+}
+
+// scheduleAddedDir starts the steps with [Edits.AddDir], and the creation of the new topics.
+func (l *loader) scheduleAddedDir() {
+	if l.Edits.AddDir == "" || l.incomplete {
+		return
+	}
+	var steps []Change
+	dir, err := parseAddedDir(l.Edits.AddDir)
+	for _, b := range l.Brokers {
+		own := dir
+		if own.Size == 0 && len(b.Dirs) > 0 {
+			own.Size = b.Dirs[len(b.Dirs)-1].Size
+		}
+		if err == nil && hasDir(&b, dir.Path) {
+			err = &calc.FieldError{Problem: fmt.Sprintf("is already a log directory of broker %d", b.ID), Hint: "use another path"}
+		}
+		if !slices.Contains(l.live.down(), b.ID) {
+			steps = append(steps, Change{Do: placement.AddDir{Broker: b.ID, Dir: own}})
+		}
+	}
+	if err != nil {
+		l.reject("", err.At(AddDirKey, l.Edits.AddDir))
+		return
+	}
+	for i := range l.Topics {
+		if t := &l.Topics[i]; slices.Contains(l.Edits.created, t.Name) {
+			steps = append(steps, Change{Do: Create{Topic: *t}})
+		}
+	}
+	l.Topics = slices.DeleteFunc(l.Topics, func(t Topic) bool { return slices.Contains(l.Edits.created, t.Name) })
+	l.Changes = append(steps, l.Changes...)
+}
+
+func parseAddedDir(text string) (placement.DirSpec, *calc.FieldError) {
+	path, size, isSized := strings.Cut(text, ":")
+	dir := placement.DirSpec{Path: strings.TrimSuffix(path, "/")}
+	if !strings.HasPrefix(dir.Path, "/") || strings.Contains(text, ",") {
+		return dir, &calc.FieldError{Problem: "is not one absolute path", Hint: "write add_dir=/data/c, or add_dir=/data/c:2TB with its size"}
+	}
+	if dir.Size, _ = calc.ParseBytes(size); isSized && dir.Size < calc.MiB {
+		return dir, &calc.FieldError{Problem: "does not end with the size of a disk", Hint: "specify one with a unit, as in add_dir=/data/c:2TB"}
+	}
+	return dir, nil
+}
+
+// NewReplicas says where the replicas go that are created on a broker after it has got a log directory.
+type NewReplicas struct {
+	Paths   []PathCount // the added log directories first; nil if no step adds one
+	Brokers int
+	// Next is the number of further replicas on each of these brokers that certainly go to an added log directory.
+	Next int
+}
+
+// PathCount is the number of new replicas in the log directories with one path.
+type PathCount struct {
+	Path  string
+	Count int
+	Added bool
+}
+
+// noteCreated counts the replicas that a step has created on brokers with an added log directory.
+func (p *layout) noteCreated(before []placement.Directory) {
+	for i, d := range p.cluster.Dirs() {
+		if slices.ContainsFunc(p.addedDirs, func(add placement.AddDir) bool { return add.Broker == d.Broker }) {
+			p.created[i] += d.Replicas - before[i].Replicas
+		}
+	}
+}
+
+// NewReplicasOf returns the new replicas of a result.
+func NewReplicasOf(r *Result) (n NewReplicas) {
+	added := map[int32][]string{}
+	for _, add := range r.layout.addedDirs {
+		added[add.Broker] = append(added[add.Broker], add.Dir.Path)
+	}
+	inAdded, inOthers := map[int32]int{}, map[int32][]int{}
+	for _, isAdded := range []bool{true, false} {
+		for i, d := range r.Dirs {
+			if added[d.Broker] == nil || d.Offline || slices.Contains(added[d.Broker], d.Path) != isAdded {
+				continue
+			}
+			k := slices.IndexFunc(n.Paths, func(p PathCount) bool { return p.Path == d.Path && p.Added == isAdded })
+			if k < 0 {
+				k, n.Paths = len(n.Paths), append(n.Paths, PathCount{Path: d.Path, Added: isAdded})
+			}
+			n.Paths[k].Count += r.layout.created[i]
+			if isAdded {
+				inAdded[d.Broker] = max(inAdded[d.Broker], d.Replicas)
+			} else {
+				inOthers[d.Broker] = append(inOthers[d.Broker], d.Replicas)
+			}
+		}
+	}
+	var leads []int
+	for broker, counts := range inOthers {
+		leads = append(leads, max(slices.Min(counts)-inAdded[broker], 0))
+	}
+	if n.Brokers = len(added); leads != nil {
+		n.Next = slices.Min(leads)
+	}
+	return n
+}
