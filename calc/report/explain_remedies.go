@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
@@ -143,7 +144,7 @@ func differences(old, after *outcome.Outcome) (effects []string) {
 		effects = append(effects, "The peak changes from "+from+" to "+to+perPartition(old.Simulated)+".")
 	}
 	if from, to := old.Ages.Readable, after.Ages.Readable; after.Counts.Deletions > 0 && !to.Empty() && (from.Empty() || max(to.High-from.High, from.High-to.High) > from.High/20) {
-		effects = append(effects, "Records stay for up to "+explain.Age(to.High)+".")
+		effects = append(effects, "Records stay for up to "+explain.Age(max(to.High, effect.Life(after.Simulated)))+".")
 	}
 	_, before, _ := old.Cleaner()
 	if _, stats, ok := after.Cleaner(); ok && stats.OldestTombstone < before.OldestTombstone/10*9 {

@@ -65,7 +65,7 @@ func writeCompaction(l layout.Writer, a *calc.Answer) {
 		l.Table(facts)
 		return
 	}
-	facts.Add("Cleanings", Number(c.Cleanings)+"; the first after "+format.Duration(*c.First)+", at most "+format.Duration(c.LongestGap)+" apart")
+	facts.Add("Cleanings", Number(c.Cleanings)+"; the first after "+format.Duration(*c.First)+", up to about "+format.Duration(c.LongestGap)+" apart")
 	facts.Add("Maximum sizes", sizeText(a, c.Clean)+" clean, "+sizeText(a, c.Dirty)+" dirty")
 	facts.Add("Cleaner I/O", sizeText(a, c.Read)+" read, "+sizeText(a, c.Written)+" written in "+format.Duration(a.Timeline.Until()))
 	if c.OldestTombstone > 0 {

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"flag"
 	"os"
+	"slices"
+	"strings"
 
 	"golang.org/x/term"
 
@@ -44,7 +46,10 @@ func (t *terminal) askOr(s *answer.Scenario, q answer.Question, format string, o
 	if t.endProgress(); err != nil {
 		return nil, t.refuse(err, format)
 	}
-	t.warn(a.Warnings)
+	t.warn(slices.DeleteFunc(slices.Clone(a.Warnings), func(warning string) bool {
+		setting, _, _ := strings.Cut(warning, ":") // the warning about this one has the limits of the model, for every tiered topic
+		return setting == "remote.storage.enable=true" && t.showsFirstScreen(format)
+	}))
 	return a, nil
 }
 

@@ -190,7 +190,7 @@ func TestPartitionHasAHeadlineByAge(t *testing.T) {
 	for _, other := range []string{"disk=1GB", "retention.bytes=100MB", "timestamp.shift=30min&disk=1.9GB"} {
 		assert.Empty(t, get(open(t, "produce=50MB/d&retention.ms=30d&"+other), view.BriefPanel).Age, other)
 	}
-	assert.Contains(t, open(t, "produce=1/s&record.key=16&record.value=200B&cleanup.policy=compact&record.keys=1000").top(), "largest part is the active segment")
+	assert.Contains(t, open(t, "produce=1/s&record.key=16&record.value=200B&cleanup.policy=compact&record.keys=1000").top(), "active segment is not compacted")
 }
 
 func TestTimeToPlanInMonthsIsNotTakenForMinutes(t *testing.T) {

@@ -100,7 +100,7 @@ func (u UnknownRates) LimitText() string {
 	if !u.Others && u.Open == nil {
 		return key + " " + measured.PerPartition
 	}
-	return fmt.Sprintf("That counts %s at the size limit, because the throughput is unknown. %s %s", TopicList(NamesOf(u.Limited)), key, measured.PerPartition)
+	return fmt.Sprintf("That counts %s at the size limit, because the throughput is unknown. Writes between two retention checks come on top.", TopicList(NamesOf(u.Limited)))
 }
 
 // OpenText returns the sentences about the topics that nothing bounds, or "". The first continues a clause such as "The

@@ -1,6 +1,10 @@
 package effect
 
-import "github.com/partsize/partsize/calc"
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	retention "github.com/partsize/partsize/calc/internal/model/limit"
+)
 
 // OfRuns is [Of] for two simulations of a topic. It also follows the scheduled changes. The simulations can add a
 // loss to what the table says, and never remove one.
@@ -16,7 +20,7 @@ func OfRuns(before, after *calc.Answer) Effect {
 			e = e.Or(OfLogs(old.Log(), log))
 		}
 	}
-	from, to := Life(before), Life(after)
+	from, to := simulatedLife(before), simulatedLife(after)
 	if 0 < to && to < from-from/100 && now.MeanRate() == old.MeanRate() {
 		e.Loss = max(e.Loss, Expired)
 		e.OldLife = from
@@ -48,6 +52,23 @@ func (e Effect) Or(other Effect) Effect {
 // Life returns the longest time for which a record stays readable, or 0 if retention deletes none. It is also 0 for
 // an example throughput, which says nothing about the topic.
 func Life(a *calc.Answer) calc.Millis {
+	life, _ := BoundedLife(a)
+	return life
+}
+
+// BoundedLife is [Life], and reports whether that holds for every timing of the retention checks. The simulation has only one
+// timing, so its own age applies if no bound is close to it.
+func BoundedLife(a *calc.Answer) (life calc.Millis, isBound bool) {
+	life = simulatedLife(a)
+	bound, known := retention.LongestAge(a.Scenario)
+	latest := intmath.Add(intmath.Add(life, life/20), a.Scenario.Broker().RetentionCheckInterval)
+	if life > 0 && known && life <= bound && bound <= latest {
+		return bound, true
+	}
+	return life, false
+}
+
+func simulatedLife(a *calc.Answer) calc.Millis {
 	if !a.Scenario.Input().HasThroughput() {
 		return 0
 	}

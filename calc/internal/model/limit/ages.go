@@ -1,6 +1,8 @@
 package limit
 
 import (
+	"slices"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
@@ -73,4 +75,38 @@ func UploadWait(s calc.Scenario, c calc.LogConfig) calc.Millis {
 		upload += calc.Millis(intmath.MulDivUp(int64(c.SegmentBytes), int64(per), amount))
 	}
 	return intmath.Add(remote.TaskInterval, intmath.Add(upload, upload))
+}
+
+// LongestAge returns an age that no record of a topic exceeds, whenever the retention checks run. It is false if the scenario has
+// something that this does not cover, such as tiered storage or shifted timestamps.
+//
+// Kafka: UnifiedLog.deleteOldSegments.
+func LongestAge(s calc.Scenario) (calc.Millis, bool) {
+	log, in := s.Log(), s.Input()
+	if !log.Delete || log.Compact || log.RemoteStorage || slices.ContainsFunc([]string{"steps", "timestamps", "timestamp.shift", "backlog"}, in.IsSet) {
+		return 0, false
+	}
+	active, kept := log.MaxSegmentMs(), calc.Never
+	if log.RetentionMs >= 0 {
+		kept = log.RetentionMs
+	}
+	const span = 1000 * calc.Day
+	if IsEven(s) && s.MeanBytes(span) > 0 {
+		timeFor := func(b calc.Bytes) calc.Millis {
+			return calc.Millis(intmath.MulDivUp(int64(span), int64(b), int64(s.MeanBytes(span))))
+		}
+		active = min(active, timeFor(log.SegmentBytes))
+		if batch := s.Batch(); log.RetentionBytes >= 0 { // only a whole batch reaches the limit
+			last := calc.Bytes(intmath.MulDivUp(batch.MilliRecords+1000, batch.MilliBytesPerRecord, 1_000_000))
+			kept = min(kept, timeFor(intmath.Add(log.RetentionBytes, last)))
+		}
+	}
+	age := intmath.Add(intmath.Add(active, kept), CheckInterval(s, log))
+	return age, age < Forever
+}
+
+// IsEven reports whether all partitions of a topic have the same throughput at all times.
+func IsEven(s calc.Scenario) bool {
+	from, period, steady := s.Steady()
+	return steady && from == 0 && period < calc.Hour && !s.Skewed() && !s.Input().IsSet("burst.rate")
 }

@@ -136,7 +136,9 @@ func (r *Result) findings(q quote, headline ...brief.Part) (paragraphs []string)
 	if r.Disk != nil && r.Disk.stayEmpty {
 		paragraphs = append(paragraphs, r.words().Sentences(changes.StayEmpty{}))
 	}
-	paragraphs = append(paragraphs, r.lostRecords(q))
+	if !slices.ContainsFunc(headline, r.tellsWholeLoss) {
+		paragraphs = append(paragraphs, r.lostRecords(q))
+	}
 	paragraphs = append(paragraphs, r.rejectedWrites(q)...)
 	for _, f := range []struct {
 		flag Flag
@@ -155,6 +157,22 @@ func (r *Result) findings(q quote, headline ...brief.Part) (paragraphs []string)
 		}
 	}
 	return slices.DeleteFunc(paragraphs, func(p string) bool { return p == "" })
+}
+
+// tellsWholeLoss reports whether an alert leaves nothing for [Result.lostRecords] to add. The headline has the retention time of
+// an only topic.
+func (r *Result) tellsWholeLoss(alert brief.Part) bool {
+	switch alert := alert.(type) {
+	case changes.Deletes:
+		if len(r.Topics) != 1 {
+			return false
+		}
+		t := r.Topics[0]
+		return len(alert.Whole) == 1 || len(t.Settings) == 1 && t.Settings[0].Key == "retention.ms"
+	case changes.DeletesRemote:
+		return len(alert) == 1 && !r.some(func(t *Topic) bool { return t.after == nil })
+	}
+	return false
 }
 
 // notes explains the kinds of figure that the changed topics have.

@@ -8,30 +8,33 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
 // This file has the table and the chart of a topic that has a throughput.
 
-// figures returns the figures that the fact of the headline does not have.
-func (t *Topic) figures(headline brief.Part) layout.Table {
+// figures returns the figures that the headline, the findings and the bar do not have.
+func (t *Topic) figures(answer *why.Answer) layout.Table {
 	a, size := t.answer, t.Units.Size
 	peak, log := a.Timeline.Peak(), a.Scenario.Log()
 	table := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"One partition", size(peak.Allocated.Bytes), "at its peak"}}}
 	if _, steady := a.Timeline.Band(); !steady && a.Timeline.Counts().Deletions == 0 {
 		table.Rows[0][2] = fmt.Sprintf("after %s", format.Duration(a.Timeline.Until()))
 	}
-	said, isSaid := headline.(explain.Peak)
+	said, isSaid := answer.Headline.Fact.(explain.Peak)
 	isSaid = isSaid && said.Growth != explain.Endless && said.Growth != explain.StillGrowing
 	_, key := log.LocalRetentionKeys()
-	if _, limit := log.LocalRetention(); log.Delete && limit >= 0 && peak.Allocated.Bytes > limit {
+	if _, most := log.LocalRetention(); log.Delete && most >= 0 && peak.Allocated.Bytes > most {
 		if log.LocalRetentionBytes < 0 {
 			key = "retention.bytes"
 		}
-		table.Rows[0][2] = fmt.Sprintf("%s above %s", size(peak.Allocated.Bytes-limit), key)
-	} else if isSaid && said.Broker == 0 {
+		table.Rows[0][2] = fmt.Sprintf("%s above %s", size(peak.Allocated.Bytes-most), key)
+	} else if isSaid && said.Broker == 0 || t.Worst.Size > 0 && t.Normal.Peak == peak.Allocated.Bytes {
 		table.Rows = nil
 	}
 	if a.Scenario.Partitions()*a.Scenario.ReplicationFactor() > 1 && !isSaid {
@@ -40,13 +43,43 @@ func (t *Topic) figures(headline brief.Part) layout.Table {
 	if peak.Remote.Bytes > 0 {
 		table.Rows = append(table.Rows, []string{"Remote storage", size(cmp.Or(a.AllPartitions.Remote.Bytes, peak.Remote.Bytes)), "for the whole topic"})
 	}
-	if oldest := LongestStay(a, t.Scenario.Offer()); oldest > 0 && !a.Scenario.Input().IsSet("steps") {
-		table.Rows = append(table.Rows, []string{"Records stay", explain.Age(oldest), "at most"})
+	if !answer.StatesAge() && !a.Scenario.Input().IsSet("steps") {
+		t.addRoll(&table)
+		t.addStay(&table)
 	}
 	if m := t.placed.Measured; m.Applies() && m.Bytes > 0 {
 		table.Rows = append(table.Rows, []string{"Measured", size(m.AllReplicas()), fmt.Sprintf("implies %s", m.Range(t.Units))})
 	}
 	return table
+}
+
+// addRoll says how often a segment rolls, if the user has set what decides that, and asks about no disk or measurement.
+func (t *Topic) addRoll(table *layout.Table) {
+	s, log := t.answer.Scenario, t.answer.Scenario.Log()
+	isAsked := t.Worst.Size == 0 && !t.IsObserved() && (t.input.Specifies("segment.bytes") || t.input.Specifies("segment.ms"))
+	if rolls := t.answer.Timeline.Counts().RollsBy; !isAsked || !limit.IsEven(s) || log.SegmentJitterMs > 0 || len(rolls) != 1 {
+		return
+	}
+	switch key := t.Why().MainRollKey(); key {
+	case "segment.bytes":
+		table.Add("A segment rolls", explain.Age(outcome.TimeFor(log.SegmentBytes, s.MeanBytes(calc.Day), calc.Day)), "after its first record, at segment.bytes")
+	case "segment.ms":
+		table.Add("A segment rolls", explain.Age(log.SegmentMs), "after its first record, at segment.ms")
+	}
+}
+
+// addStay adds the highest age of a record.
+func (t *Topic) addStay(table *layout.Table) {
+	offer := t.Scenario.Offer()
+	isCleaned := offer != nil && offer.Cleans
+	if _, leads := untilFull(brief.Cleanup{}, &t.answer.Scenario); isCleaned && leads { // see [AddCleanup]
+		return
+	}
+	if life, isBound := effect.BoundedLife(t.answer); isBound && !isCleaned {
+		table.Add(explain.StayAtMost(life)...)
+	} else if life > 0 {
+		table.Add("Records stay", fmt.Sprintf("about %s", explain.Age(LongestStay(t.answer, offer))), "")
+	}
 }
 
 // chart draws the size of one partition over time, until a while after its steady state has begun.

@@ -251,12 +251,13 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 	case t.input.HasThroughput():
 		causes = why.Freed(t.answer)
 	}
-	own.Causes = append(own.Causes, causes...)
 	if !whole {
+		own.Causes = append(own.Causes, causes...)
 		return
 	}
+	own.Causes = append(own.Causes, answer.WithoutRepeated(slices.Clone(causes))...)
 	if predicts {
-		d.Figures = t.figures(answer.Headline.Fact)
+		d.Figures = t.figures(answer)
 		d.Extra = chart(t.answer, t.Units)
 	}
 	toFix := answer.ToFix()
@@ -270,6 +271,9 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		entry := brief.Entry{Rank: brief.Warning}
 		if !answer.Repeats(f) && !(f.IsCause() && causes != nil) {
 			entry.Says = f.Note
+		}
+		if f.CountsFiles() && (t.fullAt() != calc.Never && t.Why().Endless() || t.Why().AssumesKeys()) { // no log gets that far
+			entry.Rank = brief.Detail
 		}
 		if f == toFix {
 			t.addFixes(&entry, f)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -105,7 +106,7 @@ func (t *Topic) oldRecord() *Finding {
 	if !t.hasRate() && !ages.Merged && ages.Most < limit.Forever {
 		fact.Most = ages.Most
 	} else if stay := t.Ages.Readable; t.hasRate() && !ages.Merged && !stay.Empty() && stay.High >= t.Age-t.Age/20 {
-		fact.Most = max(stay.High, t.Age)
+		fact.Most = max(stay.High, effect.Life(t.Simulated), t.Age)
 		fact.Written = true
 	}
 	a := headlineOnly(Age, fact).about(lateDeletion)
@@ -245,6 +246,9 @@ func (t *Topic) overstays() *Finding {
 		return nil
 	}
 	fact := explain.Outlives{Age: o.Age, Retention: o.Retention, Delay: explain.Delay(o.Causes[0]), Compacted: t.Log.Compact}
+	if bound, isBound := effect.BoundedLife(t.Simulated); isBound {
+		fact.Age = bound
+	}
 	asked := t.isSet("retention.ms") && o.Age/2 >= o.Retention && !t.hasSteps() && fact.Delay.Key != ""
 	return warning(fact).about(lateDeletion).leadsIf(asked, Age)
 }

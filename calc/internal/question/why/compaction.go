@@ -66,7 +66,7 @@ func (t *Topic) longActive() *Finding {
 		fact.Idle = true
 		fact.RollKey = "segment.ms"
 	}
-	return warningIf(overdue || stats.LongestActive >= calc.Day, fact)
+	return warningIf(overdue || stats.LongestActive >= calc.Day, fact).about(activeSegment)
 }
 
 func (t *Topic) oldTombstones() *Finding {

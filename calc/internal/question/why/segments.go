@@ -75,14 +75,14 @@ func (t *Topic) tooManyMaps() *Finding {
 	if outcome.KeepsGrowing(t.Simulated) {
 		fault.GrowsAfter = t.Simulated.Timeline.Until()
 	}
-	return warning(fault).ranked(brief.Failure)
+	return warning(fault).ranked(brief.Failure).about(openFiles)
 }
 
 func (t *Topic) manySegments() *Finding {
 	if t.Counts.Segments < outcome.ManySegmentsFrom || t.BrokerMaps() > outcome.MapLimit {
 		return nil
 	}
-	return note(explain.ManySegments{Segments: t.Counts.Segments, Files: t.Counts.OpenFiles, RollKey: t.MainRollKey()})
+	return note(explain.ManySegments{Segments: t.Counts.Segments, Files: t.Counts.OpenFiles, RollKey: t.MainRollKey()}).about(openFiles)
 }
 
 func (t *Topic) preallocated() *Finding {

@@ -47,6 +47,8 @@ const (
 	lateDeletion
 	sizeLimit
 	keyExpiry
+	activeSegment
+	openFiles
 )
 
 // Finding is the result of one row of the table.
@@ -116,6 +118,29 @@ func (a *Answer) admits(f *Finding, g Given) bool {
 
 // Repeats reports whether the headline already says what another finding does.
 func (a *Answer) Repeats(f *Finding) bool { return f.matter != ownMatter && f.matter == a.matter }
+
+// CountsFiles reports whether a finding is about the number of files at the end of the simulation.
+func (f *Finding) CountsFiles() bool { return f.matter == openFiles }
+
+// StatesAge reports whether the headline or another finding of an answer says how long records stay.
+func (a *Answer) StatesAge() bool {
+	return slices.ContainsFunc(append([]*Finding{a.Finding}, a.Others...), func(f *Finding) bool {
+		switch f.Fault.(type) {
+		case explain.Outlives, explain.DeletedEarly:
+			return f == a.Finding || f.Note != nil
+		}
+		return f == a.Finding && f.matter == lateDeletion
+	})
+}
+
+// WithoutRepeated returns the causes of a peak that no other finding of an answer states.
+func (a *Answer) WithoutRepeated(causes []brief.Part) []brief.Part {
+	isSaid := slices.ContainsFunc(a.Others, func(f *Finding) bool { return f.matter == activeSegment })
+	return slices.DeleteFunc(causes, func(cause brief.Part) bool {
+		_, isActive := cause.(explain.MostlyActive)
+		return isActive && isSaid
+	})
+}
 
 // ToFix returns the finding whose fixes a first screen shows, or nil.
 func (a *Answer) ToFix() *Finding {

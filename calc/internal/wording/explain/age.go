@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -193,9 +194,18 @@ func (o OldRecord) Explain(w brief.Words) Explanation {
 		}
 	}
 	if o.Most > 0 && o.Busy {
-		e.Figures = [][]string{{"Records stay", cell(w, about(o.Most)), "at most"}}
+		e.Figures = [][]string{StayAtMost(o.Most)}
 	}
 	return e
+}
+
+// StayAtMost returns the row of a table for a bound of the record age, which it rounds up.
+func StayAtMost(bound calc.Millis) []string {
+	unit := calc.Minute
+	if bound < 10*calc.Minute {
+		unit = calc.Second
+	}
+	return []string{"Records stay", format.ExactDuration((bound + unit - 1) / unit * unit), "at most"}
 }
 
 // YoungRecord is the age of an oldest record that has not expired.
@@ -272,7 +282,7 @@ func (d DeletedEarly) Phrase(w brief.Words) brief.Phrase {
 		return w.Say("records stay for slightly less than %s: retention.bytes deletes them first", d.Retention)
 	}
 	if d.From == 0 || about(d.From) == about(d.To) {
-		return w.Say("records stay for at most %s, not %s: retention.bytes deletes them first", about(d.To), d.Retention)
+		return w.Say("records stay for only about %s, not %s: retention.bytes deletes them first", about(d.To), d.Retention)
 	}
 	return w.Say("records stay for only %s to %s, not %s: retention.bytes deletes them first", about(d.From), about(d.To), d.Retention)
 }

@@ -60,9 +60,8 @@ func (u Uncompacted) percent() string { return textfmt.Decimal(u.DirtyRatio, 7) 
 // Explain says what else delays a cleaning.
 func (u Uncompacted) Explain(w brief.Words) Explanation {
 	e := Explanation{Tells: "for the disk usage and a fix", Add: addKeys(u.KeysKnown)}
-	e.Causes = []brief.Part{w.Say("the active segment is never compacted")}
-	if u.Tombstones >= 0 || u.waitsForRatio() {
-		e.Causes = append(e.Causes, u.Roll.rule(w))
+	if u.Tombstones >= 0 || u.waitsForRatio() { // otherwise the headline says both
+		e.Causes = []brief.Part{w.Say("the active segment is never compacted"), u.Roll.rule(w)}
 	}
 	e.Causes = append(e.Causes, w.Say("an idle partition never rolls, whatever %s is", u.Roll.TimeKey))
 	if u.DirtyRatio > 0 && !u.waitsForRatio() {

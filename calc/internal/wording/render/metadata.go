@@ -73,7 +73,7 @@ func (m *Metadata) Draft() brief.Draft {
 		return d
 	}
 	own := brief.Entry{Rank: brief.Answer, Headline: m.finding()}
-	d.Figures, d.Next = m.retentionTable(), []brief.Step{{Type: "--details", For: "the minimum term by term, each topic, all warnings"}}
+	d.Figures, d.Next = m.retentionTable(false), []brief.Step{{Type: "--details", For: "the minimum term by term, each topic, all warnings"}}
 	if d.Figures.Indented, d.Figures.Rows = true, d.Figures.Rows[1:]; Unsafe(f) {
 		own.Status = brief.Fails
 	}

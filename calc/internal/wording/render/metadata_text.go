@@ -56,7 +56,7 @@ func (m *Metadata) WriteDetails(l layout.Writer) {
 	if f == nil {
 		return
 	}
-	l.Table(m.retentionTable())
+	l.Table(m.retentionTable(true))
 	l.Table(termTable(f))
 	if r := f.Restart; (f.Verdict == calc.VerdictAtRisk || f.Chosen) && !f.Config.Log.Compact {
 		l.Paragraph(brief.Words{}.Sentences(restartOf(f)) + " " + fmt.Sprintf("They cost %s per month until deleted manually (at %s per GiB).", money(r.Cost), textfmt.Decimal(f.Price, 9)))
@@ -86,7 +86,7 @@ func (m *Metadata) WriteDetails(l layout.Writer) {
 	layout.Assumptions(l, m.Assumed)
 }
 
-func (m *Metadata) retentionTable() layout.Table {
+func (m *Metadata) retentionTable(withThroughput bool) layout.Table {
 	f := m.Finding
 	exact := func(time calc.Millis) string { return fmt.Sprintf("%s (%d ms)", time, int64(time)) }
 	current := limit(f.Retention)
@@ -97,7 +97,10 @@ func (m *Metadata) retentionTable() layout.Table {
 	if size := f.Config.Log.RetentionBytes; size >= 0 {
 		t.Rows = append(t.Rows, []string{"Metadata size limit", fmt.Sprintf("%s per partition", size)})
 	}
-	if t.Rows = append(t.Rows, []string{"Partition throughput", m.Throughput}); !f.Least.OK {
+	if withThroughput { // on a first screen, the question or an assumption has it
+		t.Add("Partition throughput", m.Throughput)
+	}
+	if !f.Least.OK {
 		t.Rows = append(t.Rows, []string{"Minimum safe retention", fmt.Sprintf("unlimited: %s", f.Least.Why)})
 		return t
 	}
