@@ -219,7 +219,7 @@ func (j *job) scanInput(skipUnreadable bool) (in scan.Input, problems []*calc.Fi
 		return in, problems
 	}
 	in.Owners = observe.Owners(sources, s.Inventory)
-	observed, err := observe.Split(sources, nil).Scan(s.Inventory, scenario.ReadOptions(s.Settings), s.Read, skipUnreadable)
+	observed, err := s.Split().Scan(s.Inventory, scenario.ReadOptions(s.Settings), s.Read, skipUnreadable)
 	in.Incidents, in.Reading = observed.Incidents, observed.Reading
 	if err != nil {
 		return in, append(problems, &calc.FieldError{Problem: err.Error()})

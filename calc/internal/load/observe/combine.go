@@ -19,11 +19,6 @@ type Reader = func([]inventory.Source, inventory.Options) *inventory.Inventory
 // formatVolumes is the format of a file that has only the output of df.
 const formatVolumes kafkaconf.Format = "df"
 
-// Inventory is [Files.Inventory] for files without a choice of brokers.
-func Inventory(sources []inventory.Source, options inventory.Options, read Reader) *inventory.Inventory {
-	return Split(sources, nil).Inventory(options, read)
-}
-
 // Inventory reads the files for a question other than a scan. If they have the output of df, or dated listings of log
 // directories, the inventory gets the brokers, capacities and rates that these show. Otherwise the result is that of read.
 func (f *Files) Inventory(options inventory.Options, read Reader) *inventory.Inventory {

@@ -26,8 +26,10 @@ type matcher struct {
 	ids      map[*output]int32
 	outputs  []*output
 	// unmatched are the outputs of df whose broker is unknown. They are not among the outputs.
-	unmatched []*output
-	guessed   map[*output]bool
+	unmatched    []*output
+	guessed      map[*output]bool
+	showsUnnamed bool    // the question can show a broker without an ID beside the others
+	covered      []int32 // see [Reading.Covered]
 	// open has the brokers whose replicas a listing matches equally.
 	open   map[*output][]int32
 	reject func(out *output, err error, strict bool, kinds ...shell.Kind) // see [reading.reject]
@@ -54,7 +56,7 @@ func (b *builder) newMatcher(outputs []*output) *matcher {
 	return m
 }
 
-const idAdvice = "add a line such as node.id=2 to the file, or name it like broker-2.txt"
+const idAdvice = "add a line such as node.id=2 above it"
 
 // match assigns a broker to each listing, and to the outputs of df that name one. The broker of a listing that no other file
 // describes gets a negative ID.

@@ -22,7 +22,7 @@ func (m *matcher) matchVolumes(out *output) {
 	for _, other := range m.outputs {
 		if other.listing != nil {
 			listed[m.ids[other]] = true
-			if stem(other.name) == stem(out.name) {
+			if stem(other.name) == stem(out.name) && other.file != out.file {
 				similar[m.ids[other]] = true
 			}
 		}
@@ -35,14 +35,30 @@ func (m *matcher) matchVolumes(out *output) {
 			choices = slices.Collect(maps.Keys(m.dirs))
 		}
 	}
-	if len(choices) == 1 {
+	if len(choices) == 1 && (out.named != nil || !m.isElsewhere(choices[0], out)) {
 		m.ids[out] = choices[0]
 	}
+}
+
+// isElsewhere reports whether a broker has an output from another host than that of out.
+func (m *matcher) isElsewhere(broker int32, out *output) bool {
+	return slices.ContainsFunc(m.outputs, func(other *output) bool {
+		id, done := m.ids[other]
+		return done && id == broker && other.isElsewhere(out)
+	})
 }
 
 // guessBrokers matches the remaining outputs by their hosts, usage or paths, once the sizes of all replicas are known. It returns
 // a warning for each. Those that it cannot match leave the matcher's outputs, and become its unmatched ones.
 func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
+	for _, out := range m.outputs {
+		if m.guessed[out] && m.open[out] != nil {
+			warnings = append(warnings, inventory.Notice{
+				Text:  fmt.Sprintf("the replicas match the brokers %s equally, and count for broker %d; %s", joinIDs(m.open[out]), m.ids[out], idAdvice),
+				Place: inventory.Place{File: out.name}, Effect: kafkaconf.NoCapacity,
+			})
+		}
+	}
 	open := slices.DeleteFunc(slices.Clone(m.outputs), func(out *output) bool { _, done := m.ids[out]; return done })
 	numbered := b.brokersByHost(open)
 	for _, out := range open {
@@ -50,7 +66,7 @@ func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
 		// The number of a host is no proof, but it is reason enough to drop another guess.
 		isPlausible := func(broker *snapshot.Broker) bool {
 			id, isNumbered := numberOf(out.host)
-			return broker != nil && m.volumesOf(broker.ID) == nil && (!isNumbered || b.brokers[id] == nil || id == broker.ID)
+			return broker != nil && m.volumesOf(broker.ID) == nil && !m.isElsewhere(broker.ID, out) && (!isNumbered || b.brokers[id] == nil || id == broker.ID)
 		}
 		if id, ok := numbered[out.host]; ok {
 			m.ids[out] = id

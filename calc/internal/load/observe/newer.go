@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/parse/newer"
+	"github.com/partsize/partsize/calc/internal/parse/paste"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -168,8 +169,15 @@ func (out *output) replaceListing(older *output) []inventory.Notice {
 // replaces gives an output the broker of the one that it replaces, and returns the warning.
 func (out *output) replaces(older *output, command string, partly bool) []inventory.Notice {
 	out.id, out.named, out.isStated = cmp.Or(out.id, older.id), cmp.Or(out.named, older.named), out.isStated || older.isStated
-	return []inventory.Notice{{
-		Text: newer.Replaces(command, older.name, partly), Place: inventory.Place{File: out.name}, Other: inventory.Place{File: older.name},
-		Effect: kafkaconf.Harmless, Kind: kafkaconf.Replaced,
-	}}
+	n := inventory.Notice{Place: inventory.Place{File: out.name}, Other: inventory.Place{File: older.name}, Effect: kafkaconf.Harmless, Kind: kafkaconf.Replaced}
+	earlier := older.name
+	firstOf := func(o *output) int {
+		return slices.IndexFunc(o.pieces, func(p *piece) bool { return p.Kind.String() == command })
+	}
+	if i, k := firstOf(older), firstOf(out); out.file == older.file && i >= 0 && k >= 0 {
+		earlier = paste.Lines(older.pieces[i].First, older.pieces[i].Last)
+		n.Place = inventory.Place{File: FileOf(out.name), Line: int64(out.pieces[k].First)}
+	}
+	n.Text = newer.Replaces(command, earlier, partly)
+	return []inventory.Notice{n}
 }

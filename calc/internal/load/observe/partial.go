@@ -21,8 +21,8 @@ import (
 func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*output) {
 	if len(inv.LogDirs) > 0 {
 		for i := range r.rows {
-			if row := &r.rows[i]; row.kind() == shell.Du && row.problem == nil {
-				row.isSuperseded, row.Detail = true, "kafka-log-dirs.sh has the same sizes"
+			if row := &r.rows[i]; row.kind() == shell.Du && (row.problem == nil || row.problem == errMixed) {
+				row.isSuperseded, row.problem, row.Detail = true, nil, "kafka-log-dirs.sh has the same sizes"
 			}
 		}
 		return r.outputs
@@ -176,8 +176,8 @@ func joinListings(a, b *listing) *listing {
 
 // identify gives an ID to the outputs that need no match with other files. An unknown broker gets a negative one.
 func (b *builder) identify(m *matcher, sized bool) {
-	listings := slices.ContainsFunc(m.outputs, func(o *output) bool { return o.listing != nil })
 	for i, out := range m.outputs {
+		listings := slices.ContainsFunc(m.outputs, func(o *output) bool { return o.listing != nil && !o.isElsewhere(out) })
 		unnamed := new(int32(-1 - i))
 		switch {
 		case out.id != nil:

@@ -23,17 +23,11 @@ type reading struct {
 	used []input // those that the inventory has, in its order
 	// strict are the rows whose problem is an error although their file has other outputs.
 	strict map[int]bool
-
-	// The rest is set by [reading.build], and described at [Reading].
-	hosts      int
-	guessed    []int32
-	candidates map[int32][]int32
-	others     []OtherVolume
-	outvoting  []Disputed
+	found  Reading // as far as [reading.build] knows it
 }
 
 func (f *Files) begin() *reading {
-	return &reading{Files: f, rows: slices.Clone(f.rows), strict: map[int]bool{}, candidates: map[int32][]int32{}}
+	return &reading{Files: f, rows: slices.Clone(f.rows), strict: map[int]bool{}, found: Reading{Candidates: map[int32][]int32{}}}
 }
 
 // read returns the inventory of the inputs, without the outputs that a reader refuses. With fallback, that includes ls.

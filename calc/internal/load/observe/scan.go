@@ -36,8 +36,10 @@ type Reading struct {
 	Guessed []int32
 	// Candidates are the brokers that each one with a negative ID may be.
 	Candidates map[int32][]int32
-	Disputed   []Disputed
-	Others     []OtherVolume
+	// Covered are the brokers whose sizes are those of one with a negative ID, which has the same replicas.
+	Covered  []int32
+	Disputed []Disputed
+	Others   []OtherVolume
 }
 
 // Unreadable is a file of which nothing was read.
@@ -95,7 +97,9 @@ func (f *Files) Scan(inv *inventory.Inventory, options inventory.Options, read R
 		return o, err
 	}
 	r.addSkipped(inv, failed)
-	o.Cluster, o.Inventory, o.Guessed, o.Candidates = c, inv, r.guessed, r.candidates
+	outputs := o.Outputs
+	o.Cluster, o.Inventory, o.Reading = c, inv, r.found
+	o.Outputs = outputs
 	r.describe(&o.Reading, inv, failed)
 	return o, nil
 }
@@ -176,7 +180,6 @@ func (r *reading) describe(to *Reading, inv *inventory.Inventory, failed map[int
 			keys[o.Key], labels[r.rows[i].pasted.Label] = true, true
 		}
 	}
-	to.Hosts, to.Others = r.hosts, r.others
 	for i, row := range r.rows {
 		if !to.Outputs[i].Withholds {
 			continue
@@ -189,7 +192,6 @@ func (r *reading) describe(to *Reading, inv *inventory.Inventory, failed map[int
 			labels[p.Label] = true
 		}
 	}
-	to.Disputed = r.outvoting
 	for _, n := range inv.Warnings {
 		if n.Kind != kafkaconf.EarlierUsage {
 			continue

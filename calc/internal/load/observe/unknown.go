@@ -50,7 +50,8 @@ func (b *builder) addUnmatched(out *output) int32 {
 }
 
 // leaveRoomFor removes the sizes of one of the brokers that a listing matches equally, so that its replicas count once. All
-// have the same replicas, so it takes the one that the host's number or the sizes suggest. The listing keeps no ID.
+// have the same replicas, so it takes the one that the host's number or the sizes suggest. The listing keeps no ID, except
+// in a plan, which needs one.
 func (b *builder) leaveRoomFor(out *output, m *matcher) {
 	open := slices.DeleteFunc(slices.Clone(m.open[out]), func(id int32) bool {
 		return len(b.brokers[id].LogDirs) == 0 || slices.Contains(slices.Collect(maps.Values(m.ids)), id)
@@ -70,7 +71,11 @@ func (b *builder) leaveRoomFor(out *output, m *matcher) {
 	if !isNumbered || !slices.Contains(open, id) {
 		id = slices.MinFunc(open, func(a, b int32) int { return cmp.Compare(distance[a], distance[b]) })
 	}
-	// The listing may omit replicas, so it takes over those of the other broker.
+	if !m.showsUnnamed {
+		m.ids[out], m.guessed[out] = id, true
+		return
+	}
+	m.covered = append(m.covered, id) // the listing may omit replicas, so it takes over those of that broker
 	unnamed := b.broker(m.ids[out])
 	unnamed.LogDirs, b.brokers[id].LogDirs, m.dirs[unnamed.ID] = b.brokers[id].LogDirs, nil, m.dirs[id]
 	for _, p := range b.partitions {
@@ -120,7 +125,7 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 		if !isPlaced {
 			continue
 		}
-		hosts[id], r.others = true, append(r.others, otherVolumes(b.broker(id), out)...)
+		hosts[id], r.found.Others = true, append(r.found.Others, otherVolumes(b.broker(id), out)...)
 		isChosen := out.id != nil && id >= 0 && !out.isStated && out.named == nil
 		candidates := m.open[out]
 		if candidates == nil && (m.guessed[out] || isChosen || id < 0 && out.listing == nil) {
@@ -129,9 +134,12 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 			}
 		}
 		if id < 0 && candidates != nil {
-			r.candidates[id] = candidates
+			r.found.Candidates[id] = candidates
+			if broker := b.broker(id); out.host != "" && HostOf(broker.Listing) == "" { // it stands beside brokers with IDs
+				broker.Listing = FileOf(out.name) + hostMark + out.host + ")"
+			}
 		} else if m.guessed[out] {
-			r.guessed = append(r.guessed, id)
+			r.found.Guessed = append(r.found.Guessed, id)
 		}
 		for _, i := range out.rows {
 			row := &r.rows[i]
@@ -146,7 +154,7 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 			inv.Warnings = append(inv.Warnings, r.earlierNotice(level, b.broker(id))...)
 		}
 	}
-	r.hosts = len(hosts)
+	r.found.Hosts, r.found.Covered = len(hosts), m.covered
 	for _, d := range b.outvoting {
 		d.Output = -1
 		if i := slices.IndexFunc(m.outputs, func(out *output) bool { return m.ids[out] == d.Broker && out.listing != nil }); i >= 0 {
@@ -155,7 +163,7 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 			d.Output = r.rowAt(inv.LogDirs[i].Place)
 		}
 		if d.Output >= 0 {
-			r.outvoting = append(r.outvoting, d)
+			r.found.Disputed = append(r.found.Disputed, d)
 		}
 	}
 }

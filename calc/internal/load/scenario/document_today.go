@@ -9,7 +9,6 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/inventory"
@@ -56,13 +55,13 @@ func (s *Scenario) NewDocument() (planfile.Document, error) {
 	return d, nil
 }
 
-// Extracts returns the scenario's files as a saved plan has them; see [observe.Files.Extracts].
+// Extracts returns the scenario's files as a saved plan has them; see [Scenario.Split].
 func (s *Scenario) Extracts() ([]inventory.Source, error) {
 	read := s.Read
 	if read == nil {
 		read = inventory.Read
 	}
-	files, err := observe.Split(cluster.Sources(s.Files), nil).Extracts(ReadOptions(s.Settings), read)
+	files, err := s.Split().Extracts(ReadOptions(s.Settings), read)
 	for _, f := range s.Files {
 		if cluster.IsDescription(f.Data) {
 			text, _ := cluster.TextOf(f.Data) // without comments; the question reports a problem

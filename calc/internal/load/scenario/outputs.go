@@ -18,6 +18,15 @@ import (
 
 // This file has what the outputs in the files leave open.
 
+// Split returns the scenario's files with each paste split into its outputs.
+func (s *Scenario) Split() *observe.Files {
+	sources := cluster.Sources(s.Files)
+	if s.split != nil && s.split.AreOf(sources) {
+		return s.split
+	}
+	return observe.Split(sources, s.Brokers)
+}
+
 // InFile names some lines, or else their file. Standard input and pasted text need no name.
 func InFile(lines, file string) string {
 	switch name := BaseName(observe.FileOf(file)); {
@@ -34,14 +43,20 @@ func InFile(lines, file string) string {
 
 // gapOfSkipped returns the gap for a notice of the kind [kafkaconf.SkippedOutput].
 func gapOfSkipped(n inventory.Notice) gap.Gap {
-	return gap.Gap{Missing: fmt.Sprintf("the skipped output in %s", InFile(n.Subject, n.File)), Of: n.File, Next: gap.Advise("see the warnings"), Aside: true}
+	where := InFile(n.Subject, n.File)
+	return gap.Gap{
+		Missing: fmt.Sprintf("the skipped %s", where), Of: n.File, Next: gap.Advise("see the warnings"), Aside: true,
+		Says: fmt.Sprintf("Partsize skipped %s, which may hide a problem.", where),
+	}
 }
 
-// GapOfReplaced returns the gap for a replaced output that shows a level above the usage limit.
-func GapOfReplaced(where string, used, size calc.Bytes) gap.Gap {
+// GapOfReplaced returns the gap for a replaced output in which a disk is above the usage limit.
+func GapOfReplaced(where, disk string, used, size calc.Bytes) gap.Gap {
+	level := format.Share(min(used, size), size)
 	return gap.Gap{
-		Missing: fmt.Sprintf("proof that the earlier %s is outdated", format.Share(used, size)),
-		Next:    gap.Do(fmt.Sprintf("remove %s if it is outdated", where)), About: gap.Usage, Aside: true,
+		Missing: fmt.Sprintf("proof that the earlier %s is outdated", level), About: gap.Usage, Aside: true,
+		Next: gap.Do(fmt.Sprintf("remove %s, if that output is outdated", where)),
+		Says: fmt.Sprintf("A replaced output shows %s at %s, and no date proves that it is older.", calc.Printable(disk), level),
 	}
 }
 
@@ -65,7 +80,7 @@ func (s *Scenario) replacedLevels(d *cluster.Description) (gaps []gap.Gap) {
 			if n.Line > 1 {
 				where = InFile(fmt.Sprintf("the output at line %d", n.Line), n.File)
 			}
-			gaps, places = append(gaps, GapOfReplaced(where, n.AtMost, size)), append(places, n.Place)
+			gaps, places = append(gaps, GapOfReplaced(where, dir, n.AtMost, size)), append(places, n.Place)
 		}
 	}
 	return gaps

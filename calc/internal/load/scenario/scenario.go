@@ -32,6 +32,10 @@ type Input struct {
 	// Read reads the files, unless Inventory is set. If it is nil, only Kafka's own formats are read.
 	Read func([]inventory.Source, inventory.Options) *inventory.Inventory
 
+	// Brokers is the user's choice of a broker for the outputs of a host, by [inventory.Output.Key]. It may be nil.
+	Brokers map[string]int32
+	split   *observe.Files // of Files, once they have been read
+
 	Forecast cluster.Forecast // may be nil
 	// rules are those of a link, a plan or a question. If they are nil, those for new input apply.
 	rules *cluster.Rules
@@ -106,7 +110,8 @@ func Load(in Input) *Scenario {
 		if read == nil {
 			read = inventory.Read
 		}
-		s.Inventory = observe.Inventory(cluster.Sources(s.Files), ReadOptions(in.Settings), read)
+		s.split = s.Split()
+		s.Inventory = s.split.Inventory(ReadOptions(in.Settings), read)
 	}
 	in.Settings = s.readSettings(in.Settings, s.Inventory.Service, !in.loaded)
 	s.InvalidGoals, s.loaded = slices.Clone(s.unreadable), true

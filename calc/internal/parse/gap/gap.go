@@ -26,4 +26,6 @@ type Gap struct {
 	MayExcuse bool
 	// Aside reports that the gap is an output beside those that were read. It withholds an all-clear, but leaves the headline alone.
 	Aside bool
+	// Says, if not empty, is a sentence that names the gap below the headline, whatever the status is.
+	Says string
 }

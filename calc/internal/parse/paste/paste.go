@@ -233,11 +233,10 @@ func Lines(first, last int) string {
 // Skipped returns the warning for an output that may have sizes or configs, and was not read.
 func Skipped(o *shell.Output, why string) kafkaconf.Notice {
 	lines := Lines(o.First, o.Last)
-	text := fmt.Sprintf("skipped %s: %s", lines, why)
 	if o.Label != "" && (o.Kind.IsOfHost() || o.Failed.IsOfHost()) {
-		text = fmt.Sprintf("skipped %s (%s): %s", lines, o.Label, why)
+		lines = fmt.Sprintf("%s (%s)", lines, o.Label)
 	}
-	return kafkaconf.Notice{Text: text, Effect: kafkaconf.Incomplete, Kind: kafkaconf.SkippedOutput, Subject: lines}
+	return kafkaconf.Notice{Text: fmt.Sprintf("skipped %s: %s", lines, why), Effect: kafkaconf.Incomplete, Kind: kafkaconf.SkippedOutput, Subject: lines}
 }
 
 // Problem says why no reader gets an output that may have sizes or configs, or returns "".
@@ -253,13 +252,25 @@ func Problem(o *shell.Output) string {
 	return ""
 }
 
-// WasRetried reports whether the tool that has failed in outputs[i] succeeded later on the same host. A refused path must be the same.
+// WasRetried reports whether the tool that has failed in outputs[i] succeeded later on the same host. If it was refused a path,
+// the later command must have that path.
 func WasRetried(outputs []*shell.Output, i int) bool {
 	failed := outputs[i]
-	return failed.Failed != shell.Text && !failed.Looped && slices.ContainsFunc(outputs[i+1:], func(o *shell.Output) bool {
+	if failed.Failed == shell.Text || failed.Looped {
+		return false
+	}
+	refused := ""
+	if failed.Failed.IsOfHost() && matches(failed, denied) {
+		refused = strings.TrimSuffix(cmp.Or(absolutePath.FindString(failed.Command), " "+failed.Dir), "/")
+	}
+	return slices.ContainsFunc(outputs[i+1:], func(o *shell.Output) bool {
 		isSameHost := !o.Kind.IsOfHost() || o.Label == failed.Label && (o.Label != "" || o.Place == failed.Place)
-		return o.Kind == failed.Failed && o.Prompt != failed.Prompt && isSameHost && (o.Command == failed.Command || !matches(failed, denied))
+		return o.Kind == failed.Failed && o.Prompt != failed.Prompt && isSameHost && strings.Contains(o.Command+" "+o.Dir, refused)
 	})
 }
 
-var denied = regexp.MustCompile(`(?i)permission denied|not permitted|input/output`) //text:no
+//text:no
+var (
+	denied       = regexp.MustCompile(`(?i)permission denied|not permitted|input/output`)
+	absolutePath = regexp.MustCompile(` /[^\s*?]*`)
+)

@@ -33,6 +33,7 @@ type line struct {
 var (
 	fence      = regexp.MustCompile("^\\s*(?:(?:```|~~~)(?:\\w*$)?|\\{(?:code|noformat)[^}]*\\})|(?:```|\\{(?:code|noformat)\\})$")
 	hostPrefix = regexp.MustCompile(`^\w[\w.-]*$`)
+	percentage = regexp.MustCompile(`\d ?%`)
 	toolError  = regexp.MustCompile(`^(?:/\S*/)?(df|du|ls): `)
 )
 
@@ -175,7 +176,7 @@ func (l *line) precede(below line) {
 		l.kind, l.role = below.kind, isHelper
 	case below.kind == Du && isDu && !below.afterBlank:
 		l.kind = Du
-	case below.kind == Df && below.role != isHeader && IsDfHeader(l.bare+" "):
+	case below.kind == Df && below.role != isHeader && IsDfHeader(l.bare+" ") && !percentage.MatchString(l.bare):
 		l.kind, l.role = Df, isHeader
 	case below.kind == Df && below.role == isRow && isDigit(below.bare[0]) && strings.Contains(l.bare, "/") && !strings.Contains(l.bare, " "),
 		below.kind == Df && below.role != isHeader && strings.HasSuffix("Mounted on", l.bare): //text:no

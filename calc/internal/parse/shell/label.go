@@ -92,7 +92,8 @@ func nameIn(text string) string {
 // headingIn returns the name in a line that can be a heading: its name with a number, or else its only word that is not in
 // capitals. A sentence or a message has none.
 func headingIn(text string) string {
-	if len(text) > 120 || strings.HasSuffix(text, ".") || strings.ContainsAny(text, `"/{`) || failure.MatchString(text) || strings.Contains(text, ": ") && !strings.HasSuffix(text, ":") && len(strings.Fields(text)) > 2 {
+	isSentence := strings.ContainsAny(text[len(text)-1:], ".,!?") || strings.Contains(text, ": ") && !strings.HasSuffix(text, ":") && len(strings.Fields(text)) > 2
+	if len(text) > 120 || isSentence || strings.ContainsAny(text, `"/{`) || failure.MatchString(text) {
 		return ""
 	}
 	words := headingWord.FindAllString(text, -1)
@@ -120,7 +121,7 @@ func namesOf(c *command, at call, h heading) []string {
 	case containerID.MatchString(c.host):
 		names = slices.Concat(names, targets(c.hop), []string{c.host})
 	default:
-		names = slices.Concat(names, []string{c.host}, targets(c.hop))
+		names = slices.Concat(names, []string{shortName(c.host)}, targets(c.hop))
 	}
 	if h.isName {
 		names = append(names, h.text)

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"path"
 	"regexp"
 	"slices"
@@ -169,10 +170,10 @@ func (s *splitter) prompt(lines []line) (n int) {
 	host, dir, text, _ := parsePrompt(lines[0].bare)
 	for n = 1; n < len(lines) && lines[n].kind == Text && len(text) < longestRow; n++ {
 		next := lines[n].bare
-		isOpen := hasOpenQuote(text) || loopWord.MatchString(text) && !strings.Contains(text, "done") //text:no
+		isOpen := next[0] == '>' && (hasOpenQuote(text) || loopWord.MatchString(text) && !strings.Contains(text, "done")) //text:no
 		if rest, ok := strings.CutSuffix(text, `\`); ok {
 			text = rest + " " + strings.TrimPrefix(next, "> ")
-		} else if isOpen && next[0] == '>' {
+		} else if isOpen {
 			text += "; " + next[1:]
 		} else if lines[n].role == isRow && !lines[n].afterBlank && strings.HasPrefix(next, "--") && unicode.IsLower(rune((next + " ")[2])) {
 			text += " " + next
@@ -229,7 +230,7 @@ func (s *splitter) settle(gap []line, next line) {
 	if len(rest) > 0 && isInside && (o.Kind == Log || o.Kind == Ls || !strings.HasSuffix(rest[len(rest)-1].bare, ":")) {
 		for _, l := range rest {
 			if o.Kind == Df && strings.Contains(l.bare, "%") { // a damaged row, which the reader would pass over
-				s.addText([]line{l})
+				s.addText([]line{l}, "")
 				s.open = o
 			} else if o.Kind != Topics && o.Kind != Configs || !remark.MatchString(l.bare) {
 				o.add(l)
@@ -238,12 +239,15 @@ func (s *splitter) settle(gap []line, next line) {
 		o.resumed = len(o.Rows)
 		return
 	}
-	s.addText(rest)
+	s.addText(rest, cmp.Or(h.text, s.heading.text))
 	if at < len(gap) {
 		s.isList = s.isList || h.isBelow && s.command.first > 0 && len(s.counts) == 0
 		h.isName = hasDigit(h.text) || h.isBelow && s.isList || s.command.program() == "hostname" //text:no
 		s.setHeading(h, gap[at].Number)
-		s.addText(gap[at+1:])
+		start := s.start // a banner below the heading leaves it to the rows
+		s.start = 0
+		s.addText(gap[at+1:], "")
+		s.start = start
 	}
 }
 
@@ -302,8 +306,9 @@ func (o *Output) continues(l line) bool {
 	return false
 }
 
-// addText adds the lines that no tool has printed. Each host that a loop reports gets its own output.
-func (s *splitter) addText(lines []line) {
+// addText adds the lines that no tool has printed. Each host that a loop reports gets its own output, and has failed if
+// its heading, which is like sibling, has no rows below it.
+func (s *splitter) addText(lines []line, sibling string) {
 	if !slices.ContainsFunc(lines, func(l line) bool { return hasWords(l) || hasDigit(l.bare) || l.bare[0] == '{' }) {
 		return
 	}
@@ -320,7 +325,8 @@ func (s *splitter) addText(lines []line) {
 		if o.add(l); name == "" {
 			name = next
 		}
-		if len(s.command.calls) > 0 && failure.MatchString(l.bare) && (!warning.MatchString(l.bare) || !s.command.calls[0].kind.IsOfHost()) {
+		isEmpty := next != "" && next != sibling && letters(next) == letters(sibling) && headingIn(l.bare) == next && s.coversHosts()
+		if len(s.command.calls) > 0 && (isEmpty || failure.MatchString(l.bare) && (!warning.MatchString(l.bare) || !s.command.calls[0].kind.IsOfHost())) {
 			o.Failed, o.Command = s.command.calls[0].kind, s.command.calls[0].text
 		}
 		if o.Failed != Text && name != "" && s.coversHosts() {

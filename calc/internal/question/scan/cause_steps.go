@@ -194,7 +194,7 @@ func (a *adviser) compactSooner(c *cause, key string, value calc.Millis) *FirstS
 	t, p := c.topic, a.planner
 	loss := fmt.Sprintf("the older values of each key of %s", t.Name)
 	change, allowed := p.alterTopic(p.printer(), p.adviceOn(t.Topic), loss, calc.Pair{Key: key, Value: strconv.FormatInt(int64(value), 10)})
-	if !allowed {
+	if !allowed || a.model.readingObstacle(t) != "" {
 		return a.makeRoom()
 	}
 	step := a.removes(c, FirstCompact, fmt.Sprintf("Lower %s of %s to %s, so that the log cleaner compacts it.", key, t.Name, format.Duration(value)))

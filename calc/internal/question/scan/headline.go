@@ -167,7 +167,7 @@ func (r *Result) date(after calc.Millis) string {
 
 func (m *model) brokersWithoutSizes() (ids []int32) {
 	for _, b := range m.Brokers {
-		if len(b.LogDirs) == 0 {
+		if len(b.LogDirs) == 0 && !slices.Contains(m.in.Reading.Covered, b.ID) {
 			ids = append(ids, b.ID)
 		}
 	}

@@ -70,7 +70,10 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 	}
 	// Without df, the space includes the file system's reserved blocks. They are 5 % on ext4.
 	outside, normal := v.outside()-kafkas, v.total/10
+	most, isBound := m.mostReplicas(v)
 	switch {
+	case isBound && d.Used != nil:
+		outside, normal = *d.Used-most, v.total/20
 	case v.total == 0:
 		outside, normal = sizeOf(listed), max(v.replicas/10, calc.GiB)
 	case m.isPartial(v):
@@ -88,6 +91,11 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 		short:    brief.Text(fmt.Sprintf("%s is not in replicas", size)),
 		Cause:    "Common causes are stray replicas, deleted files that are still open, and other files on the volume.",
 		Evidence: fmt.Sprintf("The replicas use %s.", m.units.Size(v.replicas)),
+	}
+	if isBound {
+		f.Title = fmt.Sprintf("At least %s on the volume of %s is not in replicas", size, d.name())
+		f.short = brief.Words{}.Say("at least %s is not in replicas", size)
+		f.Evidence = fmt.Sprintf("The replicas use at most %s, whichever broker this is.", m.units.Size(most))
 	}
 	if d.Used == nil && v.total > 0 {
 		f.Cause = "Common causes are reserved blocks, stray replicas, deleted files that are still open, and other files on the volume."

@@ -48,7 +48,7 @@ func (m *model) findDisputes() {
 			continue
 		}
 		if m.disputes = append(m.disputes, d); !d.Counts {
-			m.in.Gaps = append(slices.Clip(m.in.Gaps), scenario.GapOfReplaced(m.whereIs(d.Output), d.Used, d.volume.total))
+			m.in.Gaps = append(slices.Clip(m.in.Gaps), scenario.GapOfReplaced(m.whereIs(d.Output), d.volume.dirs[0].name(), d.Used, d.volume.total))
 		}
 	}
 }
@@ -95,10 +95,8 @@ func (r *Result) addReading(d *brief.Draft, own *brief.Entry) {
 		switch {
 		case d.Counts:
 			causes = append(causes, w.Say("that is the size of the replicas, and df shows less. If you have freed space since, remove %s", where))
-		case len(m.volumes) == 1:
+		case len(m.volumes) == 1 && r.Failure == nil:
 			only = append(only, w.Say("earlier %s", level))
-		default:
-			causes = append(causes, w.Say("%s was at %s in an earlier output", d.volume.dirs[0].name(), level))
 		}
 	}
 	if own.Headline.Fact != nil {

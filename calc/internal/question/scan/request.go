@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -39,22 +40,15 @@ func RequestOf(r *Result) *Request {
 	return nil
 }
 
-// askForBroker asks which of the known brokers an output of df is from.
+// askForBroker asks which of the known brokers the worst disk without one is on.
 func (r *Result) askForBroker() *Request {
-	m := r.model
-	request := &Request{}
-	for _, b := range m.Brokers {
-		hasReplicas := slices.ContainsFunc(m.dirs, func(d *logDir) bool { return d.Broker.ID == b.ID && len(d.replicas) > 0 })
-		if b.ID >= 0 && len(b.LogDirs) > 0 {
-			request.Brokers = append(request.Brokers, b.ID)
-		} else if b.ID < 0 && !hasReplicas && m.notGiven(snapshot.GapLogDirs, &b) {
-			request.File = b.Listing
-		}
-	}
-	if request.File == "" || request.Brokers == nil {
+	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Candidates != nil })
+	if i < 0 || !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Broker != nil }) {
 		return nil
 	}
-	request.Question = fmt.Sprintf("Which broker is the output of df in %s from?", calc.Printable(request.File))
+	d := r.LogDirs[i]
+	request := &Request{Brokers: d.Candidates, File: d.at.broker.Listing, Question: fmt.Sprintf("Which broker has %s?", calc.Printable(d.Name))}
+	request.Help = "Put the line above its output."
 	request.Next = gap.Advise(fmt.Sprintf("a line such as node.id=%d", request.Brokers[0]))
 	return request
 }
@@ -235,8 +229,10 @@ func (m *model) runOn(b *snapshot.Broker, commands ...string) *Request {
 	if b.ID >= 0 {
 		request.On = fmt.Sprintf("on broker %d", b.ID)
 		request.Commands = []gap.Next{gap.Run(idCommand(b.ID))}
+	} else if host := observe.HostOf(b.Listing); host != "" {
+		request.On = fmt.Sprintf("on %s", calc.Printable(host))
 	} else if len(m.Brokers) > 1 && b.Listing != "" {
-		request.On = fmt.Sprintf("on the broker of %s", calc.Printable(b.Listing))
+		request.On = fmt.Sprintf("on the broker of %s", scenario.InFile("", b.Listing))
 	}
 	request.NeedsPath = slices.Equal(pathsOf(b), []string{anyLogDir})
 	for _, command := range commands {

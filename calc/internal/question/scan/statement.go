@@ -190,7 +190,10 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 		st.dir = nil
 	}
 	share, room := r.largestShare(), cmp.Or(r.fullAtGrowth(st.dir), r.roomFor(now))
+	onAll, isUnknown := r.causeOnAll(d, main)
 	switch {
+	case isUnknown:
+		st.Reason.Cause, st.next = onAll, []brief.Part{room}
 	case main != nil:
 		r.addFinding(&st, main, d)
 		if main.ID == UnevenDisks {
@@ -255,6 +258,8 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 		return []brief.Part{brief.Text(f.Cause), brief.Text(f.Evidence)}
 	case !r.blamesFinding() || f != r.causes[0].finding || f.isOfPlacement():
 		return nil
+	case f.ID == NotInReplicas && r.model.candidateDirs(f.volume) != nil:
+		return []brief.Part{r.model.forAnyCandidate(f.volume)}
 	case f.ID == NotInReplicas && f.volume.hiddenFromDu() <= f.bytes/2: // the first step names the files
 		return []brief.Part{brief.Text(fmt.Sprintf("Replicas use %s of that disk.", r.Units.Size(f.volume.replicas)))}
 	}

@@ -65,9 +65,10 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if fits(h.text()) { // otherwise the lead may have been clipped
 		b.Lead = plain(format.SpellOut(h.lead()))
 	}
-	sentences := slices.Concat(h.below, []Part{caveat}, causes)
+	caveats := append(b.gapSentences(), caveat)
+	sentences := slices.Concat(h.below, caveats, causes)
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Loss && e.Alerts != nil && e.Causes != nil }) {
-		sentences = slices.Concat(causes, h.below, []Part{caveat}) // the cause continues the alert
+		sentences = slices.Concat(causes, h.below, caveats) // the cause continues the alert
 	}
 	b.Cause = format.SpellOut(h.Sentences(append(sentences, h.costLeftOut(b.Price))...))
 }
@@ -89,11 +90,28 @@ func (b *Brief) undecided() (_ Finding, caveat Part) {
 	holds.Verdict = nil
 	measured := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })
 	if !slices.ContainsFunc(open, func(g gap.Gap) bool { return !g.Aside && (!measured || g.About == 0) }) {
+		if open = slices.DeleteFunc(open, func(g gap.Gap) bool { return g.Says != "" }); len(open) == 0 {
+			return holds, nil
+		}
 		return holds, NotRuledOut(open)
 	}
 	urgent := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return b.Limit.Status(bar.Used, bar.Size) != OK })
 	holds.Fact = despite{fact: holds.Fact, unknown: open, urgent: urgent}
 	return holds, nil
+}
+
+// gapSentences returns those of the first two gaps that have one, and counts the others.
+func (b *Brief) gapSentences() (all []Part) {
+	const most = 2
+	for _, g := range b.Gaps {
+		if g.Says != "" {
+			all = append(all, Text(g.Says))
+		}
+	}
+	if len(all) > most+1 {
+		return append(all[:most], b.Words().Say("%d more outputs were skipped or replaced", len(all)-most))
+	}
+	return all
 }
 
 // tells returns what the input of a gap would add, or "" if no entry says so.

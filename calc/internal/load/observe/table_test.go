@@ -1,0 +1,238 @@
+package observe_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
+	"github.com/partsize/partsize/cmd/partsize/formats"
+)
+
+const dfHeader = "Filesystem Size Used Avail Use% Mounted on\n"
+
+// row returns that of a volume of 100 GiB.
+func row(mount string, used int) string {
+	return fmt.Sprintf("/dev/sdb 100G %dG %dG %[1]d%% %[3]s\n", used, 100-used, mount)
+}
+
+func df(used int) string { return dfHeader + row("/data", used) }
+
+// du lists orders-0, orders-1 and so on with their sizes in GiB. It leaves out those of size 0.
+func du(dir string, sizes ...int) (text string) {
+	for i, size := range sizes {
+		if size > 0 {
+			text += fmt.Sprintf("%dG\t%sorders-%d\n", size, dir, i)
+		}
+	}
+	return text
+}
+
+// ls lists orders-0 in /data on a day of March.
+func ls(day, size int) string {
+	file := fmt.Sprintf("-rw-r--r-- 1 k k %%d 2026-03-%02d 01:10:00.000000000 +0000 %%s\n", day)
+	return "/data:\n" + fmt.Sprintf(file, 0, "replication-offset-checkpoint") + "\n/data/orders-0:\n" + fmt.Sprintf(file, int64(size)<<30, "00000000000000000000.log")
+}
+
+// logDirs shows brokers from 1 on, each with its own partition in /data.
+func logDirs(sizes ...int) string { return logDirsOf(false, sizes) }
+
+// mirrors is [logDirs] for brokers that all have orders-0.
+func mirrors(sizes ...int) string { return logDirsOf(true, sizes) }
+
+func logDirsOf(same bool, sizes []int) string {
+	var brokers []string
+	for i, size := range sizes {
+		partition := map[bool]int{false: i}[same]
+		brokers = append(brokers, fmt.Sprintf(`{"broker":%d,"logDirs":[{"logDir":"/data","partitions":[{"partition":"orders-%d","size":%d}]}]}`, i+1, partition, int64(size)<<30))
+	}
+	return `{"version":1,"brokers":[` + strings.Join(brokers, ",") + "]}\n"
+}
+
+// sourcesOf returns files. Each name is followed by its content.
+func sourcesOf(files ...string) (sources []inventory.Source) {
+	for i := 0; i < len(files); i += 2 {
+		sources = append(sources, inventory.Source{Name: files[i], Data: []byte(files[i+1])})
+	}
+	return sources
+}
+
+func scan(sources []inventory.Source, brokers map[string]int32) (observe.Observation, error) {
+	return observe.Split(sources, brokers).Scan(nil, inventory.Options{}, formats.ReadFiles, false)
+}
+
+// disks returns "BROKER PATH REPLICAS/USED" in GiB for each log directory. A broker without an ID is "?", with its candidates,
+// and a guess ends in "?".
+func disks(o observe.Observation) (all []string) {
+	s := o.Cluster.Snapshot
+	for _, b := range s.Brokers {
+		broker := fmt.Sprint(b.ID)
+		if b.ID < 0 {
+			broker = strings.TrimSuffix(fmt.Sprint("?", o.Candidates[b.ID]), "[]")
+		} else if slices.Contains(o.Guessed, b.ID) {
+			broker += "?"
+		}
+		for i, d := range b.LogDirs {
+			var replicas units.Bytes
+			for _, t := range s.Topics {
+				for _, p := range t.Partitions {
+					for _, l := range p.Logs {
+						if l.Broker == b.ID && int(l.Dir) == i {
+							replicas += l.Bytes
+						}
+					}
+				}
+			}
+			text := fmt.Sprintf("%s %s %d", broker, d.Path, int64(replicas>>30))
+			if d.Total != nil {
+				text += fmt.Sprintf("/%d", int64(*d.Total-*d.Usable)>>30)
+			}
+			all = append(all, text)
+		}
+	}
+	slices.Sort(all)
+	return all
+}
+
+// outcome adds to [disks] the levels that are disputed, and the lines that were skipped.
+func outcome(o observe.Observation) string {
+	all := disks(o)
+	for _, d := range o.Disputed {
+		all = append(all, fmt.Sprintf("%s %d", map[bool]string{false: "earlier", true: "outvoting"}[d.Counts], int64(d.Used>>30)))
+	}
+	for _, out := range o.Outputs {
+		if out.Withholds {
+			all = append(all, fmt.Sprintf("skipped %d-%d", out.FirstLine, out.LastLine))
+		}
+	}
+	return strings.Join(all, ", ")
+}
+
+func TestBrokerVolumeAndSize(t *testing.T) {
+	t.Parallel()
+	const a, b, meta = "k@a:~$ ", "k@b:~$ ", "4.0K\t/data/meta.properties\n"
+	paste := func(parts ...string) []string { return []string{"paste", strings.Join(parts, "")} }
+	type files = []string
+	for name, c := range map[string]struct {
+		files files
+		want  string
+	}{
+		// The same host
+		"one prompt":       {paste(a, "df\n", df(96), a, "df -h /data\n", df(50)), "? /data 0/50, earlier 96"},
+		"in two files":     {files{"1", a + "df\n" + df(96), "2", a + "df -h /data\n" + df(50)}, "? /data 0/50, earlier 96"},
+		"two prompts":      {paste(a, "df\n", df(96), b, "df\n", df(50)), "? /data 0/50, ? /data 0/96"},
+		"no prompt":        {paste(df(96), df(50)), "? /data 0/50, ? /data 0/96"},
+		"a bare prompt":    {paste("$ df\n", df(96), "$ df\n", df(50)), "? /data 0/50, ? /data 0/96"},
+		"nothing changed":  {paste("$ df\n", df(96), "$ df /data\n", df(96)), "? /data 0/96, earlier 96"},
+		"two targets":      {paste(a, "ssh -i k.pem x df\n", df(96), a, "ssh -i k.pem y df\n", df(50)), "? /data 0/50, ? /data 0/96"},
+		"a variable":       {files{"1", a + "ssh $h df\n" + df(96), "2", a + "ssh $h df\n" + df(50)}, "? /data 0/50, ? /data 0/96"},
+		"a script":         {files{"1", a + "./usage.sh x\n" + df(96), "2", a + "./usage.sh y\n" + df(50)}, "? /data 0/50, ? /data 0/96"},
+		"two namespaces":   {paste("$ kubectl -n x exec broker-0 -- df\n", df(96), "$ kubectl -n y exec broker-0 -- df\n", df(50)), "0 /data 0/96, ? /data 0/50"},
+		"another context":  {paste("$ kubectl exec k -- df\n", df(96), "$ kubectl config use-context y\n$ kubectl exec k -- df\n", df(50)), "? /data 0/50, ? /data 0/96"},
+		"a remote cleanup": {paste("$ ssh x df\n", df(96), "$ ssh x rm dump\n$ ssh x df\n", df(50)), "? /data 0/50, earlier 96"},
+		"the file's name":  {files{"broker-2.txt", df(96) + df(50)}, "2 /data 0/50, earlier 96"},
+		"IDs above":        {paste("node.id=1\n", a, "df\n", df(96), "node.id=2\n", a, "df\n", df(50)), "1 /data 0/96, 2 /data 0/50"},
+		"IDs below":        {paste(a, "df\n", df(96), "node.id=1\n", a, "df\n", df(50), "node.id=2\n"), "1 /data 0/96, 2 /data 0/50"},
+		"an ID in a file":  {paste(a, "df\n", df(96), a, "cat meta.properties\ncluster.id=x\nnode.id=7\nversion=1\n"), "7 /data 0/96"},
+		"a larger disk":    {paste(a, "df\n", df(96), a, "df\n/dev/sdb 200G 96G 104G 48% /data\n"), "? /data 0/96, earlier 192"},
+
+		// Joining
+		"df and du":       {paste(a, "df\n", df(90), b, "df\n", df(50), a, "du\n", du("/data/", 80), b, "du\n", du("/data/", 0, 40)), "? /data 40/50, ? /data 80/90"},
+		"of two hosts":    {paste(a, "df\n", df(90), b, "du\n", du("/data/", 40)), "? /data 0/90, ? /data 40"},
+		"two directories": {paste("$ cd /x\n$ du -sh *\n", du("", 10), "$ cd /y\n$ du -sh *\n", du("", 0, 20)), "? /x 10, ? /y 20"},
+		"mirrors":         {paste(du("/data/", 10, 20), "\n", du("/data/", 10, 20)), "? /data 30, ? /data 30"},
+		"du, then sorted": {paste("$ du /data/*\n", du("/data/", 10, 20), "$ du /data/* | sort | tail -1\n", du("/data/", 0, 20)), "? /data 30, earlier 30"},
+		"named files":     {files{"broker-1.txt", du("/data/", 90), "broker-2.txt", df(89)}, "1 /data 90, 2 /data 0/89"},
+
+		// Replacing
+		"du again":        {paste(a, "du /data/*\n", du("/data/", 5, 7), a, "du /data/*\n", du("/data/", 2)), "? /data 2, earlier 12"},
+		"part of du":      {files{"1", "node.id=1\n" + meta + du("/data/", 10, 30), "2", "node.id=1\n$ du -sh /data/* | head -1\n" + du("/data/", 12)}, "1 /data 42, earlier 40"},
+		"log dirs again":  {paste(logDirs(93), logDirs(33)), "1 /data 33, earlier 93"},
+		"dates in order":  {files{"old/broker-1", ls(1, 90) + df(91), "new/broker-1", ls(2, 10) + df(11)}, "1 /data 10/11"},
+		"dates overrule":  {files{"new/broker-1", ls(2, 90) + df(91), "old/broker-1", ls(1, 10) + df(11)}, "1 /data 90/91"},
+		"equal dates":     {files{"x/broker-1", ls(1, 90), "y/broker-1", ls(1, 10)}, "1 /data 10, earlier 90"},
+		"du outvotes df":  {paste(a, "du\n", du("/data/", 95), a, "df\n", df(30)), "? /data 95/95, outvoting 95"},
+		"a new du, again": {paste(a, "du\n", du("/data/", 95), a, "df\n", df(30), a, "du\n", du("/data/", 29)), "? /data 29/30, earlier 95"},
+
+		// The broker of df
+		"by its usage":     {paste(df(41), logDirs(90, 40)), "1 /data 90, 2? /data 40/41"},
+		"against a number": {paste("k@kafka1:~$ df\n", df(91), logDirs(30, 90)), "1 /data 30, 2 /data 90, ?[1 2] /data 0/91"},
+		"those that fit":   {paste(df(60), logDirs(10, 20, 90)), "1 /data 10, 2 /data 20, 3 /data 90, ?[1 2] /data 0/60"},
+		"by host numbers":  {paste("$ ssh k1 df\n", df(91), "$ ssh k2 df\n", df(92), logDirs(90, 90)), "1? /data 90/91, 2? /data 90/92"},
+		"other numbers":    {paste("$ ssh k0 df\n", df(91), "$ ssh k1 df\n", df(92), logDirs(90, 90)), "1 /data 90, 2 /data 90, ?[1 2] /data 0/91, ?[1 2] /data 0/92"},
+		"by its path":      {paste(row("/other", 80), strings.Replace(logDirs(20, 20), "/data", "/other", 1)), "1? /other 20/80, 2 /data 20"},
+		"a mirror's ls":    {paste(df(91), ls(1, 90), mirrors(90, 90)), "2 /data 90, ?[1 2] /data 90/91"},
+
+		// Volumes
+		"the program":    {paste(dfHeader, row("/opt/kafka", 10), row("/data", 100)), "? /data 0/100, ? /opt/kafka 0/10"},
+		"a backup":       {paste(dfHeader, row("/var/lib/kafka", 40), row("/backup", 100)), "? /var/lib/kafka 0/40"},
+		"a sibling":      {paste(dfHeader, row("/d1", 100), row("/d2", 60), du("/d2/", 59)), "? /d1 0/100, ? /d2 59/60"},
+		"config mounts":  {paste(dfHeader, "overlay 80G 73G 7G 92% /\n/dev/vda 80G 73G 7G 92% /opt/kafka/config\ntmpfs 2G 0 2G 0% /opt/kafka/certs\n", row("/kafka", 25)), "? /kafka 0/25"},
+		"macOS":          {paste(dfHeader, row("/", 12), row("/System/Volumes/Data", 96), du("/opt/logs/", 5)), "? /opt/logs 5/96"},
+		"default blocks": {paste("$ df | grep data\n/dev/sdb 104857600 94371840 10485760 90% /data\n"), "? /data 0/90"},
+		"a coarse size":  {paste("/dev/sdb 1.2T 611G 526G 54% /data\n"), "? /data 0/611"},
+		"little in use":  {paste("/dev/sdb 2.0T 40G 2.0T 2% /x\n/dev/sdc 11T 300G 9.9T 3% /y\n"), "? /x 0/40, ? /y 0/300"},
+		"reserved":       {paste("/dev/sdb 100G 40G 55G 43% /x\n/dev/sdc 2.0T 1.9T 148G 93% /y\n"), "? /x 0/45, ? /y 0/1900"},
+
+		// Skipping
+		"chatter":       {paste("Hello!\n$ date\nTue Oct 13 14:10:02 UTC 2026\n$ kafka-get-offsets.sh\norders:0:5\n$ df\n", df(90)), "? /data 0/90"},
+		"cut JSON":      {paste(df(90), logDirs(80)[:60]), "? /data 0/90, skipped 3-3"},
+		"a usage":       {paste(df(90), "$ ./check\n/data2 at 99%\n"), "? /data 0/90, skipped 3-4"},
+		"a config":      {paste(df(90), "$ kafka-configs.sh --alter --add-config retention.ms=-1\n"), "? /data 0/90, skipped 3-3"},
+		"a failure":     {paste("$ ssh x df\n", df(90), "$ ssh y df\nssh: connect to host y: No route to host\n"), "? /data 0/90, skipped 4-5"},
+		"a second try":  {paste(a, "du /data/*\ndu: cannot read '/data': Permission denied\n", a, "sudo du /data/*\n", du("/data/", 9)), "? /data 9"},
+		"another path":  {paste(a, "du /x/*\ndu: cannot read '/x': Permission denied\n", a, "du /data/*\n", du("/data/", 9)), "? /data 9, skipped 1-2"},
+		"a silent loop": {paste(df(90), "$ for h in x y; do ssh $h du /data/*; done\n", du("/data/", 9, 8)), "? /data 0/90, skipped 3-5"},
+		"a log":         {paste("[2026-03-01 10:00:00,001] INFO Rolled\n", du("/data/", 9)), "? /data 9"},
+	} {
+		o, err := scan(sourcesOf(c.files...), nil)
+		if assert.NoError(t, err, name) {
+			assert.Equal(t, c.want, outcome(o), name)
+		}
+	}
+}
+
+func TestWhatStaysAnError(t *testing.T) {
+	t.Parallel()
+	const scanned = `{"format":"partsize-snapshot/1","bootstrap_server":"a:1","topics":[],"brokers":[` +
+		`{"id":1,"state":"running","log_dirs":[{"path":"/data"}]},{"id":2,"state":"running","log_dirs":[{"path":"/data"}]}]}`
+	for want, files := range map[string][]string{
+		"df: the broker of this df output is unknown":    {"scan.json", scanned, "df", df(50)},
+		"paste: the broker of this df output is unknown": {"scan.json", scanned, "paste", df(50) + logDirs(1, 1)},
+		"line 1: the JSON is truncated":                  {"df", df(50), "cut", logDirs(1)[:60]},
+		"hello: unknown format":                          {"df", df(50), "hello", "Hello"},
+		"dates: no output of df":                         {"df", df(50), "dates", "$ date\nMonday\n$ date\nTuesday\n"},
+		"topics.yaml: ":                                  {"df", df(50), "topics.yaml", "kind: KafkaTopic\nspec: [\n"},
+		"du: the output of du has more than 500000":      {"du", strings.Repeat("4\t/data/orders-0\n", 500_001)},
+	} {
+		o, err := scan(sourcesOf(files...), nil)
+		assert.ErrorContains(t, err, want)
+		assert.NotEmpty(t, o.Outputs, want)
+	}
+}
+
+func TestTheChoiceOfABrokerSurvivesEdits(t *testing.T) {
+	t.Parallel()
+	text := "$ ssh x df\n" + df(91) + logDirs(90, 90)
+	o, err := scan(sourcesOf("", text), nil)
+	require.NoError(t, err)
+	require.Equal(t, []int32{1, 2}, o.Outputs[0].Candidates)
+
+	sources, chosen := sourcesOf("", "Hello!\n$ ssh y df\n"+df(95)+text), map[string]int32{o.Outputs[0].Key: 2}
+	o, err = scan(sources, chosen)
+	require.NoError(t, err)
+	assert.Equal(t, "1 /data 90, 2 /data 90/91, ?[1] /data 0/95", outcome(o))
+	assert.Contains(t, o.Outputs[2].Candidates, int32(2), "the choice can be changed")
+
+	saved, err := observe.Split(sources, chosen).Extracts(inventory.Options{}, formats.ReadFiles)
+	require.NoError(t, err)
+	again, err := scan(saved, nil)
+	require.NoError(t, err)
+	assert.Equal(t, outcome(o), outcome(again))
+}

@@ -1,0 +1,87 @@
+package scan
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file states what holds for a disk of an unknown broker, whichever of the candidates that is.
+
+// candidateDirs returns, for each broker that a df may be from, the log directories that would be on its volume. It is nil if
+// the broker is known, or if the sizes of some candidate are not.
+func (m *model) candidateDirs(v *volume) (all [][]*logDir) {
+	if v.replicas > 0 || v.total == 0 {
+		return nil
+	}
+	own := v.dirs[0]
+	for _, id := range m.in.Reading.Candidates[own.Broker.ID] {
+		dirs := slices.DeleteFunc(slices.Clone(m.dirs), func(d *logDir) bool { return d.Broker.ID != id })
+		if len(dirs) == 0 || slices.ContainsFunc(dirs, func(d *logDir) bool { return m.isPartial(d.volume) }) {
+			return nil
+		}
+		// Behind a link, any directory may be on the volume.
+		if within := slices.DeleteFunc(slices.Clone(dirs), func(d *logDir) bool { return !strings.HasPrefix(d.Path+"/", strings.TrimSuffix(own.Mount, "/")+"/") }); len(within) > 0 {
+			dirs = within
+		}
+		all = append(all, dirs)
+	}
+	return all
+}
+
+// mostReplicas returns the largest size that the replicas of any candidate have on a volume. ok is false without candidates.
+func (m *model) mostReplicas(v *volume) (most calc.Bytes, ok bool) {
+	for _, dirs := range m.candidateDirs(v) {
+		var size calc.Bytes
+		for _, d := range dirs {
+			size = sum(size, d.Replicas)
+		}
+		most, ok = max(most, size), true
+	}
+	return most, ok
+}
+
+// forAnyCandidate says that a statement about a volume does not depend on its broker, and how to name that.
+func (m *model) forAnyCandidate(v *volume) brief.Part {
+	ids := m.in.Reading.Candidates[v.dirs[0].Broker.ID]
+	return brief.Words{}.Say("that holds whichever broker this is; to say which, put a line such as node.id=%d above the output of df", ids[0])
+}
+
+// largestOnAll returns the topic that is the largest on a volume for every candidate, and its least size there, or nil.
+func (m *model) largestOnAll(v *volume) (largest *topic, least calc.Bytes) {
+	for i, dirs := range m.candidateDirs(v) {
+		var own *topic
+		sizes := map[*topic]calc.Bytes{}
+		for _, d := range dirs {
+			for _, r := range d.replicas {
+				t := r.partition.topic
+				if sizes[t] = sum(sizes[t], r.size()); own == nil || sizes[t] > sizes[own] {
+					own = t
+				}
+			}
+		}
+		if own == nil || i > 0 && own != largest {
+			return nil, 0
+		} else if i == 0 || sizes[own] < least {
+			largest, least = own, sizes[own]
+		}
+	}
+	return largest, least
+}
+
+// causeOnAll returns the cause for the disk of an unknown broker, which may be nil. ok is false if the broker is known, or if the
+// main finding holds for every candidate.
+func (r *Result) causeOnAll(d *LogDir, main *Finding) (cause brief.Part, ok bool) {
+	m, v := r.model, d.dir.volume
+	if d.Candidates == nil || v.replicas > 0 || main != nil && main.volume == v {
+		return nil, false
+	}
+	t, least := m.largestOnAll(v)
+	if t == nil {
+		return nil, true
+	}
+	return brief.Words{Units: r.Units}.Say("%s uses at least %s of it", textfmt.Clip(t.Name, 60), least), main == nil || main.Topic == nil || *main.Topic != t.Name
+}
