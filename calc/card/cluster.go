@@ -40,10 +40,18 @@ func (b *builder) cluster() error {
 	}
 	b.Warnings, b.assumed = a.Warnings, a.Assumed
 	b.top(a)
+	cause := b.Summary
 	if deciding := b.drawPlan(a); b.varied {
 		b.sayUsage(deciding)
+	} else if slices.ContainsFunc(a.Detail.(*fleet.Result).Changes, addsDir) && len(cause) > 0 { // it says where new partitions go
+		b.Summary = cause
 	}
 	return nil
+}
+
+func addsDir(c fleet.Change) bool {
+	_, adds := c.Do.(placement.AddDir)
+	return adds
 }
 
 // describeCluster puts the cluster of the link into the caption.

@@ -86,7 +86,7 @@ func (b *builder) drawReservation(checked *answer.Answer) bool {
 	b.Summary = b.disks.Sentence
 	b.note(reservedFormula(checked))
 	b.note("Sizes are without replicas.")
-	b.omitAssumed(append([]string{"brokers", "replication.factor", "segment.ms"}, brokerOptions...)...) // they reserve nothing
+	b.omitAssumed(append([]string{"brokers", "replication.factor", "segment.ms", "throughput"}, brokerOptions...)...) // they reserve nothing
 	return true
 }
 

@@ -21,6 +21,7 @@ func (b *builder) log() error {
 	if err != nil {
 		return err
 	}
+	cause := b.Summary
 	log, err := b.drawLog(a)
 	if err != nil {
 		return err
@@ -33,7 +34,10 @@ func (b *builder) log() error {
 	case b.row == nil:
 	case b.options.Get(link.At) != "":
 		b.sayMoment(log)
-	case log.Account == nil && !log.Source().Stored:
+	case log.Source().Stored:
+	case log.Account != nil && len(cause) > 0: // the service's formula
+		b.Summary = cause
+	case log.Account == nil:
 		b.sayPeak(a, log.Stay)
 		if log.Source().Basis == present.Simulated { // the sentence may be about another moment
 			b.note(fmt.Sprintf("Drawn after %s.", report.Span(b.row.At)))

@@ -164,7 +164,7 @@ func (in *Input) staysOption(p calc.Pair, settings []calc.Pair, service string) 
 	r, err := notation.Read(p.Key, p.Value)
 	return err != nil || in.isOptionAt(service, p, settings) || slices.ContainsFunc(settings, func(other calc.Pair) bool {
 		same, _ := notation.Read(other.Key, other.Value)
-		return other.Key != p.Key && (same.Key == r.Key || "topic."+same.Key == r.Key)
+		return other.Key != p.Key && !strings.Contains(other.Key, ":") && (same.Key == r.Key || "topic."+same.Key == r.Key)
 	})
 }
 

@@ -3,6 +3,7 @@ package fit
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -29,7 +30,8 @@ func (t *Topic) figures(answer *why.Answer) layout.Table {
 	said, isSaid := answer.Headline.Fact.(explain.Peak)
 	isSaid = isSaid && said.Growth != explain.Endless && said.Growth != explain.StillGrowing
 	_, key := log.LocalRetentionKeys()
-	if _, most := log.LocalRetention(); log.Delete && most >= 0 && peak.Allocated.Bytes > most {
+	isFinding := !t.hasVolume() && slices.ContainsFunc(answer.Others, (*why.Finding).IsAboveLimit)
+	if _, most := log.LocalRetention(); !isFinding && log.Delete && most >= 0 && peak.Allocated.Bytes > most {
 		if log.LocalRetentionBytes < 0 {
 			key = "retention.bytes"
 		}

@@ -99,9 +99,8 @@ func AddReservation(d *brief.Draft, checked *render.Service, topic int) {
 	e.Causes, e.Covers = []brief.Part{render.ReservedTerms(*r, topic)}, render.Unreserved(account)
 	used := brief.Entry{Rank: brief.Risk, Says: d.Answer().Headline}
 	if d.Answer().Headline.Verdict == nil { // no disk is judged, and storing less reserves no less
-		e.Refutes = brief.ItsFixes
+		e.Refutes, used.Rank = brief.ItsFixes|brief.ItsFigures, brief.Note
 		if !r.Topics[topic].Config.HasThroughput() { // the usage is then only another sum of the same settings
-			e.Refutes |= brief.ItsFigures
 			used.Rank = brief.Detail
 		}
 	}

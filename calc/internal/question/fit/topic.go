@@ -275,6 +275,9 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		if f.CountsFiles() && (t.fullAt() != calc.Never && t.Why().Endless() || t.Why().AssumesKeys()) { // no log gets that far
 			entry.Rank = brief.Detail
 		}
+		if f.IsAboveLimit() && t.hasVolume() { // the table has the figure
+			entry.Rank = brief.Detail
+		}
 		if f == toFix {
 			t.addFixes(&entry, f)
 		}
@@ -284,6 +287,12 @@ func (t *Topic) addSimulation(d *brief.Draft, own *brief.Entry, answer *why.Answ
 		d.Add(brief.Entry{Rank: brief.Risk, Says: t.neighbours().endless})
 		d.Say(t.rankOfPlacement(t.Worst), cluster.AlternativeText(t.placed.Alternative, t.placed.Balanced, t.placed.DirsInUse, t.Units))
 	}
+}
+
+// hasVolume reports whether the topic has a disk or a service's storage, so that nobody is about to size one by its limit.
+func (t *Topic) hasVolume() bool {
+	offer := t.Scenario.Offer()
+	return t.Worst.Size > 0 || offer != nil && cluster.IsManaged(offer.ID)
 }
 
 // mostlyOverhead reports whether indexes and block rounding are most of a peak that nobody has observed or asked about.

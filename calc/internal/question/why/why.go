@@ -122,6 +122,12 @@ func (a *Answer) Repeats(f *Finding) bool { return f.matter != ownMatter && f.ma
 // CountsFiles reports whether a finding is about the number of files at the end of the simulation.
 func (f *Finding) CountsFiles() bool { return f.matter == openFiles }
 
+// IsAboveLimit reports whether a finding says by how much the peak exceeds the size limit.
+func (f *Finding) IsAboveLimit() bool {
+	_, is := f.Fault.(explain.AboveLimit)
+	return is
+}
+
 // StatesAge reports whether the headline or another finding of an answer says how long records stay.
 func (a *Answer) StatesAge() bool {
 	return slices.ContainsFunc(append([]*Finding{a.Finding}, a.Others...), func(f *Finding) bool {

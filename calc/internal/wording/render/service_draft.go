@@ -49,7 +49,9 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 				d.Gaps = append(d.Gaps, g)
 			} else {
 				d.Say(brief.Detail, fmt.Sprintf("The limits that depend on %s were not checked. Add %s.", g.Missing, g.Next))
-				own.Wants = append(own.Wants, brief.Step{Type: g.Next.Text, For: fmt.Sprintf("to check limits that depend on %s", g.Missing)})
+				if !c.Breach() {
+					own.Wants = append(own.Wants, brief.Step{Type: g.Next.Text, For: fmt.Sprintf("to check limits that depend on %s", g.Missing)})
+				}
 			}
 		} else if !isSummary(v) && (v.Sentence != decides.Sentence || decides.Effect >= provider.Noted) {
 			d.Say(rank, d.Words().Sentences(brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}))
