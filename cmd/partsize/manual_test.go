@@ -41,8 +41,8 @@ func requireCurrent(t *testing.T, page, want string) {
 	require.Equal(t, want, string(got), "%s is out of date; run make update", page)
 }
 
-// consoleBlock is an example in the manual: a shell command after "$ ", followed by its output.
-var consoleBlock = regexp.MustCompile("(?s)```console\n\\$ (partsize [^\n]*)\n(.*?)```")
+// consoleBlock is an example in the manual. Each of its commands follows "$ ", and precedes its output.
+var consoleBlock = regexp.MustCompile("(?s)```console\n\\$ [^\n]*partsize .*?```")
 
 func TestManualExamples(t *testing.T) {
 	examples := 0
@@ -50,9 +50,14 @@ func TestManualExamples(t *testing.T) {
 		text, err := os.ReadFile(page)
 		require.NoError(t, err)
 		requireCurrent(t, page, consoleBlock.ReplaceAllStringFunc(string(text), func(block string) string {
-			examples++
-			line := consoleBlock.FindStringSubmatch(block)[1]
-			return "```console\n$ " + line + "\n" + runExample(t, line) + "```"
+			current := "```console\n"
+			for line := range strings.Lines(block) {
+				if command, isCommand := strings.CutPrefix(line, "$ "); isCommand {
+					examples++
+					current += line + runExample(t, command)
+				}
+			}
+			return current + "```"
 		}))
 	}
 	assert.Positive(t, examples)
