@@ -53,6 +53,9 @@ type part struct {
 // because an inventory has one entry for each source.
 func partsOf(s Source) (parts []*part, skipped []kafkaconf.Notice) {
 	outputs, _ := paste.Split(s.Name, s.Data, Detect) // the readers have lower limits
+	if len(outputs) == 1 && outputs[0].Dir == "" {
+		return []*part{{Source: s}}, nil
+	}
 	byKind := map[shell.Kind][]*shell.Output{}
 	for i, o := range outputs {
 		switch {
@@ -77,7 +80,7 @@ func partsOf(s Source) (parts []*part, skipped []kafkaconf.Notice) {
 		}
 	}
 	parts = append(tools, parts...)
-	if parts == nil || len(outputs) == 1 && outputs[0].Dir == "" {
+	if parts == nil {
 		return []*part{{Source: s}}, nil
 	}
 	return parts, skipped

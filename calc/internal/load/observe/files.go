@@ -23,6 +23,7 @@ type Files struct {
 	outputs []*output
 	inputs  []input
 	logs    []brokerText
+	twins   []int // see [Reading.Twins]
 }
 
 // row is an entry of the list of outputs, with what is known of it before any reader has run.
@@ -187,6 +188,9 @@ func (f *Files) addHosts(source int, pieces []*piece, brokers map[string]int32) 
 		h, name := hosts[i], file
 		if len(hosts) > 1 {
 			name += hostMark + title + ")"
+		}
+		if h.isTwin && h.id == nil {
+			f.twins = append(f.twins, h.runs[0][0].row)
 		}
 		twins[h.label]++
 		key := fmt.Sprintf("%s\n%s\n%d", file, h.label, twins[h.label]) //text:no

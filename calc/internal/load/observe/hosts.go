@@ -18,7 +18,10 @@ type host struct {
 	id     *int32
 	runs   [][]*piece
 	shown  map[string]sighting // by subject
-	closed bool                // its ID has followed its outputs
+	isTwin bool                // nothing but a repeated subject separates it from an earlier host
+	// isDoubtful reports that its last run began without evidence, because its figures had not changed.
+	isDoubtful bool
+	closed     bool // its ID has followed its outputs
 }
 
 // sighting is the last output of a host that has shown a subject.
@@ -51,14 +54,34 @@ func hostsOf(pieces []*piece, named bool) []*host {
 			h = f.latest[p.Label]
 		}
 		if h == nil || !f.accepts(h, p, pieces[i+1:], trails) {
-			h = &host{label: p.Label, runs: [][]*piece{nil}, shown: map[string]sighting{}}
-			f.hosts = append(f.hosts, h)
+			h = f.begin(h, p)
 		}
+		runs := len(h.runs)
 		f.latest[p.Label], f.byPlace[p.Place] = h, h
-		h.add(p)
+		if h.add(p); len(h.runs) > runs {
+			h.isDoubtful = !f.isOne && (p.Label == "" || p.Prompt == h.runs[runs-1][0].Prompt)
+		}
 		h.closed = trails && p.id != nil
 	}
 	return f.hosts
+}
+
+// begin adds a host for an output that cannot be from an earlier one, which may be nil. A doubtful run was then the new host's.
+func (f *hostFinder) begin(earlier *host, p *piece) *host {
+	h := &host{label: p.Label, runs: [][]*piece{nil}, shown: map[string]sighting{}}
+	f.hosts = append(f.hosts, h)
+	if earlier == nil || p.id != nil {
+		return h
+	}
+	last := earlier.runs[len(earlier.runs)-1]
+	h.isTwin = !p.Looped && last[0].Place == p.Place
+	if earlier.isDoubtful && !slices.ContainsFunc(last, func(other *piece) bool { return other.Kind == p.Kind || other.id != nil }) {
+		earlier.runs, earlier.isDoubtful = earlier.runs[:len(earlier.runs)-1], false
+		for _, moved := range last {
+			h.add(moved)
+		}
+	}
+	return h
 }
 
 // bindIDs gives an ID that was typed between outputs the host of the one below it, unless the IDs follow their outputs.
@@ -149,7 +172,7 @@ func titles(hosts []*host) []string {
 		switch {
 		case h.id != nil && (title == "" || taken[title] || slices.ContainsFunc(hosts, func(other *host) bool { return other != h && other.label == title })):
 			title = fmt.Sprintf("broker %d", *h.id) //text:no
-		case title == "":
+		case title == "" || taken[title] && first.Prompt < first.First: // the prompt is that of an earlier output
 			title = fmt.Sprintf("%s%d", unnamedMark, first.First)
 		case taken[title]:
 			title = fmt.Sprintf("%s%s%d", title, twinMark, first.First)

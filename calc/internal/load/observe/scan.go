@@ -32,6 +32,8 @@ type Reading struct {
 	Hosts, SilentHosts int
 	// SkipsSizes and SkipsConfigs report what the skipped outputs may have.
 	SkipsSizes, SkipsConfigs bool
+	// Twins are the outputs that count as another host only because nothing shows that it is the same.
+	Twins []int
 	// Guessed are the brokers whose df no file assigns to them.
 	Guessed []int32
 	// Candidates are the brokers that each one with a negative ID may be.
@@ -101,7 +103,30 @@ func (f *Files) Scan(inv *inventory.Inventory, options inventory.Options, read R
 	o.Cluster, o.Inventory, o.Reading = c, inv, r.found
 	o.Outputs = outputs
 	r.describe(&o.Reading, inv, failed)
+	inv.Warnings = withPlainNames(inv.Warnings)
 	return o, nil
+}
+
+// withPlainNames returns warnings that name a part of a file only by its line or its host. One that holds for several hosts is
+// given once.
+func withPlainNames(warnings []inventory.Notice) (all []inventory.Notice) {
+	first := map[inventory.Notice]int{}
+	for _, n := range warnings {
+		part, file := n.File, FileOf(n.File)
+		n.File = file
+		if i, again := first[n]; again && (part != file || all[i].File != file) {
+			all[i].File = file
+			continue
+		}
+		first[n] = len(all)
+		if host := HostOf(part); host != "" && n.Line == 0 && (file == "" || file == "-") {
+			n.File = host
+		} else if host != "" && n.Line == 0 {
+			n.File = part
+		}
+		all = append(all, n)
+	}
+	return all
 }
 
 // areDocuments reports whether no file is terminal output.
@@ -174,6 +199,7 @@ func (r *reading) describe(to *Reading, inv *inventory.Inventory, failed map[int
 			to.Unreadable = append(to.Unreadable, Unreadable{s.Name, errorIn(s.Name, failed[i]).Error()})
 		}
 	}
+	to.Twins = slices.DeleteFunc(slices.Clone(r.twins), func(i int) bool { return r.rows[i].Broker != nil || r.rows[i].isSuperseded })
 	keys, labels := map[string]bool{}, map[string]bool{}
 	for i, o := range to.Outputs {
 		if kind := r.rows[i].kind(); o.Key != "" && o.State == inventory.OutputRead && kind.IsOfHost() && kind != shell.ID {

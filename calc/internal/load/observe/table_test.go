@@ -130,6 +130,7 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"no prompt":        {paste(df(96), df(50)), "? /data 0/50, ? /data 0/96"},
 		"a bare prompt":    {paste("$ df\n", df(96), "$ df\n", df(50)), "? /data 0/50, ? /data 0/96"},
 		"nothing changed":  {paste("$ df\n", df(96), "$ df /data\n", df(96)), "? /data 0/96, earlier 96"},
+		"only du changed":  {paste("$ df\n", df(40), "$ du\n", du("/data/", 38), "$ df\n", df(40), "$ du\n", du("/data/", 39)), "? /data 38/40, ? /data 39/40"},
 		"two targets":      {paste(a, "ssh -i k.pem x df\n", df(96), a, "ssh -i k.pem y df\n", df(50)), "? /data 0/50, ? /data 0/96"},
 		"a variable":       {files{"1", a + "ssh $h df\n" + df(96), "2", a + "ssh $h df\n" + df(50)}, "? /data 0/50, ? /data 0/96"},
 		"a script":         {files{"1", a + "./usage.sh x\n" + df(96), "2", a + "./usage.sh y\n" + df(50)}, "? /data 0/50, ? /data 0/96"},
@@ -171,6 +172,8 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 
 		// Volumes
 		"the program":    {paste(dfHeader, row("/opt/kafka", 10), row("/data", 100)), "? /data 0/100, ? /opt/kafka 0/10"},
+		"a small root":   {paste(dfHeader, row("/", 9), row("/srv", 60)), "? /srv 0/60"},
+		"a full root":    {paste(dfHeader, "/dev/sda 10G 9G 1G 90% /\n", row("/srv", 60)), "? / 0/9, ? /srv 0/60"},
 		"a backup":       {paste(dfHeader, row("/var/lib/kafka", 40), row("/backup", 100)), "? /var/lib/kafka 0/40"},
 		"a sibling":      {paste(dfHeader, row("/d1", 100), row("/d2", 60), du("/d2/", 59)), "? /d1 0/100, ? /d2 59/60"},
 		"config mounts":  {paste(dfHeader, "overlay 80G 73G 7G 92% /\n/dev/vda 80G 73G 7G 92% /opt/kafka/config\ntmpfs 2G 0 2G 0% /opt/kafka/certs\n", row("/kafka", 25)), "? /kafka 0/25"},

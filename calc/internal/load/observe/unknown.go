@@ -87,6 +87,14 @@ func (b *builder) leaveRoomFor(out *output, m *matcher) {
 	}
 }
 
+// Likeliest returns the candidate that an example of an ID names: the one with the number of a part's host, or else the first.
+func Likeliest(name string, candidates []int32) int32 {
+	if id, ok := numberOf(HostOf(name)); ok && slices.Contains(candidates, id) {
+		return id
+	}
+	return candidates[0]
+}
+
 // fitting returns the brokers whose replicas fit in the used space of some volumes, among those that have no df. If there is
 // none, the output may be older, and all are returned.
 func (b *builder) fitting(out *output, m *matcher) []int32 {

@@ -56,7 +56,7 @@ func ownVolumes(volumes []volume) (own []volume) {
 }
 
 // dataVolumes returns the volumes that may hold log directories. If some are named after Kafka, another one counts only if
-// it uses more space, and is named after data, or the named ones may hold just the program.
+// it uses more space, and is named after data, or the named ones may hold just the program. So may a small root.
 func dataVolumes(volumes []volume) []volume {
 	const programSize = 20 * units.GiB
 	own, named := ownVolumes(volumes), units.Bytes(-1)
@@ -65,7 +65,11 @@ func dataVolumes(volumes []volume) []volume {
 			named = max(named, v.used)
 		}
 	}
-	return slices.DeleteFunc(own, func(v volume) bool {
+	return slices.DeleteFunc(slices.Clone(own), func(v volume) bool {
+		isLarger := func(other volume) bool { return other.used > v.used }
+		if v.mount == "/" && v.used < programSize && !v.isAboveDefaultLimit() && slices.ContainsFunc(own, isLarger) {
+			return true
+		}
 		namesData := strings.Contains(strings.ToLower(path.Base(v.mount)), "data") && (v.used > named || v.isAboveDefaultLimit())
 		return named >= 0 && !v.namesKafka() && !namesData && !(named < programSize && v.used > 10*named && v.isAboveDefaultLimit())
 	})

@@ -46,7 +46,7 @@ func Split(name string, data []byte, detect Detector) ([]*shell.Output, error) {
 	if !isLog && !isSession(outputs, name, data, detect) {
 		return nil, nil
 	}
-	if len(data) > probeSize {
+	if len(data) > probeSize && (isLog || len(outputs) <= maxOutputs) {
 		if len(data) > MaxSize {
 			return nil, fmt.Errorf("the file is larger than %d MiB; list one log directory per file", MaxSize>>20)
 		} else if text, err = kafkaconf.Normalize(data); err != nil {
@@ -62,12 +62,26 @@ func Split(name string, data []byte, detect Detector) ([]*shell.Output, error) {
 	case len(outputs) > maxOutputs:
 		return nil, fmt.Errorf("the file has more than %d outputs; split it into several files", maxOutputs)
 	}
+	outputs = withoutBanners(outputs, detect)
 	padding := 0
 	for _, o := range outputs {
 		padding += o.First
 		o.IsFar = padding > maxPadding || o.First > farLine
 	}
 	return outputs, nil
+}
+
+// withoutBanners adds the harmless lines between a command and its rows to the output of those.
+func withoutBanners(outputs []*shell.Output, detect Detector) (kept []*shell.Output) {
+	for i, o := range outputs {
+		if next := outputs[min(i+1, len(outputs)-1)]; o.Kind == shell.Text && next.Command != "" && next.Prompt == o.Prompt &&
+			next.Kind != shell.Text && o.Rows[0].Number < next.Last && Problem(o) == "" && !IsDocument(o, detect) && !matches(o, namesBroker) {
+			next.First = min(next.First, o.First)
+		} else {
+			kept = append(kept, o)
+		}
+	}
+	return kept
 }
 
 func has(outputs []*shell.Output, kinds ...shell.Kind) bool {
@@ -110,8 +124,9 @@ var (
 		`log[._]dirs? ?[=:]|log[._](?:roll|cleaner)[._]|PartitionCount|onfigs for `)
 	size = regexp.MustCompile(`(?i)\d ?% +/|^\s*/\S*\s.*\d ?%|^\s*/dev/\S+\s+\d|Use%|^\s*\d[\d.,]* ?[KMGT]i?B?\s.*\w-\d+\b|^\s*\S+-\d+:?\s+\d[\d.,]* ?(?:[KMGT]i?B?)?\s*$|` +
 		`\d{4}\s.*\d{20}\.log$|"size"|"logDir|no space`)
-	aboutKafka = regexp.MustCompile(`(?i)kafka|topic|partitions`)
-	ofPlan     = regexp.MustCompile(`(?i)retention|throughput|B/s`)
+	namesBroker = regexp.MustCompile(`\.id ?=`)
+	aboutKafka  = regexp.MustCompile(`(?i)kafka|topic|partitions`)
+	ofPlan      = regexp.MustCompile(`(?i)retention|throughput|B/s`)
 )
 
 func matches(o *shell.Output, pattern *regexp.Regexp) bool {
@@ -245,7 +260,7 @@ func Problem(o *shell.Output) string {
 	case o.Kind == shell.Change:
 		return "the command changes a config, which is not applied; describe the topic again, and remove the command"
 	case o.Failed != shell.Text:
-		return fmt.Sprintf("%s failed, or its output was changed; run it again, or remove these lines", o.Failed)
+		return fmt.Sprintf("the command failed, or its output is not that of %s; run it again, or remove these lines", o.Failed)
 	case o.Kind == shell.Text && (MayHaveConfigs(o) || MayHaveSizes(o)):
 		return "the format is unknown, and the text may have sizes or configs; remove it if it has none"
 	}

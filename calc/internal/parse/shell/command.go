@@ -57,8 +57,10 @@ func parsePrompt(text string) (host, dir, command string, ok bool) {
 	var m []string
 	if head := text[:min(len(text), 200)]; strings.ContainsAny(head, "$#%>❯➜λ") {
 		m = promptLine.FindStringSubmatch(text)
-		if named := namedPrompt.FindStringSubmatch(text); m == nil && named != nil && typedCommand.MatchString(named[6]) {
-			m = named
+		if m == nil {
+			if m = namedPrompt.FindStringSubmatch(text); m != nil && !typedCommand.MatchString(m[6]) {
+				m = nil
+			}
 		}
 	}
 	switch {
@@ -189,7 +191,7 @@ func (s *session) readCalls(c *command) {
 }
 
 func hasOpenQuote(text string) bool {
-	return strings.ContainsAny(quoted.ReplaceAllString(text, ""), `'"`)
+	return strings.ContainsAny(text, `'"`) && strings.ContainsAny(quoted.ReplaceAllString(text, ""), `'"`)
 }
 
 func withoutClosingQuote(text string) string {
@@ -202,7 +204,7 @@ func withoutClosingQuote(text string) string {
 // changed returns the directory after cd, or "" if it is unknown.
 func changed(dir, argument string) string {
 	switch {
-	case argument == "" || argument == "-" || strings.ContainsAny(argument, "*?${`"):
+	case argument == "" || argument == "-" || len(dir) > longestRow || strings.ContainsAny(argument, "*?${`"):
 		return ""
 	case path.IsAbs(argument) || argument[0] == '~':
 		return path.Clean(argument)

@@ -48,7 +48,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	if r.AtRisk {
 		own.Status = brief.Fails
 	}
-	r.addReading(&d, &own)
+	r.addReading(&own)
 	r.addBars(&d, &own, goals.Price)
 	if len(d.Gaps) > 0 {
 		if request := RequestOf(r); request != nil {

@@ -78,8 +78,7 @@ func (m *model) outputs() []inventory.Output {
 }
 
 // addReading limits the answer to what was read, and names the levels that other outputs contradict.
-func (r *Result) addReading(d *brief.Draft, own *brief.Entry) {
-	d.Say(brief.Cause, r.otherVolumes())
+func (r *Result) addReading(own *brief.Entry) {
 	m, w := r.model, brief.Words{Units: r.Units}
 	var only []brief.Part
 	switch read := m.in.Reading; {
@@ -89,7 +88,10 @@ func (r *Result) addReading(d *brief.Draft, own *brief.Entry) {
 	default:
 		only = append(only, w.Say("in the output that was read"))
 	}
-	var causes []brief.Part
+	causes := []brief.Part{brief.Text(r.otherVolumes())}
+	if twins := m.in.Reading.Twins; len(twins) > 0 {
+		causes = append(causes, w.Say("the output in %s counts as another host, because nothing shows that it is the same", m.whereIs(twins[0])))
+	}
 	for _, d := range m.disputes[:min(len(m.disputes), 1)] {
 		level, where := format.Share(d.Used, d.volume.total), m.whereIs(d.Output)
 		switch {

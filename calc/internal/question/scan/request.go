@@ -49,7 +49,7 @@ func (r *Result) askForBroker() *Request {
 	d := r.LogDirs[i]
 	request := &Request{Brokers: d.Candidates, File: d.at.broker.Listing, Question: fmt.Sprintf("Which broker has %s?", calc.Printable(d.Name))}
 	request.Help = "Put the line above its output."
-	request.Next = gap.Advise(fmt.Sprintf("a line such as node.id=%d", request.Brokers[0]))
+	request.Next = gap.Advise(fmt.Sprintf("a line such as node.id=%d", observe.Likeliest(request.File, request.Brokers)))
 	return request
 }
 
