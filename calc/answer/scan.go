@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
 // Scan asks what uses the disks of a running cluster, when they are full, and what frees space. The files are a snapshot,
@@ -116,7 +117,7 @@ func (q Scan) ask(j *job) (*Answer, error) {
 		}
 	}
 	a := &Answer{
-		Summary: r.Summary, Assumed: r.Assumed, Warnings: r.Warnings, Detail: r,
+		Summary: r.Summary, Assumed: r.Assumed, Warnings: scan.Warnings(r, q.Details), Detail: r,
 		formats: map[Format]func(io.Writer) error{JSON: writing(r.JSON)},
 		details: func(l layout.Writer) { scan.WriteDetails(l, r, scan.AllRows) }, screenOnly: !q.Details,
 	}
@@ -236,6 +237,9 @@ func (j *job) scanInput(skipUnreadable bool) (in scan.Input, problems []*calc.Fi
 	in.Gaps = append(in.Gaps, s.GapsOf(notices, scenario.Plan{Observes: true})...)
 	for _, n := range notices {
 		in.Warnings = append(in.Warnings, n.String())
+		if n.Kind == kafkaconf.Caveat {
+			in.Caveats = append(in.Caveats, n.String())
+		}
 	}
 	for _, p := range rejected {
 		problems = append(problems, &calc.FieldError{Problem: p.Prefix(p.FieldError().Error())})

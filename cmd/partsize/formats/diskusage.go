@@ -178,11 +178,11 @@ func (f *file) readDiskUsage() error {
 	}
 	switch {
 	case options.apparent:
-		f.warn(kafkaconf.Harmless, 0, "du sizes are apparent sizes; they include preallocated indexes and files that await deletion")
+		f.caveat("du sizes are apparent sizes; they include preallocated indexes and files that await deletion")
 	case rounded:
-		f.warn(kafkaconf.Harmless, 0, "du sizes are rounded up and are allocated blocks, not apparent size; they include indexes and files that await deletion")
+		f.caveat("du sizes are rounded up and are allocated blocks, not apparent size; they include indexes and files that await deletion")
 	default:
-		f.warn(kafkaconf.Harmless, 0, "du sizes are allocated blocks, not apparent size; they include indexes and files that await deletion")
+		f.caveat("du sizes are allocated blocks, not apparent size; they include indexes and files that await deletion")
 	}
 	if guessed {
 		f.warn(kafkaconf.Harmless, 0, "numbers without a unit are read as blocks of %d bytes; for another unit, include the line with the du command and its option, such as du -b", block)
@@ -217,4 +217,9 @@ func partitionOf(name string) (topic string, partition int32, ok bool) {
 	}
 	n, err := strconv.ParseUint(name[dash+1:], 10, 31)
 	return name[:dash], int32(n), err == nil
+}
+
+// caveat warns of something that holds for every file of this format.
+func (f *file) caveat(text string) {
+	f.notice(kafkaconf.Notice{Text: text, Effect: kafkaconf.Harmless, Kind: kafkaconf.Caveat})
 }

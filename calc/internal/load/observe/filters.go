@@ -55,7 +55,8 @@ func addFilters(sources []inventory.Source, inv *inventory.Inventory) {
 	}
 	for _, s := range sources {
 		for _, p := range filterPatterns {
-			if !outputs[output{s.Name, p.format}] || snapshot.Is(s.Data) {
+			isSuperseded := p.format == kafkaconf.FormatDiskUsage && len(inv.LogDirs) > 0 // by the sizes of kafka-log-dirs.sh
+			if !outputs[output{s.Name, p.format}] || snapshot.Is(s.Data) || isSuperseded {
 				continue
 			}
 			text, _ := kafkaconf.Normalize(s.Data[:min(len(s.Data), 1<<20)]) // its reader has accepted it

@@ -22,7 +22,13 @@ type Incident struct {
 	Topic     string // "" if the incident is not about one partition
 	Partition int32
 	Offset    units.Offset // of the first record that recovery has deleted
-	At        units.Millis // of a NoSpace or a Started, read as UTC; 0 if the line has no time
+	At        units.Millis // of a DirFailed or a Started, read as UTC; 0 if the line has no time
+
+	// These describe a DirFailed. Each may be empty.
+	Dirs    []string
+	Error   string // in the operating system's words
+	NoSpace bool   // the error is that of a full disk
+
 	inventory.Place
 }
 
@@ -34,8 +40,8 @@ const (
 	Emptied     IncidentKind = iota // recovery has emptied a segment
 	Uncleanable                     // the log cleaner skips a partition
 	CleanerDied                     // no cleaner thread is left
-	NoSpace                         // a write has failed on a full disk, and the broker has not started since
-	Started                         // the last start, with no failed write after it; only beside a snapshot
+	DirFailed                       // a log directory has failed, and the broker has not started since
+	Started                         // the last start, with no failure after it; only beside a snapshot
 )
 
 // Replica returns the name of the partition's directory, or "".
@@ -65,14 +71,14 @@ var (
 	threadEvent      = regexp.MustCompile(`\[kafka-log-cleaner-thread-(\d+)\][:,]? *(Starting|Error due to)`)
 	loggedBroker     = regexp.MustCompile(`\[(?:BrokerServer id|KafkaServer id|KafkaRaftServer nodeId)=(\d{1,9})\]`)
 	loggedTime       = regexp.MustCompile(`(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)`)
-	noSpace          = regexp.MustCompile(`Exception: .*No space left on device`) // a shell prints the same words
 	containerPrefix  = regexp.MustCompile(`^([\w.-]{1,79}) *\| `)
 )
 
-// logLine is a line about a full disk, recovery, the log cleaner or a start.
+// logLine is a line about a failed log directory, recovery, the log cleaner or a start.
 type logLine struct {
-	text string
-	time string // sorts as text; "" if the line has none
+	text    string
+	time    string // sorts as text; "" if the line has none
+	ioError string // in the exception that follows it, or ""
 	inventory.Place
 }
 
@@ -109,7 +115,7 @@ func isOfInterest(text string) bool {
 			return true
 		}
 	}
-	return noSpace.MatchString(text)
+	return reportsFailedDir(text)
 }
 
 // readLogs returns the logs in a file, or nil. Docker Compose interleaves those of several containers.
@@ -123,9 +129,16 @@ func readLogs(s inventory.Source) (logs []*brokerLog) {
 	}
 	byContainer := map[string]*brokerLog{}
 	var number int64
-	var failure string // the last line that an exception can follow, which has no time of its own
+	var failure string      // the last line that an exception can follow, which has no time of its own
+	var awaiting *brokerLog // its last line reports a failed log directory, and no other entry has begun since
 	for line := range strings.Lines(text.Full) {
 		number++
+		if awaiting != nil && loggedTime.MatchString(line) {
+			awaiting = nil
+		} else if awaiting != nil {
+			last := &awaiting.lines[len(awaiting.lines)-1]
+			last.ioError = cmp.Or(last.ioError, errorOf(line))
+		}
 		if strings.Contains(line, " ERROR ") || strings.Contains(line, " WARN ") {
 			failure = line
 		}
@@ -143,10 +156,10 @@ func readLogs(s inventory.Source) (logs []*brokerLog) {
 		log.id = cmp.Or(id, log.id)
 		if isOfInterest(line) {
 			time := timeOf(line)
-			if time == "" && noSpace.MatchString(line) {
-				time = timeOf(failure)
+			if reportsFailedDir(line) {
+				time, awaiting = cmp.Or(time, timeOf(failure)), log
 			}
-			log.lines = append(log.lines, logLine{line, time, inventory.Place{File: s.Name, Line: number}})
+			log.lines = append(log.lines, logLine{line, time, errorOf(line), inventory.Place{File: s.Name, Line: number}})
 		}
 	}
 	if id, ok := idInName(s.Name); ok && len(logs) == 1 && logs[0].id == nil {
@@ -195,18 +208,25 @@ func (l *brokerLog) isDated() bool {
 	return !slices.ContainsFunc(l.lines, func(line logLine) bool { return line.time == "" })
 }
 
-// incidents returns the emptied segments, and the failures of writes and of the log cleaner since their last start.
+// incidents returns the emptied segments, and the failures of log directories and of the log cleaner since their last start.
 func (l *brokerLog) incidents() []Incident {
 	var emptied, skipped []Incident
 	var died, last *Incident
 	alive := map[string]bool{} // by the number of the cleaner thread
-	sawStart := false
+	sawStart, failsInStart := false, false
 	for _, line := range l.lines {
 		incident := Incident{Broker: l.id, Place: line.Place}
 		thread := threadEvent.FindStringSubmatch(line.text)
-		if noSpace.MatchString(line.text) {
-			last = &Incident{Kind: NoSpace, Broker: l.id, At: line.at(), Place: line.Place}
-		} else if strings.Contains(line.text, brokerStartMessage) {
+		switch isStart := strings.Contains(line.text, brokerStartMessage); {
+		case reportsFailedDir(line.text):
+			if last == nil || last.Kind != DirFailed {
+				last = &Incident{Kind: DirFailed, Broker: l.id, Place: line.Place}
+			}
+			last.add(line)
+			failsInStart = failedAtStart.MatchString(line.text) || failsInStart && !strings.Contains(line.text, shutdownMessage)
+		case isStart && failsInStart: // the broker has started without that log directory
+			failsInStart = false
+		case isStart:
 			last = &Incident{Kind: Started, Broker: l.id, At: line.at(), Place: line.Place}
 		}
 		switch {

@@ -23,10 +23,11 @@ type listing struct {
 	outside    []snapshot.Entry // directories that are in no log directory
 	latest     units.Millis     // the last write in any log directory; 0 if there are no dates
 	zoned      bool             // the dates have a time zone
+	offset     units.Millis     // of that zone from UTC, at the last write
 	subMilli   bool             // the dates are more precise than milliseconds
 	rounded    bool
 	missing    int  // number of partition directories whose files are not listed
-	unnamed    bool // a partition directory has no name, and counts as [unnamedTopic]
+	unnamed    bool // a partition directory has no name, and counts as [UnnamedTopic]
 	ofDu       bool // it has only the sizes of du
 	filtered   bool // that du leaves out partitions
 	keepsOlder bool // it has replaced only part of an earlier listing
@@ -62,8 +63,8 @@ var (
 
 const metadataDir = "__cluster_metadata-0"
 
-// unnamedTopic stands for the topic of a listing that does not show its directory.
-const unnamedTopic = "TOPIC"
+// UnnamedTopic stands for the topic of a listing that does not show its directory.
+const UnnamedTopic = "TOPIC"
 
 // isCheckpoint reports whether a file is one that each log directory has.
 func isCheckpoint(name string) bool {
@@ -79,11 +80,14 @@ func (r *listingReader) finish() (*listing, error) {
 	if len(r.dirs) == 0 {
 		return nil, nil
 	}
-	l, coarse := new(listing), false
+	l, coarse, newest := new(listing), false, units.Millis(0)
 	r.dateYearless()
 	for _, d := range r.dirs {
 		for _, f := range d.files {
 			coarse = coarse || f.Coarse
+			if f.Modified > newest {
+				newest, l.offset = f.Modified, f.Offset
+			}
 			l.zoned, l.subMilli, l.rounded = l.zoned || f.Zoned, l.subMilli || f.SubMilli, l.rounded || f.Rounded
 		}
 		l.latest = max(l.latest, d.lastWrite())
@@ -103,7 +107,7 @@ func (r *listingReader) finish() (*listing, error) {
 		}
 		name, ok := parsePartitionDir(path.Base(d.path))
 		if !ok && len(r.dirs) == 1 && kindOf(path.Base(d.path)) == snapshot.KindOther && slices.ContainsFunc(d.files, isSegment) {
-			name, ok, l.unnamed = partitionName{unnamedTopic, 0}, true, true
+			name, ok, l.unnamed = partitionName{UnnamedTopic, 0}, true, true
 		}
 		if !ok || !slices.ContainsFunc(d.files, isSegment) {
 			continue

@@ -36,9 +36,15 @@ func (r *reading) withoutOlder(outputs []*output, inv *inventory.Inventory) (all
 			if isDated && older.listedAt > next.listedAt { // the dates know better
 				older, next = next, older
 			}
-			before := *older
+			before, wasFiltered := *older, next.listing != nil && next.listing.filtered
 			notices := append(next.replaceVolumes(older), next.replaceListing(older)...)
 			inv.Warnings = append(inv.Warnings, notices...)
+			if wasFiltered && !next.listing.filtered {
+				// The earlier output has what a pipe has cut from this one.
+				inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n inventory.Notice) bool {
+					return n.File == next.name && (n.Kind == kafkaconf.SomeReplicas || n.Kind == kafkaconf.Unexplained)
+				})
+			}
 			if notices != nil {
 				next.earlier, older.earlier = slices.Concat(next.earlier, older.earlier, r.noteReplaced(before, older, next, isDated)), nil
 			}
@@ -155,8 +161,8 @@ func (out *output) replaceListing(older *output) []inventory.Notice {
 	if !replaced {
 		return nil
 	}
+	merged.filtered = next.filtered && old.filtered
 	if merged.keepsOlder = partly; partly {
-		merged.filtered = next.filtered && old.filtered
 		merged.missing, merged.rounded = merged.missing+old.missing, merged.rounded || old.rounded
 	}
 	older.listing, out.listing = nil, &merged

@@ -177,7 +177,7 @@ func (r *reading) besideSnapshot(snapshots []inventory.Source, all *inventory.In
 		}
 	}
 	for _, in := range r.used {
-		if snapshot.Is(in.Data) || r.rows[in.rows[0]].isLog {
+		if row := r.rows[in.rows[0]]; snapshot.Is(in.Data) || row.isLog || row.kind() == shell.Du {
 			continue
 		}
 		inv.Warnings = append(inv.Warnings, inventory.Notice{

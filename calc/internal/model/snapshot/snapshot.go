@@ -45,7 +45,9 @@ type Broker struct {
 	LogDirs      []LogDir          `json:"log_dirs,omitempty"`
 
 	Listing string  `json:"listing,omitempty"`     // name of the file with the output of ls
-	Other   []Entry `json:"other_files,omitempty"` // listed directories outside the log directories
+	Other   []Entry `json:"other_files,omitempty"` // listed files and directories outside the log directories
+	// UTCOffset is that of the dates in the listing, in minutes. It is nil if they have no time zone.
+	UTCOffset *int32 `json:"utc_offset_minutes,omitempty"`
 }
 
 // The states of a broker. The state is empty in a snapshot that was built from files.

@@ -75,6 +75,8 @@ func (f *File) setDate(layout string, fields []string) bool {
 	date, err := time.ParseInLocation(layout, strings.Join(fields, " "), time.UTC)
 	if err == nil && date.UnixMilli() > 0 {
 		f.Modified, f.SubMilli = units.Millis(date.UnixMilli()), date.Nanosecond()%1e6 != 0
+		_, seconds := date.Zone()
+		f.Offset = units.Millis(seconds) * units.Second
 	}
 	return err == nil
 }

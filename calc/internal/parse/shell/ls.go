@@ -18,6 +18,7 @@ type File struct {
 	Coarse   bool         // the date has no seconds
 	Yearless bool         // the date has no year; see [DateYearless]
 	Zoned    bool         // the date has a time zone
+	Offset   units.Millis // of that time zone from UTC
 	SubMilli bool         // the date has digits after the milliseconds that are not all 0
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -45,11 +44,9 @@ func (m *model) mostReplicas(v *volume) (most calc.Bytes, ok bool) {
 	return most, ok
 }
 
-// forAnyCandidate says that a statement about a volume does not depend on its broker, and how to name that.
-func (m *model) forAnyCandidate(v *volume) brief.Part {
-	b := v.dirs[0].Broker
-	id := observe.Likeliest(b.Listing, m.in.Reading.Candidates[b.ID])
-	return brief.Words{}.Say("that holds whichever broker this is; to say which, put a line such as node.id=%d above the output of df", id)
+// forAnyCandidate says that a statement about a volume does not depend on its broker.
+func forAnyCandidate() brief.Part {
+	return brief.Words{}.Say("that holds whichever broker this is")
 }
 
 // largestOnAll returns the topic that is the largest on a volume for every candidate, and its least size there, or nil.

@@ -67,7 +67,7 @@ func (a *adviser) moveStrays(c *cause) *FirstStep {
 func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 	m, v := a.model, a.d.dir.volume
 	size, broker := a.Units.Size(c.today), brokerName(v.dirs[0].Broker)
-	switch files := v.otherFiles(); {
+	switch files := m.otherFiles(v); {
 	case m.platform == inMSK:
 		return a.makeRoom()
 	case v.hiddenFromDu() > c.today/2:
@@ -78,9 +78,9 @@ func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 	case sizeOf(files) > c.today/2:
 		freed := min(sizeOf(files), c.today)
 		step := a.removes(c, FirstMoveFiles,
-			fmt.Sprintf("Check who uses %s. Moving these files off the volume brings it to %s.", m.largestEntries(files), a.levelWithout(freed)),
+			fmt.Sprintf("Check who uses %s. Moving that off the volume brings it to %s.", m.largestEntries(files), a.levelWithout(freed)),
 			"An open file frees nothing until it is closed.")
-		if slices.ContainsFunc(files, func(e snapshot.Entry) bool { return e.Kind == snapshot.KindTotal }) {
+		if slices.ContainsFunc(files, func(e snapshot.Entry) bool { return e.Modified == 0 }) { // du does not show what is below a name
 			step.Note = sentences(step.Note, "Leave any directory that has a meta.properties, because it is Kafka's.")
 		}
 		step.enough = freed >= a.need

@@ -170,6 +170,11 @@ func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 		}
 		return max(used, 0)
 	}
+	// A disk that is within the limit once Kafka has deleted what it will is no case for a reassignment.
+	pending := slices.DeleteFunc(slices.Clone(own), func(part explained) bool { return !part.finding.isPending() })
+	if v.total > 0 && len(pending) > 0 && rest(v, pending) <= r.model.limit().Of(v.total) {
+		return nil, 0
+	}
 	var used, capacity calc.Bytes
 	weight := cmp.Or(v.total, calc.TiB)
 	for _, other := range r.model.volumes {
@@ -180,6 +185,9 @@ func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 	}
 	return &r.Findings[i], rest(v, own) - scaled(used, weight, capacity)
 }
+
+// isPending reports whether the next retention check should remove a finding.
+func (f *Finding) isPending() bool { return f.ID == AboveSizeLimit || f.ID == RetentionPending }
 
 // blamedOf returns the cause that is blamed, or nil.
 func blamedOf(causes []cause) *cause {

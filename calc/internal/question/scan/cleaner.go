@@ -33,7 +33,7 @@ func loggedStall(i *observe.Incident) Finding {
 	f := Finding{
 		ID: CleanerStalled, Broker: i.Broker, Title: "The log cleaner has died",
 		Cause:    "The broker compacts no topic until it restarts.",
-		Evidence: fmt.Sprintf("%s:%d shows that the cleaner thread has died.", i.File, i.Line),
+		Evidence: fmt.Sprintf("%s shows that the cleaner thread has died.", lineName(i.Place)),
 		Next:     "Fix the error in the lines after it. Then restart the broker, but only if its volumes have room.",
 		logged:   true,
 	}
@@ -42,7 +42,7 @@ func loggedStall(i *observe.Incident) Finding {
 		f.Topic = &i.Topic
 		f.subject = i.Topic
 		f.Cause = "After an error, the log cleaner skips a partition until the broker restarts."
-		f.Evidence = fmt.Sprintf("%s:%d shows that %s is marked as uncleanable.", i.File, i.Line, i.Replica())
+		f.Evidence = fmt.Sprintf("%s shows that %s is marked as uncleanable.", lineName(i.Place), i.Replica())
 	}
 	return f
 }

@@ -139,7 +139,7 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 			text = sentences(f.Title+".", f.Cause, f.Evidence)
 		}
 		if r.Failure == nil && (f.ID == EmptyBroker || f.ID == UnevenDisks && !r.AtRisk && len(r.WhatIf) == 0) {
-			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: balanceStep, For: "the disks after balancing"}}})
+			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: r.balanceStep(), For: "the disks after balancing"}}})
 		}
 		if others[i] != nil {
 			text = sentences(text, fmt.Sprintf(also, firstOf(others[i], 3)))

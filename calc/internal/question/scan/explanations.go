@@ -108,7 +108,7 @@ func (m *model) compactionLag(t *topic) *Finding {
 	return &Finding{
 		ID: CompactionLag, Title: fmt.Sprintf("A compaction lag keeps topic %s from being compacted", t.Name),
 		Cause: "The log cleaner skips the records that are younger than min.compaction.lag.ms.",
-		Evidence: fmt.Sprintf("Its min.compaction.lag.ms is %s, and %s of its replicas is younger.",
+		Evidence: fmt.Sprintf("The topic's min.compaction.lag.ms is %s, and %s of its replicas is younger.",
 			format.Duration(t.today.log.MinCompactionLagMs), m.units.Size(size)),
 		Next: "If no consumer needs the older values of a key for that long, lower the lag.",
 	}
@@ -137,13 +137,13 @@ func (m *model) activeSegment(t *topic) *Finding {
 	}
 	f := &Finding{
 		ID: ActiveSegment, Title: fmt.Sprintf("The active segments of topic %s are not compacted", t.Name),
-		Cause:    "The log cleaner compacts a segment only after it has rolled.",
-		Evidence: fmt.Sprintf("They have %s, and Kafka compacts a segment only after it has rolled.", m.units.Size(size)),
+		Cause:    "Most of the topic is in its active segments.",
+		Evidence: fmt.Sprintf("Kafka compacts a segment only after it has rolled, and the active ones have %s.", m.units.Size(size)),
 		Next:     "A lower segment.ms rolls them sooner.",
 	}
 	if t.today.segmentKnown {
-		f.Evidence = fmt.Sprintf("They have %s, and are compacted only after they roll, at %s or after %s.",
-			m.units.Size(size), m.units.Size(t.today.log.SegmentBytes), format.Duration(t.today.log.MaxSegmentMs()))
+		f.Evidence = fmt.Sprintf("Kafka compacts a segment only after it has rolled, at %s or after %s. The active ones have %s.",
+			m.units.Size(t.today.log.SegmentBytes), format.Duration(t.today.log.MaxSegmentMs()), m.units.Size(size))
 	}
 	return f
 }
@@ -203,7 +203,7 @@ func (m *model) sizeLimits(t *topic, overcommitted map[*volume]calc.Bytes) *Find
 		ID: SizeLimits, Broker: idOf(d.Broker), Path: &d.Path,
 		Title: fmt.Sprintf("Size limits let topic %s grow to %s on a disk of %s", t.Name, m.units.Size(allowed[worst]), m.units.Size(worst.total)),
 		Cause: fmt.Sprintf("%s applies to each partition, and no time limit ends the growth sooner.", key),
-		Evidence: fmt.Sprintf("Its %s is %s per partition. In %s, the size limits allow another %s, and only %s is free.",
+		Evidence: fmt.Sprintf("The topic's %s is %s per partition. In %s, the size limits allow another %s, and only %s is free.",
 			key, m.units.Size(limit), d.name(), m.units.Size(overcommitted[worst]), m.units.Size(max(worst.usable, 0))),
 		Next: "Add disk space. Otherwise, --free SIZE shows what a lower limit would delete.",
 	}
@@ -267,7 +267,7 @@ func (m *model) hotPartition(t *topic) *Finding {
 		ID:       HotPartition,
 		Title:    fmt.Sprintf("Partition %s-%d is %s times as large as the others", t.Name, p.ID, textfmt.Number((size+median/2)/median)),
 		Cause:    "The producers probably send most records with a few keys.",
-		Evidence: fmt.Sprintf("It has %s, and the median is %s. This affects %s.", m.units.Size(size), m.units.Size(median), which),
+		Evidence: fmt.Sprintf("The partition has %s, and the median is %s. This affects %s.", m.units.Size(size), m.units.Size(median), which),
 		Next:     "Check the keys of the records. More partitions do not split a single key.",
 	}
 }

@@ -144,7 +144,7 @@ func (m *model) failure() *Failure {
 		f.Leaderless = append(f.Leaderless, leaderless(t.Topic)...)
 	}
 	f.NoController = m.lacksController(len(f.Unreachable) > 0)
-	if len(f.Stopped)+len(f.Offline)+len(f.Full)+len(f.Leaderless) == 0 && !f.NoController && !f.LostMetadata && !m.logShowsFullDisk() {
+	if len(f.Stopped)+len(f.Offline)+len(f.Full)+len(f.Leaderless) == 0 && !f.NoController && !f.LostMetadata && !m.logShowsFailure() {
 		return nil
 	}
 	f.Steps = m.recoverySteps(f, nil)

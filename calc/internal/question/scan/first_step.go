@@ -59,7 +59,9 @@ func (r *Result) WithFirstStep(plan func() *Balanced, progress Progress) (*Resul
 	}
 	with, d := *r, r.pressed()
 	a := r.newAdviser(cmp.Or(d, r.fullestBy((*LogDir).used)), r.causes, plan, progress)
-	if d != nil {
+	if d != nil && d.Replicas == 0 && r.causes == nil && r.model.isPartial(d.dir.volume) && d.permille() < nearlyFull {
+		return r, nil // nothing shows what fills the disk, and there is time to ask
+	} else if d != nil {
 		with.FirstStep = a.firstStep()
 	} else if step := a.balancing(); step != nil {
 		with.FirstStep = step.finished()
@@ -71,7 +73,11 @@ func (r *Result) WithFirstStep(plan func() *Balanced, progress Progress) (*Resul
 }
 
 // firstStep returns the step of the blamed cause. If that is not enough, the step of a smaller cause comes first if it is.
+// So does a pending deletion that is enough, because it needs no work.
 func (a *adviser) firstStep() *FirstStep {
+	if i := slices.IndexFunc(a.causes, func(c cause) bool { return c.finding.isPending() && c.peak >= a.need }); i >= 0 {
+		return a.withPrecautions(a.awaitCheck(&a.causes[i]), &a.causes[i])
+	}
 	var own *FirstStep
 	for i := range a.causes {
 		c := &a.causes[i]
@@ -87,7 +93,9 @@ func (a *adviser) firstStep() *FirstStep {
 	}
 	switch {
 	case own == nil:
-		own = a.makeRoom()
+		if own = a.makeRoom(); own.Kind == FirstEnlarge && (a.model.isPartial(a.d.dir.volume) || a.model.lacksConfigs()) {
+			own.Note = sentences(own.Note, "More input may show a fault that is cheaper to fix.")
+		}
 	case own.Kind != FirstEnlarge:
 		own.Note = sentences(own.Note, fmt.Sprintf("That alone is not enough, so also enlarge %s.", a.largerDisks()))
 	}
@@ -106,7 +114,7 @@ func (a *adviser) withPrecautions(step *FirstStep, done *cause) *FirstStep {
 			small = append(small, fmt.Sprintf("%s of stray replicas", a.Units.Size(c.today)))
 		}
 	}
-	if files := a.d.dir.volume.otherFiles(); (done == nil || done.id != NotInReplicas) && millionths(sizeOf(files), valueOf(a.d.Capacity)) >= minorBelow {
+	if files := a.model.otherFiles(a.d.dir.volume); (done == nil || done.id != NotInReplicas) && millionths(sizeOf(files), valueOf(a.d.Capacity)) >= minorBelow {
 		small = append(small, a.model.largestEntries(files))
 	}
 	if isNearlyFull && small != nil {
@@ -129,7 +137,7 @@ func (a *adviser) stepsBeforeOptions() []FirstStep {
 	a.mayDelete = true
 	for i := range a.causes {
 		c := &a.causes[i]
-		if isPending := c.id == AboveSizeLimit || c.id == RetentionPending; !c.blamed && !isPending && (a.need <= 0 || c.peak < a.need) {
+		if !c.blamed && !c.finding.isPending() && (a.need <= 0 || c.peak < a.need) {
 			continue
 		}
 		step := c.step(a, c)
@@ -144,10 +152,7 @@ func (a *adviser) stepsBeforeOptions() []FirstStep {
 // Remedy returns the first step of a result of [Result.WithFirstStep] for a brief, or nil.
 func Remedy(r *Result) *brief.Remedy {
 	s := r.FirstStep
-	switch {
-	case s == nil && r.spread != nil && r.spread.even && r.LogDirs[0].Capacity == nil && len(r.WhatIf) == 0 && r.Failure == nil:
-		return &brief.Remedy{Text: "The disks are even, so balancing frees nothing."}
-	case s == nil:
+	if s == nil {
 		return nil
 	}
 	remedy := &brief.Remedy{

@@ -2,6 +2,7 @@ package scan
 
 import (
 	"cmp"
+	"path"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -84,6 +85,9 @@ func (m *model) logDirResults() []LogDir {
 			}
 			if partial {
 				r.NotInReplicas = nil
+			}
+			if partial && len(d.replicas) > 0 {
+				r.Used = new(max(d.Replicas, totalOf(d.Broker, path.Clean(d.Path))))
 			}
 			if forecast && v.total > 0 {
 				r.EarlyNotice = v.notice

@@ -123,7 +123,7 @@ func (m *model) emptiedSegments() *Finding {
 		ID: SegmentsEmptied, Broker: first.Broker,
 		Title:    fmt.Sprintf("Recovery has emptied segments of %s", firstOf(names, 2)),
 		Cause:    "On a full disk, recovery takes a failed write for corruption. It then deletes the segment's records, and all later ones.",
-		Evidence: fmt.Sprintf("%s:%d shows that the records from offset %d on were deleted.", first.File, first.Line, first.Offset),
+		Evidence: fmt.Sprintf("%s shows that the records from offset %d on were deleted.", lineName(first.Place), first.Offset),
 		Next: "Stop automatic restarts, and make room before the next start. A follower copies the records again from its leader. " +
 			"Without another replica, they are lost.",
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/inventory"
 )
 
 // This file has the steps that make room for data that stays: balancing, moves, a lower local retention, and larger disks.
@@ -22,8 +23,15 @@ type Balanced struct {
 	FullIn  calc.Millis // or [calc.Never]
 }
 
-// balanceStep is the command that plans the moves.
-const balanceStep = "cluster … placement=balanced"
+// balanceStep returns the command that plans the moves. Unlike scan, it reads a pipe only if that is named.
+//
+//text:no
+func (r *Result) balanceStep() string {
+	if slices.ContainsFunc(r.Outputs, func(o inventory.Output) bool { return o.File == "-" }) {
+		return "cluster - … placement=balanced"
+	}
+	return "cluster … placement=balanced"
+}
 
 // makeRoom returns the first of these steps that is enough. Larger disks always are, but do not count as such, so that the step of
 // any cause comes before them.
@@ -96,7 +104,7 @@ func (a *adviser) balancing() *FirstStep {
 	}
 	step := &FirstStep{
 		Kind: FirstBalance, Text: w.Sentences(effect), Note: "The moves delete nothing.", Settings: []string{"placement=balanced"},
-		typed: balanceStep, within: byHand, enough: lasts && m.limit().Status(b.Fullest.Bytes, b.Fullest.Size) == brief.OK,
+		typed: r.balanceStep(), within: byHand, enough: lasts && m.limit().Status(b.Fullest.Bytes, b.Fullest.Size) == brief.OK,
 	}
 	if b.Copied > 0 {
 		step.Note = fmt.Sprintf("The moves copy %s, and delete nothing.", r.Units.Size(b.Copied))

@@ -20,10 +20,16 @@ const (
 	mostBehindUTC = 12 * calc.Hour
 )
 
-// withNewestEvidence returns the input without the failed writes that precede its scan, and without the states of brokers that
+// withNewestEvidence returns the input without the failures that precede its scan or listing, and without the states of brokers that
 // a later line of a log contradicts.
 func withNewestEvidence(in Input) Input {
-	if in.Cluster.BootstrapServer == "" || in.Incidents == nil {
+	if in.Incidents == nil {
+		return in
+	}
+	in.Incidents = slices.DeleteFunc(slices.Clone(in.Incidents), func(i observe.Incident) bool {
+		return i.Kind == observe.DirFailed && isWrittenSince(in.Cluster.Snapshot, i)
+	})
+	if in.Cluster.BootstrapServer == "" {
 		return in
 	}
 	s := *in.Cluster.Snapshot
@@ -46,7 +52,7 @@ func withNewestEvidence(in Input) Input {
 				missing := fmt.Sprintf("a scan since %s has started again", brokerName(b))
 				in.Gaps = append(slices.Clip(in.Gaps), gap.Gap{Missing: missing, Next: gap.Advise("a new snapshot of partsize scan")})
 			}
-		case i.Kind != observe.NoSpace:
+		case i.Kind != observe.DirFailed:
 			kept = append(kept, i)
 		case b != nil && showsFailure(*b), b == nil && slices.ContainsFunc(s.Brokers, showsFailure): // the scan knows it
 		case isNewer:
@@ -58,7 +64,7 @@ func withNewestEvidence(in Input) Input {
 			}
 		case !isLive && (i.At == 0 || i.At > s.TakenAt-mostBehindUTC):
 			in.Warnings = append(slices.Clip(in.Warnings),
-				i.Prefix("a write failed on a full disk, possibly after the snapshot; if the broker is down, do not start it, and scan again"))
+				i.Prefix("a log directory failed, possibly after the snapshot; if the broker is down, do not start it, and scan again"))
 		}
 	}
 	in.Incidents = kept

@@ -62,7 +62,7 @@ func (m *model) spaceFindings(v *volume) (all []Finding) {
 
 // notInReplicas returns the finding for the other data on a volume, or nil if that is normal. kafkas is the part that has other findings.
 func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
-	d, listed := v.dirs[0], v.otherFiles()
+	d, listed := v.dirs[0], m.otherFiles(v)
 	for _, dir := range v.dirs {
 		if i := slices.IndexFunc(dir.Other, func(e snapshot.Entry) bool { return e.Kind == snapshot.KindMetadata && e.Bytes >= calc.MiB }); i >= 0 {
 			listed = append(listed, dir.Other[i])
@@ -73,7 +73,7 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 	most, isBound := m.mostReplicas(v)
 	switch {
 	case isBound && d.Used != nil:
-		outside, normal = *d.Used-most, v.total/20
+		outside, normal = *d.Used-most-kafkas, v.total/20
 	case v.total == 0:
 		outside, normal = sizeOf(listed), max(v.replicas/10, calc.GiB)
 	case m.isPartial(v):
@@ -113,7 +113,7 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 	case len(listed) > 0:
 		f.entries = fmt.Sprintf("The largest other entries are %s.", m.largestEntries(listed))
 		f.Evidence = sentences(f.Evidence, f.entries)
-		if sizeOf(v.otherFiles()) > outside/2 {
+		if sizeOf(m.otherFiles(v)) > outside/2 {
 			f.Next, f.Commands = "Check who uses them, and move them off the volume. An open file frees nothing until it is closed.", nil
 		}
 	}
@@ -134,9 +134,18 @@ func (v *volume) searchCommands() []string {
 // hiddenFromDu returns the used space of a volume that du does not find below its mount point, or 0 if no file shows that.
 func (v *volume) hiddenFromDu() calc.Bytes {
 	d := v.dirs[0]
-	for _, e := range d.Broker.Other {
-		if e.Kind == snapshot.KindTotal && e.Name == d.Mount && d.Used != nil {
-			return max(*d.Used-e.Bytes, 0)
+	total := totalOf(d.Broker, d.Mount)
+	if total == 0 || d.Used == nil {
+		return 0
+	}
+	return max(*d.Used-total, 0)
+}
+
+// totalOf returns the size that du shows for a directory, or 0.
+func totalOf(b *snapshot.Broker, dir string) calc.Bytes {
+	for _, e := range b.Other {
+		if e.Kind == snapshot.KindTotal && e.Name == dir {
+			return e.Bytes
 		}
 	}
 	return 0
@@ -152,11 +161,15 @@ func isForeign(e snapshot.Entry) bool {
 	return e.Bytes >= calc.MiB && e.Kind == snapshot.KindOther && !kafkas
 }
 
-// otherFiles returns the listed files and directories on a volume that are not Kafka's.
-func (v *volume) otherFiles() (entries []snapshot.Entry) {
+// otherFiles returns the listed files and directories on a volume that are not Kafka's. After a partial listing, any may be Kafka's.
+func (m *model) otherFiles(v *volume) (entries []snapshot.Entry) {
+	isPartial := m.isPartial(v)
+	if isPartial && m.candidateDirs(v) == nil {
+		return nil
+	}
 	for _, d := range v.dirs {
 		for _, e := range d.Other {
-			if isForeign(e) {
+			if isForeign(e) && !isPartial {
 				entries = append(entries, e)
 			}
 		}

@@ -72,11 +72,11 @@ func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 		}
 	}
 	// The input does not show the nodes behind a lost quorum, a partition without a leader or a log.
-	hidden := o.failed == nil && (f.NoController || len(f.Leaderless) > 0 || o.serving == nil && m.logShowsFullDisk())
+	hidden := o.failed == nil && (f.NoController || len(f.Leaderless) > 0 || o.serving == nil && m.logShowsFailure())
 	unknown := hidden || o.unseen != nil
 
 	if o.failed != nil || hidden || o.serving != nil {
-		o.add(o.on.stopRestarts(o.which(), o.allStopped(), len(f.Full)+len(o.short) > 0 || m.logShowsFullDisk()))
+		o.add(m.afterCheck(o.on.stopRestarts(o.which(), o.allStopped(), len(f.Full)+len(o.short) > 0 || m.logShowsFullDisk())))
 	}
 	if f.LostMetadata {
 		o.add(saveStrays())
@@ -194,7 +194,11 @@ func (o *outage) lookAtDisks() {
 		if o.NoController {
 			text = "Run this on each controller, with the path of its metadata log directory."
 		}
-		o.add(newStep(StepListFiles, title, sentences(text, o.on.shell()), listingCommand(&snapshot.Broker{ID: -1})))
+		b := &snapshot.Broker{ID: -1}
+		for _, dir := range o.loggedDirs() {
+			b.LogDirs = append(b.LogDirs, snapshot.LogDir{Path: dir})
+		}
+		o.add(newStep(StepListFiles, title, sentences(text, o.on.shell()), listingCommand(b)))
 	default:
 		b := o.unseen[0]
 		text := fmt.Sprintf("Run this on %s, and add the file to the scan.", brokerName(b))

@@ -489,10 +489,10 @@ func TestTooLargeASizeNamesWhatAStartNeeds(t *testing.T) {
 
 func TestFailedWriteInABrokersLog(t *testing.T) {
 	const (
-		rolled = "[2026-10-13 10:00:00,000] INFO [LocalLog partition=orders-0, dir=/data/a] Rolled new log segment at offset 9\n"
-		failed = rolled + "[2026-10-13 10:00:01,000] ERROR Error while appending records to orders-0 in dir /data/a\n" +
+		rolled = "[2026-10-13 14:10:00,000] INFO [LocalLog partition=orders-0, dir=/data/a] Rolled new log segment at offset 9\n"
+		failed = rolled + "[2026-10-13 14:10:01,000] ERROR Error while appending records to orders-0 in dir /data/a\n" +
 			"java.io.IOException: No space left on device\n\tat java.base/sun.nio.ch.FileDispatcherImpl.write0(Native Method)\n"
-		started = "[2026-10-13 11:00:00,000] INFO [KafkaRaftServer nodeId=1] Kafka Server started\n"
+		started = "[2026-10-13 15:00:00,000] INFO [KafkaRaftServer nodeId=1] Kafka Server started\n"
 		last    = "start-broker remove-cause"
 	)
 	with := func(log string, others ...inventory.Source) *scan.Result {
@@ -510,11 +510,20 @@ func TestFailedWriteInABrokersLog(t *testing.T) {
 	assert.Equal(t, "stop-restarts repair check-room "+last, kinds(with(failed, withFree(90e9))))
 	assert.NotContains(t, found(with(failed, withFree(0))), scan.WriteFailed, "df says it already")
 
+	for why, r := range map[string]*scan.Result{
+		"the log may be in another time zone":  with(strings.ReplaceAll(failed, " 14:10", " 09:10"), withFree(90e9)),
+		"a failed start has written the files": with(strings.ReplaceAll(failed, " 14:10", " 10:03"), withFree(50e6)),
+		"the listing is of another directory":  with(strings.NewReplacer(" 14:10", " 10:03", "/data/a", "/data/b").Replace(failed), withFree(90e9)),
+	} {
+		assert.Contains(t, r.Failure.Steps[0].Title, "is still offline", why)
+	}
+
 	healthy := newCluster(2, 1, TiB).add(topic{name: "t", rate: 1e3, age: day}).file()
 	for name, r := range map[string]*scan.Result{
 		"a later start":         with(failed+started, withFree(90e9)),
+		"a newer listing":       with(strings.ReplaceAll(failed, " 14:10", " 10:03"), withFree(90e9)),
 		"an uneventful log":     with(rolled, withFree(90e9)),
-		"a scan sees it run":    with(failed, healthy),
+		"a scan sees it run":    with(strings.ReplaceAll(failed, " 14:10", " 10:00"), healthy),
 		"beside a healthy scan": with(rolled, healthy),
 	} {
 		assert.Nil(t, r.Failure, name)

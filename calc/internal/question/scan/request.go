@@ -24,7 +24,12 @@ const (
 // RequestOf returns the input that adds most to a result with gaps, or nil if every gap must stay in view.
 func RequestOf(r *Result) *Request {
 	m := r.model
-	if m.BootstrapServer != "" || slices.ContainsFunc(m.in.Gaps, func(g gap.Gap) bool { return !g.Aside || g.Next.Kind == gap.Task }) || len(r.LogDirs) == 0 && len(r.Findings) > 0 {
+	// A complete listing also closes the gaps in the sizes.
+	isPartial := len(r.LogDirs) > 0 && r.LogDirs[0].dir != nil && m.isPartial(r.LogDirs[0].dir.volume)
+	staysInView := func(g gap.Gap) bool {
+		return !g.Aside && (!isPartial || g.About != gap.Usage) || g.Next.Kind == gap.Task
+	}
+	if m.BootstrapServer != "" || slices.ContainsFunc(m.in.Gaps, staysInView) || len(r.LogDirs) == 0 && len(r.Findings) > 0 {
 		return nil
 	}
 	if request := r.askForBroker(); request != nil || r.Failure != nil {
@@ -71,7 +76,7 @@ func (r *Result) askForGrowth() *Request {
 		return nil
 	}
 	request := m.listingOf(r.LogDirs[0].dir)
-	request.Question, request.Help = "How can I free space?", "This needs the list of files."
+	request.Question, request.Help = "What fills the disk?", "This needs the list of files."
 	if len(m.topics) == 0 || m.lacksConfigs() {
 		request.Commands = append(request.Commands, gap.RunTool(configsCommand))
 		request.Help = "This needs the list of files and the topic configs."

@@ -29,6 +29,7 @@ type Input struct {
 	Settings  []calc.Pair          // what-ifs, as "key" or "topic:key"
 	Goals     scenario.Goals       // those among the settings
 	Warnings  []string
+	Caveats   []string        // the warnings that every such input has
 	Gaps      []gap.Gap       // input that was not read, or that was overridden
 	Reading   observe.Reading // how the files were read
 
@@ -95,6 +96,11 @@ func (m *model) result() *Result {
 	r.growth = r.explainGrowth()
 	r.Summary = sentences(r.Headline(0))
 	return r
+}
+
+// Warnings returns the warnings of a result. Only the details have those that every such input has.
+func Warnings(r *Result, details bool) []string {
+	return slices.DeleteFunc(slices.Clone(r.Warnings), func(w string) bool { return !details && slices.Contains(r.model.in.Caveats, w) })
 }
 
 // Decided reports whether the log directories of every broker have a forecast.

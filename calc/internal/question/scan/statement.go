@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -51,7 +52,8 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 	for _, g := range own {
 		entry.Despite = append(entry.Despite, brief.Open{Gap: g})
 	}
-	entry.Causes = append(entry.Causes, r.caveat(own, st.dir == nil)...)
+	assumed, caveat := r.caveat(own, st.dir == nil)
+	entry.Causes, entry.Caveat = append(entry.Causes, assumed), caveat
 	return entry, st.finding
 }
 
@@ -204,6 +206,12 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 		st.Reason.Cause, st.next = room, []brief.Part{share}
 	case len(r.LogDirs) == 1 && d.Capacity == nil && *d.Used > 0 && !r.IsOld(now):
 		st.Fact = r.largestTopic()
+		if r.Topics[0].Name == observe.UnnamedTopic && len(r.Topics) == 1 {
+			st.Fact = brief.Stored{Disk: brief.Text("this partition"), Level: d.levelOf(d.used())}
+		}
+		if !m.largest[0].today.limitKnown() {
+			st.next = []brief.Part{brief.Text("Records stay for their topic's retention, whether or not they were consumed.")}
+		}
 	default:
 		st.Reason.Cause = share
 	}
@@ -259,36 +267,37 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 	case !r.blamesFinding() || f != r.causes[0].finding || f.isOfPlacement():
 		return nil
 	case f.ID == NotInReplicas && r.model.candidateDirs(f.volume) != nil:
-		return []brief.Part{r.model.forAnyCandidate(f.volume)}
+		return []brief.Part{forAnyCandidate()}
 	case f.ID == NotInReplicas && f.volume.hiddenFromDu() <= f.bytes/2: // the first step names the files
 		return []brief.Part{brief.Text(fmt.Sprintf("Replicas use %s of that disk.", r.Units.Size(f.volume.replicas)))}
 	}
 	return []brief.Part{brief.Text(f.Evidence)}
 }
 
-// caveat says what some gaps leave open, so that no fact reads as a promise.
-func (r *Result) caveat(gaps []gap.Gap, several bool) []brief.Part {
+// caveat says what the figures assume, and what some gaps leave open, so that no fact reads as a promise. Each may be nil.
+func (r *Result) caveat(gaps []gap.Gap, several bool) (assumed, open brief.Part) {
 	m, estimate := r.model, r.estimate()
 	if len(gaps) == 0 || len(r.LogDirs) == 0 && m.BootstrapServer == "" || !r.HasForecast() {
-		return []brief.Part{estimate}
+		return estimate, nil
 	}
 	isPartlyListed := func(v *volume) bool { return v.replicas > 0 && m.isPartial(v) }
 	doubt := brief.MayStillFill{Several: several && len(r.LogDirs) > 1}
 	switch {
 	case m.BootstrapServer != "" || slices.ContainsFunc(m.topics, (*topic).isUnmodeled) || slices.ContainsFunc(m.volumes, isPartlyListed): // the gaps say why
-		return []brief.Part{brief.NotRuledOut(gaps)}
+		return nil, brief.NotRuledOut(gaps)
 	case r.LogDirs[0].Peak == nil && m.growth > 0 && r.LogDirs[0].Capacity != nil:
 		doubt.Because = brief.OnlyGrowth
 	case r.LogDirs[0].Peak == nil:
 		doubt.Because = brief.NoForecast
+		return nil, doubt
 	case !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady }):
-		return []brief.Part{estimate, brief.NotRuledOut(gaps)}
+		return estimate, brief.NotRuledOut(gaps)
 	case m.tried.estimated:
 		doubt.Because = brief.EstimatedDeletion
 	default:
 		doubt.Because = brief.Estimated
 	}
-	return []brief.Part{doubt}
+	return doubt, nil
 }
 
 // mainFinding returns the finding that is to blame. If none is and no disk is too full, it returns the first that is not minor, or nil.
@@ -319,10 +328,21 @@ func (r *Result) largestTopic() explain.Largest {
 	for _, t := range r.Topics {
 		largest.Total = sum(largest.Total, valueOf(t.Bytes))
 	}
+	largest.Total = sum(largest.Total, r.onlyInTotals())
 	if len(r.LogDirs) == 1 {
 		largest.Path = shownPath(r.LogDirs[0].Path)
 	}
 	return largest
+}
+
+// onlyInTotals returns the size that du shows in the totals of log directories, without a line for its replicas.
+func (r *Result) onlyInTotals() (size calc.Bytes) {
+	for _, d := range r.LogDirs {
+		if d.dir != nil {
+			size = sum(size, *d.Used-d.dir.Replicas)
+		}
+	}
+	return size
 }
 
 // largestShare returns the share of the largest topic, or nil if there is no other one to compare it with.
@@ -331,7 +351,7 @@ func (r *Result) largestShare() brief.Part {
 		return nil
 	}
 	t := r.largestTopic()
-	return brief.TopicShare{Topic: t.Topic, Bytes: t.Bytes, Total: t.Total, Partial: r.model.unlistedReplicas() != nil}
+	return brief.TopicShare{Topic: t.Topic, Bytes: t.Bytes, Total: t.Total, Partial: r.model.unlistedReplicas() != nil && r.onlyInTotals() == 0}
 }
 
 // unlistedReplicas returns the gaps of the volumes that are listed only in part. Another topic may be the largest there.

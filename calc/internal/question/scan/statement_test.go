@@ -166,10 +166,10 @@ func TestRemedy(t *testing.T) {
 	assert.Equal(t, "After balancing, the fullest log directory drops from 81 % to 60 %", plan.Headline)
 
 	assert.Nil(t, remedy(evenPaste.both(), "disk=2TB"), "below the limit")
-	assert.Equal(t, &answer.Remedy{Text: "The disks are even, so balancing frees nothing."}, remedy(evenPaste.both()))
+	assert.Nil(t, remedy(evenPaste.both()), "even, and of unknown size")
 
 	assert.Equal(t, "Enlarge the disks to 1.5 TB, which brings the usage to 80 %.", spaced(remedy(evenPaste.both(), "disk=1.35TB").Text))
-	assert.Equal(t, remedy(evenPaste.both(), "disk=1.35TB"), remedy([]inventory.Source{evenPaste.logDirs()}, "disk=1.35TB"), "missing input replaces no step")
+	assert.Equal(t, remedy(evenPaste.both(), "disk=1.35TB").Text, remedy([]inventory.Source{evenPaste.logDirs()}, "disk=1.35TB").Text, "missing input replaces no step")
 
 	filling := remedy([]inventory.Source{example().file()})
 	assert.False(t, filling.Balances, "the disks are uneven, but a fault fills them")

@@ -19,7 +19,6 @@ const leastUneven = 64 * calc.MiB
 // spread is how the data is spread over the volumes.
 type spread struct {
 	fullest, emptiest *volume
-	even              bool        // no volume is noticeably above the average
 	helps             bool        // balancing takes a tenth from the fullest
 	balanced          brief.Level // of the fullest volume afterwards, if it helps
 }
@@ -57,7 +56,7 @@ func (m *model) findSpread() *spread {
 	}
 	emptiest, fullest := ends()
 	before, average := share(fullest), scaled(million, used, size)
-	s := &spread{fullest: volumes[fullest], emptiest: volumes[emptiest], even: before <= average+average/50}
+	s := &spread{fullest: volumes[fullest], emptiest: volumes[emptiest]}
 	isWorthIt := func(after int64) bool {
 		return after <= before-before/10 && scaled(loads[fullest], before-after, before) >= leastUneven
 	}

@@ -56,6 +56,9 @@ func (r *Result) scope() string {
 			text = fmt.Sprintf("%s on %d hosts", text, hosts)
 		}
 	}
+	if r.Brokers == 0 && len(r.Topics) == 0 && r.model.in.Incidents != nil {
+		text = "A broker's log"
+	}
 	if r.TakenAt != nil {
 		text += ", " + time.UnixMilli(int64(*r.TakenAt)).UTC().Format("2006-01-02 15:04 UTC") //text:no
 	}

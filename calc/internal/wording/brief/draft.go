@@ -90,7 +90,9 @@ type Entry struct {
 	Clause Part // it continues any headline, and outlasts its conditions
 
 	Causes []Part // sentences; those of the highest rank are the cause, and the others become findings
-	Says   Part   // one of the findings below the cause
+	// Caveat ends the cause, and says that missing input leaves the verdict open. A terminal says so at the request, if there is one.
+	Caveat Part
+	Says   Part // one of the findings below the cause
 	// Hypotheses are possible causes, each with the commands that test it. A screen never leaves them out.
 	Hypotheses []Item
 	Fixes      []Fix  // the least harmful first

@@ -70,6 +70,10 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Loss && e.Alerts != nil && e.Causes != nil }) {
 		sentences = slices.Concat(causes, h.below, caveats) // the cause continues the alert
 	}
+	b.causeAlone = format.SpellOut(h.Sentences(append(slices.Clip(sentences), h.costLeftOut(b.Price))...))
+	if caveat == nil { // otherwise a sentence says already that input is missing
+		sentences = append(sentences, b.Answer().Caveat)
+	}
 	b.Cause = format.SpellOut(h.Sentences(append(sentences, h.costLeftOut(b.Price))...))
 }
 

@@ -355,12 +355,16 @@ func (s *screen) findings() (text string) {
 	if !s.style.Details {
 		all = all[:min(len(all)-s.Folded, s.room.findings)]
 	}
-	if s.Cause != "" {
-		all = append([]string{s.Cause}, all...)
+	cause := s.Cause
+	if s.Request != nil && !s.style.Details && (!s.asksElsewhere() || s.isTooFull()) {
+		cause = s.causeAlone
+	}
+	if cause != "" {
+		all = append([]string{cause}, all...)
 	}
 	for i, finding := range all {
 		lines := 4
-		if i == 0 && s.Cause != "" { // it ends with what cannot be ruled out
+		if i == 0 && cause != "" { // it ends with what cannot be ruled out
 			lines = 7
 		}
 		if !s.style.Details {
@@ -374,6 +378,25 @@ func (s *screen) findings() (text string) {
 // effect returns what a fix does, and what it costs.
 func (f Fix) effect() string {
 	return strings.Trim(f.Effect+"; "+advice.Caution(f.Change), "; ")
+}
+
+// asksElsewhere reports whether the first step or a further answer names the missing input. A screen has one request.
+func (s *screen) asksElsewhere() bool {
+	isAboutReading := s.Request != nil && s.Request.Next.Kind == gap.Advice // no output of a command answers it
+	return !s.style.Details && !isAboutReading && (s.AsksItself || s.Remedy != nil && s.Remedy.Command != "")
+}
+
+// isTooFull reports whether a bar warns already, so that nothing on the screen reads as an all-clear.
+func (s *screen) isTooFull() bool {
+	return slices.ContainsFunc(s.Bars, func(bar Bar) bool { return !bar.Aside && bar.Status != OK })
+}
+
+// withheld returns the sentence that stands for [Entry.Caveat] at the request, or "".
+func (s *screen) withheld() string {
+	if s.Cause == s.causeAlone || s.isTooFull() {
+		return ""
+	}
+	return "Without it, a full disk cannot be ruled out."
 }
 
 // steps returns the last block: the fixes, what is missing, assumed or unused, and what to try next.
@@ -395,10 +418,10 @@ func (s *screen) steps() (text string) {
 		add("Fix", s.Remedy.Step)
 	}
 	asked := s.Gaps[:min(s.Deciding, s.room.fixes)]
-	if !s.style.Details && (s.AsksItself || s.Remedy != nil && s.Remedy.Command != "") { // there is one request
+	if s.asksElsewhere() {
 		asked = nil
 	} else if s.Request != nil && !s.style.Details {
-		add("Add", Step{s.Request.Next.Text, textfmt.Sentences(s.Request.Question, s.Request.Help)})
+		add("Add", Step{s.Request.Next.Text, textfmt.Sentences(s.Request.Question, s.Request.Help, s.withheld())})
 		asked = nil
 	}
 	for _, g := range asked {

@@ -1,0 +1,130 @@
+package observe
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file adds the lines of du that are no replicas: totals, other files, and the directories that Kafka has renamed.
+
+// The options of du that set its unit, and that add a line for the sum.
+//
+//text:no
+var (
+	duBlockSize = regexp.MustCompile(` (?:-[a-z]*B ?|--block-size[= ])(\d*)([kKMG]?)`)
+	duUnitFlag  = regexp.MustCompile(` -[a-z]*([bmg])[a-z]*\b| --(b)ytes\b`)
+	duSumFlag   = regexp.MustCompile(` -[a-z]*c| --total\b`)
+)
+
+// duUnit returns the size that a number without a unit counts in an output of du.
+func duUnit(command string, macOS bool) units.Bytes {
+	command, _, _ = strings.Cut(command, "|")
+	if m := duBlockSize.FindStringSubmatch(command); m != nil {
+		unit, _, _ := shell.ParseSize(cmp.Or(m[1], "1")+strings.ToUpper(m[2]), 1)
+		return unit
+	}
+	if m := duUnitFlag.FindStringSubmatch(command); m != nil {
+		return map[string]units.Bytes{"b": 1, "m": units.MiB, "g": units.GiB}[m[1]+m[2]]
+	}
+	if macOS && !strings.Contains(command, "k") {
+		return 512
+	}
+	return units.KiB
+}
+
+// entries returns the lines of an output of du that are no replicas, with their paths as names.
+func (p *piece) entries(macOS bool) (all []snapshot.Entry) {
+	rows, unit := p.Rows, duUnit(p.Command, macOS)
+	if tool, _, _ := strings.Cut(p.Command, "|"); duSumFlag.MatchString(tool) {
+		rows = slices.DeleteFunc(slices.Clone(rows), func(r shell.Row) bool { return !strings.ContainsAny(r.Text, "/.-") })
+	}
+	for _, r := range rows {
+		size, name, ok := shell.DuRow(strings.TrimSpace(r.Text))
+		if !ok || name == "total" || shell.IsMetaFile(name) || shell.IsPartition(name) && path.Base(name) != metadataDir { //text:no
+			continue
+		}
+		if !path.IsAbs(name) && path.IsAbs(p.Dir) {
+			name = path.Join(p.Dir, name)
+		}
+		if bytes, _, ok := shell.ParseRoundedSize(size, unit, strings.Contains(p.Command, "--si")); ok {
+			all = append(all, snapshot.Entry{Name: path.Clean(name), Kind: kindOf(path.Base(name)), Bytes: bytes})
+		}
+	}
+	return all
+}
+
+// addDuEntries adds the entries of each output of du whose broker is known. Of a repeated command, only the last counts.
+func (r *reading) addDuEntries(b *builder, m *matcher) {
+	type run struct {
+		broker       int32
+		dir, command string
+	}
+	seen := map[run]bool{}
+	for _, out := range slices.Backward(r.outputs) {
+		broker := brokerOfDu(b, m, out)
+		macOS := slices.ContainsFunc(out.pieces, func(p *piece) bool { return p.df.unit == 512 })
+		for _, p := range slices.Backward(out.pieces) {
+			row := &r.rows[p.row]
+			if broker == nil || p.Kind != shell.Du || row.State == inventory.OutputReplaced || row.problem != nil && p.hasSizes {
+				continue
+			}
+			key := run{broker.ID, p.Dir, p.Command}
+			if seen[key] && p.Command != "" {
+				continue
+			}
+			seen[key] = true
+			for _, e := range p.entries(macOS) {
+				if addDuEntry(broker, e) && e.Bytes >= units.MiB {
+					row.problem, row.isSuperseded, row.Detail = nil, false, ""
+				}
+			}
+		}
+	}
+}
+
+// brokerOfDu returns the broker that an output names, or that of another output from its host, or nil.
+func brokerOfDu(b *builder, m *matcher, out *output) *snapshot.Broker {
+	if out.id != nil {
+		return b.brokers[*out.id]
+	}
+	known := slices.Concat(m.outputs, m.unmatched)
+	for _, other := range known {
+		if id, matched := m.ids[other]; matched && (other.isSameBroker(out) || len(known) == 1 && out.anyID() == nil && !other.isElsewhere(out)) {
+			return b.brokers[id]
+		}
+	}
+	if out.named != nil && !out.isGuess {
+		return b.brokers[*out.named]
+	}
+	return nil
+}
+
+// addDuEntry adds an entry to its log directory, or else as a total. It reports whether the entry is new.
+func addDuEntry(broker *snapshot.Broker, e snapshot.Entry) bool {
+	to := &broker.Other
+	i := slices.IndexFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return path.Clean(d.Path) == path.Dir(e.Name) })
+	isAbove := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return isWithin(path.Clean(d.Path), e.Name) })
+	switch {
+	case i >= 0 && broker.LogDirs[i].Listed: // ls has shown all of it
+		return false
+	case i >= 0 && !isAbove:
+		to, e.Name = &broker.LogDirs[i].Other, path.Base(e.Name)
+	case !path.IsAbs(e.Name) && !isAbove:
+		return false
+	case e.Kind == snapshot.KindOther:
+		e.Kind = snapshot.KindTotal
+	}
+	if slices.ContainsFunc(*to, func(other snapshot.Entry) bool { return other.Name == e.Name && other.Kind == e.Kind }) {
+		return false
+	}
+	*to = append(slices.Clip(*to), e)
+	return true
+}

@@ -1,0 +1,178 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// This file has the failed log directories that a broker's log shows.
+
+// WriteFailed is the ID of the finding for a failed log directory in a broker's log.
+const WriteFailed = "write-failed"
+
+// failedWrites returns the failures of log directories that nothing has ended.
+func (m *model) failedWrites() (failed []observe.Incident) {
+	for _, i := range m.in.Incidents {
+		if i.Kind == observe.DirFailed {
+			failed = append(failed, i)
+		}
+	}
+	return failed
+}
+
+// hasFailedWrite reports whether one of the failed writes is known to be a broker's.
+func (m *model) hasFailedWrite(b *snapshot.Broker) bool {
+	return slices.ContainsFunc(m.failedWrites(), func(i observe.Incident) bool {
+		if i.Broker == nil || b.ID < 0 {
+			return len(m.Brokers) == 1
+		}
+		return *i.Broker == b.ID
+	})
+}
+
+// logShowsFailure reports whether a log shows a failure that may still last.
+func (m *model) logShowsFailure() bool { return m.failedWrites() != nil || m.logShowsFullDisk() }
+
+// logShowsFullDisk reports whether a log shows a full disk that may still be full. Emptied segments are old news once the
+// input shows the brokers.
+func (m *model) logShowsFullDisk() bool {
+	return slices.ContainsFunc(m.in.Incidents, func(i observe.Incident) bool {
+		return i.NoSpace || i.Kind == observe.Emptied && len(m.Brokers) == 0
+	})
+}
+
+// loggedDirs returns the log directories that the logs report as failed.
+func (m *model) loggedDirs() (dirs []string) {
+	for _, i := range m.failedWrites() {
+		for _, dir := range i.Dirs {
+			dirs = appendNew(dirs, dir)
+		}
+	}
+	return dirs
+}
+
+// hasFullVolume reports whether any volume was measured as full.
+func (m *model) hasFullVolume() bool {
+	for i := range m.Brokers {
+		if slices.ContainsFunc(placesOf(&m.Brokers[i]), m.isFull) {
+			return true
+		}
+	}
+	return false
+}
+
+// writeFailed returns the finding for a failed log directory, or nil. A volume that was measured as full needs none.
+func (m *model) writeFailed() *Finding {
+	failed := m.failedWrites()
+	if failed == nil || m.hasFullVolume() && failed[0].NoSpace {
+		return nil
+	}
+	first := failed[0]
+	f := &Finding{
+		ID: WriteFailed, Broker: first.Broker, Title: "A log directory has failed",
+		Cause:    "Kafka takes a log directory offline after an I/O error, until the broker restarts.",
+		Evidence: fmt.Sprintf("%s shows the failure, and no start after it.", lineName(first.Place)),
+		Next:     "Follow the recovery steps. If the broker has started since, add its newer log.",
+	}
+	switch dirs := calc.Printable(firstOf(first.Dirs, 2)); {
+	case first.NoSpace && dirs == "":
+		f.Title = "A broker has run out of disk space"
+	case first.NoSpace:
+		f.Title = fmt.Sprintf("A broker has run out of disk space in %s", dirs)
+	case dirs != "":
+		f.Title = fmt.Sprintf("A broker has taken %s offline", dirs)
+	}
+	if first.Dirs != nil {
+		f.Path = &first.Dirs[0]
+	}
+	if first.Error != "" && !first.NoSpace {
+		f.Title = fmt.Sprintf("%s (%s)", f.Title, calc.Printable(first.Error))
+	}
+	if first.At > 0 {
+		f.Evidence = fmt.Sprintf("%s shows the failure on %s, and no start after it.", lineName(first.Place), loggedDate(first))
+	}
+	return f
+}
+
+// loggedDate returns the time of an incident as its log has it.
+func loggedDate(i observe.Incident) string {
+	return time.UnixMilli(int64(i.At)).UTC().Format("2006-01-02 15:04") //text:no
+}
+
+// lineName names a line of a file at the start of a sentence.
+func lineName(p inventory.Place) string {
+	if p.File == "-" {
+		return fmt.Sprintf("Line %d of the input", p.Line)
+	}
+	return fmt.Sprintf("%s:%d", p.File, p.Line)
+}
+
+// afterCheck returns the first recovery step, after a check if only a log shows the failure. The log may be old.
+func (m *model) afterCheck(step Step) Step {
+	failed := m.failedWrites()
+	if failed == nil || m.hasFullVolume() {
+		return step
+	}
+	where := cmp.Or(calc.Printable(firstOf(m.loggedDirs(), 2)), "the log directory")
+	check := "It is offline if the broker is down, or if kafka-log-dirs.sh shows its error."
+	if failed[0].At > 0 {
+		check = sentences(fmt.Sprintf("It failed on %s.", loggedDate(failed[0])), check)
+	}
+	step.Title = fmt.Sprintf("Check that %s is still offline. If so, %s", where, brief.Title(step.Title).Phrase(brief.Words{}))
+	step.Text = sentences(check, step.Text)
+	return step
+}
+
+const (
+	// lastWrites is how close to its logged failure the last write in a log directory is.
+	lastWrites = calc.Minute
+	// Time zones differ by a multiple of zoneStep, up to mostZonesApart.
+	zoneStep       = 30 * calc.Minute
+	mostZonesApart = 14 * calc.Hour
+)
+
+// isWrittenSince reports whether dated listings show later writes in all the log directories that an incident may be about.
+func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
+	type dirID struct{ broker, dir int32 }
+	written := map[dirID]calc.Millis{}
+	for _, t := range s.Topics {
+		for _, p := range t.Partitions {
+			for _, log := range p.Logs {
+				written[dirID{log.Broker, log.Dir}] = max(written[dirID{log.Broker, log.Dir}], log.ListedAt)
+			}
+		}
+	}
+	seen := map[string]bool{}
+	for _, b := range s.Brokers {
+		if i.Broker != nil && b.ID != *i.Broker && (b.ID >= 0 || len(s.Brokers) > 1) {
+			continue
+		}
+		if b.UTCOffset == nil {
+			return false
+		}
+		for k, d := range b.LogDirs {
+			if i.Dirs != nil && !slices.Contains(i.Dirs, path.Clean(d.Path)) {
+				continue
+			}
+			if d.Usable != nil && *d.Usable < maxVolumeReserve { // a start that fails on a full disk writes too
+				return false
+			}
+			// The log's times have no zone. They are probably in that of the listing, unless its last write is the failure in another zone.
+			later := written[dirID{b.ID, int32(k)}] + calc.Millis(*b.UTCOffset)*calc.Minute - i.At
+			if later <= lastWrites || later <= mostZonesApart && (later+lastWrites)%zoneStep <= lastWrites+10*calc.Second {
+				return false
+			}
+			seen[path.Clean(d.Path)] = true
+		}
+	}
+	return i.At > 0 && len(seen) >= max(len(i.Dirs), 1)
+}
