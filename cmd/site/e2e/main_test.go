@@ -65,6 +65,7 @@ func missingTool(t *testing.T, problem string) {
 }
 
 func TestMain(m *testing.M) {
+	flag.Parse()
 	if err := runTests(m); err != nil {
 		fmt.Fprintln(os.Stderr, "e2e:", err)
 		os.Exit(1)
@@ -108,6 +109,14 @@ func runTests(m *testing.M) (err error) {
 	return external.err()
 }
 
+// lessCompiling halves the CPU time of a page that runs only for seconds. Benchmarks do without it.
+var lessCompiling = []chromedp.ExecAllocatorOption{
+	// V8 optimizes only the functions of a long calculation, and not all those that start the program.
+	chromedp.Flag("js-flags", "--wasm-tiering-budget=250000000"),
+	// The tabs of a profile share their compiled code; see [tab.keepProgram].
+	chromedp.Flag("process-per-site", true),
+}
+
 // startChromium starts the shared browser. Every request that is not for loopback goes to proxy.
 func startChromium(profile, proxy string) (stop func(), err error) {
 	path := os.Getenv("CHROMIUM")
@@ -138,6 +147,9 @@ func startChromium(profile, proxy string) (stop func(), err error) {
 		chromedp.WindowSize(1280, 900),
 		chromedp.WSURLReadTimeout(timeout),
 	)
+	if flag.Lookup("test.bench").Value.String() == "" {
+		options = append(options, lessCompiling...)
+	}
 	if os.Geteuid() == 0 {
 		options = append(options, chromedp.NoSandbox) // Chromium refuses to run as root otherwise
 	}

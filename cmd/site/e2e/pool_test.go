@@ -40,6 +40,7 @@ func reusedTab(t testing.TB) (p *tab) {
 			p.close()
 			return
 		}
+		p.keepProgram()
 		p.reset()
 		select {
 		case idleTabs <- p:
@@ -48,6 +49,17 @@ func reusedTab(t testing.TB) (p *tab) {
 		}
 	})
 	return p
+}
+
+// keepProgram opens a second tab that holds the compiled program. V8 reuses the code of a module only while something
+// in the same process refers to it, so without this tab each page would compile the program again.
+func (p *tab) keepProgram() {
+	if p.keepsProgram {
+		return
+	}
+	p.keepsProgram = true
+	keeper := connect(p.t, p.ctx).navigate(siteURL() + "web/icon.svg") // closes with p
+	keeper.run(`window.program = await WebAssembly.compileStreaming(fetch("app.wasm"))`)
 }
 
 // reset removes what a test has left behind. The tab stays on the site, so that it keeps its process.

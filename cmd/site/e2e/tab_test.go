@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
@@ -45,7 +46,8 @@ type tab struct {
 	ctx   context.Context
 	close func()
 
-	hasScripts bool // from beforeLoad, so no other test can reuse the tab
+	hasScripts   bool // from beforeLoad, so no other test can reuse the tab
+	keepsProgram bool // see keepProgram
 
 	mu       sync.Mutex
 	problems []string  // console errors and external requests
@@ -104,6 +106,9 @@ func connect(t testing.TB, parent context.Context, options ...chromedp.ContextOp
 	p := &tab{t: t}
 	p.ctx, p.close = chromedp.NewContext(parent, append(options, chromedp.WithListener(p.listen))...)
 	require.NoError(t, chromedp.Do(p.ctx)) // a timeout here would limit the tab's whole life
+	// No test reads style sheets or the bodies of responses through DevTools, which would copy them all.
+	call(p, css.Disable, cdp.Empty{})
+	call(p, network.Enable, network.EnableParams{MaxTotalBufferSize: new(int64(1)), MaxResourceBufferSize: new(int64(1))})
 	return p
 }
 
