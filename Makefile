@@ -65,10 +65,15 @@ build/text/overlay.json: FORCE
 MODULE  := github.com/partsize/partsize
 HOT     := sim units placement internal/model/usage internal/model/reassign internal/model/striped internal/model/balance internal/base/intmath internal/base/chunked
 COLD    := $(MODULE)/... compress/... crypto/... math/big mime/... net/... regexp/... time vendor/... github.com/maxence-charriere/...
-GCFLAGS := $(COLD:%=-gcflags=%=-l) $(HOT:%=-gcflags=$(MODULE)/calc/%=)
+GCFLAGS := -gcflags=all= $(COLD:%=-gcflags=%=-l) $(HOT:%=-gcflags=$(MODULE)/calc/%=)
 
-# In a first make run or make test, inlining costs more time than it saves. The full counts use Go's defaults, as releases do.
-QUICK := $(if $(PARTSIZE_TESTS),,-gcflags=all=-dwarf=false -gcflags='github.com/...=-dwarf=false -l' $(HOT:%=-gcflags=$(MODULE)/calc/%=-dwarf=false))
+# Inlining costs more time in compiling than it saves in the tests. make test-full and QUICK= use Go's defaults, as releases do.
+QUICK := $(if $(filter exhaustive,$(PARTSIZE_TESTS)),,-gcflags=all=-dwarf=false '-gcflags=github.com/...=-dwarf=false -l' \
+	$(HOT:%=-gcflags=$(MODULE)/calc/%=-dwarf=false))
+
+# The checks compile each package once: with QUICK natively, and with GCFLAGS for the browser. GOFLAGS also reaches the
+# builds that a test or a linter starts. The first of GCFLAGS keeps QUICK out of the site.
+test-quick test-native test-language test-e2e lint-go compat: export GOFLAGS := $(shell go env GOFLAGS) -trimpath $(QUICK)
 
 # Without a version control stamp, a clone and a source archive build the same bytes.
 $(BUILD)/app.wasm: PROGRAM = ./cmd/wasm
@@ -80,7 +85,8 @@ dist: site
 	rm -rf build/release
 	$(GORUN) ./cmd/dist -site $(OUT) -out build/release -version $(VERSION)
 
-PACKAGES := ./...
+# The slowest packages start first.
+PACKAGES := ./app/... ./cmd/... ./...
 
 # PARTSIZE_TESTS=full adds the slow tests, which CI requires.
 ifeq ($(PARTSIZE_TESTS),)
@@ -99,12 +105,12 @@ fuzz:
 	.ci/fuzz.sh $(FUZZTIME)
 
 test-quick:
-	@go $(TEST) $(QUICK) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/question/scan
-	@go $(TEST) $(QUICK) $(addprefix ./calc/internal/,question/why question/remedy question/fit question/solver question/diff \
+	@go $(TEST) -run '^Test(Decisions|Guards)' ./calc/answer ./calc/internal/question/scan
+	@go $(TEST) $(addprefix ./calc/internal/,question/why question/remedy question/fit question/solver question/diff \
 	  load/observe load/scenario model/permit parse/shell wording/brief)
 
 test-native:
-	@echo "go $(TEST) $(PACKAGES)"; go $(TEST) $(QUICK) $(PACKAGES)
+	go $(TEST) $(PACKAGES)
 
 # It builds the CLI in a second language, so only the full counts include it.
 test-language:
@@ -115,16 +121,18 @@ test-wasm: WASM_PACKAGES ?= ./calc/units ./calc/sim ./calc/trace
 test-wasm:
 	@if .ci/need.sh node >/dev/null; then \
 	  echo "$(WASM) $(TEST) $(WASM_PACKAGES)"; \
-	  $(WASM) $(TEST) -exec "'$(CURDIR)/.ci/wasm-exec.sh'" $(WASM_PACKAGES); \
+	  $(WASM) $(TEST) $(GCFLAGS) -exec "'$(CURDIR)/.ci/wasm-exec.sh'" $(WASM_PACKAGES); \
 	elif [ -n "$$CI" ]; then exit 1; \
 	else echo "SKIPPED: the engine's tests in wasm"; fi
 
+# The WebAssembly is built first. Otherwise this target and test-native would both compile the standard library.
 test-e2e:
 	@if chromium=$$(.ci/need.sh chromium); then \
 	  [ -z '$(PARTSIZE_TESTS)$(RUN)' ] || $(MAKE) -s js-tools || [ -z "$$CI" ] || exit 1; \
 	  [ "$(PARTSIZE_TESTS)" != exhaustive ] || .ci/need.sh webkit >/dev/null || [ -z "$$CI" ] || exit 1; \
+	  [ -n "$$PARTSIZE_BUILT" ] || $(MAKE) -s $(BUILD)/app.wasm $(READER) || exit 1; \
 	  echo "cd $(E2E) && go $(TEST)"; \
-	  cd $(E2E) && CHROMIUM="$$chromium" go $(TEST) $(QUICK) -run '$(RUN)'; \
+	  cd $(E2E) && CHROMIUM="$$chromium" go $(TEST) -run '$(RUN)'; \
 	elif [ -n "$$CI" ]; then exit 1; \
 	else echo "SKIPPED: the browser tests"; fi
 
@@ -139,17 +147,18 @@ lint: lint-go lint-js
 lint-js:
 	.ci/lint-js.sh
 
-# Code that runs in the browser is also checked with the browser's build constraints.
-lint-go: STATICCHECK = GOFLAGS="$$(go env GOFLAGS) -trimpath" "$(CURDIR)/build/staticcheck"
+# Packages with files for the browser alone are checked with its build constraints. cmd/wasm only calls package app, so it is
+# checked natively, by its file names. That saves a second analysis of everything that it imports.
+lint-go: BROWSER = $(filter-out ./cmd/wasm/,$(sort $(dir $(shell grep -rl '^//go:build js' $(GODIRS:%=./%)))))
 lint-go:
 	@unformatted=$$(gofmt -l $(GODIRS)); if [ -n "$$unformatted" ]; then \
 	  echo "run gofmt -w on:"; echo "$$unformatted"; exit 1; fi
-	go vet -trimpath ./...
-	$(WASM) vet -trimpath ./cmd/wasm/... ./app/...
-	go build -trimpath -o build/staticcheck honnef.co/go/tools/cmd/staticcheck
-	$(STATICCHECK) ./...
-	$(ENV) $(STATICCHECK) ./cmd/wasm/... ./app/...
-	for module in $(NESTED); do (cd $$module && go vet -trimpath ./... && $(STATICCHECK) ./...) || exit 1; done
+	go vet ./...
+	go build -o build/staticcheck honnef.co/go/tools/cmd/staticcheck
+	build/staticcheck ./...
+	go vet cmd/wasm/*.go && build/staticcheck cmd/wasm/*.go
+	@export $(ENV) GOFLAGS="$$GOFLAGS $(GCFLAGS)"; set -x; go vet $(BROWSER) && build/staticcheck $(BROWSER)
+	for module in $(NESTED); do (cd $$module && go vet ./... && "$(CURDIR)/build/staticcheck" ./...) || exit 1; done
 
 compat:
 	cd cmd/compat && go $(TEST) . && $(GORUN) . $(COMPAT)

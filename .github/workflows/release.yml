@@ -21,7 +21,7 @@ jobs:
         with:
           go-version: "1.26"
           cache-dependency-path: "**/go.sum"
-      - run: PARTSIZE_TESTS=full make test test-wasm compat
+      - run: PARTSIZE_TESTS=full make QUICK= test test-wasm compat
       - run: make dist VERSION="$GITHUB_REF_NAME"
       - name: Build the image, and run it
         run: |
