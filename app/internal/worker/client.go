@@ -16,7 +16,7 @@ import (
 type message struct {
 	Seq     int
 	Request *view.Request `json:",omitempty"`
-	Files   []view.File   `json:",omitempty"` // only if FilesID changed
+	Files   []sentFile    // nil unless FilesID has changed
 	Kept    keptRows
 }
 
@@ -34,14 +34,15 @@ type Client struct {
 	running  *view.Request
 	canceled bool // the running request is no longer wanted
 	waiting  []view.Request
-	filesID  int        // the files that the server has
-	rows     []view.Row // of the last plan that it received
+	filesID  int
+	files    []view.File // that the server has
+	rows     []view.Row  // of the last plan that it received
 }
 
 // Start starts the server if it is not running.
 func (c *Client) Start() {
 	if c.send == nil {
-		c.filesID, c.rows = 0, nil
+		c.filesID, c.files, c.rows = 0, nil, nil
 		c.send = c.Dial(c.receive, c.crashed)
 	}
 }
@@ -80,7 +81,7 @@ func (c *Client) next() {
 		c.rows = r.Plan.Topics
 	}
 	if r.FilesID != 0 && r.FilesID != c.filesID {
-		m.Files, c.filesID = r.Files, r.FilesID
+		m.Files, c.files, c.filesID = changedFiles(r.Files, c.files), r.Files, r.FilesID
 	}
 	c.post(m)
 }

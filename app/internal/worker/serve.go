@@ -38,7 +38,7 @@ func Serve(s Server) {
 			continue // the canceled request has already finished
 		}
 		if m.Files != nil {
-			files = m.Files
+			files = restoreFiles(m.Files, files)
 		}
 		if m.Request.FilesID != 0 {
 			m.Request.Files = files

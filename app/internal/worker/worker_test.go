@@ -3,6 +3,7 @@ package worker
 import (
 	"encoding/json"
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -65,13 +66,13 @@ func TestCrashFailsOpenRequestsAndResendsFiles(t *testing.T) {
 	assert.NotEmpty(t, c.received[1].Error)
 	assert.NotEmpty(t, c.received[2].Error)
 	c.Send(r)
-	assert.Equal(t, r.Files, c.sent[2].Files)
+	assert.Equal(t, r.Files, restoreFiles(c.sent[2].Files, nil))
 }
 
 func TestServeStopsACanceledRequest(t *testing.T) {
 	t.Parallel()
 	inbox := make(chan string, 3)
-	inbox <- encode(message{Seq: 1, Request: &view.Request{FilesID: 1}, Files: []view.File{{Name: "f"}}})
+	inbox <- encode(message{Seq: 1, Request: &view.Request{FilesID: 1}, Files: []sentFile{{File: &view.File{Name: "f"}}}})
 	inbox <- encode(message{Seq: 1})
 	inbox <- encode(message{Seq: 2, Request: &view.Request{FilesID: 1}})
 	close(inbox)
@@ -121,4 +122,22 @@ func TestOnlyChangedRowsAreSent(t *testing.T) {
 	c.crash()
 	c.Send(view.Request{Plan: &want[len(want)-1]})
 	assert.Equal(t, want[len(want)-1], *c.sent[len(want)].Request.Plan, "a new server has no rows")
+}
+
+func TestOnlyChangedFilesAreSent(t *testing.T) {
+	t.Parallel()
+	listing, text, edited := view.File{Name: "ls", Data: []byte("large")}, view.File{Data: []byte("df")}, view.File{Data: []byte("du")}
+	c := connect(t)
+	var files []view.File
+	for i, step := range []struct {
+		files []view.File
+		sent  int
+	}{{[]view.File{listing, text}, 2}, {[]view.File{edited, listing}, 1}, {[]view.File{listing}, 0}, {nil, 0}, {[]view.File{listing}, 1}} {
+		c.Send(view.Request{FilesID: i + 1, Files: step.files})
+		c.reply(encodeResponse(view.Response{Seq: i + 1}))
+		require.NotNil(t, c.sent[i].Files, i)
+		files = restoreFiles(c.sent[i].Files, files)
+		assert.Equal(t, step.files, files, i)
+		assert.Len(t, slices.DeleteFunc(c.sent[i].Files, func(f sentFile) bool { return f.File == nil }), step.sent, i)
+	}
 }
