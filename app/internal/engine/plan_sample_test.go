@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -79,4 +80,17 @@ func TestASizeLimitNamesTheTopicThatKeepsTheLeast(t *testing.T) {
 		Topics: []view.Row{row("audit", "200kB/s"), row("clicks", "1MB/s")},
 	})
 	assert.Contains(t, p.headline(), "of topic clicks")
+}
+
+func TestAnExampleShowsWhereANewTopicGoes(t *testing.T) {
+	t.Parallel()
+	example := slices.IndexFunc(store.PlanExamples, func(e store.Example) bool { return e.Name == "New disk, new topic" })
+	assert.Contains(t, plain(open(t, store.PlanExamples[example].Link()).plan().Causes[0]), "/data/c gets 4, /data/a gets 0")
+}
+
+func TestAReservationNeedsNoThroughput(t *testing.T) {
+	t.Parallel()
+	p := open(t, "v=1&view=sizing&service=ibm-event-streams&cleanup.policy=compact&partitions=10")
+	assert.Contains(t, p.headline(), "reserve 10 GiB")
+	assert.Empty(t, p.plan().Gaps)
 }

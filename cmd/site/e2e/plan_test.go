@@ -170,7 +170,7 @@ func TestPlanExamplesAreAccessibleAndPrintOnOneSheet(t *testing.T) {
 	exhaustive(t)
 	axe, p := axeSource(t), visit(t, planLink)
 	examples := eval[[]string](p, `$$("#examples-menu a").map((a) => a.hash)`)
-	require.Len(t, examples, 6)
+	require.Len(t, examples, 7)
 	for _, example := range examples {
 		p.follow(example)
 		p.waitFor(disks)
