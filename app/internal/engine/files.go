@@ -5,17 +5,15 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
-	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file has what the page adds to the files of a running cluster: the size of each disk, and the way back to replaced output.
+// This file has what the page adds to the files of a running cluster: the size of each disk.
 
 // disk is a volume as the files show it.
 type disk struct {
@@ -127,22 +125,4 @@ func (j *job) diskProblems() []view.Problem {
 	}
 	text := fmt.Sprintf("Enter a larger size for each disk, because %s already stores %s.", calc.Printable(fullest.name), used)
 	return []view.Problem{{Field: view.EachDisk, Text: text}}
-}
-
-// showReplaced keeps the warnings about replaced output in view, each with the way back.
-func (j *job) showReplaced(v *view.Running) {
-	for _, w := range j.scans.loaded.Inventory().Warnings {
-		if w.Kind != kafkaconf.Replaced {
-			continue
-		}
-		for _, warning := range warningNotices([]string{w.String()}) {
-			isSame := func(n view.Notice) bool { return n.Text.String() == warning.Text.String() }
-			v.FileNotes, v.Notices = slices.DeleteFunc(v.FileNotes, isSame), slices.DeleteFunc(v.Notices, isSame)
-		}
-		n := view.Noticef(view.Info, "%s", calc.Printable(fmt.Sprintf("%s %s.", w.File, w.Text)))
-		if i := slices.IndexFunc(j.Files, func(f view.File) bool { return f.Name == w.File }); i >= 0 && w.Other.File != w.File {
-			n = n.With(view.Action{Label: fmt.Sprintf("Remove %s", view.Clip(w.File)), Act: view.ActRemoveFile, Value: strconv.Itoa(i)})
-		}
-		v.Notices = append(v.Notices, n)
-	}
 }

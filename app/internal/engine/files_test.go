@@ -38,7 +38,7 @@ const describedA = "Topic: a\tPartitionCount: 3\tReplicationFactor: 1\tConfigs: 
 
 func openFiles(t *testing.T, files []view.File) *page {
 	p := open(t, "#v=1&view=running")
-	p.OpenRunning(files, false)
+	p.OpenRunning(files)
 	return p
 }
 
@@ -102,18 +102,6 @@ func TestTheSizeOfEachDisk(t *testing.T) {
 	assert.NotContains(t, plain(v.Headline), "what-if")
 }
 
-func TestThePageAsksForTheBrokerOfADf(t *testing.T) {
-	t.Parallel()
-	p := openFiles(t, listedDirs("sizes", "a-0", "a-1"))
-	p.AddToRunning(textFile("Pasted text 2", "Filesystem Size Used Avail Use% Mounted on\n/dev/sdb 200G 94G 106G 47% /d1\n"))
-	r := scanned(p, view.RunningPanel).Request.Choice
-	require.Equal(t, []int32{1, 2}, r.Brokers)
-	p.SetBroker(r.File, 2)
-	v := scanned(p, view.RunningPanel)
-	assert.Equal(t, map[string]string{"/d1 on broker 1": "", "/d1 on broker 2": "200 GiB"}, capacities(v))
-	assert.NotContains(t, v.Request.Command, "df")
-}
-
 func TestAClusterAndItsPlanHaveOneSetOfFiles(t *testing.T) {
 	t.Parallel()
 	rows := func(p *page) (all []string) {
@@ -144,13 +132,13 @@ func TestAClusterAndItsPlanHaveOneSetOfFiles(t *testing.T) {
 		assert.Equal(t, p.Running.Files, p.Plan.Files)
 		assert.Equal(t, "1TB", p.Running.Settings.Get(view.EachDisk))
 		v := scanned(p, view.RunningPanel)
-		assert.Contains(t, allText(t, v.Notices), "replaces the earlier output of kafka-log-dirs.sh in sizes")
+		assert.Equal(t, view.OutputReplaced, v.Outputs[0].State)
 		results = append(results, allText(t, p.plan().Cases)+plain(v.Headline))
 
 		p.Undo()
 		assert.Equal(t, []string{"a 3d 6"}, rows(p))
 		assert.Len(t, p.Running.Files, 2)
-		assert.NotContains(t, allText(t, scanned(p, view.RunningPanel).Notices), "replaces")
+		assert.Equal(t, view.OutputRead, scanned(p, view.RunningPanel).Outputs[0].State)
 	}
 	assert.Equal(t, results[0], results[1])
 }
@@ -166,7 +154,7 @@ func TestFilesThatAPlanCannotUse(t *testing.T) {
 	p.EndRender()
 	assert.Len(t, p.Plan.Files, 1)
 	assert.Contains(t, allText(t, p.Notices()), "still uses the earlier files")
-	p.RemoveFromRunning(1)
+	p.RemoveFromRunning("notes")
 	p.EndRender()
 	assert.Empty(t, p.Notices())
 

@@ -226,7 +226,7 @@ func TestOnlyAPlanThatNothingKeepsIsUnsaved(t *testing.T) {
 func TestAListingKeepsTheEnteredConfig(t *testing.T) {
 	t.Parallel()
 	paste := func(p *page) {
-		p.OpenListing([]view.File{{Name: "Pasted text 1", Data: []byte(oneListing)}})
+		p.OpenListing([]view.File{{Data: []byte(oneListing)}})
 		p.openTopic("orders")
 	}
 	p := open(t, store.StartOf(link.PartitionView))

@@ -59,7 +59,7 @@ func (j *job) source(s *answer.Scenario) string {
 		const layout = "2 Jan 2006" //text:no
 		return fmt.Sprintf("From the scan of %s, %s", view.Clip(server), time.UnixMilli(int64(at)).UTC().Format(layout))
 	case len(j.Files) == 1:
-		return fmt.Sprintf("From %s", view.Clip(j.Files[0].Name))
+		return fmt.Sprintf("From %s", view.FileName(j.Files[0]))
 	}
 	return fmt.Sprintf("From %d files", len(j.Files))
 }

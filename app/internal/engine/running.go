@@ -44,7 +44,7 @@ func (j *job) observed(settings view.Pairs) (context.Context, *answer.Scenario) 
 	ctx, progress := j.context()
 	if c.loaded == nil || c.filesID != j.FilesID {
 		*c = scanCache{filesID: j.FilesID, answers: map[scanKey]*answer.Answer{}}
-		c.loaded = answer.Load(answer.Input{Files: j.Files, Read: j.read, Progress: func(done, total int64) { c.progress(done, total) }})
+		c.loaded = answer.Load(answer.Input{Files: j.Files, Brokers: j.chosenBrokers(), Read: j.read, Progress: func(done, total int64) { c.progress(done, total) }})
 	}
 	c.progress = progress
 	return ctx, c.loaded.With(nil, withDailyGrowth(settings)...)
@@ -129,10 +129,15 @@ func (j *job) number(option string) int64 {
 func (s *scanned) size(b calc.Bytes) string { return s.Units.Text(b) }
 
 func (j *job) running(q answer.Scan) (v view.Running) {
+	s, invalid := j.scanned(q)
+	if invalid != nil {
+		v.Outputs = outputs(invalid.Outputs)
+	} else {
+		v.Outputs = outputs(s.Outputs)
+	}
 	if v.Problems = j.diskProblems(); v.Problems != nil {
 		return v
 	}
-	s, invalid := j.scanned(q)
 	if invalid != nil {
 		for _, p := range invalid.Problems {
 			text := strings.TrimSpace(view.Sentence(p.Text) + " " + view.Sentence(p.Hint))
@@ -144,7 +149,7 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 		return v
 	}
 	v = view.Running{
-		Result: j.scanResult(s), HasForecast: s.HasForecast(), Old: s.IsOld(s.now), Horizon: s.Horizon, NotChecked: s.NotChecked,
+		Result: j.scanResult(s), Outputs: v.Outputs, HasForecast: s.HasForecast(), Old: s.IsOld(s.now), Horizon: s.Horizon, NotChecked: s.NotChecked,
 		NeedsCapacity: slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.Used != nil && d.Capacity == nil }),
 		Hardware:      s.disks(), Tried: s.tried(), Inputs: s.measured.settings, OnlyVolumes: s.onlyVolumes(),
 	}
@@ -158,17 +163,12 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	if s.HasForecast() {
 		v.Request = s.answer.Brief().Request
 	}
-	if v.Request != nil && len(s.WhatIf) == 0 {
-		v.FileNotes, v.Notices = v.Notices, nil
-	}
-	j.showReplaced(&v)
-	if s.repeatsLogDir() {
+	v.Notices, v.Caveats = s.warnings(v.Gaps)
+	if len(j.Files) > 1 && s.repeatsLogDir() { // within one file, the brief says so
 		v.Notices = append(v.Notices, view.Noticef(view.Info,
 			"Each listing counts as another broker. If some show one broker at different times, remove all but the newest."))
 	}
-	v.OnlySizes = len(s.LogDirs) > 0
 	for _, t := range s.Topics {
-		v.OnlySizes = v.OnlySizes && t.Produce == nil && (t.Policy == nil || strings.HasPrefix(t.Name, "__"))
 		v.NeedsRecordSize = v.NeedsRecordSize || t.Bytes == nil && t.Produce == nil && t.Records != nil
 		v.NeedsThroughput = v.NeedsThroughput || t.Bytes != nil && (t.Produce == nil || *t.Source == "estimate")
 	}
@@ -183,14 +183,26 @@ func (j *job) scanResult(s *scanned) view.Result {
 	if r.Bars = nil; !s.HasForecast() && !s.AtRisk { // the status would call the forecast missing
 		r.Brief = view.Brief{Headline: r.Headline, Question: r.Question, Causes: r.Causes}
 	}
-	r.Notices = warningNotices(slices.DeleteFunc(slices.Clone(s.Warnings), func(warning string) bool {
-		return slices.ContainsFunc(r.Gaps, func(g view.Gap) bool { return g.Advice == calc.Printable(warning) })
-	}))
 	for _, a := range s.Assumed {
 		a.Why = forPage(a.Why)
 		r.Assumptions = append(r.Assumptions, a)
 	}
 	return r
+}
+
+// warnings divides those that no gap repeats. Only the ones about a what-if stay in view, because each output has its row.
+func (s *scanned) warnings(gaps []view.Gap) (ofWhatIfs, ofFiles []view.Notice) {
+	var tried, measured []string
+	for _, warning := range s.Warnings {
+		switch {
+		case slices.ContainsFunc(gaps, func(g view.Gap) bool { return g.Advice == calc.Printable(warning) }):
+		case slices.Contains(s.measured.Warnings, warning):
+			measured = append(measured, warning)
+		default:
+			tried = append(tried, warning)
+		}
+	}
+	return warningNotices(tried), warningNotices(measured)
 }
 
 // onlyVolumes reports whether the files have only the output of df.
@@ -199,11 +211,11 @@ func (s *scanned) onlyVolumes() bool {
 		!slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.Capacity == nil || d.NotInReplicas != nil })
 }
 
-// repeatsLogDir reports whether several listings without a broker ID show the same path.
+// repeatsLogDir reports whether several listings without a broker ID show replicas at the same path.
 func (s *scanned) repeatsLogDir() bool {
 	seen := map[string]bool{}
 	for _, d := range s.LogDirs {
-		if d.Broker != nil {
+		if d.Broker != nil || d.Replicas == 0 {
 			continue
 		}
 		if seen[d.Path] {
@@ -217,6 +229,9 @@ func (s *scanned) repeatsLogDir() bool {
 func (s *scanned) addFindings(v *view.Running) {
 	const maxNames = 10
 	v.WayOut = s.wayOut()
+	if c := s.Cause; c != nil && c.Topic != nil && (c.ID == "unlimited-growth" || c.ID == "size-limits-exceed-disk") {
+		v.ToLimit = *c.Topic
+	}
 	first, others := s.FindingGroups()
 	for i, f := range first {
 		finding := view.RunningFinding{ID: f.ID, Title: f.Title, Cause: f.Cause, Evidence: f.Evidence, Next: forPage(f.Next), Commands: f.Commands,

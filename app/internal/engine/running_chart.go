@@ -26,6 +26,15 @@ func (w *drawing) line(class string, x1, y1, x2, y2 float64) {
 	fmt.Fprintf(w, "<line class='%s' x1='%.2f%%' y1='%.1f' x2='%.2f%%' y2='%.1f'></line>", class, x1, y1, x2, y2)
 }
 
+// outline draws the dashed rim of an assumed disk.
+//
+//text:no
+func (w *drawing) outline(width, height float64) {
+	fmt.Fprintf(w, "<rect class='axis' fill='none' stroke-dasharray='4 3' width='%.2f%%' y='0.5' height='%g'></rect>", width, height-1)
+}
+
+func widthOf(part, whole calc.Bytes) float64 { return 100 * float64(part) / float64(max(whole, 1)) }
+
 // text writes a text that starts, ends or is centred dx pixels from x.
 //
 //text:no
@@ -45,23 +54,13 @@ func inkOn(class string) string {
 // Only a bar on the page is wide enough for labels.
 func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 	const height = 24
-	var whole calc.Bytes
-	frees := s.frees()
-	if d.Capacity != nil {
-		whole = *d.Capacity
-	} else {
-		for _, other := range s.LogDirs {
-			if whole = max(whole, *cmp.Or(other.Used, &whole)); other.PeakHigh != nil && !frees {
-				whole = max(whole, *other.PeakHigh)
-			}
-		}
-	}
+	whole, frees := s.scale(), s.frees()
 	var shapes, labels drawing
-	x := 0.0
+	x, end := 0.0, widthOf(*cmp.Or(d.Capacity, &whole), whole)
 	add := func(class, label string, bytes calc.Bytes, inset float64) {
 		// The width of a character in percent of a bar on a phone, and on a wider screen.
 		const narrow, wide = 2.1, 1.15
-		width := min(100*float64(bytes)/float64(max(whole, 1)), 100-x)
+		width := min(widthOf(bytes, whole), end-x)
 		shapes.rect(class, x, width, inset, height-2*inset)
 		ink := inkOn(class)
 		if length := float64(utf8.RuneCountInString(label) + 1); labelled && length*narrow <= width {
@@ -72,7 +71,7 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 		x += width
 	}
 	if d.Capacity != nil {
-		shapes.rect("room", 0, 100, 0, height)
+		shapes.rect("room", 0, widthOf(*d.Capacity, whole), 0, height)
 	}
 	var used calc.Bytes
 	var spoken []string
@@ -87,6 +86,10 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 		label := fmt.Sprintf("Freed %s", s.size(d.After.Freed))
 		add("ahead", label, d.After.Freed, 3)
 		spoken = append(spoken, label)
+	} else if rest := s.perhapsOn(d); rest > 0 && labelled {
+		label := fmt.Sprintf("if df is from broker %d", *d.Broker)
+		add("perhaps", label, rest, 0.5)
+		spoken = append(spoken, fmt.Sprintf("%s more %s", s.size(rest), label))
 	} else if peak != nil && *peak > used && !frees {
 		label, class := fmt.Sprintf("Peak %s", s.peakText(d)), "ahead"
 		if s.level(d) == view.Error {
@@ -94,6 +97,9 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 		}
 		add(class, label, *peak-used, 3)
 		spoken = append(spoken, label)
+	}
+	if assumed := s.assumedDisk(); d.Capacity == nil && assumed > used {
+		shapes.outline(widthOf(assumed, whole), height)
 	}
 	shapes.line("l-total", now, -2, now, height+2)
 	return view.Chart{Height: height, Wide: true, Summary: strings.Join(spoken, ", "), Plot: shapes.String() + labels.String()}

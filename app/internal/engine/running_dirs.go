@@ -51,11 +51,20 @@ func sameBroker(a, b answer.ScanLogDir) bool {
 
 // addLogDirs keeps the measured order, so that a bar stays in place while its capacity is edited.
 func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
-	measured := s.measured.LogDirs
+	folded := s.measured.foldedVolumes()
+	measured := slices.DeleteFunc(slices.Clone(s.measured.LogDirs), func(d answer.ScanLogDir) bool {
+		return slices.ContainsFunc(folded, func(volume *answer.ScanLogDir) bool { return volume.Name == d.Name })
+	})
 	drawn := s.drawnDirs(measured, shown)
 	v.MoreDirs, v.Legend = len(measured)-len(drawn), s.legend(drawn)
-	for i := range measured {
-		if d := &measured[i]; d.Used != nil {
+	if slices.ContainsFunc(drawn, func(d answer.ScanLogDir) bool { return s.perhapsOn(&d) > 0 }) {
+		v.Legend = append(v.Legend, view.LegendItem{Swatch: chart.Swatch("perhaps"), Label: "Not in replicas"})
+	}
+	if assumed := s.assumedDisk(); assumed > 0 {
+		v.AssumedDisk = s.size(assumed)
+	}
+	for i := range s.measured.LogDirs {
+		if d := &s.measured.LogDirs[i]; d.Used != nil {
 			v.Selectable = append(v.Selectable, view.Choice{Value: d.Name, Label: labelOf(d)})
 		}
 	}
@@ -149,6 +158,8 @@ func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 	v := view.RunningLogDir{Name: measured.Name, Label: labelOf(measured), Level: view.Error, Offline: measured.Used == nil}
 	if len(s.LogDirs) == 1 && measured.Broker == nil {
 		v.Label = cmp.Or(calc.Printable(measured.Path), v.Label)
+	} else if measured.Broker != nil && !slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return sameBroker(d, *measured) && d.Name != measured.Name }) {
+		v.Label = fmt.Sprintf("Broker %d", *measured.Broker)
 	}
 	if v.Offline {
 		v.Used, v.When.Text = view.Plain(calc.Printable(measured.Error)), s.when(measured)
@@ -272,7 +283,7 @@ func (s *scanned) parts(d *answer.ScanLogDir) []part {
 		if parts[0].bytes = max(*cmp.Or(d.NotInReplicas, new(*d.VolumeUsed-*d.Used)), 0); d.NotInReplicas == nil {
 			parts[0].label = "Not listed"
 		}
-		if d.NotInReplicas == nil && len(s.Topics) == 0 {
+		if d.NotInReplicas == nil && d.Replicas == 0 {
 			parts[0].label = "Used"
 		}
 		parts[1].bytes = max(*d.VolumeUsed-parts[0].bytes-*d.Used, 0)

@@ -69,6 +69,9 @@ func (j *job) freeSpace() (v view.FreeSpace) {
 		return v
 	}
 	s.ScanResult = a.Detail.(*answer.ScanResult)
+	for _, step := range s.Target.First {
+		v.First = append(v.First, view.RunningStep{Title: forPage(step.Text), Text: forPage(step.Note), Loss: step.Loss, Commands: step.Commands, Undo: step.Undo})
+	}
 	for i := range s.Free {
 		v.Options = append(v.Options, s.freeOption(&s.Free[i], s.selected(q.On)))
 	}

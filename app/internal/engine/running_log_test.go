@@ -74,9 +74,9 @@ func TestAListingShowsItsOwnSegments(t *testing.T) {
 	t.Parallel()
 	for _, command := range []string{"", "$ ls -l /data/orders-3\n"} {
 		p := open(t, "v=1&view=running")
-		files := []view.File{{Name: "Pasted text 1", Data: []byte(command + oneListing)}}
+		files := []view.File{{Data: []byte(command + oneListing)}}
 		require.True(t, view.ListsSegments(files))
-		p.OpenRunning(files, false)
+		p.OpenRunning(files)
 		require.True(t, scanned(p, view.SizesPanel).OnePartition)
 		p.openTopic("orders")
 		log, parts := p.scannedLog()
@@ -108,7 +108,7 @@ func TestNoAgeIsInventedForFilesWithoutOne(t *testing.T) {
 	const sizes = `{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/data","error":null,"partitions":[{"partition":"orders-0","size":1363148800}]}]}]}`
 	for text, want := range map[string]string{sizes: "1.27 GiB in 2 segments", regexp.MustCompile(`03-.. ..:00`).ReplaceAllString(oneListing, "03-05 09:00"): "1.27 GiB in 4 segments"} {
 		p := open(t, "v=1&view=running")
-		p.OpenRunning([]view.File{{Name: "Pasted text 1", Data: []byte(text)}}, false)
+		p.OpenRunning([]view.File{{Data: []byte(text)}})
 		p.openTopic("orders")
 		_, parts := p.scannedLog()
 		assert.Equal(t, want, parts[view.PartTodayTotal])
@@ -119,7 +119,7 @@ func TestNoAgeIsInventedForFilesWithoutOne(t *testing.T) {
 func TestALimitAboveTheDefaultDeletesRecordsOfAListing(t *testing.T) {
 	t.Parallel()
 	p := open(t, "v=1&view=running")
-	p.OpenRunning([]view.File{{Name: "Pasted text 1", Data: []byte(strings.Replace(oneListing, "03-02", "02-20", 1))}}, false)
+	p.OpenRunning([]view.File{{Data: []byte(strings.Replace(oneListing, "03-02", "02-20", 1))}})
 	p.openTopic("orders")
 	p.SetTry("retention.ms", "8d")
 	log, parts := p.scannedLog()

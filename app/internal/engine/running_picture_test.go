@@ -34,7 +34,7 @@ func withSizes(t *testing.T, brokers [][]int64, more ...view.File) *page {
 	data, err := json.Marshal(map[string]any{"version": 1, "brokers": listed})
 	require.NoError(t, err)
 	p := open(t, "#v=1&view=running")
-	p.OpenRunning(append(more, view.File{Name: "log-dirs.txt", Data: data}), false)
+	p.OpenRunning(append(more, view.File{Name: "log-dirs.txt", Data: data}))
 	return p
 }
 
@@ -56,22 +56,23 @@ func TestPictureHidesNoneOfTheFullestDisks(t *testing.T) {
 		brokers, bySize := make([][]int64, count), make([]string, count*disks)
 		for i, rank := range random.Perm(count * disks) {
 			brokers[i/disks] = append(brokers[i/disks], int64(100-rank)<<30)
-			bySize[rank] = fmt.Sprintf("Broker %d /data%d", i/disks+1, i%disks+1)
+			bySize[rank] = fmt.Sprintf("/data%d on broker %d", i%disks+1, i/disks+1)
 		}
 		v := scanned(withSizes(t, brokers), view.SizesPanel)
 		var labels []string
 		var order [][2]int // the broker and the disk of each bar
 		for _, d := range v.Dirs {
 			var at [2]int
-			_, err := fmt.Sscanf(d.Label, "Broker %d /data%d", &at[0], &at[1])
+			_, err := fmt.Sscanf(d.Name, "/data%d on broker %d", &at[1], &at[0])
 			require.NoError(t, err)
 			if last := len(order) - 1; slices.ContainsFunc(order, func(other [2]int) bool { return other[0] == at[0] }) {
-				assert.True(t, order[last][0] == at[0] && order[last][1] < at[1], "%s follows %v", d.Label, labels)
+				assert.True(t, order[last][0] == at[0] && order[last][1] < at[1], "%s follows %v", d.Name, labels)
 			}
-			labels, order = append(labels, d.Label), append(order, at)
+			assert.Equal(t, disks > 1, strings.Contains(d.Label, "/data"), "a path tells the disks of a broker apart")
+			labels, order = append(labels, d.Name), append(order, at)
 		}
 		assert.Subset(t, labels, bySize[:min(len(bySize), 6)])
-		assert.Equal(t, strings.Fields(bySize[0])[1], strings.Fields(labels[0])[1], "the worst broker is first")
+		assert.Equal(t, strings.Fields(bySize[0])[3], strings.Fields(labels[0])[3], "the worst broker is first")
 		assert.Equal(t, len(bySize), len(labels)+v.MoreDirs)
 	}
 }

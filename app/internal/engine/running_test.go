@@ -30,16 +30,16 @@ const (
 
 // openRunning returns a page with files as its running cluster, or with the example if there are none.
 func openRunning(t *testing.T, paths ...string) *page {
-	p, files := open(t, "#v=1&view=running"), []view.File{view.ExampleSnapshot()}
-	if paths != nil {
-		files = nil
-	}
+	p := open(t, "#v=1&view=running")
+	var files []view.File
 	for _, path := range paths {
 		data, err := os.ReadFile(path)
 		require.NoError(t, err)
 		files = append(files, view.File{Name: path[strings.LastIndexByte(path, '/')+1:], Data: data})
 	}
-	p.OpenRunning(files, paths == nil)
+	if files != nil {
+		p.OpenRunning(files)
+	}
 	return p
 }
 
@@ -177,8 +177,8 @@ func TestFilesAreAddedToARunningCluster(t *testing.T) {
 	assert.Len(t, p.Running.Files, 2)
 	v := scanned(p, view.RunningPanel)
 	assert.NotEmpty(t, v.Dirs, "an unreadable file does not block the answer")
-	assert.Contains(t, v.Gaps[0].Missing, "notes.txt")
-	p.RemoveFromRunning(0)
+	assert.Equal(t, []any{"notes.txt", view.OutputSkipped}, []any{v.Outputs[0].File, v.Outputs[0].State})
+	p.RemoveFromRunning("notes.txt")
 	assert.NotContains(t, plain(scanned(p, view.RunningPanel).Headline), "notes.txt")
 	p.AddToRunning([]view.File{view.ExampleSnapshot()})
 	assert.Len(t, p.Running.Files, 1, "a snapshot replaces the files")

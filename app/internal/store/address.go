@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -94,12 +95,21 @@ func (s *Store) PartitionAddress() string {
 	return view.Fragment(s.State)
 }
 
+// ExampleCluster is the fragment of the example of a running cluster.
+const ExampleCluster = "v=1&view=" + view.RunningView //text:no
+
+// The fragments of a running cluster without files, and with the user's own.
+const noCluster, ownCluster = ExampleCluster + "&" + ownFiles + "=none", ExampleCluster + "&" + ownFiles + "=own" //text:no
+
 // RunningAddress returns the fragment that leads back to the running cluster.
 func (s *Store) RunningAddress() string {
-	if s.Running.Example || s.Running.FilesID == 0 {
-		return StartOf(view.RunningView)
+	switch {
+	case s.Running.Example:
+		return ExampleCluster
+	case len(s.Running.Files) == 0:
+		return noCluster
 	}
-	return StartOf(view.RunningView) + "&" + ownFiles + "=own" //text:no
+	return ownCluster
 }
 
 // ScannedAddress returns the fragment that opens a topic of the running cluster. rank counts from the largest topic.
@@ -227,7 +237,7 @@ func (s *Store) openPartition(state link.State) {
 
 // openRunning shows the running cluster of an address, or one of its topics.
 func (s *Store) openRunning(state link.State) {
-	_, own := state.Settings.Given(ownFiles)
+	files, _ := state.Settings.Given(ownFiles)
 	text, _ := state.Settings.Given(openedRank)
 	state.Settings.Reset(ownFiles)
 	state.Settings.Reset(openedRank)
@@ -235,14 +245,20 @@ func (s *Store) openRunning(state link.State) {
 		s.openPlanLink(state.With(link.View, link.SizingView))
 		s.openPartition(state.With(link.View, link.PartitionView))
 	}
-	if own && s.Running.FilesID == 0 { // the page was loaded anew
-		s.Running = Running{FilesID: s.NewFilesID(), Forgotten: true}
-	} else if s.Running.FilesID == 0 {
-		s.Running = Running{Files: []view.File{view.ExampleSnapshot()}, FilesID: s.NewFilesID(), Example: true}
+	address := cmp.Or(map[string]string{"": ExampleCluster, "none": noCluster}[files], ownCluster)
+	switch now := s.RunningAddress(); { // the user's own files stay open
+	case address == ExampleCluster && now == noCluster:
+		s.Running = s.newRunning([]view.File{view.ExampleSnapshot()})
+		s.Running.Example = true
+	case address == noCluster && now == ExampleCluster:
+		s.Running = s.newRunning(nil)
+	case address == ownCluster && s.Running.FilesID == 0: // the page was loaded anew
+		s.Running = s.newRunning(nil)
+		s.Running.Forgotten = true
 	}
 	s.show(runningTab)
 	if rank, err := strconv.Atoi(text); err == nil && len(s.Running.Files) > 0 {
 		s.openTopic(OpenedTopic{table: runningTab, rank: rank}, link.State{})
 	}
-	s.Edited = own == s.Running.Example // the address must say whose files these are
+	s.Edited = address != s.RunningAddress() // the address must say whose files these are
 }

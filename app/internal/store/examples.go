@@ -36,8 +36,11 @@ func (e Example) State() link.State {
 	return Applied(link.State{}.WithView(e.view), link.Decode(e.link)).WithView(e.view)
 }
 
-// StartOf returns the fragment that a view starts with: a new plan, or the view's first example.
+// StartOf returns the fragment that a view starts with: a new plan, an empty field for files, or the view's first example.
 func StartOf(name string) string {
+	if name == view.RunningView {
+		return noCluster
+	}
 	if i := slices.IndexFunc(examples, func(e Example) bool { return e.view == name }); i >= 0 && name != link.SizingView {
 		return examples[i].Link()
 	}

@@ -10,17 +10,24 @@ import (
 // This file keeps one set of files for the running cluster and the plan that was started from it. Any other plan has its own.
 
 // joined returns some files after earlier ones, which the readers replace where they show the same. A file replaces an earlier one
-// of the same name, and a snapshot replaces all.
+// of the same name, and a snapshot replaces all. Pasted text follows the earlier text.
 func joined(earlier, files []view.File) (all []view.File, replaced []string) {
 	isWhole := slices.ContainsFunc(files, view.IsWholeCluster)
 	for _, old := range earlier {
-		if isWhole || slices.ContainsFunc(files, func(f view.File) bool { return f.Name == old.Name }) {
-			replaced = append(replaced, old.Name)
+		if isWhole || old.Name != "" && indexOf(files, old.Name) >= 0 {
+			replaced = append(replaced, view.FileName(old))
 		} else {
 			all = append(all, old)
 		}
 	}
-	return append(all, files...), replaced
+	for _, f := range files {
+		if f.Name == "" {
+			all = withPaste(all, f)
+		} else {
+			all = append(all, f)
+		}
+	}
+	return all, replaced
 }
 
 // PlanRunning is [Store.OpenPlan] for a plan that starts from the running cluster, and shares its files from then on.
@@ -88,7 +95,7 @@ func (s *Store) FilesNotices() []view.Notice {
 func (s *Store) AddToPlan(files []view.File, done func(problems []string)) {
 	if len(s.Plan.Files) == 0 {
 		if !s.planIsOfRunning() {
-			s.OpenRunning(files, false)
+			s.OpenRunning(files)
 			s.Running.planID = s.PlanID
 		} else {
 			s.AddToRunning(files)
@@ -97,11 +104,14 @@ func (s *Store) AddToPlan(files []view.File, done func(problems []string)) {
 		return
 	}
 	all, replaced := joined(s.ClusterFiles(), files)
-	id := s.NewFilesID()
+	id := s.nextFilesID(s.planFilesID)
+	if s.planIsOfRunning() {
+		id = s.nextFilesID(s.Running.FilesID)
+	}
 	s.replan(all, id, func(plan view.Document, problems []string) {
 		if problems == nil {
 			if s.remember(""); s.planIsOfRunning() {
-				s.Running = s.Running.withFiles(all, id, replaced)
+				s.Running = s.Running.withAdded(all, id, replaced)
 			}
 			s.setPlanFiles(plan, id)
 		}

@@ -22,7 +22,7 @@ func (s *Store) OpenListing(files []view.File) {
 		entered.settings = state.Entered().Without(volumeKeys...).Without(view.NameKey)
 		entered.options = slices.Concat(state.Options.Only(link.Inherited, link.MaybeInherited, link.Solved), s.Options.Only(link.Try))
 	}
-	s.OpenRunning(files, false)
+	s.OpenRunning(files)
 	s.show(runningTab)
 	entered.filesID = s.Running.FilesID
 	s.listing = entered

@@ -22,6 +22,7 @@ type panels struct {
 	entries map[string]*entry
 	stopped bool // by the user, until the next change
 	filesID int
+	brokers map[int]view.Pairs // see [view.RunningBrokers]; they are part of what a FilesID stands for
 }
 
 type entry struct {
@@ -60,6 +61,15 @@ func (s *Store) NewFilesID() int {
 	return s.filesID
 }
 
+// nextFilesID returns an ID for another version of a set of files. The chosen brokers stay.
+func (s *Store) nextFilesID(earlier int) int {
+	id := s.NewFilesID()
+	if chosen := s.brokers[earlier]; chosen != nil {
+		s.brokers[id] = chosen
+	}
+	return id
+}
+
 // Use returns the latest data of a panel, and sends the request if it is new. Views call Use while
 // they render, in order of importance. A panel that a render does not use is canceled.
 func Use[T any](s *Store, panel view.Panel[T], r view.Request) Result[T] {
@@ -91,6 +101,9 @@ func IsAsking[T any](s *Store, panel view.Panel[T]) bool {
 
 func want[T any](s *Store, panel view.Panel[T], r view.Request) *entry {
 	r.Panel, r.Background, r.Batched, r.Quiet = panel.Name, panel.Background, panel.Batched, panel.Quiet
+	if chosen := s.brokers[r.FilesID]; len(chosen) > 0 {
+		r.Options = r.Options.With(view.RunningBrokers, link.Encode(chosen))
+	}
 	e := s.entries[r.Key()]
 	if e == nil {
 		e = &entry{decode: func(text string) (any, error) {

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -11,11 +10,12 @@ import (
 
 // Running is the input about a running cluster. No part of it enters a link or the browser's storage.
 type Running struct {
-	Files     []view.File
+	Files     []view.File // the one without a name is the text of the field
 	FilesID   int
+	ID        int // stays while the files are changed
 	Example   bool
 	Forgotten bool       // the address is that of files which were open before the page was loaded
-	Added     bool       // the last change of the files has added some to earlier ones
+	Added     bool       // the last change of the files was a paste or a drop
 	Replaced  []string   // the names of the files that it has replaced
 	Settings  view.Pairs // what-ifs as typed, such as disk or TOPIC:topic.produce
 
@@ -30,44 +30,71 @@ type Running struct {
 func (s *Store) ShowsRunning() bool { return s.tab == runningTab }
 
 // OpenRunning replaces the running cluster, in one undo step. Without files, it closes it.
-func (s *Store) OpenRunning(files []view.File, example bool) {
-	s.changeRunning("", Running{Files: files, FilesID: s.NewFilesID(), Example: example})
+func (s *Store) OpenRunning(files []view.File) {
+	files, _ = joined(nil, files)
+	r := s.newRunning(files)
+	r.Added = len(files) > 0
+	s.changeRunning("", r)
+}
+
+func (s *Store) newRunning(files []view.File) Running {
+	id := s.NewFilesID()
+	return Running{Files: files, FilesID: id, ID: id}
 }
 
 // AddToRunning adds files to the running cluster, and so to its plan. They replace the example.
-func (s *Store) AddToRunning(files []view.File) {
-	if s.Running.Example {
-		s.OpenRunning(files, false)
+func (s *Store) AddToRunning(files []view.File) { s.addTo(s.Running.Files, files) }
+
+func (s *Store) addTo(earlier, files []view.File) {
+	if s.Running.Example || len(earlier) == 0 {
+		s.OpenRunning(files)
 		return
 	}
-	all, replaced := joined(s.Running.Files, files)
-	s.changeRunning("", s.Running.withFiles(all, s.NewFilesID(), replaced))
+	all, replaced := joined(earlier, files)
+	s.changeRunning("", s.Running.withAdded(all, s.nextFilesID(s.Running.FilesID), replaced))
 }
 
-// SetBroker says which broker a file of the running cluster is from, by its name.
-func (s *Store) SetBroker(file string, broker int32) {
-	files := slices.Clone(s.Running.Files)
-	for i, f := range files {
-		if f.Name == file {
-			files[i].Name = fmt.Sprintf("%s (broker %d)", file, broker) //text:no
-		}
+// SetBroker says which broker the outputs with a [view.Output.Key] are from. "" takes that back.
+func (s *Store) SetBroker(key, broker string) {
+	s.changeFiles("", s.Running.Files)
+	s.brokers[s.Running.FilesID] = s.brokers[s.Running.FilesID].With(key, broker)
+}
+
+// KeepBrokersOf forgets the chosen brokers of any other outputs. A new paste could otherwise inherit that of a deleted one.
+func (s *Store) KeepBrokersOf(outputs []view.Output) {
+	id := s.Running.FilesID
+	s.brokers[id] = slices.DeleteFunc(slices.Clone(s.brokers[id]), func(p view.Pair) bool {
+		return !slices.ContainsFunc(outputs, func(o view.Output) bool { return o.Key == p.Key })
+	})
+}
+
+// ChosenBroker returns what [Store.SetBroker] has set for a key, or "".
+func (s *Store) ChosenBroker(key string) string { return s.brokers[s.Running.FilesID].Get(key) }
+
+// RemoveFromRunning removes the file with a name.
+func (s *Store) RemoveFromRunning(name string) {
+	s.changeFiles("", withData(s.Running.Files, name, nil))
+}
+
+// changeFiles edits the files of the running cluster. Nothing of it remains without a file, and nothing of the example.
+func (s *Store) changeFiles(gesture string, files []view.File) {
+	r := s.Running.withFiles(files, s.nextFilesID(s.Running.FilesID))
+	if len(files) == 0 || r.Example {
+		r = s.newRunning(files)
 	}
-	s.changeRunning("", s.Running.withFiles(files, s.NewFilesID(), nil))
+	s.changeRunning(gesture, r)
 }
 
-// RemoveFromRunning removes the file with an index.
-func (s *Store) RemoveFromRunning(i int) {
-	switch files := s.Running.Files; {
-	case len(files) == 1:
-		s.OpenRunning(nil, false)
-	case 0 <= i && i < len(files):
-		s.changeRunning("", s.Running.withFiles(slices.Delete(slices.Clone(files), i, i+1), s.NewFilesID(), nil))
+func (r Running) withFiles(files []view.File, id int) Running {
+	r.Files, r.FilesID, r.Added, r.Replaced, r.Forgotten, r.refused = files, id, false, nil, false, nil
+	return r
+}
+
+func (r Running) withAdded(all []view.File, id int, replaced []string) Running {
+	if r = r.withFiles(all, id); len(all) == 1 && replaced != nil { // such as a snapshot of another cluster
+		r.ID = id
 	}
-}
-
-func (r Running) withFiles(files []view.File, id int, replaced []string) Running {
-	r.Added = len(files)+len(replaced) > len(r.Files) && len(replaced) < len(r.Files)
-	r.Files, r.FilesID, r.Replaced, r.Forgotten, r.refused = files, id, replaced, false, nil
+	r.Added, r.Replaced = true, replaced
 	return r
 }
 
@@ -83,8 +110,9 @@ func (s *Store) SetWhatIfs(gesture string, pairs ...view.Pair) {
 
 func (s *Store) changeRunning(gesture string, r Running) {
 	s.remember(gesture)
-	s.Edited = s.Edited || r.Example != s.Running.Example // see [Store.Address]
-	s.Running, s.stopped = r, false
+	address := s.RunningAddress()
+	s.Running, s.stopped, s.LinkProblems = r, false, nil
+	s.Edited = s.Edited || address != s.RunningAddress()
 	s.Revision++
 }
 

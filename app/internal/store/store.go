@@ -86,7 +86,7 @@ type Store struct {
 
 // New returns a store with the default scenario.
 func New(backend Backend) *Store {
-	s := &Store{panels: panels{backend: backend, entries: map[string]*entry{}}}
+	s := &Store{panels: panels{backend: backend, entries: map[string]*entry{}, brokers: map[int]view.Pairs{}}}
 	s.Cursor = view.AutoCursor
 	s.Plan, s.PlanID = new(withSampleMark(NewPlan())), newPlanID()
 	s.validate()

@@ -174,7 +174,14 @@ func (p *Page) RenderWithAnswer() {
 	}
 }
 
-// Postpones calls the handler of an event, and reports whether that has called [Page.RenderWithAnswer].
+// RenderAfterTyping postpones the render for the current [ActInput] event until the user pauses.
+func (p *Page) RenderAfterTyping() {
+	const pause = 200 * time.Millisecond
+	p.postponed = true
+	p.Debounce("typing", pause, func() {})
+}
+
+// Postpones calls the handler of an event, and reports whether that has postponed the render.
 func (p *Page) Postpones(handle func()) bool {
 	p.postponed = false
 	handle()

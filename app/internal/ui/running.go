@@ -10,12 +10,6 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// ActOwnCluster closes the running cluster, and shows the ways to collect the data of one.
-const ActOwnCluster = "own-cluster"
-
-// ActSetBroker says that the file in its Key is from the broker in its Value.
-const ActSetBroker = "set-broker"
-
 // WantsCluster counts as open while a dialog takes the files of the open plan's cluster.
 const WantsCluster = "wants-cluster"
 
@@ -36,7 +30,7 @@ func (p *Page) OpenRunningCluster(files []view.File) {
 		return
 	}
 	p.ShowRunningCluster()
-	p.OpenRunning(files, false)
+	p.OpenRunning(files)
 }
 
 func (p *Page) handleRunning(e Event) bool {
@@ -48,19 +42,10 @@ func (p *Page) handleRunning(e Event) bool {
 		p.openLog(slices.Index(p.Topic.Names, e.Value))
 	case e.Act == ActInput && e.Key == exampleMenu:
 		p.Navigate(cmp.Or(e.Value, p.Address()))
-	case e.Act == ActSetBroker:
-		id, _ := strconv.ParseInt(e.Value, 10, 32)
-		p.SetBroker(e.Key, int32(id))
 	case e.Act == actShowZone:
 		p.showZone()
 	case e.Key == zoneID:
 		p.emptyZone = false
-	case e.Act == actExample:
-		p.ShowRunningCluster()
-		p.OpenRunning([]view.File{view.ExampleSnapshot()}, true)
-	case e.Act == ActOwnCluster:
-		p.ShowRunningCluster()
-		p.OpenRunning(nil, false)
 	default:
 		return false
 	}
@@ -68,38 +53,32 @@ func (p *Page) handleRunning(e Event) bool {
 }
 
 const (
-	zoneID     = "running-text"
-	zoneFileID = "running-file"
-
+	zoneID      = "cluster-text"
 	actShowZone = "show-zone"
-	actExample  = "example-snapshot"
 )
 
-// DropZone draws the field and the buttons that take the files of a running cluster. The paste dialog loads them, and
-// passes them to [Page.OpenRunningCluster].
-func (p *Page) DropZone(title string, withExample bool) []any {
-	example := Button(".bare#running-example", view.Action{Label: "Open an example snapshot", Act: actExample}, "data-early", "true")
-	return p.zone(title, "Show the cluster", When(withExample, example))
-}
-
-// ClusterZone is [Page.DropZone] for a dialog that has set [WantsCluster].
-func (p *Page) ClusterZone(title string) []any { return p.zone(title, "Use this text", nil) }
-
-func (p *Page) zone(title, submit string, other any) []any {
+// ClusterZone draws the field and the buttons with which a dialog takes the files of a cluster; see [WantsCluster].
+func (p *Page) ClusterZone(title string) []any {
 	return []any{
 		El("div.rows.grow", El("h3", El("label", Attrs{"for", zoneID}, title)),
-			El("textarea.text.zone", Attrs{
-				"id", zoneID, "name", zoneID, "spellcheck", "false", "autocapitalize", "off", "aria-describedby", zoneID + "-note",
+			El("textarea.text.zone", PrivateText, Attrs{
+				"id", zoneID, "name", zoneID, "aria-describedby", zoneID + "-note",
 				"placeholder", "cluster.json, or the output of kafka-log-dirs.sh, kafka-topics.sh, df, du or ls -l",
 			}).On("paste", p.OnPaste)),
 		El("div.rows",
-			El("div.row", Button("#running-show", view.Action{Label: submit, Act: actShowZone}, "data-early", "true"),
-				El("input.vh", Attrs{"type", "file", "id", zoneFileID, "name", FileField, "multiple", "true"}),
-				El("label.file", Attrs{"for", zoneFileID}, "Choose files"), other),
+			El("div.row", Button("#cluster-use", view.Action{Label: "Use this text", Act: actShowZone}), FileChooser("cluster-file", ".file")),
 			El("div", Attrs{"id", zoneID + "-note"},
 				When(p.emptyZone, El("p.err", Attrs{"role", "alert"}, "Paste some text first, or choose a file.")),
 				El("p.cap", "Nothing leaves this browser tab."))),
 	}
+}
+
+// PrivateText keeps the browser from sending the text of a field to a spell checker, and from storing it for the session.
+var PrivateText = Attrs{"spellcheck", "false", "autocomplete", "off", "autocapitalize", "off"}
+
+// FileChooser draws a label with some classes, which chooses files for the paste dialog to load.
+func FileChooser(id, classes string) []any {
+	return []any{El("input.vh", Attrs{"type", "file", "id", id, "name", FileField, "multiple", "true"}), El("label"+classes, Attrs{"for", id}, "Choose files")}
 }
 
 func (p *Page) showZone() {

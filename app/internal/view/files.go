@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/partsize/partsize/calc/answer"
@@ -11,8 +12,18 @@ import (
 // EachDisk is the key of the size of each disk among the settings of a running cluster. The setting disk is that of a whole broker.
 const EachDisk = "each.disk"
 
-// ActRemoveFile removes the file of the running cluster whose index is in its Value.
-const ActRemoveFile = "remove-running"
+// MaxText is the size of the longest text that the field of a running cluster holds. The browser lays all of it out for each
+// key, so a longer paste becomes a file.
+const MaxText = 200_000
+
+// FileName returns the name of a file for reading. Pasted text has none.
+func FileName(f File) string { return cmp.Or(Clip(f.Name), "pasted text") }
+
+// IsTerminalText reports whether other output can follow a pasted text. A document must stay a file of its own.
+func IsTerminalText(f File) bool {
+	documents := []kafkaconf.Format{inventory.FormatTable, kafkaconf.FormatYAML, kafkaconf.FormatTerraform, kafkaconf.FormatSeries}
+	return len(f.Data) <= MaxText && !IsWholeCluster(f) && !slices.Contains(documents, inventory.Detect(f.Data, ""))
+}
 
 // IsWholeCluster reports whether a file is a snapshot or a description, as opposed to a listing that others complete.
 func IsWholeCluster(f File) bool { return HasSnapshot([]File{f}) || answer.IsDocument(f.Data) }

@@ -32,13 +32,14 @@ var (
 
 // Options of those requests. They are never part of a link.
 const (
-	RunningDir    = "running.dir"    // the name of the selected log directory; the worst one if empty
-	RunningFree   = "running.free"   // the space to free there
-	RunningDirs   = "running.dirs"   // the number of log directories to show
-	RunningTopics = "running.topics" // the number of topics to show
-	RunningFilter = "running.filter" // a part of their names
-	RunningTopic  = "running.topic"  // the topic whose log is shown
-	RunningNow    = "running.now"    // Unix time in milliseconds; absent for the example, which is never old
+	RunningDir     = "running.dir"     // the name of the selected log directory; the worst one if empty
+	RunningFree    = "running.free"    // the space to free there
+	RunningDirs    = "running.dirs"    // the number of log directories to show
+	RunningTopics  = "running.topics"  // the number of topics to show
+	RunningFilter  = "running.filter"  // a part of their names
+	RunningTopic   = "running.topic"   // the topic whose log is shown
+	RunningBrokers = "running.brokers" // the brokers that the user has chosen, by [Output.Key], encoded as a link
+	RunningNow     = "running.now"     // Unix time in milliseconds; absent for the example, which is never old
 )
 
 // DiskGrowth is the key of the observed growth of each disk. The page also accepts a size, which is then per day.
@@ -56,10 +57,13 @@ var exampleSnapshot []byte
 // ExampleSnapshot returns the snapshot of an invented cluster.
 func ExampleSnapshot() File { return File{Name: "example.json", Data: exampleSnapshot} }
 
+// SnapshotFormat is the format of a file that partsize scan has saved.
+const SnapshotFormat = "partsize-snapshot/1"
+
 // HasSnapshot reports whether one of the files was saved by partsize scan. It looks only at their beginning.
 func HasSnapshot(files []File) bool {
 	return slices.ContainsFunc(files, func(f File) bool {
-		return inventory.Detect(f.Data[:min(len(f.Data), 4096)], f.Name) == "partsize-snapshot/1"
+		return inventory.Detect(f.Data[:min(len(f.Data), 4096)], f.Name) == SnapshotFormat
 	})
 }
 
@@ -78,7 +82,8 @@ type ScannedTopic struct {
 // Running is what partsize scan shows.
 type Running struct {
 	Result
-	Problems []Problem // if there are any, the other fields are empty
+	Outputs  []Output  // of the files, in their order
+	Problems []Problem // if there are any, the fields below are empty
 
 	Summary Words // the line below the headline
 
@@ -90,9 +95,8 @@ type Running struct {
 
 	NeedsCapacity, NeedsRecordSize, NeedsThroughput bool
 
-	Request   *answer.Request `json:",omitempty"` // the one input to ask for; the gaps are then under Files
-	FileNotes []Notice        `json:",omitempty"` // how the files were read; without a request, these are among the notices
-	OnlySizes bool            // nothing else is known about the topics
+	Request *answer.Request `json:",omitempty"` // the one input to ask for
+	Caveats []Notice        `json:",omitempty"` // what the files leave open
 
 	Hardware Words         // the disks that would hold the cluster; nil if that is unknown
 	Tried    *RunningTrial `json:",omitempty"` // nil without what-ifs
@@ -102,6 +106,8 @@ type Running struct {
 	MoreDirs int
 	Frees    bool // the bars show the disks after a deletion
 	Legend   []LegendItem
+	// AssumedDisk is the size that a disk is drawn with if the files do not show its own. Nothing is calculated from it.
+	AssumedDisk string
 
 	Selected   string   // the name of a log directory; "" if none is online
 	Selectable []Choice // all that are online
@@ -119,15 +125,47 @@ type Running struct {
 	Remarks    []Words          // what else the brief has found
 	HasCause   bool             // a finding is neither minor nor about the placement
 	NoFindings string
+	ToLimit    string // the topic whose missing or high limit is the cause, or ""
 	NotChecked []string
 }
+
+// Output is the output of one command in a file, or a whole file.
+type Output struct {
+	File                string
+	FirstLine, LastLine int // from 1; both are 0 for a whole file
+	Kind, Detail        string
+	Why                 string // it was skipped, or is to be removed
+	State               OutputState
+	Remove              bool // it withholds an all-clear until it is removed
+
+	Key        string  // of its host
+	Broker     string  // "" if it is unknown
+	Guessed    bool    // the user has yet to confirm Broker
+	Candidates []int32 // for Broker; nil if there is nothing to choose
+}
+
+// OutputState says how an output was used.
+type OutputState string
+
+// The states of an output.
+const (
+	OutputRead     OutputState = "read"
+	OutputUnused   OutputState = "unused"
+	OutputReplaced OutputState = "replaced"
+	OutputSkipped  OutputState = "skipped"
+)
+
+// IsUndecided reports whether the output's broker is asked for.
+func (o *Output) IsUndecided() bool { return o.Broker == "" && o.Candidates != nil }
 
 // Remedy is the first thing to do about the disks. A healthy cluster has no Text.
 type Remedy struct {
 	Text, Loss Words
 	Notes      []Words
+	Command    string // whose output the user is to paste
 	Balances   bool   // it is a balanced placement
-	FreeIn     string // the log directory whose first option in [FreeSpace] it is, or ""
+	InFree     bool   // its command is in [FreeSpace]
+	FreeIn     string // the log directory that it is about, or ""
 }
 
 // RunningTrial is the result of the what-ifs. Their commands are in [FreeSpace].
@@ -190,6 +228,7 @@ type RunningFinding struct {
 // RunningStep is a recovery step, or one of its actions.
 type RunningStep struct {
 	Title, Text    string
+	Loss           string // "" if no record is deleted
 	Commands, Undo []string
 	Then           []RunningStep // further actions, in order
 	Others         []RunningStep // other ways to make room
@@ -202,6 +241,7 @@ type FreeSpace struct {
 	Problem string
 	Dir     string          // the name of the log directory
 	Offline []Choice        // further log directories, in which space can be freed although they have no forecast
+	First   []RunningStep   // what to do before any option
 	Changes []RunningChange // the what-ifs that have commands
 	Options []FreeOption
 	Steps   []RunningStep // instead of options, for a log directory that is down

@@ -76,7 +76,7 @@ func TestAccessibilityOfEveryState(t *testing.T) {
 		"start":             {"", nil},
 		"topics":            {fiveTopics, open},
 		"share files":       {clusterLink, func(p *tab) { p.pasteAsFiles(logDirs); p.click("#share") }},
-		"no snapshot":       {runningLink, click("#running-close")},
+		"no snapshot":       {runningLink, click("#running-clear")},
 		"snapshot":          {runningLink, open},
 		"what-if":           {runningLink, func(p *tab) { p.set(whatIf("orders:retention.ms"), "3d"); p.unfold("running-free") }},
 		"managed services":  {runningLink, click("#check-services")},

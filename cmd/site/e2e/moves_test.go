@@ -12,7 +12,7 @@ func TestTheSuggestedMovesHaveSteps(t *testing.T) {
 	const file = "added-disk.json"
 	p := visit(t, runningLink)
 	p.drop(file, projectFile(t, "cmd/site/e2e/testdata/"+file))
-	p.waitText("#running-source", file)
+	p.waitText("#outputs", file)
 	p.waitFor("#running-chart svg")
 	p.pressOn("#plan-from-cluster", kb.Enter)
 	p.waitFor(balanced)

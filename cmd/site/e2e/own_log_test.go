@@ -144,7 +144,7 @@ func TestFromAScannedTopicToItsLogAndBack(t *testing.T) {
 	p.click("#way-back")
 	p.waitValue(whatIf("orders:retention.ms"), "3d")
 
-	p.reload().waitFor("#running-again")
+	p.reload().waitText("#notices", "gone after a reload")
 	assert.Zero(t, p.count("#running-topics"))
 }
 

@@ -14,7 +14,7 @@ func TestPlanFromARunningCluster(t *testing.T) {
 	p := visit(t, runningLink)
 	p.waitFor("#running-is-example")
 	p.drop("snapshot.json", projectFile(t, exampleFile))
-	p.waitText("#running-source", "snapshot.json")
+	p.waitText("#outputs", "snapshot.json")
 	p.waitFor("#running-chart svg")
 	p.pressOn("#plan-from-cluster", kb.Enter)
 	p.waitText("#plan-source", "kafka-1:9092")

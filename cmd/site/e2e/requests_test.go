@@ -49,24 +49,17 @@ func sessionOf(t *testing.T, commands string) (text string) {
 
 func TestFromLogDirsToTheMovesByTheRequests(t *testing.T) {
 	journey(t)
-	p := visit(t, runningLink+"&files=own") // without the example
+	p := showPasted(t, sessionOf(t, "kafka-log-dirs.sh --describe --bootstrap-server HOST:9092"))
 	p.run(recordExports)
-	p.set("#running-text", sessionOf(t, "kafka-log-dirs.sh --describe --bootstrap-server HOST:9092"))
-	p.click("#running-show")
 	answer := func(question string) {
 		p.waitText("#request h2", question)
-		commands := p.export("#request [data-act=copy-command]")
-		p.pressOn("#request-paste", kb.Enter)
-		p.waitFocus("#paste-text")
-		assert.Empty(t, p.value("#paste-text"))
-		p.run(`$("#paste-text").value = ` + quote(sessionOf(t, commands)))
-		p.click("#paste-fill")
+		p.pasteAt("#request [data-act=copy-command]", sessionOf(t, p.export("#request [data-act=copy-command]")))
 	}
 	answer("How full are the disks?")
 	p.waitText("#sentence", "88 %")
 	answer("Which commands move the replicas?")
-	p.waitText("#request h2", "How full are the other disks?")
-	p.pressOn("#request #each-disk", "1 TB"+kb.Enter)
+	p.waitText("#disk-size", "Assumed disk size")
+	p.typeOver(whatIf("each.disk"), "1 TB")
 	p.waitText("#request", "ls -lR")
 
 	p.waitFor("#plan-moves")
@@ -79,13 +72,11 @@ func TestFromLogDirsToTheMovesByTheRequests(t *testing.T) {
 
 func TestOutputAddedToTheExportJoinsTheCluster(t *testing.T) {
 	detail(t)
-	p := visit(t, runningLink+"&files=own") // without the example
+	p := showPasted(t, unevenBrokers()["kafka-log-dirs.sh"])
 	p.run(recordExports)
-	p.set("#running-text", unevenBrokers()["kafka-log-dirs.sh"])
-	p.click("#running-show")
 	p.waitFor("#request #each-disk")
 	p.pressOn("#request #each-disk", "500 GB"+kb.Enter)
-	p.waitText(".asked .err", "already stores 880 GB")
+	p.waitText("#disk-size .err", "already stores 880 GB")
 	p.set(whatIf("each.disk"), "1 TB")
 	p.waitText("#sentence", "88 %")
 	p.click("#plan-moves")
@@ -93,14 +84,15 @@ func TestOutputAddedToTheExportJoinsTheCluster(t *testing.T) {
 	p.click(".acts [data-act=export-open]")
 	p.waitFor("#export-collect")
 	p.assertFits("the export")
-	p.set("#exporting #running-text", sessionOf(t, p.export("#export-collect [data-act=copy-command]")))
-	p.click("#exporting #running-show")
+	p.set("#cluster-text", sessionOf(t, p.export("#export-collect [data-act=copy-command]")))
+	p.click("#cluster-use")
 	p.waitText("#balancing", "--execute")
 
 	p.press(kb.Escape)
 	p.waitValue(field("disk"), "1 TB")
 	p.switchTo("running")
-	p.waitText("#notices", "Pasted text 2 replaces the earlier output of kafka-log-dirs.sh in Pasted text 1")
+	p.waitText("#outputs .replaced", "kafka-log-dirs")
+	assert.Contains(t, p.value("#running-text"), "kafka-topics.sh")
 	p.click("#undo")
 	p.switchTo("running")
 	p.waitText("#request", "kafka-topics.sh")

@@ -65,10 +65,17 @@ func evenDisks() string {
 
 // showPasted opens a text as the user's own cluster.
 func showPasted(t *testing.T, text string) *tab {
-	p := visit(t, runningLink+"&files=own") // it asks for the files, and does not forecast the example first
-	p.set("#running-text", text)
-	p.click("#running-show")
+	p := visit(t, runningLink+"&files=none")
+	p.pasteAt("body", text)
 	return p
+}
+
+// pasteAt sends an element the event of a paste.
+func (p *tab) pasteAt(css, text string) {
+	p.t.Helper()
+	p.run(`const clipboardData = new DataTransfer();
+		clipboardData.setData("text/plain", ` + quote(text) + `);
+		$(` + quote(css) + `).dispatchEvent(new ClipboardEvent("paste", {clipboardData, bubbles: true, cancelable: true}))`)
 }
 
 // assertState checks what holds for every state of a running cluster. With PARTSIZE_SHOTS, it also saves screenshots.
@@ -88,7 +95,7 @@ func TestStatesOfDf(t *testing.T) {
 	axe, p := axeSource(t), showPasted(t, fullDf)
 	p.waitText("#sentence .title", "/var/lib/kafka is 91 % full")
 	assert.Contains(t, p.text("#sentence .summary"), "may still fill up")
-	assert.Zero(t, p.count("#findings, #running-findings, #running-free, #plan-from-cluster"))
+	assert.Zero(t, p.count("#running-findings, #running-free, #plan-from-cluster"))
 	p.assertState(axe, "df")
 
 	p.tabTo("#request input")
@@ -97,7 +104,7 @@ func TestStatesOfDf(t *testing.T) {
 	assert.Contains(t, p.text("#running-dirs .alarm"), "Full in about 4 d")
 	assert.Equal(t, 1, p.count("#running-dirs .ahead.fills"))
 	p.waitValue(".asked "+whatIf("disk.growth"), "40 GB")
-	assert.Zero(t, p.count("#what-if, #findings"))
+	assert.Zero(t, p.count("#what-if"))
 	p.assertState(axe, "df with growth")
 }
 
@@ -106,7 +113,7 @@ func TestStatesOfUnevenDisks(t *testing.T) {
 	axe, p := axeSource(t), showPasted(t, unevenDisks())
 	p.waitText("#sentence .title", "/data1/kafka on broker 2 stores 829 GiB")
 	p.waitText("#findings", "Balancing brings")
-	assert.Contains(t, p.text("#running-source"), "3 brokers, 4 topics")
+	assert.Contains(t, p.text("#running-topics-open"), "3 brokers, 4 topics")
 	p.assertState(axe, "uneven")
 
 	p.tabTo("#request input")
@@ -123,7 +130,7 @@ func TestStatesOfUnevenDisks(t *testing.T) {
 func TestStatesOfEvenDisks(t *testing.T) {
 	detail(t)
 	axe, p := axeSource(t), showPasted(t, evenDisks())
-	p.waitText("#findings", "type over it in the table below")
+	p.waitFor("#running-topics[open]")
 	assert.Equal(t, "TopicSizeRetentionWrite throughput", p.text("#running-topics thead"))
 	p.assertState(axe, "even")
 
@@ -139,24 +146,19 @@ func TestStatesOfEvenDisks(t *testing.T) {
 	p.waitText("#running-dirs .vol", "instead of 87 %")
 	p.pressOn("#what-if-reset", kb.Enter)
 	p.waitText("#sentence .title", "87 % full") // the disk size stays
-	assert.Contains(t, p.text("#findings .alarm"), "Permanently lost")
+	p.waitText("#findings", "Nothing is lost")
+	assert.Zero(t, p.count("#findings .alarm, #free-space"))
 	p.assertState(axe, "even with a size")
 
-	p.pressOn("#free-space", kb.Enter)
-	p.waitFocus("#running-free-open")
-	p.waitText("#running-free .opt", "--add-config retention.bytes=")
+	p.pressOn("#running-free-open", kb.Enter)
+	p.waitText("#running-free", "--add-config retention.")
 }
 
 func TestStateOfTheExample(t *testing.T) {
 	detail(t)
 	axe, p := axeSource(t), visit(t, runningLink)
-	p.waitText("#findings", "Moving replica orders-3")
+	p.waitText("#findings", "audit")
 	p.assertState(axe, "example")
-
-	p.click(`[data-act=select-dir][data-value="/data/a on broker 1"]`)
-	p.pressOn("#free-space", kb.Enter)
-	p.waitValue("#free-dir", "/data/a on broker 2")
-	assert.Contains(t, p.text("#running-free .opt h4"), "orders-3", "the first option is the one in view")
 	p.pressOn("#next-steps", kb.Enter)
 	p.waitFocus("#running-findings-open")
 }

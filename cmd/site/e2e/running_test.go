@@ -28,10 +28,7 @@ func projectFile(t testing.TB, path string) string {
 // A running cluster whose throughput nobody knows needs only the output of two tools.
 func TestJobRunningClusterWithoutAThroughput(t *testing.T) {
 	detail(t)
-	p := visit(t, runningLink)
-	p.click("[data-act=own-cluster]")
-	p.set("#running-text", projectFile(t, measuredFile+"topics.txt")+projectFile(t, measuredFile+"log-dirs.txt"))
-	p.click("#running-show")
+	p := showPasted(t, projectFile(t, measuredFile+"topics.txt")+projectFile(t, measuredFile+"log-dirs.txt"))
 	p.pressOn("#request #each-disk", "2TB"+kb.Enter)
 	p.waitText("#sentence", "93 % full")
 	p.waitValue(whatIf("each.disk"), "2TB")
@@ -64,10 +61,11 @@ func TestRunningCluster(t *testing.T) {
 	p := visit(t, "")
 	p.run(recordExports)
 	p.click("#running a")
+	p.click("#running-example")
 	p.waitFor("#running-chart svg")
 	p.waitFor("#running-is-example")
 	assert.Contains(t, p.text("#sentence"), "fills up in 3 to 6 d")
-	p.click("#free-space")
+	p.unfold("running-free")
 	assert.Contains(t, p.export("#running-free .opt .cmd button"), "kafka-reassign-partitions.sh")
 
 	p.click(`[data-act=select-dir][data-value="/data/a on broker 1"]`)
@@ -91,12 +89,12 @@ func TestRunningCluster(t *testing.T) {
 	p.press(kb.Escape)
 	assert.True(t, strings.HasSuffix(p.url(), runningLink))
 	assert.NotContains(t, eval[string](p, `JSON.stringify([localStorage, sessionStorage, await indexedDB.databases()])`), "orders")
-	reusedTab(t).load(p.url()).waitText("#running-source", "Example")
+	reusedTab(t).load(p.url()).waitFor("#running-is-example")
 
 	p.click("#check-services")
 	p.waitText("#running-services", "Confluent Cloud")
 	p.press(kb.Escape)
-	p.click("#running-close")
+	p.click("#running-clear")
 	p.waitFor("#running-example")
 	p.click("#undo")
 	p.waitFor("#running-is-example")
@@ -110,7 +108,7 @@ func TestJobWhatIfOnTheExample(t *testing.T) {
 	p := reusedTab(t).resize(1440, 900).load(siteURL() + runningLink)
 	p.waitText("#hardware", "after a reassignment")
 	assert.Regexp(t, `each disk needs [56]\.\d+ TiB\. At the upper end .* 6\.\d+ TiB\. Today's disks need 9 brokers`, p.text("#hardware"))
-	assert.LessOrEqual(t, eval[int](p, `document.documentElement.scrollHeight`), 2000)
+	assert.LessOrEqual(t, eval[int](p, `document.documentElement.scrollHeight`), 2200)
 
 	p.typeOver(whatIf("orders:retention.ms"), "3")
 	p.waitText("#running-topics", "Add a unit")
@@ -118,7 +116,7 @@ func TestJobWhatIfOnTheExample(t *testing.T) {
 	p.press("d")
 	p.waitText("#what-if", "Full in 7 to 12 d, instead of 3 to 6 d")
 	p.assertStillTyping("3d")
-	p.run(`$("#running-files").scrollIntoView()`)
+	p.run(`$("#running-findings").scrollIntoView()`)
 	assert.Zero(t, eval[int](p, `Math.round($("#what-if").getBoundingClientRect().top)`), "the effect stays in view")
 	assert.Contains(t, p.text("#sentence"), "(what-if): At risk: /data/a on broker 2 drops from 82 % to about 59 %, but it still fills up in 7 to 12 d")
 	assert.Contains(t, p.text("#running-chart"), "As measured")
@@ -147,18 +145,16 @@ func TestJobPartialFiles(t *testing.T) {
 	p := showPasted(t, projectFile(t, partial+"df-and-du-a.txt"))
 	p.waitText("#sentence", "88 % full")
 	p.drop("du.txt", projectFile(t, partial+"df-and-du-a.du.txt"))
-	p.unfold("running-topics")
 	p.waitText("#running-topics", "815 GiB")
 	assert.Contains(t, p.text("#sentence[data-verdict=unknown]"), "88 % full")
-	p.unfold("running-files")
+	p.unfold("running-assumed")
 	assert.Contains(t, p.text("#other-gaps .cmd"), "ls -lR --full-time /data/kafka")
 	p.pressOn("#cluster-produce", "5MB/s"+kb.Enter)
 	p.waitText("#running-topics tfoot", "B/s")
 
-	p.pressOn("#running-close", kb.Enter)
-	p.waitGone("#running-files") // it has a field for more text too
-	p.set("#running-text", projectFile(t, partial+"scan-refuses-partition-listing-a.txt"))
-	p.click("#running-show")
+	p.pressOn("#running-clear", kb.Enter)
+	p.waitFocus("#running-text")
+	p.pasteAt("#running-text", projectFile(t, partial+"scan-refuses-partition-listing-a.txt"))
 	p.click("#way-back") // one partition opens its log
 	p.waitText("#running-topics", "orders")
 	assert.Contains(t, p.text("#running-dirs"), "1.25 GiB")
@@ -176,12 +172,12 @@ func TestSnapshotOpensFromAnyView(t *testing.T) {
 	p.unfold("running-findings")
 	p.waitFor("#running-findings .old-snapshot .cmd")
 
-	// A file that cannot be read is a gap.
+	// A file that cannot be read costs only itself.
 	p.drop("notes.txt", "hello")
-	p.waitText("#notices .warn", "notes.txt")
+	p.waitText("#outputs .skipped", "notes.txt")
 	assert.Contains(t, p.text("#sentence"), "was 82 % full")
-	p.click("#notices [data-act=remove-running]")
-	p.waitGone("#notices .warn")
+	p.click("#outputs .skipped .remove")
+	p.waitGone("#outputs .skipped")
 }
 
 // largeSnapshot returns a snapshot of 12 brokers and topics of three partitions, of which no two are alike.
@@ -236,7 +232,7 @@ func TestRunningClusterIsEscaped(t *testing.T) {
 		p.waitFor("#running-chart, #notices .bad")
 		p.openDetails()
 		p.assertEscaped(text, "a snapshot")
-		p.click("#running-close")
+		p.click("#running-clear")
 		p.waitFor("#running-example")
 	}
 }

@@ -36,6 +36,9 @@ func TestStartPageIsCompleteWithoutTheProgram(t *testing.T) {
 	for _, way := range [][2]string{{"#new", newPlanDisk}, {"#running", "3 to 6 d"}, {"#one", "8 d"}} {
 		p.waitText(way[0]+" b", way[1])
 		p.pressOn(way[0]+" a", kb.Enter)
+		if way[0] == "#running" { // it opens on its field
+			p.click("#running-example")
+		}
 		p.waitText("#sentence", way[1])
 		p.click(".brand")
 	}
@@ -71,7 +74,7 @@ func TestStartPageOpensARunningCluster(t *testing.T) {
 	p.click(".brand")
 	p.waitFor(startPage)
 	p.drop("dirs.txt", logDirs)
-	p.waitText("#running-source", "dirs.txt")
+	p.waitText("#outputs", "dirs.txt")
 	p.waitText("#sentence", "/one on broker 1")
 }
 
@@ -87,7 +90,7 @@ func TestStartPageBeforeTheProgramStarts(t *testing.T) {
 	s, p = loading(t, "")
 	p.drop("dirs.txt", logDirs)
 	s.release()
-	p.ready().waitText("#running-source", "dirs.txt")
+	p.ready().waitText("#outputs", "dirs.txt")
 
 	// The reader of a link is not offered questions that are about to disappear.
 	s, p = loading(t, "#v=1&produce=1MiB/s&retention.ms=1d")

@@ -40,7 +40,7 @@ func collectSteps(p *ui.Page, out *view.Balancing) []any {
 func clusterSummary(p *ui.Page, out *view.Balancing) any {
 	var names []string
 	for _, f := range p.ClusterFiles() {
-		names = append(names, view.Clip(f.Name))
+		names = append(names, view.FileName(f))
 	}
 	source := fmt.Sprintf("This is for the cluster of %s. If it has changed, drop newer output here.", strings.Join(names, ", "))
 	return ui.When(names != nil, ui.El("p.small#export-cluster", out.Brokers, " ", source))

@@ -217,7 +217,7 @@ func (c *content) addRunning(p *ui.Page) {
 	running := store.Shown(p.Store, view.RunningPanel)
 	switch {
 	case len(p.Running.Files) == 0:
-		c.blocked = "Open a snapshot first."
+		c.blocked = "Paste some output first."
 	case running.Data == nil || running.Stale:
 		c.blocked = "The forecast is not ready yet."
 	case len(running.Data.Problems) > 0:

@@ -63,8 +63,8 @@ func (m *Menu) Render(p *ui.Page, heading string, result *view.Result) []any {
 }
 
 // Button draws the button that opens the menu. In the tab order, the menu follows it.
-func Button() ui.Node {
-	return ui.El("button#export", ui.Attrs{"type", "button", "popovertarget", menuID}, "Export", ui.El("span.wide", ui.Attrs{"aria-hidden", "true"}, " ▾"))
+func Button(attributes ...string) ui.Node {
+	return ui.El("button#export", ui.Attrs{"type", "button", "popovertarget", menuID}, ui.Attrs(attributes), "Export", ui.El("span.wide", ui.Attrs{"aria-hidden", "true"}, " ▾"))
 }
 
 func (m *Menu) items(p *ui.Page) []any {

@@ -51,7 +51,7 @@ func (d *Dialog) Render() ui.Node {
 	// The text field is always in the page, so that it keeps its text when the dialog is closed.
 	text := ui.El("div.rows", ui.Attrs{"hidden", ui.If(d.opening, "true")},
 		ui.El("p.small#paste-help", "Reads spreadsheet rows, saved plans, snapshots, server.properties, the output of Kafka's tools, Kubernetes and Helm manifests, Compose and Terraform files, and throughput series as CSV. Nothing leaves this browser."),
-		ui.El("textarea.text.mono", ui.Attrs{"id", textID, "rows", "10", "spellcheck", "false", "autocapitalize", "off", "aria-label", "Text to read", "aria-describedby", "paste-help"}).
+		ui.El("textarea.text.mono", ui.PrivateText, ui.Attrs{"id", textID, "rows", "10", "aria-label", "Text to read", "aria-describedby", "paste-help"}).
 			On("paste", d.OnPaste))
 	return d.Page.Dialog(dialogID, d.title(), d.reviewContent, ui.El("div.sub", ui.Attrs{"hidden", ui.If(d.review != nil, "true")}, text,
 		ui.El("div.row", ui.When(!d.opening, ui.Button(".solid#paste-fill", view.Action{Label: "Use this text", Act: actRead})),
@@ -170,7 +170,13 @@ func (d *Dialog) show(result view.Paste) {
 	d.Page.ShowDialog(dialogID, cmp.Or(ui.If(d.opening, fileField), textID))
 }
 
-func (d *Dialog) fail(messages ...string) { d.show(view.Paste{Errors: messages}) }
+func (d *Dialog) fail(messages ...string) {
+	if p := d.Page; p.ShowsRunning() && !p.AtStart { // that tab has its own field
+		d.loading, p.LinkProblems = false, messages[:min(len(messages), maxLines)]
+		return
+	}
+	d.show(view.Paste{Errors: messages})
+}
 
 // Close closes the dialog.
 func (d *Dialog) Close() {
@@ -239,27 +245,14 @@ func (d *Dialog) Read(files []view.File) {
 	case p.ShowsPlan() && !p.AtStart, p.AtStart && view.IsTable(files):
 		d.readForPlan(files)
 	case p.AtStart, p.ShowsRunning(), view.HasSnapshot(files):
-		p.OpenRunningCluster(named(files, p.Running.Files))
+		p.OpenRunningCluster(files)
 		d.finish()
 	case p.ShowsOneTopic() && view.ListsSegments(files):
-		p.Visit(func() { p.OpenListing(named(files, p.Running.Files)) })
+		p.Visit(func() { p.OpenListing(files) })
 		d.Close()
 	default:
 		d.start(files)
 	}
-}
-
-// named gives pasted text a name that no earlier file has.
-func named(files, earlier []view.File) []view.File {
-	for i := range files {
-		for number := 1; files[i].Name == ""; number++ {
-			name := fmt.Sprintf("Pasted text %d", number)
-			if !slices.ContainsFunc(earlier, func(f view.File) bool { return f.Name == name }) {
-				files[i].Name = name
-			}
-		}
-	}
-	return files
 }
 
 func (d *Dialog) start(files []view.File) {

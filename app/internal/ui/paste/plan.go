@@ -82,7 +82,7 @@ func (d *Dialog) joinsPlan() bool {
 // addToPlan adds files to the cluster of the open plan.
 func (d *Dialog) addToPlan(files []view.File) {
 	p := d.Page
-	p.AddToPlan(named(files, p.ClusterFiles()), func(problems []string) {
+	p.AddToPlan(files, func(problems []string) {
 		if problems != nil {
 			d.failPlan(problems)
 		} else {
@@ -93,7 +93,7 @@ func (d *Dialog) addToPlan(files []view.File) {
 
 // planFromCluster opens a plan whose replicas are where the files show them, unless they show the cluster of the open plan.
 func (d *Dialog) planFromCluster() {
-	p, files := d.Page, named(slices.Clone(d.request.Files), nil)
+	p, files := d.Page, d.request.Files
 	store.Ask(p.Store, view.ScanPlanPanel, view.Request{Files: files, FilesID: p.NewFilesID()}, func(scanned *view.ScanPlan) {
 		switch {
 		case !p.IsOpen(dialogID):

@@ -16,12 +16,15 @@ func (v *View) updateRemedy(s *state) {
 			v.remedy = s.remedy.Data
 		}
 	}
-	s.remedy.Data = v.remedy // that of other files is never shown
+	s.remedy.Data = v.remedy
 }
 
-// mayHaveRemedy is false where a tried change or the recovery steps take its place, and without topics to change.
-func (s *state) mayHaveRemedy() bool {
-	return s.Tried == nil && len(s.WayOut) == 0 && s.AllTopics > 0
+// mayHaveRemedy is false where a tried change or the recovery steps take its place.
+func (s *state) mayHaveRemedy() bool { return s.Tried == nil && len(s.WayOut) == 0 }
+
+// expectsRemedy reports whether one is likely on its way.
+func (s *state) expectsRemedy() bool {
+	return s.remedy.Stale && !s.stale && (s.Level == view.Error || s.Level == view.Warning)
 }
 
 func (s *state) advice() any {
@@ -30,20 +33,27 @@ func (s *state) advice() any {
 	case s.Tried != nil:
 		return s.triedAdvice()
 	case !s.mayHaveRemedy():
+		return ui.El("div.row.next", s.nextSteps(), ui.When(s.hasFreeSpace(), freeSpaceButton(".solid", "")))
 	case r != nil && len(r.Text) > 0:
 		return s.remedyAdvice(r)
-	case s.remedy.Stale && !s.stale && (s.Level == view.Error || s.Level == view.Warning): // it keeps the picture in place
-		return adviceBox(nil, nil, []view.Words{view.Plain("Looking for a way to free space…")}, s.nextSteps())
+	case s.expectsRemedy(): // it keeps the picture in place
+		return adviceBox(nil, nil, []view.Words{view.Plain("Finding the first step…")}, nil)
 	}
-	return ui.El("div.row.next", s.nextSteps(), ui.When(s.Level == view.Error && s.hasFreeSpace(), freeSpaceButton(".solid", "")))
+	return ui.El("div.row.next", s.nextSteps())
 }
 
 func (s *state) remedyAdvice(r *view.Remedy) ui.Node {
-	action := movesButton(".solid#plan-moves")
-	if !r.Balances {
-		action = freeSpaceButton(ui.If(r.FreeIn != "" && len(r.Loss) == 0, ".solid"), r.FreeIn)
+	var commands any
+	buttons := s.nextSteps()
+	switch {
+	case r.Command != "":
+		commands, buttons = s.commandsToPaste("the first step", r.Command), nil
+	case r.Balances:
+		buttons = append(buttons, movesButton(".solid#plan-moves"))
+	case r.InFree:
+		buttons = append(buttons, freeSpaceButton(ui.If(len(r.Loss) == 0, ".solid"), r.FreeIn))
 	}
-	return adviceBox(r.Text, r.Loss, r.Notes, s.nextSteps(), action)
+	return adviceBox(r.Text, r.Loss, r.Notes, commands, buttons...)
 }
 
 func movesButton(selector string) ui.Node {
@@ -55,23 +65,29 @@ func freeSpaceButton(class, dir string) ui.Node {
 	return ui.Button(class+"#free-space", view.Action{Label: "Free space", Act: view.ActUnfold, Key: freeID, Value: dir})
 }
 
-func (s *state) nextSteps() any {
-	return ui.When(s.HasCause, ui.Button("#next-steps", view.Action{Label: "Next steps", Act: view.ActUnfold, Key: findingsID}))
+func (s *state) nextSteps() []ui.Node {
+	if !s.HasCause {
+		return nil
+	}
+	return []ui.Node{ui.Button("#next-steps", view.Action{Label: "Next steps", Act: view.ActUnfold, Key: findingsID})}
 }
 
 func (s *state) triedAdvice() any {
 	t := s.Tried
-	command := ui.When(t.HasCommands, ui.Button("#free-space", view.Action{Label: "Show the command", Act: view.ActUnfold, Key: freeID}))
-	if len(t.Loss)+len(t.Notes) == 0 {
-		return ui.When(t.HasCommands, ui.El("div.row.next", command))
+	var buttons []ui.Node
+	if t.HasCommands {
+		buttons = append(buttons, ui.Button("#free-space", view.Action{Label: "Show the command", Act: view.ActUnfold, Key: freeID}))
 	}
-	return adviceBox(nil, t.Loss, t.Notes, command)
+	if len(t.Loss)+len(t.Notes) == 0 {
+		return ui.El("div.row.next", buttons)
+	}
+	return adviceBox(nil, t.Loss, t.Notes, nil, buttons...)
 }
 
-// adviceBox draws a sentence, the records that are lost, further lines and buttons. Each of them is optional.
-func adviceBox(text, loss view.Words, notes []view.Words, buttons ...any) ui.Node {
+// adviceBox draws a sentence, the records that are lost, further lines, commands and buttons. Each of them is optional.
+func adviceBox(text, loss view.Words, notes []view.Words, commands any, buttons ...ui.Node) ui.Node {
 	return ui.El("div.findings#findings",
 		ui.El("div.causes", ui.El("ul", ui.When(len(text) > 0, ui.El("li.first", text)), ui.When(len(loss) > 0, ui.El("li.alarm", loss)),
 			ui.Each(notes, func(note view.Words) ui.Node { return ui.El("li", note) }))),
-		ui.El("div.row.next", buttons))
+		commands, ui.El("div.row.next", buttons))
 }

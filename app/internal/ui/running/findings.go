@@ -11,8 +11,8 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// The IDs of the folds that buttons open.
-const findingsID, freeID = "running-findings", "running-free"
+// The IDs of the folds.
+const findingsID, freeID, assumptionsID = "running-findings", "running-free", "running-assumed"
 
 // wayOut draws the recovery steps, which precede everything else.
 func (s *state) wayOut() any {
@@ -24,8 +24,8 @@ func (s *state) steps(steps []view.RunningStep) ui.Node {
 }
 
 func (s *state) recoveryStep(step view.RunningStep) ui.Node {
-	return ui.El("li", ui.El("b", step.Title), ui.Text("p", step.Text),
-		s.commands(step.Title, view.RunningChange{Commands: step.Commands, Undo: step.Undo}, false),
+	return ui.El("li", ui.El("b", step.Title), ui.Text("p", step.Text), ui.Text("p.alarm", step.Loss),
+		s.commands(step.Title, view.RunningChange{Commands: step.Commands, Undo: step.Undo}, step.Loss != ""),
 		ui.When(len(step.Then) > 0, ui.El("ul.lines", ui.Each(step.Then, s.recoveryStep))),
 		ui.When(len(step.Others) > 0, ui.El("details", ui.El("summary", "Other ways to make room"),
 			ui.El("ul.lines", ui.Each(step.Others, s.recoveryStep)))))
@@ -71,12 +71,16 @@ func (s *state) finding(f view.RunningFinding) ui.Node {
 
 // hasFreeSpace reports whether there can be options to free space, or the command of a what-if.
 func (s *state) hasFreeSpace() bool {
-	return s.Selected != "" && !s.OnlyVolumes || s.Tried != nil && s.Tried.HasCommands
+	return s.Selected != "" && (!s.OnlyVolumes || len(s.WayOut) > 0) || s.Tried != nil && s.Tried.HasCommands
 }
 
 // freeSpace draws the ways to free space in the selected log directory. Only this fold has commands that delete records.
 func (s *state) freeSpace() any {
-	return ui.When(s.hasFreeSpace(), s.page.Fold(freeID, "Free space", "The options, with their commands", s.freeOptions))
+	if !s.hasFreeSpace() {
+		return nil
+	}
+	hint := cmp.Or(ui.If(s.ToLimit != "", fmt.Sprintf("Limit %s, which deletes records", view.Clip(s.ToLimit))), "Includes options that delete records")
+	return s.page.Fold(freeID, "Free space", hint, s.freeOptions)
 }
 
 func (s *state) freeOptions() any {
@@ -101,6 +105,7 @@ func (s *state) freeOptions() any {
 		ui.El("p.small", "Partsize never runs a command. The options start from the cluster as it was measured."), s.oldWarning(false),
 		ui.When(len(free.Changes) > 0, ui.El("div.opts", ui.Attrs{"class", ui.If(result.Stale, "outdated-part"), "data-focus-after", "answer"},
 			ui.El("h3", "Apply the what-if"), ui.Each(free.Changes, func(c view.RunningChange) ui.Node { return s.change(c, result.Stale) }))),
+		ui.When(len(free.First) > 0 && !result.Stale, ui.El("div#free-first", ui.El("h3", "First"), s.steps(free.First))),
 		ui.When(s.Selected != "", ui.El("div.cells",
 			ui.Cell(view.Field{Key: freeField, Label: "Free at least", Text: p.Running.Free, Placeholder: free.Amount, Problem: free.Problem}),
 			ui.Cell(view.Field{Key: dirField, Label: "In log directory", Text: cmp.Or(free.Dir, s.Selected), Choices: slices.Concat(free.Offline, s.Selectable)}))),

@@ -1,6 +1,7 @@
 package running
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/partsize/partsize/app/internal/ui"
@@ -10,7 +11,7 @@ import (
 // picture draws the bars and the chart of the selected one, and then the typed values and the request for more input.
 func (v *View) picture(s *state) any {
 	isPlain := s.Chart.Height == 0 && !s.Old && !s.Frees // the bars then need no explanation
-	return ui.El("div.cols"+ui.If(!isPlain, ".block"), ui.Attrs{"class", ui.If(s.stale, "outdated-part")},
+	return ui.El("div.cols", ui.Attrs{"class", ui.If(s.stale, "outdated-part")},
 		s.logDirs(isPlain), s.chart(),
 		ui.El("div.asked", ui.El("div.acts", s.inputFields()), s.request()),
 		s.hardware(v.withBrokers))
@@ -37,7 +38,17 @@ func (s *state) logDirs(isPlain bool) any {
 		})),
 		ui.When(s.MoreDirs > 0, ui.El("p", ui.Button(".bare#more-dirs", view.Action{
 			Label: view.Count(s.MoreDirs, "%s more log directory", "%s more log directories"), Act: actMoreDirs}))),
-		ui.When(len(s.Legend) > 0, ui.Legend(s.Legend)))
+		ui.El("div.disk-key", ui.When(len(s.Legend) > 0, ui.Legend(s.Legend)), s.diskSize()))
+}
+
+// diskSize draws the field for the size of the disks that the files do not show.
+func (s *state) diskSize() any {
+	if !s.hasField(view.EachDisk) && s.AssumedDisk == "" {
+		return nil
+	}
+	label := cmp.Or(ui.If(s.AssumedDisk != "", "Assumed disk size"), "Size of each disk")
+	field := editable{Field: s.field(view.EachDisk, label, cmp.Or(s.AssumedDisk, "such as 2 TB"))}
+	return ui.El("label#disk-size", ui.When(s.AssumedDisk != "", ui.El("span.sw.assumed")), label, " ", field.draw())
 }
 
 // chart draws the selected log directory over time. A typed horizon keeps its field.
@@ -64,6 +75,6 @@ func drawBar(d bar) ui.Node {
 	if d.Offline {
 		name = ui.El("b", d.Label)
 	}
-	return ui.El("li.vol", ui.Attrs{"class", ui.If(d.Selected, "chosen"), "class", ui.If(d.NextBroker, "next-broker")}, name, ui.El("p.used", d.Used, " ", d.Field.draw()),
+	return ui.El("li.vol", ui.Attrs{"class", ui.If(d.Selected, "chosen"), "class", ui.If(d.NextBroker, "next-broker"), "class", ui.If(d.When == view.Editable{}, "untimed")}, name, ui.El("p.used", d.Used, " ", d.Field.draw()),
 		ui.El("p.when", ui.El("span", ui.Attrs{"class", ui.If(d.Level == view.Error, "alarm")}, d.When.Text), " ", ui.Text("span.cap", d.When.Measured)), ui.Chart(d.Bar))
 }

@@ -1,7 +1,6 @@
 package running
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -9,7 +8,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// This file asks for what the files do not show: for one input below the picture, and for the rest under Files.
+// This file asks for what the files do not show: for one input below the picture, and for the rest under Assumptions.
 
 // inputs are the what-ifs that complete the files.
 var inputs = []view.Field{
@@ -23,7 +22,7 @@ var inputs = []view.Field{
 func (s *state) needs(key string) bool {
 	switch key {
 	case view.EachDisk:
-		return s.NeedsCapacity
+		return s.NeedsCapacity && s.AssumedDisk == ""
 	case view.DiskGrowth:
 		return !s.NeedsCapacity && len(s.Dirs) > 0
 	case "cluster.produce":
@@ -43,17 +42,17 @@ func fieldOf(setting string) string {
 // hasField reports whether an input has been typed. Once shown, its field stays, because it may have the focus.
 func (s *state) hasField(key string) bool {
 	p := s.page
-	id := whatIfField + key + ui.Int(p.Running.FilesID)
+	id := whatIfField + key + ui.Int(p.Running.ID)
 	if p.Running.Settings.Get(key) != "" {
 		p.SetOpen(id, true)
 	}
 	return p.IsOpen(id)
 }
 
-// inputFields draws those fields.
+// inputFields draws those fields. The size of each disk is in the legend of the bars.
 func (s *state) inputFields() (fields []any) {
 	for _, f := range inputs {
-		if s.hasField(f.Key) {
+		if s.hasField(f.Key) && (f.Key != view.EachDisk || len(s.Dirs) == 0) {
 			fields = append(fields, ui.El("label.small", f.Label, " ", editable{Field: s.field(f.Key, f.Label, f.Placeholder)}.draw()))
 		}
 	}
@@ -76,39 +75,34 @@ func (s *state) asked() view.Field {
 	return view.Field{Key: key, Label: key}
 }
 
-// request draws the one input that would add most to the answer.
+// request draws the one input that would add most to the answer, unless the first step, the legend or a row asks for it.
 func (s *state) request() any {
-	r, p := s.Request, s.page
-	var field any
-	if f := s.asked(); f.Key != "" && p.Running.Settings.Get(f.Key) == "" { // an invalid value has its own field
-		field = ui.Ask(f)
+	r, p, asked := s.Request, s.page, s.asked()
+	if step := s.remedy.Data; s.mayHaveRemedy() && (step == nil && s.expectsRemedy() || step != nil && step.Command != "") {
+		return nil
 	}
-	if r == nil {
+	var field, commands any
+	if asked.Key != "" && p.Running.Settings.Get(asked.Key) == "" && (asked.Key != view.EachDisk || s.AssumedDisk == "") { // an invalid value has its own field
+		field = ui.Ask(asked)
+	}
+	switch {
+	case r == nil:
 		return ui.When(field != nil, ui.El("div.request#request", field))
+	case r.Choice != nil, r.Command == "" && asked.Key != "" && field == nil:
+		return nil
+	case r.Command != "":
+		commands = s.commandsToPaste(r.Question, r.Command)
 	}
-	var commands any
-	if r.Command != "" {
-		paste := ui.Button(".drop#request-paste", view.Action{Label: "Paste the output", Act: ui.ActPaste}, "aria-haspopup", "dialog")
-		commands = []any{p.Commands(r.Question, strings.Split(r.Command, "\n")...), paste}
-	}
-	content := []any{ui.Text("p.small", r.Help), field, commands, s.brokerChoices()}
+	content := []any{ui.Text("p.small", r.Help), field, commands}
 	if field != nil && commands != nil { // the help introduces the commands
 		content[0], content[1] = content[1], content[0]
 	}
 	return ui.El("section.card.request#request", ui.El("h2", r.Question), content)
 }
 
-// brokerChoices draws a button for each broker that an output may be from.
-func (s *state) brokerChoices() any {
-	r := s.Request.Choice
-	if r == nil {
-		return nil
-	} else if !slices.ContainsFunc(s.page.Running.Files, func(f view.File) bool { return f.Name == r.File }) {
-		return ui.El("p.small", "This file has several hosts. Put a line such as node.id=2 before the output of each, and add it again.")
-	}
-	return ui.El("div.row", ui.Attrs{"data-focus-after", "answer"}, ui.Each(r.Brokers, func(id int32) ui.Node {
-		return ui.Button("", view.Action{Label: fmt.Sprintf("Broker %d", id), Act: ui.ActSetBroker, Key: r.File, Value: ui.Int(int(id))})
-	}))
+// commandsToPaste draws some lines whose output the user is to paste.
+func (s *state) commandsToPaste(name, lines string) any {
+	return []any{s.page.Commands(name, strings.Split(lines, "\n")...), pasteButton()}
 }
 
 // replacedFiles says which files the last ones have replaced.
@@ -119,36 +113,42 @@ func (s *state) replacedFiles() (notices []view.Notice) {
 	return notices
 }
 
-// gaps divides what is missing. Only files that could not be read stay in view.
-func (s *state) gaps() (shown, folded []view.Gap) {
+// gaps returns what else is missing, with each command once.
+func (s *state) gaps() (gaps []view.Gap) {
 	commands := ""
 	for _, g := range s.Gaps {
 		if g.Command != "" && strings.Contains(commands, g.Command) {
 			continue
 		}
 		commands += g.Command + "\n"
-		remove := removeActions(s.page, g.Advice)
-		g.Actions = append(remove, g.Actions...)
+		g.Actions = slices.Clone(g.Actions)
 		for i, a := range g.Actions {
 			if a.Act == view.ActGo {
 				g.Actions[i].Key = fieldOf(a.Key)
 			}
 		}
-		if remove != nil {
-			shown = append(shown, g)
-		} else {
-			folded = append(folded, g)
-		}
+		gaps = append(gaps, g)
 	}
-	return shown, folded
+	return gaps
 }
 
-// otherRequests draws what else is missing.
-func (s *state) otherRequests() []any {
-	_, folded := s.gaps()
-	content := []any{ui.El("div.notices", ui.Each(s.FileNotes, ui.Notice)), s.page.Advice("other-gaps", &view.Brief{Gaps: folded}, s.stale)}
+// assumptions draws the fold with what the files leave open, and the ways to complete them.
+func (s *state) assumptions() any {
+	p, gaps := s.page, s.gaps()
+	var fields []ui.Node
 	for _, f := range inputs {
-		content = append(content, ui.When(s.asked().Key != f.Key && s.needs(f.Key) && !s.hasField(f.Key), ui.Ask(f)))
+		if s.asked().Key != f.Key && s.needs(f.Key) && !s.hasField(f.Key) {
+			fields = append(fields, ui.Ask(f))
+		}
 	}
-	return content
+	if len(s.Assumptions)+len(s.Caveats)+len(gaps)+len(fields) == 0 {
+		return nil
+	}
+	p.OpenWhen(assumptionsID, len(s.Dirs) == 0 && s.HasForecast && s.Request == nil && !s.NeedsRecordSize && p.Running.Settings.Get("record.value") == "")
+	return p.Fold(assumptionsID, "Assumptions", ui.If(len(gaps)+len(fields) > 0, "And what else you can add"), func() any {
+		return []any{
+			ui.El("ul.lines", ui.Each(s.Assumptions, func(a view.Assumption) ui.Node { return ui.El("li", a.Why) }),
+				ui.Each(s.Caveats, func(n view.Notice) ui.Node { return ui.El("li", n.Text) })),
+			p.Advice("other-gaps", &view.Brief{Gaps: gaps}, s.stale), fields}
+	})
 }

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/store"
@@ -16,16 +15,21 @@ import (
 
 // View is the view of a running cluster.
 type View struct {
-	filesID int           // that the other fields belong to
-	last    *view.Running // the last valid result
-	earlier *view.Running // that before files were added; it is shown if they are invalid
-	remedy  *view.Remedy  // the last one that has arrived
+	input input
+	shown
+}
+
+// shown is the state of the view for one cluster.
+type shown struct {
+	id, filesID int           // see [store.Running]
+	last        *view.Running // the last valid result, which may be for earlier files
+	lastID      int           // of those files
+	remedy      *view.Remedy  // the last one that has arrived
 	// The user has asked for this many more rows.
 	moreDirs, moreTopics int
 	noPlan               []string // why no plan can start from the files
 	filter               string
-	openedLog            bool // the log of a lone partition has been shown
-	foldsTopics          bool // the files have only sizes
+	opensLog             bool // the log of a lone partition has yet to be shown
 	withBrokers          bool // the user has asked for their number
 }
 
@@ -57,25 +61,38 @@ type state struct {
 	forecast      store.Result[struct{}]
 }
 
-// update asks for the sizes until the forecast is ready, and then for the whole result.
-func (v *View) update(p *ui.Page) *state {
-	if v.filesID != p.Running.FilesID {
-		earlier := v.last
-		if *v = (View{filesID: p.Running.FilesID}); p.Running.Added {
-			v.earlier = earlier
-		} else {
-			p.SetOpen(freeID, false) // its commands are asked for anew for each cluster
+// followFiles forgets what belongs to other files. The result stays on screen until the next one arrives.
+func (v *View) followFiles(p *ui.Page) {
+	r := &p.Running
+	if v.id != r.ID {
+		v.shown = shown{id: r.ID}
+		v.input.outputs = nil
+		p.SetOpen(freeID, false) // its commands are asked for anew for each cluster
+	}
+	if v.filesID != r.FilesID {
+		if r.Added && r.FilesID > v.filesID && v.input.outputsID == v.filesID && v.last != nil { // and not after an undo
+			p.KeepBrokersOf(v.input.outputs)
+		}
+		if v.filesID, v.noPlan, v.opensLog = r.FilesID, nil, r.Added; r.Added {
+			v.remedy = nil
+			v.input.showAnswer(p)
 		}
 	}
+}
+
+// update asks for the sizes until the forecast is ready, and then for the whole result. An edit goes without the sizes, because
+// the forecast would vanish after each key.
+func (v *View) update(p *ui.Page) *state {
 	s := &state{page: p}
 	r := p.RunningRequest(view.Pair{Key: view.RunningDir, Value: p.Running.Dir}, view.Pair{Key: view.RunningFilter, Value: v.filter},
 		view.Pair{Key: view.RunningDirs, Value: ui.Int(firstDirs + v.moreDirs)}, view.Pair{Key: view.RunningTopics, Value: ui.Int(firstTopics + v.moreTopics)})
 	var result store.Result[view.Running]
-	if v.last == nil || !v.last.HasForecast {
+	isNew := v.last == nil || p.Running.Added && v.lastID != v.filesID
+	if isNew || !v.last.HasForecast {
 		result = store.Use(p.Store, view.SizesPanel, r)
 	}
 	// The sizes come first, so that they have the processor to themselves.
-	if s.forecast.Stale = true; v.last != nil || !result.Stale {
+	if s.forecast.Stale = true; !isNew || !result.Stale {
 		s.forecast = store.Use(p.Store, view.ForecastPanel, p.RunningRequest())
 	}
 	if !s.forecast.Stale {
@@ -84,14 +101,15 @@ func (v *View) update(p *ui.Page) *state {
 		}
 	}
 	if result.Data != nil && !result.Stale {
+		v.input.outputs, v.input.outputsID = result.Data.Outputs, v.filesID
 		if s.problems = result.Data.Problems; s.problems == nil {
-			v.last = result.Data
-			v.foldsTopics = v.foldsTopics || v.last.OnlySizes
+			v.last, v.lastID = result.Data, v.filesID
 		}
 	}
-	s.Running, s.stale = v.last, s.problems != nil || (s.forecast.Stale || result.Stale) && v.last != nil && v.last.HasForecast
-	if s.problems != nil {
-		s.Running = cmp.Or(v.last, v.earlier)
+	s.Running = v.last
+	s.stale = s.problems != nil || v.last != nil && (v.lastID != v.filesID || (s.forecast.Stale || result.Stale) && v.last.HasForecast)
+	if s.problems != nil && v.lastID != v.filesID && !p.Running.Added && len(p.Running.Settings) == 0 { // the user has edited that input away
+		s.Running = nil
 	}
 	s.askForUnit()
 	v.updateRemedy(s)
@@ -99,63 +117,44 @@ func (v *View) update(p *ui.Page) *state {
 }
 
 // Render implements [ui.View].
-func (v *View) Render(p *ui.Page) ui.Layout {
+func (v *View) Render(p *ui.Page) (layout ui.Layout) {
+	v.followFiles(p)
 	if len(p.Running.Files) == 0 {
-		*v = View{}
-		again := view.Noticef(view.Info, "Open your files again. They are never stored, so they are gone after a reload.")
-		return ui.Layout{Top: []any{ui.When(p.Running.Forgotten, ui.El("div#running-again", ui.Notice(again))), empty(p)}}
+		layout.Top = empty(p)
+	} else {
+		layout = v.answer(v.update(p))
 	}
-	s := v.update(p)
+	layout.Form = v.input.render(p)
+	return layout
+}
+
+func (v *View) answer(s *state) ui.Layout {
+	p := s.page
+	example := ui.When(p.Running.Example, ui.El("p.small.example", ui.El("b.pill#running-is-example", "Example"), " ", "An invented cluster. Your first paste replaces it."))
 	if s.Running == nil {
-		headline := view.Plain(cmp.Or(ui.If(s.problems != nil, "This input cannot be read."), "Reading the files…"))
-		return ui.Layout{Top: []any{source(p, &view.Running{}),
-			ui.El("section.answer", ui.Attrs{"aria-label", "Result"}, ui.El("div.headline#sentence", ui.El("p.title", headline)), v.notices(s)),
-			ui.When(s.problems != nil, ui.El("section.block", ui.El("h2", "Files"), files(p), ui.El("div.narrow.rows", p.DropZone("Add files", false)))),
-		}}
+		headline := view.Plain(cmp.Or(ui.If(s.problems != nil, "This input cannot be read"), "Reading…"))
+		return ui.Layout{Top: []any{example, ui.El("section.answer", ui.Attrs{"aria-label", "Result"}, ui.El("div.headline#sentence", ui.El("p.title", headline)), v.notices(s)),
+			ui.When(s.problems != nil, []any{ui.El("p.small", "The output of these commands can be read:"), p.Commands("the commands", firstCommands...)})}}
 	}
-	if s.OnePartition && !v.openedLog && s.problems == nil {
-		v.openedLog = true
+	if s.OnePartition && v.opensLog && !s.stale {
+		v.opensLog = false
 		p.Debounce(ui.CursorTimer, 0, func() { p.Navigate(p.ScannedAddress(0)) })
 	}
 	lead := s.Brief
 	lead.Question = s.Summary
 	return ui.Layout{Result: &s.Result, Top: []any{
-		source(p, s.Running),
+		example,
 		ui.El("section.answer", ui.Attrs{"class", ui.If(s.stale, "old"), "aria-label", "Result"}, ui.Headline("#sentence", &lead), s.wayOut()),
 		s.effect(), ui.El("div.answer", ui.Attrs{"class", ui.If(s.stale || s.remedy.Stale && s.mayHaveRemedy(), "old")}, v.notices(s), s.advice()),
-		v.picture(s), v.topics(s), s.folds(v.foldedTopics(s)), s.servicesButton(), s.services(),
+		v.picture(s), ui.El("div.folds", s.freeSpace(), v.topics(s), s.findings(), s.assumptions()),
+		ui.El("p.also.small", ui.When(!s.OnlyVolumes, ui.Button(".bare#"+actPlan, view.Action{Label: "Plan from this cluster", Act: actPlan})), s.servicesButton()),
+		s.services(),
 	}}
-}
-
-// source draws what is open, and what it covers.
-func source(p *ui.Page, r *view.Running) ui.Node {
-	files := p.Running.Files
-	facts := []any{ui.El("b", view.Clip(files[0].Name)), ui.When(len(files) > 1, " "+view.Count(len(files)-1, "and %s more file", "and %s more files")),
-		ui.When(r.Question != nil, []any{" · ", r.Question})}
-	leave := ui.Button("#running-close", view.Action{Label: "Close", Act: ui.ActOwnCluster}, "aria-label", "Close the running cluster")
-	if p.Running.Example {
-		facts = []any{ui.El("b.pill#running-is-example", "Example"), " ", ui.When(r.Question != nil, []any{r.Question, ". "}),
-			"An invented cluster. Your own files are never stored or put in a link."}
-		leave = ui.Button(".solid#running-close", view.Action{Label: "Use my own cluster", Act: ui.ActOwnCluster})
-	}
-	return ui.El("div.source", ui.El("p#running-source", facts), ui.El("div.row",
-		ui.When(!r.OnlyVolumes, ui.Button("#"+actPlan, view.Action{Label: "Plan from this cluster", Act: actPlan})),
-		ui.Button(".drop#paste-open", view.Action{Label: "Paste or drop files", Act: ui.ActPaste}, "aria-haspopup", "dialog"), leave))
-}
-
-// removeActions returns the button that removes the file whose name starts a problem.
-func removeActions(p *ui.Page, problem string) (actions []view.Action) {
-	for k, f := range p.Running.Files {
-		if strings.HasPrefix(problem, f.Name+":") {
-			actions = append(actions, view.Action{Label: "Remove this file", Act: view.ActRemoveFile, Value: ui.Int(k)})
-		}
-	}
-	return actions
 }
 
 func (v *View) notices(s *state) ui.Node {
 	const maxProblems = 8
-	notices := s.page.Status()
+	notices := s.page.Notices()
 	if percent := s.forecast.Progress; s.forecast.Stale && notices == nil && s.problems == nil && (percent > 0 || s.Running != nil && !s.HasForecast) {
 		notices = append(notices, view.Noticef(view.Progress, "Forecasting… %d %%", percent).With(view.Action{Label: "Stop", Act: view.ActStop}))
 	}
@@ -171,15 +170,11 @@ func (v *View) notices(s *state) ui.Node {
 		if s.page.Running.Settings.Get(problem.Field) != "" {
 			n = n.With(view.Action{Label: "Remove this value", Act: ui.ActInput, Key: whatIfField + problem.Field})
 		}
-		notices = append(notices, n.With(removeActions(s.page, problem.Text)...))
+		notices = append(notices, n)
 	}
 	if s.Running != nil {
 		if s.problems != nil {
 			notices = append(notices, view.Noticef(view.Error, "The result shown is for the last valid input."))
-		}
-		unreadable, _ := s.gaps()
-		for _, g := range unreadable {
-			notices = append(notices, view.Noticef(view.Warning, "%s", g.Advice).With(g.Actions...))
 		}
 		notices = slices.Concat(notices, s.replacedFiles(), s.Notices)
 	}
@@ -195,29 +190,6 @@ func (s *state) field(key, label, placeholder string) view.Field {
 		f.Problem = fmt.Sprintf("Add a unit, such as %s.", meant)
 	}
 	return f
-}
-
-func (s *state) folds(topics any) ui.Node {
-	p := s.page
-	p.OpenWhen("running-files", len(s.Dirs) == 0 && s.HasForecast && s.Request == nil &&
-		!s.NeedsRecordSize && p.Running.Settings.Get("record.value") == "")
-	return ui.El("div.folds", topics, s.findings(), s.freeSpace(),
-		p.Fold("running-files", "Files", "What was read, and what else you can add", func() any {
-			return []any{files(p), s.otherRequests(), sources(p, false)}
-		}),
-		ui.When(len(s.Assumptions) > 0, p.Fold("running-assumed", "Assumptions", ui.Int(len(s.Assumptions)), func() any {
-			return ui.El("ul.lines", ui.Each(s.Assumptions, func(a view.Assumption) ui.Node { return ui.El("li", a.Why) }))
-		})))
-}
-
-func files(p *ui.Page) ui.Node {
-	var items []ui.Node
-	for i, f := range p.Running.Files {
-		name := view.Clip(f.Name)
-		items = append(items, ui.El("li", name, " ",
-			ui.Button(".bare", view.Action{Label: "Remove", Act: view.ActRemoveFile, Value: ui.Int(i)}, "aria-label", fmt.Sprintf("Remove %s", name))))
-	}
-	return ui.El("ul.lines#running-file-list", items)
 }
 
 // startPlan opens a plan with the files and the what-ifs. placement may be "".
@@ -268,11 +240,8 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 		v.withBrokers = true
 	case e.Act == actServices:
 		p.ShowDialog(actServices, "")
-	case e.Act == view.ActRemoveFile:
-		i, _ := strconv.Atoi(e.Value)
-		p.RemoveFromRunning(i)
 	default:
-		return false
+		return v.input.handle(p, e)
 	}
 	return true
 }

@@ -42,20 +42,12 @@ type topicRow struct {
 
 const topicsID, topicsTitle = "running-topics", "Largest topics"
 
-// topics draws the table of topics, unless it is folded.
+// topics draws the table of topics. It starts open, because changes are tried there.
 func (v *View) topics(s *state) any {
-	if s.AllTopics == 0 || v.foldsTopics {
+	if s.page.OpenWhen(topicsID, s.AllTopics > 0); s.AllTopics == 0 {
 		return nil
 	}
-	return ui.El("section.block#"+topicsID, ui.Attrs{"aria-label", topicsTitle}, v.topicTable(s))
-}
-
-func (v *View) foldedTopics(s *state) any {
-	if s.AllTopics == 0 || !v.foldsTopics {
-		return nil
-	}
-	hint := fmt.Sprintf("%s with %s", view.Count(s.AllTopics, "%s topic", "%s topics"), s.Total.Size)
-	return s.page.Fold(topicsID, topicsTitle, hint, func() any { return v.topicTable(s) })
+	return s.page.Fold(topicsID, topicsTitle, s.Question.String(), func() any { return v.topicTable(s) })
 }
 
 func (v *View) topicTable(s *state) []any {
@@ -74,7 +66,7 @@ func (v *View) topicTable(s *state) []any {
 	})
 	more := ui.Button(".bare#more-topics", view.Action{Label: view.Count(s.MoreTopics, "%s more topic", "%s more topics"), Act: actMoreTopics})
 	return []any{
-		ui.El("div.row.heading", ui.When(!v.foldsTopics, ui.El("h2", topicsTitle)),
+		ui.El("div.row.heading",
 			ui.El("p.cap", "Select a topic to see its log. Type over a retention or a throughput to see its effect.", " ", s.TopicsNote),
 			ui.When(s.AllTopics > firstTopics, ui.Input(filterField, filterField, v.filter, "aria-label", "Filter by name", "placeholder", "Filter by name"))),
 		ui.El("table.data.topics", ui.Attrs{"aria-label", topicsTitle}, ui.El("thead", ui.El("tr", heads)), ui.El("tbody", rows),

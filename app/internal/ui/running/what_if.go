@@ -111,7 +111,7 @@ func (s *state) hardware(withBrokers bool) any {
 func (s *state) servicesButton() any {
 	check := view.Action{Label: "Check against managed services…", Act: actServices}
 	isUseful := s.AllTopics > 0 && len(s.Dirs) > 0 && len(s.WayOut) == 0
-	return ui.When(isUseful, ui.El("p", ui.Button(".bare#check-services", check, "aria-haspopup", "dialog")))
+	return ui.When(isUseful, ui.Button(".bare#check-services", check, "aria-haspopup", "dialog"))
 }
 
 func (s *state) services() ui.Node {

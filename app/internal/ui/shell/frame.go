@@ -42,6 +42,7 @@ func (sh *Shell) header() ui.Node {
 	if app.IsClient && browser.IsDark() {
 		theme.Label, theme.Value = "Use the light theme", "light"
 	}
+	isEmpty := ui.If(sh.ShowsRunning() && len(sh.Running.Files) == 0, "true")
 	inView := func(button ui.Node) any { return ui.When(!sh.AtStart, button) }
 	icon := app.ElemSelfClosing("img").Attr("src", "/web/icon.svg").Attr("aria-hidden", "true").Attr("width", "20").Attr("height", "20")
 	return ui.El("header.top",
@@ -52,8 +53,8 @@ func (sh *Shell) header() ui.Node {
 			inView(ui.IconButton(".icon#redo", "↷", view.Action{Label: "Redo", Act: actRedo}, "disabled", ui.If(!sh.CanRedo(), "true"))),
 			ui.IconButton(".icon#theme", "◐", theme),
 			ui.When(sh.ShowsPlan(), inView(ui.Button("#print", view.Action{Label: "Print", Act: actPrint}))),
-			inView(export.Button()),
-			inView(ui.Button("#share", view.Action{Label: "Share…", Act: share.ActOpen}, "aria-haspopup", "dialog"))))
+			inView(export.Button("disabled", isEmpty)),
+			inView(ui.Button("#share", view.Action{Label: "Share…", Act: share.ActOpen}, "aria-haspopup", "dialog", "disabled", isEmpty))))
 }
 
 // updateNotice offers a new version of the site. It is never forced.

@@ -122,6 +122,7 @@ func (sh *Shell) Mount() {
 	sh.stop = append(sh.stop, browser.Listen("pagehide", sh.leave), browser.Listen("beforeunload", sh.confirmLeaving),
 		browser.Listen("visibilitychange", func(app.Event) { sh.Keep() }),
 		browser.Listen("beforeprint", func(app.Event) { sh.tab(link.SizingView).View.(*plan.View).BeforePrint() }))
+	sh.stop = append(sh.stop, browser.Listen("paste", func(e app.Event) { running.OnPaste(sh.Page, e, sh.paste.ReadFiles) }))
 	listen("toggle", sh.onDialog)
 	listen("close", sh.onDialog)
 }
@@ -273,6 +274,9 @@ func (sh *Shell) Render() ui.Node {
 		ui.El("div.main.a", top, layout.Top), layout.Form, ui.El("div.main.b", layout.Rest))
 	if sh.ShowsPlan() {
 		main = ui.El("main.plan#answer", ui.Attrs{"tabindex", "-1", "data-view", tab.Name}, top, layout.Top, layout.Form, layout.Rest)
+	} else if sh.ShowsRunning() {
+		main = ui.El("main.desk"+ui.If(len(sh.Running.Files) == 0, ".empty"), ui.Attrs{"data-view", tab.Name},
+			top, layout.Form, ui.El("div.sheet#answer", ui.Attrs{"tabindex", "-1"}, layout.Top))
 	} else if layout.Form == nil {
 		main = ui.El("main.sheet#answer", ui.Attrs{"tabindex", "-1", "data-view", tab.Name}, top, layout.Top)
 	}

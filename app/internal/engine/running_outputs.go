@@ -1,0 +1,64 @@
+package engine
+
+import (
+	"cmp"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file converts how the files were read.
+
+// chosenBrokers returns the request's [view.RunningBrokers].
+func (j *job) chosenBrokers() map[string]int32 {
+	chosen := map[string]int32{}
+	for _, p := range link.Decode(j.Options.Get(view.RunningBrokers)) {
+		key, _ := hex.DecodeString(p.Key) // see [outputs]
+		if id, err := strconv.ParseInt(p.Value, 10, 32); err == nil {
+			chosen[string(key)] = int32(id)
+		}
+	}
+	return chosen
+}
+
+// outputs converts the list of outputs. Their keys become names of fields, so they are encoded.
+func outputs(all []inventory.Output) (rows []view.Output) {
+	states := map[string]string{ //text:yes
+		inventory.OutputUnused: "not needed", inventory.OutputReplaced: "replaced", inventory.OutputSkipped: "not understood",
+	}
+	for _, o := range all {
+		row := view.Output{File: o.File, FirstLine: o.FirstLine, LastLine: o.LastLine, Kind: view.Clip(o.Kind), State: view.OutputState(o.State),
+			Remove: o.Remove, Key: hex.EncodeToString([]byte(o.Key)), Guessed: o.Guessed}
+		if o.Kind == view.SnapshotFormat {
+			row.Kind = "snapshot" //text:yes
+		}
+		if o.Broker != nil {
+			row.Broker = fmt.Sprint(*o.Broker)
+		}
+		if len(o.Candidates) > 0 {
+			row.Candidates = o.Candidates
+		}
+		facts := []string{view.Clip(o.Host), cmp.Or(states[o.State], o.Detail)}
+		if o.Broker != nil && row.Candidates == nil {
+			facts[0] = fmt.Sprintf("broker %d", *o.Broker)
+		}
+		if o.Remove {
+			facts[1] = states[o.State]
+		}
+		if o.Remove || o.State == inventory.OutputSkipped {
+			row.Why = view.Sentence(calc.Printable(o.Detail))
+		}
+		if row.Detail = calc.Printable(strings.Join(slices.DeleteFunc(facts, func(fact string) bool { return fact == "" }), " · ")); row.Kind == "" {
+			row.Detail = view.Capitalize(row.Detail)
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}

@@ -1,0 +1,87 @@
+package engine
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+)
+
+// This file puts the bars of a running cluster on one scale, also where the files show only some of the disks.
+
+// scale returns the size that the whole width of every bar stands for.
+func (s *scanned) scale() calc.Bytes {
+	var capacity, replicas calc.Bytes
+	for _, d := range s.LogDirs {
+		if d.Capacity != nil {
+			capacity = max(capacity, *d.Capacity)
+		} else if d.Used != nil {
+			replicas = max(replicas, *d.Used, *cmp.Or(d.PeakHigh, d.Used))
+		}
+	}
+	if capacity == 0 { // a bar across the whole width would look like a full disk
+		return replicas + replicas/2
+	}
+	return max(capacity, replicas)
+}
+
+// assumedDisk returns the smallest known capacity. It is 0 if all are known, or none.
+func (s *scanned) assumedDisk() (smallest calc.Bytes) {
+	lacksOne := false
+	for _, d := range s.LogDirs {
+		if d.Capacity != nil {
+			smallest = min(cmp.Or(smallest, *d.Capacity), *d.Capacity)
+		}
+		lacksOne = lacksOne || d.Capacity == nil && d.Used != nil
+	}
+	if !lacksOne {
+		return 0
+	}
+	return smallest
+}
+
+// mayBeOn reports whether a log directory may be on a volume whose broker is unknown.
+func mayBeOn(d, volume *answer.ScanLogDir) bool {
+	return d.Broker != nil && d.Used != nil && slices.Contains(volume.Candidates, *d.Broker) &&
+		strings.HasPrefix(d.Path+"/", strings.TrimSuffix(volume.Path, "/")+"/")
+}
+
+// foldedVolumes returns the volumes of an unknown broker that are drawn within the bars of their candidates. If two of them
+// may be one disk, they are from several hosts, and each keeps its own bar.
+func (s *scanned) foldedVolumes() (folded []*answer.ScanLogDir) {
+	taken := map[int]int{} // the volume, by log directory
+	for i := range s.LogDirs {
+		volume, fits := &s.LogDirs[i], false
+		for k := 0; k < len(s.LogDirs) && volume.Candidates != nil; k++ {
+			if !mayBeOn(&s.LogDirs[k], volume) {
+				continue
+			}
+			if other, isTaken := taken[k]; isTaken && other != volume.Volume {
+				return nil
+			}
+			taken[k], fits = volume.Volume, true
+		}
+		if fits {
+			folded = append(folded, volume)
+		}
+	}
+	return folded
+}
+
+// perhapsOn returns what else is on the disk of a log directory, if a folded volume is that disk.
+func (s *scanned) perhapsOn(d *answer.ScanLogDir) calc.Bytes {
+	for _, volume := range s.foldedVolumes() {
+		if mayBeOn(d, volume) {
+			rest := *volume.VolumeUsed
+			for i := range s.LogDirs {
+				if other := &s.LogDirs[i]; sameBroker(*other, *d) && mayBeOn(other, volume) {
+					rest -= *other.Used
+				}
+			}
+			return rest
+		}
+	}
+	return 0
+}

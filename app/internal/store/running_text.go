@@ -1,0 +1,101 @@
+package store
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/dustin/go-humanize"
+
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// This file has the editable text of a running cluster, which is its one file without a name.
+
+// Text returns the editable text.
+func (r *Running) Text() []byte { return dataOf(r.Files, "") }
+
+// TypeText takes the editable text after the user has changed it. Consecutive changes are one undo step.
+func (s *Store) TypeText(text string) {
+	const gesture = "running-text"
+	files := s.Running.Files
+	if s.Running.Example {
+		files = nil
+	}
+	s.changeFiles(gesture, withData(files, "", []byte(text)))
+}
+
+// ReplaceText pastes a text over all of the editable one.
+func (s *Store) ReplaceText(text string) {
+	s.addTo(withData(s.Running.Files, "", nil), []view.File{{Data: []byte(text)}})
+	s.KeepBrokersOf(nil)
+}
+
+// RemoveOutput removes the lines of an output from its file.
+func (s *Store) RemoveOutput(o view.Output) {
+	var kept []byte
+	number := 0
+	for line := range bytes.Lines(dataOf(s.Running.Files, o.File)) {
+		if number++; o.FirstLine > 0 && (number < o.FirstLine || number > o.LastLine) {
+			kept = append(kept, line...)
+		}
+	}
+	s.changeFiles("", withData(s.Running.Files, o.File, kept))
+}
+
+func indexOf(files []view.File, name string) int {
+	return slices.IndexFunc(files, func(f view.File) bool { return f.Name == name })
+}
+
+func dataOf(files []view.File, name string) []byte {
+	if i := indexOf(files, name); i >= 0 {
+		return files[i].Data
+	}
+	return nil
+}
+
+// withData returns some files with another content for one of them. A blank one is left out.
+func withData(files []view.File, name string, data []byte) []view.File {
+	i, file := indexOf(files, name), view.File{Name: name, Data: data}
+	switch isBlank := len(bytes.TrimSpace(data)) == 0; {
+	case i < 0 && isBlank:
+		return files
+	case i < 0:
+		return append(slices.Clip(files), file)
+	case isBlank:
+		return slices.Concat(files[:i], files[i+1:])
+	}
+	return slices.Concat(files[:i], []view.File{file}, files[i+1:])
+}
+
+// fieldNewlines turns line ends into those of a text field, so that its lines have the numbers that the readers report.
+var fieldNewlines = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+
+// withPaste appends a paste to the editable text, which then is the newest file. What cannot follow that text becomes a file.
+func withPaste(files []view.File, paste view.File) []view.File {
+	text := dataOf(files, "")
+	if len(text)+len(paste.Data) > view.MaxText || !view.IsTerminalText(paste) {
+		name := fmt.Sprintf("Paste, %s", humanize.Bytes(uint64(len(paste.Data))))
+		for paste.Name = name; indexOf(files, paste.Name) >= 0; {
+			paste.Name += " (newer)"
+		}
+		return append(slices.Clip(files), paste)
+	}
+	parts := []string{strings.Trim(fieldNewlines.Replace(string(paste.Data)), "\n") + "\n"}
+	if text != nil {
+		parts = slices.Insert(parts, 0, strings.TrimRight(string(text), "\n"))
+	}
+	return withData(withData(files, "", nil), "", []byte(strings.Join(parts, "\n\n")))
+}
+
+// StepRunning is [Store.Undo] or [Store.Redo], unless that would leave the view of the running cluster.
+func (s *Store) StepRunning(back bool) {
+	from, to := &s.history.future, &s.history.past
+	if back {
+		from, to = to, from
+	}
+	if n := len(*from); n > 0 && (*from)[n-1].tab == runningTab {
+		s.travel(from, to)
+	}
+}

@@ -1,0 +1,171 @@
+package running
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
+
+	"github.com/partsize/partsize/app/internal/browser"
+	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// This file has the column with the editable text. go-app never sees that text, so a render costs the same at any length.
+
+const (
+	textID = "running-text"
+
+	actFold      = "fold-input"
+	actPasteHere = "paste-output"
+	actClear     = "clear-running"
+)
+
+// input is the state of that column.
+type input struct {
+	text    string // the store's, when the field last agreed with it
+	version int    // counts the changes of that text which were not typed
+	open    bool   // on a phone, where it is folded after a paste
+	current int    // the first of the lines that a row has selected
+
+	outputs   []view.Output
+	outputsID int // of their files
+	visit     int // see ui.Page.Visits
+}
+
+func (in *input) render(p *ui.Page) ui.Node {
+	isEmpty := len(p.Running.Files) == 0
+	if text := p.Running.Text(); string(text) != in.text {
+		in.text, in.version, in.current = string(text), in.version+1, 0
+	}
+	p.AfterRender(func() { browser.Fill(textID, in.version, in.text) })
+	if isEmpty {
+		in.outputs = nil
+	}
+	if in.visit != p.Visits && isEmpty && app.IsClient && !browser.HasOneColumn() { // a phone's keyboard would cover the commands
+		p.Focus(textID)
+	}
+	in.visit = p.Visits
+
+	return ui.El("section.input#input", ui.Attrs{"class", ui.If(in.open, "open"), "aria-label", "Input"},
+		ui.El("button#input-fold", ui.Attrs{"type", "button", "data-act", actFold, "aria-expanded", ui.Bool(in.open)}, ui.El("b", "Input"), in.summary()),
+		ui.El("div.row", ui.El("h2", ui.El("label", ui.Attrs{"for", textID}, "Terminal output")), ui.FileChooser("running-file", ".bare"),
+			ui.When(!isEmpty, ui.Button(".bare#running-clear", view.Action{Label: "Clear", Act: actClear}))),
+		ui.El("textarea.text", ui.PrivateText, ui.Attrs{"id", textID, "name", textID, "wrap", "off",
+			"placeholder", "Paste here, or drop files. Prompts and other commands can stay in the text."}).On("keydown", onUndoKey(p)),
+		ui.When(!isEmpty, in.outputList(p)),
+		ui.El("p.cap", "Your input is never sent, saved or put in a link."))
+}
+
+// summary stands for the outputs while they are folded.
+func (in *input) summary() string {
+	counts := map[view.OutputState]int{}
+	for _, o := range in.outputs {
+		counts[o.State]++
+	}
+	text := " · " + view.Count(counts[view.OutputRead], "%s output read", "%s outputs read")
+	if n := counts[view.OutputReplaced]; n > 0 {
+		text += ", " + fmt.Sprintf("%d replaced", n)
+	}
+	if n := counts[view.OutputSkipped]; n > 0 {
+		text += ", " + fmt.Sprintf("%d not understood", n)
+	}
+	return ui.If(in.outputs != nil, text)
+}
+
+// showAnswer follows a paste or a drop.
+func (in *input) showAnswer(p *ui.Page) {
+	in.open = false
+	p.AfterRender(func() {
+		if browser.HasOneColumn() { // the field is folded away
+			browser.Focus("answer")
+		}
+		browser.ScrollToTop()
+	})
+}
+
+// pasteButton leads to the field where that is folded.
+func pasteButton() ui.Node {
+	return ui.Button(".drop.one-column", view.Action{Label: "Paste the output", Act: actPasteHere})
+}
+
+// OnPaste takes what is pasted outside the other fields of the view. The browser inserts only a few words at the caret.
+func OnPaste(p *ui.Page, e app.Event, readFiles func(list app.Value)) {
+	const fewWords = 100
+	data, target := e.Get("clipboardData"), e.Get("target")
+	inField := browser.Text(target.Get("id")) == textID
+	isText := browser.Text(target.Get("type")) == "text" //text:no
+	if !p.ShowsRunning() || p.AtStart || !data.Truthy() || isText || browser.HasOpenDialog() {
+		return
+	}
+	text, files := data.Call("getData", "text").String(), data.Get("files")
+	if words := strings.TrimSpace(text); files.Length() == 0 && (words == "" || inField && len(words) < fewWords && !strings.Contains(words, "\n")) {
+		return
+	}
+	e.PreventDefault()
+	browser.SetBusy(true)
+	if files.Length() > 0 {
+		readFiles(files)
+		return
+	}
+	replaces := inField && browser.IsAllSelected(target) && !view.IsDocument([]byte(text))
+	p.Dispatch(func() {
+		if replaces && len(text) <= view.MaxPaste {
+			p.ReplaceText(text)
+		} else {
+			p.Paste([]view.File{{Data: []byte(text)}})
+		}
+	})
+}
+
+// onUndoKey gives Ctrl+Z in the field to the page's history. The browser's own does not have the pastes.
+func onUndoKey(p *ui.Page) app.EventHandler {
+	return func(ctx app.Context, e app.Event) {
+		e.Call("stopPropagation")
+		key, isCommand := strings.ToLower(browser.Text(e.Get("key"))), e.Get("ctrlKey").Truthy() || e.Get("metaKey").Truthy()
+		if !isCommand || key != "z" && key != "y" {
+			ctx.PreventUpdate()
+			return
+		}
+		e.PreventDefault()
+		browser.SetBusy(true)
+		p.StepRunning(key == "z" && !e.Get("shiftKey").Bool())
+	}
+}
+
+// typed takes the text of the field. Several lines at once are a paste without its event, as from a phone's keyboard.
+func (in *input) typed(p *ui.Page, text string) {
+	before := p.Running.Text()
+	isPaste := strings.Count(text, "\n") > bytes.Count(before, []byte("\n"))+1 || len(text) > len(before)+view.MaxText/100
+	switch in.current = 0; {
+	case isPaste && before == nil && strings.TrimSpace(text) != "":
+		in.version++ // it may become a file
+		p.Paste([]view.File{{Data: []byte(text)}})
+	case isPaste && before != nil:
+		in.version++
+		p.ReplaceText(text)
+	default:
+		p.TypeText(text)
+		in.text, in.open = string(p.Running.Text()), true
+		p.RenderAfterTyping()
+	}
+}
+
+func (in *input) handle(p *ui.Page, e ui.Event) bool {
+	switch {
+	case e.Act == ui.ActInput && e.Key == textID:
+		in.typed(p, e.Value)
+	case e.Act == actFold:
+		in.open = !in.open
+	case e.Act == actPasteHere:
+		in.open = true
+		p.AfterRender(func() { browser.FocusEnd(textID) })
+	case e.Act == actClear:
+		p.OpenRunning(nil)
+		p.Focus(textID)
+	default:
+		return in.handleOutput(p, e)
+	}
+	return true
+}
