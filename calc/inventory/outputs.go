@@ -52,7 +52,10 @@ type part struct {
 // partsOf returns what the readers get of a source, and the warnings about the rest. The outputs of one tool stay together,
 // because an inventory has one entry for each source.
 func partsOf(s Source) (parts []*part, skipped []kafkaconf.Notice) {
-	outputs, _ := paste.Split(s.Name, s.Data, Detect) // the readers have lower limits
+	outputs, err := paste.Split(s.Name, s.Data, Detect)
+	if err != nil {
+		return []*part{{content: content{Document: &Document{Format: Detect(s.Data, s.Name), Err: err}}}}, nil
+	}
 	if len(outputs) == 1 && outputs[0].Dir == "" {
 		return []*part{{Source: s}}, nil
 	}

@@ -141,7 +141,9 @@ func Read(sources []Source, options Options) *Inventory {
 
 // read sets the content of a part, or returns the text for the parser.
 func (p *part) read(options Options) *Text {
-	if extract.Settings.Is(p.Data) {
+	if p.Document != nil { // it was refused
+		return nil
+	} else if extract.Settings.Is(p.Data) {
 		p.content = readExtract(p.Data)
 		return nil
 	}

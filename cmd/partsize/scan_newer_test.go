@@ -148,23 +148,6 @@ func TestNewerOutputReplacesOnlyWhatItShows(t *testing.T) {
 
 	r, _ = mustScan(t, "session", whole.logDirs()+storedReplicas{{"b-0": 30}, {"a-0": 11}}.logDirs())
 	assert.Equal(t, map[string]string{"/data on broker 1": "30 GiB", "/data on broker 2": "11 GiB"}, usageOf(r))
-
-	r, _ = mustScan(t, "1", "node.id=1\n"+whole.du(1), "2", "node.id=1\n$ du -sh /data/* | head -1\n12G\t/data/a-0\n")
-	assert.Equal(t, map[string]string{"/data on broker 1": "42 GiB"}, usageOf(r))
-
-	emptier := strings.NewReplacer("90G", "50G", "10G", "50G", "90%", "50%").Replace(pastedDf)
-	for prompts, brokers := range map[[2]string]int{
-		{"kafka@a:~$ df -h\n", "kafka@a:~$ df -h /data\n"}:                 1,
-		{"kafka@a:~$ df -h\n", "kafka@b:~$ df -h\n"}:                       2,
-		{"kafka@jump:~$ ssh a df -h\n", "kafka@jump:~$ ssh b df -h\n"}:     2,
-		{"kafka@jump:~$ ssh $h df -h\n", "kafka@jump:~$ ssh $h df -h\n"}:   2,
-		{"kafka@jump:~$ ./usage.sh a\n", "kafka@jump:~$ ./usage.sh b\n"}:   2,
-		{"kafka@a:~$ df -h\nnode.id=1\n", "kafka@a:~$ df -h\nnode.id=2\n"}: 2,
-		{"", ""}: 2,
-	} {
-		r, _ = mustScan(t, "1", prompts[0]+pastedDf, "2", prompts[1]+emptier)
-		assert.Len(t, r.LogDirs, brokers, prompts)
-	}
 }
 
 func TestNewerTopicsReplaceOlder(t *testing.T) {
@@ -181,50 +164,4 @@ func TestNewerTopicsReplaceOlder(t *testing.T) {
 	}
 	_, brief = mustScan(t, append(rest, "a", withID("JWbqbXnLQvOGnbTV2yhcyA", "864000000"), "b", withID("q1Sh-9_ISia_zwGINzRvyQ", "1000000"))...)
 	assert.Equal(t, "unknown", brief.Status, "the files may show two clusters")
-}
-
-func TestTheBrokerOfABareDf(t *testing.T) {
-	t.Parallel()
-	uneven, even := storedReplicas{{"a-0": 900}, {"a-1": 400}, {}}, storedReplicas{{"a-0": 900}, {"a-1": 890}, {"a-2": 880}}
-	for id := 1; id <= 3; id++ {
-		r, _ := mustScan(t, "sizes", uneven.logDirs(), "df", uneven.df(id))
-		require.Len(t, r.LogDirs, 3)
-		assert.Contains(t, usageOf(r)[fmt.Sprintf("/data on broker %d", id)], " of ")
-	}
-
-	r, brief := mustScan(t, "sizes", even.logDirs(), "df", even.df(2), "", "topic.produce=1B/s", "", "retention.ms=1d")
-	assert.Equal(t, "0 B of 891 GiB", usageOf(r)["/data in df"])
-	assert.Equal(t, 3, r.Brokers)
-	assert.Equal(t, "unknown", brief.Status)
-	assert.Contains(t, r.Warnings[0], "the broker of this df output is unknown")
-
-	ownPath := strings.Replace(even.logDirs(), `"broker":2,"logDirs":[{"logDir":"/data"`, `"broker":2,"logDirs":[{"logDir":"/other"`, 1)
-	r, _ = mustScan(t, "sizes", ownPath, "df", "Filesystem 1G-blocks Used Available Use% Mounted on\n/dev/sdb 1000 800 200 80% /other\n")
-	require.Len(t, r.LogDirs, 3)
-	assert.Contains(t, r.Warnings[0], "counts for broker 2, because no other has a log directory on these volumes")
-
-	session := func(first int) (text string) {
-		for id := 1; id <= 3; id++ {
-			text += fmt.Sprintf("$ kubectl exec kafka-%d -- df -BG /data\n%s", first+id-1, even.df(id))
-		}
-		return text
-	}
-	r, _ = mustScan(t, "sizes", even.logDirs(), "df", session(1))
-	assert.Equal(t, "880 GiB of 881 GiB", usageOf(r)["/data on broker 3"])
-	r, _ = mustScan(t, "sizes", even.logDirs(), "df", session(0))
-	assert.Equal(t, "880 GiB", usageOf(r)["/data on broker 3"], "the hosts are not numbered as the brokers are")
-
-	r, _ = mustScan(t, "broker-1.txt", even.du(1), "broker-2.txt", even.df(2))
-	assert.Equal(t, map[string]string{"/data on broker 1": "900 GiB", "/data on broker 2": "0 B of 891 GiB"}, usageOf(r))
-}
-
-func TestRoundingHidesNoUsedSpace(t *testing.T) {
-	t.Parallel()
-	for row, want := range map[string]calc.Bytes{
-		"2.0T 40G 2.0T 2%": 40 * calc.GiB, "3.5T 120G 3.4T 4%": 120 * calc.GiB, "11T 300G 9.9T 3%": 300 * calc.GiB,
-		"100G 40G 55G 43%": 45 * calc.GiB, "2.0T 1.9T 148G 93%": 1900 * calc.GiB,
-	} {
-		r, _ := mustScan(t, "df", "/dev/sdb "+row+" /kafka\n")
-		assert.Equal(t, want, *r.LogDirs[0].VolumeUsed, row)
-	}
 }

@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -32,7 +34,10 @@ func (f *Files) Inventory(options inventory.Options, read Reader) *inventory.Inv
 
 // inventory returns what the readers get of the files, and the snapshot if they are measurements.
 func (f *Files) inventory(options inventory.Options, read Reader) (*reading, *inventory.Inventory, *snapshot.Snapshot) {
-	if areMeasurements(f.outputs) {
+	// A plan needs topics more than disks, and can take them from the replicas of several hosts in one list.
+	onlyMixed := slices.ContainsFunc(f.rows, func(r row) bool { return r.problem == errMixed }) &&
+		!slices.ContainsFunc(f.inputs, func(in input) bool { return !in.isFallback })
+	if !onlyMixed && areMeasurements(f.outputs) {
 		r := f.begin()
 		inv := r.read(false, options, read)
 		s, err := r.build(inv, options, false)
@@ -48,6 +53,11 @@ func (f *Files) inventory(options inventory.Options, read Reader) (*reading, *in
 	r := f.begin()
 	inv := r.read(true, options, read)
 	addUnsizedDirs(inv)
+	for _, out := range f.outputs {
+		if len(out.volumes) > 0 {
+			r.reject(out, errors.New("nothing shows which lines of du belong to this output of df"), false, shell.Df)
+		}
+	}
 	return r, r.finish(inv), nil
 }
 

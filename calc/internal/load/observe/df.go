@@ -21,6 +21,8 @@ type volume struct {
 	rounded             bool
 	written             [2]string // the size and the used space, as df printed them
 	row                 int       // of its output in the list
+	// isOld reports that it is from a plan of a release up to 0.9.0. It keeps the size, the role and the broker that it had there.
+	isOld bool
 }
 
 //text:no
@@ -45,8 +47,7 @@ type dfReader struct {
 	asked     []string    // the directories in the command whose rows are still to come
 	commanded bool        // a command has set these, and its header is still to come
 	isDefault bool        // that command sets no unit
-	// keepsSizes is for the plans of releases up to 0.9.0, which corrected a rounded size only on a volume that is half empty.
-	keepsSizes bool
+	isOld     bool        // see [volume]
 }
 
 func (r *dfReader) line(line string) error {
@@ -55,7 +56,7 @@ func (r *dfReader) line(line string) error {
 		r.header(line)
 		return nil
 	}
-	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[5]), written: [2]string{row[1], row[2]}}
+	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[5]), written: [2]string{row[1], row[2]}, isOld: r.isOld}
 	if v.percent, _ = strconv.Atoi(row[4]); r.inodes {
 		if v.percent >= 99 && !v.isSystem() {
 			r.exhausted = append(r.exhausted, v.mount)
@@ -90,18 +91,18 @@ func (r *dfReader) line(line string) error {
 	case v.usable > v.total || v.used > v.total:
 		return errors.New("the columns of df are not size, used and available; use df -B1")
 	case v.total > 0:
-		r.volumes = append(r.volumes, v.withUsedSpace(steps, r.keepsSizes))
+		r.volumes = append(r.volumes, v.withUsedSpace(steps))
 	}
 	return nil
 }
 
 // withUsedSpace returns the volume with a size and a free space that differ by its used space, if their rounding would hide
 // that. steps are the values of the last digits of the three.
-func (v volume) withUsedSpace(steps [3]units.Bytes, keepsSize bool) volume {
+func (v volume) withUsedSpace(steps [3]units.Bytes) volume {
 	step, rest := slices.Max(steps[:]), v.total-v.used-v.usable
 	switch {
 	case step == 0:
-	case !keepsSize && steps[0] > steps[1]+steps[2] && rest <= step+v.total/16 && rest >= -step:
+	case !v.isOld && steps[0] > steps[1]+steps[2] && rest <= step+v.total/16 && rest >= -step:
 		v.total = v.used + v.usable
 	case v.used >= v.usable:
 	case rest < 0:
@@ -118,7 +119,7 @@ func (r *dfReader) header(line string) {
 		r.asked = nil
 	} else if command := dfCommand.FindStringSubmatch(line); command != nil {
 		flag := strings.Join(dfFlag.FindAllString(command[1], -1), "")
-		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, keepsSizes: r.keepsSizes, commanded: true, decimal: strings.Contains(flag, "H") || strings.Contains(flag, "--si")}
+		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, isOld: r.isOld, commanded: true, decimal: strings.Contains(flag, "H") || strings.Contains(flag, "--si")}
 		r.inodes = strings.Contains(strings.ReplaceAll(flag, "--si", ""), "i")
 		r.isDefault = !r.decimal && !dfHuman.MatchString(command[1])
 		r.asked = slices.DeleteFunc(shell.Words(command[1]), func(word string) bool { return !path.IsAbs(word) })
@@ -138,7 +139,7 @@ func (r *dfReader) header(line string) {
 		return
 	}
 	if !r.commanded {
-		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, keepsSizes: r.keepsSizes}
+		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, isOld: r.isOld}
 	}
 	if r.inodes = dfInodes.MatchString(line) && !strings.Contains(line, "Capacity"); r.inodes {
 		return
@@ -167,7 +168,7 @@ func volumeOf(volumes []volume, dir string, stored units.Bytes) (found *volume) 
 			}
 		}
 	}
-	if i := slices.IndexFunc(volumes, func(v volume) bool { return v.mount == macDataVolume }); i >= 0 && longest == 1 {
+	if i := slices.IndexFunc(volumes, func(v volume) bool { return v.mount == macDataVolume && !v.isOld }); i >= 0 && longest == 1 {
 		found = &volumes[i]
 	}
 	if found == nil || tooEmpty(*found) {

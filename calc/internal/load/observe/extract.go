@@ -59,8 +59,8 @@ func extractSkipped(inv *inventory.Inventory) (sources []inventory.Source) {
 
 const formatSkipped kafkaconf.Format = "skipped output" //text:no
 
-// exactSizes is a line of the extracts whose rounded sizes are corrected on every volume; see [dfReader].
-const exactSizes = "revision 2" //text:no
+// revision is a line that the extracts of releases up to 0.9.0 lack; see [volume].
+const revision = "revision 2" //text:no
 
 // extractOutputs returns a file for each output. The evidence of its host is replaced by numbers.
 //
@@ -84,7 +84,7 @@ func (r *reading) extractOutputs() (sources []inventory.Source) {
 		if out.isStored {
 			text = slices.Clone(r.sources[r.rows[out.rows[0]].source].Data)
 		} else {
-			text = append(extractListing(pieces), exactSizes+"\n"...)
+			text = append(extractListing(pieces), revision+"\n"...)
 			for _, dir := range out.duDirs {
 				text = fmt.Appendf(text, "0 %s/meta.properties\n", dir)
 			}

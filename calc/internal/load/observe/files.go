@@ -135,7 +135,7 @@ func (f *Files) addPaste(source int, outputs []*shell.Output, brokers map[string
 			p, err := readPiece(o, at)
 			if r.problem = cmp.Or(r.problem, err); p != nil {
 				pieces = append(pieces, p)
-			} else if o.Kind == shell.Ls || o.Mixed && !o.Looped {
+			} else if o.Kind == shell.Ls || o.Mixed {
 				f.inputs = append(f.inputs, input{Source: inventory.Source{Name: s.Name, Data: paste.Text(o)}, rows: []int{at}, isFallback: true})
 			}
 		}

@@ -22,7 +22,7 @@ func (m *matcher) matchVolumes(out *output) {
 	for _, other := range m.outputs {
 		if other.listing != nil {
 			listed[m.ids[other]] = true
-			if stem(other.name) == stem(out.name) && other.file != out.file {
+			if other.file != out.file && stem(other.name) == stem(out.name) {
 				similar[m.ids[other]] = true
 			}
 		}
@@ -66,6 +66,7 @@ func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
 		// The number of a host is no proof, but it is reason enough to drop another guess.
 		isPlausible := func(broker *snapshot.Broker) bool {
 			id, isNumbered := numberOf(out.host)
+			isNumbered = isNumbered && !slices.ContainsFunc(out.volumes, func(v volume) bool { return v.isOld })
 			return broker != nil && m.volumesOf(broker.ID) == nil && !m.isElsewhere(broker.ID, out) && (!isNumbered || b.brokers[id] == nil || id == broker.ID)
 		}
 		if id, ok := numbered[out.host]; ok {

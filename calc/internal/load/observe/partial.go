@@ -96,7 +96,7 @@ func joinOutputs(outputs []*output, sized bool) (joined []*output) {
 		i := slices.IndexFunc(joined, func(o *output) bool {
 			sameID := o.anyID() != nil && out.anyID() != nil && !sized
 			sameLabel := o.host != "" && o.host == out.host && (o.listing == nil || out.listing == nil)
-			sameStem := out.listing != nil && out.listing.ofDu && stem(duWord.ReplaceAllString(out.name, "$1")) == stem(o.name)
+			sameStem := o.file != out.file && out.listing != nil && out.listing.ofDu && stem(duWord.ReplaceAllString(out.name, "$1")) == stem(o.name)
 			return single || o.hostKey == out.hostKey || o.complements(out) && (sameID || o.file != out.file && !o.isElsewhere(out) && (sameLabel || sameStem))
 		})
 		if i < 0 {

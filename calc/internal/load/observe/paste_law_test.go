@@ -162,3 +162,21 @@ func FuzzScan(f *testing.F) {
 		require.True(t, err != nil || files.Inventory(inventory.Options{}, formats.ReadFiles).Err() == nil)
 	})
 }
+
+func BenchmarkScan(b *testing.B) {
+	var hosts, tooLong strings.Builder
+	for i := range 1000 {
+		fmt.Fprintf(&hosts, "root@k%d:~# df -h\n%sroot@k%[1]d:~# du -sh /data/*\n5G\t/data/orders-%[1]d\n", i, df(60))
+	}
+	for i := range 500_001 {
+		fmt.Fprintf(&tooLong, "4\t/data/orders-%d\n", i)
+	}
+	for name, text := range map[string]string{"1000 hosts": hosts.String(), "refused": tooLong.String()} {
+		b.Run(name, func(b *testing.B) {
+			for sources := sourcesOf("paste", text); b.Loop(); {
+				_, err := scan(sources, nil)
+				require.Equal(b, name == "refused", err != nil)
+			}
+		})
+	}
+}

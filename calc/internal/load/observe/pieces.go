@@ -36,9 +36,6 @@ func (f figure) equals(other figure) bool {
 	return f.used != "" && f.percent == other.percent && (f.used == other.used || f.size != other.size)
 }
 
-// maxDuRows is the limit of the reader of du.
-const maxDuRows = 500_000
-
 var errMixed = errors.New("nothing separates the hosts or directories in this output of du; " +
 	"print the name of each host above its lines, and use absolute paths")
 
@@ -46,8 +43,6 @@ var errMixed = errors.New("nothing separates the hosts or directories in this ou
 func readPiece(o *shell.Output, row int) (*piece, error) {
 	p := &piece{Output: o, row: row, subjects: map[string]figure{}}
 	switch {
-	case o.Kind == shell.Du && len(o.Rows) > maxDuRows:
-		return nil, fmt.Errorf("the output of du has more than %d lines; split it into several files", maxDuRows)
 	case o.Mixed:
 		return nil, errMixed
 	case o.Kind == shell.Du:
@@ -177,7 +172,7 @@ func readExtract(name string, data []byte, row int) (*output, error) {
 	out, c := newOutput(name), content{}
 	out.hostKey, _, _ = strings.Cut(name, runMark)
 	out.file, out.isStored = FileOf(name), true
-	c.df.keepsSizes = !strings.Contains(string(data), "\n"+exactSizes+"\n")
+	c.df.isOld = !strings.Contains(string(data), "\n"+revision+"\n")
 	hosts := map[string]bool{}
 	err := c.read(rows, func(line string) {
 		_, file, isDu := shell.DuRow(line)

@@ -58,7 +58,6 @@ func (r *reading) take(inputs []input, inv *inventory.Inventory) {
 			if row.kind() == shell.Text && file.Format != kafkaconf.FormatUnknown {
 				row.Kind = string(file.Format)
 			}
-			row.Detail = detailOf(file)
 		}
 		if file.Error == "" || r.rows[inputs[i].rows[0]].pasted == nil || file.NeedsParser {
 			files, r.used = append(files, file), append(r.used, inputs[i])
@@ -76,21 +75,41 @@ func sourcesOf(inputs []input) (sources []inventory.Source) {
 	return sources
 }
 
-// detailOf counts what the output of one of Kafka's tools shows, or returns "".
-func detailOf(f inventory.File) string {
-	if f.Document == nil || f.Document.Config == nil {
-		return ""
+// countContents says how many brokers or topics each output of Kafka's tools adds to an inventory.
+func (r *reading) countContents(inv *inventory.Inventory) {
+	brokers, topics := map[int]map[int32]bool{}, map[int]int{}
+	last := -1
+	rowAt := func(p inventory.Place) int {
+		if last < 0 || !r.rows[last].contains(p) {
+			last = r.rowAt(p)
+		}
+		return last
 	}
-	brokers := map[int32]bool{}
-	for _, d := range f.Document.Config.Read.LogDirs {
-		brokers[d.Broker] = true
+	for _, d := range inv.LogDirs {
+		i := rowAt(d.Place)
+		if brokers[i] == nil {
+			brokers[i] = map[int32]bool{}
+		}
+		brokers[i][d.Broker] = true
 	}
-	if len(brokers) > 0 {
-		return textfmt.Count(len(brokers), "broker", "brokers")
-	} else if topics := f.Document.Config.Read.Topics; len(topics) > 0 {
-		return textfmt.Count(len(topics), "topic", "topics")
+	for _, t := range inv.Topics {
+		rows := map[int]bool{rowAt(t.Place): true}
+		for _, s := range t.Settings {
+			rows[rowAt(s.Place)] = true
+		}
+		for i := range rows {
+			topics[i]++
+		}
 	}
-	return ""
+	for i := range r.rows {
+		switch row := &r.rows[i]; {
+		case row.Detail != "":
+		case brokers[i] != nil:
+			row.Detail = textfmt.Count(len(brokers[i]), "broker", "brokers")
+		case topics[i] > 0:
+			row.Detail = textfmt.Count(topics[i], "topic", "topics")
+		}
+	}
 }
 
 // reject records why the pieces of an output cannot be used. Without kinds, that applies to all of them.

@@ -79,6 +79,7 @@ func (f *Files) Scan(inv *inventory.Inventory, options inventory.Options, read R
 		inv = r.besideSnapshot(snapshots, inv, options)
 	}
 	r.markReplaced(inv)
+	r.countContents(inv)
 	c := cluster.Observed(inv)
 	if len(f.outputs) > 0 || c == nil {
 		var s *snapshot.Snapshot

@@ -127,6 +127,11 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"one prompt":       {paste(a, "df\n", df(96), a, "df -h /data\n", df(50)), "? /data 0/50, earlier 96"},
 		"in two files":     {files{"1", a + "df\n" + df(96), "2", a + "df -h /data\n" + df(50)}, "? /data 0/50, earlier 96"},
 		"two prompts":      {paste(a, "df\n", df(96), b, "df\n", df(50)), "? /data 0/50, ? /data 0/96"},
+		"Ansible":          {paste("a | CHANGED | rc=0 >>\n", df(96), "b | CHANGED | rc=0 >>\n", df(50)), "? /data 0/50, ? /data 0/96"},
+		"pdsh":             {paste("a: ", row("/data", 96), "b: ", row("/data", 50)), "? /data 0/50, ? /data 0/96"},
+		"back again":       {paste(a, "df\n", df(99), b, "df\n", df(96), a, "df\n", df(50), a), "? /data 0/50, ? /data 0/96, earlier 99"},
+		"inodes between":   {paste(a, "df\n", df(50), a, "df -i\n/dev/sdb 1000 10 990 1% /data\n", a, "df /data\n", df(99)), "? /data 0/99, earlier 50"},
+		"bare files":       {files{"1", df(96), "2", df(50)}, "? /data 0/50, ? /data 0/96"},
 		"no prompt":        {paste(df(96), df(50)), "? /data 0/50, ? /data 0/96"},
 		"a bare prompt":    {paste("$ df\n", df(96), "$ df\n", df(50)), "? /data 0/50, ? /data 0/96"},
 		"nothing changed":  {paste("$ df\n", df(96), "$ df /data\n", df(96)), "? /data 0/96, earlier 96"},
@@ -212,7 +217,7 @@ func TestWhatStaysAnError(t *testing.T) {
 		"hello: unknown format":                          {"df", df(50), "hello", "Hello"},
 		"dates: no output of df":                         {"df", df(50), "dates", "$ date\nMonday\n$ date\nTuesday\n"},
 		"topics.yaml: ":                                  {"df", df(50), "topics.yaml", "kind: KafkaTopic\nspec: [\n"},
-		"du: the output of du has more than 500000":      {"du", strings.Repeat("4\t/data/orders-0\n", 500_001)},
+		"du: the file lists more than 500":               {"du", strings.Repeat("4\t/data/orders-0\n", 500_001)},
 	} {
 		o, err := scan(sourcesOf(files...), nil)
 		assert.ErrorContains(t, err, want)
@@ -238,4 +243,21 @@ func TestTheChoiceOfABrokerSurvivesEdits(t *testing.T) {
 	again, err := scan(saved, nil)
 	require.NoError(t, err)
 	assert.Equal(t, outcome(o), outcome(again))
+}
+
+// The files are from a plan of 0.9.0. A new paste would correct the size of the disk, and drop the guess of its broker.
+func TestOlderExtractsKeepTheirFigures(t *testing.T) {
+	t.Parallel()
+	const listing = "partsize-listing/1\nssh kafka1 echo\ndf\n/dev/sdb 1.2T 611G 526G 54% /data\n"
+	o, err := scan(sourcesOf("Pasted text 1", logDirs(100, 600), "Pasted text 1", listing), nil)
+	require.NoError(t, err)
+	assert.Equal(t, "1 /data 100, 2? /data 600/702", outcome(o))
+
+	const sizes = "partsize-settings/1\n" + `{"format":"du","sizes":[{"dir":"/data","topic":"orders","partition":0,"bytes":32212254720,"line":8}]}` + "\n"
+	onHost := func(host string, used int) string {
+		return "partsize-listing/1\nssh " + host + " echo\ndf /data\n" + row("/data", used)
+	}
+	o, err = scan(sourcesOf("p (on a)", sizes, "p (on a)", onHost("a", 91), "p (on a) (from line 9)", onHost("a", 31), "p (on b)", onHost("b", 40)), nil)
+	require.NoError(t, err)
+	assert.Equal(t, "? /data 0/40, ? /data 30/31, earlier 91", outcome(o))
 }

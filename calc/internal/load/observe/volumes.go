@@ -20,7 +20,7 @@ const macDataVolume = "/System/Volumes/Data" //text:no
 
 // isSystem reports whether a volume holds no log directory.
 func (v volume) isSystem() bool {
-	return v.mount != macDataVolume && systemVolume.MatchString(v.device+" "+v.mount)
+	return (v.mount != macDataVolume || v.isOld) && systemVolume.MatchString(v.device+" "+v.mount)
 }
 
 // namesKafka reports whether a volume is named after Kafka, apart from the usual place of the broker's own log files.
@@ -41,7 +41,7 @@ func (v volume) isSiblingOf(mount string) bool {
 func ownVolumes(volumes []volume) (own []volume) {
 	root := slices.IndexFunc(volumes, func(v volume) bool { return v.mount == "/" && v.device == "overlay" }) //text:no
 	isNodeDisk := func(v volume) bool {
-		return root >= 0 && v.total == volumes[root].total && v.used == volumes[root].used
+		return root >= 0 && !v.isOld && v.total == volumes[root].total && v.used == volumes[root].used
 	}
 	for _, v := range slices.Backward(volumes) {
 		if (!v.isSystem() || len(volumes) == 1) && !slices.ContainsFunc(own, func(other volume) bool { return other.mount == v.mount }) {
@@ -66,6 +66,9 @@ func dataVolumes(volumes []volume) []volume {
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(own), func(v volume) bool {
+		if v.isOld {
+			return named >= 0 && !v.namesKafka()
+		}
 		isLarger := func(other volume) bool { return other.used > v.used }
 		if v.mount == "/" && v.used < programSize && !v.isAboveDefaultLimit() && slices.ContainsFunc(own, isLarger) {
 			return true

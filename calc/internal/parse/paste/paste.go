@@ -3,6 +3,7 @@
 package paste
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"path"
@@ -10,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/extract"
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
@@ -22,10 +24,11 @@ type Detector = func(data []byte, name string) kafkaconf.Format
 
 // The limits of a paste. MaxSize fits a listing of half a million segments.
 const (
-	MaxSize    = 256 << 20
-	maxLines   = 4_000_000
-	maxOutputs = 10_000
-	probeSize  = 1 << 20 // how much of a file decides whether it is terminal output
+	MaxSize     = 256 << 20
+	maxReplicas = 500_000
+	maxLines    = 4_000_000
+	maxOutputs  = 5_000
+	probeSize   = 1 << 20 // how much of a file decides whether it is terminal output
 
 	// Blank lines keep the line numbers of an output. The readers count them against their own limits.
 	maxPadding = 32 << 20
@@ -49,6 +52,8 @@ func Split(name string, data []byte, detect Detector) ([]*shell.Output, error) {
 	if len(data) > probeSize && (isLog || len(outputs) <= maxOutputs) {
 		if len(data) > MaxSize {
 			return nil, fmt.Errorf("the file is larger than %d MiB; list one log directory per file", MaxSize>>20)
+		} else if has(outputs, shell.Du, shell.Ls) && countReplicas(data) > maxReplicas {
+			return nil, fmt.Errorf("the file lists more than %s replicas; list one broker or log directory per file", textfmt.Number(maxReplicas))
 		} else if text, err = kafkaconf.Normalize(data); err != nil {
 			return nil, err
 		} else if strings.Count(text.Full, "\n") > maxLines {
@@ -69,6 +74,17 @@ func Split(name string, data []byte, detect Detector) ([]*shell.Output, error) {
 		o.IsFar = padding > maxPadding || o.First > farLine
 	}
 	return outputs, nil
+}
+
+// countReplicas estimates quickly how many replicas a listing has: the rows of du, and the headers of ls, that end in a partition.
+func countReplicas(data []byte) (n int) {
+	for line := range bytes.Lines(data) {
+		line = bytes.TrimRight(line, ":/ \r\n")
+		if name := line[max(len(line)-12, 0):]; shell.IsPartition(string(name)) && line[0] != 'd' {
+			n++
+		}
+	}
+	return n
 }
 
 // withoutBanners adds the harmless lines between a command and its rows to the output of those.

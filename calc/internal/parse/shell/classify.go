@@ -92,11 +92,11 @@ func (l *line) classify() {
 // groupPrefixed removes the prefixes of tools such as pdsh, and sorts each command's lines by host, because hosts answer at once.
 func groupPrefixed(lines []line) []line {
 	cut := func(l line) (string, line) {
-		prefix, rest, ok := strings.Cut(l.bare[:min(len(l.bare), 300)]+" ", ": ")
+		prefix, _, ok := strings.Cut(l.bare[:min(len(l.bare), 300)]+" ", ": ")
 		if !ok || l.role == isPrompt || !hostPrefix.MatchString(prefix) || toolError.MatchString(prefix+": ") {
 			return "", l
 		}
-		rest = l.bare[len(prefix)+1:]
+		rest := l.bare[len(prefix)+1:]
 		return prefix, line{Row: Row{l.Number, rest}, bare: strings.TrimSpace(rest)}
 	}
 	hosts := map[string]bool{}

@@ -44,11 +44,6 @@ func (m *model) mostReplicas(v *volume) (most calc.Bytes, ok bool) {
 	return most, ok
 }
 
-// forAnyCandidate says that a statement about a volume does not depend on its broker.
-func forAnyCandidate() brief.Part {
-	return brief.Words{}.Say("that holds whichever broker this is")
-}
-
 // largestOnAll returns the topic that is the largest on a volume for every candidate, and its least size there, or nil.
 func (m *model) largestOnAll(v *volume) (largest *topic, least calc.Bytes) {
 	for i, dirs := range m.candidateDirs(v) {

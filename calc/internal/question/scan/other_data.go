@@ -95,7 +95,7 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 	if isBound {
 		f.Title = fmt.Sprintf("At least %s on the volume of %s is not in replicas", size, d.name())
 		f.short = brief.Words{}.Say("at least %s is not in replicas", size)
-		f.Evidence = fmt.Sprintf("The replicas use at most %s, whichever broker this is.", m.units.Size(most))
+		f.Evidence = fmt.Sprintf("Replicas use at most %s, whichever broker this is.", m.units.Size(most))
 	}
 	if d.Used == nil && v.total > 0 {
 		f.Cause = "Common causes are reserved blocks, stray replicas, deleted files that are still open, and other files on the volume."

@@ -267,7 +267,7 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 	case !r.blamesFinding() || f != r.causes[0].finding || f.isOfPlacement():
 		return nil
 	case f.ID == NotInReplicas && r.model.candidateDirs(f.volume) != nil:
-		return []brief.Part{forAnyCandidate()}
+		return []brief.Part{brief.Text(f.Evidence)}
 	case f.ID == NotInReplicas && f.volume.hiddenFromDu() <= f.bytes/2: // the first step names the files
 		return []brief.Part{brief.Text(fmt.Sprintf("Replicas use %s of that disk.", r.Units.Size(f.volume.replicas)))}
 	}
