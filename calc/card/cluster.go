@@ -43,8 +43,8 @@ func (b *builder) cluster() error {
 	cause := b.Summary
 	if deciding := b.drawPlan(a); b.varied {
 		b.sayUsage(deciding)
-	} else if slices.ContainsFunc(a.Detail.(*fleet.Result).Changes, addsDir) && len(cause) > 0 { // it says where new partitions go
-		b.Summary = cause
+	} else if slices.ContainsFunc(a.Detail.(*fleet.Result).Changes, addsDir) && b.disks != nil { // the cause says where new partitions go
+		b.note(cause.String())
 	}
 	return nil
 }
