@@ -20,13 +20,18 @@ type Answer struct {
 // Run simulates a scenario to its horizon.
 func Run(s Scenario) Answer { return RunWith(s, nil) }
 
-// RunWith is [Run] with a progress callback. progress receives the simulated time about a thousand times, and cancels the
-// run by returning false.
+// RunWith is [Run] with a progress callback. progress receives the simulated time at least a thousand times, and cancels the
+// run by returning false. The figures of a canceled run mean nothing.
 func RunWith(s Scenario, progress func(at Millis) bool) Answer {
 	var r Regular
 	r.From, r.Period, r.OK = s.Steady()
-	t := RunPlan(s.Plan(), r, progress)
-	return answerOf(s, t, s.measure(t))
+	wanted := true
+	report := func(at Millis) bool {
+		wanted = wanted && (progress == nil || progress(at))
+		return wanted
+	}
+	t := RunPlan(s.Plan(), r, report)
+	return answerOf(s, t, s.measure(t, func() bool { return report(s.horizon) }))
 }
 
 func answerOf(s Scenario, t *Timeline, m measurement) Answer {

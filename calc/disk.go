@@ -37,7 +37,7 @@ func (s Scenario) ReplicasPerDisk() int64 {
 		return s.partitions
 	}
 	counted := &usage.Workload{Axis: usage.NewAxis(0, 1), Profiles: []usage.Profile{{Peak: 1}}, Topics: []usage.Topic{s.topic(make([]int, s.partitions))}}
-	return s.report(counted, s.site()).Broker.Replicas
+	return s.report(counted, s.site(), func() bool { return true }).Broker.Replicas
 }
 
 // evenReplicas returns a lower bound of [Scenario.ReplicasPerDisk] that needs no placement.

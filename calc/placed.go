@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/private"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // This file places a scenario's topic on its brokers. Package usage does the sums.
@@ -52,15 +53,16 @@ type measurement struct {
 	report        *usage.Report
 }
 
-// measure simulates the partitions that differ from the hottest one, and adds up the replicas on each disk.
-func (s *Scenario) measure(hottest *Timeline) (m measurement) {
+// measure simulates the partitions that differ from the hottest one, and adds up the replicas on each disk. Once alive
+// returns false, it leaves out the disks and all further simulations.
+func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement) {
 	own := &usage.Workload{Axis: usage.NewAxis(s.horizon, usage.Intervals)}
 	profiles, classes := s.classes()
 	own.Profiles = make([]usage.Profile, len(classes))
 	peaks := make([]Peak, len(classes))
 	amount, per := s.work.finalByteRate().Ratio()
 	daily := intmath.MulDiv(amount, int64(Day), int64(max(per, 1)))
-	parallel.Each(len(classes), nil, func() func(int) {
+	wanted := parallel.While(len(classes), func(int) bool { return alive() }, func(alive func() bool) func(int) {
 		var spent *Timeline
 		return func(i int) {
 			t := hottest
@@ -69,7 +71,7 @@ func (s *Scenario) measure(hottest *Timeline) (m measurement) {
 				work.scale(scale)
 				work.setUnit()
 				work.kept, scaled.work = nil, &work
-				t = Survey(scaled.Plan(), spent)
+				t, _ = sim.SurveyWhile(scaled.Plan(), spent, 0, nil, alive)
 				spent = t
 			}
 			_, high := own.Series(t, s.sparseFiles)
@@ -78,6 +80,9 @@ func (s *Scenario) measure(hottest *Timeline) (m measurement) {
 			own.Profiles[i].Cleaning = own.CleaningOf(t, high, s.sparseFiles, s.log, s.cleaner.threads)
 		}
 	})
+	if !wanted {
+		return measurement{report: new(usage.Report)}
+	}
 	for i, class := range classes {
 		m.allPartitions = plusPeak(m.allPartitions, peaks[i], class.partitions)
 	}
@@ -90,11 +95,29 @@ func (s *Scenario) measure(hottest *Timeline) (m measurement) {
 	}
 	own.Topics = []usage.Topic{s.topic(profiles)}
 	if m.report = new(usage.Report); s.brokers > 0 || s.disk > 0 {
-		m.report = s.report(own, s.site())
-		m.disk = s.diskUse(hottest, m.report)
+		m.report = s.report(own, s.site(), alive)
+		seekWhile(hottest, alive, func(t *Timeline) { m.disk = s.diskUse(t, m.report) })
 	}
 	m.report.Own, m.report.Measured = own, s.site().Measured
 	return m
+}
+
+// seekWhile calls a function that seeks in a timeline, which can take as long as its simulation. It abandons the call once
+// alive returns false.
+func seekWhile(t *Timeline, alive func() bool, seek func(*Timeline)) {
+	wanted := alive()
+	defer func() {
+		if !wanted {
+			_ = recover()
+		}
+	}()
+	if wanted {
+		seek(t.Pausing(func() {
+			if wanted = alive(); !wanted {
+				panic(usage.ErrStopped)
+			}
+		}))
+	}
 }
 
 // continued returns a profile for each partition of a running topic, and sets their indexes.
@@ -161,8 +184,8 @@ func plusPeak(sum, peak Peak, count int64) Peak {
 	return sum
 }
 
-// report places a workload of one topic on a site.
-func (s *Scenario) report(own *usage.Workload, site *usage.Site) *usage.Report {
+// report places a workload of one topic on a site. The report is empty if alive returns false.
+func (s *Scenario) report(own *usage.Workload, site *usage.Site, alive func() bool) *usage.Report {
 	topic, others := own.Topics[0], site.Others
 	brokers := cmp.Or(s.brokers, s.replicas)
 	if !usage.Placeable(s.partitions*s.replicas, brokers) {
@@ -179,9 +202,15 @@ func (s *Scenario) report(own *usage.Workload, site *usage.Site) *usage.Report {
 		last := len(all.Topics) - 1
 		all.Topics = slices.Insert(all.Topics[:last], position, all.Topics[last])
 	}
-	r, err := usage.Evaluate(all, usage.NewPlacement(cluster, all.Topics)).Report(position, site.Goals)
+	e := usage.Evaluate(all, usage.NewPlacement(cluster, all.Topics))
+	e.Alive = alive
+	r, err := e.Report(position, site.Goals)
+	e.Alive = nil // the report outlives the run
+	if !alive() {
+		return new(usage.Report)
+	}
 	if err != nil { // the site has been validated, but not with fewer brokers; a default site accepts every valid scenario
-		return s.report(own, usage.DefaultSite())
+		return s.report(own, usage.DefaultSite(), alive)
 	}
 	r.Unknown, r.SkipsSteps = site.Unknown, site.SkipsSteps
 	return r

@@ -126,7 +126,7 @@ func (f *forwarder) run() {
 			f.acted = true
 			w.recordGrowth(r, f.bucket, log, index, apparent, allocated)
 			r.open(next)
-			if f.bucket = &r.t.envelope[len(r.t.envelope)-1]; r.cancelled {
+			if f.bucket = &r.t.envelope[len(r.t.envelope)-1]; r.hasEnded() {
 				return
 			}
 		case next != f.check:

@@ -1,5 +1,7 @@
 package sim
 
+import "slices"
+
 // FullAt returns the first millisecond after which the log's blocks use at least disk bytes, or [Never].
 func (t *Timeline) FullAt(disk Bytes) Millis {
 	return t.firstReaches(disk, func(u Usage) Bytes { return u.Allocated })
@@ -27,6 +29,9 @@ func (t *Timeline) firstReaches(disk Bytes, measure func(Usage) Bytes) Millis {
 			sim.StepBefore(b.To, false)
 		}
 		t.advance(start, before) // a log with many segments has no checkpoints, so another seek would start from the beginning
+		if t.pause != nil { // this copy has one user, whose next seek is to that time
+			t.checkpoints = append(slices.Clip(t.checkpoints), start.Clone())
+		}
 		return reached(start, disk, measure, before, max(b.From, sim.Now()))
 	}
 	return Never

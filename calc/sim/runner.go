@@ -5,7 +5,7 @@ import "slices"
 // RunPlan simulates a plan to its end. Without regular traffic there is no steady-state range.
 // progress, which may be nil, receives the simulated time and cancels the run by returning false.
 func RunPlan(p Plan, regular Regular, progress func(at Millis) bool) *Timeline {
-	r := runner{t: &Timeline{plan: p}, sim: NewSimulation(p), regular: regular, progress: progress}
+	r := runner{t: &Timeline{plan: p}, sim: NewSimulation(p), regular: regular, progress: progress, bucketWork: pollWork}
 	r.run()
 	return r.t
 }
@@ -18,10 +18,17 @@ func Survey(p Plan, spent *Timeline) *Timeline { return SurveyUntil(p, spent, 0,
 // SurveyUntil is [Survey] with buckets of at least some width. enough, which may be nil, is called between two buckets with
 // the usage at the peak so far. If it returns true, the timeline ends there.
 func SurveyUntil(p Plan, spent *Timeline, width Millis, enough func(now Millis, peak *Usage) bool) *Timeline {
-	t := &Timeline{plan: p, spacing: Never, runStats: runStats{width: width}}
-	r := runner{t: t, sim: NewSimulation(p), endsEarly: true}
-	if enough != nil {
-		r.progress = func(now Millis) bool { return now == 0 || !enough(now, &t.most) }
+	t, _ := SurveyWhile(p, spent, width, enough, nil)
+	return t
+}
+
+// SurveyWhile is [SurveyUntil] for a caller that may cancel it. alive, which may be nil, is called at the start and after
+// every few hundred steps. If it returns false, ok is false, and the figures of the timeline mean nothing.
+func SurveyWhile(p Plan, spent *Timeline, width Millis, enough func(now Millis, peak *Usage) bool, alive func() bool) (t *Timeline, ok bool) {
+	t = &Timeline{plan: p, spacing: Never, runStats: runStats{width: width}}
+	r := runner{t: t, sim: NewSimulation(p), enough: enough, work: pollWork, bucketWork: pollWork / 64}
+	if alive != nil {
+		r.progress = func(Millis) bool { return alive() }
 	}
 	if spent != nil {
 		back := &r.sim.log.segments.back
@@ -29,7 +36,7 @@ func SurveyUntil(p Plan, spent *Timeline, width Millis, enough func(now Millis, 
 	}
 	r.run()
 	r.t.segments = r.sim.log.segments.back.items
-	return r.t
+	return r.t, !r.cancelled
 }
 
 // Regular says from when on the traffic repeats, and with which period. OK is false if it never
@@ -45,6 +52,7 @@ type runner struct {
 	sim      *Simulation
 	regular  Regular
 	progress func(Millis) bool
+	enough   func(Millis, *Usage) bool // see [SurveyUntil]
 
 	early       Ages // ages before the presumed steady state
 	steadyState steadyState
@@ -55,13 +63,28 @@ type runner struct {
 	onDisk      Millis // the same for the oldest in any file
 	watch       cleanerWatch
 	cancelled   bool
-	endsEarly   bool // a cancellation shortens the plan
+	endsEarly   bool // the rest of the plan is not needed
 	stepByStep  bool // never fast-forward; for tests
 
 	mark             Millis // when the next checkpoint may be made
 	steps            int64  // number of steps that were not fast-forwarded
 	workAtCheckpoint int64  // steps and events up to the last checkpoint
+
+	work, bucketWork int // since progress was last called, and what a bucket adds to that
 }
+
+// pollWork is the steps and events after which a runner asks whether it is still wanted. One bucket can have millions.
+const pollWork = 1024
+
+// poll adds some work, and reports the progress if enough has been done.
+func (r *runner) poll(now Millis, work int) {
+	if r.work += work; r.work >= pollWork {
+		r.work = 0
+		r.cancelled = r.cancelled || r.progress != nil && !r.progress(now)
+	}
+}
+
+func (r *runner) hasEnded() bool { return r.cancelled || r.endsEarly }
 
 func (r *runner) run() {
 	t := r.t
@@ -83,7 +106,7 @@ func (r *runner) run() {
 	t.checkpoints = append(t.checkpoints, r.sim.Clone())
 	r.mark = t.spacing
 	r.sim.skipsBySize = t.spacing == Never // without further checkpoints, nobody else sees its steps
-	for !r.cancelled {
+	for !r.hasEnded() {
 		at, ok := r.sim.Next()
 		if !ok {
 			break
@@ -100,10 +123,12 @@ func (r *runner) run() {
 		if !r.stepByStep && r.leap() {
 			continue
 		}
+		before := t.counts.Events
 		r.step(bucket.To)
 		r.steps++
+		r.poll(at, 1+int(t.counts.Events-before))
 	}
-	if last := len(t.envelope) - 1; r.cancelled && r.endsEarly {
+	if last := len(t.envelope) - 1; r.endsEarly {
 		t.plan.Until, t.envelope = t.envelope[last].From-1, t.envelope[:last]
 	}
 	for {
@@ -135,7 +160,8 @@ func (r *runner) open(from Millis) {
 	b.Remote.Low, b.Remote.High = u.Remote, u.Remote
 	b.Clean.Low, b.Clean.High = u.Clean, u.Clean
 	b.Dirty.Low, b.Dirty.High, b.Cleanings = u.Dirty, u.Dirty, 0
-	r.cancelled = r.cancelled || r.progress != nil && !r.progress(from)
+	r.endsEarly = r.endsEarly || r.enough != nil && from > 0 && r.enough(from, &t.most)
+	r.poll(from, r.bucketWork)
 }
 
 // step makes the simulation's next step and records its effects.

@@ -58,7 +58,7 @@ func (t *Timeline) advance(sim *Simulation, at Millis) {
 func (t *Timeline) from(at Millis) *Simulation {
 	best := t.checkpoints[0]
 	for _, c := range t.checkpoints {
-		if c.Now() <= at {
+		if best.Now() <= c.Now() && c.Now() <= at {
 			best = c
 		}
 	}

@@ -67,7 +67,8 @@ type job struct {
 	*Engine
 	view.Request
 	progress  func(permille int) bool
-	permille  int
+	permille  int  // 0 unless the work in progress knows how far it is
+	forecasts bool // the question in progress is a forecast, whose work is known in advance
 	canceled  bool
 	cancels   []context.CancelFunc
 	typedDisk string // as typed; see [job.sizeEachDisk]
@@ -81,7 +82,10 @@ func (j *job) alive() bool {
 
 // advance is [job.alive] for work that knows how far it is.
 func (j *job) advance(done, total int64) bool {
-	j.permille = int(min(1000*float64(done)/float64(max(total, 1)), 1000))
+	j.permille = 0 // nobody knows how long the work after the end takes
+	if done < total {
+		j.permille = int(1000 * float64(done) / float64(total))
+	}
 	return j.alive()
 }
 
@@ -98,6 +102,9 @@ func (j *job) context() (context.Context, func(done, total int64)) {
 	ctx, cancel := context.WithCancel(context.Background())
 	j.cancels = append(j.cancels, cancel)
 	return ctx, func(done, total int64) {
+		if !j.forecasts { // the other questions search, and each simulation starts its count anew
+			done = total
+		}
 		if !j.advance(done, total) {
 			cancel()
 		}
@@ -125,7 +132,9 @@ func (j *job) load(settings, options link.Pairs) (context.Context, *answer.Scena
 
 // ask answers a question. Only one of the results is not nil.
 func (j *job) ask(ctx context.Context, s *answer.Scenario, q answer.Question) (*answer.Answer, *answer.Invalid) {
+	_, j.forecasts = q.(answer.Scan)
 	a, err := answer.Ask(ctx, s, q)
+	j.forecasts, j.permille = false, 0
 	j.check()
 	invalid, ok := errors.AsType[*answer.Invalid](err)
 	if err != nil && !ok {

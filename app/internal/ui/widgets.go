@@ -269,7 +269,7 @@ func Legend(legends ...[]view.LegendItem) Node {
 
 // Progress draws the progress of a background panel, or nil if it is not taking long.
 func Progress(percent int) any {
-	return When(percent > 0, El("p.notice.you", fmt.Sprintf("Calculating… %d %%", percent)))
+	return When(percent > 0, El("p.notice.you", view.ProgressText("Calculating…", percent)))
 }
 
 // Gauge draws a horizontal bar between its name and its amount.

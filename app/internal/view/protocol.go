@@ -5,6 +5,8 @@
 package view
 
 import (
+	"fmt"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/inventory"
@@ -62,6 +64,14 @@ type Request struct {
 
 // Key identifies what a request is for. A newer request with the same key supersedes an older one.
 func (r *Request) Key() string { return r.Panel + "/" + r.Item }
+
+// ProgressText returns a label with a percentage. Work whose end is unknown, such as a search, stays at 1 % or less, and gets none.
+func ProgressText(label string, percent int) string {
+	if percent <= 1 {
+		return label
+	}
+	return fmt.Sprintf("%s %d %%", label, percent)
+}
 
 // Response is a progress update or the outcome of a [Request]. Exactly one field after Seq is set.
 type Response struct {

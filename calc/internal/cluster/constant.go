@@ -234,7 +234,7 @@ func remotePeak(s calc.Scenario, tooth calc.Bytes, horizon calc.Millis) (size ca
 }
 
 // surveyConstant simulates a constant log until its peak is known, or else to the horizon.
-func (r *runner) surveyConstant(c *class, spent *calc.Timeline) *calc.Timeline {
+func (r *runner) surveyConstant(c *class, logs *surveyor) *calc.Timeline {
 	w, s, earliest := c.sawtooth, c.scenario, r.earliestEnd(c)
 	latest := min(r.horizon, intmath.Add(earliest, calc.Millis(intmath.Mul(mostCycles, int64(w.cycle)))))
 	if w.period > 0 { // only the cycles in its busiest hours can raise the peak
@@ -246,9 +246,8 @@ func (r *runner) surveyConstant(c *class, spent *calc.Timeline) *calc.Timeline {
 		return c.stops && now >= earliest && (w.isPeak(peak) || now >= latest)
 	}
 	if earliest+r.span() < s.Horizon() { // most logs stop within their own horizon
-		spent = sim.SurveyUntil(s.Plan(), spent, r.span(), enough)
-		if spent.Until() < s.Horizon() || latest <= s.Horizon() {
-			return spent
+		if t := logs.surveyUntil(s.Plan(), r.span(), enough); t.Until() < s.Horizon() || latest <= s.Horizon() {
+			return t
 		}
 	}
 	if latest > s.Horizon() {
@@ -256,14 +255,14 @@ func (r *runner) surveyConstant(c *class, spent *calc.Timeline) *calc.Timeline {
 			s = longer
 		}
 	}
-	return sim.SurveyUntil(s.Plan(), spent, r.span(), enough)
+	return logs.surveyUntil(s.Plan(), r.span(), enough)
 }
 
-// simulateConstant records a constant log, with its flat end. spent is as in [calc.Survey].
-func (r *runner) simulateConstant(c *class, spent *calc.Timeline) *calc.Timeline {
-	w, t := c.sawtooth, r.surveyConstant(c, spent)
+// simulateConstant records a constant log, with its flat end.
+func (r *runner) simulateConstant(c *class, logs *surveyor) {
+	w, t := c.sawtooth, r.surveyConstant(c, logs)
 	if r.record(c, t); t.Until() >= r.horizon {
-		return t
+		return
 	}
 	simulated := len(t.Envelope())
 	settled := min(int(max(c.settles-w.cycle-w.period, 0)/r.span())+1, simulated-1)
@@ -275,7 +274,6 @@ func (r *runner) simulateConstant(c *class, spent *calc.Timeline) *calc.Timeline
 	if size, known := remotePeak(c.scenario, c.sawtooth.tooth, r.horizon); known {
 		c.remote = max(c.remote, size)
 	}
-	return t
 }
 
 // shortfall returns how much more space a log would use if its batches reached their worst case.

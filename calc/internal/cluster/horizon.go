@@ -39,13 +39,16 @@ func (r *runner) resolveClasses() {
 	}
 	valid, seen := true, map[reported]bool{}
 	r.groupRunning()
-	parallel.For(len(r.classes), nil, func(i int) {
+	wanted := parallel.For(len(r.classes), r.alive, func(i int) {
 		if _, borrows := r.lenders[i]; borrows {
 			r.classes[i].input = r.classInput(&r.classes[i])
 		} else {
 			r.resolve(&r.classes[i])
 		}
 	})
+	if !wanted {
+		return
+	}
 	for i := range r.classes {
 		c := &r.classes[i]
 		if lender, borrows := r.lenders[i]; borrows {
@@ -264,7 +267,9 @@ func (r *runner) setHorizons() bool {
 func (r *runner) work() (events int64) {
 	for i := range r.classes {
 		c := &r.classes[i]
-		events += c.eventsUntil(r.earliestEnd(c))
+		if r.alive() {
+			events += c.eventsUntil(r.earliestEnd(c))
+		}
 	}
 	return events
 }

@@ -78,26 +78,25 @@ func hasAnyKey(keys []string, lists ...[]calc.Pair) bool {
 	})
 }
 
-// simulate sets the result of class number i. It reuses the memory of a spent timeline, and returns the next.
-func (r *runner) simulate(i int, shortcut *growth.Shortcut, spent *calc.Timeline) *calc.Timeline {
+// simulate sets the result of class number i.
+func (r *runner) simulate(i int, shortcut *growth.Shortcut, logs *surveyor) {
 	c := &r.classes[i]
 	changesConfig := slices.ContainsFunc(r.d.Changes, func(c Change) bool { _, sets := c.Do.(Set); return sets })
 	if c.running > 0 || changesConfig { // the result then depends on more than its input
-		spent = r.simulateAnew(i, shortcut, spent)
+		r.simulateAnew(i, shortcut, logs)
 		if _, borrows := r.lenders[i]; !borrows {
 			c.addOverhead()
 		}
 		for _, k := range r.borrowers[i] {
 			r.classes[k].addOverhead()
 		}
-		return spent
+		return
 	}
 	key := logKey{scenarioKey{c.key, r.d.Horizon}, c.scenario.Horizon(), r.axis(), c.stops, shortcut.PeaksOnly && !c.isConstant()}
-	c.simulated = *recentLogs.Get(key, func() *simulated {
-		spent = r.simulateAnew(i, shortcut, spent)
+	c.simulated = *recentLogs.GetComplete(key, func() (*simulated, bool) {
+		r.simulateAnew(i, shortcut, logs)
 		c.addOverhead()
 		c.low, c.high = c.low.Trimmed(), c.high.Trimmed()
-		return new(c.simulated)
+		return new(c.simulated), !logs.canceled
 	})
-	return spent
 }

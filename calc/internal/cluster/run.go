@@ -50,6 +50,14 @@ func (r *runner) tick(n int) {
 	}
 }
 
+// alive reports no progress, and returns whether the run is still wanted.
+func (r *runner) alive() bool {
+	if !r.stopped {
+		r.tick(0)
+	}
+	return !r.stopped
+}
+
 func (r *runner) problem(at Place, format string, args ...any) { r.problems.add(at, format, args...) }
 
 func newRunner(d *Description, progress func(done, all int) bool) *runner {
@@ -201,8 +209,8 @@ func (r *runner) loads() {
 
 func (r *runner) simulateAll() {
 	shortcut := &growth.Shortcut{Axis: r.axis(), PeaksOnly: r.noBrokers}
-	parallel.Each(len(r.classes), func() bool { r.tick(1); return !r.stopped }, func() func(int) {
-		var spent *calc.Timeline
-		return func(i int) { spent = r.simulate(i, shortcut, spent) }
+	parallel.While(len(r.classes), func(finished int) bool { r.tick(finished); return !r.stopped }, func(alive func() bool) func(int) {
+		logs := &surveyor{alive: alive}
+		return func(i int) { r.simulate(i, shortcut, logs) }
 	})
 }

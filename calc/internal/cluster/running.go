@@ -4,7 +4,6 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/growth"
 )
 
@@ -51,30 +50,32 @@ func magnitude(value int64, precision int) int {
 	return length<<(precision+1) | int(value>>max(length-precision-1, 0))
 }
 
-// simulateAnew records the timeline of a class, also for the classes that borrow it. It reuses the memory of a spent timeline.
-func (r *runner) simulateAnew(i int, shortcut *growth.Shortcut, spent *calc.Timeline) *calc.Timeline {
+// simulateAnew records the timeline of a class, also for the classes that borrow it.
+func (r *runner) simulateAnew(i int, shortcut *growth.Shortcut, logs *surveyor) {
 	if _, borrows := r.lenders[i]; borrows {
-		return spent
+		return
 	}
-	if c := &r.classes[i]; c.isConstant() {
-		return r.simulateConstant(c, spent)
-	} else if c.running == 0 {
-		if bound := shortcut.Bound(c.scenario, c.settles, spent); bound != nil {
+	c := &r.classes[i]
+	if c.isConstant() {
+		r.simulateConstant(c, logs)
+		return
+	}
+	if c.running == 0 {
+		if bound := shortcut.Bound(c.scenario, c.settles, logs.survey); bound != nil {
 			r.record(c, bound.Timeline)
 			c.low, c.high, c.load.Bytes = bound.Low, bound.High, slices.Max(bound.High)
 			c.end = new(bound.End)
-			return bound.Timeline
+			return
 		}
-		if shortcut.PeaksOnly {
-			if t := r.simulateSampled(c, spent); t != nil {
-				return t
-			}
+		if shortcut.PeaksOnly && r.simulateSampled(c, logs) {
+			return
 		}
 	}
-	t := calc.Survey(r.classes[i].scenario.Plan(), spent)
-	r.record(&r.classes[i], t)
+	t := logs.survey(c.scenario.Plan())
+	r.record(c, t)
 	for _, k := range r.borrowers[i] {
-		r.record(&r.classes[k], t)
+		if logs.alive() { // each continues its own log
+			r.record(&r.classes[k], t)
+		}
 	}
-	return t
 }

@@ -52,12 +52,11 @@ func (r *runner) warmUp(c *class) (t calc.Millis, ok bool) {
 	return t, t <= r.horizon/10
 }
 
-// simulateSampled records a growing log from its two ends. It returns nil if the log must be simulated in full. spent is as
-// in [calc.Survey].
-func (r *runner) simulateSampled(c *class, spent *calc.Timeline) *calc.Timeline {
+// simulateSampled records a growing log from its two ends. It returns false if the log must be simulated in full.
+func (r *runner) simulateSampled(c *class, logs *surveyor) bool {
 	warmUp, ok := r.warmUp(c)
 	if !ok {
-		return nil
+		return false
 	}
 	settled := r.horizon - max(r.horizon/sampledPart, warmUp)
 	late := c.input
@@ -65,23 +64,23 @@ func (r *runner) simulateSampled(c *class, spent *calc.Timeline) *calc.Timeline 
 	last, errOfLast := scenarioFor(late, r.horizon)
 	first, errOfFirst := scenarioFor(c.input, 2*warmUp)
 	if errOfLast != nil || errOfFirst != nil {
-		return nil
+		return false
 	}
-	t := calc.Survey(last.Plan(), spent)
+	t := logs.survey(last.Plan())
 	margin, known := sampleMargin(last, t.AtPeak())
 	if !known || t.Err() != nil {
-		return nil
+		return false
 	}
 	start := *c
-	r.record(&start, calc.Survey(first.Plan(), nil))
 	r.record(c, t)
+	r.record(&start, logs.survey(first.Plan()))
 	join := func(first, last usage.Series) usage.Series { return r.joined(c, first, last, settled) }
 	c.high, c.cleaning = join(start.high, c.high), c.cleaning.Joined(start.cleaning, join)
 	c.load.Bytes, c.margin = slices.Max(c.high), margin
 	if log := c.scenario.Log(); log.RemoteStorage {
 		c.remote, _ = remotePeak(c.scenario, log.SegmentBytes, r.horizon)
 	}
-	return t
+	return true
 }
 
 // sampleMargin returns by how much a full simulation may exceed the peak of a sample. known is false if that is too much.

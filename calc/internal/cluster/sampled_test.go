@@ -30,7 +30,7 @@ func sampledClass(t require.TestingT, rate, growth int, settings string) (r *run
 	r = newRunner(d, nil)
 	r.noBrokers = true
 	require.NoError(t, r.check())
-	return r, r.simulateSampled(&r.classes[0], nil) != nil
+	return r, r.simulateSampled(&r.classes[0], &surveyor{})
 }
 
 // assertNearFullSeries compares a sampled log with its full simulation.

@@ -44,7 +44,9 @@ func (r *runner) check() error {
 	if r.prepare(); !r.huge {
 		r.resolveClasses()
 	}
-	r.dryRun()
+	if !r.stopped {
+		r.dryRun()
+	}
 	return r.err()
 }
 

@@ -51,9 +51,17 @@ func (t *Table[K, V]) clear() {
 
 // Get returns the value of a key, and calls calculate if it is not known.
 func (t *Table[K, V]) Get(key K, calculate func() V) V {
+	return t.GetComplete(key, func() (V, bool) { return calculate(), true })
+}
+
+// GetComplete is [Table.Get] for a calculation that can be interrupted. It remembers only a value that is complete.
+func (t *Table[K, V]) GetComplete(key K, calculate func() (value V, complete bool)) V {
 	value, known := t.find(key)
-	if !known {
-		value = calculate()
+	if known {
+		return value
+	}
+	value, complete := calculate()
+	if complete {
 		t.add(&entry[K, V]{key, value, t.sizeOf(key, value)})
 	}
 	return value

@@ -13,10 +13,17 @@ import (
 // proceed may be nil. It is called once per finished item, always on the caller's goroutine, and cancels the rest by
 // returning false. With one core, as in WebAssembly, Each is a plain loop.
 func Each(n int, proceed func() bool, newWorker func() func(i int)) bool {
+	return While(n, func(int) bool { return proceed == nil || proceed() }, func(func() bool) func(int) { return newWorker() })
+}
+
+// While is [Each] for long items. A worker calls alive now and then, and abandons its item if that returns false. proceed
+// receives 1 for a finished item, and 0 for such a call.
+func While(n int, proceed func(finished int) bool, newWorker func(alive func() bool) func(i int)) bool {
 	var next, done atomic.Int64
-	run := func(after func()) {
-		work := newWorker()
-		for i := next.Add(1); i <= int64(n); i = next.Add(1) {
+	var canceled atomic.Bool
+	run := func(alive func() bool, after func()) {
+		work := newWorker(alive)
+		for i := next.Add(1); i <= int64(n) && !canceled.Load(); i = next.Add(1) {
 			work(int(i - 1))
 			done.Add(1)
 			after()
@@ -24,20 +31,24 @@ func Each(n int, proceed func() bool, newWorker func() func(i int)) bool {
 	}
 	var others sync.WaitGroup
 	for range min(runtime.GOMAXPROCS(0), n) - 1 {
-		others.Go(func() { run(func() {}) })
+		others.Go(func() { run(func() bool { return !canceled.Load() }, func() {}) })
 	}
-	wanted, reported := true, int64(0)
+	ask := func(finished int) bool {
+		if !canceled.Load() && !proceed(finished) {
+			canceled.Store(true)
+		}
+		return !canceled.Load()
+	}
+	reported := int64(0)
 	report := func() {
-		for ; wanted && proceed != nil && reported < done.Load(); reported++ {
-			if wanted = proceed(); !wanted {
-				next.Store(int64(n))
-			}
+		for reported < done.Load() && ask(1) {
+			reported++
 		}
 	}
-	run(report)
+	run(func() bool { return ask(0) }, report)
 	others.Wait()
 	report()
-	return wanted
+	return !canceled.Load()
 }
 
 // For is [Each] for work that needs no scratch space.

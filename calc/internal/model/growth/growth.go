@@ -44,9 +44,12 @@ type Shortcut struct {
 	shapes sync.Map // of func() *shape, by shapeKey
 }
 
+// Survey is [calc.Survey]. Each call may reuse the memory of the last timeline.
+type Survey func(calc.Plan) *calc.Timeline
+
 // Bound returns the size of a replica that first settles at some time. Its peak is never below that of the full simulation, and
-// at most 0.5 % above it. The result is nil if that is not certain. spent is as in [calc.Survey].
-func (c *Shortcut) Bound(s calc.Scenario, settles calc.Millis, spent *calc.Timeline) *Replica {
+// at most 0.5 % above it. The result is nil if that is not certain.
+func (c *Shortcut) Bound(s calc.Scenario, settles calc.Millis, survey Survey) *Replica {
 	log, in := s.Log(), s.Input()
 	regular := limit.Expires(log) && !log.Compact && !log.RemoteStorage && s.SparseFiles() && Regular(in)
 	if !in.IsSet("produce.growth") || !regular || s.Rate().Zero() || s.Horizon() != c.Horizon || c.Horizon < shortestHorizon {
@@ -69,7 +72,13 @@ func (c *Shortcut) Bound(s calc.Scenario, settles calc.Millis, spent *calc.Timel
 	if s.Rate().Records() && !c.PeaksOnly && !shape.holdsAtStart(withoutBacklog(in), written) {
 		return nil
 	}
-	r := &Replica{End: end, Timeline: calc.Survey(end.Plan(), spent)}
+	var firstLow, firstHigh []calc.Bytes
+	if in.IsSet("backlog") {
+		if firstLow, firstHigh = c.withBacklog(in, settles, survey); firstHigh == nil {
+			return nil
+		}
+	}
+	r := &Replica{End: end, Timeline: survey(end.Plan())}
 	peak := r.Timeline.AtPeak()
 	batches := peak.Log + peak.AwaitingLog
 	if r.Timeline.Err() != nil || worst.OnDisk-batches > batches/tolerance {
@@ -79,23 +88,24 @@ func (c *Shortcut) Bound(s calc.Scenario, settles calc.Millis, spent *calc.Timel
 	for i, size := range r.High {
 		r.High[i] = scale(size, peak.Allocated, batches) + size/margin
 	}
-	if in.IsSet("backlog") && !c.addBacklog(r, in, settles) {
-		return nil
+	if firstHigh != nil {
+		intervals := int(settles/c.Span) + 1
+		copy(r.Low, firstLow[:intervals])
+		copy(r.High, firstHigh[:intervals])
+		if slices.Max(firstHigh) >= slices.Max(r.High) { // the peak is not at the end
+			return nil
+		}
 	}
 	return r
 }
 
-// addBacklog simulates the time until the initial data has expired, and reports whether the peak is still at the end.
-func (c *Shortcut) addBacklog(r *Replica, in calc.Input, settles calc.Millis) bool {
-	intervals := int(settles/c.Span) + 1
-	start, err := changed(in, "horizon", calc.Millis(intervals)*c.Span)
+// withBacklog returns the size of a replica until its initial data has expired, or nil if that cannot be simulated.
+func (c *Shortcut) withBacklog(in calc.Input, settles calc.Millis, survey Survey) (low, high []calc.Bytes) {
+	start, err := changed(in, "horizon", (settles/c.Span+1)*c.Span)
 	if err != nil {
-		return false
+		return nil, nil
 	}
-	low, high := c.Series(calc.Survey(start.Plan(), nil), true)
-	copy(r.Low, low[:intervals])
-	copy(r.High, high[:intervals])
-	return slices.Max(high) < slices.Max(r.High)
+	return c.Series(survey(start.Plan()), true)
 }
 
 func withoutBacklog(in calc.Input) calc.Input {

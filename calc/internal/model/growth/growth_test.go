@@ -29,7 +29,7 @@ func bound(t require.TestingT, settings string) (calc.Scenario, usage.Axis, *Rep
 	require.NoError(t, err)
 	settles, _ := constant.SteadyHorizon()
 	shortcut := Shortcut{Axis: usage.NewAxis(s.Horizon(), usage.Intervals), PeaksOnly: true}
-	return s, shortcut.Axis, shortcut.Bound(s, settles, nil)
+	return s, shortcut.Axis, shortcut.Bound(s, settles, func(p calc.Plan) *calc.Timeline { return calc.Survey(p, nil) })
 }
 
 func TestBoundIsJustAboveTheFullSimulation(t *testing.T) {

@@ -93,11 +93,12 @@ func (c *Cluster) hottest() *why.Topic {
 	if !simulated {
 		return nil
 	}
-	return c.partition(s)
+	return c.partition(s, forFindings(c.Alive))
 }
 
-// partition simulates a partition of that topic by itself, without a disk. It returns nil if Kafka fails.
-func (c *Cluster) partition(s calc.Scenario) *why.Topic {
+// partition simulates a partition of that topic by itself, without a disk. It returns nil if Kafka fails, or if the
+// question is canceled.
+func (c *Cluster) partition(s calc.Scenario, run outcome.Runner) *why.Topic {
 	in := s.Input()
 	in.Reset("disk")
 	_ = in.Set("horizon", s.Horizon().Text()) // NewScenario validates it
@@ -109,12 +110,12 @@ func (c *Cluster) partition(s calc.Scenario) *why.Topic {
 	if alone, err := calc.NewScenario(in); err == nil {
 		s = alone
 	}
-	a := calc.Run(s)
-	if a.Timeline.Err() != nil {
+	a, finished := run(s)
+	if !finished || a.Timeline.Err() != nil {
 		return nil
 	}
 	dir, _ := cluster.FullestDir(c.result)
-	o := outcome.Of(&a, outcome.RunToEnd)
+	o := outcome.Of(&a, run)
 	o.Replicas = int64(dir.Filling[0].Replicas)
 	return why.NewTopic(o, c.Units)
 }
@@ -180,7 +181,7 @@ func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic)
 
 // try simulates the cluster with changed settings. s is the hottest partition with them.
 func (c *Cluster) try(s calc.Scenario, change []calc.Pair) *remedy.Trial {
-	hottest := c.partition(s)
+	hottest := c.partition(s, runWhile(c.alive))
 	changed, err := c.With(nil, change).Cluster()
 	if hottest == nil || err != nil {
 		return nil
@@ -194,6 +195,7 @@ func (c *Cluster) try(s calc.Scenario, change []calc.Pair) *remedy.Trial {
 		brokers = brokers.WithDisk(disk)
 	}
 	e := usage.Evaluate(sizes, usage.NewPlacement(brokers, sizes.Topics))
+	e.Alive = c.Alive
 	trial := trialOf(hottest)
 	if trial.Worst, err = e.Worst(usage.LogDir, c.Goals.OfDisks().Survive); err != nil {
 		return nil

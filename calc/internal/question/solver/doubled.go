@@ -22,7 +22,7 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	if s.question.AnswerOnly {
 		return pendingCase(TrafficDoubled), nil
 	}
-	d := flattened(a)
+	d := flattened(a, s.progress.alive)
 	at, horizon := cluster.DoublingTime(a.workload.settled())
 	fromEmpty := !slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool { return !cluster.DoublesFromEmpty(p.Scenario) })
 	switch unsettled := a.workload.settled() == a.workload.Horizon; {
@@ -116,8 +116,9 @@ func (s *solver) evaluateOn(p *usage.Placement, d *cluster.Description) (*usage.
 }
 
 // flattened returns the topics with a constant throughput, which a traffic step can double. A topic
-// whose throughput varies gets the average of its busiest retention period.
-func flattened(a *attempt) *cluster.Description {
+// whose throughput varies gets the average of its busiest retention period. Once alive returns false, the
+// result means nothing.
+func flattened(a *attempt, alive func() bool) *cluster.Description {
 	isCurve := func(p calc.Pair) bool { return slices.Contains(cluster.CurveKeys, p.Key) }
 	d := *a.topics
 	w := a.workload
@@ -133,7 +134,7 @@ func flattened(a *attempt) *cluster.Description {
 		t := &d.Topics[i]
 		if slices.ContainsFunc(t.Settings, isCurve) || len(d.Settings) < len(a.topics.Settings) || len(d.Changes) < len(a.topics.Changes) {
 			distinct := slices.Compact(slices.Sorted(slices.Values(w.Topics[next].Profiles)))
-			parallel.For(len(distinct), nil, func(n int) {
+			parallel.For(len(distinct), alive, func(n int) {
 				p := &w.Profiles[distinct[n]]
 				amount, per := cluster.BusiestRate(p.Scenario, p.Settles).Ratio()
 				rates[distinct[n]] = calc.Bytes(intmath.MulDiv(amount, int64(calc.Hour), int64(max(per, 1))))

@@ -258,7 +258,7 @@ func (s *solver) faults(r *Solution, a *attempt) []brief.Entry {
 	if r.noDisks {
 		return fit.Losses(suspects, s.units)
 	}
-	return fit.Faults(suspects, a.brokers, s.units)
+	return fit.FaultsWhile(suspects, a.brokers, s.units, s.progress.alive)
 }
 
 // finding returns the solved value and its conditions.
