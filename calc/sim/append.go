@@ -332,6 +332,9 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 	if !l.hasEpoch || l.logEnd < l.epochStart {
 		return l.appendCall(f, false)
 	}
+	if l.appendUniform(f, before) {
+		return nil
+	}
 	perCall := Offset(f.Batches * f.Records)
 	newest := f.stamp(f.done, l.now)
 	l.openIndexes()
@@ -347,7 +350,10 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 		}
 	}
 	s := l.active()
-	calls := min(limit, f.Count-f.done, l.appendsBeforeRoll(s, f, newest))
+	calls := min(limit, f.Count-f.done)
+	if calls > 1 {
+		calls = min(calls, l.appendsBeforeRoll(s, f, newest))
+	}
 	if calls > 1 && f.arrival(f.done+calls-1) >= before {
 		calls = max(1, f.callAt(before)-f.done)
 	}
@@ -398,17 +404,22 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 	if times.count > 0 {
 		s.lastTime = times.last
 	}
+	l.addCalls(s, f, calls)
+	return nil
+}
+
+// addCalls completes the bulk append of some calls to the active segment s, whose indexes have them already.
+func (l *log) addCalls(s *segment, f *appendRun, calls int64) {
 	s.size += f.bytes * Bytes(calls)
 	s.abort(f, calls)
 	s.mtime = l.now
-	l.logEnd += perCall * Offset(calls)
+	l.logEnd += Offset(f.Batches * f.Records * calls)
 	l.producers.mapEnd = l.logEnd
 	if f.Producer >= 0 {
 		l.noteProducers(f, f.done, calls)
 	}
 	f.skipTo(f.done + calls)
 	l.follow()
-	return nil
 }
 
 // noteProducers adds calls of a plain run to the producer state, starting with call from.

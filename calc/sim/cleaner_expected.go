@@ -48,6 +48,10 @@ type expectedContents struct {
 	spans           []recordSpan // sorted by offset
 	oldestTombstone Millis       // greatest age that a tombstone had at a cleaning
 
+	// A busy log cleans the same spans at the same distances from its end, again and again.
+	survivors recent[survivors]
+	oldest    recent[int64]
+
 	// The state of a cleaning.
 	read, written int // spans[:written] replace spans[:read]
 	before, after float64
@@ -222,6 +226,10 @@ func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segm
 	perBatch, perRecord := p.offsets()/p.batches, p.payload/p.offsets()
 	var values, stamped float64
 	near, far := float64(c.End-p.high), float64(c.End-p.low)
+	remembered, known := e.survivors.find(near, far, perBatch)
+	if known && e.tombstones == 0 {
+		return survivors{remembered.records, remembered.batches, mul(remembered.records, perRecord)}
+	}
 	// The share of batches that survive is not linear in the probability for a record, so the span
 	// is summed in steps within which that probability is nearly constant.
 	for unseen, linear := e.curve.unseen(near), false; near < far; {
@@ -250,6 +258,7 @@ func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segm
 	}
 	if e.tombstones == 0 {
 		left.payload = mul(left.records, perRecord)
+		*remembered = left
 		return left
 	}
 	if first && values > 0 {
@@ -347,12 +356,15 @@ func (e *expectedContents) recordSizes(average float64) (value, tombstone float6
 // given number of records, after a cleaning up to end.
 func (e *expectedContents) oldestSurvivor(p *recordSpan, end Offset, records float64) Millis {
 	far, n := float64(end-p.low), int64(p.high-p.low)
-	target := e.curve.unseen(far) + records
-	enough := func(oldest int64) bool { return e.curve.unseen(far-float64(oldest+1)) >= target }
-	if enough(n / 4096) {
-		return p.from
+	oldest, known := e.oldest.find(far, float64(n), records)
+	if !known {
+		target := e.curve.unseen(far) + records
+		enough := func(oldest int64) bool { return e.curve.unseen(far-float64(oldest+1)) >= target }
+		if *oldest = 0; !enough(n / 4096) {
+			*oldest = searchInt64(n-1, enough)
+		}
 	}
-	return p.from + Millis(intmath.MulDiv(int64(p.to-p.from), searchInt64(n-1, enough), max(n-1, 1)))
+	return p.from + Millis(intmath.MulDiv(int64(p.to-p.from), *oldest, max(n-1, 1)))
 }
 
 // estimateIndexes gives a rewritten segment the index entries of batches of its average size. They are capped at the

@@ -55,10 +55,10 @@ func (r *runner) fastForward(stop Millis, cut bool) bool {
 func (r *runner) leap() bool {
 	const fewestRolls = 4
 	s, l := r.sim, r.sim.log
-	if len(s.runs) != 1 || s.runs[0].uniform.base < 0 || s.remote != nil || l.segments.len() < 2 {
+	if len(s.runs) != 1 || s.runs[0].uniform.base < 0 || s.remote != nil || l.cleaner != nil || l.segments.len() < 2 {
 		return false
 	}
-	if e := &s.runs[0].uniform; l.config.RetentionBytes < 0 && l.segments.at(0).base < e.since {
+	if e := &s.runs[0].uniform; (l.config.RetentionBytes < 0 || s.skipsBySize) && l.segments.at(0).base < e.since {
 		task, _ := s.Due()
 		task = min(task, e.ends)
 		return (task-l.now)/fewestRolls >= e.lasts && (!s.more || task <= s.ahead.At) && r.fastForward(task, true)

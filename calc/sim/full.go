@@ -29,7 +29,7 @@ func (t *Timeline) firstReaches(disk Bytes, measure func(Usage) Bytes) Millis {
 			sim.StepBefore(b.To, false)
 		}
 		t.advance(start, before) // a log with many segments has no checkpoints, so another seek would start from the beginning
-		if t.pause != nil { // this copy has one user, whose next seek is to that time
+		if t.pause != nil {      // this copy has one user, whose next seek is to that time
 			t.checkpoints = append(slices.Clip(t.checkpoints), start.Clone())
 		}
 		return reached(start, disk, measure, before, max(b.From, sim.Now()))

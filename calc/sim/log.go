@@ -146,7 +146,13 @@ func (l *log) follow() {
 
 // event records an event.
 func (l *log) event(kind EventKind, base Offset, reason Reason) {
-	l.events = append(l.events, Event{At: l.now, Kind: kind, Base: base, Reason: reason})
+	n := len(l.events)
+	if n == cap(l.events) {
+		l.events = slices.Grow(l.events, 1)
+	}
+	l.events = l.events[:n+1]
+	e := &l.events[n] // writing it in place is faster than copying it
+	e.At, e.Kind, e.Base, e.Reason = l.now, kind, base, reason
 }
 
 // beginEpoch sets the only entry of leader-epoch-checkpoint, "0 <start>". The file has a version, a count and that

@@ -33,8 +33,14 @@ func SurveyWhile(p Plan, spent *Timeline, width Millis, enough func(now Millis, 
 	if spent != nil {
 		back := &r.sim.log.segments.back
 		r.t.envelope, back.items = spent.envelope[:0], append(spent.segments[:0], back.items...)
+		if r.sim.remote != nil {
+			r.sim.remote.segments.items = spent.remote[:0]
+		}
 	}
 	r.run()
+	if r.sim.remote != nil {
+		t.remote = r.sim.remote.segments.items
+	}
 	r.t.segments = r.sim.log.segments.back.items
 	return r.t, !r.cancelled
 }
@@ -106,6 +112,7 @@ func (r *runner) run() {
 	t.checkpoints = append(t.checkpoints, r.sim.Clone())
 	r.mark = t.spacing
 	r.sim.skipsBySize = t.spacing == Never // without further checkpoints, nobody else sees its steps
+	r.sim.keepsTask = !r.stepByStep
 	for !r.hasEnded() {
 		at, ok := r.sim.Next()
 		if !ok {
@@ -237,11 +244,12 @@ func (r *runner) age(at Millis) Millis {
 	return r.sim.Now() - at
 }
 
-// keepsOldest reports whether a step has only added to a compacted log, whose oldest record can lie behind thousands of empty
-// segments. waiting is the number of deleted segments before the step.
+// keepsOldest reports whether a step has only added to the log. The oldest record of a compacted one can lie behind thousands of
+// empty segments. waiting is the number of deleted segments before the step.
 func (r *runner) keepsOldest(events []Event, waiting int) bool {
 	l := r.sim.log
-	if l.cleaner == nil || r.sim.remote != nil || r.front == Never || l.deleted.len() != waiting {
+	onlyAdds := r.sim.turn == CallTurn || l.cleaner != nil && r.sim.remote == nil
+	if !onlyAdds || r.front == Never || l.deleted.len() != waiting {
 		return false
 	}
 	return !slices.ContainsFunc(events, func(e Event) bool { return e.Kind != Roll })
@@ -329,10 +337,7 @@ func (r *runner) resetAges(since Millis) {
 // extreme is missed.
 func (r *runner) observe() {
 	t, u, now := r.t, &r.usage, r.sim.log.now
-	r.sim.log.use(u)
-	if r.sim.remote != nil {
-		r.sim.use(u)
-	}
+	r.sim.use(u)
 	t.peak.Log.reach(now, u.Log)
 	t.peak.Apparent.reach(now, u.Apparent)
 	if u.Allocated > t.peak.Allocated.Bytes {

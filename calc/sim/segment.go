@@ -165,7 +165,7 @@ func (d *deque[T]) room(n int) {
 	if len(d.items)+n > cap(d.items) {
 		// With 50 % spare capacity, a queue of steady length rarely has to grow again.
 		live := d.all()
-		spare := (len(live) + n) / 2
+		spare := max((len(live)+n)/2, 64)
 		if spare > 1<<16 {
 			spare /= 2
 		}

@@ -39,6 +39,8 @@ type Simulation struct {
 	// skipsBySize skips idle retention checks also under a size limit. The log is the same, but the steps are longer, which
 	// would move the figures of a caller that interpolates between them.
 	skipsBySize bool
+	// keepsTask saves asking again for the next task after mere appends. The log is the same, but that task may be idle by then.
+	keepsTask bool
 }
 
 // Turn is the kind of work that a step of a [Simulation] did.
@@ -69,7 +71,7 @@ func (s *Simulation) Clone() *Simulation {
 	c.steps = s.steps.Clone()
 	c.runs = slices.Clone(s.runs)
 	c.remote = s.remote.clone()
-	c.buffer = nil
+	c.buffer, c.keepsTask, c.known = nil, false, c.known && !c.keepsTask
 	return &c
 }
 
@@ -156,12 +158,16 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 	case task <= step:
 		s.runTasks(task)
 	default:
+		continues := s.keepsTask && s.continuesSegment()
 		s.runStep(min(task, limit, intmath.Add(s.plan.Until, 1)), alone || s.remote != nil || cleaner != nil)
 		if cleaner != nil {
 			cleaner.passed = s.log.now // a pass runs before the steps of its millisecond
 		}
 		if s.remote != nil {
 			s.remote.after = s.log.now // so do the remote tasks
+		}
+		if continues && len(s.runs) == 1 && len(s.log.events) == 0 && s.err == nil {
+			s.step, s.known = s.nextStep(), true
 		}
 	}
 	if cleaner != nil {
@@ -173,6 +179,13 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 	}
 	s.buffer = s.log.events
 	return s.buffer
+}
+
+// continuesSegment reports whether the next step appends behind the records of the active segment, which is not the oldest.
+// Unless it rolls, no task can then become due sooner.
+func (s *Simulation) continuesSegment() bool {
+	l := s.log
+	return len(s.runs) == 1 && s.runs[0].plain && (!s.more || s.runs[0].due <= s.ahead.At) && l.segments.len() > 1 && !l.active().empty()
 }
 
 // nextTask returns when the next task that can have an effect is due.
@@ -571,7 +584,7 @@ func (s *Simulation) continueRun(which int, limit Millis, alone bool) {
 // sortEvents sorts the events of one instant as traces do: other events in their original order, then rolls, deletions
 // and removals, each by base offset. Events before the last start stay in front of it.
 func (s *Simulation) sortEvents() {
-	if events := s.log.events[s.sorted:]; !inOrder(events) {
+	if events := s.log.events[s.sorted:]; len(events) > 1 && !inOrder(events) {
 		slices.SortStableFunc(events, func(a, b Event) int { return compareEvents(&a, &b) })
 	}
 	s.sorted = len(s.log.events)

@@ -22,9 +22,10 @@ const (
 type Timeline struct {
 	plan        Plan
 	checkpoints []*Simulation
-	spacing     Millis    // between checkpoints; Never: there is only the first
-	pause       func()    // see [Timeline.Pausing]
-	segments    []segment // memory for the next [Survey]
+	spacing     Millis          // between checkpoints; Never: there is only the first
+	pause       func()          // see [Timeline.Pausing]
+	segments    []segment       // memory for the next [Survey]
+	remote      []RemoteSegment // the same
 	err         error
 	runStats
 }

@@ -59,3 +59,35 @@ func (e *uniformRun) begin(s *segment, f *appendRun, c *LogConfig) {
 	}
 	e.base, e.from = s.base, f.done
 }
+
+// appendUniform is [log.appendMany] for an active segment that a uniform run has begun, and that is not full. It reports whether
+// there is one. Most appends of a log with a cleaner or with remote storage are of this kind, because every task interrupts them.
+func (l *log) appendUniform(f *appendRun, before Millis) bool {
+	e, s := &f.uniform, l.active()
+	had := f.done - e.from
+	if s.base != e.base || had >= e.full || s.size != f.bytes*Bytes(had) {
+		return false
+	}
+	calls := max(1, min(e.full-had, f.Count-f.done, f.callAt(before)-f.done))
+	l.now = f.arrival(f.done + calls - 1)
+	s.maxTs = l.now + f.clock
+	entries := int64(uint64(had+calls-1) / uint64(e.gap))
+	if entries > s.entries {
+		newest := s.maxTs
+		if e.gap > 1 {
+			newest = f.stamps.at(e.from + entries*e.gap)
+		}
+		switch {
+		case e.stepped:
+			s.times = entries
+		case s.entries == 0:
+			s.times = int64(newest-f.stamps.at(e.from+e.gap)) + 1
+		default:
+			s.times += int64(newest - s.lastTime)
+		}
+		s.entries, s.lastTime = entries, newest
+	}
+	s.acc = f.bytes * Bytes(had+calls-entries*e.gap)
+	l.addCalls(s, f, calls)
+	return true
+}

@@ -4,12 +4,16 @@ package intmath
 import (
 	"math"
 	"math/bits"
+	"runtime"
 )
+
+// hasWideProduct reports that one instruction gives a 128-bit product, which is faster than asking whether it is needed.
+const hasWideProduct = runtime.GOARCH != "wasm"
 
 // MulDiv is a·b/c rounded down, for a, b ≥ 0 and c > 0. The product may exceed 64 bits; a quotient above
 // math.MaxInt64 becomes math.MaxInt64.
 func MulDiv(a, b, c int64) int64 {
-	if Fits(a, b) {
+	if !hasWideProduct && Fits(a, b) {
 		return int64(uint64(a*b) / uint64(c)) // unsigned: wasm has no signed division that Go can use as it is
 	}
 	hi, lo := bits.Mul64(uint64(a), uint64(b))
@@ -33,7 +37,7 @@ func Fits(a, b int64) bool {
 
 // MulDivUp is a·b/c rounded up, with the limits of [MulDiv].
 func MulDivUp(a, b, c int64) int64 {
-	if Fits(a, b) {
+	if !hasWideProduct && Fits(a, b) {
 		return int64((uint64(a*b) + uint64(c-1)) / uint64(c))
 	}
 	hi, lo := bits.Mul64(uint64(a), uint64(b))
