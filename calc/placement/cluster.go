@@ -179,6 +179,16 @@ func (c *Cluster) join(spec BrokerSpec) error {
 		c.brokers = slices.Insert(c.brokers, at, m)
 		return nil
 	}
+	if c.counted != nil && at > 0 && isLaidOutLike(spec, c.brokers[at-1].spec) { // it has the same order
+		for _, d := range spec.Dirs {
+			c.addDir(m, d)
+		}
+		for _, dir := range c.brokers[at-1].order {
+			m.order = append(m.order, m.dirs[c.dirs[dir].Path])
+		}
+		c.brokers = slices.Insert(c.brokers, at, m)
+		return nil
+	}
 	var paths []string
 	for _, d := range spec.Dirs {
 		paths = append(paths, d.Path)
@@ -196,6 +206,11 @@ func (c *Cluster) join(spec BrokerSpec) error {
 	}
 	c.brokers = slices.Insert(c.brokers, at, m)
 	return nil
+}
+
+// isLaidOutLike reports whether two brokers have the same paths and cordons.
+func isLaidOutLike(a, b BrokerSpec) bool {
+	return slices.Equal(a.Cordoned, b.Cordoned) && slices.EqualFunc(a.Dirs, b.Dirs, func(x, y DirSpec) bool { return x.Path == y.Path })
 }
 
 func (c *Cluster) addDir(m *member, d DirSpec) {

@@ -71,11 +71,28 @@ func (p *Planner) Add(name string, brokers []int32) {
 	p.partitions = append(p.partitions, partition{from, to, int32(last)})
 }
 
+// scratch is the memory of one call of [Planner.Replace]. A search makes one for each broker of hundreds of placements.
+type scratch struct {
+	ofUsers, internal tally
+	counts            []int // by broker
+}
+
+var scratches = sync.Pool{New: func() any { return new(scratch) }}
+
+func (s *scratch) reset(p *Planner) {
+	ofUsers, internal := p.tallies()
+	s.ofUsers.copyFrom(ofUsers)
+	s.internal.copyFrom(internal)
+	s.counts = slices.Grow(s.counts[:0], len(p.held))[:len(p.held)]
+}
+
 // Replace returns the moves that replace the replicas of lost brokers, by partition. Nothing else moves, and a partition
 // that has lost all its replicas has no move. Each topic is spread as evenly as possible, so the plan suits any sizes.
 func (p *Planner) Replace(lost []int32) []Move {
-	ofUsers, internal := p.tallies()
-	ofUsers, internal = ofUsers.clone(), internal.clone()
+	own := scratches.Get().(*scratch)
+	defer scratches.Put(own)
+	own.reset(p)
+	ofUsers, internal := &own.ofUsers, &own.internal
 	unavailable := slices.Concat(lost, p.excluded)
 	var replicas []int32
 	for _, b := range lost {
@@ -83,7 +100,7 @@ func (p *Planner) Replace(lost []int32) []Move {
 	}
 	slices.Sort(replicas)
 	moves := make([]Move, 0, len(replicas))
-	plan := topicPlan{Planner: p, lost: lost, counts: make([]int, len(p.held))}
+	plan := topicPlan{Planner: p, lost: lost, counts: own.counts}
 	for len(replicas) > 0 {
 		index := p.partitions[replicas[0]].topic
 		topic := p.topics[index]

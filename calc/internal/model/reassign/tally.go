@@ -14,19 +14,21 @@ type tally struct {
 }
 
 func newTally(racks *Racks, counts []int) *tally {
-	t := (&tally{racks, counts, racks.members}).clone()
+	t := new(tally)
+	t.copyFrom(&tally{racks, counts, racks.members})
 	for _, members := range t.byRack {
 		slices.SortFunc(members, t.compare)
 	}
 	return t
 }
 
-func (t *tally) clone() *tally {
-	c := &tally{t.racks, slices.Clone(t.counts), make([][]int32, len(t.byRack))}
-	for rack, members := range t.byRack {
-		c.byRack[rack] = slices.Clone(members)
+// copyFrom makes the tally a copy of another, in its own memory.
+func (t *tally) copyFrom(other *tally) {
+	t.racks, t.counts = other.racks, append(t.counts[:0], other.counts...)
+	t.byRack = slices.Grow(t.byRack[:0], len(other.byRack))[:len(other.byRack)]
+	for rack, members := range other.byRack {
+		t.byRack[rack] = append(t.byRack[rack][:0], members...)
 	}
-	return c
 }
 
 func (t *tally) compare(a, b int32) int {

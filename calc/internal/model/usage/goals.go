@@ -32,7 +32,8 @@ type Case struct {
 // Worst returns the worst of the cases that a cluster must survive. [RackLost] includes the loss of one broker, and that
 // includes its return with empty disks.
 func (e *Evaluation) Worst(scope Scope, survive Failure) (worst Case, err error) {
-	if survive != NoFailure && e.GiveUpAbove < math.MaxInt64 { // normal operation is the cheapest to rule out
+	// Normal operation is the cheapest to rule out, unless it needs whole layouts too.
+	if survive != NoFailure && e.GiveUpAbove < math.MaxInt64 && len(e.Dirs) == len(e.Brokers) {
 		if normal, err := e.Fullest(scope, NoFailure); err != nil || normal.Scaled > e.GiveUpAbove {
 			return Case{Fullest: normal}, err
 		}

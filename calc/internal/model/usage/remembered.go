@@ -78,7 +78,12 @@ func (l *layout) deliveries(r reassignment, reassign func() [][]int32) []deliver
 	defer l.mutex.Unlock()
 	all, known := l.reassigned[r]
 	if !known {
-		for unit, partitions := range reassign() {
+		received, receivers := reassign(), 0
+		for _, partitions := range received {
+			receivers += min(len(partitions), 1)
+		}
+		all = make([]delivery, 0, receivers)
+		for unit, partitions := range received {
 			if partitions != nil {
 				all = append(all, delivery{unit, partitions})
 			}

@@ -14,6 +14,11 @@ import (
 type repair struct {
 	*Placement
 	placed *layout
+
+	// Scratch space of [repair.store].
+	received      [][]int32 // by log directory
+	added, counts []int     // by log directory, and by broker
+	logs          hashorder.Logs[move]
 }
 
 // repairPlanner serves all failures of one layout.
@@ -26,7 +31,7 @@ type repairPlanner struct {
 // move is a new replica, and the index of the broker that receives it.
 type move struct{ partition, to int32 }
 
-func (p *Placement) newRepair(l *layout) *repair { return &repair{p, l} }
+func (p *Placement) newRepair(l *layout) *repair { return &repair{Placement: p, placed: l} }
 
 func (r *repairPlanner) prepare(p *Placement, l *layout) {
 	var racks reassign.Racks
@@ -35,7 +40,11 @@ func (r *repairPlanner) prepare(p *Placement, l *layout) {
 	}
 	r.planner = reassign.NewPlanner(&racks)
 	var holders []int32
-	for _, i := range p.topicOrder(l.seed) {
+	order := p.topicOrder(l.seed)
+	if len(p.Dirs) == len(p.Brokers) { // the internal topics only affect the choice of a log directory
+		order = order[p.internal:]
+	}
+	for _, i := range order {
 		for partition := p.firstPartition[i]; partition < p.firstPartition[i+1]; partition++ {
 			holders = holders[:0]
 			for _, dir := range l.dirsOf[partition] {
@@ -73,14 +82,19 @@ func (r *repair) deliveries(id reassignment, lost []int32) []delivery {
 }
 
 // store returns the partitions that each log directory receives, without the internal topics. A broker takes the log
-// directory with the fewest logs, whatever their size.
+// directory with the fewest logs, whatever their size. The outer slice is valid until the next call.
 //
 // Kafka: LogManager.nextLogDirs.
 func (r *repair) store(moves []move) [][]int32 {
-	received, added := make([][]int32, len(r.Dirs)), make([]int, len(r.Dirs))
+	if r.received == nil {
+		r.received, r.added, r.counts = make([][]int32, len(r.Dirs)), make([]int, len(r.Dirs)), make([]int, len(r.Brokers))
+	}
+	received, added, counts := r.received, r.added, r.counts
+	clear(received)
+	clear(added)
+	clear(counts)
 	logs := func(dir int) int { return len(r.placed.partitionsOf[dir]) + r.placed.internalIn[dir] + added[dir] }
 	candidates := r.candidates()
-	counts := make([]int, len(r.Brokers))
 	for _, m := range moves {
 		counts[m.to]++
 	}
@@ -95,7 +109,9 @@ func (r *repair) store(moves []move) [][]int32 {
 		}
 	}
 	for _, partitions := range received {
-		slices.Sort(partitions)
+		if len(partitions) > 1 {
+			slices.Sort(partitions)
+		}
 	}
 	return received
 }
@@ -107,9 +123,12 @@ func (r *repair) inCreationOrder(moves []move) []move {
 	}
 	sorted := slices.Clone(moves)
 	slices.SortStableFunc(sorted, func(a, b move) int { return cmp.Compare(a.to, b.to) })
-	var logs hashorder.Logs[move]
-	first := 0 // of the moves to one broker
+	logs, first := &r.logs, 0 // first is that of the moves to one broker
 	for k, m := range sorted {
+		if k == first && r.counts[m.to] == 1 {
+			first++
+			continue
+		}
 		i := r.topicOf(m.partition)
 		logs.Add(cmp.Or(r.topics[i].Name, unnamed), m.partition-int32(r.firstPartition[i]), m)
 		if k+1 == len(sorted) || sorted[k+1].to != m.to {
