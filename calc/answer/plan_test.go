@@ -12,6 +12,8 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/fleet"
+	merged "github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -67,6 +69,19 @@ func decidingDisk(t require.TestingT, p *answer.Plan) (fullest answer.PlanDisk) 
 	return fullest
 }
 
+// largestReplicas returns the sum of the largest replica of each topic in the answer of [answer.Cluster].
+func largestReplicas(a *answer.Answer) (sum calc.Bytes) {
+	w := merged.WorkloadOf(a.Detail.(*fleet.Result))
+	for _, t := range w.Topics {
+		var largest calc.Bytes
+		for _, i := range t.Profiles {
+			largest = max(largest, w.Profiles[i].Peak)
+		}
+		sum += largest
+	}
+	return sum
+}
+
 func TestPlansAgree(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -87,7 +102,10 @@ func TestPlansAgree(t *testing.T) {
 			disk.Peak = sized.Fullest.Peak // no step refills a balanced broker, so the description has normal operation
 		}
 		if strings.Contains(r.Description, `"balanced"`) && strings.Contains(r.Description, `"lose_`) && stepped.Fullest.Peak > disk.Peak {
-			return // a step spreads the lost replicas by count, and the answer by size where that needs less
+			// A step spreads the lost replicas by count, and the answer by size where that needs less. Spreading each topic by count
+			// is off by at most one of its replicas.
+			require.LessOrEqual(t, stepped.Fullest.Peak, disk.Peak+largestReplicas(stepped))
+			return
 		}
 		require.InEpsilon(t, int64(disk.Peak), int64(stepped.Fullest.Peak), 0.02)
 	})
