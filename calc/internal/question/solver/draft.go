@@ -15,7 +15,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/provider"
 )
 
 // heavyWrites is a throughput per broker at which its network or its volumes may limit it before the disk space does.
@@ -50,7 +49,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	}
 	d.Sum = s.leadingSum(r, a)
 	if s.target == Brokers {
-		d.Footnote = strings.TrimSpace(s.luckNote(a) + "\n" + brief.OnlyDiskSized)
+		d.Footnote = s.luckNote(a)
 		d.Say(brief.Detail, brief.OnlyDiskSized)
 	}
 	d.Say(brief.Warning, r.findings...)
@@ -141,10 +140,6 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if s.target == Retention && len(s.varied) > 1 {
 		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
 	}
-	if s.ordersReservation() && r.StorageBytes != nil {
-		account, _ := provider.NewAccount(*r.request)
-		own.Headline.Fact = brief.StorageToOrder{Reserved: unitsOnSale(s.service.Limits, s.units).Size(account.Reserved), Storage: r.value.Value}
-	}
 	if r.noDisks && r.StorageBytes == nil {
 		own.Headline.Fact = brief.NoStorageSold{Service: s.service.Offer.Name, Fact: own.Headline.Fact}
 	}
@@ -215,7 +210,7 @@ func (s *solver) misfitFixes(r *Solution) (fixes []brief.Fix) {
 // orderRepeatsHeadline reports whether the order from a service is only the solved storage, or disk for the given brokers.
 func (s *solver) orderRepeatsHeadline(r *Solution) bool {
 	if r.request == nil || s.target != Disk || !s.service.PerBroker() {
-		return s.ordersReservation()
+		return false
 	}
 	_, needsSize := typedValue(r.request.Given(), "broker.size")
 	return !needsSize
