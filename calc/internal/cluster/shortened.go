@@ -56,19 +56,29 @@ func Varies(d *Description) bool {
 	})
 }
 
-// Costly reports whether a description takes about a second or more to simulate.
-func Costly(d *Description) bool {
-	r := newRunner(d, nil)
-	r.noBrokers = true
-	return r.check() == nil && r.work() > infer.MostProbeEvents
+// Effort is what it takes to simulate a description.
+type Effort struct {
+	Costly bool // about a second or more
+	// ExceedsLimits reports that it cannot be simulated, or not for long enough to reach a steady state that it has.
+	ExceedsLimits bool
 }
 
-// ExceedsLimits reports whether a description cannot be simulated, or not for long enough to reach a steady state that it has.
-// It simulates nothing.
-func ExceedsLimits(d *Description) bool {
-	r := newRunner(d, nil)
-	r.noBrokers = true
-	return r.check() != nil || d.Horizon == 0 && slices.ContainsFunc(r.classes, func(c class) bool {
+// EffortOf simulates nothing, but reads the traffic of every partition. It is canceled if alive returns false.
+func EffortOf(d *Description, alive func() bool) Effort {
+	r := newRunner(d, func(int, int) bool { return alive() })
+	if r.noBrokers = true; r.check() != nil {
+		return Effort{ExceedsLimits: true}
+	}
+	settlesLater := func(c class) bool {
 		return c.running == 0 && !c.unknown && c.settles != calc.Never && c.settles > c.scenario.Horizon()
-	})
+	}
+	return Effort{r.work() > infer.MostProbeEvents, d.Horizon == 0 && slices.ContainsFunc(r.classes, settlesLater)}
+}
+
+// Costly is [Effort.Costly].
+func Costly(d *Description) bool { return EffortOf(d, func() bool { return true }).Costly }
+
+// ExceedsLimits is [Effort.ExceedsLimits].
+func ExceedsLimits(d *Description) bool {
+	return EffortOf(d, func() bool { return true }).ExceedsLimits
 }

@@ -165,7 +165,7 @@ func (c *Cluster) searchFor(t *cluster.Topic, prefix string, hottest *why.Topic)
 			s.Own = append(s.Own, i)
 		}
 	}
-	if s.Own != nil && (len(c.placed.Topics) == 1 || !cluster.Costly(c.input.Description)) { // without room, only the hardware is tried
+	if s.Own != nil && (len(c.placed.Topics) == 1 || !cluster.EffortOf(c.input.Description, c.alive).Costly) { // without room, only the hardware is tried
 		dir, _ := c.placed.FullestDirOf(s.Own...) // the replicas have been placed
 		worst := c.Worst
 		if worst.Failure == usage.NoFailure { // the placement that fills up first need not have the highest peak

@@ -36,7 +36,7 @@ func (s *solver) longestRetention() (*attempt, error) {
 			return a, err
 		}
 	}
-	q.shortened = cluster.Varies(s.topics) && cluster.Costly(q.withRetention(q.snap(calc.Day)))
+	q.shortened = cluster.Varies(s.topics) && cluster.EffortOf(q.withRetention(q.snap(calc.Day)), s.progress.alive).Costly
 	a, err := q.bracket()
 	if err != nil || !q.shortened {
 		return a, err
