@@ -267,9 +267,7 @@ func (r *runner) setHorizons() bool {
 func (r *runner) work() (events int64) {
 	for i := range r.classes {
 		c := &r.classes[i]
-		if r.alive() {
-			events += c.eventsUntil(r.earliestEnd(c))
-		}
+		events += c.eventsUntil(r.earliestEnd(c))
 	}
 	return events
 }

@@ -39,6 +39,7 @@ type runner struct {
 
 	progress  func(done, all int) bool
 	done, all int
+	prepared  int // calls of [runner.alive]
 	stopped   bool
 }
 
@@ -50,9 +51,11 @@ func (r *runner) tick(n int) {
 	}
 }
 
-// alive reports no progress, and returns whether the run is still wanted.
+// alive returns whether the run is still wanted, after a class has been prepared. That takes little time, so it asks only now
+// and then.
 func (r *runner) alive() bool {
-	if !r.stopped {
+	const classesPerCall = 4
+	if r.prepared++; !r.stopped && r.prepared%classesPerCall == 0 {
 		r.tick(0)
 	}
 	return !r.stopped

@@ -255,6 +255,9 @@ func TestProgressAndCancel(t *testing.T) {
 		_, err := Solve(req, func(percent int) bool { seen = append(seen, percent); return true })
 		require.NoError(t, err)
 		assert.True(t, slices.IsSorted(seen))
+		seen = nil // the logs are remembered now, which saves calls
+		_, err = Solve(req, func(percent int) bool { seen = append(seen, percent); return true })
+		require.NoError(t, err)
 		for _, stopAt := range []int{1, len(seen) / 2, len(seen)} {
 			calls := 0
 			_, err := Solve(req, func(int) bool { calls++; return calls < stopAt })
