@@ -60,7 +60,7 @@ func (a *adviser) moveStrays(c *cause) *FirstStep {
 		step.within = calc.Minute
 		return step
 	}
-	return a.removes(c, FirstMoveFiles, sentences(offline, fmt.Sprintf("Stop it, and move the -stray directories off the volume, which brings the disk to %s.", level)),
+	return a.removes(c, FirstMoveFiles, sentences(offline, fmt.Sprintf("Stop it, move the -stray directories off the volume, and start it. That brings the disk to %s.", level)),
 		"Each may be the only copy. Delete one only if its topic was deleted on purpose, or its partition is in sync elsewhere.")
 }
 

@@ -138,7 +138,7 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 		case f.fact != nil && f.ID == CleanerStalled: // its title does not name the fault
 			text = sentences(f.Title+".", f.Cause, f.Evidence)
 		}
-		if r.Failure == nil && (f.ID == EmptyBroker || f.ID == UnevenDisks && !r.AtRisk && len(r.WhatIf) == 0) {
+		if r.Failure == nil && !r.model.hasMovingReplica() && (f.ID == EmptyBroker || f.ID == UnevenDisks && !r.AtRisk && len(r.WhatIf) == 0) {
 			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: r.balanceStep(), For: "the disks after balancing"}}})
 		}
 		if others[i] != nil {

@@ -77,7 +77,7 @@ func (a *adviser) balance(*cause) *FirstStep {
 // between log directories.
 func (a *adviser) balancing() *FirstStep {
 	r, m, w := a.Result, a.model, a.w
-	if !r.balancingHelps() || slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.has(isMovingReplica) }) {
+	if !r.balancingHelps() || m.hasMovingReplica() {
 		return nil
 	}
 	var level brief.Part
@@ -229,7 +229,7 @@ func (r *Result) peakToHold(d *LogDir) calc.Bytes {
 	m, v := r.model, d.dir.volume
 	peak := sum(v.used(), scaled(m.growth, r.Horizon, calc.Day))
 	if d.Verdict != Unknown && v.usage != nil {
-		peak = max(peak, sum(v.used()-v.replicas, v.usage.certainPeak()))
+		peak = max(peak, d.expectedPeak(), sum(v.used()-v.replicas, v.usage.certainPeak()))
 	}
 	return peak
 }

@@ -196,6 +196,10 @@ func (t *topic) largestWhere(condition func(*replica) bool) (largest *replica, c
 
 func isMovingReplica(r *replica) bool { return r.movesTo != nil }
 
+func (m *model) hasMovingReplica() bool {
+	return slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.has(isMovingReplica) })
+}
+
 func exceedsLimit(r *replica) bool { return r.excess > 0 }
 
 func (m *model) retentionPaused(t *topic) *Finding {
