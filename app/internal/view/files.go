@@ -12,9 +12,9 @@ import (
 // EachDisk is the key of the size of each disk among the settings of a running cluster. The setting disk is that of a whole broker.
 const EachDisk = "each.disk"
 
-// MaxText is the size of the longest text that the field of a running cluster holds. The browser lays all of it out for each
-// key, so a longer paste becomes a file.
-const MaxText = 200_000
+// MaxText is the size of the longest text that goes into a text field. The browser lays all of it out for each key, so a
+// longer paste is read as a file.
+const MaxText = 100_000
 
 // FileName returns the name of a file for reading. Pasted text has none.
 func FileName(f File) string { return cmp.Or(Clip(f.Name), "pasted text") }

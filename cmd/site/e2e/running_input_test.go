@@ -84,14 +84,12 @@ func BenchmarkTypingBesideAListing(b *testing.B) {
 		}
 		return text.String()
 	}
-	for _, size := range []int{2_000, 190_000, 1_000_000} {
+	for _, size := range []int{2_000, 50_000, 95_000} {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {
 			p := benchTab(b).load(serve(b).url + runningLink + "&files=none")
 			p.pasteAt("body", listing(5_000_000))
-			p.waitText("#outputs", "Paste, 5.0 MB")
+			p.until(`$("#running-dirs")`) // the forecast goes on in a worker
 			p.run(`$("` + pasteField + `").value = ` + quote(strings.Repeat("a line that is not needed, as long as one of a listing of segment files\n", size/72)))
-			p.pressOn(pasteField, "#")
-			p.waitIdle()
 			samples := evalBody[[]float64](p, `const samples = [];
 				$("`+pasteField+`").focus();
 				for (let i = 0; i < 40; i++) {

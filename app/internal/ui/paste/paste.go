@@ -25,9 +25,6 @@ const (
 	actRead    = "read"
 	actOthers  = "paste-others"
 
-	// maxShown is the longest text that goes into the text field. A longer one would freeze the
-	// browser, so it is read at once.
-	maxShown = 100_000
 	maxLines = 30
 )
 
@@ -154,7 +151,7 @@ func (d *Dialog) OnPaste(_ app.Context, e app.Event) {
 	if data.Get("files").Length() > 0 {
 		e.PreventDefault()
 		d.ReadFiles(data.Get("files"))
-	} else if text := data.Call("getData", "text").String(); len(text) > maxShown || d.isLoneTable(text) {
+	} else if text := data.Call("getData", "text").String(); len(text) > view.MaxText || d.isLoneTable(text) {
 		e.PreventDefault()
 		d.Read([]view.File{{Data: []byte(text)}})
 	}

@@ -136,8 +136,9 @@ func onUndoKey(p *ui.Page) app.EventHandler {
 
 // typed takes the text of the field. Several lines at once are a paste without its event, as from a phone's keyboard.
 func (in *input) typed(p *ui.Page, text string) {
+	const longLine = 1000
 	before := p.Running.Text()
-	isPaste := strings.Count(text, "\n") > bytes.Count(before, []byte("\n"))+1 || len(text) > len(before)+view.MaxText/100
+	isPaste := strings.Count(text, "\n") > bytes.Count(before, []byte("\n"))+1 || len(text) > len(before)+longLine
 	switch in.current = 0; {
 	case isPaste && before == nil && strings.TrimSpace(text) != "":
 		in.version++ // it may become a file

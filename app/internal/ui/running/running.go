@@ -80,8 +80,8 @@ func (v *View) followFiles(p *ui.Page) {
 	}
 }
 
-// update asks for the sizes until the forecast is ready, and then for the whole result. An edit goes without the sizes, because
-// the forecast would vanish after each key.
+// update asks for the sizes until the forecast is ready, and then for the whole result. After an edit, the sizes update only
+// the list of outputs, because the forecast would vanish after each key.
 func (v *View) update(p *ui.Page) *state {
 	s := &state{page: p}
 	r := p.RunningRequest(view.Pair{Key: view.RunningDir, Value: p.Running.Dir}, view.Pair{Key: view.RunningFilter, Value: v.filter},
@@ -90,6 +90,10 @@ func (v *View) update(p *ui.Page) *state {
 	isNew := v.last == nil || p.Running.Added && v.lastID != v.filesID
 	if isNew || !v.last.HasForecast {
 		result = store.Use(p.Store, view.SizesPanel, r)
+	} else if v.input.outputsID != v.filesID {
+		if sizes := store.Use(p.Store, view.SizesPanel, r); !sizes.Stale {
+			v.input.outputs, v.input.outputsID = sizes.Data.Outputs, v.filesID
+		}
 	}
 	// The sizes come first, so that they have the processor to themselves.
 	if s.forecast.Stale = true; !isNew || !result.Stale {
