@@ -225,7 +225,7 @@ func (s *Store) Status() []view.Notice {
 			return []view.Notice{view.Noticef(view.Error, "The simulation failed: %s. Your input is unchanged.", e.err).
 				With(view.Action{Label: "Try again", Act: view.ActResume})}
 		case e.progress > 0 && !e.request.Background:
-			return []view.Notice{view.Noticef(view.Progress, "Simulating… %d %%", e.progress/10).
+			return []view.Notice{view.Noticef(view.Progress, "%s", view.ProgressText("Simulating…", e.progress/10)).
 				With(view.Action{Label: "Stop", Act: view.ActStop})}
 		}
 	}

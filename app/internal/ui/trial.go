@@ -8,7 +8,6 @@ import (
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -46,14 +45,14 @@ func (p *Page) TrialForm(results ...any) Node {
 // EmbeddedFields returns the number of fields in the form of an embed with the current scenario.
 func (p *Page) EmbeddedFields() int {
 	throughput := p.ThroughputKey(store.PerPartition)
-	return len(p.trialKeys(throughput, authoredMeasures(p.Settings)))
+	return len(p.trialKeys(throughput, authoredMeasures(p.Settings.IsSet)))
 }
 
 // measuredKeys returns the fields for what was measured of the topic. An embed has only those that its author has set.
 func (p *Page) measuredKeys(throughput string) []string {
 	size := p.SizeKey(cmp.Or(p.sizeScope, throughput))
 	if p.Embed != nil {
-		keys := authoredMeasures(p.Home)
+		keys := authoredMeasures(p.Home.IsSet)
 		if len(keys) > 0 && keys[0] != store.OldestRecord { // the reader may have changed its scope
 			keys[0] = size
 		}
@@ -65,8 +64,8 @@ func (p *Page) measuredKeys(throughput string) []string {
 	return []string{size}
 }
 
-func authoredMeasures(settings calc.Input) []string {
-	return slices.DeleteFunc([]string{store.TopicSize, store.PartitionSize, store.OldestRecord}, func(key string) bool { return !settings.IsSet(key) })
+func authoredMeasures(isSet func(key string) bool) []string {
+	return slices.DeleteFunc([]string{store.TopicSize, store.PartitionSize, store.OldestRecord}, func(key string) bool { return !isSet(key) })
 }
 
 // trialKeys returns the settings that have a row in the form.

@@ -160,7 +160,7 @@ func (v *View) notices(s *state) ui.Node {
 	const maxProblems = 8
 	notices := s.page.Notices()
 	if percent := s.forecast.Progress; s.forecast.Stale && notices == nil && s.problems == nil && (percent > 0 || s.Running != nil && !s.HasForecast) {
-		notices = append(notices, view.Noticef(view.Progress, "Forecasting… %d %%", percent).With(view.Action{Label: "Stop", Act: view.ActStop}))
+		notices = append(notices, view.Noticef(view.Progress, "%s", view.ProgressText("Forecasting…", percent)).With(view.Action{Label: "Stop", Act: view.ActStop}))
 	}
 	if v.noPlan != nil {
 		notices = append(notices, view.Noticef(view.Error, "No plan can start from these files. %s", v.noPlan[0]))
