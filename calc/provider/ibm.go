@@ -79,7 +79,7 @@ var ibmEventStreams = Service{
 		{ID: "editable", Says: "A topic can override only cleanup.policy, retention.ms, retention.bytes, segment.bytes, segment.index.bytes and segment.ms. The maximum message size is fixed at 1 MB.", Effect: Refused,
 			Fixed: &Fixed{}, Editable: []string{"cleanup.policy", "retention.ms", "retention.bytes", "segment.bytes", "segment.index.bytes", "segment.ms"}, Source: ibmFAQ,
 			Pass: "segment.ms=1d min.insync.replicas=2 linger.ms=20", Break: "max.message.bytes=10MiB"},
-		{ID: "compact.retention", Says: "With cleanup.policy=compact, the service reserves 1 GB per partition and ignores the retention settings.", When: OnlyKeys, Effect: Ignored,
+		{ID: "compact.retention", Says: "With cleanup.policy=compact, the service reserves 1 GiB per partition and ignores the retention settings.", When: OnlyKeys, Effect: Ignored,
 			Fixed: &Fixed{Key: "retention.bytes", Unset: true}, Source: ibmReserved,
 			Pass: "cleanup.policy=compact,delete retention.bytes=50GiB", Break: "cleanup.policy=compact retention.bytes=50GiB"},
 		{ID: "compact.retention.ms", Says: "With cleanup.policy=compact, retention.ms has no effect.", When: OnlyKeys, Effect: Ignored,

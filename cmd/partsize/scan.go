@@ -143,7 +143,9 @@ func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int)
 		problems = append(problems, &calc.FieldError{Key: flag, Value: value, Problem: problem, Hint: hint})
 	}
 	if free != "" {
-		if q.Free, _ = calc.ParseBytes(free); q.Free <= 0 {
+		if q.Free, _ = calc.ParseBytes(free); q.Free <= 0 && strings.ContainsAny(free[len(free)-1:], "kKMGT") {
+			add("--free", free, "the unit could be decimal or binary", "write a size such as 200GiB or 200GB")
+		} else if q.Free <= 0 {
 			add("--free", free, "not a size above 0", "write a size such as 200GiB or 200GB")
 		} else if _, err := strconv.Atoi(free); err == nil && q.Free < calc.MiB {
 			add("--free", free, "has no unit", "write a size such as 200GiB or 200GB")

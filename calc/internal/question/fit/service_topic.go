@@ -31,12 +31,17 @@ func AddCleanup(d *brief.Draft, checked *render.Service, topic *calc.Scenario) {
 		d.Add(e)
 		return
 	}
+	if checked.Disk != nil && slices.ContainsFunc(checked.Disk.Kept, func(k provider.Kept) bool { return k.Forced > 0 }) { // that loss leads
+		d.Add(brief.Entry{Rank: brief.Detail, Says: cleanup})
+		return
+	}
 	if !explains {
 		d.Add(brief.Entry{Rank: brief.Risk, Says: cleanup})
 		return
 	}
 	e := inPlaceOfAnswer(d, brief.Cause, fact)
 	cleanup.Named = d.Answer().Status != brief.Fails && len(d.Bars) == 0 // otherwise the disks may lead
+	cleanup.Daily = cleanup.Daily && !(cleanup.Named && fact.NamesTime())
 	e.Causes = []brief.Part{cleanup}
 	e.Refutes = brief.ItsCause | brief.ItsFindings
 	d.Add(e)

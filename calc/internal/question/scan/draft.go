@@ -179,7 +179,10 @@ func (r *Result) alarm(s summary) brief.Entry {
 		s.alerts[0] = brief.Finding{Verdict: brief.AtRisk, Fact: s.alerts[0]}
 	}
 	state := brief.Finding{Fact: s.fact(), Also: []brief.Part{s.allClear, s.unknown}}
-	causes := append(s.dated, s.doubt, s.notice, s.growth, s.unseen, r.estimate())
+	causes := append(s.dated, s.doubt, s.notice, s.growth, s.unseen)
+	if s.fact() != nil {
+		causes = append(causes, r.estimate())
+	}
 	return brief.Entry{Rank: brief.Answer, Alerts: s.alerts, Headline: state, Holds: state, Causes: causes}
 }
 

@@ -93,9 +93,7 @@ func (a *adviser) firstStep() *FirstStep {
 	}
 	switch {
 	case own == nil:
-		if own = a.makeRoom(); own.Kind == FirstEnlarge && (a.model.isPartial(a.d.dir.volume) || a.model.lacksConfigs()) {
-			own.Note = sentences(own.Note, "More input may show a fault that is cheaper to fix.")
-		}
+		own = a.makeRoom()
 	case own.Kind != FirstEnlarge:
 		own.Note = sentences(own.Note, fmt.Sprintf("That alone is not enough, so also enlarge %s.", a.largerDisks()))
 	}

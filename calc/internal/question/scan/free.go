@@ -183,10 +183,13 @@ func (p *planner) options(moves []Option) []Option {
 	all := slices.Concat(moves, p.retentionChanges())
 	if slices.ContainsFunc(all, func(o Option) bool { return o.Enough }) {
 		all = slices.DeleteFunc(all, func(o Option) bool { return !o.Enough })
-	} else if unchecked := p.unchecked(p.dir); p.need > p.dir.Replicas && !p.isPartial(p.dir.volume) {
+	} else if v := p.dir.volume; p.isPartial(v) {
+		p.notes = append(p.notes, fmt.Sprintf("The input does not show all replicas. For more options, add the output of %s and of %s.", v.listCommand(), configsCommand))
+		p.asks = true
+	} else if p.need > p.dir.Replicas {
 		p.notes = append(p.notes, fmt.Sprintf("The replicas in this log directory use only %s.", p.units.Size(p.dir.Replicas)))
-	} else if unchecked != "" {
-		p.notes, p.asks = append(p.notes, unchecked), true
+	} else if p.lacksInput(p.dir) { // the notes of the moves and of the topics say what
+		p.asks = true
 	} else {
 		p.notes = append(p.notes, "No option frees enough. Enlarge the volume, or ask for less.")
 	}
@@ -331,30 +334,11 @@ func Amount(r *Result, name string) calc.Bytes {
 	return r.Units.Up(max(*d.VolumeUsed-r.model.limit().Of(*d.Capacity), least, 1))
 }
 
-// unchecked names the input that further ways to free space in a log directory need, or returns "".
-func (m *model) unchecked(d *logDir) string {
-	if m.isPartial(d.volume) {
-		return fmt.Sprintf("The input does not show all replicas. For more options, add the output of %s and of %s.", d.volume.listCommand(), configsCommand)
-	}
-	var assignment, configs, rates bool
-	for _, r := range d.replicas {
-		if p, t := r.partition, r.partition.topic; r.Bytes > 0 && !r.orphan {
-			assignment = assignment || !slices.Contains(p.Replicas, r.Broker)
-			configs = configs || !t.holdsState() && (!t.today.timeKnown || m.unknownStorage(t.Topic) == notRead)
-			rates = rates || !t.holdsState() && !p.rate.Known()
-		}
-	}
-	var needs []string
-	if slices.ContainsFunc(d.replicas, isMovingReplica) {
-		needs = append(needs, "A replica is moving between log directories: scan again after the move.")
-	}
-	if assignment {
-		needs = append(needs, "Moves were not checked: add the output of kafka-topics.sh --describe.")
-	}
-	if configs {
-		needs = append(needs, fmt.Sprintf("A lower retention was not checked: add the output of %s.", configsCommand))
-	} else if rates {
-		needs = append(needs, "A lower retention was not checked for all topics: set their throughput.")
-	}
-	return sentences(needs...)
+// lacksInput reports whether more input, or the end of a move, can give further ways to free space in a log directory.
+func (m *model) lacksInput(d *logDir) bool {
+	return slices.ContainsFunc(d.replicas, func(r *replica) bool {
+		p, t := r.partition, r.partition.topic
+		mayLoseRecords := !t.holdsState() && (!t.today.timeKnown || m.unknownStorage(t.Topic) == notRead || !p.rate.Known())
+		return isMovingReplica(r) || r.Bytes > 0 && !r.orphan && (!slices.Contains(p.Replicas, r.Broker) || mayLoseRecords)
+	})
 }

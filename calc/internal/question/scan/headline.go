@@ -100,7 +100,10 @@ func (r *Result) summary(now calc.Millis) summary {
 	s := summary{alerts: r.alerts()}
 	online := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict != Offline })
 	// After a failure, a log directory that fits is no news, and "no log directory fills up" would read as an all-clear.
-	if online < 0 || r.Failure != nil && r.LogDirs[online].Verdict == Fits {
+	isNoNews := func(d LogDir) bool {
+		return d.Verdict == Fits || d.Verdict == Unknown && d.Capacity != nil && !r.isAboveLimit(d)
+	}
+	if online < 0 || r.Failure != nil && isNoNews(r.LogDirs[online]) {
 		return s
 	}
 	worst := &r.LogDirs[online]

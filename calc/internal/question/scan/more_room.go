@@ -218,7 +218,10 @@ func (a *adviser) enlarge() *FirstStep {
 func (a *adviser) largerDisks() string {
 	bytes, _ := a.diskSizes()
 	size := a.Units.Size(a.Units.Up(bytes))
-	if len(a.model.volumes) == 1 {
+	mayNeedIt := func(d LogDir) bool {
+		return d.Volume != a.d.Volume && d.dir != nil && (d.Capacity == nil || a.peakToHold(&d) > a.model.limit().Of(*d.Capacity))
+	}
+	if !slices.ContainsFunc(a.LogDirs, mayNeedIt) {
 		return fmt.Sprintf("the disk to %s", size)
 	}
 	return fmt.Sprintf("the disks to %s", size)

@@ -209,7 +209,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 		if r.Topics[0].Name == observe.UnnamedTopic && len(r.Topics) == 1 {
 			st.Fact = brief.Stored{Disk: brief.Text("this partition"), Level: d.levelOf(d.used())}
 		}
-		if !m.largest[0].today.limitKnown() {
+		if !m.largest[0].planned.limitKnown() {
 			st.next = []brief.Part{brief.Text("Records stay for their topic's retention, whether or not they were consumed.")}
 		}
 	default:

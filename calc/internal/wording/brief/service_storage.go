@@ -40,10 +40,13 @@ type UntilFull struct {
 	Most      calc.Millis // the highest age, if Fill is known
 }
 
+// NamesTime reports whether the time of the daily cleanup is the main cause.
+func (u UntilFull) NamesTime() bool { return u.Daily && 0 < u.Fill && u.Fill < calc.Day }
+
 // Phrase returns the age and its main cause.
 func (u UntilFull) Phrase(w Words) Phrase {
 	cause := w.Say("%s deletes only full segments", u.Service)
-	if u.Daily && 0 < u.Fill && u.Fill < calc.Day {
+	if u.NamesTime() {
 		cause = w.Say("%s, and only daily at 04:00", cause)
 	} else if u.Fill > 0 {
 		cause = w.Say("%s, and one fills in %s", cause, u.Fill)
