@@ -40,7 +40,7 @@ func duUnit(command string, macOS bool) units.Bytes {
 	return units.KiB
 }
 
-// entries returns the lines of an output of du that are no replicas, with their paths as names.
+// entries returns the lines of an output of du, with their paths as names.
 func (p *piece) entries(macOS bool) (all []snapshot.Entry) {
 	rows, unit := p.Rows, duUnit(p.Command, macOS)
 	if tool, _, _ := strings.Cut(p.Command, "|"); duSumFlag.MatchString(tool) {
@@ -48,7 +48,7 @@ func (p *piece) entries(macOS bool) (all []snapshot.Entry) {
 	}
 	for _, r := range rows {
 		size, name, ok := shell.DuRow(strings.TrimSpace(r.Text))
-		if !ok || name == "total" || shell.IsMetaFile(name) || shell.IsPartition(name) && path.Base(name) != metadataDir { //text:no
+		if !ok || name == "total" { //text:no
 			continue
 		}
 		if !path.IsAbs(name) && path.IsAbs(p.Dir) {
@@ -112,8 +112,9 @@ func addDuEntry(broker *snapshot.Broker, e snapshot.Entry) bool {
 	to := &broker.Other
 	i := slices.IndexFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return path.Clean(d.Path) == path.Dir(e.Name) })
 	isAbove := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return isWithin(path.Clean(d.Path), e.Name) })
+	isKafkas := shell.IsMetaFile(e.Name) || shell.IsPartition(e.Name) && e.Kind != snapshot.KindMetadata
 	switch {
-	case i >= 0 && broker.LogDirs[i].Listed: // ls has shown all of it
+	case i >= 0 && (isKafkas || broker.LogDirs[i].Listed): // its reader has the replicas, and ls has shown everything
 		return false
 	case i >= 0 && !isAbove:
 		to, e.Name = &broker.LogDirs[i].Other, path.Base(e.Name)

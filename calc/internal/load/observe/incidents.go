@@ -71,6 +71,7 @@ var (
 	threadEvent      = regexp.MustCompile(`\[kafka-log-cleaner-thread-(\d+)\][:,]? *(Starting|Error due to)`)
 	loggedBroker     = regexp.MustCompile(`\[(?:BrokerServer id|KafkaServer id|KafkaRaftServer nodeId)=(\d{1,9})\]`)
 	loggedTime       = regexp.MustCompile(`(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)`)
+	zooKeeperStart   = regexp.MustCompile(`\[KafkaServer id=\d+\] started`)
 	containerPrefix  = regexp.MustCompile(`^([\w.-]{1,79}) *\| `)
 )
 
@@ -110,12 +111,17 @@ func incidentsOf(logs []*brokerLog, hasSnapshot bool) (incidents []Incident) {
 }
 
 func isOfInterest(text string) bool {
-	for _, message := range []string{emptiedMessage, cleanerThreadPrefix, cleanerStartMessage, brokerStartMessage, uncleanableMessage} {
+	for _, message := range []string{emptiedMessage, cleanerThreadPrefix, cleanerStartMessage, uncleanableMessage} {
 		if strings.Contains(text, message) {
 			return true
 		}
 	}
-	return reportsFailedDir(text)
+	return reportsStart(text) || reportsFailedDir(text)
+}
+
+// reportsStart reports whether a text has the last line of a broker's start, with KRaft or with ZooKeeper.
+func reportsStart(text string) bool {
+	return strings.Contains(text, brokerStartMessage) || strings.Contains(text, "] started") && zooKeeperStart.MatchString(text) //text:no
 }
 
 // readLogs returns the logs in a file, or nil. Docker Compose interleaves those of several containers.
@@ -162,6 +168,9 @@ func readLogs(s inventory.Source) (logs []*brokerLog) {
 			log.lines = append(log.lines, logLine{line, time, errorOf(line), inventory.Place{File: s.Name, Line: number}})
 		}
 	}
+	for _, log := range logs { // cat server.log* prints the newest file first
+		log.sortByTime()
+	}
 	if id, ok := idInName(s.Name); ok && len(logs) == 1 && logs[0].id == nil {
 		logs[0].id = &id
 	}
@@ -199,9 +208,16 @@ func joinLogs(logs, more []*brokerLog) []*brokerLog {
 			continue
 		}
 		logs[i].lines = append(logs[i].lines, log.lines...)
-		slices.SortStableFunc(logs[i].lines, func(a, b logLine) int { return strings.Compare(a.time, b.time) })
+		logs[i].sortByTime()
 	}
 	return logs
+}
+
+// sortByTime orders the lines, if all have a time.
+func (l *brokerLog) sortByTime() {
+	if l.isDated() {
+		slices.SortStableFunc(l.lines, func(a, b logLine) int { return strings.Compare(a.time, b.time) })
+	}
 }
 
 func (l *brokerLog) isDated() bool {
@@ -217,13 +233,14 @@ func (l *brokerLog) incidents() []Incident {
 	for _, line := range l.lines {
 		incident := Incident{Broker: l.id, Place: line.Place}
 		thread := threadEvent.FindStringSubmatch(line.text)
-		switch isStart := strings.Contains(line.text, brokerStartMessage); {
+		switch isStart := reportsStart(line.text); {
 		case reportsFailedDir(line.text):
 			if last == nil || last.Kind != DirFailed {
 				last = &Incident{Kind: DirFailed, Broker: l.id, Place: line.Place}
 			}
 			last.add(line)
 			failsInStart = failedAtStart.MatchString(line.text) || failsInStart && !strings.Contains(line.text, shutdownMessage)
+		case isStart && last != nil && line.at() > 0 && line.at() < last.At: // other lines lack a time, so these are not in order
 		case isStart && failsInStart: // the broker has started without that log directory
 			failsInStart = false
 		case isStart:
@@ -242,9 +259,9 @@ func (l *brokerLog) incidents() []Incident {
 			incident.Kind = Uncleanable
 			incident.setPartition(markedPartition, line.text)
 			skipped = append(skipped, incident)
-		case strings.Contains(line.text, brokerStartMessage) && sawStart: // the cleaner starts, and can fail, before this line
+		case reportsStart(line.text) && sawStart: // the cleaner starts, and can fail, before this line
 			sawStart = false
-		case strings.Contains(line.text, cleanerStartMessage), strings.Contains(line.text, brokerStartMessage):
+		case strings.Contains(line.text, cleanerStartMessage), reportsStart(line.text):
 			sawStart = strings.Contains(line.text, cleanerStartMessage)
 			skipped = nil
 			died = nil

@@ -2,6 +2,7 @@ package observe
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -55,6 +56,9 @@ func TestIncidents(t *testing.T) {
 		"a start in a newer file":       {[]inventory.Source{log("server.log", 2, started), log("broker-3.log", 1, full)}, ""},
 		"a start without the directory": {one("ERROR Error while loading log dir /d (kafka.log.LogManager)", started), "full  on 3"},
 		"a start after a failed start":  {one("ERROR Error while loading log dir /d", "ERROR Shutdown broker because all log dirs in /d have failed", started), ""},
+		"a start with ZooKeeper":        {one(full, "INFO [KafkaServer id=3] started (kafka.server.KafkaServer)"), ""},
+		"an earlier start below it":     {[]inventory.Source{{Name: "server.log", Data: slices.Concat(log("", 2, full).Data, log("", 1, started).Data)}}, "full  on 3"},
+		"a later start above it":        {[]inventory.Source{{Name: "server.log", Data: slices.Concat(log("", 2, started).Data, log("", 1, full).Data)}}, ""},
 		"a shell has no space":          {one("bash: cannot create temp file: No space left on device"), ""},
 		"another container starts":      {one("kafka-1|"+died, "kafka-2|"+start), "died "},
 		"a start in another file":       {[]inventory.Source{log("server.log", 2, started), log("broker-3-cleaner.log", 1, died)}, ""},

@@ -161,7 +161,10 @@ func (out *output) replaceListing(older *output) []inventory.Notice {
 	if !replaced {
 		return nil
 	}
-	merged.filtered = next.filtered && old.filtered
+	isNew := func(d *listedDir) bool {
+		return !slices.ContainsFunc(old.logDirs, func(other *listedDir) bool { return other.path == d.path })
+	}
+	merged.filtered = next.filtered && (old.filtered || slices.ContainsFunc(next.logDirs, isNew))
 	if merged.keepsOlder = partly; partly {
 		merged.missing, merged.rounded = merged.missing+old.missing, merged.rounded || old.rounded
 	}

@@ -77,14 +77,18 @@ func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 		return step
 	case sizeOf(files) > c.today/2:
 		freed := min(sizeOf(files), c.today)
-		step := a.removes(c, FirstMoveFiles,
-			fmt.Sprintf("Check who uses %s. Moving that off the volume brings it to %s.", m.largestEntries(files), a.levelWithout(freed)),
-			"An open file frees nothing until it is closed.")
+		check := fmt.Sprintf("Check who uses %s.", m.largestEntries(files))
 		if slices.ContainsFunc(files, func(e snapshot.Entry) bool { return e.Modified == 0 }) { // du does not show what is below a name
-			step.Note = sentences(step.Note, "Leave any directory that has a meta.properties, because it is Kafka's.")
+			check = sentences(check, "A directory with a meta.properties is Kafka's, and must stay.")
 		}
+		step := a.removes(c, FirstMoveFiles, sentences(check, fmt.Sprintf("Moving the other data off the volume brings it to %s.", a.levelWithout(freed))),
+			"An open file frees nothing until it is closed.")
 		step.enough = freed >= a.need
 		return step
+	}
+	if d := v.dirs[0]; totalOf(d.Broker, d.Mount) > 0 { // du has already run
+		return a.removes(c, FirstCheck, fmt.Sprintf("Look for the %s below the largest directories that du shows.", size),
+			"If one has partitions, it is a log directory: add the output of ls -lR --full-time for it.")
 	}
 	commands := v.searchCommands()
 	if id := idOf(v.dirs[0].Broker); id != nil && len(m.Brokers) > 1 {
@@ -98,10 +102,15 @@ func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 // deleteExpired offers the change that lets Kafka delete a topic's expired records, if the input shows that no other record is deleted.
 func (a *adviser) deleteExpired(c *cause) *FirstStep {
 	p, t := a.planner, c.topic
+	hasFuture := t.any(func(p *partition) bool { return p.ahead > 0 })
+	mayBePending := format.SpellOut(fmt.Sprintf("If the retention of %s has just changed, scan again in %s.", t.Name, roundedUp(t.today.deletionTime())))
 	if o, ok := p.expiredOption(t); ok {
 		step := a.fromOption(&o, FirstExpire)
 		step.Loss = format.SpellOut(o.Loss)
 		step.enough = o.Freed >= a.need-(c.peak-c.today)
+		if c.id == RetentionBlocked && !hasFuture {
+			step.Text = sentences(mayBePending, fmt.Sprintf("Otherwise, %s.", brief.Title(step.Text).Phrase(a.w)))
+		}
 		if c.id == RetentionBlocked {
 			step.Note = "Remove the limit afterwards, because rising traffic makes it delete newer records. Check the producers' timestamps too."
 		}
@@ -111,12 +120,11 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 	step := a.removes(c, FirstCheck, f.Next)
 	switch {
 	case c.id == SegmentNotRolled:
-	case t.any(func(p *partition) bool { return p.ahead > 0 }):
+	case hasFuture:
 		step.Text = fmt.Sprintf("Fix the timestamps of the producers of %s.", t.Name)
 		step.Note = "The blocked segments stay."
 	default:
-		step.Text = fmt.Sprintf("Look for future timestamps in %s. This prints the offset of the largest one.", t.Name)
-		step.Note = format.SpellOut(fmt.Sprintf("If its retention has just changed, scan again in %s instead.", roundedUp(t.today.deletionTime())))
+		step.Text = sentences(mayBePending, "Otherwise, look for future timestamps. The command prints the offset of the largest one.")
 		step.Commands, step.typed = f.Commands, strings.Join(f.Commands, "; ")
 		return step
 	}

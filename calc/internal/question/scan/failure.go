@@ -64,7 +64,8 @@ func (m *model) isDown(d place) bool {
 	if d.Error != "" || d.broker.State == snapshot.Stopped {
 		return true
 	}
-	return !d.isServed() && (d.Listed || m.BootstrapServer != "") && (m.isFull(d) || m.hasFailedWrite(d.broker))
+	isFull, hasFailed := m.isFull(d), m.hasFailedWrite(d.broker)
+	return !d.isServed() && (isFull && hasFailed || (d.Listed || m.BootstrapServer != "") && (isFull || hasFailed))
 }
 
 // hasFailed reports whether a broker is stopped, or has a log directory that is down.

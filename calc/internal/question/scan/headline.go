@@ -284,7 +284,7 @@ func (r *Result) describePast(s *summary, d *LogDir, now calc.Millis) {
 // empty if there is no such time or topic.
 func (r *Result) explainGrowth() brief.Growth {
 	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.dir != nil })
-	if i < 0 || r.LogDirs[i].Verdict != Fills && r.LogDirs[i].Verdict != MayFill || len(r.LogDirs[i].Unmeasured) > 0 ||
+	if i < 0 || r.LogDirs[i].Verdict != Fills && r.LogDirs[i].Verdict != MayFill || r.LogDirs[i].dir.volume.hasLargeUnmeasured() ||
 		r.model.isByGrowth(r.LogDirs[i].FullIn) || !r.HasForecast() || len(r.Topics) == 0 {
 		return brief.Growth{}
 	}
@@ -319,6 +319,19 @@ func (r *Result) explainGrowth() brief.Growth {
 		}
 	}
 	return cause
+}
+
+// hasLargeUnmeasured reports whether replicas of unknown throughput have over a hundredth of the data on a volume.
+func (v *volume) hasLargeUnmeasured() bool {
+	var size calc.Bytes
+	for _, d := range v.dirs {
+		for _, r := range d.replicas {
+			if !r.orphan && !r.partition.rate.Known() {
+				size = sum(size, r.size())
+			}
+		}
+	}
+	return size > v.replicas/100
 }
 
 // guessedTopics returns the topics of unknown retention that the forecast lets grow, the largest growth first.

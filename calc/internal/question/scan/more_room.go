@@ -207,6 +207,9 @@ func (a *adviser) enlarge() *FirstStep {
 		step.Text = format.SpellOut(fmt.Sprintf("Enlarge %s, which keeps the usage within %s for %s.", a.largerDisks(), limit, format.Duration(a.Horizon)))
 	}
 	step.Note = "Nothing is lost."
+	if i := slices.IndexFunc(a.causes, func(c cause) bool { return c.id == RetentionBlocked && c.peak-c.today > a.need/2 }); i >= 0 {
+		step.Note = fmt.Sprintf("Most of that is needed only if retention stays blocked in %s, so check that first.", a.causes[i].topic.Name)
+	}
 	if ofSmall, ofAll := a.diskSizes(); ofSmall == ofAll && a.d.Replicas > 0 {
 		step.typed = a.diskFix()
 		step.Settings = []string{step.typed}

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -76,6 +77,8 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 		outside, normal = *d.Used-most-kafkas, v.total/20
 	case v.total == 0:
 		outside, normal = sizeOf(listed), max(v.replicas/10, calc.GiB)
+	case m.isPartial(v) && v.dirTotals() > 0 && d.Used != nil:
+		outside, normal = *d.Used-v.dirTotals(), v.total/20
 	case m.isPartial(v):
 		outside, normal = v.hiddenFromDu(), v.total/20
 	case d.Used != nil && m.disk == 0:
@@ -90,7 +93,7 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 		Title:    fmt.Sprintf("%s on the volume of %s is not in replicas", size, d.name()),
 		short:    brief.Text(fmt.Sprintf("%s is not in replicas", size)),
 		Cause:    "Common causes are stray replicas, deleted files that are still open, and other files on the volume.",
-		Evidence: fmt.Sprintf("The replicas use %s.", m.units.Size(v.replicas)),
+		Evidence: fmt.Sprintf("The replicas use %s.", m.units.Size(m.storedOn(v))),
 	}
 	if isBound {
 		f.Title = fmt.Sprintf("At least %s on the volume of %s is not in replicas", size, d.name())
@@ -141,6 +144,27 @@ func (v *volume) hiddenFromDu() calc.Bytes {
 	return max(*d.Used-total, 0)
 }
 
+// storedOn returns the size of the replicas on a volume, including those that only a total of du has.
+func (m *model) storedOn(v *volume) calc.Bytes {
+	if m.isPartial(v) {
+		return max(v.replicas, v.dirTotals())
+	}
+	return v.replicas
+}
+
+// dirTotals returns the size that du shows for the log directories on a volume, or 0 unless it shows all. One that is the whole volume
+// does not count, because df alone names such a directory.
+func (v *volume) dirTotals() (size calc.Bytes) {
+	for _, d := range v.dirs {
+		total := totalOf(d.Broker, path.Clean(d.Path))
+		if total == 0 || len(d.replicas) == 0 || path.Clean(d.Path) == d.Mount {
+			return 0
+		}
+		size = sum(size, total)
+	}
+	return size
+}
+
 // totalOf returns the size that du shows for a directory, or 0.
 func totalOf(b *snapshot.Broker, dir string) calc.Bytes {
 	for _, e := range b.Other {
@@ -161,10 +185,11 @@ func isForeign(e snapshot.Entry) bool {
 	return e.Bytes >= calc.MiB && e.Kind == snapshot.KindOther && !kafkas
 }
 
-// otherFiles returns the listed files and directories on a volume that are not Kafka's. After a partial listing, any may be Kafka's.
+// otherFiles returns the listed files and directories on a volume that are not Kafka's. After a partial listing, any may be Kafka's,
+// unless it is beside log directories whose size is known.
 func (m *model) otherFiles(v *volume) (entries []snapshot.Entry) {
 	isPartial := m.isPartial(v)
-	if isPartial && m.candidateDirs(v) == nil {
+	if isPartial && m.candidateDirs(v) == nil && v.dirTotals() == 0 {
 		return nil
 	}
 	for _, d := range v.dirs {
@@ -191,7 +216,7 @@ func (at place) besideLogDirs() (entries []snapshot.Entry) {
 		case e.Kind == snapshot.KindOther && slices.ContainsFunc(dirs, contains):
 			e.Name = fmt.Sprintf("the files directly in %s", e.Name)
 			entries = append(entries, e)
-		case e.Kind == snapshot.KindOther, e.Kind == snapshot.KindTotal && e.Bytes >= calc.MiB && !slices.ContainsFunc(dirs, contains) && !at.holdsMetadata(e):
+		case e.Kind == snapshot.KindOther, e.Kind == snapshot.KindTotal && e.Bytes >= calc.MiB && !slices.ContainsFunc(dirs, contains) && !at.holdsKafkaData(e):
 			entries = append(entries, e)
 		}
 	}
@@ -203,10 +228,10 @@ func (at place) besideLogDirs() (entries []snapshot.Entry) {
 	})
 }
 
-// holdsMetadata reports whether a directory is known to contain the metadata log.
-func (at place) holdsMetadata(dir snapshot.Entry) bool {
+// holdsKafkaData reports whether a directory is known to contain the metadata log, or a log directory that no other file shows.
+func (at place) holdsKafkaData(dir snapshot.Entry) bool {
 	return slices.ContainsFunc(at.broker.Other, func(e snapshot.Entry) bool {
-		return path.Base(e.Name) == metadataLog+"-0" && isWithin(e.Name, dir.Name)
+		return (shell.IsPartition(e.Name) || shell.IsMetaFile(e.Name)) && (isWithin(e.Name, dir.Name) || isWithin(dir.Name, path.Dir(e.Name)) && path.Dir(e.Name) != at.Mount)
 	})
 }
 

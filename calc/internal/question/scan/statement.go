@@ -157,6 +157,10 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 		if c.topic != nil && c.topic.Name == r.growth.Topic && c.id != RetentionPending {
 			st.Reason.Link = brief.Because
 		}
+		if s.state.Unmeasured && d.Verdict == MayFill { // the condition of a vague outlook would leave no room for the cause
+			st.Fact, st.Reason.Link = s.state.Usage, brief.And
+			st.next = []brief.Part{brief.Forecast{Outlook: s.state.Outlook, Unmeasured: true}}
+		}
 		st.next = append(st.next, r.explanation(c.finding)...)
 	}
 	switch guessed := v.guessedTopics(); {
@@ -269,7 +273,7 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 	case f.ID == NotInReplicas && r.model.candidateDirs(f.volume) != nil:
 		return []brief.Part{brief.Text(f.Evidence)}
 	case f.ID == NotInReplicas && f.volume.hiddenFromDu() <= f.bytes/2: // the first step names the files
-		return []brief.Part{brief.Text(fmt.Sprintf("Replicas use %s of that disk.", r.Units.Size(f.volume.replicas)))}
+		return []brief.Part{brief.Text(fmt.Sprintf("Replicas use %s of that disk.", r.Units.Size(r.model.storedOn(f.volume))))}
 	}
 	return []brief.Part{brief.Text(f.Evidence)}
 }

@@ -177,6 +177,8 @@ func (f Forecast) Phrase(w Words) Phrase {
 	switch {
 	case w.Join("", f.Outlook).text == "":
 		return f.Usage.Phrase(w)
+	case f.Unmeasured && f.Usage == nil:
+		return w.Say("if the topics of unknown throughput keep their size, the disk %s", f.Outlook)
 	case f.Unmeasured:
 		return w.Say("%s. If the topics of unknown throughput keep their size, it %s", f.Usage, f.Outlook)
 	case f.OneSentence:
