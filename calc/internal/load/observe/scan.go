@@ -78,6 +78,7 @@ func (f *Files) Scan(inv *inventory.Inventory, options inventory.Options, read R
 	case len(snapshots) == 1 && len(r.used) > 1 && cluster.Observed(inv) != nil:
 		inv = r.besideSnapshot(snapshots, inv, options)
 	}
+	r.skipUnnamedTopic(inv)
 	r.markReplaced(inv)
 	r.countContents(inv)
 	c := cluster.Observed(inv)
@@ -155,6 +156,19 @@ func (r *reading) incidents(hasSnapshot bool) []Incident {
 		}
 	}
 	return incidentsOf(logs, hasSnapshot)
+}
+
+// skipUnnamedTopic marks the configs in a paste that name no topic. A scan cannot apply them.
+func (r *reading) skipUnnamedTopic(inv *inventory.Inventory) {
+	for _, t := range inv.Topics {
+		for _, s := range t.Settings {
+			if t.Name != "" {
+				break
+			} else if i := r.rowAt(s.Place); i >= 0 && r.rows[i].pasted != nil && r.rows[i].kind() == shell.Text {
+				r.rows[i].problem = errors.New("the settings name no topic; use the output of kafka-configs.sh --describe")
+			}
+		}
+	}
 }
 
 // withoutFailures returns an inventory without the files that were not read. Their rows have the errors.

@@ -128,13 +128,17 @@ func isSession(outputs []*shell.Output, name string, data []byte, detect Detecto
 		format := detect(data, name)
 		return len(prompts) > 0 || slices.Contains(plain, format) || format == kafkaconf.FormatYAML && 2*duRows >= rows
 	}
-	// A script or a manual has commands that create topics, which a reader applies.
-	return len(prompts) > 1 && !has(outputs, shell.Change) && !creates.Match(data[:min(len(data), probeSize)])
+	if slices.ContainsFunc(outputs, func(o *shell.Output) bool { return o.Failed.IsOfHost() }) && detect(data, name) == kafkaconf.FormatUnknown {
+		return true
+	}
+	// A document can quote commands, and those of a script or a manual are for a reader to apply.
+	head := data[:min(len(data), probeSize)]
+	return len(prompts) > 1 && outputs[0].Prompt > 0 && !bytes.HasPrefix(bytes.TrimSpace(head), []byte("#")) && !has(outputs, shell.Change) && !creates.Match(head)
 }
 
 //text:no
 var (
-	creates   = regexp.MustCompile(`--create\b|\btopic +create\b`)
+	creates   = regexp.MustCompile(`--(?:create|alter)\b|\btopic +create\b`)
 	kafkaFile = regexp.MustCompile(`\d{10}\.[a-z]|\b0\d{10}|(?:recovery-point|replication)-offset-checkpoint`)
 	config    = regexp.MustCompile(`(?i)(?:retention|segment|cleanup|compaction|remote[._]storage)(?:[._][\w.]+|ms|bytes|hours|policy)["']? ?[=:\t ] *["'\[]?(?:-?\d|delete|compact|true|\$)|` +
 		`log[._]dirs? ?[=:]|log[._](?:roll|cleaner)[._]|PartitionCount|onfigs for `)

@@ -13,15 +13,18 @@ import (
 //text:no
 var (
 	// plainFlag matches the flags before a target that have no value. Any other flag may have one, and that may be a secret.
-	plainFlag = regexp.MustCompile(`^-(?:[itTqAdC46]{2,}|[tTqAdC46]|-stdin|-tty|-interactive)$|=`)
-	hostName  = regexp.MustCompile(`^\w[\w.-]{0,252}$`)
+	plainFlag = regexp.MustCompile(`^-(?:[itTqAdC46]{2,}|[tTqAdC46]|-stdin|-tty|-interactive)$`)
+	hostName  = regexp.MustCompile(`^\w[\w.-]{0,99}$`)
 	fileName  = regexp.MustCompile(`^[~./]|\.(?:pem|key|txt|log|out|sh|json|ya?ml|properties)$`)
 	// containerID matches the default host name of a container.
 	containerID = regexp.MustCompile(`^[0-9a-f]{12}$`)
 	address     = regexp.MustCompile(`^\d+(?:\.\d+){3}$`)
 	brokerName  = regexp.MustCompile(`(?i)\b(broker|node|kafka|host|server) #?(\d+)\b`)
-	headingWord = regexp.MustCompile(`[\w.:=-]*\w`)
-	failure     = regexp.MustCompile(`(?i)denied|cannot|can't|could not|unable|error|exception|unreachable|timed out|timeout|refused|fail|` +
+	numbered    = regexp.MustCompile(`^\W*([A-Za-z]+) #?(\d{1,4})\W*$`)
+	// reportedHost matches a name before the status of its command.
+	reportedHost = regexp.MustCompile(`^([\w.-]+) \| `)
+	headingWord  = regexp.MustCompile(`[\w.:=-]*\w`)
+	failure      = regexp.MustCompile(`(?i)denied|cannot|can't|could not|unable|\berror\b|exception|unreachable|timed out|\btimeout\b|refused|\bfail(?:ed|ure)\b|` +
 		`not found|no such|no route|not running|not permitted|closed by|reset by|killed|terminated|invalid|\^C`)
 )
 
@@ -32,7 +35,8 @@ func operands(verb string, words []string, all bool) (found []string) {
 		case word == "--" && !all:
 			return found
 		case word[0] == '-' || fileName.MatchString(word) && !all:
-		case i == 0 || words[i-1][0] != '-' || words[i-1] == "--" || plainFlag.MatchString(words[i-1]) || words[i-1] == "-i" && verb == "exec":
+		case i == 0 || words[i-1][0] != '-' || words[i-1] == "--" || strings.Contains(words[i-1], "=") ||
+			verb != "" && plainFlag.MatchString(words[i-1]) || words[i-1] == "-i" && verb == "exec":
 			found = append(found, word)
 		}
 	}
@@ -99,6 +103,9 @@ func headingIn(text string) string {
 	words := headingWord.FindAllString(text, -1)
 	if name := nameIn(text); name != "" && (len(words) <= 6 || strings.HasSuffix(text, ":")) {
 		return name
+	}
+	if m := numbered.FindStringSubmatch(text); m != nil {
+		return m[1] + "-" + m[2]
 	}
 	words = slices.DeleteFunc(words, func(word string) bool {
 		word = strings.TrimLeft(word, "=-.:")

@@ -162,6 +162,7 @@ var (
 	ownFile       = regexp.MustCompile(`^(?:log|num|node|broker|process)\.|^listeners`)
 	remark        = regexp.MustCompile(`^[-=#*]{2}|^#|^[\pL ,'’()-]+(?:[.!?]|\pL \pL+ \pL+:|\pL \pL+)(?: [\pL ,.'’!?()-]+)?$`)
 	startsLogDirs = regexp.MustCompile(`^(?:[QR]|\{ ?"(?:version|brokers)")`)
+	longListing   = regexp.MustCompile(`^ll\b| -[a-zA-Z]*l`)
 	warning       = regexp.MustCompile(`(?i)\bwarn`)
 )
 
@@ -177,6 +178,11 @@ func (s *splitter) prompt(lines []line) (n int) {
 			text += "; " + next[1:]
 		} else if lines[n].role == isRow && !lines[n].afterBlank && strings.HasPrefix(next, "--") && unicode.IsLower(rune((next + " ")[2])) {
 			text += " " + next
+		} else if !lines[n].afterBlank && len(lines[n-1].bare) >= 60 && isRestOfCommand(text, lines[n]) {
+			if len(lines[n-1].bare) < 78 { // mail wraps at a space, and a terminal anywhere
+				text += " "
+			}
+			text += next
 		} else {
 			break
 		}
@@ -196,6 +202,11 @@ func (s *splitter) prompt(lines []line) (n int) {
 		s.begin(Change, lines[0].Number).Last = s.command.last
 	}
 	return n
+}
+
+// isRestOfCommand reports whether a line has the tool that a command with a target still lacks.
+func isRestOfCommand(text string, l line) bool {
+	return (l.role == isRow || !strings.ContainsAny(l.bare, "$#%>")) && !toolWord.MatchString(text) && toolWord.MatchString(l.bare) && strings.Contains(text, " -")
 }
 
 // headingLine returns the line of a new heading above a prompt, or −1.
@@ -317,23 +328,33 @@ func (s *splitter) addText(lines []line, sibling string) {
 	for _, l := range lines {
 		next := ""
 		if len(s.command.calls) > 0 && l.Text[0] > ' ' {
-			next = nameIn(l.bare)
+			if next = nameIn(l.bare); reportedHost.MatchString(l.bare) {
+				next = shortName(reportedHost.FindStringSubmatch(l.bare)[1])
+			}
 		}
-		if o == nil || next != name && name != "" && letters(next) == letters(name) {
+		if o == nil || next != name && name != "" && (letters(next) == letters(name) || reportedHost.MatchString(l.bare)) {
 			o, name = s.begin(Text, l.Number), ""
 		}
 		if o.add(l); name == "" {
 			name = next
 		}
 		isEmpty := next != "" && next != sibling && letters(next) == letters(sibling) && headingIn(l.bare) == next && s.coversHosts()
-		if len(s.command.calls) > 0 && (isEmpty || failure.MatchString(l.bare) && (!warning.MatchString(l.bare) || !s.command.calls[0].kind.IsOfHost())) {
-			o.Failed, o.Command = s.command.calls[0].kind, s.command.calls[0].text
+		if calls := s.command.calls; len(calls) > 0 && (isEmpty || calls[0].hasFailed(l.bare)) {
+			o.Failed, o.Command = calls[0].kind, calls[0].text
+		} else if strings.Contains(l.bare, "not found") { //text:no
+			o.Program = "" // it may be a password that was typed too early
 		}
 		if o.Failed != Text && name != "" && s.coversHosts() {
 			o.names = []string{name}
 		}
 	}
 	s.open = nil
+}
+
+// hasFailed reports whether a line that a tool's command has printed is an error. A single word is a name, and ls shows no sizes without -l.
+func (at call) hasFailed(line string) bool {
+	return failure.MatchString(line) && strings.ContainsAny(line, " :^") && !(at.kind.IsOfHost() && warning.MatchString(line)) &&
+		(at.kind != Ls || longListing.MatchString(at.text))
 }
 
 // coversHosts reports whether the command may run on several hosts.

@@ -67,16 +67,18 @@ var sessions = map[string][2]string{
 	"prefixes":     {"$ pdsh -w a,b df\na: " + header + "b: " + header + "b: " + dataRow + "a: " + dataRow, "1-5 df a, 3-4 df b"},
 	"no answer": {"$ ansible all -a df\nk1 | CHANGED | rc=0 >>\n" + df + "k2 | UNREACHABLE! => {\n}\nk3 | UNREACHABLE! => {\n}\n",
 		"1-4 df k1, 5-6 failed df k2, 7-8 failed df k3"},
+	"words":     {"$ ansible all -a df\nb | FAILED | rc=1 >>\nc | FAILED | rc=1 >>\n-- pod 0 --\n" + df, "1-2 failed df b, 3-3 failed df c, 4-6 df pod-0"},
 	"no rows":   {"$ for h in k1 k2; do echo == $h; ssh $h df; done\n== k1\n== k2\n" + df, "1-2 failed df k1, 3-5 df k2"},
 	"a warning": {"$ ssh k1 df\nCould not chdir to home directory\n" + df, "1-2 text, 3-4 df k1"},
 	"a login":   {"me@home:~$ ssh 10.0.0.1\n[root@localhost ~]# df\n" + df + "[root@localhost ~]# exit\nme@home:~$ ssh 10.0.0.2\n[root@localhost ~]# df\n" + df, "2-4 df 10.0.0.1, 7-9 df 10.0.0.2"},
 
-	"cd":             {"$ cd /data\n$ cd kafka\n$ du -sh *\n40G\torders-0\n", "3-4 du /data/kafka"},
-	"a remote cd":    {"$ ssh k1 'cd /data && du -sh *'\n40G\torders-0\n$ du -sh *\n40G\torders-0\n", "1-2 du k1 /data, 3-4 du"},
-	"two in a line":  {"$ cd /a; du -s *; cd /b; du -s *\n1\tx-0\n2\ty-0\n3\tx-1\n", "1-3 du /a, 4-4 du /b"},
-	"a config":       {"$ kafka-configs.sh --alter \\\n  --add-config retention.ms=-1\nCompleted updating config.\n", "1-3 change"},
-	"a search":       {"$ kafka-topics.sh --describe | grep retention.ms=\n" + topic, "1-2 kafka-topics"},
-	"changed output": {"$ df --output=pcent /data\n96%\n", "1-2 failed df"},
+	"cd":              {"$ cd /data\n$ cd kafka\n$ du -sh *\n40G\torders-0\n", "3-4 du /data/kafka"},
+	"a remote cd":     {"$ ssh k1 'cd /data && du -sh *'\n40G\torders-0\n$ du -sh *\n40G\torders-0\n", "1-2 du k1 /data, 3-4 du"},
+	"two in a line":   {"$ cd /a; du -s *; cd /b; du -s *\n1\tx-0\n2\ty-0\n3\tx-1\n", "1-3 du /a, 4-4 du /b"},
+	"a config":        {"$ kafka-configs.sh --alter \\\n  --add-config retention.ms=-1\nCompleted updating config.\n", "1-3 change"},
+	"a search":        {"$ kafka-topics.sh --describe | grep retention.ms=\n" + topic, "1-2 kafka-topics"},
+	"names of topics": {"$ kafka-topics.sh --list\nerror\nfailed-orders\n$ ls x\nls: cannot access 'x'\n", "1-3 text, 4-5 text"},
+	"changed output":  {"$ df --output=pcent /data\n96%\n", "1-2 failed df"},
 }
 
 func TestSplit(t *testing.T) {
@@ -103,7 +105,9 @@ func TestLabels(t *testing.T) {
 		"$ kubectl exec --token=secret1 k1 -- df":            "k1",
 		"$ sshpass -p secret1 ssh k1 df":                     "k1",
 		"$ TOKEN=secret1 remote --key secret2 -p secret3 df": "",
-		`$ ssh -o "ProxyCommand gate secret1" k1 df`:         "k1",
+		"$ remote -t secret1 df":                             "",
+		"me@a-long-name-of-a-jump-host:~$ kubectl --namespace kafka exec --token secret\nSECRET1 k1 -- df": "k1",
+		`$ ssh -o "ProxyCommand gate secret1" k1 df`:                                                       "k1",
 	} {
 		outputs := Split(command + "\n" + df)
 		require.Len(t, outputs, 1, command)
