@@ -224,7 +224,7 @@ func (l *logDirsReader) directory(o *logDirsObject, broker *int32) {
 	found.Total, found.Usable, found.Line = max(o.TotalBytes, 0), max(o.UsableBytes, 0), int64(l.line)
 	if o.Error != nil {
 		found.Error = *o.Error
-		l.warn(Incomplete, l.line, "log directory %s reports the error %s", name, quoted(*o.Error))
+		l.notice(Notice{Line: int64(l.line), Kind: OfflineDir, Subject: fmt.Sprint(name)}, "log directory %s reports the error %s", name, quoted(*o.Error))
 	}
 	switch at, again := l.dirs[key]; {
 	case broker == nil:

@@ -162,7 +162,7 @@ func (in sampleInput) ask(t *testing.T, question string, names *strings.Replacer
 	return o, fmt.Sprint(jsonAt(document, "brief.headline"), "\n", stderr)
 }
 
-// figuresOf returns the numbers of a JSON value, without positions in files.
+// figuresOf returns the numbers of a JSON value, without positions in files and the list of outputs.
 func figuresOf(value any) (all []float64) {
 	switch value := value.(type) {
 	case float64:
@@ -173,7 +173,7 @@ func figuresOf(value any) (all []float64) {
 		}
 	case map[string]any:
 		for key, item := range value {
-			if key != "line" {
+			if key != "line" && key != "outputs" {
 				all = append(all, figuresOf(item)...)
 			}
 		}

@@ -104,6 +104,8 @@ func (v volume) withUsedSpace(steps [3]units.Bytes) volume {
 	case step == 0:
 	case !v.isOld && steps[0] > steps[1]+steps[2] && rest <= step+v.total/16 && rest >= -step:
 		v.total = v.used + v.usable
+	case !v.isOld && steps[1] < steps[2] && rest > 0 && rest <= step:
+		v.total = v.used + v.usable
 	case v.used >= v.usable:
 	case rest < 0:
 		v.usable = v.total - v.used

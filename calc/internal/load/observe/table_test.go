@@ -190,6 +190,7 @@ func TestBrokerVolumeAndSize(t *testing.T) {
 		"default blocks": {paste("$ df | grep data\n/dev/sdb 104857600 94371840 10485760 90% /data\n"), "? /data 0/90"},
 		"a coarse size":  {paste("/dev/sdb 1.2T 611G 526G 54% /data\n"), "? /data 0/611"},
 		"little in use":  {paste("/dev/sdb 2.0T 40G 2.0T 2% /x\n/dev/sdc 11T 300G 9.9T 3% /y\n"), "? /x 0/40, ? /y 0/300"},
+		"a coarse rest":  {paste("/dev/sdb 2.0T 700G 1.3T 35% /x\n"), "? /x 0/700"},
 		"reserved":       {paste("/dev/sdb 100G 40G 55G 43% /x\n/dev/sdc 2.0T 1.9T 148G 93% /y\n"), "? /x 0/45, ? /y 0/1900"},
 
 		// Skipping

@@ -138,6 +138,10 @@ func gapOf(n inventory.Notice) gap.Gap {
 	switch n.Kind {
 	case kafkaconf.SkippedOutput:
 		return gapOfSkipped(n)
+	case kafkaconf.OfflineDir:
+		g.Missing = fmt.Sprintf("the replicas in %s, which is offline", calc.Printable(n.Subject))
+		g.Next = gap.Advise("a listing of that log directory")
+		g.About = gap.Usage
 	case kafkaconf.NoInodes:
 		g.Missing = fmt.Sprintf("free inodes on %s", n.Subject)
 		g.Next = gap.Next{}

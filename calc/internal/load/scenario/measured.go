@@ -22,7 +22,7 @@ func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
 	if s.base != nil {
 		return s.base.measuredSizes(oneTopic)
 	}
-	if len(s.Inventory.Sizes) == 0 && len(s.Inventory.Files) == len(s.Files) && !setsSize(s.Settings) {
+	if len(s.Inventory.Sizes) == 0 && !s.hasDescription() && !setsSize(s.Settings) {
 		return nil
 	}
 	if sizes, known := s.sizes[oneTopic]; known {

@@ -120,7 +120,7 @@ func (s *Scenario) mayBeTiered() bool {
 	turnsOn := func(setting inventory.Setting) bool {
 		return setting.Key == key && strings.EqualFold(setting.Value, "true")
 	}
-	described := s.link != nil && s.link.options.Get(link.TieredTopics) != "" || s.Defaults != nil || len(s.Files) > len(s.Inventory.Files)
+	described := s.link != nil && s.link.options.Get(link.TieredTopics) != "" || s.Defaults != nil || s.hasDescription()
 	return described || s.Given(key) != nil || slices.ContainsFunc(s.Inventory.Topics, func(t inventory.Topic) bool {
 		return slices.ContainsFunc(t.Settings, turnsOn)
 	})

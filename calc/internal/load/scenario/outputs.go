@@ -27,6 +27,11 @@ func (s *Scenario) Split() *observe.Files {
 	return observe.Split(sources, s.Brokers)
 }
 
+// hasDescription reports whether a file describes a cluster. The inventory has the others, with an entry for each output.
+func (s *Scenario) hasDescription() bool {
+	return slices.ContainsFunc(s.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
+}
+
 // InFile names some lines, or else their file. Standard input and pasted text need no name.
 func InFile(lines, file string) string {
 	switch name := BaseName(observe.FileOf(file)); {

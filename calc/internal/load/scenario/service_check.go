@@ -99,7 +99,7 @@ func (s *Scenario) mergeForService() *cluster.Merged {
 	})
 	o := cluster.Options{Earlier: s.measuredSizes(false), SomeSettings: true}
 	o.Like = cluster.ChoicesOf(s.mergeAll(false).Description) // they depend on all settings
-	if len(s.Inventory.Topics)+len(s.Inventory.Sizes)+len(s.Topics) == 0 && len(s.Files) == len(s.Inventory.Files) {
+	if len(s.Inventory.Topics)+len(s.Inventory.Sizes)+len(s.Topics) == 0 && !s.hasDescription() {
 		// Only the settings describe a topic, which has no name.
 		o.OfTopic, o.Select = func(string) bool { return false }, func(*cluster.Description) int { return -1 }
 	}

@@ -141,7 +141,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 		}
 	}
 	inv := s.Inventory
-	hasSettings := inv.HasBroker || inv.Version != nil || len(inv.Pools)+len(inv.Series) > 0 || len(d.Settings)+len(d.Brokers) > 0 && len(inv.Files) < len(s.Files)
+	hasSettings := inv.HasBroker || inv.Version != nil || len(inv.Pools)+len(inv.Series) > 0 || len(d.Settings)+len(d.Brokers) > 0 && s.hasDescription()
 	_, err := candidates.Topic(name)
 	unread := len(t.Arguments) > 0 || inv.Err() != nil
 	switch {
