@@ -210,7 +210,7 @@ func (r *reading) list() []inventory.Output {
 
 // contains reports whether a place is in an output.
 func (r row) contains(p inventory.Place) bool {
-	return (r.File == p.File || r.File == FileOf(p.File)) && (r.pasted == nil || int64(r.FirstLine) <= p.Line && p.Line <= int64(r.LastLine))
+	return (r.File == p.File || r.File == FileOf(p.File)) && (r.pasted == nil || int64(r.FirstLine) <= max(p.Line, 1) && p.Line <= int64(r.LastLine))
 }
 
 // rowAt returns the last row that contains a place, or −1. The lines of hosts can be interleaved.

@@ -191,8 +191,12 @@ func (r *reading) earlierNotice(level earlierUsage, broker *snapshot.Broker) []i
 		level.used = units.Bytes(intmath.MulDiv(int64(level.used), int64(*broker.LogDirs[i].Total), int64(level.total)))
 	}
 	dir, row := newer.Dir(broker.ID, broker.LogDirs[i].Path), r.rows[level.row]
+	at := inventory.Place{File: row.File}
+	if row.FirstLine > 1 { // the first output is named like a saved one
+		at.Line = int64(row.FirstLine)
+	}
 	return []inventory.Notice{{
-		Text: newer.Showed(dir, level.used), Place: inventory.Place{File: row.File, Line: int64(row.FirstLine)},
+		Text: newer.Showed(dir, level.used), Place: at,
 		Effect: kafkaconf.Harmless, Kind: kafkaconf.EarlierUsage, Subject: dir, AtMost: level.used,
 	}}
 }

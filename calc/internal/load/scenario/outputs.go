@@ -81,10 +81,7 @@ func (s *Scenario) replacedLevels(d *cluster.Description) (gaps []gap.Gap) {
 			}
 		}
 		if size > 0 && n.AtMost > now && int64(n.AtMost) > intmath.MulDiv(int64(size), s.Goals.UsageLimit(), 10_000) {
-			where := InFile("", n.File)
-			if n.Line > 1 {
-				where = InFile(fmt.Sprintf("the output at line %d", n.Line), n.File)
-			}
+			where := InFile(fmt.Sprintf("the output at line %d", max(n.Line, 1)), n.File)
 			gaps, places = append(gaps, GapOfReplaced(where, dir, n.AtMost, size)), append(places, n.Place)
 		}
 	}
