@@ -31,7 +31,11 @@ func RunWith(s Scenario, progress func(at Millis) bool) Answer {
 		return wanted
 	}
 	t := RunPlan(s.Plan(), r, report)
-	return answerOf(s, t, s.measure(t, func() bool { return report(s.horizon) }))
+	m := s.measure(t, func() bool { return report(s.horizon) })
+	if !wanted && s.disk > 0 { // the answer has the same shape as a finished one
+		m.disk = &DiskUse{Size: s.disk, Full: Moment{At: Never}}
+	}
+	return answerOf(s, t, m)
 }
 
 func answerOf(s Scenario, t *Timeline, m measurement) Answer {
