@@ -55,6 +55,7 @@ func TestAnInterruptedResultIsNotRemembered(t *testing.T) {
 		{answer.Size{For: sizing.Retention}, "topic.produce=5MB/s skew=zipf produce.daily=50,150 survive=broker" + disks},
 		{answer.Cluster{}, "topic.produce=2MB/s retention.ms=2d skew=zipf" + disks},
 		{answer.Partition{}, "topic.produce=2MB/s retention.ms=2d skew=zipf" + disks},
+		{answer.Partition{}, "retention.ms=1d skew=zipf survive=broker" + disks},
 		{answer.Partition{}, "topic.produce=9MB/s remote.storage.enable=true local.retention.ms=2d horizon=5d" + disks},
 	} {
 		memo.ClearAll()
@@ -71,14 +72,17 @@ func TestAnInterruptedResultIsNotRemembered(t *testing.T) {
 
 func TestFindingsOutliveTheContext(t *testing.T) {
 	const settings = "topic.produce=20MB/s partitions=2 retention.ms=7d retention.bytes=2GB brokers=3"
-	for q, s := range map[answer.Question]*answer.Scenario{answer.Size{}: load(settings), answer.Cluster{}: load(settings + " disk=2GB")} {
+	for q, s := range map[answer.Question]*answer.Scenario{
+		answer.Size{}: load(settings), answer.Cluster{}: load(settings + " disk=2GB"),
+		answer.Partition{}: load("partitions=2 retention.ms=1d segment.bytes=1GiB brokers=3 replication.factor=2 survive=broker disk=100GB"),
+	} {
 		want := ask(t, s, q).Brief()
 		memo.ClearAll()
 		ctx, cancel := context.WithCancel(t.Context())
 		a, err := answer.Ask(ctx, s, q)
 		require.NoError(t, err)
 		cancel()
-		assert.NotEmpty(t, want.Findings)
+		assert.Equal(t, want.Headline, a.Brief().Headline)
 		assert.Equal(t, want.Findings, a.Brief().Findings)
 		assert.Equal(t, want.Cause, a.Brief().Cause)
 	}

@@ -251,7 +251,7 @@ func answerOf(asked fit.Asked, a *calc.Answer, o Options) jsonAnswer {
 		Problems: []jsonProblem{}, NotFollowed: []jsonNotFollowed{}, Warnings: append([]string{}, o.Warnings...),
 	}
 	out.ThroughputKnown, out.SizeLimit, out.Inferred, out.Measured = !outcome.IsExample(a), limitOf(a), measured.Inferred(outcome.Placed(a).Measured), measuredOf(a)
-	if rate := outcome.HighestThroughput(a); rate > 0 {
+	if rate := outcome.HighestThroughput(a, outcome.RunToEnd); rate > 0 {
 		out.Highest = &rate
 	}
 	if n, given := a.Scenario.Brokers(); given {

@@ -77,17 +77,20 @@ func ShortHorizon(s calc.Scenario, settled calc.Millis) calc.Millis {
 	return max(intmath.Add(settled, settled), min(segments, 7*calc.Day), calc.Hour)
 }
 
+// Runner simulates a scenario. It returns false if the answer is no longer wanted, and the result of a search then means nothing.
+type Runner = func(calc.Scenario) (calc.Answer, bool)
+
 // HighestOf returns the highest throughput of a whole topic at which its disk does not fill up. It returns 0 if there is none,
 // and Unbounded if every throughput that can be simulated fits.
-func HighestOf(in calc.Input) measured.PerDay {
-	return highestOf(in, FirstGuess, wholeDisk-1, func(a *calc.Answer) (peak, size calc.Bytes) { return a.Disk.Most.Bytes, a.Disk.Size })
+func HighestOf(in calc.Input, run Runner) measured.PerDay {
+	return highestOf(in, run, FirstGuess, wholeDisk-1, func(a *calc.Answer) (peak, size calc.Bytes) { return a.Disk.Most.Bytes, a.Disk.Size })
 }
 
 // HighestWithin is [HighestOf] for a share of the disk, in hundredths of a percent, in the worst case that the cluster must
 // survive. guess is the first throughput to try.
-func HighestWithin(in calc.Input, share int64, guess measured.PerDay) measured.PerDay {
+func HighestWithin(in calc.Input, share int64, guess measured.PerDay, run Runner) measured.PerDay {
 	most := min(calc.Bytes(intmath.MulDiv(wholeDisk, share, 10_000)), wholeDisk-1)
-	return highestOf(in, guess, most, func(a *calc.Answer) (peak, size calc.Bytes) {
+	return highestOf(in, run, guess, most, func(a *calc.Answer) (peak, size calc.Bytes) {
 		worst := (*private.Of(&a.Scenario)).Worst
 		return worst.Peak, worst.Size
 	})
@@ -96,7 +99,7 @@ func HighestWithin(in calc.Input, share int64, guess measured.PerDay) measured.P
 // wholeDisk stands for the size of a disk in a search, because log directories can differ in size.
 const wholeDisk = 1 << 30
 
-func highestOf(in calc.Input, guess measured.PerDay, most calc.Bytes, disk func(*calc.Answer) (peak, size calc.Bytes)) measured.PerDay {
+func highestOf(in calc.Input, run Runner, guess measured.PerDay, most calc.Bytes, disk func(*calc.Answer) (peak, size calc.Bytes)) measured.PerDay {
 	rate, bounded := Highest(int64(guess), int64(Fastest), most, func(rate int64) (calc.Bytes, bool) {
 		s, ok := At(in, measured.PerDay(rate))
 		if !ok {
@@ -105,7 +108,10 @@ func highestOf(in calc.Input, guess measured.PerDay, most calc.Bytes, disk func(
 		if _, tiered := s.Remote(); tiered && !in.IsSet("horizon") && s.UploadsFallBehind(s.MeanRate()) {
 			return 2 * wholeDisk, true // any disk fills up in the end
 		}
-		a := calc.Run(s)
+		a, finished := run(s)
+		if !finished {
+			return 0, false
+		}
 		peak, size := disk(&a)
 		return calc.Bytes(intmath.MulDivUp(int64(peak), wholeDisk, int64(max(size, 1)))), a.Timeline.Err() == nil
 	})

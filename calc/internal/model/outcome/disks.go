@@ -111,15 +111,24 @@ func SizeLimitOf(a *calc.Answer) (l SizeLimit, limited bool) {
 // ExceedsDisk reports whether the limits alone fill a log directory.
 func (l *SizeLimit) ExceedsDisk() bool { return l.Dir.Size > 0 && l.Dir.Peak >= l.Dir.Size }
 
-// HighestThroughput returns the throughput of the topic at which the disk of an example is full, or 0 if there is none.
-func HighestThroughput(a *calc.Answer) measured.PerDay {
+// HighestThroughput returns the throughput of the topic at which the disk of an example is full, or 0 if there is none, or if
+// run is canceled.
+func HighestThroughput(a *calc.Answer, run Runner) measured.PerDay {
 	if disk, _ := a.Scenario.Disk(); disk == 0 || !IsExample(a) || a.Timeline.Err() != nil || Placed(a).Unknown != nil {
 		return 0
 	}
 	if l, limited := SizeLimitOf(a); !Settles(a) && (!limited || l.ExceedsDisk()) {
 		return 0 // any throughput fills the disk
 	}
-	rate := Placed(a).Highest(func() measured.PerDay { return infer.HighestOf(a.Scenario.Input()) })
+	rate := Placed(a).Highest(func() (rate measured.PerDay, finished bool) {
+		finished = true
+		rate = infer.HighestOf(a.Scenario.Input(), func(s calc.Scenario) (probe calc.Answer, ok bool) {
+			probe, ok = run(s)
+			finished = finished && ok
+			return probe, ok
+		})
+		return rate, finished
+	})
 	if rate == measured.Unbounded {
 		return 0
 	}

@@ -3,6 +3,7 @@ package usage
 import (
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/placement"
@@ -87,15 +88,21 @@ type Report struct {
 	Alternative func() (dir Fullest, ok bool)
 	Measured    *measured.Size // of the topic; may be nil
 
-	own         int // the topic's number
-	highestOnce sync.Once
-	highest     measured.PerDay
+	own     int // the topic's number
+	highest atomic.Pointer[measured.PerDay]
 }
 
-// Highest returns the highest throughput that fits, which find calculates on the first call.
-func (r *Report) Highest(find func() measured.PerDay) measured.PerDay {
-	r.highestOnce.Do(func() { r.highest = find() })
-	return r.highest
+// Highest returns the highest throughput that fits, or 0 if find is canceled before it has calculated that once.
+func (r *Report) Highest(find func() (rate measured.PerDay, finished bool)) measured.PerDay {
+	if known := r.highest.Load(); known != nil {
+		return *known
+	}
+	rate, finished := find()
+	if !finished {
+		return 0
+	}
+	r.highest.Store(&rate)
+	return rate
 }
 
 // Part is the fullest log directory or broker, and the topic's part of it.

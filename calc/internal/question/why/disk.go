@@ -74,23 +74,26 @@ func (d Disks) overrun(found explain.Throughput, window calc.Millis) explain.Ove
 
 // highest returns the throughput of the topic that fills a disk in the worst case, or 0 if none was found.
 func (t *Topic) highest() measured.PerDay {
-	normal := outcome.HighestThroughput(t.Simulated)
+	normal := outcome.HighestThroughput(t.Simulated, t.Run)
 	switch {
 	case normal == 0 || t.placed().Survive == usage.NoFailure:
 		return normal
 	case t.Fails && !outcome.Settles(t.Simulated):
 		return 0
 	case t.afterFailure == nil:
-		t.afterFailure = new(t.found(infer.HighestWithin(t.scenario().Input(), 10_000, normal)))
+		t.afterFailure = new(t.found(infer.HighestWithin(t.scenario().Input(), 10_000, normal, t.Run)))
 	}
 	return *t.afterFailure
 }
 
 // highestWithin returns the throughput that keeps the disks within max.disk.usage, or 0. full fills them.
 func (t *Topic) highestWithin(full measured.PerDay) measured.PerDay {
-	guess := measured.PerDay(intmath.MulDiv(int64(full), int64(t.Limit), 10_000))
-	if within := t.found(infer.HighestWithin(t.scenario().Input(), int64(t.Limit), guess)); within < full {
-		return within
+	if t.withinLimit == nil {
+		guess := measured.PerDay(intmath.MulDiv(int64(full), int64(t.Limit), 10_000))
+		t.withinLimit = new(t.found(infer.HighestWithin(t.scenario().Input(), int64(t.Limit), guess, t.Run)))
+	}
+	if *t.withinLimit < full {
+		return *t.withinLimit
 	}
 	return 0
 }

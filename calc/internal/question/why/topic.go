@@ -30,6 +30,7 @@ type Topic struct {
 	Fails   bool          // that is certain
 
 	afterFailure *measured.PerDay // see [Topic.highest]
+	withinLimit  *measured.PerDay // see [Topic.highestWithin]
 }
 
 // NewTopic returns a topic of which only the outcome is known. A question then sets the other fields.
