@@ -112,7 +112,7 @@ func (r *runner) run() {
 	t.checkpoints = append(t.checkpoints, r.sim.Clone())
 	r.mark = t.spacing
 	r.sim.skipsBySize = t.spacing == Never // without further checkpoints, nobody else sees its steps
-	r.sim.keepsTask = !r.stepByStep
+	r.sim.hurries = !r.stepByStep
 	for !r.hasEnded() {
 		at, ok := r.sim.Next()
 		if !ok {

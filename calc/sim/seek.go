@@ -40,6 +40,8 @@ func (t *Timeline) PlayOn(sim *Simulation, from, to Millis, yield func() bool) (
 func (t *Timeline) advance(sim *Simulation, at Millis) {
 	// The statistics of this runner are discarded.
 	r := runner{t: &Timeline{plan: t.plan, runStats: runStats{envelope: []Bucket{{To: Never}}}}, sim: sim}
+	sim.hurries = true
+	defer func() { sim.hurries, sim.known = false, false }()
 	for steps := 1; ; steps++ {
 		if t.pause != nil && steps%pauseSteps == 0 {
 			t.pause()

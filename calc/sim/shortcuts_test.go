@@ -14,11 +14,14 @@ func busyPlan(t *rapid.T, compacted bool) Plan {
 	number := func(label string, low, high int64) int64 { return rapid.Int64Range(low, high).Draw(t, label) }
 	p := Plan{Log: uniformLog(t), Broker: DefaultBrokerConfig(), Version: V4_3, Epoch: 1_700_000_000_000, Until: 6000}
 	p.Broker.InitialTaskDelay, p.Broker.RetentionCheckInterval = 50, Millis(number("check", 1, 400))
+	batch := rapid.SampledFrom([]Bytes{100, 5000}).Draw(t, "batch")
+	p.Log.SegmentBytes *= batch / 100
+	p.Log.RetentionBytes = max(p.Log.RetentionBytes*(batch/100), -1)
 	var steps StepList
 	for at := Millis(0); at < p.Until; at += 2000 {
 		num, den := number("num", 1, 30), number("den", 1, 3)
 		steps = append(steps, Step{At: at, Do: Append{
-			Count: number("lasts", 1000, 2000) * den / num, IntervalNum: num, IntervalDen: den, Batch: 100, Records: 2, Batches: 1, Producers: 2, Offset: -1,
+			Count: number("lasts", 1000, 2000) * den / num, IntervalNum: num, IntervalDen: den, Batch: batch, Records: 2, Batches: 1, Producers: 2, Offset: -1,
 		}})
 	}
 	p.Steps = &steps
@@ -36,7 +39,7 @@ func busyPlan(t *rapid.T, compacted bool) Plan {
 	return p
 }
 
-func TestKeepingTheNextTaskChangesNothing(t *testing.T) {
+func TestHurryingChangesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p := busyPlan(t, oneIn(t, "compacted", 2))
 		plain := runner{t: &Timeline{plan: p}, sim: NewSimulation(p), stepByStep: true}
@@ -47,6 +50,8 @@ func TestKeepingTheNextTaskChangesNothing(t *testing.T) {
 			require.Equal(t, plain.t.Ages(), got.Ages())
 			require.Equal(t, plain.t.AtPeak(), got.AtPeak())
 			require.Equal(t, plain.t.cleaner, got.cleaner)
+			require.Equal(t, plain.t.Peak(), got.Peak())
+			require.Equal(t, plain.sim.Directory(), got.At(p.Until).Directory())
 		}
 	})
 }

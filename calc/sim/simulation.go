@@ -39,8 +39,9 @@ type Simulation struct {
 	// skipsBySize skips idle retention checks also under a size limit. The log is the same, but the steps are longer, which
 	// would move the figures of a caller that interpolates between them.
 	skipsBySize bool
-	// keepsTask saves asking again for the next task after mere appends. The log is the same, but that task may be idle by then.
-	keepsTask bool
+	// hurries is for a caller that wants only extremes, or a later state. Mere appends then keep the next task, which may be idle
+	// by then, and wait for the tasks of remote storage; see [Simulation.defersAppends].
+	hurries bool
 }
 
 // Turn is the kind of work that a step of a [Simulation] did.
@@ -71,7 +72,7 @@ func (s *Simulation) Clone() *Simulation {
 	c.steps = s.steps.Clone()
 	c.runs = slices.Clone(s.runs)
 	c.remote = s.remote.clone()
-	c.buffer, c.keepsTask, c.known = nil, false, c.known && !c.keepsTask
+	c.buffer, c.hurries, c.known = nil, false, c.known && !c.hurries
 	return &c
 }
 
@@ -155,10 +156,10 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 	switch {
 	case task <= step && s.passFirst:
 		s.runCleaner(task)
-	case task <= step:
+	case task <= step, s.hurries && s.remote != nil && s.defersAppends(task, limit):
 		s.runTasks(task)
 	default:
-		continues := s.keepsTask && s.continuesSegment()
+		continues := s.hurries && s.continuesSegment()
 		s.runStep(min(task, limit, intmath.Add(s.plan.Until, 1)), alone || s.remote != nil || cleaner != nil)
 		if cleaner != nil {
 			cleaner.passed = s.log.now // a pass runs before the steps of its millisecond
@@ -186,6 +187,26 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 func (s *Simulation) continuesSegment() bool {
 	l := s.log
 	return len(s.runs) == 1 && s.runs[0].plain && (!s.more || s.runs[0].due <= s.ahead.At) && l.segments.len() > 1 && !l.active().empty()
+}
+
+// defersAppends reports whether the task at a time may run before the appends that precede it. That holds for a task of remote
+// storage that ignores the active segment, if a further append to that segment follows before anything else happens. Local usage
+// then only rises meanwhile, so one step can make all those appends.
+func (s *Simulation) defersAppends(task, limit Millis) bool {
+	l := s.log
+	others := min(s.tasks.next(), l.nextRemoval(), limit, s.plan.Until)
+	if s.more {
+		others = min(others, s.ahead.At)
+	}
+	if task >= others || len(s.runs) != 1 || l.cleaner != nil || l.held || s.remote.held || l.config.RetentionBytes >= 0 || l.config.CopyLagMs != 0 {
+		return false
+	}
+	f := &s.runs[0]
+	if !f.fills(l.active()) || f.bytes < blocks(1) { // a smaller append may add no block, and an earlier one is then the peak
+		return false
+	}
+	next := f.callAt(task)
+	return next < min(f.uniform.from+f.uniform.full, f.Count) && f.arrival(next) < others
 }
 
 // nextTask returns when the next task that can have an effect is due.

@@ -111,7 +111,7 @@ func (s *Simulation) canFastForward() bool {
 	if f.Producer >= 0 && len(p.lastTs) > 0 && f.done < p.began+p.of {
 		return false // some producers of the run are also listed individually
 	}
-	return f.uniform.full > 0 && f.done < f.Count && g.base == f.uniform.base && g.size == f.bytes*Bytes(f.done-f.uniform.from) &&
+	return f.uniform.full > 0 && f.done < f.Count && f.fills(g) &&
 		(g.prealloc == c.SegmentBytes || !c.Preallocate) && l.logEnd > p.lastSnap && l.segments.at(1).base > l.logStart
 }
 

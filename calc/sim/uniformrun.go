@@ -60,12 +60,17 @@ func (e *uniformRun) begin(s *segment, f *appendRun, c *LogConfig) {
 	e.base, e.from = s.base, f.done
 }
 
+// fills reports whether the run is uniform, and has written all of a segment's batches.
+func (f *appendRun) fills(s *segment) bool {
+	return s.base == f.uniform.base && s.size == f.bytes*Bytes(f.done-f.uniform.from)
+}
+
 // appendUniform is [log.appendMany] for an active segment that a uniform run has begun, and that is not full. It reports whether
 // there is one. Most appends of a log with a cleaner or with remote storage are of this kind, because every task interrupts them.
 func (l *log) appendUniform(f *appendRun, before Millis) bool {
 	e, s := &f.uniform, l.active()
 	had := f.done - e.from
-	if s.base != e.base || had >= e.full || s.size != f.bytes*Bytes(had) {
+	if !f.fills(s) || had >= e.full {
 		return false
 	}
 	calls := max(1, min(e.full-had, f.Count-f.done, f.callAt(before)-f.done))
