@@ -13,7 +13,7 @@ func (s Scenario) Arrivals(every Millis) []Bytes {
 		n = min(int64(s.horizon/every)+1, most)
 	}
 	all := make([]Bytes, n)
-	c := s.cursor()
+	c := cursor{later: s.work.newSource(s.steps)} // there may be too many runs to list
 	for i := range all {
 		all[i] = c.upTo(min(Millis(i)*every, s.horizon))
 	}

@@ -126,8 +126,10 @@ func (s *Simulation) deleteDone() {
 		return
 	}
 	r.drop(l, r.nextToDelete(), "")
-	if len(r.toDelete) > 0 {
+	if len(r.toDelete) > 1 {
 		r.toDelete = r.toDelete[1:]
+	} else {
+		r.toDelete = r.toDelete[:0] // the next run reuses its memory
 	}
 	s.deleteNext()
 }

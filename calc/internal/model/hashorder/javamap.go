@@ -1,6 +1,9 @@
 package hashorder
 
-import "unicode/utf16"
+import (
+	"slices"
+	"unicode/utf16"
+)
 
 // String is Java's String.hashCode, over UTF-16 units.
 func String(text string) uint32 {
@@ -20,6 +23,7 @@ func String(text string) uint32 {
 type Map[K any] struct {
 	entries []entry[K] // those of one bucket are in order of insertion
 	buckets int
+	spare   []entry[K] // memory for [Map.sorted]
 }
 
 type entry[K any] struct {
@@ -38,12 +42,18 @@ func (m *Map[K]) threshold() int { return m.buckets * 3 / 4 }
 
 func (m *Map[K]) bucket(e entry[K]) int { return int(e.hash & uint32(m.buckets-1)) }
 
+// reset empties the map, and keeps its memory.
+func (m *Map[K]) reset() { m.entries, m.buckets = m.entries[:0], 0 }
+
 // Put adds a new key with its hash code.
 func (m *Map[K]) Put(key K, hash uint32) { m.put(entry[K]{hash ^ hash>>16, key}) }
 
 func (m *Map[K]) put(e entry[K]) {
 	if m.buckets == 0 {
 		m.buckets = initialBuckets
+	}
+	if m.entries == nil {
+		m.entries = make([]entry[K], 0, initialBuckets)
 	}
 	m.entries = append(m.entries, e)
 	if m.buckets < treesFrom && len(m.entries) > longestBucket && m.length(m.bucket(e)) > longestBucket {
@@ -80,19 +90,23 @@ func (m *Map[K]) putAll(other *Map[K]) {
 	}
 }
 
-// sorted returns the entries by bucket, with a counting sort.
+// sorted returns the entries by bucket, with a counting sort. They are valid until the next call.
 func (m *Map[K]) sorted() []entry[K] {
 	if len(m.entries) <= 1 {
 		return m.entries
 	}
-	next := make([]int32, m.buckets+1)
+	next := make([]int32, treesFrom+1) // most tables are so small that this needs no allocation
+	if m.buckets > treesFrom {
+		next = make([]int32, m.buckets+1)
+	}
 	for _, e := range m.entries {
 		next[m.bucket(e)+1]++
 	}
 	for i := range m.buckets {
 		next[i+1] += next[i]
 	}
-	sorted := make([]entry[K], len(m.entries))
+	m.spare = slices.Grow(m.spare[:0], cap(m.entries))
+	sorted := m.spare[:len(m.entries)]
 	for _, e := range m.entries {
 		sorted[next[m.bucket(e)]] = e
 		next[m.bucket(e)]++

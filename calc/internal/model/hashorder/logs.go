@@ -22,13 +22,13 @@ func (l *Logs[L]) Add(topic string, partition int32, log L) {
 
 func (l *Logs[L]) endTopic() {
 	l.all.putAll(&l.ofTopic)
-	l.ofTopic = Map[L]{entries: l.ofTopic.entries[:0]}
+	l.ofTopic.reset()
 }
 
 // Take removes the logs, and returns them in order of creation.
 func (l *Logs[L]) Take() []L {
 	l.endTopic()
 	logs := l.all.Keys()
-	l.all = Map[L]{entries: l.all.entries[:0]}
+	l.all.reset()
 	return logs
 }

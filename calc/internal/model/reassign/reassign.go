@@ -47,6 +47,14 @@ func NewPlanner(racks *Racks) *Planner {
 	return p
 }
 
+// Reserve makes room for the partitions that will be added, and for all their replicas.
+func (p *Planner) Reserve(partitions, replicas int) {
+	p.partitions, p.brokers = slices.Grow(p.partitions, partitions), slices.Grow(p.brokers, replicas)
+	for b := range p.held {
+		p.held[b] = slices.Grow(p.held[b], replicas/len(p.held)*5/4)
+	}
+}
+
 // Exclude keeps new replicas from a broker, such as a fenced one.
 func (p *Planner) Exclude(broker int32) { p.excluded = append(p.excluded, broker) }
 

@@ -38,7 +38,8 @@ func (r *repairPlanner) prepare(p *Placement, l *layout) {
 	for _, b := range p.Brokers {
 		racks.Add(b.ID, b.Rack)
 	}
-	r.planner = reassign.NewPlanner(&racks)
+	r.planner, r.created = reassign.NewPlanner(&racks), make([]int32, 0, len(l.dirsOf))
+	r.planner.Reserve(len(l.dirsOf), p.replicas)
 	var holders []int32
 	order := p.topicOrder(l.seed)
 	if len(p.Dirs) == len(p.Brokers) { // the internal topics only affect the choice of a log directory
