@@ -26,12 +26,12 @@ import (
 )
 
 // timeout ends a wait that would otherwise hang. It is far longer than any step needs, even on a
-// busy machine. PARTSIZE_TIMEOUT=10s shortens it while you work on a failing test.
+// busy machine that runs a second stage of .ci/run. PARTSIZE_TIMEOUT=10s shortens it while you work on a failing test.
 var timeout = func() time.Duration {
 	if d, err := time.ParseDuration(os.Getenv("PARTSIZE_TIMEOUT")); err == nil {
 		return d
 	}
-	return 2 * time.Minute
+	return 5 * time.Minute
 }()
 
 // withoutProgram is the query that shows the prerendered page and does not start the program.
