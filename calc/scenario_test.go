@@ -77,6 +77,7 @@ func TestBadInput(t *testing.T) {
 		{"produce.growth=10%|horizon=100y|produce=1MiB/s", "produce.growth=10%: raises the throughput above the maximum of 1 TiB/s within horizon=36500d"},
 		{"produce.series=0:1MiB/s,1h:2MiB/s,1h:3MiB/s", "produce.series=0:1MiB/s,1h:2MiB/s,1h:3MiB/s: entry 3, 1h:3MiB/s, is not later than the previous entry at 1h; sort"},
 		{"produce.series=0:1MiB/s,1h:2/s", "produce.series=0:1MiB/s,1h:2/s: entry 2, 1h:2/s, mixes bytes and records"},
+		{"produce.series=0:0/s,1h:1MiB/s,2h:0/s,3h:2/s", "produce.series=0:0/s,1h:1MiB/s,2h:0/s,3h:2/s: entry 4, 3h:2/s, mixes bytes and records"},
 		{"produce.series=1h", "produce.series=1h: entry 1, 1h, has no colon"},
 		{"produce.series=0:1MiB/s|produce=2MiB/s", "produce=2MiB/s: cannot be combined with produce.series, which sets the throughput"},
 		{"record.headers=8", "record.headers=8: entry 1, 8, has no colon"},

@@ -50,6 +50,7 @@ func parseSeries(text string) ([]ratePoint, *FieldError) {
 		return nil, nil
 	}
 	var points []ratePoint
+	var kind Rate // the seriesKind of points
 	wrong := units.NewListErrors(text)
 	i := -1
 	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' || r == ';' || r == '\n' }) {
@@ -61,17 +62,20 @@ func parseSeries(text string) ([]ratePoint, *FieldError) {
 		}
 		point, err := parseRatePoint(part)
 		if err == nil {
-			err = point.validateAfter(points, part)
+			err = point.validateAfter(points, kind, part)
 		}
 		if wrong.Add(i, part, err); err == nil {
 			points = append(points, point)
+			if kind.Zero() {
+				kind = point.rate
+			}
 		}
 	}
 	return points, wrong.Err()
 }
 
-// validateAfter returns an error if p cannot follow points in a series.
-func (p ratePoint) validateAfter(points []ratePoint, part string) *FieldError {
+// validateAfter returns an error if p cannot follow points, whose first non-zero rate is kind.
+func (p ratePoint) validateAfter(points []ratePoint, kind Rate, part string) *FieldError {
 	if len(points) == 0 {
 		return nil
 	}
@@ -79,7 +83,7 @@ func (p ratePoint) validateAfter(points []ratePoint, part string) *FieldError {
 	switch {
 	case p.at <= last.at:
 		return bad(part, fmt.Sprintf("is not later than the previous entry at %s", last.at.Text())).WithHint("sort the entries by time and remove duplicates")
-	case !p.rate.Zero() && !seriesKind(points).Zero() && p.rate.Records() != seriesKind(points).Records():
+	case !p.rate.Zero() && !kind.Zero() && p.rate.Records() != kind.Records():
 		return bad(part, "mixes bytes and records").WithHint("use bytes or records for all entries")
 	}
 	return nil
