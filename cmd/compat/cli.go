@@ -38,7 +38,7 @@ var programs = map[target]string{}
 func build(t target) (string, error) {
 	if programs[t] == "" {
 		program := filepath.Join(scratch, fmt.Sprintf("partsize-%d.exe", len(programs)))
-		if _, err := output(t.tree, "go", "build", "-trimpath", "-buildvcs=false", "-o", program, t.source); err != nil {
+		if _, err := output(t.tree, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", program, t.source); err != nil {
 			return "", err
 		}
 		programs[t] = program

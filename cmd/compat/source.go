@@ -74,6 +74,6 @@ func buildReleasedSource(r release) error {
 	if err := os.WriteFile(dir+".json", overlay, 0o644); err != nil {
 		return err
 	}
-	_, err = output(workingTree, "go", "build", "-trimpath", "-buildvcs=false", "-overlay", dir+".json", "-o", dir+".exe", pkg)
+	_, err = output(workingTree, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", dir+".json", "-o", dir+".exe", pkg)
 	return err
 }
