@@ -220,3 +220,9 @@ func TestScanNamesWhatIsMissing(t *testing.T) {
 	assert.Contains(t, r.Summary, "scan --bootstrap-server")
 	assert.NotContains(t, r.Summary, "ls -lR")
 }
+
+func TestAShareOfATotalIsALowerBound(t *testing.T) {
+	t.Parallel()
+	_, brief := mustScan(t, "paste", pastedDf+"$ du -h -d1 /data/kafka | sort -h | tail -3\n10G\t/data/kafka/clicks-0\n22G\t/data/kafka/orders-0\n88G\t/data/kafka\n")
+	assert.Regexp(t, `orders uses at least 25.% of the data`, brief.Headline+brief.Cause)
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/why"
@@ -355,7 +356,10 @@ func (r *Result) largestShare() brief.Part {
 		return nil
 	}
 	t := r.largestTopic()
-	return brief.TopicShare{Topic: t.Topic, Bytes: t.Bytes, Total: t.Total, Partial: r.model.unlistedReplicas() != nil && r.onlyInTotals() == 0}
+	if r.onlyInTotals() > 0 { // the omitted lines may be its replicas too
+		return brief.Words{}.Say("%s uses at least %s of the data", textfmt.Clip(t.Topic, 60), format.Share(t.Bytes, t.Total))
+	}
+	return brief.TopicShare{Topic: t.Topic, Bytes: t.Bytes, Total: t.Total, Partial: r.model.unlistedReplicas() != nil}
 }
 
 // unlistedReplicas returns the gaps of the volumes that are listed only in part. Another topic may be the largest there.
