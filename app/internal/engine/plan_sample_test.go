@@ -91,6 +91,6 @@ func TestAnExampleShowsWhereANewTopicGoes(t *testing.T) {
 func TestAReservationNeedsNoThroughput(t *testing.T) {
 	t.Parallel()
 	p := open(t, "v=1&view=sizing&service=ibm-event-streams&cleanup.policy=compact&partitions=10")
-	assert.Contains(t, p.headline(), "reserve 10 GiB")
+	assert.Contains(t, p.headline(), "reserve 10.7 GB")
 	assert.Empty(t, p.plan().Gaps)
 }

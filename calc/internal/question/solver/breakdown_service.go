@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/wording/render"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -13,7 +12,7 @@ import (
 // instanceLines leads from the topics to the storage of a solution.
 func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
 	if _, reserves := provider.NewAccount(*r.request); reserves {
-		return ReservationLines(*r.request, render.UnitsOfTopics(r.request), -1)
+		return ReservationLines(*r.request, s.reservedUnits(r), -1)
 	}
 	c, storage := s.sum(r, a), s.units.Up(*r.StorageBytes)
 	sum := &format.Sum{Unit: s.units.UnitFor(storage)}

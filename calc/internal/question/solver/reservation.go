@@ -68,7 +68,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	d.Say(brief.Detail, aboutUsage...)
 	account, _ := provider.NewAccount(*r.request)
 	d.Add(brief.Entry{Rank: brief.Detail, Covers: render.Unreserved(&account)})
-	units := render.UnitsOfTopics(r.request)
+	units := s.reservedUnits(r)
 	if !account.Endless {
 		d.Sum = ReservationSum(*r.request, units, true)
 	}
@@ -95,6 +95,14 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	own.Holds = own.Headline
 	d.Add(own)
 	return d
+}
+
+// reservedUnits returns the units of a reservation. The page draws a plan's within the storage to order, so it has those of that.
+func (s *solver) reservedUnits(r *Solution) format.Units {
+	if s.scenario.Document != nil {
+		return unitsOnSale(s.service.Limits, s.units)
+	}
+	return render.UnitsOfTopics(r.request)
 }
 
 // ReservationSum returns [ReservationLines] for a terminal. It ends with the storage to order only if that is the question.
