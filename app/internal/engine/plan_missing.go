@@ -94,7 +94,12 @@ func (j *job) askForDisk(v *view.Plan, p *planned) {
 	asksForIt := func(g view.Gap) bool { return len(g.Actions) > 0 && g.Actions[0].Key == field.Key }
 	isUnsized := p.plan != nil && p.plan.Cases[0].Percent == "" || slices.ContainsFunc(v.Gaps, asksForIt)
 	if isUnsized && j.lacksDisk() && j.Plan.View() != link.SizingView {
-		v.Missing = field
+		if v.Missing = field; p.plan != nil {
+			disks := p.plan.Cases[0].Disks
+			if i := slices.IndexFunc(disks, func(d answer.PlanDisk) bool { return d.Size > 0 }); i >= 0 {
+				field.Placeholder = fmt.Sprintf("such as %s", disks[i].SizeText)
+			}
+		}
 		v.Gaps = slices.DeleteFunc(v.Gaps, asksForIt)
 	}
 }

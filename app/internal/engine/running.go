@@ -131,7 +131,9 @@ func (s *scanned) size(b calc.Bytes) string { return s.Units.Text(b) }
 func (j *job) running(q answer.Scan) (v view.Running) {
 	s, invalid := j.scanned(q)
 	if invalid != nil {
-		v.Outputs = outputs(invalid.Outputs)
+		if v.Outputs = outputs(invalid.Outputs); len(v.Outputs) == 1 { // the problem says it
+			v.Outputs[0].Why = ""
+		}
 	} else {
 		v.Outputs = outputs(s.Outputs)
 	}
@@ -141,7 +143,7 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	if invalid != nil {
 		for _, p := range invalid.Problems {
 			text := strings.TrimSpace(view.Sentence(p.Text) + " " + view.Sentence(p.Hint))
-			if p.Key == "" { // it starts with the name of a file
+			if p.Key == "" && slices.ContainsFunc(j.Files, func(f view.File) bool { return f.Name != "" }) { // it may start with that name
 				text = strings.TrimSuffix(p.Text, ".") + "."
 			}
 			v.Problems = append(v.Problems, view.Problem{Field: p.Key, Text: calc.Printable(text)})

@@ -108,6 +108,9 @@ func TestAChosenBrokerSurvivesEditsAndSaving(t *testing.T) {
 	assert.Equal(t, "2", outputOf(t, v, "df").Broker)
 
 	p.planRunning()
+	sum := p.plan().Breakdown
+	assert.NotContains(t, sum[len(sum)-1].Note, "in total", "one disk's size is unknown")
+	assert.Contains(t, p.plan().Missing.Placeholder, "1 TB")
 	saved, err := view.DecodeDocument("plan", []byte(store.Use(p.Store, view.SavedPlanPanel, p.PlanRequest()).Data.File))
 	require.NoError(t, err)
 	assert.Equal(t, want, capacities(scanned(openFiles(t, saved.Files), view.RunningPanel)))

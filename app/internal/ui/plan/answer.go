@@ -12,7 +12,7 @@ import (
 // causes returns the line below the headline, and the findings that it leaves.
 func (v *View) causes() (summary view.Words, rest []view.Words) {
 	a := v.answer
-	if len(a.Causes) > 0 && (a.Level == view.Error || a.Level == view.Warning) {
+	if len(a.Causes) > 0 && (a.Level == view.Error || a.Level == view.Warning || v.page.Text(link.ClusterSteps) != "") {
 		return a.Causes[0], a.Causes[1:]
 	}
 	return a.Question, a.Causes

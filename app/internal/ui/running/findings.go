@@ -95,7 +95,7 @@ func (s *state) freeOptions() any {
 		switch {
 		case i > 0 && o.Deletes == free.Options[i-1].Deletes:
 		case o.Deletes:
-			options = append(options, ui.El("h3", "Delete data, smallest loss first"), ui.El("p.small", "The records are deleted on all brokers and cannot be restored."))
+			options = append(options, ui.El("h3", "Delete data"), ui.El("p.small", "The records are deleted on all brokers and cannot be restored."))
 		default:
 			options = append(options, ui.El("h3", "Keep all data"))
 		}

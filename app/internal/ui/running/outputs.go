@@ -99,6 +99,8 @@ func (in *input) outputRow(p *ui.Page, index int) ui.Node {
 	if o.File != "" {
 		where = []any{ui.El("span.where", view.Clip(o.File)), removeButton(o.File)}
 		place = cmp.Or(ui.If(o.FirstLine > 0, fmt.Sprintf("%s of %s", place, o.File)), o.File)
+	} else if o.FirstLine == 0 { // it is all of the text
+		where, place = nil, view.FileName(view.File{})
 	}
 	remove := ui.Button(".bare", view.Action{Label: "Remove", Act: actRemoveOutput, Value: ui.Int(index)}, "aria-label", view.EscapeBidi(fmt.Sprintf("Remove %s", place)))
 	return ui.El("li.output."+string(o.State), ui.Attrs{"class", ui.If(o.IsUndecided(), "undecided")}, icon(o),

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
@@ -138,7 +139,7 @@ func (v *View) answer(s *state) ui.Layout {
 	if s.Running == nil {
 		headline := view.Plain(cmp.Or(ui.If(s.problems != nil, "This input cannot be read"), "Reading…"))
 		return ui.Layout{Top: []any{example, ui.El("section.answer", ui.Attrs{"aria-label", "Result"}, ui.El("div.headline#sentence", ui.El("p.title", headline)), v.notices(s)),
-			ui.When(s.problems != nil, []any{ui.El("p.small", "The output of these commands can be read:"), p.Commands("the commands", firstCommands...)})}}
+			ui.When(s.problems != nil, []any{ui.El("p.small", "Run these commands on a broker, and paste their output:"), p.Commands("the commands", firstCommands...)})}}
 	}
 	if s.OnePartition && v.opensLog && !s.stale {
 		v.opensLog = false
@@ -206,6 +207,7 @@ func (v *View) startPlan(p *ui.Page, placement string) {
 		if v.noPlan = started.Errors; v.noPlan == nil {
 			started.Document.Cluster = started.Document.Cluster.With(view.PlacementKey, placement)
 			p.PlanRunning(started.Document)
+			p.AfterRender(browser.ScrollToTop)
 		}
 	})
 }
