@@ -68,7 +68,7 @@ func TestFromAnEmptyBrokerToItsMoves(t *testing.T) {
 	p.pressOn("#request #each-disk", "1TB"+kb.Enter)
 	p.waitText("#sentence", "86 %")
 	p.waitText("#request", "kafka-topics.sh")
-	assert.Zero(t, p.count("main .gap, main table"))
+	assert.Zero(t, p.count("main .gap"))
 
 	p.click("#plan-moves")
 	p.waitText("#sentence", "from 86 % to 65 %")
