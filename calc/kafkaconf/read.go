@@ -14,7 +14,9 @@ import (
 // Format is a kind of file.
 type Format string
 
-// The formats. Those after [FormatSeries] are detected here and read by other packages.
+// The formats. Those after [FormatSeries] are detected here and read by other packages. Their names appear in JSON.
+//
+//text:no
 const (
 	FormatUnknown    Format = ""
 	FormatProperties Format = "server.properties"
@@ -29,7 +31,7 @@ const (
 	FormatJSON       Format = "JSON"
 	FormatTerraform  Format = "Terraform"
 	FormatEnv        Format = "environment variables"
-	FormatListing    Format = "ls -l" //text:no
+	FormatListing    Format = "ls -l"
 	FormatDiskUsage  Format = "du"
 	FormatKafkaTrace Format = "a recorded trace"
 )

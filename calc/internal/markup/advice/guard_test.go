@@ -31,10 +31,11 @@ var (
 
 // mentions are the strings outside this package that name such a flag, and are no command.
 var mentions = map[string]string{
-	"cmd/partsize/formats/":           "", // reads the commands in a user's scripts
-	"cmd/partsize/internal/kafkatest": "", // runs Kafka's tools in tests
-	"cmd/partsize/export.go":          "A kafka-configs.sh --alter command",
-	"app/internal/ui/export/menu.go":  `"--alter"`,
+	"cmd/partsize/formats/":                "", // reads the commands in a user's scripts
+	"calc/internal/parse/shell/command.go": "", // recognizes the commands in a paste
+	"cmd/partsize/internal/kafkatest":      "", // runs Kafka's tools in tests
+	"cmd/partsize/export.go":               "A kafka-configs.sh --alter command",
+	"app/internal/ui/export/menu.go":       `"--alter"`,
 }
 
 func walk(t *testing.T, suffix string, visit func(name string, text []byte)) {
