@@ -123,7 +123,7 @@ func (v *Reservation) terms(r *Request, t *Topic) (all []calc.Term) {
 	retention := int64(0)
 	if v.Retention {
 		retention, _ = r.number(t, "retention.bytes")
-		all = append(all, calc.Term{Bytes: calc.Bytes(retention), Formula: "retention.bytes = " + calc.Bytes(retention).Text(), Keys: []string{"retention.bytes"}})
+		all = append(all, calc.Term{Bytes: calc.Bytes(retention), Formula: "retention.bytes = " + SizeText(calc.Bytes(retention)), Keys: []string{"retention.bytes"}})
 	}
 	if retention < 0 {
 		return all

@@ -175,7 +175,7 @@ func partitionLines(r provider.Request, topic int, units format.Units) []Line {
 	}
 	sum.add("Retention size", "set by retention.bytes", terms.Limit)
 	sum.add("One segment", "set by segment.bytes", terms.Segment)
-	sum.add("Indexes", fmt.Sprintf("%s × 2 × %s (segment.index.bytes)", textfmt.Count(terms.Segments, "segment", "segments"), terms.Index), terms.Indexes())
+	sum.add("Indexes", fmt.Sprintf("%s × 2 × %s (segment.index.bytes)", textfmt.Count(terms.Segments, "segment", "segments"), terms.Index.ShortText()), terms.Indexes())
 	return sum.conclude(total, "replicas do not count")
 }
 
