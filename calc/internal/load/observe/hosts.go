@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize"
+
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 )
 
@@ -162,18 +164,18 @@ func (h *host) hasOutput() bool {
 	return slices.ContainsFunc(slices.Concat(h.runs...), func(p *piece) bool { return p.id == nil })
 }
 
-// titles returns a different name for each host: its label, its heading, its broker, or its first line.
+// titles returns a different name for each host: its label, its heading, its broker, or its position.
 func titles(hosts []*host) []string {
 	var all []string
 	taken := map[string]bool{}
-	for _, h := range hosts {
+	for i, h := range hosts {
 		first := h.runs[0][0]
 		title := cmp.Or(h.label, first.Place.Heading)
 		switch {
 		case h.id != nil && (title == "" || taken[title] || slices.ContainsFunc(hosts, func(other *host) bool { return other != h && other.label == title })):
 			title = fmt.Sprintf("broker %d", *h.id) //text:no
 		case title == "" || taken[title] && first.Prompt < first.First: // the prompt is that of an earlier output
-			title = fmt.Sprintf("%s%d", unnamedMark, first.First)
+			title = fmt.Sprintf("the %s host", humanize.Ordinal(i+1)) //text:no
 		case taken[title]:
 			title = fmt.Sprintf("%s%s%d", title, twinMark, first.First)
 		}
@@ -186,10 +188,9 @@ func titles(hosts []*host) []string {
 //
 //text:no
 const (
-	hostMark    = " (on "
-	runMark     = " (from line "
-	twinMark    = " at line " // follows the label of a second host that has it
-	unnamedMark = "the host at line "
+	hostMark = " (on "
+	runMark  = " (from line "
+	twinMark = " at line " // follows the label of a second host that has it
 )
 
 // HostOf returns the host in the name of a part of a file that has the output of several, or "".

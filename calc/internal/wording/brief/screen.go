@@ -419,7 +419,7 @@ func (s *screen) steps() (text string) {
 	}
 	asked := s.Gaps[:min(s.Deciding, s.room.fixes)]
 	if s.asksElsewhere() {
-		asked = nil
+		asked = slices.DeleteFunc(slices.Clone(asked), func(g gap.Gap) bool { return g.Next.Kind != gap.Task })
 	} else if s.Request != nil && !s.style.Details {
 		add("Add", Step{s.Request.Next.Text, textfmt.Sentences(s.Request.Question, s.Request.Help, s.withheld())})
 		asked = nil
