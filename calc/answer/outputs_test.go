@@ -102,6 +102,16 @@ func TestTheHeadlineOfAPaste(t *testing.T) {
 	}
 }
 
+func TestTheQuestionForTheBrokerReplacesNoStep(t *testing.T) {
+	t.Parallel()
+	for used := int64(82); used <= 99; used++ {
+		b := askPaste(t, answer.Scan{Remedy: true}, pastedDf("$", int(used))+pastedCluster(used-1, used-1, used-1), nil).Brief()
+		require.NotNil(t, b.Remedy, "%d %%", used)
+		assert.Contains(t, b.Remedy.Text, "Enlarge the disk", "%d %%", used)
+		assert.NotNil(t, b.Request, "%d %%", used)
+	}
+}
+
 func TestTheListOfOutputs(t *testing.T) {
 	t.Parallel()
 	text := pastedDf("k@a:~$", 96) + "$ date\nMonday\n" + pastedDf("k@a:~$", 21) + alterCommand + pastedCluster(20)

@@ -59,8 +59,8 @@ func (r *Result) WithFirstStep(plan func() *Balanced, progress Progress) (*Resul
 	}
 	with, d := *r, r.pressed()
 	a := r.newAdviser(cmp.Or(d, r.fullestBy((*LogDir).used)), r.causes, plan, progress)
-	if d != nil && d.Replicas == 0 && r.causes == nil && r.model.isPartial(d.dir.volume) && d.permille() < nearlyFull {
-		return r, nil // nothing shows what fills the disk, and there is time to ask
+	if d != nil && r.showsNothingOn(d) && d.permille() < nearlyFull {
+		return r, nil // there is time to ask
 	} else if d != nil {
 		with.FirstStep = a.firstStep()
 	} else if step := a.balancing(); step != nil {
@@ -70,6 +70,11 @@ func (r *Result) WithFirstStep(plan func() *Balanced, progress Progress) (*Resul
 		return nil, ErrStopped
 	}
 	return &with, nil
+}
+
+// showsNothingOn reports whether the input says nothing about what fills a disk, not even for the brokers that may have it.
+func (r *Result) showsNothingOn(d *LogDir) bool {
+	return d.Replicas == 0 && r.causes == nil && r.model.isPartial(d.dir.volume) && r.model.candidateDirs(d.dir.volume) == nil
 }
 
 // firstStep returns the step of the blamed cause. If that is not enough, the step of a smaller cause comes first if it is.
