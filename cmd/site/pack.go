@@ -18,20 +18,63 @@ var opcodes = []byte{0x03, 0x0c, 0x0d, 0x10, 0x20, 0x21, 0x22, 0x41, 0x42}
 // operandBytes is the number of positions in an operand that have a group each. The last one also takes any later byte.
 const operandBytes = 10
 
-// nextGroups returns the group of a byte, by the group and the value of the byte before it. Group 0 has the instructions.
-// It need not decode them correctly: any table can be reversed.
-func nextGroups() [][256]byte {
-	next := make([][256]byte, 1+len(opcodes)*operandBytes)
-	for i, opcode := range opcodes {
-		first := 1 + i*operandBytes
-		next[0][opcode] = byte(first)
-		for position := range operandBytes {
-			for continued := 0x80; continued <= 0xff; continued++ {
-				next[first+position][continued] = byte(first + min(position+1, operandBytes-1))
-			}
-		}
+// beforeReturnAddress is how Go starts a call: global.set 0, local.get 1, i64.const. The constant that follows resembles the
+// previous return address, and no other constant.
+var beforeReturnAddress = []byte{0x24, 0x00, 0x20, 0x01, 0x42}
+
+// groupTable has the group of a byte, by the group and the value of the byte before it. Group 0 has the instructions.
+type groupTable [][256]byte
+
+// nextGroups returns the table that [pack] uses. It need not decode the instructions correctly: any table can be reversed.
+func nextGroups() groupTable {
+	next := make(groupTable, 1)
+	for _, opcode := range opcodes {
+		operand := next.addOperand()
+		next[0][opcode] = operand
 	}
+	next.addBranchTable()
+	next.addReturnAddress()
 	return next
+}
+
+// add appends a group with the successors of its bytes, and returns its number.
+func (t *groupTable) add(successors [256]byte) byte {
+	*t = append(*t, successors)
+	return byte(len(*t) - 1)
+}
+
+// addOperand adds the groups of one operand, and returns the first.
+func (t *groupTable) addOperand() byte {
+	first := len(*t)
+	for position := range operandBytes {
+		var successors [256]byte
+		for continued := 0x80; continued <= 0xff; continued++ {
+			successors[continued] = byte(first + min(position+1, operandBytes-1))
+		}
+		t.add(successors)
+	}
+	return byte(first)
+}
+
+// addBranchTable adds the groups of the labels of br_table. In Go's code they rise in steps of one, and the instruction "end"
+// follows them. Its opcode is also a label, so the next byte decides whether the table goes on.
+func (t *groupTable) addBranchTable() {
+	const brTable, end = 0x0e, 0x0b
+	labels := t.add([256]byte(bytes.Repeat([]byte{byte(len(*t))}, 256)))
+	(*t)[0][brTable] = labels
+	afterEnd := t.add((*t)[0])
+	(*t)[labels][end], (*t)[afterEnd][end], (*t)[afterEnd][end+1] = afterEnd, afterEnd, labels
+}
+
+// addReturnAddress adds a group for each byte of [beforeReturnAddress], and those of the address.
+func (t *groupTable) addReturnAddress() {
+	last, group := len(beforeReturnAddress)-1, byte(0)
+	for _, b := range beforeReturnAddress[:last] {
+		matched := t.add((*t)[0])
+		(*t)[group][b], group = matched, matched
+	}
+	address := t.addOperand()
+	(*t)[group][beforeReturnAddress[last]] = address
 }
 
 // codeSection returns where the instructions of a WebAssembly module are. The range is empty if it has none.
