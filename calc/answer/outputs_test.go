@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
 // pastedDf returns the output of df for a disk of 100 GiB.
@@ -32,7 +33,7 @@ func pastedCluster(sizes ...int64) string {
 func askPaste(t *testing.T, q answer.Question, text string, brokers map[string]int32, settings ...string) *answer.Answer {
 	t.Helper()
 	in := answer.InputOf(settings...)
-	in.Files, in.Brokers = []inventory.Source{{Data: []byte(text)}}, brokers
+	in.Files, in.Brokers, in.Read = []inventory.Source{{Data: []byte(text)}}, brokers, formats.ReadFiles
 	a, err := answer.Ask(t.Context(), answer.Load(in), q)
 	require.NoError(t, err, text)
 	return a
@@ -94,7 +95,8 @@ func TestTheHeadlineOfAPaste(t *testing.T) {
 		"/data is 50 % full, earlier 96 %":                              pastedDf("$ ssh a", 96) + pastedDf("$ ssh a", 50),
 		"/data is 93 % full, and at least 63 GiB is not in replicas":    pastedDf("$", 93) + pastedCluster(30, 28, 29),
 		"/data is 93 % full, and orders uses at least 90 GiB of it":     pastedDf("$", 93) + pastedCluster(92, 90, 91),
-		"Also above the limit, with no known log directory: /b (97 %).": "node.id=1\n" + pastedDf("$", 21) + "/dev/sdc 100G 97G 3G 97% /b\n" + pastedCluster(20),
+		"Also above the limit, with no known log directory: /b (87 %).": "node.id=1\n" + pastedDf("$", 21) + "/dev/sdc 100G 87G 13G 87% /b\n" + pastedCluster(20),
+		"but /b is 97 % full":                                           "node.id=1\n" + pastedDf("$", 21) + "/dev/sdc 100G 97G 3G 97% /b\n" + pastedCluster(20),
 		"The output in lines 4 to 6 counts as another host":             pastedDf("$", 60) + pastedDf("$", 50),
 	} {
 		b := askPaste(t, answer.Scan{}, text, nil).Brief()
@@ -110,6 +112,26 @@ func TestTheQuestionForTheBrokerReplacesNoStep(t *testing.T) {
 		assert.Contains(t, b.Remedy.Text, "Enlarge the disk", "%d %%", used)
 		assert.NotNil(t, b.Request, "%d %%", used)
 	}
+}
+
+func TestAnotherDirectoryWithPartitionsIsNamedAndKept(t *testing.T) {
+	t.Parallel()
+	const du = "$ du -xah -d2 /data | sort -h | tail\n30G\t/data/old/orders-0\n68G\t/data/old\n90G\t/data\n"
+	cluster := strings.ReplaceAll(pastedCluster(20), `"/data"`, `"/data/kafka"`)
+	step := askPaste(t, answer.Scan{Remedy: true}, "node.id=1\n"+pastedDf("$", 90)+du+cluster, nil).Brief().Remedy
+	require.NotNil(t, step)
+	assert.Contains(t, step.Text, "/data/old (68 GiB)")
+	assert.Contains(t, step.Note, "only copy")
+}
+
+func TestAMeasuredFullDiskIsEnlargedOnce(t *testing.T) {
+	t.Parallel()
+	const log = "[2025-03-11 03:14:07,412] ERROR Error while appending records to a-4 in dir /data (kafka.server.LogDirFailureChannel)\n" +
+		"java.io.IOException: No space left on device\n"
+	var text strings.Builder
+	require.NoError(t, askPaste(t, answer.Scan{}, log+pastedDf("$", 100), nil).Write(&text, answer.Text))
+	assert.Contains(t, text.String(), "Enlarge the volume of /data")
+	assert.NotContains(t, text.String(), "If the disk is full")
 }
 
 func TestTheListOfOutputs(t *testing.T) {

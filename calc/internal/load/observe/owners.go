@@ -77,7 +77,9 @@ var terraformBlock = regexp.MustCompile(`^\s*resource\s+"?([\w-]+)"?\s+"?([\w-]+
 // resourceAt names the resource that includes a line of a file.
 func resourceAt(tool advice.Manager, lines []string, at inventory.Place) string {
 	where := at.File
-	if at.Line > 0 {
+	if at.File == "" {
+		where = "the pasted text"
+	} else if at.Line > 0 {
 		where = fmt.Sprintf("%s:%d", at.File, at.Line)
 	}
 	if tool == advice.Strimzi {

@@ -86,6 +86,10 @@ func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 		step.enough = freed >= a.need
 		return step
 	}
+	if dirs := (place{v.dirs[0].Broker, v.dirs[0].LogDir}).otherLogDirs(); sizeOf(dirs) > c.today/2 {
+		return a.removes(c, FirstCheck, fmt.Sprintf("Check whether a broker has %s in its log.dirs.", m.largestEntries(dirs)),
+			"If so, add the output of ls -lR --full-time for it. If not, move it off the volume. Keep it, because its partitions may be the only copy.")
+	}
 	if d := v.dirs[0]; totalOf(d.Broker, d.Mount) > 0 { // du has already run
 		return a.removes(c, FirstCheck, fmt.Sprintf("Look for the %s below the largest directories that du shows.", size),
 			"If one has partitions, it is a log directory: add the output of ls -lR --full-time for it.")

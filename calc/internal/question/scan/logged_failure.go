@@ -110,7 +110,7 @@ func loggedDate(i observe.Incident) string {
 
 // lineName names a line of a file at the start of a sentence.
 func lineName(p inventory.Place) string {
-	if p.File == "-" {
+	if p.File == "-" || p.File == "" { // a pipe, or the text on the page
 		return fmt.Sprintf("Line %d of the input", p.Line)
 	}
 	return fmt.Sprintf("%s:%d", p.File, p.Line)

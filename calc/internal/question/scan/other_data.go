@@ -228,6 +228,15 @@ func (at place) besideLogDirs() (entries []snapshot.Entry) {
 	})
 }
 
+// otherLogDirs returns the directories on the volume in which du shows partitions, although they are no known log directory.
+func (at place) otherLogDirs() []snapshot.Entry {
+	return slices.DeleteFunc(slices.Clone(at.broker.Other), func(dir snapshot.Entry) bool {
+		return dir.Kind != snapshot.KindTotal || !isWithin(dir.Name, at.Mount) ||
+			slices.ContainsFunc(at.broker.LogDirs, func(d snapshot.LogDir) bool { return isWithin(path.Clean(d.Path), dir.Name) }) ||
+			!slices.ContainsFunc(at.broker.Other, func(e snapshot.Entry) bool { return shell.IsPartition(e.Name) && path.Dir(e.Name) == dir.Name })
+	})
+}
+
 // holdsKafkaData reports whether a directory is known to contain the metadata log, or a log directory that no other file shows.
 func (at place) holdsKafkaData(dir snapshot.Entry) bool {
 	return slices.ContainsFunc(at.broker.Other, func(e snapshot.Entry) bool {

@@ -184,7 +184,11 @@ func (o *outage) makeRoomWhileServing() {
 
 // lookAtDisks adds the steps for volumes that may or may not be full.
 func (o *outage) lookAtDisks() {
-	const title = "Check whether the disk is full"
+	title := "Check whether the disk is full"
+	isKnown := o.unseen != nil && !slices.ContainsFunc(o.unseen, o.mayHaveRoom) // another step enlarges these
+	if isKnown {
+		title = "Find out how much room a start needs"
+	}
 	enlarge := o.on.enlarge("", "")
 	switch {
 	case o.on == inMSK:
@@ -207,10 +211,17 @@ func (o *outage) lookAtDisks() {
 		}
 		o.add(newStep(StepListFiles, title, sentences(text, o.on.shell()), listingCommand(b)))
 	}
-	if o.on != inMSK {
+	if isKnown {
+		return
+	} else if o.on != inMSK {
 		enlarge.Text = sentences(enlarge.Text, "If it is not full, fix the error in server.log.")
 	}
 	o.add(enlarge)
+}
+
+// mayHaveRoom reports whether a broker has no volume that is known to lack room, or one that was not measured.
+func (o *outage) mayHaveRoom(b *snapshot.Broker) bool {
+	return !slices.Contains(brokersOf(o.short), b) || slices.ContainsFunc(placesOf(b), func(d place) bool { return !d.isMeasured() })
 }
 
 // listingCommand returns the command that lists a broker's log directories and volumes.

@@ -220,7 +220,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 	default:
 		st.Reason.Cause = share
 	}
-	if d.Capacity != nil && d.Replicas == 0 {
+	if d.Capacity != nil && d.Replicas == 0 && len(m.otherVolumes()) == 0 { // it would seem to be about one of those
 		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(d.dir.volume)})
 	}
 	isGuess := len(d.dir.volume.guessed) > 0 || slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady })
