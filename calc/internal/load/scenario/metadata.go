@@ -67,13 +67,25 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 	use := m.Use
 	use.Parts &^= inventory.Volumes | inventory.Sizes
 	c.warnFirst(c.addInventory(s.Inventory, use))
-	c.Problems = append(c.Problems, typed...)
+	for _, p := range typed {
+		c.Problems = append(c.Problems, s.withTypedPrefix(p))
+	}
 	c.explainOwn()
 	c.Topics = slices.DeleteFunc(c.Topics, func(t calc.TopicInput) bool { return !isTiered(t.Input) })
 	if slices.ContainsFunc(c.Topics, func(in calc.TopicInput) bool { return in.Input.IsSet("skew") }) {
 		c.Warnings = append(c.Warnings, "with skew, this check treats every partition as the hottest, so segment counts and costs are upper bounds")
 	}
 	return c
+}
+
+// withTypedPrefix returns a problem whose key lacks the optional prefix rlmm.config. if the user has left it out.
+func (s *Scenario) withTypedPrefix(problem *calc.FieldError) *calc.FieldError {
+	bare := *problem
+	bare.Key = strings.Replace(problem.Key, "rlmm.config.", "", 1)
+	if bare.Key != problem.Key && slices.ContainsFunc(s.typed, func(p calc.Pair) bool { return p.Key == bare.Key }) {
+		return &bare
+	}
+	return problem
 }
 
 func isTiered(in calc.Input) bool {
@@ -336,9 +348,6 @@ func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input) {
 	name, key, one := strings.Cut(p.Key, ":")
 	if !one {
 		key = p.Key
-	}
-	if strings.HasPrefix(key, "remote.log.metadata.topic.") {
-		key = "rlmm.config." + key // the metadata manager reads it with this prefix
 	}
 	if one && name == calc.MetadataTopicName {
 		c.setOwn(p, key)

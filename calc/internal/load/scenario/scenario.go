@@ -94,6 +94,7 @@ type Scenario struct {
 	base  *Scenario
 	sizes map[bool]map[string]*measured.Size // see [Scenario.measuredSizes]
 	today func(topic string) Today           // see [TodayIn]
+	typed []calc.Pair                        // the settings before their keys were normalized
 }
 
 // Load reads the files of an input and normalizes its settings.
@@ -102,7 +103,7 @@ func Load(in Input) *Scenario {
 	if offer, err := provider.ServiceOf(in.ServiceID); err == nil {
 		in.ServiceID = offer.ID
 	}
-	s := &Scenario{Input: in, sizes: map[bool]map[string]*measured.Size{}}
+	s := &Scenario{Input: in, typed: in.Settings, sizes: map[bool]map[string]*measured.Size{}}
 	s.cache = cmp.Or(in.cache, new(infer.Cache))
 	s.Problems, s.Warnings, s.Settings = slices.Clone(in.Problems), slices.Clone(in.Warnings), nil
 	if s.Inventory == nil {
