@@ -109,7 +109,7 @@ func (q Scan) ask(j *job) (*Answer, error) {
 		if q.Earlier == nil {
 			plan = nil
 		}
-		if r, err = r.WithFirstStep(plan, j.step); err != nil {
+		if r, err = scan.WithFirstStep(r, plan, j.step); err != nil {
 			return nil, err
 		}
 		if q.Free == 0 {

@@ -53,7 +53,7 @@ func (r *Result) newAdviser(d *LogDir, causes []cause, plan func() *Balanced, pr
 
 // WithFirstStep returns a copy of a result of [Forecast] with the first step, if there is one. A failure has its recovery steps instead,
 // and a what-if its effect. plan may be nil or return nil, and balancing then gets an estimate. The error is [ErrStopped].
-func (r *Result) WithFirstStep(plan func() *Balanced, progress Progress) (*Result, error) {
+func WithFirstStep(r *Result, plan func() *Balanced, progress Progress) (*Result, error) {
 	if r.Failure != nil || len(r.WhatIf) > 0 || len(r.LogDirs) == 0 {
 		return r, nil
 	}
@@ -152,7 +152,7 @@ func (a *adviser) stepsBeforeOptions() []FirstStep {
 	return steps
 }
 
-// Remedy returns the first step of a result of [Result.WithFirstStep] for a brief, or nil.
+// Remedy returns the first step of a result of [WithFirstStep] for a brief, or nil.
 func Remedy(r *Result) *brief.Remedy {
 	s := r.FirstStep
 	if s == nil {
