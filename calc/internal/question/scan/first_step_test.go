@@ -64,6 +64,9 @@ func TestGuardsFirstStepDeletesNoUnexpiredRecord(t *testing.T) {
 		}
 		screen, _ = screenOf(t, answer.Scan{Remedy: true}, c, "horizon=1h", "retention.ms=1min")
 		assert.Contains(t, screen, "Permanently lost", what)
+		tried, err := answer.Ask(t.Context(), load([]inventory.Source{c.file()}, "horizon=1h", "retention.ms=1min"), answer.Scan{Remedy: true})
+		require.NoError(t, err)
+		assert.Contains(t, tried.Brief().Tried.Loss, "Permanently lost", "the page shows this; %s", what)
 	}
 	for _, kind := range []string{scan.FirstExpire, scan.FirstEnlarge, scan.FirstCheck, "option"} {
 		assert.NotZero(t, seen[kind], kind)
