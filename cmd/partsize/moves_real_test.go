@@ -51,8 +51,8 @@ func TestRealBrokersMoveSafely(t *testing.T) {
 	shortenScans(t, time.Second)
 
 	t.Run("throttled move between two disks", c.testThrottledMove)
+	t.Run("lost rack that returns", c.testLostRack) // the later cases put the only replica of some partitions into that rack
 	t.Run("start that times out", c.testTimeout)
-	t.Run("lost rack that returns", c.testLostRack)
 	t.Run("nearly full second disk", c.testNearlyFullDisk)
 }
 
