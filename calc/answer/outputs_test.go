@@ -121,6 +121,7 @@ func TestAnotherDirectoryWithPartitionsIsNamedAndKept(t *testing.T) {
 	step := askPaste(t, answer.Scan{Remedy: true}, "node.id=1\n"+pastedDf("$", 90)+du+cluster, nil).Brief().Remedy
 	require.NotNil(t, step)
 	assert.Contains(t, step.Text, "/data/old (68 GiB)")
+	assert.Contains(t, step.Text, "metadata.log.dir", "the metadata log may be there")
 	assert.Contains(t, step.Note, "only copy")
 }
 

@@ -106,9 +106,12 @@ func has(outputs []*shell.Output, kinds ...shell.Kind) bool {
 
 // isSession reports whether a file has the output of a tool, or of several commands.
 func isSession(outputs []*shell.Output, name string, data []byte, detect Detector) bool {
-	prompts, rows, duRows := map[int]bool{}, 0, 0
+	prompts := map[int]bool{}
+	rows := 0
+	duRows := 0
 	for _, o := range outputs {
-		if rows += len(o.Rows); o.Prompt > 0 {
+		rows += len(o.Rows)
+		if o.Prompt > 0 {
 			prompts[o.Prompt] = true
 		}
 		if o.Kind == shell.Du {

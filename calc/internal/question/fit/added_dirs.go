@@ -44,7 +44,8 @@ func stepsText(changes []cluster.Change) string {
 			steps = append(steps, "")
 		}
 	}
-	if steps = slices.Compact(steps); len(steps) > 3 || slices.Contains(steps, "") {
+	steps = slices.Compact(steps)
+	if len(steps) > 3 || slices.Contains(steps, "") {
 		return ", " + fmt.Sprintf("and %s", textfmt.Count(len(changes), "scheduled change", "scheduled changes"))
 	}
 	return "; " + fmt.Sprintf("then %s", textfmt.And(steps))

@@ -101,7 +101,8 @@ func AddReservation(d *brief.Draft, checked *render.Service, topic int) {
 		return
 	}
 	e := inPlaceOfAnswer(d, brief.Risk, fact)
-	e.Causes, e.Covers = []brief.Part{render.ReservedTerms(*r, topic)}, render.Unreserved(account)
+	e.Causes = []brief.Part{render.ReservedTerms(*r, topic)}
+	e.Covers = render.Unreserved(account)
 	used := brief.Entry{Rank: brief.Risk, Says: d.Answer().Headline}
 	if d.Answer().Headline.Verdict == nil { // no disk is judged, and storing less reserves no less
 		e.Refutes, used.Rank = brief.ItsFixes|brief.ItsFigures, brief.Note

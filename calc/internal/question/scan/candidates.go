@@ -39,7 +39,8 @@ func (m *model) mostReplicas(v *volume) (most calc.Bytes, ok bool) {
 		for _, d := range dirs {
 			size = sum(size, d.Replicas)
 		}
-		most, ok = max(most, size), true
+		most = max(most, size)
+		ok = true
 	}
 	return most, ok
 }
@@ -52,7 +53,8 @@ func (m *model) largestOnAll(v *volume) (largest *topic, least calc.Bytes) {
 		for _, d := range dirs {
 			for _, r := range d.replicas {
 				t := r.partition.topic
-				if sizes[t] = sum(sizes[t], r.size()); own == nil || sizes[t] > sizes[own] {
+				sizes[t] = sum(sizes[t], r.size())
+				if own == nil || sizes[t] > sizes[own] {
 					own = t
 				}
 			}

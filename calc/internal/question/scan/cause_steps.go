@@ -26,7 +26,9 @@ func (a *adviser) levelWithout(bytes calc.Bytes) brief.Phrase {
 
 // asking adds commands whose output tells more.
 func (s *FirstStep) asking(commands ...string) *FirstStep {
-	s.Commands, s.typed, s.asks = commands, strings.Join(commands, "; "), len(commands) > 0
+	s.Commands = commands
+	s.typed = strings.Join(commands, "; ")
+	s.asks = len(commands) > 0
 	return s
 }
 
@@ -87,8 +89,8 @@ func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 		return step
 	}
 	if dirs := (place{v.dirs[0].Broker, v.dirs[0].LogDir}).otherLogDirs(); sizeOf(dirs) > c.today/2 {
-		return a.removes(c, FirstCheck, fmt.Sprintf("Check whether a broker has %s in its log.dirs.", m.largestEntries(dirs)),
-			"If so, add the output of ls -lR --full-time for it. If not, move it off the volume. Keep it, because its partitions may be the only copy.")
+		return a.removes(c, FirstCheck, fmt.Sprintf("Check whether a broker or controller has %s in log.dirs or metadata.log.dir.", m.largestEntries(dirs)),
+			"If so, add the output of ls -lR --full-time for it. If not, move it off the volume, but do not delete it: its partitions may be the only copy.")
 	}
 	if d := v.dirs[0]; totalOf(d.Broker, d.Mount) > 0 { // du has already run
 		return a.removes(c, FirstCheck, fmt.Sprintf("Look for the %s below the largest directories that du shows.", size),
@@ -129,7 +131,8 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 		step.Note = "The blocked segments stay."
 	default:
 		step.Text = sentences(mayBePending, "Otherwise, look for future timestamps. The command prints the offset of the largest one.")
-		step.Commands, step.typed = f.Commands, strings.Join(f.Commands, "; ")
+		step.Commands = f.Commands
+		step.typed = strings.Join(f.Commands, "; ")
 		return step
 	}
 	step.enough = false
@@ -142,7 +145,8 @@ func (a *adviser) followFinding(c *cause, text string, notes ...string) *FirstSt
 		text = c.finding.Next
 	}
 	step := a.removes(c, FirstCheck, text, notes...)
-	step.Commands, step.typed = c.finding.Commands, strings.Join(c.finding.Commands, "; ")
+	step.Commands = c.finding.Commands
+	step.typed = strings.Join(c.finding.Commands, "; ")
 	return step
 }
 
@@ -219,7 +223,9 @@ func (a *adviser) compactSooner(c *cause, key string, value calc.Millis) *FirstS
 			a.Units.Size(room), key, t.Name, format.Duration(value)))
 	}
 	if a.mayDelete {
-		step.Note, step.Commands, step.Undo = change.Note(), change.Commands, change.Undo
+		step.Note = change.Note()
+		step.Commands = change.Commands
+		step.Undo = change.Undo
 	}
 	return step
 }

@@ -124,7 +124,9 @@ func (r *Result) explain(v *volume, withGrowth bool) (parts []explained) {
 	forecaster := m.newForecaster()
 	for _, d := range v.dirs {
 		for _, replica := range d.replicas {
-			t, left, grows := replica.partition.topic, replica.size(), withGrowth
+			t := replica.partition.topic
+			left := replica.size()
+			grows := withGrowth
 			for _, row := range table {
 				f := ofTopics[key{row.id, t.Name}]
 				if f == nil || row.explains == nil || replica.orphan {
@@ -210,7 +212,9 @@ func (r *Result) withCause() *Result {
 	m, v := r.model, d.dir.volume
 	r.Cause = &Cause{ID: TooMuchData, Broker: d.Broker, Path: d.Path, Text: "No fault explains a tenth of the disk."}
 	if c := blamedOf(r.causes); c != nil {
-		r.Cause.ID, r.Cause.Bytes, r.Cause.Text = c.id, new(c.bytes), c.finding.Title+"."
+		r.Cause.ID = c.id
+		r.Cause.Bytes = new(c.bytes)
+		r.Cause.Text = c.finding.Title + "."
 		if c.topic != nil {
 			r.Cause.Topic = &c.topic.Name
 		}

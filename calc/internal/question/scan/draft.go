@@ -69,7 +69,8 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	case r.Target != nil:
 		var options layout.Terminal
 		r.writeOptions(&options)
-		d.Asked, d.AsksItself = options.String(), r.Target.asks
+		d.Asked = options.String()
+		d.AsksItself = r.Target.asks
 	case r.Failure == nil && r.model.tried.total > 0:
 		d.Figures = layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Freed", fmt.Sprintf("about %s", r.freedText())}}}
 	case r.Failure == nil && deleted == "" && slices.ContainsFunc(r.Topics, Topic.hasFigures): // the loss needs the room

@@ -36,7 +36,9 @@ func (m *model) explanations(faults []Finding) (all []Finding) {
 				continue
 			}
 			share = sum(share, m.largestShareOf(t, kind.bytes))
-			f.Topic, f.subject, f.bytes = &t.Name, t.Name, t.bytes
+			f.Topic = &t.Name
+			f.subject = t.Name
+			f.bytes = t.bytes
 			f.Minor = share < blamedFrom && len(m.topics) > 1
 			if share >= minorBelow || !f.Minor {
 				all = append(all, *f)
@@ -70,7 +72,8 @@ func (t *topic) mostlyIn(part func(*replica) (size calc.Bytes, known bool)) (tot
 	var all calc.Bytes
 	for r := range t.replicas {
 		if size, known := part(r); known && !r.orphan {
-			total, all = sum(total, size), sum(all, r.Bytes)
+			total = sum(total, size)
+			all = sum(all, r.Bytes)
 		}
 	}
 	return total, total > all/2

@@ -169,7 +169,8 @@ func Remedy(r *Result) *brief.Remedy {
 		remedy.Command = strings.Join(s.Commands, "\n")
 	}
 	if d := r.pressed(); d != nil && len(r.Topics) > 0 {
-		remedy.Free, remedy.On = cmp.Or(s.free, Amount(r, d.Name)), d.Name
+		remedy.Free = cmp.Or(s.free, Amount(r, d.Name))
+		remedy.On = d.Name
 	}
 	return remedy
 }

@@ -54,7 +54,8 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 		with.Failure = new(*r.Failure)
 		with.Failure.Steps = p.recoverySteps(r.Failure, plans)
 	}
-	with.Target.Notes, with.Target.asks = append([]string{}, p.notes...), p.asks
+	with.Target.Notes = append([]string{}, p.notes...)
+	with.Target.asks = p.asks
 	if p.stopped {
 		return nil, ErrStopped
 	}

@@ -37,7 +37,8 @@ func (r *Result) balanceStep() string {
 // any cause comes before them.
 func (a *adviser) makeRoom() *FirstStep {
 	if a.room == nil {
-		if a.room = a.balancing(); a.room == nil || !a.room.enough {
+		a.room = a.balancing()
+		if a.room == nil || !a.room.enough {
 			a.room = a.losslessOption()
 		}
 		if a.room == nil {
@@ -76,7 +77,9 @@ func (a *adviser) balance(*cause) *FirstStep {
 // balancing describes the balanced placement. It is nil if that does not help, if its figure is unknown, or while a replica moves
 // between log directories.
 func (a *adviser) balancing() *FirstStep {
-	r, m, w := a.Result, a.model, a.w
+	r := a.Result
+	m := a.model
+	w := a.w
 	if !r.balancingHelps() || m.hasMovingReplica() {
 		return nil
 	}
@@ -147,7 +150,8 @@ func (a *adviser) losslessOption() *FirstStep {
 			if !o.Enough || o.crowds {
 				continue
 			}
-			if o.forecast(); o.Verdict == Fits || o.Verdict == Unknown && !a.d.fillsUp() {
+			o.forecast()
+			if o.Verdict == Fits || o.Verdict == Unknown && !a.d.fillsUp() {
 				step := a.fromOption(&o, kind)
 				step.Note, step.enough = o.Loss, true
 				return step

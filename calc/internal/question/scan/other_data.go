@@ -76,13 +76,17 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 	case isBound && d.Used != nil:
 		outside, normal = *d.Used-most-kafkas, v.total/20
 	case v.total == 0:
-		outside, normal = sizeOf(listed), max(v.replicas/10, calc.GiB)
+		outside = sizeOf(listed)
+		normal = max(v.replicas/10, calc.GiB)
 	case m.isPartial(v) && v.dirTotals() > 0 && d.Used != nil:
-		outside, normal = *d.Used-v.dirTotals(), v.total/20
+		outside = *d.Used - v.dirTotals()
+		normal = v.total / 20
 	case m.isPartial(v):
-		outside, normal = v.hiddenFromDu(), v.total/20
+		outside = v.hiddenFromDu()
+		normal = v.total / 20
 	case d.Used != nil && m.disk == 0:
-		outside, normal = min(outside, *d.Used-v.replicas-kafkas), v.total/20
+		outside = min(outside, *d.Used-v.replicas-kafkas)
+		normal = v.total / 20
 	}
 	if outside <= normal {
 		return nil

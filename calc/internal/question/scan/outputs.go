@@ -47,7 +47,8 @@ func (m *model) findDisputes() {
 		if !isHidden || d.Used <= m.limit().Of(d.volume.total) || slices.ContainsFunc(m.disputes, func(other dispute) bool { return other.Output == d.Output }) {
 			continue
 		}
-		if m.disputes = append(m.disputes, d); !d.Counts {
+		m.disputes = append(m.disputes, d)
+		if !d.Counts {
 			m.in.Gaps = append(slices.Clip(m.in.Gaps), scenario.GapOfReplaced(m.whereIs(d.Output), d.volume.dirs[0].name(), d.Used, d.volume.total))
 		}
 	}
@@ -70,7 +71,8 @@ func (m *model) outputs() []inventory.Output {
 	for _, d := range m.disputes {
 		o, level := &all[d.Output], format.Share(d.Used, d.volume.total)
 		o.Remove, o.Withholds = true, true
-		if o.Detail = fmt.Sprintf("it shows %s, and no date proves that it is older; remove it if it is outdated", level); d.Counts {
+		o.Detail = fmt.Sprintf("it shows %s, and no date proves that it is older; remove it if it is outdated", level)
+		if d.Counts {
 			o.Detail = fmt.Sprintf("its replicas use %s, more than df shows; remove it if it is outdated", level)
 		}
 	}
@@ -92,7 +94,8 @@ func (r *Result) addReading(own *brief.Entry) {
 	others := m.otherVolumes()
 	if len(others) > 0 && r.Failure == nil && r.pressed() == nil && own.Headline.Fact != nil && scaled(int64(1000), others[0].Used, others[0].Size) >= nearlyFull {
 		only = append(only, w.Say("but %s is %s full", m.volumeName(others[0]), format.Share(others[0].Used, others[0].Size)))
-		causes, others = append(causes, w.Say("no log directory is known on %s", calc.Printable(others[0].Mount))), others[1:]
+		causes = append(causes, w.Say("no log directory is known on %s", calc.Printable(others[0].Mount)))
+		others = others[1:]
 	}
 	causes = append(causes, brief.Text(m.describeOthers(others)))
 	if twins := m.in.Reading.Twins; len(twins) > 0 {
@@ -166,7 +169,9 @@ func (r *Result) outputTable(most int) (t layout.Table) {
 	}
 	t = layout.Table{Rows: [][]string{{"Input", "output", "host", "state"}}, Remarks: true, Words: []int{1, 2}}
 	for _, o := range layout.FirstRows(r.Outputs, most) {
-		where, host, state := scenario.BaseName(o.File), o.Host, states[o.State]
+		where := scenario.BaseName(o.File)
+		host := o.Host
+		state := states[o.State]
 		if o.FirstLine > 0 {
 			where = scenario.InFile(paste.Lines(o.FirstLine, o.LastLine), o.File)
 		}

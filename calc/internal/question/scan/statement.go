@@ -54,7 +54,8 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 		entry.Despite = append(entry.Despite, brief.Open{Gap: g})
 	}
 	assumed, caveat := r.caveat(own, st.dir == nil)
-	entry.Causes, entry.Caveat = append(entry.Causes, assumed), caveat
+	entry.Causes = append(entry.Causes, assumed)
+	entry.Caveat = caveat
 	return entry, st.finding
 }
 

@@ -75,7 +75,8 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		for _, loss := range losses {
 			r.Shortened = append(r.Shortened, loss.today...)
 		}
-		if r.Paused = s.pausedAmong(losses); r.Paused != nil {
+		r.Paused = s.pausedAmong(losses)
+		if r.Paused != nil {
 			r.Notes = append(r.Notes, PausedWarning(r.Paused))
 		}
 		s.summarize(r, a)

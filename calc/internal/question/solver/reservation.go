@@ -166,7 +166,8 @@ func partitionLines(r provider.Request, topic int, units format.Units) []Line {
 	terms := render.ReservedTerms(r, topic)
 	head, total := "One partition", "Reserved per partition"
 	if name := r.Topics[topic].Name; name != "" && len(r.Topics) > 1 {
-		head, total = fmt.Sprintf("One partition of %s", name), fmt.Sprintf("Reserved per partition of %s", name)
+		head = fmt.Sprintf("One partition of %s", name)
+		total = fmt.Sprintf("Reserved per partition of %s", name)
 	}
 	sum := runningSum{Sum: format.Sum{Unit: units.UnitFor(terms.Total())}, lines: []Line{{Kind: "head", Label: head}}}
 	if terms.Fixed > 0 {
@@ -213,7 +214,8 @@ func storageLine(account *provider.Account, limits provider.Limits, units format
 	if offered, ok := limits.Purchasable(needed); !ok {
 		note = fmt.Sprintf("topics may reserve %s of it; no such size is offered", share)
 	} else if len(limits.Sizes) > 0 {
-		needed, note = offered, fmt.Sprintf("the next size on offer; topics may reserve %s", share)
+		needed = offered
+		note = fmt.Sprintf("the next size on offer; topics may reserve %s", share)
 	}
 	needed = onSale.Up(needed)
 	return Line{Kind: "disk", Label: "Storage needed", Note: note, Value: onSale.Size(needed), Bytes: needed}

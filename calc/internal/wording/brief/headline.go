@@ -94,7 +94,8 @@ func (b *Brief) undecided() (_ Finding, caveat Part) {
 	holds.Verdict = nil
 	measured := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })
 	if !slices.ContainsFunc(open, func(g gap.Gap) bool { return !g.Aside && (!measured || g.About == 0) }) {
-		if open = slices.DeleteFunc(open, func(g gap.Gap) bool { return g.Says != "" }); len(open) == 0 {
+		open = slices.DeleteFunc(open, func(g gap.Gap) bool { return g.Says != "" })
+		if len(open) == 0 {
 			return holds, nil
 		}
 		return holds, NotRuledOut(open)
