@@ -135,6 +135,14 @@ func TestAMeasuredFullDiskIsEnlargedOnce(t *testing.T) {
 	assert.NotContains(t, text.String(), "If the disk is full")
 }
 
+func TestNoTopicUsesMoreThanTheDiskOfAnUnknownBroker(t *testing.T) {
+	t.Parallel()
+	for size := int64(100); size <= 400; size += 60 {
+		text := strings.ReplaceAll(pastedDf("$", 97), "/data", "/b") + pastedCluster(size, size, size)
+		assert.NotContains(t, askPaste(t, answer.Scan{}, text, nil).Brief().Headline, "of it", "%d GiB", size)
+	}
+}
+
 func TestTheListOfOutputs(t *testing.T) {
 	t.Parallel()
 	text := pastedDf("k@a:~$", 96) + "$ date\nMonday\n" + pastedDf("k@a:~$", 21) + alterCommand + pastedCluster(20)

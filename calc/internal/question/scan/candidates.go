@@ -76,7 +76,7 @@ func (r *Result) causeOnAll(d *LogDir, main *Finding) (cause brief.Part, ok bool
 		return nil, false
 	}
 	t, least := m.largestOnAll(v)
-	if t == nil {
+	if t == nil || least > d.used() { // a larger topic cannot be on this volume
 		return nil, true
 	}
 	return brief.Words{Units: r.Units}.Say("%s uses at least %s of it", textfmt.Clip(t.Name, 60), least), main == nil || main.Topic == nil || *main.Topic != t.Name
