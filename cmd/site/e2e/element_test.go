@@ -134,7 +134,7 @@ func TestTenEmbedsShareOneDownload(t *testing.T) {
 					"element":   element(`scenario="`+scenario+`" view="answer"`, ""),
 				}[kind]
 			}
-			p := newTab(t).resize(1280, 6500).navigate(elementHost(t, s, body))
+			p := newProfile(t).resize(1280, 6500).navigate(elementHost(t, s, body))
 			for i := range 10 {
 				p.frame(fmt.Sprintf("retention.bytes=%dGiB", 10+i)).ready().waitText("#peak", fmt.Sprintf("%d.", 11+i))
 			}

@@ -210,8 +210,10 @@ func TestLoadingEmbedHidesTheDefaultAnswer(t *testing.T) {
 	s := serve(t)
 	s.hold(".wasm")
 	for fragment, visible := range map[string]bool{"": true, "#view=answer&theme=dark": true, "#v=1&retention.ms=1d": false} {
-		p := newTab(t).navigate(s.url + "embed/" + fragment)
-		assert.Equal(t, visible, p.is(`$("#peak").checkVisibility({visibilityProperty: true})`), fragment)
+		t.Run(fragment, func(t *testing.T) {
+			p := newTab(t).navigate(s.url + "embed/" + fragment)
+			assert.Equal(t, visible, p.is(`$("#peak").checkVisibility({visibilityProperty: true})`), fragment)
+		})
 	}
 }
 

@@ -34,7 +34,7 @@ func TestChangeUpdatesResultAndLink(t *testing.T) {
 	p.waitText("#spoken", "86.")
 	result := p.text("#sentence")
 
-	p = reusedTab(t).load(p.url())
+	p = newTab(t).load(p.url())
 	assert.Equal(t, result, p.text("#sentence"))
 	p.follow("#v=1&retention.ms=2d")
 	p.waitValue(field("retention.ms"), "2d")
@@ -259,16 +259,18 @@ func TestEmptiedField(t *testing.T) {
 		{"view=sizing&topic.produce=1MB/s&brokers=6", "racks", field("racks"), "none"},
 		{"view=service&service=apsaramq", "cleanup.period", "#f-cleanup-period", "10min"},
 	} {
-		p := visit(t, "#v=1&"+c.link+"&"+c.key+"=5")
-		p.typeOver(c.field, kb.Backspace)
-		p.waitLink("!" + c.key + "=")
-		p.press("6")
-		p.waitLink(c.key + "=6")
-		p.assertStillTyping("6")
-		p.press(kb.Backspace)
-		p.waitLink("!" + c.key + "=")
-		p.press(kb.Tab)
-		p.wait(`(typedInto.value || typedInto.placeholder) === `+quote(c.standard), `typedInto.outerHTML`)
+		t.Run(c.key, func(t *testing.T) {
+			p := visit(t, "#v=1&"+c.link+"&"+c.key+"=5")
+			p.typeOver(c.field, kb.Backspace)
+			p.waitLink("!" + c.key + "=")
+			p.press("6")
+			p.waitLink(c.key + "=6")
+			p.assertStillTyping("6")
+			p.press(kb.Backspace)
+			p.waitLink("!" + c.key + "=")
+			p.press(kb.Tab)
+			p.wait(`(typedInto.value || typedInto.placeholder) === `+quote(c.standard), `typedInto.outerHTML`)
+		})
 	}
 }
 
@@ -329,7 +331,7 @@ func TestQuickChangesAreAllKept(t *testing.T) {
 	detail(t)
 	p := visit(t, clusterLink)
 	for i := range 20 {
-		brokers, size := fmt.Sprint(5+i), fmt.Sprint(700+i, "GiB")
+		brokers, size := fmt.Sprint(5+i%2), fmt.Sprint(700+i, "GiB")
 		p.run(fmt.Sprintf(`$("#f-disk").focus(); setValue($("#f-disk"), %q);
 			await new Promise((done) => setTimeout(done, %d));
 			$("#f-brokers").focus(); setValue($("#f-brokers"), %q)`, size, 2*i, brokers))
@@ -357,15 +359,17 @@ func TestFloodOfEvents(t *testing.T) {
 func TestAnySettingIsReachableAsKeyAndValue(t *testing.T) {
 	detail(t)
 	for _, link := range []string{defaults, planLink} {
-		p := visit(t, link)
-		p.typeOver(field("overrides"), "preallocate=true log.roll.hours=2")
-		p.waitLink("preallocate=true", "log.roll.hours=2")
-		p.assertStillTyping("preallocate=true log.roll.hours=2")
-		assert.Less(t, p.count("#more-settings :is(input, select)"), 15)
-		p.typeOver(field("overrides"), "prealocate=true")
-		p.waitText(field("overrides")+"-err", "preallocate")
-		p.typeOver(field("overrides"), kb.Backspace)
-		p.waitLink("!preallocate", "!log.roll.hours")
+		t.Run(link, func(t *testing.T) {
+			p := visit(t, link)
+			p.typeOver(field("overrides"), "preallocate=true log.roll.hours=2")
+			p.waitLink("preallocate=true", "log.roll.hours=2")
+			p.assertStillTyping("preallocate=true log.roll.hours=2")
+			assert.Less(t, p.count("#more-settings :is(input, select)"), 15)
+			p.typeOver(field("overrides"), "prealocate=true")
+			p.waitText(field("overrides")+"-err", "preallocate")
+			p.typeOver(field("overrides"), kb.Backspace)
+			p.waitLink("!preallocate", "!log.roll.hours")
+		})
 	}
 }
 

@@ -74,7 +74,7 @@ extra_javascript:
 		shape  float64
 	}{{"light", 1280, 688.0 / 354}, {"dark", 390, 360.0 / 404}} {
 		t.Run(c.scheme, func(t *testing.T) {
-			p := newTab(t).resize(c.width, 900)
+			p := newProfile(t).resize(c.width, 900)
 			p.media("prefers-color-scheme", c.scheme)
 			s.takeRequests()
 			p.navigate(host.URL).until(inCard(5, "img") + "?.naturalWidth")
@@ -113,7 +113,7 @@ func TestMDX(t *testing.T) {
 	text, err := os.ReadFile(path)
 	require.NoError(t, err)
 
-	p := newTab(t).load(s.url + "#v=1&view=cluster&c-if=dir,0,,1,/%7Ba%7D*%3Cb%3E,1MiB;create,1,,new,30,3,1MiB/s")
+	p := newProfile(t).load(s.url + "#v=1&view=cluster&c-if=dir,0,,1,/%7Ba%7D*%3Cb%3E,1MiB;create,1,,new,30,3,1MiB/s")
 	p.click("#share")
 	p.toggle("share-theme", "dark")
 	p.wait(`$("#share-card")?.value.includes("theme=")`, `textOf(".card-section")`)

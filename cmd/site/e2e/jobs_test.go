@@ -15,7 +15,7 @@ func TestJobSendTheResult(t *testing.T) {
 	p.switchTo("sizing")
 	result := p.text("#sentence")
 	p.click("#share")
-	assert.Equal(t, result, reusedTab(t).load(p.export("#share-link-copy")).text("#sentence"))
+	assert.Equal(t, result, newTab(t).load(p.export("#share-link-copy")).text("#sentence"))
 	p.press(kb.Escape)
 
 	p.pasteAsFiles(logDirs)
@@ -34,5 +34,5 @@ func TestJobSendTheResult(t *testing.T) {
 	assert.Equal(t, report, p.export("#export-copy-report"))
 
 	// The address bar can still be copied.
-	reusedTab(t).load(p.url()).waitText("#notices", "does not have the plan")
+	newTab(t).load(p.url()).waitText("#notices", "does not have the plan")
 }

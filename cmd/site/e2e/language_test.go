@@ -71,7 +71,7 @@ func TestAllTextIsTranslatable(t *testing.T) {
 		"offline.html",
 	} {
 		t.Run(path, func(t *testing.T) {
-			want, got := visit(t, path).allow("favicon"), newTab(t).allow("favicon").load(translated.url+path)
+			want, got := visit(t, path).allow("favicon"), newProfile(t).allow("favicon").load(translated.url+path)
 			assert.Equal(t, "en-XA", eval[string](got, `document.documentElement.lang`))
 			texts := evalBody[[]pageText](got, pageTexts)
 			assert.Equal(t, plainWords(evalBody[[]pageText](want, pageTexts)), plainWords(texts))

@@ -12,7 +12,7 @@ import (
 
 func TestPhoneLayout(t *testing.T) {
 	detail(t)
-	p := reusedTab(t).resize(390, 800).load(siteURL() + defaults)
+	p := newTab(t).resize(390, 800).load(siteURL() + defaults)
 	assert.True(t, p.is(`$("#log-why").getBoundingClientRect().bottom < innerHeight`), "the sentence is on the first screen")
 
 	// The headline stays in view while the page scrolls, and covers nothing where there is no scrolling.
@@ -45,7 +45,7 @@ func TestEveryViewFitsEveryWidth(t *testing.T) {
 // A view shows its answer on about one and a half screens, and folds the rest.
 func TestViewsAreShort(t *testing.T) {
 	detail(t)
-	p := reusedTab(t).resize(1440, 900).load(siteURL())
+	p := newTab(t).resize(1440, 900).load(siteURL())
 	for link, limit := range map[string]int{
 		defaults: 1550, "#v=1&view=service&service=ibm-event-streams&storage=2TB&partitions=80&retention.bytes=40GiB": 1500,
 	} {
@@ -74,18 +74,20 @@ func TestPrintedReport(t *testing.T) {
 		fourHours + "&partitions=12&log.roll.hours=24":                                 {"5MiB/s", "50GiB", "4h", "12", "1d"},
 		defaults + "&preallocate=true&steps=2d%20retention.ms=2h;3d%20retention.ms=5h": {"1MiB/s", "true", "2d retention.ms=2h;3d retention.ms=5h"},
 	} {
-		p := visit(t, link)
-		p.run(`document.documentElement.dataset.theme = "dark"`)
-		assert.Equal(t, 1, p.printedPages(), link)
+		t.Run(link, func(t *testing.T) {
+			p := visit(t, link)
+			p.run(`document.documentElement.dataset.theme = "dark"`)
+			assert.Equal(t, 1, p.printedPages(), link)
 
-		p.resize(718, 1020) // the printable width
-		call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
-		assert.Empty(t, eval[[]string](p, `$$("button:not(.fig, .bare, .help), input[type=range], .pinned, dialog")`+visible+`.map((e) => e.outerHTML.slice(0, 80))`))
-		assert.True(t, p.is(`$$("#results tbody")`+visible+`.length && $$("#log-today path")`+visible+`.length`))
-		assert.Equal(t, "light", eval[string](p, `getComputedStyle(document.documentElement).colorScheme`))
-		assert.Equal(t, p.url(), p.text("#printed-link"))
-		assert.ElementsMatch(t, values, eval[[]string](p, `$$(".field :is(input, select)")`+visible+`
-			.filter((e) => e.scrollWidth <= e.clientWidth + 1).map((e) => e.value)`), "changed settings, printed in full")
+			p.resize(718, 1020) // the printable width
+			call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+			assert.Empty(t, eval[[]string](p, `$$("button:not(.fig, .bare, .help), input[type=range], .pinned, dialog")`+visible+`.map((e) => e.outerHTML.slice(0, 80))`))
+			assert.True(t, p.is(`$$("#results tbody")`+visible+`.length && $$("#log-today path")`+visible+`.length`))
+			assert.Equal(t, "light", eval[string](p, `getComputedStyle(document.documentElement).colorScheme`))
+			assert.Equal(t, p.url(), p.text("#printed-link"))
+			assert.ElementsMatch(t, values, eval[[]string](p, `$$(".field :is(input, select)")`+visible+`
+				.filter((e) => e.scrollWidth <= e.clientWidth + 1).map((e) => e.value)`), "changed settings, printed in full")
+		})
 	}
 }
 

@@ -30,7 +30,7 @@ const overlappingLabels = `$$(".log-row").flatMap((row) => {
 // Each example says on its first screen why the oldest segment is still there.
 func TestExamples(t *testing.T) {
 	detail(t)
-	p := reusedTab(t).resize(1440, 900).load(siteURL() + quietLink)
+	p := newTab(t).resize(1440, 900).load(siteURL() + quietLink)
 	links := eval[[]string](p, `$$(".examples a").map((a) => a.hash)`)
 	causes := []string{"still being written", "the log would be only", "dirty ratio", "lost its metadata", "newest record is only", "04:00", "newest record is only"}
 	require.Len(t, links, len(causes))

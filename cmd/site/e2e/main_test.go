@@ -109,12 +109,14 @@ func runTests(m *testing.M) (err error) {
 	return external.err()
 }
 
-// lessCompiling halves the CPU time of a page that runs only for seconds. Benchmarks do without it.
-var lessCompiling = []chromedp.ExecAllocatorOption{
+// lessWork halves the CPU time of a page that runs only for seconds. Benchmarks do without it.
+var lessWork = []chromedp.ExecAllocatorOption{
 	// V8 optimizes only the functions of a long calculation, and not all those that start the program.
 	chromedp.Flag("js-flags", "--wasm-tiering-budget=250000000"),
-	// The tabs of a profile share their compiled code; see [tab.keepProgram].
+	// The tabs of a profile share their compiled code; see [newKeeper].
 	chromedp.Flag("process-per-site", true),
+	// Chromium composes only what its window shows. The size of a page is emulated; see [tab.asWindow].
+	chromedp.WindowSize(200, 200),
 }
 
 // startChromium starts the shared browser. Every request that is not for loopback goes to proxy.
@@ -148,7 +150,7 @@ func startChromium(profile, proxy string) (stop func(), err error) {
 		chromedp.WSURLReadTimeout(timeout),
 	)
 	if flag.Lookup("test.bench").Value.String() == "" {
-		options = append(options, lessCompiling...)
+		options = append(options, lessWork...)
 	}
 	if os.Geteuid() == 0 {
 		options = append(options, chromedp.NoSandbox) // Chromium refuses to run as root otherwise

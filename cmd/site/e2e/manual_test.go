@@ -14,7 +14,7 @@ import (
 func TestManual(t *testing.T) {
 	detail(t)
 	axe, s := axeSource(t), serve(t)
-	p := newTab(t)
+	p := newProfile(t)
 	p.media("prefers-color-scheme", "light")
 	p.load(s.url).waitInstalled()
 	p.click("#theme")

@@ -25,7 +25,7 @@ const firstVisitCeiling = 6_800_000
 func TestFirstVisitDownloadsEachFileOnce(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	p := newTab(t).load(s.url + defaults)
+	p := newProfile(t).load(s.url + defaults)
 	p.waitInstalled()
 	p.waitChange("#peak", func() { p.fill("retention.ms", "1d") })
 	p.follow("#v=1&view=cluster")
@@ -85,7 +85,7 @@ func TestDamagedPackedProgramFallsBackToThePlainFile(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := serveCopy(t, dist, sitePath)
 			require.NoError(t, damage(s.dir))
-			p := newTab(t).allow("404").load(s.url + defaults)
+			p := newProfile(t).allow("404").load(s.url + defaults)
 			p.waitChange("#peak", func() { p.fill("retention.ms", "1d") })
 			p.waitInstalled()
 			assert.Positive(t, s.takeDownloads()["web/app.wasm"])
@@ -100,7 +100,7 @@ func TestDamagedPackedProgramFallsBackToThePlainFile(t *testing.T) {
 func TestOfflineAfterOneVisit(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	p := newTab(t).load(s.url + defaults)
+	p := newProfile(t).load(s.url + defaults)
 	p.waitInstalled()
 	// These two pages are cached on their first request.
 	p.navigate(s.url + "embed/" + withoutProgram)
@@ -134,7 +134,7 @@ func TestRunsUnderAnyPath(t *testing.T) {
 	exhaustive(t)
 	for _, path := range []string{"/", "/other/deep/calc/"} {
 		s := serveCopy(t, dist, path)
-		p := newTab(t).load(s.url + defaults)
+		p := newProfile(t).load(s.url + defaults)
 		p.waitInstalled()
 		for _, r := range s.takeRequests() {
 			assert.Less(t, r.status, 400, r.path)
@@ -147,7 +147,7 @@ func TestRunsUnderAnyPath(t *testing.T) {
 func TestInstallable(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	p := newTab(t).load(s.url + defaults)
+	p := newProfile(t).load(s.url + defaults)
 	p.waitInstalled()
 	assertStaysInside(p, s)
 	assertInstallable(p, s)
@@ -208,7 +208,7 @@ func assertInstallable(p *tab, s *site) {
 func TestOtherSitesCachesSurvive(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	p := newTab(t).navigate(s.url + withoutProgram)
+	p := newProfile(t).navigate(s.url + withoutProgram)
 	ours := "partsize " + s.url + " old"
 	others := []string{"app-1234", "partsize http://localhost/other/ 1"}
 	for _, name := range append(others, ours) {

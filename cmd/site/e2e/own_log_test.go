@@ -111,14 +111,16 @@ func TestHeadlinesLeadWithTheAnswer(t *testing.T) {
 func TestAListingOfOnePartitionOpensItsLog(t *testing.T) {
 	detail(t)
 	for _, page := range []string{"", quietLink} {
-		p := visit(t, page)
-		p.drop("ls.txt", `total 614400
--rw-r--r-- 1 kafka kafka 524288000 2026-03-05 09:00 00000000000004700000.log
--rw-r--r-- 1 kafka kafka 104857600 2026-03-05 21:00 00000000000005200000.log
-`)
-		p.waitText("#log-today", "4700000.log")
-		p.fill("retention.ms", "1d")
-		p.waitText(sentence, "stays for another 12 h")
+		t.Run(page, func(t *testing.T) {
+			p := visit(t, page)
+			p.drop("ls.txt", `total 614400
+	-rw-r--r-- 1 kafka kafka 524288000 2026-03-05 09:00 00000000000004700000.log
+	-rw-r--r-- 1 kafka kafka 104857600 2026-03-05 21:00 00000000000005200000.log
+	`)
+			p.waitText("#log-today", "4700000.log")
+			p.fill("retention.ms", "1d")
+			p.waitText(sentence, "stays for another 12 h")
+		})
 	}
 }
 

@@ -101,7 +101,7 @@ func TestPasteEverySample(t *testing.T) {
 	require.GreaterOrEqual(t, len(samples), 25)
 
 	s := serve(t)
-	p := newTab(t).load(s.url + defaults)
+	p := newProfile(t).load(s.url + defaults)
 	for _, path := range samples {
 		content, err := os.ReadFile(path)
 		require.NoError(t, err)
@@ -118,7 +118,7 @@ func TestPasteEverySample(t *testing.T) {
 func TestReaderOffline(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	p := newTab(t).withFocus().load(s.url + defaults)
+	p := newProfile(t).load(s.url + defaults)
 	p.waitInstalled()
 	p.click("#paste-open")
 	p.until(`await caches.match("web/packed-reader.wasm")`)
@@ -130,7 +130,7 @@ func TestReaderOffline(t *testing.T) {
 func TestReaderThatCannotBeLoaded(t *testing.T) {
 	detail(t)
 	s := serve(t)
-	p := newTab(t).allow("reader").load(s.url + defaults)
+	p := newProfile(t).allow("reader").load(s.url + defaults)
 	p.waitInstalled()
 	s.setOffline(true)
 	p.paste(strimziTopic)

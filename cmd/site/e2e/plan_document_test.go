@@ -101,7 +101,7 @@ func TestComingBackToAPlan(t *testing.T) {
 	first.reload().switchTo("sizing")
 	first.waitValue(field("brokers"), "7")
 
-	second := first.sibling().withFocus().load(s.url)
+	second := first.sibling().load(s.url)
 	second.waitText("#recent", "brokers=7")
 	second.click("#new a")
 	second.pressOn("#plan-continue a", kb.Enter)
@@ -118,29 +118,33 @@ func TestComingBackToAPlan(t *testing.T) {
 func TestAReloadRightAfterAKeyKeepsIt(t *testing.T) {
 	detail(t)
 	for link, key := range map[string]string{planLink + "&brokers=6": "brokers", defaults: "partitions"} {
-		p := visit(t, link)
-		p.run(`window.isFirstVisit = true; setValue($(` + quote(p.reveal(field(key))) + `), "17"); location.reload()`)
-		p.until(`!window.isFirstVisit`)
-		assert.Equal(t, "17", p.ready().value(field(key)))
-		p.waitLink(key + "=17")
+		t.Run(key, func(t *testing.T) {
+			p := visit(t, link)
+			p.run(`window.isFirstVisit = true; setValue($(` + quote(p.reveal(field(key))) + `), "17"); location.reload()`)
+			p.until(`!window.isFirstVisit`)
+			assert.Equal(t, "17", p.ready().value(field(key)))
+			p.waitLink(key + "=17")
 
-		// A link that is opened anew means what it says.
-		p.run(`window.isFirstVisit = true; setValue($(` + quote(field(key)) + `), "18"); location.href = "?again" + location.hash`)
-		p.until(`!window.isFirstVisit`)
-		assert.Equal(t, "17", p.ready().value(field(key)))
+			// A link that is opened anew means what it says.
+			p.run(`window.isFirstVisit = true; setValue($(` + quote(field(key)) + `), "18"); location.href = "?again" + location.hash`)
+			p.until(`!window.isFirstVisit`)
+			assert.Equal(t, "17", p.ready().value(field(key)))
+		})
 	}
 }
 
 func TestStorageThatIsFullOrDenied(t *testing.T) {
 	detail(t)
-	for _, script := range []string{
-		`for (let size = 1 << 23; size; size >>= 1) try { localStorage.setItem(size, "x".repeat(size)); } catch {}`,
-		`Object.defineProperty(window, "localStorage", {configurable: true, get() { throw new DOMException("", "SecurityError"); }})`,
+	for name, script := range map[string]string{
+		"full":   `for (let size = 1 << 23; size; size >>= 1) try { localStorage.setItem(size, "x".repeat(size)); } catch {}`,
+		"denied": `Object.defineProperty(window, "localStorage", {configurable: true, get() { throw new DOMException("", "SecurityError"); }})`,
 	} {
-		p := newTab(t).withFocus().beforeLoad(script).load(serve(t).url + planLink)
-		p.run(recordExports)
-		p.fill("topic.produce", "77MB/s")
-		assert.Contains(t, p.export("#notices [data-act=save-plan]"), "77MB/s")
+		t.Run(name, func(t *testing.T) {
+			p := newTab(t).beforeLoad(script).load(serve(t).url + planLink)
+			p.run(recordExports)
+			p.fill("topic.produce", "77MB/s")
+			assert.Contains(t, p.export("#notices [data-act=save-plan]"), "77MB/s")
+		})
 	}
 }
 

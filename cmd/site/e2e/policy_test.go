@@ -51,50 +51,52 @@ func TestPolicyIsEnforced(t *testing.T) {
 	detail(t)
 	s, other := serve(t), otherOrigin(t)
 	for _, path := range []string{"", "embed/"} {
-		p := newTab(t).allow("Content Security Policy", "violates the document's").navigate(s.url + path + withoutProgram)
-		directives := map[string]string{}
-		for directive := range strings.SplitSeq(eval[string](p, `$("meta[http-equiv=Content-Security-Policy]").content`), "; ") {
-			name, value, _ := strings.Cut(directive, " ")
-			directives[name] = value
-			assert.NotRegexp(t, `unsafe-inline|'unsafe-eval'|\*|http`, value, name)
-		}
-		assert.Subset(t, directives, map[string]string{
-			"default-src": "'none'", "script-src": "'self' 'wasm-unsafe-eval'", "style-src": "'self'",
-			"connect-src": "'self'", "form-action": "'none'",
-		})
-		assert.Zero(t, p.count("script:not([src]), style, body [style]"), "inline code")
-		assert.False(t, p.is(`$$("*").some((e) => e.getAttributeNames().some((name) => name.startsWith("on")))`), "inline handlers")
+		t.Run(path, func(t *testing.T) {
+			p := newTab(t).allow("Content Security Policy", "violates the document's").navigate(s.url + path + withoutProgram)
+			directives := map[string]string{}
+			for directive := range strings.SplitSeq(eval[string](p, `$("meta[http-equiv=Content-Security-Policy]").content`), "; ") {
+				name, value, _ := strings.Cut(directive, " ")
+				directives[name] = value
+				assert.NotRegexp(t, `unsafe-inline|'unsafe-eval'|\*|http`, value, name)
+			}
+			assert.Subset(t, directives, map[string]string{
+				"default-src": "'none'", "script-src": "'self' 'wasm-unsafe-eval'", "style-src": "'self'",
+				"connect-src": "'self'", "form-action": "'none'",
+			})
+			assert.Zero(t, p.count("script:not([src]), style, body [style]"), "inline code")
+			assert.False(t, p.is(`$$("*").some((e) => e.getAttributeNames().some((name) => name.startsWith("on")))`), "inline handlers")
 
-		p.run(`const other = ` + quote(other) + `;
-			window.blocked = new Set();
-			document.addEventListener("securitypolicyviolation", (e) => blocked.add(e.effectiveDirective));
-			const add = (tag, attributes, text) => {
-				const e = document.createElement(tag);
-				for (const [name, value] of Object.entries(attributes)) e.setAttribute(name, value);
-				e.textContent = text ?? "";
-				return document.body.appendChild(e);
-			};
-			add("script", {}, "window.injected = 1");
-			add("script", {src: other + "/x.js"});
-			add("p", {style: "color: red"});
-			add("style", {}, "body { color: red }");
-			add("img", {src: other + "/x.png"});
-			add("iframe", {src: other});
-			add("object", {data: other});
-			add("base", {href: other});
-			add("button", {onclick: "window.injected = 1"}).click();
-			setTimeout("window.injected = 1"); // eval itself is allowed in scripts from DevTools
-			await fetch(other, {mode: "no-cors"}).catch(() => {});
-			try { new WebSocket(other.replace("http", "ws")); } catch {}
-			navigator.sendBeacon(other, "x");
-			add("form", {action: other}).submit()`)
-		want := `connect-src form-action frame-src img-src object-src script-src script-src-attr script-src-elem style-src-attr style-src-elem`
-		if path == "" {
-			want += " base-uri"
-		}
-		p.until(quote(want)+`.split(" ").every((directive) => blocked.has(directive))`, `[...blocked]`)
-		assert.False(t, p.is(`window.injected`))
-		assert.Equal(t, s.url, eval[string](p, `new URL("./", document.baseURI).href`))
+			p.run(`const other = ` + quote(other) + `;
+				window.blocked = new Set();
+				document.addEventListener("securitypolicyviolation", (e) => blocked.add(e.effectiveDirective));
+				const add = (tag, attributes, text) => {
+					const e = document.createElement(tag);
+					for (const [name, value] of Object.entries(attributes)) e.setAttribute(name, value);
+					e.textContent = text ?? "";
+					return document.body.appendChild(e);
+				};
+				add("script", {}, "window.injected = 1");
+				add("script", {src: other + "/x.js"});
+				add("p", {style: "color: red"});
+				add("style", {}, "body { color: red }");
+				add("img", {src: other + "/x.png"});
+				add("iframe", {src: other});
+				add("object", {data: other});
+				add("base", {href: other});
+				add("button", {onclick: "window.injected = 1"}).click();
+				setTimeout("window.injected = 1"); // eval itself is allowed in scripts from DevTools
+				await fetch(other, {mode: "no-cors"}).catch(() => {});
+				try { new WebSocket(other.replace("http", "ws")); } catch {}
+				navigator.sendBeacon(other, "x");
+				add("form", {action: other}).submit()`)
+			want := `connect-src form-action frame-src img-src object-src script-src script-src-attr script-src-elem style-src-attr style-src-elem`
+			if path == "" {
+				want += " base-uri"
+			}
+			p.until(quote(want)+`.split(" ").every((directive) => blocked.has(directive))`, `[...blocked]`)
+			assert.False(t, p.is(`window.injected`))
+			assert.Equal(t, s.url, eval[string](p, `new URL("./", document.baseURI).href`))
+		})
 	}
 }
 
@@ -151,9 +153,11 @@ func TestMessagesAreIgnored(t *testing.T) {
 	}
 	s := serve(t)
 	for _, path := range []string{"", "embed/"} {
-		host := newTab(t).navigate(hostPage(t, iframe(s.url+path+"#retention.ms=1d", "")))
-		f := host.frame("retention.ms").allow(noServiceWorker).ready()
-		unchangedBy(f, func() { host.run(eachMessage + ` $("iframe").contentWindow.postMessage(data, "*")`) })
+		t.Run(path, func(t *testing.T) {
+			host := newTab(t).navigate(hostPage(t, iframe(s.url+path+"#retention.ms=1d", "")))
+			f := host.frame("retention.ms").allow(noServiceWorker).ready()
+			unchangedBy(f, func() { host.run(eachMessage + ` $("iframe").contentWindow.postMessage(data, "*")`) })
+		})
 	}
 	p := visit(t, "#retention.ms=1d")
 	p.waitInstalled()

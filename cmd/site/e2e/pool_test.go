@@ -2,77 +2,91 @@ package e2e
 
 import (
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/chromedp"
 )
 
-// idleTabs wait for the next test. Each has its own profile, which has downloaded and compiled the program.
-var idleTabs = make(chan *tab, 16)
+// idleProfiles wait for the next test. Each is represented by the tab that keeps its compiled program.
+var idleProfiles struct {
+	sync.Mutex
+	keepers []*tab
+}
 
-// visit opens a path of the built site in a reused tab, and waits until the page is usable. The page starts anew, with empty
-// storage. Tests of loading, the offline cache or updates need [newTab].
+// visit opens a path of the built site, and waits until the page is usable.
 func visit(t testing.TB, path string) *tab {
 	t.Helper()
-	return reusedTab(t).load(siteURL() + path)
+	return newTab(t).load(siteURL() + path)
 }
 
 // siteURL is the address that [visit] opens.
 func siteURL() string { return "http://localhost:" + sharedServer.Port() + sitePath }
 
-// reusedTab returns a blank tab, which goes to another test if this one passes.
-func reusedTab(t testing.TB) (p *tab) {
+// newTab opens a blank tab with empty storage, in a profile that goes to another test if this one passes. The profile has
+// installed the shared site and compiled the program. A site from [serve] is downloaded anew, but gets no service worker; that
+// needs [newProfile].
+func newTab(t testing.TB) *tab {
 	t.Helper()
-	select {
-	case p = <-idleTabs:
-		p.mu.Lock()
-		p.t = t
-		p.mu.Unlock()
-	default:
-		p = connect(t, chromium, chromedp.WithNewBrowserContext()).withFocus()
-	}
-	t.Cleanup(func() {
-		if p.report(); t.Failed() || p.hasScripts {
-			p.close()
+	keeper := takeProfile(t)
+	var origins []string
+	t.Cleanup(func() { // after the test's tabs have closed
+		if t.Failed() {
+			keeper.close()
 			return
 		}
-		p.keepProgram()
-		p.reset()
-		select {
-		case idleTabs <- p:
-		default:
-			p.close()
-		}
+		keeper.forget(origins)
+		idleProfiles.Lock()
+		defer idleProfiles.Unlock()
+		idleProfiles.keepers = append(idleProfiles.keepers, keeper)
 	})
-	return p
+	p := keeper.sibling()
+	t.Cleanup(func() { origins = p.visitedOrigins() })
+	return p.beforeLoad(`if (location.port !== "` + sharedServer.Port() + `" && window.ServiceWorkerContainer)
+		ServiceWorkerContainer.prototype.register = () => new Promise(() => {})`)
 }
 
-// keepProgram opens a second tab that holds the compiled program. V8 reuses the code of a module only while something
-// in the same process refers to it, so without this tab each page would compile the program again.
-func (p *tab) keepProgram() {
-	if p.keepsProgram {
-		return
+// takeProfile returns the keeper of the profile that was used last, because V8 has optimized the most there.
+func takeProfile(t testing.TB) *tab {
+	t.Helper()
+	idleProfiles.Lock()
+	n := len(idleProfiles.keepers)
+	if n == 0 {
+		idleProfiles.Unlock()
+		return newKeeper(t)
 	}
-	p.keepsProgram = true
-	keeper := connect(p.t, p.ctx).navigate(siteURL() + "web/icon.svg") // closes with p
-	keeper.run(`window.program = await WebAssembly.compileStreaming(fetch("app.wasm"))`)
+	keeper := idleProfiles.keepers[n-1]
+	idleProfiles.keepers = idleProfiles.keepers[:n-1]
+	idleProfiles.Unlock()
+
+	keeper.mu.Lock()
+	defer keeper.mu.Unlock()
+	keeper.t = t
+	return keeper
 }
 
-// reset removes what a test has left behind. The tab stays on the site, so that it keeps its process.
-func (p *tab) reset() {
-	p.navigate(siteURL() + "web/icon.svg").run(`sessionStorage.clear()`)
-	call(p, storage.ClearDataForOrigin, storage.ClearDataForOriginParams{
-		Origin: strings.TrimSuffix(siteURL(), sitePath), StorageTypes: "cookies,indexeddb,local_storage",
-	})
-	call(p, page.ResetNavigationHistory, cdp.Empty{})
-	call(p, emulation.ClearDeviceMetricsOverride, cdp.Empty{})
-	p.media()
+// newKeeper opens a new profile with a tab that holds the compiled program. V8 reuses the code of a module only while
+// something in the same process refers to it, so without this tab each page would compile the program again.
+func newKeeper(t testing.TB) *tab {
+	t.Helper()
+	keeper := connect(t, chromium, chromedp.WithNewBrowserContext()).navigate(siteURL() + "web/icon.svg")
+	keeper.run(`await navigator.serviceWorker.register("../app-worker.js")`)
+	keeper.waitInstalled()
+	keeper.run(`window.program = await WebAssembly.compileStreaming(fetch("app.wasm"))`)
+	return keeper
+}
 
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.problems, p.expected, p.onEvent = nil, []string{"/favicon.ico"}, nil // the browser asks for the icon of that picture
+// forget removes what a test has left in the tab's profile. A later test's server may get the same port.
+func (p *tab) forget(origins []string) {
+	for _, origin := range origins {
+		kinds := "cookies,indexeddb,local_storage" // the service worker of the shared site stays
+		if !strings.HasPrefix(siteURL(), origin+"/") {
+			kinds = "all"
+			call(p, network.ClearBrowserCache, cdp.Empty{})
+		}
+		call(p, storage.ClearDataForOrigin, storage.ClearDataForOriginParams{Origin: origin, StorageTypes: kinds})
+	}
 }

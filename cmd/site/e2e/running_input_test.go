@@ -24,7 +24,7 @@ func mixedSession() string {
 
 func TestThePasteStaysBesideItsAnswer(t *testing.T) {
 	journey(t)
-	p := reusedTab(t).resize(1440, 900).load(siteURL())
+	p := newTab(t).resize(1440, 900).load(siteURL())
 	p.switchTo("running")
 	p.waitFocus(pasteField)
 	p.pasteAt(pasteField, mixedSession())
@@ -56,7 +56,7 @@ func TestThePasteStaysBesideItsAnswer(t *testing.T) {
 
 func TestAPhoneShowsTheAnswerAfterAPaste(t *testing.T) {
 	detail(t)
-	axe, p := axeSource(t), reusedTab(t).resize(390, 500).load(siteURL()+runningLink+"&files=none")
+	axe, p := axeSource(t), newTab(t).resize(390, 500).load(siteURL()+runningLink+"&files=none")
 	p.assertAccessible(axe, "light", 390)
 	p.resize(390, 500).run(`$("footer").scrollIntoView()`)
 	p.pasteAt("body", mixedSession())

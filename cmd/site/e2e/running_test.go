@@ -89,7 +89,7 @@ func TestRunningCluster(t *testing.T) {
 	p.press(kb.Escape)
 	assert.True(t, strings.HasSuffix(p.url(), runningLink))
 	assert.NotContains(t, eval[string](p, `JSON.stringify([localStorage, sessionStorage, await indexedDB.databases()])`), "orders")
-	reusedTab(t).load(p.url()).waitFor("#running-is-example")
+	newTab(t).load(p.url()).waitFor("#running-is-example")
 
 	p.click("#check-services")
 	p.waitText("#running-services", "Confluent Cloud")
@@ -105,7 +105,7 @@ func whatIf(key string) string { return `[name="what-if:` + key + `"]` }
 
 func TestJobWhatIfOnTheExample(t *testing.T) {
 	detail(t)
-	p := reusedTab(t).resize(1440, 900).load(siteURL() + runningLink)
+	p := newTab(t).resize(1440, 900).load(siteURL() + runningLink)
 	p.waitText("#hardware", "after a reassignment")
 	assert.Regexp(t, `each disk needs [56]\.\d+ TiB\. At the upper end .* 6\.\d+ TiB\. Today's disks need 9 brokers`, p.text("#hardware"))
 	assert.LessOrEqual(t, eval[int](p, `document.documentElement.scrollHeight`), 2200)

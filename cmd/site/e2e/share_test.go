@@ -65,12 +65,14 @@ func TestReportedFrameHeights(t *testing.T) {
 	const tiered = "produce=1MB/s&remote.storage.enable=true&retention.ms=30d&rlmm.config.remote.log.metadata.topic.retention.ms=7d"
 	const listener = `<script>heights = []; onmessage = ({data}) => data["datawrapper-height"] && heights.push(data["datawrapper-height"].partsize)</script>`
 	for fragment, most := range map[string]int{"view=sizing&view=summary&" + largeTopic: 768, "view=metadata&" + tiered: 1948, "view=tiered&" + tiered: 4500} {
-		host := newTab(t).navigate(hostPage(t, listener+`<iframe width="640" src="`+siteURL()+`embed/#v=1&`+fragment+`"></iframe>`))
-		host.frame("/embed/").ready()
-		host.until("heights.length")
-		for _, height := range eval[[]int](host, "heights") {
-			assert.True(t, 400 < height && height <= most, "%d px for %s", height, fragment)
-		}
+		t.Run(fragment, func(t *testing.T) {
+			host := newTab(t).navigate(hostPage(t, listener+`<iframe width="640" src="`+siteURL()+`embed/#v=1&`+fragment+`"></iframe>`))
+			host.frame("/embed/").ready()
+			host.until("heights.length")
+			for _, height := range eval[[]int](host, "heights") {
+				assert.True(t, 400 < height && height <= most, "%d px for %s", height, fragment)
+			}
+		})
 	}
 }
 

@@ -80,21 +80,25 @@ func TestStartPageOpensARunningCluster(t *testing.T) {
 
 func TestStartPageBeforeTheProgramStarts(t *testing.T) {
 	detail(t)
-	s, p := loading(t, "")
-	p.run(`setTimeout(() => $("#new a").click())`)
-	p.until(`document.documentElement.dataset.of === "sizing" && $("#sentence")?.checkVisibility()`)
-	s.release()
-	p.ready().click(".brand")
-	p.waitText("#loop", "4 d 5 h") // this visit did not begin with the prerendered figures
-
-	s, p = loading(t, "")
-	p.drop("dirs.txt", logDirs)
-	s.release()
-	p.ready().waitText("#outputs", "dirs.txt")
-
+	t.Run("a click", func(t *testing.T) {
+		s, p := loading(t, "")
+		p.run(`setTimeout(() => $("#new a").click())`)
+		p.until(`document.documentElement.dataset.of === "sizing" && $("#sentence")?.checkVisibility()`)
+		s.release()
+		p.ready().click(".brand")
+		p.waitText("#loop", "4 d 5 h") // this visit did not begin with the prerendered figures
+	})
+	t.Run("a dropped file", func(t *testing.T) {
+		s, p := loading(t, "")
+		p.drop("dirs.txt", logDirs)
+		s.release()
+		p.ready().waitText("#outputs", "dirs.txt")
+	})
 	// The reader of a link is not offered questions that are about to disappear.
-	s, p = loading(t, "#v=1&produce=1MiB/s&retention.ms=1d")
-	assert.True(t, p.is(`$(".sketch").checkVisibility() && !$("#new").checkVisibility()`))
-	s.release()
-	p.ready().waitText("#peak", "86.")
+	t.Run("a link", func(t *testing.T) {
+		s, p := loading(t, "#v=1&produce=1MiB/s&retention.ms=1d")
+		assert.True(t, p.is(`$(".sketch").checkVisibility() && !$("#new").checkVisibility()`))
+		s.release()
+		p.ready().waitText("#peak", "86.")
+	})
 }

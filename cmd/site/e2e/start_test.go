@@ -23,16 +23,18 @@ const visibleContent = `$$("main :is(h2, h3, p, dt, dd, label, button, input, se
 func TestPrerenderedPage(t *testing.T) {
 	detail(t)
 	for path, want := range map[string]string{"": newPlanDisk, "partition.html": "678 MiB", "embed/": "594 GiB"} {
-		s, p := loading(t, path)
-		assert.Contains(t, p.text("main"), want)
-		assert.True(t, p.is(`$("#app-wasm-loader").offsetHeight < 60 && getComputedStyle($("#app-wasm-loader")).pointerEvents === "none"`),
-			"the progress indicator covers nothing")
-		prerendered := eval[[]string](p, visibleContent)
-		p.run(`const label = $("#app-wasm-loader-label");
-			new MutationObserver(() => { window.progress = label.textContent; }).observe(label, {childList: true})`)
-		s.release()
-		assert.Equal(t, prerendered, eval[[]string](p.ready(), visibleContent), path)
-		assert.Contains(t, eval[string](p, `progress`), "100")
+		t.Run(path, func(t *testing.T) {
+			s, p := loading(t, path)
+			assert.Contains(t, p.text("main"), want)
+			assert.True(t, p.is(`$("#app-wasm-loader").offsetHeight < 60 && getComputedStyle($("#app-wasm-loader")).pointerEvents === "none"`),
+				"the progress indicator covers nothing")
+			prerendered := eval[[]string](p, visibleContent)
+			p.run(`const label = $("#app-wasm-loader-label");
+				new MutationObserver(() => { window.progress = label.textContent; }).observe(label, {childList: true})`)
+			s.release()
+			assert.Equal(t, prerendered, eval[[]string](p.ready(), visibleContent), path)
+			assert.Contains(t, eval[string](p, `progress`), "100")
+		})
 	}
 }
 
@@ -44,33 +46,35 @@ func TestPrerenderedAnswerWhileTheWorkerIsLate(t *testing.T) {
 		drawings = `$$("main [role=img]").filter((e) => e.checkVisibility({contentVisibilityAuto: true}) && !e.closest(".stale")).length`
 	)
 	for _, page := range []string{"sizing.html", "cluster.html", "service.html", "partition.html", "tiered.html", "embed/"} {
-		s := serve(t)
-		static := newTab(t).navigate(s.url + page + withoutProgram)
-		prerendered, drawn := eval[string](static, headline), eval[int](static, drawings)
-		require.NotEmpty(t, prerendered, page)
-		require.NotZero(t, drawn, page)
+		t.Run(page, func(t *testing.T) {
+			s := serve(t)
+			static := newTab(t).navigate(s.url + page + withoutProgram)
+			prerendered, drawn := eval[string](static, headline), eval[int](static, drawings)
+			require.NotEmpty(t, prerendered, page)
+			require.NotZero(t, drawn, page)
 
-		s.hold("web/worker.js")
-		// Without time for the first render, only the prerendered responses can fill it.
-		p := newTab(t).beforeLoad(`const now = performance.now.bind(performance);
-			let skipped = 0;
-			performance.now = () => now() + (document.getElementById("app-wasm-loader") ? skipped += 300 : skipped);`).navigate(s.url + page)
-		p.until(started)
-		p.run(`await nextFrame(); await nextFrame()`)
-		assert.Equal(t, prerendered, eval[string](p, headline), page)
-		assert.Equal(t, drawn, eval[int](p, drawings), page)
-		assert.NotContains(t, eval[string](p, `textOf("main")`), "Simulating…", page)
-		s.release()
-		assert.Equal(t, prerendered, eval[string](p.ready(), headline), page)
-
-		if page == "sizing.html" {
-			other := serve(t)
-			other.hold("web/worker.js")
-			p = newTab(t).navigate(other.url + page + "#v=1&topic.produce=77MB/s&retention.ms=9d")
+			s.hold("web/worker.js")
+			// Without time for the first render, only the prerendered responses can fill it.
+			p := newTab(t).beforeLoad(`const now = performance.now.bind(performance);
+				let skipped = 0;
+				performance.now = () => now() + (document.getElementById("app-wasm-loader") ? skipped += 300 : skipped);`).navigate(s.url + page)
 			p.until(started)
-			assert.NotEqual(t, prerendered, eval[string](p, headline))
-			other.release()
-		}
+			p.run(`await nextFrame(); await nextFrame()`)
+			assert.Equal(t, prerendered, eval[string](p, headline), page)
+			assert.Equal(t, drawn, eval[int](p, drawings), page)
+			assert.NotContains(t, eval[string](p, `textOf("main")`), "Simulating…", page)
+			s.release()
+			assert.Equal(t, prerendered, eval[string](p.ready(), headline), page)
+
+			if page == "sizing.html" {
+				other := serve(t)
+				other.hold("web/worker.js")
+				p = newTab(t).navigate(other.url + page + "#v=1&topic.produce=77MB/s&retention.ms=9d")
+				p.until(started)
+				assert.NotEqual(t, prerendered, eval[string](p, headline))
+				other.release()
+			}
+		})
 	}
 }
 
@@ -78,11 +82,13 @@ func TestPrerenderedAnswerWhileTheWorkerIsLate(t *testing.T) {
 func TestPrerenderedViews(t *testing.T) {
 	detail(t)
 	for view, content := range map[string]string{"tiered": "#log-today svg", "service": "#breakdown", "cluster": "#picture .slot"} {
-		s, p := loading(t, view+".html#v=1&retention.ms=3d")
-		assert.NotZero(t, p.count(content), view)
-		s.release()
-		p.ready().waitFor("main[data-view=" + view + "]")
-		assert.Equal(t, s.url+"#v=1&retention.ms=3d&view="+view, p.url())
+		t.Run(view, func(t *testing.T) {
+			s, p := loading(t, view+".html#v=1&retention.ms=3d")
+			assert.NotZero(t, p.count(content), view)
+			s.release()
+			p.ready().waitFor("main[data-view=" + view + "]")
+			assert.Equal(t, s.url+"#v=1&retention.ms=3d&view="+view, p.url())
+		})
 	}
 }
 
@@ -156,7 +162,7 @@ func TestSecondVisit(t *testing.T) {
 	detail(t)
 	const indicatorVisible = `getComputedStyle(document.getElementById("app-wasm-loader")).visibility === "visible"`
 	s := serve(t)
-	p := newTab(t).beforeLoad(`
+	p := newProfile(t).beforeLoad(`
 		const instantiate = WebAssembly.instantiate, held = new Promise((resolve) => { window.start = resolve; });
 		WebAssembly.instantiate = (...args) => held.then(() => instantiate(...args));`).navigate(s.url)
 	require.True(t, p.is(indicatorVisible))

@@ -15,6 +15,7 @@ import (
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/css"
+	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
@@ -26,12 +27,12 @@ import (
 )
 
 // timeout ends a wait that would otherwise hang. It is far longer than any step needs, even on a
-// busy machine that runs a second stage of .ci/run. PARTSIZE_TIMEOUT=10s shortens it while you work on a failing test.
+// busy machine. PARTSIZE_TIMEOUT=10s shortens it while you work on a failing test.
 var timeout = func() time.Duration {
 	if d, err := time.ParseDuration(os.Getenv("PARTSIZE_TIMEOUT")); err == nil {
 		return d
 	}
-	return 5 * time.Minute
+	return 2 * time.Minute
 }()
 
 // withoutProgram is the query that shows the prerendered page and does not start the program.
@@ -46,31 +47,30 @@ type tab struct {
 	ctx   context.Context
 	close func()
 
-	hasScripts   bool // from beforeLoad, so no other test can reuse the tab
-	keepsProgram bool // see keepProgram
-
 	mu       sync.Mutex
 	problems []string  // console errors and external requests
 	expected []string  // substrings of problems that the test allows
+	origins  []string  // of the pages that it has shown
 	onEvent  func(any) // an extra listener, or nil
 }
 
-// newTab opens a blank tab in a new profile, without cache, storage or service worker.
-func newTab(t testing.TB) *tab {
+// newProfile opens a blank tab in a new profile, without cache, storage, service worker or compiled code. Its first page costs
+// several times as much as one in [newTab].
+func newProfile(t testing.TB) *tab {
 	t.Helper()
-	return attach(t, chromium, chromedp.WithNewBrowserContext()).withFocus()
+	return attach(t, chromium, chromedp.WithNewBrowserContext()).asWindow()
 }
 
 // sibling opens a blank tab in the same profile.
 func (p *tab) sibling() *tab {
 	p.t.Helper()
-	return attach(p.t, p.ctx).withFocus()
+	return attach(p.t, p.ctx).asWindow()
 }
 
-// withFocus makes the page behave as the focused one, although other tests have windows open.
-func (p *tab) withFocus() *tab {
+// asWindow makes the page behave as in a focused window of a desktop, although other tests have windows open.
+func (p *tab) asWindow() *tab {
 	call(p, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
-	return p
+	return p.resize(1280, 757)
 }
 
 // frame waits for the cross-site frame whose URL contains part.
@@ -106,8 +106,9 @@ func connect(t testing.TB, parent context.Context, options ...chromedp.ContextOp
 	p := &tab{t: t}
 	p.ctx, p.close = chromedp.NewContext(parent, append(options, chromedp.WithListener(p.listen))...)
 	require.NoError(t, chromedp.Do(p.ctx)) // a timeout here would limit the tab's whole life
-	// No test reads style sheets or the bodies of responses through DevTools, which would copy them all.
+	// No test reads nodes, style sheets or the bodies of responses through DevTools, which would copy them all.
 	call(p, css.Disable, cdp.Empty{})
+	call(p, dom.Disable, cdp.Empty{})
 	call(p, network.Enable, network.EnableParams{MaxTotalBufferSize: new(int64(1)), MaxResourceBufferSize: new(int64(1))})
 	return p
 }
@@ -137,6 +138,10 @@ func (p *tab) listen(event any) {
 		p.onEvent(event)
 	}
 	switch e := event.(type) {
+	case *page.EventFrameNavigated:
+		if origin := e.Frame.SecurityOrigin; strings.HasPrefix(origin, "http:") && !slices.Contains(p.origins, origin) {
+			p.origins = append(p.origins, origin)
+		}
 	case *runtime.EventExceptionThrown:
 		message := e.ExceptionDetails.Text
 		if x := e.ExceptionDetails.Exception; x != nil {
@@ -160,6 +165,12 @@ func (p *tab) listen(event any) {
 			p.problems = append(p.problems, "external request: "+e.Request.URL)
 		}
 	}
+}
+
+func (p *tab) visitedOrigins() []string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.Clone(p.origins)
 }
 
 // anyError is a substring of every problem.
@@ -280,7 +291,6 @@ func (p *tab) until(expression string, details ...string) {
 // beforeLoad adds a script that runs in every document of the tab, before the document's own.
 func (p *tab) beforeLoad(script string) *tab {
 	p.t.Helper()
-	p.hasScripts = true
 	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 	return p
 }

@@ -54,6 +54,8 @@ func TestSizingSolvesForTheThroughput(t *testing.T) {
 func TestEmbeddedChartLabelsItsExample(t *testing.T) {
 	detail(t)
 	for _, part := range []string{"chart", "film", "table"} {
-		visit(t, "embed/#v=1&retention.ms=1d&view="+part).waitText("[data-part]", "Example at 1")
+		t.Run(part, func(t *testing.T) {
+			visit(t, "embed/#v=1&retention.ms=1d&view="+part).waitText("[data-part]", "Example at 1")
+		})
 	}
 }

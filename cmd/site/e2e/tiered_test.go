@@ -61,7 +61,7 @@ func TestMetadataCheck(t *testing.T) {
 
 func TestOutageIsEditedInAnEmbed(t *testing.T) {
 	detail(t)
-	p := reusedTab(t).resize(1440, 1000).load(siteURL() + "embed/" + tieredLink)
+	p := newTab(t).resize(1440, 1000).load(siteURL() + "embed/" + tieredLink)
 	p.drag(".grip.chosen", 100)
 	p.waitLink("!steps=6d%20remote-down", "remote-down%2018h")
 	p.waitChange("#findings", func() { p.drag(`.edge-hit[data-part=to]`, 60) })

@@ -53,7 +53,7 @@ func TestUpdate(t *testing.T) {
 	detail(t)
 	next := nextVersion(t)
 	s := serveCopy(t, dist, sitePath)
-	p := newTab(t).load(s.url + defaults)
+	p := newProfile(t).load(s.url + defaults)
 	p.waitInstalled()
 
 	s.deploy(next)
@@ -98,7 +98,7 @@ func releasedSite(t *testing.T, commit string) string {
 func updateFrom(t *testing.T, commit string) {
 	s := serveCopy(t, releasedSite(t, commit), sitePath)
 
-	p := newTab(t).load(s.url + "#v=1&produce=5MiB/s&retention.ms=2d")
+	p := newProfile(t).load(s.url + "#v=1&produce=5MiB/s&retention.ms=2d")
 	p.waitInstalled()
 	p.activate("#theme")
 	p.activate("#share")
@@ -169,7 +169,7 @@ func TestStaleHTTPCacheDoesNotMixVersions(t *testing.T) {
 	next := nextVersion(t)
 	s := serveCopy(t, dist, sitePath)
 	s.hold("app-worker.js")
-	p := newTab(t).load(s.url + defaults)
+	p := newProfile(t).load(s.url + defaults)
 	s.deploy(next)
 	s.release()
 	p.waitInstalled()
@@ -182,7 +182,7 @@ func TestAlteredFilesAreNotCached(t *testing.T) {
 	s := serveCopy(t, dist, sitePath)
 	appendToFile(t, filepath.Join(s.dir, "web", "style.css"), blueOutline)
 	s.hold("app-worker.js")
-	p := newTab(t).load(s.url + defaults)
+	p := newProfile(t).load(s.url + defaults)
 	p.run(`navigator.serviceWorker.register("app-worker.js").then(() => { window.registered = true; })`)
 	s.release()
 	p.until(`window.registered && await navigator.serviceWorker.getRegistration().then((r) => !(r?.installing || r?.waiting || r?.active))`)

@@ -1,3 +1,0 @@
-package estimate
-
-var SizeOf = sizeOf
