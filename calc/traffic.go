@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -44,11 +45,23 @@ func parseWeights(text string, week bool) ([]int64, *FieldError) {
 	return weights, wrong.Err()
 }
 
-// parseSeries parses times and rates in time order, separated by commas, semicolons or line breaks.
-func parseSeries(text string) ([]ratePoint, *FieldError) {
+// validSeries remembers recent series, because each scenario of a search checks and reads thousands of entries again.
+var validSeries = memo.New(16<<20, func(text string, points []ratePoint) int { return len(text) + 64*len(points) + 200 })
+
+// parseSeries parses times and rates in time order, separated by commas, semicolons or line breaks. The caller must not
+// change the points.
+func parseSeries(text string) (points []ratePoint, err *FieldError) {
 	if strings.TrimSpace(text) == "" {
 		return nil, nil
 	}
+	points = validSeries.GetComplete(text, func() ([]ratePoint, bool) {
+		points, err = parseRatePoints(text)
+		return points, err == nil
+	})
+	return points, err
+}
+
+func parseRatePoints(text string) ([]ratePoint, *FieldError) {
 	var points []ratePoint
 	var kind Rate // the seriesKind of points
 	wrong := units.NewListErrors(text)
