@@ -74,6 +74,7 @@ func buildReleasedSource(r release) error {
 	if err := os.WriteFile(dir+".json", overlay, 0o644); err != nil {
 		return err
 	}
-	_, err = output(workingTree, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", dir+".json", "-o", dir+".exe", pkg)
+	// This compiles the package. Linking it would take as long, and could not fail.
+	_, err = output(workingTree, "go", "list", "-export", "-trimpath", "-buildvcs=false", "-overlay", dir+".json", pkg)
 	return err
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/units"
@@ -77,7 +78,7 @@ func (w written) list() snapshot.Log {
 			log.Segments = append(log.Segments, snapshot.Segment{Base: base, Bytes: units.Bytes(end-base) * 1000, Modified: min(at+hour, now)})
 		}
 	}
-	log.Bytes = estimate.SizeOf(log.Segments)
+	log.Bytes = sizeOf(log.Segments)
 	return log
 }
 
@@ -244,7 +245,7 @@ func TestExtremeNumbers(t *testing.T) {
 			for _, base := range ascending() {
 				log.Segments = append(log.Segments, snapshot.Segment{Base: units.Offset(base), Bytes: units.Bytes(max(draw(), 0)), Modified: units.Millis(draw())})
 			}
-			log.Bytes = estimate.SizeOf(log.Segments)
+			log.Bytes = sizeOf(log.Segments)
 			p.Logs = []snapshot.Log{log}
 		}
 		assertConsistent(t, s)
@@ -268,4 +269,12 @@ func TestRecordsWithOldTimestampsAreTraffic(t *testing.T) {
 		assert.InEpsilon(t, 864, int64(topic.Records.Mean), 0.05)
 		assert.Less(t, int64(topic.Records.High), int64(2*864))
 	}
+}
+
+// sizeOf returns the size that a snapshot reports for a log with these segments.
+func sizeOf(segments []snapshot.Segment) (total units.Bytes) {
+	for _, s := range segments {
+		total = intmath.Add(total, s.Bytes)
+	}
+	return total
 }

@@ -1,3 +1,3 @@
-package estimate
+package estimate_test
 
 import _ "github.com/partsize/partsize/calc/internal/base/testseed"

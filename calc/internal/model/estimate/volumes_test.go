@@ -1,10 +1,11 @@
-package estimate
+package estimate_test
 
 import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -38,6 +39,6 @@ func TestVolumes(t *testing.T) {
 			b.LogDirs = append(b.LogDirs, snapshot.LogDir{Path: d.path, Total: new(1000 * G), Usable: &d.usable})
 			s.Topics[0].Partitions = append(s.Topics[0].Partitions, snapshot.Partition{ID: int32(i), Logs: []snapshot.Log{log}})
 		}
-		assert.Len(t, volumesOf(s), c.volumes, name)
+		assert.Len(t, estimate.New(s).Volumes, c.volumes, name)
 	}
 }
