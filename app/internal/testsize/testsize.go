@@ -17,6 +17,14 @@ func Pick[T any](small, full T) T {
 	return small
 }
 
+// Draws returns how many cases a slow sweep tries. make test-full tries all, and .ci/run the first quarter.
+func Draws(small, all int) int {
+	if os.Getenv("PARTSIZE_TESTS") == "exhaustive" {
+		return all
+	}
+	return Pick(small, max(small, all/4))
+}
+
 // Slow skips a test that takes seconds, unless the full counts are selected.
 func Slow(t interface{ Skip(...any) }) {
 	if !Full() {

@@ -28,25 +28,31 @@ func setDefault(name, value string) {
 	}
 }
 
+// checksAreGiven reports whether the command line has -rapid.checks.
+func checksAreGiven() (given bool) {
+	flag.Visit(func(f *flag.Flag) { given = given || f.Name == "rapid.checks" })
+	return given
+}
+
 // CheckTimes checks a property n times with the full counts, and a hundredth as often otherwise. -rapid.checks overrides n.
 // CheckTimes sets that flag, so the test must not be parallel.
 func CheckTimes(t *testing.T, n int, property func(*rapid.T)) {
 	t.Helper()
-	given := false
-	flag.Visit(func(f *flag.Flag) { given = given || f.Name == "rapid.checks" })
-	if !given {
+	if !checksAreGiven() {
 		defer setDefault("rapid.checks", flag.Lookup("rapid.checks").Value.String())
 		setDefault("rapid.checks", strconv.Itoa(testsize.Pick(max(n/20, 5), n)))
 	}
 	rapid.Check(t, property)
 }
 
-// CheckFew is rapid.Check for a slow property. With the small counts, it stops when n draws have passed.
+// CheckFew is rapid.Check for a slow property. It stops when n draws have passed with the small counts, and when a quarter
+// of rapid's 100 have with the full counts. -rapid.checks overrides both.
 func CheckFew(t *testing.T, n int, property func(*rapid.T)) {
 	t.Helper()
-	passed, failed := 0, false
+	n = testsize.Draws(n, 100)
+	passed, failed, isLimited := 0, false, !checksAreGiven()
 	rapid.Check(t, func(t *rapid.T) {
-		if passed >= n && !failed && !testsize.Full() {
+		if passed >= n && !failed && isLimited {
 			return
 		}
 		defer func() { failed = failed || t.Failed() }() // rapid then runs the property again, to shrink the input
