@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
+	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/heapprofiler"
 	"github.com/chromedp/cdproto/network"
@@ -39,10 +41,12 @@ const observers = `
 		for (const e of list.getEntries()) observed.longestTask = Math.max(observed.longestTask, e.duration);
 	}).observe({type: "longtask", buffered: true});`
 
-// benchTab returns a tab with the observers, and without the network events of DevTools, which slow a page down.
+// benchTab returns a tab with the observers, and without the DevTools domains that slow a page down.
 func benchTab(b *testing.B) *tab {
 	p := newProfile(b).beforeLoad(observers)
-	call(p, network.Disable, cdp.Empty{})
+	for _, disable := range []cdp.Command[cdp.Empty, cdp.Empty]{network.Disable, css.Disable, dom.Disable} {
+		call(p, disable, cdp.Empty{})
+	}
 	b.ReportMetric(0, "ns/op") // hides the column
 	return p
 }

@@ -15,7 +15,6 @@ import (
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/css"
-	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
@@ -106,9 +105,8 @@ func connect(t testing.TB, parent context.Context, options ...chromedp.ContextOp
 	p := &tab{t: t}
 	p.ctx, p.close = chromedp.NewContext(parent, append(options, chromedp.WithListener(p.listen))...)
 	require.NoError(t, chromedp.Do(p.ctx)) // a timeout here would limit the tab's whole life
-	// No test reads nodes, style sheets or the bodies of responses through DevTools, which would copy them all.
+	// No test reads style sheets or the bodies of responses through DevTools, which would copy them all.
 	call(p, css.Disable, cdp.Empty{})
-	call(p, dom.Disable, cdp.Empty{})
 	call(p, network.Enable, network.EnableParams{MaxTotalBufferSize: new(int64(1)), MaxResourceBufferSize: new(int64(1))})
 	return p
 }
