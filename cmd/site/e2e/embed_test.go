@@ -36,7 +36,7 @@ func iframe(url, attributes string) string {
 // embed opens another site's page with one embed, and returns the page and the frame.
 func embed(t *testing.T, s *site, fragment, attributes string) (host, frame *tab) {
 	t.Helper()
-	host = newTab(t).navigate(hostPage(t, "<main><h1>Host</h1>"+iframe(s.url+"embed/"+fragment, attributes)+"</main>"))
+	host = newProfile(t).navigate(hostPage(t, "<main><h1>Host</h1>"+iframe(s.url+"embed/"+fragment, attributes)+"</main>"))
 	return host, host.frame("/embed/").ready()
 }
 

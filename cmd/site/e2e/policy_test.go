@@ -126,7 +126,7 @@ func TestInputIsNotStored(t *testing.T) {
 	}
 
 	// An embed stores nothing at all.
-	p = newTab(t).load(serve(t).url + "embed/#view=answer,form")
+	p = newProfile(t).load(serve(t).url + "embed/#view=answer,form")
 	p.fill("segment.ms", secret)
 	p.waitLink(secret)
 	for kind, entries := range eval[map[string][]string](p, stored) {
