@@ -71,6 +71,8 @@ type Tried struct {
 type Request struct {
 	Question, Help   string
 	Setting, Command string // Command may have several lines, whose output is one file
+	// Script reports that the request is for the output of collect.sh. Help then says where to run it, and Command is empty.
+	Script bool
 
 	Choice *BrokerChoice // nil unless the request is for the broker of a file
 }
@@ -112,6 +114,7 @@ type Gap struct {
 	Setting string `json:"-"` // the first key to enter, as key or topic:key
 	Command string `json:"-"` // a complete command line, which may have placeholders
 	Advice  string `json:"-"`
+	Script  bool   `json:"-"` // the output of collect.sh completes it
 }
 
 func gapOf(g gap.Gap, decides bool) Gap {
@@ -121,6 +124,8 @@ func gapOf(g gap.Gap, decides bool) Gap {
 		out.Setting = strings.TrimPrefix(g.Next.Topic+":"+g.Next.Key, ":")
 	case gap.Command, gap.KafkaTool:
 		out.Command = g.Next.CommandLine()
+	case gap.Script:
+		out.Script = true
 	case gap.Advice, gap.Task:
 		out.Advice = g.Next.Text
 	}

@@ -25,6 +25,9 @@ type Observation struct {
 
 // Reading is how the files were read, and what that leaves open.
 type Reading struct {
+	// Collected has the output of collect.sh that counts for each broker.
+	Collected []Collected
+
 	Outputs []inventory.Output
 	// Unreadable are the errors of the files that were left out.
 	Unreadable []Unreadable

@@ -13,6 +13,7 @@ const (
 	KafkaTool             // a command line of Kafka's tools without its --bootstrap-server
 	Flag                  // a flag of the CLI, which the page does not have
 	Task                  // words that tell the user to do something other than add input
+	Script                // running collect.sh on a broker; see [Collect]
 )
 
 // Next is the step that completes a gap. The zero value is no step.
@@ -58,3 +59,6 @@ func Advise(text string) Next { return Next{Kind: Advice, Text: text} }
 
 // Do returns a step that adds no input, such as a review.
 func Do(text string) Next { return Next{Kind: Task, Text: text} }
+
+// Collect returns the step of running collect.sh on a broker. Its text is the command that saves the script.
+func Collect() Next { return Next{Kind: Script, Text: "partsize scan --script > collect.sh"} } //text:no
