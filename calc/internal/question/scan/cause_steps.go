@@ -2,13 +2,11 @@ package scan
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -46,63 +44,6 @@ func (a *adviser) awaitMove(c *cause) *FirstStep {
 	r, _ := c.topic.largestWhere(isMovingReplica)
 	return a.removes(c, FirstWait, fmt.Sprintf("Wait until %s has moved, and scan again.", r.name()),
 		"If its copy does not catch up, raise replica.alter.log.dirs.io.max.bytes.per.second on the broker, or cancel the move.")
-}
-
-func (a *adviser) moveStrays(c *cause) *FirstStep {
-	offline := fmt.Sprintf("Stopping %s takes its partitions offline, unless they have another replica in sync.", brokerName(a.d.dir.Broker))
-	level := a.levelWithout(c.today)
-	switch kind := c.finding.kind; {
-	case kind == snapshot.KindFuture:
-		return a.removes(c, FirstCheck, c.finding.Next)
-	case kind == unassigned:
-		return a.removes(c, FirstWait, c.finding.Next)
-	case kind == snapshot.KindDelete:
-		step := a.removes(c, FirstWait, fmt.Sprintf("Scan again in a minute. Kafka should remove the -delete directories, which brings the disk to %s.", level),
-			"If they remain, look for errors in the broker's log.", offline, "Stop it only to move them off the volume.")
-		step.within = calc.Minute
-		return step
-	}
-	return a.removes(c, FirstMoveFiles, sentences(offline, fmt.Sprintf("Stop it, move the -stray directories off the volume, and start it. That brings the disk to %s.", level)),
-		"Each may be the only copy. Delete one only if its topic was deleted on purpose, or its partition is in sync elsewhere.")
-}
-
-func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
-	m, v := a.model, a.d.dir.volume
-	size, broker := a.Units.Size(c.today), brokerName(v.dirs[0].Broker)
-	switch files := m.otherFiles(v); {
-	case m.platform == inMSK:
-		return a.makeRoom()
-	case v.hiddenFromDu() > c.today/2:
-		step := a.removes(c, FirstCheck, fmt.Sprintf("Run this as root on %s, to find deleted files that are still open.", broker),
-			"Their space is freed when their process closes them. If that is the broker, make room before you restart it.")
-		step.Commands, step.typed = []string{openFilesCommand}, openFilesCommand
-		return step
-	case sizeOf(files) > c.today/2:
-		freed := min(sizeOf(files), c.today)
-		check := fmt.Sprintf("Check who uses %s.", m.largestEntries(files))
-		if slices.ContainsFunc(files, func(e snapshot.Entry) bool { return e.Modified == 0 }) { // du does not show what is below a name
-			check = sentences(check, "A directory with a meta.properties is Kafka's, and must stay.")
-		}
-		step := a.removes(c, FirstMoveFiles, sentences(check, fmt.Sprintf("Moving the other data off the volume brings it to %s.", a.levelWithout(freed))),
-			"An open file frees nothing until it is closed.")
-		step.enough = freed >= a.need
-		return step
-	}
-	if dirs := (place{v.dirs[0].Broker, v.dirs[0].LogDir}).otherLogDirs(); sizeOf(dirs) > c.today/2 {
-		return a.removes(c, FirstCheck, fmt.Sprintf("Check whether a broker or controller has %s in log.dirs or metadata.log.dir.", m.largestEntries(dirs)),
-			"If so, add the output of ls -lR --full-time for it. If not, move it off the volume, but do not delete it: its partitions may be the only copy.")
-	}
-	if d := v.dirs[0]; totalOf(d.Broker, d.Mount) > 0 { // du has already run
-		return a.removes(c, FirstCheck, fmt.Sprintf("Look for the %s below the largest directories that du shows.", size),
-			"If one has partitions, it is a log directory: add the output of ls -lR --full-time for it.")
-	}
-	commands := v.searchCommands()
-	if id := idOf(v.dirs[0].Broker); id != nil && len(m.Brokers) > 1 {
-		commands = slices.Insert(commands, 0, idCommand(*id))
-	}
-	return a.removes(c, FirstCheck, fmt.Sprintf("To find the %s, run this on %s, and add its output.", size, broker),
-		"Common causes are application logs and stray replicas, which retention does not delete.",
-		fmt.Sprintf("If it finds too little, %s lists deleted files that are still open.", openFilesCommand)).asking(commands...)
 }
 
 // deleteExpired offers the change that lets Kafka delete a topic's expired records, if the input shows that no other record is deleted.

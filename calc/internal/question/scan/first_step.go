@@ -8,7 +8,6 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -111,17 +110,8 @@ func (a *adviser) withPrecautions(step *FirstStep, done *cause) *FirstStep {
 	if earliest != nil && *earliest < step.within || earliest == nil && a.d.Verdict != Fits && isNearlyFull {
 		step.Text = sentences("Throttle or pause the producers first.", step.Text)
 	}
-	var small []string
-	for i := range a.causes {
-		if c := &a.causes[i]; c != done && c.finding.kind == snapshot.KindStray && !c.finding.Minor {
-			small = append(small, fmt.Sprintf("%s of stray replicas", a.Units.Size(c.today)))
-		}
-	}
-	if files := a.model.otherFiles(a.d.dir.volume); (done == nil || done.id != NotInReplicas) && millionths(sizeOf(files), valueOf(a.d.Capacity)) >= minorBelow {
-		small = append(small, a.model.largestEntries(files))
-	}
-	if isNearlyFull && small != nil {
-		step.Note = sentences(step.Note, fmt.Sprintf("Also check whether you can move %s off the volume.", strings.Join(small, ", and ")))
+	if isNearlyFull {
+		step.Note = sentences(step.Note, a.smallerGains(done))
 	}
 	return step.finished()
 }

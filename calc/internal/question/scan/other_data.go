@@ -1,15 +1,12 @@
 package scan
 
 import (
-	"cmp"
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
@@ -17,15 +14,6 @@ import (
 )
 
 // This file explains the space on a volume that its replicas do not need.
-
-// isAbandoned reports whether a directory holds a stray or a deleted replica, or the copy of a move that has stalled.
-func isAbandoned(e snapshot.Entry, now calc.Millis) bool {
-	return e.Kind == snapshot.KindStray || e.Kind == snapshot.KindDelete && e.Bytes > 0 ||
-		e.Kind == snapshot.KindFuture && e.Modified > 0 && now-e.Modified > calc.Day
-}
-
-// unassigned is the kind of a replica that its broker still has open, although it is not assigned to it.
-const unassigned = "unassigned"
 
 // spaceFindings returns the findings about abandoned replicas and other files on a volume.
 func (m *model) spaceFindings(v *volume) (all []Finding) {
@@ -125,6 +113,14 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 		}
 	}
 	return f
+}
+
+// explainOtherData returns the evidence for a finding about other data that is to blame. The first step names the files.
+func (m *model) explainOtherData(f *Finding) string {
+	if m.candidateDirs(f.volume) != nil || f.volume.hiddenFromDu() > f.bytes/2 {
+		return f.Evidence
+	}
+	return fmt.Sprintf("Replicas use %s of that disk.", m.units.Size(m.storedOn(f.volume)))
 }
 
 const openFilesCommand = "lsof +L1" //text:no
@@ -269,41 +265,3 @@ func (m *model) largestEntries(entries []snapshot.Entry) string {
 	}
 	return firstOf(names, 2)
 }
-
-// strayDirectory returns the finding for abandoned replicas of one kind.
-func (m *model) strayDirectory(d *logDir, strays []snapshot.Entry) Finding {
-	bytes := sizeOf(strays)
-	size, list := m.units.Size(bytes), m.largestEntries(strays)
-	f := Finding{
-		ID: StrayDirectory, Broker: idOf(d.Broker), Path: &d.Path, subject: d.name(), bytes: bytes, volume: d.volume, kind: strays[0].Kind,
-		Title:    fmt.Sprintf("Stray replicas use %s in %s", size, d.name()),
-		short:    brief.Title(fmt.Sprintf("Stray replicas use %s", size)),
-		Cause:    "The broker is no longer a replica of these partitions, and Kafka does not delete their directories.",
-		Evidence: fmt.Sprintf(textfmt.Plural(len(strays), "The directory is %s.", "The directories are %s."), list),
-		Next: "Was the topic deleted, or the replica reassigned, on purpose? If not, keep the directory, which may be the only copy. " +
-			"If so, stop the broker, delete the directory, and start it. " +
-			"A running broker keeps the files open, so deleting them would free nothing.",
-		Minor: millionths(bytes, cmp.Or(d.volume.total, d.volume.replicas)) < minorBelow,
-	}
-	if match := partitionDirectory.FindStringSubmatch(strays[0].Name); match != nil {
-		f.Topic = &match[1]
-		f.Commands = []string{m.tool("kafka-topics.sh", "--describe", "--topic", match[1])}
-	}
-	switch f.kind {
-	case snapshot.KindFuture:
-		f.Title = fmt.Sprintf("A stalled move between log directories uses %s in %s", size, d.name())
-		f.short = brief.Title(fmt.Sprintf("A stalled move uses %s", size))
-		f.Cause = "The broker has not written to its copy for over a day, but still has it open."
-		f.Next, f.Commands = advice.CancelMove, nil
-	case snapshot.KindDelete:
-		f.Title = fmt.Sprintf("Deleted replicas still use %s in %s", size, d.name())
-		f.short = brief.Title(fmt.Sprintf("Deleted replicas still use %s", size))
-		f.Cause = "The broker renames the directory of a deleted replica to -delete, and removes it after log.segment.delete.delay.ms."
-		f.Next = "Scan again in a minute. If the directories remain, look for errors in the broker's log."
-	case unassigned:
-		f.Next = "Scan again, because a reassignment may just have ended. A restart of the broker marks the replica as stray."
-	}
-	return f
-}
-
-var partitionDirectory = regexp.MustCompile(`^(.+)-\d+(?:\.[\w-]+-(?:stray|future|delete))?$`) //text:no

@@ -90,14 +90,8 @@ func (r *Result) addReading(own *brief.Entry) {
 	default:
 		only = append(only, w.Say("in the output that was read"))
 	}
-	var causes []brief.Part
-	others := m.otherVolumes()
-	if len(others) > 0 && r.Failure == nil && r.pressed() == nil && own.Headline.Fact != nil && scaled(int64(1000), others[0].Used, others[0].Size) >= nearlyFull {
-		only = append(only, w.Say("but %s is %s full", m.volumeName(others[0]), format.Share(others[0].Used, others[0].Size)))
-		causes = append(causes, w.Say("no log directory is known on %s", calc.Printable(others[0].Mount)))
-		others = others[1:]
-	}
-	causes = append(causes, brief.Text(m.describeOthers(others)))
+	but, causes := r.aboutOtherVolumes(own)
+	only = append(only, but...)
 	if twins := m.in.Reading.Twins; len(twins) > 0 {
 		causes = append(causes, w.Say("the output in %s counts as another host, because nothing shows that it is the same", m.whereIs(twins[0])))
 	}
@@ -115,33 +109,6 @@ func (r *Result) addReading(own *brief.Entry) {
 		own.Holds.Only = append(slices.Clip(own.Holds.Only), only...)
 	}
 	own.Causes = append(causes, own.Causes...)
-}
-
-// otherVolumes returns the volumes above the usage limit on which no file shows a log directory, the fullest first.
-func (m *model) otherVolumes() []observe.OtherVolume {
-	others := slices.DeleteFunc(slices.Clone(m.in.Reading.Others), func(v observe.OtherVolume) bool { return v.Used <= m.limit().Of(v.Size) })
-	share := func(v observe.OtherVolume) int64 { return scaled(int64(1_000_000), v.Used, v.Size) }
-	slices.SortStableFunc(others, func(a, b observe.OtherVolume) int { return descending(share(a), share(b)) })
-	return others
-}
-
-func (m *model) volumeName(v observe.OtherVolume) string {
-	if len(m.Brokers) > 1 {
-		return calc.Printable(name(m.Broker(v.Broker), v.Mount))
-	}
-	return calc.Printable(v.Mount)
-}
-
-// describeOthers returns the sentence for the result of [model.otherVolumes], or "".
-func (m *model) describeOthers(others []observe.OtherVolume) string {
-	if len(others) == 0 {
-		return ""
-	}
-	var names []string
-	for _, v := range others {
-		names = append(names, fmt.Sprintf("%s (%s)", m.volumeName(v), format.Share(v.Used, v.Size)))
-	}
-	return fmt.Sprintf("Also above the limit, with no known log directory: %s.", firstOf(names, 3))
 }
 
 // readingObstacle returns why the way in which the input was read forbids a deletion, or "".

@@ -2,7 +2,6 @@ package scan
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
@@ -272,10 +271,8 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 		return []brief.Part{brief.Text(f.Cause), brief.Text(f.Evidence)}
 	case !r.blamesFinding() || f != r.causes[0].finding || f.isOfPlacement():
 		return nil
-	case f.ID == NotInReplicas && r.model.candidateDirs(f.volume) != nil:
-		return []brief.Part{brief.Text(f.Evidence)}
-	case f.ID == NotInReplicas && f.volume.hiddenFromDu() <= f.bytes/2: // the first step names the files
-		return []brief.Part{brief.Text(fmt.Sprintf("Replicas use %s of that disk.", r.Units.Size(r.model.storedOn(f.volume))))}
+	case f.ID == NotInReplicas:
+		return []brief.Part{brief.Text(r.model.explainOtherData(f))}
 	}
 	return []brief.Part{brief.Text(f.Evidence)}
 }

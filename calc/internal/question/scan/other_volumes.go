@@ -1,0 +1,53 @@
+package scan
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file names the volumes of df on which no file shows a log directory.
+
+// aboutOtherVolumes returns what the headline of an entry, and the sentences below it, say about them.
+func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part) {
+	m, w := r.model, brief.Words{Units: r.Units}
+	others := m.otherVolumes()
+	if len(others) > 0 && r.Failure == nil && r.pressed() == nil && own.Headline.Fact != nil && scaled(int64(1000), others[0].Used, others[0].Size) >= nearlyFull {
+		only = append(only, w.Say("but %s is %s full", m.volumeName(others[0]), format.Share(others[0].Used, others[0].Size)))
+		causes = append(causes, w.Say("no log directory is known on %s", calc.Printable(others[0].Mount)))
+		others = others[1:]
+	}
+	causes = append(causes, brief.Text(m.describeOthers(others)))
+	return only, causes
+}
+
+// otherVolumes returns the volumes above the usage limit on which no file shows a log directory, the fullest first.
+func (m *model) otherVolumes() []observe.OtherVolume {
+	others := slices.DeleteFunc(slices.Clone(m.in.Reading.Others), func(v observe.OtherVolume) bool { return v.Used <= m.limit().Of(v.Size) })
+	share := func(v observe.OtherVolume) int64 { return scaled(int64(1_000_000), v.Used, v.Size) }
+	slices.SortStableFunc(others, func(a, b observe.OtherVolume) int { return descending(share(a), share(b)) })
+	return others
+}
+
+func (m *model) volumeName(v observe.OtherVolume) string {
+	if len(m.Brokers) > 1 {
+		return calc.Printable(name(m.Broker(v.Broker), v.Mount))
+	}
+	return calc.Printable(v.Mount)
+}
+
+// describeOthers returns the sentence for the result of [model.otherVolumes], or "".
+func (m *model) describeOthers(others []observe.OtherVolume) string {
+	if len(others) == 0 {
+		return ""
+	}
+	var names []string
+	for _, v := range others {
+		names = append(names, fmt.Sprintf("%s (%s)", m.volumeName(v), format.Share(v.Used, v.Size)))
+	}
+	return fmt.Sprintf("Also above the limit, with no known log directory: %s.", firstOf(names, 3))
+}
