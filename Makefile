@@ -3,7 +3,7 @@
 #   make run           build the site and serve it; prints the address
 #   make test          the tests of every package and the browser journeys; installs Chromium with apt-get if it is missing
 #   make site          the static site, in dist/; PO=app/text/de.po builds it in that language
-#   make lint          gofmt, go vet, staticcheck, eslint and tsc; installs Node.js and npm with apt-get if they are missing
+#   make lint          gofmt, go vet, staticcheck, eslint, tsc and ShellCheck; installs Node.js, npm and ShellCheck with apt-get if they are missing
 #
 #   make dist          release archives of the site and the CLI, with checksums, in build/release/
 #   make test-quick    the tests of what decides a status, a finding or a fix
@@ -43,7 +43,7 @@ NESTED := $(E2E) cmd/compat
 # Compiling, linking and the tests need little memory, so fewer garbage collections save time.
 export GOGC ?= 400
 
-.PHONY: run site dist test test-quick test-native test-wasm test-e2e test-language test-full fuzz lint lint-go lint-js js-tools \
+.PHONY: run site dist test test-quick test-native test-wasm test-e2e test-language test-full fuzz lint lint-go lint-js lint-sh js-tools \
 	compat bench conformance update catalogue inline FORCE
 
 run: site
@@ -142,7 +142,10 @@ js-tools: .ci/js/node_modules/.package-lock.json
 	@.ci/need.sh npm >/dev/null
 	cd .ci/js && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
 
-lint: lint-go lint-js
+lint: lint-go lint-js lint-sh
+
+lint-sh:
+	shellcheck=$$(.ci/need.sh shellcheck) && "$$shellcheck" cmd/internal/collectscript/collect.sh
 
 lint-js:
 	.ci/lint-js.sh

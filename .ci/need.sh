@@ -1,5 +1,5 @@
 #!/bin/sh
-# need.sh TOOL prints the path of chromium, webkit (its WebDriver), node or npm. A missing tool is
+# need.sh TOOL prints the path of chromium, webkit (its WebDriver), node, npm, shellcheck, dash or busybox. A missing tool is
 # installed with apt-get if possible; otherwise the script says how to install it and fails.
 # Everything but the path goes to standard error.
 set -eu
@@ -36,13 +36,28 @@ find_npm() {
 	command -v npm
 }
 
+find_shellcheck() {
+	command -v shellcheck
+}
+
+find_dash() {
+	command -v dash
+}
+
+find_busybox() {
+	command -v busybox
+}
+
 case "${1:-}" in
 chromium) package="chromium fonts-dejavu-core" hint="install Chromium or Chrome, or set CHROMIUM to its path" ;;
 webkit) package="webkit2gtk-driver xvfb fonts-dejavu-core" hint="install WebKitGTK's WebKitWebDriver and Xvfb" ;;
 node) package=nodejs hint="install Node.js 18.18 or later" ;;
 npm) package=npm hint="install npm" ;;
+shellcheck) package=shellcheck hint="install ShellCheck" ;;
+dash) package=dash hint="install dash" ;;
+busybox) package=busybox hint="install BusyBox" ;;
 *)
-	say "usage: need.sh chromium|webkit|node|npm"
+	say "usage: need.sh chromium|webkit|node|npm|shellcheck|dash|busybox"
 	exit 2
 	;;
 esac

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -18,17 +19,20 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/cmd/internal/collectscript"
 	"github.com/partsize/partsize/cmd/partsize/internal/collect"
 )
 
 const scanHelp = `usage: partsize scan --bootstrap-server HOST:PORT [key=value …] [FLAGS]
        partsize scan FILE … [key=value …] [FLAGS]
+       partsize scan --script > collect.sh
 
 Shows what uses the disks of a running cluster, whether that is normal, when
 they are full, and how to free space. A scan takes about ten seconds. It fetches
 no record and changes nothing. Partsize prints commands, and never runs them.
 
-Without a connection, pass a saved snapshot, or any of these:
+Without a connection, run the read-only script collect.sh on each broker, and
+pass its outputs. A scan also reads a saved snapshot, or any of these:
   the output of ls -lR --full-time and df -B1 on a broker's log directories
   the output of df, of du -s LOG_DIR/*, or of ls -l on one partition
   the output of kafka-topics.sh, kafka-configs.sh or kafka-log-dirs.sh
@@ -53,6 +57,8 @@ moves a replica.
   --command-config FILE the client.properties that kafka-topics.sh uses
   --save FILE           write the snapshot, which every command reads; - writes
                         it to standard output instead of the answer
+  --script              print collect.sh; see
+                        ` + manualSite + `collect.html
   --free SIZE           rank the ways to free this much in one log directory
   --on BROKER:PATH      the log directory for --free (default: one that has
                         failed, or else the fullest)
@@ -64,6 +70,8 @@ moves a replica.
 
 Examples:
   partsize scan --bootstrap-server kafka-1:9092 --save snapshot.json
+  ssh kafka-1 sudo sh < collect.sh > kafka-1.txt
+  partsize scan kafka-1.txt
   partsize scan snapshot.json --free 200GiB --on 2:/data/a
   partsize scan snapshot.json orders:retention.ms=3d
 
@@ -86,9 +94,13 @@ func scan(t *terminal, args []string) error {
 	flags.StringVar(&q.On, "on", "", "")
 	t.screenFlags(flags)
 	save, free := flags.String("save", "", ""), flags.String("free", "", "")
+	script := flags.Bool("script", false, "")
 	others, err := parseArguments(flags, args)
 	if err != nil {
 		return t.asked(err, scanHelp)
+	}
+	if *script {
+		return t.printScript(flags, others)
 	}
 	format, err := output.value()
 	if err != nil {
@@ -135,6 +147,16 @@ func scan(t *terminal, args []string) error {
 		format = ""
 	}
 	return t.write(a, format, a.Status == answer.Fails)
+}
+
+// printScript prints collect.sh. It rejects other arguments, which would seem to change the script.
+func (t *terminal) printScript(flags *flag.FlagSet, others []string) error {
+	if flags.NFlag() > 1 || len(others) > 0 {
+		return bad("run partsize scan --script > collect.sh, and pass options to the script itself; see "+manualSite+"collect.html",
+			"--script accepts no other flag, file or setting")
+	}
+	_, err := io.WriteString(t.out, collectscript.Text)
+	return err
 }
 
 // checkScanFlags sets the size to free, and returns the mistakes in the flags.

@@ -18,6 +18,7 @@ import (
 	"github.com/tdewolff/minify/v2/js"
 
 	"github.com/partsize/partsize/app"
+	"github.com/partsize/partsize/cmd/internal/collectscript"
 )
 
 // options says what goes into the site, and where it goes.
@@ -113,6 +114,7 @@ func build(o options) (version string, err error) {
 		"robots.txt":   []byte("User-agent: *\nAllow: /\n"),
 		".nojekyll":    nil, // GitHub Pages: publish the files as they are
 	}
+	files[collectscript.Name] = []byte(collectscript.Text)
 	maps.Copy(files, parts)
 	if o.reader != "" {
 		reader, err := os.ReadFile(o.reader)

@@ -19,6 +19,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/partsize/partsize/app"
+	"github.com/partsize/partsize/cmd/internal/collectscript"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
@@ -148,6 +149,8 @@ func TestWorkerListsTheFiles(t *testing.T) {
 		}
 	}
 	assert.Contains(t, kept, appWasm)
+	assert.Contains(t, kept, "collect.sh", "offline, the link would otherwise save the page under the script's name")
+	assert.Equal(t, collectscript.Text, all["collect.sh"])
 	list = regexp.MustCompile(`(?s)const later = (\{.*?\});`).FindStringSubmatch(read(t, dir, workerFile))
 	require.NotNil(t, list)
 	var later map[string]string

@@ -175,7 +175,7 @@ func contentType(name string) string {
 		return "image/svg+xml"
 	case ".png":
 		return "image/png"
-	case ".txt", ".properties":
+	case ".txt", ".properties", ".sh": // GitHub Pages has browsers save a .sh file, so the service worker also sets this type
 		return "text/plain; charset=utf-8"
 	}
 	return "application/octet-stream"

@@ -18,7 +18,7 @@ func TestHostAnswersLikeGitHubPages(t *testing.T) {
 	dir := t.TempDir()
 	for name, content := range map[string]string{
 		"index.html": "the page", "404.html": "nothing here", "help.html": "help",
-		"web/app.wasm": "wasm", "web/icon.png": "png", "sub/index.html": "below",
+		"web/app.wasm": "wasm", "web/icon.png": "png", "sub/index.html": "below", "collect.sh": "script",
 	} {
 		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o755))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(content), 0o644))
@@ -37,6 +37,7 @@ func TestHostAnswersLikeGitHubPages(t *testing.T) {
 		{"GET", "/x/sub/", 200, "text/html; charset=utf-8", "below"},
 		{"GET", "/x/web/app.wasm", 200, "application/wasm", "wasm"},
 		{"GET", "/x/web/icon.png", 200, "image/png", "png"},
+		{"GET", "/x/collect.sh", 200, "text/plain; charset=utf-8", "script"},
 		{"HEAD", "/x/", 200, "text/html; charset=utf-8", ""},
 		{"GET", "/x/nope/", 404, "text/html; charset=utf-8", "nothing here"},
 		{"GET", "/x/web/", 404, "text/html; charset=utf-8", "nothing here"},
