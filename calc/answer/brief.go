@@ -53,6 +53,7 @@ type Remedy struct {
 	Loss     string // the expired records or older values that it removes, or ""
 	Note     string // conditions
 	Command  string // if not "", Text is about this command, whose output is further input
+	Check    string // if not "", Text is about this command, which only reads; its output is no input
 	Balances bool   // the change is placement=balanced
 	// Free and On are those of the [Scan] that lists the ways to free this disk. Free is 0 if there is none.
 	Free   calc.Bytes
@@ -72,6 +73,7 @@ type Request struct {
 	Question, Help   string
 	Setting, Command string // Command may have several lines, whose output is one file
 	// Script reports that the request is for the output of collect.sh. Help then says where to run it, and Command is empty.
+	// Setting or Choice may be set too.
 	Script bool
 
 	Choice *BrokerChoice // nil unless the request is for the broker of a file
@@ -151,19 +153,20 @@ func (a *Answer) Brief() Brief {
 		WhatIfLead: b.WhatIfLead, Lead: b.Lead, Gist: cmp.Or(b.Gist, a.Summary), Folded: b.Folded,
 	}
 	if r := b.Remedy; r != nil {
-		out.Remedy = &Remedy{Text: r.Text, Loss: r.Loss, Note: r.Note, Balances: r.Balances, Free: r.Free, On: r.On, InFree: r.InFree, Command: r.Command}
+		out.Remedy = &Remedy{Text: r.Text, Loss: r.Loss, Note: r.Note, Balances: r.Balances, Free: r.Free, On: r.On, InFree: r.InFree, Command: r.Command, Check: r.Check}
 	}
 	if b.Tried != nil {
 		out.Tried = new(Tried(*b.Tried))
 	}
 	if scanned, isScan := a.Detail.(*scan.Result); isScan && b.Request != nil {
 		r := scan.RequestOf(scanned)
-		var commands []string
-		for _, c := range r.Commands {
-			commands = append(commands, c.CommandLine())
-		}
-		out.Request = &Request{
-			Question: r.Question, Help: r.Instruction(), Setting: gapOf(gap.Gap{Next: r.Next}, false).Setting, Command: strings.Join(commands, "\n"),
+		out.Request = &Request{Question: r.Question, Help: r.Instruction(), Setting: gapOf(gap.Gap{Next: r.Value}, false).Setting, Script: r.Script}
+		if !r.Script {
+			var commands []string
+			for _, c := range r.Commands {
+				commands = append(commands, c.CommandLine())
+			}
+			out.Request.Command = strings.Join(commands, "\n")
 		}
 		if r.File != "" {
 			out.Request.Choice = &BrokerChoice{File: r.File, Brokers: r.Brokers}

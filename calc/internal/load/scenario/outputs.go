@@ -51,7 +51,6 @@ func gapOfSkipped(n inventory.Notice) gap.Gap {
 	where := InFile(n.Subject, n.File)
 	return gap.Gap{
 		Missing: fmt.Sprintf("the skipped %s", where), Of: n.File, Next: gap.Advise("see the warnings"), Aside: true,
-		Says: fmt.Sprintf("Partsize skipped %s, so the sizes or configs may be incomplete.", where),
 	}
 }
 

@@ -104,6 +104,9 @@ func (a *adviser) checkCleaner(c *cause) *FirstStep {
 	step := a.followFinding(c, fmt.Sprintf("Look for errors of the log cleaner on %s, and add the output.", brokerName(a.d.dir.Broker)),
 		"Do not delete the topic's files, which hold current state.")
 	step.asks = len(step.Commands) > 0
+	if step.asks && !a.model.hasCompleteFile(a.d.dir.Broker) && a.model.BootstrapServer == "" { // those show the broker's config
+		step.Text = sentences(step.Text, "If there are none, check that log.cleaner.enable is not false.")
+	}
 	if room := a.roomForCleaner(c.topic); room > 0 {
 		step.Note = sentences(step.Note, fmt.Sprintf("Make %s of room before any restart, because a start on a full disk can erase records.", a.Units.Size(room)))
 	}

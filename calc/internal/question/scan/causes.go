@@ -247,9 +247,13 @@ func (d *LogDir) expectedPeak() calc.Bytes {
 	return valueOf(d.VolumePeak)
 }
 
-// clause returns a finding as the second half of a headline, whose first half names the disk.
-func (f *Finding) clause() brief.Part {
-	return cmp.Or(f.fact, f.short, brief.Part(brief.Title(f.Title)))
+// reason returns a finding as the second half of a headline, whose first half names the disk.
+func (f *Finding) reason() brief.Reason {
+	reason := brief.Reason{Cause: cmp.Or(f.fact, f.short, brief.Part(brief.Title(f.Title))), Stays: true}
+	if f.Topic != nil {
+		reason.Short = brief.Words{}.Say("the cause is topic %s", calc.Printable(*f.Topic))
+	}
+	return reason
 }
 
 func (*model) wholeReplica(r *replica) calc.Bytes { return r.size() }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -107,5 +108,21 @@ func (m *model) suspectedStall(t *topic) *Finding {
 			smallest.partition.ID, m.units.Size(smallest.Bytes))
 	}
 	m.onBroker(f, "Look for errors of the log cleaner. Do not delete these files or set a retention: they hold current state.", cleanerErrors)
+	if m.cleanerIsOff(largest.dir.Broker) {
+		m.blameCleanerConfig(f, largest.dir.Broker)
+	}
 	return f
+}
+
+// blameCleanerConfig completes the finding for a broker whose log cleaner is switched off. Such a cleaner logs no error.
+func (m *model) blameCleanerConfig(f *Finding, b *snapshot.Broker) {
+	off, on := "log.cleaner.enable=false", "log.cleaner.enable=true"
+	if m.brokerValue(b, "log.cleaner.enable") != "false" {
+		off, on = "log.cleaner.threads=0", "log.cleaner.threads=1"
+	} else if m.brokerValue(b, "log.cleaner.threads") == "0" {
+		on = "log.cleaner.enable=true and log.cleaner.threads=1"
+	}
+	f.Cause = fmt.Sprintf("The log cleaner is switched off by %s.", off)
+	f.Next = fmt.Sprintf("Set %s, and restart %s.", on, brokerName(b))
+	f.Commands = nil
 }

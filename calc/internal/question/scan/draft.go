@@ -50,10 +50,8 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	r.addReading(&own)
 	r.addBars(&d, &own, goals.Price)
-	if len(d.Gaps) > 0 {
-		if request := RequestOf(r); request != nil {
-			request.addTo(&own)
-		}
+	if request := RequestOf(r); request != nil {
+		own.Request = request.forScreen()
 	}
 	r.addFindings(&d, named)
 	d.Say(brief.Note, r.model.deletedUnread())
@@ -70,7 +68,6 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		var options layout.Terminal
 		r.writeOptions(&options)
 		d.Asked = options.String()
-		d.AsksItself = r.Target.asks
 	case r.Failure == nil && r.model.tried.total > 0:
 		d.Figures = layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Freed", fmt.Sprintf("about %s", r.freedText())}}}
 	case r.Failure == nil && deleted == "" && slices.ContainsFunc(r.Topics, Topic.hasFigures): // the loss needs the room
@@ -140,7 +137,7 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 			text = sentences(f.Title+".", f.Cause, f.Evidence)
 		}
 		if r.Failure == nil && !r.model.hasMovingReplica() && (f.ID == EmptyBroker || f.ID == UnevenDisks && !r.AtRisk && len(r.WhatIf) == 0) {
-			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: r.balanceStep(), For: "the disks after balancing"}}})
+			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: balancedSetting, For: "with partsize cluster, the disks after balancing"}}})
 		}
 		if others[i] != nil {
 			text = sentences(text, fmt.Sprintf(also, firstOf(others[i], 3)))
@@ -241,7 +238,8 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 	}
 	explained := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor && !f.isOfPlacement() && !f.isExplanation() })
 	tooFull := slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return d.Limit.Status(b.Peak, b.Size) != brief.OK })
-	if tooFull && !explained && r.Failure == nil && len(d.Gaps) == 0 && r.Target == nil {
+	isGuess := len(d.Gaps) > 0 || r.causeDir() != nil && r.needsEvidence(r.causeDir())
+	if tooFull && !explained && !isGuess && r.Failure == nil && r.Target == nil {
 		own.Fixes = []brief.Fix{{Settings: []string{r.diskFix()}, Effect: fmt.Sprintf("per broker; stays within %s for %s", d.Limit, format.Duration(r.Horizon))}}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/render"
 )
 
@@ -219,9 +220,20 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 	} else if t.rate.Known() && t.logs == 0 {
 		f.Evidence = fmt.Sprintf("It receives %s per day.", m.units.Size(written(t.rate.Mean, calc.Day)))
 	} else if t.rate.Known() {
-		f.Evidence = fmt.Sprintf("Its replicas use %s, and grow by %s per day.", m.units.Size(t.bytes), m.units.Size(daily))
+		f.Evidence = fmt.Sprintf("With all replicas, it uses %s, and grows by %s per day.", m.units.Size(t.bytes), m.units.Size(daily))
 	}
 	return f
+}
+
+// growthOn returns the size of a topic's replicas on a volume, and how much is written to them per day.
+func (t *topic) growthOn(v *volume) (size, daily calc.Bytes) {
+	for r := range t.replicas {
+		if r.dir.volume == v {
+			size = sum(size, r.Bytes)
+			daily = sum(daily, written(r.partition.rate.Mean, calc.Day))
+		}
+	}
+	return size, daily
 }
 
 // hasLocalLimit reports whether a topic is tiered, and a local retention limits what the brokers keep.
@@ -238,6 +250,7 @@ func (m *model) segmentNotRolled(t *topic) *Finding {
 	key, _ := t.today.log.LocalRetentionKeys()
 	f := &Finding{
 		ID: SegmentNotRolled, Title: fmt.Sprintf("Topic %s keeps expired records, because its segments roll late", t.Name),
+		short: brief.Words{}.Say("the segments of topic %s roll late", calc.Printable(t.Name)),
 		Cause: fmt.Sprintf("Kafka deletes only whole segments, which roll at %s or after %s.",
 			m.units.Size(t.today.log.SegmentBytes), format.Duration(t.today.log.SegmentMs)),
 		Evidence: fmt.Sprintf("The oldest record is %s old; %s is %s.", format.Duration(ageOf(t.estimate.Oldest)), key,
@@ -289,9 +302,8 @@ func (m *model) cleanerStalled(t *topic) *Finding {
 		textfmt.Count(count, "replica", "replicas"), worst.partition.ID, worst.dir.name(), m.units.Size(worst.Bytes))
 	switch peer := worst.partition.largest; {
 	case m.cleanerIsOff(worst.dir.Broker):
-		f.Cause = "The broker's config turns the log cleaner off."
-		f.Evidence = f.Evidence + "."
-		f.Next, f.Commands = "Set log.cleaner.enable=true and log.cleaner.threads=1 or more, and restart the broker.", nil
+		f.Evidence += "."
+		m.blameCleanerConfig(f, worst.dir.Broker)
 	case peer != nil && peer.Bytes < worst.Bytes/2:
 		f.Evidence += fmt.Sprintf("; another replica has %s.", m.units.Size(peer.Bytes))
 	default:

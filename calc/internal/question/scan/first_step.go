@@ -17,6 +17,8 @@ import (
 const (
 	// byHand is how long a step is assumed to take that a person carries out.
 	byHand = calc.Hour
+	// noticeableWait is the time from which a step says how long it takes. Someone who sees no effect may cut a healthy topic next.
+	noticeableWait = 10 * calc.Minute
 	// nearlyFull is the usage, in thousandths, from which a disk without a forecast can be full at any time.
 	nearlyFull = 950
 )
@@ -59,7 +61,7 @@ func WithFirstStep(r *Result, plan func() *Balanced, progress Progress) (*Result
 	with, d := *r, r.pressed()
 	a := r.newAdviser(cmp.Or(d, r.fullestBy((*LogDir).used)), r.causes, plan, progress)
 	if d != nil && r.showsNothingOn(d) && d.permille() < nearlyFull {
-		return r, nil // there is time to ask
+		return r, nil // there is time to ask, also where there is no shell
 	} else if d != nil {
 		with.FirstStep = a.firstStep()
 	} else if step := a.balancing(); step != nil {
@@ -77,7 +79,8 @@ func (r *Result) showsNothingOn(d *LogDir) bool {
 }
 
 // firstStep returns the step of the blamed cause. If that is not enough, the step of a smaller cause comes first if it is.
-// So does a pending deletion that is enough, because it needs no work.
+// So does a pending deletion that is enough, because it needs no work. The result is nil if the cause is unknown, and there is
+// time to collect the evidence.
 func (a *adviser) firstStep() *FirstStep {
 	if i := slices.IndexFunc(a.causes, func(c cause) bool { return c.finding.isPending() && c.peak >= a.need }); i >= 0 {
 		return a.withPrecautions(a.awaitCheck(&a.causes[i]), &a.causes[i])
@@ -96,6 +99,8 @@ func (a *adviser) firstStep() *FirstStep {
 		}
 	}
 	switch {
+	case own == nil && a.needsEvidence(a.d):
+		return a.buyTime()
 	case own == nil:
 		own = a.makeRoom()
 	case own.Kind != FirstEnlarge:
@@ -104,10 +109,27 @@ func (a *adviser) firstStep() *FirstStep {
 	return a.withPrecautions(own, blamedOf(a.causes))
 }
 
+// mayFillWithin reports whether the disk can be full before some time has passed.
+func (a *adviser) mayFillWithin(wait calc.Millis) bool {
+	if earliest := a.d.FullIn.Earliest; earliest != nil {
+		return *earliest < wait
+	}
+	return a.d.Verdict != Fits && a.d.permille() >= nearlyFull
+}
+
+// buyTime returns the step for a disk whose cause is unknown, or nil if it can wait for the evidence.
+func (a *adviser) buyTime() *FirstStep {
+	if a.d.permille() < nearlyFull && !a.mayFillWithin(byHand) {
+		return nil
+	}
+	step := &FirstStep{Kind: FirstEnlarge, Text: "Throttle or pause the producers, or enlarge the disk, before you look for the cause."}
+	return step.finished()
+}
+
 // withPrecautions adds what a disk needs that is about to be full. done is the cause that the step removes, or nil.
 func (a *adviser) withPrecautions(step *FirstStep, done *cause) *FirstStep {
-	isNearlyFull, earliest := a.d.permille() >= nearlyFull, a.d.FullIn.Earliest
-	if earliest != nil && *earliest < step.within || earliest == nil && a.d.Verdict != Fits && isNearlyFull {
+	isNearlyFull := a.d.permille() >= nearlyFull
+	if a.mayFillWithin(step.within) {
 		step.Text = sentences("Throttle or pause the producers first.", step.Text)
 	}
 	if isNearlyFull {
@@ -152,11 +174,16 @@ func Remedy(r *Result) *brief.Remedy {
 		Text: s.Text, Loss: s.Loss, Note: s.Note, Balances: s.Kind == FirstBalance, InFree: s.free > 0,
 		Step: brief.Step{Type: s.typed, For: sentences(s.Text, s.Loss, s.Note)},
 	}
+	if s.Kind == FirstBalance {
+		remedy.Step.For = sentences(remedy.Step.For, "To plan them, pass this setting and the same input to partsize cluster.")
+	}
 	if s.Kind == FirstWait {
 		remedy.Settles = scanAfterIt
 	}
 	if s.asks {
 		remedy.Command = strings.Join(s.Commands, "\n")
+	} else {
+		remedy.Check = strings.Join(s.Commands, "\n")
 	}
 	if d := r.pressed(); d != nil && len(r.Topics) > 0 {
 		remedy.Free = cmp.Or(s.free, Amount(r, d.Name))

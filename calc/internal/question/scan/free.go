@@ -55,7 +55,6 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 		with.Failure.Steps = p.recoverySteps(r.Failure, plans)
 	}
 	with.Target.Notes = append([]string{}, p.notes...)
-	with.Target.asks = p.asks
 	if p.stopped {
 		return nil, ErrStopped
 	}
@@ -66,7 +65,7 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 // free another one would not help it, and would delete the only records that are still served.
 func (m *model) unlistedFailure() *Target {
 	notes := []string{
-		"Nothing can be planned without a listing. Add the output of ls -lR --full-time and df -B1, as the steps above say.",
+		"Nothing can be planned without a listing. Add one, as the steps above say.",
 		"Do not lower a retention for this. That frees nothing there, and deletes the other copies.",
 		"For another log directory, add --on BROKER:PATH.",
 	}
@@ -148,7 +147,7 @@ func (r *Result) target(on string) (*LogDir, error) {
 			Hint: "add a listing of the broker's log directories"}
 	case fullest == nil && r.Failure != nil && len(r.Failure.Stopped)+len(r.Failure.Offline) > 0:
 		return nil, &calc.FieldError{Key: "--on", Value: on, Problem: "no such log directory is online",
-			Hint: "for a stopped broker or an offline directory, add the output of ls -lR --full-time and df -B1"}
+			Hint: "for a stopped broker or an offline directory, add the output of collect.sh, which partsize scan --script prints"}
 	case fullest == nil:
 		slices.Sort(names)
 		return nil, &calc.FieldError{Key: "--on", Value: on, Problem: "no such log directory is online",
@@ -165,7 +164,6 @@ type planner struct {
 	down   bool   // see [model.isDown]
 	blamed *topic // the cause on the volume, or nil
 	notes  []string
-	asks   bool // a note names the commands for more input
 
 	progress Progress
 	steps    int
@@ -185,13 +183,10 @@ func (p *planner) options(moves []Option) []Option {
 	if slices.ContainsFunc(all, func(o Option) bool { return o.Enough }) {
 		all = slices.DeleteFunc(all, func(o Option) bool { return !o.Enough })
 	} else if v := p.dir.volume; p.isPartial(v) {
-		p.notes = append(p.notes, fmt.Sprintf("The input does not show all replicas. For more options, add the output of %s and of %s.", v.listCommand(), configsCommand))
-		p.asks = true
+		p.notes = append(p.notes, "The input does not show all replicas, so there may be more options.")
 	} else if p.need > p.dir.Replicas {
 		p.notes = append(p.notes, fmt.Sprintf("The replicas in this log directory use only %s.", p.units.Size(p.dir.Replicas)))
-	} else if p.lacksInput(p.dir) { // the notes of the moves and of the topics say what
-		p.asks = true
-	} else {
+	} else if !p.lacksInput(p.dir) { // otherwise the notes of the moves and of the topics say what is missing
 		p.notes = append(p.notes, "No option frees enough. Enlarge the volume, or ask for less.")
 	}
 	if state := p.dir.Broker.State; state != snapshot.Running && len(all) > 0 {
@@ -205,7 +200,7 @@ func (p *planner) options(moves []Option) []Option {
 	}
 	if at := (place{p.dir.Broker, p.dir.LogDir}); p.isFull(at) && !at.isServed() && p.platform != inMSK {
 		p.notes = append(p.notes, "If the broker has stopped, do not start it to read its configs. "+
-			"Add the output of ls -lR --full-time for the ways that work without it.")
+			"Add the output of collect.sh for the ways that work without it.")
 	}
 	kinds := []string{KindMove, KindLocal, KindExpired, KindRetention}
 	rank := func(o *Option) int {

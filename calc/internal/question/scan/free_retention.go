@@ -85,7 +85,7 @@ func (p *planner) doubtfulSize(t *topic) string {
 		!slices.ContainsFunc(p.Gaps, func(g snapshot.Gap) bool { return g.What == snapshot.GapSegments && slices.Contains(g.Topics, t.Name) }) {
 		return ""
 	}
-	return fmt.Sprintf("a listing that may be shortened (%s)", v.listCommand())
+	return "a listing that may be shortened"
 }
 
 // retentionObstacle returns why a lower retention is no option for a topic, or "". A size limit needs no throughput, but its effect is then
@@ -509,7 +509,7 @@ func (p *planner) whyUnbounded(t *topic) string {
 	if p.platform == inMSK {
 		return fmt.Sprintf("Nothing shows how old these records of %s are.", t.Name)
 	}
-	return fmt.Sprintf("Nothing shows how old these records of %s are; add the output of ls -lR --full-time.", t.Name)
+	return fmt.Sprintf("Nothing shows how old these records of %s are; add the output of collect.sh.", t.Name)
 }
 
 // describe returns a change and the records that it deletes at most, each as a noun phrase.

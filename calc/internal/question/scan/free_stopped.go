@@ -215,7 +215,7 @@ func (p *planner) plansByHand(first place, others []place) (plans []*plan, tried
 // returns nil if there is nothing to plan.
 func (p *planner) byHand(at place) *plan {
 	if !at.isMeasured() {
-		p.notes = append(p.notes, "Nothing shows that the volume is full. Add the output of df -B1.")
+		p.notes = append(p.notes, "Nothing shows that the volume is full. Add the output of collect.sh.")
 		return nil
 	}
 	plan := p.newPlan(at, p.need)

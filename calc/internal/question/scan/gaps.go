@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -17,16 +18,17 @@ import (
 const (
 	configsCommand = "kafka-configs.sh --describe --all --entity-type topics"
 	sizesCommand   = "kafka-log-dirs.sh --describe"
-	notRead        = "configs that were not read (" + configsCommand + ")"
+	topicsCommand  = "kafka-topics.sh --describe"
+	notRead        = "configs that were not read"
 )
 
 // GapsOf returns the gaps of a scan: those of the files, those of its volumes with the worst first, and those of the cluster.
 func GapsOf(r *Result) []gap.Gap {
 	m := r.model
-	all := slices.Clone(m.in.Gaps)
+	all := slices.Concat(m.brokenFiles(), m.in.Gaps)
 	missing := slices.DeleteFunc(m.brokersWithoutSizes(), func(id int32) bool { return slices.Contains(m.stoppedBrokers(), id) })
 	if len(r.LogDirs) == 0 && m.BootstrapServer == "" {
-		return append(all, gap.Gap{Missing: "the disk usage", Next: gap.RunTool(sizesCommand), About: gap.Usage})
+		return append(all, gap.Gap{Missing: "the disk usage", Next: m.toCollect(sizesCommand), About: gap.Usage})
 	}
 	var causes []string // volumes that lack the same have one gap
 	for _, d := range r.LogDirs {
@@ -43,9 +45,9 @@ func GapsOf(r *Result) []gap.Gap {
 	if len(missing) > 0 && m.BootstrapServer != "" {
 		all = append(all, m.unanswered("the disk usage of "+brokerList(missing), gap.Next{}, snapshot.GapBroker, snapshot.GapLogDirs))
 	} else if len(missing) > 0 && m.Brokers[0].ID >= 0 {
-		all = append(all, gap.Gap{Missing: "the disk usage of " + brokerList(missing), Next: gap.RunTool(sizesCommand), About: gap.Usage})
+		all = append(all, gap.Gap{Missing: "the disk usage of " + brokerList(missing), Next: m.toCollect(sizesCommand), About: gap.Usage})
 	} else if len(missing) > 0 || m.notGiven(snapshot.GapBroker, nil) {
-		all = append(all, gap.Gap{Missing: "the other brokers", Next: gap.RunTool(sizesCommand), About: gap.Usage})
+		all = append(all, gap.Gap{Missing: "the other brokers", Next: m.toCollect(sizesCommand), About: gap.Usage})
 	}
 	if silent, _ := m.timeouts(); silent && (r.Failure == nil || !r.Failure.NoController) {
 		all = append(all, gap.Gap{Missing: "an answer from the controller (a request timed out)", Next: gap.Advise("scan again")})
@@ -73,28 +75,26 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	if len(m.Brokers) > 1 {
 		where = v.dirs[0].name()
 	}
-	listing := gap.Run(v.listCommand())
-	capacity := gap.Run(v.capacityCommand())
-	if m.platform == inMSK { // it has no shell
-		listing = gap.RunTool(sizesCommand)
+	capacity := gap.Collect()
+	if m.platform == inMSK { // Kafka's tools do not print it
 		capacity = gap.Set("", "disk=SIZE")
 	}
 	if m.isPartial(v) {
-		add(causeReplicas, "all replicas of "+where, listing)
+		add(causeReplicas, "all replicas of "+where, m.toCollect(sizesCommand))
 	} else if v.unmeasured != nil && m.BootstrapServer != "" && (v.hasDates() || m.platform == inMSK) { // no scan or listing would show more
 		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), gap.Set(v.unmeasured[0], "topic.produce=RATE"), rateRequests...)
 	} else if v.unmeasured != nil {
-		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), v.rateAdvice(), rateRequests...)
+		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), m.rateAdvice(v), rateRequests...)
 	} else if steady := v.topicsWhere(func(t *topic) bool { return t.steady }); steady != nil {
-		add("rates", "the age of the records of "+firstOf(steady, 2), v.rateAdvice())
+		add("rates", "the age of the records of "+firstOf(steady, 2), m.rateAdvice(v))
 	}
-	if v.total == 0 && m.isPartial(v) { // that command shows the capacity too
+	if v.total == 0 && m.isPartial(v) { // the script shows the capacity too
 		return all
 	} else if v.total == 0 {
 		return append(all, volumeGap{"capacity", gap.Gap{Missing: "the capacity of " + where, Of: where, Next: capacity, About: gap.Capacity}})
 	}
 	if unread := m.unreadConfigs(v); unread != nil {
-		add("configs", "the retention of "+firstOf(unread, 2), gap.RunTool(configsCommand), snapshot.GapTopicConfig)
+		add("configs", "the retention of "+firstOf(unread, 2), m.toCollect(configsCommand), snapshot.GapTopicConfig)
 	}
 	if names := v.undecidedKeys(); names != nil {
 		all = append(all, volumeGap{"keys", keysGap(names)})
@@ -249,15 +249,6 @@ func lsCommand(paths []string) string {
 	return advice.Command("ls", args...)
 }
 
-// listCommand returns the command line that shows the segments on a volume, and its capacity if that is unknown.
-func (v *volume) listCommand() string {
-	command := lsCommand(v.paths())
-	if v.total == 0 {
-		return command + "; " + v.capacityCommand()
-	}
-	return command
-}
-
 // hasDates reports whether a listing shows the dates of all segments on a volume.
 func (v *volume) hasDates() bool {
 	return !slices.ContainsFunc(v.dirs, func(d *logDir) bool {
@@ -266,11 +257,24 @@ func (v *volume) hasDates() bool {
 }
 
 // rateAdvice returns what gives the throughputs on a volume. A listing does not if no segment has rolled.
-func (v *volume) rateAdvice() gap.Next {
-	if v.hasDates() {
+func (m *model) rateAdvice(v *volume) gap.Next {
+	if v.hasDates() || m.platform == inMSK || m.hasCompleteFile(v.dirs[0].Broker) {
 		return gap.Run("partsize scan --bootstrap-server HOST:PORT")
 	}
-	return gap.Run(v.listCommand())
+	return gap.Collect()
+}
+
+// lacksConfigs reports whether the topics of unknown retention have over a twentieth of the data. Others, such as deleted topics,
+// cannot hide the cause of a full disk.
+func (m *model) lacksConfigs() bool {
+	var all, lacking calc.Bytes
+	for _, t := range m.topics {
+		all = sum(all, t.bytes, 1)
+		if !t.planned.limitKnown() || !t.planned.policyKnown {
+			lacking = sum(lacking, t.bytes, 1)
+		}
+	}
+	return lacking > all/20
 }
 
 // lacking returns a sentence for each of the first gaps, unless a log directory has its verdict without them.
@@ -288,3 +292,6 @@ func (r *Result) lacking(d *LogDir) (text string) {
 	}
 	return text
 }
+
+//text:no
+func idCommand(id int32) string { return fmt.Sprintf("echo node.id=%d", id) }

@@ -124,13 +124,14 @@ func (r *Result) summary(now calc.Millis) summary {
 			others[d.Verdict]++
 		}
 	}
-	if n := others[Unknown]; n > 0 && worst.Verdict != Unknown && r.HasForecast() {
+	if n := others[Unknown]; n > 0 && worst.Verdict != Unknown && worst.Verdict != Full && r.HasForecast() {
 		s.unknown = brief.WithoutForecast(n)
 	}
 	if n := others[Fills] + others[MayFill]; n > 0 {
 		s.atRisk = brief.OthersAtRisk{Count: n, Horizon: r.Horizon, Date: until}
 	}
-	if missing := r.model.brokersWithoutSizes(); missing != nil {
+	// A disk without a broker ID may be that of any broker without sizes.
+	if missing := r.model.brokersWithoutSizes(); missing != nil && r.model.Brokers[0].ID >= 0 {
 		s.unseen = brief.UnseenBrokers(someBrokers(missing))
 	} else if r.Brokers == 1 && slices.ContainsFunc(r.model.topics, func(t *topic) bool { return t.PartitionCount == 0 && !t.Hidden }) {
 		s.unseen = brief.UnseenBrokers{}

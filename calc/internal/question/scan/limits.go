@@ -52,7 +52,7 @@ func (m *model) notChecked() []string {
 		all = append(all, fmt.Sprintf("%s: %s.", strings.Join(subjects[detail], ", "), strings.TrimSuffix(detail, ".")))
 	}
 	if m.BootstrapServer != "" && slices.ContainsFunc(m.dirs, func(d *logDir) bool { return !d.Listed }) {
-		text := "Stray directories, and a log cleaner that has stopped on all brokers: add the output of ls -lR --full-time."
+		text := "Stray directories, and a log cleaner that has stopped on all brokers: add the output of collect.sh."
 		if m.platform == inMSK {
 			text = "Stray directories, and a log cleaner that has stopped on all brokers: Amazon MSK does not show the brokers' files."
 		}

@@ -11,7 +11,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/inventory"
 )
 
 // This file has the steps that make room for data that stays: balancing, moves, a lower local retention, and larger disks.
@@ -23,15 +22,8 @@ type Balanced struct {
 	FullIn  calc.Millis // or [calc.Never]
 }
 
-// balanceStep returns the command that plans the moves. Unlike scan, it reads a pipe only if that is named.
-//
-//text:no
-func (r *Result) balanceStep() string {
-	if slices.ContainsFunc(r.Outputs, func(o inventory.Output) bool { return o.File == "-" }) {
-		return "cluster - … placement=balanced"
-	}
-	return "cluster … placement=balanced"
-}
+// balancedSetting makes "partsize cluster" plan the moves.
+const balancedSetting = "placement=balanced"
 
 // makeRoom returns the first of these steps that is enough. Larger disks always are, but do not count as such, so that the step of
 // any cause comes before them.
@@ -106,8 +98,8 @@ func (a *adviser) balancing() *FirstStep {
 		effect = w.Say("%s, but the disks can still fill up", effect)
 	}
 	step := &FirstStep{
-		Kind: FirstBalance, Text: w.Sentences(effect), Note: "The moves delete nothing.", Settings: []string{"placement=balanced"},
-		typed: r.balanceStep(), within: byHand, enough: lasts && m.limit().Status(b.Fullest.Bytes, b.Fullest.Size) == brief.OK,
+		Kind: FirstBalance, Text: w.Sentences(effect), Note: "The moves delete nothing.", Settings: []string{balancedSetting},
+		typed: balancedSetting, within: byHand, enough: lasts && m.limit().Status(b.Fullest.Bytes, b.Fullest.Size) == brief.OK,
 	}
 	if b.Copied > 0 {
 		step.Note = fmt.Sprintf("The moves copy %s, and delete nothing.", r.Units.Size(b.Copied))
@@ -167,8 +159,12 @@ func (a *adviser) fromOption(o *Option, kind string) *FirstStep {
 	if o.Kind == KindMove {
 		level = a.d.levelOf(*o.VolumeUsed).Phrase(a.w)
 	}
+	effect := a.w.Say("%s brings the disk to %s", a.doing(o), level)
+	if o.Within > noticeableWait {
+		effect = a.w.Say("%s %s", effect, a.WithinText(o))
+	}
 	step := &FirstStep{
-		Kind: kind, Text: format.SpellOut(a.w.Sentences(a.w.Say("%s brings the disk to %s", a.doing(o), level))),
+		Kind: kind, Text: format.SpellOut(a.w.Sentences(effect)),
 		within: o.Within, free: min(a.planner.need, a.Units.Down(o.Freed)),
 	}
 	step.typed = a.freeStep(a.d, step.free)

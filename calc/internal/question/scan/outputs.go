@@ -79,19 +79,10 @@ func (m *model) outputs() []inventory.Output {
 	return all
 }
 
-// addReading limits the answer to what was read, and names the levels that other outputs contradict.
+// addReading names the volumes without a log directory, and the levels that other outputs contradict.
 func (r *Result) addReading(own *brief.Entry) {
 	m, w := r.model, brief.Words{Units: r.Units}
-	var only []brief.Part
-	switch read := m.in.Reading; {
-	case len(r.LogDirs) == 0 || !read.SkipsSizes || r.Failure != nil || m.BootstrapServer != "":
-	case read.SilentHosts > 0 && read.Hosts > 0:
-		only = append(only, w.Say("on %d of %d hosts", read.Hosts, read.Hosts+read.SilentHosts))
-	default:
-		only = append(only, w.Say("in the output that was read"))
-	}
-	but, causes := r.aboutOtherVolumes(own)
-	only = append(only, but...)
+	only, causes := r.aboutOtherVolumes(own)
 	if twins := m.in.Reading.Twins; len(twins) > 0 {
 		causes = append(causes, w.Say("the output in %s counts as another host, because nothing shows that it is the same", m.whereIs(twins[0])))
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
 // platform is where the brokers run. It decides how they are stopped, and who can reach their files.
@@ -120,6 +122,20 @@ func (p platform) shell() string {
 		return "Use a temporary pod that mounts the claim at the same path."
 	}
 	return ""
+}
+
+// collectCommand returns the command that runs collect.sh on a broker. Its file has a name that the user's own files are unlikely to have.
+//
+//text:no
+func (p platform) collectCommand(b *snapshot.Broker) string {
+	file := "collected.txt"
+	if b.ID >= 0 {
+		file = fmt.Sprintf("collected-%d.txt", b.ID)
+	}
+	if p.isKubernetes() {
+		return "kubectl exec -i POD -- sh < collect.sh > " + file
+	}
+	return "ssh HOST sudo sh < collect.sh > " + file
 }
 
 // stop says how to stop a running broker.

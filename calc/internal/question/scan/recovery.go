@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 )
 
 // This file orders the steps after a failure. Restarts and producers stop first. Then come the ways that lose nothing, and
@@ -196,20 +197,20 @@ func (o *outage) lookAtDisks() {
 	case o.unseen == nil:
 		text := fmt.Sprintf("Run this on %s, and add the files to the scan.", o.which())
 		if o.NoController {
-			text = "Run this on each controller, with the path of its metadata log directory."
+			text = "Run this on each controller, and add the files to the scan."
 		}
 		b := &snapshot.Broker{ID: -1}
 		for _, dir := range o.loggedDirs() {
 			b.LogDirs = append(b.LogDirs, snapshot.LogDir{Path: dir})
 		}
-		o.add(newStep(StepListFiles, title, sentences(text, o.on.shell()), listingCommand(b)))
+		o.add(o.listFiles(title, text, b))
 	default:
 		b := o.unseen[0]
 		text := fmt.Sprintf("Run this on %s, and add the file to the scan.", brokerName(b))
 		if len(o.unseen) > 1 {
 			text = sentences(text, fmt.Sprintf("Do the same for %s.", brokerNames(o.unseen[1:])))
 		}
-		o.add(newStep(StepListFiles, title, sentences(text, o.on.shell()), listingCommand(b)))
+		o.add(o.listFiles(title, text, b))
 	}
 	if isKnown {
 		return
@@ -222,6 +223,14 @@ func (o *outage) lookAtDisks() {
 // mayHaveRoom reports whether a broker has no volume that is known to lack room, or one that was not measured.
 func (o *outage) mayHaveRoom(b *snapshot.Broker) bool {
 	return !slices.Contains(brokersOf(o.short), b) || slices.ContainsFunc(placesOf(b), func(d place) bool { return !d.isMeasured() })
+}
+
+// listFiles returns the step that shows a broker's log directories and volumes.
+func (o *outage) listFiles(title, text string, b *snapshot.Broker) Step {
+	if o.on.isKubernetes() { // collect.sh needs the broker's properties file, which a temporary pod does not have
+		return newStep(StepListFiles, title, sentences(text, o.on.shell()), listingCommand(b))
+	}
+	return newStep(StepListFiles, title, text, gap.Collect().Text, o.on.collectCommand(b))
 }
 
 // listingCommand returns the command that lists a broker's log directories and volumes.

@@ -9,53 +9,108 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
-	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 )
 
-// This file chooses the one input to ask for next. The output of its commands can be pasted back as a whole.
+// This file chooses what a scan asks for: the output of collect.sh, and at most one value that the user may know.
 
-const (
-	topicsCommand = "kafka-topics.sh --describe"
-	howSoon       = "How soon could the disks be full?"
-)
-
-// RequestOf returns the input that adds most to a result with gaps, or nil if every gap must stay in view.
+// RequestOf returns the input that adds most to a result, or nil if there is none or every gap must stay in view.
 func RequestOf(r *Result) *Request {
-	m := r.model
-	// A complete listing also closes the gaps in the sizes.
-	isPartial := len(r.LogDirs) > 0 && r.LogDirs[0].dir != nil && m.isPartial(r.LogDirs[0].dir.volume)
-	staysInView := func(g gap.Gap) bool {
-		return !g.Aside && (!isPartial || g.About != gap.Usage) || g.Next.Kind == gap.Task
-	}
-	if m.BootstrapServer != "" || slices.ContainsFunc(m.in.Gaps, staysInView) || len(r.LogDirs) == 0 && len(r.Findings) > 0 {
+	m, gaps := r.model, GapsOf(r)
+	switch {
+	case r.Failure != nil: // the recovery steps ask for the files
+		return r.withBrokerChoice(nil)
+	case m.BootstrapServer != "":
+		return r.askForOtherFiles()
+	case slices.ContainsFunc(m.in.Gaps, r.staysInView), len(r.LogDirs) == 0 && len(r.Findings) > 0:
 		return nil
 	}
-	if request := r.askForBroker(); request != nil || r.Failure != nil {
+	if request := r.askForCleanerLog(); request != nil {
 		return request
 	}
-	for _, ask := range []func() *Request{
-		r.askForCleanerLog, r.askForGrowth, r.askForReplicas, r.askForDiskSize, r.askForTopics, r.askForListing, r.askForOtherDisks, r.askForThroughput,
-	} {
-		if request := ask(); request != nil {
-			return request
-		}
+	request := r.askForScript(gaps)
+	if m.platform == inMSK {
+		request = askForTools(gaps)
 	}
-	return nil
+	if withChoice := r.withBrokerChoice(request); withChoice != nil {
+		return withChoice
+	}
+	return r.withSetting(request)
 }
 
-// askForBroker asks which of the known brokers the worst disk without one is on.
-func (r *Result) askForBroker() *Request {
-	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Candidates != nil })
-	if i < 0 || !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Broker != nil }) {
+// staysInView reports whether a gap of the files has a step that a request must not hide, such as removing a contradicting file.
+func (r *Result) staysInView(g gap.Gap) bool {
+	if g.Next.Kind == gap.Task {
+		return true
+	}
+	isPartial := len(r.LogDirs) > 0 && r.LogDirs[0].dir != nil && r.model.isPartial(r.LogDirs[0].dir.volume)
+	closedByScript := isPartial && g.About == gap.Usage
+	return !g.Aside && !closedByScript
+}
+
+// askForScript asks for collect.sh where it would show the cause of a full disk, or close a gap. Otherwise it returns nil.
+func (r *Result) askForScript(gaps []gap.Gap) *Request {
+	m := r.model
+	if request := r.askForOtherFiles(); request != nil {
+		return request
+	}
+	if d := r.causeDir(); d != nil && r.needsEvidence(d) {
+		return m.scriptOn("What fills the disk?", d.dir.Broker)
+	}
+	if !slices.ContainsFunc(gaps, func(g gap.Gap) bool { return g.Next.Kind == gap.Script }) {
 		return nil
 	}
-	d := r.LogDirs[i]
-	request := &Request{Brokers: d.Candidates, File: d.at.broker.Listing, Question: fmt.Sprintf("Which broker has %s?", calc.Printable(d.Name))}
-	request.Help = "Put the line above its output."
-	request.Next = gap.Advise(fmt.Sprintf("a line such as node.id=%d", observe.Likeliest(request.File, request.Brokers)))
-	return request
+	if len(r.LogDirs) == 0 {
+		return m.scriptOn("How full are the disks?")
+	}
+	worst := r.LogDirs[0].dir.Broker
+	unchecked := slices.DeleteFunc(r.uncheckedBrokers(), m.hasCompleteFile)
+	switch {
+	case len(unchecked) > 0 && r.LogDirs[0].Verdict != Unknown && !slices.Contains(unchecked, worst):
+		return m.scriptOn("How full are the other disks?", unchecked...)
+	case len(unchecked) > 0:
+		return m.scriptOn("How soon could the disks be full?", unchecked...)
+	}
+	// Every disk has its forecast, so the gap is in the output of Kafka's tools. Any running broker gives that.
+	if f := failureOf(m.fileOf(worst), observe.ToolsStep); f != nil && f.Reason == observe.BrokerNotRunning {
+		request := m.scriptOn("What do the other brokers store?", worst)
+		request.On = "on a running broker"
+		return request
+	}
+	return m.scriptOn("What does the whole cluster store?", worst)
+}
+
+// causeDir returns the log directory that [Result.Cause] is about, or nil.
+func (r *Result) causeDir() *LogDir {
+	if r.Cause == nil {
+		return nil
+	}
+	return r.pressed()
+}
+
+// askForOtherFiles asks for collect.sh if data outside the replicas is to blame, and the script has not yet shown all of it.
+func (r *Result) askForOtherFiles() *Request {
+	m, d := r.model, r.causeDir()
+	if d == nil || r.Cause.ID != NotInReplicas || m.platform == inMSK {
+		return nil
+	}
+	b := d.dir.Broker
+	if m.hasCompleteFile(b) && failureOf(m.fileOf(b), observe.DuStep, observe.OpenFilesStep) == nil {
+		return nil
+	}
+	return m.scriptOn("What else is on the disk?", b)
+}
+
+// askForTools asks once for the output of Kafka's tools, which is all that Amazon MSK offers. It returns nil if no gap needs it.
+func askForTools(gaps []gap.Gap) *Request {
+	if !slices.ContainsFunc(gaps, func(g gap.Gap) bool { return g.Next.Kind == gap.KafkaTool }) {
+		return nil
+	}
+	return &Request{
+		Question: "What do the brokers store, and for how long?",
+		Commands: []gap.Next{gap.RunTool(sizesCommand), gap.RunTool(topicsCommand), gap.RunTool(configsCommand)},
+	}
 }
 
 func (r *Result) askForCleanerLog() *Request {
@@ -68,61 +123,42 @@ func (r *Result) askForCleanerLog() *Request {
 	}
 }
 
-// askForGrowth follows an output of df that shows no replicas.
-func (r *Result) askForGrowth() *Request {
-	m := r.model
-	if len(r.LogDirs) == 0 || r.LogDirs[0].Capacity == nil || !m.isPartial(r.LogDirs[0].dir.volume) ||
-		slices.ContainsFunc(m.dirs, func(d *logDir) bool { return len(d.replicas) > 0 }) {
+// withBrokerChoice adds to a request, which may be nil, the choice of the broker that the worst disk without one is on. It returns nil
+// if there is nothing to choose.
+func (r *Result) withBrokerChoice(request *Request) *Request {
+	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Candidates != nil })
+	if i < 0 || !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Broker != nil }) {
 		return nil
 	}
-	request := m.listingOf(r.LogDirs[0].dir)
-	request.Question, request.Help = "What fills the disk?", "This needs the list of files."
-	if len(m.topics) == 0 || m.lacksConfigs() {
-		request.Commands = append(request.Commands, gap.RunTool(configsCommand))
-		request.Help = "This needs the list of files and the topic configs."
-	}
-	if m.growth > 0 {
+	d := r.LogDirs[i]
+	file := d.at.broker.Listing
+	line := fmt.Sprintf("Put a line such as node.id=%d above its output.", observe.Likeliest(file, d.Candidates))
+	request = request.with(gap.Advise(line), fmt.Sprintf("Which broker has %s?", calc.Printable(d.Name)))
+	request.File = file
+	request.Brokers = d.Candidates
+	return request
+}
+
+// withSetting adds to a request, which may be nil, the setting that the files cannot show and that would tell most.
+func (r *Result) withSetting(request *Request) *Request {
+	m := r.model
+	if len(r.LogDirs) == 0 {
 		return request
 	}
-	request.Question, request.Help = "How soon is the disk full?", "That also shows how to free space."
-	request.Next = gap.Set("", scenario.GrowthKey+"=RATE")
+	hasCapacity := func(v *volume) bool { return v.total > 0 }
+	lacksCapacity := func(v *volume) bool { return v.total == 0 }
+	showsReplicas := slices.ContainsFunc(m.dirs, func(d *logDir) bool { return len(d.replicas) > 0 })
+	switch worst := r.LogDirs[0]; {
+	case !slices.ContainsFunc(m.volumes, hasCapacity):
+		return request.with(gap.Set("", m.diskSetting()), "How large are the disks?")
+	case !showsReplicas && m.growth == 0 && m.isPartial(worst.dir.volume): // df alone
+		return request.with(gap.Set("", scenario.GrowthKey+"=RATE"), "How fast does the usage grow?")
+	case slices.ContainsFunc(m.volumes, lacksCapacity) && m.in.Reading.Collected == nil:
+		return request.with(gap.Set("", m.diskSetting()), "How large are the other disks?")
+	case request == nil && m.total == 0 && len(worst.Unmeasured) > 0: // no segment has rolled, or there is no shell
+		return request.with(gap.Set("", cluster.TotalKey+"=RATE"), "What is the write throughput of all topics, before replication?")
+	}
 	return request
-}
-
-// askForReplicas completes the worst volume, if the files show only some of its replicas.
-func (r *Result) askForReplicas() *Request {
-	m := r.model
-	if len(r.LogDirs) == 0 || m.platform == inMSK || !m.isPartial(r.LogDirs[0].dir.volume) {
-		return nil
-	}
-	request := m.listingOf(r.LogDirs[0].dir)
-	request.Question, request.Help = howSoon, "This needs the list of all files."
-	return request
-}
-
-// askForDiskSize asks for the size of the disks, if the files show that of none.
-func (r *Result) askForDiskSize() *Request {
-	m := r.model
-	if len(r.LogDirs) == 0 || slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.total > 0 }) {
-		return nil
-	}
-	request := &Request{}
-	if worst := r.LogDirs[0].dir; m.platform != inMSK && !m.hasDf() {
-		request = m.runOn(worst.Broker, advice.Command("df", append([]string{"-B1"}, pathsOf(worst.Broker)...)...))
-	}
-	request.Question = "How full are the disks?"
-	request.Next = gap.Set("", m.diskSetting())
-	return request
-}
-
-// askForOtherDisks asks for the size of the disks that df has not shown.
-func (r *Result) askForOtherDisks() *Request {
-	if !slices.ContainsFunc(r.model.volumes, func(v *volume) bool { return v.total == 0 }) {
-		return nil
-	}
-	return &Request{
-		Question: "How full are the other disks?", Help: "The files show the size of only some disks.", Next: gap.Set("", r.model.diskSetting()),
-	}
 }
 
 // diskSetting returns the setting for the size of each disk, with placeholders. disk is the sum of a broker's disks.
@@ -140,135 +176,24 @@ func (m *model) diskSetting() string {
 	return "disk=SIZE"
 }
 
-// askForTopics asks for the output of those of Kafka's tools that the files lack.
-func (r *Result) askForTopics() *Request {
+// uncheckedBrokers returns the brokers with a log directory that has no verdict, the worst first, and then those without any.
+func (r *Result) uncheckedBrokers() (brokers []*snapshot.Broker) {
 	m := r.model
-	request := &Request{Question: "Will the disks fill up?"}
-	need := func(command, help string) {
-		request.Commands = append(request.Commands, gap.RunTool(command))
-		request.Help = sentences(request.Help, help)
-	}
-	lacksLists := m.lacksFor(func(t *topic) bool { return t.PartitionCount == 0 })
-	if len(r.LogDirs) == 0 || m.brokersWithoutSizes() != nil || m.notGiven(snapshot.GapBroker, nil) {
-		need(sizesCommand, "This needs the replica sizes of all brokers.")
-	}
-	switch {
-	case lacksLists && r.balancingHelps() && request.Commands == nil:
-		request.Question = "Which commands move the replicas?"
-		need(topicsCommand, "This needs the replica lists.")
-		if m.lacksConfigs() {
-			need(configsCommand, "The topic configs add a forecast.")
-		}
-	case lacksLists && m.lacksConfigs():
-		need(topicsCommand, "The replica lists show what can move.")
-		need(configsCommand, "The topic configs add a forecast.")
-	case lacksLists:
-		need(topicsCommand, "The replica lists show what can move.")
-	case m.lacksConfigs():
-		need(configsCommand, "The topic configs show what retention deletes.")
-	}
-	if request.Commands == nil {
-		return nil
-	}
-	return request
-}
-
-func (m *model) lacksConfigs() bool {
-	return m.lacksFor(func(t *topic) bool { return !t.planned.limitKnown() || !t.planned.policyKnown })
-}
-
-// lacksFor reports whether the topics that lack something have a considerable part of the data. Others, such as deleted topics,
-// are no reason to run a command again.
-func (m *model) lacksFor(lacks func(*topic) bool) bool {
-	var all, lacking calc.Bytes
-	for _, t := range m.topics {
-		all = sum(all, t.bytes, 1)
-		if lacks(t) {
-			lacking = sum(lacking, t.bytes, 1)
+	seen := map[int32]bool{}
+	add := func(b *snapshot.Broker) {
+		if b != nil && !seen[b.ID] {
+			seen[b.ID] = true
+			brokers = append(brokers, b)
 		}
 	}
-	return lacking > all/20
-}
-
-// askForListing asks for the files of the worst broker whose forecast depends on them.
-func (r *Result) askForListing() *Request {
-	m := r.model
 	for _, d := range r.LogDirs {
-		v := d.dir.volume
-		isOpen := v.unmeasured != nil || v.topicsWhere(func(t *topic) bool { return t.steady }) != nil
-		if m.platform != inMSK && (m.isPartial(v) || isOpen && !v.hasDates()) {
-			request := m.listingOf(d.dir)
-			request.Question, request.Help = howSoon, "This needs the age of the records."
-			if m.isPartial(v) {
-				request.Help = "This needs the list of all files."
-			}
-			return request
+		isBroken := m.fileOf(d.at.broker) != nil && !m.hasCompleteFile(d.at.broker)
+		if d.Verdict == Unknown || isBroken {
+			add(d.at.broker)
 		}
 	}
-	return nil
-}
-
-// askForThroughput is for a cluster whose files cannot be listed, or whose listing shows no throughput.
-func (r *Result) askForThroughput() *Request {
-	if r.model.total > 0 || len(r.LogDirs) == 0 || len(r.LogDirs[0].Unmeasured) == 0 {
-		return nil
+	for _, id := range m.brokersWithoutSizes() {
+		add(m.Broker(id))
 	}
-	return &Request{
-		Question: howSoon, Help: "This needs the write throughput of all topics, before replication.", Next: gap.Set("", cluster.TotalKey+"=RATE"),
-	}
-}
-
-// listingOf returns the commands that list the files on the broker of a log directory, and the size of its disks if nothing has yet.
-func (m *model) listingOf(d *logDir) *Request {
-	paths := pathsOf(d.Broker)
-	commands := []string{lsCommand(paths)}
-	if d.volume.total == 0 && !m.hasDf() {
-		commands = append(commands, advice.Command("df", append([]string{"-B1"}, paths...)...))
-	}
-	return m.runOn(d.Broker, commands...)
-}
-
-// runOn returns a request for commands on a broker. Their output starts with its ID.
-func (m *model) runOn(b *snapshot.Broker, commands ...string) *Request {
-	request := &Request{On: "on the broker"}
-	if b.ID >= 0 {
-		request.On = fmt.Sprintf("on broker %d", b.ID)
-		request.Commands = []gap.Next{gap.Run(idCommand(b.ID))}
-	} else if host := observe.HostOf(b.Listing); host != "" {
-		request.On = fmt.Sprintf("on %s", calc.Printable(host))
-	} else if len(m.Brokers) > 1 && b.Listing != "" {
-		request.On = fmt.Sprintf("on the broker of %s", scenario.InFile("", b.Listing))
-	}
-	request.NeedsPath = slices.Equal(pathsOf(b), []string{anyLogDir})
-	for _, command := range commands {
-		request.Commands = append(request.Commands, gap.Run(command))
-	}
-	return request
-}
-
-// idCommand returns the command whose output names the broker of the outputs after it.
-//
-//text:no
-func idCommand(id int32) string { return fmt.Sprintf("echo node.id=%d", id) }
-
-// anyLogDir stands for a log directory whose absolute path is unknown.
-const anyLogDir = "LOG_DIR"
-
-// pathsOf returns the log directories of a broker as arguments of a command.
-func pathsOf(b *snapshot.Broker) (paths []string) {
-	for _, d := range b.LogDirs {
-		if len(d.Path) > 1 && d.Path[0] == '/' && d.Error == "" {
-			paths = append(paths, d.Path)
-		}
-	}
-	if paths == nil {
-		return []string{anyLogDir}
-	}
-	return paths
-}
-
-// hasDf reports whether the files have an output of df, even if it shows none of the log directories.
-func (m *model) hasDf() bool {
-	return slices.ContainsFunc(m.dirs, func(d *logDir) bool { return d.Mount != "" }) ||
-		slices.ContainsFunc(m.Gaps, func(g snapshot.Gap) bool { return g.What == snapshot.GapCapacity && g.Reason == snapshot.Failed })
+	return brokers
 }

@@ -5,70 +5,113 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// Request is the one input to ask for after a fact. If it has both a
-// setting and commands, either answers the question.
+// Request is the input to ask for after a fact: some output, a value, or either of them.
 type Request struct {
-	Question string   // what the input answers
-	Help     string   // whole sentences; may be ""
-	Next     gap.Next // a setting or advice; may be the zero value
+	Question string // what the output answers, or else the value
+	Help     string // whole sentences; may be ""
 
-	Commands  []gap.Next // their output is read as one file
-	On        string     // where they run, such as "on broker 2"; "" for anywhere
-	NeedsPath bool       // they have the placeholder LOG_DIR
+	Script   bool       // the output is that of collect.sh
+	Commands []gap.Next // their output is read as one file; with Script, they save and run it
+	On       string     // where they run, such as "on broker 2"; "" for anywhere
+	isLive   bool       // the scan is a live one, so that is no alternative to the script
+
+	Value    gap.Next // a setting, or advice to name a broker; may be the zero value
+	asksWhat string   // the question that Value answers
 
 	// File is an output whose broker is unknown, and Brokers are the choices.
 	File    string
 	Brokers []int32
 }
 
-// Instruction returns the help with what to do with the commands on the page.
-func (r *Request) Instruction() string {
-	if r.Commands == nil {
-		return r.Help
+// with returns the request, or a new one if it is nil, with a value to ask for.
+func (r *Request) with(value gap.Next, question string) *Request {
+	if r == nil {
+		r = &Request{Question: question}
 	}
-	var placeholders []string
-	if r.NeedsPath {
-		placeholders = append(placeholders, anyLogDir)
-	}
-	if slices.ContainsFunc(r.Commands, func(c gap.Next) bool { return c.Kind == gap.KafkaTool }) {
-		placeholders = append(placeholders, "HOST") //text:no
-	}
-	run := strings.TrimSpace(fmt.Sprintf("run this %s", r.On))
-	if placeholders != nil {
-		run = fmt.Sprintf("replace %s, %s", textfmt.And(placeholders), run)
-	}
-	if r.Next.Kind == gap.Setting {
-		return textfmt.Sentences(fmt.Sprintf("Or %s, and paste all of the output.", run), r.Help)
-	}
-	return textfmt.Sentences(r.Help, textfmt.Capital(fmt.Sprintf("%s, and paste all of the output.", run)))
+	r.Value = value
+	r.asksWhat = question
+	return r
 }
 
-// addTo puts the request on a first screen.
-func (r *Request) addTo(e *brief.Entry) {
+// scriptOn returns the request for the output of collect.sh from some brokers, or from each if none is known.
+func (m *model) scriptOn(question string, brokers ...*snapshot.Broker) *Request {
+	request := &Request{Question: question, Script: true, On: onBrokers(brokers), isLive: m.BootstrapServer != ""}
+	first := &snapshot.Broker{ID: -1}
+	if len(brokers) > 0 {
+		first = brokers[0]
+		request.Help = whatToChange(m.fileOf(first))
+	} else if files := m.in.Reading.Collected; files != nil { // the script has failed before it found a log directory
+		request.Help = whatToChange(&files[0])
+	}
+	request.Commands = []gap.Next{gap.Collect(), gap.Run(m.platform.collectCommand(first))}
+	return request
+}
+
+// onBrokers returns words such as "on brokers 1 and 3".
+func onBrokers(brokers []*snapshot.Broker) string {
+	if len(brokers) == 1 && brokers[0].ID < 0 {
+		if host := observe.HostOf(brokers[0].Listing); host != "" {
+			return fmt.Sprintf("on %s", calc.Printable(host))
+		}
+		return "on the broker"
+	}
+	var ids []int32
+	for _, b := range brokers {
+		ids = append(ids, b.ID)
+	}
+	if slices.Sort(ids); len(ids) == 0 || ids[0] < 0 {
+		return "on each broker"
+	}
+	return fmt.Sprintf("on %s", brokerList(ids))
+}
+
+// Instruction returns the help with what to do on the page, which shows its own commands for the script.
+func (r *Request) Instruction() string {
+	switch {
+	case r.Script:
+		return sentences(r.Help, fmt.Sprintf("Run the script %s, and add its output.", r.On))
+	case r.Commands == nil && r.Value.Kind == gap.Advice:
+		return r.Value.Text
+	case r.Commands == nil:
+		return r.Help
+	case r.Commands[0].Kind == gap.KafkaTool:
+		return sentences(r.Help, "Replace HOST, run this, and paste all of the output.")
+	}
+	return sentences(r.Help, fmt.Sprintf("Run this %s, and paste all of the output.", r.On))
+}
+
+// forScreen returns the request as rows of a first screen.
+func (r *Request) forScreen() *brief.Request {
 	var commands []string
 	for _, c := range r.Commands {
-		if len(r.Commands) == 1 { // a reader completes a single command
-			commands = append(commands, c.Text)
-		} else {
-			commands = append(commands, c.CommandLine())
-		}
+		commands = append(commands, c.CommandLine())
 	}
-	block := strings.Join(commands, "; ")
-	e.Request = &brief.Request{Question: r.Question, Next: r.Next}
+	out := &brief.Request{}
 	switch {
-	case r.Commands == nil:
-		e.Request.Help = r.Help
-	case r.Next.Kind == gap.Setting:
-		e.Wants = append(e.Wants, brief.Step{Type: block, For: textfmt.Sentences(fmt.Sprintf("Or run this %s.", r.On), r.Help)})
-	case r.On == "":
-		e.Request.Next = gap.Run(block)
-	default:
-		e.Request.Next = gap.Run(block)
-		e.Request.Help = fmt.Sprintf("Run it %s.", r.On)
+	case r.Script:
+		help := sentences(r.Question, r.Help, fmt.Sprintf("Run this read-only script %s, and scan its output.", r.On))
+		if !r.isLive && r.Help == "" {
+			help = sentences(help, "Without a shell, scan with --bootstrap-server.")
+		} else if !r.isLive {
+			help = sentences(help, "A live scan works too.")
+		}
+		out.Output = []brief.Step{{Type: commands[0]}, {Type: commands[1], For: help}}
+	case r.On != "":
+		out.Output = []brief.Step{{Type: strings.Join(commands, "; "), For: sentences(r.Question, fmt.Sprintf("Run it %s.", r.On))}}
+	case r.Commands != nil:
+		out.Output = []brief.Step{{Type: strings.Join(commands, "; "), For: r.Question}}
 	}
+	if r.Value.Kind == gap.Setting {
+		out.Value = brief.Step{Type: r.Value.Text, For: r.asksWhat}
+	} else if r.Value.Text != "" {
+		out.Value = brief.Step{For: sentences(r.asksWhat, r.Value.Text)}
+	}
+	return out
 }

@@ -290,8 +290,6 @@ type Target struct {
 	Notes  []string   `json:"notes"` // why a kind of option is missing
 	// First comes before any option: the step of the cause, and the deletions that are still pending.
 	First []FirstStep `json:"first_steps"`
-
-	asks bool // a note names the commands for more input
 }
 
 // Option is a way to free space in the target directory.

@@ -105,7 +105,7 @@ func Warnings(r *Result, details bool) []string {
 
 // Decided reports whether the log directories of every broker have a forecast.
 func (r *Result) Decided() bool {
-	return len(r.LogDirs) > 0 && r.model.brokersWithoutSizes() == nil &&
+	return len(r.LogDirs) > 0 && r.model.brokersWithoutSizes() == nil && r.model.brokenFiles() == nil &&
 		!slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict == Unknown })
 }
 

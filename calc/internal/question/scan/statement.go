@@ -14,8 +14,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 )
 
-// This file selects the headline of a scan in which nothing has failed: one fact and at most one cause. The next line has the facts
-// that those displace, and what cannot be ruled out.
+// This file selects the headline of a scan in which nothing has failed: one fact and at most one cause. The next line has the
+// evidence, and says whether the answer is partial.
 
 // statement is a headline with its next line.
 type statement struct {
@@ -43,10 +43,22 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 		st = r.aboutDisks(s, now, len(d.Gaps) > 0)
 	}
 	entry.Headline, entry.Holds = st.Finding, st.Finding
+	unchecked := r.unchecked()
+	if unchecked != nil { // it names those brokers too
+		s.unseen, s.unknown = nil, nil
+	}
+	if st.finding != nil && valueOf(st.finding.Topic) == s.growth.Topic { // the headline blames that topic already
+		s.growth = brief.Growth{}
+		st.next = append(st.next, brief.Text(r.growth.Observation))
+	}
 	entry.Causes = slices.Concat(st.next, s.dated, []brief.Part{s.doubt, s.notice, s.growth, s.unseen})
 	if r.AtRisk {
 		entry.Headline.Verdict = brief.AtRisk
 		entry.Causes = append(entry.Causes, s.unknown, r.estimate())
+		entry.Caveat = unchecked
+		if r.model.in.Reading.SkipsSizes {
+			entry.Caveat = brief.Partial{}
+		}
 		return entry, st.finding
 	}
 	for _, g := range own {
@@ -54,8 +66,28 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 	}
 	assumed, caveat := r.caveat(own, st.dir == nil)
 	entry.Causes = append(entry.Causes, assumed)
-	entry.Caveat = caveat
+	entry.Caveat = cmp.Or(unchecked, caveat)
 	return entry, st.finding
+}
+
+// unchecked names the brokers that have no verdict, if the worst disk has one and all of them have an ID. Otherwise it is nil.
+func (r *Result) unchecked() brief.Part {
+	decided := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict != Unknown })
+	if decided < 0 || !r.HasForecast() || r.model.BootstrapServer != "" { // a live scan has checked all that it could reach
+		return nil
+	}
+	var ids []int32
+	for _, b := range r.uncheckedBrokers() {
+		if b.ID < 0 || b == r.LogDirs[decided].at.broker || r.model.hasCompleteFile(b) {
+			return nil
+		}
+		ids = append(ids, b.ID)
+	}
+	if ids == nil {
+		return nil
+	}
+	slices.Sort(ids)
+	return brief.Unchecked(someBrokers(ids))
 }
 
 // loggedDeletion returns the answer for the deletions in a broker's log, unless the other files decide a verdict.
@@ -150,24 +182,26 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 	isMeasured := !s.state.Unmeasured && v.topicsWhere(func(t *topic) bool { return t.estimated || t.rate.Source == sourceSetting }) == nil
 	if !isOld && d.fillsUp() && (byGrowth || isMeasured) {
 		st.Fact = brief.Due{Disk: r.subject(d), Outlook: s.state.Outlook}
-		st.next = []brief.Part{brief.Stored{Disk: brief.TheDisk, Level: v.level()}}
 	}
-	if c := blamedOf(r.causes); c != nil && !isOld {
+	if c := blamedOf(r.causes); c != nil {
 		st.finding = c.finding
-		st.Reason.Cause = c.finding.clause()
+		st.Reason = c.finding.reason()
 		if c.topic != nil && c.topic.Name == r.growth.Topic && c.id != RetentionPending {
 			st.Reason.Link = brief.Because
 		}
-		if s.state.Unmeasured && d.Verdict == MayFill { // the condition of a vague outlook would leave no room for the cause
+		if s.state.Unmeasured && !isOld { // the condition of the outlook would leave no room for the cause
 			st.Fact, st.Reason.Link = s.state.Usage, brief.And
 			st.next = []brief.Part{brief.Forecast{Outlook: s.state.Outlook, Unmeasured: true}}
 		}
 		st.next = append(st.next, r.explanation(c.finding)...)
 	}
+	if st.finding == nil && r.growth.Retention == 0 { // otherwise the sentence about the growth names the retention
+		st.next = append(st.next, r.whyRecordsStay(d))
+	}
 	switch guessed := v.guessedTopics(); {
 	case byGrowth:
 		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(v), Growth: brief.DailyGrowth(m.growth)})
-	case st.Reason.Link == brief.Because:
+	case st.finding != nil:
 	case guessed != nil && d.Verdict == MayFill:
 		st.Only = []brief.Part{brief.IfRetentionAllows{}}
 		st.next = append(st.next, brief.RetentionGuessed(topicList(guessed)))
@@ -186,9 +220,12 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 	st := statement{dir: d}
 	partial := m.isPartial(d.dir.volume) && d.dir.Usable == nil // df measures all that is there
 	st.Fact = brief.Stored{Disk: r.subject(d), Level: d.levelOf(d.used()), Partial: partial}
+	hasRoom := d.Verdict == Fits && r.pressed() == nil && r.model.brokenFiles() == nil
 	switch {
 	case r.IsOld(now):
 		st.Fact = r.usage(d, r.date(0))
+	case hasRoom:
+		st.Fact = brief.Forecast{Usage: st.Fact, Outlook: r.outlook(Fits, d.FullIn), OneSentence: true}
 	case r.isSameOnEachBroker((*LogDir).used):
 		st.Fact = brief.Stored{Disk: brief.EachBroker{}, Level: d.levelOf(d.used()), Partial: partial}
 		st.dir = nil
@@ -207,6 +244,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 			st.next = append(st.next, share)
 		}
 		st.next = append(st.next, r.roomFor(now))
+	case hasRoom: // the headline has its answer
 	case room != nil:
 		st.Reason.Cause, st.next = room, []brief.Part{share}
 	case len(r.LogDirs) == 1 && d.Capacity == nil && *d.Used > 0 && !r.IsOld(now):
@@ -215,10 +253,13 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 			st.Fact = brief.Stored{Disk: brief.Text("this partition"), Level: d.levelOf(d.used())}
 		}
 		if !m.largest[0].planned.limitKnown() {
-			st.next = []brief.Part{brief.Text("Records stay for their topic's retention, whether or not they were consumed.")}
+			st.next = []brief.Part{brief.RecordsStay{}}
 		}
 	default:
 		st.Reason.Cause = share
+	}
+	if main == nil && !hasRoom {
+		st.next = append(st.next, r.whyRecordsStay(d))
 	}
 	if d.Capacity != nil && d.Replicas == 0 && len(m.otherVolumes()) == 0 { // it would seem to be about one of those
 		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(d.dir.volume)})
@@ -227,8 +268,42 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 	if d.Capacity == nil && d.PeakHigh != nil && !isGuess {
 		st.next = append(st.next, brief.PeaksAt{Bytes: *r.fullestBy(func(d *LogDir) calc.Bytes { return valueOf(d.PeakHigh) }).PeakHigh, Horizon: r.Horizon})
 	}
-	st.next = append(st.next, s.allClear)
+	if !hasRoom {
+		st.next = append(st.next, s.allClear)
+	}
 	return st
+}
+
+// whyRecordsStay explains a disk that its topics fill although no cause is blamed. It is nil for other disks.
+func (r *Result) whyRecordsStay(d *LogDir) brief.Part {
+	v := d.dir.volume
+	names := v.topicsWhere(func(t *topic) bool { return t.bytes > 0 })
+	if v.total == 0 || names == nil || len(r.WhatIf) > 0 {
+		return nil
+	}
+	i, _ := r.model.TopicIndex(names[0])
+	largest := r.model.topics[i]
+	if limit := largest.sizeLimitOn(v); limit.Total > v.total {
+		return limit
+	}
+	isCompacted := largest.today.policyKnown && !largest.today.log.Delete
+	if r.Cause == nil || isCompacted || r.model.storedOn(v) < v.used()/2 {
+		return nil
+	}
+	return brief.RecordsStay{IsKnown: largest.today.timeKnown}
+}
+
+// sizeLimitOn returns what the size limit of a topic allows on a volume. The total is 0 without a known limit.
+func (t *topic) sizeLimitOn(v *volume) brief.LimitPerPartition {
+	_, perPartition := t.today.log.LocalRetention()
+	_, key := t.today.log.LocalRetentionKeys()
+	limit := brief.LimitPerPartition{Topic: calc.Printable(t.Name), Key: key}
+	for r := range t.replicas {
+		if r.dir.volume == v && t.today.log.Delete {
+			limit.Total = sum(limit.Total, max(perPartition, 0))
+		}
+	}
+	return limit
 }
 
 // roomFor returns the least time until a disk is full, if that is known although the verdict is not. Otherwise it is nil.
@@ -257,10 +332,7 @@ func (r *Result) addFinding(st *statement, f *Finding, d *LogDir) {
 	case f.volume != nil && f.volume != d.dir.volume:
 		st.Reason.Cause = brief.Title(f.Title)
 	default:
-		st.Reason.Cause = f.clause()
-	}
-	if f.ID == CleanerStalled && f.fact != nil && d.Capacity != nil {
-		st.next = append(st.next, brief.FreeSpace{Bytes: r.model.freeOn(d.dir.volume)})
+		st.Reason = f.reason()
 	}
 }
 
@@ -277,7 +349,7 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 	return []brief.Part{brief.Text(f.Evidence)}
 }
 
-// caveat says what the figures assume, and what some gaps leave open, so that no fact reads as a promise. Each may be nil.
+// caveat says what the figures assume, and that some gaps leave the answer open, so that no fact reads as a promise. Each may be nil.
 func (r *Result) caveat(gaps []gap.Gap, several bool) (assumed, open brief.Part) {
 	m, estimate := r.model, r.estimate()
 	if len(gaps) == 0 || len(r.LogDirs) == 0 && m.BootstrapServer == "" || !r.HasForecast() {
@@ -286,15 +358,16 @@ func (r *Result) caveat(gaps []gap.Gap, several bool) (assumed, open brief.Part)
 	isPartlyListed := func(v *volume) bool { return v.replicas > 0 && m.isPartial(v) }
 	doubt := brief.MayStillFill{Several: several && len(r.LogDirs) > 1}
 	switch {
-	case m.BootstrapServer != "" || slices.ContainsFunc(m.topics, (*topic).isUnmodeled) || slices.ContainsFunc(m.volumes, isPartlyListed): // the gaps say why
-		return nil, brief.NotRuledOut(gaps)
+	case slices.ContainsFunc(m.topics, (*topic).isUnmodeled):
+		return nil, brief.UnknownWithout(gaps...) // no input completes it, so no step names it
+	case m.BootstrapServer != "" || slices.ContainsFunc(m.volumes, isPartlyListed):
+		return nil, brief.Partial{}
 	case r.LogDirs[0].Peak == nil && m.growth > 0 && r.LogDirs[0].Capacity != nil:
 		doubt.Because = brief.OnlyGrowth
 	case r.LogDirs[0].Peak == nil:
-		doubt.Because = brief.NoForecast
-		return nil, doubt
+		return nil, brief.Partial{}
 	case !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady }):
-		return estimate, brief.NotRuledOut(gaps)
+		return estimate, brief.Partial{}
 	case m.tried.estimated:
 		doubt.Because = brief.EstimatedDeletion
 	default:

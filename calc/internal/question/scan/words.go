@@ -52,8 +52,10 @@ func (r *Result) scope() string {
 	text := textfmt.Count(r.Brokers, "broker", "brokers") + ", " + textfmt.Count(len(r.Topics), "topic", "topics")
 	if len(r.Topics) == 0 && len(r.LogDirs) > 0 && r.model.BootstrapServer == "" { // df shows nothing else
 		text = textfmt.Count(len(r.LogDirs), "disk", "disks")
-		if hosts := r.model.in.Reading.Hosts; hosts > 1 {
-			text = fmt.Sprintf("%s on %d hosts", text, hosts)
+		if read := r.model.in.Reading; read.SilentHosts > 0 {
+			text = fmt.Sprintf("%s on %d of %d hosts", text, read.Hosts, read.Hosts+read.SilentHosts)
+		} else if read.Hosts > 1 {
+			text = fmt.Sprintf("%s on %d hosts", text, read.Hosts)
 		}
 	}
 	if r.Brokers == 0 && len(r.Topics) == 0 && r.model.in.Incidents != nil {

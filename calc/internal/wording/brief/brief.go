@@ -114,9 +114,8 @@ type Brief struct {
 	Wants            []Step
 	Deciding         int // the number of leading gaps that can turn the verdict
 
-	causeAlone string   // Cause without [Entry.Caveat]
-	premises   []string // the assumed settings that the headline names
-	leader     int      // the index of the entry whose Headline leads, unless a gap can turn the verdict
+	premises []string // the assumed settings that the headline names
+	leader   int      // the index of the entry whose Headline leads, unless a gap can turn the verdict
 }
 
 // Brief ranks the entries, decides the status, and writes the headline. If a gap can turn the verdict, the status is Unknown.

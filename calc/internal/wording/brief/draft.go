@@ -39,17 +39,16 @@ type Draft struct {
 	// The rest is only for the first screen of a terminal.
 	BarsInDetails bool // the first screen leaves out the bars
 
-	Subline    Part         // a sentence that follows the headline; a detail must repeat it for the other formats
-	Recovery   string       // the steps after a failure; they follow the headline
-	Asked      string       // the answer to a further question; it precedes the screen, or follows one with Recovery
-	AsksItself bool         // Asked names the missing input, so the screen does not
-	Figures    layout.Table // below the bars, without a header
-	Sum        Sum          // may be nil
-	Extra      string       // lines that are shown if there is room, such as a chart
-	Footnote   string       // lines between the sum and the steps
-	Assumed    []calc.Assumption
-	Source     string // of the rule that decides
-	Next       []Step // they follow those of the entries
+	Subline  Part         // a sentence that follows the headline; a detail must repeat it for the other formats
+	Recovery string       // the steps after a failure; they follow the headline
+	Asked    string       // the answer to a further question; it precedes the screen, or follows one with Recovery
+	Figures  layout.Table // below the bars, without a header
+	Sum      Sum          // may be nil
+	Extra    string       // lines that are shown if there is room, such as a chart
+	Footnote string       // lines between the sum and the steps
+	Assumed  []calc.Assumption
+	Source   string // of the rule that decides
+	Next     []Step // they follow those of the entries
 }
 
 // Sum returns how the size of a disk adds up, with at most some lines for topics.
@@ -90,7 +89,7 @@ type Entry struct {
 	Clause Part // it continues any headline, and outlasts its conditions
 
 	Causes []Part // sentences; those of the highest rank are the cause, and the others become findings
-	// Caveat ends the cause, and says that missing input leaves the verdict open. A terminal says so at the request, if there is one.
+	// Caveat ends the cause, and says that missing input leaves the verdict open.
 	Caveat Part
 	Says   Part // one of the findings below the cause
 	// Hypotheses are possible causes, each with the commands that test it. A screen never leaves them out.
@@ -108,11 +107,10 @@ type Entry struct {
 	OfThroughput bool
 }
 
-// Request is the one input to ask for after a fact. On a first screen, it replaces the steps of all gaps.
+// Request is the input to ask for after a fact. On a first screen, it replaces the steps of all gaps.
 type Request struct {
-	Question string // what the input answers
-	Help     string // whole sentences
-	Next     gap.Next
+	Output []Step // the commands whose output is wanted
+	Value  Step   // what the user may know without them; may be empty
 }
 
 // OnlyDespite returns the entry as a risk whose headline leads only as long as some gaps are open.

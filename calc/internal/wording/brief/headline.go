@@ -1,6 +1,7 @@
 package brief
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -65,20 +66,19 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if fits(h.text()) { // otherwise the lead may have been clipped
 		b.Lead = plain(format.SpellOut(h.lead()))
 	}
-	caveats := append(b.gapSentences(), caveat)
+	caveats := b.gapSentences()
 	sentences := slices.Concat(h.below, caveats, causes)
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Loss && e.Alerts != nil && e.Causes != nil }) {
 		sentences = slices.Concat(causes, h.below, caveats) // the cause continues the alert
 	}
-	b.causeAlone = format.SpellOut(h.Sentences(append(slices.Clip(sentences), h.costLeftOut(b.Price))...))
-	if caveat == nil { // otherwise a sentence says already that input is missing
-		sentences = append(sentences, b.Answer().Caveat)
+	if len(b.gapSentences()) == 0 { // otherwise a sentence says already that input is missing
+		sentences = append(sentences, cmp.Or(b.Answer().Caveat, caveat))
 	}
 	b.Cause = format.SpellOut(h.Sentences(append(sentences, h.costLeftOut(b.Price))...))
 }
 
 // undecided returns the finding for input with a gap that can turn the verdict. If the disks were measured, a fact leads, and
-// caveat names the gaps. Only a gap that may contradict the fact then stays in the headline. A skipped output never does.
+// caveat says that the answer is partial. Only a gap that may contradict the fact then stays in the headline. A skipped output never does.
 func (b *Brief) undecided() (_ Finding, caveat Part) {
 	holder := b.holder()
 	open := slices.DeleteFunc(slices.Clone(b.Gaps[:b.Deciding]), func(g gap.Gap) bool {
@@ -94,11 +94,7 @@ func (b *Brief) undecided() (_ Finding, caveat Part) {
 	holds.Verdict = nil
 	measured := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return bar.Used > 0 })
 	if !slices.ContainsFunc(open, func(g gap.Gap) bool { return !g.Aside && (!measured || g.About == 0) }) {
-		open = slices.DeleteFunc(open, func(g gap.Gap) bool { return g.Says != "" })
-		if len(open) == 0 {
-			return holds, nil
-		}
-		return holds, NotRuledOut(open)
+		return holds, Partial{}
 	}
 	urgent := slices.ContainsFunc(b.Bars, func(bar Bar) bool { return b.Limit.Status(bar.Used, bar.Size) != OK })
 	holds.Fact = despite{fact: holds.Fact, unknown: open, urgent: urgent}
@@ -190,6 +186,9 @@ func (h *headline) shorten() bool {
 		h.cost = nil
 	case len(f.Also) > 0:
 		h.moveLastFact()
+	case f.Reason.Short != nil:
+		h.moveBelow(f.Reason.Cause)
+		f.Reason = Reason{Cause: f.Reason.Short, Stays: true}
 	case f.Reason.Cause != nil:
 		h.moveReason()
 	case !h.OneFigure:
@@ -232,7 +231,7 @@ func (h *headline) trim() bool {
 	switch {
 	case len(f.Also) > 0:
 		h.moveLastFact()
-	case f.Reason.Cause != nil:
+	case f.Reason.Cause != nil && !f.Reason.Stays:
 		h.moveReason()
 	case abridged(f.Fact) != nil:
 		f.Fact = abridged(f.Fact)

@@ -57,6 +57,9 @@ func (f Finding) Phrase(w Words) Phrase {
 type Reason struct {
 	Link  Link
 	Cause Part
+	// Stays reports that the cause is part of the answer, so it leaves a headline only if that would not fit otherwise.
+	Stays bool
+	Short Part // if not nil, it takes the place of a cause that has to leave the headline
 }
 
 // Link is the word between a fact and its cause.

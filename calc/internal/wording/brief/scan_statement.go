@@ -234,38 +234,62 @@ type Uncertainty uint8
 
 // The uncertainties.
 const (
-	NoForecast Uncertainty = iota
-	Estimated
-	EstimatedDeletion // the estimate also decides how much a change frees
-	OnlyGrowth        // there is no forecast but that of disk.growth
+	Estimated         Uncertainty = iota
+	EstimatedDeletion             // the estimate also decides how much a change frees
+	OnlyGrowth                    // there is no forecast but that of disk.growth
 )
 
-// Phrase returns words such as "this input gives no forecast, so the disk may still fill up".
+// Phrase returns words such as "the throughput is estimated from the sizes, so the disk may still fill up".
 func (m MayStillFill) Phrase(w Words) Phrase {
 	disks := TheDisk.Phrase(w)
 	if m.Several {
 		disks = w.Say("the disks")
 	}
 	return w.Say([...]string{
-		NoForecast:        "this input gives no forecast, so %s may still fill up",
 		Estimated:         "the throughput is estimated from the sizes, so %s may still fill up",
 		EstimatedDeletion: "the throughput is estimated from the sizes. A higher one frees less, and %s may still fill up",
 		OnlyGrowth:        "this input does not confirm the growth, so %s may fill up sooner",
 	}[m.Because], disks)
 }
 
-// NotRuledOut follows a fact if some gaps can turn the verdict. There is at least one.
-type NotRuledOut []gap.Gap
+// Partial follows a fact if missing input can turn the verdict. The gaps and the list of outputs have the details.
+type Partial struct{}
 
-// Phrase returns words such as "without the size of the disks, a full disk cannot be ruled out".
-func (gaps NotRuledOut) Phrase(w Words) Phrase {
-	missing := unknownWithout(gaps).missing(w)
-	for _, g := range gaps {
-		if g.About&(gap.Usage|gap.Capacity) != 0 {
-			return w.Say("a full disk cannot be ruled out without %s", missing)
-		}
+// Phrase returns the sentence.
+func (Partial) Phrase(w Words) Phrase {
+	return w.Say("this answer is partial, because the input is incomplete")
+}
+
+// Unchecked is the brokers whose disks have no verdict, beside some that have one.
+type Unchecked Some
+
+// Phrase returns words such as "brokers 1 and 3 were not checked".
+func (u Unchecked) Phrase(w Words) Phrase {
+	return w.Say(textfmt.Plural(u.Count, "broker %s was not checked", "brokers %s were not checked"), u.Names)
+}
+
+// RecordsStay is the usual reason why topics fill a disk without any fault.
+type RecordsStay struct {
+	IsKnown bool // the input shows the retention
+}
+
+// Phrase returns the sentence.
+func (r RecordsStay) Phrase(w Words) Phrase {
+	if r.IsKnown {
+		return w.Say("records stay for their topic's retention, even after they were consumed")
 	}
-	return w.Say("a problem cannot be ruled out without %s", missing)
+	return w.Say("records stay for their topic's retention, 7 days by default, even after they were consumed")
+}
+
+// LimitPerPartition is a size limit whose partitions together exceed a disk.
+type LimitPerPartition struct {
+	Topic, Key string
+	Total      calc.Bytes // of the replicas on the disk
+}
+
+// Phrase returns words such as "the retention.bytes of events applies to each partition, and allows 400 GiB on this disk".
+func (l LimitPerPartition) Phrase(w Words) Phrase {
+	return w.Say("the %s of %s applies to each partition, and allows %s on this disk", l.Key, l.Topic, l.Total)
 }
 
 // Remedy is the first thing to do about a disk that is too full. Its text is whole sentences.
@@ -277,6 +301,7 @@ type Remedy struct {
 	Settles          gap.Next // the step of the gaps that it completes too
 	InFree           bool     // the answer to that question has the commands of this step
 	Command          string   // its output is further input; "" for most steps
+	Check            string   // a command that only reads, and whose output the user judges; may be ""
 	Step             Step     // for a terminal; empty if there is nothing to do
 }
 

@@ -356,15 +356,12 @@ func (s *screen) findings() (text string) {
 		all = all[:min(len(all)-s.Folded, s.room.findings)]
 	}
 	cause := s.Cause
-	if s.Request != nil && !s.style.Details && (!s.asksElsewhere() || s.isTooFull()) {
-		cause = s.causeAlone
-	}
 	if cause != "" {
 		all = append([]string{cause}, all...)
 	}
 	for i, finding := range all {
 		lines := 4
-		if i == 0 && cause != "" { // it ends with what cannot be ruled out
+		if i == 0 && cause != "" { // it may end with a caveat
 			lines = 7
 		}
 		if !s.style.Details {
@@ -380,23 +377,26 @@ func (f Fix) effect() string {
 	return strings.Trim(f.Effect+"; "+advice.Caution(f.Change), "; ")
 }
 
-// asksElsewhere reports whether the first step or a further answer names the missing input. A screen has one request.
-func (s *screen) asksElsewhere() bool {
-	isAboutReading := s.Request != nil && s.Request.Next.Kind == gap.Advice // no output of a command answers it
-	return !s.style.Details && !isAboutReading && (s.AsksItself || s.Remedy != nil && s.Remedy.Command != "")
-}
-
-// isTooFull reports whether a bar warns already, so that nothing on the screen reads as an all-clear.
-func (s *screen) isTooFull() bool {
-	return slices.ContainsFunc(s.Bars, func(bar Bar) bool { return !bar.Aside && bar.Status != OK })
-}
-
-// withheld returns the sentence that stands for [Entry.Caveat] at the request, or "".
-func (s *screen) withheld() string {
-	if s.Cause == s.causeAlone || s.isTooFull() {
-		return ""
+// requests returns the rows that ask for input. A request replaces the steps of all gaps, and a first step that asks for some output
+// replaces any other output.
+func (s *screen) requests() (rows []Step, gaps []gap.Gap) {
+	gaps = s.Gaps[:min(s.Deciding, s.room.fixes)]
+	if s.style.Details {
+		return nil, gaps
 	}
-	return "Without it, a full disk cannot be ruled out."
+	stepAsks := s.Remedy != nil && s.Remedy.Command != ""
+	if s.Request == nil && stepAsks {
+		return nil, slices.DeleteFunc(slices.Clone(gaps), func(g gap.Gap) bool { return g.Next.Kind != gap.Task })
+	} else if s.Request == nil {
+		return nil, gaps
+	}
+	if !stepAsks {
+		rows = slices.Clone(s.Request.Output)
+	}
+	if s.Request.Value != (Step{}) {
+		rows = append(rows, s.Request.Value)
+	}
+	return rows, nil
 }
 
 // steps returns the last block: the fixes, what is missing, assumed or unused, and what to try next.
@@ -417,27 +417,29 @@ func (s *screen) steps() (text string) {
 	if s.Remedy != nil && s.Remedy.Step != (Step{}) {
 		add("Fix", s.Remedy.Step)
 	}
-	asked := s.Gaps[:min(s.Deciding, s.room.fixes)]
-	if s.asksElsewhere() {
-		asked = slices.DeleteFunc(slices.Clone(asked), func(g gap.Gap) bool { return g.Next.Kind != gap.Task })
-	} else if s.Request != nil && !s.style.Details {
-		add("Add", Step{s.Request.Next.Text, textfmt.Sentences(s.Request.Question, s.Request.Help, s.withheld())})
-		asked = nil
+	requests, asked := s.requests()
+	for _, step := range requests {
+		add("Add", step)
 	}
-	for _, g := range asked {
+	for i, g := range asked {
 		if s.Remedy != nil && g.Next.Text != "" && g.Next == s.Remedy.Settles {
+			continue
+		}
+		if g.Next.Kind == gap.Script && slices.ContainsFunc(asked[:i], func(other gap.Gap) bool { return other.Next == g.Next }) {
 			continue
 		}
 		if g.Next.Kind == gap.Task {
 			add("To do", Step{For: g.Next.Text})
+		} else if g.Next.Kind == gap.Advice && len(g.Next.Text) > layout.Columns-len("Assumed  ") { // it has its own sentences
+			add("Add", Step{For: g.Next.Text})
+		} else if g.Next.Kind == gap.Advice && g.Next.Text != "" { // the column is only for what can be typed
+			add("Add", Step{For: fmt.Sprintf("%s, %s", g.Next.Text, cmp.Or(s.tells(g), fmt.Sprintf("for %s", g.Missing)))})
 		} else if tells := s.tells(g); tells != "" {
-			add("Add", Step{g.Next.Text, tells})
+			add("Add", Step{g.Next.CommandLine(), tells})
 		} else if s.Deciding == 1 && g.Next.Kind == gap.Setting { // the headline or the cause says what it is for
 			add("Add", Step{Type: g.Next.Text})
-		} else if g.Next.Kind == gap.Advice && len(g.Next.Text) > layout.Columns-len("Assumed  ") { // words wrap, unlike a command
-			add("Add", Step{For: g.Next.Text})
 		} else if g.Next.Text != "" {
-			add("Add", Step{g.Next.Text, fmt.Sprintf("for %s", g.Missing)})
+			add("Add", Step{g.Next.CommandLine(), fmt.Sprintf("for %s", g.Missing)})
 		}
 	}
 	for _, f := range s.Fixes[:min(len(s.Fixes), s.room.fixes)] {

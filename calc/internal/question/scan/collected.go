@@ -1,0 +1,127 @@
+package scan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// This file says which brokers have an output of collect.sh, and what went wrong in it.
+
+// fileOf returns the output of collect.sh for a broker, or nil.
+func (m *model) fileOf(b *snapshot.Broker) *observe.Collected {
+	files := m.in.Reading.Collected
+	if i := slices.IndexFunc(files, func(file observe.Collected) bool { return file.Broker == b.ID }); i >= 0 {
+		return &files[i]
+	}
+	return nil
+}
+
+// hasCompleteFile reports whether collect.sh has shown all volumes and files of a broker, and nothing newer contradicts it.
+func (m *model) hasCompleteFile(b *snapshot.Broker) bool {
+	file := m.fileOf(b)
+	return file != nil && file.IsComplete && !file.IsOutdated
+}
+
+// failureOf returns the first failure of some steps of collect.sh, or nil. The file may be nil.
+func failureOf(file *observe.Collected, steps ...observe.Step) *observe.Failure {
+	if file == nil {
+		return nil
+	}
+	if i := slices.IndexFunc(file.Failures, func(f observe.Failure) bool { return slices.Contains(steps, f.Step) }); i >= 0 {
+		return &file.Failures[i]
+	}
+	return nil
+}
+
+// brokenFiles returns a gap for each output of collect.sh that is cut off, or that lacks a volume or a listing.
+func (m *model) brokenFiles() (gaps []gap.Gap) {
+	for i := range m.in.Reading.Collected {
+		file := &m.in.Reading.Collected[i]
+		if file.IsComplete {
+			continue
+		}
+		from := m.sourceOf(file)
+		gaps = append(gaps, gap.Gap{
+			Missing: fmt.Sprintf("a complete output of collect.sh from %s", from), Next: gap.Collect(), About: gap.Usage,
+			Says: describeBreak(file, from),
+		})
+	}
+	return gaps
+}
+
+// sourceOf names the broker of a file, or else its host or the file itself.
+func (m *model) sourceOf(file *observe.Collected) string {
+	if file.Broker >= 0 {
+		return brokerList([]int32{file.Broker})
+	}
+	return calc.Printable(cmp.Or(file.Host, scenario.InFile("", m.in.Reading.Outputs[file.Output].File)))
+}
+
+// describeBreak returns the sentence that says why a file is incomplete. A failure comes first, because it can end the script early.
+func describeBreak(file *observe.Collected, from string) string {
+	f := failureOf(file, observe.PropertiesStep, observe.DfStep, observe.ListingStep, observe.OtherStep)
+	switch {
+	case f == nil && !file.HasEnd:
+		return fmt.Sprintf("The output of collect.sh from %s is cut off, so this answer is partial.", from)
+	case f == nil:
+		return fmt.Sprintf("The output of collect.sh from %s is incomplete, so this answer is partial.", from)
+	case f.Step == observe.PropertiesStep:
+		return fmt.Sprintf("On %s, collect.sh could not read the properties file (%s).", from, calc.Printable(f.Detail))
+	}
+	subject := calc.Printable(cmp.Or(f.Subject, "everything")) //text:yes
+	return fmt.Sprintf("On %s, collect.sh could not read %s (%s), so this answer is partial.", from, subject, calc.Printable(f.Detail))
+}
+
+// whatToChange returns the sentences that say how the next run of collect.sh can avoid the failures of a file, or "".
+func whatToChange(file *observe.Collected) string {
+	if file == nil {
+		return ""
+	}
+	if slices.ContainsFunc(file.Failures, func(f observe.Failure) bool { return f.Reason == observe.PermissionDenied }) {
+		return "The script needs root's rights, or those of Kafka's user."
+	}
+	if failureOf(file, observe.PropertiesStep) != nil {
+		return `To name the broker's properties file, replace "sh" with "sh -s -- FILE".`
+	}
+	switch f := failureOf(file, observe.ToolsStep); {
+	case f == nil:
+		return ""
+	case f.Reason == observe.BrokerNotRunning:
+		return "The script found no running Kafka process, so it skipped Kafka's tools."
+	case f.Reason == observe.ToolNotFound:
+		return `The script did not find Kafka's tools. Replace "sh" with "env PATH=KAFKA_DIR/bin:/usr/bin:/bin sh".`
+	default:
+		return fmt.Sprintf(`Kafka's tools failed (%s). For TLS or SASL, replace "sh" with "sh -s -- --command-config FILE". `+
+			"For another listener, also add --bootstrap-server HOST:PORT.", calc.Printable(f.Detail))
+	}
+}
+
+// toCollect returns the step that shows a broker's files and volumes, or that shows the cluster's topics and sizes.
+func (m *model) toCollect(tool string) gap.Next {
+	if m.platform == inMSK { // it has no shell
+		return gap.RunTool(tool)
+	}
+	return gap.Collect()
+}
+
+// isSnapshot reports whether the cluster is from a live scan or a saved snapshot, and not from pasted or collected output alone.
+func (m *model) isSnapshot() bool {
+	return m.BootstrapServer != "" || slices.ContainsFunc(m.in.Inventory.Files, func(f inventory.File) bool { return f.Format == snapshot.Format })
+}
+
+// needsEvidence reports whether the cause on a disk is unknown, and collect.sh would show it. A disk size would then be a guess.
+func (r *Result) needsEvidence(d *LogDir) bool {
+	m := r.model
+	if r.Cause == nil || r.Cause.ID != UnknownCause || len(r.WhatIf) > 0 {
+		return false
+	}
+	return !m.isSnapshot() && m.platform != inMSK && !m.hasCompleteFile(d.dir.Broker)
+}
