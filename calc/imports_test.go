@@ -65,6 +65,7 @@ var importRules = []struct{ path, may, why string }{
 	{"calc/internal/base/testsize", "os", "only tests import it, and it reads one environment variable"},
 	{"calc/internal/model/snapshot", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/base/strictjson calc/internal/base/textfmt", "a stored format depends on no model"},
 	{"calc/internal/parse/shell", "*" + impure + " -calc calc/units calc/internal/base/intmath", "reads lines, and uses package time only to parse dates"},
+	{"calc/internal/parse/collected", "*" + impure, "reads lines, and uses package time only to parse dates"},
 	{"calc/internal/load/observe", "*" + impure, "reads the bytes it is given, and uses package time only to parse dates"},
 	{"calc/internal/model/traffic", "*" + impure + " -time -calc calc/units calc/internal/base/intmath", "forecasts a series, and knows no snapshot"},
 	{"calc/internal/model/estimate", "*" + impure + " -time -calc calc/units calc/internal/base/intmath calc/internal/model/snapshot calc/internal/model/traffic", "estimates are functions of a snapshot alone"},

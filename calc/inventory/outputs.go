@@ -1,9 +1,11 @@
 package inventory
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/parse/collected"
 	"github.com/partsize/partsize/calc/internal/parse/paste"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -52,13 +54,19 @@ type part struct {
 // partsOf returns what the readers get of a source, and the warnings about the rest. The outputs of one tool stay together,
 // because an inventory has one entry for each source.
 func partsOf(s Source) (parts []*part, skipped []kafkaconf.Notice) {
-	outputs, err := paste.Split(s.Name, s.Data, Detect)
+	outputs, files, err := paste.Split(s.Name, s.Data, Detect)
 	if err != nil {
 		return []*part{{content: content{Document: &Document{Format: Detect(s.Data, s.Name), Err: err}}}}, nil
 	}
-	if len(outputs) == 1 && outputs[0].Dir == "" {
+	if len(outputs) == 1 && outputs[0].Dir == "" && files == nil {
 		return []*part{{Source: s}}, nil
 	}
+	own, skipped, err := collectedOutputs(files)
+	if err != nil {
+		return []*part{{content: content{Document: &Document{Format: Detect(s.Data, s.Name), Err: err}}}}, nil
+	}
+	outputs = append(outputs, own...)
+	slices.SortStableFunc(outputs, func(a, b *shell.Output) int { return cmp.Compare(a.First, b.First) })
 	byKind := map[shell.Kind][]*shell.Output{}
 	for i, o := range outputs {
 		switch {
@@ -87,6 +95,31 @@ func partsOf(s Source) (parts []*part, skipped []kafkaconf.Notice) {
 		return []*part{{Source: s}}, nil
 	}
 	return parts, skipped
+}
+
+// collectedOutputs returns what an inventory can store of some outputs of collect.sh, and a warning for each that is not whole.
+func collectedOutputs(files []*collected.File) (outputs []*shell.Output, skipped []kafkaconf.Notice, err error) {
+	if err := collected.CheckCluster(files, func(f *collected.File) string { return paste.Lines(f.First, f.Last) }); err != nil {
+		return nil, nil, err
+	}
+	tools := collected.Tools(files)
+	isSized := slices.ContainsFunc(files, func(f *collected.File) bool { return f.LogDirs != nil })
+	for _, f := range files {
+		if f.Err != nil {
+			return nil, nil, f.Err
+		} else if !f.HasEnd || !isSized && (len(files) > 1 || slices.ContainsFunc(f.Dirs, func(d *collected.Dir) bool { return d.Listing == nil })) {
+			skipped = append(skipped, paste.Skipped(&shell.Output{First: f.Last, Last: f.Last}, "the output of collect.sh does not show every replica"))
+		}
+		if outputs = append(outputs, tools[f]...); f.Settings != nil {
+			outputs = append(outputs, f.SharedSettings())
+		}
+		for _, d := range f.Dirs {
+			if !isSized && f == files[0] && d.Listing != nil { // the reader of ls knows only one broker
+				outputs = append(outputs, collected.Output(shell.Ls, d.Listing))
+			}
+		}
+	}
+	return outputs, skipped, nil
 }
 
 // joinParts returns the content of a source. The first part that was read stands for it, and one that was not costs only itself.

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/parse/collected"
 	"github.com/partsize/partsize/calc/internal/parse/extract"
 	"github.com/partsize/partsize/calc/internal/parse/paste"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
@@ -23,7 +24,8 @@ type Files struct {
 	outputs []*output
 	inputs  []input
 	logs    []brokerText
-	twins   []int // see [Reading.Twins]
+	twins   []int     // see [Reading.Twins]
+	scripts []*script // the output of collect.sh that counts for each broker
 }
 
 // row is an entry of the list of outputs, with what is known of it before any reader has run.
@@ -32,6 +34,8 @@ type row struct {
 	source  int
 	pasted  *shell.Output // nil for a document
 	problem error         // why it cannot be read
+	// isStrict reports that its problem is an error although its file has other outputs.
+	isStrict bool
 
 	// A [reading] sets the rest.
 	isRefused    bool // by a reader of package inventory
@@ -63,10 +67,19 @@ type brokerText struct {
 // Split splits the pastes among some files. brokers has the user's choice of a broker, by [inventory.Output.Key], and may be nil.
 func Split(sources []inventory.Source, brokers map[string]int32) *Files {
 	f := &Files{sources: sources}
+	pasted, scripts, errs := make([][]*shell.Output, len(sources)), make([][]*script, len(sources)), make([]error, len(sources))
 	for i, s := range sources {
-		outputs, err := paste.Split(s.Name, s.Data, inventory.Detect)
-		if len(outputs) > 0 {
-			f.addPaste(i, outputs, brokers)
+		var files []*collected.File
+		pasted[i], files, errs[i] = paste.Split(s.Name, s.Data, inventory.Detect)
+		for _, file := range files {
+			scripts[i] = append(scripts[i], readScript(file, i, s.Name, len(files) == 1, brokers))
+		}
+	}
+	f.chooseScripts(slices.Concat(scripts...))
+	for i, s := range sources {
+		err := errs[i]
+		if len(pasted[i])+len(scripts[i]) > 0 {
+			f.addPaste(i, pasted[i], scripts[i], brokers)
 			continue
 		}
 		r := row{Output: inventory.Output{File: s.Name, State: inventory.OutputRead}, source: i, problem: err}
@@ -86,6 +99,7 @@ func Split(sources []inventory.Source, brokers map[string]int32) *Files {
 		}
 		f.rows = append(f.rows, r)
 	}
+	f.replacePastes()
 	return f
 }
 
@@ -100,12 +114,15 @@ func HasMeasurements(s inventory.Source) bool {
 }
 
 // addPaste adds the outputs of a file.
-func (f *Files) addPaste(source int, outputs []*shell.Output, brokers map[string]int32) {
-	s := f.sources[source]
+func (f *Files) addPaste(source int, outputs []*shell.Output, scripts []*script, brokers map[string]int32) {
+	s, isAlone := f.sources[source], len(outputs)+len(scripts) == 1
 	var pieces []*piece
 	var labels []string
 	texts, seen := map[string][]int{}, map[shell.Kind]bool{}
 	for i, o := range outputs {
+		for ; len(scripts) > 0 && scripts[0].First < o.Last; scripts = scripts[1:] {
+			f.addScript(scripts[0], seen)
+		}
 		at := len(f.rows)
 		r := newRow(s.Name, source, o)
 		switch {
@@ -116,14 +133,10 @@ func (f *Files) addPaste(source int, outputs []*shell.Output, brokers map[string
 			} else if problem := paste.Problem(o); problem != "" {
 				r.problem = errors.New(problem)
 			}
-		case len(outputs) == 1:
+		case isAlone:
 			f.inputs = append(f.inputs, input{Source: s, rows: []int{at}})
 		default:
-			part := inventory.Source{Name: s.Name, Data: paste.Text(o)}
-			if seen[o.Kind] {
-				part.Name = withLine(s.Name, o.First)
-			}
-			f.inputs, seen[o.Kind] = append(f.inputs, input{Source: part, rows: []int{at}}), true
+			f.addInput(s.Name, o, at, seen)
 		}
 		if o.Kind == shell.Log || o.Kind == shell.Text {
 			if texts[o.Label] == nil {
@@ -141,14 +154,26 @@ func (f *Files) addPaste(source int, outputs []*shell.Output, brokers map[string
 		}
 		f.rows = append(f.rows, r)
 	}
+	for _, s := range scripts {
+		f.addScript(s, seen)
+	}
 	for _, label := range labels {
 		text := brokerText{s, texts[label]}
-		if len(outputs) > 1 {
+		if !isAlone {
 			text.Data = paste.Text(f.pasted(text.rows)...)
 		}
 		f.logs = append(f.logs, text)
 	}
 	f.addHosts(source, pieces, brokers)
+}
+
+// addInput passes an output of a file to the readers. seen has the kinds of the earlier ones.
+func (f *Files) addInput(file string, o *shell.Output, row int, seen map[shell.Kind]bool) {
+	part := inventory.Source{Name: file, Data: paste.Text(o)}
+	if seen[o.Kind] {
+		part.Name = withLine(file, o.First)
+	}
+	f.inputs, seen[o.Kind] = append(f.inputs, input{Source: part, rows: []int{row}}), true
 }
 
 func newRow(file string, source int, o *shell.Output) row {

@@ -92,7 +92,10 @@ func (r *listingReader) finish() (*listing, error) {
 		}
 		l.latest = max(l.latest, d.lastWrite())
 	}
-	r.dropTruncated()
+	isPasted := r.logDirs == nil
+	if isPasted {
+		r.dropTruncated()
+	}
 	logDirs, replicas := map[string]*listedDir{}, map[string]bool{}
 	logDirAt := func(name string) *listedDir {
 		if logDirs[name] == nil {
@@ -102,8 +105,11 @@ func (r *listingReader) finish() (*listing, error) {
 		return logDirs[name]
 	}
 	for _, d := range r.dirs {
-		if slices.ContainsFunc(d.files, func(f shell.File) bool { return isCheckpoint(f.Name) }) {
+		if slices.Contains(r.logDirs, d.path) || isPasted && slices.ContainsFunc(d.files, func(f shell.File) bool { return isCheckpoint(f.Name) }) {
 			logDirAt(d.path)
+		}
+		if !isPasted && !slices.Contains(r.logDirs, path.Dir(d.path)) { // such as LOG_DIR/backup/orders-0
+			continue
 		}
 		name, ok := parsePartitionDir(path.Base(d.path))
 		if !ok && len(r.dirs) == 1 && kindOf(path.Base(d.path)) == snapshot.KindOther && slices.ContainsFunc(d.files, isSegment) {
@@ -113,7 +119,7 @@ func (r *listingReader) finish() (*listing, error) {
 			continue
 		}
 		log, err := l.readLog(d)
-		parent, cut := logDirAt(path.Dir(d.path)), d.elided || d.lacksSegments(log.Segments)
+		parent, cut := logDirAt(path.Dir(d.path)), d.elided || isPasted && d.lacksSegments(log.Segments)
 		if cut {
 			log, parent.complete = snapshot.Log{Bytes: max(d.allocated(), d.leastTotal())}, false
 			l.missing++

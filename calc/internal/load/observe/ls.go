@@ -34,6 +34,8 @@ type listingReader struct {
 	current *directory // nil before the first file
 	last    *directory // that of the last line that is not blank; nil if that is no part of the listing
 	denied  []string   // the paths that ls could not read
+	// logDirs are the log directories, if collect.sh has listed them. Nothing is then guessed about paths or missing lines.
+	logDirs []string
 }
 
 // line reads a line, and reports whether it is a file or a total.

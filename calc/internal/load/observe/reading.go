@@ -19,15 +19,13 @@ import (
 // reading is one use of some files.
 type reading struct {
 	*Files
-	rows []row   // a copy
-	used []input // those that the inventory has, in its order
-	// strict are the rows whose problem is an error although their file has other outputs.
-	strict map[int]bool
-	found  Reading // as far as [reading.build] knows it
+	rows  []row   // a copy
+	used  []input // those that the inventory has, in its order
+	found Reading // as far as [reading.build] knows it
 }
 
 func (f *Files) begin() *reading {
-	return &reading{Files: f, rows: slices.Clone(f.rows), strict: map[int]bool{}, found: Reading{Candidates: map[int32][]int32{}}}
+	return &reading{Files: f, rows: slices.Clone(f.rows), found: Reading{Candidates: map[int32][]int32{}}}
 }
 
 // read returns the inventory of the inputs, without the outputs that a reader refuses. With fallback, that includes ls.
@@ -116,7 +114,7 @@ func (r *reading) countContents(inv *inventory.Inventory) {
 func (r *reading) reject(out *output, err error, strict bool, kinds ...shell.Kind) {
 	for _, i := range out.rows {
 		if row := &r.rows[i]; row.problem == nil && (row.pasted == nil || row.kind().IsOfHost() && kinds == nil || slices.Contains(kinds, row.kind())) {
-			row.problem, r.strict[i] = err, strict
+			row.problem, row.isStrict = err, strict
 		}
 	}
 }
@@ -143,8 +141,8 @@ func (r *reading) failures() map[int]error {
 			delete(failed, source)
 		}
 	}
-	for i, row := range r.rows {
-		if r.strict[i] {
+	for _, row := range r.rows {
+		if row.isStrict {
 			failed[row.source] = row.problem
 		}
 	}

@@ -225,7 +225,7 @@ func (r *reading) describe(to *Reading, inv *inventory.Inventory, failed map[int
 		}
 	}
 	for i, row := range r.rows {
-		if !to.Outputs[i].Withholds {
+		if to.Outputs[i].State != inventory.OutputSkipped {
 			continue
 		}
 		p := row.pasted

@@ -13,6 +13,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/collected"
 	"github.com/partsize/partsize/calc/internal/parse/extract"
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
@@ -35,43 +36,71 @@ const (
 	farLine    = 250_000
 )
 
-// Split returns the outputs in a file, or nil if it is a document. A broker's log alone is one output without rows.
-func Split(name string, data []byte, detect Detector) ([]*shell.Output, error) {
+// Split returns the outputs in a file, and apart from them those of collect.sh. Both are nil if it is a document. A broker's log
+// alone is one output without rows.
+func Split(name string, data []byte, detect Detector) (outputs []*shell.Output, files []*collected.File, err error) {
 	if snapshot.Is(data) || extract.Settings.Is(data) || extract.Listing.Is(data) {
-		return nil, nil
+		return nil, nil, nil
 	}
-	text, err := kafkaconf.Normalize(data[:min(len(data), probeSize)])
+	if collected.MayBeIn(data) {
+		text, err := normalizeLarge(data, true)
+		if err != nil {
+			return nil, nil, err
+		}
+		if files, text = collected.Split(text); files != nil {
+			if outputs, err = finish(shell.Split(text), len(files), detect); err != nil {
+				return nil, nil, err
+			}
+			return outputs, files, nil
+		}
+	}
+	head, err := kafkaconf.Normalize(data[:min(len(data), probeSize)])
 	if err != nil {
-		return nil, nil // its reader reports that
+		return nil, nil, nil // its reader reports that
 	}
-	outputs := shell.Split(text.Full)
+	outputs = shell.Split(head.Full)
 	isLog := has(outputs, shell.Log) && slices.Contains([]kafkaconf.Format{kafkaconf.FormatBrokerLog, kafkaconf.FormatUnknown}, detect(data, name))
 	if !isLog && !isSession(outputs, name, data, detect) {
-		return nil, nil
+		return nil, nil, nil
 	}
 	if len(data) > probeSize && (isLog || len(outputs) <= maxOutputs) {
-		if len(data) > MaxSize {
-			return nil, fmt.Errorf("the file is larger than %d MiB; list one log directory per file", MaxSize>>20)
-		} else if has(outputs, shell.Du, shell.Ls) && countReplicas(data) > maxReplicas {
-			return nil, fmt.Errorf("the file lists more than %s replicas; list one broker or log directory per file", textfmt.Number(maxReplicas))
-		} else if text, err = kafkaconf.Normalize(data); err != nil {
-			return nil, err
-		} else if strings.Count(text.Full, "\n") > maxLines {
-			return nil, fmt.Errorf("the file has more than %d lines; split it into several files", maxLines)
+		text, err := normalizeLarge(data, has(outputs, shell.Du, shell.Ls))
+		if err != nil {
+			return nil, nil, err
 		}
-		outputs = shell.Split(text.Full)
+		outputs = shell.Split(text)
 	}
-	switch {
-	case isLog && !isSession(outputs, name, data, detect):
-		return []*shell.Output{{Kind: shell.Log, First: outputs[0].First, Last: outputs[len(outputs)-1].Last}}, nil
-	case len(outputs) > maxOutputs:
+	if isLog && !isSession(outputs, name, data, detect) {
+		return []*shell.Output{{Kind: shell.Log, First: outputs[0].First, Last: outputs[len(outputs)-1].Last}}, nil, nil
+	}
+	outputs, err = finish(outputs, 0, detect)
+	return outputs, nil, err
+}
+
+// normalizeLarge returns the text of a file that is within the limits.
+func normalizeLarge(data []byte, hasListing bool) (string, error) {
+	if len(data) > MaxSize {
+		return "", fmt.Errorf("the file is larger than %d MiB; list one log directory per file", MaxSize>>20)
+	} else if hasListing && countReplicas(data) > maxReplicas {
+		return "", fmt.Errorf("the file lists more than %s replicas; list one broker or log directory per file", textfmt.Number(maxReplicas))
+	}
+	text, err := kafkaconf.Normalize(data)
+	if strings.Count(text.Full, "\n") > maxLines {
+		return "", fmt.Errorf("the file has more than %d lines; split it into several files", maxLines)
+	}
+	return text.Full, err
+}
+
+// finish prepares the outputs of a file for the readers. others is the number of its outputs of collect.sh.
+func finish(outputs []*shell.Output, others int, detect Detector) ([]*shell.Output, error) {
+	if len(outputs)+others > maxOutputs {
 		return nil, fmt.Errorf("the file has more than %d outputs; split it into several files", maxOutputs)
 	}
 	outputs = withoutBanners(outputs, detect)
 	padding := 0
 	for _, o := range outputs {
 		padding += o.First
-		o.IsFar = padding > maxPadding || o.First > farLine
+		o.IsFar = padding > maxPadding
 	}
 	return outputs, nil
 }
@@ -215,7 +244,7 @@ func Text(outputs ...*shell.Output) (text []byte) {
 			rows = slices.Insert(rows, 0, shell.Row{Text: "$ ls"})
 		}
 		for k, r := range rows {
-			if k == 0 && o.IsFar {
+			if k == 0 && (o.IsFar || o.First > farLine) {
 				next = r.Number
 			}
 			for ; next < r.Number; next++ {

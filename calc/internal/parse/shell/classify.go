@@ -84,7 +84,7 @@ func (l *line) classify() {
 		l.kind = Df
 	case strings.HasPrefix(l.bare, "total ") && Total(l.bare) != "": //text:no
 		l.kind = Ls
-	case isCommandLine(l.bare):
+	case IsCommandLine(l.bare):
 		l.role = isPrompt
 	}
 }

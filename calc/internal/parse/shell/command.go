@@ -46,8 +46,8 @@ var (
 	shells        = strings.Fields("sh bash zsh ash dash fish sudo su - -i -l -s")
 )
 
-// isCommandLine reports whether a trimmed line is a prompt, or a command without one.
-func isCommandLine(text string) bool {
+// IsCommandLine reports whether a trimmed line is a prompt, or a command without one.
+func IsCommandLine(text string) bool {
 	_, _, _, ok := parsePrompt(text)
 	return ok
 }

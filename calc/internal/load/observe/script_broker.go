@@ -1,0 +1,226 @@
+package observe
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/collected"
+	"github.com/partsize/partsize/calc/internal/parse/newer"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/kafkaconf"
+)
+
+// This file adds what an output of collect.sh says about its broker, beyond its volumes and its listing.
+
+// cleanerKeys turn the log cleaner off. A scan reads them for each broker, so they never count for another one.
+var cleanerKeys = []string{"log.cleaner.enable", "log.cleaner.threads"} //text:no
+
+// settingsSource returns the file whose settings stand for the cluster, as those of the first broker do in a snapshot, or nil.
+func (f *Files) settingsSource() *script {
+	if i := slices.IndexFunc(f.scripts, func(s *script) bool { return s.Settings != nil }); i >= 0 {
+		return f.scripts[i]
+	}
+	return nil
+}
+
+// unsharedKeys returns those of [cleanerKeys] that another broker may set differently.
+func (f *Files) unsharedKeys() []string {
+	source := f.settingsSource()
+	return slices.DeleteFunc(slices.Clone(cleanerKeys), func(key string) bool {
+		if source.Setting(key) == "" {
+			return true
+		}
+		missing, _ := f.uncollected()
+		return missing == nil && !slices.ContainsFunc(f.scripts, func(s *script) bool { return s.Setting(key) != source.Setting(key) })
+	})
+}
+
+// scriptIn returns the file that an output is, or that it was joined with, or nil.
+func (r *reading) scriptIn(out *output) *script {
+	if i := slices.IndexFunc(r.scripts, func(s *script) bool { return slices.Contains(out.rows, s.row) }); i >= 0 {
+		return r.scripts[i]
+	}
+	return nil
+}
+
+// addUnlistedScriptDirs adds the log directories that a file names without a listing, so that they get their volumes.
+func (r *reading) addUnlistedScriptDirs(b *builder, m *matcher) {
+	for _, out := range m.outputs {
+		s, broker := r.scriptIn(out), b.broker(m.ids[out])
+		for i := 0; s != nil && i < len(s.Dirs) && len(broker.LogDirs) < len(s.Dirs); i++ { // Kafka may know them by other paths
+			logDir(broker, s.Dirs[i].Path)
+		}
+	}
+}
+
+// addScripts adds the rest of each file to its broker, and fills [Reading.Collected].
+func (r *reading) addScripts(b *builder, m *matcher, inv *inventory.Inventory) error {
+	ids := map[*script]int32{}
+	for out, id := range m.ids {
+		ids[r.scriptIn(out)] = id
+	}
+	for _, s := range r.scripts {
+		if b.ClusterID != "" && s.ClusterIDs != nil && s.ClusterIDs[0] != b.ClusterID {
+			return fmt.Errorf("the snapshot and %s are from different clusters: cluster.id is %s and %s; use the files of one cluster at a time",
+				s.name(), textfmt.Shown(b.ClusterID), textfmt.Shown(s.ClusterIDs[0]))
+		}
+		id, isPlaced := ids[s]
+		if !isPlaced && s.out.id != nil {
+			id, isPlaced = *s.out.id, true
+		} else if !isPlaced {
+			id = -1
+		}
+		problem := s.whyIncomplete()
+		c := Collected{
+			Broker: id, Host: s.Host, Output: s.row, TakenAt: s.TakenAt, HasEnd: s.HasEnd, IsComplete: problem == "", Failures: s.failures,
+			Open: s.openFiles(),
+		}
+		if isPlaced {
+			broker := b.broker(id)
+			r.addToBroker(s, b, broker, inv)
+			for _, other := range slices.Concat(s.replaced, r.joinedTo(s, id, m)) {
+				c.IsOutdated = r.compare(s, other, broker, inv) || c.IsOutdated
+			}
+			c.IsOutdated = r.compareToolSizes(s, broker, inv) || c.IsOutdated
+			if problem != "" { // otherwise what is missing would count as data outside the replicas
+				b.brokerGap(id, snapshot.GapLogDirs, snapshot.NotGiven, problem)
+			}
+		}
+		if problem != "" {
+			r.rows[s.row].Detail, r.rows[s.row].Withholds = problem, true
+			inv.Warnings = append(inv.Warnings, inventory.Notice{Text: problem, Place: inventory.Place{File: s.out.name}, Kind: kafkaconf.PartialBroker})
+		}
+		r.found.Collected = append(r.found.Collected, c)
+	}
+	return nil
+}
+
+// joinedTo returns the pasted outputs that have turned out to be of a file's broker, once Kafka's tools were read. The file's volumes
+// were added after theirs.
+func (r *reading) joinedTo(s *script, broker int32, m *matcher) (all []replacedOutput) {
+	for _, out := range m.outputs {
+		if m.ids[out] == broker && r.scriptIn(out) == nil {
+			all = append(all, r.orderOf(out, s))
+		}
+	}
+	return all
+}
+
+// addToBroker adds the settings, the rows of du, and the volume of the metadata log.
+func (r *reading) addToBroker(s *script, b *builder, broker *snapshot.Broker, inv *inventory.Inventory) {
+	for _, e := range s.Du {
+		broker.Other = append(broker.Other, snapshot.Entry{Name: e.Path, Kind: snapshot.KindTotal, Bytes: e.Bytes})
+	}
+	for _, v := range s.out.volumes {
+		if !v.holdsLogDir(broker) {
+			r.addOther(OtherVolume{Broker: broker.ID, Mount: v.mount, Used: v.used, Size: v.used + v.usable})
+		}
+	}
+	if b.scanned { // it has the configs and its own date
+		return
+	}
+	b.TakenAt = max(b.TakenAt, s.TakenAt)
+	if s.Settings == nil {
+		return
+	}
+	source, own := r.settingsSource(), map[string]string{}
+	for _, setting := range s.Settings {
+		own[setting.Key] = setting.Value
+	}
+	for _, setting := range slices.Concat(s.Settings, source.Settings) {
+		key := setting.Key
+		used, unused := source.Setting(key), own[key]
+		if used == unused || collected.IsIdentity(key) || slices.Contains(cleanerKeys, key) {
+			continue
+		}
+		n := inventory.Notice{
+			Text: fmt.Sprintf("the brokers of %s and %s differ in %s; the settings of the first are used for all", source.name(), s.name(), key),
+			Key:  key, Effect: kafkaconf.EffectOfOverride(key, used, unused),
+		}
+		if !slices.ContainsFunc(inv.Warnings, func(known inventory.Notice) bool { return known.Key == key && known.Effect == n.Effect }) {
+			inv.Warnings = append(inv.Warnings, n)
+		}
+	}
+	maps.Copy(own, broker.Config)
+	broker.Config = own
+}
+
+// compareToolSizes reports whether kafka-log-dirs.sh in a later file shows that a broker has grown. It removes the notices about
+// what an earlier file has shown.
+func (r *reading) compareToolSizes(s *script, broker *snapshot.Broker, inv *inventory.Inventory) (isOutdated bool) {
+	inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n inventory.Notice) bool {
+		id, name := newer.ParseDir(n.Subject)
+		if n.Kind != kafkaconf.EarlierUsage || id != broker.ID || r.rowAt(n.Place) < 0 || r.rows[r.rowAt(n.Place)].kind() != shell.LogDirs {
+			return false
+		}
+		row := r.rows[r.rowAt(n.Place)]
+		i := slices.IndexFunc(r.scripts, func(other *script) bool {
+			return other.source == row.source && slices.Contains(other.inputs, row.pasted)
+		})
+		if i >= 0 && 0 < r.scripts[i].TakenAt && r.scripts[i].TakenAt < s.TakenAt {
+			return true
+		}
+		v := volumeOf(s.out.volumes, path.Clean(name), 0)
+		isAbove := row.source == s.source && row.FirstLine < s.First
+		isOutdated = isOutdated || v != nil && !isAbove && n.AtMost > v.used+v.total/100*samePercent
+		return false
+	})
+	return isOutdated
+}
+
+// openFiles returns each deleted file once, with its volume. The first script printed every descriptor, without the name of its
+// process, and a file can grow between two of them. It also printed the files on volumes that its df does not show.
+func (s *script) openFiles() (all []OpenFile) {
+	var volumes []volume
+	for _, other := range s.replaced {
+		volumes = append(volumes, other.volumes...)
+	}
+	volumes = append(volumes, s.out.volumes...)
+	byPath := map[string][]collected.Open{}
+	for _, o := range s.Open {
+		if slices.ContainsFunc(byPath[o.Path], func(known collected.Open) bool {
+			return o.Bytes == known.Bytes || o.Process == "" && o.Bytes > known.Bytes && o.Bytes-known.Bytes <= known.Bytes/100
+		}) {
+			continue
+		}
+		byPath[o.Path] = append(byPath[o.Path], o)
+		file := OpenFile{Path: o.Path, Bytes: o.Bytes, PID: o.PID, Process: o.Process}
+		isInMemory := slices.ContainsFunc([]string{"/dev/", "/run/", "/memfd:", "/SYSV"}, func(start string) bool { return strings.HasPrefix(o.Path, start) }) //text:no
+		if v := volumeOf(volumes, o.Path, 0); v != nil && !(v.mount == "/" && (isInMemory || o.Bytes > v.used)) {
+			file.Mount = cmp.Or(s.volumeLike(*v), v).mount
+		}
+		all = append(all, file)
+	}
+	return all
+}
+
+// addPastedSettings moves [cleanerKeys] from the shared settings to a broker, if they were pasted among the outputs of its host.
+func (r *reading) addPastedSettings(b *builder) {
+	for _, text := range r.rows {
+		if text.kind() != shell.Text || text.pasted == nil || text.pasted.Label == "" || text.State != inventory.OutputRead {
+			continue
+		}
+		i := slices.IndexFunc(r.rows, func(other row) bool {
+			return other.source == text.source && other.Broker != nil && !other.Guessed && other.pasted != nil && other.pasted.Label == text.pasted.Label
+		})
+		for _, line := range text.pasted.Rows {
+			key, value, _ := strings.Cut(strings.ReplaceAll(line.Text, " ", ""), "=")
+			if i < 0 || !slices.Contains(cleanerKeys, key) {
+				continue
+			}
+			broker := b.broker(*r.rows[i].Broker)
+			if broker.Config == nil {
+				broker.Config = map[string]string{}
+			}
+			broker.Config[key] = value
+			delete(b.BrokerDefaults, key)
+		}
+	}
+}
