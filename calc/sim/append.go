@@ -22,15 +22,18 @@ type appendRun struct {
 	uniform uniformRun
 }
 
-// newAppendRun returns the run a, starting at a time.
+// newAppendRun returns the run a, starting at a time. It decides whether the run is plain, which allows appends in bulk.
 func (l *log) newAppendRun(at Millis, a Append) appendRun {
 	f := appendRun{Append: a, at: at, due: at}
 	f.bytes = a.Batch * Bytes(a.Batches)
-	spread := a.Spread * Millis(a.Records-1)
+	spread := a.Spread * Millis(a.Records-1) // from the first record of a batch to its last
 	f.stamps = runTimestamps{num: a.IntervalNum, den: a.IntervalDen}
-	f.plain = len(a.Cycle) == 0 && a.Spread >= 0 && a.Offset < 0 && !f.hasTombstones()
+	equalBatches := len(a.Cycle) == 0 && !f.hasTombstones()
+	startsAtLogEnd := a.Offset < 0
+	f.plain = equalBatches && startsAtLogEnd && a.Spread >= 0
 	switch t := a.Timestamp; {
 	case l.config.LogAppendTime && !a.Follower:
+		// The leader overwrites the producer's timestamps with its clock. A follower stores what it fetches.
 		f.stamps.from = l.epoch + at
 	case t.Kind == AbsentTimestamp:
 		f.stamps.absent = true
@@ -39,11 +42,14 @@ func (l *log) newAppendRun(at Millis, a Append) appendRun {
 	case t.Kind == FixedTimestamp:
 		f.stamps.from = l.epoch + t.From + spread
 		f.stamps.num, f.stamps.den = int64(t.Step), 1
-		f.plain = f.plain && t.Step >= 0 && (a.Batches == 1 || t.Step == 0)
+		// Step is per batch, and stamps counts calls.
+		stepIsPerCall := a.Batches == 1 || t.Step == 0
+		f.plain = f.plain && t.Step >= 0 && stepIsPerCall
 	default:
-		f.plain = false
+		f.plain = false // shifts that take turns can make a timestamp decrease
 	}
 	if f.stamps.from < spread && !f.stamps.absent {
+		// The first record's timestamp is negative. Such a batch gets no spread, so stamps does not describe it.
 		f.plain = false
 	}
 	f.plain = f.plain && f.accepted(l)
@@ -76,13 +82,13 @@ func (f *appendRun) accepted(l *log) bool {
 		return false
 	}
 	if f.Follower {
-		return true
+		return true // only a leader validates batches; see [log.refusal]
 	}
 	if f.Batch > l.config.MaxMessageBytes || l.needsKeys(f) {
 		return false
 	}
 	if f.stamps.absent || l.config.LogAppendTime {
-		return true
+		return true // there is no producer's timestamp to validate
 	}
 	// A timestamp's distance from the clock changes linearly from the first call to the last. If timestamps advance at
 	// their own rate, rounding can add to it.
@@ -92,8 +98,9 @@ func (f *appendRun) accepted(l *log) bool {
 	}
 	spread := f.Spread * Millis(f.Records-1)
 	for _, i := range [2]int64{0, f.Count - 1} {
-		ahead := f.stamps.at(i) - l.epoch - f.arrival(i)
-		if ahead > l.config.TimestampAfterMax-rounding || spread-ahead > l.config.TimestampBeforeMax-rounding {
+		ahead := f.stamps.at(i) - l.epoch - f.arrival(i) // of the batch's last record
+		behind := spread - ahead                         // of its first record
+		if ahead > l.config.TimestampAfterMax-rounding || behind > l.config.TimestampBeforeMax-rounding {
 			return false
 		}
 	}
@@ -166,7 +173,7 @@ func (l *log) refusal(f *appendRun, call int64) Reason {
 		size, first, last := f.batch(call*f.Batches+b, l.epoch, l.now)
 		bytes += size
 		if f.Follower {
-			continue
+			continue // a follower stores what its leader has validated
 		}
 		if size > l.config.MaxMessageBytes {
 			return RecordTooLarge
@@ -175,7 +182,7 @@ func (l *log) refusal(f *appendRun, call int64) Reason {
 			return InvalidRecord
 		}
 		if l.config.LogAppendTime || first == NoTimestamp {
-			continue
+			continue // only a timestamp from the producer is validated
 		}
 		wall := l.epoch + l.now
 		earliest, latest := min(first, last), max(first, last)
@@ -183,6 +190,7 @@ func (l *log) refusal(f *appendRun, call int64) Reason {
 			return InvalidTimestamp
 		}
 	}
+	// A call is never split between segments. This also applies to a follower.
 	if bytes > l.config.SegmentBytes {
 		return RecordBatchTooLarge
 	}
@@ -195,7 +203,8 @@ type failure struct{ what string }
 
 func (f failure) Error() string { return f.what }
 
-// appendCall makes the next call of the run, batch by batch. rolled is true if the log has already rolled for it.
+// appendCall makes the next call of the run, batch by batch: it validates the call, rolls if necessary, and then writes
+// and indexes the batches. rolled is true if the log has already rolled for it.
 //
 // Kafka: UnifiedLog.append, LogSegment.append.
 func (l *log) appendCall(f *appendRun, rolled bool) error {
@@ -203,17 +212,21 @@ func (l *log) appendCall(f *appendRun, rolled bool) error {
 	f.skipTo(i + 1)
 	first := l.logEnd
 	if i == 0 && f.Offset >= 0 {
-		first = max(first, f.Offset)
+		first = max(first, f.Offset) // a follower of a compacted log can skip offsets
 	}
 	refused := l.refusal(f, i)
-	// A rejected call can leave a leader epoch entry that starts after the next append.
-	if (!l.hasEpoch || first < l.epochStart) && (refused == "" || refused == RecordBatchTooLarge) {
+	// Kafka assigns the leader epoch after it validates the batches, but before it checks the call against segment.bytes.
+	// So a rejected call can leave an entry that starts after the next append, which then replaces it.
+	needsEpoch := !l.hasEpoch || first < l.epochStart
+	passedValidation := refused == "" || refused == RecordBatchTooLarge
+	if needsEpoch && passedValidation {
 		l.beginEpoch(first)
 	}
 	if refused != "" {
 		l.event(Reject, l.logEnd, refused)
 		return nil
 	}
+	// The roll depends on the size and the largest timestamp of the whole call.
 	var bytes Bytes
 	newest := NoTimestamp
 	for b := range f.Batches {
@@ -231,11 +244,15 @@ func (l *log) appendCall(f *appendRun, rolled bool) error {
 	if s.empty() {
 		s.firstAt = l.now
 	}
+
+	// Up to 3.9.0 and in 4.0.0, a call gets at most one index entry, and segment.ms counts from the largest timestamp
+	// of the first call. Other versions apply both rules to batches.
 	byCall := l.version.IndexesByCall()
 	if byCall {
 		if s.empty() {
 			_, _, last := f.batch(i*f.Batches, l.epoch, l.now)
-			s.firstTs, s.batchTs = newest, l.stored(f, last)
+			s.firstTs = newest
+			s.batchTs = l.stored(f, last)
 		}
 		s.maxTs = max(s.maxTs, newest)
 		if err := s.indexEntry(); err != nil {
@@ -263,6 +280,8 @@ func (l *log) appendCall(f *appendRun, rolled bool) error {
 			l.producers.touch(f.Producer+n%f.Producers, last)
 		}
 	}
+
+	// The producers of a plain run are stored as a range, not one by one.
 	if f.Producer >= 0 && f.plain {
 		l.noteProducers(f, i, 1)
 	}
@@ -330,6 +349,7 @@ func (s *segment) indexEntry() error {
 func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 	l.now = f.due
 	if !l.hasEpoch || l.logEnd < l.epochStart {
+		// Only appendCall assigns the leader epoch.
 		return l.appendCall(f, false)
 	}
 	if l.appendUniform(f, before) {
@@ -349,6 +369,8 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 			limit = 1
 		}
 	}
+
+	// The calls end at the next roll, or at the time before.
 	s := l.active()
 	calls := min(limit, f.Count-f.done)
 	if calls > 1 {
@@ -375,8 +397,10 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 		calls = safe
 		entries, times = s.indexGain(f, calls, l.version)
 	}
+
+	// A full time index also rolls the segment. Its last slot is reserved for the entry that the roll adds.
 	if full := int64(s.capacity/TimeIndexEntry) - 1; s.times+times.count >= full {
-		// Find the fewest calls that fill the time index.
+		// Find the fewest calls that fill it.
 		lo, hi := int64(1), calls
 		for lo < hi {
 			mid := lo + (hi-lo)/2
@@ -431,11 +455,17 @@ func (l *log) noteProducers(f *appendRun, from, calls int64) {
 // offset index. newest is the timestamp of the first call.
 func (l *log) appendsBeforeRoll(s *segment, f *appendRun, newest Millis) int64 {
 	calls := int64((l.config.SegmentBytes - s.size) / f.bytes)
+
+	// An index stores offsets in 31 bits, relative to the base offset. The division is skipped if the product shows
+	// that the calls fit, and the product cannot overflow if both factors are below 2^31.
 	perCall := f.Batches * f.Records
-	if left := MaxRelativeOffset + 1 + int64(s.base) - int64(l.logEnd); calls > math.MaxInt32 || perCall > math.MaxInt32 || calls*perCall > left {
+	left := MaxRelativeOffset + 1 + int64(s.base) - int64(l.logEnd)
+	if calls > math.MaxInt32 || perCall > math.MaxInt32 || calls*perCall > left {
 		calls = min(calls, left/perCall)
 	}
 
+	// segment.ms counts record time from the first batch, or clock time if that has no timestamp. The limit is
+	// strict: with segment.ms=1000 and a first batch at 0, the timestamp 1000 fits and 1001 rolls.
 	start := s.firstTs
 	if s.empty() {
 		start = newest
@@ -446,17 +476,19 @@ func (l *log) appendsBeforeRoll(s *segment, f *appendRun, newest Millis) int64 {
 	} else {
 		calls = min(calls, f.callAt(intmath.Add(s.created+1, limit))-f.done)
 	}
-	// Each batch adds at most one index entry.
-	if left := int64(s.capacity/OffsetIndexEntry) - s.entries; calls > math.MaxInt32 || f.Batches > math.MaxInt32 || calls*f.Batches >= left {
+
+	// Each batch adds at most one index entry, so fewer batches than free entries cannot fill the offset index.
+	free := int64(s.capacity/OffsetIndexEntry) - s.entries
+	if calls > math.MaxInt32 || f.Batches > math.MaxInt32 || calls*f.Batches >= free {
 		unit, each := f.Batch, f.Batches
 		if l.version.IndexesByCall() {
 			unit, each = f.bytes, 1
 		}
 		head, gap := s.indexGaps(unit)
-		if left > 1 {
-			head += (left - 1) * gap
+		if free > 1 {
+			head += (free - 1) * gap // the batch that gets the last free entry
 		}
-		calls = min(calls, head/each+1)
+		calls = min(calls, head/each+1) // the call with that batch still fits
 	}
 	return max(calls, 1)
 }

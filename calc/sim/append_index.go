@@ -50,9 +50,10 @@ func (s *segment) indexGain(f *appendRun, calls int64, v Version) (offsetGain, t
 // so on. each is the number of batches per call. An entry is added only if the segment's largest timestamp is above
 // that of the last entry.
 func (s *segment) timeGain(f *appendRun, head, gap, count, each int64) (g timeGain) {
+	// call returns the call that gets offset index entry j.
 	call := func(j int64) int64 {
 		if each == 1 {
-			return f.done + head + j*gap
+			return f.done + head + j*gap // the usual case needs no division
 		}
 		return f.done + (head+j*gap)/each
 	}
@@ -67,13 +68,13 @@ func (s *segment) timeGain(f *appendRun, head, gap, count, each int64) (g timeGa
 			return 0
 		}
 		if i > call(count-1) {
-			return count
+			return count // no entry is above t
 		}
 		// The first j with (head+j·gap)/each ≥ i−done.
 		return max(0, ((i-f.done)*each-head+gap-1)/gap)
 	}
 	last := s.lastTime
-	from := int64(0)
+	from := int64(0) // the first entry that has a new timestamp of its own
 	if s.maxTs > last {
 		// The first entry has at least the largest timestamp so far. Entries that do not exceed it add nothing.
 		from = firstAbove(s.maxTs)
@@ -87,6 +88,9 @@ func (s *segment) timeGain(f *appendRun, head, gap, count, each int64) (g timeGa
 		return g
 	}
 	g.last = stamp(count - 1)
+
+	// Count the distinct timestamps among the entries that remain. Calls are num/den milliseconds apart, and entries
+	// are between least and most calls apart.
 	num, den := f.stamps.num, f.stamps.den
 	least, most := gap, gap
 	if each > 1 {
@@ -100,6 +104,7 @@ func (s *segment) timeGain(f *appendRun, head, gap, count, each int64) (g timeGa
 	case intmath.MulDivUp(most, num, den) <= 1:
 		g.count += int64(g.last-stamp(from)) + 1 // every millisecond has an entry
 	default:
+		// Some neighbouring entries share a timestamp and some do not, so each is compared.
 		before := NoTimestamp
 		for j := from; j < count; j++ {
 			if t := stamp(j); t > before {

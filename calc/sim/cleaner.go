@@ -224,7 +224,7 @@ func (l *log) reasonToClean() Reason {
 }
 
 // clean rewrites every segment below the offset that the dedupe buffer reaches, whether or not
-// anything in it changes.
+// anything in it changes. It first writes a new segment for each group of old ones, and then swaps them all.
 //
 // Kafka: Cleaner.doClean, cleanSegments; CleanerThread.tryCleanFilthiestLog.
 func (l *log) clean(reason Reason) {
@@ -232,7 +232,8 @@ func (l *log) clean(reason Reason) {
 	run := &c.last
 	*run = Cleaning{At: l.now, Reason: reason, FirstDirty: l.firstDirty(), Limit: all[c.dirty.limit].base}
 	run.End = c.contents.begin(l, run.FirstDirty, run.Limit)
-	skipped, count := l.skipSettled(run), l.segmentIndex(run.End-1)+1
+	skipped := l.skipSettled(run) // the oldest segments no longer change, and are counted as one block
+	count := l.segmentIndex(run.End-1) + 1
 	c.groups, c.rewrites = c.groups[:0], c.rewrites[:0]
 	for from := skipped; from < count; {
 		n, size := l.groupSize(all[from:count], run.Limit)
@@ -242,33 +243,42 @@ func (l *log) clean(reason Reason) {
 		s := &c.rewrites[len(c.rewrites)-1]
 		l.initSegment(s, group[0].base)
 		if !c.contents.rewrite(l, run, group, all[from].base, s) {
-			c.uncleanable, c.unswapped = true, *s
+			// An index of the new segment overflowed. Kafka gives up on the log, and leaves the .cleaned files.
+			c.uncleanable = true
+			c.unswapped = *s
 			break
 		}
 		s.close(l.now)
-		s.mtime = group[n-1].mtime
+		s.mtime = group[n-1].mtime // Kafka keeps it, so a cleaning does not delay retention by modification time
 		c.groups = append(c.groups, CleanedGroup{s.base, n, size, s.size})
-		run.Before, run.After = run.Before+size, run.After+s.size
-		run.Segments, run.NewSegments = run.Segments+int64(n), run.NewSegments+1
+		run.Before += size
+		run.After += s.size
+		run.Segments += int64(n)
+		run.NewSegments++
 	}
 	c.contents.finish(run)
 	if c.expected == nil {
+		// A cleaner that follows each record replays traces, which also list the files during a cleaning.
 		c.fullest = l.fullestMoment()
 	}
-	dirty := c.dirty
+
+	dirty := c.dirty // swap resets it
 	gone := l.removedWhileCleaning(run)
 	if skipped > 0 {
 		gone -= l.retireSettled(gone)
 	}
 	l.swap(skipped, c.groups, c.rewrites, gone)
-	if skipped > 0 { // such a log is too long to scan again
-		last, size := int(run.NewSegments)-1, c.groups[len(c.groups)-1].After
+	if skipped > 0 {
+		// Such a log is too long to scan from its start again, so the next scan begins at the last new segment.
+		last := int(run.NewSegments) - 1
+		size := c.groups[len(c.groups)-1].After
 		c.dirty = dirtyRange{
 			first: last, limit: dirty.limit - int(run.Segments-run.NewSegments), seen: last, oldest: Never,
 			before: run.After - size, cleanable: dirty.before + dirty.cleanable - run.Before + size,
 		}
 	}
-	if c.hasUnswapped = c.uncleanable; c.uncleanable {
+	c.hasUnswapped = c.uncleanable
+	if c.uncleanable {
 		l.event(Uncleanable, run.FirstDirty, IllegalArgument)
 	} else {
 		c.checkpoint = run.End
@@ -314,9 +324,11 @@ func (l *log) groupSize(segments []segment, limit Offset) (n int, size Bytes) {
 			next = segments[n+1].base
 		}
 		entries, times = entries+s.entries, times+s.times
-		if size+s.size > l.config.SegmentBytes ||
-			max(OffsetIndexEntry*Bytes(entries), TimeIndexEntry*Bytes(times)) > l.config.SegmentIndexBytes ||
-			!s.empty() && next-1-segments[0].base > MaxRelativeOffset {
+		tooLarge := size+s.size > l.config.SegmentBytes
+		indexTooLarge := max(OffsetIndexEntry*Bytes(entries), TimeIndexEntry*Bytes(times)) > l.config.SegmentIndexBytes
+		// Kafka exempts an empty segment, or one would be left for every 2^31 offsets.
+		offsetOverflows := !s.empty() && next-1-segments[0].base > MaxRelativeOffset
+		if tooLarge || indexTooLarge || offsetOverflows {
 			break
 		}
 		size += s.size
@@ -336,9 +348,12 @@ func (l *log) swap(at int, groups []CleanedGroup, rewrites []segment, gone Bytes
 			l.closedSum.add(old, -1)
 			snapshot := old.snapshot
 			if k == 0 {
-				rewrites[i].snapshot, snapshot = snapshot, noFile
+				// The new segment has this base offset, so it takes over the snapshot.
+				rewrites[i].snapshot = snapshot
+				snapshot = noFile
 			}
 			if gone > 0 && gone >= old.size {
+				// Its file.delete.delay.ms passed while later groups were cleaned; see [log.removedWhileCleaning].
 				gone -= old.size
 				l.event(Remove, old.base, ByCleaning)
 				continue
@@ -348,6 +363,8 @@ func (l *log) swap(at int, groups []CleanedGroup, rewrites []segment, gone Bytes
 		l.closedSum.add(&rewrites[i], 1)
 		end += g.Segments
 	}
+
+	// Merging shortens the list. The segments before index at move up, so that the newer ones stay in place.
 	fewer := end - at - len(groups)
 	if fewer > 0 {
 		copy(all[fewer:], all[:at])

@@ -165,9 +165,12 @@ const (
 	noRecords  = 1e-4
 )
 
+// rewrite implements [logContents]. It cleans the spans of a group, adds up their survivors, and sizes the new segment from
+// the sum. It never fails, because the indexes are only estimated.
 func (e *expectedContents) rewrite(l *log, c *Cleaning, group []segment, next Offset, into *segment) bool {
 	var all survivors
-	first, old := e.written, 0
+	first := e.written // index of the new segment's first span
+	old := 0           // index in group of the segment that holds the current span
 	for ; e.read < len(e.spans) && e.spans[e.read].low < next; e.read++ {
 		p := &e.spans[e.read]
 		for old+1 < len(group) && group[old+1].base <= p.low {
@@ -176,23 +179,30 @@ func (e *expectedContents) rewrite(l *log, c *Cleaning, group []segment, next Of
 		e.before += p.records
 		left := e.cleanSpan(l, c, p, &group[old])
 		if all.records < halfRecord && all.records+left.records >= halfRecord {
+			// The new segment's first record is expected in this span. Its timestamp is as much later than the old
+			// segment's first as its append was.
 			into.firstAt = e.oldestSurvivor(p, c.End, halfRecord-all.records)
-			if into.batchTs = group[old].batchTs; into.batchTs >= 0 {
+			into.batchTs = group[old].batchTs
+			if into.batchTs >= 0 {
 				into.batchTs = max(0, min(into.batchTs+into.firstAt-group[old].firstAt, group[old].maxTs))
 			}
 		}
 		all = survivors{all.records + left.records, all.batches + left.batches, all.payload + left.payload}
-		if p.records = left.records; p.records >= noRecords {
+		p.records = left.records
+		if p.records >= noRecords {
 			into.maxTs = max(into.maxTs, group[old].maxTs)
 			e.keep(p, first, c.End)
 		}
 	}
 	if all.records < halfRecord {
-		e.written, into.maxTs = first, NoTimestamp
+		// Kafka keeps the empty segment until a later cleaning merges it. Its spans are dropped.
+		e.written = first
+		into.maxTs = NoTimestamp
 		return true
 	}
 	e.after += all.records
-	batches := max(1, math.Ceil(all.batches-1e-3))
+	const roundingError = 1e-3 // 5.0001 expected batches are 5, not 6
+	batches := max(1, math.Ceil(all.batches-roundingError))
 	into.size = Bytes(math.Round(all.payload)) + BatchHeader*Bytes(batches)
 	into.firstTs = into.batchTs
 	estimateIndexes(into, group, int64(batches))
@@ -204,7 +214,9 @@ func (e *expectedContents) rewrite(l *log, c *Cleaning, group []segment, next Of
 func (e *expectedContents) keep(p *recordSpan, first int, end Offset) {
 	if e.written > first {
 		last := &e.spans[e.written-1]
-		sameTombstones := e.tombstones == 0 || last.expired && p.expired || last.horizon == p.horizon && last.expired == p.expired
+		bothExpired := last.expired && p.expired
+		expireTogether := last.horizon == p.horizon && last.expired == p.expired
+		sameTombstones := e.tombstones == 0 || bothExpired || expireTogether
 		if sameTombstones && last.high == p.low && p.high-last.low <= (end-p.high)/4 {
 			last.absorb(p)
 			return
@@ -219,15 +231,18 @@ func (e *expectedContents) keep(p *recordSpan, first int, end Offset) {
 // cleanSpan returns what a cleaning leaves of a span in the segment s, and updates the state of its
 // tombstones.
 func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segment) (left survivors) {
-	first := p.horizon == Never
+	firstCleaning := p.horizon == Never
 	if e.tombstones > 0 {
 		e.ageTombstones(l, c, p, s)
 	}
 	perBatch, perRecord := p.offsets()/p.batches, p.payload/p.offsets()
-	var values, stamped float64
+	var values, stamped float64 // surviving records with a value, and those of them in a batch with a delete horizon
+	// A record's survival depends on how many newer records the cleaning covers: near for the span's last record, and
+	// far for its first. Both are negative beyond the end of the cleaning.
 	near, far := float64(c.End-p.high), float64(c.End-p.low)
 	remembered, known := e.survivors.find(near, far, perBatch)
 	if known && e.tombstones == 0 {
+		// Only without tombstones does the result depend on nothing but these three figures.
 		return survivors{remembered.records, remembered.batches, mul(remembered.records, perRecord)}
 	}
 	// The share of batches that survive is not linear in the probability for a record, so the span
@@ -238,22 +253,27 @@ func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segm
 			to = min(far, e.curve.stepFrom(near))
 		}
 		following := e.curve.unseen(to)
-		records := min(max(unseen-following, 0), to-near)
+		records := min(max(unseen-following, 0), to-near) // survivors of this step; see [keyCurve]
 		chance, batches := records/(to-near), (to-near)/perBatch
 		if e.tombstones == 0 {
 			left.records += records
 			left.batches += mul(batches, anyOf(chance, perBatch))
 		} else {
-			alive := !p.expired || near < 0
+			alive := !p.expired || near < 0 // tombstones stay until they expire, and beyond the end of the cleaning
 			kept, withHorizon := e.batchWithTombstones(chance, perBatch, alive)
 			left.batches += mul(batches, kept)
 			value := mul(records, 1-e.tombstones)
-			values, stamped = values+value, stamped+mul(value, withHorizon)
-			if left.records += value; alive {
+			values += value
+			stamped += mul(value, withHorizon)
+			left.records += value
+			if alive {
 				left.records += mul(records, e.tombstones)
 			}
 		}
-		linear = to > 0 && (perBatch <= 1 || mul(chance, perBatch) < 0.02)
+		// Once a batch rarely has two survivors, surviving batches are proportional to surviving records. That also holds
+		// for all older records, so the rest of the span is one step.
+		const fewSurvivorsPerBatch = 0.02
+		linear = to > 0 && (perBatch <= 1 || mul(chance, perBatch) < fewSurvivorsPerBatch)
 		near, unseen = to, following
 	}
 	if e.tombstones == 0 {
@@ -261,9 +281,10 @@ func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segm
 		*remembered = left
 		return left
 	}
-	if first && values > 0 {
-		p.stamped = stamped / values
+	if firstCleaning && values > 0 {
+		p.stamped = stamped / values // only the first cleaning sets delete horizons
 	}
+	// A delete horizon lengthens every record of its batch: all tombstones, and the values that share a batch with one.
 	value, tombstone := e.recordSizes(perRecord)
 	left.payload = mul(values, value+mul(p.stamped, p.longer)) + mul(max(left.records-values, 0), tombstone+p.longer)
 	return left
@@ -279,7 +300,8 @@ func (e *expectedContents) ageTombstones(l *log, c *Cleaning, p *recordSpan, s *
 		return
 	}
 	e.oldestTombstone = max(e.oldestTombstone, e.tombstoneAge(p, c.FirstDirty, l.now))
-	if p.expired = !first; first {
+	p.expired = !first
+	if first {
 		p.horizon = min(intmath.Add(l.now, l.config.DeleteRetentionMs), Never-1)
 		p.longer = e.horizonBytes(intmath.Add(l.epoch, p.horizon), s, e.oldestSurvivor(p, c.End, halfRecord), p.to)
 	}
@@ -360,7 +382,8 @@ func (e *expectedContents) oldestSurvivor(p *recordSpan, end Offset, records flo
 	if !known {
 		target := e.curve.unseen(far) + records
 		enough := func(oldest int64) bool { return e.curve.unseen(far-float64(oldest+1)) >= target }
-		if *oldest = 0; !enough(n / 4096) {
+		*oldest = 0
+		if !enough(n / 4096) {
 			*oldest = searchInt64(n-1, enough)
 		}
 	}

@@ -71,7 +71,9 @@ func (l *log) nameDeleted(base Offset) *deletedFiles {
 func (l *log) scheduleRemoval(d *deletedFiles, snapshot bool, segments int32) {
 	r := &l.cleaner.files
 	l.waitSum.addDeleted(d, 1)
-	r.named, r.open, r.openFiles = r.named+d.log, r.open+d.log, r.openFiles+int64(segments)
+	r.named += d.log
+	r.open += d.log
+	r.openFiles += int64(segments)
 	task := removalTask{d.base, d.due, l.now, d.log, segments, snapshot}
 	r.removals.push(task)
 	// file.delete.delay.ms may have been lowered since the earlier removals were scheduled.
@@ -85,22 +87,29 @@ func (l *log) scheduleRemoval(d *deletedFiles, snapshot bool, segments int32) {
 func (l *log) findDeleted(base Offset, guess int) (i int, found bool) {
 	all := l.deleted.all()
 	i = min(guess, len(all))
-	if i > 0 && all[i-1].base >= base || i < len(all) && all[i].base < base {
+	guessTooHigh := i > 0 && all[i-1].base >= base
+	if guessTooHigh || i < len(all) && all[i].base < base {
 		i = sort.Search(len(all), func(i int) bool { return all[i].base >= base })
 	}
 	return i, i < len(all) && all[i].base == base
 }
 
-// removeRetired runs the removals that are due and were scheduled before the given time.
+// removeRetired runs the removals that are due and were scheduled before the given time. Each closes its own .log, and
+// removes whichever files now have its names.
 func (l *log) removeRetired(scheduledBefore Millis) {
 	r := &l.cleaner.files
-	tasks, n, next, gone := r.removals.all(), 0, 0, 0
+	tasks := r.removals.all()
+	n := 0       // tasks that have run
+	next := 0    // where in l.deleted the next task's files probably are
+	emptied := 0 // entries of l.deleted that have no file left
 	for ; n < len(tasks) && tasks[n].due <= l.now && tasks[n].scheduled < scheduledBefore; n++ {
 		task := &tasks[n]
-		r.open, r.openFiles = r.open-task.length, r.openFiles-int64(task.segments)
+		r.open -= task.length
+		r.openFiles -= int64(task.segments)
 		i, found := l.findDeleted(task.base, next)
-		if next = i; !found || l.deleted.at(i).gone() {
-			continue
+		next = i
+		if !found || l.deleted.at(i).gone() {
+			continue // an earlier task with the same base offset has removed the names
 		}
 		next++
 		d := l.deleted.at(i)
@@ -108,11 +117,12 @@ func (l *log) removeRetired(scheduledBefore Millis) {
 		r.named -= max(d.log, 0)
 		d.log, d.index, d.times, d.txn, d.size, d.blocks = noFile, noFile, noFile, noFile, 0, 0
 		if !task.snapshot && d.snap != noFile {
+			// The snapshot belongs to another task with this base offset, and stays until that runs.
 			l.waitSum.addDeleted(d, 1)
 			continue
 		}
 		d.snap = noFile
-		gone++
+		emptied++
 		if d.replaced {
 			l.event(Remove, d.base, ByCleaning)
 		} else {
@@ -120,12 +130,14 @@ func (l *log) removeRetired(scheduledBefore Millis) {
 		}
 	}
 	r.removals.popFront(n)
+
+	// Drop the emptied entries. They are usually the first ones, so that nothing has to move.
 	front := 0
-	for front < gone && l.deleted.at(front).gone() {
+	for front < emptied && l.deleted.at(front).gone() {
 		front++
 	}
 	l.deleted.popFront(front)
-	if front < gone {
+	if front < emptied {
 		left := slices.DeleteFunc(l.deleted.all(), func(d deletedFiles) bool { return d.gone() })
 		l.deleted.items = l.deleted.items[:l.deleted.head+len(left)]
 	}

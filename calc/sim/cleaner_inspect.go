@@ -117,10 +117,11 @@ func NextCleaning(s *Simulation, o Offset, yield func() bool) (c Cleaning, ok bo
 	}
 	s = s.Clone()
 	for steps := 1; s.Oldest() <= o; steps++ {
-		if _, more := s.Next(); !more || steps%64 == 0 && yield != nil && !yield() {
+		if _, more := s.Next(); !more || cancels(yield, steps) {
 			break
 		}
-		if s.Step(); s.turn == CleaningTurn && s.log.cleaner.checkpoint > o {
+		s.Step()
+		if s.turn == CleaningTurn && s.log.cleaner.checkpoint > o {
 			return s.LastCleaning(), true
 		}
 	}

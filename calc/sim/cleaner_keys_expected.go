@@ -52,12 +52,15 @@ const (
 // probability e^(−rate·n).
 type keyClass struct{ keys, rate float64 }
 
+// newKeyCurve returns the curve of a model. For random keys it is a sum of exponentials, which is too slow to evaluate in
+// every cleaning, so it is tabulated.
 func newKeyCurve(m *KeyModel) *keyCurve {
 	c := &keyCurve{distribution: m.Distribution, keys: float64(max(m.Keys, 1))}
 	if m.Distribution != UniformKeys && m.Distribution != ZipfKeys {
-		return c
+		return c // the curves of keys in turn and of unique keys are straight lines
 	}
 	classes := keyClasses(m)
+	// at returns the number of records at which a cell begins, and the curve's value and slope there.
 	at := func(cell int) (n, unseen, slope float64) {
 		n = math.Float64frombits(uint64(firstCell+cell) << cellShift)
 		for _, class := range classes {
@@ -66,12 +69,17 @@ func newKeyCurve(m *KeyModel) *keyCurve {
 		}
 		return n, unseen, slope
 	}
+	const (
+		noKeys    = 1e-9 // the table ends once fewer keys are unseen
+		nearlyAll = 0.95 // probability of survival, which is minus the slope
+	)
 	n0, y0, slope0 := at(0)
-	for n0 < 1<<63 && y0 > 1e-9 {
+	for n0 < 1<<63 && y0 > noKeys {
+		// Each cell is the cubic that has the curve's value and slope at both ends (Hermite interpolation).
 		n1, y1, slope1 := at(len(c.cells) + 1)
 		d0, d1, rise := mul(slope0, n1-n0), mul(slope1, n1-n0), y1-y0
 		c.cells = append(c.cells, [4]float64{y0, d0, mul(3, rise) - mul(2, d0) - d1, d0 + d1 - mul(2, rise)})
-		if slope1 < -0.95 {
+		if slope1 < -nearlyAll {
 			c.flat = n1
 		}
 		n0, y0, slope0 = n1, y1, slope1

@@ -96,7 +96,9 @@ func (e *exactContents) clone() logContents {
 	return &exactContents{batches: slices.Clone(e.batches), lastEnd: maps.Clone(e.lastEnd), deltas: slices.Clip(e.deltas)}
 }
 
+// add implements [logContents]. It stores each batch of the calls, which end at the log end offset.
 func (e *exactContents) add(l *log, f *appendRun, from, calls int64) {
+	// All complete batches share one list of offset deltas, which must be as long as the longest.
 	for int64(len(e.deltas)) < f.Records {
 		e.deltas = append(e.deltas, int32(len(e.deltas)))
 	}
@@ -111,14 +113,15 @@ func (e *exactContents) add(l *log, f *appendRun, from, calls int64) {
 		}
 		b.size, b.first, b.maxTs = f.batch(i, l.epoch, b.appended)
 		if l.config.LogAppendTime && !f.Follower {
+			// The leader gives all records of the batch the time of the append.
 			b.first, b.maxTs = l.epoch+b.appended, l.epoch+b.appended
-		} else if b.first >= 0 {
+		} else if b.first >= 0 { // a batch without timestamps has no spread
 			b.spread = f.Spread
 		}
 		base = b.end()
 		if f.Producer >= 0 {
 			b.producer = f.Producer + i%f.Producers
-			e.lastEnd[b.producer] = base
+			e.lastEnd[b.producer] = base // see [exactContents.keepsEmpty]
 		}
 		e.batches = append(e.batches, b)
 	}
@@ -168,13 +171,16 @@ func (e *exactContents) begin(l *log, firstDirty, limit Offset) (end Offset) {
 // log.cleaner.io.buffer.size. It only decides what a failed cleaning leaves behind.
 const cleanerReadBuffer = 256 * KiB
 
+// rewrite implements [logContents]. Like Kafka, it reads each old segment one buffer at a time, filters the buffer's
+// batches, and appends those that stay to the new segment. If that fails, the stored batches are unchanged.
+//
 // Kafka: Cleaner.cleanInto.
 func (e *exactContents) rewrite(l *log, c *Cleaning, group []segment, next Offset, into *segment) bool {
 	var kept []storedBatch
 	var read, survivors int64
 	i := e.read
 	for k := range group {
-		end := next
+		end := next // of segment k; a buffer never spans two segments
 		if k+1 < len(group) {
 			end = group[k+1].base
 		}
@@ -183,11 +189,13 @@ func (e *exactContents) rewrite(l *log, c *Cleaning, group []segment, next Offse
 			for size := Bytes(0); i < len(e.batches) && e.batches[i].base < end; i++ {
 				b := e.batches[i]
 				if size > 0 && size+b.size > cleanerReadBuffer {
-					break
+					break // the buffer is full; it always takes one batch, however large
 				}
-				size, read = size+b.size, read+int64(len(b.records))
+				size += b.size
+				read += int64(len(b.records))
 				if e.filter(l, c, &b) {
-					kept, survivors = append(kept, b), survivors+int64(len(b.records))
+					kept = append(kept, b)
+					survivors += int64(len(b.records))
 				}
 			}
 			if !into.writeBatches(kept[from:]) {
@@ -195,8 +203,10 @@ func (e *exactContents) rewrite(l *log, c *Cleaning, group []segment, next Offse
 			}
 		}
 	}
-	e.read, e.written = i, e.written+copy(e.batches[e.written:], kept)
-	c.Read, c.Kept = c.Read+read, c.Kept+survivors
+	e.read = i
+	e.written += copy(e.batches[e.written:], kept)
+	c.Read += read
+	c.Kept += survivors
 	return true
 }
 
@@ -213,8 +223,14 @@ func (e *exactContents) filter(l *log, c *Cleaning, b *storedBatch) bool {
 	now, horizon := l.epoch+l.now, b.horizon
 	discard := func(r int32) bool {
 		o := b.base + Offset(r)
-		key, ok := b.key(r)
-		return o < c.End && (!ok || o < e.newest[key] || now >= b.horizon && b.shape(r).Value == Null)
+		if o >= c.End {
+			return false // the offset map does not reach this far
+		}
+		key, hasKey := b.key(r)
+		if !hasKey || o < e.newest[key] {
+			return true
+		}
+		return now >= b.horizon && b.shape(r).Value == Null // an expired tombstone
 	}
 	kept := b.records
 	if slices.ContainsFunc(kept, discard) {
@@ -228,8 +244,10 @@ func (e *exactContents) filter(l *log, c *Cleaning, b *storedBatch) bool {
 		horizon = min(intmath.Add(now, l.config.DeleteRetentionMs), Never-1)
 	}
 	if len(kept) == len(b.records) && horizon == b.horizon {
-		return true
+		return true // Kafka copies an unchanged batch as it is
 	}
+	// Timestamps are varints relative to the batch's base timestamp. With a horizon of one day, a delta takes 4 bytes
+	// instead of 1, so a batch with one tombstone grows from 69 to 72 bytes.
 	base := horizon
 	if horizon == Never {
 		base = b.timestamp(kept[0])
@@ -251,7 +269,10 @@ func (e *exactContents) keepsEmpty(l *log, c *Cleaning, b *storedBatch) bool {
 	if l.version >= V4_4 {
 		last = l.highWatermark
 	}
-	return b.end() == last || b.producer >= 0 && e.lastEnd[b.producer] == b.end() && l.producers.knows(b.producer)
+	if b.end() == last {
+		return true
+	}
+	return b.producer >= 0 && e.lastEnd[b.producer] == b.end() && l.producers.knows(b.producer)
 }
 
 // writeBatches appends batches to a segment that the cleaner is writing. It returns false if one
@@ -266,7 +287,8 @@ func (s *segment) writeBatches(batches []storedBatch) bool {
 		s.size += batches[i].size
 	}
 	for i := range batches {
-		s.hasTimes, s.hasIndex = true, s.hasIndex || s.acc > s.interval
+		s.hasTimes = true
+		s.hasIndex = s.hasIndex || s.acc > s.interval
 		s.maxTs = max(s.maxTs, batches[i].maxTs)
 		if s.indexEntry() != nil {
 			if !s.indexFull() {

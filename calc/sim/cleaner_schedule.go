@@ -43,39 +43,43 @@ func (l *log) cleaningReady() Millis {
 }
 
 // deletionReady returns a time before which the cleaner deletes no segment, unless a segment rolls or a step changes
-// something.
+// something. Segments are deleted from the front, so only the oldest matters. 0 means that the next pass must look.
 func (s *Simulation) deletionReady() Millis {
 	l := s.log
-	oldest, upper, alone := l.segments.at(0), l.logEnd, l.segments.len() == 1
+	oldest := l.segments.at(0)
+	alone := l.segments.len() == 1
+	upper := l.logEnd // the offset after the oldest segment
 	if !alone {
 		upper = l.segments.at(1).base
 	}
 	ms, bytes := l.config.RetentionMs, l.config.RetentionBytes
 	switch {
 	case l.highWatermark < upper:
-		return Never
+		return Never // Kafka deletes only segments that are wholly below the high watermark
 	case !alone && upper <= l.logStart:
-		return 0
-	case !l.config.Delete || ms < 0 && bytes < 0:
+		return 0 // it is below the log start offset, which deletes it under any cleanup.policy
+	case !l.config.Delete || (ms < 0 && bytes < 0):
 		return Never
 	case ms >= 0 && !oldest.hasTimes:
 		return 0 // reading the segment's age creates its time index
 	case alone && oldest.empty():
-		return s.nextStep()
+		return s.nextStep() // an empty active segment is never deleted
 	}
 	ready := Never
 	if ms >= 0 {
+		// The limit is strict: with retention.ms=1000, a timestamp of 0 expires at 1001.
 		ready = intmath.Add(l.newest(oldest)-l.epoch+1, ms)
 		if alone && oldest.maxTs < 0 && slices.ContainsFunc(s.runs, func(f appendRun) bool { return !f.stamps.absent }) {
 			ready = min(ready, s.nextStep()) // the next append may have an old timestamp
 		}
 	}
 	if bytes >= 0 {
+		// The oldest segment is deleted once the others alone reach retention.bytes.
 		missing := intmath.Add(bytes, oldest.size) - l.size()
 		if missing <= 0 {
 			return 0
 		}
-		if !alone {
+		if !alone { // otherwise appends go to the oldest segment itself, until it rolls
 			ready = min(ready, s.earliestAppendOf(missing))
 		}
 	}
@@ -107,5 +111,7 @@ func (s *Simulation) runCleaner(at Millis) {
 //
 // Kafka: LogLoader.removeTempFilesAndCollectSwapFiles, LogCleanerManager.allCleanerCheckpoints.
 func (c *logCleaner) restart(now Millis) {
-	c.started, c.uncleanable, c.hasUnswapped = now, false, false
+	c.started = now
+	c.uncleanable = false
+	c.hasUnswapped = false
 }

@@ -36,10 +36,13 @@ func (r *runner) observeCleaner(now Millis) {
 	stats.PeakUnlinked.reach(now, u.Unlinked)
 	r.measureCleaner(now)
 	w.active, w.oldest = Never, r.readable
+	w.active = Never
+	w.oldest = r.readable
 	if l.gone {
 		w.oldest, w.uncleaned = Never, Never
 	} else if s := l.active(); !s.empty() {
-		w.active, w.uncleaned = s.firstAt, min(w.uncleaned, s.firstAt)
+		w.active = s.firstAt
+		w.uncleaned = min(w.uncleaned, s.firstAt)
 		stats.LargestActive = max(stats.LargestActive, s.size)
 	}
 	if stats.Last != Never && !l.gone {
@@ -59,7 +62,8 @@ func (r *runner) measureCleaner(now Millis) {
 func (r *runner) cleaning(now Millis) {
 	t, stats, c := r.t, &r.t.cleaner, &r.sim.log.cleaner.last
 	newPass := stats.Last != now
-	stats.First, stats.Last, stats.Latest = min(stats.First, now), now, *c
+	stats.First, stats.Last = min(stats.First, now), now
+	stats.Latest = *c
 	stats.Read, stats.Written = intmath.Add(stats.Read, c.Before), intmath.Add(stats.Written, c.After)
 	stats.Cleanings++
 	if c.End < c.Limit {

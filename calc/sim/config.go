@@ -40,6 +40,10 @@ type LogConfig struct {
 	CopyLagBytes        Bytes  // remote.copy.lag.bytes; -1: as local.retention.bytes
 }
 
+// asTotalRetention is the value of local.retention.ms and local.retention.bytes that stands for retention.ms and
+// retention.bytes.
+const asTotalRetention = -2
+
 // BrokerConfig holds the broker's settings that matter for a log and have no topic key.
 type BrokerConfig struct {
 	RetentionCheckInterval  Millis // log.retention.check.interval.ms
@@ -60,8 +64,8 @@ func DefaultLogConfig() LogConfig {
 		IndexIntervalBytes:  4096,
 		RetentionBytes:      Unlimited,
 		RetentionMs:         7 * Day,
-		LocalRetentionBytes: -2,
-		LocalRetentionMs:    -2,
+		LocalRetentionBytes: asTotalRetention,
+		LocalRetentionMs:    asTotalRetention,
 		FileDeleteDelayMs:   Minute,
 		MaxMessageBytes:     1048588,
 		TimestampBeforeMax:  Never,
@@ -175,10 +179,10 @@ func (c *LogConfig) TieredCopy() bool { return c.RemoteStorage && !c.RemoteCopyD
 func (c *LogConfig) localRetention() (ms Millis, bytes Bytes) {
 	ms, bytes = c.RetentionMs, c.RetentionBytes
 	if c.TieredCopy() {
-		if c.LocalRetentionMs != -2 {
+		if c.LocalRetentionMs != asTotalRetention {
 			ms = c.LocalRetentionMs
 		}
-		if c.LocalRetentionBytes != -2 {
+		if c.LocalRetentionBytes != asTotalRetention {
 			bytes = c.LocalRetentionBytes
 		}
 	}
@@ -188,10 +192,10 @@ func (c *LogConfig) localRetention() (ms Millis, bytes Bytes) {
 // LocalRetentionKeys returns the settings from which localRetention takes its two values.
 func (c *LogConfig) LocalRetentionKeys() (ms, bytes string) {
 	ms, bytes = "retention.ms", "retention.bytes"
-	if c.TieredCopy() && c.LocalRetentionMs != -2 {
+	if c.TieredCopy() && c.LocalRetentionMs != asTotalRetention {
 		ms = "local.retention.ms"
 	}
-	if c.TieredCopy() && c.LocalRetentionBytes != -2 {
+	if c.TieredCopy() && c.LocalRetentionBytes != asTotalRetention {
 		bytes = "local.retention.bytes"
 	}
 	return ms, bytes
@@ -209,10 +213,13 @@ func parseDirtyRatio(text string) (int64, error) {
 	shift, err := strconv.ParseInt(exponent, 10, 8)
 	whole, fraction, _ := strings.Cut(mantissa, ".")
 	digits := whole + fraction
-	if scientific && err != nil || digits == "" || strings.Trim(digits, "0123456789") != "" {
+	badExponent := scientific && err != nil
+	if badExponent || digits == "" || strings.Trim(digits, "0123456789") != "" {
 		return 0, invalid
 	}
-	point := max(0, len(whole)+int(shift)+9)
+	// Move the decimal point by the exponent, and by nine more places: "2.5e-1" becomes 250000000.
+	const decimals = 9
+	point := max(0, len(whole)+int(shift)+decimals)
 	digits += strings.Repeat("0", max(0, point-len(digits)))
 	n, err := strconv.ParseInt("0"+digits[:point], 10, 32)
 	if strings.Trim(digits[point:], "0") != "" {

@@ -64,16 +64,20 @@ type Usage struct {
 	RemoteSegments int64 // segments in remote storage, including those being deleted and failed uploads that still have metadata
 }
 
-// use sets all fields of u except those of remote storage.
+// use sets all fields of u except those of remote storage. The log has running totals for all other segments, so only the
+// active one is measured here.
 func (l *log) use(u *Usage) {
 	n := l.segments.len()
 	if n == 0 {
-		*u = Usage{}
+		*u = Usage{} // the topic was deleted, and its directory removed
 		return
 	}
 	s := l.segments.last()
 	index := max(s.txn, 0)
-	allocated := l.closedSum.allocated + l.waitSum.allocated + blocks(s.size) + blocks(index) + blocks(max(s.snapshot, 0)) + 4096 + 4096
+	allocated := l.closedSum.allocated + l.waitSum.allocated + blocks(s.size) + blocks(index) + blocks(max(s.snapshot, 0)) + smallFileBlocks
+
+	// Kafka creates an index on first use, as a sparse file of segment.index.bytes rounded down to whole entries. Only
+	// the written entries use blocks. The active segment is closed, and its indexes trimmed, while the broker is stopped.
 	if s.hasIndex {
 		used := OffsetIndexEntry * Bytes(s.entries)
 		allocated += blocks(used)
@@ -98,9 +102,9 @@ func (l *log) use(u *Usage) {
 	u.AwaitingLog = l.waitSum.log
 	u.AwaitingAllocated = l.waitSum.allocated
 	u.Segments = int64(n)
-	u.OpenFiles = int64(n + len(l.deleted.items) - l.deleted.head - l.alone)
+	u.OpenFiles = int64(n + len(l.deleted.items) - l.deleted.head - l.alone) // a snapshot that waits alone is not open
 	u.MemoryMaps = 2 * u.OpenFiles
-	for _, s := range l.producers.strays {
+	for _, s := range l.producers.strays { // snapshots without a segment, as a clean stop leaves at the log end
 		u.Apparent += s.size
 		u.Allocated += blocks(s.size)
 	}
@@ -145,7 +149,7 @@ func (s *Simulation) Parts() (p Parts) {
 	l := s.log
 	n := l.segments.len()
 	if n == 0 {
-		return p
+		return p // the topic was deleted, and its directory removed
 	}
 	for i := range n {
 		g := l.segments.get(i)
@@ -159,16 +163,17 @@ func (s *Simulation) Parts() (p Parts) {
 		p.TxnIndex.add(g.txn, g.txn, 0)
 		p.Snapshots.add(g.snapshot, g.snapshot, 0)
 	}
-	for _, g := range l.producers.strays {
+	for _, g := range l.producers.strays { // snapshots without a segment
 		p.Snapshots.add(g.size, g.size, 0)
 	}
 	// Each counts as one block, as in [log.use].
-	p.Checkpoint = Part{Files: 1, Apparent: l.epochFile, Allocated: 4096}
-	p.Metadata = Part{Files: 1, Apparent: metadataFile, Allocated: 4096}
+	p.Checkpoint = Part{Files: 1, Apparent: l.epochFile, Allocated: blockSize}
+	p.Metadata = Part{Files: 1, Apparent: metadataFile, Allocated: blockSize}
 	return p
 }
 
-// directory implements [Simulation.DirectoryEnds].
+// directory lists the files of the first oldest and the last newest segments, both of the log and of those that wait for
+// removal. It counts the segments in between.
 func (l *log) directory(first, last int) (d Directory) {
 	if l.segments.len() == 0 {
 		return Directory{Gone: true}
@@ -178,10 +183,10 @@ func (l *log) directory(first, last int) (d Directory) {
 		s := l.segments.get(i)
 		return Files{s.base, s.logFile(), s.indexFile(), s.timesFile(), s.txn, s.snapshot}, l.segments.alike(i)
 	})
-	for _, s := range l.producers.strays {
+	for _, s := range l.producers.strays { // a snapshot without a segment gets a row of its own
 		d.Segments = append(d.Segments, Files{s.at, noFile, noFile, noFile, noFile, s.size})
 	}
-	deleted, omitted := l.listedDeleted()
+	deleted, omitted := l.listedDeleted() // the old copy of a cleaner's [settledPrefix] is only counted
 	d.Deleted, d.DeletedLeft = filesOf(len(deleted), first, last, func(i int) (Files, int) {
 		f := &deleted[i]
 		return Files{f.base, f.log, f.index, f.times, f.txn, f.snap}, 1
@@ -189,6 +194,7 @@ func (l *log) directory(first, last int) (d Directory) {
 	d.DeletedLeft.Segments += omitted.Segments
 	d.DeletedLeft.Files += omitted.Files
 	if c := l.cleaner; c != nil && c.hasUnswapped {
+		// A cleaning is under way or has failed, so its new segment still has the suffix .cleaned.
 		s := &c.unswapped
 		d.Cleaned = []Files{{s.base, s.logFile(), s.indexFile(), s.timesFile(), noFile, noFile}}
 	}

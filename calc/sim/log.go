@@ -155,18 +155,22 @@ func (l *log) event(kind EventKind, base Offset, reason Reason) {
 	e.At, e.Kind, e.Base, e.Reason = l.now, kind, base, reason
 }
 
+// epochFileText is the length of leader-epoch-checkpoint, "0\n1\n0 <start>\n", without the digits of the offset.
+const epochFileText Bytes = 7
+
 // beginEpoch sets the only entry of leader-epoch-checkpoint, "0 <start>". The file has a version, a count and that
 // entry.
 //
 // Kafka: LeaderEpochCheckpointFile.
 func (l *log) beginEpoch(start Offset) {
 	l.hasEpoch, l.epochStart = true, start
-	l.epochFile = 7 + digits(start)
+	l.epochFile = epochFileText + digits(start)
 }
 
 // dropEpoch removes the entry from leader-epoch-checkpoint.
 func (l *log) dropEpoch() {
-	l.hasEpoch, l.epochFile = false, 4
+	l.hasEpoch = false
+	l.epochFile = Bytes(len("0\n0\n"))
 }
 
 // digits returns the number of decimal digits of o ≥ 0.
@@ -192,6 +196,9 @@ var powers = func() (all [19]Offset) {
 //
 // Kafka: PartitionMetadataFile.
 const metadataFile Bytes = 43
+
+// smallFileBlocks is what leader-epoch-checkpoint and partition.metadata allocate: one block each.
+const smallFileBlocks = 2 * blockSize
 
 // startAt raises the log start offset, and with it the start of the leader epoch.
 //

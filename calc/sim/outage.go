@@ -21,6 +21,7 @@ func (t *Timeline) OutageEffect(o Outage) OutageEffect {
 // now and then. If it returns false, the result is incomplete.
 func (t *Timeline) OutageEffectWith(o Outage, wanted func(at Millis) bool) OutageEffect {
 	e := OutageEffect{Outage: o, Back: Never}
+	// The healthy peak is that of the buckets that end before the outage, and of its first instant.
 	for _, b := range t.envelope {
 		if b.To > o.From {
 			break
@@ -30,9 +31,10 @@ func (t *Timeline) OutageEffectWith(o Outage, wanted func(at Millis) bool) Outag
 	sim := t.At(o.From)
 	e.Healthy = max(e.Healthy, sim.Usage().Allocated)
 	e.Peak = Moment{o.From, sim.Usage().Allocated}
+	// Step until usage is back at that peak after the outage, the plan ends, or the caller cancels.
 	for n := 1; ; n++ {
 		next, ok := sim.Next()
-		if !ok || n%pauseSteps == 0 && !wanted(next) {
+		if !ok || (n%pauseSteps == 0 && !wanted(next)) {
 			return e
 		}
 		limit := Never

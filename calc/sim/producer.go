@@ -102,7 +102,9 @@ func (p *producerState) set(id int64, timestamp Millis) {
 
 // touchRun records the batches of a run from the number from up to until. per is the number of batches per call.
 func (p *producerState) touchRun(first, of, from, until, per int64, stamps runTimestamps) {
-	if p.of != of || p.first != first || p.until != from || p.per != per || p.run != stamps {
+	sameProducers := p.of == of && p.first == first
+	continuesRun := p.until == from && p.per == per && p.run == stamps
+	if !sameProducers || !continuesRun {
 		if p.of > 0 {
 			p.settle()
 		}

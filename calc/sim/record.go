@@ -36,17 +36,21 @@ func AppendedAt(s *Simulation, o Offset, until Millis, yield func() bool) (at Mi
 	if o < s.log.logEnd {
 		return Never, nil, false
 	}
-	low, high := Never, Never // it is appended in (low, high]
+	// A step makes many appends, so stepping only finds the range (low, high] in which the record is appended.
+	low, high := Never, Never
 	scout := s.Clone()
 	for steps := 1; high == Never; steps++ {
 		next, more := scout.Next()
-		if !more || next > until || steps%64 == 0 && yield != nil && !yield() {
+		if !more || next > until || cancels(yield, steps) {
 			return Never, nil, false
 		}
-		if scout.StepBefore(intmath.Add(until, 1), true); scout.log.logEnd > o {
+		scout.StepBefore(intmath.Add(until, 1), true)
+		if scout.log.logEnd > o {
 			low, high = next-1, scout.Now()
 		}
 	}
+
+	// Bisect that range. before is always the state just after low.
 	before := s.Played(low)
 	for low+1 < high {
 		middle := low + (high-low)/2
@@ -57,6 +61,12 @@ func AppendedAt(s *Simulation, o Offset, until Millis, yield func() bool) (at Mi
 		}
 	}
 	return high, before.Played(high), true
+}
+
+// cancels calls yield, which may be nil, after every few steps of a search, and reports whether it returned false.
+func cancels(yield func() bool, steps int) bool {
+	const yieldSteps = 64
+	return steps%yieldSteps == 0 && yield != nil && !yield()
 }
 
 // Played returns a copy that is advanced to just after a millisecond.

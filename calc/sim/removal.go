@@ -142,7 +142,9 @@ func (l *log) remove(reason Reason) {
 // leaveSnapshot keeps only the snapshot of the deleted files i, until its own removal time.
 func (l *log) leaveSnapshot(i int) {
 	d := l.deleted.at(i)
-	d.log, d.index, d.times, d.txn, d.size, d.blocks, d.due = noFile, noFile, noFile, noFile, 0, 0, d.snapDue
+	d.log, d.index, d.times, d.txn = noFile, noFile, noFile, noFile
+	d.size, d.blocks = 0, 0
+	d.due = d.snapDue
 	l.waitSum.addDeleted(d, 1)
 	l.alone++
 	for ; i+1 < l.deleted.len() && l.deleted.at(i+1).due < l.deleted.at(i).due; i++ {

@@ -19,27 +19,32 @@ func (l *log) stop() {
 // Kafka: LogLoader.load, UnifiedLog.rebuildProducerState.
 func (l *log) start() error {
 	l.event(Start, -1, Clean)
-	l.remove(ByStart)
+	l.remove(ByStart) // Kafka removes all .deleted files when it loads a log
 	l.replaced = nil
 	if l.cleaner != nil {
 		l.cleaner.restart(l.now)
 	}
+	// Kafka creates new segment objects, which draw their jitter again and read the first batch's timestamp from the file.
 	for i := range l.segments.len() {
 		s := l.segments.at(i)
 		s.created, s.firstTs = l.now, s.batchTs
 		s.jitter = l.drawJitter()
 	}
+	// The active segment is reopened with the current settings, and counts the bytes to its next index entry from 0.
 	s := l.active()
 	s.closed = false
 	s.hasIndex, s.hasTimes = true, true
 	s.acc = 0
 	s.interval, s.capacity = l.config.IndexIntervalBytes, l.config.SegmentIndexBytes
-	if Bytes(s.entries)*OffsetIndexEntry > s.capacity/OffsetIndexEntry*OffsetIndexEntry || Bytes(s.times)*TimeIndexEntry > s.capacity/TimeIndexEntry*TimeIndexEntry {
+	// Kafka resizes its indexes to segment.index.bytes, and throws if that was lowered below their entries.
+	offsetsFit := Bytes(s.entries)*OffsetIndexEntry <= s.capacity/OffsetIndexEntry*OffsetIndexEntry
+	timesFit := Bytes(s.times)*TimeIndexEntry <= s.capacity/TimeIndexEntry*TimeIndexEntry
+	if !offsetsFit || !timesFit {
 		return failure{fmt.Sprintf("the broker does not start, because segment.index.bytes=%d is smaller than the "+
 			"indexes of active segment %d (%d and %d bytes)", s.capacity, s.base, Bytes(s.entries)*OffsetIndexEntry, Bytes(s.times)*TimeIndexEntry)}
 	}
 	if l.epochStart >= l.logEnd {
-		l.dropEpoch()
+		l.dropEpoch() // Kafka drops a leader epoch without records, as that of an empty log
 	}
 	l.loadProducers()
 	l.follow()
@@ -70,7 +75,8 @@ func (l *log) loadProducers() {
 	p.strays = kept
 
 	if !l.anySnapshot() {
-		// Kafka assumes that the log was written by a release without snapshots, and skips the scan.
+		// Kafka assumes that the log was written by a release without snapshots, and skips the scan. It writes empty
+		// snapshots at the base offsets of the last two segments, and at the log end.
 		p.forget()
 		p.mapEnd, p.lastSnap = 0, 0
 		if n := len(segments); n > 1 {
@@ -80,6 +86,8 @@ func (l *log) loadProducers() {
 		l.takeAt(l.logEnd)
 		return
 	}
+
+	// Kafka deletes the snapshots at or below the log start offset, and those beyond the log end.
 	for i := range segments {
 		if s := &segments[i]; s.snapshot != noFile && (s.base <= l.logStart || s.base > l.logEnd) {
 			l.resize(s, func() { s.snapshot = noFile })
@@ -92,12 +100,13 @@ func (l *log) loadProducers() {
 		}
 	}
 	p.strays = kept
-	if l.logEnd != 0 {
+	if l.logEnd != 0 { // a log that was never written has no state to reload
 		if newest := l.newestSnapshot(); newest >= 0 {
 			// The state of a clean stop: the newest snapshot covers the log's end.
 			p.lastSnap, p.mapEnd = newest, newest
 			p.expire(l.epoch+l.now, l.broker.ProducerExpiration)
 		} else {
+			// No snapshot is left, as when retention has deleted every record. The producers are lost.
 			p.forget()
 			p.lastSnap, p.mapEnd = l.logStart, l.logStart
 		}

@@ -13,22 +13,27 @@ func (l *log) deletable(rule expired) (n int, breached bool) {
 	for n < count {
 		s := l.segments.at(n)
 		var next *segment
-		upper := l.logEnd
+		upper := l.logEnd // the offset after the segment
 		if n+1 < count {
 			next = l.segments.at(n + 1)
 			upper = next.base
 		}
 		if l.highWatermark < upper || !rule(s, next) {
-			return n, breached
+			return n, breached // a segment that stays protects all later ones, however old they are
 		}
 		if next == nil && s.empty() {
-			return n, breached
+			return n, breached // an empty active segment is never deleted
 		}
 		if l.config.RemoteStorage && next == nil && l.version >= V3_7 {
-			breached = true
+			breached = true // Kafka then rolls it, so that it can be uploaded and deleted later
 		}
-		if l.config.TieredCopy() && !(upper > 0 && upper-1 <= l.copied) && !(next != nil && l.logStart >= next.base) {
-			return n, breached
+		if l.config.TieredCopy() {
+			// The local copy stays until it is uploaded, unless the log start offset has passed it.
+			uploaded := upper > 0 && upper-1 <= l.copied
+			belowLogStart := next != nil && l.logStart >= next.base
+			if !uploaded && !belowLogStart {
+				return n, breached
+			}
 		}
 		n++
 	}
@@ -132,6 +137,8 @@ func (l *log) overdue(s *segment, limit Millis) bool {
 func (l *log) retainBy(reason, withoutTime Reason, rule expired) {
 	n, breached := l.deletable(rule)
 	if breached || n == l.segments.len() {
+		// A log always has an active segment, so Kafka rolls before it deletes them all. It also rolls the expired
+		// active segment of a tiered log, because only closed segments are uploaded.
 		l.roll(l.logEnd, ByRetention)
 	}
 	if n == 0 {
@@ -144,7 +151,7 @@ func (l *log) retainBy(reason, withoutTime Reason, rule expired) {
 			why = withoutTime
 		}
 		l.closedSum.add(s, -1)
-		l.wait(s, s.snapshot)
+		l.wait(s, s.snapshot) // its files stay on disk for file.delete.delay.ms
 		l.event(Delete, s.base, why)
 	}
 	if l.cleaner != nil {
@@ -153,7 +160,7 @@ func (l *log) retainBy(reason, withoutTime Reason, rule expired) {
 	l.segments.popFront(n)
 	start := l.segments.at(0).base
 	if l.config.TieredCopy() {
-		l.localStart = max(l.localStart, start)
+		l.localStart = max(l.localStart, start) // the records can still be read from remote storage
 	} else {
 		l.startAt(start)
 	}

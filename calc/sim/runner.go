@@ -86,24 +86,27 @@ const pollWork = 1024
 func (r *runner) poll(now Millis, work int) {
 	if r.work += work; r.work >= pollWork {
 		r.work = 0
-		r.cancelled = r.cancelled || r.progress != nil && !r.progress(now)
+		r.cancelled = r.cancelled || (r.progress != nil && !r.progress(now))
 	}
 }
 
 func (r *runner) hasEnded() bool { return r.cancelled || r.endsEarly }
 
+// run simulates the whole plan, and fills the timeline: its envelope bucket by bucket, its checkpoints and its statistics.
 func (r *runner) run() {
 	t := r.t
 	t.width = max(1, t.width, (t.plan.Until+buckets)/buckets)
-	if t.spacing == 0 {
+	if t.spacing == 0 { // a survey has set it to Never
 		t.spacing = max(1, t.plan.Until/maxCheckpoints)
 	}
 	t.counts = Counts{FirstDeletion: Never}
 	t.cleaner = CleanerStats{First: Never, Last: Never, Latest: Cleaning{At: Never}}
 	r.watch = cleanerWatch{Never, Never, Never}
-	if n := int(t.plan.Until/t.width) + 1; cap(t.envelope) < n {
+	if n := int(t.plan.Until/t.width) + 1; cap(t.envelope) < n { // a survey may bring the memory of an earlier one
 		t.envelope = make([]Bucket, 0, n)
 	}
+
+	// Record the empty log at time 0.
 	r.resetAges(0)
 	r.findOldest()
 	r.sim.use(&r.usage)
@@ -113,6 +116,7 @@ func (r *runner) run() {
 	r.mark = t.spacing
 	r.sim.skipsBySize = t.spacing == Never // without further checkpoints, nobody else sees its steps
 	r.sim.hurries = !r.stepByStep
+
 	for !r.hasEnded() {
 		at, ok := r.sim.Next()
 		if !ok {
@@ -128,6 +132,7 @@ func (r *runner) run() {
 			r.mark = (at/t.spacing + 1) * t.spacing
 		}
 		if !r.stepByStep && r.leap() {
+			// A steady log was advanced by formula, over many segments at once.
 			continue
 		}
 		before := t.counts.Events
@@ -135,9 +140,13 @@ func (r *runner) run() {
 		r.steps++
 		r.poll(at, 1+int(t.counts.Events-before))
 	}
+
 	if last := len(t.envelope) - 1; r.endsEarly {
-		t.plan.Until, t.envelope = t.envelope[last].From-1, t.envelope[:last]
+		// The caller had enough when the last bucket was opened, so the timeline ends before that bucket.
+		t.plan.Until = t.envelope[last].From - 1
+		t.envelope = t.envelope[:last]
 	}
+	// Nothing happens after the last step, so the remaining buckets repeat its usage.
 	for {
 		bucket := &t.envelope[len(t.envelope)-1]
 		if bucket.To > t.plan.Until {
@@ -166,12 +175,16 @@ func (r *runner) open(from Millis) {
 	b.Allocated.Low, b.Allocated.High = u.Allocated, u.Allocated
 	b.Remote.Low, b.Remote.High = u.Remote, u.Remote
 	b.Clean.Low, b.Clean.High = u.Clean, u.Clean
-	b.Dirty.Low, b.Dirty.High, b.Cleanings = u.Dirty, u.Dirty, 0
-	r.endsEarly = r.endsEarly || r.enough != nil && from > 0 && r.enough(from, &t.most)
+	b.Dirty.Low, b.Dirty.High = u.Dirty, u.Dirty
+	b.Cleanings = 0
+	if !r.endsEarly && r.enough != nil && from > 0 {
+		r.endsEarly = r.enough(from, &t.most)
+	}
 	r.poll(from, r.bucketWork)
 }
 
-// step makes the simulation's next step and records its effects.
+// step makes the simulation's next step and records its effects: the counts of its events, the ages of the oldest records,
+// and the disk usage.
 func (r *runner) step(limit Millis) {
 	waiting := r.sim.log.deleted.len()
 	events := r.sim.StepBefore(limit, false)
@@ -197,10 +210,11 @@ func (r *runner) step(limit Millis) {
 		case CopyFinished:
 			r.t.counts.Copied++
 		case RemoteDeleteStarted:
-			expired = expired || e.Reason != CopyFails
+			expired = expired || e.Reason != CopyFails // the cleanup of a failed upload deletes no record
 		case RemoteDeleteFinished:
 			r.t.counts.RemoteDeletions++
 		case TopicGone:
+			// The oldest record is readable until the topic is deleted, and on disk until its directory is removed.
 			if r.front != Never {
 				r.t.ages.read(r.sim.Now(), r.age(r.front))
 			}
@@ -210,6 +224,8 @@ func (r *runner) step(limit Millis) {
 			}
 		}
 	}
+
+	// An age is at its maximum just before a record is deleted. r still has the oldest records from before the step.
 	now := r.sim.Now()
 	if deleted {
 		r.deletion(now)
@@ -227,6 +243,7 @@ func (r *runner) step(limit Millis) {
 	if !r.keepsOldest(events, waiting) {
 		r.findOldest()
 	}
+	// An age is at its minimum just afterwards.
 	if deleted || expired || cleaned {
 		r.t.ages.read(now, r.age(r.readable))
 	}
@@ -285,7 +302,7 @@ func (r *runner) deletion(now Millis) {
 	if t.counts.FirstDeletion == Never {
 		t.counts.FirstDeletion = now
 		if t.band == nil {
-			r.resetAges(now)
+			r.resetAges(now) // until now the log was filling, and its ages only show that
 		}
 	}
 	if r.readable != Never {
@@ -298,6 +315,7 @@ func (r *runner) deletion(now Millis) {
 		t.band.cycles++
 		return
 	}
+	// The steady state begins once all remaining records were written by regular traffic.
 	oldest := now
 	if s := r.sim.log.segments.at(0); !s.empty() {
 		oldest = s.firstAt
@@ -333,15 +351,16 @@ func (r *runner) resetAges(since Millis) {
 	}
 }
 
-// observe records the current disk usage. Between two observations there are only appends, so no
-// extreme is missed.
+// observe records the current disk usage in the peaks, the last bucket and the steady-state range. Between two observations
+// there are only appends, so no extreme is missed.
 func (r *runner) observe() {
 	t, u, now := r.t, &r.usage, r.sim.log.now
 	r.sim.use(u)
 	t.peak.Log.reach(now, u.Log)
 	t.peak.Apparent.reach(now, u.Apparent)
 	if u.Allocated > t.peak.Allocated.Bytes {
-		t.peak.Allocated, t.most = Moment{now, u.Allocated}, *u
+		t.peak.Allocated = Moment{now, u.Allocated}
+		t.most = *u
 	}
 	t.peak.Remote.reach(now, u.Remote)
 	// The segment count rises only at a roll.
@@ -388,6 +407,7 @@ func (r *runner) checkpoint() {
 		size += c.kept()
 	}
 	full := len(t.checkpoints)+1 >= 2*maxCheckpoints || size > maxCheckpointSegments
+	// Those with an even index stay when the list is thinned, which includes the first, at time 0.
 	if !full || len(t.checkpoints)%2 == 0 {
 		t.checkpoints = append(t.checkpoints, r.sim.Clone()) // otherwise it would be dropped immediately
 	}
@@ -401,7 +421,8 @@ func (r *runner) checkpoint() {
 		}
 	}
 	clear(t.checkpoints[len(left):])
-	t.checkpoints, t.spacing = left, t.spacing*2
+	t.checkpoints = left
+	t.spacing *= 2
 }
 
 // worthCheckpoint reports whether enough has happened to justify a checkpoint, given more events that
@@ -445,21 +466,23 @@ func (r *runner) finish() {
 		r.finishCleaner(until)
 	}
 	if t.counts.FirstDeletion == Never && t.band == nil {
-		t.ages.read(0, 0)
+		t.ages.read(0, 0) // the ages cover the whole run, which began with an empty log
 	}
+	// The remaining records have aged since the last step.
 	if r.readable != Never {
 		t.ages.read(until, until-r.readable)
 	}
 	if r.onDisk != Never {
 		t.ages.OnDisk.include(until - r.onDisk)
 	}
-	// A steady state needs more than one cycle.
+	// A steady state needs two more deletions or cleanings, and one period of the traffic. Otherwise it is withdrawn,
+	// and the ages from before it count again.
 	if t.band != nil && (t.band.cycles < 2 || until-t.band.Since < r.regular.Period) {
 		t.band = nil
 		r.early.join(&t.ages)
 		t.ages = r.early
 		if t.counts.FirstDeletion == Never {
-			t.ages.read(0, 0)
+			t.ages.read(0, 0) // as above
 		}
 	}
 }

@@ -86,8 +86,11 @@ func (s *segment) preallocatesLess(prealloc, capacity Bytes) bool {
 	return s.prealloc < prealloc || s.capacity < capacity
 }
 
-// blocks returns the disk space that n written bytes use on a file system with 4096-byte blocks.
-func blocks(n Bytes) Bytes { return (n + 4095) &^ 4095 }
+// blockSize is the file system's unit of allocation, as on ext4.
+const blockSize Bytes = 4096
+
+// blocks returns the disk space that n written bytes use.
+func blocks(n Bytes) Bytes { return (n + blockSize - 1) &^ (blockSize - 1) }
 
 // apparent returns the total length of the segment's files, and allocated the size of their written blocks.
 func (s *segment) apparent() Bytes {
@@ -158,7 +161,9 @@ func (d *deque[T]) extend() *T {
 // room makes room for n more values at the end. It reuses the free space at the front once that is a quarter of the
 // slice, or an eighth of a long slice.
 func (d *deque[T]) room(n int) {
-	if d.head > 32 && (d.head*4 >= len(d.items) || len(d.items) > 1<<16 && d.head*8 >= len(d.items)) {
+	const long = 1 << 16
+	frontIsLarge := d.head*4 >= len(d.items) || (len(d.items) > long && d.head*8 >= len(d.items))
+	if d.head > 32 && frontIsLarge {
 		left := copy(d.items, d.items[d.head:])
 		d.items, d.head = d.items[:left], 0
 	}
@@ -166,7 +171,7 @@ func (d *deque[T]) room(n int) {
 		// With 50 % spare capacity, a queue of steady length rarely has to grow again.
 		live := d.all()
 		spare := max((len(live)+n)/2, 64)
-		if spare > 1<<16 {
+		if spare > long {
 			spare /= 2
 		}
 		d.items, d.head = append(make([]T, 0, len(live)+spare+n), live...), 0

@@ -136,8 +136,9 @@ func (l *segments) follow(p *pattern, from, to int64) {
 		}
 		l.back.dropLast()
 	}
+	endsWithPattern := l.back.len() == 0 && l.from < l.to
 	switch {
-	case l.back.len() == 0 && l.from < l.to && l.to == from && *l.even == *p:
+	case endsWithPattern && l.to == from && *l.even == *p: // the new segments continue it
 	case l.len() == 0:
 		l.even, l.from = clonePattern(p), from
 	default:

@@ -39,8 +39,9 @@ type Simulation struct {
 	// skipsBySize skips idle retention checks also under a size limit. The log is the same, but the steps are longer, which
 	// would move the figures of a caller that interpolates between them.
 	skipsBySize bool
-	// hurries is for a caller that wants only extremes, or a later state. Mere appends then keep the next task, which may be idle
-	// by then, and wait for the tasks of remote storage; see [Simulation.defersAppends].
+	// hurries is set by a caller that wants only extremes, or a later state. After a step that only appends, the time of the
+	// next task is then reused, although that task may have become idle. Appends may also be made after the tasks of remote
+	// storage that they precede; see [Simulation.defersAppends].
 	hurries bool
 }
 
@@ -72,7 +73,9 @@ func (s *Simulation) Clone() *Simulation {
 	c.steps = s.steps.Clone()
 	c.runs = slices.Clone(s.runs)
 	c.remote = s.remote.clone()
-	c.buffer, c.hurries, c.known = nil, false, c.known && !c.hurries
+	c.buffer = nil
+	c.hurries = false
+	c.known = c.known && !s.hurries
 	return &c
 }
 
@@ -149,10 +152,12 @@ func (s *Simulation) Step() []Event { return s.StepBefore(Never, false) }
 // StepBefore is like Step, but makes no append at or after limit. If alone is true, it returns
 // right after an append that rolls a segment.
 func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
-	s.log.events, s.sorted = s.buffer[:0], 0
+	s.log.events = s.buffer[:0]
+	s.sorted = 0
 	task, step := s.Due()
 	s.known = false
 	cleaner := s.log.cleaner
+	// A task runs before a step of the same millisecond.
 	switch {
 	case task <= step && s.passFirst:
 		s.runCleaner(task)
@@ -160,6 +165,7 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 		s.runTasks(task)
 	default:
 		continues := s.hurries && s.continuesSegment()
+		// A roll can make an upload or a cleaning due, so with either of them the appends stop at each roll.
 		s.runStep(min(task, limit, intmath.Add(s.plan.Until, 1)), alone || s.remote != nil || cleaner != nil)
 		if cleaner != nil {
 			cleaner.passed = s.log.now // a pass runs before the steps of its millisecond
@@ -167,12 +173,15 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 		if s.remote != nil {
 			s.remote.after = s.log.now // so do the remote tasks
 		}
-		if continues && len(s.runs) == 1 && len(s.log.events) == 0 && s.err == nil {
-			s.step, s.known = s.nextStep(), true
+		onlyAppended := len(s.runs) == 1 && len(s.log.events) == 0 && s.err == nil
+		if continues && onlyAppended {
+			// No task has become due sooner, so s.task stays valid.
+			s.step = s.nextStep()
+			s.known = true
 		}
 	}
 	if cleaner != nil {
-		s.log.scan()
+		s.log.scan() // Usage reads the clean and the dirty bytes without scanning
 	}
 	s.sortEvents()
 	if s.err != nil {
@@ -186,7 +195,11 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 // Unless it rolls, no task can then become due sooner.
 func (s *Simulation) continuesSegment() bool {
 	l := s.log
-	return len(s.runs) == 1 && s.runs[0].plain && (!s.more || s.runs[0].due <= s.ahead.At) && l.segments.len() > 1 && !l.active().empty()
+	if len(s.runs) != 1 || !s.runs[0].plain {
+		return false
+	}
+	callIsNext := !s.more || s.runs[0].due <= s.ahead.At
+	return callIsNext && l.segments.len() > 1 && !l.active().empty()
 }
 
 // defersAppends reports whether the task at a time may run before the appends that precede it. That holds for a task of remote
@@ -198,8 +211,14 @@ func (s *Simulation) defersAppends(task, limit Millis) bool {
 	if s.more {
 		others = min(others, s.ahead.At)
 	}
-	if task >= others || len(s.runs) != 1 || l.cleaner != nil || l.held || s.remote.held || l.config.RetentionBytes >= 0 || l.config.CopyLagMs != 0 {
+	if task >= others || len(s.runs) != 1 || l.cleaner != nil {
 		return false
+	}
+	if l.held || s.remote.held {
+		return false // the high watermark or the last stable offset does not follow the appends
+	}
+	if l.config.RetentionBytes >= 0 || l.config.CopyLagMs != 0 {
+		return false // remote retention by size and a copy lag can count the bytes of the active segment
 	}
 	f := &s.runs[0]
 	if !f.fills(l.active()) || f.bytes < blocks(1) { // a smaller append may add no block, and an earlier one is then the peak
@@ -256,10 +275,12 @@ func (s *Simulation) nextScheduled(pass Millis) Millis {
 	}
 }
 
-// skipRetention skips retention checks that cannot delete anything, whatever is appended until then.
+// skipRetention skips retention checks that cannot delete anything, whatever is appended until then. It finds quiet, the
+// time before which the oldest segment stays. If in doubt, it skips nothing.
 func (s *Simulation) skipRetention() {
 	l := s.log
 	if l.config.Compact {
+		// The check ignores a compacted log, until a step changes its cleanup.policy.
 		quiet := Never
 		if s.more {
 			quiet = s.ahead.At
@@ -269,10 +290,13 @@ func (s *Simulation) skipRetention() {
 	}
 	ms, bytes := l.config.localRetention()
 	if bytes >= 0 && (!s.skipsBySize || l.cleaner != nil) {
-		return
+		return // see [Simulation.skipsBySize]
 	}
-	if l.config.RemoteStorage && !s.expiresLater(ms) || l.segments.len() == 0 || !l.active().hasTimes {
-		return
+	if l.config.RemoteStorage && !s.expiresLater(ms) {
+		return // remote retention may move the log start offset past a local segment
+	}
+	if l.segments.len() == 0 || !l.active().hasTimes {
+		return // after a roll by retention, a check can create the active segment's time index
 	}
 	start := l.logStart
 	if l.config.RemoteStorage {
@@ -284,15 +308,16 @@ func (s *Simulation) skipRetention() {
 		next = l.segments.at(1).base
 	}
 	if oldest.base < start && next <= start {
-		return
+		return // the log start offset has passed the oldest segment, so the next check may delete it
 	}
 	quiet := Never
 	switch {
 	case l.segments.len() == 1 && oldest.empty():
-		quiet = s.nextStep()
+		quiet = s.nextStep() // an empty active segment is never deleted
 	case ms >= 0 && oldest.maxTs >= 0:
-		quiet = intmath.Add(oldest.maxTs-l.epoch+1, ms)
+		quiet = intmath.Add(oldest.maxTs-l.epoch+1, ms) // with retention.ms=1000, a timestamp of 0 expires at 1001
 	case ms >= 0:
+		// A segment without timestamps ages from its file's modification time.
 		quiet = intmath.Add(oldest.mtime+1, ms)
 		if l.segments.len() == 1 {
 			quiet = min(quiet, s.nextStep()) // the step may append an old timestamp
@@ -421,7 +446,8 @@ func (l *log) copiedTo(o Offset) {
 	l.event(Copied, o, "")
 }
 
-// runStep applies the next step, or makes calls of the run that is due first.
+// runStep applies the next step of the plan, or makes calls of the run that is due first. limit and alone are those of
+// [Simulation.StepBefore].
 func (s *Simulation) runStep(limit Millis, alone bool) {
 	at, which := Never, -1
 	for i := range s.runs {
@@ -444,7 +470,7 @@ func (s *Simulation) runStep(limit Millis, alone bool) {
 	}
 	s.turn = OtherTurn
 	if l.gone || step.At < s.down {
-		return
+		return // the topic is deleted or the broker is down, so the step is lost
 	}
 	l.now = max(l.now, step.At)
 	switch do := step.Do.(type) {
@@ -457,6 +483,7 @@ func (s *Simulation) runStep(limit Millis, alone bool) {
 	case CopiedTo:
 		l.copiedTo(do.Offset)
 	case CopyEvery:
+		// Without simulated remote storage, a periodic task marks the closed segments as uploaded.
 		if s.remote == nil {
 			s.tasks.copyEvery(l.now, do.Period)
 		} else if do.Period > 0 {
@@ -475,7 +502,7 @@ func (s *Simulation) runStep(limit Millis, alone bool) {
 		}
 	case Restart:
 		s.stopBroker(do.Down)
-		return
+		return // a stopped broker removes no files
 	case DeleteTopic:
 		l.gone = true
 		if s.remote != nil {
@@ -486,7 +513,7 @@ func (s *Simulation) runStep(limit Millis, alone bool) {
 		l.event(TopicGone, -1, "")
 	}
 	if l.nextRemoval() <= l.now {
-		l.remove("")
+		l.remove("") // with file.delete.delay.ms=0, files are removed in the millisecond of their deletion
 	}
 }
 
@@ -534,7 +561,8 @@ func (s *Simulation) stopBroker(down Millis) {
 	if s.remote != nil {
 		s.remote.stop()
 	}
-	s.stopped, s.down = true, intmath.Add(s.log.now, down)
+	s.stopped = true
+	s.down = intmath.Add(s.log.now, down)
 	for i := range s.runs {
 		f := &s.runs[i]
 		f.skipTo(f.callAt(s.down))
@@ -567,20 +595,20 @@ func (s *Simulation) continueRun(which int, limit Millis, alone bool) {
 	l := s.log
 	f := &s.runs[which]
 	if l.gone {
-		f.skipTo(f.Count)
+		f.skipTo(f.Count) // the calls to a deleted topic are lost
 		s.dropFinished()
 		return
 	}
 	at := f.due
 	before := limit
 	if s.more {
-		before = min(before, intmath.Add(s.ahead.At, 1))
+		before = min(before, intmath.Add(s.ahead.At, 1)) // calls precede a step with the same time
 	}
+	// Calls of one millisecond are made run by run, so only a later run lets this one finish that millisecond.
 	for i := range s.runs {
 		if i < which {
 			before = min(before, s.runs[i].due)
 		} else if i > which {
-			// Calls of one millisecond are made run by run.
 			before = min(before, intmath.Add(s.runs[i].due, 1))
 		}
 	}
@@ -588,14 +616,15 @@ func (s *Simulation) continueRun(which int, limit Millis, alone bool) {
 	if f.plain && before > at {
 		s.err = l.appendMany(f, before, alone)
 	} else {
+		// The calls differ, or there is no time for more than one.
 		l.now = at
 		s.err = l.appendCall(f, false)
 	}
-	if l.cleaner != nil && l.logEnd > end {
+	if l.cleaner != nil && l.logEnd > end { // a rejected call adds no records
 		l.cleaner.contents.add(l, f, done, f.done-done)
 	}
 	if l.nextRemoval() <= l.now {
-		l.remove("")
+		l.remove("") // a roll can replace an empty segment, and file.delete.delay.ms can be 0
 	}
 	if f.done >= f.Count {
 		s.dropFinished()

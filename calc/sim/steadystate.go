@@ -100,19 +100,38 @@ func (d *deletionCounts) note(bySize, all int64) {
 // canFastForward reports whether a [steadyState] can describe the log.
 func (s *Simulation) canFastForward() bool {
 	l := s.log
-	if s.stopped || l.gone || s.remote != nil || l.cleaner != nil || len(s.runs) != 1 || l.held || len(l.replaced) > 0 || len(l.producers.strays) > 0 ||
-		!l.hasEpoch || l.logEnd < l.epochStart || l.version < V3_0 || l.segments.len() < 2 {
-		return false
+	if s.stopped || l.gone || len(s.runs) != 1 {
+		return false // not exactly one run is being appended
+	}
+	if s.remote != nil || l.cleaner != nil || l.held {
+		return false // uploads, cleanings or the high watermark decide what is deleted
+	}
+	if len(l.replaced) > 0 || len(l.producers.strays) > 0 {
+		return false // there are files that no numbered segment accounts for
+	}
+	if !l.hasEpoch || l.logEnd < l.epochStart {
+		return false // the next append assigns the leader epoch
+	}
+	if l.version < V3_0 || l.segments.len() < 2 {
+		return false // older versions delete by time before size, and the counts need a closed segment
 	}
 	c, p, f, g := &l.config, &l.producers, &s.runs[0], l.segments.last()
-	if c.RetentionMs < 0 && c.RetentionBytes < 0 || !c.Delete || c.Compact || c.RemoteStorage {
+	unlimited := c.RetentionMs < 0 && c.RetentionBytes < 0
+	onlyDeletes := c.Delete && !c.Compact && !c.RemoteStorage
+	if unlimited || !onlyDeletes {
 		return false
 	}
 	if f.Producer >= 0 && len(p.lastTs) > 0 && f.done < p.began+p.of {
 		return false // some producers of the run are also listed individually
 	}
-	return f.uniform.full > 0 && f.done < f.Count && f.fills(g) &&
-		(g.prealloc == c.SegmentBytes || !c.Preallocate) && l.logEnd > p.lastSnap && l.segments.at(1).base > l.logStart
+	if f.uniform.full <= 0 || f.done >= f.Count || !f.fills(g) {
+		return false // no uniform run is filling the active segment
+	}
+	if c.Preallocate && g.prealloc != c.SegmentBytes {
+		return false // the next segment preallocates another length
+	}
+	// The next roll takes a snapshot, and the log start offset has not passed the oldest segment.
+	return l.logEnd > p.lastSnap && l.segments.at(1).base > l.logStart
 }
 
 // enter sets up the state for the time up to stop. It returns false if the log does not fit, or if
@@ -135,20 +154,27 @@ func (w *steadyState) enter(r *runner, stop Millis) bool {
 		front: r.front, onDisk: r.onDisk, now: l.now, halt: s.tasks.copying.at,
 		shift: l.epoch - min(c.RetentionMs, Never/2), sizeLimit: c.RetentionBytes, delay: c.FileDeleteDelayMs, bare: -1,
 	}
+	// An unlimited retention becomes a limit that is never reached. Half the range leaves room to add to it.
 	if c.RetentionMs < 0 {
 		w.shift = math.MinInt64 / 2
 	}
 	if c.RetentionBytes < 0 {
 		w.sizeLimit = math.MaxInt64 / 2
 	}
-	period, reach := s.tasks.retention.period, max(stop-f.at, stop+w.shift-w.stamped)
-	if period <= 0 || period > Never-stop || w.delay > Never-stop || !intmath.Fits(int64(reach), f.IntervalDen) {
+
+	// The loop adds to times, and multiplies times and call numbers by the run's ratio, without checking for overflow.
+	period := s.tasks.retention.period
+	reach := max(stop-f.at, stop+w.shift-w.stamped) // the longest time that is converted to calls
+	sumOverflows := period > Never-stop || w.delay > Never-stop
+	if period <= 0 || sumOverflows || !intmath.Fits(int64(reach), f.IntervalDen) {
 		return false
 	}
 	w.last = min(f.Count, int64((uint64(stop-f.at)*w.den+w.num-1)/w.num))
 	if !intmath.Fits(w.last+2*w.full, f.IntervalNum) {
 		return false
 	}
+
+	// All future snapshots must have one size, which depends on the number of producers.
 	w.alive = p.alive
 	if f.Producer >= 0 {
 		w.alive = f.Producers
@@ -165,6 +191,7 @@ func (w *steadyState) enter(r *runner, stop Millis) bool {
 	w.updateThresholds(r)
 	w.updateAgeThresholds(r)
 	if w.uneven {
+		// Time indexes of unequal size are added up as the segments roll, are deleted and are removed.
 		w.filled, w.dropped, w.removed = -1, w.firstLive, w.firstOnDisk
 	}
 	w.was.done, w.was.active, w.was.firstLive, w.was.firstOnDisk = w.done, w.active, w.firstLive, w.firstOnDisk
@@ -206,8 +233,12 @@ func (w *steadyState) measure(g *segment) {
 		w.times++ // the entry that is added at the roll
 	}
 	w.filled, w.dropped, w.removed = Never, math.MaxInt64, math.MaxInt64
-	if e.entries > 0 && (!e.stepped || tail > 0 && uint64(tail)*w.num < w.den) {
-		w.uneven, w.times = true, 0
+	// The time index gets an entry only for a new timestamp. If its entries can be less than a millisecond apart, their
+	// number depends on when the segment began, so they are left out of unit.
+	tailWithinMillisecond := tail > 0 && uint64(tail)*w.num < w.den
+	if e.entries > 0 && (!e.stepped || tailWithinMillisecond) {
+		w.uneven = true
+		w.times = 0
 	}
 	log, index, stamps := w.size*Bytes(w.full), OffsetIndexEntry*Bytes(e.entries), TimeIndexEntry*Bytes(w.times)
 	w.unit = byteTotals{
@@ -217,9 +248,10 @@ func (w *steadyState) measure(g *segment) {
 	w.prealloc = g.prealloc
 	w.cut = w.prealloc > log
 	w.held = max(g.snapshot, 0)
+	// The active segment's indexes are preallocated to segment.index.bytes, in whole entries.
 	files := c.SegmentIndexBytes/OffsetIndexEntry*OffsetIndexEntry + c.SegmentIndexBytes/TimeIndexEntry*TimeIndexEntry
 	w.other = byteTotals{
-		apparent: files + w.held + l.epochFile + metadataFile, allocated: blocks(w.held) + 4096 + 4096, index: files,
+		apparent: files + w.held + l.epochFile + metadataFile, allocated: blocks(w.held) + smallFileBlocks, index: files,
 	}
 	w.closed = l.closedSum
 	w.closed.plus(&w.unit, w.firstLive-w.active)
@@ -231,37 +263,41 @@ func (w *steadyState) queueRemovals() {
 	l := w.log
 	all := l.deleted.all()
 	if w.groups.items == nil {
-		w.groups.items = make([]removalGroup, 0, 64)
+		w.groups.items = make([]removalGroup, 0, 64) // later entries into the state reuse it
 	}
 	w.groups.clear()
 	w.groups.push(removalGroup{due: Never})
-	w.firstOnDisk, w.wait = w.firstLive, l.waitSum
+	w.firstOnDisk = w.firstLive
+	w.wait = l.waitSum
 	n := int64(len(all))
 	w.files = w.segments + n - int64(l.alone)
 	if n == 0 {
 		return
 	}
 	w.latest = all[n-1].due
-	from := w.firstLive - n
+	from := w.firstLive - n // number of the oldest waiting segment, if they all fit the pattern
 	for i := range all {
 		d := &all[i]
-		if from < 0 || w.odd > 0 || d.base != w.base+w.span*Offset(from+int64(i)) || d.log == noFile || d.snapDue > d.due ||
-			d.snap != w.snapshot {
+		inSequence := from >= 0 && w.odd <= 0 && d.base == w.base+w.span*Offset(from+int64(i))
+		hasUsualFiles := d.log != noFile && d.snapDue <= d.due && d.snap == w.snapshot
+		if !inSequence || !hasUsualFiles {
 			w.halt = min(w.halt, all[0].due)
 			w.groups.clear()
 			w.groups.push(removalGroup{due: Never})
 			return
 		}
 		if i+1 < len(all) && all[i+1].due == d.due {
-			continue
+			continue // the next segment was deleted by the same check
 		}
 		front := w.front
 		if i+1 < len(all) {
 			front = all[i+1].firstAt
 		}
+		// The group takes the place of the sentinel.
 		*w.groups.last() = removalGroup{d.due, from + int64(i) + 1, front}
 		w.groups.push(removalGroup{due: Never})
 	}
+	// The counts now cover these files.
 	w.firstOnDisk = from
 	w.files -= n
 	w.wait.plus(&w.unit, -n)
@@ -275,15 +311,16 @@ func (w *steadyState) setLimits(r *runner) {
 		w.ahead = s.ahead.At
 	}
 	tasks := &s.tasks
-	if l.config.RetentionBytes >= 0 && !s.skipsBySize ||
-		tasks.retention.period == tasks.expiry.period || tasks.retention.period == tasks.copying.period {
+	// See [Simulation.skipsBySize] and [tasks.skip].
+	checksEverySize := l.config.RetentionBytes >= 0 && !s.skipsBySize
+	if checksEverySize || tasks.sharePeriod() {
 		w.ahead = 0 // no check is skipped
 	}
-	if r.regular.OK && t.band == nil || t.counts.FirstDeletion == Never {
+	if (r.regular.OK && t.band == nil) || t.counts.FirstDeletion == Never {
 		return // the next deletion starts a statistic, so it is stepped
 	}
 	w.limit = math.MaxInt64
-	if n := int(l.epochFile - 7); n < len(powers) {
+	if n := int(l.epochFile - epochFileText); n < len(powers) {
 		w.limit = int64((powers[n] - w.base + w.span - 1) / w.span) // leader-epoch-checkpoint is longer from there on
 	}
 	if l.segments.last().snapshot == noFile {
@@ -409,12 +446,13 @@ func (w *steadyState) remove(upTo int64) {
 	w.updateTotals()
 }
 
-// recordHigh records totals that exceed a maximum.
+// recordHigh records totals that exceed a maximum: of the whole run, of the steady-state range, or of the numbers of
+// segments and open files. It then raises the thresholds.
 //
 //go:noinline
 func (w *steadyState) recordHigh(r *runner, log, apparent, allocated Bytes) {
 	t, band := r.t, r.t.band
-	now := max(w.now, w.call(w.done-1))
+	now := max(w.now, w.call(w.done-1)) // the totals were reached by the last append or task
 	t.peak.Log.reach(now, log)
 	t.peak.Apparent.reach(now, apparent)
 	if allocated > t.peak.Allocated.Bytes {
@@ -428,6 +466,7 @@ func (w *steadyState) recordHigh(r *runner, log, apparent, allocated Bytes) {
 			band.Allocated.High, band.MostAt = allocated, now
 		}
 	}
+	// The counts rise only at a roll, so they date from the creation of the active segment.
 	created := w.log.active().created
 	if w.active > w.was.active {
 		created = w.begins(w.active)

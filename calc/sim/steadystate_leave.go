@@ -1,9 +1,10 @@
 package sim
 
-// leave writes the result back to the log and to the run's statistics.
+// leave ends a fast-forward. It turns the counts of the [steadyState] back into the log's lists, totals and offsets, and
+// adds its events to the run's statistics.
 func (w *steadyState) leave(r *runner) {
 	l, f, t := w.log, w.run, r.t
-	if w.done != w.was.done {
+	if w.done != w.was.done { // calls were made
 		w.syncRun()
 		w.now = max(w.now, w.call(w.done-1))
 	}
@@ -20,20 +21,23 @@ func (w *steadyState) leave(r *runner) {
 	}
 	g := l.active()
 	l.logEnd = g.base + Offset((w.done-w.first-w.active*w.full)*f.Records)
-	l.highWatermark, l.producers.mapEnd = l.logEnd, max(l.logEnd, l.producers.mapEnd)
+	l.highWatermark = l.logEnd
+	l.producers.mapEnd = max(l.logEnd, l.producers.mapEnd)
 	if w.firstLive > w.was.firstLive {
+		// Retention has moved the log start offset, and with it the start of the leader epoch; see [log.startAt].
 		l.logStart = l.segments.at(0).base
-		l.localStart, l.epochStart = max(l.localStart, l.logStart), max(l.epochStart, l.logStart)
+		l.localStart = max(l.localStart, l.logStart)
+		l.epochStart = max(l.epochStart, l.logStart)
 	}
 	if w.firstLive > w.was.firstLive || w.active > w.was.active {
-		l.producers.lastSnap = g.base
+		l.producers.lastSnap = g.base // the newest snapshot is that of the last roll
 	}
 	r.front, r.readable, r.onDisk = w.front, w.front, w.onDisk
 	t.counts.count(w.active-w.was.active, w.firstOnDisk-w.was.firstOnDisk, &w.tally)
 	if t.band != nil {
 		t.band.cycles += int(w.tally.checks)
 	}
-	w.sim.known = false
+	w.sim.known = false // the times of the next task and step have changed
 	if f.done == f.Count {
 		w.sim.dropFinished()
 	}
@@ -113,7 +117,9 @@ func (w *steadyState) append(k int64) {
 	}
 	jitters := min(c.SegmentJitterMs, c.SegmentMs) > 0
 	// A log has one pattern. To replace it, all segments are copied, which only a long run is worth.
-	if n := int(w.active - k); !jitters && n >= minPatternSegments && (l.segments.older == 0 || w.odd == 0 || n >= l.segments.len()) {
+	n := int(w.active - k)
+	replacingPays := l.segments.older == 0 || w.odd == 0 || n >= l.segments.len()
+	if !jitters && n >= minPatternSegments && replacingPays {
 		l.segments.follow(&w.pattern, k, w.active)
 		k = w.active
 	}
@@ -125,7 +131,9 @@ func (w *steadyState) append(k int64) {
 		}
 	}
 	g := l.segments.last()
-	g.closed, g.prealloc, g.lastTime = false, w.prealloc, NoTimestamp
+	g.closed = false
+	g.prealloc = w.prealloc
+	g.lastTime = NoTimestamp
 	w.write(g, w.active)
 }
 
@@ -145,7 +153,9 @@ func (w *steadyState) write(g *segment, k int64) {
 		}
 		return
 	}
-	g.times, g.lastTime, g.closed = w.times, g.maxTs, true
+	g.times = w.times
+	g.lastTime = g.maxTs
+	g.closed = true
 	if w.uneven {
 		g.times = w.timesOf(k)
 	}

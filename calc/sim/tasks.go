@@ -92,12 +92,17 @@ func (t *tasks) pop(now Millis) task {
 	return kind
 }
 
+// sharePeriod reports whether the retention check has the period of another task.
+func (t *tasks) sharePeriod() bool {
+	return t.retention.period == t.expiry.period || t.retention.period == t.copying.period
+}
+
 // skip skips the runs of a check before a time, as if they had found nothing. It never skips the first run after a
 // start. Nor does it skip if two checks have the same period, because they may always coincide, and their order then
 // depends on their last runs.
 func (t *tasks) skip(p *periodic, until Millis) {
-	if p.at >= until || p.armed != p.at-p.period || t.retention.period == t.expiry.period ||
-		t.retention.period == t.copying.period {
+	isFirstRun := p.armed != p.at-p.period
+	if p.at >= until || isFirstRun || t.sharePeriod() {
 		return
 	}
 	n := (min(until, Never-p.period) - p.at + p.period - 1) / p.period

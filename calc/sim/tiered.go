@@ -202,11 +202,13 @@ func (s *Simulation) nextRemote() Millis {
 // runRemote runs the remote tasks that are due, the copy task first. They run after the other tasks of the millisecond.
 func (s *Simulation) runRemote() {
 	r, l := s.remote, s.log
-	r.after = max(r.after, l.now-1)
-	if r.downUntil == l.now && r.downUntil > 0 {
+	r.after = max(r.after, l.now-1)              // the runs before now were skipped, because they had nothing to do
+	if r.downUntil == l.now && r.downUntil > 0 { // an outage ends
 		r.downUntil = 0
 		l.event(RemoteUp, -1, "")
 	}
+	// Each task first completes its current operation, and then begins a run if one is due. Without latency, an
+	// operation ends in the millisecond in which it begins, so the new run is completed in the same way.
 	for r.copier.busy && r.copier.due <= l.now {
 		s.copyDone()
 	}

@@ -29,7 +29,7 @@ func (l *log) candidate() (i int, ok bool) {
 }
 
 // copyReady returns a time before which the copy task has nothing to upload, or [Never] if another event must happen
-// first.
+// first. 0 means that a segment is eligible now.
 func (s *Simulation) copyReady() Millis {
 	r, l := s.remote, s.log
 	if !l.config.TieredCopy() || l.gone {
@@ -37,18 +37,22 @@ func (s *Simulation) copyReady() Millis {
 	}
 	i, ok := l.candidate()
 	stable := r.lastStable(l)
-	if !ok || stable <= 0 || l.copied >= stable || l.segments.at(i+1).base > stable {
-		return Never
+	if !ok || stable <= 0 || l.copied >= stable {
+		return Never // there is no closed segment, or everything that is stable is uploaded
+	}
+	if l.segments.at(i+1).base > stable {
+		return Never // Kafka uploads only segments that are wholly below the last stable offset
 	}
 	ms, bytes := l.config.CopyLag()
 	if ms == 0 || bytes == 0 {
-		return 0
+		return 0 // there is no copy lag, which is the default
 	}
+	// Either lag suffices: the age of the segment's newest record, or the bytes that were written after the segment.
 	ready := Never
 	g := l.segments.at(i)
 	if ms > 0 {
 		age := l.epoch + l.now - l.newest(g)
-		if age < 0 || age >= ms {
+		if age < 0 || age >= ms { // a timestamp in the future does not delay the upload
 			return 0
 		}
 		ready = intmath.Add(l.newest(g)-l.epoch, ms)
@@ -154,7 +158,9 @@ func (s *Simulation) pastLag(i int, stable Offset, ms Millis, bytes Bytes) (unti
 		g := l.segments.at(i)
 		behind -= g.size
 		age := l.epoch + l.now - l.newest(g)
-		if !(ms > 0 && (age < 0 || age >= ms)) && !(bytes > 0 && behind >= bytes) {
+		pastTimeLag := ms > 0 && (age < 0 || age >= ms)
+		pastSizeLag := bytes > 0 && behind >= bytes
+		if !pastTimeLag && !pastSizeLag {
 			break
 		}
 		until = l.segments.at(i + 1).base
@@ -165,23 +171,28 @@ func (s *Simulation) pastLag(i int, stable Offset, ms Millis, bytes Bytes) (unti
 	return until
 }
 
-// copyNext continues the run of the copy task, or ends it.
+// copyNext continues the run of the copy task: it starts the next upload, waits for the quota, or ends the run.
 func (s *Simulation) copyNext() {
 	r, l := s.remote, s.log
 	i, ok := l.candidate()
 	if !ok || l.segments.at(i+1).base > r.until || !l.config.TieredCopy() {
+		// The run has uploaded the segments that it selected, or uploads were disabled meanwhile.
 		r.rest(&r.copier, l.now)
 		return
 	}
 	g, next := l.segments.at(i), l.segments.at(i+1)
 	if r.overQuota(l.now) {
-		r.waiting, r.copier.due = true, l.now+quotaPoll
+		r.waiting = true
+		r.copier.due = l.now + quotaPoll
 		return
 	}
 	r.waiting = false
 	if r.config.CopyQuota != math.MaxInt64 {
+		// Kafka charges the whole segment to the quota before the upload.
 		r.recorded = append(r.recorded, quotaRecord{l.now, g.size})
 	}
+	// The upload includes the indexes, the leader epochs, and the producer snapshot at the segment's end, which is
+	// stored with the next segment.
 	r.current = RemoteSegment{
 		Base: g.base, End: next.base - 1, Log: g.size, Newest: l.newest(g), Started: l.now, Finished: Never, Deleted: Never,
 		Stored: g.size + max(g.indexFile(), 0) + max(g.timesFile(), 0) + max(g.txn, 0) + max(next.snapshot, 0) + l.epochFile,
@@ -190,6 +201,7 @@ func (s *Simulation) copyNext() {
 	r.attempts++
 	r.broken = r.down(l.now)
 	r.emit(l, CopyStarted, &r.current, "")
+	// During an outage, the attempt fails without transferring anything.
 	took := r.config.UploadLatency
 	if amount, per := r.config.Upload.Ratio(); amount > 0 && !r.broken {
 		took = intmath.Add(took, Millis(intmath.MulDivUp(int64(r.current.Stored), int64(per), amount)))
@@ -232,8 +244,10 @@ func (s *Simulation) copyDone() {
 	}
 	g := &r.current
 	if r.broken || r.down(l.now) {
-		// Any partial upload is deleted now, or after all older segments.
-		g.Failed, g.Stored, g.State, g.why = true, 0, DeleteSegmentStarted, copyFails
+		// An outage overlapped the upload, so it failed. Kafka deletes the partial upload at once. If that fails too,
+		// the expiration task deletes it after all older segments. The next run uploads the segment again.
+		g.Failed, g.Stored = true, 0
+		g.State, g.why = DeleteSegmentStarted, copyFails
 		r.emit(l, RemoteDeleteStarted, g, CopyFails)
 		if r.down(l.now) {
 			r.segments.push(*g)
@@ -251,6 +265,7 @@ func (s *Simulation) copyDone() {
 	r.log += g.Log
 	r.stored += g.Stored
 	r.segments.push(*g)
+	// Move the upload in front of the failed attempts of the same segment. Only those are still at the end of the list.
 	after := 0
 	for i := r.segments.len() - 1; i > 0 && r.segments.at(i-1).Base == g.Base; i-- {
 		*r.segments.at(i), *r.segments.at(i - 1) = *r.segments.at(i - 1), *r.segments.at(i)

@@ -12,7 +12,8 @@ import (
 func (s *Simulation) onlyLocal() Bytes {
 	l, c := s.log, &s.remote.closedAfter
 	all, from := l.segments.all(), l.copied
-	if l.version >= 40302 {
+	const excludesUploaded Version = 40302
+	if l.version >= excludesUploaded {
 		from++
 	}
 	if c.first < all[0].base { // a cached segment was deleted
@@ -59,7 +60,10 @@ func (s *Simulation) expireReady() Millis {
 // retention can move the log start offset past it. The retention checks until then have no effect.
 func (s *Simulation) expiresLater(ms Millis) bool {
 	c := &s.log.config
-	return s.remote != nil && c.TieredCopy() && c.RetentionBytes < 0 && ms >= 0 && (c.RetentionMs < 0 || c.RetentionMs >= ms)
+	if s.remote == nil || !c.TieredCopy() || c.RetentionBytes >= 0 {
+		return false
+	}
+	return ms >= 0 && (c.RetentionMs < 0 || c.RetentionMs >= ms)
 }
 
 // beginExpiring starts a run of the expiration task. It moves the log start offset, and then deletes the segments one
@@ -70,30 +74,38 @@ func (s *Simulation) expiresLater(ms Millis) bool {
 func (s *Simulation) beginExpiring() {
 	r, l := s.remote, s.log
 	start := l.logStart
-	breach := Bytes(0)
+	breach := Bytes(0) // by how much the local and the remote log together exceed retention.bytes
 	if limit := l.config.RetentionBytes; limit >= 0 {
 		breach = max(0, s.onlyLocal()+r.finished-limit)
 	}
 	r.toDelete, r.deleteBelow = r.toDelete[:0], 0
-	all, i := r.segments.len()-r.failures, 0
+	all := r.segments.len() - r.failures // without the failed attempts at the end
+	i := 0
+selection:
 	for ; i < all; i++ {
 		g := r.segments.at(i)
-		if g.State != DeleteSegmentStarted {
-			if g.End < l.logStart {
+		if g.State != DeleteSegmentStarted { // an unfinished deletion is retried without a new reason
+			ms, wall := l.config.RetentionMs, l.epoch+l.now
+			switch {
+			case g.End < l.logStart:
 				g.why = byStart
-			} else if ms := l.config.RetentionMs; ms >= 0 && l.epoch+l.now >= ms && g.Newest < l.epoch+l.now-ms {
-				g.why, breach = byTime, max(0, breach-g.Log)
+			case ms >= 0 && wall >= ms && g.Newest < wall-ms:
+				g.why = byTime
+				breach = max(0, breach-g.Log) // its bytes also count towards the excess
 				start = max(start, g.End+1)
-			} else if breach > 0 && breach >= g.Log {
-				g.why, breach = bySize, breach-g.Log
+			case breach > 0 && breach >= g.Log:
+				// Only whole segments of the excess are deleted, so at least retention.bytes remain.
+				g.why = bySize
+				breach -= g.Log
 				start = max(start, g.End+1)
-			} else {
-				break
+			default:
+				break selection // a segment that stays protects all later ones
 			}
 		}
 		r.toDelete = append(r.toDelete, g.id)
 	}
 	if i == all && r.failures > 0 {
+		// Every older segment is deleted, so the run reaches the failed attempts.
 		r.deleteBelow = r.segments.at(all+r.failures-1).id + 1
 	}
 	l.startAt(start)

@@ -26,7 +26,9 @@ type uniformRun struct {
 // margin when it checks that segments roll only by size.
 func (l *log) newUniformRun(f *appendRun) uniformRun {
 	none := uniformRun{base: -1}
-	if !f.plain || !f.steady || f.Batches != 1 || f.Aborts || f.IntervalNum <= 0 || f.at > Never/2 {
+	equalCalls := f.plain && f.Batches == 1 && !f.Aborts
+	followsClock := f.steady && f.IntervalNum > 0
+	if !equalCalls || !followsClock || f.at > Never/2 {
 		return none
 	}
 	c := &l.config
@@ -34,11 +36,11 @@ func (l *log) newUniformRun(f *appendRun) uniformRun {
 	gap := int64(c.IndexIntervalBytes/f.bytes) + 1
 	entries := (full - 1) / gap
 	if entries+2 >= int64(c.SegmentIndexBytes/TimeIndexEntry) || full >= MaxRelativeOffset/f.Records-1 {
-		return none
+		return none // a full index or an offset overflow could roll a segment
 	}
 	lasts := Millis(intmath.MulDiv(full, f.IntervalNum, f.IntervalDen))
 	if lasts >= c.MaxSegmentMs()-max(min(c.SegmentJitterMs, c.SegmentMs), 0) {
-		return none
+		return none // segment.ms could roll one, with the largest jitter
 	}
 	return uniformRun{
 		full: full, gap: gap, entries: entries, stepped: intmath.MulDiv(gap, f.IntervalNum, f.IntervalDen) > 0,
@@ -48,8 +50,14 @@ func (l *log) newUniformRun(f *appendRun) uniformRun {
 
 // begin records that the run's next call is the first of segment s, if s is suitable.
 func (e *uniformRun) begin(s *segment, f *appendRun, c *LogConfig) {
-	if e.full == 0 || s.interval != c.IndexIntervalBytes || s.capacity != c.SegmentIndexBytes || s.acc != 0 || s.entries != 0 ||
-		s.times != 0 || (s.prealloc > 0) != c.Preallocate || s.prealloc > c.SegmentBytes {
+	if e.full == 0 {
+		return
+	}
+	// A segment keeps the settings with which it was opened, and they may have changed since.
+	sameIndexes := s.interval == c.IndexIntervalBytes && s.capacity == c.SegmentIndexBytes
+	samePreallocation := (s.prealloc > 0) == c.Preallocate && s.prealloc <= c.SegmentBytes
+	indexesUnused := s.acc == 0 && s.entries == 0 && s.times == 0
+	if !sameIndexes || !samePreallocation || !indexesUnused {
 		return
 	}
 	// If calls and offsets match, nothing else was written in between.
@@ -69,19 +77,23 @@ func (f *appendRun) fills(s *segment) bool {
 // there is one. Most appends of a log with a cleaner or with remote storage are of this kind, because every task interrupts them.
 func (l *log) appendUniform(f *appendRun, before Millis) bool {
 	e, s := &f.uniform, l.active()
-	had := f.done - e.from
+	had := f.done - e.from // calls that the segment has already
 	if !f.fills(s) || had >= e.full {
 		return false
 	}
 	calls := max(1, min(e.full-had, f.Count-f.done, f.callAt(before)-f.done))
 	l.now = f.arrival(f.done + calls - 1)
 	s.maxTs = l.now + f.clock
+	// The segment's calls gap, 2·gap and so on get an index entry. With batches of 1000 bytes and
+	// index.interval.bytes=4096, gap is 5, so 21 calls have 4 entries.
 	entries := int64(uint64(had+calls-1) / uint64(e.gap))
 	if entries > s.entries {
-		newest := s.maxTs
+		newest := s.maxTs // timestamp of the call with the last entry
 		if e.gap > 1 {
 			newest = f.stamps.at(e.from + entries*e.gap)
 		}
+		// The time index gets an entry only for a new timestamp: with every offset index entry if the run is stepped,
+		// and otherwise once per millisecond, counted from the first entry or from the last one so far.
 		switch {
 		case e.stepped:
 			s.times = entries
