@@ -33,9 +33,12 @@ func (in Input) IsSet(key string) bool {
 	if key == "record.keys" && given("topic.keys") { // it implies the keys of each partition
 		return true
 	}
+	if given(key) {
+		return true
+	}
 	i, ok := slotOf[key]
-	return given(key) || ok && slots[i].synonym < 0 &&
-		slices.ContainsFunc(settings[slots[i].row].Inherits, func(s Synonym) bool { return given(s.Key) })
+	isOwnKey := ok && slots[i].synonym < 0
+	return isOwnKey && slices.ContainsFunc(settings[slots[i].row].Inherits, func(s Synonym) bool { return given(s.Key) })
 }
 
 // IsUnknown reports whether a setting was passed to [Input.MarkUnknown] and is still unset.
@@ -58,6 +61,7 @@ func (in Input) Assumed() []Assumption {
 func (s Scenario) Assumed() []Assumption {
 	in := s.input
 	all := in.Assumed()
+	// add lists a setting once, and only if it is not set. assume does so with the value that applies by default.
 	add := func(key, value, why string) {
 		if !in.IsSet(key) && !slices.ContainsFunc(all, func(a Assumption) bool { return a.Key == key }) {
 			all = append(all, Assumption{key, value, why})
@@ -71,7 +75,7 @@ func (s Scenario) Assumed() []Assumption {
 	if _, lowered := in.impliedRecordSize("record.value"); lowered {
 		assume("record.value", "No record size was specified, so the largest that the topic accepts is used.")
 	}
-	if s.work.records {
+	if s.work.records { // a throughput in bytes hardly depends on the record size
 		assume("record.value", "The throughput is in records, and no record size was specified.")
 	}
 	if s.work.peakTime > 0 {
@@ -79,7 +83,8 @@ func (s Scenario) Assumed() []Assumption {
 	}
 	assume("partitions", "No partition count was specified.")
 	assume("replication.factor", "No replication factor was specified.")
-	if s.work.records && !slices.Contains([]string{"producer", "uncompressed"}, strings.ToLower(in.Get("compression.type"))) {
+	topicCompresses := !slices.Contains([]string{"producer", "uncompressed"}, strings.ToLower(in.Get("compression.type")))
+	if s.work.records && topicCompresses { // a throughput in bytes is already compressed
 		assume("compression.ratio", "The topic compresses records, and no ratio was specified. Set the ratio on disk.")
 	}
 	for _, a := range s.cleanerAssumptions() {
@@ -87,11 +92,11 @@ func (s Scenario) Assumed() []Assumption {
 	}
 	if s.disk > 0 {
 		add("brokers", in.Get("replication.factor"), "No broker count was specified, so the disk holds one replica of every partition.")
-		if s.preallocatedPerDisk() >= s.disk/1000 {
+		if s.preallocatedPerDisk() >= s.disk/1000 { // less than 0.1 % of the disk is not worth a mention
 			assume("disk.sparse.files", "Preallocated index files use no space on a file system with sparse files. Set false for one without.")
 		}
 	}
-	if s.horizon < minHorizon {
+	if s.horizon < minHorizon { // an automatic horizon is only that short if it had to be shortened
 		add("horizon", s.horizon.Text(), "The usual 30 days have too many events to simulate. This time shows the steady state.")
 	}
 	if s.steadyAfter > s.horizon {

@@ -53,7 +53,10 @@ func (b *batching) uncompressed(n int64) Bytes {
 // within reports whether the smallest possible batch fits a limit. That batch has one record, or the fixed number.
 func (b *batching) within(limit Bytes) bool {
 	n := b.shape.BatchBytes(max(b.fixed, 1), 0)
-	return n >= 0 && n <= maxBatch && (limit == maxBatch || b.size(max(b.fixed, 1)) <= limit)
+	if n < 0 || n > maxBatch {
+		return false
+	}
+	return limit == maxBatch || b.size(max(b.fixed, 1)) <= limit
 }
 
 // blamed returns the setting that makes the smallest batch exceed a limit.
@@ -194,22 +197,25 @@ func (in Input) impliedRecordSize(key string) (text string, ok bool) {
 	}
 	bySegment := in.IsSet("segment.bytes") && in.writesNothingReal()
 	if !bySegment && !in.IsSet("max.message.bytes") {
-		return "", false
+		return "", false // the usual values fit the default limits
 	}
 	number := func(key, text string) Bytes {
 		n, _ := slots[slotOf[key]].number(text)
 		return Bytes(n)
 	}
-	limit, usual := number("max.message.bytes", in.Get("max.message.bytes")), number(key, settings[slotRow(key)].Default)
+	limit := number("max.message.bytes", in.Get("max.message.bytes"))
+	usual := number(key, settings[slotRow(key)].Default)
 	if segment := number("segment.bytes", in.Get("segment.bytes")); bySegment && segment > 0 {
 		limit = min(limit, segment)
 	}
 	if key == "batch.size" {
 		return limit.Text(), 0 < limit && limit < usual
 	}
+	// The usual value stays if one uncompressed record, with its key and headers, fits. Otherwise the largest that fits is used.
 	headers, _ := parseHeaders(in.Get("record.headers"))
 	b := batching{shape: RecordShape{Key: number("record.key", in.Get("record.key")), Value: usual, Headers: headers}}
-	if b.ratio, _ = parseRatio("1"); limit <= 0 || b.within(limit) {
+	b.ratio, _ = parseRatio("1")
+	if limit <= 0 || b.within(limit) {
 		return "", false
 	}
 	text = b.fitting(key, limit)

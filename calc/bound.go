@@ -99,7 +99,7 @@ func newWorstCaseConfig(s Scenario) worstCaseConfig {
 		case Restart:
 			w.restarts++
 		case HighWatermark:
-			if do.Offset != -1 {
+			if do.Offset != followOffset {
 				w.why = "the high watermark is stalled, and nothing above it is deleted"
 			}
 		}
@@ -108,7 +108,8 @@ func newWorstCaseConfig(s Scenario) worstCaseConfig {
 	return w
 }
 
-// include widens the worst case to cover one more configuration.
+// include widens the worst case to cover one more configuration: it keeps the largest value of each setting, or sets why if
+// no bound is known. first is true for the initial configuration.
 func (w *worstCaseConfig) include(c *LogConfig, first bool) {
 	switch {
 	case c.Compact:
@@ -118,14 +119,15 @@ func (w *worstCaseConfig) include(c *LogConfig, first bool) {
 	case c.TieredCopy():
 		w.tiered = true
 		wait, ok := w.s.maxUploadWait()
-		if w.waits = max(w.waits, wait); !ok {
+		w.waits = max(w.waits, wait)
+		if !ok {
 			w.why = whyNoTieredBound
 		}
 	}
 	w.segment = max(w.segment, c.SegmentBytes)
 	w.delay = max(w.delay, c.FileDeleteDelayMs)
 	if first {
-		return
+		return // its retention and its roll time are the initial values of w
 	}
 	ms, bytes := c.LocalRetention()
 	msKey, bytesKey := c.LocalRetentionKeys()
@@ -135,6 +137,7 @@ func (w *worstCaseConfig) include(c *LogConfig, first bool) {
 	if bytes > w.bytes {
 		w.bytesKey = bytesKey
 	}
+	// A negative retention is unlimited, which exceeds every other value.
 	if w.ms >= 0 {
 		w.ms = max(w.ms, ms)
 		if ms < 0 {
@@ -253,18 +256,21 @@ func (w *worstCaseConfig) sinceCheckBefore(span Millis) Bytes {
 	return max(n, parted)
 }
 
+// byTime returns the bound that retention.ms sets. OK is false if that is unlimited.
 func (w *worstCaseConfig) byTime() Bound {
 	if w.ms < 0 {
 		return Bound{}
 	}
-	age := max(0, intmath.Add(w.ms, w.lead))
+	age := max(0, intmath.Add(w.ms, w.lead)) // how long after its append a record expires
 	if w.waits > age {
-		return w.byCopy()
+		return w.byCopy() // an expired segment stays until it is uploaded
 	}
+	// Each of these three amounts includes the one before, so the terms are their differences.
 	kept := w.s.MostBytes(age)
 	toCheck := w.sinceCheck(intmath.Add(age, w.check))
 	toRemoval := w.sinceCheckBefore(intmath.Add(age, w.check))
 	young := Term{Bytes: kept, Keys: []string{w.msKey}, Formula: "written within " + w.msKey + " = " + w.ms.String()}
+	// With timestamps 2 d behind and retention.ms=1d, a record has expired when it is written.
 	late := w.lead < -w.ms && !w.tiered
 	switch {
 	case late:
@@ -278,7 +284,8 @@ func (w *worstCaseConfig) byTime() Bound {
 	if w.lead != 0 {
 		young.Keys = append(young.Keys, "timestamp.shift")
 	}
-	oldest := w.oldest(late || w.s.oneTimestamp() && !w.tiered)
+	expireTogether := late || (w.s.oneTimestamp() && !w.tiered)
+	oldest := w.oldest(expireTogether)
 	return w.sum("retention.ms", oldest, young, toCheck-kept, toRemoval-toCheck)
 }
 

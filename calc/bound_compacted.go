@@ -54,16 +54,21 @@ func (b *Bound) addTerm(t Term) {
 	if t.Bytes <= 0 {
 		return
 	}
-	b.Terms, b.OnDisk = append(b.Terms, t), intmath.Add(b.OnDisk, t.Bytes)
+	b.Terms = append(b.Terms, t)
+	b.OnDisk = intmath.Add(b.OnDisk, t.Bytes)
 	if !t.Removed {
 		b.Log = intmath.Add(b.Log, t.Bytes)
 	}
 }
 
+// compactedByKeys returns the bound that the number of keys sets: the clean part, and the dirty segments that can
+// accumulate until a cleaning. OK is false if the keys are unique, or if no cleaning is sure to happen.
 func (s *Scenario) compactedByKeys() Bound {
 	c, k := &s.log, &s.cleaner
+	// max.compaction.lag.ms compares timestamps with the clock. At a dirty ratio of 1, only it can start a cleaning.
 	timestamps := s.evenTimestamps() && s.work.stamp.Kind != AbsentTimestamp
-	if k.Distribution == UniqueKeys || c.MinCleanableRatio >= WholeRatio && (!timestamps || !cleans(c)) {
+	mayNeverClean := c.MinCleanableRatio >= WholeRatio && (!timestamps || !cleans(c))
+	if k.Distribution == UniqueKeys || mayNeverClean {
 		return Bound{}
 	}
 	b := Bound{OK: true, Limit: "record.keys"}
@@ -74,7 +79,9 @@ func (s *Scenario) compactedByKeys() Bound {
 	segment, segmentKey := s.largestRolled()
 	dirty := Term{Bytes: dirtyFor(c, s.mostClean()), Keys: []string{"min.cleanable.dirty.ratio"},
 		Formula: "dirty segments, up to min.cleanable.dirty.ratio = " + settings[slotRow("min.cleanable.dirty.ratio")].text(c.MinCleanableRatio)}
-	if lag := intmath.Add(c.MaxCompactionLagMs, s.MostAhead()); timestamps && c.MaxCompactionLagMs != Never && s.MostBytes(lag) < dirty.Bytes {
+	lag := intmath.Add(c.MaxCompactionLagMs, s.MostAhead())
+	if timestamps && c.MaxCompactionLagMs != Never && s.MostBytes(lag) < dirty.Bytes {
+		// The lag forces a cleaning before the dirty ratio is reached.
 		dirty = Term{Bytes: s.MostBytes(lag), Keys: []string{"max.compaction.lag.ms"},
 			Formula: "dirty segments, written within max.compaction.lag.ms = " + c.MaxCompactionLagMs.String()}
 	}
@@ -83,6 +90,7 @@ func (s *Scenario) compactedByKeys() Bound {
 		b.addTerm(Term{Bytes: s.cleanedGrowth(s.MostBytes(intmath.Add(c.MinCompactionLagMs, s.MostAhead()))), Keys: []string{"min.compaction.lag.ms"},
 			Formula: "too new to clean, written within min.compaction.lag.ms = " + c.MinCompactionLagMs.String()})
 	}
+	// The active segment is never cleaned, and the dirty part passes its limit by up to one closed segment.
 	b.addTerm(Term{Bytes: s.cleanedGrowth(bytesTimes(segment, 2)), Keys: []string{segmentKey},
 		Formula: "the last closed segment and the active segment, each up to " + s.sizes().Size(segment)})
 	b.addTerm(s.untilNextPass())
@@ -139,6 +147,7 @@ func (s *Scenario) addCopies(b *Bound) {
 	// A complete cleaning leaves nothing cleanable, so the next needs another pass and another segment.
 	copies := int64(c.FileDeleteDelayMs/k.Backoff) + 1
 	if s.evenTimestamps() && s.rollsAreFew() {
+		// The number of rolls is known too: by size, of segments that are at most one append short of full, and by time.
 		span := max(c.MaxSegmentMs()-min(c.SegmentJitterMs, c.SegmentMs), 0)
 		rolls := intmath.Add(int64(written/(c.SegmentBytes-s.LargestAppend()+1)), int64(window/intmath.Add(span, 1)))
 		if c.Delete || c.MaxCompactionLagMs != Never {
@@ -151,12 +160,13 @@ func (s *Scenario) addCopies(b *Bound) {
 		// ratio again, which takes longer if the clean part shrinks.
 		excess := b.Log
 		if !c.Delete && k.Tombstones == 0 && c.MaxCompactionLagMs == Never {
+			// The clean part cannot shrink, so only what was added since the last cleaning is above the ratio.
 			excess = min(excess, intmath.Add(bytesTimes(segment, 2), written))
 			excess = min(b.Log, intmath.Add(excess, dirtyFor(c, excess)))
 		}
-		copies = intmath.Add(copies, int64(excess/bytesTimes(s.smallestRecord(), k.reach)))
+		copies = intmath.Add(copies, int64(excess/bytesTimes(s.smallestRecord(), k.reach))) // one per full buffer
 	}
-	each := b.Log
+	each := b.Log // size of one copy
 	if k.Distribution != UniqueKeys {
 		each = min(each, s.mostClean())
 	}

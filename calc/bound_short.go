@@ -25,6 +25,7 @@ func ShortFormulaOf(s Scenario, t *Timeline) ShortFormula {
 	in := func(span Millis) Bytes { return Bytes(intmath.MulDivUp(int64(rate), int64(span), int64(unit))) }
 	segment := min(c.SegmentBytes, in(c.SegmentMs))
 	var f ShortFormula
+	// Each retention limit gives an estimate, and the lower one applies.
 	if ms >= 0 {
 		span := intmath.Add(intmath.Add(ms, b.RetentionCheckInterval), c.FileDeleteDelayMs)
 		f = ShortFormula{OK: true, OnDisk: intmath.Add(in(span), segment)}
@@ -45,7 +46,8 @@ func ShortFormulaOf(s Scenario, t *Timeline) ShortFormula {
 	return f
 }
 
-// compare records whether and why the formula differs from the simulated peak.
+// compare records whether and why the formula differs from the simulated peak. It lists each assumption of the formula that
+// the scenario breaks, and falls back on a general reason if there is none.
 func (f *ShortFormula) compare(s Scenario, t *Timeline) {
 	peak := t.Peak().Allocated.Bytes
 	f.Differs = apart(peak, f.OnDisk)
@@ -69,12 +71,14 @@ func (f *ShortFormula) compare(s Scenario, t *Timeline) {
 		"timestamps are behind the clock, so segments are deleted earlier than the formula assumes")
 	because(s.work.stamp.Kind == AbsentTimestamp, "records have no timestamp, so Kafka uses the files' modification time")
 	most := s.MostBytes(Hour)
-	whole := most - 2*s.LargestAppend() // allows for rounding to whole appends at both ends of the hour
-	because(whole/11*10 > s.MeanBytes(Hour), "throughput varies, with "+size(most)+" written in the busiest hour")
+	whole := most - 2*s.LargestAppend()       // allows for rounding to whole appends at both ends of the hour
+	varies := whole/11*10 > s.MeanBytes(Hour) // the busiest hour is over 10 % above the average
+	because(varies, "throughput varies, with "+size(most)+" written in the busiest hour")
 	because(len(s.steps) > 0, "the scenario has scheduled changes")
 	because(c.TieredCopy(), "the formula does not cover tiered storage")
 	files := t.Peak().Allocated.Bytes - t.Peak().Log.Bytes
-	because((apart(peak-files, peak) || !apart(peak-files, f.OnDisk)) && peak > f.OnDisk, "indexes, snapshots, deleted files and rounding to 4096-byte blocks add "+size(files))
+	filesMatter := apart(peak-files, peak) || !apart(peak-files, f.OnDisk) // they are over 10 %, or the formula fits without them
+	because(filesMatter && peak > f.OnDisk, "indexes, snapshots, deleted files and rounding to 4096-byte blocks add "+size(files))
 	byTime, bySize := c.LocalRetention()
 	because(bySize >= 0 && c.SegmentBytes > bySize/2 && peak < f.OnDisk,
 		"segments are large compared with the retention size, and the formula assumes the worst fit")

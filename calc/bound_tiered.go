@@ -28,30 +28,35 @@ const whyNoTieredBound = "segments stay on disk until they are uploaded, and the
 // maxUploadWait returns the longest time from a segment's roll to the end of its upload. ok is false if it is unknown.
 func (s Scenario) maxUploadWait() (wait Millis, ok bool) {
 	r, c := s.remote, &s.log
-	if r == nil || r.CopyQuota != math.MaxInt64 || s.work.follower || !s.evenTimestamps() || c.MaxCompactionLagMs < c.SegmentMs {
-		return 0, false
+	if r == nil || r.CopyQuota != math.MaxInt64 || s.work.follower {
+		return 0, false // the bound covers only a leader's simulated uploads, without a quota
+	}
+	if !s.evenTimestamps() || c.MaxCompactionLagMs < c.SegmentMs {
+		return 0, false // maxUploadTime counts the rolls by time from segment.ms and the clock
 	}
 	if ms, bytes := c.CopyLag(); ms != 0 && bytes != 0 {
-		return 0, false
+		return 0, false // a copy lag delays the uploads
 	}
 	for _, step := range s.steps {
-		if _, beat := step.Do.(CopyEvery); !beat {
-			return 0, false
+		if _, setsInterval := step.Do.(CopyEvery); !setsInterval {
+			return 0, false // any other scheduled change, such as an outage, can delay them too
 		}
 	}
 	if !s.rollsAreFew() {
 		return 0, false
 	}
-	run := Millis(0)
+	run := Millis(0) // D, the longest run of the copy task; see the top of the file
 	for {
 		next := s.maxUploadTime(intmath.Add(intmath.Add(run, r.TaskInterval), 1))
 		if next <= run {
 			break
 		}
-		if run = next; run > s.horizon {
-			return 0, false
+		run = next
+		if run > s.horizon {
+			return 0, false // the uploads do not keep up
 		}
 	}
+	// W is two runs and the interval between them.
 	return intmath.Add(intmath.Add(intmath.Add(run, run), r.TaskInterval), 2), true
 }
 

@@ -74,7 +74,7 @@ func (r *resolver) compaction(s *Scenario) {
 		return ok && change.Log.Compact
 	})
 	if !c.used {
-		return
+		return // the topic is never compacted, initially or after a scheduled change
 	}
 	shape := s.work.batching.shape
 	if shape.Key == Null && r.given("record.key") {
@@ -82,8 +82,9 @@ func (r *resolver) compaction(s *Scenario) {
 			WithHint("set the average key size, such as record.key=16"))
 	}
 	if shape.Value == Null {
-		c.Tombstones = WholeRatio
+		c.Tombstones = WholeRatio // a record with a null value is a tombstone
 	}
+	// A running cleaner needs room for at least one key. The error names the setting that prevents it.
 	switch {
 	case !c.Enabled || c.MapKeys > 0:
 	case c.loadFactor == 0:
@@ -169,20 +170,28 @@ func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 	if !k.Enabled {
 		return Never
 	}
+	// The time until a segment rolls and the cleaner sees it.
 	segment := intmath.Add(min(c.MaxSegmentMs(), timeToWrite(c.SegmentBytes, rate)), k.Backoff)
 	times := func(t Millis, n int64) Millis { return Millis(intmath.MulDiv(int64(t), n, 1)) }
+
+	// Compaction alone settles the log if the keys are finite, or if every record is a tombstone.
 	cycle := Never
-	if allTombstones := k.Tombstones == WholeRatio; cleans(c) && (k.settle != math.MaxInt64 || allTombstones) {
-		var fill, dirty Millis
+	allTombstones := k.Tombstones == WholeRatio
+	if cleans(c) && (k.settle != math.MaxInt64 || allTombstones) {
+		var fill, dirty Millis // until nearly all keys are written, and until the dirty ratio is reached
 		if !allTombstones {
-			fill, dirty = timeToWrite(s.recordsBytes(k.settle), rate), timeToWrite(dirtyFor(c, s.liveBytes()), rate)
+			fill = timeToWrite(s.recordsBytes(k.settle), rate)
+			dirty = timeToWrite(dirtyFor(c, s.liveBytes()), rate)
 		}
-		period := intmath.Add(min(dirty, c.MaxCompactionLagMs), segment)
+		period := intmath.Add(min(dirty, c.MaxCompactionLagMs), segment) // between two cleanings
 		if k.Tombstones > 0 {
+			// Tombstones accumulate until a cleaning after delete.retention.ms removes the first ones.
 			fill = max(fill, intmath.Add(c.DeleteRetentionMs, period))
 		}
 		cycle = intmath.Add(intmath.Add(fill, c.MinCompactionLagMs), times(period, 4))
 	}
+
+	// With compact,delete, retention may settle it sooner.
 	retained := Never
 	if c.RetentionMs >= 0 {
 		retained = intmath.Add(c.RetentionMs, s.MostAhead())
@@ -237,24 +246,31 @@ func (s *Scenario) compactedLife(c *LogConfig) Millis {
 	return min(s.horizon, intmath.Add(Millis(intmath.MulDiv(int64(s.horizon), int64(log), max(total, 1))), c.FileDeleteDelayMs))
 }
 
-// cleanerLoad estimates the events that the cleaner adds: every cleaning rewrites all clean segments.
+// cleanerLoad estimates the events that the cleaner adds to a simulation. Every cleaning rewrites all clean segments, so they
+// are the number of cleanings times the segments of each.
 func (s *Scenario) cleanerLoad(c *LogConfig) []eventShare {
 	total, calls := s.work.total()
 	if !c.Compact || !s.cleaner.Enabled || total == 0 {
 		return nil
 	}
 	var load []eventShare
-	plain, backoff := *c, int64(s.cleaner.Backoff)
-	if plain.Compact = false; s.emptied(&plain) { // every pass rolls the log and deletes it
+	backoff := int64(s.cleaner.Backoff)
+	plain := *c
+	plain.Compact = false
+	if s.emptied(&plain) { // every pass rolls the log and deletes it
+		const perPass = 3 // roll, deletion, removal
 		n := min(calls, int64(s.horizon)/backoff)
-		load = append(load, eventShare{key: "log.cleaner.backoff.ms", events: intmath.MulDiv(n, 3, 1), value: backoff, most: math.MaxInt64})
+		load = append(load, eventShare{key: "log.cleaner.backoff.ms", events: intmath.MulDiv(n, perPass, 1), value: backoff, most: math.MaxInt64})
 	}
 	log, clean := s.compactedSize(c)
 	if clean == 0 {
-		return load
+		return load // the log is never cleaned
 	}
+
+	// The bytes that are written between two cleanings.
 	mean := func(span Millis) Bytes { return Bytes(intmath.MulDiv(total, int64(span), int64(s.horizon))) }
 	call := Bytes(total / max(calls, 1))
+	// A segment is full at segment.bytes, or when its time index is.
 	full := max(call, min(c.SegmentBytes, bytesTimes(c.IndexIntervalBytes+call, int64(c.SegmentIndexBytes/sim.TimeIndexEntry))), 1)
 	segment := min(full, mean(c.MaxSegmentMs()))
 	// A segment that is overdue as soon as it is cleanable is cleaned on its own.
@@ -263,15 +279,20 @@ func (s *Scenario) cleanerLoad(c *LogConfig) []eventShare {
 	perCleaning := max(min(dirtyFor(c, clean), mean(lag)), segment, mean(s.cleaner.Backoff), call, 1)
 	share := eventShare{key: "segment.bytes", value: int64(c.SegmentBytes), most: maxInt}
 	if mapped := s.recordsBytes(s.cleaner.reach); mapped < perCleaning {
+		// The dedupe buffer is full sooner, so it sets the number of cleanings.
 		perCleaning = max(mapped, 1)
 		share = eventShare{key: "log.cleaner.dedupe.buffer.size", value: int64(s.cleaner.DedupeBufferFor(s.cleaner.MapKeys)), most: maxInt}
 	}
+
+	// The bytes that each cleaning rewrites.
 	leftDirty := min(log-clean, mean(min(c.MaxCompactionLagMs, s.horizon))) // overdue records are cleaned at any dirty ratio
-	cleaned, rewritten := total-int64(leftDirty), clean
+	cleaned := total - int64(leftDirty)
+	rewritten := clean
 	if log == Bytes(total) {
-		rewritten /= 2 // the log grows all the time
+		rewritten /= 2 // the log grows all the time, so on average it has half its final size
 	}
-	if s.cleaner.Distribution == UniqueKeys { // see [sim.MinSettled]
+	if s.cleaner.Distribution == UniqueKeys {
+		// Old segments with unique keys no longer change, and the simulation skips them; see [sim.MinSettled].
 		changing := intmath.Add(bytesTimes(full, sim.MinSettled), perCleaning)
 		if s.cleaner.Tombstones > 0 {
 			changing = intmath.Add(changing, mean(min(c.DeleteRetentionMs, s.horizon)))

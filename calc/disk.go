@@ -90,8 +90,10 @@ func (s *Scenario) diskUse(t *Timeline, r *usage.Report) *DiskUse {
 	}
 	measure, dir := diskMeasure{s.sparseFiles}, &r.Dir
 	u := DiskUse{Size: dir.Size, Replicas: dir.Replicas, Full: Moment{At: Never}}
-	if s.shares == nil && r.OtherTopics == 0 && !r.Staggered && dir.Replicas > 0 && dir.Other == 0 && usage.OverheadOf(s.input.Given) == 0 &&
-		s.site().Continuer == nil { // all replicas are equal, so the timeline has the exact times
+	onlyThisTopic := r.OtherTopics == 0 && dir.Other == 0 && dir.Replicas > 0
+	inStep := s.shares == nil && !r.Staggered
+	asSimulated := usage.OverheadOf(s.input.Given) == 0 && s.site().Continuer == nil
+	if onlyThisTopic && inStep && asSimulated { // all replicas are equal, so the timeline has the exact times
 		u.Most = momentTimes(measure.peak(t.Peak()), dir.Replicas)
 		if r.FullAt != Never {
 			at := measure.fullAt(t, Bytes(intmath.MulDivUp(int64(dir.Size), 1, dir.Replicas)))

@@ -40,7 +40,8 @@ func (r *resolver) scenario() Scenario {
 			}
 		}
 	}
-	if s.steadyAfter = settles; s.work.grows() {
+	s.steadyAfter = settles
+	if s.work.grows() {
 		s.steadyAfter = Never
 	}
 	return s
@@ -58,10 +59,11 @@ func (r *resolver) shortened(problems []problem) (Scenario, *resolver, bool) {
 		if len(trial.problems) > 0 {
 			continue
 		}
-		if s.steadyAfter = s.settlingTime(s.retentionCycle); s.work.grows() || s.log.Compact || s.steadyAfter > horizon/2 {
+		s.steadyAfter = s.settlingTime(s.retentionCycle)
+		if s.work.grows() || s.log.Compact || s.steadyAfter > horizon/2 {
 			break
 		}
-		// A shorter one that shows the same is answered sooner.
+		// Try the next shorter horizon only if this one is slow to simulate, and far longer than the steady state needs.
 		if s.events <= MaxEvents/20 || s.steadyAfter > horizon/16 || horizon == 10*Minute {
 			return s, &trial, true
 		}
@@ -69,7 +71,8 @@ func (r *resolver) shortened(problems []problem) (Scenario, *resolver, bool) {
 	return Scenario{}, nil, false
 }
 
-// automaticHorizons returns the horizons above the minimum that are worth simulating, the best first.
+// automaticHorizons returns the horizons above the minimum that are worth simulating, the best first. The caller takes the
+// first that has few enough events. settles is when the log reaches its steady state, or Never.
 func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 	var horizons []Millis
 	tryUpTo := func(needed, longest Millis) {
@@ -80,6 +83,7 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 		}
 	}
 	try := func(needed Millis) { tryUpTo(needed, Millis(century)) }
+	// A log that never stops growing is followed until its disk is full, but for at most usage.LongestFill.
 	longestFill := Millis(century)
 	if settles == Never && s.lastChange() < usage.LongestFill {
 		longestFill = usage.LongestFill
@@ -89,9 +93,12 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 	if local >= settles {
 		local = 0
 	}
-	if others := s.site().Others; others != nil && others.Horizon > max(minHorizon, local) && (settles == Never || s.work.grows()) {
+	stillGrows := settles == Never || s.work.grows()
+	if others := s.site().Others; others != nil && others.Horizon > max(minHorizon, local) && stillGrows {
 		horizons = append(horizons, others.Horizon) // a log that still grows must be followed as long as its neighbours
 	}
+	// The longest comes first: the steady state, the local steady state, and the last scheduled change. The time at which
+	// the disk is full goes before or after the local steady state, according to its length.
 	try(settles)
 	full := s.timeToFillDisk()
 	if full < settles && full >= local {
@@ -141,33 +148,35 @@ func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 	w := s.work
 	last := s.lastChange()
 	rate := w.finalByteRate()
-	config, from := s.log, max(w.start, w.backlog.end)
-	stalled := map[string]bool{} // what currently keeps segments from being deleted
+	config := s.log
+	from := max(w.start, w.backlog.end) // when the last cycle begins in which the log still grows
+	stalled := map[string]bool{}        // what currently keeps segments from being deleted
 	for _, step := range s.steps {
 		switch do := step.Do.(type) {
 		case Configure:
 			if cycle(&do.Log, rate) > cycle(&config, rate) {
-				from = max(from, step.At)
+				from = max(from, step.At) // the change retains records for longer, so the log grows again
 			}
 			config = do.Log
 		case HighWatermark:
-			stalled["high watermark"] = do.Offset != -1 //text:no
+			stalled["high watermark"] = do.Offset != followOffset //text:no
 		case LastStable:
-			stalled["last stable offset"] = do.Offset != -1 //text:no
+			stalled["last stable offset"] = do.Offset != followOffset //text:no
 		case RemoteStore:
 			stalled["remote storage"] = do.Down == Never //text:no
 		case DeleteTopic:
-			return step.At
+			return step.At // nothing is left to settle
 		}
 	}
 	if rate.Zero() {
-		return last
+		return last // without traffic, the log does not grow after the last change
 	}
 	for _, isStalled := range stalled {
 		if isStalled {
 			return Never
 		}
 	}
+	// Recurring bursts, and each rise of a series, also make the log grow again.
 	if !w.burst.Zero() && w.every != Never {
 		from = max(from, w.first)
 	}

@@ -50,18 +50,21 @@ func (s slot) check(text string, v Version) *FieldError {
 	if err == nil {
 		return nil
 	}
+	// Each wrong entry of a list is an error of its own. Every error without a fix gets the most specific one that is known.
 	for _, more := range err.More() {
 		if more.WayOut() == "" {
 			more.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
 		}
 	}
 	if err.WayOut() == "" {
-		switch empty := strings.TrimSpace(text) == ""; {
+		empty := strings.TrimSpace(text) == ""
+		allowsUnlimited := row.Min < 0 && (row.Kind == KindSize || row.Kind == KindDuration)
+		switch {
 		case empty && row.Default != "":
 			err.Hint = fmt.Sprintf("remove it to use the default of %s, or specify %s", row.Default, row.Kind.some())
 		case empty:
 			err.Hint = "remove it"
-		case err.Problem == units.ProblemNegative && row.Min < 0 && (row.Kind == KindSize || row.Kind == KindDuration):
+		case err.Problem == units.ProblemNegative && allowsUnlimited:
 			err.Nearest, err.Hint = "-1", "use -1 for no limit, or a positive value"
 		case err.Problem == units.ProblemNegative && row.number():
 			err.Nearest = row.text(max(row.Min, 0))
@@ -87,7 +90,8 @@ func (s slot) settle(err *FieldError, v Version) {
 		err.WithHint("") // it leads to the invalid value
 		err.Nearest = other.Nearest
 	}
-	if err.Nearest = ""; err.Hint == "" {
+	err.Nearest = ""
+	if err.Hint == "" {
 		err.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
 	}
 }
@@ -105,7 +109,9 @@ func (k Kind) some() string {
 // example is a text that would do, and that says what the kind is: neither 0 nor −1, which may stand for anything.
 func (s *Setting) example() string {
 	named := slices.ContainsFunc(s.Names, func(n Named) bool { return n.Word == s.Default })
-	if n, err := strconv.Atoi(s.Default); s.Default != "" && s.Default != longMax && !named && (err != nil || n > 0) {
+	n, err := strconv.Atoi(s.Default)
+	special := named || s.Default == longMax || (err == nil && n <= 0)
+	if s.Default != "" && !special {
 		return s.Default
 	}
 	switch s.Kind {
@@ -142,7 +148,7 @@ func (k Kind) longest() int {
 	return 1 << 10
 }
 
-// misread validates a text on its own, without regard to other settings.
+// misread validates a text on its own, without regard to other settings. It uses the parser of the setting's kind.
 func (s slot) misread(text string, v Version) *FieldError {
 	row := &settings[s.row]
 	if row.number() {
@@ -154,7 +160,7 @@ func (s slot) misread(text string, v Version) *FieldError {
 	}
 	trimmed := strings.TrimSpace(text)
 	switch row.Kind {
-	case KindText:
+	case KindText: // any text is valid, unless the setting has a syntax of its own
 		switch row.Key {
 		case "topic.name":
 			return topicName(text)
@@ -183,6 +189,7 @@ func (s slot) misread(text string, v Version) *FieldError {
 			i++
 		}
 		if wrong.Len() == 1 && i == 1 {
+			// A single word is reported as such, not as an entry of a list.
 			_, err := row.word(trimmed)
 			return err
 		}
@@ -220,19 +227,20 @@ func (s slot) number(text string) (int64, *FieldError) {
 	row := &settings[s.row]
 	trimmed := strings.TrimSpace(text)
 	low := strings.ToLower(trimmed)
-	for _, w := range row.Names {
+	for _, w := range row.Names { // such as "unlimited"
 		if low == w.Word {
 			return w.Value, nil
 		}
 	}
-	unit := int64(1)
+	unit := int64(1) // of a plain number: 3,600,000 for log.retention.hours
 	if s.synonym >= 0 {
 		unit = max(row.Inherits[s.synonym].Unit, 1)
 	}
+	// A plain negative number is one of Kafka's special values, such as -1, and has no unit.
 	if minus := asciiMinus(trimmed); strings.HasPrefix(minus, "-") && row.negatives(s) {
 		if n, err := strconv.ParseInt(minus, 10, 64); err == nil && n < 0 {
 			if s.synonym >= 0 && row.Inherits[s.synonym].Retention {
-				return Unlimited, nil
+				return Unlimited, nil // a broker reads any negative retention time as unlimited
 			}
 			return n, nil
 		}
@@ -242,6 +250,7 @@ func (s slot) number(text string) (int64, *FieldError) {
 		return parsed(ParseBytes(text))
 	case KindDuration:
 		if row.Key == "topic.peak.hours" && strings.TrimRight(trimmed, "0123456789") != trimmed {
+			// A text that ends in a digit has no unit, and this key counts hours.
 			return parsed(ParseMillis(trimmed + "h"))
 		}
 		if unit > 1 {
@@ -257,12 +266,12 @@ func (s slot) number(text string) (int64, *FieldError) {
 		}
 		return parsed(ParseBytes(text))
 	case KindFraction:
-		return parseScaled(text, 1_000_000_000, false)
+		return parseScaled(text, WholeRatio, false)
 	case KindPercent:
 		if row.Key == "produce.growth" {
-			return parseGrowth(text)
+			return parseGrowth(text) // it may name its period
 		}
-		return parseScaled(text, 100, true)
+		return parseScaled(text, 100, true) // hundredths of a percent
 	}
 	return parseCount(text)
 }
@@ -280,7 +289,12 @@ func (s *Setting) negatives(sl slot) bool {
 	if sl.synonym >= 0 && s.Inherits[sl.synonym].Retention {
 		return true
 	}
-	return s.Min < 0 && s.Kind != KindShift && s.Kind != KindPercent && s.Kind != KindLength
+	return s.hasNegativeCodes() && s.Kind != KindLength
+}
+
+// hasNegativeCodes reports whether a negative value is a code, such as -1 for no limit, and not a signed quantity.
+func (s *Setting) hasNegativeCodes() bool {
+	return s.Min < 0 && s.Kind != KindShift && s.Kind != KindPercent
 }
 
 // parsed turns the result of an exported parser back.
@@ -309,14 +323,16 @@ func (s slot) wholeUnits(text string, unit int64) (int64, *FieldError) {
 	return n, nil
 }
 
-// bounds is what is wrong with a number of the right form.
+// bounds returns the error for a number that was read, but is outside the setting's bounds in a Kafka version. It returns nil
+// if the number is valid.
 func (s slot) bounds(n int64, text string, v Version) *FieldError {
 	row := settings[s.row]
 	if s.synonym >= 0 && row.Kind != KindFraction {
-		return row.Inherits[s.synonym].bounds(&row, n, text, v)
+		return row.Inherits[s.synonym].bounds(&row, n, text, v) // a broker key has bounds of its own, in its own unit
 	}
 	latest := row.Min
 	if v == anyVersion {
+		// Only a value that every version rejects is an error. segment.bytes=1000 is valid in Kafka 3.9, but not in 4.1.
 		for _, o := range row.Older {
 			row.Min = min(row.Min, o.Min)
 		}
@@ -325,12 +341,13 @@ func (s slot) bounds(n int64, text string, v Version) *FieldError {
 	}
 	switch {
 	case row.Key == "record.tombstones" && n != 0 && !strings.HasSuffix(strings.TrimSpace(text), "%"):
+		// 0.5 could be meant as a share or as a percentage.
 		return bad(text, "has no percent sign").WithHint("use a percentage, such as 5%")
 	case row.Key == "remote.price" && n == 0:
 		return bad(text, "is zero").WithHint("remove it, or specify the price per GiB and month")
 	case row.Key == "segment.index.bytes" && 0 <= n && n < row.Min:
 		return badNearest(text, "is below the 12 bytes of one time index entry, so Kafka cannot create the log", "12")
-	case n < row.Min && row.Min < 0 && row.Kind != KindShift && row.Kind != KindPercent:
+	case n < row.Min && row.hasNegativeCodes():
 		meaning := "-1 means no limit"
 		if row.Min == -2 {
 			meaning = "-2 means the same as the total retention"
@@ -338,7 +355,8 @@ func (s slot) bounds(n int64, text string, v Version) *FieldError {
 		return badNearest(text, fmt.Sprintf("is below the minimum of %d (%s)", row.Min, meaning), strconv.FormatInt(row.Min, 10))
 	case n < row.Min:
 		problem := fmt.Sprintf("is below the minimum of %s", row.exact(row.Min))
-		if row.Min == latest && len(row.Older) > 0 && v != anyVersion && row.Older[len(row.Older)-1].Min < row.Min {
+		wasRaised := len(row.Older) > 0 && row.Older[len(row.Older)-1].Min < row.Min
+		if wasRaised && row.Min == latest && v != anyVersion {
 			problem = fmt.Sprintf("is below %s, the minimum since Kafka %s", row.exact(row.Min), row.Older[len(row.Older)-1].Before.Line())
 		}
 		return badNearest(text, problem, row.text(row.Min))

@@ -18,13 +18,14 @@ func (in Input) KafkaValue(key string) (value string, ok bool) {
 	}
 	row, text := &settings[slots[i].row], strings.TrimSpace(in.Get(key))
 	if text == "" {
+		// An empty text is valid for a setting without a default, and for a list such as cleanup.policy.
 		return "", !in.IsSet(key) || slots[i].check(text, anyVersion) == nil
 	}
 	switch {
 	case row.number():
 		n, err := slots[i].number(text)
 		if row.Kind == KindFraction {
-			return textfmt.Decimal(n, 9), err == nil
+			return textfmt.Decimal(n, 9), err == nil // n is in billionths
 		}
 		return strconv.FormatInt(n, 10), err == nil
 	case row.Kind == KindFlag:
@@ -42,7 +43,7 @@ func (in Input) KafkaValue(key string) (value string, ok bool) {
 			}
 			words = append(words, word)
 		}
-		slices.Sort(words)
+		slices.Sort(words) // so "delete,compact" and "compact,delete" have the same value
 		return strings.Join(slices.Compact(words), ","), true
 	}
 	return text, true

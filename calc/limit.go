@@ -11,7 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/sim"
 )
 
-// checkRefusals finds traffic that Kafka refuses again and again, from the start or after a step.
+// checkRefusals reports traffic that Kafka always rejects, from the start or after a scheduled change.
 func (r *resolver) checkRefusals(s *Scenario) {
 	if key, limitKey, e := r.refused(s, &s.log); e != nil {
 		r.addEither(key, e, fmt.Sprintf("raise %s", limitKey))
@@ -28,16 +28,19 @@ func (r *resolver) checkRefusals(s *Scenario) {
 	}
 }
 
-// refused is why Kafka refuses the traffic with a configuration of the log, the setting that is to blame, and the limit
-// that it exceeds.
+// refused returns why Kafka rejects the traffic under a configuration of the log, or a nil error. key is the setting that is
+// to blame, and limitKey the limit that it exceeds.
+//
+// Kafka: UnifiedLog.analyzeAndValidateRecords, UnifiedLog.append, LogValidator.validateTimestamp.
 func (r *resolver) refused(s *Scenario, c *LogConfig) (key, limitKey string, e *FieldError) {
 	w := s.work
 	batch := s.LargestBatch()
 	key = "batch.size"
 	if w.batching.fixed > 0 || w.batching.size(1) == batch {
+		// A lower batch.size would not help: the number of records is fixed, or a single record is already too large.
 		key = w.batching.blamed(min(c.MaxMessageBytes, c.SegmentBytes))
 	}
-	// smaller says which value makes batches of a limit, where one does.
+	// smaller adds the fix to an error: the largest value of key with which batches fit a limit, if there is one.
 	smaller := func(e *FieldError, limit Bytes) *FieldError {
 		if e.Nearest = w.batching.fitting(key, limit); e.Nearest == "" {
 			return e.WithHint("use smaller batches")
@@ -45,14 +48,15 @@ func (r *resolver) refused(s *Scenario, c *LogConfig) (key, limitKey string, e *
 		return e.WithHint("use " + e.Nearest + " or less")
 	}
 	segment := "segment.bytes"
-	if r.given("internal.segment.bytes") {
+	if r.given("internal.segment.bytes") { // it overrides segment.bytes
 		segment = "internal.segment.bytes"
 	}
 	call := batch * Bytes(w.perCall)
-	leader := !w.follower
+	leader := !w.follower // a follower checks only segment.bytes
 	stamped := leader && !c.LogAppendTime && w.stamp.Kind != AbsentTimestamp
 	ahead, behind := w.stamp.Shift, -w.stamp.Shift
 	if w.stamp.Kind == FixedTimestamp {
+		// A fixed timestamp is furthest ahead at the start, and furthest behind at the last write.
 		ahead, behind = w.stamp.From, min(w.until, w.stop)-w.stamp.From
 	}
 	switch {
@@ -90,14 +94,18 @@ const (
 	MaxSegments = 1_000_000  // segments on disk at a time, those that wait for removal counted
 )
 
-// checkEvents estimates the number of events and of segments, and refuses too many.
+// checkEvents estimates the events of a simulation, and the segments that it holds at a time. If either exceeds its limit,
+// it reports the setting that causes most of them. It checks the initial configuration and that of each scheduled change, and
+// returns the highest estimate of the events.
 func (r *resolver) checkEvents(s *Scenario) int64 {
 	most := int64(0)
+	// refuse reports that there are n of something, too many for a limit. key is the share's own, or "steps".
 	refuse := func(key string, share eventShare, what string, n, limit int64) {
 		e := bad("", fmt.Sprintf("results in about %s %s within horizon=%s, above the simulation limit of %s", roundCount(n), what,
 			s.horizon.Text(), roundCount(limit)))
 		e.HorizonTooLong = true
-		// The suggested value satisfies both limits, although the message names one.
+		// The count falls in proportion as the value grows. The suggested value aims at half of the limit, and satisfies
+		// both limits, although the message names one.
 		enough := intmath.MulDivUp(max(share.value, 1), max(n, share.free), limit/2)
 		if live := max(share.live, share.freeLive); live > MaxSegments {
 			enough = max(enough, intmath.MulDivUp(max(share.value, 1), live, MaxSegments/2))
@@ -106,9 +114,10 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 			e.Problem = "with " + share.key + " " + e.Problem
 		}
 		shorter := r.shorter(key, s.horizon, n, limit)
-		if share.value > 0 && share.value <= math.MaxInt64/2 && enough <= share.most {
+		canRaise := share.value > 0 && share.value <= math.MaxInt64/2 && enough <= share.most
+		if canRaise {
 			nearest := settings[slotRow(share.key)].rounded(enough)
-			if key == share.key {
+			if key == share.key { // a value for one setting cannot replace the text of steps
 				e.Nearest = nearest
 			}
 			r.addEither(key, e.WithHint(fmt.Sprintf("use %s or more", nearest)), shorter)
@@ -116,10 +125,11 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 			r.addEither(key, e.WithHint(shorter), "lower the throughput")
 		}
 	}
+	// check reports whether a configuration is within both limits. step is true if a scheduled change sets it.
 	check := func(c *LogConfig, step bool) bool {
 		load := s.eventLoad(c)
 		total, live := int64(0), int64(0)
-		var worst, longest eventShare
+		var worst, longest eventShare // the shares with the most events, and with the most segments
 		for _, l := range load {
 			total, live = intmath.Add(total, l.events), intmath.Add(live, l.live)
 			if l.events > worst.events {
@@ -161,16 +171,20 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 	return most
 }
 
-// shorter is the advice to shorten the horizon where a setting makes n of something, too many for a limit, with a horizon that
-// does for all limits if one is found.
+// shorter returns the advice to shorten the horizon, because a setting causes n events or segments, more than limit. It
+// names a horizon if it finds one that the scenario accepts.
 func (r *resolver) shorter(key string, horizon Millis, n, limit int64) string {
 	const advice = "shorten the horizon"
 	if r.trial {
-		return advice
+		return advice // a trial would otherwise start trials of its own
 	}
 	from, _ := r.source(key)
+	// Start in proportion, with half of the limit as a margin. The count need not be proportional to the horizon, so each
+	// candidate is tried, and quartered if it fails.
+	const tries = 5
 	enough := Millis(intmath.MulDiv(int64(horizon), limit/2, n))
-	for range 5 {
+	for range tries {
+		// Round down to the largest unit: 50 h becomes 2d.
 		unit := Second
 		for _, u := range [...]Millis{Day, Hour, Minute} {
 			if enough >= u {
@@ -178,13 +192,15 @@ func (r *resolver) shorter(key string, horizon Millis, n, limit int64) string {
 				break
 			}
 		}
-		text, in := (enough / unit * unit).Text(), r.in
+		text := (enough / unit * unit).Text()
+		in := r.in
 		if enough < unit || in.Set("horizon", text) != nil {
 			break
 		}
 		later := newResolver(in, every)
 		later.trial = true
 		later.scenario()
+		// A problem that another setting had already does not count against the horizon.
 		known := func(p problem) bool {
 			return p.err.Key != from && slices.ContainsFunc(r.problems, func(q problem) bool { return q.err.Key == p.err.Key })
 		}
@@ -232,32 +248,35 @@ func roundCount(n int64) string {
 	return textfmt.Decimal(n, 6) + " million"
 }
 
-// eventShare is a part of the events, and the setting that makes them fewer when it is larger.
+// eventShare is a part of a simulation's events, and the setting that reduces them if it is raised.
 type eventShare struct {
 	key    string
 	events int64
 	live   int64 // segments of this origin that are on disk at a time
 	value  int64 // of the setting; 0: making it larger does not help
 
-	// As many as there were if a call came whenever one is waited for; these fall as the value grows. 0: those above do.
+	// free and freeLive are events and live without their cap of one segment per append. With one append an hour, raising
+	// segment.ms from 1 s to 1 min leaves the capped counts as they are, so a suggested value is calculated from these. They
+	// are 0 if there is no such cap.
 	free, freeLive int64
 
-	most int64
+	most int64 // maximum of the setting
 }
 
-// eventLoad estimates from above where events come from when the log has a configuration all the time.
+// eventLoad returns upper estimates of the events and segments of a simulation, by their cause, if the log always has one
+// configuration. An event is the unit of work: anything slower counts as several.
 func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 	perSegment := int64(3) // roll, deletion, removal
 	if s.remote != nil {
-		perSegment = 14 // to the remote store and out of it, two events each, that take twice as long
+		perSegment = 14 // with the upload and the remote deletion: two events each, and every event takes twice as long
 	}
 	w := s.work
 	perRun := 10 + w.batching.producers/2 // a run of appends takes as long as several events, and lists its producers
 	horizon := int64(s.horizon)
 	bytes, calls := w.total()
-	call := max(1, bytes/max(calls, 1))
+	call := max(1, bytes/max(calls, 1)) // average bytes of an append
 
-	// calls that a segment takes at least when it rolls for its size, or for its indexes; time that it takes
+	// A segment rolls after bySize appends, after byIndex appends, or after byTime milliseconds with the average jitter.
 	bySize := max(1, int64(c.SegmentBytes)/call)
 	byIndex := int64(1) // an index without room for an entry is full from the start
 	if entries := min(int64(c.SegmentIndexBytes/sim.OffsetIndexEntry), int64(c.SegmentIndexBytes/sim.TimeIndexEntry)-1); entries > 0 {
@@ -265,20 +284,24 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 	}
 	byTime := int64(max(1, c.MaxSegmentMs()-min(c.SegmentJitterMs, c.SegmentMs)/2))
 
-	kept := s.kept(c, min(c.SegmentBytes, Bytes(intmath.MulDiv(byIndex, call, 1)), max(Bytes(call), s.mostAtPeak(Millis(byTime)))))
-	peak := int64(s.mostAtPeak(kept)) / call
+	largestSegment := min(c.SegmentBytes, Bytes(intmath.MulDiv(byIndex, call, 1)), max(Bytes(call), s.mostAtPeak(Millis(byTime))))
+	onDisk := s.timeOnDisk(c, largestSegment)
+	peak := int64(s.mostAtPeak(onDisk)) / call // appends that are on disk at a time
 	timeKey := "segment.ms"
 	if c.MaxSegmentMs() < c.SegmentMs {
 		timeKey = "max.compaction.lag.ms"
 	}
+	// Until they are multiplied below, the events of these three are numbers of segments.
 	shares := []eventShare{
 		{key: "segment.bytes", events: calls / bySize, live: min(calls, peak) / bySize, value: int64(c.SegmentBytes), most: maxInt},
-		{key: timeKey, events: min(calls, horizon/byTime), live: min(calls, peak, int64(kept)/byTime), value: int64(c.MaxSegmentMs()), most: math.MaxInt64,
-			free: intmath.MulDiv(horizon/byTime, perSegment, 1), freeLive: int64(kept) / byTime},
+		{key: timeKey, events: min(calls, horizon/byTime), live: min(calls, peak, int64(onDisk)/byTime), value: int64(c.MaxSegmentMs()), most: math.MaxInt64,
+			free: intmath.MulDiv(horizon/byTime, perSegment, 1), freeLive: int64(onDisk) / byTime},
 		{key: "segment.index.bytes", events: calls / byIndex, live: min(calls, peak) / byIndex, value: int64(c.SegmentIndexBytes), most: maxInt},
 	}
-	if limit := c.RetentionBytes; limit >= 0 && bytes > 0 && c.Delete && !c.Compact && !c.TieredCopy() && !s.held() {
-		// What retention.bytes leaves, in segments of their mean size, and what comes until the next check and removal.
+	checkDeletes := c.Delete && !c.Compact && !c.TieredCopy() // without waiting for the cleaner or an upload
+	if limit := c.RetentionBytes; limit >= 0 && bytes > 0 && checkDeletes && !s.held() {
+		// retention.bytes may leave fewer segments: the limit in segments of their average size, and those that are
+		// written until the next check and removal.
 		until := intmath.Add(max(s.broker.RetentionCheckInterval, s.broker.InitialTaskDelay), c.FileDeleteDelayMs)
 		soon := int64(s.mostAtPeak(until)) / call
 		for i, more := range [...]int64{soon / bySize, min(soon, int64(until)/byTime), soon / byIndex} {
@@ -288,6 +311,8 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 	for i := range shares {
 		shares[i].events = intmath.MulDiv(shares[i].events, perSegment, 1)
 	}
+
+	// The other causes: changes of the throughput, rolls at 2^31 offsets, followers, uploads, cleanings and periodic tasks.
 	runs, from := w.runs()
 	from.events = intmath.MulDiv(runs, perRun, 1)
 	check, expiry := int64(s.broker.RetentionCheckInterval), int64(s.broker.ProducerExpirationCheck)
@@ -299,6 +324,7 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 	shares = append(shares, s.cleanerLoad(c)...)
 	checks := eventShare{key: "log.retention.check.interval.ms", events: horizon / check, value: check, most: math.MaxInt64}
 	if s.emptied(c) {
+		// Each check that finds new records rolls a segment and deletes it.
 		n := min(calls, checks.events)
 		checks.events = max(checks.events, intmath.MulDiv(n, perSegment, 1))
 		checks.live = min(n, intmath.Add(int64(c.FileDeleteDelayMs), check)/check)
@@ -308,31 +334,37 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 		from)
 }
 
-// emptied reports whether check after check may find everything expired, so that each rolls and deletes what came since the
-// one before.
+// emptied reports whether every retention check may find all records expired. Each then rolls the log, and deletes what was
+// written since the previous check.
 func (s *Scenario) emptied(c *LogConfig) bool {
 	w := s.work
 	ms, bytes := c.LocalRetention()
-	old := w.stamp.Kind == FixedTimestamp || w.stamp.Shift < 0 || w.backlog.age > 0 && !w.backlog.instant()
+	oldBacklog := w.backlog.age > 0 && !w.backlog.instant()
+	old := w.stamp.Kind == FixedTimestamp || w.stamp.Shift < 0 || oldBacklog // timestamps may be behind the clock
 	for _, step := range s.steps {
 		if a, ok := step.Do.(Append); ok {
 			old = old || a.Timestamp.Kind == FixedTimestamp || a.Timestamp.Shift < 0
 		}
 	}
-	return c.Delete && !c.Compact && (bytes == 0 || ms >= 0 && (old || ms/100 <= w.interval()))
+	if !c.Delete || c.Compact {
+		return false
+	}
+	expiresSoon := ms >= 0 && (old || ms/100 <= w.interval()) // at most 100 appends are retained
+	return bytes == 0 || expiresSoon
 }
 
-// kept is how long a segment of a size stays on disk at most after it is closed, were it not for retention.bytes.
-func (s *Scenario) kept(c *LogConfig, segment Bytes) Millis {
+// timeOnDisk returns the longest time that a closed segment of some size stays on disk, without regard to retention.bytes.
+func (s *Scenario) timeOnDisk(c *LogConfig, segment Bytes) Millis {
 	ms, _ := c.LocalRetention()
 	if c.Compact {
 		return s.compactedLife(c)
 	}
-	if ms < 0 || !c.Delete || s.work.stamp.Kind == FixedTimestamp && ms > 0 {
+	fixedTimestamps := s.work.stamp.Kind == FixedTimestamp && ms > 0
+	if ms < 0 || !c.Delete || fixedTimestamps {
 		return s.horizon
 	}
-	kept := intmath.Add(ms, intmath.Add(c.FileDeleteDelayMs, s.broker.RetentionCheckInterval))
-	kept = intmath.Add(kept, intmath.Add(s.broker.InitialTaskDelay, s.MostAhead()))
+	stays := intmath.Add(ms, intmath.Add(c.FileDeleteDelayMs, s.broker.RetentionCheckInterval))
+	stays = intmath.Add(stays, intmath.Add(s.broker.InitialTaskDelay, s.MostAhead()))
 	if s.held() {
 		return s.horizon
 	}
@@ -341,22 +373,22 @@ func (s *Scenario) kept(c *LogConfig, segment Bytes) Millis {
 			return s.horizon
 		}
 		for _, o := range s.Outages() {
-			kept = intmath.Add(kept, o.To-o.From)
+			stays = intmath.Add(stays, o.To-o.From)
 		}
 	}
-	return min(kept, s.horizon)
+	return min(stays, s.horizon)
 }
 
 // held reports whether a step holds the high watermark, above which nothing is deleted.
 func (s *Scenario) held() bool {
 	return slices.ContainsFunc(s.steps, func(step Step) bool {
 		hw, ok := step.Do.(HighWatermark)
-		return ok && hw.Offset != -1
+		return ok && hw.Offset != followOffset
 	})
 }
 
-// outpaced reports whether more than a segment may come in the time that the remote store takes for one, so that those that
-// wait to be copied become more and more.
+// outpaced reports whether more than one segment may be written while one is uploaded, so that ever more segments wait for
+// their upload.
 func (s *Scenario) outpaced(segment Bytes) bool {
 	took := s.remote.UploadLatency
 	if amount, per := s.remote.Upload.Ratio(); amount > 0 {
@@ -365,22 +397,28 @@ func (s *Scenario) outpaced(segment Bytes) bool {
 	return s.mostAtPeak(took) > segment || s.mostAtPeak(Second) > s.remote.CopyQuota
 }
 
-// entryByEntry is about how many index entries have to be looked at one by one: where a follower's calls with several
-// batches come at less than a millisecond, and entries now within one, now beyond; see [segment.timeGain].
+// entryByEntry estimates how many time index entries the simulation must examine one by one. That happens if a follower
+// appends several batches per call, and index entries are sometimes less and sometimes more than a millisecond apart; see
+// segment.timeGain in package sim.
 func (s *Scenario) entryByEntry(c *LogConfig, bytes, calls int64) int64 {
 	w := s.work
 	if w.perCall == 1 || calls == 0 || s.version.IndexesByCall() {
 		return 0
 	}
 	gap := int64(c.IndexIntervalBytes)/max(1, bytes/calls/w.perCall) + 1
-	least, most := gap/w.perCall, (gap+w.perCall-1)/w.perCall
+	least, most := gap/w.perCall, (gap+w.perCall-1)/w.perCall // calls between two entries
 	amount, per := w.peak().Ratio()
 	took := w.callAmount(w.batching.at(w.peak()))
-	if least == 0 || least == most || amount == 0 || intmath.MulDiv(took*least, int64(per), amount) >= 1 {
+	if least == 0 || least == most || amount == 0 {
 		return 0
 	}
-	if _, _, ok := s.Steady(); ok && w.burst.Zero() && !uneven(w.daily) && !uneven(w.weekly) && intmath.MulDivUp(took*most, int64(per), amount) <= 1 {
-		return 0
+	if intmath.MulDiv(took*least, int64(per), amount) >= 1 {
+		return 0 // even at the peak, entries are at least a millisecond apart
+	}
+	_, _, repeats := s.Steady()
+	flat := w.burst.Zero() && !uneven(w.daily) && !uneven(w.weekly)
+	if repeats && flat && intmath.MulDivUp(took*most, int64(per), amount) <= 1 {
+		return 0 // they are always at most a millisecond apart
 	}
 	return intmath.MulDiv(calls, w.perCall, gap)
 }

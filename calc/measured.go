@@ -29,7 +29,8 @@ func (r *resolver) measuredSize(s *Scenario) (h history) {
 	case topic:
 		h.bytes = Bytes(r.number("topic.size") / (s.partitions * s.replicas))
 	}
-	if h.bytes = Bytes(intmath.MulDiv(int64(h.bytes), s.hottest.num, s.hottest.den)); r.given("oldest.record") {
+	h.bytes = Bytes(intmath.MulDiv(int64(h.bytes), s.hottest.num, s.hottest.den))
+	if r.given("oldest.record") {
 		h.age = Millis(r.number("oldest.record"))
 	}
 	return h
@@ -40,7 +41,7 @@ func (r *resolver) measuredSize(s *Scenario) (h history) {
 // history, so it has one only while it is still filling up.
 func (r *resolver) startFrom(s *Scenario, h history) {
 	if h.bytes == 0 || s.work.stamp.Kind != AppendTimestamp {
-		return
+		return // a history needs timestamps that follow the clock, because they give it its age
 	}
 	bound := BoundOf(*s)
 	if s.log.Compact {
@@ -48,24 +49,28 @@ func (r *resolver) startFrom(s *Scenario, h history) {
 	}
 	if local, _ := s.log.LocalRetention(); s.log.TieredCopy() {
 		if bound.OK && h.bytes > bound.OnDisk/10*9 {
-			return
+			return // at 90 % of its worst case, the local log is no longer filling up
 		}
 		if local >= 0 && h.age > local {
 			h.age = 0 // the oldest record is in remote storage
 		}
 	}
 	// An idle log, or one whose traffic has dropped, is above the bound and still within its retention.
-	retained := s.work.mean().Zero() || h.age > 0 && h.age-h.age/10 <= s.log.RetentionMs && s.log.RetentionBytes < 0 && !s.log.Compact
-	if bound.OK && !retained && h.bytes-h.bytes/50 > bound.OnDisk && s.horizon >= s.settlingTime(s.retentionCycle) { // a bound covers only the horizon
+	withinRetentionTime := h.age > 0 && h.age-h.age/10 <= s.log.RetentionMs // with a tolerance of 10 %
+	onlyTimeDeletes := s.log.RetentionBytes < 0 && !s.log.Compact
+	retained := s.work.mean().Zero() || (withinRetentionTime && onlyTimeDeletes)
+	aboveBound := bound.OK && h.bytes-h.bytes/50 > bound.OnDisk                   // by more than 2 %
+	if aboveBound && !retained && s.horizon >= s.settlingTime(s.retentionCycle) { // a bound covers only the horizon
 		return
 	}
 	s.work.history = h
 	b := s.work.played().backlog
+	// The history rolls by size, by time or at a full time index, whichever makes the most segments.
 	segments := max(int64(h.bytes/max(s.log.SegmentBytes, 1)), min(b.calls, int64(b.age/max(s.log.MaxSegmentMs(), 1))),
 		min(b.calls, int64(h.bytes/s.perEntry()))/max(int64(s.log.SegmentIndexBytes/12), 1))
 	switch {
 	case b.age > s.log.TimestampBeforeMax:
-		s.work.history = history{}
+		s.work.history = history{} // the simulated leader would reject its old timestamps
 	case segments > MaxSegments:
 		key := "partition.size"
 		if r.given("topic.size") {
@@ -87,12 +92,14 @@ func (w *workload) played() *workload {
 	}
 	b := backlog{batch: w.batching.at(rate), age: w.history.age, num: 1, end: 1}
 	b.calls = intmath.MulDivUp(int64(w.history.bytes), 1, int64(b.bytes)*w.perCall)
-	if b.den = b.calls; rate.Records() {
+	b.den = b.calls
+	if rate.Records() {
 		rate = rate.Scaled(int64(b.bytes), b.records)
 	}
 	if b.age == 0 && !rate.Zero() {
 		b.age = min(timeToWrite(w.history.bytes, rate), Millis(century/2))
 	}
-	all.backlog, all.kept = b, nil
+	all.backlog = b
+	all.runCache = nil
 	return &all
 }

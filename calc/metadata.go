@@ -204,18 +204,19 @@ func simulateRemote(p Plan, shape EventShape, wanted func(at Millis) bool) (*Rem
 	return courseOf(history, shape, p.Until, wanted), s.Err()
 }
 
-// courseOf converts a recorded history to a course. wanted works as in [simulateRemote], and may be nil.
+// courseOf converts a recorded history to a course: it adds up the sizes of the events, and measures the longest run of the
+// expiration task. wanted works as in [simulateRemote], and may be nil.
 func courseOf(c *sim.RemoteHistory, shape EventShape, until Millis, wanted func(at Millis) bool) *RemoteCourse {
 	out := &RemoteCourse{all: c.Segments, until: until, sum: make([]Bytes, 1, c.Events.Len()+1), at: make([]Millis, 0, c.Events.Len())}
 	out.started = make([]int32, 0, c.Segments.Len())
-	var sizes [4]Bytes
-	for s := range RemoteState(4) {
+	var sizes [DeleteSegmentFinished + 1]Bytes // of an event, by state
+	for s := range DeleteSegmentFinished + 1 {
 		sizes[s] = shape.Batch(s)
 	}
-	deleting := Never
+	deleting := Never // when the current run of the expiration task began to delete
 	for i := range c.Events.Len() {
 		if (i+1)%chunked.Length == 0 && wanted != nil && !wanted(until) {
-			return nil
+			return nil // cancelled
 		}
 		e := c.Events.At(i)
 		out.at = append(out.at, e.At)
@@ -229,7 +230,7 @@ func courseOf(c *sim.RemoteHistory, shape EventShape, until Millis, wanted func(
 		case e.State == DeleteSegmentFinished:
 			out.runs = max(out.runs, e.At-deleting)
 			if !c.GoesOn(i) {
-				deleting = Never
+				deleting = Never // the run has ended
 			}
 		}
 	}
@@ -392,9 +393,10 @@ func (m *metadataLog) nextLoss() Millis {
 	switch {
 	case limit < 0:
 	case alone && limit > 0:
-		// Retention by size deletes the segment only after it has rolled.
+		// Retention by size deletes the segment only after it has rolled, which it does up to one event before it is full.
+		const largestEvent = 8192 // an upper bound
 		next = min(next, max(intmath.Add(m.firstOf(oldest)+1, m.config.Log.MaxSegmentMs()), 0),
-			m.bytesAt(m.config.Log.SegmentBytes-oldest.bytes-8192))
+			m.bytesAt(m.config.Log.SegmentBytes-oldest.bytes-largestEvent))
 	default:
 		next = min(next, m.bytesAt(intmath.Add(limit, max(oldest.bytes, 1))-m.total))
 	}
@@ -459,12 +461,14 @@ func (m *metadataLog) advance(t Millis) {
 // true if an event did not fit.
 func (m *metadataLog) fill(g *metadataSegment, t Millis) (full bool) {
 	room := m.config.Log.SegmentBytes - g.bytes
+	// sum returns the size of the events before t that are not appended yet.
 	sum := func(t Millis) (n Bytes) {
 		for i, c := range m.streams {
 			n += c.sum[c.from(m.pos[i], t)] - c.sum[m.pos[i]]
 		}
 		return n
 	}
+	// Find the latest time before which all events fit, and append those in bulk.
 	fit := t
 	if sum(t) > room {
 		low, high := Millis(0), t // invariant: sum(low) fits
@@ -482,7 +486,7 @@ func (m *metadataLog) fill(g *metadataSegment, t Millis) (full bool) {
 		m.take(g, i, end)
 	}
 	if fit == t {
-		return false
+		return false // all of them fit
 	}
 	for i, c := range m.streams { // append the events of the millisecond that overflows one by one
 		for m.pos[i] < len(c.at) && c.at[m.pos[i]] == fit {

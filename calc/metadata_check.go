@@ -124,7 +124,7 @@ func (c MetadataCheck) Run(progress Progress) (MetadataFinding, error) {
 	}
 	topics, err := c.simulate(progress)
 	if err != nil || topics == nil {
-		return f, err
+		return f, err // Kafka itself failed, or progress cancelled the run
 	}
 	r := riskRun{check: &c, finding: &f, topics: topics}
 	for i := range c.topics {
@@ -137,14 +137,15 @@ func (c MetadataCheck) Run(progress Progress) (MetadataFinding, error) {
 	f.Least = c.least(topics)
 	r.run(progress)
 	r.example()
-	f.Covered = f.Retention < 0 || f.Least.OK && f.Retention >= f.Least.Time
-	f.Covered = f.Covered && c.config.Log.RetentionBytes < 0
+	timeCovers := f.Retention < 0 || (f.Least.OK && f.Retention >= f.Least.Time)
+	f.Covered = timeCovers && c.config.Log.RetentionBytes < 0
 	if slices.ContainsFunc(f.Traps, func(t Trap) bool { return t.Kind == TrapCompacted }) {
 		f.Config.Log.Compact = true
-		f.From, f.Covered = 0, false // the log cleaner deletes the stored events, which have no key
+		f.From = 0 // the log cleaner deletes the stored events, which have no key
+		f.Covered = false
 	}
 	switch {
-	case f.From != Never:
+	case f.From != Never: // some segment outlives its metadata
 		f.Verdict = VerdictAtRisk
 	case f.Retention < 0 && c.config.Log.RetentionBytes < 0:
 		f.Verdict = VerdictUnbounded
@@ -153,7 +154,7 @@ func (c MetadataCheck) Run(progress Progress) (MetadataFinding, error) {
 }
 
 // simulate returns the remote history of each topic. Topics that differ only in name and partition count are simulated
-// once.
+// once. It is the first half of a check, so it reports a progress of 0 to 500. If progress cancels it, it returns nil.
 func (c *MetadataCheck) simulate(progress Progress) ([]*RemoteCourse, error) {
 	type played struct {
 		course *RemoteCourse
@@ -176,7 +177,7 @@ func (c *MetadataCheck) simulate(progress Progress) ([]*RemoteCourse, error) {
 			p = played{course, shape}
 			known[t.same] = p
 		}
-		all[i] = p.course.reshaped(p.shape, shape)
+		all[i] = p.course.reshaped(p.shape, shape) // the events contain the topic's name, so their sizes may differ
 		if progress != nil && !progress(int64(i+1)*500/int64(len(c.topics))) {
 			return nil, nil
 		}
@@ -210,13 +211,18 @@ type member struct {
 	partition int64
 }
 
+// run simulates each partition of the metadata topic with the events of its tiered partitions, and completes the finding with
+// the segments at risk and the topic's size. It is the second half of a check, so it reports a progress of 500 to 1000.
 func (r *riskRun) run(progress Progress) {
 	c, f := r.check, r.finding
 	n := curvePoints + 1
-	r.live, r.advised, r.segments, r.stored = make([]Bytes, n), make([]Bytes, n), make([]int64, n+1), make([]Bytes, n+1)
+	r.live, r.advised = make([]Bytes, n), make([]Bytes, n)
+	r.segments, r.stored = make([]int64, n+1), make([]Bytes, n+1) // a window can end after the last sample
 	for i := range n {
 		r.samples = append(r.samples, Millis(intmath.MulDiv(int64(c.horizon), int64(i), curvePoints)))
 	}
+
+	// Kafka hashes each tiered partition to one metadata partition.
 	members := make([][]member, c.config.Partitions)
 	for i := range c.topics {
 		t := &c.topics[i]
@@ -239,10 +245,12 @@ func (r *riskRun) run(progress Progress) {
 			r.partition(int64(p), in, streams, wanted)
 		}
 		if !wanted() {
-			return
+			return // cancelled
 		}
 	}
 	r.close()
+
+	// The sizes so far are those of one replica.
 	all := func(b Bytes) Bytes { return Bytes(intmath.MulDiv(int64(b), c.config.Replicas, 1)) }
 	disk := func(retention Millis, live []Bytes) MetadataDisk {
 		d := MetadataDisk{Retention: retention, Total: all(slices.Max(live))}
@@ -251,28 +259,31 @@ func (r *riskRun) run(progress Progress) {
 	}
 	f.Disk = disk(f.Retention, r.live)
 	f.Advised = disk(f.Least.Advised, r.advised)
-	f.Default = disk(Unlimited, []Bytes{bytes})
+	f.Default = disk(Unlimited, []Bytes{bytes}) // every event stays
 	const year = 365 * Day
 	f.Events = intmath.MulDiv(events, int64(year), int64(c.horizon))
 	f.PerYear = all(Bytes(intmath.MulDiv(int64(bytes), int64(year), int64(c.horizon))))
 }
 
-// partition simulates a partition of the metadata topic.
+// partition simulates a partition of the metadata topic. With the current retention it finds the segments at risk, and with
+// the advised retention only the size. streams has the events of each member in the list in.
 func (r *riskRun) partition(number int64, in []member, streams []*RemoteCourse, wanted func() bool) {
 	c := r.check
 	m := metadataLog{
 		config: c.config, streams: streams, until: c.horizon, samples: r.samples, wanted: wanted,
 		sample: func(i int, live Bytes) { r.live[i] += live },
 	}
+	// When a metadata segment is deleted, judge each remote segment whose COPY_SEGMENT_STARTED event it held.
 	m.gone = func(g *metadataSegment, from []int32) {
 		for i, course := range streams {
 			first, _ := slices.BinarySearch(course.started, from[i])
 			for s := first; s < len(course.started) && course.started[s] < g.ends[i]; s++ {
 				switch u := course.all.At(s); {
-				case u.Failed:
-				case u.Deleted > g.lost:
+				case u.Failed: // it stored nothing that could be orphaned
+				case u.Deleted > g.lost: // it outlives its metadata
 					r.risk(number, in[i], u, g)
 				case r.closest.Topic == "" || g.lost-u.Deleted < r.closest.Lost-r.closest.Deleted:
+					// It is safe, by the smallest margin so far.
 					r.closest = r.window(number, in[i], u, g)
 				}
 			}
@@ -301,7 +312,8 @@ func (r *riskRun) risk(number int64, m member, u *RemoteSegment, g *metadataSegm
 		t.First = r.window(number, m, u, g)
 	}
 	if m == (member{}) {
-		if f.Short = len(f.Windows) >= mostWindows; !f.Short {
+		f.Short = len(f.Windows) >= mostWindows
+		if !f.Short {
 			f.Windows = append(f.Windows, r.window(number, m, u, g))
 		}
 	}
@@ -326,24 +338,28 @@ func (r *riskRun) window(number int64, m member, u *RemoteSegment, g *metadataSe
 	}
 }
 
-// example chooses the segment of [MetadataFinding.Lives].
+// example chooses the segment of [MetadataFinding.Lives]. It takes the first of three choices that exists.
 func (r *riskRun) example() {
 	f := r.finding
+	// The first segment that can be orphaned.
 	for i := range f.Topics {
 		if t := &f.Topics[i]; t.AtRisk() && t.First.Lost == f.From {
 			f.Example = t.First
 			return
 		}
 	}
-	if f.Example = r.closest; f.Example.Topic != "" {
+	// The safe segment with the smallest margin.
+	f.Example = r.closest
+	if f.Example.Topic != "" {
 		return
 	}
+	// No metadata of an upload was deleted. Take the first deleted segment, or else the first uploaded one.
 	none := metadataSegment{last: Never, lost: Never}
 	for i, course := range r.topics {
 		t := &r.check.topics[i]
 		for s := range course.all.Len() {
 			u := course.all.At(s)
-			if u.Failed || f.Example.Topic != "" && u.Deleted == Never {
+			if u.Failed || (f.Example.Topic != "" && u.Deleted == Never) {
 				continue
 			}
 			f.Example = r.window(MetadataPartition(t.ID, 0, r.check.config.Partitions), member{i, 0}, u, &none)
@@ -358,8 +374,9 @@ func (r *riskRun) example() {
 func (r *riskRun) close() {
 	f := r.finding
 	if f.Least.Advised == f.Retention && f.Config.Log.RetentionBytes < 0 {
-		copy(r.advised, r.live)
+		copy(r.advised, r.live) // the advised retention is the current one, so it was not simulated again
 	}
+	// segments and stored hold the changes at each sample, so their running sums are the curve.
 	var d Dangling
 	for i, at := range r.samples {
 		d.At = at
@@ -367,7 +384,7 @@ func (r *riskRun) close() {
 		d.Stored += r.stored[i]
 		d.Cost = r.check.cost(d.Stored)
 		f.Curve = append(f.Curve, d)
-		if !f.Chosen && (f.Restart.At == Never || d.Stored > f.Restart.Stored) {
+		if !f.Chosen && (f.Restart.At == Never || d.Stored > f.Restart.Stored) { // the worst restart orphans the most bytes
 			f.Restart = d
 		}
 	}
@@ -411,12 +428,17 @@ type TimeTerm struct {
 // s + retention.ms + the time that the deletion takes.
 func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 	l := LeastRetention{OK: true}
-	var longest, ahead, beat, runs Millis
-	name := ""
+	var (
+		name           string // of the topic whose segments stay longest
+		longest, ahead Millis // its retention, and how far its timestamps can be in the future
+		interval, runs Millis // the longest interval and the longest run of an expiration task
+	)
 	for i := range c.topics {
 		t := &c.topics[i]
 		s := &t.Scenario
-		kept, off := s.log.RetentionMs, t.ahead()
+		// A topic counts with the longest retention that it has at any time.
+		kept := s.log.RetentionMs
+		off := t.ahead()
 		for _, step := range s.steps {
 			if do, ok := step.Do.(Configure); ok && kept >= 0 {
 				kept = max(kept, do.Log.RetentionMs)
@@ -425,13 +447,13 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 				}
 			}
 		}
-		if kept < 0 && l.OK {
+		if kept < 0 && l.OK { // here and below, the first reason is the one that is reported
 			l.OK, l.Why = false, t.Name+" has unlimited retention (retention.ms=-1)"
 		}
 		if name == "" || intmath.Add(kept, off) > intmath.Add(longest, ahead) {
 			longest, ahead, name = kept, off, t.Name
 		}
-		beat = max(beat, s.remote.TaskInterval)
+		interval = max(interval, s.remote.TaskInterval)
 		runs = max(runs, topics[i].runs)
 		for _, o := range s.Outages() {
 			if o.To == Never && l.OK {
@@ -445,8 +467,8 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 	l.Terms = []TimeTerm{
 		{"longest topic retention", max(longest, 0), "a segment of " + name + " is retained until its newest record reaches this age", []string{"retention.ms"}},
 		{"future timestamps", ahead, "a timestamp can be this far in the future, and retention counts from the timestamp", []string{"message.timestamp.after.max.ms"}},
-		{"expiration task interval", beat, "an expired segment waits for the next run of the task", []string{"remote.log.manager.task.interval.ms"}},
-		{"deletion and a retry", intmath.Add(intmath.Add(runs, runs), beat), "allows for a run in progress, the deletion itself and one retry", []string{"remote.delete.latency"}},
+		{"expiration task interval", interval, "an expired segment waits for the next run of the task", []string{"remote.log.manager.task.interval.ms"}},
+		{"deletion and a retry", intmath.Add(intmath.Add(runs, runs), interval), "allows for a run in progress, the deletion itself and one retry", []string{"remote.delete.latency"}},
 		{"remote storage outage", c.outage, "no segment is deleted during an outage", []string{"remote.outage.tolerated"}},
 		{"clock skew", c.skew, "different brokers delete the metadata and the segment", []string{"clock.skew"}},
 	}
@@ -460,7 +482,7 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 		l.Time = intmath.Add(l.Time, t.Time)
 	}
 	l.Advised = l.Time
-	if l.Time > math.MaxInt64-2*Day && l.OK {
+	if l.Time > math.MaxInt64-2*Day && l.OK { // the advice adds a day, and rounds up to a whole one
 		l.OK, l.Why = false, "the sum exceeds the maximum of retention.ms"
 	}
 	if !l.OK {

@@ -84,15 +84,19 @@ func NewMetadataCheckWith(topics []TopicInput, own []Pair, wanted func() bool) (
 	}
 	c := MetadataCheck{}
 	var problems []error
+	// The settings of the whole check are those of the first topic.
 	first := newResolver(topics[0].Input, every)
-	c.restart, c.price = Millis(first.number("restart.all")), first.number("remote.price")
-	c.outage, c.skew = Millis(first.number("remote.outage.tolerated")), Millis(first.number("clock.skew"))
+	c.restart = Millis(first.number("restart.all"))
+	c.price = first.number("remote.price")
+	c.outage = Millis(first.number("remote.outage.tolerated"))
+	c.skew = Millis(first.number("clock.skew"))
 	c.brokers = first.number("brokers")
 	config, wrong := metadataConfig(first, own)
 	problems = append(problems, wrong...)
 	c.config = config
 	var given bool
 	c.horizon, given = c.chooseHorizon(topics, first)
+	// A default horizon is halved until the topics have few enough events. Only the problems at the final one count.
 	for {
 		found, partitions, events := c.checkTopics(topics, wanted)
 		if given || c.horizon < leastSpan || events <= fewEvents {
@@ -122,7 +126,7 @@ const (
 // checkTopics validates the topics for the check's horizon. events estimates the total events of their simulations.
 func (c *MetadataCheck) checkTopics(topics []TopicInput, wanted func() bool) (problems []error, partitions, events int64) {
 	c.topics = nil
-	counted := map[string]bool{}
+	counted := map[string]bool{} // topics with the same history are simulated once, and so counted once
 	seen := map[string]bool{}
 	for i := range topics {
 		if !wanted() {
@@ -131,9 +135,10 @@ func (c *MetadataCheck) checkTopics(topics []TopicInput, wanted func() bool) (pr
 		t, err := c.topic(topics[i])
 		for _, p := range Problems(err) {
 			if p.HorizonTooLong {
-				events = intmath.Add(events, fewEvents+1)
+				events = intmath.Add(events, fewEvents+1) // this makes the caller try a shorter horizon
 			}
 			if len(topics) > 1 {
+				// The error names its topic, as in orders:retention.ms.
 				e := *p
 				e.Key = t.Name + ":" + e.Key
 				p = &e
@@ -156,7 +161,7 @@ func (c *MetadataCheck) checkTopics(topics []TopicInput, wanted func() bool) (pr
 	return problems, partitions, events
 }
 
-// topic validates one topic.
+// topic validates one topic, and resolves its scenario for the check's horizon.
 func (c *MetadataCheck) topic(given TopicInput) (TieredTopic, error) {
 	in := given.Input
 	t := TieredTopic{Name: given.Name}
@@ -170,7 +175,7 @@ func (c *MetadataCheck) topic(given TopicInput) (TieredTopic, error) {
 	if text == "" {
 		text = in.Get("topic.id")
 	}
-	t.ID = TopicIDOf(t.Name)
+	t.ID = TopicIDOf(t.Name) // a stand-in, unless the real ID is given; it selects the metadata partitions
 	if text != "" {
 		if err := topicID(text); err != nil {
 			return t, err.At("topic.id", text)
@@ -180,6 +185,7 @@ func (c *MetadataCheck) topic(given TopicInput) (TieredTopic, error) {
 	if on, _ := parseFlag(in.Get("remote.storage.enable")); !on {
 		return t, bad("", "the topic is not tiered, so it has no remote log metadata").WithHint("set remote.storage.enable=true").At("remote.storage.enable", in.Get("remote.storage.enable"))
 	}
+	// Topics with equal texts here have the same remote history, and share one simulation.
 	var same strings.Builder
 	for key, value := range in.Changed() {
 		if !notOfCourse[key] {
@@ -212,15 +218,17 @@ func validateTieredName(name string) *FieldError {
 // with which the brokers' plugin creates it, then the broker defaults.
 func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error) {
 	c = MetadataConfig{Partitions: r.number(metadataPartitions), Replicas: r.number(metadataReplicas), Broker: r.broker(), Version: r.version}
+	// Of the tiered topic's input, only the broker defaults and the version apply to the metadata topic.
 	var in Input
 	for _, g := range r.in.given {
 		if s := slots[g.slot]; s.synonym >= 0 || s.key == "kafka.version" {
 			_ = in.Set(s.key, g.text)
 		}
 	}
+	// The plugin creates the topic with these two overrides.
 	_ = in.Set("cleanup.policy", "delete")
 	_ = in.Set("retention.ms", strconv.FormatInt(r.number(metadataRetention), 10))
-	itself := map[string]bool{}
+	itself := map[string]bool{} // the keys that own sets
 	for _, p := range own {
 		switch {
 		case p.Key == "partitions":
@@ -228,6 +236,7 @@ func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error
 		case p.Key == "replication.factor":
 			problems = append(problems, parseOwnCount(&c.Replicas, metadataReplicas, p)...)
 		case topicKey(p.Key) == nil && p.Key != "remote.storage.enable" && p.Key != "cleanup.policy":
+			// The topic is simulated as an untiered log with retention. findTraps reports a cleanup.policy with compact.
 			itself[p.Key] = true
 			_ = in.Set(p.Key, p.Value) // the resolver reports invalid values
 		}
@@ -236,7 +245,7 @@ func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error
 	c.Log = m.log()
 	c.Log.RemoteStorage = false
 	for _, p := range m.problems {
-		if itself[p.err.Key] {
+		if itself[p.err.Key] { // a wrong broker default is reported with the tiered topic
 			problems = append(problems, ofMetadataTopic(p.err))
 		}
 	}
@@ -347,7 +356,10 @@ type TrapGroup struct {
 // TrapGroups returns the traps grouped by kind, in order of first occurrence.
 func (f *MetadataFinding) TrapGroups() (groups []TrapGroup) {
 	for _, t := range f.Traps {
-		i := slices.IndexFunc(groups, func(g TrapGroup) bool { return g.Kind == t.Kind && g.Key == t.Key && g.Why == t.Why && g.Way == t.Way })
+		i := slices.IndexFunc(groups, func(g TrapGroup) bool {
+			sameCause := g.Kind == t.Kind && g.Key == t.Key
+			return sameCause && g.Why == t.Why && g.Way == t.Way
+		})
 		if i < 0 {
 			i = len(groups)
 			groups = append(groups, TrapGroup{Trap: t})
@@ -373,7 +385,7 @@ func (g *TrapGroup) Where() (some []Pair, more int) {
 // findTraps returns the settings that make a retention unsafe although it looks safe.
 func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 	meta := &c.config.Log
-	finite := meta.RetentionMs >= 0
+	finite := meta.RetentionMs >= 0 // metadata that never expires outlives any segment
 	if meta.RetentionBytes >= 0 {
 		traps = append(traps, Trap{TrapSize, "", "log.retention.bytes", meta.RetentionBytes.Text(),
 			"The metadata topic inherits the broker's size limit. That limit deletes events regardless of retention.ms.",
@@ -392,7 +404,7 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 			traps = append(traps, Trap{kind, t.Name, key, value, why, way})
 		}
 		switch {
-		case s.log.RetentionMs >= 0 || !finite:
+		case s.log.RetentionMs >= 0 || !finite: // the segments expire by time, or the metadata never does
 		case s.log.RetentionBytes < 0:
 			found(TrapForever, "retention.ms", "-1", "The topic's remote segments are never deleted, but their metadata expires.",
 				"Set retention.ms=-1 on the metadata topic, or set a retention time on this topic.")
@@ -401,13 +413,14 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 				"The age of the remote segments depends on the throughput. If writes stop, the segments stay forever.",
 				"Set retention.ms=-1 on the metadata topic, or also set retention.ms on this topic.")
 		}
-		kept := s.log.RetentionMs
+		kept := s.log.RetentionMs // before each scheduled change
 		for _, step := range s.steps {
 			do, ok := step.Do.(Configure)
 			if !ok {
 				continue
 			}
-			if finite && kept >= 0 && (do.Log.RetentionMs > kept || do.Log.RetentionMs < 0) {
+			raised := kept >= 0 && (do.Log.RetentionMs > kept || do.Log.RetentionMs < 0)
+			if finite && raised {
 				found(TrapRaised, "steps", step.At.Text()+" retention.ms="+settings[slotRow("retention.ms")].text(int64(do.Log.RetentionMs)),
 					"Segments that are already uploaded are retained longer after this change, but their metadata is not.",
 					"First raise the metadata retention by the same amount. Then wait for the topic's previous retention time.")

@@ -24,27 +24,30 @@ func GivenOutages(steps string) (all []Outage) {
 // remote-up that ended the old outage, or that would shorten the new one, is removed too.
 func WithOutage(steps string, i int, to Outage) string {
 	entries := outageEntries(steps)
-	at, old := -1, Outage{From: Never, To: Never}
+	at := -1 // the entry of outage i
+	old := Outage{From: Never, To: Never}
 	for k, n := range entries.downs() {
 		if k == i {
 			at, old = n, entries.outage(n)
 		}
 	}
 	var parts []string
-	written := outageStep(to)
+	written := outageStep(to) // empty once it has its place
 	for k := range entries {
 		e := &entries[k]
+		endsOld := e.at == old.To
+		shortensNew := e.at > to.From && e.at <= to.To
 		switch {
 		case k == at:
 			parts = append(parts, written)
 			written = ""
-		case e.up && (e.at == old.To || e.at > to.From && e.at <= to.To):
+		case e.up && (endsOld || shortensNew): // left out
 		default:
 			parts = append(parts, e.text)
 		}
 	}
 	if written != "" {
-		parts = append(parts, written)
+		parts = append(parts, written) // it replaces no entry
 	}
 	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "; ")
 }
@@ -80,7 +83,8 @@ func outageEntries(steps string) (all outageText) {
 		}
 		if step, err := parseStep(part); err == nil {
 			if do, ok := step.do.(RemoteStore); ok {
-				e.at, e.lasts, e.down, e.up = step.at, do.Down, do.Down > 0, do.Down == 0
+				e.at, e.lasts = step.at, do.Down
+				e.down, e.up = do.Down > 0, do.Down == 0
 			}
 		}
 		all = append(all, e)

@@ -47,7 +47,8 @@ func parseGrowth(text string) (int64, *FieldError) {
 // plain returns a valid count or percentage as digits, whatever its notation. It returns any other text unchanged.
 func (s slot) plain(text string) string {
 	row := &settings[s.row]
-	if row.Kind != KindCount && row.Kind != KindPercent && row.Kind != KindFraction || strings.Trim(text, "0123456789") == "" {
+	hasNotations := row.Kind == KindCount || row.Kind == KindPercent || row.Kind == KindFraction
+	if !hasNotations || strings.Trim(text, "0123456789") == "" {
 		return text
 	}
 	n, err := s.number(text)

@@ -61,21 +61,24 @@ func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement)
 	own.Profiles = make([]usage.Profile, len(classes))
 	peaks := make([]Peak, len(classes))
 	amount, per := s.work.finalByteRate().Ratio()
-	daily := intmath.MulDiv(amount, int64(Day), int64(max(per, 1)))
+	daily := intmath.MulDiv(amount, int64(Day), int64(max(per, 1))) // bytes that the hottest partition writes in a day
 	wanted := parallel.While(len(classes), func(int) bool { return alive() }, func(alive func() bool) func(int) {
-		var spent *Timeline
+		var spent *Timeline // each worker reuses the memory of its last timeline
 		return func(i int) {
 			t := hottest
 			if scale := classes[i].scale; scale.num != scale.den {
+				// A colder class is the same scenario at a lower throughput.
 				scaled, work := *s, *s.work
 				work.scale(scale)
 				work.setUnit()
-				work.kept, scaled.work = nil, &work
+				work.runCache = nil
+				scaled.work = &work
 				t, _ = sim.SurveyWhile(scaled.Plan(), spent, 0, nil, alive)
 				spent = t
 			}
 			_, high := own.Series(t, s.sparseFiles)
-			own.Profiles[i], peaks[i] = usage.NewProfile(high), t.Peak()
+			own.Profiles[i] = usage.NewProfile(high)
+			peaks[i] = t.Peak()
 			own.Profiles[i].Daily = usage.DailyWrites(Bytes(intmath.MulDiv(daily, classes[i].scale.num, classes[i].scale.den)), t.AtPeak())
 			own.Profiles[i].Cleaning = own.CleaningOf(t, high, s.sparseFiles, s.log, s.cleaner.threads)
 		}
@@ -87,6 +90,7 @@ func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement)
 		m.allPartitions = plusPeak(m.allPartitions, peaks[i], class.partitions)
 	}
 	if site := s.site(); site.Continuer != nil && site.Continuer.Follows(site.Name, len(profiles)) {
+		// A running topic continues from its observed logs, not from empty ones.
 		own.Profiles = s.continued(site, own.Axis, profiles)
 	}
 	overhead := usage.OverheadOf(s.input.Given)
@@ -94,11 +98,13 @@ func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement)
 		own.Profiles[i] = overhead.OnProfile(p)
 	}
 	own.Topics = []usage.Topic{s.topic(profiles)}
-	if m.report = new(usage.Report); s.brokers > 0 || s.disk > 0 {
+	m.report = new(usage.Report)
+	if s.brokers > 0 || s.disk > 0 { // otherwise there is nothing to place the replicas on
 		m.report = s.report(own, s.site(), alive)
 		seekWhile(hottest, alive, func(t *Timeline) { m.disk = s.diskUse(t, m.report) })
 	}
-	m.report.Own, m.report.Measured = own, s.site().Measured
+	m.report.Own = own
+	m.report.Measured = s.site().Measured
 	return m
 }
 
@@ -129,7 +135,8 @@ func (s *Scenario) continued(site *usage.Site, axis usage.Axis, indexes []int) (
 		c.Rate = measured.Over(Bytes(intmath.MulDiv(int64(s.MeanRate()), s.partitions, 1)), Second)
 	}
 	for i := range indexes {
-		indexes[i], profiles = i, append(profiles, site.Continuer.Continue(site.Name, i, c).Profile())
+		indexes[i] = i
+		profiles = append(profiles, site.Continuer.Continue(site.Name, i, c).Profile())
 	}
 	return profiles
 }
@@ -166,7 +173,9 @@ func (s *Scenario) classes() (profiles []int, classes []class) {
 		}
 		k, known := index[share]
 		if !known {
-			k, index[share], classes = len(classes), len(classes), append(classes, class{scale: fraction{share, most}})
+			k = len(classes)
+			index[share] = k
+			classes = append(classes, class{scale: fraction{share, most}})
 		}
 		profiles[i] = k
 		classes[k].partitions++
@@ -187,18 +196,23 @@ func plusPeak(sum, peak Peak, count int64) Peak {
 // report places a workload of one topic on a site. The report is empty if alive returns false.
 func (s *Scenario) report(own *usage.Workload, site *usage.Site, alive func() bool) *usage.Report {
 	topic, others := own.Topics[0], site.Others
-	brokers := cmp.Or(s.brokers, s.replicas)
+	brokers := cmp.Or(s.brokers, s.replicas) // without a count, each broker has one replica of every partition
 	if !usage.Placeable(s.partitions*s.replicas, brokers) {
-		// One broker stands for the fullest, with the most replicas that Kafka's rounds can give it.
-		topic.Profiles, topic.Replication = topic.Profiles[:MostReplicasPerBroker(s.partitions, s.replicas, brokers)], 1
+		// The cluster is too large to place. One broker stands for the fullest, with the most replicas that Kafka's rounds
+		// can give it.
+		topic.Profiles = topic.Profiles[:MostReplicasPerBroker(s.partitions, s.replicas, brokers)]
+		topic.Replication = 1
 		brokers, others = 1, nil
 	}
 	cluster := site.With(int(brokers), s.disk)
 	cluster.Version = s.version
 	site.Assign(&topic, &cluster)
-	all, position := &usage.Workload{Axis: own.Axis, Profiles: own.Profiles, Topics: []usage.Topic{topic}}, 0
+	all := &usage.Workload{Axis: own.Axis, Profiles: own.Profiles, Topics: []usage.Topic{topic}}
+	position := 0
 	if others != nil {
-		all, position = usage.Join(others, all), site.Position
+		// The order of creation affects the placement, so the topic moves from the end to its position among the others.
+		all = usage.Join(others, all)
+		position = site.Position
 		last := len(all.Topics) - 1
 		all.Topics = slices.Insert(all.Topics[:last], position, all.Topics[last])
 	}

@@ -16,7 +16,7 @@ type resolver struct {
 	version  Version
 	problems []problem
 	wrong    []int // slots whose text cannot be read or is out of bounds
-	trial    bool  // nothing will be played
+	trial    bool  // the scenario is only validated, to try a suggested value, and is never simulated
 }
 
 // problem is an error with its place in the table.
@@ -107,7 +107,7 @@ func (s *Setting) unknownIn(v Version) *FieldError {
 	return e
 }
 
-// add notes a problem of a setting; of each the first, of steps all.
+// add records a problem. A setting keeps only its first one, except steps, which keeps all.
 func (r *resolver) add(key, value string, err *FieldError) { r.addProblem(key, value, err, "") }
 
 func (r *resolver) addProblem(key, value string, err *FieldError, otherwise string) {
@@ -118,7 +118,7 @@ func (r *resolver) addProblem(key, value string, err *FieldError, otherwise stri
 	r.problems = append(r.problems, problem{slot, err.At(key, value), otherwise})
 }
 
-// addTo notes a problem of the setting whose text decides over a row: the topic's own, or the broker's.
+// addTo records a problem under the key that supplies a setting's value: the topic's own, or its broker synonym.
 func (r *resolver) addTo(key string, err *FieldError) {
 	from, text := r.source(key)
 	r.add(from, text, err)
@@ -164,19 +164,26 @@ func (r *resolver) settle() {
 	}
 }
 
-// settleOne tries what one problem offers, and what is offered then.
+// settleOne makes sure that the value which a problem suggests is accepted. If that value causes another problem, it follows
+// that problem's suggestion, and so on. If none is accepted, the error keeps only a hint. trials is what remains of maxTrials.
 func (r *resolver) settleOne(p problem, trials *int) {
 	e := p.err
-	first, because, other := e.Nearest, "", ""
+	first := e.Nearest
+	because := "" // why the first suggestion was rejected
+	other := ""   // the second fix, if there is one
 	if p.otherwise != "" {
 		other = "; or " + p.otherwise
 	}
-	for range 6 {
-		if *trials--; *trials < 0 {
+	const longestChain = 6
+	for range longestChain {
+		*trials--
+		if *trials < 0 {
 			break
 		}
 		next := r.tried(e.Key, e.Nearest)
 		if next == nil {
+			// The value is accepted. If it is not the first suggestion, the hint says why, unless the reason is only
+			// the example throughput.
 			if because != "" && r.onlyExampleRefuses(e.Key, first) {
 				e.Hint = "use a value such as " + e.Nearest + other
 			} else if because != "" {
@@ -187,15 +194,18 @@ func (r *resolver) settleOne(p problem, trials *int) {
 		if because == "" {
 			because = next.Problem
 		}
-		e.Hint = p.otherwise // the rest leads to the invalid value
-		if e.Nearest = next.Nearest; e.Nearest == "" {
+		e.Hint = p.otherwise // the rest of the hint leads to the invalid value
+		e.Nearest = next.Nearest
+		if e.Nearest == "" {
 			if e.Hint == "" {
 				e.Hint = next.Hint
 			}
 			break
 		}
 	}
-	if e.Nearest = ""; e.Hint == "" {
+	// No value was accepted, so none is suggested.
+	e.Nearest = ""
+	if e.Hint == "" {
 		row := &settings[slotRow(e.Key)]
 		e.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
 	}
@@ -225,9 +235,9 @@ func (r *resolver) tried(key, text string) *FieldError {
 	}
 	other := later.problems[0].err
 	if _, given := r.in.Given(other.Key); given {
-		return nil // a mistake of its own
+		return nil // the other setting is wrong by itself
 	}
-	return &FieldError{Problem: "is too large for " + other.Key} // nothing that would do is known
+	return &FieldError{Problem: "is too large for " + other.Key} // no valid value is known
 }
 
 // source returns the key that determines a setting, and its text: the setting itself, its first synonym that is set, or
@@ -358,7 +368,8 @@ var logKeys = [...]string{
 	"remote.copy.lag.bytes", "min.compaction.lag.ms", "delete.retention.ms", "min.cleanable.dirty.ratio",
 }
 
-// log is the log's configuration.
+// log returns the log's configuration. It converts each setting from the user's notation, such as 7d, to Kafka's, which
+// [LogConfig.Set] parses.
 func (r *resolver) log() LogConfig {
 	c := DefaultLogConfig()
 	for _, key := range logKeys {
@@ -382,13 +393,15 @@ func (r *resolver) log() LogConfig {
 		}
 	}
 	if c.RetentionBytes < 0 {
-		c.RetentionBytes = Unlimited
+		c.RetentionBytes = Unlimited // Kafka accepts any negative number for it
 	}
 	if r.given("internal.segment.bytes") && r.sound("internal.segment.bytes") {
-		c.SegmentBytes = Bytes(r.number("internal.segment.bytes"))
+		c.SegmentBytes = Bytes(r.number("internal.segment.bytes")) // it overrides segment.bytes
 	}
 	if r.version < V4_0 {
-		// Kafka: LogConfig.getMessageTimestampBeforeMaxMs of 3.6 to 3.9: the old setting counts where the new has its default.
+		// The old setting applies where a new one has its default.
+		//
+		// Kafka: LogConfig.getMessageTimestampBeforeMaxMs of 3.6 to 3.9.
 		difference := Millis(r.number("message.timestamp.difference.max.ms"))
 		if c.TimestampBeforeMax == Never {
 			c.TimestampBeforeMax = difference
@@ -475,7 +488,9 @@ func (s *Scenario) whyUnused(key string) string {
 	case "compression.ratio":
 		// On a compacted topic, the ratio also sets the size of the record that each key keeps.
 		compressed, plain := s.work.batching.ratio.Terms()
-		if compressed != plain && !s.work.records && !s.work.kind().Zero() && (!s.cleaner.used || s.cleaner.Keys == 0) {
+		inBytes := !s.work.records && !s.work.kind().Zero()
+		sizesKeys := s.cleaner.used && s.cleaner.Keys != 0
+		if compressed != plain && inBytes && !sizesKeys {
 			return "a throughput in bytes is already compressed, so the ratio only changes the batches; " +
 				"specify records per second, or divide the rate"
 		}

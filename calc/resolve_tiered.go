@@ -23,8 +23,9 @@ func (in Input) impliedRetention(key string) (text string, ok bool) {
 	standard, _ := slots[slotOf[key]].number(row.Default)
 	local, err := slots[slotOf["local."+key]].number(in.Get("local." + key))
 	lag, _ := slots[slotOf["remote.copy.lag."+measure]].number(in.Get("remote.copy.lag." + measure))
+	invalid := err != nil || local < -2
 	switch {
-	case !tiered || err != nil || local < -2 || local == standard:
+	case !tiered || invalid || local == standard:
 	case local == -2:
 		return row.text(lag), standard >= 0 && lag > standard
 	case copyDisabled, standard >= 0 && (local == Unlimited || local > standard):
@@ -33,11 +34,11 @@ func (in Input) impliedRetention(key string) (text string, ok bool) {
 	return "", false
 }
 
-// remoteHalf says how remote storage is simulated: where the log is tiered at any time, unless the steps themselves say what
-// is copied.
+// remoteHalf validates the settings of remote storage, and sets s.remote if it is simulated. It is if the log is tiered at
+// any time, unless the steps copied-to or copy-every state what is uploaded.
 func (r *resolver) remoteHalf(s *Scenario) {
 	tiered := s.tieredEver()
-	var alone []stepText // steps that make sense with a remote half only
+	var alone []stepText // outages and held last stable offsets, which need simulated remote storage
 	byHand := slices.ContainsFunc(r.stepTexts(), func(t stepText) bool {
 		switch t.do.(type) {
 		case RemoteStore, LastStable:
@@ -134,7 +135,7 @@ func (s *Scenario) remoteLoad(c *LogConfig, segments int64) []eventShare {
 	}
 	_, lag := c.CopyLag()
 	if lag > 0 && c.CopyLagMs != 0 {
-		down = s.horizon // every beat looks whether enough has come
+		down = s.horizon // every run of the copy task checks whether enough bytes have been written
 	}
 	const perBeat = 4
 	interval := int64(s.remote.TaskInterval)

@@ -17,7 +17,10 @@ func (in Input) keysPerPartition() (text string, ok bool) {
 	}
 	keys, keysErr := parseCount(total)
 	partitions, partitionsErr := parseCount(in.Get("partitions"))
-	if keysErr != nil || partitionsErr != nil || keys < 1 || partitions < 1 {
+	if keysErr != nil || partitionsErr != nil {
+		return "", false
+	}
+	if keys < 1 || partitions < 1 {
 		return "", false
 	}
 	return strconv.FormatInt(intmath.MulDivUp(keys, 1, partitions), 10), true
@@ -46,8 +49,8 @@ const maxPeakFactor = 1_000_000
 // dailyPeak turns topic.peak into a daily pattern, so that it grows with the throughput. The peak starts each day, so the peaks
 // of all topics coincide. A peak that is not above the throughput has no effect.
 func (r *resolver) dailyPeak(s *Scenario, w *workload) {
-	const whole = 10_000
-	peak := r.rate("topic.peak").Scaled(s.hottest.num, s.hottest.den*s.partitions)
+	const whole = 10_000                                                           // the weight 100 %
+	peak := r.rate("topic.peak").Scaled(s.hottest.num, s.hottest.den*s.partitions) // of the simulated partition
 	if peak.Zero() || !r.in.HasThroughput() {
 		return
 	}
@@ -56,15 +59,19 @@ func (r *resolver) dailyPeak(s *Scenario, w *workload) {
 		return
 	}
 	if kind := w.kind(); !kind.Zero() {
-		peak = w.batching.counting(peak, kind.Records())
+		peak = w.batching.counting(peak, kind.Records()) // both must count bytes, or both records
 	}
+	// The day gets two weights: one for the peak, and one for the other hours.
 	switch {
 	case w.rate.Zero():
-		w.rate, w.daily = peak, []int64{whole, 0}
+		// The topic is written only during the peak.
+		w.rate = peak
+		w.daily = []int64{whole, 0}
 	case peak.Above(w.rate.Scaled(maxPeakFactor, 1)):
 		r.addTo("topic.peak", bad("", "is more than a million times the throughput").WithHint("check both units, or set topic.produce=0"))
 		return
 	case peak.Above(w.rate):
+		// A peak of 30 MB/s on a throughput of 10 MB/s gives 300 % and 100 %.
 		factor := peak.Scaled(int64(w.rate.Per()), w.rate.Amount())
 		w.daily = []int64{intmath.MulDivUp(factor.Amount(), whole, int64(factor.Per())), whole}
 	default:
@@ -72,9 +79,10 @@ func (r *resolver) dailyPeak(s *Scenario, w *workload) {
 	}
 	w.peakTime = Millis(r.number("topic.peak.hours"))
 	if r.flag("topic.peak.included") {
+		// The throughput is the average of the whole day, so the other hours are below it.
 		w.daily[1] = usage.OffPeak(w.daily[1], w.daily[0], w.peakTime)
 	}
-	r.checkTraffic(w)
+	r.checkTraffic(w) // the peak may exceed a limit
 }
 
 // counting returns the throughput of a partition in records, or else in bytes on disk.

@@ -9,7 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
-// workload is the traffic.
+// workload resolves the traffic of the simulated partition: its throughput over time, its records and their batches.
 func (r *resolver) workload(s *Scenario) *workload {
 	w := &workload{
 		until: s.horizon, start: Millis(r.number("produce.start")), stop: Millis(r.number("produce.stop")),
@@ -35,6 +35,8 @@ func (r *resolver) workload(s *Scenario) *workload {
 		tombstones: r.number("record.tombstones"), poisson: r.word("producer.arrivals") == "poisson", transaction: Millis(r.number("transaction.interval.ms")),
 	}
 	if w.batching.shape.Key == Null && !s.log.Compact && s.shares == nil {
+		// Records without a key go to one partition at a time, so batches fill at the throughput of the whole topic. A
+		// compacted topic and a skew both imply keys.
 		w.batching.sticky = s.partitions
 	}
 	if w.batching.transaction > 0 {
@@ -44,7 +46,7 @@ func (r *resolver) workload(s *Scenario) *workload {
 		}
 		w.idempotent = true // a transactional.id implies idempotence, also before Kafka 3.0
 	}
-	w.scale(s.hottest)
+	w.scale(s.hottest) // with a skew, the hottest partition is simulated
 	w.stamp = r.timestamp(s)
 	if n := r.number("fetch.batches"); w.follower {
 		w.perCall = n
@@ -53,7 +55,7 @@ func (r *resolver) workload(s *Scenario) *workload {
 	}
 	r.checkTraffic(w)
 	if !r.soundGroups(Traffic, Records) {
-		return w
+		return w // the rest calculates with these settings, so they must be valid
 	}
 	w.batching.fill()
 	r.dailyPeak(s, w)
@@ -75,7 +77,7 @@ func (r *resolver) averageRate(s *Scenario) Rate {
 	return r.rate("topic.produce").Scaled(1, s.partitions)
 }
 
-// kind is a rate of the producers that is not nothing, if there is one.
+// kind returns a non-zero rate of the producers, if there is one. It shows whether the traffic counts bytes or records.
 func (w *workload) kind() Rate {
 	switch {
 	case len(w.series) > 0 && !seriesKind(w.series).Zero():
@@ -101,9 +103,9 @@ func (r *resolver) timestamp(s *Scenario) Timestamp {
 	return Timestamp{Kind: AppendTimestamp, Shift: shift}
 }
 
-// checkTraffic finds what is wrong between settings of the traffic.
+// checkTraffic reports traffic settings that contradict each other, or that together exceed a limit.
 func (r *resolver) checkTraffic(w *workload) {
-	kind := w.rate
+	kind := w.rate // shows whether the traffic counts bytes or records
 	from := "produce"
 	if len(w.series) > 0 {
 		kind, from = seriesKind(w.series), "produce.series"
@@ -162,7 +164,7 @@ func (r *resolver) fillBacklog(w *workload) {
 	call := int64(b.bytes) * w.perCall
 	b.calls = intmath.MulDivUp(size, 1, call)
 	amount, per := rate.Ratio()
-	took := call // what a call takes in the rate's kind
+	took := call // size of a call in the rate's unit: bytes or records
 	if rate.Records() {
 		took = b.records * w.perCall
 	}
@@ -192,7 +194,8 @@ func topicKey(key string) *FieldError {
 	return nil
 }
 
-// steps is what happens meanwhile, and the copying of tiered storage.
+// steps returns the scheduled changes as steps of the simulation. It adds a step wherever the uploads of a tiered log start
+// or stop.
 func (r *resolver) steps(s *Scenario) []Step {
 	texts := r.stepTexts()
 	var steps []Step
@@ -201,17 +204,18 @@ func (r *resolver) steps(s *Scenario) []Step {
 	if tiered {
 		steps = append(steps, Step{At: 0, Do: CopyEvery{Period: period}})
 	}
-	now, previous := r.in, s.log
+	now := r.in // the input with all changes so far
+	previous := s.log
 	for _, t := range texts {
 		switch {
-		case t.record:
+		case t.record: // one record with a timestamp of its own
 			run := s.work.calls(1, batch{records: 1, bytes: s.work.batching.size(1)})
 			run.Batches = 1
 			run.Timestamp = Timestamp{Kind: AppendTimestamp, Shift: t.shift}
 			steps = append(steps, Step{At: t.at, Do: run})
-		case t.do != nil:
+		case t.do != nil: // an action, such as a restart
 			steps = append(steps, Step{At: t.at, Do: t.do})
-		default:
+		default: // a change of settings, which is validated like the initial ones
 			before := now
 			for _, p := range t.sets {
 				if err := topicKey(p.Key); err != nil {
@@ -226,15 +230,16 @@ func (r *resolver) steps(s *Scenario) []Step {
 			later.validateChange(&previous, &c)
 			previous = c
 			for _, p := range later.problems {
+				// A problem that the initial settings have already is not the step's.
 				if !slices.ContainsFunc(r.problems, func(q problem) bool { return q.slot == p.slot }) {
 					r.inStep(t, p.err)
-					now = before
+					now = before // later steps must not report it again
 				}
 			}
 			steps = append(steps, Step{At: t.at, Do: Configure{Log: c}})
 			if c.TieredCopy() != tiered {
 				tiered = !tiered
-				every := CopyEvery{}
+				every := CopyEvery{} // a period of 0 stops the uploads
 				if tiered {
 					every.Period = period
 				}
@@ -243,12 +248,12 @@ func (r *resolver) steps(s *Scenario) []Step {
 		}
 	}
 	if r.soundGroups(Traffic, Records, Scenarios) && !r.trial {
-		s.work.kept = &keptRuns{steps: steps}
+		s.work.runCache = &runCache{steps: steps} // the bounds of a valid scenario read its runs many times
 	}
 	return steps
 }
 
-// stepTexts is the steps that can be read; the others are problems already.
+// stepTexts returns the steps that can be parsed. The others have been reported already.
 func (r *resolver) stepTexts() []stepText {
 	_, text := r.source("steps")
 	if len(text) > KindSteps.longest() {

@@ -27,7 +27,7 @@ type Scenario struct {
 	seed        uint64
 	log         LogConfig
 	broker      BrokerConfig
-	remote      *RemoteConfig // nil: the remote half is not played
+	remote      *RemoteConfig // nil if remote storage is not simulated
 	cleaner     cleaner
 	work        *workload
 	steps       []Step // in order of time
@@ -63,12 +63,14 @@ func (r *resolver) scenarioUntil(horizon Millis) Scenario {
 	s := Scenario{input: r.in, version: r.version, horizon: horizon, sparseFiles: r.flag("disk.sparse.files")}
 	s.partitions = r.number("partitions")
 	s.replicas = r.number("replication.factor")
-	if disk := Bytes(r.number("disk")); disk != maxLong {
+	if disk := Bytes(r.number("disk")); disk != maxLong { // maxLong stands for no disk
 		s.disk = disk
 	}
 	s.brokers = r.brokers(&s)
 	s.seed = uint64(r.number("seed"))
-	s.log, s.broker, s.cleaner = r.log(), r.broker(), r.cleaner()
+	s.log = r.log()
+	s.broker = r.broker()
+	s.cleaner = r.cleaner()
 	r.validateLog(&s.log)
 	r.validateBroker()
 	r.skew(&s)
@@ -77,13 +79,14 @@ func (r *resolver) scenarioUntil(horizon Millis) Scenario {
 	s.applyStandIn()
 	r.remoteHalf(&s)
 	r.compaction(&s)
+	// These two checks calculate with other settings. They run only if those are valid, so that one mistake gives one error.
 	if r.soundGroups(Traffic, Records, Segmenting, Timestamps) && r.sound("fetch.batches", "role") {
 		r.checkRefusals(&s)
 		if r.soundGroups(Brokers, Retaining, Tiering, Compacting) && r.sound("horizon", "steps") {
 			s.events = r.checkEvents(&s)
 		}
 	}
-	if h := r.measuredSize(&s); len(r.problems) == 0 {
+	if h := r.measuredSize(&s); len(r.problems) == 0 { // the history is compared with the worst case of a valid scenario
 		r.startFrom(&s, h)
 	}
 	s.notFollowed = r.notFollowed(&s)

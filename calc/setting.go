@@ -147,7 +147,12 @@ func NearestKey(key string) string {
 		}
 	}
 	for _, m := range names.Of(key) {
-		if _, ok := slotOf[m.Key]; ok && m.Text != names.Saved && (misspelled == "" || m.Class != figure.Bytes && m.Class != figure.Time) {
+		_, isSetting := slotOf[m.Key]
+		if !isSetting || m.Text == names.Saved { // a share that compression saves is not the value of compression.ratio
+			continue
+		}
+		isSizeOrTime := m.Class == figure.Bytes || m.Class == figure.Time
+		if misspelled == "" || !isSizeOrTime {
 			return m.Key
 		}
 	}
@@ -168,7 +173,8 @@ func (s Setting) In(v Version) Setting {
 // Known reports whether Kafka has the setting in a version.
 func (s Setting) Known(v Version) bool {
 	backported := slices.ContainsFunc(s.Backported, func(first Version) bool { return v/100 == first/100 && v >= first })
-	return backported || v >= s.Since && (s.Until == 0 || v < s.Until)
+	notRemoved := s.Until == 0 || v < s.Until
+	return backported || (v >= s.Since && notRemoved)
 }
 
 // slot is a key that accepts a value: a setting or one of its synonyms.

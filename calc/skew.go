@@ -38,10 +38,11 @@ func ParseSkew(text string) (Skew, error) {
 	return s, nil
 }
 
+// parseSkew is [ParseSkew] with a typed error. The first word is the kind of skew, and the others are its arguments.
 func parseSkew(text string) (s Skew, err *FieldError) {
 	kind, args := cutDistribution(text)
 	switch {
-	case kind == "even" && len(args) == 0:
+	case kind == "even" && len(args) == 0: // the zero Skew
 	case kind == "zipf":
 		s.Zipf, err = parseZipfExponent(text, args)
 	case kind == "weights" && len(args) > 0:
@@ -55,7 +56,7 @@ func parseSkew(text string) (s Skew, err *FieldError) {
 		}
 	case kind == "keys" && len(args) > 0:
 		for _, word := range args {
-			colon := strings.LastIndexByte(word, ':')
+			colon := strings.LastIndexByte(word, ':') // a key may contain colons itself
 			weight, ok := parseSkewWeight(word[colon+1:])
 			if !ok || colon < 1 {
 				return Skew{}, bad(text, fmt.Sprintf("has the invalid entry %s", textfmt.Shown(word))).WithHint("use a key and its weight, such as a:5")
@@ -107,15 +108,17 @@ func (s Skew) Shares(partitions int) (weights []int64, sum int64, err error) {
 	case s.Weights != nil:
 		weights = slices.Clone(s.Weights)
 	case s.Keys != nil:
+		// Several keys can hash to one partition, and other partitions get none.
 		weights = make([]int64, partitions)
 		for _, key := range s.Keys {
 			weights[partitionOf(key.Text, partitions)] += key.Weight
 		}
-	default:
+	default: // even
 		weights = slices.Repeat([]int64{1}, partitions)
 	}
 	for _, w := range weights {
-		if sum += w; sum > 1<<31 {
+		sum += w
+		if sum > 1<<31 { // the limit keeps the partitions' rates exact
 			return nil, 0, bad("", "has weights that add up to more than 2^31").WithHint("use smaller weights")
 		}
 	}
@@ -129,10 +132,11 @@ func (s Skew) Shares(partitions int) (weights []int64, sum int64, err error) {
 // exponent in hundredths.
 func parseKeyDistribution(text string) (name string, exponent int64, err *FieldError) {
 	name, args := cutDistribution(text)
+	isPlain := name == "uniform" || name == "cycle" || name == "unique"
 	switch {
 	case name == "zipf":
 		exponent, err = parseZipfExponent(text, args)
-	case len(args) > 0 || name != "uniform" && name != "cycle" && name != "unique":
+	case len(args) > 0 || !isPlain:
 		err = bad(text, "is not a key distribution").WithHint("use uniform, zipf, zipf 1.2, cycle or unique")
 	}
 	return name, exponent, err

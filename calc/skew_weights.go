@@ -52,10 +52,11 @@ func zipfWeights(n int, s int64) []int64 {
 	return weights
 }
 
-// inversePower is 2^62 / i^(s/100), from a logarithm with 40 binary places; whole numbers only, so that it is the same on
-// every platform.
+// inversePower returns 2^62 / i^(s/100), and at least 1. It calculates 2^(62 − log2(i)·s/100) in fixed point, with whole
+// numbers only, so that the result is the same on every platform.
 func inversePower(i, s uint64) uint64 {
-	// log2 of i, with 40 places.
+	// log2 of i, with 40 binary places. Squaring x doubles its logarithm, so each square yields the next place: 1 if the
+	// square is at least 2, which is then halved.
 	whole := uint64(bits.Len64(i) - 1)
 	x := i << (62 - whole) // 1 ≤ x < 2, with 62 places
 	var frac uint64
@@ -71,9 +72,9 @@ func inversePower(i, s uint64) uint64 {
 	exponent := (whole<<40 | frac) * s / 100 // fits: 20·2^40·1000
 	shift, places := exponent>>40, exponent&(1<<40-1)
 	if shift > 61 {
-		return 1
+		return 1 // the result would be below 1
 	}
-	// 2^62 / 2^places by square roots of two, one a place.
+	// Divide 2^62 by 2 to the power of the fraction: by √2 for its first binary place, by √√2 for the second, and so on.
 	value := uint64(1) << 62
 	for i, root := range rootsOfHalf() {
 		if places&(1<<(39-i)) != 0 {

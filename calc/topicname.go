@@ -2,12 +2,12 @@ package calc
 
 import "strings"
 
-// longestName is the most letters that the name of a topic has.
+// longestName is the maximum length of a topic name.
 //
 // Kafka: Topic.MAX_NAME_LENGTH.
 const longestName = 249
 
-// topicName is what Kafka would say of a topic's name.
+// topicName returns the error for a name that Kafka rejects, or nil.
 //
 // Kafka: Topic.validate.
 func topicName(name string) *FieldError {
@@ -28,7 +28,7 @@ func topicName(name string) *FieldError {
 	return e.WithHint("use the name that kafka-topics.sh --list prints")
 }
 
-// CheckTopicName is what Kafka would say of a topic's name; nil where it takes it.
+// CheckTopicName returns the error for a topic name that Kafka rejects, or nil.
 func CheckTopicName(name string) error {
 	if e := topicName(name); e != nil {
 		return e
@@ -36,15 +36,16 @@ func CheckTopicName(name string) error {
 	return nil
 }
 
-// nameLetter is a letter where the name of a topic may have it, else a dash.
+// nameLetter returns a character that is valid in a topic name unchanged, and a dash for any other.
 func nameLetter(r rune) rune {
-	if r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '.' || r == '_' || r == '-' {
+	switch {
+	case 'a' <= r && r <= 'z', 'A' <= r && r <= 'Z', '0' <= r && r <= '9', r == '.', r == '_', r == '-':
 		return r
 	}
 	return '-'
 }
 
-// topicID is what is wrong with a topic's id; nothing is none.
+// topicID returns the error for an invalid topic ID, or nil. An empty text means that there is no ID.
 //
 // Kafka: Uuid.fromString.
 func topicID(text string) *FieldError {

@@ -152,6 +152,8 @@ func parseHeaders(text string) ([]Header, *FieldError) {
 	return headers, wrong.Err()
 }
 
+// parseHeader parses one entry of record.headers: the sizes of a key and a value, as in 8:16 or 8:null. A prefix, as in
+// 3x8:16, gives the count of such headers.
 func parseHeader(part string) (h Header, count int64, err *FieldError) {
 	s := strings.TrimSpace(part)
 	count = 1
@@ -206,9 +208,10 @@ func parseSteps(text string) ([]stepText, *FieldError) {
 	i := -1
 	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ';' || r == '\n' }) {
 		if strings.TrimSpace(part) == "" {
-			continue
+			continue // as after a trailing semicolon
 		}
-		if i++; i == maxSteps {
+		i++
+		if i == maxSteps {
 			return nil, bad(text, fmt.Sprintf("has more than %d entries", maxSteps))
 		}
 		step, err := parseStep(part)
@@ -216,6 +219,7 @@ func parseSteps(text string) ([]stepText, *FieldError) {
 			wrong.Add(i, part, err)
 			continue
 		}
+		// Insert it after the last step that is not later.
 		at := len(steps)
 		for at > 0 && steps[at-1].at > step.at {
 			at--
@@ -227,12 +231,20 @@ func parseSteps(text string) ([]stepText, *FieldError) {
 	return steps, wrong.Err()
 }
 
+// The special offsets of a [HighWatermark] or [LastStable] step.
+const (
+	followOffset = -1 // the offset follows the log again
+	holdOffset   = -2 // it stays where it is
+)
+
 // stepVerbs lists the actions of a step, each with its arguments.
 var stepVerbs = [...]string{
 	"delete-records", "restart", "high-watermark", "hold-high-watermark", "follow-high-watermark", "record-timestamp",
 	"copied-to", "copy-every", "delete-topic", "remote-down", "remote-up", "hold-last-stable-offset", "follow-last-stable-offset",
 }
 
+// parseStep parses one entry of the steps setting, which must not be blank. It is a time, followed by settings, as in
+// "5d retention.ms=1h", or by an action, as in "6d restart 60s".
 func parseStep(part string) (stepText, *FieldError) {
 	fields := strings.Fields(part)
 	step := stepText{text: strings.Join(fields, " ")}
@@ -256,7 +268,7 @@ func parseStep(part string) (stepText, *FieldError) {
 		}
 		return step, nil
 	}
-	if err := validateVerb(part, verb, args); err != nil {
+	if err := validateVerb(part, verb, args); err != nil { // after this, each action has its arguments
 		return step, err
 	}
 	switch verb {
@@ -265,7 +277,7 @@ func parseStep(part string) (stepText, *FieldError) {
 		step.do = DeleteRecords{Before: Offset(n)}
 		return step, err
 	case "restart":
-		n := int64(0)
+		n := int64(0) // without a downtime, the broker starts again at once
 		if len(args) > 0 {
 			n, err = parsed(ParseMillis(args[0]))
 		}
@@ -276,9 +288,9 @@ func parseStep(part string) (stepText, *FieldError) {
 		step.do = HighWatermark{Offset: Offset(n)}
 		return step, err
 	case "hold-high-watermark":
-		step.do = HighWatermark{Offset: -2}
+		step.do = HighWatermark{Offset: holdOffset}
 	case "follow-high-watermark":
-		step.do = HighWatermark{Offset: -1}
+		step.do = HighWatermark{Offset: followOffset}
 	case "record-timestamp":
 		step.record = true
 		step.shift, err = parseSigned(args[0])
@@ -297,7 +309,7 @@ func parseStep(part string) (stepText, *FieldError) {
 	case "delete-topic":
 		step.do = DeleteTopic{}
 	case "remote-down":
-		n := int64(Never)
+		n := int64(Never) // without a duration, the outage lasts until a remote-up
 		if len(args) > 0 {
 			n, err = parsed(ParseMillis(args[0]))
 		}
@@ -307,24 +319,24 @@ func parseStep(part string) (stepText, *FieldError) {
 		step.do = RemoteStore{Down: Millis(n)}
 		return step, err
 	case "remote-up":
-		step.do = RemoteStore{}
+		step.do = RemoteStore{} // a length of 0 ends an outage
 	case "hold-last-stable-offset":
-		step.do = LastStable{Offset: -2}
+		step.do = LastStable{Offset: holdOffset}
 	case "follow-last-stable-offset":
-		step.do = LastStable{Offset: -1}
+		step.do = LastStable{Offset: followOffset}
 	}
 	return step, nil
 }
 
 // validateVerb returns an error for an unknown verb or a wrong number of arguments.
 func validateVerb(part, verb string, args []string) *FieldError {
-	least, most := 1, 1
+	least, most := 1, 1 // arguments
 	switch verb {
 	case "delete-topic", "hold-high-watermark", "follow-high-watermark", "remote-up", "hold-last-stable-offset",
 		"follow-last-stable-offset":
 		least, most = 0, 0
 	case "restart", "remote-down":
-		least = 0
+		least = 0 // the duration is optional
 	}
 	known := func(yield func(string) bool) {
 		for _, v := range stepVerbs {
@@ -345,6 +357,7 @@ func validateVerb(part, verb string, args []string) *FieldError {
 		}
 		return nil
 	}
+	// The verb is unknown. Suggest the one that it resembles, or else list all.
 	e := bad(part, fmt.Sprintf("contains the unknown action %s", textfmt.Shown(verb)))
 	if near := textfmt.Nearest(verb, known); near != "" {
 		e.Nearest = near
