@@ -52,11 +52,13 @@ func NewAccount(r Request) (a Account, ok bool) {
 	return Account{}, false
 }
 
+// account calculates what the request's topics reserve under a rule, and the limit that the storage sets.
 func (r *Request) account(rule *Rule) Account {
 	v := rule.Reservation
 	a := Account{rule: rule, req: r}
 	storage, known := r.option(v.Of)
 	if v.Of == "disk" {
+		// The option is the size of one disk, and the service takes its own part from each.
 		disks := r.brokers() * r.volumes(nil)
 		less := intmath.Mul(int64(v.Less), disks)
 		storage = intmath.Mul(storage, disks)
@@ -66,6 +68,7 @@ func (r *Request) account(rule *Rule) Account {
 	}
 	a.Known, a.Storage = known, calc.Bytes(storage)
 	if other, _, otherwise, ok := OtherReading(r.text(v.Of)); ok && v.Of == "storage" {
+		// A user who wrote 2TB may have 2 TiB, which is 10 % more. The verdict says if that would be enough.
 		a.Other, a.OtherText = otherwise, other
 	}
 	a.Topics = make([]Reserved, len(r.Topics))
@@ -94,7 +97,8 @@ func (a *Account) addUp() {
 func (v *Reservation) of(r *Request, t *Topic) Reserved {
 	each := v.each(r, t)
 	d := Reserved{Topic: t.Name, Partitions: t.partitions(), Assumed: t.Uncounted(), Each: each, Total: calc.Bytes(intmath.Mul(int64(each), t.partitions()))}
-	if d.Flat = v.flat(r, t); d.Flat {
+	d.Flat = v.flat(r, t)
+	if d.Flat {
 		for _, key := range []string{"retention.ms", "retention.bytes", "segment.bytes", "segment.index.bytes"} {
 			if _, given := t.Config.Given(key); given {
 				d.Ignored = append(d.Ignored, key)
@@ -110,14 +114,14 @@ func (v *Reservation) flat(r *Request, t *Topic) bool {
 	return compact && !del && v.OnlyKeys > 0
 }
 
-// terms returns the breakdown of the reservation for one partition.
+// terms returns the breakdown of the reservation for one partition: one term for each part of the formula of [Reservation].
 func (v *Reservation) terms(r *Request, t *Topic) (all []calc.Term) {
 	if v.flat(r, t) {
 		return []calc.Term{{Bytes: v.OnlyKeys, Formula: "fixed size with cleanup.policy=compact", Keys: []string{"cleanup.policy"}}}
 	}
 	segment, _ := r.number(t, "segment.bytes")
 	key := "segment.bytes"
-	if v.Segment > 0 {
+	if v.Segment > 0 { // the service has a segment size of its own
 		segment, key = int64(v.Segment), "segment size"
 	}
 	retention := int64(0)
@@ -126,7 +130,7 @@ func (v *Reservation) terms(r *Request, t *Topic) (all []calc.Term) {
 		all = append(all, calc.Term{Bytes: calc.Bytes(retention), Formula: "retention.bytes = " + SizeText(calc.Bytes(retention)), Keys: []string{"retention.bytes"}})
 	}
 	if retention < 0 {
-		return all
+		return all // the reservation is unlimited, so the other terms do not matter
 	}
 	if v.Segments > 0 {
 		formula := key + " = " + SizeText(calc.Bytes(segment))
@@ -143,6 +147,7 @@ func (v *Reservation) terms(r *Request, t *Topic) (all []calc.Term) {
 			Keys:    []string{"segment.index.bytes", "retention.bytes", "segment.bytes"}})
 	}
 	if n := r.replicas(t); v.Copies && n > 1 {
+		// The terms so far are one replica. Of 3 replicas, the further ones are two thirds of the total.
 		each := v.each(r, t)
 		all = append(all, calc.Term{Bytes: each - each/calc.Bytes(n), Formula: fmt.Sprintf("further replicas, with replication.factor = %d", n), Keys: []string{"replication.factor"}})
 	}
@@ -185,7 +190,6 @@ func (a *Account) Fit(each calc.Bytes) int64 {
 	return int64(a.Free() / each)
 }
 
-// sentence describes a reservation above the limit.
 // verdict describes a reservation above the limit.
 func (a *Account) verdict(r *Request) *Verdict {
 	v := a.rule.Reservation
@@ -238,10 +242,16 @@ func (a *Account) fewer(r *Request) []Fix {
 	return nil
 }
 
+// leastRetentionBytes is the lowest retention.bytes that a fix proposes. It is the minimum of IBM Event Streams.
+const leastRetentionBytes = int64(100 * calc.KiB)
+
+// hugeRetentionBytes stands for an unlimited retention.bytes as the upper end of a search.
+const hugeRetentionBytes = 1 << 60
+
 // shrink proposes a smaller retention.bytes for the topic with the largest reservation.
 func (a *Account) shrink(r *Request) []Fix {
 	if !a.rule.Reservation.Retention || len(a.Topics) == 0 {
-		return nil
+		return nil // retention.bytes is not part of this service's formula
 	}
 	order := make([]int, len(a.Topics))
 	for i := range order {
@@ -251,24 +261,25 @@ func (a *Account) shrink(r *Request) []Fix {
 	i := order[0]
 	t := &r.Topics[i]
 	if a.Topics[i].Flat {
-		return nil
+		return nil // its reservation does not depend on its settings
 	}
+	// Find the largest value with which each partition fits into its share of what the other topics leave.
 	room := int64(a.Limit-(a.Reserved-a.Topics[i].Total)) / t.partitions()
 	now, _ := r.number(t, "retention.bytes")
 	if now < 0 {
-		now = 1 << 60
+		now = hugeRetentionBytes
 	}
 	n, ok := largest(0, now, func(n int64) bool {
 		c := *t
-		c.memo = nil
+		c.memo = nil // it has the old value
 		_ = c.Config.Set("retention.bytes", strconv.FormatInt(n, 10))
 		return int64(a.rule.Reservation.each(r, &c)) <= room
 	})
-	if !ok || n < int64(100*calc.KiB) {
+	if !ok || n < leastRetentionBytes {
 		return nil
 	}
 	f := set("retention.bytes", r.units().SettingDown(calc.Bytes(n)))
-	if len(a.Topics) > 1 {
+	if len(a.Topics) > 1 { // the fix must name its topic
 		f = f.of(t)
 		f.Text += onTopic(t)
 	}

@@ -133,11 +133,11 @@ func (a *Account) with(after *Request, t Topic) Account {
 	return b
 }
 
-// waysFor proposes fixes for a rejected operation on t. least is the lowest useful partition count, or 0 if the count
-// must stay.
+// waysFor proposes fixes for a rejected operation on t: fewer partitions, a lower retention.bytes, or more storage. least
+// is the lowest useful partition count, or 0 if the count must stay.
 func (a *Account) waysFor(r *Request, t *Topic, least int64) []Fix {
 	var all []Fix
-	others := a.Reserved
+	others := a.Reserved // by the other topics
 	for i := range r.Topics {
 		if r.Topics[i].Name == t.Name {
 			others -= a.Topics[i].Total
@@ -147,18 +147,20 @@ func (a *Account) waysFor(r *Request, t *Topic, least int64) []Fix {
 	if n := int64(max(a.Limit-others, 0) / max(each, 1)); least > 0 && n >= least && n < t.partitions() {
 		all = append(all, set("partitions", strconv.FormatInt(n, 10)))
 	}
-	room := int64(a.Limit-others) / t.partitions()
+	room := int64(a.Limit-others) / t.partitions() // per partition
 	now, _ := r.number(t, "retention.bytes")
-	if compact, del := r.policy(t); now < 0 || !(compact && !del) {
+	// With compact alone, a size limit has no effect on the log, so a lower one is not proposed.
+	compact, del := r.policy(t)
+	if onlyCompacts := compact && !del; now < 0 || !onlyCompacts {
 		if now < 0 {
-			now = 1 << 60
+			now = hugeRetentionBytes
 		}
 		n, ok := largest(0, now, func(n int64) bool {
 			c := *t
 			_ = c.Config.Set("retention.bytes", strconv.FormatInt(n, 10))
 			return int64(a.rule.Reservation.each(r, &c)) <= room
 		})
-		if ok && n >= int64(100*calc.KiB) {
+		if ok && n >= leastRetentionBytes {
 			all = append(all, set("retention.bytes", r.units().SettingDown(calc.Bytes(n))))
 		}
 	}

@@ -86,7 +86,10 @@ func (r *Request) likelyEdition() string {
 // Source: Pricing/Billing.md and "How can I select an instance edition?" in AlibabaCloudDocs/alikafka, 2021.
 func (r *Request) editionCopies() string {
 	plan := r.Plan().ID
-	if r.service().Cleans && (plan == "local-storage" || plan == "cloud-storage" && r.word("edition") == "standard") {
+	if !r.service().Cleans {
+		return "1"
+	}
+	if plan == "local-storage" || (plan == "cloud-storage" && r.word("edition") == "standard") {
 		return "3"
 	}
 	return "1"

@@ -21,6 +21,8 @@ func Assumptions(r Request) []calc.Assumption {
 	return append(r.assumptions(), example...)
 }
 
+// assumptions lists the defaults that the verdicts rest on: the plan, the options that its rules use, and then the settings
+// of the topics.
 func (r *Request) assumptions() []calc.Assumption {
 	_, hasDisk := r.diskSize()
 	if len(r.service().Rules) == 0 && !hasDisk {
@@ -40,7 +42,7 @@ func (r *Request) assumptions() []calc.Assumption {
 		switch {
 		case o.Key == "brokers":
 			a.Value, a.Why = strconv.FormatInt(r.brokers(), 10), "No broker count was specified."
-		case o.Key == "disk" && hasDisk:
+		case o.Key == "disk" && hasDisk: // disk is not specified, so the size comes from storage
 			a.Value, a.Why = r.text("storage"), "No disk size was specified, so the value of storage is used."
 		case o.Key == "units":
 			a.Why = "No number of units was specified."
@@ -49,17 +51,17 @@ func (r *Request) assumptions() []calc.Assumption {
 		case o.Key == "broker.size":
 			a.Why = "No broker size was specified."
 		case o.Key == "edition" && r.Plan().ID == "local-storage":
-			continue // it has only one
+			continue // local storage has only one edition
 		case o.Key == "edition" && a.Value == "professional":
 			a.Why = "Only the Professional Edition retains more than 7 days."
 		case o.Key == "edition":
 			a.Why = "No edition was specified."
 		case o.Key == "copies" && a.Value != "1":
 			a.Why = "All replicas count towards the disk, except with cloud storage on the Professional Edition."
-		case o.Assumed != "" && r.timed():
+		case o.Assumed != "" && r.timed(): // the time and the interval of the cleanup matter only if it is simulated
 			a.Why = textfmt.Capital(o.Assumed) + "."
 		default:
-			continue
+			continue // the option has no default, or a documented one
 		}
 		all = append(all, a)
 	}
@@ -67,13 +69,17 @@ func (r *Request) assumptions() []calc.Assumption {
 	scope := r.Limits().Scope
 	usesSize := scope != NoStorage || r.needsPeak()
 	for i := range r.Topics {
-		names[i], lists[i] = r.Topics[i].Name, r.topicAssumptions(&r.Topics[i], usesBrokers, usesSize, scope == ReservedStorage)
+		names[i] = r.Topics[i].Name
+		lists[i] = r.topicAssumptions(&r.Topics[i], usesBrokers, usesSize, scope == ReservedStorage)
 	}
 	return append(all, MergeAssumptions(names, lists)...)
 }
 
+// topicAssumptions lists the unspecified settings of a topic that can change a verdict. The flags say whether the plan's rules
+// count brokers, depend on the size of a partition, or reserve storage.
 func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves bool) []calc.Assumption {
 	var all []calc.Assumption
+	// add lists a setting once, and only if it is not specified.
 	add := func(key, why string) {
 		if value, given := r.setting(t, key); !given && !t.Config.IsSet(key) &&
 			!slices.ContainsFunc(all, func(a calc.Assumption) bool { return a.Key == key }) {
@@ -87,9 +93,11 @@ func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves boo
 			add(a.Key, a.Why)
 		}
 	}
-	_, _, sized := r.occupied(t)
+
+	// The service's defaults count where they decide the size. A retention time does so only with a throughput.
+	_, _, hasSize := r.occupied(t)
 	timed := usesSize && t.Traffic != nil
-	sized = usesSize && sized || reserves
+	sized := (usesSize && hasSize) || reserves
 	for _, d := range [...]struct {
 		key     string
 		matters bool
@@ -102,14 +110,16 @@ func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves boo
 		}
 	}
 	if usesBrokers {
-		add("replication.factor", "No replication factor was specified.")
+		add("replication.factor", "No replication factor was specified.") // unless the service's default was added above
 	}
+
+	// What the topic's simulation assumed.
 	if t.Traffic != nil {
 		for _, a := range t.Traffic.assumed {
 			switch a.Key {
 			case "partitions", "replication.factor", "brokers", "disk.sparse.files": // these depend on the request
 			case "horizon":
-				if !t.Traffic.Unbounded {
+				if !t.Traffic.Unbounded { // the verdict on a log that never stops growing does not depend on it
 					all = append(all, a)
 				}
 			default:

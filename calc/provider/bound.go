@@ -10,19 +10,20 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
-// bound checks a value against a [Bound].
+// bound checks a setting, an option or a [Fact] against a [Bound]. It returns nil if the value is within it.
 func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	b := rule.Bound
 	a := r.amountOf(t, b.Key)
 	f, isFact := factOf(b.Key)
 	if !a.known && isFact {
+		// A fact, such as the peak ingress, follows from other input, which the verdict asks for.
 		keys, request := r.missing(b.Key)
 		return &Verdict{Effect: Unknown, Missing: keys, Sentence: fmt.Sprintf("%s limits %s. To check this limit, %s", r.who(), f.Label, request)}
 	}
 	name := a.label(b.Key)
 	switch {
 	case !a.known:
-		return nil
+		return nil // an option or a setting without a value violates nothing
 	case a.word:
 		return r.words(rule, t, a, name)
 	case len(b.OneOf) > 0:
@@ -32,9 +33,9 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	}
 	n := a.n
 	if r.endless(b.Key, n) {
-		n = noMost
+		n = noMost // -1 is above any maximum
 		if limit, ok := r.number(t, b.EndlessWith); ok && limit >= 0 {
-			return nil
+			return nil // the service accepts it, because another setting limits the topic
 		}
 	}
 	above, below := "%s is above the maximum of %s on %s.", "%s is below the minimum of %s on %s."
@@ -51,7 +52,10 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 		}
 		return fmt.Sprintf(sentence, name, show(a.kind, limit), r.who())
 	}
-	v, nearest := &Verdict{}, b.Most
+	v := &Verdict{}
+	nearest := b.Most // the allowed value that a fix proposes
+	// A topic that never stops growing exceeds any limit on stored data sooner or later. If it is compacted, it only seems
+	// to grow while the number of its keys is unknown.
 	switch growing := r.growingIn(b.Key, t); {
 	case n > b.Most:
 		v.Sentence = compare(above, b.Most)
@@ -66,9 +70,11 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	case growing != nil:
 		v = stating(fmt.Sprintf("%s will exceed the limit of %s on %s.", textfmt.Capital(f.Label), r.quantity(a.kind, b.Most, b.Most), r.who()), r.growth(growing))
 	case n < b.Least:
-		v.Sentence, nearest = compare(below, b.Least), b.Least
+		v.Sentence = compare(below, b.Least)
+		nearest = b.Least
 	case b.Step > 1 && n%b.Step != 0:
-		v.Sentence, nearest = fmt.Sprintf("%s must be a multiple of %s on %s.", name, show(a.kind, b.Step), r.who()), (n/b.Step+1)*b.Step
+		v.Sentence = fmt.Sprintf("%s must be a multiple of %s on %s.", name, show(a.kind, b.Step), r.who())
+		nearest = (n/b.Step + 1) * b.Step
 	default:
 		return nil
 	}
@@ -117,7 +123,9 @@ func (a amount) label(key string) string {
 // words checks a value that consists of words.
 func (r *Request) words(rule *Rule, t *Topic, a amount, name string) *Verdict {
 	b := rule.Bound
-	if (b.Without == "" || !slices.Contains(strings.Split(a.text, ","), b.Without)) && (len(b.OneOf) == 0 || slices.Contains(b.OneOf, a.text)) {
+	hasForbidden := b.Without != "" && slices.Contains(strings.Split(a.text, ","), b.Without)
+	isOffered := len(b.OneOf) == 0 || slices.Contains(b.OneOf, a.text)
+	if !hasForbidden && isOffered {
 		return nil
 	}
 	if rule.Effect == Noted {
@@ -168,5 +176,6 @@ func (r *Request) paired(b *Bound, a amount, name string) *Verdict {
 // TB.
 func readings(text string, n int64) bool {
 	_, meant, otherwise, ok := OtherReading(text)
-	return n == int64(meant) || ok && n == int64(otherwise) || n == int64(meant)/1000*1024
+	inIBMNotation := int64(meant) / 1000 * 1024
+	return n == int64(meant) || n == inIBMNotation || (ok && n == int64(otherwise))
 }

@@ -110,12 +110,15 @@ const (
 // summarize puts a summary in front of verdicts that contain no finding.
 func (r *Request) summarize(all []Verdict) []Verdict {
 	rules := len(r.rules())
-	if slices.ContainsFunc(all, func(v Verdict) bool { return v.Effect < Accepted }) || len(all) > 0 && len(all) == rules {
+	hasFinding := slices.ContainsFunc(all, func(v Verdict) bool { return v.Effect < Accepted })
+	nothingChecked := len(all) > 0 && len(all) == rules // without a finding, each verdict is an Unknown one
+	if hasFinding || nothingChecked {
 		return all
 	}
 	summary := Verdict{Service: r.service().ID, Plan: r.Plan().ID, Effect: Accepted}
 	open := textfmt.Count(len(all), "check needs", "checks need")
 	if slices.ContainsFunc(all, Verdict.mayBreach) {
+		// A rule that was not checked could still reject a topic or lose data, so the summary must not accept.
 		summary.Effect = Unknown
 		summary.Sentence = fmt.Sprintf("No known limit of %s is exceeded, but %s more input.", r.who(), open)
 		return append([]Verdict{summary}, all...)
@@ -132,6 +135,7 @@ func (r *Request) summarize(all []Verdict) []Verdict {
 	default:
 		summary.explain("No known limit is exceeded.")
 	}
+	// Say what the acceptance leaves out, or rests on: the disk, the size limits, or the placement.
 	if _, known := r.diskSize(); !known && r.service().Fills {
 		summary.explain("Disk usage is not checked without a disk size.")
 	} else if known && r.Limits().Scope == BrokerStorage && !r.service().AlwaysTiered {
@@ -166,11 +170,12 @@ func (r *Request) checkRule(rule *Rule) []Verdict {
 	return []Verdict{*v}
 }
 
-// collect runs a check on each topic that a rule applies to.
+// collect runs a check on each topic that a rule applies to. It returns at most mostVerdicts verdicts.
 func (r *Request) collect(rule *Rule, kind string, check func(*Topic) *Verdict) []Verdict {
 	var all []Verdict
-	first, end, omitted := 0, len(r.Topics), 0
-	if r.only > 0 {
+	first, end := 0, len(r.Topics)
+	omitted := 0
+	if r.only > 0 { // a fix for one topic is being tried
 		first, end = r.only-1, r.only
 	}
 	for i := first; i < end && !r.ended; i++ {
@@ -184,7 +189,7 @@ func (r *Request) collect(rule *Rule, kind string, check func(*Topic) *Verdict) 
 		}
 		r.attribute(v, rule, kind)
 		v.Topic, v.topic = t.Name, i+1
-		if len(r.Topics) > 1 {
+		if len(r.Topics) > 1 { // a fix must name its topic
 			for j := range v.Fixes {
 				v.Fixes[j] = v.Fixes[j].of(t)
 			}
@@ -194,7 +199,8 @@ func (r *Request) collect(rule *Rule, kind string, check func(*Topic) *Verdict) 
 			continue
 		}
 		// The limit must not hide a finding that is more severe than those listed.
-		if omitted++; v.Effect < all[len(all)-1].Effect {
+		omitted++
+		if v.Effect < all[len(all)-1].Effect {
 			all[len(all)-1] = *v
 		}
 	}
@@ -206,7 +212,9 @@ func (r *Request) collect(rule *Rule, kind string, check func(*Topic) *Verdict) 
 
 // attribute fills in the fields of a verdict that come from its rule.
 func (r *Request) attribute(v *Verdict, rule *Rule, kind string) {
-	v.Service, v.Plan, v.Rule, v.Source, v.kind = r.service().ID, r.Plan().ID, rule.ID, rule.Source, kind
+	v.Service, v.Plan = r.service().ID, r.Plan().ID
+	v.Rule, v.Source = rule.ID, rule.Source
+	v.kind = kind
 	if v.Effect == 0 {
 		v.Effect = rule.Effect
 	}

@@ -57,7 +57,8 @@ func (r *Request) played() (*Disk, error) {
 	return r.play.disk, r.play.err
 }
 
-// cleaned returns the verdict for a simulated disk.
+// cleaned simulates the disk of a service that deletes data by disk usage. It returns the verdict for the highest threshold
+// that the peak reaches, or nil if it reaches none.
 func (r *Request) cleaned(rule *Rule) *Verdict {
 	if _, known := r.option("disk"); !known {
 		return r.askForDisk(&rule.Ladder.Rungs[0])
@@ -66,8 +67,8 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 	if err != nil {
 		return nil
 	}
-	early := int64(0)
-	least, worst := calc.Never, Kept{}
+	early := int64(0)                  // segments that were deleted before they expired
+	least, worst := calc.Never, Kept{} // the shortest time for which such a topic kept a record, and that topic
 	for _, k := range d.Kept {
 		early += k.Forced
 		if k.Forced > 0 && k.Least < least {
@@ -76,7 +77,7 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 	}
 	peak := fmt.Sprintf("Disk usage peaks at %s of %s (%s %%)", r.size(d.Peak.Bytes), r.size(d.Size), d.PeakPercent())
 	if d.Size == 0 {
-		return nil
+		return nil // the plan has no thresholds
 	}
 	rungs := rule.Ladder.Rungs
 	var top *Rung
@@ -90,6 +91,7 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 	}
 	v := &Verdict{Effect: top.Effect, Sentence: fmt.Sprintf("%s, and %s %s.", peak, r.when(top), top.Action)}
 	v.threshold = r.atThreshold(top)
+	// The cleanup lowers the usage, so what it did decides the effect: blocked writes, or else deleted records.
 	switch {
 	case d.Counts[Protected] > 0:
 		v.Effect = Blocked
@@ -146,10 +148,12 @@ func (r *Request) keptLonger(rule *Rule, t *Topic) *Verdict {
 // cleanedFixes proposes a disk size and a retention time at which no threshold is reached.
 func (r *Request) cleanedFixes(d *Disk) []Fix {
 	var all []Fix
+
+	// The disk must hold what the topics use if no threshold interferes, so simulate them on a huge one.
 	free := *r
 	free.options = append([]calc.Pair(nil), r.options...)
 	_ = free.Set("edition", r.word("edition")) // a shorter retention must not change it
-	pinned := free
+	pinned := free                             // with that edition, and the real disk
 	pinned.options = slices.Clone(free.options)
 	_ = free.Set("disk", calc.Bytes(maxDisk).Text())
 	if roomy, err := PlayDisk(free, d.Until); err == nil {
@@ -157,13 +161,16 @@ func (r *Request) cleanedFixes(d *Disk) []Fix {
 		all = append(all, set("disk", r.units().SettingUp((&Rung{Percent: low}).least(roomy.Peak.Bytes))))
 	}
 	if len(r.Topics) > 1 {
-		return all
+		return all // it is not clear whose retention to shorten
 	}
+
+	// Find the longest retention, in whole hours, that stays below the first threshold.
+	const leastHours = 24 // the service's minimum
 	now, _ := r.number(&r.Topics[0], "retention.ms")
 	if now < 0 {
-		now = int64(d.Until)
+		now = int64(d.Until) // unlimited
 	}
-	hours, ok := largest(24, now/int64(calc.Hour), func(h int64) bool {
+	hours, ok := largest(leastHours, now/int64(calc.Hour), func(h int64) bool {
 		c := pinned
 		c.Topics = append([]Topic(nil), r.Topics...)
 		c.Topics[0].memo = nil
@@ -173,7 +180,11 @@ func (r *Request) cleanedFixes(d *Disk) []Fix {
 	})
 	if ok && hours < now/int64(calc.Hour) {
 		shorter := set("retention.ms", fmt.Sprintf("%dh", hours))
-		if r.text("edition") == "" && r.Plan().ID == "cloud-storage" && now > standardRetention && hours*int64(calc.Hour) <= standardRetention {
+		// An unspecified edition follows from the retention. At 7 days or less it would become the Standard Edition, on
+		// which three replicas count towards the disk instead of one.
+		editionIsAssumed := r.text("edition") == "" && r.Plan().ID == "cloud-storage"
+		fitsStandardNow := now > standardRetention && hours*int64(calc.Hour) <= standardRetention
+		if editionIsAssumed && fitsStandardNow {
 			shorter, _ = shorter.with(set("edition", "professional"))
 		}
 		all = append(all, shorter)

@@ -22,7 +22,9 @@ func Parse(s *Service, text string) (Request, error) {
 	var all []error
 	for pair := range strings.FieldsSeq(text) {
 		key, value, _ := strings.Cut(pair, "=")
-		if n, err := strconv.Atoi(value); key == "topic.count" && err == nil && n >= 1 && n <= MaxTopics {
+		n, err := strconv.Atoi(value)
+		isCount := err == nil && n >= 1 && n <= MaxTopics
+		if key == "topic.count" && isCount {
 			r.Topics = make([]Topic, n)
 			for i := range r.Topics {
 				r.Topics[i].Name = "topic-" + strconv.Itoa(i+1)

@@ -113,6 +113,7 @@ func SimulateCleanup(r Request, horizon calc.Millis) (*Disk, error) {
 	return playDisk(r, horizon, false)
 }
 
+// playDisk implements [PlayDisk] and [SimulateCleanup]. needsSize makes a missing disk size an error.
 func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 	d := &Disk{Until: max(horizon, 1)}
 	p := diskSim{d: d, plan: r.Plan().ID, beat: calc.Never}
@@ -120,7 +121,7 @@ func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 		return nil, &calc.FieldError{Key: "service", Value: r.service().ID, Problem: "has no known cleanup by disk usage", Nearest: apsaraMQ.ID}
 	}
 	disk, known := r.option("disk")
-	if p.plan != "serverless" {
+	if p.plan != "serverless" { // Serverless has no disk size, and so no thresholds
 		if !known && needsSize {
 			return nil, &calc.FieldError{Key: "disk", Problem: "is required, because disk usage decides what is deleted", Hint: "specify the disk size of the whole instance, such as 900GB"}
 		}
@@ -150,7 +151,8 @@ func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 	if !d.sizeless {
 		d.lines(r.service(), p.plan)
 	}
-	if p.goOn = r.goOn; !p.play() {
+	p.goOn = r.goOn
+	if !p.play() {
 		return nil, errStopped
 	}
 	d.assume(&r, p.plan)
@@ -166,10 +168,12 @@ type stopped string
 
 func (s stopped) Error() string { return string(s) }
 
-// assume lists what the sources leave open.
+// assume lists what the simulation had to assume because the service's documents leave it open. It lists only what applies to
+// the plan, and what the user did not specify.
 func (d *Disk) assume(r *Request, plan string) {
 	for _, key := range []string{"time.zone", "cleanup.period"} {
-		if plan == "serverless" && key == "time.zone" || plan == "local-storage" && key == "time.zone" {
+		hasDailyCleanup := plan != "serverless" && plan != "local-storage"
+		if key == "time.zone" && !hasDailyCleanup {
 			continue
 		}
 		if o, _ := OptionOf(key); r.text(key) == "" {
@@ -194,6 +198,7 @@ func (d *Disk) assume(r *Request, plan string) {
 	case plan == "local-storage":
 		says := "every cleanup.period, 10 % of each partition is deleted, rounded down to whole segments: the source states neither the rounding nor the interval"
 		if i := slices.IndexFunc(d.Marks, func(m Mark) bool { return m.Kind == Purge }); i >= 0 && d.Marks[i].FreedMost > d.Marks[i].Freed {
+			// The rounding made a difference, so show how large it is.
 			m := &d.Marks[i]
 			says += fmt.Sprintf(". The first such cleanup frees %s and a full tenth would be %s, so %s to %s stay in use",
 				r.size(m.Freed), r.size(m.FreedMost), r.size(m.Used-(m.FreedMost-m.Freed)), r.size(m.Used))

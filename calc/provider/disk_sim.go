@@ -82,21 +82,22 @@ func (p *diskSim) used(at calc.Millis) int64 { return p.total.by(at) - p.gone }
 // mostPoints limits the points of the summed traffic. Above it, every other point is dropped repeatedly.
 const mostPoints = 4096
 
-// sum calculates the total traffic of all topics. It returns false if it was stopped.
+// sum calculates the total traffic of all topics, at the times at which any of them has a point. It returns false if it was
+// stopped.
 func (p *diskSim) sum() bool {
 	var instants []calc.Millis
 	for i := range p.d.topics {
 		for _, a := range p.d.topics[i].source.points {
 			instants = append(instants, a.At)
 		}
-		if i%100 == 99 { // a thousand topics have the same hours
+		if i%100 == 99 { // topics mostly have the same times, so dropping the duplicates early keeps the list short
 			slices.Sort(instants)
 			instants = slices.Compact(instants)
 		}
 	}
 	slices.Sort(instants)
 	instants = slices.Compact(instants)
-	for len(instants) > mostPoints {
+	for len(instants) > mostPoints { // keep every second one
 		n := 0
 		for i := 0; i < len(instants); i += 2 {
 			instants[n] = instants[i]
@@ -105,10 +106,10 @@ func (p *diskSim) sum() bool {
 		instants = instants[:n]
 	}
 	points := make([]Arrived, len(instants))
-	start := int64(0)
+	start := int64(0) // bytes that are stored at time 0
 	for i := range p.d.topics {
 		t := &p.d.topics[i]
-		weight := intmath.Mul(t.parts, t.copies)
+		weight := intmath.Mul(t.parts, t.copies) // a topic's traffic is that of one copy of one partition
 		if !p.goOn() {
 			return false
 		}
@@ -152,9 +153,10 @@ func (p *diskSim) at0400(after calc.Millis) calc.Millis {
 // stepsBetween is the number of steps between calls of [Request.Yield].
 const stepsBetween = 32
 
-// play runs the simulation. It returns false if it was stopped.
+// play runs the simulation, from one possible event to the next. It returns false if it was stopped.
 func (p *diskSim) play() bool {
 	d := p.d
+	// The spans of the envelope begin empty.
 	width := max((d.Until+diskBuckets-1)/diskBuckets, 1)
 	for from := calc.Millis(0); from < d.Until; from += width {
 		d.Spans = append(d.Spans, Span{From: from, To: min(from+width, d.Until), Used: calc.Range[calc.Bytes]{Low: math.MaxInt64, High: math.MinInt64}})
@@ -163,14 +165,16 @@ func (p *diskSim) play() bool {
 		return false
 	}
 	p.note()
-	p.clean(false)
+	p.clean(false) // the data at the start may already be above a threshold
 	steps := 0
 	for p.now < d.Until {
 		if steps%stepsBetween == 0 && !p.goOn() {
 			return false
 		}
-		if steps++; steps > maxDiskSteps {
-			d.Cut, d.Until = true, p.now
+		steps++
+		if steps > maxDiskSteps {
+			d.Cut = true
+			d.Until = p.now
 			break
 		}
 		at, daily := p.next()
@@ -184,9 +188,11 @@ func (p *diskSim) play() bool {
 	return true
 }
 
-// next returns the time of the next possible event, and whether it is the daily cleanup.
+// next returns the time of the next possible event, and whether it is the daily cleanup. That is the earliest of the cleanup by
+// time, the periodic cleanup, a roll that a forced cleanup waits for, and the moment at which usage reaches a threshold.
 func (p *diskSim) next() (at calc.Millis, daily bool) {
 	at = p.d.Until
+	// Cloud storage deletes expired segments once a day, and the other plans soon after they expire.
 	if p.plan == "cloud-storage" {
 		if day := p.at0400(p.now); day <= at {
 			at, daily = day, true
@@ -197,21 +203,26 @@ func (p *diskSim) next() (at calc.Millis, daily bool) {
 	if p.beat < at {
 		at, daily = p.beat, false
 	} else if p.beat == at {
-		daily = daily || p.plan == "cloud-storage" && p.at0400(at-1) == at
+		// The periodic cleanup may coincide with the daily one, and must not replace it.
+		daily = daily || (p.plan == "cloud-storage" && p.at0400(at-1) == at)
 	}
 	soft, hard, stop := p.thresholds()
 	used := p.used(p.now)
 	if !p.protected && used >= hard && p.plan == "cloud-storage" {
 		// No rolled segment was left to delete, so wake up at the next roll.
-		if p.order(); len(p.heads) > 0 && p.heads[0].newest > p.now && p.heads[0].newest < at {
+		p.order()
+		if len(p.heads) > 0 && p.heads[0].newest > p.now && p.heads[0].newest < at {
 			at, daily = p.heads[0].newest, false
 		}
 	}
+
+	// Usage rises until then, unless writes are blocked. If it crosses a threshold on the way, stop there.
 	then := p.used(at)
 	for _, line := range [...]int64{soft, hard, stop} {
 		if used < line && !p.protected && then >= line {
 			if reached := max(p.total.when(intmath.Add(line, p.gone)), p.now+1); reached < at {
-				at, daily, then = reached, false, p.used(reached)
+				at, daily = reached, false
+				then = p.used(reached)
 			}
 		}
 	}
@@ -342,7 +353,9 @@ func (p *diskSim) expire(kind Cleaning, below int64) {
 				continue
 			}
 			if n, b := p.drop(t, t.expired(p.now), kind); n > 0 {
-				segments, freed, p.heads = segments+n, freed+b, nil
+				segments += n
+				freed += b
+				p.heads = nil
 			}
 		}
 	}
@@ -384,7 +397,9 @@ func (p *diskSim) oldest(kind Cleaning, below int64) (segments, freed int64) {
 		t := &p.d.topics[h.topic]
 		n := min((used-freed-below)/max(intmath.Mul(t.segment, t.copies), 1)+1, (t.next()+1)*t.parts-t.deleted)
 		s, b := p.drop(t, t.deleted+n, kind)
-		segments, freed, h.newest = segments+s, freed+b, t.newest()
+		segments += s
+		freed += b
+		h.newest = t.newest()
 		order.sift()
 	}
 	return segments, freed
@@ -438,7 +453,8 @@ func (p *diskSim) protect(stop int64) {
 	if protected == p.protected {
 		return
 	}
-	p.protected, p.heads = protected, nil
+	p.protected = protected
+	p.heads = nil
 	p.total.pause(p.now, protected)
 	for i := range p.d.topics {
 		p.d.topics[i].pause(p.now, protected)

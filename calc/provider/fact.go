@@ -55,7 +55,8 @@ type amount struct {
 	word  bool // the value is a word, and n is meaningless
 }
 
-// amountOf is the value of an option, a fact, or a topic's setting.
+// amountOf returns the value of the key that a rule names. The key is an option of the instance, a [Fact], or a setting of
+// the topic t. A word is returned in lower case, so that rules can compare it.
 func (r *Request) amountOf(t *Topic, key string) amount {
 	if o, ok := OptionOf(key); ok {
 		n, known := r.option(key)
@@ -64,14 +65,14 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 			word := strings.ToLower(strings.TrimSpace(text))
 			switch {
 			case key == "plan":
-				word = r.Plan().ID
+				word = r.Plan().ID // also if none, or an unknown one, was specified
 			case word == "":
 				word = r.optionDefault(o)
 			}
 			return amount{text: word, given: text != "", known: true, word: true}
 		}
 		if text == "" {
-			text = show(o.Kind, n)
+			text = show(o.Kind, n) // the default
 		}
 		return amount{n: n, text: text, given: r.text(key) != "", known: known, kind: o.Kind}
 	}
@@ -81,6 +82,7 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 	}
 	row, _, ok := calc.SettingOf(key)
 	if !ok {
+		// A service's own config, which Kafka does not have. It has no known default.
 		text, given := t.Config.Given(key)
 		return amount{text: strings.ToLower(strings.TrimSpace(text)), given: given, known: given, word: true}
 	}
@@ -90,16 +92,17 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 		n, _ := r.number(t, key)
 		return amount{n: n, text: strings.ToLower(strings.TrimSpace(text)), given: given, known: true, word: true}
 	case calc.KindWord, calc.KindWords, calc.KindText:
-		return amount{text: strings.ToLower(strings.ReplaceAll(text, " ", "")), given: given, known: true, word: true}
+		return amount{text: strings.ToLower(strings.ReplaceAll(text, " ", "")), given: given, known: true, word: true} // "compact, delete" loses its space
 	}
 	n, known := r.number(t, key)
 	return amount{n: n, text: show(row.Kind, n), given: given, known: known, kind: row.Kind}
 }
 
-// fact returns the value of a fact. t matters only for facts about one topic.
+// fact returns the value of a fact. t matters only for facts about one topic. known is false if an input is missing, such as
+// a throughput.
 func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 	switch key {
-	case "partitions.broker":
+	case "partitions.broker": // each replica counts as 1
 		return r.onFullestDisk(&wholeBroker, func(*Topic, int) int64 { return 1 }), true
 	case "traffic.broker":
 		return r.onFullestDisk(&wholeBroker, func(t *Topic, partition int) int64 {
@@ -119,8 +122,10 @@ func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 	case "disk.vcpu":
 		disk, ok := r.option("disk")
 		vcpus, also := r.option("vcpus")
-		return intmath.Mul(disk, r.brokers()) / max(vcpus, 1), ok && also
+		return intmath.Mul(disk, r.brokers()) / max(vcpus, 1), ok && also // disk is per broker, and vcpus is of the cluster
 	}
+
+	// All other facts are sums over the topics.
 	for i := range r.Topics {
 		share, ok := r.share(&r.Topics[i], key)
 		if !ok {
@@ -132,7 +137,7 @@ func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 		units, _ := r.option("units")
 		n = intmath.MulDivUp(n, 1, max(units, 1))
 	}
-	return n, len(r.Topics) > 0 || !needsTraffic(key)
+	return n, len(r.Topics) > 0 || !needsTraffic(key) // without topics, a count is 0, but the traffic is unknown
 }
 
 // share returns one topic's part of a fact that is a sum over all topics.

@@ -66,9 +66,12 @@ func (f Fix) with(g Fix) (Fix, bool) {
 // Apply applies a fix and simulates the affected topics again. Copies of the request are not affected. A setting without
 // a topic name applies to the unnamed topic if there is one, and otherwise to all topics.
 func (r *Request) Apply(f Fix) error {
-	r.Topics, r.options, r.play = slices.Clone(r.Topics), slices.Clone(r.options), nil
+	r.Topics = slices.Clone(r.Topics)
+	r.options = slices.Clone(r.options)
+	r.play = nil // the cached disk simulation is out of date
 	changed := make([]bool, len(r.Topics))
 	var errs []error
+	// edit calls do for each topic that a key addresses, such as orders:retention.ms or retention.ms.
 	edit := func(key string, do func(t *Topic, key string) error) {
 		name, rest, scoped := strings.Cut(key, ":")
 		if !scoped {
@@ -82,6 +85,7 @@ func (r *Request) Apply(f Fix) error {
 			}
 		}
 	}
+	// A change sets the placement, a setting of topics, or an option of the instance.
 	for _, p := range f.changes() {
 		if p.Key == reassign.Key {
 			r.balance(p.Value == reassign.Value)
@@ -91,6 +95,7 @@ func (r *Request) Apply(f Fix) error {
 			edit(p.Key, func(t *Topic, key string) error { return t.Set(key, p.Value) })
 			continue
 		}
+		// Another plan can have other topic defaults, which changes every topic.
 		old := r.Plan()
 		errs = append(errs, r.Set(p.Key, p.Value))
 		otherDefaults := !slices.Equal(old.Defaults, r.Plan().Defaults) || !slices.Equal(old.TopicDefaults, r.Plan().TopicDefaults)
@@ -104,7 +109,7 @@ func (r *Request) Apply(f Fix) error {
 	for i := range r.Topics {
 		if t := &r.Topics[i]; changed[i] {
 			if t.memo != nil {
-				t.memo = &memo{}
+				t.memo = &memo{} // forget the parsed settings, which copies of the request still use
 			}
 			errs = append(errs, r.measureAgain(t))
 		}
@@ -112,18 +117,21 @@ func (r *Request) Apply(f Fix) error {
 	return errors.Join(errs...)
 }
 
-// verifyFixes replaces the proposed fixes of a verdict with those that work. all are the verdicts of the request.
+// verifyFixes replaces the proposed fixes of a verdict with those that work, at most one per key. all are the verdicts of the
+// request.
 func (r *Request) verifyFixes(v *Verdict, all []Verdict) {
 	proposed := v.proposals()
 	if v.Breach() {
+		// A higher plan may have a higher limit.
 		for _, plan := range r.Plan().Upgrades {
 			proposed = append(proposed, set("plan", plan))
 		}
 	}
-	v.Fixes, v.propose = nil, nil
+	v.Fixes = nil
+	v.propose = nil
 	if len(proposed) > 0 {
 		trial := trial{request: *r, finding: v, before: all}
-		if v.topic > 0 {
+		if v.topic > 0 { // a finding on one topic needs no check of the others
 			trial = r.newTrial(v)
 		}
 		for _, f := range proposed {
@@ -136,7 +144,7 @@ func (r *Request) verifyFixes(v *Verdict, all []Verdict) {
 		}
 	}
 	slices.SortStableFunc(v.Fixes, func(a, b Fix) int { return rank(a) - rank(b) })
-	if len(v.Fixes) == 0 && len(v.Missing) == 0 && v.Breach() {
+	if len(v.Fixes) == 0 && len(v.Missing) == 0 && v.Breach() { // with missing input, the next step is to specify it
 		v.explain("No change of settings was found that fixes this.")
 	}
 }
@@ -174,7 +182,8 @@ func (r *Request) newTrial(v *Verdict) trial {
 	return t
 }
 
-// verify simulates a fix. If the fix causes another finding, verify adds a fix for that, up to repairs times.
+// verify simulates a fix, and reports whether it removes the finding without causing another. If it causes one, verify adds a
+// fix for that, up to repairs times. The result also says whether the fix deletes records.
 func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 	r := t.request
 	if !r.goOn() {
@@ -183,19 +192,20 @@ func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 	err := r.Apply(f)
 	after := r.evaluate()
 	if slices.ContainsFunc(after, t.remains) || len(r.Problems()) > len(t.request.Problems()) {
-		return f, false
+		return f, false // it does not help, or it makes the request invalid
 	}
 	// Retaining less is acceptable only as the stated purpose of a fix, never as a side effect.
 	loss, shortens := t.request.lossIn(&r)
-	f.Loses, f.OnlyExpired = loss != effect.NoLoss, loss == effect.Expired
+	f.Loses = loss != effect.NoLoss
+	f.OnlyExpired = loss == effect.Expired
 	if shortens && !shortensRetention(f) {
 		return f, false
 	}
 	i := slices.IndexFunc(after, t.caused)
 	if i < 0 {
-		return f, err == nil && !r.ended
+		return f, err == nil && !r.ended // a check that was stopped proves nothing
 	}
-	if repairs > 0 && after[i].Effect != Unknown {
+	if repairs > 0 && after[i].Effect != Unknown { // no fix can supply missing input
 		for _, repair := range after[i].proposals() {
 			if both, ok := f.with(repair); ok && !shortensRetention(repair) {
 				if both, ok = t.verify(both, repairs-1); ok {
@@ -220,7 +230,8 @@ func (t *trial) caused(v Verdict) bool {
 	if slices.ContainsFunc(t.before, func(old Verdict) bool { return old.sameFinding(&v) && old.Effect <= v.Effect }) {
 		return false
 	}
-	return v.Breach() || v.decisive || v.Effect < Noted && v.Effect <= t.finding.Effect
+	asSevere := v.Effect < Noted && v.Effect <= t.finding.Effect
+	return v.Breach() || v.decisive || asSevere
 }
 
 func (v *Verdict) sameFinding(w *Verdict) bool { return v.kind == w.kind && v.topic == w.topic }

@@ -10,11 +10,12 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
-// fixed checks a setting that cannot be set or changed freely.
+// fixed checks a setting that cannot be set or changed freely. A rule forbids the setting, allows only one value, or restricts
+// how an existing value may change. It returns nil if the rule is satisfied.
 func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 	f := rule.Fixed
 	a := r.amountOf(t, f.Key)
-	a.given = a.given && !slices.Contains(t.Inherited, f.Key)
+	a.given = a.given && !slices.Contains(t.Inherited, f.Key) // a broker default is not the topic's override
 	switch {
 	case f.Unset:
 		if !a.given {
@@ -22,7 +23,7 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 		}
 		v := stating(fmt.Sprintf("%s=%s cannot be set on %s.", f.Key, a.text, r.who()))
 		if slices.Contains(t.MaybeInherited, f.Key) {
-			return r.maybeInherited(rule, []string{f.Key})
+			return r.maybeInherited(rule, []string{f.Key}) // kafka-topics.sh prints overrides and broker defaults alike
 		}
 		if rule.Effect == Ignored {
 			v = stating(fmt.Sprintf("%s=%s has no effect on %s.", f.Key, a.text, r.who()), rule.Says)
@@ -35,31 +36,37 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 		}
 		return &Verdict{Sentence: fmt.Sprintf("%s=%s is not allowed on %s, where the value is always %s.", f.Key, a.text, r.who(), f.Value), Fixes: []Fix{set(f.Key, f.Value)}}
 	case r.Before == nil:
-		return nil
+		return nil // the rule is about changes, and nothing is being changed
 	}
 	old := r.previous(t)
 	if old == nil && rule.ofInstance() {
-		old = &Topic{}
+		old = &Topic{} // an option of the instance belongs to no topic
 	} else if old == nil {
 		return nil // a new topic
 	}
 	was := r.Before.amountOf(old, f.Key)
+	if !was.known || !a.known {
+		return nil
+	}
+	unchanged := sorted(was.text) == sorted(a.text) || (!a.word && was.n == a.n)
+	allowedRise := f.May == OnlyUp && a.n > was.n
 	switch {
-	case !was.known || !a.known || sorted(was.text) == sorted(a.text) || !a.word && was.n == a.n || f.May == OnlyUp && a.n > was.n:
+	case unchanged || allowedRise:
 		return nil
 	case f.From != "" && sorted(was.text) == sorted(f.From) && sorted(a.text) == sorted(f.To):
 		return &Verdict{Sentence: rule.Says}
 	case f.From != "":
-		return nil
+		return nil // the rule forbids only that one change
 	}
 	verb := "cannot be changed"
 	switch {
-	case f.May == OnlyUp && a.word:
+	case f.May == OnlyUp && a.word: // a flag, for which true counts as higher
 		verb = "cannot be disabled"
 	case f.May == OnlyUp:
 		verb = "cannot be reduced"
 	}
 	if rule.Effect != Refused {
+		// The service accepts the change, so the verdict only states its consequence.
 		return stating(fmt.Sprintf("%s=%s was %s.", f.Key, a.text, was.text), rule.Says)
 	}
 	v := stating(fmt.Sprintf("%s %s on %s.", f.Key, verb, r.who()), fmt.Sprintf("The current value is %s, and the requested value is %s.", was.text, a.text))
@@ -79,8 +86,9 @@ func (r *Request) notEditable(rule *Rule, t *Topic) *Verdict {
 	overridden, unclear := r.unknownKeys(t), []string(nil)
 	for _, key := range topicKeys() {
 		value, given := t.Config.Given(key)
+		isOverride := given && !slices.Contains(t.Inherited, key)
 		switch {
-		case !given || slices.Contains(rule.Editable, key) || slices.Contains(t.Inherited, key) || r.hasFixedRule(key):
+		case !isOverride || slices.Contains(rule.Editable, key) || r.hasFixedRule(key):
 		case rule.Effect == Changed && isDefault(key, value):
 		case slices.Contains(t.MaybeInherited, key):
 			unclear = append(unclear, key)
@@ -121,7 +129,12 @@ func (r *Request) hasFixedRule(key string) bool {
 	s, plan := r.service(), r.Plan().ID
 	for i := range s.Rules {
 		rule := &s.Rules[i]
-		if f := rule.Fixed; f != nil && f.Key == key && (f.Unset || f.Value != "") && rule.When == Always && rule.holdsFor(plan) {
+		f := rule.Fixed
+		if f == nil || f.Key != key {
+			continue
+		}
+		fixesValue := f.Unset || f.Value != ""
+		if fixesValue && rule.When == Always && rule.holdsFor(plan) {
 			return true
 		}
 	}

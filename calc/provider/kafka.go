@@ -9,7 +9,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
-// rejectedByKafka validates a topic as Kafka does, with the service's defaults.
+// rejectedByKafka validates a topic as Kafka does, with the service's defaults: its configs, its replication factor, and a
+// change that disables tiered storage. It returns nil if Kafka accepts the topic.
 func (r *Request) rejectedByKafka(t *Topic) *Verdict {
 	if problems := r.validate(t); len(problems) > 0 {
 		v := &Verdict{}
@@ -19,6 +20,7 @@ func (r *Request) rejectedByKafka(t *Topic) *Verdict {
 			} else {
 				v.explain(problem)
 			}
+			// The nearest value that Kafka accepts is the last choice, because the service's range can be narrower.
 			if p.Key == "remote.storage.enable" {
 				v.Fixes = append(v.Fixes, r.withoutTiering(t)...)
 			} else if fixes := r.withinBounds(t, p.Key); len(fixes) > 0 {
@@ -29,6 +31,7 @@ func (r *Request) rejectedByKafka(t *Topic) *Verdict {
 		}
 		return v
 	}
+	// Kafka places each replica of a partition on another broker. An assumed broker count is raised to fit.
 	if brokers, _ := r.option("brokers"); r.text("brokers") != "" && brokers < r.replicas(t) && r.Limits().Scope == BrokerStorage {
 		return &Verdict{
 			Sentence: fmt.Sprintf("replication.factor=%d needs as many brokers, but the cluster has %s.", r.replicas(t), textfmt.Count(brokers, "broker", "brokers")),
@@ -48,7 +51,8 @@ func (r *Request) rejectedByKafka(t *Topic) *Verdict {
 // withinBounds returns the fixes for a setting whose value the service rejects. Its range can be narrower than Kafka's.
 func (r *Request) withinBounds(t *Topic, key string) []Fix {
 	for _, rule := range r.rules() {
-		if rule.Bound == nil || rule.key() != key || rule.Effect != Refused || !r.about(rule.When, t) {
+		limitsKey := rule.Bound != nil && rule.key() == key
+		if !limitsKey || rule.Effect != Refused || !r.about(rule.When, t) {
 			continue
 		}
 		if v := r.single(rule, t); v != nil {
@@ -63,9 +67,11 @@ func (r *Request) withinBounds(t *Topic, key string) []Fix {
 // Kafka: ReplicationControlManager.createPartitions.
 func (r *Request) fewerPartitions(t *Topic) *Verdict {
 	old := r.previous(t)
-	if old == nil || t.Uncounted() || old.Partitions <= t.Partitions ||
-		slices.ContainsFunc(r.rules(), func(rule *Rule) bool { return rule.Fixed != nil && rule.key() == "partitions" }) {
+	if old == nil || t.Uncounted() || old.Partitions <= t.Partitions {
 		return nil
+	}
+	if slices.ContainsFunc(r.rules(), func(rule *Rule) bool { return rule.Fixed != nil && rule.key() == "partitions" }) {
+		return nil // the service's own rule reports it
 	}
 	v := stating(fmt.Sprintf("Kafka cannot reduce the partition count from %d to %d.", old.Partitions, t.Partitions),
 		"Deleting the topic and creating it again deletes its data.")

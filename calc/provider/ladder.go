@@ -55,9 +55,11 @@ func (r *Request) resolved(l *Ladder) *Ladder {
 		if g.FreeOption != "" {
 			free, known := r.option(g.FreeOption)
 			share, relative := r.option(g.FreeOption + ".ratio")
-			if g.Free = calc.Bytes(free); !known && !relative {
+			if !known && !relative {
 				continue
-			} else if !known {
+			}
+			g.Free = calc.Bytes(free)
+			if !known {
 				g.Percent = 100 - share
 			}
 		}
@@ -101,7 +103,7 @@ func (r *Request) subject(l *Ladder) string {
 
 // climbLadder checks disk usage against a service's thresholds.
 func (r *Request) climbLadder(rule *Rule) *Verdict {
-	if r.service().Cleans && r.timed() && (r.text("disk") != "" || r.text("storage") == "" && r.usage(rule.Ladder).growing == nil) {
+	if r.service().Cleans && r.timed() && r.canSimulateDisk(rule.Ladder) {
 		return r.cleaned(rule)
 	}
 	l := r.resolved(rule.Ladder)
@@ -109,6 +111,12 @@ func (r *Request) climbLadder(rule *Rule) *Verdict {
 		return nil
 	}
 	return r.checkThresholds(l, &l.Rungs[0])
+}
+
+// canSimulateDisk reports whether the verdict can come from a simulation of the service's cleanup. Without the option disk, that
+// simulation asks for a size, which is wrong if storage gives one, or if no size is enough.
+func (r *Request) canSimulateDisk(l *Ladder) bool {
+	return r.text("disk") != "" || (r.text("storage") == "" && r.usage(l).growing == nil)
 }
 
 // maxUsage returns max.disk.usage as a threshold.
@@ -129,8 +137,8 @@ func (r *Request) full() *Verdict {
 	return local.checkThresholds(&Ladder{Whose: "broker", Rungs: []Rung{*r.maxUsage(), offline}}, r.maxUsage())
 }
 
-// checkThresholds reports the highest threshold that the topics reach. Its fixes bring usage below target and
-// max.disk.usage.
+// checkThresholds reports the highest threshold that the topics reach, or asks for the input that it lacks. It returns nil if
+// they reach none. Its fixes bring usage below target and max.disk.usage.
 func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	if len(r.Topics) == 0 {
 		return nil
@@ -143,17 +151,20 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	}
 	disk, hasDisk := r.sizeUnder(u)
 	if limit := r.maxUsage(); hasDisk && l.Whose != "instance" && limit.level(disk) < target.level(disk) {
-		target = limit
+		target = limit // the user's own limit is the stricter one
 	}
+	// A compacted topic without a key count is simulated with unique keys, so it only seems to grow forever.
+	needsKeys := u.growing != nil && r.lacksKeys(u.growing)
 	switch {
 	case !u.known:
 		return &Verdict{Effect: Unknown, decisive: hasDisk, Missing: []string{"produce"}, Sentence: fmt.Sprintf(
 			"Disk usage cannot be calculated, because %s. Specify the write throughput%s (topic.produce) or retention.bytes.", u.basis, r.without())}
-	case u.growing != nil && r.lacksKeys(u.growing) && (!hasDisk || !l.Rungs[0].reached(u.bytes, disk)):
+	case needsKeys && (!hasDisk || !l.Rungs[0].reached(u.bytes, disk)):
 		return r.askForKeys(u.growing, true)
-	case u.growing != nil && !r.lacksKeys(u.growing):
+	case u.growing != nil && !needsKeys:
 		return r.fillsEventually(l, u, target)
 	case !hasDisk && r.Limits().MaxDisk > 0 && r.maxUsage().reached(u.bytes, r.Limits().MaxDisk):
+		// It is no use asking for a disk size if even the largest on offer is too small.
 		return r.onLargestDisk(l, target)
 	case !hasDisk:
 		return &Verdict{Effect: Unknown, Missing: []string{"disk"}, Fixes: r.largerDisk(target.least(u.bytes)), Sentence: fmt.Sprintf(
@@ -170,7 +181,8 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	}
 	v := stating(fmt.Sprintf("%s %s %s of %s (%s %%), and %s %s.",
 		r.subject(l), u.verb(), r.size(u.bytes), r.size(disk), percent(int64(u.bytes), int64(disk)), r.when(top), top.Action))
-	v.Effect, v.threshold = top.Effect, r.atThreshold(top)
+	v.Effect = top.Effect
+	v.threshold = r.atThreshold(top)
 	if top.Beat != "" {
 		v.explain(top.Beat + ".")
 	}
@@ -180,10 +192,11 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	} else { // a simulated peak needs no explanation
 		v.Sentence += " " + basis
 	}
-	if used < u.bytes {
+	if used < u.bytes { // the service removes local copies of tiered data
 		v.explain(fmt.Sprintf("After trimming, %s stay on the disk.", r.size(used)))
 	}
 	if u.growing != nil {
+		// The threshold was reached with unique keys. The next step is the real key count, not a fix.
 		ask := r.askForKeys(u.growing, true)
 		v.explain(ask.Sentence)
 		v.Missing = ask.Missing
@@ -231,10 +244,13 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 	disk, hasDisk := r.finalDiskSize()
 	if !hasDisk {
 		// Without a disk there is no date, and the operator may plan to add storage in time.
-		v.Effect, v.Missing, v.decisive = Unknown, []string{"disk"}, true
+		v.Effect = Unknown
+		v.Missing = []string{"disk"}
+		v.decisive = true
 		v.explain("Specify the disk size (disk) to see when it is full, or set horizon to check a limited period.")
 		return v
 	}
+	// The limited topics take a fixed part of the disk, and the unlimited ones fill the rest at their throughput.
 	steady := r.onFullestDisk(l, func(t *Topic, n int) int64 {
 		if t.unbounded() {
 			return 0
@@ -252,6 +268,7 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 		v.explain(fmt.Sprintf("A disk of %s is full after about %s.", r.size(disk), format.RoundedDown(full)))
 	}
 	if rate > 0 && full > usage.LongestFill && !u.growing.Config.IsSet("produce.growth") {
+		// The disk lasts for more than ten years, so it is judged by its usage then. A growing throughput would fill it sooner.
 		last = l.highest(calc.Bytes(steady+rate*int64(usage.LongestFill/calc.Second))+r.Limits().Overhead, disk)
 		if last == nil {
 			v.Effect = Noted
@@ -261,7 +278,7 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 	}
 	v.explain(fmt.Sprintf("%s, %s. Set horizon to check a limited period.", textfmt.Capital(r.when(last)), last.does()))
 	v.propose = func() []Fix {
-		u.largest = u.growing
+		u.largest = u.growing // the fix must limit the topic that grows
 		return r.retainLess(l, u, target.level(disk)-r.Limits().Overhead)
 	}
 	return v

@@ -60,7 +60,8 @@ func (r *Request) Limits() Limits {
 		case rule.Reservation != nil && rule.Reservation.Of == "storage":
 			l.Scope = ReservedStorage
 		case rule.Reservation != nil:
-			l.Scope, l.Overhead = BrokerStorage, rule.Reservation.Less
+			l.Scope = BrokerStorage
+			l.Overhead = rule.Reservation.Less
 		case rule.Ladder != nil:
 			l.addLadder(r.resolved(rule.Ladder))
 		}
@@ -81,6 +82,7 @@ func (r *Request) rules() []*Rule {
 	return all
 }
 
+// addBound copies a bound into the limits, if it is on a key that a sizing chooses. Limits uses 0 for no limit.
 func (r *Request) addBound(l *Limits, b *Bound) {
 	least, most := max(b.Least, 0), b.Most
 	if most == noMost {
@@ -88,15 +90,19 @@ func (r *Request) addBound(l *Limits, b *Bound) {
 	}
 	switch b.Key {
 	case "disk":
-		l.MinDisk, l.MaxDisk, l.DiskStep = calc.Bytes(least), calc.Bytes(most), calc.GiB
+		l.MinDisk, l.MaxDisk = calc.Bytes(least), calc.Bytes(most)
+		l.DiskStep = calc.GiB
 	case "disk.vcpu":
+		// The minimum is per vCPU of the whole cluster, and a disk belongs to one broker.
 		vcpus, _ := r.option("vcpus")
-		l.Scope, l.MinDisk = BrokerStorage, calc.Bytes(intmath.MulDivUp(least, vcpus, r.brokers()))
+		l.Scope = BrokerStorage
+		l.MinDisk = calc.Bytes(intmath.MulDivUp(least, vcpus, r.brokers()))
 	case "retention.ms":
 		l.MinRetention, l.MaxRetention, l.RetentionStep = calc.Millis(least), calc.Millis(most), calc.Millis(b.Step)
 	case "partitions.broker":
 		l.MaxReplicasPerBroker = most
 	}
+	// The sizes on offer can depend on another option, such as the purchased throughput.
 	for _, p := range b.With {
 		if n, _ := r.option(p.Key); strconv.FormatInt(n, 10) != p.Value {
 			continue

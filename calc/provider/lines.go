@@ -21,7 +21,8 @@ func ChartLines(r Request) []ChartLine {
 	if len(r.Topics) == 0 {
 		return nil
 	}
-	t, alone := &r.Topics[0], len(r.Topics) == 1
+	t := &r.Topics[0]
+	alone := len(r.Topics) == 1 // only then do its replicas share the whole limit equally
 	var all []ChartLine
 	s, plan := r.service(), r.Plan()
 	for i := range s.Rules {
@@ -30,9 +31,9 @@ func ChartLines(r Request) []ChartLine {
 			continue
 		}
 		switch {
-		case rule.Reservation != nil && rule.Reservation.Retention:
+		case rule.Reservation != nil && rule.Reservation.Retention: // the service reserves the whole retention size
 			a := r.account(rule)
-			if each := a.Topics[0].Each; each < calc.Bytes(noMost) {
+			if each := a.Topics[0].Each; each < calc.Bytes(noMost) { // an unlimited reservation has no line
 				all = append(all, ChartLine{each, "reserved", "storage that the service reserves for this partition", 0, rule.ID}) //text:yes
 			}
 			if a.Known && alone {
@@ -44,6 +45,7 @@ func ChartLines(r Request) []ChartLine {
 			if !known {
 				continue
 			}
+			// The chart shows one replica, so each threshold is divided among the replicas on the disk.
 			replicas := r.onDisk(rule.Ladder, t)
 			for _, g := range r.resolved(rule.Ladder).Rungs {
 				level := max(g.level(calc.Bytes(disk))-r.Limits().Overhead, 0)

@@ -42,6 +42,7 @@ full or as an excerpt. An *unverified* rule is only implied by its source. Servi
 	return b.String()
 }
 
+// markdown writes the service's section of the manual page: its plans, its defaults, a table of its rules, and their sources.
 func (s *Service) markdown(b *strings.Builder) {
 	fmt.Fprintf(b, "\n## %s\n\n`--service %s`\n", s.Name, s.ID)
 	if len(s.Plans) > 0 {
@@ -76,6 +77,7 @@ func (s *Service) markdown(b *strings.Builder) {
 		b.WriteString("\nOnly Kafka's own limits apply.\n")
 		return
 	}
+	// The table needs a column for the source only if the rules have different ones.
 	numbered := slices.ContainsFunc(s.Rules, func(r Rule) bool { return r.Source.Title != s.Rules[0].Source.Title })
 	if numbered {
 		b.WriteString("\n| Rule | Description | Verdict | Source |\n|---|---|---|---|\n")
@@ -86,7 +88,7 @@ func (s *Service) markdown(b *strings.Builder) {
 	for i := range s.Rules {
 		r := &s.Rules[i]
 		says := r.Says
-		if i > 0 && says == s.Rules[i-1].Says {
+		if i > 0 && says == s.Rules[i-1].Says { // a text or a doubt that repeats the row above is not written again
 			says = "The same."
 		}
 		if len(r.Plans) > 0 {
@@ -99,7 +101,8 @@ func (s *Service) markdown(b *strings.Builder) {
 		}
 		n := slices.IndexFunc(sources, func(known Source) bool { return known.Title == r.Source.Title })
 		if n < 0 {
-			n, sources = len(sources), append(sources, r.Source)
+			n = len(sources)
+			sources = append(sources, r.Source)
 		}
 		fmt.Fprintf(b, "| `%s` | %s | %s |", r.ID, says, r.broken())
 		if numbered {

@@ -113,8 +113,9 @@ func signature(in calc.Input) string {
 // The error joins the problems of topics that cannot be simulated; their traffic stays unknown.
 func (r *Request) Measure() error {
 	var errs []error
-	var runs []func()
-	shared, failed := r.concurrent(), map[string]bool{}
+	var runs []func()           // simulations that are prepared, and run in parallel at the next flush
+	failed := map[string]bool{} // by signature
+	shared := r.concurrent()
 	shared.cache = r.sharedCache()
 	flush := func() {
 		parallel.For(len(runs), shared.goOn, func(i int) { runs[i]() })
@@ -127,16 +128,18 @@ func (r *Request) Measure() error {
 		}
 		in := r.simulationInput(t)
 		if failed[signature(in)] {
-			continue
+			continue // a topic with the same settings has reported the problem
 		}
 		tr, err := shared.simulate(in, true, func(run func()) { runs = append(runs, run) })
-		if len(runs) == 256 { // each holds its scenario in memory
+		const mostWaiting = 256 // each run holds its scenario in memory
+		if len(runs) == mostWaiting {
 			flush()
 		}
 		if !r.goOn() {
 			break
 		}
-		if t.Traffic = tr; err != nil {
+		t.Traffic = tr
+		if err != nil {
 			failed[signature(in)] = true
 			errs = append(errs, r.ofTopic(t, err))
 		}
@@ -183,8 +186,11 @@ func (r *Request) simulate(in calc.Input, wanted bool, start func(run func())) (
 		r.awaitTurn()
 	}
 	stored, _ := c.traffic.Load(key)
-	if known, ok := stored.(*Traffic); ok && (!known.Worst || !wanted || known.events > c.events.Load()) {
-		return known, nil
+	if known, ok := stored.(*Traffic); ok {
+		// A stored worst case is replaced only if a simulation is wanted, and the budget allows it.
+		if !known.Worst || !wanted || known.events > c.events.Load() {
+			return known, nil
+		}
 	}
 	s, err := calc.NewScenario(in)
 	if err != nil {
@@ -251,7 +257,9 @@ func (tr *Traffic) follow(a *calc.Answer) {
 		peak = a.Timeline.Peak().Apparent
 	}
 	peak.Bytes = usage.OverheadOf(a.Scenario.Input().Given).On(peak.Bytes)
-	tr.Peak, tr.Worst, tr.growsAfter = peak.Bytes, false, 0
+	tr.Peak = peak.Bytes
+	tr.Worst = false
+	tr.growsAfter = 0
 	if a.Scenario.HorizonGiven() && outcome.KeepsGrowing(a) {
 		tr.growsAfter = a.Timeline.Until()
 	}
@@ -283,9 +291,11 @@ func trafficOf(s calc.Scenario) *Traffic {
 	tr.Busiest = max(tr.Mean, calc.ByteRate(minute/60))
 	bound := calc.BoundOf(s)
 	if !bound.OK {
-		bound = calc.CompactedOf(s)
+		bound = calc.CompactedOf(s) // BoundOf does not cover compacted topics
 	}
-	if tr.Peak = withIndexes(s, bound.OnDisk); !bound.OK {
+	tr.Peak = withIndexes(s, bound.OnDisk)
+	if !bound.OK {
+		// Without a bound, the worst case is everything that is written within the horizon.
 		_, steady := s.SteadyHorizon()
 		tr.Peak = usage.OverheadOf(s.Input().Given).On(s.MostBytes(s.Horizon()))
 		tr.Unbounded = !steady && !s.HorizonGiven()
@@ -298,7 +308,7 @@ func trafficOf(s calc.Scenario) *Traffic {
 		skew, _ := calc.ParseSkew(s.Input().Get("skew"))
 		weights, sum, _ := skew.Shares(int(s.Partitions()))
 		tr.hottest, tr.shares, tr.weights = slices.Max(weights), sum, weights
-		tr.events = intmath.MulDiv(tr.events, sum, max(tr.hottest, 1))
+		tr.events = intmath.MulDiv(tr.events, sum, max(tr.hottest, 1)) // events are about proportional to the throughput
 	}
 	return tr
 }
@@ -322,7 +332,9 @@ func withIndexes(s calc.Scenario, batches calc.Bytes) calc.Bytes {
 // boundPartitions calculates the worst case of each partition of a skewed topic. With bursts, a series or steps, all
 // partitions keep that of the hottest.
 func (tr *Traffic) boundPartitions(s calc.Scenario) {
-	in, key, partitions := s.Input(), "topic.produce", int64(1)
+	// rate times partitions is the throughput of the whole topic.
+	in := s.Input()
+	key, partitions := "topic.produce", int64(1)
 	if !in.IsSet(key) {
 		key, partitions = "produce", s.Partitions()
 	}
@@ -330,20 +342,23 @@ func (tr *Traffic) boundPartitions(s calc.Scenario) {
 	if err != nil || tr.shares == 0 || slices.ContainsFunc([]string{"produce.series", "burst.rate", "topic.peak", "steps"}, in.IsSet) {
 		return
 	}
+	// Each distinct weight is bounded as a topic without skew, whose partitions have that throughput.
 	in.Reset("skew")
 	in.Reset("topic.produce")
-	w, index := &usage.Workload{Topics: make([]usage.Topic, 1)}, map[int64]int{}
+	w := &usage.Workload{Topics: make([]usage.Topic, 1)}
+	index := map[int64]int{} // of the profile, by weight
 	for _, weight := range tr.weights {
-		weight = usage.Group(weight + weight/256) // rounded up
+		weight = usage.Group(weight + weight/256) // Group rounds by up to 1/256, and a bound must not round down
 		if _, known := index[weight]; !known {
-			peak := tr.Peak
+			peak := tr.Peak                                                                       // the hottest partition's, unless a lower bound is found
 			_ = in.Set("produce", rate.Scaled(intmath.Mul(weight, partitions), tr.shares).Text()) // NewScenario validates it
 			if one, err := calc.NewScenario(in); err == nil {
 				if bound := calc.BoundOf(one); bound.OK {
 					peak = min(peak, withIndexes(one, bound.OnDisk))
 				}
 			}
-			index[weight], w.Profiles = len(w.Profiles), append(w.Profiles, usage.Profile{Peak: peak})
+			index[weight] = len(w.Profiles)
+			w.Profiles = append(w.Profiles, usage.Profile{Peak: peak})
 		}
 		w.Topics[0].Profiles = append(w.Topics[0].Profiles, index[weight])
 	}

@@ -14,7 +14,7 @@ import (
 
 // The functions in this file propose fixes. They may be wrong; [Request.verifyFixes] keeps those that work.
 
-// suggestFixes proposes the nearest allowed value n. For a fact, it changes the inputs.
+// suggestFixes proposes the nearest allowed value n. A fact cannot be set, so for a fact it changes the inputs.
 func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []Fix {
 	key := rule.Bound.Key
 	if _, ok := factOf(key); !ok {
@@ -25,6 +25,7 @@ func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []
 	units, _ := r.option("units")
 	var all []Fix
 	if perUnit(key) {
+		// With 2 units at 150 each and a limit of 100, that is 3 units.
 		all = append(all, count("units", intmath.MulDivUp(intmath.Mul(now, units), 1, n)))
 	}
 	switch key {
@@ -32,8 +33,9 @@ func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []
 		if len(r.Topics) == 1 && r.canHavePartitions(&r.Topics[0], n) {
 			all = append(all, count("partitions", n))
 		}
-		all = append(all, r.moreThroughput()...)
+		all = append(all, r.moreThroughput()...) // the limit can depend on the purchased throughput
 	case "partitions.broker", "traffic.broker":
+		// The first count assumes an even placement. The second has a quarter more, in case the real one is not.
 		least := intmath.MulDivUp(intmath.Mul(now, r.brokers()), 1, n)
 		all = append(all, count("brokers", r.orderable(least)), count("brokers", r.orderable(intmath.Add(least, least/4+1))))
 	case "traffic.partition":
@@ -90,7 +92,8 @@ func (r *Request) largerDisk(least calc.Bytes) []Fix {
 		fix = set("disk", cmp.Or(disk, limits.MaxDisk).Text())
 	}
 	if volumes := r.text("volumes"); r.volumes(nil) > 1 { // without it, disk would be the size of all volumes together
-		fix.Text, fix.Also = fix.Text+" per volume", []calc.Pair{{Key: "volumes", Value: volumes}}
+		fix.Text += " per volume"
+		fix.Also = []calc.Pair{{Key: "volumes", Value: volumes}}
 	}
 	return []Fix{fix}
 }
@@ -164,18 +167,19 @@ func (r *Request) limitSize(t *Topic, room int64) []Fix {
 		check, _ := r.number(t, "log.retention.check.interval.ms")
 		delay, _ := r.number(t, "file.delete.delay.ms")
 		left -= intmath.MulDivUp(int64(t.Traffic.Busiest), intmath.Add(check, delay), 1000)
+		// The rest holds batches and their index entries: 20 bytes for every 4096, by default.
 		interval, _ := r.number(t, "index.interval.bytes")
 		left = intmath.MulDiv(max(left, 0), max(interval, 1), max(interval, 1)+indexEntryBytes)
 	}
 	if _, del := r.policy(t); !del || left < int64(calc.MiB) {
-		return nil
+		return nil // a size limit has no effect without delete, and less than 1 MiB is not worth proposing
 	}
 	key := "retention.bytes"
 	if r.tiered(t) {
 		key = "local.retention.bytes"
 	}
 	f := set(key, r.units().SettingDown(calc.Bytes(left)))
-	if len(r.Topics) > 1 {
+	if len(r.Topics) > 1 { // the fix must name its topic
 		f = f.of(t)
 		f.Text += onTopic(t)
 	}
@@ -216,7 +220,8 @@ func (r *Request) without() string {
 				names = append(names, t.Name)
 			}
 		}
-		if r.lacks.known = true; len(names) > 0 {
+		r.lacks.known = true
+		if len(names) > 0 {
 			r.lacks.text = " of " + textfmt.And(textfmt.First(names, 3))
 		}
 	}

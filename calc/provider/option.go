@@ -81,7 +81,7 @@ func OptionOf(key string) (*Option, bool) {
 	return nil, false
 }
 
-// parse reads the text of an option as a number; words are not parsed.
+// parse reads the text of an option as a number, and checks its bounds. A word is only validated, and gives 0.
 func (o *Option) parse(text string) (int64, error) {
 	var n int64
 	var err error
@@ -89,6 +89,7 @@ func (o *Option) parse(text string) (int64, error) {
 	case calc.KindWord:
 		word := strings.ToLower(strings.TrimSpace(text))
 		if o.Key == "broker.size" {
+			// An instance type such as kafka.m5.large also names a size. Express brokers are a plan of their own.
 			if strings.HasPrefix(word, "express.") {
 				return 0, &calc.FieldError{Key: o.Key, Value: text, Problem: "is an Express broker", Hint: "replace it with plan=express"}
 			}
@@ -110,13 +111,13 @@ func (o *Option) parse(text string) (int64, error) {
 	if err != nil {
 		err = at(err, o.Key, text)
 		var wrong *calc.FieldError
-		if errors.As(err, &wrong) && wrong.WayOut() == "" {
+		if errors.As(err, &wrong) && wrong.WayOut() == "" { // every error names a fix
 			wrong.Hint = o.example()
 		}
 		return 0, err
 	}
 	switch {
-	case n == 0 && o.Least > 0:
+	case n == 0 && o.Least > 0: // 0 is more likely to mean "unknown" than the minimum
 		return 0, &calc.FieldError{Key: o.Key, Value: text, Problem: "must be greater than 0", Hint: "remove this option if the value is unknown"}
 	case n < o.Least:
 		return 0, &calc.FieldError{Key: o.Key, Value: text, Problem: "is below the minimum of " + show(o.Kind, o.Least), Nearest: show(o.Kind, o.Least)}

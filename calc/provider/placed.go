@@ -73,11 +73,13 @@ func (r *Request) placed() *usage.Evaluation {
 	if len(r.Topics) == 0 {
 		return nil
 	}
+	// Several rules of one evaluation need the placement, so r.lacks caches it.
 	disk, _ := r.diskSize()
 	key := placedKey{&r.Topics[0], len(r.Topics), *private.Of(r), r.brokers(), r.volumes(nil), int64(disk)}
 	if r.lacks != nil && r.lacks.placedFor == key {
 		return r.lacks.placed
 	}
+	// Kafka puts at most one replica of a partition on a broker.
 	replicas := int64(0)
 	for i := range r.Topics {
 		replicas = intmath.Add(replicas, intmath.Mul(r.Topics[i].partitions(), min(r.replicas(&r.Topics[i]), key.brokers)))
@@ -92,7 +94,7 @@ func (r *Request) placed() *usage.Evaluation {
 		s.Assign(&workloads[i].Topics[0], &c)
 	}
 	if s.Others != nil {
-		workloads = append(workloads, s.Others)
+		workloads = append(workloads, s.Others) // the cluster's other topics use the same disks
 	}
 	w := usage.Join(workloads...)
 	e := usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
@@ -126,8 +128,11 @@ func (r *Request) sizesOf(t *Topic, brokers int) *usage.Workload {
 // simulatedSizes returns the size of each partition over time, or nil if the topic was not simulated as it is.
 func (t *Topic) simulatedSizes() *usage.Workload {
 	tr := t.Traffic
-	if tr == nil || tr.sizes == nil || tr.Peak != tr.simulatedPeak || t.skewed() && int64(len(tr.weights)) != t.partitions() {
+	if tr == nil || tr.sizes == nil || tr.Peak != tr.simulatedPeak {
 		return nil
+	}
+	if t.skewed() && int64(len(tr.weights)) != t.partitions() {
+		return nil // the weights are for another partition count
 	}
 	return tr.sizes
 }
@@ -147,10 +152,10 @@ var wholeBroker = Ladder{Whose: "broker"}
 // one replica of a partition.
 func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) int64) int64 {
 	if e := r.placed(); e != nil && l.Whose != "instance" {
-		var amounts []int64
+		var amounts []int64 // of every partition, in the order of the placement
 		for i := range r.Topics {
 			t := &r.Topics[i]
-			if !t.skewed() {
+			if !t.skewed() { // its partitions are equal
 				amounts = append(amounts, slices.Repeat([]int64{amount(t, 0)}, int(t.partitions()))...)
 				continue
 			}
@@ -181,7 +186,7 @@ func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) 
 			}
 		}
 		if l.Whose == "instance" {
-			sum = intmath.Add(sum, intmath.Mul(all, max(copies, 1)))
+			sum = intmath.Add(sum, intmath.Mul(all, max(copies, 1))) // the service decides how often a record counts
 		} else {
 			sum = intmath.Add(sum, intmath.MulDivUp(all, min(r.replicas(t), r.brokers()), r.brokers()*r.volumes(l)))
 		}
@@ -218,7 +223,8 @@ func (r *Request) fullestDisk(l *Ladder) usage.Fullest {
 
 // otherPlacement returns a sentence, with a leading space, about the other value of placement if that matters, or "".
 func (r *Request) otherPlacement(u load) string {
-	if !u.known || u.growing != nil || u.dir.Series == nil || u.dir.Received > 0 {
+	hasPeak := u.known && u.growing == nil && u.dir.Series != nil
+	if !hasPeak || u.dir.Received > 0 {
 		return ""
 	}
 	e := r.placed()
@@ -236,13 +242,17 @@ var reassign = Fix{Text: "reassign the replicas to level the bytes (placement=ba
 // does not always use more brokers, so they may need the reassignment too.
 func (r *Request) moreBrokers(l *Ladder, room calc.Bytes) (fixes []Fix) {
 	e := r.placed()
-	if l.Whose == "instance" || e == nil || room <= 0 || e.Overflows() {
+	if l.Whose == "instance" || room <= 0 {
+		return nil // an instance has one disk whatever its brokers, and no count helps without room
+	}
+	if e == nil || e.Overflows() {
 		return nil
 	}
-	c := *r
-	c.options, c.lacks = slices.Clone(r.options), nil
+	c := *r // the copy on which the counts are tried
+	c.options = slices.Clone(r.options)
+	c.lacks = nil
 	most := min(usage.MaxDirs, int64(usage.ReasonableBrokers(len(e.Brokers))), r.sharedCache().mostPlaced/int64(len(r.Topics)))
-	// fewest tries the counts from one on, in growing steps.
+	// fewest returns the first broker count that stays below room. It starts at from, and goes up in growing steps.
 	fewest := func(from int64, tries int) (int64, bool) {
 		for n := r.orderable(from); tries > 0 && n <= most && r.goOn(); n, tries = r.orderable(n+1+(n-from)/2), tries-1 {
 			_ = c.Set("brokers", strconv.FormatInt(n, 10)) // it is within the option's bounds
@@ -252,9 +262,12 @@ func (r *Request) moreBrokers(l *Ladder, room calc.Bytes) (fixes []Fix) {
 		}
 		return 0, false
 	}
+
+	// First with a balanced placement, from the count at which perfectly even disks would fit.
+	const balancedTries, kafkaTries = 12, 4
 	c.balance(true)
 	even := intmath.MulDivUp(int64(slices.Max(e.Total())), 1, intmath.Mul(int64(room), r.volumes(l)))
-	n, found := fewest(max(r.brokers(), even), 12)
+	n, found := fewest(max(r.brokers(), even), balancedTries)
 	if !found {
 		return nil
 	}
@@ -269,13 +282,15 @@ func (r *Request) moreBrokers(l *Ladder, room calc.Bytes) (fixes []Fix) {
 	}
 	more := brokers(n)
 	if e.Balanced {
-		return []Fix{more}
+		return []Fix{more} // the request is balanced already
 	}
+
+	// Then with Kafka's own placement. It is proposed beside a mere reassignment, or if balancing saves only few brokers.
 	c.balance(false)
 	if n == r.brokers() {
-		fixes = []Fix{reassign}
+		fixes = []Fix{reassign} // today's brokers are enough once they are balanced
 	}
-	if asKafka, found := fewest(max(n, r.brokers()+1), 4); found && (fixes != nil || int(n) > usage.ClearlyFewer(int(asKafka))) {
+	if asKafka, found := fewest(max(n, r.brokers()+1), kafkaTries); found && (fixes != nil || int(n) > usage.ClearlyFewer(int(asKafka))) {
 		return append(fixes, brokers(asKafka))
 	}
 	if both, _ := more.with(reassign); fixes == nil {

@@ -10,7 +10,7 @@ import (
 // plan.
 func (r *Request) Relevant() []Option {
 	s, plan := r.service(), r.Plan().ID
-	want := map[string]bool{}
+	want := map[string]bool{} // it may also get keys that are no options, or "", which the last loop ignores
 	for i := range s.Rules {
 		rule := &s.Rules[i]
 		if !rule.holdsFor(plan) {
@@ -23,8 +23,8 @@ func (r *Request) Relevant() []Option {
 		switch {
 		case rule.Reservation != nil:
 			want[rule.Reservation.Of] = true
-			want["brokers"] = want["brokers"] || rule.Reservation.Of == "disk"
-			for _, key := range [...]string{"daily.volume", "keep"} {
+			want["brokers"] = want["brokers"] || rule.Reservation.Of == "disk" // the storage is then that of all brokers
+			for _, key := range [...]string{"daily.volume", "keep"} {          // they set retention.bytes
 				want[key] = want[key] || rule.Reservation.Retention
 			}
 		case rule.Ladder != nil:
@@ -32,7 +32,7 @@ func (r *Request) Relevant() []Option {
 			want["brokers"] = want["brokers"] || rule.Ladder.Whose != "instance"
 			for _, g := range rule.Ladder.Rungs {
 				want[g.FreeOption] = true
-				want["min.free.ratio"] = want["min.free"]
+				want["min.free.ratio"] = want["min.free"] // the same threshold, as a share
 			}
 		case rule.Staircase != nil:
 			for _, key := range [...]string{"disk", "brokers", "disk.max", "auto.scaling.target", "stored"} {
@@ -40,15 +40,15 @@ func (r *Request) Relevant() []Option {
 			}
 		}
 	}
-	if s.Fills {
+	if s.Fills { // the disk is checked even without a rule
 		want["disk"], want["brokers"], want["volumes"] = true, true, true
 	}
-	if s.Cleans {
+	if s.Cleans { // the inputs of the simulated cleanup
 		for _, key := range [...]string{"stored", "cleanup.period"} {
 			want[key] = true
 		}
 		want["copies"] = plan != "serverless"
-		want["time.zone"] = plan == "cloud-storage"
+		want["time.zone"] = plan == "cloud-storage" // only this plan has a daily cleanup
 	}
 	var all []Option
 	for _, o := range options {
@@ -91,12 +91,12 @@ func (o *Option) Reading(text string) string {
 			return ""
 		}
 		if n < 1000 {
-			return calc.Bytes(n).String()
+			return calc.Bytes(n).String() // binary and decimal units give the same text
 		}
 		return fmt.Sprintf("%s (%s)", calc.Bytes(n), calc.Bytes(n).Decimal())
 	case calc.KindDuration:
 		return calc.Millis(n).String()
-	case calc.KindShift:
+	case calc.KindShift: // time.zone
 		switch {
 		case n == 0:
 			return "UTC"

@@ -101,7 +101,7 @@ func (r *Request) Set(key, value string) error {
 	}
 	if o, ok := OptionOf(key); ok {
 		if key == "broker.size" {
-			value = storedBrokerSize(value)
+			value = storedBrokerSize(value) // an instance type is stored as its size, unless it has a limit of its own
 		}
 		i := slices.IndexFunc(r.options, func(p calc.Pair) bool { return p.Key == key })
 		if i < 0 {
@@ -112,6 +112,8 @@ func (r *Request) Set(key, value string) error {
 		_, err := o.parse(value)
 		return err
 	}
+
+	// Any other key is a setting of all topics.
 	if len(r.Topics) == 0 {
 		r.Topics = []Topic{{}}
 	}
@@ -122,6 +124,7 @@ func (r *Request) Set(key, value string) error {
 		}
 	}
 	if _, _, known := calc.SettingOf(KafkasName(key)); known || err == nil || key == redpandaMode {
+		// The key is known, so an error is about its value.
 		return err
 	}
 	// An unknown key may be a misspelled option.
@@ -282,6 +285,7 @@ func (r *Request) Problems() []*calc.FieldError {
 	if len(r.Topics) > MaxTopics {
 		all = append(all, &calc.FieldError{Key: "topics", Value: strconv.Itoa(len(r.Topics)), Problem: fmt.Sprintf("exceeds the maximum of %d topics", MaxTopics), Hint: "remove some topics"})
 	}
+	// A size below one segment has probably lost its unit, as in storage=2.
 	for _, key := range []string{"storage", "disk"} {
 		text := r.text(key)
 		n, known := r.option(key)
@@ -300,6 +304,7 @@ func (r *Request) Problems() []*calc.FieldError {
 	if ratio := r.text("min.free.ratio"); ratio != "" && r.text("min.free") != "" {
 		all = append(all, &calc.FieldError{Key: "min.free.ratio", Value: ratio, Problem: "cannot be combined with min.free", Hint: "remove one of them"})
 	}
+	// These two set retention.bytes together, and mean nothing alone.
 	_, volume := r.option("daily.volume")
 	_, keep := r.option("keep")
 	switch {
@@ -359,7 +364,8 @@ func (r *Request) prepare() {
 	memos := make([]memo, len(r.Topics))
 	for i := range r.Topics {
 		t := &r.Topics[i]
-		if t.memo = &memos[i]; t.Traffic.assumesThroughput() {
+		t.memo = &memos[i]
+		if t.Traffic.assumesThroughput() {
 			t.Traffic = nil // no verdict may rest on an example
 		}
 	}

@@ -7,13 +7,13 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
-// each returns the reservation for one partition of a topic.
+// each returns the reservation for one partition of a topic, by the formula of [Reservation].
 func (v *Reservation) each(r *Request, t *Topic) calc.Bytes {
 	if v.flat(r, t) {
-		return v.OnlyKeys
+		return v.OnlyKeys // the fixed size of a compacted partition
 	}
 	segment, _ := r.number(t, "segment.bytes")
-	if v.Segment > 0 {
+	if v.Segment > 0 { // the service has a segment size of its own
 		segment = int64(v.Segment)
 	}
 	sum := intmath.Mul(v.Segments, segment)
@@ -21,11 +21,12 @@ func (v *Reservation) each(r *Request, t *Topic) calc.Bytes {
 	if v.Retention {
 		retention, _ = r.number(t, "retention.bytes")
 		if retention < 0 {
-			return calc.Bytes(noMost)
+			return calc.Bytes(noMost) // retention.bytes=-1 reserves without limit
 		}
 		sum = intmath.Add(sum, retention)
 	}
 	if v.Indexes > 0 {
+		// Every segment counts with full-size indexes: those of the retention size, and the active one.
 		index, _ := r.number(t, "segment.index.bytes")
 		sum = intmath.Add(sum, intmath.Mul(intmath.Mul(v.Indexes, index), retention/max(segment, 1)+1))
 	}
@@ -40,7 +41,7 @@ func (v *Reservation) limit(storage calc.Bytes) calc.Bytes {
 	return calc.Bytes(intmath.MulDiv(int64(max(storage-v.Less, 0)), v.Percent, 100))
 }
 
-// reserve checks whether the topics' reservation fits the storage.
+// reserve checks whether the topics' reservation fits the storage. It returns nil if it does.
 func (r *Request) reserve(rule *Rule) *Verdict {
 	v := rule.Reservation
 	if len(r.Topics) == 0 {
@@ -48,13 +49,14 @@ func (r *Request) reserve(rule *Rule) *Verdict {
 	}
 	account := r.account(rule)
 	if !account.Known && account.Endless {
-		return &Verdict{Sentence: account.endless(r)}
+		return &Verdict{Sentence: account.endless(r)} // no storage is enough, so there is no need to ask for its size
 	}
 	if !account.Known {
 		says := &Verdict{Effect: Unknown, Missing: []string{v.Of}, Fixes: account.buy(r), Sentence: fmt.Sprintf(
 			"%s reserves %s for these topics. To check this limit, specify the storage size (storage). The minimum is %s.",
 			r.who(), r.size(account.Reserved), r.sizeUp(account.Needed()))}
 		if v.Of == "disk" {
+			// This reservation covers only the active segments, so the verdict also says what the data needs.
 			says.Sentence = fmt.Sprintf("%s requires %s for the active segments of all replicas. To check this limit, specify the disk size per broker (disk).", r.who(), r.size(account.Reserved))
 			if u := r.usage(&Ladder{Whose: "broker"}); u.known && u.growing == nil {
 				says.explain(fmt.Sprintf("The fullest broker %s %s for its data. This is %s.", u.verb(), r.size(u.bytes), u.basis))
@@ -68,6 +70,7 @@ func (r *Request) reserve(rule *Rule) *Verdict {
 	says := account.verdict(r)
 	says.propose = func() []Fix { return account.waysOut(r) }
 	if before := r.Before; before != nil && len(before.Topics) > 0 {
+		// The service rejects only operations that reserve more. Its source confirms that only for new topics and partitions.
 		was := before.account(rule)
 		switch {
 		case account.Reserved <= was.Reserved:

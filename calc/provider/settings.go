@@ -106,8 +106,10 @@ func (r *Request) defaultFor(t *Topic, key string) (text string, ok bool) {
 // Input returns the settings of the topic with the given index, completed with the service's defaults.
 func (r *Request) Input(topic int) calc.Input { return r.input(&r.Topics[topic]) }
 
+// input returns a topic's settings as the service applies them, for validation and simulation by Kafka's rules.
 func (r *Request) input(t *Topic) calc.Input {
 	in := t.Config
+	// The service's defaults fill in what is not set.
 	apply := func(key string) {
 		if value, ok := r.defaultFor(t, key); ok && !in.IsSet(key) {
 			_ = in.Set(key, value)
@@ -124,6 +126,7 @@ func (r *Request) input(t *Topic) calc.Input {
 			_ = in.Set(key, text) // from daily.volume and keep
 		}
 	}
+	// The counts are fields of the topic, and 0 means not specified.
 	setCount := func(key string, n int64) {
 		if text := strconv.FormatInt(n, 10); n > 0 && in.Get(key) != text {
 			_ = in.Set(key, text)
@@ -131,6 +134,8 @@ func (r *Request) input(t *Topic) calc.Input {
 	}
 	setCount("partitions", t.Partitions)
 	setCount("replication.factor", t.Replicas)
+
+	// Where the service differs from Kafka, set the configs with which Kafka behaves most like it.
 	r.applyBounds(t, &in)
 	r.applyCleanup(t, &in)
 	if r.service().LocalTarget && r.tiered(t) {
@@ -144,14 +149,19 @@ func (r *Request) applyBounds(t *Topic, in *calc.Input) {
 	for i := range r.service().Rules {
 		rule := &r.service().Rules[i]
 		b := rule.Bound
-		if b == nil || rule.Effect != Changed && b.Key != "segment.bytes" || !rule.holdsFor(r.Plan().ID) {
+		if b == nil || !rule.holdsFor(r.Plan().ID) {
 			continue
 		}
-		switch n, ok := r.number(t, b.Key); {
+		if rule.Effect != Changed && b.Key != "segment.bytes" {
+			continue
+		}
+		n, ok := r.number(t, b.Key)
+		allowedBelowMiB := b.Least > 0 && b.Least <= n && n < int64(calc.MiB)
+		switch {
 		case !ok:
 		case rule.Effect == Changed && (n < b.Least || n > b.Most):
 			_ = in.Set(b.Key, strconv.FormatInt(min(max(n, b.Least), b.Most), 10))
-		case b.Key == "segment.bytes" && b.Least > 0 && b.Least <= n && n < int64(calc.MiB) && !in.IsSet("kafka.version"):
+		case b.Key == "segment.bytes" && allowedBelowMiB && !in.IsSet("kafka.version"):
 			// The service allows segments that only older Kafka versions accept.
 			_ = in.Set("kafka.version", "3.9")
 		}
@@ -188,7 +198,8 @@ func (r *Request) number(t *Topic, key string) (n int64, ok bool) {
 }
 
 func (r *Request) parseNumber(t *Topic, key string) (n int64, ok bool) {
-	if r.looked++; r.looked%looksBetween == 0 {
+	r.looked++
+	if r.looked%looksBetween == 0 {
 		r.ended = !r.goOn() || r.ended // all long loops pass through here
 	}
 	row, _, known := calc.SettingOf(key)
@@ -211,13 +222,15 @@ func (r *Request) parseNumber(t *Topic, key string) (n int64, ok bool) {
 	return n, err == nil
 }
 
+// parseSetting reads a setting's value as a number, without checking its bounds. A flag is 1 or 0.
 func parseSetting(row *calc.Setting, text string) (int64, error) {
 	trimmed := strings.ToLower(strings.TrimSpace(text))
-	for _, w := range row.Names {
+	for _, w := range row.Names { // such as "unlimited"
 		if trimmed == w.Word {
 			return w.Value, nil
 		}
 	}
+	// A plain number, which may be negative, as in -1.
 	if last := len(trimmed) - 1; last >= 0 && trimmed[last] <= '9' { // skip values with a unit, to avoid allocating an error
 		if n, err := strconv.ParseInt(trimmed, 10, 64); err == nil {
 			return n, nil
@@ -256,7 +269,8 @@ func (r *Request) policy(t *Topic) (compact, del bool) {
 		}
 	}
 	if t.memo != nil {
-		t.memo.hasPolicy, t.memo.compact, t.memo.del = true, compact, del
+		t.memo.hasPolicy = true
+		t.memo.compact, t.memo.del = compact, del
 	}
 	return compact, del
 }

@@ -41,6 +41,7 @@ func (s *Staircase) Climb(disk, stored, most, limit calc.Bytes, rate calc.ByteRa
 	if limit <= 0 || limit > s.Most {
 		limit = s.Most
 	}
+	// use returns the usage at a time. It stays at the initial size if that is already above the steady state.
 	use := func(at calc.Millis) calc.Bytes {
 		b := calc.Bytes(intmath.Add(int64(stored), intmath.MulDiv(int64(rate), int64(at), 1000)))
 		if most >= 0 {
@@ -58,11 +59,13 @@ func (s *Staircase) Climb(disk, stored, most, limit calc.Bytes, rate calc.ByteRa
 		}
 		return calc.Millis(intmath.MulDivUp(int64(b-stored), 1000, int64(rate)))
 	}
-	next := calc.Millis(0)
+	next := calc.Millis(0) // the end of the cool-down
 	for range maxSteps {
 		full := when(g.Disk + 1)
+		// The next step is at the first check that sees the target reached, but not during the cool-down.
 		at := max(next, up(when(calc.Bytes(intmath.MulDivUp(int64(g.Disk), target, 100))), s.Look))
 		if g.Disk >= limit || at > horizon || at >= full {
+			// No further step is possible, is needed, or comes in time.
 			if full <= horizon {
 				g.Keeps, g.FullAt = false, full
 			}
@@ -70,11 +73,12 @@ func (s *Staircase) Climb(disk, stored, most, limit calc.Bytes, rate calc.ByteRa
 		}
 		to := min(g.Disk+s.step(g.Disk), limit)
 		g.Steps = append(g.Steps, GrowthStep{at, g.Disk, to})
-		g.Disk, next = to, at+s.CoolDown
+		g.Disk = to
+		next = at + s.CoolDown
 	}
 	g.Use = use(horizon)
 	if !g.Keeps {
-		g.Use = g.Disk
+		g.Use = g.Disk // a full disk holds no more
 	}
 	return g
 }
@@ -101,12 +105,14 @@ type autoscaledDisk struct {
 	limit  calc.Bytes    // maximum size; 0: the service's
 }
 
-// chase simulates autoscaling. If it cannot, why is the reason, or nil if autoscaling is not enabled.
+// chase simulates the storage autoscaling of the fullest broker for ten years. If it cannot, ok is false, and why is the
+// verdict that says so, or nil if autoscaling is not enabled.
 func (r *Request) chase(rule *Rule) (c autoscaledDisk, why *Verdict, ok bool) {
 	s := rule.Staircase
 	if len(r.Topics) == 0 {
 		return c, nil, false
 	}
+	// Either of its two options enables autoscaling.
 	target, chosen := r.option("auto.scaling.target")
 	if !chosen {
 		if _, wanted := r.option("disk.max"); !wanted {
@@ -123,15 +129,16 @@ func (r *Request) chase(rule *Rule) (c autoscaledDisk, why *Verdict, ok bool) {
 	if !timed || !known {
 		return c, &Verdict{Effect: Unknown, Missing: []string{"produce", "disk"}, Sentence: "To check storage autoscaling, specify the write throughput (produce) and the disk size (disk)."}, false
 	}
-	c = autoscaledDisk{rate: each, disk: calc.Bytes(disk), most: -1}
+	c = autoscaledDisk{rate: each, disk: calc.Bytes(disk), most: -1} // usage is unlimited, unless a peak is known
 	if u := r.usage(&Ladder{Whose: "broker"}); u.known && u.growing == nil {
 		c.most = u.bytes
 	} else if u.known && r.lacksKeys(u.growing) {
-		return c, r.askForKeys(u.growing, true), false
+		return c, r.askForKeys(u.growing, true), false // a compacted topic may only seem to grow
 	}
 	limit, _ := r.option("disk.max")
 	stored, _ := r.option("stored")
-	c.limit, c.stored = calc.Bytes(limit), r.brokerShare(calc.Bytes(stored))
+	c.limit = calc.Bytes(limit)
+	c.stored = r.brokerShare(calc.Bytes(stored)) // the option is per partition
 	c.Growth = s.Climb(c.disk, c.stored, c.most, c.limit, each, target, 3650*calc.Day)
 	return c, nil, true
 }

@@ -32,11 +32,13 @@ func rowsOf(r Request, services []*Service) []Row {
 	var plans []string
 	for _, s := range services {
 		for _, p := range append([]Plan{{}}, s.Plans...)[min(len(s.Plans), 1):] { // a service without plans has one row
-			all, plans = append(all, Row{Service: s, Plan: p.Name}), append(plans, p.ID)
+			all = append(all, Row{Service: s, Plan: p.Name})
+			plans = append(plans, p.ID)
 		}
 	}
 	r.cache = newCache(tableEvents)
 	pending := make([]sync.WaitGroup, len(all)) // by row, the earlier rows that are not finished
+	// inTurns runs do for all rows in parallel. A row that is about to spend the budget first waits for its entry of pending.
 	inTurns := func(do func(row int)) {
 		for i := range pending {
 			pending[i].Add(i)
@@ -50,7 +52,7 @@ func rowsOf(r Request, services []*Service) []Row {
 	}
 	addFixes := make([]func(), len(all))
 	inTurns(func(i int) {
-		if own := r; own.goOn() {
+		if own := r; own.goOn() { // each row changes its own copy of the request
 			own.awaitTurn = pending[i].Wait
 			addFixes[i] = own.movedTo(all[i].Service, plans[i]).decide(&all[i])
 		}
@@ -60,7 +62,7 @@ func rowsOf(r Request, services []*Service) []Row {
 			addFixes[i]()
 		}
 	})
-	return slices.DeleteFunc(all, func(row Row) bool { return row.Verdict.Service == "" })
+	return slices.DeleteFunc(all, func(row Row) bool { return row.Verdict.Service == "" }) // rows that were stopped have no verdict
 }
 
 // decide sets the verdict of a row, and returns the function that adds its fixes. It returns nil if the check is stopped.
@@ -89,10 +91,13 @@ func (r Request) decide(row *Row) (addFixes func()) {
 // movedTo returns the request for another service and plan. Topics that get other defaults there are simulated again.
 func (r *Request) movedTo(s *Service, plan string) Request {
 	moved := *r
-	moved.Service, moved.options, moved.play, moved.lacks = s, slices.Clone(r.options), nil, nil
+	moved.Service = s
+	moved.options = slices.Clone(r.options)
+	moved.play, moved.lacks = nil, nil
 	_ = moved.Set("plan", plan)
 	if disk, known := r.option("disk"); !s.Fills && r.volumes(nil) > 1 { // a managed broker has one disk
-		if _ = moved.Set("volumes", "1"); known {
+		_ = moved.Set("volumes", "1")
+		if known {
 			_ = moved.Set("disk", calc.Bytes(min(intmath.Mul(disk, r.volumes(nil)), maxDisk)).Text())
 		}
 	}
@@ -102,7 +107,9 @@ func (r *Request) movedTo(s *Service, plan string) Request {
 	moved.prepare()
 	for i := range moved.Topics {
 		t := &moved.Topics[i]
-		if t.Traffic == nil && !t.HasTraffic() || t.Traffic != nil && signature(moved.simulationInput(t)) == signature(r.simulationInput(&r.Topics[i])) {
+		noTraffic := t.Traffic == nil && !t.HasTraffic()
+		sameTraffic := t.Traffic != nil && signature(moved.simulationInput(t)) == signature(r.simulationInput(&r.Topics[i]))
+		if noTraffic || sameTraffic {
 			continue
 		}
 		// If the topic is invalid with these defaults, that becomes its verdict, and its traffic stays unknown.

@@ -9,10 +9,10 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
-// tier returns a service's note on a tiered topic.
+// tier returns a service's note on a tiered topic, or nil if the rule's condition does not hold.
 func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 	if rule.Tier.If == ifUnavailable {
-		return r.localWithoutTiering(t)
+		return r.localWithoutTiering(t) // the only condition on topics that are not tiered
 	}
 	if !r.tiered(t) {
 		return nil
@@ -21,7 +21,7 @@ func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 	local, _ := r.number(t, "local.retention.ms")
 	localBytes, _ := r.number(t, "local.retention.bytes")
 	switch rule.Tier.If {
-	case IfSlow:
+	case IfSlow: // the active segment is not uploaded, so it outlasts a shorter local retention
 		closes, ok := r.closes(t)
 		if !ok || local < 0 || closes <= calc.Millis(local) {
 			return nil
@@ -29,13 +29,13 @@ func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 		says.explain(fmt.Sprintf("At this throughput a segment rolls after %s, so data stays on the disk longer than local.retention.ms=%s.",
 			closes, calc.Millis(local).Text()))
 		says.Fixes = []Fix{set("segment.ms", calc.Millis(local).Text())}
-	case IfLocalWhole:
+	case IfLocalWhole: // without a lower local limit, all data is stored twice
 		whole, _ := r.number(t, "retention.ms")
 		wholeBytes, _ := r.number(t, "retention.bytes")
 		if local != whole || localBytes != wholeBytes {
 			return nil
 		}
-	case IfLocalRaised:
+	case IfLocalRaised: // this needs the topic's state before the change
 		old := r.previous(t)
 		if old == nil {
 			return nil
@@ -54,7 +54,8 @@ func (r *Request) localWithoutTiering(t *Topic) *Verdict {
 	const enable = "remote.log.storage.system.enable"
 	keys := slices.DeleteFunc([]string{"local.retention.ms", "local.retention.bytes"}, func(key string) bool {
 		value, given := t.Config.Given(key)
-		return !given || isDefault(key, value) || slices.Contains(t.Inherited, key) || slices.Contains(t.MaybeInherited, key)
+		mayBeDefault := slices.Contains(t.Inherited, key) || slices.Contains(t.MaybeInherited, key)
+		return !given || isDefault(key, value) || mayBeDefault
 	})
 	if enabled, _ := r.number(t, enable); len(keys) == 0 || enabled == 1 || r.tiered(t) {
 		return nil
@@ -68,13 +69,20 @@ func (r *Request) localWithoutTiering(t *Topic) *Verdict {
 			return nil
 		}
 	}
-	v.Effect, v.Missing, v.decisive = Unknown, []string{enable}, true
+	v.Effect = Unknown
+	v.Missing = []string{enable}
+	v.decisive = true
 	v.explain(fmt.Sprintf("Specify whether it has (%s).", enable))
 	return v
 }
 
 // more reports whether limit a is higher than limit b. A negative limit is unlimited.
-func more(a, b int64) bool { return a != b && b >= 0 && (a < 0 || a > b) }
+func more(a, b int64) bool {
+	if b < 0 {
+		return false
+	}
+	return a < 0 || a > b
+}
 
 // closes returns the time after which a segment rolls, by size or by segment.ms.
 func (r *Request) closes(t *Topic) (calc.Millis, bool) {

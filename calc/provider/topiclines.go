@@ -17,7 +17,7 @@ const mostLineProblems = 8
 // Empty lines and lines that start with # are skipped. Each problem has its line number, and parsing continues after
 // it. A repeated topic counts once.
 func ParseTopics(text string) (topics []Topic, problems []*calc.FieldError) {
-	more := 0
+	more := 0 // problems beyond mostLineProblems
 	complain := func(line int, value, problem, hint, nearest string) {
 		if len(problems) == mostLineProblems {
 			more++
@@ -34,7 +34,7 @@ func ParseTopics(text string) (topics []Topic, problems []*calc.FieldError) {
 			continue
 		}
 		t := Topic{Name: words[0]}
-		if strings.Contains(t.Name, "=") {
+		if strings.Contains(t.Name, "=") { // the line begins with a setting
 			complain(number, t.Name, "the topic name is missing", "start with the name, such as orders 12 retention.bytes=10GiB", "")
 			continue
 		}
@@ -49,7 +49,7 @@ func ParseTopics(text string) (topics []Topic, problems []*calc.FieldError) {
 		for _, word := range words[1:] {
 			key, value, pair := strings.Cut(word, "=")
 			if !pair {
-				key, value = "partitions", word
+				key, value = "partitions", word // a bare number, as in "orders 12"
 			}
 			if err := t.Set(key, value); err != nil {
 				p := calc.Problems(err)[0]

@@ -29,19 +29,23 @@ type DiskUsage struct {
 func (r *Request) DiskUsage() (DiskUsage, bool) {
 	limits := r.Limits()
 	d := DiskUsage{Scope: limits.Scope}
-	if d.Scope != BrokerStorage && d.Scope != InstanceStorage || r.service().AlwaysTiered {
+	hasDisk := d.Scope == BrokerStorage || d.Scope == InstanceStorage
+	if !hasDisk || r.service().AlwaysTiered {
 		return DiskUsage{}, false
 	}
 	u := r.usage(&Ladder{Whose: string(d.Scope)})
 	if !u.known {
 		return DiskUsage{}, false
 	}
-	d.Used, d.Unbounded = calc.Bytes(intmath.Add(int64(u.bytes), int64(limits.Overhead))), u.growing != nil
+	d.Used = calc.Bytes(intmath.Add(int64(u.bytes), int64(limits.Overhead)))
+	d.Unbounded = u.growing != nil
 	for _, t := range r.Topics {
 		if t.Traffic != nil {
 			d.GrowsAfter = max(d.GrowsAfter, t.Traffic.growsAfter)
 		}
 	}
+	// The peak of an instance depends on the service's cleanup, so a simulation of that replaces the sum: on the specified
+	// disk, or else without a size.
 	if d.Scope == BrokerStorage {
 		d.Brokers = r.brokers()
 	} else if disk, err := r.played(); err == nil {
@@ -52,7 +56,7 @@ func (r *Request) DiskUsage() (DiskUsage, bool) {
 	if disk, known := r.sizeUnder(u); known {
 		for _, rule := range r.rules() {
 			if rule.Ladder != nil {
-				d.Used = r.afterTrimming(rule.Ladder, d.Used, disk)
+				d.Used = r.afterTrimming(rule.Ladder, d.Used, disk) // the service may remove local copies of tiered data
 			}
 		}
 		d.Size, d.Percent = disk, percent(int64(d.Used), int64(disk))
@@ -100,11 +104,15 @@ func (r *Request) brokers() int64 {
 // occupied returns the peak size of one replica: the simulated size, or else the maximum that retention.bytes allows.
 // basis says which. ok is false if neither is available.
 func (r *Request) occupied(t *Topic) (b calc.Bytes, basis string, ok bool) {
-	if t.Traffic != nil && (t.Traffic.Peak > 0 || t.Traffic.fromScenario && t.Traffic.Mean == 0) {
-		if t.Traffic.Worst {
-			return t.Traffic.Peak, "the calculated worst case", true
+	if tr := t.Traffic; tr != nil {
+		idle := tr.fromScenario && tr.Mean == 0 // its peak of 0 is a result, and does not mean unknown
+		switch {
+		case tr.Peak <= 0 && !idle:
+		case tr.Worst:
+			return tr.Peak, "the calculated worst case", true
+		default:
+			return tr.Peak, "the simulated peak", true
 		}
-		return t.Traffic.Peak, "the simulated peak", true
 	}
 	bytes := func(key string) calc.Bytes { n, _ := r.number(t, key); return calc.Bytes(n) }
 	log := sim.LogConfig{
@@ -171,26 +179,33 @@ func (u load) caveat() string {
 // usage returns the peak usage of the disk that a ladder watches.
 func (r *Request) usage(l *Ladder) load {
 	u := load{known: len(r.Topics) > 0}
-	most, worst := int64(-1), ""
+	most := int64(-1) // size of the largest topic, with all replicas
+	worst := ""       // the basis of a topic that was not simulated, which then describes the total
 	for i := range r.Topics {
 		t := &r.Topics[i]
 		_, basis, ok := r.occupied(t)
 		if !ok {
-			return load{basis: basis}
+			return load{basis: basis} // one unknown topic makes the total unknown
 		}
 		u.limited = u.limited || t.Traffic == nil
 		if t.Traffic != nil && t.Traffic.Worst {
 			worst = basis
 		}
 		if total := intmath.Mul(r.occupiedBy(t), r.replicas(t)); total > most {
-			most, u.largest, u.basis = total, t, basis
+			most = total
+			u.largest, u.basis = t, basis
 		}
-		if t.unbounded() && !(l.trims() && r.tiered(t)) && (u.growing == nil || r.lacksKeys(u.growing)) {
+		// The service can trim a tiered topic, so that one does not fill the disk. A topic that is sure to grow takes
+		// precedence over one that only lacks its key count.
+		fills := t.unbounded() && !(l.trims() && r.tiered(t))
+		if fills && (u.growing == nil || r.lacksKeys(u.growing)) {
 			u.growing = t
 		}
 	}
-	u.dir, u.basis = r.fullestDisk(l), cmp.Or(worst, u.basis)
-	if u.bytes = u.dir.Peak; u.dir.Received > 0 {
+	u.dir = r.fullestDisk(l)
+	u.bytes = u.dir.Peak
+	u.basis = cmp.Or(worst, u.basis)
+	if u.dir.Received > 0 { // the peak is that after a broker failure
 		u.basis += ", " + "once the lost replicas are reassigned"
 	}
 	return u

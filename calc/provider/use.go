@@ -19,8 +19,11 @@ type Use struct {
 // traffic of a topic is not known.
 func ReservedUse(r Request) (u Use, ok bool) {
 	a, ok := NewAccount(r)
-	if !ok || len(r.Topics) == 0 || !a.Admits() || a.Endless {
-		return u, false
+	if !ok || !a.Admits() {
+		return u, false // the service does not reserve the retention size
+	}
+	if len(r.Topics) == 0 || a.Endless {
+		return u, false // there is no finite reservation to compare with
 	}
 	sum, most := int64(0), "Peak usage"
 	for i := range r.Topics {
@@ -29,7 +32,7 @@ func ReservedUse(r Request) (u Use, ok bool) {
 			return u, false
 		}
 		if t.Traffic.Worst {
-			most = "Worst-case usage"
+			most = "Worst-case usage" // this topic was calculated, not simulated
 		}
 		sum = intmath.Add(sum, r.occupiedBy(t))
 	}

@@ -39,21 +39,24 @@ func (d *Disk) Why(topic string, record, at calc.Millis) (Stay, error) {
 	case at < record || at > d.Until:
 		return Stay{}, &calc.FieldError{Key: "at", Value: at.Text(), Problem: fmt.Sprintf("must be between the record's write time and the end of the simulation (%s)", d.Until)}
 	}
-	segment := max(t.by(record)-1, 0) / t.segment
+	segment := max(t.by(record)-1, 0) / t.segment // number of the record's segment in its partition
 	s := Stay{Closes: t.when((segment + 1) * t.segment), Expires: calc.Never, Gone: calc.Never}
-	if t.retention >= 0 && s.Closes < math.MaxInt64-t.retention {
+	if t.retention >= 0 && s.Closes < math.MaxInt64-t.retention { // otherwise it never rolls, or never expires
 		s.Expires = s.Closes + t.retention
 	}
+	// The history counts the deleted segments of all partitions. Find the cleanup that deleted this one in the last of them.
 	i := sort.Search(len(t.history), func(i int) bool { return t.history[i].deleted >= (segment+1)*t.parts })
 	by := Cleaning(0)
 	if i < len(t.history) {
 		s.Gone, by = t.history[i].at, t.history[i].kind
 	}
 	s.Still = at < s.Gone
-	s.Between = calc.Range[calc.Millis]{Low: 1}
+	s.Between = calc.Range[calc.Millis]{Low: 1} // empty
 	if d.anywhere && by == Daily && s.Gone-s.Expires <= calc.Day {
+		// The time zone of 04:00 is assumed, so the deletion can be at any time in the day after the expiry.
 		s.Between = calc.Range[calc.Millis]{Low: s.Expires, High: s.Expires + calc.Day}
 	}
+	// The cases follow a segment's life: deleted already, still active, within retention, or expired and waiting.
 	switch {
 	case !s.Still:
 		s.Because = fmt.Sprintf("The record was deleted at %s, %s after it was written (%s cleanup).", s.Gone, s.Gone-record, by)
