@@ -181,6 +181,39 @@ func TestWhatProtectsAnotherLogDirectory(t *testing.T) {
 	}
 }
 
+func TestACopyAvoidsALogDirectoryAboveTheLimit(t *testing.T) {
+	crowded := func(g *guarded) { g.target().Used = 801 * gb }
+	third := func(used units.Bytes) change {
+		return func(g *guarded) {
+			g.broker(4).Dirs = append(g.broker(4).Dirs, Dir{Path: "/c", Size: 1000 * gb, Used: used})
+		}
+	}
+	for name, c := range map[string]struct {
+		change
+		want Replica
+	}{
+		"the target is at the limit":    {func(g *guarded) { g.target().Used = 800 * gb }, on(4, "/b")},
+		"the target is above the limit": {crowded, on(4, "/a")},
+		"a third has more room":         {all(crowded, third(400*gb)), on(4, "/c")},
+		"a third has less room":         {all(crowded, third(600*gb)), on(4, "/a")},
+
+		"the other is above the limit too": {all(crowded, func(g *guarded) { g.neighbour().Used = 801 * gb }), on(4, "/b")},
+		"the other is cordoned":            {all(crowded, func(g *guarded) { g.neighbour().Cordoned = true }), on(4, "/b")},
+		"the other's size is unknown":      {all(crowded, func(g *guarded) { g.neighbour().Size = 0 }), on(4, "/b")},
+		"the other has just enough room":   {all(crowded, func(g *guarded) { g.neighbour().Incoming = 380 * gb }), on(4, "/a")},
+		"the other has too little room":    {all(crowded, func(g *guarded) { g.neighbour().Incoming = 381 * gb }), on(4, "/b")},
+
+		"the replica is in the other already": {
+			all(crowded, third(400*gb), func(g *guarded) { g.From[0] = on(4, "/a") }), on(4, "/a"),
+		},
+	} {
+		g := newGuarded()
+		c.change(g)
+		assert.Equal(t, []Replica{c.want, on(2, "/a"), on(3, "/a")}, g.ledger().Redirect(g.Move).To, name)
+		assert.Equal(t, on(4, "/b"), g.To[0], "%s: the given move is unchanged", name)
+	}
+}
+
 func TestTheWayBackIsProtectedToo(t *testing.T) {
 	g := newGuarded()
 	g.broker(1).Dirs[0].Used, g.broker(1).Dirs[1].Used = 950*gb, 950*gb
