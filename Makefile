@@ -7,7 +7,7 @@
 #
 #   make dist          release archives of the site and the CLI, with checksums, in build/release/
 #   make test-quick    the tests of what decides a status, a finding or a fix
-#   make test-native   the native tests of all packages; needs nothing but Go
+#   make test-native   the native tests of all packages; needs only Go, and installs dash and BusyBox with apt-get if it can
 #   make test-e2e      the browser tests only; RUN=TestName selects some
 #   make test-wasm     the engine's tests in WebAssembly
 #   make test-language check that a translated CLI gives the same statuses and figures
@@ -109,7 +109,9 @@ test-quick:
 	@go $(TEST) $(addprefix ./calc/internal/,question/why question/remedy question/fit question/solver question/diff \
 	  load/observe load/scenario model/permit parse/shell wording/brief)
 
+# The tests of collect.sh also run it in dash and BusyBox, on Linux.
 test-native:
+	@[ "$$(uname)" != Linux ] || for shell in dash busybox; do .ci/need.sh $$shell >/dev/null || [ -z "$$CI" ] || exit 1; done
 	go $(TEST) $(PACKAGES)
 
 # It builds the CLI in a second language, so only the full counts include it.

@@ -127,31 +127,34 @@ running_file() {
 	done
 }
 
+# usual_file prints the first usual file of this host. Beside a container, that would describe the wrong broker.
 usual_file() {
-	for candidate in $usual_files; do
-		[ -f "$candidate" ] && say "$candidate" && return
+	for process in $processes; do
+		shares "$process" "$(file_of "$process")" || give_up "the broker $in_container"
 	done
+	for candidate in $usual_files; do
+		[ -f "$candidate" ] && real_path "$candidate" && break
+	done
+	return 0
 }
 
 # find_broker sets file, and sets broker to the process that runs with this file, if there is one.
 find_broker() {
-	broker='' contained=''
+	broker=''
 	processes=$(kafka_processes)
 	[ -n "$file" ] || file=$(running_file)
+	[ -n "$file" ] || file=$(usual_file) || exit 1
 	for process in $processes; do
 		its_file=$(file_of "$process")
-		if ! shares "$process" "$its_file"; then
-			contained=$process
-			failed 'another Kafka process' "it $in_container"
-		elif [ "$its_file" = "$file" ]; then
+		if [ "$its_file" = "$file" ]; then
+			shares "$process" "$file" || give_up "the broker $in_container"
 			broker=$process
-		else
+		elif shares "$process" "$its_file"; then
 			failed 'another Kafka process' "to collect it, pass $its_file"
+		else
+			failed 'another Kafka process' "it $in_container"
 		fi
 	done
-	# Beside a container, a usual file of the host would describe the wrong broker.
-	[ -n "$file" ] || [ -z "$contained" ] || give_up "the broker $in_container"
-	[ -n "$file" ] || file=$(usual_file)
 	[ -f "$file" ] || give_up "not found; use sudo, or name it: $usage"
 }
 
@@ -327,11 +330,11 @@ describe() {
 	owner=$(owner_of "$tool")
 	if [ "$(id -u)" = 0 ] && [ -n "$owner" ]; then
 		group=$(id -g "$owner" 2>/dev/null || say 65534)
-		set -- setpriv --reuid "$owner" --regid "$group" --clear-groups "$@"
 		if ! setpriv --reuid "$owner" --regid "$group" --clear-groups true 2>/dev/null; then
-			failed "$name" "not run as root; run the script as the user with the ID $owner, who owns it"
+			failed "$name" "not run as root; run the script as its owner, the user with the ID $owner"
 			return 1
 		fi
+		set -- setpriv --reuid "$owner" --regid "$group" --clear-groups "$@"
 	fi
 	output=$(try "$name" "$@") && printf '\n%s\n' "$output"
 }

@@ -36,13 +36,14 @@ func libraries(t testing.TB, version string) string {
 	return dir
 }
 
+// The test jar of kafka-storage has a log4j2.yaml, which would write build/kafka-storage-test/storage.log in the package's directory.
+const simpleLog4j = "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory"
+
 // javaArgs returns the arguments that run a class of Kafka with a short start-up and little memory.
 func (c *Cluster) javaArgs(class string, args ...string) []string {
 	return append([]string{
 		"-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-		// The test jar of kafka-storage has a log4j2.yaml, which would write build/kafka-storage-test/storage.log in the package's directory.
-		"-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory",
-		"-cp", filepath.Join(c.libraries, "*"), class,
+		simpleLog4j, "-cp", filepath.Join(c.libraries, "*"), class,
 	}, args...)
 }
 
@@ -80,6 +81,20 @@ func (c *Cluster) Shell(t testing.TB, script string) string {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(wrapper), 0o700))
 	}
 	return run(t, "sh", "-ec", `cd "$0"; PATH="$0:$PATH"; `+script, dir)
+}
+
+// InstallTools lays out Kafka's tools in a directory as a release does, and returns its bin. Unlike those of [Cluster.Shell], these
+// launchers take the JVM's options from the variables that kafka-run-class.sh reads, and every user can run them.
+func (c *Cluster) InstallTools(t testing.TB, home string) string {
+	bin, libs := filepath.Join(home, "bin"), filepath.Join(home, "libs")
+	require.NoError(t, os.CopyFS(libs, os.DirFS(c.libraries)))
+	require.NoError(t, os.Mkdir(bin, 0o755))
+	for name := range toolClasses {
+		launcher := "#!/bin/sh\nexec java $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS $KAFKA_JMX_OPTS " + simpleLog4j +
+			" -cp '" + libs + "/*' " + c.toolClass(name) + " \"$@\"\n"
+		require.NoError(t, os.WriteFile(filepath.Join(bin, name), []byte(launcher), 0o755))
+	}
+	return bin
 }
 
 func run(t testing.TB, program string, args ...string) string {
