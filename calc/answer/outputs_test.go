@@ -114,17 +114,6 @@ func TestTheQuestionForTheBrokerReplacesNoStep(t *testing.T) {
 	}
 }
 
-func TestAnotherDirectoryWithPartitionsIsNamedAndKept(t *testing.T) {
-	t.Parallel()
-	const du = "$ du -xah -d2 /data | sort -h | tail\n30G\t/data/old/orders-0\n68G\t/data/old\n90G\t/data\n"
-	cluster := strings.ReplaceAll(pastedCluster(20), `"/data"`, `"/data/kafka"`)
-	step := askPaste(t, answer.Scan{Remedy: true}, "node.id=1\n"+pastedDf("$", 90)+du+cluster, nil).Brief().Remedy
-	require.NotNil(t, step)
-	assert.Contains(t, step.Text, "/data/old (68 GiB)")
-	assert.Contains(t, step.Text, "metadata.log.dir", "the metadata log may be there")
-	assert.Contains(t, step.Note, "only copy")
-}
-
 func TestAMeasuredFullDiskIsEnlargedOnce(t *testing.T) {
 	t.Parallel()
 	const log = "[2025-03-11 03:14:07,412] ERROR Error while appending records to a-4 in dir /data (kafka.server.LogDirFailureChannel)\n" +

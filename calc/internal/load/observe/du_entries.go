@@ -51,11 +51,8 @@ func (p *piece) entries(macOS bool) (all []snapshot.Entry) {
 		if !ok || name == "total" { //text:no
 			continue
 		}
-		if !path.IsAbs(name) && path.IsAbs(p.Dir) {
-			name = path.Join(p.Dir, name)
-		}
 		if bytes, _, ok := shell.ParseRoundedSize(size, unit, strings.Contains(p.Command, "--si")); ok {
-			all = append(all, snapshot.Entry{Name: path.Clean(name), Kind: kindOf(path.Base(name)), Bytes: bytes})
+			all = append(all, snapshot.Entry{Name: p.pathOf(name), Kind: kindOf(path.Base(name)), Bytes: bytes})
 		}
 	}
 	return all
@@ -70,7 +67,6 @@ func (r *reading) addDuEntries(b *builder, m *matcher) {
 	seen := map[run]bool{}
 	for _, out := range slices.Backward(r.outputs) {
 		broker := brokerOfDu(b, m, out)
-		macOS := slices.ContainsFunc(out.pieces, func(p *piece) bool { return p.df.unit == 512 })
 		for _, p := range slices.Backward(out.pieces) {
 			row := &r.rows[p.row]
 			if broker == nil || p.Kind != shell.Du || row.State == inventory.OutputReplaced || row.problem != nil && p.hasSizes {
@@ -81,8 +77,8 @@ func (r *reading) addDuEntries(b *builder, m *matcher) {
 				continue
 			}
 			seen[key] = true
-			for _, e := range p.entries(macOS) {
-				if addDuEntry(broker, e) && e.Bytes >= units.MiB {
+			for _, e := range p.entries(isMacOS(out.pieces)) {
+				if addDuEntry(broker, e, p.isPartition(e.Name)) && e.Bytes >= units.MiB {
 					row.problem, row.isSuperseded, row.Detail = nil, false, ""
 				}
 			}
@@ -108,11 +104,11 @@ func brokerOfDu(b *builder, m *matcher, out *output) *snapshot.Broker {
 }
 
 // addDuEntry adds an entry to its log directory, or else as a total. It reports whether the entry is new.
-func addDuEntry(broker *snapshot.Broker, e snapshot.Entry) bool {
+func addDuEntry(broker *snapshot.Broker, e snapshot.Entry, isPartition bool) bool {
 	to := &broker.Other
 	i := slices.IndexFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return path.Clean(d.Path) == path.Dir(e.Name) })
 	isAbove := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return isWithin(path.Clean(d.Path), e.Name) })
-	isKafkas := shell.IsMetaFile(e.Name) || shell.IsPartition(e.Name) && e.Kind != snapshot.KindMetadata
+	isKafkas := shell.IsMetaFile(e.Name) || isPartition && e.Kind != snapshot.KindMetadata
 	switch {
 	case i >= 0 && (isKafkas || broker.LogDirs[i].Listed): // its reader has the replicas, and ls has shown everything
 		return false

@@ -283,23 +283,10 @@ func (f *Files) addRun(out *output, run []*piece) {
 	if listed := f.pasted(rows[shell.Ls]); slices.ContainsFunc(listed, paste.ListsSegments) {
 		f.inputs = append(f.inputs, input{Source: inventory.Source{Name: out.name, Data: paste.Text(listed...)}, rows: rows[shell.Ls], isFallback: true})
 	}
-	if sizes := f.pasted(rows[shell.Du]); sizes != nil {
+	if rows[shell.Du] != nil {
 		// The reader of du says what is wrong with an output that shows neither partitions nor an empty log directory.
 		out.hasSizes = c.hasSizes || c.duDirs == nil || c.hasLarge && c.df.volumes == nil
-		f.inputs = append(f.inputs, input{Source: inventory.Source{Name: out.name, Data: duText(sizes, run)}, rows: rows[shell.Du], isFallback: !out.hasSizes})
+		f.inputs = append(f.inputs, input{Source: inventory.Source{Name: out.name, Data: duText(run)}, rows: rows[shell.Du], isFallback: !out.hasSizes})
 	}
 	f.outputs = append(f.outputs, out)
-}
-
-// duText returns some outputs of du as one file, with the block size of macOS if df shows it.
-//
-//text:no
-func duText(sizes []*shell.Output, run []*piece) []byte {
-	if slices.ContainsFunc(run, func(p *piece) bool { return p.df.unit == 512 }) {
-		for i, o := range sizes {
-			sizes[i] = new(*o)
-			sizes[i].Command = "du -B512" + strings.TrimPrefix(o.Command, "du") // the command's own unit comes later
-		}
-	}
-	return paste.Text(sizes...)
 }

@@ -28,6 +28,7 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*output) {
 		}
 		return r.outputs
 	}
+	r.dropOutsideLogDirs(inv)
 	var files []string
 	byFile, seen, failed := map[string]*listing{}, map[inventory.Size]bool{}, map[string]error{}
 	filters := filtersOf(inv)

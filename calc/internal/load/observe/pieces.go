@@ -11,7 +11,6 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/parse/paste"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
-	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads each output of df, du or ls alone, and joins those of one run.
@@ -23,6 +22,7 @@ type piece struct {
 	id       *int32
 	subjects map[string]figure // what a second output of its host would show again
 	content
+	logDirs map[string]bool // see [piece.findLogDirs]
 }
 
 // figure is what an output shows about a subject. The zero value equals nothing.
@@ -80,33 +80,6 @@ func idIn(o *shell.Output) (found *int32) {
 		}
 	}
 	return found
-}
-
-// readDu finds the subjects and the log directories. The sizes are for the reader of du.
-func (p *piece) readDu() {
-	totals := map[string]figure{}
-	for _, r := range p.Rows {
-		size, name, ok := shell.DuRow(strings.TrimSpace(r.Text))
-		if !path.IsAbs(name) && path.IsAbs(p.Dir) {
-			name = path.Join(p.Dir, name)
-		}
-		switch {
-		case !ok:
-		case shell.IsPartition(name):
-			p.subjects["du "+path.Base(name)] = figure{used: size}
-		case shell.IsMetaFile(name):
-			p.addDuDir(path.Dir(name))
-		default:
-			totals["total "+name] = figure{used: size}
-			bytes, _, ok := shell.ParseSize(size, units.KiB)
-			p.hasLarge = p.hasLarge || ok && bytes >= 100*units.MiB
-		}
-	}
-	if p.hasSizes = paste.ListsPartitions(p.Output); !p.hasSizes && p.duDirs == nil {
-		p.subjects = totals
-	} else if p.Command != "" { // another host has other partitions
-		p.subjects[p.Dir+" "+p.Command] = figure{}
-	}
 }
 
 // content is what some lines of df, du and ls show.

@@ -203,7 +203,10 @@ func MayHaveSizes(o *shell.Output) bool {
 
 // ListsPartitions reports whether an output is that of du on partitions.
 func ListsPartitions(o *shell.Output) bool {
-	return o.Kind == shell.Du && slices.ContainsFunc(o.Rows, func(r shell.Row) bool { return shell.IsPartition(strings.TrimSpace(r.Text)) })
+	return o.Kind == shell.Du && slices.ContainsFunc(o.Rows, func(r shell.Row) bool {
+		_, name, _ := shell.DuRow(strings.TrimSpace(r.Text))
+		return shell.IsPlainPartition(cmp.Or(name, r.Text))
+	})
 }
 
 // IsDocument reports whether an output of the kind [shell.Text] is for a reader. The readers are lenient, so they would also

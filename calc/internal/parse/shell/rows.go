@@ -66,6 +66,14 @@ func IsPartition(name string) bool {
 	return len(topic) < len(name) && len(topic) > 1 && strings.HasSuffix(topic, "-") && !strings.HasSuffix(topic, "/-")
 }
 
+// lookalike matches ZooKeeper's version-2, and names that end in a date, such as server.log.2026-12-29-13 and backup-20261229.
+var lookalike = regexp.MustCompile(`(?:^|/)version-2$|20\d\d-[01]\d-[0-3]\d(?:-[0-2]\d)?$|-(?:0\d+|\d{8,})$`) //text:no
+
+// IsPlainPartition is [IsPartition] without the names that other files often have. Those are partitions only in a log directory.
+func IsPlainPartition(name string) bool {
+	return IsPartition(name) && !lookalike.MatchString(path.Clean(name))
+}
+
 // IsMetaFile reports whether a path ends in a file that each log directory has.
 //
 //text:no

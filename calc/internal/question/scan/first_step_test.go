@@ -116,7 +116,7 @@ func TestGuardsTheCauseDecidesTheFirstStep(t *testing.T) {
 	}{
 		"a lowered size limit":  {planted("retention.bytes=10GB", nil), 0, scan.AboveSizeLimit, scan.FirstWait, "Scan again in 6 minutes"},
 		"a lowered time limit":  {planted("retention.ms=1d", nil), 0, scan.RetentionPending, scan.FirstWait, "Do not lower another retention"},
-		"other files":           {smallUnlimited, 400e9, scan.NotInReplicas, scan.FirstCheck, "To find the 373 GiB"},
+		"other files":           {smallUnlimited, 400e9, scan.NotInReplicas, scan.FirstCheck, "Find out what uses the 373 GiB"},
 		"a future timestamp":    {planted("retention.ms=1d", futureRecord(400*day)), 0, scan.RetentionBlocked, scan.FirstCheck, "Fix the timestamps"},
 		"a compaction lag":      {planted("cleanup.policy=compact min.compaction.lag.ms=30d", nil), 0, scan.CompactionLag, scan.FirstCompact, "lose older values"},
 		"one segment":           {oneSegment, 0, scan.ActiveSegment, scan.FirstCompact, "Lower segment.ms of planted to 1 day"},

@@ -1,7 +1,6 @@
 package scan
 
 import (
-	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -111,10 +110,11 @@ func (p *plan) removeDeleted() {
 
 // otherFiles returns the listed entries on the volume that the broker does not use, and whether any is a replica.
 func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
+	files := p.besideLogDirs(p.at)
+	files.addFrom(p.dirAt(p.at))
 	for _, e := range p.at.Other {
-		if e.Bytes >= calc.MiB && e.Kind == snapshot.KindStray || isForeign(e) {
-			entries = append(entries, e)
-			replicas = replicas || e.Kind == snapshot.KindStray
+		if e.Bytes >= calc.MiB && e.Kind == snapshot.KindStray {
+			entries, replicas = append(entries, e), true
 		}
 	}
 	for _, r := range p.dirAt(p.at).replicas {
@@ -123,7 +123,7 @@ func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
 			replicas = true
 		}
 	}
-	return append(entries, p.at.besideLogDirs()...), replicas
+	return append(entries, worthMoving(files.movable)...), replicas
 }
 
 // unlisted returns the used space of the volume that no listing explains, or 0 if that is little.
@@ -143,9 +143,8 @@ func (p *plan) unlisted() calc.Bytes {
 			rest -= e.Bytes
 		}
 	}
-	for _, e := range p.at.besideLogDirs() {
-		rest -= e.Bytes
-	}
+	beside := p.besideLogDirs(p.at)
+	rest -= sizeOf(beside.movable) + sizeOf(beside.zooKeepers)
 	if rest <= *p.at.Total/20 {
 		return 0
 	}
@@ -167,6 +166,9 @@ func (p *plan) moveOtherFiles() {
 		}
 		step.Text = sentences(fmt.Sprintf("The broker does not use %s.", p.largestEntries(entries)), p.frees(size))
 	}
+	if step.Commands = append(step.Commands, findLiveData(entries)...); len(step.Commands) > 0 {
+		step.Text = sentences(step.Text, "Check who else uses them.", liveDataStays)
+	}
 	if replicas {
 		step.Text = sentences(step.Text, "Do not delete a stray replica, which may be the only copy.")
 	}
@@ -174,8 +176,7 @@ func (p *plan) moveOtherFiles() {
 		step.Text = sentences(step.Text, "If the files must stay, add their size to the space that you ask for.")
 	}
 	if unlisted > 0 {
-		step.Text = sentences(step.Text, fmt.Sprintf("The listing does not explain %s. This command shows what uses it.", p.units.Size(unlisted)))
-		step.Commands = []string{advice.Command("du", "-xh", "--max-depth", "2", advice.Path(cmp.Or(p.at.Mount, p.at.Path)))}
+		step.Text = sentences(step.Text, fmt.Sprintf("The listing does not explain %s.", p.units.Size(unlisted)), p.findRest(p.at.broker))
 	}
 	p.anytime = append(p.anytime, step)
 }

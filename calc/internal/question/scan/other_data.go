@@ -4,12 +4,9 @@ import (
 	"fmt"
 	"path"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc"
-	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
-	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -51,7 +48,8 @@ func (m *model) spaceFindings(v *volume) (all []Finding) {
 
 // notInReplicas returns the finding for the other data on a volume, or nil if that is normal. kafkas is the part that has other findings.
 func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
-	d, listed := v.dirs[0], m.otherFiles(v)
+	d, other := v.dirs[0], m.otherFiles(v)
+	listed := slices.Concat(other.movable, other.zooKeepers)
 	for _, dir := range v.dirs {
 		if i := slices.IndexFunc(dir.Other, func(e snapshot.Entry) bool { return e.Kind == snapshot.KindMetadata && e.Bytes >= calc.MiB }); i >= 0 {
 			listed = append(listed, dir.Other[i])
@@ -95,22 +93,18 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 	if d.Used == nil && v.total > 0 {
 		f.Cause = "Common causes are reserved blocks, stray replicas, deleted files that are still open, and other files on the volume."
 	}
-	m.onBroker(f, "Run these on the broker, and add the output to the scan:", v.searchCommands()...)
-	if d.Mount != "" {
-		m.onBroker(f, "Look for other files on the volume, and for deleted files that are still open:", append(v.searchCommands(), openFilesCommand)...)
-	}
+	m.onBroker(f, m.findRest(d.Broker))
 	switch hidden := v.hiddenFromDu(); {
 	case hidden > outside/2:
 		f.Cause = "Files that were deleted while they are open still use space. So do files that du may not read."
 		f.entries = fmt.Sprintf("df shows %s in use, but du finds only %s.", m.units.Size(*d.Used), m.units.Size(*d.Used-hidden))
 		f.Evidence = f.entries
-		m.onBroker(f, "Look for deleted files that are still open:", openFilesCommand)
 	case len(listed) > 0:
 		f.entries = fmt.Sprintf("The largest other entries are %s.", m.largestEntries(listed))
 		f.Evidence = sentences(f.Evidence, f.entries)
-		if sizeOf(m.otherFiles(v)) > outside/2 {
-			f.Next, f.Commands = "Check who uses them, and move them off the volume. An open file frees nothing until it is closed.", nil
-		}
+	}
+	if step := m.otherDataStep(v, outside); step != nil {
+		f.Next, f.Commands = sentences(step.Text, step.Note), step.Commands
 	}
 	return f
 }
@@ -123,15 +117,12 @@ func (m *model) explainOtherData(f *Finding) string {
 	return fmt.Sprintf("Replicas use %s of that disk.", m.units.Size(m.storedOn(f.volume)))
 }
 
-const openFilesCommand = "lsof +L1" //text:no
-
-// searchCommands returns the commands that show the largest files and directories on a volume. Without its mount point, they first
-// show that, and the log directories.
-func (v *volume) searchCommands() []string {
-	if mount := v.dirs[0].Mount; mount != "" {
-		return []string{advice.Command("du", "-xah", "-d2", advice.Path(mount)) + " | sort -h | tail"} //text:no
+// findRest says how to find the data on a broker that the input does not explain.
+func (m *model) findRest(b *snapshot.Broker) string {
+	if m.hasCompleteFile(b) {
+		return "Look for files that collect.sh could not read, and for snapshots of the file system."
 	}
-	return []string{lsCommand(v.paths()), v.capacityCommand()}
+	return "Run collect.sh on the broker. It lists the other files, and the deleted files that are still open."
 }
 
 // hiddenFromDu returns the used space of a volume that du does not find below its mount point, or 0 if no file shows that.
@@ -163,105 +154,4 @@ func (v *volume) dirTotals() (size calc.Bytes) {
 		size = sum(size, total)
 	}
 	return size
-}
-
-// totalOf returns the size that du shows for a directory, or 0.
-func totalOf(b *snapshot.Broker, dir string) calc.Bytes {
-	for _, e := range b.Other {
-		if e.Kind == snapshot.KindTotal && e.Name == dir {
-			return e.Bytes
-		}
-	}
-	return 0
-}
-
-// remoteIndexCache is the directory in which a broker with tiered storage caches the indexes of remote segments.
-const remoteIndexCache = "remote-log-index-cache"
-
-// isForeign reports whether an entry of a log directory is a large one that the broker does not use.
-func isForeign(e snapshot.Entry) bool {
-	kafkas := e.Name == "*" || e.Name == remoteIndexCache || e.Name == "meta.properties" || strings.HasSuffix(e.Name, "checkpoint") ||
-		partitionDirectory.MatchString(e.Name)
-	return e.Bytes >= calc.MiB && e.Kind == snapshot.KindOther && !kafkas
-}
-
-// otherFiles returns the listed files and directories on a volume that are not Kafka's. After a partial listing, any may be Kafka's,
-// unless it is beside log directories whose size is known.
-func (m *model) otherFiles(v *volume) (entries []snapshot.Entry) {
-	isPartial := m.isPartial(v)
-	if isPartial && m.candidateDirs(v) == nil && v.dirTotals() == 0 {
-		return nil
-	}
-	for _, d := range v.dirs {
-		for _, e := range d.Other {
-			if isForeign(e) && !isPartial {
-				entries = append(entries, e)
-			}
-		}
-	}
-	return append(entries, place{v.dirs[0].Broker, v.dirs[0].LogDir}.besideLogDirs()...)
-}
-
-// besideLogDirs returns the listed files and directories on the volume that neither are in a log directory nor contain one.
-func (at place) besideLogDirs() (entries []snapshot.Entry) {
-	if at.Mount == "" {
-		return nil
-	}
-	for _, e := range at.broker.Other {
-		isElsewhere := func(d snapshot.LogDir) bool { return len(d.Mount) > len(at.Mount) && isWithin(e.Name, d.Mount) }
-		contains := func(d snapshot.LogDir) bool { return isWithin(path.Clean(d.Path), e.Name) }
-		isInside := func(d snapshot.LogDir) bool { return isWithin(e.Name, path.Clean(d.Path)) }
-		switch dirs := at.broker.LogDirs; {
-		case !isWithin(e.Name, at.Mount) || slices.ContainsFunc(dirs, isElsewhere) || slices.ContainsFunc(dirs, isInside):
-		case e.Kind == snapshot.KindOther && slices.ContainsFunc(dirs, contains):
-			e.Name = fmt.Sprintf("the files directly in %s", e.Name)
-			entries = append(entries, e)
-		case e.Kind == snapshot.KindOther, e.Kind == snapshot.KindTotal && e.Bytes >= calc.MiB && !slices.ContainsFunc(dirs, contains) && !at.holdsKafkaData(e):
-			entries = append(entries, e)
-		}
-	}
-	totals := slices.DeleteFunc(slices.Clone(entries), func(e snapshot.Entry) bool { return e.Kind != snapshot.KindTotal })
-	return slices.DeleteFunc(entries, func(e snapshot.Entry) bool { // a total has all that is below it
-		return slices.ContainsFunc(totals, func(total snapshot.Entry) bool {
-			return total != e && isWithin(e.Name, total.Name) && (total.Name != e.Name || e.Kind != total.Kind)
-		})
-	})
-}
-
-// otherLogDirs returns the directories on the volume in which du shows partitions, although they are no known log directory.
-func (at place) otherLogDirs() []snapshot.Entry {
-	return slices.DeleteFunc(slices.Clone(at.broker.Other), func(dir snapshot.Entry) bool {
-		return dir.Kind != snapshot.KindTotal || !isWithin(dir.Name, at.Mount) ||
-			slices.ContainsFunc(at.broker.LogDirs, func(d snapshot.LogDir) bool { return isWithin(path.Clean(d.Path), dir.Name) }) ||
-			!slices.ContainsFunc(at.broker.Other, func(e snapshot.Entry) bool { return shell.IsPartition(e.Name) && path.Dir(e.Name) == dir.Name })
-	})
-}
-
-// holdsKafkaData reports whether a directory is known to contain the metadata log, or a log directory that no other file shows.
-func (at place) holdsKafkaData(dir snapshot.Entry) bool {
-	return slices.ContainsFunc(at.broker.Other, func(e snapshot.Entry) bool {
-		return (shell.IsPartition(e.Name) || shell.IsMetaFile(e.Name)) && (isWithin(e.Name, dir.Name) || isWithin(dir.Name, path.Dir(e.Name)) && path.Dir(e.Name) != at.Mount)
-	})
-}
-
-// isWithin reports whether a clean path is a directory or is below it.
-func isWithin(name, dir string) bool {
-	return name == dir || strings.HasPrefix(name, strings.TrimSuffix(dir, "/")+"/")
-}
-
-func sizeOf(entries []snapshot.Entry) (size calc.Bytes) {
-	for _, e := range entries {
-		size = sum(size, e.Bytes)
-	}
-	return size
-}
-
-// largestEntries sorts entries by size, and names the first ones.
-func (m *model) largestEntries(entries []snapshot.Entry) string {
-	slices.SortStableFunc(entries, func(a, b snapshot.Entry) int { return descending(a.Bytes, b.Bytes) })
-	var names []string
-	for _, e := range entries {
-		names = append(names, fmt.Sprintf("%s (%s)", calc.Printable(e.Name), m.units.Size(e.Bytes)))
-	}
-	return firstOf(names, 2)
 }

@@ -1,10 +1,13 @@
 package scan
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 )
 
@@ -12,41 +15,97 @@ import (
 
 func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 	m, v := a.model, a.d.dir.volume
-	size, broker := a.Units.Size(c.today), brokerName(v.dirs[0].Broker)
-	switch files := m.otherFiles(v); {
-	case m.platform == inMSK:
+	if m.platform == inMSK {
 		return a.makeRoom()
-	case v.hiddenFromDu() > c.today/2:
-		step := a.removes(c, FirstCheck, fmt.Sprintf("Run this as root on %s, to find deleted files that are still open.", broker),
-			"Their space is freed when their process closes them. If that is the broker, make room before you restart it.")
-		step.Commands, step.typed = []string{openFilesCommand}, openFilesCommand
-		return step
-	case sizeOf(files) > c.today/2:
-		freed := min(sizeOf(files), c.today)
-		check := fmt.Sprintf("Check who uses %s.", m.largestEntries(files))
-		if slices.ContainsFunc(files, func(e snapshot.Entry) bool { return e.Modified == 0 }) { // du does not show what is below a name
-			check = sentences(check, "A directory with a meta.properties is Kafka's, and must stay.")
+	}
+	known := m.otherDataStep(v, c.today)
+	if known == nil {
+		return a.removes(c, FirstCheck, fmt.Sprintf("Find out what uses the %s before you change any retention.", a.Units.Size(c.today)), c.finding.Cause)
+	}
+	freed := min(known.frees, c.today)
+	step := a.removes(c, known.Kind, known.Text, known.Note)
+	if known.Kind == FirstMoveFiles {
+		step.Text = sentences(step.Text, fmt.Sprintf("That brings the disk to %s.", a.levelWithout(freed)))
+	}
+	step.Commands, step.typed = known.Commands, strings.Join(known.Commands, "; ")
+	step.enough = freed >= a.need
+	return step
+}
+
+// dataStep is what to do about some data that is not in replicas.
+type dataStep struct {
+	FirstStep
+	frees calc.Bytes // at most
+}
+
+// otherDataStep returns the step for the largest kind of other data on a volume, or nil unless the input shows over half of a size.
+func (m *model) otherDataStep(v *volume, size calc.Bytes) *dataStep {
+	files := m.otherFiles(v)
+	steps := []dataStep{m.moveStep(files.movable), m.purgeStep(files.zooKeepers)}
+	var shown calc.Bytes
+	for _, step := range steps {
+		shown = sum(shown, step.frees)
+	}
+	if shown <= size/2 {
+		return nil
+	}
+	return new(slices.MaxFunc(steps, func(a, b dataStep) int { return cmp.Compare(a.frees, b.frees) }))
+}
+
+func (m *model) moveStep(entries []snapshot.Entry) dataStep {
+	entries = worthMoving(entries)
+	step := dataStep{frees: sizeOf(entries)}
+	step.Kind = FirstMoveFiles
+	move := "Then move the unused files off the volume."
+	step.Note = "An open file frees nothing until it is closed."
+	if step.Commands = findLiveData(entries); step.Commands != nil {
+		move = sentences(liveDataStays, "Otherwise, move the unused files off the volume.")
+	}
+	step.Text = sentences(fmt.Sprintf("Check who uses %s.", m.largestEntries(entries)), move)
+	return step
+}
+
+func (m *model) purgeStep(entries []snapshot.Entry) dataStep {
+	step := dataStep{frees: sizeOf(entries)}
+	step.Kind = FirstCheck
+	step.Text = fmt.Sprintf("Check who uses %s. If that is ZooKeeper, set autopurge.purgeInterval=1 and autopurge.snapRetainCount=3 in its config, "+
+		"and restart its servers one at a time. They then purge their old snapshots.", m.largestEntries(entries))
+	step.Note = "Do not move or delete ZooKeeper's files, which hold the cluster's metadata."
+	return step
+}
+
+// worthMoving returns the largest entries, without those that are far smaller, such as /usr beside a large backup. The command of
+// [findLiveData] stays short, because it gets at most ten.
+func worthMoving(entries []snapshot.Entry) (kept []snapshot.Entry) {
+	slices.SortStableFunc(entries, func(a, b snapshot.Entry) int { return descending(a.Bytes, b.Bytes) })
+	for i, e := range entries {
+		if e.Bytes >= entries[0].Bytes/10 && (i < 10 || !mayHideData(e)) {
+			kept = append(kept, e)
 		}
-		step := a.removes(c, FirstMoveFiles, sentences(check, fmt.Sprintf("Moving the other data off the volume brings it to %s.", a.levelWithout(freed))),
-			"An open file frees nothing until it is closed.")
-		step.enough = freed >= a.need
-		return step
 	}
-	if dirs := (place{v.dirs[0].Broker, v.dirs[0].LogDir}).otherLogDirs(); sizeOf(dirs) > c.today/2 {
-		return a.removes(c, FirstCheck, fmt.Sprintf("Check whether a broker or controller has %s in log.dirs or metadata.log.dir.", m.largestEntries(dirs)),
-			"If so, add the output of ls -lR --full-time for it. If not, move it off the volume, but do not delete it: its partitions may be the only copy.")
+	return kept
+}
+
+// mayHideData reports whether an entry is a line of du, which does not show what is below a name.
+func mayHideData(e snapshot.Entry) bool { return e.Kind == snapshot.KindTotal }
+
+const liveDataStays = "The command looks for the data of Kafka and ZooKeeper: a match or an error means that a directory must stay."
+
+// findLiveData returns the command that looks for the files of a broker, a controller or ZooKeeper below some entries, or nil if ls
+// has shown all that they have.
+//
+//text:no
+func findLiveData(entries []snapshot.Entry) []string {
+	var paths []string
+	for _, e := range entries {
+		if mayHideData(e) {
+			paths = append(paths, advice.Path(e.Name))
+		}
 	}
-	if d := v.dirs[0]; totalOf(d.Broker, d.Mount) > 0 { // du has already run
-		return a.removes(c, FirstCheck, fmt.Sprintf("Look for the %s below the largest directories that du shows.", size),
-			"If one has partitions, it is a log directory: add the output of ls -lR --full-time for it.")
+	if paths == nil {
+		return nil
 	}
-	commands := v.searchCommands()
-	if id := idOf(v.dirs[0].Broker); id != nil && len(m.Brokers) > 1 {
-		commands = slices.Insert(commands, 0, idCommand(*id))
-	}
-	return a.removes(c, FirstCheck, fmt.Sprintf("To find the %s, run this on %s, and add its output.", size, broker),
-		"Common causes are application logs and stray replicas, which retention does not delete.",
-		fmt.Sprintf("If it finds too little, %s lists deleted files that are still open.", openFilesCommand)).asking(commands...)
+	return []string{advice.Command("sudo find -L", paths...) + " -name meta.properties -o -name myid -o -name version-2"}
 }
 
 // smallerGains names the data outside replicas that a step leaves alone, or returns "". done is the cause that it removes, or nil.
@@ -57,7 +116,9 @@ func (a *adviser) smallerGains(done *cause) string {
 			small = append(small, fmt.Sprintf("%s of stray replicas", a.Units.Size(c.today)))
 		}
 	}
-	if files := a.model.otherFiles(a.d.dir.volume); (done == nil || done.id != NotInReplicas) && millionths(sizeOf(files), valueOf(a.d.Capacity)) >= minorBelow {
+	// A note has no room for the command that a line of du needs.
+	files := slices.DeleteFunc(a.model.otherFiles(a.d.dir.volume).movable, mayHideData)
+	if (done == nil || done.id != NotInReplicas) && millionths(sizeOf(files), valueOf(a.d.Capacity)) >= minorBelow {
 		small = append(small, a.model.largestEntries(files))
 	}
 	if small == nil {

@@ -1,0 +1,200 @@
+package observe
+
+import (
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/paste"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file decides which lines of du are partitions. A name such as backup-1 is one only in a log directory.
+
+// pathOf returns the clean path of a name in an output of du.
+func (p *piece) pathOf(name string) string {
+	if !path.IsAbs(name) && path.IsAbs(p.Dir) {
+		return path.Join(p.Dir, name)
+	}
+	return path.Clean(name)
+}
+
+// findLogDirs returns the directories in an output of du that have one of Kafka's own files, or mostly partitions. /opt is none for
+// its jdk-17, and nor is /data if it has /data/backup-1 and /data/kafka/orders-0.
+func (p *piece) findLogDirs() map[string]bool {
+	const digits = "0123456789"
+	partitions, isAbove := map[string]int{}, map[string]bool{} // by directory
+	topics := map[string]bool{}                                // the paths of the partitions without their numbers
+	var others []string
+	for _, e := range p.entries(false) {
+		switch dir := path.Dir(e.Name); {
+		case shell.IsMetaFile(e.Name):
+			p.addDuDir(dir)
+		case shell.IsPlainPartition(e.Name) || e.Kind != snapshot.KindOther:
+			partitions[dir]++
+			topics[strings.TrimRight(e.Name, digits)] = true
+			for ; !isAbove[dir]; dir = path.Dir(dir) {
+				isAbove[dir] = true
+			}
+		case e.Bytes >= units.MiB && !segmentFile.MatchString(path.Base(e.Name)):
+			others = append(others, e.Name)
+		}
+	}
+	isWrapped := p.isWrapped()
+	others = slices.DeleteFunc(others, func(name string) bool { return isAbove[name] || isWrapped })
+	lead := maps.Clone(partitions)
+	for _, name := range others {
+		if !topics[strings.TrimRight(name, digits)] { // events-2026-12-11 is a partition beside events-2026-12-3
+			lead[path.Dir(name)]--
+		}
+	}
+	for dir := range isAbove {
+		if parent := path.Dir(dir); parent != dir {
+			delete(lead, parent)
+		}
+	}
+	dirs := map[string]bool{}
+	for dir, n := range lead {
+		dirs[dir] = n > 0 && (partitions[dir] > 1 || len(others) == 0)
+	}
+	for _, dir := range p.duDirs {
+		dirs[dir] = true
+	}
+	return dirs
+}
+
+// isWrapped reports whether the name of a partition ends on a line of its own. Only the reader of du joins such lines.
+func (p *piece) isWrapped() bool {
+	return slices.ContainsFunc(p.Rows, func(r shell.Row) bool {
+		text := strings.TrimSpace(r.Text)
+		return !strings.ContainsAny(text, " \t") && shell.IsPartition(text)
+	})
+}
+
+// foreignName matches ZooKeeper's directory, a rolled log, and a number with a leading zero, which Kafka never writes.
+var foreignName = regexp.MustCompile(`^version-2$|\.log\.20\d\d-|-0\d+$`) //text:no
+
+// isPartition reports whether a path in an output of du is a partition.
+func (p *piece) isPartition(name string) bool {
+	dir := path.Dir(name)
+	return shell.IsPartition(name) && p.logDirs[dir] && (slices.Contains(p.duDirs, dir) || !foreignName.MatchString(path.Base(name)))
+}
+
+// readDu finds the subjects and the log directories. The sizes are for the reader of du.
+func (p *piece) readDu() {
+	p.logDirs = p.findLogDirs()
+	totals := map[string]figure{}
+	for _, r := range p.Rows {
+		size, name, ok := shell.DuRow(strings.TrimSpace(r.Text))
+		switch name = p.pathOf(name); {
+		case !ok || shell.IsMetaFile(name):
+		case p.isPartition(name):
+			p.subjects["du "+path.Base(name)], p.hasSizes = figure{used: size}, true
+		default:
+			totals["total "+name] = figure{used: size}
+			bytes, _, ok := shell.ParseSize(size, units.KiB)
+			p.hasLarge = p.hasLarge || ok && bytes >= 100*units.MiB
+		}
+	}
+	if p.hasSizes = p.hasSizes || p.isWrapped(); !p.hasSizes && p.duDirs == nil {
+		p.subjects = totals
+	} else if p.Command != "" { // another host has other partitions
+		p.subjects[p.Dir+" "+p.Command] = figure{}
+	}
+}
+
+// duText returns the outputs of du in a run as one file for the reader of du, which takes any name such as version-2 for a partition.
+// It has the block size of macOS if df shows that.
+//
+//text:no
+func duText(run []*piece) []byte {
+	var sizes []*shell.Output
+	for _, p := range run {
+		if p.Kind != shell.Du {
+			continue
+		}
+		o := *p.Output
+		o.Rows = slices.Clone(o.Rows)
+		for i, r := range o.Rows {
+			if _, name, ok := shell.DuRow(strings.TrimSpace(r.Text)); ok && shell.IsPartition(name) && !p.isPartition(p.pathOf(name)) {
+				o.Rows[i].Text = ""
+			}
+		}
+		if isMacOS(run) {
+			o.Command = "du -B512" + strings.TrimPrefix(o.Command, "du") // the command's own unit comes later
+		}
+		sizes = append(sizes, &o)
+	}
+	return paste.Text(sizes...)
+}
+
+func isMacOS(run []*piece) bool {
+	return slices.ContainsFunc(run, func(p *piece) bool { return p.df.unit == 512 })
+}
+
+// dropOutsideLogDirs removes the sizes of du that are in another directory of a volume on which ls, a meta.properties or log.dirs has
+// located a log directory. That du must show that log directory too, because a container or a link gives it another path.
+func (r *reading) dropOutsideLogDirs(inv *inventory.Inventory) {
+	entries := map[*output][]snapshot.Entry{}
+	for _, out := range r.outputs {
+		for _, p := range out.pieces {
+			if p.Kind == shell.Du {
+				entries[out] = append(entries[out], p.entries(false)...)
+			}
+		}
+	}
+	for _, out := range r.outputs {
+		if !out.hasSizes {
+			continue
+		}
+		located := logDirsSetting(inv)
+		var volumes []volume
+		var shown []snapshot.Entry
+		for _, other := range r.outputs {
+			if other.isSameBroker(out) || other.file != out.file && !other.isElsewhere(out) {
+				located = append(located, other.locatedDirs()...)
+				volumes = append(volumes, other.volumes...)
+				shown = append(shown, entries[other]...)
+			}
+		}
+		inUse := map[*volume]bool{}
+		for _, dir := range located {
+			if slices.ContainsFunc(shown, func(e snapshot.Entry) bool { return isWithin(e.Name, dir) }) {
+				inUse[volumeOf(volumes, dir, 0)] = true
+			}
+		}
+		if delete(inUse, nil); len(inUse) > 0 {
+			inv.Sizes = slices.DeleteFunc(inv.Sizes, func(s inventory.Size) bool {
+				return s.File == out.name && path.IsAbs(s.Dir) && !slices.Contains(located, s.Dir) && inUse[volumeOf(volumes, s.Dir, 0)]
+			})
+		}
+	}
+}
+
+// locatedDirs returns the log directories in which an output shows segments or Kafka's own files.
+func (out *output) locatedDirs() []string {
+	dirs := slices.Clone(out.duDirs)
+	if out.listing != nil {
+		for _, d := range out.listing.logDirs {
+			dirs = append(dirs, d.path)
+		}
+	}
+	return dirs
+}
+
+func logDirsSetting(inv *inventory.Inventory) (dirs []string) {
+	for _, s := range inv.Broker {
+		if s.Key == "log.dirs" {
+			for dir := range textfmt.SplitList(s.Value) {
+				dirs = append(dirs, path.Clean(dir))
+			}
+		}
+	}
+	return dirs
+}

@@ -1,0 +1,239 @@
+package scan
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
+)
+
+// This file selects the listed files and directories that a step may name. None may hold replicas, whatever path a container or a
+// link gives them.
+
+// otherFiles is the listed entries on a volume that are not Kafka's.
+type otherFiles struct {
+	movable    []snapshot.Entry
+	zooKeepers []snapshot.Entry // they must stay
+}
+
+// otherFiles returns those of a volume. After a partial listing, any may be Kafka's, unless it is beside log directories whose size
+// is known.
+func (m *model) otherFiles(v *volume) (files otherFiles) {
+	d, isPartial := v.dirs[0], m.isPartial(v)
+	if isPartial && m.candidateDirs(v) == nil && v.dirTotals() == 0 {
+		return files
+	}
+	files = m.besideLogDirs(place{d.Broker, d.LogDir})
+	for _, d := range v.dirs {
+		if !isPartial {
+			files.addFrom(d)
+		}
+	}
+	return files
+}
+
+// zooKeeperPath matches ZooKeeper's own names, and the usual names of its directories.
+var zooKeeperPath = regexp.MustCompile(`(?i)zookeeper|(?:^|/)(?:version-2|myid|zk[\w-]*)(?:/|$)`) //text:no
+
+// add adds an entry. Only its path below a directory says whether it is ZooKeeper's.
+func (f *otherFiles) add(e snapshot.Entry, below string) {
+	if zooKeeperPath.MatchString(strings.TrimPrefix(e.Name, below)) {
+		f.zooKeepers = append(f.zooKeepers, e)
+	} else {
+		f.movable = append(f.movable, e)
+	}
+}
+
+// addFrom adds the entries of a log directory. Unless ls has listed that, they are lines of du. If only Kafka's tools show the
+// replicas, a large one may contain them, as /data/kafka/logs does on the host of a container that calls it /data/kafka.
+func (f *otherFiles) addFrom(d *logDir) {
+	for _, e := range d.Other {
+		isOfDu := !d.Listed && e.Modified == 0
+		if !isForeign(e) || isOfDu && d.Broker.Listing == "" && e.Bytes >= d.Replicas-d.Replicas/10 {
+			continue
+		}
+		if isOfDu {
+			e.Name, e.Kind = path.Join(d.Path, e.Name), snapshot.KindTotal
+		}
+		f.add(e, path.Clean(d.Path))
+	}
+}
+
+// remoteIndexCache is the directory in which a broker with tiered storage caches the indexes of remote segments.
+const remoteIndexCache = "remote-log-index-cache"
+
+// isForeign reports whether an entry of a log directory is a large one that the broker does not use.
+func isForeign(e snapshot.Entry) bool {
+	kafkas := e.Name == "*" || e.Name == remoteIndexCache || e.Name == "meta.properties" || strings.HasSuffix(e.Name, "checkpoint") ||
+		partitionDirectory.MatchString(e.Name)
+	return e.Bytes >= calc.MiB && e.Kind == snapshot.KindOther && !kafkas
+}
+
+// entriesOnVolume returns the entries of a broker that are on the volume of a log directory, but outside all log directories.
+func (at place) entriesOnVolume() []snapshot.Entry {
+	return slices.DeleteFunc(slices.Clone(at.broker.Other), func(e snapshot.Entry) bool {
+		return at.Mount == "" || !isWithin(e.Name, at.Mount) || slices.ContainsFunc(at.broker.LogDirs, func(d snapshot.LogDir) bool {
+			isOnOtherVolume := len(d.Mount) > len(at.Mount) && isWithin(e.Name, d.Mount)
+			return isOnOtherVolume || isWithin(e.Name, path.Clean(d.Path)) && path.Clean(d.Path) != d.Mount
+		})
+	})
+}
+
+// containsLogDir reports whether a directory is a log directory of a broker, or has one below it.
+func containsLogDir(b *snapshot.Broker, dir string) bool {
+	return slices.ContainsFunc(b.LogDirs, func(d snapshot.LogDir) bool { return isWithin(path.Clean(d.Path), dir) })
+}
+
+// besideLogDirs returns the entries on the volume of a log directory that neither are in a log directory nor may contain one.
+func (m *model) besideLogDirs(at place) (files otherFiles) {
+	if len(at.broker.Other) == 0 {
+		return files
+	}
+	sizes, live := m.logDirSizes(at), m.liveNames(at.broker)
+	replicas := sizeOf(sizes)
+	if most, ok := m.mostReplicas(m.dirAt(at).volume); ok { // the sizes are those of several brokers
+		replicas = most
+	}
+	exceedsOtherData := func(size calc.Bytes) bool { // du -h rounds up by as much as a tenth
+		return size-max(size, replicas)/10 > valueOf(at.Used)-replicas
+	}
+	entries := slices.DeleteFunc(at.entriesOnVolume(), func(e snapshot.Entry) bool {
+		if e.Kind != snapshot.KindTotal { // ls has shown what it has
+			return e.Kind != snapshot.KindOther
+		}
+		return e.Bytes < calc.MiB || e.Name == at.Mount || containsLogDir(at.broker, e.Name) || exceedsOtherData(e.Bytes) || live.touches(e.Name, at)
+	})
+	countsReplicas := exceedsOtherData(sizeOf(outermost(entries)))
+	entries = slices.DeleteFunc(entries, func(e snapshot.Entry) bool {
+		return e.Kind == snapshot.KindTotal && slices.ContainsFunc(sizes, func(dir snapshot.Entry) bool {
+			isApart := m.hasCompleteFile(at.broker) || at.duShowsApart(dir, e)
+			return e.Bytes >= dir.Bytes-dir.Bytes/10 && (countsReplicas || !isApart)
+		})
+	})
+	for _, e := range outermost(entries) {
+		files.add(e, at.Mount)
+	}
+	for i, e := range files.movable {
+		if containsLogDir(at.broker, e.Name) { // only ls shows such an entry
+			files.movable[i].Name = fmt.Sprintf("the files directly in %s", e.Name)
+		}
+	}
+	return files
+}
+
+// logDirSizes returns the log directories on the volume of one, or those of each broker that it may be on.
+func (m *model) logDirSizes(at place) (sizes []snapshot.Entry) {
+	candidates := m.candidateDirs(m.dirAt(at).volume)
+	dirs := slices.Concat(candidates...)
+	for _, other := range placesOf(at.broker) {
+		if candidates == nil && other.sharesVolume(at) {
+			dirs = append(dirs, m.dirAt(other))
+		}
+	}
+	for _, d := range dirs {
+		name := path.Clean(d.Path)
+		size := snapshot.Entry{Name: name, Bytes: d.Replicas}
+		if name != d.Mount && m.notGiven(snapshot.GapLogDirs, d.Broker) { // not all replicas are listed
+			size.Bytes = max(size.Bytes, totalOf(at.broker, name))
+		}
+		sizes = append(sizes, size)
+	}
+	return sizes
+}
+
+// duShowsApart reports whether du finds a log directory at Kafka's path for it, in another branch of the volume than an entry. du
+// follows no link on its way down, so for /opt/kafka/data and /srv it must have found the replicas in /opt too.
+func (at place) duShowsApart(dir, e snapshot.Entry) bool {
+	branch := dir.Name
+	for !isWithin(e.Name, path.Dir(branch)) && branch != path.Dir(branch) {
+		branch = path.Dir(branch)
+	}
+	least := max(dir.Bytes-dir.Bytes/10, 1)
+	return isWithin(dir.Name, at.Mount) && totalOf(at.broker, dir.Name) >= least && totalOf(at.broker, branch) >= least
+}
+
+// liveNames is the paths outside a broker's log directories whose names show whose they are.
+type liveNames struct{ kafkas, zooKeepers []string }
+
+func (m *model) liveNames(b *snapshot.Broker) (live liveNames) {
+	for _, e := range b.Other {
+		match := partitionDirectory.FindStringSubmatch(path.Base(e.Name))
+		isKafkasOwn := e.Kind != snapshot.KindTotal && e.Kind != snapshot.KindOther || shell.IsMetaFile(e.Name)
+		mayBeReplica := shell.IsPlainPartition(e.Name) && !m.hasCompleteFile(b) // collect.sh leaves out every log directory
+		switch {
+		case isKafkasOwn || mayBeReplica || match != nil && m.Topic(match[1]) != nil:
+			live.kafkas = append(live.kafkas, e.Name)
+		case zooKeeperPath.MatchString(path.Base(e.Name)):
+			live.zooKeepers = append(live.zooKeepers, e.Name)
+		}
+	}
+	return live
+}
+
+// touches reports whether a path on a volume contains ZooKeeper's directory, or contains or is in what may be another log directory.
+// The parent of a known log directory is none, so /data/backup-1 beside /data/kafka protects only itself.
+func (live liveNames) touches(name string, at place) bool {
+	isKafkas := func(found string) bool {
+		if dir := path.Dir(found); !containsLogDir(at.broker, dir) {
+			return isWithin(dir, name) || isWithin(name, dir)
+		}
+		return isWithin(name, found)
+	}
+	hasZooKeepers := func(found string) bool {
+		return isWithin(found, name) && !zooKeeperPath.MatchString(strings.TrimPrefix(name, at.Mount))
+	}
+	return slices.ContainsFunc(live.kafkas, isKafkas) || slices.ContainsFunc(live.zooKeepers, hasZooKeepers)
+}
+
+// outermost returns the entries that no total among them includes.
+func outermost(entries []snapshot.Entry) []snapshot.Entry {
+	totals := map[string]bool{}
+	for _, e := range entries {
+		totals[e.Name] = totals[e.Name] || e.Kind == snapshot.KindTotal
+	}
+	return slices.DeleteFunc(slices.Clone(entries), func(e snapshot.Entry) bool {
+		for dir := e.Name; dir != path.Dir(dir); dir = path.Dir(dir) {
+			if totals[path.Dir(dir)] {
+				return true
+			}
+		}
+		return totals[e.Name] && e.Kind != snapshot.KindTotal
+	})
+}
+
+// totalOf returns the size that du shows for a directory, or 0.
+func totalOf(b *snapshot.Broker, dir string) calc.Bytes {
+	for _, e := range b.Other {
+		if e.Kind == snapshot.KindTotal && e.Name == dir {
+			return e.Bytes
+		}
+	}
+	return 0
+}
+
+// isWithin reports whether a clean path is a directory or is below it.
+func isWithin(name, dir string) bool {
+	return name == dir || strings.HasPrefix(name, strings.TrimSuffix(dir, "/")+"/")
+}
+
+func sizeOf(entries []snapshot.Entry) (size calc.Bytes) {
+	for _, e := range entries {
+		size = sum(size, e.Bytes)
+	}
+	return size
+}
+
+// largestEntries sorts entries by size, and names the first ones.
+func (m *model) largestEntries(entries []snapshot.Entry) string {
+	slices.SortStableFunc(entries, func(a, b snapshot.Entry) int { return descending(a.Bytes, b.Bytes) })
+	var names []string
+	for _, e := range entries {
+		names = append(names, fmt.Sprintf("%s (%s)", calc.Printable(e.Name), m.units.Size(e.Bytes)))
+	}
+	return firstOf(names, 2)
+}
