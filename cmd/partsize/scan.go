@@ -71,7 +71,6 @@ moves a replica.
 Examples:
   partsize scan --bootstrap-server kafka-1:9092 --save snapshot.json
   ssh kafka-1 sudo sh < collect.sh > kafka-1.txt
-  partsize scan kafka-1.txt
   partsize scan snapshot.json --free 200GiB --on 2:/data/a
   partsize scan snapshot.json orders:retention.ms=3d
 
