@@ -37,11 +37,12 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 	name := brief.LogDir{Broker: m.Broker, Path: m.Path}.Phrase(brief.Words{}).String()
 	start := "Measured today"
 	if s.template.Balanced {
+		// The balanced log directory has other replicas than today's.
 		start = "After the moves"
 		name = fmt.Sprintf("the replicas that a reassignment leaves in %s", name)
 	}
 	lines := []Line{{"average", "", start, name, sum.Add(m.used), m.used}}
-	var most cluster.Share
+	var most cluster.Share // the topic that grows most between today and the peak
 	for _, share := range m.Filling {
 		if share.Bytes-m.byTopic[share.Topic] > most.Bytes-m.byTopic[most.Topic] {
 			most = share
@@ -52,11 +53,13 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 	if r.diskCases[0].Fullest.Peak < m.used {
 		label = "Deleted records"
 	}
+	// Of several topics, that one gets a line of its own if its growth shows in the printed sizes.
 	if today := m.byTopic[most.Topic]; len(m.Filling) > 1 && most.Bytes > today && s.size(most.Bytes) != s.size(today) {
 		label, note = "Other topics", "their change at the peak"
 		growth := s.growthNote(a, most, today)
 		lines = append(lines, termLine(sum, fmt.Sprintf("Topic %s", most.Topic), growth, most.Bytes-today))
 	}
+	// The rest leads to the peak in normal operation, and from there to the peak after a failure.
 	if rest := r.diskCases[0].Fullest.Peak - sum.Bytes; rest != 0 {
 		lines = append(lines, termLine(sum, label, note, rest))
 	}

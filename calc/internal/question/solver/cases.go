@@ -57,14 +57,14 @@ func pendingCase(kind Kind) DiskCase {
 	return c
 }
 
-// addCases evaluates normal operation and the three failures.
+// addCases evaluates normal operation and the three failures: a lost broker, a lost rack and doubled throughput.
 func (s *solver) addCases(r *Solution, a *attempt) error {
 	e := s.evaluate(a)
 	fullest, err := worst(e, Normal)
 	if err != nil {
 		return err
 	}
-	if !a.fits { // the search stopped at the first log directory above the limit
+	if !a.fits { // the search stopped at the first log directory above the limit, which need not be the fullest
 		if a.limiting, err = s.limiting(e); err != nil {
 			return err
 		}
@@ -75,6 +75,7 @@ func (s *solver) addCases(r *Solution, a *attempt) error {
 	}
 	r.FullestBrokerBytes, r.FullestDirBytes = broker.Peak, fullest.Peak
 	normal.Sentence = fmt.Sprintf("The fullest broker stores %s.", textfmt.Count(len(broker.Partitions), "replica", "replicas"))
+	// The sentence also says if that is above the average, and what the fullest of several log directories stores.
 	if even := calc.ReplicasPerBroker(int64(replicasOf(a.topics)), int64(a.brokers)); int64(len(broker.Partitions)) > even {
 		normal.Sentence += " " + fmt.Sprintf("The average is %d.", even)
 	}
@@ -143,20 +144,23 @@ func (s *solver) newCase(a *attempt, e *usage.Evaluation, o outcome) (DiskCase, 
 	return c, broker, err
 }
 
-// lossCase evaluates the loss of the worst broker or rack.
+// lossCase evaluates the loss of the worst broker or rack, and describes what it does to the disks and to availability.
 func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) {
+	decides := s.survive == kind || a.limiting.kind == kind
+	isOptional := kind == RackLost || len(a.workload.Topics) > 1 // a lost broker is always evaluated for a single topic
 	switch {
 	case kind == RackLost && s.racks < 2:
 		return caseOf(kind, "Set racks to simulate the loss of a rack."), nil
 	case a.brokers < 2:
 		return caseOf(kind, "The cluster has only one broker. All data is unavailable while it is down."), nil
-	case s.question.AnswerOnly && s.survive != kind && a.limiting.kind != kind && (kind == RackLost || len(a.workload.Topics) > 1):
+	case s.question.AnswerOnly && !decides && isOptional:
 		c := pendingCase(kind)
+		// A replica can move if it has another to be copied from, and a broker without the partition to go to.
 		c.Moves = slices.ContainsFunc(a.workload.sizes.Topics, func(t usage.Topic) bool { return 1 < t.Replication && t.Replication < a.brokers })
 		return c, nil
 	}
 	e, o := s.evaluate(a), a.limiting
-	if o.kind != kind {
+	if o.kind != kind { // otherwise the search has evaluated it already
 		var err error
 		if o, err = worst(e, kind); err != nil {
 			return DiskCase{}, err
@@ -169,7 +173,7 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 	c.UnmovedBytes = &r.FullestBrokerBytes
 	c.Sentence = "Kafka moves no replicas by itself, so disk usage does not change."
 	switch own := len(broker.Partitions); {
-	case o.Returned():
+	case o.Returned(): // the broker's return with empty disks needs more than a reassignment
 		c.Title = "Broker replaced, with empty disks"
 		c.Label = "Broker replaced"
 		c.Sentence = fit.ReturnDecides
@@ -187,7 +191,9 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 	if !c.Moves {
 		c.Label = map[Kind]string{BrokerLost: "Broker lost", RackLost: "Rack lost"}[kind]
 	}
-	if kind == BrokerLost && o.Moved && a.disk > 0 && !s.question.AnswerOnly {
+	hasPlan := kind == BrokerLost && o.Moved && a.disk > 0
+	if hasPlan && !s.question.AnswerOnly {
+		// Kafka's own tool moves all replicas, and can need much more space meanwhile.
 		text, err := s.generatedPlan(r, a, e, o)
 		if err != nil {
 			return c, err
@@ -195,9 +201,11 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 		c.Sentence += " " + text
 	}
 	if kind == RackLost && o.Moved && s.racks <= s.replication() {
+		// With 3 racks and 3 replicas, only 2 racks remain for them.
 		c.Sentence += " Two replicas of a partition then share a rack, which Cruise Control's RackAwareGoal refuses."
 	}
-	if risk := availabilityRisk(a, e, kind); risk != "" && s.service.Limits.Scope != provider.InstanceStorage { // there, the count is that of copies
+	// On a service that sells the disk of a whole instance, the replication factor only counts the copies on that disk.
+	if risk := availabilityRisk(a, e, kind); risk != "" && s.service.Limits.Scope != provider.InstanceStorage {
 		c.Sentence += " " + risk
 		if s.survive == kind {
 			r.Warnings = append(r.Warnings, fmt.Sprintf("survive=%s: %s", kind, risk))

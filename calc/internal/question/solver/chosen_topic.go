@@ -31,11 +31,12 @@ func (s *solver) chooseTopic() error {
 	case s.target == SizeLimit:
 		key = sizeKey(s.topics.TopicInput(t))
 	}
+	// A setting for the solved key is a contradiction, unless a form keeps it, or it explains a measured size.
 	if _, typed := typedValue(s.scenario.Settings, name+":"+key); typed && !s.question.IgnoreSolved && !s.inferred() {
 		return scenario.InputError(key, "%s:%s is specified and is also the value to solve for; remove it, or choose another topic", name, key)
 	}
 	s.varied = []int{i}
-	if s.limitsByTime() {
+	if s.limitsByTime() { // without a disk, the size limit follows from the retention time
 		return s.chooseTimed()
 	}
 	if s.target == Retention {

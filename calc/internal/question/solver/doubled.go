@@ -14,7 +14,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 )
 
-// doubledCase simulates twice the throughput, starting in the steady state.
+// doubledCase simulates twice the throughput, starting in the steady state. It finds the new peak, and how long after the
+// doubling the fullest disk exceeds its limit and is full.
 func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	if cluster.UnknownRatesOf(a.topics).Any() {
 		return caseOf(TrafficDoubled, "This case needs the throughput of every topic."), nil
@@ -24,16 +25,18 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	}
 	d := flattened(a, s.progress.alive)
 	at, horizon := cluster.DoublingTime(a.workload.settled())
+	// If every log reaches the same peak with twice the throughput from the start, that simpler scenario is simulated.
 	fromEmpty := !slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool { return !cluster.DoublesFromEmpty(p.Scenario) })
 	switch unsettled := a.workload.settled() == a.workload.Horizon; {
-	case unsettled && (a.topics.Horizon > 0 || a.workload.growing()): // all cases are for the same time
+	case unsettled && (a.topics.Horizon > 0 || a.workload.growing()):
+		// There is no steady state to start from, and all cases must be for the same time.
 		at = 0
 		horizon = a.workload.Horizon
 		fromEmpty = false
 	case unsettled:
 		fromEmpty = false
 	case fromEmpty:
-		at, horizon = 0, 0
+		at, horizon = 0, 0 // the simulation chooses the horizon
 	}
 	d.Changes = append(d.Changes, cluster.Change{At: at, Do: cluster.Traffic{Num: 2, Den: 1}})
 	d.Horizon = horizon
@@ -47,11 +50,13 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	}
 	c, _, err := s.newCase(a, e, o)
 	if err != nil || a.disk == 0 {
-		return c, err
+		return c, err // without a disk size, there are no times to find
 	}
 	if fromEmpty && (c.Full || !c.WithinLimit) {
+		// The times must count from today's steady state, not from an empty log.
 		e = usage.AfterDoubling(s.evaluate(a), e)
 	}
+	// after returns the time from the doubling until usage reaches a mark, or nil if it does not.
 	after := func(mark calc.Bytes) *calc.Millis {
 		if fromEmpty && o.Scaled < mark {
 			return nil
@@ -61,7 +66,7 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 		}
 		return nil
 	}
-	// Usage then has no peak. It is followed until a disk is full, as far as the simulation allows.
+	// If uploads fall behind, usage has no peak. It is then followed until a disk is full, as far as the simulation allows.
 	behind := slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool { return uploadsFallBehind(p, 2) })
 	for behind && after(s.fullAt(a)) == nil && d.Horizon < longestRetention {
 		d.Horizon *= 4
@@ -69,11 +74,12 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 		if err != nil {
 			return DiskCase{}, err
 		} else if longer == nil {
-			break
+			break // a longer time exceeds the limits of the simulation
 		}
 		e = longer
 	}
 	if behind && !c.Full {
+		// The disk fills up sooner or later, whatever the simulated peak is.
 		if o, err = worst(e, TrafficDoubled); err != nil {
 			return c, err
 		}
@@ -122,7 +128,8 @@ func flattened(a *attempt, alive func() bool) *cluster.Description {
 	isCurve := func(p calc.Pair) bool { return slices.Contains(cluster.CurveKeys, p.Key) }
 	d := *a.topics
 	w := a.workload
-	next := 0
+	next := 0 // index in w.Topics of the first topic that d.Topics[i] describes
+
 	rates := make([]calc.Bytes, len(w.Profiles)) // per hour
 	d.Settings = slices.DeleteFunc(slices.Clone(d.Settings), isCurve)
 	d.Topics = slices.Clone(d.Topics)
@@ -132,7 +139,10 @@ func flattened(a *attempt, alive func() bool) *cluster.Description {
 	})
 	for i := range d.Topics {
 		t := &d.Topics[i]
-		if slices.ContainsFunc(t.Settings, isCurve) || len(d.Settings) < len(a.topics.Settings) || len(d.Changes) < len(a.topics.Changes) {
+		// A curve or a traffic step that was removed above may have applied to any topic.
+		mayVary := len(d.Settings) < len(a.topics.Settings) || len(d.Changes) < len(a.topics.Changes)
+		if mayVary || slices.ContainsFunc(t.Settings, isCurve) {
+			// Equal partitions share a profile, whose rate is calculated once.
 			distinct := slices.Compact(slices.Sorted(slices.Values(w.Topics[next].Profiles)))
 			parallel.For(len(distinct), alive, func(n int) {
 				p := &w.Profiles[distinct[n]]

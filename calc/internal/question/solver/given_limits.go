@@ -21,9 +21,12 @@ type givenLimits struct {
 
 // judgeLimits makes the size limits the verdict of a solution, if that is the question.
 func (s *solver) judgeLimits(r *Solution, solved *attempt) error {
-	if s.target != Throughput || s.question.For != "" || s.unknownRates.Others || s.unknownRates.Limited == nil {
+	solvedUnasked := s.target == Throughput && s.question.For == ""
+	onlyLimits := !s.unknownRates.Others && s.unknownRates.Limited != nil // no topic has a throughput
+	if !solvedUnasked || !onlyLimits {
 		return nil
 	}
+	// Without a throughput, each partition counts at its size limit.
 	w, err := s.simulateAny(s.topics)
 	if err != nil {
 		return err
@@ -33,7 +36,8 @@ func (s *solver) judgeLimits(r *Solution, solved *attempt) error {
 		return err
 	}
 	l.status = brief.Limit(s.maxUsage()).Status(l.limiting.Scaled, l.disk)
-	if !r.Fits && (l.status == brief.OK || l.status == brief.Tight && solved.fits) { // something else fails
+	limitsHold := l.status == brief.OK || (l.status == brief.Tight && solved.fits)
+	if !r.Fits && limitsHold { // something else fails, and must stay the verdict
 		return nil
 	}
 	if l.sketch, err = s.sketch(l.attempt); err != nil {
@@ -41,7 +45,7 @@ func (s *solver) judgeLimits(r *Solution, solved *attempt) error {
 	}
 	r.limits = l
 	r.Headline = brief.Words{Units: s.units}.Join("", s.limitsFinding(l)).Capital()
-	if r.Fits {
+	if r.Fits { // the solved throughput moves from the headline to the sentence
 		r.Sentence = format.SpellOut(brief.Words{Units: s.units}.Sentences(r.finding())) + " " + r.Sentence
 	}
 	return nil
@@ -99,7 +103,10 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 	if fix, ok := s.limitsSegmentFix(l); ok {
 		fixes = append(fixes, fix)
 	}
-	if s.question.AnswerOnly || len(s.unknownRates.Open) > 0 || !sameLimit(s.topics, s.unknownRates.Limited) || s.isPaused() {
+	if s.question.AnswerOnly || len(s.unknownRates.Open) > 0 {
+		return fixes
+	}
+	if !sameLimit(s.topics, s.unknownRates.Limited) || s.isPaused() {
 		return fixes
 	}
 	o, err := newSolver(s.scenario, Question{For: SizeLimit, Seeds: s.question.Seeds, IgnoreSolved: true}, s.progress)

@@ -13,8 +13,11 @@ import (
 // chooseLead decides the order of the two figures. A placement that the user has chosen always leads.
 func (s *solver) chooseLead(both *placements) error {
 	balanced, kafka := both.balanced, both.kafka
-	tooMany := s.target == Brokers && balanced.fits && (!kafka.fits || kafka.brokers > 2*balanced.brokers) && s.accepted(balanced)
-	both.balancedLeads = s.template.Balanced || !s.choosesPlacement && (both.farApart || tooMany)
+	kafkaNeedsDouble := !kafka.fits || kafka.brokers > 2*balanced.brokers
+	tooMany := s.target == Brokers && balanced.fits && kafkaNeedsDouble
+	tooMany = tooMany && s.accepted(balanced) // the service must accept the lower count
+	leadsByDefault := !s.choosesPlacement && (both.farApart || tooMany)
+	both.balancedLeads = s.template.Balanced || leadsByDefault
 	if !tooMany || !both.balancedLeads {
 		return nil
 	}

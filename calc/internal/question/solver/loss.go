@@ -39,18 +39,19 @@ type topicLoss struct {
 
 // losses returns the topics of which the input shows records that the solved retention deletes. Those that lose most come first.
 func (s *solver) losses(a *attempt) (all []topicLoss) {
-	next := 0
+	next := 0 // index in the workload, where a topic with a Count has that many entries
 	for i := range s.topics.Topics {
 		t, first := &s.topics.Topics[i], next
 		next += max(t.Count, 1)
 		if !slices.Contains(s.varied, i) {
-			continue
+			continue // its retention is not solved for, and stays
 		}
 		today, shown := s.keptToday(t)
 		loss := topicLoss{topic: t.Name, clause: fit.Deletes(today, cluster.LogOf(a.topics, &a.topics.Topics[i]))}
 		if !shown || loss.clause == "" {
-			continue
+			continue // nothing shows that the topic has records, or the new settings delete none
 		}
+		// A lower size limit deletes records only if a partition reaches it.
 		if _, limit := cluster.LogOf(a.topics, &a.topics.Topics[i]).LocalRetention(); s.limitsByTime() {
 			if !measuredAbove(t, limit+today.SegmentBytes) { // the limit holds all that the throughput writes
 				continue
@@ -58,10 +59,11 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 		} else if s.target == SizeLimit {
 			kept, reached := a.keptWithin(first)
 			if today.RetentionMs >= 0 && kept < today.RetentionMs {
+				// The limit cuts the retention time short.
 				loss.clause = brief.KeptOnly{Kept: kept, Wanted: today.RetentionMs}.Phrase(brief.Words{}).String()
 				loss.share = intmath.MulDiv(int64(kept), 1000, int64(today.RetentionMs))
 			} else if !reached && today.RetentionMs >= 0 && !measuredAbove(t, a.sizeLimit) {
-				continue
+				continue // no partition exceeds the limit, in the simulation or today
 			}
 		}
 		loss.today, _ = fit.ShortenedSettings(t.Name, today, cluster.LogOf(a.topics, &a.topics.Topics[i]))
@@ -141,5 +143,8 @@ func (s *solver) keptToday(t *cluster.Topic) (log calc.LogConfig, shown bool) {
 		return log, true
 	}
 	isNewRow := s.scenario.Document != nil && t.Place.File == "" && s.scenario.Today(t.Name).Overrides == nil
-	return log, !isNewRow && !cluster.IsNew(s.topics, t) && (t.Place.File != "" || in.IsSet("retention.ms"))
+	if isNewRow || cluster.IsNew(s.topics, t) {
+		return log, false
+	}
+	return log, t.Place.File != "" || in.IsSet("retention.ms")
 }

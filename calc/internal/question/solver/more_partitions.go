@@ -127,11 +127,11 @@ func roundUp(n, multiple int) int { return (n + multiple - 1) / multiple * multi
 
 // largestNewTopics returns those that hold 95 % of the new data, and those with a partition that exceeds a disk.
 func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
-	var added []int
+	var added []int // indexes of the new topics
 	var total calc.Bytes
 	sizes := make([]calc.Bytes, len(a.topics.Topics))
 	oversized := make([]bool, len(a.topics.Topics))
-	simulated := a.workload.sizes.Topics
+	simulated := a.workload.sizes.Topics // a topic with a Count has that many equal entries here
 	for i, t := range a.topics.Topics {
 		count := max(t.Count, 1)
 		if !s.running[i] {
@@ -146,9 +146,9 @@ func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 	slices.SortFunc(added, func(i, k int) int {
 		return cmp.Or(cmp.Compare(sizes[k], sizes[i]), cmp.Compare(topics[i].Name, topics[k].Name))
 	})
-	rest := total
+	rest := total // of this topic and the smaller ones
 	for _, i := range added {
-		if rest > total/20 || oversized[i] {
+		if rest > total/20 || oversized[i] { // the last 5 % are left out
 			largest = append(largest, &topics[i])
 		}
 		rest -= sizes[i]
@@ -193,6 +193,7 @@ func (s *solver) solveWithCounts(settings []calc.Pair, brokers int) *attempt {
 	return a
 }
 
+// describeOffer puts partition counts and their answer into words. areLargest is true if they are for all the largest topics.
 func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int, areLargest bool) *MorePartitions {
 	m := &MorePartitions{DiskBytes: a.disk, Brokers: a.brokers, offer: PlanOffer{Value: s.figure(a), Settings: settings}}
 	for _, p := range settings {
@@ -209,6 +210,7 @@ func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int, ar
 		m.offer.Label = fmt.Sprintf("Give %s %s partitions", name, count)
 		m.fix.Effect = fmt.Sprintf("%s, if the topic is created with this count", m.offer.Value)
 	case !areLargest || slices.ContainsFunc(settings, func(p calc.Pair) bool { return p.Value != count }):
+		// The counts differ, or some of the largest topics keep theirs.
 		m.offer.Label = fmt.Sprintf("Round the partitions of %d large topics up to a multiple of %d", topics, brokers)
 		m.fix.Short = "TOPIC:partitions=N"
 		m.fix.Effect = fmt.Sprintf("%s, with a multiple of %d for %d large topics", m.offer.Value, brokers, topics)
@@ -217,7 +219,7 @@ func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int, ar
 		m.fix.Short = "TOPIC:partitions=" + count
 		m.fix.Effect = fmt.Sprintf("%s, if set for the %d largest topics", m.offer.Value, topics)
 	}
-	if topics > 1 && topics <= mostListedSettings {
+	if topics > 1 && topics <= mostListedSettings { // the first screen has room for the settings themselves
 		m.fix.Short = ""
 		m.fix.Effect = fmt.Sprintf("%s, if the topics are created with these counts", m.offer.Value)
 	}

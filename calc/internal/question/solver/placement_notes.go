@@ -10,6 +10,7 @@ import (
 
 // addPlacementNotes says which placement and which reassignment the figures of a solution are for.
 func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
+	// Explain a deciding case that the user would not expect: a replaced broker, or a lost broker that needs more than a rack.
 	if broker := r.deciding(); broker.Fullest.Returned() {
 		d.Say(brief.Risk, fit.ReturnDecides)
 	} else if broker.Kind == BrokerLost && slices.ContainsFunc(r.diskCases, func(c DiskCase) bool {
@@ -21,6 +22,7 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 		}
 		d.Say(rank, "This also covers a lost rack. A lost broker needs more, because its replicas stay in its own rack.")
 	}
+	// The room for a failure assumes that only the lost replicas move. The plan of Kafka's own tool moves all of them.
 	if plan := r.GeneratedPlan; plan != nil && s.survive != Normal {
 		size := r.deciding().Fullest.Size
 		if s.target == Disk {
@@ -33,6 +35,7 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 	}
 	lost := slices.IndexFunc(r.diskCases, func(c DiskCase) bool { return c.Kind == BrokerLost })
 	if plan := r.GeneratedPlan; plan != nil && s.survive == Normal {
+		// The answer has no such room. The tool's plan is mentioned only if it fills a disk that the lost replicas alone do not.
 		fullest := r.diskCases[lost].Fullest
 		if s.target == Disk { // the disk that has room for the lost replicas
 			fullest.Size = s.units.Up(max(fullest.Size, s.smallestDisk(a, fullest.Scaled)/a.dirsOf(fullest.Broker)))
@@ -43,7 +46,7 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 	}
 	rank := brief.Detail
 	if r.diskCases[lost].Limiting {
-		rank = brief.Note
+		rank = brief.Note // it then explains the answer
 	}
 	d.Say(rank, unevenTakeover(r.diskCases[lost]))
 }
@@ -51,7 +54,10 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 // unevenTakeover explains a log directory that the moved replicas make much fuller than its broker, or returns "".
 func unevenTakeover(c DiskCase) string {
 	dir := c.Fullest
-	if c.Bytes == nil || !c.Full && !c.Limiting || dir.Received < 2 || dir.Scaled < *c.Bytes+*c.Bytes/2 {
+	if c.Bytes == nil || (!c.Full && !c.Limiting) {
+		return "" // the case does not apply, or decides nothing
+	}
+	if dir.Received < 2 || dir.Scaled < *c.Bytes+*c.Bytes/2 {
 		return ""
 	}
 	return fmt.Sprintf("Kafka can put many of a lost broker's replicas into one log directory, which grows from %d to %d replicas. "+

@@ -106,8 +106,9 @@ func (s *solver) comparePlacements(a *attempt) *placements {
 	if s.template.Balanced {
 		both = &placements{balanced: a, kafka: other, balancer: s}
 	}
+	bothFit := a.fits && other.fits
 	switch balanced, kafka := s.solved(both.balanced), s.solved(both.kafka); {
-	case !s.service.PerBroker() || !a.fits || !other.fits || a.costly:
+	case !s.service.PerBroker() || !bothFit || a.costly:
 	case s.buysHardware():
 		both.farApart = kafka > withinQuarter(balanced)
 	case s.target == Retention && both.balanced.retention != calc.Unlimited:
@@ -190,7 +191,10 @@ func (s *solver) solvedFact(r *Solution, a *attempt) brief.Part {
 
 // showsBoth reports whether the first screen has the figures of both placements.
 func (r *Solution) showsBoth() bool {
-	return r.Fits && r.both != nil && r.both.farApart && !r.both.isOnlyBalanced()
+	if !r.Fits || r.both == nil {
+		return false
+	}
+	return r.both.farApart && !r.both.isOnlyBalanced()
 }
 
 // luckNote says that a number of brokers is not certain, or returns "".

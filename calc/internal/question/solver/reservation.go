@@ -46,12 +46,13 @@ func (s *solver) reservation() (*Solution, error) {
 	return r, nil
 }
 
-// reservationDraft returns the verdict. misfit returns that of a solution that the service rejects.
+// reservationDraft returns the verdict on the storage to order. misfit returns that of a solution that the service rejects.
 func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.Draft) brief.Draft {
 	d := brief.Draft{
 		Limit: brief.Limit(s.usage), Units: s.units, Gist: r.gist, Ignores: gap.Capacity, Unused: s.unused, Assumed: r.Assumed,
 		Next: []brief.Step{{Type: "--details", For: "other findings and assumptions"}},
 	}
+	// The findings are about disk usage, which does not decide a reservation. They go to the details, also if nothing fits.
 	aboutUsage := r.findings
 	if !r.Fits {
 		r.findings = nil
@@ -60,7 +61,8 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	}
 	topics := fit.Inputs(a.topics)
 	for i := range topics {
-		if rate, _ := calc.ParseRate(topics[i].Get("topic.produce")); rate.Zero() { // see [solver.omitUnreserved]
+		// A throughput of 0 was filled in by [solver.omitUnreserved], so the question must not repeat it.
+		if rate, _ := calc.ParseRate(topics[i].Get("topic.produce")); rate.Zero() {
 			topics[i].Reset("topic.produce")
 		}
 	}
@@ -69,7 +71,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	account, _ := provider.NewAccount(*r.request)
 	d.Add(brief.Entry{Rank: brief.Detail, Covers: render.Unreserved(&account)})
 	units := s.reservedUnits(r)
-	if !account.Endless {
+	if !account.Endless { // an unlimited retention.bytes has no sum
 		d.Sum = ReservationSum(*r.request, units, true)
 	}
 	if !r.Fits {
@@ -88,6 +90,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	if r.Cost != nil {
 		own.Headline.Fact = brief.Priced{Fact: own.Headline.Fact, Cents: r.cents}
 	}
+	// The reservation is proportional to the partition count, so the headline names an assumed one.
 	if i := slices.IndexFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "partitions" }); i >= 0 {
 		own.Headline.Only = []brief.Part{brief.Assuming{Values: []string{"partitions=" + r.Assumed[i].Value}}}
 		own.Covers = []string{"partitions"}

@@ -69,7 +69,8 @@ func isStepped(p cluster.Profile) bool {
 	return new(p.Scenario.Log()).TieredCopy() || p.Scenario.Input().IsSet("produce.growth")
 }
 
-// bracket returns the longest attempt that fits, or else the shortest.
+// bracket returns the longest attempt that fits, or else the shortest. It starts at one day, and narrows the range between
+// q.fits and q.over until no retention worth trying lies between them.
 func (q *retentionSearch) bracket() (*attempt, error) {
 	next := q.snap(calc.Day)
 	for {
@@ -80,23 +81,24 @@ func (q *retentionSearch) bracket() (*attempt, error) {
 		case !a.fits:
 			q.over = a
 		case q.over != nil && a.retention > q.over.retention:
+			// A longer retention fits than one that did not, so the upper end must be found again.
 			q.fits, q.over = a, nil
 		default:
 			q.fits = a
 		}
 		if q.fits != nil && q.over != nil && q.over.retention <= q.after(q.fits.retention) {
-			// The peak depends on where retention checks fall between rolls, so it can drop again.
-			if beyond, err := q.beyond(); err != nil || beyond == nil {
+			// The range is closed. But the peak depends on where retention checks fall between rolls, so it can drop again.
+			beyond, err := q.beyond()
+			if err != nil || beyond == nil {
 				return q.fits, err
-			} else {
-				q.fits, q.over = beyond, nil
 			}
+			q.fits, q.over = beyond, nil
 		}
 		if q.fits == nil && next == q.least {
-			return q.over, nil
+			return q.over, nil // even the shortest does not fit
 		}
 		if q.fits != nil && q.fits.retention >= q.most {
-			return q.fits, nil
+			return q.fits, nil // even the longest fits
 		}
 		next = q.nextProbe()
 	}
@@ -105,7 +107,8 @@ func (q *retentionSearch) bracket() (*attempt, error) {
 // beyond returns the attempt with 2 % more retention than the best so far if that fits too, or nil.
 func (q *retentionSearch) beyond() (*attempt, error) {
 	more := q.fits.retention + q.fits.retention/50
-	if more > q.most || q.service.Limits.RetentionStep > 0 || len(q.fits.workload.Profiles) > manyProfiles || q.shortened {
+	isSlow := len(q.fits.workload.Profiles) > manyProfiles || q.shortened
+	if more > q.most || q.service.Limits.RetentionStep > 0 || isSlow {
 		return nil, nil
 	}
 	a, err := q.try(more)
@@ -171,7 +174,7 @@ func (q *retentionSearch) after(t calc.Millis) calc.Millis {
 	return q.snap(t + max(q.unit(t), t/500))
 }
 
-// try simulates the topics with a retention time.
+// try simulates the topics with a retention time, and judges them on the given disks.
 func (q *retentionSearch) try(retention calc.Millis) (*attempt, error) {
 	d := q.withRetention(retention)
 	if q.shortened {
@@ -179,7 +182,8 @@ func (q *retentionSearch) try(retention calc.Millis) (*attempt, error) {
 	}
 	w, err := q.simulate(d)
 	if err == nil && d.Horizon > 0 {
-		// A horizon that ends before anything is deleted would let every retention fit.
+		// A horizon that ends before anything is deleted would let every retention fit. So a specified one is extended to
+		// the steady state.
 		for _, p := range w.Profiles {
 			if p.Settles != calc.Never {
 				d.Horizon = max(d.Horizon, p.Settles)
@@ -193,7 +197,7 @@ func (q *retentionSearch) try(retention calc.Millis) (*attempt, error) {
 		return nil, err
 	}
 	if q.placement == nil {
-		q.placement = q.place(w, q.brokers)
+		q.placement = q.place(w, q.brokers) // it does not depend on the sizes, so all probes share it
 	}
 	a, err := q.solver.try(d, w, q.placement, false)
 	a.retention = retention
@@ -208,7 +212,9 @@ func (s *solver) withRetention(retention calc.Millis) *cluster.Description {
 		t := &d.Topics[i]
 		in := d.TopicInput(t)
 		key, value := retentionKey(in), retention
-		if total := millisOf(in, "retention.ms"); key == "local.retention.ms" && total >= 0 && (retention < 0 || retention > total) {
+		total := millisOf(in, "retention.ms")
+		exceedsTotal := total >= 0 && (retention < 0 || retention > total)
+		if key == "local.retention.ms" && exceedsTotal {
 			if in.IsSet("retention.ms") {
 				value = total
 			} else {

@@ -90,6 +90,7 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 	}
 	r.Service = svc.Offer.ID
 	req := s.request(a)
+	// The request gets the solved disk of a broker, or the storage of the whole instance.
 	if svc.PerBroker() {
 		_ = req.Set("disk", a.placement.WithDisk(a.disk).SmallestDir().Text())
 	} else if svc.Limits.Scope != provider.NoStorage {
@@ -98,8 +99,9 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 	_ = req.Measure() // the same settings have been simulated already
 	verdicts := provider.Check(*req)
 	if s.completeOrder(r, req, verdicts) {
-		verdicts = provider.Check(*req)
+		verdicts = provider.Check(*req) // the order has changed
 	}
+	// A violation makes the answer fail. Any other finding of a rule is a warning, with two exceptions.
 	for _, v := range verdicts {
 		switch {
 		case v.Breach() && len(v.Fixes) > 0:
@@ -150,8 +152,12 @@ func (s *solver) buyStorage(r *Solution, a *attempt, req *provider.Request) {
 func (s *solver) completeOrder(r *Solution, req *provider.Request, verdicts []provider.Verdict) (changed bool) {
 	for _, v := range verdicts {
 		for _, f := range v.Fixes {
-			open := f.Key == "broker.size" && s.service.Option(f.Key) == "" || f.Key == "disk" && r.StorageKey == f.Key && s.target == Disk
-			if !open || v.Effect > provider.Advised || len(f.Also) > 0 || req.Apply(f) != nil {
+			openSize := f.Key == "broker.size" && s.service.Option(f.Key) == ""
+			solvedDisk := f.Key == "disk" && r.StorageKey == f.Key && s.target == Disk
+			if !openSize && !solvedDisk {
+				continue
+			}
+			if v.Effect > provider.Advised || len(f.Also) > 0 || req.Apply(f) != nil {
 				continue
 			}
 			changed = true
@@ -179,7 +185,7 @@ func (s *solver) assumeBrokerSize(r *Solution, req *provider.Request) {
 func (s *solver) orderSentence(r *Solution, a *attempt, req *provider.Request) string {
 	limits := s.service.Limits
 	name := strings.TrimSpace(req.Service.Name + " " + req.Plan().Name)
-	var options []string
+	var options []string // those that select what is bought
 	for _, p := range req.Given() {
 		if slices.Contains([]string{"broker.size", "edition", "throughput"}, p.Key) {
 			options = append(options, p.Key+"="+p.Value)
@@ -189,14 +195,14 @@ func (s *solver) orderSentence(r *Solution, a *attempt, req *provider.Request) s
 		name += " (" + strings.Join(options, ", ") + ")"
 	}
 	switch {
-	case s.limitsReservation():
+	case s.limitsReservation(): // the storage is given, and the size limit was solved for
 		account, _ := provider.NewAccount(*req)
 		return fmt.Sprintf("%s then reserves %s of its %s, however much data is stored", name, s.size(account.Reserved), s.size(account.Storage))
-	case r.StorageBytes != nil && limits.Scope == provider.InstanceStorage:
+	case r.StorageBytes != nil && limits.Scope == provider.InstanceStorage: // one disk for the instance, as on ApsaraMQ
 		used, _ := req.DiskUsage() // every topic has been simulated
 		return fmt.Sprintf("On %s, order %s for the instance. Its usage peaks at %s, which is %s of it", name, s.sizeUp(*r.StorageBytes),
 			s.size(used.Used), format.Share(used.Used, *r.StorageBytes))
-	case r.StorageBytes != nil:
+	case r.StorageBytes != nil: // reserved storage, as on IBM Event Streams
 		return fmt.Sprintf("On %s, order %s for the instance. The service reserves storage by retention.bytes and segment size, however much data is stored",
 			name, s.storageText(*r.StorageBytes))
 	case !s.service.PerBroker() || len(req.Service.Rules) == 0:
@@ -207,7 +213,10 @@ func (s *solver) orderSentence(r *Solution, a *attempt, req *provider.Request) s
 		brokers += " " + fmt.Sprintf("in %d zones", s.racks)
 	}
 	sentence := fmt.Sprintf("On %s, use %s with %s each.", name, brokers, s.diskText(a.disk))
-	if most := limits.MaxReplicasPerBroker; s.target == Brokers && most > 0 && a.brokers > s.racks && int64(replicasOf(a.topics)) > most*int64(a.brokers-s.racks) {
+	// Say so if the count is set by the limit on replicas, which one broker less in each zone would exceed.
+	most, fewer := limits.MaxReplicasPerBroker, a.brokers-s.racks
+	replicasDecide := most > 0 && fewer > 0 && int64(replicasOf(a.topics)) > most*int64(fewer)
+	if s.target == Brokers && replicasDecide {
 		sentence += " " + fmt.Sprintf("Fewer would exceed the recommended %s replicas per broker; a larger broker.size allows more.", textfmt.Digits(most, ","))
 	}
 	return sentence

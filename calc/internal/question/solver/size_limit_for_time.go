@@ -45,11 +45,13 @@ func (s *solver) sizeLimitsForTime() (*attempt, error) {
 	if err != nil {
 		return nil, err
 	}
+	// The topics without the new limits show what each partition receives.
 	today, err := s.try(s.topics, w, s.place(w, s.brokers), false)
 	if err != nil {
 		return nil, err
 	}
-	limits, next := map[int]calc.Bytes{}, 0
+	limits := map[int]calc.Bytes{} // by index of the topic
+	next := 0                      // index in the workload, where a topic with a Count has that many entries
 	for i, described := range today.topics.Topics {
 		if slices.Contains(s.varied, i) {
 			for _, profile := range today.workload.Topics[next].Profiles {
@@ -63,6 +65,8 @@ func (s *solver) sizeLimitsForTime() (*attempt, error) {
 		}
 		next += max(described.Count, 1)
 	}
+
+	// Size the disk for the topics with those limits.
 	limited := *s
 	limited.topics = s.withSizeLimits(func(i int) calc.Bytes { return limits[i] })
 	if w, err = limited.simulate(limited.topics); err != nil {

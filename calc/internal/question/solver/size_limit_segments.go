@@ -16,10 +16,13 @@ import (
 
 // belowSegment returns the varied topics whose size limit is below segment.bytes.
 func (s *solver) belowSegment(a *attempt) (topics []*cluster.Topic) {
+	if s.target != SizeLimit || !a.fits {
+		return nil
+	}
 	for _, i := range s.varied {
 		t := &a.topics.Topics[i]
 		log := cluster.LogOf(a.topics, t)
-		if _, limit := log.LocalRetention(); s.target == SizeLimit && a.fits && 0 <= limit && limit < log.SegmentBytes {
+		if _, limit := log.LocalRetention(); 0 <= limit && limit < log.SegmentBytes {
 			topics = append(topics, t)
 		}
 	}

@@ -29,45 +29,43 @@ func retentionKey(in calc.Input) string {
 	return "retention.ms"
 }
 
-// chooseTarget checks that exactly one of disk, brokers and retention is open. A value from a file
-// gives way to an explicit target.
+// chooseTarget checks that exactly one of disk, brokers and retention is open, and makes it the target unless the question names
+// one. A value from a file gives way to an explicit target.
 func (s *solver) chooseTarget(typed []calc.Pair) error {
 	s.assumeServiceBrokers()
-	// Whether some topic has no retention time, has a retention setting, or deletes segments at all.
-	var open, limited, deleting bool
 	idle := !slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) }) // reported separately
-	for i := range s.topics.Topics {
-		if t := &s.topics.Topics[i]; idle || s.written(t) {
-			in := s.topics.TopicInput(t)
-			key := retentionKey(in)
-			deleting = deleting || key != ""
-			open = open || key != "" && (!in.IsSet(key) || s.service.IsDefault(t, key))
-			limited = limited || key == "" || in.IsSet(key) || in.IsSet("retention.ms") || in.IsSet("retention.bytes") || in.IsSet("local.retention.bytes")
-		}
-	}
+	open, limited, deleting := s.retentionStates(idle)
 	_, diskTyped := typedValue(typed, string(Disk))
+	_, brokersTyped := typedValue(typed, string(Brokers))
+	running := cluster.Observed(s.scenario.Inventory) != nil
+	hasHardware := s.disk > 0 && s.brokers > 0
+	noLoad := idle && s.unknownRates.Limited == nil
+	// Without a load, only a size limit can be solved for. That needs the hardware, and a topic that deletes.
+	canSolveLimit := len(s.topics.Topics) > 0 && hasHardware && deleting
+	onlyLimits := idle && limited && s.unknownRates.Any()
 	switch {
 	case s.target != "":
-	case idle && s.unknownRates.Limited == nil && (len(s.topics.Topics) == 0 || s.disk == 0 || s.brokers == 0 || !deleting) && cluster.Observed(s.scenario.Inventory) == nil:
+	case noLoad && !canSolveLimit && !running:
 		return nil // only the load is missing, which [solver.checkThroughput] asks for
-	case cluster.Observed(s.scenario.Inventory) != nil && !diskTyped && limited: // a running cluster has all three
+	case running && !diskTyped && limited: // the files of a running cluster have all three, so only typed values are fixed
 		s.target = Disk
-	case cluster.Observed(s.scenario.Inventory) != nil && !open && !slices.ContainsFunc(typed, func(p calc.Pair) bool { return p.Key == string(Brokers) }):
+	case running && !open && !brokersTyped:
 		s.target = Brokers
-	case s.disk > 0 && s.brokers > 0 && idle && limited && s.unknownRates.Any(), s.disk > 0 && s.brokers > 0 && !open && s.inferred():
+	case hasHardware && onlyLimits, hasHardware && !open && s.inferred(): // all three are given, but no throughput is
 		s.target = Throughput
-	case s.disk > 0 && s.brokers > 0 && open:
+	case hasHardware && open:
 		s.target = Retention
-	case s.disk > 0 && s.brokers > 0 && !deleting:
+	case hasHardware && !deleting:
 		return scenario.InputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
-	case s.disk > 0 && s.brokers > 0:
+	case hasHardware:
 		return scenario.InputError("for", "disk, brokers and retention are all specified, so there is nothing to solve for; "+
 			"remove one of them, or name the value to solve for. To check whether the disks fit, use \"partsize cluster\", or answer.Cluster in Go")
 	case s.brokers > 0 && (limited || !idle):
 		s.target = Disk
 	case s.disk > 0 && (limited || !idle):
 		s.target = Brokers
-	case !idle && s.disk == 0:
+		s.target = Brokers
+	case !idle && s.disk == 0: // only the load is given, so size the disks of the smallest cluster
 		s.target = Disk
 		s.onlyLoad = true
 		s.assumeBrokers()
@@ -80,22 +78,28 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	if s.target == SizeLimit && s.brokers == 0 { // more brokers would each store less
 		s.assumeBrokers()
 	}
-	s.defaultRetention = !limited && !s.inferred() && s.target != Retention && s.target != SizeLimit
+	solvesLimit := s.target == Retention || s.target == SizeLimit
+	s.defaultRetention = !limited && !s.inferred() && !solvesLimit
+
 	var errs []error
+	// check requires the disk or the brokers to be known if it is not the target, and not to be typed if it is.
 	check := func(target Target, known bool, example string) {
 		_, wasTyped := typedValue(typed, string(target))
+		solvedFromFiles := s.target == target && known && !wasTyped
 		switch key := string(target); {
 		case s.target == target && wasTyped && !s.question.IgnoreSolved:
 			errs = append(errs, scenario.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key))
-		case s.target == target && known && !wasTyped && cluster.Observed(s.scenario.Inventory) == nil:
+		case solvedFromFiles && !running:
 			s.warn("the value of %s in the files is not used, because it is solved for", key)
 		case s.target != target && !known:
 			errs = append(errs, scenario.InputError(key, "%s is missing; set it, such as %s", key, example))
 		}
 	}
-	check(Disk, s.disk > 0 || s.target == SizeLimit, "disk=4TB")
+	check(Disk, s.disk > 0 || s.target == SizeLimit, "disk=4TB") // without a disk, a size limit follows from the retention time
 	check(Brokers, s.brokers > 0, "brokers=3")
-	if s.question.Topic != "" && (s.target == Retention || s.target == SizeLimit) {
+
+	// Choose the topics whose retention or size limit is solved for.
+	if s.question.Topic != "" && solvesLimit {
 		errs = append(errs, s.chooseTopic())
 	} else if s.target == Retention && !idle {
 		errs = append(errs, s.chooseVaried())
@@ -103,6 +107,27 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 		errs = append(errs, s.chooseLimited())
 	}
 	return errors.Join(errs...)
+}
+
+// retentionStates reports whether some topic has no retention time of its own (open), has a retention setting or needs none
+// (limited), or deletes segments at all (deleting). Only topics with a throughput count, unless all are idle.
+func (s *solver) retentionStates(idle bool) (open, limited, deleting bool) {
+	for i := range s.topics.Topics {
+		t := &s.topics.Topics[i]
+		if !idle && !s.written(t) {
+			continue
+		}
+		in := s.topics.TopicInput(t)
+		key := retentionKey(in)
+		if key == "" { // it is only compacted
+			limited = true
+			continue
+		}
+		deleting = true
+		open = open || !in.IsSet(key) || s.service.IsDefault(t, key)
+		limited = limited || slices.ContainsFunc([]string{key, "retention.ms", "retention.bytes", "local.retention.bytes"}, in.IsSet)
+	}
+	return open, limited, deleting
 }
 
 // assumeBrokers supplies the fewest brokers that the topics need.
@@ -115,14 +140,15 @@ func (s *solver) assumeBrokers() {
 // chooseVaried selects the topics whose retention is solved for: those without a retention time of
 // their own, or all topics if each has one.
 func (s *solver) chooseVaried() error {
-	var deleting, inherited []int
-	var typed string
+	var deleting, inherited []int // the topics that a retention time limits, and those of them without their own
+	var typed string              // the key of a retention time that the user has entered
 	for i := range s.topics.Topics {
 		t := &s.topics.Topics[i]
 		in := s.topics.TopicInput(t)
 		key := retentionKey(in)
-		isSpared := cluster.IsCreatedByKafka(t.Name) && len(s.topics.Topics) > 1 // only its name changes it
-		if key == "" || !s.written(t) || estimate.IsRepartition(t.Name) || isSpared {
+		isSpared := cluster.IsCreatedByKafka(t.Name) && len(s.topics.Topics) > 1 // it changes only if the question names it
+		retentionMatters := key != "" && s.written(t) && !estimate.IsRepartition(t.Name)
+		if !retentionMatters || isSpared {
 			continue
 		}
 		deleting = append(deleting, i)
@@ -138,18 +164,18 @@ func (s *solver) chooseVaried() error {
 	switch {
 	case deleting == nil:
 		return scenario.InputError("cleanup.policy", noRetention)
-	case typed != "" && !s.question.IgnoreSolved && !s.inferred(): // otherwise it explains the measured size
+	case typed != "" && !s.question.IgnoreSolved && !s.inferred(): // beside a measured size, it is today's retention
 		return scenario.InputError(typed, "%s is specified and is also the value to solve for; remove %s, or solve for another value", typed, typed)
 	case inherited == nil:
 		s.varied = deleting
 	default:
 		s.varied = inherited
 	}
-	replaced := false
+	replaced := false // whether the files have a retention time that the answer replaces
 	for _, i := range s.varied {
 		t := &s.topics.Topics[i]
 		in := s.topics.TopicInput(t)
-		replaced = replaced || in.IsSet(retentionKey(in)) && !s.service.IsDefault(t, retentionKey(in))
+		replaced = replaced || (in.IsSet(retentionKey(in)) && !s.service.IsDefault(t, retentionKey(in)))
 		t.Present = nil // the answer is for the steady state
 	}
 	if replaced && !s.question.IgnoreSolved && !s.inferred() {

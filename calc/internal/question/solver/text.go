@@ -24,7 +24,7 @@ func (r *Result) Text() []byte {
 // WriteDetails writes the whole solution, without the warnings.
 func (r *Solution) WriteDetails(l layout.Writer) {
 	l.Paragraph(r.Sentence)
-	for _, p := range r.Problems[min(1, len(r.Problems)):] {
+	for _, p := range r.Problems[min(1, len(r.Problems)):] { // the sentence is the first problem
 		l.Paragraph(format.Sentence(p.Text))
 	}
 	if len(r.Fixes) > 0 {
@@ -34,7 +34,7 @@ func (r *Solution) WriteDetails(l layout.Writer) {
 		l.List("", []string{f.Text})
 	}
 	if r.solved() {
-		if !r.noDisks {
+		if !r.noDisks { // a service without disks per broker has no fullest broker
 			l.Table(r.caseTable())
 			for _, c := range r.cases() {
 				l.List("", []string{c.Title + ": " + c.Sentence})
@@ -47,7 +47,7 @@ func (r *Solution) WriteDetails(l layout.Writer) {
 	if r.Cost != nil {
 		l.List("", []string{r.Cost.Sentence})
 	}
-	if r.detailNotes != nil {
+	if r.detailNotes != nil { // they replace the notes where the details show another figure; see [solver.addWrites]
 		l.List("", r.detailNotes)
 	} else {
 		l.List("", r.Notes)
@@ -57,23 +57,26 @@ func (r *Solution) WriteDetails(l layout.Writer) {
 
 // solved reports whether the result has a disk, brokers and a retention.
 func (r *Result) solved() bool {
-	return r.DiskBytes != nil && r.Brokers != nil && (r.RetentionMs != nil || r.SolvedFor != Retention)
+	hasRetention := r.RetentionMs != nil || r.SolvedFor != Retention
+	return r.DiskBytes != nil && r.Brokers != nil && hasRetention
 }
 
 func (r *Result) cases() []Case { return append([]Case{r.Normal}, r.Failures...) }
 
+// caseTable returns a row for each case that was calculated, with the peak and the usage of its fullest broker.
 func (r *Solution) caseTable() layout.Table {
 	t := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Case", "peak", "used", ""}}} //text:yes
 	t.Title = fmt.Sprintf("Fullest of %s with %s each", textfmt.Count(*r.Brokers, "broker", "brokers"), r.Size(r.units().Up(*r.DiskBytes)))
 	if r.limits != nil && r.Fits { // the bars above it are at the size limits
 		t.Title += ", " + fmt.Sprintf("at the solved %s", r.value.Value)
 	}
+	// With several random placements, the title says which of them the figures are for.
 	if r.Seeds > 1 && r.odds.Most {
 		t.Title += " " + fmt.Sprintf("(for 95 of 100 placements; %d were drawn)", r.Seeds)
 	} else if r.Seeds > 1 {
 		t.Title += " " + fmt.Sprintf("(worst of %d random placements)", r.Seeds)
 	}
-	perDir := r.LogDirs > 1 && r.diskCases != nil
+	perDir := r.LogDirs > 1 && r.diskCases != nil // the share is then that of a log directory, which gets a column
 	if perDir {
 		t.Rows[0] = []string{"Case", "broker", "directory", "used", ""} //text:yes
 	}
