@@ -59,7 +59,7 @@ func TestAnEmptyBrokerLeads(t *testing.T) {
 	assert.Contains(t, b.Cause, "60 % full on average")
 	assert.Equal(t, answer.StatusUnknown, b.Status)
 	require.NotNil(t, b.Request)
-	assert.Equal(t, "Which commands move the replicas?", b.Request.Question)
+	assert.Equal(t, "Which replicas can move?", b.Request.Question)
 
 	assert.Equal(t, "disk", askAbout(t, answer.Scan{}, "", brokersWith(9, 9, 0)).Brief().Request.Setting)
 	for _, listing := range []string{brokersWith(1, 1, 0), "$ kafka-log-dirs.sh --describe --topic-list orders\n" + brokersWith(9, 9, 0)} {

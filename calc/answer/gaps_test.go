@@ -76,7 +76,7 @@ func TestGapsOfTheInput(t *testing.T) {
 			if c.missing == "" {
 				assert.Equal(t, "ok", b.Status, "%s: %s: %+v", name, b.Headline, c)
 			} else if assert.Equal(t, "unknown", b.Status, "%s: %s: %+v", name, b.Headline, c) {
-				assert.Contains(t, b.Headline+" "+b.Cause, c.missing, "%s: %+v", name, c)
+				assert.Contains(t, fmt.Sprint(b.Gaps), c.missing, "%s: %+v", name, c)
 			}
 		}
 	}

@@ -83,7 +83,8 @@ func TestGuardsOfAnAllClearForAPaste(t *testing.T) {
 			b := brief(text + healthy)
 			assert.Equal(t, answer.StatusUnknown, b.Status, "%T: %s", q, text)
 			assert.NotContains(t, b.Headline, "unknown", "%T: %s", q, text)
-			assert.Contains(t, b.Cause, says, "%T: %s", q, text)
+			assert.Regexp(t, "answer is partial|no date proves", b.Cause, "%T: %s", q, text)
+			assert.Contains(t, fmt.Sprint(b.Gaps), says, "%T: %s", q, text)
 		}
 	}
 }
@@ -91,7 +92,7 @@ func TestGuardsOfAnAllClearForAPaste(t *testing.T) {
 func TestTheHeadlineOfAPaste(t *testing.T) {
 	t.Parallel()
 	for want, text := range map[string]string{
-		"/data on a is 60 % full, on 2 of 3 hosts":                      pastedDf("$ ssh a", 60) + "$ ssh b df\nssh: connect to host b: No route to host\n" + pastedDf("$ ssh c", 50),
+		"/data on a is 60 % full 2 disks on 2 of 3 hosts":               pastedDf("$ ssh a", 60) + "$ ssh b df\nssh: connect to host b: No route to host\n" + pastedDf("$ ssh c", 50),
 		"/data is 50 % full, earlier 96 %":                              pastedDf("$ ssh a", 96) + pastedDf("$ ssh a", 50),
 		"/data is 93 % full, and at least 63 GiB is not in replicas":    pastedDf("$", 93) + pastedCluster(30, 28, 29),
 		"/data is 93 % full, and orders uses at least 90 GiB of it":     pastedDf("$", 93) + pastedCluster(92, 90, 91),
@@ -100,17 +101,18 @@ func TestTheHeadlineOfAPaste(t *testing.T) {
 		"The output in lines 4 to 6 counts as another host":             pastedDf("$", 60) + pastedDf("$", 50),
 	} {
 		b := askPaste(t, answer.Scan{}, text, nil).Brief()
-		assert.Contains(t, b.Headline+" "+b.Cause, want)
+		assert.Contains(t, b.Headline+" "+b.Question+" "+b.Cause, want)
 	}
 }
 
-func TestTheQuestionForTheBrokerReplacesNoStep(t *testing.T) {
+func TestTheQuestionForTheBrokerReplacesNeitherTheStepNorTheScript(t *testing.T) {
 	t.Parallel()
 	for used := int64(82); used <= 99; used++ {
 		b := askPaste(t, answer.Scan{Remedy: true}, pastedDf("$", int(used))+pastedCluster(used-1, used-1, used-1), nil).Brief()
-		require.NotNil(t, b.Remedy, "%d %%", used)
-		assert.Contains(t, b.Remedy.Text, "Enlarge the disk", "%d %%", used)
-		assert.NotNil(t, b.Request, "%d %%", used)
+		assert.Equal(t, used >= 95, b.Remedy != nil, "%d %%", used)
+		require.NotNil(t, b.Request, "%d %%", used)
+		assert.True(t, b.Request.Script, "%d %%", used)
+		assert.NotNil(t, b.Request.Choice, "%d %%", used)
 	}
 }
 

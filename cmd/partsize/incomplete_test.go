@@ -120,7 +120,7 @@ func TestScanGivesNoAllClearForDamagedFiles(t *testing.T) {
 		fitting := drawTopics(rand.New(rand.NewPCG(seed, 1)), false)
 		_, brief := mustScan(t, toolOutput(fitting)...)
 		if brief.Status == "unknown" { // these logs show a few hours, and the daily peak may be up to ten times as high
-			require.Contains(t, brief.Cause, "cannot be ruled out without the daily peak of", "seed %d", seed)
+			require.Contains(t, brief.Gaps[0].Missing, "the daily peak of", "seed %d", seed)
 			require.True(t, slices.ContainsFunc(brief.Bars, func(b answer.Bar) bool { return 10*b.Used >= b.Size }), "seed %d: %s", seed, brief.Headline)
 			_, brief = mustScan(t, append(toolOutput(fitting), throughputs(fitting)...)...)
 		}

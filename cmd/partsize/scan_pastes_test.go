@@ -70,7 +70,7 @@ func TestScanReadsFormsOfDf(t *testing.T) {
 		assert.Nil(t, d.NotInReplicas, df)
 		assert.Empty(t, r.Findings, df)
 		assert.Equal(t, "unknown", brief.Status, df)
-		assert.Contains(t, fmt.Sprint(brief.Gaps), "all replicas of /data ls -lR --full-time /data", df)
+		assert.Contains(t, fmt.Sprint(brief.Gaps), "all replicas of /data partsize scan --script", df)
 	}
 	r, _ := mustScan(t, "paste", "$ df -H\n"+pastedDf)
 	assert.EqualValues(t, 100e9, *r.LogDirs[0].Capacity)
@@ -197,7 +197,8 @@ func TestScanNamesWhatIsMissing(t *testing.T) {
 		a, err := scanTexts(t, answer.Scan{SkipUnreadable: true}, append(files, rate...)...)
 		require.NoError(t, err, missing)
 		assert.Equal(t, "unknown", a.Brief().Status, missing)
-		assert.Contains(t, a.Brief().Headline+" "+a.Brief().Cause, missing)
+		assert.Contains(t, fmt.Sprint(a.Brief().Gaps), missing)
+		assert.Regexp(t, "answer is partial|was not checked", a.Brief().Cause, missing)
 		assert.NotContains(t, a.Brief().Headline, missing)
 		if !strings.Contains(missing, "broker 3") {
 			assert.EqualValues(t, "unknown", a.Detail.(*answer.ScanResult).LogDirs[0].Verdict, missing)
@@ -211,14 +212,14 @@ func TestScanNamesWhatIsMissing(t *testing.T) {
 	timedOut := `{"format":"partsize-snapshot/1","bootstrap_server":"a:1","brokers":[{"id":1,"state":"running"}],"topics":[{"name":"t","config":{},"partitions":[]}],` +
 		`"gaps":[{"what":"log_dirs","reason":"failed","detail":"no response in time","brokers":[1]}]}`
 	_, brief = mustScan(t, "s.json", timedOut)
-	assert.Contains(t, brief.Cause, "broker 1 (a request timed out)")
+	assert.Contains(t, fmt.Sprint(brief.Gaps), "broker 1 (a request timed out)")
 
 	// Kafka 2.8 writes no partition.metadata, so nothing dates a log that has not rolled.
 	const date = " 2026-03-09 01:10:00.000000000 +0000 "
 	r, _ := mustScan(t, "ls.txt", "/data:\n-rw-r--r-- 1 k k 9"+date+"replication-offset-checkpoint\n\n/data/orders-0:\n"+
 		"-rw-r--r-- 1 k k 5000"+date+"00000000000000000000.log\n"+pastedDf)
 	assert.Contains(t, r.Summary, "scan --bootstrap-server")
-	assert.NotContains(t, r.Summary, "ls -lR")
+	assert.Regexp(t, `throughput of orders \(partsize scan --bootstrap-server`, r.Summary, "another listing would show no more")
 }
 
 func TestAShareOfATotalIsALowerBound(t *testing.T) {

@@ -22,14 +22,6 @@ func (a *adviser) levelWithout(bytes calc.Bytes) brief.Phrase {
 	return a.w.Say("about %s", a.d.levelOf(max(a.d.used()-bytes, 0)))
 }
 
-// asking adds commands whose output tells more.
-func (s *FirstStep) asking(commands ...string) *FirstStep {
-	s.Commands = commands
-	s.typed = strings.Join(commands, "; ")
-	s.asks = len(commands) > 0
-	return s
-}
-
 func (a *adviser) awaitCheck(c *cause) *FirstStep {
 	wait := c.topic.today.deletionTime()
 	step := a.removes(c, FirstWait,

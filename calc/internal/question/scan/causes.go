@@ -263,8 +263,9 @@ func (*model) bytesOverLimit(r *replica) calc.Bytes { return max(r.excess, r.ove
 // bytesExpired returns the part of a replica that is older than the retention time.
 func (m *model) bytesExpired(r *replica) calc.Bytes {
 	p := r.partition
-	retention, limited := p.topic.today.localTime()
-	if !limited || p.largest == nil || !p.blocked() && p.pending == 0 && p.expired == 0 {
+	retention, _ := p.topic.today.localTime()
+	hasExpired := p.blocked() || p.pending > 0 || p.expired > 0
+	if p.largest == nil || !hasExpired {
 		return 0
 	}
 	expired := max(p.expired, r.Bytes-m.unexpired(p, retention))

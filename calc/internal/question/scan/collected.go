@@ -30,6 +30,12 @@ func (m *model) hasCompleteFile(b *snapshot.Broker) bool {
 	return file != nil && file.IsComplete && !file.IsOutdated
 }
 
+// hasBrokenFile reports whether the output of collect.sh for a broker is cut off, or lacks a volume or a listing.
+func (m *model) hasBrokenFile(b *snapshot.Broker) bool {
+	file := m.fileOf(b)
+	return file != nil && !file.IsComplete
+}
+
 // failureOf returns the first failure of some steps of collect.sh, or nil. The file may be nil.
 func failureOf(file *observe.Collected, steps ...observe.Step) *observe.Failure {
 	if file == nil {
@@ -99,8 +105,8 @@ func whatToChange(file *observe.Collected) string {
 	case f.Reason == observe.ToolNotFound:
 		return `The script did not find Kafka's tools. Replace "sh" with "env PATH=KAFKA_DIR/bin:/usr/bin:/bin sh".`
 	default:
-		return fmt.Sprintf(`Kafka's tools failed (%s). For TLS or SASL, replace "sh" with "sh -s -- --command-config FILE". `+
-			"For another listener, also add --bootstrap-server HOST:PORT.", calc.Printable(f.Detail))
+		return fmt.Sprintf(`Kafka's tools failed (%s). Replace "sh" with "sh -s -- --command-config FILE" for TLS or SASL, `+
+			"or pass another --bootstrap-server.", calc.Printable(f.Detail))
 	}
 }
 

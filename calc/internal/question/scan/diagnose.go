@@ -50,6 +50,9 @@ func (m *model) diagnose(t *topic) {
 		}
 		if limited {
 			p.findOverdue(retention)
+		} else if c.timeKnown && c.log.Delete && retention > 0 && p.oldestSegmentAge()/2 > retention {
+			// The input shows a retention.ms of 3 days, but no cleanup.policy. Segments of 56 days are still worth a finding.
+			p.findOverdue(retention)
 		}
 		if c.log.TieredCopy() {
 			m.findNotUploaded(p)
@@ -70,6 +73,16 @@ func (m *model) diagnose(t *topic) {
 			}
 		}
 	}
+}
+
+// oldestSegmentAge returns how long ago the oldest closed segment of any listed replica was last written, or 0.
+func (p *partition) oldestSegmentAge() (age calc.Millis) {
+	for _, r := range p.replicas {
+		if len(r.Segments) > 1 && r.Segments[0].Modified > 0 && !r.orphan {
+			age = max(age, r.ListedAt-r.Segments[0].Modified)
+		}
+	}
+	return age
 }
 
 // sawNoFuture reports whether the scan has seen that no timestamp is in the future.

@@ -74,6 +74,9 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		d.Figures = r.topicTable(3)
 		for i, row := range d.Figures.Rows {
 			d.Figures.Rows[i] = slices.Delete(row, 4, 5) // the source of the throughput
+			if row[0] == observe.UnnamedTopic {
+				row[0] = "(unknown name)"
+			}
 		}
 		dropUnknownColumns(d.Figures.Rows)
 	}
@@ -184,10 +187,14 @@ func (r *Result) alarm(s summary) brief.Entry {
 	return brief.Entry{Rank: brief.Answer, Alerts: s.alerts, Headline: state, Holds: state, Causes: causes}
 }
 
-// estimate names the topics whose throughput is estimated, or is nil.
+// estimate names the topics on the worst disk whose throughput is estimated, or is nil.
 func (r *Result) estimate() brief.Part {
-	if list := r.model.topicsWhere(func(t *topic) bool { return t.estimated }); list != "" {
-		return brief.EstimatedThroughput{Topics: list}
+	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.dir != nil })
+	if i < 0 {
+		return nil
+	}
+	if names := r.LogDirs[i].dir.volume.topicsWithPartition(func(p *partition) bool { return p.estimated }); names != nil {
+		return brief.EstimatedThroughput{Topics: topicList(names)}
 	}
 	return nil
 }
@@ -198,6 +205,9 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 	seen := map[int]bool{}
 	for _, dir := range r.LogDirs {
 		bar := brief.Bar{Label: shownPath(dir.Path), Used: valueOf(cmp.Or(dir.VolumeUsed, dir.Used)), Size: valueOf(dir.Capacity)}
+		if bar.Label != dir.Path { // only commands need a placeholder
+			bar.Label = "(unknown path)"
+		}
 		if dir.Broker != nil {
 			bar.Label = fmt.Sprintf("%d %s", *dir.Broker, bar.Label)
 		} else if host := observe.HostOf(dir.at.broker.Listing); host != "" {
@@ -232,6 +242,14 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 			capacity = sum(capacity, bar.Size)
 		}
 	}
+	// A measured disk says more than a size without a capacity, even if only the measured one is known to fit.
+	lacksCapacity := func(b brief.Bar) int {
+		if b.Size == 0 && b.Status != brief.Fails {
+			return 1
+		}
+		return 0
+	}
+	slices.SortStableFunc(d.Bars, func(a, b brief.Bar) int { return lacksCapacity(a) - lacksCapacity(b) })
 	d.Price = fit.Storage{Disks: capacity}.Price(price)
 	if len(d.Bars) > 0 {
 		d.BarsTitle = "Broker, log directory, and usage now"

@@ -19,6 +19,10 @@ const sourceEstimate = "estimate"
 // lacksRate reports whether a partition has data, and neither a scan nor a listing has measured its throughput.
 func (p *partition) lacksRate() bool { return !p.rate.Known() && len(p.Readings) == 0 && p.size() > 0 }
 
+// assumesSteadyState reports whether the throughput of a partition is estimated from its size, as if its log had reached the retention.
+// A listing of one broker measures its own partitions, and leaves the others of the same topic to this estimate.
+func (p *partition) assumesSteadyState() bool { return p.estimated && p.topic.steady }
+
 func (p *partition) size() (largest calc.Bytes) {
 	for _, log := range p.Logs {
 		largest = max(largest, log.Bytes)

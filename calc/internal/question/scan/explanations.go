@@ -161,7 +161,7 @@ func (r *replica) roomInLimit() calc.Bytes {
 		return 0
 	case p.rate.Known() && p.rate.Mean == 0, r.Bytes == 0, p.topic.isUnmodeled(), p.topic.estimate.IsPurged():
 		return 0
-	case ms >= 0 && (p.topic.steady || written(p.rate.Mean, ms) <= limit):
+	case ms >= 0 && (p.assumesSteadyState() || written(p.rate.Mean, ms) <= limit):
 		return 0
 	}
 	return max(limit-r.Bytes, 0)

@@ -154,15 +154,20 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 	if p == nil {
 		return nil
 	}
-	return &Finding{
+	f := &Finding{
 		ID: RetentionBlocked, Title: fmt.Sprintf("Retention does not delete expired segments of topic %s", t.Name),
-		Cause: fmt.Sprintf("The usual cause is a future timestamp. Others are a high watermark that stands still, and a retention "+
-			"that was lowered in the last %s.", format.Duration(t.today.broker.RetentionCheckInterval)),
-		Evidence: overdueText(t, which, p.overdue),
-		Next:     "Look for future timestamps. This command prints the offset of the largest one:",
+		usualCause: "The usual cause is a future timestamp.",
+		Evidence:   overdueText(t, which, p.overdue),
+		Next:       "Look for future timestamps. This command prints the offset of the largest one:",
 		Commands: []string{m.tool("kafka-get-offsets.sh", "--topic-partitions", fmt.Sprintf("%s:%d", t.Name, p.ID),
 			"--time", "max-timestamp")},
 	}
+	if !t.today.policyKnown {
+		f.usualCause = "The usual causes are a future timestamp, and a cleanup.policy without delete."
+	}
+	f.Cause = sentences(f.usualCause, fmt.Sprintf("Others are a high watermark that stands still, and a retention that was lowered in the last %s.",
+		format.Duration(t.today.broker.RetentionCheckInterval)))
+	return f
 }
 
 func overdueText(t *topic, which string, overdue calc.Millis) string {

@@ -82,6 +82,9 @@ func (r *Result) showsNothingOn(d *LogDir) bool {
 // So does a pending deletion that is enough, because it needs no work. The result is nil if the cause is unknown, and there is
 // time to collect the evidence.
 func (a *adviser) firstStep() *FirstStep {
+	if a.model.hasBrokenFile(a.d.dir.Broker) { // the part that is missing may forbid the step
+		return a.buyTime()
+	}
 	if i := slices.IndexFunc(a.causes, func(c cause) bool { return c.finding.isPending() && c.peak >= a.need }); i >= 0 {
 		return a.withPrecautions(a.awaitCheck(&a.causes[i]), &a.causes[i])
 	}

@@ -135,7 +135,7 @@ func TestUnknownRetentionIsNoCertainty(t *testing.T) {
 	r := ask(t, answer.Scan{}, listing(12))
 	assert.Equal(t, scan.Unknown, r.LogDirs[0].Verdict)
 	assert.False(t, r.AtRisk)
-	assert.Regexp(t, `It has room for at least 9 d\. The forecast lacks the retention of t \(kafka-configs`, r.Summary)
+	assert.Regexp(t, `It has room for at least 9 d\. The forecast lacks the retention of t \(partsize scan --script`, r.Summary)
 	assert.Contains(t, r.NoFindings(), "retention was not checked")
 
 	r = ask(t, answer.Scan{}, listing(2))

@@ -8,7 +8,6 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 )
@@ -85,7 +84,7 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), gap.Set(v.unmeasured[0], "topic.produce=RATE"), rateRequests...)
 	} else if v.unmeasured != nil {
 		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), m.rateAdvice(v), rateRequests...)
-	} else if steady := v.topicsWhere(func(t *topic) bool { return t.steady }); steady != nil {
+	} else if steady := v.topicsWithPartition((*partition).assumesSteadyState); steady != nil {
 		add("rates", "the age of the records of "+firstOf(steady, 2), m.rateAdvice(v))
 	}
 	if v.total == 0 && m.isPartial(v) { // the script shows the capacity too
@@ -204,11 +203,16 @@ func (m *model) unreadConfigs(v *volume) []string {
 }
 
 // topicsWhere returns the names of the topics on a volume that meet a condition, the largest first.
-func (v *volume) topicsWhere(condition func(*topic) bool) (names []string) {
+func (v *volume) topicsWhere(condition func(*topic) bool) []string {
+	return v.topicsWithPartition(func(p *partition) bool { return condition(p.topic) })
+}
+
+// topicsWithPartition is [volume.topicsWhere] for a condition that one of a topic's partitions on this volume must meet.
+func (v *volume) topicsWithPartition(condition func(*partition) bool) (names []string) {
 	var topics []*topic
 	for _, d := range v.dirs {
 		for _, r := range d.replicas {
-			if t := r.partition.topic; (topics == nil || topics[len(topics)-1] != t) && condition(t) {
+			if t := r.partition.topic; (topics == nil || topics[len(topics)-1] != t) && condition(r.partition) {
 				topics = append(topics, t)
 			}
 		}
@@ -218,35 +222,6 @@ func (v *volume) topicsWhere(condition func(*topic) bool) (names []string) {
 		names = append(names, t.Name)
 	}
 	return names
-}
-
-// paths returns the log directories on a volume as arguments of a command on their broker.
-func (v *volume) paths() (paths []string) {
-	for _, d := range v.dirs {
-		if d.Broker == v.dirs[0].Broker && strings.HasPrefix(d.Path, "/") && d.Path != "/" {
-			paths = append(paths, advice.Path(d.Path))
-		}
-	}
-	if paths == nil {
-		return []string{"LOG_DIR"}
-	}
-	return paths
-}
-
-func (v *volume) capacityCommand() string {
-	return advice.Command("df", append([]string{"-B1"}, v.paths()...)...)
-}
-
-// lsCommand returns the command that lists some log directories. Without the final slash, ls would show only a symbolic link.
-func lsCommand(paths []string) string {
-	args := []string{"-lR", "--full-time"}
-	for _, path := range paths {
-		if strings.HasPrefix(path, "/") && !strings.HasSuffix(path, "/") {
-			path += "/"
-		}
-		args = append(args, path)
-	}
-	return advice.Command("ls", args...)
 }
 
 // hasDates reports whether a listing shows the dates of all segments on a volume.
@@ -292,6 +267,3 @@ func (r *Result) lacking(d *LogDir) (text string) {
 	}
 	return text
 }
-
-//text:no
-func idCommand(id int32) string { return fmt.Sprintf("echo node.id=%d", id) }

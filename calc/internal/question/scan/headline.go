@@ -124,7 +124,11 @@ func (r *Result) summary(now calc.Millis) summary {
 			others[d.Verdict]++
 		}
 	}
-	if n := others[Unknown]; n > 0 && worst.Verdict != Unknown && worst.Verdict != Full && r.HasForecast() {
+	switch n := others[Unknown]; {
+	case n == 0 || worst.Verdict == Unknown:
+	case worst.Verdict == Full: // nothing fills up sooner than that
+		s.unknown = r.roomBeside(worst)
+	case r.HasForecast():
 		s.unknown = brief.WithoutForecast(n)
 	}
 	if n := others[Fills] + others[MayFill]; n > 0 {
@@ -137,6 +141,22 @@ func (r *Result) summary(now calc.Millis) summary {
 		s.unseen = brief.UnseenBrokers{}
 	}
 	return s
+}
+
+// roomBeside names the emptiest disk on the broker of a full one, if that is within the usage limit. Otherwise it is nil.
+func (r *Result) roomBeside(full *LogDir) brief.Part {
+	var emptiest *LogDir
+	for i := range r.LogDirs {
+		d := &r.LogDirs[i]
+		hasRoom := d.at.broker == full.at.broker && d.Capacity != nil && !r.isAboveLimit(*d)
+		if hasRoom && (emptiest == nil || d.permille() < emptiest.permille()) {
+			emptiest = d
+		}
+	}
+	if emptiest == nil {
+		return nil
+	}
+	return brief.Emptiest(emptiest.levelOf(emptiest.used()))
 }
 
 // whatIf returns the settings that replace what was measured or read. Others only complete the input.

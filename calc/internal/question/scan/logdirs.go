@@ -54,7 +54,9 @@ func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
 	case full.Earliest != nil || m.in.Gaps != nil || m.gapsOf(v) != nil:
 		verdict = Unknown
 	}
-	if v.unmeasured != nil || m.isPartial(v) || verdict == Unknown && (m.in.Gaps != nil || v.topicsWhere(func(t *topic) bool { return t.steady }) != nil) {
+	// "It has room for at least 9 days" needs every replica with its throughput.
+	mayBeFaster := verdict == Unknown && (m.in.Gaps != nil || v.topicsWithPartition((*partition).assumesSteadyState) != nil)
+	if v.unmeasured != nil || m.isPartial(v) || mayBeFaster {
 		full.Earliest = nil
 	}
 	return verdict, full

@@ -130,7 +130,7 @@ func (r *replica) largestSegment() calc.Bytes {
 	return c.log.SegmentBytes
 }
 
-func (p *partition) hasUnmeasuredRate() bool { return !p.rate.Known() || p.estimated && p.topic.steady }
+func (p *partition) hasUnmeasuredRate() bool { return !p.rate.Known() || p.assumesSteadyState() }
 
 // fastestPartition stands in for a throughput that nobody has measured or specified.
 const fastestPartition = estimate.PerDay(50*calc.MiB) * estimate.PerDay(calc.Day/calc.Second)

@@ -3,6 +3,7 @@ package scan
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -246,7 +247,14 @@ func listingCommand(b *snapshot.Broker) string {
 	if b.ID >= 0 {
 		file = fmt.Sprintf("broker-%d.txt", b.ID)
 	}
-	ls := lsCommand(paths)
+	args := []string{"-lR", "--full-time"}
+	for _, path := range paths {
+		if strings.HasPrefix(path, "/") { // without the final slash, ls would show only a symbolic link
+			path = strings.TrimSuffix(path, "/") + "/"
+		}
+		args = append(args, path)
+	}
+	ls := advice.Command("ls", args...)
 	df := advice.Command("df", append([]string{"-B1"}, paths...)...)
 	return fmt.Sprintf("(%s; %s) > %s", ls, df, file) //text:no
 }

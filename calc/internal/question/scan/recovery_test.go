@@ -105,9 +105,9 @@ func TestRecoverySteps(t *testing.T) {
 		kinds         string
 		command       string
 	}{
-		"stopped, cause unknown": {2, 1, "", false, 0, "stop-restarts list-files enlarge-volume " + last, "> broker-1.txt"},
+		"stopped, cause unknown": {2, 1, "", false, 0, "stop-restarts list-files enlarge-volume " + last, "sh < collect.sh > collected-1.txt"},
 		"offline, cause unknown": {2, 2, "", false, 0,
-			"stop-restarts list-files enlarge-volume check-room restart-broker remove-cause", "df -B1 /data/a /data/b"},
+			"stop-restarts list-files enlarge-volume check-room restart-broker remove-cause", "partsize scan --script > collect.sh"},
 		"full":                       {2, 1, "", true, 0, byWords, "df -Pk /data/a"},
 		"a follower can be given up": {2, 1, "", true, GiB, first + "drop-followers remove-replicas " + last, `"replicas":[2]`},
 		"nowhere to move": {2, 1, needsBoth, true, 1.5e9, first + "copy-log-directory delete-segments " + last,
@@ -315,7 +315,7 @@ func TestStepsFitThePlatform(t *testing.T) {
 		c.outside[[2]int32{2, 0}] = 300 * GiB
 		r := c.scan(t)
 		assert.Contains(t, string(r.Text()), want, address)
-		assert.Equal(t, want == "update-broker-storage", !strings.Contains(string(r.DetailedText()), "ls -lR"), address)
+		assert.Equal(t, want == "update-broker-storage", !strings.Contains(string(r.DetailedText()), "collect.sh"), address)
 	}
 }
 
@@ -464,7 +464,7 @@ func TestFreeDoesNotTurnToAHealthyLogDirectory(t *testing.T) {
 			r := ask(t, answer.Scan{Free: GiB}, files)
 			assert.EqualValues(t, 1, *r.Target.Broker)
 			assert.Empty(t, r.Free)
-			assert.Contains(t, strings.Join(r.Target.Notes, " "), "df -B1")
+			assert.Regexp(t, "without a listing|output of collect.sh", strings.Join(r.Target.Notes, " "))
 			assert.NotContains(t, string(r.Text()), "kafka-configs")
 		}
 		assert.NotEmpty(t, c.free(t, GiB, "2").Free, "unless it is named")

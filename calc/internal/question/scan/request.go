@@ -67,8 +67,10 @@ func (r *Result) askForScript(gaps []gap.Gap) *Request {
 	worst := r.LogDirs[0].dir.Broker
 	unchecked := slices.DeleteFunc(r.uncheckedBrokers(), m.hasCompleteFile)
 	switch {
-	case len(unchecked) > 0 && r.LogDirs[0].Verdict != Unknown && !slices.Contains(unchecked, worst):
+	case r.unchecked() != nil:
 		return m.scriptOn("How full are the other disks?", unchecked...)
+	case len(unchecked) > 0 && r.balancingHelps() && !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.PartitionCount > 0 }):
+		return m.scriptOn("Which replicas can move?", unchecked...)
 	case len(unchecked) > 0:
 		return m.scriptOn("How soon could the disks be full?", unchecked...)
 	}
@@ -126,7 +128,8 @@ func (r *Result) askForCleanerLog() *Request {
 // withBrokerChoice adds to a request, which may be nil, the choice of the broker that the worst disk without one is on. It returns nil
 // if there is nothing to choose.
 func (r *Result) withBrokerChoice(request *Request) *Request {
-	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Candidates != nil })
+	// An output of collect.sh lacks its ID only after a failure, which the next run mends.
+	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Candidates != nil && r.model.fileOf(d.at.broker) == nil })
 	if i < 0 || !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Broker != nil }) {
 		return nil
 	}
@@ -176,7 +179,7 @@ func (m *model) diskSetting() string {
 	return "disk=SIZE"
 }
 
-// uncheckedBrokers returns the brokers with a log directory that has no verdict, the worst first, and then those without any.
+// uncheckedBrokers returns the brokers whose disks lack some output for a verdict, the worst first, and then those without any sizes.
 func (r *Result) uncheckedBrokers() (brokers []*snapshot.Broker) {
 	m := r.model
 	seen := map[int32]bool{}
@@ -186,9 +189,10 @@ func (r *Result) uncheckedBrokers() (brokers []*snapshot.Broker) {
 			brokers = append(brokers, b)
 		}
 	}
+	isOutput := func(g volumeGap) bool { return g.Next.Kind == gap.Script || g.About == gap.Capacity }
 	for _, d := range r.LogDirs {
-		isBroken := m.fileOf(d.at.broker) != nil && !m.hasCompleteFile(d.at.broker)
-		if d.Verdict == Unknown || isBroken {
+		needsNewFile := m.fileOf(d.at.broker) != nil && !m.hasCompleteFile(d.at.broker)
+		if needsNewFile || d.Verdict == Unknown && slices.ContainsFunc(m.gapsOf(d.dir.volume), isOutput) {
 			add(d.at.broker)
 		}
 	}

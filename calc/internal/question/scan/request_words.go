@@ -1,6 +1,7 @@
 package scan
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -50,6 +51,9 @@ func (m *model) scriptOn(question string, brokers ...*snapshot.Broker) *Request 
 	} else if files := m.in.Reading.Collected; files != nil { // the script has failed before it found a log directory
 		request.Help = whatToChange(&files[0])
 	}
+	if len(brokers) > 1 && request.Help == "" { // the first in the list of brokers
+		first = slices.MinFunc(brokers, func(a, b *snapshot.Broker) int { return cmp.Compare(a.ID, b.ID) })
+	}
 	request.Commands = []gap.Next{gap.Collect(), gap.Run(m.platform.collectCommand(first))}
 	return request
 }
@@ -96,11 +100,11 @@ func (r *Request) forScreen() *brief.Request {
 	out := &brief.Request{}
 	switch {
 	case r.Script:
-		help := sentences(r.Question, r.Help, fmt.Sprintf("Run this read-only script %s, and scan its output.", r.On))
-		if !r.isLive && r.Help == "" {
-			help = sentences(help, "Without a shell, scan with --bootstrap-server.")
+		help := sentences(r.Question, fmt.Sprintf("Run this read-only script %s, and scan its output.", r.On))
+		if r.Help != "" { // the user has run it before
+			help = sentences(r.Help, fmt.Sprintf("Run it again %s, or use a live scan.", r.On))
 		} else if !r.isLive {
-			help = sentences(help, "A live scan works too.")
+			help = sentences(help, "Without a shell, scan with --bootstrap-server.")
 		}
 		out.Output = []brief.Step{{Type: commands[0]}, {Type: commands[1], For: help}}
 	case r.On != "":

@@ -253,7 +253,9 @@ type Finding struct {
 	volume  *volume    // of a finding about files, or nil
 	kind    string     // of the entries of a [StrayDirectory]
 	entries string     // the part of Evidence that names the files that are not in replicas
-	logged  bool       // a broker's log shows it, so it is never minor
+	// usualCause, if not "", is the one sentence of Cause that a first screen shows.
+	usualCause string
+	logged     bool // a broker's log shows it, so it is never minor
 }
 
 // The IDs of findings. They are permanent. The problems that the metadata check lists have its IDs.

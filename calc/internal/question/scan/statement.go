@@ -20,9 +20,10 @@ import (
 // statement is a headline with its next line.
 type statement struct {
 	brief.Finding
-	next    []brief.Part
-	dir     *LogDir  // the subject, or nil if there is no single one
-	finding *Finding // the one that they name, or nil
+	next    []brief.Part // the most important first
+	caveat  brief.Part   // what a forecast assumes; may be nil
+	dir     *LogDir      // the subject, or nil if there is no single one
+	finding *Finding     // the one that they name, or nil
 }
 
 // headlineEntry returns the entry with the headline, and the finding that it names.
@@ -47,15 +48,20 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 	if unchecked != nil { // it names those brokers too
 		s.unseen, s.unknown = nil, nil
 	}
+	var growth brief.Part = s.growth
 	if st.finding != nil && valueOf(st.finding.Topic) == s.growth.Topic { // the headline blames that topic already
-		s.growth = brief.Growth{}
-		st.next = append(st.next, brief.Text(r.growth.Observation))
+		growth = nil
 	}
-	entry.Causes = slices.Concat(st.next, s.dated, []brief.Part{s.doubt, s.notice, s.growth, s.unseen})
+	evidence := r.firstSentences(st.next, mostEvidence)
+	if growth != nil && len(evidence) < mostEvidence {
+		evidence = append(evidence, growth)
+	} else { // the forecast rests on a change of the traffic, so that always stays
+		evidence = append(evidence, brief.Text(s.growth.Observation))
+	}
+	entry.Causes = slices.Concat([]brief.Part{brief.Text(r.model.tried.unfreed())}, evidence, s.dated, []brief.Part{s.doubt, s.notice, s.unseen})
 	if r.AtRisk {
 		entry.Headline.Verdict = brief.AtRisk
-		entry.Causes = append(entry.Causes, s.unknown, r.estimate())
-		entry.Caveat = unchecked
+		entry.Caveat = cmp.Or(st.caveat, r.estimate(), unchecked, s.unknown)
 		if r.model.in.Reading.SkipsSizes {
 			entry.Caveat = brief.Partial{}
 		}
@@ -64,10 +70,18 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 	for _, g := range own {
 		entry.Despite = append(entry.Despite, brief.Open{Gap: g})
 	}
-	assumed, caveat := r.caveat(own, st.dir == nil)
-	entry.Causes = append(entry.Causes, assumed)
-	entry.Caveat = cmp.Or(unchecked, caveat)
+	entry.Caveat = cmp.Or(unchecked, r.caveat(own, st.dir == nil))
 	return entry, st.finding
+}
+
+// mostEvidence is the number of sentences that explain a headline. More would bury the first step.
+const mostEvidence = 2
+
+// firstSentences returns the first parts that say anything.
+func (r *Result) firstSentences(parts []brief.Part, most int) []brief.Part {
+	w := brief.Words{Units: r.Units}
+	parts = slices.DeleteFunc(slices.Clone(parts), func(p brief.Part) bool { return w.Sentences(p) == "" })
+	return parts[:min(len(parts), most)]
 }
 
 // unchecked names the brokers that have no verdict, if the worst disk has one and all of them have an ID. Otherwise it is nil.
@@ -154,13 +168,12 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 	}
 	if r.blamesFinding() && st.finding == nil { // the headline has no room for it
 		st.finding = r.causes[0].finding
-		st.next = append(append(st.next, brief.Text(st.finding.Title)), r.explanation(st.finding)...)
+		st.next = slices.Concat([]brief.Part{brief.Text(st.finding.Title)}, r.explanation(st.finding), st.next)
 	}
 	if i := slices.IndexFunc(r.Findings, Finding.isPause); i >= 0 && st.finding == nil && r.Cause != nil && len(r.WhatIf) == 0 { // it is always shown
 		st.finding = &r.Findings[i]
-		st.next = append(st.next, brief.Text(st.finding.Title))
+		st.next = slices.Insert(st.next, 0, brief.Part(brief.Text(st.finding.Title)))
 	}
-	st.next = slices.Insert(st.next, 0, brief.Part(brief.Text(r.model.tried.unfreed())))
 	if _, named := st.Reason.Cause.(brief.FullAtGrowth); !named && !r.model.isByGrowth(worst.FullIn) {
 		st.next = append(st.next, r.fullAtGrowth(st.dir))
 	}
@@ -179,7 +192,8 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 	v, byGrowth := d.dir.volume, m.isByGrowth(d.FullIn)
 	s.state.OneSentence = true
 	st := statement{Finding: brief.Finding{Fact: s.state}, dir: d}
-	isMeasured := !s.state.Unmeasured && v.topicsWhere(func(t *topic) bool { return t.estimated || t.rate.Source == sourceSetting }) == nil
+	// An estimate has the source of a setting too.
+	isMeasured := !s.state.Unmeasured && v.topicsWithPartition(func(p *partition) bool { return p.rate.Source == sourceSetting }) == nil
 	if !isOld && d.fillsUp() && (byGrowth || isMeasured) {
 		st.Fact = brief.Due{Disk: r.subject(d), Outlook: s.state.Outlook}
 	}
@@ -204,9 +218,9 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 	case st.finding != nil:
 	case guessed != nil && d.Verdict == MayFill:
 		st.Only = []brief.Part{brief.IfRetentionAllows{}}
-		st.next = append(st.next, brief.RetentionGuessed(topicList(guessed)))
+		st.caveat = brief.RetentionGuessed(topicList(guessed))
 		if largest := r.largestTopic(); len(r.Topics) > 1 && largest.Bytes > largest.Total/2 { // the request leaves no room for the table
-			st.next = append(st.next, largest)
+			st.next = append(st.next, r.largestShare())
 		}
 	}
 	return st
@@ -259,7 +273,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 		st.Reason.Cause = share
 	}
 	if main == nil && !hasRoom {
-		st.next = append(st.next, r.whyRecordsStay(d))
+		st.next = append(st.next, r.whyRecordsStay(d), r.pastTypedRetention())
 	}
 	if d.Capacity != nil && d.Replicas == 0 && len(m.otherVolumes()) == 0 { // it would seem to be about one of those
 		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(d.dir.volume)})
@@ -291,6 +305,22 @@ func (r *Result) whyRecordsStay(d *LogDir) brief.Part {
 		return nil
 	}
 	return brief.RecordsStay{IsKnown: largest.today.timeKnown}
+}
+
+// pastTypedRetention names the largest topic whose listed segments are older than a retention that the user has entered, and that no
+// file shows. That may be today's retention as well as a change. The result is nil without such a topic.
+func (r *Result) pastTypedRetention() brief.Part {
+	for _, t := range r.model.largest {
+		retention, _ := t.planned.log.LocalRetention()
+		if t.today.timeKnown || !t.planned.timeKnown || retention < 0 {
+			continue
+		}
+		_, p := affected(t, (*partition).oldestSegmentAge)
+		if p != nil && p.oldestSegmentAge() > sum(retention, patience(retention, t.planned.broker.RetentionCheckInterval)) {
+			return brief.PastRetention(p.oldestSegmentAge() - retention)
+		}
+	}
+	return nil
 }
 
 // sizeLimitOn returns what the size limit of a topic allows on a volume. The total is 0 without a known limit.
@@ -336,44 +366,52 @@ func (r *Result) addFinding(st *statement, f *Finding, d *LogDir) {
 	}
 }
 
-// explanation returns the sentences that follow a finding in the headline. It is nil if its evidence can wait for a line of its own.
+// explanation returns the sentences that follow a finding in the headline. It is nil if the bars show the evidence, or if
+// that needs a line of its own.
 func (r *Result) explanation(f *Finding) []brief.Part {
+	isBlamed := r.blamesFinding() && f == r.causes[0].finding
 	switch {
 	case f.fact != nil:
 		return []brief.Part{brief.Text(f.Cause), brief.Text(f.Evidence)}
-	case !r.blamesFinding() || f != r.causes[0].finding || f.isOfPlacement():
+	case f.ID == RetentionBlocked && r.Cause == nil: // there is no first step, which would name the reason
+		return []brief.Part{brief.Text(f.Evidence), brief.Text(cmp.Or(f.usualCause, f.Cause))}
+	case f.isOfPlacement(), f.ID == NotInReplicas && !isBlamed:
 		return nil
+	case f.ID == UnlimitedGrowth && isBlamed: // the table has its size in the whole cluster
+		size, daily := r.causes[0].topic.growthOn(r.pressed().dir.volume)
+		if daily == 0 {
+			return []brief.Part{brief.Words{Units: r.Units}.Say("on that disk, the topic uses %s", size)}
+		}
+		return []brief.Part{brief.Words{Units: r.Units}.Say("on that disk, the topic uses %s, and grows by %s per day", size, daily)}
 	case f.ID == NotInReplicas:
 		return []brief.Part{brief.Text(r.model.explainOtherData(f))}
 	}
 	return []brief.Part{brief.Text(f.Evidence)}
 }
 
-// caveat says what the figures assume, and that some gaps leave the answer open, so that no fact reads as a promise. Each may be nil.
-func (r *Result) caveat(gaps []gap.Gap, several bool) (assumed, open brief.Part) {
-	m, estimate := r.model, r.estimate()
+// caveat returns the one sentence that keeps a fact from reading as a promise, or nil if none is needed.
+func (r *Result) caveat(gaps []gap.Gap, several bool) brief.Part {
+	m := r.model
 	if len(gaps) == 0 || len(r.LogDirs) == 0 && m.BootstrapServer == "" || !r.HasForecast() {
-		return estimate, nil
+		return r.estimate()
 	}
 	isPartlyListed := func(v *volume) bool { return v.replicas > 0 && m.isPartial(v) }
 	doubt := brief.MayStillFill{Several: several && len(r.LogDirs) > 1}
 	switch {
-	case slices.ContainsFunc(m.topics, (*topic).isUnmodeled):
-		return nil, brief.UnknownWithout(gaps...) // no input completes it, so no step names it
+	case slices.ContainsFunc(m.topics, (*topic).isUnmodeled): // no input completes that gap, so no step names it
+		return brief.UnknownWithout(gaps...)
 	case m.BootstrapServer != "" || slices.ContainsFunc(m.volumes, isPartlyListed):
-		return nil, brief.Partial{}
+		return brief.Partial{}
 	case r.LogDirs[0].Peak == nil && m.growth > 0 && r.LogDirs[0].Capacity != nil:
 		doubt.Because = brief.OnlyGrowth
-	case r.LogDirs[0].Peak == nil:
-		return nil, brief.Partial{}
-	case !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady }):
-		return estimate, brief.Partial{}
+	case r.LogDirs[0].Peak == nil, !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady }):
+		return brief.Partial{}
 	case m.tried.estimated:
 		doubt.Because = brief.EstimatedDeletion
 	default:
 		doubt.Because = brief.Estimated
 	}
-	return doubt, nil
+	return doubt
 }
 
 // mainFinding returns the finding that is to blame. If none is and no disk is too full, it returns the first that is not minor, or nil.

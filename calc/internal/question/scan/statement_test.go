@@ -94,15 +94,15 @@ func TestFactCauseAndNextLine(t *testing.T) {
 		settings               string
 		status, headline, next string
 	}{
-		{dfPaste, "", "unknown", "/var/lib/kafka is 91 % full", "168 GiB is free. This input gives no forecast, so the disk may still fill up."},
+		{dfPaste, "", "unknown", "/var/lib/kafka is 91 % full", "168 GiB is free. This answer is partial, because the input is incomplete."},
 		{dfPaste, "disk.growth=40GB/day", "fails", "At risk: /var/lib/kafka fills up in about 4 days",
-			"The disk is 91 % full. 168 GiB is free, and usage grows by 40 GB per day."},
+			"168 GiB is free, and usage grows by 40 GB per day."},
 		{dfPaste, "disk.growth=2GB/day", "unknown", "/var/lib/kafka is 91 % full, and at 2 GB per day, the disk fills up in about 90 days",
 			"168 GiB is free. This input does not confirm the growth, so the disk may fill up sooner."},
 		{sizes, "", "unknown", "/data1/kafka on broker 2 stores 754 GiB, while the emptiest disk stores 363 GiB",
-			"clicks uses 70 % of the data. This input gives no forecast, so the disk may still fill up."},
+			"clicks uses 70 % of the data. This answer is partial, because the input is incomplete."},
 		{sizes, "disk=2x1TB", "unknown", "/data1/kafka on broker 2 is 81 % full, while the emptiest disk is at 39 %",
-			"clicks uses 70 % of the data. This input gives no forecast, so the disk may still fill up."},
+			"clicks uses 70 % of the data. This answer is partial, because the input is incomplete."},
 		{evenPaste.both(), "disk=1.5TB", "unknown", "Each broker is 80 % full, and clicks uses 70 % of the data",
 			"The throughput is estimated from the sizes, so the disks may still fill up."},
 		{[]inventory.Source{evenPaste.topics()}, "", "unknown", "The input lists 2 topics with 24 partitions", "The input does not show disk usage."},
@@ -136,7 +136,7 @@ func TestMoreInputRemovesNoFactAndNoFinding(t *testing.T) {
 			assert.Regexp(t, figure, b.Headline, "seed %d, parts %03b", seed, parts)
 			assert.NotRegexp(t, gap, b.Headline, "seed %d, parts %03b", seed, parts)
 			if b.Status == "unknown" {
-				assert.Regexp(t, "may still fill up|cannot be ruled out", b.Cause, "seed %d, parts %03b", seed, parts)
+				assert.Regexp(t, "may still fill up|answer is partial", b.Cause, "seed %d, parts %03b", seed, parts)
 			}
 			findings[parts] = found(a.Detail.(*scan.Result))
 			for bit := 1; bit < 8; bit *= 2 {
@@ -168,8 +168,8 @@ func TestRemedy(t *testing.T) {
 	assert.Nil(t, remedy(evenPaste.both(), "disk=2TB"), "below the limit")
 	assert.Nil(t, remedy(evenPaste.both()), "even, and of unknown size")
 
-	assert.Equal(t, "Enlarge the disks to 1.5 TB, which brings the usage to 80 %.", spaced(remedy(evenPaste.both(), "disk=1.35TB").Text))
-	assert.Equal(t, remedy(evenPaste.both(), "disk=1.35TB").Text, remedy([]inventory.Source{evenPaste.logDirs()}, "disk=1.35TB").Text, "missing input replaces no step")
+	assert.Nil(t, remedy(evenPaste.both(), "disk=1.35TB"), "the cause is unknown, so a size would be a guess")
+	assert.Equal(t, "Throttle or pause the producers, or enlarge the disk, before you look for the cause.", remedy(evenPaste.both(), "disk=1.25TB").Text)
 
 	filling := remedy([]inventory.Source{example().file()})
 	assert.False(t, filling.Balances, "the disks are uneven, but a fault fills them")
@@ -248,7 +248,7 @@ func TestAGuessedForecastKeepsTheMeasuredFacts(t *testing.T) {
 	t.Parallel()
 	settings := []string{"disk=2x800GB", "clicks:throughput=2MB/s", "orders:throughput=1MB/s"}
 	for want, p := range map[string]pasted{
-		`clicks uses [\d.]+ TB of the`: {dirs: 2, clicks: 70e9, orders: 10e9},
+		`clicks uses 88 % of the data`: {dirs: 2, clicks: 70e9, orders: 10e9},
 		"pauses retention of clicks":   {dirs: 2, clicks: 40e9, orders: 40e9, copying: true},
 	} {
 		b, _ := briefOf(t, answer.Scan{}, []inventory.Source{p.logDirs()}, settings...)

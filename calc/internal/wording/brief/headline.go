@@ -71,8 +71,9 @@ func (b *Brief) writeHeadline(causes []Part) {
 	if slices.ContainsFunc(b.entries, func(e Entry) bool { return e.Rank == Loss && e.Alerts != nil && e.Causes != nil }) {
 		sentences = slices.Concat(causes, h.below, caveats) // the cause continues the alert
 	}
-	if len(b.gapSentences()) == 0 { // otherwise a sentence says already that input is missing
-		sentences = append(sentences, cmp.Or(b.Answer().Caveat, caveat))
+	caveat = cmp.Or(b.Answer().Caveat, caveat)
+	if _, isPartial := caveat.(Partial); !isPartial || len(caveats) == 0 { // the sentence of a gap says that already
+		sentences = append(sentences, caveat)
 	}
 	b.Cause = format.SpellOut(h.Sentences(append(sentences, h.costLeftOut(b.Price))...))
 }

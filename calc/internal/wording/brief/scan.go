@@ -216,9 +216,9 @@ func (n NoneFillsUp) Phrase(w Words) Phrase {
 // WithoutForecast is the number of other log directories that have no forecast.
 type WithoutForecast int
 
-// Phrase returns words such as "1 other log directory has no forecast".
+// Phrase says that they may fill up sooner.
 func (n WithoutForecast) Phrase(w Words) Phrase {
-	return w.Say("%s no forecast", textfmt.Count(int(n), "other log directory has", "other log directories have"))
+	return w.Say("%s no forecast, and may fill up sooner", textfmt.Count(int(n), "other log directory has", "other log directories have"))
 }
 
 // OthersAtRisk is the number of other log directories that may fill up.

@@ -281,6 +281,15 @@ func (r RecordsStay) Phrase(w Words) Phrase {
 	return w.Say("records stay for their topic's retention, 7 days by default, even after they were consumed")
 }
 
+// PastRetention is how far the oldest closed segment is past a retention that the user has entered.
+type PastRetention calc.Millis
+
+// Phrase returns the fact and its usual causes.
+func (p PastRetention) Phrase(w Words) Phrase {
+	return w.Say("closed segments are up to %s past that retention. If it applies already, the usual causes are a future timestamp, "+
+		"and a cleanup.policy without delete", format.RoundedDown(calc.Millis(p)))
+}
+
 // LimitPerPartition is a size limit whose partitions together exceed a disk.
 type LimitPerPartition struct {
 	Topic, Key string

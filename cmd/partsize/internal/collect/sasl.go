@@ -74,7 +74,8 @@ func toolCommands(seeds []string, path string) string {
 	return "  kafka-topics.sh --describe" + connect + " > topics.txt\n" +
 		"  kafka-configs.sh --describe --all --entity-type topics" + connect + " > configs.txt\n" +
 		"  kafka-log-dirs.sh --describe" + connect + " > log-dirs.txt\n" +
-		"  (ls -lR --full-time LOG_DIRS; df -B1 LOG_DIRS) > broker-ID.txt    # on each broker\n" +
+		"  partsize scan --script > collect.sh\n" +
+		"  ssh HOST sudo sh < collect.sh > broker-ID.txt    # for each broker\n" +
 		"  partsize scan topics.txt configs.txt log-dirs.txt broker-*.txt"
 }
 

@@ -45,7 +45,8 @@ func brokerOnDisk(t *testing.T, dir string) string {
 		`{"partition":"orders-0","size":32768},{"partition":"orders-1","size":32768}]}]}]}`+"\n", dir)
 }
 
-func TestEachRequestCanBeRunAndPastedBack(t *testing.T) {
+// People who run the single commands get the same all-clear as with collect.sh.
+func TestTheOutputOfSingleCommandsCanBePasted(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("the commands are those of GNU")
 	}
@@ -78,19 +79,22 @@ func TestEachRequestCanBeRunAndPastedBack(t *testing.T) {
 		}
 		for style, session := range sessions {
 			df := fmt.Sprintf("Filesystem Size Used Avail Use%% Mounted on\n/dev/sdb 1.0G 100K 1.0G 1%% %s\n", dir)
-			for first, want := range map[string]string{sizes: "echo df, kafka-topics.sh kafka-configs.sh, echo ls", df: "ls kafka-configs.sh, kafka-log-dirs.sh kafka-topics.sh"} {
-				files, asked := []string{"first", first}, []string(nil)
-				r, brief := mustScan(t, files...)
-				for ; brief.Request != nil && len(asked) < 5; r, brief = mustScan(t, files...) {
-					var programs []string
-					for command := range strings.SplitSeq(brief.Request.Command, "\n") {
-						program, _, _ := strings.Cut(command, " ")
-						programs = append(programs, program)
-					}
-					asked = append(asked, strings.Join(programs, " "))
-					files = append(files, fmt.Sprint("paste ", len(asked)), session(brief.Request.Command, run))
+			quoted := "'" + strings.ReplaceAll(dir, "'", `'\''`) + "/'"
+			const describe, configs = "kafka-topics.sh --describe", "kafka-configs.sh --describe --all --entity-type topics"
+			for first, blocks := range map[string][]string{
+				sizes: {"echo node.id=1\ndf -B1 " + quoted, describe + "\n" + configs, "echo node.id=1\nls -lR --full-time " + quoted},
+				df:    {"ls -lR --full-time " + quoted + "\n" + configs, "kafka-log-dirs.sh --describe\n" + describe},
+			} {
+				files := []string{"first", first}
+				for i, block := range blocks {
+					_, brief := mustScan(t, files...)
+					require.NotNil(t, brief.Request, "%s: %s", name, style)
+					assert.True(t, brief.Request.Script, "%s: %s", name, style)
+					assert.Empty(t, brief.Request.Command, "%s: %s", name, style)
+					files = append(files, fmt.Sprint("paste ", i+1), session(block, run))
 				}
-				assert.Equal(t, want, strings.Join(asked, ", "), "%s: %s", name, style)
+				r, brief := mustScan(t, files...)
+				assert.Nil(t, brief.Request, "%s: %s", name, style)
 				assert.Equal(t, "ok", brief.Status, "%s: %s: %v %v", name, style, brief.Gaps, r.Warnings)
 				require.Len(t, r.LogDirs, 1)
 				assert.Equal(t, dir, r.LogDirs[0].Path)

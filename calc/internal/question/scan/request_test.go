@@ -1,0 +1,220 @@
+package scan_test
+
+import (
+	"bytes"
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// scripted is a cluster as collect.sh prints it. Each of three brokers has one partition of a topic, and a segment of 1 GiB for each day.
+type scripted struct {
+	topic    string
+	dir      string
+	days     int        // of data
+	config   string     // the topic's retention
+	capacity calc.Bytes // of each disk
+}
+
+var healthy = scripted{topic: "orders", dir: "/data/kafka", days: 8, config: "retention.ms=604800000", capacity: 30 * GiB}
+
+func (c scripted) df() string {
+	used := calc.Bytes(c.days) * GiB
+	return fmt.Sprintf("Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb %d %d %d %d%% /data\n",
+		c.capacity/1024, used/1024, (c.capacity-used)/1024, 100*used/c.capacity)
+}
+
+func (c scripted) listing(broker int) string {
+	date := func(daysAgo int) string {
+		return time.Date(2026, 3, 30-daysAgo, 12, 0, 0, 0, time.UTC).Format("2006-01-02 15:04:05.000000000 -0700")
+	}
+	partition := fmt.Sprintf("%s-%d", c.topic, broker-1)
+	text := fmt.Sprintf("node.id=%d\n%s/:\ntotal 8\n-rw-r--r-- 1 k k 122 %s meta.properties\ndrwxr-xr-x 2 k k 4096 %s %s\n"+
+		"-rw-r--r-- 1 k k 46 %[4]s replication-offset-checkpoint\n\n%[2]s/%[5]s:\ntotal %[6]d\n", broker, c.dir, date(90), date(0), partition, c.days<<20)
+	for n := range c.days {
+		text += fmt.Sprintf("-rw-r--r-- 1 k k %d %s %020d.log\n", GiB-1024, date(c.days-1-n), (n+5)<<20)
+	}
+	return text + "\n"
+}
+
+func (c scripted) topics() string {
+	text := fmt.Sprintf("Topic: %s\tPartitionCount: 3\tReplicationFactor: 1\tConfigs: cleanup.policy=delete,%s\n", c.topic, c.config)
+	for n := range 3 {
+		text += fmt.Sprintf("\tTopic: %s\tPartition: %d\tLeader: %d\tReplicas: %[3]d\tIsr: %[3]d\n", c.topic, n, n+1)
+	}
+	return text
+}
+
+func (c scripted) logDirs() string {
+	var brokers []string
+	for n := range 3 {
+		brokers = append(brokers, fmt.Sprintf(`{"broker":%d,"logDirs":[{"logDir":%q,"partitions":[{"partition":"%s-%d","size":%d}]}]}`,
+			n+1, c.dir, c.topic, n, calc.Bytes(c.days)*(GiB-1024)))
+	}
+	return `{"version":1,"brokers":[` + strings.Join(brokers, ",") + "]}\n"
+}
+
+// file returns the output of a broker.
+func (c scripted) file(broker int) string {
+	return fmt.Sprintf("# partsize-collect/1\n== kafka-%d\n# 2026-03-30 12:00:00 UTC\n%s%s# From /etc/kafka/server.properties\nlog.dirs=%s\n\n%s\n%s# partsize-collect end\n",
+		broker, c.df(), c.listing(broker), c.dir, c.topics(), c.logDirs())
+}
+
+// withoutTools returns the output of broker 1 if Kafka's tools fail for a reason.
+func (c scripted) withoutTools(reason string) string {
+	own, _, _ := strings.Cut(c.file(1), "\nTopic: ")
+	return own + "# failed: kafka-topics: " + reason + "\n# partsize-collect end\n"
+}
+
+func scanOf(t *testing.T, texts []string, settings ...string) (b answer.Brief, r *scan.Result, screen string) {
+	t.Helper()
+	var files []inventory.Source
+	for i, text := range texts {
+		files = append(files, inventory.Source{Name: fmt.Sprintf("input-%c.txt", 'a'+i), Data: []byte(text)})
+	}
+	b, a := briefOf(t, answer.Scan{Remedy: true}, files, settings...)
+	var out bytes.Buffer
+	require.NoError(t, a.Write(&out, answer.Text))
+	return b, a.Detail.(*scan.Result), strings.Join(strings.Fields(spaced(out.String())), " ")
+}
+
+var singleCommands = regexp.MustCompile(`\b(ls|du|df) [-/]|lsof|kafka-(topics|configs|log-dirs)`)
+
+func TestGuardsOfAPartialPaste(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(1, 101))
+	for range testsize.Pick(6, 40) {
+		c := healthy
+		percent := 82 + random.IntN(15)
+		c.capacity = calc.Bytes(c.days) * GiB * 100 / calc.Bytes(percent)
+		texts := []string{"node.id=1\n" + c.df()}
+		for _, tool := range []string{c.logDirs(), c.topics()} {
+			if random.IntN(2) == 0 {
+				texts = append(texts, tool)
+			}
+		}
+		b, r, screen := scanOf(t, texts)
+		require.Equal(t, scan.UnknownCause, r.Cause.ID, screen)
+		assert.True(t, b.Request.Script, screen)
+		assert.Contains(t, screen, "partsize scan --script > collect.sh")
+		assert.Contains(t, screen, "--bootstrap-server", "for people without a shell")
+		assert.NotRegexp(t, singleCommands, screen)
+		assert.NotRegexp(t, `disk=\d|Enlarge the disks? to`, screen, "a size would be a guess")
+		assert.Equal(t, percent >= 95, r.FirstStep != nil, screen)
+	}
+}
+
+func TestGuardsOfABrokenFile(t *testing.T) {
+	t.Parallel()
+	c := healthy
+	c.days, c.config, c.capacity = 20, "retention.ms=259200000", 22*GiB
+	_, whole, _ := scanOf(t, []string{c.file(1)})
+	require.Equal(t, scan.RetentionBlocked, whole.Cause.ID)
+	require.NotNil(t, whole.FirstStep)
+
+	b, r, screen := scanOf(t, []string{strings.TrimSuffix(c.file(1), "# partsize-collect end\n")})
+	assert.Nil(t, r.FirstStep, "what is missing may forbid the step")
+	assert.Contains(t, b.Cause, "from broker 1 is cut off")
+	assert.Regexp(t, `script on brokers? 1\b`, screen)
+
+	cut := strings.TrimSuffix(healthy.file(2), "# partsize-collect end\n")
+	b, r, screen = scanOf(t, []string{healthy.file(1), cut, healthy.file(3)})
+	assert.Equal(t, answer.StatusUnknown, b.Status)
+	assert.False(t, r.Decided())
+	assert.Contains(t, screen, "script on broker 2,")
+}
+
+func TestABrokerWithACompleteFileIsNotAskedAgain(t *testing.T) {
+	t.Parallel()
+	b, _, screen := scanOf(t, []string{healthy.file(2)})
+	assert.Equal(t, answer.StatusUnknown, b.Status)
+	assert.Equal(t, "/data/kafka on broker 2 is 27 % full, and does not fill up within 30 days", b.Headline)
+	assert.Equal(t, "Brokers 1 and 3 were not checked.", b.Cause)
+	assert.Equal(t, "Run the script on brokers 1 and 3, and add its output.", b.Request.Help)
+	assert.Equal(t, "2 /data/kafka", b.Bars[0].Label)
+	assert.NotRegexp(t, singleCommands, screen)
+
+	b, _, _ = scanOf(t, []string{healthy.file(3), healthy.file(1), healthy.file(2)})
+	assert.Equal(t, answer.StatusOK, b.Status)
+	assert.Nil(t, b.Request)
+}
+
+func TestAFailureOfTheToolsSaysWhatToChange(t *testing.T) {
+	t.Parallel()
+	for reason, want := range map[string]string{
+		"TimeoutException": "--command-config FILE", "not on the PATH": "env PATH=", "no running broker found": "on a running broker",
+	} {
+		b, r, screen := scanOf(t, []string{healthy.withoutTools(reason)})
+		assert.Equal(t, answer.StatusUnknown, b.Status, reason)
+		assert.Equal(t, 1, r.LogDirs[0].Replicas, "the listing counts")
+		assert.Contains(t, b.Request.Help, want)
+		assert.Contains(t, screen, want)
+	}
+}
+
+func TestAmazonMSKIsAskedOnceForKafkasTools(t *testing.T) {
+	t.Parallel()
+	c := healthy
+	c.dir = "/kafka/datalogs/logs"
+	b, _, screen := scanOf(t, []string{c.logDirs()}, "disk=9GiB")
+	assert.Regexp(t, `(?s)^kafka-log-dirs.*\nkafka-topics.*\nkafka-configs`, b.Request.Command)
+	assert.NotContains(t, screen, "collect.sh")
+	assert.Contains(t, screen, "Enlarge the disks to", "nothing can show more")
+
+	b, _, _ = scanOf(t, []string{c.logDirs(), c.topics()}, "disk=9GiB")
+	assert.True(t, b.Request == nil || b.Request.Command == "" && !b.Request.Script, "%+v", b.Request)
+}
+
+func TestTheHeadlineNamesTheBlamedTopic(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(1, 100))
+	configs := []string{"retention.ms=259200000", "retention.ms=-1", "retention.ms=-1,retention.bytes=107374182400"}
+	for i := range testsize.Pick(6, 30) {
+		c := scripted{
+			topic: strings.Repeat("shop.", random.IntN(7)) + "orders", dir: "/data" + strings.Repeat("/kafka", 1+random.IntN(4)),
+			days: 20, config: configs[i%len(configs)], capacity: calc.Bytes(22+random.IntN(20)) * GiB,
+		}
+		b, r, screen := scanOf(t, []string{c.file(1)})
+		require.NotNil(t, r.Cause.Topic, screen)
+		assert.Contains(t, b.Headline, c.topic)
+		assert.NotContains(t, b.Cause, "% full", "the bar shows that")
+		assert.NotContains(t, b.Cause, "of the growth", "the headline says that")
+	}
+}
+
+func TestRecordsFarPastTheirRetentionAreNamedWithoutDf(t *testing.T) {
+	t.Parallel()
+	c := healthy
+	c.days = 20
+	const override = "Dynamic configs for topic orders are:\n  retention.ms=259200000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=259200000}\n"
+	b, _, _ := scanOf(t, []string{c.listing(1), override})
+	assert.Contains(t, b.Headline, "Retention does not delete expired segments of topic orders")
+	assert.Contains(t, b.Cause, "a future timestamp, and a cleanup.policy without delete")
+
+	b, _, _ = scanOf(t, []string{c.listing(1)}, "retention.ms=3d")
+	assert.Contains(t, spaced(b.Cause), "16 days past that retention")
+
+	c.days = 4
+	_, r, _ := scanOf(t, []string{c.listing(1), override})
+	assert.Empty(t, r.Findings)
+}
+
+func TestASlowStepSaysHowLongItTakes(t *testing.T) {
+	t.Parallel()
+	c := newCluster(1, 1, 950e6).add(topic{name: "sensors", rate: 2000, age: 5 * day, config: "retention.ms=6h"})
+	b, _ := briefOf(t, answer.Scan{Remedy: true}, []inventory.Source{c.file()})
+	require.NotNil(t, b.Remedy)
+	assert.Regexp(t, `segment\.ms of sensors .* within [67] hours`, spaced(b.Remedy.Text))
+}
