@@ -38,6 +38,9 @@ func drawHost(seed uint64) *drawnHost {
 	h := &drawnHost{Rand: rand.New(rand.NewPCG(seed, 101)), files: map[string]int64{}}
 	h.mount = anyOf(h.Rand, "/", "/data", "/srv")
 	h.logDir = path.Join(h.mount, anyOf(h.Rand, "kafka", "kafka/logs", "apps/broker/data", "var/lib/kafka", "var/lib/docker/volumes/k/_data", "disk-1"))
+	if h.mount != "/" && h.IntN(6) == 0 {
+		h.logDir = h.mount
+	}
 	switch h.IntN(3) {
 	case 0:
 		h.kafkaPath = h.logDir
@@ -48,10 +51,13 @@ func drawHost(seed uint64) *drawnHost {
 	}
 	topic, scale := anyOf(h.Rand, "orders", "events-2026-12"), anyOf[int64](h.Rand, 1000, 10_000, 40_000)
 	for i := range 1 + h.IntN(5) {
-		h.files[fmt.Sprintf("%s/%s-%d", h.logDir, topic, 10+i)] = scale + h.Int64N(scale)
+		h.files[fmt.Sprintf("%s/%s-%d/%020d.log", h.logDir, topic, 10+i, 0)] = scale + h.Int64N(scale)
 	}
 	for range 1 + h.IntN(3) {
 		dir := anyOf(h.Rand, path.Join(h.mount, "backup"), path.Join(h.mount, "var/log"), path.Dir(h.logDir), h.mount)
+		if !isBelow(dir, h.mount) {
+			dir = h.mount
+		}
 		h.files[path.Join(dir, anyOf(h.Rand, "java_pid7.hprof", "server.log.2026-12-29-13", "backup-2026-12-01", "dump-3"))] = 1000 + h.Int64N(150_000)
 	}
 	if h.IntN(3) == 0 {
@@ -93,9 +99,9 @@ func (h *drawnHost) paste() string {
 	var partitions []string
 	used, replicas := h.hidden, int64(0)
 	for _, name := range slices.Sorted(maps.Keys(h.files)) {
-		if used += h.files[name]; path.Dir(name) == h.logDir {
+		if used += h.files[name]; strings.HasSuffix(name, "0.log") {
 			replicas += h.files[name]
-			partitions = append(partitions, fmt.Sprintf(`{"partition":%q,"size":%d}`, path.Base(name), h.files[name]<<20))
+			partitions = append(partitions, fmt.Sprintf(`{"partition":%q,"size":%d}`, path.Base(path.Dir(name)), h.files[name]<<20))
 		}
 	}
 	size := used * 100 / int64(85+h.IntN(13))
@@ -148,7 +154,9 @@ func TestGuardsNoStepNamesLiveData(t *testing.T) {
 			}
 			for _, match := range absolutePath.FindAllStringSubmatch(words, -1) {
 				named := match[1]
-				assert.False(t, isBelow(h.logDir, named) || isBelow(named, h.logDir), "%s holds replicas: %s\n%s", named, words, what)
+				for file := range h.files {
+					assert.False(t, strings.HasSuffix(file, "0.log") && isBelow(file, named), "%s holds replicas: %s\n%s", named, words, what)
+				}
 				isZooKeepers := h.zooKeeper != "" && (isBelow(named, h.zooKeeper) || isBelow(h.zooKeeper, named) && strings.Contains(text, h.zooKeeper))
 				assert.False(t, isZooKeepers && !isPurge, "%s is ZooKeeper's: %s\n%s", named, words, what)
 			}

@@ -114,7 +114,7 @@ func addDuEntry(broker *snapshot.Broker, e snapshot.Entry, isPartition bool) boo
 		return false
 	case i >= 0 && !isAbove:
 		to, e.Name = &broker.LogDirs[i].Other, path.Base(e.Name)
-	case !path.IsAbs(e.Name) && !isAbove:
+	case !path.IsAbs(e.Name) && !isAbove && (isKafkas || e.Kind != snapshot.KindOther):
 		return false
 	case e.Kind == snapshot.KindOther:
 		e.Kind = snapshot.KindTotal

@@ -20,8 +20,9 @@ import (
 type matcher struct {
 	// dirs has the replicas that Kafka's tools show on each broker, with their log directory if it is known.
 	dirs     map[int32]map[partitionName]string
-	topics   map[string]bool // the topics of those replicas
-	assigned bool            // the files show the assignment, so every broker with a replica is known
+	topics   map[string]bool        // the topics of those replicas, unless their description is cut short
+	placed   map[partitionName]bool // the partitions of those replicas
+	assigned bool                   // the files show the assignment, so every broker with a replica is known
 	stopped  map[int32]bool
 	ids      map[*output]int32
 	outputs  []*output
@@ -42,8 +43,12 @@ func (b *builder) newMatcher(outputs []*output) *matcher {
 		m.stopped[id] = broker.State == snapshot.Stopped
 		m.dirs[id] = map[partitionName]string{}
 	}
+	m.placed = map[partitionName]bool{}
+	counts := map[string]int32{}
 	for name, p := range b.partitions {
-		m.topics[name.topic] = true
+		counts[name.topic]++
+		m.placed[name] = true
+		m.topics[name.topic] = counts[name.topic] >= b.topics[name.topic].PartitionCount
 		for _, id := range p.Replicas {
 			m.dirs[id][name], m.assigned = "", true
 		}
@@ -174,7 +179,7 @@ func (m *matcher) fitOf(l *listing, known map[partitionName]string) (f fit) {
 				if f.common++; at == dir.path || at == "" { // a stopped broker shows no directory, and must not lose to its mirror
 					f.sameDir++
 				}
-			} else if m.topics[r.topic] {
+			} else if m.isDescribed(r.partitionName) {
 				f.different++
 			}
 		}
@@ -210,9 +215,12 @@ func (m *matcher) volumesOf(broker int32) (volumes []volume) {
 	return volumes
 }
 
+// isDescribed reports whether the files show where a partition is, or that its topic has no such partition.
+func (m *matcher) isDescribed(name partitionName) bool { return m.placed[name] || m.topics[name.topic] }
+
 func (m *matcher) sharesTopic(out *output) bool {
 	return slices.ContainsFunc(out.listing.logDirs, func(d *listedDir) bool {
-		return slices.ContainsFunc(d.replicas, func(r replica) bool { return m.topics[r.topic] })
+		return slices.ContainsFunc(d.replicas, func(r replica) bool { return m.isDescribed(r.partitionName) })
 	})
 }
 

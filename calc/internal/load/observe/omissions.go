@@ -41,6 +41,9 @@ func (b *builder) addOmissions(inv *inventory.Inventory, outputs []*output, ids 
 			}
 		}
 	}
+	if !slices.ContainsFunc(b.Gaps, func(g snapshot.Gap) bool { return g.What == snapshot.GapLogDirs }) { // as with ls -lR beside du | tail
+		inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n inventory.Notice) bool { return n.Kind == kafkaconf.SomeReplicas })
+	}
 	described := len(b.topics) > 0
 	for name, t := range b.topics {
 		if described = described && t.PartitionCount > 0; assigned[name] > 0 && assigned[name] < t.PartitionCount {

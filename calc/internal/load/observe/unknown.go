@@ -143,11 +143,12 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 		}
 		if id < 0 && candidates != nil {
 			r.found.Candidates[id] = candidates
-			if broker := b.broker(id); out.host != "" && HostOf(broker.Listing) == "" { // it stands beside brokers with IDs
-				broker.Listing = FileOf(out.name) + hostMark + out.host + ")"
-			}
 		} else if m.guessed[out] {
 			r.found.Guessed = append(r.found.Guessed, id)
+		}
+		isBesideIDs := id < 0 && (candidates != nil || m.assigned)
+		if broker := b.broker(id); isBesideIDs && out.host != "" && HostOf(broker.Listing) == "" {
+			broker.Listing = FileOf(out.name) + hostMark + out.host + ")"
 		}
 		for _, i := range out.rows {
 			row := &r.rows[i]

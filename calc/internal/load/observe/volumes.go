@@ -13,7 +13,7 @@ import (
 // This file selects the volumes of df that may hold log directories, where no file locates those.
 
 // systemVolume matches the device and the mount point of a volume that holds no log directory.
-var systemVolume = regexp.MustCompile(`^(?:\w*tmpfs|udev|devfs|shm|map|none) | /(?:boot|dev|sys|proc|run|snap|etc|System|var/lib/(?:docker|kubelet)/\S*/(?:merged|shm))(?:/|$)`) //text:no
+var systemVolume = regexp.MustCompile(`^(?:\w*tmpfs|udev|devfs|shm|map) | /(?:boot|dev|sys|proc|run|snap|etc|System|var/lib/(?:docker|kubelet)/\S*/(?:merged|shm))(?:/|$)`) //text:no
 
 // macDataVolume has all writable directories of macOS, although their paths do not start with it.
 const macDataVolume = "/System/Volumes/Data" //text:no
@@ -114,13 +114,15 @@ type OtherVolume struct {
 	Broker     int32
 	Mount      string
 	Used, Size units.Bytes
+	IsData     bool // df alone would count it as a log directory
 }
 
 // otherVolumes returns those of a broker, without the system's.
 func otherVolumes(broker *snapshot.Broker, out *output) (others []OtherVolume) {
+	data := dataVolumes(out.volumes)
 	for _, v := range ownVolumes(out.volumes) {
 		if !v.holdsLogDir(broker) {
-			others = append(others, OtherVolume{broker.ID, v.mount, v.used, v.used + v.usable})
+			others = append(others, OtherVolume{broker.ID, v.mount, v.used, v.used + v.usable, v.mount != "/" && slices.Contains(data, v)})
 		}
 	}
 	return others

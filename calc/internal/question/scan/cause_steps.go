@@ -19,7 +19,11 @@ func (a *adviser) removes(c *cause, kind, text string, notes ...string) *FirstSt
 
 // levelWithout returns the usage of the disk without some bytes, such as "about 45 %".
 func (a *adviser) levelWithout(bytes calc.Bytes) brief.Phrase {
-	return a.w.Say("about %s", a.d.levelOf(max(a.d.used()-bytes, 0)))
+	level := a.d.levelOf(max(a.d.used()-bytes, 0))
+	if level.Bytes < level.Size/100 {
+		return a.w.Say("less than %s", format.Share(calc.Bytes(1), 100))
+	}
+	return a.w.Say("about %s", level)
 }
 
 func (a *adviser) awaitCheck(c *cause) *FirstStep {

@@ -1,11 +1,13 @@
 package scan
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -48,21 +50,17 @@ func (m *model) spaceFindings(v *volume) (all []Finding) {
 
 // notInReplicas returns the finding for the other data on a volume, or nil if that is normal. kafkas is the part that has other findings.
 func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
-	d, other := v.dirs[0], m.otherFiles(v)
-	listed := slices.Concat(other.movable, other.zooKeepers)
-	for _, dir := range v.dirs {
-		if i := slices.IndexFunc(dir.Other, func(e snapshot.Entry) bool { return e.Kind == snapshot.KindMetadata && e.Bytes >= calc.MiB }); i >= 0 {
-			listed = append(listed, dir.Other[i])
-		}
-	}
+	d, shown := v.dirs[0], v.shownEntries()
 	// Without df, the space includes the file system's reserved blocks. They are 5 % on ext4.
 	outside, normal := v.outside()-kafkas, v.total/10
 	most, isBound := m.mostReplicas(v)
 	switch {
 	case isBound && d.Used != nil:
 		outside, normal = *d.Used-most-kafkas, v.total/20
+	case v.total == 0 && m.isPartial(v):
+		return nil
 	case v.total == 0:
-		outside = sizeOf(listed)
+		outside = sizeOf(shown)
 		normal = max(v.replicas/10, calc.GiB)
 	case m.isPartial(v) && v.dirTotals() > 0 && d.Used != nil:
 		outside = *d.Used - v.dirTotals()
@@ -83,38 +81,66 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 		Title:    fmt.Sprintf("%s on the volume of %s is not in replicas", size, d.name()),
 		short:    brief.Text(fmt.Sprintf("%s is not in replicas", size)),
 		Cause:    "Common causes are stray replicas, deleted files that are still open, and other files on the volume.",
-		Evidence: fmt.Sprintf("The replicas use %s.", m.units.Size(m.storedOn(v))),
+		Evidence: fmt.Sprintf("Replicas use %s of that disk.", m.units.Size(m.storedOn(v))),
 	}
 	if isBound {
 		f.Title = fmt.Sprintf("At least %s on the volume of %s is not in replicas", size, d.name())
 		f.short = brief.Words{}.Say("at least %s is not in replicas", size)
-		f.Evidence = fmt.Sprintf("Replicas use at most %s, whichever broker this is.", m.units.Size(most))
+		f.Evidence = m.describeBound(most)
 	}
 	if d.Used == nil && v.total > 0 {
 		f.Cause = "Common causes are reserved blocks, stray replicas, deleted files that are still open, and other files on the volume."
 	}
 	m.onBroker(f, m.findRest(d.Broker))
-	switch hidden := v.hiddenFromDu(); {
-	case hidden > outside/2:
+	if hidden := v.hiddenFromDu(); hidden > outside/2 {
 		f.Cause = "Files that were deleted while they are open still use space. So do files that du may not read."
-		f.entries = fmt.Sprintf("df shows %s in use, but du finds only %s.", m.units.Size(*d.Used), m.units.Size(*d.Used-hidden))
-		f.Evidence = f.entries
-	case len(listed) > 0:
-		f.entries = fmt.Sprintf("The largest other entries are %s.", m.largestEntries(listed))
-		f.Evidence = sentences(f.Evidence, f.entries)
+		f.Evidence = fmt.Sprintf("df shows %s in use, but du finds only %s.", m.units.Size(*d.Used), m.units.Size(*d.Used-hidden))
+		f.entries = f.Evidence
 	}
+	if open := m.openFilesOn(v); sizeOf(asEntries(open)) > outside/2 {
+		shown = append(shown, asEntries(open)...)
+		f.Cause = "A deleted file uses space until its process closes it."
+		f.short = brief.Words{}.Say(textfmt.Plural(len(open), "a deleted file that is still open uses %s", "deleted files that are still open use %s"),
+			min(sizeOf(asEntries(open)), outside))
+	}
+	largest := m.describeEntries(shown)
+	f.entries, f.Evidence = sentences(f.entries, largest), sentences(f.Evidence, largest)
 	if step := m.otherDataStep(v, outside); step != nil {
 		f.Next, f.Commands = sentences(step.Text, step.Note), step.Commands
 	}
 	return f
 }
 
-// explainOtherData returns the evidence for a finding about other data that is to blame. The first step names the files.
+// explainOtherData returns the evidence for a finding about other data that is to blame, without the files that its step names.
 func (m *model) explainOtherData(f *Finding) string {
-	if m.candidateDirs(f.volume) != nil || f.volume.hiddenFromDu() > f.bytes/2 {
+	if m.otherDataStep(f.volume, f.bytes) == nil {
 		return f.Evidence
+	} else if most, isBound := m.mostReplicas(f.volume); isBound {
+		return m.describeBound(most)
 	}
 	return fmt.Sprintf("Replicas use %s of that disk.", m.units.Size(m.storedOn(f.volume)))
+}
+
+func (m *model) describeBound(most calc.Bytes) string {
+	return fmt.Sprintf("Replicas use at most %s, whichever broker this is.", m.units.Size(most))
+}
+
+// addOtherData adds the facts about the disks that no finding has. Without all replicas, the largest entries of du are only sizes.
+func (r *Result) addOtherData(d *brief.Draft) {
+	m := r.model
+	d.Gaps = slices.Concat(d.Gaps, m.otherVolumeGaps())
+	d.Say(brief.Note, m.describeSpareVolumes())
+	for i := range m.Brokers {
+		d.Say(brief.Loss, m.warnOfOpenSegments(&m.Brokers[i]))
+	}
+	if len(r.LogDirs) == 0 || slices.ContainsFunc(r.LogDirs, func(dir LogDir) bool { return dir.Verdict == Offline }) {
+		return
+	}
+	v := cmp.Or(r.pressed(), r.fullestBy((*LogDir).used)).dir.volume
+	hasFinding := slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.ID == NotInReplicas && f.volume == v })
+	if shown := v.shownEntries(); m.isPartial(v) && !hasFinding && sizeOf(shown) > v.used()/20 {
+		d.Say(brief.Cause, m.describeEntries(shown))
+	}
 }
 
 // findRest says how to find the data on a broker that the input does not explain.
@@ -144,11 +170,11 @@ func (m *model) storedOn(v *volume) calc.Bytes {
 }
 
 // dirTotals returns the size that du shows for the log directories on a volume, or 0 unless it shows all. One that is the whole volume
-// does not count, because df alone names such a directory.
+// does not count, because df alone names such a directory. Nor does one that is all but empty, which may be a link.
 func (v *volume) dirTotals() (size calc.Bytes) {
 	for _, d := range v.dirs {
 		total := totalOf(d.Broker, path.Clean(d.Path))
-		if total == 0 || len(d.replicas) == 0 || path.Clean(d.Path) == d.Mount {
+		if total < calc.MiB && len(d.replicas) == 0 || total == 0 || path.Clean(d.Path) == d.Mount {
 			return 0
 		}
 		size = sum(size, total)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 )
@@ -49,19 +50,23 @@ func (f *otherFiles) add(e snapshot.Entry, below string) {
 	}
 }
 
-// addFrom adds the entries of a log directory. Unless ls has listed that, they are lines of du. If only Kafka's tools show the
-// replicas, a large one may contain them, as /data/kafka/logs does on the host of a container that calls it /data/kafka.
+// addFrom adds the entries of a log directory. If only Kafka's tools show its replicas, a large line of du may contain them, as
+// /data/kafka/logs does on the host of a container that calls it /data/kafka.
 func (f *otherFiles) addFrom(d *logDir) {
 	for _, e := range d.Other {
-		isOfDu := !d.Listed && e.Modified == 0
-		if !isForeign(e) || isOfDu && d.Broker.Listing == "" && e.Bytes >= d.Replicas-d.Replicas/10 {
-			continue
+		mayHoldReplicas := mayHideData(d.entryOf(e)) && d.Broker.Listing == "" && e.Bytes >= d.Replicas-d.Replicas/10
+		if isForeign(e) && !mayHoldReplicas {
+			f.add(d.entryOf(e), path.Clean(d.Path))
 		}
-		if isOfDu {
-			e.Name, e.Kind = path.Join(d.Path, e.Name), snapshot.KindTotal
-		}
-		f.add(e, path.Clean(d.Path))
 	}
+}
+
+// entryOf returns an entry of a log directory. Unless ls has shown it, that is a total of du with its path.
+func (d *logDir) entryOf(e snapshot.Entry) snapshot.Entry {
+	if !d.Listed && e.Modified == 0 {
+		e.Name, e.Kind = path.Join(d.Path, e.Name), snapshot.KindTotal
+	}
+	return e
 }
 
 // remoteIndexCache is the directory in which a broker with tiered storage caches the indexes of remote segments.
@@ -82,6 +87,16 @@ func (at place) entriesOnVolume() []snapshot.Entry {
 			return isOnOtherVolume || isWithin(e.Name, path.Clean(d.Path)) && path.Clean(d.Path) != d.Mount
 		})
 	})
+}
+
+// isInReplica reports whether a path on a volume is below a name such as orders-0, as a segment is.
+func (at place) isInReplica(name string) bool {
+	for dir := path.Dir(name); len(dir) > max(len(at.Mount), 1); dir = path.Dir(dir) {
+		if partitionDirectory.MatchString(path.Base(dir)) && !zooKeeperPath.MatchString(path.Base(dir)) && !containsLogDir(at.broker, dir) {
+			return true
+		}
+	}
+	return false
 }
 
 // containsLogDir reports whether a directory is a log directory of a broker, or has one below it.
@@ -106,7 +121,8 @@ func (m *model) besideLogDirs(at place) (files otherFiles) {
 		if e.Kind != snapshot.KindTotal { // ls has shown what it has
 			return e.Kind != snapshot.KindOther
 		}
-		return e.Bytes < calc.MiB || e.Name == at.Mount || containsLogDir(at.broker, e.Name) || exceedsOtherData(e.Bytes) || live.touches(e.Name, at)
+		return e.Bytes < calc.MiB || e.Name == at.Mount || containsLogDir(at.broker, e.Name) || exceedsOtherData(e.Bytes) ||
+			at.isInReplica(e.Name) || live.touches(e.Name, at)
 	})
 	countsReplicas := exceedsOtherData(sizeOf(outermost(entries)))
 	entries = slices.DeleteFunc(entries, func(e snapshot.Entry) bool {
@@ -188,6 +204,47 @@ func (live liveNames) touches(name string, at place) bool {
 		return isWithin(found, name) && !zooKeeperPath.MatchString(strings.TrimPrefix(name, at.Mount))
 	}
 	return slices.ContainsFunc(live.kafkas, isKafkas) || slices.ContainsFunc(live.zooKeepers, hasZooKeepers)
+}
+
+// shownEntries returns all that ls and du show on a volume beside its log directories and replicas. Some may contain replicas under
+// another path, so they are facts, and nothing to move.
+func (v *volume) shownEntries() []snapshot.Entry {
+	at := place{v.dirs[0].Broker, v.dirs[0].LogDir}
+	all := slices.DeleteFunc(at.entriesOnVolume(), func(e snapshot.Entry) bool {
+		return e.Kind == snapshot.KindTotal && (e.Name == at.Mount || containsLogDir(at.broker, e.Name)) || at.isInReplica(e.Name)
+	})
+	for _, e := range at.broker.Other { // du -sh * in a directory that the paste does not name
+		if !path.IsAbs(e.Name) && e.Kind == snapshot.KindTotal && e.Name != "." && e.Bytes <= v.used() && len(v.dirs) == len(at.broker.LogDirs) {
+			all = append(all, e)
+		}
+	}
+	for _, d := range v.dirs {
+		for _, e := range d.Other {
+			if isForeign(e) || e.Kind == snapshot.KindMetadata || e.Kind == snapshot.KindOther && len(d.replicas) == 0 {
+				all = append(all, d.entryOf(e))
+			}
+		}
+	}
+	return outermost(slices.DeleteFunc(slices.Clone(all), func(e snapshot.Entry) bool { // /var/log says more than the /var that it fills
+		return e.Bytes < calc.MiB || e.Kind == snapshot.KindTotal && slices.ContainsFunc(all, func(below snapshot.Entry) bool {
+			return below.Bytes > e.Bytes/2 && len(below.Name) > len(e.Name) && isWithin(below.Name, e.Name)
+		})
+	}))
+}
+
+// describeEntries returns the sentence for the result of [volume.shownEntries], or "".
+func (m *model) describeEntries(entries []snapshot.Entry) string {
+	if entries = largeAmong(entries); len(entries) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(textfmt.Plural(len(entries), "The largest listed entry is %s.", "The largest listed entries are %s."),
+		m.largestEntries(entries))
+}
+
+// largeAmong sorts entries by size, and drops those that are far smaller than the first, such as /usr beside a large backup.
+func largeAmong(entries []snapshot.Entry) []snapshot.Entry {
+	slices.SortStableFunc(entries, func(a, b snapshot.Entry) int { return descending(a.Bytes, b.Bytes) })
+	return slices.DeleteFunc(slices.Clone(entries), func(e snapshot.Entry) bool { return e.Bytes < entries[0].Bytes/10 })
 }
 
 // outermost returns the entries that no total among them includes.

@@ -41,7 +41,7 @@ type dataStep struct {
 // otherDataStep returns the step for the largest kind of other data on a volume, or nil unless the input shows over half of a size.
 func (m *model) otherDataStep(v *volume, size calc.Bytes) *dataStep {
 	files := m.otherFiles(v)
-	steps := []dataStep{m.moveStep(files.movable), m.purgeStep(files.zooKeepers)}
+	steps := []dataStep{m.moveStep(files.movable), m.purgeStep(files.zooKeepers), m.closeStep(v)}
 	var shown calc.Bytes
 	for _, step := range steps {
 		shown = sum(shown, step.frees)
@@ -74,12 +74,10 @@ func (m *model) purgeStep(entries []snapshot.Entry) dataStep {
 	return step
 }
 
-// worthMoving returns the largest entries, without those that are far smaller, such as /usr beside a large backup. The command of
-// [findLiveData] stays short, because it gets at most ten.
+// worthMoving returns the largest entries. The command of [findLiveData] stays short, because it gets at most ten.
 func worthMoving(entries []snapshot.Entry) (kept []snapshot.Entry) {
-	slices.SortStableFunc(entries, func(a, b snapshot.Entry) int { return descending(a.Bytes, b.Bytes) })
-	for i, e := range entries {
-		if e.Bytes >= entries[0].Bytes/10 && (i < 10 || !mayHideData(e)) {
+	for i, e := range largeAmong(entries) {
+		if i < 10 || !mayHideData(e) {
 			kept = append(kept, e)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -16,13 +17,49 @@ import (
 func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part) {
 	m, w := r.model, brief.Words{Units: r.Units}
 	others := m.otherVolumes()
-	if len(others) > 0 && r.Failure == nil && r.pressed() == nil && own.Headline.Fact != nil && scaled(int64(1000), others[0].Used, others[0].Size) >= nearlyFull {
+	if len(others) > 0 && r.Failure == nil && r.pressed() == nil && own.Headline.Fact != nil && isNearlyFull(others[0]) {
 		only = append(only, w.Say("but %s is %s full", m.volumeName(others[0]), format.Share(others[0].Used, others[0].Size)))
 		causes = append(causes, w.Say("no log directory is known on %s", calc.Printable(others[0].Mount)))
 		others = others[1:]
 	}
 	causes = append(causes, brief.Text(m.describeOthers(others)))
 	return only, causes
+}
+
+func isNearlyFull(v observe.OtherVolume) bool {
+	return scaled(int64(1000), v.Used, v.Size) >= nearlyFull
+}
+
+// otherVolumeGaps returns a gap for the fullest volume, if it is nearly full. It may hold the metadata log, or a log directory behind
+// a link.
+func (m *model) otherVolumeGaps() []gap.Gap {
+	others := m.otherVolumes()
+	if len(others) == 0 || !isNearlyFull(others[0]) {
+		return nil
+	}
+	name := m.volumeName(others[0])
+	return []gap.Gap{{
+		Missing: fmt.Sprintf("proof that Kafka does not write to %s", name), Of: name, About: gap.Usage, Aside: true,
+		Next: gap.Do(fmt.Sprintf("free space on %s, or leave it out of df if Kafka does not use it", calc.Printable(others[0].Mount))),
+	}}
+}
+
+// describeSpareVolumes names the data volumes that have room, or returns "". collect.sh shows all log directories, so it leaves none.
+func (m *model) describeSpareVolumes() string {
+	var names []string
+	for _, v := range m.in.Reading.Others {
+		if v.IsData && v.Used <= m.limit().Of(v.Size) && !m.hasCompleteFile(m.Broker(v.Broker)) {
+			names = append(names, m.volumeLevel(v))
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return fmt.Sprintf("df also shows %s, with no known log directory.", firstOf(names, 3))
+}
+
+func (m *model) volumeLevel(v observe.OtherVolume) string {
+	return fmt.Sprintf("%s (%s)", m.volumeName(v), format.Share(v.Used, v.Size))
 }
 
 // otherVolumes returns the volumes above the usage limit on which no file shows a log directory, the fullest first.
@@ -47,7 +84,7 @@ func (m *model) describeOthers(others []observe.OtherVolume) string {
 	}
 	var names []string
 	for _, v := range others {
-		names = append(names, fmt.Sprintf("%s (%s)", m.volumeName(v), format.Share(v.Used, v.Size)))
+		names = append(names, m.volumeLevel(v))
 	}
 	return fmt.Sprintf("Also above the limit, with no known log directory: %s.", firstOf(names, 3))
 }
