@@ -20,6 +20,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/cmd/internal/collectscript"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -122,18 +123,34 @@ func (d *drill) fill(topic string) {
 	}
 }
 
-// listing runs a command that lists the broker's log directories, and returns the path of its output.
-func (d *drill) listing(command string) string {
-	file := filepath.Join(d.TempDir(), fmt.Sprintf("broker-%d.txt", d.broker))
-	d.shell(strings.ReplaceAll(command, "LOG_DIRS", strings.Join(d.cluster.LogDirs(d.broker), " ")) + "; cp broker*.txt " + file)
+// collected runs the printed commands for collect.sh on this host, and returns the path of the output. The test's broker has its
+// properties file in no usual place.
+func (d *drill) collected(commands string) string {
+	script, file := filepath.Join(d.TempDir(), "script"), filepath.Join(d.TempDir(), "collected.txt")
+	require.NoError(d, os.WriteFile(script, []byte(collectscript.Text), 0o600))
+	local := strings.NewReplacer("partsize scan --script", "cat "+script, "ssh HOST sudo sh", "sh -s -- "+d.cluster.ServerProperties(d.broker))
+	d.shell(local.Replace(commands) + "; cp collected*.txt " + file)
 	return file
 }
 
-// manualListing is the listing of docs/disk-full.md, for a cluster in which no broker runs.
-func (d *drill) manualListing() string {
+// manualCommands returns the lines of docs/disk-full.md that match a pattern.
+func (d *drill) manualCommands(pattern string) string {
 	manual, err := os.ReadFile(repository + "/docs/disk-full.md")
 	require.NoError(d, err)
-	return d.listing(string(regexp.MustCompile(`(?m)^\(ls -lR .*\.txt$`).Find(manual)))
+	return string(regexp.MustCompile(pattern).Find(manual))
+}
+
+// manualListing is the output that docs/disk-full.md asks for, for a cluster in which no broker runs.
+func (d *drill) manualListing() string {
+	return d.collected(d.manualCommands(`(?m)^partsize scan --script .*\nssh .*\.txt$`))
+}
+
+// podListing is the listing that docs/disk-full.md asks for in a temporary pod.
+func (d *drill) podListing() string {
+	file := filepath.Join(d.TempDir(), fmt.Sprintf("broker-%d.txt", d.broker))
+	command := d.manualCommands(`(?m)^\(ls -lR .*\.txt$`)
+	d.shell(strings.ReplaceAll(command, "LOG_DIRS", strings.Join(d.cluster.LogDirs(d.broker), " ")) + "; cp broker*.txt " + file)
+	return file
 }
 
 // scan returns the answer for a cluster that has failed.
@@ -156,7 +173,7 @@ func (d *drill) scanLive() []string {
 	require.EqualValues(d, "stop-restarts", steps[0].Kind)
 	require.EqualValues(d, "list-files", steps[1].Kind)
 	d.followed = append(d.followed, "list-files")
-	return append(connect, d.listing(steps[1].Commands[0]))
+	return append(connect, d.collected(strings.Join(steps[1].Commands, "\n")))
 }
 
 // untilComplete returns a script with the commands of a reassignment, which repeats the last one.

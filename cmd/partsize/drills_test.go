@@ -95,7 +95,7 @@ func (d *drill) fillSecondLogDir(before func()) {
 
 func drillEnlarge(d *drill) {
 	d.fillOnlyBroker(96)
-	d.follow(d.scan(d.manualListing()), byWords{"enlarge-volume": func() { d.volume.Double(d.T) }})
+	d.follow(d.scan(d.podListing()), byWords{"enlarge-volume": func() { d.volume.Double(d.T) }})
 	d.count()
 }
 

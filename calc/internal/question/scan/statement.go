@@ -49,7 +49,7 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 		s.unseen, s.unknown = nil, nil
 	}
 	var growth brief.Part = s.growth
-	if st.finding != nil && valueOf(st.finding.Topic) == s.growth.Topic { // the headline blames that topic already
+	if r.blamesFinding() { // the growth is no evidence for that cause, or repeats it
 		growth = nil
 	}
 	evidence := r.firstSentences(st.next, mostEvidence)
@@ -84,15 +84,19 @@ func (r *Result) firstSentences(parts []brief.Part, most int) []brief.Part {
 	return parts[:min(len(parts), most)]
 }
 
-// unchecked names the brokers that have no verdict, if the worst disk has one and all of them have an ID. Otherwise it is nil.
+// unchecked names the other brokers that have no verdict, if the disk of the headline has one and all of them have an ID. Otherwise
+// it is nil.
 func (r *Result) unchecked() brief.Part {
-	decided := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict != Unknown })
-	if decided < 0 || !r.HasForecast() || r.model.BootstrapServer != "" { // a live scan has checked all that it could reach
+	if len(r.LogDirs) == 0 || !r.HasForecast() || r.model.BootstrapServer != "" { // a live scan has checked all that it could reach
+		return nil
+	}
+	subject := cmp.Or(r.pressed(), r.fullestBy((*LogDir).used))
+	if subject.Verdict == Unknown {
 		return nil
 	}
 	var ids []int32
 	for _, b := range r.uncheckedBrokers() {
-		if b.ID < 0 || b == r.LogDirs[decided].at.broker || r.model.hasCompleteFile(b) {
+		if b.ID < 0 || b == subject.at.broker || r.model.hasCompleteFile(b) {
 			return nil
 		}
 		ids = append(ids, b.ID)
