@@ -22,6 +22,7 @@ func Detect(data []byte, name string) Format {
 // of names count as topic settings.
 func detect(text Text, name string, names map[string]string) Format {
 	body, full := text.Body[:min(len(text.Body), detectSize)], text.Full[:min(len(text.Full), detectSize)]
+	body, full = strings.TrimLeft(body, "\n"), strings.TrimLeft(full, "\n") // part of a paste has one for each line above it
 	if format := toolOutput(body); format != FormatUnknown {
 		return format
 	}

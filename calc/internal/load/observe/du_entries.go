@@ -58,27 +58,32 @@ func (p *piece) entries(macOS bool) (all []snapshot.Entry) {
 	return all
 }
 
-// addDuEntries adds the entries of each output of du whose broker is known. Of a repeated command, only the last counts.
+// addDuEntries adds the entries of each output of du whose broker is known. Of a repeated command, only the last counts. An output
+// whose partitions were replaced keeps its totals in other directories, unless a newer df or collect.sh shows that time has passed.
 func (r *reading) addDuEntries(b *builder, m *matcher) {
-	type run struct {
+	type subject struct {
 		broker       int32
 		dir, command string
 	}
-	seen := map[run]bool{}
+	seen := map[subject]bool{}
+	hasAged := len(r.scripts) > 0 || slices.ContainsFunc(r.rows, func(r row) bool { return r.kind() == shell.Df && r.State == inventory.OutputReplaced })
 	for _, out := range slices.Backward(r.outputs) {
 		broker := brokerOfDu(b, m, out)
 		for _, p := range slices.Backward(out.pieces) {
 			row := &r.rows[p.row]
-			if broker == nil || p.Kind != shell.Du || row.State == inventory.OutputReplaced || row.problem != nil && p.hasSizes {
+			isReplaced := row.State == inventory.OutputReplaced
+			if broker == nil || p.Kind != shell.Du || isReplaced && hasAged || row.problem != nil && p.hasSizes {
 				continue
 			}
-			key := run{broker.ID, p.Dir, p.Command}
-			if seen[key] && p.Command != "" {
+			run := subject{broker.ID, p.Dir, p.Command}
+			if seen[run] && p.Command != "" || isReplaced && p.Command == "" {
 				continue
 			}
-			seen[key] = true
-			for _, e := range p.entries(isMacOS(out.pieces)) {
-				if addDuEntry(broker, e, p.isPartition(e.Name)) && e.Bytes >= units.MiB {
+			seen[run] = true
+			parentOf := func(e snapshot.Entry) subject { return subject{broker: broker.ID, dir: path.Dir(e.Name)} }
+			for _, e := range slices.DeleteFunc(p.entries(isMacOS(out.pieces)), func(e snapshot.Entry) bool { return isReplaced && seen[parentOf(e)] }) {
+				seen[parentOf(e)] = true
+				if addDuEntry(broker, e, p.isPartition(e.Name)) && e.Bytes >= units.MiB && !isReplaced {
 					row.problem, row.isSuperseded, row.Detail = nil, false, ""
 				}
 			}

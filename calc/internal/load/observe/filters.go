@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -60,7 +61,7 @@ func addFilters(sources []inventory.Source, inv *inventory.Inventory) {
 				continue
 			}
 			text, _ := kafkaconf.Normalize(s.Data[:min(len(s.Data), 1<<20)]) // its reader has accepted it
-			omits := p.MatchString(text.Full)
+			omits := p.MatchString(strings.TrimLeft(text.Full, "\n"))        // blank lines stand for the rest of its paste
 			if extract.Settings.Is(s.Data) {
 				omits = bytes.Contains(s.Data, omissionLine(p.format, p.kind))
 			}

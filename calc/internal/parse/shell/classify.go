@@ -39,9 +39,11 @@ var (
 
 // classify returns the lines of a text that are not blank.
 func classify(text string) []line {
-	lines := make([]line, 0, strings.Count(strings.TrimLeft(text, "\n"), "\n")+1)
-	number, afterBlank := 0, false
-	for raw := range strings.Lines(text) {
+	rest := strings.TrimLeft(text, "\n") // part of a paste starts with a blank line for each line above it
+	lines := make([]line, 0, strings.Count(rest, "\n")+1)
+	number := len(text) - len(rest)
+	afterBlank := number > 0
+	for raw := range strings.Lines(rest) {
 		number++
 		raw = strings.TrimSuffix(raw, "\n")
 		if strings.Contains(raw, "```") || strings.Contains(raw, "~~~") || strings.Contains(raw, "{code") || strings.Contains(raw, "{noformat") {

@@ -54,7 +54,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		own.Request = request.forScreen()
 	}
 	r.addFindings(&d, named)
-	r.addOtherData(&d)
+	r.addOtherData(&d, &own)
 	d.Say(brief.Note, r.model.deletedUnread())
 	changes, dips := r.model.observations()
 	d.Say(brief.Detail, dips...)

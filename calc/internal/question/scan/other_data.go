@@ -125,22 +125,42 @@ func (m *model) describeBound(most calc.Bytes) string {
 	return fmt.Sprintf("Replicas use at most %s, whichever broker this is.", m.units.Size(most))
 }
 
-// addOtherData adds the facts about the disks that no finding has. Without all replicas, the largest entries of du are only sizes.
-func (r *Result) addOtherData(d *brief.Draft) {
+// addOtherData adds the facts about the disks that no finding has.
+func (r *Result) addOtherData(d *brief.Draft, own *brief.Entry) {
 	m := r.model
 	d.Gaps = slices.Concat(d.Gaps, m.otherVolumeGaps())
-	d.Say(brief.Note, m.describeSpareVolumes())
+	var first []brief.Part // no screen leaves out the causes
 	for i := range m.Brokers {
-		d.Say(brief.Loss, m.warnOfOpenSegments(&m.Brokers[i]))
+		if warning := m.warnOfOpenSegments(&m.Brokers[i]); warning != "" {
+			first = append(first, brief.Text(warning))
+		}
 	}
+	for _, fact := range []string{r.describeUnplaced(), m.describeSpareVolumes()} {
+		if r.blamesFinding() { // its evidence matters more
+			d.Say(brief.Note, fact)
+		} else if fact != "" {
+			first = append(first, brief.Text(fact))
+		}
+	}
+	own.Causes = append(first, own.Causes...)
+}
+
+// describeUnplaced names the largest entries on the fullest volume, if it is unknown which of them are replicas. It may return "".
+func (r *Result) describeUnplaced() string {
+	m := r.model
 	if len(r.LogDirs) == 0 || slices.ContainsFunc(r.LogDirs, func(dir LogDir) bool { return dir.Verdict == Offline }) {
-		return
+		return ""
 	}
 	v := cmp.Or(r.pressed(), r.fullestBy((*LogDir).used)).dir.volume
-	hasFinding := slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.ID == NotInReplicas && f.volume == v })
-	if shown := v.shownEntries(); m.isPartial(v) && !hasFinding && sizeOf(shown) > v.used()/20 {
-		d.Say(brief.Cause, m.describeEntries(shown))
+	if others := m.otherVolumes(); r.pressed() == nil && len(others) > 0 {
+		v = m.asVolume(others[0])
+	} else if !m.isPartial(v) || slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.ID == NotInReplicas && f.volume == v }) {
+		return ""
 	}
+	if shown := v.shownEntries(); sizeOf(shown) > v.used()/20 {
+		return m.describeEntries(shown)
+	}
+	return ""
 }
 
 // findRest says how to find the data on a broker that the input does not explain.

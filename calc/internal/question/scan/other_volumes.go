@@ -7,6 +7,8 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -68,6 +70,12 @@ func (m *model) otherVolumes() []observe.OtherVolume {
 	share := func(v observe.OtherVolume) int64 { return scaled(int64(1_000_000), v.Used, v.Size) }
 	slices.SortStableFunc(others, func(a, b observe.OtherVolume) int { return descending(share(a), share(b)) })
 	return others
+}
+
+// asVolume returns a volume with its mount point in place of a log directory.
+func (m *model) asVolume(v observe.OtherVolume) *volume {
+	dir := estimate.Dir{Broker: m.Broker(v.Broker), LogDir: &snapshot.LogDir{Path: v.Mount, Mount: v.Mount}}
+	return &volume{dirs: []*logDir{{Dir: dir}}, total: v.Size, usable: v.Size - v.Used}
 }
 
 func (m *model) volumeName(v observe.OtherVolume) string {
