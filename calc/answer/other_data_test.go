@@ -106,3 +106,21 @@ func TestGuardsOfADeletedFileThatIsStillOpen(t *testing.T) {
 		assert.NotContains(t, screen, "Restart process")
 	}
 }
+
+func TestAStepThatFreesNearlyEverything(t *testing.T) {
+	t.Parallel()
+	const du = "$ du -sh /data/kafka/*\n90G\t/data/kafka/a-0.49f3fc97c2994a22b50864a766fcfc97-stray\n1M\t/data/kafka/b-0\n"
+	screen, _ := screenOfPaste(t, pastedDf("$", 90)+du)
+	assert.Contains(t, screen, "brings the disk to less than 1 %")
+}
+
+func TestAShortenedDuBesideACompleteListingOmitsNothing(t *testing.T) {
+	t.Parallel()
+	_, listing, _ := strings.Cut(collectedWithOpenFiles(), "node.id=1\n")
+	listing, _, _ = strings.Cut(listing, "# From")
+	const du = "$ du -xah -d2 /data | sort -h | tail\n20G\t/data/kafka/orders-0\n20G\t/data/kafka\n"
+	for ls, warns := range map[string]bool{"": true, "$ ls -lR --full-time /data/kafka/\n" + listing: false} {
+		_, a := screenOfPaste(t, pastedDf("$", 21)+ls+du)
+		assert.Equal(t, warns, strings.Contains(fmt.Sprint(a.Warnings), "only some replicas"), ls)
+	}
+}

@@ -31,7 +31,8 @@ func TestScanShowsTheDiskThatOtherFilesFill(t *testing.T) {
 	require.NoError(t, answer.Terminal{}.Write(&screen, a))
 	assert.Regexp(t, `usage now\n  12 /data .* 90.%`, screen.String())
 	require.NotNil(t, a.Brief().Remedy)
-	assert.Regexp(t, `To find the 90.GiB, run this on broker 12`, a.Brief().Remedy.Text)
+	assert.Regexp(t, `Find out what uses the 90.GiB`, a.Brief().Remedy.Text)
+	assert.Regexp(t, `script\s+on\s+broker\s+12`, screen.String())
 }
 
 func TestScanNamesTheLargerOfStrayReplicasAndOtherData(t *testing.T) {
