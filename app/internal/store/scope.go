@@ -19,7 +19,8 @@ func (s *Store) scopeNotices() []view.Notice {
 // ShowsOneTopic reports whether the view is about the main topic.
 func (s *Store) ShowsOneTopic() bool { return isOneTopic(s.ViewName()) }
 
-func isOneTopic(name string) bool { return name == link.PartitionView || name == link.TieredView }
+// isOneTopic is also true for an unknown view, in whose place the Partition tab is shown.
+func isOneTopic(name string) bool { return !view.IsPlan(name) && name != view.RunningView }
 
 // listNotices reports the topics of a link that the view does not list.
 func (s *Store) listNotices() (notices []view.Notice) {
