@@ -26,7 +26,7 @@ func addCompressed(d *brief.Draft, j *job, q Question, all *cluster.Description)
 			text += " " + words.Sentences(words.Say("then %s", result))
 		}
 	}
-	d.Say(brief.Doubt, text)
+	d.Add(brief.Entry{Rank: brief.Doubt, Says: brief.Text(text), Covers: []string{"compression.ratio"}})
 }
 
 // resultWith returns the main fact of a question about the disks with other settings, or nil.

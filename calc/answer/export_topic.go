@@ -112,6 +112,8 @@ func (c Change) ofTopic(ctx context.Context, isResource bool) (*TopicChange, err
 	}
 	if t.Read != nil {
 		t.Name = cmp.Or(t.Name, t.Read.Name)
+	} else if slices.Contains(c.After.in.TypedTopics(), changed.topic.Name) {
+		t.Name = changed.topic.Name
 	}
 	for _, p := range c.After.in.Settings {
 		t.Typed = append(t.Typed, calc.Pair{Key: strings.TrimPrefix(scenario.KafkaKey(p.Key), t.Name+":"), Value: p.Value})

@@ -45,6 +45,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		survive = s.Goals.OfDisks().Survive
 	case Cluster:
 		plan.OfDisks = true
+		s = s.WithNewTopics()
 	case Size:
 		concerns, solved = gap.Capacity|gap.Usage, true
 		if s.Document != nil {
@@ -67,6 +68,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	o, disk := s.Omissions(plan), a.tightest(d)
 	a.addService(d, j, q, o)
 	addUnused(d, j, q, o)
+	addDefaults(d, s, q, o)
 	a.addShortened(d, q, o)
 	fit.AddExpiredInLog(d, s, o)
 	if disk.Size > 0 {
@@ -79,6 +81,9 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 		d.Unused = append(d.Unused, s.Given("oldest.record")...)
 	}
 	addCompressed(d, j, q, o.Description)
+	if _, isMetadata := q.(Metadata); !isMetadata {
+		fit.AddCleanerOff(d, o.Description, solved || disk.Size > 0)
+	}
 	o.Gaps = append(o.Gaps, fit.Qualify(d, s, o.Description, !solved && disk.Size > 0)...)
 	if survive != usage.NoFailure {
 		fit.Survive(d, survive, o.Brokers, cluster.AsMeasured(o.Description).Topics, cluster.AssumesOneReplica(o.Description))

@@ -68,7 +68,7 @@ func (Metadata) ask(j *job) (*Answer, error) {
 		return nil, err
 	}
 	tiered := a.Detail.(*calc.MetadataFinding) != nil
-	disks, typed := j.disksOf(tiered), j.in.Given("disk") != nil
+	disks, typed := j.disksOf(check, tiered), j.in.Given("disk") != nil
 	if disks == nil { // a disk is named as unused
 		return a, nil
 	}
@@ -105,11 +105,11 @@ func (Metadata) ask(j *job) (*Answer, error) {
 }
 
 // disksOf answers whether the disks of a metadata check fit. It returns nil if the input has none, or does not suit that question.
-func (j *job) disksOf(tiered bool) *Answer {
+func (j *job) disksOf(check *scenario.MetadataCheck, tiered bool) *Answer {
 	s := j.edited(func(in *scenario.Input) {
 		in.Settings = slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool { return strings.HasPrefix(p.Key, calc.MetadataTopicName+":") })
 		if tiered && len(in.Files) == 0 { // as the check assumes
-			in.Settings = append(in.Settings, calc.Pair{Key: "remote.storage.enable", Value: "true"})
+			in.Settings = append(in.Settings, check.AssumedTiering...)
 		}
 	})
 	var q Question = Cluster{}
@@ -150,14 +150,18 @@ func metadataDraft(j *job, c *scenario.MetadataCheck, r *render.Metadata) brief.
 	d.Units = j.in.Units.For(0, format.Binary)
 	d.Unused = append(c.Unused, j.in.Given("disk", "racks", "log.dirs", "placement", "survive", "max.disk.usage", "disk.price")...)
 	var topics []calc.Input
+	var names []string
 	for _, t := range c.Topics {
 		topics = append(topics, t.Input)
+		if slices.Contains(j.in.TypedTopics(), t.Name) {
+			names = append(names, t.Name)
+		}
 	}
 	d.Question = "The check is for topics with tiered storage"
 	if r.Finding == nil {
 		return d
 	}
-	d.Question = fit.Topics(d.Units, topics...) + ", " + "with tiered storage"
+	d.Question = fit.Topics(d.Units, names, topics...) + ", " + "with tiered storage"
 	if !render.Unsafe(r.Finding) {
 		return d
 	}

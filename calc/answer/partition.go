@@ -86,7 +86,7 @@ type Compare struct {
 
 func (q Compare) ask(j *job) (*Answer, error) {
 	before := j.in.Topic(j.step)
-	if name := changedTopic(j.in.Settings, q.With.in.Settings); before.Failed() && j.in.Selected == "" && name != "" && len(j.in.Files) > 0 {
+	if name := changedTopic(j.in.Settings, q.With.in.Settings); before.Failed() && j.in.Selected == "" && name != "" && len(j.in.Files)+len(j.in.TypedTopics()) > 0 {
 		selects := func(in *scenario.Input) { in.Selected = name }
 		return Compare{q.With.edited(selects)}.ask(&job{j.ctx, j.edited(selects)})
 	}

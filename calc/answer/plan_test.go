@@ -181,10 +181,10 @@ func TestBreakdownCanBeCheckedByHand(t *testing.T) {
 		"38.88 TB: 50 MB/s × 3 d × 3 replicas",
 		"4.32 TB: 38.88 TB ÷ 9 brokers",
 		"+0.02 TB: Kafka deletes only whole segments",
-		"+0.14 TB: 11 replicas; the average is 10.7",
+		"+0.13 TB: 11 replicas; the average is 10.7",
 		"+2.04 TB: 5 more replicas × 407 GB",
-		"=6.52 TB: ",
-		"+1.63 TB: To stay below 80 %",
+		"=6.51 TB: ",
+		"+1.64 TB: To stay below 80 %",
 		"=8.15 TB: 9 disks, 73.4 TB in total",
 		"16.7 MB/s: Only disk space is sized",
 	}, lines)

@@ -97,7 +97,7 @@ func (b *builder) describeTopics() {
 	}
 	total := textfmt.Count(len(topics), "topic", "topics")
 	if !slices.ContainsFunc(topics, func(in calc.Input) bool { return !in.IsSet("partitions") }) {
-		total = fit.Topics(unitsOf(b.settings), topics...)
+		total = fit.Topics(unitsOf(b.settings), nil, topics...)
 	} else if rate, known := totalRate(topics); known {
 		total = fmt.Sprintf("%s with %s in total", total, rate.Text(unitsOf(b.settings)))
 	}

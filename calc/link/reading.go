@@ -47,6 +47,9 @@ func WithKeys(pairs Pairs) Pairs {
 		if IsOption(name) && !notation.IsKey(name) && !yieldsToName(pairs, p, service) || !notation.NeedsReading(name) {
 			continue
 		}
+		if strings.Contains(name, ":") { // b:throughput is for topic b, and no name of the throughput in bytes
+			continue
+		}
 		if row, _, _ := calc.SettingOf(name); row.Kind == calc.KindFlag { // a link has only true and false
 			continue
 		}

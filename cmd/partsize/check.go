@@ -19,6 +19,7 @@ segments, which no broker can then read or delete (KAFKA-15682).
   partsize check server.properties topics.txt restart.all=20d
   partsize check retention.ms=30d __remote_log_metadata:retention.ms=7d
 
+Without a retention for that topic, the answer is the minimum that it needs.
 All topics with remote.storage.enable=true are checked together. Include the
 broker config, or use the output of kafka-configs.sh --describe --all:
 kafka-topics.sh does not show a retention that brokers set in hours. Without a
@@ -38,7 +39,8 @@ With --service: checks topics against the limits of a managed service.
 
 FILE is any file that "partsize read" accepts. key=value sets an instance option
 (storage=2TB) or a setting of all topics (segment.bytes=1GiB). NAME:key=value
-sets it for one topic. Topics with a throughput are simulated.
+sets it for one topic, which it creates if there is no file. Topics with a
+throughput are simulated.
 disk is the size per broker. racks, log.dirs and placement are as in "cluster",
 and the verdict is for the fullest log directory.
 Services and options: ` + manualSite + `services.html

@@ -32,7 +32,7 @@ Topics with the same name are merged. Settings override the files:
   seed=N                show only this placement
   horizon=TIME          the simulated time (default: until the steady state)
   KEY=VALUE             a setting for every topic, such as throughput=5MB/s
-  TOPIC:KEY=VALUE       a setting for one topic
+  TOPIC:KEY=VALUE       a setting for one topic; without a file, it creates it
 
   --format FORMAT   text, json, or csv (usage of each log directory over time)
   --json            same as --format json

@@ -143,7 +143,7 @@ func render(t *terminal, args []string) error {
 		return err
 	}
 	variants, err := in.variants(func(source *card.Source, settings []calc.Pair) error {
-		if len(files) == 0 && input.topic == "" {
+		if len(files) == 0 && input.topic == "" && (len(links) > 0 || !slices.ContainsFunc(settings, namesTopic)) {
 			return nil
 		}
 		return t.addCardFiles(source, input, files, settings)
@@ -175,6 +175,12 @@ func render(t *terminal, args []string) error {
 	}
 	_, err = io.WriteString(t.out, out)
 	return err
+}
+
+// namesTopic reports whether a setting is NAME:key=value. A link has its own fields for the metadata topic.
+func namesTopic(p calc.Pair) bool {
+	name, _, isNamed := strings.Cut(p.Key, ":")
+	return isNamed && name != calc.MetadataTopicName && name != "was"
 }
 
 // addCardFiles reads files into a card's source. The settings override them.

@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc"
@@ -49,6 +50,21 @@ func (l *loader) scheduleAddedDir() {
 		l.reject("", err.At(AddDirKey, l.Edits.AddDir))
 		return
 	}
+	l.createAfter(steps)
+}
+
+// scheduleLater starts the steps with the creation of [Edits.Later].
+func (l *loader) scheduleLater() {
+	hasChoice := slices.ContainsFunc(l.Brokers, func(b placement.BrokerSpec) bool { return len(b.Dirs) > 1 })
+	if l.Edits.Later != nil && hasChoice && !l.incomplete {
+		l.Edits.created = l.Edits.Later
+		l.countsCreated = true
+		l.createAfter(nil)
+	}
+}
+
+// createAfter starts the steps with some others, and then with the creation of the new topics.
+func (l *loader) createAfter(steps []Change) {
 	for i := range l.Topics {
 		if t := &l.Topics[i]; slices.Contains(l.Edits.created, t.Name) {
 			steps = append(steps, Change{Do: Create{Topic: *t}})
@@ -70,12 +86,14 @@ func parseAddedDir(text string) (placement.DirSpec, *calc.FieldError) {
 	return dir, nil
 }
 
-// NewReplicas says where the replicas go that are created on a broker after it has got a log directory.
+// NewReplicas says where the replicas go that are created on a broker after it has got a log directory, and those of [Edits.Later].
 type NewReplicas struct {
-	Paths   []PathCount // the added log directories first; nil if no step adds one
+	Paths   []PathCount // the added log directories first; nil if there is nothing to say
 	Brokers int
 	// Next is the number of further replicas on each of these brokers that certainly go to an added log directory.
 	Next int
+	// Assumed are the partition counts of the internal topics, unless the files show those.
+	Assumed []calc.Assumption
 }
 
 // PathCount is the number of new replicas in the log directories with one path.
@@ -85,10 +103,10 @@ type PathCount struct {
 	Added bool
 }
 
-// noteCreated counts the replicas that a step has created on brokers with an added log directory.
+// noteCreated counts the replicas that a step has created, for [NewReplicas].
 func (p *layout) noteCreated(before []placement.Directory) {
 	for i, d := range p.cluster.Dirs() {
-		if slices.ContainsFunc(p.addedDirs, func(add placement.AddDir) bool { return add.Broker == d.Broker }) {
+		if p.d.countsCreated || slices.ContainsFunc(p.addedDirs, func(add placement.AddDir) bool { return add.Broker == d.Broker }) {
 			p.created[i] += d.Replicas - before[i].Replicas
 		}
 	}
@@ -99,6 +117,11 @@ func NewReplicasOf(r *Result) (n NewReplicas) {
 	added := map[int32][]string{}
 	for _, add := range r.layout.addedDirs {
 		added[add.Broker] = append(added[add.Broker], add.Dir.Path)
+	}
+	if r.layout.d.countsCreated {
+		for _, d := range r.Dirs {
+			added[d.Broker] = []string{}
+		}
 	}
 	inAdded, inOthers := map[int32]int{}, map[int32][]int{}
 	for _, isAdded := range []bool{true, false} {
@@ -122,8 +145,14 @@ func NewReplicasOf(r *Result) (n NewReplicas) {
 	for broker, counts := range inOthers {
 		leads = append(leads, max(slices.Min(counts)-inAdded[broker], 0))
 	}
-	if n.Brokers = len(added); leads != nil {
+	if n.Brokers = len(added); leads != nil && r.layout.addedDirs != nil {
 		n.Next = slices.Min(leads)
+	}
+	for _, t := range r.layout.topics {
+		if t.internal() && n.Paths != nil {
+			n.Assumed = append(n.Assumed, calc.Assumption{Key: t.Name + ":partitions", Value: strconv.Itoa(t.Partitions),
+				Why: "This is Kafka's default. Add the output of kafka-log-dirs.sh to count the partitions that exist."})
+		}
 	}
 	return n
 }

@@ -47,7 +47,7 @@ func (r *runner) topicAssumptions() []calc.Assumption {
 		assume := func(key, value, why string) { list.add(t, calc.Assumption{Key: key, Value: value, Why: why}) }
 		c := &r.classes[slices.MaxFunc(t.classes, func(a, b int) int { return cmp.Compare(r.classes[a].load.Bytes, r.classes[b].load.Bytes) })]
 		if !t.HasThroughput() && c.idle() {
-			assume("topic.produce", "0/s", "The write throughput is unknown, so the simulation adds no data. A size limit counts in full.")
+			assume("topic.produce", "", "The write throughput is unknown, so the simulation adds no data. A size limit counts in full.")
 		}
 		if a, ok := inferenceAssumption(t); ok {
 			list.add(t, a)
@@ -191,7 +191,8 @@ func (r *runner) warnings() (all []string) {
 	compacts := slices.ContainsFunc(r.classes, func(c class) bool { return c.scenario.Log().Compact }) // then the keys are for those topics
 	for i := range r.classes {
 		for _, n := range r.classes[i].scenario.NotFollowed() {
-			if strings.HasPrefix(n.Key, "local.retention.") { // a finding says so
+			isOfBytes := n.Key == "compression.ratio" && HasStatedBytes(r.classes[i].topic)
+			if strings.HasPrefix(n.Key, "local.retention.") || isOfBytes { // a finding says so
 				continue
 			}
 			if row, _, _ := calc.SettingOf(n.Key); row.Group != calc.NoEffect && !seen[n.Key] && !(compacts && (n.Key == "topic.keys" || strings.HasPrefix(n.Key, "record.keys"))) {
@@ -270,7 +271,7 @@ func (r *Result) growingText() string {
 	switch {
 	case r.Growing == nil:
 		return ""
-	case slices.Equal(r.Growing, []string{defaultTopic}):
+	case slices.Equal(r.Growing, []string{DefaultTopic}):
 		return fmt.Sprintf("Disk usage is still growing after %s.", format.Duration(r.Horizon))
 	}
 	return fmt.Sprintf("Disk usage is still growing after %s (%s).", format.Duration(r.Horizon), TopicList(r.Growing))

@@ -40,6 +40,7 @@ type Description struct {
 	survives        bool        // the disks must have room for lost replicas
 	awaitsLoad      bool        // see [AwaitLoad]
 	shown           Shown       // may be nil
+	countsCreated   bool        // the question is where the replicas of the topics go that the steps create
 	brokersAssumed  bool
 	hasBrokerConfig bool                // a file has the broker configuration, so its defaults are not assumptions
 	listed          int                 // partitions in listings of Kafka's tools, for the size limit

@@ -255,9 +255,9 @@ func (l *loader) addBrokers(o brokerOverrides, hasSettings bool) {
 	for _, load := range inv.Loads {
 		d.broker(index, load.Broker)
 	}
-	// A topic listing alone says nothing about disks, and kafka-log-dirs.sh lists its brokers itself.
+	// Topics without replicas or a throughput say nothing about brokers, and kafka-log-dirs.sh lists its brokers itself.
 	informed := hasSettings || inv.HasBroker || len(inv.Pools)+len(inv.Sizes)+len(inv.Rates)+len(inv.Loads) > 0 ||
-		slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.HasThroughput() })
+		slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.HasThroughput() || t.Assignment != nil })
 	if !informed || len(inv.LogDirs) > 0 {
 		return
 	}

@@ -18,7 +18,10 @@ type Edits struct {
 	Dirs   int               // log directories per broker; 0 keeps them
 	AddDir string            // the value of [AddDirKey], or ""
 
-	created []string // the topics that are created after AddDir
+	// Later are topics that are created after the others, if the brokers have several log directories to choose from.
+	Later []string
+
+	created []string // the topics that are created after AddDir, or those of Later
 }
 
 // Counts are the new partition count and replication factor of a topic. 0 keeps one.

@@ -16,8 +16,8 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// defaultTopic is the name of a topic that the input does not name.
-const defaultTopic = "topic"
+// DefaultTopic is the name of a topic that the input does not name.
+const DefaultTopic = "topic"
 
 // addInventory merges the settings, topics, sizes and rates of the files.
 func (l *loader) addInventory(overrides []calc.Pair) {
@@ -32,7 +32,7 @@ func (l *loader) addInventory(overrides []calc.Pair) {
 		if name == "" && len(d.Topics) == 1 {
 			name = d.Topics[0].Name
 		}
-		t := d.topic(known, cmp.Or(name, defaultTopic))
+		t := d.topic(known, cmp.Or(name, DefaultTopic))
 		t.unnamed = name == ""
 		l.addTopic(t, &inv.Topics[i], described)
 	}
@@ -271,7 +271,7 @@ func (l *loader) addTopics(names []string, settings []calc.Pair) {
 	})
 	definesTopic = definesTopic || l.Series != nil || len(l.Inventory.Series) > 0
 	mainName, _ := lastValue(settings, "topic.name")
-	if mainName = cmp.Or(mainName, defaultTopic); len(names)+len(d.Topics) == 0 && definesTopic && l.Select == nil {
+	if mainName = cmp.Or(mainName, DefaultTopic); len(names)+len(d.Topics) == 0 && definesTopic && l.Select == nil {
 		names = []string{mainName}
 	}
 	known, named := d.numbers(), map[string]bool{}
@@ -358,9 +358,20 @@ func (l *loader) override(settings []calc.Pair) {
 		case name == calc.MetadataTopicName:
 			l.checkMetadataLimits(own[name])
 		default:
-			l.problems.put(&Problem{Text: fmt.Sprintf("unknown topic %q; the input has %s", name, TopicList(names)), Topic: name})
+			l.problems.put(&Problem{Text: fmt.Sprintf("unknown topic %q; %s", name, unknownTopicHint(name, names)), Topic: name})
 		}
 	}
+}
+
+// unknownTopicHint says what to write in place of a name that is not among the known ones.
+func unknownTopicHint(name string, known []string) string {
+	switch meant := MeantInternal(name); {
+	case meant != "":
+		return fmt.Sprintf("did you mean %s?", meant)
+	case slices.Equal(known, []string{DefaultTopic}):
+		return "the input has one topic, without a name"
+	}
+	return fmt.Sprintf("the input has %s", TopicList(known))
 }
 
 // checkMetadataLimits validates the settings of the metadata topic if no file describes it. The topic is then not simulated, but
@@ -477,7 +488,7 @@ func parseCount(text string) (int, error) {
 func TopicList(names []string) string {
 	if len(names) == 0 {
 		return "no topics"
-	} else if len(names) == 1 && names[0] == defaultTopic {
+	} else if len(names) == 1 && names[0] == DefaultTopic {
 		return "the topic"
 	}
 	shown := convert(textfmt.First(names, 3), func(name string) string { return textfmt.Clip(calc.Printable(name), 60) })

@@ -65,6 +65,7 @@ func (l *loader) resolve(files []File) {
 		l.chooseHorizon(l.FollowsGrowth && !isDescribed)
 	}
 	l.scheduleAddedDir()
+	l.scheduleLater()
 }
 
 // Align gives both sides of a change the longer of their assumed horizons, and the partition counts assumed for the new side.

@@ -111,6 +111,11 @@ func OriginOf(d *Description, t *Topic, key string) (at inventory.Place, ok bool
 	return inventory.Place{File: place.File, Line: int64(place.Line)}, place.File != ""
 }
 
+// HasStatedBytes reports whether a topic's throughput was specified in bytes, which no compression ratio reduces.
+func HasStatedBytes(t *Topic) bool {
+	return !t.Produce.Zero() && !t.Produce.Records() && !SizeOf(t).Applies()
+}
+
 // Unnamed reports whether a topic's file does not name it.
 func Unnamed(t *Topic) bool { return t.unnamed }
 

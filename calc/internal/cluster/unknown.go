@@ -87,6 +87,9 @@ func NamesOf(topics []*Topic) []string {
 	return convert(topics, func(t *Topic) string { return t.Name })
 }
 
+// AllAtLimits reports whether every topic counts at its size limit.
+func (u UnknownRates) AllAtLimits() bool { return u.Limited != nil && !u.Others && u.Open == nil }
+
 // LimitText returns the sentences about the topics that count at their size limit, or "".
 func (u UnknownRates) LimitText() string {
 	if u.Limited == nil {
@@ -97,7 +100,7 @@ func (u UnknownRates) LimitText() string {
 	if log.LocalRetentionBytes < 0 {
 		key = "retention.bytes"
 	}
-	if !u.Others && u.Open == nil {
+	if u.AllAtLimits() {
 		return key + " " + measured.PerPartition
 	}
 	return fmt.Sprintf("That counts %s at the size limit, because the throughput is unknown. Writes between two retention checks come on top.", TopicList(NamesOf(u.Limited)))
@@ -122,7 +125,7 @@ func (u UnknownRates) OpenText(clause string, units format.Units) string {
 		prefix = calc.Printable(t.Name) + ":"
 	}
 	text := fmt.Sprintf("%s, because the throughput of %s is unknown.", clause, TopicList(NamesOf(open)))
-	if prefix == "" && t.Name == defaultTopic {
+	if prefix == "" && t.Name == DefaultTopic {
 		text = fmt.Sprintf("%s, because the throughput is unknown.", clause)
 	}
 	if t.size != nil {

@@ -28,12 +28,14 @@ type MetadataCheck struct {
 	LacksTopics bool
 	// Unmeasured names the further topics of a link that get the main topic's throughput per partition.
 	Unmeasured []string
+	// AssumedTiering has the settings that the check has added, because nothing turns tiered storage on.
+	AssumedTiering []calc.Pair
 
-	inv            *inventory.Inventory
-	metadata       *inventory.Topic  // the metadata topic, if a file describes it
-	inherits       bool              // the metadata topic exists and has no retention.ms override
-	defaults       []calc.Assumption // of the service that the files name
-	assumesTiering bool              // the input has no topic, and does not turn tiered storage on
+	inv      *inventory.Inventory
+	metadata *inventory.Topic  // the metadata topic, if a file describes it
+	inherits bool              // the metadata topic exists and has no retention.ms override
+	defaults []calc.Assumption // of the service that the files name
+	standsIn bool              // the input has no topic, so one with the brokers' defaults is checked
 }
 
 // TieredTopics returns the tiered topics of the scenario and the settings of the metadata topic, without a check.
@@ -48,7 +50,7 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 			byPrefix[prefix] = append(byPrefix[prefix], &c.Topics[i].Input)
 		}
 	}
-	for _, p := range withoutGoals(s.Settings) {
+	for _, p := range defaultsFirst(withoutGoals(s.Settings)) {
 		_, _, setting := calc.SettingOf(p.Key)
 		if key, own := strings.CutPrefix(p.Key, calc.MetadataTopicName+":"); own && s.link != nil { // the row is also a topic of the cluster
 			c.Own = append(c.Own, calc.Pair{Key: key, Value: p.Value})
@@ -59,6 +61,7 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 	if s.link != nil {
 		c.addLink(s.link)
 	}
+	c.assumeTiering(s)
 	c.complete(m.Description)
 	typed := without(append(c.Problems, c.mergeProblems(m)...), func(p *calc.FieldError) bool {
 		return s.link != nil && p.Key == "topic.name" && p.Value == "" // the editor asks for it
@@ -176,7 +179,11 @@ func (c *MetadataCheck) Assumed() []calc.Assumption {
 		}
 		add("partitions", "No partition count was specified.")
 	}
-	return slices.Concat(c.assumedOfLink(), c.assumedOfMetadata(), provider.MergeAssumptions(names, lists), c.defaults)
+	var tiering []calc.Assumption
+	if c.AssumedTiering != nil {
+		tiering = []calc.Assumption{{Key: tieringKey, Value: "true", Why: "Nothing turns tiered storage on. Without it, there is no remote log metadata to check."}}
+	}
+	return slices.Concat(tiering, c.assumedOfLink(), c.assumedOfMetadata(), provider.MergeAssumptions(names, lists), c.defaults)
 }
 
 const addBrokerConfig = "Add server.properties, or use the output of kafka-configs.sh --describe --all."
@@ -205,7 +212,7 @@ func (c *MetadataCheck) assumedOfMetadata() []calc.Assumption {
 	return all
 }
 
-// takeTopics takes the topics of a merge. If there are none, it assumes one tiered topic, unless the input is files
+// takeTopics takes the topics of a merge. If there are none, one stands in for them, unless the input is files
 // without a sign of tiered storage.
 func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
 	read, named := map[string]*inventory.Topic{}, s.namedTopics()
@@ -250,9 +257,28 @@ func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
 		c.LacksTopics = s.link == nil && !hasKey(s.Settings, "retention.ms")
 		c.Warnings = append(c.Warnings, "the files contain no topics, so one tiered topic with one partition and the broker config is assumed; add the output of kafka-topics.sh --describe")
 	}
-	c.assumesTiering = !isTiered(in) && !strings.EqualFold(valueOf(s.Settings, "remote.storage.enable"), "true")
-	_ = in.Set("remote.storage.enable", "true") // a valid value
 	c.Topics = []calc.TopicInput{{Input: in}}
+	c.standsIn = true
+}
+
+const tieringKey = "remote.storage.enable"
+
+// assumeTiering checks the topics that no file has as tiered ones, unless the settings say which are.
+func (c *MetadataCheck) assumeTiering(s *Scenario) {
+	isTyped := s.typedTopics.names != nil || s.words.equalTopics > 0
+	if !c.standsIn && !isTyped || slices.ContainsFunc(c.Topics, func(t calc.TopicInput) bool { return isTiered(t.Input) }) {
+		return
+	}
+	for i := range c.Topics {
+		t := &c.Topics[i]
+		// Kafka tiers no compacted topic. In a broker config, the policy is only a default, which tiered topics override.
+		isCompacted := len(s.Files) == 0 && strings.Contains(strings.ToLower(t.Input.Get("cleanup.policy")), "compact")
+		if isCompacted || hasKey(s.Settings, tieringKey, t.Name+":"+tieringKey) {
+			continue
+		}
+		_ = t.Input.Set(tieringKey, "true") // a valid value
+		c.AssumedTiering = append(c.AssumedTiering, calc.Pair{Key: strings.TrimPrefix(t.Name+":"+tieringKey, ":"), Value: "true"})
+	}
 }
 
 // isAboutTiering reports whether a broker config uses tiered storage, or typed settings describe a topic to check.
@@ -364,7 +390,11 @@ func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input) {
 	}
 	switch {
 	case topics == nil && one:
-		c.Problems = append(c.Problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "unknown topic", Hint: "add a file that describes this topic"})
+		hint := "add a file that describes this topic"
+		if meant := cluster.MeantInternal(name); meant != "" {
+			hint = fmt.Sprintf("did you mean %s?", meant)
+		}
+		c.Problems = append(c.Problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "unknown topic", Hint: hint})
 	case wrong != nil:
 		for _, e := range calc.Problems(wrong) {
 			e.Key = p.Key

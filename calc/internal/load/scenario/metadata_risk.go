@@ -42,7 +42,7 @@ func (s *Scenario) MetadataRisk(wanted func() bool) *MetadataRisk {
 	}
 	s = s.withNamedSettings()
 	c := s.TieredTopics()
-	if len(c.Topics) == 0 || c.Hypothetical || c.assumesTiering || !c.limitsMetadata() {
+	if len(c.Topics) == 0 || c.Hypothetical || c.AssumedTiering != nil || !c.limitsMetadata() {
 		return nil
 	}
 	s.applyServiceDefaults(c.Topics)

@@ -52,6 +52,9 @@ func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn 
 			if isOption(p.Key) {
 				in.asNames = append(slices.Clip(in.asNames), optionAsName{p, r.Pair})
 			}
+			if r.Key == "compression.ratio" && hasOnlyByteRates(settings) {
+				r.Doubt = "" // it changes no size, and a finding shows how it was read
+			}
 			if warn {
 				in.noteWords(p, topic, r, service)
 			}
@@ -71,9 +74,27 @@ func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn 
 		}
 	}
 	if warn {
+		in.createNamedTopics(read)
 		read = in.withAverages(in.shareTotals(read, totals))
 	}
 	return withOverhead(read, overheads)
+}
+
+// hasOnlyByteRates reports whether some settings have a throughput in bytes, and nothing that a compression ratio would reduce.
+func hasOnlyByteRates(settings []calc.Pair) (found bool) {
+	for _, p := range settings {
+		r, _ := notation.Read(withoutTopic(p.Key), p.Value)
+		if strings.Contains(strings.ToLower(p.Value), "compact") {
+			return false
+		} else if notation.IsLoad(p) {
+			rate, err := calc.ParseRate(cmp.Or(r.Value, p.Value))
+			if err != nil || rate.Records() {
+				return false
+			}
+			found = true
+		}
+	}
+	return found
 }
 
 // withPeakRates is [notation.WithPeakRates] for settings among which some are options of a service, and no load.

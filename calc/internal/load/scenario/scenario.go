@@ -11,12 +11,14 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -70,7 +72,11 @@ type Input struct {
 	unreadable []*calc.FieldError // the settings that were removed because no key can hold them
 	asNames    []optionAsName
 	words      words
-	askedOf    string // the service that a question has selected; see [Scenario.AskedOf]
+
+	typedTopics  typedTopics
+	createdLater []string // see [Scenario.WithNewTopics]
+
+	askedOf string // the service that a question has selected; see [Scenario.AskedOf]
 	// AddDir is the value of [cluster.AddDirKey], which [Load] takes out of the settings.
 	AddDir string
 	// KafkaDefaults keeps the service's defaults away from a question about one topic, as an exported change requires.
@@ -95,11 +101,14 @@ type Scenario struct {
 	sizes map[bool]map[string]*measured.Size // see [Scenario.measuredSizes]
 	today func(topic string) Today           // see [TodayIn]
 	typed []calc.Pair                        // the settings before their keys were normalized
+
+	bareListing func() *estimate.Cluster // see [Scenario.readBareListing]
 }
 
 // Load reads the files of an input and normalizes its settings.
 func Load(in Input) *Scenario {
 	in = in.withSavedPlan()
+	in.forgetNamedTopics()
 	if offer, err := provider.ServiceOf(in.ServiceID); err == nil {
 		in.ServiceID = offer.ID
 	}
@@ -143,6 +152,7 @@ func Load(in Input) *Scenario {
 		s.warnOfReplacedCells()
 	}
 	s.today = TodayIn(s.Inventory)
+	s.bareListing = sync.OnceValue(s.readBareListing)
 	s.useDiskAsStorage()
 	return s
 }
@@ -216,6 +226,9 @@ func (s *Scenario) replacedBy(settings []calc.Pair) func(old calc.Pair) bool {
 		if s.link == nil {
 			keys[s.Selected+":"+key] = true
 		}
+		if len(s.Topics) == 1 && s.typedTopics.names != nil { // it needs no selection
+			keys[s.Topics[0]+":"+key] = true
+		}
 		if s.Document != nil && link.IsTopicSetting(p.Key) {
 			ofAllRows[key] = true
 		}
@@ -268,6 +281,10 @@ func hasKey(pairs []calc.Pair, keys ...string) bool {
 // merge merges the files with some of the settings.
 func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merged {
 	in := s.Input.Input
+	settings, isListed := s.withListedSize(settings)
+	if isListed {
+		in.Used |= inventory.Segments
+	}
 	in.Settings, o.Series, o.SeriesScope = withoutGoals(settings), s.Series, s.SeriesScope
 	if s.base != nil && o.Earlier == nil {
 		o.Earlier = s.base.measuredSizes(o.Select != nil)
@@ -284,6 +301,10 @@ func (s *Scenario) merge(settings []calc.Pair, o cluster.Options) *cluster.Merge
 	}
 	o.Forecast = s.Forecast
 	o.Edits.AddDir = s.AddDir
+	o.Edits.Later = s.createdLater
+	if o.Select != nil && s.typedTopics.names != nil { // the settings without a name are the defaults of all topics
+		o.OfTopic = func(string) bool { return false }
+	}
 	o.Cache = s.cache
 	o.MaxUsage = s.Goals.MaxUsage
 	s.addRules(&o)

@@ -41,7 +41,7 @@ func (s *Scenario) Service(service *provider.Service, before *Scenario) *Service
 	if s.link != nil {
 		c.setLinkOptions(s.link)
 	}
-	for _, p := range withoutGoals(s.Settings) {
+	for _, p := range defaultsFirst(withoutGoals(s.Settings)) {
 		if name, _, _ := strings.Cut(p.Key, ":"); s.link != nil && slices.Contains(c.Internal, name) {
 			continue // the other views use it
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -28,8 +29,9 @@ type Topic struct {
 	Assumed []calc.Assumption
 	// Measured is what the topic's measured size says; nil if it has none.
 	Measured *measured.Size
-	Name     string      // in the description
-	Age      calc.Millis // of its oldest record, as specified; 0 if it is not
+	Name     string         // in the description
+	Age      calc.Millis    // of its oldest record, as specified; 0 if it is not
+	Listed   []snapshot.Log // see [Scenario.listedLogs]
 
 	// OthersGrowUntil is the time for which the other topics were simulated, if some still grow then. Otherwise it is 0.
 	OthersGrowUntil calc.Millis
@@ -68,6 +70,7 @@ func (s *Scenario) Topic(progress func(done, all int) bool) *Topic {
 	t.Name = own.Name
 	t.Age, _ = calc.ParseMillis(t.Input.Get("oldest.record")) // NewScenario reports an invalid one
 	t.written = t.Input
+	t.Listed = s.listedLogs(t)
 	t.Measured = cluster.SizeOf(own)
 	if cluster.SetSize(&t.Input, own); t.Measured != nil && t.Measured.Source == measured.NoSettings {
 		t.Warnings = append(t.Warnings, fmt.Sprintf("the files show the size of %s, but none of its settings", cluster.TopicList([]string{own.Name})))
@@ -141,7 +144,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 		}
 	}
 	inv := s.Inventory
-	hasSettings := inv.HasBroker || inv.Version != nil || len(inv.Pools)+len(inv.Series) > 0 || len(d.Settings)+len(d.Brokers) > 0 && s.hasDescription()
+	hasSettings := inv.HasBroker || s.bareListing() != nil || inv.Version != nil || len(inv.Pools)+len(inv.Series) > 0 || len(d.Settings)+len(d.Brokers) > 0 && s.hasDescription()
 	_, err := candidates.Topic(name)
 	unread := len(t.Arguments) > 0 || inv.Err() != nil
 	switch {
@@ -153,6 +156,9 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 		t.badArgument("--config", file, "contains no broker or topic settings", fmt.Sprintf(`add a file with settings; "partsize read %s" shows what this one contains`, file))
 	case err == nil:
 	case name == "" && hasSettings && !declared(&d.Topics[indexes[0]]): // a new topic among measured ones
+	case s.typedTopics.names != nil:
+		t.NoSelection = name == ""
+		t.badArgument("--topic", name, fmt.Sprintf("the settings describe %s", cluster.TopicList(s.Topics)), "select a topic with --topic NAME")
 	case len(s.Files) == 0 && s.Document != nil:
 		t.NoSelection = name == ""
 		t.badArgument("--topic", name, err.Error(), "select a topic with --topic NAME")

@@ -20,6 +20,9 @@ const HowToSpecify = "Set a rate (topic.produce=5MB/s), a daily volume (topic.pr
 // PerPartition corrects the belief that a size limit is one for the disk. It follows the limit's key.
 const PerPartition = "is a limit per partition, not for the disk. Writes between two retention checks come on top."
 
+// WritesOnTop is the rest of [PerPartition], beside a sum that shows the limit of each partition.
+const WritesOnTop = "Writes between two retention checks come on top."
+
 // SteadyState is the assumption behind [FromSize].
 const SteadyState = "The throughput is inferred from the measured size, which is assumed to be in its steady state. " +
 	"If the log is still filling up, set the real age of its oldest record."

@@ -6,11 +6,12 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
 )
 
-// addNewReplicas says where new partitions go after a step has added a log directory. That leads if no disk can be judged.
+// addNewReplicas says which log directories get new partitions. That leads if no disk can be judged.
 func (c *Cluster) addNewReplicas(d *brief.Draft) {
 	n := cluster.NewReplicasOf(c.result)
 	if n.Paths == nil || c.result.Policy != placement.FewestLogs {
@@ -20,10 +21,14 @@ func (c *Cluster) addNewReplicas(d *brief.Draft) {
 	for _, p := range n.Paths {
 		fact.Dirs = append(fact.Dirs, brief.NewInDir(p))
 	}
-	e := brief.Entry{Rank: brief.Cause, Causes: []brief.Part{fact, brief.CountsPartitions{}}}
+	rule := brief.CountsPartitions{Assumed: len(n.Assumed) * usage.InternalPartitions}
+	e := brief.Entry{Rank: brief.Cause, Causes: []brief.Part{fact, rule}}
 	if cluster.UnknownRatesIn(c.result).NothingKnown() || c.Worst.Size == 0 {
 		e = inPlaceOfAnswer(d, brief.Cause, fact)
-		e.Causes = []brief.Part{brief.CountsPartitions{}}
+		e.Causes = []brief.Part{rule}
+	}
+	for _, a := range n.Assumed {
+		e.Covers = append(e.Covers, a.Key)
 	}
 	if fact.Total() == 0 {
 		e.Next = []brief.Step{{Type: "NAME:partitions=N", For: "create a topic after the log directory is added"}}

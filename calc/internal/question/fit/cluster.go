@@ -71,7 +71,7 @@ func (c *Cluster) Draft() brief.Draft {
 	if isLevel {
 		d.When = nil
 	}
-	d.Question = Topics(c.Units, topics...) + Brokers(c.Cluster, c.Units)
+	d.Question = Topics(c.Units, TypedNames(c.Scenario, c.input.Description), topics...) + Brokers(c.Cluster, c.Units)
 	d.Sum = c.Sum
 	if cluster.IsLevel(r) {
 		d.When = nil
@@ -125,6 +125,8 @@ func (c *Cluster) Draft() brief.Draft {
 	limits := unknown.LimitText()
 	if answered && !unknown.Others {
 		limits = "" // the cause says it
+	} else if c.Sum != nil && unknown.AllAtLimits() && !c.Fails() { // the sum shows the rest, and no failure needs its reason
+		limits = measured.WritesOnTop
 	}
 	d.Say(brief.Warning, cluster.MismatchText(c.input.Description, c.Units))
 	_, endless := own.Clause.(brief.Endless)

@@ -46,7 +46,9 @@ func (t *Topic) figures(answer *why.Answer) layout.Table {
 		table.Rows = append(table.Rows, []string{"Remote storage", size(cmp.Or(a.AllPartitions.Remote.Bytes, peak.Remote.Bytes)), "for the whole topic"})
 	}
 	if !answer.StatesAge() && !a.Scenario.Input().IsSet("steps") {
-		t.addRoll(&table)
+		if roll, known := t.roll(); known && !t.asksForRoll(answer) {
+			table.Add("A segment rolls", explain.Age(roll.After), fmt.Sprintf("after its first record, at %s", roll.Key))
+		}
 		t.addStay(&table)
 	}
 	if m := t.placed.Measured; m.Applies() && m.Bytes > 0 {
@@ -55,19 +57,33 @@ func (t *Topic) figures(answer *why.Answer) layout.Table {
 	return table
 }
 
-// addRoll says how often a segment rolls, if the user has set what decides that, and asks about no disk or measurement.
-func (t *Topic) addRoll(table *layout.Table) {
+// roll returns when a segment rolls, if the user has set what decides that, and asks about no disk or measurement.
+func (t *Topic) roll() (roll explain.Rolls, known bool) {
 	s, log := t.answer.Scenario, t.answer.Scenario.Log()
 	isAsked := t.Worst.Size == 0 && !t.IsObserved() && (t.input.Specifies("segment.bytes") || t.input.Specifies("segment.ms"))
 	if rolls := t.answer.Timeline.Counts().RollsBy; !isAsked || !limit.IsEven(s) || log.SegmentJitterMs > 0 || len(rolls) != 1 {
-		return
+		return roll, false
 	}
-	switch key := t.Why().MainRollKey(); key {
+	switch roll.Key = t.Why().MainRollKey(); roll.Key {
 	case "segment.bytes":
-		table.Add("A segment rolls", explain.Age(outcome.TimeFor(log.SegmentBytes, s.MeanBytes(calc.Day), calc.Day)), "after its first record, at segment.bytes")
+		roll.After = outcome.TimeFor(log.SegmentBytes, s.MeanBytes(calc.Day), calc.Day)
 	case "segment.ms":
-		table.Add("A segment rolls", explain.Age(log.SegmentMs), "after its first record, at segment.ms")
+		roll.After = log.SegmentMs
+	default:
+		return roll, false
 	}
+	return roll, true
+}
+
+// asksForRoll reports whether the roll time leads in place of the peak: the input sets the segments, and nothing about retention.
+func (t *Topic) asksForRoll(answer *why.Answer) bool {
+	peak, isPeak := answer.Headline.Fact.(explain.Peak)
+	aboutSize := []string{"retention.ms", "retention.bytes", "cleanup.policy", "remote.storage.enable", "brokers", "steps"}
+	if !isPeak || peak.Growth != explain.Settled || !t.input.HasThroughput() || slices.ContainsFunc(aboutSize, t.answer.Scenario.Input().IsSet) {
+		return false
+	}
+	_, known := t.roll()
+	return known
 }
 
 // addStay adds the highest age of a record.

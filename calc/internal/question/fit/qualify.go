@@ -76,7 +76,7 @@ func Qualify(d *brief.Draft, s *scenario.Scenario, all *cluster.Description, jud
 func Compressed(all *cluster.Description) (written string, setting calc.Pair) {
 	for i := range all.Topics {
 		t := &all.Topics[i]
-		if t.Produce.Zero() || t.Produce.Records() || cluster.SizeOf(t).Applies() {
+		if !cluster.HasStatedBytes(t) {
 			continue
 		}
 		in := all.TopicInput(t)
@@ -93,7 +93,7 @@ func Compressed(all *cluster.Description) (written string, setting calc.Pair) {
 		written = t.Produce.ShortText()
 		size, period, _ := strings.Cut(written, "/")
 		amount, _ := calc.ParseBytes(size) // it has just been formatted
-		onDisk := unitsOf(size).SettingUp(calc.Bytes(intmath.MulDivUp(int64(amount), record.Compressed, record.Plain)))
+		onDisk := UnitsOfText(size).SettingUp(calc.Bytes(intmath.MulDivUp(int64(amount), record.Compressed, record.Plain)))
 		return written, calc.Pair{Key: key, Value: onDisk + "/" + period}
 	}
 	return "", setting

@@ -63,7 +63,7 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		disks.remote = remoteOf(s)
 	}
 	d := disks.Draft(c.Unused)
-	d.Question = Topics(disks.Units, topics...)
+	d.Question = Topics(disks.Units, s.TypedTopics(), topics...)
 	if r.Usage != nil && r.Usage.Brokers > 0 || r.Rows != nil && s.Given("brokers") != nil {
 		d.Question += Brokers(disks.Cluster, disks.Units)
 	}
@@ -96,6 +96,12 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 		addServiceFaults(&d, &c.Request, brokers)
 	} else {
 		addLossOfAll(&d, c.Request, r.Rows)
+	}
+	if len(topics) == 1 && len(s.Files) == 0 { // the check lists only what its verdict depends on
+		t := &c.Request.Topics[0]
+		ListDefaults(&d, topics[0], func(key string) bool {
+			return t.Config.IsSet(key) || key == "partitions" && t.Partitions > 0 || key == "replication.factor" && t.Replicas > 0
+		})
 	}
 	return d
 }

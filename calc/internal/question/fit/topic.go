@@ -119,6 +119,10 @@ func (t *Topic) draft(before *Topic, whole bool) brief.Draft {
 	}
 	answer := cmp.Or(why.Ask(given), &why.Answer{Finding: &why.Finding{}})
 	own, tells := answer.Lead(&d)
+	if before == nil && t.asksForRoll(answer) {
+		roll, _ := t.roll()
+		own.Headline = brief.Finding{Fact: roll, Also: []brief.Part{own.Headline}}
+	}
 	if t.answer.Timeline.Err() != nil || t.Worst.Peak > 0 && t.Fails() {
 		own.Status = brief.Fails
 	}
@@ -168,6 +172,8 @@ func (t *Topic) question() brief.Part {
 	topic := oneTopic(t.input.Written())
 	if t.input.Read != nil {
 		topic.Name = t.input.Read.Name
+	} else if slices.Contains(t.TypedTopics(), t.input.Name) {
+		topic.Name = t.input.Name
 	}
 	all := brief.Finding{Fact: topic}
 	if in.IsSet("brokers") && len(t.Cluster.Brokers) > 0 {
@@ -187,12 +193,14 @@ func (t *Topic) Why() *why.Topic {
 		return t.why
 	}
 	t.why = &why.Topic{
-		Outcome: outcome.Of(t.answer, t.run), Age: t.input.Age, Typed: t.input.Specifies, Described: t.input.Described(), Disks: t.forWhy(t.Worst),
+		Outcome: outcome.Of(t.answer, t.run), Age: t.input.Age, Typed: t.input.Specifies, Described: t.input.Described(), Listed: t.input.Listed, Disks: t.forWhy(t.Worst),
 		Fails: t.Fails() || t.limit().Status(t.Worst.Peak, t.Worst.Size) == brief.Fails,
 	}
 	t.why.Name, _ = t.input.Input.Given("topic.name")
 	if t.input.Read != nil {
 		t.why.Name = t.input.Read.Name
+	} else if slices.Contains(t.TypedTopics(), t.input.Name) {
+		t.why.Name = t.input.Name
 	}
 	return t.why
 }

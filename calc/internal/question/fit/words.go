@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -20,12 +21,18 @@ import (
 // This file collects the input that an answer repeats below its headline.
 
 // Topics describes some topics, such as "50 MB/s, 3 d of retention, 24 partitions × 3 replicas". The throughput is their total.
-func Topics(units format.Units, topics ...calc.Input) string {
-	var part brief.Part = allTopics(units, topics)
+// names are those that only the settings have, and may be nil.
+func Topics(units format.Units, names []string, topics ...calc.Input) string {
+	all := allTopics(units, topics)
+	all.Names = names
+	var part brief.Part = all
 	if len(topics) == 0 { // steps create them
 		part = brief.Text("no topics")
 	} else if len(topics) == 1 {
 		topic := oneTopic(topics[0])
+		if len(names) == 1 {
+			topic.Name = names[0]
+		}
 		if ms, err := calc.ParseMillis(topics[0].Get("retention.ms")); err == nil && ms > 0 && !topic.Compacted && slices.Equal(topic.Settings, []string{"retention.ms=" + ms.Text()}) {
 			topic.Settings, topic.Retention = nil, ms
 			if topic.Size != "" && topic.Throughput == "" && !topic.Varying && !topics[0].IsSet("retention.ms") { // a running topic need not have the default
@@ -37,14 +44,36 @@ func Topics(units format.Units, topics ...calc.Input) string {
 	return part.Phrase(brief.Words{}).Capital()
 }
 
+// TypedNames returns the topics that only the settings name, without those that a step creates.
+func TypedNames(s *scenario.Scenario, d *cluster.Description) (names []string) {
+	for _, name := range s.TypedTopics() {
+		if slices.ContainsFunc(d.Topics, func(t cluster.Topic) bool { return t.Name == name }) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// ListDefaults lists as assumed what [Topics] shows of a single topic, unless it was specified or is listed already.
+func ListDefaults(d *brief.Draft, shown calc.Input, isSpecified func(key string) bool) {
+	_, settings := retentionOf(shown)
+	for _, setting := range append(settings, "partitions", "replication.factor") {
+		key, _, _ := strings.Cut(setting, "=")
+		isListed := slices.ContainsFunc(d.Assumed, func(a calc.Assumption) bool { return a.Key == key || strings.HasSuffix(a.Key, ":"+key) })
+		if !isListed && !isSpecified(key) {
+			d.Assumed = append(slices.Clip(d.Assumed), calc.Assumption{Key: key, Value: shown.Get(key), Why: "It was not specified, so the default is used."})
+		}
+	}
+}
+
 func numberIn(in calc.Input, key string) int64 {
 	text, _ := in.KafkaValue(key) // the input has been validated
 	n, _ := strconv.ParseInt(text, 10, 64)
 	return n
 }
 
-// unitsOf returns the units in which a size or a throughput was written.
-func unitsOf(text string) format.Units {
+// UnitsOfText returns the units in which a size or a throughput was written.
+func UnitsOfText(text string) format.Units {
 	if size, _, _ := strings.Cut(text, "/"); strings.Contains(size, "i") {
 		return format.Binary
 	}
@@ -95,7 +124,7 @@ func oneTopic(in calc.Input) explain.Topic {
 	if bytes, err := calc.ParseBytes(size); err == nil {
 		t.Size = format.UnitsOf(bytes, format.Binary).Size(bytes)
 		if strings.ContainsAny(size, "kKMGTP") {
-			t.Size = unitsOf(size).Size(bytes)
+			t.Size = UnitsOfText(size).Size(bytes)
 		}
 	}
 	switch rate, text := rateOf(in); {
@@ -103,10 +132,10 @@ func oneTopic(in calc.Input) explain.Topic {
 	case rate.Records():
 		t.Throughput = throughputText(rate, text)
 		record := RecordOf(in)
-		t.Record = record.Size(unitsOf(in.Get("record.value")))
+		t.Record = record.Size(UnitsOfText(in.Get("record.value")))
 		t.Compression = record.Shrinks()
 	case (strings.HasSuffix(in.Get("topic.produce"), "/d") || strings.HasSuffix(in.Get("topic.produce"), "/day")) && t.Size == "":
-		t.Throughput = unitsOf(text).Size(calc.Bytes(perDay(rate))) + "/d"
+		t.Throughput = UnitsOfText(text).Size(calc.Bytes(perDay(rate))) + "/d"
 	default:
 		t.Throughput = throughputText(rate, text)
 	}
@@ -122,7 +151,7 @@ func oneTopic(in calc.Input) explain.Topic {
 // throughputText formats a rate in the units of the text that specifies it.
 func throughputText(rate calc.Rate, written string) string {
 	if !rate.Records() {
-		return perDay(rate).Text(unitsOf(written))
+		return perDay(rate).Text(UnitsOfText(written))
 	}
 	if perDay(rate) < 100 { // whole records per day would be too coarse
 		return rate.Decimal()

@@ -227,7 +227,7 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	w := a.workload
 	r.Assumed = append(r.Assumed, cluster.MergeAssumptions(cluster.CountAssumptions(a.topics), w.Assumed)...)
 	if s.target == SizeLimit || s.ordersReservation() { // neither needs a throughput
-		r.Assumed = slices.DeleteFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "topic.produce" && a.Value == "0/s" })
+		r.Assumed = slices.DeleteFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "topic.produce" && a.Value == "" })
 	}
 	for _, d := range s.assumed {
 		solved := s.target == Retention && d.Key == "retention.ms" || s.target == SizeLimit && d.Key == "retention.bytes"

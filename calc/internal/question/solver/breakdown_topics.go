@@ -290,7 +290,7 @@ func (s *solver) loadLines(c *clusterSum, sum *format.Sum) (lines []Line) {
 		if t := c.topics[0]; len(c.topics) == 1 && !fit.IncludesPeak(c.first(t).Scenario.Input()) {
 			rate, peak := c.rates(t)
 			more := calc.RateOf(calc.Bytes(during(peak, calc.Day)-during(rate, calc.Day)), calc.Day).Counting(peak.Records())
-			factors := s.rateFactors(&format.Product{Unit: sum.Unit, Bytes: b}, c.first(t), more)
+			factors := s.rateFactors(&format.Product{Unit: sum.Unit, Bytes: b}, t.Name, c.first(t), more)
 			line.Note = fmt.Sprintf("another %s × %s of peaks × %d", factors, format.ExactDuration(c.first(t).timeAtPeak()), t.Replication)
 		}
 		lines = append(lines, line)

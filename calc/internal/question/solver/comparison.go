@@ -156,7 +156,7 @@ func (s *solver) formula(a *attempt) string {
 // rateText formats a throughput per second, or per day if only that is a round figure.
 func (s *solver) rateText(rate calc.Rate) string {
 	daily := calc.Bytes(measured.Over(calc.Bytes(rate.Amount()), rate.Per()))
-	if !rate.Records() && s.isDailyVolume(daily) {
+	if !rate.Records() && isDailyVolume(s.units, daily) {
 		return s.size(daily) + "/d"
 	}
 	if s.units == format.Binary {

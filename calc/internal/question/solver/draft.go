@@ -76,7 +76,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		d.Add(own)
 		return d
 	}
-	d.Add(brief.Entry{Rank: brief.Warning, Says: keysInAll(s.sum(r, a))})
+	if isEstimated := cluster.Observed(s.scenario.Inventory) != nil && s.scenario.Given("record.keys") == nil; !isEstimated {
+		d.Add(brief.Entry{Rank: brief.Warning, Says: keysInAll(s.sum(r, a))})
+	}
 	d.Add(s.faults(r, a)...)
 	own.Headline = r.finding()
 	d.Gist = r.gist
@@ -281,7 +283,12 @@ func (s *solver) words(a *attempt, topics []calc.Input) string {
 	if s.target == Throughput || s.target == SizeLimit {
 		topics = fit.Inputs(s.topics)
 	}
-	text, brokers := fit.Topics(s.units, topics...), a.placement.WithDisk(0)
+	if s.target == SizeLimit {
+		for _, i := range s.varied { // the answer replaces this limit, such as a service's default
+			topics[i].Reset(sizeKey(topics[i]))
+		}
+	}
+	text, brokers := fit.Topics(s.units, fit.TypedNames(s.scenario, a.topics), topics...), a.placement.WithDisk(0)
 	if s.target != Disk {
 		brokers = a.placement.Cluster
 	}

@@ -2,6 +2,7 @@ package solver
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -27,15 +28,15 @@ func (s *solver) topicFormula(c *clusterSum, t topicSum, unit format.Unit) strin
 		return fmt.Sprintf("%s keys × %s × %s", p.Count(intmath.Mul(k.Keys, int64(len(t.Profiles))), 1), s.recordFactors(p, l.record), replicas)
 	}
 	rate, _ := c.rates(t)
-	return fmt.Sprintf("%s × %s × %s", s.rateFactors(p, l, rate), format.ExactDuration(l.kept), replicas)
+	return fmt.Sprintf("%s × %s × %s", s.rateFactors(p, t.Name, l, rate), format.ExactDuration(l.kept), replicas)
 }
 
 var periodsPerDay = map[string]int64{"/s": 86_400, "/min": 1440, "/h": 24, "/d": 1}
 
 // rateFactors formats a throughput, with the size of a record if it counts records.
-func (s *solver) rateFactors(p *format.Product, l *replicaLoad, rate calc.Rate) string {
+func (s *solver) rateFactors(p *format.Product, topic string, l *replicaLoad, rate calc.Rate) string {
 	const days = 1000 // whole records per day would be too coarse
-	perDay := during(rate, calc.Day)
+	perDay, units := during(rate, calc.Day), s.rateUnits(topic)
 	switch {
 	case rate.Records():
 		_, period := format.PerPeriod(perDay)
@@ -43,15 +44,25 @@ func (s *solver) rateFactors(p *format.Product, l *replicaLoad, rate calc.Rate) 
 			period = "/d"
 		}
 		return fmt.Sprintf("%s%s × %s", p.Count(during(rate, days*calc.Day), days*periodsPerDay[period]), period, s.recordFactors(p, l.record))
-	case s.isDailyVolume(calc.Bytes(perDay)) || 0 < perDay && perDay < periodsPerDay["/s"]:
-		return p.Size(s.units, perDay, 1) + "/d"
+	case isDailyVolume(units, calc.Bytes(perDay)) || 0 < perDay && perDay < periodsPerDay["/s"]:
+		return p.Size(units, perDay, 1) + "/d"
 	}
-	return p.Size(s.units, perDay, periodsPerDay["/s"]) + "/s"
+	return p.Size(units, perDay, periodsPerDay["/s"]) + "/s"
+}
+
+// rateUnits returns the units in which a topic's throughput was typed, and otherwise those of the answer.
+func (s *solver) rateUnits(topic string) format.Units {
+	for _, key := range []string{topic + ":topic.produce", topic + ":produce", "topic.produce", "produce"} {
+		if text, typed := typedValue(s.typed, key); typed && strings.ContainsAny(text, "kKMGTP") {
+			return fit.UnitsOfText(text)
+		}
+	}
+	return s.units
 }
 
 // isDailyVolume reports whether the bytes of a day are a round figure, unlike those of a second.
-func (s *solver) isDailyVolume(daily calc.Bytes) bool {
-	return daily%86_400 != 0 && daily == s.units.Down(daily)
+func isDailyVolume(units format.Units, daily calc.Bytes) bool {
+	return daily%86_400 != 0 && daily == units.Down(daily)
 }
 
 // recordFactors returns a record's part of a formula, such as "500 B ÷ 4".

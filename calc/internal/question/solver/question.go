@@ -49,7 +49,8 @@ type solver struct {
 	reassigns        bool // under any placement, the answer needs replicas to be moved
 	skipsSteps       bool // the input has steps that only the cluster simulation follows
 
-	unused   []string // keys
+	typed    []calc.Pair // the user's settings
+	unused   []string    // keys
 	assumed  []calc.Assumption
 	warnings []string
 	progress *progress
@@ -90,6 +91,7 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	s.price = c.Price
 	s.survive = Kind(c.Survive)
 	s.unused = c.Unused
+	s.typed = c.Typed
 	errs := []error{err}
 	if !slices.Contains([]Target{"", Disk, Brokers, Retention, SizeLimit, Throughput}, q.For) {
 		errs = append(errs, scenario.InputError("for", "cannot solve for %q; use disk, brokers, retention, retention.bytes or throughput", q.For))

@@ -102,11 +102,16 @@ func (s *solver) volumeLimit(r *Solution, a *attempt) string {
 // explainInternal says how much space Kafka's own topics can use. That is in the first lines if it decides the answer.
 func (s *solver) explainInternal(r *Solution, a *attempt) {
 	bound := s.size(a.internal)
+	_, isCleanerOff := cluster.CleanerOff(a.topics)
 	held := a.disk-a.internal > a.limiting.Scaled
 	switch {
 	case a.internal == 0:
+	case isCleanerOff:
+		r.Notes = append(r.Notes, fmt.Sprintf("Once the log cleaner runs, the internal topics and the metadata log need up to %s per broker.", bound))
 	case held && a.disk-a.internal > s.usageLimit(a.disk):
 		r.Notes = append(r.Notes, fmt.Sprintf("The headroom holds the internal topics and the metadata log, up to %s per broker.", bound))
+	case held && s.service.Offer == nil: // the sum has it, so it is no finding
+		r.Sentence += " " + fmt.Sprintf("The internal topics and the metadata log can add %s per broker.", bound)
 	case held:
 		r.say(fmt.Sprintf("The internal topics and the metadata log can add %s per broker.", bound))
 	default:

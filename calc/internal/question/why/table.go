@@ -33,7 +33,7 @@ type occasion uint8
 const (
 	onFailure       occasion = iota + 1 // Does it fit?
 	onChange                            // What does it do?
-	onListing                           // Why is my data gone?
+	onListing                           // Why is my data gone, or still there?
 	onTimestamps                        // Why too early or too late?
 	onIdleSetting                       // Why does it still grow?
 	onMismatch                          // What is wrong?
@@ -97,6 +97,7 @@ var table = []row{
 	{leads: onFailure, detect: ofTopic((*Topic).failure)},
 	{leads: onChange, detect: change},
 	{leads: onListing, detect: ofListing((*Listing).deletions)},
+	{leads: onListing, detect: ofTopic((*Topic).overdue)},
 	{leads: onTightDisk, detect: ofTopic((*Topic).tight)},
 	{leads: onObservation, detect: ofTopic((*Topic).oldRecord), fixes: remedy.LowerAgeBound},
 	{leads: onObservation, detect: ofTopic((*Topic).lastValue)},

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
@@ -24,6 +25,7 @@ type Topic struct {
 	Typed func(key string) bool // whether a setting is specified for this topic, and not only as the brokers' default in a file
 	// Described reports that the files with the topic's size also show its own settings.
 	Described bool
+	Listed    []snapshot.Log // the replicas in a listing, if the settings are those that they had; may be nil
 
 	Disks
 	Verdict brief.Finding // on the disks, if they have a size

@@ -2,11 +2,12 @@ package brief
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
-// NewReplicas says which log directories get the partitions that are created after one was added.
+// NewReplicas says which log directories get the partitions that are created after the others.
 type NewReplicas struct {
 	Dirs    []NewInDir // the added ones first
 	Brokers int
@@ -36,6 +37,9 @@ func (n NewReplicas) Phrase(w Words) Phrase {
 	} else if n.Total() == 0 {
 		return w.Say("%s gets the next %s of its broker, and none of the existing ones", n.Dirs[0].Path, textfmt.Count(n.Next, "new partition", "new partitions"))
 	}
+	if i := slices.IndexFunc(n.Dirs, func(d NewInDir) bool { return d.Count > 0 }); n.Total() == 1 {
+		return w.Say("%s gets the new partition", n.Dirs[i].Path)
+	}
 	var counts []string
 	for i, d := range n.Dirs {
 		if i == mostNamed && len(n.Dirs) > mostNamed+1 {
@@ -51,9 +55,14 @@ func (n NewReplicas) Phrase(w Words) Phrase {
 }
 
 // CountsPartitions is Kafka's rule for choosing a log directory.
-type CountsPartitions struct{}
+type CountsPartitions struct {
+	Assumed int // the partitions of the internal topics, unless the files show them
+}
 
 // Phrase returns the rule.
-func (CountsPartitions) Phrase(w Words) Phrase {
+func (c CountsPartitions) Phrase(w Words) Phrase {
+	if c.Assumed > 0 {
+		return w.Say("Kafka counts partitions, not bytes: a new one goes to the log directory with the fewest. The counts include an assumed %d partitions of internal topics", c.Assumed)
+	}
 	return w.Say("Kafka counts partitions, not bytes: a new one goes to the log directory with the fewest, including those of internal topics")
 }

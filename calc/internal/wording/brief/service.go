@@ -129,6 +129,26 @@ func (o OrphanedByRestart) Phrase(w Words) Phrase {
 	return w.Say("if all brokers restart at %s: %s orphaned, %s", o.At.String(), segments, o.Bytes)
 }
 
+// MetadataNeeds is the minimum safe retention of the metadata.
+type MetadataNeeds calc.Millis
+
+// Phrase says "more than", because the time is rounded. A table has the exact one.
+func (least MetadataNeeds) Phrase(w Words) Phrase {
+	return w.Say("%s needs more than %s of retention", calc.MetadataTopicName, calc.Millis(least))
+}
+
+// DefaultIsSafe follows [MetadataNeeds].
+type DefaultIsSafe struct{}
+
+// Phrase returns the fact.
+func (DefaultIsSafe) Phrase(w Words) Phrase { return w.Say("Kafka's default, unlimited, is safe") }
+
+// WithDefault is the condition of a fact about metadata with Kafka's default retention.
+type WithDefault struct{}
+
+// Phrase returns the condition.
+func (WithDefault) Phrase(w Words) Phrase { return w.Say("with that default") }
+
 // MetadataKeepsGrowing is [MetadataGrows] without a throughput.
 type MetadataKeepsGrowing struct{}
 

@@ -102,18 +102,37 @@ func (t Topic) measured(w brief.Words) brief.Phrase {
 // Topics is the input of several topics.
 type Topics struct {
 	Count      int
-	Throughput string // in total; "" unless all have one
+	Names      []string // those that only the settings have, so that a misspelling shows; may be nil
+	Throughput string   // in total; "" unless all have one
 	Partitions int64
 }
 
 // Phrase returns words such as "3 topics with 50 MB/s in total, 24 partitions".
 func (t Topics) Phrase(w brief.Words) brief.Phrase {
 	topics := textfmt.Count(t.Count, "topic", "topics")
+	if t.Names != nil {
+		topics = w.Say("%s (%s)", topics, t.named(w)).String()
+	}
 	partitions := textfmt.Count(t.Partitions, "partition", "partitions")
 	if t.Throughput == "" {
 		return w.Say("%s, %s", topics, partitions)
 	}
 	return w.Say("%s with %s in total, %s", topics, t.Throughput, partitions)
+}
+
+// named lists the first names, and counts the other topics.
+func (t Topics) named(w brief.Words) string {
+	const most = 4
+	var shown []string
+	for _, name := range t.Names[:min(len(t.Names), most)] {
+		shown = append(shown, textfmt.Clip(name, 24))
+	}
+	if others := t.Count - len(shown); others > 0 && len(t.Names) <= most {
+		shown = append(shown, w.Say("%d without a name", others).String())
+	} else if others > 0 {
+		shown = append(shown, w.Say("%d more", others).String())
+	}
+	return textfmt.And(shown)
 }
 
 // Brokers is the input of the brokers. Dirs and Size are 0 if they differ or are unknown.

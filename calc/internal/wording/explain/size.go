@@ -180,6 +180,7 @@ func (y Young) Explain(w brief.Words) Explanation {
 		peaks = append(peaks, cell(w, at.Peak))
 	}
 	return Explanation{
+		Causes:  []brief.Part{w.Say("records stay for their retention of %s, even after they were consumed", y.Retention)},
 		Figures: [][]string{append(ages, "steady state"), append(peaks, cell(w, y.Steady))}, Columns: true,
 		Add:  []brief.Step{{Type: "oldest.record=AGE", For: TellsAge}},
 		Next: []brief.Step{CompareWith("retention.ms=TIME", "to shrink it", effect.Effect{Loss: effect.Retained})},
@@ -282,6 +283,17 @@ func (p Peak) reaches(w brief.Words) brief.Phrase {
 		return w.Say("the topic reaches %s", p.Topic)
 	}
 	return w.Say("a partition reaches %s", p.Replica)
+}
+
+// Rolls is the time after which a segment rolls, and the setting that decides it.
+type Rolls struct {
+	After calc.Millis
+	Key   string
+}
+
+// Phrase returns words such as "a segment rolls 1 d 6 h after its first record, at segment.bytes".
+func (r Rolls) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("a segment rolls %s after its first record, at %s", Age(r.After), r.Key)
 }
 
 // Failed is a simulation that ends with an error of Kafka.

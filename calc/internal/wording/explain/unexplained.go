@@ -197,6 +197,25 @@ func (u Unexplained) Describe(w brief.Words) Description {
 	return describe("The log is larger than it should be", "retention.ms", RuleDeletable, list)
 }
 
+// Overdue is the closed segments in a listing that retention should have deleted.
+type Overdue struct {
+	Segments       int
+	Bytes          calc.Bytes
+	Age, Retention calc.Millis // Age is the time since the last write to the oldest
+	Causes         Unexplained // only its topic and its hypotheses
+}
+
+// Phrase returns words such as "2 closed segments with 2 GiB are overdue: the oldest is 21 d old, but retention.ms is 7 d".
+func (o Overdue) Phrase(w brief.Words) brief.Phrase {
+	if o.Segments == 1 {
+		return w.Say("a closed segment with %s is overdue: it is %s old, but retention.ms is %s", o.Bytes, about(o.Age), o.Retention)
+	}
+	return w.Say("%d closed segments with %s are overdue: the oldest is %s old, but retention.ms is %s", o.Segments, o.Bytes, about(o.Age), o.Retention)
+}
+
+// Explain lists the causes.
+func (o Overdue) Explain(w brief.Words) Explanation { return o.Causes.Explain(w) }
+
 // Smaller is a measured size below what the throughput explains.
 type Smaller struct{ Size, Least calc.Bytes }
 

@@ -1,6 +1,8 @@
 package render
 
 import (
+	"slices"
+
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -77,6 +79,17 @@ func (m *Metadata) Draft() brief.Draft {
 	if d.Figures.Indented, d.Figures.Rows = true, d.Figures.Rows[1:]; Unsafe(f) {
 		own.Status = brief.Fails
 	}
+	if !m.HasThroughput { // no figure of the first screen rests on the example throughput
+		own.Covers = []string{"produce"}
+	}
+	if m.asksForMinimum() {
+		own.Headline = brief.Finding{Fact: brief.MetadataNeeds(f.Least.Time), Also: []brief.Part{brief.DefaultIsSafe{}}}
+		own.Covers = append(own.Covers, assumedMetadataRetention)
+		d.Figures.Rows = d.Figures.Rows[1:] // the headline has the assumed retention
+		if m.HasThroughput {
+			own.Says = brief.Finding{When: brief.WithDefault{}, Fact: brief.MetadataGrows(f.PerYear)}
+		}
+	}
 	if f.Verdict == calc.VerdictAtRisk && !f.Config.Log.Compact {
 		own.Causes = []brief.Part{brief.MetadataDeletedFirst{}}
 		if m.HasThroughput {
@@ -93,6 +106,14 @@ func (m *Metadata) Draft() brief.Draft {
 		}
 	}
 	return d
+}
+
+const assumedMetadataRetention = calc.MetadataTopicName + ":retention.ms"
+
+// asksForMinimum reports whether the input has the tiered topics, but no retention of the metadata to judge.
+func (m *Metadata) asksForMinimum() bool {
+	isAssumed := slices.ContainsFunc(m.Assumed, func(a calc.Assumption) bool { return a.Key == assumedMetadataRetention })
+	return isAssumed && m.HasTopics && m.Finding.Least.OK && m.Finding.Verdict == calc.VerdictUnbounded && !Unsafe(m.Finding)
 }
 
 // finding returns the verdict of a check that has a tiered topic.

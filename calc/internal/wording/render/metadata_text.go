@@ -109,7 +109,11 @@ func (m *Metadata) retentionTable(withThroughput bool) layout.Table {
 		return t
 	}
 	t.Rows = append(t.Rows, []string{"Minimum safe retention", exact(f.Least.Time)}, []string{"Recommended retention", fmt.Sprintf("%s for __remote_log_metadata", exact(f.Least.Advised))})
-	t.Rows = append(t.Rows, []string{"Safe only if", "no other tiered topic has a longer retention"})
+	if f.Retention < 0 { // it is safe beside any topic
+		t.Add("Both hold if", "no other tiered topic has a longer retention")
+	} else {
+		t.Add("Safe only if", "no other tiered topic has a longer retention")
+	}
 	return t
 }
 
