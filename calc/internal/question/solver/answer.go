@@ -30,7 +30,8 @@ func (s *solver) answer() (*Solution, error) {
 	return s.solution(a, both)
 }
 
-// solution describes the attempt that a search has found. both may be nil.
+// solution describes the attempt that a search has found, whether or not it fits: its figures, its cases, and its words. both may
+// be nil.
 func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	w := a.workload
 	r := &Solution{Result: newResult(slices.Concat(s.warnings, w.Warnings)), Placement: "kafka", LogDirs: s.template.FewestDirs(), InternalBytes: a.internal}
@@ -50,6 +51,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	r.DiskBytes = &a.disk
 	r.Brokers = &a.brokers
 	r.RetentionMs = sharedRetention(w)
+	// A balanced placement is not random, and nor is one in which every replica is assigned already.
 	if s.template.Balanced {
 		r.Placement, r.Seeds = "balanced", 1
 	} else if !slices.ContainsFunc(w.sizes.Topics, func(t usage.Topic) bool { return t.Assignment == nil }) {
@@ -61,7 +63,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	if err := s.addCases(r, a); err != nil {
 		return nil, err
 	}
-	ofInput := len(r.Warnings) // the others depend on the solved value
+	ofInput := len(r.Warnings) // the later warnings depend on the solved value
 	s.addTopics(r, a)
 	s.addComparison(r, a)
 	s.addAssumptions(r, a)
@@ -84,7 +86,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		s.explainMisfit(r, a)
 		r.Fixes = s.testedFixes(r, a)
 	}
-	if !r.Fits {
+	if !r.Fits { // the disks are too small, or the service has rejected the answer
 		r.Headline = "No solution"
 		r.Sentence = format.Sentence(r.Problems[0].Text)
 		r.misfit = s.nothingFits(r, a)
@@ -102,9 +104,12 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	if err := s.judgeLimits(r, a); err != nil {
 		return nil, err
 	} else if r.limits != nil {
-		r.Warnings = r.Warnings[:ofInput]
+		r.Warnings = r.Warnings[:ofInput] // nobody asked for the solved value, so no warning may rest on it
 	}
-	r.hasNoFigure = !r.Fits && s.target != Disk && (!a.fits || r.Problems[0].Key != "service")
+	// A disk size exists even if it cannot be bought, and so does an answer that only the service rejects.
+	if !r.Fits && s.target != Disk {
+		r.hasNoFigure = !a.fits || r.Problems[0].Key != "service"
+	}
 	r.Notes = append(r.Notes,
 		"Throughput is the average rate from producers, after compression and before replication.",
 		brief.OnlyDiskSized)
@@ -112,6 +117,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		s.addWrites(r, a)
 	}
 	r.noDisks = !s.service.PerBroker()
+	// These are calculated only if the caller asks for them.
 	r.Draft = func() brief.Draft { return s.draft(r, a) }
 	r.Plan = func() *Plan { return s.plan(r, a) }
 	if r.StorageBytes != nil {
@@ -156,7 +162,8 @@ func sharedRetention(w *workload) (shared *calc.Millis) {
 
 // addTopics adds each topic's size and, for a solved retention, its settings.
 func (s *solver) addTopics(r *Solution, a *attempt) {
-	w, next := a.workload, 0
+	w := a.workload
+	next := 0 // index in w.Topics, where a described topic with a Count has that many entries
 	for i, described := range a.topics.Topics {
 		varied := a.fits && slices.Contains(s.varied, i)
 		for _, t := range w.Topics[next : next+max(described.Count, 1)] {
@@ -164,8 +171,8 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 			hottest := &w.Profiles[t.Profiles[0]]
 			for _, k := range t.Profiles {
 				p := &w.Profiles[k]
-				row.Bytes = row.Bytes + p.Peak*calc.Bytes(t.Replication)
-				row.RemoteBytes = row.RemoteBytes + p.Remote
+				row.Bytes += p.Peak * calc.Bytes(t.Replication)
+				row.RemoteBytes += p.Remote // remote storage has one copy
 				if p.Rate > hottest.Rate {
 					hottest = p
 				}
@@ -177,10 +184,11 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 				row.Config = retentionConfig(r, hottest.Scenario)
 			}
 			r.Topics = append(r.Topics, row)
-			r.RemoteBytes = r.RemoteBytes + row.RemoteBytes
+			r.RemoteBytes += row.RemoteBytes
 		}
 		next += max(described.Count, 1)
 	}
+	// A size limit is suggested as a guard beside the solved time, but only if it would keep the disks from filling up.
 	if r.RetentionBytes != nil && a.retention != calc.Unlimited && !s.guardsProtect(r, a) {
 		r.RetentionBytes = nil
 		for _, t := range r.Topics {
@@ -223,6 +231,7 @@ func retentionConfig(r *Solution, hottest calc.Scenario) map[string]int64 {
 	return map[string]int64{"retention.ms": int64(ms), "retention.bytes": int64(guard)}
 }
 
+// addAssumptions adds what the answer rests on and nobody specified, and the warnings about topics that keep growing.
 func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	w := a.workload
 	r.Assumed = append(r.Assumed, cluster.MergeAssumptions(cluster.CountAssumptions(a.topics), w.Assumed)...)
@@ -230,21 +239,26 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 		r.Assumed = slices.DeleteFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "topic.produce" && a.Value == "" })
 	}
 	for _, d := range s.assumed {
-		solved := s.target == Retention && d.Key == "retention.ms" || s.target == SizeLimit && d.Key == "retention.bytes"
+		// The default of the setting that is solved for is not used.
+		solvedTime := s.target == Retention && d.Key == "retention.ms"
+		solvedSize := s.target == SizeLimit && d.Key == "retention.bytes"
+		solved := solvedTime || solvedSize
 		if !solved && !slices.ContainsFunc(r.Assumed, func(o calc.Assumption) bool { return o.Key == d.Key }) {
 			r.Assumed = append(r.Assumed, d)
 		}
 	}
-	if w.Preallocated/calc.Bytes(a.brokers) >= a.disk/1000 {
+	if w.Preallocated/calc.Bytes(a.brokers) >= a.disk/1000 { // less than 0.1 % of the disk is not worth a mention
 		r.Assumed = append(r.Assumed, cluster.SparseFiles)
 	}
 	if slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return uploadsFallBehind(p, 1) }) {
 		r.Warnings = append(r.Warnings, "uploads to remote storage fall behind, so the disks keep filling; add partitions or raise remote.upload.rate")
 	}
 	if s.topics.Horizon > 0 && !cluster.HorizonAssumed(s.topics) && a.topics.Horizon > s.topics.Horizon {
+		// The search has extended the user's horizon; see [retentionSearch.try].
 		r.Warnings = append(r.Warnings, fmt.Sprintf("horizon=%s ends before any data expires, so the simulation, with any growth, continues until %s",
 			s.topics.Horizon.Text(), format.Duration(a.topics.Horizon)))
 	}
+	// An answer for topics that still grow depends on the horizon. A Horizon of 0 means that none was specified.
 	switch {
 	case a.topics.Horizon == 0 && hasGrowth(w):
 		r.Assumed = append(r.Assumed, calc.Assumption{Key: "horizon", Value: w.Horizon.Text(),
@@ -302,9 +316,9 @@ func chartOf(a *attempt) Chart {
 	}
 	points := len(o.Series)
 	if !hasGrowth(w) {
-		points = min(points, max(fewestPoints, int(3*w.settled()/w.Span)+1))
+		points = min(points, max(fewestPoints, int(3*w.settled()/w.Span)+1)) // three times as long as the topics take to settle
 	}
-	group := (points + mostPoints - 1) / mostPoints
+	group := (points + mostPoints - 1) / mostPoints // points of the series per point of the chart, which shows their maximum
 	chart := Chart{Span: w.Span * calc.Millis(group)}
 	failure := failureTime(w) / chart.Span * chart.Span
 	if o.kind != Normal {
@@ -314,7 +328,7 @@ func chartOf(a *attempt) Chart {
 		to := min(from+group, points)
 		normal, usage := scaled(o.Before[from:to]), scaled(o.Series[from:to])
 		if calc.Millis(from)*w.Span < failure {
-			usage = normal
+			usage = normal // the failure has not happened yet
 		}
 		chart.Normal = append(chart.Normal, normal)
 		chart.Bytes = append(chart.Bytes, usage)

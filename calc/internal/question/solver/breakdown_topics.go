@@ -38,30 +38,31 @@ type replicaLoad struct {
 	record     fit.Record
 }
 
+// loadOf returns the user's own figures for a replica, and chooses the one that explains its size.
 func loadOf(p *cluster.Profile, horizon calc.Millis) replicaLoad {
 	in, log := p.Scenario.Input(), p.Scenario.Log()
 	l := replicaLoad{Profile: p, record: fit.RecordOf(in), kept: horizon, limit: calc.Unlimited}
 	if ms, size := log.LocalRetention(); limit.Expires(log) {
 		l.kept, l.limit = ms, size
-	} else if log.Delete {
+	} else if log.Delete { // there is no retention time, but there may be a size limit
 		l.limit = size
 	}
 	l.rate, _ = calc.ParseRate(in.Get("produce")) // the scenario is valid
 	if in.IsSet("produce.series") {
-		l.rate = calc.RateOf(calc.Bytes(p.Rate), calc.Second)
+		l.rate = calc.RateOf(calc.Bytes(p.Rate), calc.Second) // a series counts with its average
 	}
 	l.addDailyPeak()
 
 	idle := l.rate.Zero() && !l.varies()
 	atLimit, _ := limit.OfReplica(log)
 	switch k, _ := p.Scenario.Compaction(); {
-	case idle && l.limit >= 0 && p.Peak == atLimit:
+	case idle && l.limit >= 0 && p.Peak == atLimit: // without a throughput, it counts at its limit
 		l.basis = bySizeLimit
 	case idle:
 		l.basis = byMeasuredSize
-	case log.Compact && 0 < k.LiveBytes && k.LiveBytes <= p.Peak:
+	case log.Compact && 0 < k.LiveBytes && k.LiveBytes <= p.Peak: // the log grows to at least one record per key
 		l.basis = byKeys
-	case l.limit >= 0 && l.limit < l.stored(l.rate, l.kept) && l.limit <= p.Peak:
+	case l.limit >= 0 && l.limit < l.stored(l.rate, l.kept) && l.limit <= p.Peak: // the limit deletes before the time does
 		l.basis = bySizeLimit
 	}
 	return l
@@ -129,14 +130,15 @@ func (l *replicaLoad) withinRetention(written func(calc.Rate, calc.Millis) calc.
 	return written(offPeak, l.kept-atPeak) + written(l.peak, atPeak)
 }
 
-// divide returns the product that the sum starts from, and passes the rest of the replica's peak to add.
+// divide returns the product that the sum starts from, such as throughput × retention. It passes the rest of the replica's peak
+// to add, by kind of term.
 func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (product calc.Bytes) {
-	data := l.Peak
-	if l.Rate > 0 || l.varies() {
+	data := l.Peak                // the part in .log files
+	if l.Rate > 0 || l.varies() { // otherwise the peak is a measured size or a limit, which is not divided
 		data = batchesOf(l.Profile)
 	}
 	add("indexes", l.Peak-data)
-	var retained calc.Bytes
+	var retained calc.Bytes // what the settings ask Kafka to keep
 	switch from {
 	case byMeasuredSize:
 		return data
@@ -151,6 +153,7 @@ func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (p
 		product = l.payload(l.rate, l.kept)
 		retained = l.divideWrites(data, add)
 	}
+	// What is stored beyond that, or less than that, gets the name of its cause.
 	switch log, rest := l.Scenario.Log(), data-retained; {
 	case log.Compact:
 		add("compaction", rest)

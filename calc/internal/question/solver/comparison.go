@@ -61,15 +61,17 @@ func (s *solver) causes(a *attempt) (thumb calc.Bytes, byKind map[string]calc.By
 // batchesOf returns the part of a replica's peak that is in its .log files.
 func batchesOf(p *cluster.Profile) calc.Bytes { return min(p.AtPeak.Log+p.AtPeak.AwaitingLog, p.Peak) }
 
-// addComparison compares the limiting case with throughput × retention × replicas. Only the JSON has it.
+// addComparison compares the limiting case with throughput × retention × replicas, per broker. It lists the three largest
+// reasons for the difference, and a remainder with which they add up. Only the JSON has it.
 func (s *solver) addComparison(r *Solution, a *attempt) {
+	const mostDifferences = 3
 	n := calc.Bytes(a.brokers)
 	thumb, byKind := s.causes(a)
 	r.RuleOfThumbBytes = thumb
 	for kind := range byKind {
 		byKind[kind] /= n
 	}
-	limiting := r.FullestBrokerBytes
+	limiting := r.FullestBrokerBytes // unless a failure limits the answer
 	for _, failure := range r.Failures {
 		if failure.Limiting {
 			limiting = *failure.Bytes
@@ -79,20 +81,21 @@ func (s *solver) addComparison(r *Solution, a *attempt) {
 	byKind["failure"] = max(0, limiting-r.FullestBrokerBytes)
 	byKind["placement"] = r.FullestBrokerBytes - r.ClusterBytes/n - byKind["not_in_replicas"]
 
+	negligible := c.SimulatedBytes / 10_000
 	var all []Term
 	for _, t := range terms {
 		t.Bytes = byKind[t.Kind]
-		if magnitude(t.Bytes) > c.SimulatedBytes/10_000 {
+		if magnitude(t.Bytes) > negligible {
 			all = append(all, t)
 		}
 	}
 	slices.SortStableFunc(all, func(x, y Term) int { return cmp.Compare(magnitude(y.Bytes), magnitude(x.Bytes)) })
 	rest := c.SimulatedBytes - c.BrokerBytes
-	for _, t := range all[:min(len(all), 3)] {
+	for _, t := range all[:min(len(all), mostDifferences)] {
 		c.Differences = append(c.Differences, t)
-		rest = rest - t.Bytes
+		rest -= t.Bytes
 	}
-	if len(all) > 0 && magnitude(rest) <= c.SimulatedBytes/10_000 {
+	if len(all) > 0 && magnitude(rest) <= negligible {
 		c.Differences[0].Bytes += rest // rounding
 	} else if rest != 0 {
 		c.Differences = append(c.Differences, Term{"other", "Other", "Smaller effects, and peaks that do not coincide.", rest})

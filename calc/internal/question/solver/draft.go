@@ -20,14 +20,16 @@ import (
 // heavyWrites is a throughput per broker at which its network or its volumes may limit it before the disk space does.
 const heavyWrites calc.ByteRate = 50_000_000
 
-// draft returns the verdict of a solution.
+// draft returns the verdict of a solution: the entries from which the first screen is ranked. The entry own is the answer
+// itself, with its conditions, fixes and next steps. The others are warnings and notes.
 func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if r.both.isOnlyBalanced() && !s.template.Balanced {
+		// Kafka's own placement needs far more brokers, so the verdict is that for the balanced count.
 		if d, err := s.balancedDraft(r, a); err == nil { // otherwise the question was canceled
 			return d
 		}
 	}
-	leading := a
+	leading := a // the attempt whose figure is first in the headline
 	if r.Fits && s.leadsWithOther(r.both) {
 		leading = r.both.balanced
 	}
@@ -41,9 +43,9 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		d.Question += ". " + "The other topics keep their retention."
 	}
 	if s.target != Disk {
-		d.Ignores = 0
+		d.Ignores = 0 // only an answer that is a disk size does not need the capacity of today's disks
 	}
-	if r.limits != nil {
+	if r.limits != nil { // the verdict is on the given size limits, not on the solved value
 		s.addLimits(&d, r)
 		return d
 	}
@@ -56,39 +58,46 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if r.segments.Causes != nil {
 		d.Add(r.segments)
 	}
+
+	// More partitions are an alternative to balancing, so a user who has chosen to balance needs them only if nothing fits.
+	choseBalanced := s.template.Balanced && !s.leadsUnchosen
 	var morePartitions []brief.Fix
-	if offer := r.MorePartitions; offer != nil && (!s.template.Balanced || s.leadsUnchosen || !r.Fits) {
+	if offer := r.MorePartitions; offer != nil && (!choseBalanced || !r.Fits) {
 		morePartitions = []brief.Fix{offer.fix}
-		if offer.fix.Short != "" {
+		if offer.fix.Short != "" { // the first screen does not list the topics
 			d.Next[0].For = "those topics, other cases and findings"
 		}
 	}
+
 	own := brief.Entry{Rank: brief.Answer}
 	if !r.Fits {
 		own.Status = brief.Fails
 		own.Headline.Fact = r.misfit
 		own.Causes = []brief.Part{brief.Text(format.Sentence(r.Problems[0].Text))}
 		fixes, position := s.misfitFixes(r), 0
-		if s.balancingHelps(r) { // that is simpler
+		if s.balancingHelps(r) { // the first fix is then to balance, which is simpler than more partitions
 			position = min(1, len(fixes))
 		}
 		own.Fixes = slices.Concat(fixes[:position], morePartitions, fixes[position:])
 		d.Add(own)
 		return d
 	}
+
 	if isEstimated := cluster.Observed(s.scenario.Inventory) != nil && s.scenario.Given("record.keys") == nil; !isEstimated {
 		d.Add(brief.Entry{Rank: brief.Warning, Says: keysInAll(s.sum(r, a))})
 	}
 	d.Add(s.faults(r, a)...)
 	own.Headline = r.finding()
 	d.Gist = r.gist
-	if s.balancingHelps(r) && (!s.template.Balanced || s.leadsUnchosen) && !a.costly {
+
+	// How the answer depends on balancing.
+	if s.balancingHelps(r) && !choseBalanced && !a.costly {
 		own.Fixes = []brief.Fix{s.balancingFix(r.both.balanced)}
 	}
 	own.Fixes = append(own.Fixes, morePartitions...)
-	if s.template.Balanced && !s.leadsUnchosen {
+	if choseBalanced {
 		command := "partsize export --format kafka-topics" //text:no
-		if !slices.Contains(s.running, false) {
+		if !slices.Contains(s.running, false) {            // all topics exist, so they are moved and not created
 			command = "partsize export --format reassignment" //text:no
 		}
 		own.Next = append(own.Next, brief.Step{Type: command, For: "the commands that balance"})
@@ -102,8 +111,11 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	} else if !s.reassigns && s.template.Balanced && !r.showsBoth() {
 		own.Headline.Fact = brief.IfBalanced{Balanced: own.Headline.Fact}
 	}
-	if s.target == Throughput && s.question.For == "" && s.unknownRates.Others && a.traffic < factorOne {
-		// Nobody has asked for a throughput, so the measured one is judged.
+
+	// What limits the answer, and what it would delete.
+	solvedUnasked := s.target == Throughput && s.question.For == ""
+	if solvedUnasked && s.unknownRates.Others && a.traffic < factorOne {
+		// Nobody has asked for a throughput, so the measured one is judged. A factor below 1 means that it is too high.
 		peak := calc.Bytes(intmath.MulDiv(int64(a.limiting.Scaled), factorOne, a.traffic))
 		own.Status = d.Limit.Status(peak, a.disk)
 		own.Alerts = []brief.Part{brief.TooSmallToday{}}
@@ -130,11 +142,14 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	} else {
 		own.Says = brief.Text(r.order)
 	}
+
+	// The next step sets the solved configs, if they are those of one topic.
 	solved := slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })
-	if solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "") && a.retention != calc.Unlimited && r.Paused == nil {
+	ofOneTopic := solved >= 0 && (len(r.Topics) == 1 || s.question.Topic != "")
+	if ofOneTopic && a.retention != calc.Unlimited && r.Paused == nil {
 		purpose := brief.SetOnTopic{Deletes: losses != nil, MayDelete: s.mayLose(a)}
 		step := brief.Step{Type: s.settingsOf(r.Topics[solved].Config), For: purpose.Phrase(d.Words()).String()}
-		if leading != a {
+		if leading != a { // the configs are for the second figure of the headline
 			step.For = fmt.Sprintf("without balancing, %s", step.For)
 		}
 		own.Next = append(own.Next, step)
@@ -142,10 +157,12 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if s.target == Retention && len(s.varied) > 1 {
 		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
 	}
+
+	// What the headline says beside the value.
 	if r.noDisks && r.StorageBytes == nil {
 		own.Headline.Fact = brief.NoStorageSold{Service: s.service.Offer.Name, Fact: own.Headline.Fact}
 	}
-	if r.Cost != nil && r.showsBoth() {
+	if r.Cost != nil && r.showsBoth() { // the cost is that of only one of the two figures
 		d.Say(brief.Note, fmt.Sprintf("With %s, the storage costs %s per month in total.", s.figure(a), format.Money(r.cents)))
 	} else if r.Cost != nil {
 		own.Headline.Fact = brief.Priced{Fact: own.Headline.Fact, Cents: r.cents}
@@ -153,10 +170,12 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if growing && cluster.HorizonAssumed(a.topics) { // a scan may stop there, but a disk is bought for longer
 		own.Despite = []brief.Open{{Gap: fit.HorizonGap}}
 	}
-	if load := a.load(); s.target == Brokers && !r.showsBoth() && (load.Grown || load.Rate >= heavyWrites) {
+	load := a.load()
+	writesMayLimit := load.Grown || load.Rate >= heavyWrites
+	if s.target == Brokers && !r.showsBoth() && writesMayLimit {
 		own.Headline.Fact = brief.Finding{Fact: own.Headline.Fact, Only: []brief.Part{brief.Writes(load)}}
 	}
-	if s.onlyLoad {
+	if s.onlyLoad { // the broker count is assumed, so the total comes first
 		own.Headline.Fact = brief.InTotal{Data: r.ClusterBytes, Brokers: a.brokers, Fact: own.Headline.Fact}
 	}
 	own.Holds = own.Headline
@@ -192,8 +211,11 @@ func (s *solver) balancingFix(balanced *attempt) brief.Fix {
 // addTodaysDisks says when the disks that a running cluster has now are full, beside the size that it needs.
 func (s *solver) addTodaysDisks(d *brief.Draft, a *attempt) {
 	w := a.workload.sizes
-	if s.target != Disk || s.disk == 0 || len(s.template.Brokers) != a.brokers || !slices.ContainsFunc(w.Topics, isAssigned) {
+	if s.target != Disk || s.disk == 0 {
 		return
+	}
+	if len(s.template.Brokers) != a.brokers || !slices.ContainsFunc(w.Topics, isAssigned) {
+		return // the answer is not for the replicas as they are placed today
 	}
 	at, err := usage.Evaluate(w, usage.NewPlacement(s.template, w.Topics)).FullAt()
 	if err == nil && at != calc.Never {
@@ -235,7 +257,8 @@ func (s *solver) decidingAssumptions(r *Solution, c *clusterSum) (settings []str
 		case "retention.ms":
 			decides = s.defaultRetention
 		case "partitions": // a topic that is created from its file gets num.partitions
-			decides = s.target == SizeLimit || a.Value != "1" && len(s.scenario.Files) > 0 || slices.ContainsFunc(c.topics, c.growsWithPartitions)
+			fromFile := a.Value != "1" && len(s.scenario.Files) > 0
+			decides = s.target == SizeLimit || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
 		case "record.value", "topic.peak.hours":
 			decides = true
 		}
@@ -333,7 +356,8 @@ func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 	}
 }
 
-// addLostBroker says whether the answer has room for the replicas of a lost broker.
+// addLostBroker says whether the answer has room for the replicas of a lost broker. It offers the opposite choice of survive as
+// a next step, with its disk size if that is what is solved for.
 func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a *attempt) {
 	if a.limiting.kind != Normal {
 		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(failures[a.limiting.kind]))
@@ -342,18 +366,21 @@ func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a 
 			own.Next = append(own.Next, brief.Step{Type: "survive=none", For: fmt.Sprintf("%s, without that room", without)})
 		}
 	}
-	if s.survive != Normal || a.brokers < 2 || s.question.AnswerOnly || r.showsBoth() {
+	if s.survive != Normal || a.brokers < 2 {
+		return // the room is included already, or no broker would remain
+	}
+	if s.question.AnswerOnly || r.showsBoth() {
 		return
 	}
 	e := s.evaluate(a)
 	lost, err := e.Worst(usage.LogDir, usage.BrokerLost)
 	if err != nil || lost.Scaled <= s.limit(a) {
-		return
+		return // a lost broker's replicas fit anyway
 	}
 	step := brief.Step{Type: "survive=broker", For: "leave room for a lost broker's data"}
-	if s.ordersVolumes() && d.Gaps == nil {
+	if s.ordersVolumes() && d.Gaps == nil { // with a missing throughput, a second figure would be as uncertain as the first
 		disk := s.smallestDisk(a, e.WithMargin(lost.Fullest))
-		if cluster.AssumedCounts(s.topics) > 0 { // they change with survive
+		if cluster.AssumedCounts(s.topics) > 0 { // assumed partition counts change with survive, so solve again
 			if other, _ := s.improvement(a, "survive", "broker"); other != nil {
 				disk = other.disk
 			}
@@ -367,7 +394,9 @@ func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a 
 func keysInAll(c *clusterSum) brief.Part {
 	for _, t := range c.topics {
 		s := &c.first(t).Scenario
-		if k, _ := s.Compaction(); t.basis == byKeys && c.growsWithPartitions(t) && len(t.Profiles) > 1 && k.LiveBytes > s.Log().SegmentBytes {
+		k, _ := s.Compaction()
+		keysArePerPartition := t.basis == byKeys && c.growsWithPartitions(t)
+		if keysArePerPartition && len(t.Profiles) > 1 && k.LiveBytes > s.Log().SegmentBytes {
 			return brief.KeysInAll{Topic: cluster.TopicList([]string{t.Name}), Keys: intmath.Mul(k.Keys, int64(len(t.Profiles)))}
 		}
 	}

@@ -71,17 +71,20 @@ func (s *solver) warn(format string, args ...any) {
 	s.warnings = append(s.warnings, fmt.Sprintf(format, args...))
 }
 
-// newSolver validates a question. The solver is never nil, so that its warnings can be shown.
+// newSolver validates a question, chooses what to solve for, and fills in the defaults. The solver is never nil, so that its
+// warnings can be shown.
 func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) {
 	in = in.Solving()
 	s := &solver{scenario: in, question: q, target: q.For, progress: p}
-	var open []string
+	var open []string // the key that is solved for
 	if q.For == Disk || q.For == Brokers {
 		open = []string{string(q.For)}
 	}
 	c, err := in.Cluster(open...)
+	// Without a topic, the brokers' defaults or a cleanup.policy describe a new one, and a size limit needs one.
 	describesTopic := slices.ContainsFunc(in.Settings, func(p calc.Pair) bool { return p.Key == "cleanup.policy" })
-	if err == nil && len(c.Topics) == 0 && (len(c.Settings) > 0 || describesTopic || q.For == SizeLimit) { // the brokers' defaults describe a new topic
+	lacksTopic := err == nil && len(c.Topics) == 0
+	if lacksTopic && (len(c.Settings) > 0 || describesTopic || q.For == SizeLimit) {
 		s.scenario = in.Edited(func(in *scenario.Input) { in.Topics = []string{new(calc.Input).Get("topic.name")} })
 		c, err = s.scenario.Cluster(open...)
 	}
@@ -102,13 +105,17 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	if err := errors.Join(errs...); err != nil {
 		return s, err
 	}
+
+	// If the files name a managed service, the question is asked again as one about that service.
 	if in.ServiceID == "" && in.Document == nil && suitsServiceOfFiles(c, q) {
 		return newSolver(in.Edited(func(in *scenario.Input) { in.ServiceID = c.Service.Offer.ID }), q, p)
 	}
 	// Any other service of the files gives its defaults, and no limits unless the files set them, as for Strimzi's quotas.
 	s.service = c.Service
-	if in.ServiceID == "" && (c.Service.Offer == nil || !c.Service.Offer.Fills || len(c.Service.Options) == 0) {
-		s.service.Offer, s.service.Limits = nil, provider.Limits{Zones: c.Service.Limits.Zones}
+	filesSetLimits := c.Service.Offer != nil && c.Service.Offer.Fills && len(c.Service.Options) > 0
+	if in.ServiceID == "" && !filesSetLimits {
+		s.service.Offer = nil
+		s.service.Limits = provider.Limits{Zones: c.Service.Limits.Zones}
 	}
 	s.assumed = c.Service.Assumptions()
 	if err := checkLocalStorage(&s.service, s.topics); err != nil {
@@ -120,20 +127,21 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 		s.running = append(s.running, cluster.IsRunning(t) || len(in.Today(t.Name).Overrides) > 0)
 	}
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
+
 	if s.target == "" && s.disk == 0 && s.service.Limits.Scope == provider.ReservedStorage {
-		s.target = Disk
+		s.target = Disk // such a service sells only storage
 	}
 	if s.ordersReservation() && len(s.topics.Topics) == 0 {
 		return s, scenario.InputError("partitions", "no topic is specified; set partitions and retention.bytes, or pass a file with topics")
 	}
-	target := s.chooseTarget(c.Typed)
-	if target == nil && s.ordersReservation() {
-		s.omitUnreserved()
-	} else if target != nil || s.checkThroughput() != nil {
+	targetErr := s.chooseTarget(c.Typed)
+	if targetErr == nil && s.ordersReservation() {
+		s.omitUnreserved() // a reservation needs no throughput
+	} else if targetErr != nil || s.checkThroughput() != nil {
 		if s.target == Brokers && s.checkService() != nil { // no further input would help
 			return s, s.checkService()
 		}
-		return s, errors.Join(s.checkThroughput(), target)
+		return s, errors.Join(s.checkThroughput(), targetErr)
 	}
 	s.applyDefaults()
 	s.simplifyTopics(c.Typed)
@@ -148,7 +156,11 @@ func suitsServiceOfFiles(c *scenario.Cluster, q Question) bool {
 		return false
 	}
 	describesBrokers := slices.ContainsFunc(c.Typed, func(p calc.Pair) bool { return p.Key == string(Brokers) || p.Key == string(Disk) })
-	return c.Service.PerBroker() || c.Service.Limits.Scope != provider.NoStorage && !describesBrokers && (q.For == "" || q.For == Disk)
+	if c.Service.PerBroker() {
+		return true
+	}
+	asksForStorage := !describesBrokers && (q.For == "" || q.For == Disk)
+	return c.Service.Limits.Scope != provider.NoStorage && asksForStorage
 }
 
 // typedValue returns the value of one of the user's settings.
@@ -167,7 +179,7 @@ func (s *solver) takeBrokers(typed []calc.Pair) {
 	s.choosesPlacement = cluster.ChoosesPlacement(d)
 	if len(d.Brokers) == 0 {
 		s.template.Brokers = usage.DefaultSite().Brokers
-	} else if !d.BrokersAssumed() {
+	} else if !d.BrokersAssumed() { // an assumed count is left open
 		s.brokers = len(d.Brokers)
 	}
 	if cluster.HasRacks(d) {
@@ -176,14 +188,17 @@ func (s *solver) takeBrokers(typed []calc.Pair) {
 	s.disk = s.template.Disk()
 	s.units = cluster.UnitChoice(d).For(s.disk, format.Decimal)
 	if text, given := typedValue(typed, "disk"); given {
-		if size, err := calc.ParseBytes(text); err == nil && 0 < s.disk && s.disk < size { // without the remainder of its division
+		// The typed size was divided among the log directories, which drops a remainder. Restore it.
+		if size, err := calc.ParseBytes(text); err == nil && 0 < s.disk && s.disk < size {
 			s.disk = size
 		}
 	} else if s.disk == 0 && s.service.Limits.DiskStep > 0 {
 		s.units = format.UnitsOf(s.service.Limits.DiskStep, format.Decimal) // as the service sells it
 	}
+	// The solver chooses the broker count, the partition counts and any missing racks itself, and lists its own assumptions.
 	for _, a := range cluster.Assumed(d) {
-		if a.Key != "brokers" && !cluster.IsCountAssumption(a) && (a.Key != "racks" || s.racks > 0) {
+		choosesItself := a.Key == "brokers" || cluster.IsCountAssumption(a)
+		if !choosesItself && (a.Key != "racks" || s.racks > 0) {
 			s.assumed = append(s.assumed, a)
 		}
 	}
@@ -202,7 +217,11 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 		steps = kept
 		s.warn("steps that change the retention are not used, because it is solved for")
 	}
-	existing, used := cluster.Existing(d), map[int32]bool{}
+
+	// Today's assignment stays if the brokers are the same. A typed count with brokers that have no replicas asks for the
+	// replicas to be spread, unless the plan keeps them in place or balances them from there.
+	existing := cluster.Existing(d)
+	used := map[int32]bool{} // the brokers that have replicas today
 	for _, t := range existing {
 		for _, id := range slices.Concat(t.Assignment...) {
 			used[id] = true
@@ -210,7 +229,8 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 	}
 	_, counted := typedValue(typed, "brokers")
 	staysOnMore := s.scenario.KeepsReplicas() || s.template.Balanced
-	keep := s.target != Brokers && len(d.Brokers) == s.brokers && (!counted || len(used) == s.brokers || staysOnMore)
+	sameBrokers := s.target != Brokers && len(d.Brokers) == s.brokers
+	keep := sameBrokers && (!counted || len(used) == s.brokers || staysOnMore)
 	dropped := false
 	for i := range d.Topics {
 		if t := &d.Topics[i]; !keep || existing[t.Name].Assignment == nil {
@@ -220,14 +240,17 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 	if dropped {
 		s.warn("the current replica assignment is not used; the replicas are placed as for new topics")
 	}
-	d.Brokers, d.Changes = nil, steps
-	s.reassigns = dropped || s.target == Brokers && cluster.Sizes(d) != nil
-	if s.target == SizeLimit || s.target == Throughput && !s.unknownRates.Others {
+
+	d.Brokers = nil
+	d.Changes = steps
+	s.reassigns = dropped || (s.target == Brokers && cluster.Sizes(d) != nil)
+	if s.target == SizeLimit || (s.target == Throughput && !s.unknownRates.Others) {
+		// The load is what is solved for, so the assumed partition counts must not wait for one.
 		cluster.AwaitLoad(d)
 	}
 	brokers := s.brokers
 	if s.target == Brokers {
-		brokers = s.fewestBrokers()
+		brokers = s.fewestBrokers() // the search starts there
 	}
 	s.topics = cluster.OnBrokers(d, s.template.Resized(min(brokers, maxBrokers)))
 }
@@ -239,8 +262,13 @@ func (s *solver) setsSolved(c cluster.Change) bool {
 		return false
 	}
 	return slices.ContainsFunc(set.Settings, func(p calc.Pair) bool {
-		return s.target == SizeLimit && strings.HasSuffix(p.Key, "retention.bytes") ||
-			s.target == Retention && strings.HasSuffix(p.Key, "retention.ms") && p.Key != "delete.retention.ms"
+		switch s.target {
+		case SizeLimit:
+			return strings.HasSuffix(p.Key, "retention.bytes")
+		case Retention:
+			return strings.HasSuffix(p.Key, "retention.ms") && p.Key != "delete.retention.ms"
+		}
+		return false
 	})
 }
 

@@ -33,6 +33,8 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	case Throughput:
 		s.summarizeThroughput(r, a)
 	}
+
+	// The sentence says how full the fullest disk gets, and in which case.
 	peak := s.size(a.limiting.Peak)
 	used := format.Share(a.limiting.Scaled, a.disk)
 	result := fmt.Sprintf("fullest broker peaks at %s, which is %s of its disk", peak, used)
@@ -54,10 +56,12 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 		r.Sentence = fmt.Sprintf("If a rack is lost and only its replicas are moved, the %s", result)
 	}
 	if r.StorageBytes != nil {
-		r.Sentence = ""
+		r.Sentence = "" // an instance has no fullest broker, and the order says what it uses
 	}
 	r.Sentence = strings.TrimSpace(r.order+" "+r.Sentence) + cluster.Premise(r.Assumed, len(r.Topics)) + "."
 	r.gist = r.Sentence
+
+	// The notes say what the figure includes, and what it assumes.
 	if s.target == Disk && a.limiting.kind != Normal && r.LogDirs == 1 {
 		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", s.sizeUp(s.smallestDisk(a, r.FullestDirBytes))))
 	}
@@ -65,7 +69,7 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	if s.ordersVolumes() {
 		r.Notes = append(r.Notes, "Disk sizes are usable space. With its defaults, ext4 keeps about 7 % of a volume for itself.")
 	}
-	if s.maxUsage() < s.usage {
+	if s.maxUsage() < s.usage { // the service's threshold is below the user's limit
 		r.Notes = append(r.Notes, fmt.Sprintf("The maximum disk usage is %s, because %s has a threshold there.", format.Percent(r.MaxUsagePermille), s.service.Offer.Name))
 	}
 	if slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool {
@@ -141,14 +145,16 @@ func remoteGrows(w *workload) bool {
 	})
 }
 
+// summarizeRetention sets the solved retention time as the value of the headline, and adds the notes on how to apply it.
 func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	config := r.Topics[slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })].Config
 	timeKey, sizeKey := "retention.ms", "retention.bytes"
 	r.value = brief.Solved{Sought: brief.Retention, Time: a.retention}
-	if _, local := config["local.retention.ms"]; local {
+	if _, local := config["local.retention.ms"]; local { // a tiered topic
 		timeKey, sizeKey = "local.retention.ms", "local.retention.bytes"
 		r.value.Sought = brief.LocalRetention
 	}
+	// [solver.withRetention] may have raised a default retention.ms to the local one, and the user must do the same.
 	for _, i := range s.varied {
 		if before := s.topics.TopicInput(&s.topics.Topics[i]); retentionKey(before) == "local.retention.ms" &&
 			millisOf(a.topics.TopicInput(&a.topics.Topics[i]), "retention.ms") != millisOf(before, "retention.ms") {
@@ -156,6 +162,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 			break
 		}
 	}
+	// Say so if something else than the disk has ended the search.
 	switch a.retention {
 	case calc.Unlimited:
 		if kept := s.keptBySize(a); kept.Time != calc.Never {
@@ -174,6 +181,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 		r.value.Topics = cmp.Or(s.variedNames(), "every topic")
 		r.value.Chosen = textfmt.Clip(s.question.Topic, 60)
 	}
+	// The size limit is missing from the config if it would not keep the disks from filling up; see [solver.guardsProtect].
 	if _, guarded := config[sizeKey]; !guarded {
 		r.Notes = append(r.Notes, fmt.Sprintf("Set %s=%d. %s cannot protect the disk without deleting data earlier: "+
 			"every partition may grow to the limit that the hottest needs, plus a segment.", timeKey, a.retention, sizeKey))
@@ -191,7 +199,9 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 		for _, k := range t.Profiles {
 			p := &a.workload.Profiles[k]
 			if ms, size := p.Scenario.Log().LocalRetention(); size >= 0 && p.Rate > 0 {
-				if kept := keptAt(size, p.Rate); kept < shortest.Time && (ms < 0 || kept < ms && s.target == SizeLimit) {
+				kept := keptAt(size, p.Rate)
+				sizeDecides := ms < 0 || (kept < ms && s.target == SizeLimit)
+				if sizeDecides && kept < shortest.Time {
 					shortest = brief.Keeps{Time: kept, Topic: textfmt.Clip(t.Name, 60)}
 				}
 			}
