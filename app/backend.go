@@ -101,9 +101,9 @@ func (b *backend) Cancel(r view.Request) { b.client(r).Cancel(r.Key()) }
 
 // dialer starts a Web Worker or, if the browser allows none, a server in this program.
 func dialer(dispatch func(func())) worker.Dialer {
-	return func(receive func(string), crashed func()) func(string) {
+	return func(receive func(string), crashed func()) func(worker.Packet) {
 		reply := func(text string) { dispatch(func() { receive(text) }) }
-		outbox := make(chan string, 4) // a client has at most a request and a cancellation or two in transit
+		outbox := make(chan worker.Packet, 4) // a client has at most a request and a cancellation or two in transit
 		go func() {
 			send, ok := browser.StartWorker(reply, func() {
 				dispatch(func() {
@@ -115,12 +115,12 @@ func dialer(dispatch func(func())) worker.Dialer {
 				serve(outbox, reply, pageSlice)
 				return
 			}
-			for text := range outbox {
-				send(text)
+			for packet := range outbox {
+				send(packet.Text, packet.Files)
 			}
 		}()
-		return func(text string) {
-			outbox <- text
+		return func(packet worker.Packet) {
+			outbox <- packet
 			runtime.Gosched() // post it now, so that the worker computes while the page renders
 		}
 	}
@@ -128,11 +128,11 @@ func dialer(dispatch func(func())) worker.Dialer {
 
 // RunWorker runs the engine in a Web Worker. It never returns.
 func RunWorker() {
-	inbox := make(chan string, 4)
-	serve(inbox, browser.ConnectToPage(func(text string) { inbox <- text }), workerSlice)
+	inbox := make(chan worker.Packet, 4)
+	serve(inbox, browser.ConnectToPage(func(text string, files [][]byte) { inbox <- worker.Packet{Text: text, Files: files} }), workerSlice)
 }
 
-func serve(inbox <-chan string, send func(string), slice time.Duration) {
+func serve(inbox <-chan worker.Packet, send func(string), slice time.Duration) {
 	e := &engine.Engine{ReadAll: readAll}
 	worker.Serve(worker.Server{Handle: e.Handle, Inbox: inbox, Send: send, Yield: browser.Yield, Slice: slice, ReportAfter: progressDelay})
 }

@@ -161,8 +161,13 @@ func ReadFile(file app.Value) (data []byte, ok bool) {
 	if !ok {
 		return nil, false
 	}
+	return bytesOf(buffer), true
+}
+
+// bytesOf copies an ArrayBuffer.
+func bytesOf(buffer app.Value) []byte {
 	array := app.Window().Get("Uint8Array").New(buffer)
-	data = make([]byte, array.Length())
+	data := make([]byte, array.Length())
 	app.CopyBytesToGo(data, array)
-	return data, true
+	return data
 }

@@ -145,7 +145,10 @@ func (j *job) topicAndKey(text string) (topic, key string) {
 
 // gap replaces the setting that completes a gap with a button that leads to its field.
 func (j *job) gap(g answer.Gap) view.Gap {
-	v := view.Gap{Missing: calc.Printable(g.Missing), Command: g.Command, Advice: calc.Printable(g.Advice)}
+	v := view.Gap{Missing: calc.Printable(g.Missing), Command: g.Command, Advice: calc.Printable(g.Advice), Script: g.Script}
+	if g.Script {
+		v.Advice = "Add the output of collect.sh."
+	}
 	if field := g.Setting; field != "" {
 		name, key := j.topicAndKey(field)
 		if row := slices.IndexFunc(link.FurtherTopics(j.Options), func(t link.FurtherTopic) bool { return t.Name == name }); row >= 0 {

@@ -152,7 +152,7 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	}
 	v = view.Running{
 		Result: j.scanResult(s), Outputs: v.Outputs, HasForecast: s.HasForecast(), Old: s.IsOld(s.now), Horizon: s.Horizon, NotChecked: s.NotChecked,
-		NeedsCapacity: slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.Used != nil && d.Capacity == nil }),
+		NeedsCapacity: slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return lacksCapacity(&d) }),
 		Hardware:      s.disks(), Tried: s.tried(), Inputs: s.measured.settings, OnlyVolumes: s.onlyVolumes(),
 	}
 	if slices.ContainsFunc(v.Inputs, func(p view.Pair) bool { return p.Key == "disk" || strings.HasSuffix(p.Key, ":disk") }) {
@@ -231,9 +231,6 @@ func (s *scanned) repeatsLogDir() bool {
 func (s *scanned) addFindings(v *view.Running) {
 	const maxNames = 10
 	v.WayOut = s.wayOut()
-	if c := s.Cause; c != nil && c.Topic != nil && (c.ID == "unlimited-growth" || c.ID == "size-limits-exceed-disk") {
-		v.ToLimit = *c.Topic
-	}
 	first, others := s.FindingGroups()
 	for i, f := range first {
 		finding := view.RunningFinding{ID: f.ID, Title: f.Title, Cause: f.Cause, Evidence: f.Evidence, Next: forPage(f.Next), Commands: f.Commands,

@@ -12,26 +12,43 @@ import (
 	"github.com/partsize/partsize/calc/chart"
 )
 
-// selected returns the log directory with a name, or else the worst one that is online. It is nil if there is none.
+// lacksCapacity reports whether a log directory is online, and nothing shows how full it is.
+func lacksCapacity(d *answer.ScanLogDir) bool { return d.Used != nil && d.Capacity == nil }
+
+// selected returns the log directory with a name, or else the first of [scanned.measuredFirst] that is online. It is nil if there is none.
 func (s *scanned) selected(name string) (worst *answer.ScanLogDir) {
 	for i := range s.LogDirs {
 		if d := &s.LogDirs[i]; d.Used != nil && d.Name == name {
 			return d
-		} else if d.Used != nil && worst == nil {
+		} else if d.Used != nil && (worst == nil || lacksCapacity(worst) && !lacksCapacity(d)) {
 			worst = d
 		}
 	}
 	return worst
 }
 
+// measuredFirst returns the log directories, the worst first. Those of unknown capacity are last, because the headline is about the others.
+func (s *scanned) measuredFirst() []answer.ScanLogDir {
+	var known, unknown []answer.ScanLogDir
+	for _, d := range s.LogDirs {
+		if lacksCapacity(&d) {
+			unknown = append(unknown, d)
+		} else {
+			known = append(known, d)
+		}
+	}
+	return append(known, unknown...)
+}
+
+func (s *scanned) isAboveLimit(d *answer.ScanLogDir) bool {
+	return d.Capacity != nil && d.VolumeUsed != nil && *d.VolumeUsed > s.answer.UsageLimit(*d.Capacity)
+}
+
 // drawnDirs returns the worst log directories, the other disks of the worst broker, and the disks above the usage limit. The worst
 // broker is first, and a broker's disks are sorted by path. dirs has the worst first.
 func (s *scanned) drawnDirs(dirs []answer.ScanLogDir, worst int) (drawn []answer.ScanLogDir) {
-	const whole = 1000
-	limit := s.answer.UsageLimit(whole)
 	for i, d := range dirs {
-		isAboveLimit := d.Capacity != nil && d.VolumeUsed != nil && *d.VolumeUsed > *d.Capacity/whole*limit
-		if i < worst || (isAboveLimit || sameBroker(d, dirs[0])) && len(drawn) < 2*worst {
+		if i < worst || (s.isAboveLimit(&d) || sameBroker(d, dirs[0])) && len(drawn) < 2*worst {
 			drawn = append(drawn, d)
 		}
 	}
@@ -52,13 +69,13 @@ func sameBroker(a, b answer.ScanLogDir) bool {
 // addLogDirs keeps the measured order, so that a bar stays in place while its capacity is edited.
 func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 	folded := s.measured.foldedVolumes()
-	measured := slices.DeleteFunc(slices.Clone(s.measured.LogDirs), func(d answer.ScanLogDir) bool {
+	measured := slices.DeleteFunc(s.measured.measuredFirst(), func(d answer.ScanLogDir) bool {
 		return slices.ContainsFunc(folded, func(volume *answer.ScanLogDir) bool { return volume.Name == d.Name })
 	})
 	drawn := s.drawnDirs(measured, shown)
 	v.MoreDirs, v.Legend = len(measured)-len(drawn), s.legend(drawn)
 	if slices.ContainsFunc(drawn, func(d answer.ScanLogDir) bool { return s.perhapsOn(&d) > 0 }) {
-		v.Legend = append(v.Legend, view.LegendItem{Swatch: chart.Swatch("perhaps"), Label: "Not in replicas"})
+		v.Legend = append(v.Legend, view.LegendItem{Swatch: chart.Swatch("perhaps"), Label: "Possibly not in replicas"})
 	}
 	if assumed := s.assumedDisk(); assumed > 0 {
 		v.AssumedDisk = s.size(assumed)
@@ -81,6 +98,7 @@ func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 	}
 	if before := s.measured.selected(selected); before != nil {
 		d := s.selected(before.Name)
+		v.HasRoom = before.Verdict == "fits" && !s.isAboveLimit(before)
 		if v.Selected = d.Name; d.Series != nil {
 			v.Chart, v.ChartTable = s.overTime(d, before)
 		}
@@ -273,19 +291,27 @@ func (s *scanned) stackingOrder() (order []int) {
 	return order
 }
 
+const unlistedClass = "outside faint" //text:no
+
 // topicClass returns the fill of the topic with a rank by size. Three topics have a colour.
 func topicClass(rank int) string { return [...]string{"t0", "t1", "t2", "t5"}[min(rank, 3)] }
+
+// unexplained returns the part for space whose content the files do not show. It is the same on all disks, because they share a legend.
+func (s *scanned) unexplained() part {
+	if slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.Replicas > 0 || d.NotInReplicas != nil }) {
+		return part{label: "Not listed", class: unlistedClass}
+	}
+	return part{label: "Used", class: "outside"}
+}
 
 // parts returns what uses the volume of a log directory, from the bottom. The last ones are its shares.
 func (s *scanned) parts(d *answer.ScanLogDir) []part {
 	parts := []part{{label: "Not in replicas", class: "outside"}, {label: "Other log directories", class: "wait-many"}}
 	if d.Capacity != nil {
-		if parts[0].bytes = max(*cmp.Or(d.NotInReplicas, new(*d.VolumeUsed-*d.Used)), 0); d.NotInReplicas == nil {
-			parts[0].label = "Not listed"
+		if d.NotInReplicas == nil {
+			parts[0] = s.unexplained()
 		}
-		if d.NotInReplicas == nil && d.Replicas == 0 {
-			parts[0].label = "Used"
-		}
+		parts[0].bytes = max(*cmp.Or(d.NotInReplicas, new(*d.VolumeUsed-*d.Used)), 0)
 		parts[1].bytes = max(*d.VolumeUsed-parts[0].bytes-*d.Used, 0)
 	}
 	for _, k := range s.order {

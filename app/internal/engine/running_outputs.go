@@ -28,14 +28,30 @@ func (j *job) chosenBrokers() map[string]int32 {
 	return chosen
 }
 
+// withOneRowPerScript leaves out the parts of each output of collect.sh, such as that of kafka-topics.sh, unless they need attention.
+func withOneRowPerScript(all []inventory.Output) (rows []inventory.Output) {
+	var script inventory.Output
+	for _, o := range all {
+		isPart := o.File == script.File && script.FirstLine < o.FirstLine && o.LastLine <= script.LastLine
+		if o.Kind == view.ScriptName {
+			script = o
+		} else if isPart && !o.Withholds && !o.Remove {
+			continue
+		}
+		rows = append(rows, o)
+	}
+	return rows
+}
+
 // outputs converts the list of outputs. Their keys become names of fields, so they are encoded.
 func outputs(all []inventory.Output) (rows []view.Output) {
 	states := map[string]string{ //text:yes
 		inventory.OutputUnused: "not needed", inventory.OutputReplaced: "replaced", inventory.OutputSkipped: "not understood",
 	}
-	for _, o := range all {
+	for _, o := range withOneRowPerScript(all) {
 		row := view.Output{File: o.File, FirstLine: o.FirstLine, LastLine: o.LastLine, Kind: view.Clip(o.Kind), State: view.OutputState(o.State),
 			Remove: o.Remove, Key: hex.EncodeToString([]byte(o.Key)), Guessed: o.Guessed}
+		row.Incomplete = o.State == inventory.OutputRead && o.Withholds && !o.Remove
 		if o.Kind == view.SnapshotFormat {
 			row.Kind = "snapshot" //text:yes
 		}
@@ -49,10 +65,10 @@ func outputs(all []inventory.Output) (rows []view.Output) {
 		if o.Broker != nil && row.Candidates == nil {
 			facts[0] = fmt.Sprintf("broker %d", *o.Broker)
 		}
-		if o.Remove {
+		if o.Remove || row.Incomplete {
 			facts[1] = states[o.State]
 		}
-		if o.Remove || o.State == inventory.OutputSkipped {
+		if o.Remove || row.Incomplete || o.State == inventory.OutputSkipped {
 			row.Why = view.Sentence(calc.Printable(o.Detail))
 		}
 		if row.Detail = calc.Printable(strings.Join(slices.DeleteFunc(facts, func(fact string) bool { return fact == "" }), " · ")); row.Kind == "" {

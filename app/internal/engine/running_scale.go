@@ -34,7 +34,7 @@ func (s *scanned) assumedDisk() (smallest calc.Bytes) {
 		if d.Capacity != nil {
 			smallest = min(cmp.Or(smallest, *d.Capacity), *d.Capacity)
 		}
-		lacksOne = lacksOne || d.Capacity == nil && d.Used != nil
+		lacksOne = lacksOne || lacksCapacity(&d)
 	}
 	if !lacksOne {
 		return 0
@@ -49,12 +49,12 @@ func mayBeOn(d, volume *answer.ScanLogDir) bool {
 }
 
 // foldedVolumes returns the volumes of an unknown broker that are drawn within the bars of their candidates. If two of them
-// may be one disk, they are from several hosts, and each keeps its own bar.
+// may be one disk, they are from several hosts, and each keeps its own bar. So does a volume whose replicas are listed.
 func (s *scanned) foldedVolumes() (folded []*answer.ScanLogDir) {
 	taken := map[int]int{} // the volume, by log directory
 	for i := range s.LogDirs {
 		volume, fits := &s.LogDirs[i], false
-		for k := 0; k < len(s.LogDirs) && volume.Candidates != nil; k++ {
+		for k := 0; k < len(s.LogDirs) && volume.Candidates != nil && volume.Replicas == 0; k++ {
 			if !mayBeOn(&s.LogDirs[k], volume) {
 				continue
 			}

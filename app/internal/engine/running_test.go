@@ -100,7 +100,8 @@ func TestRunningExample(t *testing.T) {
 
 	v := scanned(p, view.RunningPanel)
 	assert.Equal(t, "At risk: /data/a on broker 2 fills up in 3 to 6 days, because a future timestamp blocks retention in topic audit", plain(v.Headline), "the example is never old")
-	assert.Contains(t, plain(v.Summary), "82 % full")
+	assert.Contains(t, plain(v.Summary), "dated up to 1600 days ahead")
+	assert.Contains(t, plain(v.Dirs[0].Used), "82 %")
 	assert.Equal(t, view.Error, v.Dirs[0].Level)
 	assert.Equal(t, "Full in 3 to 6 d", v.Dirs[0].When.Text)
 	assert.Equal(t, "6 × expected", v.Topics[1].Excess)
@@ -147,7 +148,7 @@ func TestRunningClusterWithoutCapacityOrThroughput(t *testing.T) {
 	}
 	assert.Contains(t, plain(scanned(p, view.RunningPanel).Headline), "fills up in 4 to 5 d", "140 GB are free, and ledger adds 30 GB per day")
 
-	assert.Contains(t, scanned(p, view.RunningPanel).Findings[0].Evidence, "grow by 90.7 GB per day")
+	assert.Contains(t, scanned(p, view.RunningPanel).Findings[0].Evidence, "grows by 90.7 GB per day")
 
 	p.whatIf("disk", "20000")
 	assert.Equal(t, "disk", scanned(p, view.RunningPanel).Problems[0].Field)

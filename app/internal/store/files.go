@@ -1,6 +1,8 @@
 package store
 
 import (
+	"bytes"
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
@@ -11,10 +13,11 @@ import (
 
 // joined returns some files after earlier ones, which the readers replace where they show the same. A file replaces an earlier one
 // of the same name, and a snapshot replaces all. Pasted text follows the earlier text.
+// Two outputs of collect.sh both stay, because kafka.txt may now be from another broker.
 func joined(earlier, files []view.File) (all []view.File, replaced []string) {
 	isWhole := slices.ContainsFunc(files, view.IsWholeCluster)
 	for _, old := range earlier {
-		if isWhole || old.Name != "" && indexOf(files, old.Name) >= 0 {
+		if isWhole || slices.ContainsFunc(files, func(f view.File) bool { return isNewVersion(f, old) }) {
 			replaced = append(replaced, view.FileName(old))
 		} else {
 			all = append(all, old)
@@ -24,10 +27,23 @@ func joined(earlier, files []view.File) (all []view.File, replaced []string) {
 		if f.Name == "" {
 			all = withPaste(all, f)
 		} else {
-			all = append(all, f)
+			all = withFile(all, f)
 		}
 	}
 	return all, replaced
+}
+
+func isNewVersion(f, old view.File) bool {
+	mayBeOtherBroker := view.IsCollected(f) && view.IsCollected(old) && !bytes.Equal(f.Data, old.Data)
+	return f.Name != "" && f.Name == old.Name && !mayBeOtherBroker
+}
+
+// withFile appends a file under a name that no other one has.
+func withFile(files []view.File, f view.File) []view.File {
+	for n, name := 2, f.Name; indexOf(files, f.Name) >= 0; n++ {
+		f.Name = fmt.Sprintf("%s (%d)", name, n)
+	}
+	return append(slices.Clip(files), f)
 }
 
 // PlanRunning is [Store.OpenPlan] for a plan that starts from the running cluster, and shares its files from then on.

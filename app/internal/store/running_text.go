@@ -74,19 +74,26 @@ var fieldNewlines = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 
 // withPaste appends a paste to the editable text, which then is the newest file. What cannot follow that text becomes a file.
 func withPaste(files []view.File, paste view.File) []view.File {
-	text := dataOf(files, "")
-	if len(text)+len(paste.Data) > view.MaxText || !view.IsTerminalText(paste) {
-		name := fmt.Sprintf("Paste, %s", humanize.Bytes(uint64(len(paste.Data))))
-		for paste.Name = name; indexOf(files, paste.Name) >= 0; {
-			paste.Name += " (newer)"
-		}
-		return append(slices.Clip(files), paste)
+	text, others := dataOf(files, ""), withData(files, "", nil)
+	switch {
+	case !view.IsTerminalText(paste):
+	case len(text)+len(paste.Data) <= view.MaxText:
+		return withData(others, "", appended(text, paste.Data))
+	case text != nil && !view.IsCollected(paste) && view.ListsSegments([]view.File{paste}):
+		// Only within one file does a prompt show that this ls -lR is from the host of an earlier du, and replaces it.
+		files, paste.Data = others, appended(text, paste.Data)
 	}
-	parts := []string{strings.Trim(fieldNewlines.Replace(string(paste.Data)), "\n") + "\n"}
+	paste.Name = fmt.Sprintf("Paste, %s", humanize.Bytes(uint64(len(paste.Data))))
+	return withFile(files, paste)
+}
+
+// appended returns a text, which may be nil, and a paste below it.
+func appended(text, paste []byte) []byte {
+	parts := []string{strings.Trim(fieldNewlines.Replace(string(paste)), "\n") + "\n"}
 	if text != nil {
 		parts = slices.Insert(parts, 0, strings.TrimRight(string(text), "\n"))
 	}
-	return withData(withData(files, "", nil), "", []byte(strings.Join(parts, "\n\n")))
+	return []byte(strings.Join(parts, "\n\n"))
 }
 
 // StepRunning is [Store.Undo] or [Store.Redo], unless that would leave the view of the running cluster.

@@ -60,7 +60,9 @@ func (p *Page) Advice(id string, b *view.Brief, stale bool, more ...any) any {
 	causes, others := b.Causes[:min(len(b.Causes), shownCauses)], b.Causes[min(len(b.Causes), shownCauses):]
 	others = slices.Concat(others, b.Details)
 	var rows []Node
+	needsScript := false
 	for _, g := range b.Gaps[:min(len(b.Gaps), shownGaps)] {
+		needsScript = needsScript || g.Script
 		rows = append(rows, El("div.gap", El("dt", "Missing"), El("dd",
 			El("span", view.Capitalize(g.Missing), Text("span.under", g.Advice)), Buttons("", p.Usable(g.Actions)),
 			When(g.Command != "", p.Commands(g.Missing, g.Command)))))
@@ -75,11 +77,15 @@ func (p *Page) Advice(id string, b *view.Brief, stale bool, more ...any) any {
 		label := cmp.Or(If(i == 0, "Fix"), "or") //text:yes
 		rows = append(rows, El("div.fix", El("dt", label), El("dd", button, Text("span", fix.Effect))))
 	}
+	var script any
+	if needsScript {
+		script = p.Script()
+	}
 	// After a fix, another one takes the place of its button, so the focus must move away.
 	return El("div.findings", Attrs{"id", id, "data-focus-after", "answer"},
 		When(len(causes)+len(others) > 0, El("div.causes", El("ul", Each(causes, line)),
 			When(len(others) > 0, p.Disclosure("more-"+id, view.Count(len(others), "%s more finding", "%s more findings"), func() any { return El("ul", Each(others, line)) })))),
-		When(rows != nil, El("dl.remedies", rows)), more)
+		When(rows != nil, El("dl.remedies", rows)), script, more)
 }
 
 // Findings draws a fold with findings in full. It returns nil if there are none. findings is called only while it is open.

@@ -40,12 +40,14 @@ func (p *Page) UndoCommands(undo []view.Undo) any {
 // CommandLines draws the text of [Page.Commands].
 func CommandLines(commands []string) Node { return Memo(commands, drawCommands) }
 
-// drawCommands keeps each flag on one line with its value.
+// breaks marks where a command may wrap: before a flag or a redirection, which stays on one line with its value.
+var breaks = strings.NewReplacer(" --", "\x00--", " < ", "\x00< ", " > ", "\x00> ") //text:no
+
 func drawCommands(commands []string) Node {
 	return El("pre", Each(commands, func(command string) Node {
 		var parts []any
-		for i, part := range strings.Split(command, " --") {
-			parts = append(parts, If(i > 0, " "), El("span", If(i > 0, "--")+part))
+		for i, part := range strings.Split(breaks.Replace(command), "\x00") {
+			parts = append(parts, If(i > 0, " "), El("span", part))
 		}
 		return El("code", parts)
 	}))

@@ -14,7 +14,9 @@ import (
 const WantsCluster = "wants-cluster"
 
 // ScanCommand saves the snapshot of a running cluster.
-const ScanCommand = "partsize scan --bootstrap-server HOST:9092 --command-config client.properties --save cluster.json" //text:no
+const ScanCommand = "partsize scan --bootstrap-server HOST:9092 --command-config client.properties --save " + snapshotName //text:no
+
+const snapshotName = "cluster.json"
 
 // ShowRunningCluster switches to the view of the running cluster.
 func (p *Page) ShowRunningCluster() {
@@ -63,7 +65,7 @@ func (p *Page) ClusterZone(title string) []any {
 		El("div.rows.grow", El("h3", El("label", Attrs{"for", zoneID}, title)),
 			El("textarea.text.zone", PrivateText, Attrs{
 				"id", zoneID, "name", zoneID, "aria-describedby", zoneID + "-note",
-				"placeholder", "cluster.json, or the output of kafka-log-dirs.sh, kafka-topics.sh, df, du or ls -l",
+				"placeholder", "cluster.json, or the output of collect.sh, kafka-log-dirs.sh or kafka-topics.sh",
 			}).On("paste", p.OnPaste)),
 		El("div.rows",
 			El("div.row", Button("#cluster-use", view.Action{Label: "Use this text", Act: actShowZone}), FileChooser("cluster-file", ".file")),

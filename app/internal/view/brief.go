@@ -27,6 +27,7 @@ type Brief struct {
 // Gap is missing input, with the ways to supply it.
 type Gap struct {
 	Missing, Advice, Command string
+	Script                   bool // the output of collect.sh completes it
 	Actions                  []Action
 }
 

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 
@@ -19,10 +20,26 @@ const MaxText = 100_000
 // FileName returns the name of a file for reading. Pasted text has none.
 func FileName(f File) string { return cmp.Or(Clip(f.Name), "pasted text") }
 
+// SizeOf returns the bytes of some files.
+func SizeOf(files []File) (size int) {
+	for _, f := range files {
+		size += len(f.Data)
+	}
+	return size
+}
+
+// ScriptName is the script that collects the evidence on a broker, and the [Output.Kind] of what it prints. The site has it at its root.
+const ScriptName = "collect.sh"
+
+// IsCollected reports whether a file starts as the output of collect.sh does. A login message may precede that.
+func IsCollected(f File) bool {
+	return bytes.Contains(f.Data[:min(len(f.Data), 4096)], []byte("# partsize-collect/"))
+}
+
 // IsTerminalText reports whether other output can follow a pasted text. A document must stay a file of its own.
 func IsTerminalText(f File) bool {
 	documents := []kafkaconf.Format{inventory.FormatTable, kafkaconf.FormatYAML, kafkaconf.FormatTerraform, kafkaconf.FormatSeries}
-	return len(f.Data) <= MaxText && !IsWholeCluster(f) && !slices.Contains(documents, inventory.Detect(f.Data, ""))
+	return !IsWholeCluster(f) && !slices.Contains(documents, inventory.Detect(f.Data, ""))
 }
 
 // IsWholeCluster reports whether a file is a snapshot or a description, as opposed to a listing that others complete.

@@ -95,7 +95,7 @@ type Running struct {
 
 	NeedsCapacity, NeedsRecordSize, NeedsThroughput bool
 
-	Request *answer.Request `json:",omitempty"` // the one input to ask for
+	Request *answer.Request `json:",omitempty"` // the input to ask for
 	Caveats []Notice        `json:",omitempty"` // what the files leave open
 
 	Hardware Words         // the disks that would hold the cluster; nil if that is unknown
@@ -111,6 +111,7 @@ type Running struct {
 
 	Selected   string   // the name of a log directory; "" if none is online
 	Selectable []Choice // all that are online
+	HasRoom    bool     // the selected one is within the usage limit, and does not fill up
 	Chart      Chart    // of the selected one; empty without a forecast
 	ChartTable Table
 
@@ -125,7 +126,6 @@ type Running struct {
 	Remarks    []Words          // what else the brief has found
 	HasCause   bool             // a finding is neither minor nor about the placement
 	NoFindings string
-	ToLimit    string // the topic whose missing or high limit is the cause, or ""
 	NotChecked []string
 }
 
@@ -134,9 +134,10 @@ type Output struct {
 	File                string
 	FirstLine, LastLine int // from 1; both are 0 for a whole file
 	Kind, Detail        string
-	Why                 string // it was skipped, or is to be removed
+	Why                 string // it was skipped, is incomplete, or is to be removed
 	State               OutputState
 	Remove              bool // it withholds an all-clear until it is removed
+	Incomplete          bool // it was read, but is cut off or reports a failure
 
 	Key        string  // of its host
 	Broker     string  // "" if it is unknown
@@ -162,7 +163,7 @@ func (o *Output) IsUndecided() bool { return o.Broker == "" && o.Candidates != n
 type Remedy struct {
 	Text, Loss Words
 	Notes      []Words
-	Command    string // whose output the user is to paste
+	Command    string // it only reads
 	Balances   bool   // it is a balanced placement
 	InFree     bool   // its command is in [FreeSpace]
 	FreeIn     string // the log directory that it is about, or ""

@@ -1,4 +1,4 @@
-// Package worker carries requests from the page to the engine and responses back, as text.
+// Package worker carries requests from the page to the engine and responses back, as text. The content of files goes beside it.
 //
 // A [Client] runs on the page and [Serve] runs next to the engine. Neither knows the browser: a
 // [Dialer] connects them, through a Web Worker or within one program.
@@ -20,16 +20,22 @@ type message struct {
 	Kept    keptRows
 }
 
-// Dialer starts a server and returns the function that sends text to it. It calls receive with each
+// Packet is an encoded message, with the content of its new files. Encoding 12 MB of them as text would block the page.
+type Packet struct {
+	Text  string
+	Files [][]byte
+}
+
+// Dialer starts a server and returns the function that sends to it. It calls receive with each
 // reply, and crashed once if the server ends. It never calls them from within send.
-type Dialer func(receive func(text string), crashed func()) (send func(text string))
+type Dialer func(receive func(text string), crashed func()) (send func(Packet))
 
 // Client sends one request at a time. Its methods and the dialer's callbacks must not run concurrently.
 type Client struct {
 	Dial    Dialer
 	Receive func(view.Request, view.Response)
 
-	send     func(string) // nil until the server is needed, and after a crash
+	send     func(Packet) // nil until the server is needed, and after a crash
 	seq      int
 	running  *view.Request
 	canceled bool // the running request is no longer wanted
@@ -63,7 +69,7 @@ func (c *Client) Cancel(key string) {
 	c.waiting = slices.DeleteFunc(c.waiting, func(r view.Request) bool { return r.Key() == key })
 	if c.running != nil && c.running.Key() == key && !c.canceled {
 		c.canceled = true
-		c.post(message{Seq: c.seq})
+		c.send(Packet{Text: encode(message{Seq: c.seq})})
 	}
 }
 
@@ -80,13 +86,13 @@ func (c *Client) next() {
 		m.Request.Plan, m.Kept = changedRows(*r.Plan, c.rows)
 		c.rows = r.Plan.Topics
 	}
+	var contents [][]byte
 	if r.FilesID != 0 && r.FilesID != c.filesID {
-		m.Files, c.files, c.filesID = changedFiles(r.Files, c.files), r.Files, r.FilesID
+		m.Files, contents = changedFiles(r.Files, c.files)
+		c.files, c.filesID = r.Files, r.FilesID
 	}
-	c.post(m)
+	c.send(Packet{encode(m), contents})
 }
-
-func (c *Client) post(m message) { c.send(encode(m)) }
 
 func (c *Client) receive(text string) {
 	head, data, _ := strings.Cut(text, "\n")

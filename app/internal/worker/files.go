@@ -6,33 +6,36 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// sentFile is a file, or a reference to one of the previous set. Encoding a large listing again would delay the next key.
+// sentFile names a file. Its content is that of a file of the previous set, or else the next one in its [Packet].
 type sentFile struct {
-	File     *view.File `json:",omitempty"`
-	Previous int        // its index there, if File is nil
+	Name     string
+	Previous int // its index in the previous set, or -1
 }
 
-// changedFiles returns files without the content that the server already has. A file's data is never changed in place.
-func changedFiles(files, previous []view.File) []sentFile {
-	sent := make([]sentFile, len(files))
+// changedFiles returns files, and the contents that the server does not have yet. A file's data is never changed in place.
+func changedFiles(files, previous []view.File) (sent []sentFile, contents [][]byte) {
+	sent = make([]sentFile, len(files))
 	for i, f := range files {
-		sent[i].Previous = slices.IndexFunc(previous, func(old view.File) bool {
-			return old.Name == f.Name && len(old.Data) == len(f.Data) && len(f.Data) > 0 && &old.Data[0] == &f.Data[0]
-		})
+		sent[i] = sentFile{f.Name, slices.IndexFunc(previous, func(old view.File) bool {
+			return len(old.Data) == len(f.Data) && len(f.Data) > 0 && &old.Data[0] == &f.Data[0]
+		})}
 		if sent[i].Previous < 0 {
-			sent[i].File = &f
+			contents = append(contents, f.Data)
 		}
 	}
-	return sent
+	return sent, contents
 }
 
 // restoreFiles is the inverse of [changedFiles].
-func restoreFiles(sent []sentFile, previous []view.File) (files []view.File) {
+func restoreFiles(sent []sentFile, contents [][]byte, previous []view.File) (files []view.File) {
 	for _, f := range sent {
-		if f.File == nil {
-			f.File = &previous[f.Previous]
+		file := view.File{Name: f.Name}
+		if f.Previous >= 0 {
+			file.Data = previous[f.Previous].Data
+		} else {
+			file.Data, contents = contents[0], contents[1:]
 		}
-		files = append(files, *f.File)
+		files = append(files, file)
 	}
 	return files
 }

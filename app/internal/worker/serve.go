@@ -15,7 +15,7 @@ type Handler func(r view.Request, progress func(permille int) bool) view.Respons
 // Server is the engine's end of a connection.
 type Server struct {
 	Handle Handler
-	Inbox  <-chan string
+	Inbox  <-chan Packet
 	Send   func(text string)
 
 	// Yield lets the browser deliver messages. It is called after each Slice of work.
@@ -29,16 +29,16 @@ type Server struct {
 func Serve(s Server) {
 	var files []view.File
 	var rows []view.Row
-	for text := range s.Inbox {
+	for packet := range s.Inbox {
 		var m message
-		if err := json.Unmarshal([]byte(text), &m); err != nil {
+		if err := json.Unmarshal([]byte(packet.Text), &m); err != nil {
 			panic(err) // the client is the same program
 		}
 		if m.Request == nil {
 			continue // the canceled request has already finished
 		}
 		if m.Files != nil {
-			files = restoreFiles(m.Files, files)
+			files = restoreFiles(m.Files, packet.Files, files)
 		}
 		if m.Request.FilesID != 0 {
 			m.Request.Files = files

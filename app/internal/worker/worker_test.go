@@ -3,7 +3,6 @@ package worker
 import (
 	"encoding/json"
 	"reflect"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -16,6 +15,7 @@ import (
 type connection struct {
 	Client
 	sent     []message
+	contents [][][]byte // of each message
 	received []view.Response
 	reply    func(string)
 	crash    func()
@@ -24,12 +24,12 @@ type connection struct {
 func connect(t *testing.T) *connection {
 	c := &connection{}
 	c.Receive = func(_ view.Request, r view.Response) { c.received = append(c.received, r) }
-	c.Dial = func(receive func(string), crashed func()) func(string) {
+	c.Dial = func(receive func(string), crashed func()) func(Packet) {
 		c.reply, c.crash = receive, crashed
-		return func(text string) {
+		return func(p Packet) {
 			var m message
-			require.NoError(t, json.Unmarshal([]byte(text), &m))
-			c.sent = append(c.sent, m)
+			require.NoError(t, json.Unmarshal([]byte(p.Text), &m))
+			c.sent, c.contents = append(c.sent, m), append(c.contents, p.Files)
 		}
 	}
 	return c
@@ -66,15 +66,15 @@ func TestCrashFailsOpenRequestsAndResendsFiles(t *testing.T) {
 	assert.NotEmpty(t, c.received[1].Error)
 	assert.NotEmpty(t, c.received[2].Error)
 	c.Send(r)
-	assert.Equal(t, r.Files, restoreFiles(c.sent[2].Files, nil))
+	assert.Equal(t, r.Files, restoreFiles(c.sent[2].Files, c.contents[2], nil))
 }
 
 func TestServeStopsACanceledRequest(t *testing.T) {
 	t.Parallel()
-	inbox := make(chan string, 3)
-	inbox <- encode(message{Seq: 1, Request: &view.Request{FilesID: 1}, Files: []sentFile{{File: &view.File{Name: "f"}}}})
-	inbox <- encode(message{Seq: 1})
-	inbox <- encode(message{Seq: 2, Request: &view.Request{FilesID: 1}})
+	inbox := make(chan Packet, 3)
+	inbox <- Packet{encode(message{Seq: 1, Request: &view.Request{FilesID: 1}, Files: []sentFile{{"f", -1}}}), [][]byte{nil}}
+	inbox <- Packet{Text: encode(message{Seq: 1})}
+	inbox <- Packet{Text: encode(message{Seq: 2, Request: &view.Request{FilesID: 1}})}
 	close(inbox)
 	var sent []string
 	Serve(Server{Inbox: inbox, Yield: func() {}, ReportAfter: 1 << 60, Send: func(text string) { sent = append(sent, text) },
@@ -108,9 +108,9 @@ func TestOnlyChangedRowsAreSent(t *testing.T) {
 		want = append(want, plan)
 	}
 
-	inbox := make(chan string, len(c.sent))
+	inbox := make(chan Packet, len(c.sent))
 	for _, m := range c.sent {
-		inbox <- encode(m)
+		inbox <- Packet{Text: encode(m)}
 	}
 	close(inbox)
 	Serve(Server{Inbox: inbox, Send: func(string) {}, Handle: func(r view.Request, _ func(int) bool) view.Response {
@@ -136,8 +136,8 @@ func TestOnlyChangedFilesAreSent(t *testing.T) {
 		c.Send(view.Request{FilesID: i + 1, Files: step.files})
 		c.reply(encodeResponse(view.Response{Seq: i + 1}))
 		require.NotNil(t, c.sent[i].Files, i)
-		files = restoreFiles(c.sent[i].Files, files)
+		files = restoreFiles(c.sent[i].Files, c.contents[i], files)
 		assert.Equal(t, step.files, files, i)
-		assert.Len(t, slices.DeleteFunc(c.sent[i].Files, func(f sentFile) bool { return f.File == nil }), step.sent, i)
+		assert.Len(t, c.contents[i], step.sent, i)
 	}
 }

@@ -47,20 +47,18 @@ func sessionOf(t *testing.T, commands string) (text string) {
 	return text
 }
 
-func TestFromLogDirsToTheMovesByTheRequests(t *testing.T) {
+func TestFromKafkasToolsToTheMoves(t *testing.T) {
 	journey(t)
 	p := showPasted(t, sessionOf(t, "kafka-log-dirs.sh --describe --bootstrap-server HOST:9092"))
 	p.run(recordExports)
-	answer := func(question string) {
-		p.waitText("#request h2", question)
-		p.pasteAt("#request [data-act=copy-command]", sessionOf(t, p.export("#request [data-act=copy-command]")))
-	}
-	answer("How full are the disks?")
+	p.waitFor("#request .script")
+	p.pasteAt("#request [data-act=copy-command]", sessionOf(t, "echo node.id=2\ndf -B1 /data1/kafka /data2/kafka"))
 	p.waitText("#sentence", "88 %")
-	answer("Which commands move the replicas?")
+	p.pasteAt("body", sessionOf(t, "kafka-topics.sh --describe\nkafka-configs.sh --describe --all --entity-type topics"))
 	p.waitText("#disk-size", "Assumed disk size")
 	p.typeOver(whatIf("each.disk"), "1 TB")
-	p.waitText("#request", "ls -lR")
+	p.waitText("#outputs", "kafka-configs")
+	assert.Equal(t, 1, p.count("#request .script"), "the first step does not hide it")
 
 	p.waitFor("#plan-moves")
 	p.click("#plan-moves")
@@ -95,5 +93,6 @@ func TestOutputAddedToTheExportJoinsTheCluster(t *testing.T) {
 	assert.Contains(t, p.value("#running-text"), "kafka-topics.sh")
 	p.click("#undo")
 	p.switchTo("running")
-	p.waitText("#request", "kafka-topics.sh")
+	p.waitGone("#outputs .replaced")
+	assert.NotContains(t, p.value("#running-text"), "kafka-topics.sh")
 }

@@ -94,7 +94,7 @@ func TestStatesOfDf(t *testing.T) {
 	detail(t)
 	axe, p := axeSource(t), showPasted(t, fullDf)
 	p.waitText("#sentence .title", "/var/lib/kafka is 91 % full")
-	assert.Contains(t, p.text("#sentence .summary"), "may still fill up")
+	assert.Contains(t, p.text("#sentence .summary"), "This answer is partial")
 	assert.Zero(t, p.count("#running-findings, #running-free, #plan-from-cluster"))
 	p.assertState(axe, "df")
 

@@ -148,7 +148,8 @@ func TestJobPartialFiles(t *testing.T) {
 	p.waitText("#running-topics", "815 GiB")
 	assert.Contains(t, p.text("#sentence[data-verdict=unknown]"), "88 % full")
 	p.unfold("running-assumed")
-	assert.Contains(t, p.text("#other-gaps .cmd"), "ls -lR --full-time /data/kafka")
+	assert.Contains(t, p.text("#other-gaps"), "collect.sh")
+	assert.Equal(t, 1, p.count(".script"))
 	p.pressOn("#cluster-produce", "5MB/s"+kb.Enter)
 	p.waitText("#running-topics tfoot", "B/s")
 

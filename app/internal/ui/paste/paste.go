@@ -191,7 +191,8 @@ func (d *Dialog) finish() {
 // tooLarge reports an error if size exceeds the limit.
 func (d *Dialog) tooLarge(size int) bool {
 	if size > view.MaxPaste {
-		d.fail(fmt.Sprintf("The input has %s, and the page reads up to %s. Use the CLI for larger files.", humanize.IBytes(uint64(size)), humanize.IBytes(view.MaxPaste)))
+		d.fail(fmt.Sprintf("Nothing was added, because the input has %s and the page takes up to %s at once. Add fewer files, or use the CLI.",
+			humanize.IBytes(uint64(size)), humanize.IBytes(view.MaxPaste)))
 	}
 	return size > view.MaxPaste
 }

@@ -1,6 +1,8 @@
 package running
 
 import (
+	"strings"
+
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
@@ -33,13 +35,13 @@ func (s *state) advice() any {
 	case s.Tried != nil:
 		return s.triedAdvice()
 	case !s.mayHaveRemedy():
-		return ui.El("div.row.next", s.nextSteps(), ui.When(s.hasFreeSpace(), freeSpaceButton(".solid", "")))
+		return ui.El("div.row.next", ui.When(s.hasFreeSpace(), freeSpaceButton(".solid", "")))
 	case r != nil && len(r.Text) > 0:
 		return s.remedyAdvice(r)
 	case s.expectsRemedy(): // it keeps the picture in place
 		return adviceBox(nil, nil, []view.Words{view.Plain("Finding the first step…")}, nil)
 	}
-	return ui.El("div.row.next", s.nextSteps())
+	return nil
 }
 
 func (s *state) remedyAdvice(r *view.Remedy) ui.Node {
@@ -47,7 +49,8 @@ func (s *state) remedyAdvice(r *view.Remedy) ui.Node {
 	buttons := s.nextSteps()
 	switch {
 	case r.Command != "":
-		commands, buttons = s.commandsToPaste("the first step", r.Command), nil
+		commands = []any{s.page.Commands("the first step", strings.Split(r.Command, "\n")...), ui.When(s.stepHasRequest(), pasteButton())}
+		buttons = nil
 	case r.Balances:
 		buttons = append(buttons, movesButton(".solid#plan-moves"))
 	case r.InFree:

@@ -74,13 +74,14 @@ func (s *state) hasFreeSpace() bool {
 	return s.Selected != "" && (!s.OnlyVolumes || len(s.WayOut) > 0) || s.Tried != nil && s.Tried.HasCommands
 }
 
-// freeSpace draws the ways to free space in the selected log directory. Only this fold has commands that delete records.
+// freeSpace draws the ways to free space in the selected log directory. Only this fold has commands that delete records,
+// so a healthy disk does not offer it.
 func (s *state) freeSpace() any {
-	if !s.hasFreeSpace() {
+	isNeeded := !s.HasRoom || s.Tried != nil || len(s.WayOut) > 0 || s.page.IsOpen(freeID)
+	if !s.hasFreeSpace() || !isNeeded {
 		return nil
 	}
-	hint := cmp.Or(ui.If(s.ToLimit != "", fmt.Sprintf("Limit %s, which deletes records", view.Clip(s.ToLimit))), "Includes options that delete records")
-	return s.page.Fold(freeID, "Free space", hint, s.freeOptions)
+	return s.page.Fold(freeID, "Free space", "Includes options that delete records", s.freeOptions)
 }
 
 func (s *state) freeOptions() any {

@@ -53,7 +53,7 @@ func (in *input) render(p *ui.Page) ui.Node {
 		ui.El("div.row", ui.El("h2", ui.El("label", ui.Attrs{"for", textID}, "Terminal output")), ui.FileChooser("running-file", ".bare"),
 			ui.When(!isEmpty, ui.Button(".bare#running-clear", view.Action{Label: "Clear", Act: actClear}))),
 		ui.El("textarea.text", ui.PrivateText, ui.Attrs{"id", textID, "name", textID, "wrap", "off",
-			"placeholder", "Paste here, or drop files. Prompts and other commands can stay in the text."}).On("keydown", onUndoKey(p)),
+			"placeholder", "Drop the script's output here, one file per broker. Or paste what you have, such as the output of df -h."}).On("keydown", onUndoKey(p)),
 		ui.When(!isEmpty, in.outputList(p)),
 		ui.El("p.cap", "Your input is never sent, saved or put in a link."))
 }
@@ -61,10 +61,17 @@ func (in *input) render(p *ui.Page) ui.Node {
 // summary stands for the outputs while they are folded.
 func (in *input) summary() string {
 	counts := map[view.OutputState]int{}
+	incomplete := 0
 	for _, o := range in.outputs {
 		counts[o.State]++
+		if o.Incomplete {
+			incomplete++
+		}
 	}
 	text := " · " + view.Count(counts[view.OutputRead], "%s output read", "%s outputs read")
+	if incomplete > 0 {
+		text += ", " + fmt.Sprintf("%d incomplete", incomplete)
+	}
 	if n := counts[view.OutputReplaced]; n > 0 {
 		text += ", " + fmt.Sprintf("%d replaced", n)
 	}

@@ -32,7 +32,7 @@ func (s *state) logDirs(isPlain bool) any {
 	}
 	return ui.El("section.rows#running-dirs", ui.Attrs{"aria-labelledby", "h-dirs"},
 		ui.El("div.row.split", ui.Attrs{"class", ui.If(isPlain, "vh")},
-			ui.El("h2#h-dirs", "Log directories, worst broker first"), ui.El("p.cap", caption)),
+			ui.El("h2#h-dirs", "Log directories"), ui.El("p.cap", caption)),
 		ui.El("ul.vols", ui.Each(s.Dirs, func(d view.RunningLogDir) ui.Node {
 			return ui.Memo(bar{d, s.editable(d.Capacity, fmt.Sprintf("Capacity of %s", d.Name)), d.Name == s.Selected}, drawBar)
 		})),

@@ -63,12 +63,12 @@ func groupOf(o view.Output) string {
 func (in *input) groupRow(p *ui.Page, group []int) ui.Node {
 	worst := in.outputs[group[0]]
 	for _, i := range group {
-		if o := in.outputs[i]; o.IsUndecided() || o.Remove && !worst.IsUndecided() || worst.State == view.OutputReplaced && !worst.Remove {
+		if o := in.outputs[i]; urgency(o) > urgency(worst) {
 			worst = o
 		}
 	}
 	id := "outputs-" + strings.ReplaceAll(groupOf(worst), " ", "-")
-	p.OpenWhen(id, worst.IsUndecided() || worst.Remove)
+	p.OpenWhen(id, worst.IsUndecided() || worst.Remove || worst.Incomplete)
 	summary := []any{icon(worst), ui.El("span.what", ui.El("b", groupOf(worst)), " · ", view.Count(len(group), "%s output", "%s outputs"))}
 	return ui.El("li.group", ui.Attrs{"class", ui.If(worst.IsUndecided(), "undecided")}, p.Disclosure(id, summary, func() any {
 		return ui.El("ul", ui.Each(group[:min(len(group), groupRows)], func(i int) ui.Node { return in.outputRow(p, i) }),
@@ -76,11 +76,24 @@ func (in *input) groupRow(p *ui.Page, group []int) ui.Node {
 	}))
 }
 
+// urgency selects the output whose icon a group shows.
+func urgency(o view.Output) int {
+	switch {
+	case o.IsUndecided():
+		return 3
+	case o.Remove || o.Incomplete:
+		return 2
+	case o.State != view.OutputReplaced:
+		return 1
+	}
+	return 0
+}
+
 func icon(o view.Output) any {
 	switch {
 	case o.IsUndecided() || o.State == view.OutputSkipped:
 		return ui.Icon(view.Unknown)
-	case o.Remove:
+	case o.Remove || o.Incomplete:
 		return ui.Icon(view.Warning)
 	case o.State == view.OutputRead:
 		return ui.Icon(view.OK)

@@ -75,34 +75,50 @@ func (s *state) asked() view.Field {
 	return view.Field{Key: key, Label: key}
 }
 
-// request draws the one input that would add most to the answer, unless the first step, the legend or a row asks for it.
+// request draws the input that would add most to the answer: a value, some output, or both. It leaves out what the first step,
+// the legend or a row of the outputs asks for.
 func (s *state) request() any {
-	r, p, asked := s.Request, s.page, s.asked()
-	if step := s.remedy.Data; s.mayHaveRemedy() && (step == nil && s.expectsRemedy() || step != nil && step.Command != "") {
-		return nil
-	}
-	var field, commands any
-	if asked.Key != "" && p.Running.Settings.Get(asked.Key) == "" && (asked.Key != view.EachDisk || s.AssumedDisk == "") { // an invalid value has its own field
-		field = ui.Ask(asked)
-	}
+	r, field, output := s.Request, s.askedField(), s.askedOutput()
 	switch {
-	case r == nil:
-		return ui.When(field != nil, ui.El("div.request#request", field))
-	case r.Choice != nil, r.Command == "" && asked.Key != "" && field == nil:
+	case output != nil: // the question is about the output, so the field stays beside the bars that it completes
+		return ui.El("div.asked#request", field, ui.El("section.card.request", ui.El("h2", r.Question), ui.Text("p.small", r.Help), output))
+	case field == nil:
 		return nil
-	case r.Command != "":
-		commands = s.commandsToPaste(r.Question, r.Command)
+	case r == nil || r.Command != "":
+		return ui.El("div.asked#request", field)
 	}
-	content := []any{ui.Text("p.small", r.Help), field, commands}
-	if field != nil && commands != nil { // the help introduces the commands
-		content[0], content[1] = content[1], content[0]
-	}
-	return ui.El("section.card.request#request", ui.El("h2", r.Question), content)
+	return ui.El("div.asked#request", ui.El("section.card.request", ui.El("h2", r.Question), field))
 }
 
-// commandsToPaste draws some lines whose output the user is to paste.
-func (s *state) commandsToPaste(name, lines string) any {
-	return []any{s.page.Commands(name, strings.Split(lines, "\n")...), pasteButton()}
+// askedField draws the field of [state.asked], or returns nil. A value that has been typed has its own field, even an invalid one.
+func (s *state) askedField() any {
+	asked := s.asked()
+	isInLegend := asked.Key == view.EachDisk && s.AssumedDisk != ""
+	if asked.Key == "" || isInLegend || s.page.Running.Settings.Get(asked.Key) != "" {
+		return nil
+	}
+	return ui.Ask(asked)
+}
+
+// askedOutput draws how to get the output that the request is for, or returns nil.
+func (s *state) askedOutput() any {
+	switch r := s.Request; {
+	case r == nil:
+		return nil
+	case r.Script:
+		return []any{s.page.Script(), ui.El("div.row.one-column", ui.FileChooser("request-file", ".file"), pasteButton())}
+	case r.Command == "" || s.stepHasRequest():
+		return nil
+	default:
+		return []any{s.page.Commands(r.Question, strings.Split(r.Command, "\n")...), pasteButton()}
+	}
+}
+
+// stepHasRequest reports whether the first step has the command of the request, as it does for the log of the log cleaner.
+// No other output of a step can be read.
+func (s *state) stepHasRequest() bool {
+	r, step := s.Request, s.remedy.Data
+	return r != nil && r.Command != "" && step != nil && s.mayHaveRemedy() && strings.Contains(step.Command, r.Command)
 }
 
 // replacedFiles says which files the last ones have replaced.
@@ -113,7 +129,7 @@ func (s *state) replacedFiles() (notices []view.Notice) {
 	return notices
 }
 
-// gaps returns what else is missing, with each command once.
+// gaps returns what else is missing, with each command once. The request may have the script already.
 func (s *state) gaps() (gaps []view.Gap) {
 	commands := ""
 	for _, g := range s.Gaps {
@@ -121,6 +137,7 @@ func (s *state) gaps() (gaps []view.Gap) {
 			continue
 		}
 		commands += g.Command + "\n"
+		g.Script = g.Script && (s.Request == nil || !s.Request.Script)
 		g.Actions = slices.Clone(g.Actions)
 		for i, a := range g.Actions {
 			if a.Act == view.ActGo {

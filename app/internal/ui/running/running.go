@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize"
+
 	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
@@ -58,6 +60,7 @@ type state struct {
 	page          *ui.Page
 	problems      []view.Problem
 	stale         bool // the result is for earlier what-ifs
+	reading       bool // the files have changed, and their sizes have not arrived
 	remedy        store.Result[view.Remedy]
 	forecast      store.Result[struct{}]
 }
@@ -111,7 +114,7 @@ func (v *View) update(p *ui.Page) *state {
 			v.last, v.lastID = result.Data, v.filesID
 		}
 	}
-	s.Running = v.last
+	s.Running, s.reading = v.last, v.input.outputsID != v.filesID
 	s.stale = s.problems != nil || v.last != nil && (v.lastID != v.filesID || (s.forecast.Stale || result.Stale) && v.last.HasForecast)
 	if s.problems != nil && v.lastID != v.filesID && !p.Running.Added && len(p.Running.Settings) == 0 { // the user has edited that input away
 		s.Running = nil
@@ -139,7 +142,7 @@ func (v *View) answer(s *state) ui.Layout {
 	if s.Running == nil {
 		headline := view.Plain(cmp.Or(ui.If(s.problems != nil, "This input cannot be read"), "Reading…"))
 		return ui.Layout{Top: []any{example, ui.El("section.answer", ui.Attrs{"aria-label", "Result"}, ui.El("div.headline#sentence", ui.El("p.title", headline)), v.notices(s)),
-			ui.When(s.problems != nil, []any{ui.El("p.small", "Run these commands on a broker, and paste their output:"), p.Commands("the commands", firstCommands...)})}}
+			ui.When(s.problems != nil, []any{ui.El("p.small", "Run this read-only script on a broker, and drop its output on this page."), p.Script()})}}
 	}
 	if s.OnePartition && v.opensLog && !s.stale {
 		v.opensLog = false
@@ -183,7 +186,18 @@ func (v *View) notices(s *state) ui.Node {
 		}
 		notices = slices.Concat(notices, s.replacedFiles(), s.Notices)
 	}
-	return ui.El("div.notices#notices", ui.Each(notices, ui.Notice))
+	return ui.El("div.notices#notices", s.readingNotice(), ui.Each(notices, ui.Notice))
+}
+
+// readingNotice shows that large files are being read. The readers do not report how far they are.
+func (s *state) readingNotice() any {
+	const slowToRead = 1_000_000 // bytes; for less, the notice would only move the answer after each key
+	size := view.SizeOf(s.page.Running.Files)
+	if !s.reading || size < slowToRead || s.page.Status() != nil {
+		return nil
+	}
+	return ui.El("p.notice.you#reading", ui.El("label", ui.Attrs{"for", "reading-bar"}, fmt.Sprintf("Reading %s…", humanize.Bytes(uint64(size)))),
+		ui.El("progress#reading-bar"))
 }
 
 // field returns the field of a what-if.

@@ -72,6 +72,7 @@ type Shell struct {
 
 	address  string // the fragment that the state was last read from or written to
 	revision int    // of the input at the last render
+	spoken   string // the view that the status for screen readers is about
 	help     string // the key whose help is shown
 	fallback string // the element to focus if the focused one disappears
 	stop     []func()
@@ -300,6 +301,10 @@ func (sh *Shell) Rendered() {
 		browser.SetTitle(Title(ui.If(!sh.AtStart, sh.tab(sh.ViewName()).Label)))
 	}
 	sh.keepInputSoon()
+	if sh.spoken != sh.ViewName() {
+		sh.spoken = sh.ViewName()
+		ui.Say("")
+	}
 	if sh.revision != sh.Revision {
 		sh.revision = sh.Revision
 		sh.Announce("#notices .bad > span", "#sentence > p") //text:no
