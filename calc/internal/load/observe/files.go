@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 
 	"github.com/partsize/partsize/calc/internal/parse/collected"
 	"github.com/partsize/partsize/calc/internal/parse/extract"
@@ -26,6 +27,8 @@ type Files struct {
 	logs    []brokerText
 	twins   []int     // see [Reading.Twins]
 	scripts []*script // the output of collect.sh that counts for each broker
+
+	parsed atomic.Pointer[parsedInputs] // a cache; see [Files.readOnce]
 }
 
 // row is an entry of the list of outputs, with what is known of it before any reader has run.

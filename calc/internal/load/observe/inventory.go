@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -112,4 +113,42 @@ func (b *builder) addBrokerConfig(inv *inventory.Inventory, options inventory.Op
 			b.TopicDefaults[key] = effective[key].String()
 		}
 	}
+}
+
+// addPastedSettings moves [cleanerKeys] from the shared settings to a broker, if they were pasted among the outputs of its host.
+func (r *reading) addPastedSettings(b *builder) {
+	for _, text := range r.rows {
+		if text.pasted == nil || text.kind() != shell.Text || text.State != inventory.OutputRead {
+			continue
+		}
+		for _, line := range text.pasted.Rows {
+			key, value, _ := strings.Cut(strings.ReplaceAll(line.Text, " ", ""), "=")
+			if !slices.Contains(cleanerKeys, key) {
+				continue
+			}
+			if broker := r.brokerOfSettings(text, b); broker != nil {
+				if broker.Config == nil {
+					broker.Config = map[string]string{}
+				}
+				broker.Config[key] = value
+				delete(b.BrokerDefaults, key)
+			}
+		}
+	}
+}
+
+// brokerOfSettings returns the broker that some pasted settings belong to, by their own ID or by their host, or nil.
+func (r *reading) brokerOfSettings(text row, b *builder) *snapshot.Broker {
+	i := slices.IndexFunc(r.rows, func(other row) bool {
+		if other.source != text.source || other.pasted == nil || other.Broker == nil || other.Guessed {
+			return false
+		} else if id := idIn(text.pasted); id != nil {
+			return *id == *other.Broker
+		}
+		return text.pasted.Label != "" && other.pasted.Label == text.pasted.Label
+	})
+	if i < 0 {
+		return nil
+	}
+	return b.brokers[*r.rows[i].Broker]
 }

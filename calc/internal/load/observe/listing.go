@@ -239,7 +239,7 @@ func parsePartitionDir(name string) (partitionName, bool) {
 }
 
 func isSegment(f shell.File) bool {
-	return f.Name[min(20, len(f.Name)):] == ".log" && segmentFile.MatchString(f.Name)
+	return f.Name[min(20, len(f.Name)):] == ".log" && strings.TrimLeft(f.Name, "0123456789") == ".log"
 }
 
 // readLog returns the log in a partition directory.

@@ -22,7 +22,7 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*output) {
 	if len(inv.LogDirs) > 0 {
 		inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n inventory.Notice) bool { return n.Kind == kafkaconf.Unexplained })
 		for i := range r.rows {
-			if row := &r.rows[i]; row.kind() == shell.Du && (row.problem == nil || row.problem == errMixed) {
+			if row := &r.rows[i]; row.kind() == shell.Du && row.State != inventory.OutputReplaced && (row.problem == nil || row.problem == errMixed) {
 				row.isSuperseded, row.problem, row.Detail = true, nil, "kafka-log-dirs.sh has the same sizes"
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/paste"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
@@ -31,10 +32,33 @@ func (f *Files) begin() *reading {
 // read returns the inventory of the inputs, without the outputs that a reader refuses. With fallback, that includes ls.
 func (r *reading) read(fallback bool, options inventory.Options, read Reader) *inventory.Inventory {
 	inputs := slices.DeleteFunc(slices.Clone(r.inputs), func(in input) bool { return in.isFallback && !fallback })
-	inv := readKeepingSnapshot(sourcesOf(inputs), options, read)
+	var inv *inventory.Inventory
+	if fallback || options.Extracts || options.Resources {
+		inv = readKeepingSnapshot(sourcesOf(inputs), options, read)
+	} else {
+		inv = r.readOnce(inputs, options, read)
+	}
 	r.take(inputs, inv)
 	addFilters(sourcesOf(r.used), inv)
 	return inv
+}
+
+// parsedInputs is the inventory of the inputs, before a reading has added to it.
+type parsedInputs struct {
+	version calc.Version
+	inv     *inventory.Inventory
+}
+
+// readOnce returns a copy of the inventory of the inputs. A scan needs it twice: for its scenario, and for its snapshot.
+func (f *Files) readOnce(inputs []input, options inventory.Options, read Reader) *inventory.Inventory {
+	known := f.parsed.Load()
+	if known == nil || known.version != options.Version || known.inv.Err() != nil || known.inv.NeedsParser() {
+		known = &parsedInputs{options.Version, readKeepingSnapshot(sourcesOf(inputs), options, read)}
+		f.parsed.Store(known)
+	}
+	inv := *known.inv
+	inv.Files, inv.Warnings, inv.Rates = slices.Clone(inv.Files), slices.Clone(inv.Warnings), slices.Clone(inv.Rates)
+	return &inv
 }
 
 // take records what an inventory has made of some inputs, and removes the outputs that a reader has refused. The error of a

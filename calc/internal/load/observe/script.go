@@ -159,9 +159,11 @@ func (s *script) listsAll() bool {
 
 // whyIncomplete returns what is wrong with the file, or "". See [Collected.IsComplete].
 func (s *script) whyIncomplete() string {
+	subjects := map[Step]string{OtherStep: "", PropertiesStep: "the properties file", DfStep: "df", ListingStep: "ls"} //text:yes
 	for _, f := range s.failures {
-		if slices.Contains([]Step{OtherStep, PropertiesStep, DfStep, ListingStep}, f.Step) {
-			return fmt.Sprintf("collect.sh has failed: %s", calc.Printable(textfmt.Clip(strings.TrimPrefix(f.Subject+": "+f.Detail, ": "), 300)))
+		if step, matters := subjects[f.Step]; matters {
+			failure := strings.TrimSpace(step+" "+f.Subject) + ": " + f.Detail
+			return fmt.Sprintf("collect.sh has failed at %s", calc.Printable(textfmt.Clip(failure, 300)))
 		}
 	}
 	switch {

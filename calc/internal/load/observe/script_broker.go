@@ -99,6 +99,26 @@ func (r *reading) addScripts(b *builder, m *matcher, inv *inventory.Inventory) e
 		}
 		r.found.Collected = append(r.found.Collected, c)
 	}
+	if slices.ContainsFunc(r.scripts, func(s *script) bool { return s.Configs != nil }) {
+		inv.Warnings = slices.DeleteFunc(inv.Warnings, r.isAboutShortPaste)
+	}
+	return nil
+}
+
+// isAboutShortPaste reports whether a notice says that a pasted description of the topics is incomplete, as it is after "| head".
+func (r *reading) isAboutShortPaste(n inventory.Notice) bool {
+	if n.Kind != kafkaconf.General || n.Effect != kafkaconf.Incomplete || n.Line == 0 {
+		return n.Kind == kafkaconf.SomeTopics
+	}
+	i := r.rowAt(n.Place)
+	return i >= 0 && (r.rows[i].kind() == shell.Topics || r.rows[i].kind() == shell.Configs) && r.supplierOf(i) == nil
+}
+
+// supplierOf returns the file that the output of one of Kafka's tools is part of, or nil.
+func (r *reading) supplierOf(row int) *script {
+	if i := slices.IndexFunc(r.scripts, func(s *script) bool { return slices.Contains(s.inputs, r.rows[row].pasted) }); i >= 0 {
+		return r.scripts[i]
+	}
 	return nil
 }
 
@@ -157,18 +177,17 @@ func (r *reading) addToBroker(s *script, b *builder, broker *snapshot.Broker, in
 func (r *reading) compareToolSizes(s *script, broker *snapshot.Broker, inv *inventory.Inventory) (isOutdated bool) {
 	inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n inventory.Notice) bool {
 		id, name := newer.ParseDir(n.Subject)
-		if n.Kind != kafkaconf.EarlierUsage || id != broker.ID || r.rowAt(n.Place) < 0 || r.rows[r.rowAt(n.Place)].kind() != shell.LogDirs {
+		if n.Kind != kafkaconf.EarlierUsage || id != broker.ID {
 			return false
 		}
-		row := r.rows[r.rowAt(n.Place)]
-		i := slices.IndexFunc(r.scripts, func(other *script) bool {
-			return other.source == row.source && slices.Contains(other.inputs, row.pasted)
-		})
-		if i >= 0 && 0 < r.scripts[i].TakenAt && r.scripts[i].TakenAt < s.TakenAt {
+		i := r.rowAt(n.Place)
+		if i < 0 || r.rows[i].kind() != shell.LogDirs {
+			return false
+		} else if other := r.supplierOf(i); other != nil && 0 < other.TakenAt && other.TakenAt < s.TakenAt {
 			return true
 		}
 		v := volumeOf(s.out.volumes, path.Clean(name), 0)
-		isAbove := row.source == s.source && row.FirstLine < s.First
+		isAbove := r.rows[i].source == s.source && r.rows[i].FirstLine < s.First
 		isOutdated = isOutdated || v != nil && !isAbove && n.AtMost > v.used+v.total/100*samePercent
 		return false
 	})
@@ -199,28 +218,4 @@ func (s *script) openFiles() (all []OpenFile) {
 		all = append(all, file)
 	}
 	return all
-}
-
-// addPastedSettings moves [cleanerKeys] from the shared settings to a broker, if they were pasted among the outputs of its host.
-func (r *reading) addPastedSettings(b *builder) {
-	for _, text := range r.rows {
-		if text.kind() != shell.Text || text.pasted == nil || text.pasted.Label == "" || text.State != inventory.OutputRead {
-			continue
-		}
-		i := slices.IndexFunc(r.rows, func(other row) bool {
-			return other.source == text.source && other.Broker != nil && !other.Guessed && other.pasted != nil && other.pasted.Label == text.pasted.Label
-		})
-		for _, line := range text.pasted.Rows {
-			key, value, _ := strings.Cut(strings.ReplaceAll(line.Text, " ", ""), "=")
-			if i < 0 || !slices.Contains(cleanerKeys, key) {
-				continue
-			}
-			broker := b.broker(*r.rows[i].Broker)
-			if broker.Config == nil {
-				broker.Config = map[string]string{}
-			}
-			broker.Config[key] = value
-			delete(b.BrokerDefaults, key)
-		}
-	}
 }

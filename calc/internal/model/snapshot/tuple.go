@@ -2,6 +2,7 @@ package snapshot
 
 import (
 	"fmt"
+	"strconv"
 
 	"github.com/partsize/partsize/calc/units"
 )
@@ -63,8 +64,14 @@ func (l Lookup) MarshalJSON() ([]byte, error) {
 	return fmt.Appendf(nil, "[%d,%d,%d]", l.Time, l.Offset, l.Timestamp), nil
 }
 
+// MarshalJSON avoids package fmt, because a large listing has a million segments.
 func (s Segment) MarshalJSON() ([]byte, error) {
-	return fmt.Appendf(nil, "[%d,%d,%d]", s.Base, s.Bytes, s.Modified), nil
+	text := append(make([]byte, 0, 48), '[')
+	for _, n := range [...]int64{int64(s.Base), int64(s.Bytes), int64(s.Modified)} {
+		text = append(strconv.AppendInt(text, n, 10), ',')
+	}
+	text[len(text)-1] = ']'
+	return text, nil
 }
 
 func (c Commit) MarshalJSON() ([]byte, error) {

@@ -72,11 +72,7 @@ type Setting struct {
 	Line       int
 }
 
-//text:no
-var (
-	openLine    = regexp.MustCompile(`^# open: (\d{1,18}) bytes, /proc/(\d{1,9})/fd/\d+(?: \((.*?)\))?, (/.*?)(?: \(deleted\))?$`)
-	replicaList = regexp.MustCompile(`\sReplicas: ([\d,]+)`)
-)
+var openLine = regexp.MustCompile(`^# open: (\d{1,18}) bytes, /proc/(\d{1,9})/fd/\d+(?: \((.*?)\))?, (/.*?)(?: \(deleted\))?$`) //text:no
 
 // Setting returns the value of a key, or "".
 func (f *File) Setting(key string) string {
@@ -92,8 +88,8 @@ func (f *File) Setting(key string) string {
 func (f *File) Brokers() map[int32]bool {
 	lists := map[string]bool{}
 	for _, r := range f.Topics {
-		if m := replicaList.FindStringSubmatch(r.Text); m != nil {
-			lists[m[1]] = true
+		if _, rest, ok := strings.Cut(r.Text, "Replicas: "); ok {
+			lists[rest[:len(rest)-len(strings.TrimLeft(rest, "0123456789,"))]] = true
 		}
 	}
 	for _, r := range f.LogDirs {

@@ -36,10 +36,12 @@ const leapYear = 2000
 // readDate reads the date at the start of fields, and returns the number of its fields, or 0.
 func (f *File) readDate(fields []string) int {
 	f.Modified, f.Coarse, f.Yearless = -1, false, false
-	if c := fields[0][0]; '0' <= c && c <= '9' && isoDay.MatchString(fields[0]) {
-		switch f.Zoned = len(fields) >= 3 && f.setDate("2006-01-02 15:04:05 -0700", fields[:3]); { //text:no
-		case f.Zoned:
-			return 3
+	isISO := len(fields[0]) == len(time.DateOnly) && fields[0][4] == '-'
+	if f.Zoned = isISO && len(fields) >= 3 && f.setDate("2006-01-02 15:04:05 -0700", fields[:3]); f.Zoned { //text:no
+		return 3
+	}
+	if isDigit(fields[0][0]) && strings.Contains(fields[0], "-") && isoDay.MatchString(fields[0]) {
+		switch {
 		case len(fields) < 2 || !clock.MatchString(fields[1]):
 			return 1
 		case f.setDate(time.DateTime, fields[:2]):
@@ -57,7 +59,7 @@ func (f *File) readDate(fields []string) int {
 		return 5
 	case len(fields) >= 4 && f.setDate("Jan 2 15:04:05 2006", fields[:4]): //text:no
 		return 4
-	case monthDay.MatchString(strings.Join(fields[:3], " ")):
+	case len(fields[2]) <= len("15:04") && monthDay.MatchString(strings.Join(fields[:3], " ")):
 		month, day := fields[0], fields[1]
 		if strings.Trim(month, "0123456789.") == "" {
 			month, day = day, month

@@ -22,12 +22,15 @@ type File struct {
 	SubMilli bool         // the date has digits after the milliseconds that are not all 0
 }
 
+// usualMode is the mode of Kafka's files. Comparing with it first saves a pattern for most lines of a large listing.
+const usualMode = "-rw-r--r--" //text:no
+
 var fileMode = regexp.MustCompile(`^[-dl][-r][-w][-xsS][-r][-w][-xsS][-r][-w][-xtT][.+@]?$`) //text:no
 
 // modeIndex returns the index of the file mode, which may follow the inode and the blocks, or −1.
 func modeIndex(fields []string) int {
 	for i, field := range fields[:min(3, len(fields))] {
-		if fileMode.MatchString(field) {
+		if field == usualMode || len(field) >= len(usualMode) && fileMode.MatchString(field) {
 			return i
 		}
 	}

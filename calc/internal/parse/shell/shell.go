@@ -63,7 +63,7 @@ func (l *Line) join(next string) bool {
 	if strings.HasSuffix(l.Text, "%") && strings.HasPrefix(next, "/") && !strings.ContainsAny(next, " :") {
 		l.Text, l.Wrapped = l.Text+" "+next, true
 	}
-	if l.Wrapped || next == "" || modeIndex(strings.Fields(next[:min(len(next), 40)])) >= 0 || modeIndex(strings.Fields(l.Text)) < 0 {
+	if l.Wrapped || next == "" || strings.HasPrefix(next, usualMode+" ") || modeIndex(strings.Fields(next[:min(len(next), 40)])) >= 0 || modeIndex(strings.Fields(l.Text)) < 0 {
 		return l.Wrapped
 	}
 	for _, text := range []string{l.Text + next, l.Text + " " + next} {
