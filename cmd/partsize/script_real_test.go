@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -22,6 +23,7 @@ type scriptedBroker struct {
 
 // The steps share one broker, so that the last one counts the records that were written before any run of the script.
 func TestRealBrokersScript(t *testing.T) {
+	shortenScans(t, time.Second)
 	b := scriptedBroker{drill: &drill{T: t, broker: 1, acked: map[string]map[int64]uint64{}, lost: map[string]int64{}}}
 	b.volume = kafkatest.MountVolume(t, 200)
 	b.link = filepath.Join(publicTempDir(t), "kafka logs")
@@ -44,9 +46,7 @@ func TestRealBrokersScript(t *testing.T) {
 
 	b.fill("orders")
 	b.volume.UseUp(t)
-	t.Run("stopped on a full disk", b.testStopped)
-	b.volume.Double(t)
-	b.cluster.StartBroker(t, 1)
+	b.recoverFromFullDisk(t)
 	b.count()
 }
 
@@ -65,18 +65,34 @@ func (b scriptedBroker) testRunning(t *testing.T) {
 	assert.Equal(t, []string{b.link + " -> " + b.volume.LogDir()}, out.lines("# link: "))
 	assert.Len(t, out.lines("cluster.id="), 1)
 	assert.Len(t, out.lines("# open: "), 1)
+
+	a := out.scan(t)
+	a.assertNamesOpenFile(t, "gc.log")
+	assert.Equal(t, "fails", a.Brief.Status)
+	assert.Empty(t, a.Warnings)
+	assert.Equal(t, b.link, a.LogDirs[0].Path)
+	assert.InEpsilon(t, 30e6, float64(*a.LogDirs[0].Used), 0.01)
 }
 
 func (b scriptedBroker) testWithoutRights(t *testing.T) {
 	b.script.asNobody = true
 	out := b.collect(t)
 	assert.Equal(t, []string{"du " + b.volume.Mount + ": Permission denied", "ls " + b.link + ": Permission denied"}, out.lines("# failed: "))
+	out.scan(t).assertBlamesNothing(t)
 }
 
-func (b scriptedBroker) testStopped(t *testing.T) {
+// recoverFromFullDisk follows the steps that a scan of the stopped broker prints.
+func (b scriptedBroker) recoverFromFullDisk(t *testing.T) {
 	before := fileStates(t, b.volume.Mount)
 	out := b.collect(t)
 	assert.Equal(t, before, fileStates(t, b.volume.Mount))
 	assert.Equal(t, []string{"no running broker found"}, out.lines("# failed: kafka-topics: "))
 	assert.Empty(t, out.lines("# failed: ls "))
+
+	a := out.scan(t)
+	assert.Equal(t, "fails", a.Brief.Status)
+	assert.EqualValues(t, "full", a.LogDirs[0].Verdict)
+	require.NotNil(t, a.Failure)
+	b.follow(&a.ScanResult, byWords{"enlarge-volume": func() { b.volume.Double(t) }})
+	assert.Subset(t, b.followed, []string{"enlarge-volume", "check-room", "start-broker"})
 }

@@ -43,8 +43,7 @@ func newMadeUpBroker(t *testing.T) *madeUpBroker {
 	for i := range 3 {
 		segment := fmt.Sprintf("%s/orders-0/%020d", b.logDir, i*1000)
 		b.write(segment+".index", "")
-		b.write(segment+".log", scriptSecret)
-		require.NoError(t, os.Truncate(segment+".log", 8<<20))
+		b.write(segment+".log", scriptSecret+strings.Repeat("x", 8<<20-len(scriptSecret)))
 		require.NoError(t, os.Chtimes(segment+".log", time.Time{}, time.Now().Add(time.Duration(i-2)*80*time.Hour)))
 	}
 	b.configure("node.id=7", "listeners=CONTROLLER://:9093,PLAINTEXT://:9192", "ssl.key.password="+scriptSecret)
@@ -168,6 +167,14 @@ func TestScriptDescribesARunningBroker(t *testing.T) {
 		assert.Contains(b, out.text, "\n# From "+b.properties+"\nlog.dirs="+b.link+"\nnode.id=7\nlog.retention.hours=168\n\nTopic: orders")
 		require.Len(b, out.lines("# open: "), 1)
 		assert.Regexp(b, `^62914560 bytes, /proc/\d+/fd/[34] \(sleep\), /.*/my disk/gc \(old\)\.log \(deleted\)$`, out.lines("# open: ")[0])
+
+		a := out.scan(b.T)
+		a.assertNamesOpenFile(b.T, "gc (old).log")
+		assert.Equal(b, "tight", a.Brief.Status)
+		assert.Empty(b, a.Warnings)
+		assert.EqualValues(b, 7, *a.LogDirs[0].Broker)
+		assert.Equal(b, b.link, a.LogDirs[0].Path)
+		assert.EqualValues(b, 24<<20, *a.LogDirs[0].Used)
 	})
 }
 
@@ -177,7 +184,7 @@ func TestScriptReadsPropertiesAsKafkaDoes(t *testing.T) {
 		b.write(second+"/meta.properties", "version=0\nbroker.id=7\n")
 		b.configure(
 			"log.dirs : "+b.link+" , \\\r", "\t"+strings.ReplaceAll(second, ":", `\:`)+"\r",
-			"# a comment does not continue \\", "  log.retention.hours 72  ",
+			"# a comment does not continue \\", "  log.retention.hours 72  \rssl.key.password="+scriptSecret,
 			"!log.retention.hours=1", "#log.retention.hours=2",
 			`sasl.jaas.config=Module required \`, "  log.cleaner.password="+scriptSecret+` \`, "  log.dirs="+scriptSecret+";",
 			`ssl.key.password=ends with a backslash\\`, "log.roll.ms=5", "log.segment.bytes=1", `log.segment.bytes=20\`, `  48\`)
@@ -290,6 +297,9 @@ func TestScriptOmitsAnIncompleteListing(t *testing.T) {
 			"ls " + b.link + ": Permission denied", "ls " + b.volume + "/lost: No such file",
 		}, out.lines("# failed: "))
 		assert.NotContains(b, out.text, "00.log")
+
+		b.configure()
+		b.collect("--bootstrap-server", "localhost:1").scan(b.T).assertBlamesNothing(b.T)
 	})
 }
 

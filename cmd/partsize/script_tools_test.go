@@ -3,6 +3,7 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
 	"io/fs"
 	"os"
@@ -13,8 +14,10 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/cmd/internal/collectscript"
 )
 
@@ -76,6 +79,47 @@ func (o scriptOutput) lines(prefix string) (found []string) {
 		}
 	}
 	return found
+}
+
+// scriptAnswer is the JSON of a scan.
+type scriptAnswer struct {
+	answer.ScanResult
+	Brief struct{ Status string }
+}
+
+// scan returns the answer of partsize scan to the output, which must show one log directory.
+func (o scriptOutput) scan(t *testing.T) (a scriptAnswer) {
+	t.Helper()
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "kafka.txt"), []byte(o.text), 0o600))
+	out, messages, code := runScript(t, dir, "partsize scan --json kafka.txt")
+	require.NotEqual(t, exitBad, code, "%s%s", out, messages)
+	require.NoError(t, json.Unmarshal([]byte(out), &a))
+	require.Len(t, a.LogDirs, 1, out)
+	t.Log(a.Summary)
+	return a
+}
+
+// assertNamesOpenFile checks that the cause is a file of [holdDeleted], and that the first step names it and its process.
+func (a scriptAnswer) assertNamesOpenFile(t *testing.T, name string) {
+	t.Helper()
+	require.NotNil(t, a.Cause)
+	require.NotNil(t, a.FirstStep)
+	assert.Equal(t, []string{"not-in-replicas", "check"}, []string{a.Cause.ID, a.FirstStep.Kind})
+	assert.Contains(t, a.Cause.Text+a.FirstStep.Text+a.FirstStep.Note, name)
+	assert.Contains(t, a.Cause.Text+a.FirstStep.Text+a.FirstStep.Note, "sleep")
+}
+
+// assertBlamesNothing checks the answer for a disk that is too full, and whose listing has failed.
+func (a scriptAnswer) assertBlamesNothing(t *testing.T) {
+	t.Helper()
+	assert.Contains(t, []string{"fails", "tight", "unknown"}, a.Brief.Status)
+	assert.Nil(t, a.LogDirs[0].NotInReplicas)
+	require.NotNil(t, a.Cause)
+	assert.Equal(t, "unknown", a.Cause.ID)
+	if a.FirstStep != nil { // a disk that may fill up gets a step even without a cause
+		assert.Equal(t, "enlarge", a.FirstStep.Kind)
+	}
 }
 
 // publicTempDir returns a temporary directory that every user can enter. Its parent holds all temporary directories of the test.
