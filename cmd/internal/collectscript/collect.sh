@@ -160,8 +160,9 @@ find_broker() {
 
 # parse_properties reads Java properties, and prints the kept ones as key=value. The last value of a key counts.
 parse_properties() {
-	awk -v kept="$kept_settings" '
-		{ sub(/\r$/, ""); sub(/^[ \t]+/, "") }
+	# A carriage return also ends a line. Otherwise, a password could become part of the value before it.
+	awk '{ sub(/\r$/, ""); print }' | tr '\r' '\n' | awk -v kept="$kept_settings" '
+		{ sub(/^[ \t]+/, "") }
 		line == "" && /^[#!]/ { next }
 		{ line = line $0 }
 		# After an odd number of backslashes, the line continues.
