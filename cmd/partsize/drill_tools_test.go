@@ -208,7 +208,7 @@ func (d *drill) follow(r *answer.ScanResult, chosen byWords) {
 				pause()
 			}
 		case "enlarge-volume", "move-other-files", "copy-log-directory", "save-strays":
-			if d.shell(script); chosen[kind] == nil {
+			if d.shell(strings.ReplaceAll(script, "sudo ", "")); chosen[kind] == nil { // the drills run as root
 				continue
 			}
 			chosen[kind]()

@@ -176,7 +176,7 @@ func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int)
 	}
 	switch {
 	case !connects && files == 0:
-		add("", "", "scan needs a cluster or files", `use --bootstrap-server HOST:PORT, or pass or pipe the output of df or kafka-log-dirs.sh; see "partsize help scan"`)
+		add("", "", "scan needs a cluster or files", `use --bootstrap-server HOST:PORT, or pass the output of the script that --script prints; see "partsize help scan"`)
 	case save == "":
 	case !connects:
 		add("--save", save, "needs a connection", "add --bootstrap-server HOST:PORT")

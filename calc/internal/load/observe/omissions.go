@@ -51,7 +51,7 @@ func (b *builder) addOmissions(inv *inventory.Inventory, outputs []*output, ids 
 		}
 	}
 	if !allBrokers && (!described || len(assigned) < len(b.topics)) {
-		b.gap(snapshot.GapBroker, snapshot.NotGiven, "the cluster may have more brokers; add the output of kafka-log-dirs.sh --describe")
+		b.gap(snapshot.GapBroker, snapshot.NotGiven, "the cluster may have more brokers; "+listingAdvice)
 	}
 }
 

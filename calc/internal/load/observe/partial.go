@@ -196,4 +196,4 @@ func (b *builder) identify(m *matcher, sized bool) {
 	}
 }
 
-const listingAdvice = "add the output of ls -lR --full-time on the log directories"
+const listingAdvice = "add the output of collect.sh"

@@ -14,6 +14,9 @@ import (
 // candidateDirs returns, for each broker that a df may be from, the log directories that would be on its volume. It is nil if
 // the broker is known, or if the sizes of some candidate are not.
 func (m *model) candidateDirs(v *volume) (all [][]*logDir) {
+	if len(v.dirs) == 0 { // that of an offline log directory
+		return nil
+	}
 	if v.replicas > 0 || v.total == 0 {
 		return nil
 	}

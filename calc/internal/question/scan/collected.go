@@ -118,6 +118,14 @@ func (m *model) toCollect(tool string) gap.Next {
 	return gap.Collect()
 }
 
+// collector names what shows all replicas, their assignment and their configs.
+func (m *model) collector() string {
+	if m.platform == inMSK {
+		return "kafka-log-dirs.sh, kafka-topics.sh and kafka-configs.sh"
+	}
+	return "collect.sh" //text:no
+}
+
 // isSnapshot reports whether the cluster is from a live scan or a saved snapshot, and not from pasted or collected output alone.
 func (m *model) isSnapshot() bool {
 	return m.BootstrapServer != "" || slices.ContainsFunc(m.in.Inventory.Files, func(f inventory.File) bool { return f.Format == snapshot.Format })

@@ -183,7 +183,7 @@ func (p *planner) options(moves []Option) []Option {
 	if slices.ContainsFunc(all, func(o Option) bool { return o.Enough }) {
 		all = slices.DeleteFunc(all, func(o Option) bool { return !o.Enough })
 	} else if v := p.dir.volume; p.isPartial(v) {
-		p.notes = append(p.notes, "The input does not show all replicas, so there may be more options.")
+		p.notes = append(p.notes, fmt.Sprintf("The input does not show all replicas. For more options, add the output of %s.", p.collector()))
 	} else if p.need > p.dir.Replicas {
 		p.notes = append(p.notes, fmt.Sprintf("The replicas in this log directory use only %s.", p.units.Size(p.dir.Replicas)))
 	} else if !p.lacksInput(p.dir) { // otherwise the notes of the moves and of the topics say what is missing

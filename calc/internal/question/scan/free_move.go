@@ -104,9 +104,13 @@ func (p *planner) whyNoneMoves() string {
 		}
 		return fmt.Sprintf(format, firstOf(names, 3))
 	}
+	assignment := ""
+	if unlisted != nil {
+		assignment = fmt.Sprintf("A move needs the assignment of %s, from the output of %s.", firstOf(unlisted, 3), p.collector())
+	}
 	reasons := sentences(
 		reason(moving, "A move of %s is in progress."),
-		reason(unlisted, "A move needs the assignment of %s from kafka-topics.sh --describe."),
+		assignment,
 		reason(stopped, "A move of %s needs a known leader, and running brokers."),
 	)
 	return sentences("No replica can be moved.", cmp.Or(reasons, "The assigned replicas here are too small to free the space."))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -144,18 +145,24 @@ func (p *plan) unlisted() calc.Bytes {
 		}
 	}
 	beside := p.besideLogDirs(p.at)
-	rest -= sizeOf(beside.movable) + sizeOf(beside.zooKeepers)
+	rest -= sizeOf(beside.movable) + sizeOf(beside.zooKeepers) + sizeOf(asEntries(p.openFiles()))
 	if rest <= *p.at.Total/20 {
 		return 0
 	}
 	return rest
 }
 
+// openFiles returns the deleted files on the volume whose space a process frees when it ends. A segment is not among them, because
+// its records would be lost.
+func (p *plan) openFiles() []observe.OpenFile {
+	return p.openFilesWhere(p.at.broker, func(f observe.OpenFile) bool { return f.Mount == p.at.Mount && f.Mount != "" && !isLiveSegment(f) })
+}
+
 // moveOtherFiles names the files that the broker does not use. Their purpose is unknown, so no command removes them.
 func (p *plan) moveOtherFiles() {
 	entries, replicas := p.otherFiles()
-	unlisted := p.unlisted()
-	if entries == nil && unlisted == 0 {
+	unlisted, open := p.unlisted(), p.openFiles()
+	if entries == nil && unlisted == 0 && len(open) == 0 {
 		return
 	}
 	step := newStep(StepMoveOtherFiles, "Move other files off the volume", "")
@@ -174,6 +181,9 @@ func (p *plan) moveOtherFiles() {
 	}
 	if entries != nil && p.size > 0 {
 		step.Text = sentences(step.Text, "If the files must stay, add their size to the space that you ask for.")
+	}
+	if len(open) > 0 {
+		step.Text = sentences(step.Text, fmt.Sprintf("Stopping %s frees the deleted %s.", processesOf(open), p.largestEntries(asEntries(open))))
 	}
 	if unlisted > 0 {
 		step.Text = sentences(step.Text, fmt.Sprintf("The listing does not explain %s.", p.units.Size(unlisted)), p.findRest(p.at.broker))

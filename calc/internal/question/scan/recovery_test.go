@@ -451,6 +451,15 @@ func TestFullVolumeOfARunningBroker(t *testing.T) {
 }
 
 // The ways to free a healthy log directory would delete the only records that are still served.
+func TestOtherFilesBesideAnOfflineLogDirectory(t *testing.T) {
+	t.Parallel()
+	c, _ := failedCluster(2, 2, "")
+	text := "/data/dumps:\n-rw-r--r-- 1 kafka kafka 3000000000 2026-01-01 00:00:00.000000000 +0000 java.hprof\n\n" + listed("/data/a", "orders-0", 9, 0) +
+		"\nFilesystem 1B-blocks Used Available Use% Mounted on\n/dev/sdb 12000000000 12000000000 0 100% /data\n"
+	r := ask(t, answer.Scan{}, []inventory.Source{c.file(), {Name: "broker-1.txt", Data: []byte(text)}})
+	assert.Contains(t, stepOf(t, r, scan.StepMoveOtherFiles).Text, "/data/dumps")
+}
+
 func TestFreeDoesNotTurnToAHealthyLogDirectory(t *testing.T) {
 	for _, dirs := range []int{1, 2} {
 		c, listing := failedCluster(2, dirs, "")

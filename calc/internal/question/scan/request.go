@@ -98,7 +98,10 @@ func (r *Result) askForOtherFiles() *Request {
 		return nil
 	}
 	b := d.dir.Broker
-	if m.hasCompleteFile(b) && failureOf(m.fileOf(b), observe.DuStep, observe.OpenFilesStep) == nil {
+	// In a pod, du may be denied lost+found. That is no reason to run the script again, if it has found the data.
+	mayHaveMissed := failureOf(m.fileOf(b), observe.DuStep, observe.OpenFilesStep) != nil
+	isFound := m.otherDataStep(d.dir.volume, valueOf(r.Cause.Bytes)) != nil
+	if m.hasCompleteFile(b) && (isFound || !mayHaveMissed) {
 		return nil
 	}
 	return m.scriptOn("What else is on the disk?", b)

@@ -211,6 +211,22 @@ func TestRecordsFarPastTheirRetentionAreNamedWithoutDf(t *testing.T) {
 	assert.Empty(t, r.Findings)
 }
 
+func TestWithoutACauseTheLeadExplainsRetention(t *testing.T) {
+	t.Parallel()
+	c := healthy
+	c.capacity = 9 * GiB
+	b, _, _ := scanOf(t, []string{"node.id=1\n" + c.df(), c.logDirs()})
+	assert.Contains(t, spaced(b.Cause), "7 days by default, even after they were consumed")
+
+	c.config = "retention.bytes=107374182400"
+	b, _, _ = scanOf(t, []string{"node.id=1\n" + c.df(), c.logDirs(), c.topics()})
+	assert.Regexp(t, "(applies to each|100 GiB per) partition", spaced(b.Cause))
+
+	c.config = "retention.bytes=107374182400,retention.ms=604800000"
+	b, _, _ = scanOf(t, []string{c.file(1)})
+	assert.NotContains(t, b.Cause, "retention.bytes", "the time limit deletes the records first")
+}
+
 func TestASlowStepSaysHowLongItTakes(t *testing.T) {
 	t.Parallel()
 	c := newCluster(1, 1, 950e6).add(topic{name: "sensors", rate: 2000, age: 5 * day, config: "retention.ms=6h"})

@@ -213,6 +213,9 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 		}
 		st.next = append(st.next, r.explanation(c.finding)...)
 	}
+	if st.finding == nil {
+		st.next = append(st.next, r.generousLimit(d))
+	}
 	if st.finding == nil && r.growth.Retention == 0 { // otherwise the sentence about the growth names the retention
 		st.next = append(st.next, r.whyRecordsStay(d))
 	}
@@ -223,9 +226,6 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 	case guessed != nil && d.Verdict == MayFill:
 		st.Only = []brief.Part{brief.IfRetentionAllows{}}
 		st.caveat = brief.RetentionGuessed(topicList(guessed))
-		if largest := r.largestTopic(); len(r.Topics) > 1 && largest.Bytes > largest.Total/2 { // the request leaves no room for the table
-			st.next = append(st.next, r.largestShare())
-		}
 	}
 	return st
 }
@@ -277,7 +277,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 		st.Reason.Cause = share
 	}
 	if main == nil && !hasRoom {
-		st.next = append(st.next, r.whyRecordsStay(d), r.pastTypedRetention())
+		st.next = append(st.next, r.generousLimit(d), r.whyRecordsStay(d), r.pastTypedRetention())
 	}
 	if d.Capacity != nil && d.Replicas == 0 && len(m.otherVolumes()) == 0 { // it would seem to be about one of those
 		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(d.dir.volume)})
@@ -290,54 +290,6 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 		st.next = append(st.next, s.allClear)
 	}
 	return st
-}
-
-// whyRecordsStay explains a disk that its topics fill although no cause is blamed. It is nil for other disks.
-func (r *Result) whyRecordsStay(d *LogDir) brief.Part {
-	v := d.dir.volume
-	names := v.topicsWhere(func(t *topic) bool { return t.bytes > 0 })
-	if v.total == 0 || names == nil || len(r.WhatIf) > 0 {
-		return nil
-	}
-	i, _ := r.model.TopicIndex(names[0])
-	largest := r.model.topics[i]
-	if limit := largest.sizeLimitOn(v); limit.Total > v.total {
-		return limit
-	}
-	isCompacted := largest.today.policyKnown && !largest.today.log.Delete
-	if r.Cause == nil || isCompacted || r.model.storedOn(v) < v.used()/2 {
-		return nil
-	}
-	return brief.RecordsStay{IsKnown: largest.today.timeKnown}
-}
-
-// pastTypedRetention names the largest topic whose listed segments are older than a retention that the user has entered, and that no
-// file shows. That may be today's retention as well as a change. The result is nil without such a topic.
-func (r *Result) pastTypedRetention() brief.Part {
-	for _, t := range r.model.largest {
-		retention, _ := t.planned.log.LocalRetention()
-		if t.today.timeKnown || !t.planned.timeKnown || retention < 0 {
-			continue
-		}
-		_, p := affected(t, (*partition).oldestSegmentAge)
-		if p != nil && p.oldestSegmentAge() > sum(retention, patience(retention, t.planned.broker.RetentionCheckInterval)) {
-			return brief.PastRetention(p.oldestSegmentAge() - retention)
-		}
-	}
-	return nil
-}
-
-// sizeLimitOn returns what the size limit of a topic allows on a volume. The total is 0 without a known limit.
-func (t *topic) sizeLimitOn(v *volume) brief.LimitPerPartition {
-	_, perPartition := t.today.log.LocalRetention()
-	_, key := t.today.log.LocalRetentionKeys()
-	limit := brief.LimitPerPartition{Topic: calc.Printable(t.Name), Key: key}
-	for r := range t.replicas {
-		if r.dir.volume == v && t.today.log.Delete {
-			limit.Total = sum(limit.Total, max(perPartition, 0))
-		}
-	}
-	return limit
 }
 
 // roomFor returns the least time until a disk is full, if that is known although the verdict is not. Otherwise it is nil.

@@ -248,11 +248,11 @@ func TestAGuessedForecastKeepsTheMeasuredFacts(t *testing.T) {
 	t.Parallel()
 	settings := []string{"disk=2x800GB", "clicks:throughput=2MB/s", "orders:throughput=1MB/s"}
 	for want, p := range map[string]pasted{
-		`clicks uses 88 % of the data`: {dirs: 2, clicks: 70e9, orders: 10e9},
-		"pauses retention of clicks":   {dirs: 2, clicks: 40e9, orders: 40e9, copying: true},
+		`clicks +[\d.]+ TB`:          {dirs: 2, clicks: 70e9, orders: 10e9},
+		"pauses retention of clicks": {dirs: 2, clicks: 40e9, orders: 40e9, copying: true},
 	} {
-		b, _ := briefOf(t, answer.Scan{}, []inventory.Source{p.logDirs()}, settings...)
+		b, _, screen := scanOf(t, []string{string(p.logDirs().Data)}, settings...)
 		assert.Equal(t, "fails", b.Status, want)
-		assert.Regexp(t, want, spaced(b.Headline+" "+b.Cause))
+		assert.Regexp(t, want, screen)
 	}
 }

@@ -61,6 +61,7 @@ var rooms = [...]room{
 	{bars: 2, figures: 5, findings: 1, fixes: 2},
 	{bars: 1, figures: 5, fixes: 2},
 	{bars: 3, figures: 2, findings: 1, fixes: 1},
+	{bars: 3, figures: 2, findings: 1, fixes: 1, density: noPointers},
 	{bars: 3, findings: 1, fixes: 1},
 	{bars: 1, fixes: 1},
 }

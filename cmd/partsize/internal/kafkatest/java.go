@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -15,8 +16,13 @@ import (
 //go:embed pom.xml
 var pom []byte
 
+// downloading keeps parallel tests from removing each other's download.
+var downloading sync.Mutex
+
 // libraries returns the directory with the jars of a Kafka release. Maven downloads them the first time.
 func libraries(t testing.TB, version string) string {
+	downloading.Lock()
+	defer downloading.Unlock()
 	module := strings.TrimSpace(run(t, "go", "env", "GOMOD"))
 	dir := filepath.Join(filepath.Dir(module), "build", "broker-"+version)
 	if saved, _ := os.ReadFile(filepath.Join(dir, "pom.xml")); slices.Equal(saved, pom) {

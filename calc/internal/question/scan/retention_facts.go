@@ -1,0 +1,75 @@
+package scan
+
+import (
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+)
+
+// This file has what a scan says about retention if it blames no cause.
+
+// largestOn returns the largest topic that has a replica on a volume of known size. It is nil without one, and beside a what-if,
+// whose effect is the answer.
+func (r *Result) largestOn(v *volume) *topic {
+	names := v.topicsWhere(func(t *topic) bool { return t.bytes > 0 })
+	if v.total == 0 || names == nil || len(r.WhatIf) > 0 {
+		return nil
+	}
+	i, _ := r.model.TopicIndex(names[0])
+	return r.model.topics[i]
+}
+
+// whyRecordsStay explains a disk that its topics make too full. It is nil for other disks.
+func (r *Result) whyRecordsStay(d *LogDir) brief.Part {
+	v := d.dir.volume
+	t := r.largestOn(v)
+	if t == nil || r.Cause == nil {
+		return nil
+	}
+	isOnlyCompacted := t.today.policyKnown && !t.today.log.Delete
+	if isOnlyCompacted || r.model.storedOn(v) < v.used()/2 {
+		return nil
+	}
+	return brief.RecordsStay{IsKnown: t.today.timeKnown}
+}
+
+// generousLimit names the size limit of the largest topic, if that lets it outgrow a disk: 4 partitions with a retention.bytes of
+// 100 GiB on a disk of 200 GiB. The result is nil if the topic's time limit is known to delete its records first.
+func (r *Result) generousLimit(d *LogDir) brief.Part {
+	v := d.dir.volume
+	t := r.largestOn(v)
+	if t == nil || !t.today.log.Delete {
+		return nil
+	}
+	retention, isLimited := t.today.localTime()
+	if oldest := t.estimate.Oldest; isLimited && oldest != nil && ageOf(oldest) >= retention-retention/10 {
+		return nil
+	}
+	_, perPartition := t.today.log.LocalRetention()
+	_, key := t.today.log.LocalRetentionKeys()
+	limit := brief.LimitPerPartition{Topic: calc.Printable(t.Name), Key: key}
+	for replica := range t.replicas {
+		if replica.dir.volume == v {
+			limit.Total = sum(limit.Total, max(perPartition, 0))
+		}
+	}
+	if limit.Total <= v.total {
+		return nil
+	}
+	return limit
+}
+
+// pastTypedRetention names the largest topic whose listed segments are older than a retention that the user has entered, and that no
+// file shows. That may be today's retention as well as a change. The result is nil without such a topic.
+func (r *Result) pastTypedRetention() brief.Part {
+	for _, t := range r.model.largest {
+		retention, _ := t.planned.log.LocalRetention()
+		if t.today.timeKnown || !t.planned.timeKnown || retention < 0 {
+			continue
+		}
+		_, p := affected(t, (*partition).oldestSegmentAge)
+		if p != nil && p.oldestSegmentAge() > sum(retention, patience(retention, t.planned.broker.RetentionCheckInterval)) {
+			return brief.PastRetention(p.oldestSegmentAge() - retention)
+		}
+	}
+	return nil
+}
