@@ -62,7 +62,7 @@ func readScript(file *collected.File, source int, name string, isOnly bool, brok
 	for _, d := range file.Dirs {
 		if d.Listing != nil && s.read(&c, collected.Output(shell.Ls, d.Listing), ListingStep, d.Path) {
 			c.ls.logDirs = append(c.ls.logDirs, d.Path)
-			c.ls.directory(d.Path).elided = c.ls.directory(d.Path).elided || d.IsCut
+			c.ls.directory(d.Path).elided = c.ls.directory(d.Path).elided || d.IsCut || s.mayHideDir(c.df.volumes)
 		}
 	}
 	if err := s.out.take(c); err != nil && err != errNoPartition {
@@ -72,6 +72,15 @@ func readScript(file *collected.File, source int, name string, isOnly bool, brok
 		s.problem = errors.New(s.whyIncomplete())
 	}
 	return s
+}
+
+// mayHideDir reports whether any volume may hold a log directory that the file does not list: the file ends before log.dirs, or
+// a directory that the script could not read may be a link. No listing then shows all replicas of its volume.
+func (s *script) mayHideDir(volumes []volume) bool {
+	return s.Settings == nil || slices.ContainsFunc(s.Dirs, func(d *collected.Dir) bool {
+		v := volumeOf(volumes, d.Path, 0)
+		return d.Listing == nil && d.Path == d.Real && (v == nil || v.mount == "/")
+	})
 }
 
 // read adds an output of df or ls to some content. One that cannot be read is a failure of its step.

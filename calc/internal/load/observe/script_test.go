@@ -169,6 +169,34 @@ func TestScriptOutputThatIsNotWhole(t *testing.T) {
 	assert.False(t, slices.ContainsFunc(o.Cluster.Topic("orders").Partitions[0].Logs, func(l snapshot.Log) bool { return l.Broker == 2 }))
 }
 
+func TestScriptOutputWithASecondLogDir(t *testing.T) {
+	withDir := func(name, lines string) string {
+		return replaced(t, savedScript(t, "first-running"), "# open:", lines+"# open:", "log.dirs=/srv/kafka/data", "log.dirs=/srv/kafka/data,"+name)
+	}
+	empty := withDir("/srv/meta/new/", "node.id=1\n/srv/meta/new/:\ntotal 1\n-rw-r--r-- 1 kafka kafka 122 2026-12-30 19:55:13.981337302 +0000 meta.properties\n\n")
+	for text, want := range map[string][]bool{
+		empty: {true, true},
+		withDir("/srv/meta/new", "# failed: ls /srv/meta/new: Input/output error\n"): {true, false},
+		// The first volume may hold more replicas: behind a link, or in a directory after the cut.
+		withDir("/data", "# failed: ls /data: Permission denied\n"): {false, false},
+		empty[:strings.Index(empty, "# From")]:                      {false, false},
+	} {
+		var listed []bool
+		for _, dir := range mustScan(t, text).Cluster.Brokers[0].LogDirs {
+			listed = append(listed, dir.Listed)
+		}
+		assert.Equal(t, want, listed)
+	}
+}
+
+func TestScriptOutputWithATieredTopic(t *testing.T) {
+	o := mustScan(t, replaced(t, savedScript(t, "first-running"), "remote.storage.enable=false", "remote.storage.enable=true",
+		"Configs: ", "Configs: remote.storage.enable=true,"))
+	notices, problems := o.Inventory.Review(inventory.Use{Parts: inventory.BrokerSettings | inventory.Topics | inventory.Sizes})
+	assert.Empty(t, notices)
+	assert.Empty(t, problems)
+}
+
 func TestPasteCompletesAFailedListing(t *testing.T) {
 	whole := savedScript(t, "first-running")
 	listing := "root@kafka-1:~# ls -lR --full-time /srv/kafka/data/\n" + whole[strings.Index(whole, "/srv/kafka/data/:"):strings.Index(whole, "# open")]

@@ -294,6 +294,10 @@ func (f *File) SharedSettings(without ...string) *shell.Output {
 	if f.Setting("log.retention.hours") == "" { // Kafka's default, which keeps the list from being empty
 		rows = slices.Insert(rows, 0, shell.Row{Number: f.settingsLine, Text: "log.retention.hours=168"})
 	}
+	// The script does not print this setting, but Kafka has no tiered topic without it.
+	if slices.ContainsFunc(f.Topics, func(r shell.Row) bool { return strings.Contains(r.Text, "remote.storage.enable=true") }) {
+		rows = append(rows, shell.Row{Number: rows[len(rows)-1].Number + 1, Text: "remote.log.storage.system.enable=true"})
+	}
 	return Output(shell.Text, rows)
 }
 
