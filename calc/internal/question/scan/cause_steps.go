@@ -133,7 +133,11 @@ func (t *topic) tenthOfAge(limit calc.Millis) calc.Millis {
 }
 
 func (a *adviser) lowerLag(c *cause) *FirstStep {
-	return a.compactSooner(c, "min.compaction.lag.ms", c.topic.tenthOfAge(c.topic.today.log.MinCompactionLagMs))
+	step := a.compactSooner(c, "min.compaction.lag.ms", c.topic.tenthOfAge(c.topic.today.log.MinCompactionLagMs))
+	if step.Kind == FirstCompact { // Kafka Streams sets the lag to keep the history of a versioned store
+		step.Text = sentences(step.Text, "Do that only if no consumer needs the older values of a key for that long.")
+	}
+	return step
 }
 
 func (a *adviser) rollSegments(c *cause) *FirstStep {

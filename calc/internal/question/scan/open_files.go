@@ -76,7 +76,8 @@ func (m *model) warnOfOpenSegments(b *snapshot.Broker) string {
 // closeStep returns the step that frees the open files on a volume.
 func (m *model) closeStep(v *volume) (step dataStep) {
 	open, b := m.openFilesOn(v), v.dirs[0].Broker
-	step.Kind, step.frees = FirstCheck, sizeOf(asEntries(open))
+	step.Kind = FirstCheck
+	step.frees = sizeOf(asEntries(open))
 	if segments := m.openFilesWhere(b, isLiveSegment); len(segments) > 0 {
 		var partitions []string
 		for _, f := range segments {

@@ -55,20 +55,21 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 	outside, normal := v.outside()-kafkas, v.total/10
 	most, isBound := m.mostReplicas(v)
 	switch {
-	case isBound && d.Used != nil:
-		outside, normal = *d.Used-most-kafkas, v.total/20
-	case v.total == 0 && m.isPartial(v):
+	case isBound && d.Used != nil: // the broker is unknown, so only what no candidate's replicas explain counts
+		outside = *d.Used - most - kafkas
+		normal = v.total / 20
+	case v.total == 0 && m.isPartial(v): // any entry may hold the replicas that were not listed
 		return nil
-	case v.total == 0:
+	case v.total == 0: // without df, only the listed files are known
 		outside = sizeOf(shown)
 		normal = max(v.replicas/10, calc.GiB)
-	case m.isPartial(v) && v.dirTotals() > 0 && d.Used != nil:
+	case m.isPartial(v) && v.dirTotals() > 0 && d.Used != nil: // du has a total for each log directory
 		outside = *d.Used - v.dirTotals()
 		normal = v.total / 20
-	case m.isPartial(v):
+	case m.isPartial(v): // unlisted replicas may be all that du finds, but not what it misses
 		outside = v.hiddenFromDu()
 		normal = v.total / 20
-	case d.Used != nil && m.disk == 0:
+	case d.Used != nil && m.disk == 0: // the used space of df excludes the reserved blocks
 		outside = min(outside, *d.Used-v.replicas-kafkas)
 		normal = v.total / 20
 	}
@@ -104,9 +105,11 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 			min(sizeOf(asEntries(open)), outside))
 	}
 	largest := m.describeEntries(shown)
-	f.entries, f.Evidence = sentences(f.entries, largest), sentences(f.Evidence, largest)
+	f.entries = sentences(f.entries, largest)
+	f.Evidence = sentences(f.Evidence, largest)
 	if step := m.otherDataStep(v, outside); step != nil {
-		f.Next, f.Commands = sentences(step.Text, step.Note), step.Commands
+		f.Next = sentences(step.Text, step.Note)
+		f.Commands = step.Commands
 	}
 	return f
 }
@@ -194,7 +197,8 @@ func (m *model) storedOn(v *volume) calc.Bytes {
 func (v *volume) dirTotals() (size calc.Bytes) {
 	for _, d := range v.dirs {
 		total := totalOf(d.Broker, path.Clean(d.Path))
-		if total < calc.MiB && len(d.replicas) == 0 || total == 0 || path.Clean(d.Path) == d.Mount {
+		mayBeLink := total < calc.MiB && len(d.replicas) == 0
+		if mayBeLink || total == 0 || path.Clean(d.Path) == d.Mount {
 			return 0
 		}
 		size = sum(size, total)

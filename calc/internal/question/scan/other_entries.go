@@ -64,7 +64,8 @@ func (f *otherFiles) addFrom(d *logDir) {
 // entryOf returns an entry of a log directory. Unless ls has shown it, that is a total of du with its path.
 func (d *logDir) entryOf(e snapshot.Entry) snapshot.Entry {
 	if !d.Listed && e.Modified == 0 {
-		e.Name, e.Kind = path.Join(d.Path, e.Name), snapshot.KindTotal
+		e.Name = path.Join(d.Path, e.Name)
+		e.Kind = snapshot.KindTotal
 	}
 	return e
 }
@@ -234,7 +235,8 @@ func (v *volume) shownEntries() []snapshot.Entry {
 
 // describeEntries returns the sentence for the result of [volume.shownEntries], or "".
 func (m *model) describeEntries(entries []snapshot.Entry) string {
-	if entries = largeAmong(entries); len(entries) == 0 {
+	entries = largeAmong(entries)
+	if len(entries) == 0 {
 		return ""
 	}
 	return fmt.Sprintf(textfmt.Plural(len(entries), "The largest listed entry is %s.", "The largest listed entries are %s."),

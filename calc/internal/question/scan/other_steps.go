@@ -27,7 +27,8 @@ func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 	if known.Kind == FirstMoveFiles {
 		step.Text = sentences(step.Text, fmt.Sprintf("That brings the disk to %s.", a.levelWithout(freed)))
 	}
-	step.Commands, step.typed = known.Commands, strings.Join(known.Commands, "; ")
+	step.Commands = known.Commands
+	step.typed = strings.Join(known.Commands, "; ")
 	step.enough = freed >= a.need
 	return step
 }
@@ -58,7 +59,8 @@ func (m *model) moveStep(entries []snapshot.Entry) dataStep {
 	step.Kind = FirstMoveFiles
 	move := "Then move the unused files off the volume."
 	step.Note = "An open file frees nothing until it is closed."
-	if step.Commands = findLiveData(entries); step.Commands != nil {
+	step.Commands = findLiveData(entries)
+	if step.Commands != nil {
 		move = sentences(liveDataStays, "Otherwise, move the unused files off the volume.")
 	}
 	step.Text = sentences(fmt.Sprintf("Check who uses %s.", m.largestEntries(entries)), move)

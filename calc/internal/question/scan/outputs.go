@@ -43,8 +43,12 @@ func (m *model) findDisputes() {
 	slices.SortStableFunc(all, func(a, b dispute) int { return descending(share(a), share(b)) })
 	for _, d := range all {
 		d.Used = min(d.Used, d.volume.total)
-		isHidden := d.Counts || d.Used > d.volume.used() && format.Share(d.Used, d.volume.total) != format.Share(d.volume.used(), d.volume.total)
-		if !isHidden || d.Used <= m.limit().Of(d.volume.total) || slices.ContainsFunc(m.disputes, func(other dispute) bool { return other.Output == d.Output }) {
+		// Two outputs of df that both show 91 % do not contradict each other.
+		looksFuller := d.Used > d.volume.used() && format.Share(d.Used, d.volume.total) != format.Share(d.volume.used(), d.volume.total)
+		isWithinLimit := d.Used <= m.limit().Of(d.volume.total)
+		hasHigher := slices.ContainsFunc(m.disputes, func(other dispute) bool { return other.Output == d.Output })
+		isContradiction := d.Counts || looksFuller
+		if !isContradiction || isWithinLimit || hasHigher {
 			continue
 		}
 		m.disputes = append(m.disputes, d)

@@ -183,7 +183,7 @@ func TestTheHeadlineNamesTheBlamedTopic(t *testing.T) {
 	configs := []string{"retention.ms=259200000", "retention.ms=-1", "retention.ms=-1,retention.bytes=107374182400"}
 	for i := range testsize.Pick(6, 30) {
 		c := scripted{
-			topic: strings.Repeat("shop.", random.IntN(7)) + "orders", dir: "/data" + strings.Repeat("/kafka", 1+random.IntN(4)),
+			topic: strings.Repeat("shop.", random.IntN(7)) + "orders", dir: "/data" + strings.Repeat("/kafka", 1+random.IntN(12)),
 			days: 20, config: configs[i%len(configs)], capacity: calc.Bytes(22+random.IntN(20)) * GiB,
 		}
 		b, r, screen := scanOf(t, []string{c.file(1)})
@@ -225,6 +225,21 @@ func TestWithoutACauseTheLeadExplainsRetention(t *testing.T) {
 	c.config = "retention.bytes=107374182400,retention.ms=604800000"
 	b, _, _ = scanOf(t, []string{c.file(1)})
 	assert.NotContains(t, b.Cause, "retention.bytes", "the time limit deletes the records first")
+}
+
+func TestAnEmptyBrokerIsNamedBesideAForecast(t *testing.T) {
+	t.Parallel()
+	var brokers []string
+	for id := range 6 {
+		partitions := fmt.Sprintf(`{"partition":"orders-%d","size":250000000000},{"partition":"orders-%d","size":250000000000}`, 2*id, 2*id+1)
+		if id == 5 {
+			partitions = ""
+		}
+		brokers = append(brokers, fmt.Sprintf(`{"broker":%d,"logDirs":[{"logDir":"/data","partitions":[%s]}]}`, id+1, partitions))
+	}
+	b, _, _ := scanOf(t, []string{`{"version":1,"brokers":[` + strings.Join(brokers, ",") + "]}"}, "disk=1TB", "throughput=5MB/s")
+	assert.Equal(t, answer.StatusFails, b.Status)
+	assert.Regexp(t, "(?i)broker 6 is empty", b.Headline+b.Cause)
 }
 
 func TestASlowStepSaysHowLongItTakes(t *testing.T) {

@@ -70,7 +70,8 @@ func onBrokers(brokers []*snapshot.Broker) string {
 	for _, b := range brokers {
 		ids = append(ids, b.ID)
 	}
-	if slices.Sort(ids); len(ids) == 0 || ids[0] < 0 {
+	slices.Sort(ids)
+	if len(ids) == 0 || ids[0] < 0 {
 		return "on each broker"
 	}
 	return fmt.Sprintf("on %s", brokerList(ids))

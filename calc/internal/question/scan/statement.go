@@ -20,6 +20,7 @@ import (
 // statement is a headline with its next line.
 type statement struct {
 	brief.Finding
+	losses  []brief.Part // about deleted records; they always stay
 	next    []brief.Part // the most important first
 	caveat  brief.Part   // what a forecast assumes; may be nil
 	dir     *LogDir      // the subject, or nil if there is no single one
@@ -33,10 +34,10 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 	var st statement
 	switch deleted := r.loggedDeletion(d); {
 	case deleted != nil:
-		st = statement{Finding: deleted.Headline, next: append(deleted.Causes, s.fact())}
+		st = statement{Finding: deleted.Headline, losses: deleted.Causes, next: []brief.Part{s.fact()}}
 		if slices.ContainsFunc(r.LogDirs, r.isAboveLimit) { // a risk comes first
 			entry.Alerts = []brief.Part{s.fact()}
-			st.next = deleted.Causes
+			st.next = nil
 		}
 	case len(r.LogDirs) == 0:
 		st = r.withoutSizes(s)
@@ -58,7 +59,8 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 	} else { // the forecast rests on a change of the traffic, so that always stays
 		evidence = append(evidence, brief.Text(s.growth.Observation))
 	}
-	entry.Causes = slices.Concat([]brief.Part{brief.Text(r.model.tried.unfreed())}, evidence, s.dated, []brief.Part{s.doubt, s.notice, s.unseen})
+	unfreed := []brief.Part{brief.Text(r.model.tried.unfreed())}
+	entry.Causes = slices.Concat(st.losses, unfreed, evidence, s.dated, []brief.Part{s.doubt, s.notice, s.unseen})
 	if r.AtRisk {
 		entry.Headline.Verdict = brief.AtRisk
 		entry.Caveat = cmp.Or(st.caveat, r.estimate(), unchecked, s.unknown)
@@ -174,7 +176,10 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 		st.finding = r.causes[0].finding
 		st.next = slices.Concat([]brief.Part{brief.Text(st.finding.Title)}, r.explanation(st.finding), st.next)
 	}
-	if i := slices.IndexFunc(r.Findings, Finding.isPause); i >= 0 && st.finding == nil && r.Cause != nil && len(r.WhatIf) == 0 { // it is always shown
+	isUnexplained := st.finding == nil && r.Cause != nil && len(r.WhatIf) == 0
+	// Retention that does not run, and a broker that could take replicas, matter even if they explain little of the disk.
+	isAlwaysShown := func(f Finding) bool { return f.isPause() || f.ID == EmptyBroker }
+	if i := slices.IndexFunc(r.Findings, isAlwaysShown); i >= 0 && isUnexplained {
 		st.finding = &r.Findings[i]
 		st.next = slices.Insert(st.next, 0, brief.Part(brief.Text(st.finding.Title)))
 	}
@@ -207,9 +212,15 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 		if c.topic != nil && c.topic.Name == r.growth.Topic && c.id != RetentionPending {
 			st.Reason.Link = brief.Because
 		}
-		if s.state.Unmeasured && !isOld { // the condition of the outlook would leave no room for the cause
-			st.Fact, st.Reason.Link = s.state.Usage, brief.And
+		switch {
+		case isOld: // the date must stay
+		case s.state.Unmeasured: // the condition of the outlook would leave no room for the cause
+			st.Fact = s.state.Usage
+			st.Reason.Link = brief.And
+			st.Reason.ShortFact = brief.Stored{Disk: shortSubject(d), Level: v.level()}
 			st.next = []brief.Part{brief.Forecast{Outlook: s.state.Outlook, Unmeasured: true}}
+		case d.fillsUp():
+			st.Reason.ShortFact = brief.Due{Disk: shortSubject(d), Outlook: s.state.Outlook}
 		}
 		st.next = append(st.next, r.explanation(c.finding)...)
 	}
@@ -221,7 +232,7 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 	}
 	switch guessed := v.guessedTopics(); {
 	case byGrowth:
-		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(v), Growth: brief.DailyGrowth(m.growth)})
+		st.next = slices.Insert(st.next, 0, brief.Part(brief.FreeSpace{Bytes: m.freeOn(v), Growth: brief.DailyGrowth(m.growth)}))
 	case st.finding != nil:
 	case guessed != nil && d.Verdict == MayFill:
 		st.Only = []brief.Part{brief.IfRetentionAllows{}}
@@ -319,6 +330,10 @@ func (r *Result) addFinding(st *statement, f *Finding, d *LogDir) {
 		st.Reason.Cause = brief.Title(f.Title)
 	default:
 		st.Reason = f.reason()
+		if stored, ok := st.Fact.(brief.Stored); ok && st.dir != nil {
+			stored.Disk = shortSubject(d)
+			st.Reason.ShortFact = stored
+		}
 	}
 }
 
@@ -450,6 +465,14 @@ func (r *Result) subject(d *LogDir) brief.Part {
 		return brief.Name(d.Path)
 	}
 	return brief.Name(d.Name)
+}
+
+// shortSubject names a disk without its path, which the first bar shows.
+func shortSubject(d *LogDir) brief.Part {
+	if d.Broker == nil {
+		return brief.TheDisk
+	}
+	return brief.Words{}.Say("a disk of %s", brokerList([]int32{*d.Broker}))
 }
 
 // used returns the usage of the volume of a log directory that is online, or that of its replicas if the capacity is unknown.

@@ -189,7 +189,10 @@ func (h *headline) shorten() bool {
 		h.moveLastFact()
 	case f.Reason.Short != nil:
 		h.moveBelow(f.Reason.Cause)
-		f.Reason = Reason{Cause: f.Reason.Short, Stays: true}
+		f.Reason = Reason{Cause: f.Reason.Short, Stays: true, ShortFact: f.Reason.ShortFact}
+	case f.Reason.ShortFact != nil:
+		f.Fact = f.Reason.ShortFact
+		f.Reason.ShortFact = nil
 	case f.Reason.Cause != nil:
 		h.moveReason()
 	case !h.OneFigure:

@@ -59,7 +59,8 @@ type Reason struct {
 	Cause Part
 	// Stays reports that the cause is part of the answer, so it leaves a headline only if that would not fit otherwise.
 	Stays bool
-	Short Part // if not nil, it takes the place of a cause that has to leave the headline
+	// Short and ShortFact may be nil. Before a cause leaves the headline, they replace it and the fact, in this order.
+	Short, ShortFact Part
 }
 
 // Link is the word between a fact and its cause.
