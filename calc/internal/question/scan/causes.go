@@ -11,36 +11,86 @@ import (
 
 // This file decides why a disk is too full. The headline, the first step and the ways to free space all follow from it.
 
+// causeClass says what removes a cause.
+type causeClass int
+
+const (
+	classFault       causeClass = iota // somebody must repair something, or wait for a move to end
+	classPending                       // the next retention check should remove it
+	classExplanation                   // the topic works as it is configured
+	classPlacement                     // a reassignment removes it
+)
+
 // causeRow is a kind of finding that can explain the usage of a disk.
 type causeRow struct {
-	id string
-	// explains returns how much of a replica a finding about its topic explains. It is nil for a finding about a volume.
+	id    string
+	class causeClass
+	// find returns the finding about a topic, or nil. explains returns how much of a replica that finding explains. Both are nil
+	// for a finding about a volume or the placement.
+	find     func(*model, *topic) *Finding
 	explains func(*model, *replica) calc.Bytes
 	step     func(*adviser, *cause) *FirstStep
+
+	// pausesRetention marks a cause that is about replicas on which retention does not run. Its findings are never minor.
+	pausesRetention bool
+	// hidesExplanations marks a cause whose topics get no finding of [classExplanation]. For example, a partition that the log
+	// cleaner skips is much larger than the others, and yet is not a hot partition.
+	hidesExplanations bool
 }
 
 // causeTable returns the causes. Each byte counts for its earliest row, and an earlier row wins a tie.
 func causeTable() []causeRow {
 	return []causeRow{
-		{AboveSizeLimit, (*model).bytesOverLimit, (*adviser).awaitCheck},
-		{RetentionPending, (*model).bytesExpired, (*adviser).awaitCheck},
-		{RetentionPaused, (*model).bytesOfMove, (*adviser).awaitMove},
-		{StrayDirectory, nil, (*adviser).moveStrays},
-		{NotInReplicas, nil, (*adviser).moveOtherFiles},
-		{RetentionBlocked, (*model).bytesExpired, (*adviser).deleteExpired},
-		{SegmentNotRolled, (*model).bytesExpired, (*adviser).deleteExpired},
-		{UploadLags, (*model).bytesNotUploaded, (*adviser).checkUploads},
-		{OpenTransaction, (*model).bytesBehindTransaction, (*adviser).findTransaction},
-		{CleanerStalled, (*model).bytesNotCleaned, (*adviser).checkCleaner},
-		{CompactionLag, (*model).wholeReplica, (*adviser).lowerLag},
-		{ActiveSegment, (*model).wholeReplica, (*adviser).rollSegments},
-		{UnlimitedGrowth, (*model).bytesWithoutLimit, (*adviser).makeRoomForGrowth},
-		{SizeLimits, (*model).wholeReplica, (*adviser).makeRoomForGrowth},
-		{HotPartition, (*model).bytesAboveSiblings, (*adviser).makeRoomForPartition},
-		{UnevenDisks, nil, (*adviser).balance},
-		{EmptyBroker, nil, (*adviser).balance},
+		{id: AboveSizeLimit, class: classPending, pausesRetention: true, hidesExplanations: true,
+			find: (*model).aboveSizeLimit, explains: (*model).bytesOverLimit, step: (*adviser).awaitCheck},
+		{id: RetentionPending, class: classPending,
+			find: (*model).retentionPending, explains: (*model).bytesExpired, step: (*adviser).awaitCheck},
+		{id: RetentionPaused, class: classFault, pausesRetention: true, hidesExplanations: true,
+			find: (*model).retentionPaused, explains: (*model).bytesOfMove, step: (*adviser).awaitMove},
+		{id: StrayDirectory, class: classFault, step: (*adviser).moveStrays},
+		{id: NotInReplicas, class: classFault, step: (*adviser).moveOtherFiles},
+		{id: RetentionBlocked, class: classFault,
+			find: (*model).retentionBlocked, explains: (*model).bytesExpired, step: (*adviser).deleteExpired},
+		{id: SegmentNotRolled, class: classFault,
+			find: (*model).segmentNotRolled, explains: (*model).bytesExpired, step: (*adviser).deleteExpired},
+		{id: UploadLags, class: classFault, hidesExplanations: true,
+			find: (*model).uploadLags, explains: (*model).bytesNotUploaded, step: (*adviser).checkUploads},
+		{id: OpenTransaction, class: classFault, hidesExplanations: true,
+			find: (*model).openTransaction, explains: (*model).bytesBehindTransaction, step: (*adviser).findTransaction},
+		{id: CleanerStalled, class: classFault, hidesExplanations: true,
+			find: (*model).cleanerStalled, explains: (*model).bytesNotCleaned, step: (*adviser).checkCleaner},
+		{id: CompactionLag, class: classExplanation,
+			find: (*model).compactionLag, explains: (*model).wholeReplica, step: (*adviser).lowerLag},
+		{id: ActiveSegment, class: classExplanation,
+			find: (*model).activeSegment, explains: (*model).wholeReplica, step: (*adviser).rollSegments},
+		{id: UnlimitedGrowth, class: classFault,
+			find: (*model).unlimitedGrowth, explains: (*model).bytesWithoutLimit, step: (*adviser).makeRoomForGrowth},
+		{id: SizeLimits, class: classExplanation,
+			find: (*model).sizeLimits, explains: (*model).wholeReplica, step: (*adviser).makeRoomForGrowth},
+		{id: HotPartition, class: classExplanation,
+			find: (*model).hotPartition, explains: (*model).bytesAboveSiblings, step: (*adviser).makeRoomForPartition},
+		{id: UnevenDisks, class: classPlacement, step: (*adviser).balance},
+		{id: EmptyBroker, class: classPlacement, step: (*adviser).balance},
 	}
 }
+
+// row returns the row of a finding. One that is no cause, such as [ExpiresOnArrival], gets the zero row, and so counts as a fault.
+func (f Finding) row() causeRow {
+	for _, row := range causeTable() {
+		if row.id == f.ID {
+			return row
+		}
+	}
+	return causeRow{}
+}
+
+func (f Finding) isPending() bool { return f.row().class == classPending }
+
+func (f Finding) isExplanation() bool { return f.row().class == classExplanation }
+
+func (f Finding) isOfPlacement() bool { return f.row().class == classPlacement }
+
+func (f Finding) isPause() bool { return f.row().pausesRetention }
 
 // blamedFrom is the share of a disk, in millionths, below which a cause is only a finding.
 const blamedFrom = 100_000
@@ -187,9 +237,6 @@ func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 	}
 	return &r.Findings[i], rest(v, own) - scaled(used, weight, capacity)
 }
-
-// isPending reports whether the next retention check should remove a finding.
-func (f *Finding) isPending() bool { return f.ID == AboveSizeLimit || f.ID == RetentionPending }
 
 // blamedOf returns the cause that is blamed, or nil.
 func blamedOf(causes []cause) *cause {

@@ -15,27 +15,21 @@ import (
 // explanations returns those findings, the smallest topic of each kind first. They are minor below a tenth of a disk. faults are the
 // other findings about topics.
 func (m *model) explanations(faults []Finding) (all []Finding) {
-	overcommitted := m.overcommitted()
 	isFaulty := map[string]bool{}
 	for _, f := range faults {
-		isFaulty[f.subject] = isFaulty[f.subject] || f.isPause() || f.ID == CleanerStalled || f.ID == OpenTransaction || f.ID == UploadLags
+		isFaulty[f.subject] = isFaulty[f.subject] || f.row().hidesExplanations
 	}
-	for _, kind := range []struct {
-		find  func(*topic) *Finding
-		bytes func(*model, *replica) calc.Bytes
-	}{
-		{m.compactionLag, (*model).wholeReplica},
-		{m.activeSegment, (*model).wholeReplica},
-		{func(t *topic) *Finding { return m.sizeLimits(t, overcommitted) }, (*model).wholeReplica},
-		{m.hotPartition, (*model).bytesAboveSiblings},
-	} {
+	for _, row := range causeTable() {
+		if row.class != classExplanation {
+			continue
+		}
 		var share int64 // many small topics add up
 		for _, t := range slices.Backward(m.largest) {
-			f := kind.find(t)
+			f := row.find(m, t)
 			if f == nil || isFaulty[t.Name] {
 				continue
 			}
-			share = sum(share, m.largestShareOf(t, kind.bytes))
+			share = sum(share, m.largestShareOf(t, row.explains))
 			f.Topic = &t.Name
 			f.subject = t.Name
 			f.bytes = t.bytes
@@ -46,11 +40,6 @@ func (m *model) explanations(faults []Finding) (all []Finding) {
 		}
 	}
 	return all
-}
-
-// isExplanation reports whether a finding is one of [model.explanations].
-func (f Finding) isExplanation() bool {
-	return f.ID == CompactionLag || f.ID == ActiveSegment || f.ID == SizeLimits || f.ID == HotPartition
 }
 
 // largestShareOf returns the largest share of any volume, in millionths, that some part of a topic's replicas has.
@@ -167,9 +156,8 @@ func (r *replica) roomInLimit() calc.Bytes {
 	return max(limit-r.Bytes, 0)
 }
 
-// overcommitted returns the growth that size limits allow on each volume whose free space it exceeds.
-func (m *model) overcommitted() map[*volume]calc.Bytes {
-	growth := map[*volume]calc.Bytes{}
+// findOvercommitted marks the volumes on which the size limits allow more growth than there is free space.
+func (m *model) findOvercommitted() {
 	for _, v := range m.volumes {
 		var room calc.Bytes
 		for _, d := range v.dirs {
@@ -178,20 +166,19 @@ func (m *model) overcommitted() map[*volume]calc.Bytes {
 			}
 		}
 		if v.total > 0 && room > max(v.usable, 0) {
-			growth[v] = room
+			v.overcommitted = room
 		}
 	}
-	return growth
 }
 
-func (m *model) sizeLimits(t *topic, overcommitted map[*volume]calc.Bytes) *Finding {
+func (m *model) sizeLimits(t *topic) *Finding {
 	var worst *volume
 	allowed := map[*volume]calc.Bytes{}
 	grows := map[*volume]bool{}
 	for r := range t.replicas {
 		v := r.dir.volume
 		allowed[v] = sum(allowed[v], r.Bytes, r.roomInLimit())
-		grows[v] = grows[v] || overcommitted[v] > 0 && r.roomInLimit() > 0
+		grows[v] = grows[v] || v.overcommitted > 0 && r.roomInLimit() > 0
 		if grows[v] && (worst == nil || millionths(allowed[v], v.total) > millionths(allowed[worst], worst.total)) {
 			worst = v
 		}
@@ -207,7 +194,7 @@ func (m *model) sizeLimits(t *topic, overcommitted map[*volume]calc.Bytes) *Find
 		Title: fmt.Sprintf("Size limits let topic %s grow to %s on a disk of %s", t.Name, m.units.Size(allowed[worst]), m.units.Size(worst.total)),
 		Cause: fmt.Sprintf("%s applies to each partition, and no time limit ends the growth sooner.", key),
 		Evidence: fmt.Sprintf("The topic's %s is %s per partition. In %s, the size limits allow another %s, and only %s is free.",
-			key, m.units.Size(limit), d.name(), m.units.Size(overcommitted[worst]), m.units.Size(max(worst.usable, 0))),
+			key, m.units.Size(limit), d.name(), m.units.Size(worst.overcommitted), m.units.Size(max(worst.usable, 0))),
 		Next: "Add disk space. Otherwise, --free SIZE shows what a lower limit would delete.",
 	}
 }

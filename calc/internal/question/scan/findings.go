@@ -21,13 +21,16 @@ import (
 // findings returns all findings. Data at risk comes first, then the kinds by the size that they affect, and last the minor ones.
 func (m *model) findings() []Finding {
 	all := []Finding{}
-	for _, find := range []func(*topic) *Finding{
-		m.oldTimestamps, m.retentionBlocked, m.retentionPending, m.unlimitedGrowth, m.segmentNotRolled, m.cleanerStalled,
-		m.openTransaction, m.uploadLags, m.retentionPaused, m.aboveSizeLimit,
-	} {
+	detectors := []func(*model, *topic) *Finding{(*model).oldTimestamps} // it loses records, but fills no disk
+	for _, row := range causeTable() {
+		if row.find != nil && row.class != classExplanation {
+			detectors = append(detectors, row.find)
+		}
+	}
+	for _, find := range detectors {
 		var weight int64 // many small topics add up
 		for _, t := range slices.Backward(m.largest) {
-			if f := find(t); f != nil {
+			if f := find(m, t); f != nil {
 				f.Topic = &t.Name
 				f.subject = t.Name
 				f.bytes = t.bytes
@@ -65,6 +68,7 @@ func (m *model) findings() []Finding {
 var urgency = []string{
 	ExpiresOnArrival, RetentionBlocked, RetentionPaused, AboveSizeLimit, UploadLags, OpenTransaction, CleanerStalled, UnlimitedGrowth,
 	SegmentNotRolled, StrayDirectory, NotInReplicas, EmptyBroker, RetentionPending, CompactionLag, ActiveSegment, SizeLimits, HotPartition,
+	UnevenDisks, // it needs the verdicts, so [Result.withUneven] inserts it later, at this rank
 }
 
 func (f Finding) risksData() bool {

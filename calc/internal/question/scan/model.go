@@ -111,6 +111,7 @@ type volume struct {
 	unmeasured                   []string
 	quiet                        []string              // see [model.excuseQuiet]
 	guessed                      map[*topic]calc.Bytes // the growth until the horizon that rests on unknown configs
+	overcommitted                calc.Bytes            // the growth that size limits allow, if it exceeds the free space
 	mayBeSeveral, sharingDecides bool                  // see [model.doubtSharing]
 	usage
 	// See [forecaster.lookFurther] for these. lasting is nil unless it reaches the capacity, or the usage does.
@@ -167,6 +168,7 @@ func newModel(in Input) (*model, error) {
 	if problems != nil {
 		return nil, errors.Join(problems[:min(len(problems), maxProblems)]...)
 	}
+	m.findOvercommitted()
 	m.largest = slices.Clone(m.topics)
 	slices.SortStableFunc(m.largest, func(a, b *topic) int {
 		if a.bytes == b.bytes {

@@ -247,9 +247,6 @@ func (m *model) aboveSizeLimit(t *topic) *Finding {
 	return f
 }
 
-// isPause reports whether a finding is about replicas on which retention does not run. It is never minor.
-func (f Finding) isPause() bool { return f.ID == RetentionPaused || f.ID == AboveSizeLimit }
-
 // has reports whether a replica on the volume meets a condition.
 func (v *volume) has(condition func(*replica) bool) bool {
 	return slices.ContainsFunc(v.dirs, func(d *logDir) bool { return slices.ContainsFunc(d.replicas, condition) })

@@ -175,9 +175,6 @@ func (r *Result) withUneven() *Result {
 	return r
 }
 
-// isOfPlacement reports whether a reassignment removes a finding.
-func (f Finding) isOfPlacement() bool { return f.ID == EmptyBroker || f.ID == UnevenDisks }
-
 // balancingHelps reports whether a reassignment would relieve the fullest disk, and whether that matters.
 func (r *Result) balancingHelps() bool {
 	return r.Failure == nil && slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.isOfPlacement() && !f.Minor })
