@@ -16,7 +16,7 @@ func (j *job) remedy() (v view.Remedy) {
 	if j.check(); r == nil {
 		return v
 	}
-	v = view.Remedy{Text: withAllMarks(forPage(r.Text)), Loss: markKeys(forPage(r.Loss)), Command: r.Command,
+	v = view.Remedy{Text: withAllMarks(forPage(r.Text)), Loss: markKeys(forPage(r.Loss)), Command: r.Command, Check: r.Check,
 		Balances: r.Balances, InFree: r.InFree, FreeIn: r.On}
 	if r.Note != "" {
 		v.Notes = append(v.Notes, markKeys(forPage(r.Note)))

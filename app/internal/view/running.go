@@ -163,7 +163,8 @@ func (o *Output) IsUndecided() bool { return o.Broker == "" && o.Candidates != n
 type Remedy struct {
 	Text, Loss Words
 	Notes      []Words
-	Command    string // it only reads
+	Command    string // whose output the user is to paste
+	Check      string // a command that only reads, and whose output Partsize cannot read
 	Balances   bool   // it is a balanced placement
 	InFree     bool   // its command is in [FreeSpace]
 	FreeIn     string // the log directory that it is about, or ""

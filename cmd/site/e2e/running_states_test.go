@@ -146,8 +146,8 @@ func TestStatesOfEvenDisks(t *testing.T) {
 	p.waitText("#running-dirs .vol", "instead of 87 %")
 	p.pressOn("#what-if-reset", kb.Enter)
 	p.waitText("#sentence .title", "87 % full") // the disk size stays
-	p.waitText("#findings", "Nothing is lost")
-	assert.Zero(t, p.count("#findings .alarm, #free-space"))
+	p.waitFor("#request .script")
+	assert.Zero(t, p.count("#findings, #free-space, #next-steps"), "the cause is unknown, so there is no step")
 	p.assertState(axe, "even with a size")
 
 	p.pressOn("#running-free-open", kb.Enter)

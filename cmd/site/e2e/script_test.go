@@ -105,7 +105,7 @@ func TestFromAPasteToTheScriptsOutput(t *testing.T) {
 
 	// Each run of the command for Docker writes kafka.txt.
 	p.drop("kafka.txt", collected(2, 12, unlimited))
-	p.waitText("#sentence", "clicks has no retention limit")
+	p.waitText("#sentence", "clicks grows without limit")
 	assert.Contains(t, p.text("#running-dirs .vol"), "Broker 2")
 	p.drop("kafka.txt", collected(1, 12, unlimited))
 	p.waitText("#running-dirs .vol:nth-child(2)", "40 %")
@@ -121,9 +121,10 @@ func TestStatesOfCollectedFiles(t *testing.T) {
 	p.waitText("#request", "on broker 2")
 	assert.Contains(t, p.text("#running-dirs .vol"), "40 %", "the measured disk is first")
 	assert.Zero(t, p.count("#running-free, #next-steps"), "it has room")
+	p.assertState(axe, "one healthy broker")
 	p.unfold("running-assumed")
 	assert.Equal(t, 1, p.count(".script"))
-	p.assertState(axe, "one healthy broker")
+	p.click("#running-assumed-open")
 
 	p.click("#running-clear")
 	p.drop("kafka-1.txt", collected(1, 12, unlimited), "kafka-2.txt", collected(2, 12, unlimited))
@@ -131,6 +132,24 @@ func TestStatesOfCollectedFiles(t *testing.T) {
 	assert.Equal(t, 2, p.count("#outputs > li"), "one row per broker")
 	assert.Zero(t, p.count("#request, #notices > *"))
 	p.assertState(axe, "two brokers")
+}
+
+// Only the output of the log cleaner's errors can be pasted back.
+func TestCommandsOfFirstSteps(t *testing.T) {
+	detail(t)
+	const df = "$ df -h\nFilesystem Size Used Avail Use% Mounted on\n/dev/sdb 500G 450G 50G 90% /data\n"
+	const paste = "#findings [data-act=paste-output]"
+	axe, p := axeSource(t), showPasted(t, df+"$ du -sh /data/*\n300G\t/data/backup\n150G\t/data/kafka\n")
+	p.waitText("#findings .cmd", "find -L")
+	assert.Zero(t, p.count(paste))
+	assert.Equal(t, 1, p.count("#request .script"))
+	p.assertState(axe, "other data")
+
+	p.click("#running-clear")
+	p.pasteAt("body", df+"$ du -sh /data/kafka/*\n440G\t/data/kafka/__consumer_offsets-23\n2.0M\t/data/kafka/__consumer_offsets-4\n10G\t/data/kafka/orders-0\n")
+	p.waitText("#findings .cmd", "log-cleaner.log")
+	assert.Equal(t, 1, p.count(paste))
+	assert.Equal(t, 1, strings.Count(p.text("main"), "log-cleaner.log"))
 }
 
 // While a large file is read, the page says so, and its field takes keys.
@@ -173,4 +192,20 @@ func TestAnotherTabDropsTheSpokenHeadline(t *testing.T) {
 	p.switchTo("sizing")
 	p.waitFor("main.plan")
 	assert.NotContains(t, p.text("#spoken"), "91 % full")
+}
+
+// BenchmarkLargeOutput reports when the sizes and the forecast of 4,000 replicas appear, and the longest blocked time.
+func BenchmarkLargeOutput(b *testing.B) {
+	p := benchTab(b).load(serve(b).url + runningLink + "&files=none")
+	p.waitInstalled()
+	p.run(`window.large = new File([` + quote(collected(2, 4000, unlimited)) + `], "kafka-2.txt")`)
+	p.run(`observed.longestTask = 0; window.dropped = performance.now();
+		const dataTransfer = new DataTransfer();
+		dataTransfer.items.add(large);
+		$("main").dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}))`)
+	for _, stage := range [][2]string{{"sizes-ms", "#running-dirs"}, {"forecast-ms", "#running-chart"}} {
+		p.until(`$("` + stage[1] + `")`)
+		b.ReportMetric(eval[float64](p, `performance.now() - dropped`), stage[0])
+	}
+	b.ReportMetric(eval[float64](p, `observed.longestTask`), "blocked-ms")
 }

@@ -49,8 +49,9 @@ func (s *state) remedyAdvice(r *view.Remedy) ui.Node {
 	buttons := s.nextSteps()
 	switch {
 	case r.Command != "":
-		commands = []any{s.page.Commands("the first step", strings.Split(r.Command, "\n")...), ui.When(s.stepHasRequest(), pasteButton())}
-		buttons = nil
+		commands, buttons = s.commandsToPaste("the first step", r.Command), nil
+	case r.Check != "":
+		commands, buttons = s.page.Commands("the first step", strings.Split(r.Check, "\n")...), nil
 	case r.Balances:
 		buttons = append(buttons, movesButton(".solid#plan-moves"))
 	case r.InFree:

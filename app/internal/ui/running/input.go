@@ -53,7 +53,7 @@ func (in *input) render(p *ui.Page) ui.Node {
 		ui.El("div.row", ui.El("h2", ui.El("label", ui.Attrs{"for", textID}, "Terminal output")), ui.FileChooser("running-file", ".bare"),
 			ui.When(!isEmpty, ui.Button(".bare#running-clear", view.Action{Label: "Clear", Act: actClear}))),
 		ui.El("textarea.text", ui.PrivateText, ui.Attrs{"id", textID, "name", textID, "wrap", "off",
-			"placeholder", "Drop the script's output here, one file per broker. Or paste what you have, such as the output of df -h."}).On("keydown", onUndoKey(p)),
+			"placeholder", "Drop the script's output here, one file per broker. Or paste what you have, such as the output of df."}).On("keydown", onUndoKey(p)),
 		ui.When(!isEmpty, in.outputList(p)),
 		ui.El("p.cap", "Your input is never sent, saved or put in a link."))
 }

@@ -110,15 +110,19 @@ func (s *state) askedOutput() any {
 	case r.Command == "" || s.stepHasRequest():
 		return nil
 	default:
-		return []any{s.page.Commands(r.Question, strings.Split(r.Command, "\n")...), pasteButton()}
+		return s.commandsToPaste(r.Question, r.Command)
 	}
 }
 
 // stepHasRequest reports whether the first step has the command of the request, as it does for the log of the log cleaner.
-// No other output of a step can be read.
 func (s *state) stepHasRequest() bool {
 	r, step := s.Request, s.remedy.Data
 	return r != nil && r.Command != "" && step != nil && s.mayHaveRemedy() && strings.Contains(step.Command, r.Command)
+}
+
+// commandsToPaste draws some lines whose output the user is to paste.
+func (s *state) commandsToPaste(name, lines string) any {
+	return []any{s.page.Commands(name, strings.Split(lines, "\n")...), pasteButton()}
 }
 
 // replacedFiles says which files the last ones have replaced.
