@@ -148,9 +148,14 @@ func (r *reading) dropOutsideLogDirs(inv *inventory.Inventory) {
 				entries[out] = append(entries[out], p.entries(false)...)
 			}
 		}
+		for _, s := range inv.Sizes {
+			if out.isStored && s.File == out.name && s.Broker == nil { // a saved plan has only the sizes of du
+				entries[out] = append(entries[out], snapshot.Entry{Name: s.Dir})
+			}
+		}
 	}
 	for _, out := range r.outputs {
-		if !out.hasSizes {
+		if !out.hasSizes && !out.isStored {
 			continue
 		}
 		located := logDirsSetting(inv)

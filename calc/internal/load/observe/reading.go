@@ -58,6 +58,7 @@ func (f *Files) readOnce(inputs []input, options inventory.Options, read Reader)
 	}
 	inv := *known.inv
 	inv.Files, inv.Warnings, inv.Rates = slices.Clone(inv.Files), slices.Clone(inv.Warnings), slices.Clone(inv.Rates)
+	inv.Sizes, inv.LogDirs = slices.Clone(inv.Sizes), slices.Clone(inv.LogDirs)
 	return &inv
 }
 
