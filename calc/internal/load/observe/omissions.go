@@ -51,13 +51,13 @@ func (b *builder) addOmissions(inv *inventory.Inventory, outputs []*output, ids 
 		}
 	}
 	if !allBrokers && (!described || len(assigned) < len(b.topics)) {
-		b.gap(snapshot.GapBroker, snapshot.NotGiven, "the cluster may have more brokers; "+listingAdvice)
+		b.gap(snapshot.GapBroker, snapshot.NotGiven, "the cluster may have more brokers; "+askForScript)
 	}
 }
 
 // omit records that no file shows some replicas of a broker.
 func (b *builder) omit(broker int32, why string) {
-	b.brokerGap(broker, snapshot.GapLogDirs, snapshot.NotGiven, why+"; "+listingAdvice)
+	b.brokerGap(broker, snapshot.GapLogDirs, snapshot.NotGiven, why+"; "+askForScript)
 }
 
 // addUnlistedDirs adds the directories of log.dirs that the listing of a broker does not show. If the listing has other

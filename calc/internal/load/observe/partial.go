@@ -196,4 +196,4 @@ func (b *builder) identify(m *matcher, sized bool) {
 	}
 }
 
-const listingAdvice = "add the output of collect.sh"
+const askForScript = "add the output of collect.sh"

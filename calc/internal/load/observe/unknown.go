@@ -45,7 +45,7 @@ func (b *builder) addUnmatched(out *output) int32 {
 	}
 	broker.Listing = cmp.Or(out.name, "listing")
 	b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "the broker of this df output is unknown; "+idAdvice)
-	b.brokerGap(broker.ID, snapshot.GapListing, snapshot.NotGiven, listingAdvice)
+	b.brokerGap(broker.ID, snapshot.GapListing, snapshot.NotGiven, askForScript)
 	return broker.ID
 }
 

@@ -101,7 +101,7 @@ func (b *builder) addBareVolumes(broker *snapshot.Broker, volumes []volume, size
 	for _, dir := range paths {
 		index := logDir(broker, dir)
 		b.setVolume(broker, &broker.LogDirs[index], volumeOf(volumes, dir, 0))
-		b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "df shows no replicas; "+listingAdvice)
+		b.brokerGap(broker.ID, snapshot.GapLogDirs, snapshot.NotGiven, "df shows no replicas; "+askForScript)
 	}
 }
 

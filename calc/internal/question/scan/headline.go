@@ -258,22 +258,20 @@ func (r *Result) describe(s *summary, d *LogDir) {
 	switch {
 	case d.Capacity == nil || d.Verdict == Full:
 	case d.Verdict == Fits:
-		s.allClear = brief.NoneFillsUp{
+		expected := func(d *LogDir) calc.Bytes { return max(valueOf(d.VolumeUsed), valueOf(d.VolumePeak)) }
+		fullest, highest := r.fullestBy(expected), r.fullestBy(func(d *LogDir) calc.Bytes { return valueOf(d.VolumePeakHigh) })
+		none := brief.NoneFillsUp{
 			OnlySeen: !r.Decided(), Horizon: r.Horizon,
-			Expected: r.fullest(func(d LogDir) calc.Bytes { return max(valueOf(d.VolumeUsed), valueOf(d.VolumePeak)) }),
-			Highest:  r.fullest(func(d LogDir) calc.Bytes { return valueOf(d.VolumePeakHigh) }),
+			Expected: brief.Amount(fullest.levelOf(expected(fullest))), Highest: brief.Amount(highest.levelOf(valueOf(highest.VolumePeakHigh))),
 		}
+		if r.model.limit().Status(none.Expected.Bytes, none.Expected.Size) != brief.OK {
+			none.Fullest = fullest.Name
+		}
+		s.allClear = none
 	default:
 		s.state.Outlook = r.outlook(d.Verdict, d.FullIn)
 		s.state.Unmeasured = len(d.Unmeasured) > 0 && !r.model.isByGrowth(d.FullIn)
 	}
-}
-
-// fullest returns the size that is the largest share of a capacity.
-func (r *Result) fullest(size func(LogDir) calc.Bytes) brief.Amount {
-	share := func(d LogDir) int64 { return format.Permille(size(d), valueOf(d.Capacity)) }
-	d := slices.MaxFunc(r.LogDirs, func(a, b LogDir) int { return cmp.Compare(share(a), share(b)) })
-	return brief.Amount{Bytes: size(d), Size: valueOf(d.Capacity)}
 }
 
 // describePast is [Result.describe] for an old snapshot.

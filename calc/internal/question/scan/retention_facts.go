@@ -18,8 +18,9 @@ func (r *Result) largestOn(v *volume) *topic {
 	return r.model.topics[i]
 }
 
-// whyRecordsStay explains a disk that its topics make too full. It is nil for other disks.
-func (r *Result) whyRecordsStay(d *LogDir) brief.Part {
+// whyRecordsStay explains a disk that its topics make too full. It is nil for other disks. With namesTopic, it names the largest
+// one, for a headline that names none.
+func (r *Result) whyRecordsStay(d *LogDir, namesTopic bool) brief.Part {
 	v := d.dir.volume
 	t := r.largestOn(v)
 	if t == nil || r.Cause == nil {
@@ -29,7 +30,11 @@ func (r *Result) whyRecordsStay(d *LogDir) brief.Part {
 	if isOnlyCompacted || r.model.storedOn(v) < v.used()/2 {
 		return nil
 	}
-	return brief.RecordsStay{IsKnown: t.today.timeKnown}
+	stay := brief.RecordsStay{IsKnown: t.today.timeKnown}
+	if namesTopic && len(r.Topics) > 1 {
+		stay.Largest = calc.Printable(t.Name)
+	}
+	return stay
 }
 
 // generousLimit names the size limit of the largest topic, if that lets it outgrow a disk: 4 partitions with a retention.bytes of

@@ -167,6 +167,9 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 		st = r.atRisk(s, r.IsOld(now))
 	case !undecided && s.allClear != nil && !r.blamesFinding():
 		st.Fact = s.allClear
+		if d := r.causeDir(); d != nil { // it fits, but is above the usage limit
+			st.next = []brief.Part{r.whyRecordsStay(d, false)}
+		}
 	case !undecided && r.IsOld(now):
 		st.Fact = s.fact()
 	default:
@@ -224,19 +227,25 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 		}
 		st.next = append(st.next, r.explanation(c.finding)...)
 	}
+	isGuess := st.finding == nil && !byGrowth && len(v.guessed) > 0 && d.Verdict == MayFill
+	switch {
+	case isGuess && s.state.Unmeasured && !isOld: // a headline has no room for two conditions
+		st.Fact = s.state.Usage
+		st.next = []brief.Part{brief.Forecast{Outlook: s.state.Outlook, Unmeasured: true}}
+	case isGuess:
+		st.Only = []brief.Part{brief.IfRetentionAllows{}}
+	}
+	if isGuess {
+		st.caveat = brief.RetentionGuessed(topicList(v.guessedTopics()))
+	}
 	if st.finding == nil {
 		st.next = append(st.next, r.generousLimit(d))
 	}
 	if st.finding == nil && r.growth.Retention == 0 { // otherwise the sentence about the growth names the retention
-		st.next = append(st.next, r.whyRecordsStay(d))
+		st.next = append(st.next, r.whyRecordsStay(d, true))
 	}
-	switch guessed := v.guessedTopics(); {
-	case byGrowth:
+	if byGrowth {
 		st.next = slices.Insert(st.next, 0, brief.Part(brief.FreeSpace{Bytes: m.freeOn(v), Growth: brief.DailyGrowth(m.growth)}))
-	case st.finding != nil:
-	case guessed != nil && d.Verdict == MayFill:
-		st.Only = []brief.Part{brief.IfRetentionAllows{}}
-		st.caveat = brief.RetentionGuessed(topicList(guessed))
 	}
 	return st
 }
@@ -288,7 +297,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 		st.Reason.Cause = share
 	}
 	if main == nil && !hasRoom {
-		st.next = append(st.next, r.generousLimit(d), r.whyRecordsStay(d), r.pastTypedRetention())
+		st.next = append(st.next, r.generousLimit(d), r.whyRecordsStay(d, false), r.pastTypedRetention())
 	}
 	if d.Capacity != nil && d.Replicas == 0 && len(m.otherVolumes()) == 0 { // it would seem to be about one of those
 		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(d.dir.volume)})

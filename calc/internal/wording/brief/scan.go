@@ -194,6 +194,7 @@ type NoneFillsUp struct {
 	Expected Amount // the highest peak at the mean traffic, as the bars show it
 	Highest  Amount // the same at the upper end of the traffic
 	Date     string // that of the horizon
+	Fullest  string // the name of the log directory of Expected, if that is above the usage limit; otherwise ""
 }
 
 // Phrase returns words such as "no log directory fills up within 30 d; the fullest peaks at 60 %".
@@ -207,10 +208,14 @@ func (n NoneFillsUp) Phrase(w Words) Phrase {
 	}
 	expected := format.Share(n.Expected.Bytes, n.Expected.Size)
 	highest := format.Share(n.Highest.Bytes, n.Highest.Size)
-	if expected != highest {
-		return w.Say("%s fills up within %s; the fullest peaks at %s, or at most %s", subject, n.Horizon, expected, highest)
+	fullest := w.Say("the fullest")
+	if n.Fullest != "" {
+		fullest = Name(n.Fullest).Phrase(w)
 	}
-	return w.Say("%s fills up within %s; the fullest peaks at %s", subject, n.Horizon, highest)
+	if expected != highest {
+		return w.Say("%s fills up within %s; %s peaks at %s, or at most %s", subject, n.Horizon, fullest, expected, highest)
+	}
+	return w.Say("%s fills up within %s; %s peaks at %s", subject, n.Horizon, fullest, highest)
 }
 
 // WithoutForecast is the number of other log directories that have no forecast.

@@ -270,15 +270,20 @@ func (u Unchecked) Phrase(w Words) Phrase {
 
 // RecordsStay is the usual reason why topics fill a disk without any fault.
 type RecordsStay struct {
-	IsKnown bool // the input shows the retention
+	IsKnown bool   // the input shows the retention
+	Largest string // the largest topic on the disk; may be ""
 }
 
 // Phrase returns the sentence.
 func (r RecordsStay) Phrase(w Words) Phrase {
-	if r.IsKnown {
-		return w.Say("records stay for their topic's retention, even after they were consumed")
+	stay := w.Say("records stay for their topic's retention, even after they were consumed")
+	if !r.IsKnown {
+		stay = w.Say("records stay for their topic's retention, 7 days by default, even after they were consumed")
 	}
-	return w.Say("records stay for their topic's retention, 7 days by default, even after they were consumed")
+	if r.Largest == "" {
+		return stay
+	}
+	return w.Say("the largest topic there is %s, and %s", r.Largest, stay)
 }
 
 // PastRetention is how far the oldest closed segment is past a retention that the user has entered.
