@@ -1,17 +1,16 @@
 package answer
 
 import (
-	"strings"
-
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/sizing"
 )
 
 // addDefaults lists the defaults that the line below the headline shows for a single topic. A broker config shows the defaults that
 // apply, and the questions about all topics of some files list their own.
-func addDefaults(d *brief.Draft, s *scenario.Scenario, q Question, o scenario.Omissions) {
+func (a *Answer) addDefaults(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions) {
 	topic := o.Selected
 	if topic < 0 && len(o.Topics) == 1 {
 		topic = 0
@@ -19,7 +18,8 @@ func addDefaults(d *brief.Draft, s *scenario.Scenario, q Question, o scenario.Om
 	if topic < 0 || len(s.Files) > 0 && (s.Inventory.HasBroker || o.Selected < 0) {
 		return
 	}
-	_, isSize := q.(Size)
+	result, isSize := a.Detail.(*sizing.Result)
+	solvesRetention := isSize && result.SolvedFor == sizing.Retention
 	in := cluster.InputOf(o.Description, &o.Topics[topic])
 	partitions, replication := cluster.Specified(&o.Topics[topic])
 	fit.ListDefaults(d, in, func(key string) bool {
@@ -29,7 +29,6 @@ func addDefaults(d *brief.Draft, s *scenario.Scenario, q Question, o scenario.Om
 		case "replication.factor":
 			return replication
 		}
-		mayBeSolved := isSize && strings.HasPrefix(key, "retention.") // the solver lists it if it is not
-		return in.IsSet(key) || mayBeSolved
+		return in.IsSet(key) || key == "retention.ms" && solvesRetention
 	})
 }

@@ -68,7 +68,7 @@ func (a *Answer) addOmissions(d *brief.Draft, j *job, q Question) {
 	o, disk := s.Omissions(plan), a.tightest(d)
 	a.addService(d, j, q, o)
 	addUnused(d, j, q, o)
-	addDefaults(d, s, q, o)
+	a.addDefaults(d, s, o)
 	a.addShortened(d, q, o)
 	fit.AddExpiredInLog(d, s, o)
 	if disk.Size > 0 {
