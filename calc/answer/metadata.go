@@ -162,6 +162,9 @@ func metadataDraft(j *job, c *scenario.MetadataCheck, r *render.Metadata) brief.
 		return d
 	}
 	d.Question = fit.Topics(d.Units, names, topics...) + ", " + "with tiered storage"
+	if len(topics) == 1 && len(j.in.Inventory.Topics) == 0 { // it may be the check's own, which [Answer.addDefaults] does not see
+		fit.ListDefaults(&d, topics[0], topics[0].IsSet)
+	}
 	if !render.Unsafe(r.Finding) {
 		return d
 	}

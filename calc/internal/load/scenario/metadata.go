@@ -35,6 +35,7 @@ type MetadataCheck struct {
 	metadata *inventory.Topic  // the metadata topic, if a file describes it
 	inherits bool              // the metadata topic exists and has no retention.ms override
 	defaults []calc.Assumption // of the service that the files name
+	counts   []calc.Assumption // the partition counts that the merge has chosen for the brokers
 	standsIn bool              // the input has no topic, so one with the brokers' defaults is checked
 }
 
@@ -62,6 +63,9 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 		c.addLink(s.link)
 	}
 	c.assumeTiering(s)
+	if s.link == nil && len(s.Files) == 0 {
+		c.counts = cluster.CountAssumptions(m.Description)
+	}
 	c.complete(m.Description)
 	typed := without(append(c.Problems, c.mergeProblems(m)...), func(p *calc.FieldError) bool {
 		return s.link != nil && p.Key == "topic.name" && p.Value == "" // the editor asks for it
@@ -183,7 +187,7 @@ func (c *MetadataCheck) Assumed() []calc.Assumption {
 	if c.AssumedTiering != nil {
 		tiering = []calc.Assumption{{Key: tieringKey, Value: "true", Why: "Nothing turns tiered storage on. Without it, there is no remote log metadata to check."}}
 	}
-	return slices.Concat(tiering, c.assumedOfLink(), c.assumedOfMetadata(), provider.MergeAssumptions(names, lists), c.defaults)
+	return slices.Concat(tiering, c.assumedOfLink(), c.assumedOfMetadata(), cluster.MergeAssumptions(provider.MergeAssumptions(names, lists), c.counts), c.defaults)
 }
 
 const addBrokerConfig = "Add server.properties, or use the output of kafka-configs.sh --describe --all."

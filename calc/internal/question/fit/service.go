@@ -97,7 +97,7 @@ func Service(s *scenario.Scenario, c *scenario.ServiceCheck, r *render.Service) 
 	} else {
 		addLossOfAll(&d, c.Request, r.Rows)
 	}
-	if len(topics) == 1 && len(s.Files) == 0 { // the check lists only what its verdict depends on
+	if len(topics) == 1 && len(s.Inventory.Topics) == 0 { // the check lists only what its verdict depends on
 		t := &c.Request.Topics[0]
 		ListDefaults(&d, topics[0], func(key string) bool {
 			return t.Config.IsSet(key) || key == "partitions" && t.Partitions > 0 || key == "replication.factor" && t.Replicas > 0
