@@ -29,6 +29,9 @@ type line struct {
 	afterBlank bool
 }
 
+// isUnknown reports whether a line is neither of a tool nor a prompt or a prefix, as far as is known yet.
+func (l line) isUnknown() bool { return l.kind == Text && l.role == isRow }
+
 //text:no
 var (
 	fence      = regexp.MustCompile("^\\s*(?:(?:```|~~~)(?:\\w*$)?|\\{(?:code|noformat)[^}]*\\})|(?:```|\\{(?:code|noformat)\\})$")
@@ -46,7 +49,7 @@ func classify(text string) []line {
 	for raw := range strings.Lines(rest) {
 		number++
 		raw = strings.TrimSuffix(raw, "\n")
-		if strings.Contains(raw, "```") || strings.Contains(raw, "~~~") || strings.Contains(raw, "{code") || strings.Contains(raw, "{noformat") {
+		if mayHaveFence(raw) {
 			raw = fence.ReplaceAllString(strings.TrimRight(raw, " \t"), "")
 		}
 		l := line{Row: Row{number, raw}, bare: strings.TrimSpace(raw), afterBlank: afterBlank}
@@ -65,13 +68,27 @@ func classify(text string) []line {
 	return lines
 }
 
+// mayHaveFence saves the pattern for most lines.
+func mayHaveFence(text string) bool { return containsOneOf(text, "```", "~~~", "{code", "{noformat") } //text:no
+
+func containsOneOf(text string, parts ...string) bool {
+	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })
+}
+
+// isDuName reports whether a name after a size shows by itself that the line is of du, as in "40G orders-0". The second line
+// of a wrapped row of df, "100G 90G 10G 90% /data", also starts with a size.
+func isDuName(name string) bool {
+	isFile := strings.Contains(name, "/") || IsPartition(name) || IsMetaFile(name)
+	return isFile && !strings.Contains(name, "% ")
+}
+
 // classify sets what the line shows by itself.
 func (l *line) classify() {
 	l.kind, l.role = Text, isRow
 	_, name, isDu := DuRow(l.bare)
 	_, isID := BrokerID(l.bare)
 	switch {
-	case isDu && (strings.Contains(name, "/") || IsPartition(name) || IsMetaFile(name)) && !strings.Contains(name, "% "):
+	case isDu && isDuName(name):
 		l.kind = Du
 	case strings.Contains(l.bare[:min(len(l.bare), 40)], "r") && modeIndex(strings.Fields(l.bare[:min(len(l.bare), 40)])) >= 0:
 		l.kind = Ls
@@ -95,7 +112,11 @@ func (l *line) classify() {
 func groupPrefixed(lines []line) []line {
 	cut := func(l line) (string, line) {
 		prefix, _, ok := strings.Cut(l.bare[:min(len(l.bare), 300)]+" ", ": ")
-		if !ok || l.role == isPrompt || !hostPrefix.MatchString(prefix) || toolError.MatchString(prefix+": ") {
+		if !ok || l.role == isPrompt {
+			return "", l
+		}
+		// In "a: /dev/sdb 100G 90G 10G 90% /data", the prefix is a host. In "du: cannot read '/data'", it is not.
+		if !hostPrefix.MatchString(prefix) || toolError.MatchString(prefix+": ") {
 			return "", l
 		}
 		rest := l.bare[len(prefix)+1:]
@@ -148,7 +169,7 @@ func groupPrefixed(lines []line) []line {
 
 // follow gives a line the kind of the one above it, if it continues that. A terminal breaks a long row anywhere.
 func (l *line) follow(above *line) {
-	if l.kind != Text || l.role != isRow || above.role != isRow || len(l.bare) > longestRow {
+	if !l.isUnknown() || above.role != isRow || len(l.bare) > longestRow {
 		return
 	}
 	_, _, isDu := DuRow(l.bare)
@@ -158,35 +179,60 @@ func (l *line) follow(above *line) {
 	case above.kind == Ls && (&Line{Text: above.bare}).join(l.bare):
 		l.kind, l.role = Ls, isHelper
 	case above.kind != Text || !isPath(l.bare) || strings.ContainsAny(l.bare, " :"):
-	case isSize(above.bare):
-		above.kind, l.kind, l.role = Du, Du, isHelper
-	case DfRow(above.bare+" "+l.bare) != nil:
-		above.kind, l.kind, l.role = Df, Df, isHelper
+	case isSize(above.bare): // "40G" above "/data/kafka/orders-0"
+		above.kind = Du
+		l.kind = Du
+		l.role = isHelper
+	case DfRow(above.bare+" "+l.bare) != nil: // "/dev/sdb 104857600 94371840 10485760 90%" above "/data"
+		above.kind = Df
+		l.kind = Df
+		l.role = isHelper
 	}
 }
 
 // precede gives a line the kind of the one below it, if it introduces that.
 func (l *line) precede(below line) {
-	if l.kind != Text || l.role != isRow || below.role == isPrefixed || len(l.bare) > longestRow {
+	if !l.isUnknown() || below.role == isPrefixed || len(l.bare) > longestRow {
 		return
 	}
 	_, _, isDu := DuRow(l.bare)
-	dir, isDir := strings.CutSuffix(l.bare, ":")
+	isAboveDf := below.kind == Df && below.role != isHeader
 	failed := toolError.FindStringSubmatch(l.bare)
 	switch {
 	case failed != nil && toolKinds[failed[1]] == below.kind:
 		l.kind, l.role = below.kind, isHelper
 	case below.kind == Du && isDu && !below.afterBlank:
 		l.kind = Du
-	case below.kind == Df && below.role != isHeader && IsDfHeader(l.bare+" ") && !percentage.MatchString(l.bare):
+	case isAboveDf && IsDfHeader(l.bare+" ") && !percentage.MatchString(l.bare):
 		l.kind, l.role = Df, isHeader
-	case below.kind == Df && below.role == isRow && isDigit(below.bare[0]) && strings.Contains(l.bare, "/") && !strings.Contains(l.bare, " "),
-		below.kind == Df && below.role != isHeader && strings.HasSuffix("Mounted on", l.bare): //text:no
+	case isAboveDf && l.isDeviceOf(below), isAboveDf && strings.HasSuffix("Mounted on", l.bare): //text:no
 		l.kind, l.role = Df, isHelper
 	case below.kind != Ls:
-	case isDir && (isPath(unquote(dir)) || dir == "." || IsPartition(unquote(dir)) && strings.Contains(dir, "/") || !strings.Contains(dir, " ") && below.role != isHeader):
+	case l.isDirectoryOf(below):
 		l.kind, l.role = Ls, isHeader
 	case below.role == isRow && Total(l.bare) != "" && !strings.HasPrefix(below.bare, "total"): //text:no
 		l.kind = Ls
 	}
+}
+
+// isDeviceOf reports whether a line is a long name that df has put above its figures, as "/dev/mapper/long" is above
+// "100G 90G 10G 90% /data".
+func (l line) isDeviceOf(below line) bool {
+	lacksDevice := below.role == isRow && isDigit(below.bare[0])
+	return lacksDevice && strings.Contains(l.bare, "/") && !strings.Contains(l.bare, " ")
+}
+
+// isDirectoryOf reports whether a line above one of ls names its directory, as "/data/orders-0:" does.
+func (l line) isDirectoryOf(below line) bool {
+	dir, ok := strings.CutSuffix(l.bare, ":")
+	switch {
+	case !ok:
+		return false
+	case isPath(unquote(dir)) || dir == ".":
+		return true
+	case IsPartition(unquote(dir)) && strings.Contains(dir, "/"):
+		return true
+	}
+	// Above another header, a word such as "kafka1:" is left to be a heading.
+	return !strings.Contains(dir, " ") && below.role != isHeader
 }

@@ -65,7 +65,7 @@ func parsePrompt(text string) (host, dir, command string, ok bool) {
 	}
 	switch {
 	case m == nil:
-		mayBe := strings.Contains(text, "df") || strings.Contains(text, "du") || strings.Contains(text, "ls") || strings.Contains(text, "kafka-")
+		mayBe := containsOneOf(text, "df", "du", "ls", "kafka-") //text:no
 		return "", "", text, mayBe && !strings.HasSuffix(text, ":") && typedCommand.MatchString(text)
 	case m[5] == "➜" && strings.Contains(m[6], " "): // the directory follows the arrow
 		dir, command, _ = strings.Cut(m[6], " ")
@@ -113,9 +113,11 @@ func (s *session) run(host, shownDir, text string) *command {
 	switch {
 	case len(words) == 0 || c.calls != nil:
 	case (words[0] == "exit" || words[0] == "logout") && len(s.hops) > 0: //text:no
-		s.hops, s.dir = s.hops[:len(s.hops)-1], ""
+		s.hops = s.hops[:len(s.hops)-1]
+		s.dir = ""
 	case entersShell(words):
-		s.hops, s.dir = append(s.hops, words), ""
+		s.hops = append(s.hops, words)
+		s.dir = ""
 	case (words[0] == "sudo" || words[0] == "su") && slices.ContainsFunc(words[1:], isShell): //text:no
 		s.hops = append(s.hops, c.hop)
 	}
@@ -157,15 +159,19 @@ func (s *session) readCalls(c *command) {
 		cd := changeDir.FindStringSubmatchIndex(segment)
 		if tool != nil {
 			start = max(tool[2], tool[4])
-			at.kind, at.text = toolKinds[segment[start:max(tool[3], tool[5])]], withoutClosingQuote(segment[start:])
+			at.kind = toolKinds[segment[start:max(tool[3], tool[5])]]
+			at.text = withoutClosingQuote(segment[start:])
 			start = strings.LastIndexAny(segment[:start], " \t'\"(") + 1
 		} else if cd != nil {
 			start = cd[0]
 		}
 		if remote != nil {
 			at.route, at.dir = remote.route, remote.dir
-		} else if at.route = routeOf(segment[:start]); at.route != nil {
-			at.dir = ""
+		} else {
+			at.route = routeOf(segment[:start])
+			if at.route != nil { // ssh k1 'cd /data && du -sh *' does not start in the prompt's directory
+				at.dir = ""
+			}
 		}
 		if tool == nil && cd != nil {
 			at.dir = changed(at.dir, segment[max(cd[2], 0):max(cd[3], 0)])
@@ -203,8 +209,9 @@ func withoutClosingQuote(text string) string {
 
 // changed returns the directory after cd, or "" if it is unknown.
 func changed(dir, argument string) string {
+	isUnknown := argument == "" || argument == "-" || strings.ContainsAny(argument, "*?${`")
 	switch {
-	case argument == "" || argument == "-" || len(dir) > longestRow || strings.ContainsAny(argument, "*?${`"):
+	case isUnknown || len(dir) > longestRow:
 		return ""
 	case path.IsAbs(argument) || argument[0] == '~':
 		return path.Clean(argument)
@@ -215,13 +222,18 @@ func changed(dir, argument string) string {
 // routeOf returns the words before a tool, or nil if they run it on the prompt's host.
 func routeOf(text string) []string {
 	words := slices.DeleteFunc(Words(text), func(word string) bool { return word == "sudo" || word == "(" }) //text:no
-	if len(words) == 0 || lastVerb(words) < 0 && (slices.Contains(localPrograms, words[0]) || words[0][0] == '-' || strings.Contains(words[0], "=")) {
+	if len(words) == 0 || (lastVerb(words) < 0 && staysLocal(words[0])) {
 		return nil
 	}
 	if n := len(words); n > 2 && words[n-1] == "-c" && isShell(words[n-2]) {
 		words = words[:n-2]
 	}
 	return words
+}
+
+// staysLocal reports whether the first word before a tool is a local program, an option or a variable such as TOKEN=secret1.
+func staysLocal(word string) bool {
+	return slices.Contains(localPrograms, word) || word[0] == '-' || strings.Contains(word, "=")
 }
 
 // callOf returns the nth call of a kind, counted from 0. A loop repeats its calls.
@@ -249,6 +261,8 @@ func (c *command) loopsOverHosts(at call) bool {
 func (c *command) changesConfig() bool {
 	return setsConfig.MatchString(searches.ReplaceAllString(c.text, ""))
 }
+
+func (c *command) printsHostName() bool { return c.program() == "hostname" } //text:no
 
 var programName = regexp.MustCompile(`^[a-z][a-z0-9_.-]{0,30}$`)
 

@@ -35,9 +35,12 @@ const leapYear = 2000
 
 // readDate reads the date at the start of fields, and returns the number of its fields, or 0.
 func (f *File) readDate(fields []string) int {
-	f.Modified, f.Coarse, f.Yearless = -1, false, false
+	f.Modified = -1
+	f.Coarse = false
+	f.Yearless = false
 	isISO := len(fields[0]) == len(time.DateOnly) && fields[0][4] == '-'
-	if f.Zoned = isISO && len(fields) >= 3 && f.setDate("2006-01-02 15:04:05 -0700", fields[:3]); f.Zoned { //text:no
+	f.Zoned = isISO && len(fields) >= 3 && f.setDate("2006-01-02 15:04:05 -0700", fields[:3]) //text:no
+	if f.Zoned {
 		return 3
 	}
 	if isDigit(fields[0][0]) && strings.Contains(fields[0], "-") && isoDay.MatchString(fields[0]) {
@@ -76,7 +79,8 @@ func (f *File) setDate(layout string, fields []string) bool {
 	}
 	date, err := time.ParseInLocation(layout, strings.Join(fields, " "), time.UTC)
 	if err == nil && date.UnixMilli() > 0 {
-		f.Modified, f.SubMilli = units.Millis(date.UnixMilli()), date.Nanosecond()%1e6 != 0
+		f.Modified = units.Millis(date.UnixMilli())
+		f.SubMilli = date.Nanosecond()%1e6 != 0
 		_, seconds := date.Zone()
 		f.Offset = units.Millis(seconds) * units.Second
 	}
@@ -88,7 +92,9 @@ func (f *File) setDay(month, day int, hourMinute string) {
 	at, err := time.Parse("15:04", strings.Replace(hourMinute, ".", ":", 1))
 	date := time.Date(leapYear, time.Month(month), day, at.Hour(), at.Minute(), 0, 0, time.UTC)
 	if err == nil && int(date.Month()) == month {
-		f.Modified, f.Coarse, f.Yearless = units.Millis(date.UnixMilli()), true, true
+		f.Modified = units.Millis(date.UnixMilli())
+		f.Coarse = true
+		f.Yearless = true
 	}
 }
 

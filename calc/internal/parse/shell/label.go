@@ -35,12 +35,22 @@ func operands(verb string, words []string, all bool) (found []string) {
 		case word == "--" && !all:
 			return found
 		case word[0] == '-' || fileName.MatchString(word) && !all:
-		case i == 0 || words[i-1][0] != '-' || words[i-1] == "--" || strings.Contains(words[i-1], "=") ||
-			verb != "" && plainFlag.MatchString(words[i-1]) || words[i-1] == "-i" && verb == "exec":
+		case i == 0 || !mayTakeValue(verb, words[i-1]):
 			found = append(found, word)
 		}
 	}
 	return found
+}
+
+// mayTakeValue reports whether the word after this one may be its value, as in "kubectl exec --token secret1 k1".
+func mayTakeValue(verb, word string) bool {
+	if word[0] != '-' || word == "--" || strings.Contains(word, "=") {
+		return false
+	}
+	if word == "-i" { // ssh -i key.pem
+		return verb != "exec" //text:no
+	}
+	return verb == "" || !plainFlag.MatchString(word) // in "remote -t secret1 df", nothing says what -t means
 }
 
 // targets returns the hosts that some words may name, the innermost first: the operand of each verb, or else those with a number.
@@ -69,7 +79,10 @@ func hasDigit(text string) bool { return strings.ContainsAny(text, "0123456789")
 
 // isNumberedName reports whether a word is an IP address, or a name with a number such as kafka-1.
 func isNumberedName(word string) bool {
-	return address.MatchString(word) || hasDigit(word) && unicode.IsLetter(rune(word[0])) && !strings.ContainsAny(word, ":=")
+	if address.MatchString(word) {
+		return true
+	}
+	return hasDigit(word) && unicode.IsLetter(rune(word[0])) && !strings.ContainsAny(word, ":=")
 }
 
 // shortName removes the domain from a name with a number, as a prompt does.
@@ -96,8 +109,8 @@ func nameIn(text string) string {
 // headingIn returns the name in a line that can be a heading: its name with a number, or else its only word that is not in
 // capitals. A sentence or a message has none.
 func headingIn(text string) string {
-	isSentence := strings.ContainsAny(text[len(text)-1:], ".,!?") || strings.Contains(text, ": ") && !strings.HasSuffix(text, ":") && len(strings.Fields(text)) > 2
-	if len(text) > 120 || isSentence || strings.ContainsAny(text, `"/{`) || failure.MatchString(text) {
+	mayBeName := len(text) <= 120 && !strings.ContainsAny(text, `"/{`)
+	if !mayBeName || isSentence(text) || failure.MatchString(text) {
 		return ""
 	}
 	words := headingWord.FindAllString(text, -1)
@@ -109,12 +122,22 @@ func headingIn(text string) string {
 	}
 	words = slices.DeleteFunc(words, func(word string) bool {
 		word = strings.TrimLeft(word, "=-.:")
-		return !hostName.MatchString(word) || word == strings.ToUpper(word) && (len(words) > 1 || len(word) > 9)
+		isEmphasis := word == strings.ToUpper(word) && (len(words) > 1 || len(word) > 9) // CHANGED in "a | CHANGED | rc=0 >>"
+		return !hostName.MatchString(word) || isEmphasis
 	})
 	if len(words) != 1 || words[0] == "exit" || words[0] == "logout" { //text:no
 		return ""
 	}
 	return strings.TrimLeft(words[0], "=-.:")
+}
+
+// isSentence reports whether a line is prose, such as "What can we delete?", or a message, such as
+// "Last login: Tue Oct 13 08:02:11 2026".
+func isSentence(text string) bool {
+	if strings.ContainsAny(text[len(text)-1:], ".,!?") {
+		return true
+	}
+	return strings.Contains(text, ": ") && !strings.HasSuffix(text, ":") && len(strings.Fields(text)) > 2
 }
 
 // namesOf returns the names that an output's host may have, the most specific first.

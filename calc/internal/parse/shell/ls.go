@@ -47,7 +47,8 @@ func parseFile(line string) *File {
 	f := &File{Type: fields[mode][0]}
 	read := func(size int, name []string) (ok bool) {
 		f.Name, _, _ = strings.Cut(strings.Join(name, " "), " -> ")
-		f.Name, f.Written = unquote(strings.TrimRight(f.Name, "/*")), fields[size]
+		f.Name = unquote(strings.TrimRight(f.Name, "/*"))
+		f.Written = fields[size]
 		f.Size, f.Rounded, ok = ParseSize(f.Written, 1)
 		return ok
 	}
@@ -59,15 +60,17 @@ func parseFile(line string) *File {
 	}
 	// With a date in another form, only the usual columns are certain.
 	isName := func(field string) bool { return field[0] > '9' }
-	if last := len(fields) - 1; last >= mode+7 && isName(fields[mode+2]) && isName(fields[mode+3]) &&
-		dateEnd.MatchString(fields[last-1]) && read(mode+4, fields[last:]) {
+	last := len(fields) - 1
+	hasOwnerAndGroup := last >= mode+7 && isName(fields[mode+2]) && isName(fields[mode+3])
+	if hasOwnerAndGroup && dateEnd.MatchString(fields[last-1]) && read(mode+4, fields[last:]) {
 		return f
 	}
 	return nil
 }
 
 func unquote(name string) string {
-	if len(name) > 2 && (name[0] == '\'' || name[0] == '"') && name[len(name)-1] == name[0] {
+	startsQuote := len(name) > 2 && (name[0] == '\'' || name[0] == '"')
+	if startsQuote && name[len(name)-1] == name[0] {
 		return name[1 : len(name)-1]
 	}
 	return name

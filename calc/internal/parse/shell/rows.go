@@ -30,8 +30,9 @@ func DfRow(line string) []string {
 //
 //text:no
 func IsDfHeader(line string) bool {
-	return strings.Contains(line, "% ") && !strings.Contains(line, " % ") && line[0] != '%' ||
-		strings.Contains(line, " Capacity ") || strings.Contains(line, "-blocks ")
+	// The title of a column ends in %, as in "S.ficheros bloques de 1K Usados Disponibles Uso% Montado en". BSD has "Capacity".
+	hasPercentColumn := strings.Contains(line, "% ") && !strings.Contains(line, " % ") && line[0] != '%'
+	return hasPercentColumn || strings.Contains(line, " Capacity ") || strings.Contains(line, "-blocks ")
 }
 
 // duColumn matches a unit after a space, and the date of du --time.
@@ -43,7 +44,8 @@ func DuRow(line string) (size, name string, ok bool) {
 	if end < 0 || len(line) > longestRow || !isSize(line[:end]) {
 		return "", "", false
 	}
-	size, name = line[:end], strings.TrimLeft(line[end:], " \t")
+	size = line[:end]
+	name = strings.TrimLeft(line[end:], " \t")
 	for strings.ContainsAny(name, " \t") && duColumn.MatchString(name) {
 		name = name[len(duColumn.FindString(name)):]
 	}
@@ -52,7 +54,8 @@ func DuRow(line string) (size, name string, ok bool) {
 
 func isSize(text string) bool {
 	unit := strings.TrimLeft(text, "0123456789.,'")
-	return text != "" && isDigit(text[0]) && len(unit) <= 3 && strings.Trim(unit, "kKMGTPiB") == ""
+	isUnit := len(unit) <= 3 && strings.Trim(unit, "kKMGTPiB") == "" // the K of 4.0K, or nothing
+	return text != "" && isDigit(text[0]) && isUnit
 }
 
 func isDigit(c byte) bool { return '0' <= c && c <= '9' }
@@ -63,7 +66,8 @@ func isPath(text string) bool { return strings.HasPrefix(text, "/") || strings.H
 func IsPartition(name string) bool {
 	name = strings.TrimSuffix(name, "/")
 	topic := strings.TrimRight(name, "0123456789")
-	return len(topic) < len(name) && len(topic) > 1 && strings.HasSuffix(topic, "-") && !strings.HasSuffix(topic, "/-")
+	hasTopic := len(topic) > 1 && strings.HasSuffix(topic, "-") && !strings.HasSuffix(topic, "/-")
+	return hasTopic && len(topic) < len(name)
 }
 
 // lookalike matches ZooKeeper's version-2, and names that end in a date, such as server.log.2026-12-29-13 and backup-20261229.

@@ -38,13 +38,15 @@ func Lines(lines []string) iter.Seq[Line] {
 			if l.Text == "" {
 				continue
 			}
-			if l.File = parseFile(l.Text); i+1 < len(lines) && l.join(strings.TrimSpace(lines[i+1])) {
+			l.File = parseFile(l.Text)
+			if i+1 < len(lines) && l.join(strings.TrimSpace(lines[i+1])) {
 				i++
 			}
 			if header, ok := strings.CutSuffix(l.Text, ":"); ok && l.File == nil {
 				l.Dir = unquote(header)
 			} else if l.File == nil && len(l.Text) < 1000 {
-				if cwd, l.Dir = readCommand(l.Text, cwd); l.Dir != "" {
+				cwd, l.Dir = readCommand(l.Text, cwd)
+				if l.Dir != "" {
 					base = absoluteCd(l.Text)
 				}
 			}
@@ -63,23 +65,34 @@ func (l *Line) join(next string) bool {
 	if strings.HasSuffix(l.Text, "%") && strings.HasPrefix(next, "/") && !strings.ContainsAny(next, " :") {
 		l.Text, l.Wrapped = l.Text+" "+next, true
 	}
-	if l.Wrapped || next == "" || strings.HasPrefix(next, usualMode+" ") || modeIndex(strings.Fields(next[:min(len(next), 40)])) >= 0 || modeIndex(strings.Fields(l.Text)) < 0 {
+	if l.Wrapped || !l.mayContinueIn(next) {
 		return l.Wrapped
 	}
 	for _, text := range []string{l.Text + next, l.Text + " " + next} {
 		if f := parseFile(text); f != nil && logFile.MatchString(f.Name) && !strings.Contains(f.Name, " ") {
-			l.Text, l.File, l.Wrapped = text, f, true
+			l.Text = text
+			l.File = f
+			l.Wrapped = true
 			break
 		}
 	}
 	return l.Wrapped
 }
 
+// mayContinueIn reports whether the line has a file mode, such as -rw-r--r--, and the next one has none of its own.
+func (l *Line) mayContinueIn(next string) bool {
+	if next == "" || strings.HasPrefix(next, usualMode+" ") {
+		return false
+	}
+	return modeIndex(strings.Fields(next[:min(len(next), 40)])) < 0 && modeIndex(strings.Fields(l.Text)) >= 0
+}
+
 // readCommand returns the working directory if it is a partition's, and the directory that the line runs ls on, if any.
 func readCommand(line, cwd string) (newCwd, listed string) {
 	for _, m := range workDir.FindAllStringSubmatch(line, -1) {
+		dir := m[1] + m[2]
 		// A prompt that shows the host alone, such as kafka@kafka-0$, has no directory.
-		if dir := m[1] + m[2]; !IsPartition(dir) || strings.Contains(m[0], "@"+dir) || strings.HasPrefix(m[0], dir) && dir[0] != '/' {
+		if !IsPartition(dir) || isHostIn(m[0], dir) {
 			cwd = "."
 		} else if path.Base(cwd) != dir {
 			cwd = path.Clean(dir)
@@ -94,6 +107,11 @@ func readCommand(line, cwd string) (newCwd, listed string) {
 		return cwd, cwd
 	}
 	return cwd, paths[0]
+}
+
+// isHostIn reports whether a name stands where a prompt has its host.
+func isHostIn(prompt, name string) bool {
+	return strings.Contains(prompt, "@"+name) || (strings.HasPrefix(prompt, name) && name[0] != '/')
 }
 
 // absoluteCd returns the absolute path to which a command line changes first, or "".

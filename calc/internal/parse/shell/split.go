@@ -141,7 +141,7 @@ func (s *splitter) isRow(lines []line, gap, i int) bool {
 		return false
 	case ID: // of a config file
 		isSetting := func(k int) bool {
-			return k < len(lines) && lines[k].kind == Text && lines[k].role == isRow && setting.MatchString(lines[k].bare)
+			return k < len(lines) && lines[k].isUnknown() && setting.MatchString(lines[k].bare)
 		}
 		return !(gap < i && isSetting(i-1)) && !isSetting(i+1)
 	case Du:
@@ -165,28 +165,27 @@ var (
 	warning       = regexp.MustCompile(`(?i)\bwarn`)
 )
 
+const (
+	// minWrappedLength is the length from which a line may have been wrapped.
+	minWrappedLength = 60
+	// minTerminalWidth tells who has wrapped a line. Mail breaks shorter ones, at a space that it drops. A terminal breaks anywhere.
+	minTerminalWidth = 78
+)
+
 // prompt reads the command at the start of some lines, and returns the number of its lines.
 func (s *splitter) prompt(lines []line) (n int) {
 	host, dir, text, _ := parsePrompt(lines[0].bare)
 	for n = 1; n < len(lines) && lines[n].kind == Text && len(text) < longestRow; n++ {
-		next := lines[n].bare
-		isOpen := next[0] == '>' && (hasOpenQuote(text) || loopWord.MatchString(text) && !strings.Contains(text, "done")) //text:no
-		if rest, ok := strings.CutSuffix(text, `\`); ok {
-			text = rest + " " + strings.TrimPrefix(next, "> ")
-		} else if isOpen {
-			text += "; " + next[1:]
-		} else if lines[n].role == isRow && !lines[n].afterBlank && strings.HasPrefix(next, "--") && unicode.IsLower(rune((next + " ")[2])) {
-			text += " " + next
-		} else if !lines[n].afterBlank && len(lines[n-1].bare) >= 60 && isRestOfCommand(text, lines[n]) {
-			if len(lines[n-1].bare) < 78 { // mail wraps at a space, and a terminal anywhere
-				text += " "
-			}
-			text += next
-		} else {
+		joined, ok := joinCommand(text, lines[n-1], lines[n])
+		if !ok {
 			break
 		}
+		text = joined
 	}
-	if s.heading.isBelow || host != s.command.host && s.start != s.headingLine(lines[0]) {
+	// A heading below a command, such as "== k1" in a loop, ends with that command. One above a prompt lasts until the host changes.
+	hasOwnHeading := s.start == s.headingLine(lines[0])
+	leavesHost := host != s.command.host && !hasOwnHeading
+	if s.heading.isBelow || leavesHost {
 		s.heading = heading{}
 	}
 	s.start = s.headingLine(lines[0])
@@ -194,8 +193,10 @@ func (s *splitter) prompt(lines []line) (n int) {
 		s.start = lines[0].Number
 	}
 	s.command = s.run(host, dir, text)
-	s.command.first, s.command.last = lines[0].Number, lines[n-1].Number
-	s.open, s.isList = nil, false
+	s.command.first = lines[0].Number
+	s.command.last = lines[n-1].Number
+	s.open = nil
+	s.isList = false
 	clear(s.counts)
 	if s.command.changesConfig() {
 		s.begin(Change, lines[0].Number).Last = s.command.last
@@ -203,9 +204,44 @@ func (s *splitter) prompt(lines []line) (n int) {
 	return n
 }
 
-// isRestOfCommand reports whether a line has the tool that a command with a target still lacks.
+// joinCommand returns a command with its next line, if that continues it. above is the command's last line so far.
+func joinCommand(text string, above, next line) (joined string, ok bool) {
+	if rest, ok := strings.CutSuffix(text, `\`); ok { // kafka-configs.sh --alter \
+		return rest + " " + strings.TrimPrefix(next.bare, "> "), true
+	}
+	switch {
+	case next.bare[0] == '>' && isUnfinished(text): // "> done" below "$ for h in a b"
+		return text + "; " + next.bare[1:], true
+	case next.afterBlank:
+		return "", false
+	case next.role == isRow && startsWithLongOption(next.bare):
+		return text + " " + next.bare, true
+	case len(above.bare) < minWrappedLength || !isRestOfCommand(text, next):
+		return "", false
+	case len(above.bare) < minTerminalWidth:
+		return text + " " + next.bare, true
+	}
+	return text + next.bare, true
+}
+
+// isUnfinished reports whether a shell would ask for more of a command.
+func isUnfinished(text string) bool {
+	return hasOpenQuote(text) || (loopWord.MatchString(text) && !strings.Contains(text, "done")) //text:no
+}
+
+// startsWithLongOption tells "--add-config retention.ms=-1" from a heading such as "-- pod 0 --".
+func startsWithLongOption(text string) bool {
+	name, ok := strings.CutPrefix(text, "--")
+	return ok && name != "" && unicode.IsLower(rune(name[0]))
+}
+
+// isRestOfCommand reports whether a line has the tool that a command with a target still lacks, as "SECRET1 k1 -- df" does
+// below "kubectl --namespace kafka exec --token secret". Read alone, it could make the token a heading.
 func isRestOfCommand(text string, l line) bool {
-	return (l.role == isRow || !strings.ContainsAny(l.bare, "$#%>")) && !toolWord.MatchString(text) && toolWord.MatchString(l.bare) && strings.Contains(text, " -")
+	if hasOwnPrompt := l.role != isRow && strings.ContainsAny(l.bare, "$#%>"); hasOwnPrompt {
+		return false
+	}
+	return !toolWord.MatchString(text) && toolWord.MatchString(l.bare) && strings.Contains(text, " -")
 }
 
 // headingLine returns the line of a new heading above a prompt, or −1.
@@ -217,7 +253,8 @@ func (s *splitter) headingLine(prompt line) int {
 }
 
 func (s *splitter) setHeading(h heading, number int) {
-	s.heading, s.open = h, nil
+	s.heading = h
+	s.open = nil
 	if s.start == 0 || !h.isBelow {
 		s.start = number
 	}
@@ -239,19 +276,19 @@ func (s *splitter) begin(kind Kind, number int) *Output {
 		}), " ")
 	}
 	if s.start > 0 {
-		o.First, s.start = s.start, 0
+		o.First = s.start
+		s.start = 0
 	}
 	s.counts[kind]++
-	s.outputs, s.open = append(s.outputs, o), o
+	s.outputs = append(s.outputs, o)
+	s.open = o
 	return o
 }
 
 // add puts a row into the open output, or into a new one.
 func (s *splitter) add(l line) {
 	o := s.open
-	isDescription := func(k Kind) bool { return k == Topics || k == Configs }
-	if o == nil || o.Kind != l.kind && !(isDescription(o.Kind) && isDescription(l.kind)) || o.Kind == ID ||
-		o.Kind == Df && l.role == isHeader && o.evidence > 0 || o.Kind == LogDirs && o.evidence > 0 && startsLogDirs.MatchString(l.bare) {
+	if o == nil || o.endsBefore(l) {
 		o = s.begin(l.kind, l.Number)
 	}
 	if l.afterBlank {
@@ -267,6 +304,22 @@ func (s *splitter) add(l line) {
 		o.shown[subject] = len(o.Rows)
 	}
 	o.add(l)
+}
+
+// endsBefore reports whether a row starts another output.
+func (o *Output) endsBefore(l line) bool {
+	isDescription := func(k Kind) bool { return k == Topics || k == Configs }
+	switch {
+	case o.Kind != l.kind: // the descriptions of topics and of configs stay together
+		return !isDescription(o.Kind) || !isDescription(l.kind)
+	case o.Kind == ID: // each line such as "node.id=1" may be of another host
+		return true
+	case o.Kind == Df: // "Filesystem Size Used Avail Use% Mounted on" below a row
+		return l.role == isHeader && o.evidence > 0
+	case o.Kind == LogDirs: // "Querying brokers for log directories information" below the JSON
+		return o.evidence > 0 && startsLogDirs.MatchString(l.bare)
+	}
+	return false
 }
 
 // subject returns what one run of a tool shows only once, or "".
@@ -327,12 +380,15 @@ func (o *Output) add(l line) {
 	if o.First == 0 {
 		o.First = l.Number
 	}
-	o.Rows, o.Last = append(o.Rows, l.Row), l.Number
+	o.Rows = append(o.Rows, l.Row)
+	o.Last = l.Number
 	isJSON := o.Kind == LogDirs && (o.depth > 0 || l.bare[0] == '{')
 	if isJSON {
 		o.depth += strings.Count(l.bare, "{") - strings.Count(l.bare, "}")
 	}
-	if isJSON || l.kind == o.Kind && l.role == isRow && o.Kind != LogDirs {
+	// Of kafka-log-dirs.sh, only the JSON counts, and not "Querying brokers for log directories information".
+	isOwnRow := l.kind == o.Kind && l.role == isRow && o.Kind != LogDirs
+	if isJSON || isOwnRow {
 		o.evidence++
 	}
 }
@@ -347,19 +403,26 @@ func (s *splitter) finish() (all []*Output) {
 	}
 	for _, o := range s.outputs {
 		own := counts[o.command]
-		lacksOutput := func(at call) bool { return own[at.kind] == 0 }
-		isAlone := o.Place.Heading == "" && !o.Looped && (o.Place.Route == "" || targets(o.command.callOf(Text, 0).route) != nil)
-		if o.Failed.IsOfHost() && isAlone && len(o.command.calls) == 1 && !slices.ContainsFunc(o.command.calls, lacksOutput) {
-			o.Failed = Text // the message is not the tool's
+		if o.Failed.IsOfHost() && o.isOfOneHost() {
+			// "Could not chdir to home directory" above the rows of "ssh k1 df" is not a message of df.
+			if calls := o.command.calls; len(calls) == 1 && own[calls[0].kind] > 0 {
+				o.Failed = Text
+			}
 		}
+		// Figures without any row are sizes in an unknown form, such as "96%" below "df --output=pcent /data".
+		isOnlyText := o.Kind == Text && own == [Change + 1]int{Text: own[Text]}
+		hasFigures := func(r Row) bool { return hasDigit(r.Text) }
 		for _, at := range o.command.calls {
-			hasFigures := func(r Row) bool { return hasDigit(r.Text) }
-			if o.Kind == Text && (at.kind == Df || at.kind == Du || at.kind == LogDirs) && own == [Change + 1]int{Text: own[Text]} && slices.ContainsFunc(o.Rows, hasFigures) {
-				o.Failed, o.Command = at.kind, at.text
+			printsSizes := at.kind == Df || at.kind == Du || at.kind == LogDirs
+			if isOnlyText && printsSizes && slices.ContainsFunc(o.Rows, hasFigures) {
+				o.Failed = at.kind
+				o.Command = at.text
 			}
 		}
 		if o.Kind == Du && own[Du] == 1 {
-			o.Mixed = o.Mixed || o.Looped && own[Df]+own[Ls]+own[ID] == 0
+			// Nothing separates the hosts of "for h in x y; do ssh $h du /data/*; done".
+			isSilentLoop := o.Looped && own[Df]+own[Ls]+own[ID] == 0
+			o.Mixed = o.Mixed || isSilentLoop
 			all = append(all, o.byDirectory()...)
 		} else {
 			all = append(all, o)
@@ -368,12 +431,22 @@ func (s *splitter) finish() (all []*Output) {
 	return all
 }
 
+// isOfOneHost reports whether an output has no heading, and its command ran on the prompt's host or on one that it names,
+// as "ssh k1 df" does and "ansible all -a df" does not.
+func (o *Output) isOfOneHost() bool {
+	if o.Place.Heading != "" || o.Looped {
+		return false
+	}
+	return o.Place.Route == "" || targets(o.command.callOf(Text, 0).route) != nil
+}
+
 // byDirectory cuts the output of several calls of du in different directories, whose rows have no paths. Each list is in
 // the order of its names.
 func (o *Output) byDirectory() []*Output {
 	calls := slices.DeleteFunc(slices.Clone(o.command.calls), func(at call) bool { return at.kind != Du })
 	_, first, _ := DuRow(strings.TrimSpace(o.Rows[0].Text))
-	if len(calls) < 2 || calls[0].dir == calls[1].dir || path.IsAbs(first) || o.Looped {
+	changesDir := len(calls) >= 2 && calls[0].dir != calls[1].dir // cd /a; du -s *; cd /b; du -s *
+	if !changesDir || path.IsAbs(first) || o.Looped {
 		return []*Output{o}
 	}
 	inLocale := func(name string) string {
@@ -394,8 +467,12 @@ func (o *Output) byDirectory() []*Output {
 		var all []*Output
 		for i, at := range calls {
 			part := *o
-			part.Rows, part.Dir, part.Command, part.Mixed = o.Rows[starts[i]:starts[i+1]], at.dir, at.text, false
-			part.First, part.Last = part.Rows[0].Number, part.Rows[len(part.Rows)-1].Number
+			part.Rows = o.Rows[starts[i]:starts[i+1]]
+			part.Dir = at.dir
+			part.Command = at.text
+			part.Mixed = false
+			part.First = part.Rows[0].Number
+			part.Last = part.Rows[len(part.Rows)-1].Number
 			all = append(all, &part)
 		}
 		all[0].First = o.First
