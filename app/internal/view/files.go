@@ -31,9 +31,12 @@ func SizeOf(files []File) (size int) {
 // ScriptName is the script that collects the evidence on a broker, and the [Output.Kind] of what it prints. The site has it at its root.
 const ScriptName = "collect.sh"
 
+// collectedFormat is in the first line of its output, before the version.
+const collectedFormat = "partsize-collect/"
+
 // IsCollected reports whether a file starts as the output of collect.sh does. A login message may precede that.
 func IsCollected(f File) bool {
-	return bytes.Contains(f.Data[:min(len(f.Data), 4096)], []byte("# partsize-collect/"))
+	return bytes.Contains(f.Data[:min(len(f.Data), 4096)], []byte(collectedFormat))
 }
 
 // IsTerminalText reports whether other output can follow a pasted text. A document must stay a file of its own.

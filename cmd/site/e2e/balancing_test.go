@@ -67,7 +67,7 @@ func TestFromAnEmptyBrokerToItsMoves(t *testing.T) {
 	p.drop("log-dirs.txt", projectFile(t, engineData+"idle-broker-a.txt"))
 	p.pressOn("#request #each-disk", "1TB"+kb.Enter)
 	p.waitText("#sentence", "86 %")
-	p.waitText("#request", "kafka-topics.sh")
+	p.waitFor("#request .script")
 	assert.Zero(t, p.count("main .gap"))
 
 	p.click("#plan-moves")

@@ -138,8 +138,10 @@ func TestStatesOfCollectedFiles(t *testing.T) {
 func TestCommandsOfFirstSteps(t *testing.T) {
 	detail(t)
 	const df = "$ df -h\nFilesystem Size Used Avail Use% Mounted on\n/dev/sdb 500G 450G 50G 90% /data\n"
+	const listing = "/data/kafka:\ntotal 4\ndrwxr-xr-x 2 kafka kafka 4096 Oct 13 14:00 orders-0\n\n/data/kafka/orders-0:\ntotal 157286400\n" +
+		"-rw-r--r-- 1 kafka kafka 161061273600 Oct 13 14:00 00000000000000000000.log\n"
 	const paste = "#findings [data-act=paste-output]"
-	axe, p := axeSource(t), showPasted(t, df+"$ du -sh /data/*\n300G\t/data/backup\n150G\t/data/kafka\n")
+	axe, p := axeSource(t), showPasted(t, df+"$ du -sh /data/*\n300G\t/data/backup\n150G\t/data/kafka\n$ ls -lR /data/kafka\n"+listing)
 	p.waitText("#findings .cmd", "find -L")
 	assert.Zero(t, p.count(paste))
 	assert.Equal(t, 1, p.count("#request .script"))
