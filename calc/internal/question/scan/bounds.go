@@ -36,8 +36,8 @@ func (t *topic) shape() *traffic.Shape {
 func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (low, high run) {
 	t, e := p.topic, p.estimate
 	high = run{config: *c, past: t.today.log, history: m.history(p, log), shape: t.shape(), side: traffic.High, grain: t.grain}
-	high.log = sums.StandIn{PurgeAge: e.Purged}.Apply(high.log)
-	if e.ClockAhead && !c.log.LogAppendTime {
+	high.log = sums.StandIn{PurgeAge: e.Purged}.Apply(high.log) // an application's deletions act like a retention
+	if e.ClockAhead && !c.log.LogAppendTime {                   // new records are dated ahead too, unless brokers set their timestamps
 		high.shift = min(e.Future, maxAge)
 	}
 	low = high
@@ -45,10 +45,11 @@ func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (
 	low.rate, high.rate = m.widened(t, p.rate)
 	high.lateCheck = true
 	high.noUploads = p.notUploaded > 0 && c.log.TieredCopy()
-	if behind := p.behind(); behind > 0 {
+	if behind := p.behind(); behind > 0 { // records with old timestamps expire sooner, but the producer may catch up
 		low.shift = -min(behind, maxAge)
 	}
-	if overdue := min(p.overdue, maxAge); overdue > 0 && p.ahead == 0 { // nothing shows for how long retention is blocked
+	// Nothing shows for how long retention is blocked. At best, it resumes now and stays as late; at worst, it never does.
+	if overdue := min(p.overdue, maxAge); overdue > 0 && p.ahead == 0 {
 		low.history = shifted(low.history, overdue)
 		low.shift = overdue
 		high.history = withRecord(high.history, 0, maxAge)
@@ -97,9 +98,10 @@ func (p *partition) observedRetention(log *snapshot.Log) (low, high calc.Millis)
 	return oldest.Low, oldest.High
 }
 
+// hasDeleted reports whether the log no longer starts at offset 0.
 func (p *partition) hasDeleted(log *snapshot.Log) bool {
-	return p.last() != nil && p.last().Start > 0 || p.LocalStart != nil && *p.LocalStart > 0 || len(log.Segments) > 0 &&
-		log.Segments[0].Base > 0
+	listingStartsLater := len(log.Segments) > 0 && log.Segments[0].Base > 0
+	return valueOf(p.last()).Start > 0 || valueOf(p.LocalStart) > 0 || listingStartsLater
 }
 
 // setKeys sets what compaction leaves. Until the log shows that keys repeat, the upper bound takes every key as new.
@@ -115,11 +117,14 @@ func (p *partition) setKeys(log *snapshot.Log, low, high *run) {
 		low.keys = max(keys.LowBytes, 1)
 	}
 	for _, r := range []*run{low, high} {
-		if r.log.MinCleanableRatio >= calc.WholeRatio && r.log.MaxCompactionLagMs == calc.Never || p.openTransaction && r == high {
+		// The dirty ratio must exceed min.cleanable.dirty.ratio, so with 1 only max.compaction.lag.ms starts a cleaning.
+		isNeverDue := r.log.MinCleanableRatio >= calc.WholeRatio && r.log.MaxCompactionLagMs == calc.Never
+		staysBlocked := p.openTransaction && r == high // the lower bound assumes that the transaction ends
+		if isNeverDue || staysBlocked {
 			r.keys = 0
 		}
 		r.clean = min(r.keys, log.Bytes)
-		if log.Cleaned != nil {
+		if log.Cleaned != nil { // a listing shows which segments the log cleaner has written
 			var cleaned calc.Bytes
 			for _, s := range log.Segments[:*log.Cleaned] {
 				cleaned += s.Bytes
@@ -136,7 +141,10 @@ func (p *partition) setKeys(log *snapshot.Log, low, high *run) {
 // awaitsCompaction reports whether a compacted log is too young to show whether its keys repeat.
 func (p *partition) awaitsCompaction(log *snapshot.Log, c *config) bool {
 	t, lag := p.topic, c.log.MinCompactionLagMs
-	if !c.log.Compact || !c.cleanerOn || t.keyBytes > 0 || t.keysRepeat() || p.openTransaction {
+	if !c.log.Compact || !c.cleanerOn {
+		return false
+	}
+	if knowsKeys := t.keyBytes > 0 || t.keysRepeat(); knowsKeys || p.openTransaction {
 		return false
 	}
 	isYoung := p.estimate.Oldest == nil || p.estimate.Oldest.Low < sum(c.log.MaxSegmentMs(), c.log.MaxSegmentMs(), lag)

@@ -75,7 +75,8 @@ func (m *model) largestOnAll(v *volume) (largest *topic, least calc.Bytes) {
 // main finding holds for every candidate.
 func (r *Result) causeOnAll(d *LogDir, main *Finding) (cause brief.Part, ok bool) {
 	m, v := r.model, d.dir.volume
-	if d.Candidates == nil || v.replicas > 0 || main != nil && main.volume == v {
+	isAboutVolume := main != nil && main.volume == v // then it holds for any broker
+	if d.Candidates == nil || v.replicas > 0 || isAboutVolume {
 		return nil, false
 	}
 	t, least := m.largestOnAll(v)

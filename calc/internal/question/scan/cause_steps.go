@@ -50,8 +50,8 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 	if o, ok := p.expiredOption(t); ok {
 		step := a.fromOption(&o, FirstExpire)
 		step.Loss = format.SpellOut(o.Loss)
-		step.enough = o.Freed >= a.need-(c.peak-c.today)
-		if c.id == RetentionBlocked && !hasFuture {
+		step.enough = o.Freed >= a.need-(c.peak-c.today) // the change also stops the growth that the need includes
+		if c.id == RetentionBlocked && !hasFuture {      // a retention that was just lowered looks the same
 			step.Text = sentences(mayBePending, fmt.Sprintf("Otherwise, %s.", brief.Title(step.Text).Phrase(a.w)))
 		}
 		if c.id == RetentionBlocked {
@@ -59,10 +59,11 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 		}
 		return step
 	}
+	// No change is known to delete only expired records, so the step removes the reason, or looks for it.
 	f := c.finding
 	step := a.removes(c, FirstCheck, f.Next)
 	switch {
-	case c.id == SegmentNotRolled:
+	case c.id == SegmentNotRolled: // the finding's own text applies
 	case hasFuture:
 		step.Text = fmt.Sprintf("Fix the timestamps of the producers of %s.", t.Name)
 		step.Note = "The blocked segments stay."
@@ -72,7 +73,7 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 		step.typed = strings.Join(f.Commands, "; ")
 		return step
 	}
-	step.enough = false
+	step.enough = false // the expired segments stay for now
 	return step
 }
 

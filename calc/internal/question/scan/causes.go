@@ -120,6 +120,7 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 		parts = append(parts, explained{finding: f, today: bytes, bytes: bytes, peak: bytes})
 	}
 	slices.SortStableFunc(parts, func(a, b explained) int { return descending(a.bytes, b.bytes) })
+	// The parts of a row add up to one cause, whose finding is that of the largest part.
 	size := v.used()
 	for _, row := range causeTable() {
 		var c *cause
@@ -127,7 +128,7 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 			if part.finding.ID != row.id {
 				continue
 			}
-			if c == nil || row.explains == nil { // a volume's findings have different steps
+			if c == nil || row.explains == nil { // findings about a volume stay apart, because each has its own step
 				all = append(all, cause{causeRow: row, finding: part.finding, topic: part.topic})
 				c = &all[len(all)-1]
 			}
@@ -148,7 +149,8 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 
 func millionths(part, whole calc.Bytes) int64 { return scaled(int64(1_000_000), part, whole) }
 
-// explain divides the usage of a volume among the findings, apart from those about the placement.
+// explain divides the usage of a volume among the findings, apart from those about the placement. Each row of [causeTable] takes what
+// the earlier rows have left of a replica: if 80 GB of 100 GB have expired, a later row explains at most 20 GB.
 func (r *Result) explain(v *volume, withGrowth bool) (parts []explained) {
 	m, table := r.model, causeTable()
 	type key struct{ id, topic string }
@@ -208,6 +210,7 @@ func (r *Result) explain(v *volume, withGrowth bool) (parts []explained) {
 }
 
 // misplaced returns the finding about the placement, and how far a volume is above the average once the other causes are removed.
+// own are those causes on the volume. Of two equal disks with 900 GB and 100 GB, the placement explains 400 GB of the first.
 func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.isOfPlacement() && !f.Minor })
 	if i < 0 {
@@ -228,9 +231,9 @@ func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 		return nil, 0
 	}
 	var used, capacity calc.Bytes
-	weight := cmp.Or(v.total, calc.TiB)
+	weight := cmp.Or(v.total, calc.TiB) // volumes of unknown capacity count as equal to this one
 	for _, other := range r.model.volumes {
-		if other == v || !r.model.isPartial(other) {
+		if other == v || !r.model.isPartial(other) { // a volume with unseen replicas would lower the average
 			used = sum(used, rest(other, r.explain(other, false)))
 			capacity = sum(capacity, cmp.Or(other.total, weight))
 		}
@@ -265,8 +268,9 @@ func (r *Result) withCause() *Result {
 		if c.topic != nil {
 			r.Cause.Topic = &c.topic.Name
 		}
-	} else if m.isPartial(v) || m.lacksConfigs() || m.BootstrapServer == "" && !v.hasDates() {
-		r.Cause.ID, r.Cause.Text = UnknownCause, "The input does not show the cause."
+	} else if lacksAges := m.BootstrapServer == "" && !v.hasDates(); m.isPartial(v) || m.lacksConfigs() || lacksAges {
+		r.Cause.ID = UnknownCause
+		r.Cause.Text = "The input does not show the cause."
 	}
 	return r
 }

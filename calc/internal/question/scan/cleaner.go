@@ -57,7 +57,8 @@ func (m *model) unmatchedStalls(reported []Finding) (all []Finding) {
 		}
 		f := loggedStall(i)
 		isKnown := func(other Finding) bool {
-			return other.logged && (other.Evidence == f.Evidence || f.Topic != nil && valueOf(other.Topic) == *f.Topic)
+			sameTopic := f.Topic != nil && valueOf(other.Topic) == *f.Topic
+			return other.logged && (other.Evidence == f.Evidence || sameTopic)
 		}
 		if !slices.ContainsFunc(reported, isKnown) && !slices.ContainsFunc(all, isKnown) {
 			all = append(all, f)
@@ -75,7 +76,9 @@ const cleanerErrors = "grep -hE 'ERROR|WARN' log-cleaner.log*" //text:no
 // suspectedStall returns the finding for a huge partition of one of Kafka's own compacted topics, or nil. It needs only sizes.
 func (m *model) suspectedStall(t *topic) *Finding {
 	c := &t.today
-	if t.Name != "__consumer_offsets" && t.Name != "__transaction_state" || c.policyKnown && !c.log.Compact || c.log.MinCompactionLagMs > 0 {
+	isKafkasOwn := t.Name == "__consumer_offsets" || t.Name == "__transaction_state"
+	mayBeCompacted := c.log.Compact || !c.policyKnown
+	if !isKafkasOwn || !mayBeCompacted || c.log.MinCompactionLagMs > 0 { // a lag keeps records from the log cleaner on purpose
 		return nil
 	}
 	var largest, smallest *replica
@@ -90,9 +93,13 @@ func (m *model) suspectedStall(t *topic) *Finding {
 			smallest = r
 		}
 	}
-	if largest == nil || largest.Bytes < hugeInternalLog || c.segmentKnown && largest.Bytes/10 < c.log.SegmentBytes {
+	if largest == nil || largest.Bytes < hugeInternalLog {
 		return nil
 	}
+	if hasFewSegments := c.segmentKnown && largest.Bytes/10 < c.log.SegmentBytes; hasFewSegments { // such as 5 segments of 1 GiB
+		return nil
+	}
+	// An open transaction has its own finding, and a listing can show that the log cleaner keeps up.
 	if largest.partition.openTransaction || largest.Cleaned != nil && !c.leavesDirty(largest.Log) {
 		return nil
 	}
@@ -103,7 +110,7 @@ func (m *model) suspectedStall(t *topic) *Finding {
 		Evidence: "Compaction normally keeps this topic small.",
 	}
 	f.fact = brief.Title(f.Title)
-	if smallest.Bytes < hugeInternalLog/5 && smallest.partition != largest.partition {
+	if smallest.Bytes < hugeInternalLog/5 && smallest.partition != largest.partition { // a normal partition, for comparison
 		f.Evidence = fmt.Sprintf("Compaction normally keeps this topic small: partition %d uses %s.",
 			smallest.partition.ID, m.units.Size(smallest.Bytes))
 	}

@@ -116,7 +116,8 @@ func (m *model) sawAllBrokers() bool {
 // sawAllGroups reports whether every committed offset was read. Each broker knows only the groups that it coordinates.
 func (m *model) sawAllGroups() bool {
 	offsets := m.Topic("__consumer_offsets")
-	return m.sawAllBrokers() && !m.lacks(snapshot.GapGroups) && (offsets == nil || leaderless(offsets) == nil)
+	hasAllCoordinators := offsets == nil || leaderless(offsets) == nil // a group's coordinator leads a partition of that topic
+	return m.sawAllBrokers() && !m.lacks(snapshot.GapGroups) && hasAllCoordinators
 }
 
 func (m *model) reassignments() advice.Reassignments {

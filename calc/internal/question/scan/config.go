@@ -39,12 +39,22 @@ func (c *config) policy() string {
 // localTime returns the retention time of the local log. ok is false if it is unknown or unlimited.
 func (c *config) localTime() (retention calc.Millis, ok bool) {
 	retention, _ = c.log.LocalRetention()
-	return retention, c.policyKnown && c.timeKnown && c.log.Delete && retention >= 0
+	isKnown := c.policyKnown && c.timeKnown
+	return retention, isKnown && c.log.Delete && retention >= 0
 }
 
 // limitKnown reports whether the input shows what limits the log.
 func (c *config) limitKnown() bool {
-	return (c.timeKnown || !c.log.Delete) && (c.policyKnown || !c.log.Compact)
+	lacksTime := c.log.Delete && !c.timeKnown
+	guessesCompaction := c.log.Compact && !c.policyKnown // see [topic.inferConfig]
+	return !lacksTime && !guessesCompaction
+}
+
+// isLimitedBySize reports whether the input shows that a size limit applies to the local log, and that compaction does not.
+func (c *config) isLimitedBySize() bool {
+	_, limit := c.log.LocalRetention()
+	onlyDeletes := c.policyKnown && c.log.Delete && !c.log.Compact
+	return onlyDeletes && c.sizeKnown && limit >= 0
 }
 
 // deletionTime returns the longest time from a config change until the files of a deleted segment are gone.
@@ -79,17 +89,18 @@ func (r *resolver) resolve(t *topic, settings []calc.Pair) (problems []error) {
 		key.WriteString(s.Key + "=" + s.Value + " " + string(s.Origin) + "\n")
 	}
 	fmt.Fprint(&key, settings)
-	both, ok := r.known[key.String()]
+	both, ok := r.known[key.String()] // today's config and the planned one
 	if !ok {
 		var in calc.Input
 		r.inv.Apply(&in, read)
+		// Only the configs are needed, so the scenario gets no traffic that could make it invalid.
 		for _, p := range []calc.Pair{{Key: "produce", Value: "0/s"}, {Key: "horizon", Value: "1s"}} {
 			_ = in.Set(p.Key, p.Value) // valid values
 		}
 		rejected := dropRejected(&in)
 		both[0], _ = configOf(in, rejected)
 		for _, p := range settings {
-			if row, _, _ := calc.SettingOf(p.Key); !row.Own || p.Key == "kafka.version" {
+			if row, _, _ := calc.SettingOf(p.Key); !row.Own || p.Key == "kafka.version" { // Kafka's configs, whose defaults depend on the version
 				_ = in.Set(p.Key, p.Value) // readSettings has checked it
 				rejected = slices.DeleteFunc(rejected, func(old calc.Pair) bool { return old.Key == row.Key })
 			}
@@ -137,8 +148,10 @@ func configOf(in calc.Input, rejected []calc.Pair) (config, error) {
 	c.uploadInterval, _ = calc.ParseMillis(s.Input().Get("remote.log.manager.task.interval.ms"))
 	for _, p := range slices.Backward(rejected) {
 		changed := c.log
-		if _, err := changed.Set(p.Key, p.Value); err == nil && changed.SegmentBytes > 0 && changed.MaxSegmentMs() > 0 &&
-			changed.FileDeleteDelayMs >= 0 {
+		if _, err := changed.Set(p.Key, p.Value); err != nil {
+			continue
+		}
+		if canBeSimulated := changed.SegmentBytes > 0 && changed.MaxSegmentMs() > 0 && changed.FileDeleteDelayMs >= 0; canBeSimulated {
 			c.log = changed
 		}
 	}

@@ -32,7 +32,8 @@ func (l *Lender) Logs(c *estimate.Cluster, inv *inventory.Inventory, settings []
 		if !scoped {
 			key = name
 		}
-		return !Accepts(key) || key == "disk" || scoped && c.Topic(name) == nil
+		isOfUnknownTopic := scoped && c.Topic(name) == nil
+		return !Accepts(key) || key == "disk" || isOfUnknownTopic
 	})
 	return &Logs{model: sync.OnceValue(func() *model {
 		m, err := newModel(Input{Cluster: c, Inventory: inv, Settings: settings, Memo: memo.(*Memo)})
@@ -58,8 +59,11 @@ func (l *Logs) topic(name string) *topic {
 // Follows implements [sums.Continuer].
 func (l *Logs) Follows(name string, partitions int) bool {
 	t := l.topic(name)
-	if t == nil || len(t.partitions) != partitions || int(t.partitions[partitions-1].ID) != partitions-1 ||
-		!t.estimate.Throughput.Known() || !t.planned.limitKnown() {
+	if t == nil {
+		return false
+	}
+	hasAllPartitions := len(t.partitions) == partitions && int(t.partitions[partitions-1].ID) == partitions-1
+	if !hasAllPartitions || !t.estimate.Throughput.Known() || !t.planned.limitKnown() {
 		return false
 	}
 	special := t.guessesKeys || t.isUnmodeled() || t.shape() != nil
@@ -68,9 +72,16 @@ func (l *Logs) Follows(name string, partitions int) bool {
 		if p.fullest() == nil || !p.rate.Known() {
 			return false
 		}
-		special = special || p.blocked() || p.openTransaction || p.notUploaded > 0 || p.isReplay() || p.estimate.Purged > 0 || p.fullest().stalled
+		special = special || p.isIrregular() || p.fullest().stalled
 	}
 	return special || !t.isSmall
+}
+
+// isIrregular reports whether a fault, its timestamps or an application's deletions give a partition a size that its config and its
+// throughput do not explain.
+func (p *partition) isIrregular() bool {
+	hasFault := p.blocked() || p.openTransaction || p.notUploaded > 0
+	return hasFault || p.isReplay() || p.estimate.Purged > 0
 }
 
 // fullest returns the replica that stands for all: one that the log cleaner has given up, or else the largest.
@@ -86,7 +97,8 @@ func (p *partition) fullest() (fullest *replica) {
 // spentForecasters have buffers that every call of [Logs.Continue] would otherwise allocate.
 var spentForecasters = sync.Pool{New: func() any { return new(forecaster) }}
 
-// Continue implements [sums.Continuer].
+// Continue implements [sums.Continuer]. It forecasts the fullest replica of a partition at the times, the throughput and the config
+// of another question. It changes only copies, because other calls share the model.
 func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Continued {
 	f := spentForecasters.Get().(*forecaster)
 	defer spentForecasters.Put(f)
@@ -96,6 +108,7 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 	for i := range c.Len() {
 		m.times = append(m.times, calc.Millis(i)*c.Span)
 	}
+	// A span lies between two times, so the last span needs one more.
 	m.times = append(m.times, max(c.Horizon, m.times[len(m.times)-1]+1))
 	p, config := t.partitions[partition], t.planned
 	p.setTopicRate(estimate.PerDay(c.Rate))
@@ -115,7 +128,7 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 		if l.upper {
 			out.High[i], copied = next.high-next.guess, next.highCopy
 		}
-		if copied > 0 && out.Copy == nil {
+		if copied > 0 && out.Copy == nil { // only a compacted log has copies
 			out.Copy = make([]calc.Bytes, c.Len())
 		}
 		if copied > 0 {
@@ -162,6 +175,7 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 		f := &r.Findings[i]
 		o.Fault = asClause(f.Title)
 		log := &l.topic(*f.Topic).planned.log
+		// A size limit ignores timestamps, so it still applies while a future one blocks retention by time.
 		o.Limited = f.ID == RetentionBlocked && log.RetentionBytes >= 0 && !log.RemoteStorage
 		o.Findings = []string{sentences(f.Cause, f.Evidence)}
 	}
@@ -171,12 +185,12 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 		o.Findings = append(o.Findings, sentences(r.Findings[i].Title+".", r.Findings[i].Evidence))
 	}
 	o.Gaps = m.retentionGaps()
-	if hidden, topics := m.mostHidden(); 0 < free && free <= hidden {
+	if hidden, topics := m.mostHidden(); 0 < free && free <= hidden { // the traffic that logs may hide would use up the room
 		o.Gaps = append(o.Gaps, hiddenGap(topics))
 		o.Doubt = topics[0].doubt()
 	}
 	var young []string
-	var unseen calc.Bytes
+	var unseen calc.Bytes // what the young compacted topics add if every key is new
 	for _, t := range m.largest {
 		if t.isUnmodeled() && !o.Unmodeled {
 			o.Gaps = append(o.Gaps, m.unmodeledGap(t.Name))

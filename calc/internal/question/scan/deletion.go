@@ -24,6 +24,7 @@ type deletion struct {
 // deletionBy returns what a topic loses with another config.
 func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
 	for _, changed := range effect.OfLogs(t.today.log, log).Changes {
+		// A value that no file shows is only completed by the setting, so that deletes nothing.
 		if changed.Loss != effect.Retained || !t.KnowsConfig(changed.Key) {
 			continue
 		}
@@ -43,7 +44,7 @@ func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
 		p.bound(&c)
 		if t.today.log.RemoteStorage || t.any(func(p *partition) bool { return p.last() == nil }) { // the bounds need local offsets
 			c.kind = KindRetention
-			c.lost = 1000
+			c.lost = wholeTopic
 			c.unbounded = true
 		}
 		_, records := p.describe(&c)
@@ -106,7 +107,10 @@ func (m *model) deletedUnread() string {
 	for _, t := range m.largest {
 		isLost := func(commit snapshot.Commit) bool {
 			p := t.partitionOf(commit)
-			return p != nil && 0 <= commit.Offset && commit.Offset < valueOf(p.last()).Start && !t.estimate.IsPurged()
+			if p == nil || t.estimate.IsPurged() { // an application deletes those records on purpose
+				return false
+			}
+			return 0 <= commit.Offset && commit.Offset < valueOf(p.last()).Start
 		}
 		for _, g := range m.Groups {
 			if slices.ContainsFunc(g.Offsets[t.Name], isLost) {

@@ -25,12 +25,14 @@ type symptoms struct {
 
 func (s *symptoms) blocked() bool { return s.ahead > 0 || s.overdue > 0 }
 
+// diagnose sets the symptoms of a topic's partitions, and chooses the replicas that stand for each. The order matters, because a
+// symptom that is found later can explain an earlier one.
 func (m *model) diagnose(t *topic) {
 	c := &t.today
 	for i := range t.partitions {
 		p := &t.partitions[i]
 		p.openTransaction = m.hasOpenTransaction(p)
-		if c.log.Compact && c.policyKnown && !p.openTransaction {
+		if c.log.Compact && c.policyKnown && !p.openTransaction { // even a healthy log cleaner stops at an open transaction
 			m.findStalled(p)
 		}
 		for k := range p.replicas {
@@ -40,17 +42,18 @@ func (m *model) diagnose(t *topic) {
 			t.stalls = t.stalls || p.replicas[k].stalled
 		}
 		for _, r := range p.replicas {
-			if !r.orphan && !r.stalled && (p.largest == nil || r.Bytes > p.largest.Bytes) {
+			if r.isHealthy() && (p.largest == nil || r.Bytes > p.largest.Bytes) {
 				p.largest = r.Log
 			}
 		}
 		retention, limited := c.localTime()
+		// A future timestamp delays the deletion of its segment by as much as it is ahead. A few minutes of clock skew do not count.
 		if future := p.estimate.Future; limited && future > min(retention/10, 10*calc.Minute) {
 			p.ahead = future
 		}
 		if limited {
 			p.findOverdue(retention)
-		} else if c.timeKnown && c.log.Delete && retention > 0 && p.oldestSegmentAge()/2 > retention {
+		} else if lacksOnlyPolicy := c.timeKnown && c.log.Delete && retention > 0; lacksOnlyPolicy && p.oldestSegmentAge()/2 > retention {
 			// The input shows a retention.ms of 3 days, but no cleanup.policy. Segments of 56 days are still worth a finding.
 			p.findOverdue(retention)
 		}
@@ -58,7 +61,7 @@ func (m *model) diagnose(t *topic) {
 			m.findNotUploaded(p)
 		}
 		p.expiresOnArrival = m.expiresOnArrival(p)
-		if p.expiresOnArrival {
+		if p.expiresOnArrival { // its records are older than the retention even while retention works
 			p.overdue = 0
 		} else if p.ahead == 0 && p.sawNoFuture() {
 			p.pending, p.overdue = p.overdue, 0
@@ -68,12 +71,19 @@ func (m *model) diagnose(t *topic) {
 		}
 		m.findExcess(p)
 		for _, r := range p.replicas {
-			if !r.orphan && !r.stalled && !r.skipsRetention() && (p.retained == nil || r.Bytes > p.retained.Bytes) {
+			runsRetention := r.isHealthy() && !r.skipsRetention()
+			if runsRetention && (p.retained == nil || r.Bytes > p.retained.Bytes) {
 				p.retained = r.Log
 			}
 		}
 	}
 }
+
+// isHealthy reports whether a replica is assigned to its broker, and the log cleaner does not skip it.
+func (r *replica) isHealthy() bool { return !r.orphan && !r.stalled }
+
+// hasNewest reports whether the scan has seen the largest timestamp of a partition.
+func (p *partition) hasNewest() bool { return p.Newest != nil && p.Newest.Timestamp != snapshot.None }
 
 // oldestSegmentAge returns how long ago the oldest closed segment of any listed replica was last written, or 0.
 func (p *partition) oldestSegmentAge() (age calc.Millis) {
@@ -88,15 +98,22 @@ func (p *partition) oldestSegmentAge() (age calc.Millis) {
 // sawNoFuture reports whether the scan has seen that no timestamp is in the future.
 func (p *partition) sawNoFuture() bool {
 	last := p.last()
-	return last != nil && p.estimate.Future == 0 && (p.Newest != nil ||
-		slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool { return l.Time > last.At && l.Offset == snapshot.None }))
+	if last == nil || p.estimate.Future != 0 {
+		return false
+	}
+	// Without the largest timestamp, a look-up of a future time that finds no record shows the same.
+	return p.Newest != nil || slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool { return l.Time > last.At && l.Offset == snapshot.None })
 }
 
 // expiresOnArrival reports whether a partition receives records, and none of its timestamps is within the retention time.
 func (m *model) expiresOnArrival(p *partition) bool {
 	c, last := &p.topic.today, p.last()
-	if !c.policyKnown || !p.topic.KnowsConfig("retention.ms") || !c.log.Delete || c.log.RetentionMs < 0 || c.log.LogAppendTime ||
-		last == nil || last.End <= p.Readings[0].End {
+	if !c.policyKnown || !p.topic.KnowsConfig("retention.ms") {
+		return false
+	}
+	expiresByCreateTime := c.log.Delete && c.log.RetentionMs >= 0 && !c.log.LogAppendTime
+	receivesRecords := last != nil && last.End > p.Readings[0].End
+	if !expiresByCreateTime || !receivesRecords {
 		return false
 	}
 	// A record that was written during the scan would be newer than this, even with a retention of seconds.
@@ -121,15 +138,20 @@ func (p *partition) last() *snapshot.Reading {
 // may be.
 func (m *model) hasOpenTransaction(p *partition) bool {
 	last := p.last()
-	if len(p.Readings) < 2 || last.Stable == snapshot.None || last.Stable != p.Readings[0].Stable || last.Stable >= p.Readings[0].End {
+	if len(p.Readings) < 2 || last.Stable == snapshot.None {
+		return false
+	}
+	if standsStill := last.Stable == p.Readings[0].Stable && last.Stable < p.Readings[0].End; !standsStill {
 		return false
 	}
 	limit := max(m.TakenAt, last.At) - m.transactionTimeout(p)
-	if p.Newest != nil && p.Newest.Timestamp != snapshot.None && p.Newest.Timestamp < limit {
+	if p.hasNewest() && p.Newest.Timestamp < limit {
 		return true
 	}
 	return slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool {
-		return l.Time > 0 && l.Time <= limit && (l.Offset > last.Stable || l.Offset == snapshot.None && p.Newest == nil)
+		// A look-up returns the first record from its time on, so all records before that offset are older.
+		isPastStable := l.Offset > last.Stable || l.Offset == snapshot.None && p.Newest == nil
+		return l.Time > 0 && l.Time <= limit && isPastStable
 	})
 }
 
@@ -159,7 +181,7 @@ func (m *model) findStalled(p *partition) {
 	c := &p.topic.today
 	smallest := calc.Bytes(calc.Never)
 	for _, r := range p.replicas {
-		if !r.orphan && !r.Future && (len(p.ISR) == 0 || slices.Contains(p.ISR, r.Broker)) && !slices.Contains(p.Adding, r.Broker) {
+		if !r.orphan && !r.Future && !p.catchesUp(&r) {
 			smallest = min(smallest, r.Bytes)
 		}
 	}
@@ -169,7 +191,8 @@ func (m *model) findStalled(p *partition) {
 	for i := range p.replicas {
 		r := &p.replicas[i]
 		isBehind := r.movesTo == nil && (r.Bytes > sum(healthy, healthy/4) || c.leavesDirty(r.Log))
-		r.stalled = !r.orphan && (m.cleanerIsOff(r.dir.Broker) && r.Bytes > 0 || isBehind)
+		hasNoCleaner := m.cleanerIsOff(r.dir.Broker) && r.Bytes > 0
+		r.stalled = !r.orphan && (hasNoCleaner || isBehind)
 	}
 }
 
@@ -198,28 +221,34 @@ func patience(retention, interval calc.Millis) calc.Millis {
 	return max(sum(interval, interval), min(retention/20, calc.Hour), 5*calc.Second)
 }
 
-// findOverdue measures the expired records, and finds whole segments among them.
+// findOverdue measures the expired records, and finds whole segments among them. A listing shows those by their dates. A scan has
+// only offsets and timestamps, and needs more expired records than a healthy log can have.
 func (p *partition) findOverdue(retention calc.Millis) {
 	c := &p.topic.today
 	interval := c.broker.RetentionCheckInterval
 	if c.log.Compact {
-		interval = max(interval, c.backoff)
+		interval = max(interval, c.backoff) // the log cleaner applies retention to a compacted log
 	} else if c.log.TieredCopy() {
-		interval = sum(interval, c.uploadInterval)
+		interval = sum(interval, c.uploadInterval) // a segment is deleted only after its upload
 	}
 	allowed := sum(retention, patience(retention, interval))
 	for _, r := range p.replicas {
-		if len(r.Segments) > 0 && r.Segments[0].Bytes > 0 && r.Segments[0].Modified > 0 && !r.stalled && !r.orphan {
+		hasDatedRecords := len(r.Segments) > 0 && r.Segments[0].Bytes > 0 && r.Segments[0].Modified > 0
+		if hasDatedRecords && r.isHealthy() {
 			if age := r.ListedAt - r.Segments[0].Modified; age > allowed {
 				p.overdue = max(p.overdue, age-retention)
 			}
 		}
 	}
 	oldest, last := p.estimate.Oldest, p.last()
-	if oldest == nil || p.largest == nil || c.log.Compact || ageOf(oldest) <= allowed {
+	if oldest == nil || p.largest == nil {
+		return
+	}
+	if c.log.Compact || ageOf(oldest) <= allowed { // compaction leaves gaps in the offsets, so they do not measure bytes
 		return
 	}
 	if last == nil {
+		// The records of the oldest segment count as evenly spaced: if they are 6 to 10 days old, 3/4 are past a retention of 7 days.
 		first := p.largest.Segments
 		if len(first) > 0 && oldest.High != calc.Never {
 			p.expired = min(scaled(first[0].Bytes, oldest.High-retention, oldest.High-oldest.Low), first[0].Bytes)
@@ -230,7 +259,7 @@ func (p *partition) findOverdue(retention calc.Millis) {
 	bytesOlder := func(age calc.Millis) (size calc.Bytes) {
 		start := max(last.Start, p.Lookups[0].Offset)
 		for _, l := range p.Lookups {
-			if l.Offset == snapshot.None && p.Newest != nil && p.Newest.Timestamp < l.Time {
+			if l.Offset == snapshot.None && p.Newest != nil && p.Newest.Timestamp < l.Time { // all records are older
 				l.Offset = last.End
 			}
 			if l.Time <= last.At-age && l.Offset != snapshot.None {
@@ -244,9 +273,12 @@ func (p *partition) findOverdue(retention calc.Millis) {
 	}
 	p.expired = bytesOlder(retention - scanDuration)
 	recent := written(p.estimate.Throughput.High, allowed-retention+scanDuration)
-	isSilent := p.Newest != nil && p.Newest.Timestamp != snapshot.None && last.At-p.Newest.Timestamp > allowed &&
-		p.Readings[0].End == last.End
-	if isSilent && p.largest.Bytes > 0 || p.expired > sum(c.log.SegmentBytes, c.log.SegmentBytes, recent) && !p.isReplay() {
+	// Kafka deletes even the active segment once its newest record has expired, so a log that has been silent for so long is empty.
+	isSilent := p.hasNewest() && last.At-p.Newest.Timestamp > allowed && p.Readings[0].End == last.End
+	shouldBeEmpty := isSilent && p.largest.Bytes > 0
+	// Otherwise, one segment can be partly expired, and the recently expired records await a check. A second segment is the margin.
+	hasExpiredSegments := p.expired > sum(c.log.SegmentBytes, c.log.SegmentBytes, recent) && !p.isReplay()
+	if shouldBeEmpty || hasExpiredSegments {
 		p.overdue = max(p.overdue, ageOf(oldest)-retention)
 	}
 }
@@ -259,13 +291,16 @@ func (p *partition) isReplay() bool { return p.behind() > 0 }
 
 // behind returns how old the timestamps of new records are, or 0.
 func (p *partition) behind() calc.Millis {
-	if last := p.last(); last != nil && p.Newest != nil && p.Newest.Timestamp != snapshot.None && last.End > p.Readings[0].End {
+	if last := p.last(); last != nil && p.hasNewest() && last.End > p.Readings[0].End {
 		if age := p.Readings[0].At - p.Newest.Timestamp; age > calc.Minute {
 			return age
 		}
 	}
 	return 0
 }
+
+// uploadDuration is the time that is allowed for an upload itself.
+const uploadDuration = 30 * calc.Second
 
 // findNotUploaded finds closed segments that wait for their upload. They, and not retention, explain an overdue segment.
 func (m *model) findNotUploaded(p *partition) {
@@ -279,14 +314,15 @@ func (m *model) findNotUploaded(p *partition) {
 		}
 		return
 	}
-	if p.LocalStart == nil || p.LastTiered == nil && c.version < lastTieredSince {
+	if p.LocalStart == nil || p.LastTiered == nil && c.version < lastTieredSince { // the scan cannot show how far the uploads are
 		return
 	}
-	next := *p.LocalStart
+	next := *p.LocalStart // the first offset that is not uploaded
 	if p.LastTiered != nil {
 		next = max(next, *p.LastTiered+1)
 	}
 	waiting := scaled(p.largest.Bytes, last.End-next, last.End-*p.LocalStart)
+	// remote.copy.lag.ms and remote.copy.lag.bytes delay uploads on purpose. With -1, the local retention applies.
 	delay, lag := c.log.CopyLagMs, c.log.CopyLagBytes
 	if localMs, localBytes := c.log.LocalRetention(); delay != 0 {
 		if delay < 0 {
@@ -296,9 +332,10 @@ func (m *model) findNotUploaded(p *partition) {
 			lag = localBytes
 		}
 	}
+	// A healthy log has its active segment, one that is being uploaded, and the writes of two runs of the upload task.
 	allowed := sum(c.log.SegmentBytes, c.log.SegmentBytes, max(lag, 0),
-		written(p.estimate.Throughput.High, sum(max(delay, 0), c.uploadInterval, c.uploadInterval, 30*calc.Second)))
-	if waiting > allowed && (delay == 0 || p.estimate.Throughput.High > 0) {
+		written(p.estimate.Throughput.High, sum(max(delay, 0), c.uploadInterval, c.uploadInterval, uploadDuration)))
+	if waiting > allowed && (delay == 0 || p.estimate.Throughput.High > 0) { // only a throughput turns a delay into bytes
 		p.notUploaded, p.overdue = waiting, 0
 	}
 }
@@ -312,7 +349,8 @@ func (t *topic) rollsLate() bool {
 	retention, _ := c.localTime()
 	var late, all calc.Bytes
 	for _, p := range t.partitions {
-		if p.blocked() || p.pending > 0 || p.expiresOnArrival || p.skipsRetention() {
+		hasOverdueSegments := p.blocked() || p.pending > 0
+		if hasOverdueSegments || p.expiresOnArrival || p.skipsRetention() { // each explains old records without a late roll
 			return false
 		}
 		if p.largest == nil {
@@ -334,9 +372,22 @@ func (t *topic) rollsLate() bool {
 // isUnlimited reports whether a topic is written to and nothing ever removes its records.
 func (t *topic) isUnlimited() bool {
 	c := &t.today
+	if !c.policyKnown || !t.KnowsConfig("retention.ms") {
+		return false
+	}
 	limited := c.log.Delete && (c.log.RetentionMs >= 0 || c.log.RetentionBytes >= 0)
-	idle := t.estimate.Throughput.Known() && t.estimate.Throughput.Mean == 0 || t.logs > 0 && t.bytes == 0 ||
-		t.estimate.Records.Known() && t.estimate.Records.Mean == 0 && t.estimate.AtLeast == 0
-	return c.policyKnown && t.KnowsConfig("retention.ms") && !limited && !c.log.Compact && !idle && !t.estimate.IsPurged() && t.estimate.Unmodeled == "" &&
-		t.Name != calc.MetadataTopicName
+	if limited || c.log.Compact || t.estimate.IsPurged() {
+		return false
+	}
+	// Other rules may limit unmodeled storage, and __remote_log_metadata is unlimited by default.
+	return !t.isIdle() && t.estimate.Unmodeled == "" && t.Name != calc.MetadataTopicName
+}
+
+// isIdle reports whether the throughput, the sizes or the offsets of a topic show that nothing is written to it.
+func (t *topic) isIdle() bool {
+	e := t.estimate
+	receivesNoBytes := e.Throughput.Known() && e.Throughput.Mean == 0
+	isEmpty := t.logs > 0 && t.bytes == 0
+	receivesNoRecords := e.Records.Known() && e.Records.Mean == 0 && e.AtLeast == 0
+	return receivesNoBytes || isEmpty || receivesNoRecords
 }

@@ -24,7 +24,8 @@ func (m *model) emptyBrokers() []Finding {
 	var ids []int32
 	for i := range m.Brokers {
 		b := &m.Brokers[i]
-		if bytes, seen := stored[b]; seen && bytes == 0 && most > 0 && m.isSpare(b) {
+		bytes, seen := stored[b] // one without an online log directory is not known to be empty
+		if isEmpty := seen && bytes == 0; isEmpty && most > 0 && m.isSpare(b) {
 			ids = append(ids, b.ID)
 		}
 	}
@@ -39,7 +40,7 @@ func (m *model) emptyBrokers() []Finding {
 		Evidence: fmt.Sprintf("The fullest broker stores %s.", m.units.Size(most)),
 		Next:     "Plan a reassignment with placement=balanced, and export its moves.",
 	}
-	if !slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.total == 0 }) {
+	if !slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.total == 0 }) { // an average needs every capacity
 		var used, total calc.Bytes
 		for _, v := range m.volumes {
 			used = sum(used, v.used())
@@ -53,7 +54,10 @@ func (m *model) emptyBrokers() []Finding {
 // isSpare reports whether a broker without data can take replicas. One that is assigned data has lost it, or is catching up.
 func (m *model) isSpare(b *snapshot.Broker) bool {
 	unusable := func(d snapshot.LogDir) bool { return d.Error != "" || d.Cordoned }
-	if b.ID < 0 || b.State == snapshot.Stopped || slices.ContainsFunc(b.LogDirs, unusable) || m.notGiven(snapshot.GapLogDirs, b) {
+	if b.ID < 0 || b.State == snapshot.Stopped {
+		return false
+	}
+	if slices.ContainsFunc(b.LogDirs, unusable) || m.notGiven(snapshot.GapLogDirs, b) {
 		return false
 	}
 	isAssigned := func(p *partition) bool {

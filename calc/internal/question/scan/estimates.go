@@ -36,7 +36,8 @@ func (m *model) estimateRates(r *resolver) {
 	var cache infer.Cache
 	for _, t := range m.topics {
 		c := &t.planned
-		if m.BootstrapServer != "" || !c.timeKnown || !t.any((*partition).lacksRate) || m.UnmodeledTiering(t.Topic) != "" {
+		mayInfer := m.BootstrapServer == "" && c.timeKnown
+		if !mayInfer || !t.any((*partition).lacksRate) || m.UnmodeledTiering(t.Topic) != "" {
 			continue
 		}
 		var sizes []calc.Bytes
@@ -48,9 +49,10 @@ func (m *model) estimateRates(r *resolver) {
 			p := &t.partitions[i]
 			mean := estimate.PerDay(size.Rates[i])
 			if p.lacksRate() && size.Rates[i] != measured.Unbounded {
-				p.rate, p.estimated = estimate.Rate{Mean: mean, Low: mean, High: mean, Source: sourceSetting}, true
+				p.rate = estimate.Rate{Mean: mean, Low: mean, High: mean, Source: sourceSetting}
+				p.estimated = true
 				t.steady = true
-				if size.Known() {
+				if size.Known() { // each partition gets the relative range of its topic
 					p.rate.Low = scaled(mean, size.Low, size.Rate)
 					p.rate.High = scaled(mean, size.High, size.Rate)
 				}
@@ -62,6 +64,7 @@ func (m *model) estimateRates(r *resolver) {
 	}
 	for _, t := range m.topics {
 		t.estimated = t.any(func(p *partition) bool { return p.estimated })
+		// The topic's throughput is the sum over its partitions. If only 4 of 12 have a size, each counts 3 times.
 		if t.estimated && !t.any((*partition).lacksRate) {
 			t.rate = estimate.Rate{Source: sourceSetting}
 			for i := range t.partitions {
@@ -101,10 +104,13 @@ func (t *topic) seenPartitions() (n estimate.PerDay) {
 }
 
 // shareTotal divides what is left of cluster.produce after the measured throughputs, as [cluster.Description.FeedPresent] does.
+// Of 10 MB/s with 4 MB/s measured, partitions whose sizes imply 5 MB/s keep that, and those without an estimate share 1 MB/s by size.
+// If there are none of the latter, or the estimates exceed what is left, the estimates are scaled to it.
 func (m *model) shareTotal() {
 	var fed []*partition
 	var implied, others estimate.PerDay // the estimates, and the bytes that have none
-	left, absorbs := m.total, false     // a compacted topic can receive any throughput without growing
+	left := m.total
+	absorbs := false // a compacted topic can receive any throughput without growing, so sizes do not divide the rest
 	for _, t := range m.topics {
 		count, seen := t.partitionCount(), t.seenPartitions()
 		for i := range t.partitions {
@@ -135,8 +141,10 @@ func (m *model) shareTotal() {
 			rate = scaled(rest, estimate.PerDay(p.size()), others)
 		}
 		if p.estimated || rate > 0 && !absorbs {
-			p.rate, p.estimated = estimate.Rate{Mean: rate, Low: rate, High: rate, Source: sourceSetting}, true
-			p.topic.steady = p.topic.steady && (left < implied || rest > 0) // the rest may be theirs, but they have not received less than they hold
+			p.rate = estimate.Rate{Mean: rate, Low: rate, High: rate, Source: sourceSetting}
+			p.estimated = true
+			// The steady state is no longer an assumption if the estimated partitions get all that is left, and that covers their sizes.
+			p.topic.steady = p.topic.steady && (left < implied || rest > 0)
 		}
 	}
 }
@@ -157,6 +165,7 @@ func (m *model) estimateAssumptions() (all []calc.Assumption) {
 // restsOnEstimate reports whether an option changes a topic whose throughput is estimated, or deletes from one whose throughput is unknown.
 func (m *model) restsOnEstimate(o *Option) bool {
 	return slices.ContainsFunc(m.topics, func(t *topic) bool {
-		return (t.estimated || o.Kind != KindMove && t.lacksThroughput()) && slices.Contains(o.Topics, t.Name)
+		isUncertain := t.estimated || o.Kind != KindMove && t.lacksThroughput()
+		return isUncertain && slices.Contains(o.Topics, t.Name)
 	})
 }

@@ -11,7 +11,11 @@ import (
 // throughputs are within a factor of two are simulated once.
 func (f *forecaster) setExpected(t *topic) {
 	c := &t.planned
-	if t.rate.Mean == 0 || t.isUnmodeled() || t.estimate.IsPurged() || t.estimated || !c.policyKnown || !c.timeKnown && c.log.Delete {
+	if t.rate.Mean == 0 || t.estimated { // an estimated throughput is derived from the size, so it would only confirm the size
+		return
+	}
+	followsConfig := !t.isUnmodeled() && !t.estimate.IsPurged()
+	if !followsConfig || !c.policyKnown || !c.limitKnown() {
 		return
 	}
 	type group struct {
@@ -24,7 +28,7 @@ func (f *forecaster) setExpected(t *topic) {
 		p := r.partition
 		g := &groups[bits.Len64(uint64(p.rate.Mean))]
 		g.rate = sum(g.rate, p.rate.Mean)
-		g.logs = g.logs + 1
+		g.logs++
 		if keys := p.estimate.Keys; t.keyBytes > 0 {
 			g.keys = sum(g.keys, t.keyBytes)
 			low = sum(low, t.keyBytes)
@@ -34,10 +38,10 @@ func (f *forecaster) setExpected(t *topic) {
 		}
 	}
 	if c.log.Compact {
-		t.expected.Low = new(low)
+		t.expected.Low = new(low) // one record per key stays, even if the simulations below give no upper bound
 	}
 	var steadyLow calc.Bytes
-	for _, g := range groups[1:] {
+	for _, g := range groups[1:] { // the first has the partitions without traffic
 		if g.logs == 0 {
 			continue
 		}
@@ -46,7 +50,7 @@ func (f *forecaster) setExpected(t *topic) {
 		if r.log.Compact {
 			r.keys = max(g.keys/g.logs, 1)
 		}
-		if r.lifetime() > maxAge/8 {
+		if r.lifetime() > maxAge/8 { // it has no steady state, or too few cycles fit into the simulation
 			return
 		}
 		r.simulate([]calc.Millis{0, maxAge}, t.parts, &f.sizeSeries)

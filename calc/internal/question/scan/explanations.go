@@ -12,8 +12,8 @@ import (
 
 // This file has the findings about topics that work as they are configured, and still use much of a disk.
 
-// explanations returns those findings, the smallest topic of each kind first. They are minor below a tenth of a disk. faults are the
-// other findings about topics.
+// explanations returns the findings of [classExplanation], the smallest topic of each kind first. They are minor below a tenth of a
+// disk, unless there is only one topic, and are left out below [minorBelow]. faults are the other findings about topics.
 func (m *model) explanations(faults []Finding) (all []Finding) {
 	isFaulty := map[string]bool{}
 	for _, f := range faults {
@@ -109,7 +109,11 @@ func (m *model) compactionLag(t *topic) *Finding {
 // hasOneSegment reports whether a scan shows a compacted log that is too small and too young to have rolled.
 func (p *partition) hasOneSegment() bool {
 	log, oldest := &p.topic.today.log, p.estimate.Oldest
-	return p.last() != nil && oldest != nil && ageOf(oldest) < log.MaxSegmentMs() && p.size() < log.SegmentBytes && !p.topic.keysRepeat()
+	if p.last() == nil || oldest == nil {
+		return false
+	}
+	// Repeated keys show only after a compaction, which needs a closed segment.
+	return ageOf(oldest) < log.MaxSegmentMs() && p.size() < log.SegmentBytes && !p.topic.keysRepeat()
 }
 
 func bytesInActiveSegment(r *replica) (size calc.Bytes, known bool) {
@@ -146,7 +150,7 @@ func (r *replica) roomInLimit() calc.Bytes {
 	c := &p.topic.today
 	ms, limit := c.log.LocalRetention()
 	switch {
-	case !c.policyKnown || !c.timeKnown || !c.sizeKnown || !c.log.Delete || c.log.Compact || limit < 0 || r.orphan || r.Future:
+	case !c.isLimitedBySize() || !c.timeKnown, r.orphan || r.Future:
 		return 0
 	case p.rate.Known() && p.rate.Mean == 0, r.Bytes == 0, p.topic.isUnmodeled(), p.topic.estimate.IsPurged():
 		return 0
@@ -171,6 +175,8 @@ func (m *model) findOvercommitted() {
 	}
 }
 
+// sizeLimits returns the finding for a topic that still grows on an overcommitted volume, or nil. For example, 12 partitions with a
+// retention.bytes of 100 GiB can grow to 1,200 GiB on a disk of 1 TiB. It names the volume of which the topic can use the largest share.
 func (m *model) sizeLimits(t *topic) *Finding {
 	var worst *volume
 	allowed := map[*volume]calc.Bytes{}
@@ -205,7 +211,9 @@ const hotFactor = 3
 // smallestSize returns the size of a partition's smallest replica that is up to date. A larger one has a fault of its own.
 func (p *partition) smallestSize() (size calc.Bytes, known bool) {
 	for i := range p.replicas {
-		if r := &p.replicas[i]; !r.orphan && !r.Future && !p.catchesUp(r) && (!known || r.Bytes < size) {
+		r := &p.replicas[i]
+		isCurrent := !r.orphan && !r.Future && !p.catchesUp(r)
+		if isCurrent && (!known || r.Bytes < size) {
 			size, known = r.Bytes, true
 		}
 	}

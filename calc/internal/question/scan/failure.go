@@ -41,7 +41,8 @@ func (d place) isServed() bool { return d.broker.State == snapshot.Running && d.
 
 // sharesVolume reports whether two log directories of a broker are the same, or on the same volume.
 func (d place) sharesVolume(other place) bool {
-	return d.LogDir == other.LogDir || d.broker == other.broker && d.Mount != "" && d.Mount == other.Mount
+	hasSameMount := d.broker == other.broker && d.Mount != "" && d.Mount == other.Mount
+	return d.LogDir == other.LogDir || hasSameMount
 }
 
 // isFull reports whether the volume was measured as full. Unless Kafka serves the log directory, that includes a volume
@@ -64,8 +65,14 @@ func (m *model) isDown(d place) bool {
 	if d.Error != "" || d.broker.State == snapshot.Stopped {
 		return true
 	}
+	if d.isServed() {
+		return false
+	}
 	isFull, hasFailed := m.isFull(d), m.hasFailedWrite(d.broker)
-	return !d.isServed() && (isFull && hasFailed || (d.Listed || m.BootstrapServer != "") && (isFull || hasFailed))
+	if d.Listed || m.BootstrapServer != "" {
+		return isFull || hasFailed
+	}
+	return isFull && hasFailed // with neither a listing nor a scan, one sign alone is not enough
 }
 
 // hasFailed reports whether a broker is stopped, or has a log directory that is down.
@@ -85,7 +92,10 @@ func (m *model) anyHasFailed() bool {
 
 // hasEnded reports whether a broker's process has ended. It does once a write has failed in its last log directory.
 func (m *model) hasEnded(b *snapshot.Broker) bool {
-	return b.State == snapshot.Stopped || !isRunning(b) && len(b.LogDirs) == 1 && m.hasFailedWrite(b)
+	if b.State == snapshot.Stopped {
+		return true
+	}
+	return !isRunning(b) && len(b.LogDirs) == 1 && m.hasFailedWrite(b)
 }
 
 // isRunning reports whether a broker has answered. Only a running broker reports a log directory as offline.
@@ -145,7 +155,9 @@ func (m *model) failure() *Failure {
 		f.Leaderless = append(f.Leaderless, leaderless(t.Topic)...)
 	}
 	f.NoController = m.lacksController(len(f.Unreachable) > 0)
-	if len(f.Stopped)+len(f.Offline)+len(f.Full)+len(f.Leaderless) == 0 && !f.NoController && !f.LostMetadata && !m.logShowsFailure() {
+	// An unreachable broker alone is no failure: it is in the metadata, and only the scan's connection to it has failed.
+	showsFailure := len(f.Stopped)+len(f.Offline)+len(f.Full)+len(f.Leaderless) > 0 || f.NoController || f.LostMetadata
+	if !showsFailure && !m.logShowsFailure() {
 		return nil
 	}
 	f.Steps = m.recoverySteps(f, nil)
@@ -203,12 +215,12 @@ func (m *model) stopEffect(b *snapshot.Broker) (text string, blocked []string) {
 			}
 			name := fmt.Sprintf("%s-%d", t.Name, p.ID)
 			switch {
-			case valueOf(p.Leader) < 0 || !slices.Contains(inSync, b.ID):
+			case valueOf(p.Leader) < 0 || !slices.Contains(inSync, b.ID): // the stop changes nothing for it
 			case len(inSync) == 1:
 				offline = append(offline, name)
-			case len(inSync) == min(minimum, len(p.Replicas)):
+			case len(inSync) == min(minimum, len(p.Replicas)): // such as 2 in sync with min.insync.replicas=2; with fewer, it rejects writes already
 				rejecting = append(rejecting, name)
-			case t.Config == nil:
+			case t.Config == nil: // the topic may override the minimum
 				known = false
 			}
 		}

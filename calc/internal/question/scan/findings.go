@@ -34,16 +34,17 @@ func (m *model) findings() []Finding {
 				f.Topic = &t.Name
 				f.subject = t.Name
 				f.bytes = t.bytes
-				if own := m.weight(t); !f.risksData() && !f.logged && !f.isPause() && weight+own < minorBelow {
+				mayBeMinor := !f.risksData() && !f.logged && !f.isPause()
+				if own := m.weight(t); mayBeMinor && weight+own < minorBelow {
 					f.Minor = true
-					weight = weight + own
+					weight += own
 				}
 				all = append(all, *f)
 			}
 		}
 	}
 	all = append(all, m.explanations(all)...)
-	slices.Reverse(all)
+	slices.Reverse(all) // the topics were visited from the smallest, and the stable sort below keeps ties in this order
 	all = append(all, m.unmatchedStalls(all)...)
 	all = append(all, m.emptyBrokers()...)
 	for _, v := range m.volumes {
@@ -58,7 +59,7 @@ func (m *model) findings() []Finding {
 	slices.SortStableFunc(all, func(a, b Finding) int { return cmp.Or(cmp.Compare(rank(&a), rank(&b)), descending(a.bytes, b.bytes)) })
 	all = slices.Insert(all, 0, slices.Concat(m.lossFindings(), m.metadataFindings())...)
 	for i := range all {
-		all[i].Commands = append([]string{}, all[i].Commands...)
+		all[i].Commands = append([]string{}, all[i].Commands...) // [] in JSON, not null
 		all[i].Undo = append([]string{}, all[i].Undo...)
 	}
 	return all
@@ -133,6 +134,8 @@ func (m *model) oldTimestamps(t *topic) *Finding {
 	return f
 }
 
+// retentionBlocked returns the finding for a topic whose expired segments stay, or nil. It names the future timestamp if the scan saw
+// one, and otherwise the possible causes.
 func (m *model) retentionBlocked(t *topic) *Finding {
 	retention, _ := t.today.localTime()
 	key, _ := t.today.log.LocalRetentionKeys()
@@ -144,11 +147,12 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 				which, format.Duration(p.ahead), key, format.Duration(retention)),
 		}
 		fix, effect := logAppendTime, "This command makes brokers set the timestamps of new records."
+		// A limit keeps the producers' timestamps, but helps only if it is stricter than today's, and would have rejected these records.
 		if limit := t.today.log.TimestampAfterMax; limit > calc.Hour && p.ahead > calc.Hour && t.today.version >= afterMaxSince {
 			fix, effect = calc.Pair{Key: "message.timestamp.after.max.ms", Value: "3600000"}, "This command rejects new records that are over 1 h ahead."
 		}
 		f.Next = "The blocked segments stay; --free SIZE shows how to delete them. Fix the producer's timestamps."
-		if !t.today.log.LogAppendTime {
+		if !t.today.log.LogAppendTime { // otherwise brokers already set the timestamps, and neither fix changes anything
 			f.Next = sentences(f.Next, effect)
 			m.alter(f, t.Topic, fix)
 		}
@@ -197,6 +201,7 @@ func (m *model) retentionPending(t *topic) *Finding {
 // afterMaxSince is the first version with message.timestamp.after.max.ms.
 const afterMaxSince calc.Version = 3_06_00
 
+// unlimitedGrowth returns the finding for a topic from which nothing is ever deleted, or nil.
 func (m *model) unlimitedGrowth(t *topic) *Finding {
 	if !t.isUnlimited() {
 		return nil
@@ -206,7 +211,7 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 		Cause: "Neither retention.ms nor retention.bytes limits it.", Evidence: fmt.Sprintf("The throughput of %s is unknown.", t.Name),
 		Next: "If that is not intended, --free SIZE shows what a retention would delete.",
 	}
-	if !t.rate.Known() && t.estimate.Records.Mean == 0 && t.estimate.AtLeast == 0 {
+	if !t.rate.Known() && t.estimate.Records.Mean == 0 && t.estimate.AtLeast == 0 { // nothing shows that it grows
 		f.Title = fmt.Sprintf("Topic %s has no retention limit", t.Name)
 	}
 	if !t.today.log.Delete {
@@ -226,7 +231,7 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 		if t.rate.Known() {
 			f.Evidence = fmt.Sprintf("It grows by %s per day.", m.units.Size(written(t.rate.Mean, calc.Day)))
 		}
-	} else if t.rate.Known() && t.logs == 0 {
+	} else if t.rate.Known() && t.logs == 0 { // the input has no sizes of its replicas
 		f.Evidence = fmt.Sprintf("It receives %s per day.", m.units.Size(written(t.rate.Mean, calc.Day)))
 	} else if t.rate.Known() {
 		f.Evidence = fmt.Sprintf("With all replicas, it uses %s, and grows by %s per day.", m.units.Size(t.bytes), m.units.Size(daily))
@@ -279,6 +284,8 @@ func (t *topic) fasterRoll() calc.Millis {
 	return max(remedy.SegmentTime(retention), min(retention, 10*calc.Minute), calc.Second)
 }
 
+// cleanerStalled returns the finding for a topic that the log cleaner does not compact, or nil. Its evidence is a broker's log if that
+// shows the failure, and otherwise the largest stalled replica.
 func (m *model) cleanerStalled(t *topic) *Finding {
 	var worst *replica
 	count := 0
@@ -313,7 +320,7 @@ func (m *model) cleanerStalled(t *topic) *Finding {
 	case m.cleanerIsOff(worst.dir.Broker):
 		f.Evidence += "."
 		m.blameCleanerConfig(f, worst.dir.Broker)
-	case peer != nil && peer.Bytes < worst.Bytes/2:
+	case peer != nil && peer.Bytes < worst.Bytes/2: // each broker compacts its own replica, so a much smaller one shows the stall
 		f.Evidence += fmt.Sprintf("; another replica has %s.", m.units.Size(peer.Bytes))
 	default:
 		f.Evidence += fmt.Sprintf(" and %s that are not cleaned.",
@@ -386,10 +393,11 @@ func (m *model) metadataFindings() []Finding {
 	fix := []calc.Pair{{Key: "retention.ms", Value: "-1"}}
 	t := cmp.Or(m.Topic(calc.MetadataTopicName), &snapshot.Topic{Name: calc.MetadataTopicName})
 	longer := advice.Setting{Key: "retention.ms", Before: m.TopicConfig(t)["retention.ms"], After: strconv.FormatInt(int64(check.Least.Advised), 10)}
+	// A finite retention is advised only if one is enough, and if it is no shorter than today's, which would delete metadata.
 	if check.Least.OK && !advice.EffectOf(nil, longer).Deletes() {
 		fix[0].Value = longer.After
 	}
-	if check.Config.Log.RetentionBytes >= 0 {
+	if check.Config.Log.RetentionBytes >= 0 { // a size limit deletes metadata of any age
 		fix = append(fix, calc.Pair{Key: "retention.bytes", Value: "-1"})
 	}
 	all := []Finding{{

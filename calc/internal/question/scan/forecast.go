@@ -121,6 +121,9 @@ func (m *model) rank() (total int) {
 // weight returns what a topic stores, and what one replica of it may receive in a week.
 func (t *topic) weight() calc.Bytes { return sum(t.bytes, written(t.rate.High, pastSpan)) }
 
+// partitionsPerReport is how many partitions are simulated between two calls of a [Progress].
+const partitionsPerReport = 16
+
 // forecast simulates every partition, and reports whether it has finished.
 func (m *model) forecast(progress Progress) bool {
 	total, done := m.rank(), 0
@@ -150,7 +153,7 @@ func (m *model) forecast(progress Progress) bool {
 		})
 		for i := range t.partitions {
 			done++
-			if done%16 == 1 && !progress(done, total) {
+			if done%partitionsPerReport == 1 && !progress(done, total) {
 				return false
 			}
 			p := &t.partitions[i]
@@ -158,6 +161,7 @@ func (m *model) forecast(progress Progress) bool {
 				r := &p.replicas[k]
 				u, layer := f.usageOf(r, &t.planned), r.dir.layers[t.layer]
 				r.dir.add(u, r.size(), 1)
+				// An unknown retention matters if it lets the replica grow by over a tenth.
 				if v := r.dir.volume; u[len(u)-1].guess > r.size()/10 && !t.planned.limitKnown() {
 					v.guessed[t] = sum(v.guessed[t], u[len(u)-1].guess)
 				}
@@ -173,6 +177,7 @@ func (m *model) forecast(progress Progress) bool {
 		v.usage = make(usage, len(m.times))
 		for _, d := range v.dirs {
 			for i, l := range d.usage {
+				// The copies add up too, unlike those within one log directory: see [usage.add].
 				to := &v.usage[i]
 				*to = level{sum(to.low, l.low), sum(to.mean, l.mean), sum(to.high, l.high), sum(to.meanCopy, l.meanCopy),
 					sum(to.highCopy, l.highCopy), sum(to.guess, l.guess)}

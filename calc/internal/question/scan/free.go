@@ -24,29 +24,33 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 	if err != nil {
 		return nil, err
 	}
-	if unlisted := r.model.unlistedFailure(); unlisted != nil && on == "" && (r.distress(d) == notFailed || r.model.isDown(d.at) && !d.at.Listed) {
+	if unlisted := r.model.unlistedFailure(); unlisted != nil && on == "" && !r.isPlannableFailure(d) {
 		with := *r
 		with.Target = unlisted
-		with.Target.Bytes, with.Target.First = size, []FirstStep{}
+		with.Target.Bytes = size
+		with.Target.First = []FirstStep{}
 		with.Free = []Option{}
 		return &with, nil
 	}
 	p := &planner{forecaster: r.model.newForecaster(), dir: r.model.dirAt(d.at), need: size, down: r.model.isDown(d.at), progress: progress}
 	with := *r
-	with.Target, with.Free = &Target{Broker: d.Broker, Path: d.Path, Name: d.Name, Bytes: size, First: []FirstStep{}}, []Option{}
+	with.Target = &Target{Broker: d.Broker, Path: d.Path, Name: d.Name, Bytes: size, First: []FirstStep{}}
+	with.Free = []Option{}
 	if !p.down {
 		a := r.newAdviser(d, r.causesOn(d.dir.volume), nil, progress)
 		if r.Failure == nil {
 			with.Target.First = a.stepsBeforeOptions()
 		}
-		p.blamed, p.stopped = a.planner.blamed, a.planner.stopped
+		p.blamed = a.planner.blamed
+		p.stopped = a.planner.stopped
 		with.Free = p.options(p.moves())
 		for i := 0; i < len(with.Free) && p.proceed(); i++ {
 			with.Free[i].forecast()
 		}
 	} else {
+		// Kafka deletes nothing in a log directory that is down, so there are no options, and the recovery steps make the room.
 		var others []place
-		if on == "" {
+		if on == "" { // then all log directories that lack room get a plan
 			others = p.newOutage(r.Failure).short
 		}
 		plans, tried := p.plansByHand(d.at, others)
@@ -59,6 +63,11 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 		return nil, ErrStopped
 	}
 	return &with, nil
+}
+
+// isPlannableFailure reports whether a log directory is full or down, and the input has what a plan for it needs.
+func (r *Result) isPlannableFailure(d *LogDir) bool {
+	return r.distress(d) != notFailed && (!r.model.isDown(d.at) || d.at.Listed)
 }
 
 // unlistedFailure returns a log directory that is down and has no listing, or nil. Nothing can be planned for it. The ways to
@@ -132,10 +141,7 @@ func (r *Result) target(on string) (*LogDir, error) {
 		if d.dir == nil && !d.at.Listed {
 			continue
 		}
-		id, rest, _ := strings.Cut(on, ":")
-		isBroker := d.Broker != nil && id == strconv.Itoa(int(*d.Broker))
-		matches := on == "" || on == d.Name || path.Clean(on) == path.Clean(d.Path) || isBroker &&
-			(rest == "" || path.Clean(rest) == path.Clean(d.Path))
+		matches := on == "" || d.isNamed(on)
 		if matches && (fullest == nil || r.isMoreUrgent(d, fullest)) {
 			fullest = d
 		}
@@ -145,7 +151,7 @@ func (r *Result) target(on string) (*LogDir, error) {
 	case names == nil:
 		return nil, &calc.FieldError{Key: "--free", Problem: "the input shows no log directory that is online",
 			Hint: "add a listing of the broker's log directories"}
-	case fullest == nil && r.Failure != nil && len(r.Failure.Stopped)+len(r.Failure.Offline) > 0:
+	case fullest == nil && r.Failure != nil && len(r.Failure.Stopped)+len(r.Failure.Offline) > 0: // the name may mean one of those
 		return nil, &calc.FieldError{Key: "--on", Value: on, Problem: "no such log directory is online",
 			Hint: "for a stopped broker or an offline directory, add the output of collect.sh, which partsize scan --script prints"}
 	case fullest == nil:
@@ -154,6 +160,16 @@ func (r *Result) target(on string) (*LogDir, error) {
 			Hint: "the log directories are " + firstOf(names, 6)}
 	}
 	return fullest, nil
+}
+
+// isNamed reports whether a name means a log directory, as "2:/data", "2", "/data" and "/data on broker 2" do.
+func (d *LogDir) isNamed(name string) bool {
+	if name == d.Name || path.Clean(name) == path.Clean(d.Path) {
+		return true
+	}
+	id, rest, _ := strings.Cut(name, ":")
+	isBroker := d.Broker != nil && id == strconv.Itoa(int(*d.Broker))
+	return isBroker && (rest == "" || path.Clean(rest) == path.Clean(d.Path))
 }
 
 // planner finds the ways to free space in one log directory.
@@ -189,6 +205,7 @@ func (p *planner) options(moves []Option) []Option {
 	} else if !p.lacksInput(p.dir) { // otherwise the notes of the moves and of the topics say what is missing
 		p.notes = append(p.notes, "No option frees enough. Enlarge the volume, or ask for less.")
 	}
+	// Only a running broker carries out an option, and files alone do not show that it runs.
 	if state := p.dir.Broker.State; state != snapshot.Running && len(all) > 0 {
 		p.notes = append(p.notes, "Check that the broker is running. If it is stopped, these options free nothing there.")
 		if at := (place{p.dir.Broker, p.dir.LogDir}); p.lacksRoom(at) {
@@ -202,6 +219,7 @@ func (p *planner) options(moves []Option) []Option {
 		p.notes = append(p.notes, "If the broker has stopped, do not start it to read its configs. "+
 			"Add the output of collect.sh for the ways that work without it.")
 	}
+	// The kinds that lose nothing come first. Within a kind, an option for the blamed topic precedes the others.
 	kinds := []string{KindMove, KindLocal, KindExpired, KindRetention}
 	rank := func(o *Option) int {
 		if o.ofCause {
@@ -229,7 +247,7 @@ func (p *planner) finish(o *Option, freed calc.Bytes, forecast func() usage) {
 	o.Freed = p.units.Down(freed)
 	o.Enough = freed >= p.need
 	if o.Enough {
-		o.Freed = max(o.Freed, p.need)
+		o.Freed = max(o.Freed, p.need) // rounding down must not show less than was asked for
 	}
 	v := p.dir.volume
 	if v.total > 0 {
@@ -334,7 +352,11 @@ func Amount(r *Result, name string) calc.Bytes {
 func (m *model) lacksInput(d *logDir) bool {
 	return slices.ContainsFunc(d.replicas, func(r *replica) bool {
 		p, t := r.partition, r.partition.topic
-		mayLoseRecords := !t.holdsState() && (!t.today.timeKnown || m.unknownStorage(t.Topic) == notRead || !p.rate.Known())
-		return isMovingReplica(r) || r.Bytes > 0 && !r.orphan && (!slices.Contains(p.Replicas, r.Broker) || mayLoseRecords)
+		lacksFacts := !t.today.timeKnown || m.unknownStorage(t.Topic) == notRead || !p.rate.Known()
+		mayLoseRecords := !t.holdsState() && lacksFacts
+		mayMove := !slices.Contains(p.Replicas, r.Broker) // once its assignment is known
+		usesSpace := r.Bytes > 0 && !r.orphan
+		mayFreeSpace := usesSpace && (mayMove || mayLoseRecords)
+		return isMovingReplica(r) || mayFreeSpace
 	})
 }

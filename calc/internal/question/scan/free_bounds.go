@@ -142,19 +142,20 @@ func (p *partition) keptBySize(r *replica, limit calc.Bytes) calc.Bytes {
 // dated is false if nothing shows that age.
 func (m *model) lostBySize(p *partition, limit calc.Bytes) (first calc.Offset, age calc.Millis, dated bool) {
 	start, end := p.offsets()
-	if p.largest.Bytes <= limit {
+	if p.largest.Bytes <= limit { // nothing is deleted
 		return start, calc.Never, true
 	}
-	first, age = math.MaxInt64, -1
+	first = math.MaxInt64
+	age = -1 // each piece of evidence below is a lower bound, so the largest holds
 	if p.last() != nil {
 		size, offsets := p.recordSize()
 		first = end - scaled(offsets, limit, size)
 		for _, l := range p.Lookups {
-			if l.Time > 0 && p.found(l) >= first {
+			if l.Time > 0 && p.found(l) >= first { // all deleted records precede this look-up's time
 				age = max(age, m.observedAt(p)-l.Time)
 			}
 		}
-		if p.Newest != nil && p.Newest.Timestamp != snapshot.None {
+		if p.hasNewest() { // no record is newer than the last write
 			if silence := m.observedAt(p) - p.Newest.Timestamp; silence > calc.Minute {
 				age = max(age, silence)
 			}

@@ -45,17 +45,27 @@ func (p *planner) moves() []Option {
 	return []Option{o}
 }
 
+// isMovable reports whether a replica of the target directory is a candidate for a move. From one that is down, its files can also
+// move by hand, which needs no reassignment.
+func (p *planner) isMovable(r *replica) bool {
+	if p.down {
+		return !r.partition.isMoving() && p.isWorthMoving(r)
+	}
+	return p.mayReassign(r)
+}
+
 // planMoves returns moves that free enough, or as much as they can, and the usage of their destinations afterwards.
 func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[*volume]usage) {
 	var candidates []*replica // largest first
 	for _, r := range p.dir.replicas {
-		if r.Bytes > 0 && !r.orphan && (p.down && !r.partition.isMoving() && p.isWorthMoving(r) || !p.down && p.mayReassign(r)) {
+		if r.Bytes > 0 && !r.orphan && p.isMovable(r) {
 			candidates = append(candidates, r)
 		}
 	}
 	if len(p.dir.replicas) == 0 {
 		return nil, 0, nil
 	} else if len(candidates) == 0 && p.dir.Broker.ID < 0 && p.Brokers[len(p.Brokers)-1].ID >= 0 {
+		// The target is from a listing without a broker ID, and other files name the brokers.
 		p.notes = append(p.notes, "No replica can be moved until the broker is known. Add a line such as node.id=2 to its file.")
 		return nil, 0, nil
 	} else if len(candidates) == 0 {
@@ -64,13 +74,16 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 	}
 	slices.SortStableFunc(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
 	destinations, ledger := map[*volume]usage{}, p.newLedger()
-	for tries := 0; freed < p.need && len(candidates) > 0 && len(moves) < maxMoves && tries < maxTries && p.proceed(); tries++ {
+	for tries := 0; freed < p.need && len(candidates) > 0; tries++ {
+		if len(moves) >= maxMoves || tries >= maxTries || !p.proceed() {
+			break
+		}
 		i := bestFit(candidates, p.need-freed)
 		r := candidates[i]
 		if to := p.destination(r, destinations, ledger); to != nil {
 			moves = append(moves, move{r, to})
 			freed += r.Bytes
-			if p.down { // it catches up elsewhere
+			if p.down { // it then copies what it has missed to the destination, and no longer needs that room here
 				freed += r.missed()
 			}
 		}
@@ -156,10 +169,16 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 		}
 		return usageOf(v)[0].high
 	}
+	// A volume with a capacity and one without cannot be compared: the load of one is a share, and that of the other a size.
 	dirs := slices.DeleteFunc(slices.Clone(p.dirs), func(d *logDir) bool {
 		return d.volume == source || (d.volume.total == 0) != (source.total == 0) || !p.mayMove(move{r, d}, ledger)
 	})
-	isRemote := func(d *logDir) int { return int(min(max(d.Broker.ID-r.Broker, r.Broker-d.Broker.ID), 1)) }
+	isRemote := func(d *logDir) int {
+		if d.Broker.ID != r.Broker {
+			return 1
+		}
+		return 0
+	}
 	isCrowded := func(d *logDir) int {
 		if ledger.Crowds(p.permitOf(move{r, d})) {
 			return 1
@@ -172,7 +191,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 	for _, d := range dirs {
 		v, with := d.volume, slices.Clone(usageOf(d.volume))
 		with.add(u, size, 1)
-		hasRoom := with[0].high <= sum(source.replicas, source.replicas/10) // it was emptier, and ends no fuller
+		hasRoom := with[0].high <= sum(source.replicas, source.replicas/10) // without capacities: at most a tenth above the source today
 		if v.total > 0 {
 			full := p.firstFull(v, with)
 			hasRoom = sum(v.outside(), with[0].high) <= scaled(v.total, maxDestinationPercent, int64(100)) &&
@@ -238,6 +257,7 @@ func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Le
 	return printer.Reassign(plan, back, m.units)
 }
 
+// moveOption describes some moves. Their time is that of one copy after the other, plus the delay until the old files are deleted.
 func (p *planner) moveOption(moves []move) Option {
 	o := Option{Kind: KindMove, Loss: "Nothing is lost.", Unread: []string{}, Bounded: true}
 	ledger := p.newLedger()
@@ -253,7 +273,7 @@ func (p *planner) moveOption(moves []move) Option {
 		o.Settings = append(o.Settings, m.setting())
 		o.Topics = appendNew(o.Topics, part.topic.Name)
 		destinations = appendNew(destinations, m.to.name())
-		// The copy must also catch up with new records.
+		// The copy must also catch up with new records: at 100 MiB/s, it gains 70 MiB/s on a partition that receives 30 MiB/s.
 		speed := max(limit-calc.Bytes(part.rate.High.PerSecond()), limit/10)
 		o.Within = sum(o.Within, scaled(calc.Second, m.Bytes, speed))
 	}

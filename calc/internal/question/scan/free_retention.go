@@ -23,6 +23,13 @@ const (
 	cuts          = 20 // a retention is lowered in steps of a twentieth
 )
 
+// Losses are in thousandths of a topic. The last two only rank changes: see [lossOf].
+const (
+	wholeTopic    int64 = 1000
+	unboundedLoss       = 2 * wholeTopic // is added to a loss whose age nothing shows
+	noBoundedLoss       = 4 * wholeTopic // stands in while no single topic has a bounded loss that frees enough
+)
+
 // change is a config change of one topic, with bounds for its effect.
 type change struct {
 	topic  *topic
@@ -48,15 +55,20 @@ func (c *change) lostHistory() calc.Millis { return max(c.history-c.safe, 0) }
 // holdsState reports whether a topic's owner cannot do without its records, as with Kafka's own topics, those of Kafka
 // Streams and compacted topics.
 func (t *topic) holdsState() bool {
-	return t.Internal || t.estimate.IsPurged() || strings.HasPrefix(t.Name, "_") || strings.HasSuffix(t.Name, "-changelog") ||
-		estimate.IsRepartition(t.Name) || !t.today.log.Delete || t.today.log.Compact
+	isNamedLikeState := strings.HasPrefix(t.Name, "_") || strings.HasSuffix(t.Name, "-changelog") || estimate.IsRepartition(t.Name)
+	hasPolicyForState := !t.today.log.Delete || t.today.log.Compact
+	isManaged := t.Internal || t.estimate.IsPurged() // by Kafka, or by an application that deletes what it has processed
+	return isManaged || isNamedLikeState || hasPolicyForState
 }
+
+// canShrink reports whether a replica has records, and is neither unassigned nor the copy of a move.
+func (r *replica) canShrink() bool { return r.Bytes > 0 && !r.orphan && !r.Future }
 
 // candidates returns the largest topics of the target directory that may lose records, and notes why others are left out.
 func (p *planner) candidates() (topics []*topic) {
 	sizes, excluded := map[*topic]calc.Bytes{}, map[string][]string{}
 	for _, r := range p.dir.replicas {
-		if t := r.partition.topic; !t.holdsState() && r.Bytes > 0 && !r.orphan && !r.Future {
+		if t := r.partition.topic; !t.holdsState() && r.canShrink() {
 			sizes[t] += r.Bytes
 		}
 	}
@@ -131,12 +143,14 @@ func (p *planner) expiredOption(t *topic) (o Option, ok bool) {
 		return o, false
 	}
 	o, ok = p.option([]change{c})
+	// removeExpired frees nothing with any other change. This is checked again, because nobody has asked a first step to delete records.
 	return o, ok && o.Kind == KindExpired && o.Bounded
 }
 
-// retentionChanges returns the options that change topic configs.
+// retentionChanges returns the options that change topic configs: for one topic that is enough, for the local retention of tiered
+// topics, for expired records, and last for several topics together.
 func (p *planner) retentionChanges() (options []Option) {
-	var plain, dated []*topic
+	var plain, dated []*topic    // the candidates that are not tiered, and those of them for which the age of the lost records is known
 	var expired, rolled []change // a faster roll takes a retention time, so it is not combined with other changes
 	add := func(changes []change) {
 		if o, ok := p.option(changes); ok && !slices.ContainsFunc(options, func(other Option) bool { return slices.Equal(o.Commands, other.Commands) }) {
@@ -161,14 +175,15 @@ func (p *planner) retentionChanges() (options []Option) {
 			dated = append(dated, t)
 		}
 	}
-	least := int64(4000) // the smallest bounded loss of one topic that is enough
+	least := noBoundedLoss // the smallest bounded loss of one topic that is enough
 	for _, o := range options {
 		if o.Bounded {
 			least = min(least, o.lost)
 		}
 	}
-	single := len(options) > 0
+	single := len(options) > 0 // one topic is enough
 	options = append(options, p.localOptions()...)
+	// Each of the two lists becomes one option, with the fewest changes that free enough.
 	for _, changes := range [][]change{expired, rolled} {
 		slices.SortStableFunc(changes, func(a, b change) int { return descending(a.freed, b.freed) })
 		n := 0
@@ -188,11 +203,12 @@ func (p *planner) retentionChanges() (options []Option) {
 			options = append(options, o)
 		}
 	}
+	// Topics of unknown age are combined only if nothing else is enough.
 	changes := p.smallestCut(dated[:min(len(dated), maxCombined)], expired)
 	if freedBy(changes) < p.need && !single {
 		changes = p.smallestCut(plain[:min(len(plain), maxCombined)], expired)
 	}
-	if 2*lossOf(changes) < least || !single { // several changes must be worth the trouble
+	if 2*lossOf(changes) < least || !single { // several changes are worth the trouble only if they halve the loss
 		add(changes)
 	}
 	return options
@@ -209,7 +225,7 @@ func freedBy(changes []change) (total calc.Bytes) {
 func lossOf(changes []change) (most int64) {
 	for _, c := range changes {
 		if c.unbounded {
-			most = max(most, 2000+c.lost)
+			most = max(most, unboundedLoss+c.lost)
 		} else if c.kind == KindRetention {
 			most = max(most, c.lost)
 		}
@@ -218,11 +234,14 @@ func lossOf(changes []change) (most int64) {
 }
 
 // smallestCut lowers the retention of topics by the smallest common share that frees enough, or by the largest. A topic
-// keeps its change in free if that frees more. It prefers a time to a size, unless that loses a tenth more.
-func (p *planner) smallestCut(topics []*topic, free []change) []change {
+// keeps its change in lossless if that frees more. It prefers a time to a size, unless that loses a tenth of a topic more.
+func (p *planner) smallestCut(topics []*topic, lossless []change) []change {
 	search := func(byTime bool) (changes []change) {
-		for step := int64(1); step < cuts && (step == 1 || freedBy(changes) < p.need) && len(topics) > 0 && p.proceed(); step++ {
-			changes = slices.Clone(free)
+		for step := int64(1); step < cuts && len(topics) > 0; step++ {
+			if isEnough := step > 1 && freedBy(changes) >= p.need; isEnough || !p.proceed() {
+				break
+			}
+			changes = slices.Clone(lossless)
 			for _, t := range topics {
 				c := p.cut(t, step, byTime)
 				if i := slices.IndexFunc(changes, func(other change) bool { return other.topic == t }); i < 0 && c.freed > 0 {
@@ -240,8 +259,13 @@ func (p *planner) smallestCut(topics []*topic, free []change) []change {
 		return changes
 	}
 	byTime, bySize := search(true), search(false)
-	if freedBy(byTime) >= p.need && (freedBy(bySize) < p.need || lossOf(byTime) <= lossOf(bySize)+100) ||
-		freedBy(bySize) < p.need && freedBy(byTime) > freedBy(bySize) {
+	var prefersTime bool
+	if freedBy(bySize) >= p.need {
+		prefersTime = freedBy(byTime) >= p.need && lossOf(byTime) <= lossOf(bySize)+wholeTopic/10
+	} else {
+		prefersTime = freedBy(byTime) > freedBy(bySize)
+	}
+	if prefersTime {
 		return byTime
 	}
 	return bySize
@@ -260,12 +284,11 @@ func (t *topic) newChange(kind string) change {
 	return c
 }
 
-// cut lowers a topic's retention by some twentieths of what it holds. A time needs look-ups, and timestamps that work.
+// cut lowers a topic's retention by some twentieths of what it holds. At step 5, a topic with 20 days of records keeps 15 days, or
+// 3/4 of the size of its largest partition.
 func (p *planner) cut(t *topic, step int64, byTime bool) change {
 	c := t.newChange(KindRetention)
-	if byTime && t.estimate.Oldest != nil && !t.today.log.TieredCopy() && !t.any(func(p *partition) bool {
-		return p.largest == nil || p.largest.Bytes > 0 && (p.last() == nil || len(p.Lookups) == 0) || p.blocked() || p.estimate.Future > 0 || p.isReplay()
-	}) {
+	if byTime && t.allowsCutByTime() {
 		held := min(c.history, ageOf(t.estimate.Oldest))
 		c.key = "retention.ms"
 		c.safe = roundTime(scaled(held, cuts-step, cuts))
@@ -277,17 +300,31 @@ func (p *planner) cut(t *topic, step int64, byTime bool) change {
 	}
 	c.key = "retention.bytes"
 	if t.today.log.TieredCopy() {
-		c.kind, c.key = KindLocal, "local.retention.bytes"
+		c.kind = KindLocal
+		c.key = "local.retention.bytes"
 	}
 	largest := t.most(func(p *partition) calc.Bytes { return p.largest.Bytes })
 	if _, limit := t.today.log.LocalRetention(); limit >= 0 {
-		largest = min(largest, limit)
+		largest = min(largest, limit) // a log exceeds its limit by up to a segment, and the new limit must be lower
 	}
 	c.value = int64(p.units.Down(scaled(largest, cuts-step, cuts)))
 	if c.value > 0 {
 		p.bound(&c)
 	}
 	return c
+}
+
+// allowsCutByTime reports whether the effect of a lower retention.ms is known. That needs look-ups in every partition with records,
+// and timestamps that follow the clock.
+func (t *topic) allowsCutByTime() bool {
+	return t.estimate.Oldest != nil && !t.today.log.TieredCopy() && !t.any(func(p *partition) bool {
+		if p.largest == nil {
+			return true
+		}
+		lacksLookups := p.largest.Bytes > 0 && (p.last() == nil || len(p.Lookups) == 0)
+		hasOddTimestamps := p.blocked() || p.estimate.Future > 0 || p.isReplay()
+		return lacksLookups || hasOddTimestamps
+	})
 }
 
 func (t *topic) any(condition func(*partition) bool) bool {
@@ -321,8 +358,8 @@ func (p *planner) removeExpired(t *topic) change {
 			return sum(p.unexpired(part, retention), written(part.peakRate(), c.within))
 		})
 		c.key = "retention.bytes"
-		c.value = int64(p.units.Up(sum(needed, needed/5, 1)))
-		if limit := t.today.log.RetentionBytes; limit < 0 || c.value < int64(limit) {
+		c.value = int64(p.units.Up(sum(needed, needed/5, 1)))                         // with a margin of a fifth
+		if limit := t.today.log.RetentionBytes; limit < 0 || c.value < int64(limit) { // a higher limit frees nothing
 			p.bound(&c)
 		}
 	case t.rate.Mean > 0 && t.rollsLate() && t.today.log.SegmentMs > retention:
@@ -333,7 +370,7 @@ func (p *planner) removeExpired(t *topic) change {
 		c.value = int64(t.fasterRoll())
 		p.bound(&c)
 	}
-	if c.kind != KindExpired {
+	if c.kind != KindExpired { // bound has found that it may delete unexpired records too
 		c.freed = 0
 	}
 	return c
@@ -346,6 +383,7 @@ func (p *planner) bound(c *change) {
 	limit := calc.Bytes(c.value)
 	bySize := strings.HasSuffix(c.key, ".bytes")
 	var lost, all int64 // bytes for a size, and records for a time
+	// A config applies to every partition, including those that the input does not show.
 	c.unbounded = t.PartitionCount == 0 || len(t.partitions) < int(t.PartitionCount)
 	if bySize {
 		c.safe = calc.Never
@@ -354,11 +392,13 @@ func (p *planner) bound(c *change) {
 		part := &t.partitions[i]
 		start, end := part.offsets()
 		if part.largest == nil {
-			c.unbounded, c.firstKept[part] = true, math.MaxInt64
+			c.unbounded = true
+			c.firstKept[part] = math.MaxInt64
 			continue
 		}
 		arrives, size := written(part.peakRate(), c.within), part.largest.Bytes
 		if bySize {
+			// The records that arrive until the check count against the limit too: of 10 GB, 1 GB of new records leave 9 GB for today's.
 			first, age, dated := p.lostBySize(part, max(limit-arrives, 0))
 			c.firstKept[part] = first
 			c.safe = min(c.safe, age)
@@ -378,28 +418,31 @@ func (p *planner) bound(c *change) {
 		for k := range part.replicas {
 			r, kept := &part.replicas[k], calc.Bytes(0)
 			switch {
-			case r.dir != p.dir || r.orphan || r.Future || r.Bytes == 0:
+			case r.dir != p.dir || !r.canShrink():
 				continue
 			case bySize:
 				kept = part.keptBySize(r, limit)
 			case c.key == "retention.ms":
 				kept = part.keptByTime(r, p.observedAt(part)-c.safe)
 			default:
-				kept = written(part.peakRate(), calc.Millis(c.value))
+				kept = written(part.peakRate(), calc.Millis(c.value)) // one segment of the new segment.ms
 			}
-			c.freed += r.Bytes - min(kept, r.Bytes) - sum(arrives, min(kept, r.Bytes)/200) // with indexes
+			const bytesPerIndexByte = 200 // by default, the indexes have 8 + 12 bytes per 4,096 bytes of records
+			kept = min(kept, r.Bytes)
+			c.freed += r.Bytes - kept - sum(arrives, kept/bytesPerIndexByte)
 		}
 	}
 	c.freed = max(c.freed, 0)
-	c.lost = min(1000, scaled(int64(1000), lost, all)+1)
+	c.lost = min(wholeTopic, scaled(wholeTopic, lost, all)+1) // rounded up
 	c.unbounded = c.unbounded || t.any((*partition).isBackdated)
 	switch retention, limited := t.today.localTime(); {
-	case c.kind == KindLocal, c.key == "segment.ms":
+	case c.kind == KindLocal, c.key == "segment.ms": // neither shortens the retention of any record
 		c.unbounded = false
 	case !c.unbounded && limited && c.safe >= retention:
 		c.kind = KindExpired
-	case c.unbounded && bySize:
-		c.kind, c.safe = KindRetention, 0
+	case c.unbounded && bySize: // a size limit deletes records of any age
+		c.kind = KindRetention
+		c.safe = 0
 	default:
 		c.kind = KindRetention
 	}
@@ -434,7 +477,7 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 			o.Kind = KindRetention
 			o.LostHistory = max(o.LostHistory, c.lostHistory())
 		}
-		if c.kind != KindLocal {
+		if c.kind != KindLocal { // after a local deletion, consumers still read the records from remote storage
 			o.Unread = append(o.Unread, p.groupsBehind(t, func(p *partition) calc.Offset { return c.firstKept[p] })...)
 		}
 		if c.unbounded {
@@ -452,7 +495,7 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 	o.Title = "Set " + textfmt.And(titles)
 	o.Loss = advice.Lost(strings.Join(losses, "; "))
 	o.Note = sentences(notes...)
-	if len(changes) > 2 {
+	if len(changes) > 2 { // the title would be too long
 		o.Title = "Lower the retention of " + topicList(o.Topics)
 	}
 	if !o.Bounded {
@@ -463,7 +506,7 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 	if o.Kind == KindLocal {
 		o.Loss = "Nothing is lost; older records are read from remote storage."
 	} else if len(o.Unread) == 0 && !p.sawAllGroups() {
-		o.Unread = nil
+		o.Unread = nil // unknown, unlike an empty list
 	}
 	p.finish(&o, freedBy(changes), func() usage { return p.usageWith(changes) })
 	return o, true

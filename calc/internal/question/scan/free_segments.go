@@ -42,7 +42,7 @@ func (p *planner) deleteSegments(plan *plan) {
 			if part == c.partition {
 				return first
 			}
-			return snapshot.None
+			return snapshot.None // the topic's other partitions lose nothing by this cut
 		})...)
 	}
 	a, ok := p.printer().RemoveSegments(cuts, fmt.Sprintf("the records of %s", strings.Join(losses, ", ")))
@@ -50,7 +50,7 @@ func (p *planner) deleteSegments(plan *plan) {
 		return
 	}
 	text := sentences(plan.frees(freed), a.Loss, p.unreadText(groups))
-	if p.BootstrapServer != "" && plan.at.broker.State == "" {
+	if p.BootstrapServer != "" && plan.at.broker.State == "" { // the broker's files are newer than the scan
 		text = sentences(text, "The configs are those of the earlier snapshot. Do not run this if a topic has been compacted or tiered since.")
 	}
 	plan.lastResort = []Step{plan.onFiles(StepDeleteSegments, "As a last resort, delete the oldest segments", text, a)}
@@ -97,7 +97,8 @@ func (p *planner) trimmable(plan *plan) (replicas []*replica) {
 	excluded := map[string][]string{}
 	for _, r := range p.dir.replicas {
 		t := r.partition.topic
-		if len(r.Segments) < 2 || r.orphan || r.Future || t.holdsState() || slices.Contains(plan.gone, r) {
+		isTrimmable := len(r.Segments) >= 2 && !r.orphan && !r.Future // the active segment is never deleted
+		if !isTrimmable || t.holdsState() || slices.Contains(plan.gone, r) {
 			continue
 		}
 		if reason := p.trimObstacle(t); reason != "" {

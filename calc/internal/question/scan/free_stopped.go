@@ -94,7 +94,7 @@ func (p *plan) removeDeleted() {
 			names = append(names, e.Name)
 		}
 	}
-	if sum(files, dirs) < calc.MiB {
+	if sum(files, dirs) < calc.MiB { // not worth a step
 		return
 	}
 	title := "Remove the files that Kafka has already deleted"
@@ -115,7 +115,8 @@ func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
 	files.addFrom(p.dirAt(p.at))
 	for _, e := range p.at.Other {
 		if e.Bytes >= calc.MiB && e.Kind == snapshot.KindStray {
-			entries, replicas = append(entries, e), true
+			entries = append(entries, e)
+			replicas = true
 		}
 	}
 	for _, r := range p.dirAt(p.at).replicas {
@@ -173,13 +174,14 @@ func (p *plan) moveOtherFiles() {
 		}
 		step.Text = sentences(fmt.Sprintf("The broker does not use %s.", p.largestEntries(entries)), p.frees(size))
 	}
-	if step.Commands = append(step.Commands, findLiveData(entries)...); len(step.Commands) > 0 {
+	step.Commands = append(step.Commands, findLiveData(entries)...)
+	if len(step.Commands) > 0 {
 		step.Text = sentences(step.Text, "Check who else uses them.", liveDataStays)
 	}
 	if replicas {
 		step.Text = sentences(step.Text, "Do not delete a stray replica, which may be the only copy.")
 	}
-	if entries != nil && p.size > 0 {
+	if entries != nil && p.size > 0 { // the later steps count these files as freed
 		step.Text = sentences(step.Text, "If the files must stay, add their size to the space that you ask for.")
 	}
 	if len(open) > 0 {
@@ -204,7 +206,8 @@ func (p *planner) plansByHand(first place, others []place) (plans []*plan, tried
 		plans = append(plans, plan)
 	}
 	for _, at := range others {
-		if at.sharesVolume(first) || !at.Listed || !p.isDown(at) || isRunning(at.broker) {
+		needsWorkByHand := at.Listed && p.isDown(at) && !isRunning(at.broker)
+		if at.sharesVolume(first) || !needsWorkByHand {
 			continue
 		}
 		other := &planner{forecaster: p.forecaster, dir: p.dirAt(at), need: size, down: true, progress: p.progress}
@@ -250,7 +253,8 @@ func (p *planner) relocate(plan *plan) {
 	}
 	notes := p.notes
 	moves, _, _ := p.planMoves()
-	p.notes = notes
+	p.notes = notes // the plan has other ways, so it does not say why no replica moves
+	// Within the broker, the files move by hand. Another broker copies the replica from its leader instead.
 	var local, remote []move
 	var left []*replica // their directories stay behind
 	for _, m := range moves {
@@ -319,7 +323,8 @@ func (p *planner) isWorthMoving(r *replica) bool { return r.Bytes >= p.need/(2*m
 // hasOtherCopy reports whether a running leader on another broker has all committed records of a listed replica.
 func (m *model) hasOtherCopy(r *replica) bool {
 	p := r.partition
-	if p.Leader == nil || *p.Leader == r.Broker || !m.mayReassign(r) || len(r.Segments) == 0 {
+	hasOtherLeader := p.Leader != nil && *p.Leader != r.Broker
+	if !hasOtherLeader || !m.mayReassign(r) || len(r.Segments) == 0 {
 		return false
 	}
 	if valueOf(m.Broker(*p.Leader)).State != snapshot.Running || m.lostMetadata() != "" || m.wasEmptied(p) {
@@ -331,7 +336,10 @@ func (m *model) hasOtherCopy(r *replica) bool {
 // mayDrop reports whether a partition still accepts writes without one of its replicas.
 func (m *model) mayDrop(r *replica) bool {
 	p := r.partition
-	if p.topic.Internal || p.topic.Config == nil || p.isMoving() || !m.hasOtherCopy(r) {
+	if p.topic.Internal || p.topic.Config == nil { // without its config, min.insync.replicas is unknown
+		return false
+	}
+	if p.isMoving() || !m.hasOtherCopy(r) {
 		return false
 	}
 	inSync := len(p.ISR)
@@ -345,7 +353,8 @@ func (m *model) mayDrop(r *replica) bool {
 func (p *planner) followersToDrop(plan *plan, need calc.Bytes) (dropped []*replica) {
 	var candidates []*replica
 	for _, r := range p.dir.replicas {
-		if r.Bytes > 0 && p.isWorthMoving(r) && !slices.Contains(plan.gone, r) && p.mayDrop(r) {
+		freesSpace := r.Bytes > 0 && p.isWorthMoving(r) && !slices.Contains(plan.gone, r)
+		if freesSpace && p.mayDrop(r) {
 			candidates = append(candidates, r)
 		}
 	}

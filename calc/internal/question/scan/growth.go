@@ -27,7 +27,9 @@ func (m *model) judge(v *volume, u usage) (Verdict, Period) {
 	}
 	at := m.timeToGrow(free)
 	switch {
-	case v.total == 0 || verdict == Full || at > m.horizon || full.Latest != nil && *full.Latest <= at:
+	case v.total == 0 || verdict == Full || at > m.horizon:
+		return verdict, full
+	case full.Latest != nil && *full.Latest <= at: // the forecast fills it sooner, even at the lowest throughput
 		return verdict, full
 	case verdict != Unknown && full.Earliest != nil && *full.Earliest < at:
 		return Fills, Period{full.Earliest, &at}
@@ -37,7 +39,10 @@ func (m *model) judge(v *volume, u usage) (Verdict, Period) {
 
 // isByGrowth reports whether a time is that of disk.growth.
 func (m *model) isByGrowth(full Period) bool {
-	return m.growth > 0 && full.Earliest != nil && full.Latest != nil && *full.Earliest == *full.Latest && *full.Latest > 0
+	if m.growth <= 0 || full.Earliest == nil || full.Latest == nil {
+		return false
+	}
+	return *full.Earliest == *full.Latest && *full.Latest > 0 // disk.growth gives one time, and a full disk has 0
 }
 
 // fullAtGrowth returns when disk.growth fills the first disk, or nil if that is unknown. named is the subject of the headline.

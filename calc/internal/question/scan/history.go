@@ -80,6 +80,7 @@ func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces [
 	if p.LocalStart != nil {
 		start = max(start, *p.LocalStart)
 	}
+	// position returns the bytes before an offset. If the record size has changed, the records on each side have their own average.
 	repacked, newer := p.repacked(size, now)
 	position := func(o calc.Offset) calc.Bytes {
 		if o >= repacked {
@@ -90,19 +91,20 @@ func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces [
 
 	// A producer whose clock is ahead has written a continuous log. Any other future record is a single outlier.
 	outlier := p.firstFuture(now)
-	continuous := e.ClockAhead && (outlier == nil || outlier.Offset <= start || outlier.Timestamp-now < e.Future/2)
+	startsAhead := outlier == nil || outlier.Offset <= start || outlier.Timestamp-now < e.Future/2
+	continuous := e.ClockAhead && startsAhead
 	end := calc.Millis(0)
-	if p.Newest != nil && p.Newest.Timestamp != snapshot.None && (e.Future == 0 || continuous) {
+	if p.hasNewest() && (e.Future == 0 || continuous) { // the timestamp of an outlier is not that of the last record
 		end = p.Newest.Timestamp - now
 	}
 	at, done := end-p.timeFor(size), calc.Bytes(0)
 	for i, l := range p.Lookups {
 		switch timestamp := l.Timestamp - now; {
-		case l.Offset == snapshot.None || l.Timestamp == snapshot.None || timestamp > end:
-		case i == 0:
+		case l.Offset == snapshot.None || l.Timestamp == snapshot.None || timestamp > end: // it has found nothing, or the outlier
+		case i == 0: // the oldest record
 			at = timestamp
 		case !p.topic.today.log.Compact && position(l.Offset) > done && timestamp >= at: // compaction leaves gaps in the offsets
-			if timestamp-at < p.topic.grain && position(l.Offset)-done < p.topic.today.log.SegmentBytes/2 {
+			if timestamp-at < p.topic.grain && position(l.Offset)-done < p.topic.today.log.SegmentBytes/2 { // as in [run.writes]
 				continue
 			}
 			pieces = append(pieces, newPiece(position(l.Offset)-done, at, timestamp))
@@ -114,7 +116,7 @@ func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces [
 	if e.Future == 0 || continuous {
 		return pieces
 	}
-	blocking := calc.Bytes(0)
+	blocking := calc.Bytes(0) // an outlier of unknown offset goes first, where it keeps all segments
 	if outlier != nil {
 		blocking = position(outlier.Offset)
 	}

@@ -26,10 +26,11 @@ var gapSubjects = map[string]string{
 
 // notChecked lists what the input does not show.
 func (m *model) notChecked() []string {
+	// Gaps with the same reason share a line, which names topics or brokers only if it does not apply to all.
 	var details []string
 	subjects := map[string][]string{}
 	for _, g := range m.Gaps {
-		if g.What == snapshot.GapCapacity && m.disk > 0 {
+		if g.What == snapshot.GapCapacity && m.disk > 0 { // disk=SIZE supplies it
 			continue
 		}
 		subject := cmp.Or(gapSubjects[g.What], g.What)
@@ -58,10 +59,8 @@ func (m *model) notChecked() []string {
 		}
 		all = append(all, text)
 	}
-	if old := m.topicsWhere(func(t *topic) bool {
-		return t.today.log.TieredCopy() &&
-			t.today.version < lastTieredSince
-	}); old != "" && m.BootstrapServer != "" {
+	hidesUploads := func(t *topic) bool { return t.today.log.TieredCopy() && t.today.version < lastTieredSince }
+	if old := m.topicsWhere(hidesUploads); old != "" && m.BootstrapServer != "" {
 		all = append(all, fmt.Sprintf("Uploads of %s: Kafka reports them since 3.9.", old))
 	}
 	if m.metadataErr != nil {
@@ -101,12 +100,13 @@ func (m *model) topicsWhere(condition func(*topic) bool) string {
 func (m *model) assumptions() []calc.Assumption {
 	all := []calc.Assumption{}
 	add := func(key, value, why string) { all = append(all, calc.Assumption{Key: key, Value: value, Why: why}) }
+	// about adds an assumption that names the topics to which it applies. It matters only for those with replicas and traffic.
 	about := func(key, value, why string, condition func(*topic) bool) {
 		if list := m.topicsWhere(func(t *topic) bool { return t.logs > 0 && t.rate.Mean > 0 && condition(t) }); list != "" {
 			add(key, value, fmt.Sprintf(why, list))
 		}
 	}
-	if len(m.dirs) == 0 {
+	if len(m.dirs) == 0 { // then there is no forecast
 		return all
 	}
 	add("horizon", m.horizon.Text(), fmt.Sprintf("Traffic follows its history for %s. Configs, faults and the space that is not in replicas stay as they are.",
@@ -130,11 +130,14 @@ func (m *model) assumptions() []calc.Assumption {
 		func(t *topic) bool { return t.guessesKeys })
 	about("retention.ms", "", "The retention of %s is unknown. The peak uses the age of the oldest segment, or no limit if none was deleted.",
 		func(t *topic) bool { return !t.planned.timeKnown && t.planned.log.Delete })
-	if shared := slices.DeleteFunc(slices.Clone(m.volumes),
-		func(v *volume) bool { return len(v.dirs) == 1 || v.dirs[0].Mount != "" && v.isOnOneBroker() }); len(shared) > 0 {
+	isSharingGuessed := func(v *volume) bool {
+		isShownByDf := v.dirs[0].Mount != "" && v.isOnOneBroker()
+		return len(v.dirs) > 1 && !isShownByDf
+	}
+	if slices.ContainsFunc(m.volumes, isSharingGuessed) {
 		add("volumes", "", "Log directories with the same capacity and free space share a volume.")
 	}
-	isTyped := func(v *volume) bool {
+	isTyped := func(v *volume) bool { // its capacity is from a setting, and its broker has other log directories
 		return v.total > 0 && v.dirs[0].Total == nil && len(v.dirs[0].Broker.LogDirs) > 1
 	}
 	if m.disk > 0 && len(m.volumes) > len(m.Brokers) {

@@ -36,7 +36,7 @@ func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
 	switch {
 	case v.total == 0:
 		return Unknown, Period{}
-	case u == nil && v.usable < fullBelow(v.total), u != nil && room-u[0].low < fullBelow(v.total):
+	case u == nil && v.usable < fullBelow(v.total), u != nil && room-u[0].low < fullBelow(v.total): // u is nil without a forecast
 		return Full, Period{new(calc.Millis), new(calc.Millis)}
 	case u == nil:
 		return Unknown, Period{}
@@ -46,12 +46,12 @@ func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
 		reach(func(i int) calc.Bytes { return u[i].low })}
 	verdict := Fits
 	switch {
-	case full.Latest != nil:
+	case full.Latest != nil: // even the lowest throughput fills it
 		verdict = Fills
 		full.Earliest = new(min(*full.Earliest, *full.Latest))
-	case reach(func(i int) calc.Bytes { return u[i].highest() - u[i].guess }) != nil:
+	case reach(func(i int) calc.Bytes { return u[i].highest() - u[i].guess }) != nil: // the highest does, without any guess
 		verdict = MayFill
-	case full.Earliest != nil || m.in.Gaps != nil || m.gapsOf(v) != nil:
+	case full.Earliest != nil || m.in.Gaps != nil || m.gapsOf(v) != nil: // only a guess fills it, or missing input could
 		verdict = Unknown
 	}
 	// "It has room for at least 9 days" needs every replica with its throughput.
@@ -67,11 +67,15 @@ func (m *model) logDirResults() []LogDir {
 	all := []LogDir{}
 	for n, v := range m.volumes {
 		verdict, full := m.judge(v, v.usage)
-		if full.Earliest != nil && v.lasting != nil && v.notice == nil && verdict != Full && !m.isByGrowth(full) {
+		// A rise that lasts brings the earliest time forward. On a volume that fits, it is only an early notice.
+		mayRiseFurther := v.lasting != nil && v.notice == nil
+		isForecast := full.Earliest != nil && verdict != Full && !m.isByGrowth(full)
+		if mayRiseFurther && isForecast {
 			full.Earliest = new(min(*full.Earliest, *m.reach(v.room(), func(i int) calc.Bytes { return v.lasting[i] })))
 		}
 		partial := m.isPartial(v)
-		forecast := m.times != nil && v.unmeasured == nil && !partial && v.topicsWhere((*topic).isUnmodeled) == nil
+		knowsAllRates := v.unmeasured == nil && !partial
+		forecast := m.times != nil && knowsAllRates && v.topicsWhere((*topic).isUnmodeled) == nil
 		for _, d := range v.dirs {
 			r := LogDir{
 				Broker: idOf(d.Broker), Path: d.Path, Name: d.name(), Verdict: verdict, Replicas: len(d.replicas), Used: new(d.Replicas),
@@ -85,10 +89,10 @@ func (m *model) logDirResults() []LogDir {
 				r.VolumeUsed = new(v.used())
 				r.NotInReplicas = new(v.outside())
 			}
-			if partial {
+			if partial { // the rest may be in replicas that the input does not show
 				r.NotInReplicas = nil
 			}
-			if partial && len(d.replicas) > 0 {
+			if partial && len(d.replicas) > 0 { // du may show more than the known replicas
 				r.Used = new(max(d.Replicas, totalOf(d.Broker, path.Clean(d.Path))))
 			}
 			if forecast && v.total > 0 {
@@ -106,6 +110,7 @@ func (m *model) logDirResults() []LogDir {
 			all = append(all, r)
 		}
 	}
+	// An offline log directory is on none of the volumes, so each gets a further volume number.
 	for i := range m.Brokers {
 		b := &m.Brokers[i]
 		for k, d := range b.LogDirs {
@@ -153,6 +158,7 @@ func (m *model) shares(d *logDir) []Share {
 	return shares
 }
 
+// series returns the chart of a log directory: the usage of its volume in the past and in the forecast, and its own largest topics.
 func (m *model) series(d *logDir) *Series {
 	v, s := d.volume, &Series{}
 	outside := v.used() - v.replicas
@@ -175,7 +181,7 @@ func (m *model) series(d *logDir) *Series {
 	}
 	// A chart needs fewer times than the forecast has, so it gets the fullest of each few.
 	for from, every := 0, max(len(m.times)/fewestIntervals, 1); from < len(m.times); {
-		to := min(from+min(from+1, every), len(m.times))
+		to := min(from+min(from+1, every), len(m.times)) // the groups grow as 1, 2, 4, so that the present stands alone
 		begin := from
 		fullest := from
 		for i := from; i < to; i++ {

@@ -94,7 +94,7 @@ func (m *model) writeFailed() *Finding {
 	if first.Dirs != nil {
 		f.Path = &first.Dirs[0]
 	}
-	if first.Error != "" && !first.NoSpace {
+	if first.Error != "" && !first.NoSpace { // the title already names a lack of space
 		f.Title = fmt.Sprintf("%s (%s)", f.Title, calc.Printable(first.Error))
 	}
 	if first.At > 0 {
@@ -153,10 +153,11 @@ func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
 	}
 	seen := map[string]bool{}
 	for _, b := range s.Brokers {
-		if i.Broker != nil && b.ID != *i.Broker && (b.ID >= 0 || len(s.Brokers) > 1) {
+		mayBeAny := b.ID < 0 && len(s.Brokers) == 1 // the only broker, from a listing without an ID
+		if i.Broker != nil && b.ID != *i.Broker && !mayBeAny {
 			continue
 		}
-		if b.UTCOffset == nil {
+		if b.UTCOffset == nil { // its dates cannot be compared with the log's
 			return false
 		}
 		for k, d := range b.LogDirs {
@@ -168,7 +169,9 @@ func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
 			}
 			// The log's times have no zone. They are probably in that of the listing, unless its last write is the failure in another zone.
 			later := written[dirID{b.ID, int32(k)}] + calc.Millis(*b.UTCOffset)*calc.Minute - i.At
-			if later <= lastWrites || later <= mostZonesApart && (later+lastWrites)%zoneStep <= lastWrites+10*calc.Second {
+			// For example, a last write 2 h after the failure, to the minute, can be the failure itself.
+			mayBeInOtherZone := later <= mostZonesApart && (later+lastWrites)%zoneStep <= lastWrites+10*calc.Second
+			if later <= lastWrites || mayBeInOtherZone {
 				return false
 			}
 			seen[path.Clean(d.Path)] = true

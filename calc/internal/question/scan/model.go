@@ -130,6 +130,7 @@ func (v *volume) used() calc.Bytes {
 
 func (v *volume) outside() calc.Bytes { return max(v.used()-v.replicas, 0) }
 
+// newModel applies the settings to a cluster, and diagnoses its topics. The error joins the problems of the settings.
 func newModel(in Input) (*model, error) {
 	in = withNewestEvidence(in)
 	m := &model{Cluster: in.Cluster, in: in, warnings: slices.Clone(in.Warnings)}
@@ -162,7 +163,8 @@ func newModel(in Input) (*model, error) {
 		for i := range t.partitions {
 			p := &t.partitions[i]
 			t.largestBytes = sum(t.largestBytes, p.largestBytes())
-			t.guessesKeys = t.guessesKeys || p.largest != nil && p.rate.High > 0 && p.awaitsCompaction(p.largest, &t.planned)
+			isWritten := p.largest != nil && p.rate.High > 0
+			t.guessesKeys = t.guessesKeys || isWritten && p.awaitsCompaction(p.largest, &t.planned)
 		}
 	}
 	if problems != nil {
@@ -171,7 +173,7 @@ func newModel(in Input) (*model, error) {
 	m.findOvercommitted()
 	m.largest = slices.Clone(m.topics)
 	slices.SortStableFunc(m.largest, func(a, b *topic) int {
-		if a.bytes == b.bytes {
+		if a.bytes == b.bytes { // as when the input has offsets, but no sizes
 			return descending(a.estimate.Records.Mean, b.estimate.Records.Mean)
 		}
 		return descending(a.bytes, b.bytes)
@@ -182,7 +184,8 @@ func newModel(in Input) (*model, error) {
 	for _, t := range m.topics {
 		for r := range t.replicas {
 			v := r.dir.volume
-			if n := len(v.unmeasured); !r.orphan && !r.partition.rate.Known() && (n == 0 || v.unmeasured[n-1] != t.Name) {
+			isListed := len(v.unmeasured) > 0 && v.unmeasured[len(v.unmeasured)-1] == t.Name // by an earlier replica of this topic
+			if !r.orphan && !r.partition.rate.Known() && !isListed {
 				v.unmeasured = append(v.unmeasured, t.Name)
 			}
 		}
@@ -202,7 +205,10 @@ func (m *model) addVolumes() map[dirID]*logDir {
 		observed := &m.Volumes[i]
 		var v *volume
 		for k, d := range observed.Dirs {
-			if k == 0 || m.disk > 0 && d.Broker != observed.Dirs[k-1].Broker || observed.MayBeSeveral && m.exceedsOneVolume(observed.Total) {
+			// Log directories with equal figures were taken for one volume. disk=SIZE can show that they are several.
+			isOfNextBroker := k > 0 && m.disk > 0 && d.Broker != observed.Dirs[k-1].Broker
+			isSeveral := observed.MayBeSeveral && m.exceedsOneVolume(observed.Total)
+			if k == 0 || isOfNextBroker || isSeveral {
 				v = &volume{total: observed.Total, usable: observed.Usable, guessed: map[*topic]calc.Bytes{}}
 				v.mayBeSeveral = observed.MayBeSeveral && m.disk == 0
 				m.volumes = append(m.volumes, v)
@@ -214,7 +220,7 @@ func (m *model) addVolumes() map[dirID]*logDir {
 			}
 			dir := &logDir{Dir: d, volume: v}
 			v.dirs = append(v.dirs, dir)
-			v.replicas = v.replicas + d.Replicas
+			v.replicas += d.Replicas
 			m.dirs = append(m.dirs, dir)
 			dirs[dirID{d.Broker.ID, d.Index}] = dir
 		}
@@ -222,7 +228,7 @@ func (m *model) addVolumes() map[dirID]*logDir {
 	for i := 0; i < len(m.volumes) && m.disk > 0; i++ {
 		v := m.volumes[i]
 		v.total = max(m.disk/perBroker[v.dirs[0].Broker.ID], 1)
-		if outside[i] >= v.total { // then it is another disk
+		if outside[i] >= v.total { // the other data does not fit on a disk of that size, so it was measured on another disk
 			outside[i] = 0
 		}
 		v.usable = v.total - outside[i] - v.replicas

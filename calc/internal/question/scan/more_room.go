@@ -81,6 +81,8 @@ func (a *adviser) balancing() *FirstStep {
 		b = &Balanced{Fullest: r.spread.balanced, FullIn: calc.Never}
 		level = w.Say("about %s", b.Fullest)
 	}
+	// The figure above comes from today's sizes alone. The planner is asked only if balancing may last, and its figure is used if it
+	// is comparable with today's level, and lower.
 	if b == nil || m.lastsFrom(b.Fullest) {
 		now := r.fullestBy((*LogDir).used)
 		if planned := a.plan(); planned != nil && (planned.Fullest.Size > 0) == (now.Capacity != nil) && planned.Fullest.IsBelow(now.levelOf(now.used())) {
@@ -222,7 +224,10 @@ func (a *adviser) largerDisks() string {
 	bytes, _ := a.diskSizes()
 	size := a.Units.Size(a.Units.Up(bytes))
 	mayNeedIt := func(d LogDir) bool {
-		return d.Volume != a.d.Volume && d.dir != nil && (d.Capacity == nil || a.peakToHold(&d) > a.model.limit().Of(*d.Capacity))
+		if d.Volume == a.d.Volume || d.dir == nil {
+			return false
+		}
+		return d.Capacity == nil || a.peakToHold(&d) > a.model.limit().Of(*d.Capacity)
 	}
 	if !slices.ContainsFunc(a.LogDirs, mayNeedIt) {
 		return fmt.Sprintf("the disk to %s", size)

@@ -29,7 +29,7 @@ func withNewestEvidence(in Input) Input {
 	in.Incidents = slices.DeleteFunc(slices.Clone(in.Incidents), func(i observe.Incident) bool {
 		return i.Kind == observe.DirFailed && isWrittenSince(in.Cluster.Snapshot, i)
 	})
-	if in.Cluster.BootstrapServer == "" {
+	if in.Cluster.BootstrapServer == "" { // only a scan knows the states of brokers
 		return in
 	}
 	s := *in.Cluster.Snapshot
@@ -48,11 +48,12 @@ func withNewestEvidence(in Input) Input {
 		switch {
 		case i.Kind == observe.Started:
 			if isNewer && b != nil && b.State == snapshot.Stopped {
-				b.State, outdated = "", true
+				b.State = ""
+				outdated = true
 				missing := fmt.Sprintf("a scan since %s has started again", brokerName(b))
 				in.Gaps = append(slices.Clip(in.Gaps), gap.Gap{Missing: missing, Next: gap.Advise("a new snapshot of partsize scan")})
 			}
-		case i.Kind != observe.DirFailed:
+		case i.Kind != observe.DirFailed: // a scan cannot contradict it
 			kept = append(kept, i)
 		case b != nil && showsFailure(*b), b == nil && slices.ContainsFunc(s.Brokers, showsFailure): // the scan knows it
 		case isNewer:
@@ -62,7 +63,7 @@ func withNewestEvidence(in Input) Input {
 			if b != nil {
 				forgetFreeSpace(b)
 			}
-		case !isLive && (i.At == 0 || i.At > s.TakenAt-mostBehindUTC):
+		case !isLive && (i.At == 0 || i.At > s.TakenAt-mostBehindUTC): // 09:00 in a log can be 21:00 UTC, and so after a scan at 15:00 UTC
 			in.Warnings = append(slices.Clip(in.Warnings),
 				i.Prefix("a log directory failed, possibly after the snapshot; if the broker is down, do not start it, and scan again"))
 		}
@@ -70,7 +71,7 @@ func withNewestEvidence(in Input) Input {
 	in.Incidents = kept
 	if outdated {
 		in.Cluster = estimate.New(&s)
-		in.Memo = nil
+		in.Memo = nil // its simulations are of the replaced cluster
 	}
 	return in
 }

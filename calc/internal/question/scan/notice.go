@@ -95,7 +95,7 @@ func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(
 			log := f.continuation(r, &t.planned)
 			before := log.on(other)
 			for i, size := range log.on(side).size {
-				added[t][i] = sum(added[t][i], max(size-before.size[i], 0))
+				added[t][i] = sum(added[t][i], max(size-before.size[i], 0)) // the volume's usage already has the other side
 			}
 		}
 	}

@@ -82,7 +82,7 @@ func (r *Result) writeOptions(l layout.Writer) {
 	for i := range r.Free {
 		o := &r.Free[i]
 		l.Item(fmt.Sprintf("%d.", i+1), o.Title, sentences(r.outcome(o), o.Loss, r.UnreadText(o), o.Note), o.Commands)
-		title := advice.UndoTitle(o.Kind != KindLocal)
+		title := advice.UndoTitle(o.Kind != KindLocal) // a lower local retention loses no record
 		if o.Kind == KindMove {
 			title = advice.MoveBackTitle
 		}

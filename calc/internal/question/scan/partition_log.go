@@ -21,6 +21,7 @@ func PartitionLog(r *Result, name string, s calc.Scenario) *present.Log {
 	if !found {
 		return nil
 	}
+	// The topic, its partition and its replica are copied, because the drawing needs finer segments than the shared model has.
 	t := *m.topics[i]
 	t.parts = drawnParts
 	t.grain = 0
@@ -34,12 +35,12 @@ func PartitionLog(r *Result, name string, s calc.Scenario) *present.Log {
 	replica.partition = &p
 	config := t.configUnder(s)
 	l, history := m.storedLog(&p, replica.standIn())
-	if l.Undated && l.Basis != present.Listed && config.limitKnown() { // the settings tell the ages
+	if l.Undated && l.Basis != present.Listed && config.limitKnown() { // the files show only a size, and the scenario shows the ages better
 		return nil
 	}
 
 	p.rediagnose(config)
-	if rate := s.TopicRate(); s.Input().HasThroughput() && !rate.Zero() && !rate.Records() {
+	if rate := s.TopicRate(); s.Input().HasThroughput() && !rate.Zero() && !rate.Records() { // a throughput in bytes replaces the observed one
 		p.setTopicRate(scaled(estimate.PerDay(rate.Amount()), calc.Day, rate.Per()))
 	}
 	l.Scenario = s
@@ -61,7 +62,7 @@ func (m *model) storedLog(p *partition, log *snapshot.Log) (l *present.Log, hist
 	switch {
 	case p.last() != nil:
 		return l, withOutlierFirst(m.history(p, log), p.topic.today.log.SegmentBytes)
-	case len(log.Segments) == 0:
+	case len(log.Segments) == 0: // only its size is known
 		l.Undated = true
 		return l, []piece{{bytes: log.Bytes}}
 	}
@@ -76,7 +77,7 @@ func (m *model) storedLog(p *partition, log *snapshot.Log) (l *present.Log, hist
 	if !l.Undated {
 		history = m.history(p, log)
 	}
-	if active := log.Segments[len(log.Segments)-1]; active.Bytes == 0 { // only a record rolls a segment
+	if active := log.Segments[len(log.Segments)-1]; active.Bytes == 0 { // the simulation rolls only for a record, so it gets one
 		l.Bases = append(l.Bases, active.Base)
 		history = append(history, piece{bytes: 1, rolls: true})
 	}

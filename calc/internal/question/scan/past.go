@@ -47,14 +47,18 @@ func (m *model) addPast(r *replica) {
 	p, t := r.partition, r.partition.topic
 	retention, limited := t.today.localTime()
 	_, sizeLimit := t.today.log.LocalRetention()
-	filling := sizeLimit < 0 && p.estimate.Purged == 0 && t.today.timeKnown && p.estimate.Oldest != nil && !t.today.log.RemoteStorage &&
-		(!limited || ageOf(p.estimate.Oldest) < retention-retention/10)
+	onlyTimeDeletes := sizeLimit < 0 && p.estimate.Purged == 0 && !t.today.log.RemoteStorage
+	knowsAge := t.today.timeKnown && p.estimate.Oldest != nil
+	isYoung := knowsAge && (!limited || ageOf(p.estimate.Oldest) < retention-retention/10)
+	filling := onlyTimeDeletes && isYoung // it has not reached its retention yet
+	keepsDays := limited && sizeLimit < 0 && retention >= calc.Day
+	followsHistory := keepsDays && !t.today.log.Compact && t.estimate.History != nil
 	var floor calc.Bytes
 	var deleted estimate.PerDay
 	switch deletes := p.hasDeleted(r.Log) && p.notUploaded == 0 && !filling; {
 	case limited && p.blocked() && p.hasDeleted(r.Log):
 		floor = min(written(p.estimate.Throughput.Mean, retention), r.size())
-	case deletes && limited && sizeLimit < 0 && !t.today.log.Compact && t.estimate.History != nil && retention >= calc.Day:
+	case deletes && followsHistory:
 		deleted = scaled(t.oldestRate(), p.largestBytes(), t.largestBytes)
 	case deletes, t.today.log.Compact && t.keysRepeat() && !r.stalled:
 		floor = r.size()
@@ -68,14 +72,18 @@ func (m *model) addPast(r *replica) {
 	}
 }
 
+// notableGrowth is the daily change of a throughput, in thousandths, from which it is mentioned.
+const notableGrowth = 5
+
 // observation returns a sentence about a change of a topic's traffic that the forecast rests on, or "".
 func (t *topic) observation() string {
 	c, growth := t.estimate.Change, t.estimate.Shape.Growth()
+	isPurgedByClient := t.estimate.IsPurged() && !estimate.IsRepartition(t.Name) // for a repartition topic, that is normal
 	lasted := roundedDown(c.For)
 	switch {
 	case t.rate.Source == sourceSetting:
 		return ""
-	case t.estimate.IsPurged() && t.rate.Mean > 0 && t.estimate.Doubt == 0 && !estimate.IsRepartition(t.Name):
+	case isPurgedByClient && t.rate.Mean > 0 && t.estimate.Doubt == 0:
 		return fmt.Sprintf("A client deleted records of %s during the scan, and is assumed to go on doing so.", t.Name)
 	case t.estimate.Repacked > 0:
 		return fmt.Sprintf("The record size of %s changed %s ago, and its record count changed the other way.", t.Name, lasted)
@@ -93,9 +101,9 @@ func (t *topic) observation() string {
 		return fmt.Sprintf("%s has received nothing for %s, and is assumed to have stopped.", t.Name, lasted)
 	case c.Kind == traffic.Burst:
 		return fmt.Sprintf("%s received %s its usual traffic for %s, which is not expected again.", t.Name, multiple(c.Ratio), lasted)
-	case growth >= 5:
+	case growth >= notableGrowth:
 		return fmt.Sprintf("The traffic of %s grows by %d.%d %% per day.", t.Name, growth/10, growth%10)
-	case growth <= -5:
+	case growth <= -notableGrowth:
 		return fmt.Sprintf("The traffic of %s falls by %d.%d %% per day.", t.Name, -growth/10, -growth%10)
 	}
 	return ""

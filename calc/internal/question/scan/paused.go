@@ -50,6 +50,7 @@ func (m *model) findMoves() {
 			continue
 		}
 		for _, e := range d.Other {
+			// A listing shows the copy of orders-0 as orders-0.ID-future.
 			if dot := strings.LastIndexByte(e.Name, '.'); e.Kind == snapshot.KindFuture && dot > 0 {
 				targets[name{d.Broker, e.Name[:dot]}] = d
 			}
@@ -76,12 +77,16 @@ func (m *model) findMoves() {
 func (m *model) findExcess(p *partition) {
 	c := &p.topic.today
 	_, limit := c.log.LocalRetention()
-	if !c.policyKnown || !c.sizeKnown || !c.log.Delete || c.log.Compact || limit < 0 || p.topic.isUnmodeled() || p.mayAwaitUpload() {
+	if !c.isLimitedBySize() || p.topic.isUnmodeled() || p.mayAwaitUpload() {
 		return
 	}
 	for i := range p.replicas {
 		r := &p.replicas[i]
-		if r.Bytes <= limit || r.orphan || r.movesTo != nil || r.dir.Broker.State == snapshot.Stopped || p.catchesUp(r) {
+		if r.Bytes <= limit || r.orphan {
+			continue
+		}
+		// Retention is known not to run on a moving replica or a stopped broker, and a replica that catches up can outgrow it.
+		if r.movesTo != nil || r.dir.Broker.State == snapshot.Stopped || p.catchesUp(r) {
 			continue
 		}
 		if r.Bytes-limit > m.allowedExcess(r) {
@@ -95,7 +100,8 @@ func (m *model) findExcess(p *partition) {
 // mayAwaitUpload reports whether segments may stay for any time, because they are not in remote storage yet.
 func (p *partition) mayAwaitUpload() bool {
 	log := &p.topic.today.log
-	return log.RemoteStorage && (p.notUploaded > 0 || log.RemoteCopyDisable || log.CopyLagMs != 0)
+	isDelayed := p.notUploaded > 0 || log.RemoteCopyDisable || log.CopyLagMs != 0
+	return log.RemoteStorage && isDelayed
 }
 
 // catchesUp reports whether a replica may receive records much faster than they are produced.
@@ -113,7 +119,7 @@ func (m *model) allowedExcess(r *replica) calc.Bytes {
 	period := sum(c.broker.RetentionCheckInterval, c.broker.RetentionCheckInterval, scanDuration)
 	if c.log.RemoteStorage { // as in [model.findNotUploaded]
 		segment = sum(segment, segment)
-		period = sum(period, c.uploadInterval, c.uploadInterval, 30*calc.Second)
+		period = sum(period, c.uploadInterval, c.uploadInterval, uploadDuration)
 	}
 	return sum(segment, m.mostWritten(r, period))
 }
@@ -146,7 +152,8 @@ func (m *model) mostWritten(r *replica, period calc.Millis) calc.Bytes {
 	most := written(rate, period)
 	isYoung := p.estimate.Oldest != nil && ageOf(p.estimate.Oldest) <= period
 	hasHistory := len(p.Lookups) > 2 && p.estimate.Future == 0
-	if p.last() != nil && p.largest != nil && (isYoung || hasHistory) {
+	isScanned := p.last() != nil && p.largest != nil
+	if isScanned && (isYoung || hasHistory) {
 		most = max(most, p.bytesFrom(p.olderUpTo(m.observedAt(p)-period)))
 	}
 	var listed calc.Bytes

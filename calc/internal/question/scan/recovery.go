@@ -64,6 +64,7 @@ func (o *outage) addFailed(b *snapshot.Broker) {
 func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 	o := m.newOutage(f)
 	o.plans = asked
+	// Every volume that lacks room gets a plan, unless --free has made one for it.
 	for _, d := range o.short {
 		switch {
 		case slices.ContainsFunc(o.plans, func(p *plan) bool { return p.at.sharesVolume(d) }):
@@ -74,7 +75,9 @@ func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 		}
 	}
 	// The input does not show the nodes behind a lost quorum, a partition without a leader or a log.
-	hidden := o.failed == nil && (f.NoController || len(f.Leaderless) > 0 || o.serving == nil && m.logShowsFailure())
+	isOnlyLogged := o.serving == nil && m.logShowsFailure()
+	hasSigns := f.NoController || len(f.Leaderless) > 0 || isOnlyLogged
+	hidden := o.failed == nil && hasSigns
 	unknown := hidden || o.unseen != nil
 
 	if o.failed != nil || hidden || o.serving != nil {
@@ -86,7 +89,7 @@ func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 	if o.serving != nil {
 		o.makeRoomWhileServing()
 	}
-	if o.failed == nil && !hidden {
+	if o.failed == nil && !hidden { // no broker needs a start
 		if o.serving != nil {
 			o.add(o.checkRoom(o.serving, o.largestRoom(o.serving)), o.on.removeCause())
 		}
@@ -96,7 +99,7 @@ func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 		o.lookAtDisks()
 	}
 	o.makeRoom()
-	if o.plans == nil && !unknown {
+	if o.plans == nil && !unknown { // every volume was measured and has room, so the cause is not space
 		o.add(newStep(StepRepair, "Fix the error in the broker's server.log",
 			"The volume has room for a start. If you have just made that room, skip this step."))
 		for _, b := range o.failed {
@@ -195,7 +198,7 @@ func (o *outage) lookAtDisks() {
 	switch {
 	case o.on == inMSK:
 		enlarge.Text = sentences("KafkaDataLogsDiskUsed in CloudWatch shows that.", enlarge.Text)
-	case o.unseen == nil:
+	case o.unseen == nil: // the input does not show the failed nodes, so the paths are those in the logs
 		text := fmt.Sprintf("Run this on %s, and add the files to the scan.", o.which())
 		if o.NoController {
 			text = "Run this on each controller, and add the files to the scan."
@@ -324,13 +327,13 @@ func (o *outage) checkUnseenRoom() {
 func (o *outage) start() {
 	var stopped, running []*snapshot.Broker
 	for _, b := range o.failed {
-		if isRunning(b) && !o.stops(b) {
+		if isRunning(b) && !o.stops(b) { // otherwise it is down, or an earlier step has stopped it
 			running = append(running, b)
 		} else {
 			stopped = append(stopped, b)
 		}
 	}
-	var caution string
+	var caution string // only the first step has it
 	if o.NoController {
 		caution = "A majority of the controllers must run. Never format their storage again."
 	} else if len(o.Leaderless) > 0 {
@@ -342,6 +345,7 @@ func (o *outage) start() {
 			which = brokerNames(stopped)
 		}
 		var restart string
+		// Files do not show whether a broker runs. With several log directories, it outlives the failure of one.
 		if i := slices.IndexFunc(stopped, func(b *snapshot.Broker) bool { return b.State == "" && !o.hasEnded(b) && !o.stops(b) }); i >= 0 {
 			effect, _ := o.stopEffect(stopped[i])
 			restart = sentences(textfmt.Plural(len(stopped), "If it still runs, restart it.", "Restart any that still runs, one at a time."), effect)

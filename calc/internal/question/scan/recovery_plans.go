@@ -15,6 +15,7 @@ import (
 // makeRoom adds the ways to make room. The best for a log directory is its plan if that frees enough without a loss, and otherwise
 // a larger volume. A last resort that was asked for follows that.
 func (o *outage) makeRoom() {
+	// Amazon MSK gives no access to the files, so only a larger volume helps there.
 	o.enlarge(false, func(p *plan) bool { return !p.isEnough() || o.on == inMSK })
 	if o.on == inMSK {
 		return
@@ -22,6 +23,7 @@ func (o *outage) makeRoom() {
 	o.enlarge(false, func(p *plan) bool { return p.lastResort != nil })
 	o.enlarge(true, func(p *plan) bool { return p.lacking == 0 })
 	o.addOfAll(func(p *plan) []Step { return p.anytime })
+	// Files change only while their broker is stopped. If its plan does not free enough, the stop is an alternative, like the plan.
 	for _, alternative := range []bool{false, true} {
 		brokers := slices.DeleteFunc(slices.Clone(o.failed), func(b *snapshot.Broker) bool {
 			return o.stops(b) == alternative || !slices.ContainsFunc(o.plans, func(p *plan) bool { return p.at.broker == b && p.stops() })
@@ -65,7 +67,7 @@ func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 		case o.on == inMSK:
 		case p.lastResort != nil:
 			next = "Do the following only if you cannot."
-		case p.size == 0 && o.plans[0].size > 0:
+		case p.size == 0 && o.plans[0].size > 0: // --free was for another log directory
 			next = otherWays(p.at)
 		}
 	}
@@ -75,7 +77,7 @@ func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 	step := o.on.enlarge(placeList(dirs), o.units.Size(goal))
 	if missed > 0 {
 		step.Text = sentences(step.Text, fmt.Sprintf("The size includes about %s that the broker has missed.", o.units.Size(missed)))
-	} else if len(o.model.Brokers) == 1 && !isRunning(dirs[0].broker) {
+	} else if len(o.model.Brokers) == 1 && !isRunning(dirs[0].broker) { // the files of one broker do not show its leaders' offsets
 		step.Text = sentences(step.Text, "With replication, add room for what the broker has missed.")
 	}
 	step.Text = sentences(step.Text, next)
@@ -91,7 +93,8 @@ func (o *outage) addOfAll(stepsOf func(*plan) []Step) {
 		for _, step := range stepsOf(p) {
 			step.Alternative = step.Alternative || !p.isEnough()
 			i := slices.IndexFunc(steps, func(s Step) bool {
-				return s.Title == step.Title && s.Text == step.Text && s.Alternative == step.Alternative && slices.Equal(s.Commands, step.Commands)
+				readsSame := s.Title == step.Title && s.Text == step.Text
+				return readsSame && s.Alternative == step.Alternative && slices.Equal(s.Commands, step.Commands)
 			})
 			if i < 0 {
 				i = len(steps)

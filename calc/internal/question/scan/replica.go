@@ -46,7 +46,7 @@ func (m *model) newForecaster() *forecaster {
 func (f *forecaster) usageOf(r *replica, c *config) usage {
 	log := r.standIn()
 	u := f.usage
-	if log == f.log && c == f.config {
+	if log == f.log && c == f.config { // another replica of the same partition
 		return u
 	}
 	f.log, f.config = log, c
@@ -58,7 +58,7 @@ func (f *forecaster) usageOf(r *replica, c *config) usage {
 	}
 	next := f.continuation(r, c)
 	key, shared := f.shapeOf(r, c)
-	if s := f.shapes[key]; shared && s != nil {
+	if s := f.shapes[key]; shared && s != nil { // a log of 110 MB gets the forecast for a similar one of 100 MB, times 1.1
 		own := func(b calc.Bytes) calc.Bytes { return scaled(b, next.size, s.size) }
 		for i, l := range s.usage {
 			u[i] = level{own(l.low), own(l.mean), own(l.high), own(l.meanCopy), own(l.highCopy), own(l.guess)}
@@ -103,13 +103,14 @@ func (f *forecaster) combine(next *continuation) {
 	if !f.noLow {
 		low = next.on(traffic.Low).size
 	}
-	for i := range f.usage { // at a lower throughput, a segment can roll and be deleted later
+	for i := range f.usage {
+		// The sides can cross, because at a lower throughput a segment can roll and be deleted later. So they are kept in order.
 		l := level{mean: mean.size[i], meanCopy: mean.copyAt(i), high: max(high.size[i], mean.size[i])}
 		l.highCopy = max(high.copyAt(i), l.meanCopy-(l.high-l.mean))
 		if low != nil {
 			l.low = min(low[i], l.mean)
 		}
-		if next.guessesKeys {
+		if next.guessesKeys { // the mean adds no key, so all above it rests on new keys
 			l.guess = l.high - l.mean
 		}
 		f.usage[i] = l
@@ -142,8 +143,19 @@ func (f *forecaster) shapeOf(r *replica, c *config) (s shape, ok bool) {
 	p := r.partition
 	t := r.partition.topic
 	e := r.partition.estimate
-	if !t.isSmall || r.stalled || p.blocked() || p.skipsRetention() || p.openTransaction || p.notUploaded > 0 || p.isReplay() || e.Purged > 0 ||
-		t.shape() != nil || e.Future > 0 || !c.timeKnown || !c.limitKnown() || t.keyBytes > 0 || p.rate.Mean == 0 || p.largest.Bytes == 0 {
+	if !t.isSmall {
+		return s, false
+	}
+	// A shape has only a config, a size, an age and a constant throughput. Logs that depend on anything else cannot share one.
+	hasFault := r.stalled || p.skipsRetention() || p.isIrregular()
+	hasOwnTraffic := t.shape() != nil || e.Future > 0 || t.keyBytes > 0
+	if hasFault || hasOwnTraffic {
+		return s, false
+	}
+	if !c.timeKnown || !c.limitKnown() {
+		return s, false
+	}
+	if p.rate.Mean == 0 || p.largest.Bytes == 0 { // the figures below are relative to these
 		return s, false
 	}
 	size := p.largest.Bytes
@@ -157,8 +169,7 @@ func (f *forecaster) shapeOf(r *replica, c *config) (s shape, ok bool) {
 	if e.Keys != nil {
 		s.repeat = t.keysRepeat()
 		s.keys = int(scaled(int64(16), e.Keys.Likely, size))
-		s.lowKeys = int(scaled(int64(8),
-			e.Keys.LowBytes, size))
+		s.lowKeys = int(scaled(int64(8), e.Keys.LowBytes, size))
 	}
 	return s, true
 }

@@ -105,10 +105,12 @@ func Warnings(r *Result, details bool) []string {
 
 // Decided reports whether the log directories of every broker have a forecast.
 func (r *Result) Decided() bool {
-	return len(r.LogDirs) > 0 && r.model.brokersWithoutSizes() == nil && r.model.brokenFiles() == nil &&
+	seesAllBrokers := len(r.LogDirs) > 0 && r.model.brokersWithoutSizes() == nil && r.model.brokenFiles() == nil
+	return seesAllBrokers &&
 		!slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict == Unknown })
 }
 
+// result returns a topic as the result shows it, with the what-ifs. What the input does not show stays nil.
 func (t *topic) result() Topic {
 	r := Topic{Name: t.Name, Partitions: max(int(t.PartitionCount), len(t.Partitions)), Replicas: t.logs, Expected: t.expected}
 	if t.logs > 0 {
@@ -124,7 +126,7 @@ func (t *topic) result() Topic {
 		}
 	}
 	e := t.estimate
-	if e.Surge > 0 && t.rate.Source != sourceSetting {
+	if e.Surge > 0 && t.rate.Source != sourceSetting { // a setting replaces the observed throughput
 		r.Surge = new(e.Surge.PerSecond())
 	}
 	if e.Records.Known() {
@@ -146,7 +148,7 @@ func (t *topic) result() Topic {
 	}
 	ms, bytes := c.log.LocalRetention()
 	if c.timeKnown {
-		r.RetentionMs = new(max(ms, -1))
+		r.RetentionMs = new(max(ms, -1)) // every negative value means unlimited
 	}
 	if c.sizeKnown {
 		r.RetentionBytes = new(max(bytes, -1))

@@ -35,7 +35,11 @@ var ownKeys = []string{
 // Accepts reports whether a setting can change the result of a scan.
 func Accepts(key string) bool {
 	row, _, ok := calc.SettingOf(key)
-	return key == cluster.TotalKey || key == scenario.GrowthKey || ok && (slices.Contains(ownKeys, key) || !row.Own && row.Group != calc.Records)
+	if key == cluster.TotalKey || key == scenario.GrowthKey {
+		return true
+	}
+	isKafkaConfig := !row.Own && row.Group != calc.Records
+	return ok && (isKafkaConfig || slices.Contains(ownKeys, key))
 }
 
 // isUnused reports whether a setting of the scenario has no effect on a scan.
@@ -56,7 +60,8 @@ func Unused(settings []calc.Pair) (keys []string) {
 
 // readSettings sorts the what-ifs by topic, and returns the problems that do not depend on a topic's config.
 func (m *model) readSettings() (problems []error) {
-	m.horizon, m.own = estimate.DefaultHorizon, map[string][]calc.Pair{}
+	m.horizon = estimate.DefaultHorizon
+	m.own = map[string][]calc.Pair{}
 	m.growth = m.in.Goals.Growth
 	for _, p := range m.in.Settings {
 		colon := strings.LastIndexByte(p.Key, ':')
@@ -64,6 +69,7 @@ func (m *model) readSettings() (problems []error) {
 		refuse := func(problem, hint string) {
 			problems = append(problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
 		}
+		isOfCluster := key == "horizon" || key == "disk" || key == "kafka.version"
 		err := new(calc.Input).Set(key, p.Value)
 		_, _, known := calc.SettingOf(key)
 		rate, _ := calc.ParseRate(p.Value)
@@ -77,7 +83,7 @@ func (m *model) readSettings() (problems []error) {
 			} else {
 				problems = append(problems, err)
 			}
-		case isUnused(key) && (err == nil || !known):
+		case isUnused(key) && (err == nil || !known): // an invalid value is an error even for an unused key
 			m.warnings = append(m.warnings, p.Key+` is not used by a scan; to try it, save a snapshot, and use "partsize cluster SNAPSHOT"`)
 		case err != nil:
 			for _, e := range calc.Problems(err) {
@@ -86,7 +92,7 @@ func (m *model) readSettings() (problems []error) {
 			}
 		case strings.HasSuffix(key, "produce") && rate.Records():
 			refuse("is in records", "specify bytes, such as 5MB/s")
-		case colon >= 0 && (key == "horizon" || key == "disk" || key == "kafka.version"):
+		case colon >= 0 && isOfCluster:
 			refuse("applies to the whole cluster", "remove the topic name")
 		case colon >= 0 && m.Topic(topic) == nil:
 			refuse("unknown topic "+textfmt.Shown(topic), "use the name of a topic in the snapshot")
@@ -98,7 +104,7 @@ func (m *model) readSettings() (problems []error) {
 			m.disk, _ = calc.ParseBytes(p.Value)
 			if m.disk <= 0 {
 				refuse("is not a size", "specify the disk size per broker, such as 2TiB")
-			} else if m.disk < calc.MiB {
+			} else if m.disk < calc.MiB { // such as disk=500, which is in bytes
 				refuse("is too small for a disk", "add a unit, such as 2TiB")
 			}
 		default:
@@ -140,7 +146,7 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 		given = estimate.Rate{Mean: scaled(estimate.PerDay(*metrics), calc.Day, calc.Second), Source: sourceMetrics}
 	}
 	var keys calc.Bytes
-	recordBytes := calc.KiB
+	recordBytes := calc.KiB // a guess, unless the scan or a setting shows it
 	for _, p := range e.Partitions {
 		if p.RecordBytes > 0 {
 			recordBytes = p.RecordBytes
@@ -151,14 +157,13 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 		case "topic.produce", "produce":
 			rate, _ := calc.ParseRate(s.Value)
 			amount, per := rate.Ratio()
-			given = (estimate.Rate{Mean: scaled(estimate.PerDay(amount), calc.Day, per),
-				Source: sourceSetting})
-			if s.Key == "produce" {
+			given = estimate.Rate{Mean: scaled(estimate.PerDay(amount), calc.Day, per), Source: sourceSetting}
+			if s.Key == "produce" { // it is per partition
 				given.Mean = scaled(given.Mean, count, 1)
 			}
 		case "topic.keys":
 			total, _ := calc.ParseBytes(s.Value)
-			keys = (total + calc.Bytes(count) - 1) / calc.Bytes(count)
+			keys = (total + calc.Bytes(count) - 1) / calc.Bytes(count) // per partition, rounded up
 		case "record.keys":
 			keys, _ = calc.ParseBytes(s.Value)
 		case "record.value":
@@ -174,11 +179,13 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 		given.Low, given.High = given.Mean, given.Mean
 		t.rate = given
 	}
+	// A given throughput keeps the observed shares of the partitions, if all were observed for longer than the scan.
+	knowsShares := e.Throughput.Mean > 0 && e.Throughput.Source != estimate.Readings && int(count) == len(t.partitions)
 	for i := range t.partitions {
 		p := &t.partitions[i]
 		p.rate = p.estimate.Throughput
 		switch {
-		case given.Known() && e.Throughput.Mean > 0 && e.Throughput.Source != estimate.Readings && int(count) == len(t.partitions):
+		case given.Known() && knowsShares:
 			p.rate = share(given, p.rate.Mean, e.Throughput.Mean)
 		// In the seconds of a scan, a producer without keys writes to few partitions.
 		case given.Known(), e.Throughput.Source == estimate.Readings && !t.today.log.Compact && t.isEven():
@@ -187,7 +194,9 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 			p.rate.Source = estimate.Idle
 		}
 	}
-	if !t.rate.Known() && t.logs > 0 && t.bytes == 0 && e.Unmeasured <= len(t.partitions) && e.AtLeast == 0 {
+	isEmpty := t.logs > 0 && t.bytes == 0
+	mayReceiveElsewhere := e.Unmeasured > len(t.partitions) || e.AtLeast != 0 // in a partition that is unseen, or that was measured
+	if !t.rate.Known() && isEmpty && !mayReceiveElsewhere {
 		t.rate.Source = estimate.Idle
 	}
 }

@@ -84,5 +84,6 @@ func (c *continuation) runOn(side traffic.Side) run {
 
 // isLike reports whether the upper end of a log has the same series as its mean.
 func (r *run) isLike(mean run) bool {
-	return mean.shape == nil && mean.rate == r.rate && mean.keys == r.keys && mean.shift == r.shift
+	hasSameWrites := mean.shape == nil && mean.rate == r.rate
+	return hasSameWrites && mean.keys == r.keys && mean.shift == r.shift
 }

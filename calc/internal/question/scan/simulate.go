@@ -95,7 +95,7 @@ func (r *run) lifetime() calc.Millis {
 		return sum(timeToWrite(r.keys-r.size(), r.rate), log.MinCompactionLagMs, timeToWrite(dirty, r.rate), r.segmentSpan(), r.backoff)
 	}
 	life := calc.Never
-	if log.Compact || !log.Delete || r.noUploads || r.rate == 0 {
+	if deletes := log.Delete && !log.Compact && !r.noUploads; !deletes || r.rate == 0 {
 		return life
 	}
 	ms, bytes := log.LocalRetention()
@@ -121,10 +121,11 @@ func (r *run) coarsen(horizon calc.Millis, parts int64) {
 		span = sum(span, p.to-p.from)
 	}
 	most := sum(size, written(r.rate, life))
-	if r.shape.Rises() || r.side > traffic.High {
+	if r.shape.Rises() || r.side > traffic.High { // today's throughput would understate it
 		most = sum(size, r.writtenUntil(life))
 	}
 	r.batch = max(batchBytes, most>>32) // a segment has at most 2³¹ offsets
+	// A segment gets at least half a part, by size and by time: with 512 parts, a log of 1 TiB has segments of at least 1 GiB.
 	for _, log := range []*calc.LogConfig{&r.log, &r.past} {
 		log.SegmentBytes = max(log.SegmentBytes, most/calc.Bytes(2*parts), r.batch)
 		log.SegmentMs = max(log.MaxSegmentMs(), sum(span, life)/calc.Millis(2*parts))
@@ -137,10 +138,10 @@ func (r *run) coarsen(horizon calc.Millis, parts int64) {
 		log.IndexIntervalBytes = max(log.IndexIntervalBytes, 4*calc.KiB)
 	}
 	_, limit := r.log.LocalRetention()
-	if limit >= 0 && limit > sum(size, r.writtenUntil(horizon), calc.MiB) {
+	if limit >= 0 && limit > sum(size, r.writtenUntil(horizon), calc.MiB) { // the log does not reach its limit within the horizon
 		r.log.RetentionBytes = -1
-		r.log.LocalRetentionBytes = -2
-		limit = -1 // the simulation skips checks only without a limit
+		r.log.LocalRetentionBytes = -2 // as retention.bytes
+		limit = -1                     // the simulation skips checks only without a limit
 	}
 	if limit >= 0 || r.log.RemoteStorage {
 		r.broker.RetentionCheckInterval = max(r.broker.RetentionCheckInterval, life/calc.Millis(2*parts))
@@ -163,9 +164,10 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 	open.Compact = false
 	open.RemoteStorage = false
 	open.LogAppendTime = false
-	whole := open
-	rolling := open
-	cleaning := open
+	// The steps switch between these configs to give the log the segments that were observed.
+	whole := open    // never rolls
+	rolling := open  // rolls at the next batch
+	cleaning := open // compacts at once
 	whole.SegmentBytes = math.MaxInt64 / 2
 	whole.SegmentMs = calc.Never
 	whole.SegmentJitterMs = 0
@@ -175,10 +177,11 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 	cleaning.MinCompactionLagMs = 0
 	cleaning.FileDeleteDelayMs = 0
 
-	pieces, dirty := r.history, -1
+	pieces := r.history
+	dirty := -1 // the index of the first piece that is not compacted, if any is
 	if r.keys > 0 && r.clean > 0 {
 		pieces, dirty = split(pieces, r.clean)
-		now = r.backoff + 1
+		now = r.backoff + 1 // the time that clean, below, waits for the log cleaner
 	}
 	for _, p := range pieces {
 		now += p.to - p.from
@@ -199,12 +202,13 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 	}
 	for i, p := range pieces {
 		bytes = sum(bytes, p.bytes)
+		// Rounding the running total lets no errors add up. A piece with any bytes gets a batch, which carries its timestamp.
 		count := max(int64(bytes/r.batch)-batches, min(int64(p.bytes), 1))
 		batches += count
 		if p.rolls && count > 0 {
 			configure(&rolling)
 			steps = append(steps, calc.Step{At: at, Do: r.appendOf(1, 0, 1, now+p.from-at)})
-			count = count - 1
+			count--
 		}
 		if i == dirty {
 			clean()
@@ -219,7 +223,7 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 		}
 		at += p.to - p.from
 	}
-	if dirty == len(pieces) {
+	if dirty == len(pieces) { // the whole log is compacted
 		clean()
 	}
 	return steps, open, now
@@ -228,10 +232,11 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 // epoch is far enough from 1970 for the oldest record.
 const epoch = 4 * maxAge
 
+// plan returns the simulation that writes today's log and continues it for some time, and the time of the snapshot in it.
 func (r *run) plan(until calc.Millis, checkInterval calc.Millis) (plan calc.Plan, now calc.Millis) {
 	steps, open, now := r.replay()
 	steps = append(steps, calc.Step{At: now, Do: calc.Configure{Log: r.log}})
-	if r.log.TieredCopy() && !r.noUploads {
+	if r.log.TieredCopy() && !r.noUploads { // today's closed segments count as uploaded
 		uploaded := calc.Offset(r.size()/r.batch) - 2 // never the active segment
 		steps = append(steps, calc.Step{At: now, Do: calc.CopiedTo{Offset: max(uploaded, -1)}},
 			calc.Step{At: now, Do: calc.CopyEvery{Period: r.uploadInterval}})
@@ -246,12 +251,13 @@ func (r *run) plan(until calc.Millis, checkInterval calc.Millis) (plan calc.Plan
 		rest = (rest + bytes) % r.batch
 	}
 	plan = calc.Plan{Log: open, Broker: r.broker, Version: r.version, Epoch: epoch, Until: now + until, Steps: &steps}
-	plan.Broker.ProducerExpirationCheck = 100 * maxAge
-	plan.Broker.InitialTaskDelay = now + 1
+	plan.Broker.ProducerExpirationCheck = 100 * maxAge // never
+	plan.Broker.InitialTaskDelay = now + 1             // of the first retention check
 	if r.lateCheck {
 		plan.Broker.InitialTaskDelay = sum(now, checkInterval)
 	}
 	if r.keys > 0 {
+		// Each batch is one record, and the keys repeat in turn, so that compaction leaves about r.keys bytes.
 		keys := &calc.KeyModel{Distribution: calc.CycleKeys, Keys: int64(r.keys/r.batch) + 1,
 			Shape: calc.RecordShape{Key: 8, Value: 900}}
 		plan.Cleaner = &calc.CleanerConfig{Backoff: r.backoff, MapKeys: math.MaxInt64 / 4, Keys: keys}
@@ -274,12 +280,14 @@ func (r run) simulate(times []calc.Millis, parts int64, c *sizeSeries) {
 		cycle = life
 	}
 	changesUntil, period := r.shape.Settles(r.side)
+	// The log has settled once today's segments are replaced, and its throughput only repeats.
 	settles := sum(life, cycle, changesUntil)
-	meetings := min(scaled(cycle, parts, 16), scaled(life, 4, int64(1))) // rolls and checks meet in many ways
+	// The peak of a cycle depends on how long after a roll the retention check runs, so several further cycles are simulated.
+	meetings := min(scaled(cycle, parts, 16), scaled(life, 4, int64(1)))
 	stop := min(sum(settles, meetings, period), horizon)
 	plan, now := r.plan(stop, checkInterval)
 	s := calc.NewSimulation(plan)
-	for next, ok := s.Next(); ok && next <= now; next, ok = s.Next() {
+	for next, ok := s.Next(); ok && next <= now; next, ok = s.Next() { // today's log, which is not recorded
 		s.StepBefore(now+1, false)
 	}
 

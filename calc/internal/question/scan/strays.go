@@ -21,8 +21,15 @@ const unassigned = "unassigned"
 
 // isAbandoned reports whether a directory holds a stray or a deleted replica, or the copy of a move that has stalled.
 func isAbandoned(e snapshot.Entry, now calc.Millis) bool {
-	return e.Kind == snapshot.KindStray || e.Kind == snapshot.KindDelete && e.Bytes > 0 ||
-		e.Kind == snapshot.KindFuture && e.Modified > 0 && now-e.Modified > calc.Day
+	switch e.Kind {
+	case snapshot.KindStray:
+		return true
+	case snapshot.KindDelete:
+		return e.Bytes > 0
+	case snapshot.KindFuture:
+		return e.Modified > 0 && now-e.Modified > calc.Day
+	}
+	return false
 }
 
 // strayDirectory returns the finding for abandoned replicas of one kind.

@@ -57,8 +57,10 @@ func (t *tried) after(d *logDir, shares []Share) *After {
 func (t *topic) lowersRetention() bool {
 	ms, bytes := t.today.log.LocalRetention()
 	newMs, newBytes := t.planned.log.LocalRetention()
-	return t.today.timeKnown && isTighter(newMs, ms) || t.today.sizeKnown && isTighter(newBytes, bytes) ||
-		t.today.policyKnown && t.planned.log.Delete && !t.today.log.Delete
+	lowersTime := t.today.timeKnown && isTighter(newMs, ms)
+	lowersSize := t.today.sizeKnown && isTighter(newBytes, bytes)
+	addsDelete := t.today.policyKnown && t.planned.log.Delete && !t.today.log.Delete
+	return lowersTime || lowersSize || addsDelete
 }
 
 // isTighter compares two limits, of which a negative one is none.
@@ -82,9 +84,11 @@ func (m *model) try() {
 				continue
 			}
 			if r.keepsSize() {
-				effect.unknown = effect.unknown || t.planned.log.Delete && !r.orphan && r.Bytes > 0
+				mayShrink := t.planned.log.Delete && !r.orphan && r.Bytes > 0 // but it is not simulated
+				effect.unknown = effect.unknown || mayShrink
 				continue
 			}
+			// What today's retention deletes anyway does not count as freed, nor do records that are not written yet.
 			kept := min(without.usageOf(r, &t.today)[at].mean, r.size())
 			freed := max(kept-with.usageOf(r, &t.planned)[at].mean, 0)
 			shares := effect.freed[r.dir]
@@ -179,13 +183,13 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 	before := func(d *LogDir) calc.Bytes { return d.dir.volume.used() + moved[d.dir.volume] }
 	after := func(d *LogDir) calc.Bytes { return d.dir.volume.used() - m.tried.freedOn(d.dir.volume) }
 	from, to := r.fullestBy(before), r.fullestBy(after)
-	if worst := &r.LogDirs[0]; worst.fillsUp() {
+	if worst := &r.LogDirs[0]; worst.fillsUp() { // a disk that still fills up matters more than the fullest
 		from, to = worst, worst
 		s.Still = r.outlook(worst.Verdict, worst.FullIn)
 	}
 	s.From = from.levelOf(before(from))
 	s.To = to.levelOf(after(to))
-	s.Exact = m.tried.total == 0
+	s.Exact = m.tried.total == 0 // a move has a known size, and a deletion is simulated
 	switch {
 	case !from.fillsUp() && r.isSameOnEachBroker(before) && r.isSameOnEachBroker(after):
 		s.Disk = brief.EachBroker{}

@@ -16,6 +16,9 @@ import (
 // leastUneven is the size that balancing must take from the fullest disk to be worth a finding.
 const leastUneven = 64 * calc.MiB
 
+// mostBalanced is the largest total size that is balanced, 1 EiB. It leaves room for sums in 64 bits.
+const mostBalanced calc.Bytes = 1 << 60
+
 // spread is how the data is spread over the volumes.
 type spread struct {
 	fullest, emptiest *volume
@@ -39,7 +42,7 @@ func (m *model) findSpread() *spread {
 		used = sum(used, load)
 		size = sum(size, calc.Bytes(disks[i].Weight))
 	}
-	if used == 0 || max(used, size) > 1<<60 {
+	if used == 0 || max(used, size) > mostBalanced {
 		return nil
 	}
 	const million = int64(1_000_000)
@@ -60,10 +63,11 @@ func (m *model) findSpread() *spread {
 	isWorthIt := func(after int64) bool {
 		return after <= before-before/10 && scaled(loads[fullest], before-after, before) >= leastUneven
 	}
-	if !isWorthIt(average) {
+	if !isWorthIt(average) { // no plan brings the fullest volume below the average, so the planner need not run
 		return s
 	}
 	c := m.balancedCluster(volumes, disks)
+	// Whole replicas move, so the plan can fall short of the average.
 	for i, partitions := range balance.Plan(c) {
 		for n, planned := range partitions {
 			p := &c.Topics[i][n]
@@ -108,8 +112,8 @@ func (m *model) balancedCluster(volumes []*volume, disks []balance.Disk) balance
 	index, racks := map[*volume]int32{}, map[string]int{}
 	for i, v := range volumes {
 		index[v] = int32(i)
-		c.Disks[i].Other += v.replicas
-		if disks[i].Broker < len(c.Brokers) {
+		c.Disks[i].Other += v.replicas        // the replicas that may move are subtracted below
+		if disks[i].Broker < len(c.Brokers) { // a further volume of a broker that was added
 			continue
 		}
 		rack := v.dirs[0].Broker.Rack
@@ -126,12 +130,13 @@ func (m *model) balancedCluster(volumes []*volume, disks []balance.Disk) balance
 			for k := range part.replicas {
 				r := &part.replicas[k]
 				disk, known := index[r.dir.volume]
+				// A broker counts once, although it has two logs while a replica moves between its log directories.
 				if known && !r.orphan && !slices.ContainsFunc(p.Disks, func(other int32) bool { return disks[other].Broker == disks[disk].Broker }) {
 					p.Disks = append(p.Disks, disk)
 					p.Peak = min(p.Peak, r.size())
 				}
 			}
-			if p.Disks == nil || p.Peak <= 0 || part.isMoving() {
+			if p.Disks == nil || p.Peak <= 0 || part.isMoving() { // it stays where it is
 				continue
 			}
 			for _, disk := range p.Disks {
@@ -167,6 +172,7 @@ func (r *Result) withUneven() *Result {
 			return d.Verdict != Fits || limit.Status(valueOf(d.VolumePeak), *d.Capacity) != brief.OK
 		}),
 	}
+	// It is the last in [urgency]: the last of the minor findings, or else the last before them.
 	at := slices.IndexFunc(r.Findings, func(other Finding) bool { return other.Minor })
 	if at < 0 || f.Minor {
 		at = len(r.Findings)

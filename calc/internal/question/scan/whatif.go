@@ -82,6 +82,7 @@ func (m *model) replacesCapacity(dir string) bool {
 	return slices.ContainsFunc(m.dirs, func(d *logDir) bool { return d.Total != nil })
 }
 
+// moveReplica applies a what-if such as orders-0@1:move=2:/data. The replica and its size then count in the destination.
 func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
 	to := m.dirNamed(p.Value)
 	if to == nil {
@@ -95,6 +96,7 @@ func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
 		r := from.replicas[i]
 		ledger, _ := m.triedLedger()
 		obstacle := ledger.Check(m.permitOf(move{r, to}))
+		// A move that may fill a disk can still be tried. [Changes] then shows no command for it.
 		isPossible := slices.Contains([]permit.Obstacle{permit.None, permit.NoRoom, permit.Exposes, permit.Unseen}, obstacle)
 		if !m.mayReassign(r) || !isPossible || slices.ContainsFunc(m.moved, func(other move) bool { return other.partition == r.partition }) {
 			return "this replica cannot move there", "move one replica per partition, to a running broker in a free rack"
@@ -163,13 +165,14 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 		name, config, _ := strings.Cut(key, ":")
 		c := Change{Settings: []calc.Pair{{Key: key, Value: value}}}
 		row, _, known := calc.SettingOf(config)
-		if i := slices.IndexFunc(m.topics, func(t *topic) bool { return t.Name == name }); i >= 0 && known && !row.Own && !row.Broker {
+		isTopicConfig := known && !row.Own && !row.Broker
+		if i := slices.IndexFunc(m.topics, func(t *topic) bool { return t.Name == name }); i >= 0 && isTopicConfig {
 			m.addCommands(&c, m.topics[i], calc.Pair{Key: config, Value: value})
 		}
 		if c.Loss != "" && !mayDelete {
 			c.Commands, c.Undo = nil, nil
 		}
-		if !strings.HasSuffix(key, moveKey) {
+		if !strings.HasSuffix(key, moveKey) { // the first change has all moves
 			changes = append(changes, c)
 		}
 	}

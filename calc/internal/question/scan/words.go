@@ -96,6 +96,7 @@ func (r *Result) size(b *calc.Bytes) string {
 	return r.Units.Size(*b)
 }
 
+// logDirTable lists the worst log directories, and sums up the others. The figures of a shared volume are in its first row.
 func (r *Result) logDirTable(most int) (t layout.Table) {
 	t.Rows = [][]string{{"Broker, log directory", "replicas", "other", "capacity", "used", "peak", "full in"}}
 	seen := map[int]bool{}
@@ -119,7 +120,7 @@ func (r *Result) logDirTable(most int) (t layout.Table) {
 				row[5] = span(format.Share(min(*d.VolumePeak, *d.Capacity), *d.Capacity),
 					format.Share(min(*d.VolumePeakHigh, *d.Capacity), *d.Capacity))
 			}
-		case d.Peak != nil && len(d.dir.volume.guessed) > 0:
+		case d.Peak != nil && len(d.dir.volume.guessed) > 0: // an unknown retention may end the growth sooner
 			row[5] = "≤ " + r.size(d.PeakHigh)
 		case d.Peak != nil:
 			row[5] = span(r.size(d.Peak), r.size(d.PeakHigh))
@@ -129,10 +130,8 @@ func (r *Result) logDirTable(most int) (t layout.Table) {
 	}
 	if rest := r.LogDirs[len(t.Rows)-1:]; len(rest) > 0 {
 		t.More = fmt.Sprintf("%s more", textfmt.Number(len(rest)))
-		if fullest := slices.MaxFunc(rest, func(a,
-			b LogDir) int {
-			return cmp.Compare(a.permille(), b.permille())
-		}); fullest.Capacity != nil {
+		fullest := slices.MaxFunc(rest, func(a, b LogDir) int { return cmp.Compare(a.permille(), b.permille()) })
+		if fullest.Capacity != nil {
 			t.More += fmt.Sprintf(", up to %s full", brief.UsedShare(*fullest.VolumeUsed, *fullest.Capacity))
 		}
 	}
@@ -228,11 +227,18 @@ func (r *Result) RetentionText(t *Topic) string {
 	return cmp.Or(strings.Join(limits, ", "), "unlimited") //text:yes
 }
 
+// isGroupedWith reports whether two findings are of one kind. Stray, deleted and stalled directories share an ID, but not a cause.
+func (f *Finding) isGroupedWith(other *Finding) bool {
+	if f.ID != other.ID || f.Minor != other.Minor {
+		return false
+	}
+	return f.ID != StrayDirectory || f.Cause == other.Cause
+}
+
 // FindingGroups returns the first finding of each kind, with the subjects of the others.
 func (r *Result) FindingGroups() (first []*Finding, others [][]string) {
 	for i := range r.Findings {
-		if f := &r.Findings[i]; len(first) == 0 || first[len(first)-1].ID != f.ID || first[len(first)-1].Minor != f.Minor ||
-			f.ID == StrayDirectory && first[len(first)-1].Cause != f.Cause {
+		if f := &r.Findings[i]; len(first) == 0 || !f.isGroupedWith(first[len(first)-1]) {
 			first = append(first, f)
 			others = append(others, nil)
 		} else {
