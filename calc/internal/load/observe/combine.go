@@ -43,7 +43,7 @@ func (f *Files) inventory(options inventory.Options, read Reader) (*reading, *in
 		s, err := r.build(inv, options, false)
 		if r.finish(inv); inv.Err() == nil && err == nil {
 			return r, inv, s
-		} else if slices.ContainsFunc(f.outputs, func(out *output) bool { return len(out.volumes) > 0 || out.isStored }) {
+		} else if slices.ContainsFunc(f.outputs, func(out *hostRun) bool { return len(out.volumes) > 0 || out.isStored }) {
 			if inv.Err() == nil { // no other reader knows df
 				inv.Files = append(inv.Files, inventory.File{Error: err.Error(), Document: &inventory.Document{Err: err}})
 			}
@@ -63,7 +63,7 @@ func (f *Files) inventory(options inventory.Options, read Reader) (*reading, *in
 
 // areMeasurements reports whether some outputs show more than the sizes of their files: a capacity, dates, that lines are
 // missing, that a broker is empty, or that one of them is newer.
-func areMeasurements(outputs []*output) bool {
+func areMeasurements(outputs []*hostRun) bool {
 	for i, out := range outputs {
 		l := out.listing
 		if len(out.volumes) > 0 || l != nil && !l.unnamed && (l.latest > 0 || l.missing > 0) ||
@@ -87,7 +87,7 @@ func readKeepingSnapshot(sources []inventory.Source, options inventory.Options, 
 
 // addMeasurements replaces the sizes and log directories of an inventory by those of a snapshot that was built from it, and
 // adds the rates that it lacks.
-func addMeasurements(inv *inventory.Inventory, s *snapshot.Snapshot, outputs []*output, options inventory.Options) {
+func addMeasurements(inv *inventory.Inventory, s *snapshot.Snapshot, outputs []*hostRun, options inventory.Options) {
 	name := outputs[0].name
 	if numberUnnamedBrokers(s) {
 		inv.Warnings = append(inv.Warnings, inventory.Notice{
@@ -114,7 +114,8 @@ func addMeasurements(inv *inventory.Inventory, s *snapshot.Snapshot, outputs []*
 		} else if out.listing == nil {
 			f.Format = formatVolumes
 		}
-		if f.Document = (&inventory.Document{Format: f.Format}); !out.hasSizes && !slices.ContainsFunc(inv.Files, func(read inventory.File) bool { return read.Name == out.name }) {
+		f.Document = &inventory.Document{Format: f.Format}
+		if !out.hasSizes && !slices.ContainsFunc(inv.Files, func(read inventory.File) bool { return read.Name == out.name }) {
 			inv.Files = append(inv.Files, f)
 		}
 	}
@@ -148,9 +149,13 @@ func numberUnnamedBrokers(s *snapshot.Snapshot) bool {
 // addSnapshot starts from a copy of a snapshot.
 func (b *builder) addSnapshot(c *estimate.Cluster) {
 	b.Snapshot = *c.Snapshot
-	b.Brokers, b.Topics, b.Gaps, b.scanned = []snapshot.Broker{}, []snapshot.Topic{}, slices.Clone(c.Gaps), true
+	b.Brokers = []snapshot.Broker{}
+	b.Topics = []snapshot.Topic{}
+	b.Gaps = slices.Clone(c.Gaps)
+	b.scanned = true
 	for _, broker := range c.Brokers {
-		broker.LogDirs, broker.Other = slices.Clone(broker.LogDirs), slices.Clone(broker.Other)
+		broker.LogDirs = slices.Clone(broker.LogDirs)
+		broker.Other = slices.Clone(broker.Other)
 		b.brokers[broker.ID] = &broker
 	}
 	for _, t := range c.Topics {

@@ -57,17 +57,21 @@ func (r *dfReader) line(line string) error {
 		return nil
 	}
 	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[5]), written: [2]string{row[1], row[2]}, isOld: r.isOld}
-	if v.percent, _ = strconv.Atoi(row[4]); r.inodes {
+	v.percent, _ = strconv.Atoi(row[4])
+	if r.inodes {
 		if v.percent >= 99 && !v.isSystem() {
 			r.exhausted = append(r.exhausted, v.mount)
 		}
 		return nil
 	}
-	if r.commanded = false; len(r.asked) > 0 {
-		v.asked, r.asked = path.Clean(r.asked[0]), r.asked[1:]
+	r.commanded = false
+	if len(r.asked) > 0 {
+		v.asked = path.Clean(r.asked[0])
+		r.asked = r.asked[1:]
 	}
 	if r.unit == 0 && r.isDefault {
-		if r.unit = units.KiB; strings.Count(line, "%") > 1 { // macOS also shows the inodes
+		r.unit = units.KiB
+		if strings.Count(line, "%") > 1 { // macOS also shows the inodes
 			r.unit = 512
 		}
 	}
@@ -83,7 +87,9 @@ func (r *dfReader) line(line string) error {
 		if !ok {
 			return errors.New("invalid size in the output of df; use df -B1")
 		}
-		*into, v.rounded, steps[i] = size, v.rounded || step > 0, step
+		*into = size
+		v.rounded = v.rounded || step > 0
+		steps[i] = step
 	}
 	switch {
 	case r.unit == 0 && !v.rounded && row[1] != "0":
@@ -143,7 +149,8 @@ func (r *dfReader) header(line string) {
 	if !r.commanded {
 		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, isOld: r.isOld}
 	}
-	if r.inodes = dfInodes.MatchString(line) && !strings.Contains(line, "Capacity"); r.inodes {
+	r.inodes = dfInodes.MatchString(line) && !strings.Contains(line, "Capacity")
+	if r.inodes {
 		return
 	}
 	if match := dfBlocks.FindStringSubmatch(line); match != nil {
@@ -166,7 +173,8 @@ func volumeOf(volumes []volume, dir string, stored units.Bytes) (found *volume) 
 	for i, v := range volumes {
 		for _, top := range []string{v.mount, v.asked} { // they differ behind a symbolic link
 			if len(top) >= longest && isWithin(dir, top) {
-				found, longest = &volumes[i], len(top)
+				found = &volumes[i]
+				longest = len(top)
 			}
 		}
 	}

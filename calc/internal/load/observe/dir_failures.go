@@ -81,7 +81,9 @@ func (i *Incident) add(line logLine) {
 	}
 	switch {
 	case noSpace.MatchString(line.text):
-		i.NoSpace, i.Error, i.Place = true, "No space left on device", line.Place //text:no
+		i.NoSpace = true
+		i.Error = "No space left on device" //text:no
+		i.Place = line.Place
 	case i.Error == "":
 		i.Error = line.ioError
 	}

@@ -84,7 +84,9 @@ func (r *reading) addDuEntries(b *builder, m *matcher) {
 			for _, e := range slices.DeleteFunc(p.entries(isMacOS(out.pieces)), func(e snapshot.Entry) bool { return isReplaced && seen[parentOf(e)] }) {
 				seen[parentOf(e)] = true
 				if addDuEntry(broker, e, p.isPartition(e.Name)) && e.Bytes >= units.MiB && !isReplaced {
-					row.problem, row.isSuperseded, row.Detail = nil, false, ""
+					row.problem = nil
+					row.isSuperseded = false
+					row.Detail = ""
 				}
 			}
 		}
@@ -92,7 +94,7 @@ func (r *reading) addDuEntries(b *builder, m *matcher) {
 }
 
 // brokerOfDu returns the broker that an output names, or that of another output from its host, or nil.
-func brokerOfDu(b *builder, m *matcher, out *output) *snapshot.Broker {
+func brokerOfDu(b *builder, m *matcher, out *hostRun) *snapshot.Broker {
 	if out.id != nil {
 		return b.brokers[*out.id]
 	}
@@ -118,7 +120,8 @@ func addDuEntry(broker *snapshot.Broker, e snapshot.Entry, isPartition bool) boo
 	case i >= 0 && (isKafkas || broker.LogDirs[i].Listed): // its reader has the replicas, and ls has shown everything
 		return false
 	case i >= 0 && !isAbove:
-		to, e.Name = &broker.LogDirs[i].Other, path.Base(e.Name)
+		to = &broker.LogDirs[i].Other
+		e.Name = path.Base(e.Name)
 	case !path.IsAbs(e.Name) && !isAbove && (isKafkas || e.Kind != snapshot.KindOther):
 		return false
 	case e.Kind == snapshot.KindOther:

@@ -95,14 +95,16 @@ func (p *piece) readDu() {
 		switch name = p.pathOf(name); {
 		case !ok || shell.IsMetaFile(name):
 		case p.isPartition(name):
-			p.subjects["du "+path.Base(name)], p.hasSizes = figure{used: size}, true
+			p.subjects["du "+path.Base(name)] = figure{used: size}
+			p.hasSizes = true
 		default:
 			totals["total "+name] = figure{used: size}
 			bytes, _, ok := shell.ParseSize(size, units.KiB)
 			p.hasLarge = p.hasLarge || ok && bytes >= 100*units.MiB
 		}
 	}
-	if p.hasSizes = p.hasSizes || p.isWrapped(); !p.hasSizes && p.duDirs == nil {
+	p.hasSizes = p.hasSizes || p.isWrapped()
+	if !p.hasSizes && p.duDirs == nil {
 		p.subjects = totals
 	} else if p.Command != "" { // another host has other partitions
 		p.subjects[p.Dir+" "+p.Command] = figure{}
@@ -141,7 +143,7 @@ func isMacOS(run []*piece) bool {
 // dropOutsideLogDirs removes the sizes of du that are in another directory of a volume on which ls, a meta.properties or log.dirs has
 // located a log directory. That du must show that log directory too, because a container or a link gives it another path.
 func (r *reading) dropOutsideLogDirs(inv *inventory.Inventory) {
-	entries := map[*output][]snapshot.Entry{}
+	entries := map[*hostRun][]snapshot.Entry{}
 	for _, out := range r.outputs {
 		for _, p := range out.pieces {
 			if p.Kind == shell.Du {
@@ -183,7 +185,7 @@ func (r *reading) dropOutsideLogDirs(inv *inventory.Inventory) {
 }
 
 // locatedDirs returns the log directories in which an output shows segments or Kafka's own files.
-func (out *output) locatedDirs() []string {
+func (out *hostRun) locatedDirs() []string {
 	dirs := slices.Clone(out.duDirs)
 	if out.listing != nil {
 		for _, d := range out.listing.logDirs {

@@ -22,7 +22,7 @@ import (
 type Files struct {
 	sources []inventory.Source
 	rows    []row
-	outputs []*output
+	outputs []*hostRun
 	inputs  []input
 	logs    []brokerText
 	twins   []int     // see [Reading.Twins]
@@ -89,13 +89,16 @@ func Split(sources []inventory.Source, brokers map[string]int32) *Files {
 		rows := []int{len(f.rows)}
 		switch {
 		case extract.Listing.Is(s.Data):
-			var out *output
+			var out *hostRun
 			out, r.problem = readExtract(s.Name, s.Data, len(f.rows))
-			r.Kind, r.Host, r.Key = string(kafkaconf.FormatListing), out.host, out.hostKey
+			r.Kind = string(kafkaconf.FormatListing)
+			r.Host = out.host
+			r.Key = out.hostKey
 			if id, chosen := brokers[r.Key]; chosen && out.id == nil {
 				out.id = &id
 			}
-			out.rows, f.outputs = rows, append(f.outputs, out)
+			out.rows = rows
+			f.outputs = append(f.outputs, out)
 		case err == nil:
 			f.inputs = append(f.inputs, input{Source: s, rows: rows})
 			f.logs = append(f.logs, brokerText{s, rows})
@@ -118,20 +121,25 @@ func HasMeasurements(s inventory.Source) bool {
 
 // addPaste adds the outputs of a file.
 func (f *Files) addPaste(source int, outputs []*shell.Output, scripts []*script, brokers map[string]int32) {
-	s, isAlone := f.sources[source], len(outputs)+len(scripts) == 1
+	s := f.sources[source]
+	isAlone := len(outputs)+len(scripts) == 1
 	var pieces []*piece
 	var labels []string
-	texts, seen := map[string][]int{}, map[shell.Kind]bool{}
+	texts := map[string][]int{}
+	seen := map[shell.Kind]bool{}
 	for i, o := range outputs {
 		for ; len(scripts) > 0 && scripts[0].First < o.Last; scripts = scripts[1:] {
 			f.addScript(scripts[0], seen)
 		}
 		at := len(f.rows)
 		r := newRow(s.Name, source, o)
+		// No reader gets a command such as "kafka-configs.sh --alter --add-config retention.ms=-1", or a remark such as "Hello!".
+		isUnread := o.Kind == shell.Change || (o.Kind == shell.Text && !paste.IsDocument(o, inventory.Detect))
 		switch {
-		case o.Kind.IsOfHost():
-		case o.Kind == shell.Change || o.Kind == shell.Text && !paste.IsDocument(o, inventory.Detect):
-			if r.State = inventory.OutputUnused; paste.WasRetried(outputs, i) {
+		case o.Kind.IsOfHost(): // it becomes a piece below
+		case isUnread:
+			r.State = inventory.OutputUnused
+			if paste.WasRetried(outputs, i) {
 				r.State, r.Detail = inventory.OutputReplaced, "the command failed, and was run again"
 			} else if problem := paste.Problem(o); problem != "" {
 				r.problem = errors.New(problem)
@@ -141,15 +149,18 @@ func (f *Files) addPaste(source int, outputs []*shell.Output, scripts []*script,
 		default:
 			f.addInput(s.Name, o, at, seen)
 		}
-		if o.Kind == shell.Log || o.Kind == shell.Text {
+		mayBeLog := o.Kind == shell.Log || o.Kind == shell.Text
+		if mayBeLog {
 			if texts[o.Label] == nil {
 				labels = append(labels, o.Label)
 			}
 			texts[o.Label] = append(texts[o.Label], at)
 		}
-		if o.Kind.IsOfHost() || (o.Kind == shell.Text || o.Kind == shell.Log) && idIn(o) != nil {
+		namesBroker := mayBeLog && idIn(o) != nil // "node.id=7" below "cat meta.properties"
+		if o.Kind.IsOfHost() || namesBroker {
 			p, err := readPiece(o, at)
-			if r.problem = cmp.Or(r.problem, err); p != nil {
+			r.problem = cmp.Or(r.problem, err)
+			if p != nil {
 				pieces = append(pieces, p)
 			} else if o.Kind == shell.Ls || o.Mixed {
 				f.inputs = append(f.inputs, input{Source: inventory.Source{Name: s.Name, Data: paste.Text(o)}, rows: []int{at}, isFallback: true})
@@ -176,7 +187,8 @@ func (f *Files) addInput(file string, o *shell.Output, row int, seen map[shell.K
 	if seen[o.Kind] {
 		part.Name = withLine(file, o.First)
 	}
-	f.inputs, seen[o.Kind] = append(f.inputs, input{Source: part, rows: []int{row}}), true
+	f.inputs = append(f.inputs, input{Source: part, rows: []int{row}})
+	seen[o.Kind] = true
 }
 
 func newRow(file string, source int, o *shell.Output) row {
@@ -228,14 +240,17 @@ func (f *Files) addHosts(source int, pieces []*piece, brokers map[string]int32) 
 		}
 		for _, run := range h.runs {
 			for _, part := range apartFromTotals(run) {
-				out := newOutput(name)
+				out := newHostRun(name)
 				if taken[name] {
 					out.name = withLine(name, part[0].First)
 				}
 				taken[name] = true
-				out.id, out.isStated, out.host = id, h.id != nil, h.label
+				out.id = id
+				out.isStated = h.id != nil
+				out.host = h.label
 				out.place = part[max(slices.IndexFunc(part, func(p *piece) bool { return p.id == nil }), 0)].Place
-				out.file, out.hostKey = strconv.Itoa(source), strconv.Itoa(source)+"\n"+strconv.Itoa(i)
+				out.file = strconv.Itoa(source)
+				out.hostKey = strconv.Itoa(source) + "\n" + strconv.Itoa(i)
 				out.isGuess = len(hosts) > 1 && out.named != nil && id == nil && (out.place.Heading != title || out.place.Route != "")
 				if len(hosts) > 1 && strings.Contains(title, twinMark) {
 					out.named = nil
@@ -267,7 +282,7 @@ func apartFromTotals(run []*piece) [][]*piece {
 }
 
 // addRun adds the outputs of one host that show different things.
-func (f *Files) addRun(out *output, run []*piece) {
+func (f *Files) addRun(out *hostRun, run []*piece) {
 	var c content
 	rows := map[shell.Kind][]int{}
 	for _, p := range run {
@@ -275,7 +290,8 @@ func (f *Files) addRun(out *output, run []*piece) {
 			p.df.volumes[i].row = p.row
 		}
 		c.add(p.content)
-		out.rows, rows[p.Kind] = append(out.rows, p.row), append(rows[p.Kind], p.row)
+		out.rows = append(out.rows, p.row)
+		rows[p.Kind] = append(rows[p.Kind], p.row)
 	}
 	out.pieces = run
 	if err := out.take(c); err != nil {

@@ -78,7 +78,8 @@ func addUnsizedDirs(inv *inventory.Inventory) {
 	shown, file := map[string]bool{}, ""
 	for _, size := range inv.Sizes {
 		if size.Broker == nil && size.Dir != "" {
-			shown[size.Dir], file = true, size.File
+			shown[size.Dir] = true
+			file = size.File
 		}
 	}
 	for _, s := range inv.Broker {

@@ -47,7 +47,8 @@ func hostsOf(pieces []*piece, named bool) []*host {
 	f.isOne = named && !slices.ContainsFunc(pieces, func(p *piece) bool { return p.Label != pieces[0].Label || p.Looped })
 	first, last := map[string]*piece{}, map[string]*piece{} // by label
 	for _, p := range pieces {
-		first[p.Label], last[p.Label] = cmp.Or(first[p.Label], p), p
+		first[p.Label] = cmp.Or(first[p.Label], p)
+		last[p.Label] = p
 	}
 	for i, p := range pieces {
 		trails := first[p.Label].id == nil && last[p.Label].id != nil
@@ -59,7 +60,8 @@ func hostsOf(pieces []*piece, named bool) []*host {
 			h = f.begin(h, p)
 		}
 		runs := len(h.runs)
-		f.latest[p.Label], f.byPlace[p.Place] = h, h
+		f.latest[p.Label] = h
+		f.byPlace[p.Place] = h
 		if h.add(p); len(h.runs) > runs {
 			h.isDoubtful = !f.isOne && (p.Label == "" || p.Prompt == h.runs[runs-1][0].Prompt)
 		}
@@ -78,7 +80,8 @@ func (f *hostFinder) begin(earlier *host, p *piece) *host {
 	last := earlier.runs[len(earlier.runs)-1]
 	h.isTwin = !p.Looped && last[0].Place == p.Place
 	if earlier.isDoubtful && !slices.ContainsFunc(last, func(other *piece) bool { return other.Kind == p.Kind || other.id != nil }) {
-		earlier.runs, earlier.isDoubtful = earlier.runs[:len(earlier.runs)-1], false
+		earlier.runs = earlier.runs[:len(earlier.runs)-1]
+		earlier.isDoubtful = false
 		for _, moved := range last {
 			h.add(moved)
 		}
@@ -156,7 +159,8 @@ func (h *host) add(p *piece) {
 	for subject := range p.subjects {
 		h.shown[subject] = sighting{p, run}
 	}
-	h.runs[run], h.id = append(h.runs[run], p), cmp.Or(p.id, h.id)
+	h.runs[run] = append(h.runs[run], p)
+	h.id = cmp.Or(p.id, h.id)
 }
 
 // hasOutput reports whether more is known of a host than its ID.
@@ -179,7 +183,8 @@ func titles(hosts []*host) []string {
 		case taken[title]:
 			title = fmt.Sprintf("%s%s%d", title, twinMark, first.First)
 		}
-		all, taken[title] = append(all, title), true
+		all = append(all, title)
+		taken[title] = true
 	}
 	return all
 }

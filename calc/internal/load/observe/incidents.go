@@ -163,7 +163,8 @@ func readLogs(s inventory.Source) (logs []*brokerLog) {
 		if isOfInterest(line) {
 			time := timeOf(line)
 			if reportsFailedDir(line) {
-				time, awaiting = cmp.Or(time, timeOf(failure)), log
+				time = cmp.Or(time, timeOf(failure))
+				awaiting = log
 			}
 			log.lines = append(log.lines, logLine{line, time, errorOf(line), inventory.Place{File: s.Name, Line: number}})
 		}

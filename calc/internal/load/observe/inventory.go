@@ -31,7 +31,8 @@ func (b *builder) addInventory(inv *inventory.Inventory, options inventory.Optio
 		broker := b.broker(d.Broker)
 		index := logDir(broker, d.Path)
 		dir := &broker.LogDirs[index]
-		if dir.Error = d.Error; d.Total > 0 {
+		dir.Error = d.Error
+		if d.Total > 0 {
 			dir.Total, dir.Usable = &d.Total, &d.Usable
 		}
 	}
@@ -51,7 +52,8 @@ func (b *builder) addInventory(inv *inventory.Inventory, options inventory.Optio
 
 func (b *builder) addTopic(from *inventory.Topic) {
 	t := b.topic(from.Name)
-	t.ID, t.Config = from.ID, map[string]string{}
+	t.ID = from.ID
+	t.Config = map[string]string{}
 	if from.Partitions != nil {
 		t.PartitionCount = int32(min(from.Partitions.N, math.MaxInt32))
 	}

@@ -86,9 +86,12 @@ func (r *listingReader) finish() (*listing, error) {
 		for _, f := range d.files {
 			coarse = coarse || f.Coarse
 			if f.Modified > newest {
-				newest, l.offset = f.Modified, f.Offset
+				newest = f.Modified
+				l.offset = f.Offset
 			}
-			l.zoned, l.subMilli, l.rounded = l.zoned || f.Zoned, l.subMilli || f.SubMilli, l.rounded || f.Rounded
+			l.zoned = l.zoned || f.Zoned
+			l.subMilli = l.subMilli || f.SubMilli
+			l.rounded = l.rounded || f.Rounded
 		}
 		l.latest = max(l.latest, d.lastWrite())
 	}
@@ -113,7 +116,9 @@ func (r *listingReader) finish() (*listing, error) {
 		}
 		name, ok := parsePartitionDir(path.Base(d.path))
 		if !ok && len(r.dirs) == 1 && kindOf(path.Base(d.path)) == snapshot.KindOther && slices.ContainsFunc(d.files, isSegment) {
-			name, ok, l.unnamed = partitionName{UnnamedTopic, 0}, true, true
+			name = partitionName{UnnamedTopic, 0}
+			ok = true
+			l.unnamed = true
 		}
 		if !ok || !slices.ContainsFunc(d.files, isSegment) {
 			continue
@@ -121,12 +126,14 @@ func (r *listingReader) finish() (*listing, error) {
 		log, err := l.readLog(d)
 		parent, cut := logDirAt(path.Dir(d.path)), d.elided || isPasted && d.lacksSegments(log.Segments)
 		if cut {
-			log, parent.complete = snapshot.Log{Bytes: max(d.allocated(), d.leastTotal())}, false
+			log = snapshot.Log{Bytes: max(d.allocated(), d.leastTotal())}
+			parent.complete = false
 			l.missing++
 		} else if err != nil {
 			return nil, err
 		}
-		parent.replicas, replicas[d.path] = append(parent.replicas, replica{name, log, cut, (cut || len(r.dirs) == 1) && (!d.hasTotal || cut && d.leastTotal() < d.total)}), true
+		parent.replicas = append(parent.replicas, replica{name, log, cut, (cut || len(r.dirs) == 1) && (!d.hasTotal || cut && d.leastTotal() < d.total)})
+		replicas[d.path] = true
 	}
 	for _, name := range r.denied { // it may be another log directory
 		if base := path.Base(name); len(replicas) > 0 && base != "lost+found" && base[0] != '.' &&
@@ -318,7 +325,8 @@ func (l *listing) addOther(r *listingReader, logDirs map[string]*listedDir, repl
 			entries[top] = &snapshot.Entry{Name: path.Base(top), Kind: kindOf(path.Base(top))}
 		}
 		e := entries[top]
-		e.Bytes, e.Modified = intmath.Add(e.Bytes, d.allocated()), max(e.Modified, d.latest())
+		e.Bytes = intmath.Add(e.Bytes, d.allocated())
+		e.Modified = max(e.Modified, d.latest())
 	}
 	for name, e := range entries {
 		logDirs[path.Dir(name)].other = append(logDirs[path.Dir(name)].other, *e)

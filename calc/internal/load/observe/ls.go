@@ -82,7 +82,9 @@ func (r *listingReader) open() error {
 	} else if d != nil {
 		*d = directory{path: name}
 	}
-	r.header, r.current, r.last = "", r.directory(name), r.directory(name)
+	r.current = r.directory(name)
+	r.last = r.current
+	r.header = ""
 	return nil
 }
 
@@ -101,7 +103,8 @@ func (r *listingReader) addFile(f shell.File) error {
 	if strings.Contains(f.Name, "/") { // ls -l /data/*/*
 		d := r.directory(path.Dir(f.Name))
 		f.Name = path.Base(f.Name)
-		d.files, r.last = append(d.files, f), d
+		d.files = append(d.files, f)
+		r.last = d
 		return nil
 	}
 	if r.header != "" || r.current == nil {
@@ -110,7 +113,8 @@ func (r *listingReader) addFile(f shell.File) error {
 		}
 	}
 	if f.Name != "." && f.Name != ".." {
-		r.current.files, r.last = append(r.current.files, f), r.current
+		r.current.files = append(r.current.files, f)
+		r.last = r.current
 	}
 	return nil
 }

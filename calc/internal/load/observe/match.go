@@ -24,21 +24,23 @@ type matcher struct {
 	placed   map[partitionName]bool // the partitions of those replicas
 	assigned bool                   // the files show the assignment, so every broker with a replica is known
 	stopped  map[int32]bool
-	ids      map[*output]int32
-	outputs  []*output
+	ids      map[*hostRun]int32
+	outputs  []*hostRun
 	// unmatched are the outputs of df whose broker is unknown. They are not among the outputs.
-	unmatched    []*output
-	guessed      map[*output]bool
+	unmatched    []*hostRun
+	guessed      map[*hostRun]bool
 	showsUnnamed bool    // the question can show a broker without an ID beside the others
 	covered      []int32 // see [Reading.Covered]
 	// open has the brokers whose replicas a listing matches equally.
-	open   map[*output][]int32
-	reject func(out *output, err error, strict bool, kinds ...shell.Kind) // see [reading.reject]
+	open   map[*hostRun][]int32
+	reject func(out *hostRun, err error, strict bool, kinds ...shell.Kind) // see [reading.reject]
 }
 
-func (b *builder) newMatcher(outputs []*output) *matcher {
-	m := &matcher{dirs: map[int32]map[partitionName]string{}, topics: map[string]bool{}, ids: map[*output]int32{}, outputs: outputs}
-	m.stopped, m.guessed, m.open = map[int32]bool{}, map[*output]bool{}, map[*output][]int32{}
+func (b *builder) newMatcher(outputs []*hostRun) *matcher {
+	m := &matcher{dirs: map[int32]map[partitionName]string{}, topics: map[string]bool{}, ids: map[*hostRun]int32{}, outputs: outputs}
+	m.stopped = map[int32]bool{}
+	m.guessed = map[*hostRun]bool{}
+	m.open = map[*hostRun][]int32{}
 	for id, broker := range b.brokers {
 		m.stopped[id] = broker.State == snapshot.Stopped
 		m.dirs[id] = map[partitionName]string{}
@@ -50,7 +52,8 @@ func (b *builder) newMatcher(outputs []*output) *matcher {
 		m.placed[name] = true
 		m.topics[name.topic] = counts[name.topic] >= b.topics[name.topic].PartitionCount
 		for _, id := range p.Replicas {
-			m.dirs[id][name], m.assigned = "", true
+			m.dirs[id][name] = ""
+			m.assigned = true
 		}
 		for _, log := range p.Logs {
 			if !log.Future {
@@ -66,7 +69,7 @@ const idAdvice = "add a line such as node.id=2 above it"
 // match assigns a broker to each listing, and to the outputs of df that name one. The broker of a listing that no other file
 // describes gets a negative ID.
 func (m *matcher) match(b *builder) {
-	candidates := map[*output][]int32{}
+	candidates := map[*hostRun][]int32{}
 	for _, out := range m.outputs {
 		if out.id != nil {
 			m.ids[out] = *out.id
@@ -80,7 +83,8 @@ func (m *matcher) match(b *builder) {
 		for _, out := range m.outputs {
 			open := slices.DeleteFunc(slices.Clone(candidates[out]), func(id int32) bool { return m.rival(out, id) != nil })
 			if _, done := m.ids[out]; !done && len(open) == 1 {
-				m.ids[out], progress = open[0], true
+				m.ids[out] = open[0]
+				progress = true
 			}
 		}
 	}
@@ -98,10 +102,14 @@ func (m *matcher) match(b *builder) {
 		case len(found) > 1 && !done && b.scanned:
 			err = fmt.Errorf("the replicas match the brokers %s equally; %s", joinIDs(found), idAdvice)
 		case len(found) > 1 && !done && numbered != nil && slices.Contains(found, numbered[out.host]):
-			id, done, m.guessed[out] = numbered[out.host], true, true
+			id = numbered[out.host]
+			done = true
+			m.guessed[out] = true
 		case len(found) > 1 && !done:
 			unnamed--
-			id, done, m.open[out] = unnamed, true, found
+			id = unnamed
+			done = true
+			m.open[out] = found
 		case len(found) == 1 && !done:
 			id, done = found[0], true
 		case done:
@@ -129,7 +137,7 @@ func (m *matcher) match(b *builder) {
 			}
 		}
 	}
-	m.outputs = slices.DeleteFunc(m.outputs, func(out *output) bool { return out.listing == nil && out.volumes == nil })
+	m.outputs = slices.DeleteFunc(m.outputs, func(out *hostRun) bool { return out.listing == nil && out.volumes == nil })
 	for _, out := range m.outputs {
 		b.leaveRoomFor(out, m)
 	}
@@ -142,7 +150,7 @@ func (m *matcher) match(b *builder) {
 
 // candidates returns the brokers whose replicas agree best with a listing. The file name decides a tie. It also decides for a
 // stopped broker, which keeps the files of replicas that were reassigned to others.
-func (m *matcher) candidates(out *output) (best []int32) {
+func (m *matcher) candidates(out *hostRun) (best []int32) {
 	var bestFit fit
 	for _, id := range slices.Sorted(maps.Keys(m.dirs)) {
 		f := m.fitOf(out.listing, m.dirs[id])
@@ -150,7 +158,8 @@ func (m *matcher) candidates(out *output) (best []int32) {
 			continue
 		}
 		if order := f.compare(bestFit); best == nil || order > 0 {
-			best, bestFit = []int32{id}, f
+			best = []int32{id}
+			bestFit = f
 		} else if order == 0 {
 			best = append(best, id)
 		}
@@ -218,14 +227,14 @@ func (m *matcher) volumesOf(broker int32) (volumes []volume) {
 // isDescribed reports whether the files show where a partition is, or that its topic has no such partition.
 func (m *matcher) isDescribed(name partitionName) bool { return m.placed[name] || m.topics[name.topic] }
 
-func (m *matcher) sharesTopic(out *output) bool {
+func (m *matcher) sharesTopic(out *hostRun) bool {
 	return slices.ContainsFunc(out.listing.logDirs, func(d *listedDir) bool {
 		return slices.ContainsFunc(d.replicas, func(r replica) bool { return m.isDescribed(r.partitionName) })
 	})
 }
 
 // rival returns another listing of a broker that has one of the same log directories, or nil.
-func (m *matcher) rival(out *output, id int32) *output {
+func (m *matcher) rival(out *hostRun, id int32) *hostRun {
 	for _, other := range m.outputs {
 		if otherID, done := m.ids[other]; other == out || !done || otherID != id || other.listing == nil {
 			continue

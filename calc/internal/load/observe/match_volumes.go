@@ -17,7 +17,7 @@ import (
 // This file finds the broker of a df output that has neither an ID nor a listing.
 
 // matchVolumes finds it by a listing with a similar name, by the ID in its name, or because there is only one choice.
-func (m *matcher) matchVolumes(out *output) {
+func (m *matcher) matchVolumes(out *hostRun) {
 	similar, listed := map[int32]bool{}, map[int32]bool{}
 	for _, other := range m.outputs {
 		if other.listing != nil {
@@ -29,8 +29,9 @@ func (m *matcher) matchVolumes(out *output) {
 	}
 	choices := slices.Collect(maps.Keys(similar))
 	if len(choices) != 1 && out.named != nil {
-		choices, m.guessed[out] = []int32{*out.named}, out.isGuess
-	} else if len(choices) != 1 && !slices.ContainsFunc(m.outputs, func(o *output) bool { return o != out && len(o.volumes) > 0 }) {
+		choices = []int32{*out.named}
+		m.guessed[out] = out.isGuess
+	} else if len(choices) != 1 && !slices.ContainsFunc(m.outputs, func(o *hostRun) bool { return o != out && len(o.volumes) > 0 }) {
 		if choices = slices.Collect(maps.Keys(listed)); len(choices) == 0 {
 			choices = slices.Collect(maps.Keys(m.dirs))
 		}
@@ -41,8 +42,8 @@ func (m *matcher) matchVolumes(out *output) {
 }
 
 // isElsewhere reports whether a broker has an output from another host than that of out.
-func (m *matcher) isElsewhere(broker int32, out *output) bool {
-	return slices.ContainsFunc(m.outputs, func(other *output) bool {
+func (m *matcher) isElsewhere(broker int32, out *hostRun) bool {
+	return slices.ContainsFunc(m.outputs, func(other *hostRun) bool {
 		id, done := m.ids[other]
 		return done && id == broker && other.isElsewhere(out)
 	})
@@ -59,7 +60,7 @@ func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
 			})
 		}
 	}
-	open := slices.DeleteFunc(slices.Clone(m.outputs), func(out *output) bool { _, done := m.ids[out]; return done })
+	open := slices.DeleteFunc(slices.Clone(m.outputs), func(out *hostRun) bool { _, done := m.ids[out]; return done })
 	numbered := b.brokersByHost(open)
 	for _, out := range open {
 		n := inventory.Notice{Place: inventory.Place{File: out.name}, Effect: kafkaconf.Harmless}
@@ -85,7 +86,7 @@ func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
 		_, m.guessed[out] = m.ids[out]
 		warnings = append(warnings, n)
 	}
-	m.outputs = slices.DeleteFunc(m.outputs, func(out *output) bool { return slices.Contains(m.unmatched, out) })
+	m.outputs = slices.DeleteFunc(m.outputs, func(out *hostRun) bool { return slices.Contains(m.unmatched, out) })
 	return warnings
 }
 
@@ -109,14 +110,15 @@ func numberOf(host string) (int32, bool) {
 }
 
 // brokersByHost returns the broker of each host, if the hosts are numbered exactly as the brokers are. Otherwise it returns nil.
-func (b *builder) brokersByHost(outputs []*output) map[string]int32 {
+func (b *builder) brokersByHost(outputs []*hostRun) map[string]int32 {
 	ids, seen := map[string]int32{}, map[int32]bool{}
 	for _, out := range outputs {
 		id, isNumbered := numberOf(out.host)
 		if !isNumbered || b.brokers[id] == nil || seen[id] {
 			return nil
 		}
-		ids[out.host], seen[id] = id, true
+		ids[out.host] = id
+		seen[id] = true
 	}
 	if len(ids) < len(b.brokers) {
 		return nil
@@ -126,7 +128,7 @@ func (b *builder) brokersByHost(outputs []*output) map[string]int32 {
 
 // brokerByUsage returns the only broker whose replicas explain the used space of the volumes, or nil. Every broker must be
 // known with its sizes.
-func (b *builder) brokerByUsage(out *output) (found *snapshot.Broker) {
+func (b *builder) brokerByUsage(out *hostRun) (found *snapshot.Broker) {
 	stored := b.storedBytes()
 	for _, broker := range b.brokers {
 		if len(broker.LogDirs) == 0 {
@@ -154,7 +156,7 @@ func (b *builder) brokerByUsage(out *output) (found *snapshot.Broker) {
 
 // brokerByPaths returns the only one of several brokers that has a log directory on the volumes, or nil. Every broker must be
 // known with its absolute paths.
-func (b *builder) brokerByPaths(out *output) (found *snapshot.Broker) {
+func (b *builder) brokerByPaths(out *hostRun) (found *snapshot.Broker) {
 	if len(b.brokers) < 2 {
 		return nil
 	}

@@ -24,7 +24,7 @@ type earlierUsage struct {
 }
 
 // withoutOlder returns copies of some outputs, without what later ones replace. It adds a warning for each replacement.
-func (r *reading) withoutOlder(outputs []*output, inv *inventory.Inventory) (all []*output) {
+func (r *reading) withoutOlder(outputs []*hostRun, inv *inventory.Inventory) (all []*hostRun) {
 	for _, out := range outputs {
 		out = new(*out)
 		for _, earlier := range all {
@@ -46,7 +46,8 @@ func (r *reading) withoutOlder(outputs []*output, inv *inventory.Inventory) (all
 				})
 			}
 			if notices != nil {
-				next.earlier, older.earlier = slices.Concat(next.earlier, older.earlier, r.noteReplaced(before, older, next, isDated)), nil
+				next.earlier = slices.Concat(next.earlier, older.earlier, r.noteReplaced(before, older, next, isDated))
+				older.earlier = nil
 			}
 		}
 		all = append(all, out)
@@ -55,7 +56,7 @@ func (r *reading) withoutOlder(outputs []*output, inv *inventory.Inventory) (all
 }
 
 // noteReplaced marks what the output next has replaced of an older one, and returns its usage, unless the order is dated.
-func (r *reading) noteReplaced(before output, older, next *output, isDated bool) (levels []earlierUsage) {
+func (r *reading) noteReplaced(before hostRun, older, next *hostRun, isDated bool) (levels []earlierUsage) {
 	kept := map[int]bool{}
 	for _, v := range next.volumes {
 		kept[v.row] = kept[v.row] || !v.isSystem()
@@ -90,7 +91,7 @@ func (r *reading) noteReplaced(before output, older, next *output, isDated bool)
 }
 
 // listingRows returns the rows of the listing of an output, or else its first row.
-func (r *reading) listingRows(out *output) []int {
+func (r *reading) listingRows(out *hostRun) []int {
 	rows := slices.DeleteFunc(slices.Clone(out.rows), func(i int) bool {
 		kind := r.rows[i].kind()
 		return !(kind == shell.Du && (out.listing.ofDu || out.listing.withDu) || kind == shell.Ls && !out.listing.ofDu)
@@ -102,7 +103,7 @@ func (r *reading) listingRows(out *output) []int {
 }
 
 // replaceVolumes takes the volumes of an older output, and keeps its own where both have one.
-func (out *output) replaceVolumes(older *output) []inventory.Notice {
+func (out *hostRun) replaceVolumes(older *hostRun) []inventory.Notice {
 	kept := slices.DeleteFunc(slices.Clone(older.volumes), func(old volume) bool {
 		return slices.ContainsFunc(out.volumes, func(v volume) bool { return v.mount == old.mount })
 	})
@@ -116,12 +117,13 @@ func (out *output) replaceVolumes(older *output) []inventory.Notice {
 			kept = append(kept, same)
 		}
 	}
-	older.volumes, out.volumes = nil, slices.Concat(kept, out.volumes)
+	older.volumes = nil
+	out.volumes = slices.Concat(kept, out.volumes)
 	return out.replaces(older, "df", false)
 }
 
 // replaceListing takes what only an older listing of the same command shows.
-func (out *output) replaceListing(older *output) []inventory.Notice {
+func (out *hostRun) replaceListing(older *hostRun) []inventory.Notice {
 	next, old := out.listing, older.listing
 	if next == nil || old == nil || next.ofDu != old.ofDu || next.unnamed || old.unnamed {
 		return nil
@@ -130,7 +132,8 @@ func (out *output) replaceListing(older *output) []inventory.Notice {
 	listed, topics := map[partitionName]bool{}, map[string]bool{}
 	for _, d := range next.logDirs {
 		for _, r := range d.replicas {
-			listed[r.partitionName], topics[r.topic] = true, true
+			listed[r.partitionName] = true
+			topics[r.topic] = true
 		}
 	}
 	merged, replaced, partly := *next, false, false
@@ -149,10 +152,12 @@ func (out *output) replaceListing(older *output) []inventory.Notice {
 		kept := slices.DeleteFunc(slices.Clone(d.replicas), func(r replica) bool {
 			return isWhole || listed[r.partitionName] || i >= 0 && next.ofDu && !filtered && topics[r.topic]
 		})
-		replaced, partly = replaced || isWhole || len(kept) < len(d.replicas), partly || len(kept) > 0
+		replaced = replaced || isWhole || len(kept) < len(d.replicas)
+		partly = partly || len(kept) > 0
 		if !isWhole && (i >= 0 || len(kept) > 0 || len(d.replicas) == 0) {
 			dir := merged.logDir(d.path)
-			dir.replicas, dir.complete = slices.Concat(dir.replicas, kept), d.complete
+			dir.replicas = slices.Concat(dir.replicas, kept)
+			dir.complete = d.complete
 			if dir.other == nil {
 				dir.other = d.other
 			}
@@ -165,10 +170,13 @@ func (out *output) replaceListing(older *output) []inventory.Notice {
 		return !slices.ContainsFunc(old.logDirs, func(other *listedDir) bool { return other.path == d.path })
 	}
 	merged.filtered = next.filtered && (old.filtered || slices.ContainsFunc(next.logDirs, isNew))
-	if merged.keepsOlder = partly; partly {
-		merged.missing, merged.rounded = merged.missing+old.missing, merged.rounded || old.rounded
+	merged.keepsOlder = partly
+	if partly {
+		merged.missing = merged.missing + old.missing
+		merged.rounded = merged.rounded || old.rounded
 	}
-	older.listing, out.listing = nil, &merged
+	older.listing = nil
+	out.listing = &merged
 	if next.ofDu {
 		return out.replaces(older, "du", partly)
 	}
@@ -176,11 +184,13 @@ func (out *output) replaceListing(older *output) []inventory.Notice {
 }
 
 // replaces gives an output the broker of the one that it replaces, and returns the warning.
-func (out *output) replaces(older *output, command string, partly bool) []inventory.Notice {
-	out.id, out.named, out.isStated = cmp.Or(out.id, older.id), cmp.Or(out.named, older.named), out.isStated || older.isStated
+func (out *hostRun) replaces(older *hostRun, command string, partly bool) []inventory.Notice {
+	out.id = cmp.Or(out.id, older.id)
+	out.named = cmp.Or(out.named, older.named)
+	out.isStated = out.isStated || older.isStated
 	n := inventory.Notice{Place: inventory.Place{File: out.name}, Other: inventory.Place{File: older.name}, Effect: kafkaconf.Harmless, Kind: kafkaconf.Replaced}
 	earlier := older.name
-	firstOf := func(o *output) int {
+	firstOf := func(o *hostRun) int {
 		return slices.IndexFunc(o.pieces, func(p *piece) bool { return p.Kind.String() == command })
 	}
 	if i, k := firstOf(older), firstOf(out); out.file == older.file && i >= 0 && k >= 0 {

@@ -9,7 +9,7 @@ import (
 )
 
 // addOmissions records the replicas and brokers that the files may omit.
-func (b *builder) addOmissions(inv *inventory.Inventory, outputs []*output, ids map[*output]int32) {
+func (b *builder) addOmissions(inv *inventory.Inventory, outputs []*hostRun, ids map[*hostRun]int32) {
 	filters := filtersOf(inv)
 	sized, allBrokers := map[int32]bool{}, false
 	for _, d := range inv.LogDirs {

@@ -18,12 +18,14 @@ import (
 
 // withDiskUsage returns the outputs, and after each one its sizes of du, which the inventory has read. The sizes of Kafka's tools
 // are more exact, and replace them.
-func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*output) {
+func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*hostRun) {
 	if len(inv.LogDirs) > 0 {
 		inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n inventory.Notice) bool { return n.Kind == kafkaconf.Unexplained })
 		for i := range r.rows {
 			if row := &r.rows[i]; row.kind() == shell.Du && row.State != inventory.OutputReplaced && (row.problem == nil || row.problem == errMixed) {
-				row.isSuperseded, row.problem, row.Detail = true, nil, "kafka-log-dirs.sh has the same sizes"
+				row.isSuperseded = true
+				row.problem = nil
+				row.Detail = "kafka-log-dirs.sh has the same sizes"
 			}
 		}
 		return r.outputs
@@ -37,14 +39,16 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*output) {
 			continue
 		}
 		if byFile[size.File] == nil {
-			byFile[size.File], files = &listing{ofDu: true, filtered: filters[filter{size.File, kafkaconf.SomeReplicas}]}, append(files, size.File)
+			byFile[size.File] = &listing{ofDu: true, filtered: filters[filter{size.File, kafkaconf.SomeReplicas}]}
+			files = append(files, size.File)
 		}
 		key := inventory.Size{Topic: size.Topic, Partition: size.Partition, Place: inventory.Place{File: size.File}}
 		if seen[key] && failed[size.File] == nil {
 			failed[size.File] = fmt.Errorf("line %d: the partition %s-%d is listed twice; %s", size.Line, textfmt.Shown(size.Topic), size.Partition, splitAdvice)
 		}
 		dir := byFile[size.File].logDir(size.Dir)
-		if seen[key] = true; kindOf(size.Topic) == snapshot.KindStray {
+		seen[key] = true
+		if kindOf(size.Topic) == snapshot.KindStray {
 			dir.other = append(dir.other, snapshot.Entry{Name: size.Topic, Kind: snapshot.KindStray, Bytes: size.Bytes})
 		} else if name := fmt.Sprintf("%s-%d", size.Topic, size.Partition); name == metadataDir {
 			dir.other = append(dir.other, snapshot.Entry{Name: name, Kind: snapshot.KindMetadata, Bytes: size.Bytes})
@@ -54,8 +58,8 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*output) {
 	}
 	outputs := slices.Clip(r.outputs)
 	for _, name := range files { // a saved plan can have the sizes alone
-		if !slices.ContainsFunc(outputs, func(out *output) bool { return out.name == name }) {
-			out := newOutput(name)
+		if !slices.ContainsFunc(outputs, func(out *hostRun) bool { return out.name == name }) {
+			out := newHostRun(name)
 			out.rows = []int{max(r.rowAt(inventory.Place{File: name}), 0)}
 			outputs = append(outputs, out)
 		}
@@ -66,7 +70,9 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*output) {
 			r.reject(out, err, false, shell.Du)
 		} else if l := byFile[out.name]; l != nil || out.duDirs != nil && !out.hasSizes {
 			sizes := new(*out)
-			sizes.listing, sizes.volumes, sizes.exhausted = cmp.Or(l, &listing{ofDu: true}), nil, nil
+			sizes.listing = cmp.Or(l, &listing{ofDu: true})
+			sizes.volumes = nil
+			sizes.exhausted = nil
 			for _, dir := range out.duDirs {
 				sizes.listing.logDir(dir).hasMetaFile = true
 			}
@@ -81,20 +87,21 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*output) {
 func (l *listing) logDir(name string) *listedDir {
 	i := slices.IndexFunc(l.logDirs, func(d *listedDir) bool { return d.path == name })
 	if i < 0 {
-		i, l.logDirs = len(l.logDirs), append(l.logDirs, &listedDir{path: name})
+		i = len(l.logDirs)
+		l.logDirs = append(l.logDirs, &listedDir{path: name})
 	}
 	return l.logDirs[i]
 }
 
 // joinOutputs joins the outputs that are evidently from one broker: those with the same ID or a similar name, or all of
 // them if no two show the same thing. sized reports whether Kafka's tools show the log directories.
-func joinOutputs(outputs []*output, sized bool) (joined []*output) {
-	outputs = slices.DeleteFunc(slices.Clone(outputs), func(o *output) bool { return o.listing == nil && o.volumes == nil })
-	single := !sized && !slices.ContainsFunc(outputs, func(a *output) bool {
-		return slices.ContainsFunc(outputs, func(b *output) bool { return a != b && (!a.complements(b) || a.isElsewhere(b)) })
+func joinOutputs(outputs []*hostRun, sized bool) (joined []*hostRun) {
+	outputs = slices.DeleteFunc(slices.Clone(outputs), func(o *hostRun) bool { return o.listing == nil && o.volumes == nil })
+	single := !sized && !slices.ContainsFunc(outputs, func(a *hostRun) bool {
+		return slices.ContainsFunc(outputs, func(b *hostRun) bool { return a != b && (!a.complements(b) || a.isElsewhere(b)) })
 	})
 	for _, out := range outputs {
-		i := slices.IndexFunc(joined, func(o *output) bool {
+		i := slices.IndexFunc(joined, func(o *hostRun) bool {
 			sameID := o.anyID() != nil && out.anyID() != nil && !sized
 			sameLabel := o.host != "" && o.host == out.host && (o.listing == nil || out.listing == nil)
 			sameStem := o.file != out.file && out.listing != nil && out.listing.ofDu && stem(duWord.ReplaceAllString(out.name, "$1")) == stem(o.name)
@@ -108,19 +115,23 @@ func joinOutputs(outputs []*output, sized bool) (joined []*output) {
 		if o.listing == nil && out.listing != nil {
 			o.name = out.name
 		}
-		o.id, o.named, o.volumes = cmp.Or(o.id, out.id), cmp.Or(o.named, out.named), slices.Concat(o.volumes, out.volumes)
-		o.listing, o.isStated = joinListings(o.listing, out.listing), o.isStated || out.isStated
-		o.rows, o.earlier = slices.Concat(o.rows, out.rows), slices.Concat(o.earlier, out.earlier)
+		o.id = cmp.Or(o.id, out.id)
+		o.named = cmp.Or(o.named, out.named)
+		o.volumes = slices.Concat(o.volumes, out.volumes)
+		o.listing = joinListings(o.listing, out.listing)
+		o.isStated = o.isStated || out.isStated
+		o.rows = slices.Concat(o.rows, out.rows)
+		o.earlier = slices.Concat(o.earlier, out.earlier)
 	}
 	return joined
 }
 
 var duWord = regexp.MustCompile(`(?i)(^|[^a-z])du`)
 
-func (out *output) anyID() *int32 { return cmp.Or(out.id, out.named) }
+func (out *hostRun) anyID() *int32 { return cmp.Or(out.id, out.named) }
 
 // complements reports whether two outputs can be from one broker.
-func (out *output) complements(other *output) bool {
+func (out *hostRun) complements(other *hostRun) bool {
 	a, b := out.listing, other.listing
 	switch {
 	case out.anyID() != nil && other.anyID() != nil && *out.anyID() != *other.anyID(), out.volumes != nil && other.volumes != nil:
@@ -145,14 +156,19 @@ func joinListings(a, b *listing) *listing {
 		return b
 	}
 	l := *a
-	l.logDirs, l.latest, l.rounded, l.withDu = nil, max(a.latest, b.latest), a.rounded || b.rounded, a.withDu || b.ofDu
+	l.logDirs = nil
+	l.latest = max(a.latest, b.latest)
+	l.rounded = a.rounded || b.rounded
+	l.withDu = a.withDu || b.ofDu
 	l.filtered = a.filtered && b.filtered || b.filtered && !a.ofDu
 	listed, cut, paths := map[partitionName]*listedDir{}, map[partitionName]bool{}, map[string]string{}
 	for _, d := range a.logDirs {
 		own := new(*d)
-		l.logDirs, own.replicas = append(l.logDirs, own), slices.Clip(d.replicas)
+		l.logDirs = append(l.logDirs, own)
+		own.replicas = slices.Clip(d.replicas)
 		for _, r := range d.replicas {
-			listed[r.partitionName], cut[r.partitionName] = own, r.cut
+			listed[r.partitionName] = own
+			cut[r.partitionName] = r.cut
 		}
 	}
 	for _, d := range b.logDirs {
@@ -164,7 +180,8 @@ func joinListings(a, b *listing) *listing {
 			}
 		}
 		dir := l.logDir(cmp.Or(paths[d.path], d.path))
-		if dir.hasMetaFile = dir.hasMetaFile || d.hasMetaFile; len(dir.replicas) == 0 && !b.ofDu && d.complete {
+		dir.hasMetaFile = dir.hasMetaFile || d.hasMetaFile
+		if len(dir.replicas) == 0 && !b.ofDu && d.complete {
 			*dir = *d
 		} else if !dir.complete {
 			dir.replicas = append(dir.replicas, slices.DeleteFunc(slices.Clone(d.replicas), func(r replica) bool {
@@ -179,7 +196,7 @@ func joinListings(a, b *listing) *listing {
 // identify gives an ID to the outputs that need no match with other files. An unknown broker gets a negative one.
 func (b *builder) identify(m *matcher, sized bool) {
 	for i, out := range m.outputs {
-		listings := slices.ContainsFunc(m.outputs, func(o *output) bool { return o.listing != nil && !o.isElsewhere(out) })
+		listings := slices.ContainsFunc(m.outputs, func(o *hostRun) bool { return o.listing != nil && !o.isElsewhere(out) })
 		unnamed := new(int32(-1 - i))
 		switch {
 		case out.id != nil:
@@ -191,7 +208,8 @@ func (b *builder) identify(m *matcher, sized bool) {
 		case out.named != nil && slices.Contains(m.candidates(out), *out.named):
 			out.id = out.named
 		case !sized && len(m.candidates(out)) > 1:
-			out.id, m.open[out] = unnamed, m.candidates(out)
+			m.open[out] = m.candidates(out)
+			out.id = unnamed
 		}
 	}
 }

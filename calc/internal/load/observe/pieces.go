@@ -122,8 +122,10 @@ func textsOf(rows []shell.Row) []string {
 
 // add adds what a later output of the same run shows.
 func (c *content) add(other content) {
-	c.df.volumes, c.df.exhausted = append(c.df.volumes, other.df.volumes...), append(c.df.exhausted, other.df.exhausted...)
-	c.hasSizes, c.hasLarge = c.hasSizes || other.hasSizes, c.hasLarge || other.hasLarge
+	c.df.volumes = append(c.df.volumes, other.df.volumes...)
+	c.df.exhausted = append(c.df.exhausted, other.df.exhausted...)
+	c.hasSizes = c.hasSizes || other.hasSizes
+	c.hasLarge = c.hasLarge || other.hasLarge
 	c.ls.denied = append(c.ls.denied, other.ls.denied...)
 	for _, d := range other.ls.dirs {
 		*c.ls.directory(d.path) = *d
@@ -137,14 +139,15 @@ func (c *content) add(other content) {
 var storedHost = regexp.MustCompile(`^ssh (\S+) echo(?: (\d+) (\d+) (\d+))?$`) //text:no
 
 // readExtract reads what [extractListing] has written.
-func readExtract(name string, data []byte, row int) (*output, error) {
+func readExtract(name string, data []byte, row int) (*hostRun, error) {
 	var rows []shell.Row
 	for line := range strings.Lines(string(data)) {
 		rows = append(rows, shell.Row{Number: len(rows) + 1, Text: line})
 	}
-	out, c := newOutput(name), content{}
+	out, c := newHostRun(name), content{}
 	out.hostKey, _, _ = strings.Cut(name, runMark)
-	out.file, out.isStored = FileOf(name), true
+	out.file = FileOf(name)
+	out.isStored = true
 	c.df.isOld = !strings.Contains(string(data), "\n"+revision+"\n")
 	hosts := map[string]bool{}
 	err := c.read(rows, func(line string) {
@@ -153,7 +156,8 @@ func readExtract(name string, data []byte, row int) (*output, error) {
 			out.id, out.isStated = &id, true
 		} else if m := storedHost.FindStringSubmatch(line); m != nil {
 			number := func(i int) string { return strings.TrimPrefix(m[i], "0") }
-			out.host, hosts[m[1]] = m[1], true
+			out.host = m[1]
+			hosts[m[1]] = true
 			out.place = shell.Place{Prompt: number(2), Hop: number(3), Route: number(4)}
 		} else if isDu && shell.IsMetaFile(file) {
 			c.addDuDir(path.Dir(file))

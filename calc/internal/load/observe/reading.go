@@ -57,15 +57,19 @@ func (f *Files) readOnce(inputs []input, options inventory.Options, read Reader)
 		f.parsed.Store(known)
 	}
 	inv := *known.inv
-	inv.Files, inv.Warnings, inv.Rates = slices.Clone(inv.Files), slices.Clone(inv.Warnings), slices.Clone(inv.Rates)
-	inv.Sizes, inv.LogDirs = slices.Clone(inv.Sizes), slices.Clone(inv.LogDirs)
+	inv.Files = slices.Clone(inv.Files)
+	inv.Warnings = slices.Clone(inv.Warnings)
+	inv.Rates = slices.Clone(inv.Rates)
+	inv.Sizes = slices.Clone(inv.Sizes)
+	inv.LogDirs = slices.Clone(inv.LogDirs)
 	return &inv
 }
 
 // take records what an inventory has made of some inputs, and removes the outputs that a reader has refused. The error of a
 // document stays.
 func (r *reading) take(inputs []input, inv *inventory.Inventory) {
-	if r.used = inputs; len(inv.Files) != len(inputs) {
+	r.used = inputs
+	if len(inv.Files) != len(inputs) {
 		return
 	}
 	var files []inventory.File
@@ -73,7 +77,8 @@ func (r *reading) take(inputs []input, inv *inventory.Inventory) {
 	for i, file := range inv.Files {
 		for _, at := range inputs[i].rows {
 			row := &r.rows[at]
-			if row.isRefused = file.Error != ""; row.isRefused && (row.problem == nil || !inputs[i].isFallback) {
+			row.isRefused = file.Error != ""
+			if row.isRefused && (row.problem == nil || !inputs[i].isFallback) {
 				row.problem = errors.New(file.Error)
 			} else if !row.isRefused && inputs[i].isFallback {
 				row.problem = nil
@@ -83,7 +88,8 @@ func (r *reading) take(inputs []input, inv *inventory.Inventory) {
 			}
 		}
 		if file.Error == "" || r.rows[inputs[i].rows[0]].pasted == nil || file.NeedsParser {
-			files, r.used = append(files, file), append(r.used, inputs[i])
+			files = append(files, file)
+			r.used = append(r.used, inputs[i])
 		}
 	}
 	if len(files) < len(inv.Files) {
@@ -136,7 +142,7 @@ func (r *reading) countContents(inv *inventory.Inventory) {
 }
 
 // reject records why the pieces of an output cannot be used. Without kinds, that applies to all of them.
-func (r *reading) reject(out *output, err error, strict bool, kinds ...shell.Kind) {
+func (r *reading) reject(out *hostRun, err error, strict bool, kinds ...shell.Kind) {
 	for _, i := range out.rows {
 		if row := &r.rows[i]; row.problem == nil && (row.pasted == nil || row.kind().IsOfHost() && kinds == nil || slices.Contains(kinds, row.kind())) {
 			row.problem, row.isStrict = err, strict
@@ -157,12 +163,14 @@ func (r *reading) failures() map[int]error {
 		readable[row.source] = readable[row.source] || isRead && row.kind() != shell.ID
 		hasLog[row.source] = hasLog[row.source] || row.isLog
 		if row.problem != nil && !matters[row.source] {
-			failed[row.source], matters[row.source] = row.problem, row.matters()
+			failed[row.source] = row.problem
+			matters[row.source] = row.matters()
 		}
 	}
 	hasContent := slices.Contains(slices.Collect(maps.Values(readable)), true)
 	for source := range r.sources {
-		if failed[source] = cmp.Or(failed[source], errNoOutput); readable[source] || hasLog[source] && hasContent && !matters[source] {
+		failed[source] = cmp.Or(failed[source], errNoOutput)
+		if readable[source] || hasLog[source] && hasContent && !matters[source] {
 			delete(failed, source)
 		}
 	}
@@ -223,7 +231,9 @@ func (r *reading) list() []inventory.Output {
 			all[i].State = inventory.OutputUnused
 		case row.problem == nil:
 		case row.matters():
-			all[i].State, all[i].Detail, all[i].Withholds = inventory.OutputSkipped, row.problem.Error(), true
+			all[i].State = inventory.OutputSkipped
+			all[i].Detail = row.problem.Error()
+			all[i].Withholds = true
 		default:
 			all[i].State, all[i].Detail = inventory.OutputUnused, ""
 		}

@@ -88,7 +88,8 @@ func (f *Files) Scan(inv *inventory.Inventory, options inventory.Options, read R
 	if len(f.outputs) > 0 || c == nil {
 		var s *snapshot.Snapshot
 		if s, err = r.build(inv, options, true); err == errNoCluster && o.Incidents != nil {
-			s, err = &snapshot.Snapshot{Format: snapshot.Format}, nil
+			s = &snapshot.Snapshot{Format: snapshot.Format}
+			err = nil
 		}
 		if err == nil && c == nil {
 			markLeaderless(s, sourcesOf(r.used), inv)
@@ -98,14 +99,17 @@ func (f *Files) Scan(inv *inventory.Inventory, options inventory.Options, read R
 		}
 	}
 	failed := r.failures()
-	if o.Outputs = r.list(); len(failed) > 0 && (!lenient || err != nil || len(failed) == len(f.sources)) {
+	o.Outputs = r.list()
+	if len(failed) > 0 && (!lenient || err != nil || len(failed) == len(f.sources)) {
 		return o, r.err(failed)
 	} else if err != nil {
 		return o, err
 	}
 	r.addSkipped(inv, failed)
 	outputs := o.Outputs
-	o.Cluster, o.Inventory, o.Reading = c, inv, r.found
+	o.Cluster = c
+	o.Inventory = inv
+	o.Reading = r.found
 	o.Outputs = outputs
 	r.describe(&o.Reading, inv, failed)
 	inv.Warnings = withPlainNames(inv.Warnings)
@@ -153,7 +157,9 @@ func (r *reading) incidents(hasSnapshot bool) []Incident {
 			}
 			hasEvent := slices.ContainsFunc(found, func(log *brokerLog) bool { return slices.ContainsFunc(log.lines, isInRow) })
 			if hasEvent && row.problem != nil || hasEvent && row.State == inventory.OutputUnused {
-				row.problem, row.State, row.Kind = nil, inventory.OutputRead, shell.Log.String()
+				row.problem = nil
+				row.State = inventory.OutputRead
+				row.Kind = shell.Log.String()
 			}
 			row.isLog = hasEvent || row.kind() == shell.Log
 		}
@@ -221,7 +227,8 @@ func (r *reading) describe(to *Reading, inv *inventory.Inventory, failed map[int
 	keys, labels := map[string]bool{}, map[string]bool{}
 	for i, o := range to.Outputs {
 		if kind := r.rows[i].kind(); o.Key != "" && o.State == inventory.OutputRead && kind.IsOfHost() && kind != shell.ID {
-			keys[o.Key], labels[r.rows[i].pasted.Label] = true, true
+			keys[o.Key] = true
+			labels[r.rows[i].pasted.Label] = true
 		}
 	}
 	for i, row := range r.rows {

@@ -26,8 +26,8 @@ const scriptKind = "collect.sh" //text:no
 type script struct {
 	*collected.File
 	source, row int
-	key         string  // see [inventory.Output.Key]
-	out         *output // its volumes and its listing
+	key         string   // see [inventory.Output.Key]
+	out         *hostRun // its volumes and its listing
 	failures    []Failure
 	problem     error // why nothing of it is used
 	isStrict    bool  // see [row]
@@ -35,7 +35,7 @@ type script struct {
 	isReplaced bool            // by another one of its broker
 	inputs     []*shell.Output // the settings and the outputs of Kafka's tools that it supplies for the whole cluster
 	// replaced are the other outputs of its broker. Their levels still count if they are higher.
-	replaced []replacedOutput
+	replaced []replacedRun
 }
 
 // readScript reads the volumes and the listings of a file. isOnly reports that its source has no other such file.
@@ -45,10 +45,14 @@ func readScript(file *collected.File, source int, name string, isOnly bool, brok
 	if !isOnly {
 		name += hostMark + cmp.Or(file.Host, paste.Lines(file.First, file.Last)) + ")"
 	}
-	s.out = newOutput(name)
-	s.out.id, s.out.isStated, s.out.host = file.ID, file.ID != nil, file.Host
-	s.out.file, s.out.hostKey = fmt.Sprint(source), fmt.Sprint(source, scriptKind, file.First)
-	if s.out.isGuess = !isOnly; s.out.id != nil {
+	s.out = newHostRun(name)
+	s.out.id = file.ID
+	s.out.isStated = file.ID != nil
+	s.out.host = file.Host
+	s.out.file = fmt.Sprint(source)
+	s.out.hostKey = fmt.Sprint(source, scriptKind, file.First)
+	s.out.isGuess = !isOnly
+	if s.out.id != nil {
 		s.out.named = nil
 	} else if id, chosen := brokers[s.key]; chosen {
 		s.out.id = &id
@@ -207,7 +211,8 @@ func (s *script) rank() int {
 func (f *Files) chooseScripts(all []*script) {
 	files, names := make([]*collected.File, len(all)), map[*collected.File]string{}
 	for i, s := range all {
-		files[i], names[s.File] = s.File, s.name()
+		files[i] = s.File
+		names[s.File] = s.name()
 	}
 	if err := collected.CheckCluster(files, func(file *collected.File) string { return names[file] }); err != nil {
 		for _, s := range all {
@@ -270,11 +275,17 @@ func (f *Files) uncollected() (ids []int32, isKnown bool) {
 func (f *Files) addScript(s *script, seen map[shell.Kind]bool) {
 	name := f.sources[s.source].Name
 	r := newRow(name, s.source, &shell.Output{Kind: shell.Df, First: s.First, Last: s.Last, Label: s.Host})
-	r.Kind, r.Key, r.problem, r.isStrict = scriptKind, s.key, s.problem, s.isStrict
+	r.Kind = scriptKind
+	r.Key = s.key
+	r.problem = s.problem
+	r.isStrict = s.isStrict
 	if s.isReplaced {
-		r.State, r.Detail, r.problem = inventory.OutputReplaced, "another output of collect.sh shows this broker", nil
+		r.State = inventory.OutputReplaced
+		r.Detail = "another output of collect.sh shows this broker"
+		r.problem = nil
 	}
-	s.row, s.out.rows = len(f.rows), []int{len(f.rows)}
+	s.row = len(f.rows)
+	s.out.rows = []int{len(f.rows)}
 	f.rows = append(f.rows, r)
 	for i := range s.out.volumes {
 		s.out.volumes[i].row = s.row

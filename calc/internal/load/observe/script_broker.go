@@ -43,7 +43,7 @@ func (f *Files) unsharedKeys() []string {
 }
 
 // scriptIn returns the file that an output is, or that it was joined with, or nil.
-func (r *reading) scriptIn(out *output) *script {
+func (r *reading) scriptIn(out *hostRun) *script {
 	if i := slices.IndexFunc(r.scripts, func(s *script) bool { return slices.Contains(out.rows, s.row) }); i >= 0 {
 		return r.scripts[i]
 	}
@@ -124,7 +124,7 @@ func (r *reading) supplierOf(row int) *script {
 
 // joinedTo returns the pasted outputs that have turned out to be of a file's broker, once Kafka's tools were read. The file's volumes
 // were added after theirs.
-func (r *reading) joinedTo(s *script, broker int32, m *matcher) (all []replacedOutput) {
+func (r *reading) joinedTo(s *script, broker int32, m *matcher) (all []replacedRun) {
 	for _, out := range m.outputs {
 		if m.ids[out] == broker && r.scriptIn(out) == nil {
 			all = append(all, r.orderOf(out, s))

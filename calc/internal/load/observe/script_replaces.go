@@ -22,9 +22,9 @@ import (
 // samePercent is the number of percentage points by which two runs of df may differ without contradicting each other.
 const samePercent = 2
 
-// replacedOutput is an output in whose place one of collect.sh counts.
-type replacedOutput struct {
-	*output
+// replacedRun is an output in whose place one of collect.sh counts.
+type replacedRun struct {
+	*hostRun
 	// isOlder reports that dates prove that. isAbove and isBelow only suggest an order, such as that within one text.
 	isOlder, isAbove, isBelow bool
 }
@@ -35,7 +35,7 @@ func (s *script) replaceScript(other *script) {
 	isSameDisk := s.Host == other.Host || s.ClusterIDs != nil && other.ClusterIDs != nil
 	isOlder := isSameDisk && other.TakenAt > 0 && other.TakenAt < s.TakenAt
 	other.isReplaced = true
-	s.replaced = append(s.replaced, replacedOutput{output: other.out, isOlder: isOlder, isBelow: other.TakenAt > s.TakenAt})
+	s.replaced = append(s.replaced, replacedRun{hostRun: other.out, isOlder: isOlder, isBelow: other.TakenAt > s.TakenAt})
 }
 
 // replacePastes removes the outputs of df, du and ls that a file of collect.sh replaces, and adds those files to the outputs.
@@ -43,7 +43,7 @@ func (f *Files) replacePastes() {
 	if f.scripts == nil {
 		return
 	}
-	hosts, unnamed := map[string][]*output{}, map[string]bool{}
+	hosts, unnamed := map[string][]*hostRun{}, map[string]bool{}
 	for _, out := range f.outputs {
 		hosts[out.hostKey] = append(hosts[out.hostKey], out)
 		if out.anyID() == nil && out.host == "" {
@@ -54,11 +54,12 @@ func (f *Files) replacePastes() {
 	hasAll := isKnown && len(missing) == 0
 	owners := map[string][]*script{}
 	for key, outputs := range hosts {
-		if owners[key] = f.scriptsNamedBy(outputs[0]); owners[key] == nil {
+		owners[key] = f.scriptsNamedBy(outputs[0])
+		if owners[key] == nil {
 			owners[key] = f.scriptShownBy(outputs, hasAll, len(unnamed) == 1)
 		}
 	}
-	var kept []*output
+	var kept []*hostRun
 	for _, out := range f.outputs {
 		if own := owners[out.hostKey]; own == nil {
 			kept = append(kept, out)
@@ -81,7 +82,9 @@ func (f *Files) replacePastes() {
 const replacedByScript = "the output of collect.sh shows the same"
 
 func (f *Files) replaceRow(i int) {
-	f.rows[i].State, f.rows[i].Detail, f.rows[i].problem = inventory.OutputReplaced, replacedByScript, nil
+	f.rows[i].State = inventory.OutputReplaced
+	f.rows[i].Detail = replacedByScript
+	f.rows[i].problem = nil
 }
 
 // makesUpFor reports whether the files have what an output that cannot be read should have shown. One of df may have a higher level.
@@ -101,13 +104,14 @@ func (f *Files) makesUpFor(o *shell.Output, hasAll bool) bool {
 
 // isSameHost reports whether two names are those of one host. A prompt shows kafka-1 for kafka-1.example.com.
 func isSameHost(a, b string) bool {
-	a, b = strings.ToLower(a), strings.ToLower(b)
+	a = strings.ToLower(a)
+	b = strings.ToLower(b)
 	return a != "" && (a == b || strings.HasPrefix(a, b+".") || strings.HasPrefix(b, a+"."))
 }
 
 // scriptsNamedBy returns the files whose broker an output names: by its ID, its host, or the name of its file. A host can have
 // several brokers.
-func (f *Files) scriptsNamedBy(out *output) []*script {
+func (f *Files) scriptsNamedBy(out *hostRun) []*script {
 	hasID := func(s *script, id *int32) bool { return id != nil && s.out.id != nil && *id == *s.out.id }
 	for _, names := range []func(*script) bool{
 		func(s *script) bool { return hasID(s, out.id) },
@@ -127,7 +131,7 @@ func (f *Files) scriptsNamedBy(out *output) []*script {
 // scriptShownBy returns the file whose disks the outputs of a host show, if they name no file's broker. Brokers look alike, so unless
 // each has a file (hasAll), the host must have no name, and its level must agree. If it is the only one without a name, it may also
 // be emptier, as it was before.
-func (f *Files) scriptShownBy(outputs []*output, hasAll, isOnlyUnnamed bool) []*script {
+func (f *Files) scriptShownBy(outputs []*hostRun, hasAll, isOnlyUnnamed bool) []*script {
 	if first := outputs[0]; first.id != nil || !hasAll && (first.host != "" || first.named != nil) {
 		return nil
 	}
@@ -140,7 +144,8 @@ func (f *Files) scriptShownBy(outputs []*output, hasAll, isOnlyUnnamed bool) []*
 			for _, v := range out.volumes {
 				if own := s.volumeLike(v); own != nil && v.hasSizeOf(*own) {
 					shared++
-					fuller, emptier = max(fuller, v.percent-own.percent), max(emptier, own.percent-v.percent)
+					fuller = max(fuller, v.percent-own.percent)
+					emptier = max(emptier, own.percent-v.percent)
 				} else if own != nil {
 					foreign++
 				}
@@ -184,7 +189,7 @@ func (v volume) hasSizeOf(exact volume) bool {
 }
 
 // replicaSizes returns the size of each replica that an output of ls or du shows.
-func (out *output) replicaSizes() map[partitionName]units.Bytes {
+func (out *hostRun) replicaSizes() map[partitionName]units.Bytes {
 	sizes := map[partitionName]units.Bytes{}
 	for _, p := range out.pieces {
 		if p.Kind != shell.Du {
@@ -207,7 +212,7 @@ func (out *output) replicaSizes() map[partitionName]units.Bytes {
 }
 
 // replacePaste lets the files of a host replace a pasted output. It returns the part of it that they lack, or nil.
-func (f *Files) replacePaste(out *output, owners []*script) (rest *output) {
+func (f *Files) replacePaste(out *hostRun, owners []*script) (rest *hostRun) {
 	s := owners[0]
 	keepsListing, keepsVolumes := !s.listsAll(), s.out.volumes == nil
 	for _, s := range owners {
@@ -224,7 +229,9 @@ func (f *Files) replacePaste(out *output, owners []*script) (rest *output) {
 		return nil
 	}
 	rest = new(*out)
-	rest.id, rest.hostKey, s.out.id = cmp.Or(s.out.id, out.id), s.out.hostKey, cmp.Or(s.out.id, out.id)
+	rest.id = cmp.Or(s.out.id, out.id)
+	rest.hostKey = s.out.hostKey
+	s.out.id = cmp.Or(s.out.id, out.id)
 	if !keepsVolumes {
 		rest.volumes = nil
 	} else if !keepsListing {
@@ -235,20 +242,20 @@ func (f *Files) replacePaste(out *output, owners []*script) (rest *output) {
 }
 
 // orderOf returns a pasted output with what is known about its age.
-func (f *Files) orderOf(out *output, s *script) replacedOutput {
+func (f *Files) orderOf(out *hostRun, s *script) replacedRun {
 	row, isDated := f.rows[out.rows[0]], out.listedAt > 0 && s.out.listedAt > 0
 	isInSameText := row.source == s.source
-	return replacedOutput{
-		output: out, isOlder: isDated && out.listedAt < s.out.listedAt, isAbove: isInSameText && row.FirstLine < s.First,
+	return replacedRun{
+		hostRun: out, isOlder: isDated && out.listedAt < s.out.listedAt, isAbove: isInSameText && row.FirstLine < s.First,
 		isBelow: isInSameText && row.FirstLine > s.First || isDated && out.listedAt > s.out.listedAt,
 	}
 }
 
 // compare records the levels of a replaced output that are higher than those of a file, and its other volumes. It reports whether
 // the file may be outdated. A disk usually grows, so a lower level counts as the earlier one unless it follows the file.
-func (r *reading) compare(s *script, other replacedOutput, broker *snapshot.Broker, inv *inventory.Inventory) (isOutdated bool) {
+func (r *reading) compare(s *script, other replacedRun, broker *snapshot.Broker, inv *inventory.Inventory) (isOutdated bool) {
 	if other.exhausted != nil {
-		inv.Warnings = append(inv.Warnings, noInodes(other.output))
+		inv.Warnings = append(inv.Warnings, noInodes(other.hostRun))
 	}
 	if other.isOlder {
 		return false
@@ -271,7 +278,7 @@ func (r *reading) compare(s *script, other replacedOutput, broker *snapshot.Brok
 			})
 		}
 	}
-	for _, v := range otherVolumes(broker, other.output) {
+	for _, v := range otherVolumes(broker, other.hostRun) {
 		i := slices.IndexFunc(other.volumes, func(shown volume) bool { return shown.mount == v.Mount })
 		isLogVolume := func(neighbour *script) bool {
 			own := neighbour.volumeLike(other.volumes[i])
@@ -282,18 +289,19 @@ func (r *reading) compare(s *script, other replacedOutput, broker *snapshot.Brok
 		}
 	}
 	if other.volumes == nil && s.listsAll() { // otherwise df has shown the level
-		r.compareReplicas(s, other.output, broker, inv)
+		r.compareReplicas(s, other.hostRun, broker, inv)
 	}
 	return isOutdated
 }
 
 // compareReplicas records each log directory in which a replaced output of ls or du shows clearly more than a file.
-func (r *reading) compareReplicas(s *script, other *output, broker *snapshot.Broker, inv *inventory.Inventory) {
+func (r *reading) compareReplicas(s *script, other *hostRun, broker *snapshot.Broker, inv *inventory.Inventory) {
 	shown, dirs := other.replicaSizes(), s.out.listing.logDirs
 	for i, d := range dirs {
 		var now, then units.Bytes
 		for _, replica := range d.replicas {
-			now, then = intmath.Add(now, replica.log.DiskBytes), intmath.Add(then, shown[replica.partitionName])
+			now = intmath.Add(now, replica.log.DiskBytes)
+			then = intmath.Add(then, shown[replica.partitionName])
 			delete(shown, replica.partitionName)
 		}
 		if i == len(dirs)-1 { // nothing says where the replicas are that the file does not have

@@ -40,7 +40,8 @@ func (r *reading) noteSuperseded(b *builder, m *matcher, inv *inventory.Inventor
 			byKey[k] = &shownDir{Place: s.Place, broker: s.Broker}
 			dirs = append(dirs, byKey[k])
 		}
-		byKey[k].sizes, byKey[k].bytes = append(byKey[k].sizes, s), intmath.Add(byKey[k].bytes, s.Bytes)
+		byKey[k].sizes = append(byKey[k].sizes, s)
+		byKey[k].bytes = intmath.Add(byKey[k].bytes, s.Bytes)
 	}
 	for _, n := range inv.Warnings {
 		if n.Kind == kafkaconf.EarlierUsage {
@@ -55,7 +56,7 @@ func (r *reading) noteSuperseded(b *builder, m *matcher, inv *inventory.Inventor
 		}
 		if d.broker == nil && r.rows[row].Broker != nil {
 			d.broker = r.rows[row].Broker
-		} else if i := slices.IndexFunc(m.outputs, func(out *output) bool { return slices.Contains(out.rows, row) }); d.broker == nil && i >= 0 && m.outputs[i].listing != nil {
+		} else if i := slices.IndexFunc(m.outputs, func(out *hostRun) bool { return slices.Contains(out.rows, row) }); d.broker == nil && i >= 0 && m.outputs[i].listing != nil {
 			d.broker = new(m.ids[m.outputs[i]])
 		}
 		at, found := b.dirOf(d, stored)

@@ -18,7 +18,7 @@ import (
 // This file keeps the outputs whose broker is unknown, and records which brokers they may be from.
 
 // addUnmatched shows the volumes of a df output as those of a broker without an ID, so that their usage counts. It returns that ID.
-func (b *builder) addUnmatched(out *output) int32 {
+func (b *builder) addUnmatched(out *hostRun) int32 {
 	known := slices.Sorted(maps.Keys(b.brokers))
 	broker := b.broker(slices.Min(append(known, 0)) - 1)
 	var mounts []*volume
@@ -26,7 +26,8 @@ func (b *builder) addUnmatched(out *output) int32 {
 	for _, id := range known {
 		for _, dir := range b.brokers[id].LogDirs {
 			if v := volumeOf(out.volumes, path.Clean(dir.Path), 0); v != nil && !slices.Contains(paths[v], dir.Path) {
-				if paths[v] = append(paths[v], dir.Path); len(paths[v]) == 1 {
+				paths[v] = append(paths[v], dir.Path)
+				if len(paths[v]) == 1 {
 					mounts = append(mounts, v)
 				}
 			}
@@ -52,7 +53,7 @@ func (b *builder) addUnmatched(out *output) int32 {
 // leaveRoomFor removes the sizes of one of the brokers that a listing matches equally, so that its replicas count once. All
 // have the same replicas, so it takes the one that the host's number or the sizes suggest. The listing keeps no ID, except
 // in a plan, which needs one.
-func (b *builder) leaveRoomFor(out *output, m *matcher) {
+func (b *builder) leaveRoomFor(out *hostRun, m *matcher) {
 	open := slices.DeleteFunc(slices.Clone(m.open[out]), func(id int32) bool {
 		return len(b.brokers[id].LogDirs) == 0 || slices.Contains(slices.Collect(maps.Values(m.ids)), id)
 	})
@@ -77,7 +78,9 @@ func (b *builder) leaveRoomFor(out *output, m *matcher) {
 	}
 	m.covered = append(m.covered, id) // the listing may omit replicas, so it takes over those of that broker
 	unnamed := b.broker(m.ids[out])
-	unnamed.LogDirs, b.brokers[id].LogDirs, m.dirs[unnamed.ID] = b.brokers[id].LogDirs, nil, m.dirs[id]
+	unnamed.LogDirs = b.brokers[id].LogDirs
+	b.brokers[id].LogDirs = nil
+	m.dirs[unnamed.ID] = m.dirs[id]
 	for _, p := range b.partitions {
 		for i := range p.Logs {
 			if p.Logs[i].Broker == id {
@@ -97,7 +100,7 @@ func Likeliest(name string, candidates []int32) int32 {
 
 // fitting returns the brokers whose replicas fit in the used space of some volumes, among those that have no df. If there is
 // none, the output may be older, and all are returned.
-func (b *builder) fitting(out *output, m *matcher) []int32 {
+func (b *builder) fitting(out *hostRun, m *matcher) []int32 {
 	var all, fit []int32
 	stored := b.storedBytes()
 	for _, id := range slices.Sorted(maps.Keys(b.brokers)) {
@@ -133,7 +136,8 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 		if !isPlaced {
 			continue
 		}
-		hosts[id], r.found.Others = true, append(r.found.Others, otherVolumes(b.broker(id), out)...)
+		hosts[id] = true
+		r.found.Others = append(r.found.Others, otherVolumes(b.broker(id), out)...)
 		isChosen := out.id != nil && id >= 0 && !out.isStated && out.named == nil
 		candidates := m.open[out]
 		if candidates == nil && (m.guessed[out] || isChosen || id < 0 && out.listing == nil) {
@@ -156,17 +160,19 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 				row.Broker, row.Guessed = &id, m.guessed[out]
 			}
 			if row.State == inventory.OutputRead && row.problem == nil && !row.isSuperseded && (row.pasted == nil || row.kind() != shell.ID) {
-				row.Candidates, candidates = candidates, nil
+				row.Candidates = candidates
+				candidates = nil
 			}
 		}
 		for _, level := range out.earlier {
 			inv.Warnings = append(inv.Warnings, r.earlierNotice(level, b.broker(id))...)
 		}
 	}
-	r.found.Hosts, r.found.Covered = len(hosts), m.covered
+	r.found.Hosts = len(hosts)
+	r.found.Covered = m.covered
 	for _, d := range b.outvoting {
 		d.Output = -1
-		if i := slices.IndexFunc(m.outputs, func(out *output) bool { return m.ids[out] == d.Broker && out.listing != nil }); i >= 0 {
+		if i := slices.IndexFunc(m.outputs, func(out *hostRun) bool { return m.ids[out] == d.Broker && out.listing != nil }); i >= 0 {
 			d.Output = r.listingRows(m.outputs[i])[0]
 		} else if i := slices.IndexFunc(inv.LogDirs, func(dir inventory.LogDir) bool { return dir.Broker == d.Broker }); i >= 0 {
 			d.Output = r.rowAt(inv.LogDirs[i].Place)

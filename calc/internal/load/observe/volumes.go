@@ -118,7 +118,7 @@ type OtherVolume struct {
 }
 
 // otherVolumes returns those of a broker, without the system's.
-func otherVolumes(broker *snapshot.Broker, out *output) (others []OtherVolume) {
+func otherVolumes(broker *snapshot.Broker, out *hostRun) (others []OtherVolume) {
 	data := dataVolumes(out.volumes)
 	for _, v := range ownVolumes(out.volumes) {
 		if !v.holdsLogDir(broker) {

@@ -181,7 +181,8 @@ func (r *reader) add(l line) {
 			r.Open = append(r.Open, Open{Entry{m[4], units.Bytes(bytes)}, pid, m[3]})
 		}
 	case l.kind == fromLine:
-		r.Settings, r.settingsLine = []Setting{}, l.Number
+		r.Settings = []Setting{}
+		r.settingsLine = l.Number
 	case r.part == settingsPart && (l.kind == settingLine || l.kind == idLine):
 		key, value, _ := strings.Cut(l.bare, "=")
 		r.Settings = append(r.Settings, Setting{key, value, l.Number})
@@ -235,7 +236,8 @@ func (r *reader) dirAt(name string) *Dir {
 	name = path.Clean(name)
 	i := slices.IndexFunc(r.Dirs, func(d *Dir) bool { return d.Real == name || d.Path == name })
 	if i < 0 {
-		i, r.Dirs = len(r.Dirs), append(r.Dirs, &Dir{Path: name, Real: name})
+		i = len(r.Dirs)
+		r.Dirs = append(r.Dirs, &Dir{Path: name, Real: name})
 	}
 	return r.Dirs[i]
 }

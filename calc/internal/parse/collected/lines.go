@@ -164,7 +164,8 @@ func Split(text string) (files []*File, rest string) {
 		if len(open) > 0 {
 			files = append(files, fileOf(open))
 		}
-		open, reached = open[:0], headPart
+		open = open[:0]
+		reached = headPart
 	}
 	number, read := 0, 0
 	for raw := range strings.Lines(text) {
@@ -174,7 +175,8 @@ func Split(text string) (files []*File, rest string) {
 		if l.bare == "" {
 			continue
 		}
-		if l.kind = kindOf(l.bare); l.kind == startLine && hasHostPrefix(l.bare, text[read:]) {
+		l.kind = kindOf(l.bare)
+		if l.kind == startLine && hasHostPrefix(l.bare, text[read:]) {
 			l.kind = unknownLine
 		}
 		if l.kind == startLine || len(open) > 0 && l.isAfterCut(reached) {
@@ -182,7 +184,8 @@ func Split(text string) (files []*File, rest string) {
 		}
 		switch {
 		case l.kind == startLine || len(open) > 0:
-			open, reached = append(open, l), max(reached, l.kind.part())
+			open = append(open, l)
+			reached = max(reached, l.kind.part())
 			if l.kind == endLine {
 				finish()
 			}
@@ -229,7 +232,8 @@ func fileOf(lines []line) *File {
 func Tools(files []*File) map[*File][]*shell.Output {
 	var described, sized *File
 	for _, f := range slices.SortedStableFunc(slices.Values(files), ByDate) {
-		if f.Configs != nil || f.Topics != nil && (described == nil || described.Configs == nil) {
+		lacksConfigs := described == nil || described.Configs == nil
+		if f.Configs != nil || (f.Topics != nil && lacksConfigs) {
 			described = f
 		}
 		if f.LogDirs != nil {

@@ -47,7 +47,8 @@ func Split(name string, data []byte, detect Detector) (outputs []*shell.Output, 
 		if err != nil {
 			return nil, nil, err
 		}
-		if files, text = collected.Split(text); files != nil {
+		files, text = collected.Split(text)
+		if files != nil {
 			if outputs, err = finish(shell.Split(text), len(files), detect); err != nil {
 				return nil, nil, err
 			}
@@ -119,14 +120,26 @@ func countReplicas(data []byte) (n int) {
 // withoutBanners adds the harmless lines between a command and its rows to the output of those.
 func withoutBanners(outputs []*shell.Output, detect Detector) (kept []*shell.Output) {
 	for i, o := range outputs {
-		if next := outputs[min(i+1, len(outputs)-1)]; o.Kind == shell.Text && next.Command != "" && next.Prompt == o.Prompt &&
-			next.Kind != shell.Text && o.Rows[0].Number < next.Last && Problem(o) == "" && !IsDocument(o, detect) && !matches(o, namesBroker) {
+		if next := outputs[min(i+1, len(outputs)-1)]; isAboveRows(o, next) && isHarmless(o, detect) {
 			next.First = min(next.First, o.First)
 		} else {
 			kept = append(kept, o)
 		}
 	}
 	return kept
+}
+
+// isAboveRows reports whether an output is text between a command and the rows of its tool, as "Could not chdir to home
+// directory" can be below "ssh k1 df".
+func isAboveRows(o, next *shell.Output) bool {
+	isOfSameCommand := next.Command != "" && next.Prompt == o.Prompt
+	isAbove := o.Kind == shell.Text && next.Kind != shell.Text && o.Rows[0].Number < next.Last
+	return isOfSameCommand && isAbove
+}
+
+// isHarmless reports whether a text has nothing to report or to read.
+func isHarmless(o *shell.Output, detect Detector) bool {
+	return Problem(o) == "" && !IsDocument(o, detect) && !matches(o, namesBroker)
 }
 
 func has(outputs []*shell.Output, kinds ...shell.Kind) bool {
@@ -158,14 +171,16 @@ func isSession(outputs []*shell.Output, name string, data []byte, detect Detecto
 	case duRows > 0:
 		plain := []kafkaconf.Format{kafkaconf.FormatDiskUsage, kafkaconf.FormatUnknown, kafkaconf.FormatBrokerLog, kafkaconf.FormatProperties}
 		format := detect(data, name)
-		return len(prompts) > 0 || slices.Contains(plain, format) || format == kafkaconf.FormatYAML && 2*duRows >= rows
+		isMostlyDu := format == kafkaconf.FormatYAML && 2*duRows >= rows
+		return len(prompts) > 0 || slices.Contains(plain, format) || isMostlyDu
 	}
 	if slices.ContainsFunc(outputs, func(o *shell.Output) bool { return o.Failed.IsOfHost() }) && detect(data, name) == kafkaconf.FormatUnknown {
 		return true
 	}
 	// A document can quote commands, and those of a script or a manual are for a reader to apply.
 	head := data[:min(len(data), probeSize)]
-	return len(prompts) > 1 && outputs[0].Prompt > 0 && !bytes.HasPrefix(bytes.TrimSpace(head), []byte("#")) && !has(outputs, shell.Change) && !creates.Match(head)
+	isSession := len(prompts) > 1 && outputs[0].Prompt > 0 && !bytes.HasPrefix(bytes.TrimSpace(head), []byte("#"))
+	return isSession && !has(outputs, shell.Change) && !creates.Match(head)
 }
 
 //text:no
@@ -191,14 +206,23 @@ func ListsSegments(o *shell.Output) bool { return o.Kind == shell.Ls && matches(
 // MayHaveConfigs reports whether an output that was not read may show or change a storage config.
 func MayHaveConfigs(o *shell.Output) bool {
 	kinds := []shell.Kind{shell.Topics, shell.Configs, shell.Change}
-	return slices.Contains(kinds, o.Kind) || slices.Contains(kinds, o.Failed) || o.Kind == shell.Text && matches(o, config)
+	if slices.Contains(kinds, o.Kind) || slices.Contains(kinds, o.Failed) {
+		return true
+	}
+	return o.Kind == shell.Text && matches(o, config) // "retention.ms=-1" below "cat notes"
 }
 
 // MayHaveSizes reports whether an output that was not read may show a usage or the size of a partition.
 func MayHaveSizes(o *shell.Output) bool {
-	kinds := []shell.Kind{shell.Df, shell.Ls, shell.LogDirs}
-	return o.Kind == shell.Df || o.Kind == shell.LogDirs || ListsSegments(o) || ListsPartitions(o) || o.Failed == shell.Du ||
-		slices.Contains(kinds, o.Failed) || o.Kind == shell.Text && matches(o, size)
+	switch {
+	case o.Kind == shell.Df || o.Kind == shell.LogDirs:
+		return true
+	case ListsSegments(o) || ListsPartitions(o):
+		return true
+	case slices.Contains([]shell.Kind{shell.Df, shell.Du, shell.Ls, shell.LogDirs}, o.Failed):
+		return true
+	}
+	return o.Kind == shell.Text && matches(o, size) // /data2 at 99%
 }
 
 // ListsPartitions reports whether an output is that of du on partitions.
@@ -334,8 +358,12 @@ func WasRetried(outputs []*shell.Output, i int) bool {
 		refused = strings.TrimSuffix(cmp.Or(absolutePath.FindString(failed.Command), " "+failed.Dir), "/")
 	}
 	return slices.ContainsFunc(outputs[i+1:], func(o *shell.Output) bool {
-		isSameHost := !o.Kind.IsOfHost() || o.Label == failed.Label && (o.Label != "" || o.Place == failed.Place)
-		return o.Kind == failed.Failed && o.Prompt != failed.Prompt && isSameHost && strings.Contains(o.Command+" "+o.Dir, refused)
+		isSameHost := o.Label == failed.Label && (o.Label != "" || o.Place == failed.Place)
+		isRetry := o.Kind == failed.Failed && o.Prompt != failed.Prompt
+		if !isRetry || (o.Kind.IsOfHost() && !isSameHost) {
+			return false
+		}
+		return strings.Contains(o.Command+" "+o.Dir, refused) // "sudo du /data/*" after "du /data/*", but not after "du /x/*"
 	})
 }
 

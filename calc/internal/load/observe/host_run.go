@@ -5,8 +5,8 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// output is what ls, du and df printed on one broker, in one run.
-type output struct {
+// hostRun is what ls, du and df printed in one run on one host.
+type hostRun struct {
 	name  string
 	id    *int32 // from a line such as node.id=2, or chosen by the user
 	named *int32 // from the name of the file or of the host
@@ -30,8 +30,8 @@ type output struct {
 	earlier   []earlierUsage // of the outputs that it has replaced
 }
 
-func newOutput(name string) *output {
-	out := &output{name: name, file: name, hostKey: name}
+func newHostRun(name string) *hostRun {
+	out := &hostRun{name: name, file: name, hostKey: name}
 	if id, ok := idInName(name); ok {
 		out.named = &id
 	}
@@ -39,8 +39,10 @@ func newOutput(name string) *output {
 }
 
 // take sets what the lines of a run show. The error is that of the listing.
-func (out *output) take(c content) (err error) {
-	out.volumes, out.exhausted, out.duDirs = c.df.volumes, c.df.exhausted, c.duDirs
+func (out *hostRun) take(c content) (err error) {
+	out.volumes = c.df.volumes
+	out.exhausted = c.df.exhausted
+	out.duDirs = c.duDirs
 	out.listing, err = c.ls.finish()
 	if out.listing != nil && out.listing.zoned {
 		out.listedAt = out.listing.latest
@@ -49,21 +51,27 @@ func (out *output) take(c content) (err error) {
 }
 
 // isSameBroker reports whether two outputs name the same broker, or else come with evidence of the same host.
-func (out *output) isSameBroker(other *output) bool {
+func (out *hostRun) isSameBroker(other *hostRun) bool {
 	a, b := out.anyID(), other.anyID()
+	areBothNumbered := a != nil && b != nil
+	isGuess := out.isGuess || other.isGuess
 	switch {
-	case a != nil && b != nil && (*a != *b || !out.isGuess && !other.isGuess):
-		return *a == *b
+	case areBothNumbered && *a != *b:
+		return false
+	case areBothNumbered && !isGuess:
+		return true
 	case out.file == other.file:
 		return out.hostKey == other.hostKey
 	}
-	return out.host != "" && out.host == other.host && (out.place == other.place || out.isStored != other.isStored)
+	hasSameLabel := out.host != "" && out.host == other.host
+	return hasSameLabel && (out.place == other.place || out.isStored != other.isStored)
 }
 
 // isElsewhere reports whether the labels of two outputs show different hosts. A container may be on the host of its prompt.
-func (out *output) isElsewhere(other *output) bool {
+func (out *hostRun) isElsewhere(other *hostRun) bool {
 	a, b := out.place, other.place
 	isContained := a.Prompt == b.Prompt && (a.Route == "") != (b.Route == "")
-	isUnknown := func(o *output) bool { return o.host == "" || o.isStored && o.place == shell.Place{} }
-	return out.host != other.host && !isUnknown(out) && !isUnknown(other) && !isContained
+	isUnknown := func(o *hostRun) bool { return o.host == "" || o.isStored && o.place == shell.Place{} }
+	areBothKnown := !isUnknown(out) && !isUnknown(other)
+	return areBothKnown && out.host != other.host && !isContained
 }
