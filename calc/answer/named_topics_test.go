@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc/sizing"
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/sizing"
 )
 
 // drawTopicsTwice draws some topics, as named settings and as a spreadsheet. Where the first topic has the default that the
