@@ -52,6 +52,9 @@ func (s *scanned) disks() view.Words {
 	limit := s.answer.UsageLimit(whole)
 	disk := func(peak calc.Bytes) string { return s.size(s.Units.Up((peak/limit + 1) * whole)) }
 	words := view.Sprintf("To stay below %s for %s, each disk needs %s.", answer.Percent(limit, whole), view.Span(s.Horizon), view.Strong(disk(expected)))
+	if s.Cause != nil && s.Cause.Bytes != nil { // the first step may make these disks needless
+		words = append(view.Plain("These figures assume that the cause stays. "), words...)
+	}
 	if disk(peak) != disk(expected) {
 		words = append(words, view.Sprintf(" At the upper end of the measured throughput, it needs %s.", disk(peak))...)
 	}

@@ -168,7 +168,13 @@ func (r *Result) flagsToFree() string {
 	} else if i >= 0 {
 		d = &r.LogDirs[i]
 	}
-	if d == nil || down || r.Failure == nil && (len(r.Topics) == 0 || r.model.tried.total > 0 && !r.AtRisk) {
+	if d == nil || down {
+		return ""
+	}
+	// A deletion needs the topic's config, and a move needs its assignment.
+	mayHaveOptions := slices.ContainsFunc(r.model.topics, func(t *topic) bool { return t.today.timeKnown || t.PartitionCount > 0 })
+	isFreed := r.model.tried.total > 0 && !r.AtRisk
+	if r.Failure == nil && (!mayHaveOptions || isFreed) {
 		return ""
 	}
 	return r.freeStep(d, Amount(r, d.Name))

@@ -549,7 +549,7 @@ func (p *planner) whyUnbounded(t *topic) string {
 	if t.PartitionCount == 0 || len(t.partitions) < int(t.PartitionCount) || t.any(func(p *partition) bool { return p.largest == nil }) {
 		return fmt.Sprintf("Not all partitions of %s were seen.", t.Name)
 	}
-	if p.platform == inMSK {
+	if p.platform == inMSK || p.hasCompleteFile(p.dir.Broker) { // no further output would show it
 		return fmt.Sprintf("Nothing shows how old these records of %s are.", t.Name)
 	}
 	return fmt.Sprintf("Nothing shows how old these records of %s are; add the output of collect.sh.", t.Name)

@@ -259,7 +259,8 @@ func (r *Result) describe(s *summary, d *LogDir) {
 	case d.Capacity == nil || d.Verdict == Full:
 	case d.Verdict == Fits:
 		expected := func(d *LogDir) calc.Bytes { return max(valueOf(d.VolumeUsed), valueOf(d.VolumePeak)) }
-		fullest, highest := r.fullestBy(expected), r.fullestBy(func(d *LogDir) calc.Bytes { return valueOf(d.VolumePeakHigh) })
+		fullest := r.fullestBy(expected)
+		highest := r.fullestBy(func(d *LogDir) calc.Bytes { return valueOf(d.VolumePeakHigh) })
 		none := brief.NoneFillsUp{
 			OnlySeen: !r.Decided(), Horizon: r.Horizon,
 			Expected: brief.Amount(fullest.levelOf(expected(fullest))), Highest: brief.Amount(highest.levelOf(valueOf(highest.VolumePeakHigh))),

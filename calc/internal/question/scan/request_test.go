@@ -17,6 +17,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
 // scripted is a cluster as collect.sh prints it. Each of three brokers has one partition of a topic, and a segment of 1 GiB for each day.
@@ -84,10 +85,13 @@ func scanOf(t *testing.T, texts []string, settings ...string) (b answer.Brief, r
 	for i, text := range texts {
 		files = append(files, inventory.Source{Name: fmt.Sprintf("input-%c.txt", 'a'+i), Data: []byte(text)})
 	}
-	b, a := briefOf(t, answer.Scan{Remedy: true}, files, settings...)
+	in := answer.InputOf(settings...)
+	in.Files, in.Read = files, formats.ReadFiles
+	a, err := answer.Ask(t.Context(), answer.Load(in), answer.Scan{Remedy: true})
+	require.NoError(t, err)
 	var out bytes.Buffer
 	require.NoError(t, a.Write(&out, answer.Text))
-	return b, a.Detail.(*scan.Result), strings.Join(strings.Fields(spaced(out.String())), " ")
+	return a.Brief(), a.Detail.(*scan.Result), strings.Join(strings.Fields(spaced(out.String())), " ")
 }
 
 var singleCommands = regexp.MustCompile(`\b(ls|du|df) [-/]|lsof|kafka-(topics|configs|log-dirs)`)
@@ -240,6 +244,26 @@ func TestAnEmptyBrokerIsNamedBesideAForecast(t *testing.T) {
 	b, _, _ := scanOf(t, []string{`{"version":1,"brokers":[` + strings.Join(brokers, ",") + "]}"}, "disk=1TB", "throughput=5MB/s")
 	assert.Equal(t, answer.StatusFails, b.Status)
 	assert.Regexp(t, "(?i)broker 6 is empty", b.Headline+b.Cause)
+}
+
+func TestADiskAtItsSizeLimitsLeadsWithItsUsage(t *testing.T) {
+	t.Parallel()
+	c := healthy
+	c.days, c.capacity, c.config = 40, 44*GiB, "retention.ms=-1,retention.bytes=41875931136"
+	b, _, _ := scanOf(t, []string{c.file(1), c.file(2), c.file(3)})
+	assert.Equal(t, answer.StatusTight, b.Status)
+	assert.Contains(t, b.Headline, "91 % full")
+	assert.Contains(t, spaced(b.Cause), "No log directory fills up")
+	assert.Contains(t, spaced(b.Cause), "The retention.bytes of orders applies to each partition, and allows 39 GiB on this disk.")
+}
+
+func TestASmallListingBlamesNoTopic(t *testing.T) {
+	t.Parallel()
+	const paste = "$ df -h /data\nFilesystem Size Used Avail Use% Mounted on\n/dev/sdb 100G 92G 8G 92% /data\n" +
+		"$ du -sh /data/kafka/* | sort -h | tail -2\n2G\t/data/kafka/clicks-0\n18G\t/data/kafka/events-0\n"
+	b, _, screen := scanOf(t, []string{paste})
+	assert.Equal(t, "/data/kafka is 92 % full, and the listed replicas use only 20 GiB", b.Headline)
+	assert.NotContains(t, screen, "--free", "it would find no option")
 }
 
 func TestASlowStepSaysHowLongItTakes(t *testing.T) {

@@ -37,7 +37,7 @@ func (r *Result) whyRecordsStay(d *LogDir, namesTopic bool) brief.Part {
 	return stay
 }
 
-// generousLimit names the size limit of the largest topic, if that lets it outgrow a disk: 4 partitions with a retention.bytes of
+// generousLimit names the size limit of the largest topic, if that lets it exceed the usage limit: 4 partitions with a retention.bytes of
 // 100 GiB on a disk of 200 GiB. The result is nil if the topic's time limit is known to delete its records first.
 func (r *Result) generousLimit(d *LogDir) brief.Part {
 	v := d.dir.volume
@@ -57,7 +57,7 @@ func (r *Result) generousLimit(d *LogDir) brief.Part {
 			limit.Total = sum(limit.Total, max(perPartition, 0))
 		}
 	}
-	if limit.Total <= v.total {
+	if limit.Total <= r.model.limit().Of(v.total) {
 		return nil
 	}
 	return limit

@@ -165,9 +165,9 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 		st.next = []brief.Part{s.fact()}
 	case r.AtRisk:
 		st = r.atRisk(s, r.IsOld(now))
-	case !undecided && s.allClear != nil && !r.blamesFinding():
+	case !undecided && s.allClear != nil && !r.blamesFinding() && !slices.ContainsFunc(r.LogDirs, r.isAboveLimit):
 		st.Fact = s.allClear
-		if d := r.causeDir(); d != nil { // it fits, but is above the usage limit
+		if d := r.causeDir(); d != nil { // it will exceed the usage limit
 			st.next = []brief.Part{r.whyRecordsStay(d, false)}
 		}
 	case !undecided && r.IsOld(now):
@@ -272,6 +272,12 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 		st.dir = nil
 	}
 	share, room := r.largestShare(), cmp.Or(r.fullAtGrowth(st.dir), r.roomFor(now))
+	// With du | tail, the largest listed topic can be a small part of the disk, and its share of the listing would blame it.
+	listed := m.storedOn(d.dir.volume)
+	isMostlyUnlisted := m.isPartial(d.dir.volume) && listed < d.used()/2
+	if share != nil && listed > 0 && isMostlyUnlisted {
+		share = brief.Words{Units: r.Units}.Say("the listed replicas use only %s", listed)
+	}
 	onAll, isUnknown := r.causeOnAll(d, main)
 	switch {
 	case isUnknown:
@@ -295,6 +301,10 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 		}
 	default:
 		st.Reason.Cause = share
+	}
+	if !hasRoom && r.Decided() { // the verdict comes before the reasons
+		st.next = slices.Insert(st.next, 0, s.allClear)
+		s.allClear = nil
 	}
 	if main == nil && !hasRoom {
 		st.next = append(st.next, r.generousLimit(d), r.whyRecordsStay(d, false), r.pastTypedRetention())

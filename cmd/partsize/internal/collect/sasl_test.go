@@ -93,7 +93,7 @@ func TestInvalidProperties(t *testing.T) {
 	address := newFake(t).address
 	const plain = saslPlaintext + "\nsasl.mechanism=PLAIN\n"
 	for text, parts := range map[string][]string{
-		saslPlaintext: {"Kerberos", "kafka-log-dirs.sh --describe --bootstrap-server " + address + " --command-config ", "ls -lR --full-time"},
+		saslPlaintext: {"Kerberos", "kafka-log-dirs.sh --describe --bootstrap-server " + address + " --command-config ", "collect.sh"},
 		saslPlaintext + "\nsasl.mechanism=GSSAPI":                                   {":2: sasl.mechanism: Kerberos"},
 		saslPlaintext + "\n" + jaas("plain.PlainLoginModule", `password="made-up"`): {"sasl.mechanism: not set"},
 		saslPlaintext + "\nsasl.mechanism=made-up":                                  {"must be PLAIN"},
