@@ -16,7 +16,6 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/sizing"
 )
 
 // drawTopicsTwice draws some topics, as named settings and as a spreadsheet. Where the first topic has the default that the
@@ -130,10 +129,7 @@ func TestEachSettingOfAQuestionWasGivenReadOrAssumed(t *testing.T) {
 				continue // the input does not suit this question
 			}
 			answered++
-			question, known := a.Brief().Question, known
-			if result, isSize := a.Detail.(*sizing.Result); isSize && result.SolvedFor == sizing.Retention {
-				known += " retention.ms=solved"
-			}
+			question := a.Brief().Question
 			var keys []string
 			for _, match := range shownWithKey.FindAllStringSubmatch(question, -1) {
 				keys = append(keys, match[1])

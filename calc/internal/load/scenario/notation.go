@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,6 +21,9 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
+// addsBrokers matches the names that people try for the step add_broker, which is not a setting.
+var addsBrokers = regexp.MustCompile(`(?i)^add[._-]?brokers?$`)
+
 // readSettings gives the settings their keys and plain values. It records those with a usual name that cannot be read, and leaves
 // the other problems to each question. warn is false if the settings have been read before.
 func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn bool) (read []calc.Pair) {
@@ -30,6 +34,11 @@ func (in *Input) readSettings(settings []calc.Pair, serviceOfFiles string, warn 
 	for _, p := range withPeakRates(settings, isKept) {
 		name := withoutTopic(KafkaKey(p.Key))
 		topic := strings.TrimSuffix(KafkaKey(p.Key), name)
+		if addsBrokers.MatchString(name) {
+			in.unreadable = append(slices.Clip(in.unreadable), invalid(p, calc.ProblemUnknownSetting,
+				"set brokers=N to the new total, or use the step add_broker in a cluster description to add an empty broker"))
+			continue
+		}
 		if name != cluster.AddDirKey && !IsStorageKey(name) && notation.Nearest(name) == cluster.AddDirKey {
 			in.unreadable = append(slices.Clip(in.unreadable), invalid(p, calc.ProblemUnknownSetting, `did you mean add_dir=PATH, for "partsize cluster"?`))
 			continue

@@ -81,9 +81,21 @@ func (c *Cluster) advise(e *brief.Entry, t *cluster.Topic, share calc.Bytes) {
 	case hottest != nil && hottest.Cause() != nil:
 		cause = brief.OfTopic{Name: name, Fact: brief.Text(brief.Words{Units: c.Units}.Sentences(hottest.Cause()...))}
 	case len(c.input.Topics) > 1:
-		cause = brief.LargestTopic{Topic: cluster.TopicList([]string{t.Name}), Bytes: share, Peak: peak}
+		cause = brief.LargestTopic{Topic: cluster.TopicList([]string{t.Name}), Bytes: share, Peak: peak, OnEveryDisk: c.fillsEvenly()}
 	}
 	e.Causes = []brief.Part{cause}
+}
+
+// fillsEvenly reports whether every log directory has the peak of the fullest, with the same bytes of the same largest topic.
+func (c *Cluster) fillsEvenly() bool {
+	fullest, highest := cluster.FullestDir(c.result)
+	for i := range c.result.Dirs {
+		dir := &c.result.Dirs[i]
+		if _, peak := dir.Peak(); peak != highest || len(dir.Filling) == 0 || dir.Filling[0] != fullest.Filling[0] {
+			return false
+		}
+	}
+	return true
 }
 
 // hottest returns the hottest partition of the topic that uses most of the fullest log directory, or nil if it was not simulated.

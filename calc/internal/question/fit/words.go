@@ -23,6 +23,11 @@ import (
 // Topics describes some topics, such as "50 MB/s, 3 d of retention, 24 partitions × 3 replicas". The throughput is their total.
 // names are those that only the settings have, and may be nil.
 func Topics(units format.Units, names []string, topics ...calc.Input) string {
+	return TopicsWithout("", units, names, topics...)
+}
+
+// TopicsWithout is [Topics] without one setting, whose value is not part of the question: it is solved for, or assumed.
+func TopicsWithout(key string, units format.Units, names []string, topics ...calc.Input) string {
 	all := allTopics(units, topics)
 	all.Names = names
 	var part brief.Part = all
@@ -30,6 +35,7 @@ func Topics(units format.Units, names []string, topics ...calc.Input) string {
 		part = brief.Text("no topics")
 	} else if len(topics) == 1 {
 		topic := oneTopic(topics[0])
+		topic.Settings = slices.DeleteFunc(topic.Settings, func(setting string) bool { return strings.HasPrefix(setting, key+"=") })
 		if len(names) == 1 {
 			topic.Name = names[0]
 		}

@@ -311,7 +311,15 @@ func (s *solver) words(a *attempt, topics []calc.Input) string {
 			topics[i].Reset(sizeKey(topics[i]))
 		}
 	}
-	text, brokers := fit.Topics(s.units, fit.TypedNames(s.scenario, a.topics), topics...), a.placement.WithDisk(0)
+	solvedKey := ""
+	if s.target == Retention && len(topics) == 1 {
+		solvedKey = retentionKey(topics[0])
+	}
+	text := fit.TopicsWithout(solvedKey, s.units, fit.TypedNames(s.scenario, a.topics), topics...)
+	if solvedKey == "local.retention.ms" { // no other setting need show that
+		text += ", " + "with tiered storage"
+	}
+	brokers := a.placement.WithDisk(0)
 	if s.target != Disk {
 		brokers = a.placement.Cluster
 	}
@@ -356,11 +364,23 @@ func (s *solver) addBars(d *brief.Draft, r *Solution, a *attempt) {
 	}
 }
 
+// namedFailure returns the failure that decides an attempt. If a lost rack needs as much room as a lost broker, it is the one that
+// the user has asked to survive.
+func (s *solver) namedFailure(r *Solution, a *attempt) Kind {
+	needsAsMuch := func(c DiskCase) bool {
+		return c.Kind == RackLost && c.Fullest.Received > 0 && c.Fullest.Peak >= a.limiting.Peak
+	}
+	if s.survive == RackLost && !r.showsBoth() && slices.ContainsFunc(r.diskCases, needsAsMuch) {
+		return RackLost
+	}
+	return a.limiting.kind
+}
+
 // addLostBroker says whether the answer has room for the replicas of a lost broker. It offers the opposite choice of survive as
 // a next step, with its disk size if that is what is solved for.
 func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a *attempt) {
 	if a.limiting.kind != Normal {
-		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(failures[a.limiting.kind]))
+		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(failures[s.namedFailure(r, a)]))
 		if s.ordersVolumes() && !r.showsBoth() {
 			without := s.sizeUp(s.smallestDisk(a, s.evaluate(a).WithMargin(r.diskCases[0].Fullest)))
 			own.Next = append(own.Next, brief.Step{Type: "survive=none", For: fmt.Sprintf("%s, without that room", without)})

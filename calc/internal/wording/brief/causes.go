@@ -19,6 +19,7 @@ func (m ReplicasMoved) Phrase(w Words) Phrase {
 type LargestTopic struct {
 	Topic       string // such as "topic orders"
 	Bytes, Peak calc.Bytes
+	OnEveryDisk bool // it has that share of every disk, and so of the cluster's data
 }
 
 // Phrase names the topic and its share.

@@ -49,6 +49,8 @@ type Draft struct {
 	Assumed  []calc.Assumption
 	Source   string // of the rule that decides
 	Next     []Step // they follow those of the entries
+
+	AssumedLines int // the room for Assumed, if it is more than one line
 }
 
 // Sum returns how the size of a disk adds up, with at most some lines for topics.

@@ -76,6 +76,10 @@ func (b *Brief) writeHeadline(causes []Part) {
 		sentences = append(sentences, caveat)
 	}
 	b.Cause = format.SpellOut(h.Sentences(append(sentences, h.costLeftOut(b.Price))...))
+	if isAlone := len(causes) == 1 && len(h.below)+len(caveats) == 0 && caveat == nil && b.Price == nil; isAlone {
+		largest, _ := causes[0].(LargestTopic)
+		b.causeIsInSum = largest.OnEveryDisk
+	}
 }
 
 // undecided returns the finding for input with a gap that can turn the verdict. If the disks were measured, a fact leads, and

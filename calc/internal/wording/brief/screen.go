@@ -276,9 +276,19 @@ func glyphs(bar Bar) (filled, free string) {
 	return filled, strings.Repeat("·", cells-peak) + " "
 }
 
+// barRepeatsHeadline reports whether the only bar has nothing but the peak that the headline states, as for a disk without a size.
+func (s *screen) barRepeatsHeadline() bool {
+	stated, leadsWithUsage := s.Leading().Fact.(Usage)
+	if !leadsWithUsage || len(s.Bars) != 1 || s.Deciding > 0 {
+		return false
+	}
+	bar := s.Bars[0]
+	return bar.Size == 0 && bar.Used == 0 && bar.Note == "" && bar.Peak == stated.Bytes
+}
+
 func (s *screen) bars() string {
 	bars := s.distinctBars()
-	if len(bars) == 0 || s.room.bars == 0 || s.BarsInDetails && !s.style.Details {
+	if len(bars) == 0 || s.room.bars == 0 || (s.BarsInDetails || s.barRepeatsHeadline()) && !s.style.Details {
 		return ""
 	}
 	s.crowdedFirst(bars)
@@ -357,6 +367,10 @@ func (s *screen) findings() (text string) {
 		all = all[:min(len(all)-s.Folded, s.room.findings)]
 	}
 	cause := s.Cause
+	sumNamesTopics := s.Sum != nil && s.room.topics > 1
+	if s.causeIsInSum && sumNamesTopics && !s.style.Details {
+		cause = ""
+	}
 	if cause != "" {
 		all = append([]string{cause}, all...)
 	}
@@ -467,10 +481,10 @@ func (s *screen) steps() (text string) {
 		}
 	}
 	if missing != nil && (s.Request == nil || s.style.Details) {
-		add("Missing", Step{For: listed(missing, ", ")})
+		add("Missing", Step{For: listed(missing, ", ", 1)})
 	}
 	if assumed != nil {
-		add("Assumed", Step{For: listed(assumed, " ")})
+		add("Assumed", Step{For: listed(assumed, " ", max(s.AssumedLines, 1))})
 	}
 	if unused := slices.DeleteFunc(slices.Clone(s.Unused), s.covers); len(unused) > 0 {
 		add("Unused", Step{For: strings.Join(unused, " ")})
@@ -523,14 +537,15 @@ func isMinor(a calc.Assumption) bool {
 
 var longLine = regexp.MustCompile(`(?m)(.{79})(.{2})`)
 
-// listed joins as many items as fit on a line, and counts the others.
-func listed(items []string, separator string) string {
+// listed joins as many items as fit on some lines beside a label, and counts the others.
+func listed(items []string, separator string, lines int) string {
+	const label = "Assumed  " //text:no
 	for n := len(items); ; n-- {
 		text := strings.Join(items[:n], separator)
 		if n < len(items) {
 			text = fmt.Sprintf("%s and %d more", text, len(items)-n)
 		}
-		if n == 1 || utf8.RuneCountInString(text) <= layout.Columns-9 {
+		if n == 1 || strings.Count(wrap(text, label, label), "\n") <= lines {
 			return within(text, 2)
 		}
 	}

@@ -53,6 +53,8 @@ func (t Topic) Phrase(w brief.Words) brief.Phrase {
 		given = w.Say("a compacted topic")
 	case t.Compacted:
 		given = w.Say("a compacted topic with %s", settings)
+	case settings.String() == "":
+		given = w.Say("a topic")
 	default:
 		given = w.Say("a topic with %s", settings)
 	}

@@ -68,7 +68,7 @@ func (m *Metadata) JSON() ([]byte, error) {
 // Draft returns the verdict and its cause. The caller adds the question and the fix.
 func (m *Metadata) Draft() brief.Draft {
 	f := m.Finding
-	d := brief.Draft{Assumed: m.Assumed, Ignores: gap.Capacity | gap.Usage}
+	d := brief.Draft{Assumed: m.Assumed, AssumedLines: 2, Ignores: gap.Capacity | gap.Usage}
 	if f == nil {
 		d.Add(brief.Entry{Rank: brief.Answer, Headline: brief.Finding{Verdict: brief.NothingToCheck, Fact: brief.NothingTiered{}}})
 		d.Next = []brief.Step{{Type: "--service NAME", For: "check the limits of a managed service"}, {Type: "disk=SIZE", For: "check whether the disks fit"}}

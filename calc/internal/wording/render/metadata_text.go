@@ -86,7 +86,7 @@ func (m *Metadata) WriteDetails(l layout.Writer) {
 	layout.Assumptions(l, m.Assumed)
 }
 
-func (m *Metadata) retentionTable(withThroughput bool) layout.Table {
+func (m *Metadata) retentionTable(inDetails bool) layout.Table {
 	f := m.Finding
 	exact := func(time calc.Millis) string { return fmt.Sprintf("%s (%d ms)", time, int64(time)) }
 	current := limit(f.Retention)
@@ -97,7 +97,7 @@ func (m *Metadata) retentionTable(withThroughput bool) layout.Table {
 	if size := f.Config.Log.RetentionBytes; size >= 0 {
 		t.Rows = append(t.Rows, []string{"Metadata size limit", fmt.Sprintf("%s per partition", size)})
 	}
-	if withThroughput { // on a first screen, the question or an assumption has it
+	if inDetails { // on a first screen, the question or an assumption has it
 		t.Add("Partition throughput", m.Throughput)
 	}
 	if !f.Least.OK {
@@ -108,7 +108,12 @@ func (m *Metadata) retentionTable(withThroughput bool) layout.Table {
 		t.Rows = append(t.Rows, []string{"Recommended retention", "unlimited, until the tiered topics are known"})
 		return t
 	}
-	t.Rows = append(t.Rows, []string{"Minimum safe retention", exact(f.Least.Time)}, []string{"Recommended retention", fmt.Sprintf("%s for __remote_log_metadata", exact(f.Least.Advised))})
+	if m.asksForMinimum() && !inDetails { // the headline has it in words
+		t.Add("Exact minimum", fmt.Sprintf("%d ms", int64(f.Least.Time)))
+	} else {
+		t.Add("Minimum safe retention", exact(f.Least.Time))
+	}
+	t.Add("Recommended retention", fmt.Sprintf("%s for __remote_log_metadata", exact(f.Least.Advised)))
 	if f.Retention < 0 { // it is safe beside any topic
 		t.Add("Both hold if", "no other tiered topic has a longer retention")
 	} else {
