@@ -24,7 +24,11 @@ func MeantInternal(name string) string {
 	letters := lettersOf(name)
 	// A topic in place of the metadata topic would leave the real one with its safe default, so this match is the widest.
 	isShortened := strings.Contains(letters, "meta") && (strings.Contains(letters, "remote") || strings.HasPrefix(letters, "logmeta"))
-	if isShortened || letters == "remotelog" || levenshtein.Distance(letters, lettersOf(calc.MetadataTopicName), nil) <= 4 {
+	meant, mostEdits := lettersOf(calc.MetadataTopicName), 4
+	if len(letters) >= len(meant) { // a shorter name, such as catalog_metadata, is more likely another topic
+		mostEdits = 6
+	}
+	if isShortened || letters == "remotelog" || levenshtein.Distance(letters, meant, nil) <= mostEdits {
 		return calc.MetadataTopicName
 	}
 	for _, internal := range slices.Sorted(maps.Keys(internalConfigs)) {
