@@ -126,7 +126,11 @@ var absolutePath = regexp.MustCompile(`(?:^|\s)(/[\w/.-]*\w)`)
 func TestGuardsNoStepNamesLiveData(t *testing.T) {
 	t.Parallel()
 	seen := map[string]int{}
+	seeds := []uint64{2258, 2779, 5383, 9605} // they have found faults
 	for seed := range uint64(testsize.Pick(300, 3000)) {
+		seeds = append(seeds, seed)
+	}
+	for _, seed := range seeds {
 		h := drawHost(seed)
 		text := h.paste()
 		r := askPaste(t, answer.Scan{Remedy: true}, text, nil).Detail.(*answer.ScanResult)
@@ -187,6 +191,15 @@ func TestGuardsTheCommandOfAStepFindsLiveData(t *testing.T) {
 		require.NoError(t, err, "%s: %s", command, out)
 		assert.Equal(t, matches, len(out) > 0, "%s: %s", command, out)
 	}
+}
+
+func TestGuardsTheCommandOfAStepFindsAReplicaWithADateInItsName(t *testing.T) {
+	t.Parallel()
+	const du = "$ du -sh /data/*\n68G\t/data/backup-2026-12-01\n20G\t/data/kafka\n"
+	cluster := strings.ReplaceAll(pastedCluster(20), `"/data"`, `"/data/kafka"`)
+	step := askPaste(t, answer.Scan{Remedy: true}, "node.id=1\n"+pastedDf("$", 90)+du+cluster, nil).Detail.(*answer.ScanResult).FirstStep
+	assert.Equal(t, []string{"sudo find -L /data/backup-2026-12-01 -name meta.properties -o -name myid -o -name version-2 -o -name leader-epoch-checkpoint"},
+		step.Commands)
 }
 
 func TestGuardsANameIsAPartitionOnlyInALogDirectory(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/cmd/internal/collectscript"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -151,11 +152,14 @@ func (c incidents) testHeapDump(t *testing.T) {
 	dump := filepath.Join(c.volume.Mount, "java_pid1.hprof")
 	c.Shell(t, fmt.Sprintf("fallocate -l %dMB '%s'", causeMegabytes, dump))
 	file := filepath.Join(t.TempDir(), "paste.txt")
-	paste := func(commands ...string) {
-		c.Shell(t, fmt.Sprintf("(%s) >> '%s'", strings.Join(commands, "; "), file))
-	}
-	paste("kafka-log-dirs.sh --describe "+c.admin, "echo node.id=2", "df -B1 "+c.volume.Mount)
-	paste(c.firstStep(t, "not-in-replicas", "check", file).FirstStep.Commands...)
-	assert.Contains(t, c.firstStep(t, "not-in-replicas", "move-files", file).FirstStep.Text, dump)
+	c.Shell(t, fmt.Sprintf("(kafka-log-dirs.sh --describe %s; echo node.id=2; df -B1 '%s') > '%s'", c.admin, c.volume.Mount, file))
+	assert.Empty(t, c.firstStep(t, "not-in-replicas", "check", file).FirstStep.Commands, "the scan asks for the script")
+
+	script, collected := filepath.Join(t.TempDir(), collectscript.Name), filepath.Join(t.TempDir(), "collected.txt")
+	require.NoError(t, os.WriteFile(script, []byte(collectscript.Text), 0o600))
+	c.Shell(t, fmt.Sprintf("sh -s -- '%s' < '%s' > '%s'", c.ServerProperties(2), script, collected))
+	step := c.firstStep(t, "not-in-replicas", "move-files", file, collected).FirstStep
+	assert.Contains(t, step.Text, dump)
+	assert.Empty(t, c.Shell(t, strings.TrimPrefix(step.Commands[0], "sudo ")), "it is no data of Kafka or ZooKeeper")
 	require.NoError(t, os.Remove(dump))
 }

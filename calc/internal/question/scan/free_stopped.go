@@ -112,7 +112,7 @@ func (p *plan) removeDeleted() {
 // otherFiles returns the listed entries on the volume that the broker does not use, and whether any is a replica.
 func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
 	files := p.besideLogDirs(p.at)
-	files.addFrom(p.dirAt(p.at))
+	files.addFrom(p.dirAt(p.at), p.liveNames(p.at.broker))
 	for _, e := range p.at.Other {
 		if e.Bytes >= calc.MiB && e.Kind == snapshot.KindStray {
 			entries = append(entries, e)

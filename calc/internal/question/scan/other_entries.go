@@ -32,7 +32,7 @@ func (m *model) otherFiles(v *volume) (files otherFiles) {
 	files = m.besideLogDirs(place{d.Broker, d.LogDir})
 	for _, d := range v.dirs {
 		if !isPartial {
-			files.addFrom(d)
+			files.addFrom(d, m.liveNames(d.Broker))
 		}
 	}
 	return files
@@ -52,11 +52,14 @@ func (f *otherFiles) add(e snapshot.Entry, below string) {
 
 // addFrom adds the entries of a log directory. If only Kafka's tools show its replicas, a large line of du may contain them, as
 // /data/kafka/logs does on the host of a container that calls it /data/kafka.
-func (f *otherFiles) addFrom(d *logDir) {
+func (f *otherFiles) addFrom(d *logDir, live liveNames) {
 	for _, e := range d.Other {
-		mayHoldReplicas := mayHideData(d.entryOf(e)) && d.Broker.Listing == "" && e.Bytes >= d.Replicas-d.Replicas/10
-		if isForeign(e) && !mayHoldReplicas {
-			f.add(d.entryOf(e), path.Clean(d.Path))
+		entry := d.entryOf(e)
+		mayHoldReplicas := d.Broker.Listing == "" && e.Bytes >= d.Replicas-d.Replicas/10
+		// With log.dirs=/srv, du can show ZooKeeper's /srv/apps/zk below the entry /srv/apps.
+		mayBeLive := mayHideData(entry) && (mayHoldReplicas || live.touches(entry.Name, place{d.Broker, d.LogDir}))
+		if isForeign(e) && !mayBeLive {
+			f.add(entry, path.Clean(d.Path))
 		}
 	}
 }
@@ -129,7 +132,10 @@ func (m *model) besideLogDirs(at place) (files otherFiles) {
 	entries = slices.DeleteFunc(entries, func(e snapshot.Entry) bool {
 		return e.Kind == snapshot.KindTotal && slices.ContainsFunc(sizes, func(dir snapshot.Entry) bool {
 			isApart := m.hasCompleteFile(at.broker) || at.duShowsApart(dir, e)
-			return e.Bytes >= dir.Bytes-dir.Bytes/10 && (countsReplicas || !isApart)
+			mayBeLogDir := e.Bytes >= dir.Bytes-dir.Bytes/10 && (countsReplicas || !isApart)
+			// Behind a link, events-2026-12-10 may be a replica, unless du has found the replicas elsewhere.
+			mayBeReplica := !isApart && partitionDirectory.MatchString(path.Base(e.Name))
+			return mayBeLogDir || mayBeReplica
 		})
 	})
 	for _, e := range outermost(entries) {
@@ -180,7 +186,9 @@ type liveNames struct{ kafkas, zooKeepers []string }
 func (m *model) liveNames(b *snapshot.Broker) (live liveNames) {
 	for _, e := range b.Other {
 		match := partitionDirectory.FindStringSubmatch(path.Base(e.Name))
-		isKafkasOwn := e.Kind != snapshot.KindTotal && e.Kind != snapshot.KindOther || shell.IsMetaFile(e.Name)
+		hasOwnKind := e.Kind != snapshot.KindTotal && e.Kind != snapshot.KindOther
+		// Only its segments tell the replica events-2026-12-10 from backup-2026-12-01.
+		isKafkasOwn := hasOwnKind || shell.IsMetaFile(e.Name) || liveSegment.MatchString(e.Name)
 		mayBeReplica := shell.IsPlainPartition(e.Name) && !m.hasCompleteFile(b) // collect.sh leaves out every log directory
 		switch {
 		case isKafkasOwn || mayBeReplica || match != nil && m.Topic(match[1]) != nil:

@@ -3,6 +3,7 @@ package scan
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -97,6 +98,7 @@ const liveDataStays = "The command looks for the data of Kafka and ZooKeeper: a 
 //text:no
 func findLiveData(entries []snapshot.Entry) []string {
 	var paths []string
+	names := " -name meta.properties -o -name myid -o -name version-2"
 	for _, e := range entries {
 		if mayHideData(e) {
 			paths = append(paths, advice.Path(e.Name))
@@ -105,7 +107,11 @@ func findLiveData(entries []snapshot.Entry) []string {
 	if paths == nil {
 		return nil
 	}
-	return []string{advice.Command("sudo find -L", paths...) + " -name meta.properties -o -name myid -o -name version-2"}
+	// backup-2026-12-01 could be a replica of the topic backup-2026-12, and meta.properties is never inside a replica.
+	if slices.ContainsFunc(entries, func(e snapshot.Entry) bool { return partitionDirectory.MatchString(path.Base(e.Name)) }) {
+		names += " -o -name leader-epoch-checkpoint"
+	}
+	return []string{advice.Command("sudo find -L", paths...) + names}
 }
 
 // smallerGains names the data outside replicas that a step leaves alone, or returns "". done is the cause that it removes, or nil.
