@@ -138,6 +138,42 @@ func TestGuardsOfABrokenFile(t *testing.T) {
 	assert.Equal(t, answer.StatusUnknown, b.Status)
 	assert.False(t, r.Decided())
 	assert.Contains(t, screen, "script on broker 2,")
+
+	_, _, screen = scanOf(t, []string{healthy.file(1), cut, strings.TrimSuffix(healthy.file(3), "# partsize-collect end\n")})
+	assert.Contains(t, screen, "script on brokers 2 and 3,")
+}
+
+func TestGuardsNothingIsMovedAfterACutFile(t *testing.T) {
+	t.Parallel()
+	const df = "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb 31457280 28311552 3145728 90% /data\n"
+	whole := strings.Replace(healthy.file(1), healthy.df(), df+"# du -xak /data\n19922944\t/data/backup\n\n", 1)
+	_, r, screen := scanOf(t, []string{whole})
+	require.Equal(t, scan.FirstMoveFiles, r.FirstStep.Kind, screen)
+
+	_, r, screen = scanOf(t, []string{strings.TrimSuffix(whole, "# partsize-collect end\n")})
+	assert.Nil(t, r.FirstStep, screen)
+}
+
+// The broker calls its log directory /data/kafka. On the host, /data/part has 5 of its 8 GiB.
+func TestGuardsAnEntryLargerThanTheOtherDataIsNotMoved(t *testing.T) {
+	t.Parallel()
+	const host = "node.id=1\n$ df -h /data\nFilesystem Size Used Avail Use% Mounted on\n/dev/sdb 12G 11G 1.0G 92% /data\n" +
+		"$ du -sh /data/* | sort -h | tail -2\n2.9G\t/data/backup\n5.0G\t/data/part\n"
+	_, r, screen := scanOf(t, []string{host, healthy.logDirs()})
+	require.NotNil(t, r.FirstStep, screen)
+	assert.Contains(t, r.FirstStep.Text, "/data/backup")
+	assert.NotContains(t, r.FirstStep.Text, "/data/part")
+}
+
+func TestGuardsTheSizesOfSomeTopicsGiveNoAllClear(t *testing.T) {
+	t.Parallel()
+	b, _, screen := scanOf(t, []string{healthy.logDirs(), healthy.topics()}, "disk=1TB", "throughput=40kB/s")
+	require.Equal(t, answer.StatusOK, b.Status, screen)
+
+	const filtered = "$ kafka-log-dirs.sh --describe --topic-list orders\n"
+	b, r, screen := scanOf(t, []string{filtered + healthy.logDirs(), healthy.topics()}, "disk=1TB", "throughput=40kB/s")
+	assert.Equal(t, answer.StatusUnknown, b.Status, screen)
+	assert.Equal(t, scan.Unknown, r.LogDirs[0].Verdict)
 }
 
 func TestABrokerWithACompleteFileIsNotAskedAgain(t *testing.T) {
