@@ -154,6 +154,34 @@ func TestGuardsNothingIsMovedAfterACutFile(t *testing.T) {
 	assert.Nil(t, r.FirstStep, screen)
 }
 
+// A cut file can still show a cause, such as a stray replica. What is missing may forbid that cause's step, so the only step is to buy time.
+func TestGuardsNoCutLeavesTheStepOfACause(t *testing.T) {
+	t.Parallel()
+	blocked, unlimited, strayed := healthy, healthy, healthy
+	blocked.config, blocked.capacity = "retention.ms=259200000", 9*GiB
+	unlimited.config, unlimited.capacity = "retention.ms=-1", 9*GiB
+	strayed.capacity = 9 * GiB
+	const stray = "orders-0.0123456789abcdef0123456789abcdef-stray"
+	withStray := strings.NewReplacer(" orders-0\n", " "+stray+"\n", "/orders-0:", "/"+stray+":", `"size":8589926400`, `"size":0`)
+	files := map[string]string{
+		scan.RetentionBlocked: blocked.file(1), scan.UnlimitedGrowth: unlimited.file(1), scan.StrayDirectory: withStray.Replace(strayed.file(1)),
+	}
+	for cause, whole := range files {
+		_, r, screen := scanOf(t, []string{whole})
+		require.Equal(t, cause, r.Cause.ID, screen)
+		require.NotNil(t, r.FirstStep, screen)
+
+		cut, rest, _ := strings.Cut(whole, "node.id=1\n") // without df, the file is refused
+		for line := range strings.Lines("node.id=1\n" + rest) {
+			if _, r, screen := scanOf(t, []string{cut}); r.FirstStep != nil {
+				assert.Contains(t, r.FirstStep.Text, "before you look for the cause", "%s, cut before %q: %s", cause, line, screen)
+				assert.Empty(t, r.FirstStep.Commands)
+			}
+			cut += line
+		}
+	}
+}
+
 // The broker calls its log directory /data/kafka. On the host, /data/part has 5 of its 8 GiB.
 func TestGuardsAnEntryLargerThanTheOtherDataIsNotMoved(t *testing.T) {
 	t.Parallel()
