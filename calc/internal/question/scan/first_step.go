@@ -60,8 +60,9 @@ func WithFirstStep(r *Result, plan func() *Balanced, progress Progress) (*Result
 	}
 	with, d := *r, r.pressed()
 	a := r.newAdviser(cmp.Or(d, r.fullestBy((*LogDir).used)), r.causes, plan, progress)
+	// d is the log directory that is too full, or nil. Without one, only balancing can be worth a step.
 	if d != nil && r.showsNothingOn(d) && d.permille() < nearlyFull {
-		return r, nil // there is time to ask, also where there is no shell
+		return r, nil // there is time to ask for evidence, also on a service without a shell
 	} else if d != nil {
 		with.FirstStep = a.firstStep()
 	} else if step := a.balancing(); step != nil {
@@ -82,9 +83,11 @@ func (r *Result) showsNothingOn(d *LogDir) bool {
 // So does a pending deletion that is enough, because it needs no work. The result is nil if the cause is unknown, and there is
 // time to collect the evidence.
 func (a *adviser) firstStep() *FirstStep {
-	if a.model.hasBrokenFile(a.d.dir.Broker) { // the part that is missing may forbid the step
+	// An output of collect.sh that is cut off can still show a cause, such as a stray replica. Its missing part may forbid the step.
+	if a.model.hasBrokenFile(a.d.dir.Broker) {
 		return a.buyTime()
 	}
+	// A cause is enough if the most that it explains (peak) is at least what the disk must lose (need).
 	if i := slices.IndexFunc(a.causes, func(c cause) bool { return c.finding.isPending() && c.peak >= a.need }); i >= 0 {
 		return a.withPrecautions(a.awaitCheck(&a.causes[i]), &a.causes[i])
 	}
@@ -102,9 +105,9 @@ func (a *adviser) firstStep() *FirstStep {
 		}
 	}
 	switch {
-	case own == nil && a.needsEvidence(a.d):
+	case own == nil && a.needsEvidence(a.d): // collect.sh would show the cause, so a disk size would be a guess
 		return a.buyTime()
-	case own == nil:
+	case own == nil: // no fault is to blame, so the data needs more room
 		own = a.makeRoom()
 	case own.Kind != FirstEnlarge:
 		own.Note = sentences(own.Note, fmt.Sprintf("That alone is not enough, so also enlarge %s.", a.largerDisks()))
@@ -159,7 +162,7 @@ func (a *adviser) stepsBeforeOptions() []FirstStep {
 			continue
 		}
 		step := c.step(a, c)
-		isOption := step.Kind == FirstMove || step.Kind == FirstLocal
+		isOption := step.Kind == FirstMove || step.Kind == FirstLocal // the ways to free space list these themselves
 		if !isOption && step.Text != "" && !slices.ContainsFunc(steps, func(other FirstStep) bool { return other.Text == step.Text }) {
 			steps = append(steps, *step.finished())
 		}
@@ -167,7 +170,7 @@ func (a *adviser) stepsBeforeOptions() []FirstStep {
 	return steps
 }
 
-// Remedy returns the first step of a result of [WithFirstStep] for a brief, or nil.
+// Remedy returns the first step of a result of [WithFirstStep] in the form that the first screen and the page show, or nil.
 func Remedy(r *Result) *brief.Remedy {
 	s := r.FirstStep
 	if s == nil {
@@ -180,15 +183,15 @@ func Remedy(r *Result) *brief.Remedy {
 	if s.Kind == FirstBalance {
 		remedy.Step.For = sentences(remedy.Step.For, "To plan them, pass this setting and the same input to partsize cluster.")
 	}
-	if s.Kind == FirstWait {
+	if s.Kind == FirstWait { // the later scan also closes the gap that asks for one
 		remedy.Settles = scanAfterIt
 	}
-	if s.asks {
+	if s.asks { // the output of its commands is further input for the scan
 		remedy.Command = strings.Join(s.Commands, "\n")
 	} else {
 		remedy.Check = strings.Join(s.Commands, "\n")
 	}
-	if d := r.pressed(); d != nil && len(r.Topics) > 0 {
+	if d := r.pressed(); d != nil && len(r.Topics) > 0 { // the ways to free space change topics, so they need some
 		remedy.Free = cmp.Or(s.free, Amount(r, d.Name))
 		remedy.On = d.Name
 	}

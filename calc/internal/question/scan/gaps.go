@@ -25,14 +25,16 @@ const (
 func GapsOf(r *Result) []gap.Gap {
 	m := r.model
 	all := slices.Concat(m.brokenFiles(), m.in.Gaps)
+	// A stopped broker is a failure, and cannot be asked for its sizes.
 	missing := slices.DeleteFunc(m.brokersWithoutSizes(), func(id int32) bool { return slices.Contains(m.stoppedBrokers(), id) })
-	if len(r.LogDirs) == 0 && m.BootstrapServer == "" {
+	isLive := m.BootstrapServer != ""
+	if len(r.LogDirs) == 0 && !isLive { // such as a paste with only topic configs
 		return append(all, gap.Gap{Missing: "the disk usage", Next: m.toCollect(sizesCommand), About: gap.Usage})
 	}
 	var causes []string // volumes that lack the same have one gap
 	for _, d := range r.LogDirs {
 		if d.dir == nil || d.Verdict == Full {
-			continue
+			continue // it is offline or full today, whatever a forecast would show
 		}
 		for _, g := range m.gapsOf(d.dir.volume) {
 			if !slices.Contains(causes, g.cause) {
@@ -41,13 +43,14 @@ func GapsOf(r *Result) []gap.Gap {
 			}
 		}
 	}
-	if len(missing) > 0 && m.BootstrapServer != "" {
+	if len(missing) > 0 && isLive {
 		all = append(all, m.unanswered("the disk usage of "+brokerList(missing), gap.Next{}, snapshot.GapBroker, snapshot.GapLogDirs))
-	} else if len(missing) > 0 && m.Brokers[0].ID >= 0 {
+	} else if len(missing) > 0 && m.Brokers[0].ID >= 0 { // a host without a known node.id has a negative ID, and may be any of them
 		all = append(all, gap.Gap{Missing: "the disk usage of " + brokerList(missing), Next: m.toCollect(sizesCommand), About: gap.Usage})
 	} else if len(missing) > 0 || m.notGiven(snapshot.GapBroker, nil) {
 		all = append(all, gap.Gap{Missing: "the other brokers", Next: m.toCollect(sizesCommand), About: gap.Usage})
 	}
+	// A silent controller withholds an all-clear, unless the failure says already that there is none.
 	if silent, _ := m.timeouts(); silent && (r.Failure == nil || !r.Failure.NoController) {
 		all = append(all, gap.Gap{Missing: "an answer from the controller (a request timed out)", Next: gap.Advise("scan again")})
 	}
@@ -62,12 +65,12 @@ type volumeGap struct {
 	gap.Gap
 }
 
-// gapsOf returns the gaps of a volume.
+// gapsOf returns what the input lacks to show that a volume does not fill up, the most basic first.
 func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	add := func(cause, missing string, next gap.Next, requests ...string) {
 		all = append(all, volumeGap{cause, m.unanswered(missing, next, requests...)})
 	}
-	if names := v.topicsWhere((*topic).isUnmodeled); names != nil {
+	if names := v.topicsWhere((*topic).isUnmodeled); names != nil { // no further input would give a forecast
 		return []volumeGap{{"storage", m.unmodeledGap(names[0])}}
 	}
 	where := shownPath(v.dirs[0].Path)
@@ -78,6 +81,7 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	if m.platform == inMSK { // Kafka's tools do not print it
 		capacity = gap.Set("", "disk=SIZE")
 	}
+	// The growth needs all replicas, and then a throughput for each. v.unmeasured lists the topics without one.
 	if m.isPartial(v) {
 		add(causeReplicas, "all replicas of "+where, m.toCollect(sizesCommand))
 	} else if v.unmeasured != nil && m.BootstrapServer != "" && (v.hasDates() || m.platform == inMSK) { // no scan or listing would show more
@@ -85,9 +89,11 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	} else if v.unmeasured != nil {
 		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), m.rateAdvice(v), rateRequests...)
 	} else if steady := v.topicsWithPartition((*partition).assumesSteadyState); steady != nil {
+		// Their throughput is their size divided by the retention. That is too low for a topic that is younger than its retention.
 		add("rates", "the age of the records of "+firstOf(steady, 2), m.rateAdvice(v))
 	}
-	if v.total == 0 && m.isPartial(v) { // the script shows the capacity too
+	// The remaining gaps matter only if the volume could fill up, and that needs its capacity.
+	if v.total == 0 && m.isPartial(v) { // the script that shows the replicas shows the capacity too
 		return all
 	} else if v.total == 0 {
 		return append(all, volumeGap{"capacity", gap.Gap{Missing: "the capacity of " + where, Of: where, Next: capacity, About: gap.Capacity}})
@@ -98,13 +104,13 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	if names := v.undecidedKeys(); names != nil {
 		all = append(all, volumeGap{"keys", keysGap(names)})
 	}
-	if v.sharingDecides {
+	if v.sharingDecides { // its log directories may be separate disks, which would have a better verdict
 		all = append(all, volumeGap{"sharing", m.sharingGap()})
 	}
-	if v.doubtful != nil {
+	if v.doubtful != nil { // topics that may write faster than their measured throughput shows
 		all = append(all, volumeGap{"hidden", hiddenGap(v.doubtful)})
 	}
-	if pending := m.pendingTopics(v); pending != nil && !v.has(exceedsLimit) { // that asks for the same
+	if pending := m.pendingTopics(v); pending != nil && !v.has(exceedsLimit) { // pauseGaps then asks for the same later scan
 		all = append(all, volumeGap{"pending", pendingGap(pending)})
 	}
 	return append(all, m.pauseGaps(v)...)
@@ -147,7 +153,7 @@ func (m *model) unanswered(missing string, next gap.Next, subjects ...string) ga
 	g := gap.Gap{Missing: missing, Next: next, About: gap.Usage}
 	for _, s := range m.Gaps {
 		switch {
-		case !slices.Contains(subjects, s.What) || m.BootstrapServer == "":
+		case !slices.Contains(subjects, s.What) || m.BootstrapServer == "": // another subject, or files, which need no request
 		case s.Reason == snapshot.Failed && isTimeout(s.Detail):
 			return gap.Gap{Missing: missing + " (a request timed out)", Next: gap.Advise("scan again"), About: gap.Usage}
 		case s.Reason == snapshot.Failed:
@@ -161,7 +167,7 @@ func (m *model) unanswered(missing string, next gap.Next, subjects ...string) ga
 	return g
 }
 
-// isTimeout recognizes the collector's words for a timeout, and those of Kafka's error.
+// isTimeout recognizes the collector's words for a timeout, and those of Kafka's error. Saved snapshots have no field for it.
 func isTimeout(detail string) bool {
 	return strings.Contains(detail, "no response in time") || strings.Contains(detail, "timed out") //text:no
 }
@@ -177,6 +183,7 @@ func (m *model) notGiven(what string, b *snapshot.Broker) bool {
 func (m *model) isPartial(v *volume) bool {
 	isUnlisted := func(d snapshot.LogDir) bool { return !d.Listed }
 	return slices.ContainsFunc(v.dirs, func(d *logDir) bool {
+		// The broker's gap is about another log directory if this one has a listing, and that one does not.
 		elsewhere := d.Listed && slices.ContainsFunc(d.Broker.LogDirs, isUnlisted)
 		return m.notGiven(snapshot.GapLogDirs, d.Broker) && !elsewhere
 	})
@@ -244,7 +251,7 @@ func (m *model) rateAdvice(v *volume) gap.Next {
 func (m *model) lacksConfigs() bool {
 	var all, lacking calc.Bytes
 	for _, t := range m.topics {
-		all = sum(all, t.bytes, 1)
+		all = sum(all, t.bytes, 1) // the added byte makes topics of unknown size count
 		if !t.planned.limitKnown() || !t.planned.policyKnown {
 			lacking = sum(lacking, t.bytes, 1)
 		}

@@ -16,23 +16,26 @@ import (
 
 // spaceFindings returns the findings about abandoned replicas and other files on a volume.
 func (m *model) spaceFindings(v *volume) (all []Finding) {
-	var kafkas calc.Bytes // the replicas that the volume does not count as such
+	// Directories such as orders-0.ID-stray, -delete and -future are not among the volume's replicas. They are not foreign files
+	// either, so their size is left out of that finding.
+	var setAside calc.Bytes
 	for _, d := range v.dirs {
 		byKind := map[string][]snapshot.Entry{}
 		for _, e := range d.Other {
 			if isAbandoned(e, m.TakenAt) {
 				byKind[e.Kind] = append(byKind[e.Kind], e)
 			}
-			if isAbandoned(e, m.TakenAt) || e.Kind == snapshot.KindFuture {
-				kafkas = sum(kafkas, e.Bytes)
+			if isAbandoned(e, m.TakenAt) || e.Kind == snapshot.KindFuture { // a move in progress is no finding, but is Kafka's
+				setAside = sum(setAside, e.Bytes)
 			}
 		}
 		for _, r := range d.replicas {
-			if r.orphan {
+			if r.orphan { // its name is that of a replica, but the partition is not assigned to this broker
 				byKind[unassigned] = append(byKind[unassigned], snapshot.Entry{Name: r.name(), Kind: unassigned, Bytes: r.size()})
 			}
 		}
-		if len(byKind) > 0 && m.lostMetadata() != "" { // that finding has them
+		// If the cluster has lost its metadata, these may be the only copies. The finding about that loss lists them.
+		if len(byKind) > 0 && m.lostMetadata() != "" {
 			delete(byKind, snapshot.KindStray)
 			delete(byKind, unassigned)
 		}
@@ -42,25 +45,28 @@ func (m *model) spaceFindings(v *volume) (all []Finding) {
 			}
 		}
 	}
-	if f := m.notInReplicas(v, kafkas); f != nil {
+	if f := m.notInReplicas(v, setAside); f != nil {
 		all = append(all, *f)
 	}
 	return all
 }
 
-// notInReplicas returns the finding for the other data on a volume, or nil if that is normal. kafkas is the part that has other findings.
-func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
+// notInReplicas returns the finding for the other data on a volume, or nil if its size is normal. setAside is the size
+// of the stray, deleted and future replicas, which is not other data.
+func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
 	d, shown := v.dirs[0], v.shownEntries()
-	// Without df, the space includes the file system's reserved blocks. They are 5 % on ext4.
-	outside, normal := v.outside()-kafkas, v.total/10
+	// Up to 5 % of a volume is normal. Without df's used space (d.Used), the figure is the capacity minus the free space and the
+	// replicas. That includes the file system's reserved blocks, which are another 5 % on ext4.
+	outside := v.outside() - setAside
+	normal := v.total / 10
 	most, isBound := m.mostReplicas(v)
 	switch {
 	case isBound && d.Used != nil: // the broker is unknown, so only what no candidate's replicas explain counts
-		outside = *d.Used - most - kafkas
+		outside = *d.Used - most - setAside
 		normal = v.total / 20
 	case v.total == 0 && m.isPartial(v): // any entry may hold the replicas that were not listed
 		return nil
-	case v.total == 0: // without df, only the listed files are known
+	case v.total == 0: // without df, only the listed files are known, and they are compared with the replicas
 		outside = sizeOf(shown)
 		normal = max(v.replicas/10, calc.GiB)
 	case m.isPartial(v) && v.dirTotals() > 0 && d.Used != nil: // du has a total for each log directory
@@ -69,8 +75,8 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 	case m.isPartial(v): // unlisted replicas may be all that du finds, but not what it misses
 		outside = v.hiddenFromDu()
 		normal = v.total / 20
-	case d.Used != nil && m.disk == 0: // the used space of df excludes the reserved blocks
-		outside = min(outside, *d.Used-v.replicas-kafkas)
+	case d.Used != nil && m.disk == 0: // df's used space excludes the reserved blocks; a typed disk=SIZE replaces df
+		outside = min(outside, *d.Used-v.replicas-setAside)
 		normal = v.total / 20
 	}
 	if outside <= normal {
@@ -93,6 +99,7 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 		f.Cause = "Common causes are reserved blocks, stray replicas, deleted files that are still open, and other files on the volume."
 	}
 	m.onBroker(f, m.findRest(d.Broker))
+	// A more specific cause replaces the common ones if it explains most of the size.
 	if hidden := v.hiddenFromDu(); hidden > outside/2 {
 		f.Cause = "Files that were deleted while they are open still use space. So do files that du may not read."
 		f.Evidence = fmt.Sprintf("df shows %s in use, but du finds only %s.", m.units.Size(*d.Used), m.units.Size(*d.Used-hidden))
@@ -107,7 +114,7 @@ func (m *model) notInReplicas(v *volume, kafkas calc.Bytes) *Finding {
 	largest := m.describeEntries(shown)
 	f.entries = sentences(f.entries, largest)
 	f.Evidence = sentences(f.Evidence, largest)
-	if step := m.otherDataStep(v, outside); step != nil {
+	if step := m.otherDataStep(v, outside); step != nil { // nil unless the input shows most of these files
 		f.Next = sentences(step.Text, step.Note)
 		f.Commands = step.Commands
 	}
@@ -156,11 +163,11 @@ func (r *Result) describeUnplaced() string {
 	}
 	v := cmp.Or(r.pressed(), r.fullestBy((*LogDir).used)).dir.volume
 	if others := m.otherVolumes(); r.pressed() == nil && len(others) > 0 {
-		v = m.asVolume(others[0])
+		v = m.asVolume(others[0]) // no log directory is too full, so the volume in question is one without any
 	} else if !m.isPartial(v) || slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.ID == NotInReplicas && f.volume == v }) {
-		return ""
+		return "" // all replicas are known, or that finding names the entries
 	}
-	if shown := v.shownEntries(); sizeOf(shown) > v.used()/20 {
+	if shown := v.shownEntries(); sizeOf(shown) > v.used()/20 { // less does not explain the usage
 		return m.describeEntries(shown)
 	}
 	return ""

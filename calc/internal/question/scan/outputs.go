@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/parse/paste"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
@@ -24,17 +25,20 @@ type dispute struct {
 	volume *volume
 }
 
-// findDisputes keeps the disputed levels that are above the usage limit, the highest of each output. A replaced one is a gap.
+// findDisputes keeps the disputed levels that are above the usage limit, the highest of each output. No date shows which of two
+// outputs is newer, so the disk may still be that full. There are two kinds:
+//   - Counts: the replicas in the output are larger than df's used space, and the scan uses their size.
+//   - Otherwise, a later output has replaced this one. That is a gap, so a df with 95 % before one with 40 % gives no all-clear.
 func (m *model) findDisputes() {
 	var all []dispute
 	for _, d := range m.in.Reading.Disputed {
 		at := slices.IndexFunc(m.dirs, func(dir *logDir) bool { return dir.Broker.ID == d.Broker && dir.Path == d.Path })
 		if at < 0 || m.dirs[at].volume.total == 0 {
-			continue
+			continue // without a capacity, there is no level to compare with the limit
 		}
 		v := m.dirs[at].volume
 		if i := slices.IndexFunc(all, func(other dispute) bool { return other.Output == d.Output && other.volume == v }); i >= 0 {
-			all[i].Used = sum(all[i].Used, d.Used)
+			all[i].Used = sum(all[i].Used, d.Used) // a further log directory on that volume
 		} else {
 			all = append(all, dispute{d, v})
 		}
@@ -42,7 +46,7 @@ func (m *model) findDisputes() {
 	share := func(d dispute) int64 { return scaled(int64(1_000_000), d.Used, d.volume.total) }
 	slices.SortStableFunc(all, func(a, b dispute) int { return descending(share(a), share(b)) })
 	for _, d := range all {
-		d.Used = min(d.Used, d.volume.total)
+		d.Used = min(d.Used, d.volume.total) // du -h rounds up, so the sum can exceed the capacity
 		// Two outputs of df that both show 91 % do not contradict each other.
 		looksFuller := d.Used > d.volume.used() && format.Share(d.Used, d.volume.total) != format.Share(d.volume.used(), d.volume.total)
 		isWithinLimit := d.Used <= m.limit().Of(d.volume.total)
@@ -53,7 +57,8 @@ func (m *model) findDisputes() {
 		}
 		m.disputes = append(m.disputes, d)
 		if !d.Counts {
-			m.in.Gaps = append(slices.Clip(m.in.Gaps), scenario.GapOfReplaced(m.whereIs(d.Output), d.volume.dirs[0].name(), d.Used, d.volume.total))
+			replaced := scenario.GapOfReplaced(m.whereIs(d.Output), d.volume.dirs[0].name(), d.Used, d.volume.total)
+			m.in.Gaps = slices.Concat(m.in.Gaps, []gap.Gap{replaced}) // the caller's list stays unchanged
 		}
 	}
 }
@@ -90,18 +95,18 @@ func (r *Result) addReading(own *brief.Entry) {
 	if twins := m.in.Reading.Twins; len(twins) > 0 {
 		causes = append(causes, w.Say("the output in %s counts as another host, because nothing shows that it is the same", m.whereIs(twins[0])))
 	}
-	for _, d := range m.disputes[:min(len(m.disputes), 1)] {
+	for _, d := range m.disputes[:min(len(m.disputes), 1)] { // the highest level; the list of outputs marks all
 		level, where := format.Share(d.Used, d.volume.total), m.whereIs(d.Output)
 		switch {
 		case d.Counts:
 			causes = append(causes, w.Say("that is the size of the replicas, and df shows less. If you have freed space since, remove %s", where))
-		case len(m.volumes) == 1 && r.Failure == nil:
+		case len(m.volumes) == 1 && r.Failure == nil: // otherwise the headline may be about something else than this volume's level
 			only = append(only, w.Say("earlier %s", level))
 		}
 	}
-	if own.Headline.Fact != nil {
-		own.Headline.Only = append(slices.Clip(own.Headline.Only), only...)
-		own.Holds.Only = append(slices.Clip(own.Holds.Only), only...)
+	if own.Headline.Fact != nil { // an entry with only alerts has no fact to qualify
+		own.Headline.Only = slices.Concat(own.Headline.Only, only)
+		own.Holds.Only = slices.Concat(own.Holds.Only, only)
 	}
 	own.Causes = append(causes, own.Causes...)
 }
@@ -111,7 +116,7 @@ func (m *model) readingObstacle(t *topic) string {
 	if m.in.Reading.SkipsConfigs {
 		return "a config that may be in a skipped output (see the warnings)"
 	}
-	for _, id := range m.in.Reading.Guessed {
+	for _, id := range m.in.Reading.Guessed { // if the guess is wrong, the deletion frees nothing on the disk that is full
 		if t.any(func(p *partition) bool {
 			return slices.ContainsFunc(p.replicas, func(r replica) bool { return r.Broker == id })
 		}) {
@@ -121,7 +126,8 @@ func (m *model) readingObstacle(t *topic) string {
 	return ""
 }
 
-// outputTable lists the outputs. It is empty if the input is only documents, all of which were read.
+// outputTable lists at most some outputs, with the host and the state of each. It is empty if there is nothing to report: all were
+// read, and each is a whole file. Only a part of a paste has a FirstLine.
 func (r *Result) outputTable(most int) (t layout.Table) {
 	if !slices.ContainsFunc(r.Outputs, func(o inventory.Output) bool { return o.FirstLine > 0 || o.State != inventory.OutputRead }) {
 		return t
@@ -137,7 +143,7 @@ func (r *Result) outputTable(most int) (t layout.Table) {
 		if o.FirstLine > 0 {
 			where = scenario.InFile(paste.Lines(o.FirstLine, o.LastLine), o.File)
 		}
-		if o.Broker != nil && o.Guessed {
+		if o.Broker != nil && o.Guessed { // no line of the input names the broker
 			state = fmt.Sprintf("%s, probably from broker %d", state, *o.Broker)
 		} else if o.Broker != nil {
 			state = fmt.Sprintf("%s, from broker %d", state, *o.Broker)

@@ -33,6 +33,7 @@ func (v *volume) level() brief.Level { return brief.Level{Bytes: v.used(), Size:
 func (m *model) findSpread() *spread {
 	spansBrokers := func(v *volume) bool { return v.dirs[0].Broker != v.dirs[len(v.dirs)-1].Broker }
 	volumes := slices.DeleteFunc(slices.Clone(m.volumes), m.isPartial)
+	// The planner gives each disk to one broker. And after a failure, the recovery comes before any balancing.
 	if len(volumes) < 2 || m.anyHasFailed() || slices.ContainsFunc(volumes, spansBrokers) {
 		return nil
 	}
@@ -60,6 +61,7 @@ func (m *model) findSpread() *spread {
 	emptiest, fullest := ends()
 	before, average := share(fullest), scaled(million, used, size)
 	s := &spread{fullest: volumes[fullest], emptiest: volumes[emptiest]}
+	// Moves cost time and traffic, so the fullest volume must lose a tenth of its data, as from 80 % to 72 %.
 	isWorthIt := func(after int64) bool {
 		return after <= before-before/10 && scaled(loads[fullest], before-after, before) >= leastUneven
 	}
@@ -130,13 +132,15 @@ func (m *model) balancedCluster(volumes []*volume, disks []balance.Disk) balance
 			for k := range part.replicas {
 				r := &part.replicas[k]
 				disk, known := index[r.dir.volume]
-				// A broker counts once, although it has two logs while a replica moves between its log directories.
+				// An orphan is not in the assignment, so no reassignment moves it. A broker counts once, although it has two logs while
+				// a replica moves between its log directories.
 				if known && !r.orphan && !slices.ContainsFunc(p.Disks, func(other int32) bool { return disks[other].Broker == disks[disk].Broker }) {
 					p.Disks = append(p.Disks, disk)
 					p.Peak = min(p.Peak, r.size())
 				}
 			}
-			if p.Disks == nil || p.Peak <= 0 || part.isMoving() { // it stays where it is
+			// It stays where it is if it is on none of these volumes, if it is empty, or if it is being moved already.
+			if p.Disks == nil || p.Peak <= 0 || part.isMoving() {
 				continue
 			}
 			for _, disk := range p.Disks {
@@ -168,6 +172,7 @@ func (r *Result) withUneven() *Result {
 			fmt.Sprintf("Balancing brings the fullest disk to about %s.", s.balanced.Phrase(w)),
 		Next:     "Plan a reassignment with placement=balanced, and export its moves.",
 		Commands: []string{}, Undo: []string{},
+		// A verdict of Fits implies that the capacity is known.
 		Minor: !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool {
 			return d.Verdict != Fits || limit.Status(valueOf(d.VolumePeak), *d.Capacity) != brief.OK
 		}),

@@ -55,7 +55,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		d.Say(brief.Detail, brief.OnlyDiskSized)
 	}
 	d.Say(brief.Warning, r.findings...)
-	if r.segments.Causes != nil {
+	if r.segments.Causes != nil { // the solved size limit is below segment.bytes
 		d.Add(r.segments)
 	}
 
@@ -83,14 +83,16 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		return d
 	}
 
-	if isEstimated := cluster.Observed(s.scenario.Inventory) != nil && s.scenario.Given("record.keys") == nil; !isEstimated {
+	// record.keys is per partition, which a user may have taken for a total. A count that a scan has estimated needs no such warning.
+	keysAreEstimated := cluster.Observed(s.scenario.Inventory) != nil && s.scenario.Given("record.keys") == nil
+	if !keysAreEstimated {
 		d.Add(brief.Entry{Rank: brief.Warning, Says: keysInAll(s.sum(r, a))})
 	}
 	d.Add(s.faults(r, a)...)
 	own.Headline = r.finding()
 	d.Gist = r.gist
 
-	// How the answer depends on balancing.
+	// How the answer depends on balancing. If one search takes seconds (costly), the first screen does not compare the placements.
 	if s.balancingHelps(r) && !choseBalanced && !a.costly {
 		own.Fixes = []brief.Fix{s.balancingFix(r.both.balanced)}
 	}
@@ -102,7 +104,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		}
 		own.Next = append(own.Next, brief.Step{Type: command, For: "the commands that balance"})
 	}
-	if s.reassigns {
+	if s.reassigns { // under any placement, so the headline needs no "if balanced" below
 		own.Clause = brief.NeedsReassignment{}
 	}
 	if r.both.isOnlyBalanced() {
@@ -121,7 +123,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 		own.Alerts = []brief.Part{brief.TooSmallToday{}}
 	}
 	growing := a.workload.growing()
-	if growing || hasGrowth(a.workload) {
+	if growing || hasGrowth(a.workload) { // the data or the throughput still rises when the simulation ends
 		own.Headline.Only = append(own.Headline.Only, brief.OnlyUntil(a.workload.Horizon))
 	}
 	if endless, found := fit.EndlessOf(a.workload.Workload); found {
@@ -131,7 +133,7 @@ func (s *solver) draft(r *Solution, a *attempt) brief.Draft {
 	if losses != nil {
 		d.Add(lossEntry(losses))
 	}
-	if r.Paused != nil {
+	if r.Paused != nil { // topics with a moving replica, which a lower retention would not shrink, so no step sets it
 		d.Say(brief.Loss, PausedWarning(r.Paused))
 	}
 	if open := cluster.UnknownRatesOf(a.topics).Open; open != nil {
@@ -245,21 +247,22 @@ func isInLogDirs(p brief.Part) bool {
 	return is
 }
 
-// decidingAssumptions returns the assumed settings with which the answer could be several times as large or small.
+// decidingAssumptions returns the assumed settings with which the answer could be several times as large or small. The headline
+// names them. A size limit that only has to keep a retention time (limitsByTime) depends on neither replicas nor brokers.
 func (s *solver) decidingAssumptions(r *Solution, c *clusterSum) (settings []string) {
 	for _, a := range r.Assumed {
 		var decides bool
 		switch a.Key {
-		case "replication.factor":
+		case "replication.factor": // Kafka's default is 1, and the usual 3 needs three times the space
 			decides = a.Value == "1" && !s.limitsByTime()
-		case "brokers":
+		case "brokers": // the limit is a share of all disks together
 			decides = s.target == SizeLimit && !s.limitsByTime() && s.service.PerBroker()
-		case "retention.ms":
+		case "retention.ms": // only if no topic has a retention setting
 			decides = s.defaultRetention
 		case "partitions": // a topic that is created from its file gets num.partitions
 			fromFile := a.Value != "1" && len(s.scenario.Files) > 0
 			decides = s.target == SizeLimit || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
-		case "record.value", "topic.peak.hours":
+		case "record.value", "topic.peak.hours": // each multiplies a throughput: in records per second, or at its peak
 			decides = true
 		}
 		if decides {
@@ -301,9 +304,9 @@ func (s *solver) nothingFits(r *Solution, a *attempt) brief.Part {
 	return brief.NothingFits{Sought: map[Target]brief.Sought{Brokers: brief.BrokerCount, Retention: brief.Retention, SizeLimit: brief.SizeLimit, Throughput: brief.Throughput}[s.target]}
 }
 
-// words repeats the question without its answer.
+// words repeats the question below the headline: the topics and the brokers, without the value that was solved for.
 func (s *solver) words(a *attempt, topics []calc.Input) string {
-	if s.target == Throughput || s.target == SizeLimit {
+	if s.target == Throughput || s.target == SizeLimit { // the topics of the attempt have the solved value, so use those of the input
 		topics = fit.Inputs(s.topics)
 	}
 	if s.target == SizeLimit {
@@ -324,7 +327,7 @@ func (s *solver) words(a *attempt, topics []calc.Input) string {
 		brokers = a.placement.Cluster
 	}
 	switch {
-	case !s.service.PerBroker():
+	case !s.service.PerBroker(): // such a service shows its customers no brokers
 		return text + ", " + fmt.Sprintf("on %s", s.service.Offer.Name)
 	case s.target == Brokers && s.racks > 1:
 		return text + ", " + fmt.Sprintf("on brokers with %s in %d racks", s.diskSize(s.disk), s.racks)
@@ -379,7 +382,7 @@ func (s *solver) namedFailure(r *Solution, a *attempt) Kind {
 // addLostBroker says whether the answer has room for the replicas of a lost broker. It offers the opposite choice of survive as
 // a next step, with its disk size if that is what is solved for.
 func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a *attempt) {
-	if a.limiting.kind != Normal {
+	if a.limiting.kind != Normal { // a failure decides the answer, so it has that room
 		own.Headline.Only = append(own.Headline.Only, brief.WithRoomFor(failures[s.namedFailure(r, a)]))
 		if s.ordersVolumes() && !r.showsBoth() {
 			without := s.sizeUp(s.smallestDisk(a, s.evaluate(a).WithMargin(r.diskCases[0].Fullest)))
@@ -390,7 +393,7 @@ func (s *solver) addLostBroker(d *brief.Draft, own *brief.Entry, r *Solution, a 
 		return // the room is included already, or no broker would remain
 	}
 	if s.question.AnswerOnly || r.showsBoth() {
-		return
+		return // the caller wants no further cases, or the headline has two figures already
 	}
 	e := s.evaluate(a)
 	lost, err := e.Worst(usage.LogDir, usage.BrokerLost)
