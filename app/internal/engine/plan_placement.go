@@ -64,7 +64,7 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 	case len(p.solved) == 0:
 	case v.Uneven:
 		for _, placement := range v.Placements {
-			v.Headline = withStrongCount(v.Headline, strings.Fields(placement.Figure)[0])
+			v.Headline = withStrong(v.Headline, " ", strings.Fields(placement.Figure)[0], " ") // a count has no unit that would mark it
 		}
 		if !isBalanced && v.Cases[0].Level == view.OK { // some placements need more
 			v.Cases[0].Level = ""
@@ -101,18 +101,6 @@ func (j *job) addUnbalanced(v *view.Plan, p *planned) {
 			v.Placements[i].Level = deciding.Level
 		}
 	}
-}
-
-// withStrongCount emphasizes a number that has no unit.
-func withStrongCount(words view.Words, count string) (marked view.Words) {
-	for _, word := range words {
-		if before, after, found := strings.Cut(word.Text, " "+count+" "); found && !word.Strong {
-			marked = append(marked, view.Sprintf("%s %s %s", before, view.Strong(count), after)...)
-		} else {
-			marked = append(marked, word)
-		}
-	}
-	return marked
 }
 
 // outcome says that a change leads to another answer.

@@ -75,10 +75,13 @@ func (c *Cluster) addEndless(d *brief.Draft, own *brief.Entry) {
 	if !c.Fails() {
 		return
 	}
-	if t, _ := c.largest(); t != nil && c.result.Full() && keepsForever(cluster.LogOf(c.input.Description, t)) {
-		own.Causes = nil // the headline names the topic
+	causes := []brief.Part{brief.SizesAfter(c.result.Horizon)}
+	largest, _ := c.largest()
+	isInHeadline := largest != nil && c.result.Full() && keepsForever(cluster.LogOf(c.input.Description, largest))
+	if !isInHeadline { // otherwise the causes would name that topic again
+		causes = append(causes, own.Causes...)
 	}
-	own.Causes = slices.Insert(own.Causes, 0, brief.Part(brief.SizesAfter(c.result.Horizon)))
+	own.Causes = causes
 	if c.input.Horizon > 0 {
 		return
 	}

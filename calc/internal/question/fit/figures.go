@@ -64,7 +64,8 @@ func (t *Topic) roll() (roll explain.Rolls, known bool) {
 	if rolls := t.answer.Timeline.Counts().RollsBy; !isAsked || !limit.IsEven(s) || log.SegmentJitterMs > 0 || len(rolls) != 1 {
 		return roll, false
 	}
-	switch roll.Key = t.Why().MainRollKey(); roll.Key {
+	roll.Key = t.Why().MainRollKey()
+	switch roll.Key {
 	case "segment.bytes":
 		roll.After = outcome.TimeFor(log.SegmentBytes, s.MeanBytes(calc.Day), calc.Day)
 	case "segment.ms":
