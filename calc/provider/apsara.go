@@ -70,10 +70,10 @@ var apsaraMQ = Service{
 
 // likelyEdition returns the Standard Edition, unless only the Professional Edition accepts the topics.
 func (r *Request) likelyEdition() string {
-	professional := r.Plan().ID == "local-storage"
+	professional := r.Plan().ID == "local-storage" // local storage exists only on the Professional Edition
 	for i := 0; i < len(r.Topics) && !professional; i++ {
 		retention, _ := r.number(&r.Topics[i], "retention.ms")
-		professional = more(retention, standardRetention)
+		professional = more(retention, standardRetention) // unlimited (-1) counts as longer
 	}
 	if professional {
 		return "professional"
@@ -86,7 +86,7 @@ func (r *Request) likelyEdition() string {
 // Source: Pricing/Billing.md and "How can I select an instance edition?" in AlibabaCloudDocs/alikafka, 2021.
 func (r *Request) editionCopies() string {
 	plan := r.Plan().ID
-	if !r.service().Cleans {
+	if !r.service().Cleans { // the service is not ApsaraMQ
 		return "1"
 	}
 	if plan == "local-storage" || (plan == "cloud-storage" && r.word("edition") == "standard") {
@@ -98,22 +98,23 @@ func (r *Request) editionCopies() string {
 // applyCleanup sets the configs with which Kafka's log behaves as the service's does below its thresholds: a segment rolls only
 // when it is full, and only the service's cleanup by time deletes it. [PlayDisk] adds the thresholds.
 func (r *Request) applyCleanup(t *Topic, in *calc.Input) {
-	if !r.service().Cleans {
+	if !r.service().Cleans { // the service is not ApsaraMQ
 		return
 	}
 	if compact, _ := r.policy(t); compact {
-		return
+		return // the service's cleanup is not simulated for compacted topics
 	}
 	set := func(key string, value calc.Millis) { _ = in.Set(key, value.Text()) } // a valid value
 	set("segment.ms", math.MaxInt64)
 	if limit, _ := r.number(t, "retention.bytes"); limit >= 0 {
-		set("retention.bytes", calc.Unlimited)
+		set("retention.bytes", calc.Unlimited) // the source describes only cleanup by time and by disk usage
 	}
 	if r.Plan().ID != "cloud-storage" {
 		period, _ := r.option("cleanup.period")
 		set("log.retention.check.interval.ms", calc.Millis(period))
 		return
 	}
+	// Cloud storage deletes once a day, at 04:00. The delay moves the first retention check to that time. Kafka has it since 3.8.
 	set("log.retention.check.interval.ms", calc.Day)
 	delay, _, _ := calc.SettingOf("log.initial.task.delay.ms")
 	if version, _ := calc.ParseVersion(in.Get("kafka.version")); delay.Known(version) {

@@ -57,18 +57,20 @@ func (r *Request) played() (*Disk, error) {
 	return r.play.disk, r.play.err
 }
 
-// cleaned simulates the disk of a service that deletes data by disk usage. It returns the verdict for the highest threshold
-// that the peak reaches, or nil if it reaches none.
+// cleaned simulates the disk of a service that deletes data by disk usage (ApsaraMQ). It returns the verdict for the highest threshold
+// that the peak reaches, or nil if it reaches none. The thresholds are the rungs of the rule's ladder, from low to high.
 func (r *Request) cleaned(rule *Rule) *Verdict {
 	if _, known := r.option("disk"); !known {
 		return r.askForDisk(&rule.Ladder.Rungs[0])
 	}
 	d, err := r.played()
 	if err != nil {
-		return nil
+		return nil // the inputs are complete here, so the simulation was stopped
 	}
-	early := int64(0)                  // segments that were deleted before they expired
-	least, worst := calc.Never, Kept{} // the shortest time for which such a topic kept a record, and that topic
+	// Forced counts a topic's segments that were deleted before they expired. Of the topics that have any, the verdict names the one
+	// whose records were deleted at the lowest age (Least).
+	early := int64(0)
+	least, worst := calc.Never, Kept{}
 	for _, k := range d.Kept {
 		early += k.Forced
 		if k.Forced > 0 && k.Least < least {
@@ -93,18 +95,19 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 	v.threshold = r.atThreshold(top)
 	// The cleanup lowers the usage, so what it did decides the effect: blocked writes, or else deleted records.
 	switch {
-	case d.Counts[Protected] > 0:
+	case d.Counts[Protected] > 0: // the number of times that write protection began
 		v.Effect = Blocked
 		v.explain(fmt.Sprintf("Writes are blocked %s.", textfmt.Count(d.Counts[Protected], "time", "times")))
 	case early > 0:
 		v.Effect = Lost
 		of := fmt.Sprintf("instead of the configured %s", worst.Configured)
-		if worst.Configured < 0 {
+		if worst.Configured < 0 { // retention.ms=-1
 			of = "although retention is unlimited"
 		}
 		v.explain(fmt.Sprintf("%s deleted early. Records of %s are kept for as little as %s %s.",
 			textfmt.Count(early, "segment is", "segments are"), named(worst.Topic), worst.Least, of))
 	}
+	// The fixes need further simulations, so they are calculated only on demand.
 	v.propose = func() []Fix { return r.cleanedFixes(d) }
 	return v
 }
@@ -125,18 +128,21 @@ func (r *Request) askForDisk(target *Rung) *Verdict {
 func (r *Request) keptLonger(rule *Rule, t *Topic) *Verdict {
 	retention, _ := r.number(t, "retention.ms")
 	if compact, _ := r.policy(t); compact || retention < 0 || t.Traffic == nil {
-		return nil
+		return nil // no retention time applies, or the time to fill a segment is unknown
 	}
 	segment, _ := r.number(t, "segment.bytes")
 	rate := t.wholeTopic(t.Traffic.Mean) / t.partitions()
 	fill := calc.Millis(intmath.MulDivUp(segment, 1000, max(rate, 1)))
-	if cumulative := t.averagePartition().Course; rate < 1000 && len(cumulative) > 0 { // whole bytes per second are too coarse
+	// At a low rate, whole bytes per second are too coarse: 1.9 B/s would count as 1 B/s. The total of the simulated period is exact.
+	const coarseRate = 1000
+	if cumulative := t.averagePartition().Course; rate < coarseRate && len(cumulative) > 0 {
 		end := cumulative[len(cumulative)-1]
 		fill = calc.Millis(intmath.MulDivUp(segment, int64(end.At), max(int64(end.Bytes), 1)))
 	}
 	if rate == 0 || int64(fill) <= rule.Bound.Most {
 		return nil
 	}
+	// A segment's first record waits until the segment is full, and then until its last record expires.
 	longest := intmath.Add(calc.Millis(retention), fill)
 	if r.Plan().ID == "cloud-storage" {
 		longest = intmath.Add(longest, calc.Day) // until the daily cleanup
@@ -152,12 +158,12 @@ func (r *Request) cleanedFixes(d *Disk) []Fix {
 	// The disk must hold what the topics use if no threshold interferes, so simulate them on a huge one.
 	free := *r
 	free.options = append([]calc.Pair(nil), r.options...)
-	_ = free.Set("edition", r.word("edition")) // a shorter retention must not change it
+	_ = free.Set("edition", r.word("edition")) // the default edition follows from the retention, which is shortened below
 	pinned := free                             // with that edition, and the real disk
 	pinned.options = slices.Clone(free.options)
 	_ = free.Set("disk", calc.Bytes(maxDisk).Text())
 	if roomy, err := PlayDisk(free, d.Until); err == nil {
-		low := d.Lines[0].Percent
+		low := d.Lines[0].Percent // the lowest threshold
 		all = append(all, set("disk", r.units().SettingUp((&Rung{Percent: low}).least(roomy.Peak.Bytes))))
 	}
 	if len(r.Topics) > 1 {
@@ -168,17 +174,17 @@ func (r *Request) cleanedFixes(d *Disk) []Fix {
 	const leastHours = 24 // the service's minimum
 	now, _ := r.number(&r.Topics[0], "retention.ms")
 	if now < 0 {
-		now = int64(d.Until) // unlimited
+		now = int64(d.Until) // with unlimited retention, the search ends at the simulated time
 	}
 	hours, ok := largest(leastHours, now/int64(calc.Hour), func(h int64) bool {
 		c := pinned
 		c.Topics = append([]Topic(nil), r.Topics...)
-		c.Topics[0].memo = nil
+		c.Topics[0].memo = nil // the cache of parsed settings has the old retention.ms
 		_ = c.Topics[0].Config.Set("retention.ms", (calc.Millis(h) * calc.Hour).Text())
 		p, err := PlayDisk(c, d.Until)
 		return err == nil && !d.Lines[0].reachedBy(p)
 	})
-	if ok && hours < now/int64(calc.Hour) {
+	if ok && hours < now/int64(calc.Hour) { // only a shorter retention is a fix
 		shorter := set("retention.ms", fmt.Sprintf("%dh", hours))
 		// An unspecified edition follows from the retention. At 7 days or less it would become the Standard Edition, on
 		// which three replicas count towards the disk instead of one.

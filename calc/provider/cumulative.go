@@ -15,6 +15,7 @@ type cumulative struct {
 }
 
 // by returns the bytes written up to time t.
+// Before the first point, that is the value of the first point.
 func (c *cumulative) by(t calc.Millis) int64 {
 	i, _ := slices.BinarySearchFunc(c.points, t, func(p Arrived, t calc.Millis) int {
 		if p.At <= t {
@@ -46,7 +47,7 @@ func (c *cumulative) when(b int64) calc.Millis {
 		return c.points[0].At
 	case i == len(c.points):
 		if c.rate <= 0 {
-			return math.MaxInt64
+			return math.MaxInt64 // nothing is written after the last point
 		}
 		last := c.points[i-1]
 		return calc.Millis(intmath.Add(max(int64(last.At), 0), intmath.MulDivUp(b-int64(last.Bytes), 1000, c.rate))) + min(last.At, 0)
@@ -57,8 +58,8 @@ func (c *cumulative) when(b int64) calc.Millis {
 
 // written is a cumulative series without the periods in which writes were blocked.
 type written struct {
-	source cumulative
-	played cumulative // up to the last change; its last point is where the rest goes on
+	source cumulative // what the producers send
+	played cumulative // what was accepted up to the last change of paused; later writes continue from its last point
 	paused bool
 }
 
@@ -66,9 +67,11 @@ type written struct {
 func newWritten(tr *Traffic, stored int64) written {
 	w := written{source: cumulative{points: tr.Course, rate: int64(tr.Mean)}}
 	if len(tr.Course) == 0 {
-		w.source.points = []Arrived{{}}
+		w.source.points = []Arrived{{}} // without a series, the rate is constant from time 0
 	}
 	if stored > 0 {
+		// The initial data needs write times, so that it can expire: 3.6 GB at 1 MB/s began an hour before time 0. Without a throughput,
+		// it counts as written within one hour.
 		span := calc.Hour
 		if tr.Mean > 0 {
 			span = max(calc.Millis(intmath.MulDivUp(stored, 1000, int64(tr.Mean))), 1)
@@ -111,6 +114,7 @@ func (w *written) pause(at calc.Millis, paused bool) {
 		return
 	}
 	if paused {
+		// Copy the points since writes were last allowed, so that these records keep their write times.
 		last := w.last()
 		from := w.source.by(last.At)
 		for _, p := range w.source.points {
@@ -120,7 +124,7 @@ func (w *written) pause(at calc.Millis, paused bool) {
 		}
 	}
 	b := w.by(at)
-	if at > w.last().At {
+	if at > w.last().At { // two points at the same time would make an interval of length 0
 		w.played.points = append(w.played.points, Arrived{At: at, Bytes: calc.Bytes(b)})
 	}
 	w.paused = paused
@@ -131,6 +135,7 @@ func (t *Topic) averagePartition() *Traffic {
 	if !t.skewed() {
 		return t.Traffic
 	}
+	// With skew, t.Traffic is that of the hottest partition.
 	scale := func(n int64) int64 { return t.wholeTopic(calc.ByteRate(n)) / t.partitions() }
 	tr := &Traffic{Mean: calc.ByteRate(scale(int64(t.Traffic.Mean)))}
 	for _, p := range t.Traffic.Course {

@@ -84,9 +84,9 @@ type Disk struct {
 	Cut     bool // the simulation stopped after 200,000 steps
 	Assumed []string
 
-	topics   []diskTopic
-	sizeless bool // no disk size was specified, so no threshold is reached
-	anywhere bool // the time zone of the daily cleaning is assumed
+	topics      []diskTopic
+	sizeless    bool // no disk size was specified, so no threshold is reached
+	zoneAssumed bool // the time zone of the daily cleaning is assumed
 }
 
 // PeakPercent returns the peak usage as a percentage of the disk size, rounded down to one decimal.
@@ -116,8 +116,8 @@ func SimulateCleanup(r Request, horizon calc.Millis) (*Disk, error) {
 // playDisk implements [PlayDisk] and [SimulateCleanup]. needsSize makes a missing disk size an error.
 func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 	d := &Disk{Until: max(horizon, 1)}
-	p := diskSim{d: d, plan: r.Plan().ID, beat: calc.Never}
-	if !r.service().Cleans {
+	p := diskSim{d: d, plan: r.Plan().ID, nextPeriodic: calc.Never}
+	if !r.service().Cleans { // only ApsaraMQ deletes data by disk usage
 		return nil, &calc.FieldError{Key: "service", Value: r.service().ID, Problem: "has no known cleanup by disk usage", Nearest: apsaraMQ.ID}
 	}
 	disk, known := r.option("disk")
@@ -130,18 +130,20 @@ func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 	zone, _ := r.option("time.zone")
 	period, _ := r.option("cleanup.period")
 	p.zone, p.period = calc.Millis(zone), calc.Millis(period)
-	copies, _ := r.option("copies")
-	stored, _ := r.option("stored")
+	copies, _ := r.option("copies") // how often a record counts towards the disk: 1 or 3 by default
+	stored, _ := r.option("stored") // bytes in each partition at the start
 	for i := range r.Topics {
 		t := &r.Topics[i]
 		if t.Traffic == nil {
 			return nil, &calc.FieldError{Key: "produce", Problem: "the write throughput" + ofTopic(t) + " is required", Hint: "specify a rate, such as 5MiB/s"}
 		}
 		if compact, _ := r.policy(t); compact {
+			// The simulation deletes whole segments by age, and has no log cleaner.
 			return nil, &calc.FieldError{Key: "cleanup.policy", Value: t.Config.Get("cleanup.policy"), Problem: "the service's cleanup is not simulated for compacted topics"}
 		}
 		segment, _ := r.number(t, "segment.bytes")
 		retention, _ := r.number(t, "retention.ms")
+		// The simulation treats all partitions of a topic as equal, so a skewed topic counts with its average partition.
 		d.topics = append(d.topics, diskTopic{
 			written: newWritten(t.averagePartition(), stored), name: t.Name, parts: t.partitions(), copies: copies, segment: max(segment, 1),
 			retention: calc.Millis(retention), kept: Kept{Topic: t.Name, Configured: calc.Millis(retention), Least: calc.Never},
@@ -152,7 +154,7 @@ func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 		d.lines(r.service(), p.plan)
 	}
 	p.goOn = r.goOn
-	if !p.play() {
+	if !p.play() { // it returns false if Request.Yield asks it to stop
 		return nil, errStopped
 	}
 	d.assume(&r, p.plan)
@@ -178,15 +180,16 @@ func (d *Disk) assume(r *Request, plan string) {
 		}
 		if o, _ := OptionOf(key); r.text(key) == "" {
 			d.Assumed = append(d.Assumed, fmt.Sprintf("%s=%s: %s", key, o.Default, o.Assumed))
-			d.anywhere = d.anywhere || key == "time.zone"
+			d.zoneAssumed = d.zoneAssumed || key == "time.zone"
 		}
 	}
 	for i := range r.Topics {
 		if _, given := r.Topics[i].Config.Given("segment.bytes"); !given {
 			d.Assumed = append(d.Assumed, "segment.bytes=1GiB: the source says 1 GB, which may mean 10⁹ bytes (segment.bytes=1GB)")
-			break
+			break // the assumption is the same for all topics
 		}
 	}
+	// A user who has set a size limit (any value but -1) would expect it to apply.
 	if slices.ContainsFunc(r.Topics, func(t Topic) bool { n, _ := r.number(&t, "retention.bytes"); return n >= 0 }) {
 		d.Assumed = append(d.Assumed, "retention.bytes is not applied: the source describes only cleanup by time and by disk usage")
 	}
@@ -207,6 +210,7 @@ func (d *Disk) assume(r *Request, plan string) {
 	}
 }
 
+// lines sets the plan's thresholds, in bytes of this disk.
 func (d *Disk) lines(s *Service, plan string) {
 	for i := range s.Rules {
 		rule := &s.Rules[i]

@@ -14,9 +14,9 @@ import (
 type diskTopic struct {
 	written
 	name      string
-	parts     int64
-	copies    int64
-	segment   int64
+	parts     int64       // partition count
+	copies    int64       // how often a record counts towards the disk
+	segment   int64       // segment.bytes
 	retention calc.Millis // negative: no limit
 	deleted   int64
 	history   []deletion
@@ -27,6 +27,7 @@ type diskTopic struct {
 	headEnd     int64
 }
 
+// deletion is one cleanup of a topic. deleted is the topic's total of deleted segments after it.
 type deletion struct {
 	at      calc.Millis
 	deleted int64
@@ -48,6 +49,7 @@ func (t *diskTopic) expired(at calc.Millis) int64 {
 func (t *diskTopic) next() int64 { return t.deleted / t.parts }
 
 // newest returns the write time of the newest message in the oldest remaining segment.
+// That is when the segment rolls: a future time for the active segment, and math.MaxInt64 if it never fills up.
 func (t *diskTopic) newest() calc.Millis {
 	if end := (t.next() + 1) * t.segment; end != t.headEnd {
 		t.headEnd, t.headWritten = end, t.when(end)
@@ -57,16 +59,16 @@ func (t *diskTopic) newest() calc.Millis {
 
 // diskSim simulates the disk.
 type diskSim struct {
-	d         *Disk
-	size      int64
-	plan      string
-	zone      calc.Millis
-	period    calc.Millis
-	now       calc.Millis
-	beat      calc.Millis // next periodic cleaning; Never: none
-	protected bool
-	span      int
-	goOn      func() bool
+	d            *Disk
+	size         int64 // of the disk; 0: no thresholds apply
+	plan         string
+	zone         calc.Millis // UTC offset of the daily cleanup
+	period       calc.Millis // cleanup.period
+	now          calc.Millis
+	nextPeriodic calc.Millis // time of the next periodic cleanup; Never while usage is below its threshold
+	protected    bool        // writes are blocked
+	span         int         // index of the entry of d.Spans that contains now
+	goOn         func() bool // returns false if the caller wants to stop
 
 	// total is the data written to all topics, including copies. Keeping this sum makes a usage lookup independent of
 	// the number of topics. It is accurate to one byte per topic and copy.
@@ -90,14 +92,16 @@ func (p *diskSim) sum() bool {
 		for _, a := range p.d.topics[i].source.points {
 			instants = append(instants, a.At)
 		}
-		if i%100 == 99 { // topics mostly have the same times, so dropping the duplicates early keeps the list short
+		// Topics mostly have the same times, so dropping the duplicates early keeps the list short.
+		const topicsPerMerge = 100
+		if i%topicsPerMerge == topicsPerMerge-1 {
 			slices.Sort(instants)
 			instants = slices.Compact(instants)
 		}
 	}
 	slices.Sort(instants)
 	instants = slices.Compact(instants)
-	for len(instants) > mostPoints { // keep every second one
+	for len(instants) > mostPoints { // keep every second one, because each costs one lookup per topic below
 		n := 0
 		for i := 0; i < len(instants); i += 2 {
 			instants[n] = instants[i]
@@ -125,7 +129,7 @@ func (p *diskSim) sum() bool {
 	return true
 }
 
-// threshold is a share of the disk in bytes; no use reaches it on a service without thresholds.
+// threshold returns a percentage of the disk in bytes. Without a disk size, it returns a value that usage never reaches.
 func (p *diskSim) threshold(percent int64) int64 {
 	if p.size == 0 {
 		return math.MaxInt64
@@ -133,18 +137,29 @@ func (p *diskSim) threshold(percent int64) int64 {
 	return intmath.MulDivUp(p.size, percent, 100)
 }
 
+// ApsaraMQ's thresholds, in percent of the disk. The ladders of [apsaraMQ] state the same figures.
+const (
+	cloudPeriodicPercent = 75
+	cloudForcedPercent   = 85
+	cloudBlockedPercent  = 90
+	localPurgePercent    = 83
+	localBlockedPercent  = 88
+)
+
+// thresholds returns the usage from which expired segments are deleted periodically (soft), unexpired segments are deleted too
+// (hard), and writes are blocked (stop). Local storage always deletes expired segments, so it has no soft threshold of its own.
 func (p *diskSim) thresholds() (soft, hard, stop int64) {
 	if p.plan == "local-storage" {
-		return p.threshold(83), p.threshold(83), p.threshold(88)
+		return p.threshold(localPurgePercent), p.threshold(localPurgePercent), p.threshold(localBlockedPercent)
 	}
-	return p.threshold(75), p.threshold(85), p.threshold(90)
+	return p.threshold(cloudPeriodicPercent), p.threshold(cloudForcedPercent), p.threshold(cloudBlockedPercent)
 }
 
 // at0400 is the first 04:00 after a time.
 func (p *diskSim) at0400(after calc.Millis) calc.Millis {
 	clock := (int64(calc.Epoch) + int64(p.zone) + int64(after)) % int64(calc.Day)
 	wait := int64(4*calc.Hour) - clock
-	if wait <= 0 {
+	if wait <= 0 { // today's 04:00 has passed
 		wait += int64(calc.Day)
 	}
 	return after + calc.Millis(wait)
@@ -156,7 +171,7 @@ const stepsBetween = 32
 // play runs the simulation, from one possible event to the next. It returns false if it was stopped.
 func (p *diskSim) play() bool {
 	d := p.d
-	// The spans of the envelope begin empty.
+	// Divide the time into at most diskBuckets spans, which record the minimum and maximum usage. Each begins with an empty range.
 	width := max((d.Until+diskBuckets-1)/diskBuckets, 1)
 	for from := calc.Millis(0); from < d.Until; from += width {
 		d.Spans = append(d.Spans, Span{From: from, To: min(from+width, d.Until), Used: calc.Range[calc.Bytes]{Low: math.MaxInt64, High: math.MinInt64}})
@@ -173,6 +188,7 @@ func (p *diskSim) play() bool {
 		}
 		steps++
 		if steps > maxDiskSteps {
+			// A short cleanup.period over a long horizon can have millions of events. The result then covers only the time so far.
 			d.Cut = true
 			d.Until = p.now
 			break
@@ -180,7 +196,7 @@ func (p *diskSim) play() bool {
 		at, daily := p.next()
 		p.advance(at)
 		if p.now >= d.Until {
-			break
+			break // next returns the end of the simulation if there is no event before it
 		}
 		p.clean(daily)
 	}
@@ -200,16 +216,17 @@ func (p *diskSim) next() (at calc.Millis, daily bool) {
 	} else if t := p.nextExpiry(); t < at {
 		at = t
 	}
-	if p.beat < at {
-		at, daily = p.beat, false
-	} else if p.beat == at {
+	if p.nextPeriodic < at {
+		at, daily = p.nextPeriodic, false
+	} else if p.nextPeriodic == at {
 		// The periodic cleanup may coincide with the daily one, and must not replace it.
 		daily = daily || (p.plan == "cloud-storage" && p.at0400(at-1) == at)
 	}
 	soft, hard, stop := p.thresholds()
 	used := p.used(p.now)
 	if !p.protected && used >= hard && p.plan == "cloud-storage" {
-		// No rolled segment was left to delete, so wake up at the next roll.
+		// Usage is still above the threshold of the forced cleanup, so no rolled segment was left to delete. The next roll provides
+		// one. While writes are blocked, no segment rolls.
 		p.order()
 		if len(p.heads) > 0 && p.heads[0].newest > p.now && p.heads[0].newest < at {
 			at, daily = p.heads[0].newest, false
@@ -220,16 +237,17 @@ func (p *diskSim) next() (at calc.Millis, daily bool) {
 	then := p.used(at)
 	for _, line := range [...]int64{soft, hard, stop} {
 		if used < line && !p.protected && then >= line {
+			// total includes the deleted bytes, so usage reaches the line when total reaches the line plus those.
 			if reached := max(p.total.when(intmath.Add(line, p.gone)), p.now+1); reached < at {
 				at, daily = reached, false
 				then = p.used(reached)
 			}
 		}
 	}
-	return max(at, p.now+1), daily
+	return max(at, p.now+1), daily // the clock must advance, or play would repeat the same instant
 }
 
-// nextExpiry is the first periodic look at which a closed segment has expired.
+// nextExpiry returns the first multiple of cleanup.period at which a rolled segment has expired, or math.MaxInt64.
 func (p *diskSim) nextExpiry() calc.Millis {
 	first := calc.Millis(math.MaxInt64)
 	for i := range p.d.topics {
@@ -237,7 +255,7 @@ func (p *diskSim) nextExpiry() calc.Millis {
 		if t.retention < 0 {
 			continue
 		}
-		if closes := t.newest(); closes < math.MaxInt64-t.retention {
+		if closes := t.newest(); closes < math.MaxInt64-t.retention { // otherwise the segment never rolls, or the sum would overflow
 			first = min(first, closes+t.retention)
 		}
 	}
@@ -247,6 +265,7 @@ func (p *diskSim) nextExpiry() calc.Millis {
 // advance moves the clock to the next event.
 func (p *diskSim) advance(at calc.Millis) {
 	d := p.d
+	// Usage only rises between events, so the usage at a border is an extreme of both spans that meet there.
 	for p.span < len(d.Spans)-1 && d.Spans[p.span].To <= at {
 		border := d.Spans[p.span].To
 		used := calc.Bytes(p.used(border))
@@ -278,22 +297,24 @@ func (p *diskSim) clean(daily bool) {
 	soft, hard, stop := p.thresholds()
 	switch p.plan {
 	case "cloud-storage":
+		// The service's documents list the daily cleanup only below the soft threshold. Above it, the periodic cleanup applies.
 		if daily && p.used(p.now) < soft {
-			p.expire(Daily, -1)
+			p.expire(Daily, allExpired)
 		}
 		p.periodic(soft, func() { p.expire(Periodic, soft) })
 		if p.used(p.now) >= hard {
 			p.force(hard)
 		}
 	case "local-storage":
-		p.expire(Expired, -1)
+		p.expire(Expired, allExpired)
 		p.periodic(hard, func() {
+			// The service's documents list the purge only from 83 % to 88 %. Above that, they list only the write protection.
 			if p.used(p.now) < stop {
 				p.purge()
 			}
 		})
-	default:
-		p.expire(Expired, -1)
+	default: // Serverless has no thresholds
+		p.expire(Expired, allExpired)
 	}
 	p.protect(stop)
 	p.note()
@@ -303,12 +324,12 @@ func (p *diskSim) clean(daily bool) {
 func (p *diskSim) periodic(from int64, do func()) {
 	switch {
 	case p.used(p.now) < from:
-		p.beat = calc.Never
-	case p.beat == calc.Never || p.beat <= p.now:
+		p.nextPeriodic = calc.Never
+	case p.nextPeriodic == calc.Never || p.nextPeriodic <= p.now: // usage has just reached from, or a period has passed
 		do()
-		p.beat = p.now + p.period
+		p.nextPeriodic = p.now + p.period
 		if p.used(p.now) < from {
-			p.beat = calc.Never
+			p.nextPeriodic = calc.Never
 		}
 	}
 }
@@ -316,23 +337,25 @@ func (p *diskSim) periodic(from int64, do func()) {
 // mark records an event.
 func (p *diskSim) mark(kind Cleaning, segments int64, freed int64) {
 	p.d.Counts[kind]++
-	if len(p.d.Marks) < maxMarks {
+	if len(p.d.Marks) < maxMarks { // Counts stays complete when the list is full
 		p.d.Marks = append(p.d.Marks, Mark{p.now, kind, segments, calc.Bytes(freed), calc.Bytes(freed), calc.Bytes(p.used(p.now))})
 	}
 }
 
-// drop deletes a topic's segments up to number to, and records their ages.
+// drop deletes a topic's segments until to of them are deleted in all partitions together. It records the age of the oldest and of the
+// youngest deleted record, and how many of the segments had not expired.
 func (p *diskSim) drop(t *diskTopic, to int64, kind Cleaning) (segments, freed int64) {
 	if to <= t.deleted {
 		return 0, 0
 	}
-	oldest := t.when(t.next()*t.segment + 1)
+	oldest := t.when(t.next()*t.segment + 1) // the first byte of the oldest remaining segment
 	t.kept.Most = max(t.kept.Most, p.now-oldest)
 	segments = to - t.deleted
 	if before := t.expired(p.now); to > before {
 		t.kept.Forced += to - max(before, t.deleted)
 	}
 	t.deleted = to
+	// Round up: with 4 partitions, 5 deleted segments include the second segment of one partition.
 	newest := t.when((to + t.parts - 1) / t.parts * t.segment)
 	t.kept.Least = min(t.kept.Least, p.now-newest)
 	t.history = append(t.history, deletion{p.now, to, kind})
@@ -341,7 +364,10 @@ func (p *diskSim) drop(t *diskTopic, to int64, kind Cleaning) (segments, freed i
 	return segments, freed
 }
 
-// expire deletes expired segments: all, or the oldest first until less than below is in use.
+// allExpired makes expire delete every expired segment, whatever the usage is.
+const allExpired = -1
+
+// expire deletes expired segments, oldest first, until usage is less than below, which may be allExpired.
 func (p *diskSim) expire(kind Cleaning, below int64) {
 	segments, freed := int64(0), int64(0)
 	if below >= 0 {
@@ -350,12 +376,12 @@ func (p *diskSim) expire(kind Cleaning, below int64) {
 		for i := range p.d.topics {
 			t := &p.d.topics[i]
 			if t.newest() > p.now-t.retention {
-				continue
+				continue // even its oldest segment has not expired
 			}
 			if n, b := p.drop(t, t.expired(p.now), kind); n > 0 {
 				segments += n
 				freed += b
-				p.heads = nil
+				p.heads = nil // the topic has another oldest segment
 			}
 		}
 	}
@@ -376,7 +402,7 @@ func (p *diskSim) order() {
 	slices.SortFunc(p.heads, head.compare)
 }
 
-// force deletes the oldest closed segments until less than below is in use.
+// force deletes the oldest rolled segments, expired or not, until usage is less than below.
 func (p *diskSim) force(below int64) {
 	if segments, freed := p.oldest(Forced, below); segments > 0 {
 		p.mark(Forced, segments, freed)
@@ -387,13 +413,15 @@ func (p *diskSim) force(below int64) {
 func (p *diskSim) oldest(kind Cleaning, below int64) (segments, freed int64) {
 	p.order()
 	order, used := p.heads, p.used(p.now)
+	// Once the oldest segment has a roll time in the future, only active segments are left.
 	for used-freed >= below && len(order) > 0 && order[0].newest <= p.now {
 		h := &order[0]
 		if kind != Forced && (h.retention < 0 || h.newest > p.now-h.retention) {
-			order = order[1:]
+			order = order[1:] // this topic has nothing that has expired, but one with a shorter retention may
 			continue
 		}
-		// As many as are needed, but not beyond this row of the topic's partitions: then another topic's may be older.
+		// Delete as many segments as are needed: 3 if usage is 2.5 segments too high. Stop when every partition has lost this segment,
+		// because another topic's segment may be older than their next one.
 		t := &p.d.topics[h.topic]
 		n := min((used-freed-below)/max(intmath.Mul(t.segment, t.copies), 1)+1, (t.next()+1)*t.parts-t.deleted)
 		s, b := p.drop(t, t.deleted+n, kind)
@@ -432,6 +460,7 @@ func (p *diskSim) purge() {
 	segments, freed, most := int64(0), int64(0), int64(0)
 	for i := range p.d.topics {
 		t := &p.d.topics[i]
+		// held is the size of one partition. With 25 segments, a tenth is 2.5 segments (most), and 2 are deleted.
 		held := t.by(p.now) - t.next()*t.segment
 		most = intmath.Add(most, intmath.Mul(held/10, intmath.Mul(t.parts, t.copies)))
 		n := held / 10 / t.segment * t.parts
@@ -441,19 +470,20 @@ func (p *diskSim) purge() {
 	if segments > 0 {
 		p.heads = nil
 		p.mark(Purge, segments, freed)
-		if n := len(p.d.Marks); n > 0 && p.d.Marks[n-1].At == p.now {
+		if n := len(p.d.Marks); n > 0 && p.d.Marks[n-1].At == p.now { // mark adds nothing to a full list
 			p.d.Marks[n-1].FreedMost = calc.Bytes(max(most, freed))
 		}
 	}
 }
 
-// protect stops and allows writes.
+// protect blocks writes while usage is at or above stop, and allows them again below it.
 func (p *diskSim) protect(stop int64) {
 	protected := p.used(p.now) >= stop
 	if protected == p.protected {
 		return
 	}
 	p.protected = protected
+	// The active segments will roll at other times, so the cached roll times (heads and headEnd) are reset.
 	p.heads = nil
 	p.total.pause(p.now, protected)
 	for i := range p.d.topics {
@@ -467,6 +497,7 @@ func (p *diskSim) protect(stop int64) {
 	}
 }
 
+// finish completes the result with the age of the records that are still on the disk.
 func (d *Disk) finish() {
 	for i := range d.topics {
 		t := &d.topics[i]
@@ -475,5 +506,5 @@ func (d *Disk) finish() {
 		}
 		d.Kept = append(d.Kept, t.kept)
 	}
-	d.Spans = slices.DeleteFunc(d.Spans, func(s Span) bool { return s.Used.Empty() })
+	d.Spans = slices.DeleteFunc(d.Spans, func(s Span) bool { return s.Used.Empty() }) // a simulation that was cut has not reached them
 }

@@ -39,7 +39,9 @@ func (d *Disk) Why(topic string, record, at calc.Millis) (Stay, error) {
 	case at < record || at > d.Until:
 		return Stay{}, &calc.FieldError{Key: "at", Value: at.Text(), Problem: fmt.Sprintf("must be between the record's write time and the end of the simulation (%s)", d.Until)}
 	}
-	segment := max(t.by(record)-1, 0) / t.segment // number of the record's segment in its partition
+	// The record is the last byte that its partition has received at that time. With 1 GiB segments, it is still in segment 0 when
+	// exactly 1 GiB is written. The segment rolls when it is full, and Closes is math.MaxInt64 if it never is.
+	segment := max(t.by(record)-1, 0) / t.segment
 	s := Stay{Closes: t.when((segment + 1) * t.segment), Expires: calc.Never, Gone: calc.Never}
 	if t.retention >= 0 && s.Closes < math.MaxInt64-t.retention { // otherwise it never rolls, or never expires
 		s.Expires = s.Closes + t.retention
@@ -52,8 +54,9 @@ func (d *Disk) Why(topic string, record, at calc.Millis) (Stay, error) {
 	}
 	s.Still = at < s.Gone
 	s.Between = calc.Range[calc.Millis]{Low: 1} // empty
-	if d.anywhere && by == Daily && s.Gone-s.Expires <= calc.Day {
-		// The time zone of 04:00 is assumed, so the deletion can be at any time in the day after the expiry.
+	if d.zoneAssumed && by == Daily && s.Gone-s.Expires <= calc.Day {
+		// The time zone of 04:00 is assumed, so the deletion can be at any time in the day after the expiry. A deletion that came
+		// later than that has missed a daily cleanup, and this range would not contain it.
 		s.Between = calc.Range[calc.Millis]{Low: s.Expires, High: s.Expires + calc.Day}
 	}
 	// The cases follow a segment's life: deleted already, still active, within retention, or expired and waiting.
@@ -74,10 +77,10 @@ func (d *Disk) Why(topic string, record, at calc.Millis) (Stay, error) {
 		s.Because = fmt.Sprintf("The record's segment expired at %s. It will be deleted at %s (%s cleanup).", s.Expires, s.Gone, by)
 	}
 	s.count(t, at)
-	if !s.Between.Empty() && at >= s.Expires {
+	if !s.Between.Empty() && at >= s.Expires { // before the expiry, the answer is the same in every time zone
 		s.Because += fmt.Sprintf(" This assumes 04:00 UTC. In any time zone, it is deleted between %s and %s.", s.Between.Low, s.Between.High)
 	}
-	if d.sizeless {
+	if d.sizeless { // no disk size was specified, so no threshold was simulated
 		s.Because += " This assumes that disk usage stays below the thresholds for early cleanup."
 	}
 	return s, nil
@@ -99,6 +102,7 @@ func ExplainRecord(r Request, topic string, record, at calc.Millis) (Stay, error
 	if err != nil || s.Gone != calc.Never || s.Expires >= longest {
 		return s, err
 	}
+	// The record outlasts the first simulation. Simulate again until after its expiry, and the daily cleanup that follows within a day.
 	return explain(max(horizon, s.Expires+2*calc.Day))
 }
 
@@ -108,7 +112,7 @@ func (s *Stay) count(t *diskTopic, at calc.Millis) {
 	if i := sort.Search(len(t.history), func(i int) bool { return t.history[i].at > at }); i > 0 {
 		gone = t.history[i-1].deleted
 	}
-	expired := max(t.expired(at), gone)
+	expired := max(t.expired(at), gone) // a forced cleanup also deletes segments that have not expired
 	s.Open, s.Closed, s.Eligible = t.parts, t.closed(at)-expired, expired-gone
 }
 
