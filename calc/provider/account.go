@@ -52,13 +52,15 @@ func NewAccount(r Request) (a Account, ok bool) {
 	return Account{}, false
 }
 
-// account calculates what the request's topics reserve under a rule, and the limit that the storage sets.
+// account calculates what the request's topics reserve under a rule, and the limit that the storage sets. The rule's field Of names the
+// option with the storage size: "storage" for a whole instance (IBM Event Streams), or "disk" for each broker (Huawei, Yandex).
 func (r *Request) account(rule *Rule) Account {
 	v := rule.Reservation
 	a := Account{rule: rule, req: r}
 	storage, known := r.option(v.Of)
 	if v.Of == "disk" {
-		// The option is the size of one disk, and the service takes its own part from each.
+		// The option is the size of one disk, and the service uses v.Less of each for itself: 33 GB on Huawei. A smaller disk
+		// leaves nothing to reserve.
 		disks := r.brokers() * r.volumes(nil)
 		less := intmath.Mul(int64(v.Less), disks)
 		storage = intmath.Mul(storage, disks)
@@ -88,7 +90,7 @@ func (a *Account) addUp() {
 	a.Endless = false
 	for i := range a.Topics {
 		sum = intmath.Add(sum, int64(a.Topics[i].Total))
-		a.Endless = a.Endless || a.Topics[i].Each == noMost
+		a.Endless = a.Endless || a.Topics[i].Each == noMost // noMost stands for an unlimited reservation
 	}
 	a.Reserved = calc.Bytes(sum)
 }
@@ -99,6 +101,7 @@ func (v *Reservation) of(r *Request, t *Topic) Reserved {
 	d := Reserved{Topic: t.Name, Partitions: t.partitions(), Assumed: t.Uncounted(), Each: each, Total: calc.Bytes(intmath.Mul(int64(each), t.partitions()))}
 	d.Flat = v.flat(r, t)
 	if d.Flat {
+		// These are the settings that would otherwise decide the size. The user is told that they do not affect the reservation.
 		for _, key := range []string{"retention.ms", "retention.bytes", "segment.bytes", "segment.index.bytes"} {
 			if _, given := t.Config.Given(key); given {
 				d.Ignored = append(d.Ignored, key)
@@ -108,13 +111,16 @@ func (v *Reservation) of(r *Request, t *Topic) Reserved {
 	return d
 }
 
-// flat reports whether the reservation of a topic is the same whatever its settings are.
+// flat reports whether the reservation of a topic is the same whatever its settings are. IBM Event Streams reserves a fixed size
+// (OnlyKeys, 1 GiB) per partition with cleanup.policy=compact alone. OnlyKeys is 0 for a service without such a size.
 func (v *Reservation) flat(r *Request, t *Topic) bool {
 	compact, del := r.policy(t)
 	return compact && !del && v.OnlyKeys > 0
 }
 
 // terms returns the breakdown of the reservation for one partition: one term for each part of the formula of [Reservation].
+// A service leaves the parts that it does not count at zero. IBM Event Streams counts retention.bytes, one segment and two indexes
+// per segment. Huawei counts one segment per replica, and Yandex two.
 func (v *Reservation) terms(r *Request, t *Topic) (all []calc.Term) {
 	if v.flat(r, t) {
 		return []calc.Term{{Bytes: v.OnlyKeys, Formula: "fixed size with cleanup.policy=compact", Keys: []string{"cleanup.policy"}}}
@@ -130,7 +136,7 @@ func (v *Reservation) terms(r *Request, t *Topic) (all []calc.Term) {
 		all = append(all, calc.Term{Bytes: calc.Bytes(retention), Formula: "retention.bytes = " + SizeText(calc.Bytes(retention)), Keys: []string{"retention.bytes"}})
 	}
 	if retention < 0 {
-		return all // the reservation is unlimited, so the other terms do not matter
+		return all // retention.bytes=-1 makes the reservation unlimited, so the other terms do not matter
 	}
 	if v.Segments > 0 {
 		formula := key + " = " + SizeText(calc.Bytes(segment))
@@ -141,13 +147,14 @@ func (v *Reservation) terms(r *Request, t *Topic) (all []calc.Term) {
 	}
 	if v.Indexes > 0 {
 		index, _ := r.number(t, "segment.index.bytes")
-		n := retention/max(segment, 1) + 1
+		n := retention/max(segment, 1) + 1 // the segments of the retention size, and the active segment
 		all = append(all, calc.Term{Bytes: calc.Bytes(intmath.Mul(intmath.Mul(v.Indexes, index), n)),
 			Formula: fmt.Sprintf("%d × segment.index.bytes = %s × %d segments, ⌊retention.bytes ÷ segment.bytes⌋ + 1", v.Indexes, calc.Bytes(index).Text(), n),
 			Keys:    []string{"segment.index.bytes", "retention.bytes", "segment.bytes"}})
 	}
 	if n := r.replicas(t); v.Copies && n > 1 {
-		// The terms so far are one replica. Of 3 replicas, the further ones are two thirds of the total.
+		// The service counts every replica (Copies), and the terms so far cover only one. With 3 replicas, the other two are two thirds
+		// of the total.
 		each := v.each(r, t)
 		all = append(all, calc.Term{Bytes: each - each/calc.Bytes(n), Formula: fmt.Sprintf("further replicas, with replication.factor = %d", n), Keys: []string{"replication.factor"}})
 	}
@@ -171,10 +178,10 @@ func (a *Account) Percent() string { return percent(int64(a.Reserved), int64(a.S
 // PercentOf is a topic's part of the storage.
 func (a *Account) PercentOf(d Reserved) string { return percent(int64(d.Total), int64(a.Storage)) }
 
-// Needed returns the minimum storage for the topics.
+// Needed returns the minimum storage for the topics. For a service with a disk per broker, that is the size of one disk.
 func (a *Account) Needed() calc.Bytes {
 	v := a.rule.Reservation
-	n := intmath.MulDivUp(int64(a.Reserved), 100, v.Percent)
+	n := intmath.MulDivUp(int64(a.Reserved), 100, v.Percent) // with a limit of 90 %, a reservation of 900 GB needs 1 TB
 	if v.Of == "disk" {
 		disks := a.req.brokers() * a.req.volumes(nil)
 		return calc.Bytes(intmath.Add(intmath.MulDivUp(n, 1, disks), int64(v.Less)))
@@ -214,7 +221,7 @@ func (a *Account) endless(r *Request) string {
 	return fmt.Sprintf("%s reserves retention.bytes per partition, so retention.bytes=-1 (unlimited) exceeds any storage size.", r.who())
 }
 
-// otherReading returns a sentence, with a leading space, if the topics fit when the storage's unit is read as binary.
+// otherReading returns a sentence, with a leading space, if the topics fit when the storage's unit is read as binary, and otherwise "".
 func (a *Account) otherReading(r *Request) string {
 	if a.Other == 0 || a.Reserved > a.rule.Reservation.limit(a.Other) {
 		return ""
@@ -251,7 +258,7 @@ const hugeRetentionBytes = 1 << 60
 // shrink proposes a smaller retention.bytes for the topic with the largest reservation.
 func (a *Account) shrink(r *Request) []Fix {
 	if !a.rule.Reservation.Retention || len(a.Topics) == 0 {
-		return nil // retention.bytes is not part of this service's formula
+		return nil // retention.bytes is not part of this service's formula, or there is no topic to change
 	}
 	order := make([]int, len(a.Topics))
 	for i := range order {
@@ -271,12 +278,12 @@ func (a *Account) shrink(r *Request) []Fix {
 	}
 	n, ok := largest(0, now, func(n int64) bool {
 		c := *t
-		c.memo = nil // it has the old value
+		c.memo = nil // the cache of parsed settings has the old retention.bytes
 		_ = c.Config.Set("retention.bytes", strconv.FormatInt(n, 10))
 		return int64(a.rule.Reservation.each(r, &c)) <= room
 	})
 	if !ok || n < leastRetentionBytes {
-		return nil
+		return nil // no value that the service accepts is small enough
 	}
 	f := set("retention.bytes", r.units().SettingDown(calc.Bytes(n)))
 	if len(a.Topics) > 1 { // the fix must name its topic
@@ -305,23 +312,23 @@ func largest(low, high int64, ok func(int64) bool) (int64, bool) {
 // buy proposes the smallest sufficient storage size on offer.
 func (a *Account) buy(r *Request) []Fix {
 	if a.Endless {
-		return nil
+		return nil // no size is enough for an unlimited reservation
 	}
 	need, of := a.Needed(), a.rule.Reservation.Of
 	if of == "disk" {
-		// The reservation is only a lower limit. The disk must also hold the data.
+		// This reservation counts only one or two segments per replica. The disk must also hold the data, below max.disk.usage.
 		if u := r.usage(&Ladder{Whose: "broker"}); u.known {
 			need = max(need, r.maxUsage().least(u.bytes+a.rule.Reservation.Less))
 		}
 		return r.largerDisk(need)
 	}
 	limits := r.Limits()
-	if len(limits.Sizes) == 0 {
+	if len(limits.Sizes) == 0 { // the plan has no list of sizes, so any size can be proposed
 		return []Fix{set(of, r.units().SettingUp(need))}
 	}
 	offered, ok := limits.Purchasable(need)
 	if !ok {
-		return nil
+		return nil // even the largest size on offer is too small
 	}
 	return []Fix{set(of, SizeText(offered))}
 }

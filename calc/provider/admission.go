@@ -45,7 +45,7 @@ func (a *Account) AddPartitions(topic string, n int64) (Admission, error) {
 	after := *a.req
 	after.Topics = append([]Topic(nil), a.req.Topics...)
 	t := after.Topics[i]
-	least := t.partitions() + 1
+	least := t.partitions() + 1 // a fix must still add a partition
 	t.Partitions = intmath.Add(t.partitions(), n)
 	_ = t.Config.Set("partitions", strconv.FormatInt(t.Partitions, 10))
 	after.Topics[i] = t
@@ -78,6 +78,7 @@ func (a *Account) find(topic string) (int, error) {
 	return 0, &calc.FieldError{Key: "topic", Value: topic, Problem: "unknown topic"}
 }
 
+// named returns the words for a topic in a sentence. A request that is built from settings alone has one topic without a name.
 func named(topic string) string {
 	if topic == "" {
 		return "the topic"
@@ -97,6 +98,8 @@ type operation struct {
 func (a *Account) admit(after Request, t Topic, o operation) Admission {
 	b := a.with(&after, t)
 	d := Admission{Before: a.Reserved, After: b.Reserved, Limit: a.Limit, Over: b.Over(), Fit: a.Fit(o.each), Unverified: o.config}
+	// Without a storage size (Known), there is no limit to exceed. An instance that is above its limit still accepts an operation that
+	// reserves no more than before, such as a lower retention.bytes.
 	d.Allowed = !a.Known || d.Over == 0 || d.After <= d.Before
 	share := fmt.Sprintf("%s, or %s %% of %s", after.size(d.After), b.Percent(), after.size(b.Storage))
 	switch {
@@ -104,7 +107,7 @@ func (a *Account) admit(after Request, t Topic, o operation) Admission {
 		d.Sentence = fmt.Sprintf("%s brings the reserved storage to %s. Specify the storage size to check whether it fits.", o.what, after.size(d.After))
 		return d
 	case d.Allowed:
-		d.Unverified = false
+		d.Unverified = false // only a rejection is in doubt
 		d.Sentence = fmt.Sprintf("%s is allowed. Reserved storage will be %s. That leaves room for %s of this size.", o.what, share, morePartitions(b.Fit(o.each)))
 		return d
 	}
@@ -144,23 +147,25 @@ func (a *Account) waysFor(r *Request, t *Topic, least int64) []Fix {
 		}
 	}
 	each := a.rule.Reservation.each(r, t)
+	// n partitions fit into the space that the other topics leave, which is none if they alone exceed the limit.
 	if n := int64(max(a.Limit-others, 0) / max(each, 1)); least > 0 && n >= least && n < t.partitions() {
 		all = append(all, set("partitions", strconv.FormatInt(n, 10)))
 	}
 	room := int64(a.Limit-others) / t.partitions() // per partition
 	now, _ := r.number(t, "retention.bytes")
-	// With compact alone, a size limit has no effect on the log, so a lower one is not proposed.
+	// Search for the largest retention.bytes that fits. With cleanup.policy=compact alone, a size limit has no effect on the log,
+	// so an existing limit is not lowered.
 	compact, del := r.policy(t)
 	if onlyCompacts := compact && !del; now < 0 || !onlyCompacts {
 		if now < 0 {
-			now = hugeRetentionBytes
+			now = hugeRetentionBytes // -1 means unlimited, and the search needs an upper end
 		}
 		n, ok := largest(0, now, func(n int64) bool {
 			c := *t
 			_ = c.Config.Set("retention.bytes", strconv.FormatInt(n, 10))
 			return int64(a.rule.Reservation.each(r, &c)) <= room
 		})
-		if ok && n >= leastRetentionBytes {
+		if ok && n >= leastRetentionBytes { // the service rejects a value below its minimum
 			all = append(all, set("retention.bytes", r.units().SettingDown(calc.Bytes(n))))
 		}
 	}
@@ -176,6 +181,7 @@ func (a *Account) verified(after Request, t *Topic, proposed []Fix) []Fix {
 	trial := after.newTrial(&finding)
 	var all []Fix
 	for _, f := range proposed {
+		// The trial may add no further changes, because each fix of an Admission must be enough by itself.
 		if g, ok := trial.verify(f.of(t), 0); ok {
 			f.Loses, f.OnlyExpired = g.Loses, g.OnlyExpired
 			all = append(all, f)

@@ -26,12 +26,13 @@ func Assumptions(r Request) []calc.Assumption {
 func (r *Request) assumptions() []calc.Assumption {
 	_, hasDisk := r.diskSize()
 	if len(r.service().Rules) == 0 && !hasDisk {
-		return nil // only Kafka's validation applies
+		return nil // without rules and without a disk to fill, only Kafka's validation applies
 	}
 	var all []calc.Assumption
 	if len(r.service().Plans) > 1 && r.text("plan") == "" {
 		all = append(all, calc.Assumption{Key: "plan", Value: r.Plan().ID, Why: "No plan was specified."})
 	}
+	// Each option that the plan uses and that is not specified is listed with its default, and with the reason for that default.
 	usesBrokers := false
 	for _, o := range r.Relevant() {
 		usesBrokers = usesBrokers || o.Key == "brokers"
@@ -56,9 +57,11 @@ func (r *Request) assumptions() []calc.Assumption {
 			a.Why = "Only the Professional Edition retains more than 7 days."
 		case o.Key == "edition":
 			a.Why = "No edition was specified."
-		case o.Key == "copies" && a.Value != "1":
+		case o.Key == "copies" && a.Value != "1": // ApsaraMQ counts each record three times towards its disk
 			a.Why = "All replicas count towards the disk, except with cloud storage on the Professional Edition."
-		case o.Assumed != "" && r.timed(): // the time and the interval of the cleanup matter only if it is simulated
+		case o.Assumed != "" && r.timed():
+			// o.Assumed is set for ApsaraMQ's time.zone and cleanup.period, whose defaults are not documented. They matter only if the
+			// cleanup is simulated, which timed reports.
 			a.Why = textfmt.Capital(o.Assumed) + "."
 		default:
 			continue // the option has no default, or a documented one
@@ -67,6 +70,7 @@ func (r *Request) assumptions() []calc.Assumption {
 	}
 	names, lists := make([]string, len(r.Topics)), make([][]calc.Assumption, len(r.Topics))
 	scope := r.Limits().Scope
+	// The size of a partition matters if the customer buys storage, or if a rule limits stored data, as on Confluent Cloud Basic.
 	usesSize := scope != NoStorage || r.needsPeak()
 	for i := range r.Topics {
 		names[i] = r.Topics[i].Name
@@ -87,14 +91,16 @@ func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves boo
 		}
 	}
 	add("partitions", "No partition count was specified.")
-	// Without traffic, only the keys that bound the size or that services limit can change a verdict.
+	// Config.Assumed lists the settings that the input marks as unknown. With traffic, any of them can change the simulation. Without
+	// traffic, only the keys that bound the size or that services limit can change a verdict.
 	for _, a := range t.Config.Assumed() {
 		if t.Traffic != nil || slices.Contains([]string{"retention.ms", "retention.bytes", "segment.bytes"}, a.Key) {
 			add(a.Key, a.Why)
 		}
 	}
 
-	// The service's defaults count where they decide the size. A retention time does so only with a throughput.
+	// The service's defaults count where they decide the size. A retention time does so only with a throughput. The size limits do so if
+	// the size of a replica can be calculated (hasSize), and always in a reservation, which needs no throughput.
 	_, _, hasSize := r.occupied(t)
 	timed := usesSize && t.Traffic != nil
 	sized := (usesSize && hasSize) || reserves
@@ -113,11 +119,12 @@ func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves boo
 		add("replication.factor", "No replication factor was specified.") // unless the service's default was added above
 	}
 
-	// What the topic's simulation assumed.
+	// Add the assumptions of the topic's simulation.
 	if t.Traffic != nil {
 		for _, a := range t.Traffic.assumed {
 			switch a.Key {
-			case "partitions", "replication.factor", "brokers", "disk.sparse.files": // these depend on the request
+			case "partitions", "replication.factor", "brokers", "disk.sparse.files":
+				// The simulation is that of one replica. The counts belong to the request, and are listed above or with its options.
 			case "horizon":
 				if !t.Traffic.Unbounded { // the verdict on a log that never stops growing does not depend on it
 					all = append(all, a)
@@ -147,10 +154,10 @@ func MergeAssumptions(names []string, lists [][]calc.Assumption) []calc.Assumpti
 	}
 	for i, a := range all {
 		switch some := topics[a]; {
-		case len(some) == len(names):
+		case len(some) == len(names): // it applies to all topics, so none is named
 		case len(some) > 1:
 			all[i].Why += fmt.Sprintf(" This applies to %s.", textfmt.And(textfmt.First(some, 3)))
-		case some[0] != "":
+		case some[0] != "": // an unnamed topic keeps the plain key
 			all[i].Key = some[0] + ":" + a.Key
 		}
 	}
@@ -163,6 +170,7 @@ func ListAssumptions(assumed []calc.Assumption) string {
 	for i, a := range assumed {
 		pairs[i] = a.Key + "=" + a.Value
 		if topic, ok := strings.CutSuffix(a.Key, "record.keys"); ok && a.Value == "" {
+			// Without a key count, every key is assumed to be unique. "record.keys=" would not say that.
 			pairs[i] = topic + "record.keys.distribution=unique" //text:no
 		}
 	}

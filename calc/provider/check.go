@@ -71,7 +71,7 @@ func Check(r Request) []Verdict {
 	for i := range all {
 		r.verifyFixes(&all[i], all)
 	}
-	if r.ended {
+	if r.ended { // Yield stopped the check, and an incomplete result must not read as accepted
 		return []Verdict{{Service: r.service().ID, Plan: r.Plan().ID, Effect: Unknown}}
 	}
 	return all
@@ -79,7 +79,7 @@ func Check(r Request) []Verdict {
 
 // evaluate returns the findings of all rules, with unverified fixes.
 func (r *Request) evaluate() []Verdict {
-	r.lacks = &lacks{}
+	r.lacks = &lacks{} // an empty cache, because a fix may have changed the request
 	var all []Verdict
 	for _, rule := range r.rules() {
 		if r.ended {
@@ -87,6 +87,7 @@ func (r *Request) evaluate() []Verdict {
 		}
 		all = append(all, r.checkRule(rule)...)
 	}
+	// Kafka's own limits apply on every service.
 	all = append(all, r.collect(&Rule{Effect: Refused}, kindKafka, r.rejectedByKafka)...)
 	all = append(all, r.collect(&Rule{Effect: Refused, Error: "InvalidConfigurationException"}, kindUnknownConfig, r.unknownConfig)...)
 	all = append(all, r.collect(&Rule{Effect: Refused, Error: "InvalidPartitionsException"}, kindFewerPartitions, r.fewerPartitions)...)
@@ -107,13 +108,14 @@ const (
 	kindFewerPartitions = "fewer partitions"
 )
 
-// summarize puts a summary in front of verdicts that contain no finding.
+// summarize puts a summary in front of verdicts that contain no finding. Effects are ordered from the most severe, so a finding is any
+// effect below Accepted. Only Unknown is above it.
 func (r *Request) summarize(all []Verdict) []Verdict {
 	rules := len(r.rules())
 	hasFinding := slices.ContainsFunc(all, func(v Verdict) bool { return v.Effect < Accepted })
 	nothingChecked := len(all) > 0 && len(all) == rules // without a finding, each verdict is an Unknown one
 	if hasFinding || nothingChecked {
-		return all
+		return all // a finding is the answer itself, and without any checked rule there is nothing to accept
 	}
 	summary := Verdict{Service: r.service().ID, Plan: r.Plan().ID, Effect: Accepted}
 	open := textfmt.Count(len(all), "check needs", "checks need")
@@ -128,17 +130,20 @@ func (r *Request) summarize(all []Verdict) []Verdict {
 		summary.Sentence = fmt.Sprintf("%s accepts this configuration, assuming %s.", r.who(), ListAssumptions(assumed))
 	}
 	switch {
-	case len(all) > 0:
+	case len(all) > 0: // the unchecked rules could at worst throttle, override a value or advise
 		summary.explain(fmt.Sprintf("No known limit is exceeded, but %s more input.", open))
 	case rules == 0:
 		summary.explain("Only Kafka's own limits apply.")
 	default:
 		summary.explain("No known limit is exceeded.")
 	}
-	// Say what the acceptance leaves out, or rests on: the disk, the size limits, or the placement.
+	// Say what the acceptance leaves out, or rests on. Fills marks a service whose disks can fill up although no rule covers that, so no
+	// other verdict asks for the disk size.
 	if _, known := r.diskSize(); !known && r.service().Fills {
 		summary.explain("Disk usage is not checked without a disk size.")
 	} else if known && r.Limits().Scope == BrokerStorage && !r.service().AlwaysTiered {
+		// The topics fit on the brokers' disks. That may rest on size limits in place of a throughput (limited), and on the placement.
+		// An AlwaysTiered service decides itself what stays on its disks, so this usage would not be the real one.
 		u := r.usage(&Ladder{Whose: "broker"})
 		if u.known && u.limited {
 			summary.explain(fmt.Sprintf("Without a throughput, disk usage is %s.", u.basis) + u.caveat())
@@ -152,15 +157,16 @@ func (r *Request) summarize(all []Verdict) []Verdict {
 func (r *Request) checkRule(rule *Rule) []Verdict {
 	var v *Verdict
 	switch {
-	case rule.Reservation != nil:
+	case rule.Reservation != nil: // storage that is reserved per partition
 		v = r.reserve(rule)
-	case rule.Ladder != nil:
+	case rule.Ladder != nil: // thresholds of disk usage
 		v = r.climbLadder(rule)
-	case rule.Staircase != nil:
+	case rule.Staircase != nil: // storage autoscaling
 		v = r.outgrown(rule)
 	case !rule.ofInstance():
 		return r.collect(rule, rule.kind(), func(t *Topic) *Verdict { return r.single(rule, t) })
 	case len(r.Topics) > 0 || rule.Fixed == nil:
+		// A rule on the instance is checked once. Without topics, its bounds are checked, but not its rules on changes (Fixed).
 		v = r.single(rule, &Topic{})
 	}
 	if v == nil {
@@ -175,12 +181,12 @@ func (r *Request) collect(rule *Rule, kind string, check func(*Topic) *Verdict) 
 	var all []Verdict
 	first, end := 0, len(r.Topics)
 	omitted := 0
-	if r.only > 0 { // a fix for one topic is being tried
+	if r.only > 0 { // a fix for one topic is being tried, and only is that topic's index plus one
 		first, end = r.only-1, r.only
 	}
-	for i := first; i < end && !r.ended; i++ {
+	for i := first; i < end && !r.ended; i++ { // ended is set when Yield stops the check
 		t := &r.Topics[i]
-		if !r.about(rule.When, t) {
+		if !r.about(rule.When, t) { // the rule is for another kind of topic, such as tiered ones
 			continue
 		}
 		v := check(t)
@@ -215,10 +221,10 @@ func (r *Request) attribute(v *Verdict, rule *Rule, kind string) {
 	v.Service, v.Plan = r.service().ID, r.Plan().ID
 	v.Rule, v.Source = rule.ID, rule.Source
 	v.kind = kind
-	if v.Effect == 0 {
+	if v.Effect == 0 { // a check sets the effect only if it differs from that of the rule
 		v.Effect = rule.Effect
 	}
-	// A ladder's error belongs to the rung that blocks writes.
+	// Clients get the rule's error only for a violation. Among the disk thresholds of a ladder, only the one that blocks writes has it.
 	if v.Effect == Blocked || rule.Ladder == nil && v.Effect.Breach() {
 		v.Error = rule.Error
 	}
@@ -240,6 +246,7 @@ func (r *Rule) key() string {
 
 // kind identifies what a rule limits. The same limit on two plans has two IDs, but one kind.
 func (r *Rule) kind() string {
+	// Amazon MSK has two bounds on brokers with the same effect: a multiple of the zones, and the quota. They must stay two kinds.
 	if r.Bound != nil && r.Bound.Key != "brokers" {
 		return r.Bound.Key + "/" + r.Effect.String()
 	}
@@ -258,6 +265,8 @@ func (r *Rule) ofInstance() bool {
 // single checks one topic against a rule. For a rule on the instance, t is empty.
 func (r *Request) single(rule *Rule, t *Topic) *Verdict {
 	switch {
+	// These three bounds have checks of their own: ApsaraMQ's slowly filling segments, and the write limit and broker count of Amazon
+	// MSK.
 	case rule.key() == "segment.fill":
 		return r.keptLonger(rule, t)
 	case rule.key() == "traffic.broker":
@@ -277,7 +286,7 @@ func (r *Request) single(rule *Rule, t *Topic) *Verdict {
 // who returns the names of the service and the plan.
 func (r *Request) who() string {
 	s, p := r.service(), r.Plan()
-	if p.Name == "" {
+	if p.Name == "" { // the service has a single plan
 		return s.Name
 	}
 	return s.Name + " " + p.Name
@@ -295,6 +304,7 @@ func Decide(all []Verdict) Verdict {
 
 // mayBreach reports whether the verdict is [Unknown] for a rule that matters for planning.
 func (v Verdict) mayBreach() bool {
+	// A check can mark its Unknown verdict as decisive itself. For any other Unknown verdict, the worst effect of its rule decides.
 	if v.Effect != Unknown || v.decisive {
 		return v.decisive
 	}
@@ -309,7 +319,7 @@ func (v Verdict) mayBreach() bool {
 // mayBreach reports whether the rule can reject a topic, block writes, delete data or let a disk fill up. Throttling does
 // not count.
 func (r *Rule) mayBreach() bool {
-	severe := func(e Effect) bool { return e <= Outgrown }
+	severe := func(e Effect) bool { return e <= Outgrown } // Refused, Blocked, Lost or Outgrown
 	if r.Ladder == nil {
 		return severe(r.Effect)
 	}

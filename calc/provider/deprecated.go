@@ -25,6 +25,7 @@ func Parse(s *Service, text string) (Request, error) {
 		n, err := strconv.Atoi(value)
 		isCount := err == nil && n >= 1 && n <= MaxTopics
 		if key == "topic.count" && isCount {
+			// topic.count is no setting. With an invalid count it is passed to Set, which reports it as an unknown key.
 			r.Topics = make([]Topic, n)
 			for i := range r.Topics {
 				r.Topics[i].Name = "topic-" + strconv.Itoa(i+1)
@@ -59,6 +60,7 @@ func TopicLine(t *Topic) string {
 		line += " " + strconv.FormatInt(t.Partitions, 10)
 	}
 	for key, value := range t.Config.Changed() {
+		// The partition count is already written. ParseTopics splits at spaces and semicolons, so it could not read a pair that has one.
 		if key != "partitions" && !strings.ContainsAny(key+value, " \t\n;") {
 			line += " " + key + "=" + value
 		}
@@ -80,6 +82,7 @@ func TieredUseOf(r Request) (u TieredUse, ok bool) {
 			continue
 		}
 		segment, _ := r.number(t, "segment.bytes")
+		// segment.ms can roll a segment before it is full.
 		if closes, known := r.closes(t); known {
 			segment = min(segment, intmath.MulDivUp(int64(closes), int64(t.Traffic.Mean), 1000))
 		}
@@ -90,6 +93,7 @@ func TieredUseOf(r Request) (u TieredUse, ok bool) {
 		}
 		ok = true
 		all := intmath.Mul(t.partitions(), r.replicas(t))
+		// Every replica has the local retention, plus up to one segment. Remote storage has one copy, without the active segment.
 		u.Local.Low = calc.Bytes(intmath.Add(int64(u.Local.Low), intmath.Mul(local, all)))
 		u.Local.High = calc.Bytes(intmath.Add(int64(u.Local.High), intmath.Mul(intmath.Add(local, segment), all)))
 		u.Remote.Low = calc.Bytes(intmath.Add(int64(u.Remote.Low), intmath.Mul(max(whole-segment, 0), t.partitions())))

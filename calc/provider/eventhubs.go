@@ -8,7 +8,8 @@ var (
 	hubsStorage = Source{Title: "Microsoft: Event Hubs quotas by tier, storage", URL: "https://learn.microsoft.com/azure/event-hubs/event-hubs-quotas", Read: ReadOn, Confidence: ExcerptRead}
 )
 
-// The message size of the Dedicated tier is not checked, because versions of the source differ.
+// The message size of the Dedicated tier is not checked, because versions of the source differ. On other tiers, the limit of 1 MB
+// is checked as 1,048,588 bytes, which is Kafka's default max.message.bytes.
 var eventHubs = Service{
 	ID:   "azure-event-hubs",
 	Name: "Azure Event Hubs",

@@ -61,12 +61,12 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 	if o, ok := OptionOf(key); ok {
 		n, known := r.option(key)
 		text := r.text(key)
-		if o.Kind == calc.KindWord {
+		if o.Kind == calc.KindWord { // such as plan or edition
 			word := strings.ToLower(strings.TrimSpace(text))
 			switch {
 			case key == "plan":
 				word = r.Plan().ID // also if none, or an unknown one, was specified
-			case word == "":
+			case word == "": // not specified; the default can depend on the request, as the edition does on the retention
 				word = r.optionDefault(o)
 			}
 			return amount{text: word, given: text != "", known: true, word: true}
@@ -78,6 +78,7 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 	}
 	if f, ok := factOf(key); ok {
 		n, known := r.fact(t, key)
+		// A fact is calculated, so a verdict must not label it as a default, which it does unless given is set.
 		return amount{n: n, text: show(f.Kind, n), given: true, known: known, kind: f.Kind}
 	}
 	row, _, ok := calc.SettingOf(key)
@@ -89,6 +90,8 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 	text, given := r.setting(t, key)
 	switch row.Kind {
 	case calc.KindFlag:
+		// A flag needs both forms. A bound compares its word with "false", and a rule on changes compares n, in which true (1) is higher
+		// than false (0).
 		n, _ := r.number(t, key)
 		return amount{n: n, text: strings.ToLower(strings.TrimSpace(text)), given: given, known: true, word: true}
 	case calc.KindWord, calc.KindWords, calc.KindText:
@@ -98,8 +101,8 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 	return amount{n: n, text: show(row.Kind, n), given: given, known: known, kind: row.Kind}
 }
 
-// fact returns the value of a fact. t matters only for facts about one topic. known is false if an input is missing, such as
-// a throughput.
+// fact returns the value of a fact. t matters only for facts about one topic. known is false if an input is missing, such as a
+// throughput. onFullestDisk with wholeBroker sums a quantity over the replicas of each broker, and returns the highest sum.
 func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 	switch key {
 	case "partitions.broker": // each replica counts as 1
@@ -107,7 +110,7 @@ func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 	case "traffic.broker":
 		return r.onFullestDisk(&wholeBroker, func(t *Topic, partition int) int64 {
 			if t.Traffic == nil {
-				return 0
+				return 0 // the other topics alone may exceed the limit, and this one could only add to them
 			}
 			return t.rateOf(partition)
 		}), true
@@ -117,7 +120,7 @@ func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 		}
 		return int64(t.Traffic.Busiest), true
 	case "stored.partition":
-		b, _, ok := r.occupied(t)
+		b, _, ok := r.occupied(t) // the peak size of one replica
 		return int64(b), ok
 	case "disk.vcpu":
 		disk, ok := r.option("disk")
@@ -129,11 +132,12 @@ func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 	for i := range r.Topics {
 		share, ok := r.share(&r.Topics[i], key)
 		if !ok {
-			return 0, false
+			return 0, false // one unknown topic makes the sum unknown
 		}
 		n = intmath.Add(n, share)
 	}
 	if perUnit(key) {
+		// Event Hubs has limits per purchased unit. Rounding up makes 201 partitions on 2 units exceed a limit of 100.
 		units, _ := r.option("units")
 		n = intmath.MulDivUp(n, 1, max(units, 1))
 	}
@@ -157,13 +161,13 @@ func (r *Request) share(t *Topic, key string) (n int64, known bool) {
 	case "traffic.total.mean":
 		return t.wholeTopic(t.Traffic.Mean), true
 	case "records.unit":
-		each := t.Traffic.milliBytesPerRecord
+		each := t.Traffic.milliBytesPerRecord // in thousandths of a byte; 0 if the traffic does not come from a scenario
 		return intmath.MulDiv(t.wholeTopic(t.Traffic.Busiest), 1000, max(each, 1)), each > 0
 	case "stored.total", "stored.unit":
 		_, _, ok := r.occupied(t)
 		return r.occupiedBy(t), ok
 	}
-	return t.partitions(), true
+	return t.partitions(), true // the remaining facts count partitions
 }
 
 func perUnit(fact string) bool { return strings.HasSuffix(fact, ".unit") }

@@ -33,6 +33,7 @@ func (f Fix) of(t *Topic) Fix {
 	if t.Name == "" {
 		return f
 	}
+	// Options and the placement (reassign) belong to the whole instance, and a fix that only removes settings has no key.
 	if _, option := OptionOf(f.Key); f.Key != "" && !option && f.Key != reassign.Key {
 		f.Key = t.Name + ":" + f.Key
 	}
@@ -66,6 +67,7 @@ func (f Fix) with(g Fix) (Fix, bool) {
 // Apply applies a fix and simulates the affected topics again. Copies of the request are not affected. A setting without
 // a topic name applies to the unnamed topic if there is one, and otherwise to all topics.
 func (r *Request) Apply(f Fix) error {
+	// Copies of the request share these slices.
 	r.Topics = slices.Clone(r.Topics)
 	r.options = slices.Clone(r.options)
 	r.play = nil // the cached disk simulation is out of date
@@ -87,7 +89,7 @@ func (r *Request) Apply(f Fix) error {
 	}
 	// A change sets the placement, a setting of topics, or an option of the instance.
 	for _, p := range f.changes() {
-		if p.Key == reassign.Key {
+		if p.Key == reassign.Key { // placement=balanced is neither an option nor a topic setting
 			r.balance(p.Value == reassign.Value)
 			continue
 		}
@@ -108,7 +110,7 @@ func (r *Request) Apply(f Fix) error {
 	}
 	for i := range r.Topics {
 		if t := &r.Topics[i]; changed[i] {
-			if t.memo != nil {
+			if t.memo != nil { // only the topics of a running check have this cache
 				t.memo = &memo{} // forget the parsed settings, which copies of the request still use
 			}
 			errs = append(errs, r.measureAgain(t))
@@ -130,8 +132,9 @@ func (r *Request) verifyFixes(v *Verdict, all []Verdict) {
 	v.Fixes = nil
 	v.propose = nil
 	if len(proposed) > 0 {
+		// The trial needs the verdicts before the fix, to tell a side effect from a finding that was there already.
 		trial := trial{request: *r, finding: v, before: all}
-		if v.topic > 0 { // a finding on one topic needs no check of the others
+		if v.topic > 0 { // the finding is on one topic, so the other topics need no check
 			trial = r.newTrial(v)
 		}
 		for _, f := range proposed {
@@ -157,6 +160,7 @@ func rank(f Fix) int {
 	return 0
 }
 
+// proposals returns the unverified fixes of a verdict, including those that are calculated only on demand.
 func (v *Verdict) proposals() []Fix {
 	if v.propose == nil {
 		return slices.Clone(v.Fixes)
@@ -195,6 +199,7 @@ func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 		return f, false // it does not help, or it makes the request invalid
 	}
 	// Retaining less is acceptable only as the stated purpose of a fix, never as a side effect.
+	// shortens reports that a retention limit or the cleanup policy deletes records that were kept before.
 	loss, shortens := t.request.lossIn(&r)
 	f.Loses = loss != effect.NoLoss
 	f.OnlyExpired = loss == effect.Expired
@@ -207,6 +212,7 @@ func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 	}
 	if repairs > 0 && after[i].Effect != Unknown { // no fix can supply missing input
 		for _, repair := range after[i].proposals() {
+			// A repair must not overwrite a key of the fix, and must not reduce the retention either.
 			if both, ok := f.with(repair); ok && !shortensRetention(repair) {
 				if both, ok = t.verify(both, repairs-1); ok {
 					return both, true
@@ -217,7 +223,8 @@ func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 	return f, false
 }
 
-// remains reports whether v is the finding under test. A threshold that is merely noted replaces a more severe one.
+// remains reports whether v is the finding under test. All thresholds of a disk are one finding. A fix that lowers the usage to a
+// threshold that is only noted, such as the first alert of Amazon MSK at 60 %, still resolves a more severe one.
 func (t *trial) remains(v Verdict) bool {
 	return v.sameFinding(t.finding) && (v.Effect != Noted || t.finding.Effect == Noted)
 }
@@ -225,11 +232,15 @@ func (t *trial) remains(v Verdict) bool {
 // caused reports whether v is a side effect that rules a fix out.
 func (t *trial) caused(v Verdict) bool {
 	if v.kind == kindKafka && (v.topic == t.finding.topic || len(t.request.Topics) == 1) {
+		// Kafka rejects the topic that the fix is for, so the fix cannot be applied, even if that problem is not new. A finding on the
+		// instance names no topic, but with a single topic it is about that one.
 		return true
 	}
 	if slices.ContainsFunc(t.before, func(old Verdict) bool { return old.sameFinding(&v) && old.Effect <= v.Effect }) {
-		return false
+		return false // the finding was there before, and is no worse: a lower Effect is more severe
 	}
+	// A new finding rules the fix out if it is a violation, or could be one once its input is known (decisive). Milder findings do so
+	// only if they are at least as severe as the one under test, and a note never does.
 	asSevere := v.Effect < Noted && v.Effect <= t.finding.Effect
 	return v.Breach() || v.decisive || asSevere
 }
@@ -246,7 +257,7 @@ func (r *Request) lossIn(other *Request) (loss effect.Loss, shortens bool) {
 	for i := range r.Topics {
 		before, after := &r.Topics[i], &other.Topics[i]
 		if before.memo != nil && before.memo == after.memo {
-			continue // unchanged
+			continue // Apply gives each changed topic a new memo, so this one is unchanged
 		}
 		for _, c := range effect.Of(r.config(before), other.config(after)).Changes {
 			if c.Loss == effect.Retained && (isRetention(c.Key) || c.Key == "cleanup.policy") {

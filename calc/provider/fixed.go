@@ -17,7 +17,7 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 	a := r.amountOf(t, f.Key)
 	a.given = a.given && !slices.Contains(t.Inherited, f.Key) // a broker default is not the topic's override
 	switch {
-	case f.Unset:
+	case f.Unset: // the key must not be set at all, as segment.bytes on MSK Serverless
 		if !a.given {
 			return nil
 		}
@@ -25,18 +25,18 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 		if slices.Contains(t.MaybeInherited, f.Key) {
 			return r.maybeInherited(rule, []string{f.Key}) // kafka-topics.sh prints overrides and broker defaults alike
 		}
-		if rule.Effect == Ignored {
+		if rule.Effect == Ignored { // the service accepts the key, as IBM does with retention.ms on a compacted topic
 			v = stating(fmt.Sprintf("%s=%s has no effect on %s.", f.Key, a.text, r.who()), rule.Says)
 		}
 		v.Fixes = []Fix{remove([]string{f.Key})}
 		return v
-	case f.Value != "":
+	case f.Value != "": // only one value is allowed, such as replication.factor=3
 		if !a.given || a.text == f.Value {
 			return nil
 		}
 		return &Verdict{Sentence: fmt.Sprintf("%s=%s is not allowed on %s, where the value is always %s.", f.Key, a.text, r.who(), f.Value), Fixes: []Fix{set(f.Key, f.Value)}}
 	case r.Before == nil:
-		return nil // the rule is about changes, and nothing is being changed
+		return nil // the remaining rules are about changes, and there is no earlier state to compare with
 	}
 	old := r.previous(t)
 	if old == nil && rule.ofInstance() {
@@ -46,14 +46,15 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 	}
 	was := r.Before.amountOf(old, f.Key)
 	if !was.known || !a.known {
-		return nil
+		return nil // an option without a default, such as disk, is specified on one side only, or on neither
 	}
-	unchanged := sorted(was.text) == sorted(a.text) || (!a.word && was.n == a.n)
-	allowedRise := f.May == OnlyUp && a.n > was.n
+	unchanged := sorted(was.text) == sorted(a.text) || (!a.word && was.n == a.n) // 1TiB and 1024GiB are the same number
+	allowedRise := f.May == OnlyUp && a.n > was.n                                // a disk, for example, may grow but not shrink
 	switch {
 	case unchanged || allowedRise:
 		return nil
 	case f.From != "" && sorted(was.text) == sorted(f.From) && sorted(a.text) == sorted(f.To):
+		// The rule is about one particular change, such as cleanup.policy from delete to compact on Confluent Cloud.
 		return &Verdict{Sentence: rule.Says}
 	case f.From != "":
 		return nil // the rule forbids only that one change
@@ -83,14 +84,17 @@ func sorted(words string) string {
 
 // notEditable checks that a topic overrides only the settings in [Rule.Editable].
 func (r *Request) notEditable(rule *Rule, t *Topic) *Verdict {
+	// A key that neither Kafka nor the service knows is not editable either.
 	overridden, unclear := r.unknownKeys(t), []string(nil)
 	for _, key := range topicKeys() {
 		value, given := t.Config.Given(key)
 		isOverride := given && !slices.Contains(t.Inherited, key)
 		switch {
 		case !isOverride || slices.Contains(rule.Editable, key) || r.hasFixedRule(key):
+			// The key is not overridden, or may be, or has a rule of its own that reports it.
 		case rule.Effect == Changed && isDefault(key, value):
-		case slices.Contains(t.MaybeInherited, key):
+			// Confluent Cloud keeps the default in place of such an override, so an override with the default value loses nothing.
+		case slices.Contains(t.MaybeInherited, key): // kafka-topics.sh prints overrides and broker defaults alike
 			unclear = append(unclear, key)
 		default:
 			overridden = append(overridden, key)
@@ -112,10 +116,12 @@ func isDefault(key, value string) bool {
 	row, _, _ := calc.SettingOf(key)
 	n, err := parseSetting(&row, value)
 	standard, _ := parseSetting(&row, row.Default)
+	// Numbers are compared by value, so that 7d equals 604800000. Words are compared as text.
 	return err == nil && n == standard || strings.EqualFold(strings.TrimSpace(value), row.Default)
 }
 
 // maybeInherited returns the verdict for settings that violate a rule only if they are topic overrides.
+// Only a rule that would reject the topic asks for a better listing.
 func (r *Request) maybeInherited(rule *Rule, keys []string) *Verdict {
 	if rule.Effect != Refused {
 		return nil
@@ -145,6 +151,7 @@ func (r *Request) hasFixedRule(key string) bool {
 var topicKeys = sync.OnceValue(func() (keys []string) {
 	producer := []string{"batch.size", "linger.ms", "enable.idempotence"}
 	for _, s := range calc.Settings() {
+		// The table also has Partsize's own keys, and those of brokers and producers.
 		if !s.Own && !s.Broker && !slices.Contains(producer, s.Key) {
 			keys = append(keys, s.Key)
 		}

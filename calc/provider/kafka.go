@@ -15,12 +15,13 @@ func (r *Request) rejectedByKafka(t *Topic) *Verdict {
 	if problems := r.validate(t); len(problems) > 0 {
 		v := &Verdict{}
 		for i, p := range problems {
-			if problem := fmt.Sprintf("%s=%s: %s.", p.Key, p.Value, p.Problem); i == 0 {
+			if problem := fmt.Sprintf("%s=%s: %s.", p.Key, p.Value, p.Problem); i == 0 { // tables show only the statement
 				v.Sentence = textfmt.Sentences("The configuration is invalid.", problem)
 			} else {
 				v.explain(problem)
 			}
-			// The nearest value that Kafka accepts is the last choice, because the service's range can be narrower.
+			// Disabling tiered storage is proposed only if that deletes no remote data. For other keys, the service's own range comes
+			// first, because it can be narrower than Kafka's. The nearest value that Kafka accepts is the last choice.
 			if p.Key == "remote.storage.enable" {
 				v.Fixes = append(v.Fixes, r.withoutTiering(t)...)
 			} else if fixes := r.withinBounds(t, p.Key); len(fixes) > 0 {
@@ -31,14 +32,16 @@ func (r *Request) rejectedByKafka(t *Topic) *Verdict {
 		}
 		return v
 	}
-	// Kafka places each replica of a partition on another broker. An assumed broker count is raised to fit.
+	// Kafka places each replica of a partition on another broker. Only a specified broker count can be too low, because an assumed one
+	// is raised to fit. The count is checked on the plans whose customers choose a disk per broker (BrokerStorage).
 	if brokers, _ := r.option("brokers"); r.text("brokers") != "" && brokers < r.replicas(t) && r.Limits().Scope == BrokerStorage {
 		return &Verdict{
 			Sentence: fmt.Sprintf("replication.factor=%d needs as many brokers, but the cluster has %s.", r.replicas(t), textfmt.Count(brokers, "broker", "brokers")),
 			Fixes:    []Fix{set("brokers", strconv.FormatInt(r.replicas(t), 10))},
 		}
 	}
-	// Kafka: LogConfig.validateTurningOffRemoteStorageWithDelete. Services that implement tiering themselves have their own rule.
+	// Kafka: LogConfig.validateTurningOffRemoteStorageWithDelete. Fills marks the services on which Kafka's own behaviour applies, such
+	// as self-managed Kafka and Strimzi. Amazon MSK and Aiven have their own rules for this change.
 	if r.service().Fills && r.wasTiered(t) && !r.tiered(t) {
 		if deletes, _ := r.number(t, "remote.log.delete.on.disable"); deletes == 0 {
 			return stating("Kafka disables tiered storage only with remote.log.delete.on.disable=true, which deletes the remote data.",
@@ -68,7 +71,7 @@ func (r *Request) withinBounds(t *Topic, key string) []Fix {
 func (r *Request) fewerPartitions(t *Topic) *Verdict {
 	old := r.previous(t)
 	if old == nil || t.Uncounted() || old.Partitions <= t.Partitions {
-		return nil
+		return nil // the topic is new, or its new count is not specified, or the count does not fall
 	}
 	if slices.ContainsFunc(r.rules(), func(rule *Rule) bool { return rule.Fixed != nil && rule.key() == "partitions" }) {
 		return nil // the service's own rule reports it
@@ -80,6 +83,7 @@ func (r *Request) fewerPartitions(t *Topic) *Verdict {
 }
 
 // validate returns the problems that [calc.ValidateTopic] finds.
+// Topics with the same settings share one result.
 func (r *Request) validate(t *Topic) []*calc.FieldError {
 	in := r.input(t)
 	key := signature(in)

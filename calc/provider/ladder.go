@@ -11,12 +11,15 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 )
 
+// A [Ladder] lists a service's thresholds of disk usage, from low to high. Each threshold is a [Rung]: either a percentage of the
+// disk, or, if Free is set, an amount of free space.
+
 // least returns the smallest disk on which usage b stays below the threshold.
 func (g *Rung) least(b calc.Bytes) calc.Bytes {
 	if g.Free > 0 {
 		return calc.Bytes(intmath.Add(int64(b), int64(g.Free)))
 	}
-	return calc.Bytes(intmath.Add(intmath.MulDivUp(int64(b), 100, g.Percent), 1))
+	return calc.Bytes(intmath.Add(intmath.MulDivUp(int64(b), 100, g.Percent), 1)) // exactly the percentage would reach the threshold
 }
 
 // reached reports whether usage b reaches the threshold.
@@ -48,7 +51,7 @@ func (r *Request) atThreshold(g *Rung) string {
 	return textfmt.Capital(r.when(g)) + " " + g.Action + "."
 }
 
-// resolved returns the ladder with the thresholds that come from options.
+// resolved returns the ladder with the thresholds that come from options. Strimzi's is set by min.free, or by min.free.ratio.
 func (r *Request) resolved(l *Ladder) *Ladder {
 	c := Ladder{Whose: l.Whose}
 	for _, g := range l.Rungs {
@@ -56,11 +59,11 @@ func (r *Request) resolved(l *Ladder) *Ladder {
 			free, known := r.option(g.FreeOption)
 			share, relative := r.option(g.FreeOption + ".ratio")
 			if !known && !relative {
-				continue
+				continue // without either option, the threshold does not exist
 			}
 			g.Free = calc.Bytes(free)
 			if !known {
-				g.Percent = 100 - share
+				g.Percent = 100 - share // 20 % free is 80 % used
 			}
 		}
 		c.Rungs = append(c.Rungs, g)
@@ -86,6 +89,7 @@ func (l *Ladder) highest(used, disk calc.Bytes) (top *Rung) {
 	return top
 }
 
+// trims reports whether the service frees disk space by removing local copies of tiered data, as Redpanda does.
 func (l *Ladder) trims() bool {
 	return slices.ContainsFunc(l.Rungs, func(g Rung) bool { return g.Trims })
 }
@@ -103,12 +107,14 @@ func (r *Request) subject(l *Ladder) string {
 
 // climbLadder checks disk usage against a service's thresholds.
 func (r *Request) climbLadder(rule *Rule) *Verdict {
+	// ApsaraMQ's cleanup (Cleans) depends on the disk usage, and changes it. It is simulated if all topics have traffic and none is
+	// compacted (timed).
 	if r.service().Cleans && r.timed() && r.canSimulateDisk(rule.Ladder) {
 		return r.cleaned(rule)
 	}
 	l := r.resolved(rule.Ladder)
 	if len(l.Rungs) == 0 {
-		return nil
+		return nil // the only threshold depends on an option that is not specified
 	}
 	return r.checkThresholds(l, &l.Rungs[0])
 }
@@ -119,18 +125,21 @@ func (r *Request) canSimulateDisk(l *Ladder) bool {
 	return r.text("disk") != "" || (r.text("storage") == "" && r.usage(l).growing == nil)
 }
 
-// maxUsage returns max.disk.usage as a threshold.
+// maxUsage returns max.disk.usage as a threshold. Limit has it in hundredths of a percent. The result is at least 1 %, because
+// [Rung.least] divides by it.
 func (r *Request) maxUsage() *Rung {
 	return &Rung{Percent: max(r.surroundings().Limit()/100, 1), Effect: Advised, Action: "too little space is left for restarts and reassignments (max.disk.usage)"}
 }
 
 // full checks whether the topics fit on the specified disk, for a service that has no rule for a full disk.
+// Those are the services that are marked Fills or AlwaysTiered.
 func (r *Request) full() *Verdict {
 	if _, known := r.diskSize(); !known || !r.service().Fills && !r.service().AlwaysTiered {
 		return nil
 	}
 	local := *r
 	if r.service().AlwaysTiered {
+		// The service moves data to remote storage as it sees fit. Only compacted topics must stay on the disk.
 		local.Topics = slices.DeleteFunc(slices.Clone(r.Topics), func(t Topic) bool { return !r.about(Compacting, &t) })
 	}
 	offline := Rung{Percent: 100, Effect: Blocked, Action: "Kafka takes the log directory offline"}
@@ -144,26 +153,29 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 		return nil
 	}
 	u := r.usage(l)
-	overhead := r.Limits().Overhead
+	overhead := r.Limits().Overhead // space on each disk that the service uses itself, such as 33 GB on Huawei
 	if overhead > 0 && u.known {
 		u.bytes = calc.Bytes(intmath.Add(int64(u.bytes), int64(overhead)))
 		u.basis += fmt.Sprintf(", plus %s for the service", r.size(overhead))
 	}
-	disk, hasDisk := r.sizeUnder(u)
+	disk, hasDisk := r.sizeUnder(u) // after autoscaling, if that is enabled
 	if limit := r.maxUsage(); hasDisk && l.Whose != "instance" && limit.level(disk) < target.level(disk) {
-		target = limit // the user's own limit is the stricter one
+		target = limit // max.disk.usage is stricter than the service's threshold; it is applied only to the disks of brokers
 	}
 	// A compacted topic without a key count is simulated with unique keys, so it only seems to grow forever.
 	needsKeys := u.growing != nil && r.lacksKeys(u.growing)
 	switch {
 	case !u.known:
+		// A topic has neither a throughput nor a size limit. If a disk size is specified, the result must not read as if the topics fit
+		// on it, so the verdict is decisive.
 		return &Verdict{Effect: Unknown, decisive: hasDisk, Missing: []string{"produce"}, Sentence: fmt.Sprintf(
 			"Disk usage cannot be calculated, because %s. Specify the write throughput%s (topic.produce) or retention.bytes.", u.basis, r.without())}
 	case needsKeys && (!hasDisk || !l.Rungs[0].reached(u.bytes, disk)):
+		// Only the key count can tell whether the topic reaches a threshold. If it has reached one already, that is reported below.
 		return r.askForKeys(u.growing, true)
-	case u.growing != nil && !needsKeys:
+	case u.growing != nil && !needsKeys: // nothing limits the size of this topic
 		return r.fillsEventually(l, u, target)
-	case !hasDisk && r.Limits().MaxDisk > 0 && r.maxUsage().reached(u.bytes, r.Limits().MaxDisk):
+	case !hasDisk && r.Limits().MaxDisk > 0 && r.maxUsage().reached(u.bytes, r.Limits().MaxDisk): // MaxDisk is 0 if none is known
 		// It is no use asking for a disk size if even the largest on offer is too small.
 		return r.onLargestDisk(l, target)
 	case !hasDisk:
@@ -183,13 +195,15 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 		r.subject(l), u.verb(), r.size(u.bytes), r.size(disk), percent(int64(u.bytes), int64(disk)), r.when(top), top.Action))
 	v.Effect = top.Effect
 	v.threshold = r.atThreshold(top)
-	if top.Beat != "" {
+	if top.Beat != "" { // how often the service's action runs
 		v.explain(top.Beat + ".")
 	}
+	// The basis of the figure belongs to the details if the figure is more than a simulated peak: a size limit (limited), a calculated
+	// worst case, or a sum with the service's overhead. Otherwise only the full sentence has it.
 	worst := slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.Traffic != nil && t.Traffic.Worst })
 	if basis := fmt.Sprintf("This is %s.", u.basis); u.limited || worst || overhead > 0 {
 		v.explain(basis)
-	} else { // a simulated peak needs no explanation
+	} else {
 		v.Sentence += " " + basis
 	}
 	if used < u.bytes { // the service removes local copies of tiered data
@@ -204,7 +218,7 @@ func (r *Request) checkThresholds(l *Ladder, target *Rung) *Verdict {
 	}
 	v.explain(u.caveat() + r.otherPlacement(u) + r.largestShare(u))
 	v.propose = func() []Fix {
-		room := target.level(disk) - overhead
+		room := target.level(disk) - overhead // what the topics may use
 		return slices.Concat(r.largerDisk(target.least(u.bytes)), r.moreBrokers(l, room), r.retainLess(l, u, room))
 	}
 	return v
@@ -222,6 +236,7 @@ func (r *Request) onLargestDisk(l *Ladder, target *Rung) *Verdict {
 	limit := fmt.Sprintf("The largest disk on %s is %s per broker.", r.who(), r.size(largest))
 	v.Sentence += " " + limit
 	v.threshold = limit + " " + v.threshold
+	// Each fix was calculated for the largest disk, so it must set that disk too. One that sets another disk size is left out.
 	unsized := *v
 	v.propose = func() (fixes []Fix) {
 		for _, f := range unsized.proposals() {
@@ -234,7 +249,8 @@ func (r *Request) onLargestDisk(l *Ladder, target *Rung) *Verdict {
 	return v
 }
 
-// fillsEventually returns the verdict for a topic that outgrows any disk.
+// fillsEventually returns the verdict for a topic that outgrows any disk: u.growing, whose size nothing limits. It passes every
+// threshold, so the verdict has the effect of the highest.
 func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 	last := &l.Rungs[len(l.Rungs)-1]
 	v := &Verdict{Effect: last.Effect, Sentence: r.growth(u.growing)}
@@ -246,7 +262,7 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 		// Without a disk there is no date, and the operator may plan to add storage in time.
 		v.Effect = Unknown
 		v.Missing = []string{"disk"}
-		v.decisive = true
+		v.decisive = true // the summary must not accept the request
 		v.explain("Specify the disk size (disk) to see when it is full, or set horizon to check a limited period.")
 		return v
 	}
@@ -264,14 +280,15 @@ func (r *Request) fillsEventually(l *Ladder, u load, target *Rung) *Verdict {
 		return t.rateOf(n)
 	})
 	full := calc.Millis(intmath.MulDivUp(max(int64(disk)-steady, 0), 1000, max(rate, 1)))
-	if full > 0 {
+	if full > 0 { // 0 means that the limited topics alone fill the disk
 		v.explain(fmt.Sprintf("A disk of %s is full after about %s.", r.size(disk), format.RoundedDown(full)))
 	}
 	if rate > 0 && full > usage.LongestFill && !u.growing.Config.IsSet("produce.growth") {
-		// The disk lasts for more than ten years, so it is judged by its usage then. A growing throughput would fill it sooner.
+		// The disk lasts for more than ten years (LongestFill), so it is judged by its usage then. That holds only at a known, constant
+		// rate: with produce.growth the disk would be full sooner.
 		last = l.highest(calc.Bytes(steady+rate*int64(usage.LongestFill/calc.Second))+r.Limits().Overhead, disk)
 		if last == nil {
-			v.Effect = Noted
+			v.Effect = Noted // no threshold is reached within ten years
 			return v
 		}
 		v.Effect = last.Effect
@@ -298,5 +315,6 @@ func (r *Request) afterTrimming(l *Ladder, used, disk calc.Bytes) calc.Bytes {
 		segment, _ := r.number(t, "segment.bytes")
 		return min(r.occupiedAt(t, n), 2*segment)
 	})
+	// Trimming stops at the threshold, or earlier if only data that cannot be trimmed is left.
 	return min(used, max(calc.Bytes(least), l.Rungs[i].level(disk)))
 }

@@ -44,25 +44,25 @@ type Limits struct {
 // if the request has such a topic. [Request.Input] returns a topic's settings with the service's defaults.
 func (r *Request) Limits() Limits {
 	var l Limits
-	if r.service().Fills {
+	if r.service().Fills { // its brokers have disks, although no rule is about them
 		l.Scope = BrokerStorage
 	}
-	if r.service().Zoned && r.Plan().ID != "serverless" {
+	if r.service().Zoned && r.Plan().ID != "serverless" { // Amazon MSK; the Serverless plan has no broker count
 		l.Zones = 3
 	}
 	for _, rule := range r.rules() {
 		if rule.When != Always && !slices.ContainsFunc(r.Topics, func(t Topic) bool { return r.about(rule.When, &t) }) {
-			continue
+			continue // the rule is for a kind of topic, such as tiered ones, that the request does not have
 		}
 		switch {
 		case rule.Bound != nil:
 			r.addBound(&l, rule.Bound)
-		case rule.Reservation != nil && rule.Reservation.Of == "storage":
+		case rule.Reservation != nil && rule.Reservation.Of == "storage": // reserved from the instance's storage, as on IBM Event Streams
 			l.Scope = ReservedStorage
-		case rule.Reservation != nil:
+		case rule.Reservation != nil: // reserved from the brokers' disks, of which the service uses Less itself
 			l.Scope = BrokerStorage
 			l.Overhead = rule.Reservation.Less
-		case rule.Ladder != nil:
+		case rule.Ladder != nil: // thresholds of disk usage
 			l.addLadder(r.resolved(rule.Ladder))
 		}
 	}
@@ -75,6 +75,7 @@ func (r *Request) rules() []*Rule {
 	var all []*Rule
 	for i := range s.Rules {
 		rule := &s.Rules[i]
+		// A rule can depend on the value of one option (If), such as broker.size=small.
 		if rule.holdsFor(plan) && (rule.If.Key == "" || r.word(rule.If.Key) == rule.If.Value) {
 			all = append(all, rule)
 		}
@@ -84,6 +85,7 @@ func (r *Request) rules() []*Rule {
 
 // addBound copies a bound into the limits, if it is on a key that a sizing chooses. Limits uses 0 for no limit.
 func (r *Request) addBound(l *Limits, b *Bound) {
+	// A Bound marks an open side with the lowest or highest int64 (noLeast, noMost).
 	least, most := max(b.Least, 0), b.Most
 	if most == noMost {
 		most = 0
@@ -91,9 +93,9 @@ func (r *Request) addBound(l *Limits, b *Bound) {
 	switch b.Key {
 	case "disk":
 		l.MinDisk, l.MaxDisk = calc.Bytes(least), calc.Bytes(most)
-		l.DiskStep = calc.GiB
+		l.DiskStep = calc.GiB // only Amazon MSK has this bound, and its disks are sized in GiB
 	case "disk.vcpu":
-		// The minimum is per vCPU of the whole cluster, and a disk belongs to one broker.
+		// Google's minimum is per vCPU of the whole cluster, and a disk belongs to one broker: 100 GiB × 12 vCPUs ÷ 3 brokers = 400 GiB.
 		vcpus, _ := r.option("vcpus")
 		l.Scope = BrokerStorage
 		l.MinDisk = calc.Bytes(intmath.MulDivUp(least, vcpus, r.brokers()))
@@ -105,7 +107,7 @@ func (r *Request) addBound(l *Limits, b *Bound) {
 	// The sizes on offer can depend on another option, such as the purchased throughput.
 	for _, p := range b.With {
 		if n, _ := r.option(p.Key); strconv.FormatInt(n, 10) != p.Value {
-			continue
+			continue // these sizes belong to another value of that option
 		}
 		for _, text := range p.Values {
 			if size, err := calc.ParseBytes(text); err == nil {
@@ -115,6 +117,7 @@ func (r *Request) addBound(l *Limits, b *Bound) {
 	}
 }
 
+// addLadder copies a service's thresholds of disk usage into the limits.
 func (l *Limits) addLadder(ladder *Ladder) {
 	l.Scope, l.Thresholds = BrokerStorage, ladder.Rungs
 	if ladder.Whose == "instance" {
@@ -122,10 +125,10 @@ func (l *Limits) addLadder(ladder *Ladder) {
 	}
 	for _, g := range ladder.Rungs {
 		switch {
-		case g.Effect > Advised:
+		case g.Effect > Advised: // milder than advice: a note does not limit a sizing
 		case g.Free > 0:
 			l.MinFree = max(l.MinFree, g.Free)
-		case l.UsagePercent == 0:
+		case l.UsagePercent == 0: // the thresholds ascend, so the first is the lowest
 			l.UsagePercent = g.Percent
 		}
 	}

@@ -36,16 +36,17 @@ func ChartLines(r Request) []ChartLine {
 			if each := a.Topics[0].Each; each < calc.Bytes(noMost) { // an unlimited reservation has no line
 				all = append(all, ChartLine{each, "reserved", "storage that the service reserves for this partition", 0, rule.ID}) //text:yes
 			}
-			if a.Known && alone {
+			if a.Known && alone { // Known: the storage size is specified
 				all = append(all, ChartLine{a.Limit / calc.Bytes(t.partitions()), fmt.Sprintf("%d\u00a0%%", rule.Reservation.Percent),
 					fmt.Sprintf("this partition's share of the %d %% reservation limit", rule.Reservation.Percent), rule.Effect, rule.ID})
 			}
-		case rule.Ladder != nil && alone:
+		case rule.Ladder != nil && alone: // the thresholds of disk usage
 			disk, known := r.option("disk")
 			if !known {
-				continue
+				continue // a threshold has no value in bytes without a disk size
 			}
-			// The chart shows one replica, so each threshold is divided among the replicas on the disk.
+			// The chart shows one replica, so each threshold is divided among the replicas on the disk. The space that the service
+			// uses itself (Overhead) is not available to them, and can exceed the threshold of a small disk.
 			replicas := r.onDisk(rule.Ladder, t)
 			for _, g := range r.resolved(rule.Ladder).Rungs {
 				level := max(g.level(calc.Bytes(disk))-r.Limits().Overhead, 0)

@@ -66,7 +66,7 @@ func (s *Service) markdown(b *strings.Builder) {
 			fmt.Fprintf(b, "\nTopic defaults on the %s plan: %s.\n", p.Name, pairs)
 		}
 	}
-	if len(s.Aliases) > 0 {
+	if len(s.Aliases) > 0 { // the service's own names for Kafka's keys
 		var names []string
 		for _, a := range s.Aliases {
 			names = append(names, fmt.Sprintf("`%s` for `%s`", a.Key, a.Value))
@@ -88,17 +88,20 @@ func (s *Service) markdown(b *strings.Builder) {
 	for i := range s.Rules {
 		r := &s.Rules[i]
 		says := r.Says
-		if i > 0 && says == s.Rules[i-1].Says { // a text or a doubt that repeats the row above is not written again
+		if i > 0 && says == s.Rules[i-1].Says { // a text that repeats the row above is not written again
 			says = "The same."
 		}
-		if len(r.Plans) > 0 {
+		if len(r.Plans) > 0 { // a rule without plans applies to all
 			says = fmt.Sprintf("`%s`: %s", strings.Join(r.Plans, "`, `"), says)
 		}
+		// Doubt says why a rule is only implied by its source. Neighbouring rules often have the same doubt.
 		if r.Doubt != "" && i > 0 && r.Doubt == s.Rules[i-1].Doubt {
 			says += " *Unverified, as above.*"
 		} else if r.Doubt != "" {
 			says += " *Unverified: " + r.Doubt + ".*"
 		}
+		// Sources are numbered in the order of their first use. They are compared by title, because one page can appear with several
+		// confidences.
 		n := slices.IndexFunc(sources, func(known Source) bool { return known.Title == r.Source.Title })
 		if n < 0 {
 			n = len(sources)
@@ -113,7 +116,7 @@ func (s *Service) markdown(b *strings.Builder) {
 	b.WriteByte('\n')
 	for n, source := range sources {
 		fmt.Fprintf(b, "%d. [%s](%s)", n+1, source.Title, source.URL)
-		if source.Edition != "" {
+		if source.Edition != "" { // the date or commit of the page, if known
 			b.WriteString(", " + source.Edition)
 		}
 		fmt.Fprintf(b, "; %s %s\n", source.Read, cmp.Or(extent[source.Confidence], source.Confidence.Label()))
@@ -123,11 +126,11 @@ func (s *Service) markdown(b *strings.Builder) {
 // broken describes the result of a violation.
 func (r *Rule) broken() string {
 	var words []string
-	if r.Ladder != nil {
+	if r.Ladder != nil { // each threshold of disk usage has its own effect
 		for _, g := range r.Ladder.Rungs {
 			where := fmt.Sprintf("%d %%", g.Percent)
 			switch {
-			case g.FreeOption != "":
+			case g.FreeOption != "": // the user sets this threshold
 				where = "less than `" + g.FreeOption + "` free"
 			case g.Free > 0:
 				where = "less than " + g.Free.String() + " free"
@@ -144,7 +147,7 @@ func (r *Rule) broken() string {
 	return text
 }
 
-// list is pairs as key=value.
+// list formats pairs as `key=value`, separated by commas.
 func list(pairs []calc.Pair) string {
 	var all []string
 	for _, p := range pairs {

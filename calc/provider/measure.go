@@ -27,10 +27,10 @@ type Traffic struct {
 	Unbounded bool
 
 	growsAfter          calc.Millis // the specified horizon, if the log is still growing then
-	fromScenario        bool
-	events              int64 // estimated cost of simulating all partitions
-	milliBytesPerRecord int64
-	example             bool
+	fromScenario        bool        // Partsize derived the traffic from settings; false if the caller supplied it
+	events              int64       // estimated cost of simulating all partitions
+	milliBytesPerRecord int64       // size of a record, in thousandths of a byte
+	example             bool        // no throughput was specified, so the scenario has the default one
 	assumed             []calc.Assumption
 
 	// With skew, the hottest partition receives hottest/shares of the topic's writes. Both are 0 without skew.
@@ -90,8 +90,11 @@ type cache struct {
 	mostPlaced int64        // limit of topics × brokers for a fix that adds brokers
 }
 
+// eventsPerPlaced scales the search for more brokers with the budget: a check may try 4 million topics × brokers, and a table 30,000.
+const eventsPerPlaced = 50
+
 func newCache(events int64) *cache {
-	c := &cache{mostPlaced: events / 50}
+	c := &cache{mostPlaced: events / eventsPerPlaced}
 	c.events.Store(events)
 	return c
 }
@@ -124,7 +127,7 @@ func (r *Request) Measure() error {
 	for i := range r.Topics {
 		t := &r.Topics[i]
 		if t.Traffic != nil || !t.HasTraffic() {
-			continue
+			continue // it is measured already, or has no throughput to simulate
 		}
 		in := r.simulationInput(t)
 		if failed[signature(in)] {
@@ -136,7 +139,7 @@ func (r *Request) Measure() error {
 			flush()
 		}
 		if !r.goOn() {
-			break
+			break // Request.Yield has asked to stop
 		}
 		t.Traffic = tr
 		if err != nil {
@@ -182,6 +185,8 @@ func (r *Request) ofTopic(t *Topic, err error) error {
 // complete once the function that start receives has run.
 func (r *Request) simulate(in calc.Input, wanted bool, start func(run func())) (*Traffic, error) {
 	c, key := r.sharedCache(), signature(in)
+	// The rows of a table run in parallel and share one budget. A row waits for the earlier rows, so that the result does not depend on
+	// timing. Once the budget is too small for any simulation, the order no longer matters.
 	if r.awaitTurn != nil && c.events.Load() >= leastEvents {
 		r.awaitTurn()
 	}
@@ -199,10 +204,10 @@ func (r *Request) simulate(in calc.Input, wanted bool, start func(run func())) (
 	tr := trafficOf(s)
 	if wanted && tr.events <= c.events.Load() {
 		c.events.Add(-tr.events)
-		tr.Worst = false
+		tr.Worst = false // before the run, so that a topic with the same settings does not start another
 		start(func() { tr.follow(new(calc.RunWith(s, func(calc.Millis) bool { return r.goOn() }))) })
 	} else {
-		tr.boundPartitions(s)
+		tr.boundPartitions(s) // the worst case stays, and is only refined for a skewed topic
 	}
 	c.traffic.Store(key, tr)
 	return tr, nil
@@ -219,7 +224,7 @@ func (r *Request) measureAgain(t *Topic) error {
 	case tr != nil:
 		// The caller supplied this traffic, so there is no scenario to simulate. Only the peak depends on the settings.
 		rates := *tr
-		rates.Peak, t.Traffic = 0, &rates
+		rates.Peak, t.Traffic = 0, &rates // 0 means unknown
 	}
 	return nil
 }
@@ -254,6 +259,7 @@ func (t *Topic) Follow(a *calc.Answer) {
 func (tr *Traffic) follow(a *calc.Answer) {
 	peak := a.Timeline.Peak().Allocated
 	if !a.Scenario.SparseFiles() {
+		// Without sparse files, the preallocated index files use their full length on the disk.
 		peak = a.Timeline.Peak().Apparent
 	}
 	peak.Bytes = usage.OverheadOf(a.Scenario.Input().Given).On(peak.Bytes)
@@ -263,7 +269,7 @@ func (tr *Traffic) follow(a *calc.Answer) {
 	if a.Scenario.HorizonGiven() && outcome.KeepsGrowing(a) {
 		tr.growsAfter = a.Timeline.Until()
 	}
-	if report := *private.Of(&a.Scenario); report != nil {
+	if report := *private.Of(&a.Scenario); report != nil { // the sizes of all partitions, if the simulation has them
 		tr.sizes, tr.simulatedPeak = report.Own, peak.Bytes
 	}
 }
@@ -286,7 +292,8 @@ func trafficOf(s calc.Scenario) *Traffic {
 		events: max(s.EventBound(), leastEvents), fromScenario: true, milliBytesPerRecord: s.Batch().MilliBytesPerRecord, assumed: s.Assumed(),
 		example: !s.Input().HasThroughput(),
 	}
-	// MostBytes counts the appends at both ends of a minute, and up to two more for uneven traffic.
+	// MostBytes counts the appends at both ends of a minute, and up to two more for uneven traffic. These three are subtracted, or a
+	// steady 5 MB/s would exceed a limit of 5 MB/s. With few appends that subtracts too much, so the average is the minimum.
 	minute := s.MostBytes(calc.Minute-1) - 3*s.LargestAppend()
 	tr.Busiest = max(tr.Mean, calc.ByteRate(minute/60))
 	bound := calc.BoundOf(s)
@@ -298,6 +305,8 @@ func trafficOf(s calc.Scenario) *Traffic {
 		// Without a bound, the worst case is everything that is written within the horizon.
 		_, steady := s.SteadyHorizon()
 		tr.Peak = usage.OverheadOf(s.Input().Given).On(s.MostBytes(s.Horizon()))
+		// A log that reaches no steady state grows forever. If the user specified a horizon, only that period is checked, and the growth
+		// after it is merely reported.
 		tr.Unbounded = !steady && !s.HorizonGiven()
 		if !steady && s.HorizonGiven() {
 			tr.growsAfter = s.Horizon()
@@ -305,6 +314,7 @@ func trafficOf(s calc.Scenario) *Traffic {
 	}
 	if s.Skewed() {
 		// The scenario has validated the skew.
+		// Its rates are those of the hottest partition, and the weights relate the others to it.
 		skew, _ := calc.ParseSkew(s.Input().Get("skew"))
 		weights, sum, _ := skew.Shares(int(s.Partitions()))
 		tr.hottest, tr.shares, tr.weights = slices.Max(weights), sum, weights
@@ -324,13 +334,13 @@ func withIndexes(s calc.Scenario, batches calc.Bytes) calc.Bytes {
 	log := s.Log()
 	indexes := calc.Bytes(intmath.MulDivUp(int64(batches), indexEntryBytes, max(int64(log.IndexIntervalBytes), smallestBatch)))
 	if !s.SparseFiles() {
-		indexes += 2 * log.SegmentIndexBytes
+		indexes += 2 * log.SegmentIndexBytes // the active segment's two indexes are preallocated
 	}
 	return usage.OverheadOf(s.Input().Given).On(intmath.Add(batches, indexes))
 }
 
-// boundPartitions calculates the worst case of each partition of a skewed topic. With bursts, a series or steps, all
-// partitions keep that of the hottest.
+// boundPartitions calculates the worst case of each partition of a skewed topic, so that the cooler ones do not count with the size of
+// the hottest. With bursts, a daily peak, a series or steps, all partitions keep that of the hottest.
 func (tr *Traffic) boundPartitions(s calc.Scenario) {
 	// rate times partitions is the throughput of the whole topic.
 	in := s.Input()
@@ -340,6 +350,7 @@ func (tr *Traffic) boundPartitions(s calc.Scenario) {
 	}
 	rate, err := calc.ParseRate(in.Get(key))
 	if err != nil || tr.shares == 0 || slices.ContainsFunc([]string{"produce.series", "burst.rate", "topic.peak", "steps"}, in.IsSet) {
+		// There is no rate to scale, or no skew (shares is 0), or the traffic has parts that scaling the one rate would not cover.
 		return
 	}
 	// Each distinct weight is bounded as a topic without skew, whose partitions have that throughput.
@@ -348,7 +359,10 @@ func (tr *Traffic) boundPartitions(s calc.Scenario) {
 	w := &usage.Workload{Topics: make([]usage.Topic, 1)}
 	index := map[int64]int{} // of the profile, by weight
 	for _, weight := range tr.weights {
-		weight = usage.Group(weight + weight/256) // Group rounds by up to 1/256, and a bound must not round down
+		// Group rounds to 8 significant bits, so that similar partitions share one calculation. That changes a weight by up to 1/256,
+		// which is added first, because a bound must not round down.
+		const groupPrecision = 256
+		weight = usage.Group(weight + weight/groupPrecision)
 		if _, known := index[weight]; !known {
 			peak := tr.Peak                                                                       // the hottest partition's, unless a lower bound is found
 			_ = in.Set("produce", rate.Scaled(intmath.Mul(weight, partitions), tr.shares).Text()) // NewScenario validates it
@@ -368,7 +382,7 @@ func (tr *Traffic) boundPartitions(s calc.Scenario) {
 // cumulativeOf samples the cumulative bytes of a scenario, and drops the points that lie on a straight line.
 func cumulativeOf(s calc.Scenario) []Arrived {
 	const points = 1000
-	every := max(calc.Hour, (s.Horizon()+points-1)/points)
+	every := max(calc.Hour, (s.Horizon()+points-1)/points) // hourly, or less often above 1,000 hours
 	var cumulative []Arrived
 	for i, b := range s.Arrivals(every) {
 		p := Arrived{min(calc.Millis(i)*every, s.Horizon()), b}

@@ -150,7 +150,7 @@ const (
 	zooKeeperQuota = 30
 )
 
-// defaultBrokerQuota returns the quota of a cluster that uses KRaft if its version allows that.
+// defaultBrokerQuota returns the quota of a KRaft cluster, or that of ZooKeeper for versions before 3.7, which have no KRaft on MSK.
 func (r *Request) defaultBrokerQuota() string {
 	if len(r.Topics) > 0 {
 		if version, err := calc.ParseVersion(r.Topics[0].Config.Get("kafka.version")); err == nil && version < calc.V3_7 {
@@ -165,7 +165,7 @@ func (r *Request) brokerCount(rule *Rule) *Verdict {
 	brokers, _ := r.option("brokers")
 	count := func(key string, n int64) Fix { return set(key, strconv.FormatInt(n, 10)) }
 	if rule.Bound.Step > 0 {
-		if brokers == r.orderable(brokers) {
+		if brokers == r.orderable(brokers) { // orderable rounds up to a multiple of the zones
 			return nil
 		}
 		return &Verdict{Fixes: []Fix{count("brokers", r.orderable(brokers))}, Sentence: fmt.Sprintf(
@@ -184,6 +184,8 @@ func (r *Request) brokerCount(rule *Rule) *Verdict {
 // brokerWrites checks the writes of the busiest broker, with replication. Topics without a throughput can only add to them.
 func (r *Request) brokerWrites(rule *Rule) *Verdict {
 	limit, size := rule.Bound.Most, rule.If.Value
+	// An instance type can have a lower maximum than the rule for its size. The note is not about that maximum: it says from where on
+	// provisioned throughput is needed, which is the same for all types.
 	if lower, ok := lowerWriteLimits[r.text("broker.size")]; ok && rule.Effect != Noted {
 		limit, size = int64(lower), r.text("broker.size")
 	}
@@ -192,7 +194,8 @@ func (r *Request) brokerWrites(rule *Rule) *Verdict {
 		share, _ := r.share(&r.Topics[i], "traffic.total.mean")
 		ingress = intmath.Add(ingress, share)
 	}
-	if ingress <= limit { // no placement is needed
+	// A broker has at most one replica of each partition, so it writes at most the total ingress. This saves placing the replicas.
+	if ingress <= limit {
 		return nil
 	}
 	writes, _ := r.fact(nil, rule.Bound.Key)
@@ -234,7 +237,7 @@ func brokerSizeOf(text string) string {
 	case m[1] == "small", m[1] == "large", m[1] == "2xlarge":
 		return m[1]
 	}
-	return "4xlarge"
+	return "4xlarge" // it also stands for all larger types
 }
 
 var instanceType = regexp.MustCompile(`^(?:kafka\.)?(?:[a-z]\d\w*\.)?(small|x?large|(?:[248]|[1-9]\d)xlarge)$`)

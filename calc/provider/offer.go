@@ -14,7 +14,8 @@ import (
 
 // The functions in this file propose fixes. They may be wrong; [Request.verifyFixes] keeps those that work.
 
-// suggestFixes proposes the nearest allowed value n. A fact cannot be set, so for a fact it changes the inputs.
+// suggestFixes proposes the nearest allowed value n for the key that a rule limits. A [Fact], such as the total partition count, is
+// derived and cannot be set, so for a fact it changes the inputs.
 func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []Fix {
 	key := rule.Bound.Key
 	if _, ok := factOf(key); !ok {
@@ -24,12 +25,13 @@ func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []
 	now, _ := r.fact(t, key)
 	units, _ := r.option("units")
 	var all []Fix
-	if perUnit(key) {
+	if perUnit(key) { // Event Hubs has limits per purchased unit
 		// With 2 units at 150 each and a limit of 100, that is 3 units.
 		all = append(all, count("units", intmath.MulDivUp(intmath.Mul(now, units), 1, n)))
 	}
 	switch key {
 	case "partitions.total", "partitions.compacted", "partitions.uncompacted":
+		// Only with a single topic is the total its own partition count.
 		if len(r.Topics) == 1 && r.canHavePartitions(&r.Topics[0], n) {
 			all = append(all, count("partitions", n))
 		}
@@ -43,13 +45,13 @@ func (r *Request) suggestFixes(t *Topic, rule *Rule, kind calc.Kind, n int64) []
 		if t.Config.IsSet("topic.produce") {
 			all = append(all, count("partitions", intmath.MulDivUp(intmath.Mul(now, t.partitions()), 1, n)))
 		}
-	case "traffic.total", "traffic.total.mean":
+	case "traffic.total", "traffic.total.mean": // on IBM Event Streams, the limit follows from the purchased throughput
 		all = r.moreThroughput()
-	case "stored.unit":
+	case "stored.unit": // n is per unit, and storeLess needs the total
 		all = append(all, r.storeLess(intmath.Mul(n, units))...)
 	case "stored.total":
 		all = r.storeLess(n)
-	case "disk.vcpu":
+	case "disk.vcpu": // n is a minimum per vCPU of the cluster, and the brokers share that total
 		vcpus, _ := r.option("vcpus")
 		all = r.largerDisk(calc.Bytes(intmath.MulDivUp(n, vcpus, r.brokers())))
 	}
@@ -82,12 +84,13 @@ func (r *Request) moreThroughput() []Fix {
 // largerDisk proposes a disk of at least the given size, or else the largest on offer.
 func (r *Request) largerDisk(least calc.Bytes) []Fix {
 	limits := r.Limits()
+	// Request.Problems rejects a disk that is smaller than one segment.
 	for i := range r.Topics {
 		segment, _ := r.number(&r.Topics[i], "segment.bytes")
 		least = max(least, calc.Bytes(segment))
 	}
 	fix := set("disk", r.units().SettingUp(max(least, limits.MinDisk)))
-	if limits.DiskStep > 0 {
+	if limits.DiskStep > 0 { // the service sells only some sizes, and Purchasable returns 0 above the largest
 		disk, _ := limits.Purchasable(least)
 		fix = set("disk", cmp.Or(disk, limits.MaxDisk).Text())
 	}
@@ -109,9 +112,9 @@ func (r *Request) orderable(brokers int64) int64 {
 func (r *Request) zones() int64 {
 	usual, site := r.Limits().Zones, r.surroundings()
 	switch {
-	case usual == 0 || r.Plan().ID == "express":
+	case usual == 0 || r.Plan().ID == "express": // the service has no zones, or is MSK Express, which always has three
 		return int64(max(usual, 1))
-	case site.Racked && len(site.Racks()) > 1:
+	case site.Racked && len(site.Racks()) > 1: // the user has specified the racks
 		return int64(len(site.Racks()))
 	}
 	return int64(usage.Zones(usual, int(r.brokers())))
@@ -139,6 +142,7 @@ func (r *Request) retainLess(l *Ladder, u load, room calc.Bytes) []Fix {
 		}
 		return r.occupiedAt(other, partition)
 	})
+	// Usage must stay below room, hence the one byte less. The topic's replicas on that disk share what the other topics leave.
 	return r.limitSize(t, (int64(room)-1-others)/r.onDisk(l, t))
 }
 
@@ -147,7 +151,7 @@ func (r *Request) storeLess(most int64) []Fix {
 	u := r.usage(&Ladder{Whose: "instance"})
 	t := u.largest
 	if u.growing != nil {
-		t = u.growing
+		t = u.growing // a topic without any limit comes before the largest
 	}
 	if t == nil {
 		return nil
@@ -163,9 +167,10 @@ func (r *Request) limitSize(t *Topic, room int64) []Fix {
 	segment, _ := r.number(t, "segment.bytes")
 	index, _ := r.number(t, "segment.index.bytes")
 	left := room - segment - 2*index
-	if t.Traffic != nil && left > 0 {
+	if t.Traffic != nil && left > 0 { // the writes can be estimated only with a throughput
 		check, _ := r.number(t, "log.retention.check.interval.ms")
 		delay, _ := r.number(t, "file.delete.delay.ms")
+		// A deleted segment stays on the disk for file.delete.delay.ms, so the writes of that time count too.
 		left -= intmath.MulDivUp(int64(t.Traffic.Busiest), intmath.Add(check, delay), 1000)
 		// The rest holds batches and their index entries: 20 bytes for every 4096, by default.
 		interval, _ := r.number(t, "index.interval.bytes")
@@ -194,7 +199,7 @@ func (r *Request) missing(fact string) (keys []string, request string) {
 	case fact == "disk.vcpu":
 		keys = slices.DeleteFunc([]string{"disk", "vcpus"}, func(key string) bool { return r.text(key) != "" })
 		return keys, fmt.Sprintf("specify %s.", textfmt.And(textfmt.First(keys, 2)))
-	case fact == "stored.partition":
+	case fact == "stored.partition": // services limit this only for compacted topics, whose size depends on their keys
 		return []string{"produce", "record.keys"}, "specify the write throughput (topic.produce) and record.keys."
 	}
 	return []string{"produce"}, fmt.Sprintf("specify the write throughput%s (topic.produce) or retention.bytes.", r.without())

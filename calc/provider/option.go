@@ -27,6 +27,7 @@ type Option struct {
 // Options returns all options in display order.
 func Options() []Option { return slices.Clone(options) }
 
+// maxDisk is the maximum of the options that are sizes: 1 EiB.
 const maxDisk = int64(1) << 60
 
 var options = []Option{
@@ -95,7 +96,7 @@ func (o *Option) parse(text string) (int64, error) {
 			}
 			word = brokerSizeOf(word)
 		}
-		if len(o.Words) > 0 && !slices.Contains(o.Words, word) {
+		if len(o.Words) > 0 && !slices.Contains(o.Words, word) { // plan has no list, because its values depend on the service
 			return 0, &calc.FieldError{Key: o.Key, Value: text, Problem: "is not one of " + strings.Join(o.Words, ", "), Nearest: closest(word, slices.Values(o.Words))}
 		}
 		return 0, nil
@@ -103,15 +104,15 @@ func (o *Option) parse(text string) (int64, error) {
 		n, err = number(calc.ParseBytes(text))
 	case calc.KindDuration:
 		n, err = number(calc.ParseMillis(text))
-	case calc.KindShift:
+	case calc.KindShift: // a duration that may be negative, such as time.zone=-5h
 		n, err = number(units.ParseSignedMillis(text))
-	default:
+	default: // KindCount
 		n, err = o.count(text)
 	}
 	if err != nil {
 		err = at(err, o.Key, text)
 		var wrong *calc.FieldError
-		if errors.As(err, &wrong) && wrong.WayOut() == "" { // every error names a fix
+		if errors.As(err, &wrong) && wrong.WayOut() == "" { // every error must name a fix, and the parser's has none
 			wrong.Hint = o.example()
 		}
 		return 0, err
@@ -144,10 +145,11 @@ func (o *Option) count(text string) (int64, error) {
 	switch {
 	case invalid == nil:
 		return f.Value, nil
-	case o.Key == "throughput":
+	case o.Key == "throughput": // a rate such as 150MB/s; the option counts MB/s
 		r, err := calc.ParseRate(text)
 		return r.PerSecond() / 1e6, err
 	case o.Key == "min.free.ratio":
+		// Strimzi writes a fraction, such as 0.2. A share is parsed in hundredths of a percent, and the option counts whole percent.
 		if f, invalid = figure.Parse(text, figure.Context{Want: figure.Share}); invalid == nil && f.Value%100 == 0 {
 			return f.Value / 100, nil
 		}
@@ -173,7 +175,7 @@ func at(err error, key, value string) error {
 // show formats a number exactly, in a form that can be parsed again.
 func show(kind calc.Kind, n int64) string {
 	switch {
-	case n < 0:
+	case n < 0: // such as -1 for unlimited, which has no unit
 		return strconv.FormatInt(n, 10)
 	case kind == calc.KindSize:
 		return SizeText(calc.Bytes(n))
@@ -190,7 +192,7 @@ func SizeText(b calc.Bytes) string { return b.ShortText() }
 // false if text is invalid or has no such unit.
 func OtherReading(text string) (other string, meant, otherwise calc.Bytes, ok bool) {
 	f, invalid := figure.Parse(text, figure.Context{Want: figure.Size})
-	if invalid != nil || f.Unit.Size <= 1 {
+	if invalid != nil || f.Unit.Size <= 1 { // plain bytes are the same in both families
 		return "", 0, 0, false
 	}
 	symbol := f.Unit.Symbol[:1] + "ib"

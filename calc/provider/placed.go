@@ -17,7 +17,8 @@ import (
 //lint:ignore U1000 package private reaches it
 type site = private.Field[*usage.Site]
 
-// surroundings returns the cluster around the topics.
+// surroundings returns the cluster around the topics (the site): its brokers, racks, other topics and goals. A caller inside Partsize
+// attaches it through package private.
 func (r *Request) surroundings() *usage.Site {
 	if given := *private.Of(r); given != nil {
 		return given
@@ -37,7 +38,8 @@ func (r *Request) cluster() usage.Cluster {
 	s := r.surroundings()
 	c, volumes := s.Resized(int(r.brokers())), int(r.volumes(nil))
 	disk, _ := r.diskSize()
-	if volumes != s.FewestDirs() || disk != s.SmallestDir() { // otherwise the options only summarize the site
+	// Options that equal the site's lowest values only summarize it, so its brokers keep their different disks. Other values replace them.
+	if volumes != s.FewestDirs() || disk != s.SmallestDir() {
 		for i := range c.Brokers {
 			b := &c.Brokers[i]
 			if volumes != s.FewestDirs() {
@@ -48,7 +50,7 @@ func (r *Request) cluster() usage.Cluster {
 			}
 		}
 	}
-	if zones := r.Limits().Zones; zones > 0 && !s.Racked {
+	if zones := r.Limits().Zones; zones > 0 && !s.Racked { // without specified racks, the service's zones are the racks
 		usage.AssignRacks(c.Brokers, usage.Zones(zones, len(c.Brokers)))
 	}
 	return c
@@ -73,7 +75,7 @@ func (r *Request) placed() *usage.Evaluation {
 	if len(r.Topics) == 0 {
 		return nil
 	}
-	// Several rules of one evaluation need the placement, so r.lacks caches it.
+	// Several rules of one evaluation need the placement, so r.lacks caches it. That cache is nil outside an evaluation.
 	disk, _ := r.diskSize()
 	key := placedKey{&r.Topics[0], len(r.Topics), *private.Of(r), r.brokers(), r.volumes(nil), int64(disk)}
 	if r.lacks != nil && r.lacks.placedFor == key {
@@ -85,13 +87,13 @@ func (r *Request) placed() *usage.Evaluation {
 		replicas = intmath.Add(replicas, intmath.Mul(r.Topics[i].partitions(), min(r.replicas(&r.Topics[i]), key.brokers)))
 	}
 	if !usage.Placeable(replicas, key.brokers*key.volumes) {
-		return nil
+		return nil // more than 2 million replicas or 10,000 log directories; callers then assume an even spread
 	}
 	s, c := r.surroundings(), r.cluster()
 	workloads := make([]*usage.Workload, len(r.Topics))
 	for i := range r.Topics {
 		workloads[i] = r.sizesOf(&r.Topics[i], int(key.brokers))
-		s.Assign(&workloads[i].Topics[0], &c)
+		s.Assign(&workloads[i].Topics[0], &c) // an existing topic keeps its replica assignment
 	}
 	if s.Others != nil {
 		workloads = append(workloads, s.Others) // the cluster's other topics use the same disks
@@ -119,7 +121,7 @@ func (r *Request) sizesOf(t *Topic, brokers int) *usage.Workload {
 		w.Profiles = []usage.Profile{{Peak: size}}
 	}
 	if int64(len(topic.Profiles)) != t.partitions() {
-		topic.Profiles = make([]int, t.partitions())
+		topic.Profiles = make([]int, t.partitions()) // all partitions get the first profile
 	}
 	w.Topics = []usage.Topic{topic}
 	return w
@@ -128,6 +130,7 @@ func (r *Request) sizesOf(t *Topic, brokers int) *usage.Workload {
 // simulatedSizes returns the size of each partition over time, or nil if the topic was not simulated as it is.
 func (t *Topic) simulatedSizes() *usage.Workload {
 	tr := t.Traffic
+	// A Peak that differs from simulatedPeak was changed after the simulation, so the sizes are out of date.
 	if tr == nil || tr.sizes == nil || tr.Peak != tr.simulatedPeak {
 		return nil
 	}
@@ -150,6 +153,7 @@ var wholeBroker = Ladder{Whose: "broker"}
 
 // onFullestDisk returns the largest sum of a quantity on the disk that a ladder watches. amount returns the quantity for
 // one replica of a partition.
+// A ladder whose Whose is "instance" watches one disk for the whole instance (ApsaraMQ), so it needs no placement.
 func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) int64) int64 {
 	if e := r.placed(); e != nil && l.Whose != "instance" {
 		var amounts []int64 // of every partition, in the order of the placement
@@ -173,13 +177,13 @@ func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) 
 			return most
 		}
 	}
-	// One disk has all partitions, or there are so many replicas that their placement is even.
+	// One disk has all partitions, or the replicas could not be placed, and are assumed to be spread evenly.
 	sum := int64(0)
 	copies, _ := r.option("copies")
 	for i := range r.Topics {
 		t := &r.Topics[i]
 		all := intmath.Mul(amount(t, 0), t.partitions())
-		if t.skewed() {
+		if t.skewed() { // its partitions differ, so each is counted
 			all = 0
 			for n := range int(t.partitions()) {
 				all = intmath.Add(all, amount(t, n))
@@ -188,6 +192,7 @@ func (r *Request) onFullestDisk(l *Ladder, amount func(t *Topic, partition int) 
 		if l.Whose == "instance" {
 			sum = intmath.Add(sum, intmath.Mul(all, max(copies, 1))) // the service decides how often a record counts
 		} else {
+			// A broker has at most one replica of a partition, and all volumes share the replicas equally.
 			sum = intmath.Add(sum, intmath.MulDivUp(all, min(r.replicas(t), r.brokers()), r.brokers()*r.volumes(l)))
 		}
 	}
@@ -223,6 +228,8 @@ func (r *Request) fullestDisk(l *Ladder) usage.Fullest {
 
 // otherPlacement returns a sentence, with a leading space, about the other value of placement if that matters, or "".
 func (r *Request) otherPlacement(u load) string {
+	// Only a peak from a placement has a Series. Received is above 0 for the peak after a broker failure, which cannot be compared with
+	// the alternative, because that is calculated for normal operation.
 	hasPeak := u.known && u.growing == nil && u.dir.Series != nil
 	if !hasPeak || u.dir.Received > 0 {
 		return ""
@@ -246,11 +253,13 @@ func (r *Request) moreBrokers(l *Ladder, room calc.Bytes) (fixes []Fix) {
 		return nil // an instance has one disk whatever its brokers, and no count helps without room
 	}
 	if e == nil || e.Overflows() {
-		return nil
+		return nil // there are too many replicas to place, or too many bytes to add up
 	}
 	c := *r // the copy on which the counts are tried
 	c.options = slices.Clone(r.options)
-	c.lacks = nil
+	c.lacks = nil // the trials must not replace the request's cached placement
+	// The count is limited by the largest cluster that can be placed, by what is worth proposing (four times today's count, or 60 if
+	// that is more), and by the time for placing many topics on many brokers.
 	most := min(usage.MaxDirs, int64(usage.ReasonableBrokers(len(e.Brokers))), r.sharedCache().mostPlaced/int64(len(r.Topics)))
 	// fewest returns the first broker count that stays below room. It starts at from, and goes up in growing steps.
 	fewest := func(from int64, tries int) (int64, bool) {
@@ -271,6 +280,8 @@ func (r *Request) moreBrokers(l *Ladder, room calc.Bytes) (fixes []Fix) {
 	if !found {
 		return nil
 	}
+	// Kafka does not move replicas to new brokers, so the fix says that they need a reassignment. If the throughput is known, it also
+	// shows the writes per broker, which this search does not limit.
 	brokers := func(n int64) Fix {
 		f := set("brokers", strconv.FormatInt(n, 10))
 		if writes := e.Load(int(n)).Rate; writes > 0 {
@@ -285,7 +296,8 @@ func (r *Request) moreBrokers(l *Ladder, room calc.Bytes) (fixes []Fix) {
 		return []Fix{more} // the request is balanced already
 	}
 
-	// Then with Kafka's own placement. It is proposed beside a mere reassignment, or if balancing saves only few brokers.
+	// Then with Kafka's own placement. That count is proposed beside a mere reassignment, or if balancing does not save enough brokers
+	// to be worth it: if Kafka's placement needs 12, the balanced one must need 10 or fewer (ClearlyFewer).
 	c.balance(false)
 	if n == r.brokers() {
 		fixes = []Fix{reassign} // today's brokers are enough once they are balanced
@@ -294,7 +306,7 @@ func (r *Request) moreBrokers(l *Ladder, room calc.Bytes) (fixes []Fix) {
 		return append(fixes, brokers(asKafka))
 	}
 	if both, _ := more.with(reassign); fixes == nil {
-		return []Fix{both}
+		return []Fix{both} // more brokers and a balanced placement
 	}
 	return fixes
 }

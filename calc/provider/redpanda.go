@@ -54,7 +54,7 @@ func (t *Topic) setRedpanda(key, value string) (handled bool, err error) {
 	case "redpanda.remote.read": // does not affect disk usage
 		return true, nil
 	case "redpanda.remote.write":
-		return t.storageMode, nil
+		return t.storageMode, nil // ignored after a storage mode; otherwise it is an alias of remote.storage.enable
 	case redpandaMode:
 		switch strings.ToLower(strings.TrimSpace(value)) {
 		case "unset":
@@ -76,7 +76,7 @@ func (r *Request) applyLocalTarget(t *Topic, in *calc.Input) {
 	for _, key := range [...]string{"retention.ms", "retention.bytes"} {
 		total, _ := r.number(t, key)
 		if local, _ := r.number(t, "local."+key); more(local, total) {
-			_ = in.Set("local."+key, "-2")
+			_ = in.Set("local."+key, "-2") // Kafka rejects a local limit above the total, and -2 makes the two equal
 		}
 	}
 	// Kafka cannot tier a compacted topic, so the simulation keeps all of it on the disk.

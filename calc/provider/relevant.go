@@ -16,38 +16,38 @@ func (r *Request) Relevant() []Option {
 		if !rule.holdsFor(plan) {
 			continue
 		}
-		want[rule.key()], want[rule.If.Key] = true, true
+		want[rule.key()], want[rule.If.Key] = true, true // the key that the rule limits, and the option on which it depends
 		for _, key := range neededBy(rule.key()) {
 			want[key] = true
 		}
 		switch {
-		case rule.Reservation != nil:
+		case rule.Reservation != nil: // Of names the option with the storage size: storage or disk
 			want[rule.Reservation.Of] = true
 			want["brokers"] = want["brokers"] || rule.Reservation.Of == "disk" // the storage is then that of all brokers
-			for _, key := range [...]string{"daily.volume", "keep"} {          // they set retention.bytes
+			for _, key := range [...]string{"daily.volume", "keep"} {          // they set retention.bytes, which only some reservations count
 				want[key] = want[key] || rule.Reservation.Retention
 			}
-		case rule.Ladder != nil:
+		case rule.Ladder != nil: // thresholds of disk usage
 			want["disk"] = true
-			want["brokers"] = want["brokers"] || rule.Ladder.Whose != "instance"
+			want["brokers"] = want["brokers"] || rule.Ladder.Whose != "instance" // an instance's one disk does not depend on the brokers
 			for _, g := range rule.Ladder.Rungs {
-				want[g.FreeOption] = true
+				want[g.FreeOption] = true                 // the option that sets the threshold: Strimzi's min.free
 				want["min.free.ratio"] = want["min.free"] // the same threshold, as a share
 			}
-		case rule.Staircase != nil:
+		case rule.Staircase != nil: // storage autoscaling
 			for _, key := range [...]string{"disk", "brokers", "disk.max", "auto.scaling.target", "stored"} {
 				want[key] = true
 			}
 		}
 	}
-	if s.Fills { // the disk is checked even without a rule
+	if s.Fills { // as on self-managed Kafka, the disk is checked even without a rule
 		want["disk"], want["brokers"], want["volumes"] = true, true, true
 	}
-	if s.Cleans { // the inputs of the simulated cleanup
+	if s.Cleans { // the inputs of ApsaraMQ's simulated cleanup
 		for _, key := range [...]string{"stored", "cleanup.period"} {
 			want[key] = true
 		}
-		want["copies"] = plan != "serverless"
+		want["copies"] = plan != "serverless"       // Serverless has no disk towards which copies count
 		want["time.zone"] = plan == "cloud-storage" // only this plan has a daily cleanup
 	}
 	var all []Option
@@ -83,12 +83,12 @@ func (o *Option) Reading(text string) string {
 	}
 	n, err := o.parse(text)
 	if err != nil || text == "" {
-		return ""
+		return "" // an invalid value has its error, and an option without a default has no value
 	}
 	switch o.Kind {
 	case calc.KindSize:
 		if n == 0 {
-			return ""
+			return "" // 0 is the same in every unit
 		}
 		if n < 1000 {
 			return calc.Bytes(n).String() // binary and decimal units give the same text

@@ -83,13 +83,13 @@ type Arrived struct {
 // a change. Setting keys may be Kafka's or a service's. Set creates a topic if there is none, and keeps invalid
 // values. The error is a [*calc.FieldError].
 func (r *Request) Set(key, value string) error {
-	if after, ok := strings.CutPrefix(key, "was:"); ok {
+	if after, ok := strings.CutPrefix(key, "was:"); ok { // such as was:disk=1TiB
 		if r.Before == nil {
 			r.Before = &Request{Service: r.Service}
 		}
 		return r.Before.Set(after, value)
 	}
-	if name, rest, ok := strings.Cut(key, ":"); ok {
+	if name, rest, ok := strings.Cut(key, ":"); ok { // such as orders:retention.ms=1d
 		i := slices.IndexFunc(r.Topics, func(t Topic) bool { return t.Name == name })
 		if i < 0 {
 			return &calc.FieldError{Key: key, Value: value, Problem: "unknown topic " + name}
@@ -109,7 +109,7 @@ func (r *Request) Set(key, value string) error {
 		} else {
 			r.options[i].Value = value
 		}
-		_, err := o.parse(value)
+		_, err := o.parse(value) // after storing it, because an invalid value is kept too
 		return err
 	}
 
@@ -124,10 +124,11 @@ func (r *Request) Set(key, value string) error {
 		}
 	}
 	if _, _, known := calc.SettingOf(KafkasName(key)); known || err == nil || key == redpandaMode {
-		// The key is known, so an error is about its value.
+		// The key is known, so an error is about its value. Topic.Set handles redpanda.storage.mode, which is not in the table of settings.
 		return err
 	}
-	// An unknown key may be a misspelled option.
+	// An unknown key may be a misspelled option, such as storge. The topic's error stays if the key is close to a setting, which that
+	// error suggests, or if it is a real config of Kafka that Partsize does not use.
 	isUnknown := calc.NearestKey(strings.ToLower(key)) == "" && !usual.IsOtherKafkaKey(key)
 	if near := closest(strings.ToLower(key), optionKeys()); near != "" && isUnknown {
 		return &calc.FieldError{Key: key, Value: value, Problem: "unknown setting or option", Nearest: near, Hint: "did you mean " + near + "?"}
@@ -151,6 +152,7 @@ func (t *Topic) Set(key, value string) error {
 		return err
 	}
 	key = KafkasName(key)
+	// The value is an override from here on, and no broker default. The lists are cloned, because copies of the topic share them.
 	for _, keys := range [...]*[]string{&t.MaybeInherited, &t.Inherited} {
 		if i := slices.Index(*keys, key); i >= 0 {
 			*keys = slices.Delete(slices.Clone(*keys), i, i+1)
@@ -158,7 +160,7 @@ func (t *Topic) Set(key, value string) error {
 	}
 	err := t.Config.Set(key, value)
 	n, failed := units.ParseCount(value)
-	if err == nil && failed == nil {
+	if err == nil && failed == nil { // the two counts are also fields of the topic
 		switch key {
 		case "partitions":
 			t.Partitions = n
@@ -221,6 +223,7 @@ func (r *Request) text(key string) string {
 }
 
 // option returns the numeric value of an option: the specified value, the plan's, or the default.
+// An invalid value, which Set has reported, counts as not specified.
 func (r *Request) option(key string) (n int64, known bool) {
 	o, ok := OptionOf(key)
 	if !ok {
@@ -243,7 +246,9 @@ func (r *Request) option(key string) (n int64, known bool) {
 func (r *Request) optionDefault(o *Option) string {
 	switch o.Key {
 	case "brokers":
-		if cluster.LeastBrokers(r.service().ID) == 1 { // as in every other question; [Request.brokers] raises it to the replication factor
+		// A self-managed cluster has one broker per rack, as in every other question, and Request.brokers raises that to the
+		// replication factor. A managed service has the option's default of 3.
+		if cluster.LeastBrokers(r.service().ID) == 1 {
 			return strconv.Itoa(len(r.surroundings().Racks()))
 		}
 	case "edition":
@@ -268,7 +273,7 @@ func (r *Request) word(key string) string {
 		return strconv.FormatInt(a.n, 10)
 	}
 	if key == "broker.size" {
-		return brokerSizeOf(a.text)
+		return brokerSizeOf(a.text) // the option may hold an instance type, such as kafka.m5.2xlarge
 	}
 	return a.text
 }
@@ -290,17 +295,18 @@ func (r *Request) Problems() []*calc.FieldError {
 		text := r.text(key)
 		n, known := r.option(key)
 		if text == "" || !known {
-			continue
+			continue // it is not specified, or is invalid, which Set has reported
 		}
 		for i := range r.Topics {
 			if segment, ok := r.number(&r.Topics[i], "segment.bytes"); ok && n < segment {
 				all = append(all, &calc.FieldError{Key: key, Value: text,
 					Problem: fmt.Sprintf("is smaller than one segment%s (segment.bytes=%s)", ofTopic(&r.Topics[i]), calc.Bytes(segment).Text()),
 					Hint:    "specify the full size with its unit, such as 2TB"})
-				break
+				break // one error per option is enough
 			}
 		}
 	}
+	// Both set the same threshold of Strimzi's quotas plugin, in bytes or as a share.
 	if ratio := r.text("min.free.ratio"); ratio != "" && r.text("min.free") != "" {
 		all = append(all, &calc.FieldError{Key: "min.free.ratio", Value: ratio, Problem: "cannot be combined with min.free", Hint: "remove one of them"})
 	}
@@ -354,7 +360,7 @@ func (t *Topic) CountBy(key string) {
 	}
 }
 
-// partitions is how many partitions the topic has.
+// partitions returns the topic's partition count, or 1 if it is not specified.
 func (t *Topic) partitions() int64 { return max(t.Partitions, 1) }
 
 // prepare makes the request a private working copy with caches. Only [Request.Apply] may change it afterwards.

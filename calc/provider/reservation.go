@@ -8,9 +8,11 @@ import (
 )
 
 // each returns the reservation for one partition of a topic, by the formula of [Reservation].
+// A service leaves the parts that it does not count at zero. On IBM Event Streams, retention.bytes=1GiB with 512 MiB segments and 10 MiB
+// indexes reserves 1024 + 512 + 2 × 10 × 3 = 1596 MiB.
 func (v *Reservation) each(r *Request, t *Topic) calc.Bytes {
 	if v.flat(r, t) {
-		return v.OnlyKeys // the fixed size of a compacted partition
+		return v.OnlyKeys // with cleanup.policy=compact alone, IBM reserves a fixed size
 	}
 	segment, _ := r.number(t, "segment.bytes")
 	if v.Segment > 0 { // the service has a segment size of its own
@@ -18,7 +20,7 @@ func (v *Reservation) each(r *Request, t *Topic) calc.Bytes {
 	}
 	sum := intmath.Mul(v.Segments, segment)
 	retention := int64(0)
-	if v.Retention {
+	if v.Retention { // the service reserves the whole retention size in advance
 		retention, _ = r.number(t, "retention.bytes")
 		if retention < 0 {
 			return calc.Bytes(noMost) // retention.bytes=-1 reserves without limit
@@ -30,13 +32,13 @@ func (v *Reservation) each(r *Request, t *Topic) calc.Bytes {
 		index, _ := r.number(t, "segment.index.bytes")
 		sum = intmath.Add(sum, intmath.Mul(intmath.Mul(v.Indexes, index), retention/max(segment, 1)+1))
 	}
-	if v.Copies {
+	if v.Copies { // every replica counts; IBM's storage size excludes replicas
 		sum = intmath.Mul(sum, r.replicas(t))
 	}
 	return calc.Bytes(sum)
 }
 
-// limit is how much of a storage may be reserved.
+// limit returns how much of a storage size may be reserved: a percentage of what the service does not use itself (Less).
 func (v *Reservation) limit(storage calc.Bytes) calc.Bytes {
 	return calc.Bytes(intmath.MulDiv(int64(max(storage-v.Less, 0)), v.Percent, 100))
 }
@@ -48,6 +50,7 @@ func (r *Request) reserve(rule *Rule) *Verdict {
 		return nil
 	}
 	account := r.account(rule)
+	// Known says that the storage size is specified, and Endless that a topic has retention.bytes=-1 and so reserves without limit.
 	if !account.Known && account.Endless {
 		return &Verdict{Sentence: account.endless(r)} // no storage is enough, so there is no need to ask for its size
 	}
@@ -55,10 +58,10 @@ func (r *Request) reserve(rule *Rule) *Verdict {
 		says := &Verdict{Effect: Unknown, Missing: []string{v.Of}, Fixes: account.buy(r), Sentence: fmt.Sprintf(
 			"%s reserves %s for these topics. To check this limit, specify the storage size (storage). The minimum is %s.",
 			r.who(), r.size(account.Reserved), r.sizeUp(account.Needed()))}
-		if v.Of == "disk" {
+		if v.Of == "disk" { // the service reserves from the brokers' disks (Huawei, Yandex)
 			// This reservation covers only the active segments, so the verdict also says what the data needs.
 			says.Sentence = fmt.Sprintf("%s requires %s for the active segments of all replicas. To check this limit, specify the disk size per broker (disk).", r.who(), r.size(account.Reserved))
-			if u := r.usage(&Ladder{Whose: "broker"}); u.known && u.growing == nil {
+			if u := r.usage(&Ladder{Whose: "broker"}); u.known && u.growing == nil { // otherwise the data has no peak to state
 				says.explain(fmt.Sprintf("The fullest broker %s %s for its data. This is %s.", u.verb(), r.size(u.bytes), u.basis))
 			}
 		}
@@ -69,14 +72,14 @@ func (r *Request) reserve(rule *Rule) *Verdict {
 	}
 	says := account.verdict(r)
 	says.propose = func() []Fix { return account.waysOut(r) }
-	if before := r.Before; before != nil && len(before.Topics) > 0 {
+	if before := r.Before; before != nil && len(before.Topics) > 0 { // the request is a change of existing topics
 		// The service rejects only operations that reserve more. Its source confirms that only for new topics and partitions.
 		was := before.account(rule)
 		switch {
 		case account.Reserved <= was.Reserved:
 			says.Effect = Advised
 			says.explain("This change reserves no more than before, so it is allowed. New topics and partitions will be rejected.")
-		case !r.grows():
+		case !r.grows(): // only settings have changed
 			says.explain(configDoubt)
 		}
 	}

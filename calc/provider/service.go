@@ -96,17 +96,23 @@ func ids() string { return strings.Join(slices.Collect(names()), ", ") }
 
 // closest returns the candidate that contains word or shares the longest prefix with it, or "" if none is close.
 func closest(word string, candidates iter.Seq[string]) string {
-	best, most := "", 2
+	const (
+		tooShort     = 2 // a match of this many letters or fewer is no suggestion
+		shortestPart = 4 // of a part of an ID that identifies it
+	)
+	best, most := "", tooShort
 	for c := range candidates {
 		same := 0
 		for same < min(len(c), len(word)) && c[same] == word[same] {
 			same++
 		}
-		if len(word) > 2 && strings.Contains(strings.ReplaceAll(c, "-", ""), strings.ReplaceAll(word, "-", "")) {
+		// A candidate that contains the whole word beats any prefix: "hubs" means azure-event-hubs.
+		if len(word) > tooShort && strings.Contains(strings.ReplaceAll(c, "-", ""), strings.ReplaceAll(word, "-", "")) {
 			same = len(word) + 1
 		}
+		// The word may also contain a part of the candidate: "my-confluent" means confluent-cloud.
 		for part := range strings.SplitSeq(c, "-") {
-			if len(part) > 3 && strings.Contains(word, part) {
+			if len(part) >= shortestPart && strings.Contains(word, part) {
 				same = max(same, len(part))
 			}
 		}
@@ -118,6 +124,7 @@ func closest(word string, candidates iter.Seq[string]) string {
 }
 
 // plan finds a plan by its ID. An empty ID selects the first plan.
+// The plan is never nil: with an error it is the default one, so that a check can continue.
 func (s *Service) plan(id string) (*Plan, error) {
 	if len(s.Plans) == 0 {
 		if id == "" {

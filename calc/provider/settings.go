@@ -26,6 +26,7 @@ func (r *Request) setting(t *Topic, key string) (text string, given bool) {
 	if text, ok := t.Config.Given(key); ok {
 		return text, true
 	}
+	// daily.volume and keep set both limits, but only together: 200 MB a day for 5 days on 10 partitions is retention.bytes=100MB.
 	if (key == "retention.bytes" || key == "retention.ms") && r.daily(t) {
 		volume, ok := r.option("daily.volume")
 		keep, also := r.option("keep")
@@ -35,6 +36,7 @@ func (r *Request) setting(t *Topic, key string) (text string, given bool) {
 			return RetentionBytes(calc.Bytes(volume), calc.Millis(keep), t.partitions()).Text(), true
 		}
 	}
+	// The two counts are fields of the topic, where 0 means not specified.
 	if key == "partitions" {
 		return strconv.FormatInt(t.partitions(), 10), t.Partitions > 0
 	}
@@ -51,6 +53,7 @@ func (r *Request) setting(t *Topic, key string) (text string, given bool) {
 // overrides the service's default.
 func ByBroker(in *calc.Input, key string) bool {
 	row, synonym, ok := calc.SettingOf(key)
+	// synonym is set if key is itself a broker's name for a setting, such as log.retention.hours.
 	return ok && synonym == nil && slices.ContainsFunc(row.Inherits, func(syn calc.Synonym) bool { _, given := in.Given(syn.Key); return given })
 }
 
@@ -77,6 +80,8 @@ func (r *Request) Default(key string) (text string, ok bool) {
 	return r.defaultFor(&r.Topics[0], key)
 }
 
+// defaultFor returns the service's default for a setting of a topic. A default for its kind of topic, such as tiered, comes before a
+// general one, and within each the plan's comes before the service's.
 func (r *Request) defaultFor(t *Topic, key string) (text string, ok bool) {
 	plan, s := r.Plan(), r.service()
 	for _, list := range [...][]TopicDefault{plan.TopicDefaults, s.TopicDefaults} {
@@ -91,7 +96,8 @@ func (r *Request) defaultFor(t *Topic, key string) (text string, ok bool) {
 			if d.Key != key {
 				continue
 			}
-			// A cluster with fewer brokers has a lower default: Amazon MSK in two zones uses 2.
+			// A cluster with fewer brokers has a lower default: Amazon MSK in two zones uses 2. That does not apply if a rule fixes
+			// the replication factor, as on MSK Express.
 			if key == "replication.factor" && r.text("brokers") != "" && !r.hasFixedRule(key) {
 				n, _ := strconv.ParseInt(d.Value, 10, 64)
 				brokers, _ := r.option("brokers")
@@ -109,7 +115,8 @@ func (r *Request) Input(topic int) calc.Input { return r.input(&r.Topics[topic])
 // input returns a topic's settings as the service applies them, for validation and simulation by Kafka's rules.
 func (r *Request) input(t *Topic) calc.Input {
 	in := t.Config
-	// The service's defaults fill in what is not set.
+	// The service's defaults fill in what is not set. The lists only supply the keys. defaultFor selects the value, and has none if the
+	// default is for another kind of topic.
 	apply := func(key string) {
 		if value, ok := r.defaultFor(t, key); ok && !in.IsSet(key) {
 			_ = in.Set(key, value)
@@ -122,8 +129,9 @@ func (r *Request) input(t *Topic) calc.Input {
 		apply(d.Key)
 	}
 	for _, key := range []string{"retention.bytes", "retention.ms"} {
+		// The limits that follow from daily.volume and keep are not in t.Config, and replace a default that was set above.
 		if text, given := r.setting(t, key); given && (text != in.Get(key) || !in.IsSet(key)) {
-			_ = in.Set(key, text) // from daily.volume and keep
+			_ = in.Set(key, text)
 		}
 	}
 	// The counts are fields of the topic, and 0 means not specified.
@@ -137,8 +145,8 @@ func (r *Request) input(t *Topic) calc.Input {
 
 	// Where the service differs from Kafka, set the configs with which Kafka behaves most like it.
 	r.applyBounds(t, &in)
-	r.applyCleanup(t, &in)
-	if r.service().LocalTarget && r.tiered(t) {
+	r.applyCleanup(t, &in)                      // ApsaraMQ's cleanup
+	if r.service().LocalTarget && r.tiered(t) { // Redpanda accepts tiered topics that Kafka would reject
 		r.applyLocalTarget(t, &in)
 	}
 	return in
@@ -153,16 +161,17 @@ func (r *Request) applyBounds(t *Topic, in *calc.Input) {
 			continue
 		}
 		if rule.Effect != Changed && b.Key != "segment.bytes" {
-			continue
+			continue // other bounds only give a verdict, and do not change what the log does
 		}
 		n, ok := r.number(t, b.Key)
-		allowedBelowMiB := b.Least > 0 && b.Least <= n && n < int64(calc.MiB)
+		allowedBelowMiB := b.Least > 0 && b.Least <= n && n < int64(calc.MiB) // a bound without a minimum has a negative Least
 		switch {
 		case !ok:
 		case rule.Effect == Changed && (n < b.Least || n > b.Most):
+			// The service silently uses the nearest allowed value, as Redpanda does for segment.ms.
 			_ = in.Set(b.Key, strconv.FormatInt(min(max(n, b.Least), b.Most), 10))
 		case b.Key == "segment.bytes" && allowedBelowMiB && !in.IsSet("kafka.version"):
-			// The service allows segments that only older Kafka versions accept.
+			// The latest Kafka has a minimum of 1 MiB (KIP-1030), but IBM Event Streams allows 100 KiB. Kafka 3.9 accepts that.
 			_ = in.Set("kafka.version", "3.9")
 		}
 	}
@@ -216,6 +225,7 @@ func (r *Request) parseNumber(t *Topic, key string) (n int64, ok bool) {
 		}
 		n, err = parseSetting(&row, standard)
 	}
+	// In local.retention.ms and local.retention.bytes, Kafka's default of -2 means the value of retention.ms or retention.bytes.
 	if whole, local := strings.CutPrefix(key, "local."); local && n == -2 && err == nil {
 		return r.number(t, whole)
 	}
@@ -249,7 +259,7 @@ func parseSetting(row *calc.Setting, text string) (int64, error) {
 			return 0, nil
 		}
 	}
-	return 0, errNoNumber
+	return 0, errNoNumber // a word such as cleanup.policy=compact, or an invalid value
 }
 
 var errNoNumber = errors.New("not a number")

@@ -28,7 +28,7 @@ type GrowthStep struct {
 	From, To calc.Bytes
 }
 
-// maxSteps bounds a staircase: 6 hours apart they are more than ten years.
+// maxSteps limits the enlargements of one simulation. At one every 6 hours, they last more than ten years.
 const maxSteps = 16_000
 
 // Climb simulates storage autoscaling until usage reaches most, the disk is full, or the horizon ends. Usage starts at
@@ -39,7 +39,7 @@ const maxSteps = 16_000
 func (s *Staircase) Climb(disk, stored, most, limit calc.Bytes, rate calc.ByteRate, target int64, horizon calc.Millis) Growth {
 	g := Growth{Keeps: true, Disk: disk, Pace: calc.ByteRate(intmath.MulDiv(int64(s.step(disk)), 1000, int64(s.CoolDown)))}
 	if limit <= 0 || limit > s.Most {
-		limit = s.Most
+		limit = s.Most // 0 means no limit of the user's own, and none can exceed the service's maximum
 	}
 	// use returns the usage at a time. It stays at the initial size if that is already above the steady state.
 	use := func(at calc.Millis) calc.Bytes {
@@ -54,15 +54,15 @@ func (s *Staircase) Climb(disk, stored, most, limit calc.Bytes, rate calc.ByteRa
 		switch {
 		case b <= stored:
 			return 0
-		case rate <= 0, most >= 0 && b > most:
+		case rate <= 0, most >= 0 && b > most: // usage does not grow, or levels off below b
 			return math.MaxInt64
 		}
 		return calc.Millis(intmath.MulDivUp(int64(b-stored), 1000, int64(rate)))
 	}
 	next := calc.Millis(0) // the end of the cool-down
 	for range maxSteps {
-		full := when(g.Disk + 1)
-		// The next step is at the first check that sees the target reached, but not during the cool-down.
+		full := when(g.Disk + 1) // the first byte that does not fit
+		// The next step is at the first check that sees the target reached, but not during the cool-down. Checks are s.Look apart.
 		at := max(next, up(when(calc.Bytes(intmath.MulDivUp(int64(g.Disk), target, 100))), s.Look))
 		if g.Disk >= limit || at > horizon || at >= full {
 			// No further step is possible, is needed, or comes in time.
@@ -83,6 +83,7 @@ func (s *Staircase) Climb(disk, stored, most, limit calc.Bytes, rate calc.ByteRa
 	return g
 }
 
+// up rounds a time up to a multiple of every. math.MaxInt64 stands for never, and does not overflow.
 func up(at, every calc.Millis) calc.Millis {
 	if at > math.MaxInt64-every {
 		return math.MaxInt64
@@ -90,7 +91,7 @@ func up(at, every calc.Millis) calc.Millis {
 	return (at + every - 1) / every * every
 }
 
-// step is how much a disk of a size grows by at once.
+// step returns the size of one enlargement. On Amazon MSK it is 10 % of the disk, and at least 10 GiB.
 func (s *Staircase) step(disk calc.Bytes) calc.Bytes {
 	return max(s.Least, calc.Bytes(intmath.MulDivUp(int64(disk), s.Percent, 100)))
 }
@@ -109,7 +110,7 @@ type autoscaledDisk struct {
 // verdict that says so, or nil if autoscaling is not enabled.
 func (r *Request) chase(rule *Rule) (c autoscaledDisk, why *Verdict, ok bool) {
 	s := rule.Staircase
-	if len(r.Topics) == 0 {
+	if len(r.Topics) == 0 { // nothing is written
 		return c, nil, false
 	}
 	// Either of its two options enables autoscaling.
@@ -118,28 +119,29 @@ func (r *Request) chase(rule *Rule) (c autoscaledDisk, why *Verdict, ok bool) {
 		if _, wanted := r.option("disk.max"); !wanted {
 			return c, nil, false // autoscaling is off by default
 		}
-		target = s.Target
+		target = s.Target // the service's default
 	}
-	if target < s.From || target > s.To {
+	if target < s.From || target > s.To { // the range that the service accepts: 10 to 80 % on Amazon MSK
 		return c, &Verdict{Effect: Refused, Sentence: fmt.Sprintf("auto.scaling.target=%d must be between %d and %d %% on %s.", target, s.From, s.To, r.who()),
 			Fixes: []Fix{set("auto.scaling.target", fmt.Sprint(min(max(target, s.From), s.To)))}}, false
 	}
-	each, timed := r.brokerRate()
+	rate, hasRate := r.brokerRate()
 	disk, known := r.option("disk")
-	if !timed || !known {
+	if !hasRate || !known {
 		return c, &Verdict{Effect: Unknown, Missing: []string{"produce", "disk"}, Sentence: "To check storage autoscaling, specify the write throughput (produce) and the disk size (disk)."}, false
 	}
-	c = autoscaledDisk{rate: each, disk: calc.Bytes(disk), most: -1} // usage is unlimited, unless a peak is known
+	c = autoscaledDisk{rate: rate, disk: calc.Bytes(disk), most: -1} // usage is unlimited, unless a peak is known
+	// u.growing is a topic that never stops growing. Without one, usage levels off at the peak of the fullest broker.
 	if u := r.usage(&Ladder{Whose: "broker"}); u.known && u.growing == nil {
 		c.most = u.bytes
 	} else if u.known && r.lacksKeys(u.growing) {
-		return c, r.askForKeys(u.growing, true), false // a compacted topic may only seem to grow
+		return c, r.askForKeys(u.growing, true), false // a compacted topic without a key count may only seem to grow
 	}
 	limit, _ := r.option("disk.max")
 	stored, _ := r.option("stored")
 	c.limit = calc.Bytes(limit)
 	c.stored = r.brokerShare(calc.Bytes(stored)) // the option is per partition
-	c.Growth = s.Climb(c.disk, c.stored, c.most, c.limit, each, target, 3650*calc.Day)
+	c.Growth = s.Climb(c.disk, c.stored, c.most, c.limit, rate, target, 3650*calc.Day)
 	return c, nil, true
 }
 
@@ -172,7 +174,7 @@ func (r *Request) outgrown(rule *Rule) *Verdict {
 		l := &Ladder{Whose: "broker"}
 		u, room := r.usage(l), r.maxUsage().level(c.disk)
 		if u.growing != nil {
-			u.largest = u.growing
+			u.largest = u.growing // no disk or broker count is enough, so the fix must limit the topic that grows
 			return r.retainLess(l, u, room)
 		}
 		return slices.Concat(r.largerDisk(r.maxUsage().least(u.bytes)), r.moreBrokers(l, room), r.retainLess(l, u, room))
@@ -202,9 +204,11 @@ func ChaseOf(r Request) (c Chase, ok bool) {
 			return c, false
 		}
 		c = Chase{Growth: played.Growth, First: played.disk, Rate: played.rate, autoscaledDisk: played}
-		c.Until = 7 * calc.Day
+		// Show the last enlargement with its cool-down, within these limits. If the disk fills up, show that, and a tenth more.
+		const shortest, longest = 7 * calc.Day, 60 * calc.Day
+		c.Until = shortest
 		if n := len(c.Steps); n > 0 {
-			c.Until = max(c.Until, min(c.Steps[n-1].At+rule.Staircase.CoolDown, 60*calc.Day))
+			c.Until = max(c.Until, min(c.Steps[n-1].At+rule.Staircase.CoolDown, longest))
 		}
 		if !c.Keeps {
 			c.Until = c.FullAt + c.FullAt/10 + 1

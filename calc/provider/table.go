@@ -25,13 +25,14 @@ func Table(r Request) []Row { return rowsOf(r.concurrent(), services) }
 // Rows returns the rows of [Table] for one service.
 func Rows(r Request, s *Service) []Row { return rowsOf(r.concurrent(), []*Service{s}) }
 
-// rowsOf checks the plans of some services on all cores. They spend the budget of simulations in their order, so the result
-// is the same as on one core.
+// rowsOf checks the plans of some services on all cores. All rows share one budget of simulated events, after which they use
+// the calculated worst case. They spend it in their order, so the result is the same as on one core.
 func rowsOf(r Request, services []*Service) []Row {
 	var all []Row
 	var plans []string
 	for _, s := range services {
-		for _, p := range append([]Plan{{}}, s.Plans...)[min(len(s.Plans), 1):] { // a service without plans has one row
+		// A service without plans has one row, with the empty plan. For any other service, the slice expression skips that plan.
+		for _, p := range append([]Plan{{}}, s.Plans...)[min(len(s.Plans), 1):] {
 			all = append(all, Row{Service: s, Plan: p.Name})
 			plans = append(plans, p.ID)
 		}
@@ -58,6 +59,7 @@ func rowsOf(r Request, services []*Service) []Row {
 		}
 	})
 	inTurns(func(i int) { // the fixes get the budget that the verdicts leave
+		// A row that Request.Yield has stopped has no function.
 		if addFixes[i] != nil && !r.VerdictsOnly {
 			addFixes[i]()
 		}
@@ -74,6 +76,7 @@ func (r Request) decide(row *Row) (addFixes func()) {
 	unverified := Decide(verdicts)
 	row.Verdict, row.Assumed = unverified, r.assumptions()
 	row.Verdict.Fixes, row.Verdict.propose = nil, nil
+	// Effects below Accepted are findings. The row's own verdict is not one of the others.
 	for _, v := range verdicts {
 		if v.Effect < Accepted {
 			row.Others++
@@ -93,15 +96,17 @@ func (r *Request) movedTo(s *Service, plan string) Request {
 	moved := *r
 	moved.Service = s
 	moved.options = slices.Clone(r.options)
-	moved.play, moved.lacks = nil, nil
+	moved.play, moved.lacks = nil, nil // these caches belong to the old service
 	_ = moved.Set("plan", plan)
-	if disk, known := r.option("disk"); !s.Fills && r.volumes(nil) > 1 { // a managed broker has one disk
+	// Only services on which Kafka's own disk handling applies (Fills) have several volumes per broker. On the others, 4 volumes of
+	// 1 TiB become one disk of 4 TiB, up to the option's maximum.
+	if disk, known := r.option("disk"); !s.Fills && r.volumes(nil) > 1 {
 		_ = moved.Set("volumes", "1")
 		if known {
 			_ = moved.Set("disk", calc.Bytes(min(intmath.Mul(disk, r.volumes(nil)), maxDisk)).Text())
 		}
 	}
-	if b := r.Before; b != nil {
+	if b := r.Before; b != nil { // the state before a change needs the new service's defaults too
 		moved.Before = &Request{Service: s, Topics: b.Topics, options: b.options}
 	}
 	moved.prepare()
@@ -110,7 +115,7 @@ func (r *Request) movedTo(s *Service, plan string) Request {
 		noTraffic := t.Traffic == nil && !t.HasTraffic()
 		sameTraffic := t.Traffic != nil && signature(moved.simulationInput(t)) == signature(r.simulationInput(&r.Topics[i]))
 		if noTraffic || sameTraffic {
-			continue
+			continue // there is nothing to simulate, or the new defaults leave the simulation's input as it was
 		}
 		// If the topic is invalid with these defaults, that becomes its verdict, and its traffic stays unknown.
 		_ = moved.measureAgain(t)

@@ -12,19 +12,20 @@ import (
 // tier returns a service's note on a tiered topic, or nil if the rule's condition does not hold.
 func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 	if rule.Tier.If == ifUnavailable {
-		return r.localWithoutTiering(t) // the only condition on topics that are not tiered
+		return r.localWithoutTiering(t) // the only condition that is about topics that are not tiered
 	}
 	if !r.tiered(t) {
 		return nil
 	}
 	says := &Verdict{Sentence: rule.Says}
+	// number resolves Kafka's default of -2 to the total retention, so a local limit that is not set equals the total one.
 	local, _ := r.number(t, "local.retention.ms")
 	localBytes, _ := r.number(t, "local.retention.bytes")
 	switch rule.Tier.If {
 	case IfSlow: // the active segment is not uploaded, so it outlasts a shorter local retention
 		closes, ok := r.closes(t)
 		if !ok || local < 0 || closes <= calc.Millis(local) {
-			return nil
+			return nil // the throughput is unknown, local retention is unlimited, or segments roll in time
 		}
 		says.explain(fmt.Sprintf("At this throughput a segment rolls after %s, so data stays on the disk longer than local.retention.ms=%s.",
 			closes, calc.Millis(local).Text()))
@@ -35,10 +36,10 @@ func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 		if local != whole || localBytes != wholeBytes {
 			return nil
 		}
-	case IfLocalRaised: // this needs the topic's state before the change
+	case IfLocalRaised: // a higher local limit does not download segments to the disk again
 		old := r.previous(t)
 		if old == nil {
-			return nil
+			return nil // the topic is new, or the request is no change
 		}
 		was, _ := r.Before.number(old, "local.retention.ms")
 		wasBytes, _ := r.Before.number(old, "local.retention.bytes")
@@ -46,12 +47,13 @@ func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 			return nil
 		}
 	}
-	return says
+	return says // IfTiered has no further condition
 }
 
 // localWithoutTiering checks that a topic has no local retention unless the service has tiered storage.
 func (r *Request) localWithoutTiering(t *Topic) *Verdict {
 	const enable = "remote.log.storage.system.enable"
+	// Only a value that is certainly an override, and differs from the default, can be rejected.
 	keys := slices.DeleteFunc([]string{"local.retention.ms", "local.retention.bytes"}, func(key string) bool {
 		value, given := t.Config.Given(key)
 		mayBeDefault := slices.Contains(t.Inherited, key) || slices.Contains(t.MaybeInherited, key)
@@ -61,17 +63,17 @@ func (r *Request) localWithoutTiering(t *Topic) *Verdict {
 		return nil
 	}
 	v := &Verdict{Sentence: fmt.Sprintf("%s rejects %s unless the service has tiered storage.", r.who(), textfmt.And(keys)), Fixes: []Fix{remove(keys)}}
-	if _, known := t.Config.Given(enable); known {
+	if _, known := t.Config.Given(enable); known { // it is specified, and is not true
 		return v
 	}
 	for i := range r.Topics {
 		if r.tiered(&r.Topics[i]) {
-			return nil
+			return nil // another tiered topic shows that the service has tiered storage
 		}
 	}
 	v.Effect = Unknown
 	v.Missing = []string{enable}
-	v.decisive = true
+	v.decisive = true // the service may reject the topic, so the summary must not accept it
 	v.explain(fmt.Sprintf("Specify whether it has (%s).", enable))
 	return v
 }

@@ -42,7 +42,7 @@ func ParseTopics(text string) (topics []Topic, problems []*calc.FieldError) {
 			complain(number, t.Name, "duplicate topic", "remove one of the lines", "")
 			continue
 		}
-		if len(topics) == MaxTopics {
+		if len(topics) == MaxTopics { // every further line would have the same problem, so parsing ends
 			complain(number, t.Name, fmt.Sprintf("there are more than %d topics", MaxTopics), "remove some topics", "")
 			break
 		}
@@ -52,6 +52,7 @@ func ParseTopics(text string) (topics []Topic, problems []*calc.FieldError) {
 				key, value = "partitions", word // a bare number, as in "orders 12"
 			}
 			if err := t.Set(key, value); err != nil {
+				// The topic is kept despite an invalid setting.
 				p := calc.Problems(err)[0]
 				complain(number, word, p.Problem, p.Hint, p.Nearest)
 			}

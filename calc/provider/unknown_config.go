@@ -46,6 +46,7 @@ func (r *Request) unknownConfig(t *Topic) *Verdict {
 		Fixes:    []Fix{remove(keys)},
 	}
 	if row, synonym, _ := calc.SettingOf(keys[0]); synonym != nil {
+		// The key is the broker's name for a topic config, such as log.retention.ms for retention.ms.
 		v.explain(fmt.Sprintf("The topic config for %s is %s.", keys[0], row.Key))
 	} else if near := calc.NearestKey(keys[0]); slices.Contains(topicKeys(), near) {
 		v.explain(fmt.Sprintf("Did you mean %s?", near))

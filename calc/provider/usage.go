@@ -30,22 +30,23 @@ func (r *Request) DiskUsage() (DiskUsage, bool) {
 	limits := r.Limits()
 	d := DiskUsage{Scope: limits.Scope}
 	hasDisk := d.Scope == BrokerStorage || d.Scope == InstanceStorage
-	if !hasDisk || r.service().AlwaysTiered {
+	if !hasDisk || r.service().AlwaysTiered { // an AlwaysTiered service decides itself what stays on its disks
 		return DiskUsage{}, false
 	}
 	u := r.usage(&Ladder{Whose: string(d.Scope)})
 	if !u.known {
 		return DiskUsage{}, false
 	}
-	d.Used = calc.Bytes(intmath.Add(int64(u.bytes), int64(limits.Overhead)))
+	d.Used = calc.Bytes(intmath.Add(int64(u.bytes), int64(limits.Overhead))) // Overhead is the space that the service uses itself
 	d.Unbounded = u.growing != nil
 	for _, t := range r.Topics {
 		if t.Traffic != nil {
 			d.GrowsAfter = max(d.GrowsAfter, t.Traffic.growsAfter)
 		}
 	}
-	// The peak of an instance depends on the service's cleanup, so a simulation of that replaces the sum: on the specified
-	// disk, or else without a size.
+	// The peak of an instance's disk (ApsaraMQ) depends on the service's cleanup, so a simulation of that replaces the sum: on the
+	// specified disk, or else without a size. The sum stays if the cleanup cannot be simulated, as with a compacted topic. It also stays
+	// if the size comes from the option storage, which the simulation does not read.
 	if d.Scope == BrokerStorage {
 		d.Brokers = r.brokers()
 	} else if disk, err := r.played(); err == nil {
@@ -55,8 +56,8 @@ func (r *Request) DiskUsage() (DiskUsage, bool) {
 	}
 	if disk, known := r.sizeUnder(u); known {
 		for _, rule := range r.rules() {
-			if rule.Ladder != nil {
-				d.Used = r.afterTrimming(rule.Ladder, d.Used, disk) // the service may remove local copies of tiered data
+			if rule.Ladder != nil { // thresholds of disk usage
+				d.Used = r.afterTrimming(rule.Ladder, d.Used, disk) // above one, Redpanda removes local copies of tiered data
 			}
 		}
 		d.Size, d.Percent = disk, percent(int64(d.Used), int64(disk))
@@ -64,7 +65,8 @@ func (r *Request) DiskUsage() (DiskUsage, bool) {
 	return d, true
 }
 
-// diskSize returns the option disk. For a service that has no option storage, that is accepted in its place.
+// diskSize returns the option disk. The option storage is accepted in its place, except on the services that are marked Fills, such as
+// self-managed Kafka.
 func (r *Request) diskSize() (calc.Bytes, bool) {
 	disk, known := r.option("disk")
 	if !known && !r.service().Fills {
@@ -84,6 +86,7 @@ func (r *Request) finalDiskSize() (calc.Bytes, bool) {
 // sizeUnder returns the final size of the disk that has a load. Log directories can differ in size.
 func (r *Request) sizeUnder(u load) (calc.Bytes, bool) {
 	final, known := r.finalDiskSize()
+	// Unless autoscaling has enlarged the disks, the fullest log directory's own size applies, if it is known.
 	if initial, _ := r.diskSize(); final == initial && u.dir.Size > 0 {
 		return u.dir.Size, true
 	}
@@ -107,7 +110,7 @@ func (r *Request) occupied(t *Topic) (b calc.Bytes, basis string, ok bool) {
 	if tr := t.Traffic; tr != nil {
 		idle := tr.fromScenario && tr.Mean == 0 // its peak of 0 is a result, and does not mean unknown
 		switch {
-		case tr.Peak <= 0 && !idle:
+		case tr.Peak <= 0 && !idle: // the peak is unknown, so the size limit below applies
 		case tr.Worst:
 			return tr.Peak, "the calculated worst case", true
 		default:
@@ -120,7 +123,8 @@ func (r *Request) occupied(t *Topic) (b calc.Bytes, basis string, ok bool) {
 		SegmentBytes: bytes("segment.bytes"), SegmentIndexBytes: bytes("segment.index.bytes"),
 	}
 	_, log.Delete = r.policy(t)
-	if more(int64(log.LocalRetentionBytes), int64(log.RetentionBytes)) { // a local target may exceed the total
+	// Redpanda's local retention may exceed the total retention, which then limits the size on the disk.
+	if more(int64(log.LocalRetentionBytes), int64(log.RetentionBytes)) {
 		log.LocalRetentionBytes = log.RetentionBytes
 	}
 	if b, ok = limit.OfReplica(log); !ok {
@@ -177,6 +181,7 @@ func (u load) caveat() string {
 }
 
 // usage returns the peak usage of the disk that a ladder watches.
+// A ladder is a list of thresholds, for the fullest broker or volume, or for a whole instance.
 func (r *Request) usage(l *Ladder) load {
 	u := load{known: len(r.Topics) > 0}
 	most := int64(-1) // size of the largest topic, with all replicas
@@ -188,15 +193,15 @@ func (r *Request) usage(l *Ladder) load {
 			return load{basis: basis} // one unknown topic makes the total unknown
 		}
 		u.limited = u.limited || t.Traffic == nil
-		if t.Traffic != nil && t.Traffic.Worst {
+		if t.Traffic != nil && t.Traffic.Worst { // its peak is a calculated worst case
 			worst = basis
 		}
 		if total := intmath.Mul(r.occupiedBy(t), r.replicas(t)); total > most {
 			most = total
 			u.largest, u.basis = t, basis
 		}
-		// The service can trim a tiered topic, so that one does not fill the disk. A topic that is sure to grow takes
-		// precedence over one that only lacks its key count.
+		// A service that trims (Redpanda) removes local copies of tiered data, so a tiered topic does not fill its disk. A topic that is
+		// sure to grow takes precedence over a compacted one that only seems to, because its key count is unknown.
 		fills := t.unbounded() && !(l.trims() && r.tiered(t))
 		if fills && (u.growing == nil || r.lacksKeys(u.growing)) {
 			u.growing = t
@@ -205,7 +210,7 @@ func (r *Request) usage(l *Ladder) load {
 	u.dir = r.fullestDisk(l)
 	u.bytes = u.dir.Peak
 	u.basis = cmp.Or(worst, u.basis)
-	if u.dir.Received > 0 { // the peak is that after a broker failure
+	if u.dir.Received > 0 { // the disk receives replicas after a broker failure, and has its peak then
 		u.basis += ", " + "once the lost replicas are reassigned"
 	}
 	return u
@@ -236,7 +241,7 @@ func (r *Request) largestShare(u load) string {
 // volumes returns the number of disks per broker that a ladder distinguishes.
 func (r *Request) volumes(l *Ladder) int64 {
 	if l == &wholeBroker {
-		return 1
+		return 1 // this ladder counts all volumes of a broker together
 	}
 	n, _ := r.option("volumes")
 	return max(n, 1)

@@ -23,27 +23,28 @@ func ReservedUse(r Request) (u Use, ok bool) {
 		return u, false // the service does not reserve the retention size
 	}
 	if len(r.Topics) == 0 || a.Endless {
-		return u, false // there is no finite reservation to compare with
+		return u, false // there is no topic, or one with retention.bytes=-1, so no finite reservation to compare with
 	}
-	sum, most := int64(0), "Peak usage"
+	sum := int64(0)
+	subject := "Peak usage"
 	for i := range r.Topics {
 		t := &r.Topics[i]
 		if t.Traffic == nil || t.Traffic.Peak == 0 {
-			return u, false
+			return u, false // a peak of 0 means unknown, and a sum without this topic would be too low
 		}
 		if t.Traffic.Worst {
-			most = "Worst-case usage" // this topic was calculated, not simulated
+			subject = "Worst-case usage" // this topic was calculated, not simulated
 		}
-		sum = intmath.Add(sum, r.occupiedBy(t))
+		sum = intmath.Add(sum, r.occupiedBy(t)) // all partitions, with one replica each
 	}
 	u.Reserved, u.Simulated = a.Reserved, calc.Bytes(sum)
 	u.Percent = percent(sum, int64(a.Reserved))
 	switch {
 	case u.Simulated <= u.Reserved:
-		u.Sentence = fmt.Sprintf("%s is %s, or %s %% of the reserved %s.", most, r.size(u.Simulated), u.Percent, r.size(u.Reserved))
+		u.Sentence = fmt.Sprintf("%s is %s, or %s %% of the reserved %s.", subject, r.size(u.Simulated), u.Percent, r.size(u.Reserved))
 	default:
 		u.Sentence = fmt.Sprintf("%s is %s, which exceeds the reservation by %s. The formula omits data written between retention checks.",
-			most, r.size(u.Simulated), r.size(u.Simulated-u.Reserved))
+			subject, r.size(u.Simulated), r.size(u.Simulated-u.Reserved))
 	}
 	return u, true
 }
