@@ -24,14 +24,16 @@ func (s *solver) chooseTopic() error {
 	t := &s.topics.Topics[i]
 	key := retentionKey(s.topics.TopicInput(t))
 	switch {
+	// The key is empty for a topic that is only compacted.
 	case key == "" || estimate.IsRepartition(name):
 		return scenario.InputError("topic", "topic %q is only compacted, or is purged by Kafka Streams; choose a topic with a retention", name)
-	case s.target == Retention && !s.written(t):
+	case s.target == Retention && !s.written(t): // without writes, any retention time fits
 		return scenario.InputError(name+":topic.produce", "topic %q has no write throughput; set one, or choose another topic", name)
 	case s.target == SizeLimit:
 		key = sizeKey(s.topics.TopicInput(t))
 	}
-	// A setting for the solved key is a contradiction, unless a form keeps it, or it explains a measured size.
+	// A setting for the solved key contradicts the question. It does not if a form always sends it (IgnoreSolved), or if it is today's
+	// value, from which the throughput of a measured size is inferred.
 	if _, typed := typedValue(s.scenario.Settings, name+":"+key); typed && !s.question.IgnoreSolved && !s.inferred() {
 		return scenario.InputError(key, "%s:%s is specified and is also the value to solve for; remove it, or choose another topic", name, key)
 	}
@@ -40,7 +42,7 @@ func (s *solver) chooseTopic() error {
 		return s.chooseTimed()
 	}
 	if s.target == Retention {
-		t.Present = nil // the answer is for the steady state
+		t.Present = nil // the answer is for the steady state, not for today's data
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func (s *solver) morePartitions(both *placements) *MorePartitions {
 	}
 	from, to := both.balanced.brokers, both.balanced.brokers
 	if s.target == Brokers {
-		to = withinQuarter(from)
+		to = withinQuarter(from) // the offer may use up to 25 % more brokers than balancing
 	}
 	return s.under(false).firstOffer(both.balanced, from, to, func(a *attempt) bool {
 		return s.better(a, both.kafka) && s.solved(a) <= withinQuarter(s.solved(both.balanced))
@@ -61,6 +61,7 @@ func (s *solver) splitOversized(a *attempt) *MorePartitions {
 	if !oversized {
 		return nil
 	}
+	// No count fits, so the range starts at the count that perfectly even disks would need.
 	even := max(s.fewestBrokers(), a.workload.sizes.EvenBrokers(s.limit(a)))
 	fits := func(*attempt) bool { return true }
 	if offer := s.firstOffer(a, even, withinQuarter(even), fits); offer != nil {
@@ -80,24 +81,27 @@ func (s *solver) isOversized(a *attempt, t *usage.Topic) bool {
 func (s *solver) isWorthTrying(a *attempt, name string, count int) bool {
 	i := slices.IndexFunc(a.topics.Topics, func(t cluster.Topic) bool { return t.Name == name })
 	k := slices.IndexFunc(a.workload.sizes.Topics, func(t usage.Topic) bool { return t.Name == name })
-	if s.target != Brokers || i < 0 || k < 0 {
+	if s.target != Brokers || i < 0 || k < 0 { // only a given disk and a simulated topic can rule out a count
 		return true
 	}
 	t := &a.topics.Topics[i]
-	if t.Skew.Kind != cluster.Even && count > 10*manyProfiles { // its partitions all differ
+	if t.Skew.Kind != cluster.Even && count > 10*manyProfiles { // with skew, every partition differs and needs its own simulation
 		return false
 	}
 	var largest calc.Bytes
 	for _, profile := range a.workload.sizes.Topics[k].Profiles {
 		largest = max(largest, a.workload.Profiles[profile].Peak)
 	}
+	// num/den is the hottest partition's new share of its throughput, such as 1/2 for twice as many even partitions.
 	num, den := cluster.HottestWith(t, count)
-	least := calc.Bytes(intmath.MulDiv(int64(largest-largest/10), num, den)) // the margin covers the phase of the segments
+	least := calc.Bytes(intmath.MulDiv(int64(largest-largest/10), num, den)) // a margin of 10 % covers the phase of the segments
 	return least <= s.limit(a)/calc.Bytes(s.template.FewestDirs())
 }
 
-// firstOffer tries partition counts for the topics of an attempt, each a multiple of a number of brokers in some range.
+// firstOffer returns the first offer that isGood accepts, or nil. For numbers of brokers in the range from..to, it rounds the partition
+// counts of the largest new topics up to a multiple of that number, and solves the question again.
 func (s *solver) firstOffer(sized *attempt, from, to int, isGood func(*attempt) bool) *MorePartitions {
+	// The offer needs brokers that the user chooses, and a caller that wants more than the answer.
 	if !s.service.PerBroker() || s.question.AnswerOnly {
 		return nil
 	}
@@ -107,7 +111,7 @@ func (s *solver) firstOffer(sized *attempt, from, to int, isGood func(*attempt) 
 	if s.target == Brokers {
 		group = s.racks // only equal racks are filled evenly
 	}
-	step := ((to-from)/group/mostTries + 1) * group
+	step := ((to-from)/group/mostTries + 1) * group // whole groups, and at most mostTries counts
 	for brokers := roundUp(from, group); brokers <= to && s.progress.alive(); brokers += step {
 		isHopeless := func(t *cluster.Topic) bool {
 			return !s.isWorthTrying(sized, t.Name, roundUp(t.Partitions, brokers))
@@ -117,6 +121,7 @@ func (s *solver) firstOffer(sized *attempt, from, to int, isGood func(*attempt) 
 		}
 		settings := roundedCounts(sized.topics, largest, brokers)
 		if a := s.solveWithCounts(settings, brokers); a != nil && isGood(a) {
+			// They are "the largest topics" only if each of them gets a setting, and no existing topic may be larger.
 			return s.describeOffer(a, settings, brokers, len(settings) == len(largest) && !slices.Contains(s.running, true))
 		}
 	}
@@ -134,7 +139,7 @@ func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 	simulated := a.workload.sizes.Topics // a topic with a Count has that many equal entries here
 	for i, t := range a.topics.Topics {
 		count := max(t.Count, 1)
-		if !s.running[i] {
+		if !s.running[i] { // more partitions would not divide the data that a topic has already
 			sizes[i] = a.workload.bytesOf(&simulated[0]) * calc.Bytes(count)
 			oversized[i] = s.isOversized(a, &simulated[0])
 			total += sizes[i]
@@ -160,6 +165,7 @@ func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 // out those whose total would grow.
 func roundedCounts(d *cluster.Description, topics []*cluster.Topic, brokers int) (settings []calc.Pair) {
 	for _, t := range topics {
+		// With a size limit or a throughput per partition, a topic does not share its load, and more partitions add data.
 		if count := roundUp(t.Partitions, brokers); count > t.Partitions && cluster.SharesItsLoad(d, t) {
 			settings = append(settings, calc.Pair{Key: keyOf(d, t, "partitions"), Value: strconv.Itoa(count)})
 		}
@@ -176,12 +182,12 @@ func (s *solver) solveWithCounts(settings []calc.Pair, brokers int) *attempt {
 	if err != nil {
 		return nil
 	}
-	o = o.under(s.template.Balanced)
+	o = o.under(s.template.Balanced) // the new solver has the input's placement, which may not be that of s
 	w, err := o.simulate(o.topics)
 	if err != nil {
 		return nil
 	}
-	if s.target == Brokers {
+	if s.target == Brokers { // one attempt rules out most counts, and saves the search
 		if a, err := o.tryBrokers(w, brokers); err != nil || !a.fits {
 			return nil
 		}
@@ -199,12 +205,13 @@ func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int, ar
 	for _, p := range settings {
 		m.Settings = append(m.Settings, p.Key+"="+p.Value)
 	}
+	// offer is for the page, and fix for a terminal, where Short replaces a list of settings that is too long.
 	m.fix.Settings = m.Settings
 	count, topics := settings[0].Value, len(settings)
 	switch {
 	case topics == 1:
 		name := "the topic"
-		if topic, named := strings.CutSuffix(settings[0].Key, ":partitions"); named {
+		if topic, named := strings.CutSuffix(settings[0].Key, ":partitions"); named { // the key has no name if the input has only one topic
 			name = cluster.TopicList([]string{topic})
 		}
 		m.offer.Label = fmt.Sprintf("Give %s %s partitions", name, count)

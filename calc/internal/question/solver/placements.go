@@ -53,7 +53,7 @@ func withinQuarter[N int | int64](n N) N { return n + n/4 }
 func (s *solver) under(balanced bool) *solver {
 	o := *s
 	o.template.Balanced = balanced
-	o.assumed = slices.Clip(s.assumed)
+	o.assumed = slices.Clip(s.assumed) // an append must not write into the slice of s
 	return &o
 }
 
@@ -62,8 +62,9 @@ func (s *solver) under(balanced bool) *solver {
 func (s *solver) solveOtherPlacement(a *attempt, o *solver) (*attempt, error) {
 	switch {
 	case s.service.Limits.Scope == provider.ReservedStorage, a.costly && a.fits && s.question.FirstScreen:
+		// A reservation does not depend on the placement. And the first screen does not wait for a second search of seconds.
 		return nil, nil
-	case !s.template.Balanced && a.fits && s.isLevel(a):
+	case !s.template.Balanced && a.fits && s.isLevel(a): // Kafka's placement is even already
 		return nil, nil
 	case s.target == Disk && s.reassigns && !s.template.Balanced: // unlike this answer, balancing starts from today's replicas
 		fromToday, err := s.with("placement", "balanced")
@@ -72,13 +73,15 @@ func (s *solver) solveOtherPlacement(a *attempt, o *solver) (*attempt, error) {
 		}
 		*o = *fromToday
 		return o.search()
-	case s.target == Disk:
+	case s.target == Disk: // the topics are the same, so their simulation is reused
 		return o.searchWith(a.workload)
 	case s.target == Brokers:
 		return o.search()
 	case s.question.AnswerOnly && a.fits && s.target != Retention:
+		// The headline of a throughput or a size limit never has both figures; see [solver.comparePlacements].
 		return nil, nil
 	}
+	// A second search is worth its time only if the peaks of the two placements differ by more than 10 %.
 	if _, differs := s.evaluate(a).Alternative(a.limiting.Fullest); !differs {
 		return nil, nil
 	}
@@ -88,11 +91,13 @@ func (s *solver) solveOtherPlacement(a *attempt, o *solver) (*attempt, error) {
 // isLevel reports whether an attempt leaves nothing to gain by balancing.
 func (s *solver) isLevel(a *attempt) bool {
 	if s.target == Brokers {
+		// Kafka spreads a single topic evenly if its partitions are equal and their assumed count follows the brokers. Otherwise,
+		// balancing cannot do with fewer brokers than the replicas or perfectly even disks need.
 		followsBrokers := len(a.topics.Topics) == 1 && cluster.AssumedCounts(s.topics) == 1 && len(a.workload.Profiles) == 1
 		return followsBrokers || a.brokers <= max(s.fewestBrokers(), a.workload.sizes.EvenBrokers(s.limit(a)))
 	}
 	average := slices.Max(s.evaluate(a).Total()) / calc.Bytes(a.brokers)
-	return s.target == Disk && a.limiting.Scaled <= average+average/200
+	return s.target == Disk && a.limiting.Scaled <= average+average/200 // within 0.5 % of the average
 }
 
 // comparePlacements returns an attempt together with that for the other value of placement, or nil.
@@ -108,13 +113,13 @@ func (s *solver) comparePlacements(a *attempt) *placements {
 	}
 	bothFit := a.fits && other.fits
 	switch balanced, kafka := s.solved(both.balanced), s.solved(both.kafka); {
-	case !s.service.PerBroker() || !bothFit || a.costly:
+	case !s.service.PerBroker() || !bothFit || a.costly: // the headline keeps one figure
 	case s.buysHardware():
 		both.farApart = kafka > withinQuarter(balanced)
-	case s.target == Retention && both.balanced.retention != calc.Unlimited:
+	case s.target == Retention && both.balanced.retention != calc.Unlimited: // an unlimited time has no ratio
 		both.farApart = balanced > withinQuarter(kafka)
 	}
-	if s.chooseLead(both) != nil {
+	if s.chooseLead(both) != nil { // the comparison is optional, so its error is dropped
 		return nil
 	}
 	return both
@@ -168,11 +173,12 @@ func (s *solver) dependsOnLuck(a *attempt) bool {
 // solvedFact returns the solved value for the headline, with both figures if they are far apart.
 func (s *solver) solvedFact(r *Solution, a *attempt) brief.Part {
 	value := r.value
-	value.About = s.target == Brokers && s.dependsOnLuck(a)
+	value.About = s.target == Brokers && s.dependsOnLuck(a) // the headline then says "about"
 	if r.both == nil || !r.both.farApart {
 		return value
 	}
 	balanced, kafka := r.both.balanced, r.both.kafka
+	// The second figure does not repeat the word "brokers".
 	second := func(a *attempt) string {
 		if s.target == Brokers {
 			return textfmt.Number(a.brokers)
@@ -182,7 +188,7 @@ func (s *solver) solvedFact(r *Solution, a *attempt) brief.Part {
 	if !r.both.balancedLeads {
 		return brief.OrIfBalanced{Kafka: value, Balanced: second(balanced)}
 	}
-	value.About = false
+	value.About = false // a balanced placement is not random
 	value.Value = s.figure(balanced)
 	value.Time = balanced.retention
 	value.Count = balanced.brokers
@@ -214,7 +220,7 @@ func (s *solver) planPlacements(balanced, kafka string, w *usage.Workload) []Pla
 		{Setting: "balanced", Label: "Balanced", Value: balanced, Selected: s.template.Balanced},
 		{Setting: "kafka", Label: kafkaLabel(w), Value: kafka, Selected: !s.template.Balanced},
 	}
-	if !slices.ContainsFunc(w.Topics, isAssigned) && !slices.Contains(s.running, true) {
+	if !slices.ContainsFunc(w.Topics, isAssigned) && !slices.Contains(s.running, true) { // the notes are about creating topics
 		both[0].Note = "Kafka does not balance by size, so create the topics with the exported commands."
 		both[1].Note = "Kafka places replicas without regard to their size."
 	}
@@ -245,7 +251,7 @@ func (s *solver) solvedPlacements(r *Solution) []PlanPlacement {
 // usedPlacements returns how full the fullest disk of a given cluster gets under both placements.
 func (s *solver) usedPlacements(a *attempt, survive usage.Failure) []PlanPlacement {
 	other, err := s.evaluate(a).Under(!s.template.Balanced).Worst(usage.LogDir, survive)
-	if err != nil || other.Size == 0 || a.limiting.Size == 0 {
+	if err != nil || other.Size == 0 || a.limiting.Size == 0 { // a share needs the size of the disk
 		return nil
 	}
 	balanced := format.Share(other.Peak, other.Size)

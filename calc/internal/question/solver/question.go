@@ -25,7 +25,7 @@ type solver struct {
 	scenario *scenario.Scenario
 	question Question
 	target   Target
-	ofFix    bool // the question tries a fix or an alternative
+	ofFix    bool // the solver tests a fix or an alternative, and not the user's own question
 
 	topics       *cluster.Description // without brokers, and without the steps that change them
 	template     usage.Cluster        // the brokers of the input; at least one
@@ -43,9 +43,9 @@ type solver struct {
 	usageAssumed     bool
 	racksAssumed     bool
 	choosesPlacement bool // the input has a value of placement
-	leadsUnchosen    bool // the solver is for balanced replicas only because their figure leads
+	leadsUnchosen    bool // the solver is for balanced replicas because their figure leads the headline, not by the user's choice
 	onlyLoad         bool // neither brokers nor a disk was specified
-	defaultRetention bool // the answer rests on it, because no topic has a retention setting
+	defaultRetention bool // the answer uses the default retention time, because no topic has a retention setting
 	reassigns        bool // under any placement, the answer needs replicas to be moved
 	skipsSteps       bool // the input has steps that only the cluster simulation follows
 
@@ -81,10 +81,12 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 		open = []string{string(q.For)}
 	}
 	c, err := in.Cluster(open...)
-	// Without a topic, the brokers' defaults or a cleanup.policy describe a new one, and a size limit needs one.
+	// An input without a topic gets one with the default name, if it has settings for all topics or a cleanup.policy. So does a question
+	// about retention.bytes, which needs a topic to apply to.
 	describesTopic := slices.ContainsFunc(in.Settings, func(p calc.Pair) bool { return p.Key == "cleanup.policy" })
 	lacksTopic := err == nil && len(c.Topics) == 0
-	if lacksTopic && (len(c.Settings) > 0 || describesTopic || q.For == SizeLimit) {
+	impliesTopic := lacksTopic && (len(c.Settings) > 0 || describesTopic || q.For == SizeLimit)
+	if impliesTopic {
 		s.scenario = in.Edited(func(in *scenario.Input) { in.Topics = []string{new(calc.Input).Get("topic.name")} })
 		c, err = s.scenario.Cluster(open...)
 	}
@@ -106,11 +108,13 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 		return s, err
 	}
 
-	// If the files name a managed service, the question is asked again as one about that service.
+	// If the user has chosen no service and the files name a managed one, the question is asked again for that service. That does not
+	// apply to a plan (Document).
 	if in.ServiceID == "" && in.Document == nil && suitsServiceOfFiles(c, q) {
 		return newSolver(in.Edited(func(in *scenario.Input) { in.ServiceID = c.Service.Offer.ID }), q, p)
 	}
-	// Any other service of the files gives its defaults, and no limits unless the files set them, as for Strimzi's quotas.
+	// A service that only the files name supplies its defaults and its zones, but no limits. The exception is a service whose disks fill
+	// up as Kafka's do (Fills) and whose options the files set, such as Strimzi's quotas.
 	s.service = c.Service
 	filesSetLimits := c.Service.Offer != nil && c.Service.Offer.Fills && len(c.Service.Options) > 0
 	if in.ServiceID == "" && !filesSetLimits {
@@ -124,21 +128,23 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 	s.takeBrokers(c.Typed)
 	for i := range s.topics.Topics {
 		t := &s.topics.Topics[i]
+		// A topic may exist if the input shows its replicas or records, or the config overrides that it has today.
 		s.running = append(s.running, cluster.IsRunning(t) || len(in.Today(t.Name).Overrides) > 0)
 	}
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
 
 	if s.target == "" && s.disk == 0 && s.service.Limits.Scope == provider.ReservedStorage {
-		s.target = Disk // such a service sells only storage
+		s.target = Disk // such a service sells only storage, so nothing else can be solved for
 	}
 	if s.ordersReservation() && len(s.topics.Topics) == 0 {
 		return s, scenario.InputError("partitions", "no topic is specified; set partitions and retention.bytes, or pass a file with topics")
 	}
 	targetErr := s.chooseTarget(c.Typed)
+	// A missing throughput and a problem with the target are reported together, so that the user can fix both at once.
 	if targetErr == nil && s.ordersReservation() {
 		s.omitUnreserved() // a reservation needs no throughput
 	} else if targetErr != nil || s.checkThroughput() != nil {
-		if s.target == Brokers && s.checkService() != nil { // no further input would help
+		if s.target == Brokers && s.checkService() != nil { // the service sells no disks per broker, so no further input would help
 			return s, s.checkService()
 		}
 		return s, errors.Join(s.checkThroughput(), targetErr)
@@ -152,13 +158,15 @@ func newSolver(in *scenario.Scenario, q Question, p *progress) (*solver, error) 
 // has brokers or disks that the service does not sell.
 func suitsServiceOfFiles(c *scenario.Cluster, q Question) bool {
 	offer := c.Service.Offer
+	// An AlwaysTiered service decides itself what stays on its disks, so [checkLocalStorage] would reject all but compacted topics.
 	if offer == nil || !cluster.IsManaged(offer.ID) || offer.AlwaysTiered {
 		return false
 	}
 	describesBrokers := slices.ContainsFunc(c.Typed, func(p calc.Pair) bool { return p.Key == string(Brokers) || p.Key == string(Disk) })
-	if c.Service.PerBroker() {
+	if c.Service.PerBroker() { // the customer chooses the brokers and their disks, so every target applies
 		return true
 	}
+	// The other services sell storage for a whole instance, or none, so only the size of that storage can be asked for.
 	asksForStorage := !describesBrokers && (q.For == "" || q.For == Disk)
 	return c.Service.Limits.Scope != provider.NoStorage && asksForStorage
 }
@@ -177,7 +185,7 @@ func (s *solver) takeBrokers(typed []calc.Pair) {
 	s.template = cluster.BrokersOf(d)
 	s.template.Seeds = s.question.Seeds
 	s.choosesPlacement = cluster.ChoosesPlacement(d)
-	if len(d.Brokers) == 0 {
+	if len(d.Brokers) == 0 { // the template needs at least one broker to copy
 		s.template.Brokers = usage.DefaultSite().Brokers
 	} else if !d.BrokersAssumed() { // an assumed count is left open
 		s.brokers = len(d.Brokers)
@@ -213,13 +221,14 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 		s.warn(`steps that change brokers or replicas are not used; "partsize cluster" simulates them`)
 	}
 	steps := cluster.TopicSteps(d)
-	if kept := slices.DeleteFunc(slices.Clone(steps), s.setsSolved); len(kept) < len(steps) {
-		steps = kept
+	if usable := slices.DeleteFunc(slices.Clone(steps), s.setsSolved); len(usable) < len(steps) {
+		steps = usable
 		s.warn("steps that change the retention are not used, because it is solved for")
 	}
 
-	// Today's assignment stays if the brokers are the same. A typed count with brokers that have no replicas asks for the
-	// replicas to be spread, unless the plan keeps them in place or balances them from there.
+	// Today's assignment stays only if the question is about today's brokers. If the user types brokers=6 and only 3 of them have
+	// replicas, the user wants the replicas spread over all 6. There are two exceptions: a plan keeps its placed replicas when brokers
+	// are added, and balancing starts from today's assignment.
 	existing := cluster.Existing(d)
 	used := map[int32]bool{} // the brokers that have replicas today
 	for _, t := range existing {
@@ -227,12 +236,14 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 			used[id] = true
 		}
 	}
-	_, counted := typedValue(typed, "brokers")
-	staysOnMore := s.scenario.KeepsReplicas() || s.template.Balanced
+	_, countTyped := typedValue(typed, "brokers")
+	startsFromToday := s.scenario.KeepsReplicas() || s.template.Balanced
+	asksToSpread := countTyped && len(used) != s.brokers && !startsFromToday
 	sameBrokers := s.target != Brokers && len(d.Brokers) == s.brokers
-	keep := sameBrokers && (!counted || len(used) == s.brokers || staysOnMore)
+	keep := sameBrokers && !asksToSpread
 	dropped := false
 	for i := range d.Topics {
+		// existing lacks a topic whose assignment names brokers that the input does not have.
 		if t := &d.Topics[i]; !keep || existing[t.Name].Assignment == nil {
 			dropped = cluster.Unassign(t) || dropped
 		}
@@ -243,9 +254,11 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 
 	d.Brokers = nil
 	d.Changes = steps
+	// Topics with a measured size exist already, and Kafka does not move their replicas to another number of brokers by itself.
 	s.reassigns = dropped || (s.target == Brokers && cluster.Sizes(d) != nil)
 	if s.target == SizeLimit || (s.target == Throughput && !s.unknownRates.Others) {
-		// The load is what is solved for, so the assumed partition counts must not wait for one.
+		// An assumed partition count spreads a topic over all disks only if the topic has a load. Here the load is the answer (no topic
+		// has a throughput unless Others is set), so the topics are spread without one.
 		cluster.AwaitLoad(d)
 	}
 	brokers := s.brokers
@@ -258,6 +271,7 @@ func (s *solver) simplifyTopics(typed []calc.Pair) {
 // setsSolved reports whether a step changes the retention setting that is solved for.
 func (s *solver) setsSolved(c cluster.Change) bool {
 	set, _ := c.Do.(cluster.Set)
+	// The retention of only one topic is solved for, and the step is for another. A step without a topic is for all.
 	if s.question.Topic != "" && set.Topic != "" && set.Topic != s.question.Topic {
 		return false
 	}
@@ -266,6 +280,7 @@ func (s *solver) setsSolved(c cluster.Change) bool {
 		case SizeLimit:
 			return strings.HasSuffix(p.Key, "retention.bytes")
 		case Retention:
+			// The suffix includes local.retention.ms. delete.retention.ms is only the lifetime of tombstones.
 			return strings.HasSuffix(p.Key, "retention.ms") && p.Key != "delete.retention.ms"
 		}
 		return false
@@ -296,10 +311,10 @@ func (s *solver) applyDefaults() {
 		s.survive = Normal
 		s.assume("survive", "none", "The answer has no room for the replicas of a lost broker. Set survive=broker or survive=rack to include it.")
 	}
-	if s.racks == 0 && s.service.Limits.Zones > 0 {
+	if s.racks == 0 && s.service.Limits.Zones > 0 { // the service spreads its brokers over availability zones
 		brokers := s.brokers
 		if s.target == Brokers {
-			brokers = 0
+			brokers = 0 // the count is not known yet
 		}
 		var assumed calc.Assumption
 		s.racks, assumed = s.service.Zones(brokers)
@@ -324,7 +339,7 @@ func replicasOf(d *cluster.Description) (n int) {
 func (s *solver) fewestBrokers() int {
 	n := max(s.racks, s.replication())
 	if s.survive != Normal {
-		n = max(n, 2)
+		n = max(n, 2) // one broker must remain to take the lost replicas
 	}
 	return n
 }
@@ -344,7 +359,7 @@ func (s *solver) checkCluster() error {
 	switch rf := s.replication(); {
 	case rf > maxBrokers:
 		errs = append(errs, scenario.InputError("replication.factor", "replication.factor=%d exceeds the limit of %d brokers", rf, maxBrokers))
-	case s.target == Brokers:
+	case s.target == Brokers: // the search starts with enough brokers
 	case s.brokers < rf:
 		errs = append(errs, scenario.Invalid(brokers, fmt.Sprintf("is less than replication.factor=%d", rf), fmt.Sprintf("use at least %d brokers, or lower the replication factor", rf)))
 	case s.brokers < s.racks:

@@ -19,29 +19,34 @@ const (
 // retentionSearch brackets the longest retention that fits.
 type retentionSearch struct {
 	*solver
-	placement    *usage.Placement // nil until the first probe
-	fits, over   *attempt         // the longest that fits and the shortest above it that does not; nil: none yet
-	least, most  calc.Millis
-	shortened    bool // the probes are shortened by [cluster.Shortened]
-	interpolated int  // probes since the bracket was found
+	placement   *usage.Placement // nil until the first probe
+	fits, over  *attempt         // the longest that fits and the shortest above it that does not; nil: none yet
+	least, most calc.Millis
+	shortened   bool // the probes are shortened by [cluster.Shortened]
+	guesses     int  // calls of [retentionSearch.nextProbe] so far
 }
 
 // longestRetention finds the longest retention time to within 0.2 %, or one step of its unit.
 func (s *solver) longestRetention() (*attempt, error) {
 	l := &s.service.Limits
+	// A service narrows the range with its minimum, maximum and step, each of which is 0 if it has none.
 	q := &retentionSearch{solver: s, least: max(shortestRetention, l.MinRetention, l.RetentionStep)}
 	q.most = max(q.least, min(longestRetention, cmp.Or(l.MaxRetention, longestRetention), s.remoteRetention()))
+	// If nothing caps the time and every topic has a size limit, those limits alone may keep the topics within the disks.
 	if q.most == longestRetention && s.limitedBySize() {
 		if a, err := q.try(calc.Unlimited); err != nil || a.fits {
 			return a, err
 		}
 	}
+	// A varying throughput is simulated to the horizon. If that takes a second or more, the probes use a shorter simulation with nearly
+	// the same peak.
 	q.shortened = cluster.Varies(s.topics) && cluster.EffortOf(q.withRetention(q.snap(calc.Day)), s.progress.alive).Costly
 	a, err := q.bracket()
 	if err != nil || !q.shortened {
 		return a, err
 	}
 	q.shortened = false // the answer is simulated in full
+	// The full simulation may peak a little higher. Step down until it fits, by 0.2 % at first and then by twice as much each time.
 	for retention, step := a.retention, a.retention/500; ; retention, step = q.snap(retention-step-1), 2*step {
 		if a, err = q.try(retention); err != nil {
 			return a, err
@@ -57,7 +62,7 @@ func (s *solver) longestRetention() (*attempt, error) {
 func (s *solver) shownRetention(a *attempt) calc.Millis {
 	steps := [...]calc.Millis{calc.Day, calc.Hour, calc.Minute, calc.Second}
 	for i, unit := range steps[1:] {
-		if a.retention >= steps[i] && s.service.Limits.RetentionStep == 0 {
+		if a.retention >= steps[i] && s.service.Limits.RetentionStep == 0 { // a service's step must not be rounded away
 			return a.retention / unit * unit
 		}
 	}
@@ -108,6 +113,7 @@ func (q *retentionSearch) bracket() (*attempt, error) {
 func (q *retentionSearch) beyond() (*attempt, error) {
 	more := q.fits.retention + q.fits.retention/50
 	isSlow := len(q.fits.workload.Profiles) > manyProfiles || q.shortened
+	// The extra probe is skipped if it is out of range, if the service accepts only whole steps, or if it takes too long.
 	if more > q.most || q.service.Limits.RetentionStep > 0 || isSlow {
 		return nil, nil
 	}
@@ -129,22 +135,28 @@ func (q *retentionSearch) nextProbe() calc.Millis {
 		return calc.Millis(min(intmath.MulDiv(int64(a.retention), limit, int64(max(1, a.needs))), int64(q.most)))
 	}
 	switch {
-	case q.over == nil: // overshoot a little, to find the other side
-		q.interpolated++
+	case q.over == nil:
+		// Everything has fit so far. Overshoot the estimate to find a time that does not: by 1/16 at first, and by twice as much
+		// with each guess, up to 16 times. The estimate itself grows at most a thousandfold per probe.
+		q.guesses++
 		guess := min(proportional(q.fits), 1000*q.fits.retention)
-		return max(q.after(q.fits.retention), q.snap(guess+guess/16<<min(q.interpolated-1, 8)))
+		return max(q.after(q.fits.retention), q.snap(guess+guess/16<<min(q.guesses-1, 8)))
 	case q.fits == nil:
-		q.interpolated++
-		return q.snap(proportional(q.over) * 7 / 8 >> (q.interpolated - 1))
+		// Nothing has fit so far. Undershoot: 7/8 of the estimate at first, and half of that share with each further guess.
+		q.guesses++
+		return q.snap(proportional(q.over) * 7 / 8 >> (q.guesses - 1))
 	}
 	low, high := q.fits, q.over
 	guess := (low.retention + high.retention) / 2
-	// Every third probe bisects, because usage rises in steps when the retention is short.
-	q.interpolated++
-	if q.interpolated < 6 || q.interpolated%3 == 0 {
+	// The first guesses interpolate. That converges slowly where usage rises in steps, as it does for a short retention, so two
+	// of every three later guesses bisect.
+	const interpolatedGuesses = 5
+	q.guesses++
+	if q.guesses <= interpolatedGuesses || q.guesses%3 == 0 {
 		guess = low.retention + calc.Millis(intmath.MulDiv(int64(high.retention-low.retention), limit-int64(low.needs), int64(high.needs-low.needs)))
 		guess -= guess / 1000 // aim just below, so that the next probe closes the bracket
 	}
+	// The probe must lie between the two ends, or the search would repeat one of them.
 	return max(q.after(low.retention), min(q.snap(guess), q.snap(high.retention-1)))
 }
 
@@ -154,11 +166,11 @@ func (q *retentionSearch) unit(t calc.Millis) calc.Millis {
 		return step
 	}
 	for _, u := range [...]calc.Millis{calc.Day, calc.Hour, 10 * calc.Minute, calc.Minute, calc.Second} {
-		if t >= 200*u {
+		if t >= 200*u { // the largest unit that is at most 0.5 % of the time, such as hours from 200 h on
 			return u
 		}
 	}
-	return 10
+	return 10 // milliseconds
 }
 
 // snap rounds a time down to its unit, within the range that is searched.
@@ -169,7 +181,7 @@ func (q *retentionSearch) snap(t calc.Millis) calc.Millis {
 	return max(q.least, t/q.unit(t)*q.unit(t))
 }
 
-// after returns the next retention time that is worth distinguishing from t.
+// after returns the next retention time that is worth distinguishing from t: one unit or 0.2 % more, whichever is larger.
 func (q *retentionSearch) after(t calc.Millis) calc.Millis {
 	return q.snap(t + max(q.unit(t), t/500))
 }
@@ -185,11 +197,11 @@ func (q *retentionSearch) try(retention calc.Millis) (*attempt, error) {
 		// A horizon that ends before anything is deleted would let every retention fit. So a specified one is extended to
 		// the steady state.
 		for _, p := range w.Profiles {
-			if p.Settles != calc.Never {
+			if p.Settles != calc.Never { // a topic without any limit never settles, and cannot extend the horizon
 				d.Horizon = max(d.Horizon, p.Settles)
 			}
 		}
-		if d.Horizon > w.Horizon {
+		if d.Horizon > w.Horizon { // the horizon was extended
 			w, err = q.simulate(d)
 		}
 	}
@@ -213,12 +225,13 @@ func (s *solver) withRetention(retention calc.Millis) *cluster.Description {
 		in := d.TopicInput(t)
 		key, value := retentionKey(in), retention
 		total := millisOf(in, "retention.ms")
-		exceedsTotal := total >= 0 && (retention < 0 || retention > total)
+		exceedsTotal := total >= 0 && (retention < 0 || retention > total) // a negative time is unlimited
 		if key == "local.retention.ms" && exceedsTotal {
+			// Kafka rejects a local retention above retention.ms. The user's retention.ms caps it, and a default one is raised.
 			if in.IsSet("retention.ms") {
 				value = total
 			} else {
-				_ = t.Set("retention.ms", retention.Text()) // Kafka rejects a longer local retention
+				_ = t.Set("retention.ms", retention.Text())
 			}
 		}
 		_ = t.Set(key, value.Text())
@@ -246,6 +259,7 @@ func (s *solver) limitedBySize() bool {
 		in := s.topics.TopicInput(&s.topics.Topics[i])
 		_, err := calc.ParseBytes(in.Get("retention.bytes"))
 		_, localErr := calc.ParseBytes(in.Get("local.retention.bytes"))
+		// An unlimited size does not parse. local.retention.bytes counts only for a tiered topic.
 		return err != nil && (retentionKey(in) == "retention.ms" || localErr != nil)
 	})
 }

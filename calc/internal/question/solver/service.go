@@ -16,6 +16,7 @@ import (
 func checkLocalStorage(svc *scenario.Service, d *cluster.Description) error {
 	for i := range d.Topics {
 		t := &d.Topics[i]
+		// An AlwaysTiered service keeps only compacted topics entirely on the brokers.
 		if svc.Offer != nil && svc.Offer.AlwaysTiered && !strings.Contains(strings.ToLower(d.TopicInput(t).Get("cleanup.policy")), "compact") {
 			return scenario.InputError("service", "%s decides how much of topic %q stays on local disk, so only compacted topics can be sized for it; "+
 				"select no service to size self-managed brokers", svc.Offer.Name, t.Name)
@@ -32,7 +33,8 @@ func (s *solver) assumeServiceBrokers() {
 	}
 }
 
-// checkService rejects questions that have no meaning for the service.
+// checkService rejects questions that have no meaning for a service that sells no disk per broker. If the service sells one disk for the
+// whole instance, it also divides the given disk among the brokers.
 func (s *solver) checkService() error {
 	if s.service.PerBroker() {
 		return nil
@@ -40,9 +42,12 @@ func (s *solver) checkService() error {
 	name, scope := s.service.Offer.Name, s.service.Limits.Scope
 	switch {
 	case s.limitsReservation(), s.limitsByTime() && !s.service.Offer.Cleans:
+		// retention.bytes can be solved for if it must fit reserved storage, or if it only has to keep the retention time. The latter
+		// does not hold on a service that deletes data by disk usage (Cleans).
 	case s.target == SizeLimit:
 		return scenario.InputError("service", "retention.bytes does not decide the storage of %s; set topic.produce, and solve for disk", name)
 	case s.target == Brokers || s.target != Disk && scope != provider.InstanceStorage:
+		// Only the storage can be solved for, except that the disk of a whole instance also limits the retention and the throughput.
 		return scenario.InputError("service", "%s does not sell disks per broker; solve for disk to get the storage that the topics need", name)
 	case s.target != Disk:
 		s.disk /= calc.Bytes(s.brokers) // the setting is for the whole instance
@@ -57,7 +62,7 @@ func (s *solver) checkService() error {
 // at most half of the disk, because a small cluster rarely has enough consumer groups to come near their bound. A
 // max.disk.usage that the user sets is the headroom as it is.
 func (s *solver) limit(a *attempt) calc.Bytes {
-	if !s.usageAssumed {
+	if !s.usageAssumed { // the user has set max.disk.usage
 		return s.usageLimit(a.disk)
 	}
 	return min(s.usageLimit(a.disk), a.disk-min(a.internal, a.disk/2)-1)
@@ -65,6 +70,7 @@ func (s *solver) limit(a *attempt) calc.Bytes {
 
 // usageLimit returns the most bytes that max.disk.usage and the service allow on a broker's disk.
 func (s *solver) usageLimit(disk calc.Bytes) calc.Bytes {
+	// Usage must stay below the share, so 80 % of 1,000 bytes allows 799.
 	below := func(share int64) calc.Bytes {
 		return calc.Bytes(intmath.MulDivUp(int64(disk), share, scenario.Whole)) - 1
 	}
@@ -87,6 +93,7 @@ func (s *solver) maxUsage() int64 { return min(s.usage, s.threshold()) }
 // smallestDisk returns the smallest disk per broker whose limit is at least peak, and that also holds the internal topics.
 // Its log directories can share it equally.
 func (s *solver) smallestDisk(a *attempt, peak calc.Bytes) calc.Bytes {
+	// This inverts [solver.usageLimit]: 800 bytes at 80 % need 1,001. The cap keeps later sums within an int64.
 	above := func(used calc.Bytes, share int64) calc.Bytes {
 		return calc.Bytes(min(intmath.MulDiv(int64(used), scenario.Whole, share), 1<<62)) + 1
 	}

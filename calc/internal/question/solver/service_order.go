@@ -28,16 +28,20 @@ func (s *solver) request(a *attempt) *provider.Request {
 		t, config := &a.topics.Topics[i], &req.Topics[i].Config
 		*config = cluster.InputOf(a.topics, t)
 		for _, key := range []string{"retention.ms", "retention.bytes"} {
-			if s.service.IsDefault(t, key) && !cluster.LogOf(a.topics, t).Delete { // a rule would report it as ignored
+			// Kafka ignores the service's default on a topic that is only compacted, and a rule would report that.
+			if s.service.IsDefault(t, key) && !cluster.LogOf(a.topics, t).Delete {
 				config.Reset(key)
 			}
 		}
-		if t.Count > 1 { // its partitions stand for those of all numbered topics
+		if t.Count > 1 {
+			// The request has one topic with the partitions of all Count numbered topics. The throughput and the skew are for one of
+			// those topics, so they are replaced by the average throughput per partition.
 			config.Reset("skew")
 			config.Reset("topic.produce")
 			_ = config.Set("produce", t.Produce.Scaled(1, int64(t.Partitions)).Text()) // it has been simulated
 		}
 	}
+	// The service's rules then judge the disks with the attempt's own placement.
 	*private.Of(req) = &usage.Site{Cluster: a.placement.WithDisk(a.disk), Racked: true, Existing: cluster.Existing(s.describe(a))}
 	_ = req.Set("brokers", strconv.Itoa(a.brokers))
 	_ = req.Set("volumes", strconv.Itoa(a.placement.FewestDirs()))
@@ -49,11 +53,11 @@ func (s *solver) buyDisk(a *attempt) {
 	if s.service.Offer == nil || !s.service.PerBroker() {
 		return
 	}
-	if account, reserves := provider.NewAccount(*s.request(a)); reserves {
+	if account, reserves := provider.NewAccount(*s.request(a)); reserves { // the reservation is per log directory
 		a.disk = max(a.disk, account.Needed()*calc.Bytes(a.placement.FewestDirs()))
 	}
 	size, sold := s.service.Limits.Purchasable(a.disk)
-	a.disk = cmp.Or(size, a.disk)
+	a.disk = cmp.Or(size, a.disk) // size is 0 if no such disk is sold, and the problem then names the needed one
 	a.fits = sold
 }
 
@@ -62,7 +66,7 @@ func (s *solver) diskText(disk calc.Bytes) string {
 	if s.service.Limits.DiskStep == calc.GiB {
 		return fmt.Sprintf("%s GiB", textfmt.Digits(intmath.MulDivUp(int64(disk), 1, int64(calc.GiB)), ","))
 	}
-	if s.target != Disk {
+	if s.target != Disk { // the user's own disk is not rounded up
 		return s.diskSize(disk)
 	}
 	return s.sizeUp(disk)
@@ -85,7 +89,7 @@ func unitsOnSale(limits provider.Limits, usual format.Units) format.Units {
 // checkAgainstService adds the order and the service's verdicts to an answer.
 func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 	svc := &s.service
-	if svc.Offer == nil {
+	if svc.Offer == nil { // self-managed brokers
 		return
 	}
 	r.Service = svc.Offer.ID
@@ -111,10 +115,10 @@ func (s *solver) checkAgainstService(r *Solution, a *attempt) {
 		case v.Breach():
 			r.problem("service", "%s: %s", v.Effect.Label(), v.Sentence)
 		case svc.PerBroker() && slices.ContainsFunc(svc.Offer.Rules, func(rule provider.Rule) bool { return rule.ID == v.Rule && rule.Ladder != nil }):
-			// The answer respects the service's usage thresholds, and its own figure has the real placement.
+			// A Ladder is the service's usage thresholds. The answer stays below them already, for the real placement.
 		case v.Effect == provider.Unknown && s.ordersReservation(): // the storage does not depend on what is missing
 			r.Notes = append(r.Notes, v.Sentence)
-		case v.Rule != "":
+		case v.Rule != "": // the summary and Kafka's own limits have no rule ID
 			r.Warnings = append(r.Warnings, v.Sentence)
 		}
 	}
@@ -131,7 +135,7 @@ func (s *solver) buyStorage(r *Solution, a *attempt, req *provider.Request) {
 	if reserves && account.Endless {
 		r.problem("retention.bytes", "%s reserves storage by retention.bytes, which is unlimited; set retention.bytes", svc.Offer.Name)
 		return
-	} else if reserves {
+	} else if reserves { // the service's formula decides the storage, and not the simulated usage
 		storage = account.Needed()
 		key = "storage"
 	}
@@ -142,7 +146,7 @@ func (s *solver) buyStorage(r *Solution, a *attempt, req *provider.Request) {
 		return
 	}
 	r.StorageBytes, r.StorageKey = &size, key
-	if svc.Option(key) == "" {
+	if svc.Option(key) == "" { // a size that the user has entered stays, and is the one that is checked
 		_ = req.Set(key, size.Text())
 	}
 }
@@ -157,6 +161,8 @@ func (s *solver) completeOrder(r *Solution, req *provider.Request, verdicts []pr
 			if !openSize && !solvedDisk {
 				continue
 			}
+			// The effects after Advised (a note, accepted, input needed) need no change. A fix with further changes (Also) would alter
+			// more than what the user left open.
 			if v.Effect > provider.Advised || len(f.Also) > 0 || req.Apply(f) != nil {
 				continue
 			}
@@ -205,7 +211,7 @@ func (s *solver) orderSentence(r *Solution, a *attempt, req *provider.Request) s
 	case r.StorageBytes != nil: // reserved storage, as on IBM Event Streams
 		return fmt.Sprintf("On %s, order %s for the instance. The service reserves storage by retention.bytes and segment size, however much data is stored",
 			name, s.storageText(*r.StorageBytes))
-	case !s.service.PerBroker() || len(req.Service.Rules) == 0:
+	case !s.service.PerBroker() || len(req.Service.Rules) == 0: // no storage is sold, or the service has no rules for an order
 		return ""
 	}
 	brokers := textfmt.Count(a.brokers, "broker", "brokers")
@@ -242,11 +248,13 @@ func (s *solver) moreBrokers(a *attempt) iter.Seq[string] {
 		if fewest, err := o.fewestThatFit(a.workload); err == nil && fewest.fits {
 			from = int64(fewest.brokers)
 		}
+		// That count is tried, and then up to two more brokers in each rack.
 		return func(yield func(string) bool) {
 			for i := int64(0); i < 3 && yield(count(from+i*int64(s.racks))); i++ {
 			}
 		}
 	}
+	// Otherwise the count doubles each time, for as long as it is a reasonable fix.
 	return func(yield func(string) bool) {
 		for n := from; n <= int64(usage.ReasonableBrokers(a.brokers)) && yield(count(n)); {
 			n *= 2

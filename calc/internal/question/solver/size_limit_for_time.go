@@ -58,7 +58,8 @@ func (s *solver) sizeLimitsForTime() (*attempt, error) {
 				partition := today.workload.Profiles[profile].Scenario
 				retention, _ := partition.Log().LocalRetention()
 				written := partition.MostBytes(retention)
-				written -= written / 10_000                                    // the bound has one more batch, which must not turn 100MB into 101MB
+				// MostBytes includes one more batch, which must not round 100MB up to 101MB.
+				written -= written / 10_000
 				size, _ := calc.ParseBytes(s.units.SettingUp(max(written, 1))) // it is a valid size
 				limits[i] = max(limits[i], size)
 			}
@@ -79,12 +80,15 @@ func (s *solver) sizeLimitsForTime() (*attempt, error) {
 	return a, err
 }
 
+// summarizeLimitsForTime puts the topic with the largest limit into the headline, and lists the limits of the others.
 func (s *solver) summarizeLimitsForTime(r *Solution, a *attempt) {
+	const mostNamed = 3
 	var others []string
 	for _, i := range s.varied {
 		t := &a.topics.Topics[i]
 		retention, size := cluster.LogOf(a.topics, t).LocalRetention()
 		setting := sizeKey(a.topics.TopicInput(t)) + "=" + s.units.SettingUp(size)
+		// The headline gets the first topic with the largest limit, or the last topic if none has it.
 		if r.value.Value != "" || size < a.sizeLimit && i != s.varied[len(s.varied)-1] {
 			others = append(others, t.Name+":"+setting)
 			continue
@@ -95,7 +99,7 @@ func (s *solver) summarizeLimitsForTime(r *Solution, a *attempt) {
 		}
 	}
 	if others != nil {
-		r.say(fmt.Sprintf("The other topics need %s.", textfmt.And(textfmt.First(others, 3))))
+		r.say(fmt.Sprintf("The other topics need %s.", textfmt.And(textfmt.First(others, mostNamed))))
 	}
 	r.say("If the throughput rises, the size limit deletes records before their retention time ends.")
 }

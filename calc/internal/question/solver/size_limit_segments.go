@@ -32,6 +32,7 @@ func (s *solver) belowSegment(a *attempt) (topics []*cluster.Topic) {
 // segmentFor returns a segment size of at most a quarter of a size limit, or else the smallest that is accepted.
 func (s *solver) segmentFor(a *attempt, limit calc.Bytes) calc.Bytes {
 	least, _ := s.serviceBounds(a, "segment.bytes")
+	// The shift rounds down to a power of two: a limit of 100 MiB gives 16 MiB.
 	return max(calc.Bytes(1)<<(bits.Len64(uint64(limit/4)|1)-1), least, calc.MiB)
 }
 
@@ -40,7 +41,7 @@ func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic)
 	r.segments = brief.Entry{Rank: brief.Warning, Causes: []brief.Part{brief.BelowSegment(a.largestOf(topics))}}
 	settings := s.segmentsForLimits(a, topics)
 	o, err := s.withScenario(s.scenario.With(nil, settings))
-	if settings == nil || err != nil {
+	if settings == nil || err != nil { // the warning then has no fix
 		return
 	}
 	smaller, ok := o.usefulAnswer()
@@ -49,7 +50,7 @@ func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic)
 	}
 	fix := s.segmentFix(settings)
 	fix.Effect = fmt.Sprintf("the disks then allow %s", o.limitSetting(smaller))
-	if s.limitsByTime() {
+	if s.limitsByTime() { // without a disk the limit stays the same, and only the peak falls
 		fix.Effect = fmt.Sprintf("a partition then peaks at %s", s.size(smaller.largestOf(topics)))
 	}
 	for _, p := range settings {
@@ -62,6 +63,7 @@ func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic)
 func (s *solver) segmentsForLimits(a *attempt, topics []*cluster.Topic) (settings []calc.Pair) {
 	for _, t := range topics {
 		log := cluster.LogOf(a.topics, t)
+		// A negative limit is unlimited. A topic that has the smallest accepted segments already gets no setting.
 		if _, limit := log.LocalRetention(); 0 <= limit && limit < log.SegmentBytes && s.segmentFor(a, limit) < log.SegmentBytes {
 			settings = append(settings, calc.Pair{Key: keyOf(a.topics, t, "segment.bytes"), Value: s.segmentFor(a, limit).Text()})
 		}
@@ -95,7 +97,7 @@ func (a *attempt) largestOf(topics []*cluster.Topic) (most calc.Bytes) {
 	for _, t := range topics {
 		names[t.Name] = true
 	}
-	next := 0
+	next := 0 // index in w.Topics, where a described topic with a Count has that many entries
 	for _, t := range a.topics.Topics {
 		if names[t.Name] {
 			hottest := slices.MaxFunc(w.Topics[next].Profiles, func(x, y int) int { return cmp.Compare(w.Profiles[x].Peak, w.Profiles[y].Peak) })

@@ -23,6 +23,7 @@ func retentionKey(in calc.Input) string {
 	switch is := func(key string) bool { return strings.EqualFold(strings.TrimSpace(in.Get(key)), "true") }; {
 	case !strings.Contains(strings.ToLower(in.Get("cleanup.policy")), "delete"):
 		return ""
+	// A tiered topic stays on the broker for its local retention. If copying is disabled, Kafka applies retention.ms instead.
 	case is("remote.storage.enable") && !is("remote.log.copy.disable"):
 		return "local.retention.ms"
 	}
@@ -33,25 +34,29 @@ func retentionKey(in calc.Input) string {
 // one. A value from a file gives way to an explicit target.
 func (s *solver) chooseTarget(typed []calc.Pair) error {
 	s.assumeServiceBrokers()
-	idle := !slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) }) // reported separately
+	idle := !slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) }) // no topic is written to
 	open, limited, deleting := s.retentionStates(idle)
 	_, diskTyped := typedValue(typed, string(Disk))
 	_, brokersTyped := typedValue(typed, string(Brokers))
+	// The files include a snapshot or listings of a running cluster.
 	running := cluster.Observed(s.scenario.Inventory) != nil
 	hasHardware := s.disk > 0 && s.brokers > 0
-	noLoad := idle && s.unknownRates.Limited == nil
+	noLoad := idle && s.unknownRates.Limited == nil // no throughput, and no size limit to count instead
 	// Without a load, only a size limit can be solved for. That needs the hardware, and a topic that deletes.
 	canSolveLimit := len(s.topics.Topics) > 0 && hasHardware && deleting
 	onlyLimits := idle && limited && s.unknownRates.Any()
 	switch {
-	case s.target != "":
+	case s.target != "": // the question names the target
 	case noLoad && !canSolveLimit && !running:
 		return nil // only the load is missing, which [solver.checkThroughput] asks for
-	case running && !diskTyped && limited: // the files of a running cluster have all three, so only typed values are fixed
+	// The files of a running cluster have all three values, so only typed ones are fixed. The disk is solved for unless it is
+	// typed, and then the brokers are, unless a retention time is open.
+	case running && !diskTyped && limited:
 		s.target = Disk
 	case running && !open && !brokersTyped:
 		s.target = Brokers
-	case hasHardware && onlyLimits, hasHardware && !open && s.inferred(): // all three are given, but no throughput is
+	case hasHardware && onlyLimits, hasHardware && !open && s.inferred():
+		// All three values are given, but nobody has specified a throughput: it is unknown, or only inferred from a measured size.
 		s.target = Throughput
 	case hasHardware && open:
 		s.target = Retention
@@ -60,10 +65,10 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	case hasHardware:
 		return scenario.InputError("for", "disk, brokers and retention are all specified, so there is nothing to solve for; "+
 			"remove one of them, or name the value to solve for. To check whether the disks fit, use \"partsize cluster\", or answer.Cluster in Go")
+	// The other half of the hardware can be solved for if the topics have a throughput or a retention setting.
 	case s.brokers > 0 && (limited || !idle):
 		s.target = Disk
 	case s.disk > 0 && (limited || !idle):
-		s.target = Brokers
 		s.target = Brokers
 	case !idle && s.disk == 0: // only the load is given, so size the disks of the smallest cluster
 		s.target = Disk
@@ -75,10 +80,11 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	if s.target == Retention && idle && s.unknownRates.Any() { // without a throughput, only a size can be solved for
 		s.target = SizeLimit
 	}
-	if s.target == SizeLimit && s.brokers == 0 { // more brokers would each store less
+	if s.target == SizeLimit && s.brokers == 0 { // the limit for the fewest brokers is the cautious one, because more would each store less
 		s.assumeBrokers()
 	}
 	solvesLimit := s.target == Retention || s.target == SizeLimit
+	// Nothing but the default retention time then decides how much the topics store.
 	s.defaultRetention = !limited && !s.inferred() && !solvesLimit
 
 	var errs []error
@@ -89,7 +95,7 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 		switch key := string(target); {
 		case s.target == target && wasTyped && !s.question.IgnoreSolved:
 			errs = append(errs, scenario.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key))
-		case solvedFromFiles && !running:
+		case solvedFromFiles && !running: // a running cluster always has the value, so only other files need the warning
 			s.warn("the value of %s in the files is not used, because it is solved for", key)
 		case s.target != target && !known:
 			errs = append(errs, scenario.InputError(key, "%s is missing; set it, such as %s", key, example))
@@ -101,7 +107,7 @@ func (s *solver) chooseTarget(typed []calc.Pair) error {
 	// Choose the topics whose retention or size limit is solved for.
 	if s.question.Topic != "" && solvesLimit {
 		errs = append(errs, s.chooseTopic())
-	} else if s.target == Retention && !idle {
+	} else if s.target == Retention && !idle { // [solver.checkThroughput] reports idle topics
 		errs = append(errs, s.chooseVaried())
 	} else if s.target == SizeLimit {
 		errs = append(errs, s.chooseLimited())
@@ -146,12 +152,14 @@ func (s *solver) chooseVaried() error {
 		t := &s.topics.Topics[i]
 		in := s.topics.TopicInput(t)
 		key := retentionKey(in)
-		isSpared := cluster.IsCreatedByKafka(t.Name) && len(s.topics.Topics) > 1 // it changes only if the question names it
+		isSpared := cluster.IsCreatedByKafka(t.Name) && len(s.topics.Topics) > 1 // Kafka's own topics change only if the question names them
+		// Retention does not size a topic that is only compacted (no key), that is idle, or that Kafka Streams purges.
 		retentionMatters := key != "" && s.written(t) && !estimate.IsRepartition(t.Name)
 		if !retentionMatters || isSpared {
 			continue
 		}
 		deleting = append(deleting, i)
+		// A service's default is stored among the topic's settings, but is not the user's choice.
 		if s.service.IsDefault(t, key) || !slices.ContainsFunc(t.Settings, func(p calc.Pair) bool { return p.Key == key }) {
 			inherited = append(inherited, i)
 		}
@@ -164,7 +172,9 @@ func (s *solver) chooseVaried() error {
 	switch {
 	case deleting == nil:
 		return scenario.InputError("cleanup.policy", noRetention)
-	case typed != "" && !s.question.IgnoreSolved && !s.inferred(): // beside a measured size, it is today's retention
+	case typed != "" && !s.question.IgnoreSolved && !s.inferred():
+		// A typed value contradicts the question. It does not if a form always sends it (IgnoreSolved), or if it is today's retention,
+		// from which the throughput of a measured size is inferred.
 		return scenario.InputError(typed, "%s is specified and is also the value to solve for; remove %s, or solve for another value", typed, typed)
 	case inherited == nil:
 		s.varied = deleting
@@ -176,9 +186,9 @@ func (s *solver) chooseVaried() error {
 		t := &s.topics.Topics[i]
 		in := s.topics.TopicInput(t)
 		replaced = replaced || (in.IsSet(retentionKey(in)) && !s.service.IsDefault(t, retentionKey(in)))
-		t.Present = nil // the answer is for the steady state
+		t.Present = nil // the answer is for the steady state, not for today's data
 	}
-	if replaced && !s.question.IgnoreSolved && !s.inferred() {
+	if replaced && !s.question.IgnoreSolved && !s.inferred() { // in those two cases, the value is expected, as above
 		s.warn("the retention time in the input is not used, because it is solved for")
 	}
 	if kept := len(deleting) - len(s.varied); kept > 0 {
