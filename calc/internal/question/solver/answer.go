@@ -24,6 +24,7 @@ func (s *solver) answer() (*Solution, error) {
 		return nil, err
 	}
 	both := s.comparePlacements(a)
+	// The caller wants the solution for the first figure of the headline, which here is the one for balanced replicas.
 	if s.question.Leading && s.leadsWithOther(both) {
 		return both.leader().solution(both.balanced, both)
 	}
@@ -43,7 +44,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	r.Horizon = w.Horizon
 	r.odds = s.evaluate(a).OddsAfter(failures[a.limiting.kind])
 	r.Seeds = r.odds.Drawn
-	r.MaxUsagePermille = s.maxUsage() / 10
+	r.MaxUsagePermille = s.maxUsage() / 10 // from hundredths of a percent
 	r.LimitBytes = s.limit(a)
 	r.BinaryUnits = s.units == format.Binary
 	r.ClusterBytes = slices.Max(s.evaluate(a).Total())
@@ -63,7 +64,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	if err := s.addCases(r, a); err != nil {
 		return nil, err
 	}
-	ofInput := len(r.Warnings) // the later warnings depend on the solved value
+	inputWarnings := len(r.Warnings) // the later warnings depend on the solved value
 	s.addTopics(r, a)
 	s.addComparison(r, a)
 	s.addAssumptions(r, a)
@@ -77,6 +78,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		for _, loss := range losses {
 			r.Shortened = append(r.Shortened, loss.today...)
 		}
+		// Kafka does not apply retention to a replica that is moving between log directories, so these topics must wait.
 		r.Paused = s.pausedAmong(losses)
 		if r.Paused != nil {
 			r.Notes = append(r.Notes, PausedWarning(r.Paused))
@@ -91,7 +93,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 		r.Sentence = format.Sentence(r.Problems[0].Text)
 		r.misfit = s.nothingFits(r, a)
 	}
-	if s.skipsSteps && r.Fits {
+	if s.skipsSteps && r.Fits { // the input has steps that move replicas, which the answer does not follow
 		r.say(cluster.SkippedSteps)
 	}
 	s.explainThroughputs(r, a)
@@ -103,16 +105,18 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	s.addAlternatives(r, a)
 	if err := s.judgeLimits(r, a); err != nil {
 		return nil, err
-	} else if r.limits != nil {
-		r.Warnings = r.Warnings[:ofInput] // nobody asked for the solved value, so no warning may rest on it
+	} else if r.limits != nil { // the verdict is whether the given size limits fit
+		r.Warnings = r.Warnings[:inputWarnings] // nobody asked for the solved value, so no warning may rest on it
 	}
-	// A disk size exists even if it cannot be bought, and so does an answer that only the service rejects.
+	// If nothing fits, there is usually no figure for the sum to explain. But a disk size exists even if it cannot be bought, and so
+	// does an answer that fits the disks and that only the service rejects.
 	if !r.Fits && s.target != Disk {
 		r.hasNoFigure = !a.fits || r.Problems[0].Key != "service"
 	}
 	r.Notes = append(r.Notes,
 		"Throughput is the average rate from producers, after compression and before replication.",
 		brief.OnlyDiskSized)
+	// A rate per broker means nothing on a service whose customers do not choose the brokers.
 	if r.BrokerWrites > 0 && s.service.PerBroker() {
 		s.addWrites(r, a)
 	}
@@ -120,13 +124,14 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	// These are calculated only if the caller asks for them.
 	r.Draft = func() brief.Draft { return s.draft(r, a) }
 	r.Plan = func() *Plan { return s.plan(r, a) }
-	if r.StorageBytes != nil {
+	if r.StorageBytes != nil { // the service sells the storage of a whole instance
 		r.Storage = func() []Line { return s.breakdown(r, a, mostTopicLines) }
 	}
 	return r, nil
 }
 
-// addWrites adds the note on what each broker writes. The details have it for the figure of the headline.
+// addWrites adds the note on what each broker writes. r.Notes, which the JSON has, always gets the rate of a. The details get their own
+// list, r.detailNotes, if that rate would mislead beside the headline.
 func (s *solver) addWrites(r *Solution, a *attempt) {
 	note := func(a *attempt) string {
 		return fmt.Sprintf("Each broker writes %s on average, with replication and before any growth.", s.units.Rate(a.workload.sizes.Writes(a.brokers)))
@@ -134,14 +139,14 @@ func (s *solver) addWrites(r *Solution, a *attempt) {
 	r.detailNotes = slices.Clone(r.Notes)
 	r.Notes = append(r.Notes, note(a))
 	switch {
-	case s.target == Brokers && s.leadsWithOther(r.both):
+	case s.target == Brokers && s.leadsWithOther(r.both): // the headline starts with the count for balanced replicas
 		a = r.both.balanced
 		r.detailNotes = append(r.detailNotes, note(a)+" "+fmt.Sprintf("That is for %s with balanced replicas.", s.figure(a)))
-	case !a.fits && (s.target == Brokers || s.target == Throughput): // the rate is that of the search's last attempt
-	case r.limits != nil:
+	case !a.fits && (s.target == Brokers || s.target == Throughput): // the rate is only that of the search's last attempt, so it is left out
+	case r.limits != nil: // the headline is about the size limits, and a is at the solved throughput
 		r.detailNotes = append(r.detailNotes, note(a)+" "+"That is at the highest throughput.")
 	default:
-		r.detailNotes = nil
+		r.detailNotes = nil // the details show r.Notes
 	}
 }
 
@@ -152,6 +157,7 @@ func sharedRetention(w *workload) (shared *calc.Millis) {
 		if p.Rate == 0 {
 			continue
 		}
+		// retention.ms does not apply to a topic that is only compacted.
 		if !log.Delete || shared != nil && *shared != log.RetentionMs {
 			return nil
 		}
@@ -165,7 +171,7 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 	w := a.workload
 	next := 0 // index in w.Topics, where a described topic with a Count has that many entries
 	for i, described := range a.topics.Topics {
-		varied := a.fits && slices.Contains(s.varied, i)
+		varied := a.fits && slices.Contains(s.varied, i) // the answer has settings for this topic
 		for _, t := range w.Topics[next : next+max(described.Count, 1)] {
 			row := TopicResult{Name: t.Name, Partitions: len(t.Profiles), Replication: t.Replication}
 			hottest := &w.Profiles[t.Profiles[0]]
@@ -178,6 +184,7 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 				}
 			}
 			if varied && s.target == SizeLimit {
+				// The simulated topic has the solved limit, which may be capped for a tiered topic.
 				_, size := hottest.Scenario.Log().LocalRetention()
 				row.Config = map[string]int64{sizeKey(hottest.Scenario.Input()): int64(size)}
 			} else if varied {
@@ -188,7 +195,8 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 		}
 		next += max(described.Count, 1)
 	}
-	// A size limit is suggested as a guard beside the solved time, but only if it would keep the disks from filling up.
+	// A size limit is suggested as a guard beside the solved time, but only if it would keep the disks from filling up. With an
+	// unlimited time, the size limit is the user's own, and stays.
 	if r.RetentionBytes != nil && a.retention != calc.Unlimited && !s.guardsProtect(r, a) {
 		r.RetentionBytes = nil
 		for _, t := range r.Topics {
@@ -217,12 +225,12 @@ func (s *solver) guardsProtect(r *Solution, a *attempt) bool {
 func retentionConfig(r *Solution, hottest calc.Scenario) map[string]int64 {
 	log := hottest.Log()
 	ms, guard := log.LocalRetention()
-	if ms >= 0 {
-		if written := hottest.MostBytes(ms); guard < 0 || written < guard {
+	if ms >= 0 { // with an unlimited time, the size limit stays as it is
+		if written := hottest.MostBytes(ms); guard < 0 || written < guard { // a lower limit of the user stays
 			guard = written
 		}
 	}
-	if r.RetentionBytes == nil || guard > *r.RetentionBytes {
+	if r.RetentionBytes == nil || guard > *r.RetentionBytes { // the result has the largest limit of all topics
 		r.RetentionBytes = &guard
 	}
 	if log.TieredCopy() {
@@ -243,10 +251,12 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 		solvedTime := s.target == Retention && d.Key == "retention.ms"
 		solvedSize := s.target == SizeLimit && d.Key == "retention.bytes"
 		solved := solvedTime || solvedSize
+		// An assumption that the simulation has listed already is not repeated.
 		if !solved && !slices.ContainsFunc(r.Assumed, func(o calc.Assumption) bool { return o.Key == d.Key }) {
 			r.Assumed = append(r.Assumed, d)
 		}
 	}
+	// Preallocated index files use no space on a file system with sparse files, which the answer assumes.
 	if w.Preallocated/calc.Bytes(a.brokers) >= a.disk/1000 { // less than 0.1 % of the disk is not worth a mention
 		r.Assumed = append(r.Assumed, cluster.SparseFiles)
 	}
@@ -285,7 +295,7 @@ func (s *solver) describe(a *attempt) *cluster.Description {
 	}
 	cluster.Pin(&d, a.limiting.Seed)
 	cluster.Balance(&d, a.placement.Balanced)
-	if a.limiting.Returned() {
+	if a.limiting.Returned() { // a broker that returns with empty disks is described by a seed, and not by a step
 		if !a.placement.Balanced {
 			cluster.Pin(&d, usage.ReturnedSeed(a.limiting.Seed))
 		}
@@ -301,8 +311,9 @@ func (s *solver) describe(a *attempt) *cluster.Description {
 	return &d
 }
 
-// failureTime returns when the chart and the description show the failure. The sizes do not depend
-// on it: they are for a failure at the worst time.
+// failureTime returns when the chart and the description show the failure. The sizes do not depend on it: they are for a failure at the
+// worst time. It is 1.5 times the time that the topics take to settle (the middle of a chart without growth), but within the first half
+// of the horizon. It is rounded down to whole intervals of the series, and is at least one interval.
 func failureTime(w *workload) calc.Millis {
 	return max(w.Span, min(w.settled()*3/2, w.Horizon/2)) / w.Span * w.Span
 }
@@ -311,11 +322,12 @@ func failureTime(w *workload) calc.Millis {
 func chartOf(a *attempt) Chart {
 	const fewestPoints, mostPoints = 16, 256
 	w, o := a.workload, &a.limiting
+	// A directory that is 60 % full is shown as 60 % of the disk of a broker, which is the ratio of Scaled to Peak.
 	scaled := func(series []calc.Bytes) calc.Bytes {
 		return calc.Bytes(intmath.MulDiv(int64(slices.Max(series)), int64(o.Scaled), int64(max(o.Peak, 1))))
 	}
 	points := len(o.Series)
-	if !hasGrowth(w) {
+	if !hasGrowth(w) { // without growth, the rest of the horizon only repeats the steady state
 		points = min(points, max(fewestPoints, int(3*w.settled()/w.Span)+1)) // three times as long as the topics take to settle
 	}
 	group := (points + mostPoints - 1) / mostPoints // points of the series per point of the chart, which shows their maximum
@@ -339,12 +351,12 @@ func chartOf(a *attempt) Chart {
 // addCost adds the monthly cost of the disks and of remote storage.
 func (s *solver) addCost(r *Solution, a *attempt) {
 	storage := fit.StorageOf(a.placement.Capacity(), a.workload.Workload)
-	if r.StorageBytes != nil {
+	if r.StorageBytes != nil { // the storage of a whole instance
 		storage.Disks = *r.StorageBytes
-	} else if s.target == Disk {
+	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
 		storage.Disks = a.placement.WithDisk(a.disk).Capacity()
 	}
-	if s.price == 0 || storage.Disks == 0 {
+	if s.price == 0 || storage.Disks == 0 { // no disk.price, or no disk size
 		return
 	}
 	disks, remote := storage.Cents(s.price)

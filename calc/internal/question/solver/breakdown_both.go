@@ -19,6 +19,7 @@ func (s *solver) bothSums(both *placements) brief.Sum {
 	return func(int) layout.Table { return table() }
 }
 
+// sideBySide returns a table with a row for each line of the sum, and a column for each placement.
 func (s *solver) sideBySide(both *placements) layout.Table {
 	table := layout.Table{Rows: [][]string{{"", "Balanced", kafkaLabel(both.kafka.workload.sizes)}}}
 	if s.target == Brokers {
@@ -31,7 +32,7 @@ func (s *solver) sideBySide(both *placements) layout.Table {
 		for _, line := range s.diskSum(a, unit) {
 			label := cmp.Or(line.Sign, " ") + " " + line.Label
 			row := slices.IndexFunc(table.Rows, func(row []string) bool { return row[0] == label })
-			if row < 0 {
+			if row < 0 { // a line that only this placement has goes below its previous line
 				row = next
 				table.Rows = slices.Insert(table.Rows, row, []string{label, "", ""})
 			}
@@ -56,6 +57,7 @@ func (s *solver) diskSum(a *attempt, unit format.Unit) []Line {
 	lines = lines[slices.IndexFunc(lines, func(l Line) bool { return l.Kind == "average" }):]
 	_, total := s.retained(r.sum, mostTopicLines)
 	total = dividend(total, unit)
+	// Both columns share the label of the average. It can name the number of disks only if that is the same in both.
 	switch {
 	case s.target == Disk:
 		lines[0].Label = lines[0].Note

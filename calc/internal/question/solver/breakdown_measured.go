@@ -50,10 +50,11 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 	}
 	horizon := format.Duration(a.workload.Horizon)
 	label, note := "Growth and indexes", fmt.Sprintf("within %s", horizon)
-	if r.diskCases[0].Fullest.Peak < m.used {
+	if r.diskCases[0].Fullest.Peak < m.used { // the peak in normal operation is below today's usage
 		label = "Deleted records"
 	}
-	// Of several topics, that one gets a line of its own if its growth shows in the printed sizes.
+	// If the log directory has several topics at its peak (Filling), the one that grows most gets a line of its own, unless its growth
+	// is too small to show in the printed sizes.
 	if today := m.byTopic[most.Topic]; len(m.Filling) > 1 && most.Bytes > today && s.size(most.Bytes) != s.size(today) {
 		label, note = "Other topics", "their change at the peak"
 		growth := s.growthNote(a, most, today)
@@ -76,8 +77,9 @@ func (s *solver) growthNote(a *attempt, share cluster.Share, today calc.Bytes) s
 		if t.Name != share.Topic || len(t.Profiles) == 0 || w.Profiles[t.Profiles[0]].Growing {
 			continue
 		}
+		// An empty topic with a constant throughput reaches its full size after one retention time.
 		if load := loadOf(&w.Profiles[t.Profiles[0]], w.Horizon); today == 0 && load.basis == byThroughput && !load.varies() {
-			return fmt.Sprintf("new; full size after %s", format.Duration(load.kept))
+			return fmt.Sprintf("new; full size after %s", format.Duration(load.retention))
 		}
 		return fmt.Sprintf("grows from %s to %s", s.size(today), s.size(share.Bytes))
 	}

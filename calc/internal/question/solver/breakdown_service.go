@@ -11,7 +11,7 @@ import (
 
 // instanceLines leads from the topics to the storage of a solution.
 func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
-	if _, reserves := provider.NewAccount(*r.request); reserves {
+	if _, reserves := provider.NewAccount(*r.request); reserves { // the service's formula replaces the simulated sum
 		return ReservationLines(*r.request, s.reservedUnits(r), -1)
 	}
 	c, storage := s.sum(r, a), s.units.Up(*r.StorageBytes)
@@ -25,6 +25,7 @@ func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
 		lines = append(lines, termLine(sum, "Overhead", "the share that you specified", overhead))
 	}
 	used, _ := r.request.DiskUsage() // every topic has been simulated
+	// The service's own simulation gives the usage. Cleanup is all of it that the lines above do not explain.
 	lines = append(lines, termLine(sum, "Cleanup", "the service deletes data by its own rules", used.Used-sum.Bytes))
 	lines = append(lines, termLine(sum, "Headroom", "for the limits and sizes of the service", storage-sum.Bytes))
 	return append(lines, Line{"disk", "=", "Storage needed", "", sum.String(), storage})

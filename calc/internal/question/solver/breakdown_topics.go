@@ -33,7 +33,7 @@ type replicaLoad struct {
 	basis      basis
 	rate, peak calc.Rate   // both count bytes, or both records; peak is zero without a daily peak
 	peakTime   calc.Millis // per day
-	kept       calc.Millis // the local retention time, or else the horizon
+	retention  calc.Millis // the local retention time, or else the horizon
 	limit      calc.Bytes  // negative if there is none
 	record     fit.Record
 }
@@ -41,9 +41,9 @@ type replicaLoad struct {
 // loadOf returns the user's own figures for a replica, and chooses the one that explains its size.
 func loadOf(p *cluster.Profile, horizon calc.Millis) replicaLoad {
 	in, log := p.Scenario.Input(), p.Scenario.Log()
-	l := replicaLoad{Profile: p, record: fit.RecordOf(in), kept: horizon, limit: calc.Unlimited}
-	if ms, size := log.LocalRetention(); limit.Expires(log) {
-		l.kept, l.limit = ms, size
+	l := replicaLoad{Profile: p, record: fit.RecordOf(in), retention: horizon, limit: calc.Unlimited}
+	if ms, size := log.LocalRetention(); limit.Expires(log) { // a retention time limits the local log
+		l.retention, l.limit = ms, size
 	} else if log.Delete { // there is no retention time, but there may be a size limit
 		l.limit = size
 	}
@@ -58,16 +58,18 @@ func loadOf(p *cluster.Profile, horizon calc.Millis) replicaLoad {
 	switch k, _ := p.Scenario.Compaction(); {
 	case idle && l.limit >= 0 && p.Peak == atLimit: // without a throughput, it counts at its limit
 		l.basis = bySizeLimit
-	case idle:
+	case idle: // without a throughput or a limit, only what it stores today is known
 		l.basis = byMeasuredSize
 	case log.Compact && 0 < k.LiveBytes && k.LiveBytes <= p.Peak: // the log grows to at least one record per key
 		l.basis = byKeys
-	case l.limit >= 0 && l.limit < l.stored(l.rate, l.kept) && l.limit <= p.Peak: // the limit deletes before the time does
+	case l.limit >= 0 && l.limit < l.stored(l.rate, l.retention) && l.limit <= p.Peak: // the limit deletes before the time does
 		l.basis = bySizeLimit
 	}
 	return l
 }
 
+// addDailyPeak sets the replica's share of topic.peak, in the unit of its throughput. A peak that is not above the throughput adds
+// nothing, and is left out.
 func (l *replicaLoad) addDailyPeak() {
 	peak, hours := fit.DailyPeakOf(l.Scenario.Input())
 	if peak.Zero() {
@@ -75,10 +77,10 @@ func (l *replicaLoad) addDailyPeak() {
 	}
 	peak = peak.Scaled(1, l.Scenario.Partitions())
 	switch size := l.Scenario.Batch().MilliBytesPerRecord; {
-	case l.rate.Zero() || peak.Records() == l.rate.Records():
-	case peak.Records():
+	case l.rate.Zero() || peak.Records() == l.rate.Records(): // the units agree
+	case peak.Records(): // records to bytes; size is in thousandths of a byte
 		peak = peak.Scaled(size, 1000).Counting(false)
-	default:
+	default: // bytes to records
 		peak = peak.Scaled(1000, size).Counting(true)
 	}
 	if peak.Above(l.rate) {
@@ -86,6 +88,7 @@ func (l *replicaLoad) addDailyPeak() {
 	}
 }
 
+// varies reports whether a setting such as growth, a burst or a series makes the throughput change over time.
 func (l *replicaLoad) varies() bool {
 	return slices.ContainsFunc(cluster.CurveKeys, l.Scenario.Input().IsSet)
 }
@@ -113,21 +116,24 @@ func (l *replicaLoad) stored(rate calc.Rate, time calc.Millis) calc.Bytes {
 
 // timeAtPeak returns how much of the retention time can be at the daily peak.
 func (l *replicaLoad) timeAtPeak() calc.Millis {
-	return l.kept/calc.Day*l.peakTime + min(l.kept%calc.Day, l.peakTime)
+	// With a peak of 4 h, 2 days and 6 hours contain at most 2 × 4 h + 4 h of it.
+	return l.retention/calc.Day*l.peakTime + min(l.retention%calc.Day, l.peakTime)
 }
 
 // withinRetention returns the most that the throughput and its daily peak write within the retention time, by some measure.
 func (l *replicaLoad) withinRetention(written func(calc.Rate, calc.Millis) calc.Bytes) calc.Bytes {
 	atPeak := l.timeAtPeak()
+	// Unless the throughput is the average of the whole day (IncludesPeak), it is the rate outside the peak.
 	if l.peak.Zero() || !fit.IncludesPeak(l.Scenario.Input()) {
-		return written(l.rate, l.kept-atPeak) + written(l.peak, atPeak)
+		return written(l.rate, l.retention-atPeak) + written(l.peak, atPeak)
 	}
+	// Otherwise the rate outside the peak follows from the average. It is 0 if the peak alone reaches the average.
 	daily := usage.OffPeak(during(l.rate, calc.Day), during(l.peak, calc.Day), l.peakTime)
-	if daily > 0 && l.kept%calc.Day == 0 { // whole days have the average
-		return written(l.rate, l.kept)
+	if daily > 0 && l.retention%calc.Day == 0 { // whole days have the average
+		return written(l.rate, l.retention)
 	}
 	offPeak := calc.RateOf(calc.Bytes(daily), calc.Day).Counting(l.rate.Records())
-	return written(offPeak, l.kept-atPeak) + written(l.peak, atPeak)
+	return written(offPeak, l.retention-atPeak) + written(l.peak, atPeak)
 }
 
 // divide returns the product that the sum starts from, such as throughput × retention. It passes the rest of the replica's peak
@@ -150,7 +156,7 @@ func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (p
 		retained = k.LiveBytes
 		add("overhead", retained-product)
 	default:
-		product = l.payload(l.rate, l.kept)
+		product = l.payload(l.rate, l.retention)
 		retained = l.divideWrites(data, add)
 	}
 	// What is stored beyond that, or less than that, gets the name of its cause.
@@ -159,14 +165,15 @@ func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (p
 		add("compaction", rest)
 	case rest > 0 && uploadsFallBehind(*l.Profile, 1):
 		add("uploads", rest)
-	case rest < 0 && l.limit >= 0:
+	case rest < 0 && l.limit >= 0: // the size limit deletes before the retention time ends
 		add("size_limit", rest)
-	case rest < 0 && l.Growing:
+	case rest < 0 && l.Growing: // the simulation ends before the log has its full size
 		add("horizon", rest)
 	case from == byThroughput && !limit.Expires(log): // nothing is past an unlimited retention
 		add("stored", rest)
 	default:
 		add("segments", rest)
+		// Of that rest, at most the writes of one window wait for a retention check, at the daily peak if there is one.
 		add(betweenChecks, min(rest, l.stored(cmp.Or(l.peak, l.rate), l.window())))
 	}
 	return product
@@ -175,6 +182,7 @@ func (l *replicaLoad) divide(from basis, add func(kind string, b calc.Bytes)) (p
 // betweenChecks is the part of "segments" that waits for a retention check or for file.delete.delay.ms. It has no line of its own.
 const betweenChecks = "checks"
 
+// window returns the time until the next retention check, plus file.delete.delay.ms.
 func (l *replicaLoad) window() calc.Millis {
 	return limit.Window(l.Scenario.Log(), l.Scenario.Broker().RetentionCheckInterval)
 }
@@ -182,12 +190,13 @@ func (l *replicaLoad) window() calc.Millis {
 // divideWrites returns the most that is written within the retention time, and passes its additions to add.
 func (l *replicaLoad) divideWrites(data calc.Bytes, add func(kind string, b calc.Bytes)) calc.Bytes {
 	payload, steady := l.withinRetention(l.payload), l.withinRetention(l.stored)
-	add("daily_peak", payload-l.payload(l.rate, l.kept))
+	add("daily_peak", payload-l.payload(l.rate, l.retention))
 	add("overhead", steady-payload)
 	if !l.varies() {
 		return steady
 	}
-	in, written := l.Scenario.Input(), l.Scenario.MostBytes(l.kept)
+	in, written := l.Scenario.Input(), l.Scenario.MostBytes(l.retention)
+	// A size limit or the horizon may keep the log below what is written. The addition must not exceed what the log stores.
 	written = min(written, max(data, steady))
 	otherPattern := func(key string) bool { return key != "topic.peak" && key != "topic.peak.hours" && in.IsSet(key) }
 	switch {
@@ -195,9 +204,9 @@ func (l *replicaLoad) divideWrites(data calc.Bytes, add func(kind string, b calc
 		add("growth", written-steady)
 	case slices.ContainsFunc(cluster.CurveKeys, otherPattern):
 		add("traffic", written-steady)
-	case l.peak.Records() && l.kept <= l.Scenario.Horizon(): // batches are larger at the peak
+	case l.peak.Records() && l.retention <= l.Scenario.Horizon(): // batches are larger at the peak
 		add("overhead", written-steady)
-	default:
+	default: // only a daily peak varies, and steady includes it
 		return steady
 	}
 	return written
@@ -218,14 +227,18 @@ type clusterSum struct {
 	additions map[string]calc.Bytes // by kind of term
 }
 
+// sumOf divides the peaks of an attempt's replicas into the products of the topics and the additions to them.
 func (s *solver) sumOf(a *attempt) *clusterSum {
 	w, staggered := a.workload, s.evaluate(a).Profiles
 	c := &clusterSum{loads: make([]replicaLoad, len(w.Profiles)), additions: map[string]calc.Bytes{}}
 	for i := range w.Profiles {
+		// The user's setting overhead has its own line, so it is taken out before the peak is divided.
 		bare, overhead := w.Profiles[i], cluster.OverheadOf(&w.Profiles[i])
 		bare.Peak -= overhead
 		c.loads[i] = loadOf(&bare, w.Horizon)
 		c.additions["stated_overhead"] += overhead * calc.Bytes(w.replicas[i])
+		// The log cleaner copies one log at a time, so the peaks of compacted logs do not all coincide. staggered has the lower peaks
+		// that the disks are sized for.
 		c.additions["compaction"] -= (w.Profiles[i].Peak - staggered[i].Peak) * calc.Bytes(w.replicas[i])
 	}
 	for i := range w.sizes.Topics {
@@ -272,9 +285,9 @@ func (c *clusterSum) rates(t topicSum) (rates, peaks calc.Rate) {
 // topicLines returns a line for each topic. Beyond some number of lines, the last has all the smaller topics.
 func (s *solver) topicLines(c *clusterSum, sum *format.Sum, most int) (lines []Line) {
 	for i, t := range c.topics {
-		if rest := len(c.topics) - i; i == most-1 && rest > 1 {
+		if rest := len(c.topics) - i; i == most-1 && rest > 1 { // a single remaining topic keeps its name
 			line := Line{Kind: "topic", Label: fmt.Sprintf("%d more topics", rest), Bytes: c.product - sum.Bytes}
-			if i == 0 {
+			if i == 0 { // this is the only line
 				line.Label = fmt.Sprintf("%d topics", rest)
 				line.Note = "their retained data, with all replicas"
 			}
@@ -290,6 +303,7 @@ func (s *solver) topicLines(c *clusterSum, sum *format.Sum, most int) (lines []L
 func (s *solver) loadLines(c *clusterSum, sum *format.Sum) (lines []Line) {
 	if b := c.additions["daily_peak"]; b > 0 {
 		line := Line{"term", "+", "Daily peak", "the writes above the usual throughput", sum.AddResult(b, b), b}
+		// The note has factors for a single topic whose peak comes on top of its throughput, and is not part of an average.
 		if t := c.topics[0]; len(c.topics) == 1 && !fit.IncludesPeak(c.first(t).Scenario.Input()) {
 			rate, peak := c.rates(t)
 			more := calc.RateOf(calc.Bytes(during(peak, calc.Day)-during(rate, calc.Day)), calc.Day).Counting(peak.Records())
@@ -302,7 +316,10 @@ func (s *solver) loadLines(c *clusterSum, sum *format.Sum) (lines []Line) {
 		note := "Kafka adds headers to records and batches"
 		if l := c.first(c.topics[0]); len(c.topics) == 1 && b > 0 {
 			payload := c.product + c.additions["daily_peak"]
-			if each := calc.Bytes(intmath.MulDiv(int64(l.record.Payload(1000)), int64(payload+b), int64(max(payload, 1)))+500) / 1000; each > 0 && each < 100_000 {
+			// The stored size of a record is its payload, scaled as the total is. It is calculated for 1,000 records, and rounded.
+			const largestShown = 100_000
+			ofThousand := intmath.MulDiv(int64(l.record.Payload(1000)), int64(payload+b), int64(max(payload, 1)))
+			if each := calc.Bytes(ofThousand+500) / 1000; each > 0 && each < largestShown {
 				note = fmt.Sprintf("with Kafka's headers, a record uses %s B", textfmt.Number(int64(each)))
 			}
 		}
@@ -320,7 +337,7 @@ func (c *clusterSum) waitsForChecks() bool {
 func (c *clusterSum) peakWrites(replicas []int64) (more calc.ByteRate) {
 	for i, l := range c.loads {
 		if !l.peak.Zero() {
-			time := calc.Second * calc.Millis(replicas[i])
+			time := calc.Second * calc.Millis(replicas[i]) // one second of n replicas is n seconds of one
 			more += calc.ByteRate(l.stored(l.peak, time) - l.stored(l.rate, time))
 		}
 	}
@@ -329,5 +346,6 @@ func (c *clusterSum) peakWrites(replicas []int64) (more calc.ByteRate) {
 
 // growsWithPartitions reports whether a topic's product is a figure per partition, times their number.
 func (c *clusterSum) growsWithPartitions(t topicSum) bool {
+	// retention.bytes and record.keys are per partition. topic.keys is divided among the partitions.
 	return t.basis == bySizeLimit || t.basis == byKeys && !c.first(t).Scenario.Input().IsSet("topic.keys")
 }

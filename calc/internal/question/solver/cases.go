@@ -24,7 +24,7 @@ type DiskCase struct {
 	Fullest     usage.Fullest
 	Span        calc.Millis // of the series of Fullest
 	Moves       bool        // replicas can change their log directory
-	Pending     bool        // see [Question.AnswerOnly]
+	Pending     bool        // it was not calculated, because the caller wants only the answer
 	// Contents returns all log directories. It is nil if the case does not apply, or is pending.
 	Contents func() []usage.Contents
 }
@@ -64,7 +64,7 @@ func (s *solver) addCases(r *Solution, a *attempt) error {
 	if err != nil {
 		return err
 	}
-	if !a.fits { // the search stopped at the first log directory above the limit, which need not be the fullest
+	if !a.fits { // the search may have stopped at the first log directory above the limit, which need not be the fullest
 		if a.limiting, err = s.limiting(e); err != nil {
 			return err
 		}
@@ -109,19 +109,20 @@ func (s *solver) addFailures(r *Solution, a *attempt) error {
 
 // fullAt returns the usage at which a broker's disk is full: a log directory has less than one block left.
 func (s *solver) fullAt(a *attempt) calc.Bytes {
-	return max(1, a.disk-4096*calc.Bytes(s.template.FewestDirs()))
+	const blockSize = 4096
+	return max(1, a.disk-blockSize*calc.Bytes(s.template.FewestDirs()))
 }
 
 // dirCase returns the figures of a case that depend only on its fullest log directory.
 func (s *solver) dirCase(a *attempt, o outcome) DiskCase {
 	c := caseOf(o.kind, "")
 	c.UsagePermille = format.Permille(o.Scaled, a.disk)
-	c.WithinLimit = a.disk == 0 || o.Scaled <= s.limit(a)
+	c.WithinLimit = a.disk == 0 || o.Scaled <= s.limit(a) // a disk of 0 has an unknown size, and is never exceeded
 	c.Full = a.disk > 0 && o.Scaled >= s.fullAt(a)
 	c.Limiting = o.kind == a.limiting.kind
-	c.Moves = o.Moved || o.Returned()
+	c.Moves = o.Moved || o.Returned() // a replaced broker also puts its replicas into other log directories
 	c.Fullest = o.Fullest
-	if s.target == Disk {
+	if s.target == Disk { // the placement has no sizes, so a log directory gets its share of the solved disk
 		c.Fullest.Size = a.disk / a.dirsOf(o.Broker)
 	}
 	return c
@@ -146,7 +147,7 @@ func (s *solver) newCase(a *attempt, e *usage.Evaluation, o outcome) (DiskCase, 
 
 // lossCase evaluates the loss of the worst broker or rack, and describes what it does to the disks and to availability.
 func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) {
-	decides := s.survive == kind || a.limiting.kind == kind
+	decides := s.survive == kind || a.limiting.kind == kind      // the user has asked to survive it, or it limits the answer
 	isOptional := kind == RackLost || len(a.workload.Topics) > 1 // a lost broker is always evaluated for a single topic
 	switch {
 	case kind == RackLost && s.racks < 2:
@@ -154,6 +155,7 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 	case a.brokers < 2:
 		return caseOf(kind, "The cluster has only one broker. All data is unavailable while it is down."), nil
 	case s.question.AnswerOnly && !decides && isOptional:
+		// The caller wants only the answer, so the evaluation is left for later.
 		c := pendingCase(kind)
 		// A replica can move if it has another to be copied from, and a broker without the partition to go to.
 		c.Moves = slices.ContainsFunc(a.workload.sizes.Topics, func(t usage.Topic) bool { return 1 < t.Replication && t.Replication < a.brokers })
@@ -173,25 +175,25 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 	c.UnmovedBytes = &r.FullestBrokerBytes
 	c.Sentence = "Kafka moves no replicas by itself, so disk usage does not change."
 	switch own := len(broker.Partitions); {
-	case o.Returned(): // the broker's return with empty disks needs more than a reassignment
+	case o.Returned(): // refilling a replaced broker's empty disks needs more space than moving its replicas
 		c.Title = "Broker replaced, with empty disks"
 		c.Label = "Broker replaced"
 		c.Sentence = fit.ReturnDecides
 	case s.replication() == 1:
 		c.Note = "data is lost"
 		c.Sentence += " With one replica, nothing can replace the lost data."
-	case !o.Moved:
+	case !o.Moved: // as with 3 replicas on 3 brokers
 		c.Note = "no spare broker"
 		c.Sentence += " No replica can be reassigned, because the remaining brokers already have every partition."
-	case broker.Received == 0:
+	case broker.Received == 0: // other brokers take the replicas, and stay below the fullest
 		c.Sentence += " A plan that moves only the lost replicas does not raise the peak of the fullest broker."
 	default:
 		c.Sentence += " " + fmt.Sprintf("With a plan that moves only the lost replicas, one broker grows from %d to %d replicas.", own, own+broker.Received)
 	}
-	if !c.Moves {
+	if !c.Moves { // the usual label speaks of moved replicas
 		c.Label = map[Kind]string{BrokerLost: "Broker lost", RackLost: "Rack lost"}[kind]
 	}
-	hasPlan := kind == BrokerLost && o.Moved && a.disk > 0
+	hasPlan := kind == BrokerLost && o.Moved && a.disk > 0 // the plan's peak is given as a share of the disk, so it needs a size
 	if hasPlan && !s.question.AnswerOnly {
 		// Kafka's own tool moves all replicas, and can need much more space meanwhile.
 		text, err := s.generatedPlan(r, a, e, o)
@@ -207,7 +209,7 @@ func (s *solver) lossCase(r *Solution, a *attempt, kind Kind) (DiskCase, error) 
 	// On a service that sells the disk of a whole instance, the replication factor only counts the copies on that disk.
 	if risk := availabilityRisk(a, e, kind); risk != "" && s.service.Limits.Scope != provider.InstanceStorage {
 		c.Sentence += " " + risk
-		if s.survive == kind {
+		if s.survive == kind { // room on the disks does not prevent this, although the user has asked to survive the failure
 			r.Warnings = append(r.Warnings, fmt.Sprintf("survive=%s: %s", kind, risk))
 		}
 	}
@@ -221,6 +223,7 @@ func (s *solver) generatedPlan(r *Solution, a *attempt, e *usage.Evaluation, los
 	if err != nil {
 		return "", err
 	}
+	// The figure is never below that for moving only the lost replicas. A replaced broker is no reassignment, and is not compared.
 	if dir.Scaled < lostOnly.Scaled && !lostOnly.Returned() {
 		dir = lostOnly.Fullest
 	}
@@ -242,7 +245,7 @@ func availabilityRisk(a *attempt, e *usage.Evaluation, kind Kind) (risk string) 
 		switch left := t.Replication - lost; {
 		case left == 0:
 			return fmt.Sprintf("Partitions of topic %q lose their only replica and its data.", t.Name)
-		case left < needed && risk == "":
+		case left < needed && risk == "": // keep looking, because lost data is the worse risk
 			risk = fmt.Sprintf("Topic %q falls below min.insync.replicas=%d, so writes with acks=all fail.", t.Name, needed)
 		}
 	}

@@ -43,11 +43,12 @@ func (s *solver) causes(a *attempt) (thumb calc.Bytes, byKind map[string]calc.By
 		product := productOf(p, w.Horizon, w.replicas[i])
 		overhead := cluster.OverheadOf(p) * count
 		data := min(batchesOf(p)*count, p.Peak*count-overhead)
-		if p.Rate == 0 {
+		if p.Rate == 0 { // the peak is a measured size or a size limit, which is not divided into batches and indexes
 			data = p.Peak*count - overhead
 		}
 		thumb += product
 		byKind[reasonFor(p, data-product)] += data - product
+		// The log cleaner copies one log at a time, so the disks are sized for lower, staggered peaks.
 		byKind["compaction"] -= (p.Peak - staggered[i].Peak) * count
 		byKind["indexes"] += p.Peak*count - overhead - data
 		byKind["stated_overhead"] += overhead
@@ -79,9 +80,10 @@ func (s *solver) addComparison(r *Solution, a *attempt) {
 	}
 	c := Comparison{Formula: s.formula(a), BrokerBytes: r.RuleOfThumbBytes / n, SimulatedBytes: limiting, Differences: []Term{}}
 	byKind["failure"] = max(0, limiting-r.FullestBrokerBytes)
+	// Placement is what the fullest broker has above the average one.
 	byKind["placement"] = r.FullestBrokerBytes - r.ClusterBytes/n - byKind["not_in_replicas"]
 
-	negligible := c.SimulatedBytes / 10_000
+	negligible := c.SimulatedBytes / 10_000 // 0.01 %
 	var all []Term
 	for _, t := range terms {
 		t.Bytes = byKind[t.Kind]
@@ -96,7 +98,7 @@ func (s *solver) addComparison(r *Solution, a *attempt) {
 		rest -= t.Bytes
 	}
 	if len(all) > 0 && magnitude(rest) <= negligible {
-		c.Differences[0].Bytes += rest // rounding
+		c.Differences[0].Bytes += rest // a negligible remainder gets no line, but the differences must add up
 	} else if rest != 0 {
 		c.Differences = append(c.Differences, Term{"other", "Other", "Smaller effects, and peaks that do not coincide.", rest})
 	}
@@ -108,7 +110,7 @@ func (s *solver) addComparison(r *Solution, a *attempt) {
 // productOf returns throughput × retention for some replicas of a partition. Without a retention
 // time, it uses the size limit or else the horizon.
 func productOf(p *cluster.Profile, horizon calc.Millis, replicas int64) calc.Bytes {
-	const most = 1 << 61
+	const most = 1 << 61 // 2 EiB, the limit of a workload
 	ms, size := p.Scenario.Log().LocalRetention()
 	if ms < 0 && size >= 0 && p.Rate > 0 {
 		return calc.Bytes(min(intmath.MulDiv(int64(size), replicas, 1), most))
@@ -117,6 +119,7 @@ func productOf(p *cluster.Profile, horizon calc.Millis, replicas int64) calc.Byt
 		ms = horizon
 	}
 	amount, per := int64(p.Rate), calc.Second
+	// p.Rate is rounded to whole bytes per second. A constant rate in bytes has an exact ratio, such as 400 GB per day.
 	if rate := p.Scenario.Rate(); !rate.Records() && !p.Scenario.Input().IsSet("produce.series") {
 		amount, per = rate.Ratio()
 	}
@@ -134,13 +137,13 @@ func reasonFor(p *cluster.Profile, difference calc.Bytes) string {
 		return "compaction"
 	case difference > 0 && uploadsFallBehind(*p, 1):
 		return "uploads"
-	case difference < 0 && size >= 0:
+	case difference < 0 && size >= 0: // the size limit deletes before the retention time ends
 		return "size_limit"
 	case slices.ContainsFunc(cluster.CurveKeys, in.IsSet):
 		return "traffic"
-	case difference < 0 && p.Growing:
+	case difference < 0 && p.Growing: // the simulation ends before the log has its full size
 		return "horizon"
-	case size < 0 && !limit.Expires(log):
+	case size < 0 && !limit.Expires(log): // no limit of size or time, so nothing is past retention
 		return "stored"
 	}
 	return "segments"

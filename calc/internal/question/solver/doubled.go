@@ -27,13 +27,14 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	at, horizon := cluster.DoublingTime(a.workload.settled())
 	// If every log reaches the same peak with twice the throughput from the start, that simpler scenario is simulated.
 	fromEmpty := !slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool { return !cluster.DoublesFromEmpty(p.Scenario) })
+	// The topics are unsettled if they take the whole horizon to reach their steady state, or never do.
 	switch unsettled := a.workload.settled() == a.workload.Horizon; {
 	case unsettled && (a.topics.Horizon > 0 || a.workload.growing()):
 		// There is no steady state to start from, and all cases must be for the same time.
 		at = 0
 		horizon = a.workload.Horizon
 		fromEmpty = false
-	case unsettled:
+	case unsettled: // the horizon was not specified and the logs do settle, so the doubling can wait for that
 		fromEmpty = false
 	case fromEmpty:
 		at, horizon = 0, 0 // the simulation chooses the horizon
@@ -41,7 +42,7 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	d.Changes = append(d.Changes, cluster.Change{At: at, Do: cluster.Traffic{Num: 2, Den: 1}})
 	d.Horizon = horizon
 	e, err := s.evaluateOn(a.placement, d)
-	if e == nil {
+	if e == nil { // err is nil unless the question was canceled
 		return caseOf(TrafficDoubled, "Twice the throughput exceeds the limits of the simulation."), err
 	}
 	o, err := worst(e, TrafficDoubled)
@@ -58,11 +59,11 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 	}
 	// after returns the time from the doubling until usage reaches a mark, or nil if it does not.
 	after := func(mark calc.Bytes) *calc.Millis {
-		if fromEmpty && o.Scaled < mark {
+		if fromEmpty && o.Scaled < mark { // o has the new steady state, which stays below the mark
 			return nil
 		}
-		if first, _ := e.FirstAt(mark); first != calc.Never { // the replicas have been placed
-			return new(max(0, first-at))
+		if first, _ := e.FirstAt(mark); first != calc.Never { // there is no error, because the replicas have been placed
+			return new(max(0, first-at)) // 0 if usage was above the mark before the doubling
 		}
 		return nil
 	}
@@ -91,13 +92,13 @@ func (s *solver) doubledCase(a *attempt) (DiskCase, error) {
 		c.WithinLimit = false
 		c.Full = true
 	}
-	c.LimitAfter = after(s.limit(a) + 1)
+	c.LimitAfter = after(s.limit(a) + 1) // the limit itself is still allowed
 	c.FullAfter = after(s.fullAt(a))
 	switch {
 	case c.FullAfter != nil:
 		c.Note = fmt.Sprintf("full in %s", fit.Between(*c.FullAfter, *c.FullAfter))
 		c.Sentence = fmt.Sprintf("The first disk is full %s. That is the time left to react.", cluster.DoubledFullText(*c.FullAfter, e.Span))
-	case behind:
+	case behind: // the disk fills up only after the longest time that was simulated
 		c.Sentence = fmt.Sprintf("No disk fills up within %s.", format.Duration(e.Horizon-at))
 	case c.LimitAfter != nil:
 		c.Sentence = "The fullest broker exceeds the maximum disk usage, but no disk fills up."

@@ -28,7 +28,7 @@ func (s *solver) topicFormula(c *clusterSum, t topicSum, unit format.Unit) strin
 		return fmt.Sprintf("%s keys × %s × %s", p.Count(intmath.Mul(k.Keys, int64(len(t.Profiles))), 1), s.recordFactors(p, l.record), replicas)
 	}
 	rate, _ := c.rates(t)
-	return fmt.Sprintf("%s × %s × %s", s.rateFactors(p, t.Name, l, rate), format.ExactDuration(l.kept), replicas)
+	return fmt.Sprintf("%s × %s × %s", s.rateFactors(p, t.Name, l, rate), format.ExactDuration(l.retention), replicas)
 }
 
 var periodsPerDay = map[string]int64{"/s": 86_400, "/min": 1440, "/h": 24, "/d": 1}
@@ -39,12 +39,14 @@ func (s *solver) rateFactors(p *format.Product, topic string, l *replicaLoad, ra
 	perDay, units := during(rate, calc.Day), s.rateUnits(topic)
 	switch {
 	case rate.Records():
+		// The rate is shown for the shortest period in which it is a round number. Less than one record a day is shown per day.
 		_, period := format.PerPeriod(perDay)
 		if perDay == 0 {
 			period = "/d"
 		}
 		return fmt.Sprintf("%s%s × %s", p.Count(during(rate, days*calc.Day), days*periodsPerDay[period]), period, s.recordFactors(p, l.record))
 	case isDailyVolume(units, calc.Bytes(perDay)) || 0 < perDay && perDay < periodsPerDay["/s"]:
+		// 400 GB/d is clearer than 4.63 MB/s, and less than 1 B/s can only be shown per day.
 		return p.Size(units, perDay, 1) + "/d"
 	}
 	return p.Size(units, perDay, periodsPerDay["/s"]) + "/s"
@@ -52,6 +54,7 @@ func (s *solver) rateFactors(p *format.Product, topic string, l *replicaLoad, ra
 
 // rateUnits returns the units in which a topic's throughput was typed, and otherwise those of the answer.
 func (s *solver) rateUnits(topic string) format.Units {
+	// The topic's own setting comes first. A value without a prefix, such as 500/s, does not tell decimal units from binary ones.
 	for _, key := range []string{topic + ":topic.produce", topic + ":produce", "topic.produce", "produce"} {
 		if text, typed := typedValue(s.typed, key); typed && strings.ContainsAny(text, "kKMGTP") {
 			return fit.UnitsOfText(text)
@@ -67,7 +70,7 @@ func isDailyVolume(units format.Units, daily calc.Bytes) bool {
 
 // recordFactors returns a record's part of a formula, such as "500 B ÷ 4".
 func (s *solver) recordFactors(p *format.Product, r fit.Record) string {
-	if r.Compressed == r.Plain {
+	if r.Compressed == r.Plain { // no compression, so there is no ratio to divide by
 		return r.Size(s.units)
 	}
 	return fmt.Sprintf("%s ÷ %s", r.Size(s.units), p.Divisor(r.Plain, max(r.Compressed, 1)))

@@ -21,7 +21,7 @@ type givenLimits struct {
 
 // judgeLimits makes the size limits the verdict of a solution, if that is the question.
 func (s *solver) judgeLimits(r *Solution, solved *attempt) error {
-	solvedUnasked := s.target == Throughput && s.question.For == ""
+	solvedUnasked := s.target == Throughput && s.question.For == ""       // the solver has chosen the target itself
 	onlyLimits := !s.unknownRates.Others && s.unknownRates.Limited != nil // no topic has a throughput
 	if !solvedUnasked || !onlyLimits {
 		return nil
@@ -36,8 +36,9 @@ func (s *solver) judgeLimits(r *Solution, solved *attempt) error {
 		return err
 	}
 	l.status = brief.Limit(s.maxUsage()).Status(l.limiting.Scaled, l.disk)
+	// Limits above max.disk.usage (Tight) explain why no throughput fits, so they count as holding only if one does.
 	limitsHold := l.status == brief.OK || (l.status == brief.Tight && solved.fits)
-	if !r.Fits && limitsHold { // something else fails, and must stay the verdict
+	if !r.Fits && limitsHold { // something else fails, such as a rule of the service, and must stay the verdict
 		return nil
 	}
 	if l.sketch, err = s.sketch(l.attempt); err != nil {
@@ -61,7 +62,7 @@ func (r *Solution) Fails() bool {
 
 func (s *solver) limitsFinding(l *givenLimits) brief.Finding {
 	verdict := brief.LimitsFit{Status: l.status, Limit: brief.Limit(s.maxUsage())}
-	if s.unknownRates.Open != nil {
+	if s.unknownRates.Open != nil { // some topics have no size limit, so the verdict names those that it is about
 		verdict.Topics = cluster.TopicList(cluster.NamesOf(s.unknownRates.Limited))
 	}
 	fact := brief.CanReach{Disk: brief.FullestBroker, Amount: brief.Amount{Bytes: l.limiting.Peak, Size: l.limiting.Size}}
@@ -97,15 +98,18 @@ func (s *solver) addLimits(d *brief.Draft, r *Solution) {
 
 // limitsFixes returns the disk that holds the size limits, the segment size with which they hold, and the largest limit that fits.
 func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
-	if s.service.Offer == nil {
+	if s.service.Offer == nil { // a service may not sell the larger disk
 		fixes = append(fixes, s.withLargerDisk(brief.Fix{}, l.attempt))
 	}
 	if fix, ok := s.limitsSegmentFix(l); ok {
 		fixes = append(fixes, fix)
 	}
+	// A lower limit needs another search, and is no fix while a topic without a limit (Open) can fill the disk.
 	if s.question.AnswerOnly || len(s.unknownRates.Open) > 0 {
 		return fixes
 	}
+	// One value must not raise the limit of any topic. And no limit is lowered while a replica moves between log directories (isPaused),
+	// because Kafka does not apply retention to that replica.
 	if !sameLimit(s.topics, s.unknownRates.Limited) || s.isPaused() {
 		return fixes
 	}
@@ -113,7 +117,7 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 	if err != nil {
 		return fixes
 	}
-	if a, ok := o.usefulAnswer(); ok && len(o.varied) == len(s.topics.Topics) {
+	if a, ok := o.usefulAnswer(); ok && len(o.varied) == len(s.topics.Topics) { // the setting is for all topics, so all must be solved for
 		key, value, _ := strings.Cut(o.limitSetting(a), "=")
 		effect := fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk))
 		fixes = append(fixes, brief.Fix{Settings: []string{key + "=" + value}, Effect: effect, Change: s.effectOf(Fix{Key: key, Value: value})})
@@ -152,7 +156,10 @@ func (s *solver) limitsSegmentFix(l *givenLimits) (fix brief.Fix, ok bool) {
 		fix.Effect = fmt.Sprintf("the limits allow %s", format.Share(a.limiting.Scaled, a.disk))
 		return fix, true
 	}
-	return o.withLargerDisk(fix, a), s.service.Offer == nil && fix.Short == "" && withinQuarter(int64(a.needs)) < int64(l.needs)
+	// Smaller segments need a larger disk too. That is offered only for self-managed brokers, if the first screen can list all
+	// the settings (no Short form replaces them), and if today's segments need over 25 % more space.
+	isWorthOffering := s.service.Offer == nil && fix.Short == "" && withinQuarter(int64(a.needs)) < int64(l.needs)
+	return o.withLargerDisk(fix, a), isWorthOffering
 }
 
 // sameLimit reports whether one size limit can replace those of some topics without raising any.

@@ -18,12 +18,12 @@ import (
 // effectOf returns what a fix does to the topic that loses most.
 func (s *solver) effectOf(f Fix) (worst effect.Effect) {
 	setting := calc.Pair{Key: f.Key, Value: f.Value}
-	if scope := effect.ScopeOf(f.Key); scope == effect.Hardware || scope == effect.Unlisted {
+	if scope := effect.ScopeOf(f.Key); scope == effect.Hardware || scope == effect.Unlisted { // brokers, disks and unlisted keys change no topic
 		return worst
 	}
 	for i := range s.topics.Topics {
 		worst = worst.Or(effect.OfSettings(cluster.InputToday(s.topics, &s.topics.Topics[i]), setting))
-		if worst.Loss == effect.Retained {
+		if worst.Loss == effect.Retained { // deleting retained records is the worst loss
 			break
 		}
 	}
@@ -53,12 +53,14 @@ func (s *solver) losses(a *attempt) (all []topicLoss) {
 		}
 		// A lower size limit deletes records only if a partition reaches it.
 		if _, limit := cluster.LogOf(a.topics, &a.topics.Topics[i]).LocalRetention(); s.limitsByTime() {
-			if !measuredAbove(t, limit+today.SegmentBytes) { // the limit holds all that the throughput writes
+			// This limit holds all that is written within the retention time, so only a partition that is larger today loses
+			// records. Kafka deletes a segment only if the log exceeds the limit by that whole segment.
+			if !measuredAbove(t, limit+today.SegmentBytes) {
 				continue
 			}
 		} else if s.target == SizeLimit {
 			kept, reached := a.keptWithin(first)
-			if today.RetentionMs >= 0 && kept < today.RetentionMs {
+			if today.RetentionMs >= 0 && kept < today.RetentionMs { // a negative time is unlimited
 				// The limit cuts the retention time short.
 				loss.clause = brief.KeptOnly{Kept: kept, Wanted: today.RetentionMs}.Phrase(brief.Words{}).String()
 				loss.share = intmath.MulDiv(int64(kept), 1000, int64(today.RetentionMs))
@@ -94,6 +96,7 @@ func keptAt(size calc.Bytes, rate calc.ByteRate) calc.Millis {
 // measuredAbove reports whether a partition may be larger than some size today.
 func measuredAbove(t *cluster.Topic, size calc.Bytes) bool {
 	measured := cluster.SizeOf(t)
+	// Without the sizes of the single partitions, any of them may be larger.
 	return measured != nil && (len(measured.Sizes) == 0 || slices.Max(measured.Sizes) > size)
 }
 
@@ -115,15 +118,18 @@ func lossEntry(losses []topicLoss) brief.Entry {
 	return e
 }
 
-// mayLose reports whether the solved retention deletes records of a topic that has a longer one than the input shows.
+// mayLose reports whether the solved retention would delete records if a topic exists with a longer retention than the input shows. It
+// assumes the worst for such a topic: an unlimited retention time.
 func (s *solver) mayLose(a *attempt) bool {
-	if s.target == SizeLimit {
+	if s.target == SizeLimit { // any partition may be above the limit today
 		return true
 	}
 	for _, i := range s.varied {
 		t := &s.topics.Topics[i]
 		today, shown := s.keptToday(t)
 		today.RetentionMs = calc.Unlimited
+		// [solver.losses] covers the topics that the input shows. A tiered topic only gets a local retention, and keeps its records in
+		// remote storage.
 		if !shown && !today.TieredCopy() && fit.Deletes(today, cluster.LogOf(a.topics, &a.topics.Topics[i])) != "" {
 			return true
 		}
@@ -139,12 +145,14 @@ func (s *solver) keptToday(t *cluster.Topic) (log calc.LogConfig, shown bool) {
 	if age, err := calc.ParseMillis(in.Get("oldest.record")); err == nil && log.RetentionMs >= 0 {
 		log.RetentionMs = max(log.RetentionMs, age)
 	}
-	if t.Present != nil || slices.ContainsFunc(cluster.SizeKeys, in.IsSet) {
+	if t.Present != nil || slices.ContainsFunc(cluster.SizeKeys, in.IsSet) { // a measured size or age proves that it has records
 		return log, true
 	}
+	// The topic is new if it is a row of a plan that no file describes, or if a snapshot of the cluster lacks it (IsNew).
 	isNewRow := s.scenario.Document != nil && t.Place.File == "" && s.scenario.Today(t.Name).Overrides == nil
 	if isNewRow || cluster.IsNew(s.topics, t) {
 		return log, false
 	}
+	// A file that defines the topic, or an entered retention.ms, shows today's retention.
 	return log, t.Place.File != "" || in.IsSet("retention.ms")
 }

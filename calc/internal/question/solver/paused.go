@@ -9,7 +9,8 @@ import (
 
 // This file withholds a lower retention from topics of which a replica is moving between log directories.
 
-// isPaused reports whether [cluster.PausedTopics] has one of the topics.
+// isPaused reports whether a replica of any topic is moving between log directories. Kafka pauses retention for that replica, so a lower
+// retention would delete the records of the other partitions, and free nothing of this one.
 func (s *solver) isPaused() bool {
 	paused := cluster.PausedTopics(s.scenario.Inventory)
 	return slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return slices.Contains(paused, t.Name) })

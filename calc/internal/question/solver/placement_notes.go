@@ -25,12 +25,12 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 	// The room for a failure assumes that only the lost replicas move. The plan of Kafka's own tool moves all of them.
 	if plan := r.GeneratedPlan; plan != nil && s.survive != Normal {
 		size := r.deciding().Fullest.Size
-		if s.target == Disk {
+		if s.target == Disk { // compare with the disk to buy, as it is printed
 			size = s.neededDisk(a, r.deciding())
 		}
 		d.Add(fit.OnlyLostReplicas(plan.DirBytes, size, s.units))
 	}
-	if !s.question.AnswerOnly {
+	if !s.question.AnswerOnly { // the warning about a replaced broker needs another evaluation
 		fit.AddReplacement(d, s.evaluate(a), r.deciding().Fullest)
 	}
 	lost := slices.IndexFunc(r.diskCases, func(c DiskCase) bool { return c.Kind == BrokerLost })
@@ -57,6 +57,8 @@ func unevenTakeover(c DiskCase) string {
 	if c.Bytes == nil || (!c.Full && !c.Limiting) {
 		return "" // the case does not apply, or decides nothing
 	}
+	// Scaled is the usage of a whole broker that is as full as this log directory, and Bytes that of the fullest broker. The
+	// sentence needs several received replicas, and a log directory that is at least 1.5 times as full.
 	if dir.Received < 2 || dir.Scaled < *c.Bytes+*c.Bytes/2 {
 		return ""
 	}

@@ -23,6 +23,8 @@ import (
 func (s *solver) omitUnreserved() {
 	s.topics = cluster.WithThroughput(s.topics, s.unknownRates.Open, 0)
 	s.unknownRates = cluster.UnknownRatesOf(s.topics)
+	// A compacted topic without a number of keys never settles, and the solver would ask for a horizon. Any horizon will do, because the
+	// reservation does not depend on the simulated size.
 	keepsGrowing := func(t cluster.Topic) bool {
 		return s.written(&t) && !cluster.LogOf(s.topics, &t).Delete && !s.topics.TopicInput(&t).IsSet("record.keys")
 	}
@@ -69,6 +71,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	d.Question = s.words(a, topics)
 	d.Say(brief.Detail, aboutUsage...)
 	account, _ := provider.NewAccount(*r.request)
+	// Covers marks the assumptions that the reservation does not depend on, so that the first screen does not list them.
 	d.Add(brief.Entry{Rank: brief.Detail, Covers: render.Unreserved(&account)})
 	units := s.reservedUnits(r)
 	if !account.Endless { // an unlimited retention.bytes has no sum
@@ -81,7 +84,7 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	if losses := s.losses(a); losses != nil {
 		d.Add(lossEntry(losses))
 	}
-	if s.skipsSteps {
+	if s.skipsSteps { // the input has steps that move replicas, which the answer does not follow
 		d.Say(brief.Warning, cluster.SkippedSteps)
 	}
 	d.Say(brief.Detail, r.order)
@@ -93,14 +96,15 @@ func (s *solver) reservationDraft(r *Solution, a *attempt, misfit func() brief.D
 	// The reservation is proportional to the partition count, so the headline names an assumed one.
 	if i := slices.IndexFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "partitions" }); i >= 0 {
 		own.Headline.Only = []brief.Part{brief.Assuming{Values: []string{"partitions=" + r.Assumed[i].Value}}}
-		own.Covers = []string{"partitions"}
+		own.Covers = []string{"partitions"} // the list of assumptions does not repeat it
 	}
 	own.Holds = own.Headline
 	d.Add(own)
 	return d
 }
 
-// reservedUnits returns the units of a reservation. The page draws a plan's within the storage to order, so it has those of that.
+// reservedUnits returns the units of a reservation. For a plan, the page draws the reservation within the storage to order, so it has
+// the units in which the service sells storage. Otherwise it has those of the topics' settings.
 func (s *solver) reservedUnits(r *Solution) format.Units {
 	if s.scenario.Document != nil {
 		return unitsOnSale(s.service.Limits, s.units)
@@ -152,7 +156,7 @@ type runningSum struct {
 
 func (s *runningSum) add(label, note string, b calc.Bytes) {
 	line := Line{Kind: "topic", Label: label, Note: note, Bytes: b}
-	if s.Bytes > 0 {
+	if s.Bytes > 0 { // the first line has no sign
 		line.Sign = "+"
 	}
 	line.Value = s.AddResult(b, b)
@@ -173,7 +177,7 @@ func partitionLines(r provider.Request, topic int, units format.Units) []Line {
 		total = fmt.Sprintf("Reserved per partition of %s", name)
 	}
 	sum := runningSum{Sum: format.Sum{Unit: units.UnitFor(terms.Total())}, lines: []Line{{Kind: "head", Label: head}}}
-	if terms.Fixed > 0 {
+	if terms.Fixed > 0 { // the service reserves a fixed size for a compacted partition
 		sum.add(total, "fixed if it is compacted", terms.Fixed)
 		return sum.lines
 	}
@@ -187,21 +191,21 @@ func partitionLines(r provider.Request, topic int, units format.Units) []Line {
 func totalLines(account *provider.Account, units format.Units, most int) []Line {
 	sum := runningSum{Sum: format.Sum{Unit: units.UnitFor(account.Reserved)}, lines: []Line{{Kind: "head", Label: "Partitions × reservation"}}}
 	topics := account.Topics
-	if len(topics) > most {
+	if len(topics) > most { // the largest keep their lines, and the last line has the others
 		topics = slices.SortedStableFunc(slices.Values(topics), func(a, b provider.Reserved) int { return byReserved(b, a) })[:most-1]
 	}
 	for _, t := range topics {
 		each := (&format.Product{Unit: sum.Unit, Bytes: t.Total}).Size(units, int64(t.Each), 1)
 		sum.add(t.Topic, fmt.Sprintf("%s × %s", textfmt.Count(t.Partitions, "partition", "partitions"), each), t.Total)
 	}
-	if only := &sum.lines[len(sum.lines)-1]; len(account.Topics) == 1 {
+	if only := &sum.lines[len(sum.lines)-1]; len(account.Topics) == 1 { // the only topic's line is the total
 		if topics[0].Partitions == 1 {
 			return nil
 		}
 		only.Kind, only.Label = "subtotal", "Reserved"
 		return sum.lines
 	}
-	if rest := len(account.Topics) - len(topics); len(topics) == 0 {
+	if rest := len(account.Topics) - len(topics); len(topics) == 0 { // there is room for only one line
 		sum.add(fmt.Sprintf("%d topics", rest), "", account.Reserved)
 	} else if rest > 0 {
 		sum.add(fmt.Sprintf("%d other topics", rest), "", account.Reserved-sum.Bytes)
@@ -216,7 +220,7 @@ func storageLine(account *provider.Account, limits provider.Limits, units format
 	note := fmt.Sprintf("topics may reserve %s of it", share)
 	if offered, ok := limits.Purchasable(needed); !ok {
 		note = fmt.Sprintf("topics may reserve %s of it; no such size is offered", share)
-	} else if len(limits.Sizes) > 0 {
+	} else if len(limits.Sizes) > 0 { // the service sells fixed sizes
 		needed = offered
 		note = fmt.Sprintf("the next size on offer; topics may reserve %s", share)
 	}

@@ -87,9 +87,9 @@ type Solution struct {
 	OtherPlacement *OtherPlacement `json:"other_placement"`
 	MorePartitions *MorePartitions `json:"more_partitions"` // nil unless they are enough
 
-	// Shortened is as [fit.Cut.Today], for the solved settings.
+	// Shortened has today's values of the settings that the answer lowers, as in [fit.Cut.Today].
 	Shortened []calc.Pair `json:"-"`
-	// Paused are those of its topics that must keep their retention until a move between log directories has ended.
+	// Paused are the topics that must keep their retention until a move between log directories has ended.
 	Paused []string `json:"-"`
 
 	cents   int64             // of Cost
@@ -270,7 +270,7 @@ func Refusal(err error, warnings []string) *Result {
 func (r *Result) JSON() ([]byte, error) { return r.marshal(r) }
 
 func (r *Result) marshal(value any) ([]byte, error) {
-	if r.SolvedFor == "" {
+	if r.SolvedFor == "" { // the result of bad input; see [Refusal]
 		value = struct {
 			Format   string    `json:"format"`
 			Problems []Problem `json:"problems"`

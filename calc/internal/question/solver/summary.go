@@ -16,6 +16,9 @@ import (
 
 // This file puts a solution into words.
 
+// longestTopicName is the length at which a headline clips the name of a topic.
+const longestTopicName = 60
+
 // summarize writes the headline, the sentence and the notes of an answer that fits.
 func (s *solver) summarize(r *Solution, a *attempt) {
 	switch s.target {
@@ -39,7 +42,7 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	used := format.Share(a.limiting.Scaled, a.disk)
 	result := fmt.Sprintf("fullest broker peaks at %s, which is %s of its disk", peak, used)
 	if r.LogDirs > 1 {
-		size := cmp.Or(a.limiting.Size, s.units.Up(a.disk/calc.Bytes(r.LogDirs)))
+		size := cmp.Or(a.limiting.Size, s.units.Up(a.disk/calc.Bytes(r.LogDirs))) // Size is 0 if the disk is solved for
 		result = fmt.Sprintf("fullest log directory peaks at %s, which is %s of its %s", peak, used, s.size(size))
 		if s.target == Disk {
 			r.only = append(r.only, brief.InLogDirs{Count: r.LogDirs, Size: size})
@@ -62,6 +65,8 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	r.gist = r.Sentence
 
 	// The notes say what the figure includes, and what it assumes.
+	// A failure decides the size, so the note gives the size without it. With several log directories, a replaced broker may fill them
+	// unevenly, so the normal peak would not be enough.
 	if s.target == Disk && a.limiting.kind != Normal && r.LogDirs == 1 {
 		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", s.sizeUp(s.smallestDisk(a, r.FullestDirBytes))))
 	}
@@ -72,6 +77,7 @@ func (s *solver) summarize(r *Solution, a *attempt) {
 	if s.maxUsage() < s.usage { // the service's threshold is below the user's limit
 		r.Notes = append(r.Notes, fmt.Sprintf("The maximum disk usage is %s, because %s has a threshold there.", format.Percent(r.MaxUsagePermille), s.service.Offer.Name))
 	}
+	// The size of a compacted topic with a number of keys depends on the log cleaner.
 	if slices.ContainsFunc(a.workload.Profiles, func(p cluster.Profile) bool {
 		return p.Scenario.Log().Compact && p.Scenario.Input().IsSet("record.keys")
 	}) {
@@ -107,16 +113,16 @@ func (s *solver) volumeLimit(r *Solution, a *attempt) string {
 func (s *solver) explainInternal(r *Solution, a *attempt) {
 	bound := s.size(a.internal)
 	_, isCleanerOff := cluster.CleanerOff(a.topics)
-	held := a.disk-a.internal > a.limiting.Scaled
+	diskHoldsBoth := a.disk-a.internal > a.limiting.Scaled // the peak of the topics, and the bound of the internal ones
 	switch {
-	case a.internal == 0:
-	case isCleanerOff:
+	case a.internal == 0: // they are not counted, as on a service that sells no disk per broker
+	case isCleanerOff: // __consumer_offsets then has no bound
 		r.Notes = append(r.Notes, fmt.Sprintf("Once the log cleaner runs, the internal topics and the metadata log need up to %s per broker.", bound))
-	case held && a.disk-a.internal > s.usageLimit(a.disk):
+	case diskHoldsBoth && a.disk-a.internal > s.usageLimit(a.disk): // they fit into the headroom that max.disk.usage leaves
 		r.Notes = append(r.Notes, fmt.Sprintf("The headroom holds the internal topics and the metadata log, up to %s per broker.", bound))
-	case held && s.service.Offer == nil: // the sum has it, so it is no finding
+	case diskHoldsBoth && s.service.Offer == nil: // the headroom line of the sum names them, so no finding repeats it
 		r.Sentence += " " + fmt.Sprintf("The internal topics and the metadata log can add %s per broker.", bound)
-	case held:
+	case diskHoldsBoth:
 		r.say(fmt.Sprintf("The internal topics and the metadata log can add %s per broker.", bound))
 	default:
 		r.say(fmt.Sprintf("That leaves %s for the internal topics and the metadata log. With many consumer groups and transactions, they need up to %s.",
@@ -127,11 +133,13 @@ func (s *solver) explainInternal(r *Solution, a *attempt) {
 // warnOfRacks warns if no racks were specified, and the failure to survive would need more space with three.
 // Files rarely show the number of racks, even if the brokers have them.
 func (s *solver) warnOfRacks(r *Solution, a *attempt) {
-	if !s.racksAssumed || s.survive == Normal || a.brokers <= 3 {
+	const usualRacks = 3
+	// With at most one broker per rack, racks do not restrict where the lost replicas go.
+	if !s.racksAssumed || s.survive == Normal || a.brokers <= usualRacks {
 		return
 	}
 	racked := *s
-	racked.racks = 3
+	racked.racks = usualRacks
 	if other, err := racked.try(a.topics, a.workload, racked.place(a.workload, a.brokers), false); err == nil && other.limiting.Scaled > s.limit(a) {
 		r.Warnings = append(r.Warnings, fmt.Sprintf("the answer is for brokers without racks; in 3 racks or zones each broker would need a disk of %s, so set racks if you use broker.rack", s.sizeUp(s.smallestDisk(other, other.limiting.Scaled))))
 	}
@@ -147,6 +155,7 @@ func remoteGrows(w *workload) bool {
 
 // summarizeRetention sets the solved retention time as the value of the headline, and adds the notes on how to apply it.
 func (s *solver) summarizeRetention(r *Solution, a *attempt) {
+	// Only the topics whose retention is solved for have a Config. The first of them decides which keys the notes name.
 	config := r.Topics[slices.IndexFunc(r.Topics, func(t TopicResult) bool { return t.Config != nil })].Config
 	timeKey, sizeKey := "retention.ms", "retention.bytes"
 	r.value = brief.Solved{Sought: brief.Retention, Time: a.retention}
@@ -164,7 +173,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	}
 	// Say so if something else than the disk has ended the search.
 	switch a.retention {
-	case calc.Unlimited:
+	case calc.Unlimited: // the size limits alone fit, so there is no time to set
 		if kept := s.keptBySize(a); kept.Time != calc.Never {
 			r.only = append(r.only, brief.KeptBySize(kept))
 		}
@@ -174,12 +183,12 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 		r.Notes = append(r.Notes, "Longer retention times were not tried.")
 	case s.service.Limits.MaxRetention:
 		r.Notes = append(r.Notes, "The service accepts no longer retention time.")
-	case s.remoteRetention():
+	case s.remoteRetention(): // all topics are tiered, and a local retention cannot exceed retention.ms
 		r.Notes = append(r.Notes, "The whole of retention.ms fits on the brokers.")
 	}
-	if len(s.topics.Topics) > 1 {
+	if len(s.topics.Topics) > 1 { // the headline says which topics the time is for
 		r.value.Topics = cmp.Or(s.variedNames(), "every topic")
-		r.value.Chosen = textfmt.Clip(s.question.Topic, 60)
+		r.value.Chosen = textfmt.Clip(s.question.Topic, longestTopicName)
 	}
 	// The size limit is missing from the config if it would not keep the disks from filling up; see [solver.guardsProtect].
 	if _, guarded := config[sizeKey]; !guarded {
@@ -200,14 +209,15 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 			p := &a.workload.Profiles[k]
 			if ms, size := p.Scenario.Log().LocalRetention(); size >= 0 && p.Rate > 0 {
 				kept := keptAt(size, p.Rate)
+				// A size limit that cuts a retention time short counts only if that limit is the answer.
 				sizeDecides := ms < 0 || (kept < ms && s.target == SizeLimit)
 				if sizeDecides && kept < shortest.Time {
-					shortest = brief.Keeps{Time: kept, Topic: textfmt.Clip(t.Name, 60)}
+					shortest = brief.Keeps{Time: kept, Topic: textfmt.Clip(t.Name, longestTopicName)}
 				}
 			}
 		}
 	}
-	if len(s.topics.Topics) == 1 {
+	if len(s.topics.Topics) == 1 { // the only topic needs no name
 		shortest.Topic = ""
 	}
 	return shortest

@@ -33,7 +33,7 @@ func (r *Solution) WriteDetails(l layout.Writer) {
 	for _, f := range r.Fixes {
 		l.List("", []string{f.Text})
 	}
-	if r.solved() {
+	if r.solved() { // otherwise the cases describe only the closest attempt
 		if !r.noDisks { // a service without disks per broker has no fullest broker
 			l.Table(r.caseTable())
 			for _, c := range r.cases() {
@@ -67,7 +67,7 @@ func (r *Result) cases() []Case { return append([]Case{r.Normal}, r.Failures...)
 func (r *Solution) caseTable() layout.Table {
 	t := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Case", "peak", "used", ""}}} //text:yes
 	t.Title = fmt.Sprintf("Fullest of %s with %s each", textfmt.Count(*r.Brokers, "broker", "brokers"), r.Size(r.units().Up(*r.DiskBytes)))
-	if r.limits != nil && r.Fits { // the bars above it are at the size limits
+	if r.limits != nil && r.Fits { // the bars above the table are at the size limits, and the table is at the solved throughput
 		t.Title += ", " + fmt.Sprintf("at the solved %s", r.value.Value)
 	}
 	// With several random placements, the title says which of them the figures are for.
@@ -81,7 +81,7 @@ func (r *Solution) caseTable() layout.Table {
 		t.Rows[0] = []string{"Case", "broker", "directory", "used", ""} //text:yes
 	}
 	for i, c := range r.cases() {
-		if c.Bytes != nil {
+		if c.Bytes != nil { // nil if the case does not apply
 			used := format.Percent(c.UsagePermille) // a Result alone has no exact figure
 			if r.diskCases != nil {
 				used = r.diskCases[i].Bar().Share()
@@ -109,7 +109,7 @@ func (c Case) status() string {
 }
 
 func (r *Result) topicTable() (t layout.Table) {
-	if len(r.Topics) < 2 {
+	if len(r.Topics) < 2 { // there is nothing to rank
 		return t
 	}
 	topics := slices.Clone(r.Topics)
