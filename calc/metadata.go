@@ -33,6 +33,8 @@ type EventShape struct {
 //
 // Kafka: RemoteLogSegmentMetadataRecord, RemoteLogSegmentMetadataUpdateRecord.
 func (e EventShape) Value(s RemoteState) Bytes {
+	// Every event has 57 fixed bytes: the frame header, the topic and segment IDs, the partition, the broker, the time, the state,
+	// and one byte for each length prefix and list of tagged fields. A prefix that needs more than that byte adds the rest.
 	name := compactLength(Bytes(e.Topic)) - 1 + Bytes(e.Topic)
 	if s != CopySegmentStarted {
 		n := 57 + name + e.Custom
@@ -41,9 +43,11 @@ func (e EventShape) Value(s RemoteState) Bytes {
 		}
 		return n
 	}
+	// COPY_SEGMENT_STARTED adds 29 bytes: two offsets, the largest timestamp, the size, and the length of the epoch list. A leader
+	// epoch has 4 bytes, an offset of 8, and 1 for its tagged fields.
 	n := 86 + name + 13*Bytes(e.Epochs) + compactLength(Bytes(e.Epochs)) - 1
 	if e.TxnTag {
-		n += 3
+		n += 3 // a tagged field: its tag, its length and its value
 	}
 	return n
 }
@@ -72,6 +76,7 @@ func ParseTopicID(text string) (id TopicID, ok bool) {
 	if len(text) != 22 {
 		return id, false
 	}
+	// Each character adds 6 bits, and each 8 make a byte. The last 4 of the 132 bits are padding.
 	var bits, have, n int
 	for i := range len(text) {
 		v := slices.Index([]byte(letters), text[i])
@@ -92,6 +97,7 @@ func ParseTopicID(text string) (id TopicID, ok bool) {
 // TopicIDOf derives a stable ID from the name of a topic whose ID is unknown. Kafka's IDs are random, so the real
 // metadata partition of a partition can differ, but the distribution is the same.
 func TopicIDOf(name string) (id TopicID) {
+	// The name is hashed with FNV-1a, and SplitMix64 expands the hash to 16 bytes.
 	h := uint64(14695981039346656037)
 	for i := range len(name) {
 		h = (h ^ uint64(name[i])) * 1099511628211
@@ -114,6 +120,7 @@ func TopicIDOf(name string) (id TopicID) {
 //
 // Kafka: RemoteLogMetadataTopicPartitioner.metadataPartition, Utils.murmur2.
 func MetadataPartition(id TopicID, partition int32, of int64) int64 {
+	// Kafka hashes the two halves of the ID and the partition with Java's Objects.hash. long is Long.hashCode.
 	long := func(b []byte) int32 {
 		v := uint64(0)
 		for _, x := range b[:8] {
@@ -178,7 +185,7 @@ type RemoteCourse struct {
 	started []int32                     // index of segment i's COPY_SEGMENT_STARTED event, ascending
 	all     chunked.List[RemoteSegment] // in order of their first event
 	until   Millis
-	runs    Millis // longest time from a segment's expiry to its deletion, without the wait for the task
+	runs    Millis // longest time that one run of the expiration task spends on deletions
 }
 
 // stepsBetween is the number of simulation steps between two checks for cancellation. They take about half a
@@ -215,7 +222,7 @@ func courseOf(c *sim.RemoteHistory, shape EventShape, until Millis, wanted func(
 	}
 	deleting := Never // when the current run of the expiration task began to delete
 	for i := range c.Events.Len() {
-		if (i+1)%chunked.Length == 0 && wanted != nil && !wanted(until) {
+		if (i+1)%chunked.Length == 0 && wanted != nil && !wanted(until) { // checks once per chunk of the list
 			return nil // cancelled
 		}
 		e := c.Events.At(i)
@@ -224,13 +231,13 @@ func courseOf(c *sim.RemoteHistory, shape EventShape, until Millis, wanted func(
 		switch {
 		case e.State == CopySegmentStarted:
 			out.started = append(out.started, int32(i))
-		case e.Copy: // the cleanup of a failed upload waits for no other deletion and orphans nothing
+		case e.Copy: // the copy task wrote it: a finished upload, or the cleanup of a failed one, which waits for no other deletion
 		case e.State == DeleteSegmentStarted:
-			deleting = min(deleting, e.At)
+			deleting = min(deleting, e.At) // a run can delete several segments, and counts from the first
 		case e.State == DeleteSegmentFinished:
 			out.runs = max(out.runs, e.At-deleting)
 			if !c.GoesOn(i) {
-				deleting = Never // the run has ended
+				deleting = Never // no further deletion starts in this millisecond, so the run has ended
 			}
 		}
 	}
@@ -249,6 +256,7 @@ func (c *RemoteCourse) reshaped(from, to EventShape) *RemoteCourse {
 		old[s], now[s] = from.Batch(s), to.Batch(s)
 	}
 	for i := range c.at {
+		// The states are not stored. All but COPY_SEGMENT_STARTED have the same size, so the old size tells them apart.
 		size := now[CopySegmentFinished]
 		if c.sum[i+1]-c.sum[i] == old[CopySegmentStarted] {
 			size = now[CopySegmentStarted]
@@ -266,6 +274,7 @@ func (c *RemoteCourse) Events() (count int64, bytes Bytes) { return int64(len(c.
 
 // from returns the index of the first event at or after t, searching from event i.
 func (c *RemoteCourse) from(i int, t Millis) int {
+	// The event is usually near i, so the step doubles until it passes t. A binary search within the last step follows.
 	step := 1
 	for i+step < len(c.at) && c.at[i+step] < t {
 		i += step
@@ -318,8 +327,9 @@ func (m *metadataLog) simulate() {
 	m.pos = make([]int, len(m.streams))
 	m.front = make([]int32, len(m.streams))
 	m.live = []metadataSegment{m.newSegment()}
-	last := Millis(-1)
+	last := Millis(-1) // time of the previous check
 	for {
+		// Skip to the next retention check that may delete something.
 		tick := m.tickFrom(max(m.nextLoss(), last+1))
 		if m.wanted != nil && !m.wanted() {
 			return
@@ -360,7 +370,7 @@ func (m *metadataLog) tickFrom(t Millis) Millis {
 	}
 	n := (t - at - 1) / period
 	if n >= (Never-at)/period {
-		return Never
+		return Never // the time would overflow
 	}
 	return at + (n+1)*period
 }
@@ -382,22 +392,24 @@ func (m *metadataLog) nextLoss() Millis {
 	next := Never
 	last := oldest.last
 	if oldest.empty() {
-		if last = m.nextEvent(); last == Never {
+		last = m.nextEvent() // the log is empty, so the next event is the first that can expire
+		if last == Never {
 			return Never
 		}
 	}
 	if ms := m.config.Log.RetentionMs; ms >= 0 {
-		next = intmath.Add(last+1, ms)
+		next = intmath.Add(last+1, ms) // a segment expires once its newest event is more than retention.ms old
 	}
 	limit := m.config.Log.RetentionBytes
 	switch {
-	case limit < 0:
+	case limit < 0: // no size limit
 	case alone && limit > 0:
 		// Retention by size deletes the segment only after it has rolled, which it does up to one event before it is full.
 		const largestEvent = 8192 // an upper bound
 		next = min(next, max(intmath.Add(m.firstOf(oldest)+1, m.config.Log.MaxSegmentMs()), 0),
 			m.bytesAt(m.config.Log.SegmentBytes-oldest.bytes-largestEvent))
 	default:
+		// Kafka deletes the oldest segment once the rest of the log is at least retention.bytes.
 		next = min(next, m.bytesAt(intmath.Add(limit, max(oldest.bytes, 1))-m.total))
 	}
 	return next
@@ -407,7 +419,7 @@ func (m *metadataLog) nextLoss() Millis {
 // event's.
 func (m *metadataLog) firstOf(g *metadataSegment) Millis {
 	if g.empty() {
-		return min(m.nextEvent(), Never-1)
+		return min(m.nextEvent(), Never-1) // the caller adds 1
 	}
 	return g.first
 }
@@ -448,9 +460,10 @@ func (m *metadataLog) advance(t Millis) {
 		if g.empty() {
 			g.first = next
 		} else if next-g.first > m.config.Log.MaxSegmentMs() {
-			m.roll()
+			m.roll() // by time
 			continue
 		}
+		// Append up to the time of the next roll by time. If the segment is full before that, it rolls by size.
 		if m.fill(g, min(t, intmath.Add(g.first+1, m.config.Log.MaxSegmentMs()))) {
 			m.roll()
 		}
@@ -490,6 +503,7 @@ func (m *metadataLog) fill(g *metadataSegment, t Millis) (full bool) {
 	}
 	for i, c := range m.streams { // append the events of the millisecond that overflows one by one
 		for m.pos[i] < len(c.at) && c.at[m.pos[i]] == fit {
+			// An empty segment accepts an event of any size, or else the log would roll forever.
 			if size := c.sum[m.pos[i]+1] - c.sum[m.pos[i]]; size > m.config.Log.SegmentBytes-g.bytes && !g.empty() {
 				return true
 			}
@@ -527,7 +541,7 @@ func (m *metadataLog) retain(now Millis) {
 	excess := m.total - m.config.Log.RetentionBytes
 	if m.config.Log.RetentionBytes >= 0 && excess >= 0 {
 		m.drop(now, BySize, func(g *metadataSegment) bool {
-			if excess < g.bytes {
+			if excess < g.bytes { // the rest of the log would be below retention.bytes
 				return false
 			}
 			excess -= g.bytes
@@ -546,7 +560,7 @@ func (m *metadataLog) drop(now Millis, reason Reason, rule func(g *metadataSegme
 		n++
 	}
 	if n == len(m.live) {
-		m.roll()
+		m.roll() // a log always has an active segment, so Kafka rolls before it deletes the last one
 	}
 	for i := range n {
 		g := &m.live[i]

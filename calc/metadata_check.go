@@ -137,8 +137,10 @@ func (c MetadataCheck) Run(progress Progress) (MetadataFinding, error) {
 	f.Least = c.least(topics)
 	r.run(progress)
 	r.example()
+	// A negative retention is unlimited. A size limit can delete events of any age, so no retention time is safe with one.
 	timeCovers := f.Retention < 0 || (f.Least.OK && f.Retention >= f.Least.Time)
 	f.Covered = timeCovers && c.config.Log.RetentionBytes < 0
+	// The simulation assumes cleanup.policy=delete. A compacted metadata topic is at risk from the start, whatever it shows.
 	if slices.ContainsFunc(f.Traps, func(t Trap) bool { return t.Kind == TrapCompacted }) {
 		f.Config.Log.Compact = true
 		f.From = 0 // the log cleaner deletes the stored events, which have no key
@@ -147,7 +149,7 @@ func (c MetadataCheck) Run(progress Progress) (MetadataFinding, error) {
 	switch {
 	case f.From != Never: // some segment outlives its metadata
 		f.Verdict = VerdictAtRisk
-	case f.Retention < 0 && c.config.Log.RetentionBytes < 0:
+	case f.Retention < 0 && c.config.Log.RetentionBytes < 0: // neither time nor size limits the metadata topic
 		f.Verdict = VerdictUnbounded
 	}
 	return f, nil
@@ -165,14 +167,15 @@ func (c *MetadataCheck) simulate(progress Progress) ([]*RemoteCourse, error) {
 	for i := range c.topics {
 		t := &c.topics[i]
 		shape := t.shape()
-		p, ok := known[t.same]
+		p, ok := known[t.same] // same is equal for topics with the same remote history
 		if !ok {
 			course, err := simulateRemote(t.Scenario.Plan(), shape, func(at Millis) bool {
+				// part is this topic's progress in thousandths. Each topic has an equal share of the first half.
 				part := intmath.MulDiv(int64(at), 1000, int64(max(c.horizon, 1)))
 				return progress == nil || progress((int64(i)*1000+part)/2/int64(len(c.topics)))
 			})
 			if err != nil || course == nil {
-				return nil, err
+				return nil, err // Kafka itself failed, or progress canceled the run
 			}
 			p = played{course, shape}
 			known[t.same] = p
@@ -198,9 +201,9 @@ type riskRun struct {
 
 	samples  []Millis
 	live     []Bytes // size of one replica of the metadata topic, at each sample
-	advised  []Bytes
+	advised  []Bytes // the same with the advised retention
 	segments []int64 // change in the number of segments at risk, at each sample
-	stored   []Bytes
+	stored   []Bytes // change in their size, at each sample
 
 	closest Window // of the segments that are deleted before their metadata, the one with the smallest margin
 }
@@ -215,7 +218,7 @@ type member struct {
 // the segments at risk and the topic's size. It is the second half of a check, so it reports a progress of 500 to 1000.
 func (r *riskRun) run(progress Progress) {
 	c, f := r.check, r.finding
-	n := curvePoints + 1
+	n := curvePoints + 1 // both ends of the horizon are sampled
 	r.live, r.advised = make([]Bytes, n), make([]Bytes, n)
 	r.segments, r.stored = make([]int64, n+1), make([]Bytes, n+1) // a window can end after the last sample
 	for i := range n {
@@ -241,7 +244,7 @@ func (r *riskRun) run(progress Progress) {
 			events, bytes = intmath.Add(events, count), intmath.Add(bytes, sum)
 		}
 		wanted := func() bool { return progress == nil || progress(500+int64(p)*500/c.config.Partitions) }
-		if len(in) > 0 {
+		if len(in) > 0 { // a metadata partition without tiered partitions stays empty
 			r.partition(int64(p), in, streams, wanted)
 		}
 		if !wanted() {
@@ -254,6 +257,7 @@ func (r *riskRun) run(progress Progress) {
 	all := func(b Bytes) Bytes { return Bytes(intmath.MulDiv(int64(b), c.config.Replicas, 1)) }
 	disk := func(retention Millis, live []Bytes) MetadataDisk {
 		d := MetadataDisk{Retention: retention, Total: all(slices.Max(live))}
+		// A cluster has at least as many brokers as the topic has replicas.
 		d.PerBroker = Bytes(intmath.MulDivUp(int64(d.Total), 1, max(c.brokers, c.config.Replicas)))
 		return d
 	}
@@ -273,7 +277,8 @@ func (r *riskRun) partition(number int64, in []member, streams []*RemoteCourse, 
 		config: c.config, streams: streams, until: c.horizon, samples: r.samples, wanted: wanted,
 		sample: func(i int, live Bytes) { r.live[i] += live },
 	}
-	// When a metadata segment is deleted, judge each remote segment whose COPY_SEGMENT_STARTED event it held.
+	// When a metadata segment g is deleted, judge each remote segment whose COPY_SEGMENT_STARTED event it held. Of stream i, g
+	// held the events from from[i] up to g.ends[i]. course.started has the event index of each remote segment.
 	m.gone = func(g *metadataSegment, from []int32) {
 		for i, course := range streams {
 			first, _ := slices.BinarySearch(course.started, from[i])
@@ -311,17 +316,18 @@ func (r *riskRun) risk(number int64, m member, u *RemoteSegment, g *metadataSegm
 	if g.lost < t.First.Lost {
 		t.First = r.window(number, m, u, g)
 	}
-	if m == (member{}) {
+	if m == (member{}) { // only partition 0 of the first topic has its windows listed
 		f.Short = len(f.Windows) >= mostWindows
 		if !f.Short {
 			f.Windows = append(f.Windows, r.window(number, m, u, g))
 		}
 	}
 	f.From = min(f.From, g.lost)
-	if at := f.Restart.At; f.Chosen && g.lost <= at && at < u.Deleted {
+	if at := f.Restart.At; f.Chosen && g.lost <= at && at < u.Deleted { // the user's restart falls within the window
 		f.Restart.Segments++
 		f.Restart.Stored += u.Stored
 	}
+	// The segment is at risk at the samples in [from, to). Only the two changes are recorded, and close adds them up.
 	from, _ := slices.BinarySearch(r.samples, g.lost)
 	to, _ := slices.BinarySearch(r.samples, u.Deleted)
 	r.segments[from]++
@@ -359,6 +365,7 @@ func (r *riskRun) example() {
 		t := &r.check.topics[i]
 		for s := range course.all.Len() {
 			u := course.all.At(s)
+			// A failed upload stored nothing. A segment that is never deleted is only the fallback, so the first one stays.
 			if u.Failed || (f.Example.Topic != "" && u.Deleted == Never) {
 				continue
 			}
@@ -388,8 +395,10 @@ func (r *riskRun) close() {
 			f.Restart = d
 		}
 	}
+	// Segments are at risk, but every window falls between two samples. The restart is then put at the start of the first window,
+	// and orphans the first segment of each topic that is at risk from then.
 	if !f.Chosen && f.From != Never && f.Restart.Segments == 0 {
-		f.Restart.At = f.From // every window falls between two samples
+		f.Restart.At = f.From
 		for i := range f.Topics {
 			if t := &f.Topics[i]; t.First.Lost == f.From {
 				f.Restart.Segments++
@@ -438,9 +447,9 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 		s := &t.Scenario
 		// A topic counts with the longest retention that it has at any time.
 		kept := s.log.RetentionMs
-		off := t.ahead()
+		lead := t.ahead()
 		for _, step := range s.steps {
-			if do, ok := step.Do.(Configure); ok && kept >= 0 {
+			if do, ok := step.Do.(Configure); ok && kept >= 0 { // negative is unlimited, which no change exceeds
 				kept = max(kept, do.Log.RetentionMs)
 				if do.Log.RetentionMs < 0 {
 					kept = Unlimited
@@ -450,18 +459,20 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 		if kept < 0 && l.OK { // here and below, the first reason is the one that is reported
 			l.OK, l.Why = false, t.Name+" has unlimited retention (retention.ms=-1)"
 		}
-		if name == "" || intmath.Add(kept, off) > intmath.Add(longest, ahead) {
-			longest, ahead, name = kept, off, t.Name
+		// Retention counts from the timestamp, so the topic with the largest sum keeps its segments longest.
+		if name == "" || intmath.Add(kept, lead) > intmath.Add(longest, ahead) {
+			name = t.Name
+			longest, ahead = kept, lead
 		}
 		interval = max(interval, s.remote.TaskInterval)
 		runs = max(runs, topics[i].runs)
 		for _, o := range s.Outages() {
-			if o.To == Never && l.OK {
+			if o.To == Never && l.OK { // the outage does not end within the horizon
 				l.OK, l.Why = false, "remote storage for "+t.Name+" never recovers, so no segment is deleted"
 			}
 		}
 	}
-	if c.outage == Never && l.OK {
+	if c.outage == Never && l.OK { // c.outage is the length of an outage that the retention should tolerate
 		l.OK, l.Why = false, "no retention time covers an unlimited remote.outage.tolerated"
 	}
 	l.Terms = []TimeTerm{

@@ -18,8 +18,8 @@ type MetadataCheck struct {
 	horizon Millis
 	restart Millis // time of the restart; Never selects the worst time
 	price   int64  // price per GiB-month, in billionths
-	outage  Millis
-	skew    Millis
+	outage  Millis // remote.outage.tolerated
+	skew    Millis // clock.skew
 	brokers int64
 	traps   []Trap
 }
@@ -94,7 +94,7 @@ func NewMetadataCheckWith(topics []TopicInput, own []Pair, wanted func() bool) (
 	config, wrong := metadataConfig(first, own)
 	problems = append(problems, wrong...)
 	c.config = config
-	var given bool
+	var given bool // the user specified the horizon, so it is never shortened
 	c.horizon, given = c.chooseHorizon(topics, first)
 	// A default horizon is halved until the topics have few enough events. Only the problems at the final one count.
 	for {
@@ -117,7 +117,7 @@ func NewMetadataCheckWith(topics []TopicInput, own []Pair, wanted func() bool) (
 }
 
 // A check shortens its default horizon until its topics have at most this many events, which take a second or two. It
-// keeps at least one hour.
+// stops halving once the horizon is below one hour.
 const (
 	fewEvents = 10_000_000
 	leastSpan = Hour
@@ -125,7 +125,7 @@ const (
 
 // checkTopics validates the topics for the check's horizon. events estimates the total events of their simulations.
 func (c *MetadataCheck) checkTopics(topics []TopicInput, wanted func() bool) (problems []error, partitions, events int64) {
-	c.topics = nil
+	c.topics = nil               // drops those of an earlier, longer horizon
 	counted := map[string]bool{} // topics with the same history are simulated once, and so counted once
 	seen := map[string]bool{}
 	for i := range topics {
@@ -134,7 +134,7 @@ func (c *MetadataCheck) checkTopics(topics []TopicInput, wanted func() bool) (pr
 		}
 		t, err := c.topic(topics[i])
 		for _, p := range Problems(err) {
-			if p.HorizonTooLong {
+			if p.HorizonTooLong { // the topic alone has too many events
 				events = intmath.Add(events, fewEvents+1) // this makes the caller try a shorter horizon
 			}
 			if len(topics) > 1 {
@@ -149,7 +149,7 @@ func (c *MetadataCheck) checkTopics(topics []TopicInput, wanted func() bool) (pr
 			problems = append(problems, &FieldError{Key: "topic.name", Value: t.Name, Problem: "is listed twice", Hint: "remove one of them"})
 		}
 		seen[t.Name] = true
-		if err == nil {
+		if err == nil { // an invalid topic has no scenario to count
 			partitions = intmath.Add(partitions, t.Scenario.partitions)
 			if !counted[t.same] {
 				counted[t.same] = true
@@ -192,12 +192,12 @@ func (c *MetadataCheck) topic(given TopicInput) (TieredTopic, error) {
 			fmt.Fprintf(&same, "%q=%q\n", key, value)
 		}
 	}
-	_ = in.Set("horizon", c.horizon.Text())
+	_ = in.Set("horizon", c.horizon.Text()) // all topics are simulated for the same time
 	s, err := NewScenario(in)
 	if err != nil {
 		return t, err
 	}
-	if s.remote == nil {
+	if s.remote == nil { // a tiered topic has no simulated remote storage only if its steps state the uploads
 		return t, bad("", "sets the uploads manually, so the check cannot simulate them").WithHint("remove copied-to and copy-every").At("steps", in.Get("steps"))
 	}
 	// The partition count affects one partition only through its throughput and its batches.
@@ -231,12 +231,14 @@ func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error
 	itself := map[string]bool{} // the keys that own sets
 	for _, p := range own {
 		switch {
+		// An existing topic has its own counts, whatever the plugin would create it with.
 		case p.Key == "partitions":
 			problems = append(problems, parseOwnCount(&c.Partitions, metadataPartitions, p)...)
 		case p.Key == "replication.factor":
 			problems = append(problems, parseOwnCount(&c.Replicas, metadataReplicas, p)...)
 		case topicKey(p.Key) == nil && p.Key != "remote.storage.enable" && p.Key != "cleanup.policy":
-			// The topic is simulated as an untiered log with retention. findTraps reports a cleanup.policy with compact.
+			// topicKey accepts the topic configs that affect the log, and the others are ignored. The topic is simulated as an
+			// untiered log with retention. findTraps reports a cleanup.policy with compact.
 			itself[p.Key] = true
 			_ = in.Set(p.Key, p.Value) // the resolver reports invalid values
 		}
@@ -249,6 +251,7 @@ func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error
 			problems = append(problems, ofMetadataTopic(p.err))
 		}
 	}
+	// The plugin's retention is checked only if it applies, and has no error yet.
 	if !itself["retention.ms"] && r.sound(metadataRetention) && r.number(metadataRetention) == 0 {
 		text := r.in.Get(metadataRetention)
 		problems = append(problems, bad(text, "is 0, but brokers start only with -1 or a positive value").WithHint("use -1 for no limit").At(metadataRetention, text))
@@ -289,9 +292,10 @@ func (c *MetadataCheck) chooseHorizon(topics []TopicInput, first *resolver) (spa
 		longest = max(longest, Millis(r.number("retention.ms")))
 	}
 	const least, most = 30 * Day, 5 * 365 * Day
+	// The horizon adds up both retentions, two rolls of a metadata segment (each at most 14 days), and a margin of two days.
 	span = intmath.Add(longest, max(c.config.Log.RetentionMs, 0))
 	if c.config.Log.RetentionMs < 0 {
-		span = max(span, 365*Day)
+		span = max(span, 365*Day) // the metadata is never deleted, so the check shows a year of its growth
 	}
 	span = intmath.Add(span, intmath.Add(min(c.config.Log.SegmentMs, 14*Day)*2, 2*Day))
 	return min(max(span, least), most), false
@@ -386,12 +390,12 @@ func (g *TrapGroup) Where() (some []Pair, more int) {
 func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 	meta := &c.config.Log
 	finite := meta.RetentionMs >= 0 // metadata that never expires outlives any segment
-	if meta.RetentionBytes >= 0 {
+	if meta.RetentionBytes >= 0 {   // negative means unlimited, here and for every retention below
 		traps = append(traps, Trap{TrapSize, "", "log.retention.bytes", meta.RetentionBytes.Text(),
 			"The metadata topic inherits the broker's size limit. That limit deletes events regardless of retention.ms.",
 			"Set retention.bytes=-1 on " + MetadataTopicName + "."})
 	}
-	for _, p := range own {
+	for _, p := range own { // the simulated config always has cleanup.policy=delete, so only the overrides show compact
 		if p.Key == "cleanup.policy" && strings.Contains(strings.ToLower(p.Value), "compact") {
 			traps = append(traps, Trap{TrapCompacted, "", p.Key, p.Value,
 				"Metadata events have no keys. A compacted topic rejects them, so every upload fails.", "Set cleanup.policy=delete on " + MetadataTopicName + "."})
@@ -405,10 +409,10 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 		}
 		switch {
 		case s.log.RetentionMs >= 0 || !finite: // the segments expire by time, or the metadata never does
-		case s.log.RetentionBytes < 0:
+		case s.log.RetentionBytes < 0: // neither time nor size limits the topic
 			found(TrapForever, "retention.ms", "-1", "The topic's remote segments are never deleted, but their metadata expires.",
 				"Set retention.ms=-1 on the metadata topic, or set a retention time on this topic.")
-		default:
+		default: // only retention.bytes limits it
 			found(TrapSizeOnly, "retention.bytes", s.log.RetentionBytes.Text(),
 				"The age of the remote segments depends on the throughput. If writes stop, the segments stay forever.",
 				"Set retention.ms=-1 on the metadata topic, or also set retention.ms on this topic.")
@@ -427,6 +431,7 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 			}
 			kept = do.Log.RetentionMs
 		}
+		// Retention counts from a record's timestamp. The broker neither replaces it nor limits how far ahead it may be.
 		if finite && !s.log.LogAppendTime && s.log.TimestampAfterMax == Never {
 			value := longMax
 			if s.version < V4_0 {
@@ -436,13 +441,14 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 				"One record with a future timestamp can keep its segment long after the metadata has expired.",
 				"Set message.timestamp.after.max.ms=1h, or message.timestamp.type=LogAppendTime.")
 		}
+		// The check does not know where the cluster runs, so it reports this for every topic with a shorter retention.
 		if finite && s.log.RetentionMs >= 0 && s.log.RetentionMs < 3*Day {
 			found(TrapMSK, "retention.ms", s.log.RetentionMs.Text(),
 				"On Amazon MSK, a tiered topic retains records for at least 3 days.",
 				"For MSK, run the check with retention.ms=3d.")
 		}
 		for _, o := range s.Outages() {
-			if o.To == Never {
+			if o.To == Never { // the outage does not end within the horizon
 				found(TrapOutage, "steps", o.From.Text()+stepDown, "During an outage, no remote segment is deleted, and local segments stay until they are uploaded.",
 					"Specify the length of the outage, such as remote-down 2h.")
 			}
