@@ -47,19 +47,23 @@ func (b *batching) uncompressed(n int64) Bytes {
 	tombstone := b.shape
 	tombstone.Value = Null
 	saved := size - (tombstone.BatchBytes(n, 0) - BatchHeader)
-	return size - Bytes((intmath.MulDiv(int64(saved), 2*b.tombstones, 10_000)+1)/2)
+	// saved is the saving if every record is a tombstone. Doubling, adding 1 and halving rounds its share to the nearest byte.
+	const allRecords = 10_000 // 100 % in the unit of b.tombstones
+	return size - Bytes((intmath.MulDiv(int64(saved), 2*b.tombstones, allRecords)+1)/2)
 }
 
 // within reports whether the smallest possible batch fits a limit. That batch has one record, or the fixed number.
 func (b *batching) within(limit Bytes) bool {
 	n := b.shape.BatchBytes(max(b.fixed, 1), 0)
 	if n < 0 || n > maxBatch {
-		return false
+		return false // the uncompressed size overflows, or exceeds the length field
 	}
+	// maxBatch applies to the uncompressed size, which has passed. Any other limit applies to the size after compression.
 	return limit == maxBatch || b.size(max(b.fixed, 1)) <= limit
 }
 
-// blamed returns the setting that makes the smallest batch exceed a limit.
+// blamed returns the setting that makes the smallest batch exceed a limit. That is batch.records if a single record would fit, and
+// otherwise the largest part of a record.
 func (b *batching) blamed(limit Bytes) string {
 	headers := Bytes(0)
 	for _, h := range b.shape.Headers {
@@ -84,7 +88,7 @@ func (b *batching) fitting(key string, limit Bytes) string {
 	var value *int64
 	switch key {
 	case "batch.size":
-		return limit.Text()
+		return limit.Text() // a producer fills a batch only up to batch.size
 	case "batch.records":
 		value = &c.fixed
 	case "record.key":
@@ -92,14 +96,16 @@ func (b *batching) fitting(key string, limit Bytes) string {
 	case "record.value":
 		value = (*int64)(&c.shape.Value)
 	default:
-		return ""
+		return "" // record.headers is a list, so it has no largest value
 	}
+	// The search returns the first i for which i+1 is too large, so i is the largest value that fits.
 	most := sort.Search(int(maxBatch), func(i int) bool {
 		*value = int64(i) + 1
 		return !c.within(limit)
 	})
-	if *value = int64(most); !c.within(limit) || most == 0 && key == "batch.records" {
-		return ""
+	*value = int64(most)
+	if !c.within(limit) || most == 0 && key == "batch.records" {
+		return "" // even a size of 0 is too large, or the result is batch.records=0, which means no fixed number
 	}
 	return settings[slotRow(key)].text(int64(most))
 }
@@ -112,14 +118,16 @@ func (b *batching) fits(n int64) bool {
 	}
 	before := b.uncompressed(n - 1)
 	compressed, uncompressed := b.ratio.Terms()
-	if compressed != uncompressed {
+	if compressed != uncompressed { // the producer estimates only if it compresses
 		before = Bytes(intmath.MulDiv(intmath.MulDiv(int64(before), compressed, uncompressed), 105, 100))
 	}
+	// The producer counts the new record uncompressed.
 	return BatchHeader+before+b.shape.RecordBytes(0, n-1) <= b.batchSize
 }
 
 // fill sets the maximum number of records per batch. It is at least one, because the first record is always accepted.
 func (b *batching) fill() {
+	// No batch has more records than fit in maxBatch. The second limit keeps the count within 32 bits.
 	limit := min(int64(maxBatch/b.shape.RecordBytes(0, 0)), 1<<31-2)
 	b.most = 1 + int64(sort.Search(int(limit), func(i int) bool { return !b.fits(int64(i) + 2) }))
 }
@@ -137,6 +145,7 @@ type batch struct {
 // the batch headers and markers. Bytes per record are right to within half a byte per batch. The offsets that markers
 // use are not counted.
 func (b *batching) at(r Rate) batch {
+	// An average is needed only if the batches vary, and exists only if there is traffic.
 	if !b.averaged() || r.Zero() {
 		n := b.evenRecords(r)
 		return batch{n, b.size(n)}
@@ -144,7 +153,8 @@ func (b *batching) at(r Rate) batch {
 	return b.typical(b.average(r))
 }
 
-// averaged reports whether the appended batch stands for an average of real batches.
+// averaged reports whether the appended batch stands for an average of real batches. Random arrivals vary the number of records,
+// unless it is fixed. Transactions add markers between the batches.
 func (b *batching) averaged() bool { return b.poisson && b.fixed == 0 || b.transaction > 0 }
 
 // records returns the number of records in the batch that is appended at a partition's throughput.
@@ -171,11 +181,12 @@ func (b *batching) evenRecords(r Rate) int64 {
 		return b.fixed
 	}
 	if b.linger == 0 || r.Zero() {
-		return 1
+		return 1 // no second record arrives before the batch is sent
 	}
 	amount, per := b.filling(r).Ratio()
 	lingered := intmath.MulDiv(amount, int64(b.linger), int64(per)) // bytes or records that arrive while a batch waits
 	if r.Records() {
+		// At 1000 records/s and linger.ms=10, each of 2 producers adds 5 records to its first one.
 		return 1 + min(b.most-1, lingered/b.producers)
 	}
 	// Larger batches spend less on headers, so the same byte rate carries more records. Find the largest n whose other
@@ -195,12 +206,13 @@ func (in Input) impliedRecordSize(key string) (text string, ok bool) {
 	if key != "record.value" && key != "batch.size" {
 		return "", false
 	}
+	// segment.bytes counts only if the throughput is an example or zero.
 	bySegment := in.IsSet("segment.bytes") && in.writesNothingReal()
 	if !bySegment && !in.IsSet("max.message.bytes") {
 		return "", false // the usual values fit the default limits
 	}
 	number := func(key, text string) Bytes {
-		n, _ := slots[slotOf[key]].number(text)
+		n, _ := slots[slotOf[key]].number(text) // 0 for an invalid text, which the resolver reports; a limit of 0 is ignored below
 		return Bytes(n)
 	}
 	limit := number("max.message.bytes", in.Get("max.message.bytes"))
@@ -209,7 +221,7 @@ func (in Input) impliedRecordSize(key string) (text string, ok bool) {
 		limit = min(limit, segment)
 	}
 	if key == "batch.size" {
-		return limit.Text(), 0 < limit && limit < usual
+		return limit.Text(), 0 < limit && limit < usual // batch.size is only ever lowered
 	}
 	// The usual value stays if one uncompressed record, with its key and headers, fits. Otherwise the largest that fits is used.
 	headers, _ := parseHeaders(in.Get("record.headers"))

@@ -34,21 +34,26 @@ func (b *batching) average(r Rate) averageBatch {
 	return avg
 }
 
+// averageAtRecordRate is [batching.average] for a throughput in records.
 func (b *batching) averageAtRecordRate(r Rate) averageBatch {
 	avg := averageBatch{records: b.evenRecords(r) * micro}
+	// With random arrivals and no batch.records, a batch has its first record and those that arrive within linger.ms, up to the
+	// b.most records that fit in batch.size.
 	if b.poisson && b.fixed == 0 {
 		avg.records = micro + min(b.arrivals(r, b.linger), (b.most-1)*micro)
 	}
-	if b.transaction == 0 {
+	if b.transaction == 0 { // the producers use no transactions
 		return avg
 	}
 	avg.perMarker = b.recordsPerMarker(r)
 	switch {
-	case b.fixed > 0:
+	case b.fixed > 0: // batch.records fixes the batch, so a transaction has at least one whole batch
 		avg.perMarker = max(avg.perMarker, avg.records)
-	case b.poisson:
+	case b.poisson: // a commit flushes the batch, so a batch is no larger than a transaction
 		avg.records = min(avg.records, avg.perMarker)
-	default: // a commit flushes the last batch, full or not
+	default:
+		// A commit flushes the last batch, full or not. A transaction of 10 records in batches of up to 4 has 3 batches, of 3.33
+		// records on average.
 		avg.records = avg.perMarker / intmath.MulDivUp(avg.perMarker, 1, avg.records)
 		avg.records = max(avg.records, micro)
 	}
@@ -57,6 +62,7 @@ func (b *batching) averageAtRecordRate(r Rate) averageBatch {
 
 // arrivals returns how many records one producer adds to the partition's batches within a time, in millionths.
 func (b *batching) arrivals(r Rate, within Millis) int64 {
+	// The limit of a century keeps the product with micro within 64 bits.
 	amount, per := b.filling(r).Ratio()
 	return intmath.MulDiv(amount, min(int64(within), century)*micro, int64(per)) / b.producers
 }
@@ -65,10 +71,12 @@ func (b *batching) arrivals(r Rate, within Millis) int64 {
 func (b *batching) recordsPerMarker(r Rate) int64 {
 	records := b.arrivals(r, b.transaction)
 	if b.poisson && records > 0 {
+		// A transaction without a record writes no marker, so the average is over those that have at least one.
 		records = intmath.MulDiv(records, billion, atLeastOneArrival(records))
 	}
-	records = max(records, micro)
-	// The sticky partitioner moves to another partition after every batch.size bytes.
+	records = max(records, micro) // a marker follows at least one record
+	// The sticky partitioner moves to another partition after every batch.size bytes, which is b.most records. Each partition that
+	// the transaction reaches gets a marker. b.sticky is the partition count, or 0 for records with keys.
 	partitions := min(max(b.sticky, 1)*micro, micro+(records-micro)/b.most)
 	return max(intmath.MulDiv(records, micro, partitions), micro)
 }
@@ -79,21 +87,22 @@ const billion = 1_000_000_000
 func atLeastOneArrival(mean int64) int64 {
 	const one, halvings = 1e18, 20
 	if mean > 30*micro {
-		return billion
+		return billion // e^−30 is far below a billionth
 	}
 	// e^−x is (1 − x/2^k)^(2^k) for a large k.
 	none := one - intmath.MulDiv(mean, one/micro, 1<<halvings)
 	for range halvings {
 		none = intmath.MulDiv(none, none, one)
 	}
-	return max(1, (one-none)/(one/billion))
+	return max(1, (one-none)/(one/billion)) // the caller divides by the result
 }
 
 // typical returns a batch of whole records that has the same bytes per record as the average.
 func (b *batching) typical(avg averageBatch) batch {
 	n := intmath.MulDivUp(avg.records, 1, micro)
+	// The n records carry their share of the headers and markers: 3 records at 2.5 per batch have 1.2 headers.
 	overhead := intmath.MulDiv(int64(BatchHeader)*micro, n*micro, avg.records)
-	if avg.perMarker > 0 {
+	if avg.perMarker > 0 { // with transactions
 		overhead += intmath.MulDiv(int64(ControlBatch)*micro, n*micro, avg.perMarker)
 	}
 	return batch{n, b.size(n) - BatchHeader + Bytes((overhead+micro/2)/micro)}
@@ -109,12 +118,12 @@ type BatchStats struct {
 func (s Scenario) Batch() BatchStats {
 	b, rate := &s.work.batching, s.work.mean()
 	if len(s.work.series) > 0 || rate.Zero() {
-		rate = s.work.peak()
+		rate = s.work.peak() // mean ignores a series and bursts, which may be the only traffic
 	}
 	typical := b.at(rate)
 	stats := BatchStats{typical.records * 1000, intmath.MulDiv(int64(typical.bytes), 1000, typical.records)}
 	if b.averaged() && !rate.Zero() {
-		stats.MilliRecords = b.average(rate).records / (micro / 1000)
+		stats.MilliRecords = b.average(rate).records / (micro / 1000) // typical has rounded the average up to whole records
 	}
 	return stats
 }

@@ -71,19 +71,21 @@ type worstCaseConfig struct {
 	span     Millis // longest time from a segment's first to its last record; Never if unknown
 	ms       Millis // retention time; negative: unlimited
 	bytes    Bytes  // retention size; negative: unlimited
-	delay    Millis
+	delay    Millis // file.delete.delay.ms
 	lead     Millis // maximum by which a timestamp is ahead of its append; negative if all are behind
 	tiered   bool   // the log is tiered at some time, so segments stay until they are uploaded
 	check    Millis // longest time between two checks of a running broker
-	restarts int64
+	restarts int64  // number of scheduled restarts
 	waits    Millis // longest time that a closed segment of a tiered log waits for its upload
-	why      string
+	why      string // why no bound is known, or empty
 
 	msKey, bytesKey string // the settings that ms and bytes come from
 }
 
+// newWorstCaseConfig collects the worst values of the initial configuration and of all scheduled changes.
 func newWorstCaseConfig(s Scenario) worstCaseConfig {
 	c := s.Log()
+	// The first retention check runs after the initial task delay, which may be longer than the check interval.
 	w := worstCaseConfig{s: s, lead: s.lead(), check: max(s.Broker().RetentionCheckInterval, s.Broker().InitialTaskDelay)}
 	w.ms, w.bytes = c.LocalRetention()
 	w.msKey, w.bytesKey = c.LocalRetentionKeys()
@@ -99,7 +101,7 @@ func newWorstCaseConfig(s Scenario) worstCaseConfig {
 		case Restart:
 			w.restarts++
 		case HighWatermark:
-			if do.Offset != followOffset {
+			if do.Offset != followOffset { // the step holds the high watermark, instead of letting it follow the log end
 				w.why = "the high watermark is stalled, and nothing above it is deleted"
 			}
 		}
@@ -114,9 +116,10 @@ func (w *worstCaseConfig) include(c *LogConfig, first bool) {
 	switch {
 	case c.Compact:
 		w.why = "cleanup.policy includes compact, so the log cleaner determines the size"
-	case !c.Delete:
+	case !c.Delete: // an empty cleanup.policy: retention does not apply
 		w.why = "cleanup.policy does not include delete"
 	case c.TieredCopy():
+		// Segments are uploaded, and Kafka deletes a local segment only after its upload.
 		w.tiered = true
 		wait, ok := w.s.maxUploadWait()
 		w.waits = max(w.waits, wait)
@@ -129,6 +132,7 @@ func (w *worstCaseConfig) include(c *LogConfig, first bool) {
 	if first {
 		return // its retention and its roll time are the initial values of w
 	}
+	// The formulas name the key of the largest value, which is local.retention.* while the log is tiered.
 	ms, bytes := c.LocalRetention()
 	msKey, bytesKey := c.LocalRetentionKeys()
 	if ms > w.ms {
@@ -158,18 +162,18 @@ func (w *worstCaseConfig) include(c *LogConfig, first bool) {
 // age.
 func (s Scenario) evenTimestamps() bool {
 	if s.work.backlog.calls > 0 || s.work.stamp.Kind == FixedTimestamp {
-		return false
+		return false // a backlog can have old timestamps, and a fixed one never advances
 	}
 	for _, step := range s.steps {
 		switch do := step.Do.(type) {
-		case Append:
+		case Append: // the step record-timestamp appends a record with any timestamp
 			return false
 		case Restart:
 			if s.work.stamp.Kind == AbsentTimestamp {
 				return false
 			}
 		case Configure:
-			if do.Log.LogAppendTime != s.log.LogAppendTime {
+			if do.Log.LogAppendTime != s.log.LogAppendTime { // timestamps switch between the clocks of producer and broker
 				return false
 			}
 		}
@@ -180,7 +184,7 @@ func (s Scenario) evenTimestamps() bool {
 // lead returns the maximum by which a timestamp is ahead of its append. It is negative if all are behind.
 func (s *Scenario) lead() Millis {
 	w := s.work
-	lead := w.stamp.Shift + w.stamp.From // one of them is 0
+	lead := w.stamp.Shift + w.stamp.From // timestamp.shift is in From for a fixed timestamp, and otherwise in Shift
 	for _, step := range s.steps {
 		if a, ok := step.Do.(Append); ok {
 			lead = max(lead, a.Timestamp.Shift)
@@ -188,6 +192,8 @@ func (s *Scenario) lead() Millis {
 	}
 	switch {
 	case lead >= 0 || w.stamp.Kind == AbsentTimestamp || s.everAppendTime():
+		// Late timestamps shorten the retention only if all records have them. Without timestamps or with LogAppendTime, the
+		// append time counts. MostAhead is never negative.
 		return s.MostAhead()
 	case w.backlog.calls > 0 && Epoch+w.stamp.Shift < w.backlog.age:
 		return 0 // a timestamp before 1970 counts as absent, so the append time applies
@@ -197,7 +203,8 @@ func (s *Scenario) lead() Millis {
 	return lead
 }
 
-// everAppendTime reports whether the log uses LogAppendTime at some time.
+// everAppendTime reports whether the log uses LogAppendTime at some time. A follower never does, because it keeps the timestamps
+// that it fetches.
 func (s *Scenario) everAppendTime() bool {
 	return !s.work.follower && (s.log.LogAppendTime || slices.ContainsFunc(s.steps, func(step Step) bool {
 		c, ok := step.Do.(Configure)
@@ -205,7 +212,7 @@ func (s *Scenario) everAppendTime() bool {
 	}))
 }
 
-// oneTimestamp reports whether all records have the same timestamp.
+// oneTimestamp reports whether all records have the same timestamp. A step that appends a record gives it another.
 func (s *Scenario) oneTimestamp() bool {
 	return s.work.stamp.Kind == FixedTimestamp && !s.everAppendTime() && !slices.ContainsFunc(s.steps, func(step Step) bool {
 		_, ok := step.Do.(Append)
@@ -221,6 +228,7 @@ func (w *worstCaseConfig) oldest(together bool) Term {
 	}
 	t := Term{Bytes: w.segment, Keys: []string{"segment.bytes"}}
 	t.Formula = "the oldest segment, up to segment.bytes = " + w.s.sizes().Setting(w.segment)
+	// On a quiet partition, segment.ms rolls a segment before it is full: 1 KiB/s for 7 d is 591 MiB, not 1 GiB.
 	if w.span < w.s.Horizon() {
 		if n := w.s.MostBytes(w.span); n < t.Bytes {
 			t = Term{Bytes: n, Keys: []string{"segment.ms"}}
@@ -248,6 +256,8 @@ func (w *worstCaseConfig) sinceCheckBefore(span Millis) Bytes {
 	if w.restarts == 0 {
 		return n
 	}
+	// With a restart between the two periods, the second consists of the initial task delay and the wait. Each further restart
+	// adds one more initial task delay.
 	first := w.s.Broker().InitialTaskDelay
 	parted := intmath.Add(w.s.MostBytes(span), w.s.MostBytes(intmath.Add(first, w.delay)))
 	for range w.restarts - 1 {
@@ -270,7 +280,8 @@ func (w *worstCaseConfig) byTime() Bound {
 	toCheck := w.sinceCheck(intmath.Add(age, w.check))
 	toRemoval := w.sinceCheckBefore(intmath.Add(age, w.check))
 	young := Term{Bytes: kept, Keys: []string{w.msKey}, Formula: "written within " + w.msKey + " = " + w.ms.String()}
-	// With timestamps 2 d behind and retention.ms=1d, a record has expired when it is written.
+	// With timestamps 2 d behind and retention.ms=1d, a record has expired when it is written. A tiered log keeps it anyway until
+	// its segment is uploaded.
 	late := w.lead < -w.ms && !w.tiered
 	switch {
 	case late:
@@ -284,21 +295,25 @@ func (w *worstCaseConfig) byTime() Bound {
 	if w.lead != 0 {
 		young.Keys = append(young.Keys, "timestamp.shift")
 	}
+	// If all records expire at once, a check empties the log, and no partly expired segment remains. A tiered log deletes its
+	// segments only as they are uploaded.
 	expireTogether := late || (w.s.oneTimestamp() && !w.tiered)
 	oldest := w.oldest(expireTogether)
 	return w.sum("retention.ms", oldest, young, toCheck-kept, toRemoval-toCheck)
 }
 
+// bySize returns the bound that retention.bytes sets. OK is false if that is unlimited.
 func (w *worstCaseConfig) bySize() Bound {
 	if w.bytes < 0 {
 		return Bound{}
 	}
+	// With retention.bytes=0, a check deletes every segment, unless one waits for its upload.
 	oldest := w.oldest(w.bytes == 0 && !w.tiered)
 	toCheck := w.sinceCheck(w.check)
 	toRemoval := w.sinceCheckBefore(w.check)
 	kept := Term{Bytes: w.bytes, Keys: []string{w.bytesKey}, Formula: w.bytesKey + " = " + w.s.sizes().Setting(w.bytes)}
 	if waiting := w.s.MostBytes(w.waits); w.waits > 0 && waiting > w.bytes {
-		kept = w.waiting()
+		kept = w.waiting() // more than retention.bytes can wait for an upload, and Kafka does not delete it before
 	}
 	return w.sum("retention.bytes", oldest, kept, toCheck, toRemoval-toCheck)
 }
@@ -329,6 +344,7 @@ func (w *worstCaseConfig) sum(limit string, oldest, kept Term, inCheck, inDelay 
 func (w *worstCaseConfig) withinAll(kept, oldest, check, delay *Term) {
 	total := w.s.MostBytes(w.s.Horizon())
 	within := "within horizon = " + w.s.Horizon().String()
+	// The excess is taken from the oldest segment first, then from the retained data, and then from the check interval.
 	over := intmath.Add(intmath.Add(kept.Bytes, oldest.Bytes), check.Bytes) - total
 	if less := min(over, oldest.Bytes); less > 0 {
 		oldest.Bytes -= less
@@ -343,5 +359,6 @@ func (w *worstCaseConfig) withinAll(kept, oldest, check, delay *Term) {
 		kept.Keys = append(kept.Keys, "horizon")
 	}
 	check.Bytes -= max(over, 0)
+	// Deleted files can hold only what the other three terms leave of the total.
 	delay.Bytes = min(delay.Bytes, total-min(total, intmath.Add(intmath.Add(kept.Bytes, oldest.Bytes), check.Bytes)))
 }

@@ -31,7 +31,7 @@ func CompactedOf(s Scenario) Bound {
 	case len(s.steps) > 0:
 		return Bound{Why: "the scenario has scheduled changes"}
 	}
-	var best Bound
+	var best Bound // the lowest of the bounds that apply
 	for _, b := range [...]Bound{s.compactedByKeys(), s.compactedByTime(), s.compactedBySize()} {
 		if b.OK && (!best.OK || b.Log < best.Log) {
 			best = b
@@ -41,7 +41,7 @@ func CompactedOf(s Scenario) Bound {
 	case best.OK:
 		s.addCopies(&best)
 		return best
-	case !cleans(c):
+	case !cleans(c): // the ratio is 1, and max.compaction.lag.ms does not force a cleaning either
 		return Bound{Why: "the dirty ratio never exceeds min.cleanable.dirty.ratio = 1, so the log is never compacted"}
 	case k.Keys == 0:
 		return Bound{Why: "record.keys is not set, so every key is assumed to be unique"}
@@ -65,7 +65,8 @@ func (b *Bound) addTerm(t Term) {
 // accumulate until a cleaning. OK is false if the keys are unique, or if no cleaning is sure to happen.
 func (s *Scenario) compactedByKeys() Bound {
 	c, k := &s.log, &s.cleaner
-	// max.compaction.lag.ms compares timestamps with the clock. At a dirty ratio of 1, only it can start a cleaning.
+	// max.compaction.lag.ms compares timestamps with the clock, so it is reliable only if they exist and advance with the clock.
+	// At a dirty ratio of 1, only the lag can start a cleaning, and cleans is false if the lag is not set.
 	timestamps := s.evenTimestamps() && s.work.stamp.Kind != AbsentTimestamp
 	mayNeverClean := c.MinCleanableRatio >= WholeRatio && (!timestamps || !cleans(c))
 	if k.Distribution == UniqueKeys || mayNeverClean {
@@ -79,7 +80,7 @@ func (s *Scenario) compactedByKeys() Bound {
 	segment, segmentKey := s.largestRolled()
 	dirty := Term{Bytes: dirtyFor(c, s.mostClean()), Keys: []string{"min.cleanable.dirty.ratio"},
 		Formula: "dirty segments, up to min.cleanable.dirty.ratio = " + settings[slotRow("min.cleanable.dirty.ratio")].text(c.MinCleanableRatio)}
-	lag := intmath.Add(c.MaxCompactionLagMs, s.MostAhead())
+	lag := intmath.Add(c.MaxCompactionLagMs, s.MostAhead()) // future timestamps reach the lag that much later
 	if timestamps && c.MaxCompactionLagMs != Never && s.MostBytes(lag) < dirty.Bytes {
 		// The lag forces a cleaning before the dirty ratio is reached.
 		dirty = Term{Bytes: s.MostBytes(lag), Keys: []string{"max.compaction.lag.ms"},
@@ -97,6 +98,7 @@ func (s *Scenario) compactedByKeys() Bound {
 	return b
 }
 
+// compactedByTime returns the bound that retention.ms sets with compact,delete. OK is false if it sets none.
 func (s *Scenario) compactedByTime() Bound {
 	c := &s.log
 	if !c.Delete || c.RetentionMs < 0 {
@@ -108,6 +110,7 @@ func (s *Scenario) compactedByTime() Bound {
 	})
 }
 
+// compactedBySize returns the bound that retention.bytes sets with compact,delete. OK is false if it sets none.
 func (s *Scenario) compactedBySize() Bound {
 	c := &s.log
 	if !c.Delete || c.RetentionBytes < 0 {
@@ -118,6 +121,7 @@ func (s *Scenario) compactedBySize() Bound {
 	})
 }
 
+// compactedByRetention adds the oldest segment and the wait for the cleaner to the retained data.
 func (s *Scenario) compactedByRetention(retained Term) Bound {
 	b := Bound{OK: true, Limit: retained.Keys[0]}
 	b.addTerm(retained)
@@ -127,6 +131,7 @@ func (s *Scenario) compactedByRetention(retained Term) Bound {
 	return b
 }
 
+// untilNextPass returns the term for the data that is written while the cleaner sleeps, and while replaced files wait for removal.
 func (s *Scenario) untilNextPass() Term {
 	backoff := s.cleaner.Backoff
 	return Term{
@@ -139,7 +144,7 @@ func (s *Scenario) untilNextPass() Term {
 func (s *Scenario) addCopies(b *Bound) {
 	c, k := &s.log, &s.cleaner
 	if !cleans(c) {
-		return
+		return // no cleaning ever starts, so there are no copies
 	}
 	window := intmath.Add(k.Backoff, c.FileDeleteDelayMs)
 	written := s.MostBytes(window)
@@ -147,20 +152,22 @@ func (s *Scenario) addCopies(b *Bound) {
 	// A complete cleaning leaves nothing cleanable, so the next needs another pass and another segment.
 	copies := int64(c.FileDeleteDelayMs/k.Backoff) + 1
 	if s.evenTimestamps() && s.rollsAreFew() {
-		// The number of rolls is known too: by size, of segments that are at most one append short of full, and by time.
+		// Timestamps follow the clock, and no segment rolls for a full index or for its offsets. So the number of rolls is known
+		// too: by size, of segments that are at most one append short of full, and by time, with the largest jitter.
 		span := max(c.MaxSegmentMs()-min(c.SegmentJitterMs, c.SegmentMs), 0)
 		rolls := intmath.Add(int64(written/(c.SegmentBytes-s.LargestAppend()+1)), int64(window/intmath.Add(span, 1)))
 		if c.Delete || c.MaxCompactionLagMs != Never {
 			rolls++ // a deletion or the lag can start a cleaning just before a roll
 		}
-		copies = min(copies, intmath.Add(rolls, 1))
+		copies = min(copies, intmath.Add(rolls, 1)) // plus 1, as a segment may have rolled just before the window
 	}
 	if k.reach != math.MaxInt64 {
-		// A full dedupe buffer splits a cleaning into rounds. They go on until the log is below the
-		// ratio again, which takes longer if the clean part shrinks.
+		// The dedupe buffer is full after k.reach records; MaxInt64 means that all keys fit. A full buffer splits a cleaning into
+		// rounds. They go on until the log is below the ratio again, which takes longer if the clean part shrinks.
 		excess := b.Log
 		if !c.Delete && k.Tombstones == 0 && c.MaxCompactionLagMs == Never {
-			// The clean part cannot shrink, so only what was added since the last cleaning is above the ratio.
+			// Without retention, tombstones and a maximum lag, the clean part cannot shrink. Only what was added since the last
+			// cleaning is then above the ratio: the last closed segment, the active one, and the writes of the window.
 			excess = min(excess, intmath.Add(bytesTimes(segment, 2), written))
 			excess = min(b.Log, intmath.Add(excess, dirtyFor(c, excess)))
 		}
@@ -168,7 +175,7 @@ func (s *Scenario) addCopies(b *Bound) {
 	}
 	each := b.Log // size of one copy
 	if k.Distribution != UniqueKeys {
-		each = min(each, s.mostClean())
+		each = min(each, s.mostClean()) // with repeating keys, a cleaning writes at most one record per key
 	}
 	b.addTerm(Term{
 		Bytes: bytesTimes(each, copies), Keys: []string{"file.delete.delay.ms"}, Removed: true,
@@ -178,6 +185,7 @@ func (s *Scenario) addCopies(b *Bound) {
 
 // largestRolled returns the largest size at which a segment rolls, and the setting that limits it.
 func (s *Scenario) largestRolled() (size Bytes, key string) {
+	// Kafka measures segment.ms by timestamps, so it limits the size only if they advance with the clock.
 	if n := s.MostBytes(s.log.MaxSegmentMs()); s.evenTimestamps() && n < s.log.SegmentBytes {
 		return n, "segment.ms"
 	}
@@ -187,7 +195,7 @@ func (s *Scenario) largestRolled() (size Bytes, key string) {
 // mostClean returns the maximum size of the clean part. It includes the rest of the segment at which a full dedupe
 // buffer stops a cleaning.
 func (s *Scenario) mostClean() Bytes {
-	if s.cleaner.reach == math.MaxInt64 {
+	if s.cleaner.reach == math.MaxInt64 { // the dedupe buffer is never full
 		return s.liveBytes()
 	}
 	segment, _ := s.largestRolled()
@@ -204,27 +212,29 @@ func (s *Scenario) liveBytes() Bytes {
 // counted uncompressed.
 func (s *Scenario) loneBytes() Bytes {
 	b := &s.work.batching
-	record := b.shape.RecordBytes(0, max(b.fixed, b.most, 1)-1)
+	record := b.shape.RecordBytes(0, max(b.fixed, b.most, 1)-1) // the last record of a batch has the longest offset delta
 	if compressed, plain := b.ratio.Terms(); compressed > plain {
-		record = Bytes(intmath.MulDivUp(int64(record), compressed, plain))
+		record = Bytes(intmath.MulDivUp(int64(record), compressed, plain)) // a compression.ratio above 1 enlarges the record
 	}
 	if b.averaged() {
 		record += BatchHeader/2 + 1 // the workload spreads the headers of uneven batches over their records
 	}
 	if b.transaction > 0 {
-		record += ControlBatch
+		record += ControlBatch // each record may have a transaction marker of its own
 	}
 	return BatchHeader + record + s.horizonBytes()
 }
 
-// horizonBytes returns the maximum number of bytes that a delete horizon adds to a record.
+// horizonBytes returns the maximum number of bytes that a delete horizon adds to a record. The cleaner stores the time at which a
+// batch's tombstones may be removed as its base timestamp. Each record's timestamp delta then counts from that time, and needs a
+// longer varint.
 func (s *Scenario) horizonBytes() Bytes {
 	if s.cleaner.Tombstones == 0 {
 		return 0
 	}
 	behind := intmath.Add(intmath.Add(s.horizon, s.MostBehind()), s.MostAhead())
 	if s.work.stamp.Kind == AbsentTimestamp {
-		behind = intmath.Add(behind, Epoch)
+		behind = intmath.Add(behind, Epoch) // the timestamp is -1, so the delta spans all the time since 1970
 	}
 	return sim.VarintBytes(int64(intmath.Add(behind, s.log.DeleteRetentionMs))) // one byte replaces the delta 0, or lengthens the record's size
 }

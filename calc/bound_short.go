@@ -23,7 +23,7 @@ func ShortFormulaOf(s Scenario, t *Timeline) ShortFormula {
 	rate, unit, name := s.handyRate()
 	ms, bytes := c.LocalRetention()
 	in := func(span Millis) Bytes { return Bytes(intmath.MulDivUp(int64(rate), int64(span), int64(unit))) }
-	segment := min(c.SegmentBytes, in(c.SegmentMs))
+	segment := min(c.SegmentBytes, in(c.SegmentMs)) // a segment rolls by size or by time, whichever is first
 	var f ShortFormula
 	// Each retention limit gives an estimate, and the lower one applies.
 	if ms >= 0 {
@@ -61,6 +61,7 @@ func (f *ShortFormula) compare(s Scenario, t *Timeline) {
 	}
 	c, size := s.Log(), s.sizes().Size
 	written := s.MostBytes(s.Horizon())
+	// The formula describes a full log. If less is written in total, either the simulation is too short or the writes stop.
 	because(t.Counts().FirstDeletion == Never && written < f.OnDisk,
 		"the simulation ends before the log is full, with only "+size(written)+" written in "+s.Horizon().String())
 	because(t.Counts().FirstDeletion != Never && written < f.OnDisk,
@@ -76,12 +77,15 @@ func (f *ShortFormula) compare(s Scenario, t *Timeline) {
 	because(varies, "throughput varies, with "+size(most)+" written in the busiest hour")
 	because(len(s.steps) > 0, "the scenario has scheduled changes")
 	because(c.TieredCopy(), "the formula does not cover tiered storage")
-	files := t.Peak().Allocated.Bytes - t.Peak().Log.Bytes
+	files := t.Peak().Allocated.Bytes - t.Peak().Log.Bytes                 // all that is on disk besides the batches of live segments
 	filesMatter := apart(peak-files, peak) || !apart(peak-files, f.OnDisk) // they are over 10 %, or the formula fits without them
 	because(filesMatter && peak > f.OnDisk, "indexes, snapshots, deleted files and rounding to 4096-byte blocks add "+size(files))
 	byTime, bySize := c.LocalRetention()
+	// Kafka deletes whole segments, so the log exceeds retention.bytes by up to one segment. The formula always adds a whole one,
+	// which matters if a segment is more than half of the limit.
 	because(bySize >= 0 && c.SegmentBytes > bySize/2 && peak < f.OnDisk,
 		"segments are large compared with the retention size, and the formula assumes the worst fit")
+	// No specific reason applies, so one general reason is given.
 	if len(f.Why) == 0 && peak < f.OnDisk {
 		f.Why = append(f.Why, "the formula assumes a full oldest segment just before a retention check, which does not happen with a roll every "+
 			s.segmentTime().String())
@@ -116,7 +120,7 @@ func (s Scenario) MeanRate() ByteRate { return ByteRate(s.MeanBytes(Second)) }
 func (s Scenario) MeanBytes(span Millis) Bytes {
 	from, to := s.work.start, min(s.work.stop, s.horizon)
 	if s.work.backlog.calls > 0 {
-		from = 0
+		from = 0 // a backlog is written from time 0, before the producers start
 	}
 	if to <= from {
 		return 0
@@ -137,7 +141,7 @@ func (s Scenario) handyRate() (rate Bytes, unit Millis, name string) {
 		}
 	}
 	if rate == 0 {
-		return 0, Second, "/s"
+		return 0, Second, "/s" // no traffic is shown as 0 per second, not per day
 	}
 	return rate, unit, name
 }

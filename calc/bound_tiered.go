@@ -35,14 +35,14 @@ func (s Scenario) maxUploadWait() (wait Millis, ok bool) {
 		return 0, false // maxUploadTime counts the rolls by time from segment.ms and the clock
 	}
 	if ms, bytes := c.CopyLag(); ms != 0 && bytes != 0 {
-		return 0, false // a copy lag delays the uploads
+		return 0, false // a copy lag delays the uploads; Kafka ignores the lag if either of its limits is 0
 	}
-	for _, step := range s.steps {
+	for _, step := range s.steps { // every tiered scenario has a CopyEvery step, which starts the uploads
 		if _, setsInterval := step.Do.(CopyEvery); !setsInterval {
 			return 0, false // any other scheduled change, such as an outage, can delay them too
 		}
 	}
-	if !s.rollsAreFew() {
+	if !s.rollsAreFew() { // maxUploadTime does not count rolls for a full index or for offsets
 		return 0, false
 	}
 	run := Millis(0) // D, the longest run of the copy task; see the top of the file
@@ -56,7 +56,7 @@ func (s Scenario) maxUploadWait() (wait Millis, ok bool) {
 			return 0, false // the uploads do not keep up
 		}
 	}
-	// W is two runs and the interval between them.
+	// W is two runs and the interval between them, with a margin of 2 ms.
 	return intmath.Add(intmath.Add(intmath.Add(run, run), r.TaskInterval), 2), true
 }
 
@@ -64,10 +64,12 @@ func (s Scenario) maxUploadWait() (wait Millis, ok bool) {
 // is full or offsets overflow.
 func (s Scenario) rollsAreFew() bool {
 	c := &s.log
+	// A full segment must stay below the capacity of its time index, which has the larger entries, and below 2^31 offsets. The 3
+	// spare entries cover the rounding and the entry that Kafka reserves for the roll.
 	entries := int64(c.SegmentBytes/s.perEntry()) + 3
 	records := s.work.batching.records(s.work.peak())
 	offsets := intmath.Add(intmath.MulDivUp(int64(c.SegmentBytes), records, int64(s.work.batching.size(records))), records)
-	return c.SegmentBytes > s.LargestAppend() && entries < int64(c.SegmentIndexBytes)/12 && offsets < sim.MaxRelativeOffset
+	return c.SegmentBytes > s.LargestAppend() && entries < int64(c.SegmentIndexBytes)/int64(sim.TimeIndexEntry) && offsets < sim.MaxRelativeOffset
 }
 
 // perEntry returns the minimum bytes of batches between two index entries.
@@ -76,19 +78,26 @@ func (s Scenario) perEntry() Bytes { return max(s.log.IndexIntervalBytes+1, Batc
 // maxUploadTime returns the longest time needed to upload the segments that can roll within span.
 func (s Scenario) maxUploadTime(span Millis) Millis {
 	r, c := s.remote, &s.log
-	come := s.MostBytes(span)
-	closed := int64(come/(c.SegmentBytes-s.LargestAppend()+1)) + int64(span/(max(c.SegmentMs-c.SegmentJitterMs, 0)+1)) +
+	written := s.MostBytes(span)
+	// Segments roll by size, at most one append short of full; by time, with the largest jitter; and at a retention check that
+	// finds the active segment expired. Each of the three quotients is rounded down, so each gets 1 more.
+	closed := int64(written/(c.SegmentBytes-s.LargestAppend()+1)) + int64(span/(max(c.SegmentMs-c.SegmentJitterMs, 0)+1)) +
 		int64(span/s.broker.RetentionCheckInterval) + 3
 	took := Millis(intmath.MulDiv(closed, int64(intmath.Add(r.UploadLatency, 1)), 1))
 	amount, per := r.Upload.Ratio()
 	if amount == 0 {
-		return took
+		return took // no upload rate is set, so only the latency counts
 	}
-	// An upload also has 8 + 12 bytes per index entry, the producer snapshot and the leader epochs.
-	const perProducer, others = 64, 256
-	batches := intmath.Add(c.SegmentBytes, come)
-	stored := intmath.Add(batches, Bytes(intmath.MulDivUp(int64(batches), 20, int64(s.perEntry()))))
-	stored = intmath.Add(stored, Bytes(intmath.MulDiv(closed, 60+others+perProducer*s.work.batching.producers, 1)))
+	// Besides its batches, an upload has both indexes, the producer snapshot and the leader epochs.
+	const (
+		perIndexEntry = int64(sim.OffsetIndexEntry + sim.TimeIndexEntry)
+		spareEntries  = 3 * perIndexEntry // per segment, on top of the entries that its size accounts for
+		perProducer   = 64                // at least the 46 bytes of a snapshot entry
+		others        = 256               // allowance for the snapshot's header and the leader epochs
+	)
+	batches := intmath.Add(c.SegmentBytes, written) // the first segment may have been nearly full when the span began
+	stored := intmath.Add(batches, Bytes(intmath.MulDivUp(int64(batches), perIndexEntry, int64(s.perEntry()))))
+	stored = intmath.Add(stored, Bytes(intmath.MulDiv(closed, spareEntries+others+perProducer*s.work.batching.producers, 1)))
 	return intmath.Add(took, Millis(intmath.MulDivUp(int64(stored), int64(per), amount)))
 }
 

@@ -46,15 +46,18 @@ func (c Compaction) DedupeBufferFor(keys int64) Bytes {
 	return min(bytesTimes(sim.DedupeEntry, entries), 2*GiB) * Bytes(max(c.threads, 1))
 }
 
+// cleaner resolves the settings of the log cleaner and of the keys. [resolver.compaction] completes the result.
 func (r *resolver) cleaner() cleaner {
 	_, text := r.usable("record.keys.distribution")
 	name, exponent, _ := parseKeyDistribution(text)
+	// The exponent is parsed in hundredths, and the tombstones in hundredths of a percent. Both become billionths.
 	c := Compaction{
 		Keys: r.keys(), Distribution: UniqueKeys, ZipfExponent: exponent * (WholeRatio / 100),
 		Tombstones: r.number("record.tombstones") * (WholeRatio / 10_000),
 		Backoff:    max(Millis(r.number("log.cleaner.backoff.ms")), 1),
 		threads:    r.number("log.cleaner.threads"), loadFactor: r.number("log.cleaner.io.buffer.load.factor"),
 	}
+	// UniqueKeys is the last distribution. The others need a key count, so it stays in effect without one.
 	for d := range UniqueKeys {
 		if d.String() == name && c.Keys > 0 {
 			c.Distribution = d
@@ -62,6 +65,7 @@ func (r *resolver) cleaner() cleaner {
 	}
 	c.KeysAssumed = c.Keys == 0 && !isUnique(text)
 	c.Enabled = r.flag("log.cleaner.enable") && c.threads > 0
+	// Kafka divides the dedupe buffer among the cleaner threads.
 	c.MapKeys = DedupeKeys(Bytes(r.number("log.cleaner.dedupe.buffer.size")/max(c.threads, 1)), c.loadFactor)
 	return cleaner{Compaction: c}
 }
@@ -77,6 +81,7 @@ func (r *resolver) compaction(s *Scenario) {
 		return // the topic is never compacted, initially or after a scheduled change
 	}
 	shape := s.work.batching.shape
+	// Null is also the default of record.key. That only means that no size was specified, which is reported as an assumption.
 	if shape.Key == Null && r.given("record.key") {
 		r.addTo("record.key", bad("", "is null, and Kafka rejects records without a key on a compacted topic (InvalidRecordException)").
 			WithHint("set the average key size, such as record.key=16"))
@@ -86,7 +91,7 @@ func (r *resolver) compaction(s *Scenario) {
 	}
 	// A running cleaner needs room for at least one key. The error names the setting that prevents it.
 	switch {
-	case !c.Enabled || c.MapKeys > 0:
+	case !c.Enabled || c.MapKeys > 0: // no cleaner runs, or it has room
 	case c.loadFactor == 0:
 		r.addTo("log.cleaner.io.buffer.load.factor", badNearest("", "leaves no room for keys in the dedupe buffer", "0.9"))
 	default:
@@ -123,6 +128,7 @@ func (s *Scenario) cleanerAssumptions() []Assumption {
 		return nil
 	}
 	var all []Assumption
+	// The caller drops the assumptions about settings that are specified.
 	switch named := s.input.Get("record.keys.distribution"); {
 	case c.Keys > 0:
 		all = append(all, Assumption{"record.keys.distribution", named,
@@ -145,12 +151,14 @@ func isUnique(distribution string) bool {
 	return name == UniqueKeys.String()
 }
 
-// cleans reports whether the cleaner can ever compact a log with this configuration.
+// cleans reports whether the cleaner can ever compact a log with this configuration. The dirty ratio must exceed
+// min.cleanable.dirty.ratio, which is impossible at 1. Only max.compaction.lag.ms can then start a cleaning.
 func cleans(c *LogConfig) bool {
 	return c.Compact && (c.MinCleanableRatio < WholeRatio || c.MaxCompactionLagMs != Never)
 }
 
-// dirtyFor is the dirty size at which a log with a clean part of the given size is cleaned.
+// dirtyFor is the dirty size at which a log with a clean part of the given size is cleaned. The ratio is dirty / (clean + dirty),
+// so 1 GiB of clean data needs 1 GiB at 0.5, and 9 GiB at 0.9.
 func dirtyFor(c *LogConfig, clean Bytes) Bytes {
 	if c.MinCleanableRatio >= WholeRatio {
 		return math.MaxInt64
@@ -168,7 +176,7 @@ func (s *Scenario) recordsBytes(n int64) Bytes {
 func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 	k := &s.cleaner
 	if !k.Enabled {
-		return Never
+		return Never // without a cleaner, Kafka does not even apply retention to a compacted log
 	}
 	// The time until a segment rolls and the cleaner sees it.
 	segment := intmath.Add(min(c.MaxSegmentMs(), timeToWrite(c.SegmentBytes, rate)), k.Backoff)
@@ -188,12 +196,13 @@ func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 			// Tombstones accumulate until a cleaning after delete.retention.ms removes the first ones.
 			fill = max(fill, intmath.Add(c.DeleteRetentionMs, period))
 		}
+		// The log fills, its records become old enough to clean, and four cleanings follow.
 		cycle = intmath.Add(intmath.Add(fill, c.MinCompactionLagMs), times(period, 4))
 	}
 
 	// With compact,delete, retention may settle it sooner.
 	retained := Never
-	if c.RetentionMs >= 0 {
+	if c.RetentionMs >= 0 { // negative means unlimited; future timestamps expire that much later
 		retained = intmath.Add(c.RetentionMs, s.MostAhead())
 	}
 	if c.RetentionBytes >= 0 {
@@ -203,9 +212,11 @@ func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 		// Cleanings merge new records into the oldest segment until it is full, or until they are
 		// further apart than the retention time.
 		merging := timeToWrite(c.SegmentBytes, rate)
+		// A shorter maximum lag keeps the cleanings closer together than the retention time, so the merging does not end early.
 		if c.MaxCompactionLagMs > retained {
 			merging = min(merging, Millis(intmath.MulDiv(int64(retained), WholeRatio, max(c.MinCleanableRatio, 1))))
 		}
+		// The retention passes, and then three such oldest segments are merged and deleted.
 		cycle = min(cycle, intmath.Add(retained, times(intmath.Add(merging, segment), 3)))
 	}
 	return intmath.Add(cycle, c.FileDeleteDelayMs)
@@ -216,8 +227,10 @@ func (s *Scenario) compactedSize(c *LogConfig) (log, clean Bytes) {
 	total, _ := s.work.total()
 	log = Bytes(total)
 	if !s.cleaner.Enabled || s.held() {
-		return log, 0
+		return log, 0 // no cleaner runs, or a step holds the high watermark, above which nothing is cleaned or deleted
 	}
+	// With compact,delete, the cleaner applies retention at each pass, and the oldest segment stays whole. Records with one fixed
+	// timestamp do not expire in the order of their writes, so retention.ms is not counted for them.
 	if c.Delete && c.RetentionMs >= 0 && s.work.stamp.Kind != FixedTimestamp {
 		log = min(log, intmath.Add(s.mostAtPeak(intmath.Add(intmath.Add(c.RetentionMs, s.MostAhead()), s.cleaner.Backoff)), c.SegmentBytes))
 	}
@@ -227,10 +240,14 @@ func (s *Scenario) compactedSize(c *LogConfig) (log, clean Bytes) {
 	if !cleans(c) {
 		return log, 0
 	}
-	if clean = log; c.MaxCompactionLagMs == Never {
+	clean = log // max.compaction.lag.ms can force a cleaning of the whole log
+	if c.MaxCompactionLagMs == Never {
+		// Otherwise a share of up to min.cleanable.dirty.ratio stays dirty.
 		clean = Bytes(intmath.MulDiv(int64(log), WholeRatio-c.MinCleanableRatio, WholeRatio))
 	}
 	if s.cleaner.Distribution != UniqueKeys {
+		// Repeating keys limit the clean part to one record per key. The log adds the dirty part, the records that are too new to
+		// clean, the last closed segment and the active one.
 		clean = min(clean, s.liveBytes())
 		waiting := s.mostAtPeak(intmath.Add(intmath.Add(c.MinCompactionLagMs, s.MostAhead()), s.cleaner.Backoff))
 		log = min(log, intmath.Add(intmath.Add(clean, dirtyFor(c, clean)), intmath.Add(waiting, 2*c.SegmentBytes)))
@@ -238,8 +255,8 @@ func (s *Scenario) compactedSize(c *LogConfig) (log, clean Bytes) {
 	return log, clean
 }
 
-// compactedLife estimates in how much time the traffic writes the segments that a compacted log has
-// at once.
+// compactedLife estimates how long a segment of a compacted log stays on disk: the time in which the average traffic writes the
+// size of the log, plus file.delete.delay.ms.
 func (s *Scenario) compactedLife(c *LogConfig) Millis {
 	total, _ := s.work.total()
 	log, _ := s.compactedSize(c)
@@ -255,11 +272,13 @@ func (s *Scenario) cleanerLoad(c *LogConfig) []eventShare {
 	}
 	var load []eventShare
 	backoff := int64(s.cleaner.Backoff)
+	// With compact,delete, the cleaner applies retention in place of the retention check. emptied reports whether retention may
+	// find all records expired each time. It is false for any compacted log, so it gets the config without compact.
 	plain := *c
 	plain.Compact = false
 	if s.emptied(&plain) { // every pass rolls the log and deletes it
-		const perPass = 3 // roll, deletion, removal
-		n := min(calls, int64(s.horizon)/backoff)
+		const perPass = 3                         // roll, deletion, removal
+		n := min(calls, int64(s.horizon)/backoff) // a pass needs a new append to have something to delete
 		load = append(load, eventShare{key: "log.cleaner.backoff.ms", events: intmath.MulDiv(n, perPass, 1), value: backoff, most: math.MaxInt64})
 	}
 	log, clean := s.compactedSize(c)
@@ -269,14 +288,18 @@ func (s *Scenario) cleanerLoad(c *LogConfig) []eventShare {
 
 	// The bytes that are written between two cleanings.
 	mean := func(span Millis) Bytes { return Bytes(intmath.MulDiv(total, int64(span), int64(s.horizon))) }
-	call := Bytes(total / max(calls, 1))
-	// A segment is full at segment.bytes, or when its time index is.
+	call := Bytes(total / max(calls, 1)) // average size of an append
+	// A segment is full at segment.bytes, or when its time index is. The index gets an entry about every index.interval.bytes plus
+	// one append.
 	full := max(call, min(c.SegmentBytes, bytesTimes(c.IndexIntervalBytes+call, int64(c.SegmentIndexBytes/sim.TimeIndexEntry))), 1)
-	segment := min(full, mean(c.MaxSegmentMs()))
-	// A segment that is overdue as soon as it is cleanable is cleaned on its own.
+	segment := min(full, mean(c.MaxSegmentMs())) // or it rolls by time
+	// lag is the time from when a record may be cleaned until it must be. Late timestamps shorten it. At 0, a segment is overdue
+	// as soon as it is cleanable, and is cleaned on its own.
 	lag := max(0, c.MaxCompactionLagMs-c.MinCompactionLagMs)
 	lag = max(0, lag-s.MostBehind())
+	// The dirty ratio or the lag starts a cleaning, whichever is first. It also needs a new closed segment and a new pass.
 	perCleaning := max(min(dirtyFor(c, clean), mean(lag)), segment, mean(s.cleaner.Backoff), call, 1)
+	// The share names the setting that an error advises to raise if there are too many events.
 	share := eventShare{key: "segment.bytes", value: int64(c.SegmentBytes), most: maxInt}
 	if mapped := s.recordsBytes(s.cleaner.reach); mapped < perCleaning {
 		// The dedupe buffer is full sooner, so it sets the number of cleanings.
@@ -292,18 +315,21 @@ func (s *Scenario) cleanerLoad(c *LogConfig) []eventShare {
 		rewritten /= 2 // the log grows all the time, so on average it has half its final size
 	}
 	if s.cleaner.Distribution == UniqueKeys {
-		// Old segments with unique keys no longer change, and the simulation skips them; see [sim.MinSettled].
+		// Old segments with unique keys no longer change. Once there are sim.MinSettled (256) of them, the simulation skips them
+		// as one block. Up to that size, plus the data that still changes, every cleaning handles the whole clean part.
 		changing := intmath.Add(bytesTimes(full, sim.MinSettled), perCleaning)
-		if s.cleaner.Tombstones > 0 {
+		if s.cleaner.Tombstones > 0 { // a segment still changes until its tombstones are removed
 			changing = intmath.Add(changing, mean(min(c.DeleteRetentionMs, s.horizon)))
 		}
 		if rewritten > changing {
-			rewritten = changing - bytesTimes(full, sim.MinSettled-2)
+			// The block exists. In place of its 256 segments, the estimate counts 2.
+			const countedSegments = 2
+			rewritten = changing - bytesTimes(full, sim.MinSettled-countedSegments)
 		}
 	}
 	// A segment is merged while it fits, so clean segments are about two thirds full.
 	share.events = intmath.MulDiv(cleaned/int64(perCleaning), cleaningEvents+intmath.MulDiv(int64(rewritten), 3, 2*int64(full)), 1)
-	share.live = int64(log / full) // the second copy
+	share.live = int64(log / full) // the segments of the second copy that a cleaning writes
 	return append(load, share)
 }
 

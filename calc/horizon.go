@@ -21,9 +21,11 @@ func (s Scenario) SteadyHorizon() (needed Millis, ok bool) {
 // scenario resolves the settings. Without a given horizon, it uses the first of the automatic horizons that stays within
 // the limits of the simulation.
 func (r *resolver) scenario() Scenario {
-	horizon, untried := Millis(r.number("horizon")), *r
+	horizon := Millis(r.number("horizon"))
+	untried := *r // a copy without the problems that this horizon causes
 	s := r.scenarioUntil(horizon)
 	if len(r.problems) > 0 {
+		// If the default of 30 days has too many events, a shorter horizon may still do.
 		if shorter, trial, ok := untried.shortened(r.problems); ok {
 			*r = *trial
 			return shorter
@@ -31,6 +33,7 @@ func (r *resolver) scenario() Scenario {
 		return s
 	}
 	settles := s.settlingTime(s.retentionCycle)
+	// The default is valid. Try the longer horizons that would show more, each on a copy, so that a failure leaves no problem.
 	if !s.HorizonGiven() {
 		for _, horizon := range s.automaticHorizons(settles) {
 			trial := *r
@@ -42,7 +45,7 @@ func (r *resolver) scenario() Scenario {
 	}
 	s.steadyAfter = settles
 	if s.work.grows() {
-		s.steadyAfter = Never
+		s.steadyAfter = Never // settlingTime ignores the growth of the throughput
 	}
 	return s
 }
@@ -57,14 +60,17 @@ func (r *resolver) shortened(problems []problem) (Scenario, *resolver, bool) {
 		trial := *r
 		s := trial.scenarioUntil(horizon)
 		if len(trial.problems) > 0 {
-			continue
+			continue // still too many events
 		}
 		s.steadyAfter = s.settlingTime(s.retentionCycle)
 		if s.work.grows() || s.log.Compact || s.steadyAfter > horizon/2 {
-			break
+			break // this horizon may not show the steady state twice, so no shorter one does
 		}
 		// Try the next shorter horizon only if this one is slow to simulate, and far longer than the steady state needs.
-		if s.events <= MaxEvents/20 || s.steadyAfter > horizon/16 || horizon == 10*Minute {
+		quick := s.events <= MaxEvents/20
+		mostlyNeeded := s.steadyAfter > horizon/16
+		shortest := horizon == 10*Minute
+		if quick || mostlyNeeded || shortest {
 			return s, &trial, true
 		}
 	}
@@ -76,6 +82,7 @@ func (r *resolver) shortened(problems []problem) (Scenario, *resolver, bool) {
 func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 	var horizons []Millis
 	tryUpTo := func(needed, longest Millis) {
+		// The default horizon covers a shorter time, and a century is the maximum horizon, which also excludes Never.
 		if needed > minHorizon && needed <= Millis(century) {
 			// A tenth more shows the last cycle, and covers the error of the estimate.
 			days := Millis(intmath.MulDivUp(int64(needed), 11, int64(10*Day)))
@@ -83,7 +90,8 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 		}
 	}
 	try := func(needed Millis) { tryUpTo(needed, Millis(century)) }
-	// A log that never stops growing is followed until its disk is full, but for at most usage.LongestFill.
+	// A log that never stops growing is followed until its disk is full, but for at most usage.LongestFill (10 years). A scheduled
+	// change after that time lifts the limit, so that the change is simulated.
 	longestFill := Millis(century)
 	if settles == Never && s.lastChange() < usage.LongestFill {
 		longestFill = usage.LongestFill
@@ -91,9 +99,10 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 	// A tiered log settles on the local disk long before it does in remote storage, if it ever does there.
 	local := s.settlingTime(s.localRetentionCycle)
 	if local >= settles {
-		local = 0
+		local = 0 // the local log settles no sooner, as without tiered storage, so it adds no horizon
 	}
 	stillGrows := settles == Never || s.work.grows()
+	// Others are the topics that share the disks, with the horizon for which they were simulated.
 	if others := s.site().Others; others != nil && others.Horizon > max(minHorizon, local) && stillGrows {
 		horizons = append(horizons, others.Horizon) // a log that still grows must be followed as long as its neighbours
 	}
@@ -101,7 +110,7 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 	// the disk is full goes before or after the local steady state, according to its length.
 	try(settles)
 	full := s.timeToFillDisk()
-	if full < settles && full >= local {
+	if full < settles && full >= local { // a disk that would fill only after the steady state never fills
 		tryUpTo(max(full, s.lastChange()), longestFill)
 	}
 	try(local)
@@ -118,7 +127,7 @@ func (w *workload) grows() bool { return w.growth > 0 && w.stop == Never && !w.r
 // lastChange is the time from which on neither the configuration nor the pattern of the traffic changes.
 func (s *Scenario) lastChange() Millis {
 	w := s.work
-	last := max(w.start, w.backlog.end)
+	last := max(w.start, w.backlog.end) // when the producers begin
 	if w.stop != Never {
 		last = max(last, w.stop)
 	}
@@ -126,7 +135,7 @@ func (s *Scenario) lastChange() Millis {
 		last = max(last, w.series[n-1].at)
 	}
 	if !w.burst.Zero() {
-		last = max(last, w.first+w.lasts)
+		last = max(last, w.first+w.lasts) // the end of the first burst
 	}
 	for _, step := range s.steps {
 		last = max(last, step.At)
@@ -134,7 +143,7 @@ func (s *Scenario) lastChange() Millis {
 		case Restart:
 			last = max(last, intmath.Add(step.At, do.Down))
 		case RemoteStore:
-			if do.Down != Never {
+			if do.Down != Never { // an outage without an end changes nothing after its start
 				last = max(last, intmath.Add(step.At, do.Down))
 			}
 		}
@@ -142,8 +151,8 @@ func (s *Scenario) lastChange() Millis {
 	return last
 }
 
-// settlingTime estimates when the log has been through a full cycle of retention with its final configuration, at the
-// initial throughput. It is Never if nothing limits the log.
+// settlingTime estimates when the log has been through a full cycle of retention with its final configuration and its final
+// throughput, without growth. cycle returns the length of that cycle. The result is Never if nothing limits the log.
 func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 	w := s.work
 	last := s.lastChange()
@@ -159,6 +168,8 @@ func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 			}
 			config = do.Log
 		case HighWatermark:
+			// Kafka deletes nothing above a held high watermark, and uploads nothing above a held last stable offset. followOffset
+			// releases either, so the last step of each kind decides.
 			stalled["high watermark"] = do.Offset != followOffset //text:no
 		case LastStable:
 			stalled["last stable offset"] = do.Offset != followOffset //text:no
@@ -185,9 +196,10 @@ func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 			from = max(from, w.series[i].at)
 		}
 	}
+	// One more period of the traffic pattern makes sure that its peak falls on a full log.
 	needed := max(last, intmath.Add(intmath.Add(from, cycle(&config, rate)), w.period()))
 	if needed > Millis(century) {
-		return Never
+		return Never // beyond the maximum horizon
 	}
 	return needed
 }
@@ -199,12 +211,12 @@ func (s *Scenario) retentionCycle(c *LogConfig, rate Rate) Millis {
 		return s.compactionCycle(c, rate)
 	}
 	if !c.Delete && !c.TieredCopy() {
-		return Never
+		return Never // an empty cleanup.policy deletes nothing, except the uploaded segments of a tiered log
 	}
 	segment := min(c.MaxSegmentMs(), timeToWrite(c.SegmentBytes, rate))
 	retained := Never
 	if c.RetentionMs >= 0 {
-		retained = intmath.Add(c.RetentionMs, s.MostAhead())
+		retained = intmath.Add(c.RetentionMs, s.MostAhead()) // future timestamps expire that much later
 	}
 	if c.RetentionBytes >= 0 {
 		retained = min(retained, timeToWrite(c.RetentionBytes, rate))
@@ -241,16 +253,16 @@ func timeToWrite(size Bytes, rate Rate) Millis {
 // finalByteRate is the average throughput in bytes after the last change, without growth.
 func (w *workload) finalByteRate() Rate {
 	if w.stop != Never {
-		return Rate{}
+		return Rate{} // produce.stop ends all traffic
 	}
 	rate := w.mean()
 	if n := len(w.series); n > 0 {
 		rate = w.series[n-1].rate
 	}
-	if w.every != Never {
+	if w.every != Never { // recurring bursts add their average: 10 MB/s for 6 min of every hour is 1 MB/s
 		rate = rate.Plus(w.burst.Scaled(int64(min(w.lasts, w.every)), int64(w.every)))
 	}
-	if rate.Records() {
+	if rate.Records() { // convert records to bytes, with the batches at this rate
 		b := w.batching.at(rate)
 		rate = rate.Scaled(int64(b.bytes), b.records)
 		rate = rate.Counting(false)

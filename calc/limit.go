@@ -51,8 +51,9 @@ func (r *resolver) refused(s *Scenario, c *LogConfig) (key, limitKey string, e *
 	if r.given("internal.segment.bytes") { // it overrides segment.bytes
 		segment = "internal.segment.bytes"
 	}
-	call := batch * Bytes(w.perCall)
-	leader := !w.follower // a follower checks only segment.bytes
+	call := batch * Bytes(w.perCall) // a follower appends all batches of a fetch at once
+	leader := !w.follower            // a follower checks only segment.bytes
+	// Only a leader checks the producer's timestamps, and only if they exist and LogAppendTime does not replace them.
 	stamped := leader && !c.LogAppendTime && w.stamp.Kind != AbsentTimestamp
 	ahead, behind := w.stamp.Shift, -w.stamp.Shift
 	if w.stamp.Kind == FixedTimestamp {
@@ -66,7 +67,7 @@ func (r *resolver) refused(s *Scenario, c *LogConfig) (key, limitKey string, e *
 	case batch > c.SegmentBytes:
 		return key, segment, smaller(bad("", fmt.Sprintf("results in batches of %d bytes, above %s=%d, which Kafka rejects (RecordBatchTooLargeException)",
 			batch, segment, c.SegmentBytes)), c.SegmentBytes)
-	case call > c.SegmentBytes:
+	case call > c.SegmentBytes: // each batch fits in a segment, but a whole fetch does not
 		return "fetch.batches", segment, bad("", fmt.Sprintf("results in fetches of %d bytes, above %s=%d, which Kafka rejects (RecordBatchTooLargeException)",
 			call, segment, c.SegmentBytes)).WithHint("fetch fewer batches at once").
 			WithNearest(strconv.FormatInt(int64(c.SegmentBytes/batch), 10))
@@ -76,11 +77,11 @@ func (r *resolver) refused(s *Scenario, c *LogConfig) (key, limitKey string, e *
 	case stamped && behind > c.TimestampBeforeMax:
 		key, nearest := "timestamp.shift", "-"+c.TimestampBeforeMax.Text()
 		if w.stamp.Kind == FixedTimestamp {
-			key, nearest = "timestamps", "create"
+			key, nearest = "timestamps", "create" // a fixed timestamp falls ever further behind, whatever its shift
 		}
 		return key, "message.timestamp.before.max.ms", bad("", fmt.Sprintf("makes records older than message.timestamp.before.max.ms=%s, so Kafka rejects them",
 			c.TimestampBeforeMax.Text())).WithHint("use newer timestamps").WithNearest(nearest)
-	case stamped && w.backlog.calls > 0 && w.backlog.age > c.TimestampBeforeMax:
+	case stamped && w.backlog.calls > 0 && w.backlog.age > c.TimestampBeforeMax: // the first record of a backlog is backlog.age old
 		return "backlog.age", "message.timestamp.before.max.ms", bad("", fmt.Sprintf("is above message.timestamp.before.max.ms=%s, so Kafka rejects the records",
 			c.TimestampBeforeMax.Text())).WithHint("use a lower age").
 			WithNearest(c.TimestampBeforeMax.Text())
@@ -103,17 +104,19 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 	refuse := func(key string, share eventShare, what string, n, limit int64) {
 		e := bad("", fmt.Sprintf("results in about %s %s within horizon=%s, above the simulation limit of %s", roundCount(n), what,
 			s.horizon.Text(), roundCount(limit)))
-		e.HorizonTooLong = true
+		e.HorizonTooLong = true // lets callers retry with a shorter horizon or a lower example throughput
 		// The count falls in proportion as the value grows. The suggested value aims at half of the limit, and satisfies
 		// both limits, although the message names one.
 		enough := intmath.MulDivUp(max(share.value, 1), max(n, share.free), limit/2)
 		if live := max(share.live, share.freeLive); live > MaxSegments {
 			enough = max(enough, intmath.MulDivUp(max(share.value, 1), live, MaxSegments/2))
 		}
-		if key != share.key {
+		if key != share.key { // the error is reported for steps, so it must name the setting
 			e.Problem = "with " + share.key + " " + e.Problem
 		}
 		shorter := r.shorter(key, s.horizon, n, limit)
+		// Raising the setting must help, and the needed value must be valid. A value above half of MaxInt64 is as good as
+		// unlimited.
 		canRaise := share.value > 0 && share.value <= math.MaxInt64/2 && enough <= share.most
 		if canRaise {
 			nearest := settings[slotRow(share.key)].rounded(enough)
@@ -148,8 +151,8 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 		}
 		switch {
 		case total > MaxEvents:
-			what := "events" //text:yes
-			if worst.key == "fetch.batches" {
+			what := "events"                  //text:yes
+			if worst.key == "fetch.batches" { // this share comes from entryByEntry
 				what = "separately simulated index entries"
 			}
 			refuse(key(worst), worst, what, total, MaxEvents)
@@ -165,7 +168,7 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 	}
 	for _, step := range s.steps {
 		if c, ok := step.Do.(Configure); ok && !check(&c.Log, true) {
-			break
+			break // the first configuration that exceeds a limit is the only one reported
 		}
 	}
 	return most
@@ -178,7 +181,7 @@ func (r *resolver) shorter(key string, horizon Millis, n, limit int64) string {
 	if r.trial {
 		return advice // a trial would otherwise start trials of its own
 	}
-	from, _ := r.source(key)
+	from, _ := r.source(key) // the key that has the error: the setting or its broker synonym
 	// Start in proportion, with half of the limit as a margin. The count need not be proportional to the horizon, so each
 	// candidate is tried, and quartered if it fails.
 	const tries = 5
@@ -195,7 +198,7 @@ func (r *resolver) shorter(key string, horizon Millis, n, limit int64) string {
 		text := (enough / unit * unit).Text()
 		in := r.in
 		if enough < unit || in.Set("horizon", text) != nil {
-			break
+			break // less than a second is left, or the horizon is invalid
 		}
 		later := newResolver(in, every)
 		later.trial = true
@@ -219,7 +222,7 @@ func (s *Setting) rounded(n int64) string {
 		return Bytes(ceilPow2(n)).Text()
 	case KindDuration:
 		for _, u := range [...]Millis{Day, Hour, Minute, Second} {
-			if n > 2*int64(u) {
+			if n > 2*int64(u) { // above two units, rounding up adds less than half
 				return (Millis(intmath.MulDivUp(n, 1, int64(u))) * u).Text()
 			}
 		}
@@ -280,6 +283,8 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 	bySize := max(1, int64(c.SegmentBytes)/call)
 	byIndex := int64(1) // an index without room for an entry is full from the start
 	if entries := min(int64(c.SegmentIndexBytes/sim.OffsetIndexEntry), int64(c.SegmentIndexBytes/sim.TimeIndexEntry)-1); entries > 0 {
+		// The index with fewer entries fills first, and the time index reserves one for the roll. An entry is added once more than
+		// index.interval.bytes have been appended.
 		byIndex = intmath.MulDiv(entries, int64(c.IndexIntervalBytes)/call+1, 1)
 	}
 	byTime := int64(max(1, c.MaxSegmentMs()-min(c.SegmentJitterMs, c.SegmentMs)/2))
@@ -289,9 +294,10 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 	peak := int64(s.mostAtPeak(onDisk)) / call // appends that are on disk at a time
 	timeKey := "segment.ms"
 	if c.MaxSegmentMs() < c.SegmentMs {
-		timeKey = "max.compaction.lag.ms"
+		timeKey = "max.compaction.lag.ms" // on a compacted topic, a shorter lag also rolls the segments
 	}
-	// Until they are multiplied below, the events of these three are numbers of segments.
+	// Until they are multiplied below, the events of these three are numbers of segments. Only an append rolls a segment by time,
+	// so those rolls are capped at the number of appends.
 	shares := []eventShare{
 		{key: "segment.bytes", events: calls / bySize, live: min(calls, peak) / bySize, value: int64(c.SegmentBytes), most: maxInt},
 		{key: timeKey, events: min(calls, horizon/byTime), live: min(calls, peak, int64(onDisk)/byTime), value: int64(c.MaxSegmentMs()), most: math.MaxInt64,
@@ -299,13 +305,14 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 		{key: "segment.index.bytes", events: calls / byIndex, live: min(calls, peak) / byIndex, value: int64(c.SegmentIndexBytes), most: maxInt},
 	}
 	checkDeletes := c.Delete && !c.Compact && !c.TieredCopy() // without waiting for the cleaner or an upload
-	if limit := c.RetentionBytes; limit >= 0 && bytes > 0 && checkDeletes && !s.held() {
+	limitedBySize := c.RetentionBytes >= 0 && bytes > 0 && checkDeletes
+	if limitedBySize && !s.held() { // nothing above a held high watermark is deleted
 		// retention.bytes may leave fewer segments: the limit in segments of their average size, and those that are
 		// written until the next check and removal.
 		until := intmath.Add(max(s.broker.RetentionCheckInterval, s.broker.InitialTaskDelay), c.FileDeleteDelayMs)
 		soon := int64(s.mostAtPeak(until)) / call
 		for i, more := range [...]int64{soon / bySize, min(soon, int64(until)/byTime), soon / byIndex} {
-			shares[i].live = min(shares[i].live, intmath.Add(intmath.MulDivUp(int64(limit), shares[i].events, bytes), more))
+			shares[i].live = min(shares[i].live, intmath.Add(intmath.MulDivUp(int64(c.RetentionBytes), shares[i].events, bytes), more))
 		}
 	}
 	for i := range shares {
@@ -313,10 +320,10 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 	}
 
 	// The other causes: changes of the throughput, rolls at 2^31 offsets, followers, uploads, cleanings and periodic tasks.
-	runs, from := w.runs()
+	runs, from := w.runs() // each change of the throughput starts a run of equal appends
 	from.events = intmath.MulDiv(runs, perRun, 1)
 	check, expiry := int64(s.broker.RetentionCheckInterval), int64(s.broker.ProducerExpirationCheck)
-	byOffset := max(1, (sim.MaxRelativeOffset+1)/max(1, w.batching.records(w.peak())*w.perCall))
+	byOffset := max(1, (sim.MaxRelativeOffset+1)/max(1, w.batching.records(w.peak())*w.perCall)) // appends per 2^31 offsets
 	shares = append(shares,
 		eventShare{key: "record.value", events: intmath.MulDiv(calls/byOffset, perSegment, 1), live: min(calls, peak) / byOffset},
 		eventShare{key: "fetch.batches", events: s.entryByEntry(c, bytes, calls)})
@@ -327,7 +334,7 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 		// Each check that finds new records rolls a segment and deletes it.
 		n := min(calls, checks.events)
 		checks.events = max(checks.events, intmath.MulDiv(n, perSegment, 1))
-		checks.live = min(n, intmath.Add(int64(c.FileDeleteDelayMs), check)/check)
+		checks.live = min(n, intmath.Add(int64(c.FileDeleteDelayMs), check)/check) // each stays on disk for file.delete.delay.ms
 	}
 	return append(shares, checks,
 		eventShare{key: "producer.id.expiration.check.interval.ms", events: horizon / expiry, value: expiry, most: maxInt},
@@ -339,18 +346,23 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 func (s *Scenario) emptied(c *LogConfig) bool {
 	w := s.work
 	ms, bytes := c.LocalRetention()
+	// A backlog with an age has old timestamps. An instant one is written within 5 s, so it does not keep supplying checks with
+	// expired records, as a slow one does.
 	oldBacklog := w.backlog.age > 0 && !w.backlog.instant()
 	old := w.stamp.Kind == FixedTimestamp || w.stamp.Shift < 0 || oldBacklog // timestamps may be behind the clock
 	for _, step := range s.steps {
-		if a, ok := step.Do.(Append); ok {
+		if a, ok := step.Do.(Append); ok { // the step record-timestamp
 			old = old || a.Timestamp.Kind == FixedTimestamp || a.Timestamp.Shift < 0
 		}
 	}
 	if !c.Delete || c.Compact {
-		return false
+		return false // the retention check skips this log
 	}
-	expiresSoon := ms >= 0 && (old || ms/100 <= w.interval()) // at most 100 appends are retained
-	return bytes == 0 || expiresSoon
+	// All records also expire if the pause between two appends exceeds the retention time. w.interval is only the average
+	// pause, so the estimate cautiously includes every log that retains few appends.
+	const fewAppends = 100
+	expiresSoon := ms >= 0 && (old || ms/fewAppends <= w.interval())
+	return bytes == 0 || expiresSoon // retention.bytes=0 deletes every segment
 }
 
 // timeOnDisk returns the longest time that a closed segment of some size stays on disk, without regard to retention.bytes.
@@ -361,7 +373,7 @@ func (s *Scenario) timeOnDisk(c *LogConfig, segment Bytes) Millis {
 	}
 	fixedTimestamps := s.work.stamp.Kind == FixedTimestamp && ms > 0
 	if ms < 0 || !c.Delete || fixedTimestamps {
-		return s.horizon
+		return s.horizon // retention.ms does not apply, or a fixed timestamp keeps all segments until they expire together
 	}
 	stays := intmath.Add(ms, intmath.Add(c.FileDeleteDelayMs, s.broker.RetentionCheckInterval))
 	stays = intmath.Add(stays, intmath.Add(s.broker.InitialTaskDelay, s.MostAhead()))
@@ -372,7 +384,7 @@ func (s *Scenario) timeOnDisk(c *LogConfig, segment Bytes) Millis {
 		if s.outpaced(segment) {
 			return s.horizon
 		}
-		for _, o := range s.Outages() {
+		for _, o := range s.Outages() { // a segment stays until it is uploaded, so each outage can add its length
 			stays = intmath.Add(stays, o.To-o.From)
 		}
 	}
@@ -403,14 +415,14 @@ func (s *Scenario) outpaced(segment Bytes) bool {
 func (s *Scenario) entryByEntry(c *LogConfig, bytes, calls int64) int64 {
 	w := s.work
 	if w.perCall == 1 || calls == 0 || s.version.IndexesByCall() {
-		return 0
+		return 0 // a call has one batch, nothing is written, or this Kafka version adds at most one index entry per call
 	}
-	gap := int64(c.IndexIntervalBytes)/max(1, bytes/calls/w.perCall) + 1
-	least, most := gap/w.perCall, (gap+w.perCall-1)/w.perCall // calls between two entries
+	gap := int64(c.IndexIntervalBytes)/max(1, bytes/calls/w.perCall) + 1 // batches between two entries
+	least, most := gap/w.perCall, (gap+w.perCall-1)/w.perCall            // calls between two entries
 	amount, per := w.peak().Ratio()
-	took := w.callAmount(w.batching.at(w.peak()))
+	took := w.callAmount(w.batching.at(w.peak())) // size of a call, in the unit of amount
 	if least == 0 || least == most || amount == 0 {
-		return 0
+		return 0 // a call can have several entries, the entries are evenly spaced, or the producers write nothing
 	}
 	if intmath.MulDiv(took*least, int64(per), amount) >= 1 {
 		return 0 // even at the peak, entries are at least a millisecond apart

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // This file starts a simulation from a measured size. Package answer infers the throughput from it.
@@ -29,6 +30,7 @@ func (r *resolver) measuredSize(s *Scenario) (h history) {
 	case topic:
 		h.bytes = Bytes(r.number("topic.size") / (s.partitions * s.replicas))
 	}
+	// Both sizes describe the average partition, but with skew the hottest one is simulated.
 	h.bytes = Bytes(intmath.MulDiv(int64(h.bytes), s.hottest.num, s.hottest.den))
 	if r.given("oldest.record") {
 		h.age = Millis(r.number("oldest.record"))
@@ -41,8 +43,9 @@ func (r *resolver) measuredSize(s *Scenario) (h history) {
 // history, so it has one only while it is still filling up.
 func (r *resolver) startFrom(s *Scenario, h history) {
 	if h.bytes == 0 || s.work.stamp.Kind != AppendTimestamp {
-		return // a history needs timestamps that follow the clock, because they give it its age
+		return // no size was measured, or the timestamps do not follow the clock and cannot give the history its age
 	}
+	// The bound is the most that these settings keep on disk. OK is false if there is no such limit.
 	bound := BoundOf(*s)
 	if s.log.Compact {
 		bound = CompactedOf(*s)
@@ -59,15 +62,20 @@ func (r *resolver) startFrom(s *Scenario, h history) {
 	withinRetentionTime := h.age > 0 && h.age-h.age/10 <= s.log.RetentionMs // with a tolerance of 10 %
 	onlyTimeDeletes := s.log.RetentionBytes < 0 && !s.log.Compact
 	retained := s.work.mean().Zero() || (withinRetentionTime && onlyTimeDeletes)
-	aboveBound := bound.OK && h.bytes-h.bytes/50 > bound.OnDisk                   // by more than 2 %
-	if aboveBound && !retained && s.horizon >= s.settlingTime(s.retentionCycle) { // a bound covers only the horizon
-		return
+	aboveBound := bound.OK && h.bytes-h.bytes/50 > bound.OnDisk // by more than 2 %
+	// A bound is capped at what is written within the horizon. It shows that the history is too large only if the horizon reaches
+	// the steady state.
+	if aboveBound && !retained && s.horizon >= s.settlingTime(s.retentionCycle) {
+		return // the settings would delete much of the history at once
 	}
 	s.work.history = h
-	b := s.work.played().backlog
-	// The history rolls by size, by time or at a full time index, whichever makes the most segments.
-	segments := max(int64(h.bytes/max(s.log.SegmentBytes, 1)), min(b.calls, int64(b.age/max(s.log.MaxSegmentMs(), 1))),
-		min(b.calls, int64(h.bytes/s.perEntry()))/max(int64(s.log.SegmentIndexBytes/12), 1))
+	b := s.work.played().backlog // the history as b.calls appends, whose timestamps span b.age
+	// The history rolls by size, by time or at a full time index, whichever makes the most segments. An append causes at most
+	// one roll by time, and counts as at most one index entry.
+	bySize := int64(h.bytes / max(s.log.SegmentBytes, 1))
+	byTime := min(b.calls, int64(b.age/max(s.log.MaxSegmentMs(), 1)))
+	byIndex := min(b.calls, int64(h.bytes/s.perEntry())) / max(int64(s.log.SegmentIndexBytes/sim.TimeIndexEntry), 1)
+	segments := max(bySize, byTime, byIndex)
 	switch {
 	case b.age > s.log.TimestampBeforeMax:
 		s.work.history = history{} // the simulated leader would reject its old timestamps
@@ -88,18 +96,20 @@ func (w *workload) played() *workload {
 	}
 	all, rate := *w, w.mean()
 	if len(w.series) > 0 {
-		rate = w.series[0].rate
+		rate = w.series[0].rate // mean ignores a series, whose first rate is the closest to the past
 	}
+	// The calls are num/den = 1/calls ms apart, so all fall in the first millisecond.
 	b := backlog{batch: w.batching.at(rate), age: w.history.age, num: 1, end: 1}
 	b.calls = intmath.MulDivUp(int64(w.history.bytes), 1, int64(b.bytes)*w.perCall)
 	b.den = b.calls
-	if rate.Records() {
+	if rate.Records() { // timeToWrite needs bytes
 		rate = rate.Scaled(int64(b.bytes), b.records)
 	}
 	if b.age == 0 && !rate.Zero() {
+		// No age was specified. The limit of 50 years keeps the timestamps after 1970.
 		b.age = min(timeToWrite(w.history.bytes, rate), Millis(century/2))
 	}
 	all.backlog = b
-	all.runCache = nil
+	all.runCache = nil // the cached runs do not include the history
 	return &all
 }
