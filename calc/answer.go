@@ -23,9 +23,10 @@ func Run(s Scenario) Answer { return RunWith(s, nil) }
 // RunWith is [Run] with a progress callback. progress receives the simulated time at least a thousand times, and cancels the
 // run by returning false. The figures of a canceled run mean nothing.
 func RunWith(s Scenario, progress func(at Millis) bool) Answer {
+	// If the traffic repeats, the simulation is told from when and with which period.
 	var r Regular
 	r.From, r.Period, r.OK = s.Steady()
-	wanted := true
+	wanted := true // stays false once progress has canceled the run
 	report := func(at Millis) bool {
 		wanted = wanted && (progress == nil || progress(at))
 		return wanted
@@ -38,8 +39,9 @@ func RunWith(s Scenario, progress func(at Millis) bool) Answer {
 	return answerOf(s, t, m)
 }
 
+// answerOf completes a simulation with the results that are calculated without one, such as the worst case.
 func answerOf(s Scenario, t *Timeline, m measurement) Answer {
-	*private.Of(&s) = m.report
+	*private.Of(&s) = m.report // internal packages read the disk report from a hidden field of the scenario
 	return Answer{
 		Scenario: s, Timeline: t, Bound: BoundOf(s), Compacted: CompactedOf(s), Short: ShortFormulaOf(s, t), NotFollowed: s.NotFollowed(),
 		Disk: m.disk, AllPartitions: m.allPartitions,

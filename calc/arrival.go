@@ -8,6 +8,7 @@ package calc
 func (s Scenario) Arrivals(every Millis) []Bytes {
 	const most = 1_000_001
 	every = max(every, 1)
+	// There is an element for time 0, one per whole interval, and one for a partial last interval, if there is one.
 	n := min(int64(s.horizon/every)+2, most)
 	if s.horizon%every == 0 {
 		n = min(int64(s.horizon/every)+1, most)

@@ -18,7 +18,7 @@ type Assumption struct {
 // default. If the setting stays unset, [Scenario.Assumed] lists it with why, which is one or more full sentences.
 func (in *Input) MarkUnknown(key, why string) {
 	if i, ok := slotOf[key]; ok {
-		key = settings[slots[i].row].Key
+		key = settings[slots[i].row].Key // a broker synonym is recorded as its topic setting
 		others := slices.DeleteFunc(slices.Clone(in.hidden), func(p Pair) bool { return p.Key == key })
 		in.hidden = append(others, Pair{key, why})
 	}
@@ -37,6 +37,7 @@ func (in Input) IsSet(key string) bool {
 		return true
 	}
 	i, ok := slotOf[key]
+	// A topic setting inherits from its broker synonyms, but a synonym inherits from nothing.
 	isOwnKey := ok && slots[i].synonym < 0
 	return isOwnKey && slices.ContainsFunc(settings[slots[i].row].Inherits, func(s Synonym) bool { return given(s.Key) })
 }
@@ -69,20 +70,23 @@ func (s Scenario) Assumed() []Assumption {
 	}
 	assume := func(key, why string) { add(key, in.Get(key), why) }
 
+	// topic.produce and produce.series each replace produce, whose default is then not used.
 	if !in.IsSet("topic.produce") && len(s.work.series) == 0 {
 		assume("produce", "No write throughput was specified, so this is an example. "+measured.HowToSpecify)
 	}
+	// The default record size is lowered if max.message.bytes or segment.bytes would reject it.
 	if _, lowered := in.impliedRecordSize("record.value"); lowered {
 		assume("record.value", "No record size was specified, so the largest that the topic accepts is used.")
 	}
 	if s.work.records { // a throughput in bytes hardly depends on the record size
 		assume("record.value", "The throughput is in records, and no record size was specified.")
 	}
-	if s.work.peakTime > 0 {
+	if s.work.peakTime > 0 { // topic.peak is in effect
 		assume("topic.peak.hours", "The length of the daily peak was not specified.")
 	}
 	assume("partitions", "No partition count was specified.")
 	assume("replication.factor", "No replication factor was specified.")
+	// With "producer" or "uncompressed", the broker applies no codec of its own.
 	topicCompresses := !slices.Contains([]string{"producer", "uncompressed"}, strings.ToLower(in.Get("compression.type")))
 	if s.work.records && topicCompresses { // a throughput in bytes is already compressed
 		assume("compression.ratio", "The topic compresses records, and no ratio was specified. Set the ratio on disk.")
@@ -90,7 +94,7 @@ func (s Scenario) Assumed() []Assumption {
 	for _, a := range s.cleanerAssumptions() {
 		add(a.Key, a.Value, a.Why)
 	}
-	if s.disk > 0 {
+	if s.disk > 0 { // a disk size was specified
 		add("brokers", in.Get("replication.factor"), "No broker count was specified, so the disk holds one replica of every partition.")
 		if s.preallocatedPerDisk() >= s.disk/1000 { // less than 0.1 % of the disk is not worth a mention
 			assume("disk.sparse.files", "Preallocated index files use no space on a file system with sparse files. Set false for one without.")
@@ -99,7 +103,7 @@ func (s Scenario) Assumed() []Assumption {
 	if s.horizon < minHorizon { // an automatic horizon is only that short if it had to be shortened
 		add("horizon", s.horizon.Text(), "The usual 30 days have too many events to simulate. This time shows the steady state.")
 	}
-	if s.steadyAfter > s.horizon {
+	if s.steadyAfter > s.horizon { // the log reaches its steady state after the end of the simulation, or never
 		add("horizon", s.horizon.Text(), "The log is still growing at the end of the simulation. Set horizon to see a later time.")
 	}
 	return all
@@ -107,7 +111,7 @@ func (s Scenario) Assumed() []Assumption {
 
 // preallocatedPerDisk is the length of the preallocated files of all active segments on the fullest disk.
 func (s *Scenario) preallocatedPerDisk() Bytes {
-	perReplica := 2 * s.log.SegmentIndexBytes
+	perReplica := 2 * s.log.SegmentIndexBytes // the offset index and the time index
 	if s.log.Preallocate {
 		perReplica += s.log.SegmentBytes
 	}

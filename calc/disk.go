@@ -31,11 +31,12 @@ func (s Scenario) SparseFiles() bool { return s.sparseFiles }
 // given, that broker has one replica of every partition.
 func (s Scenario) ReplicasPerDisk() int64 {
 	if r := *private.Of(&s); r != nil && r.Broker.Series != nil {
-		return r.Broker.Replicas
+		return r.Broker.Replicas // the scenario comes from an Answer, whose replicas have been placed already
 	}
 	if s.brokers == 0 {
 		return s.partitions
 	}
+	// Only the count matters, so the replicas are placed with a token size of 1 byte.
 	counted := &usage.Workload{Axis: usage.NewAxis(0, 1), Profiles: []usage.Profile{{Peak: 1}}, Topics: []usage.Topic{s.topic(make([]int, s.partitions))}}
 	return s.report(counted, s.site(), func() bool { return true }).Broker.Replicas
 }
@@ -55,6 +56,8 @@ func ReplicasPerBroker(replicas, brokers int64) int64 { return intmath.MulDivUp(
 // places the leaders in rounds of one per broker, and their followers on the next brokers, so an incomplete last round
 // is uneven.
 func MostReplicasPerBroker(partitions, replicationFactor, brokers int64) int64 {
+	// With 8 partitions, 3 replicas and 6 brokers, the whole round gives each broker 3 replicas, and the other 2 partitions can
+	// add 2.
 	return intmath.Add(intmath.MulDiv(partitions/brokers, replicationFactor, 1), min(partitions%brokers, replicationFactor))
 }
 
@@ -90,16 +93,19 @@ func (s *Scenario) diskUse(t *Timeline, r *usage.Report) *DiskUse {
 	}
 	measure, dir := diskMeasure{s.sparseFiles}, &r.Dir
 	u := DiskUse{Size: dir.Size, Replicas: dir.Replicas, Full: Moment{At: Never}}
-	onlyThisTopic := r.OtherTopics == 0 && dir.Other == 0 && dir.Replicas > 0
-	inStep := s.shares == nil && !r.Staggered
+	onlyThisTopic := r.OtherTopics == 0 && dir.Other == 0 && dir.Replicas > 0 // no other topic or data shares the log directory
+	inStep := s.shares == nil && !r.Staggered                                 // no skew, and the replicas reach their peaks together
+	// No overhead is added, and the logs start as simulated, not from the observed logs of a running cluster.
 	asSimulated := usage.OverheadOf(s.input.Given) == 0 && s.site().Continuer == nil
 	if onlyThisTopic && inStep && asSimulated { // all replicas are equal, so the timeline has the exact times
 		u.Most = momentTimes(measure.peak(t.Peak()), dir.Replicas)
 		if r.FullAt != Never {
+			// The directory is full when each replica reaches its equal share of it.
 			at := measure.fullAt(t, Bytes(intmath.MulDivUp(int64(dir.Size), 1, dir.Replicas)))
 			u.Full = momentTimes(Moment{At: at, Bytes: measure.usage(t.At(at).Usage())}, dir.Replicas)
 		}
 	} else {
+		// The report has the sum of the replicas per interval of r.Span, so the times are only that precise.
 		u.Most = Moment{At: usage.FirstAt(dir.Series, dir.Peak, r.Span), Bytes: dir.Peak}
 		if r.FullAt != Never {
 			u.Full = Moment{At: r.FullAt, Bytes: max(dir.Size, dir.Series[r.FullAt/r.Span])}
@@ -118,7 +124,7 @@ func momentTimes(m Moment, n int64) Moment {
 func (in Input) Doubled() Input {
 	produce := "produce"
 	if in.IsSet("topic.produce") {
-		produce = "topic.produce"
+		produce = "topic.produce" // the two cannot be combined
 	}
 	for _, key := range [...]string{produce, "burst.rate"} {
 		if r, err := parseRate(in.Get(key)); err == nil && !r.Zero() {

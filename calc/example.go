@@ -12,7 +12,7 @@ const exampleEvents = 300_000
 // be refused for a throughput that nobody specified.
 func withLowerExample(in Input, problems []problem) (s Scenario, ok bool) {
 	if in.HasThroughput() || slices.ContainsFunc(problems, func(p problem) bool { return !p.err.HorizonTooLong }) {
-		return s, false
+		return s, false // the user's throughput must not be replaced, and a lower one helps only against too many events
 	}
 	for _, in.example = range lowerExamples {
 		r := newResolver(in, every)
@@ -21,6 +21,7 @@ func withLowerExample(in Input, problems []problem) (s Scenario, ok bool) {
 		if len(r.problems) > 0 {
 			continue
 		}
+		// A still lower example is preferred only if it more than halves the events.
 		if !ok || lower.events < s.events/2 {
 			s, ok = lower, true
 		}

@@ -26,16 +26,16 @@ func (s *Setting) number() bool {
 // text is how a number of the setting is written.
 func (s *Setting) text(n int64) string {
 	switch {
-	case n < 0 && s.Kind != KindPercent || s.Kind == KindCount:
+	case n < 0 && s.Kind != KindPercent || s.Kind == KindCount: // a negative value, such as -1 for no limit, is written without a unit
 		return strconv.FormatInt(n, 10)
 	case s.Kind == KindSize || s.Kind == KindLength:
 		return Bytes(n).Text()
 	case s.Kind == KindDuration || s.Kind == KindShift:
 		return Millis(n).Text()
 	case s.Kind == KindPercent:
-		return textfmt.Decimal(n, 2) + "%"
+		return textfmt.Decimal(n, 2) + "%" // n is in hundredths of a percent
 	case s.Kind == KindFraction && n >= 0:
-		return textfmt.Decimal(n, 9)
+		return textfmt.Decimal(n, 9) // n is in billionths
 	}
 	return strconv.FormatInt(n, 10)
 }
@@ -56,9 +56,9 @@ func (s slot) check(text string, v Version) *FieldError {
 			more.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
 		}
 	}
-	if err.WayOut() == "" {
+	if err.WayOut() == "" { // the parser gave neither a hint nor a suggested value
 		empty := strings.TrimSpace(text) == ""
-		allowsUnlimited := row.Min < 0 && (row.Kind == KindSize || row.Kind == KindDuration)
+		allowsUnlimited := row.Min < 0 && (row.Kind == KindSize || row.Kind == KindDuration) // as retention.ms does
 		switch {
 		case empty && row.Default != "":
 			err.Hint = fmt.Sprintf("remove it to use the default of %s, or specify %s", row.Default, row.Kind.some())
@@ -67,7 +67,7 @@ func (s slot) check(text string, v Version) *FieldError {
 		case err.Problem == units.ProblemNegative && allowsUnlimited:
 			err.Nearest, err.Hint = "-1", "use -1 for no limit, or a positive value"
 		case err.Problem == units.ProblemNegative && row.number():
-			err.Nearest = row.text(max(row.Min, 0))
+			err.Nearest = row.text(max(row.Min, 0)) // the lowest valid value that is not negative
 		default:
 			err.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
 		}
@@ -79,7 +79,8 @@ func (s slot) check(text string, v Version) *FieldError {
 // settle replaces the suggested value of an error until it is valid itself, for example within bounds.
 func (s slot) settle(err *FieldError, v Version) {
 	row := &settings[s.row]
-	for range 4 {
+	const tries = 4 // suggestions could lead to each other without end
+	for range tries {
 		if err.Nearest == "" {
 			break
 		}
@@ -90,13 +91,14 @@ func (s slot) settle(err *FieldError, v Version) {
 		err.WithHint("") // it leads to the invalid value
 		err.Nearest = other.Nearest
 	}
+	// No valid value was found, so the error has only a hint.
 	err.Nearest = ""
 	if err.Hint == "" {
 		err.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
 	}
 }
 
-// some is the noun with its article.
+// some returns the name of the kind for a hint, such as "a size". Plurals and "true or false" get no article.
 func (k Kind) some() string {
 	switch noun := k.String(); k {
 	case KindFlag, KindHeaders, KindWeights, KindSeries, KindSteps:
@@ -106,11 +108,13 @@ func (k Kind) some() string {
 	}
 }
 
-// example is a text that would do, and that says what the kind is: neither 0 nor −1, which may stand for anything.
+// example returns a valid value that shows the syntax of the setting. That is the default, unless it is empty or a special value,
+// such as 0, -1 or "unlimited". Otherwise it is a fixed value of the setting's kind.
 func (s *Setting) example() string {
 	named := slices.ContainsFunc(s.Names, func(n Named) bool { return n.Word == s.Default })
 	n, err := strconv.Atoi(s.Default)
-	special := named || s.Default == longMax || (err == nil && n <= 0)
+	notPositive := err == nil && n <= 0
+	special := named || s.Default == longMax || notPositive // longMax is Long.MAX_VALUE, Kafka's value for "never"
 	if s.Default != "" && !special {
 		return s.Default
 	}
@@ -151,7 +155,7 @@ func (k Kind) longest() int {
 // misread validates a text on its own, without regard to other settings. It uses the parser of the setting's kind.
 func (s slot) misread(text string, v Version) *FieldError {
 	row := &settings[s.row]
-	if row.number() {
+	if row.number() { // sizes, durations, counts and shares: all that have a minimum and a maximum
 		n, err := s.number(text)
 		if err != nil {
 			return err
@@ -180,7 +184,7 @@ func (s slot) misread(text string, v Version) *FieldError {
 	case KindWord:
 		_, err := row.word(text)
 		return err
-	case KindWords:
+	case KindWords: // a list such as cleanup.policy; each invalid word is an error of its own
 		wrong := units.NewListErrors(text)
 		i := 0
 		for word := range textfmt.SplitList(trimmed) {
@@ -209,7 +213,7 @@ func (s slot) misread(text string, v Version) *FieldError {
 	case KindHeaders:
 		_, err := parseHeaders(text)
 		return err
-	case KindWeights:
+	case KindWeights: // the percentages of produce.daily or produce.weekly
 		_, err := parseWeights(text, row.Key == "produce.weekly")
 		return err
 	case KindSeries:
@@ -232,8 +236,8 @@ func (s slot) number(text string) (int64, *FieldError) {
 			return w.Value, nil
 		}
 	}
-	unit := int64(1) // of a plain number: 3,600,000 for log.retention.hours
-	if s.synonym >= 0 {
+	unit := int64(1)    // of a plain number: 3,600,000 for log.retention.hours
+	if s.synonym >= 0 { // the key is a broker synonym, which may have another unit than the topic setting
 		unit = max(row.Inherits[s.synonym].Unit, 1)
 	}
 	// A plain negative number is one of Kafka's special values, such as -1, and has no unit.
@@ -253,20 +257,20 @@ func (s slot) number(text string) (int64, *FieldError) {
 			// A text that ends in a digit has no unit, and this key counts hours.
 			return parsed(ParseMillis(trimmed + "h"))
 		}
-		if unit > 1 {
+		if unit > 1 { // log.retention.hours and the like accept only whole hours or minutes
 			return s.wholeUnits(text, unit)
 		}
 		return parsed(ParseMillis(text))
-	case KindShift:
+	case KindShift: // a duration that may be negative
 		n, err := parseSigned(text)
 		return int64(n), err
-	case KindLength:
+	case KindLength: // the size of a record's key or value, which may be null
 		if low == "null" || low == "none" {
 			return int64(Null), nil
 		}
 		return parsed(ParseBytes(text))
 	case KindFraction:
-		return parseScaled(text, WholeRatio, false)
+		return parseScaled(text, WholeRatio, false) // billionths
 	case KindPercent:
 		if row.Key == "produce.growth" {
 			return parseGrowth(text) // it may name its period
@@ -276,7 +280,7 @@ func (s slot) number(text string) (int64, *FieldError) {
 	return parseCount(text)
 }
 
-// asciiMinus is a text with the sign that keyboards have.
+// asciiMinus replaces a leading Unicode minus sign (U+2212) with a hyphen.
 func asciiMinus(text string) string {
 	if after, ok := strings.CutPrefix(text, "−"); ok {
 		return "-" + after
@@ -284,7 +288,8 @@ func asciiMinus(text string) string {
 	return text
 }
 
-// negatives reports whether a plain negative number means something here.
+// negatives reports whether a plain negative number is accepted as a code, such as -1 for no limit. The size of a key or value is
+// the exception: its -1 is written as null.
 func (s *Setting) negatives(sl slot) bool {
 	if sl.synonym >= 0 && s.Inherits[sl.synonym].Retention {
 		return true
@@ -297,7 +302,7 @@ func (s *Setting) hasNegativeCodes() bool {
 	return s.Min < 0 && s.Kind != KindShift && s.Kind != KindPercent
 }
 
-// parsed turns the result of an exported parser back.
+// parsed converts the result of a parser of package units, whose errors are all *FieldError.
 func parsed[T ~int64](n T, err error) (int64, *FieldError) {
 	if err != nil {
 		return 0, err.(*FieldError)
@@ -330,7 +335,7 @@ func (s slot) bounds(n int64, text string, v Version) *FieldError {
 	if s.synonym >= 0 && row.Kind != KindFraction {
 		return row.Inherits[s.synonym].bounds(&row, n, text, v) // a broker key has bounds of its own, in its own unit
 	}
-	latest := row.Min
+	latest := row.Min // the minimum in the latest Kafka version
 	if v == anyVersion {
 		// Only a value that every version rejects is an error. segment.bytes=1000 is valid in Kafka 3.9, but not in 4.1.
 		for _, o := range row.Older {
@@ -343,18 +348,20 @@ func (s slot) bounds(n int64, text string, v Version) *FieldError {
 	case row.Key == "record.tombstones" && n != 0 && !strings.HasSuffix(strings.TrimSpace(text), "%"):
 		// 0.5 could be meant as a share or as a percentage.
 		return bad(text, "has no percent sign").WithHint("use a percentage, such as 5%")
-	case row.Key == "remote.price" && n == 0:
+	case row.Key == "remote.price" && n == 0: // the general error would suggest the minimum of one billionth
 		return bad(text, "is zero").WithHint("remove it, or specify the price per GiB and month")
 	case row.Key == "segment.index.bytes" && 0 <= n && n < row.Min:
 		return badNearest(text, "is below the 12 bytes of one time index entry, so Kafka cannot create the log", "12")
-	case n < row.Min && row.hasNegativeCodes():
+	case n < row.Min && row.hasNegativeCodes(): // such as retention.ms=-5
 		meaning := "-1 means no limit"
-		if row.Min == -2 {
+		if row.Min == -2 { // local.retention.ms and local.retention.bytes
 			meaning = "-2 means the same as the total retention"
 		}
 		return badNearest(text, fmt.Sprintf("is below the minimum of %d (%s)", row.Min, meaning), strconv.FormatInt(row.Min, 10))
 	case n < row.Min:
 		problem := fmt.Sprintf("is below the minimum of %s", row.exact(row.Min))
+		// Older has the minimums of earlier versions. If the chosen version has a raised minimum, the error says since when,
+		// because the value may be valid on the user's older brokers.
 		wasRaised := len(row.Older) > 0 && row.Older[len(row.Older)-1].Min < row.Min
 		if wasRaised && row.Min == latest && v != anyVersion {
 			problem = fmt.Sprintf("is below %s, the minimum since Kafka %s", row.exact(row.Min), row.Older[len(row.Older)-1].Before.Line())
@@ -368,17 +375,19 @@ func (s slot) bounds(n int64, text string, v Version) *FieldError {
 	return nil
 }
 
-// bounds is what is wrong with n, in the unit of the topic's setting, given for the broker's.
+// bounds returns the error for a value of a broker synonym that is out of bounds, or nil. n is in the unit of the topic setting.
+// The broker key's own bounds apply first, and then those of the topic setting.
 func (syn *Synonym) bounds(row *Setting, n int64, text string, v Version) *FieldError {
-	plain := n / max(syn.Unit, 1)
+	plain := n / max(syn.Unit, 1) // in the unit of the broker key, such as hours
 	switch {
-	case syn.Retention && n < 0, row.Kind == KindFraction:
+	case syn.Retention && n < 0, row.Kind == KindFraction: // any negative log.retention.* time means unlimited
 		return nil
 	case syn.Retention && n == 0:
 		return badNearest(text, "is 0, but a broker requires -1 or at least 1", "1")
 	case syn.Max > 0 && plain > syn.Max && syn.Max == maxInt:
 		return badNearest(text, "is above 2147483647, the maximum of a 32-bit setting", "2147483647")
 	case syn.MinSince > 0 && v >= syn.MinSince && plain < syn.Min:
+		// The minimum exists only from some version on. anyVersion is 0, so it passes.
 		return badNearest(text, fmt.Sprintf("is below %s, the minimum since Kafka %s", row.exact(syn.Min), syn.MinSince.Line()), row.text(syn.Min))
 	case syn.MinSince == 0 && syn.Min > 0 && plain < syn.Min:
 		return badNearest(text, fmt.Sprintf("is below the minimum of %d", syn.Min), strconv.FormatInt(syn.Min, 10))
@@ -387,6 +396,7 @@ func (syn *Synonym) bounds(row *Setting, n int64, text string, v Version) *Field
 	return own.bounds(n, text, v)
 }
 
+// slotRow returns the index in settings of the row that a key or broker synonym belongs to.
 func slotRow(key string) int { return slots[slotOf[key]].row }
 
 // exact is a number as an error states it, with its unit where that says more.
@@ -401,7 +411,7 @@ func (s *Setting) exact(n int64) string {
 	return plain
 }
 
-// parseFlag reads true or false in any letters, as Kafka does.
+// parseFlag reads true or false in any letter case, as Kafka does.
 func parseFlag(text string) (bool, *FieldError) {
 	switch strings.ToLower(strings.TrimSpace(text)) {
 	case "true":
@@ -416,7 +426,7 @@ func parseFlag(text string) (bool, *FieldError) {
 	return false, bad(text, "is neither true nor false")
 }
 
-// word reads one of the setting's words in any letters.
+// word reads one of the setting's words in any letter case.
 func (s *Setting) word(text string) (string, *FieldError) {
 	trimmed := strings.TrimSpace(text)
 	for _, w := range s.Words {

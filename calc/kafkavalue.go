@@ -22,19 +22,19 @@ func (in Input) KafkaValue(key string) (value string, ok bool) {
 		return "", !in.IsSet(key) || slots[i].check(text, anyVersion) == nil
 	}
 	switch {
-	case row.number():
+	case row.number(): // sizes, durations and counts lose their units: 7d becomes 604800000
 		n, err := slots[i].number(text)
 		if row.Kind == KindFraction {
 			return textfmt.Decimal(n, 9), err == nil // n is in billionths
 		}
 		return strconv.FormatInt(n, 10), err == nil
-	case row.Kind == KindFlag:
+	case row.Kind == KindFlag: // the input may have any letter case: TRUE becomes true
 		flag, err := parseFlag(text)
 		return strconv.FormatBool(flag), err == nil
-	case row.Kind == KindWord:
+	case row.Kind == KindWord: // one of a fixed set: createtime becomes CreateTime
 		word, err := row.word(text)
 		return word, err == nil
-	case row.Kind == KindWords:
+	case row.Kind == KindWords: // a list of such words, as in cleanup.policy
 		var words []string
 		for item := range textfmt.SplitList(text) {
 			word, err := row.word(item)
@@ -46,5 +46,5 @@ func (in Input) KafkaValue(key string) (value string, ok bool) {
 		slices.Sort(words) // so "delete,compact" and "compact,delete" have the same value
 		return strings.Join(slices.Compact(words), ","), true
 	}
-	return text, true
+	return text, true // other kinds, such as free text, are returned as they are
 }

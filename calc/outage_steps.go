@@ -24,8 +24,8 @@ func GivenOutages(steps string) (all []Outage) {
 // remote-up that ended the old outage, or that would shorten the new one, is removed too.
 func WithOutage(steps string, i int, to Outage) string {
 	entries := outageEntries(steps)
-	at := -1 // the entry of outage i
-	old := Outage{From: Never, To: Never}
+	at := -1                              // the entry of outage i
+	old := Outage{From: Never, To: Never} // matches no remote-up if the outage is new
 	for k, n := range entries.downs() {
 		if k == i {
 			at, old = n, entries.outage(n)
@@ -49,6 +49,7 @@ func WithOutage(steps string, i int, to Outage) string {
 	if written != "" {
 		parts = append(parts, written) // it replaces no entry
 	}
+	// An outage that is removed has left an empty part.
 	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "; ")
 }
 
@@ -84,7 +85,7 @@ func outageEntries(steps string) (all outageText) {
 		if step, err := parseStep(part); err == nil {
 			if do, ok := step.do.(RemoteStore); ok {
 				e.at, e.lasts = step.at, do.Down
-				e.down, e.up = do.Down > 0, do.Down == 0
+				e.down, e.up = do.Down > 0, do.Down == 0 // remote-up is parsed as an outage of length 0
 			}
 		}
 		all = append(all, e)

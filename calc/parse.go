@@ -38,7 +38,7 @@ func parseGrowth(text string) (int64, *FieldError) {
 	switch {
 	case err == nil:
 		return f.Value, nil
-	case err.Readings != nil:
+	case err.Readings != nil: // the text has several possible meanings, which the hint lists
 		err.Hint = err.Readings.Hint("produce.growth")
 	}
 	return 0, badNearest(text, err.Problem, err.Nearest).WithHint(err.Hint)
@@ -49,7 +49,7 @@ func (s slot) plain(text string) string {
 	row := &settings[s.row]
 	hasNotations := row.Kind == KindCount || row.Kind == KindPercent || row.Kind == KindFraction
 	if !hasNotations || strings.Trim(text, "0123456789") == "" {
-		return text
+		return text // the setting has only one notation, or the text is digits already
 	}
 	n, err := s.number(text)
 	if err != nil || s.bounds(n, text, anyVersion) != nil {

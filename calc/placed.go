@@ -19,7 +19,8 @@ type (
 	reported = private.Field[*usage.Report]
 )
 
-// applyStandIn limits the simulated log as its site says. The input keeps the topic's own configs.
+// applyStandIn limits the simulated log by what deletes its records in place of Kafka's retention, such as an application that
+// purges them. The input keeps the topic's own configs.
 func (s *Scenario) applyStandIn() {
 	site := *private.Of(&s.input)
 	if site == nil {
@@ -40,7 +41,7 @@ func (s *Scenario) site() *usage.Site {
 		return given
 	}
 	plain := usage.DefaultSite()
-	if s.input.IsSet("seed") {
+	if s.input.IsSet("seed") { // a given seed selects one of Kafka's random placements, instead of a sample of them
 		plain.Seed, plain.Seeds = int64(s.seed), 1
 	}
 	return plain
@@ -57,7 +58,7 @@ type measurement struct {
 // returns false, it leaves out the disks and all further simulations.
 func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement) {
 	own := &usage.Workload{Axis: usage.NewAxis(s.horizon, usage.Intervals)}
-	profiles, classes := s.classes()
+	profiles, classes := s.classes() // partitions with the same throughput share one simulation
 	own.Profiles = make([]usage.Profile, len(classes))
 	peaks := make([]Peak, len(classes))
 	amount, per := s.work.finalByteRate().Ratio()
@@ -70,12 +71,13 @@ func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement)
 				// A colder class is the same scenario at a lower throughput.
 				scaled, work := *s, *s.work
 				work.scale(scale)
-				work.setUnit()
+				work.setUnit() // the unit and the cached runs depend on the rates
 				work.runCache = nil
 				scaled.work = &work
 				t, _ = sim.SurveyWhile(scaled.Plan(), spent, 0, nil, alive)
 				spent = t
 			}
+			// The profile has the maximum size in each interval, the daily writes, and the second copy that a cleaning makes.
 			_, high := own.Series(t, s.sparseFiles)
 			own.Profiles[i] = usage.NewProfile(high)
 			peaks[i] = t.Peak()
@@ -90,10 +92,11 @@ func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement)
 		m.allPartitions = plusPeak(m.allPartitions, peaks[i], class.partitions)
 	}
 	if site := s.site(); site.Continuer != nil && site.Continuer.Follows(site.Name, len(profiles)) {
-		// A running topic continues from its observed logs, not from empty ones.
+		// The topic comes from a snapshot of a running cluster, and the site has a forecast for it. It continues from its observed
+		// logs, not from empty ones.
 		own.Profiles = s.continued(site, own.Axis, profiles)
 	}
-	overhead := usage.OverheadOf(s.input.Given)
+	overhead := usage.OverheadOf(s.input.Given) // the setting overhead: a percentage on top of the data
 	for i, p := range own.Profiles {
 		own.Profiles[i] = overhead.OnProfile(p)
 	}
@@ -103,6 +106,7 @@ func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement)
 		m.report = s.report(own, s.site(), alive)
 		seekWhile(hottest, alive, func(t *Timeline) { m.disk = s.diskUse(t, m.report) })
 	}
+	// Later questions read the unplaced workload and the measured size from the report.
 	m.report.Own = own
 	m.report.Measured = s.site().Measured
 	return m
@@ -114,7 +118,7 @@ func seekWhile(t *Timeline, alive func() bool, seek func(*Timeline)) {
 	wanted := alive()
 	defer func() {
 		if !wanted {
-			_ = recover()
+			_ = recover() // only the panic below is expected; a seek has no other way to stop
 		}
 	}()
 	if wanted {
@@ -132,7 +136,7 @@ func (s *Scenario) continued(site *usage.Site, axis usage.Axis, indexes []int) (
 	if rate, err := ParseRate(s.input.Get("topic.produce")); err == nil {
 		c.Rate = measured.Over(Bytes(rate.Amount()), rate.Per())
 	} else {
-		c.Rate = measured.Over(Bytes(intmath.MulDiv(int64(s.MeanRate()), s.partitions, 1)), Second)
+		c.Rate = measured.Over(Bytes(intmath.MulDiv(int64(s.MeanRate()), s.partitions, 1)), Second) // topic.produce is not set
 	}
 	for i := range indexes {
 		indexes[i] = i
@@ -141,9 +145,12 @@ func (s *Scenario) continued(site *usage.Site, axis usage.Axis, indexes []int) (
 	return profiles
 }
 
+// topic describes the topic for the placement. profiles has the index of each partition's profile.
 func (s *Scenario) topic(profiles []int) usage.Topic {
 	t := usage.Topic{Name: cmp.Or(s.site().Name, s.input.Get("topic.name")), Replication: int(s.replicas), Profiles: profiles}
 	if s.input.HasThroughput() {
+		// An example throughput is left out. The simulated partition is the hottest, so its rate is scaled to the average one, and
+		// then to the topic.
 		t.Rate = ByteRate(s.work.finalByteRate().Scaled(s.hottest.den, s.hottest.num).Scaled(s.partitions, 1).PerSecond())
 		t.Growth = usage.Growth(s.work.growth)
 	}
@@ -162,13 +169,14 @@ const exactClasses = 256
 // classes groups the partitions by throughput. profiles has the index of each partition's class.
 func (s *Scenario) classes() (profiles []int, classes []class) {
 	profiles = make([]int, s.partitions)
-	if s.shares == nil {
+	if s.shares == nil { // no skew
 		return profiles, []class{{fraction{1, 1}, s.partitions}}
 	}
 	distinct := slices.Compact(slices.Sorted(slices.Values(s.shares)))
 	most, index := distinct[len(distinct)-1], map[int64]int{}
 	for i, share := range s.shares {
 		if len(distinct) > exactClasses && share != most {
+			// Rounding by at most 0.4 % merges similar partitions. The hottest stays exact, and no other may exceed it.
 			share = min(usage.Group(share), most)
 		}
 		k, known := index[share]
@@ -206,10 +214,10 @@ func (s *Scenario) report(own *usage.Workload, site *usage.Site, alive func() bo
 	}
 	cluster := site.With(int(brokers), s.disk)
 	cluster.Version = s.version
-	site.Assign(&topic, &cluster)
+	site.Assign(&topic, &cluster) // an existing topic keeps its replica assignment
 	all := &usage.Workload{Axis: own.Axis, Profiles: own.Profiles, Topics: []usage.Topic{topic}}
 	position := 0
-	if others != nil {
+	if others != nil { // other topics share the disks
 		// The order of creation affects the placement, so the topic moves from the end to its position among the others.
 		all = usage.Join(others, all)
 		position = site.Position
@@ -226,6 +234,7 @@ func (s *Scenario) report(own *usage.Workload, site *usage.Site, alive func() bo
 	if err != nil { // the site has been validated, but not with fewer brokers; a default site accepts every valid scenario
 		return s.report(own, usage.DefaultSite(), alive)
 	}
+	// The report passes on what it leaves out: topics of unknown size, and steps that only the cluster simulation follows.
 	r.Unknown, r.SkipsSteps = site.Unknown, site.SkipsSteps
 	return r
 }

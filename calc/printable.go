@@ -17,7 +17,7 @@ func Printable(text string) string {
 	for len(text) > 0 {
 		r, size := utf8.DecodeRuneInString(text)
 		char := text[:size]
-		if needsEscape(r) || r == utf8.RuneError && size == 1 {
+		if needsEscape(r) || r == utf8.RuneError && size == 1 { // a size of 1 tells an invalid byte from a real U+FFFD
 			char = strings.Trim(strconv.Quote(char), `"`)
 		}
 		b.WriteString(char)

@@ -41,11 +41,12 @@ func newResolver(in Input, about func(row *Setting) bool) *resolver {
 		}
 		if err := s.check(g.text, r.version); err != nil {
 			r.add(s.key, g.text, err)
-			for _, more := range err.More() {
+			for _, more := range err.More() { // the further invalid entries of a list
 				r.problems = append(r.problems, problem{slot: g.slot, err: more.At(s.key, g.text)})
 			}
 			r.wrong = append(r.wrong, g.slot)
 		} else if !row.Known(r.version) && g.text != in.otherwise(g.slot) && !s.isDefault(g.text, r.version) {
+			// This Kafka version does not have the setting. That is an error only if the value would change something.
 			r.add(s.key, g.text, row.unknownIn(r.version))
 		}
 	}
@@ -70,17 +71,17 @@ func (s slot) isDefault(text string, v Version) bool {
 // Kafka: KafkaConfig.getLogRetentionTimeMillis.
 func (r *resolver) overriddenRetention(s slot, text string) bool {
 	synonyms := settings[s.row].Inherits
-	if s.synonym <= 0 || !synonyms[s.synonym].Retention {
+	if s.synonym <= 0 || !synonyms[s.synonym].Retention { // -1 is the topic key, and no synonym precedes the first, log.retention.ms
 		return false
 	}
 	n, err := s.number(text)
 	return err == nil && n == 0 && slices.ContainsFunc(synonyms[:s.synonym], func(other Synonym) bool { return r.in.IsSet(other.Key) })
 }
 
-// every is all settings, for [newResolver].
+// every selects all settings for [newResolver].
 func every(*Setting) bool { return true }
 
-// ofLog is the settings that a [LogConfig] holds, for [newResolver].
+// ofLog selects the settings that determine a [LogConfig], for [newResolver].
 func ofLog(row *Setting) bool {
 	return alterable(row.Key) || row.Key == "kafka.version"
 }
@@ -96,7 +97,7 @@ func (s *Setting) unknownIn(v Version) *FieldError {
 	switch {
 	case v < s.Since:
 		e.Problem += fmt.Sprintf(" (added in %s)", s.Since.Line())
-	case s.Key == "message.timestamp.difference.max.ms":
+	case s.Key == "message.timestamp.difference.max.ms": // two settings replace it, so the hint names them
 		e.Problem += " (removed in 4.0)"
 		e.Hint = "use message.timestamp.before.max.ms and message.timestamp.after.max.ms"
 		return e
@@ -154,7 +155,7 @@ func (r *resolver) settle() {
 		size += len(g.text)
 	}
 	if size > maxTrialText {
-		return
+		return // each trial resolves the whole input again, so the suggestions stay unchecked
 	}
 	trials := maxTrials
 	for _, p := range r.problems {
@@ -174,13 +175,13 @@ func (r *resolver) settleOne(p problem, trials *int) {
 	if p.otherwise != "" {
 		other = "; or " + p.otherwise
 	}
-	const longestChain = 6
+	const longestChain = 6 // suggestions could lead to each other without end
 	for range longestChain {
 		*trials--
 		if *trials < 0 {
 			break
 		}
-		next := r.tried(e.Key, e.Nearest)
+		next := r.tried(e.Key, e.Nearest) // the problem that the suggested value causes, if any
 		if next == nil {
 			// The value is accepted. If it is not the first suggestion, the hint says why, unless the reason is only
 			// the example throughput.
@@ -196,7 +197,7 @@ func (r *resolver) settleOne(p problem, trials *int) {
 		}
 		e.Hint = p.otherwise // the rest of the hint leads to the invalid value
 		e.Nearest = next.Nearest
-		if e.Nearest == "" {
+		if e.Nearest == "" { // the new problem suggests no value, so the chain ends
 			if e.Hint == "" {
 				e.Hint = next.Hint
 			}
@@ -231,12 +232,13 @@ func (r *resolver) tried(key, text string) *FieldError {
 		}
 	}
 	if len(later.problems) == 0 || len(r.problems) > 1 {
-		return nil
+		return nil // nothing is wrong, or the input had other problems, so the remaining ones cannot be blamed on this value
 	}
 	other := later.problems[0].err
 	if _, given := r.in.Given(other.Key); given {
 		return nil // the other setting is wrong by itself
 	}
+	// The value makes another setting's default invalid.
 	return &FieldError{Problem: "is too large for " + other.Key} // no valid value is known
 }
 
@@ -252,6 +254,8 @@ func (r *resolver) source(key string) (from, text string) {
 			return syn.Key, text
 		}
 	}
+	// Other settings can replace a default: a tiered topic's local retention raises the total one, max.message.bytes lowers the
+	// record size, and too many events lower the example throughput.
 	if text, ok := r.in.impliedRetention(key); ok {
 		return key, text
 	}
@@ -262,12 +266,12 @@ func (r *resolver) source(key string) (from, text string) {
 		return key, r.in.example
 	}
 	if len(row.Older) == 0 {
-		return key, row.Default
+		return key, row.Default // it is the same in all Kafka versions
 	}
 	return key, row.In(r.version).Default
 }
 
-// given reports whether a row has a text of its own or of a synonym.
+// given reports whether a setting or one of its broker synonyms is set.
 func (r *resolver) given(key string) bool {
 	from, _ := r.source(key)
 	_, ok := r.in.Given(from)
@@ -377,15 +381,16 @@ func (r *resolver) log() LogConfig {
 		row := &settings[s.row]
 		switch {
 		case row.Kind == KindFraction:
+			// A fraction is also a number, but is held in billionths. Kafka expects a decimal, such as 0.5.
 			text = row.text(validNumber(s, text))
-		case row.number():
+		case row.number(): // 7d becomes 604800000
 			text = strconv.FormatInt(validNumber(s, text), 10)
-		case row.Kind == KindFlag:
+		case row.Kind == KindFlag: // TRUE becomes true
 			b, _ := parseFlag(text)
 			text = strconv.FormatBool(b)
-		case row.Kind == KindWord:
+		case row.Kind == KindWord: // createtime becomes CreateTime
 			text, _ = row.word(text)
-		case row.Kind == KindWords:
+		case row.Kind == KindWords: // the same for each word of cleanup.policy
 			text = row.list(text)
 		}
 		if _, err := c.Set(key, text); err != nil {
@@ -399,7 +404,8 @@ func (r *resolver) log() LogConfig {
 		c.SegmentBytes = Bytes(r.number("internal.segment.bytes")) // it overrides segment.bytes
 	}
 	if r.version < V4_0 {
-		// The old setting applies where a new one has its default.
+		// message.timestamp.difference.max.ms was removed in 4.0. Until then, it applies in place of
+		// message.timestamp.before.max.ms and message.timestamp.after.max.ms where they have their default, Never.
 		//
 		// Kafka: LogConfig.getMessageTimestampBeforeMaxMs of 3.6 to 3.9.
 		difference := Millis(r.number("message.timestamp.difference.max.ms"))
@@ -435,6 +441,7 @@ func (r *resolver) broker() BrokerConfig {
 		ProducerExpirationCheck: Millis(r.number("producer.id.expiration.check.interval.ms")),
 		SegmentDeleteDelay:      Minute,
 	}
+	// A deleted topic's directory is removed after the broker's delay, whatever the topic's file.delete.delay.ms is.
 	if text, ok := r.in.Given("log.segment.delete.delay.ms"); ok {
 		if n, err := parsed(ParseMillis(text)); err == nil {
 			b.SegmentDeleteDelay = Millis(n)
@@ -443,7 +450,7 @@ func (r *resolver) broker() BrokerConfig {
 	return b
 }
 
-// notFollowed is each setting that was given and that the model does not follow.
+// notFollowed returns the given settings that are not simulated, are simulated only in part, or have no effect in this scenario.
 func (r *resolver) notFollowed(s *Scenario) []NotFollowed {
 	var all []NotFollowed
 	for _, g := range r.in.given {
@@ -457,7 +464,7 @@ func (r *resolver) notFollowed(s *Scenario) []NotFollowed {
 				s.steps[len(s.steps)-1].At.Text(), s.horizon.Text())})
 		case row.Key == "steps" && !s.tieredEver() && slices.ContainsFunc(s.steps, copiesByHand):
 			all = append(all, NotFollowed{key, g.text, "copied-to and copy-every have no effect without remote.storage.enable=true"})
-		case key == row.Key && g.text != row.In(r.version).Default && s.whyUnused(key) != "":
+		case key == row.Key && g.text != row.In(r.version).Default && s.whyUnused(key) != "": // not a broker synonym
 			all = append(all, NotFollowed{key, g.text, s.whyUnused(key)})
 		case !row.Followed && g.text != row.In(r.version).Default:
 			all = append(all, NotFollowed{key, g.text, row.Why})
@@ -469,8 +476,7 @@ func (r *resolver) notFollowed(s *Scenario) []NotFollowed {
 	return all
 }
 
-// whyUnused returns a clause that explains why the other settings leave a key without its expected
-// effect, or "".
+// whyUnused returns a clause that explains why the other settings leave a key without its expected effect, or "".
 func (s *Scenario) whyUnused(key string) string {
 	switch key {
 	case "local.retention.ms", "local.retention.bytes", "remote.log.copy.disable", "remote.copy.lag.ms", "remote.copy.lag.bytes":
@@ -478,6 +484,7 @@ func (s *Scenario) whyUnused(key string) string {
 			return "it has no effect without remote.storage.enable=true"
 		}
 	case "topic.peak":
+		// peakTime stays 0 if the peak is not above the throughput of the other hours.
 		if s.work.peakTime == 0 && !s.work.rate.Zero() {
 			return "it has no effect unless topic.produce is set to a lower throughput for the other hours"
 		}
@@ -488,7 +495,7 @@ func (s *Scenario) whyUnused(key string) string {
 	case "compression.ratio":
 		// On a compacted topic, the ratio also sets the size of the record that each key keeps.
 		compressed, plain := s.work.batching.ratio.Terms()
-		inBytes := !s.work.records && !s.work.kind().Zero()
+		inBytes := !s.work.records && !s.work.kind().Zero() // there is traffic, and it is specified in bytes
 		sizesKeys := s.cleaner.used && s.cleaner.Keys != 0
 		if compressed != plain && inBytes && !sizesKeys {
 			return "a throughput in bytes is already compressed, so the ratio only changes the batches; " +

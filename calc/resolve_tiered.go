@@ -15,7 +15,7 @@ const whyOneLeader = "uploads and deletions by one leader are simulated, but lea
 func (in Input) impliedRetention(key string) (text string, ok bool) {
 	measure, isRetention := strings.CutPrefix(key, "retention.")
 	if !isRetention || !slices.ContainsFunc(in.hidden, func(p Pair) bool { return p.Key == key }) || in.IsSet(key) {
-		return "", false
+		return "", false // only a retention that is marked as unknown, and still unset, is implied
 	}
 	tiered, _ := parseFlag(in.Get("remote.storage.enable"))
 	copyDisabled, _ := parseFlag(in.Get("remote.log.copy.disable"))
@@ -23,12 +23,14 @@ func (in Input) impliedRetention(key string) (text string, ok bool) {
 	standard, _ := slots[slotOf[key]].number(row.Default)
 	local, err := slots[slotOf["local."+key]].number(in.Get("local." + key))
 	lag, _ := slots[slotOf["remote.copy.lag."+measure]].number(in.Get("remote.copy.lag." + measure))
-	invalid := err != nil || local < -2
+	invalid := err != nil || local < sameAsTotal
 	switch {
-	case !tiered || invalid || local == standard:
-	case local == -2:
+	case !tiered || invalid || local == standard: // nothing contradicts the default
+	case local == sameAsTotal:
+		// The local retention follows the total one, and Kafka rejects a copy lag above it. A negative default is unlimited.
 		return row.text(lag), standard >= 0 && lag > standard
 	case copyDisabled, standard >= 0 && (local == Unlimited || local > standard):
+		// Without uploads, Kafka requires both retentions to be equal. With uploads, the total must not be below the local one.
 		return row.text(local), true
 	}
 	return "", false
@@ -38,22 +40,24 @@ func (in Input) impliedRetention(key string) (text string, ok bool) {
 // any time, unless the steps copied-to or copy-every state what is uploaded.
 func (r *resolver) remoteHalf(s *Scenario) {
 	tiered := s.tieredEver()
-	var alone []stepText // outages and held last stable offsets, which need simulated remote storage
+	var needRemote []stepText // outages and held last stable offsets, which need simulated remote storage
+	// byHand is true if steps state what is uploaded, in place of the simulated copy task.
 	byHand := slices.ContainsFunc(r.stepTexts(), func(t stepText) bool {
 		switch t.do.(type) {
 		case RemoteStore, LastStable:
-			alone = append(alone, t)
+			needRemote = append(needRemote, t)
 		case CopiedTo, CopyEvery:
 			return true
 		}
 		return false
 	})
 	switch {
-	case byHand && len(alone) > 0:
-		r.inStep(alone[0], bad("", "cannot be combined with copied-to or copy-every").WithHint("remove one of them"))
-	case !tiered && len(alone) > 0:
-		r.inStep(alone[0], bad("", "requires tiered storage").WithHint("set remote.storage.enable=true"))
+	case byHand && len(needRemote) > 0:
+		r.inStep(needRemote[0], bad("", "cannot be combined with copied-to or copy-every").WithHint("remove one of them"))
+	case !tiered && len(needRemote) > 0:
+		r.inStep(needRemote[0], bad("", "requires tiered storage").WithHint("set remote.storage.enable=true"))
 	}
+	// The upload rate is checked only for a tiered log, because no other uses it.
 	rate := r.rate("remote.upload.rate")
 	if tiered && rate.Records() {
 		r.addTo("remote.upload.rate", bad("", "is in records, but uploads are measured in bytes").WithHint("specify bytes, such as 100MiB/s"))
@@ -105,6 +109,8 @@ func (s Scenario) Outages() []Outage {
 		if !ok {
 			continue
 		}
+		// A step during an outage sets its end: remote-up, whose Down is 0, ends it at once, and remote-down starts the duration
+		// anew.
 		if n := len(all); n > 0 && all[n-1].To > step.At {
 			if do.Down == 0 {
 				all[n-1].To = step.At
@@ -117,19 +123,19 @@ func (s Scenario) Outages() []Outage {
 	}
 	for i := range all {
 		if all[i].To > s.horizon {
-			all[i].To = Never
+			all[i].To = Never // it does not end within the simulation
 		}
 	}
 	return all
 }
 
-// remoteLoad estimates from above the events of remote storage beyond those of each segment, and how many segments the
-// store holds.
+// remoteLoad returns upper estimates of the runs of the copy task that upload nothing, and of the segments in remote storage.
+// segments is the number that roll within the horizon.
 func (s *Scenario) remoteLoad(c *LogConfig, segments int64) []eventShare {
 	if s.remote == nil {
 		return nil
 	}
-	down := Millis(0)
+	down := Millis(0) // the time in which each run of the copy task must be simulated
 	for _, o := range s.Outages() {
 		down = intmath.Add(down, min(o.To, s.horizon)-o.From)
 	}
@@ -137,14 +143,15 @@ func (s *Scenario) remoteLoad(c *LogConfig, segments int64) []eventShare {
 	if lag > 0 && c.CopyLagMs != 0 {
 		down = s.horizon // every run of the copy task checks whether enough bytes have been written
 	}
-	const perBeat = 4
+	const perRun = 4 // events
 	interval := int64(s.remote.TaskInterval)
 	live := segments
 	if c.RetentionMs >= 0 && c.RetentionMs < s.horizon {
+		// Remote storage holds only the retention's share of all segments. The estimate adds one, and doubles that as a margin.
 		live = min(segments, intmath.Add(intmath.MulDivUp(segments, int64(c.RetentionMs), int64(s.horizon)), 1)*2)
 	}
 	return []eventShare{
-		{key: "remote.log.manager.task.interval.ms", events: intmath.MulDiv(int64(down), perBeat, interval), value: interval, most: maxLong},
+		{key: "remote.log.manager.task.interval.ms", events: intmath.MulDiv(int64(down), perRun, interval), value: interval, most: maxLong},
 		{key: "segment.bytes", live: live, value: int64(c.SegmentBytes), most: maxInt},
 	}
 }
@@ -156,6 +163,7 @@ func (s Scenario) UploadsFallBehind(rate ByteRate) bool {
 		return false
 	}
 	writes := RateOf(Bytes(rate), Second)
+	// Uploads keep up if a segment is uploaded before the next one rolls, and the copy quota allows the rate.
 	rollsAfter := min(s.log.MaxSegmentMs(), timeToWrite(s.log.SegmentBytes, writes))
 	upload := s.remote.UploadLatency
 	if !s.remote.Upload.Zero() {

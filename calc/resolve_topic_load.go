@@ -36,7 +36,7 @@ func (r *resolver) keys() int64 {
 			WithHint("remove one of them: topic.keys is per topic, and record.keys is per partition"))
 	}
 	if !r.sound("topic.keys") {
-		return 0
+		return 0 // topic.keys is invalid, and has its error already
 	}
 	text, _ := r.in.keysPerPartition()
 	keys, _ := parseCount(text)
@@ -49,12 +49,11 @@ const maxPeakFactor = 1_000_000
 // dailyPeak turns topic.peak into a daily pattern, so that it grows with the throughput. The peak starts each day, so the peaks
 // of all topics coincide. A peak that is not above the throughput has no effect.
 func (r *resolver) dailyPeak(s *Scenario, w *workload) {
-	const whole = 10_000                                                           // the weight 100 %
 	peak := r.rate("topic.peak").Scaled(s.hottest.num, s.hottest.den*s.partitions) // of the simulated partition
 	if peak.Zero() || !r.in.HasThroughput() {
-		return
+		return // there is no peak, or only an example throughput to compare it with
 	}
-	if uneven(w.daily) || w.daily[0] != whole {
+	if uneven(w.daily) || w.daily[0] != wholeWeight { // produce.daily is not its default, a constant 100 %
 		r.addTo("topic.peak", bad("", "cannot be combined with produce.daily, which also describes the day").WithHint("remove one of them"))
 		return
 	}
@@ -66,16 +65,16 @@ func (r *resolver) dailyPeak(s *Scenario, w *workload) {
 	case w.rate.Zero():
 		// The topic is written only during the peak.
 		w.rate = peak
-		w.daily = []int64{whole, 0}
+		w.daily = []int64{wholeWeight, 0}
 	case peak.Above(w.rate.Scaled(maxPeakFactor, 1)):
 		r.addTo("topic.peak", bad("", "is more than a million times the throughput").WithHint("check both units, or set topic.produce=0"))
 		return
 	case peak.Above(w.rate):
 		// A peak of 30 MB/s on a throughput of 10 MB/s gives 300 % and 100 %.
 		factor := peak.Scaled(int64(w.rate.Per()), w.rate.Amount())
-		w.daily = []int64{intmath.MulDivUp(factor.Amount(), whole, int64(factor.Per())), whole}
+		w.daily = []int64{intmath.MulDivUp(factor.Amount(), wholeWeight, int64(factor.Per())), wholeWeight}
 	default:
-		return
+		return // the peak is not above the throughput
 	}
 	w.peakTime = Millis(r.number("topic.peak.hours"))
 	if r.flag("topic.peak.included") {
@@ -101,10 +100,10 @@ func (b *batching) counting(rate Rate, records bool) Rate {
 func (w *workload) dailyPart(t Millis) (index int, end Millis) {
 	midnight := t - t%Day
 	switch {
-	case w.peakTime == 0:
+	case w.peakTime == 0: // produce.daily divides the day into equal parts
 		part := Day / Millis(len(w.daily))
 		return int(t % Day / part), t - t%part + part
-	case t < midnight+w.peakTime:
+	case t < midnight+w.peakTime: // topic.peak divides it into the peak and the other hours
 		return 0, midnight + w.peakTime
 	}
 	return 1, midnight + Day

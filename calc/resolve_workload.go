@@ -18,6 +18,7 @@ func (r *resolver) workload(s *Scenario) *workload {
 		first: Millis(r.number("burst.start")), perCall: 1, idempotent: r.flag("enable.idempotence"),
 		follower: r.word("role") == "follower",
 	}
+	// usable replaces an invalid text, which has its error already, by the default. So these parsers cannot fail.
 	_, text := r.usable("produce.daily")
 	w.daily, _ = parseWeights(text, false)
 	_, text = r.usable("produce.weekly")
@@ -40,16 +41,18 @@ func (r *resolver) workload(s *Scenario) *workload {
 		w.batching.sticky = s.partitions
 	}
 	if w.batching.transaction > 0 {
+		// Transactions require idempotence. Only an explicit false is an error, because false is also the default before Kafka
+		// 3.0.
 		if r.given("enable.idempotence") && !w.idempotent {
 			r.addTo("enable.idempotence", bad("", "cannot be false for a producer with transactions (ConfigException)").
 				WithHint("set enable.idempotence=true, or transaction.interval.ms=0").WithNearest("true"))
 		}
-		w.idempotent = true // a transactional.id implies idempotence, also before Kafka 3.0
+		w.idempotent = true
 	}
 	w.scale(s.hottest) // with a skew, the hottest partition is simulated
 	w.stamp = r.timestamp(s)
 	if n := r.number("fetch.batches"); w.follower {
-		w.perCall = n
+		w.perCall = n // a follower appends all batches of a fetch in one call
 	} else if n > 1 {
 		r.addTo("fetch.batches", bad("", "applies only to a follower, since a leader appends one batch at a time").WithHint("set role=follower, or use 1").WithNearest("1"))
 	}
@@ -57,11 +60,11 @@ func (r *resolver) workload(s *Scenario) *workload {
 	if !r.soundGroups(Traffic, Records) {
 		return w // the rest calculates with these settings, so they must be valid
 	}
-	w.batching.fill()
+	w.batching.fill() // finds how many records fit in a batch
 	r.dailyPeak(s, w)
 	w.records = w.kind().Records()
 	r.fillBacklog(w)
-	w.setUnit()
+	w.setUnit() // it needs the final rates, so it is last
 	return w
 }
 
@@ -88,7 +91,7 @@ func (w *workload) kind() Rate {
 	return w.burst
 }
 
-// timestamp is how batches are stamped.
+// timestamp resolves how the producers set the timestamps of their records.
 func (r *resolver) timestamp(s *Scenario) Timestamp {
 	shift := Millis(r.number("timestamp.shift"))
 	switch r.word("timestamps") {
@@ -109,6 +112,7 @@ func (r *resolver) checkTraffic(w *workload) {
 	from := "produce"
 	if len(w.series) > 0 {
 		kind, from = seriesKind(w.series), "produce.series"
+		// A series replaces all of these. One that merely repeats its default is no contradiction.
 		for _, key := range [...]string{"produce", "topic.produce", "topic.peak", "produce.daily", "produce.weekly", "produce.growth"} {
 			if text, ok := r.in.Given(key); ok && text != settings[slotRow(key)].Default {
 				r.addTo(key, bad("", "cannot be combined with produce.series, which sets the throughput").WithHint("remove one of them"))
@@ -121,6 +125,7 @@ func (r *resolver) checkTraffic(w *workload) {
 			}
 		}
 	}
+	// A burst is added to the throughput, so both must count bytes, or both records. A rate of zero fits either.
 	if !w.burst.Zero() && !kind.Zero() && w.burst.Records() != kind.Records() {
 		want := "bytes, such as 5MiB/s"
 		if kind.Records() {
@@ -128,6 +133,7 @@ func (r *resolver) checkTraffic(w *workload) {
 		}
 		r.addTo("burst.rate", bad("", fmt.Sprintf("has a different unit than %s", from)).WithHint("specify it in "+want))
 	}
+	// An invalid setting is replaced by its default, so two settings are compared only if both are sound.
 	if w.stop != Never && w.stop <= w.start && r.sound("produce.start", "produce.stop") {
 		r.addTo("produce.stop", bad("", fmt.Sprintf("is not after produce.start=%s", w.start.Text())).WithHint("use a later time, or never").WithNearest("never"))
 	}
@@ -137,23 +143,24 @@ func (r *resolver) checkTraffic(w *workload) {
 	if r.number("backlog") > 0 && r.rate("backlog.rate").Zero() {
 		r.addTo("backlog.rate", bad("", "is zero, so the backlog is never written").WithHint("specify a rate, such as 100MiB/s"))
 	}
-	if b := &w.batching; !b.within(maxBatch) {
+	if b := &w.batching; !b.within(maxBatch) { // even the smallest batch overflows its 32-bit length field
 		key := b.blamed(maxBatch)
 		e := bad("", "makes a batch larger than Kafka's maximum of 2147483647 bytes").
 			WithHint("use smaller records, or fewer per batch")
 		r.addTo(key, e.WithNearest(b.fitting(key, maxBatch)))
 	}
+	// produce is within its maximum at the start, but growth compounds until the end of the simulation.
 	if w.growth > 0 && r.sound("produce.growth") {
 		most := settings[slotRow("produce")].Max
 		if w.peak().PerSecond() > most {
 			e := bad("", fmt.Sprintf("raises the throughput above the maximum of 1 TiB/s within horizon=%s", w.until.Text()))
-			e.HorizonTooLong = true
+			e.HorizonTooLong = true // lets callers retry with a shorter horizon
 			r.addTo("produce.growth", e.WithHint("use less growth, or a shorter horizon"))
 		}
 	}
 }
 
-// fillBacklog works out the backlog's calls.
+// fillBacklog divides the backlog into append calls, and calculates their interval and the time at which they end.
 func (r *resolver) fillBacklog(w *workload) {
 	size, rate := r.number("backlog"), r.rate("backlog.rate")
 	if size == 0 {
@@ -168,13 +175,14 @@ func (r *resolver) fillBacklog(w *workload) {
 	if rate.Records() {
 		took = b.records * w.perCall
 	}
+	// The calls are took × per / amount milliseconds apart. The fraction is reduced first, to keep its terms small.
 	g := intmath.GCD(took, amount)
 	b.num, b.den = intmath.MulDiv(took/g, int64(per), 1), amount/g
 	b.end = Millis(intmath.MulDivUp(b.calls, b.num, b.den))
 	b.age = Millis(r.number("backlog.age"))
 }
 
-// topicKey is what is wrong with a key for a step, if anything.
+// topicKey returns the error for a key that a scheduled change cannot set, or nil.
 func topicKey(key string) *FieldError {
 	i, ok := slotOf[key]
 	if !ok {
@@ -186,7 +194,7 @@ func topicKey(key string) *FieldError {
 	}
 	row := &settings[slots[i].row]
 	switch {
-	case slots[i].synonym >= 0 && !row.Own:
+	case slots[i].synonym >= 0 && !row.Own: // such as log.retention.hours; num.partitions has no topic config to suggest
 		return bad("", fmt.Sprintf("%s is a broker setting", key)).WithHint("use the topic setting " + row.Key)
 	case !alterable(key):
 		return bad("", fmt.Sprintf("%s cannot be changed during the simulation", key))
@@ -200,7 +208,7 @@ func (r *resolver) steps(s *Scenario) []Step {
 	texts := r.stepTexts()
 	var steps []Step
 	period := Millis(r.number("remote.log.manager.task.interval.ms"))
-	tiered := s.log.TieredCopy()
+	tiered := s.log.TieredCopy() // whether segments are uploaded at the current step
 	if tiered {
 		steps = append(steps, Step{At: 0, Do: CopyEvery{Period: period}})
 	}
@@ -210,7 +218,7 @@ func (r *resolver) steps(s *Scenario) []Step {
 		switch {
 		case t.record: // one record with a timestamp of its own
 			run := s.work.calls(1, batch{records: 1, bytes: s.work.batching.size(1)})
-			run.Batches = 1
+			run.Batches = 1 // even on a follower, whose calls can have several
 			run.Timestamp = Timestamp{Kind: AppendTimestamp, Shift: t.shift}
 			steps = append(steps, Step{At: t.at, Do: run})
 		case t.do != nil: // an action, such as a restart
@@ -247,8 +255,10 @@ func (r *resolver) steps(s *Scenario) []Step {
 			}
 		}
 	}
+	// The bounds read the runs of appends many times, so they are cached. Invalid traffic has no runs, and a trial is only
+	// validated.
 	if r.soundGroups(Traffic, Records, Scenarios) && !r.trial {
-		s.work.runCache = &runCache{steps: steps} // the bounds of a valid scenario read its runs many times
+		s.work.runCache = &runCache{steps: steps}
 	}
 	return steps
 }
@@ -257,7 +267,7 @@ func (r *resolver) steps(s *Scenario) []Step {
 func (r *resolver) stepTexts() []stepText {
 	_, text := r.source("steps")
 	if len(text) > KindSteps.longest() {
-		return nil
+		return nil // the text is too long to parse, and has its error already
 	}
 	texts, _ := parseSteps(text)
 	return texts
@@ -269,7 +279,7 @@ func (r *resolver) inStep(t stepText, err *FieldError) {
 	if err.Key != "" {
 		what = err.Key + "=" + textfmt.Shown(err.Value) + " " + what
 	}
-	if _, all := r.source("steps"); strings.TrimSpace(all) != t.text {
+	if _, all := r.source("steps"); strings.TrimSpace(all) != t.text { // with several steps, the error quotes the one that it is about
 		what = textfmt.Shown(t.text) + ": " + what
 	}
 	r.addTo("steps", bad("", what).WithHint(err.WayOut()))

@@ -46,20 +46,22 @@ type NotFollowed struct {
 // NewScenario validates an input, and completes it with broker values and the defaults of the Kafka version. The error
 // joins one [*FieldError] per problem; [Problems] splits it.
 func NewScenario(in Input) (Scenario, error) {
-	in.example = ""
+	in.example = "" // the input of an earlier scenario may still have its lowered example throughput
 	r := newResolver(in, every)
 	if s := r.scenario(); len(r.problems) == 0 {
 		return s, nil
 	}
+	// If no throughput was specified and the default one has too many events, a lower example may do.
 	if s, ok := withLowerExample(in, r.problems); ok {
 		return s, nil
 	}
-	r.settle()
+	r.settle() // checks the values that the errors suggest
 	return Scenario{}, r.err()
 }
 
 // scenarioUntil resolves all settings for one horizon. The result is usable only if there are no problems.
 func (r *resolver) scenarioUntil(horizon Millis) Scenario {
+	// The order matters: each part reads the parts of s that are resolved before it.
 	s := Scenario{input: r.in, version: r.version, horizon: horizon, sparseFiles: r.flag("disk.sparse.files")}
 	s.partitions = r.number("partitions")
 	s.replicas = r.number("replication.factor")
@@ -76,10 +78,11 @@ func (r *resolver) scenarioUntil(horizon Millis) Scenario {
 	r.skew(&s)
 	s.work = r.workload(&s)
 	s.steps = r.steps(&s)
-	s.applyStandIn()
-	r.remoteHalf(&s)
+	s.applyStandIn() // a limit that is not Kafka's, such as an application that purges records
+	r.remoteHalf(&s) // remote storage
 	r.compaction(&s)
-	// These two checks calculate with other settings. They run only if those are valid, so that one mistake gives one error.
+	// The two checks are for traffic that Kafka always rejects, and for too many events. They calculate with other settings, and
+	// run only if those are sound (free of problems), so that one mistake gives one error.
 	if r.soundGroups(Traffic, Records, Segmenting, Timestamps) && r.sound("fetch.batches", "role") {
 		r.checkRefusals(&s)
 		if r.soundGroups(Brokers, Retaining, Tiering, Compacting) && r.sound("horizon", "steps") {
@@ -125,8 +128,12 @@ func Problems(err error) []*FieldError {
 // Plan returns the input of a [Simulation].
 func (s Scenario) Plan() Plan {
 	log, steps := s.log, s.steps
-	if log.LogAppendTime && s.work.history.bytes > 0 && s.site().Continuer != nil { // stored records keep their timestamps
-		log.LogAppendTime, steps = false, append([]Step{{At: 2, Do: Configure{Log: s.log}}}, steps...)
+	if log.LogAppendTime && s.work.history.bytes > 0 && s.site().Continuer != nil {
+		// The topic is a running one, and its stored records are appended in the first millisecond. LogAppendTime would replace
+		// their old timestamps, so it is turned on only afterwards.
+		const afterHistory Millis = 2
+		log.LogAppendTime = false
+		steps = append([]Step{{At: afterHistory, Do: Configure{Log: s.log}}}, steps...)
 	}
 	return Plan{
 		Log: log, Broker: s.broker, Version: s.version, Epoch: Epoch, Until: s.horizon, Seed: s.seed,
@@ -168,7 +175,7 @@ func (s Scenario) Log() LogConfig { return s.log }
 // Broker returns the broker's configuration.
 func (s Scenario) Broker() BrokerConfig { return s.broker }
 
-// NotFollowed is each setting that was given and that the model does not follow, in the order of the table.
+// NotFollowed returns the given settings that are not simulated or have no effect, in the order of [Settings].
 func (s Scenario) NotFollowed() []NotFollowed { return slices.Clone(s.notFollowed) }
 
 // EventBound estimates the number of events in the simulation. [NewScenario] rejects more than [MaxEvents].

@@ -128,9 +128,10 @@ func SettingOf(key string) (row Setting, synonym *Synonym, ok bool) {
 	return row, nil, true
 }
 
-// NearestKey returns the key that an unknown key probably means: that of a usual name, or the closest spelling. It returns "" if
-// there is none, or if the key is another config of Kafka.
+// NearestKey returns the key that an unknown key probably means: that of an everyday name, or the closest spelling. It returns ""
+// if there is none, or if the key is another config of Kafka.
 func NearestKey(key string) string {
+	// The key may be a known one in another notation, such as KAFKA_LOG_RETENTION_HOURS, or have a missing or extra "log.".
 	dotted := names.Dotted(key)
 	for _, same := range [...]string{key, dotted, "log." + dotted, strings.TrimPrefix(dotted, "log.")} {
 		if _, ok := slotOf[same]; ok {
@@ -138,19 +139,24 @@ func NearestKey(key string) string {
 		}
 	}
 	if names.IsOtherKafkaKey(key) {
-		return ""
+		return "" // a real config is no typing error, however close it is to a setting
 	}
 	misspelled := textfmt.Nearest(key, allKeys())
-	if words := names.Words(key); !strings.Contains(key, ".") && len(words) > 1 { // a phrase with another word is no typing error
+	// A name of several words without dots is a phrase. It counts as a misspelling only if its last word resembles a part of the
+	// key.
+	if words := names.Words(key); !strings.Contains(key, ".") && len(words) > 1 {
 		if textfmt.Nearest(words[len(words)-1], strings.SplitSeq(misspelled, ".")) == "" {
 			misspelled = ""
 		}
 	}
+	// names.Of returns what an everyday name may stand for, the likeliest first, with the unit that the name contains.
 	for _, m := range names.Of(key) {
 		_, isSetting := slotOf[m.Key]
 		if !isSetting || m.Text == names.Saved { // a share that compression saves is not the value of compression.ratio
 			continue
 		}
+		// A meaning takes precedence over the closest spelling, unless the name contains a unit of size or time. Kafka's keys end
+		// in such units, and retention.byte is a misspelling of retention.bytes, not a name for retention.ms.
 		isSizeOrTime := m.Class == figure.Bytes || m.Class == figure.Time
 		if misspelled == "" || !isSizeOrTime {
 			return m.Key
@@ -172,6 +178,7 @@ func (s Setting) In(v Version) Setting {
 
 // Known reports whether Kafka has the setting in a version.
 func (s Setting) Known(v Version) bool {
+	// A version is 10,000 × major + 100 × minor + patch, so v/100 is its release line.
 	backported := slices.ContainsFunc(s.Backported, func(first Version) bool { return v/100 == first/100 && v >= first })
 	notRemoved := s.Until == 0 || v < s.Until
 	return backported || (v >= s.Since && notRemoved)

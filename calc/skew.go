@@ -58,7 +58,7 @@ func parseSkew(text string) (s Skew, err *FieldError) {
 		for _, word := range args {
 			colon := strings.LastIndexByte(word, ':') // a key may contain colons itself
 			weight, ok := parseSkewWeight(word[colon+1:])
-			if !ok || colon < 1 {
+			if !ok || colon < 1 { // the colon is missing, or has no key before it
 				return Skew{}, bad(text, fmt.Sprintf("has the invalid entry %s", textfmt.Shown(word))).WithHint("use a key and its weight, such as a:5")
 			}
 			s.Keys = append(s.Keys, SkewKey{word[:colon], weight})
@@ -81,7 +81,7 @@ func cutDistribution(text string) (name string, args []string) {
 // parseZipfExponent reads the optional exponent after "zipf", in hundredths.
 func parseZipfExponent(text string, args []string) (int64, *FieldError) {
 	if len(args) == 0 {
-		return 100, nil
+		return 100, nil // the default exponent is 1
 	}
 	exponent, err := parseScaled(args[0], 100, false)
 	if err != nil || len(args) > 1 || exponent > maxZipfExponent {
@@ -122,7 +122,7 @@ func (s Skew) Shares(partitions int) (weights []int64, sum int64, err error) {
 			return nil, 0, bad("", "has weights that add up to more than 2^31").WithHint("use smaller weights")
 		}
 	}
-	if sum == 0 && partitions > 0 {
+	if sum == 0 && partitions > 0 { // a share is weight / sum
 		return nil, 0, bad("", "has only weights of 0").WithHint("set at least one weight above 0")
 	}
 	return weights, sum, nil

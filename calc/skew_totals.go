@@ -17,6 +17,7 @@ func (r *resolver) skew(s *Scenario) {
 		r.addTo("skew", err.(*FieldError))
 		return
 	}
+	// Equal weights are no skew. With the weights 8 1 1, the hottest partition has 8 × 3 / 10 = 2.4 times the average throughput.
 	if most := slices.Max(shares); most != slices.Min(shares) {
 		s.shares, s.hottest = shares, fraction{most * s.partitions, sum}
 	}

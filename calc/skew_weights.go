@@ -45,6 +45,7 @@ func zipfWeights(n int, s int64) []int64 {
 	}
 	weights := make([]int64, n)
 	for i, w := range raw {
+		// The weight is w × zipfSum / sum. The 128-bit product is shifted by the same 24 bits as the sum.
 		hi, lo := bits.Mul64(w, zipfSum)
 		q, _ := bits.Div64(hi>>24, hi<<40|lo>>24, max(sum, 1))
 		weights[i] = max(int64(q), 1)
@@ -62,15 +63,15 @@ func inversePower(i, s uint64) uint64 {
 	var frac uint64
 	for range 40 {
 		hi, lo := bits.Mul64(x, x)
-		x = hi<<2 | lo>>62
+		x = hi<<2 | lo>>62 // the square has 124 places, of which 62 are kept
 		frac <<= 1
-		if x >= 1<<63 {
+		if x >= 1<<63 { // 2, with 62 places
 			frac |= 1
 			x >>= 1
 		}
 	}
-	exponent := (whole<<40 | frac) * s / 100 // fits: 20·2^40·1000
-	shift, places := exponent>>40, exponent&(1<<40-1)
+	exponent := (whole<<40 | frac) * s / 100          // log2(i)·s/100 with 40 places; it fits, as i ≤ 2^20 and s ≤ 1000
+	shift, places := exponent>>40, exponent&(1<<40-1) // its whole part and its fraction
 	if shift > 61 {
 		return 1 // the result would be below 1
 	}
@@ -79,7 +80,7 @@ func inversePower(i, s uint64) uint64 {
 	for i, root := range rootsOfHalf() {
 		if places&(1<<(39-i)) != 0 {
 			hi, lo := bits.Mul64(value, root)
-			value = hi<<1 | lo>>63
+			value = hi<<1 | lo>>63 // drops the root's 63 places
 		}
 	}
 	return max(value>>shift, 1)

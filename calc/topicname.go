@@ -38,8 +38,12 @@ func CheckTopicName(name string) error {
 
 // nameLetter returns a character that is valid in a topic name unchanged, and a dash for any other.
 func nameLetter(r rune) rune {
-	switch {
-	case 'a' <= r && r <= 'z', 'A' <= r && r <= 'Z', '0' <= r && r <= '9', r == '.', r == '_', r == '-':
+	lower := 'a' <= r && r <= 'z'
+	upper := 'A' <= r && r <= 'Z'
+	letter := lower || upper
+	digit := '0' <= r && r <= '9'
+	punctuation := r == '.' || r == '_' || r == '-'
+	if letter || digit || punctuation {
 		return r
 	}
 	return '-'

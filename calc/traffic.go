@@ -28,7 +28,7 @@ func parseWeights(text string, week bool) ([]int64, *FieldError) {
 	switch n := strings.Count(text, ",") + 1; {
 	case week && n != 1 && n != 7:
 		return nil, bad(text, fmt.Sprintf("has %d percentages", n)).WithHint("specify 7 (one per day) or 1")
-	case !week && (n > 24 || int64(Day)%int64(n) != 0):
+	case !week && (n > 24 || int64(Day)%int64(n) != 0): // the parts of a day must be whole milliseconds, and at least an hour
 		return nil, bad(text, fmt.Sprintf("has %d percentages", n)).WithHint("specify 1, 2, 3, 4, 6, 8, 12 or 24, for equal parts of the day")
 	}
 	parts := strings.Split(text, ",")
@@ -65,7 +65,7 @@ func parseRatePoints(text string) ([]ratePoint, *FieldError) {
 	var points []ratePoint
 	var kind Rate // the seriesKind of points
 	wrong := units.NewListErrors(text)
-	i := -1
+	i := -1 // index of the entry, for errors; blank entries do not count
 	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' || r == ';' || r == '\n' }) {
 		if strings.TrimSpace(part) == "" {
 			continue
@@ -96,7 +96,7 @@ func (p ratePoint) validateAfter(points []ratePoint, kind Rate, part string) *Fi
 	switch {
 	case p.at <= last.at:
 		return bad(part, fmt.Sprintf("is not later than the previous entry at %s", last.at.Text())).WithHint("sort the entries by time and remove duplicates")
-	case !p.rate.Zero() && !kind.Zero() && p.rate.Records() != kind.Records():
+	case !p.rate.Zero() && !kind.Zero() && p.rate.Records() != kind.Records(): // a rate of zero fits either unit
 		return bad(part, "mixes bytes and records").WithHint("use bytes or records for all entries")
 	}
 	return nil
@@ -174,14 +174,14 @@ func parseHeader(part string) (h Header, count int64, err *FieldError) {
 	if err != nil {
 		return h, 0, err
 	}
-	h.Key, h.Value = Bytes(n), Null
+	h.Key, h.Value = Bytes(n), Null // Kafka allows a null value in a header, but no null key
 	if v := strings.ToLower(strings.TrimSpace(value)); v != "null" {
 		if n, err = parsed(ParseBytes(value)); err != nil {
 			return h, 0, err
 		}
 		h.Value = Bytes(n)
 	}
-	if h.Key > 1<<20 || h.Value > 1<<30 {
+	if h.Key > MiB || h.Value > GiB {
 		return h, 0, bad(part, "is above the maximum of 1 MiB for a header key or 1 GiB for its value")
 	}
 	return h, count, nil
@@ -205,7 +205,7 @@ const maxSteps = 1000
 func parseSteps(text string) ([]stepText, *FieldError) {
 	var steps []stepText
 	wrong := units.NewListErrors(text)
-	i := -1
+	i := -1 // index of the entry, for errors; blank entries do not count
 	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ';' || r == '\n' }) {
 		if strings.TrimSpace(part) == "" {
 			continue // as after a trailing semicolon
@@ -258,7 +258,7 @@ func parseStep(part string) (stepText, *FieldError) {
 			strings.Join(stepVerbs[:], ", "))
 	}
 	verb, args := fields[1], fields[2:]
-	if strings.Contains(verb, "=") {
+	if strings.Contains(verb, "=") { // settings; the resolver validates their keys and values
 		for _, f := range fields[1:] {
 			key, value, ok := strings.Cut(f, "=")
 			if !ok {
@@ -272,7 +272,7 @@ func parseStep(part string) (stepText, *FieldError) {
 		return step, err
 	}
 	switch verb {
-	case "delete-records":
+	case "delete-records": // as kafka-delete-records.sh does, up to an offset
 		n, err := parseCount(args[0])
 		step.do = DeleteRecords{Before: Offset(n)}
 		return step, err
@@ -283,7 +283,7 @@ func parseStep(part string) (stepText, *FieldError) {
 		}
 		step.do = Restart{Down: Millis(n)}
 		return step, err
-	case "high-watermark":
+	case "high-watermark": // holds it at an offset
 		n, err := parseCount(args[0])
 		step.do = HighWatermark{Offset: Offset(n)}
 		return step, err
@@ -291,14 +291,15 @@ func parseStep(part string) (stepText, *FieldError) {
 		step.do = HighWatermark{Offset: holdOffset}
 	case "follow-high-watermark":
 		step.do = HighWatermark{Offset: followOffset}
-	case "record-timestamp":
+	case "record-timestamp": // appends one record whose timestamp is this far from the clock
 		step.record = true
 		step.shift, err = parseSigned(args[0])
+		// A scenario starts in 2023, so 50 years in the past is still a positive timestamp.
 		if err == nil && (step.shift > Millis(century) || step.shift < -Millis(century)/2) {
 			err = bad(part, "is more than 100 years in the future or 50 years in the past")
 		}
 		return step, err
-	case "copied-to":
+	case "copied-to": // this and copy-every state the uploads, in place of the simulated copy task
 		n, err := parseCount(args[0])
 		step.do = CopiedTo{Offset: Offset(n)}
 		return step, err
@@ -313,14 +314,14 @@ func parseStep(part string) (stepText, *FieldError) {
 		if len(args) > 0 {
 			n, err = parsed(ParseMillis(args[0]))
 		}
-		if err == nil && n == 0 {
+		if err == nil && n == 0 { // a length of 0 would mean remote-up
 			err = bad(part, "has an outage of length 0").WithHint("specify a duration, or omit it and add remote-up later")
 		}
 		step.do = RemoteStore{Down: Millis(n)}
 		return step, err
 	case "remote-up":
 		step.do = RemoteStore{} // a length of 0 ends an outage
-	case "hold-last-stable-offset":
+	case "hold-last-stable-offset": // as an open transaction does
 		step.do = LastStable{Offset: holdOffset}
 	case "follow-last-stable-offset":
 		step.do = LastStable{Offset: followOffset}

@@ -5,10 +5,17 @@ import (
 	"slices"
 )
 
+// sameAsTotal is the value of local.retention.ms and local.retention.bytes that makes the total retention apply locally.
+const sameAsTotal = -2
+
+// emptyPolicyTieredSince is Kafka 4.2, the first version that accepts a tiered topic with an empty cleanup.policy.
+const emptyPolicyTieredSince Version = 40200
+
 // ValidateTopic reports whether Kafka would accept the topic and broker settings of an input. Unlike [NewScenario], it
 // ignores traffic, scheduled changes and the limits of the simulation. [Problems] splits the error.
 func ValidateTopic(in Input) error {
 	r := newResolver(in, func(s *Setting) bool {
+		// Own marks the keys of Partsize, such as produce. Of those, only these three concern Kafka.
 		return !s.Own || slices.Contains([]string{"kafka.version", "partitions", "replication.factor"}, s.Key)
 	})
 	log := r.log()
@@ -25,15 +32,17 @@ func (r *resolver) validateLog(c *LogConfig) {
 		r.addTo("min.compaction.lag.ms", badNearest("", "is above max.compaction.lag.ms, which Kafka rejects", c.MaxCompactionLagMs.Text()))
 	}
 	if !c.RemoteStorage {
-		return
+		return // the other rules are about tiered storage
 	}
 	switch {
 	case c.Compact:
 		r.addTo("remote.storage.enable", bad("", "Kafka does not support tiered storage for compacted topics").
 			WithHint("set remote.storage.enable=false, or cleanup.policy=delete if the topic does not need compaction"))
-	case !c.Delete && r.version < 40200:
+	case !c.Delete && r.version < emptyPolicyTieredSince:
 		r.addTo("remote.storage.enable", bad("", "Kafka before 4.2 rejects a tiered topic with an empty cleanup.policy").WithHint("set cleanup.policy=delete"))
 	case r.given("remote.log.storage.system.enable") && !r.flag("remote.log.storage.system.enable"):
+		// The default is false, but a tiered topic is assumed to run on a broker that supports it, so only an explicit false
+		// counts.
 		r.addTo("remote.storage.enable", bad("", "Kafka rejects a tiered topic on a broker with remote.log.storage.system.enable=false").
 			WithHint("set remote.log.storage.system.enable=true"))
 	}
@@ -51,12 +60,12 @@ func (r *resolver) validateLog(c *LogConfig) {
 // Kafka: LogConfig.validateRemoteStorageRetentionSize, validateRemoteStorageRetentionTime.
 func (r *resolver) validateLocalRetention(c *LogConfig) {
 	check := func(key, totalKey string, local, total int64) {
-		if local == -2 || total < 0 || !r.sound(key, totalKey) {
-			return
+		if local == sameAsTotal || total < 0 || !r.sound(key, totalKey) {
+			return // no local value exceeds an unlimited total, and an invalid setting has its error already
 		}
 		limit := settings[slotRow(key)].text(total)
 		switch {
-		case (local < 0 || local > total) && !r.given(totalKey):
+		case (local < 0 || local > total) && !r.given(totalKey): // the real total may be a broker default that was not entered
 			r.addTo(key, bad("", fmt.Sprintf("is above the default %s=%s, which Kafka rejects", totalKey, limit)).
 				WithHint(fmt.Sprintf("set %s to at least this value, or add the broker configuration", totalKey)))
 		case local < 0:
@@ -74,7 +83,7 @@ func (r *resolver) validateLocalRetention(c *LogConfig) {
 //
 // Kafka: LogConfig.validateRetentionConfigsWhenRemoteCopyDisabled.
 func (r *resolver) validateCopyDisabled(key, totalKey string) {
-	if local := r.number(key); local != -2 && local != r.number(totalKey) && r.sound(key, totalKey) {
+	if local := r.number(key); local != sameAsTotal && local != r.number(totalKey) && r.sound(key, totalKey) {
 		r.addTo(key, badNearest("", fmt.Sprintf("differs from %s, which Kafka rejects with remote.log.copy.disable=true", totalKey), "-2").
 			WithHint(fmt.Sprintf("set %s=-2 in the same change", key)))
 	}
@@ -84,7 +93,7 @@ func (r *resolver) validateCopyDisabled(key, totalKey string) {
 //
 // Kafka: LogConfig.validate of 4.4.
 func (r *resolver) validateCopyLag(key, localKey, totalKey string) {
-	if r.number(localKey) == -2 {
+	if r.number(localKey) == sameAsTotal {
 		localKey = totalKey
 	}
 	if lag, local := r.number(key), r.number(localKey); local >= 0 && lag > local && r.sound(key, localKey) {
@@ -101,6 +110,7 @@ func (r *resolver) validateBroker() {
 	if !r.flag("remote.log.storage.system.enable") {
 		return
 	}
+	// Without the topic's overrides, the broker defaults apply.
 	broker := *r
 	for _, key := range [...]string{"retention.ms", "retention.bytes", "local.retention.ms", "local.retention.bytes"} {
 		broker.in.Reset(key)
@@ -115,7 +125,7 @@ func (r *resolver) validateBroker() {
 // Kafka: LogConfig.validateTurningOffRemoteStorageWithDelete.
 func (r *resolver) validateChange(before, after *LogConfig) {
 	if !before.RemoteStorage || after.RemoteStorage || r.flag("remote.log.delete.on.disable") {
-		return
+		return // the change does not turn tiered storage off, or it agrees to the deletion of the remote data
 	}
 	e := bad("", "is rejected by Kafka unless remote.log.delete.on.disable=true").
 		WithHint("set remote.log.copy.disable=true to keep the remote data, or add remote.log.delete.on.disable=true to delete it")
