@@ -11,6 +11,10 @@ import "github.com/partsize/partsize/calc/internal/base/intmath"
 // It jumps from one retention check, removal or bucket end to the next, however many segments fill
 // in between. Disk usage only grows between two of them, so the rolls need not be visited.
 //
+// The [steadyState] numbers the equal segments that the run fills: firstOnDisk is the oldest that has files, firstLive the
+// oldest that is not deleted, and active the newest. A call is one append of one batch. Calls are num/den milliseconds apart,
+// and full of them fill a segment. Older segments of another size are off the pattern, and only stepping deletes them.
+//
 // The rules of [log.roll], [log.retain], [log.wait] and [log.remove] are repeated here, which is 13 times faster than
 // stepping. Function calls are expensive in WebAssembly, and stepping makes about sixty per segment. So the common path
 // makes few, and leaves rare work to methods that are not inlined.
@@ -24,8 +28,9 @@ func (r *runner) fastForward(stop Millis, cut bool) bool {
 		stop = min(stop, s.ahead.At) // the next step of the plan may change anything
 	}
 	if stop <= s.log.now || !w.enter(r, stop) {
-		return false
+		return false // no time is left, or the log is not in a steady state
 	}
+	// w.halt is the first event that the steady state cannot describe, and r.mark the time of the next checkpoint.
 	f := forwarder{
 		r: r, w: w, bucket: &r.t.envelope[len(r.t.envelope)-1], stop: stop, end: Never, halt: min(w.halt, stop, r.mark),
 		expiry: s.tasks.expiry.at, removal: w.groups.at(0).due,
@@ -45,7 +50,9 @@ func (r *runner) fastForward(stop Millis, cut bool) bool {
 	s.skipRetention()
 	f.check, f.period = retention.at, retention.period
 	if scheduled.at > min(f.removal, f.expiry, w.halt) {
-		*retention = scheduled // checks are skipped only once one is the next task
+		// Another task precedes the check. Stepping skips checks only once one is the next task, so the scheduler must
+		// keep this check, in case the fast-forward ends before it.
+		*retention = scheduled
 	}
 	f.scheduledAt, f.armed = retention.at, retention.armed
 	f.run()
@@ -71,6 +78,8 @@ func (r *runner) leap() bool {
 	e := &s.runs[0].uniform
 	skipsIdleChecks := l.config.RetentionBytes < 0 || s.skipsBySize
 	if skipsIdleChecks && l.segments.at(0).base < e.since {
+		// The oldest segment precedes the run's equal ones. Idle checks are skipped, so the next task may well delete it,
+		// which ends a fast-forward. e.ends is the end of the run, and e.lasts the time in which a segment fills.
 		task, _ := s.Due()
 		task = min(task, e.ends)
 		severalRolls := (task-l.now)/fewestRolls >= e.lasts
@@ -86,7 +95,7 @@ type forwarder struct {
 	w      *steadyState
 	bucket *Bucket // the last of the envelope
 
-	stop, halt Millis // see [runner.passMark]; nothing at or after halt is simulated
+	stop, halt Millis // the caller's limit, and the time from which nothing is simulated; see [runner.passMark]
 	end        Millis // appends are made up to this time; Never unless the caller cuts there
 
 	check, period   Millis // the next retention check that may delete something, and their interval
@@ -111,6 +120,7 @@ func (f *forwarder) run() {
 			continue
 		}
 		if next == f.expiry {
+			// Skip the producer expiry checks that would find nothing.
 			f.expiry = w.skipExpiry(next)
 			if f.expiry == next {
 				return // a producer may expire, which changes the size of the snapshots
@@ -134,26 +144,28 @@ func (f *forwarder) run() {
 		index := w.indexes + w.unit.index*Bytes(live)
 		apparent := w.apparent + w.unit.apparent*Bytes(onDisk) + max(activeBytes, w.prealloc)
 		allocated := w.allocated + w.unit.allocated*Bytes(onDisk) + blocks(activeBytes) +
-			blocks(OffsetIndexEntry*Bytes(entries)) + blocks(TimeIndexEntry*Bytes(entries-w.lacking))
+			blocks(OffsetIndexEntry*Bytes(entries)) + blocks(TimeIndexEntry*Bytes(entries-w.missingTimes))
 
+		// Usage has only grown since the last instant, so a maximum is recorded before anything is deleted or removed.
+		// The thresholds are the highest byte totals, segment count and number of open files recorded so far.
 		isNewHigh := log > w.high.log || apparent > w.high.apparent || allocated > w.high.allocated ||
 			live > w.mostSegments || onDisk > w.mostFiles
 		switch {
 		case isNewHigh:
 			w.recordHigh(r, log, apparent, allocated)
 		case next == f.end:
-			return
-		case next == f.bucket.To:
+			return // the caller wanted only the appends before this instant
+		case next == f.bucket.To: // the next time span of the envelope begins
 			f.acted = true
 			w.recordGrowth(r, f.bucket, log, index, apparent, allocated)
 			r.open(next)
 			f.bucket = &r.t.envelope[len(r.t.envelope)-1]
 			if r.hasEnded() {
-				return
+				return // the caller has cancelled the run, or has seen enough
 			}
 		case next != f.check: // only a removal is left; a check in the same millisecond runs first
 			f.removeFiles(next, log, index, apparent, allocated)
-		case !f.checkRetention(next, log, index, apparent, allocated):
+		case !f.checkRetention(next, log, index, apparent, allocated): // the check is left to stepping
 			w.recordGrowth(r, f.bucket, log, index, apparent, allocated)
 			return
 		}
@@ -164,15 +176,18 @@ func (f *forwarder) run() {
 // [runner.step]. If it only prepares something, it leaves f.check as it is, and [forwarder.run] calls it again.
 func (f *forwarder) checkRetention(now Millis, log, index, apparent, allocated Bytes) bool {
 	r, w, b := f.r, f.w, f.bucket
+	// sizeLimit is retention.bytes, and now+w.shift the timestamp below which retention.ms deletes. If a setting is
+	// unlimited, or no segment is off the pattern, the figure for it is one that is never reached.
 	excess := log - w.sizeLimit
-	if excess >= w.oddSize || now+w.shift > w.oddNewest {
+	if excess >= w.offPatternSize || now+w.shift > w.offPatternNewest {
 		return false // the oldest segment is due, and is not one of the equal ones
 	}
 
 	// keep is the number of the oldest segment that stays. Only whole segments are deleted: an excess of 2.5 segments
-	// deletes 2.
+	// deletes 2. Likewise, 25 expired calls at 10 per segment delete 2. The ceiling protects the numbered segments while
+	// an older one that is off the pattern stays.
 	bySize := int64(uint64(max(excess, 0)) / uint64(w.unit.log))
-	expired := int64((uint64(max(now+w.shift-w.stamped, 0))*w.den + w.num - 1) / w.num) // calls with older timestamps
+	expired := int64((uint64(max(now+w.shift-w.firstStamp, 0))*w.den + w.num - 1) / w.num) // calls with older timestamps
 	keep := min(max(w.firstLive+bySize, int64(uint64(max(expired-w.first, 0))/uint64(w.full))), w.ceiling)
 	deleted := keep - w.firstLive
 	if deleted > 0 && !w.mayDelete(keep, now) {
@@ -187,11 +202,13 @@ func (f *forwarder) checkRetention(now Millis, log, index, apparent, allocated B
 		return true
 	}
 	if deleted > 0 {
+		// w.front and front are when the oldest record was appended, before and after this deletion. Its age before is
+		// compared with the highest and the lowest so far, and its age afterwards with the lowest.
 		front := w.begins(keep)
 		isNewExtreme := now-w.front > w.eldest || now-w.front < w.earliest || now-front < r.t.ages.Readable.Low
 		if isNewExtreme {
 			w.recordAge(r, now, front)
-			return true
+			return true // the next call finds the ages recorded, and deletes
 		}
 		// The deleted files take the place of the sentinel, which ends the queue and is never due.
 		queue.items = queue.items[:last+1]
@@ -201,25 +218,28 @@ func (f *forwarder) checkRetention(now Millis, log, index, apparent, allocated B
 		w.tally.note(bySize, deleted)
 		w.firstLive = keep
 		w.front = front
-		w.newest = w.call(w.first+(keep+1)*w.full-1) + w.clock
+		w.newest = w.call(w.first+(keep+1)*w.full-1) + w.clock // timestamp of the last call of the new oldest segment
 	}
 
 	// Schedule the next check, and skip those that would find nothing, as skipRetention does.
 	tasks := &w.sim.tasks
 	f.acted = true
-	w.now, w.log.armed = now, now
-	f.scheduledAt, f.armed = now+f.period, now
+	w.now = now
+	f.scheduledAt = now + f.period
+	w.log.armed, f.armed = now, now // when the check was scheduled, which orders the tasks of one millisecond
 	tasks.retention.order = tasks.scheduled
 	tasks.scheduled++
-	quiet := min(w.newest-w.shift+1, w.ahead) // until then, the oldest segment does not expire by time
+	// Before quiet, the oldest segment does not expire by time. The limit is strict, so it expires 1 ms after retention.ms.
+	quiet := min(w.newest-w.shift+1, w.skipUntil)
 	if quiet > f.scheduledAt && w.log.config.RetentionBytes >= 0 {
-		// It is deleted by size once the segments after it reach retention.bytes.
-		afterOldest := max(log-w.unit.log*Bytes(deleted)-min(w.unit.log, w.oddSize), 0)
+		// The oldest segment is deleted by size once the segments after it reach retention.bytes. If it is off the
+		// pattern, the smaller of the two sizes is assumed, which can only make the next check earlier.
+		afterOldest := max(log-w.unit.log*Bytes(deleted)-min(w.unit.log, w.offPatternSize), 0)
 		calls := int64((w.sizeLimit - afterOldest - 1) / w.size) // that stay below the limit
 		if calls > 0 {
 			quiet = min(quiet, w.call(w.done+min(calls, w.last-w.done)))
 		} else {
-			quiet = now
+			quiet = now // the limit is reached or one call away, so no check is skipped
 		}
 	}
 	quiet = max(quiet, f.scheduledAt)
@@ -232,7 +252,7 @@ func (f *forwarder) checkRetention(now Millis, log, index, apparent, allocated B
 	if f.removal > now { // files that are removed at once are never seen waiting
 		b.Awaiting.High = max(b.Awaiting.High, w.wait.apparent+w.unit.apparent*Bytes(w.firstLive-w.firstOnDisk))
 	}
-	if log < w.low.log {
+	if log < w.low.log { // a new minimum of the steady-state range
 		w.recordLow(r, log, apparent, allocated)
 	}
 	return true
@@ -249,13 +269,16 @@ func (f *forwarder) removeFiles(now Millis, log, index, apparent, allocated Byte
 		w.remove(g.upTo)
 		return
 	}
+	// w.onDisk and g.front are when the oldest record in any file was appended, before and after this removal. Its age before
+	// is compared with the highest and the lowest so far, and its age afterwards with the lowest.
 	isNewExtreme := now-w.onDisk > w.longest || now-w.onDisk < w.shortest || now-g.front < r.t.ages.OnDisk.Low
 	if isNewExtreme {
 		w.recordAgeOnDisk(r, now, g.front)
-		return
+		return // the next call finds the ages recorded, and removes the files
 	}
 	if f.scheduledAt <= now {
-		f.scheduledAt, f.armed = f.check, f.check-f.period // the scheduled check was skipped
+		// The scheduled retention check was idle and is past, so the scheduler moves on to the next one that may delete.
+		f.scheduledAt, f.armed = f.check, f.check-f.period
 	}
 	f.acted = true
 	w.now = now
@@ -265,12 +288,13 @@ func (f *forwarder) removeFiles(now Millis, log, index, apparent, allocated Byte
 	b.Apparent.High, b.Allocated.High = max(b.Apparent.High, apparent), max(b.Allocated.High, allocated)
 	apparent -= w.unit.apparent * Bytes(g.upTo-w.firstOnDisk)
 	allocated -= w.unit.allocated * Bytes(g.upTo-w.firstOnDisk)
-	w.firstOnDisk, w.onDisk = g.upTo, g.front
-	w.groups.head++
+	w.firstOnDisk = g.upTo
+	w.onDisk = g.front
+	w.groups.head++ // the queue ends with a sentinel, so it never becomes empty
 	f.removal = w.groups.at(0).due
 	b.Awaiting.include(w.wait.apparent + w.unit.apparent*Bytes(w.firstLive-w.firstOnDisk))
 	b.Apparent.Low, b.Allocated.Low = min(b.Apparent.Low, apparent), min(b.Allocated.Low, allocated)
-	if apparent < w.low.apparent || allocated < w.low.allocated {
+	if apparent < w.low.apparent || allocated < w.low.allocated { // a new minimum of the steady-state range
 		w.recordLow(r, log, apparent, allocated)
 	}
 }

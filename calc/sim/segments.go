@@ -39,9 +39,11 @@ func (l *segments) at(i int) *segment {
 func (l *segments) old(i int) *segment {
 	if ahead := i - l.front.len(); ahead >= 0 {
 		if ahead >= minPatternSegments {
+			// A segment far into the pattern is returned as a copy, so that one look-up does not write out all before it.
 			g := l.get(i)
 			return &g
 		}
+		// writeOut copies front, so front at least doubles each time, which keeps the total cost linear.
 		l.writeOut(min(l.to, l.from+max(writeOutBatch, int64(ahead)+1, int64(l.front.len()))))
 	}
 	return l.front.at(i)
@@ -71,6 +73,7 @@ func (l *segments) alike(i int) int {
 // writeOut turns the pattern's segments below a number into ordinary ones. Existing pointers to
 // other segments stay valid.
 func (l *segments) writeOut(upTo int64) {
+	// front moves to new memory, and the larger of the unused slices is kept for follow.
 	if cap(l.front.items) > cap(l.spare) {
 		l.spare = l.front.items[:0]
 	}
@@ -139,9 +142,9 @@ func (l *segments) follow(p *pattern, from, to int64) {
 	endsWithPattern := l.back.len() == 0 && l.from < l.to
 	switch {
 	case endsWithPattern && l.to == from && *l.even == *p: // the new segments continue it
-	case l.len() == 0:
+	case l.len() == 0: // there is no older segment to keep
 		l.even, l.from = clonePattern(p), from
-	default:
+	default: // there is only one pattern, so all present segments are written out and become the front
 		l.all()
 		l.front, l.back, l.spare = l.back, deque[segment]{items: l.spare}, nil
 		l.even, l.from = clonePattern(p), from
@@ -177,7 +180,7 @@ type pattern struct {
 	bytes    Bytes  // size of a segment's batches
 	rest     Bytes  // bytes after the last entry of the offset index
 	snapshot Bytes
-	cut      bool // the .log was preallocated, and trimmed at the roll
+	trimmed  bool // the .log was preallocated, and trimmed at the roll
 
 	interval, capacity Bytes // index.interval.bytes and segment.index.bytes
 }
@@ -193,6 +196,7 @@ func (p *pattern) begins(k int64) Millis { return p.call(p.first + k*p.full) }
 func (p *pattern) timesOf(k int64) int64 {
 	from := p.first + k*p.full
 	n := p.indexed(from, p.entries)
+	// The roll adds an entry unless the last one already has the largest timestamp.
 	if p.entries == 0 || p.call(from+p.entries*p.gap) < p.call(from+p.full-1) {
 		n++
 	}
@@ -219,8 +223,8 @@ func (p *pattern) write(g *segment, k int64) {
 		interval: p.interval, capacity: p.capacity, acc: p.rest, entries: p.entries, times: p.times,
 		snapshot: p.snapshot, txn: noFile, hasIndex: true, hasTimes: true, closed: true,
 	}
-	if p.cut {
-		g.mtime = p.begins(k + 1)
+	if p.trimmed {
+		g.mtime = p.begins(k + 1) // truncating the file at the roll modified it
 	}
 	if p.uneven {
 		g.times = p.timesOf(k)

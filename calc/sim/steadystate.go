@@ -10,21 +10,26 @@ import (
 // segments, so each has a number: segment k begins with call first + k·full. Disk usage then follows
 // from the number of calls and from three segment numbers, whatever was rolled, deleted and removed
 // in between. The lists of the [log] are read by enter and brought up to date by leave.
+//
+// A call is one append of the run, here of one batch. Calls are num/den milliseconds apart, and full of them fill a segment.
+// Stepping is the ordinary simulation, event by event, which handles whatever the counts cannot describe. The band is the
+// steady-state range of the [Timeline], and is nil until that range begins.
 type steadyState struct {
 	sim *Simulation
 	log *log
 	run *appendRun
 
-	pattern             // describes the closed segments
-	stamped  Millis     // timestamp of call 0
-	size     Bytes      // size of one call
-	last     int64      // number of calls before the stop
-	alive    int64      // producers of the run that are known once a segment is full
-	held     Bytes      // snapshot of the segment that was active on entry
-	prealloc Bytes      // preallocated length of the active segment
-	unit     byteTotals // totals of one closed segment
+	pattern                  // describes the closed segments
+	firstStamp    Millis     // timestamp of call 0
+	size          Bytes      // size of one call
+	last          int64      // number of calls before the stop
+	alive         int64      // producers of the run that are known once a segment is full
+	entrySnapshot Bytes      // size of the snapshot of the segment that was active on entry
+	prealloc      Bytes      // preallocated length of the active segment
+	unit          byteTotals // totals of one closed segment
 
-	// Invariant: firstOnDisk ≤ firstLive ≤ active.
+	// firstOnDisk ≤ firstLive ≤ active, where only segments that fit the pattern count. If even the active segment does not
+	// fit, it has the number 0, and firstLive is 1.
 	done        int64                                                // calls made
 	active      int64                                                // number of the active segment
 	firstLive   int64                                                // number of the oldest segment that is not deleted
@@ -37,23 +42,23 @@ type steadyState struct {
 	other             byteTotals // per-partition files, and the active segment's fixed lengths
 	indexes, apparent Bytes      // sums of these three
 	allocated         Bytes
-	odd               int64 // live segments that do not fit the pattern; they are the oldest
+	offPattern        int64 // live segments that do not fit the pattern; they are the oldest
 	segments          int64 // live segments, minus (active − firstLive)
 	files             int64 // open files, minus (active − firstOnDisk)
 
-	groups deque[removalGroup] // files that wait for removal; the last group is a sentinel that is never due
-	latest Millis              // when the last files that waited on entry are due
-	front  Millis              // when the oldest live segment's first batch was appended
-	onDisk Millis              // the same for the oldest segment that has files
-	newest Millis              // largest timestamp of the oldest live segment
-	now    Millis              // time of the last task
-	tally  deletionCounts
+	groups        deque[removalGroup] // files that wait for removal; the last group is a sentinel that is never due
+	entryFilesDue Millis              // when the last files that waited on entry are due
+	front         Millis              // when the oldest live segment's first batch was appended
+	onDisk        Millis              // the same for the oldest segment that has files
+	newest        Millis              // largest timestamp of the oldest live segment
+	now           Millis              // time of the last task
+	tally         deletionCounts
 
 	// If segments differ in their time indexes, these say how far those have been added up. Otherwise
 	// they are at their maximum.
 	filled           Millis
 	dropped, removed int64
-	lacking          int64 // offset index entries minus time index entries of the active segment
+	missingTimes     int64 // offset index entries minus time index entries of the active segment
 
 	// Only values beyond these thresholds need recording; see updateThresholds.
 	low, high               byteTotals
@@ -62,16 +67,16 @@ type steadyState struct {
 	shortest, longest       Millis // age of the oldest files before a removal
 
 	// Limits that stay fixed until leave.
-	halt      Millis // the state ends before this time
-	shift     Millis // a check at time t deletes timestamps below t + shift
-	sizeLimit Bytes  // retention.bytes
-	delay     Millis // file.delete.delay.ms
-	ahead     Millis // checks may be skipped up to this time
-	oddSize   Bytes  // size of the first odd segment; the state ends when that is due for deletion
-	oddNewest Millis // its largest timestamp
-	ceiling   int64  // retention cannot reach segments from this number on
-	limit     int64  // deleting up to this number or beyond is left to stepping
-	bare      int64  // nothing is deleted here while this segment is active; −1 for none
+	halt             Millis // the state ends before this time
+	shift            Millis // a check at time t deletes timestamps below t + shift
+	sizeLimit        Bytes  // retention.bytes
+	delay            Millis // file.delete.delay.ms
+	skipUntil        Millis // checks may be skipped up to this time
+	offPatternSize   Bytes  // size of the oldest segment if it is off the pattern; the state ends when that is due for deletion
+	offPatternNewest Millis // its largest timestamp
+	ceiling          int64  // retention cannot reach segments from this number on
+	steppedFrom      int64  // deleting up to this number or beyond is left to stepping
+	withoutSnapshot  int64  // number of the segment that was active on entry if it has no snapshot; otherwise −1
 }
 
 // removalGroup holds the files that one retention check deleted.
@@ -85,12 +90,13 @@ type removalGroup struct {
 type deletionCounts struct {
 	checks         int64
 	bySize, byTime int64
-	lead           int64 // segments that the first check deleted by size
+	firstBySize    int64 // segments that the first check deleted by size; decides which reason is listed first
 }
 
+// note counts a check that deleted all segments, of which bySize were beyond retention.bytes.
 func (d *deletionCounts) note(bySize, all int64) {
 	if d.checks == 0 {
-		d.lead = bySize
+		d.firstBySize = bySize
 	}
 	d.checks++
 	d.bySize += bySize
@@ -119,13 +125,15 @@ func (s *Simulation) canFastForward() bool {
 	unlimited := c.RetentionMs < 0 && c.RetentionBytes < 0
 	onlyDeletes := c.Delete && !c.Compact && !c.RemoteStorage
 	if unlimited || !onlyDeletes {
-		return false
+		return false // the counts describe only a log that retention.ms or retention.bytes limits on the local disk
 	}
 	if f.Producer >= 0 && len(p.lastTs) > 0 && f.done < p.began+p.of {
-		return false // some producers of the run are also listed individually
+		// The run has idempotent producers, and not all have written yet. The others may still be in lastTs, the list of
+		// earlier producers, and would be counted twice in the size of a snapshot.
+		return false
 	}
 	if f.uniform.full <= 0 || f.done >= f.Count || !f.fills(g) {
-		return false // no uniform run is filling the active segment
+		return false // the run's segments differ, it has ended, or it has not written the whole active segment
 	}
 	if c.Preallocate && g.prealloc != c.SegmentBytes {
 		return false // the next segment preallocates another length
@@ -138,13 +146,13 @@ func (s *Simulation) canFastForward() bool {
 // the arithmetic could overflow.
 func (w *steadyState) enter(r *runner, stop Millis) bool {
 	s := r.sim
-	if r.front == Never || !s.canFastForward() {
+	if r.front == Never || !s.canFastForward() { // Never: the oldest segment has no record from which to measure ages
 		return false
 	}
 	l, f := s.log, &s.runs[0]
 	e, c, p := &f.uniform, &l.config, &l.producers
 	*w = steadyState{
-		sim: s, log: l, run: f, stamped: f.at + f.clock, size: f.bytes, done: f.done, groups: w.groups,
+		sim: s, log: l, run: f, firstStamp: f.at + f.clock, size: f.bytes, done: f.done, groups: w.groups,
 		pattern: pattern{
 			at: f.at, num: uint64(f.IntervalNum), den: uint64(f.IntervalDen), clock: f.clock,
 			full: e.full, gap: e.gap, entries: e.entries, stepped: e.stepped, span: Offset(e.full * f.Records),
@@ -152,7 +160,7 @@ func (w *steadyState) enter(r *runner, stop Millis) bool {
 			interval: c.IndexIntervalBytes, capacity: c.SegmentIndexBytes,
 		},
 		front: r.front, onDisk: r.onDisk, now: l.now, halt: s.tasks.copying.at,
-		shift: l.epoch - min(c.RetentionMs, Never/2), sizeLimit: c.RetentionBytes, delay: c.FileDeleteDelayMs, bare: -1,
+		shift: l.epoch - min(c.RetentionMs, Never/2), sizeLimit: c.RetentionBytes, delay: c.FileDeleteDelayMs, withoutSnapshot: -1,
 	}
 	// An unlimited retention becomes a limit that is never reached. Half the range leaves room to add to it.
 	if c.RetentionMs < 0 {
@@ -164,21 +172,23 @@ func (w *steadyState) enter(r *runner, stop Millis) bool {
 
 	// The loop adds to times, and multiplies times and call numbers by the run's ratio, without checking for overflow.
 	period := s.tasks.retention.period
-	reach := max(stop-f.at, stop+w.shift-w.stamped) // the longest time that is converted to calls
+	reach := max(stop-f.at, stop+w.shift-w.firstStamp) // the longest time that is converted to calls
 	sumOverflows := period > Never-stop || w.delay > Never-stop
 	if period <= 0 || sumOverflows || !intmath.Fits(int64(reach), f.IntervalDen) {
 		return false
 	}
+	// Rounding up counts the calls before stop: at one call per 4 ms, those at 0, 4 and 8 precede a stop at 10.
 	w.last = min(f.Count, int64((uint64(stop-f.at)*w.den+w.num-1)/w.num))
-	if !intmath.Fits(w.last+2*w.full, f.IntervalNum) {
+	if !intmath.Fits(w.last+2*w.full, f.IntervalNum) { // the ends of segments are also calculated beyond the last call
 		return false
 	}
 
 	// All future snapshots must have one size, which depends on the number of producers.
 	w.alive = p.alive
-	if f.Producer >= 0 {
+	if f.Producer >= 0 { // negative for a run without idempotent producers, which adds none
 		w.alive = f.Producers
 	}
+	// The producers write in turn, so each call that remains before the next roll adds one.
 	if p.alive+e.from+w.full-f.done < w.alive {
 		return false // the next snapshot does not have all producers yet
 	}
@@ -198,28 +208,32 @@ func (w *steadyState) enter(r *runner, stop Millis) bool {
 	return true
 }
 
-// numberSegments numbers the segments. g is the active one.
+// numberSegments numbers the newest segments, which equal those that the run will fill, and counts the older ones as off
+// the pattern. g is the active segment.
 func (w *steadyState) numberSegments(g *segment) {
 	l, e := w.log, &w.run.uniform
 	n := int64(l.segments.len())
 	w.first, w.base = e.from, e.base
 	equal := int64(0) // segments that equal the future ones, including the active one
 	if e.snapshot == w.snapshot && g.snapshot == w.snapshot {
+		// The segments since the offset e.since have the future snapshot size, so the first of them is segment 0.
+		// Retention may have deleted some, so there can be fewer than their numbers suggest.
 		w.active = int64((e.base - e.since) / w.span)
 		w.first, w.base = e.from-w.active*w.full, e.since
 		equal = min(n, w.active+1)
 	}
 	w.firstLive = w.active + 1 - equal
-	w.odd = n - equal
+	w.offPattern = n - equal
 	w.segments = n - (w.active - w.firstLive)
 	oldest := l.segments.at(0)
 	w.newest = oldest.maxTs
-	w.ceiling, w.oddSize, w.oddNewest = math.MaxInt64, math.MaxInt64, Never
-	if w.odd > 0 {
-		w.ceiling, w.oddSize, w.oddNewest = w.firstLive, oldest.size, oldest.maxTs
+	w.ceiling, w.offPatternSize, w.offPatternNewest = math.MaxInt64, math.MaxInt64, Never
+	if w.offPattern > 0 {
+		// Retention deletes the oldest segments first, so no numbered one is deleted before stepping has deleted these.
+		w.ceiling, w.offPatternSize, w.offPatternNewest = w.firstLive, oldest.size, oldest.maxTs
 	}
 	if oldest.maxTs < 0 {
-		w.oddNewest = math.MinInt64 // retention uses its modification time
+		w.offPatternNewest = math.MinInt64 // it has no timestamps and ages by modification time, so every check is stepped
 	}
 }
 
@@ -232,9 +246,11 @@ func (w *steadyState) measure(g *segment) {
 	if e.entries == 0 || tail > 0 {
 		w.times++ // the entry that is added at the roll
 	}
+	// At these values, time indexes are never added up separately. enter lowers them if the indexes differ in size.
 	w.filled, w.dropped, w.removed = Never, math.MaxInt64, math.MaxInt64
 	// The time index gets an entry only for a new timestamp. If its entries can be less than a millisecond apart, their
-	// number depends on when the segment began, so they are left out of unit.
+	// number depends on when the segment began, so they are left out of unit. That applies to the entries that accompany
+	// the offset index unless e.stepped, and to the entry of the roll if the tail takes less than a millisecond.
 	tailWithinMillisecond := tail > 0 && uint64(tail)*w.num < w.den
 	if e.entries > 0 && (!e.stepped || tailWithinMillisecond) {
 		w.uneven = true
@@ -246,12 +262,12 @@ func (w *steadyState) measure(g *segment) {
 		allocated: blocks(log) + blocks(index) + blocks(stamps) + blocks(w.snapshot),
 	}
 	w.prealloc = g.prealloc
-	w.cut = w.prealloc > log
-	w.held = max(g.snapshot, 0)
+	w.trimmed = w.prealloc > log // the roll truncates the preallocated .log
+	w.entrySnapshot = max(g.snapshot, 0)
 	// The active segment's indexes are preallocated to segment.index.bytes, in whole entries.
 	files := c.SegmentIndexBytes/OffsetIndexEntry*OffsetIndexEntry + c.SegmentIndexBytes/TimeIndexEntry*TimeIndexEntry
 	w.other = byteTotals{
-		apparent: files + w.held + l.epochFile + metadataFile, allocated: blocks(w.held) + smallFileBlocks, index: files,
+		apparent: files + w.entrySnapshot + l.epochFile + metadataFile, allocated: blocks(w.entrySnapshot) + smallFileBlocks, index: files,
 	}
 	w.closed = l.closedSum
 	w.closed.plus(&w.unit, w.firstLive-w.active)
@@ -274,11 +290,13 @@ func (w *steadyState) queueRemovals() {
 	if n == 0 {
 		return
 	}
-	w.latest = all[n-1].due
+	w.entryFilesDue = all[n-1].due
 	from := w.firstLive - n // number of the oldest waiting segment, if they all fit the pattern
 	for i := range all {
 		d := &all[i]
-		inSequence := from >= 0 && w.odd <= 0 && d.base == w.base+w.span*Offset(from+int64(i))
+		// The waiting segments must be numbered ones that directly precede the oldest live segment.
+		inSequence := from >= 0 && w.offPattern <= 0 && d.base == w.base+w.span*Offset(from+int64(i))
+		// A snapshot that waits alone, is removed later than its .log, or has another size is not covered by unit.
 		hasUsualFiles := d.log != noFile && d.snapDue <= d.due && d.snap == w.snapshot
 		if !inSequence || !hasUsualFiles {
 			w.halt = min(w.halt, all[0].due)
@@ -306,25 +324,31 @@ func (w *steadyState) queueRemovals() {
 // setLimits decides which checks may be skipped and which deletions are left to stepping.
 func (w *steadyState) setLimits(r *runner) {
 	s, t, l := w.sim, r.t, w.log
-	w.ahead = Never
+	w.skipUntil = Never
 	if s.more {
-		w.ahead = s.ahead.At
+		w.skipUntil = s.ahead.At // the next step of the plan may change the retention settings
 	}
 	tasks := &s.tasks
-	// See [Simulation.skipsBySize] and [tasks.skip].
+	// The same checks are skipped as in stepping. Under retention.bytes, that needs the caller's consent (skipsBySize). Tasks
+	// with the same period are never skipped, because their order depends on their last runs; see [tasks.skip].
 	checksEverySize := l.config.RetentionBytes >= 0 && !s.skipsBySize
 	if checksEverySize || tasks.sharePeriod() {
-		w.ahead = 0 // no check is skipped
+		w.skipUntil = 0 // no check is skipped
 	}
 	if (r.regular.OK && t.band == nil) || t.counts.FirstDeletion == Never {
-		return // the next deletion starts a statistic, so it is stepped
+		// The next deletion is the first of the run, or may begin the band of regular traffic. Only stepping records
+		// that, so steppedFrom stays 0.
+		return
 	}
-	w.limit = math.MaxInt64
-	if n := int(l.epochFile - epochFileText); n < len(powers) {
-		w.limit = int64((powers[n] - w.base + w.span - 1) / w.span) // leader-epoch-checkpoint is longer from there on
+	w.steppedFrom = math.MaxInt64
+	// leader-epoch-checkpoint holds the log start offset as text, so it grows by a byte when that passes from 999 to 1000.
+	// Find the first segment whose base offset has more digits. powers holds the powers of ten that fit an offset.
+	if startDigits := int(l.epochFile - epochFileText); startDigits < len(powers) {
+		w.steppedFrom = int64((powers[startDigits] - w.base + w.span - 1) / w.span)
 	}
 	if l.segments.last().snapshot == noFile {
-		w.bare = w.active
+		// After a deletion, leave assumes that the active segment has the newest snapshot. That holds from the next roll on.
+		w.withoutSnapshot = w.active
 	}
 }
 
@@ -337,10 +361,10 @@ func (s *byteTotals) plus(u *byteTotals, n int64) {
 }
 
 // mayDelete reports whether the segments below keep can be deleted without stepping. That excludes
-// the active segment, the first deletion of the run, and a deletion that lengthens
-// leader-epoch-checkpoint.
+// a deletion that reaches the active segment, and those that setLimits leaves to stepping. The new files must also be due
+// after those that waited on entry, to keep the groups in order. They may not be if file.delete.delay.ms was lowered.
 func (w *steadyState) mayDelete(keep int64, now Millis) bool {
-	return keep < min(w.active, w.limit) && w.active != w.bare && now+w.delay > w.latest
+	return keep < min(w.active, w.steppedFrom) && w.active != w.withoutSnapshot && now+w.delay > w.entryFilesDue
 }
 
 // skipExpiry skips producer expiry checks that would find nothing. It returns the time of the next
@@ -351,19 +375,20 @@ func (w *steadyState) skipExpiry(now Millis) Millis {
 	l, p, t := w.log, &w.log.producers, &w.sim.tasks
 	oldest := p.oldest
 	if w.run.Producer >= 0 {
-		// Stepping evaluates this last when the active segment begins.
+		// The run's producers write in turn, so with 3 known producers the oldest one wrote 3 calls ago. Calls are counted
+		// up to the start of the segment that is active now, where stepping last looks for the oldest producer.
 		_, made, _ := w.positionAt(now)
 		calls := max(w.done, w.first+made*w.full)
 		oldest = min(oldest, w.call(calls-min(w.alive, p.alive+calls-w.run.done))+w.run.clock)
 	} else if p.alive > 0 {
-		oldest = min(oldest, p.stamp(p.until-p.alive))
+		oldest = min(oldest, p.stamp(p.until-p.alive)) // the producers of an earlier run are still known
 	}
 	quiet := Never
 	if oldest != Never {
 		quiet = intmath.Add(oldest, l.broker.ProducerExpiration) - l.epoch
 	}
 	if w.sim.more {
-		quiet = min(quiet, w.sim.ahead.At)
+		quiet = min(quiet, w.sim.ahead.At) // the next step of the plan may add producers with older timestamps
 	}
 	t.skip(&t.expiry, quiet)
 	return t.expiry.at
@@ -372,8 +397,9 @@ func (w *steadyState) skipExpiry(now Millis) Millis {
 // positionAt returns the number of calls before a time, the segment that is then active, and the
 // calls in that segment.
 func (w *steadyState) positionAt(now Millis) (done, made, n int64) {
+	// Calls that are made already stay made, and none is made at or after the stop.
 	done = max(w.done, min(w.last, int64((uint64(now-w.at)*w.den+w.num-1)/w.num)))
-	made = (done - 1 - w.first) / w.full
+	made = (done - 1 - w.first) / w.full // a full segment stays active until the next call rolls it
 	return done, made, done - w.first - made*w.full
 }
 
@@ -406,7 +432,7 @@ func (w *steadyState) timeIndexBytes(from, to int64) (all byteTotals) {
 	return all
 }
 
-// fill adds the time indexes of the segments that roll before a time, and updates lacking.
+// fill adds the time indexes of the segments that roll before a time, and updates missingTimes.
 //
 //go:noinline
 func (w *steadyState) fill(now Millis) {
@@ -414,8 +440,9 @@ func (w *steadyState) fill(now Millis) {
 	more := w.timeIndexBytes(w.active, made)
 	w.closed.plus(&more, 1)
 	entries := (n - 1) / w.gap
-	w.lacking = entries - w.indexed(w.first+made*w.full, entries)
-	w.active, w.filled = made, now
+	w.missingTimes = entries - w.indexed(w.first+made*w.full, entries)
+	w.active = made
+	w.filled = now
 	w.updateTotals()
 }
 
@@ -468,7 +495,7 @@ func (w *steadyState) recordHigh(r *runner, log, apparent, allocated Bytes) {
 	}
 	// The counts rise only at a roll, so they date from the creation of the active segment.
 	created := w.log.active().created
-	if w.active > w.was.active {
+	if w.active > w.was.active { // the log's own list does not have the segments that rolled since entry
 		created = w.begins(w.active)
 	}
 	if n := w.segments + w.active - w.firstLive; n > t.counts.Segments {
@@ -520,6 +547,7 @@ func (w *steadyState) recordAgeOnDisk(r *runner, now, front Millis) {
 // updateAgeThresholds caches the current extreme ages; only ages beyond them need recording.
 func (w *steadyState) updateAgeThresholds(r *runner) {
 	ages := &r.t.ages
+	// Each age counts towards two ranges, so it needs recording once it exceeds the lower of their maximums.
 	w.earliest, w.eldest = ages.AtDeletion.Low, min(ages.AtDeletion.High, ages.Readable.High)
 	w.shortest, w.longest = ages.AtRemoval.Low, min(ages.AtRemoval.High, ages.OnDisk.High)
 }
@@ -534,6 +562,7 @@ func (w *steadyState) recordGrowth(r *runner, b *Bucket, log, index, apparent, a
 	b.grow(log, index, apparent, allocated)
 }
 
+// grow raises the maximums of the bucket to these totals.
 func (b *Bucket) grow(log, index, apparent, allocated Bytes) {
 	b.Log.High = max(b.Log.High, log)
 	b.Indexes.High = max(b.Indexes.High, index)
@@ -544,6 +573,7 @@ func (b *Bucket) grow(log, index, apparent, allocated Bytes) {
 // updateThresholds caches the current extremes; only values beyond them need recording.
 func (w *steadyState) updateThresholds(r *runner) {
 	t, band := r.t, r.t.band
+	// Without a band, no minimum is recorded. With one, its maximums are at most the peaks, so they are exceeded first.
 	w.low = byteTotals{math.MinInt64, math.MinInt64, math.MinInt64, 0}
 	w.high = byteTotals{log: t.peak.Log.Bytes, apparent: t.peak.Apparent.Bytes, allocated: t.peak.Allocated.Bytes}
 	if band != nil {
@@ -562,5 +592,5 @@ func (w *steadyState) use(u *Usage, log, apparent, allocated Bytes) {
 		Awaiting: wait.apparent, AwaitingLog: wait.log, AwaitingAllocated: wait.allocated,
 		Segments: w.segments + w.active - w.firstLive, OpenFiles: w.files + w.active - w.firstOnDisk,
 	}
-	u.MemoryMaps = 2 * u.OpenFiles
+	u.MemoryMaps = 2 * u.OpenFiles // the offset index and the time index of each segment
 }
