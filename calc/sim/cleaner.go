@@ -34,7 +34,8 @@ const DedupeEntry Bytes = 24
 //
 // Kafka: LogCleaner.CleanerThread, Cleaner.buildOffsetMapForSegment.
 func DedupeKeys(buffer Bytes, loadFactor int64) int64 {
-	return intmath.MulDiv(int64(min(buffer, 1<<31-1)/DedupeEntry), loadFactor, WholeRatio)
+	const maxBuffer = 1<<31 - 1 // Kafka uses at most 2 GiB per thread, the size of one ByteBuffer
+	return intmath.MulDiv(int64(min(buffer, maxBuffer)/DedupeEntry), loadFactor, WholeRatio)
 }
 
 // Cleaning describes one cleaning of a log.
@@ -109,7 +110,6 @@ type logCleaner struct {
 	groups   []CleanedGroup // of the last cleaning
 	rewrites []segment      // the new segment of each group
 	fullest  *log           // see [Simulation.MidCleaning]
-
 }
 
 func newLogCleaner(config *CleanerConfig) *logCleaner {
@@ -160,18 +160,22 @@ func (d *dirtyRange) reset() { *d = dirtyRange{oldest: Never} }
 func (l *log) scan() *dirtyRange {
 	d, all, firstDirty := &l.cleaner.dirty, l.segments.all(), l.firstDirty()
 	active := len(all) - 1
+	// A segment is clean once it lies wholly below the first dirty offset.
 	for d.first < active && all[d.first+1].base <= firstDirty {
 		d.before += all[d.first].size
-		if d.limit > d.first {
+		if d.limit > d.first { // it was counted as cleanable
 			d.cleanable -= all[d.first].size
 		}
 		d.first++
-		d.limit, d.seen, d.oldest = max(d.limit, d.first), d.first, Never
+		d.limit = max(d.limit, d.first)
+		d.seen, d.oldest = d.first, Never // the oldest timestamp may have been that of this segment
 	}
+	// A dirty segment is cleanable once it has rolled, lies below the high watermark, and is past min.compaction.lag.ms.
 	for d.limit < active && all[d.limit+1].base <= l.highWatermark && l.cleanableAt(&all[d.limit]) <= l.now {
 		d.cleanable += all[d.limit].size
 		d.limit++
 	}
+	// Only max.compaction.lag.ms needs the oldest timestamp. Kafka ignores timestamps that are not positive.
 	for ; d.seen < active && l.config.MaxCompactionLagMs != Never; d.seen++ {
 		if first := all[d.seen].batchTs; first > 0 {
 			d.oldest = min(d.oldest, first)
@@ -193,7 +197,7 @@ func (l *log) overdueAt(d *dirtyRange) Millis {
 	if d.oldest == Never {
 		return Never
 	}
-	return intmath.Add(d.oldest-l.epoch+1, l.config.MaxCompactionLagMs)
+	return intmath.Add(d.oldest-l.epoch+1, l.config.MaxCompactionLagMs) // the lag must be exceeded, not only reached
 }
 
 // cleanBytes returns the size of the segments that begin below the first dirty offset. A segment with that offset in
@@ -214,7 +218,7 @@ func (l *log) cleanBytes() Bytes {
 func (l *log) reasonToClean() Reason {
 	switch d := l.scan(); {
 	case d.cleanable == 0:
-		return ""
+		return "" // not even max.compaction.lag.ms forces a cleaning then
 	case int64(d.cleanable) > intmath.MulDiv(int64(l.cleanBytes()+d.cleanable), l.config.MinCleanableRatio, WholeRatio):
 		return ByDirtyRatio
 	case l.overdueAt(d) <= l.now:
@@ -232,8 +236,8 @@ func (l *log) clean(reason Reason) {
 	run := &c.last
 	*run = Cleaning{At: l.now, Reason: reason, FirstDirty: l.firstDirty(), Limit: all[c.dirty.limit].base}
 	run.End = c.contents.begin(l, run.FirstDirty, run.Limit)
-	skipped := l.skipSettled(run) // the oldest segments no longer change, and are counted as one block
-	count := l.segmentIndex(run.End-1) + 1
+	skipped := l.skipSettled(run)          // the oldest segments no longer change, and are counted as one block
+	count := l.segmentIndex(run.End-1) + 1 // the segment in which the cleaning ends is rewritten whole
 	c.groups, c.rewrites = c.groups[:0], c.rewrites[:0]
 	for from := skipped; from < count; {
 		n, size := l.groupSize(all[from:count], run.Limit)
@@ -301,11 +305,14 @@ func (l *log) removedWhileCleaning(run *Cleaning) Bytes {
 	if c.expected == nil {
 		return 0
 	}
+	// The cleanings of one pass have the same time here, but really follow each other, so their bytes add up.
 	if c.passAt != l.now {
 		c.passAt, c.passWritten = l.now, 0
 	}
-	const second = 1000
+	const second = 1000 // a shorter delay counts as one second
 	withinDelay := Bytes(intmath.MulDiv(fastestCleaning, int64(max(l.config.FileDeleteDelayMs, second)), second))
+	// With the defaults, 60 GiB are written within the delay, plus a group of 1 GiB. A cleaning that writes 100 GiB has then
+	// removed 39 GiB. If earlier cleanings of the pass have already exceeded that limit, only the bytes of this one count.
 	copied := max(intmath.Add(withinDelay, l.config.SegmentBytes), c.passWritten)
 	c.passWritten = intmath.Add(c.passWritten, run.After)
 	return max(0, c.passWritten-copied)
@@ -352,7 +359,7 @@ func (l *log) swap(at int, groups []CleanedGroup, rewrites []segment, gone Bytes
 				rewrites[i].snapshot = snapshot
 				snapshot = noFile
 			}
-			if gone > 0 && gone >= old.size {
+			if gone > 0 && gone >= old.size { // with gone = 0, an empty segment waits like any other
 				// Its file.delete.delay.ms passed while later groups were cleaned; see [log.removedWhileCleaning].
 				gone -= old.size
 				l.event(Remove, old.base, ByCleaning)
@@ -400,21 +407,22 @@ func (l *log) filesOnly() *log {
 // forgetOldest tells the cleaner that retention is about to delete the n oldest segments.
 func (l *log) forgetOldest(n int) {
 	d := &l.cleaner.dirty
+	// The dirty range holds indexes into the list of segments, which each deletion shifts by one.
 	for i := range n {
 		if l.cleaner.settled.segments > 0 {
 			l.cleaner.settled.include(l, i, -1)
 		}
 		size := l.segments.at(i).size
-		if d.first > 0 {
+		if d.first > 0 { // the segment is clean
 			d.before -= size
 			d.first, d.limit, d.seen = d.first-1, d.limit-1, d.seen-1
 			continue
 		}
-		if d.limit > 0 {
+		if d.limit > 0 { // the segment is dirty and cleanable
 			d.cleanable -= size
 			d.limit--
 		}
-		d.seen, d.oldest = 0, Never
+		d.seen, d.oldest = 0, Never // the oldest timestamp may have been that of this segment
 	}
 	l.cleaner.contents.dropBefore(l.segments.at(n).base)
 }

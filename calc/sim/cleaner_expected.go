@@ -26,7 +26,7 @@ func (p *recordSpan) offsets() float64 { return float64(p.high - p.low) }
 
 // absorb extends p by the span that follows it.
 func (p *recordSpan) absorb(next *recordSpan) {
-	if total := p.records + next.records; total > 0 {
+	if total := p.records + next.records; total > 0 { // both are averages per record, so they are weighted
 		p.longer = (mul(p.longer, p.records) + mul(next.longer, next.records)) / total
 		p.stamped = (mul(p.stamped, p.records) + mul(next.stamped, next.records)) / total
 	}
@@ -36,6 +36,10 @@ func (p *recordSpan) absorb(next *recordSpan) {
 
 // expectedContents is the [logContents] that keeps the expected number and size of the surviving
 // records. Its cost grows with segments and cleanings, not with records or keys.
+//
+// A record survives a cleaning unless a newer record has its key. curve.unseen(n) is the expected number of keys that do not
+// occur in n records, so unseen(a) − unseen(b) of the records with a to b newer ones survive. A cleaning sees the records below
+// its End. Products are written as mul, which rounds them equally on all platforms.
 type expectedContents struct {
 	curve      *keyCurve
 	shape      RecordShape
@@ -61,7 +65,7 @@ func newExpectedContents(m *KeyModel, mapKeys int64) *expectedContents {
 	e := &expectedContents{curve: newKeyCurve(m), shape: m.Shape, tombstones: float64(m.Tombstones) / WholeRatio}
 	e.reach, e.settle = e.curve.recordsFor(float64(mapKeys)), e.curve.recordsToSettle()
 	if m.Shape.Value == Null {
-		e.tombstones = 1
+		e.tombstones = 1 // every record is a tombstone, whatever share is configured
 	}
 	tombstone := m.Shape
 	tombstone.Value = Null
@@ -88,7 +92,11 @@ func (e *expectedContents) add(l *log, f *appendRun, from, calls int64) {
 	}
 	p.records = p.offsets()
 	if n, base := len(e.spans), l.active().base; n > 0 {
-		if last := &e.spans[n-1]; last.low >= base && (from > 0 || last.high-last.low < (last.high-base)/16) {
+		const shortSpanDivisor = 16
+		last := &e.spans[n-1]
+		inActiveSegment := last.low >= base
+		continuesRun := from > 0
+		if inActiveSegment && (continuesRun || last.high-last.low < (last.high-base)/shortSpanDivisor) {
 			last.absorb(&p)
 			return
 		}
@@ -103,19 +111,21 @@ func (e *expectedContents) search(o Offset) int {
 
 func (e *expectedContents) dropBefore(o Offset) { e.spans = e.spans[e.search(o):] }
 
+// survival implements [logContents]. checkpoint is the end of the last cleaning.
 func (e *expectedContents) survival(o, checkpoint Offset) int64 {
 	i := e.search(o)
 	if i == len(e.spans) || e.spans[i].low > o {
-		return 0
+		return 0 // the offset's span was dropped, because no record was expected in it
 	}
 	newer := float64(checkpoint - 1 - o)
-	p := min(max(e.curve.unseen(newer)-e.curve.unseen(newer+1), 0), 1)
+	p := min(max(e.curve.unseen(newer)-e.curve.unseen(newer+1), 0), 1) // the curve is interpolated, so it can be slightly off
 	if e.spans[i].expired {
 		p = mul(p, 1-e.tombstones)
 	}
 	return int64(math.Round(mul(p, WholeRatio)))
 }
 
+// begin implements [logContents]. The cleaning ends where the dedupe buffer is expected to be full, but covers at least one record.
 func (e *expectedContents) begin(_ *log, firstDirty, limit Offset) Offset {
 	e.read, e.written, e.before, e.after = 0, 0, 0, 0
 	return min(limit, intmath.Add(firstDirty, Offset(max(e.reach, 1))))
@@ -136,8 +146,9 @@ func (e *expectedContents) skipTo(o Offset) {
 // removed below from.
 func (e *expectedContents) finalUpTo(from, checkpoint Offset) Offset {
 	if e.curve.distribution != UniqueKeys {
-		return from
+		return from // a later record can replace any record
 	}
+	// With unique keys, a cleaning removes only tombstones.
 	for i := e.search(from); e.tombstones > 0 && i < len(e.spans); i++ {
 		if !e.spans[i].expired {
 			return min(e.spans[i].low, checkpoint)
@@ -183,13 +194,13 @@ func (e *expectedContents) rewrite(l *log, c *Cleaning, group []segment, next Of
 			// segment's first as its append was.
 			into.firstAt = e.oldestSurvivor(p, c.End, halfRecord-all.records)
 			into.batchTs = group[old].batchTs
-			if into.batchTs >= 0 {
+			if into.batchTs >= 0 { // a negative one means that the records have no timestamps
 				into.batchTs = max(0, min(into.batchTs+into.firstAt-group[old].firstAt, group[old].maxTs))
 			}
 		}
 		all = survivors{all.records + left.records, all.batches + left.batches, all.payload + left.payload}
 		p.records = left.records
-		if p.records >= noRecords {
+		if p.records >= noRecords { // otherwise the span is dropped
 			into.maxTs = max(into.maxTs, group[old].maxTs)
 			e.keep(p, first, c.End)
 		}
@@ -201,8 +212,8 @@ func (e *expectedContents) rewrite(l *log, c *Cleaning, group []segment, next Of
 		return true
 	}
 	e.after += all.records
-	const roundingError = 1e-3 // 5.0001 expected batches are 5, not 6
-	batches := max(1, math.Ceil(all.batches-roundingError))
+	const roundingError = 1e-3                              // 5.0001 expected batches are 5, not 6
+	batches := max(1, math.Ceil(all.batches-roundingError)) // a segment with a record has a batch
 	into.size = Bytes(math.Round(all.payload)) + BatchHeader*Bytes(batches)
 	into.firstTs = into.batchTs
 	estimateIndexes(into, group, int64(batches))
@@ -214,10 +225,14 @@ func (e *expectedContents) rewrite(l *log, c *Cleaning, group []segment, next Of
 func (e *expectedContents) keep(p *recordSpan, first int, end Offset) {
 	if e.written > first {
 		last := &e.spans[e.written-1]
+		// A span has one delete horizon, so only spans whose tombstones disappear at the same cleaning are merged.
 		bothExpired := last.expired && p.expired
 		expireTogether := last.horizon == p.horizon && last.expired == p.expired
 		sameTombstones := e.tombstones == 0 || bothExpired || expireTogether
-		if sameTombstones && last.high == p.low && p.high-last.low <= (end-p.high)/4 {
+		adjacent := last.high == p.low // no dropped span lies between them
+		// With 1000 newer offsets up to the end of the cleaning, a merged span has at most 250.
+		const newerPerOffset = 4
+		if sameTombstones && adjacent && p.high-last.low <= (end-p.high)/newerPerOffset {
 			last.absorb(p)
 			return
 		}
@@ -235,6 +250,7 @@ func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segm
 	if e.tombstones > 0 {
 		e.ageTombstones(l, c, p, s)
 	}
+	// As appended: records per batch, and bytes per record.
 	perBatch, perRecord := p.offsets()/p.batches, p.payload/p.offsets()
 	var values, stamped float64 // surviving records with a value, and those of them in a batch with a delete horizon
 	// A record's survival depends on how many newer records the cleaning covers: near for the span's last record, and
@@ -253,11 +269,12 @@ func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segm
 			to = min(far, e.curve.stepFrom(near))
 		}
 		following := e.curve.unseen(to)
-		records := min(max(unseen-following, 0), to-near) // survivors of this step; see [keyCurve]
+		// The survivors of this step. The curve is interpolated, so they are limited to between none and all of its records.
+		records := min(max(unseen-following, 0), to-near)
 		chance, batches := records/(to-near), (to-near)/perBatch
 		if e.tombstones == 0 {
 			left.records += records
-			left.batches += mul(batches, anyOf(chance, perBatch))
+			left.batches += mul(batches, anyOf(chance, perBatch)) // a batch stays if any of its records does
 		} else {
 			alive := !p.expired || near < 0 // tombstones stay until they expire, and beyond the end of the cleaning
 			kept, withHorizon := e.batchWithTombstones(chance, perBatch, alive)
@@ -271,14 +288,15 @@ func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segm
 			}
 		}
 		// Once a batch rarely has two survivors, surviving batches are proportional to surviving records. That also holds
-		// for all older records, so the rest of the span is one step.
+		// for all older records, so the rest of the span is one step. A step with to ≤ 0 lies beyond the end of the
+		// cleaning, where all records survive, and says nothing about older ones.
 		const fewSurvivorsPerBatch = 0.02
 		linear = to > 0 && (perBatch <= 1 || mul(chance, perBatch) < fewSurvivorsPerBatch)
 		near, unseen = to, following
 	}
 	if e.tombstones == 0 {
 		left.payload = mul(left.records, perRecord)
-		*remembered = left
+		*remembered = left // find has reserved this place for the result
 		return left
 	}
 	if firstCleaning && values > 0 {
@@ -297,12 +315,12 @@ func (e *expectedContents) cleanSpan(l *log, c *Cleaning, p *recordSpan, s *segm
 func (e *expectedContents) ageTombstones(l *log, c *Cleaning, p *recordSpan, s *segment) {
 	first := p.horizon == Never
 	if p.expired || !first && l.now < p.horizon {
-		return
+		return // the tombstones are gone already, or delete.retention.ms has not passed yet
 	}
 	e.oldestTombstone = max(e.oldestTombstone, e.tombstoneAge(p, c.FirstDirty, l.now))
 	p.expired = !first
 	if first {
-		p.horizon = min(intmath.Add(l.now, l.config.DeleteRetentionMs), Never-1)
+		p.horizon = min(intmath.Add(l.now, l.config.DeleteRetentionMs), Never-1) // Never stands for a span that was not cleaned yet
 		p.longer = e.horizonBytes(intmath.Add(l.epoch, p.horizon), s, e.oldestSurvivor(p, c.End, halfRecord), p.to)
 	}
 }
@@ -311,14 +329,16 @@ func (e *expectedContents) ageTombstones(l *log, c *Cleaning, p *recordSpan, s *
 // appended between two times. Timestamps are stored relative to the horizon.
 func (e *expectedContents) horizonBytes(horizon Millis, s *segment, from, to Millis) float64 {
 	size := func(appended Millis) Bytes {
-		if s.maxTs < 0 {
+		if s.maxTs < 0 { // the segment's records have no timestamps
 			return e.shape.RecordBytes(NoTimestamp-horizon, 0)
 		}
+		// A record's timestamp is assumed to differ from its append time as that of the segment's newest record does.
 		return e.shape.RecordBytes(s.maxTs+appended-s.mtime-horizon, 0)
 	}
 	if size(from) == size(to) {
 		return float64(size(to)) - e.value
 	}
+	// The timestamp delta is a varint whose length changes within the span, so average over the middles of equal parts.
 	const samples = 64
 	total := Bytes(0)
 	for i := range Millis(samples) {
@@ -332,6 +352,7 @@ func (e *expectedContents) tombstoneAge(p *recordSpan, checkpoint Offset, now Mi
 	if p.expired || mul(p.records, e.tombstones) < halfRecord {
 		return 0
 	}
+	// If a tenth of the records are tombstones, the first one is expected (with half a record) among the oldest 5 survivors.
 	return now - e.oldestSurvivor(p, checkpoint, halfRecord/e.tombstones)
 }
 
@@ -350,16 +371,17 @@ func (e *expectedContents) tombstoneAgeAt(checkpoint Offset, now Millis) Millis 
 func (e *expectedContents) batchWithTombstones(chance, n float64, alive bool) (kept, withHorizon float64) {
 	mean := mul(n, e.tombstones)
 	fewer := math.Floor(mean)
+	// With a mean of 2.3 tombstones per batch, 70 % of the batches have 2 and 30 % have 3.
 	for i, share := range [2]float64{1 - (mean - fewer), mean - fewer} {
 		tombstones := fewer + float64(i)
 		values := max(n-tombstones, 0)
 		kept += mul(share, anyOf(chance, values))
-		if n > mean {
+		if n > mean { // otherwise all records are tombstones, and there is no value to average over
 			withHorizon += mul(mul(share, values), anyOf(chance, tombstones)) / (n - mean)
 		}
 	}
 	if alive {
-		kept = anyOf(chance, n)
+		kept = anyOf(chance, n) // a tombstone that has not expired keeps its batch as a value does
 	}
 	return kept, min(withHorizon, 1)
 }
@@ -382,11 +404,15 @@ func (e *expectedContents) oldestSurvivor(p *recordSpan, end Offset, records flo
 	if !known {
 		target := e.curve.unseen(far) + records
 		enough := func(oldest int64) bool { return e.curve.unseen(far-float64(oldest+1)) >= target }
+		// If the oldest 4096th of the span already holds enough, the span's start is taken without a search. For a span of
+		// one day, that is at most 22 seconds too early.
+		const negligibleDivisor = 4096
 		*oldest = 0
-		if !enough(n / 4096) {
+		if !enough(n / negligibleDivisor) {
 			*oldest = searchInt64(n-1, enough)
 		}
 	}
+	// The records of a span are evenly spaced in time. A span of one record has no interval to divide by.
 	return p.from + Millis(intmath.MulDiv(int64(p.to-p.from), *oldest, max(n-1, 1)))
 }
 
@@ -395,20 +421,24 @@ func (e *expectedContents) oldestSurvivor(p *recordSpan, end Offset, records flo
 func estimateIndexes(s *segment, group []segment, batches int64) {
 	s.lastTime = s.maxTs
 	if len(group) == 1 && group[0].size == s.size && group[0].interval == s.interval {
+		// The cleaning removed nothing, and index.interval.bytes is the same, so the exact entries are known.
 		s.entries, s.times = group[0].entries, group[0].times
 		return
 	}
+	// A batch gets an entry once more than index.interval.bytes were written: every fifth batch of 1000 bytes, at 4096.
 	gap := intmath.MulDiv(int64(s.interval), batches, int64(s.size)) + 1
 	s.entries = min((batches-1)/gap, int64(s.capacity/OffsetIndexEntry))
 	if s.maxTs < 0 {
-		return
+		return // records without timestamps get no time index entries
 	}
 	var entries, times int64
 	for i := range group {
 		entries, times = entries+group[i].entries, times+group[i].times
 	}
-	if s.times = s.entries + 1; times < entries {
-		s.times = min(s.times, max(times, 1)) // several entries share a timestamp
+	s.times = s.entries + 1 // one with each offset index entry, and one when the segment is closed
+	if times < entries {
+		// Batches of the old segments shared timestamps. Removing records adds no new timestamp, so the old number is the limit.
+		s.times = min(s.times, max(times, 1))
 	}
 	s.times = min(s.times, int64(s.capacity/TimeIndexEntry))
 }

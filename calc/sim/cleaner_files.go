@@ -31,7 +31,8 @@ type removalTask struct {
 	snapshot  bool  // the task also removes the .snapshot.deleted
 }
 
-// unlinked returns the length of the .log files that are open but have lost their name.
+// unlinked returns the length of the .log files that are open but have lost their name. A stopped broker has closed its
+// files while their names remain, so the difference can be negative.
 func (r *retiredFiles) unlinked() Bytes { return max(0, r.open-r.named) }
 
 // closeAll closes the open files and cancels the removals, as a broker does when it stops.
@@ -40,7 +41,8 @@ func (r *retiredFiles) closeAll() {
 	r.open, r.openFiles = 0, 0
 }
 
-// retire is [log.wait] for a log that has a cleaner. replaced is true if a cleaning retires s.
+// retire renames a segment's files to .deleted and schedules their removal, as [log.wait] does for a log without a cleaner.
+// replaced is true if a cleaning retires s.
 func (l *log) retire(s *segment, snapshot Bytes, replaced bool) {
 	d, snapshotFile := l.nameDeleted(s.base), snapshot
 	if snapshot == noFile {
@@ -54,7 +56,7 @@ func (l *log) retire(s *segment, snapshot Bytes, replaced bool) {
 // nameDeleted returns the entry of l.deleted for a base offset, which the caller overwrites.
 func (l *log) nameDeleted(base Offset) *deletedFiles {
 	i, found := l.findDeleted(base, l.deleted.len())
-	if found {
+	if found { // the rename overwrites the earlier files, so they no longer count
 		old := l.deleted.at(i)
 		l.waitSum.addDeleted(old, -1)
 		l.cleaner.files.named -= max(old.log, 0)
@@ -143,6 +145,7 @@ func (l *log) removeRetired(scheduledBefore Millis) {
 	}
 }
 
+// gone reports whether all files of the entry are removed. The indexes are removed together with the .log.
 func (d *deletedFiles) gone() bool { return d.log == noFile && d.snap == noFile }
 
 // removeAllRetired removes all .deleted files, as a broker does when it starts.
@@ -157,8 +160,11 @@ func (l *log) removeAllRetired() {
 // retainAmongRemovals runs a retention check after the removals of the same millisecond that were
 // scheduled before it. The order matters if the check deletes a base offset that was cleaned before.
 func (l *log) retainAmongRemovals() {
+	// l.armed is when this check was scheduled.
 	l.removeRetired(l.armed)
 	l.retain()
+	// A removal is not reported if files with its base offset are still there after the check. Removals at the start of the
+	// broker are always reported.
 	l.events = slices.DeleteFunc(l.events, func(e Event) bool {
 		if e.Kind != Remove || e.Reason == ByStart {
 			return false
@@ -179,10 +185,10 @@ func (l *log) useCleaner(u *Usage) {
 	u.Awaiting += u.Unlinked
 	u.AwaitingLog += u.Unlinked
 	u.AwaitingAllocated += u.Unlinked
-	if c.hasUnswapped {
+	if c.hasUnswapped { // the .cleaned files of a cleaning that is under way or has failed
 		u.Apparent += c.unswapped.apparent()
 		u.Allocated += c.unswapped.allocated()
 	}
 	u.OpenFiles = u.Segments + c.files.openFiles
-	u.MemoryMaps = 2 * u.OpenFiles
+	u.MemoryMaps = 2 * u.OpenFiles // the offset index and the time index of each segment
 }

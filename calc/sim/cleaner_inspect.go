@@ -44,7 +44,7 @@ func (s *Simulation) CleanerState() (state CleanerState, ok bool) {
 		state.Waits = WaitsForPass
 	case d.cleanable > 0:
 		state.Waits = WaitsForRatio
-	case d.limit+1 == l.segments.len():
+	case d.limit+1 == l.segments.len(): // the first segment that may not be cleaned is the active one
 		state.Waits = WaitsForRoll
 	case l.segments.at(d.limit+1).base > l.highWatermark:
 		state.Waits = WaitsForHighWatermark
@@ -101,9 +101,9 @@ func (s *Simulation) Survival(o Offset) int64 {
 	l := s.log
 	switch life, ok := s.SegmentOf(o); {
 	case !ok || life.Bytes == 0:
-		return 0
+		return 0 // the offset is not in the log, or a cleaning has emptied its segment
 	case l.cleaner == nil || o >= l.cleaner.checkpoint:
-		return WholeRatio
+		return WholeRatio // no cleaning has covered the offset
 	}
 	return l.cleaner.contents.survival(o, l.cleaner.checkpoint)
 }
@@ -121,7 +121,7 @@ func NextCleaning(s *Simulation, o Offset, yield func() bool) (c Cleaning, ok bo
 			break
 		}
 		s.Step()
-		if s.turn == CleaningTurn && s.log.cleaner.checkpoint > o {
+		if s.turn == CleaningTurn && s.log.cleaner.checkpoint > o { // the checkpoint is the end of the cleaning
 			return s.LastCleaning(), true
 		}
 	}

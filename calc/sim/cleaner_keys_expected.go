@@ -44,8 +44,8 @@ type keyCurve struct {
 // float64 are then the number of its cell, and the others its position in the cell.
 const (
 	cellBits  = 4
-	cellShift = 52 - cellBits
-	firstCell = 1023 << cellBits
+	cellShift = 52 - cellBits    // a float64 has 52 bits of fraction
+	firstCell = 1023 << cellBits // the leading bits of 1.0, whose biased exponent is 1023
 )
 
 // keyClass is a set of keys that are about equally likely. n records miss one of them with the
@@ -74,13 +74,13 @@ func newKeyCurve(m *KeyModel) *keyCurve {
 		nearlyAll = 0.95 // probability of survival, which is minus the slope
 	)
 	n0, y0, slope0 := at(0)
-	for n0 < 1<<63 && y0 > noKeys {
+	for n0 < 1<<63 && y0 > noKeys { // no log has 2^63 records, because offsets are int64
 		// Each cell is the cubic that has the curve's value and slope at both ends (Hermite interpolation).
 		n1, y1, slope1 := at(len(c.cells) + 1)
 		d0, d1, rise := mul(slope0, n1-n0), mul(slope1, n1-n0), y1-y0
 		c.cells = append(c.cells, [4]float64{y0, d0, mul(3, rise) - mul(2, d0) - d1, d0 + d1 - mul(2, rise)})
 		if slope1 < -nearlyAll {
-			c.flat = n1
+			c.flat = n1 // up to here, stepFrom needs only one step
 		}
 		n0, y0, slope0 = n1, y1, slope1
 	}
@@ -98,9 +98,11 @@ func keyClasses(m *KeyModel) []keyClass {
 	var classes []keyClass
 	total := 0.0
 	for rank := int64(1); rank <= keys; {
-		n := min(max(rank/8, 1), keys-rank+1)
+		// Each of the first 15 keys is a class of its own, and the class at rank 800 has 100 keys, or as many as remain.
+		const ranksPerKey = 8
+		n := min(max(rank/ranksPerKey, 1), keys-rank+1)
 		mean := weight(float64(rank))
-		if n > 1 { // Simpson's rule
+		if n > 1 { // the average weight of the class, by Simpson's rule
 			from, width := float64(rank)-0.5, float64(n)
 			mean = (weight(from) + mul(4, weight(from+mul(width, 0.5))) + weight(from+width)) / 6
 		}
@@ -108,18 +110,21 @@ func keyClasses(m *KeyModel) []keyClass {
 		total += mul(float64(n), mean)
 		rank += n
 	}
+	// So far, rate holds a key's weight. Its share of the total is the probability that a record has that key.
 	for i := range classes {
 		classes[i].rate = missRate(classes[i].rate / total)
 	}
 	return classes
 }
 
-// missRate returns −ln(1 − p).
+// missRate returns −ln(1 − p). n records all miss a key of probability p with the probability (1 − p)^n = e^(−rate·n).
 func missRate(p float64) float64 {
-	if p < 1e-5 {
-		return p + mul(mul(p, p), 0.5)
+	const tiny = 1e-5
+	if p < tiny {
+		return p + mul(mul(p, p), 0.5) // 1 − p would lose digits of p, so use the first two terms of the series
 	}
-	return -naturalLog(max(1-p, 1e-30))
+	const nearlyZero = 1e-30 // a single key has p = 1, and 0 has no logarithm
+	return -naturalLog(max(1-p, nearlyZero))
 }
 
 // unseen returns the expected number of keys that do not occur in n records. The curve is extended to n < 0, and is
@@ -127,15 +132,16 @@ func missRate(p float64) float64 {
 func (c *keyCurve) unseen(n float64) float64 {
 	switch {
 	case c.distribution == UniqueKeys:
-		return -n
+		return -n // every record has a new key
 	case c.distribution == CycleKeys || n < 1:
-		return max(0, c.keys-n)
+		return max(0, c.keys-n) // no key repeats within one cycle, or before the table begins at one record
 	}
 	bits := math.Float64bits(n)
 	i := int(bits>>cellShift) - firstCell
 	if i >= len(c.cells) {
-		return 0
+		return 0 // the table ends where all keys have occurred
 	}
+	// t is the position of n within its cell, from 0 to 1.
 	cell, t := &c.cells[i], mul(float64(int64(bits&(1<<cellShift-1))), 1.0/(1<<cellShift))
 	return cell[0] + mul(t, cell[1]+mul(t, cell[2]+mul(t, cell[3])))
 }
@@ -145,13 +151,15 @@ func (c *keyCurve) unseen(n float64) float64 {
 func (c *keyCurve) stepFrom(n float64) float64 {
 	switch {
 	case n < 0:
-		return 0
+		return 0 // records beyond the end of a cleaning all survive
 	case c.distribution == CycleKeys && n < c.keys:
-		return c.keys
+		return c.keys // so do those of the newest cycle
 	case c.distribution == CycleKeys || c.distribution == UniqueKeys:
-		return math.Inf(1)
+		return math.Inf(1) // no record of an older cycle survives, and every record with a unique key does
 	}
-	return max(n+1, mul(n, 1.125), c.flat)
+	// For random keys, a step is an eighth of n. It covers at least one record, and all the newest ones that nearly all survive.
+	const growth = 1.125
+	return max(n+1, mul(n, growth), c.flat)
 }
 
 // recordsFor returns how many consecutive records are expected to hold the given number of distinct
@@ -160,6 +168,7 @@ func (c *keyCurve) recordsFor(distinct float64) int64 {
 	const most = 1 << 62
 	target := c.unseen(0) - distinct
 	if c.unseen(most) > target || target == 0 && c.distribution != CycleKeys {
+		// There are too few keys, or every key is needed. Random keys only approach that, although their table ends at 0.
 		return math.MaxInt64
 	}
 	return searchInt64(most, func(n int64) bool { return c.unseen(float64(n)) <= target })
@@ -171,7 +180,8 @@ func (c *keyCurve) recordsToSettle() int64 {
 	if c.distribution == UniqueKeys {
 		return math.MaxInt64
 	}
-	return c.recordsFor(mul(c.keys, 0.995))
+	const settledShare = 0.995
+	return c.recordsFor(mul(c.keys, settledShare))
 }
 
 // Milestones returns after how many records a dedupe buffer for mapKeys keys is full, and after how
@@ -202,9 +212,11 @@ func mul(x, y float64) float64 { return float64(x * y) }
 
 // expNegative returns e^−x for x ≥ 0.
 func expNegative(x float64) float64 {
-	if x > 700 {
+	const underflow = 700 // e^−700 is about 1e-304, near the smallest normal float64
+	if x > underflow {
 		return 0
 	}
+	// e^−x = 2^−halvings · e^−rest, where rest is below ln 2. Its Taylor series is summed to the precision of a float64.
 	halvings := math.Floor(x / math.Ln2)
 	rest, sum := x-mul(halvings, math.Ln2), 1.0
 	for term, i := 1.0, 1.0; math.Abs(term) > 1e-17; i++ {
@@ -216,6 +228,8 @@ func expNegative(x float64) float64 {
 
 // naturalLog returns ln x for x > 0.
 func naturalLog(x float64) float64 {
+	// x = fraction · 2^exponent, and ln fraction = 2·(z + z³/3 + z⁵/5 + …). With the fraction between √2/2 and √2, |z| is
+	// below 0.18, so the terms up to z²³ reach the precision of a float64.
 	fraction, exponent := math.Frexp(x)
 	if fraction < math.Sqrt2/2 {
 		fraction, exponent = mul(fraction, 2), exponent-1
@@ -231,11 +245,13 @@ func naturalLog(x float64) float64 {
 // n stands for one more record in that share of the cases.
 func anyOf(p, n float64) float64 {
 	if p >= 1 {
-		return min(n, 1)
+		return min(n, 1) // every record survives, and n = 0.3 means a record in 30 % of the cases
 	}
-	if linear := mul(p, n); linear < 1e-6 {
-		return linear
+	const rare = 1e-6
+	if linear := mul(p, n); linear < rare {
+		return linear // two survivors are negligible, and 1 − none would lose digits
 	}
+	// none is the probability that no record survives. (1 − p)^whole is calculated by repeated squaring.
 	whole := int64(n)
 	none := 1 - mul(n-float64(whole), p)
 	for factor := 1 - p; whole > 0; factor, whole = mul(factor, factor), whole>>1 {

@@ -29,6 +29,7 @@ func (c *Contents) shape(i, n, r int64) RecordShape {
 func (c *Contents) tombstoneSavings(i, n int64, spread Millis) (saved Bytes) {
 	full := RecordShape{Key: c.Key, Value: c.Values[i%int64(len(c.Values))]}
 	tombstone := RecordShape{Key: c.Key, Value: Null}
+	// If every 5th record is a tombstone, those are the records 4, 9, … of the run. With 3 per batch, batch 1 has one at r = 1.
 	for r := c.Tombstones - 1 - i*n%c.Tombstones; r < n; r = intmath.Add(r, c.Tombstones) {
 		saved += full.RecordBytes(spread*Millis(r), r) - tombstone.RecordBytes(spread*Millis(r), r)
 	}
@@ -41,12 +42,13 @@ type recordKey struct {
 	number uint64
 }
 
+// key returns the key of record j of the run.
 func (c *Contents) key(j int64) recordKey {
 	k := recordKey{size: c.Key}
 	if c.KeyNumber != nil {
 		k.number = c.KeyNumber(j)
 	}
-	if c.Key < 8 {
+	if c.Key < 8 { // a key shorter than a uint64 wraps around: with 1 byte, the numbers 0 and 256 are the same key
 		k.number &= 1<<(8*c.Key) - 1
 	}
 	return k
@@ -119,7 +121,7 @@ func (e *exactContents) add(l *log, f *appendRun, from, calls int64) {
 			b.spread = f.Spread
 		}
 		base = b.end()
-		if f.Producer >= 0 {
+		if f.Producer >= 0 { // the run has idempotent producers, which write in turn
 			b.producer = f.Producer + i%f.Producers
 			e.lastEnd[b.producer] = base // see [exactContents.keepsEmpty]
 		}
@@ -155,9 +157,11 @@ func (e *exactContents) begin(l *log, firstDirty, limit Offset) (end Offset) {
 			o := b.base + Offset(r)
 			key, ok := b.key(r)
 			if !ok || o < firstDirty {
-				continue
+				continue // the record has no key, or an earlier cleaning ended within this batch
 			}
 			if int64(len(e.newest)) >= l.cleaner.config.MapKeys {
+				// The cleaning ends after the last mapped record. Earlier segments count as mapped to their end, even if
+				// their last offsets have no records.
 				return max(end, l.segments.at(l.segmentIndex(o)).base)
 			}
 			e.newest[key], end = o, o+1
@@ -228,7 +232,7 @@ func (e *exactContents) filter(l *log, c *Cleaning, b *storedBatch) bool {
 		}
 		key, hasKey := b.key(r)
 		if !hasKey || o < e.newest[key] {
-			return true
+			return true // Kafka discards a record without a key, and one whose key has a newer record
 		}
 		return now >= b.horizon && b.shape(r).Value == Null // an expired tombstone
 	}
@@ -236,12 +240,12 @@ func (e *exactContents) filter(l *log, c *Cleaning, b *storedBatch) bool {
 	if slices.ContainsFunc(kept, discard) {
 		kept = slices.DeleteFunc(slices.Clone(kept), discard)
 	}
-	if len(kept) == 0 {
+	if len(kept) == 0 { // at most the header stays
 		b.records, b.horizon, b.size = nil, Never, BatchHeader
 		return e.keepsEmpty(l, c, b)
 	}
 	if horizon == Never && slices.ContainsFunc(kept, func(r int32) bool { return b.shape(r).Value == Null }) {
-		horizon = min(intmath.Add(now, l.config.DeleteRetentionMs), Never-1)
+		horizon = min(intmath.Add(now, l.config.DeleteRetentionMs), Never-1) // Never stands for a batch without a horizon
 	}
 	if len(kept) == len(b.records) && horizon == b.horizon {
 		return true // Kafka copies an unchanged batch as it is
@@ -250,7 +254,7 @@ func (e *exactContents) filter(l *log, c *Cleaning, b *storedBatch) bool {
 	// instead of 1, so a batch with one tombstone grows from 69 to 72 bytes.
 	base := horizon
 	if horizon == Never {
-		base = b.timestamp(kept[0])
+		base = b.timestamp(kept[0]) // without a horizon, the first remaining record sets it
 	}
 	b.records, b.horizon, b.size, b.maxTs = kept, horizon, BatchHeader, NoTimestamp
 	for _, r := range kept {
@@ -287,6 +291,7 @@ func (s *segment) writeBatches(batches []storedBatch) bool {
 		s.size += batches[i].size
 	}
 	for i := range batches {
+		// Kafka creates each index file on first use: the time index with the first batch, the offset index with its first entry.
 		s.hasTimes = true
 		s.hasIndex = s.hasIndex || s.acc > s.interval
 		s.maxTs = max(s.maxTs, batches[i].maxTs)

@@ -22,6 +22,8 @@ func (s *Simulation) nextPass() Millis {
 	if ready == Never {
 		return Never
 	}
+	// Passes are due every backoff after the cleaner started, and those up to c.passed are over. With a start at 0 and a
+	// backoff of 15 s, a log that is ready at 40 s is cleaned at 45 s.
 	wait := max(ready, l.now, c.passed+1, c.started+1) - c.started
 	passes := intmath.MulDivUp(int64(wait), 1, int64(c.config.Backoff))
 	return intmath.Add(c.started, Millis(intmath.MulDiv(passes, int64(c.config.Backoff), 1)))
@@ -33,9 +35,11 @@ func (l *log) cleaningReady() Millis {
 		return 0
 	}
 	d, ready := &l.cleaner.dirty, Never
-	if d.cleanable > 0 {
+	if d.cleanable > 0 { // the dirty ratio is too low, but max.compaction.lag.ms can force a cleaning
 		ready = l.overdueAt(d)
 	}
+	// Segment d.limit is the first that may not be cleaned. If it has rolled and is below the high watermark, it only waits
+	// for min.compaction.lag.ms, and then raises the dirty ratio.
 	if d.limit+1 < l.segments.len() && l.segments.at(d.limit+1).base <= l.highWatermark {
 		ready = min(ready, l.cleanableAt(l.segments.at(d.limit)))
 	}
@@ -59,7 +63,7 @@ func (s *Simulation) deletionReady() Millis {
 	case !alone && upper <= l.logStart:
 		return 0 // it is below the log start offset, which deletes it under any cleanup.policy
 	case !l.config.Delete || (ms < 0 && bytes < 0):
-		return Never
+		return Never // no retention limit applies
 	case ms >= 0 && !oldest.hasTimes:
 		return 0 // reading the segment's age creates its time index
 	case alone && oldest.empty():
@@ -70,7 +74,8 @@ func (s *Simulation) deletionReady() Millis {
 		// The limit is strict: with retention.ms=1000, a timestamp of 0 expires at 1001.
 		ready = intmath.Add(l.newest(oldest)-l.epoch+1, ms)
 		if alone && oldest.maxTs < 0 && slices.ContainsFunc(s.runs, func(f appendRun) bool { return !f.stamps.absent }) {
-			ready = min(ready, s.nextStep()) // the next append may have an old timestamp
+			// The segment has no timestamp yet, and ages by modification time. A run may append an old one at any call.
+			ready = min(ready, s.nextStep())
 		}
 	}
 	if bytes >= 0 {
@@ -97,10 +102,10 @@ func (s *Simulation) runCleaner(at Millis) {
 			s.turn, c.midRound = CleaningTurn, true
 			return
 		}
-		c.passed = l.now
+		c.passed = l.now // a round that cleans nothing ends the pass
 	}
 	c.midRound = false
-	if !c.uncleanable {
+	if !c.uncleanable { // after a failed cleaning, the cleaner does not apply retention to the log either
 		l.deleteOldSegments()
 	}
 	l.remove("")

@@ -34,12 +34,13 @@ func (p *settledPrefix) include(l *log, i, sign int) {
 func (l *log) extendSettled() {
 	c, all := l.cleaner, l.segments.all()
 	if c.expected == nil {
-		return
+		return // a cleaner that follows each record rewrites every segment
 	}
 	final := c.expected.finalUpTo(all[c.settled.segments].base, c.checkpoint)
+	// The successor, segment i+1, ends where segment i+2 begins. Until it is final it may shrink, and then merge with segment i.
 	for i := c.settled.segments; i+2 < len(all) && all[i+2].base <= final; i++ {
 		if n, _ := l.groupSize(all[i:i+2], all[i+2].base); n > 1 {
-			return
+			return // the next cleaning merges the two
 		}
 		c.settled.include(l, i, 1)
 	}
@@ -51,7 +52,7 @@ func (l *log) skipSettled(run *Cleaning) int {
 	c := l.cleaner
 	p := &c.settled
 	if p.segments < c.minSettled {
-		return 0
+		return 0 // a short prefix is cleaned, and listed, segment by segment
 	}
 	c.expected.skipTo(l.segments.at(p.segments).base)
 	run.Before, run.After, run.Read, run.Kept = p.files.log, p.files.log, p.records, p.records
@@ -64,10 +65,11 @@ func (l *log) skipSettled(run *Cleaning) int {
 func (l *log) retireSettled(gone Bytes) Bytes {
 	c := l.cleaner
 	p := &c.settled
-	if gone >= p.files.log {
+	if gone >= p.files.log { // the whole old copy was removed while the cleaning went on
 		l.event(Remove, settledCopy, ByCleaning)
 		return p.files.log
 	}
+	// The segments are taken to be equal: if a quarter of the bytes are gone, three quarters of each total wait for removal.
 	segments := int64(p.segments) - intmath.MulDiv(int64(p.segments), int64(gone), int64(p.files.log))
 	share := func(b Bytes) Bytes { return Bytes(intmath.MulDiv(int64(b), segments, int64(p.segments))) }
 	size, due := share(p.files.log), intmath.Add(l.now, l.config.FileDeleteDelayMs)
@@ -85,10 +87,10 @@ func (l *log) retireSettled(gone Bytes) Bytes {
 // which it counts.
 func (l *log) listedDeleted() (listed []deletedFiles, omitted Left) {
 	listed = l.deleted.all()
-	if len(listed) == 0 || listed[0].base != settledCopy {
+	if len(listed) == 0 || listed[0].base != settledCopy { // the list is sorted by base offset, so the copy, at −1, would be first
 		return listed, Left{}
 	}
-	const filesPerSegment = 3
+	const filesPerSegment = 3 // .log, .index and .timeindex
 	n := l.cleaner.files.settled
 	return listed[1:], Left{n, n * filesPerSegment}
 }

@@ -35,14 +35,14 @@ func (r *runner) observeCleaner(now Millis) {
 	b.Dirty.include(u.Dirty)
 	stats.PeakUnlinked.reach(now, u.Unlinked)
 	r.measureCleaner(now)
-	w.active, w.oldest = Never, r.readable
+	// Note from when the durations run until the next step.
 	w.active = Never
 	w.oldest = r.readable
-	if l.gone {
+	if l.gone { // the topic is deleted
 		w.oldest, w.uncleaned = Never, Never
 	} else if s := l.active(); !s.empty() {
 		w.active = s.firstAt
-		w.uncleaned = min(w.uncleaned, s.firstAt)
+		w.uncleaned = min(w.uncleaned, s.firstAt) // before the first cleaning, the gap counts from the first record
 		stats.LargestActive = max(stats.LargestActive, s.size)
 	}
 	if stats.Last != Never && !l.gone {
@@ -50,7 +50,8 @@ func (r *runner) observeCleaner(now Millis) {
 	}
 }
 
-// measureCleaner extends the durations that are running up to a time.
+// measureCleaner extends the durations that are running up to a time. A start of [Never] gives a negative duration, which
+// changes nothing.
 func (r *runner) measureCleaner(now Millis) {
 	stats, w := &r.t.cleaner, &r.watch
 	stats.LongestActive = max(stats.LongestActive, now-w.active)
@@ -75,7 +76,7 @@ func (r *runner) cleaning(now Millis) {
 		t.ages.read(now, now-r.readable)
 	}
 	switch {
-	case t.band != nil && newPass:
+	case t.band != nil && newPass: // in the steady state, the cleanings of one pass count as one cycle
 		t.band.cycles++
 	case t.band == nil && r.regular.OK && r.cleanPartSettled(now):
 		r.beginBand(now)
@@ -88,14 +89,15 @@ func (r *runner) cleanPartSettled(now Millis) bool {
 	l := r.sim.log
 	e := l.cleaner.expected
 	if e == nil || now < r.regular.From {
-		return false
+		return false // there is no model of the keys, or the traffic is not regular yet
 	}
 	if c := &l.cleaner.last; c.End < c.Limit && l.reasonToClean() != "" {
-		return false // the pass is still working off a backlog
+		return false // the dedupe buffer was full, and the pass continues with the rest of the backlog
 	}
 	if e.tombstones > 0 && now < intmath.Add(max(r.t.cleaner.First+1, r.regular.From), l.config.DeleteRetentionMs) {
-		return false
+		return false // tombstones accumulate until delete.retention.ms after their first cleaning
 	}
+	// After e.settle records, nearly all keys have been written. If every record is a tombstone, no key stays in the log anyway.
 	return int64(l.cleaner.checkpoint) >= e.settle || e.tombstones == 1
 }
 
@@ -105,7 +107,7 @@ func (r *runner) finishCleaner(until Millis) {
 	r.measureCleaner(until)
 	if e := l.cleaner.expected; e != nil {
 		r.t.cleaner.OldestTombstone = e.oldestTombstone
-		if !l.gone {
+		if !l.gone { // the remaining tombstones have aged since the last cleaning
 			r.t.cleaner.OldestTombstone = e.tombstoneAgeAt(l.cleaner.checkpoint, until)
 		}
 	}
