@@ -29,17 +29,17 @@ func (l *log) newAppendRun(at Millis, a Append) appendRun {
 	spread := a.Spread * Millis(a.Records-1) // from the first record of a batch to its last
 	f.stamps = runTimestamps{num: a.IntervalNum, den: a.IntervalDen}
 	equalBatches := len(a.Cycle) == 0 && !f.hasTombstones()
-	startsAtLogEnd := a.Offset < 0
-	f.plain = equalBatches && startsAtLogEnd && a.Spread >= 0
+	startsAtLogEnd := a.Offset < 0                            // otherwise a follower's first batch has an offset of its own
+	f.plain = equalBatches && startsAtLogEnd && a.Spread >= 0 // with a negative spread, the last record is not the newest
 	switch t := a.Timestamp; {
 	case l.config.LogAppendTime && !a.Follower:
 		// The leader overwrites the producer's timestamps with its clock. A follower stores what it fetches.
 		f.stamps.from = l.epoch + at
 	case t.Kind == AbsentTimestamp:
 		f.stamps.absent = true
-	case t.Kind == AppendTimestamp:
+	case t.Kind == AppendTimestamp: // the time of the call, plus a constant shift
 		f.stamps.from = l.epoch + at + t.Shift + spread
-	case t.Kind == FixedTimestamp:
+	case t.Kind == FixedTimestamp: // timestamps advance at their own rate, as in a backfill
 		f.stamps.from = l.epoch + t.From + spread
 		f.stamps.num, f.stamps.den = int64(t.Step), 1
 		// Step is per batch, and stamps counts calls.
@@ -52,7 +52,7 @@ func (l *log) newAppendRun(at Millis, a Append) appendRun {
 		// The first record's timestamp is negative. Such a batch gets no spread, so stamps does not describe it.
 		f.plain = false
 	}
-	f.plain = f.plain && f.accepted(l)
+	f.plain = f.plain && f.accepted(l) // each rejected call needs its own event
 	f.steady = !f.stamps.absent && f.stamps.num == a.IntervalNum && f.stamps.den == a.IntervalDen
 	f.clock = f.stamps.from - at
 	f.uniform = l.newUniformRun(&f)
@@ -79,7 +79,7 @@ func (f *appendRun) stamp(i int64, at Millis) Millis {
 // accepted reports whether a leader accepts the size and the timestamps of every call of the run.
 func (f *appendRun) accepted(l *log) bool {
 	if f.bytes > l.config.SegmentBytes {
-		return false
+		return false // a call is never split between segments, not even on a follower
 	}
 	if f.Follower {
 		return true // only a leader validates batches; see [log.refusal]
@@ -156,7 +156,7 @@ func (f *appendRun) batch(i int64, epoch, now Millis) (size Bytes, first, last M
 	}
 	spread := f.Spread
 	if first < 0 {
-		spread = 0
+		spread = 0 // a negative timestamp means none, and then no record of the batch has one
 	}
 	if f.hasTombstones() {
 		size = max(BatchHeader, size-f.Contents.tombstoneSavings(i, f.Records, spread))
@@ -211,7 +211,7 @@ func (l *log) appendCall(f *appendRun, rolled bool) error {
 	i := f.done
 	f.skipTo(i + 1)
 	first := l.logEnd
-	if i == 0 && f.Offset >= 0 {
+	if i == 0 && f.Offset >= 0 { // a negative Offset stands for the log end offset
 		first = max(first, f.Offset) // a follower of a compacted log can skip offsets
 	}
 	refused := l.refusal(f, i)
@@ -276,7 +276,7 @@ func (l *log) appendCall(f *appendRun, rolled bool) error {
 			s.acc += size
 			s.size += size
 		}
-		if f.Producer >= 0 && !f.plain {
+		if f.Producer >= 0 && !f.plain { // a negative Producer means that the batches are not idempotent
 			l.producers.touch(f.Producer+n%f.Producers, last)
 		}
 	}
@@ -353,7 +353,7 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 		return l.appendCall(f, false)
 	}
 	if l.appendUniform(f, before) {
-		return nil
+		return nil // a shortcut for a segment that holds only equal batches of this run
 	}
 	perCall := Offset(f.Batches * f.Records)
 	newest := f.stamp(f.done, l.now)
@@ -381,7 +381,8 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 	}
 	entries, times := s.indexGain(f, calls, l.version)
 	if f.Batches > 1 && !l.version.IndexesByCall() && s.overfull(entries, times) {
-		// An index may fill up within a call. Apply the safe calls in bulk, and leave that call to appendCall.
+		// Kafka checks for a full index once per call, but this version indexes each batch, so an index may overflow within a
+		// call. Bisect for the calls that are safe, apply them in bulk, and leave the next one to appendCall.
 		safe, most := int64(0), calls
 		for most-safe > 1 {
 			mid := safe + (most-safe)/2
@@ -392,7 +393,7 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 			}
 		}
 		if safe == 0 {
-			return l.appendCall(f, cause != 0)
+			return l.appendCall(f, cause != 0) // it must not roll a second time
 		}
 		calls = safe
 		entries, times = s.indexGain(f, calls, l.version)
@@ -415,7 +416,7 @@ func (l *log) appendMany(f *appendRun, before Millis, alone bool) error {
 	}
 
 	last := f.done + calls - 1
-	if s.empty() {
+	if s.empty() { // segment.ms counts from the first batch
 		s.firstTs, s.batchTs = newest, newest
 		s.firstAt = l.now
 		f.uniform.begin(s, f, &l.config)
@@ -481,14 +482,14 @@ func (l *log) appendsBeforeRoll(s *segment, f *appendRun, newest Millis) int64 {
 	free := int64(s.capacity/OffsetIndexEntry) - s.entries
 	if calls > math.MaxInt32 || f.Batches > math.MaxInt32 || calls*f.Batches >= free {
 		unit, each := f.Batch, f.Batches
-		if l.version.IndexesByCall() {
+		if l.version.IndexesByCall() { // older versions index a whole call as if it were one batch
 			unit, each = f.bytes, 1
 		}
-		head, gap := s.indexGaps(unit)
+		head, gap := s.indexGaps(unit) // batches before the next entry, and from one entry to the next
 		if free > 1 {
 			head += (free - 1) * gap // the batch that gets the last free entry
 		}
 		calls = min(calls, head/each+1) // the call with that batch still fits
 	}
-	return max(calls, 1)
+	return max(calls, 1) // the caller has already rolled for the first call, if that was necessary
 }

@@ -5,6 +5,8 @@ import "github.com/partsize/partsize/calc/internal/base/intmath"
 // indexGaps returns which of the next batches of one size gets the next index entry, and the number of batches between
 // entries.
 func (s *segment) indexGaps(size Bytes) (head, gap int64) {
+	// A batch gets an entry if more than index.interval.bytes were written since the last one (s.acc). With 4096 and batches of
+	// 1000 bytes, that is every fifth batch.
 	gap = int64(s.interval/size) + 1
 	if s.acc > s.interval {
 		return 0, gap
@@ -13,7 +15,7 @@ func (s *segment) indexGaps(size Bytes) (head, gap int64) {
 }
 
 // overfull reports whether an index could fill up before the last of the batches that add these
-// entries.
+// entries. The last slot of the time index is reserved for the entry that the roll adds.
 func (s *segment) overfull(entries offsetGain, times timeGain) bool {
 	return s.entries+entries.count > int64(s.capacity/OffsetIndexEntry) || s.times+times.count >= int64(s.capacity/TimeIndexEntry)-1
 }
@@ -33,16 +35,16 @@ type timeGain struct {
 // indexGain calculates, by a closed formula, what the next calls of a plain run add to the segment's indexes.
 func (s *segment) indexGain(f *appendRun, calls int64, v Version) (offsetGain, timeGain) {
 	size, each := f.Batch, f.Batches
-	if v.IndexesByCall() {
+	if v.IndexesByCall() { // older versions index a whole call as if it were one batch
 		size, each = f.bytes, 1
 	}
 	n := calls * each
 	head, gap := s.indexGaps(size)
-	if n <= head {
+	if n <= head { // the calls end before the next entry
 		return offsetGain{0, s.acc + Bytes(n)*size}, timeGain{}
 	}
 	count := 1 + (n-1-head)/gap
-	tail := head + (count-1)*gap
+	tail := head + (count-1)*gap // the batch with the last entry
 	return offsetGain{count, Bytes(n-tail) * size}, s.timeGain(f, head, gap, count, each)
 }
 
@@ -65,7 +67,7 @@ func (s *segment) timeGain(f *appendRun, head, gap, count, each int64) (g timeGa
 		}
 		i := f.callStamped(t + 1)
 		if i <= call(0) {
-			return 0
+			return 0 // timestamps pass t no later than at the first entry
 		}
 		if i > call(count-1) {
 			return count // no entry is above t
@@ -85,7 +87,7 @@ func (s *segment) timeGain(f *appendRun, head, gap, count, each int64) (g timeGa
 		from = firstAbove(last)
 	}
 	if from >= count {
-		return g
+		return g // no entry has a new timestamp of its own
 	}
 	g.last = stamp(count - 1)
 
@@ -93,14 +95,14 @@ func (s *segment) timeGain(f *appendRun, head, gap, count, each int64) (g timeGa
 	// are between least and most calls apart.
 	num, den := f.stamps.num, f.stamps.den
 	least, most := gap, gap
-	if each > 1 {
+	if each > 1 { // entries that are 5 batches apart, at 2 batches per call, are 2 or 3 calls apart
 		least, most = gap/each, (gap+each-1)/each
 	}
 	switch {
 	case least > 0 && (num >= den || intmath.MulDiv(least, num, den) >= 1):
 		g.count += count - from // every entry has a later timestamp than the one before
 	case most == 1 && num >= den:
-		g.count += call(count-1) - call(from) + 1 // every call has an entry
+		g.count += call(count-1) - call(from) + 1 // every call has an entry and a timestamp of its own
 	case intmath.MulDivUp(most, num, den) <= 1:
 		g.count += int64(g.last-stamp(from)) + 1 // every millisecond has an entry
 	default:

@@ -28,7 +28,7 @@ type RecordShape struct {
 // Kafka: ByteUtils.sizeOfVarlong.
 func VarintBytes(x int64) Bytes {
 	zigzag := uint64(x)<<1 ^ uint64(x>>63)
-	return Bytes(bits.Len64(zigzag|1)+6) / 7
+	return Bytes(bits.Len64(zigzag|1)+6) / 7 // 7 bits per byte, rounded up; 0 also needs a byte
 }
 
 // FieldBytes returns the size of a length prefix and its data. For [Null] there is only the prefix.
@@ -41,6 +41,7 @@ func FieldBytes(length Bytes) Bytes {
 //
 // Kafka: DefaultRecord.sizeInBytes, sizeOfBodyInBytes.
 func (r RecordShape) RecordBytes(tsDelta Millis, offsetDelta int64) Bytes {
+	// The body begins with one byte of attributes, and its length precedes it as a varint.
 	body := 1 + VarintBytes(int64(tsDelta)) + VarintBytes(offsetDelta) + r.fixed()
 	return VarintBytes(int64(body)) + body
 }
@@ -77,7 +78,7 @@ func (r RecordShape) BatchBytes(n int64, spread Millis) Bytes {
 func nextWidth(x int64) int64 {
 	width := VarintBytes(x)
 	if width >= 9 {
-		return 1<<63 - 1
+		return 1<<63 - 1 // from 2^55 on, which no offset delta or real timestamp delta reaches
 	}
-	return 1 << (7*width - 1)
+	return 1 << (7*width - 1) // 7 bits per byte, less one for the sign: 64, 8192, …
 }

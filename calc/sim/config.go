@@ -74,7 +74,7 @@ func DefaultLogConfig() LogConfig {
 		DeleteRetentionMs:   Day,
 		MinCleanableRatio:   WholeRatio / 2,
 		Delete:              true,
-		CopyLagBytes:        -1,
+		CopyLagBytes:        -1, // as local.retention.bytes
 	}
 }
 
@@ -222,7 +222,7 @@ func parseDirtyRatio(text string) (int64, error) {
 	point := max(0, len(whole)+int(shift)+decimals)
 	digits += strings.Repeat("0", max(0, point-len(digits)))
 	n, err := strconv.ParseInt("0"+digits[:point], 10, 32)
-	if strings.Trim(digits[point:], "0") != "" {
+	if strings.Trim(digits[point:], "0") != "" { // there are digits beyond the billionths, so round up
 		n++
 	}
 	if err != nil || n > WholeRatio {

@@ -73,7 +73,7 @@ func (l *log) use(u *Usage) {
 		return
 	}
 	s := l.segments.last()
-	index := max(s.txn, 0)
+	index := max(s.txn, 0) // a file that does not exist has the length −1
 	allocated := l.closedSum.allocated + l.waitSum.allocated + blocks(s.size) + blocks(index) + blocks(max(s.snapshot, 0)) + smallFileBlocks
 
 	// Kafka creates an index on first use, as a sparse file of segment.index.bytes rounded down to whole entries. Only
@@ -82,7 +82,7 @@ func (l *log) use(u *Usage) {
 		used := OffsetIndexEntry * Bytes(s.entries)
 		allocated += blocks(used)
 		if !s.closed {
-			used = s.capacity &^ (OffsetIndexEntry - 1)
+			used = s.capacity &^ (OffsetIndexEntry - 1) // the entry size, 8, is a power of two
 		}
 		index += used
 	}
@@ -119,6 +119,7 @@ type Part struct {
 	Apparent, Allocated Bytes
 }
 
+// add counts a file, of whose length only the written bytes use blocks. A negative length means that there is no file.
 func (p *Part) add(length, written Bytes, entries int64) {
 	if length < 0 {
 		return
@@ -214,7 +215,7 @@ func filesOf(n, first, last int, files func(i int) (Files, int)) (all []Files, b
 			i++
 			continue
 		}
-		alike = min(alike, n-last-i)
+		alike = min(alike, n-last-i) // equal segments are counted at once, but only up to the last ones, which are listed
 		between.Segments += int64(alike)
 		between.Files += int64(alike) * f.count()
 		i += alike

@@ -17,8 +17,9 @@ func (t *Timeline) ApparentFullAt(disk Bytes) Millis {
 func (t *Timeline) firstReaches(disk Bytes, measure func(Usage) Bytes) Millis {
 	for _, b := range t.envelope {
 		if measure(Usage{Allocated: b.Allocated.High, Apparent: b.Apparent.High}) < disk {
-			continue
+			continue // usage stays below disk throughout this bucket
 		}
+		// Step through the bucket until usage reaches disk. That happens between the time before and the end of the last step.
 		start, before := t.At(b.From), b.From
 		sim := start.Clone()
 		for measure(sim.Usage()) < disk {

@@ -35,6 +35,7 @@ func (s *Simulation) LivesBut(most int) (all []Life, gap, left int) {
 		all = append(all, Life{Base: d.base, Bytes: d.size, First: d.firstAt, Deleted: true, Gone: d.made, Due: d.due, Replaced: d.replaced})
 	}
 	for i := 0; i < n; i++ {
+		// alike counts the equal segments from an index on. Those that follow an equal one are omitted, so one of them stays listed.
 		if i >= most && i > 0 && l.segments.alike(i-1) > 1 {
 			gap, left = len(all), l.segments.alike(i)
 			i += left
@@ -58,11 +59,11 @@ func (s *Simulation) LifeOf(base Offset) (life Life, ok bool) {
 func (l *log) life(i int) Life {
 	g := l.segments.get(i)
 	life := Life{Base: g.base, Bytes: g.size, First: g.firstAt, Newest: g.mtime, Active: i == l.segments.len()-1}
-	if g.maxTs >= 0 {
+	if g.maxTs >= 0 { // the segment has timestamps, which are wall clock times
 		life.Newest = g.maxTs - l.epoch
 	}
 	if l.cleaner != nil {
-		life.Dirty = life.Active || l.segments.get(i+1).base > l.cleaner.checkpoint
+		life.Dirty = life.Active || l.segments.get(i+1).base > l.cleaner.checkpoint // the last cleaning ended at the checkpoint
 	}
 	if g.empty() {
 		life.First = Never

@@ -11,7 +11,7 @@ type log struct {
 	epoch   Millis // wall clock at time 0
 	now     Millis
 
-	segments   segments // never empty
+	segments   segments // empty only once the directory of a deleted topic is removed
 	logStart   Offset
 	localStart Offset
 	logEnd     Offset
@@ -42,6 +42,7 @@ type log struct {
 // byteTotals holds the size of a set of segments, for each way of counting; see [Usage].
 type byteTotals struct{ log, apparent, allocated, index Bytes }
 
+// add adds a segment to the totals, or subtracts it if sign is −1. A file that does not exist has the length −1, and counts as 0.
 func (s *byteTotals) add(g *segment, sign Bytes) {
 	s.log += sign * g.size
 	s.apparent += sign * g.apparent()
@@ -57,7 +58,7 @@ func newLog(p Plan) *log {
 	}
 	l.beginEpoch(0)
 	s := l.addSegment(0)
-	s.hasIndex, s.hasTimes = true, true
+	s.hasIndex, s.hasTimes = true, true // unlike a segment after a roll, a new log's first segment has its index files at once
 	l.producers.init()
 	return l
 }
@@ -112,12 +113,13 @@ func (l *log) drawJitter() Millis {
 	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
 	z = (z ^ z>>27) * 0x94d049bb133111eb
 	z ^= z >> 31
-	return Millis(z>>33) % limit
+	return Millis(z>>33) % limit // 31 bits, as Kafka draws a non-negative int
 }
 
+// jitterStep is what splitmix64 adds to its state per draw, so that n draws can be skipped with one multiplication.
 const jitterStep = 0x9e3779b97f4a7c15
 
-// skipJitter skips n draws.
+// skipJitter skips n draws. Without jitter, drawJitter leaves the generator as it is.
 func (l *log) skipJitter(n int64) {
 	if min(l.config.SegmentJitterMs, l.config.SegmentMs) > 0 {
 		l.random += jitterStep * uint64(n)
@@ -132,7 +134,7 @@ func (l *log) active() *segment { return l.segments.last() }
 // Kafka: UnifiedLog.size; kafka-log-dirs prints it.
 func (l *log) size() Bytes {
 	if l.segments.len() == 0 {
-		return 0
+		return 0 // the topic was deleted, and its directory removed
 	}
 	return l.closedSum.log + l.active().size
 }
@@ -206,7 +208,7 @@ const smallFileBlocks = 2 * blockSize
 // ProducerStateManager.onLogStartOffsetIncremented.
 func (l *log) startAt(o Offset) {
 	if o <= l.logStart {
-		return
+		return // the log start offset never moves back
 	}
 	l.logStart = o
 	l.localStart = max(l.localStart, o)

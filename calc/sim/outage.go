@@ -34,12 +34,12 @@ func (t *Timeline) OutageEffectWith(o Outage, wanted func(at Millis) bool) Outag
 	// Step until usage is back at that peak after the outage, the plan ends, or the caller cancels.
 	for n := 1; ; n++ {
 		next, ok := sim.Next()
-		if !ok || (n%pauseSteps == 0 && !wanted(next)) {
+		if !ok || (n%pauseSteps == 0 && !wanted(next)) { // the caller is asked only every pauseSteps steps
 			return e
 		}
 		limit := Never
 		if next < o.To {
-			limit = o.To // a run of appends may continue after the outage ends
+			limit = o.To // one step can make many appends, and must not carry them past the end of the outage
 		}
 		sim.StepBefore(limit, false)
 		now, used := sim.Now(), sim.Usage().Allocated

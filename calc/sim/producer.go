@@ -43,9 +43,9 @@ type producerState struct {
 
 // runTimestamps defines the timestamps of a run in which they do not decrease.
 type runTimestamps struct {
-	from     Millis // timestamp of batch 0
-	num, den int64  // batch i is floor(i·num/den) later
-	absent   bool
+	from     Millis // timestamp of call 0
+	num, den int64  // that of call i is floor(i·num/den) later
+	absent   bool   // the records have no timestamps
 }
 
 func (f runTimestamps) at(i int64) Millis {
@@ -72,6 +72,8 @@ func (p *producerState) knows(id int64) bool {
 	if _, ok := p.lastTs[id]; ok {
 		return true
 	}
+	// The producer must belong to the run and have had its turn. Its last batch must be among the run's last alive ones: with
+	// 3 producers and 8 batches, producer 0 last wrote batch 6, which has one batch after it.
 	turn := id - p.first
 	return turn >= 0 && turn < min(p.of, p.until) && (p.until-1-turn)%p.of < p.alive
 }
@@ -89,7 +91,7 @@ func (p *producerState) stamp(i int64) Millis { return p.run.at(i / p.per) }
 
 // touch records a batch of one producer.
 func (p *producerState) touch(id int64, timestamp Millis) {
-	if p.of > 0 {
+	if p.of > 0 { // the producer may be one of the run's, and would then count twice
 		p.settle()
 	}
 	p.set(id, timestamp)
@@ -111,6 +113,8 @@ func (p *producerState) touchRun(first, of, from, until, per int64, stamps runTi
 		p.first, p.of, p.run, p.per, p.alive, p.began = first, of, stamps, per, 0, from
 	}
 	if len(p.lastTs) > 0 {
+		// A producer that is listed individually must not count twice once it writes in this run. All have written after the
+		// first round.
 		for i := from; i < min(until, p.began+of); i++ {
 			delete(p.lastTs, first+i%of)
 		}
@@ -135,6 +139,7 @@ func (p *producerState) expire(now, age Millis) {
 	if p.alive == 0 || now-p.stamp(p.until-p.alive) < age {
 		return
 	}
+	// Bisect for the first batch that has not expired.
 	lo, hi := p.until-p.alive+1, p.until
 	for lo < hi {
 		mid := lo + (hi-lo)/2

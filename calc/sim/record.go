@@ -42,7 +42,7 @@ func AppendedAt(s *Simulation, o Offset, until Millis, yield func() bool) (at Mi
 	for steps := 1; high == Never; steps++ {
 		next, more := scout.Next()
 		if !more || next > until || cancels(yield, steps) {
-			return Never, nil, false
+			return Never, nil, false // the plan or the search ends before the append, or the caller cancels
 		}
 		scout.StepBefore(intmath.Add(until, 1), true)
 		if scout.log.logEnd > o {
@@ -85,7 +85,7 @@ func (s *Simulation) Played(at Millis) *Simulation {
 // later time, and nothing else happened until then. It does not change s.
 func (s *Simulation) CheckAt(at Millis) (start Offset) {
 	if s.log.gone || s.log.segments.len() == 0 {
-		return s.log.localStart
+		return s.log.localStart // the topic is deleted, so no check runs
 	}
 	l := s.log.clone()
 	l.now = max(l.now, at)
@@ -106,7 +106,8 @@ func (s *Simulation) Configure(at Millis, c LogConfig) {
 	if cleaner := s.log.cleaner; cleaner != nil {
 		cleaner.passed = s.log.now
 	}
-	// Checks that were skipped may have something to do now.
+	// Checks that were skipped may have something to do under the new settings.
+	// Move the next check back by whole periods, to the first one after now, but not before the broker's first check.
 	t := &s.tasks.retention
 	if n := (t.at - max(s.log.now+1, s.tasks.began)) / t.period; n > 0 && t.at != Never {
 		t.at -= n * t.period

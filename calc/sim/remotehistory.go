@@ -28,7 +28,7 @@ func (c *RemoteHistory) note(now Millis, kind EventKind, g *RemoteSegment, copy 
 	case RemoteDeleteFinished:
 		state = DeleteSegmentFinished
 	}
-	if state == CopySegmentStarted {
+	if state == CopySegmentStarted { // attempts are numbered from 0 as they start, so the ID is the index
 		c.Segments.Push(*g)
 	} else {
 		*c.Segments.At(g.id) = *g

@@ -48,6 +48,7 @@ func (l *log) wait(s *segment, snapshot Bytes) {
 	var d deletedFiles
 	l.describeDeleted(&d, s, snapshot)
 	if i := slices.Index(l.replaced, s.base); i >= 0 {
+		// A roll recreated this segment while it was empty, and the files of the empty one may still wait.
 		l.replaced = slices.Delete(l.replaced, i, i+1)
 		l.overwrite(&d)
 	}
@@ -79,8 +80,10 @@ func (l *log) overwrite(d *deletedFiles) {
 			continue
 		}
 		l.waitSum.addDeleted(old, -1)
+		// Tasks of one millisecond run in the order of their scheduling, and l.armed is when the running check was scheduled.
+		// If the removal of the old files is due now and was scheduled before that, they are already removed.
 		if old.due > l.now || old.made >= l.armed {
-			d.take(old) // otherwise they were removed just before
+			d.take(old)
 		}
 		copy(all[i:], all[i+1:])
 		l.deleted.dropLast()
@@ -98,7 +101,8 @@ func (d *deletedFiles) take(old *deletedFiles) {
 	}
 }
 
-// nextRemoval returns when the next files pending deletion are removed.
+// nextRemoval returns when the next files pending deletion are removed. Those of a deleted topic (gone) are removed only with
+// its directory.
 func (l *log) nextRemoval() Millis {
 	if c := l.cleaner; c != nil {
 		if c.files.removals.len() == 0 || l.gone {
@@ -112,7 +116,7 @@ func (l *log) nextRemoval() Millis {
 	return l.deleted.at(0).due
 }
 
-// remove removes the files that are due.
+// remove removes the files that are due. With the reason [ByStart] it removes all, as a broker does when it loads the log.
 func (l *log) remove(reason Reason) {
 	if l.cleaner != nil {
 		if reason == ByStart {
@@ -127,10 +131,11 @@ func (l *log) remove(reason Reason) {
 		d := l.deleted.at(n)
 		l.waitSum.addDeleted(d, -1)
 		if d.snap != noFile && d.snapDue > l.now && reason != ByStart {
+			// The snapshot has a later removal task than the other files; see [log.overwrite].
 			l.leaveSnapshot(n)
 			continue
 		}
-		if d.log == noFile {
+		if d.log == noFile { // only the snapshot was left
 			l.alone--
 		}
 		l.event(Remove, d.base, reason)
@@ -147,6 +152,7 @@ func (l *log) leaveSnapshot(i int) {
 	d.due = d.snapDue
 	l.waitSum.addDeleted(d, 1)
 	l.alone++
+	// Keep the list in order of removal.
 	for ; i+1 < l.deleted.len() && l.deleted.at(i+1).due < l.deleted.at(i).due; i++ {
 		*l.deleted.at(i), *l.deleted.at(i + 1) = *l.deleted.at(i + 1), *l.deleted.at(i)
 	}

@@ -22,7 +22,7 @@ func (l *log) start() error {
 	l.remove(ByStart) // Kafka removes all .deleted files when it loads a log
 	l.replaced = nil
 	if l.cleaner != nil {
-		l.cleaner.restart(l.now)
+		l.cleaner.restart(l.now) // it tries an uncleanable log again, and its passes count from now
 	}
 	// Kafka creates new segment objects, which draw their jitter again and read the first batch's timestamp from the file.
 	for i := range l.segments.len() {
@@ -59,7 +59,8 @@ func (l *log) loadProducers() {
 	segments := l.segments.all()
 	base := l.active().base
 
-	// Of the stray snapshots, only the newest is kept, and only if it is above the last segment's base offset.
+	// Of the stray snapshots, only the newest is kept, and only if it is not below the active segment's base offset.
+	// A stray snapshot has no segment with its offset, as the one that a clean stop takes at the log end.
 	kept := p.strays[:0]
 	if n := len(p.strays); n > 0 {
 		newest := p.strays[0]
@@ -119,7 +120,7 @@ func (l *log) takeAt(o Offset) {
 	l.producers.mapEnd = o
 	size := l.producers.take()
 	if size == noFile {
-		return
+		return // the last snapshot already covers the offset
 	}
 	segments := l.segments.all()
 	for i := range segments {
@@ -133,7 +134,7 @@ func (l *log) takeAt(o Offset) {
 
 // resize applies a change to a segment's files and updates the totals.
 func (l *log) resize(s *segment, change func()) {
-	closed := s != l.active()
+	closed := s != l.active() // the running totals leave out the active segment
 	if closed {
 		l.closedSum.add(s, -1)
 	}

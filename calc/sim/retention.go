@@ -25,11 +25,11 @@ func (l *log) deletable(rule expired) (n int, breached bool) {
 			return n, breached // an empty active segment is never deleted
 		}
 		if l.config.RemoteStorage && next == nil && l.version >= V3_7 {
-			breached = true // Kafka then rolls it, so that it can be uploaded and deleted later
+			breached = true // from 3.7 on, Kafka rolls the expired active segment, so that it can be uploaded and deleted later
 		}
 		if l.config.TieredCopy() {
 			// The local copy stays until it is uploaded, unless the log start offset has passed it.
-			uploaded := upper > 0 && upper-1 <= l.copied
+			uploaded := upper > 0 && upper-1 <= l.copied // l.copied is the last uploaded offset, or −1 for none
 			belowLogStart := next != nil && l.logStart >= next.base
 			if !uploaded && !belowLogStart {
 				return n, breached
@@ -71,23 +71,30 @@ func (l *log) deleteOldSegments() {
 	}
 }
 
+// retainFromStart deletes the segments that lie wholly below the log start offset, as after deleteRecords. For a tiered
+// log, that is the local log start offset.
+//
+// Kafka: UnifiedLog.deleteLogStartOffsetBreachedSegments.
 func (l *log) retainFromStart() {
 	start := l.logStart
 	if l.config.RemoteStorage {
 		start = l.localStart
 	}
 	if l.segments.len() < 2 || l.segments.at(1).base > start {
-		return
+		return // a shortcut for the usual case, in which the oldest segment stays
 	}
 	l.retainBy(ByLogStart, ByLogStart, func(_, next *segment) bool { return next != nil && next.base <= start })
 }
 
+// retainSize deletes the oldest segments as long as the rest is at least the size limit. With a limit of 10 GiB and segments
+// of 1 GiB, a log of 10.9 GiB loses none, and a log of 11 GiB loses one.
+//
 // Kafka: UnifiedLog.deleteRetentionSizeBreachedSegments.
 func (l *log) retainSize() {
 	_, limit := l.config.localRetention()
 	excess := l.size() - limit
 	if limit < 0 || excess < 0 || excess < l.segments.at(0).size {
-		return
+		return // there is no limit, or the oldest segment does not fit in the excess
 	}
 	reason := BySize
 	if l.config.TieredCopy() {
@@ -102,6 +109,8 @@ func (l *log) retainSize() {
 	})
 }
 
+// retainTime deletes the oldest segments whose newest record is older than the time limit. A negative limit means none.
+//
 // Kafka: UnifiedLog.deleteRetentionMsBreachedSegments, LogSegment.largestTimestamp.
 func (l *log) retainTime() {
 	limit, _ := l.config.localRetention()
@@ -109,6 +118,7 @@ func (l *log) retainTime() {
 		return
 	}
 	if s := l.segments.at(0); l.segments.len() > 1 && !l.overdue(s, limit) {
+		// A shortcut for the usual case. It does not apply to the active segment, whose time index the rule below may create.
 		return
 	}
 	byTime, byMtime := ByTime, ByMtime
@@ -142,12 +152,12 @@ func (l *log) retainBy(reason, withoutTime Reason, rule expired) {
 		l.roll(l.logEnd, ByRetention)
 	}
 	if n == 0 {
-		return
+		return // nothing is deleted, so the start offsets stay
 	}
 	for i := range n {
 		s := l.segments.at(i)
 		why := reason
-		if s.maxTs < 0 {
+		if s.maxTs < 0 { // it has no timestamps, and expired by its file's modification time
 			why = withoutTime
 		}
 		l.closedSum.add(s, -1)

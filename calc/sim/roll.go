@@ -23,7 +23,7 @@ var rollNames = [...]Reason{
 // rollReasons holds the text of every set of causes.
 var rollReasons = func() (all [32]Reason) {
 	for set := range all {
-		for s := set; s != 0; s &= s - 1 {
+		for s := set; s != 0; s &= s - 1 { // each round clears the lowest bit
 			if all[set] != "" {
 				all[set] += " + "
 			}
@@ -63,9 +63,11 @@ func (l *log) rollCauses(bytes Bytes, timestamp Millis, last Offset) rollCause {
 	if last-s.base > MaxRelativeOffset {
 		cause |= farOffset
 	}
+	// In a compacted log, max.compaction.lag.ms also limits the segment's age. The traces recorded from Kafka report that
+	// limit only if nothing else rolls the segment, and the reasons here must match theirs.
 	limit := l.config.SegmentMs
 	if cause == 0 {
-		limit = l.config.MaxSegmentMs() // traces name max.compaction.lag.ms only as the sole cause
+		limit = l.config.MaxSegmentMs()
 	}
 	if !s.empty() && s.timeWaitedForRoll(l.now, timestamp) > limit-s.jitter {
 		cause |= oldSegment
@@ -80,6 +82,7 @@ func (l *log) rollCauses(bytes Bytes, timestamp Millis, last Offset) rollCause {
 func (l *log) roll(base Offset, reason Reason) {
 	s := l.active()
 	if s.empty() && s.base == base {
+		// The snapshot with this base offset stays, and passes to the new segment. Only the other files are renamed to .deleted.
 		old := *s
 		snapshot := s.snapshot
 		old.snapshot = noFile

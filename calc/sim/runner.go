@@ -26,7 +26,9 @@ func SurveyUntil(p Plan, spent *Timeline, width Millis, enough func(now Millis, 
 // every few hundred steps. If it returns false, ok is false, and the figures of the timeline mean nothing.
 func SurveyWhile(p Plan, spent *Timeline, width Millis, enough func(now Millis, peak *Usage) bool, alive func() bool) (t *Timeline, ok bool) {
 	t = &Timeline{plan: p, spacing: Never, runStats: runStats{width: width}}
-	r := runner{t: t, sim: NewSimulation(p), enough: enough, work: pollWork, bucketWork: pollWork / 64}
+	// Starting with pollWork makes the first poll call alive. Without steps, every 64th bucket calls it.
+	const bucketsPerPoll = 64
+	r := runner{t: t, sim: NewSimulation(p), enough: enough, work: pollWork, bucketWork: pollWork / bucketsPerPoll}
 	if alive != nil {
 		r.progress = func(Millis) bool { return alive() }
 	}
@@ -95,6 +97,7 @@ func (r *runner) hasEnded() bool { return r.cancelled || r.endsEarly }
 // run simulates the whole plan, and fills the timeline: its envelope bucket by bucket, its checkpoints and its statistics.
 func (r *runner) run() {
 	t := r.t
+	// The envelope divides the times 0 to Until into a fixed number of buckets, rounded up. A survey may ask for wider ones.
 	t.width = max(1, t.width, (t.plan.Until+buckets)/buckets)
 	if t.spacing == 0 { // a survey has set it to Never
 		t.spacing = max(1, t.plan.Until/maxCheckpoints)
@@ -120,14 +123,14 @@ func (r *runner) run() {
 	for !r.hasEnded() {
 		at, ok := r.sim.Next()
 		if !ok {
-			break
+			break // the plan is over, or Kafka has failed
 		}
 		bucket := &t.envelope[len(t.envelope)-1]
 		if at >= bucket.To {
 			r.open(bucket.To)
 			continue
 		}
-		if at >= r.mark {
+		if at >= r.mark { // checkpoints are considered at multiples of the spacing
 			r.checkpoint()
 			r.mark = (at/t.spacing + 1) * t.spacing
 		}
@@ -177,7 +180,7 @@ func (r *runner) open(from Millis) {
 	b.Clean.Low, b.Clean.High = u.Clean, u.Clean
 	b.Dirty.Low, b.Dirty.High = u.Dirty, u.Dirty
 	b.Cleanings = 0
-	if !r.endsEarly && r.enough != nil && from > 0 {
+	if !r.endsEarly && r.enough != nil && from > 0 { // the timeline keeps at least its first bucket
 		r.endsEarly = r.enough(from, &t.most)
 	}
 	r.poll(from, r.bucketWork)
@@ -193,7 +196,7 @@ func (r *runner) step(limit Millis) {
 		e := &events[i]
 		r.t.counts.Events++
 		switch e.Kind {
-		case Roll, Replace:
+		case Roll, Replace: // Replace is the roll of an empty segment
 			r.t.counts.Rolls++
 			r.t.counts.RollsBy.add(e.Reason, 1)
 		case Delete:
@@ -225,7 +228,8 @@ func (r *runner) step(limit Millis) {
 		}
 	}
 
-	// An age is at its maximum just before a record is deleted. r still has the oldest records from before the step.
+	// An age is at its maximum just before a record is deleted. r still has the oldest records from before the step, or
+	// Never where there was none, as in an empty segment.
 	now := r.sim.Now()
 	if deleted {
 		r.deletion(now)
@@ -265,6 +269,8 @@ func (r *runner) age(at Millis) Millis {
 // empty segments. waiting is the number of deleted segments before the step.
 func (r *runner) keepsOldest(events []Event, waiting int) bool {
 	l := r.sim.log
+	// Appends only add. In a local log with a cleaner, so does any other step that has no event but rolls and leaves the
+	// waiting files as they are. An empty log (Never) gets its oldest record from the step.
 	onlyAdds := r.sim.turn == CallTurn || l.cleaner != nil && r.sim.remote == nil
 	if !onlyAdds || r.front == Never || l.deleted.len() != waiting {
 		return false
@@ -276,8 +282,10 @@ func (r *runner) keepsOldest(events []Event, waiting int) bool {
 func (r *runner) findOldest() {
 	l := r.sim.log
 	if l.cleaner != nil && r.sim.remote == nil {
+		// A cleaning can leave empty segments, so the oldest record need not be in the oldest segment.
 		r.front, r.onDisk = l.oldestCleaned()
-		r.readable, r.onDisk = r.front, min(r.front, r.onDisk)
+		r.readable = r.front
+		r.onDisk = min(r.front, r.onDisk)
 		return
 	}
 	r.front, r.onDisk = Never, Never
@@ -301,7 +309,7 @@ func (r *runner) deletion(now Millis) {
 	t := r.t
 	if t.counts.FirstDeletion == Never {
 		t.counts.FirstDeletion = now
-		if t.band == nil {
+		if t.band == nil { // cleanings can begin the steady state before anything is deleted
 			r.resetAges(now) // until now the log was filling, and its ages only show that
 		}
 	}
@@ -311,12 +319,12 @@ func (r *runner) deletion(now Millis) {
 	if r.front != Never {
 		t.ages.AtDeletion.include(now - r.front)
 	}
-	if t.band != nil {
+	if t.band != nil { // the band is the steady-state range, and each deletion in it is one cycle
 		t.band.cycles++
 		return
 	}
 	// The steady state begins once all remaining records were written by regular traffic.
-	oldest := now
+	oldest := now // if retention has deleted every record
 	if s := r.sim.log.segments.at(0); !s.empty() {
 		oldest = s.firstAt
 	}
@@ -360,7 +368,7 @@ func (r *runner) observe() {
 	t.peak.Apparent.reach(now, u.Apparent)
 	if u.Allocated > t.peak.Allocated.Bytes {
 		t.peak.Allocated = Moment{now, u.Allocated}
-		t.most = *u
+		t.most = *u // the breakdown of the peak
 	}
 	t.peak.Remote.reach(now, u.Remote)
 	// The segment count rises only at a roll.
@@ -378,7 +386,7 @@ func (r *runner) observe() {
 	b.Apparent.include(u.Apparent)
 	b.Allocated.include(u.Allocated)
 	b.Remote.include(u.Remote)
-	if t.band != nil {
+	if t.band != nil { // the steady state has begun
 		t.band.include(now, u)
 	}
 	if r.sim.log.cleaner != nil {
@@ -386,6 +394,7 @@ func (r *runner) observe() {
 	}
 }
 
+// reach raises m to b, and keeps the time at which the maximum was first reached.
 func (m *Moment) reach(at Millis, b Bytes) {
 	when := m.At
 	if b > m.Bytes {
@@ -401,11 +410,13 @@ func (r *runner) checkpoint() {
 	if !r.worthCheckpoint(0) {
 		return
 	}
+	// Work is counted in events, and a step costs as much as stepEvents of them.
 	r.workAtCheckpoint = stepEvents*r.steps + t.counts.Events
 	size := r.sim.kept()
 	for _, c := range t.checkpoints {
 		size += c.kept()
 	}
+	// At twice maxCheckpoints, dropping every second one leaves maxCheckpoints. size counts the segments in all of them.
 	full := len(t.checkpoints)+1 >= 2*maxCheckpoints || size > maxCheckpointSegments
 	// Those with an even index stay when the list is thinned, which includes the first, at time 0.
 	if !full || len(t.checkpoints)%2 == 0 {
@@ -420,7 +431,7 @@ func (r *runner) checkpoint() {
 			left = append(left, c)
 		}
 	}
-	clear(t.checkpoints[len(left):])
+	clear(t.checkpoints[len(left):]) // let the garbage collector free the dropped ones
 	t.checkpoints = left
 	t.spacing *= 2
 }
@@ -437,6 +448,7 @@ func (r *runner) worthCheckpoint(more int64) bool {
 //go:noinline
 func (r *runner) passMark(now, halt, stop Millis) Millis {
 	w := &r.steadyState
+	// The fast-forward has not yet added its rolls, deletions and removals to the counts.
 	if halt != r.mark || r.worthCheckpoint(w.active-w.was.active+w.tally.bySize+w.tally.byTime+w.firstOnDisk-w.was.firstOnDisk) {
 		return halt
 	}
@@ -477,7 +489,8 @@ func (r *runner) finish() {
 	}
 	// A steady state needs two more deletions or cleanings, and one period of the traffic. Otherwise it is withdrawn,
 	// and the ages from before it count again.
-	if t.band != nil && (t.band.cycles < 2 || until-t.band.Since < r.regular.Period) {
+	const minCycles = 2
+	if t.band != nil && (t.band.cycles < minCycles || until-t.band.Since < r.regular.Period) {
 		t.band = nil
 		r.early.join(&t.ages)
 		t.ages = r.early

@@ -28,8 +28,9 @@ func (t *Timeline) Pausing(pause func()) *Timeline {
 // returns the time reached. That is earlier than to if yield returned false. yield is called now
 // and then, and may be nil.
 func (t *Timeline) PlayOn(sim *Simulation, from, to Millis, yield func() bool) (at Millis) {
+	const yieldsPerBucket = 4 // t.width is the duration of a bucket of the envelope
 	for at = from; at < to; {
-		at = min(to, intmath.Add(at, 1+t.width/4))
+		at = min(to, intmath.Add(at, 1+t.width/yieldsPerBucket))
 		if t.advance(sim, at); yield != nil && at < to && !yield() {
 			break
 		}
@@ -37,9 +38,11 @@ func (t *Timeline) PlayOn(sim *Simulation, from, to Millis, yield func() bool) (
 	return at
 }
 
+// advance moves a simulation to just after the millisecond at. It fast-forwards where the log allows that, and steps otherwise.
 func (t *Timeline) advance(sim *Simulation, at Millis) {
-	// The statistics of this runner are discarded.
+	// Fast-forwarding needs a runner. Its statistics are discarded, so it has one bucket that never ends.
 	r := runner{t: &Timeline{plan: t.plan, runStats: runStats{envelope: []Bucket{{To: Never}}}}, sim: sim}
+	// Only the final state matters. A simulation that hurries may cache the time of an idle task, so the cache is dropped afterwards.
 	sim.hurries = true
 	defer func() { sim.hurries, sim.known = false, false }()
 	for steps := 1; ; steps++ {

@@ -32,19 +32,19 @@ type segment struct {
 	firstAt Millis // when its first batch was appended
 	jitter  Millis // subtracted from segment.ms
 
-	interval Bytes // index.interval.bytes when it was opened
-	capacity Bytes // segment.index.bytes when it was opened
-	acc      Bytes // bytes since the last index entry
-	entries  int64 // entries in the offset index
-	times    int64 // entries in the time index
-	lastTime Millis
+	interval Bytes  // index.interval.bytes when it was opened
+	capacity Bytes  // segment.index.bytes when it was opened
+	acc      Bytes  // bytes since the last index entry
+	entries  int64  // entries in the offset index
+	times    int64  // entries in the time index
+	lastTime Millis // timestamp of the last entry in the time index, or NoTimestamp
 
 	prealloc Bytes // preallocated length of the .log
 	snapshot Bytes // size of the producer snapshot with its base offset, or noFile
 	txn      Bytes // size of the .txnindex, or noFile
-	hasIndex bool
-	hasTimes bool
-	closed   bool // the segment has rolled, and its files are trimmed
+	hasIndex bool  // the .index exists; Kafka creates it on first use
+	hasTimes bool  // the same for the .timeindex
+	closed   bool  // the segment has rolled, and its files are trimmed
 }
 
 // empty reports whether nothing was appended to the segment.
@@ -57,7 +57,8 @@ func (s *segment) empty() bool { return s.size == 0 }
 func (s *segment) indexFull() bool { return s.entries >= int64(s.capacity/OffsetIndexEntry) }
 func (s *segment) timesFull() bool { return s.times >= int64(s.capacity/TimeIndexEntry)-1 }
 
-// logFile, indexFile and timesFile return the lengths of the files, or noFile.
+// logFile, indexFile and timesFile return the lengths of the files, or noFile. Until the roll, an index is preallocated to
+// segment.index.bytes, rounded down to whole entries.
 func (s *segment) logFile() Bytes { return max(s.size, s.prealloc) }
 
 func (s *segment) indexFile() Bytes {
@@ -116,12 +117,12 @@ func (s *segment) close(now Millis) {
 		return
 	}
 	s.hasIndex, s.hasTimes = true, true
-	if s.maxTs > s.lastTime {
+	if s.maxTs > s.lastTime { // the time index accepts only a later timestamp than its last
 		s.times++
 		s.lastTime = s.maxTs
 	}
 	if s.prealloc > s.size {
-		s.mtime = now
+		s.mtime = now // truncating the preallocated .log modifies the file
 	}
 	s.prealloc = 0
 	s.closed = true
@@ -163,14 +164,16 @@ func (d *deque[T]) extend() *T {
 func (d *deque[T]) room(n int) {
 	const long = 1 << 16
 	frontIsLarge := d.head*4 >= len(d.items) || (len(d.items) > long && d.head*8 >= len(d.items))
-	if d.head > 32 && frontIsLarge {
+	const fewSlots = 32 // reusing so few slots is not worth moving all values
+	if d.head > fewSlots && frontIsLarge {
 		left := copy(d.items, d.items[d.head:])
 		d.items, d.head = d.items[:left], 0
 	}
 	if len(d.items)+n > cap(d.items) {
-		// With 50 % spare capacity, a queue of steady length rarely has to grow again.
+		// With 50 % spare capacity, a queue of steady length rarely has to grow again. A long one gets 25 %, to save memory.
+		const minSpare = 64
 		live := d.all()
-		spare := max((len(live)+n)/2, 64)
+		spare := max((len(live)+n)/2, minSpare)
 		if spare > long {
 			spare /= 2
 		}

@@ -75,7 +75,7 @@ func (s *Simulation) Clone() *Simulation {
 	c.remote = s.remote.clone()
 	c.buffer = nil
 	c.hurries = false
-	c.known = c.known && !s.hurries
+	c.known = c.known && !s.hurries // a simulation that hurries may have cached the time of an idle task
 	return &c
 }
 
@@ -162,9 +162,10 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 	case task <= step && s.passFirst:
 		s.runCleaner(task)
 	case task <= step, s.hurries && s.remote != nil && s.defersAppends(task, limit):
+		// In the second case, a task of remote storage runs before earlier appends, so that one later step makes them all.
 		s.runTasks(task)
 	default:
-		continues := s.hurries && s.continuesSegment()
+		continues := s.hurries && s.continuesSegment() // must be asked before the step changes the log
 		// A roll can make an upload or a cleaning due, so with either of them the appends stop at each roll.
 		s.runStep(min(task, limit, intmath.Add(s.plan.Until, 1)), alone || s.remote != nil || cleaner != nil)
 		if cleaner != nil {
@@ -196,7 +197,7 @@ func (s *Simulation) StepBefore(limit Millis, alone bool) []Event {
 func (s *Simulation) continuesSegment() bool {
 	l := s.log
 	if len(s.runs) != 1 || !s.runs[0].plain {
-		return false
+		return false // only within one plain run do timestamps never decrease
 	}
 	callIsNext := !s.more || s.runs[0].due <= s.ahead.At
 	return callIsNext && l.segments.len() > 1 && !l.active().empty()
@@ -212,7 +213,7 @@ func (s *Simulation) defersAppends(task, limit Millis) bool {
 		others = min(others, s.ahead.At)
 	}
 	if task >= others || len(s.runs) != 1 || l.cleaner != nil {
-		return false
+		return false // something else happens first, runs interleave, or the cleaner would see the missing appends
 	}
 	if l.held || s.remote.held {
 		return false // the high watermark or the last stable offset does not follow the appends
@@ -221,9 +222,12 @@ func (s *Simulation) defersAppends(task, limit Millis) bool {
 		return false // remote retention by size and a copy lag can count the bytes of the active segment
 	}
 	f := &s.runs[0]
-	if !f.fills(l.active()) || f.bytes < blocks(1) { // a smaller append may add no block, and an earlier one is then the peak
+	// The run must have written the whole active segment, so that its next roll is known. A call must add at least one
+	// block, or the peak could be reached by an earlier call than the last.
+	if !f.fills(l.active()) || f.bytes < blocks(1) {
 		return false
 	}
+	// The first call from the task on must exist, fit in the active segment, and precede everything else.
 	next := f.callAt(task)
 	return next < min(f.uniform.from+f.uniform.full, f.Count) && f.arrival(next) < others
 }
@@ -233,12 +237,12 @@ func (s *Simulation) nextTask() Millis {
 	s.passFirst = false
 	switch {
 	case s.stopped:
-		return s.down
+		return s.down // the only task is the start of the broker
 	case s.log.gone:
-		return s.dirGone
+		return s.dirGone // the topic is deleted, so only the removal of its directory is left
 	case s.log.cleaner == nil:
 		return s.nextScheduled(Never)
-	case s.log.cleaner.midRound:
+	case s.log.cleaner.midRound: // the log was just cleaned, and the same round now applies retention
 		s.passFirst = true
 		return s.log.now
 	}
@@ -259,7 +263,7 @@ func (s *Simulation) nextScheduled(pass Millis) Millis {
 	for {
 		at := min(t.next(), others)
 		if at > pass {
-			return at
+			return at // the cleaner's pass comes first and may change the log, so nothing can be skipped yet
 		}
 		// A check is considered for skipping only when it is the next task, because nothing else can then change the
 		// log before it.
@@ -270,7 +274,7 @@ func (s *Simulation) nextScheduled(pass Millis) Millis {
 			s.skipExpiry()
 		}
 		if at == min(t.next(), others) {
-			return at
+			return at // a task at this time was not skipped
 		}
 	}
 }
@@ -290,7 +294,7 @@ func (s *Simulation) skipRetention() {
 	}
 	ms, bytes := l.config.localRetention()
 	if bytes >= 0 && (!s.skipsBySize || l.cleaner != nil) {
-		return // see [Simulation.skipsBySize]
+		return // under a size limit, checks are skipped only on request, and without a cleaner; see [Simulation.skipsBySize]
 	}
 	if l.config.RemoteStorage && !s.expiresLater(ms) {
 		return // remote retention may move the log start offset past a local segment
@@ -300,7 +304,7 @@ func (s *Simulation) skipRetention() {
 	}
 	start := l.logStart
 	if l.config.RemoteStorage {
-		start = l.localStart
+		start = l.localStart // the local segments of a tiered log are compared with the local log start offset
 	}
 	oldest := l.segments.at(0)
 	next := l.logEnd // a lower bound, if the oldest segment has not rolled yet
@@ -335,12 +339,13 @@ func (s *Simulation) skipRetention() {
 // appendedBy returns a time before which the runs in progress append less than some bytes.
 func (s *Simulation) appendedBy(bytes Bytes) Millis {
 	if bytes <= 0 {
-		return s.log.now
+		return s.log.now // the limit is reached already
 	}
 	if len(s.runs) != 1 || !s.runs[0].plain {
-		return s.nextStep()
+		return s.nextStep() // the calls differ in size or interleave, so the very next one may suffice
 	}
 	f := &s.runs[0]
+	// With calls of 100 bytes, 2 calls stay below 300 bytes, so this is the time of the third.
 	return f.arrival(f.done + min(int64((bytes-1)/f.bytes), f.Count-f.done))
 }
 
@@ -353,15 +358,15 @@ func (s *Simulation) skipExpiry() {
 	for i := range s.runs {
 		f := &s.runs[i]
 		switch {
-		case f.Producer < 0 || f.due == Never:
+		case f.Producer < 0 || f.due == Never: // the run has no idempotent producers, or has ended
 		case !f.plain || f.stamps.absent:
-			return
-		default:
+			return // producers age by record timestamp, so one with an old timestamp or none may expire at any check
+		default: // timestamps do not decrease, so the next call has the oldest one to come
 			quiet = min(quiet, intmath.Add(f.stamp(f.done, f.due), age))
 		}
 	}
 	if quiet != Never {
-		quiet -= l.epoch
+		quiet -= l.epoch // from wall clock time to simulated time
 	}
 	if s.more {
 		quiet = min(quiet, s.ahead.At)
@@ -390,7 +395,7 @@ func (s *Simulation) runTasks(at Millis) {
 		s.startBroker()
 		return
 	}
-	if l.gone {
+	if l.gone { // the only task of a deleted topic removes its directory
 		l.segments.clear()
 		l.deleted.clear()
 		l.producers.strays = nil
@@ -417,7 +422,7 @@ func (s *Simulation) runDue() {
 			l.producers.expire(l.epoch+l.now, l.broker.ProducerExpiration)
 		case copyTask:
 			l.copyClosed()
-		default:
+		default: // no periodic task is left, so remote storage and the removal of files follow
 			if s.remote != nil {
 				s.runRemote()
 			}
@@ -441,6 +446,7 @@ func (l *log) copyClosed() {
 	}
 }
 
+// copiedTo marks the offsets up to o as uploaded.
 func (l *log) copiedTo(o Offset) {
 	l.copied = max(l.copied, o)
 	l.event(Copied, o, "")
@@ -466,7 +472,7 @@ func (s *Simulation) runStep(limit Millis, alone bool) {
 	if a, ok := step.Do.(Append); ok {
 		s.turn = CallTurn
 		s.startRun(step.At, a)
-		return
+		return // a run begins even while the broker is down, because its later calls may succeed
 	}
 	s.turn = OtherTurn
 	if l.gone || step.At < s.down {
@@ -486,11 +492,11 @@ func (s *Simulation) runStep(limit Millis, alone bool) {
 		// Without simulated remote storage, a periodic task marks the closed segments as uploaded.
 		if s.remote == nil {
 			s.tasks.copyEvery(l.now, do.Period)
-		} else if do.Period > 0 {
+		} else if do.Period > 0 { // the tasks of simulated remote storage cannot be stopped, only given another interval
 			s.remote.config.TaskInterval = do.Period
 			s.remote.start(l.now)
 		}
-	case RemoteStore:
+	case RemoteStore: // a positive Down starts an outage, and 0 ends it; both need simulated remote storage
 		if s.remote != nil && do.Down > 0 {
 			s.remote.goDown(l, do.Down)
 		} else if s.remote != nil {
@@ -517,6 +523,8 @@ func (s *Simulation) runStep(limit Millis, alone bool) {
 	}
 }
 
+// configure applies new settings, and recalculates what was derived from the old ones: which segments the cleaner may clean
+// or merge, and whether the runs in progress are accepted and can be appended in bulk.
 func (s *Simulation) configure(c LogConfig) {
 	s.log.config = c
 	if cleaner := s.log.cleaner; cleaner != nil {
@@ -532,13 +540,14 @@ func (s *Simulation) configure(c LogConfig) {
 	}
 }
 
+// holdHighWatermark applies a [HighWatermark] step. A negative offset other than releaseOffset freezes the high watermark.
 func (s *Simulation) holdHighWatermark(o Offset) {
 	l := s.log
-	l.held = o != -1
+	l.held = o != releaseOffset
 	switch {
-	case o == -1:
+	case o == releaseOffset:
 		l.follow()
-	case o >= 0:
+	case o >= 0: // it never moves back, or beyond the log end offset
 		l.highWatermark = min(max(o, l.highWatermark), l.logEnd)
 	}
 }
@@ -571,6 +580,8 @@ func (s *Simulation) stopBroker(down Millis) {
 	s.dropFinished()
 }
 
+// startBroker ends the downtime: it reloads the log, schedules the tasks again, and runs those that are due at once, as with
+// log.initial.task.delay.ms=0.
 func (s *Simulation) startBroker() {
 	s.turn = StartTurn
 	s.stopped = false
@@ -585,6 +596,7 @@ func (s *Simulation) startBroker() {
 	}
 }
 
+// dropFinished drops the runs that have made all their calls.
 func (s *Simulation) dropFinished() {
 	s.runs = slices.DeleteFunc(s.runs, func(f appendRun) bool { return f.done >= f.Count })
 }
@@ -613,7 +625,7 @@ func (s *Simulation) continueRun(which int, limit Millis, alone bool) {
 		}
 	}
 	done, end := f.done, l.logEnd
-	if f.plain && before > at {
+	if f.plain && before > at { // a plain run has equal batches whose timestamps do not decrease
 		s.err = l.appendMany(f, before, alone)
 	} else {
 		// The calls differ, or there is no time for more than one.
@@ -655,7 +667,7 @@ func compareEvents(a, b *Event) int {
 		return cmp.Compare(a.At, b.At)
 	}
 	ra, rb := a.Kind.rank(), b.Kind.rank()
-	if ra != rb || ra == 0 {
+	if ra != rb || ra == 0 { // events of rank 0 compare as equal, and so keep their order
 		return cmp.Compare(ra, rb)
 	}
 	return cmp.Compare(a.Base, b.Base)

@@ -94,6 +94,9 @@ type Restart struct{ Down Millis }
 // HighWatermark sets the high watermark. Offset −1 lets it follow the log end again, −2 freezes it where it is.
 type HighWatermark struct{ Offset Offset }
 
+// releaseOffset is the Offset of a [HighWatermark] or [LastStable] step that lets the offset follow the appends again.
+const releaseOffset Offset = -1
+
 // CopiedTo marks everything up to Offset as uploaded to remote storage.
 type CopiedTo struct{ Offset Offset }
 

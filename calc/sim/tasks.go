@@ -39,6 +39,7 @@ type tasks struct {
 	began                      Millis // when the first retention check after a start is due
 }
 
+// schedule notes when, and in which order, a task was scheduled; see [periodic.before].
 func (t *tasks) schedule(p *periodic, now Millis) {
 	p.armed, p.order = now, t.scheduled
 	t.scheduled++
@@ -58,11 +59,12 @@ func (t *tasks) start(now Millis, b BrokerConfig, fresh bool) {
 	}
 	t.schedule(&t.expiry, now)
 	t.schedule(&t.retention, now)
-	if t.copying.period > 0 {
+	if t.copying.period > 0 { // the periodic upload of a [CopyEvery] step continues after a restart
 		t.copyEvery(now, t.copying.period)
 	}
 }
 
+// copyEvery schedules the periodic upload of closed segments. A period of 0 stops it.
 func (t *tasks) copyEvery(now, period Millis) {
 	t.copying = periodic{at: Never, period: period}
 	if period > 0 {
@@ -82,7 +84,7 @@ func (t *tasks) pop(now Millis) task {
 			continue
 		}
 		if first == nil || p.before(first) {
-			kind, first = task(i+1), p
+			kind, first = task(i+1), p // the array has the order of the constants, after noTask
 		}
 	}
 	if first != nil {
@@ -105,6 +107,7 @@ func (t *tasks) skip(p *periodic, until Millis) {
 	if p.at >= until || isFirstRun || t.sharePeriod() {
 		return
 	}
+	// Round up to whole periods. until may be Never, so it is lowered to keep the sum from overflowing.
 	n := (min(until, Never-p.period) - p.at + p.period - 1) / p.period
 	p.at += n * p.period
 	p.armed = p.at - p.period

@@ -170,10 +170,11 @@ func (r *remote) nextRun(w *worker, ready Millis) Millis {
 	if ready == Never {
 		return Never
 	}
-	ready = max(ready, r.after+1)
+	ready = max(ready, r.after+1) // the runs up to r.after are over
 	if w.runAt >= ready {
 		return w.runAt
 	}
+	// Idle runs take no time, so they are whole intervals apart: with runAt = 0 and 30 s, work that is ready at 70 s begins at 90 s.
 	period := r.config.TaskInterval
 	n := (ready - w.runAt - 1) / period
 	return intmath.Add(w.runAt+n*period, period)
@@ -194,7 +195,7 @@ func (s *Simulation) nextRemote() Millis {
 		next = min(next, r.nextRun(&r.expirer, s.expireReady()))
 	}
 	if r.downUntil > l.now && r.downUntil != Never {
-		next = min(next, r.downUntil)
+		next = min(next, r.downUntil) // the end of an outage is an event too
 	}
 	return next
 }
@@ -243,7 +244,7 @@ func (r *remote) goDown(l *log, time Millis) {
 		l.event(RemoteDown, -1, "")
 	}
 	r.downUntil = until
-	r.broken = true
+	r.broken = true // an upload in progress fails, even if the outage ends before it does
 }
 
 // goUp ends an outage.
@@ -256,6 +257,7 @@ func (r *remote) goUp(l *log) {
 
 // oldest returns when the oldest readable record in remote storage was appended, or [Never].
 func (r *remote) oldest(start Offset) Millis {
+	// A failed upload has no readable record, and neither has a segment below the log start offset.
 	for i := range r.segments.len() - r.failures {
 		if g := r.segments.at(i); !g.Failed && g.End >= start {
 			return g.firstAt
@@ -269,7 +271,7 @@ func (r *remote) stop() {
 	if r.copier.busy && !r.waiting {
 		r.current.Failed, r.current.Stored = true, 0
 		r.segments.push(r.current)
-		r.failures = 0
+		r.failures = 0 // the last entry is this upload, so no failed attempt in DELETE_SEGMENT_STARTED ends the list
 	}
 	r.copier.busy, r.expirer.busy, r.waiting = false, false, false
 }
@@ -277,7 +279,7 @@ func (r *remote) stop() {
 // start restarts the tasks after the broker has started.
 func (r *remote) start(now Millis) {
 	r.copier.runAt, r.expirer.runAt = now, now
-	r.after = now - 1
+	r.after = now - 1 // so that both tasks can run in this millisecond
 }
 
 // forget deletes all remote segments of a deleted topic, if remote storage is available.
@@ -320,7 +322,7 @@ func (s *Simulation) RemoteSegments() []RemoteSegment {
 // segments that are not uploaded yet.
 func (s *Simulation) NotCopied() (b Bytes) {
 	l := s.log
-	if l.copied < 0 {
+	if l.copied < 0 { // nothing is uploaded yet
 		return s.Usage().Log
 	}
 	for i := l.segments.len() - 1; i >= 0 && l.segments.at(i).base > l.copied; i-- {
@@ -343,7 +345,7 @@ func (s *Simulation) RemoteIsDown() bool { return s.remote != nil && s.remote.do
 // hold sets the last stable offset. −1 makes it follow the high watermark, and −2 freezes it.
 func (r *remote) hold(l *log, o Offset) {
 	switch {
-	case o == -1:
+	case o == releaseOffset:
 		r.held = false
 		return
 	case o < 0:

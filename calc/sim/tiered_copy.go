@@ -13,6 +13,7 @@ import (
 func (l *log) candidate() (i int, ok bool) {
 	from := max(l.copied+1, l.logStart)
 	all := l.segments.all()
+	// Uploads usually keep up, so try the active segment and the one before it before searching.
 	if last := len(all) - 1; all[last].base <= from {
 		return last, false
 	} else if last > 0 && all[last-1].base <= from {
@@ -20,10 +21,10 @@ func (l *log) candidate() (i int, ok bool) {
 	}
 	i, found := slices.BinarySearchFunc(all, from, func(g segment, o Offset) int { return int(min(max(g.base-o, -1), 1)) })
 	if !found {
-		i--
+		i-- // the offset is in the middle of the previous segment
 	}
 	if i < 0 {
-		i = 0
+		i = 0 // the offset precedes the local log
 	}
 	return i, i+1 < len(all)
 }
@@ -33,7 +34,7 @@ func (l *log) candidate() (i int, ok bool) {
 func (s *Simulation) copyReady() Millis {
 	r, l := s.remote, s.log
 	if !l.config.TieredCopy() || l.gone {
-		return Never
+		return Never // uploads are disabled, or the topic is deleted
 	}
 	i, ok := l.candidate()
 	stable := r.lastStable(l)
@@ -50,7 +51,7 @@ func (s *Simulation) copyReady() Millis {
 	// Either lag suffices: the age of the segment's newest record, or the bytes that were written after the segment.
 	ready := Never
 	g := l.segments.at(i)
-	if ms > 0 {
+	if ms > 0 { // a negative lag is disabled
 		age := l.epoch + l.now - l.newest(g)
 		if age < 0 || age >= ms { // a timestamp in the future does not delay the upload
 			return 0
@@ -113,15 +114,15 @@ func (s *Simulation) earliestAppendOf(b Bytes) Millis {
 	case 1:
 		f := &s.runs[0]
 		if !f.plain {
-			return min(until, f.due)
+			return min(until, f.due) // the calls differ in size, so the very next one may suffice
 		}
-		i := f.done + intmath.MulDivUp(int64(b), 1, int64(f.bytes)) - 1
+		i := f.done + intmath.MulDivUp(int64(b), 1, int64(f.bytes)) - 1 // the call that reaches b bytes
 		if i >= f.Count {
-			return until
+			return until // the run ends before that
 		}
 		return min(until, f.arrival(i)+1) // a task run precedes the call in the same millisecond
 	}
-	return min(until, s.nextStep())
+	return min(until, s.nextStep()) // several runs interleave, so the very next call may suffice
 }
 
 // beginCopying starts a run of the copy task, which uploads all currently eligible segments in order.
@@ -131,6 +132,7 @@ func (s *Simulation) beginCopying() {
 	stable := r.lastStable(l)
 	r.until = -1
 	if ms, bytes := l.config.CopyLag(); ms == 0 || bytes == 0 {
+		// Without a copy lag, the run uploads all closed segments that are wholly below the last stable offset.
 		last := l.segments.len() - 1
 		for last > i && l.segments.at(last).base > stable {
 			last--
@@ -158,14 +160,14 @@ func (s *Simulation) pastLag(i int, stable Offset, ms Millis, bytes Bytes) (unti
 		g := l.segments.at(i)
 		behind -= g.size
 		age := l.epoch + l.now - l.newest(g)
-		pastTimeLag := ms > 0 && (age < 0 || age >= ms)
+		pastTimeLag := ms > 0 && (age < 0 || age >= ms) // a timestamp in the future does not delay the upload
 		pastSizeLag := bytes > 0 && behind >= bytes
 		if !pastTimeLag && !pastSizeLag {
 			break
 		}
 		until = l.segments.at(i + 1).base
 		if r.down(l.now) && r.config.CopyQuota == math.MaxInt64 {
-			break
+			break // with a quota, the upload might wait until the outage is over, and then succeed
 		}
 	}
 	return until
@@ -187,7 +189,7 @@ func (s *Simulation) copyNext() {
 		return
 	}
 	r.waiting = false
-	if r.config.CopyQuota != math.MaxInt64 {
+	if r.config.CopyQuota != math.MaxInt64 { // the maximum, Kafka's default, means no quota
 		// Kafka charges the whole segment to the quota before the upload.
 		r.recorded = append(r.recorded, quotaRecord{l.now, g.size})
 	}
@@ -201,7 +203,7 @@ func (s *Simulation) copyNext() {
 	r.attempts++
 	r.broken = r.down(l.now)
 	r.emit(l, CopyStarted, &r.current, "")
-	// During an outage, the attempt fails without transferring anything.
+	// During an outage, the attempt fails without transferring anything. A throughput of 0 stands for an instant transfer.
 	took := r.config.UploadLatency
 	if amount, per := r.config.Upload.Ratio(); amount > 0 && !r.broken {
 		took = intmath.Add(took, Millis(intmath.MulDivUp(int64(r.current.Stored), int64(per), amount)))
@@ -214,8 +216,9 @@ func (s *Simulation) copyNext() {
 //
 // Kafka: RLMQuotaManager, RemoteLogManager.quotaTimeout, Rate.windowSize.
 const (
-	quotaWindow = 11 * Second
-	quotaPoll   = Second
+	quotaWindow  = 11 * Second
+	quotaPoll    = Second
+	quotaSeconds = 10 // the complete windows, over which the bytes are averaged
 )
 
 // overQuota reports whether an upload must wait for the quota.
@@ -232,13 +235,13 @@ func (r *remote) overQuota(now Millis) bool {
 	for _, q := range r.recorded {
 		sum = intmath.Add(sum, q.bytes)
 	}
-	return sum > 0 && int64(sum) > intmath.MulDiv(int64(r.config.CopyQuota), 10, 1)
+	return sum > 0 && int64(sum) > intmath.MulDiv(int64(r.config.CopyQuota), quotaSeconds, 1)
 }
 
 // copyDone handles the end of an upload, or of a wait for the quota.
 func (s *Simulation) copyDone() {
 	r, l := s.remote, s.log
-	if r.waiting {
+	if r.waiting { // nothing was uploaded, so ask the quota again
 		s.copyNext()
 		return
 	}
@@ -271,7 +274,7 @@ func (s *Simulation) copyDone() {
 		*r.segments.at(i), *r.segments.at(i - 1) = *r.segments.at(i - 1), *r.segments.at(i)
 		after++
 	}
-	r.failures = min(r.failures, after)
+	r.failures = min(r.failures, after) // failures counts only the failed attempts that end the list
 	l.copied = max(l.copied, g.End)
 	s.copyNext()
 }

@@ -12,14 +12,15 @@ import (
 func (s *Simulation) onlyLocal() Bytes {
 	l, c := s.log, &s.remote.closedAfter
 	all, from := l.segments.all(), l.copied
-	const excludesUploaded Version = 40302
+	const excludesUploaded Version = 40302 // Kafka 4.3.2
 	if l.version >= excludesUploaded {
 		from++
 	}
 	if c.first < all[0].base { // a cached segment was deleted
 		*c = onlyLocal{first: all[0].base, end: all[0].base}
 	}
-	// Uploads can be thousands of segments behind, so only the ends of the range are updated.
+	// c caches the size of the closed segments with base offsets from c.first to before c.end. Uploads can be thousands of
+	// segments behind, so only the ends are updated: segments that have rolled are added, and uploaded ones subtracted.
 	for i := len(all) - 2; i >= 0 && all[i].base >= c.end; i-- {
 		c.bytes += all[i].size
 	}
@@ -40,13 +41,15 @@ func (s *Simulation) expireReady() Millis {
 	}
 	g := r.segments.at(0)
 	if g.State == DeleteSegmentStarted || g.End < l.logStart {
-		return 0
+		return 0 // an unfinished deletion is retried, and a segment below the log start offset is deleted, at the next run
 	}
 	ready := Never
 	if ms := l.config.RetentionMs; ms >= 0 {
-		ready = max(0, intmath.Add(g.Newest-l.epoch+1, ms))
+		ready = max(0, intmath.Add(g.Newest-l.epoch+1, ms)) // retention.ms must be exceeded, not only reached
 	}
 	if limit := l.config.RetentionBytes; limit >= 0 && ready > 0 {
+		// The oldest segment is deleted once the excess over retention.bytes covers it. Even an empty one needs an excess of 1 byte.
+		// r.finished is the size of the completed uploads.
 		missing := intmath.Add(limit, max(g.Log, 1)) - s.onlyLocal() - r.finished
 		if missing <= 0 {
 			return 0
@@ -61,7 +64,7 @@ func (s *Simulation) expireReady() Millis {
 func (s *Simulation) expiresLater(ms Millis) bool {
 	c := &s.log.config
 	if s.remote == nil || !c.TieredCopy() || c.RetentionBytes >= 0 {
-		return false
+		return false // the local limit does not apply, or remote retention by size can delete at any time
 	}
 	return ms >= 0 && (c.RetentionMs < 0 || c.RetentionMs >= ms)
 }
@@ -87,9 +90,9 @@ selection:
 		if g.State != DeleteSegmentStarted { // an unfinished deletion is retried without a new reason
 			ms, wall := l.config.RetentionMs, l.epoch+l.now
 			switch {
-			case g.End < l.logStart:
+			case g.End < l.logStart: // as after deleteRecords
 				g.why = byStart
-			case ms >= 0 && wall >= ms && g.Newest < wall-ms:
+			case ms >= 0 && wall >= ms && g.Newest < wall-ms: // a retention.ms that is negative or reaches before 1970 deletes nothing
 				g.why = byTime
 				breach = max(0, breach-g.Log) // its bytes also count towards the excess
 				start = max(start, g.End+1)
@@ -105,7 +108,8 @@ selection:
 		r.toDelete = append(r.toDelete, g.id)
 	}
 	if i == all && r.failures > 0 {
-		// Every older segment is deleted, so the run reaches the failed attempts.
+		// Every older segment is deleted, so the run reaches the failed attempts. It deletes those that exist now, whose IDs
+		// are at most that of the last one.
 		r.deleteBelow = r.segments.at(all+r.failures-1).id + 1
 	}
 	l.startAt(start)
@@ -123,7 +127,7 @@ func (s *Simulation) deleteNext() {
 	}
 	g := r.segments.at(i)
 	if g.State == CopySegmentFinished {
-		r.finished -= g.Log
+		r.finished -= g.Log // retention.bytes stops counting a segment when its deletion starts
 	}
 	g.State = DeleteSegmentStarted
 	r.emit(l, RemoteDeleteStarted, g, causes[g.why])
@@ -163,7 +167,7 @@ func (r *remote) nextToDelete() int {
 // drop removes segment i from remote storage.
 func (r *remote) drop(l *log, i int, reason Reason) {
 	g := r.segments.at(i)
-	if !g.Failed {
+	if !g.Failed { // a failed upload was never added to the totals
 		r.log -= g.Log
 		r.stored -= g.Stored
 	}
@@ -172,6 +176,7 @@ func (r *remote) drop(l *log, i int, reason Reason) {
 	}
 	g.State, g.Deleted = DeleteSegmentFinished, l.now
 	r.emit(l, RemoteDeleteFinished, g, reason)
+	// The segment is near the front, so close the gap by moving the older entries.
 	for ; i > 0; i-- {
 		*r.segments.at(i) = *r.segments.at(i - 1)
 	}

@@ -26,15 +26,18 @@ type uniformRun struct {
 // margin when it checks that segments roll only by size.
 func (l *log) newUniformRun(f *appendRun) uniformRun {
 	none := uniformRun{base: -1}
+	// A plain run has equal batches, but markers of aborted transactions also grow the transaction index. In a steady run,
+	// timestamps differ from the clock by a constant. With an interval of 0, all calls happen in one millisecond.
 	equalCalls := f.plain && f.Batches == 1 && !f.Aborts
 	followsClock := f.steady && f.IntervalNum > 0
-	if !equalCalls || !followsClock || f.at > Never/2 {
+	if !equalCalls || !followsClock || f.at > Never/2 { // half the range leaves room to add to the time
 		return none
 	}
 	c := &l.config
 	full := int64(c.SegmentBytes / f.bytes)
 	gap := int64(c.IndexIntervalBytes/f.bytes) + 1
 	entries := (full - 1) / gap
+	// The time index has the larger entries, so it would fill first. It reserves one slot for the roll, and one more is the margin.
 	if entries+2 >= int64(c.SegmentIndexBytes/TimeIndexEntry) || full >= MaxRelativeOffset/f.Records-1 {
 		return none // a full index or an offset overflow could roll a segment
 	}
@@ -51,7 +54,7 @@ func (l *log) newUniformRun(f *appendRun) uniformRun {
 // begin records that the run's next call is the first of segment s, if s is suitable.
 func (e *uniformRun) begin(s *segment, f *appendRun, c *LogConfig) {
 	if e.full == 0 {
-		return
+		return // the run is not uniform
 	}
 	// A segment keeps the settings with which it was opened, and they may have changed since.
 	sameIndexes := s.interval == c.IndexIntervalBytes && s.capacity == c.SegmentIndexBytes
@@ -79,8 +82,9 @@ func (l *log) appendUniform(f *appendRun, before Millis) bool {
 	e, s := &f.uniform, l.active()
 	had := f.done - e.from // calls that the segment has already
 	if !f.fills(s) || had >= e.full {
-		return false
+		return false // the segment has other batches too, or the next call rolls it
 	}
+	// The calls end with the segment, with the run, or at the time before. The call that is due is always made.
 	calls := max(1, min(e.full-had, f.Count-f.done, f.callAt(before)-f.done))
 	l.now = f.arrival(f.done + calls - 1)
 	s.maxTs = l.now + f.clock
@@ -89,7 +93,7 @@ func (l *log) appendUniform(f *appendRun, before Millis) bool {
 	entries := int64(uint64(had+calls-1) / uint64(e.gap))
 	if entries > s.entries {
 		newest := s.maxTs // timestamp of the call with the last entry
-		if e.gap > 1 {
+		if e.gap > 1 {    // otherwise every call but the first has an entry, so the last call has the last one
 			newest = f.stamps.at(e.from + entries*e.gap)
 		}
 		// The time index gets an entry only for a new timestamp: with every offset index entry if the run is stepped,
