@@ -52,7 +52,7 @@ func (s *summary) fact() brief.Part {
 	return s.state
 }
 
-// alerts returns what comes before the state of any log directory.
+// alerts returns what comes before the state of any log directory: missing sizes, failures, and data at risk.
 func (r *Result) alerts() (all []brief.Part) {
 	var offline []string
 	for _, d := range r.LogDirs {
@@ -60,6 +60,7 @@ func (r *Result) alerts() (all []brief.Part) {
 			offline = append(offline, d.Name)
 		}
 	}
+	// With incidents from a broker's log, the input has something to report even without sizes.
 	if len(r.LogDirs) == 0 && r.model.in.Incidents == nil {
 		all = append(all, brief.NoDiskUsage{Unsupported: slices.ContainsFunc(r.model.Gaps, func(g snapshot.Gap) bool {
 			return g.What == snapshot.GapLogDirs && g.Reason == snapshot.Unsupported
@@ -77,7 +78,7 @@ func (r *Result) alerts() (all []brief.Part) {
 	if f := r.Failure; f != nil && len(f.Leaderless) > 0 {
 		all = append(all, brief.NoLeader(some(f.Leaderless, 2)))
 	}
-	if len(r.Findings) > 0 && r.Findings[0].risksData() {
+	if len(r.Findings) > 0 && r.Findings[0].risksData() { // such findings are sorted first
 		all = append(all, brief.Title(r.Findings[0].Title))
 	}
 	return all
@@ -98,10 +99,11 @@ func someBrokers(ids []int32) brief.Some {
 // summary returns the parts of the headline. now is as in [Result.Headline].
 func (r *Result) summary(now calc.Millis) summary {
 	s := summary{alerts: r.alerts()}
+	// The log directories are sorted worst first, and the offline ones, which the alerts name, come before all others.
 	online := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict != Offline })
 	// After a failure, a log directory that fits is no news, and "no log directory fills up" would read as an all-clear.
 	isNoNews := func(d LogDir) bool {
-		return d.Verdict == Fits || d.Verdict == Unknown && d.Capacity != nil && !r.isAboveLimit(d)
+		return d.Verdict == Fits || d.Verdict == Unknown && d.Capacity != nil && !r.isAboveLimit(d) // or it has room today
 	}
 	if online < 0 || r.Failure != nil && isNoNews(r.LogDirs[online]) {
 		return s
@@ -120,24 +122,27 @@ func (r *Result) summary(now calc.Millis) summary {
 	s.missing = brief.Text(r.lacking(worst))
 	others := map[Verdict]int{}
 	for _, d := range r.LogDirs[online:] {
-		if d.Volume != worst.Volume {
+		if d.Volume != worst.Volume { // log directories on one volume share their verdict
 			others[d.Verdict]++
 		}
 	}
 	switch n := others[Unknown]; {
-	case n == 0 || worst.Verdict == Unknown:
-	case worst.Verdict == Full: // nothing fills up sooner than that
+	case n == 0 || worst.Verdict == Unknown: // an unknown verdict cannot be mistaken for that of the whole cluster
+	case worst.Verdict == Full: // no other disk can fill up sooner, so one with room is more useful to know
 		s.unknown = r.roomBeside(worst)
-	case r.HasForecast():
+	case r.HasForecast(): // a result of [Sizes] has no forecast for any log directory
 		s.unknown = brief.WithoutForecast(n)
 	}
 	if n := others[Fills] + others[MayFill]; n > 0 {
 		s.atRisk = brief.OthersAtRisk{Count: n, Horizon: r.Horizon, Date: until}
 	}
-	// A disk without a broker ID may be that of any broker without sizes.
+	// Brokers that only a listing shows have a negative ID, and come first. Such a disk may be that of any broker without sizes, so none is
+	// named then.
 	if missing := r.model.brokersWithoutSizes(); missing != nil && r.model.Brokers[0].ID >= 0 {
 		s.unseen = brief.UnseenBrokers(someBrokers(missing))
 	} else if r.Brokers == 1 && slices.ContainsFunc(r.model.topics, func(t *topic) bool { return t.PartitionCount == 0 && !t.Hidden }) {
+		// This says "only one broker is known". A topic without a partition count is from files that do not show the whole cluster. A hidden
+		// topic lacks the count only because the user may not describe it.
 		s.unseen = brief.UnseenBrokers{}
 	}
 	return s
@@ -163,7 +168,7 @@ func (r *Result) roomBeside(full *LogDir) brief.Part {
 func (m *model) whatIf() []string {
 	all := []string{}
 	for _, p := range m.in.Settings {
-		name, key := "", p.Key
+		name, key := "", p.Key // name is the topic or the log directory in "NAME:key"
 		if colon := strings.LastIndexByte(key, ':'); colon >= 0 {
 			name = key[:colon]
 			key = key[colon+1:]
@@ -173,8 +178,10 @@ func (m *model) whatIf() []string {
 		if key == cluster.TotalKey || key == scenario.GrowthKey {
 			continue // it replaces no measurement
 		}
-		if Accepts(key) && !row.Own || strings.HasSuffix(key, "produce") && Accepts(key) && slices.ContainsFunc(m.topics, measured) ||
-			key == "move" || key == "disk" && m.replacesCapacity(name) {
+		isKafkaConfig := Accepts(key) && !row.Own // and no key of Partsize's own
+		replacesRate := strings.HasSuffix(key, "produce") && Accepts(key) && slices.ContainsFunc(m.topics, measured)
+		replacesCapacity := key == "disk" && m.replacesCapacity(name)
+		if isKafkaConfig || replacesRate || replacesCapacity || key == "move" {
 			all = append(all, p.Key+"="+p.Value)
 		}
 	}
@@ -189,6 +196,8 @@ func (r *Result) date(after calc.Millis) string {
 	return time.UnixMilli(int64(sum(*r.TakenAt, after))).UTC().Format("2 Jan 2006") //text:no
 }
 
+// brokersWithoutSizes returns the brokers of which no log directory is known. A covered broker does not count, because a listing without a
+// broker ID has its replicas.
 func (m *model) brokersWithoutSizes() (ids []int32) {
 	for _, b := range m.Brokers {
 		if len(b.LogDirs) == 0 && !slices.Contains(m.in.Reading.Covered, b.ID) {
@@ -215,11 +224,12 @@ func (r *Result) usage(d *LogDir, date string) brief.Part {
 	if d.Capacity != nil {
 		amount := brief.Amount{Bytes: valueOf(d.VolumeUsed), Size: *d.Capacity}
 		u := brief.VolumeUsage{Name: d.Name, Shared: len(d.dir.volume.dirs) > 1, Amount: amount, Full: d.Verdict == Full, Date: date}
-		if len(r.LogDirs) == 1 && d.Broker == nil && !u.Full {
+		if len(r.LogDirs) == 1 && d.Broker == nil && !u.Full { // there is no other disk or broker to tell it from
 			u.Name = ""
 		}
 		return u
 	}
+	// Without a capacity, only the size of the replicas is known.
 	u := brief.InReplicas{Name: d.Name, Used: *d.Used, Partial: r.model.isPartial(d.dir.volume), Date: date}
 	if d.Peak != nil {
 		u.Peak = *d.PeakHigh
@@ -243,7 +253,8 @@ func (r *Result) fullVolumes() (full []place) {
 func severalFull(full []place, date string) brief.Text {
 	brokers := slices.SortedFunc(slices.Values(brokersOf(full)), func(a, b *snapshot.Broker) int { return cmp.Compare(a.ID, b.ID) })
 	where := brokerNames(brokers)
-	if len(brokers) > 5 {
+	const mostNamed = 5
+	if len(brokers) > mostNamed {
 		where = fmt.Sprintf("%d brokers", len(brokers))
 	}
 	if date != "" {
@@ -256,8 +267,8 @@ func severalFull(full []place, date string) brief.Text {
 func (r *Result) describe(s *summary, d *LogDir) {
 	s.state.Usage = r.usage(d, "")
 	switch {
-	case d.Capacity == nil || d.Verdict == Full:
-	case d.Verdict == Fits:
+	case d.Capacity == nil || d.Verdict == Full: // there is no time until it is full
+	case d.Verdict == Fits: // d is the worst, so all fit, and another one may have the highest peak
 		expected := func(d *LogDir) calc.Bytes { return max(valueOf(d.VolumeUsed), valueOf(d.VolumePeak)) }
 		fullest := r.fullestBy(expected)
 		highest := r.fullestBy(func(d *LogDir) calc.Bytes { return valueOf(d.VolumePeakHigh) })
@@ -265,12 +276,14 @@ func (r *Result) describe(s *summary, d *LogDir) {
 			OnlySeen: !r.Decided(), Horizon: r.Horizon,
 			Expected: brief.Amount(fullest.levelOf(expected(fullest))), Highest: brief.Amount(highest.levelOf(valueOf(highest.VolumePeakHigh))),
 		}
+		// The disk is named only if it exceeds the usage limit.
 		if r.model.limit().Status(none.Expected.Bytes, none.Expected.Size) != brief.OK {
 			none.Fullest = fullest.Name
 		}
 		s.allClear = none
 	default:
 		s.state.Outlook = r.outlook(d.Verdict, d.FullIn)
+		// The forecast assumes that topics of unknown throughput keep their size. A time from disk.growth does not rest on that.
 		s.state.Unmeasured = len(d.Unmeasured) > 0 && !r.model.isByGrowth(d.FullIn)
 	}
 }
@@ -278,7 +291,7 @@ func (r *Result) describe(s *summary, d *LogDir) {
 // describePast is [Result.describe] for an old snapshot.
 func (r *Result) describePast(s *summary, d *LogDir, now calc.Millis) {
 	s.state.Usage = r.usage(d, r.date(0))
-	end := r.Horizon
+	end := r.Horizon // the time of the date that the sentence names
 	switch full := d.FullIn; {
 	case d.Capacity == nil:
 		return
@@ -290,7 +303,7 @@ func (r *Result) describePast(s *summary, d *LogDir, now calc.Millis) {
 	case d.Verdict == MayFill && full.Earliest != nil:
 		end = *full.Earliest
 		s.state.Outlook = brief.PastOutlook{From: r.date(end)}
-	case d.Verdict == MayFill:
+	case d.Verdict == MayFill: // incomplete input leaves the earliest time open
 		s.state.Outlook = brief.PastOutlook{Before: r.date(end)}
 	default:
 		return
@@ -304,11 +317,18 @@ func (r *Result) describePast(s *summary, d *LogDir, now calc.Millis) {
 // empty if there is no such time or topic.
 func (r *Result) explainGrowth() brief.Growth {
 	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.dir != nil })
-	if i < 0 || r.LogDirs[i].Verdict != Fills && r.LogDirs[i].Verdict != MayFill || r.LogDirs[i].dir.volume.hasLargeUnmeasured() ||
-		r.model.isByGrowth(r.LogDirs[i].FullIn) || !r.HasForecast() || len(r.Topics) == 0 {
+	if i < 0 || !r.LogDirs[i].fillsUp() { // i is the worst log directory that is online
 		return brief.Growth{}
 	}
-	d, f := &r.LogDirs[i], r.model.newForecaster()
+	d := &r.LogDirs[i]
+	// A topic of unknown throughput may grow more than any other, and the setting disk.growth does not say which topic grows.
+	if d.dir.volume.hasLargeUnmeasured() || r.model.isByGrowth(d.FullIn) {
+		return brief.Growth{}
+	}
+	if !r.HasForecast() || len(r.Topics) == 0 {
+		return brief.Growth{}
+	}
+	f := r.model.newForecaster()
 	at, _ := slices.BinarySearch(f.times, *cmp.Or(d.FullIn.Earliest, &r.Horizon))
 	growth := map[*topic]calc.Bytes{}
 	for _, dir := range d.dir.volume.dirs {
@@ -320,7 +340,7 @@ func (r *Result) explainGrowth() brief.Growth {
 	var total calc.Bytes
 	most := r.model.largest[0]
 	for _, t := range r.model.largest {
-		total = sum(total, max(growth[t], 0))
+		total = sum(total, max(growth[t], 0)) // with the topics that shrink, a share could exceed the total
 		if growth[t] > growth[most] {
 			most = t
 		}
@@ -329,9 +349,11 @@ func (r *Result) explainGrowth() brief.Growth {
 		return brief.Growth{}
 	}
 	cause := brief.Growth{Topic: most.Name, Bytes: growth[most], Total: total}
-	if most.hasRisen() || most.estimate.Shape.Growth() > 0 {
+	if most.hasRisen() || most.estimate.Shape.Growth() > 0 { // its throughput has jumped, or rises from day to day
 		cause.Observation = most.observation()
 	}
+	// A topic whose oldest record is under nine tenths of its retention time is still filling up, as with records of 3 days and a retention
+	// of 7. If its retention is blocked, the growth does not end there.
 	if retention, limited := most.planned.localTime(); limited && most.estimate.Oldest != nil && !most.isBlocked() {
 		if age := ageOf(most.estimate.Oldest); age < retention-retention/10 {
 			cause.Age = age

@@ -19,22 +19,25 @@ import (
 func (m *model) hiddenUntil(r *replica, until calc.Millis) calc.Bytes {
 	p := r.partition
 	t := p.topic
+	// Bound is the highest throughput that the log may hide, or 0. A replica that keeps its size has no forecast to add to.
 	if p.estimate.Bound == 0 || r.keepsSize() {
 		return 0
 	}
 	if retention, limited := t.planned.localTime(); limited {
-		until = min(until, retention)
+		until = min(until, retention) // older writes are deleted again
 	}
 	_, high := m.widened(t, p.rate)
 	bound := p.estimate.Bound
 	switch doubt := t.estimate.Doubt; {
-	case doubt == traffic.Purged: // the forecast keeps none of what is written
+	case doubt == traffic.Purged: // a client's deletions may not recur, and the forecast keeps none of what is written
 		bound, high = high, 0
+	// A typed throughput replaces the observed one. A measured one holds for the next hour (Present), unless the producers are only paused.
 	case t.rate.Source == sourceSetting, m.horizon <= traffic.Present && doubt != traffic.Paused:
 		return 0
 	}
 	added := written(max(bound-high, 0), until)
 	if _, limit := t.planned.log.LocalRetention(); limit >= 0 && t.planned.log.Delete {
+		// A size limit caps the log at the limit plus one segment, and the forecast already uses a part of that.
 		added = min(added, max(sum(limit, t.planned.log.SegmentBytes)-written(high, until), 0))
 	}
 	return added
@@ -59,7 +62,7 @@ func (m *model) doubtfulTopics(v *volume) []*topic {
 	byTopic, most := m.hiddenOn(v, m.horizon)
 	for i := 0; i < len(m.times) && most > 0; i++ {
 		free := v.room() - (v.usage[i].highest() - v.usage[i].guess)
-		if free > most {
+		if free > most { // not even the amount at the horizon fills it, so the sum for this time is not needed
 			continue
 		}
 		if _, total := m.hiddenOn(v, m.times[i]); total >= free {

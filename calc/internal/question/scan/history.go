@@ -23,7 +23,8 @@ func newPiece(bytes calc.Bytes, from, to calc.Millis) piece {
 	return piece{bytes: bytes, from: min(max(from, -maxAge), to), to: to}
 }
 
-// history returns the content of a log from the oldest record to the newest.
+// history returns the content of a log from the oldest record to the newest. It uses the best evidence: the offsets of a scan, the dates of
+// a listing, or else only the size and the throughput.
 func (m *model) history(p *partition, log *snapshot.Log) []piece {
 	if log.Bytes == 0 {
 		return nil
@@ -40,6 +41,7 @@ func (m *model) history(p *partition, log *snapshot.Log) []piece {
 // timeFor returns the time in which a partition received some bytes, or 0 if that is unknown.
 func (p *partition) timeFor(size calc.Bytes) calc.Millis {
 	rate := p.rate.Mean
+	// p.rate can be a what-if, which says nothing about the past.
 	if measured := p.estimate.Throughput; measured.Known() {
 		rate = measured.Mean
 	}
@@ -52,7 +54,10 @@ func (p *partition) timeFor(size calc.Bytes) calc.Millis {
 // historyOfSegments takes the date of each segment as its largest timestamp. It joins the segments of a very long log.
 func (p *partition) historyOfSegments(log *snapshot.Log) (pieces []piece) {
 	first := log.Segments[0]
+	// The oldest segment began as long before its last write as it took to fill, and at most segment.ms before.
 	from := first.Modified - log.ListedAt - min(p.timeFor(first.Bytes), p.topic.today.log.MaxSegmentMs())
+	// Created is the date of the producer snapshot from the roll that began the segment. At offset 0, it is that of the partition's
+	// creation, which can be long before the first record.
 	if log.Created > 0 && first.Base > 0 {
 		from = log.Created - log.ListedAt
 	} else if log.Created > 0 {
@@ -60,6 +65,8 @@ func (p *partition) historyOfSegments(log *snapshot.Log) (pieces []piece) {
 	}
 	var bytes calc.Bytes
 	for i, s := range log.Segments {
+		// Segments are joined until a piece has its share of the log. The last closed segment, the active one, and the last one that the log
+		// cleaner has written always end a piece.
 		isBoundary := i >= len(log.Segments)-2 || log.Cleaned != nil && i+1 == int(*log.Cleaned)
 		bytes += s.Bytes
 		if bytes > 0 && (isBoundary || bytes >= log.Bytes/calc.Bytes(p.topic.parts)) {
@@ -73,11 +80,12 @@ func (p *partition) historyOfSegments(log *snapshot.Log) (pieces []piece) {
 	return pieces
 }
 
-// historyOfOffsets spreads a size over the offsets, and takes the timestamps from the look-ups.
+// historyOfOffsets spreads a size over the offsets, and takes the timestamps from the look-ups. A look-up is the first record at or after
+// some time, and they are sorted by that time.
 func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces []piece) {
 	last, e := p.last(), p.estimate
-	start := max(last.Start, 0)
-	if p.LocalStart != nil {
+	start := max(last.Start, 0) // it is -1 if unknown
+	if p.LocalStart != nil {    // the size of a tiered log is that of its local part
 		start = max(start, *p.LocalStart)
 	}
 	// position returns the bytes before an offset. If the record size has changed, the records on each side have their own average.
@@ -91,20 +99,27 @@ func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces [
 
 	// A producer whose clock is ahead has written a continuous log. Any other future record is a single outlier.
 	outlier := p.firstFuture(now)
+	// e.Future is how far the largest timestamp is ahead. The first future record fits a continuous log if it is the oldest record, or if
+	// the timestamps still rise to more than twice as far after it.
 	startsAhead := outlier == nil || outlier.Offset <= start || outlier.Timestamp-now < e.Future/2
 	continuous := e.ClockAhead && startsAhead
+	// end is the timestamp of the last record, relative to now.
 	end := calc.Millis(0)
 	if p.hasNewest() && (e.Future == 0 || continuous) { // the timestamp of an outlier is not that of the last record
 		end = p.Newest.Timestamp - now
 	}
+	// The next piece begins at the time at, after done bytes. Without a look-up of the oldest record, the throughput gives its age.
 	at, done := end-p.timeFor(size), calc.Bytes(0)
 	for i, l := range p.Lookups {
 		switch timestamp := l.Timestamp - now; {
 		case l.Offset == snapshot.None || l.Timestamp == snapshot.None || timestamp > end: // it has found nothing, or the outlier
 		case i == 0: // the oldest record
 			at = timestamp
-		case !p.topic.today.log.Compact && position(l.Offset) > done && timestamp >= at: // compaction leaves gaps in the offsets
-			if timestamp-at < p.topic.grain && position(l.Offset)-done < p.topic.today.log.SegmentBytes/2 { // as in [run.writes]
+		// A piece ends at a look-up that advances in bytes and does not go back in time. Compaction leaves gaps in the offsets, so they give
+		// no position in a compacted log.
+		case !p.topic.today.log.Compact && position(l.Offset) > done && timestamp >= at:
+			// A minor topic needs no detail: a period under its grain (a day) and under half a segment joins the next one, as in [run.writes].
+			if timestamp-at < p.topic.grain && position(l.Offset)-done < p.topic.today.log.SegmentBytes/2 {
 				continue
 			}
 			pieces = append(pieces, newPiece(position(l.Offset)-done, at, timestamp))
@@ -128,6 +143,7 @@ func (p *partition) repacked(size calc.Bytes, now calc.Millis) (calc.Offset, cal
 	end := p.last().End
 	age := p.topic.estimate.Repacked
 	for _, l := range p.Lookups {
+		// The look-ups are sorted by time, so this is the first one since the change.
 		if age > 0 && l.Offset != snapshot.None && now-l.Time <= age+calc.Minute {
 			return l.Offset, min(scaled(p.estimate.RecordBytes, end-l.Offset, 1), size)
 		}

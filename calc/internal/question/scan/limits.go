@@ -35,11 +35,12 @@ func (m *model) notChecked() []string {
 		}
 		subject := cmp.Or(gapSubjects[g.What], g.What)
 		detail := cmp.Or(g.Detail, g.Reason)
-		if subjects[detail] != nil {
+		if subjects[detail] != nil { // it continues the line, as in "Sizes, capacity: …"
 			subject = strings.ToLower(subject)
 		} else {
 			details = append(details, detail)
 		}
+		// A broker with a negative ID is from a listing that does not show its ID, so it cannot be named.
 		if len(g.Topics) > 0 && len(g.Topics) < len(m.Topics) {
 			subject += " of " + topicList(g.Topics)
 		} else if ids := slices.DeleteFunc(slices.Clone(g.Brokers), func(id int32) bool { return id < 0 }); len(ids) > 0 &&
@@ -52,6 +53,7 @@ func (m *model) notChecked() []string {
 	for _, detail := range details {
 		all = append(all, fmt.Sprintf("%s: %s.", strings.Join(subjects[detail], ", "), strings.TrimSuffix(detail, ".")))
 	}
+	// Kafka's API reports neither of these, so a live scan needs a listing of the files for them.
 	if m.BootstrapServer != "" && slices.ContainsFunc(m.dirs, func(d *logDir) bool { return !d.Listed }) {
 		text := "Stray directories, and a log cleaner that has stopped on all brokers: add the output of collect.sh."
 		if m.platform == inMSK {
@@ -59,6 +61,7 @@ func (m *model) notChecked() []string {
 		}
 		all = append(all, text)
 	}
+	// A live scan checks the uploads by the last offset in remote storage, which older brokers do not report.
 	hidesUploads := func(t *topic) bool { return t.today.log.TieredCopy() && t.today.version < lastTieredSince }
 	if old := m.topicsWhere(hidesUploads); old != "" && m.BootstrapServer != "" {
 		all = append(all, fmt.Sprintf("Uploads of %s: Kafka reports them since 3.9.", old))
@@ -116,11 +119,14 @@ func (m *model) assumptions() []calc.Assumption {
 		add("topic.produce", "", text)
 	}
 	about("retention.ms", "", "An application deletes the records of %s, and goes on doing so.", func(t *topic) bool { return t.estimate.IsPurged() })
+	// UnseenMargin is in thousandths.
 	about("topic.produce", "", "The throughput may be "+strconv.Itoa(traffic.UnseenMargin/10)+" %% lower or higher for %s, with under a day of history.", m.hasMargin)
 	about("record.value", "1KiB", "The scan saw no record of %s, so the record size is a guess.",
 		func(t *topic) bool { return t.rate.Source == estimate.RecordCount })
 	about("topic.produce", "", "The throughput of %s was not measured, and is a guess from the size.",
 		func(t *topic) bool { return t.rate.Source == estimate.StoredSize })
+	// The key count of a compacted topic is assumed unless the user has set it. The three cases follow: the log shows that keys repeat, it
+	// shows that they do not, or it is too young to show either.
 	compacted := func(t *topic) bool { return t.planned.log.Compact && t.keyBytes == 0 }
 	about("record.keys", "", "The key count does not grow in %s. Set TOPIC:topic.keys if you know it.",
 		func(t *topic) bool { return compacted(t) && t.keysRepeat() })
@@ -130,6 +136,8 @@ func (m *model) assumptions() []calc.Assumption {
 		func(t *topic) bool { return t.guessesKeys })
 	about("retention.ms", "", "The retention of %s is unknown. The peak uses the age of the oldest segment, or no limit if none was deleted.",
 		func(t *topic) bool { return !t.planned.timeKnown && t.planned.log.Delete })
+	// Kafka reports only the capacity and the free space of a log directory. A mount point from df proves a shared volume, but only within
+	// one broker.
 	isSharingGuessed := func(v *volume) bool {
 		isShownByDf := v.dirs[0].Mount != "" && v.isOnOneBroker()
 		return len(v.dirs) > 1 && !isShownByDf
@@ -140,6 +148,7 @@ func (m *model) assumptions() []calc.Assumption {
 	isTyped := func(v *volume) bool { // its capacity is from a setting, and its broker has other log directories
 		return v.total > 0 && v.dirs[0].Total == nil && len(v.dirs[0].Broker.LogDirs) > 1
 	}
+	// disk=SIZE is per broker, and is divided equally if a broker has several volumes. BROKER:PATH:disk=SIZE sets only one.
 	if m.disk > 0 && len(m.volumes) > len(m.Brokers) {
 		add("disk", m.disk.ShortText(), "Each log directory of a broker is assumed to have its own disk, and all of them the same size.")
 	} else if slices.ContainsFunc(m.volumes, isTyped) {
@@ -156,6 +165,7 @@ func (m *model) assumptions() []calc.Assumption {
 
 func (v *volume) isOnOneBroker() bool { return v.dirs[0].Broker == v.dirs[len(v.dirs)-1].Broker }
 
+// isMoving reports whether a reassignment, or a move between log directories, is in progress.
 func (p partition) isMoving() bool {
 	return len(p.Adding)+len(p.Removing) > 0 || slices.ContainsFunc(p.Logs, func(l snapshot.Log) bool { return l.Future })
 }

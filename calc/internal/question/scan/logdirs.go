@@ -24,7 +24,7 @@ func (m *model) pendingTopics(v *volume) (names []string) {
 			}
 		}
 	}
-	if growth < v.usable {
+	if growth < v.usable { // the volume lasts until the horizon even if the check never runs
 		return nil
 	}
 	return names
@@ -32,11 +32,12 @@ func (m *model) pendingTopics(v *volume) (names []string) {
 
 // judgeForecast returns when a volume is full with the given replicas.
 func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
-	room := v.room()
+	room := v.room() // the space for replicas: their size today, and the free space
 	switch {
-	case v.total == 0:
+	case v.total == 0: // the capacity is unknown
 		return Unknown, Period{}
-	case u == nil && v.usable < fullBelow(v.total), u != nil && room-u[0].low < fullBelow(v.total): // u is nil without a forecast
+	// A full file system still reports a few free blocks. u is nil without a forecast, and u[0] is the size of the replicas now.
+	case u == nil && v.usable < fullBelow(v.total), u != nil && room-u[0].low < fullBelow(v.total):
 		return Full, Period{new(calc.Millis), new(calc.Millis)}
 	case u == nil:
 		return Unknown, Period{}
@@ -48,13 +49,14 @@ func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
 	switch {
 	case full.Latest != nil: // even the lowest throughput fills it
 		verdict = Fills
-		full.Earliest = new(min(*full.Earliest, *full.Latest))
+		full.Earliest = new(min(*full.Earliest, *full.Latest)) // both are interpolated, so they are kept in order
 	case reach(func(i int) calc.Bytes { return u[i].highest() - u[i].guess }) != nil: // the highest does, without any guess
 		verdict = MayFill
 	case full.Earliest != nil || m.in.Gaps != nil || m.gapsOf(v) != nil: // only a guess fills it, or missing input could
 		verdict = Unknown
 	}
-	// "It has room for at least 9 days" needs every replica with its throughput.
+	// "It has room for at least 9 days" needs every replica with its throughput. Input that was not read can hide some, and a throughput
+	// that is estimated from a size is too low if the log has not reached its retention.
 	mayBeFaster := verdict == Unknown && (m.in.Gaps != nil || v.topicsWithPartition((*partition).assumesSteadyState) != nil)
 	if v.unmeasured != nil || m.isPartial(v) || mayBeFaster {
 		full.Earliest = nil
@@ -67,14 +69,16 @@ func (m *model) logDirResults() []LogDir {
 	all := []LogDir{}
 	for n, v := range m.volumes {
 		verdict, full := m.judge(v, v.usage)
-		// A rise that lasts brings the earliest time forward. On a volume that fits, it is only an early notice.
+		// v.lasting is the usage if a rise of the traffic lasts, which brings the earliest time forward. On a volume that fits, it is only an
+		// early notice. A time from the setting disk.growth does not depend on the traffic.
 		mayRiseFurther := v.lasting != nil && v.notice == nil
 		isForecast := full.Earliest != nil && verdict != Full && !m.isByGrowth(full)
 		if mayRiseFurther && isForecast {
 			full.Earliest = new(min(*full.Earliest, *m.reach(v.room(), func(i int) calc.Bytes { return v.lasting[i] })))
 		}
-		partial := m.isPartial(v)
+		partial := m.isPartial(v) // it may have replicas that no file shows
 		knowsAllRates := v.unmeasured == nil && !partial
+		// A peak needs a simulation of every replica: its throughput must be known, and its storage must follow Apache Kafka's rules.
 		forecast := m.times != nil && knowsAllRates && v.topicsWhere((*topic).isUnmodeled) == nil
 		for _, d := range v.dirs {
 			r := LogDir{
@@ -98,6 +102,7 @@ func (m *model) logDirResults() []LogDir {
 			if forecast && v.total > 0 {
 				r.EarlyNotice = v.notice
 				mean, high := v.peak()
+				// The data outside the replicas is assumed to keep its size.
 				r.VolumePeak = new(sum(v.used()-v.replicas, mean))
 				r.VolumePeakHigh = new(sum(v.used()-v.replicas, high))
 			}
@@ -123,6 +128,7 @@ func (m *model) logDirResults() []LogDir {
 			}
 		}
 	}
+	// Fills and MayFill share a rank, so that the time decides between them.
 	rank := map[Verdict]int{Offline: 0, Full: 1, Fills: 2, MayFill: 2, Unknown: 3, Fits: 4}
 	soonest := func(d *LogDir) calc.Millis { return *cmp.Or(d.FullIn.Earliest, d.FullIn.Latest, &m.horizon) }
 	slices.SortStableFunc(all, func(a, b LogDir) int {
@@ -162,6 +168,7 @@ func (m *model) shares(d *logDir) []Share {
 func (m *model) series(d *logDir) *Series {
 	v, s := d.volume, &Series{}
 	outside := v.used() - v.replicas
+	// The past has a single estimate, so Low and High are equal there.
 	for i := range pastIntervals {
 		total := outside
 		for _, other := range v.dirs {
@@ -176,7 +183,7 @@ func (m *model) series(d *logDir) *Series {
 	for k := range layers {
 		s.Layers = append(s.Layers, slices.Clone(d.past[k]))
 	}
-	if v.lasting != nil {
+	if v.lasting != nil { // the line for a lasting rise shares that past
 		s.Lasting = slices.Clone(s.High)
 	}
 	// A chart needs fewer times than the forecast has, so it gets the fullest of each few.

@@ -32,7 +32,7 @@ func (m *model) failedWrites() (failed []observe.Incident) {
 // hasFailedWrite reports whether one of the failed writes is known to be a broker's.
 func (m *model) hasFailedWrite(b *snapshot.Broker) bool {
 	return slices.ContainsFunc(m.failedWrites(), func(i observe.Incident) bool {
-		if i.Broker == nil || b.ID < 0 {
+		if i.Broker == nil || b.ID < 0 { // without both IDs, the log can be matched only with a single broker
 			return len(m.Brokers) == 1
 		}
 		return *i.Broker == b.ID
@@ -97,7 +97,7 @@ func (m *model) writeFailed() *Finding {
 	if first.Error != "" && !first.NoSpace { // the title already names a lack of space
 		f.Title = fmt.Sprintf("%s (%s)", f.Title, calc.Printable(first.Error))
 	}
-	if first.At > 0 {
+	if first.At > 0 { // the line has a time
 		f.Evidence = fmt.Sprintf("%s shows the failure on %s, and no start after it.", lineName(first.Place), loggedDate(first))
 	}
 	return f
@@ -143,6 +143,7 @@ const (
 // isWrittenSince reports whether dated listings show later writes in all the log directories that an incident may be about.
 func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
 	type dirID struct{ broker, dir int32 }
+	// ListedAt is the last write that a listing shows in a log directory.
 	written := map[dirID]calc.Millis{}
 	for _, t := range s.Topics {
 		for _, p := range t.Partitions {
@@ -161,10 +162,12 @@ func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
 			return false
 		}
 		for k, d := range b.LogDirs {
-			if i.Dirs != nil && !slices.Contains(i.Dirs, path.Clean(d.Path)) {
+			if i.Dirs != nil && !slices.Contains(i.Dirs, path.Clean(d.Path)) { // an incident without paths may be about any
 				continue
 			}
-			if d.Usable != nil && *d.Usable < maxVolumeReserve { // a start that fails on a full disk writes too
+			// A start that fails on a full disk writes too, so a later write proves a recovery only with the most room that a volume reserves
+			// for a start.
+			if d.Usable != nil && *d.Usable < maxVolumeReserve {
 				return false
 			}
 			// The log's times have no zone. They are probably in that of the listing, unless its last write is the failure in another zone.
@@ -177,5 +180,6 @@ func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
 			seen[path.Clean(d.Path)] = true
 		}
 	}
+	// A line without a time cannot be ordered. Every directory that it names must have later writes, or at least one if it names none.
 	return i.At > 0 && len(seen) >= max(len(i.Dirs), 1)
 }

@@ -49,6 +49,7 @@ func (m *model) lostMetadata() string {
 	if slices.ContainsFunc(m.in.Incidents, func(i observe.Incident) bool { return i.Kind == observe.Emptied && i.Topic == metadataLog }) {
 		return "The broker's log shows that recovery emptied the metadata log."
 	}
+	// A live scan that could list the topics knows all of them. Files may show only some.
 	allTopics := m.BootstrapServer != "" && !m.lacks(snapshot.GapTopics)
 	if allTopics && len(m.Topics) == 0 {
 		return "The cluster has no topics."
@@ -58,6 +59,7 @@ func (m *model) lostMetadata() string {
 			return fmt.Sprintf("Even %s is stray, and no reassignment explains that.", s.topic)
 		}
 	}
+	// A complete listing of the log directory has stray replicas, and no others.
 	if !allTopics && len(m.Topics) == 0 && strays[0].at.Listed {
 		return "All listed replicas are stray."
 	}
@@ -127,7 +129,7 @@ func (m *model) emptiedSegments() *Finding {
 		Next: "Stop automatic restarts, and make room before the next start. A follower copies the records again from its leader. " +
 			"Without another replica, they are lost.",
 	}
-	if first.Topic != "" {
+	if first.Topic != "" { // the line may not name the partition
 		f.Topic = &first.Topic
 	}
 	return f

@@ -136,7 +136,7 @@ func newModel(in Input) (*model, error) {
 	m := &model{Cluster: in.Cluster, in: in, warnings: slices.Clone(in.Warnings)}
 	m.in.Memo = cmp.Or(in.Memo, new(Memo))
 	problems := m.readSettings()
-	m.units = format.UnitsOf(m.disk, format.UnitsOf(in.Free, format.Binary))
+	m.units = format.UnitsOf(m.disk, format.UnitsOf(in.Free, format.Binary)) // GB or GiB, as the user has typed
 	dirs := m.addVolumes()
 	m.findDisputes()
 	m.platform = m.recognizePlatform()
@@ -144,7 +144,7 @@ func newModel(in Input) (*model, error) {
 	m.todays = scenario.TodayIn(in.Inventory)
 	resolver := newResolver(in.Inventory)
 	for i := range m.Topics {
-		t := &topic{Topic: &m.Topics[i], estimate: &m.Estimates[i], layer: layers - 1}
+		t := &topic{Topic: &m.Topics[i], estimate: &m.Estimates[i], layer: layers - 1} // the chart's layer for "all others"
 		settings := m.settingsOf(t.Name)
 		problems = append(problems, resolver.resolve(t, settings)...)
 		t.addPartitions(dirs)
@@ -154,6 +154,7 @@ func newModel(in Input) (*model, error) {
 	}
 	m.findMoves()
 	problems = append(problems, m.changeLogDirs()...)
+	// The caller can give what-ifs a horizon of their own. It is asked only if the settings are valid.
 	if in.WhatIfHorizon != nil && problems == nil && len(m.whatIf()) > 0 {
 		m.horizon = cmp.Or(in.WhatIfHorizon(), m.horizon)
 	}
@@ -164,6 +165,7 @@ func newModel(in Input) (*model, error) {
 			p := &t.partitions[i]
 			t.largestBytes = sum(t.largestBytes, p.largestBytes())
 			isWritten := p.largest != nil && p.rate.High > 0
+			// The key count is a guess if a partition receives records, and is too young to show whether its keys repeat.
 			t.guessesKeys = t.guessesKeys || isWritten && p.awaitsCompaction(p.largest, &t.planned)
 		}
 	}
@@ -185,6 +187,7 @@ func newModel(in Input) (*model, error) {
 		for r := range t.replicas {
 			v := r.dir.volume
 			isListed := len(v.unmeasured) > 0 && v.unmeasured[len(v.unmeasured)-1] == t.Name // by an earlier replica of this topic
+			// An orphan is no longer assigned to its broker, and so receives nothing, whatever the throughput is.
 			if !r.orphan && !r.partition.rate.Known() && !isListed {
 				v.unmeasured = append(v.unmeasured, t.Name)
 			}
@@ -200,12 +203,13 @@ type dirID struct{ broker, index int32 }
 // addVolumes adds the volumes and their log directories. With disk=SIZE, each broker's volumes share that size equally.
 func (m *model) addVolumes() map[dirID]*logDir {
 	dirs, perBroker := map[dirID]*logDir{}, map[int32]calc.Bytes{}
-	var outside []calc.Bytes
+	var outside []calc.Bytes // for each volume, the measured data that is not in replicas
 	for i := range m.Volumes {
 		observed := &m.Volumes[i]
 		var v *volume
 		for k, d := range observed.Dirs {
-			// Log directories with equal figures were taken for one volume. disk=SIZE can show that they are several.
+			// Log directories with equal figures were taken for one volume. disk=SIZE can show that they are several: it is per broker, so
+			// each broker gets its own. Nearly empty ones (MayBeSeveral) each get their own if the size is too large for one volume.
 			isOfNextBroker := k > 0 && m.disk > 0 && d.Broker != observed.Dirs[k-1].Broker
 			isSeveral := observed.MayBeSeveral && m.exceedsOneVolume(observed.Total)
 			if k == 0 || isOfNextBroker || isSeveral {
@@ -214,6 +218,7 @@ func (m *model) addVolumes() map[dirID]*logDir {
 				m.volumes = append(m.volumes, v)
 				outside = append(outside, 0)
 				perBroker[d.Broker.ID]++
+				// If several brokers share the observed volume, its other data belongs to none of them.
 				if observed.Dirs[0].Broker == observed.Dirs[len(observed.Dirs)-1].Broker {
 					outside[len(outside)-1] = observed.Outside()
 				}
@@ -227,8 +232,9 @@ func (m *model) addVolumes() map[dirID]*logDir {
 	}
 	for i := 0; i < len(m.volumes) && m.disk > 0; i++ {
 		v := m.volumes[i]
-		v.total = max(m.disk/perBroker[v.dirs[0].Broker.ID], 1)
-		if outside[i] >= v.total { // the other data does not fit on a disk of that size, so it was measured on another disk
+		v.total = max(m.disk/perBroker[v.dirs[0].Broker.ID], 1) // 0 would mean unknown
+		// Other data that does not fit on a disk of that size was measured on another disk.
+		if outside[i] >= v.total {
 			outside[i] = 0
 		}
 		v.usable = v.total - outside[i] - v.replicas
@@ -241,12 +247,13 @@ func (t *topic) addPartitions(dirs map[dirID]*logDir) {
 	for i := range t.partitions {
 		p := &t.partitions[i]
 		*p = partition{Partition: &t.Partitions[i], topic: t, estimate: &t.estimate.Partitions[i]}
+		// The capacity must suffice, because the log directories keep pointers to the elements.
 		p.replicas = make([]replica, 0, len(p.Logs))
 		for k := range p.Logs {
 			log := &p.Logs[k]
 			t.bytes = t.bytes + log.Bytes
 			t.logs = t.logs + 1
-			if dir := dirs[dirID{log.Broker, log.Dir}]; dir != nil {
+			if dir := dirs[dirID{log.Broker, log.Dir}]; dir != nil { // an offline log directory is on no volume
 				p.replicas = append(p.replicas, replica{Log: log, partition: p, dir: dir, orphan: p.disowns(log)})
 				dir.replicas = append(dir.replicas, &p.replicas[len(p.replicas)-1])
 			}
@@ -273,6 +280,7 @@ func name(b *snapshot.Broker, path string) string {
 		switch {
 		case host != "":
 			return fmt.Sprintf("%s on %s", path, host)
+		// Standard input and pasted text have no file name. Package observe calls an unnamed one "listing".
 		case file == "" || file == "-" || file == "listing": //text:no
 			return path
 		}

@@ -40,13 +40,14 @@ func (a *adviser) makeRoom() *FirstStep {
 	return new(*a.room)
 }
 
+// makeRoomForGrowth is [adviser.makeRoom] for a topic that keeps growing, with a caution that more room only buys time.
 func (a *adviser) makeRoomForGrowth(c *cause) *FirstStep {
 	step := a.makeRoom()
 	caution := fmt.Sprintf("Without a limit on %s, the disks can fill up again.", c.topic.Name)
 	if c.id == SizeLimits {
 		caution = fmt.Sprintf("Until the limits of %s fit, the disks can fill up again.", c.topic.Name)
 	}
-	if step.Kind != FirstLocal {
+	if step.Kind != FirstLocal { // a local retention is itself a limit
 		step.Note = sentences(step.Note, caution)
 	}
 	return step
@@ -77,12 +78,12 @@ func (a *adviser) balancing() *FirstStep {
 	}
 	var level brief.Part
 	var b *Balanced
-	if r.spread != nil && r.spread.helps {
+	if r.spread != nil && r.spread.helps { // the finding about uneven disks has estimated the level after balancing
 		b = &Balanced{Fullest: r.spread.balanced, FullIn: calc.Never}
 		level = w.Say("about %s", b.Fullest)
 	}
-	// The figure above comes from today's sizes alone. The planner is asked only if balancing may last, and its figure is used if it
-	// is comparable with today's level, and lower.
+	// The figure above comes from today's sizes alone. The planner is slow, so it is asked only if balancing may last. Its figure is
+	// used if it is lower than today's level, and comparable: both have a capacity, or neither has.
 	if b == nil || m.lastsFrom(b.Fullest) {
 		now := r.fullestBy((*LogDir).used)
 		if planned := a.plan(); planned != nil && (planned.Fullest.Size > 0) == (now.Capacity != nil) && planned.Fullest.IsBelow(now.levelOf(now.used())) {
@@ -92,9 +93,10 @@ func (a *adviser) balancing() *FirstStep {
 	if b == nil {
 		return nil
 	}
+	// If a disk fills up today, the plan's own forecast must reach the horizon too.
 	lasts := m.lastsFrom(b.Fullest) && (!r.LogDirs[0].fillsUp() || b.FullIn > r.Horizon)
 	effect := w.Say("balancing brings the fullest disk to %s", level)
-	if b.Fullest.Size == 0 {
+	if b.Fullest.Size == 0 { // the capacity is unknown
 		effect = w.Say("%s, if the disks have the same size", effect)
 	} else if !lasts {
 		effect = w.Say("%s, but the disks can still fill up", effect)
@@ -111,7 +113,7 @@ func (a *adviser) balancing() *FirstStep {
 
 // lastsFrom reports whether a disk has room for the growth of all disks, if that is spread by their capacity.
 func (m *model) lastsFrom(l brief.Level) bool {
-	if l.Size == 0 {
+	if l.Size == 0 { // without a capacity, nothing shows that it fills up
 		return true
 	}
 	var capacity, growth calc.Bytes
@@ -123,9 +125,10 @@ func (m *model) lastsFrom(l brief.Level) bool {
 		growth = max(growth, added)
 	}
 	for _, v := range m.volumes {
-		capacity = sum(capacity, cmp.Or(v.total, l.Size))
+		capacity = sum(capacity, cmp.Or(v.total, l.Size)) // a volume of unknown capacity counts as equal to this one
 	}
 	free := l.Size - l.Bytes
+	// The disk must outlast its share of the forecast, and also the setting disk.growth.
 	return scaled(growth, l.Size, capacity) < free && m.timeToGrow(free) > m.horizon
 }
 
@@ -141,10 +144,11 @@ func (a *adviser) losslessOption() *FirstStep {
 			find = p.localOptions
 		}
 		for _, o := range find() {
-			if !o.Enough || o.crowds {
+			if !o.Enough || o.crowds { // crowds: a move would take its destination above the usage limit
 				continue
 			}
 			o.forecast()
+			// An unknown verdict is enough for a disk that is only above the usage limit, and not for one that is known to fill up.
 			if o.Verdict == Fits || o.Verdict == Unknown && !a.d.fillsUp() {
 				step := a.fromOption(&o, kind)
 				step.Note, step.enough = o.Loss, true
@@ -179,6 +183,7 @@ func (a *adviser) fromOption(o *Option, kind string) *FirstStep {
 // doing names an option as the subject of a sentence.
 func (a *adviser) doing(o *Option) brief.Phrase {
 	w := a.w
+	// A setting is TOPIC:key=value, or PARTITION@BROKER:move=BROKER:PATH.
 	name, key, _ := strings.Cut(o.Settings[0].Key, ":")
 	value := o.Settings[0].Value
 	switch {
@@ -205,13 +210,15 @@ func (a *adviser) enlarge() *FirstStep {
 	}
 	limit := a.model.limit()
 	step.Text = fmt.Sprintf("Enlarge %s, which brings the usage to %s.", a.largerDisks(), limit)
-	if a.peakToHold(a.d) > a.d.used() {
+	if a.peakToHold(a.d) > a.d.used() { // the size is for a future peak, and not for today's usage
 		step.Text = format.SpellOut(fmt.Sprintf("Enlarge %s, which keeps the usage within %s for %s.", a.largerDisks(), limit, format.Duration(a.Horizon)))
 	}
 	step.Note = "Nothing is lost."
+	// A blocked topic whose growth is over half of the missing space would make the user buy disks for a fault that can be repaired.
 	if i := slices.IndexFunc(a.causes, func(c cause) bool { return c.id == RetentionBlocked && c.peak-c.today > a.need/2 }); i >= 0 {
 		step.Note = fmt.Sprintf("Most of that is needed only if retention stays blocked in %s, so check that first.", a.causes[i].topic.Name)
 	}
+	// disk=SIZE sets all disks, so it matches the text only if no disk needs more than the ones that are too small.
 	if ofSmall, ofAll := a.diskSizes(); ofSmall == ofAll && a.d.Replicas > 0 {
 		step.typed = a.diskFix()
 		step.Settings = []string{step.typed}
@@ -238,6 +245,7 @@ func (a *adviser) largerDisks() string {
 // peakToHold returns the most that the volume of a log directory is known to use within the horizon.
 func (r *Result) peakToHold(d *LogDir) calc.Bytes {
 	m, v := r.model, d.dir.volume
+	// m.growth is the setting disk.growth, per day. The forecast counts only if it has reached a verdict.
 	peak := sum(v.used(), scaled(m.growth, r.Horizon, calc.Day))
 	if d.Verdict != Unknown && v.usage != nil {
 		peak = max(peak, d.expectedPeak(), sum(v.used()-v.replicas, v.usage.certainPeak()))

@@ -26,14 +26,16 @@ func withNewestEvidence(in Input) Input {
 	if in.Incidents == nil {
 		return in
 	}
+	// A listing with later writes shows that the failed log directory is back online.
 	in.Incidents = slices.DeleteFunc(slices.Clone(in.Incidents), func(i observe.Incident) bool {
 		return i.Kind == observe.DirFailed && isWrittenSince(in.Cluster.Snapshot, i)
 	})
 	if in.Cluster.BootstrapServer == "" { // only a scan knows the states of brokers
 		return in
 	}
-	s := *in.Cluster.Snapshot
+	s := *in.Cluster.Snapshot // a copy, because the caller shares the original
 	s.Brokers = slices.Clone(s.Brokers)
+	// in.Now is 0 if the present time is unknown.
 	isLive := in.Now > 0 && max(in.Now-s.TakenAt, s.TakenAt-in.Now) < justScanned
 	var kept []observe.Incident
 	outdated := false
@@ -42,11 +44,11 @@ func withNewestEvidence(in Input) Input {
 		var b *snapshot.Broker
 		if i.Broker != nil {
 			b = s.Broker(*i.Broker)
-		} else if len(s.Brokers) == 1 {
+		} else if len(s.Brokers) == 1 { // a log that does not show its broker can only be from this one
 			b = &s.Brokers[0]
 		}
 		switch {
-		case i.Kind == observe.Started:
+		case i.Kind == observe.Started: // a start is no failure, so it is not kept; it can only outdate a "stopped"
 			if isNewer && b != nil && b.State == snapshot.Stopped {
 				b.State = ""
 				outdated = true
@@ -55,15 +57,16 @@ func withNewestEvidence(in Input) Input {
 			}
 		case i.Kind != observe.DirFailed: // a scan cannot contradict it
 			kept = append(kept, i)
-		case b != nil && showsFailure(*b), b == nil && slices.ContainsFunc(s.Brokers, showsFailure): // the scan knows it
-		case isNewer:
+		case b != nil && showsFailure(*b), b == nil && slices.ContainsFunc(s.Brokers, showsFailure): // the scan reports that failure itself
+		case isNewer: // the failure came after the scan, so the scan's states and free space no longer hold
 			kept = append(kept, i)
 			outdated = true
 			forgetRunning(s.Brokers)
 			if b != nil {
 				forgetFreeSpace(b)
 			}
-		case !isLive && (i.At == 0 || i.At > s.TakenAt-mostBehindUTC): // 09:00 in a log can be 21:00 UTC, and so after a scan at 15:00 UTC
+		// The order is uncertain if the line has no time, or a local one: 09:00 in a log can be 21:00 UTC, and so after a scan at 15:00 UTC.
+		case !isLive && (i.At == 0 || i.At > s.TakenAt-mostBehindUTC):
 			in.Warnings = append(slices.Clip(in.Warnings),
 				i.Prefix("a log directory failed, possibly after the snapshot; if the broker is down, do not start it, and scan again"))
 		}

@@ -44,16 +44,19 @@ func (v *volume) room() calc.Bytes { return sum(v.replicas, v.usable) }
 
 // lookFurther adds to the forecast of a volume what has too little evidence for its alarm.
 func (f *forecaster) lookFurther(v *volume) {
+	// A time needs the capacity, and the throughput of every topic on the volume.
 	if v.total == 0 || v.unmeasured != nil {
 		return
 	}
+	// The volume already has an alarm if its upper end fills it without any guess. The worst case then gives only the earliest time.
 	if f.reach(v.room(), func(i int) calc.Bytes { return v.usage[i].highest() - v.usage[i].guess }) != nil {
 		v.lasting, _ = f.ifLasting(v, traffic.Worst, traffic.High, (*level).highest)
 		return
 	}
 	v.doubtful = f.doubtfulTopics(v)
 	lasting, added := f.ifLasting(v, traffic.Lasting, traffic.Mean, (*level).likely)
-	if lasting == nil || f.reach(v.room(), func(i int) calc.Bytes { return v.usage[i].likely() }) != nil { // by a guess, and not a rise
+	// If the likely usage fills the volume too, that is due to a guessed retention or key count, and not to a rise.
+	if lasting == nil || f.reach(v.room(), func(i int) calc.Bytes { return v.usage[i].likely() }) != nil {
 		return
 	}
 	full := f.reach(v.room(), func(i int) calc.Bytes { return lasting[i] })
@@ -79,8 +82,9 @@ func (a additions) at(t *topic, i int) calc.Bytes {
 	return a[t][i]
 }
 
-// ifLasting returns the usage of a volume on a side that the forecast lacks, or nil if it is as on another one, whose usage
-// sizeOf returns. Only the topics that differ are simulated.
+// ifLasting returns the usage of a volume on a side of the traffic forecast that is not simulated by default, and what each topic adds to
+// it. It starts from the usage on the side other, which sizeOf returns, and simulates only the topics whose throughput is higher than
+// there. Without such a topic, the result is nil.
 func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(*level) calc.Bytes) ([]calc.Bytes, additions) {
 	added := additions{}
 	for _, d := range v.dirs {
@@ -115,7 +119,7 @@ func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(
 // earlyNotice returns the soonest early notice in words, or nil. now is as in [Result.Headline].
 func (r *Result) earlyNotice(now calc.Millis) brief.Part {
 	noticed := slices.DeleteFunc(slices.Clone(r.LogDirs), func(d LogDir) bool { return d.EarlyNotice == nil })
-	if len(noticed) == 0 || r.AtRisk {
+	if len(noticed) == 0 || r.AtRisk { // an alarm says more than a notice
 		return nil
 	}
 	d := slices.MinFunc(noticed, func(a, b LogDir) int { return cmp.Compare(a.EarlyNotice.FullIn, b.EarlyNotice.FullIn) })

@@ -16,12 +16,14 @@ import (
 // This file explains the deleted files that a process still has open. df counts them, and ls and du do not. No step empties one,
 // because nothing else has its content.
 
-// openFilesOn returns those on a volume, the largest first.
+// openFilesOn returns the deleted, open files on a volume, the largest first.
 func (m *model) openFilesOn(v *volume) []observe.OpenFile {
 	d := v.dirs[0]
 	return m.openFilesWhere(d.Broker, func(f observe.OpenFile) bool { return f.Mount == d.Mount && f.Mount != "" })
 }
 
+// openFilesWhere returns a broker's deleted, open files that meet a condition, the largest first. Only collect.sh shows them, and its
+// output does not count once another one contradicts it.
 func (m *model) openFilesWhere(b *snapshot.Broker, condition func(observe.OpenFile) bool) []observe.OpenFile {
 	file := m.fileOf(b)
 	if file == nil || file.IsOutdated {
@@ -78,6 +80,7 @@ func (m *model) closeStep(v *volume) (step dataStep) {
 	open, b := m.openFilesOn(v), v.dirs[0].Broker
 	step.Kind = FirstCheck
 	step.frees = sizeOf(asEntries(open))
+	// The segments on all volumes of the broker count, because a restart closes them all.
 	if segments := m.openFilesWhere(b, isLiveSegment); len(segments) > 0 {
 		var partitions []string
 		for _, f := range segments {

@@ -26,6 +26,7 @@ type otherFiles struct {
 // is known.
 func (m *model) otherFiles(v *volume) (files otherFiles) {
 	d, isPartial := v.dirs[0], m.isPartial(v)
+	// The size of the log directories is known from the brokers that a df may belong to, or from the totals of du.
 	if isPartial && m.candidateDirs(v) == nil && v.dirTotals() == 0 {
 		return files
 	}
@@ -55,6 +56,7 @@ func (f *otherFiles) add(e snapshot.Entry, below string) {
 func (f *otherFiles) addFrom(d *logDir, live liveNames) {
 	for _, e := range d.Other {
 		entry := d.entryOf(e)
+		// The two sizes come from different tools, so a line from nine tenths of the replicas' size on may be all of them.
 		mayHoldReplicas := d.Broker.Listing == "" && e.Bytes >= d.Replicas-d.Replicas/10
 		// With log.dirs=/srv, du can show ZooKeeper's /srv/apps/zk below the entry /srv/apps.
 		mayBeLive := mayHideData(entry) && (mayHoldReplicas || live.touches(entry.Name, place{d.Broker, d.LogDir}))
@@ -78,8 +80,9 @@ const remoteIndexCache = "remote-log-index-cache"
 
 // isForeign reports whether an entry of a log directory is a large one that the broker does not use.
 func isForeign(e snapshot.Entry) bool {
-	kafkas := e.Name == "*" || e.Name == remoteIndexCache || e.Name == "meta.properties" || strings.HasSuffix(e.Name, "checkpoint") ||
-		partitionDirectory.MatchString(e.Name)
+	isSmallFiles := e.Name == "*" // their sum, which includes the broker's own
+	isBrokerState := e.Name == remoteIndexCache || e.Name == "meta.properties" || strings.HasSuffix(e.Name, "checkpoint")
+	kafkas := isSmallFiles || isBrokerState || partitionDirectory.MatchString(e.Name)
 	return e.Bytes >= calc.MiB && e.Kind == snapshot.KindOther && !kafkas
 }
 
@@ -87,6 +90,8 @@ func isForeign(e snapshot.Entry) bool {
 func (at place) entriesOnVolume() []snapshot.Entry {
 	return slices.DeleteFunc(slices.Clone(at.broker.Other), func(e snapshot.Entry) bool {
 		return at.Mount == "" || !isWithin(e.Name, at.Mount) || slices.ContainsFunc(at.broker.LogDirs, func(d snapshot.LogDir) bool {
+			// A longer mount point hides a part of this volume, as /data does of /. A log directory that is the mount point itself would
+			// exclude every entry, so it does not count.
 			isOnOtherVolume := len(d.Mount) > len(at.Mount) && isWithin(e.Name, d.Mount)
 			return isOnOtherVolume || isWithin(e.Name, path.Clean(d.Path)) && path.Clean(d.Path) != d.Mount
 		})
@@ -95,7 +100,9 @@ func (at place) entriesOnVolume() []snapshot.Entry {
 
 // isInReplica reports whether a path on a volume is below a name such as orders-0, as a segment is.
 func (at place) isInReplica(name string) bool {
+	// The search ends below the mount point, or below "/" and "." if that is unknown.
 	for dir := path.Dir(name); len(dir) > max(len(at.Mount), 1); dir = path.Dir(dir) {
+		// ZooKeeper's version-2, and a /mnt/disk-1 that has a log directory, only look like replicas.
 		if partitionDirectory.MatchString(path.Base(dir)) && !zooKeeperPath.MatchString(path.Base(dir)) && !containsLogDir(at.broker, dir) {
 			return true
 		}
@@ -114,24 +121,33 @@ func (m *model) besideLogDirs(at place) (files otherFiles) {
 		return files
 	}
 	sizes, live := m.logDirSizes(at), m.liveNames(at.broker)
+	// An entry can be other data only if it fits into what df shows beyond the replicas: with 900 GB used and 700 GB of replicas, a
+	// directory of 750 GB must contain replicas.
 	replicas := sizeOf(sizes)
-	if most, ok := m.mostReplicas(m.dirAt(at).volume); ok { // the sizes are those of several brokers
+	if most, ok := m.mostReplicas(m.dirAt(at).volume); ok { // sizes has all brokers that the df may be from, and only one is on this volume
 		replicas = most
 	}
 	exceedsOtherData := func(size calc.Bytes) bool { // du -h rounds up by as much as a tenth
 		return size-max(size, replicas)/10 > valueOf(at.Used)-replicas
 	}
 	entries := slices.DeleteFunc(at.entriesOnVolume(), func(e snapshot.Entry) bool {
-		if e.Kind != snapshot.KindTotal { // ls has shown what it has
+		// Any kind but a total of du is from ls, which has shown its content. Stray replicas and the metadata log have their own kinds.
+		if e.Kind != snapshot.KindTotal {
 			return e.Kind != snapshot.KindOther
 		}
-		return e.Bytes < calc.MiB || e.Name == at.Mount || containsLogDir(at.broker, e.Name) || exceedsOtherData(e.Bytes) ||
-			at.isInReplica(e.Name) || live.touches(e.Name, at)
+		if e.Bytes < calc.MiB { // not worth a step
+			return true
+		}
+		includesReplicas := e.Name == at.Mount || containsLogDir(at.broker, e.Name) || exceedsOtherData(e.Bytes)
+		return includesReplicas || at.isInReplica(e.Name) || live.touches(e.Name, at)
 	})
+	// If the remaining entries together exceed the other data, one of them is a log directory under another path.
 	countsReplicas := exceedsOtherData(sizeOf(outermost(entries)))
 	entries = slices.DeleteFunc(entries, func(e snapshot.Entry) bool {
 		return e.Kind == snapshot.KindTotal && slices.ContainsFunc(sizes, func(dir snapshot.Entry) bool {
+			// The replicas are known to be elsewhere if du has found them there. collect.sh leaves them out of its totals.
 			isApart := m.hasCompleteFile(at.broker) || at.duShowsApart(dir, e)
+			// A total may be the log directory from nine tenths of its size on, because the two sizes need not be exact.
 			mayBeLogDir := e.Bytes >= dir.Bytes-dir.Bytes/10 && (countsReplicas || !isApart)
 			// Behind a link, events-2026-12-10 may be a replica, unless du has found the replicas elsewhere.
 			mayBeReplica := !isApart && partitionDirectory.MatchString(path.Base(e.Name))
@@ -176,22 +192,23 @@ func (at place) duShowsApart(dir, e snapshot.Entry) bool {
 	for !isWithin(e.Name, path.Dir(branch)) && branch != path.Dir(branch) {
 		branch = path.Dir(branch)
 	}
-	least := max(dir.Bytes-dir.Bytes/10, 1)
+	least := max(dir.Bytes-dir.Bytes/10, 1) // the sizes need not be exact, and a total of 0 means that du has no such line
 	return isWithin(dir.Name, at.Mount) && totalOf(at.broker, dir.Name) >= least && totalOf(at.broker, branch) >= least
 }
 
 // liveNames is the paths outside a broker's log directories whose names show whose they are.
 type liveNames struct{ kafkas, zooKeepers []string }
 
+// liveNames finds the entries of a broker that look like Kafka's or ZooKeeper's, such as a replica under a container's host path.
 func (m *model) liveNames(b *snapshot.Broker) (live liveNames) {
 	for _, e := range b.Other {
 		match := partitionDirectory.FindStringSubmatch(path.Base(e.Name))
-		hasOwnKind := e.Kind != snapshot.KindTotal && e.Kind != snapshot.KindOther
+		hasOwnKind := e.Kind != snapshot.KindTotal && e.Kind != snapshot.KindOther // -stray, -delete, -future or the metadata log
 		// Only its segments tell the replica events-2026-12-10 from backup-2026-12-01.
 		isKafkasOwn := hasOwnKind || shell.IsMetaFile(e.Name) || liveSegment.MatchString(e.Name)
 		mayBeReplica := shell.IsPlainPartition(e.Name) && !m.hasCompleteFile(b) // collect.sh leaves out every log directory
 		switch {
-		case isKafkasOwn || mayBeReplica || match != nil && m.Topic(match[1]) != nil:
+		case isKafkasOwn || mayBeReplica, match != nil && m.Topic(match[1]) != nil: // the last is a partition of a known topic
 			live.kafkas = append(live.kafkas, e.Name)
 		case zooKeeperPath.MatchString(path.Base(e.Name)):
 			live.zooKeepers = append(live.zooKeepers, e.Name)
@@ -209,6 +226,7 @@ func (live liveNames) touches(name string, at place) bool {
 		}
 		return isWithin(name, found)
 	}
+	// A path that has ZooKeeper's name itself stays in the list, and [otherFiles.add] keeps it from being moved.
 	hasZooKeepers := func(found string) bool {
 		return isWithin(found, name) && !zooKeeperPath.MatchString(strings.TrimPrefix(name, at.Mount))
 	}
@@ -220,21 +238,26 @@ func (live liveNames) touches(name string, at place) bool {
 func (v *volume) shownEntries() []snapshot.Entry {
 	at := place{v.dirs[0].Broker, v.dirs[0].LogDir}
 	all := slices.DeleteFunc(at.entriesOnVolume(), func(e snapshot.Entry) bool {
-		return e.Kind == snapshot.KindTotal && (e.Name == at.Mount || containsLogDir(at.broker, e.Name)) || at.isInReplica(e.Name)
+		includesLogDir := e.Kind == snapshot.KindTotal && (e.Name == at.Mount || containsLogDir(at.broker, e.Name))
+		return includesLogDir || at.isInReplica(e.Name)
 	})
 	for _, e := range at.broker.Other { // du -sh * in a directory that the paste does not name
-		if !path.IsAbs(e.Name) && e.Kind == snapshot.KindTotal && e.Name != "." && e.Bytes <= v.used() && len(v.dirs) == len(at.broker.LogDirs) {
+		isRelativeTotal := !path.IsAbs(e.Name) && e.Kind == snapshot.KindTotal && e.Name != "." // "." is the sum of the others
+		// No path shows its volume. It counts for this one if it fits, and if the broker has no log directory on another.
+		if isRelativeTotal && e.Bytes <= v.used() && len(v.dirs) == len(at.broker.LogDirs) {
 			all = append(all, e)
 		}
 	}
 	for _, d := range v.dirs {
 		for _, e := range d.Other {
+			// A directory without any replica may only be a mount point from df, so all its entries count, whatever their names are.
 			if isForeign(e) || e.Kind == snapshot.KindMetadata || e.Kind == snapshot.KindOther && len(d.replicas) == 0 {
 				all = append(all, d.entryOf(e))
 			}
 		}
 	}
-	return outermost(slices.DeleteFunc(slices.Clone(all), func(e snapshot.Entry) bool { // /var/log says more than the /var that it fills
+	// A total gives way to an entry below it that has over half of its size: /var/log says more than the /var that it fills.
+	return outermost(slices.DeleteFunc(slices.Clone(all), func(e snapshot.Entry) bool {
 		return e.Bytes < calc.MiB || e.Kind == snapshot.KindTotal && slices.ContainsFunc(all, func(below snapshot.Entry) bool {
 			return below.Bytes > e.Bytes/2 && len(below.Name) > len(e.Name) && isWithin(below.Name, e.Name)
 		})
@@ -269,7 +292,7 @@ func outermost(entries []snapshot.Entry) []snapshot.Entry {
 				return true
 			}
 		}
-		return totals[e.Name] && e.Kind != snapshot.KindTotal
+		return totals[e.Name] && e.Kind != snapshot.KindTotal // ls and du show the same directory, and the total includes more
 	})
 }
 

@@ -14,23 +14,24 @@ import (
 
 // This file has the steps for data that is not in replicas.
 
+// moveOtherFiles returns the step for a disk that is filled by data outside the replicas. c.today is the size of that data.
 func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 	m, v := a.model, a.d.dir.volume
-	if m.platform == inMSK {
+	if m.platform == inMSK { // Amazon MSK gives no access to the files
 		return a.makeRoom()
 	}
 	known := m.otherDataStep(v, c.today)
 	if known == nil {
 		return a.removes(c, FirstCheck, fmt.Sprintf("Find out what uses the %s before you change any retention.", a.Units.Size(c.today)), c.finding.Cause)
 	}
-	freed := min(known.frees, c.today)
+	freed := min(known.frees, c.today) // the listed sizes are only an upper bound
 	step := a.removes(c, known.Kind, known.Text, known.Note)
 	if known.Kind == FirstMoveFiles {
 		step.Text = sentences(step.Text, fmt.Sprintf("That brings the disk to %s.", a.levelWithout(freed)))
 	}
 	step.Commands = known.Commands
 	step.typed = strings.Join(known.Commands, "; ")
-	step.enough = freed >= a.need
+	step.enough = freed >= a.need // the disk is then within the usage limit
 	return step
 }
 
@@ -79,8 +80,9 @@ func (m *model) purgeStep(entries []snapshot.Entry) dataStep {
 
 // worthMoving returns the largest entries. The command of [findLiveData] stays short, because it gets at most ten.
 func worthMoving(entries []snapshot.Entry) (kept []snapshot.Entry) {
+	const mostPaths = 10
 	for i, e := range largeAmong(entries) {
-		if i < 10 || !mayHideData(e) {
+		if i < mostPaths || !mayHideData(e) {
 			kept = append(kept, e)
 		}
 	}
@@ -124,6 +126,7 @@ func (a *adviser) smallerGains(done *cause) string {
 	}
 	// A note has no room for the command that a line of du needs.
 	files := slices.DeleteFunc(a.model.otherFiles(a.d.dir.volume).movable, mayHideData)
+	// The files are named unless the step is already about them, or they are a negligible share of the disk.
 	if (done == nil || done.id != NotInReplicas) && millionths(sizeOf(files), valueOf(a.d.Capacity)) >= minorBelow {
 		small = append(small, a.model.largestEntries(files))
 	}

@@ -15,11 +15,13 @@ import (
 
 // This file names the volumes of df on which no file shows a log directory.
 
-// aboutOtherVolumes returns what the headline of an entry, and the sentences below it, say about them.
+// aboutOtherVolumes returns a clause for the headline of an entry, and the sentences below it, about the volumes above the usage limit.
 func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part) {
 	m, w := r.model, brief.Words{Units: r.Units}
 	others := m.otherVolumes()
-	if len(others) > 0 && r.Failure == nil && r.pressed() == nil && own.Headline.Fact != nil && isNearlyFull(others[0]) {
+	// A nearly full volume must not be buried below a healthy headline. A failure, or a log directory that is too full, matters more.
+	readsHealthy := len(others) > 0 && r.Failure == nil && r.pressed() == nil
+	if readsHealthy && own.Headline.Fact != nil && isNearlyFull(others[0]) {
 		only = append(only, w.Say("but %s is %s full", m.volumeName(others[0]), format.Share(others[0].Used, others[0].Size)))
 		causes = append(causes, w.Say("no log directory is known on %s", calc.Printable(others[0].Mount)))
 		others = others[1:]
@@ -79,7 +81,7 @@ func (m *model) asVolume(v observe.OtherVolume) *volume {
 }
 
 func (m *model) volumeName(v observe.OtherVolume) string {
-	if len(m.Brokers) > 1 {
+	if len(m.Brokers) > 1 { // each broker can have the same mount point
 		return calc.Printable(name(m.Broker(v.Broker), v.Mount))
 	}
 	return calc.Printable(v.Mount)

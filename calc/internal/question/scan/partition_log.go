@@ -35,7 +35,8 @@ func PartitionLog(r *Result, name string, s calc.Scenario) *present.Log {
 	replica.partition = &p
 	config := t.configUnder(s)
 	l, history := m.storedLog(&p, replica.standIn())
-	if l.Undated && l.Basis != present.Listed && config.limitKnown() { // the files show only a size, and the scenario shows the ages better
+	// If the files show only a size, a simulation from the known retention shows the ages of the segments better.
+	if l.Undated && l.Basis != present.Listed && config.limitKnown() {
 		return nil
 	}
 
@@ -48,6 +49,7 @@ func PartitionLog(r *Result, name string, s calc.Scenario) *present.Log {
 	l.Daily = written(p.rate.Mean, calc.Day)
 	next := (&forecaster{model: m}).continuation(&replica, &config).runOn(traffic.Mean)
 	next.history = history // without what a forecast assumes
+	// If the retention is unknown, no default may delete the segments that the files show.
 	if l.Outlook == present.NoRetention {
 		next.log.RetentionMs = -1
 	}
@@ -60,7 +62,7 @@ func PartitionLog(r *Result, name string, s calc.Scenario) *present.Log {
 func (m *model) storedLog(p *partition, log *snapshot.Log) (l *present.Log, history []piece) {
 	l = &present.Log{Basis: present.Scanned, Stored: true, Partition: fmt.Sprintf("%s-%d", p.topic.Name, p.ID)}
 	switch {
-	case p.last() != nil:
+	case p.last() != nil: // a live scan has read its offsets
 		return l, withOutlierFirst(m.history(p, log), p.topic.today.log.SegmentBytes)
 	case len(log.Segments) == 0: // only its size is known
 		l.Undated = true
@@ -74,7 +76,7 @@ func (m *model) storedLog(p *partition, log *snapshot.Log) (l *present.Log, hist
 			history = append(history, piece{bytes: segment.Bytes, rolls: true, closed: true})
 		}
 	}
-	if !l.Undated {
+	if !l.Undated { // the pieces above have only sizes
 		history = m.history(p, log)
 	}
 	if active := log.Segments[len(log.Segments)-1]; active.Bytes == 0 { // the simulation rolls only for a record, so it gets one
@@ -84,6 +86,7 @@ func (m *model) storedLog(p *partition, log *snapshot.Log) (l *present.Log, hist
 	return l, history
 }
 
+// shownPartition returns the largest partition whose retention is blocked, or else the largest of all. It skips the empty ones.
 func (t *topic) shownPartition() (shown partition, found bool) {
 	for _, p := range t.partitions {
 		switch {
@@ -117,6 +120,7 @@ func withOutlierFirst(history []piece, segment calc.Bytes) []piece {
 		if before > segment {
 			break
 		}
+		// A piece that is dated after both the present and its successor is the future record. No segment may then roll up to it.
 		for k := 0; k <= i && p.from > max(history[i+1].from, 0); k++ {
 			history[k].closed = true
 		}
@@ -137,8 +141,10 @@ func (p *partition) rediagnose(c config) {
 	}
 }
 
+// outlook returns whether the log can be continued under a config, or why not.
 func (p *partition) outlook(c *config, undated bool) present.Outlook {
 	switch {
+	// The simulation can continue a log that a future timestamp blocks (ahead), but not one that is overdue for no known reason.
 	case p.overdue > 0 && p.ahead == 0, p.skipsRetention(), p.topic.isUnmodeled():
 		return present.Unexplained
 	case !c.limitKnown():
@@ -152,9 +158,10 @@ func (p *partition) outlook(c *config, undated bool) present.Outlook {
 // setTopicRate gives the partition its share of another throughput of its topic.
 func (p *partition) setTopicRate(rate estimate.PerDay) {
 	switch mean := p.topic.rate.Mean; {
-	case mean == 0:
+	case mean == 0: // no share was observed, so all partitions get the same
 		p.rate = share(estimate.Rate{Mean: rate, Low: rate, High: rate, Source: sourceSetting}, 1, estimate.PerDay(len(p.topic.partitions)))
-	case rate > 0 && rate == scaled(estimate.PerDay(mean.PerSecond()), calc.Day, calc.Second): // an inventory has whole bytes per second
+	// This is the observed throughput again, which an inventory has rounded to whole bytes per second.
+	case rate > 0 && rate == scaled(estimate.PerDay(mean.PerSecond()), calc.Day, calc.Second):
 	case rate > mean+mean/1000 || rate < mean-mean/1000: // more than a rounding
 		p.rate = share(p.rate, rate, mean)
 	}

@@ -47,20 +47,25 @@ func (m *model) addPast(r *replica) {
 	p, t := r.partition, r.partition.topic
 	retention, limited := t.today.localTime()
 	_, sizeLimit := t.today.log.LocalRetention()
+	// A size limit, a client's deletions and an upload can each shorten a log whose records are still young.
 	onlyTimeDeletes := sizeLimit < 0 && p.estimate.Purged == 0 && !t.today.log.RemoteStorage
 	knowsAge := t.today.timeKnown && p.estimate.Oldest != nil
 	isYoung := knowsAge && (!limited || ageOf(p.estimate.Oldest) < retention-retention/10)
 	filling := onlyTimeDeletes && isYoung // it has not reached its retention yet
+	// The deleted records are estimated from the oldest day of the history, which needs a log that keeps a whole day, and no compaction.
 	keepsDays := limited && sizeLimit < 0 && retention >= calc.Day
 	followsHistory := keepsDays && !t.today.log.Compact && t.estimate.History != nil
-	var floor calc.Bytes
-	var deleted estimate.PerDay
+	var floor calc.Bytes        // the least that the replica had at any past time
+	var deleted estimate.PerDay // how fast retention has deleted
+	// Segments that wait for their upload are not deleted. A log that matches no case has only grown.
 	switch deletes := p.hasDeleted(r.Log) && p.notUploaded == 0 && !filling; {
 	case limited && p.blocked() && p.hasDeleted(r.Log):
+		// Retention worked before it was blocked, so the log has grown from the size that its retention keeps.
 		floor = min(written(p.estimate.Throughput.Mean, retention), r.size())
 	case deletes && followsHistory:
 		deleted = scaled(t.oldestRate(), p.largestBytes(), t.largestBytes)
 	case deletes, t.today.log.Compact && t.keysRepeat() && !r.stalled:
+		// Deletion or compaction offsets the writes, so the log counts as constant.
 		floor = r.size()
 	}
 	for i, layer := 0, r.dir.past[t.layer]; i < pastIntervals; i++ {
@@ -75,21 +80,22 @@ func (m *model) addPast(r *replica) {
 // notableGrowth is the daily change of a throughput, in thousandths, from which it is mentioned.
 const notableGrowth = 5
 
-// observation returns a sentence about a change of a topic's traffic that the forecast rests on, or "".
+// observation returns a sentence about a change of a topic's traffic that the forecast rests on, or "". A topic with a Doubt may hide
+// traffic, and [topic.doubt] has the sentence for that, so nothing is said here to be assumed about its purges or its silence.
 func (t *topic) observation() string {
 	c, growth := t.estimate.Change, t.estimate.Shape.Growth()
 	isPurgedByClient := t.estimate.IsPurged() && !estimate.IsRepartition(t.Name) // for a repartition topic, that is normal
 	lasted := roundedDown(c.For)
 	switch {
-	case t.rate.Source == sourceSetting:
+	case t.rate.Source == sourceSetting: // the forecast uses the typed throughput instead
 		return ""
 	case isPurgedByClient && t.rate.Mean > 0 && t.estimate.Doubt == 0:
 		return fmt.Sprintf("A client deleted records of %s during the scan, and is assumed to go on doing so.", t.Name)
-	case t.estimate.Repacked > 0:
+	case t.estimate.Repacked > 0: // the producer puts the same data into more or fewer records
 		return fmt.Sprintf("The record size of %s changed %s ago, and its record count changed the other way.", t.Name, lasted)
-	case t.hasRisen() && c.Live > 0:
+	case t.hasRisen() && c.Live > 0: // Live is set only if the scan saw much more than the recent average
 		return fmt.Sprintf("%s received %s its usual traffic during the scan, and %s in the last %s.", t.Name, multiple(c.Live), multiple(c.Ratio), lasted)
-	case t.hasRisen() && c.Ratio > 0:
+	case t.hasRisen() && c.Ratio > 0: // Ratio is 0 if there was no traffic to compare with
 		return fmt.Sprintf("%s has received %s its usual traffic for %s.", t.Name, multiple(c.Ratio), lasted)
 	case t.hasRisen():
 		return fmt.Sprintf("%s has received traffic for %s, and none before.", t.Name, lasted)
@@ -114,7 +120,7 @@ func (t *topic) hasRisen() bool {
 	return t.estimate.Change.Kind == traffic.Rose || t.estimate.Change.Kind == traffic.Spiked
 }
 
-// multiple formats a ratio in thousandths, such as "3 times" or "1.5 times".
+// multiple formats a ratio in thousandths, such as "3 times" or "1.5 times". From 5 on, it has no decimal.
 func multiple(ratio int64) string {
 	if tenths := (ratio + 50) / 100; tenths < 50 && tenths%10 != 0 {
 		return fmt.Sprintf("%d.%d times", tenths/10, tenths%10)
@@ -130,9 +136,11 @@ func (m *model) observations() (changes, dips []string) {
 		total = sum(total, t.bytes)
 	}
 	for _, t := range m.largest {
+		// The sentences about a new record size and about purges come before that about a dip, and do affect the forecast.
+		isOnlyDip := t.estimate.Change.Kind == traffic.Dipped && t.estimate.Repacked == 0
 		switch text := t.observation(); {
-		case text == "" || t.weight() <= total/minorShare:
-		case t.Internal && t.bytes < calc.MiB, t.estimate.Change.Kind == traffic.Dipped && t.estimate.Repacked == 0 && !t.estimate.IsPurged():
+		case text == "" || t.weight() <= total/minorShare: // its size and a week of its writes are a minor share of the cluster
+		case t.Internal && t.bytes < calc.MiB, isOnlyDip && !t.estimate.IsPurged():
 			dips = append(dips, text)
 		default:
 			changes = append(changes, text)

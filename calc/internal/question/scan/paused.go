@@ -66,7 +66,7 @@ func (m *model) findMoves() {
 	}
 	for _, d := range m.dirs {
 		for _, r := range d.replicas {
-			if !r.orphan {
+			if !r.orphan { // an orphan is no longer assigned to its broker
 				r.movesTo = targets[name{d.Broker, r.name()}]
 			}
 		}
@@ -77,6 +77,7 @@ func (m *model) findMoves() {
 func (m *model) findExcess(p *partition) {
 	c := &p.topic.today
 	_, limit := c.log.LocalRetention()
+	// The limit says nothing about storage with other rules than Apache Kafka's, or about segments that must be uploaded first.
 	if !c.isLimitedBySize() || p.topic.isUnmodeled() || p.mayAwaitUpload() {
 		return
 	}
@@ -89,6 +90,8 @@ func (m *model) findExcess(p *partition) {
 		if r.movesTo != nil || r.dir.Broker.State == snapshot.Stopped || p.catchesUp(r) {
 			continue
 		}
+		// Without a measured throughput, the allowance is that of a very fast partition. A replica within it is then only a suspect
+		// (overLimit).
 		if r.Bytes-limit > m.allowedExcess(r) {
 			r.excess = r.Bytes - limit
 		} else if p.hasUnmeasuredRate() && r.Bytes-limit > r.largestSegment() {
@@ -151,6 +154,8 @@ func (m *model) mostWritten(r *replica, period calc.Millis) calc.Bytes {
 	}
 	most := written(rate, period)
 	isYoung := p.estimate.Oldest != nil && ageOf(p.estimate.Oldest) <= period
+	// The offsets bound the recent writes if the whole log is recent, or if the look-ups divide it by time. A future timestamp makes the
+	// look-ups useless.
 	hasHistory := len(p.Lookups) > 2 && p.estimate.Future == 0
 	isScanned := p.last() != nil && p.largest != nil
 	if isScanned && (isYoung || hasHistory) {
@@ -158,6 +163,7 @@ func (m *model) mostWritten(r *replica, period calc.Millis) calc.Bytes {
 	}
 	var listed calc.Bytes
 	for _, s := range r.Segments {
+		// A segment that was written within the period counts in full.
 		if s.Modified > 0 && r.ListedAt-s.Modified <= period {
 			listed = sum(listed, s.Bytes)
 		}
@@ -223,7 +229,7 @@ func (m *model) retentionPaused(t *topic) *Finding {
 			"This command shows the copy's offsetLag:",
 		Commands: []string{m.tool("kafka-log-dirs.sh", "--describe", "--topic-list", t.Name)},
 	}
-	if !t.today.log.Delete {
+	if !t.today.log.Delete { // the topic is only compacted
 		f.Title = fmt.Sprintf("A move between log directories pauses compaction of %s", r.name())
 	}
 	if count > 1 {
@@ -234,6 +240,8 @@ func (m *model) retentionPaused(t *topic) *Finding {
 
 func (m *model) aboveSizeLimit(t *topic) *Finding {
 	r, count := t.largestWhere(func(r *replica) bool { return m.bytesOverLimit(r) > 0 })
+	// A certain excess is always a finding. One that a high, unmeasured throughput could explain must be a large enough share of a disk to
+	// be blamed.
 	if sure, _ := t.largestWhere(exceedsLimit); sure == nil && (r == nil || m.largestShareOf(t, (*model).bytesOverLimit) < blamedFrom) {
 		return nil
 	}

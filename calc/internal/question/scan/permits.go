@@ -30,11 +30,12 @@ func (m *model) newLedger() *permit.Ledger {
 		v := d.volume
 		dirs[d.Broker] = append(dirs[d.Broker], permit.Dir{
 			Path: d.Path, Size: permit.RealSize(v.total, valueOf(d.Total)), Used: v.used(), Cordoned: m.IsCordoned(d.Broker, d.LogDir),
+			// With a typed capacity and unlisted replicas, and without df, the disk may hold more than Used.
 			Unseen: v.total > 0 && d.Usable == nil && m.isPartial(v),
 		})
 	}
 	for i := range m.Brokers {
-		if b := &m.Brokers[i]; b.ID >= 0 {
+		if b := &m.Brokers[i]; b.ID >= 0 { // a reassignment needs the ID, which a listing may not show
 			c.Brokers = append(c.Brokers, permit.Broker{ID: b.ID, Rack: b.Rack, State: stateOf(b), Dirs: dirs[b]})
 		}
 	}
@@ -56,7 +57,7 @@ func stateOf(b *snapshot.Broker) permit.State {
 	switch {
 	case b.State == snapshot.Stopped:
 		return permit.Down
-	case b.State != "" && b.State != snapshot.Running:
+	case b.State != "" && b.State != snapshot.Running: // files show no state, and their brokers count as running
 		return permit.Silent
 	case slices.ContainsFunc(b.LogDirs, func(d snapshot.LogDir) bool { return d.Error != "" }):
 		return permit.Impaired

@@ -41,6 +41,7 @@ func (m *model) recognizePlatform() platform {
 	switch {
 	case slices.ContainsFunc(addresses, mskAddress.MatchString):
 		return inMSK
+	// Pasted output of Kafka's tools has only the path as a sign. Amazon MSK has no shell, so a listing of files rules it out.
 	case m.BootstrapServer == "" && !listed && slices.ContainsFunc(paths, mskPath.MatchString):
 		return inMSK
 	case slices.ContainsFunc(addresses, strimziAddress.MatchString), slices.ContainsFunc(paths, strimziPath.MatchString):
@@ -64,19 +65,19 @@ func (p platform) stopRestarts(which string, stopped, full bool) Step {
 	case p == inMSK:
 		title = fmt.Sprintf("Pause the producers, and do not reboot %s yet", which)
 		text = "You cannot stop the automatic restarts of Amazon MSK, so act quickly."
-	case p == inStrimzi:
+	case p == inStrimzi: // the operator would recreate the StrimziPodSet, which would recreate the pod
 		text = `If a pod logs "No space left on device", annotate the Kafka resource with strimzi.io/pause-reconciliation=true, ` +
 			"and wait for ReconciliationPaused. Delete the StrimziPodSet with --cascade=orphan, then that pod, but not its claim. " +
 			"Meanwhile, healthy pods are not recreated either."
-	case p == inPod:
+	case p == inPod: // --cascade=orphan keeps the healthy pods running
 		text = `If a pod logs "No space left on device", save the StatefulSet's manifest. Delete the StatefulSet with ` +
 			"--cascade=orphan, then that pod, but not its claim. Meanwhile, healthy pods are not recreated either."
-	case stopped:
+	case stopped: // stopping the service interrupts nothing; otherwise, a broker may still be serving
 		text = fmt.Sprintf("Stop the service of %s in systemd, Docker or Kubernetes.", which)
 	default:
 		text = fmt.Sprintf("Turn off the restarts of %s in systemd, Docker or Kubernetes.", which)
 	}
-	if !full {
+	if !full { // the failure may have another cause, so the producers need not pause yet
 		title = "Stop automatic restarts until you have checked the disk"
 		if p == inMSK {
 			title = fmt.Sprintf("Do not reboot %s until you have checked the disk", which)
@@ -169,7 +170,7 @@ func (p platform) start(running bool) string {
 // removeCause is the last step.
 func (p platform) removeCause() Step {
 	title := "Scan again, and remove the cause before the producers resume"
-	if p == onHost {
+	if p == onHost { // on Kubernetes, the step that starts the broker allows restarts again; on Amazon MSK, they never stop
 		title = "Scan again, remove the cause, and then resume producers and restarts"
 	}
 	return newStep(StepRemoveCause, title, "")

@@ -34,6 +34,7 @@ func (m *model) newOutage(f *Failure) *outage {
 	o := &outage{model: m, Failure: f, on: m.platform}
 	for i := range m.Brokers {
 		b := &m.Brokers[i]
+		// If the controller is silent, an unreachable broker may be a node of the lost quorum.
 		if m.hasFailed(b) || f.NoController && b.State == snapshot.Unreachable {
 			o.addFailed(b)
 			continue
@@ -50,6 +51,7 @@ func (m *model) newOutage(f *Failure) *outage {
 func (o *outage) addFailed(b *snapshot.Broker) {
 	o.failed = append(o.failed, b)
 	dirs := placesOf(b)
+	// The room for a start follows from a listing of the replicas, and from the free space of every log directory.
 	if b.Listing == "" || dirs == nil || slices.ContainsFunc(dirs, func(d place) bool { return !d.isMeasured() }) {
 		o.unseen = append(o.unseen, b)
 	}
@@ -77,8 +79,8 @@ func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 	// The input does not show the nodes behind a lost quorum, a partition without a leader or a log.
 	isOnlyLogged := o.serving == nil && m.logShowsFailure()
 	hasSigns := f.NoController || len(f.Leaderless) > 0 || isOnlyLogged
-	hidden := o.failed == nil && hasSigns
-	unknown := hidden || o.unseen != nil
+	hidden := o.failed == nil && hasSigns // some node has failed, but not one that the input shows
+	unknown := hidden || o.unseen != nil  // some volume that a start needs was not measured
 
 	if o.failed != nil || hidden || o.serving != nil {
 		o.add(m.afterCheck(o.on.stopRestarts(o.which(), o.allStopped(), len(f.Full)+len(o.short) > 0 || m.logShowsFullDisk())))
@@ -86,7 +88,7 @@ func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 	if f.LostMetadata {
 		o.add(saveStrays())
 	}
-	if o.serving != nil {
+	if o.serving != nil { // a full log directory that is still online fails at its next write, so it comes first
 		o.makeRoomWhileServing()
 	}
 	if o.failed == nil && !hidden { // no broker needs a start
@@ -133,7 +135,7 @@ func (o *outage) which() string {
 		return "the controllers"
 	case len(o.Leaderless) > 0:
 		return fmt.Sprintf("the brokers that store %s", firstOf(o.Leaderless, 2))
-	case o.serving == nil:
+	case o.serving == nil: // only a log shows the failure
 		return "the broker"
 	}
 	return brokerNames(brokersOf(o.serving))
@@ -178,10 +180,10 @@ func otherWays(d place) string { return fmt.Sprintf("--free SIZE --on %s shows o
 func (o *outage) makeRoomWhileServing() {
 	step := o.on.enlarge(placeList(o.serving), o.units.Size(o.largestRoom(o.serving)))
 	step.Text = sentences("The next write takes the log directory offline.", step.Text)
-	if !o.serving[0].isServed() {
+	if !o.serving[0].isServed() { // only files show it, and they do not show whether the broker runs
 		step.Text = sentences(step.Text, "If the broker has already stopped, start it only with that much room.")
 	}
-	if o.in.Free == 0 {
+	if o.in.Free == 0 { // the user has not used --free yet
 		step.Text = sentences(step.Text, otherWays(o.serving[0]))
 	}
 	o.add(step)
@@ -190,13 +192,14 @@ func (o *outage) makeRoomWhileServing() {
 // lookAtDisks adds the steps for volumes that may or may not be full.
 func (o *outage) lookAtDisks() {
 	title := "Check whether the disk is full"
-	isKnown := o.unseen != nil && !slices.ContainsFunc(o.unseen, o.mayHaveRoom) // another step enlarges these
-	if isKnown {
+	// If df already shows that all these brokers lack room, only a listing is missing, and their plans have the step that enlarges them.
+	isKnownFull := o.unseen != nil && !slices.ContainsFunc(o.unseen, o.mayHaveRoom)
+	if isKnownFull {
 		title = "Find out how much room a start needs"
 	}
 	enlarge := o.on.enlarge("", "")
 	switch {
-	case o.on == inMSK:
+	case o.on == inMSK: // there is no shell to list the files
 		enlarge.Text = sentences("KafkaDataLogsDiskUsed in CloudWatch shows that.", enlarge.Text)
 	case o.unseen == nil: // the input does not show the failed nodes, so the paths are those in the logs
 		text := fmt.Sprintf("Run this on %s, and add the files to the scan.", o.which())
@@ -216,9 +219,10 @@ func (o *outage) lookAtDisks() {
 		}
 		o.add(o.listFiles(title, text, b))
 	}
-	if isKnown {
+	if isKnownFull {
 		return
-	} else if o.on != inMSK {
+	}
+	if o.on != inMSK {
 		enlarge.Text = sentences(enlarge.Text, "If it is not full, fix the error in server.log.")
 	}
 	o.add(enlarge)
@@ -243,7 +247,7 @@ func listingCommand(b *snapshot.Broker) string {
 	for _, d := range b.LogDirs {
 		paths = append(paths, advice.Path(shownPath(d.Path)))
 	}
-	if paths == nil {
+	if paths == nil { // a scan gets no paths from a stopped broker
 		paths = []string{"LOG_DIRS"}
 	}
 	file := "broker.txt"
@@ -267,7 +271,7 @@ func (o *outage) stop(brokers []*snapshot.Broker) Step {
 	effect, blocked := o.stopEffect(brokers[0])
 	title := fmt.Sprintf("Stop %s", brokerNames(brokers))
 	switch {
-	case len(brokers) > 1:
+	case len(brokers) > 1: // the effect is calculated for one stopped broker, and does not hold for several
 		return newStep(StepStop, title, sentences("Do this for each that still runs.", o.on.stop(), "Partitions that have too few other replicas then reject writes."))
 	case blocked != nil:
 		title = fmt.Sprintf("Stop %s, which blocks writes to %s", brokerNames(brokers), firstOf(blocked, 1))
@@ -283,7 +287,7 @@ func (o *outage) checkRoom(dirs []place, size calc.Bytes) Step {
 		step.Text = sentences("The log cleaner needs room too, because it repeats its unfinished copy (.log.cleaned) after the start.", step.Text)
 	}
 	for _, d := range dirs {
-		if o.on != inMSK {
+		if o.on != inMSK { // it has no shell
 			step.Commands = appendNew(step.Commands, advice.CheckRoom(d.Path, size))
 		}
 	}
@@ -307,6 +311,7 @@ func (o *outage) checkRoomAfter(p *plan) {
 	o.add(step)
 }
 
+// checkUnseenRoom adds the check for volumes that were not measured or listed. Without their capacity, it asks for the largest reserve.
 func (o *outage) checkUnseenRoom() {
 	size := o.roomSize(room{reserve: maxVolumeReserve})
 	for _, b := range o.unseen {
@@ -317,6 +322,7 @@ func (o *outage) checkUnseenRoom() {
 		title = fmt.Sprintf("Check that each metadata log directory has %s free", o.units.Size(size))
 	}
 	text := "A scan with the listing prints the exact size and a command."
+	// Amazon MSK gives no listing, and a scan calculates the room only for brokers.
 	if o.on == inMSK || o.failed == nil && o.NoController {
 		text = ""
 	}
@@ -339,7 +345,7 @@ func (o *outage) start() {
 	} else if len(o.Leaderless) > 0 {
 		caution = "Partitions without a leader return with their broker. Do not force an unclean election, which loses records."
 	}
-	if stopped != nil || o.failed == nil {
+	if stopped != nil || o.failed == nil { // without a failed broker, the step is for the nodes that the input does not show
 		which := o.which()
 		if stopped != nil {
 			which = brokerNames(stopped)

@@ -56,6 +56,7 @@ func (f *Failure) shortRecovery() string {
 	}
 	text := stagesText(stages)
 	room := slices.IndexFunc(stages, func(s Stage) bool { return s.Stage == stageMakeRoom && len(s.Then) > 0 })
+	// Only a stage with several actions can be shortened. A step that deletes records is the last resort.
 	if strings.Count(text, "\n") <= recoveryLines || room < 0 || slices.ContainsFunc(f.Steps, func(s Step) bool { return s.Deletes }) {
 		return text
 	}
@@ -76,6 +77,7 @@ func stagesText(stages []Stage) string {
 // freesByHand reports whether the best way to make room has commands that free space.
 func (f *Failure) freesByHand() bool {
 	return f != nil && slices.ContainsFunc(f.Steps, func(s Step) bool {
+		// A larger volume is only the alternative if a plan frees enough without it.
 		return s.Deletes || s.Kind == StepEnlarge && s.Alternative
 	})
 }

@@ -20,12 +20,15 @@ func (o *outage) makeRoom() {
 	if o.on == inMSK {
 		return
 	}
+	// A larger volume comes before a plan that deletes records, and is only an alternative to one that frees enough without a loss.
 	o.enlarge(false, func(p *plan) bool { return p.lastResort != nil })
 	o.enlarge(true, func(p *plan) bool { return p.lacking == 0 })
+	// These steps work while the broker runs. The lossless ones and the last resort need it to be stopped.
 	o.addOfAll(func(p *plan) []Step { return p.anytime })
 	// Files change only while their broker is stopped. If its plan does not free enough, the stop is an alternative, like the plan.
 	for _, alternative := range []bool{false, true} {
 		brokers := slices.DeleteFunc(slices.Clone(o.failed), func(b *snapshot.Broker) bool {
+			// The first round keeps the brokers that the best way stops, and the second those that only an alternative stops.
 			return o.stops(b) == alternative || !slices.ContainsFunc(o.plans, func(p *plan) bool { return p.at.broker == b && p.stops() })
 		})
 		if len(brokers) > 0 {
@@ -36,6 +39,7 @@ func (o *outage) makeRoom() {
 	}
 	o.addOfAll(func(p *plan) []Step { return p.lossless })
 	o.addOfAll(func(p *plan) []Step {
+		// A copy is another way to a larger volume, so a plan that lacks nothing needs none. Its instructions are for a host.
 		if p.lacking == 0 || o.on != onHost {
 			return nil
 		}
@@ -51,7 +55,7 @@ func (o *outage) stops(b *snapshot.Broker) bool {
 	return slices.ContainsFunc(o.plans, func(p *plan) bool { return p.at.broker == b && p.stops() && p.isEnough() })
 }
 
-// enlarge adds one step that enlarges the volumes of some plans.
+// enlarge adds one step that enlarges the volumes of some plans. It names a single size, so that is the largest that any of them needs.
 func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 	var dirs []place
 	var goal, missed calc.Bytes
@@ -64,8 +68,8 @@ func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 		goal = max(goal, p.goal())
 		missed = max(missed, o.roomAt(p.at, nil).missed)
 		switch {
-		case o.on == inMSK:
-		case p.lastResort != nil:
+		case o.on == inMSK: // there is no other way to point to
+		case p.lastResort != nil: // the steps that follow delete records
 			next = "Do the following only if you cannot."
 		case p.size == 0 && o.plans[0].size > 0: // --free was for another log directory
 			next = otherWays(p.at)
@@ -123,7 +127,7 @@ func (o *outage) checkPlans() {
 	bySize := map[calc.Bytes][]place{}
 	for _, p := range o.plans {
 		switch {
-		case p.gone != nil:
+		case p.gone != nil: // it takes replicas away, so its check depends on whether the user has done that
 			o.checkRoomAfter(p)
 		case p.isEnough():
 			bySize[p.left()] = append(bySize[p.left()], p.at)

@@ -66,7 +66,7 @@ func (f *forecaster) usageOf(r *replica, c *config) usage {
 		return u
 	}
 	f.combine(next)
-	if r.skipsRetention() {
+	if r.skipsRetention() { // it moves between log directories, or is far above its size limit
 		f.withoutRetention(r.partition, next.size)
 	}
 	if shared {
@@ -83,9 +83,9 @@ func (r *replica) keepsSize() bool {
 // standIn returns the log whose forecast is that of a replica.
 func (r *replica) standIn() *snapshot.Log {
 	switch {
-	case r.keepsSize() || r.stalled:
+	case r.keepsSize() || r.stalled: // one that the log cleaner skips does not shrink to the size of the others
 		return r.Log
-	case r.skipsRetention():
+	case r.skipsRetention(): // the same without retention; the copy of a move grows to the size of its source
 		return r.source()
 	}
 	return cmp.Or(r.partition.retained, r.partition.largest)
@@ -106,6 +106,7 @@ func (f *forecaster) combine(next *continuation) {
 	for i := range f.usage {
 		// The sides can cross, because at a lower throughput a segment can roll and be deleted later. So they are kept in order.
 		l := level{mean: mean.size[i], meanCopy: mean.copyAt(i), high: max(high.size[i], mean.size[i])}
+		// The copy is what a cleaning adds for a while. With it, too, the upper end must not be below the mean.
 		l.highCopy = max(high.copyAt(i), l.meanCopy-(l.high-l.mean))
 		if low != nil {
 			l.low = min(low[i], l.mean)
@@ -115,7 +116,7 @@ func (f *forecaster) combine(next *continuation) {
 		}
 		f.usage[i] = l
 	}
-	if !next.config.limitKnown() && p.estimated { // nothing shows that it grows at all
+	if !next.config.limitKnown() && p.estimated { // its throughput is only estimated, so nothing shows that it grows at all
 		f.markGuess(next.size, 0)
 	} else if !next.config.limitKnown() {
 		f.markGuess(next.size, p.timeFor(next.size))
@@ -131,7 +132,7 @@ func (f *forecaster) markGuess(size calc.Bytes, age calc.Millis) {
 		l.low = min(l.low, size)
 		if f.times[i] <= age {
 			likely = max(likely, l.high)
-		} else if i > 0 && f.times[i-1] < age {
+		} else if i > 0 && f.times[i-1] < age { // the age ends within this interval, so a part of its growth is likely
 			likely += scaled(l.high-likely, age-f.times[i-1], f.times[i]-f.times[i-1])
 		}
 		l.guess = max(l.high-likely, 0)
@@ -143,7 +144,7 @@ func (f *forecaster) shapeOf(r *replica, c *config) (s shape, ok bool) {
 	p := r.partition
 	t := r.partition.topic
 	e := r.partition.estimate
-	if !t.isSmall {
+	if !t.isSmall { // only the smaller topics of a large cluster share simulations
 		return s, false
 	}
 	// A shape has only a config, a size, an age and a constant throughput. Logs that depend on anything else cannot share one.
@@ -152,12 +153,14 @@ func (f *forecaster) shapeOf(r *replica, c *config) (s shape, ok bool) {
 	if hasFault || hasOwnTraffic {
 		return s, false
 	}
-	if !c.timeKnown || !c.limitKnown() {
+	if !c.timeKnown || !c.limitKnown() { // an unknown retention is inferred from each log's own segments
 		return s, false
 	}
 	if p.rate.Mean == 0 || p.largest.Bytes == 0 { // the figures below are relative to these
 		return s, false
 	}
+	// A shared forecast is scaled by the size, so that is rounded most: to 4 steps per doubling, against 16 for the age and 32 for
+	// the time in which the log was written. The bounds of the throughput are in 32nds of the mean, and the keys in parts of the size.
 	size := p.largest.Bytes
 	s = shape{
 		past: t.today.log, config: *c, margin: f.hasMargin(t), size: rounded(size, 2), span: rounded(timeToWrite(size, p.rate.Mean), 5),

@@ -15,24 +15,25 @@ import (
 
 // This file chooses what a scan asks for: the output of collect.sh, and at most one value that the user may know.
 
-// RequestOf returns the input that adds most to a result, or nil if there is none or every gap must stay in view.
+// RequestOf returns the input that adds most to a result. It is nil if there is none, or if it would hide a step that must stay in view.
 func RequestOf(r *Result) *Request {
 	m, gaps := r.model, GapsOf(r)
 	switch {
 	case r.Failure != nil: // the recovery steps ask for the files
 		return r.withBrokerChoice(nil)
-	case m.BootstrapServer != "":
+	case m.BootstrapServer != "": // a live scan has all that Kafka reports, and lacks only the files that Kafka does not know
 		return r.askForOtherFiles()
-	case slices.ContainsFunc(m.in.Gaps, r.staysInView), len(r.LogDirs) == 0 && len(r.Findings) > 0:
+	case slices.ContainsFunc(m.in.Gaps, r.staysInView), len(r.LogDirs) == 0 && len(r.Findings) > 0: // without sizes, a finding is the answer
 		return nil
 	}
 	if request := r.askForCleanerLog(); request != nil {
 		return request
 	}
 	request := r.askForScript(gaps)
-	if m.platform == inMSK {
+	if m.platform == inMSK { // Amazon MSK has no shell for the script
 		request = askForTools(gaps)
 	}
+	// A request has room for one value, and the broker of a disk comes before any setting.
 	if withChoice := r.withBrokerChoice(request); withChoice != nil {
 		return withChoice
 	}
@@ -41,12 +42,13 @@ func RequestOf(r *Result) *Request {
 
 // staysInView reports whether a gap of the files has a step that a request must not hide, such as removing a contradicting file.
 func (r *Result) staysInView(g gap.Gap) bool {
-	if g.Next.Kind == gap.Task {
+	if g.Next.Kind == gap.Task { // the user must do something other than add input
 		return true
 	}
+	// If the worst disk lacks some replicas, the script is asked for anyway, and it shows the usage.
 	isPartial := len(r.LogDirs) > 0 && r.LogDirs[0].dir != nil && r.model.isPartial(r.LogDirs[0].dir.volume)
 	closedByScript := isPartial && g.About == gap.Usage
-	return !g.Aside && !closedByScript
+	return !g.Aside && !closedByScript // an aside is an output beside those that were read, and leaves the headline alone
 }
 
 // askForScript asks for collect.sh where it would show the cause of a full disk, or close a gap. Otherwise it returns nil.
@@ -55,7 +57,7 @@ func (r *Result) askForScript(gaps []gap.Gap) *Request {
 	if request := r.askForOtherFiles(); request != nil {
 		return request
 	}
-	if d := r.causeDir(); d != nil && r.needsEvidence(d) {
+	if d := r.causeDir(); d != nil && r.needsEvidence(d) { // a disk is too full, and the input does not show why
 		return m.scriptOn("What fills the disk?", d.dir.Broker)
 	}
 	if !slices.ContainsFunc(gaps, func(g gap.Gap) bool { return g.Next.Kind == gap.Script }) {
@@ -65,16 +67,19 @@ func (r *Result) askForScript(gaps []gap.Gap) *Request {
 		return m.scriptOn("How full are the disks?")
 	}
 	worst := r.LogDirs[0].dir.Broker
+	// The script would show nothing new on a broker whose output is complete.
 	unchecked := slices.DeleteFunc(r.uncheckedBrokers(), m.hasCompleteFile)
 	switch {
-	case r.unchecked() != nil:
+	case r.unchecked() != nil: // the disk of the headline has its verdict, and only other brokers lack one
 		return m.scriptOn("How full are the other disks?", unchecked...)
+	// Balancing needs the assignment of the replicas. No topic has a partition count unless the input has that description.
 	case len(unchecked) > 0 && r.balancingHelps() && !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.PartitionCount > 0 }):
 		return m.scriptOn("Which replicas can move?", unchecked...)
 	case len(unchecked) > 0:
 		return m.scriptOn("How soon could the disks be full?", unchecked...)
 	}
 	// Every disk has its forecast, so the gap is in the output of Kafka's tools. Any running broker gives that.
+	// If the tools have failed because that broker was down, another run on it would fail again.
 	if f := failureOf(m.fileOf(worst), observe.ToolsStep); f != nil && f.Reason == observe.BrokerNotRunning {
 		request := m.scriptOn("What do the other brokers store?", worst)
 		request.On = "on a running broker"
@@ -118,8 +123,12 @@ func askForTools(gaps []gap.Gap) *Request {
 	}
 }
 
+// askForCleanerLog asks for the log cleaner's errors if the main finding only suspects a stall, and otherwise returns nil. Such a finding
+// has a measured fact in place of proof. It has no commands where there is no shell.
 func (r *Result) askForCleanerLog() *Request {
-	if f := r.mainFinding(); f == nil || f.ID != CleanerStalled || f.fact == nil || len(f.Commands) == 0 {
+	f := r.mainFinding()
+	isSuspected := f != nil && f.ID == CleanerStalled && f.fact != nil
+	if !isSuspected || len(f.Commands) == 0 {
 		return nil
 	}
 	return &Request{
@@ -131,8 +140,10 @@ func (r *Result) askForCleanerLog() *Request {
 // withBrokerChoice adds to a request, which may be nil, the choice of the broker that the worst disk without one is on. It returns nil
 // if there is nothing to choose.
 func (r *Result) withBrokerChoice(request *Request) *Request {
-	// An output of collect.sh lacks its ID only after a failure, which the next run mends.
+	// Candidates are the brokers that a disk without an ID may be on. An output of collect.sh lacks its ID only after a failure, which the
+	// next run corrects.
 	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Candidates != nil && r.model.fileOf(d.at.broker) == nil })
+	// The choice matches the disk with the sizes of a known broker, so some log directory must have an ID.
 	if i < 0 || !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Broker != nil }) {
 		return nil
 	}
@@ -160,6 +171,7 @@ func (r *Result) withSetting(request *Request) *Request {
 	case !showsReplicas && m.growth == 0 && m.isPartial(worst.dir.volume): // df alone
 		return request.with(gap.Set("", scenario.GrowthKey+"=RATE"), "How fast does the usage grow?")
 	case slices.ContainsFunc(m.volumes, lacksCapacity) && m.in.Reading.Collected == nil:
+		// After one output of collect.sh, the same script measures the other disks.
 		return request.with(gap.Set("", m.diskSetting()), "How large are the other disks?")
 	case request == nil && m.total == 0 && len(worst.Unmeasured) > 0: // no segment has rolled, or there is no shell
 		return request.with(gap.Set("", cluster.TotalKey+"=RATE"), "What is the write throughput of all topics, before replication?")
@@ -167,7 +179,8 @@ func (r *Result) withSetting(request *Request) *Request {
 	return request
 }
 
-// diskSetting returns the setting for the size of each disk, with placeholders. disk is the sum of a broker's disks.
+// diskSetting returns the setting for the size of each disk, with placeholders. disk is the sum of a broker's disks, so brokers with 3
+// disks get disk=3xSIZE. If the brokers differ in their number of disks, each log directory needs its own setting.
 func (m *model) diskSetting() string {
 	counts := map[int32]int{}
 	for _, v := range m.volumes {
@@ -192,6 +205,7 @@ func (r *Result) uncheckedBrokers() (brokers []*snapshot.Broker) {
 			brokers = append(brokers, b)
 		}
 	}
+	// These gaps are closed by an output from the broker itself: that of collect.sh, or of df.
 	isOutput := func(g volumeGap) bool { return g.Next.Kind == gap.Script || g.About == gap.Capacity }
 	for _, d := range r.LogDirs {
 		needsNewFile := m.fileOf(d.at.broker) != nil && !m.hasCompleteFile(d.at.broker)

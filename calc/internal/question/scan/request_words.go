@@ -44,14 +44,15 @@ func (r *Request) with(value gap.Next, question string) *Request {
 // scriptOn returns the request for the output of collect.sh from some brokers, or from each if none is known.
 func (m *model) scriptOn(question string, brokers ...*snapshot.Broker) *Request {
 	request := &Request{Question: question, Script: true, On: onBrokers(brokers), isLive: m.BootstrapServer != ""}
-	first := &snapshot.Broker{ID: -1}
+	first := &snapshot.Broker{ID: -1} // the broker that the example command is for; -1 is one without an ID
 	if len(brokers) > 0 {
 		first = brokers[0]
 		request.Help = whatToChange(m.fileOf(first))
 	} else if files := m.in.Reading.Collected; files != nil { // the script has failed before it found a log directory
 		request.Help = whatToChange(&files[0])
 	}
-	if len(brokers) > 1 && request.Help == "" { // the first in the list of brokers
+	// The text lists the brokers by ID, so the example is for the lowest. Help about a failed run keeps the broker that it is about.
+	if len(brokers) > 1 && request.Help == "" {
 		first = slices.MinFunc(brokers, func(a, b *snapshot.Broker) int { return cmp.Compare(a.ID, b.ID) })
 	}
 	request.Commands = []gap.Next{gap.Collect(), gap.Run(m.platform.collectCommand(first))}
@@ -71,7 +72,7 @@ func onBrokers(brokers []*snapshot.Broker) string {
 		ids = append(ids, b.ID)
 	}
 	slices.Sort(ids)
-	if len(ids) == 0 || ids[0] < 0 {
+	if len(ids) == 0 || ids[0] < 0 { // a broker without an ID cannot be named
 		return "on each broker"
 	}
 	return fmt.Sprintf("on %s", brokerList(ids))
@@ -86,7 +87,7 @@ func (r *Request) Instruction() string {
 		return r.Value.Text
 	case r.Commands == nil:
 		return r.Help
-	case r.Commands[0].Kind == gap.KafkaTool:
+	case r.Commands[0].Kind == gap.KafkaTool: // it runs anywhere, and has a placeholder in --bootstrap-server
 		return sentences(r.Help, "Replace HOST, run this, and paste all of the output.")
 	}
 	return sentences(r.Help, fmt.Sprintf("Run this %s, and paste all of the output.", r.On))
@@ -107,15 +108,16 @@ func (r *Request) forScreen() *brief.Request {
 		} else if !r.isLive {
 			help = sentences(help, "Without a shell, scan with --bootstrap-server.")
 		}
+		// The first command saves the script, and the second runs it.
 		out.Output = []brief.Step{{Type: commands[0]}, {Type: commands[1], For: help}}
-	case r.On != "":
+	case r.On != "": // a command for a broker's shell
 		out.Output = []brief.Step{{Type: strings.Join(commands, "; "), For: sentences(r.Question, fmt.Sprintf("Run it %s.", r.On))}}
-	case r.Commands != nil:
+	case r.Commands != nil: // Kafka's tools, which run anywhere
 		out.Output = []brief.Step{{Type: strings.Join(commands, "; "), For: r.Question}}
 	}
 	if r.Value.Kind == gap.Setting {
 		out.Value = brief.Step{Type: r.Value.Text, For: r.asksWhat}
-	} else if r.Value.Text != "" {
+	} else if r.Value.Text != "" { // advice has nothing to type
 		out.Value = brief.Step{For: sentences(r.asksWhat, r.Value.Text)}
 	}
 	return out

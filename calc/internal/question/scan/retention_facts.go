@@ -27,6 +27,7 @@ func (r *Result) whyRecordsStay(d *LogDir, namesTopic bool) brief.Part {
 		return nil
 	}
 	isOnlyCompacted := t.today.policyKnown && !t.today.log.Delete
+	// Retention does not apply to a topic that is only compacted. Nor does it explain a disk of which the listed replicas use under half.
 	if isOnlyCompacted || r.model.storedOn(v) < v.used()/2 {
 		return nil
 	}
@@ -46,6 +47,7 @@ func (r *Result) generousLimit(d *LogDir) brief.Part {
 		return nil
 	}
 	retention, isLimited := t.today.localTime()
+	// An oldest record near the retention time, such as 6.5 of 7 days, shows that the time limit applies before the size limit.
 	if oldest := t.estimate.Oldest; isLimited && oldest != nil && ageOf(oldest) >= retention-retention/10 {
 		return nil
 	}
@@ -54,7 +56,7 @@ func (r *Result) generousLimit(d *LogDir) brief.Part {
 	limit := brief.LimitPerPartition{Topic: calc.Printable(t.Name), Key: key}
 	for replica := range t.replicas {
 		if replica.dir.volume == v {
-			limit.Total = sum(limit.Total, max(perPartition, 0))
+			limit.Total = sum(limit.Total, max(perPartition, 0)) // a negative limit is none
 		}
 	}
 	if limit.Total <= r.model.limit().Of(v.total) {
@@ -72,6 +74,7 @@ func (r *Result) pastTypedRetention() brief.Part {
 			continue
 		}
 		_, p := affected(t, (*partition).oldestSegmentAge)
+		// patience is how late a deletion may be in a healthy log.
 		if p != nil && p.oldestSegmentAge() > sum(retention, patience(retention, t.planned.broker.RetentionCheckInterval)) {
 			return brief.PastRetention(p.oldestSegmentAge() - retention)
 		}

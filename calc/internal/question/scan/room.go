@@ -44,7 +44,7 @@ func (m *model) roomSize(r room) calc.Bytes { return m.units.Up(sum(r.reserve, r
 // roomAt returns the room that the volume of a log directory needs. The replicas in gone have left it.
 func (m *model) roomAt(at place, gone []*replica) room {
 	need := room{reserve: maxVolumeReserve}
-	if at.Total != nil {
+	if at.Total != nil { // an unknown capacity gets the largest reserve
 		need.reserve = min(max(*at.Total/100, minVolumeReserve), maxVolumeReserve)
 	}
 	var stopped []*replica
@@ -58,7 +58,7 @@ func (m *model) roomAt(at place, gone []*replica) room {
 				continue
 			}
 			need.reserve += replicaReserve
-			if down {
+			if down { // a log directory that is still served has missed nothing
 				need.missed = sum(need.missed, r.missed())
 				stopped = append(stopped, r)
 			}
@@ -79,14 +79,17 @@ func cleanerCopies(replicas []*replica) calc.Bytes {
 		if t := r.partition.topic; r.CleanerBytes != nil {
 			interrupted[t] = true
 			unfinished = sum(unfinished, *r.CleanerBytes)
+			// At any time, the copies are at most one segment, and what the log cleaner writes during the delay.
 			most = max(most, sum(t.today.log.SegmentBytes, scaled(cleanerSpeed, t.today.log.FileDeleteDelayMs, calc.Second)))
 		}
 	}
 	for _, r := range replicas {
+		// The log cleaner never copies the active segment, which is the last.
 		if n := len(r.Segments); n > 0 && interrupted[r.partition.topic] {
 			closed = sum(closed, r.Bytes-r.Segments[n-1].Bytes)
 		}
 	}
+	// The start frees the unfinished copies, so their space counts as room.
 	return max(min(closed, most)-unfinished, 0)
 }
 
@@ -114,7 +117,7 @@ func (m *model) reserveAt(d place) *calc.Bytes {
 		return nil
 	}
 	reserve := m.roomAt(d, nil).reserve
-	return new((reserve + calc.MiB - 1) / calc.MiB * calc.MiB)
+	return new((reserve + calc.MiB - 1) / calc.MiB * calc.MiB) // rounded up to whole MiB
 }
 
 // dirAt returns a log directory with its replicas. The forecast omits an offline one, so that is built from its listing.
@@ -138,7 +141,7 @@ func (m *model) dirAt(at place) *logDir {
 	return d
 }
 
-// disowns reports whether a log is on a broker that the partition is not assigned to.
+// disowns reports whether a log is on a broker that the partition is not assigned to. That needs the assignment, and the broker's ID.
 func (p *partition) disowns(log *snapshot.Log) bool {
 	return len(p.Replicas) > 0 && log.Broker >= 0 && !slices.Contains(p.Replicas, log.Broker)
 }
@@ -154,7 +157,7 @@ func (r *replica) missed() calc.Bytes {
 	if start, _ := p.offsets(); start > active.Base { // the follower also deletes what the leader has deleted
 		return max(p.largest.Bytes-r.Bytes, 0)
 	}
-	if p.last() != nil {
+	if p.last() != nil { // a scan has the leader's offsets; otherwise, the listings of the other replicas show what is newer
 		return max(p.bytesFrom(active.Base)-active.Bytes, 0)
 	}
 	var newest calc.Bytes
@@ -169,7 +172,7 @@ func listedFrom(segments []snapshot.Segment, offset calc.Offset) (size calc.Byte
 	for i, s := range segments {
 		if s.Base >= offset {
 			size += s.Bytes
-		} else if i+1 < len(segments) {
+		} else if i+1 < len(segments) { // its share from the offset on, which is 0 if it ends before
 			end := segments[i+1].Base
 			size += scaled(s.Bytes, end-offset, end-s.Base)
 		}

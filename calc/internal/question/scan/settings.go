@@ -70,6 +70,7 @@ func (m *model) readSettings() (problems []error) {
 			problems = append(problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
 		}
 		isOfCluster := key == "horizon" || key == "disk" || key == "kafka.version"
+		// An empty input only validates the value. Later code parses it again, and ignores the error.
 		err := new(calc.Input).Set(key, p.Value)
 		_, _, known := calc.SettingOf(key)
 		rate, _ := calc.ParseRate(p.Value)
@@ -90,7 +91,7 @@ func (m *model) readSettings() (problems []error) {
 				e.Key = p.Key
 				problems = append(problems, e)
 			}
-		case strings.HasSuffix(key, "produce") && rate.Records():
+		case strings.HasSuffix(key, "produce") && rate.Records(): // such as 1000/s
 			refuse("is in records", "specify bytes, such as 5MB/s")
 		case colon >= 0 && isOfCluster:
 			refuse("applies to the whole cluster", "remove the topic name")
@@ -107,7 +108,7 @@ func (m *model) readSettings() (problems []error) {
 			} else if m.disk < calc.MiB { // such as disk=500, which is in bytes
 				refuse("is too small for a disk", "add a unit, such as 2TiB")
 			}
-		default:
+		default: // a setting without a topic name applies to all topics
 			m.shared = append(m.shared, p)
 			if strings.HasSuffix(key, "produce") && len(m.Topics) > 1 {
 				m.warnings = append(m.warnings, fmt.Sprintf("%s applies to each topic; use NAME:%[1]s to set it for one", key))
@@ -140,12 +141,13 @@ const (
 // setRates sets the throughput of a topic and its partitions. metrics is the rate that another file has measured, or nil.
 func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 	e := t.estimate
+	// The partition count is 0 if the input does not show it, and a listing may have only some partitions.
 	count := estimate.PerDay(max(int(t.PartitionCount), len(t.Partitions), 1))
 	var given estimate.Rate
-	if metrics != nil && !e.Throughput.Known() {
+	if metrics != nil && !e.Throughput.Known() { // the snapshot's own measurement comes first, and a setting replaces both
 		given = estimate.Rate{Mean: scaled(estimate.PerDay(*metrics), calc.Day, calc.Second), Source: sourceMetrics}
 	}
-	var keys calc.Bytes
+	var keys calc.Bytes     // a count per partition; it has this type because it is parsed like a size
 	recordBytes := calc.KiB // a guess, unless the scan or a setting shows it
 	for _, p := range e.Partitions {
 		if p.RecordBytes > 0 {
@@ -168,14 +170,14 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 			keys, _ = calc.ParseBytes(s.Value)
 		case "record.value":
 			recordBytes, _ = calc.ParseBytes(s.Value)
-			if !given.Known() && !e.Throughput.Known() && e.Records.Known() { // a service that hides sizes shows offsets
+			if !given.Known() && !e.Throughput.Known() && e.Records.Known() { // a service that hides sizes still shows records per second
 				given = estimate.Rate{Mean: scaled(e.Records.Mean, estimate.PerDay(recordBytes), 1), Source: sourceSetting}
 			}
 		}
 	}
 	t.rate = e.Throughput
 	t.keyBytes = scaled(keys, max(recordBytes, 1), 1)
-	if given.Known() {
+	if given.Known() { // a given throughput has no range
 		given.Low, given.High = given.Mean, given.Mean
 		t.rate = given
 	}
@@ -187,10 +189,11 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 		switch {
 		case given.Known() && knowsShares:
 			p.rate = share(given, p.rate.Mean, e.Throughput.Mean)
-		// In the seconds of a scan, a producer without keys writes to few partitions.
+		// The partitions share equally. Readings cover only the seconds of a scan, in which a producer without keys writes to few partitions.
+		// Similar end offsets show that this evens out. A compacted topic always has keys.
 		case given.Known(), e.Throughput.Source == estimate.Readings && !t.today.log.Compact && t.isEven():
 			p.rate = share(t.rate, 1, count)
-		case !p.rate.Known() && len(p.Logs) > 0 && p.isEmpty():
+		case !p.rate.Known() && len(p.Logs) > 0 && p.isEmpty(): // nothing was measured, but its replicas are known to be empty
 			p.rate.Source = estimate.Idle
 		}
 	}
@@ -217,7 +220,7 @@ func (p *partition) isEmpty() bool {
 	return true
 }
 
-// isEven reports whether all partitions have received about the same number of records.
+// isEven reports whether all partitions have received about the same number of records: their end offsets differ by at most a quarter.
 func (t *topic) isEven() bool {
 	least, most := calc.Offset(calc.Never), calc.Offset(0)
 	for _, p := range t.Partitions {

@@ -37,6 +37,7 @@ func (s sizes) copyAt(i int) calc.Bytes {
 func (f *forecaster) continuation(r *replica, c *config) *continuation {
 	log := r.standIn()
 	return &continuation{
+		// The .deleted files are about to be removed, so they are no part of the size.
 		forecaster: f, replica: r, log: log, config: c, size: max(estimate.LogBytes(log)-log.DeletedBytes, log.Bytes),
 		guessesKeys: !r.stalled && r.partition.awaitsCompaction(log, c),
 	}
@@ -48,7 +49,7 @@ func (c *continuation) on(side traffic.Side) sizes {
 	key := memoKey{partition: p.ID, broker: c.log.Broker, dir: c.log.Dir, planned: *c.config, rate: p.rate, side: side}
 	return remember(c.model, p.topic, key, func() sizes {
 		r := c.runOn(side)
-		if side == traffic.High && r.isLike(c.runOn(traffic.Mean)) {
+		if side == traffic.High && r.isLike(c.runOn(traffic.Mean)) { // this saves a simulation
 			return c.on(traffic.Mean)
 		}
 		r.simulate(c.times, p.topic.parts, &c.sizeSeries)
@@ -56,6 +57,7 @@ func (c *continuation) on(side traffic.Side) sizes {
 		if side == traffic.Low {
 			copy(out.size, c.sizeSeries.at)
 		}
+		// The simulated log only approximates today's, so its change is added to the measured size.
 		for i, size := range out.size {
 			out.size[i] = max(sum(size-c.sizeSeries.at[0], c.size), 0)
 		}

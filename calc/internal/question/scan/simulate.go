@@ -91,16 +91,20 @@ func (r *run) segmentSpan() calc.Millis {
 func (r *run) lifetime() calc.Millis {
 	log := &r.log
 	if r.keys > 0 {
+		// A compacted log first grows to one record per key. It is cleaned once the dirty part has the share min.cleanable.dirty.ratio: with
+		// 0.5, once that is as large as the clean part.
 		dirty := scaled(r.keys, log.MinCleanableRatio, calc.WholeRatio-log.MinCleanableRatio)
 		return sum(timeToWrite(r.keys-r.size(), r.rate), log.MinCompactionLagMs, timeToWrite(dirty, r.rate), r.segmentSpan(), r.backoff)
 	}
 	life := calc.Never
+	// A log that is compacted and has no keys here is one that the log cleaner skips, so not even retention applies to it. Without uploads,
+	// local retention deletes nothing, and without writes, no segment replaces today's.
 	if deletes := log.Delete && !log.Compact && !r.noUploads; !deletes || r.rate == 0 {
 		return life
 	}
 	ms, bytes := log.LocalRetention()
 	if ms >= 0 {
-		ahead := max(r.shift, 0)
+		ahead := max(r.shift, 0) // a future timestamp delays the deletion by as much as it is ahead
 		for _, p := range r.history {
 			ahead = max(ahead, p.to)
 		}
@@ -116,12 +120,12 @@ func (r *run) lifetime() calc.Millis {
 // bounds the work, and overstates the log by at most one part.
 func (r *run) coarsen(horizon calc.Millis, parts int64) {
 	size, life := r.size(), min(r.lifetime(), horizon)
-	var span calc.Millis
+	var span calc.Millis // the time that today's log covers
 	for _, p := range r.history {
 		span = sum(span, p.to-p.from)
 	}
 	most := sum(size, written(r.rate, life))
-	if r.shape.Rises() || r.side > traffic.High { // today's throughput would understate it
+	if r.shape.Rises() || r.side > traffic.High { // the sides after High assume a lasting rise, which today's throughput understates
 		most = sum(size, r.writtenUntil(life))
 	}
 	r.batch = max(batchBytes, most>>32) // a segment has at most 2³¹ offsets
@@ -129,7 +133,7 @@ func (r *run) coarsen(horizon calc.Millis, parts int64) {
 	for _, log := range []*calc.LogConfig{&r.log, &r.past} {
 		log.SegmentBytes = max(log.SegmentBytes, most/calc.Bytes(2*parts), r.batch)
 		log.SegmentMs = max(log.MaxSegmentMs(), sum(span, life)/calc.Millis(2*parts))
-		log.MaxCompactionLagMs = max(log.MaxCompactionLagMs, log.SegmentMs)
+		log.MaxCompactionLagMs = max(log.MaxCompactionLagMs, log.SegmentMs) // it rolls the segments of a compacted log too
 		// The observed records were accepted, and indexes depend on the batches.
 		log.TimestampBeforeMax = calc.Never
 		log.TimestampAfterMax = calc.Never
@@ -143,6 +147,8 @@ func (r *run) coarsen(horizon calc.Millis, parts int64) {
 		r.log.LocalRetentionBytes = -2 // as retention.bytes
 		limit = -1                     // the simulation skips checks only without a limit
 	}
+	// With a size limit or uploads, each run of those tasks is a step of the simulation, so their number is bounded like that of the
+	// segments.
 	if limit >= 0 || r.log.RemoteStorage {
 		r.broker.RetentionCheckInterval = max(r.broker.RetentionCheckInterval, life/calc.Millis(2*parts))
 		r.uploadInterval = max(r.uploadInterval, life/calc.Millis(2*parts), 1)
@@ -158,6 +164,7 @@ func (r *run) appendOf(count int64, num, den int64, shift calc.Millis) calc.Appe
 
 // replay returns the steps that write today's log, and the time of the snapshot. Nothing is deleted until then.
 func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Millis) {
+	// The past config without all that would remove records, or replace their observed timestamps. Segments still roll by its size and time.
 	open = r.past
 	open.RetentionMs = -1
 	open.RetentionBytes = -1
@@ -183,6 +190,7 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 		pieces, dirty = split(pieces, r.clean)
 		now = r.backoff + 1 // the time that clean, below, waits for the log cleaner
 	}
+	// The replay takes as long as the pieces span, and its end is the time of the snapshot.
 	for _, p := range pieces {
 		now += p.to - p.from
 	}
@@ -207,13 +215,14 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 		batches += count
 		if p.rolls && count > 0 {
 			configure(&rolling)
+			// The last argument shifts the timestamps from the time of the replay to those of the piece.
 			steps = append(steps, calc.Step{At: at, Do: r.appendOf(1, 0, 1, now+p.from-at)})
 			count--
 		}
-		if i == dirty {
+		if i == dirty { // all earlier pieces are compacted, and this one has begun its segment
 			clean()
 		}
-		if p.closed {
+		if p.closed { // a listing shows that no segment begins inside it
 			configure(&whole)
 		} else {
 			configure(&open)
@@ -253,6 +262,7 @@ func (r *run) plan(until calc.Millis, checkInterval calc.Millis) (plan calc.Plan
 	plan = calc.Plan{Log: open, Broker: r.broker, Version: r.version, Epoch: epoch, Until: now + until, Steps: &steps}
 	plan.Broker.ProducerExpirationCheck = 100 * maxAge // never
 	plan.Broker.InitialTaskDelay = now + 1             // of the first retention check
+	// The upper bound assumes that a check has just run.
 	if r.lateCheck {
 		plan.Broker.InitialTaskDelay = sum(now, checkInterval)
 	}
@@ -271,10 +281,11 @@ const maxWritten calc.Bytes = 1 << 60
 // simulate writes the series of the log to c. Once the log has settled, it stops and repeats the last cycles.
 func (r run) simulate(times []calc.Millis, parts int64, c *sizeSeries) {
 	horizon, checkInterval := times[len(times)-1], r.broker.RetentionCheckInterval
-	r.rate = min(r.rate, scaled(estimate.PerDay(maxWritten), calc.Day, max(horizon, calc.Day)))
+	r.rate = min(r.rate, scaled(estimate.PerDay(maxWritten), calc.Day, max(horizon, calc.Day))) // against an overflow
 	r.backoff = min(r.backoff, calc.Day)
 	r.coarsen(horizon, parts)
 	life := r.lifetime()
+	// The size repeats from one deleted segment to the next, or in a compacted log, from one cleaning to the next.
 	cycle := sum(r.segmentSpan(), r.deletionTime())
 	if r.keys > 0 {
 		cycle = life
@@ -283,8 +294,10 @@ func (r run) simulate(times []calc.Millis, parts int64, c *sizeSeries) {
 	// The log has settled once today's segments are replaced, and its throughput only repeats.
 	settles := sum(life, cycle, changesUntil)
 	// The peak of a cycle depends on how long after a roll the retention check runs, so several further cycles are simulated.
-	meetings := min(scaled(cycle, parts, 16), scaled(life, 4, int64(1)))
-	stop := min(sum(settles, meetings, period), horizon)
+	// With 512 parts, those are 32 cycles, unless four lifetimes are shorter.
+	const partsPerCycle, mostLifetimes = 16, 4
+	furtherCycles := min(scaled(cycle, parts, partsPerCycle), scaled(life, mostLifetimes, int64(1)))
+	stop := min(sum(settles, furtherCycles, period), horizon)
 	plan, now := r.plan(stop, checkInterval)
 	s := calc.NewSimulation(plan)
 	for next, ok := s.Next(); ok && next <= now; next, ok = s.Next() { // today's log, which is not recorded
@@ -319,10 +332,10 @@ type recorder struct {
 // observe adds a step that lasts from one time to another, and ends with some usage.
 func (r *recorder) observe(from, to calc.Millis, u calc.Usage) {
 	kept := u.Allocated
-	if r.compacts {
+	if r.compacts { // the files that a cleaning has replaced count apart, because only one log is cleaned at a time
 		kept -= u.AwaitingAllocated
 	}
-	for r.done < len(r.times) && r.times[r.done] < to {
+	for r.done < len(r.times) && r.times[r.done] < to { // the times within the step are interpolated
 		grown := scaled(kept-r.kept, r.times[r.done]-from, to-from)
 		r.record(r.kept+grown, r.all+grown)
 	}
@@ -330,7 +343,7 @@ func (r *recorder) observe(from, to calc.Millis, u calc.Usage) {
 	r.all = u.Allocated
 	r.highKept = max(r.highKept, r.kept)
 	r.highAll = max(r.highAll, r.all)
-	if r.done == 0 {
+	if r.done == 0 { // the first call is for time 0, and its step has no length
 		r.record(r.kept, r.kept)
 	}
 	if to >= r.settles {
@@ -358,6 +371,7 @@ func (r *recorder) finish(end calc.Millis) {
 		if r.settled {
 			r.highKept = max(r.highKept, r.steadyKept)
 			r.highAll = max(r.highAll, r.steadyAll)
+			// The position in the cycle is unknown that far ahead, so the size is the middle of the range.
 			r.kept = r.steadyLow + (r.steadyKept-r.steadyLow)/2
 			r.all = r.kept
 		}

@@ -24,18 +24,19 @@ type statement struct {
 	next    []brief.Part // the most important first
 	caveat  brief.Part   // what a forecast assumes; may be nil
 	dir     *LogDir      // the subject, or nil if there is no single one
-	finding *Finding     // the one that they name, or nil
+	finding *Finding     // the one that the headline or the next line names, or nil
 }
 
 // headlineEntry returns the entry with the headline, and the finding that it names.
 func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brief.Entry, *Finding) {
-	own := slices.DeleteFunc(slices.Clone(d.Gaps), func(g gap.Gap) bool { return slices.Contains(r.model.in.Gaps, g) })
+	// These are the gaps that the scan has found, such as an unknown throughput, without those from reading the files.
+	scanGaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g gap.Gap) bool { return slices.Contains(r.model.in.Gaps, g) })
 	entry := brief.Entry{Rank: brief.Answer}
 	var st statement
 	switch deleted := r.loggedDeletion(d); {
-	case deleted != nil:
+	case deleted != nil: // a pasted log with deletions asks why data is gone, so the disk usage comes second
 		st = statement{Finding: deleted.Headline, losses: deleted.Causes, next: []brief.Part{s.fact()}}
-		if slices.ContainsFunc(r.LogDirs, r.isAboveLimit) { // a risk comes first
+		if slices.ContainsFunc(r.LogDirs, r.isAboveLimit) { // an alert precedes the headline
 			entry.Alerts = []brief.Part{s.fact()}
 			st.next = nil
 		}
@@ -44,9 +45,10 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 	default:
 		st = r.aboutDisks(s, now, len(d.Gaps) > 0)
 	}
+	// Holds is the part of an answer that is true whatever the gaps hide. A statement claims no more than that.
 	entry.Headline, entry.Holds = st.Finding, st.Finding
 	unchecked := r.unchecked()
-	if unchecked != nil { // it names those brokers too
+	if unchecked != nil { // it names the brokers without sizes or a forecast, so these two would repeat it
 		s.unseen, s.unknown = nil, nil
 	}
 	var growth brief.Part = s.growth
@@ -56,23 +58,25 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brie
 	evidence := r.firstSentences(st.next, mostEvidence)
 	if growth != nil && len(evidence) < mostEvidence {
 		evidence = append(evidence, growth)
-	} else { // the forecast rests on a change of the traffic, so that always stays
+	} else { // the growth is left out, but a change of the traffic always stays, because the forecast rests on it
 		evidence = append(evidence, brief.Text(s.growth.Observation))
 	}
 	unfreed := []brief.Part{brief.Text(r.model.tried.unfreed())}
 	entry.Causes = slices.Concat(st.losses, unfreed, evidence, s.dated, []brief.Part{s.doubt, s.notice, s.unseen})
 	if r.AtRisk {
 		entry.Headline.Verdict = brief.AtRisk
+		// An entry has one caveat. What the alarm itself rests on comes before what is unknown about other disks.
 		entry.Caveat = cmp.Or(st.caveat, r.estimate(), unchecked, s.unknown)
-		if r.model.in.Reading.SkipsSizes {
+		if r.model.in.Reading.SkipsSizes { // an output that could not be read may have further sizes
 			entry.Caveat = brief.Partial{}
 		}
 		return entry, st.finding
 	}
-	for _, g := range own {
+	// With its gaps in Despite, the fact leads instead of "Unknown without …". The status is still unknown.
+	for _, g := range scanGaps {
 		entry.Despite = append(entry.Despite, brief.Open{Gap: g})
 	}
-	entry.Caveat = cmp.Or(unchecked, r.caveat(own, st.dir == nil))
+	entry.Caveat = cmp.Or(unchecked, r.caveat(scanGaps, st.dir == nil))
 	return entry, st.finding
 }
 
@@ -92,12 +96,15 @@ func (r *Result) unchecked() brief.Part {
 	if len(r.LogDirs) == 0 || !r.HasForecast() || r.model.BootstrapServer != "" { // a live scan has checked all that it could reach
 		return nil
 	}
+	// This is the disk of the headline: the one that fills up or exceeds the usage limit, or else the fullest.
 	subject := cmp.Or(r.pressed(), r.fullestBy((*LogDir).used))
 	if subject.Verdict == Unknown {
 		return nil
 	}
 	var ids []int32
 	for _, b := range r.uncheckedBrokers() {
+		// "Broker N was not checked" needs an ID. It would be untrue of the headline's own broker, and of one with a complete output of
+		// collect.sh.
 		if b.ID < 0 || b == subject.at.broker || r.model.hasCompleteFile(b) {
 			return nil
 		}
@@ -113,7 +120,9 @@ func (r *Result) unchecked() brief.Part {
 // loggedDeletion returns the answer for the deletions in a broker's log, unless the other files decide a verdict.
 func (r *Result) loggedDeletion(d *brief.Draft) *brief.Entry {
 	m := r.model
-	if r.AtRisk || m.BootstrapServer != "" || m.in.Inventory == nil || len(d.Gaps) == 0 {
+	hasVerdict := r.AtRisk || len(d.Gaps) == 0
+	isFromFiles := m.BootstrapServer == "" && m.in.Inventory != nil
+	if hasVerdict || !isFromFiles {
 		return nil
 	}
 	answer := why.Ask(why.Given{Listing: &why.Listing{Files: m.in.Inventory}})
@@ -127,7 +136,7 @@ func (r *Result) loggedDeletion(d *brief.Draft) *brief.Entry {
 // withoutSizes returns the statement for input that shows no log directory.
 func (r *Result) withoutSizes(s summary) (st statement) {
 	none := brief.NoDiskUsage{}
-	if len(s.alerts) > 0 {
+	if len(s.alerts) > 0 { // the first alert says whether the cluster does not report sizes at all
 		none, _ = s.alerts[0].(brief.NoDiskUsage)
 	}
 	listed := brief.Listed{Topics: len(r.Topics)}
@@ -136,13 +145,13 @@ func (r *Result) withoutSizes(s summary) (st statement) {
 	}
 	st.next = []brief.Part{none}
 	switch main := r.mainFinding(); {
-	case main != nil && r.model.BootstrapServer == "":
+	case main != nil && r.model.BootstrapServer == "": // files can show a fault without sizes, as a broker's log does
 		st.finding, st.Fact = main, main.fact
 		if main.fact == nil {
 			st.Fact = r.diagnosis(main)
 		}
 		st.next = append(r.explanation(main), none)
-	case none.Unsupported || listed.Topics == 0:
+	case none.Unsupported || listed.Topics == 0: // the cluster hides its sizes, or there is nothing to count
 		st.Fact, st.next = none, nil
 	default:
 		st.Fact = listed
@@ -153,32 +162,36 @@ func (r *Result) withoutSizes(s summary) (st statement) {
 // aboutDisks returns the statement for input with sizes. undecided reports that there are gaps.
 func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st statement) {
 	worst := &r.LogDirs[0]
+	// A shift is the usage before and after the what-ifs. If they change it, that is the answer.
 	shift, shifts := r.shift()
+	hasAllClear := !undecided && s.allClear != nil // the input is complete, and no log directory fills up
 	switch {
 	case shifts && !r.IsOld(now):
 		st.Fact = shift
 		if !undecided && worst.Verdict == Fits {
 			st.next = []brief.Part{brief.NoneFullWithin(r.Horizon)}
 		}
-	case shifts:
+	case shifts: // an old snapshot: the outlook counts from that day, so it moves to the next line, which has dates
 		st.Fact = brief.Shift{Disk: shift.Disk, From: shift.From, To: shift.To, Exact: shift.Exact, Within: shift.Within}
 		st.next = []brief.Part{s.fact()}
 	case r.AtRisk:
 		st = r.atRisk(s, r.IsOld(now))
-	case !undecided && s.allClear != nil && !r.blamesFinding() && !slices.ContainsFunc(r.LogDirs, r.isAboveLimit):
+	// A disk at 91 % that no longer grows would read like a healthy one, so today's usage leads if any is above the usage limit.
+	case hasAllClear && !r.blamesFinding() && !slices.ContainsFunc(r.LogDirs, r.isAboveLimit):
 		st.Fact = s.allClear
 		if d := r.causeDir(); d != nil { // it will exceed the usage limit
 			st.next = []brief.Part{r.whyRecordsStay(d, false)}
 		}
-	case !undecided && r.IsOld(now):
+	case !undecided && r.IsOld(now): // the fact of the summary has the date
 		st.Fact = s.fact()
 	default:
 		st = r.today(s, now)
 	}
-	if r.blamesFinding() && st.finding == nil { // the headline has no room for it
+	if r.blamesFinding() && st.finding == nil { // the headline does not name the cause, so the next line begins with it
 		st.finding = r.causes[0].finding
 		st.next = slices.Concat([]brief.Part{brief.Text(st.finding.Title)}, r.explanation(st.finding), st.next)
 	}
+	// A disk is too full, and no finding is named as its cause.
 	isUnexplained := st.finding == nil && r.Cause != nil && len(r.WhatIf) == 0
 	// Retention that does not run, and a broker that could take replicas, matter even if they explain little of the disk.
 	isAlwaysShown := func(f Finding) bool { return f.isPause() || f.ID == EmptyBroker }
@@ -186,6 +199,7 @@ func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st stat
 		st.finding = &r.Findings[i]
 		st.next = slices.Insert(st.next, 0, brief.Part(brief.Text(st.finding.Title)))
 	}
+	// The time at which the setting disk.growth fills a disk is stated once. It may already be the headline's cause, or its fact.
 	if _, named := st.Reason.Cause.(brief.FullAtGrowth); !named && !r.model.isByGrowth(worst.FullIn) {
 		st.next = append(st.next, r.fullAtGrowth(st.dir))
 	}
@@ -202,9 +216,10 @@ func (r *Result) blamesFinding() bool {
 func (r *Result) atRisk(s summary, isOld bool) statement {
 	m, d := r.model, &r.LogDirs[0]
 	v, byGrowth := d.dir.volume, m.isByGrowth(d.FullIn)
+	// The state is the usage with the outlook. If the time is reliable, it is replaced below by the outlook alone: "DISK fills up in 3 d".
 	s.state.OneSentence = true
 	st := statement{Finding: brief.Finding{Fact: s.state}, dir: d}
-	// An estimate has the source of a setting too.
+	// A throughput that is estimated from a size has sourceSetting too, so this excludes both typed and estimated ones.
 	isMeasured := !s.state.Unmeasured && v.topicsWithPartition(func(p *partition) bool { return p.rate.Source == sourceSetting }) == nil
 	if !isOld && d.fillsUp() && (byGrowth || isMeasured) {
 		st.Fact = brief.Due{Disk: r.subject(d), Outlook: s.state.Outlook}
@@ -212,11 +227,13 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 	if c := blamedOf(r.causes); c != nil {
 		st.finding = c.finding
 		st.Reason = c.finding.reason()
+		// "Because" needs the blamed topic to be the one that grows most. Segments that only await the next retention check do not make a
+		// disk fill up.
 		if c.topic != nil && c.topic.Name == r.growth.Topic && c.id != RetentionPending {
 			st.Reason.Link = brief.Because
 		}
 		switch {
-		case isOld: // the date must stay
+		case isOld: // the fact has the date of the snapshot, which a shorter one would lose
 		case s.state.Unmeasured: // the condition of the outlook would leave no room for the cause
 			st.Fact = s.state.Usage
 			st.Reason.Link = brief.And
@@ -227,7 +244,9 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 		}
 		st.next = append(st.next, r.explanation(c.finding)...)
 	}
-	isGuess := st.finding == nil && !byGrowth && len(v.guessed) > 0 && d.Verdict == MayFill
+	// The forecast lets topics of unknown retention grow. If only its upper end fills the disk, their retention may prevent that.
+	dependsOnRetention := len(v.guessed) > 0 && d.Verdict == MayFill
+	isGuess := st.finding == nil && !byGrowth && dependsOnRetention
 	switch {
 	case isGuess && s.state.Unmeasured && !isOld: // a headline has no room for two conditions
 		st.Fact = s.state.Usage
@@ -238,65 +257,71 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 	if isGuess {
 		st.caveat = brief.RetentionGuessed(topicList(v.guessedTopics()))
 	}
-	if st.finding == nil {
+	if st.finding == nil { // no fault explains the usage, so the configs may: a large retention.bytes, or the retention time
 		st.next = append(st.next, r.generousLimit(d))
 	}
 	if st.finding == nil && r.growth.Retention == 0 { // otherwise the sentence about the growth names the retention
 		st.next = append(st.next, r.whyRecordsStay(d, true))
 	}
-	if byGrowth {
+	if byGrowth { // the time is the free space divided by disk.growth, so those two are the evidence
 		st.next = slices.Insert(st.next, 0, brief.Part(brief.FreeSpace{Bytes: m.freeOn(v), Growth: brief.DailyGrowth(m.growth)}))
 	}
 	return st
 }
 
-// today returns the usage of the fullest log directory and its cause, for input that decides no verdict.
+// today returns the usage of the fullest log directory and its cause. It is for input that decides no verdict, and for a disk that does not
+// fill up, but is above the usage limit or has a finding to blame.
 func (r *Result) today(s summary, now calc.Millis) statement {
 	m := r.model
-	d := cmp.Or(r.pressed(), r.fullestBy((*LogDir).used))
+	d := cmp.Or(r.pressed(), r.fullestBy((*LogDir).used)) // pressed is nil unless a disk is or will be above the usage limit
 	main := r.mainFinding()
 	st := statement{dir: d}
-	partial := m.isPartial(d.dir.volume) && d.dir.Usable == nil // df measures all that is there
+	// If some replicas are not listed, the usage is only a lower bound, unless df has measured the whole volume.
+	partial := m.isPartial(d.dir.volume) && d.dir.Usable == nil
 	st.Fact = brief.Stored{Disk: r.subject(d), Level: d.levelOf(d.used()), Partial: partial}
+	// The disk fits, and no disk exceeds the usage limit. An incomplete output of collect.sh could hide a disk that does.
 	hasRoom := d.Verdict == Fits && r.pressed() == nil && r.model.brokenFiles() == nil
 	switch {
 	case r.IsOld(now):
 		st.Fact = r.usage(d, r.date(0))
 	case hasRoom:
 		st.Fact = brief.Forecast{Usage: st.Fact, Outlook: r.outlook(Fits, d.FullIn), OneSentence: true}
-	case r.isSameOnEachBroker((*LogDir).used):
+	case r.isSameOnEachBroker((*LogDir).used): // naming one disk would suggest that it differs from the others
 		st.Fact = brief.Stored{Disk: brief.EachBroker{}, Level: d.levelOf(d.used()), Partial: partial}
 		st.dir = nil
-	case main != nil && main.ID == EmptyBroker && r.equallyFull(d) > 1:
+	case main != nil && main.ID == EmptyBroker && r.equallyFull(d) > 1: // the same beside an empty broker, as with 80 %, 80 % and 0 %
 		st.Fact = brief.EquallyFull{Brokers: r.equallyFull(d), Amount: brief.Amount(d.levelOf(d.used()))}
 		st.dir = nil
 	}
-	share, room := r.largestShare(), cmp.Or(r.fullAtGrowth(st.dir), r.roomFor(now))
+	share := r.largestShare()
+	timeLeft := cmp.Or(r.fullAtGrowth(st.dir), r.roomFor(now))
 	// With du | tail, the largest listed topic can be a small part of the disk, and its share of the listing would blame it.
 	listed := m.storedOn(d.dir.volume)
 	isMostlyUnlisted := m.isPartial(d.dir.volume) && listed < d.used()/2
 	if share != nil && listed > 0 && isMostlyUnlisted {
 		share = brief.Words{Units: r.Units}.Say("the listed replicas use only %s", listed)
 	}
-	onAll, isUnknown := r.causeOnAll(d, main)
+	// A df without a broker ID may be from any of several brokers, so only a cause that holds for all of them is stated.
+	onAll, isOfUnknownBroker := r.causeOnAll(d, main)
+	isOneDirOfUnknownSize := len(r.LogDirs) == 1 && d.Capacity == nil
 	switch {
-	case isUnknown:
-		st.Reason.Cause, st.next = onAll, []brief.Part{room}
+	case isOfUnknownBroker:
+		st.Reason.Cause, st.next = onAll, []brief.Part{timeLeft}
 	case main != nil:
 		r.addFinding(&st, main, d)
-		if main.ID == UnevenDisks {
+		if main.ID == UnevenDisks { // that finding names no topic
 			st.next = append(st.next, share)
 		}
 		st.next = append(st.next, r.roomFor(now))
 	case hasRoom: // the headline has its answer
-	case room != nil:
-		st.Reason.Cause, st.next = room, []brief.Part{share}
-	case len(r.LogDirs) == 1 && d.Capacity == nil && *d.Used > 0 && !r.IsOld(now):
+	case timeLeft != nil:
+		st.Reason.Cause, st.next = timeLeft, []brief.Part{share}
+	case isOneDirOfUnknownSize && *d.Used > 0 && !r.IsOld(now): // a listing alone asks what uses the disk
 		st.Fact = r.largestTopic()
-		if r.Topics[0].Name == observe.UnnamedTopic && len(r.Topics) == 1 {
+		if r.Topics[0].Name == observe.UnnamedTopic && len(r.Topics) == 1 { // ls inside a partition's directory shows no topic name
 			st.Fact = brief.Stored{Disk: brief.Text("this partition"), Level: d.levelOf(d.used())}
 		}
-		if !m.largest[0].planned.limitKnown() {
+		if !m.largest[0].planned.limitKnown() { // without its retention, the sentence names Kafka's default
 			st.next = []brief.Part{brief.RecordsStay{}}
 		}
 	default:
@@ -304,19 +329,23 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 	}
 	if !hasRoom && r.Decided() { // the verdict comes before the reasons
 		st.next = slices.Insert(st.next, 0, s.allClear)
-		s.allClear = nil
+		s.allClear = nil // so that it is not added again below
 	}
-	if main == nil && !hasRoom {
+	if main == nil && !hasRoom { // no fault explains the usage, so the retention configs may
 		st.next = append(st.next, r.generousLimit(d), r.whyRecordsStay(d, false), r.pastTypedRetention())
 	}
-	if d.Capacity != nil && d.Replicas == 0 && len(m.otherVolumes()) == 0 { // it would seem to be about one of those
+	// With df alone, the free space is the only further fact. Beside other volumes above the usage limit, it would seem to be about one of
+	// those.
+	if d.Capacity != nil && d.Replicas == 0 && len(m.otherVolumes()) == 0 {
 		st.next = append(st.next, brief.FreeSpace{Bytes: m.freeOn(d.dir.volume)})
 	}
+	// Without a capacity, the peak shows how large the disk must be. It is left out if it rests on an unknown retention, or on a throughput
+	// that was estimated from a size (steady).
 	isGuess := len(d.dir.volume.guessed) > 0 || slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady })
 	if d.Capacity == nil && d.PeakHigh != nil && !isGuess {
 		st.next = append(st.next, brief.PeaksAt{Bytes: *r.fullestBy(func(d *LogDir) calc.Bytes { return valueOf(d.PeakHigh) }).PeakHigh, Horizon: r.Horizon})
 	}
-	if !hasRoom {
+	if !hasRoom { // with some brokers unseen, the all-clear covers only the others, so it comes last
 		st.next = append(st.next, s.allClear)
 	}
 	return st
@@ -324,6 +353,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 
 // roomFor returns the least time until a disk is full, if that is known although the verdict is not. Otherwise it is nil.
 func (r *Result) roomFor(now calc.Millis) brief.Part {
+	// The time counts from the snapshot, so it is of no use for an old one. An undecided disk without an earliest time could be full sooner.
 	if r.IsOld(now) || slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict == Unknown && d.FullIn.Earliest == nil }) {
 		return nil
 	}
@@ -339,17 +369,17 @@ func (r *Result) addFinding(st *statement, f *Finding, d *LogDir) {
 	st.next = r.explanation(f)
 	diagnosis := r.diagnosis(f)
 	switch {
-	case f.ID == UnevenDisks:
+	case f.ID == UnevenDisks: // the emptiest disk is the contrast to the fullest
 		st.Reason = brief.Reason{Link: brief.While, Cause: brief.Emptiest(r.spread.emptiest.level())}
 	case f.fact != nil && d.Capacity == nil:
 		st.Fact = f.fact
 	case diagnosis.Oldest > 0 && d.Capacity == nil:
 		st.Fact = diagnosis
-	case f.volume != nil && f.volume != d.dir.volume:
+	case f.volume != nil && f.volume != d.dir.volume: // it is about another disk, which only the full title names
 		st.Reason.Cause = brief.Title(f.Title)
 	default:
 		st.Reason = f.reason()
-		if stored, ok := st.Fact.(brief.Stored); ok && st.dir != nil {
+		if stored, ok := st.Fact.(brief.Stored); ok && st.dir != nil { // a long path is dropped before the cause is
 			stored.Disk = shortSubject(d)
 			st.Reason.ShortFact = stored
 		}
@@ -361,7 +391,7 @@ func (r *Result) addFinding(st *statement, f *Finding, d *LogDir) {
 func (r *Result) explanation(f *Finding) []brief.Part {
 	isBlamed := r.blamesFinding() && f == r.causes[0].finding
 	switch {
-	case f.fact != nil:
+	case f.fact != nil: // the headline has only the measured fact, so its probable cause follows
 		return []brief.Part{brief.Text(f.Cause), brief.Text(f.Evidence)}
 	case f.ID == RetentionBlocked && r.Cause == nil: // there is no first step, which would name the reason
 		return []brief.Part{brief.Text(f.Evidence), brief.Text(cmp.Or(f.usualCause, f.Cause))}
@@ -379,10 +409,13 @@ func (r *Result) explanation(f *Finding) []brief.Part {
 	return []brief.Part{brief.Text(f.Evidence)}
 }
 
-// caveat returns the one sentence that keeps a fact from reading as a promise, or nil if none is needed.
+// caveat returns the one sentence that keeps a fact from reading as a promise, or nil if none is needed. several reports that the fact is
+// not about a single disk.
 func (r *Result) caveat(gaps []gap.Gap, several bool) brief.Part {
 	m := r.model
-	if len(gaps) == 0 || len(r.LogDirs) == 0 && m.BootstrapServer == "" || !r.HasForecast() {
+	// A caveat about gaps needs a forecast that they weaken. For files without sizes, the statement already says that the usage is unknown.
+	isFilesWithoutSizes := len(r.LogDirs) == 0 && m.BootstrapServer == ""
+	if len(gaps) == 0 || isFilesWithoutSizes || !r.HasForecast() {
 		return r.estimate()
 	}
 	isPartlyListed := func(v *volume) bool { return v.replicas > 0 && m.isPartial(v) }
@@ -392,11 +425,12 @@ func (r *Result) caveat(gaps []gap.Gap, several bool) brief.Part {
 		return brief.UnknownWithout(gaps...)
 	case m.BootstrapServer != "" || slices.ContainsFunc(m.volumes, isPartlyListed):
 		return brief.Partial{}
-	case r.LogDirs[0].Peak == nil && m.growth > 0 && r.LogDirs[0].Capacity != nil:
+	case r.LogDirs[0].Peak == nil && m.growth > 0 && r.LogDirs[0].Capacity != nil: // there is no forecast but that of disk.growth
 		doubt.Because = brief.OnlyGrowth
+	// The remaining cases blame a throughput that was estimated from a size (steady). They need a forecast with such a topic.
 	case r.LogDirs[0].Peak == nil, !slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady }):
 		return brief.Partial{}
-	case m.tried.estimated:
+	case m.tried.estimated: // the size that a what-if frees rests on that estimate too
 		doubt.Because = brief.EstimatedDeletion
 	default:
 		doubt.Because = brief.Estimated
@@ -416,10 +450,12 @@ func (r *Result) mainFinding() *Finding {
 	return &r.Findings[i]
 }
 
+// diagnosis returns the title of a finding. For one about segments that outlive their retention, it adds the age of the oldest record.
 func (r *Result) diagnosis(f *Finding) explain.Diagnosis {
 	d := explain.Diagnosis{Title: f.Title}
 	for _, t := range r.Topics {
-		if f.Topic != nil && t.Name == *f.Topic && (f.ID == RetentionBlocked || f.ID == SegmentNotRolled) {
+		isAboutAge := f.ID == RetentionBlocked || f.ID == SegmentNotRolled
+		if f.Topic != nil && t.Name == *f.Topic && isAboutAge {
 			d.Oldest = valueOf(t.Oldest)
 		}
 	}
@@ -478,7 +514,7 @@ func (r *Result) subject(d *LogDir) brief.Part {
 	switch {
 	case d.Capacity != nil && len(d.dir.volume.dirs) > 1:
 		return brief.Words{}.Say("the volume of %s", d.Name)
-	case len(r.LogDirs) == 1 && d.Broker == nil && shownPath(d.Path) != d.Path:
+	case len(r.LogDirs) == 1 && d.Broker == nil && shownPath(d.Path) != d.Path: // the listing shows only "." or ".."
 		return brief.TheDisk
 	case len(r.LogDirs) == 1 && d.Broker == nil:
 		return brief.Name(d.Path)
@@ -513,6 +549,7 @@ func (m *model) fullness(d *LogDir, size calc.Bytes) int64 {
 	case d.Capacity != nil:
 		return scaled(int64(1_000_000), size, *d.Capacity)
 	case slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.total > 0 }):
+		// A size in bytes cannot be compared with a share, so it comes after all disks of known capacity.
 		return -1
 	}
 	return int64(size)

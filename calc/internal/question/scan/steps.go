@@ -65,6 +65,7 @@ func (f *Failure) Stages() (all []Stage) {
 				best = append(best, s)
 			}
 		}
+		// Several actions that make room get a common title. In the other stages, the first action is the title.
 		if stage == stageMakeRoom && len(best) > 1 {
 			all = append(all, Stage{Step{Title: "Make room", Stage: stage}, best, others})
 		} else if best != nil {

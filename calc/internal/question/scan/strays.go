@@ -25,8 +25,9 @@ func isAbandoned(e snapshot.Entry, now calc.Millis) bool {
 	case snapshot.KindStray:
 		return true
 	case snapshot.KindDelete:
-		return e.Bytes > 0
+		return e.Bytes > 0 // an empty one takes no space
 	case snapshot.KindFuture:
+		// A move in progress writes to its copy all the time. Without a date, nothing shows a stall.
 		return e.Modified > 0 && now-e.Modified > calc.Day
 	}
 	return false
@@ -45,18 +46,21 @@ func (m *model) strayDirectory(d *logDir, strays []snapshot.Entry) Finding {
 		Next: "Was the topic deleted, or the replica reassigned, on purpose? If not, keep the directory, which may be the only copy. " +
 			"If so, stop the broker, delete the directory, and start it. " +
 			"A running broker keeps the files open, so deleting them would free nothing.",
+		// Without a capacity, the share is of the replicas on the volume.
 		Minor: millionths(bytes, cmp.Or(d.volume.total, d.volume.replicas)) < minorBelow,
 	}
 	if match := partitionDirectory.FindStringSubmatch(strays[0].Name); match != nil {
 		f.Topic = &match[1]
 		f.Commands = []string{m.tool("kafka-topics.sh", "--describe", "--topic", match[1])}
 	}
+	// The texts above are for -stray directories.
 	switch f.kind {
 	case snapshot.KindFuture:
 		f.Title = fmt.Sprintf("A stalled move between log directories uses %s in %s", size, d.name())
 		f.short = brief.Title(fmt.Sprintf("A stalled move uses %s", size))
 		f.Cause = "The broker has not written to its copy for over a day, but still has it open."
-		f.Next, f.Commands = advice.CancelMove, nil
+		f.Next = advice.CancelMove
+		f.Commands = nil // the description of the topic does not show a move within a broker
 	case snapshot.KindDelete:
 		f.Title = fmt.Sprintf("Deleted replicas still use %s in %s", size, d.name())
 		f.short = brief.Title(fmt.Sprintf("Deleted replicas still use %s", size))
@@ -68,6 +72,7 @@ func (m *model) strayDirectory(d *logDir, strays []snapshot.Entry) Finding {
 	return f
 }
 
+// moveStrays returns the first step for abandoned replicas. Only -stray directories need to be moved by hand at once.
 func (a *adviser) moveStrays(c *cause) *FirstStep {
 	offline := fmt.Sprintf("Stopping %s takes its partitions offline, unless they have another replica in sync.", brokerName(a.d.dir.Broker))
 	level := a.levelWithout(c.today)

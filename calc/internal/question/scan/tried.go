@@ -75,6 +75,7 @@ func (m *model) try() {
 			continue
 		}
 		effect.lowered = true
+		// The sizes are compared once the next retention check has run, and its files are gone.
 		at, _ := slices.BinarySearch(m.times, t.planned.deletionTime())
 		at = min(at+1, len(m.times)-1) // a usage is the peak since the previous time
 		before, paused := effect.total, pause{}
@@ -83,7 +84,7 @@ func (m *model) try() {
 				paused = r.pause
 				continue
 			}
-			if r.keepsSize() {
+			if r.keepsSize() { // an orphan, or a replica whose throughput or storage is unknown
 				mayShrink := t.planned.log.Delete && !r.orphan && r.Bytes > 0 // but it is not simulated
 				effect.unknown = effect.unknown || mayShrink
 				continue
@@ -180,6 +181,7 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 		return s, false
 	}
 	moved := m.movedFrom()
+	// The volumes already count the moves as done, and the deletions as not yet done.
 	before := func(d *LogDir) calc.Bytes { return d.dir.volume.used() + moved[d.dir.volume] }
 	after := func(d *LogDir) calc.Bytes { return d.dir.volume.used() - m.tried.freedOn(d.dir.volume) }
 	from, to := r.fullestBy(before), r.fullestBy(after)
@@ -195,9 +197,10 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 		s.Disk = brief.EachBroker{}
 	case from == to:
 		s.Disk = r.subject(from)
-	default:
+	default: // another disk is the fullest afterwards
 		s.Disk = brief.FullestDisk{}
 	}
+	// A drop counts only if the two figures differ as they are printed.
 	if s.Shows(w) && m.fullness(to, after(to)) < m.fullness(from, before(from)) {
 		return s, true
 	}
@@ -207,8 +210,11 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 // rise is [Result.shift] for what-ifs that let a disk grow by over a tenth, if the forecast gives no verdict.
 func (r *Result) rise() (s brief.Shift, ok bool) {
 	changed := func(t *topic) bool { return t.planned != t.today && t.today.limitKnown() }
-	if r.LogDirs[0].Verdict != Unknown || !slices.ContainsFunc(r.model.topics, changed) ||
-		slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Peak == nil || len(d.dir.volume.guessed) > 0 }) {
+	if r.LogDirs[0].Verdict != Unknown || !slices.ContainsFunc(r.model.topics, changed) {
+		return s, false
+	}
+	// Each disk needs a peak, and one that rests on an unknown retention would be no effect of the what-ifs.
+	if slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Peak == nil || len(d.dir.volume.guessed) > 0 }) {
 		return s, false
 	}
 	peak := func(d *LogDir) calc.Bytes { return valueOf(cmp.Or(d.VolumePeak, d.Peak)) }

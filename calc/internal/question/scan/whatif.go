@@ -56,16 +56,17 @@ func (m *model) changeLogDirs() (problems []error) {
 
 const unknownDir = "no such log directory is online"
 
+// resize applies a what-if such as 2:/data:disk=2TiB. The used space of the volume stays the same.
 func (m *model) resize(p calc.Pair) (problem, hint string) {
 	d := m.dirNamed(strings.TrimSuffix(p.Key, ":disk"))
 	size, err := calc.ParseBytes(p.Value)
 	switch {
 	case d == nil:
 		return unknownDir, "name it as BROKER:PATH"
-	case err != nil || size < calc.MiB:
+	case err != nil || size < calc.MiB: // such as 500, which is in bytes
 		return "is not the size of a disk", "specify one with a unit, such as 2TiB"
 	}
-	if m.disk == 0 && d.Total == nil {
+	if m.disk == 0 && d.Total == nil { // neither disk=SIZE nor a measurement gives a capacity, so this size selects GB or GiB
 		m.units = format.UnitsOf(size, m.units)
 	}
 	used := d.volume.used() // before the total changes
@@ -98,6 +99,7 @@ func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
 		obstacle := ledger.Check(m.permitOf(move{r, to}))
 		// A move that may fill a disk can still be tried. [Changes] then shows no command for it.
 		isPossible := slices.Contains([]permit.Obstacle{permit.None, permit.NoRoom, permit.Exposes, permit.Unseen}, obstacle)
+		// [model.permitOf] describes a move from the observed assignment, so a partition can have only one.
 		if !m.mayReassign(r) || !isPossible || slices.ContainsFunc(m.moved, func(other move) bool { return other.partition == r.partition }) {
 			return "this replica cannot move there", "move one replica per partition, to a running broker in a free rack"
 		}
@@ -165,6 +167,7 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 		name, config, _ := strings.Cut(key, ":")
 		c := Change{Settings: []calc.Pair{{Key: key, Value: value}}}
 		row, _, known := calc.SettingOf(config)
+		// Only TOPIC:key with a topic config of Kafka has a command. Partsize's own keys and broker configs have none.
 		isTopicConfig := known && !row.Own && !row.Broker
 		if i := slices.IndexFunc(m.topics, func(t *topic) bool { return t.Name == name }); i >= 0 && isTopicConfig {
 			m.addCommands(&c, m.topics[i], calc.Pair{Key: config, Value: value})
@@ -186,6 +189,7 @@ func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 	p.Value, _ = in.KafkaValue(p.Key)
 	log := t.today.log
 	_, _ = log.Set(p.Key, p.Value) // a config that the log does not have deletes nothing
+	// The loss is stated in general terms, unless the input shows which records are deleted and who has not read them.
 	loss := noLongerKept(t, p.Key)
 	unread := "Check that all consumers have read them."
 	if d := m.deletionBy(t, log); d.records != nil {
@@ -193,10 +197,11 @@ func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
 		unread = m.unreadText(d.groups)
 	}
 	printer := m.printer()
-	printer.MayDelete = !t.holdsState()
+	printer.MayDelete = !t.holdsState() // an application may need all records of such a topic to restore its state
 	today := m.adviceOn(t.Topic)
-	today.Values = maps.Clone(today.Values)
-	if today.Unknown == "" { // a topic that was read has this value, even if it is a default
+	today.Values = maps.Clone(today.Values) // it is changed below
+	// A topic that was read has this value, even if it is a default.
+	if today.Unknown == "" {
 		today.Values["retention.ms"] = fmt.Sprint(int64(t.today.log.RetentionMs))
 	}
 	a, ok := m.alterTopic(printer, today, loss, p)

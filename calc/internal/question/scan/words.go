@@ -27,7 +27,7 @@ func (r *Result) FullInText(v Verdict, full Period) string {
 		return "now" //text:yes
 	case v == Fits:
 		return "> " + roundedDown(r.Horizon)
-	case r.model != nil && r.model.isByGrowth(full):
+	case r.model != nil && r.model.isByGrowth(full): // the setting disk.growth gives one time, and no range
 		return fmt.Sprintf("about %s", roundedDown(*full.Earliest))
 	case full.Earliest != nil && full.Latest != nil:
 		return timeRange(*full.Earliest, *full.Latest)
@@ -52,7 +52,7 @@ func (r *Result) scope() string {
 	text := textfmt.Count(r.Brokers, "broker", "brokers") + ", " + textfmt.Count(len(r.Topics), "topic", "topics")
 	if len(r.Topics) == 0 && len(r.LogDirs) > 0 && r.model.BootstrapServer == "" { // df shows nothing else
 		text = textfmt.Count(len(r.LogDirs), "disk", "disks")
-		if read := r.model.in.Reading; read.SilentHosts > 0 {
+		if read := r.model.in.Reading; read.SilentHosts > 0 { // their output could not be used
 			text = fmt.Sprintf("%s on %d of %d hosts", text, read.Hosts, read.Hosts+read.SilentHosts)
 		} else if read.Hosts > 1 {
 			text = fmt.Sprintf("%s on %d hosts", text, read.Hosts)
@@ -67,7 +67,8 @@ func (r *Result) scope() string {
 	return text + "."
 }
 
-// NoFindings returns the sentence for a result without findings. After a failure, there is none.
+// NoFindings returns the sentence for a result without findings. It names the first kind of missing input that could hide one. After a
+// failure, there is no sentence.
 func (r *Result) NoFindings() string {
 	m := r.model
 	switch {
@@ -104,30 +105,32 @@ func (r *Result) logDirTable(most int) (t layout.Table) {
 		row := []string{d.Path, r.size(d.Used), "", r.size(d.Capacity), "", "", r.FullInText(d.Verdict, d.FullIn)}
 		if d.Broker != nil {
 			row[0] = fmt.Sprintf("%d %s", *d.Broker, d.Path)
-		} else if r.Brokers > 1 {
+		} else if r.Brokers > 1 { // without a broker ID, the name has the host or the file
 			row[0] = d.Name
 		}
 		switch {
 		case d.Verdict == Offline:
 			row[1], row[3] = "", ""
-		case seen[d.Volume]:
+		case seen[d.Volume]: // an earlier row has the capacity and the forecast
 			row[3], row[6] = "shared", "" //text:yes
 		case d.Capacity != nil:
 			row[2] = r.size(d.NotInReplicas)
 			row[4] = brief.UsedShare(*d.VolumeUsed, *d.Capacity)
 			row[5] = "?"
 			if d.VolumePeak != nil && d.Verdict != Unknown {
+				// A forecast can exceed the capacity, but a disk cannot be over 100 % full.
 				row[5] = span(format.Share(min(*d.VolumePeak, *d.Capacity), *d.Capacity),
 					format.Share(min(*d.VolumePeakHigh, *d.Capacity), *d.Capacity))
 			}
 		case d.Peak != nil && len(d.dir.volume.guessed) > 0: // an unknown retention may end the growth sooner
 			row[5] = "≤ " + r.size(d.PeakHigh)
-		case d.Peak != nil:
+		case d.Peak != nil: // without a capacity, the peak is a size instead of a share
 			row[5] = span(r.size(d.Peak), r.size(d.PeakHigh))
 		}
 		seen[d.Volume] = true
 		t.Rows = append(t.Rows, row)
 	}
+	// The first row is the header.
 	if rest := r.LogDirs[len(t.Rows)-1:]; len(rest) > 0 {
 		t.More = fmt.Sprintf("%s more", textfmt.Number(len(rest)))
 		fullest := slices.MaxFunc(rest, func(a, b LogDir) int { return cmp.Compare(a.permille(), b.permille()) })
@@ -161,7 +164,7 @@ func (r *Result) topicTable(most int) (t layout.Table) {
 // ThroughputText returns a topic's throughput in bytes, or else in records.
 func (r *Result) ThroughputText(t *Topic) string {
 	switch {
-	case t.Surge != nil:
+	case t.Surge != nil: // the scan has seen over three times the mean
 		return fmt.Sprintf("%s now", r.Units.Rate(calc.ByteRate(*t.Surge)))
 	case t.Produce != nil:
 		return r.Units.Rate(calc.ByteRate(*t.Produce))
@@ -214,6 +217,7 @@ func (r *Result) RetentionText(t *Topic) string {
 	if strings.Contains(policy, "compact") {
 		limits = append(limits, "compact") //text:yes
 	}
+	// An unknown policy counts as Kafka's default, which is delete.
 	if strings.Contains(policy, "delete") || t.Policy == nil {
 		if ms := t.RetentionMs; ms == nil {
 			return unknown
