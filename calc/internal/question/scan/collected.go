@@ -65,7 +65,7 @@ func (m *model) brokenFiles() (gaps []gap.Gap) {
 
 // sourceOf names the broker of a file, or else its host or the file itself.
 func (m *model) sourceOf(file *observe.Collected) string {
-	if file.Broker >= 0 {
+	if file.Broker >= 0 { // negative if the file does not show the ID
 		return brokerList([]int32{file.Broker})
 	}
 	return calc.Printable(cmp.Or(file.Host, scenario.InFile("", m.in.Reading.Outputs[file.Output].File)))
@@ -73,20 +73,22 @@ func (m *model) sourceOf(file *observe.Collected) string {
 
 // describeBreak returns the sentence that says why a file is incomplete. A failure comes first, because it can end the script early.
 func describeBreak(file *observe.Collected, from string) string {
+	// Only these steps can leave out a volume or a listing. OtherStep is one that this release does not know, so anything may be missing.
 	f := failureOf(file, observe.PropertiesStep, observe.DfStep, observe.ListingStep, observe.OtherStep)
 	switch {
-	case f == nil && !file.HasEnd:
+	case f == nil && !file.HasEnd: // the script's last line is missing
 		return fmt.Sprintf("The output of collect.sh from %s is cut off, so this answer is partial.", from)
-	case f == nil:
+	case f == nil: // a volume or a listing is missing, and no line says why
 		return fmt.Sprintf("The output of collect.sh from %s is incomplete, so this answer is partial.", from)
-	case f.Step == observe.PropertiesStep:
+	case f.Step == observe.PropertiesStep: // that file names the log directories
 		return fmt.Sprintf("On %s, collect.sh could not read the properties file (%s).", from, calc.Printable(f.Detail))
 	}
 	subject := calc.Printable(cmp.Or(f.Subject, "everything")) //text:yes
 	return fmt.Sprintf("On %s, collect.sh could not read %s (%s), so this answer is partial.", from, subject, calc.Printable(f.Detail))
 }
 
-// whatToChange returns the sentences that say how the next run of collect.sh can avoid the failures of a file, or "".
+// whatToChange returns the sentences that say how the next run of collect.sh can avoid the failures of a file, or "". It names
+// one change: missing rights can make any step fail, so they come first. The file may be nil.
 func whatToChange(file *observe.Collected) string {
 	if file == nil {
 		return ""
@@ -104,21 +106,21 @@ func whatToChange(file *observe.Collected) string {
 		return "The script found no running Kafka process, so it skipped Kafka's tools."
 	case f.Reason == observe.ToolNotFound:
 		return `The script did not find Kafka's tools. Replace "sh" with "env PATH=KAFKA_DIR/bin:/usr/bin:/bin sh".`
-	default:
+	default: // the tools ran, and reported an error such as a TimeoutException
 		return fmt.Sprintf(`Kafka's tools failed (%s). Replace "sh" with "sh -s -- --command-config FILE" for TLS or SASL, `+
 			"or pass another --bootstrap-server.", calc.Printable(f.Detail))
 	}
 }
 
-// toCollect returns the step that shows a broker's files and volumes, or that shows the cluster's topics and sizes.
+// toCollect returns the step that asks for the output of collect.sh, or for that of one of Kafka's tools where the script cannot run.
 func (m *model) toCollect(tool string) gap.Next {
-	if m.platform == inMSK { // it has no shell
+	if m.platform == inMSK { // Amazon MSK offers no shell on its brokers, so collect.sh cannot run there
 		return gap.RunTool(tool)
 	}
 	return gap.Collect()
 }
 
-// collector names what shows all replicas, their assignment and their configs.
+// collector names the programs whose output shows all replicas, their assignment and their configs.
 func (m *model) collector() string {
 	if m.platform == inMSK {
 		return "kafka-log-dirs.sh, kafka-topics.sh and kafka-configs.sh"
@@ -134,8 +136,9 @@ func (m *model) isSnapshot() bool {
 // needsEvidence reports whether the cause on a disk is unknown, and collect.sh would show it. A disk size would then be a guess.
 func (r *Result) needsEvidence(d *LogDir) bool {
 	m := r.model
-	if r.Cause == nil || r.Cause.ID != UnknownCause || len(r.WhatIf) > 0 {
+	if r.Cause == nil || r.Cause.ID != UnknownCause || len(r.WhatIf) > 0 { // a what-if asks for its effect, not for a cause
 		return false
 	}
+	// A scan or a complete output of collect.sh is already that evidence, and the script cannot run on Amazon MSK.
 	return !m.isSnapshot() && m.platform != inMSK && !m.hasCompleteFile(d.dir.Broker)
 }

@@ -16,7 +16,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// Draft returns the verdict of a scan. now is as in [Result.Headline].
+// Draft returns the verdict of a scan, and all that its first screen may show: the headline, a bar per volume, the findings, one
+// table and the next steps. now is the present time, by which an old snapshot gets dates; see [Result.Headline].
 func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	s := r.summary(now)
 	d := brief.Draft{
@@ -24,22 +25,25 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		Limit:    brief.Limit(goals.UsageLimit()), Units: r.Units, Gaps: GapsOf(r), Unused: Unused(r.model.in.Settings),
 		Next: []brief.Step{{Type: "--details", For: "all rows, findings and commands"}},
 	}
-	if s.unseen == (brief.UnseenBrokers{}) { // that is so for every listing, and the question says it
+	// The zero value stands for "only one broker is known". That is true of every listing, and d.Question already says "1 broker".
+	if s.unseen == (brief.UnseenBrokers{}) {
 		d.Add(brief.Entry{Rank: brief.Detail, Says: s.unseen})
 		s.unseen = nil
 	}
-	deleted := ""
+	deleted := "" // the sentences about the records that the what-ifs delete
 	if len(r.WhatIf) > 0 {
 		d.WhatIf = r.WhatIf
 		d.Tried = r.effect()
 		deleted, _ = r.model.whatIfDeletion()
 		d.Say(brief.Loss, deleted)
 	}
+	// A draft with neither a failure nor a gap has the status ok. That would be wrong while some log directory has no forecast.
 	if !r.AtRisk && !r.Decided() && len(d.Gaps) == 0 {
 		d.Gaps = []gap.Gap{{Missing: "a forecast", Next: gap.Pass("--details"), About: gap.Usage}}
 	}
-	var own brief.Entry
-	var named *Finding
+	var own brief.Entry // the scan's own answer, with the headline
+	var named *Finding  // the finding that the headline or its cause mentions
+	// An alert, such as a stopped broker or records that expire on arrival, comes before the usage of any disk.
 	if r.AtRisk && (r.Failure != nil || len(s.alerts) > 0) {
 		own = r.alarm(s)
 	} else {
@@ -56,26 +60,32 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	r.addFindings(&d, named)
 	r.addOtherData(&d, &own)
 	d.Say(brief.Note, r.model.deletedUnread())
+	// Both are sentences about the throughput of topics. The forecast rests on the changes, and the dips hardly affect it.
 	changes, dips := r.model.observations()
 	d.Say(brief.Detail, dips...)
-	for _, seen := range changes { // the forecast rests on them
-		if seen != s.growth.Observation {
+	for _, seen := range changes {
+		if seen != s.growth.Observation { // the cause of the headline has that one
 			d.Say(brief.Warning, seen)
 		}
 	}
+	// The screen gets at most one of: the options of --free (which sets r.Target), the space that the what-ifs free, and the largest
+	// topics. After a failure, it has the recovery steps instead of a table.
 	switch {
-	case r.Target != nil && len(r.Free) == 0 && r.Failure.freesByHand(): // the recovery steps are the answer
+	case r.Target != nil && len(r.Free) == 0 && r.Failure.freesByHand():
+		// A log directory that is down has no options. The recovery steps free the space, so they answer --free.
 	case r.Target != nil:
 		var options layout.Terminal
 		r.writeOptions(&options)
 		d.Asked = options.String()
-	case r.Failure == nil && r.model.tried.total > 0:
+	case r.Failure == nil && r.model.tried.total > 0: // the what-ifs free that many bytes
 		d.Figures = layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Freed", fmt.Sprintf("about %s", r.freedText())}}}
-	case r.Failure == nil && deleted == "" && slices.ContainsFunc(r.Topics, Topic.hasFigures): // the loss needs the room
-		d.Figures = r.topicTable(3)
+	case r.Failure == nil && deleted == "" && slices.ContainsFunc(r.Topics, Topic.hasFigures): // a loss needs the table's lines
+		const shownTopics = 3
+		const sourceColumn = 4 // where the throughput is from
+		d.Figures = r.topicTable(shownTopics)
 		for i, row := range d.Figures.Rows {
-			d.Figures.Rows[i] = slices.Delete(row, 4, 5) // the source of the throughput
-			if row[0] == observe.UnnamedTopic {
+			d.Figures.Rows[i] = slices.Delete(row, sourceColumn, sourceColumn+1)
+			if row[0] == observe.UnnamedTopic { // the placeholder for a listing of segments without their directory
 				row[0] = "(unknown name)"
 			}
 		}
@@ -83,13 +93,18 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	if r.Failure != nil {
 		d.Recovery = r.Failure.shortRecovery()
-		d.Next[0].For = "other ways to make room, undo commands, all rows"
+		d.Next[0].For = "other ways to make room, undo commands, all rows" // the step --details
 	}
-	if flags := r.flagsToFree(); flags != "" && r.Target == nil {
+	if flags := r.flagsToFree(); flags != "" && r.Target == nil { // with a target, the user has already passed --free
 		step := brief.Step{Type: flags, For: "the ways to free space, with their commands"}
-		if c := blamedOf(r.causes); c != nil && c.topic != nil && !c.topic.holdsState() && (c.id == UnlimitedGrowth || c.id == SizeLimits) {
+		c := blamedOf(r.causes)
+		lacksLimit := c != nil && (c.id == UnlimitedGrowth || c.id == SizeLimits) // it has none, or one that the disk cannot hold
+		// --free deletes nothing from a topic that holds state, such as a changelog.
+		if lacksLimit && c.topic != nil && !c.topic.holdsState() {
 			step.For = fmt.Sprintf("what a limit for %s would delete", c.topic.Name)
 		}
+		// Only a log directory that is down has a Reserve, which is the suggested size. Its plan also makes room for the records that the
+		// replicas fetch from their leaders after the start.
 		if slices.ContainsFunc(r.LogDirs, func(dir LogDir) bool { return dir.Reserve != nil && r.model.roomAt(dir.at, nil).missed > 0 }) {
 			step.For = "the ways to free this, plus what the broker has missed"
 		}
@@ -104,7 +119,8 @@ func (t Topic) hasFigures() bool {
 	return t.Bytes != nil || t.Produce != nil || t.Records != nil || t.RetentionMs != nil || t.Policy != nil
 }
 
-// dropUnknownColumns removes the columns that say nothing about any row. The first row is the header.
+// dropUnknownColumns removes the columns that say nothing about any row. The first row is the header. The first two columns,
+// the name and the size, always stay.
 func dropUnknownColumns(rows [][]string) {
 	for column := len(rows[0]) - 1; column > 1; column-- {
 		if !slices.ContainsFunc(rows[1:], func(row []string) bool { return row[column] != "" && row[column] != unknown }) {
@@ -115,12 +131,16 @@ func dropUnknownColumns(rows [][]string) {
 	}
 }
 
-// addFindings adds the findings that are not minor. named is the one that the headline or the cause has, or nil.
+// addFindings adds one line for each kind of finding that is not minor. named is the finding that the headline or its cause already
+// mentions, or nil. Its line has only what they leave out.
 func (r *Result) addFindings(d *brief.Draft, named *Finding) {
+	// first[i] stands for its kind, and others[i] are the other topics or log directories with that kind of finding.
 	first, others := r.FindingGroups()
-	rank := brief.Cause // of the worst
+	rank := brief.Cause // for the first line, which is the most urgent; the others are notes
 	for i, f := range first {
-		if named != nil && slices.Contains(others[i], named.subject) && f.ID == named.ID && f.kind == named.kind { // it takes the first place
+		// If the headline names a later finding of this kind, the two swap places, so that the line continues the headline.
+		isAmongOthers := named != nil && slices.Contains(others[i], named.subject)
+		if isAmongOthers && f.ID == named.ID && f.kind == named.kind { // kind tells stray directories apart, which share an ID
 			others[i][slices.Index(others[i], named.subject)] = f.subject
 			f = named
 		}
@@ -128,19 +148,25 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 			continue
 		}
 		evidence, also := f.Evidence, "Also affected: %s."
-		if f.ID == NotInReplicas { // the size of the replicas would read as that of all the log directories
+		// f.entries is the part of the evidence that names the files. The rest has the size of one volume's replicas, which would read
+		// as that of all the log directories in the line.
+		if f.ID == NotInReplicas {
 			evidence, also = f.entries, "Data outside replicas also takes space on %s."
 		}
 		text := sentences(f.Title+".", evidence)
 		switch {
-		case f == named && (r.explanation(f) != nil || f.isOfPlacement()): // the cause has the rest
+		case f == named && (r.explanation(f) != nil || f.isOfPlacement()): // the headline's next line or the bars have the evidence
 			text = ""
-		case f == named:
+		case f == named: // the headline has only the title
 			text = evidence
-		case f.fact != nil && f.ID == CleanerStalled: // its title does not name the fault
+		case f.fact != nil && f.ID == CleanerStalled: // a suspected stall, whose title gives only the size of a partition
 			text = sentences(f.Title+".", f.Cause, f.Evidence)
 		}
-		if r.Failure == nil && !r.model.hasMovingReplica() && (f.ID == EmptyBroker || f.ID == UnevenDisks && !r.AtRisk && len(r.WhatIf) == 0) {
+		isOnlyUneven := f.ID == UnevenDisks && !r.AtRisk && len(r.WhatIf) == 0
+		// After a failure, the recovery comes first. A plan for balancing also counts on retention, which does not run on a replica
+		// that moves between log directories.
+		mayBalance := r.Failure == nil && !r.model.hasMovingReplica()
+		if mayBalance && (f.ID == EmptyBroker || isOnlyUneven) {
 			d.Add(brief.Entry{Rank: rank, Next: []brief.Step{{Type: balancedSetting, For: "with partsize cluster, the disks after balancing"}}})
 		}
 		if others[i] != nil {
@@ -151,8 +177,10 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 	}
 }
 
-// flagsToFree suggests the flags that list the ways to free space, or returns "".
+// flagsToFree suggests the flags that list the ways to free space, such as "--free 100GiB". It returns "" if no disk needs space, or
+// if --free could find no option.
 func (r *Result) flagsToFree() string {
+	// A log directory has a Reserve if it is down: the free space that its broker needs to start. One that lacks the room comes first.
 	down := false
 	for _, dir := range r.LogDirs {
 		down = down || dir.Reserve != nil
@@ -161,6 +189,8 @@ func (r *Result) flagsToFree() string {
 		}
 	}
 	var d *LogDir
+	// r.Cause is about the disk of the headline, which pressed returns. A result with a failure has no Cause, so it gets the worst disk
+	// that is full, fills up or will exceed the usage limit.
 	if i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool {
 		return d.Verdict == Full || d.fillsUp() || d.expectedPeak() > r.model.limit().Of(valueOf(d.Capacity))
 	}); r.Cause != nil {
@@ -168,12 +198,12 @@ func (r *Result) flagsToFree() string {
 	} else if i >= 0 {
 		d = &r.LogDirs[i]
 	}
-	if d == nil || down {
+	if d == nil || down { // the loop has found no lack of room in a directory that is down, so that only needs a start
 		return ""
 	}
 	// A deletion needs the topic's config, and a move needs its assignment.
 	mayHaveOptions := slices.ContainsFunc(r.model.topics, func(t *topic) bool { return t.today.timeKnown || t.PartitionCount > 0 })
-	isFreed := r.model.tried.total > 0 && !r.AtRisk
+	isFreed := r.model.tried.total > 0 && !r.AtRisk // the user's what-ifs already free enough
 	if r.Failure == nil && (!mayHaveOptions || isFreed) {
 		return ""
 	}
@@ -183,12 +213,12 @@ func (r *Result) flagsToFree() string {
 // alarm returns the entry for a failure, or for data at risk. The alerts come first.
 func (r *Result) alarm(s summary) brief.Entry {
 	s.state.OneSentence = r.Failure == nil
-	if r.Failure == nil { // a failure is its own verdict
+	if r.Failure == nil { // "Broker 2 is down" is a verdict in itself, but the title of a finding needs one before it
 		s.alerts[0] = brief.Finding{Verdict: brief.AtRisk, Fact: s.alerts[0]}
 	}
 	state := brief.Finding{Fact: s.fact(), Also: []brief.Part{s.allClear, s.unknown}}
 	causes := append(s.dated, s.doubt, s.notice, s.growth, s.unseen)
-	if s.fact() != nil {
+	if s.fact() != nil { // an estimate only matters if the state of a disk is shown
 		causes = append(causes, r.estimate())
 	}
 	return brief.Entry{Rank: brief.Answer, Alerts: s.alerts, Headline: state, Holds: state, Causes: causes}
@@ -196,7 +226,7 @@ func (r *Result) alarm(s summary) brief.Entry {
 
 // estimate names the topics on the worst disk whose throughput is estimated, or is nil.
 func (r *Result) estimate() brief.Part {
-	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.dir != nil })
+	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.dir != nil }) // the worst one that is online
 	if i < 0 {
 		return nil
 	}
@@ -209,12 +239,13 @@ func (r *Result) estimate() brief.Part {
 // addBars adds a bar per volume, the cost of the volumes, and a larger disk if no finding is to blame.
 func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 	var capacity calc.Bytes
-	seen := map[int]bool{}
+	seen := map[int]bool{} // the volumes that have a bar
 	for _, dir := range r.LogDirs {
 		bar := brief.Bar{Label: shownPath(dir.Path), Used: valueOf(cmp.Or(dir.VolumeUsed, dir.Used)), Size: valueOf(dir.Capacity)}
-		if bar.Label != dir.Path { // only commands need a placeholder
+		if bar.Label != dir.Path { // a listing of "." has the placeholder LOG_DIR, which only commands need
 			bar.Label = "(unknown path)"
 		}
+		// The label starts with the broker's ID, or else with its host. With neither, dir.Name tells several brokers apart by their files.
 		if dir.Broker != nil {
 			bar.Label = fmt.Sprintf("%d %s", *dir.Broker, bar.Label)
 		} else if host := observe.HostOf(dir.at.broker.Listing); host != "" {
@@ -223,7 +254,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 			bar.Label = dir.Name
 		}
 		switch when := r.FullInText(dir.Verdict, dir.FullIn); dir.Verdict {
-		case Offline:
+		case Offline: // a note instead of a usage
 			bar = brief.Bar{Label: bar.Label, Note: when, Status: brief.Fails}
 		case Full:
 			bar.Status, bar.Note = brief.Fails, "full" //text:yes
@@ -231,7 +262,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 			bar.Status = brief.Fails
 			bar.Peak = valueOf(dir.VolumePeakHigh)
 			bar.Note = fmt.Sprintf("full in %s", when)
-			if when == unknown {
+			if when == unknown { // neither an earliest nor a latest time is known
 				bar.Note = "may fill up"
 			}
 		case Fits:
@@ -240,6 +271,8 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 				bar.Note = fmt.Sprintf("peaks at %s", format.Share(max(bar.Used, bar.Peak), bar.Size))
 			}
 		}
+		// Log directories on one volume have the same figures, so they get one bar, and the price counts the volume once. Every offline
+		// one is shown.
 		if dir.Verdict != Offline && seen[dir.Volume] {
 			continue
 		}
@@ -249,7 +282,8 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 			capacity = sum(capacity, bar.Size)
 		}
 	}
-	// A measured disk says more than a size without a capacity, even if only the measured one is known to fit.
+	// r.LogDirs has an unknown verdict before one that fits. But a bar with a capacity says more than a bare size, so those without
+	// one move to the end, unless they fail.
 	lacksCapacity := func(b brief.Bar) int {
 		if b.Size == 0 && b.Status != brief.Fails {
 			return 1
@@ -261,10 +295,14 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, price int64) {
 	if len(d.Bars) > 0 {
 		d.BarsTitle = "Broker, log directory, and usage now"
 	}
-	explained := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor && !f.isOfPlacement() && !f.isExplanation() })
+	// A larger disk is the fix only if no fault takes the space. Uneven disks, and topics that work as configured, are no faults.
+	hasFault := slices.ContainsFunc(r.Findings, func(f Finding) bool { return !f.Minor && !f.isOfPlacement() && !f.isExplanation() })
 	tooFull := slices.ContainsFunc(d.Bars, func(b brief.Bar) bool { return d.Limit.Status(b.Peak, b.Size) != brief.OK })
+	// With input missing, or a cause that collect.sh has yet to show, any disk size would be a guess.
 	isGuess := len(d.Gaps) > 0 || r.causeDir() != nil && r.needsEvidence(r.causeDir())
-	if tooFull && !explained && !isGuess && r.Failure == nil && r.Target == nil {
+	needsLargerDisk := tooFull && !hasFault && !isGuess
+	hasOtherAdvice := r.Failure != nil || r.Target != nil // the recovery steps, or the options of --free
+	if needsLargerDisk && !hasOtherAdvice {
 		own.Fixes = []brief.Fix{{Settings: []string{r.diskFix()}, Effect: fmt.Sprintf("per broker; stays within %s for %s", d.Limit, format.Duration(r.Horizon))}}
 	}
 }
