@@ -24,6 +24,8 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 	if err != nil {
 		return nil, err
 	}
+	// If nothing can be planned for the log directory that has failed, the answer says so, and offers no deletion in a healthy one. The
+	// user can still choose one with --on, and another failed directory with a listing gets its plan.
 	if unlisted := r.model.unlistedFailure(); unlisted != nil && on == "" && !r.isPlannableFailure(d) {
 		with := *r
 		with.Target = unlisted
@@ -36,13 +38,13 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 	with := *r
 	with.Target = &Target{Broker: d.Broker, Path: d.Path, Name: d.Name, Bytes: size, First: []FirstStep{}}
 	with.Free = []Option{}
-	if !p.down {
+	if !p.down { // Kafka serves the log directory, so moves and config changes free space in it
 		a := r.newAdviser(d, r.causesOn(d.dir.volume), nil, progress)
-		if r.Failure == nil {
+		if r.Failure == nil { // otherwise, the recovery steps come first
 			with.Target.First = a.stepsBeforeOptions()
 		}
 		p.blamed = a.planner.blamed
-		p.stopped = a.planner.stopped
+		p.stopped = a.planner.stopped // the user may have cancelled during the first steps
 		with.Free = p.options(p.moves())
 		for i := 0; i < len(with.Free) && p.proceed(); i++ {
 			with.Free[i].forecast()
@@ -55,7 +57,7 @@ func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Resul
 		}
 		plans, tried := p.plansByHand(d.at, others)
 		with.Target.Name = placeList(tried)
-		with.Failure = new(*r.Failure)
+		with.Failure = new(*r.Failure) // a copy, because r must not change
 		with.Failure.Steps = p.recoverySteps(r.Failure, plans)
 	}
 	with.Target.Notes = append([]string{}, p.notes...)
@@ -88,7 +90,7 @@ func (m *model) unlistedFailure() *Target {
 				return &Target{Broker: knownID(b), Path: d.Path, Name: d.name(), Notes: notes}
 			}
 		}
-		if b.State == snapshot.Stopped && len(b.LogDirs) == 0 {
+		if b.State == snapshot.Stopped && len(b.LogDirs) == 0 { // a stopped broker cannot report its log directories
 			return &Target{Broker: knownID(b), Name: fmt.Sprintf("the log directories of %s", brokerName(b)), Notes: notes}
 		}
 	}
@@ -135,10 +137,10 @@ func (r *Result) isMoreUrgent(d, other *LogDir) bool {
 // target returns the most urgent of the log directories that a name matches. An offline one needs a listing.
 func (r *Result) target(on string) (*LogDir, error) {
 	var fullest *LogDir
-	var names []string
+	var names []string // the values that --on accepts
 	for i := range r.LogDirs {
 		d := &r.LogDirs[i]
-		if d.dir == nil && !d.at.Listed {
+		if d.dir == nil && !d.at.Listed { // dir is nil if it is offline
 			continue
 		}
 		matches := on == "" || d.isNamed(on)
@@ -196,6 +198,7 @@ func (p *planner) proceed() bool {
 // options returns the options that free enough, best first. If there is none, it returns those that free most.
 func (p *planner) options(moves []Option) []Option {
 	all := slices.Concat(moves, p.retentionChanges())
+	// If no option frees enough, one note says why: replicas that are not shown, a size above all replicas, or no better way.
 	if slices.ContainsFunc(all, func(o Option) bool { return o.Enough }) {
 		all = slices.DeleteFunc(all, func(o Option) bool { return !o.Enough })
 	} else if v := p.dir.volume; p.isPartial(v) {
@@ -215,11 +218,14 @@ func (p *planner) options(moves []Option) []Option {
 	} else if len(all) > 0 && p.anyHasFailed() {
 		p.notes = append(p.notes, "These options free nothing on a stopped broker or in an offline directory. Follow the recovery steps first.")
 	}
+	// The volume is full, and no scan has seen it online, so the broker may have stopped. A start on a full disk can erase records. Amazon
+	// MSK has no shell for collect.sh.
 	if at := (place{p.dir.Broker, p.dir.LogDir}); p.isFull(at) && !at.isServed() && p.platform != inMSK {
 		p.notes = append(p.notes, "If the broker has stopped, do not start it to read its configs. "+
 			"Add the output of collect.sh for the ways that work without it.")
 	}
-	// The kinds that lose nothing come first. Within a kind, an option for the blamed topic precedes the others.
+	// The kinds that lose nothing come first. Within a kind, an option for the blamed topic precedes the others, so each kind has two
+	// ranks. The smaller loss, and then the fewer topics, decide a tie.
 	kinds := []string{KindMove, KindLocal, KindExpired, KindRetention}
 	rank := func(o *Option) int {
 		if o.ofCause {
@@ -235,7 +241,9 @@ func (p *planner) options(moves []Option) []Option {
 		if o.Kind == KindRetention {
 			lossy++
 		}
-		if lossy <= maxOptions || !o.Bounded && all[i-1].Bounded { // the first unbounded one may be for the topic that fills the disk
+		// An option is unbounded if nothing shows the age of the records that it deletes, and such options rank after the others. The
+		// first is shown even beyond maxOptions, because it may be for the topic that fills the disk.
+		if lossy <= maxOptions || !o.Bounded && all[i-1].Bounded {
 			options = append(options, o)
 		}
 	}
@@ -250,7 +258,7 @@ func (p *planner) finish(o *Option, freed calc.Bytes, forecast func() usage) {
 		o.Freed = max(o.Freed, p.need) // rounding down must not show less than was asked for
 	}
 	v := p.dir.volume
-	if v.total > 0 {
+	if v.total > 0 { // the capacity is known
 		o.VolumeUsed = new(v.used() - freed)
 	}
 	if soonest := p.firstFull(v, v.usage); v.total > 0 && soonest < o.Within {
@@ -264,7 +272,9 @@ func (p *planner) finish(o *Option, freed calc.Bytes, forecast func() usage) {
 	o.judge = func() (Verdict, Period) {
 		after := forecast()
 		after[0].low, after[0].high = v.replicas-freed, v.replicas-freed
-		for i := 1; i < len(after) && p.times[i-1] < within; i++ { // the note covers the time until it takes effect
+		// The verdict is about the time after the option has taken effect, so the usage until then is capped at the freed level. The
+		// note above warns if the disk can be full sooner.
+		for i := 1; i < len(after) && p.times[i-1] < within; i++ {
 			after[i].low = min(after[i].low, after[0].low)
 			after[i].high = min(after[i].high, after[0].high)
 		}
@@ -280,7 +290,8 @@ func (o *Option) forecast() {
 	}
 }
 
-// roundTime rounds a time down to the largest unit of which it has at least five.
+// roundTime rounds a time down to the largest unit of which it has at least five, which takes less than a fifth from it. For
+// example, 5.5 days become 5 days, and 4.5 days stay 108 h.
 func roundTime(t calc.Millis) calc.Millis {
 	for _, unit := range []calc.Millis{calc.Day, calc.Hour, calc.Minute, calc.Second} {
 		if t >= 5*unit || t >= unit && t%unit == 0 {
@@ -321,23 +332,24 @@ func (r *Result) outcome(o *Option) string {
 }
 
 // Amount suggests the size to free in a log directory, or returns 0 for an unknown name. In one that is down, it is what a start needs,
-// because the last resort deletes segments. Otherwise it is the excess over the usage limit. Without an excess, or before a full
-// disk, it is at least a tenth of the capacity, but at most a quarter of the replicas.
+// because the last resort deletes segments. Otherwise it is the excess over the usage limit, with a minimum: a tenth of the
+// capacity, or a quarter of the replicas if that is less. Half of that minimum applies above the limit, unless the disk fills up.
 func Amount(r *Result, name string) calc.Bytes {
 	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Name == name })
-	if i < 0 || r.LogDirs[i].Reserve == nil && r.LogDirs[i].Used == nil {
+	if i < 0 || r.LogDirs[i].Reserve == nil && r.LogDirs[i].Used == nil { // an offline one that was not measured has neither
 		return 0
 	}
 	d := &r.LogDirs[i]
-	if d.Reserve != nil {
+	if d.Reserve != nil { // it is down
 		return *d.Reserve
 	}
+	// Without a capacity, the tenth is of the replicas. Without replicas, as with df alone, the volume's usage replaces their quarter.
 	tenth := max(min(*cmp.Or(d.Capacity, d.Used)/10, cmp.Or(*d.Used/4, d.used())), 1)
 	step := r.Units.UnitFor(tenth).Size
 	for step <= tenth/10 {
 		step *= 10
 	}
-	tenth = tenth / step * step // one digit
+	tenth = tenth / step * step // one significant digit: 372 GiB become 300 GiB
 	if !r.isAboveLimit(*d) {
 		return tenth
 	}

@@ -23,7 +23,7 @@ func (p *partition) offsets() (start, end calc.Offset) {
 	return max(last.Start, valueOf(p.LocalStart), 0), last.End
 }
 
-// recordSize returns the most that the newest records use on average, as bytes per offsets. Records may have grown or shrunk
+// recordSize returns the maximum average size of the newest records, as the fraction size ÷ offsets. Records may have grown or shrunk
 // over time, so it is the larger of their size in the whole log and their size during the scan.
 func (p *partition) recordSize() (size calc.Bytes, offsets calc.Offset) {
 	start, end := p.offsets()
@@ -52,6 +52,7 @@ func (p *partition) peakRate() estimate.PerDay {
 		if first := p.Readings[0]; first.Bytes != snapshot.None && last.At > first.At {
 			raise(last.Bytes-first.Bytes, last.At-first.At)
 		}
+		// The first look-up asks for the first record, so its time starts no period. Periods under a minute are left out too.
 		for i := 2; i < len(p.Lookups); i++ {
 			if a, b := p.Lookups[i-1], p.Lookups[i]; a.Offset != snapshot.None && b.Offset != snapshot.None && b.Time-a.Time >= calc.Minute {
 				size, offsets := p.recordSize()
@@ -62,7 +63,8 @@ func (p *partition) peakRate() estimate.PerDay {
 	return rate
 }
 
-// found returns the offset before which all records are older than a look-up's time, or [snapshot.None].
+// found returns the offset before which all records are older than a look-up's time, or [snapshot.None]. A look-up without a result
+// gives the log end only if the largest timestamp confirms it.
 func (p *partition) found(l snapshot.Lookup) calc.Offset {
 	if _, end := p.offsets(); l.Offset != snapshot.None {
 		return min(l.Offset, end)
@@ -89,13 +91,15 @@ func (p *partition) olderUpTo(at calc.Millis) calc.Offset {
 // keptByTime returns the most of today's log that a retention check keeps, if it deletes the records before a time.
 func (p *partition) keptByTime(r *replica, cutoff calc.Millis) calc.Bytes {
 	log, offset := &p.topic.today.log, p.olderUpTo(cutoff)
+	// A listing shows the segment that contains the offset, which stays whole. Without one, up to a segment stays before the offset.
 	if i := slices.IndexFunc(r.Segments, func(s snapshot.Segment) bool { return s.Base > offset }); i > 0 {
 		return p.bytesFrom(r.Segments[i-1].Base)
 	}
 	kept := sum(p.bytesFrom(offset), log.SegmentBytes)
 	if _, end := p.offsets(); offset == end && p.Readings[0].End == end { // even the active segment has expired
 		return 0
-	} else if span := log.MaxSegmentMs(); span < cutoff && !p.topic.rollsLate() { // no segment spans more than this
+	} else if span := log.MaxSegmentMs(); span < cutoff && !p.topic.rollsLate() {
+		// No segment spans more than the roll time, so the records that are older than the cutoff by that much are deleted.
 		kept = min(kept, p.bytesFrom(p.olderUpTo(cutoff-span)))
 	}
 	return kept
@@ -112,7 +116,8 @@ func (p *partition) firstKeptByTime(cutoff calc.Millis) calc.Offset {
 	return offset
 }
 
-// trimmed returns how many of a listed log's segments a size limit deletes, and the size of the others.
+// trimmed returns how many of a listed log's segments a size limit deletes, and the size of the others. Kafka deletes a segment only
+// if the rest is still at least the limit. The active segment is left out.
 func trimmed(log *snapshot.Log, limit calc.Bytes) (count int, kept calc.Bytes) {
 	for kept = log.Bytes; count < len(log.Segments)-1 && kept-log.Segments[count].Bytes >= limit; count++ {
 		kept -= log.Segments[count].Bytes
@@ -135,6 +140,7 @@ func (p *partition) keptBySize(r *replica, limit calc.Bytes) calc.Bytes {
 	case p.last() != nil && p.topic.today.version >= lastTieredSince: // nothing was uploaded
 		return r.Bytes
 	}
+	// Nothing shows how far the uploads are. A healthy log keeps its active segment, and one that is being uploaded.
 	return max(kept, sum(log.SegmentBytes, log.SegmentBytes))
 }
 
@@ -145,23 +151,28 @@ func (m *model) lostBySize(p *partition, limit calc.Bytes) (first calc.Offset, a
 	if p.largest.Bytes <= limit { // nothing is deleted
 		return start, calc.Never, true
 	}
-	first = math.MaxInt64
-	age = -1 // each piece of evidence below is a lower bound, so the largest holds
-	if p.last() != nil {
+	first = math.MaxInt64 // without offsets, no record is known to survive
+	age = -1              // each piece of evidence below is a lower bound, so the largest holds
+	if p.last() != nil {  // a scan has read the offsets
+		// With records of 1 kB, a limit of 1 GB keeps at least the last million offsets.
 		size, offsets := p.recordSize()
 		first = end - scaled(offsets, limit, size)
 		for _, l := range p.Lookups {
-			if l.Time > 0 && p.found(l) >= first { // all deleted records precede this look-up's time
+			// All deleted records precede this look-up's time. A time of 0 only asks for the first record, and is no date.
+			if l.Time > 0 && p.found(l) >= first {
 				age = max(age, m.observedAt(p)-l.Time)
 			}
 		}
-		if p.hasNewest() { // no record is newer than the last write
+		// No record is newer than the largest timestamp: if that is 3 h old, so is every deleted record. Within the last minute, the
+		// partition counts as being written, and its timestamp dates nothing.
+		if p.hasNewest() {
 			if silence := m.observedAt(p) - p.Newest.Timestamp; silence > calc.Minute {
 				age = max(age, silence)
 			}
 		}
 	}
-	// A segment's date is when its last record was written. The listed replica may lack the newest records.
+	// A segment's date is when its last record was written. The listed replica may lack the newest records, which count against
+	// the limit too. Segment n is the first that stays, so the deleted records are older than its date, unless it is the active one.
 	for _, r := range p.replicas {
 		if n, _ := trimmed(r.Log, limit-(p.largest.Bytes-r.Bytes)); !r.orphan && n < len(r.Segments)-1 && r.Segments[n].Modified > 0 {
 			age = max(age, r.ListedAt-r.Segments[n].Modified)
@@ -177,6 +188,7 @@ func (m *model) unexpired(p *partition, retention calc.Millis) calc.Bytes {
 		size = p.bytesFrom(p.olderUpTo(m.observedAt(p) - retention))
 	}
 	for _, r := range p.replicas {
+		// rest is the size from segment i on. The loop ends at the first segment that has not expired, so the last expired one counts.
 		for i, rest := 0, p.largest.Bytes; i < len(r.Segments) && r.Segments[i].Modified > 0 && r.ListedAt-r.Segments[i].Modified > retention; i++ {
 			size = min(size, rest)
 			rest = rest - r.Segments[i].Bytes
@@ -191,10 +203,11 @@ func (p *partition) firstUnexpired(within calc.Millis) calc.Offset {
 	retention, _ := p.topic.today.localTime()
 	first := calc.Offset(math.MaxInt64)
 	if p.last() != nil {
-		first = p.Readings[0].End
+		first = p.Readings[0].End // later records were written during the scan
 	}
 	for _, r := range p.replicas {
 		for i := 1; i < len(r.Segments); i++ {
+			// The records of a segment were written after the last write to the segment before it.
 			if written := r.Segments[i-1].Modified; written > 0 && r.ListedAt-written < retention-within {
 				first = min(first, r.Segments[i].Base)
 			}

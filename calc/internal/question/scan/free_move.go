@@ -13,10 +13,10 @@ import (
 )
 
 const (
-	moveSpeed = 100 * calc.MiB // per second; an assumption
-	moveSetup = 30 * calc.Second
-	maxMoves  = 50
-	maxTries  = 200 // replicas for which a destination is searched
+	moveSpeed = 100 * calc.MiB   // per second; an assumption
+	moveSetup = 30 * calc.Second // is added once to the time of an option
+	maxMoves  = 50               // in one option
+	maxTries  = 200              // replicas for which a destination is searched
 	// maxDestinationPercent is how full a move may make its destination.
 	maxDestinationPercent = 90
 )
@@ -62,7 +62,7 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 			candidates = append(candidates, r)
 		}
 	}
-	if len(p.dir.replicas) == 0 {
+	if len(p.dir.replicas) == 0 { // as with df alone; there is no replica to write a note about
 		return nil, 0, nil
 	} else if len(candidates) == 0 && p.dir.Broker.ID < 0 && p.Brokers[len(p.Brokers)-1].ID >= 0 {
 		// The target is from a listing without a broker ID, and other files name the brokers.
@@ -73,9 +73,10 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 		return nil, 0, nil
 	}
 	slices.SortStableFunc(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
+	// The ledger records the moves so far, and checks each further one against them.
 	destinations, ledger := map[*volume]usage{}, p.newLedger()
 	for tries := 0; freed < p.need && len(candidates) > 0; tries++ {
-		if len(moves) >= maxMoves || tries >= maxTries || !p.proceed() {
+		if len(moves) >= maxMoves || tries >= maxTries || !p.proceed() { // proceed is false once the user has cancelled
 			break
 		}
 		i := bestFit(candidates, p.need-freed)
@@ -101,13 +102,13 @@ func (p *planner) whyNoneMoves() string {
 	var moving, unlisted, stopped []string
 	for _, r := range p.dir.replicas {
 		switch part := r.partition; {
-		case r.Bytes == 0 || r.orphan:
+		case r.Bytes == 0 || r.orphan: // it is empty, or not assigned to this broker, so no reassignment frees its space
 		case part.isMoving():
 			moving = append(moving, r.name())
-		case p.down: // it is too small to be worth a move
-		case !slices.Contains(part.Replicas, r.Broker):
+		case p.down: // it is too small to be worth a move, the only other reason in [planner.isMovable]
+		case !slices.Contains(part.Replicas, r.Broker): // the input shows its size, but not the partition's assignment
 			unlisted = append(unlisted, r.name())
-		case !p.mayReassign(r):
+		case !p.mayReassign(r): // Kafka's tool needs a leader, and refuses a plan with a stopped broker
 			stopped = append(stopped, r.name())
 		}
 	}
@@ -129,7 +130,8 @@ func (p *planner) whyNoneMoves() string {
 	return sentences("No replica can be moved.", cmp.Or(reasons, "The assigned replicas here are too small to free the space."))
 }
 
-// bestFit returns the index of the smallest replica that frees a size, or else of the largest. The largest is the first.
+// bestFit returns the index of the smallest replica that frees a size, or else of the largest. The replicas must be sorted,
+// the largest first.
 func bestFit(replicas []*replica, size calc.Bytes) int {
 	return max(sort.Search(len(replicas), func(i int) bool { return replicas[i].Bytes < size })-1, 0)
 }
@@ -150,20 +152,21 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 	source, size := p.dir.volume, r.size()
 	var u usage
 	deadline := calc.Millis(-1)
-	if p.down { // any volume with room is better
+	if p.down { // any volume with room is better, so there is no deadline, and no forecast
+		// The replica also fetches the records that it has missed while it was down.
 		size = sum(size, r.missed())
 		u = slices.Repeat(usage{{low: size, mean: size, high: size}}, len(p.times))
 	} else {
 		u = p.usageOf(r, &r.partition.topic.planned)
 		deadline = p.firstFull(source, source.usage)
 	}
-	usageOf := func(v *volume) usage {
+	usageOf := func(v *volume) usage { // with the moves that are already planned
 		if u, ok := planned[v]; ok {
 			return u
 		}
 		return v.usage
 	}
-	load := func(v *volume) calc.Bytes {
+	load := func(v *volume) calc.Bytes { // in millionths of the capacity, or in bytes if that is unknown
 		if now := usageOf(v)[0].high; v.total > 0 {
 			return scaled(sum(v.outside(), now), 1_000_000, v.total)
 		}
@@ -179,7 +182,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 		}
 		return 0
 	}
-	isCrowded := func(d *logDir) int {
+	isCrowded := func(d *logDir) int { // it is above the usage limit
 		if ledger.Crowds(p.permitOf(move{r, d})) {
 			return 1
 		}
@@ -209,7 +212,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 // firstFull returns the earliest time at which the measured topics fill a volume, or [calc.Never].
 func (m *model) firstFull(v *volume, u usage) calc.Millis {
 	measured := *v
-	measured.unmeasured = nil
+	measured.unmeasured = nil // with such topics, judge would give no earliest time
 	_, full := m.judge(&measured, u)
 	return *cmp.Or(full.Earliest, new(calc.Never))
 }
@@ -218,10 +221,10 @@ func (m *model) firstFull(v *volume, u usage) calc.Millis {
 // broker, or another broker copies them from the leader.
 func (p *planner) mayMove(m move, ledger *permit.Ledger) bool {
 	switch {
-	case !p.down:
-	case m.to.volume.total == 0 || len(m.Segments) == 0:
+	case !p.down: // an ordinary reassignment, for which the ledger has all rules
+	case m.to.volume.total == 0 || len(m.Segments) == 0: // work by hand needs a measured destination, and a listing of the replica
 		return false
-	case m.to.Broker == p.dir.Broker:
+	case m.to.Broker == p.dir.Broker: // a move within one mount would free nothing
 		return !p.IsCordoned(m.to.Broker, m.to.LogDir) && (m.to.Mount == "" || m.to.Mount != p.dir.Mount)
 	case !p.hasOtherCopy(m.replica):
 		return false
@@ -264,7 +267,7 @@ func (p *planner) moveOption(moves []move) Option {
 	for _, m := range moves {
 		ledger.Add(p.permitOf(m))
 	}
-	o.throttle = ledger.Precautions().Throttle
+	o.throttle = ledger.Precautions().Throttle // 0 unless a destination is nearly full
 	limit := cmp.Or(o.throttle, moveSpeed)
 	var names, destinations []string
 	for _, m := range moves {
@@ -274,6 +277,7 @@ func (p *planner) moveOption(moves []move) Option {
 		o.Topics = appendNew(o.Topics, part.topic.Name)
 		destinations = appendNew(destinations, m.to.name())
 		// The copy must also catch up with new records: at 100 MiB/s, it gains 70 MiB/s on a partition that receives 30 MiB/s.
+		// A tenth of the limit is the minimum, so that a partition that receives more than the limit still gets a time.
 		speed := max(limit-calc.Bytes(part.rate.High.PerSecond()), limit/10)
 		o.Within = sum(o.Within, scaled(calc.Second, m.Bytes, speed))
 	}
@@ -288,6 +292,7 @@ func (p *planner) moveOption(moves []move) Option {
 	if p.dir.volume.total == 0 {
 		o.Note = "The capacities are unknown, so check that the destination is another volume and has room. " + o.Note
 	}
+	// Only a live scan shows that a broker has no rack. With files, a move to another broker may put two replicas in one rack.
 	if p.dir.Broker.Rack == "" && p.BootstrapServer == "" && slices.ContainsFunc(moves, func(m move) bool { return m.to.Broker != p.dir.Broker }) {
 		o.Note = "The racks are unknown. " + o.Note
 	}

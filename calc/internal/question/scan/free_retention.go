@@ -19,7 +19,7 @@ import (
 
 const (
 	maxCandidates = 10 // the largest topics of the log directory
-	maxCombined   = 5
+	maxCombined   = 5  // topics in one option
 	cuts          = 20 // a retention is lowered in steps of a twentieth
 )
 
@@ -75,6 +75,7 @@ func (p *planner) candidates() (topics []*topic) {
 	for _, t := range slices.SortedFunc(maps.Keys(sizes), func(a, b *topic) int {
 		return cmp.Or(descending(sizes[a], sizes[b]), cmp.Compare(a.Name, b.Name))
 	}) {
+		// Each check returns why a lower retention could delete more than stated or free nothing, or "".
 		if reason := cmp.Or(p.unknownStorage(t.Topic), p.policyObstacle(t), p.doubtfulSize(t), p.pauseObstacle(t), p.retentionObstacle(t)); reason != "" {
 			excluded[reason] = append(excluded[reason], t.Name)
 		} else {
@@ -84,7 +85,7 @@ func (p *planner) candidates() (topics []*topic) {
 	for _, reason := range slices.Sorted(maps.Keys(excluded)) {
 		p.notes = appendNew(p.notes, fmt.Sprintf("Nothing is deleted from %s, because of %s.", topicList(excluded[reason]), reason))
 	}
-	if i := slices.Index(topics, p.blamed); i >= maxCandidates {
+	if i := slices.Index(topics, p.blamed); i >= maxCandidates { // the topic that causes the usage is a candidate even if it is small
 		topics[maxCandidates-1] = p.blamed
 	}
 	return topics[:min(len(topics), maxCandidates)]
@@ -93,6 +94,7 @@ func (p *planner) candidates() (topics []*topic) {
 // doubtfulSize returns a reason if the topic may be much larger than its listing, so that a limit would delete much more.
 func (p *planner) doubtfulSize(t *topic) string {
 	v := p.dir.volume
+	// GapSegments marks a listing that may omit segments. df confirms it anyway if the replicas explain over nine tenths of the usage.
 	if confirmed := v.total > 0 && v.used()-v.replicas < v.used()/10; confirmed ||
 		!slices.ContainsFunc(p.Gaps, func(g snapshot.Gap) bool { return g.What == snapshot.GapSegments && slices.Contains(g.Topics, t.Name) }) {
 		return ""
@@ -108,7 +110,7 @@ func (p *planner) retentionObstacle(t *topic) string {
 		return notRead
 	case c.log.RemoteStorage && c.log.RemoteCopyDisable, t.any(func(p *partition) bool { return p.notUploaded > 0 }):
 		return "segments that are not uploaded"
-	case t.any(func(p *partition) bool { return p.pending > 0 }):
+	case t.any(func(p *partition) bool { return p.pending > 0 }): // its retention was probably just lowered
 		return fmt.Sprintf("expired segments that Kafka should delete by itself within %s", roundedUp(c.deletionTime()))
 	case t.any(func(p *partition) bool {
 		return slices.ContainsFunc(p.replicas, func(r replica) bool { return r.overLimit > 0 })
@@ -135,7 +137,7 @@ func (p *planner) localOptions() []Option {
 
 // expiredOption returns the option that deletes only the expired records of a topic, if the input shows that in all its partitions.
 func (p *planner) expiredOption(t *topic) (o Option, ok bool) {
-	if !slices.Contains(p.candidates(), t) || t.today.log.TieredCopy() {
+	if !slices.Contains(p.candidates(), t) || t.today.log.TieredCopy() { // a tiered topic has [planner.localOptions] instead
 		return o, false
 	}
 	c := p.removeExpired(t)
@@ -152,13 +154,14 @@ func (p *planner) expiredOption(t *topic) (o Option, ok bool) {
 func (p *planner) retentionChanges() (options []Option) {
 	var plain, dated []*topic    // the candidates that are not tiered, and those of them for which the age of the lost records is known
 	var expired, rolled []change // a faster roll takes a retention time, so it is not combined with other changes
+	// Two searches can end with the same changes, which are then offered once.
 	add := func(changes []change) {
 		if o, ok := p.option(changes); ok && !slices.ContainsFunc(options, func(other Option) bool { return slices.Equal(o.Commands, other.Commands) }) {
 			options = append(options, o)
 		}
 	}
 	for _, t := range p.candidates() {
-		if t.today.log.TieredCopy() {
+		if t.today.log.TieredCopy() { // localOptions has these, below
 			continue
 		}
 		if c := p.removeExpired(t); c.freed > 0 && c.key == "segment.ms" {
@@ -167,6 +170,7 @@ func (p *planner) retentionChanges() (options []Option) {
 			expired = append(expired, c)
 		}
 		changes := p.smallestCut([]*topic{t}, nil)
+		// A topic gets no cut of unexpired records if its expired ones free enough.
 		if freedBy(changes) >= p.need && !slices.ContainsFunc(expired, func(c change) bool { return c.topic == t && c.freed >= p.need }) {
 			add(changes)
 		}
@@ -192,7 +196,7 @@ func (p *planner) retentionChanges() (options []Option) {
 		}
 		add(changes[:n])
 	}
-	if freedBy(expired) >= p.need {
+	if freedBy(expired) >= p.need { // no combination needs to lose unexpired records
 		return options
 	}
 	if i := slices.Index(plain, p.blamed); i >= 0 && !slices.ContainsFunc(options, func(o Option) bool { return o.ofCause && o.Enough }) {
@@ -203,7 +207,7 @@ func (p *planner) retentionChanges() (options []Option) {
 			options = append(options, o)
 		}
 	}
-	// Topics of unknown age are combined only if nothing else is enough.
+	// Several topics together lose a smaller share each. Those of unknown age are combined only if nothing else is enough.
 	changes := p.smallestCut(dated[:min(len(dated), maxCombined)], expired)
 	if freedBy(changes) < p.need && !single {
 		changes = p.smallestCut(plain[:min(len(plain), maxCombined)], expired)
@@ -238,12 +242,14 @@ func lossOf(changes []change) (most int64) {
 func (p *planner) smallestCut(topics []*topic, lossless []change) []change {
 	search := func(byTime bool) (changes []change) {
 		for step := int64(1); step < cuts && len(topics) > 0; step++ {
+			// Each step cuts another twentieth. changes are those of the previous step, and proceed is false once the user has cancelled.
 			if isEnough := step > 1 && freedBy(changes) >= p.need; isEnough || !p.proceed() {
 				break
 			}
 			changes = slices.Clone(lossless)
 			for _, t := range topics {
 				c := p.cut(t, step, byTime)
+				// A topic has at most one change: its cut, or its change from lossless.
 				if i := slices.IndexFunc(changes, func(other change) bool { return other.topic == t }); i < 0 && c.freed > 0 {
 					changes = append(changes, c)
 				} else if i >= 0 && c.freed > changes[i].freed {
@@ -251,7 +257,8 @@ func (p *planner) smallestCut(topics []*topic, lossless []change) []change {
 				}
 			}
 		}
-		for i := len(changes) - 1; i >= 0; i-- { // the smallest topics may not be needed
+		// The last topics are the smallest, and may not be needed. A change that deletes only expired records costs nothing, and stays.
+		for i := len(changes) - 1; i >= 0; i-- {
 			if changes[i].kind != KindExpired && freedBy(changes)-changes[i].freed >= p.need {
 				changes = slices.Delete(changes, i, i+1)
 			}
@@ -262,7 +269,7 @@ func (p *planner) smallestCut(topics []*topic, lossless []change) []change {
 	var prefersTime bool
 	if freedBy(bySize) >= p.need {
 		prefersTime = freedBy(byTime) >= p.need && lossOf(byTime) <= lossOf(bySize)+wholeTopic/10
-	} else {
+	} else { // the sizes are not enough, so the one that frees more wins
 		prefersTime = freedBy(byTime) > freedBy(bySize)
 	}
 	if prefersTime {
@@ -275,6 +282,7 @@ func (p *planner) smallestCut(topics []*topic, lossless []change) []change {
 func (t *topic) newChange(kind string) change {
 	c := change{topic: t, kind: kind, within: t.today.deletionTime(), firstKept: map[*partition]calc.Offset{}}
 	retention, limited := t.today.localTime()
+	// The history is the age of the oldest record when the change takes effect. Records beyond today's retention do not count.
 	if t.estimate.Oldest != nil && t.estimate.Oldest.High != calc.Never {
 		c.history = sum(t.estimate.Oldest.High, c.within)
 	}
@@ -292,14 +300,14 @@ func (p *planner) cut(t *topic, step int64, byTime bool) change {
 		held := min(c.history, ageOf(t.estimate.Oldest))
 		c.key = "retention.ms"
 		c.safe = roundTime(scaled(held, cuts-step, cuts))
-		if c.safe > 0 {
+		if c.safe > 0 { // a limit of 0 would delete everything, so c.freed stays 0, and the caller drops the change
 			c.value = int64(c.safe)
 			p.bound(&c)
 		}
 		return c
 	}
 	c.key = "retention.bytes"
-	if t.today.log.TieredCopy() {
+	if t.today.log.TieredCopy() { // only the local copies are deleted, and remote storage keeps the records
 		c.kind = KindLocal
 		c.key = "local.retention.bytes"
 	}
@@ -308,7 +316,7 @@ func (p *planner) cut(t *topic, step int64, byTime bool) change {
 		largest = min(largest, limit) // a log exceeds its limit by up to a segment, and the new limit must be lower
 	}
 	c.value = int64(p.units.Down(scaled(largest, cuts-step, cuts)))
-	if c.value > 0 {
+	if c.value > 0 { // as for c.safe above
 		p.bound(&c)
 	}
 	return c
@@ -318,7 +326,7 @@ func (p *planner) cut(t *topic, step int64, byTime bool) change {
 // and timestamps that follow the clock.
 func (t *topic) allowsCutByTime() bool {
 	return t.estimate.Oldest != nil && !t.today.log.TieredCopy() && !t.any(func(p *partition) bool {
-		if p.largest == nil {
+		if p.largest == nil { // no healthy replica shows whether it has records
 			return true
 		}
 		lacksLookups := p.largest.Bytes > 0 && (p.last() == nil || len(p.Lookups) == 0)
@@ -353,7 +361,9 @@ func (p *planner) removeExpired(t *topic) change {
 	c := t.newChange(KindExpired)
 	retention, _ := t.today.localTime()
 	switch {
-	case t.isBlocked(): // a size limit ignores timestamps, but only segment dates show what has not expired
+	case t.isBlocked():
+		// Retention by time is stuck, as behind a future timestamp. A size limit ignores timestamps, so it is set to hold the unexpired
+		// records of the largest partition, and those that arrive until the check.
 		needed := t.most(func(part *partition) calc.Bytes {
 			return sum(p.unexpired(part, retention), written(part.peakRate(), c.within))
 		})
@@ -363,7 +373,8 @@ func (p *planner) removeExpired(t *topic) change {
 			p.bound(&c)
 		}
 	case t.rate.Mean > 0 && t.rollsLate() && t.today.log.SegmentMs > retention:
-		// The active segment rolls with the next record, and expires a retention time later.
+		// The expired records are in segments that roll late. With a lower segment.ms, the active segment rolls with the next record, so
+		// the topic needs traffic. The segment expires a retention time later, and a tenth of that is the margin.
 		c.key = "segment.ms"
 		c.safe = retention
 		c.within = sum(c.within, retention, max(retention/10, 10*calc.Second))
@@ -382,16 +393,16 @@ func (p *planner) bound(c *change) {
 	t := c.topic
 	limit := calc.Bytes(c.value)
 	bySize := strings.HasSuffix(c.key, ".bytes")
-	var lost, all int64 // bytes for a size, and records for a time
+	var lost, all int64 // bytes for a size limit, and records for a time limit
 	// A config applies to every partition, including those that the input does not show.
 	c.unbounded = t.PartitionCount == 0 || len(t.partitions) < int(t.PartitionCount)
-	if bySize {
+	if bySize { // the loop lowers it to the age of the youngest deleted record; for a time limit, the caller has set it
 		c.safe = calc.Never
 	}
 	for i := range t.partitions {
 		part := &t.partitions[i]
 		start, end := part.offsets()
-		if part.largest == nil {
+		if part.largest == nil { // no healthy replica shows its size, so it may lose any record
 			c.unbounded = true
 			c.firstKept[part] = math.MaxInt64
 			continue
@@ -411,19 +422,20 @@ func (p *planner) bound(c *change) {
 			lost = sum(lost, int64(gone))
 			all = sum(all, int64(size))
 		} else {
+			// The last check can be c.within from now, and the records are older by then.
 			c.firstKept[part] = part.firstKeptByTime(p.observedAt(part) + c.within - c.safe)
 			lost = sum(lost, int64(max(c.firstKept[part]-start, 0)))
 			all = sum(all, int64(max(end-start, 0)))
 		}
 		for k := range part.replicas {
 			r, kept := &part.replicas[k], calc.Bytes(0)
-			switch {
+			switch { // the loss is that of all partitions, but only the replicas in the target directory free space there
 			case r.dir != p.dir || !r.canShrink():
 				continue
 			case bySize:
 				kept = part.keptBySize(r, limit)
 			case c.key == "retention.ms":
-				kept = part.keptByTime(r, p.observedAt(part)-c.safe)
+				kept = part.keptByTime(r, p.observedAt(part)-c.safe) // at worst, the check runs at once
 			default:
 				kept = written(part.peakRate(), calc.Millis(c.value)) // one segment of the new segment.ms
 			}
@@ -434,11 +446,12 @@ func (p *planner) bound(c *change) {
 	}
 	c.freed = max(c.freed, 0)
 	c.lost = min(wholeTopic, scaled(wholeTopic, lost, all)+1) // rounded up
+	// If records arrive with old timestamps, a record that looks old may just have been written.
 	c.unbounded = c.unbounded || t.any((*partition).isBackdated)
 	switch retention, limited := t.today.localTime(); {
 	case c.kind == KindLocal, c.key == "segment.ms": // neither shortens the retention of any record
 		c.unbounded = false
-	case !c.unbounded && limited && c.safe >= retention:
+	case !c.unbounded && limited && c.safe >= retention: // every deleted record is past today's retention
 		c.kind = KindExpired
 	case c.unbounded && bySize: // a size limit deletes records of any age
 		c.kind = KindRetention
@@ -473,7 +486,7 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 			whatIf.Value = calc.Millis(c.value).Text()
 		}
 		o.Settings = append(o.Settings, whatIf)
-		if c.kind == KindRetention {
+		if c.kind == KindRetention { // one change that loses unexpired records decides the kind of the whole option
 			o.Kind = KindRetention
 			o.LostHistory = max(o.LostHistory, c.lostHistory())
 		}
@@ -484,8 +497,11 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 			o.Bounded = false
 			a.Notes = append(a.Notes, p.whyUnbounded(t))
 		} else if retention, limited := t.today.localTime(); c.key == "retention.ms" && (!limited || c.history < retention-retention/10) {
+			// The topic is unlimited, or has under nine tenths of its retention, such as 3 of 7 days. So it would still have grown.
 			a.Notes = append(a.Notes, fmt.Sprintf("Topic %s holds less than its retention allows, so the new limit also stops growth.", t.Name))
 		} else if kept := t.keptAtPresentRate(calc.Bytes(c.value)); c.key == "retention.bytes" && kept < c.safe-c.safe/5 {
+			// The loss promises "nothing from the last" c.safe for today's records. After a rise of the throughput, the same limit
+			// keeps new records for less time, which is noted from a fifth less on.
 			a.Notes = append(a.Notes, fmt.Sprintf("At the present throughput, the limit keeps only about %s of %s.", roundedDown(kept), t.Name))
 		}
 		for _, note := range a.Notes {
@@ -542,6 +558,7 @@ func (t *topic) keptAtPresentRate(limit calc.Bytes) calc.Millis {
 	return kept
 }
 
+// whyUnbounded returns the sentence that says why the loss of a change has no bound.
 func (p *planner) whyUnbounded(t *topic) string {
 	if t.any((*partition).isBackdated) {
 		return fmt.Sprintf("Records of %s arrive with old timestamps, so those that were just written can be lost too.", t.Name)
@@ -561,7 +578,7 @@ func (p *planner) describe(c *change) (title, loss string) {
 	if strings.HasSuffix(c.key, ".ms") {
 		value = format.Duration(calc.Millis(c.value))
 	}
-	share := (c.lost + 9) / 10
+	share := (c.lost + 9) / 10 // from thousandths to percent, rounded up
 	title = fmt.Sprintf("%s of %s to %s", c.key, name, value)
 	switch {
 	case c.kind == KindExpired:
@@ -573,6 +590,7 @@ func (p *planner) describe(c *change) (title, loss string) {
 	case c.unbounded:
 		return title, fmt.Sprintf("all but the newest %s of each partition of %s", value, name)
 	}
+	// c.safe is Never if nothing is deleted today, so the period is capped at the topic's history.
 	return title, fmt.Sprintf("all but the newest %s of each partition of %s (at most %d %% of it, and nothing from the last %s)",
 		value, name, share, roundedDown(min(c.safe, cmp.Or(c.history, c.safe))))
 }

@@ -35,7 +35,7 @@ func (p *planner) deleteSegments(plan *plan) {
 	var losses, groups []string
 	for _, c := range trims {
 		t := c.partition.topic
-		first := c.Segments[c.count].Base
+		first := c.Segments[c.count].Base // the first offset that stays
 		cuts = append(cuts, advice.Cut{Topic: advice.Topic{Name: t.Name, Unknown: p.trimObstacle(t)}, Path: c.path(), Before: first})
 		losses = append(losses, fmt.Sprintf("%s before offset %d (%s of its size)", c.name(), first, format.Share(c.Bytes-c.left, c.Bytes)))
 		groups = append(groups, p.groupsBehind(t, func(part *partition) calc.Offset {
@@ -46,11 +46,12 @@ func (p *planner) deleteSegments(plan *plan) {
 		})...)
 	}
 	a, ok := p.printer().RemoveSegments(cuts, fmt.Sprintf("the records of %s", strings.Join(losses, ", ")))
-	if !ok {
+	if !ok { // package advice refuses a topic with an obstacle too
 		return
 	}
 	text := sentences(plan.frees(freed), a.Loss, p.unreadText(groups))
-	if p.BootstrapServer != "" && plan.at.broker.State == "" { // the broker's files are newer than the scan
+	// The input has a scan, but this broker has no state from it, because the broker's files are newer.
+	if p.BootstrapServer != "" && plan.at.broker.State == "" {
 		text = sentences(text, "The configs are those of the earlier snapshot. Do not run this if a topic has been compacted or tiered since.")
 	}
 	plan.lastResort = []Step{plan.onFiles(StepDeleteSegments, "As a last resort, delete the oldest segments", text, a)}
@@ -62,14 +63,15 @@ func (p *plan) tooLittle(deletable calc.Bytes) string {
 	if deletable == 0 {
 		text = fmt.Sprintf("Another %s is needed, and no segment may be deleted.", p.units.Size(p.lacking))
 	}
+	// The user has asked for more than a start needs, and that is what raises the target.
 	if reserve := *p.reserveAt(p.at); reserve < p.size && p.target(p.gone) > p.left() {
 		return sentences(text, fmt.Sprintf("Enlarge the volume, or ask for less: %s is enough for a start.", p.units.SettingUp(reserve)))
 	}
 	return sentences(text, "Enlarge the volume.")
 }
 
-// takeOldest takes the oldest segment from the largest replica, until that frees a size. It then returns the segments that
-// the later ones have made unnecessary.
+// takeOldest takes the oldest segment from the largest replica, until that frees a size. It then puts back the segments that
+// later, larger ones have made unnecessary. Each replica must have a closed segment, and keeps its active one.
 func takeOldest(replicas []*replica, need calc.Bytes) (trims []*trim, freed calc.Bytes) {
 	for _, r := range replicas {
 		trims = append(trims, &trim{replica: r, left: r.Bytes})

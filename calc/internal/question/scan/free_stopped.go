@@ -27,7 +27,7 @@ type plan struct {
 	lastResort []Step
 
 	freed   calc.Bytes
-	gone    []*replica
+	gone    []*replica // that the plan moves away or gives up
 	lacking calc.Bytes // after all steps that lose nothing
 }
 
@@ -71,6 +71,7 @@ func (p *plan) stops() bool {
 	return !p.hasEnded(p.at.broker) && len(p.lossless)+len(p.lastResort) > 0
 }
 
+// frees counts a size as freed, and returns the sentence that says so.
 func (p *plan) frees(size calc.Bytes) string {
 	p.freed = sum(p.freed, size)
 	return fmt.Sprintf("This frees %s.", p.units.Size(p.units.Down(size)))
@@ -81,7 +82,8 @@ func (p *plan) onFiles(kind StepKind, title, text string, a advice.Advice) Step 
 	return newStep(kind, title, sentences(text, a.Note(), p.platform.shell()), a.Commands...)
 }
 
-// removeDeleted removes the segments and the replicas that Kafka has given up, but not yet removed.
+// removeDeleted removes the segments and the replicas that Kafka has deleted, but whose files are still there. Kafka first
+// renames a segment to *.deleted and a replica to *-delete, and removes them after a delay, which a failed broker does not reach.
 func (p *plan) removeDeleted() {
 	var files, dirs calc.Bytes
 	var names []string
@@ -120,6 +122,7 @@ func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
 		}
 	}
 	for _, r := range p.dirAt(p.at).replicas {
+		// A replica that is not assigned to this broker is stray too. As above, entries under 1 MiB are not worth a step.
 		if r.orphan && r.Bytes >= calc.MiB {
 			entries = append(entries, snapshot.Entry{Name: r.name(), Bytes: r.Bytes})
 			replicas = true
@@ -135,7 +138,7 @@ func (p *plan) unlisted() calc.Bytes {
 		if !d.sharesVolume(p.at) {
 			continue
 		}
-		if !d.Listed {
+		if !d.Listed { // its replicas may use the rest
 			return 0
 		}
 		for _, r := range p.dirAt(d).replicas {
@@ -147,7 +150,7 @@ func (p *plan) unlisted() calc.Bytes {
 	}
 	beside := p.besideLogDirs(p.at)
 	rest -= sizeOf(beside.movable) + sizeOf(beside.zooKeepers) + sizeOf(asEntries(p.openFiles()))
-	if rest <= *p.at.Total/20 {
+	if rest <= *p.at.Total/20 { // 5 %, as for the finding about data outside replicas
 		return 0
 	}
 	return rest
@@ -162,6 +165,7 @@ func (p *plan) openFiles() []observe.OpenFile {
 // moveOtherFiles names the files that the broker does not use. Their purpose is unknown, so no command removes them.
 func (p *plan) moveOtherFiles() {
 	entries, replicas := p.otherFiles()
+	// Three things can take space: listed entries, space that no listing explains, and deleted files that a process still has open.
 	unlisted, open := p.unlisted(), p.openFiles()
 	if entries == nil && unlisted == 0 && len(open) == 0 {
 		return
@@ -174,6 +178,7 @@ func (p *plan) moveOtherFiles() {
 		}
 		step.Text = sentences(fmt.Sprintf("The broker does not use %s.", p.largestEntries(entries)), p.frees(size))
 	}
+	// A directory whose content was not listed may hold the data of another broker, a controller or ZooKeeper. The command looks for that.
 	step.Commands = append(step.Commands, findLiveData(entries)...)
 	if len(step.Commands) > 0 {
 		step.Text = sentences(step.Text, "Check who else uses them.", liveDataStays)
@@ -181,7 +186,7 @@ func (p *plan) moveOtherFiles() {
 	if replicas {
 		step.Text = sentences(step.Text, "Do not delete a stray replica, which may be the only copy.")
 	}
-	if entries != nil && p.size > 0 { // the later steps count these files as freed
+	if entries != nil && p.size > 0 { // with --free, the later steps count these files as freed
 		step.Text = sentences(step.Text, "If the files must stay, add their size to the space that you ask for.")
 	}
 	if len(open) > 0 {
@@ -200,7 +205,7 @@ func (r *replica) path() string { return path.Join(r.dir.Path, r.name()) }
 // plansByHand returns the plans for a log directory that is down and for some others, and the directories that were tried.
 // Only the first may move replicas, because two plans would count on the same free space and the same other replicas.
 func (p *planner) plansByHand(first place, others []place) (plans []*plan, tried []place) {
-	size := p.need
+	size := p.need // saved, because [planner.relocate] lowers p.need
 	tried = []place{first}
 	if plan := p.byHand(first); plan != nil {
 		plans = append(plans, plan)
@@ -211,7 +216,7 @@ func (p *planner) plansByHand(first place, others []place) (plans []*plan, tried
 			continue
 		}
 		other := &planner{forecaster: p.forecaster, dir: p.dirAt(at), need: size, down: true, progress: p.progress}
-		if plan := other.byHand(at); plan != nil && plan.gone == nil {
+		if plan := other.byHand(at); plan != nil && plan.gone == nil { // it moves no replica
 			plans = append(plans, plan)
 			tried = append(tried, at)
 			for _, note := range other.notes {
@@ -245,10 +250,11 @@ func (p *planner) byHand(at place) *plan {
 	return plan
 }
 
-// relocate moves replicas to other volumes, and then gives up followers.
+// relocate adds the steps that take whole replicas off the volume without losing a record. It moves replicas to other volumes, then
+// gives up followers if that is not enough, and last removes the directories that stay behind.
 func (p *planner) relocate(plan *plan) {
 	p.need = plan.shortfall()
-	if p.need == 0 {
+	if p.need == 0 { // the earlier steps free enough
 		return
 	}
 	notes := p.notes
@@ -274,6 +280,7 @@ func (p *planner) relocate(plan *plan) {
 		title := fmt.Sprintf("Reassign %s", replicaList(left))
 		plan.lossless = append(plan.lossless, newStep(StepReassign, title, sentences(o.Title+".", o.Loss, o.Note), o.Commands...))
 	}
+	// The reassigned replicas count as freed only in the last step, so their size is subtracted here.
 	dropped := p.followersToDrop(plan, plan.shortfall()-bytesOf(left))
 	if dropped != nil {
 		plan.lossless = append(plan.lossless, p.dropFollowers(dropped))
@@ -317,7 +324,8 @@ func replicaList(replicas []*replica) string {
 	return firstOf(names, 3)
 }
 
-// isWorthMoving reports whether a replica of a log directory that is down frees enough to justify a command.
+// isWorthMoving reports whether a replica of a log directory that is down frees enough to justify a command. With
+// maxMoves at 50, that is a hundredth of the need.
 func (p *planner) isWorthMoving(r *replica) bool { return r.Bytes >= p.need/(2*maxMoves) }
 
 // hasOtherCopy reports whether a running leader on another broker has all committed records of a listed replica.
@@ -327,9 +335,11 @@ func (m *model) hasOtherCopy(r *replica) bool {
 	if !hasOtherLeader || !m.mayReassign(r) || len(r.Segments) == 0 {
 		return false
 	}
+	// After lost metadata, or a recovery that emptied a segment, this replica may have records that the leader lacks.
 	if valueOf(m.Broker(*p.Leader)).State != snapshot.Running || m.lostMetadata() != "" || m.wasEmptied(p) {
 		return false
 	}
+	// A leader whose high watermark is before this replica's active segment has lost records.
 	return p.last() == nil || p.last().End >= r.Segments[len(r.Segments)-1].Base
 }
 
