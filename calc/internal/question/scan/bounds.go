@@ -10,12 +10,14 @@ import (
 	sums "github.com/partsize/partsize/calc/internal/model/usage"
 )
 
-// hasMargin reports whether the forecast widens the throughput of a topic.
+// hasMargin reports whether the forecast widens the throughput of a topic. It does if under a day was observed, which may have missed
+// the daily peak. A throughput from a setting is used as it is.
 func (m *model) hasMargin(t *topic) bool {
 	return t.rate.Source != sourceSetting && t.estimate.HasMargin(m.horizon)
 }
 
-// widened returns the lowest and the highest throughput of one of a topic's rates.
+// widened returns the lowest and the highest throughput of one of a topic's rates. The margin is in thousandths: with 200, a range of
+// 10 to 15 MB/s becomes 8 to 18 MB/s.
 func (m *model) widened(t *topic, rate estimate.Rate) (low, high estimate.PerDay) {
 	if !m.hasMargin(t) {
 		return rate.Low, rate.High
@@ -25,14 +27,16 @@ func (m *model) widened(t *topic, rate estimate.Rate) (low, high estimate.PerDay
 
 // shape returns how the simulations of a topic vary its throughput, or nil if they keep it constant.
 func (t *topic) shape() *traffic.Shape {
+	// A setting replaces the observed traffic. The small topics of a large cluster share their simulations, which needs a constant
+	// throughput, so only those that rise keep their shape.
 	if t.rate.Source == sourceSetting || t.isSmall && !t.estimate.Shape.Rises() {
 		return nil
 	}
 	return t.estimate.Shape
 }
 
-// runs returns the simulations for the lower and the upper bound of a log. Where the snapshot leaves something open, each
-// takes the case that is on its side.
+// runs returns the simulations for the lower and the upper bound of a log. Where the snapshot leaves something open, low assumes
+// the case with the smaller log, and high that with the larger. stalled reports that the log cleaner skips the log.
 func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (low, high run) {
 	t, e := p.topic, p.estimate
 	high = run{config: *c, past: t.today.log, history: m.history(p, log), shape: t.shape(), side: traffic.High, grain: t.grain}
@@ -43,18 +47,20 @@ func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (
 	low = high
 	low.side = traffic.Low
 	low.rate, high.rate = m.widened(t, p.rate)
-	high.lateCheck = true
+	high.lateCheck = true // the next retention check is a whole interval away
+	// Uploads that lag today may never resume, and Kafka deletes a local segment only after its upload.
 	high.noUploads = p.notUploaded > 0 && c.log.TieredCopy()
 	if behind := p.behind(); behind > 0 { // records with old timestamps expire sooner, but the producer may catch up
 		low.shift = -min(behind, maxAge)
 	}
-	// Nothing shows for how long retention is blocked. At best, it resumes now and stays as late; at worst, it never does.
+	// Nothing shows for how long retention is blocked. At best, it resumes now and stays as late; at worst, it never does,
+	// which a record of the far future in the oldest segment simulates. If the future timestamp was seen (p.ahead), the history has it.
 	if overdue := min(p.overdue, maxAge); overdue > 0 && p.ahead == 0 {
 		low.history = shifted(low.history, overdue)
 		low.shift = overdue
 		high.history = withRecord(high.history, 0, maxAge)
 	}
-	if !c.timeKnown {
+	if !c.timeKnown { // the input does not show retention.ms
 		low.log.RetentionMs, high.log.RetentionMs = p.observedRetention(log)
 	}
 	// Without the log cleaner, not even retention applies to a compacted log. A what-if can turn it on or off.
@@ -71,10 +77,11 @@ func (m *model) runs(p *partition, log *snapshot.Log, stalled bool, c *config) (
 func (p *partition) meanRun(low, high *run) run {
 	mean := *high
 	mean.rate, mean.side = p.rate.Mean, traffic.Mean
-	if p.isReplay() {
+	if p.isReplay() { // the producer keeps writing old timestamps, which only low has
 		mean.shift = low.shift
 	}
-	// Between two cleanings, a log grows from its keys to about twice that size. Only a listing shows where it is.
+	// Between two cleanings, a log grows from its keys to about twice that size. Only a listing shows where in that cycle it
+	// is. After a scan of offsets (p.last), high.keys may therefore include dirty records, and the mean takes two thirds of it.
 	if high.keys > 0 && p.last() != nil {
 		mean.keys = max(low.keys, high.keys/3*2)
 		mean.clean = min(mean.clean, mean.keys)
@@ -83,12 +90,14 @@ func (p *partition) meanRun(low, high *run) run {
 }
 
 // observedRetention returns bounds for an unknown retention time. It is at least the age of the oldest closed segment. It
-// has an upper bound only if something was deleted.
+// has an upper bound only if something was deleted, and high is otherwise -1, Kafka's value for unlimited.
 func (p *partition) observedRetention(log *snapshot.Log) (low, high calc.Millis) {
 	oldest := p.estimate.Oldest
 	if oldest == nil {
 		return 0, -1
 	}
+	// oldest.High is Never if only the last write of the oldest segment is known, as in a listing. Its first record is then older by the
+	// time that the segment took to fill, which only a closed segment shows.
 	if !p.hasDeleted(log) || oldest.High == calc.Never && len(log.Segments) < 2 {
 		return oldest.Low, -1
 	}
@@ -108,12 +117,12 @@ func (p *partition) hasDeleted(log *snapshot.Log) bool {
 func (p *partition) setKeys(log *snapshot.Log, low, high *run) {
 	t := p.topic
 	switch keys := p.estimate.Keys; {
-	case t.keyBytes > 0:
+	case t.keyBytes > 0: // the user has set record.keys
 		low.keys, high.keys = t.keyBytes, t.keyBytes
-	case keys != nil && t.keysRepeat():
+	case keys != nil && t.keysRepeat(): // at least 1 byte, because 0 means that compaction removes nothing
 		low.keys = max(keys.LowBytes, 1)
 		high.keys = max(keys.Likely, 1)
-	case keys != nil:
+	case keys != nil: // high.keys stays 0
 		low.keys = max(keys.LowBytes, 1)
 	}
 	for _, r := range []*run{low, high} {
@@ -123,8 +132,8 @@ func (p *partition) setKeys(log *snapshot.Log, low, high *run) {
 		if isNeverDue || staysBlocked {
 			r.keys = 0
 		}
-		r.clean = min(r.keys, log.Bytes)
-		if log.Cleaned != nil { // a listing shows which segments the log cleaner has written
+		r.clean = min(r.keys, log.Bytes) // the part of today's log that is already compacted
+		if log.Cleaned != nil {          // a listing shows which segments the log cleaner has written
 			var cleaned calc.Bytes
 			for _, s := range log.Segments[:*log.Cleaned] {
 				cleaned += s.Bytes
@@ -132,6 +141,7 @@ func (p *partition) setKeys(log *snapshot.Log, low, high *run) {
 			r.clean = min(r.clean, cleaned)
 		}
 		if r.keys == 0 { // only retention removes anything
+			// max.compaction.lag.ms also rolls the segments of a compacted log, and must keep doing so.
 			r.log.SegmentMs = r.log.MaxSegmentMs()
 			r.log.Compact = false
 		}
@@ -144,9 +154,12 @@ func (p *partition) awaitsCompaction(log *snapshot.Log, c *config) bool {
 	if !c.log.Compact || !c.cleanerOn {
 		return false
 	}
+	// Behind an open transaction, the log cleaner is blocked, and does not merely await its first cleaning.
 	if knowsKeys := t.keyBytes > 0 || t.keysRepeat(); knowsKeys || p.openTransaction {
 		return false
 	}
+	// A cleaning needs a closed segment that is older than min.compaction.lag.ms. The log gets two roll times or three segments beyond
+	// that lag, whichever comes first.
 	isYoung := p.estimate.Oldest == nil || p.estimate.Oldest.Low < sum(c.log.MaxSegmentMs(), c.log.MaxSegmentMs(), lag)
 	return isYoung && log.Bytes < sum(scaled(c.log.SegmentBytes, 3, int64(1)), written(p.rate.High, lag))
 }
@@ -160,6 +173,8 @@ func withStoredKeys(r run, log *snapshot.Log, c *config) run {
 	return r
 }
 
+// keysRepeat reports whether compaction has removed a quarter of the records: of the topic, or of any partition if the topic as a whole
+// has no estimate.
 func (t *topic) keysRepeat() bool {
 	if t.estimate.Keys != nil {
 		return t.estimate.Keys.Repeat

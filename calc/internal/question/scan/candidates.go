@@ -17,7 +17,7 @@ func (m *model) candidateDirs(v *volume) (all [][]*logDir) {
 	if len(v.dirs) == 0 { // that of an offline log directory
 		return nil
 	}
-	if v.replicas > 0 || v.total == 0 {
+	if v.replicas > 0 || v.total == 0 { // a df alone gives a volume with a capacity and no replicas
 		return nil
 	}
 	own := v.dirs[0]
@@ -26,7 +26,7 @@ func (m *model) candidateDirs(v *volume) (all [][]*logDir) {
 		if len(dirs) == 0 || slices.ContainsFunc(dirs, func(d *logDir) bool { return m.isPartial(d.volume) }) {
 			return nil
 		}
-		// Behind a link, any directory may be on the volume.
+		// Only the log directories below the mount point count. If there is none, any may reach the volume through a symbolic link.
 		if within := slices.DeleteFunc(slices.Clone(dirs), func(d *logDir) bool { return !strings.HasPrefix(d.Path+"/", strings.TrimSuffix(own.Mount, "/")+"/") }); len(within) > 0 {
 			dirs = within
 		}
@@ -75,7 +75,7 @@ func (m *model) largestOnAll(v *volume) (largest *topic, least calc.Bytes) {
 // main finding holds for every candidate.
 func (r *Result) causeOnAll(d *LogDir, main *Finding) (cause brief.Part, ok bool) {
 	m, v := r.model, d.dir.volume
-	isAboutVolume := main != nil && main.volume == v // then it holds for any broker
+	isAboutVolume := main != nil && main.volume == v // such as other files on it; that holds for any broker
 	if d.Candidates == nil || v.replicas > 0 || isAboutVolume {
 		return nil, false
 	}
@@ -83,5 +83,6 @@ func (r *Result) causeOnAll(d *LogDir, main *Finding) (cause brief.Part, ok bool
 	if t == nil || least > d.used() { // a larger topic cannot be on this volume
 		return nil, true
 	}
+	// A main finding about that same topic holds for every candidate, so the caller shows the finding instead.
 	return brief.Words{Units: r.Units}.Say("%s uses at least %s of it", textfmt.Clip(t.Name, 60), least), main == nil || main.Topic == nil || *main.Topic != t.Name
 }

@@ -20,12 +20,13 @@ func (a *adviser) removes(c *cause, kind, text string, notes ...string) *FirstSt
 // levelWithout returns the usage of the disk without some bytes, such as "about 45 %".
 func (a *adviser) levelWithout(bytes calc.Bytes) brief.Phrase {
 	level := a.d.levelOf(max(a.d.used()-bytes, 0))
-	if level.Bytes < level.Size/100 {
+	if level.Bytes < level.Size/100 { // instead of "about 0 %"
 		return a.w.Say("less than %s", format.Share(calc.Bytes(1), 100))
 	}
 	return a.w.Say("about %s", level)
 }
 
+// awaitCheck is the step for segments that the next retention check should delete.
 func (a *adviser) awaitCheck(c *cause) *FirstStep {
 	wait := c.topic.today.deletionTime()
 	step := a.removes(c, FirstWait,
@@ -36,6 +37,7 @@ func (a *adviser) awaitCheck(c *cause) *FirstStep {
 	return step
 }
 
+// awaitMove is the step for a replica that moves between log directories, which pauses its retention.
 func (a *adviser) awaitMove(c *cause) *FirstStep {
 	r, _ := c.topic.largestWhere(isMovingReplica)
 	return a.removes(c, FirstWait, fmt.Sprintf("Wait until %s has moved, and scan again.", r.name()),
@@ -43,9 +45,10 @@ func (a *adviser) awaitMove(c *cause) *FirstStep {
 }
 
 // deleteExpired offers the change that lets Kafka delete a topic's expired records, if the input shows that no other record is deleted.
+// The cause is either RetentionBlocked or SegmentNotRolled.
 func (a *adviser) deleteExpired(c *cause) *FirstStep {
 	p, t := a.planner, c.topic
-	hasFuture := t.any(func(p *partition) bool { return p.ahead > 0 })
+	hasFuture := t.any(func(p *partition) bool { return p.ahead > 0 }) // the scan has seen a future timestamp
 	mayBePending := format.SpellOut(fmt.Sprintf("If the retention of %s has just changed, scan again in %s.", t.Name, roundedUp(t.today.deletionTime())))
 	if o, ok := p.expiredOption(t); ok {
 		step := a.fromOption(&o, FirstExpire)
@@ -54,7 +57,7 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 		if c.id == RetentionBlocked && !hasFuture {      // a retention that was just lowered looks the same
 			step.Text = sentences(mayBePending, fmt.Sprintf("Otherwise, %s.", brief.Title(step.Text).Phrase(a.w)))
 		}
-		if c.id == RetentionBlocked {
+		if c.id == RetentionBlocked { // its change is a retention.bytes that just holds the unexpired records
 			step.Note = "Remove the limit afterwards, because rising traffic makes it delete newer records. Check the producers' timestamps too."
 		}
 		return step
@@ -67,7 +70,7 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 	case hasFuture:
 		step.Text = fmt.Sprintf("Fix the timestamps of the producers of %s.", t.Name)
 		step.Note = "The blocked segments stay."
-	default:
+	default: // the reason is unknown; if it is a pending deletion, the space is freed, so the step may be enough
 		step.Text = sentences(mayBePending, "Otherwise, look for future timestamps. The command prints the offset of the largest one.")
 		step.Commands = f.Commands
 		step.typed = strings.Join(f.Commands, "; ")
@@ -79,7 +82,7 @@ func (a *adviser) deleteExpired(c *cause) *FirstStep {
 
 // followFinding returns a step with the commands of a finding. They only read.
 func (a *adviser) followFinding(c *cause, text string, notes ...string) *FirstStep {
-	if len(c.finding.Commands) == 0 {
+	if len(c.finding.Commands) == 0 { // such as for a log cleaner that is switched off; the finding has its own advice then
 		text = c.finding.Next
 	}
 	step := a.removes(c, FirstCheck, text, notes...)
@@ -100,8 +103,9 @@ func (a *adviser) findTransaction(c *cause) *FirstStep {
 func (a *adviser) checkCleaner(c *cause) *FirstStep {
 	step := a.followFinding(c, fmt.Sprintf("Look for errors of the log cleaner on %s, and add the output.", brokerName(a.d.dir.Broker)),
 		"Do not delete the topic's files, which hold current state.")
-	step.asks = len(step.Commands) > 0
-	if step.asks && !a.model.hasCompleteFile(a.d.dir.Broker) && a.model.BootstrapServer == "" { // those show the broker's config
+	step.asks = len(step.Commands) > 0 // the output of the commands is further input
+	// A log cleaner that is switched off logs no error. Only collect.sh or a live scan would have shown that config.
+	if step.asks && !a.model.hasCompleteFile(a.d.dir.Broker) && a.model.BootstrapServer == "" {
 		step.Text = sentences(step.Text, "If there are none, check that log.cleaner.enable is not false.")
 	}
 	if room := a.roomForCleaner(c.topic); room > 0 {
@@ -111,7 +115,7 @@ func (a *adviser) checkCleaner(c *cause) *FirstStep {
 }
 
 // roomForCleaner returns the free space that compacting a topic needs, or 0 if the disk has it. The log cleaner writes a copy before
-// it frees anything.
+// it frees anything, for which this allows two segments. A disk of unknown capacity gets 0.
 func (a *adviser) roomForCleaner(t *topic) calc.Bytes {
 	v, segment := a.d.dir.volume, t.today.log.SegmentBytes
 	if room := a.Units.Up(sum(segment, segment)); v.total > 0 && v.usable < room {
@@ -120,7 +124,8 @@ func (a *adviser) roomForCleaner(t *topic) calc.Bytes {
 	return 0
 }
 
-// tenthOfAge returns a round time that is a tenth of the age of a topic's records, or of a limit if that is shorter.
+// tenthOfAge returns a round time that is at most a tenth of the age of a topic's records, or of a limit if that is shorter. For
+// example, 7 days give 6 h.
 func (t *topic) tenthOfAge(limit calc.Millis) calc.Millis {
 	if oldest := t.estimate.Oldest; oldest != nil && ageOf(oldest) > 0 {
 		limit = min(limit, ageOf(oldest))
@@ -141,10 +146,11 @@ func (a *adviser) lowerLag(c *cause) *FirstStep {
 	return step
 }
 
+// rollSegments is the step for a compacted topic that is mostly in its active segments. It advises no segment.ms below an hour.
 func (a *adviser) rollSegments(c *cause) *FirstStep {
 	today := c.topic.today.log.MaxSegmentMs()
 	value := max(c.topic.tenthOfAge(today), calc.Hour)
-	if value >= today {
+	if value >= today { // the segments already roll that soon
 		return a.makeRoom()
 	}
 	return a.compactSooner(c, "segment.ms", value)
@@ -155,6 +161,8 @@ func (a *adviser) compactSooner(c *cause, key string, value calc.Millis) *FirstS
 	t, p := c.topic, a.planner
 	loss := fmt.Sprintf("the older values of each key of %s", t.Name)
 	change, allowed := p.alterTopic(p.printer(), p.adviceOn(t.Topic), loss, calc.Pair{Key: key, Value: strconv.FormatInt(int64(value), 10)})
+	// Compaction deletes older values, so the rules for a deletion apply: the topic's storage must be known, and no output that was
+	// skipped or only guessed to be this broker's may affect it.
 	if !allowed || a.model.readingObstacle(t) != "" {
 		return a.makeRoom()
 	}
@@ -167,7 +175,7 @@ func (a *adviser) compactSooner(c *cause, key string, value calc.Millis) *FirstS
 		step.Text = format.SpellOut(fmt.Sprintf("Enlarge the disk until %s is free, because the log cleaner first writes a copy. Then lower %s of %s to %s.",
 			a.Units.Size(room), key, t.Name, format.Duration(value)))
 	}
-	if a.mayDelete {
+	if a.mayDelete { // only --free prints commands that delete; otherwise, step.typed suggests that flag
 		step.Note = change.Note()
 		step.Commands = change.Commands
 		step.Undo = change.Undo

@@ -116,12 +116,13 @@ type explained struct {
 // causesOn returns the causes on a volume, the one that explains most first.
 func (r *Result) causesOn(v *volume) (all []cause) {
 	parts := r.explain(v, r.HasForecast())
+	// The placement comes last, because it explains only what the other findings leave.
 	if f, bytes := r.misplaced(v, parts); bytes > 0 {
 		parts = append(parts, explained{finding: f, today: bytes, bytes: bytes, peak: bytes})
 	}
 	slices.SortStableFunc(parts, func(a, b explained) int { return descending(a.bytes, b.bytes) })
 	// The parts of a row add up to one cause, whose finding is that of the largest part.
-	size := v.used()
+	size := v.used() // stands in for a capacity that is unknown
 	for _, row := range causeTable() {
 		var c *cause
 		for _, part := range parts {
@@ -135,7 +136,7 @@ func (r *Result) causesOn(v *volume) (all []cause) {
 			c.today = sum(c.today, part.today)
 			c.bytes = sum(c.bytes, part.bytes)
 			c.peak = sum(c.peak, part.peak)
-			if part.finding.volume != nil { // without a capacity, the usage has only the replicas
+			if part.finding.volume != nil { // it is about other files, which the usage of a volume without a capacity lacks
 				size = sum(size, part.today)
 			}
 		}
@@ -151,10 +152,12 @@ func millionths(part, whole calc.Bytes) int64 { return scaled(int64(1_000_000), 
 
 // explain divides the usage of a volume among the findings, apart from those about the placement. Each row of [causeTable] takes what
 // the earlier rows have left of a replica: if 80 GB of 100 GB have expired, a later row explains at most 20 GB.
+// withGrowth adds the growth of each replica until the horizon, which needs a forecast.
 func (r *Result) explain(v *volume, withGrowth bool) (parts []explained) {
 	m, table := r.model, causeTable()
 	type key struct{ id, topic string }
 	ofTopics := map[key]*Finding{}
+	// A finding about this volume, such as stray directories, has its own size. Those about topics are measured replica by replica.
 	for i := range r.Findings {
 		if f := &r.Findings[i]; f.volume == v {
 			parts = append(parts, explained{finding: f, today: f.bytes, bytes: f.bytes, peak: f.bytes})
@@ -162,7 +165,8 @@ func (r *Result) explain(v *volume, withGrowth bool) (parts []explained) {
 			ofTopics[key{f.ID, *f.Topic}] = f
 		}
 	}
-	index := map[*Finding]int{}
+	index := map[*Finding]int{} // in parts
+	// least and most are the growth at the lowest and at the highest throughput. A replica that shrinks still explains today's size.
 	add := func(f *Finding, t *topic, today, least, most calc.Bytes) {
 		if _, seen := index[f]; !seen {
 			index[f] = len(parts)
@@ -181,6 +185,7 @@ func (r *Result) explain(v *volume, withGrowth bool) (parts []explained) {
 			grows := withGrowth
 			for _, row := range table {
 				f := ofTopics[key{row.id, t.Name}]
+				// A replica that is not assigned to its broker belongs to the finding about stray directories.
 				if f == nil || row.explains == nil || replica.orphan {
 					continue
 				}
@@ -198,6 +203,8 @@ func (r *Result) explain(v *volume, withGrowth bool) (parts []explained) {
 			}
 		}
 		for _, e := range d.Other { // a listing shows the copy of a moving replica as such an entry
+			// The copy counts for the move that pauses retention of its topic, match[1]. One that has not been written for a day is
+			// abandoned, and has the finding about stray directories.
 			if match := partitionDirectory.FindStringSubmatch(e.Name); e.Kind == snapshot.KindFuture && !isAbandoned(e, m.TakenAt) && match != nil {
 				if f := ofTopics[key{RetentionPaused, match[1]}]; f != nil {
 					i, _ := m.TopicIndex(match[1])
@@ -216,16 +223,17 @@ func (r *Result) misplaced(v *volume, own []explained) (*Finding, calc.Bytes) {
 	if i < 0 {
 		return nil, 0
 	}
+	// rest returns the usage of a volume without some parts.
 	rest := func(v *volume, parts []explained) calc.Bytes {
 		used := v.used()
 		for _, part := range parts {
-			if v.total > 0 || part.topic != nil { // without a capacity, the usage has only the replicas
+			if v.total > 0 || part.topic != nil { // without a capacity, the usage has only the replicas, and no other files to subtract
 				used -= part.today
 			}
 		}
 		return max(used, 0)
 	}
-	// A disk that is within the limit once Kafka has deleted what it will is no case for a reassignment.
+	// A disk needs no reassignment if the next retention check brings it within the usage limit.
 	pending := slices.DeleteFunc(slices.Clone(own), func(part explained) bool { return !part.finding.isPending() })
 	if v.total > 0 && len(pending) > 0 && rest(v, pending) <= r.model.limit().Of(v.total) {
 		return nil, 0
@@ -256,7 +264,7 @@ func (r *Result) withCause() *Result {
 	}
 	d := r.pressed()
 	r.causes = r.causesOn(cmp.Or(d, r.fullestBy((*LogDir).used)).dir.volume)
-	if d == nil {
+	if d == nil { // no disk is too full, so the result has no Cause, and r.causes are those of the fullest
 		return r
 	}
 	m, v := r.model, d.dir.volume
@@ -269,6 +277,7 @@ func (r *Result) withCause() *Result {
 			r.Cause.Topic = &c.topic.Name
 		}
 	} else if lacksAges := m.BootstrapServer == "" && !v.hasDates(); m.isPartial(v) || m.lacksConfigs() || lacksAges {
+		// Ruling out a fault needs all replicas, their configs, and the age of their records from a scan or a listing.
 		r.Cause.ID = UnknownCause
 		r.Cause.Text = "The input does not show the cause."
 	}
@@ -309,6 +318,8 @@ func (f *Finding) reason() brief.Reason {
 
 func (*model) wholeReplica(r *replica) calc.Bytes { return r.size() }
 
+// bytesOverLimit returns the size of a replica above retention.bytes. excess is set if that is certainly too much, and overLimit if only
+// an unmeasured throughput could explain it.
 func (*model) bytesOverLimit(r *replica) calc.Bytes { return max(r.excess, r.overLimit) }
 
 // bytesExpired returns the part of a replica that is older than the retention time.
@@ -336,6 +347,7 @@ func (*model) bytesOfMove(r *replica) calc.Bytes {
 	case p.retained != nil:
 		return r.Bytes - p.retained.Bytes
 	}
+	// Retention runs on no replica of this partition, so the topic's other partitions show the normal size.
 	return r.Bytes - r.partition.topic.medianSize()
 }
 

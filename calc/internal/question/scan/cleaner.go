@@ -19,8 +19,8 @@ func (m *model) cleanerFailure(r *replica) *observe.Incident {
 		i := &m.in.Incidents[k]
 		p := r.partition
 		switch {
-		case i.Broker != nil && r.Broker >= 0 && *i.Broker != r.Broker:
-		case i.Kind == observe.CleanerDied && p.topic.today.log.Compact:
+		case i.Broker != nil && r.Broker >= 0 && *i.Broker != r.Broker: // the log is known to be of another broker
+		case i.Kind == observe.CleanerDied && p.topic.today.log.Compact: // that affects every compacted topic
 			return i
 		case i.Kind == observe.Uncleanable && i.Topic == p.topic.Name && i.Partition == p.ID:
 			return i
@@ -56,6 +56,7 @@ func (m *model) unmatchedStalls(reported []Finding) (all []Finding) {
 			continue
 		}
 		f := loggedStall(i)
+		// One finding is enough for a line of the log, and for all uncleanable partitions of a topic.
 		isKnown := func(other Finding) bool {
 			sameTopic := f.Topic != nil && valueOf(other.Topic) == *f.Topic
 			return other.logged && (other.Evidence == f.Evidence || sameTopic)
@@ -83,7 +84,7 @@ func (m *model) suspectedStall(t *topic) *Finding {
 	}
 	var largest, smallest *replica
 	for r := range t.replicas {
-		if r.orphan || r.Bytes == 0 {
+		if r.orphan || r.Bytes == 0 { // neither an unassigned nor an empty replica shows whether the log cleaner works
 			continue
 		}
 		if largest == nil || r.Bytes > largest.Bytes {
@@ -96,7 +97,9 @@ func (m *model) suspectedStall(t *topic) *Finding {
 	if largest == nil || largest.Bytes < hugeInternalLog {
 		return nil
 	}
-	if hasFewSegments := c.segmentKnown && largest.Bytes/10 < c.log.SegmentBytes; hasFewSegments { // such as 5 segments of 1 GiB
+	// With a larger segment.bytes, the size can be normal: 5 GiB are only 5 segments of 1 GiB, and the active one is never cleaned.
+	const manySegments = 10
+	if hasFewSegments := c.segmentKnown && largest.Bytes/manySegments < c.log.SegmentBytes; hasFewSegments {
 		return nil
 	}
 	// An open transaction has its own finding, and a listing can show that the log cleaner keeps up.

@@ -29,6 +29,7 @@ func (p *planner) printer() advice.Printer {
 // so they connect to another.
 func (p *planner) reassigner() advice.Printer {
 	printer := p.printer()
+	// If the broker was already stopped during the scan, the scan's own address is that of another broker, and works.
 	scannedThroughOther := p.dir.Broker.State == snapshot.Stopped && p.dir.Broker.Address != p.BootstrapServer
 	if !p.down || scannedThroughOther {
 		return printer
@@ -64,6 +65,7 @@ func (m *model) alterTopic(printer advice.Printer, t advice.Topic, loss string, 
 	return a, ok
 }
 
+// adviceOn returns a topic's configs for package advice. An undo command must know which of them are overrides.
 func (m *model) adviceOn(t *snapshot.Topic) advice.Topic {
 	today := m.todays(t.Name)
 	overrides := map[string]string{}
@@ -120,6 +122,7 @@ func (m *model) sawAllGroups() bool {
 	return m.sawAllBrokers() && !m.lacks(snapshot.GapGroups) && hasAllCoordinators
 }
 
+// reassignments reports whether a reassignment is running, or whether the input does not show that.
 func (m *model) reassignments() advice.Reassignments {
 	for _, t := range m.Topics {
 		if slices.ContainsFunc(t.Partitions, func(p snapshot.Partition) bool { return len(p.Adding)+len(p.Removing) > 0 }) {

@@ -67,7 +67,7 @@ type resolver struct {
 	inv    *inventory.Inventory
 	topics map[string]*inventory.Topic
 	rates  map[string]*int64
-	known  map[string][2]config
+	known  map[string][2]config // today's and the planned config, by the settings that were read and the what-ifs
 }
 
 func newResolver(inv *inventory.Inventory) *resolver {
@@ -81,7 +81,8 @@ func newResolver(inv *inventory.Inventory) *resolver {
 	return r
 }
 
-// resolve sets a topic's configs. It reports a problem with the what-ifs only for the first of equal topics.
+// resolve sets a topic's config of today, and the planned one with the what-ifs in settings. Topics with the same configs and
+// what-ifs are resolved once, so only the first of them reports a problem with the what-ifs.
 func (r *resolver) resolve(t *topic, settings []calc.Pair) (problems []error) {
 	read := cmp.Or(r.topics[t.Name], &inventory.Topic{})
 	var key strings.Builder
@@ -97,11 +98,13 @@ func (r *resolver) resolve(t *topic, settings []calc.Pair) (problems []error) {
 		for _, p := range []calc.Pair{{Key: "produce", Value: "0/s"}, {Key: "horizon", Value: "1s"}} {
 			_ = in.Set(p.Key, p.Value) // valid values
 		}
-		rejected := dropRejected(&in)
+		rejected := dropRejected(&in) // configOf puts them back without validation
 		both[0], _ = configOf(in, rejected)
 		for _, p := range settings {
-			if row, _, _ := calc.SettingOf(p.Key); !row.Own || p.Key == "kafka.version" { // Kafka's configs, whose defaults depend on the version
+			// Of Partsize's own keys, only the version affects a config, because Kafka's defaults depend on it.
+			if row, _, _ := calc.SettingOf(p.Key); !row.Own || p.Key == "kafka.version" {
 				_ = in.Set(p.Key, p.Value) // readSettings has checked it
+				// Otherwise, today's rejected value would be put back over the what-if.
 				rejected = slices.DeleteFunc(rejected, func(old calc.Pair) bool { return old.Key == row.Key })
 			}
 		}
@@ -122,7 +125,8 @@ func (r *resolver) resolve(t *topic, settings []calc.Pair) (problems []error) {
 // dropRejected removes the values that Kafka would reject today, and returns them by their topic keys. A running topic can
 // have such values from before an upgrade.
 func dropRejected(in *calc.Input) (rejected []calc.Pair) {
-	for range 10 {
+	const maxRounds = 10 // ends the loop if a problem outlasts the reset of its key
+	for range maxRounds {
 		_, err := calc.NewScenario(*in)
 		if err == nil {
 			break
@@ -140,13 +144,13 @@ func dropRejected(in *calc.Input) (rejected []calc.Pair) {
 // configOf resolves an input, and then applies the rejected values without validation.
 func configOf(in calc.Input, rejected []calc.Pair) (config, error) {
 	s, err := calc.NewScenario(in)
-	if err != nil {
+	if err != nil { // the caller gets the error, and a config that is safe to use
 		s, _ = calc.NewScenario(calc.Defaults())
 	}
 	compaction, _ := s.Compaction()
 	c := config{log: s.Log(), broker: s.Broker(), version: s.Version(), cleanerOn: compaction.Enabled, backoff: compaction.Backoff}
 	c.uploadInterval, _ = calc.ParseMillis(s.Input().Get("remote.log.manager.task.interval.ms"))
-	for _, p := range slices.Backward(rejected) {
+	for _, p := range slices.Backward(rejected) { // if a key was rejected twice, its first value is the one that was read
 		changed := c.log
 		if _, err := changed.Set(p.Key, p.Value); err != nil {
 			continue
@@ -158,6 +162,7 @@ func configOf(in calc.Input, rejected []calc.Pair) (config, error) {
 	return c, err
 }
 
+// markKnown records which configs the input or the settings show. The others have Kafka's defaults, which may not be the topic's.
 func (c *config) markKnown(t *topic, settings []calc.Pair) {
 	knows := func(key string) bool {
 		return t.KnowsConfig(key) || slices.ContainsFunc(settings, func(p calc.Pair) bool {
@@ -172,7 +177,8 @@ func (c *config) markKnown(t *topic, settings []calc.Pair) {
 	c.segmentKnown = knows("segment.bytes")
 }
 
-// inferConfig replaces unknown configs by what the logs show.
+// inferConfig replaces unknown configs by what the logs show: segment.bytes by the largest closed segment, and cleanup.policy by
+// compact if there are signs of compaction.
 func (t *topic) inferConfig() {
 	var segment calc.Bytes
 	for r := range t.replicas {
@@ -182,6 +188,7 @@ func (t *topic) inferConfig() {
 	}
 	compacted := slices.ContainsFunc(t.partitions, func(p partition) bool { return p.estimate.Keys != nil })
 	for _, c := range []*config{&t.today, &t.planned} {
+		// A segment rolls before it would exceed segment.bytes, whose minimum is 1 MiB in Kafka 4. A much smaller one does not show it.
 		if !c.segmentKnown && segment >= calc.MiB/2 {
 			c.log.SegmentBytes = segment
 		}

@@ -32,6 +32,7 @@ func (l *Lender) Logs(c *estimate.Cluster, inv *inventory.Inventory, settings []
 		if !scoped {
 			key = name
 		}
+		// The other question may plan topics and disks that the cluster does not have. Only the logs are lent, so neither matters here.
 		isOfUnknownTopic := scoped && c.Topic(name) == nil
 		return !Accepts(key) || key == "disk" || isOfUnknownTopic
 	})
@@ -56,7 +57,8 @@ func (l *Logs) topic(name string) *topic {
 	return nil
 }
 
-// Follows implements [sums.Continuer].
+// Follows implements [sums.Continuer]. It reports whether the scan can continue a topic: the question must have the partitions that
+// were observed, and each needs a replica and a throughput.
 func (l *Logs) Follows(name string, partitions int) bool {
 	t := l.topic(name)
 	if t == nil {
@@ -66,6 +68,7 @@ func (l *Logs) Follows(name string, partitions int) bool {
 	if !hasAllPartitions || !t.estimate.Throughput.Known() || !t.planned.limitKnown() {
 		return false
 	}
+	// A constant throughput describes the small topics of a large cluster well enough, unless something else decides their size.
 	special := t.guessesKeys || t.isUnmodeled() || t.shape() != nil
 	for i := range t.partitions {
 		p := &t.partitions[i]
@@ -84,7 +87,7 @@ func (p *partition) isIrregular() bool {
 	return hasFault || p.isReplay() || p.estimate.Purged > 0
 }
 
-// fullest returns the replica that stands for all: one that the log cleaner has given up, or else the largest.
+// fullest returns the largest replica that is assigned to its broker, or nil. Unlike p.largest, it can be one that the log cleaner skips.
 func (p *partition) fullest() (fullest *replica) {
 	for i := range p.replicas {
 		if r := &p.replicas[i]; !r.orphan && (fullest == nil || r.Bytes > fullest.Bytes) {
@@ -121,11 +124,13 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 	u := f.usageOf(&r, &config)
 
 	out := sums.Continued{Low: make([]calc.Bytes, c.Len()), High: make([]calc.Bytes, c.Len())}
+	// u has a level for each time, and out one for each span between two times. The mean and high of a level are the peak since the
+	// previous time, and low is the size at that time.
 	for i, next := range u[1:] {
 		copied := next.meanCopy
 		out.Low[i] = min(u[i].low, next.low)
 		out.High[i] = next.mean
-		if l.upper {
+		if l.upper { // without the part that rests on unknown configs or keys
 			out.High[i], copied = next.high-next.guess, next.highCopy
 		}
 		if copied > 0 && out.Copy == nil { // only a compacted log has copies
@@ -160,6 +165,7 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 		return o
 	}
 	r := m.result()
+	// There is room for one failure, so the most severe one is named.
 	if f := r.Failure; f != nil && f.NoController {
 		o.Failure = "the controller does not answer"
 	} else if f != nil && len(f.Stopped) > 0 {
@@ -169,6 +175,7 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 	} else if i := slices.IndexFunc(r.Findings, Finding.risksData); i >= 0 {
 		o.Failure = asClause(r.Findings[i].Title)
 	}
+	// These faults make a log grow beyond its configs. The findings are ordered by urgency, so the first is the worst.
 	if i := slices.IndexFunc(r.Findings, func(f Finding) bool {
 		return slices.Contains([]string{RetentionBlocked, UploadLags, OpenTransaction, CleanerStalled}, f.ID) && m.faultMatters(l.topic(*f.Topic))
 	}); i >= 0 {
@@ -179,31 +186,33 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 		o.Limited = f.ID == RetentionBlocked && log.RetentionBytes >= 0 && !log.RemoteStorage
 		o.Findings = []string{sentences(f.Cause, f.Evidence)}
 	}
-	changes, _ := m.observations()
+	changes, _ := m.observations() // of the throughput
 	o.Findings = append(o.Findings, changes...)
 	if i := slices.IndexFunc(r.Findings, Finding.isPause); i >= 0 {
 		o.Findings = append(o.Findings, sentences(r.Findings[i].Title+".", r.Findings[i].Evidence))
 	}
 	o.Gaps = m.retentionGaps()
-	if hidden, topics := m.mostHidden(); 0 < free && free <= hidden { // the traffic that logs may hide would use up the room
+	// A log shows only the traffic within its retention, so one that keeps 2 h hides its daily peak. That matters if the disks fit, and
+	// the hidden traffic would use up their room.
+	if hidden, topics := m.mostHidden(); 0 < free && free <= hidden {
 		o.Gaps = append(o.Gaps, hiddenGap(topics))
 		o.Doubt = topics[0].doubt()
 	}
 	var young []string
 	var unseen calc.Bytes // what the young compacted topics add if every key is new
 	for _, t := range m.largest {
-		if t.isUnmodeled() && !o.Unmodeled {
+		if t.isUnmodeled() && !o.Unmodeled { // such as Confluent's tiered storage; the largest topic stands for all
 			o.Gaps = append(o.Gaps, m.unmodeledGap(t.Name))
 			o.Unmodeled = true
 		}
-		if t.guessesKeys {
+		if t.guessesKeys { // it is compacted, and too young to show whether its keys repeat
 			young = append(young, t.Name)
 			unseen = sum(unseen, written(t.rate.High, m.horizon))
 		}
 	}
 	if young != nil {
 		g := keysGap(young)
-		g.AtMost = max(unseen, 1)
+		g.AtMost = max(unseen, 1) // 0 would mean that there is no bound
 		o.Gaps = append(o.Gaps, g)
 	}
 	return o
@@ -234,6 +243,7 @@ func (m *model) faultMatters(t *topic) bool {
 	var excess, stored calc.Bytes
 	for r := range t.replicas {
 		p := r.partition
+		// A future timestamp blocks retention for as long as it is ahead. Any other fault is assumed to last until the horizon.
 		excess = sum(excess, p.expired, p.notUploaded, written(p.rate.High, min(cmp.Or(p.ahead, m.horizon), m.horizon)))
 	}
 	for _, other := range m.topics {

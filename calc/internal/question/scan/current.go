@@ -18,6 +18,7 @@ type configSource struct {
 	format kafkaconf.Format
 }
 
+// configSources returns the files that have configs of each topic, by the topic's name.
 func configSources(inv *inventory.Inventory) map[string][]configSource {
 	all := map[string][]configSource{}
 	for _, f := range inv.Files {
@@ -35,6 +36,7 @@ func configSources(inv *inventory.Inventory) map[string][]configSource {
 // described returns the value that Kafka's tools have printed for a topic config, or "" for Kafka's default. ok is false if
 // they have not shown it.
 func (s configSource) described(key string) (value string, ok bool) {
+	// Only the output of kafka-topics.sh and kafka-configs.sh is from a running broker. A manifest or a broker's log is not.
 	if s.format != kafkaconf.FormatTopics && s.format != kafkaconf.FormatDescribe {
 		return "", false
 	}
@@ -60,9 +62,10 @@ func (m *model) hasToday(t *snapshot.Topic, key, value string) bool {
 			shown = append(shown, described)
 		}
 	}
-	if shown == nil {
+	if shown == nil { // m.own has the user's settings, such as orders:cleanup.policy=delete
 		return slices.Contains(m.own[t.Name], calc.Pair{Key: key, Value: value})
 	}
+	// All sources must agree. "" is Kafka's default, and so equals value.
 	return !slices.ContainsFunc(shown, func(other string) bool { return other != "" && other != value })
 }
 

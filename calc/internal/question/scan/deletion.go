@@ -24,25 +24,28 @@ type deletion struct {
 // deletionBy returns what a topic loses with another config.
 func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
 	for _, changed := range effect.OfLogs(t.today.log, log).Changes {
-		// A value that no file shows is only completed by the setting, so that deletes nothing.
+		// Only a change that deletes records which are retained today counts. If no file shows the key, the setting states today's
+		// value, and is no change.
 		if changed.Loss != effect.Retained || !t.KnowsConfig(changed.Key) {
 			continue
 		}
+		// The planner has no target directory, so bound calculates only the loss.
 		p, c := &planner{forecaster: &forecaster{model: m}}, t.newChange(KindRetention)
 		c.key = changed.Key
 		switch c.key {
 		case "retention.ms":
 			c.value = int64(log.RetentionMs)
-			c.safe = log.RetentionMs
+			c.safe = log.RetentionMs // no younger record is deleted
 		case "retention.bytes":
 			c.value = int64(log.RetentionBytes)
-		default: // any record can be affected
+		default: // such as cleanup.policy; any record can be affected, so every group that is not at the log end is named
 			d.records = append(d.records, noLongerKept(t, c.key))
 			d.groups = append(d.groups, m.groupsBehind(t, func(p *partition) calc.Offset { return valueOf(p.last()).End })...)
 			continue
 		}
 		p.bound(&c)
-		if t.today.log.RemoteStorage || t.any(func(p *partition) bool { return p.last() == nil }) { // the bounds need local offsets
+		// The bounds cover only the local log, and need the offsets of a scan. Without those, all records may be lost.
+		if t.today.log.RemoteStorage || t.any(func(p *partition) bool { return p.last() == nil }) {
 			c.kind = KindRetention
 			c.lost = wholeTopic
 			c.unbounded = true
@@ -77,7 +80,7 @@ func (m *model) whatIfLoss() (loss, groups string, unread bool) {
 	for _, t := range m.largest {
 		d := m.deletionBy(t, t.planned.log)
 		all.groups = append(all.groups, d.groups...)
-		if all.records == nil {
+		if all.records == nil { // the largest topic with a loss is described, and the others are only named
 			all.records = d.records
 		} else if d.records != nil {
 			others = append(others, t.Name)
@@ -132,6 +135,7 @@ func (m *model) groupsBehind(t *topic, firstKept func(*partition) calc.Offset) (
 	for _, g := range m.Groups {
 		if slices.ContainsFunc(g.Offsets[t.Name], func(commit snapshot.Commit) bool {
 			p := t.partitionOf(commit)
+			// A group that is behind the log start cannot read the records before it anyway, so the change must delete later ones.
 			return p != nil && max(commit.Offset, valueOf(p.last()).Start, 0) < firstKept(p)
 		}) {
 			names = append(names, g.Name)

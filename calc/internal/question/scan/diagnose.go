@@ -35,6 +35,7 @@ func (m *model) diagnose(t *topic) {
 		if c.log.Compact && c.policyKnown && !p.openTransaction { // even a healthy log cleaner stops at an open transaction
 			m.findStalled(p)
 		}
+		// A broker's log can show a failure of the log cleaner that the sizes do not show.
 		for k := range p.replicas {
 			if r := &p.replicas[k]; !r.orphan && m.cleanerFailure(r) != nil {
 				r.stalled = true
@@ -46,7 +47,7 @@ func (m *model) diagnose(t *topic) {
 				p.largest = r.Log
 			}
 		}
-		retention, limited := c.localTime()
+		retention, limited := c.localTime() // limited: a known retention time applies to the local log
 		// A future timestamp delays the deletion of its segment by as much as it is ahead. A few minutes of clock skew do not count.
 		if future := p.estimate.Future; limited && future > min(retention/10, 10*calc.Minute) {
 			p.ahead = future
@@ -63,13 +64,13 @@ func (m *model) diagnose(t *topic) {
 		p.expiresOnArrival = m.expiresOnArrival(p)
 		if p.expiresOnArrival { // its records are older than the retention even while retention works
 			p.overdue = 0
-		} else if p.ahead == 0 && p.sawNoFuture() {
+		} else if p.ahead == 0 && p.sawNoFuture() { // nothing blocks retention, so the next check should delete the segments
 			p.pending, p.overdue = p.overdue, 0
 		}
-		if p.movesBetweenDirs() { // that explains the expired segments
+		if p.movesBetweenDirs() { // Kafka pauses retention during such a move, which explains the expired segments
 			p.pending, p.overdue = 0, 0
 		}
-		m.findExcess(p)
+		m.findExcess(p) // replicas above retention.bytes; skipsRetention depends on it
 		for _, r := range p.replicas {
 			runsRetention := r.isHealthy() && !r.skipsRetention()
 			if runsRetention && (p.retained == nil || r.Bytes > p.retained.Bytes) {
@@ -121,6 +122,8 @@ func (m *model) expiresOnArrival(p *partition) bool {
 	if p.Newest != nil {
 		return p.Newest.Timestamp != snapshot.None && p.Newest.Timestamp < limit
 	}
+	// Without the largest timestamp, the evidence is a log with records in which a look-up of the retention limit finds none. That look-up
+	// lacks the margin of a minute above, so it counts only for a longer retention.
 	return p.estimate.Oldest != nil && c.log.RetentionMs > calc.Minute && slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool {
 		return l.Time > 0 && l.Time <= m.observedAt(p)-c.log.RetentionMs+scanDuration && l.Offset == snapshot.None
 	})
@@ -138,23 +141,25 @@ func (p *partition) last() *snapshot.Reading {
 // may be.
 func (m *model) hasOpenTransaction(p *partition) bool {
 	last := p.last()
-	if len(p.Readings) < 2 || last.Stable == snapshot.None {
+	if len(p.Readings) < 2 || last.Stable == snapshot.None { // only two readings show that an offset stands still
 		return false
 	}
 	if standsStill := last.Stable == p.Readings[0].Stable && last.Stable < p.Readings[0].End; !standsStill {
 		return false
 	}
 	limit := max(m.TakenAt, last.At) - m.transactionTimeout(p)
-	if p.hasNewest() && p.Newest.Timestamp < limit {
+	if p.hasNewest() && p.Newest.Timestamp < limit { // all records are too old, including that of the transaction
 		return true
 	}
 	return slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool {
-		// A look-up returns the first record from its time on, so all records before that offset are older.
+		// A look-up returns the first record from its time on, so all records before that offset are older. If it finds
+		// none, all records are older; the largest timestamp has decided that above if it is known.
 		isPastStable := l.Offset > last.Stable || l.Offset == snapshot.None && p.Newest == nil
 		return l.Time > 0 && l.Time <= limit && isPastStable
 	})
 }
 
+// transactionTimeout returns transaction.max.timeout.ms of a partition's leader, or Kafka's default.
 func (m *model) transactionTimeout(p *partition) calc.Millis {
 	if p.Leader != nil && m.Broker(*p.Leader) != nil {
 		if ms, err := strconv.ParseInt(m.brokerValue(m.Broker(*p.Leader), "transaction.max.timeout.ms"), 10, 32); err == nil {
@@ -181,15 +186,18 @@ func (m *model) findStalled(p *partition) {
 	c := &p.topic.today
 	smallest := calc.Bytes(calc.Never)
 	for _, r := range p.replicas {
+		// A replica that is unassigned, being copied or out of sync may lack records, so its size says nothing about compaction.
 		if !r.orphan && !r.Future && !p.catchesUp(&r) {
 			smallest = min(smallest, r.Bytes)
 		}
 	}
-	// No replica is smaller than the clean part, and the dirty part grows until it has its share.
+	// No replica is smaller than the clean part, and the dirty part grows until it has its share. With a smallest replica of 10 GiB,
+	// a min.cleanable.dirty.ratio of 0.5 and a margin of three segments of 1 GiB, a healthy replica has up to 23 GiB.
 	healthy := sum(scaled(smallest, calc.WholeRatio, int64(calc.WholeRatio-c.log.MinCleanableRatio)),
 		scaled(c.log.SegmentBytes, 3, int64(1)))
 	for i := range p.replicas {
 		r := &p.replicas[i]
+		// A further quarter is tolerated. Kafka pauses the cleaning of a replica that moves between log directories, which is no stall.
 		isBehind := r.movesTo == nil && (r.Bytes > sum(healthy, healthy/4) || c.leavesDirty(r.Log))
 		hasNoCleaner := m.cleanerIsOff(r.dir.Broker) && r.Bytes > 0
 		r.stalled = !r.orphan && (hasNoCleaner || isBehind)
@@ -198,10 +206,11 @@ func (m *model) findStalled(p *partition) {
 
 // leavesDirty reports whether a listed log has been due for cleaning for much longer than a cleaning takes.
 func (c *config) leavesDirty(log *snapshot.Log) bool {
-	if log.Cleaned == nil {
+	if log.Cleaned == nil { // the number of segments that the log cleaner has written; only a listing shows it
 		return false
 	}
 	const slowestCleaner = calc.MiB // per second
+	// A closed segment may wait for the compaction lag, four pauses of an idle log cleaner, and a slow cleaning of the whole log.
 	wait := sum(c.log.MinCompactionLagMs, scaled(c.backoff, 4, int64(1)), scaled(calc.Second, log.Bytes, slowestCleaner))
 	var clean, dirty calc.Bytes
 	count := 0
@@ -209,14 +218,17 @@ func (c *config) leavesDirty(log *snapshot.Log) bool {
 		if i < int(*log.Cleaned) {
 			clean += s.Bytes
 		} else if closed := log.Segments[i+1].Modified; closed > 0 && log.ListedAt-closed > wait {
+			// This segment had rolled by the time of the last write to the next one.
 			dirty = dirty + s.Bytes
 			count = count + 1
 		}
 	}
+	// Kafka cleans a log only once its dirty share exceeds min.cleanable.dirty.ratio. A single late segment is tolerated.
 	return count >= 2 && dirty > scaled(clean+dirty, c.log.MinCleanableRatio, calc.WholeRatio)
 }
 
-// patience returns how late a deletion may be in a healthy log. interval is that of the task that deletes.
+// patience returns how late a deletion may be in a healthy log. interval is that of the task that deletes, and one of
+// its runs may be missed. A retention of 7 days with a check every 5 min gets 1 h, and one of 1 h gets 10 min.
 func patience(retention, interval calc.Millis) calc.Millis {
 	return max(sum(interval, interval), min(retention/20, calc.Hour), 5*calc.Second)
 }
@@ -231,7 +243,8 @@ func (p *partition) findOverdue(retention calc.Millis) {
 	} else if c.log.TieredCopy() {
 		interval = sum(interval, c.uploadInterval) // a segment is deleted only after its upload
 	}
-	allowed := sum(retention, patience(retention, interval))
+	allowed := sum(retention, patience(retention, interval)) // the age at which a healthy log has deleted a segment
+	// In a listing, the date of the oldest segment is its last write. Kafka does not delete a segment that is empty and active.
 	for _, r := range p.replicas {
 		hasDatedRecords := len(r.Segments) > 0 && r.Segments[0].Bytes > 0 && r.Segments[0].Modified > 0
 		if hasDatedRecords && r.isHealthy() {
@@ -241,21 +254,24 @@ func (p *partition) findOverdue(retention calc.Millis) {
 		}
 	}
 	oldest, last := p.estimate.Oldest, p.last()
-	if oldest == nil || p.largest == nil {
+	if oldest == nil || p.largest == nil { // the expired bytes need the age of the oldest record, and a healthy replica
 		return
 	}
-	if c.log.Compact || ageOf(oldest) <= allowed { // compaction leaves gaps in the offsets, so they do not measure bytes
+	if c.log.Compact { // compaction leaves gaps in the offsets, so they do not measure bytes
 		return
 	}
-	if last == nil {
+	if ageOf(oldest) <= allowed {
+		return
+	}
+	if last == nil { // there is only a listing, and no offsets
 		// The records of the oldest segment count as evenly spaced: if they are 6 to 10 days old, 3/4 are past a retention of 7 days.
 		first := p.largest.Segments
-		if len(first) > 0 && oldest.High != calc.Never {
+		if len(first) > 0 && oldest.High != calc.Never { // Never: the age of the segment's first record is unknown
 			p.expired = min(scaled(first[0].Bytes, oldest.High-retention, oldest.High-oldest.Low), first[0].Bytes)
 		}
 		return
 	}
-	// bytesOlder returns the bytes before the last look-up that is at least some age old.
+	// bytesOlder returns the bytes before the last look-up that is at least some age old. All records count as equally large.
 	bytesOlder := func(age calc.Millis) (size calc.Bytes) {
 		start := max(last.Start, p.Lookups[0].Offset)
 		for _, l := range p.Lookups {
@@ -271,12 +287,14 @@ func (p *partition) findOverdue(retention calc.Millis) {
 	if len(p.Lookups) == 0 {
 		return
 	}
+	// The look-up of the retention limit was made a moment after the last reading, so it seems slightly younger than the retention.
 	p.expired = bytesOlder(retention - scanDuration)
 	recent := written(p.estimate.Throughput.High, allowed-retention+scanDuration)
 	// Kafka deletes even the active segment once its newest record has expired, so a log that has been silent for so long is empty.
 	isSilent := p.hasNewest() && last.At-p.Newest.Timestamp > allowed && p.Readings[0].End == last.End
 	shouldBeEmpty := isSilent && p.largest.Bytes > 0
 	// Otherwise, one segment can be partly expired, and the recently expired records await a check. A second segment is the margin.
+	// A producer that replays old timestamps writes expired records all the time, so their amount proves nothing.
 	hasExpiredSegments := p.expired > sum(c.log.SegmentBytes, c.log.SegmentBytes, recent) && !p.isReplay()
 	if shouldBeEmpty || hasExpiredSegments {
 		p.overdue = max(p.overdue, ageOf(oldest)-retention)
@@ -308,23 +326,24 @@ func (m *model) findNotUploaded(p *partition) {
 	if p.largest == nil {
 		return
 	}
-	if last == nil { // a listing does not show which segments are uploaded
+	if last == nil { // a listing does not show which segments are uploaded, so with an overdue one, the whole log may be waiting
 		if p.overdue > 0 {
 			p.notUploaded, p.overdue = p.largest.Bytes, 0
 		}
 		return
 	}
-	if p.LocalStart == nil || p.LastTiered == nil && c.version < lastTieredSince { // the scan cannot show how far the uploads are
+	// A missing LastTiered means that nothing was uploaded, but only if the broker's version can report it.
+	if p.LocalStart == nil || p.LastTiered == nil && c.version < lastTieredSince {
 		return
 	}
 	next := *p.LocalStart // the first offset that is not uploaded
 	if p.LastTiered != nil {
 		next = max(next, *p.LastTiered+1)
 	}
-	waiting := scaled(p.largest.Bytes, last.End-next, last.End-*p.LocalStart)
+	waiting := scaled(p.largest.Bytes, last.End-next, last.End-*p.LocalStart) // the share of the local offsets, in bytes
 	// remote.copy.lag.ms and remote.copy.lag.bytes delay uploads on purpose. With -1, the local retention applies.
 	delay, lag := c.log.CopyLagMs, c.log.CopyLagBytes
-	if localMs, localBytes := c.log.LocalRetention(); delay != 0 {
+	if localMs, localBytes := c.log.LocalRetention(); delay != 0 { // with a delay of 0, the default, Kafka uploads at once
 		if delay < 0 {
 			delay = localMs
 		}
@@ -357,9 +376,11 @@ func (t *topic) rollsLate() bool {
 			continue
 		}
 		all += p.largest.Bytes
-		if p.expired == 0 || p.isReplay() {
+		if p.expired == 0 || p.isReplay() { // replayed records are old when they are written
 			continue
 		}
+		// A segment spans the time until it rolls by age or by size. The oldest one may be from an earlier config: its newest record has
+		// not expired, so with a retention of 1 day, a record of 5 days shows a span of about 4 days.
 		span := min(c.log.SegmentMs, timeToWrite(c.log.SegmentBytes, p.estimate.Throughput.High))
 		span = max(span, ageOf(p.estimate.Oldest)-retention-patience(retention, c.broker.RetentionCheckInterval))
 		if span > sum(retention, retention) {
@@ -376,6 +397,7 @@ func (t *topic) isUnlimited() bool {
 		return false
 	}
 	limited := c.log.Delete && (c.log.RetentionMs >= 0 || c.log.RetentionBytes >= 0)
+	// A purged topic is one whose records an application deletes, as Kafka Streams does.
 	if limited || c.log.Compact || t.estimate.IsPurged() {
 		return false
 	}
@@ -388,6 +410,6 @@ func (t *topic) isIdle() bool {
 	e := t.estimate
 	receivesNoBytes := e.Throughput.Known() && e.Throughput.Mean == 0
 	isEmpty := t.logs > 0 && t.bytes == 0
-	receivesNoRecords := e.Records.Known() && e.Records.Mean == 0 && e.AtLeast == 0
+	receivesNoRecords := e.Records.Known() && e.Records.Mean == 0 && e.AtLeast == 0 // AtLeast: the bytes of the measured partitions
 	return receivesNoBytes || isEmpty || receivesNoRecords
 }

@@ -14,10 +14,10 @@ import (
 // emptyBrokers returns the finding for brokers without data, if they could relieve the others.
 func (m *model) emptyBrokers() []Finding {
 	stored := map[*snapshot.Broker]calc.Bytes{}
-	var most calc.Bytes
+	var most calc.Bytes // on the fullest broker that a reassignment could relieve
 	for _, d := range m.dirs {
 		stored[d.Broker] = sum(stored[d.Broker], d.Replicas)
-		if len(d.replicas) > 1 { // a single replica is as large anywhere else
+		if len(d.replicas) > 1 { // moving the only replica would just fill the other broker as much
 			most = max(most, stored[d.Broker])
 		}
 	}
@@ -54,10 +54,10 @@ func (m *model) emptyBrokers() []Finding {
 // isSpare reports whether a broker without data can take replicas. One that is assigned data has lost it, or is catching up.
 func (m *model) isSpare(b *snapshot.Broker) bool {
 	unusable := func(d snapshot.LogDir) bool { return d.Error != "" || d.Cordoned }
-	if b.ID < 0 || b.State == snapshot.Stopped {
+	if b.ID < 0 || b.State == snapshot.Stopped { // a reassignment needs the broker's ID
 		return false
 	}
-	if slices.ContainsFunc(b.LogDirs, unusable) || m.notGiven(snapshot.GapLogDirs, b) {
+	if slices.ContainsFunc(b.LogDirs, unusable) || m.notGiven(snapshot.GapLogDirs, b) { // the files may not show all its replicas
 		return false
 	}
 	isAssigned := func(p *partition) bool {

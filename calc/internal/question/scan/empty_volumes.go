@@ -12,7 +12,7 @@ import (
 // doubtSharing leaves the forecast of a volume open if its log directories may be separate disks, which would have a better
 // verdict. Their growth then is a guess.
 func (m *model) doubtSharing(v *volume) {
-	if !v.mayBeSeveral {
+	if !v.mayBeSeveral { // empty disks of one size report the same free space, and so look like one volume
 		return
 	}
 	status := func(u usage) string {
@@ -20,6 +20,7 @@ func (m *model) doubtSharing(v *volume) {
 		return m.limit().Status(sum(v.outside(), peak), v.total)
 	}
 	shared := status(v.usage)
+	// Sharing decides only if every log directory would have another status on a disk of its own.
 	v.sharingDecides = !slices.ContainsFunc(v.dirs, func(d *logDir) bool { return status(d.usage) == shared })
 	for i := 0; i < len(v.usage) && v.sharingDecides; i++ {
 		l := &v.usage[i]
@@ -37,4 +38,5 @@ func (m *model) sharingGap() gap.Gap {
 }
 
 // exceedsOneVolume reports whether disk=SIZE is so large that it must be the sum of several volumes of some size.
+// The threshold is halfway between one volume and two.
 func (m *model) exceedsOneVolume(size calc.Bytes) bool { return m.disk > size+size/2 }

@@ -36,6 +36,8 @@ func (m *model) estimateRates(r *resolver) {
 	var cache infer.Cache
 	for _, t := range m.topics {
 		c := &t.planned
+		// Only the retention time turns a size into a throughput: 700 GB that are kept for 7 days imply about 100 GB per day. The size of
+		// a topic with another product's tiered storage follows other rules.
 		mayInfer := m.BootstrapServer == "" && c.timeKnown
 		if !mayInfer || !t.any((*partition).lacksRate) || m.UnmodeledTiering(t.Topic) != "" {
 			continue
@@ -45,9 +47,10 @@ func (m *model) estimateRates(r *resolver) {
 			sizes = append(sizes, t.partitions[i].size())
 		}
 		size := cache.Explain(infer.Topic{Name: t.Name, Input: r.whenMeasured(t, m.settingsOf(t.Name)), Sizes: sizes})
-		for i := 0; size != nil && i < len(sizes); i++ {
+		for i := 0; size != nil && i < len(sizes); i++ { // size is nil if the topic's settings are invalid
 			p := &t.partitions[i]
 			mean := estimate.PerDay(size.Rates[i])
+			// A measured throughput stays. Unbounded marks a partition whose size does not tell its throughput.
 			if p.lacksRate() && size.Rates[i] != measured.Unbounded {
 				p.rate = estimate.Rate{Mean: mean, Low: mean, High: mean, Source: sourceSetting}
 				p.estimated = true
@@ -59,7 +62,7 @@ func (m *model) estimateRates(r *resolver) {
 			}
 		}
 	}
-	if m.total > 0 {
+	if m.total > 0 { // the user has set cluster.produce
 		m.shareTotal()
 	}
 	for _, t := range m.topics {
@@ -72,6 +75,7 @@ func (m *model) estimateRates(r *resolver) {
 				t.rate.Mean = sum(t.rate.Mean, own.Mean)
 				t.rate.Low = sum(t.rate.Low, own.Low)
 				t.rate.High = sum(t.rate.High, own.High)
+				// If a partition with traffic was measured, the topic gets the source of that measurement.
 				if own.Known() && own.Source != estimate.Idle && !t.partitions[i].estimated {
 					t.rate.Source = own.Source
 				}
@@ -107,27 +111,27 @@ func (t *topic) seenPartitions() (n estimate.PerDay) {
 // Of 10 MB/s with 4 MB/s measured, partitions whose sizes imply 5 MB/s keep that, and those without an estimate share 1 MB/s by size.
 // If there are none of the latter, or the estimates exceed what is left, the estimates are scaled to it.
 func (m *model) shareTotal() {
-	var fed []*partition
+	var fed []*partition                // those that get a share
 	var implied, others estimate.PerDay // the estimates, and the bytes that have none
 	left := m.total
 	absorbs := false // a compacted topic can receive any throughput without growing, so sizes do not divide the rest
 	for _, t := range m.topics {
-		count, seen := t.partitionCount(), t.seenPartitions()
+		count, seen := t.partitionCount(), t.seenPartitions() // if only 4 of 12 partitions have a size, each counts 3 times
 		for i := range t.partitions {
 			switch p := &t.partitions[i]; {
 			case p.estimated:
 				fed = append(fed, p)
 				implied = sum(implied, scaled(p.rate.Mean, count, seen))
-			case p.lacksRate() && !t.Internal:
+			case p.lacksRate() && !t.Internal: // Kafka's own topics get no share
 				fed = append(fed, p)
 				others = sum(others, scaled(estimate.PerDay(p.size()), count, seen))
 				absorbs = absorbs || t.planned.log.Compact && t.keyBytes == 0
-			default:
+			default: // a measured or specified throughput, or none
 				left -= min(left, scaled(p.rate.Mean, count, seen))
 			}
 		}
 	}
-	rest := max(left-implied, 0)
+	rest := max(left-implied, 0) // for the partitions without an estimate
 	if others == 0 {
 		rest = 0
 	}
@@ -140,7 +144,7 @@ func (m *model) shareTotal() {
 		if !p.estimated {
 			rate = scaled(rest, estimate.PerDay(p.size()), others)
 		}
-		if p.estimated || rate > 0 && !absorbs {
+		if p.estimated || rate > 0 && !absorbs { // otherwise, its throughput stays unknown
 			p.rate = estimate.Rate{Mean: rate, Low: rate, High: rate, Source: sourceSetting}
 			p.estimated = true
 			// The steady state is no longer an assumption if the estimated partitions get all that is left, and that covers their sizes.

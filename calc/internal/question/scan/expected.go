@@ -7,13 +7,14 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 )
 
-// setExpected simulates a healthy topic from an empty log to its steady state, at the average throughput. Partitions whose
-// throughputs are within a factor of two are simulated once.
+// setExpected sets the size that a topic's replicas should have. It simulates a healthy topic from an empty log to its steady state,
+// at the average throughput. Partitions whose throughputs are within a factor of two are simulated once.
 func (f *forecaster) setExpected(t *topic) {
 	c := &t.planned
 	if t.rate.Mean == 0 || t.estimated { // an estimated throughput is derived from the size, so it would only confirm the size
 		return
 	}
+	// The config does not decide the size with another product's tiered storage, or if an application deletes the records.
 	followsConfig := !t.isUnmodeled() && !t.estimate.IsPurged()
 	if !followsConfig || !c.policyKnown || !c.limitKnown() {
 		return
@@ -22,14 +23,14 @@ func (f *forecaster) setExpected(t *topic) {
 		rate       estimate.PerDay // the sums over the replicas
 		keys, logs calc.Bytes
 	}
-	var groups [64]group
-	var low, high calc.Bytes
+	var groups [64]group     // by the number of bits in the throughput
+	var low, high calc.Bytes // the minimum size of one record per key, and the maximum in the steady state
 	for r := range t.replicas {
 		p := r.partition
 		g := &groups[bits.Len64(uint64(p.rate.Mean))]
 		g.rate = sum(g.rate, p.rate.Mean)
 		g.logs++
-		if keys := p.estimate.Keys; t.keyBytes > 0 {
+		if keys := p.estimate.Keys; t.keyBytes > 0 { // the user's record.keys replaces the estimate
 			g.keys = sum(g.keys, t.keyBytes)
 			low = sum(low, t.keyBytes)
 		} else if keys != nil {
@@ -46,11 +47,14 @@ func (f *forecaster) setExpected(t *topic) {
 			continue
 		}
 		r := run{config: *c, past: c.log, rate: g.rate / estimate.PerDay(g.logs)}
+		// Until keys are known to repeat, every key counts as new, and compaction removes nothing.
 		r.log.Compact = c.log.Compact && (t.keyBytes > 0 || t.keysRepeat())
 		if r.log.Compact {
-			r.keys = max(g.keys/g.logs, 1)
+			r.keys = max(g.keys/g.logs, 1) // 0 would mean that compaction removes nothing
 		}
-		if r.lifetime() > maxAge/8 { // it has no steady state, or too few cycles fit into the simulation
+		const fewestCycles = 8 // times that all segments are replaced within maxAge, the longest simulation
+		// A log without a limit has an endless lifetime, and no steady state.
+		if r.lifetime() > maxAge/fewestCycles {
 			return
 		}
 		r.simulate([]calc.Millis{0, maxAge}, t.parts, &f.sizeSeries)
@@ -60,6 +64,7 @@ func (f *forecaster) setExpected(t *topic) {
 		steadyLow = sum(steadyLow, scaled(f.sizeSeries.steady.Low, g.logs, 1))
 		high = sum(high, scaled(f.sizeSeries.steady.High, g.logs, 1))
 	}
+	// A compacted topic was simulated with the likely number of keys, and may have as few as low.
 	if high > 0 && c.log.Compact {
 		t.expected = Range{new(min(low, steadyLow)), &high}
 	} else if high > 0 {

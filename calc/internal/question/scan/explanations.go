@@ -77,16 +77,16 @@ func bytesWithinLag(r *replica) (size calc.Bytes, known bool) {
 	switch {
 	case lag <= 0:
 		return 0, false
-	case len(r.Segments) > 0 && r.ListedAt > 0:
+	case len(r.Segments) > 0 && r.ListedAt > 0: // a listing with dates
 		for _, s := range r.Segments[:len(r.Segments)-1] {
 			if s.Modified > 0 && r.ListedAt-s.Modified < lag {
 				size = sum(size, s.Bytes)
 			}
 		}
 		return size, true
-	case p.last() == nil || p.hasOneSegment():
+	case p.last() == nil || p.hasOneSegment(): // nothing shows any age, or there is no closed segment
 		return 0, false
-	case p.estimate.Oldest != nil && ageOf(p.estimate.Oldest) < lag:
+	case p.estimate.Oldest != nil && ageOf(p.estimate.Oldest) < lag: // the whole log is younger
 		return r.Bytes, true
 	}
 	return min(written(p.rate.Mean, lag), r.Bytes), true
@@ -116,6 +116,8 @@ func (p *partition) hasOneSegment() bool {
 	return ageOf(oldest) < log.MaxSegmentMs() && p.size() < log.SegmentBytes && !p.topic.keysRepeat()
 }
 
+// bytesInActiveSegment returns the size of a replica's active segment. Without a listing, a scanned log that may have rolled counts as
+// known with 0 bytes, which weighs against the finding.
 func bytesInActiveSegment(r *replica) (size calc.Bytes, known bool) {
 	switch p := r.partition; {
 	case len(r.Segments) > 0:
@@ -150,11 +152,16 @@ func (r *replica) roomInLimit() calc.Bytes {
 	c := &p.topic.today
 	ms, limit := c.log.LocalRetention()
 	switch {
-	case !c.isLimitedBySize() || !c.timeKnown, r.orphan || r.Future:
+	case !c.isLimitedBySize() || !c.timeKnown: // an unknown retention.ms may end the growth
 		return 0
-	case p.rate.Known() && p.rate.Mean == 0, r.Bytes == 0, p.topic.isUnmodeled(), p.topic.estimate.IsPurged():
+	case r.orphan || r.Future: // it is unassigned, or the copy of a move
+		return 0
+	case p.rate.Known() && p.rate.Mean == 0, r.Bytes == 0: // nothing is written to it
+		return 0
+	case p.topic.isUnmodeled(), p.topic.estimate.IsPurged(): // another product's tiering or an application removes its records
 		return 0
 	case ms >= 0 && (p.assumesSteadyState() || written(p.rate.Mean, ms) <= limit):
+		// retention.ms applies first. A throughput that is estimated from the size assumes that it already does.
 		return 0
 	}
 	return max(limit-r.Bytes, 0)
@@ -179,7 +186,7 @@ func (m *model) findOvercommitted() {
 // retention.bytes of 100 GiB can grow to 1,200 GiB on a disk of 1 TiB. It names the volume of which the topic can use the largest share.
 func (m *model) sizeLimits(t *topic) *Finding {
 	var worst *volume
-	allowed := map[*volume]calc.Bytes{}
+	allowed := map[*volume]calc.Bytes{} // the size of the topic's replicas once they have reached the limit
 	grows := map[*volume]bool{}
 	for r := range t.replicas {
 		v := r.dir.volume
@@ -245,8 +252,8 @@ func (m *model) excessOverSiblings(p *partition) calc.Bytes {
 	if !known || median == 0 || size/hotFactor <= median {
 		return 0
 	}
-	size -= m.bytesExpired(p.fullest())
-	if size/hotFactor <= median || size < sum(median, p.topic.today.log.SegmentBytes) { // a deleted segment alone can explain that
+	size -= m.bytesExpired(p.fullest())                                                 // those have their own finding
+	if size/hotFactor <= median || size < sum(median, p.topic.today.log.SegmentBytes) { // equal logs differ by up to a segment
 		return 0
 	}
 	return size - median

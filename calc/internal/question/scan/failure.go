@@ -53,7 +53,7 @@ func (m *model) isFull(d place) bool {
 		return false
 	case *d.Usable < fullBelow(*d.Total):
 		return true
-	case d.isServed() || !d.Listed:
+	case d.isServed() || !d.Listed: // it needs no recovery, or no listing shows how many replicas it would recover
 		return false
 	}
 	return *d.Usable < perReplica(recoveryWrites, len(m.dirAt(d).replicas))
@@ -69,6 +69,7 @@ func (m *model) isDown(d place) bool {
 		return false
 	}
 	isFull, hasFailed := m.isFull(d), m.hasFailedWrite(d.broker)
+	// Nothing shows the state of the directory, so it is inferred from a full volume, or from a failed write in the broker's log.
 	if d.Listed || m.BootstrapServer != "" {
 		return isFull || hasFailed
 	}
@@ -132,6 +133,7 @@ func leaderless(t *snapshot.Topic) (names []string) {
 
 // failure returns what has failed, or nil.
 func (m *model) failure() *Failure {
+	// The lists are empty and not nil, so that JSON has [] for them.
 	f := &Failure{
 		Stopped: append([]int32{}, m.stoppedBrokers()...), Unreachable: []int32{},
 		Offline: []string{}, Full: []string{}, Leaderless: []string{},
@@ -143,7 +145,7 @@ func (m *model) failure() *Failure {
 			f.Unreachable = append(f.Unreachable, b.ID)
 		}
 		for _, d := range placesOf(b) {
-			if d.Error != "" {
+			if d.Error != "" { // the broker reports it as offline
 				f.Offline = append(f.Offline, d.name())
 			}
 			if m.isFull(d) {
@@ -157,7 +159,7 @@ func (m *model) failure() *Failure {
 	f.NoController = m.lacksController(len(f.Unreachable) > 0)
 	// An unreachable broker alone is no failure: it is in the metadata, and only the scan's connection to it has failed.
 	showsFailure := len(f.Stopped)+len(f.Offline)+len(f.Full)+len(f.Leaderless) > 0 || f.NoController || f.LostMetadata
-	if !showsFailure && !m.logShowsFailure() {
+	if !showsFailure && !m.logShowsFailure() { // a broker's log can be the only input
 		return nil
 	}
 	f.Steps = m.recoverySteps(f, nil)
@@ -176,7 +178,7 @@ func (m *model) timeouts() (controller, others bool) {
 	for _, g := range m.Gaps {
 		switch {
 		case g.Reason != snapshot.Failed || !isTimeout(g.Detail):
-		case g.What == snapshot.GapReassignments:
+		case g.What == snapshot.GapReassignments: // ListPartitionReassignments
 			controller = true
 		default:
 			others = true
@@ -185,7 +187,7 @@ func (m *model) timeouts() (controller, others bool) {
 	return controller, others
 }
 
-// minInSync returns a topic's min.insync.replicas.
+// minInSync returns a topic's min.insync.replicas: its override, or else the default of the cluster, of a broker, or of Kafka.
 func (m *model) minInSync(t *topic) int {
 	const key = "min.insync.replicas"
 	values := []string{t.Config[key], m.TopicDefaults[key]}
@@ -205,6 +207,7 @@ func (m *model) minInSync(t *topic) int {
 // Kafka: Partition.appendRecordsToLeader.
 func (m *model) stopEffect(b *snapshot.Broker) (text string, blocked []string) {
 	var offline, rejecting []string
+	// The lists are complete only if a scan has seen the broker running, and has read all topics.
 	known := b.State == snapshot.Running && !m.lacks(snapshot.GapTopics)
 	for _, t := range m.largest {
 		minimum := m.minInSync(t)
@@ -216,9 +219,11 @@ func (m *model) stopEffect(b *snapshot.Broker) (text string, blocked []string) {
 			name := fmt.Sprintf("%s-%d", t.Name, p.ID)
 			switch {
 			case valueOf(p.Leader) < 0 || !slices.Contains(inSync, b.ID): // the stop changes nothing for it
-			case len(inSync) == 1:
+			case len(inSync) == 1: // no other replica can become the leader
 				offline = append(offline, name)
-			case len(inSync) == min(minimum, len(p.Replicas)): // such as 2 in sync with min.insync.replicas=2; with fewer, it rejects writes already
+			case len(inSync) == min(minimum, len(p.Replicas)):
+				// For example, 2 are in sync with min.insync.replicas=2. With fewer, the partition rejects writes already. Kafka caps
+				// the minimum at the replication factor (Partition.effectiveMinIsr).
 				rejecting = append(rejecting, name)
 			case t.Config == nil: // the topic may override the minimum
 				known = false

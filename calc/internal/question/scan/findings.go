@@ -23,6 +23,7 @@ func (m *model) findings() []Finding {
 	all := []Finding{}
 	detectors := []func(*model, *topic) *Finding{(*model).oldTimestamps} // it loses records, but fills no disk
 	for _, row := range causeTable() {
+		// The explanations are added below, because a fault in the same topic can hide them.
 		if row.find != nil && row.class != classExplanation {
 			detectors = append(detectors, row.find)
 		}
@@ -34,6 +35,7 @@ func (m *model) findings() []Finding {
 				f.Topic = &t.Name
 				f.subject = t.Name
 				f.bytes = t.bytes
+				// Size does not matter if data is at risk, if a broker's log shows the fault, or if retention does not run at all.
 				mayBeMinor := !f.risksData() && !f.logged && !f.isPause()
 				if own := m.weight(t); mayBeMinor && weight+own < minorBelow {
 					f.Minor = true
@@ -44,8 +46,8 @@ func (m *model) findings() []Finding {
 		}
 	}
 	all = append(all, m.explanations(all)...)
-	slices.Reverse(all) // the topics were visited from the smallest, and the stable sort below keeps ties in this order
-	all = append(all, m.unmatchedStalls(all)...)
+	slices.Reverse(all)                          // the topics were visited from the smallest, and the stable sort below keeps ties in this order
+	all = append(all, m.unmatchedStalls(all)...) // failures of the log cleaner that only a broker's log shows
 	all = append(all, m.emptyBrokers()...)
 	for _, v := range m.volumes {
 		all = append(all, m.spaceFindings(v)...)
@@ -76,18 +78,22 @@ func (f Finding) risksData() bool {
 	return slices.Contains([]string{MetadataLost, SegmentsEmptied, WriteFailed, MetadataAtRisk, ExpiresOnArrival}, f.ID)
 }
 
-// minorBelow is the share of a volume, in millionths, below which the findings of one kind cannot affect it.
+// minorBelow is the share of a volume, in millionths (0.5 %), below which the findings of one kind cannot affect it.
 const minorBelow = 5000
 
 // weight returns the largest share of any volume, in millionths, that a topic uses at the horizon if nothing is deleted.
+// The result is at most [minorBelow], which means that the topic's findings are not minor.
 func (m *model) weight(t *topic) (most int64) {
+	const smallestVolume = 10 * calc.GiB
 	sizes := map[*volume]calc.Bytes{}
 	for r := range t.replicas {
 		v := r.dir.volume
 		sizes[v] = sum(sizes[v], r.size(), written(r.partition.rate.High, m.horizon))
-		most = max(most, scaled(int64(1_000_000), sizes[v], cmp.Or(v.total, max(v.replicas, 10*calc.GiB))))
+		// A volume of unknown capacity counts as the size of its replicas, and at least as smallestVolume.
+		most = max(most, scaled(int64(1_000_000), sizes[v], cmp.Or(v.total, max(v.replicas, smallestVolume))))
 	}
 	if len(sizes) == 0 || !t.rate.Known() && t.bytes > calc.MiB {
+		// Without sizes, or without a throughput, nothing shows that the topic stays small. One that is nearly empty is exempt.
 		return minorBelow
 	}
 	return min(most, minorBelow)
@@ -112,6 +118,7 @@ func affected[T ~int64](t *topic, symptom func(*partition) T) (which string, wor
 
 var logAppendTime = calc.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"}
 
+// oldTimestamps returns the finding for a topic whose new records are already older than retention.ms, or nil.
 func (m *model) oldTimestamps(t *topic) *Finding {
 	which, p := affected(t, func(p *partition) calc.Millis {
 		if !p.expiresOnArrival {
@@ -139,6 +146,7 @@ func (m *model) oldTimestamps(t *topic) *Finding {
 func (m *model) retentionBlocked(t *topic) *Finding {
 	retention, _ := t.today.localTime()
 	key, _ := t.today.log.LocalRetentionKeys()
+	// ahead is how far a partition's largest timestamp is in the future, and overdue for how long a segment should have been deleted.
 	if which, p := affected(t, func(p *partition) calc.Millis { return p.ahead }); p != nil {
 		f := &Finding{
 			ID: RetentionBlocked, Title: fmt.Sprintf("A future timestamp blocks retention in topic %s", t.Name),
@@ -148,6 +156,7 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 		}
 		fix, effect := logAppendTime, "This command makes brokers set the timestamps of new records."
 		// A limit keeps the producers' timestamps, but helps only if it is stricter than today's, and would have rejected these records.
+		// The limit that is advised is 1 h, and older brokers lack the config.
 		if limit := t.today.log.TimestampAfterMax; limit > calc.Hour && p.ahead > calc.Hour && t.today.version >= afterMaxSince {
 			fix, effect = calc.Pair{Key: "message.timestamp.after.max.ms", Value: "3600000"}, "This command rejects new records that are over 1 h ahead."
 		}
@@ -170,7 +179,7 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 		Commands: []string{m.tool("kafka-get-offsets.sh", "--topic-partitions", fmt.Sprintf("%s:%d", t.Name, p.ID),
 			"--time", "max-timestamp")},
 	}
-	if !t.today.policyKnown {
+	if !t.today.policyKnown { // the topic may be compacted only, and then retention.ms does not apply
 		f.usualCause = "The usual causes are a future timestamp, and a cleanup.policy without delete."
 	}
 	f.Cause = sentences(f.usualCause, fmt.Sprintf("Others are a high watermark that stands still, and a retention that was lowered in the last %s.",
@@ -214,19 +223,20 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 	if !t.rate.Known() && t.estimate.Records.Mean == 0 && t.estimate.AtLeast == 0 { // nothing shows that it grows
 		f.Title = fmt.Sprintf("Topic %s has no retention limit", t.Name)
 	}
+	// The advice differs wherever a retention is not the fix. A topic without delete is not compacted either, or it would be limited.
 	if !t.today.log.Delete {
 		f.Cause, f.Next = "Its cleanup.policy is empty.", "If that is not intended, add delete to it. That deletes the records beyond its retention."
 	} else if estimate.IsRepartition(t.Name) {
 		f.Cause = "Kafka Streams deletes the records that it has processed, but this topic has a backlog."
 		f.Next = "Check that the application is running. A limit on the topic would delete unprocessed records."
-	} else if t.holdsState() {
+	} else if t.holdsState() { // such as a changelog, or a topic whose name starts with _
 		f.Next = "Its owner probably needs every record, so plan disk space for it."
 	}
 	var daily calc.Bytes
 	for r := range t.replicas {
 		daily = sum(daily, written(r.partition.rate.Mean, calc.Day))
 	}
-	if t.hasLocalLimit() {
+	if t.hasLocalLimit() { // remote storage has one copy of each record, so the growth does not count the replicas
 		f.Title = fmt.Sprintf("Topic %s grows without limit in remote storage", t.Name)
 		if t.rate.Known() {
 			f.Evidence = fmt.Sprintf("It grows by %s per day.", m.units.Size(written(t.rate.Mean, calc.Day)))
@@ -271,14 +281,15 @@ func (m *model) segmentNotRolled(t *topic) *Finding {
 			format.Duration(retention)),
 		Next: fmt.Sprintf("With a segment.ms of %s, Kafka deletes them sooner; --free SIZE prints the command.", format.Duration(t.fasterRoll())),
 	}
-	if t.today.log.SegmentMs <= retention {
+	if t.today.log.SegmentMs <= retention { // today's config cannot be the reason, so a lower one would not help
 		f.Cause = "The oldest segment was written with a larger segment.ms, or it has records with old timestamps."
 		f.Next = "Kafka deletes the segment when its newest record expires."
 	}
 	return f
 }
 
-// fasterRoll returns a segment.ms that suits the retention.
+// fasterRoll returns a segment.ms that suits the retention. It is at least 10 min, or the retention if that is shorter, and never
+// under a second.
 func (t *topic) fasterRoll() calc.Millis {
 	retention, _ := t.today.localTime()
 	return max(remedy.SegmentTime(retention), min(retention, 10*calc.Minute), calc.Second)
@@ -297,7 +308,7 @@ func (m *model) cleanerStalled(t *topic) *Finding {
 			}
 		}
 	}
-	if worst == nil {
+	if worst == nil { // one of Kafka's own topics can still be suspect by its size alone
 		return m.suspectedStall(t)
 	}
 	for r := range t.replicas {
@@ -316,13 +327,13 @@ func (m *model) cleanerStalled(t *topic) *Finding {
 		advice.Command("grep", "-E", "ERROR|WARN", "log-cleaner.log"))
 	f.Evidence = fmt.Sprintf("This affects %s. Partition %d in %s has %s",
 		textfmt.Count(count, "replica", "replicas"), worst.partition.ID, worst.dir.name(), m.units.Size(worst.Bytes))
-	switch peer := worst.partition.largest; {
+	switch peer := worst.partition.largest; { // the largest replica that is not stalled
 	case m.cleanerIsOff(worst.dir.Broker):
 		f.Evidence += "."
 		m.blameCleanerConfig(f, worst.dir.Broker)
 	case peer != nil && peer.Bytes < worst.Bytes/2: // each broker compacts its own replica, so a much smaller one shows the stall
 		f.Evidence += fmt.Sprintf("; another replica has %s.", m.units.Size(peer.Bytes))
-	default:
+	default: // it counts the listed segments, without the active one and the cleaned ones
 		f.Evidence += fmt.Sprintf(" and %s that are not cleaned.",
 			textfmt.Count(len(worst.Segments)-1-int(valueOf(worst.Cleaned)), "closed segment", "closed segments"))
 	}
@@ -362,7 +373,7 @@ func (m *model) uploadLags(t *topic) *Finding {
 	}
 	m.onBroker(f, "Look for errors in the leader's log. Check RemoteCopyLagBytes and remote.log.manager.copy.max.bytes.per.second.",
 		advice.Command("grep", "RemoteLogManager", "server.log"))
-	if p.last() == nil {
+	if p.last() == nil { // a listing shows only old segments, and not whether they were uploaded
 		f.Evidence = fmt.Sprintf("In %s, closed segments are older than the local retention.", which)
 		f.Cause += " A future timestamp has the same effect."
 	}
@@ -384,13 +395,15 @@ func (m *model) checkMetadata() {
 	}
 }
 
-// metadataFindings returns the result of the metadata check if it is a violation.
+// metadataFindings returns the result of the metadata check if it is a violation: __remote_log_metadata can lose the records of
+// remote segments that still exist. The first finding has the fix, and one follows for each harmful config that the check lists.
 func (m *model) metadataFindings() []Finding {
 	check := m.metadata
 	if check == nil || !render.Unsafe(check) {
 		return nil
 	}
 	fix := []calc.Pair{{Key: "retention.ms", Value: "-1"}}
+	// The input may not show the topic, and the command then needs only its name. check.Least is the shortest retention that is safe.
 	t := cmp.Or(m.Topic(calc.MetadataTopicName), &snapshot.Topic{Name: calc.MetadataTopicName})
 	longer := advice.Setting{Key: "retention.ms", Before: m.TopicConfig(t)["retention.ms"], After: strconv.FormatInt(int64(check.Least.Advised), 10)}
 	// A finite retention is advised only if one is enough, and if it is no shorter than today's, which would delete metadata.

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// The times of a forecast are the squares up to intervals². Peaks within an interval are added as if they coincided, so
-	// a cluster gets as many as its size allows. See [forecastTimes].
+	// Time i of a forecast with n intervals is (i/n)² of the horizon. Peaks within an interval are added as if they coincided, so more
+	// intervals are more exact. A cluster gets replicaIntervals divided by its replicas, within these bounds. See [forecastTimes].
 	fewestIntervals, mostIntervals = 64, 512
 	replicaIntervals               = 1_000_000
 	shortestInterval               = 30 * calc.Second
@@ -18,8 +18,9 @@ const (
 	pastIntervals = 28
 	pastSpan      = 7 * calc.Day
 
-	// In a cluster with more than detailedPartitions, the largest topics with that many have mediumParts: see [run.coarsen].
-	// The others have coarseParts, and their logs share a simulation if they have the same [shape].
+	// The parts say how finely a log is simulated: see [run.coarsen]. In a cluster with more than detailedPartitions, the largest
+	// topics get mediumParts, until they have that many partitions together. The others get coarseParts, and their logs share a
+	// simulation if they have the same [shape].
 	detailedPartitions                  = 500
 	fineParts, mediumParts, coarseParts = 512, 128, 32
 	// A topic with under one in minorShare of all bytes follows its cycle only as closely as its segments do. See [run.writes].
@@ -84,8 +85,9 @@ func forecastTimes(horizon calc.Millis, replicas int) (times []calc.Millis) {
 	for i, t := intervals, horizon; t > 0; {
 		times = append(times, t)
 		i = max(i-1, 0)
+		// The times are built from the horizon down, and each is at least 1 ms earlier than the last.
 		square := min(scaled(horizon, i*i, intervals*intervals), t-1)
-		if t > shortestInterval {
+		if t > shortestInterval { // near 0, the squares are too far apart: 4 is followed by 1
 			square = max(square, t-t/4)
 		}
 		t = square
@@ -106,6 +108,7 @@ func (m *model) rank() (total int) {
 		weight = sum(weight, t.weight())
 	}
 	for _, t := range m.topics {
+		// A minor topic is simulated in steps of up to a day, unless its throughput rises.
 		if t.weight() < weight/minorShare && !t.estimate.Shape.Rises() {
 			t.grain = calc.Day
 		}
@@ -124,7 +127,8 @@ func (t *topic) weight() calc.Bytes { return sum(t.bytes, written(t.rate.High, p
 // partitionsPerReport is how many partitions are simulated between two calls of a [Progress].
 const partitionsPerReport = 16
 
-// forecast simulates every partition, and reports whether it has finished.
+// forecast simulates every partition, and adds up the usage of each log directory and volume. It returns false if progress has
+// stopped it.
 func (m *model) forecast(progress Progress) bool {
 	total, done := m.rank(), 0
 	replicas := 0
@@ -141,19 +145,21 @@ func (m *model) forecast(progress Progress) bool {
 	for _, d := range m.dirs {
 		d.usage = make(usage, len(m.times))
 		for k := range layers {
+			// The chart has a layer for each of the largest topics, and one for all others.
 			d.layers[k] = make([]calc.Bytes, len(m.times))
 			d.past[k] = make([]calc.Bytes, pastIntervals)
 		}
 	}
 	f := m.newForecaster()
 	for _, t := range m.topics {
+		// The expected size is cached across what-ifs. It belongs to the whole topic, so its key has no partition.
 		t.expected = remember(m, t, memoKey{partition: -1, planned: t.planned, rate: t.rate}, func() Range {
 			f.setExpected(t)
 			return t.expected
 		})
 		for i := range t.partitions {
 			done++
-			if done%partitionsPerReport == 1 && !progress(done, total) {
+			if done%partitionsPerReport == 1 && !progress(done, total) { // 1, so that the first partition reports too
 				return false
 			}
 			p := &t.partitions[i]
@@ -168,7 +174,7 @@ func (m *model) forecast(progress Progress) bool {
 				for n := 1; n < len(layer); n++ {
 					layer[n] = sum(layer[n], u[n].high)
 				}
-				layer[0] += r.size()
+				layer[0] += r.size() // the chart starts at the observed size
 				m.addPast(r)
 			}
 		}
@@ -183,9 +189,9 @@ func (m *model) forecast(progress Progress) bool {
 					sum(to.highCopy, l.highCopy), sum(to.guess, l.guess)}
 			}
 		}
-		m.excuseQuiet(v)
-		m.doubtSharing(v)
-		f.lookFurther(v)
+		m.excuseQuiet(v)  // compacted topics that are too quiet to show a throughput
+		m.doubtSharing(v) // empty log directories that may be separate disks
+		f.lookFurther(v)  // a rise of the throughput that may last
 	}
 	return progress(total, total)
 }
