@@ -41,10 +41,13 @@ func (f *Files) inventory(options inventory.Options, read Reader) (*reading, *in
 		r := f.begin()
 		inv := r.read(false, options, read)
 		s, err := r.build(inv, options, false)
-		if r.finish(inv); inv.Err() == nil && err == nil {
+		r.finish(inv)
+		if inv.Err() == nil && err == nil {
 			return r, inv, s
-		} else if slices.ContainsFunc(f.outputs, func(out *hostRun) bool { return len(out.volumes) > 0 || out.isStored }) {
-			if inv.Err() == nil { // no other reader knows df
+		}
+		// The readers below know neither df nor the listings of a saved plan, so the failure is final for those.
+		if slices.ContainsFunc(f.outputs, func(out *hostRun) bool { return len(out.volumes) > 0 || out.isStored }) {
+			if inv.Err() == nil {
 				inv.Files = append(inv.Files, inventory.File{Error: err.Error(), Document: &inventory.Document{Err: err}})
 			}
 			return r, inv, nil
@@ -66,8 +69,13 @@ func (f *Files) inventory(options inventory.Options, read Reader) (*reading, *in
 func areMeasurements(outputs []*hostRun) bool {
 	for i, out := range outputs {
 		l := out.listing
-		if len(out.volumes) > 0 || l != nil && !l.unnamed && (l.latest > 0 || l.missing > 0) ||
-			out.duDirs != nil && !out.hasSizes || slices.ContainsFunc(outputs[:i], out.isSameBroker) {
+		hasNamedListing := l != nil && !l.unnamed                              // its files are below a header such as "/data/orders-0:"
+		showsDatesOrGaps := hasNamedListing && (l.latest > 0 || l.missing > 0) // ls -lR --full-time, or "..." in place of some files
+		isEmptyBroker := out.duDirs != nil && !out.hasSizes                    // "4.0K /data/meta.properties", and no partition
+		if len(out.volumes) > 0 || showsDatesOrGaps || isEmptyBroker {
+			return true
+		}
+		if slices.ContainsFunc(outputs[:i], out.isSameBroker) {
 			return true
 		}
 	}
@@ -115,6 +123,7 @@ func addMeasurements(inv *inventory.Inventory, s *snapshot.Snapshot, outputs []*
 			f.Format = formatVolumes
 		}
 		f.Document = &inventory.Document{Format: f.Format}
+		// With hasSizes, the reader of du has already listed the output among the files.
 		if !out.hasSizes && !slices.ContainsFunc(inv.Files, func(read inventory.File) bool { return read.Name == out.name }) {
 			inv.Files = append(inv.Files, f)
 		}
@@ -123,13 +132,13 @@ func addMeasurements(inv *inventory.Inventory, s *snapshot.Snapshot, outputs []*
 
 // numberUnnamedBrokers gives the brokers with negative IDs the next free ones, and reports whether there were any.
 func numberUnnamedBrokers(s *snapshot.Snapshot) bool {
-	if len(s.Brokers) == 0 || s.Brokers[0].ID >= 0 {
+	if len(s.Brokers) == 0 || s.Brokers[0].ID >= 0 { // the brokers are sorted by ID
 		return false
 	}
 	highest := max(s.Brokers[len(s.Brokers)-1].ID, 0)
 	renumber := func(id *int32) {
 		if *id < 0 {
-			*id = highest - *id
+			*id = highest - *id // beside broker 3, −1 becomes 4 and −2 becomes 5
 		}
 	}
 	for i := range s.Brokers {
@@ -173,7 +182,7 @@ func (b *builder) addSnapshot(c *estimate.Cluster) {
 
 // newTopics returns a notice for each topic of all files that the snapshot among them does not have.
 func newTopics(all, scanned *inventory.Inventory) (notices []inventory.Notice) {
-	exists := map[string]bool{"": true}
+	exists := map[string]bool{"": true} // settings without a topic name are no new topic
 	for _, t := range scanned.Topics {
 		exists[t.Name] = true
 	}

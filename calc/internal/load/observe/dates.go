@@ -24,8 +24,8 @@ func (r *listingReader) dateYearless() {
 	shell.DateYearless(files)
 }
 
-// dropCoarseDates removes the dates that say too little without their seconds. Those of other files go too, because their
-// year may be made up.
+// dropCoarseDates removes the dates that say too little without their seconds. It also removes the dates of all files outside
+// the replicas, because their year may be made up.
 func (l *listing) dropCoarseDates() {
 	dated := false
 	for _, dir := range l.logDirs {
@@ -50,7 +50,10 @@ func coarseSpan(log *snapshot.Log) units.Millis {
 	if len(log.Segments) == 0 || slices.ContainsFunc(log.Segments, func(s snapshot.Segment) bool { return s.Modified <= 0 }) {
 		return 0
 	}
-	if oldest := log.Segments[0]; log.Created == 0 || oldest.Base == 0 && len(log.Segments) > 1 {
+	oldest := log.Segments[0]
+	// The first segment of a partition is created with the topic, which can be long before the first write.
+	hasRolledFirst := oldest.Base == 0 && len(log.Segments) > 1 // 00000000000000000000.log is no longer the active segment
+	if log.Created == 0 || hasRolledFirst {
 		return log.ListedAt - oldest.Modified
 	}
 	return log.ListedAt - log.Created

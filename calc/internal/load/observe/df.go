@@ -37,6 +37,9 @@ var (
 	dfFlag = regexp.MustCompile(`(?:^| )(?:--(si|inodes)|-[a-zA-Z]*([Hi]))`)
 )
 
+// bsdBlock is the default unit of df and du on macOS.
+const bsdBlock = 512
+
 // dfReader reads the lines of df.
 type dfReader struct {
 	volumes   []volume
@@ -50,8 +53,9 @@ type dfReader struct {
 	isOld     bool        // see [volume]
 }
 
+// line reads a command, a header, or a row such as "/dev/sdb 100G 60G 35G 64% /data".
 func (r *dfReader) line(line string) error {
-	row := shell.DfRow(line)
+	row := shell.DfRow(line) // the match, then the size, the used and the available space, the percentage and the mount point
 	if row == nil {
 		r.header(line)
 		return nil
@@ -59,20 +63,21 @@ func (r *dfReader) line(line string) error {
 	v := volume{device: strings.Fields(line)[0], mount: path.Clean(row[5]), written: [2]string{row[1], row[2]}, isOld: r.isOld}
 	v.percent, _ = strconv.Atoi(row[4])
 	if r.inodes {
-		if v.percent >= 99 && !v.isSystem() {
+		const almostAll = 99 // percent of the inodes
+		if v.percent >= almostAll && !v.isSystem() {
 			r.exhausted = append(r.exhausted, v.mount)
 		}
 		return nil
 	}
 	r.commanded = false
-	if len(r.asked) > 0 {
+	if len(r.asked) > 0 { // "df /a /b" prints one row per directory, in that order
 		v.asked = path.Clean(r.asked[0])
 		r.asked = r.asked[1:]
 	}
-	if r.unit == 0 && r.isDefault {
+	if r.unit == 0 && r.isDefault { // "df | grep data" has no header
 		r.unit = units.KiB
 		if strings.Count(line, "%") > 1 { // macOS also shows the inodes
-			r.unit = 512
+			r.unit = bsdBlock
 		}
 	}
 	var steps [3]units.Bytes
@@ -81,7 +86,7 @@ func (r *dfReader) line(line string) error {
 			continue
 		}
 		if r.decimal && strings.ContainsAny(row[i+1], "KMGTP") && !strings.HasSuffix(row[i+1], "B") {
-			row[i+1] += "B"
+			row[i+1] += "B" // df -H prints 108G for 108 GB
 		}
 		size, step, ok := shell.ParseRoundedSize(row[i+1], r.unit, false)
 		if !ok {
@@ -92,30 +97,35 @@ func (r *dfReader) line(line string) error {
 		steps[i] = step
 	}
 	switch {
-	case r.unit == 0 && !v.rounded && row[1] != "0":
+	case r.unit == 0 && !v.rounded && row[1] != "0": // "/dev/sdb 100 60 35 64% /data" alone; a size of 0 needs no unit
 		return errors.New("the unit of df is unknown; include its header line or its command, or use LC_ALL=C df -B1")
 	case v.usable > v.total || v.used > v.total:
 		return errors.New("the columns of df are not size, used and available; use df -B1")
-	case v.total > 0:
+	case v.total > 0: // not "tmpfs 0 0 0 0% /dev"
 		r.volumes = append(r.volumes, v.withUsedSpace(steps))
 	}
 	return nil
 }
 
 // withUsedSpace returns the volume with a size and a free space that differ by its used space, if their rounding would hide
-// that. steps are the values of the last digits of the three.
+// that. steps are the values of the last digits of the size, the used and the free space: 0.1 TiB for 1.2T, and 0 if exact.
 func (v volume) withUsedSpace(steps [3]units.Bytes) volume {
-	step, rest := slices.Max(steps[:]), v.total-v.used-v.usable
+	sizeStep, usedStep, freeStep := steps[0], steps[1], steps[2]
+	step := slices.Max(steps[:])
+	rest := v.total - v.used - v.usable // rounding, and the blocks that are reserved for root
+	const maxReservedShare = 16         // up to 1/16 of the size may be reserved; ext4 reserves 5 % by default
+	isRestPlausible := rest <= step+v.total/maxReservedShare && rest >= -step
+	isRestRounding := rest > 0 && rest <= step
 	switch {
 	case step == 0:
-	case !v.isOld && steps[0] > steps[1]+steps[2] && rest <= step+v.total/16 && rest >= -step:
+	case !v.isOld && sizeStep > usedStep+freeStep && isRestPlausible: // "1.2T 611G 526G": the size is the coarsest figure
 		v.total = v.used + v.usable
-	case !v.isOld && steps[1] < steps[2] && rest > 0 && rest <= step:
+	case !v.isOld && usedStep < freeStep && isRestRounding: // "2.0T 700G 1.3T": size minus free space would be 717 GiB
 		v.total = v.used + v.usable
-	case v.used >= v.usable:
-	case rest < 0:
+	case v.used >= v.usable: // "2.0T 1.9T 148G": the free space is the more exact figure
+	case rest < 0: // "2.0T 40G 2.0T": size minus free space would be 0
 		v.usable = v.total - v.used
-	case rest <= step && rest > v.used/10:
+	case rest <= step && rest > v.used/10: // rounding would add over a tenth to the used space
 		v.total = v.used + v.usable
 	}
 	return v
@@ -123,7 +133,7 @@ func (v volume) withUsedSpace(steps [3]units.Bytes) volume {
 
 // header reads a line that is no row. The header of df says more than its command.
 func (r *dfReader) header(line string) {
-	if strings.HasPrefix(line, "df: ") { // a directory has no row
+	if strings.HasPrefix(line, "df: ") { // "df: /a: No such file or directory": the rows no longer match the directories one to one
 		r.asked = nil
 	} else if command := dfCommand.FindStringSubmatch(line); command != nil {
 		flag := strings.Join(dfFlag.FindAllString(command[1], -1), "")
@@ -131,11 +141,13 @@ func (r *dfReader) header(line string) {
 		r.inodes = strings.Contains(strings.ReplaceAll(flag, "--si", ""), "i")
 		r.isDefault = !r.decimal && !dfHuman.MatchString(command[1])
 		r.asked = slices.DeleteFunc(shell.Words(command[1]), func(word string) bool { return !path.IsAbs(word) })
-		if strings.ContainsAny(command[1], "*?{$") || len(r.asked) > 1 && strings.Contains(line, "|") {
+		// The directory of a row is unknown after "df /data*", and after "df /a /b | tail -1".
+		mayLoseRows := len(r.asked) > 1 && strings.Contains(line, "|")
+		if strings.ContainsAny(command[1], "*?{$") || mayLoseRows {
 			r.asked = nil
 		}
 		if option := dfOption.FindStringSubmatch(command[1]); option != nil {
-			if unit := strings.ToUpper(option[1] + option[2]); unit[0] > '9' {
+			if unit := strings.ToUpper(option[1] + option[2]); unit[0] > '9' { // a letter alone, as in -k or -BM
 				r.unit, _, _ = shell.ParseSize("1"+unit, 1)
 			} else {
 				r.unit, _, _ = shell.ParseSize(unit, 1)
@@ -146,9 +158,10 @@ func (r *dfReader) header(line string) {
 	if !shell.IsDfHeader(line) {
 		return
 	}
-	if !r.commanded {
+	if !r.commanded { // the header starts another output, to which the options of the last command do not apply
 		*r = dfReader{volumes: r.volumes, exhausted: r.exhausted, isOld: r.isOld}
 	}
+	// macOS shows sizes and inodes in one table: "Filesystem 512-blocks Used Available Capacity iused ifree %iused Mounted on".
 	r.inodes = dfInodes.MatchString(line) && !strings.Contains(line, "Capacity")
 	if r.inodes {
 		return
@@ -178,6 +191,7 @@ func volumeOf(volumes []volume, dir string, stored units.Bytes) (found *volume) 
 			}
 		}
 	}
+	// On macOS, a directory such as /opt/logs matches only "/", but is stored on the data volume.
 	if i := slices.IndexFunc(volumes, func(v volume) bool { return v.mount == macDataVolume && !v.isOld }); i >= 0 && longest == 1 {
 		found = &volumes[i]
 	}

@@ -33,7 +33,11 @@ const shutdownMessage = "Shutdown broker because" //text:no
 //text:no
 func reportsFailedDir(text string) bool {
 	hasWords := strings.Contains(text, " dir") || strings.Contains(text, "LogDirFailureChannel") // a pattern is slow on a large file
-	return strings.Contains(text, "No space") && noSpace.MatchString(text) || hasWords && (failureChannel.MatchString(text) || hasFailedDirs(text))
+	// "java.io.IOException: No space left on device"
+	if strings.Contains(text, "No space") && noSpace.MatchString(text) {
+		return true
+	}
+	return hasWords && (failureChannel.MatchString(text) || hasFailedDirs(text)) // "Stopping serving logs in dir /data"
 }
 
 func hasFailedDirs(text string) bool {
@@ -54,10 +58,13 @@ func errorOf(line string) string {
 	switch {
 	case m == nil:
 		return ""
-	case m[2] == "" || m[1] != "IOException" && !strings.ContainsAny(m[2], ":("): // only a path, as of an AccessDeniedException //text:no
+	case m[2] == "":
+		return m[1]
+	case m[1] != "IOException" && !strings.ContainsAny(m[2], ":("): // only a path, as of an AccessDeniedException //text:no
 		return m[1]
 	}
 	message, _, _ := strings.Cut(m[2], `\n`) // a log in JSON has the stack trace in the same line
+	// The reason follows the path in "/data/x.log (Permission denied)" and in "/data/x.log: Read-only file system".
 	if before, reason, inBrackets := strings.Cut(strings.TrimSuffix(strings.TrimSpace(message), ")"), " ("); inBrackets && strings.ContainsAny(before, `/\`) {
 		message = reason
 	} else if i := strings.LastIndex(message, ": "); i >= 0 && strings.ContainsAny(message[:i], `/\`) {
@@ -70,7 +77,7 @@ func errorOf(line string) string {
 func (i *Incident) add(line logLine) {
 	var dirs []string
 	if m := failedDirs.FindStringSubmatch(line.text); m != nil {
-		dirs = strings.Split(m[1], ",")
+		dirs = strings.Split(m[1], ",") // "Shutdown broker because all log dirs in /a, /b have failed"
 	} else if m := failedCheckpoint.FindStringSubmatch(line.text); m != nil {
 		dirs = []string{path.Dir(m[1])}
 	}

@@ -35,7 +35,7 @@ func duUnit(command string, macOS bool) units.Bytes {
 		return map[string]units.Bytes{"b": 1, "m": units.MiB, "g": units.GiB}[m[1]+m[2]]
 	}
 	if macOS && !strings.Contains(command, "k") {
-		return 512
+		return bsdBlock
 	}
 	return units.KiB
 }
@@ -44,6 +44,7 @@ func duUnit(command string, macOS bool) units.Bytes {
 func (p *piece) entries(macOS bool) (all []snapshot.Entry) {
 	rows, unit := p.Rows, duUnit(p.Command, macOS)
 	if tool, _, _ := strings.Cut(p.Command, "|"); duSumFlag.MatchString(tool) {
+		// du -c ends with "12G total", in the user's language. That word has none of the marks of a path or a partition.
 		rows = slices.DeleteFunc(slices.Clone(rows), func(r shell.Row) bool { return !strings.ContainsAny(r.Text, "/.-") })
 	}
 	for _, r := range rows {
@@ -72,17 +73,25 @@ func (r *reading) addDuEntries(b *builder, m *matcher) {
 		for _, p := range slices.Backward(out.pieces) {
 			row := &r.rows[p.row]
 			isReplaced := row.State == inventory.OutputReplaced
-			if broker == nil || p.Kind != shell.Du || isReplaced && hasAged || row.problem != nil && p.hasSizes {
+			if broker == nil || p.Kind != shell.Du {
+				continue
+			}
+			isOutdated := isReplaced && hasAged                  // df and du, and then both again
+			hasBadPartitions := row.problem != nil && p.hasSizes // such as "5G /data/orders-0" twice
+			if isOutdated || hasBadPartitions {
 				continue
 			}
 			run := subject{broker.ID, p.Dir, p.Command}
-			if seen[run] && p.Command != "" || isReplaced && p.Command == "" {
+			isRepeated := seen[run] && p.Command != ""     // "du -sh /data/*" follows again; the outputs are read from the last to the first
+			mayBeRepeated := isReplaced && p.Command == "" // it was pasted without its command
+			if isRepeated || mayBeRepeated {
 				continue
 			}
 			seen[run] = true
 			parentOf := func(e snapshot.Entry) subject { return subject{broker: broker.ID, dir: path.Dir(e.Name)} }
 			for _, e := range slices.DeleteFunc(p.entries(isMacOS(out.pieces)), func(e snapshot.Entry) bool { return isReplaced && seen[parentOf(e)] }) {
 				seen[parentOf(e)] = true
+				// An output without partitions, such as "30G /data/backup", is of use after all if it adds a sizable entry.
 				if addDuEntry(broker, e, p.isPartition(e.Name)) && e.Bytes >= units.MiB && !isReplaced {
 					row.problem = nil
 					row.isSuperseded = false
@@ -100,11 +109,16 @@ func brokerOfDu(b *builder, m *matcher, out *hostRun) *snapshot.Broker {
 	}
 	known := slices.Concat(m.outputs, m.unmatched)
 	for _, other := range known {
-		if id, matched := m.ids[other]; matched && (other.isSameBroker(out) || len(known) == 1 && out.anyID() == nil && !other.isElsewhere(out)) {
+		id, matched := m.ids[other]
+		if !matched {
+			continue
+		}
+		mayBeOnlyHost := len(known) == 1 && out.anyID() == nil // one df and one du, pasted without a broker's ID
+		if other.isSameBroker(out) || (mayBeOnlyHost && !other.isElsewhere(out)) {
 			return b.brokers[id]
 		}
 	}
-	if out.named != nil && !out.isGuess {
+	if out.named != nil && !out.isGuess { // a file such as du-broker-2.txt
 		return b.brokers[*out.named]
 	}
 	return nil
@@ -115,16 +129,17 @@ func addDuEntry(broker *snapshot.Broker, e snapshot.Entry, isPartition bool) boo
 	to := &broker.Other
 	i := slices.IndexFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return path.Clean(d.Path) == path.Dir(e.Name) })
 	isAbove := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return isWithin(path.Clean(d.Path), e.Name) })
-	isKafkas := shell.IsMetaFile(e.Name) || isPartition && e.Kind != snapshot.KindMetadata
+	isKafkas := shell.IsMetaFile(e.Name) || (isPartition && e.Kind != snapshot.KindMetadata) // meta.properties or orders-0
+	mayBeInLogDir := isKafkas || e.Kind != snapshot.KindOther                                // also orders-0.ID-delete, or the metadata log
 	switch {
-	case i >= 0 && (isKafkas || broker.LogDirs[i].Listed): // its reader has the replicas, and ls has shown everything
+	case i >= 0 && (isKafkas || broker.LogDirs[i].Listed): // the reader of du has the replicas, or ls has shown every entry
 		return false
-	case i >= 0 && !isAbove:
+	case i >= 0 && !isAbove: // "30G /data/backup" in the log directory /data, unless another log directory is below that entry
 		to = &broker.LogDirs[i].Other
 		e.Name = path.Base(e.Name)
-	case !path.IsAbs(e.Name) && !isAbove && (isKafkas || e.Kind != snapshot.KindOther):
+	case !path.IsAbs(e.Name) && !isAbove && mayBeInLogDir: // "5G orders-0": nothing says in which log directory it is
 		return false
-	case e.Kind == snapshot.KindOther:
+	case e.Kind == snapshot.KindOther: // "90G /data" or "2G /var/log": it may include other entries, or the replicas
 		e.Kind = snapshot.KindTotal
 	}
 	if slices.ContainsFunc(*to, func(other snapshot.Entry) bool { return other.Name == e.Name && other.Kind == e.Kind }) {

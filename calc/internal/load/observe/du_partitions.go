@@ -36,32 +36,33 @@ func (p *piece) findLogDirs() map[string]bool {
 		switch dir := path.Dir(e.Name); {
 		case shell.IsMetaFile(e.Name):
 			p.addDuDir(dir)
-		case shell.IsPlainPartition(e.Name) || e.Kind != snapshot.KindOther:
+		case shell.IsPlainPartition(e.Name) || e.Kind != snapshot.KindOther: // orders-0, or a renamed one such as orders-0.ID-delete
 			partitions[dir]++
 			topics[strings.TrimRight(e.Name, digits)] = true
 			for ; !isAbove[dir]; dir = path.Dir(dir) {
 				isAbove[dir] = true
 			}
-		case e.Bytes >= units.MiB && !segmentFile.MatchString(path.Base(e.Name)):
+		case e.Bytes >= units.MiB && !segmentFile.MatchString(path.Base(e.Name)): // du -a also lists the segments
 			others = append(others, e.Name)
 		}
 	}
 	isWrapped := p.isWrapped()
+	// Neither a total above partitions nor the first half of a wrapped name counts against a directory.
 	others = slices.DeleteFunc(others, func(name string) bool { return isAbove[name] || isWrapped })
-	lead := maps.Clone(partitions)
+	lead := maps.Clone(partitions) // by how many the partitions of a directory outnumber its other large entries
 	for _, name := range others {
 		if !topics[strings.TrimRight(name, digits)] { // events-2026-12-11 is a partition beside events-2026-12-3
 			lead[path.Dir(name)]--
 		}
 	}
-	for dir := range isAbove {
+	for dir := range isAbove { // a directory with partitions further down is no log directory
 		if parent := path.Dir(dir); parent != dir {
 			delete(lead, parent)
 		}
 	}
 	dirs := map[string]bool{}
 	for dir, n := range lead {
-		dirs[dir] = n > 0 && (partitions[dir] > 1 || len(others) == 0)
+		dirs[dir] = n > 0 && (partitions[dir] > 1 || len(others) == 0) // a single name such as jdk-17 counts only if nothing else is large
 	}
 	for _, dir := range p.duDirs {
 		dirs[dir] = true
@@ -83,16 +84,24 @@ var foreignName = regexp.MustCompile(`^version-2$|\.log\.20\d\d-|-0\d+$`) //text
 // isPartition reports whether a path in an output of du is a partition.
 func (p *piece) isPartition(name string) bool {
 	dir := path.Dir(name)
-	return shell.IsPartition(name) && p.logDirs[dir] && (slices.Contains(p.duDirs, dir) || !foreignName.MatchString(path.Base(name)))
+	if !shell.IsPartition(name) || !p.logDirs[dir] {
+		return false
+	}
+	// "/data/version-2" is a partition only beside one of Kafka's own files, such as "/data/meta.properties".
+	return slices.Contains(p.duDirs, dir) || !foreignName.MatchString(path.Base(name))
 }
 
-// readDu finds the subjects and the log directories. The sizes are for the reader of du.
+// maxEmptyLogDir is the size from which an entry of du is too large for a log directory without partitions.
+const maxEmptyLogDir = 100 * units.MiB
+
+// readDu finds the log directories, and the subjects: what a second run on the host would show again. The reader of du reads the sizes.
 func (p *piece) readDu() {
 	p.logDirs = p.findLogDirs()
 	totals := map[string]figure{}
 	for _, r := range p.Rows {
 		size, name, ok := shell.DuRow(strings.TrimSpace(r.Text))
-		switch name = p.pathOf(name); {
+		name = p.pathOf(name)
+		switch {
 		case !ok || shell.IsMetaFile(name):
 		case p.isPartition(name):
 			p.subjects["du "+path.Base(name)] = figure{used: size}
@@ -100,13 +109,13 @@ func (p *piece) readDu() {
 		default:
 			totals["total "+name] = figure{used: size}
 			bytes, _, ok := shell.ParseSize(size, units.KiB)
-			p.hasLarge = p.hasLarge || ok && bytes >= 100*units.MiB
+			p.hasLarge = p.hasLarge || (ok && bytes >= maxEmptyLogDir)
 		}
 	}
 	p.hasSizes = p.hasSizes || p.isWrapped()
-	if !p.hasSizes && p.duDirs == nil {
+	if !p.hasSizes && p.duDirs == nil { // only totals, such as "90G /data"
 		p.subjects = totals
-	} else if p.Command != "" { // another host has other partitions
+	} else if p.Command != "" { // another host may have other partitions, so only the command shows the repetition
 		p.subjects[p.Dir+" "+p.Command] = figure{}
 	}
 }
@@ -137,7 +146,7 @@ func duText(run []*piece) []byte {
 }
 
 func isMacOS(run []*piece) bool {
-	return slices.ContainsFunc(run, func(p *piece) bool { return p.df.unit == 512 })
+	return slices.ContainsFunc(run, func(p *piece) bool { return p.df.unit == bsdBlock })
 }
 
 // dropOutsideLogDirs removes the sizes of du that are in another directory of a volume on which ls, a meta.properties or log.dirs has
@@ -164,7 +173,8 @@ func (r *reading) dropOutsideLogDirs(inv *inventory.Inventory) {
 		var volumes []volume
 		var shown []snapshot.Entry
 		for _, other := range r.outputs {
-			if other.isSameBroker(out) || other.file != out.file && !other.isElsewhere(out) {
+			// In one file, the hosts are already told apart. Another file counts unless its prompt shows another host.
+			if other.isSameBroker(out) || (other.file != out.file && !other.isElsewhere(out)) {
 				located = append(located, other.locatedDirs()...)
 				volumes = append(volumes, other.volumes...)
 				shown = append(shown, entries[other]...)
@@ -176,9 +186,14 @@ func (r *reading) dropOutsideLogDirs(inv *inventory.Inventory) {
 				inUse[volumeOf(volumes, dir, 0)] = true
 			}
 		}
-		if delete(inUse, nil); len(inUse) > 0 {
+		delete(inUse, nil) // the log directories on no volume of df
+		if len(inUse) > 0 {
 			inv.Sizes = slices.DeleteFunc(inv.Sizes, func(s inventory.Size) bool {
-				return s.File == out.name && path.IsAbs(s.Dir) && !slices.Contains(located, s.Dir) && inUse[volumeOf(volumes, s.Dir, 0)]
+				if s.File != out.name || !path.IsAbs(s.Dir) {
+					return false
+				}
+				// "30G /data/old/ledger-0" beside "4.0K /data/kafka/meta.properties"
+				return !slices.Contains(located, s.Dir) && inUse[volumeOf(volumes, s.Dir, 0)]
 			})
 		}
 	}

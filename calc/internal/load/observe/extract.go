@@ -38,7 +38,7 @@ func (f *Files) Extracts(options inventory.Options, read Reader) ([]inventory.So
 			sources[i].Data = append([]byte(file.Extract), omissionsOf(data)...)
 		}
 	}
-	if s != nil {
+	if s != nil { // the outputs of df and ls were used
 		sources = append(sources, r.extractOutputs()...)
 	}
 	return append(sources, extractSkipped(inv)...), nil
@@ -81,18 +81,18 @@ func (r *reading) extractOutputs() (sources []inventory.Source) {
 				pieces = append(pieces, p.Output)
 			}
 		}
-		if out.isStored {
+		if out.isStored { // it is already an extract
 			text = slices.Clone(r.sources[r.rows[out.rows[0]].source].Data)
 		} else {
 			text = append(extractListing(pieces), revision+"\n"...)
-			for _, dir := range out.duDirs {
+			for _, dir := range out.duDirs { // a row of du that marks the log directory, even if that has no partition
 				text = fmt.Appendf(text, "0 %s/meta.properties\n", dir)
 			}
 			if p := out.place; out.host != "" {
 				text = fmt.Appendf(text, "ssh %s echo %d %d %d\n", out.host, number(p.Prompt), number(p.Hop+p.Heading), number(p.Route))
 			}
 		}
-		if out.id != nil && !(out.isStored && out.isStated) {
+		if out.id != nil && !(out.isStored && out.isStated) { // unless the extract already has this line
 			text = fmt.Appendf(text, "node.id=%d\n", *out.id)
 		}
 		sources = append(sources, inventory.Source{Name: out.name, Data: text})
@@ -105,6 +105,7 @@ func (r *reading) extractOutputs() (sources []inventory.Source) {
 //text:no
 var logDirsRemark = regexp.MustCompile(`^(?:Querying brokers for log directories information|Received log directory [a-z ]+ [\d,]+)?$`)
 
+// onlyListsReplicas reports whether a file has nothing but the output of kafka-log-dirs.sh.
 func onlyListsReplicas(format kafkaconf.Format, data []byte) bool {
 	for line := range strings.Lines(string(data)) {
 		line = strings.TrimSpace(line)
@@ -118,7 +119,7 @@ func onlyListsReplicas(format kafkaconf.Format, data []byte) bool {
 
 // omissionsOf returns the lines that stand for the filtering commands of a file in its extract.
 func omissionsOf(data []byte) (lines []byte) {
-	text, _ := kafkaconf.Normalize(data[:min(len(data), 1<<20)]) // its reader has accepted it
+	text, _ := kafkaconf.Normalize(data[:min(len(data), maxFilterSearch)]) // its reader has accepted it
 	for _, p := range filterPatterns {
 		if p.MatchString(text.Full) {
 			lines = append(lines, omissionLine(p.format, p.kind)...)
@@ -144,21 +145,22 @@ func extractListing(outputs []*shell.Output) []byte {
 		for l := range shell.Lines(textsOf(paste.Rows(o, false))) {
 			header, current := ls.header, ls.current
 			handled, _ := ls.line(l)
-			if ls.current != current {
+			if ls.current != current { // the line is the first of a directory
 				heading = []string{cmp.Or(header, ".") + ":"}
 			}
 			switch total := shell.Total(l.Text); {
-			case !handled:
+			case !handled: // the line is not from ls; of such lines, only a row of df is kept
 				heading = nil
 				before := df
-				if _ = df.line(l.Text); shell.DfRow(l.Text) != nil {
-					before.unit = df.unit
+				_ = df.line(l.Text)
+				if shell.DfRow(l.Text) != nil {
+					before.unit = df.unit // without a header, the first row sets the unit
 					lines = append(lines, before.command(), l.Text)
 				}
 				continue
 			case l.File != nil:
 				heading = append(heading, l.Text)
-			case total == "":
+			case total == "": // neither a file nor a total, so it stands for omitted lines
 				heading = append(heading, "...")
 			default:
 				heading = append(heading, "total "+total)
@@ -173,7 +175,7 @@ func extractListing(outputs []*shell.Output) []byte {
 	return []byte(string(extract.Listing) + strings.Join(lines, "\n") + "\n")
 }
 
-// command returns one after which the next row has the same meaning.
+// command returns a df command after which the next row has the same meaning.
 //
 //text:no
 func (r *dfReader) command() string {

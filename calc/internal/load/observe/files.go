@@ -81,14 +81,14 @@ func Split(sources []inventory.Source, brokers map[string]int32) *Files {
 	f.chooseScripts(slices.Concat(scripts...))
 	for i, s := range sources {
 		err := errs[i]
-		if len(pasted[i])+len(scripts[i]) > 0 {
+		if len(pasted[i])+len(scripts[i]) > 0 { // terminal output
 			f.addPaste(i, pasted[i], scripts[i], brokers)
 			continue
 		}
 		r := row{Output: inventory.Output{File: s.Name, State: inventory.OutputRead}, source: i, problem: err}
 		rows := []int{len(f.rows)}
 		switch {
-		case extract.Listing.Is(s.Data):
+		case extract.Listing.Is(s.Data): // the df and ls of a saved plan
 			var out *hostRun
 			out, r.problem = readExtract(s.Name, s.Data, len(f.rows))
 			r.Kind = string(kafkaconf.FormatListing)
@@ -99,7 +99,7 @@ func Split(sources []inventory.Source, brokers map[string]int32) *Files {
 			}
 			out.rows = rows
 			f.outputs = append(f.outputs, out)
-		case err == nil:
+		case err == nil: // a document, such as server.properties, or a broker's log
 			f.inputs = append(f.inputs, input{Source: s, rows: rows})
 			f.logs = append(f.logs, brokerText{s, rows})
 		}
@@ -128,6 +128,7 @@ func (f *Files) addPaste(source int, outputs []*shell.Output, scripts []*script,
 	texts := map[string][]int{}
 	seen := map[shell.Kind]bool{}
 	for i, o := range outputs {
+		// The rows keep the order of the text, so each output of collect.sh above this output comes first.
 		for ; len(scripts) > 0 && scripts[0].First < o.Last; scripts = scripts[1:] {
 			f.addScript(scripts[0], seen)
 		}
@@ -139,12 +140,13 @@ func (f *Files) addPaste(source int, outputs []*shell.Output, scripts []*script,
 		case o.Kind.IsOfHost(): // it becomes a piece below
 		case isUnread:
 			r.State = inventory.OutputUnused
-			if paste.WasRetried(outputs, i) {
-				r.State, r.Detail = inventory.OutputReplaced, "the command failed, and was run again"
+			if paste.WasRetried(outputs, i) { // "du: cannot read '/data'", and then the same command with sudo
+				r.State = inventory.OutputReplaced
+				r.Detail = "the command failed, and was run again"
 			} else if problem := paste.Problem(o); problem != "" {
 				r.problem = errors.New(problem)
 			}
-		case isAlone:
+		case isAlone: // the reader gets the file unchanged
 			f.inputs = append(f.inputs, input{Source: s, rows: []int{at}})
 		default:
 			f.addInput(s.Name, o, at, seen)
@@ -163,6 +165,7 @@ func (f *Files) addPaste(source int, outputs []*shell.Output, scripts []*script,
 			if p != nil {
 				pieces = append(pieces, p)
 			} else if o.Kind == shell.Ls || o.Mixed {
+				// No snapshot can use it, but the readers of sizes may still find its topics.
 				f.inputs = append(f.inputs, input{Source: inventory.Source{Name: s.Name, Data: paste.Text(o)}, rows: []int{at}, isFallback: true})
 			}
 		}
@@ -197,7 +200,7 @@ func newRow(file string, source int, o *shell.Output) row {
 	if o.Kind.IsOfHost() || o.Failed.IsOfHost() {
 		r.Host = o.Label
 	}
-	if r.Kind == "" && o.First <= o.Prompt {
+	if r.Kind == "" && o.First <= o.Prompt { // the output of another program, with its command
 		r.Kind = o.Program
 	}
 	r.Kind = cmp.Or(o.Failed.String(), r.Kind)
@@ -219,7 +222,7 @@ func (f *Files) addHosts(source int, pieces []*piece, brokers map[string]int32) 
 	_, isNamed := idInName(file)
 	hosts := slices.DeleteFunc(hostsOf(pieces, isNamed), func(h *host) bool { return !h.hasOutput() })
 	for _, p := range pieces {
-		if p.Kind == shell.ID || p.Kind == shell.Text && !paste.IsDocument(p.Output, inventory.Detect) {
+		if p.Kind == shell.ID || (p.Kind == shell.Text && !paste.IsDocument(p.Output, inventory.Detect)) {
 			f.rows[p.row].State = inventory.OutputUnused // unless its host has an output
 		}
 	}
@@ -229,7 +232,7 @@ func (f *Files) addHosts(source int, pieces []*piece, brokers map[string]int32) 
 		if len(hosts) > 1 {
 			name += hostMark + title + ")"
 		}
-		if h.isTwin && h.id == nil {
+		if h.isTwin && h.id == nil { // only a repeated mount point or partition suggests that it is another host
 			f.twins = append(f.twins, h.runs[0][0].row)
 		}
 		twins[h.label]++
@@ -248,15 +251,20 @@ func (f *Files) addHosts(source int, pieces []*piece, brokers map[string]int32) 
 				out.id = id
 				out.isStated = h.id != nil
 				out.host = h.label
+				// The place is that of the first output that is more than a line such as node.id=2.
 				out.place = part[max(slices.IndexFunc(part, func(p *piece) bool { return p.id == nil }), 0)].Place
 				out.file = strconv.Itoa(source)
 				out.hostKey = strconv.Itoa(source) + "\n" + strconv.Itoa(i)
-				out.isGuess = len(hosts) > 1 && out.named != nil && id == nil && (out.place.Heading != title || out.place.Route != "")
-				if len(hosts) > 1 && strings.Contains(title, twinMark) {
+				// A heading such as "== broker-2" names a broker. The number of a host, as in "ssh broker-2 df", may be another one.
+				isNamedByHost := len(hosts) > 1 && out.named != nil && id == nil
+				isHeading := out.place.Heading == title && out.place.Route == ""
+				out.isGuess = isNamedByHost && !isHeading
+				if len(hosts) > 1 && strings.Contains(title, twinMark) { // "broker-0 at line 9" is a second host with that name
 					out.named = nil
 				}
 				for _, p := range part {
-					f.rows[p.row].Key, f.rows[p.row].State = key, inventory.OutputRead
+					f.rows[p.row].Key = key
+					f.rows[p.row].State = inventory.OutputRead
 					if len(hosts) > 1 && p.Kind.IsOfHost() {
 						f.rows[p.row].Host = title
 					}
@@ -304,7 +312,8 @@ func (f *Files) addRun(out *hostRun, run []*piece) {
 	}
 	if rows[shell.Du] != nil {
 		// The reader of du says what is wrong with an output that shows neither partitions nor an empty log directory.
-		out.hasSizes = c.hasSizes || c.duDirs == nil || c.hasLarge && c.df.volumes == nil
+		isUnexplained := c.hasLarge && c.df.volumes == nil // "30G /data/x" beside meta.properties, and no df
+		out.hasSizes = c.hasSizes || c.duDirs == nil || isUnexplained
 		f.inputs = append(f.inputs, input{Source: inventory.Source{Name: out.name, Data: duText(run)}, rows: rows[shell.Du], isFallback: !out.hasSizes})
 	}
 	f.outputs = append(f.outputs, out)

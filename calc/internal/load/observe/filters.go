@@ -36,6 +36,9 @@ var filterPatterns = []struct {
 	{kafkaconf.FormatTopics, kafkaconf.SomeTopics, regexp.MustCompile(`kafka-topics.*(?:--topics-with-overrides|--[a-z-]+-partitions\b|\| *(?:head|tail)\b)`)},
 }
 
+// maxFilterSearch is the number of bytes at the start of a file in which [filterPatterns] are searched for.
+const maxFilterSearch = 1 << 20
+
 // addFilters adds a notice for each output whose command has left something out.
 func addFilters(sources []inventory.Source, inv *inventory.Inventory) {
 	type output struct {
@@ -60,8 +63,9 @@ func addFilters(sources []inventory.Source, inv *inventory.Inventory) {
 			if !outputs[output{s.Name, p.format}] || snapshot.Is(s.Data) || isSuperseded {
 				continue
 			}
-			text, _ := kafkaconf.Normalize(s.Data[:min(len(s.Data), 1<<20)]) // its reader has accepted it
-			omits := p.MatchString(strings.TrimLeft(text.Full, "\n"))        // blank lines stand for the rest of its paste
+			text, _ := kafkaconf.Normalize(s.Data[:min(len(s.Data), maxFilterSearch)]) // its reader has accepted it
+			omits := p.MatchString(strings.TrimLeft(text.Full, "\n"))                  // blank lines stand for the rest of its paste
+			// A saved plan has a line of its own in place of the command.
 			if extract.Settings.Is(s.Data) {
 				omits = bytes.Contains(s.Data, omissionLine(p.format, p.kind))
 			}
@@ -82,8 +86,10 @@ func addUnsizedDirs(inv *inventory.Inventory) {
 			file = size.File
 		}
 	}
+	hasOnlyDu := len(inv.LogDirs) == 0 && len(shown) > 0 // kafka-log-dirs.sh would show every log directory
 	for _, s := range inv.Broker {
-		if s.Key == "log.dirs" && len(inv.LogDirs) == 0 && len(shown) > 0 && len(shown) < len(slices.Collect(textfmt.SplitList(s.Value))) {
+		// "log.dirs=/a,/b" beside "du -sh /a/*"
+		if s.Key == "log.dirs" && hasOnlyDu && len(shown) < len(slices.Collect(textfmt.SplitList(s.Value))) {
 			inv.Warnings = append(inv.Warnings, filteredNotice(file, kafkaconf.SomeReplicas))
 		}
 	}
@@ -116,7 +122,8 @@ func settleFilters(inv *inventory.Inventory) {
 	})
 	assigned := len(inv.Topics) > 0 && !slices.ContainsFunc(inv.Topics, func(t inventory.Topic) bool { return len(t.Replicas) == 0 })
 	for i, n := range inv.Warnings {
-		if _, filtered := filterTexts[n.Kind]; filtered && (complete || assigned && n.Kind == kafkaconf.SomeBrokers) {
+		isMadeUpFor := complete || (assigned && n.Kind == kafkaconf.SomeBrokers) // "--broker-list 1" beside kafka-topics.sh --describe
+		if _, filtered := filterTexts[n.Kind]; filtered && isMadeUpFor {
 			inv.Warnings[i].Effect = kafkaconf.Harmless
 		}
 	}
@@ -140,7 +147,7 @@ func reviewFilters(inv *inventory.Inventory, s *snapshot.Snapshot, file string) 
 
 // settleUnexplained marks the space that du does not list as harmless if df counts it as used.
 func settleUnexplained(inv *inventory.Inventory, m *matcher, brokers map[int32]*snapshot.Broker) {
-	counted := map[string]bool{} // by path
+	counted := map[string]bool{} // by path: every broker with that log directory has its capacity
 	for _, out := range m.outputs {
 		for _, d := range brokers[m.ids[out]].LogDirs {
 			all, seen := counted[d.Path]

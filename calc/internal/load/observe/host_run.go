@@ -60,18 +60,20 @@ func (out *hostRun) isSameBroker(other *hostRun) bool {
 		return false
 	case areBothNumbered && !isGuess:
 		return true
-	case out.file == other.file:
+	case out.file == other.file: // [hostsOf] has grouped the outputs of a file
 		return out.hostKey == other.hostKey
 	}
 	hasSameLabel := out.host != "" && out.host == other.host
+	// A saved plan has lost the evidence, so the label alone decides between it and a new paste.
 	return hasSameLabel && (out.place == other.place || out.isStored != other.isStored)
 }
 
 // isElsewhere reports whether the labels of two outputs show different hosts. A container may be on the host of its prompt.
 func (out *hostRun) isElsewhere(other *hostRun) bool {
 	a, b := out.place, other.place
+	// "k@a:~$ df" beside "k@a:~$ docker exec kafka df"
 	isContained := a.Prompt == b.Prompt && (a.Route == "") != (b.Route == "")
-	isUnknown := func(o *hostRun) bool { return o.host == "" || o.isStored && o.place == shell.Place{} }
+	isUnknown := func(o *hostRun) bool { return o.host == "" || (o.isStored && o.place == shell.Place{}) }
 	areBothKnown := !isUnknown(out) && !isUnknown(other)
 	return areBothKnown && out.host != other.host && !isContained
 }

@@ -51,7 +51,7 @@ func hostsOf(pieces []*piece, named bool) []*host {
 		last[p.Label] = p
 	}
 	for i, p := range pieces {
-		trails := first[p.Label].id == nil && last[p.Label].id != nil
+		trails := first[p.Label].id == nil && last[p.Label].id != nil // each line such as node.id=1 is below the outputs of its broker
 		h := f.byPlace[p.Place]
 		if h == nil || h.label != p.Label {
 			h = f.latest[p.Label]
@@ -62,7 +62,9 @@ func hostsOf(pieces []*piece, named bool) []*host {
 		runs := len(h.runs)
 		f.latest[p.Label] = h
 		f.byPlace[p.Place] = h
-		if h.add(p); len(h.runs) > runs {
+		h.add(p)
+		if len(h.runs) > runs {
+			// Only a host's name with a prompt of its own is evidence, as in a second "k@a:~$ df". A bare "$ df" is none.
 			h.isDoubtful = !f.isOne && (p.Label == "" || p.Prompt == h.runs[runs-1][0].Prompt)
 		}
 		h.closed = trails && p.id != nil
@@ -79,6 +81,7 @@ func (f *hostFinder) begin(earlier *host, p *piece) *host {
 	}
 	last := earlier.runs[len(earlier.runs)-1]
 	h.isTwin = !p.Looped && last[0].Place == p.Place
+	// In df, du, df, du with equal figures of df and different ones of du, the second df belongs to the second du.
 	if earlier.isDoubtful && !slices.ContainsFunc(last, func(other *piece) bool { return other.Kind == p.Kind || other.id != nil }) {
 		earlier.runs = earlier.runs[:len(earlier.runs)-1]
 		earlier.isDoubtful = false
@@ -91,12 +94,15 @@ func (f *hostFinder) begin(earlier *host, p *piece) *host {
 
 // bindIDs gives an ID that was typed between outputs the host of the one below it, unless the IDs follow their outputs.
 func bindIDs(pieces []*piece) {
-	if n := len(pieces); n == 0 || pieces[0].id == nil && pieces[n-1].id != nil {
+	n := len(pieces)
+	if n == 0 || (pieces[0].id == nil && pieces[n-1].id != nil) {
 		return
 	}
 	for i := len(pieces) - 2; i >= 0; i-- {
 		p, below := pieces[i], pieces[i+1]
-		if p.Kind == shell.ID && below.id == nil && (p.Prompt == 0 || i > 0 && pieces[i-1].Prompt == p.Prompt) {
+		// A typed "node.id=2" has no command, or has that of the output above it. One that grep has printed has its own.
+		isTyped := p.Prompt == 0 || (i > 0 && pieces[i-1].Prompt == p.Prompt)
+		if p.Kind == shell.ID && below.id == nil && isTyped {
 			p.Label, p.Place = below.Label, below.Place
 		}
 	}
@@ -117,8 +123,9 @@ func (f *hostFinder) accepts(h *host, p *piece, later []*piece, trails bool) boo
 
 // contradicts reports whether the outputs that an ID announces cannot be from a host.
 func (f *hostFinder) contradicts(h *host, id *piece, later []*piece) bool {
-	for _, p := range later[:min(len(later), 20)] {
-		if p.Label == id.Label && p.id != nil {
+	const maxLookahead = 20 // outputs
+	for _, p := range later[:min(len(later), maxLookahead)] {
+		if p.Label == id.Label && p.id != nil { // the next ID announces the rest
 			break
 		} else if p.Label == id.Label && !f.mayJoin(h, p) {
 			return true
@@ -133,21 +140,28 @@ func (f *hostFinder) mayJoin(h *host, p *piece) bool {
 	for subject, now := range p.subjects {
 		earlier, again := h.shown[subject]
 		switch {
-		case !again || f.isOne || p.Label != "" && p.Place == earlier.Place && p.Prompt != earlier.Prompt:
-		case !p.Looped && p.Place == earlier.Place && now.equals(earlier.subjects[subject]):
+		case !again || f.isOne:
+		case p.Label != "" && p.Place == earlier.Place && p.Prompt != earlier.Prompt: // "k@a:~$ df", and later "k@a:~$ df -h /data"
+		case !p.Looped && p.Place == earlier.Place && now.equals(earlier.subjects[subject]): // "$ df" twice, with the same figures
 			unchanged[earlier.piece]++
 		default:
 			return false
 		}
 	}
 	for earlier, count := range unchanged { // other hosts have replicas of the same size, so one list must be part of the other
-		if p.hasSizes && (p.Command == "" || earlier.Command == "" || count < min(len(p.subjects), len(earlier.subjects))-1) {
+		if !p.hasSizes { // only du lists partitions
+			continue
+		}
+		lacksCommand := p.Command == "" || earlier.Command == ""   // two bare lists such as "10G /data/orders-0" may be of mirrors
+		shorter := min(len(p.subjects), len(earlier.subjects)) - 1 // one subject of each is its command
+		if lacksCommand || count < shorter {
 			return false
 		}
 	}
 	return true
 }
 
+// add adds an output to the last run of a host, or to a new one if it shows a subject of that run again.
 func (h *host) add(p *piece) {
 	run := len(h.runs) - 1
 	for subject := range p.subjects {
@@ -175,10 +189,14 @@ func titles(hosts []*host) []string {
 	for i, h := range hosts {
 		first := h.runs[0][0]
 		title := cmp.Or(h.label, first.Place.Heading)
+		hasSameLabel := func(other *host) bool { return other != h && other.label == title }
+		isUnusable := title == "" || taken[title]
+		hasEarlierPrompt := first.Prompt < first.First // the prompt is that of an earlier output, as in a loop
 		switch {
-		case h.id != nil && (title == "" || taken[title] || slices.ContainsFunc(hosts, func(other *host) bool { return other != h && other.label == title })):
+		case h.id != nil && (isUnusable || slices.ContainsFunc(hosts, hasSameLabel)):
+			// Two outputs below "k@a:~$" with node.id=1 and node.id=2 become "broker 1" and "broker 2".
 			title = fmt.Sprintf("broker %d", *h.id) //text:no
-		case title == "" || taken[title] && first.Prompt < first.First: // the prompt is that of an earlier output
+		case title == "" || (taken[title] && hasEarlierPrompt):
 			title = fmt.Sprintf("the %s host", humanize.Ordinal(i+1)) //text:no
 		case taken[title]:
 			title = fmt.Sprintf("%s%s%d", title, twinMark, first.First)

@@ -121,7 +121,7 @@ func isOfInterest(text string) bool {
 
 // reportsStart reports whether a text has the last line of a broker's start, with KRaft or with ZooKeeper.
 func reportsStart(text string) bool {
-	return strings.Contains(text, brokerStartMessage) || strings.Contains(text, "] started") && zooKeeperStart.MatchString(text) //text:no
+	return strings.Contains(text, brokerStartMessage) || (strings.Contains(text, "] started") && zooKeeperStart.MatchString(text)) //text:no
 }
 
 // readLogs returns the logs in a file, or nil. Docker Compose interleaves those of several containers.
@@ -149,10 +149,10 @@ func readLogs(s inventory.Source) (logs []*brokerLog) {
 			failure = line
 		}
 		id := loggedID(line)
-		if id == nil && !isOfInterest(line) || strings.HasPrefix(strings.TrimSpace(line), "#") {
+		if (id == nil && !isOfInterest(line)) || strings.HasPrefix(strings.TrimSpace(line), "#") {
 			continue
 		}
-		container := containerPrefix.FindString(line)
+		container := containerPrefix.FindString(line) // "kafka-1 | ", or ""
 		log := byContainer[container]
 		if log == nil {
 			log = &brokerLog{}
@@ -172,7 +172,7 @@ func readLogs(s inventory.Source) (logs []*brokerLog) {
 	for _, log := range logs { // cat server.log* prints the newest file first
 		log.sortByTime()
 	}
-	if id, ok := idInName(s.Name); ok && len(logs) == 1 && logs[0].id == nil {
+	if id, ok := idInName(s.Name); ok && len(logs) == 1 && logs[0].id == nil { // a file such as broker-2.log
 		logs[0].id = &id
 	}
 	return logs
@@ -202,7 +202,8 @@ func timeOf(line string) string {
 func joinLogs(logs, more []*brokerLog) []*brokerLog {
 	for _, log := range more {
 		i := slices.IndexFunc(logs, func(other *brokerLog) bool {
-			return other.isDated() && log.isDated() && other.id != nil && log.id != nil && *other.id == *log.id
+			isSameBroker := other.id != nil && log.id != nil && *other.id == *log.id // both have "[BrokerServer id=2]"
+			return isSameBroker && other.isDated() && log.isDated()
 		})
 		if i < 0 {
 			logs = append(logs, log)
@@ -228,20 +229,26 @@ func (l *brokerLog) isDated() bool {
 // incidents returns the emptied segments, and the failures of log directories and of the log cleaner since their last start.
 func (l *brokerLog) incidents() []Incident {
 	var emptied, skipped []Incident
-	var died, last *Incident
+	var died *Incident         // the last failure of a cleaner thread
+	var last *Incident         // the last start, or the failure of log directories since
 	alive := map[string]bool{} // by the number of the cleaner thread
-	sawStart, failsInStart := false, false
+	sawStart := false          // the log cleaner has started, and the broker has not yet finished that start
+	failsInStart := false      // a log directory has failed during a start that is still under way
 	for _, line := range l.lines {
 		incident := Incident{Broker: l.id, Place: line.Place}
 		thread := threadEvent.FindStringSubmatch(line.text)
-		switch isStart := reportsStart(line.text); {
+		isStart := reportsStart(line.text)
+		followsIncident := isStart && last != nil
+		switch {
 		case reportsFailedDir(line.text):
 			if last == nil || last.Kind != DirFailed {
 				last = &Incident{Kind: DirFailed, Broker: l.id, Place: line.Place}
 			}
 			last.add(line)
-			failsInStart = failedAtStart.MatchString(line.text) || failsInStart && !strings.Contains(line.text, shutdownMessage)
-		case isStart && last != nil && line.at() > 0 && line.at() < last.At: // other lines lack a time, so these are not in order
+			// "Error while loading log dir /a" begins such a failure. After "Shutdown broker because", the next start is a new one.
+			failsInStart = failedAtStart.MatchString(line.text) || (failsInStart && !strings.Contains(line.text, shutdownMessage))
+		case followsIncident && line.at() > 0 && line.at() < last.At:
+			// If some line lacks a time, the lines are not sorted, and "Kafka Server started" at 09:00 can follow a failure at 10:00.
 		case isStart && failsInStart: // the broker has started without that log directory
 			failsInStart = false
 		case isStart:
@@ -263,6 +270,7 @@ func (l *brokerLog) incidents() []Incident {
 		case reportsStart(line.text) && sawStart: // the cleaner starts, and can fail, before this line
 			sawStart = false
 		case strings.Contains(line.text, cleanerStartMessage), reportsStart(line.text):
+			// The cleaner keeps its uncleanable partitions only in memory, so a start forgets them.
 			sawStart = strings.Contains(line.text, cleanerStartMessage)
 			skipped = nil
 			died = nil
@@ -273,7 +281,7 @@ func (l *brokerLog) incidents() []Incident {
 			if thread[1] == "0" { // the first line of a start, if the log lacks the other ones
 				skipped = nil
 			}
-		default:
+		default: // "[kafka-log-cleaner-thread-0]: Error due to"
 			incident.Kind = CleanerDied
 			died = &incident
 			delete(alive, thread[1])

@@ -32,12 +32,13 @@ func (b *builder) addInventory(inv *inventory.Inventory, options inventory.Optio
 		index := logDir(broker, d.Path)
 		dir := &broker.LogDirs[index]
 		dir.Error = d.Error
-		if d.Total > 0 {
+		if d.Total > 0 { // 0 if the JSON has no totalBytes
 			dir.Total, dir.Usable = &d.Total, &d.Usable
 		}
 	}
 	for _, size := range inv.Sizes {
-		if size.Dir == "" || size.Broker == nil && len(inv.LogDirs) > 0 { // otherwise they are those of du
+		// A size with a directory and no broker is from du. It is used later, unless kafka-log-dirs.sh shows the sizes.
+		if size.Dir == "" || (size.Broker == nil && len(inv.LogDirs) > 0) {
 			b.gap(snapshot.GapLogDirs, snapshot.NotGiven, size.Prefix("sizes without a broker and a log directory were not used"))
 			break
 		}
@@ -58,10 +59,12 @@ func (b *builder) addTopic(from *inventory.Topic) {
 		t.PartitionCount = int32(min(from.Partitions.N, math.MaxInt32))
 	}
 	for _, s := range from.Settings {
+		// min.insync.replicas does not affect disk usage, but a scan checks it before it suggests removing a replica.
 		if row, _, _ := calc.SettingOf(s.Key); row.Group == calc.NoEffect && s.Key != "min.insync.replicas" {
 			continue
 		}
-		if shared, ok := b.TopicDefaults[s.Key]; s.Origin != kafkaconf.OriginInherited || ok && shared != s.Value {
+		// An inherited value is stored once for all topics, unless an earlier topic has inherited another one.
+		if shared, ok := b.TopicDefaults[s.Key]; s.Origin != kafkaconf.OriginInherited || (ok && shared != s.Value) {
 			t.Config[s.Key] = s.Value
 		} else {
 			b.TopicDefaults[s.Key] = s.Value
@@ -142,9 +145,11 @@ func (r *reading) addPastedSettings(b *builder) {
 // brokerOfSettings returns the broker that some pasted settings belong to, by their own ID or by their host, or nil.
 func (r *reading) brokerOfSettings(text row, b *builder) *snapshot.Broker {
 	i := slices.IndexFunc(r.rows, func(other row) bool {
-		if other.source != text.source || other.pasted == nil || other.Broker == nil || other.Guessed {
+		isInSamePaste := other.source == text.source && other.pasted != nil
+		if !isInSamePaste || other.Broker == nil || other.Guessed {
 			return false
-		} else if id := idIn(text.pasted); id != nil {
+		}
+		if id := idIn(text.pasted); id != nil { // "node.id=2" among the settings
 			return *id == *other.Broker
 		}
 		return text.pasted.Label != "" && other.pasted.Label == text.pasted.Label

@@ -24,6 +24,7 @@ func markLeaderless(s *snapshot.Snapshot, sources []inventory.Source, inv *inven
 		for _, match := range noLeader.FindAllStringSubmatch(text.Full, -1) {
 			id, _ := strconv.Atoi(match[2])
 			for i, t := 0, s.Topic(match[1]); t != nil && i < len(t.Partitions); i++ {
+				// Without a leader, no replica is in sync. If one is, a later output has replaced this line.
 				if p := &t.Partitions[i]; p.ID == int32(id) && len(outOfSync[t.Name][p.ID]) == len(p.Replicas) {
 					p.Leader = new(int32(-1))
 				}

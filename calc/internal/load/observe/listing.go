@@ -80,7 +80,9 @@ func (r *listingReader) finish() (*listing, error) {
 	if len(r.dirs) == 0 {
 		return nil, nil
 	}
-	l, coarse, newest := new(listing), false, units.Millis(0)
+	l := new(listing)
+	coarse := false // some date has no seconds
+	var newest units.Millis
 	r.dateYearless()
 	for _, d := range r.dirs {
 		for _, f := range d.files {
@@ -95,7 +97,7 @@ func (r *listingReader) finish() (*listing, error) {
 		}
 		l.latest = max(l.latest, d.lastWrite())
 	}
-	isPasted := r.logDirs == nil
+	isPasted := r.logDirs == nil // otherwise collect.sh has named the log directories
 	if isPasted {
 		r.dropTruncated()
 	}
@@ -108,14 +110,17 @@ func (r *listingReader) finish() (*listing, error) {
 		return logDirs[name]
 	}
 	for _, d := range r.dirs {
-		if slices.Contains(r.logDirs, d.path) || isPasted && slices.ContainsFunc(d.files, func(f shell.File) bool { return isCheckpoint(f.Name) }) {
+		hasCheckpoint := isPasted && slices.ContainsFunc(d.files, func(f shell.File) bool { return isCheckpoint(f.Name) })
+		if slices.Contains(r.logDirs, d.path) || hasCheckpoint {
 			logDirAt(d.path)
 		}
 		if !isPasted && !slices.Contains(r.logDirs, path.Dir(d.path)) { // such as LOG_DIR/backup/orders-0
 			continue
 		}
 		name, ok := parsePartitionDir(path.Base(d.path))
-		if !ok && len(r.dirs) == 1 && kindOf(path.Base(d.path)) == snapshot.KindOther && slices.ContainsFunc(d.files, isSegment) {
+		// "ls -l" inside a partition directory prints 00000000000000000007.log, but not the name of the directory.
+		isLoneUnknown := !ok && len(r.dirs) == 1 && kindOf(path.Base(d.path)) == snapshot.KindOther
+		if isLoneUnknown && slices.ContainsFunc(d.files, isSegment) {
 			name = partitionName{UnnamedTopic, 0}
 			ok = true
 			l.unnamed = true
@@ -124,7 +129,8 @@ func (r *listingReader) finish() (*listing, error) {
 			continue
 		}
 		log, err := l.readLog(d)
-		parent, cut := logDirAt(path.Dir(d.path)), d.elided || isPasted && d.lacksSegments(log.Segments)
+		parent := logDirAt(path.Dir(d.path))
+		cut := d.elided || (isPasted && d.lacksSegments(log.Segments)) // lines were removed, with or without a mark such as "..."
 		if cut {
 			log = snapshot.Log{Bytes: max(d.allocated(), d.leastTotal())}
 			parent.complete = false
@@ -132,12 +138,17 @@ func (r *listingReader) finish() (*listing, error) {
 		} else if err != nil {
 			return nil, err
 		}
-		parent.replicas = append(parent.replicas, replica{name, log, cut, (cut || len(r.dirs) == 1) && (!d.hasTotal || cut && d.leastTotal() < d.total)})
+		mayBeShortened := cut || len(r.dirs) == 1                           // "ls -l /data/orders-0 | tail"
+		lacksExactTotal := !d.hasTotal || (cut && d.leastTotal() < d.total) // no line such as "total 2052", or its unit is unknown
+		parent.replicas = append(parent.replicas, replica{name, log, cut, mayBeShortened && lacksExactTotal})
 		replicas[d.path] = true
 	}
-	for _, name := range r.denied { // it may be another log directory
-		if base := path.Base(name); len(replicas) > 0 && base != "lost+found" && base[0] != '.' &&
-			!slices.ContainsFunc(l.logDirs, func(d *listedDir) bool { return isWithin(name, d.path) || isWithin(d.path, name) }) {
+	for _, name := range r.denied { // "ls: cannot open directory '/data2'" may be about another log directory
+		base := path.Base(name)
+		if len(replicas) == 0 || base == "lost+found" || base[0] == '.' {
+			continue
+		}
+		if !slices.ContainsFunc(l.logDirs, func(d *listedDir) bool { return isWithin(name, d.path) || isWithin(d.path, name) }) {
 			logDirAt(name)
 			l.missing++
 		}
@@ -149,7 +160,8 @@ func (r *listingReader) finish() (*listing, error) {
 	if coarse {
 		l.dropCoarseDates()
 	}
-	if len(l.logDirs) == 0 || len(replicas) == 0 && l.missing > 0 {
+	lacksAllFiles := len(replicas) == 0 && l.missing > 0 // "ls -l /data", without -R; an empty log directory is no error
+	if len(l.logDirs) == 0 || lacksAllFiles {
 		return nil, errNoPartition
 	}
 	return l, nil
@@ -161,7 +173,7 @@ var errNoPartition = errors.New("the listing shows no partition directory with i
 // five seconds. Other files do not count, because a broker that fails to start also touches them.
 func (d *directory) lastWrite() (date units.Millis) {
 	for _, f := range d.files {
-		if f.Name == "replication-offset-checkpoint" || isSegment(f) && path.Base(d.path) != metadataDir {
+		if f.Name == "replication-offset-checkpoint" || (isSegment(f) && path.Base(d.path) != metadataDir) {
 			date = max(date, f.Modified)
 		}
 	}
@@ -193,8 +205,14 @@ func (r *listingReader) dropTruncated() {
 		})
 	}
 	last := r.dirs[len(r.dirs)-1]
-	isShort := r.byPath[path.Dir(last.path)] != nil && len(last.files) > 0 && last.files[0].Zoned && last.unlisted() > units.MiB
-	if _, ok := parsePartitionDir(path.Base(last.path)); ok && !hasEnd(last) && (isShort || slices.ContainsFunc(r.dirs, hasEnd)) {
+	// Only with the dates of GNU and BusyBox, which have a time zone, is the total known to be in KiB.
+	hasKnownUnit := len(last.files) > 0 && last.files[0].Zoned
+	isShort := r.byPath[path.Dir(last.path)] != nil && hasKnownUnit && last.unlisted() > units.MiB // "total 99999" above 12 MiB of files
+	_, isPartition := parsePartitionDir(path.Base(last.path))
+	if !isPartition || hasEnd(last) {
+		return
+	}
+	if isShort || slices.ContainsFunc(r.dirs, hasEnd) {
 		r.dirs = r.dirs[:len(r.dirs)-1]
 		delete(r.byPath, last.path)
 	}
@@ -220,16 +238,20 @@ func (d *directory) unlisted() units.Bytes {
 // lacksSegments reports whether lines were removed from the listing of a partition without a mark. The total shows that, but XFS
 // allocates up to twice their size again for the newest files. Within that margin, or without a total, the offsets must jump too.
 func (d *directory) lacksSegments(segments []snapshot.Segment) bool {
-	margin, unlisted := 32*units.MiB, d.unlisted() // for indexes that a filter has removed
+	margin := 32 * units.MiB // for indexes that a filter has removed
+	unlisted := d.unlisted()
 	for _, s := range segments[max(len(segments)-2, 0):] {
 		margin = intmath.Add(margin, intmath.Add(s.Bytes, s.Bytes))
 	}
 	offsets := func(i int) int64 { return int64(segments[i+1].Base - segments[i].Base) }
 	for i := 1; i < len(segments)-2; i++ {
 		size := int64(segments[i].Bytes)
+		// like returns the number of offsets that segment i would have with the record size of segment k.
 		like := func(k int) int64 { return intmath.MulDiv(offsets(k), size, max(int64(segments[k].Bytes), 1)) }
-		if usual := max(like(i-1), like(i+1), offsets(i-1), offsets(i+1)); offsets(i)-usual > usual-usual/5 &&
-			(!d.hasTotal || int64(unlisted) > size/2) {
+		usual := max(like(i-1), like(i+1), offsets(i-1), offsets(i+1))
+		// A missing segment about doubles the step, as in the base offsets 0, 100, 300, 400. Over 1.8 times the usual step counts.
+		jumps := offsets(i)-usual > usual-usual/5
+		if jumps && (!d.hasTotal || int64(unlisted) > size/2) {
 			return true
 		}
 	}
@@ -245,8 +267,11 @@ func parsePartitionDir(name string) (partitionName, bool) {
 	return partitionName{match[1], int32(id)}, true
 }
 
+// offsetDigits is the length of the base offset in the name of a segment's files.
+const offsetDigits = 20
+
 func isSegment(f shell.File) bool {
-	return f.Name[min(20, len(f.Name)):] == ".log" && strings.TrimLeft(f.Name, "0123456789") == ".log"
+	return f.Name[min(offsetDigits, len(f.Name)):] == ".log" && strings.TrimLeft(f.Name, "0123456789") == ".log"
 }
 
 // readLog returns the log in a partition directory.
@@ -266,8 +291,8 @@ func (l *listing) readLog(d *directory) (snapshot.Log, error) {
 		if !isSegment(f) {
 			continue
 		}
-		base, err := strconv.ParseInt(f.Name[:20], 10, 64)
-		if n := len(log.Segments); err != nil || n > 0 && log.Segments[n-1].Base == units.Offset(base) {
+		base, err := strconv.ParseInt(f.Name[:offsetDigits], 10, 64)
+		if n := len(log.Segments); err != nil || (n > 0 && log.Segments[n-1].Base == units.Offset(base)) {
 			return log, fmt.Errorf("the segment %s in %s is invalid or listed twice", f.Name, textfmt.Shown(d.path))
 		}
 		log.Segments = append(log.Segments, snapshot.Segment{Base: units.Offset(base), Bytes: f.Size, Modified: f.Modified})
@@ -277,6 +302,7 @@ func (l *listing) readLog(d *directory) (snapshot.Log, error) {
 			cleaned = int32(len(log.Segments))
 		}
 	}
+	// That needs a listing with finer dates. The cleaner never writes the active segment, so such a date on it proves nothing.
 	if l.subMilli && int(cleaned) < len(log.Segments) {
 		log.Cleaned = &cleaned
 	}
@@ -286,8 +312,8 @@ func (l *listing) readLog(d *directory) (snapshot.Log, error) {
 		witness = "partition.metadata"
 	}
 	i := slices.IndexFunc(files, func(f shell.File) bool { return f.Name == witness })
-	if i >= 0 && files[i].Modified <= log.Segments[0].Modified {
-		log.Created = max(files[i].Modified, 0)
+	if i >= 0 && files[i].Modified <= log.Segments[0].Modified { // a later date cannot be that of the segment's creation
+		log.Created = max(files[i].Modified, 0) // an unknown date is −1 in a file, and 0 here
 	}
 	return log, nil
 }
@@ -317,7 +343,7 @@ func (l *listing) addOther(r *listingReader, logDirs map[string]*listedDir, repl
 		for logDirs[path.Dir(top)] == nil && path.Dir(top) != top {
 			top = path.Dir(top)
 		}
-		if logDirs[path.Dir(top)] == nil {
+		if logDirs[path.Dir(top)] == nil { // no log directory is above it
 			l.outside = append(l.outside, d.entries()...)
 			continue
 		}
@@ -346,7 +372,8 @@ func (d *directory) entries() (all []snapshot.Entry) {
 	size := d.allocated()
 	rest := snapshot.Entry{Name: d.path, Kind: kindOf(path.Base(d.path)), Bytes: size, Modified: d.latest()}
 	for _, f := range d.files {
-		if rest.Kind == snapshot.KindOther && f.Type == '-' && f.Size >= max(size/10, units.MiB) && !isKafkaFile(f.Name) {
+		isLargeFile := f.Type == '-' && f.Size >= max(size/10, units.MiB) // "-rw------- 1 kafka kafka 5368709120 … heap.hprof"
+		if rest.Kind == snapshot.KindOther && isLargeFile && !isKafkaFile(f.Name) {
 			own := min(f.Size, rest.Bytes) // a file can be sparse
 			rest.Bytes -= own
 			all = append(all, snapshot.Entry{Name: path.Join(d.path, f.Name), Kind: snapshot.KindOther, Bytes: own, Modified: max(f.Modified, 0)})
@@ -388,6 +415,7 @@ func (d *directory) latest() (date units.Millis) {
 	return date
 }
 
+// kindOf returns the kind of an entry by its name. The suffixes stray, delete and future are also the names of their kinds.
 func kindOf(name string) string {
 	if name == metadataDir {
 		return snapshot.KindMetadata

@@ -48,6 +48,7 @@ func (r *listingReader) line(l shell.Line) (handled bool, err error) {
 	if l.File != nil {
 		return true, r.addFile(*l.File)
 	}
+	// "total 60". In another language, such as "insgesamt 60", the line counts only below a header.
 	if total := shell.Total(line); total != "" && (r.header != "" || strings.HasPrefix(line, "total")) {
 		if err := r.open(); err != nil {
 			return true, err
@@ -56,6 +57,7 @@ func (r *listingReader) line(l shell.Line) (handled bool, err error) {
 		return true, nil
 	}
 	r.last = nil
+	// "ls: cannot open directory '/data2': Permission denied". A file that was deleted while ls ran hides nothing.
 	if m := lsError.FindStringSubmatch(line); m != nil && !strings.Contains(line, "No such file") {
 		r.denied = append(r.denied, path.Clean(m[1]))
 	}
@@ -63,6 +65,7 @@ func (r *listingReader) line(l shell.Line) (handled bool, err error) {
 		r.header = l.Dir
 		return false, nil
 	}
+	// ls prints question marks in place of the figures of a file that it cannot examine.
 	if segmentLine.MatchString(line) && !strings.Contains(line, "?????") && !strings.HasPrefix(line, "ls:") {
 		return true, errors.New("the line names a segment, but is not in the format of ls -l; " +
 			"use the unchanged output of ls -lR --full-time")
@@ -79,7 +82,7 @@ func (r *listingReader) open() error {
 	name := path.Clean(r.header)
 	if d := r.byPath[name]; d != nil && slices.ContainsFunc(d.files, isSegment) {
 		return fmt.Errorf("the directory %s is listed twice; %s", textfmt.Shown(name), splitAdvice)
-	} else if d != nil {
+	} else if d != nil { // it had no segments, so the later listing replaces it
 		*d = directory{path: name}
 	}
 	r.current = r.directory(name)

@@ -88,8 +88,8 @@ func (m *matcher) match(b *builder) {
 			}
 		}
 	}
-	numbered := b.brokersByHost(m.outputs)
-	unnamed := int32(0)
+	numbered := b.brokersByHost(m.outputs) // nil unless hosts such as k1 and k2 are numbered exactly as the brokers are
+	unnamed := int32(0)                    // the lowest ID in use
 	for _, id := range m.ids {
 		unnamed = min(unnamed, id)
 	}
@@ -97,26 +97,28 @@ func (m *matcher) match(b *builder) {
 		id, done := m.ids[out]
 		named, hasName := idInName(out.name)
 		var err error
-		switch found := candidates[out]; {
-		case out.listing == nil:
-		case len(found) > 1 && !done && b.scanned:
+		found := candidates[out]
+		isTie := len(found) > 1 && !done // as when each of three brokers has a replica of every partition
+		switch {
+		case out.listing == nil: // only df, which is matched below
+		case isTie && b.scanned: // beside a snapshot, no broker is guessed
 			err = fmt.Errorf("the replicas match the brokers %s equally; %s", joinIDs(found), idAdvice)
-		case len(found) > 1 && !done && numbered != nil && slices.Contains(found, numbered[out.host]):
+		case isTie && numbered != nil && slices.Contains(found, numbered[out.host]): // "ssh k2 ls -lR /data" counts for broker 2
 			id = numbered[out.host]
 			done = true
 			m.guessed[out] = true
-		case len(found) > 1 && !done:
+		case isTie:
 			unnamed--
 			id = unnamed
 			done = true
 			m.open[out] = found
-		case len(found) == 1 && !done:
+		case len(found) == 1 && !done: // another listing has taken its only candidate, which is reported below
 			id, done = found[0], true
 		case done:
-		case m.assigned && m.sharesTopic(out):
+		case m.assigned && m.sharesTopic(out): // every broker of its topics is known, and none fits
 			err = errors.New("the replicas match no broker in the other files; " +
 				"take all files at the same time, or add a line such as node.id=2")
-		case hasName && len(m.dirs[named]) == 0:
+		case hasName && len(m.dirs[named]) == 0: // ls-broker-2.txt, and no other file shows a replica on broker 2
 			id, done = named, true
 		default:
 			unnamed--
@@ -154,7 +156,8 @@ func (m *matcher) candidates(out *hostRun) (best []int32) {
 	var bestFit fit
 	for _, id := range slices.Sorted(maps.Keys(m.dirs)) {
 		f := m.fitOf(out.listing, m.dirs[id])
-		if f.common == 0 || f.common < 3*f.different {
+		const minCommonPerDifferent = 3 // at least three quarters of the replicas must agree
+		if f.common == 0 || f.common < minCommonPerDifferent*f.different {
 			continue
 		}
 		if order := f.compare(bestFit); best == nil || order > 0 {
@@ -178,6 +181,7 @@ type fit struct {
 	whole     bool // the listing has every replica of the broker
 }
 
+// fitOf compares a listing with the known replicas of a broker, which is one entry of m.dirs.
 func (m *matcher) fitOf(l *listing, known map[partitionName]string) (f fit) {
 	listed, complete := map[partitionName]bool{}, map[string]bool{}
 	for _, dir := range l.logDirs {
@@ -185,7 +189,8 @@ func (m *matcher) fitOf(l *listing, known map[partitionName]string) (f fit) {
 		for _, r := range dir.replicas {
 			listed[r.partitionName] = true
 			if at, ok := known[r.partitionName]; ok {
-				if f.common++; at == dir.path || at == "" { // a stopped broker shows no directory, and must not lose to its mirror
+				f.common++
+				if at == dir.path || at == "" { // a stopped broker shows no directory, and must not lose to its mirror
 					f.sameDir++
 				}
 			} else if m.isDescribed(r.partitionName) {
@@ -227,6 +232,7 @@ func (m *matcher) volumesOf(broker int32) (volumes []volume) {
 // isDescribed reports whether the files show where a partition is, or that its topic has no such partition.
 func (m *matcher) isDescribed(name partitionName) bool { return m.placed[name] || m.topics[name.topic] }
 
+// sharesTopic reports whether a listing has a partition that the other files describe.
 func (m *matcher) sharesTopic(out *hostRun) bool {
 	return slices.ContainsFunc(out.listing.logDirs, func(d *listedDir) bool {
 		return slices.ContainsFunc(d.replicas, func(r replica) bool { return m.isDescribed(r.partitionName) })
@@ -236,7 +242,9 @@ func (m *matcher) sharesTopic(out *hostRun) bool {
 // rival returns another listing of a broker that has one of the same log directories, or nil.
 func (m *matcher) rival(out *hostRun, id int32) *hostRun {
 	for _, other := range m.outputs {
-		if otherID, done := m.ids[other]; other == out || !done || otherID != id || other.listing == nil {
+		otherID, done := m.ids[other]
+		isOfBroker := done && otherID == id
+		if other == out || !isOfBroker || other.listing == nil {
 			continue
 		}
 		for _, dir := range out.listing.logDirs {

@@ -22,7 +22,7 @@ func (m *matcher) matchVolumes(out *hostRun) {
 	for _, other := range m.outputs {
 		if other.listing != nil {
 			listed[m.ids[other]] = true
-			if other.file != out.file && stem(other.name) == stem(out.name) {
+			if other.file != out.file && stem(other.name) == stem(out.name) { // ls-a.txt beside df-a.txt
 				similar[m.ids[other]] = true
 			}
 		}
@@ -32,7 +32,9 @@ func (m *matcher) matchVolumes(out *hostRun) {
 		choices = []int32{*out.named}
 		m.guessed[out] = out.isGuess
 	} else if len(choices) != 1 && !slices.ContainsFunc(m.outputs, func(o *hostRun) bool { return o != out && len(o.volumes) > 0 }) {
-		if choices = slices.Collect(maps.Keys(listed)); len(choices) == 0 {
+		// This is the only output of df, so it belongs to the only listed broker, or else to the only known one.
+		choices = slices.Collect(maps.Keys(listed))
+		if len(choices) == 0 {
 			choices = slices.Collect(maps.Keys(m.dirs))
 		}
 	}
@@ -53,7 +55,7 @@ func (m *matcher) isElsewhere(broker int32, out *hostRun) bool {
 // a warning for each. Those that it cannot match leave the matcher's outputs, and become its unmatched ones.
 func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
 	for _, out := range m.outputs {
-		if m.guessed[out] && m.open[out] != nil {
+		if m.guessed[out] && m.open[out] != nil { // a listing that fits several brokers, of which one was chosen
 			warnings = append(warnings, inventory.Notice{
 				Text:  fmt.Sprintf("the replicas match the brokers %s equally, and count for broker %d; %s", joinIDs(m.open[out]), m.ids[out], idAdvice),
 				Place: inventory.Place{File: out.name}, Effect: kafkaconf.NoCapacity,
@@ -67,8 +69,13 @@ func (b *builder) guessBrokers(m *matcher) (warnings []inventory.Notice) {
 		// The number of a host is no proof, but it is reason enough to drop another guess.
 		isPlausible := func(broker *snapshot.Broker) bool {
 			id, isNumbered := numberOf(out.host)
+			// A plan of 0.9.0 or earlier keeps the broker that it had, whatever the number of its host.
 			isNumbered = isNumbered && !slices.ContainsFunc(out.volumes, func(v volume) bool { return v.isOld })
-			return broker != nil && m.volumesOf(broker.ID) == nil && !m.isElsewhere(broker.ID, out) && (!isNumbered || b.brokers[id] == nil || id == broker.ID)
+			if broker == nil || m.volumesOf(broker.ID) != nil || m.isElsewhere(broker.ID, out) {
+				return false
+			}
+			namesAnother := isNumbered && b.brokers[id] != nil && id != broker.ID // "k@kafka1:~$ df" whose usage fits broker 2
+			return !namesAnother
 		}
 		if id, ok := numbered[out.host]; ok {
 			m.ids[out] = id
@@ -164,7 +171,9 @@ func (b *builder) brokerByPaths(out *hostRun) (found *snapshot.Broker) {
 	isShown := func(dir snapshot.LogDir) bool { return volumeOf(out.volumes, path.Clean(dir.Path), 0) != nil }
 	for _, broker := range b.brokers {
 		shown := slices.ContainsFunc(broker.LogDirs, isShown)
-		if len(broker.LogDirs) == 0 || slices.ContainsFunc(broker.LogDirs, isRelative) || shown && found != nil {
+		hasUnknownPaths := len(broker.LogDirs) == 0 || slices.ContainsFunc(broker.LogDirs, isRelative) // such as "./kafka-logs"
+		isSecondMatch := shown && found != nil                                                         // two brokers with /data
+		if hasUnknownPaths || isSecondMatch {
 			return nil
 		} else if shown {
 			found = broker

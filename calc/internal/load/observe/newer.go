@@ -33,10 +33,11 @@ func (r *reading) withoutOlder(outputs []*hostRun, inv *inventory.Inventory) (al
 			}
 			older, next := earlier, out
 			isDated := older.listedAt > 0 && next.listedAt > 0 && older.listedAt != next.listedAt
-			if isDated && older.listedAt > next.listedAt { // the dates know better
+			if isDated && older.listedAt > next.listedAt { // the dates of the listings overrule the order of the files
 				older, next = next, older
 			}
-			before, wasFiltered := *older, next.listing != nil && next.listing.filtered
+			before := *older
+			wasFiltered := next.listing != nil && next.listing.filtered
 			notices := append(next.replaceVolumes(older), next.replaceListing(older)...)
 			inv.Warnings = append(inv.Warnings, notices...)
 			if wasFiltered && !next.listing.filtered {
@@ -57,12 +58,12 @@ func (r *reading) withoutOlder(outputs []*hostRun, inv *inventory.Inventory) (al
 
 // noteReplaced marks what the output next has replaced of an older one, and returns its usage, unless the order is dated.
 func (r *reading) noteReplaced(before hostRun, older, next *hostRun, isDated bool) (levels []earlierUsage) {
-	kept := map[int]bool{}
+	kept := map[int]bool{} // by row: a data volume of that output of df still counts
 	for _, v := range next.volumes {
 		kept[v.row] = kept[v.row] || !v.isSystem()
 	}
 	for _, v := range before.volumes {
-		if older.volumes == nil && !kept[v.row] {
+		if older.volumes == nil && !kept[v.row] { // [hostRun.replaceVolumes] has moved the volumes to next
 			r.replace(v.row)
 		}
 		if older.volumes == nil {
@@ -79,7 +80,7 @@ func (r *reading) noteReplaced(before hostRun, older, next *hostRun, isDated boo
 			levels = append(levels, level)
 		}
 		for _, i := range rows {
-			if !next.listing.keepsOlder {
+			if !next.listing.keepsOlder { // otherwise some replicas of the older output still count
 				r.replace(i)
 			}
 		}
@@ -94,7 +95,9 @@ func (r *reading) noteReplaced(before hostRun, older, next *hostRun, isDated boo
 func (r *reading) listingRows(out *hostRun) []int {
 	rows := slices.DeleteFunc(slices.Clone(out.rows), func(i int) bool {
 		kind := r.rows[i].kind()
-		return !(kind == shell.Du && (out.listing.ofDu || out.listing.withDu) || kind == shell.Ls && !out.listing.ofDu)
+		isUsedDu := kind == shell.Du && (out.listing.ofDu || out.listing.withDu) // "5G /data/orders-0" supplies sizes
+		isUsedLs := kind == shell.Ls && !out.listing.ofDu
+		return !isUsedDu && !isUsedLs
 	})
 	if len(rows) == 0 {
 		return out.rows[:1]
@@ -107,7 +110,7 @@ func (out *hostRun) replaceVolumes(older *hostRun) []inventory.Notice {
 	kept := slices.DeleteFunc(slices.Clone(older.volumes), func(old volume) bool {
 		return slices.ContainsFunc(out.volumes, func(v volume) bool { return v.mount == old.mount })
 	})
-	if len(kept) == len(older.volumes) {
+	if len(kept) == len(older.volumes) { // the two have no mount point in common
 		return nil
 	}
 	for _, old := range older.volumes { // the newer command may not have named the log directory
@@ -125,10 +128,14 @@ func (out *hostRun) replaceVolumes(older *hostRun) []inventory.Notice {
 // replaceListing takes what only an older listing of the same command shows.
 func (out *hostRun) replaceListing(older *hostRun) []inventory.Notice {
 	next, old := out.listing, older.listing
-	if next == nil || old == nil || next.ofDu != old.ofDu || next.unnamed || old.unnamed {
+	if next == nil || old == nil {
 		return nil
 	}
-	filtered := next.filtered
+	// du does not replace ls, nor ls du. An "ls -l" that does not name its directory may be of any partition.
+	if next.ofDu != old.ofDu || next.unnamed || old.unnamed {
+		return nil
+	}
+	filtered := next.filtered // as by "du -sh /data/* | head"
 	listed, topics := map[partitionName]bool{}, map[string]bool{}
 	for _, d := range next.logDirs {
 		for _, r := range d.replicas {
@@ -136,7 +143,9 @@ func (out *hostRun) replaceListing(older *hostRun) []inventory.Notice {
 			topics[r.topic] = true
 		}
 	}
-	merged, replaced, partly := *next, false, false
+	merged := *next
+	replaced := false // something of the older listing is outdated
+	partly := false   // some of its replicas still count
 	merged.logDirs = nil
 	for _, d := range next.logDirs {
 		merged.logDirs = append(merged.logDirs, new(*d))
@@ -148,13 +157,21 @@ func (out *hostRun) replaceListing(older *hostRun) []inventory.Notice {
 		if i >= 0 && !isSame {
 			return nil
 		}
-		isWhole := i >= 0 && (next.logDirs[i].complete || next.logDirs[i].hasMetaFile && !filtered)
+		isListedAgain := i >= 0
+		// "ls -lR /data" shows the whole directory. So does a du with "4.0K /data/meta.properties", unless a pipe has cut it.
+		isWholeDu := isListedAgain && next.logDirs[i].hasMetaFile && !filtered
+		isWhole := isWholeDu || (isListedAgain && next.logDirs[i].complete)
+		// An uncut du shows all partitions of its topics, so one that it lacks was removed.
+		hasWholeTopics := isListedAgain && next.ofDu && !filtered
 		kept := slices.DeleteFunc(slices.Clone(d.replicas), func(r replica) bool {
-			return isWhole || listed[r.partitionName] || i >= 0 && next.ofDu && !filtered && topics[r.topic]
+			isRemoved := hasWholeTopics && topics[r.topic]
+			return isWhole || listed[r.partitionName] || isRemoved
 		})
 		replaced = replaced || isWhole || len(kept) < len(d.replicas)
 		partly = partly || len(kept) > 0
-		if !isWhole && (i >= 0 || len(kept) > 0 || len(d.replicas) == 0) {
+		// A directory is dropped if the newer listing has all its replicas under another path, such as "." for /data.
+		hasMoved := !isListedAgain && len(kept) == 0 && len(d.replicas) > 0
+		if !isWhole && !hasMoved {
 			dir := merged.logDir(d.path)
 			dir.replicas = slices.Concat(dir.replicas, kept)
 			dir.complete = d.complete
@@ -169,6 +186,7 @@ func (out *hostRun) replaceListing(older *hostRun) []inventory.Notice {
 	isNew := func(d *listedDir) bool {
 		return !slices.ContainsFunc(old.logDirs, func(other *listedDir) bool { return other.path == d.path })
 	}
+	// An uncut older listing supplies what a pipe has cut from the newer one, but only in its own log directories.
 	merged.filtered = next.filtered && (old.filtered || slices.ContainsFunc(next.logDirs, isNew))
 	merged.keepsOlder = partly
 	if partly {
@@ -193,6 +211,7 @@ func (out *hostRun) replaces(older *hostRun, command string, partly bool) []inve
 	firstOf := func(o *hostRun) int {
 		return slices.IndexFunc(o.pieces, func(p *piece) bool { return p.Kind.String() == command })
 	}
+	// Within one file, the warning names the two outputs by their lines.
 	if i, k := firstOf(older), firstOf(out); out.file == older.file && i >= 0 && k >= 0 {
 		earlier = paste.Lines(older.pieces[i].First, older.pieces[i].Last)
 		n.Place = inventory.Place{File: FileOf(out.name), Line: int64(out.pieces[k].First)}

@@ -11,7 +11,8 @@ import (
 // addOmissions records the replicas and brokers that the files may omit.
 func (b *builder) addOmissions(inv *inventory.Inventory, outputs []*hostRun, ids map[*hostRun]int32) {
 	filters := filtersOf(inv)
-	sized, allBrokers := map[int32]bool{}, false
+	sized := map[int32]bool{} // kafka-log-dirs.sh shows all replicas of the broker
+	allBrokers := false       // it ran without --broker-list
 	for _, d := range inv.LogDirs {
 		allBrokers = allBrokers || !filters[filter{d.File, kafkaconf.SomeBrokers}]
 		sized[d.Broker] = !filters[filter{d.File, kafkaconf.SomeReplicas}]
@@ -22,21 +23,23 @@ func (b *builder) addOmissions(inv *inventory.Inventory, outputs []*hostRun, ids
 	for _, out := range outputs {
 		switch l := out.listing; {
 		case l == nil || sized[ids[out]] || b.isListed(ids[out]):
-		case !l.ofDu && !l.withDu:
+		case !l.ofDu && !l.withDu: // "ls -l /data/orders-0", and no du for the other partitions
 			b.omit(ids[out], "the listing shows only some partitions")
-		case l.filtered:
+		case l.filtered: // "du -sh /data/* | head"
 			b.omit(ids[out], "du shows only some partitions")
 		}
 	}
-	assigned := map[string]int32{}
+	assigned := map[string]int32{} // by topic, the number of partitions whose replica assignment is known
 	for name, p := range b.partitions {
 		if len(p.Replicas) > 0 {
 			assigned[name.topic]++
 		}
 		for _, id := range p.Replicas {
 			dirs := b.brokers[id].LogDirs
-			if len(dirs) > 0 && !slices.ContainsFunc(dirs, func(d snapshot.LogDir) bool { return d.Error != "" }) &&
-				!slices.ContainsFunc(p.Logs, func(l snapshot.Log) bool { return l.Broker == id }) && !b.hasGap(id, snapshot.GapLogDirs) {
+			// A broker without log directories gets its gap later, and an offline log directory explains a missing replica.
+			isOnline := len(dirs) > 0 && !slices.ContainsFunc(dirs, func(d snapshot.LogDir) bool { return d.Error != "" })
+			lacksReplica := isOnline && !slices.ContainsFunc(p.Logs, func(l snapshot.Log) bool { return l.Broker == id })
+			if lacksReplica && !b.hasGap(id, snapshot.GapLogDirs) {
 				b.omit(id, "no file shows the size of some replicas")
 			}
 		}
@@ -44,9 +47,11 @@ func (b *builder) addOmissions(inv *inventory.Inventory, outputs []*hostRun, ids
 	if !slices.ContainsFunc(b.Gaps, func(g snapshot.Gap) bool { return g.What == snapshot.GapLogDirs }) { // as with ls -lR beside du | tail
 		inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n inventory.Notice) bool { return n.Kind == kafkaconf.SomeReplicas })
 	}
+	// The assignment of every partition of every topic also shows all brokers that have a replica.
 	described := len(b.topics) > 0
 	for name, t := range b.topics {
-		if described = described && t.PartitionCount > 0; assigned[name] > 0 && assigned[name] < t.PartitionCount {
+		described = described && t.PartitionCount > 0
+		if assigned[name] > 0 && assigned[name] < t.PartitionCount { // "kafka-topics.sh --describe | head"
 			described = false
 		}
 	}
@@ -78,6 +83,7 @@ func (b *builder) addUnlistedDirs(broker *snapshot.Broker, volumes []volume) {
 	}
 }
 
+// isListed reports whether ls shows every entry of each known log directory of a broker.
 func (b *builder) isListed(broker int32) bool {
 	return !slices.ContainsFunc(b.broker(broker).LogDirs, func(d snapshot.LogDir) bool { return !d.Listed })
 }

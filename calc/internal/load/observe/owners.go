@@ -34,6 +34,8 @@ func Owners(sources []inventory.Source, inv *inventory.Inventory) map[string]adv
 	return owners
 }
 
+// managerOf returns the tool that applies a file, by its format and by the keys that such files have.
+//
 //text:no
 func managerOf(format kafkaconf.Format, data []byte) advice.Manager {
 	has := func(text string) bool { return bytes.Contains(data, []byte(text)) }
@@ -44,7 +46,7 @@ func managerOf(format kafkaconf.Format, data []byte) advice.Manager {
 		return advice.NoManager
 	case has("kafka.strimzi.io/"):
 		return advice.Strimzi
-	case has("apiVersion"), has("provisioning:"):
+	case has("apiVersion"), has("provisioning:"): // another Kubernetes resource, or the values of a Helm chart
 		return advice.OtherManager
 	}
 	return advice.NoManager

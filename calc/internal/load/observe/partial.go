@@ -22,7 +22,10 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*hostRun) {
 	if len(inv.LogDirs) > 0 {
 		inv.Warnings = slices.DeleteFunc(inv.Warnings, func(n inventory.Notice) bool { return n.Kind == kafkaconf.Unexplained })
 		for i := range r.rows {
-			if row := &r.rows[i]; row.kind() == shell.Du && row.State != inventory.OutputReplaced && (row.problem == nil || row.problem == errMixed) {
+			row := &r.rows[i]
+			isCurrentDu := row.kind() == shell.Du && row.State != inventory.OutputReplaced
+			// It no longer matters that nothing separates the hosts of "for h in x y; do ssh $h du /data/*; done".
+			if isCurrentDu && (row.problem == nil || row.problem == errMixed) {
 				row.isSuperseded = true
 				row.problem = nil
 				row.Detail = "kafka-log-dirs.sh has the same sizes"
@@ -35,7 +38,7 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*hostRun) {
 	byFile, seen, failed := map[string]*listing{}, map[inventory.Size]bool{}, map[string]error{}
 	filters := filtersOf(inv)
 	for _, size := range inv.Sizes {
-		if size.Broker != nil || size.Dir == "" {
+		if size.Broker != nil || size.Dir == "" { // a size of du has a directory and no broker
 			continue
 		}
 		if byFile[size.File] == nil {
@@ -48,7 +51,7 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*hostRun) {
 		}
 		dir := byFile[size.File].logDir(size.Dir)
 		seen[key] = true
-		if kindOf(size.Topic) == snapshot.KindStray {
+		if kindOf(size.Topic) == snapshot.KindStray { // the topic is then the whole name, such as orders-0.ID-stray
 			dir.other = append(dir.other, snapshot.Entry{Name: size.Topic, Kind: snapshot.KindStray, Bytes: size.Bytes})
 		} else if name := fmt.Sprintf("%s-%d", size.Topic, size.Partition); name == metadataDir {
 			dir.other = append(dir.other, snapshot.Entry{Name: name, Kind: snapshot.KindMetadata, Bytes: size.Bytes})
@@ -68,7 +71,7 @@ func (r *reading) withDiskUsage(inv *inventory.Inventory) (all []*hostRun) {
 		all = append(all, out)
 		if err := failed[out.name]; err != nil {
 			r.reject(out, err, false, shell.Du)
-		} else if l := byFile[out.name]; l != nil || out.duDirs != nil && !out.hasSizes {
+		} else if l := byFile[out.name]; l != nil || (out.duDirs != nil && !out.hasSizes) { // partitions, or an empty log directory
 			sizes := new(*out)
 			sizes.listing = cmp.Or(l, &listing{ofDu: true})
 			sizes.volumes = nil
@@ -102,10 +105,24 @@ func joinOutputs(outputs []*hostRun, sized bool) (joined []*hostRun) {
 	})
 	for _, out := range outputs {
 		i := slices.IndexFunc(joined, func(o *hostRun) bool {
-			sameID := o.anyID() != nil && out.anyID() != nil && !sized
-			sameLabel := o.host != "" && o.host == out.host && (o.listing == nil || out.listing == nil)
-			sameStem := o.file != out.file && out.listing != nil && out.listing.ofDu && stem(duWord.ReplaceAllString(out.name, "$1")) == stem(o.name)
-			return single || o.hostKey == out.hostKey || o.complements(out) && (sameID || o.file != out.file && !o.isElsewhere(out) && (sameLabel || sameStem))
+			if single || o.hostKey == out.hostKey {
+				return true
+			}
+			if !o.complements(out) {
+				return false
+			}
+			if o.anyID() != nil && out.anyID() != nil && !sized { // outputs that complement each other have no different IDs
+				return true
+			}
+			if o.file == out.file || o.isElsewhere(out) { // the hosts of one file are already told apart
+				return false
+			}
+			hasOneListing := o.listing == nil || out.listing == nil
+			if o.host != "" && o.host == out.host && hasOneListing { // "k@a:~$ df" in one file, and "k@a:~$ du" in another
+				return true
+			}
+			isDu := out.listing != nil && out.listing.ofDu
+			return isDu && stem(duWord.ReplaceAllString(out.name, "$1")) == stem(o.name) // du-a.txt beside df-a.txt
 		})
 		if i < 0 {
 			joined = append(joined, new(*out))
@@ -133,8 +150,9 @@ func (out *hostRun) anyID() *int32 { return cmp.Or(out.id, out.named) }
 // complements reports whether two outputs can be from one broker.
 func (out *hostRun) complements(other *hostRun) bool {
 	a, b := out.listing, other.listing
+	haveDifferentIDs := out.anyID() != nil && other.anyID() != nil && *out.anyID() != *other.anyID() // node.id=1 and node.id=2
 	switch {
-	case out.anyID() != nil && other.anyID() != nil && *out.anyID() != *other.anyID(), out.volumes != nil && other.volumes != nil:
+	case haveDifferentIDs, out.volumes != nil && other.volumes != nil:
 		return false
 	case a == nil || b == nil || a.ofDu != b.ofDu:
 		return true
@@ -142,7 +160,9 @@ func (out *hostRun) complements(other *hostRun) bool {
 	isPartition := func(l *listing) bool {
 		return len(l.logDirs) == 1 && len(l.logDirs[0].replicas) == 1 && !l.logDirs[0].complete
 	}
-	return !a.ofDu && isPartition(a) && isPartition(b) && a.logDirs[0].replicas[0].partitionName != b.logDirs[0].replicas[0].partitionName
+	// Two listings of one kind must be of different single partitions: "ls -l /data/orders-0" and "ls -l /data/orders-1".
+	areSinglePartitions := !a.ofDu && isPartition(a) && isPartition(b)
+	return areSinglePartitions && a.logDirs[0].replicas[0].partitionName != b.logDirs[0].replicas[0].partitionName
 }
 
 // joinListings returns one listing for two, of which either may be nil. Segments replace the size that du shows.
@@ -160,7 +180,7 @@ func joinListings(a, b *listing) *listing {
 	l.latest = max(a.latest, b.latest)
 	l.rounded = a.rounded || b.rounded
 	l.withDu = a.withDu || b.ofDu
-	l.filtered = a.filtered && b.filtered || b.filtered && !a.ofDu
+	l.filtered = b.filtered && (a.filtered || !a.ofDu) // only an uncut du makes up for "du -sh /data/* | head"
 	listed, cut, paths := map[partitionName]*listedDir{}, map[partitionName]bool{}, map[string]string{}
 	for _, d := range a.logDirs {
 		own := new(*d)
@@ -181,9 +201,9 @@ func joinListings(a, b *listing) *listing {
 		}
 		dir := l.logDir(cmp.Or(paths[d.path], d.path))
 		dir.hasMetaFile = dir.hasMetaFile || d.hasMetaFile
-		if len(dir.replicas) == 0 && !b.ofDu && d.complete {
+		if len(dir.replicas) == 0 && !b.ofDu && d.complete { // only b shows this log directory, and shows all of it
 			*dir = *d
-		} else if !dir.complete {
+		} else if !dir.complete { // b supplies the replicas that a lacks, or shows only in part
 			dir.replicas = append(dir.replicas, slices.DeleteFunc(slices.Clone(d.replicas), func(r replica) bool {
 				return listed[r.partitionName] != nil && !cut[r.partitionName]
 			})...)
@@ -198,16 +218,18 @@ func (b *builder) identify(m *matcher, sized bool) {
 	for i, out := range m.outputs {
 		listings := slices.ContainsFunc(m.outputs, func(o *hostRun) bool { return o.listing != nil && !o.isElsewhere(out) })
 		unnamed := new(int32(-1 - i))
+		hasOnlyDf := out.listing == nil && !sized && !listings       // no file shows the replicas of its host
+		isOfOnlyBroker := len(b.brokers) == 1 && len(m.outputs) == 1 // it is matched with that broker later
 		switch {
 		case out.id != nil:
-		case out.listing == nil && !sized && !listings && (len(b.brokers) != 1 || len(m.outputs) > 1):
+		case hasOnlyDf && !isOfOnlyBroker:
 			out.id = cmp.Or(out.named, unnamed)
-		case out.listing == nil || len(m.outputs) > 1:
+		case out.listing == nil || len(m.outputs) > 1: // [matcher.match] decides; the cases below are for a single listing
 		case len(b.brokers) == 0:
 			out.id = out.named
 		case out.named != nil && slices.Contains(m.candidates(out), *out.named):
 			out.id = out.named
-		case !sized && len(m.candidates(out)) > 1:
+		case !sized && len(m.candidates(out)) > 1: // the assignment gives several brokers these replicas
 			m.open[out] = m.candidates(out)
 			out.id = unnamed
 		}

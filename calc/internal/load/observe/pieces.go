@@ -33,7 +33,11 @@ type figure struct {
 
 // equals reports whether two figures are the same, possibly in other units.
 func (f figure) equals(other figure) bool {
-	return f.used != "" && f.percent == other.percent && (f.used == other.used || f.size != other.size)
+	if f.used == "" || f.percent != other.percent {
+		return false
+	}
+	// "100G 96G 96%" and "104857600 100663296 96%" differ in how the size is written, so only their percentages are compared.
+	return f.used == other.used || f.size != other.size
 }
 
 var errMixed = errors.New("nothing separates the hosts or directories in this output of du; " +
@@ -55,7 +59,7 @@ func readPiece(o *shell.Output, row int) (*piece, error) {
 		p.id = idIn(o)
 	}
 	for _, v := range p.df.volumes {
-		if !v.isSystem() || len(p.df.volumes) == 1 {
+		if !v.isSystem() || len(p.df.volumes) == 1 { // a volume such as tmpfs counts only if df shows nothing else
 			p.subjects["df "+v.mount] = figure{v.written[0], v.written[1], v.percent}
 		}
 	}
@@ -64,7 +68,7 @@ func readPiece(o *shell.Output, row int) (*piece, error) {
 			p.subjects["ls "+d.path] = figure{}
 		}
 	}
-	if o.Looped && len(p.subjects) > 0 {
+	if o.Looped && len(p.subjects) > 0 { // in a loop over hosts, the next output of the same tool is from the next host
 		p.subjects[o.Kind.String()] = figure{}
 	}
 	return p, nil
@@ -148,14 +152,14 @@ func readExtract(name string, data []byte, row int) (*hostRun, error) {
 	out.hostKey, _, _ = strings.Cut(name, runMark)
 	out.file = FileOf(name)
 	out.isStored = true
-	c.df.isOld = !strings.Contains(string(data), "\n"+revision+"\n")
+	c.df.isOld = !strings.Contains(string(data), "\n"+revision+"\n") // a release up to 0.9.0 has written it
 	hosts := map[string]bool{}
 	err := c.read(rows, func(line string) {
 		_, file, isDu := shell.DuRow(line)
 		if id, ok := shell.BrokerID(line); ok {
 			out.id, out.isStated = &id, true
 		} else if m := storedHost.FindStringSubmatch(line); m != nil {
-			number := func(i int) string { return strings.TrimPrefix(m[i], "0") }
+			number := func(i int) string { return strings.TrimPrefix(m[i], "0") } // 0 stands for ""
 			out.host = m[1]
 			hosts[m[1]] = true
 			out.place = shell.Place{Prompt: number(2), Hop: number(3), Route: number(4)}

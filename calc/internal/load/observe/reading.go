@@ -33,7 +33,7 @@ func (f *Files) begin() *reading {
 func (r *reading) read(fallback bool, options inventory.Options, read Reader) *inventory.Inventory {
 	inputs := slices.DeleteFunc(slices.Clone(r.inputs), func(in input) bool { return in.isFallback && !fallback })
 	var inv *inventory.Inventory
-	if fallback || options.Extracts || options.Resources {
+	if fallback || options.Extracts || options.Resources { // the cached inventory has other inputs, or lacks what these options add
 		inv = readKeepingSnapshot(sourcesOf(inputs), options, read)
 	} else {
 		inv = r.readOnce(inputs, options, read)
@@ -52,7 +52,9 @@ type parsedInputs struct {
 // readOnce returns a copy of the inventory of the inputs. A scan needs it twice: for its scenario, and for its snapshot.
 func (f *Files) readOnce(inputs []input, options inventory.Options, read Reader) *inventory.Inventory {
 	known := f.parsed.Load()
-	if known == nil || known.version != options.Version || known.inv.Err() != nil || known.inv.NeedsParser() {
+	// A file that has failed, or that needs a parser, may be readable for the reader of this call.
+	isCurrent := known != nil && known.version == options.Version
+	if !isCurrent || known.inv.Err() != nil || known.inv.NeedsParser() {
 		known = &parsedInputs{options.Version, readKeepingSnapshot(sourcesOf(inputs), options, read)}
 		f.parsed.Store(known)
 	}
@@ -69,7 +71,7 @@ func (f *Files) readOnce(inputs []input, options inventory.Options, read Reader)
 // document stays.
 func (r *reading) take(inputs []input, inv *inventory.Inventory) {
 	r.used = inputs
-	if len(inv.Files) != len(inputs) {
+	if len(inv.Files) != len(inputs) { // the files cannot be paired with the inputs
 		return
 	}
 	var files []inventory.File
@@ -78,6 +80,7 @@ func (r *reading) take(inputs []input, inv *inventory.Inventory) {
 		for _, at := range inputs[i].rows {
 			row := &r.rows[at]
 			row.isRefused = file.Error != ""
+			// A fallback that fails too keeps the first problem of its row. One that succeeds ends that problem.
 			if row.isRefused && (row.problem == nil || !inputs[i].isFallback) {
 				row.problem = errors.New(file.Error)
 			} else if !row.isRefused && inputs[i].isFallback {
@@ -107,7 +110,7 @@ func sourcesOf(inputs []input) (sources []inventory.Source) {
 // countContents says how many brokers or topics each output of Kafka's tools adds to an inventory.
 func (r *reading) countContents(inv *inventory.Inventory) {
 	brokers, topics := map[int]map[int32]bool{}, map[int]int{}
-	last := -1
+	last := -1 // the row of the previous place, which usually has the next one too
 	rowAt := func(p inventory.Place) int {
 		if last < 0 || !r.rows[last].contains(p) {
 			last = r.rowAt(p)
@@ -144,7 +147,10 @@ func (r *reading) countContents(inv *inventory.Inventory) {
 // reject records why the pieces of an output cannot be used. Without kinds, that applies to all of them.
 func (r *reading) reject(out *hostRun, err error, strict bool, kinds ...shell.Kind) {
 	for _, i := range out.rows {
-		if row := &r.rows[i]; row.problem == nil && (row.pasted == nil || row.kind().IsOfHost() && kinds == nil || slices.Contains(kinds, row.kind())) {
+		row := &r.rows[i]
+		isWholeFile := row.pasted == nil // the listing of a saved plan
+		isMeant := (row.kind().IsOfHost() && kinds == nil) || slices.Contains(kinds, row.kind())
+		if row.problem == nil && (isWholeFile || isMeant) {
 			row.problem, row.isStrict = err, strict
 		}
 	}
@@ -159,10 +165,12 @@ func (r row) matters() bool {
 func (r *reading) failures() map[int]error {
 	failed, readable, hasLog, matters := map[int]error{}, map[int]bool{}, map[int]bool{}, map[int]bool{}
 	for _, row := range r.rows {
-		isRead := row.problem == nil && row.State != inventory.OutputUnused && (row.pasted == nil || row.pasted.Failed == shell.Text || row.State == inventory.OutputRead)
-		readable[row.source] = readable[row.source] || isRead && row.kind() != shell.ID
+		// "du: cannot read '/data'" shows nothing, even if a second try has replaced it.
+		hasFailed := row.pasted != nil && row.pasted.Failed != shell.Text && row.State != inventory.OutputRead
+		isRead := row.problem == nil && row.State != inventory.OutputUnused && !hasFailed
+		readable[row.source] = readable[row.source] || (isRead && row.kind() != shell.ID) // "node.id=2" alone shows nothing
 		hasLog[row.source] = hasLog[row.source] || row.isLog
-		if row.problem != nil && !matters[row.source] {
+		if row.problem != nil && !matters[row.source] { // the first problem that matters is the one to report
 			failed[row.source] = row.problem
 			matters[row.source] = row.matters()
 		}
@@ -170,7 +178,8 @@ func (r *reading) failures() map[int]error {
 	hasContent := slices.Contains(slices.Collect(maps.Values(readable)), true)
 	for source := range r.sources {
 		failed[source] = cmp.Or(failed[source], errNoOutput)
-		if readable[source] || hasLog[source] && hasContent && !matters[source] {
+		isLogBesideContent := hasLog[source] && hasContent && !matters[source] // a server.log without a failure, beside df
+		if readable[source] || isLogBesideContent {
 			delete(failed, source)
 		}
 	}
@@ -201,7 +210,8 @@ func errorIn(file string, err error) error {
 // addSkipped adds a warning for each output of a paste that was not read, and may have sizes or configs.
 func (r *reading) addSkipped(inv *inventory.Inventory, failed map[int]error) {
 	for _, row := range r.rows {
-		if row.problem != nil && row.pasted != nil && row.matters() && failed[row.source] == nil {
+		isSkipped := row.problem != nil && row.pasted != nil // such as cut JSON of kafka-log-dirs.sh below df
+		if isSkipped && row.matters() && failed[row.source] == nil {
 			n := paste.Skipped(row.pasted, row.problem.Error())
 			inv.Warnings = append(inv.Warnings, inventory.Notice{Text: n.Text, Place: inventory.Place{File: row.File}, Kind: n.Kind, Subject: n.Subject})
 		}
@@ -226,7 +236,8 @@ func (r *reading) finish(inv *inventory.Inventory) *inventory.Inventory {
 func (r *reading) list() []inventory.Output {
 	all := make([]inventory.Output, len(r.rows))
 	for i, row := range r.rows {
-		switch all[i] = row.Output; {
+		all[i] = row.Output
+		switch {
 		case row.isSuperseded:
 			all[i].State = inventory.OutputUnused
 		case row.problem == nil:
@@ -243,7 +254,11 @@ func (r *reading) list() []inventory.Output {
 
 // contains reports whether a place is in an output.
 func (r row) contains(p inventory.Place) bool {
-	return (r.File == p.File || r.File == FileOf(p.File)) && (r.pasted == nil || int64(r.FirstLine) <= max(p.Line, 1) && p.Line <= int64(r.LastLine))
+	if r.File != p.File && r.File != FileOf(p.File) { // a place may name a part of the file, such as "paste (on k1)"
+		return false
+	}
+	// A document has all lines of its file. A place without a line counts as line 1.
+	return r.pasted == nil || (int64(r.FirstLine) <= max(p.Line, 1) && p.Line <= int64(r.LastLine))
 }
 
 // rowAt returns the last row that contains a place, or −1. The lines of hosts can be interleaved.

@@ -68,7 +68,7 @@ func (f *Files) Scan(inv *inventory.Inventory, options inventory.Options, read R
 	}
 	r := f.begin()
 	snapshots := slices.DeleteFunc(sourcesOf(f.inputs), func(s inventory.Source) bool { return !snapshot.Is(s.Data) })
-	if inv != nil && inv.Err() == nil && f.areDocuments() {
+	if inv != nil && inv.Err() == nil && f.areDocuments() { // without terminal output, a second reading would give the same
 		r.take(f.inputs, inv)
 	} else {
 		inv = r.read(false, options, read)
@@ -78,16 +78,17 @@ func (f *Files) Scan(inv *inventory.Inventory, options inventory.Options, read R
 	switch {
 	case len(snapshots) > 1:
 		return Observation{Reading: Reading{Outputs: r.list()}}, errorIn(snapshots[1].Name, errors.New("a scan reads only one snapshot"))
-	case len(snapshots) == 1 && len(r.used) > 1 && cluster.Observed(inv) != nil:
+	case len(snapshots) == 1 && len(r.used) > 1 && cluster.Observed(inv) != nil: // a snapshot and other files
 		inv = r.besideSnapshot(snapshots, inv, options)
 	}
 	r.skipUnnamedTopic(inv)
 	r.markReplaced(inv)
 	r.countContents(inv)
 	c := cluster.Observed(inv)
-	if len(f.outputs) > 0 || c == nil {
+	if len(f.outputs) > 0 || c == nil { // a snapshot without df, du or ls is used as it is
 		var s *snapshot.Snapshot
-		if s, err = r.build(inv, options, true); err == errNoCluster && o.Incidents != nil {
+		s, err = r.build(inv, options, true)
+		if err == errNoCluster && o.Incidents != nil { // a broker's log alone can show a failure
 			s = &snapshot.Snapshot{Format: snapshot.Format}
 			err = nil
 		}
@@ -100,7 +101,8 @@ func (f *Files) Scan(inv *inventory.Inventory, options inventory.Options, read R
 	}
 	failed := r.failures()
 	o.Outputs = r.list()
-	if len(failed) > 0 && (!lenient || err != nil || len(failed) == len(f.sources)) {
+	canOmitFailed := lenient && err == nil && len(failed) < len(f.sources) // notes.txt beside a readable df.txt
+	if len(failed) > 0 && !canOmitFailed {
 		return o, r.err(failed)
 	} else if err != nil {
 		return o, err
@@ -128,9 +130,11 @@ func withPlainNames(warnings []inventory.Notice) (all []inventory.Notice) {
 			continue
 		}
 		first[n] = len(all)
-		if host := HostOf(part); host != "" && n.Line == 0 && (file == "" || file == "-") {
+		host := HostOf(part)
+		needsHost := host != "" && n.Line == 0        // no line says which host of "paste (on k1)" is meant
+		if needsHost && (file == "" || file == "-") { // pasted text and standard input have no name
 			n.File = host
-		} else if host != "" && n.Line == 0 {
+		} else if needsHost {
 			n.File = part
 		}
 		all = append(all, n)
@@ -153,10 +157,11 @@ func (r *reading) incidents(hasSnapshot bool) []Incident {
 		for _, i := range text.rows {
 			row := &r.rows[i]
 			isInRow := func(l logLine) bool {
-				return row.pasted == nil || int64(row.FirstLine) <= l.Line && l.Line <= int64(row.LastLine)
+				return row.pasted == nil || (int64(row.FirstLine) <= l.Line && l.Line <= int64(row.LastLine))
 			}
 			hasEvent := slices.ContainsFunc(found, func(log *brokerLog) bool { return slices.ContainsFunc(log.lines, isInRow) })
-			if hasEvent && row.problem != nil || hasEvent && row.State == inventory.OutputUnused {
+			// No other reader knows a line such as "ERROR Shutdown broker because all log dirs in /data have failed".
+			if hasEvent && (row.problem != nil || row.State == inventory.OutputUnused) {
 				row.problem = nil
 				row.State = inventory.OutputRead
 				row.Kind = shell.Log.String()
@@ -226,7 +231,9 @@ func (r *reading) describe(to *Reading, inv *inventory.Inventory, failed map[int
 	to.Twins = slices.DeleteFunc(slices.Clone(r.twins), func(i int) bool { return r.rows[i].Broker != nil || r.rows[i].isSuperseded })
 	keys, labels := map[string]bool{}, map[string]bool{}
 	for i, o := range to.Outputs {
-		if kind := r.rows[i].kind(); o.Key != "" && o.State == inventory.OutputRead && kind.IsOfHost() && kind != shell.ID {
+		kind := r.rows[i].kind()
+		isMeasurement := kind.IsOfHost() && kind != shell.ID // df, du or ls
+		if o.Key != "" && o.State == inventory.OutputRead && isMeasurement {
 			keys[o.Key] = true
 			labels[r.rows[i].pasted.Label] = true
 		}
@@ -235,10 +242,15 @@ func (r *reading) describe(to *Reading, inv *inventory.Inventory, failed map[int
 		if to.Outputs[i].State != inventory.OutputSkipped {
 			continue
 		}
-		p := row.pasted
+		p := row.pasted // nil for a document, which may have anything
 		to.SkipsConfigs = to.SkipsConfigs || p == nil || paste.MayHaveConfigs(p)
 		to.SkipsSizes = to.SkipsSizes || p == nil || paste.MayHaveSizes(p)
-		if p != nil && (p.Kind.IsOfHost() || p.Failed.IsOfHost()) && !p.Mixed && !keys[row.Key] && (!labels[p.Label] || p.Looped) {
+		if p == nil || p.Mixed {
+			continue
+		}
+		isOfHost := p.Kind.IsOfHost() || p.Failed.IsOfHost()          // "ssh: connect to host y: No route to host" below "ssh y df"
+		isNewHost := !keys[row.Key] && (!labels[p.Label] || p.Looped) // the hosts of a loop share one label
+		if isOfHost && isNewHost {
 			to.SilentHosts++
 			labels[p.Label] = true
 		}

@@ -41,6 +41,7 @@ type script struct {
 // readScript reads the volumes and the listings of a file. isOnly reports that its source has no other such file.
 func readScript(file *collected.File, source int, name string, isOnly bool, brokers map[string]int32) *script {
 	s := &script{File: file, source: source, key: fmt.Sprintf("%s\n%s\n%s", name, file.Host, scriptKind), problem: file.Err} //text:no
+	// An unreadable file that has the script's first line is an error, even beside other outputs.
 	s.isStrict = file.Err != nil && file.HasStart
 	if !isOnly {
 		name += hostMark + cmp.Or(file.Host, paste.Lines(file.First, file.Last)) + ")"
@@ -61,7 +62,7 @@ func readScript(file *collected.File, source int, name string, isOnly bool, brok
 		s.failures = append(s.failures, failureOf(f))
 	}
 	var c content
-	c.ls.logDirs = []string{}
+	c.ls.logDirs = []string{} // not nil, so that no log directory is guessed
 	s.readVolumes(&c)
 	for _, d := range file.Dirs {
 		if d.Listing != nil && s.read(&c, collected.Output(shell.Ls, d.Listing), ListingStep, d.Path) {
@@ -69,10 +70,11 @@ func readScript(file *collected.File, source int, name string, isOnly bool, brok
 			c.ls.directory(d.Path).elided = c.ls.directory(d.Path).elided || d.IsCut || s.mayHideDir(c.df.volumes)
 		}
 	}
-	if err := s.out.take(c); err != nil && err != errNoPartition {
+	if err := s.out.take(c); err != nil && err != errNoPartition { // [script.whyIncomplete] reports a missing listing
 		s.failures = append(s.failures, Failure{Step: ListingStep, Detail: err.Error()})
 	}
-	if s.problem == nil && s.out.volumes == nil && s.out.listing == nil && s.Topics == nil {
+	showsNothing := s.out.volumes == nil && s.out.listing == nil && s.Topics == nil // as when the file is cut off above df
+	if s.problem == nil && showsNothing {
 		s.problem = errors.New(s.whyIncomplete())
 	}
 	return s
@@ -83,7 +85,8 @@ func readScript(file *collected.File, source int, name string, isOnly bool, brok
 func (s *script) mayHideDir(volumes []volume) bool {
 	return s.Settings == nil || slices.ContainsFunc(s.Dirs, func(d *collected.Dir) bool {
 		v := volumeOf(volumes, d.Path, 0)
-		return d.Listing == nil && d.Path == d.Real && (v == nil || v.mount == "/")
+		mayBeLink := d.Listing == nil && d.Path == d.Real // "# failed: ls /data: Permission denied", so no target was printed
+		return mayBeLink && (v == nil || v.mount == "/")
 	})
 }
 
@@ -166,8 +169,11 @@ func (s *script) hasFailed(step Step) bool {
 // listsAll reports whether the file has the whole listing of every log directory. The settings name them.
 func (s *script) listsAll() bool {
 	l := s.out.listing
-	return l != nil && s.Settings != nil && len(l.logDirs) == len(s.Dirs) && !s.hasFailed(ListingStep) &&
-		!slices.ContainsFunc(l.logDirs, func(d *listedDir) bool { return !d.complete })
+	if l == nil || s.Settings == nil {
+		return false
+	}
+	hasEveryDir := len(l.logDirs) == len(s.Dirs) && !s.hasFailed(ListingStep) // no line "# failed: ls /data: Permission denied"
+	return hasEveryDir && !slices.ContainsFunc(l.logDirs, func(d *listedDir) bool { return !d.complete })
 }
 
 // whyIncomplete returns what is wrong with the file, or "". See [Collected.IsComplete].
@@ -219,6 +225,7 @@ func (f *Files) chooseScripts(all []*script) {
 			s.problem, s.isStrict = err, true
 		}
 	}
+	// The best file of each broker comes first, and replaces the others.
 	slices.SortStableFunc(all, func(a, b *script) int {
 		return cmp.Or(cmp.Compare(b.rank(), a.rank()), collected.ByDate(b.File, a.File))
 	})
@@ -279,7 +286,7 @@ func (f *Files) addScript(s *script, seen map[shell.Kind]bool) {
 	r.Key = s.key
 	r.problem = s.problem
 	r.isStrict = s.isStrict
-	if s.isReplaced {
+	if s.isReplaced { // its problem no longer matters
 		r.State = inventory.OutputReplaced
 		r.Detail = "another output of collect.sh shows this broker"
 		r.problem = nil

@@ -37,7 +37,7 @@ func (f *Files) unsharedKeys() []string {
 		if source.Setting(key) == "" {
 			return true
 		}
-		missing, _ := f.uncollected()
+		missing, _ := f.uncollected() // the brokers without a file, whose settings are unknown
 		return missing == nil && !slices.ContainsFunc(f.scripts, func(s *script) bool { return s.Setting(key) != source.Setting(key) })
 	})
 }
@@ -72,7 +72,7 @@ func (r *reading) addScripts(b *builder, m *matcher, inv *inventory.Inventory) e
 				s.name(), textfmt.Shown(b.ClusterID), textfmt.Shown(s.ClusterIDs[0]))
 		}
 		id, isPlaced := ids[s]
-		if !isPlaced && s.out.id != nil {
+		if !isPlaced && s.out.id != nil { // the file has no usable df or ls, but names its broker
 			id, isPlaced = *s.out.id, true
 		} else if !isPlaced {
 			id = -1
@@ -111,7 +111,11 @@ func (r *reading) isAboutShortPaste(n inventory.Notice) bool {
 		return n.Kind == kafkaconf.SomeTopics
 	}
 	i := r.rowAt(n.Place)
-	return i >= 0 && (r.rows[i].kind() == shell.Topics || r.rows[i].kind() == shell.Configs) && r.supplierOf(i) == nil
+	if i < 0 {
+		return false
+	}
+	isDescription := r.rows[i].kind() == shell.Topics || r.rows[i].kind() == shell.Configs // "Topic: orders PartitionCount: 3 …"
+	return isDescription && r.supplierOf(i) == nil
 }
 
 // supplierOf returns the file that the output of one of Kafka's tools is part of, or nil.
@@ -157,6 +161,7 @@ func (r *reading) addToBroker(s *script, b *builder, broker *snapshot.Broker, in
 	for _, setting := range slices.Concat(s.Settings, source.Settings) {
 		key := setting.Key
 		used, unused := source.Setting(key), own[key]
+		// Keys such as node.id always differ, and the cleaner's keys are read for each broker.
 		if used == unused || collected.IsIdentity(key) || slices.Contains(cleanerKeys, key) {
 			continue
 		}
@@ -188,7 +193,9 @@ func (r *reading) compareToolSizes(s *script, broker *snapshot.Broker, inv *inve
 		}
 		v := volumeOf(s.out.volumes, path.Clean(name), 0)
 		isAbove := r.rows[i].source == s.source && r.rows[i].FirstLine < s.First
-		isOutdated = isOutdated || v != nil && !isAbove && n.AtMost > v.used+v.total/100*samePercent
+		// The replicas in kafka-log-dirs.sh exceed the used space in the file's df by more than two runs may differ.
+		hasGrown := v != nil && !isAbove && n.AtMost > v.used+v.total/100*samePercent
+		isOutdated = isOutdated || hasGrown
 		return false
 	})
 	return isOutdated
@@ -205,15 +212,20 @@ func (s *script) openFiles() (all []OpenFile) {
 	byPath := map[string][]collected.Open{}
 	for _, o := range s.Open {
 		if slices.ContainsFunc(byPath[o.Path], func(known collected.Open) bool {
-			return o.Bytes == known.Bytes || o.Process == "" && o.Bytes > known.Bytes && o.Bytes-known.Bytes <= known.Bytes/100
+			hasGrownSlightly := o.Bytes > known.Bytes && o.Bytes-known.Bytes <= known.Bytes/100 // by at most 1 % between two descriptors
+			return o.Bytes == known.Bytes || (o.Process == "" && hasGrownSlightly)
 		}) {
 			continue
 		}
 		byPath[o.Path] = append(byPath[o.Path], o)
 		file := OpenFile{Path: o.Path, Bytes: o.Bytes, PID: o.PID, Process: o.Process}
 		isInMemory := slices.ContainsFunc([]string{"/dev/", "/run/", "/memfd:", "/SYSV"}, func(start string) bool { return strings.HasPrefix(o.Path, start) }) //text:no
-		if v := volumeOf(volumes, o.Path, 0); v != nil && !(v.mount == "/" && (isInMemory || o.Bytes > v.used)) {
-			file.Mount = cmp.Or(s.volumeLike(*v), v).mount
+		if v := volumeOf(volumes, o.Path, 0); v != nil {
+			// Every path is below "/", but "/dev/shm/x" is not stored there, and nor is a file larger than its used space.
+			isOnUnshownVolume := v.mount == "/" && (isInMemory || o.Bytes > v.used)
+			if !isOnUnshownVolume {
+				file.Mount = cmp.Or(s.volumeLike(*v), v).mount
+			}
 		}
 		all = append(all, file)
 	}

@@ -32,7 +32,7 @@ type replacedRun struct {
 // replaceScript lets a file replace another of its broker. Without cluster.id, the same ID on another host may be that of another
 // cluster, so its date proves nothing.
 func (s *script) replaceScript(other *script) {
-	isSameDisk := s.Host == other.Host || s.ClusterIDs != nil && other.ClusterIDs != nil
+	isSameDisk := s.Host == other.Host || (s.ClusterIDs != nil && other.ClusterIDs != nil)
 	isOlder := isSameDisk && other.TakenAt > 0 && other.TakenAt < s.TakenAt
 	other.isReplaced = true
 	s.replaced = append(s.replaced, replacedRun{hostRun: other.out, isOlder: isOlder, isBelow: other.TakenAt > s.TakenAt})
@@ -51,7 +51,7 @@ func (f *Files) replacePastes() {
 		}
 	}
 	missing, isKnown := f.uncollected()
-	hasAll := isKnown && len(missing) == 0
+	hasAll := isKnown && len(missing) == 0 // every broker that Kafka's tools show has a file
 	owners := map[string][]*script{}
 	for key, outputs := range hosts {
 		owners[key] = f.scriptsNamedBy(outputs[0])
@@ -72,7 +72,8 @@ func (f *Files) replacePastes() {
 	}
 	f.outputs = kept
 	for i, r := range f.rows {
-		if r.problem != nil && r.pasted != nil && r.Kind != scriptKind && f.makesUpFor(r.pasted, hasAll) {
+		isUnreadPaste := r.problem != nil && r.pasted != nil && r.Kind != scriptKind // "du: cannot read '/data': Permission denied"
+		if isUnreadPaste && f.makesUpFor(r.pasted, hasAll) {
 			f.replaceRow(i)
 		}
 	}
@@ -92,7 +93,8 @@ func (f *Files) makesUpFor(o *shell.Output, hasAll bool) bool {
 	return slices.ContainsFunc(f.scripts, func(s *script) bool {
 		switch cmp.Or(o.Failed, o.Kind) {
 		case shell.Du, shell.Ls:
-			return s.listsAll() && (isSameHost(o.Label, s.Host) || o.Label == "" && hasAll)
+			mustBeCollected := o.Label == "" && hasAll // "$ du /data/*" names no host, but every broker has a file
+			return s.listsAll() && (isSameHost(o.Label, s.Host) || mustBeCollected)
 		case shell.Topics, shell.Configs:
 			return o.Failed != shell.Text && s.Configs != nil
 		case shell.LogDirs:
@@ -106,7 +108,10 @@ func (f *Files) makesUpFor(o *shell.Output, hasAll bool) bool {
 func isSameHost(a, b string) bool {
 	a = strings.ToLower(a)
 	b = strings.ToLower(b)
-	return a != "" && (a == b || strings.HasPrefix(a, b+".") || strings.HasPrefix(b, a+"."))
+	if a == "" {
+		return false
+	}
+	return a == b || strings.HasPrefix(a, b+".") || strings.HasPrefix(b, a+".")
 }
 
 // scriptsNamedBy returns the files whose broker an output names: by its ID, its host, or the name of its file. A host can have
@@ -118,7 +123,8 @@ func (f *Files) scriptsNamedBy(out *hostRun) []*script {
 		func(s *script) bool { return (out.id == nil || s.out.id == nil) && isSameHost(out.host, s.Host) },
 		func(s *script) bool { return out.id == nil && !out.isGuess && hasID(s, out.named) },
 		func(s *script) bool { // df-kafka-1.txt beside kafka-1.txt
-			return out.id == nil && out.host == "" && out.file != s.out.file && stem(out.name) != "" && stem(out.name) == stem(s.out.name)
+			hasOnlyFileName := out.id == nil && out.host == "" && out.file != s.out.file
+			return hasOnlyFileName && stem(out.name) != "" && stem(out.name) == stem(s.out.name)
 		},
 	} {
 		if found := slices.DeleteFunc(slices.Clone(f.scripts), func(s *script) bool { return !names(s) }); len(found) > 0 {
@@ -132,13 +138,16 @@ func (f *Files) scriptsNamedBy(out *hostRun) []*script {
 // each has a file (hasAll), the host must have no name, and its level must agree. If it is the only one without a name, it may also
 // be emptier, as it was before.
 func (f *Files) scriptShownBy(outputs []*hostRun, hasAll, isOnlyUnnamed bool) []*script {
-	if first := outputs[0]; first.id != nil || !hasAll && (first.host != "" || first.named != nil) {
+	first := outputs[0]
+	hasName := first.host != "" || first.named != nil // "k@kafka-4:~$ df", or a file such as broker-4.txt
+	if first.id != nil || (!hasAll && hasName) {
 		return nil
 	}
 	var best *script
 	bestDistance := 0
 	for _, s := range f.scripts {
-		shared, foreign, fuller, emptier := 0, 0, 0, 0
+		shared, foreign := 0, 0 // the volumes and replicas that agree with the file, and those that contradict it
+		fuller, emptier := 0, 0 // the largest differences from the file's df, in percentage points
 		listed := s.out.replicaSizes()
 		for _, out := range outputs {
 			for _, v := range out.volumes {
@@ -158,10 +167,14 @@ func (f *Files) scriptShownBy(outputs []*hostRun, hasAll, isOnlyUnnamed bool) []
 				}
 			}
 		}
-		isOnlyBroker := hasAll && len(f.scripts) == 1 && outputs[0].host == ""
-		isAlike := shared > 3*foreign || isOnlyBroker
-		agrees := hasAll || fuller <= samePercent && (emptier <= samePercent || isOnlyUnnamed)
-		if distance := max(fuller, emptier); isAlike && agrees && (best == nil || distance < bestDistance) {
+		isOnlyBroker := hasAll && len(f.scripts) == 1 && first.host == ""
+		isAlike := shared > 3*foreign || isOnlyBroker // over three quarters agree
+		// Beside 90 % in the file, a df with 88 % to 92 % agrees. One with 60 % agrees only if no other host lacks a name.
+		hasSameLevel := fuller <= samePercent && (emptier <= samePercent || isOnlyUnnamed)
+		agrees := hasAll || hasSameLevel
+		distance := max(fuller, emptier)
+		isClosest := best == nil || distance < bestDistance
+		if isAlike && agrees && isClosest {
 			best, bestDistance = s, distance
 		}
 	}
@@ -219,7 +232,10 @@ func (f *Files) replacePaste(out *hostRun, owners []*script) (rest *hostRun) {
 		s.replaced = append(s.replaced, f.orderOf(out, s))
 	}
 	for _, i := range out.rows {
-		if kind := f.rows[i].kind(); kind == shell.Df && !keepsVolumes || kind.IsOfHost() && kind != shell.Df && !keepsListing {
+		kind := f.rows[i].kind()
+		isReplacedDf := kind == shell.Df && !keepsVolumes
+		isReplacedListing := kind.IsOfHost() && kind != shell.Df && !keepsListing // du, ls, or a line such as node.id=2
+		if isReplacedDf || isReplacedListing {
 			f.replaceRow(i)
 			f.rows[i].Broker = s.out.id
 		}
@@ -243,11 +259,14 @@ func (f *Files) replacePaste(out *hostRun, owners []*script) (rest *hostRun) {
 
 // orderOf returns a pasted output with what is known about its age.
 func (f *Files) orderOf(out *hostRun, s *script) replacedRun {
-	row, isDated := f.rows[out.rows[0]], out.listedAt > 0 && s.out.listedAt > 0
+	row := f.rows[out.rows[0]]
+	isDated := out.listedAt > 0 && s.out.listedAt > 0 // both have the dates of ls --full-time
 	isInSameText := row.source == s.source
+	isLaterInText := isInSameText && row.FirstLine > s.First
+	isLaterByDate := isDated && out.listedAt > s.out.listedAt
 	return replacedRun{
 		hostRun: out, isOlder: isDated && out.listedAt < s.out.listedAt, isAbove: isInSameText && row.FirstLine < s.First,
-		isBelow: isInSameText && row.FirstLine > s.First || isDated && out.listedAt > s.out.listedAt,
+		isBelow: isLaterInText || isLaterByDate,
 	}
 }
 
@@ -271,7 +290,8 @@ func (r *reading) compare(s *script, other replacedRun, broker *snapshot.Broker,
 			inv.Warnings = append(inv.Warnings, r.earlierNotice(level, broker)...)
 		}
 		if max(excess, -excess) > samePercent && own.holdsLogDir(broker) {
-			isOutdated = isOutdated || other.isBelow || excess > 0 && !other.isAbove
+			mayBeLater := other.isBelow || (excess > 0 && !other.isAbove) // df.txt with 96 % beside a file with 60 %
+			isOutdated = isOutdated || mayBeLater
 			inv.Warnings = append(inv.Warnings, inventory.Notice{
 				Text:  fmt.Sprintf("df shows %s at %d %%, but the %d %% from collect.sh (%s) are used", textfmt.Shown(v.mount), v.percent, own.percent, s.name()),
 				Place: inventory.Place{File: r.rows[v.row].File, Line: int64(r.rows[v.row].FirstLine)}, Effect: kafkaconf.Harmless,
@@ -282,7 +302,11 @@ func (r *reading) compare(s *script, other replacedRun, broker *snapshot.Broker,
 		i := slices.IndexFunc(other.volumes, func(shown volume) bool { return shown.mount == v.Mount })
 		isLogVolume := func(neighbour *script) bool {
 			own := neighbour.volumeLike(other.volumes[i])
-			return neighbour.Host == s.Host && own != nil && (neighbour != s || own.holdsLogDir(broker))
+			if neighbour.Host != s.Host || own == nil {
+				return false
+			}
+			// A host can have several brokers, and its df then shows the volumes of the others too.
+			return neighbour != s || own.holdsLogDir(broker)
 		}
 		if i < 0 || !slices.ContainsFunc(r.scripts, isLogVolume) {
 			r.addOther(v)

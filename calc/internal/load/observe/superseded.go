@@ -32,7 +32,7 @@ func (r *reading) noteSuperseded(b *builder, m *matcher, inv *inventory.Inventor
 	var dirs []*shownDir
 	byKey, noted := map[key]*shownDir{}, map[int]bool{}
 	for _, s := range inv.Sizes {
-		if s.Dir == "" || s.Future || kindOf(s.Topic) == snapshot.KindStray {
+		if s.Dir == "" || s.Future || kindOf(s.Topic) == snapshot.KindStray { // only current replicas with a log directory are compared
 			continue
 		}
 		k := key{s.File, s.Dir, *cmp.Or(s.Broker, new(int32(-1)))}
@@ -51,10 +51,14 @@ func (r *reading) noteSuperseded(b *builder, m *matcher, inv *inventory.Inventor
 	stored := b.storedBytes()
 	for _, d := range dirs {
 		row := r.rowAt(d.Place)
-		if row < 0 || noted[row] || r.rows[row].State == inventory.OutputReplaced || r.rows[row].problem != nil {
+		if row < 0 || noted[row] {
 			continue
 		}
-		if d.broker == nil && r.rows[row].Broker != nil {
+		// A replaced output, such as the first of two runs of du, was compared when it was replaced.
+		if r.rows[row].State == inventory.OutputReplaced || r.rows[row].problem != nil {
+			continue
+		}
+		if d.broker == nil && r.rows[row].Broker != nil { // du names no broker, so it has that of its output
 			d.broker = r.rows[row].Broker
 		} else if i := slices.IndexFunc(m.outputs, func(out *hostRun) bool { return slices.Contains(out.rows, row) }); d.broker == nil && i >= 0 && m.outputs[i].listing != nil {
 			d.broker = new(m.ids[m.outputs[i]])

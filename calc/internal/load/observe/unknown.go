@@ -21,6 +21,7 @@ import (
 func (b *builder) addUnmatched(out *hostRun) int32 {
 	known := slices.Sorted(maps.Keys(b.brokers))
 	broker := b.broker(slices.Min(append(known, 0)) - 1)
+	// The log directories of the known brokers suggest which of its volumes are Kafka's.
 	var mounts []*volume
 	paths := map[*volume][]string{}
 	for _, id := range known {
@@ -55,6 +56,7 @@ func (b *builder) addUnmatched(out *hostRun) int32 {
 // in a plan, which needs one.
 func (b *builder) leaveRoomFor(out *hostRun, m *matcher) {
 	open := slices.DeleteFunc(slices.Clone(m.open[out]), func(id int32) bool {
+		// A broker without sizes has none to remove, and one with an output of its own is taken.
 		return len(b.brokers[id].LogDirs) == 0 || slices.Contains(slices.Collect(maps.Values(m.ids)), id)
 	})
 	if len(open) == 0 {
@@ -104,7 +106,7 @@ func (b *builder) fitting(out *hostRun, m *matcher) []int32 {
 	var all, fit []int32
 	stored := b.storedBytes()
 	for _, id := range slices.Sorted(maps.Keys(b.brokers)) {
-		if id < 0 || m.ids[out] != id && m.volumesOf(id) != nil {
+		if id < 0 || (m.ids[out] != id && m.volumesOf(id) != nil) {
 			continue
 		}
 		all = append(all, id)
@@ -114,9 +116,9 @@ func (b *builder) fitting(out *hostRun, m *matcher) []int32 {
 			replicas[v] = intmath.Add(replicas[v], stored[id][i])
 		}
 		delete(replicas, nil)
-		fits := len(replicas) > 0 || len(b.brokers[id].LogDirs) == 0
+		fits := len(replicas) > 0 || len(b.brokers[id].LogDirs) == 0 // nothing rules out a broker whose log directories are unknown
 		for v, size := range replicas {
-			fits = fits && size <= v.used+v.used/50
+			fits = fits && size <= v.used+v.used/50 // the replicas may exceed the used space by 2 %
 		}
 		if fits {
 			fit = append(fit, id)
@@ -138,10 +140,14 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 		}
 		hosts[id] = true
 		r.found.Others = append(r.found.Others, otherVolumes(b.broker(id), out)...)
-		isChosen := out.id != nil && id >= 0 && !out.isStated && out.named == nil
-		candidates := m.open[out]
-		if candidates == nil && (m.guessed[out] || isChosen || id < 0 && out.listing == nil) {
-			if candidates = b.fitting(out, m); id >= 0 && !slices.Contains(candidates, id) {
+		isUnstated := !out.isStated && out.named == nil    // neither a line "node.id=2" nor a name such as broker-2.txt
+		isChosen := out.id != nil && id >= 0 && isUnstated // by the user, who can change that choice
+		isUnknownDf := id < 0 && out.listing == nil
+		isUncertain := m.guessed[out] || isChosen || isUnknownDf
+		candidates := m.open[out] // the brokers whose replicas its listing matches equally
+		if candidates == nil && isUncertain {
+			candidates = b.fitting(out, m)
+			if id >= 0 && !slices.Contains(candidates, id) {
 				candidates = append(candidates, id)
 			}
 		}
@@ -150,6 +156,7 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 		} else if m.guessed[out] {
 			r.found.Guessed = append(r.found.Guessed, id)
 		}
+		// Beside brokers with IDs, one without an ID is named after its host.
 		isBesideIDs := id < 0 && (candidates != nil || m.assigned)
 		if broker := b.broker(id); isBesideIDs && out.host != "" && HostOf(broker.Listing) == "" {
 			broker.Listing = FileOf(out.name) + hostMark + out.host + ")"
@@ -159,7 +166,9 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 			if id >= 0 {
 				row.Broker, row.Guessed = &id, m.guessed[out]
 			}
-			if row.State == inventory.OutputRead && row.problem == nil && !row.isSuperseded && (row.pasted == nil || row.kind() != shell.ID) {
+			// Only the first row that is in use lists the candidates. A line such as "node.id=2" does not.
+			isInUse := row.State == inventory.OutputRead && row.problem == nil && !row.isSuperseded
+			if isInUse && (row.pasted == nil || row.kind() != shell.ID) {
 				row.Candidates = candidates
 				candidates = nil
 			}
@@ -170,7 +179,7 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 	}
 	r.found.Hosts = len(hosts)
 	r.found.Covered = m.covered
-	for _, d := range b.outvoting {
+	for _, d := range b.outvoting { // replicas that exceed df: their sizes are from ls or du, or else from kafka-log-dirs.sh
 		d.Output = -1
 		if i := slices.IndexFunc(m.outputs, func(out *hostRun) bool { return m.ids[out] == d.Broker && out.listing != nil }); i >= 0 {
 			d.Output = r.listingRows(m.outputs[i])[0]
@@ -187,7 +196,8 @@ func (r *reading) noteBrokers(b *builder, m *matcher, inv *inventory.Inventory) 
 // df's level is scaled to today's size.
 func (r *reading) earlierNotice(level earlierUsage, broker *snapshot.Broker) []inventory.Notice {
 	i := slices.IndexFunc(broker.LogDirs, func(d snapshot.LogDir) bool {
-		return d.Mount == level.mount && d.Total != nil && level.mount != "" || path.Clean(d.Path) == level.dir
+		isOnVolume := d.Mount == level.mount && d.Total != nil && level.mount != "" // a level of df has a mount point
+		return isOnVolume || path.Clean(d.Path) == level.dir                        // a level of du or ls has a directory
 	})
 	switch {
 	case i < 0 && (level.mount != "" || len(broker.LogDirs) == 0):

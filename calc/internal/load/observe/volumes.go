@@ -41,7 +41,11 @@ func (v volume) isSiblingOf(mount string) bool {
 func ownVolumes(volumes []volume) (own []volume) {
 	root := slices.IndexFunc(volumes, func(v volume) bool { return v.mount == "/" && v.device == "overlay" }) //text:no
 	isNodeDisk := func(v volume) bool {
-		return root >= 0 && !v.isOld && v.total == volumes[root].total && v.used == volumes[root].used
+		if root < 0 || v.isOld {
+			return false
+		}
+		// "/dev/vda 80G 73G 7G 92% /opt/kafka/config" beside "overlay 80G 73G 7G 92% /"
+		return v.total == volumes[root].total && v.used == volumes[root].used
 	}
 	for _, v := range slices.Backward(volumes) {
 		if (!v.isSystem() || len(volumes) == 1) && !slices.ContainsFunc(own, func(other volume) bool { return other.mount == v.mount }) {
@@ -59,22 +63,29 @@ func ownVolumes(volumes []volume) (own []volume) {
 // it uses more space, and is named after data, or the named ones may hold just the program. So may a small root.
 func dataVolumes(volumes []volume) []volume {
 	const programSize = 20 * units.GiB
-	own, named := ownVolumes(volumes), units.Bytes(-1)
+	own := ownVolumes(volumes)
+	named := units.Bytes(-1) // the largest used space of a volume that is named after Kafka; −1 if there is none
 	for _, v := range own {
 		if v.namesKafka() {
 			named = max(named, v.used)
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(own), func(v volume) bool {
-		if v.isOld {
+		if v.isOld { // a plan of 0.9.0 or earlier keeps the volumes that it had
 			return named >= 0 && !v.namesKafka()
 		}
 		isLarger := func(other volume) bool { return other.used > v.used }
-		if v.mount == "/" && v.used < programSize && !v.isAboveDefaultLimit() && slices.ContainsFunc(own, isLarger) {
+		isSmallRoot := v.mount == "/" && v.used < programSize && !v.isAboveDefaultLimit() // "100G 9G 91G 9% /" beside 60G on /srv
+		if isSmallRoot && slices.ContainsFunc(own, isLarger) {
 			return true
 		}
+		if named < 0 || v.namesKafka() {
+			return false
+		}
+		// A full /data counts beside /opt/kafka. A full /backup does not count beside 40G on /var/lib/kafka, but does beside 2G.
 		namesData := strings.Contains(strings.ToLower(path.Base(v.mount)), "data") && (v.used > named || v.isAboveDefaultLimit())
-		return named >= 0 && !v.namesKafka() && !namesData && !(named < programSize && v.used > 10*named && v.isAboveDefaultLimit())
+		dwarfsProgram := named < programSize && v.used > 10*named && v.isAboveDefaultLimit()
+		return !namesData && !dwarfsProgram
 	})
 }
 
@@ -82,18 +93,23 @@ func dataVolumes(volumes []volume) []volume {
 // those count that evidently are Kafka's. sized is as in [joinOutputs].
 func (b *builder) addBareVolumes(broker *snapshot.Broker, volumes []volume, sized bool) {
 	located := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total != nil || path.IsAbs(d.Path) })
-	if len(volumes) == 0 || b.scanned && len(broker.LogDirs) > 0 {
+	if len(volumes) == 0 || (b.scanned && len(broker.LogDirs) > 0) { // a snapshot has all log directories of such a broker
 		return
 	}
-	paths := b.configuredDirs
+	paths := b.configuredDirs // log.dirs is used if df shows a volume for it, and no file shows a log directory
 	if !slices.ContainsFunc(paths, func(dir string) bool { return volumeOf(volumes, dir, 0) != nil }) || len(broker.LogDirs) > 0 {
 		paths = nil
 		for _, v := range dataVolumes(volumes) {
 			isSibling := slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return v.isSiblingOf(d.Mount) })
+			// The volume is in use, and no log directory has found its volume, as when a container has other paths.
 			unmatched := v.used > v.total/100 && !slices.ContainsFunc(broker.LogDirs, func(d snapshot.LogDir) bool { return d.Total != nil })
-			unlisted := v.isAboveDefaultLimit() && !v.holdsLogDir(broker) && !sized &&
+			// A full /d1 beside a du of /d2 alone may be a log directory that nobody has listed, unless log.dirs rules that out.
+			isFullAndUnknown := v.isAboveDefaultLimit() && !v.holdsLogDir(broker) && !sized
+			unlisted := isFullAndUnknown &&
 				(b.configuredDirs == nil || slices.ContainsFunc(b.configuredDirs, func(dir string) bool { return isWithin(dir, v.mount) }))
-			if !located || v.namesKafka() && unmatched || (v.namesKafka() || isSibling) && unlisted {
+			countsByName := v.namesKafka() && (unmatched || unlisted)
+			countsAsSibling := isSibling && unlisted
+			if !located || countsByName || countsAsSibling {
 				paths = append(paths, v.mount)
 			}
 		}
