@@ -504,15 +504,28 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 	return l
 }
 
-// ahead returns how far a record's timestamp can be ahead of the clock. That is the broker's limit or, without one, the
-// maximum in the topic's traffic.
-func (t *TieredTopic) ahead() Millis {
-	c := &t.Scenario.log
-	switch {
-	case c.LogAppendTime:
-		return 0
-	case c.TimestampAfterMax == Never:
-		return t.Scenario.MostAhead()
+// ahead returns how far a record's timestamp can be ahead of the clock at any time. That is the broker's limit or, without one,
+// the maximum in the topic's traffic.
+func (t *TieredTopic) ahead() (most Millis) {
+	for _, limit := range t.futureLimits() {
+		if limit == Never {
+			limit = t.Scenario.MostAhead()
+		}
+		most = max(most, limit)
 	}
-	return c.TimestampAfterMax
+	return most
+}
+
+// futureLimits returns the topic's message.timestamp.after.max.ms at the start, and after each scheduled change. It leaves out the
+// times at which LogAppendTime replaces the producer's timestamps.
+func (t *TieredTopic) futureLimits() (limits []Millis) {
+	if c := &t.Scenario.log; !c.LogAppendTime {
+		limits = append(limits, c.TimestampAfterMax)
+	}
+	for _, step := range t.Scenario.steps {
+		if do, ok := step.Do.(Configure); ok && !do.Log.LogAppendTime {
+			limits = append(limits, do.Log.TimestampAfterMax)
+		}
+	}
+	return limits
 }

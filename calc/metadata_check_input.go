@@ -432,7 +432,7 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 			kept = do.Log.RetentionMs
 		}
 		// Retention counts from a record's timestamp. The broker neither replaces it nor limits how far ahead it may be.
-		if finite && !s.log.LogAppendTime && s.log.TimestampAfterMax == Never {
+		if finite && slices.Contains(t.futureLimits(), Never) {
 			value := longMax
 			if s.version < V4_0 {
 				value += ", the default before Kafka 4.0"

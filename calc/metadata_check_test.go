@@ -2,6 +2,8 @@ package calc
 
 import (
 	"fmt"
+	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -233,6 +235,7 @@ func TestTraps(t *testing.T) {
 		{TrapSizeOnly, nil, []string{"retention.ms", "-1", "retention.bytes", "50GiB", metadataRetention, "60d"}},
 		{TrapRaised, nil, []string{"retention.ms", "7d", "steps", "20d retention.ms=50d", metadataRetention, "30d"}},
 		{TrapAhead, nil, []string{"kafka.version", "3.9", metadataRetention, "60d"}},
+		{TrapAhead, nil, []string{"steps", "1d message.timestamp.after.max.ms=9223372036854775807", metadataRetention, "60d"}},
 		{TrapMSK, nil, []string{"retention.ms", "1d", metadataRetention, "60d"}},
 		{TrapOutage, nil, []string{"retention.ms", "4d", "steps", "5d remote-down", metadataRetention, "60d", "remote.log.manager.task.interval.ms", "5min"}},
 		{TrapCompacted, []Pair{{"cleanup.policy", "compact"}}, []string{metadataRetention, "60d"}},
@@ -450,4 +453,24 @@ func TestCheckIsInSlices(t *testing.T) {
 	_, err = c.Run(func(int64) bool { asked++; return asked < 10 })
 	require.NoError(t, err)
 	assert.Equal(t, 10, asked)
+}
+
+// A timestamp setting that a step applies on the first day needs the same minimum retention as one that holds from the start.
+func TestLeastRetentionCountsScheduledTimestampLimits(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 103))
+	topic := []string{"produce", "1KiB/s", "retention.ms", "7d", metadataRetention, "9d", "horizon", "20d"}
+	for range 5 {
+		limit := fmt.Sprintf("%dd", 3+random.IntN(60))
+		fromStart := runCheck(t, nil, append(topic, "message.timestamp.after.max.ms", limit)...)
+		require.False(t, fromStart.Covered)
+		for _, change := range [][]string{
+			{"steps", "1d message.timestamp.after.max.ms=" + limit},
+			{"steps", "1d message.timestamp.after.max.ms=" + limit + "; 2d message.timestamp.after.max.ms=1h"},
+			{"steps", "1d message.timestamp.type=CreateTime", "message.timestamp.type", "LogAppendTime", "message.timestamp.after.max.ms", limit},
+		} {
+			scheduled := runCheck(t, nil, slices.Concat(topic, change)...)
+			assert.False(t, scheduled.Covered, "%v", change)
+			assert.Equal(t, fromStart.Least.Advised, scheduled.Least.Advised, "%v", change)
+		}
+	}
 }
