@@ -52,13 +52,14 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	if r.AtRisk {
 		own.Status = brief.Fails
 	}
-	r.addReading(&own)
+	aboutReading := r.addReading(&own)
 	r.addBars(&d, &own, goals.Price)
 	if request := RequestOf(r); request != nil {
 		own.Request = request.forScreen()
 	}
 	r.addFindings(&d, named)
-	r.addOtherData(&d, &own)
+	// What the input leaves in doubt precedes the cause. No screen leaves these sentences out, as it may do with findings.
+	own.Causes = slices.Concat(r.addOtherData(&d), aboutReading, own.Causes)
 	d.Say(brief.Note, r.model.deletedUnread())
 	// Both are sentences about the throughput of topics. The forecast rests on the changes, and the dips hardly affect it.
 	changes, dips := r.model.observations()

@@ -87,21 +87,14 @@ func (m *model) unlistedFailure() *Target {
 		b := &m.Brokers[i]
 		for _, d := range placesOf(b) {
 			if m.isDown(d) && !d.Listed {
-				return &Target{Broker: knownID(b), Path: d.Path, Name: d.name(), Notes: notes}
+				return &Target{Broker: idOf(b), Path: d.Path, Name: d.name(), Notes: notes}
 			}
 		}
 		if b.State == snapshot.Stopped && len(b.LogDirs) == 0 { // a stopped broker cannot report its log directories
-			return &Target{Broker: knownID(b), Name: fmt.Sprintf("the log directories of %s", brokerName(b)), Notes: notes}
+			return &Target{Broker: idOf(b), Name: fmt.Sprintf("the log directories of %s", brokerName(b)), Notes: notes}
 		}
 	}
 	return nil
-}
-
-func knownID(b *snapshot.Broker) *int32 {
-	if b.ID < 0 {
-		return nil
-	}
-	return new(b.ID)
 }
 
 // distress says how urgently a log directory needs space.

@@ -135,11 +135,10 @@ func (m *model) describeBound(most calc.Bytes) string {
 	return fmt.Sprintf("Replicas use at most %s, whichever broker this is.", m.units.Size(most))
 }
 
-// addOtherData adds the facts about the disks that no finding has.
-func (r *Result) addOtherData(d *brief.Draft, own *brief.Entry) {
+// addOtherData adds the facts about the disks that no finding has. It returns those that must precede the cause.
+func (r *Result) addOtherData(d *brief.Draft) (first []brief.Part) {
 	m := r.model
 	d.Gaps = slices.Concat(d.Gaps, m.otherVolumeGaps())
-	var first []brief.Part // no screen leaves out the causes
 	for i := range m.Brokers {
 		if warning := m.warnOfOpenSegments(&m.Brokers[i]); warning != "" {
 			first = append(first, brief.Text(warning))
@@ -152,7 +151,7 @@ func (r *Result) addOtherData(d *brief.Draft, own *brief.Entry) {
 			first = append(first, brief.Text(fact))
 		}
 	}
-	own.Causes = append(first, own.Causes...)
+	return first
 }
 
 // describeUnplaced names the largest entries on the fullest volume, if it is unknown which of them are replicas. It may return "".

@@ -88,8 +88,9 @@ func (m *model) outputs() []inventory.Output {
 	return all
 }
 
-// addReading names the volumes without a log directory, and the levels that other outputs contradict.
-func (r *Result) addReading(own *brief.Entry) {
+// addReading names the volumes without a log directory, and the levels that other outputs contradict. It adds its
+// conditions to the headline, and returns the sentences for below it.
+func (r *Result) addReading(own *brief.Entry) (causes []brief.Part) {
 	m, w := r.model, brief.Words{Units: r.Units}
 	only, causes := r.aboutOtherVolumes(own)
 	if twins := m.in.Reading.Twins; len(twins) > 0 {
@@ -108,7 +109,7 @@ func (r *Result) addReading(own *brief.Entry) {
 		own.Headline.Only = slices.Concat(own.Headline.Only, only)
 		own.Holds.Only = slices.Concat(own.Holds.Only, only)
 	}
-	own.Causes = append(causes, own.Causes...)
+	return causes
 }
 
 // readingObstacle returns why the way in which the input was read forbids a deletion, or "".
