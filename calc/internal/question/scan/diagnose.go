@@ -184,13 +184,7 @@ func (m *model) cleanerIsOff(b *snapshot.Broker) bool {
 // findStalled marks the replicas of a compacted partition that the log cleaner should have cleaned.
 func (m *model) findStalled(p *partition) {
 	c := &p.topic.today
-	smallest := calc.Bytes(calc.Never)
-	for _, r := range p.replicas {
-		// A replica that is unassigned, being copied or out of sync may lack records, so its size says nothing about compaction.
-		if !r.orphan && !r.Future && !p.catchesUp(&r) {
-			smallest = min(smallest, r.Bytes)
-		}
-	}
+	smallest := p.smallestInSync()
 	// No replica is smaller than the clean part, and the dirty part grows until it has its share. With a smallest replica of 10 GiB,
 	// a min.cleanable.dirty.ratio of 0.5 and a margin of three segments of 1 GiB, a healthy replica has up to 23 GiB.
 	healthy := sum(scaled(smallest, calc.WholeRatio, int64(calc.WholeRatio-c.log.MinCleanableRatio)),
@@ -202,6 +196,18 @@ func (m *model) findStalled(p *partition) {
 		hasNoCleaner := m.cleanerIsOff(r.dir.Broker) && r.Bytes > 0
 		r.stalled = !r.orphan && (hasNoCleaner || isBehind)
 	}
+}
+
+// smallestInSync returns the size of the smallest replica that has all records, or the largest possible size if there is none.
+func (p *partition) smallestInSync() calc.Bytes {
+	smallest := calc.Bytes(calc.Never)
+	for _, r := range p.replicas {
+		// A replica that is unassigned, being copied or out of sync may lack records, so its size says nothing about compaction.
+		if !r.orphan && !r.Future && !p.catchesUp(&r) {
+			smallest = min(smallest, r.Bytes)
+		}
+	}
+	return smallest
 }
 
 // leavesDirty reports whether a listed log has been due for cleaning for much longer than a cleaning takes.
@@ -341,15 +347,10 @@ func (m *model) findNotUploaded(p *partition) {
 		next = max(next, *p.LastTiered+1)
 	}
 	waiting := scaled(p.largest.Bytes, last.End-next, last.End-*p.LocalStart) // the share of the local offsets, in bytes
-	// remote.copy.lag.ms and remote.copy.lag.bytes delay uploads on purpose. With -1, the local retention applies.
-	delay, lag := c.log.CopyLagMs, c.log.CopyLagBytes
-	if localMs, localBytes := c.log.LocalRetention(); delay != 0 { // with a delay of 0, the default, Kafka uploads at once
-		if delay < 0 {
-			delay = localMs
-		}
-		if lag < 0 {
-			lag = localBytes
-		}
+	// remote.copy.lag.ms and remote.copy.lag.bytes delay uploads on purpose, but Kafka uploads at once if either is 0.
+	delay, lag := c.log.CopyLag()
+	if delay == 0 || lag == 0 {
+		delay, lag = 0, 0
 	}
 	// A healthy log has its active segment, one that is being uploaded, and the writes of two runs of the upload task.
 	allowed := sum(c.log.SegmentBytes, c.log.SegmentBytes, max(lag, 0),

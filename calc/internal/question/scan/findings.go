@@ -333,6 +333,8 @@ func (m *model) cleanerStalled(t *topic) *Finding {
 		m.blameCleanerConfig(f, worst.dir.Broker)
 	case peer != nil && peer.Bytes < worst.Bytes/2: // each broker compacts its own replica, so a much smaller one shows the stall
 		f.Evidence += fmt.Sprintf("; another replica has %s.", m.units.Size(peer.Bytes))
+	case !t.today.leavesDirty(worst.Log): // no listing shows the stall, so findStalled has compared it with the smallest replica
+		f.Evidence += fmt.Sprintf("; another replica has %s.", m.units.Size(worst.partition.smallestInSync()))
 	default: // it counts the listed segments, without the active one and the cleaned ones
 		f.Evidence += fmt.Sprintf(" and %s that are not cleaned.",
 			textfmt.Count(len(worst.Segments)-1-int(valueOf(worst.Cleaned)), "closed segment", "closed segments"))

@@ -2,11 +2,13 @@ package scan_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
@@ -73,6 +75,39 @@ func TestFindingsOfATopic(t *testing.T) {
 	} {
 		c.name, c.replicas = "t", 2
 		assert.Equal(t, c.want, strings.TrimSuffix(strings.Join(found(newCluster(2, 1, TiB).add(c.topic).scan(t)), ", "), " t"), name)
+	}
+}
+
+func TestAStalledReplicaWithoutAListingIsComparedWithASmallerOne(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 103))
+	for range 20 {
+		middle, largest := calc.Bytes(10+random.IntN(19))*GiB, calc.Bytes(30+random.IntN(30))*GiB
+		sizes := func(p *snapshot.Partition) {
+			compactedTo(10 * GiB)(p)
+			p.Logs[1].Bytes, p.Logs[2].Bytes = middle, largest
+		}
+		r := newCluster(3, 1, TiB).add(topic{name: "t", replicas: 3, rate: 1e5, age: 9 * day, config: "cleanup.policy=compact", edit: sizes}).scan(t)
+		require.Equal(t, []string{"cleaner-stalled t"}, found(r))
+		peer := 10 * GiB
+		if middle < largest/2 {
+			peer = middle
+		}
+		assert.Contains(t, spaced(r.Findings[0].Evidence), fmt.Sprintf("has %d GiB; another replica has %d GiB.", largest/GiB, peer/GiB))
+	}
+}
+
+func TestACopyLagExcusesLateUploadsOnlyIfNeitherLimitIsZero(t *testing.T) {
+	fiveGiBWait := func(p *snapshot.Partition) {
+		p.Lookups, p.LocalStart, p.LastTiered = nil, new(p.Readings[0].Start), new(p.Readings[2].End-calc.Offset(5*GiB/recordBytes))
+	}
+	for _, ms := range []string{"0", "-1", "20h"} {
+		for _, bytes := range []string{"0", "-1", "6GiB"} {
+			config := "remote.storage.enable=true local.retention.ms=1d remote.copy.lag.ms=" + ms + " remote.copy.lag.bytes=" + bytes
+			c := newCluster(1, 1, TiB).add(topic{name: "t", rate: 1e5, age: day, config: config, edit: fiveGiBWait})
+			c.Brokers[0].VersionGuess = "v4.4"
+			r := c.scan(t)
+			assert.Equal(t, ms == "0" || bytes == "0", slices.Contains(found(r), scan.UploadLags+" t"), config)
+		}
 	}
 }
 
