@@ -1,8 +1,6 @@
 package fit
 
 import (
-	"slices"
-
 	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -84,9 +82,15 @@ func remoteOf(s *scenario.Scenario) Storage {
 	if err != nil {
 		return Storage{}
 	}
+	var topics []cluster.Topic
+	for _, t := range c.Topics {
+		if cluster.LogOf(c.Description, &t).RemoteStorage {
+			topics = append(topics, t)
+		}
+	}
 	tiered := *c.Description
+	tiered.Topics = topics
 	tiered.Changes = nil
-	tiered.Topics = slices.DeleteFunc(slices.Clone(c.Topics), func(t cluster.Topic) bool { return !cluster.LogOf(c.Description, &t).RemoteStorage })
 	w, err := cluster.Simulate(&tiered, nil)
 	if err != nil {
 		return Storage{}

@@ -52,13 +52,7 @@ func (m *model) findings() []Finding {
 	for _, v := range m.volumes {
 		all = append(all, m.spaceFindings(v)...)
 	}
-	rank := func(f *Finding) int {
-		if f.Minor {
-			return len(urgency) + slices.Index(urgency, f.ID)
-		}
-		return slices.Index(urgency, f.ID)
-	}
-	slices.SortStableFunc(all, func(a, b Finding) int { return cmp.Or(cmp.Compare(rank(&a), rank(&b)), descending(a.bytes, b.bytes)) })
+	slices.SortStableFunc(all, func(a, b Finding) int { return cmp.Or(byUrgency(a, b), descending(a.bytes, b.bytes)) })
 	all = slices.Insert(all, 0, slices.Concat(m.lossFindings(), m.metadataFindings())...)
 	for i := range all {
 		all[i].Commands = append([]string{}, all[i].Commands...) // [] in JSON, not null
@@ -71,7 +65,19 @@ func (m *model) findings() []Finding {
 var urgency = []string{
 	ExpiresOnArrival, RetentionBlocked, RetentionPaused, AboveSizeLimit, UploadLags, OpenTransaction, CleanerStalled, UnlimitedGrowth,
 	SegmentNotRolled, StrayDirectory, NotInReplicas, EmptyBroker, RetentionPending, CompactionLag, ActiveSegment, SizeLimits, HotPartition,
-	UnevenDisks, // it needs the verdicts, so [Result.withUneven] inserts it later, at this rank
+	UnevenDisks, // it needs the verdicts, so [Result.withUneven] adds it later
+}
+
+// byUrgency compares findings by [urgency], with the minor ones after all others. Those about lost data and the metadata of
+// tiered storage are not in that list, and so come first.
+func byUrgency(a, b Finding) int {
+	rank := func(f *Finding) int {
+		if f.Minor {
+			return len(urgency) + slices.Index(urgency, f.ID)
+		}
+		return slices.Index(urgency, f.ID)
+	}
+	return cmp.Compare(rank(&a), rank(&b))
 }
 
 func (f Finding) risksData() bool {

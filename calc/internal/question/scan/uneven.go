@@ -177,12 +177,8 @@ func (r *Result) withUneven() *Result {
 			return d.Verdict != Fits || limit.Status(valueOf(d.VolumePeak), *d.Capacity) != brief.OK
 		}),
 	}
-	// It is the last in [urgency]: the last of the minor findings, or else the last before them.
-	at := slices.IndexFunc(r.Findings, func(other Finding) bool { return other.Minor })
-	if at < 0 || f.Minor {
-		at = len(r.Findings)
-	}
-	r.Findings = slices.Insert(r.Findings, at, f)
+	r.Findings = append(r.Findings, f)
+	slices.SortStableFunc(r.Findings, byUrgency)
 	return r
 }
 
