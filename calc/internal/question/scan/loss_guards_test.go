@@ -1,0 +1,128 @@
+package scan_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/inventory"
+)
+
+// Each test here compares two inputs that differ in one fact, which makes a step lose more records or a forecast uncertain.
+
+// lossOf returns what a scan says that a setting deletes.
+func (g *guarded) lossOf(t *testing.T, setting string) string {
+	t.Helper()
+	changes := scan.Changes(g.ask(t, 0, setting), true)
+	require.Len(t, changes, 1)
+	return changes[0].Loss
+}
+
+// During a replay, the age of a timestamp does not show when its record was written, so the effect of a lower retention.ms is unknown.
+func TestGuardsAReplayGetsASizeLimit(t *testing.T) {
+	t.Parallel()
+	for lag, want := range map[calc.Millis]string{0: "orders:retention.ms", 2 * hour: "orders:retention.bytes"} {
+		g := runningTopic()
+		g.partition.Newest.Timestamp -= lag
+		options := g.ask(t, 20*GiB).Free
+		require.Len(t, options, 1, lag)
+		assert.Equal(t, want, options[0].Settings[0].Key, lag)
+	}
+}
+
+// The limit keeps 45 of 52 GB. But once it has deleted a future timestamp, retention.ms deletes all but the last of the six days.
+func TestGuardsASizeLimitUnblocksRetentionByTime(t *testing.T) {
+	t.Parallel()
+	lossWith := func(config string, edit func(*snapshot.Partition)) string {
+		g := guard(newCluster(1, 1, TiB).add(topic{name: "orders", rate: 1e5, age: 6 * day, history: true, config: config, edit: edit}))
+		last := g.partition.Readings[2]
+		g.Groups = []snapshot.Group{{Name: "halfway", Offsets: map[string][]snapshot.Commit{"orders": {{Offset: (last.Start + last.End) / 2}}}}}
+		return g.lossOf(t, "orders:retention.bytes=45GB")
+	}
+	assert.Contains(t, lossWith("", nil), "No consumer group is behind.")
+	assert.Contains(t, lossWith("retention.ms=1d", futureRecord(400*day)), "Not yet read by group halfway.")
+}
+
+// The topic has 60 GB in 7 days. With tiered storage, only 10 GB are local, and the settings delete remote segments.
+func TestGuardsTheLocalLogDoesNotBoundTheLossOfATieredTopic(t *testing.T) {
+	t.Parallel()
+	tiered := runningTopic()
+	end := tiered.partition.Readings[2].End
+	tiered.topic.Config["remote.storage.enable"] = "true"
+	tiered.partition.LocalStart, tiered.partition.LastTiered = new(end-10e9/recordBytes), new(end-1)
+	compactedTo(10e9)(tiered.partition)
+
+	const byTime, bySize = "orders:retention.ms=5d", "orders:retention.bytes=45GB"
+	assert.Contains(t, runningTopic().lossOf(t, byTime), "older than 5 d (at most 33 % of its records).")
+	assert.Contains(t, tiered.lossOf(t, byTime), "older than 5 d (possibly all that it has now).")
+	assert.Contains(t, runningTopic().lossOf(t, bySize), "of each partition of orders (at most 26 % of it, and nothing from the last 5 d).")
+	assert.Contains(t, tiered.lossOf(t, bySize), "all but the newest 41.9 GiB of each partition of orders.")
+}
+
+// Compaction deletes the older values of each key, so it is not advised if a skipped output may have changed the topic's config.
+func TestGuardsASkippedConfigForbidsEarlierCompaction(t *testing.T) {
+	t.Parallel()
+	const (
+		described = "$ kafka-topics.sh --describe\n" +
+			"Topic: table\tPartitionCount: 4\tReplicationFactor: 1\tConfigs: cleanup.policy=compact,min.compaction.lag.ms=2592000000\n"
+		altered = "$ kafka-configs.sh --alter --topic table --add-config min.compaction.lag.ms=7776000000\n"
+	)
+	lagging := topic{name: "table", partitions: 4, rate: 165_000, age: 7 * day, young: true, history: true,
+		config: "cleanup.policy=compact min.compaction.lag.ms=30d"}
+	for paste, want := range map[string]string{described: scan.FirstCompact, described + altered: scan.FirstEnlarge} {
+		g := guard(newCluster(1, 1, 450e9).add(lagging))
+		g.addFile("paste.txt", paste)
+		steps := g.ask(t, 10*GiB).Target.First
+		require.Len(t, steps, 1, paste)
+		assert.Equal(t, want, steps[0].Kind, paste)
+		assert.Equal(t, want == scan.FirstCompact, len(steps[0].Commands) > 0, paste)
+	}
+}
+
+// The broker calls its log directory /data/kafka, and has 8 GiB of replicas. On the host, they may be in /data/kafka/logs.
+func TestGuardsAnEntryAsLargeAsTheReplicasIsNotMoved(t *testing.T) {
+	t.Parallel()
+	const host = "node.id=1\n$ df -h /data\nFilesystem Size Used Avail Use% Mounted on\n/dev/sdb 20G 18G 2.0G 90% /data\n" +
+		"$ du -sh /data/kafka/*\n6.0G\t/data/kafka/dumps\n"
+	for size, isMoved := range map[string]bool{"4.0G": true, "7.5G": false, "8.0G": false} {
+		_, r, screen := scanOf(t, []string{host + size + "\t/data/kafka/logs\n", healthy.logDirs()})
+		require.NotNil(t, r.FirstStep, screen)
+		assert.Equal(t, scan.FirstMoveFiles, r.FirstStep.Kind, screen)
+		assert.Contains(t, r.FirstStep.Text, "/data/kafka/dumps", screen)
+		assert.Equal(t, isMoved, strings.Contains(r.FirstStep.Text, "/data/kafka/logs"), screen)
+	}
+}
+
+// A log of four hours does not show the daily peak, which could fill the smaller disk.
+func TestGuardsUnseenTrafficWithholdsAnAllClear(t *testing.T) {
+	t.Parallel()
+	const perDay = 86_400e6
+	short := topic{name: "orders", rate: 1e6, age: 4*hour + calc.Minute, config: "retention.ms=4h", history: true}
+	assert.Equal(t, answer.StatusOK, newCluster(1, 1, 2*perDay).add(short).brief(t, answer.Scan{}).Status)
+
+	tight := newCluster(1, 1, perDay).add(short)
+	b := tight.brief(t, answer.Scan{})
+	assert.Equal(t, answer.StatusUnknown, b.Status)
+	assert.Contains(t, b.Cause, "less than a day")
+	assert.Equal(t, scan.Unknown, tight.scan(t).LogDirs[0].Verdict)
+}
+
+// A start with too little room can erase records. df does not show the replicas, on which that room depends.
+func TestGuardsAStartAfterOnlyDfNeedsTheLargestReserve(t *testing.T) {
+	t.Parallel()
+	c, listing := failedCluster(2, 1, "")
+	r := ask(t, answer.Scan{}, []inventory.Source{c.file(), listing})
+	assert.Equal(t, "stop-restarts enlarge-volume copy-log-directory check-room start-broker remove-cause", kinds(r))
+
+	_, df, _ := strings.Cut(string(listing.Data), "\nFilesystem")
+	listing.Data = []byte("node.id=1\nlog.dirs=/data/a\nFilesystem" + df)
+	r = ask(t, answer.Scan{}, []inventory.Source{c.file(), listing})
+	require.Equal(t, "stop-restarts list-files enlarge-volume copy-log-directory check-room check-room start-broker remove-cause", kinds(r))
+	assert.Equal(t, "Check that each log directory has 1.01 GiB free, plus what it has missed", r.Failure.Steps[5].Title)
+}

@@ -1,0 +1,20 @@
+package solver
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/calc"
+)
+
+// The disks allow 11 days, which is more than the default retention.ms. That still deletes records if the topic has older ones.
+func TestGuardsTheOldestRecordCountsAsRetained(t *testing.T) {
+	t.Parallel()
+	const plan = "topic.produce=1MB/s partitions=3 replication.factor=3 brokers=3 disk=1.2TB "
+	for age, want := range map[string][]calc.Pair{"10d": nil, "30d": {{Key: "topic:retention.ms", Value: "2592000000"}}} {
+		r := answerOnly(t, Retention, plan+"oldest.record="+age)
+		assert.Equal(t, new(11*calc.Day), r.RetentionMs, age)
+		assert.Equal(t, want, r.Shortened, age)
+	}
+}
