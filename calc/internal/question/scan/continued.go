@@ -182,7 +182,8 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 		f := &r.Findings[i]
 		o.Fault = asClause(f.Title)
 		log := &l.topic(*f.Topic).planned.log
-		// A size limit ignores timestamps, so it still applies while a future one blocks retention by time.
+		// A size limit ignores timestamps, so it still applies while a future one blocks retention by time. On a tiered topic, retention.bytes
+		// includes remote storage, so it can be far more than the local disk holds.
 		o.Limited = f.ID == RetentionBlocked && log.RetentionBytes >= 0 && !log.RemoteStorage
 		o.Findings = []string{sentences(f.Cause, f.Evidence)}
 	}
@@ -192,8 +193,8 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 		o.Findings = append(o.Findings, sentences(r.Findings[i].Title+".", r.Findings[i].Evidence))
 	}
 	o.Gaps = m.retentionGaps()
-	// A log shows only the traffic within its retention, so one that keeps 2 h hides its daily peak. That matters if the disks fit, and
-	// the hidden traffic would use up their room.
+	// A log shows only the traffic within its retention, so one that keeps 2 h hides its daily peak. That matters only if the hidden traffic
+	// would use up the room that is left. Without any room, there is no all-clear to put in doubt.
 	if hidden, topics := m.mostHidden(); 0 < free && free <= hidden {
 		o.Gaps = append(o.Gaps, hiddenGap(topics))
 		o.Doubt = topics[0].doubt()
@@ -227,11 +228,11 @@ func (m *model) retentionGaps() (gaps []gap.Gap) {
 	if anyHas(isMovingReplica) && !anyHas(func(r *replica) bool { return r.Future }) {
 		gaps = append(gaps, m.moveGap())
 	}
-	if anyHas(exceedsLimit) {
+	if anyHas(exceedsLimit) { // this gap asks for a later scan, as the one below would
 		return append(gaps, m.excessGap())
 	}
 	for _, v := range m.volumes {
-		if pending := m.pendingTopics(v); pending != nil && v.total > 0 {
+		if pending := m.pendingTopics(v); pending != nil && v.total > 0 { // without a capacity, no free space is known to run out
 			return append(gaps, pendingGap(pending))
 		}
 	}

@@ -32,7 +32,9 @@ func (m *model) diagnose(t *topic) {
 	for i := range t.partitions {
 		p := &t.partitions[i]
 		p.openTransaction = m.hasOpenTransaction(p)
-		if c.log.Compact && c.policyKnown && !p.openTransaction { // even a healthy log cleaner stops at an open transaction
+		// A cleanup.policy that is only inferred from the logs is too weak to blame the log cleaner. Even a healthy log cleaner stops at an
+		// open transaction.
+		if c.log.Compact && c.policyKnown && !p.openTransaction {
 			m.findStalled(p)
 		}
 		// A broker's log can show a failure of the log cleaner that the sizes do not show.
@@ -55,7 +57,9 @@ func (m *model) diagnose(t *topic) {
 		if limited {
 			p.findOverdue(retention)
 		} else if lacksOnlyPolicy := c.timeKnown && c.log.Delete && retention > 0; lacksOnlyPolicy && p.oldestSegmentAge()/2 > retention {
-			// The input shows a retention.ms of 3 days, but no cleanup.policy. Segments of 56 days are still worth a finding.
+			// The input shows a finite retention time, but no cleanup.policy, so Delete is only Kafka's default. The topic may be compacted, and
+			// old segments are then normal. As a cautious limit, only a closed segment of over twice the retention time gets a finding, which
+			// names the policy as a possible cause.
 			p.findOverdue(retention)
 		}
 		if c.log.TieredCopy() {
@@ -250,7 +254,8 @@ func (p *partition) findOverdue(retention calc.Millis) {
 		interval = sum(interval, c.uploadInterval) // a segment is deleted only after its upload
 	}
 	allowed := sum(retention, patience(retention, interval)) // the age at which a healthy log has deleted a segment
-	// In a listing, the date of the oldest segment is its last write. Kafka does not delete a segment that is empty and active.
+	// In a listing, the date of the oldest segment is its last write. Kafka does not delete a segment that is empty and active. An unassigned
+	// or stalled replica keeps old segments for its own reason, which says nothing about the topic's retention.
 	for _, r := range p.replicas {
 		hasDatedRecords := len(r.Segments) > 0 && r.Segments[0].Bytes > 0 && r.Segments[0].Modified > 0
 		if hasDatedRecords && r.isHealthy() {
@@ -296,7 +301,8 @@ func (p *partition) findOverdue(retention calc.Millis) {
 	// The look-up of the retention limit was made a moment after the last reading, so it seems slightly younger than the retention.
 	p.expired = bytesOlder(retention - scanDuration)
 	recent := written(p.estimate.Throughput.High, allowed-retention+scanDuration)
-	// Kafka deletes even the active segment once its newest record has expired, so a log that has been silent for so long is empty.
+	// Kafka deletes even the active segment once its newest record has expired, so a log that has been silent for so long is empty. The log
+	// end must stand still too, because a producer that replays old timestamps also leaves an old largest timestamp.
 	isSilent := p.hasNewest() && last.At-p.Newest.Timestamp > allowed && p.Readings[0].End == last.End
 	shouldBeEmpty := isSilent && p.largest.Bytes > 0
 	// Otherwise, one segment can be partly expired, and the recently expired records await a check. A second segment is the margin.
@@ -338,7 +344,8 @@ func (m *model) findNotUploaded(p *partition) {
 		}
 		return
 	}
-	// A missing LastTiered means that nothing was uploaded, but only if the broker's version can report it.
+	// Without the local start offset, offsets cannot be turned into local bytes. A missing LastTiered means that nothing was uploaded, but
+	// only if the broker's version can report it.
 	if p.LocalStart == nil || p.LastTiered == nil && c.version < lastTieredSince {
 		return
 	}
@@ -355,7 +362,8 @@ func (m *model) findNotUploaded(p *partition) {
 	// A healthy log has its active segment, one that is being uploaded, and the writes of two runs of the upload task.
 	allowed := sum(c.log.SegmentBytes, c.log.SegmentBytes, max(lag, 0),
 		written(p.estimate.Throughput.High, sum(max(delay, 0), c.uploadInterval, c.uploadInterval, uploadDuration)))
-	if waiting > allowed && (delay == 0 || p.estimate.Throughput.High > 0) { // only a throughput turns a delay into bytes
+	// Only a throughput turns a delay into bytes. Without one, allowed lacks the segments that wait on purpose, and they would be reported.
+	if waiting > allowed && (delay == 0 || p.estimate.Throughput.High > 0) {
 		p.notUploaded, p.overdue = waiting, 0
 	}
 }

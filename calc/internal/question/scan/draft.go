@@ -43,7 +43,8 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 	}
 	var own brief.Entry // the scan's own answer, with the headline
 	var named *Finding  // the finding that the headline or its cause mentions
-	// An alert, such as a stopped broker or records that expire on arrival, comes before the usage of any disk.
+	// An alert, such as a stopped broker or records that expire on arrival, comes before the usage of any disk. Input without any sizes has
+	// an alert too, but nothing is at risk there, so it gets the ordinary headline.
 	if r.AtRisk && (r.Failure != nil || len(s.alerts) > 0) {
 		own = r.alarm(s)
 	} else {
@@ -80,7 +81,7 @@ func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
 		d.Asked = options.String()
 	case r.Failure == nil && r.model.tried.total > 0: // the what-ifs free that many bytes
 		d.Figures = layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Freed", fmt.Sprintf("about %s", r.freedText())}}}
-	case r.Failure == nil && deleted == "" && slices.ContainsFunc(r.Topics, Topic.hasFigures): // a loss needs the table's lines
+	case r.Failure == nil && deleted == "" && slices.ContainsFunc(r.Topics, Topic.hasFigures): // the sentences about a loss take the table's space
 		const shownTopics = 3
 		const sourceColumn = 4 // where the throughput is from
 		d.Figures = r.topicTable(shownTopics)
@@ -163,6 +164,9 @@ func (r *Result) addFindings(d *brief.Draft, named *Finding) {
 		case f.fact != nil && f.ID == CleanerStalled: // a suspected stall, whose title gives only the size of a partition
 			text = sentences(f.Title+".", f.Cause, f.Evidence)
 		}
+		// Where to suggest balancing is a choice of presentation, and the finding has its line either way. An empty broker always gets the
+		// suggestion. Uneven disks get it only if the screen has no more urgent subject. A result at risk leaves the fix to its first step (see
+		// [WithFirstStep]), and a what-if asks for the effect of the user's own change.
 		isOnlyUneven := f.ID == UnevenDisks && !r.AtRisk && len(r.WhatIf) == 0
 		// After a failure, the recovery comes first. A plan for balancing also counts on retention, which does not run on a replica
 		// that moves between log directories.
@@ -199,12 +203,13 @@ func (r *Result) flagsToFree() string {
 	} else if i >= 0 {
 		d = &r.LogDirs[i]
 	}
-	if d == nil || down { // the loop has found no lack of room in a directory that is down, so that only needs a start
+	if d == nil || down { // a directory that is down has room, or the loop would have returned; it only needs a start
 		return ""
 	}
 	// A deletion needs the topic's config, and a move needs its assignment.
 	mayHaveOptions := slices.ContainsFunc(r.model.topics, func(t *topic) bool { return t.today.timeKnown || t.PartitionCount > 0 })
 	isFreed := r.model.tried.total > 0 && !r.AtRisk // the user's what-ifs already free enough
+	// After a failure, --free is suggested even if it may find no option. The user then gets its notes, such as which input to add.
 	if r.Failure == nil && (!mayHaveOptions || isFreed) {
 		return ""
 	}

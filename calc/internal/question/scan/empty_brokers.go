@@ -24,8 +24,8 @@ func (m *model) emptyBrokers() []Finding {
 	var ids []int32
 	for i := range m.Brokers {
 		b := &m.Brokers[i]
-		bytes, seen := stored[b] // one without an online log directory is not known to be empty
-		if isEmpty := seen && bytes == 0; isEmpty && most > 0 && m.isSpare(b) {
+		bytes, seen := stored[b]                                                // one without an online log directory is not known to be empty
+		if isEmpty := seen && bytes == 0; isEmpty && most > 0 && m.isSpare(b) { // if most is 0, no broker has anything to hand over
 			ids = append(ids, b.ID)
 		}
 	}

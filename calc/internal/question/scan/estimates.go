@@ -31,7 +31,7 @@ func (p *partition) size() (largest calc.Bytes) {
 }
 
 // estimateRates infers throughputs from sizes and retention times, as the other questions do, and applies cluster.produce.
-// What a scan with a connection could not measure is not inferred.
+// As a cautious limit, nothing is inferred after a live scan, which has a BootstrapServer. A gap then asks for the missing throughput.
 func (m *model) estimateRates(r *resolver) {
 	var cache infer.Cache
 	for _, t := range m.topics {
@@ -68,6 +68,7 @@ func (m *model) estimateRates(r *resolver) {
 	for _, t := range m.topics {
 		t.estimated = t.any(func(p *partition) bool { return p.estimated })
 		// The topic's throughput is the sum over its partitions. If only 4 of 12 have a size, each counts 3 times.
+		// While a partition with data lacks a throughput, that sum would be too low, so the topic gets none from it.
 		if t.estimated && !t.any((*partition).lacksRate) {
 			t.rate = estimate.Rate{Source: sourceSetting}
 			for i := range t.partitions {
@@ -114,7 +115,9 @@ func (m *model) shareTotal() {
 	var fed []*partition                // those that get a share
 	var implied, others estimate.PerDay // the estimates, and the bytes that have none
 	left := m.total
-	absorbs := false // a compacted topic can receive any throughput without growing, so sizes do not divide the rest
+	// A compacted topic can receive any throughput without growing, so sizes do not divide the rest if such a topic shares it. A topic whose
+	// key count the user has set (keyBytes) is exempt, and gets its share by size.
+	absorbs := false
 	for _, t := range m.topics {
 		count, seen := t.partitionCount(), t.seenPartitions() // if only 4 of 12 partitions have a size, each counts 3 times
 		for i := range t.partitions {
@@ -147,7 +150,8 @@ func (m *model) shareTotal() {
 		if p.estimated || rate > 0 && !absorbs { // otherwise, its throughput stays unknown
 			p.rate = estimate.Rate{Mean: rate, Low: rate, High: rate, Source: sourceSetting}
 			p.estimated = true
-			// The steady state is no longer an assumption if the estimated partitions get all that is left, and that covers their sizes.
+			// steady marks a throughput that is too low if the log is still filling. That doubt ends if the estimated partitions get all that is
+			// left, and no less than their sizes imply: with 6 MB/s left and 5 MB/s implied, the user's total sets their throughput.
 			p.topic.steady = p.topic.steady && (left < implied || rest > 0)
 		}
 	}

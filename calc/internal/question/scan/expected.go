@@ -11,7 +11,8 @@ import (
 // at the average throughput. Partitions whose throughputs are within a factor of two are simulated once.
 func (f *forecaster) setExpected(t *topic) {
 	c := &t.planned
-	if t.rate.Mean == 0 || t.estimated { // an estimated throughput is derived from the size, so it would only confirm the size
+	// Without traffic, the simulated log stays empty. An estimated throughput is derived from the size, so it would only confirm the size.
+	if t.rate.Mean == 0 || t.estimated {
 		return
 	}
 	// The config does not decide the size with another product's tiered storage, or if an application deletes the records.
@@ -58,13 +59,14 @@ func (f *forecaster) setExpected(t *topic) {
 			return
 		}
 		r.simulate([]calc.Millis{0, maxAge}, t.parts, &f.sizeSeries)
-		if !f.sizeSeries.settled {
+		if !f.sizeSeries.settled { // no steady state was reached, and a sum without this group would be too low
 			return
 		}
 		steadyLow = sum(steadyLow, scaled(f.sizeSeries.steady.Low, g.logs, 1))
 		high = sum(high, scaled(f.sizeSeries.steady.High, g.logs, 1))
 	}
-	// A compacted topic was simulated with the likely number of keys, and may have as few as low.
+	// high is 0 if no replica has traffic, which gives no range. A compacted topic was simulated with the likely number of keys. With the
+	// fewest keys, its size is low, which can be below the simulated minimum.
 	if high > 0 && c.log.Compact {
 		t.expected = Range{new(min(low, steadyLow)), &high}
 	} else if high > 0 {

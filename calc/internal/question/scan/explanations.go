@@ -12,8 +12,8 @@ import (
 
 // This file has the findings about topics that work as they are configured, and still use much of a disk.
 
-// explanations returns the findings of [classExplanation], the smallest topic of each kind first. They are minor below a tenth of a
-// disk, unless there is only one topic, and are left out below [minorBelow]. faults are the other findings about topics.
+// explanations returns the findings of [classExplanation], the smallest topic of each kind first. faults are the other findings about
+// topics. Some hide a topic's explanations: a stalled log cleaner, for example, makes a partition look hot.
 func (m *model) explanations(faults []Finding) (all []Finding) {
 	isFaulty := map[string]bool{}
 	for _, f := range faults {
@@ -33,6 +33,8 @@ func (m *model) explanations(faults []Finding) (all []Finding) {
 			f.Topic = &t.Name
 			f.subject = t.Name
 			f.bytes = t.bytes
+			// Below a tenth of a disk (blamedFrom), a finding is minor, and below [minorBelow] it is left out. This is a choice of presentation.
+			// If the input has only one topic, no other can explain the usage, so its finding is always shown.
 			f.Minor = share < blamedFrom && len(m.topics) > 1
 			if share >= minorBelow || !f.Minor {
 				all = append(all, *f)

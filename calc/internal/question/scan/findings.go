@@ -229,7 +229,7 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 	if !t.rate.Known() && t.estimate.Records.Mean == 0 && t.estimate.AtLeast == 0 { // nothing shows that it grows
 		f.Title = fmt.Sprintf("Topic %s has no retention limit", t.Name)
 	}
-	// The advice differs wherever a retention is not the fix. A topic without delete is not compacted either, or it would be limited.
+	// In three cases, a retention is not the fix. In the first, the policy lacks delete. isUnlimited has ruled out compact, so it is empty.
 	if !t.today.log.Delete {
 		f.Cause, f.Next = "Its cleanup.policy is empty.", "If that is not intended, add delete to it. That deletes the records beyond its retention."
 	} else if estimate.IsRepartition(t.Name) {
@@ -426,7 +426,7 @@ func (m *model) metadataFindings() []Finding {
 		Cause: "Brokers rebuild their list of remote segments from __remote_log_metadata.", Evidence: m.metadataSummary,
 		Next: `Retain the metadata longer, which uses more disk space. "partsize check SNAPSHOT" has the details.`,
 	}}
-	if check.Config.Log.Compact { // a longer retention would not help
+	if check.Config.Log.Compact { // compaction removes records whatever the retention is, so no command is offered
 		all[0].Next = `"partsize check SNAPSHOT" has the settings that are safe.`
 	} else {
 		m.alter(&all[0], t, fix...)

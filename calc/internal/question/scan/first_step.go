@@ -79,9 +79,9 @@ func (r *Result) showsNothingOn(d *LogDir) bool {
 	return d.Replicas == 0 && r.causes == nil && r.model.isPartial(d.dir.volume) && r.model.candidateDirs(d.dir.volume) == nil
 }
 
-// firstStep returns the step of the blamed cause. If that is not enough, the step of a smaller cause comes first if it is.
-// So does a pending deletion that is enough, because it needs no work. The result is nil if the cause is unknown, and there is
-// time to collect the evidence.
+// firstStep returns the first of these that is enough: a pending deletion, which needs no work; the step of the blamed cause; the step of a
+// smaller cause. If none is enough, it returns the step of the blamed cause, or one that makes room if no cause is blamed. The result is
+// nil if evidence is missing, and there is time to collect it.
 func (a *adviser) firstStep() *FirstStep {
 	// An output of collect.sh that is cut off can still show a cause, such as a stray replica. Its missing part may forbid the step.
 	if a.model.hasBrokenFile(a.d.dir.Broker) {
@@ -94,7 +94,7 @@ func (a *adviser) firstStep() *FirstStep {
 	var own *FirstStep
 	for i := range a.causes {
 		c := &a.causes[i]
-		if !c.blamed && c.peak < a.need {
+		if !c.blamed && c.peak < a.need { // it cannot be enough, and only the blamed cause is the fallback
 			continue
 		}
 		step := c.step(a, c)
@@ -109,7 +109,7 @@ func (a *adviser) firstStep() *FirstStep {
 		return a.buyTime()
 	case own == nil: // no fault is to blame, so the data needs more room
 		own = a.makeRoom()
-	case own.Kind != FirstEnlarge:
+	case own.Kind != FirstEnlarge: // a step that enlarges the disk needs no note to do so
 		own.Note = sentences(own.Note, fmt.Sprintf("That alone is not enough, so also enlarge %s.", a.largerDisks()))
 	}
 	return a.withPrecautions(own, blamedOf(a.causes))
@@ -158,6 +158,7 @@ func (a *adviser) stepsBeforeOptions() []FirstStep {
 	a.mayDelete = true
 	for i := range a.causes {
 		c := &a.causes[i]
+		// Any other cause must be enough by itself. On a disk within the usage limit (need <= 0), every cause would be, so none counts.
 		if !c.blamed && !c.finding.isPending() && (a.need <= 0 || c.peak < a.need) {
 			continue
 		}

@@ -167,7 +167,8 @@ func (m *model) forecast(progress Progress) bool {
 				r := &p.replicas[k]
 				u, layer := f.usageOf(r, &t.planned), r.dir.layers[t.layer]
 				r.dir.add(u, r.size(), 1)
-				// An unknown retention matters if it lets the replica grow by over a tenth.
+				// An unknown retention matters if it lets the replica grow by over a tenth. A guess can also rest on unknown keys, and v.guessed
+				// must not name a topic whose retention is known.
 				if v := r.dir.volume; u[len(u)-1].guess > r.size()/10 && !t.planned.limitKnown() {
 					v.guessed[t] = sum(v.guessed[t], u[len(u)-1].guess)
 				}
@@ -183,7 +184,8 @@ func (m *model) forecast(progress Progress) bool {
 		v.usage = make(usage, len(m.times))
 		for _, d := range v.dirs {
 			for i, l := range d.usage {
-				// The copies add up too, unlike those within one log directory: see [usage.add].
+				// The log cleaner's copies add up too, unlike within one log directory (see [usage.add]). That is the cautious case: the log
+				// directories may belong to several brokers, each with its own log cleaner.
 				to := &v.usage[i]
 				*to = level{sum(to.low, l.low), sum(to.mean, l.mean), sum(to.high, l.high), sum(to.meanCopy, l.meanCopy),
 					sum(to.highCopy, l.highCopy), sum(to.guess, l.guess)}

@@ -188,7 +188,7 @@ func (p *planner) proceed() bool {
 	return !p.stopped
 }
 
-// options returns the options that free enough, best first. If there is none, it returns those that free most.
+// options returns the options that free enough, best first. If there is none, it returns those that free less, in the same order.
 func (p *planner) options(moves []Option) []Option {
 	all := slices.Concat(moves, p.retentionChanges())
 	// If no option frees enough, one note says why: replicas that are not shown, a size above all replicas, or no better way.
@@ -234,8 +234,8 @@ func (p *planner) options(moves []Option) []Option {
 		if o.Kind == KindRetention {
 			lossy++
 		}
-		// An option is unbounded if nothing shows the age of the records that it deletes, and such options rank after the others. The
-		// first is shown even beyond maxOptions, because it may be for the topic that fills the disk.
+		// An option is unbounded if nothing shows the age of the records that it deletes. Within a rank, such options come last, so maxOptions
+		// could hide them all. The first is shown even beyond that limit, because it may be for a topic that fills the disk.
 		if lossy <= maxOptions || !o.Bounded && all[i-1].Bounded {
 			options = append(options, o)
 		}

@@ -171,8 +171,9 @@ func (m *model) lostBySize(p *partition, limit calc.Bytes) (first calc.Offset, a
 			}
 		}
 	}
-	// A segment's date is when its last record was written. The listed replica may lack the newest records, which count against
-	// the limit too. Segment n is the first that stays, so the deleted records are older than its date, unless it is the active one.
+	// A segment's date is when its last record was written. The listed replica may lack the newest records, which count against the limit
+	// too. Segment n is the first that stays, so the deleted records are older than its date. The active segment is not known to stay,
+	// because trimmed stops before it. An unassigned replica is no longer written, so its dates would overstate the age.
 	for _, r := range p.replicas {
 		if n, _ := trimmed(r.Log, limit-(p.largest.Bytes-r.Bytes)); !r.orphan && n < len(r.Segments)-1 && r.Segments[n].Modified > 0 {
 			age = max(age, r.ListedAt-r.Segments[n].Modified)

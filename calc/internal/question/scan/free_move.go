@@ -65,7 +65,9 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 	if len(p.dir.replicas) == 0 { // as with df alone; there is no replica to write a note about
 		return nil, 0, nil
 	} else if len(candidates) == 0 && p.dir.Broker.ID < 0 && p.Brokers[len(p.Brokers)-1].ID >= 0 {
-		// The target is from a listing without a broker ID, and other files name the brokers.
+		// The target is from a listing without a broker ID, so no assignment can match it. Brokers are sorted by ID, and unknown IDs are
+		// negative, so the last broker shows whether any file names one. If none does, the ID alone would not allow a move, and whyNoneMoves
+		// asks for the assignments instead.
 		p.notes = append(p.notes, "No replica can be moved until the broker is known. Add a line such as node.id=2 to its file.")
 		return nil, 0, nil
 	} else if len(candidates) == 0 {
@@ -84,7 +86,9 @@ func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[
 		if to := p.destination(r, destinations, ledger); to != nil {
 			moves = append(moves, move{r, to})
 			freed += r.Bytes
-			if p.down { // it then copies what it has missed to the destination, and no longer needs that room here
+			// In a log directory that is down, p.need includes room for the records that each replica fetches from its leader after the start. A
+			// moved replica fetches them at its destination, so that room counts as freed too.
+			if p.down {
 				freed += r.missed()
 			}
 		}
@@ -146,8 +150,9 @@ func (p *planner) describeDestinations(moves []move, planned map[*volume]usage) 
 	return fmt.Sprintf("%s can then fill up in %s.", first.to.name(), roundedDown(firstFull(first)))
 }
 
-// destination finds a log directory on another volume for a replica, and adds the replica to the volume's usage and to the
-// ledger. It prefers the same broker, and then the emptiest volume. The destination must not fill up before the source would have.
+// destination finds a log directory on another volume for a replica, and adds the replica to the volume's usage and to the ledger. It
+// prefers the same broker, then a volume that stays within the usage limit, and then the emptiest. Unless the source is down, the
+// destination must not fill up before the source would have.
 func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *permit.Ledger) *logDir {
 	source, size := p.dir.volume, r.size()
 	var u usage
@@ -197,6 +202,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 		hasRoom := with[0].high <= sum(source.replicas, source.replicas/10) // without capacities: at most a tenth above the source today
 		if v.total > 0 {
 			full := p.firstFull(v, with)
+			// If neither volume ever fills up, both times are Never, and full > deadline alone would reject the move.
 			hasRoom = sum(v.outside(), with[0].high) <= scaled(v.total, maxDestinationPercent, int64(100)) &&
 				(full > deadline || full == calc.Never)
 		}

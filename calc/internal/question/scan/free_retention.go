@@ -145,7 +145,8 @@ func (p *planner) expiredOption(t *topic) (o Option, ok bool) {
 		return o, false
 	}
 	o, ok = p.option([]change{c})
-	// removeExpired frees nothing with any other change. This is checked again, because nobody has asked a first step to delete records.
+	// A first step is shown without --free, so it must never delete an unexpired record. removeExpired already ensures that, and the last two
+	// terms are only a second safeguard.
 	return o, ok && o.Kind == KindExpired && o.Bounded
 }
 
@@ -200,7 +201,8 @@ func (p *planner) retentionChanges() (options []Option) {
 		return options
 	}
 	if i := slices.Index(plain, p.blamed); i >= 0 && !slices.ContainsFunc(options, func(o Option) bool { return o.ofCause && o.Enough }) {
-		// The blamed topic is not enough, so others add the rest.
+		// The blamed topic is not enough, so others add the rest. smallestCut leaves out a topic that frees nothing or is not needed, and an
+		// option without the blamed topic must not rank as that of the cause.
 		topics := slices.Insert(slices.Delete(slices.Clone(plain), i, i+1), 0, p.blamed)
 		if o, ok := p.option(p.smallestCut(topics[:min(len(topics), maxCombined)], expired)); ok && slices.Contains(o.Topics, p.blamed.Name) {
 			o.ofCause = true
@@ -212,7 +214,9 @@ func (p *planner) retentionChanges() (options []Option) {
 	if freedBy(changes) < p.need && !single {
 		changes = p.smallestCut(plain[:min(len(plain), maxCombined)], expired)
 	}
-	if 2*lossOf(changes) < least || !single { // several changes are worth the trouble only if they halve the loss
+	// If one topic is enough, changing several is worth the trouble only if that halves the loss. Otherwise, the combination is offered
+	// whatever it loses, because no single topic can replace it.
+	if 2*lossOf(changes) < least || !single {
 		add(changes)
 	}
 	return options
@@ -373,8 +377,9 @@ func (p *planner) removeExpired(t *topic) change {
 			p.bound(&c)
 		}
 	case t.rate.Mean > 0 && t.rollsLate() && t.today.log.SegmentMs > retention:
-		// The expired records are in segments that roll late. With a lower segment.ms, the active segment rolls with the next record, so
-		// the topic needs traffic. The segment expires a retention time later, and a tenth of that is the margin.
+		// The expired records are in segments that roll late. With a lower segment.ms, the active segment rolls with the next record, so the
+		// topic needs traffic. If segment.ms is already within the retention, the late segment is from an earlier config, and a lower value
+		// would not help. The rolled segment expires a retention time later, and a tenth of that is the margin.
 		c.key = "segment.ms"
 		c.safe = retention
 		c.within = sum(c.within, retention, max(retention/10, 10*calc.Second))
@@ -394,7 +399,7 @@ func (p *planner) bound(c *change) {
 	limit := calc.Bytes(c.value)
 	bySize := strings.HasSuffix(c.key, ".bytes")
 	var lost, all int64 // bytes for a size limit, and records for a time limit
-	// A config applies to every partition, including those that the input does not show.
+	// A config applies to every partition, including those that the input does not show. A PartitionCount of 0 means that it is unknown.
 	c.unbounded = t.PartitionCount == 0 || len(t.partitions) < int(t.PartitionCount)
 	if bySize { // the loop lowers it to the age of the youngest deleted record; for a time limit, the caller has set it
 		c.safe = calc.Never

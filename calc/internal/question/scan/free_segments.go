@@ -27,7 +27,7 @@ func (t *trim) next() calc.Bytes { return t.Segments[t.count].Bytes }
 // deleteSegments adds the deletion to a plan, if it frees what the plan lacks.
 func (p *planner) deleteSegments(plan *plan) {
 	trims, freed := takeOldest(p.trimmable(plan), plan.lacking)
-	if freed < plan.lacking {
+	if freed < plan.lacking { // records would be lost, and the volume would still lack the room
 		p.notes = append(p.notes, plan.tooLittle(freed))
 		return
 	}

@@ -203,7 +203,8 @@ func (r *replica) name() string { return fmt.Sprintf("%s-%d", r.partition.topic.
 func (r *replica) path() string { return path.Join(r.dir.Path, r.name()) }
 
 // plansByHand returns the plans for a log directory that is down and for some others, and the directories that were tried.
-// Only the first may move replicas, because two plans would count on the same free space and the same other replicas.
+// Only the first may move replicas, because two plans would count on the same free space and the same other replicas. Any other plan that
+// moves one is left out.
 func (p *planner) plansByHand(first place, others []place) (plans []*plan, tried []place) {
 	size := p.need // saved, because [planner.relocate] lowers p.need
 	tried = []place{first}
@@ -211,6 +212,8 @@ func (p *planner) plansByHand(first place, others []place) (plans []*plan, tried
 		plans = append(plans, plan)
 	}
 	for _, at := range others {
+		// Work by hand needs a listing and a stopped broker, so a broker that still runs gets no further plan. Neither does a log directory on
+		// the volume of the first, whose plan makes room for both.
 		needsWorkByHand := at.Listed && p.isDown(at) && !isRunning(at.broker)
 		if at.sharesVolume(first) || !needsWorkByHand {
 			continue

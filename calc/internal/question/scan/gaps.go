@@ -28,7 +28,8 @@ func GapsOf(r *Result) []gap.Gap {
 	// A stopped broker is a failure, and cannot be asked for its sizes.
 	missing := slices.DeleteFunc(m.brokersWithoutSizes(), func(id int32) bool { return slices.Contains(m.stoppedBrokers(), id) })
 	isLive := m.BootstrapServer != ""
-	if len(r.LogDirs) == 0 && !isLive { // such as a paste with only topic configs
+	// Files without sizes, such as a paste with only topic configs, have just this gap. A live scan goes on, to say which request failed.
+	if len(r.LogDirs) == 0 && !isLive {
 		return append(all, gap.Gap{Missing: "the disk usage", Next: m.toCollect(sizesCommand), About: gap.Usage})
 	}
 	var causes []string // volumes that lack the same have one gap
@@ -81,10 +82,11 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	if m.platform == inMSK { // Kafka's tools do not print it
 		capacity = gap.Set("", "disk=SIZE")
 	}
-	// The growth needs all replicas, and then a throughput for each. v.unmeasured lists the topics without one.
+	// The growth needs all replicas, and then a throughput for each. v.unmeasured lists the topics without one. After a live scan, only a
+	// listing could show more. If the input has one (hasDates), or Amazon MSK allows none, the user must set the throughput.
 	if m.isPartial(v) {
 		add(causeReplicas, "all replicas of "+where, m.toCollect(sizesCommand))
-	} else if v.unmeasured != nil && m.BootstrapServer != "" && (v.hasDates() || m.platform == inMSK) { // no scan or listing would show more
+	} else if v.unmeasured != nil && m.BootstrapServer != "" && (v.hasDates() || m.platform == inMSK) {
 		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), gap.Set(v.unmeasured[0], "topic.produce=RATE"), rateRequests...)
 	} else if v.unmeasured != nil {
 		add("rates", "the throughput of "+firstOf(v.unmeasured, 2), m.rateAdvice(v), rateRequests...)

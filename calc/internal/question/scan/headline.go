@@ -325,7 +325,7 @@ func (r *Result) explainGrowth() brief.Growth {
 	if d.dir.volume.hasLargeUnmeasured() || r.model.isByGrowth(d.FullIn) {
 		return brief.Growth{}
 	}
-	if !r.HasForecast() || len(r.Topics) == 0 {
+	if !r.HasForecast() || len(r.Topics) == 0 { // there is nothing to simulate: a result of [Sizes], or df alone
 		return brief.Growth{}
 	}
 	f := r.model.newForecaster()
@@ -345,7 +345,7 @@ func (r *Result) explainGrowth() brief.Growth {
 			most = t
 		}
 	}
-	if growth[most] <= total/2 {
+	if growth[most] <= total/2 { // no topic causes over half of the growth, so naming one would mislead
 		return brief.Growth{}
 	}
 	cause := brief.Growth{Topic: most.Name, Bytes: growth[most], Total: total}
