@@ -62,7 +62,7 @@ func (in Input) Assumed() []Assumption {
 func (s Scenario) Assumed() []Assumption {
 	in := s.input
 	all := in.Assumed()
-	// add lists a setting once, and only if it is not set. assume does so with the value that applies by default.
+	// add lists a setting only if it is not set, and only with its first reason. assume does so with the default value.
 	add := func(key, value, why string) {
 		if !in.IsSet(key) && !slices.ContainsFunc(all, func(a Assumption) bool { return a.Key == key }) {
 			all = append(all, Assumption{key, value, why})
@@ -81,7 +81,7 @@ func (s Scenario) Assumed() []Assumption {
 	if s.work.records { // a throughput in bytes hardly depends on the record size
 		assume("record.value", "The throughput is in records, and no record size was specified.")
 	}
-	if s.work.peakTime > 0 { // topic.peak is in effect
+	if s.work.peakTime > 0 { // topic.peak is in effect; without it, topic.peak.hours is not used
 		assume("topic.peak.hours", "The length of the daily peak was not specified.")
 	}
 	assume("partitions", "No partition count was specified.")
@@ -94,12 +94,13 @@ func (s Scenario) Assumed() []Assumption {
 	for _, a := range s.cleanerAssumptions() {
 		add(a.Key, a.Value, a.Why)
 	}
-	if s.disk > 0 { // a disk size was specified
+	if s.disk > 0 { // these two assumptions affect only how full the disk is, so they need a disk size
 		add("brokers", in.Get("replication.factor"), "No broker count was specified, so the disk holds one replica of every partition.")
 		if s.preallocatedPerDisk() >= s.disk/1000 { // less than 0.1 % of the disk is not worth a mention
 			assume("disk.sparse.files", "Preallocated index files use no space on a file system with sparse files. Set false for one without.")
 		}
 	}
+	// At most one of these two reasons applies, because a horizon is shortened only if it still shows the steady state.
 	if s.horizon < minHorizon { // an automatic horizon is only that short if it had to be shortened
 		add("horizon", s.horizon.Text(), "The usual 30 days have too many events to simulate. This time shows the steady state.")
 	}

@@ -197,22 +197,22 @@ func (b *batching) evenRecords(r Rate) int64 {
 	}))
 }
 
-// impliedRecordSize returns the default of record.value or batch.size if max.message.bytes rules out the usual one. A topic
-// with such a limit receives smaller records, and producers split the batches that it rejects. segment.bytes is such a limit
-// only for an example, because producers with their default batch.size fail on it.
+// impliedRecordSize returns a lower default of record.value or batch.size if max.message.bytes rules out the usual one. A topic
+// with such a limit receives smaller records, and producers split the batches that it rejects.
 //
 // Kafka: Sender.completeBatch.
 func (in Input) impliedRecordSize(key string) (text string, ok bool) {
 	if key != "record.value" && key != "batch.size" {
 		return "", false
 	}
-	// segment.bytes counts only if the throughput is an example or zero.
+	// Producers do not split a batch that exceeds segment.bytes. They fail, so with a real throughput the user must get that error.
+	// If the throughput is an example or zero, the error would blame traffic that nobody specified, so the sizes are lowered instead.
 	bySegment := in.IsSet("segment.bytes") && in.writesNothingReal()
 	if !bySegment && !in.IsSet("max.message.bytes") {
 		return "", false // the usual values fit the default limits
 	}
 	number := func(key, text string) Bytes {
-		n, _ := slots[slotOf[key]].number(text) // 0 for an invalid text, which the resolver reports; a limit of 0 is ignored below
+		n, _ := slots[slotOf[key]].number(text) // 0 for an invalid text, which the resolver reports
 		return Bytes(n)
 	}
 	limit := number("max.message.bytes", in.Get("max.message.bytes"))
@@ -227,7 +227,7 @@ func (in Input) impliedRecordSize(key string) (text string, ok bool) {
 	headers, _ := parseHeaders(in.Get("record.headers"))
 	b := batching{shape: RecordShape{Key: number("record.key", in.Get("record.key")), Value: usual, Headers: headers}}
 	b.ratio, _ = parseRatio("1")
-	if limit <= 0 || b.within(limit) {
+	if limit <= 0 || b.within(limit) { // no record fits a limit of 0, which also stands for an invalid text
 		return "", false
 	}
 	text = b.fitting(key, limit)

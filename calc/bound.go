@@ -91,7 +91,7 @@ func newWorstCaseConfig(s Scenario) worstCaseConfig {
 	w.msKey, w.bytesKey = c.LocalRetentionKeys()
 	w.span = c.MaxSegmentMs()
 	if !s.evenTimestamps() {
-		w.span = Never
+		w.span = Never // Kafka measures segment.ms by timestamps, so it may never roll a segment
 	}
 	w.include(&c, true)
 	for _, step := range s.steps {
@@ -99,7 +99,7 @@ func newWorstCaseConfig(s Scenario) worstCaseConfig {
 		case Configure:
 			w.include(&do.Log, false)
 		case Restart:
-			w.restarts++
+			w.restarts++ // each restart postpones the next retention check by the initial task delay
 		case HighWatermark:
 			if do.Offset != followOffset { // the step holds the high watermark, instead of letting it follow the log end
 				w.why = "the high watermark is stalled, and nothing above it is deleted"
@@ -130,7 +130,7 @@ func (w *worstCaseConfig) include(c *LogConfig, first bool) {
 	w.segment = max(w.segment, c.SegmentBytes)
 	w.delay = max(w.delay, c.FileDeleteDelayMs)
 	if first {
-		return // its retention and its roll time are the initial values of w
+		return // newWorstCaseConfig has taken the retention and the roll time from this configuration
 	}
 	// The formulas name the key of the largest value, which is local.retention.* while the log is tiered.
 	ms, bytes := c.LocalRetention()
@@ -228,7 +228,8 @@ func (w *worstCaseConfig) oldest(together bool) Term {
 	}
 	t := Term{Bytes: w.segment, Keys: []string{"segment.bytes"}}
 	t.Formula = "the oldest segment, up to segment.bytes = " + w.s.sizes().Setting(w.segment)
-	// On a quiet partition, segment.ms rolls a segment before it is full: 1 KiB/s for 7 d is 591 MiB, not 1 GiB.
+	// On a quiet partition, segment.ms rolls a segment before it is full: 1 KiB/s for 7 d is 591 MiB, not 1 GiB. A span beyond
+	// the horizon rolls nothing, so segment.ms must not be named as the limit then.
 	if w.span < w.s.Horizon() {
 		if n := w.s.MostBytes(w.span); n < t.Bytes {
 			t = Term{Bytes: n, Keys: []string{"segment.ms"}}
@@ -312,13 +313,14 @@ func (w *worstCaseConfig) bySize() Bound {
 	toCheck := w.sinceCheck(w.check)
 	toRemoval := w.sinceCheckBefore(w.check)
 	kept := Term{Bytes: w.bytes, Keys: []string{w.bytesKey}, Formula: w.bytesKey + " = " + w.s.sizes().Setting(w.bytes)}
+	// An untiered log has a wait of 0. MostBytes(0) is still at least one append, which must not count as waiting.
 	if waiting := w.s.MostBytes(w.waits); w.waits > 0 && waiting > w.bytes {
-		kept = w.waiting() // more than retention.bytes can wait for an upload, and Kafka does not delete it before
+		kept = w.waiting() // more than retention.bytes can wait for an upload, and Kafka deletes only uploaded segments
 	}
 	return w.sum("retention.bytes", oldest, kept, toCheck, toRemoval-toCheck)
 }
 
-// sum builds the bound from its four terms.
+// sum builds the bound. inCheck is the data written until the next retention check, and inDelay while deleted files wait.
 func (w *worstCaseConfig) sum(limit string, oldest, kept Term, inCheck, inDelay Bytes) Bound {
 	checkKey, delayKey := "log.retention.check.interval.ms", "file.delete.delay.ms"
 	check := Term{

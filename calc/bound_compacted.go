@@ -28,7 +28,7 @@ func CompactedOf(s Scenario) Bound {
 		return Bound{}
 	case !k.Enabled:
 		return Bound{Why: "the log cleaner is disabled (log.cleaner.enable or log.cleaner.threads), so the log is never compacted"}
-	case len(s.steps) > 0:
+	case len(s.steps) > 0: // the formulas use only the initial configuration, and assume a cleaner that is never interrupted
 		return Bound{Why: "the scenario has scheduled changes"}
 	}
 	var best Bound // the lowest of the bounds that apply
@@ -43,7 +43,7 @@ func CompactedOf(s Scenario) Bound {
 		return best
 	case !cleans(c): // the ratio is 1, and max.compaction.lag.ms does not force a cleaning either
 		return Bound{Why: "the dirty ratio never exceeds min.cleanable.dirty.ratio = 1, so the log is never compacted"}
-	case k.Keys == 0:
+	case k.Keys == 0: // only the wording differs from the last reason: it names the setting that would give a bound
 		return Bound{Why: "record.keys is not set, so every key is assumed to be unique"}
 	}
 	return Bound{Why: "every key is unique, so the log grows for as long as records are written"}
@@ -70,7 +70,7 @@ func (s *Scenario) compactedByKeys() Bound {
 	timestamps := s.evenTimestamps() && s.work.stamp.Kind != AbsentTimestamp
 	mayNeverClean := c.MinCleanableRatio >= WholeRatio && (!timestamps || !cleans(c))
 	if k.Distribution == UniqueKeys || mayNeverClean {
-		return Bound{}
+		return Bound{} // no record is ever replaced, or the dirty part can grow without limit
 	}
 	b := Bound{OK: true, Limit: "record.keys"}
 	live := s.liveBytes()
@@ -87,7 +87,7 @@ func (s *Scenario) compactedByKeys() Bound {
 			Formula: "dirty segments, written within max.compaction.lag.ms = " + c.MaxCompactionLagMs.String()}
 	}
 	b.addTerm(dirty)
-	if c.MinCompactionLagMs > 0 {
+	if c.MinCompactionLagMs > 0 { // without a lag, the cleaner does not look at timestamps, so future ones hold nothing back
 		b.addTerm(Term{Bytes: s.cleanedGrowth(s.MostBytes(intmath.Add(c.MinCompactionLagMs, s.MostAhead()))), Keys: []string{"min.compaction.lag.ms"},
 			Formula: "too new to clean, written within min.compaction.lag.ms = " + c.MinCompactionLagMs.String()})
 	}
@@ -153,7 +153,8 @@ func (s *Scenario) addCopies(b *Bound) {
 	copies := int64(c.FileDeleteDelayMs/k.Backoff) + 1
 	if s.evenTimestamps() && s.rollsAreFew() {
 		// Timestamps follow the clock, and no segment rolls for a full index or for its offsets. So the number of rolls is known
-		// too: by size, of segments that are at most one append short of full, and by time, with the largest jitter.
+		// too: by size, of segments that are at most one append short of full, and by time, with the largest jitter. In any other
+		// case, rolls may be more frequent than this count, and only the number of passes limits the copies.
 		span := max(c.MaxSegmentMs()-min(c.SegmentJitterMs, c.SegmentMs), 0)
 		rolls := intmath.Add(int64(written/(c.SegmentBytes-s.LargestAppend()+1)), int64(window/intmath.Add(span, 1)))
 		if c.Delete || c.MaxCompactionLagMs != Never {
@@ -166,8 +167,9 @@ func (s *Scenario) addCopies(b *Bound) {
 		// rounds. They go on until the log is below the ratio again, which takes longer if the clean part shrinks.
 		excess := b.Log
 		if !c.Delete && k.Tombstones == 0 && c.MaxCompactionLagMs == Never {
-			// Without retention, tombstones and a maximum lag, the clean part cannot shrink. Only what was added since the last
-			// cleaning is then above the ratio: the last closed segment, the active one, and the writes of the window.
+			// Retention and tombstones can shrink the clean part, and a maximum lag keeps the rounds going below the ratio. Without
+			// them, only the data since the last cleaning is above the ratio: the last closed segment, the active one, and the
+			// writes of the window.
 			excess = min(excess, intmath.Add(bytesTimes(segment, 2), written))
 			excess = min(b.Log, intmath.Add(excess, dirtyFor(c, excess)))
 		}

@@ -6,7 +6,7 @@ import "github.com/partsize/partsize/calc/internal/base/intmath"
 // delete delay) + one segment. It uses the average rate, and ignores batches, timestamps and index
 // files.
 type ShortFormula struct {
-	OK      bool // false if no retention limit applies
+	OK      bool // false if no retention limit applies, or the topic is compacted
 	OnDisk  Bytes
 	Formula string
 	// Differs is true if the simulated peak is more than 10 % away from the estimate. Why lists the reasons.
@@ -79,13 +79,15 @@ func (f *ShortFormula) compare(s Scenario, t *Timeline) {
 	because(c.TieredCopy(), "the formula does not cover tiered storage")
 	files := t.Peak().Allocated.Bytes - t.Peak().Log.Bytes                 // all that is on disk besides the batches of live segments
 	filesMatter := apart(peak-files, peak) || !apart(peak-files, f.OnDisk) // they are over 10 %, or the formula fits without them
+	// The formula ignores these files, so they can explain only a peak above the formula.
 	because(filesMatter && peak > f.OnDisk, "indexes, snapshots, deleted files and rounding to 4096-byte blocks add "+size(files))
 	byTime, bySize := c.LocalRetention()
 	// Kafka deletes whole segments, so the log exceeds retention.bytes by up to one segment. The formula always adds a whole one,
-	// which matters if a segment is more than half of the limit.
+	// which can explain only a peak below the formula. Half of the limit is a chosen threshold for a segment worth mentioning.
 	because(bySize >= 0 && c.SegmentBytes > bySize/2 && peak < f.OnDisk,
 		"segments are large compared with the retention size, and the formula assumes the worst fit")
-	// No specific reason applies, so one general reason is given.
+	// If no specific reason applies, one general reason is given. The formula assumes the worst timing of rolls and checks, which
+	// explains only a lower peak. For a higher peak, the last two reasons name the assumptions of the formula by time or by size.
 	if len(f.Why) == 0 && peak < f.OnDisk {
 		f.Why = append(f.Why, "the formula assumes a full oldest segment just before a retention check, which does not happen with a roll every "+
 			s.segmentTime().String())

@@ -29,10 +29,12 @@ const whyNoTieredBound = "segments stay on disk until they are uploaded, and the
 func (s Scenario) maxUploadWait() (wait Millis, ok bool) {
 	r, c := s.remote, &s.log
 	if r == nil || r.CopyQuota != math.MaxInt64 || s.work.follower {
-		return 0, false // the bound covers only a leader's simulated uploads, without a quota
+		return 0, false // maxUploadTime covers neither uploads that steps state, nor waits for a quota, nor a follower, which uploads nothing
 	}
+	// maxUploadTime counts at most one roll per segment.ms of the clock, and uneven timestamps can roll segments more often. The
+	// second term is only cautious: a shorter max.compaction.lag.ms rolls segments only on a compacted topic.
 	if !s.evenTimestamps() || c.MaxCompactionLagMs < c.SegmentMs {
-		return 0, false // maxUploadTime counts the rolls by time from segment.ms and the clock
+		return 0, false
 	}
 	if ms, bytes := c.CopyLag(); ms != 0 && bytes != 0 {
 		return 0, false // a copy lag delays the uploads; Kafka ignores the lag if either of its limits is 0
@@ -49,7 +51,7 @@ func (s Scenario) maxUploadWait() (wait Millis, ok bool) {
 	for {
 		next := s.maxUploadTime(intmath.Add(intmath.Add(run, r.TaskInterval), 1))
 		if next <= run {
-			break
+			break // a run of this length uploads all that can roll during the previous run and the interval
 		}
 		run = next
 		if run > s.horizon {

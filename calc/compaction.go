@@ -13,8 +13,8 @@ import (
 type cleaner struct {
 	Compaction
 	used   bool  // cleanup.policy includes compact at some time
-	reach  int64 // records after which the dedupe buffer is full
-	settle int64 // records after which nearly all keys have been written
+	reach  int64 // records after which the dedupe buffer is full; MaxInt64 if all keys fit
+	settle int64 // records after which nearly all keys have been written; MaxInt64 for unique keys
 }
 
 // Compaction describes the keys of a compacted topic, and the broker's log cleaner.
@@ -81,7 +81,8 @@ func (r *resolver) compaction(s *Scenario) {
 		return // the topic is never compacted, initially or after a scheduled change
 	}
 	shape := s.work.batching.shape
-	// Null is also the default of record.key. That only means that no size was specified, which is reported as an assumption.
+	// Only an explicit null is an error. Null is also the default of record.key, so every compacted topic without a key size would
+	// otherwise be rejected.
 	if shape.Key == Null && r.given("record.key") {
 		r.addTo("record.key", bad("", "is null, and Kafka rejects records without a key on a compacted topic (InvalidRecordException)").
 			WithHint("set the average key size, such as record.key=16"))
@@ -98,10 +99,10 @@ func (r *resolver) compaction(s *Scenario) {
 		r.addTo("log.cleaner.dedupe.buffer.size", bad("", "is too small to hold one key per cleaner thread").
 			WithHint(fmt.Sprintf("use at least %s; the default is 128MiB", c.DedupeBufferFor(1).Text())))
 	}
-	if c.Distribution != UniqueKeys {
+	if c.Distribution != UniqueKeys { // unique keys have no fixed set of live records
 		c.LiveBytes = Bytes(intmath.MulDiv(c.Keys, s.Batch().MilliBytesPerRecord, 1000))
 	}
-	c.reach, c.settle = s.keyModel().Milestones(max(c.MapKeys, 1))
+	c.reach, c.settle = s.keyModel().Milestones(max(c.MapKeys, 1)) // MapKeys can be 0 without a cleaner, or after the error above
 }
 
 func (s *Scenario) keyModel() *KeyModel {
@@ -187,7 +188,7 @@ func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 	allTombstones := k.Tombstones == WholeRatio
 	if cleans(c) && (k.settle != math.MaxInt64 || allTombstones) {
 		var fill, dirty Millis // until nearly all keys are written, and until the dirty ratio is reached
-		if !allTombstones {
+		if !allTombstones {    // tombstones leave no live records, so the log neither fills with keys nor keeps a clean part
 			fill = timeToWrite(s.recordsBytes(k.settle), rate)
 			dirty = timeToWrite(dirtyFor(c, s.liveBytes()), rate)
 		}
@@ -212,7 +213,8 @@ func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 		// Cleanings merge new records into the oldest segment until it is full, or until they are
 		// further apart than the retention time.
 		merging := timeToWrite(c.SegmentBytes, rate)
-		// A shorter maximum lag keeps the cleanings closer together than the retention time, so the merging does not end early.
+		// The cleanings are that far apart once the log holds retained / ratio of writes: 2 d with a retention of 1 d and a dirty
+		// ratio of 0.5. A maximum lag within the retention time keeps them closer together, so the merging does not end early.
 		if c.MaxCompactionLagMs > retained {
 			merging = min(merging, Millis(intmath.MulDiv(int64(retained), WholeRatio, max(c.MinCleanableRatio, 1))))
 		}
@@ -222,7 +224,7 @@ func (s *Scenario) compactionCycle(c *LogConfig, rate Rate) Millis {
 	return intmath.Add(cycle, c.FileDeleteDelayMs)
 }
 
-// compactedSize estimates the largest size of a compacted log, and of its clean part.
+// compactedSize estimates the largest size of a compacted log, and of its clean part. clean is 0 if the log is never cleaned.
 func (s *Scenario) compactedSize(c *LogConfig) (log, clean Bytes) {
 	total, _ := s.work.total()
 	log = Bytes(total)
@@ -238,7 +240,7 @@ func (s *Scenario) compactedSize(c *LogConfig) (log, clean Bytes) {
 		log = min(log, intmath.Add(intmath.Add(c.RetentionBytes, s.mostAtPeak(s.cleaner.Backoff)), c.SegmentBytes))
 	}
 	if !cleans(c) {
-		return log, 0
+		return log, 0 // only retention limits the log
 	}
 	clean = log // max.compaction.lag.ms can force a cleaning of the whole log
 	if c.MaxCompactionLagMs == Never {
@@ -263,8 +265,8 @@ func (s *Scenario) compactedLife(c *LogConfig) Millis {
 	return min(s.horizon, intmath.Add(Millis(intmath.MulDiv(int64(s.horizon), int64(log), max(total, 1))), c.FileDeleteDelayMs))
 }
 
-// cleanerLoad estimates the events that the cleaner adds to a simulation. Every cleaning rewrites all clean segments, so they
-// are the number of cleanings times the segments of each.
+// cleanerLoad estimates the events that the cleaner adds to a simulation. Every cleaning rewrites all clean segments, so the
+// events are the number of cleanings times the segments of each.
 func (s *Scenario) cleanerLoad(c *LogConfig) []eventShare {
 	total, calls := s.work.total()
 	if !c.Compact || !s.cleaner.Enabled || total == 0 {
@@ -273,7 +275,7 @@ func (s *Scenario) cleanerLoad(c *LogConfig) []eventShare {
 	var load []eventShare
 	backoff := int64(s.cleaner.Backoff)
 	// With compact,delete, the cleaner applies retention in place of the retention check. emptied reports whether retention may
-	// find all records expired each time. It is false for any compacted log, so it gets the config without compact.
+	// find all records expired each time. It returns false for any compacted log, so compact is removed from its config.
 	plain := *c
 	plain.Compact = false
 	if s.emptied(&plain) { // every pass rolls the log and deletes it
@@ -292,7 +294,7 @@ func (s *Scenario) cleanerLoad(c *LogConfig) []eventShare {
 	// A segment is full at segment.bytes, or when its time index is. The index gets an entry about every index.interval.bytes plus
 	// one append.
 	full := max(call, min(c.SegmentBytes, bytesTimes(c.IndexIntervalBytes+call, int64(c.SegmentIndexBytes/sim.TimeIndexEntry))), 1)
-	segment := min(full, mean(c.MaxSegmentMs())) // or it rolls by time
+	segment := min(full, mean(c.MaxSegmentMs())) // a quiet partition rolls by time before the segment is full
 	// lag is the time from when a record may be cleaned until it must be. Late timestamps shorten it. At 0, a segment is overdue
 	// as soon as it is cleanable, and is cleaned on its own.
 	lag := max(0, c.MaxCompactionLagMs-c.MinCompactionLagMs)

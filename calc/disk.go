@@ -93,11 +93,13 @@ func (s *Scenario) diskUse(t *Timeline, r *usage.Report) *DiskUse {
 	}
 	measure, dir := diskMeasure{s.sparseFiles}, &r.Dir
 	u := DiskUse{Size: dir.Size, Replicas: dir.Replicas, Full: Moment{At: Never}}
+	// The timeline t is that of one replica. It gives the directory's exact times only if the directory holds nothing but equal
+	// copies of that replica. dir.Replicas is the divisor below.
 	onlyThisTopic := r.OtherTopics == 0 && dir.Other == 0 && dir.Replicas > 0 // no other topic or data shares the log directory
 	inStep := s.shares == nil && !r.Staggered                                 // no skew, and the replicas reach their peaks together
 	// No overhead is added, and the logs start as simulated, not from the observed logs of a running cluster.
 	asSimulated := usage.OverheadOf(s.input.Given) == 0 && s.site().Continuer == nil
-	if onlyThisTopic && inStep && asSimulated { // all replicas are equal, so the timeline has the exact times
+	if onlyThisTopic && inStep && asSimulated {
 		u.Most = momentTimes(measure.peak(t.Peak()), dir.Replicas)
 		if r.FullAt != Never {
 			// The directory is full when each replica reaches its equal share of it.
@@ -108,9 +110,10 @@ func (s *Scenario) diskUse(t *Timeline, r *usage.Report) *DiskUse {
 		// The report has the sum of the replicas per interval of r.Span, so the times are only that precise.
 		u.Most = Moment{At: usage.FirstAt(dir.Series, dir.Peak, r.Span), Bytes: dir.Peak}
 		if r.FullAt != Never {
-			u.Full = Moment{At: r.FullAt, Bytes: max(dir.Size, dir.Series[r.FullAt/r.Span])}
+			u.Full = Moment{At: r.FullAt, Bytes: max(dir.Size, dir.Series[r.FullAt/r.Span])} // a full disk never shows less than its size
 		}
 	}
+	// FirstDeletion is Never if nothing is deleted, so a disk that never fills would otherwise count as full before it.
 	u.Before = u.Full.At != Never && u.Full.At <= t.Counts().FirstDeletion
 	return &u
 }

@@ -33,7 +33,8 @@ func (r *resolver) scenario() Scenario {
 		return s
 	}
 	settles := s.settlingTime(s.retentionCycle)
-	// The default is valid. Try the longer horizons that would show more, each on a copy, so that a failure leaves no problem.
+	// Unless the user chose the horizon, try longer ones that would show more. Each is tried on a copy of the resolver, so that the
+	// problems of a rejected horizon are not reported.
 	if !s.HorizonGiven() {
 		for _, horizon := range s.automaticHorizons(settles) {
 			trial := *r
@@ -51,7 +52,8 @@ func (r *resolver) scenario() Scenario {
 }
 
 // shortened resolves the settings for a shorter horizon, if the only problem is that the default one has too many events. The
-// shorter one must still show the steady state twice over.
+// shorter one must be at least twice the time to the steady state, or the peak could be understated. A horizon that the user set is
+// never replaced.
 func (r *resolver) shortened(problems []problem) (Scenario, *resolver, bool) {
 	if r.in.IsSet("horizon") || len(problems) != 1 || !problems[0].err.HorizonTooLong {
 		return Scenario{}, nil, false
@@ -64,9 +66,12 @@ func (r *resolver) shortened(problems []problem) (Scenario, *resolver, bool) {
 		}
 		s.steadyAfter = s.settlingTime(s.retentionCycle)
 		if s.work.grows() || s.log.Compact || s.steadyAfter > horizon/2 {
-			break // this horizon may not show the steady state twice, so no shorter one does
+			// A growing throughput has no steady state, and a still shorter horizon is even further from covering a late one.
+			// Excluding compacted logs is only a cautious limit. In each case, the user gets the error about too many events.
+			break
 		}
-		// Try the next shorter horizon only if this one is slow to simulate, and far longer than the steady state needs.
+		// Try the next shorter horizon only if this one is slow to simulate, and far longer than the steady state needs. The next
+		// is at least a seventh as long, so it still covers twice a steady state that takes at most a sixteenth of this one.
 		quick := s.events <= MaxEvents/20
 		mostlyNeeded := s.steadyAfter > horizon/16
 		shortest := horizon == 10*Minute
@@ -102,7 +107,8 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 		local = 0 // the local log settles no sooner, as without tiered storage, so it adds no horizon
 	}
 	stillGrows := settles == Never || s.work.grows()
-	// Others are the topics that share the disks, with the horizon for which they were simulated.
+	// Others are the topics that share the disks, with the horizon for which they were simulated. A log that settles shows its peak
+	// within its own horizon. A horizon that is below the default one, or ends before the local steady state, would show too little.
 	if others := s.site().Others; others != nil && others.Horizon > max(minHorizon, local) && stillGrows {
 		horizons = append(horizons, others.Horizon) // a log that still grows must be followed as long as its neighbours
 	}
@@ -114,7 +120,7 @@ func (s *Scenario) automaticHorizons(settles Millis) []Millis {
 		tryUpTo(max(full, s.lastChange()), longestFill)
 	}
 	try(local)
-	if full < local {
+	if full < local { // the fallback if the local steady state has too many events
 		tryUpTo(max(full, s.lastChange()), longestFill)
 	}
 	try(s.lastChange())
@@ -152,7 +158,8 @@ func (s *Scenario) lastChange() Millis {
 }
 
 // settlingTime estimates when the log has been through a full cycle of retention with its final configuration and its final
-// throughput, without growth. cycle returns the length of that cycle. The result is Never if nothing limits the log.
+// throughput, without growth. cycle returns the length of that cycle. The result is Never if nothing limits the log, if
+// deletion is stalled permanently, or if the time exceeds the maximum horizon.
 func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 	w := s.work
 	last := s.lastChange()
@@ -180,14 +187,15 @@ func (s *Scenario) settlingTime(cycle func(*LogConfig, Rate) Millis) Millis {
 		}
 	}
 	if rate.Zero() {
-		return last // without traffic, the log does not grow after the last change
+		return last // without traffic, the log does not grow after the last change, even if deletion is stalled
 	}
 	for _, isStalled := range stalled {
 		if isStalled {
 			return Never
 		}
 	}
-	// Recurring bursts, and each rise of a series, also make the log grow again.
+	// Recurring bursts raise the average rate from the first burst on, and so does each rise of a series: the log grows again. A
+	// single burst leaves the final rate as it is, and last covers its end.
 	if !w.burst.Zero() && w.every != Never {
 		from = max(from, w.first)
 	}
@@ -262,7 +270,7 @@ func (w *workload) finalByteRate() Rate {
 	if w.every != Never { // recurring bursts add their average: 10 MB/s for 6 min of every hour is 1 MB/s
 		rate = rate.Plus(w.burst.Scaled(int64(min(w.lasts, w.every)), int64(w.every)))
 	}
-	if rate.Records() { // convert records to bytes, with the batches at this rate
+	if rate.Records() { // the bytes per record depend on how full the batches are at this rate
 		b := w.batching.at(rate)
 		rate = rate.Scaled(int64(b.bytes), b.records)
 		rate = rate.Counting(false)

@@ -50,13 +50,14 @@ func (s slot) check(text string, v Version) *FieldError {
 	if err == nil {
 		return nil
 	}
-	// Each wrong entry of a list is an error of its own. Every error without a fix gets the most specific one that is known.
+	// Every error needs a fix, and WayOut is empty if the parser gave neither a hint nor a suggested value. More returns the errors
+	// of a list's further entries.
 	for _, more := range err.More() {
 		if more.WayOut() == "" {
 			more.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
 		}
 	}
-	if err.WayOut() == "" { // the parser gave neither a hint nor a suggested value
+	if err.WayOut() == "" {
 		empty := strings.TrimSpace(text) == ""
 		allowsUnlimited := row.Min < 0 && (row.Kind == KindSize || row.Kind == KindDuration) // as retention.ms does
 		switch {
@@ -66,7 +67,7 @@ func (s slot) check(text string, v Version) *FieldError {
 			err.Hint = "remove it"
 		case err.Problem == units.ProblemNegative && allowsUnlimited:
 			err.Nearest, err.Hint = "-1", "use -1 for no limit, or a positive value"
-		case err.Problem == units.ProblemNegative && row.number():
+		case err.Problem == units.ProblemNegative && row.number(): // row.text cannot format other kinds, such as a rate
 			err.Nearest = row.text(max(row.Min, 0)) // the lowest valid value that is not negative
 		default:
 			err.Hint = fmt.Sprintf("specify %s, such as %s", row.Kind.some(), row.example())
@@ -88,7 +89,7 @@ func (s slot) settle(err *FieldError, v Version) {
 		if other == nil {
 			return
 		}
-		err.WithHint("") // it leads to the invalid value
+		err.WithHint("") // the hint would still recommend the invalid value
 		err.Nearest = other.Nearest
 	}
 	// No valid value was found, so the error has only a hint.
@@ -240,7 +241,8 @@ func (s slot) number(text string) (int64, *FieldError) {
 	if s.synonym >= 0 { // the key is a broker synonym, which may have another unit than the topic setting
 		unit = max(row.Inherits[s.synonym].Unit, 1)
 	}
-	// A plain negative number is one of Kafka's special values, such as -1, and has no unit.
+	// A plain negative number is one of Kafka's special values, such as -1, and has no unit. The parsers of sizes and durations
+	// reject negative values, so it is read here. "-0" is no special value, and is left to them.
 	if minus := asciiMinus(trimmed); strings.HasPrefix(minus, "-") && row.negatives(s) {
 		if n, err := strconv.ParseInt(minus, 10, 64); err == nil && n < 0 {
 			if s.synonym >= 0 && row.Inherits[s.synonym].Retention {
@@ -332,8 +334,10 @@ func (s slot) wholeUnits(text string, unit int64) (int64, *FieldError) {
 // if the number is valid.
 func (s slot) bounds(n int64, text string, v Version) *FieldError {
 	row := settings[s.row]
+	// A broker key has bounds of its own, in its own unit. log.cleaner.min.cleanable.ratio, the only fraction among them, has none,
+	// and is checked against the bounds of its topic setting below.
 	if s.synonym >= 0 && row.Kind != KindFraction {
-		return row.Inherits[s.synonym].bounds(&row, n, text, v) // a broker key has bounds of its own, in its own unit
+		return row.Inherits[s.synonym].bounds(&row, n, text, v)
 	}
 	latest := row.Min // the minimum in the latest Kafka version
 	if v == anyVersion {
@@ -346,11 +350,11 @@ func (s slot) bounds(n int64, text string, v Version) *FieldError {
 	}
 	switch {
 	case row.Key == "record.tombstones" && n != 0 && !strings.HasSuffix(strings.TrimSpace(text), "%"):
-		// 0.5 could be meant as a share or as a percentage.
+		// 0.5 could be meant as a share or as a percentage. Only 0 means the same in both.
 		return bad(text, "has no percent sign").WithHint("use a percentage, such as 5%")
 	case row.Key == "remote.price" && n == 0: // the general error would suggest the minimum of one billionth
 		return bad(text, "is zero").WithHint("remove it, or specify the price per GiB and month")
-	case row.Key == "segment.index.bytes" && 0 <= n && n < row.Min:
+	case row.Key == "segment.index.bytes" && 0 <= n && n < row.Min: // the general error would not say why the minimum is 12
 		return badNearest(text, "is below the 12 bytes of one time index entry, so Kafka cannot create the log", "12")
 	case n < row.Min && row.hasNegativeCodes(): // such as retention.ms=-5
 		meaning := "-1 means no limit"
@@ -361,13 +365,14 @@ func (s slot) bounds(n int64, text string, v Version) *FieldError {
 	case n < row.Min:
 		problem := fmt.Sprintf("is below the minimum of %s", row.exact(row.Min))
 		// Older has the minimums of earlier versions. If the chosen version has a raised minimum, the error says since when,
-		// because the value may be valid on the user's older brokers.
+		// because the value may be valid on the user's older brokers. The version of the last change is right only for the latest
+		// minimum. With anyVersion, the value is below every version's minimum.
 		wasRaised := len(row.Older) > 0 && row.Older[len(row.Older)-1].Min < row.Min
 		if wasRaised && row.Min == latest && v != anyVersion {
 			problem = fmt.Sprintf("is below %s, the minimum since Kafka %s", row.exact(row.Min), row.Older[len(row.Older)-1].Before.Line())
 		}
 		return badNearest(text, problem, row.text(row.Min))
-	case n > row.Max && row.Max == maxInt:
+	case n > row.Max && row.Max == maxInt: // only the wording differs: it says where this odd maximum comes from
 		return badNearest(text, "is above 2147483647, the maximum of a 32-bit setting", "2147483647")
 	case n > row.Max:
 		return badNearest(text, fmt.Sprintf("is above the maximum of %s", row.exact(row.Max)), row.text(row.Max))

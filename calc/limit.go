@@ -81,7 +81,7 @@ func (r *resolver) refused(s *Scenario, c *LogConfig) (key, limitKey string, e *
 		}
 		return key, "message.timestamp.before.max.ms", bad("", fmt.Sprintf("makes records older than message.timestamp.before.max.ms=%s, so Kafka rejects them",
 			c.TimestampBeforeMax.Text())).WithHint("use newer timestamps").WithNearest(nearest)
-	case stamped && w.backlog.calls > 0 && w.backlog.age > c.TimestampBeforeMax: // the first record of a backlog is backlog.age old
+	case stamped && w.backlog.calls > 0 && w.backlog.age > c.TimestampBeforeMax: // a backlog exists, and its first record is that old
 		return "backlog.age", "message.timestamp.before.max.ms", bad("", fmt.Sprintf("is above message.timestamp.before.max.ms=%s, so Kafka rejects the records",
 			c.TimestampBeforeMax.Text())).WithHint("use a lower age").
 			WithNearest(c.TimestampBeforeMax.Text())
@@ -106,7 +106,7 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 			s.horizon.Text(), roundCount(limit)))
 		e.HorizonTooLong = true // lets callers retry with a shorter horizon or a lower example throughput
 		// The count falls in proportion as the value grows. The suggested value aims at half of the limit, and satisfies
-		// both limits, although the message names one.
+		// both limits, although the message names one. share.free and share.freeLive are explained at [eventShare].
 		enough := intmath.MulDivUp(max(share.value, 1), max(n, share.free), limit/2)
 		if live := max(share.live, share.freeLive); live > MaxSegments {
 			enough = max(enough, intmath.MulDivUp(max(share.value, 1), live, MaxSegments/2))
@@ -115,8 +115,8 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 			e.Problem = "with " + share.key + " " + e.Problem
 		}
 		shorter := r.shorter(key, s.horizon, n, limit)
-		// Raising the setting must help, and the needed value must be valid. A value above half of MaxInt64 is as good as
-		// unlimited.
+		// A value of 0 marks a setting whose increase does not help, and a value above half of MaxInt64 is as good as unlimited
+		// already. A suggestion above the setting's maximum would be rejected.
 		canRaise := share.value > 0 && share.value <= math.MaxInt64/2 && enough <= share.most
 		if canRaise {
 			nearest := settings[slotRow(share.key)].rounded(enough)
@@ -152,7 +152,7 @@ func (r *resolver) checkEvents(s *Scenario) int64 {
 		switch {
 		case total > MaxEvents:
 			what := "events"                  //text:yes
-			if worst.key == "fetch.batches" { // this share comes from entryByEntry
+			if worst.key == "fetch.batches" { // entryByEntry counts index entries, so the message names those
 				what = "separately simulated index entries"
 			}
 			refuse(key(worst), worst, what, total, MaxEvents)
@@ -203,7 +203,8 @@ func (r *resolver) shorter(key string, horizon Millis, n, limit int64) string {
 		later := newResolver(in, every)
 		later.trial = true
 		later.scenario()
-		// A problem that another setting had already does not count against the horizon.
+		// A problem that another setting had already does not count against the horizon, or no horizon would ever be suggested
+		// beside it. The setting with too many events must have no problem left.
 		known := func(p problem) bool {
 			return p.err.Key != from && slices.ContainsFunc(r.problems, func(q problem) bool { return q.err.Key == p.err.Key })
 		}
@@ -305,6 +306,8 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 		{key: "segment.index.bytes", events: calls / byIndex, live: min(calls, peak) / byIndex, value: int64(c.SegmentIndexBytes), most: maxInt},
 	}
 	checkDeletes := c.Delete && !c.Compact && !c.TieredCopy() // without waiting for the cleaner or an upload
+	// The estimate below needs segments to be deleted at the first check that finds them over the limit. In any other case, the
+	// higher estimate by time stays. bytes is its divisor.
 	limitedBySize := c.RetentionBytes >= 0 && bytes > 0 && checkDeletes
 	if limitedBySize && !s.held() { // nothing above a held high watermark is deleted
 		// retention.bytes may leave fewer segments: the limit in segments of their average size, and those that are
@@ -346,8 +349,8 @@ func (s *Scenario) eventLoad(c *LogConfig) []eventShare {
 func (s *Scenario) emptied(c *LogConfig) bool {
 	w := s.work
 	ms, bytes := c.LocalRetention()
-	// A backlog with an age has old timestamps. An instant one is written within 5 s, so it does not keep supplying checks with
-	// expired records, as a slow one does.
+	// A backlog with an age has old timestamps. A slow one supplies check after check with expired records. An instant one is written
+	// within 5 s, so counting a roll at every check of the horizon for it could reject scenarios that are quick to simulate.
 	oldBacklog := w.backlog.age > 0 && !w.backlog.instant()
 	old := w.stamp.Kind == FixedTimestamp || w.stamp.Shift < 0 || oldBacklog // timestamps may be behind the clock
 	for _, step := range s.steps {

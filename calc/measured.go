@@ -52,13 +52,15 @@ func (r *resolver) startFrom(s *Scenario, h history) {
 	}
 	if local, _ := s.log.LocalRetention(); s.log.TieredCopy() {
 		if bound.OK && h.bytes > bound.OnDisk/10*9 {
-			return // at 90 % of its worst case, the local log is no longer filling up
+			return // at 90 % of its worst case, the local log counts as full, and the steady state describes it
 		}
 		if local >= 0 && h.age > local {
-			h.age = 0 // the oldest record is in remote storage
+			h.age = 0 // the oldest record is only in remote storage, so the age of the local data is derived from the throughput
 		}
 	}
-	// An idle log, or one whose traffic has dropped, is above the bound and still within its retention.
+	// The bound follows from the current throughput, so an idle log, or one whose traffic has dropped, can exceed it and still be
+	// retained. An age within retention.ms shows that, unless retention.bytes or the cleaner can delete younger records. An age of 0
+	// is unknown, and shows nothing.
 	withinRetentionTime := h.age > 0 && h.age-h.age/10 <= s.log.RetentionMs // with a tolerance of 10 %
 	onlyTimeDeletes := s.log.RetentionBytes < 0 && !s.log.Compact
 	retained := s.work.mean().Zero() || (withinRetentionTime && onlyTimeDeletes)

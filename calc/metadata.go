@@ -212,7 +212,7 @@ func simulateRemote(p Plan, shape EventShape, wanted func(at Millis) bool) (*Rem
 }
 
 // courseOf converts a recorded history to a course: it adds up the sizes of the events, and measures the longest run of the
-// expiration task. wanted works as in [simulateRemote], and may be nil.
+// expiration task. wanted may be nil. If it returns false, the result is nil.
 func courseOf(c *sim.RemoteHistory, shape EventShape, until Millis, wanted func(at Millis) bool) *RemoteCourse {
 	out := &RemoteCourse{all: c.Segments, until: until, sum: make([]Bytes, 1, c.Events.Len()+1), at: make([]Millis, 0, c.Events.Len())}
 	out.started = make([]int32, 0, c.Segments.Len())
@@ -222,8 +222,10 @@ func courseOf(c *sim.RemoteHistory, shape EventShape, until Millis, wanted func(
 	}
 	deleting := Never // when the current run of the expiration task began to delete
 	for i := range c.Events.Len() {
-		if (i+1)%chunked.Length == 0 && wanted != nil && !wanted(until) { // checks once per chunk of the list
-			return nil // cancelled
+		// A history can have millions of events, so this loop must be cancellable too, but without a call per event. The simulation
+		// is over, so the reported time is its end.
+		if (i+1)%chunked.Length == 0 && wanted != nil && !wanted(until) {
+			return nil
 		}
 		e := c.Events.At(i)
 		out.at = append(out.at, e.At)
@@ -404,12 +406,13 @@ func (m *metadataLog) nextLoss() Millis {
 	switch {
 	case limit < 0: // no size limit
 	case alone && limit > 0:
-		// Retention by size deletes the segment only after it has rolled, which it does up to one event before it is full.
+		// Deleting the only segment would leave less than the limit, so it must roll first: by time, or up to one event before it is
+		// full. With retention.bytes=0, Kafka deletes even the active segment, which the default case covers.
 		const largestEvent = 8192 // an upper bound
 		next = min(next, max(intmath.Add(m.firstOf(oldest)+1, m.config.Log.MaxSegmentMs()), 0),
 			m.bytesAt(m.config.Log.SegmentBytes-oldest.bytes-largestEvent))
 	default:
-		// Kafka deletes the oldest segment once the rest of the log is at least retention.bytes.
+		// Kafka deletes the oldest segment once the rest of the log is at least retention.bytes. An empty segment needs an event first.
 		next = min(next, m.bytesAt(intmath.Add(limit, max(oldest.bytes, 1))-m.total))
 	}
 	return next
@@ -424,7 +427,7 @@ func (m *metadataLog) firstOf(g *metadataSegment) Millis {
 	return g.first
 }
 
-// bytesAt returns the first time before which b more bytes are appended.
+// bytesAt returns the earliest time t such that the events before t add at least b bytes, or Never.
 func (m *metadataLog) bytesAt(b Bytes) Millis {
 	if b <= 0 {
 		return 0
@@ -501,7 +504,8 @@ func (m *metadataLog) fill(g *metadataSegment, t Millis) (full bool) {
 	if fit == t {
 		return false // all of them fit
 	}
-	for i, c := range m.streams { // append the events of the millisecond that overflows one by one
+	// The segment becomes full within the millisecond fit. A search by time cannot split it, so its events are appended one by one.
+	for i, c := range m.streams {
 		for m.pos[i] < len(c.at) && c.at[m.pos[i]] == fit {
 			// An empty segment accepts an event of any size, or else the log would roll forever.
 			if size := c.sum[m.pos[i]+1] - c.sum[m.pos[i]]; size > m.config.Log.SegmentBytes-g.bytes && !g.empty() {

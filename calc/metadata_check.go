@@ -288,7 +288,7 @@ func (r *riskRun) partition(number int64, in []member, streams []*RemoteCourse, 
 				case u.Deleted > g.lost: // it outlives its metadata
 					r.risk(number, in[i], u, g)
 				case r.closest.Topic == "" || g.lost-u.Deleted < r.closest.Lost-r.closest.Deleted:
-					// It is safe, by the smallest margin so far.
+					// It is the first safe segment, or has the smallest margin so far. It serves as the example if none is at risk.
 					r.closest = r.window(number, in[i], u, g)
 				}
 			}
@@ -297,7 +297,7 @@ func (r *riskRun) partition(number int64, in []member, streams []*RemoteCourse, 
 	m.simulate()
 	advised := r.finding.Least.Advised
 	if advised == c.config.Log.RetentionMs && c.config.Log.RetentionBytes < 0 {
-		return // the advised retention equals the current one, so close copies the result
+		return // the advice is this retention without a size limit, which was just simulated, so close copies the result
 	}
 	other := metadataLog{
 		config: c.config, streams: streams, until: c.horizon, samples: r.samples, wanted: wanted,
@@ -316,7 +316,7 @@ func (r *riskRun) risk(number int64, m member, u *RemoteSegment, g *metadataSegm
 	if g.lost < t.First.Lost {
 		t.First = r.window(number, m, u, g)
 	}
-	if m == (member{}) { // only partition 0 of the first topic has its windows listed
+	if m == (member{}) { // only partition 0 of the first topic is listed, as a sample; the totals count all partitions
 		f.Short = len(f.Windows) >= mostWindows
 		if !f.Short {
 			f.Windows = append(f.Windows, r.window(number, m, u, g))
@@ -395,8 +395,8 @@ func (r *riskRun) close() {
 			f.Restart = d
 		}
 	}
-	// Segments are at risk, but every window falls between two samples. The restart is then put at the start of the first window,
-	// and orphans the first segment of each topic that is at risk from then.
+	// If every window falls between two samples, the verdict would be "at risk" beside a worst restart that orphans nothing. The restart
+	// is then put at the start of the first window, and orphans the first segment of each topic that is at risk from then.
 	if !f.Chosen && f.From != Never && f.Restart.Segments == 0 {
 		f.Restart.At = f.From
 		for i := range f.Topics {

@@ -96,7 +96,8 @@ func NewMetadataCheckWith(topics []TopicInput, own []Pair, wanted func() bool) (
 	c.config = config
 	var given bool // the user specified the horizon, so it is never shortened
 	c.horizon, given = c.chooseHorizon(topics, first)
-	// A default horizon is halved until the topics have few enough events. Only the problems at the final one count.
+	// A default horizon is halved until the topics have few enough events. Only the problems at the final one count, because a topic
+	// that is rejected for its events may be accepted at a shorter horizon.
 	for {
 		found, partitions, events := c.checkTopics(topics, wanted)
 		if given || c.horizon < leastSpan || events <= fewEvents {
@@ -107,7 +108,7 @@ func NewMetadataCheckWith(topics []TopicInput, own []Pair, wanted func() bool) (
 			}
 			break
 		}
-		c.horizon /= 2 // with many small segments, a shorter horizon gives the same result
+		c.horizon /= 2
 	}
 	if len(problems) > 0 {
 		return MetadataCheck{}, errors.Join(problems...)
@@ -237,8 +238,8 @@ func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error
 		case p.Key == "replication.factor":
 			problems = append(problems, parseOwnCount(&c.Replicas, metadataReplicas, p)...)
 		case topicKey(p.Key) == nil && p.Key != "remote.storage.enable" && p.Key != "cleanup.policy":
-			// topicKey accepts the topic configs that affect the log, and the others are ignored. The topic is simulated as an
-			// untiered log with retention. findTraps reports a cleanup.policy with compact.
+			// topicKey accepts the topic configs that affect the log, and the others are ignored. The simulation of the metadata
+			// topic supports only an untiered log with retention, so the two other keys are left out. findTraps reports compact.
 			itself[p.Key] = true
 			_ = in.Set(p.Key, p.Value) // the resolver reports invalid values
 		}
@@ -251,7 +252,7 @@ func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error
 			problems = append(problems, ofMetadataTopic(p.err))
 		}
 	}
-	// The plugin's retention is checked only if it applies, and has no error yet.
+	// An override of retention.ms replaces the plugin's retention. An invalid text also reads as 0, and must not get a second error.
 	if !itself["retention.ms"] && r.sound(metadataRetention) && r.number(metadataRetention) == 0 {
 		text := r.in.Get(metadataRetention)
 		problems = append(problems, bad(text, "is 0, but brokers start only with -1 or a positive value").WithHint("use -1 for no limit").At(metadataRetention, text))
@@ -424,14 +425,15 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 				continue
 			}
 			raised := kept >= 0 && (do.Log.RetentionMs > kept || do.Log.RetentionMs < 0)
-			if finite && raised {
+			if finite && raised { // a lower retention only deletes segments sooner
 				found(TrapRaised, "steps", step.At.Text()+" retention.ms="+settings[slotRow("retention.ms")].text(int64(do.Log.RetentionMs)),
 					"Segments that are already uploaded are retained longer after this change, but their metadata is not.",
 					"First raise the metadata retention by the same amount. Then wait for the topic's previous retention time.")
 			}
 			kept = do.Log.RetentionMs
 		}
-		// Retention counts from a record's timestamp. The broker neither replaces it nor limits how far ahead it may be.
+		// Retention counts from a record's timestamp. A limit of Never means that, at some time, the broker neither replaces the
+		// timestamp nor limits how far ahead it may be.
 		if finite && slices.Contains(t.futureLimits(), Never) {
 			value := longMax
 			if s.version < V4_0 {
@@ -441,7 +443,8 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 				"One record with a future timestamp can keep its segment long after the metadata has expired.",
 				"Set message.timestamp.after.max.ms=1h, or message.timestamp.type=LogAppendTime.")
 		}
-		// The check does not know where the cluster runs, so it reports this for every topic with a shorter retention.
+		// On MSK, the segments would stay longer than simulated, and could outlive metadata that expires. The check does not know
+		// where the cluster runs, so it reports every topic with a retention below MSK's minimum.
 		if finite && s.log.RetentionMs >= 0 && s.log.RetentionMs < 3*Day {
 			found(TrapMSK, "retention.ms", s.log.RetentionMs.Text(),
 				"On Amazon MSK, a tiered topic retains records for at least 3 days.",

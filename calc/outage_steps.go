@@ -32,7 +32,7 @@ func WithOutage(steps string, i int, to Outage) string {
 		}
 	}
 	var parts []string
-	written := outageStep(to) // empty once it has its place
+	written := outageStep(to) // the new step; cleared once it has replaced the old entry
 	for k := range entries {
 		e := &entries[k]
 		endsOld := e.at == old.To
@@ -41,7 +41,7 @@ func WithOutage(steps string, i int, to Outage) string {
 		case k == at:
 			parts = append(parts, written)
 			written = ""
-		case e.up && (endsOld || shortensNew): // left out
+		case e.up && (endsOld || shortensNew): // the new step has its own duration, so this remote-up is obsolete or would end it early
 		default:
 			parts = append(parts, e.text)
 		}

@@ -68,7 +68,7 @@ func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement)
 		return func(i int) {
 			t := hottest
 			if scale := classes[i].scale; scale.num != scale.den {
-				// A colder class is the same scenario at a lower throughput.
+				// The class with the scale 1 is simulated already. A colder class is the same scenario at a lower throughput.
 				scaled, work := *s, *s.work
 				work.scale(scale)
 				work.setUnit() // the unit and the cached runs depend on the rates
@@ -92,8 +92,8 @@ func (s *Scenario) measure(hottest *Timeline, alive func() bool) (m measurement)
 		m.allPartitions = plusPeak(m.allPartitions, peaks[i], class.partitions)
 	}
 	if site := s.site(); site.Continuer != nil && site.Continuer.Follows(site.Name, len(profiles)) {
-		// The topic comes from a snapshot of a running cluster, and the site has a forecast for it. It continues from its observed
-		// logs, not from empty ones.
+		// The topic comes from a snapshot of a running cluster, and continues from its observed logs, not from empty ones. Follows
+		// is false for a topic that a constant throughput describes well enough, which keeps the simulated profiles.
 		own.Profiles = s.continued(site, own.Axis, profiles)
 	}
 	overhead := usage.OverheadOf(s.input.Given) // the setting overhead: a percentage on top of the data
@@ -229,9 +229,11 @@ func (s *Scenario) report(own *usage.Workload, site *usage.Site, alive func() bo
 	r, err := e.Report(position, site.Goals)
 	e.Alive = nil // the report outlives the run
 	if !alive() {
-		return new(usage.Report)
+		return new(usage.Report) // a cancelled report is incomplete, and its error must not start the retry below
 	}
-	if err != nil { // the site has been validated, but not with fewer brokers; a default site accepts every valid scenario
+	// The site was validated with its own broker count, and can be invalid with fewer brokers. The default site accepts every valid
+	// scenario, so the retry happens only once.
+	if err != nil {
 		return s.report(own, usage.DefaultSite(), alive)
 	}
 	// The report passes on what it leaves out: topics of unknown size, and steps that only the cluster simulation follows.

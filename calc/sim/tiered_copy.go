@@ -39,14 +39,14 @@ func (s *Simulation) copyReady() Millis {
 	i, ok := l.candidate()
 	stable := r.lastStable(l)
 	if !ok || stable <= 0 || l.copied >= stable {
-		return Never // there is no closed segment, or everything that is stable is uploaded
+		return Never // no closed segment is left to upload, or nothing new is stable; Kafka's copy task makes the same two offset checks
 	}
 	if l.segments.at(i+1).base > stable {
 		return Never // Kafka uploads only segments that are wholly below the last stable offset
 	}
 	ms, bytes := l.config.CopyLag()
 	if ms == 0 || bytes == 0 {
-		return 0 // there is no copy lag, which is the default
+		return 0 // either limit suffices, and a limit of 0 is always reached; remote.copy.lag.ms is 0 by default
 	}
 	// Either lag suffices: the age of the segment's newest record, or the bytes that were written after the segment.
 	ready := Never
@@ -268,7 +268,8 @@ func (s *Simulation) copyDone() {
 	r.log += g.Log
 	r.stored += g.Stored
 	r.segments.push(*g)
-	// Move the upload in front of the failed attempts of the same segment. Only those are still at the end of the list.
+	// Move the upload in front of the failed attempts of the same segment, which end the list. They then remain a block at the end,
+	// which r.failures counts, so that the expiration task can skip them all until the older segments are deleted.
 	after := 0
 	for i := r.segments.len() - 1; i > 0 && r.segments.at(i-1).Base == g.Base; i-- {
 		*r.segments.at(i), *r.segments.at(i - 1) = *r.segments.at(i - 1), *r.segments.at(i)

@@ -82,34 +82,35 @@ func (s *Simulation) beginExpiring() {
 		breach = max(0, s.onlyLocal()+r.finished-limit)
 	}
 	r.toDelete, r.deleteBelow = r.toDelete[:0], 0
-	all := r.segments.len() - r.failures // without the failed attempts at the end
+	all := r.segments.len() - r.failures // r.failures is the number of failed uploads that end the list
 	i := 0
 selection:
 	for ; i < all; i++ {
 		g := r.segments.at(i)
-		if g.State != DeleteSegmentStarted { // an unfinished deletion is retried without a new reason
+		if g.State != DeleteSegmentStarted { // an unfinished deletion is always retried, and keeps its first reason
 			ms, wall := l.config.RetentionMs, l.epoch+l.now
 			switch {
-			case g.End < l.logStart: // as after deleteRecords
+			case g.End < l.logStart: // no consumer can read it any more, as after deleteRecords
 				g.why = byStart
 			case ms >= 0 && wall >= ms && g.Newest < wall-ms: // a retention.ms that is negative or reaches before 1970 deletes nothing
 				g.why = byTime
 				breach = max(0, breach-g.Log) // its bytes also count towards the excess
 				start = max(start, g.End+1)
 			case breach > 0 && breach >= g.Log:
-				// Only whole segments of the excess are deleted, so at least retention.bytes remain.
+				// Only whole segments of the excess are deleted, so at least retention.bytes remain. Without the first term, an empty
+				// segment would be deleted although there is no excess.
 				g.why = bySize
 				breach -= g.Log
 				start = max(start, g.End+1)
 			default:
-				break selection // a segment that stays protects all later ones
+				break selection // the log start offset cannot pass a retained segment, so all later ones stay too
 			}
 		}
 		r.toDelete = append(r.toDelete, g.id)
 	}
 	if i == all && r.failures > 0 {
-		// Every older segment is deleted, so the run reaches the failed attempts. It deletes those that exist now, whose IDs
-		// are at most that of the last one.
+		// Every older segment is deleted, so the run reaches the failed attempts. IDs ascend, so this limit leaves the attempts
+		// that fail during the run to the next run.
 		r.deleteBelow = r.segments.at(all+r.failures-1).id + 1
 	}
 	l.startAt(start)

@@ -22,8 +22,8 @@ type uniformRun struct {
 	snapshot Bytes
 }
 
-// newUniformRun returns the description of a run under the current configuration. It leaves a
-// margin when it checks that segments roll only by size.
+// newUniformRun returns the description of a run under the current configuration, with full = 0 if its segments may differ.
+// The checks leave a margin, because a rejected run only loses a shortcut: it is appended by the general code.
 func (l *log) newUniformRun(f *appendRun) uniformRun {
 	none := uniformRun{base: -1}
 	// A plain run has equal batches, but markers of aborted transactions also grow the transaction index. In a steady run,
@@ -39,7 +39,7 @@ func (l *log) newUniformRun(f *appendRun) uniformRun {
 	entries := (full - 1) / gap
 	// The time index has the larger entries, so it would fill first. It reserves one slot for the roll, and one more is the margin.
 	if entries+2 >= int64(c.SegmentIndexBytes/TimeIndexEntry) || full >= MaxRelativeOffset/f.Records-1 {
-		return none // a full index or an offset overflow could roll a segment
+		return none // a full index, or offsets more than 2^31 above the base offset, could roll a segment before it is full
 	}
 	lasts := Millis(intmath.MulDiv(full, f.IntervalNum, f.IntervalDen))
 	if lasts >= c.MaxSegmentMs()-max(min(c.SegmentJitterMs, c.SegmentMs), 0) {
@@ -76,8 +76,9 @@ func (f *appendRun) fills(s *segment) bool {
 	return s.base == f.uniform.base && s.size == f.bytes*Bytes(f.done-f.uniform.from)
 }
 
-// appendUniform is [log.appendMany] for an active segment that a uniform run has begun, and that is not full. It reports whether
-// there is one. Most appends of a log with a cleaner or with remote storage are of this kind, because every task interrupts them.
+// appendUniform is a faster [log.appendMany] for an active segment that a uniform run has begun, and that is not full. For any other
+// segment it appends nothing and returns false. Most appends of a log with a cleaner or with remote storage take this path, because
+// every task interrupts the run in the middle of a segment.
 func (l *log) appendUniform(f *appendRun, before Millis) bool {
 	e, s := &f.uniform, l.active()
 	had := f.done - e.from // calls that the segment has already
@@ -91,7 +92,7 @@ func (l *log) appendUniform(f *appendRun, before Millis) bool {
 	// The segment's calls gap, 2·gap and so on get an index entry. With batches of 1000 bytes and
 	// index.interval.bytes=4096, gap is 5, so 21 calls have 4 entries.
 	entries := int64(uint64(had+calls-1) / uint64(e.gap))
-	if entries > s.entries {
+	if entries > s.entries { // the time index grows only together with the offset index
 		newest := s.maxTs // timestamp of the call with the last entry
 		if e.gap > 1 {    // otherwise every call but the first has an entry, so the last call has the last one
 			newest = f.stamps.at(e.from + entries*e.gap)
@@ -108,7 +109,7 @@ func (l *log) appendUniform(f *appendRun, before Millis) bool {
 		}
 		s.entries, s.lastTime = entries, newest
 	}
-	s.acc = f.bytes * Bytes(had+calls-entries*e.gap)
+	s.acc = f.bytes * Bytes(had+calls-entries*e.gap) // the bytes since the last index entry
 	l.addCalls(s, f, calls)
 	return true
 }
