@@ -46,7 +46,8 @@ func newResolver(in Input, about func(row *Setting) bool) *resolver {
 			}
 			r.wrong = append(r.wrong, g.slot)
 		} else if !row.Known(r.version) && g.text != in.otherwise(g.slot) && !s.isDefault(g.text, r.version) {
-			// This Kafka version does not have the setting. That is an error only if the value would change something.
+			// This Kafka version does not have the setting. That is an error only if the value would change something, which neither
+			// the value that applies without the key (otherwise) nor the default does.
 			r.add(s.key, g.text, row.unknownIn(r.version))
 		}
 	}
@@ -183,8 +184,8 @@ func (r *resolver) settleOne(p problem, trials *int) {
 		}
 		next := r.tried(e.Key, e.Nearest) // the problem that the suggested value causes, if any
 		if next == nil {
-			// The value is accepted. If it is not the first suggestion, the hint says why, unless the reason is only
-			// the example throughput.
+			// The value is accepted. If it is not the first suggestion, the hint says why the first was rejected. That reason is left out
+			// if it is only the example throughput, because the user never entered one.
 			if because != "" && r.onlyExampleRefuses(e.Key, first) {
 				e.Hint = "use a value such as " + e.Nearest + other
 			} else if because != "" {
@@ -198,7 +199,7 @@ func (r *resolver) settleOne(p problem, trials *int) {
 		e.Hint = p.otherwise // the rest of the hint leads to the invalid value
 		e.Nearest = next.Nearest
 		if e.Nearest == "" { // the new problem suggests no value, so the chain ends
-			if e.Hint == "" {
+			if e.Hint == "" { // there is no second fix, so the new problem's hint is the only advice left
 				e.Hint = next.Hint
 			}
 			break
@@ -266,7 +267,7 @@ func (r *resolver) source(key string) (from, text string) {
 		return key, r.in.example
 	}
 	if len(row.Older) == 0 {
-		return key, row.Default // it is the same in all Kafka versions
+		return key, row.Default // a shortcut: the default is the same in all Kafka versions, and In would copy the row
 	}
 	return key, row.In(r.version).Default
 }
@@ -398,10 +399,11 @@ func (r *resolver) log() LogConfig {
 		}
 	}
 	if c.RetentionBytes < 0 {
-		c.RetentionBytes = Unlimited // Kafka accepts any negative number for it
+		c.RetentionBytes = Unlimited // Kafka treats any negative retention.bytes as unlimited, and LogConfig has one value for that
 	}
+	// internal.segment.bytes overrides segment.bytes. It has no default, so an absent or invalid value would give segments of 0 bytes.
 	if r.given("internal.segment.bytes") && r.sound("internal.segment.bytes") {
-		c.SegmentBytes = Bytes(r.number("internal.segment.bytes")) // it overrides segment.bytes
+		c.SegmentBytes = Bytes(r.number("internal.segment.bytes"))
 	}
 	if r.version < V4_0 {
 		// message.timestamp.difference.max.ms was removed in 4.0. Until then, it applies in place of
@@ -484,7 +486,8 @@ func (s *Scenario) whyUnused(key string) string {
 			return "it has no effect without remote.storage.enable=true"
 		}
 	case "topic.peak":
-		// peakTime stays 0 if the peak is not above the throughput of the other hours.
+		// peakTime stays 0 if the peak is not above the throughput of the other hours. With a throughput of 0, the advice to lower it
+		// could not be followed.
 		if s.work.peakTime == 0 && !s.work.rate.Zero() {
 			return "it has no effect unless topic.produce is set to a lower throughput for the other hours"
 		}
@@ -493,7 +496,8 @@ func (s *Scenario) whyUnused(key string) string {
 			return "it has no effect unless cleanup.policy includes compact"
 		}
 	case "compression.ratio":
-		// On a compacted topic, the ratio also sets the size of the record that each key keeps.
+		// The ratio changes the disk usage if the throughput counts records. It also does on a compacted topic with a key count, whose
+		// size is the keys times the compressed record. Without traffic, the note about "a throughput in bytes" would be untrue.
 		compressed, plain := s.work.batching.ratio.Terms()
 		inBytes := !s.work.records && !s.work.kind().Zero() // there is traffic, and it is specified in bytes
 		sizesKeys := s.cleaner.used && s.cleaner.Keys != 0

@@ -36,12 +36,13 @@ func (in Input) impliedRetention(key string) (text string, ok bool) {
 	return "", false
 }
 
-// remoteHalf validates the settings of remote storage, and sets s.remote if it is simulated. It is if the log is tiered at
-// any time, unless the steps copied-to or copy-every state what is uploaded.
+// remoteHalf validates the settings of remote storage, and sets s.remote, which turns on the simulation of the copy task. s.remote
+// stays nil if the log is never tiered, or if the steps copied-to or copy-every replace that task.
 func (r *resolver) remoteHalf(s *Scenario) {
 	tiered := s.tieredEver()
 	var needRemote []stepText // outages and held last stable offsets, which need simulated remote storage
-	// byHand is true if steps state what is uploaded, in place of the simulated copy task.
+	// byHand is true if the user's steps say when segments count as uploaded. No copy task is simulated then, so an outage or a held
+	// last stable offset would have no task to stop.
 	byHand := slices.ContainsFunc(r.stepTexts(), func(t stepText) bool {
 		switch t.do.(type) {
 		case RemoteStore, LastStable:
@@ -117,7 +118,7 @@ func (s Scenario) Outages() []Outage {
 			} else {
 				all[n-1].To = intmath.Add(step.At, do.Down)
 			}
-		} else if do.Down > 0 {
+		} else if do.Down > 0 { // a remote-up outside an outage has nothing to end
 			all = append(all, Outage{From: step.At, To: intmath.Add(step.At, do.Down)})
 		}
 	}

@@ -57,13 +57,15 @@ func (r *resolver) dailyPeak(s *Scenario, w *workload) {
 		r.addTo("topic.peak", bad("", "cannot be combined with produce.daily, which also describes the day").WithHint("remove one of them"))
 		return
 	}
+	// The peak is compared with the throughput and added to bursts, so it is converted to their unit: bytes or records. If there is
+	// no other traffic, the peak keeps its own unit.
 	if kind := w.kind(); !kind.Zero() {
-		peak = w.batching.counting(peak, kind.Records()) // both must count bytes, or both records
+		peak = w.batching.counting(peak, kind.Records())
 	}
 	// The day gets two weights: one for the peak, and one for the other hours.
 	switch {
 	case w.rate.Zero():
-		// The topic is written only during the peak.
+		// The topic is written only during the peak. No weight can raise a rate of 0, so the peak becomes the rate.
 		w.rate = peak
 		w.daily = []int64{wholeWeight, 0}
 	case peak.Above(w.rate.Scaled(maxPeakFactor, 1)):

@@ -53,18 +53,18 @@ func (r *resolver) workload(s *Scenario) *workload {
 	w.stamp = r.timestamp(s)
 	if n := r.number("fetch.batches"); w.follower {
 		w.perCall = n // a follower appends all batches of a fetch in one call
-	} else if n > 1 {
+	} else if n > 1 { // 1 is the default, and is true of a leader too
 		r.addTo("fetch.batches", bad("", "applies only to a follower, since a leader appends one batch at a time").WithHint("set role=follower, or use 1").WithNearest("1"))
 	}
 	r.checkTraffic(w)
 	if !r.soundGroups(Traffic, Records) {
-		return w // the rest calculates with these settings, so they must be valid
+		return w // the rest calculates with these settings: backlog.rate=0, for example, would divide by zero
 	}
 	w.batching.fill() // finds how many records fit in a batch
 	r.dailyPeak(s, w)
 	w.records = w.kind().Records()
 	r.fillBacklog(w)
-	w.setUnit() // it needs the final rates, so it is last
+	w.setUnit() // last, because the unit depends on the rates and weights, which dailyPeak can change
 	return w
 }
 
@@ -133,11 +133,12 @@ func (r *resolver) checkTraffic(w *workload) {
 		}
 		r.addTo("burst.rate", bad("", fmt.Sprintf("has a different unit than %s", from)).WithHint("specify it in "+want))
 	}
-	// An invalid setting is replaced by its default, so two settings are compared only if both are sound.
+	// An invalid setting is replaced by its default. So two settings are compared only if both are sound, or the error would be about a
+	// value that the user did not enter.
 	if w.stop != Never && w.stop <= w.start && r.sound("produce.start", "produce.stop") {
 		r.addTo("produce.stop", bad("", fmt.Sprintf("is not after produce.start=%s", w.start.Text())).WithHint("use a later time, or never").WithNearest("never"))
 	}
-	if w.lasts > w.every && !w.burst.Zero() && r.sound("burst.for", "burst.every") {
+	if w.lasts > w.every && !w.burst.Zero() && r.sound("burst.for", "burst.every") { // without a burst rate, neither time is used
 		r.addTo("burst.for", badNearest("", fmt.Sprintf("is longer than burst.every=%s", w.every.Text()), w.every.Text()))
 	}
 	if r.number("backlog") > 0 && r.rate("backlog.rate").Zero() {
@@ -149,7 +150,8 @@ func (r *resolver) checkTraffic(w *workload) {
 			WithHint("use smaller records, or fewer per batch")
 		r.addTo(key, e.WithNearest(b.fitting(key, maxBatch)))
 	}
-	// produce is within its maximum at the start, but growth compounds until the end of the simulation.
+	// produce is within its maximum at the start, but growth compounds until the end of the simulation. A constant or shrinking
+	// throughput needs no second check.
 	if w.growth > 0 && r.sound("produce.growth") {
 		most := settings[slotRow("produce")].Max
 		if w.peak().PerSecond() > most {
@@ -202,8 +204,8 @@ func topicKey(key string) *FieldError {
 	return nil
 }
 
-// steps returns the scheduled changes as steps of the simulation. It adds a step wherever the uploads of a tiered log start
-// or stop.
+// steps returns the scheduled changes as steps of the simulation. The simulation uploads nothing until a [CopyEvery] step tells it
+// to, so one is added wherever the uploads of a tiered log start or stop.
 func (r *resolver) steps(s *Scenario) []Step {
 	texts := r.stepTexts()
 	var steps []Step
@@ -255,8 +257,8 @@ func (r *resolver) steps(s *Scenario) []Step {
 			}
 		}
 	}
-	// The bounds read the runs of appends many times, so they are cached. Invalid traffic has no runs, and a trial is only
-	// validated.
+	// The worst-case formulas, such as [Scenario.MostBytes], read the runs of appends many times, so the runs are cached. Invalid
+	// settings give no usable runs. A trial only checks whether a suggested value is accepted, and its scenario is discarded.
 	if r.soundGroups(Traffic, Records, Scenarios) && !r.trial {
 		s.work.runCache = &runCache{steps: steps}
 	}

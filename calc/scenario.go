@@ -79,17 +79,20 @@ func (r *resolver) scenarioUntil(horizon Millis) Scenario {
 	s.work = r.workload(&s)
 	s.steps = r.steps(&s)
 	s.applyStandIn() // a limit that is not Kafka's, such as an application that purges records
-	r.remoteHalf(&s) // remote storage
+	r.remoteHalf(&s) // the simulation of remote storage
 	r.compaction(&s)
-	// The two checks are for traffic that Kafka always rejects, and for too many events. They calculate with other settings, and
-	// run only if those are sound (free of problems), so that one mistake gives one error.
+	// checkRefusals finds traffic that Kafka always rejects, and checkEvents a simulation that would take too long. Each runs only if the
+	// settings that it reads are sound (free of problems), so that one mistake gives one error. fetch.batches and role are named because
+	// they decide the size of an append, and checkRefusals needs no other setting of their group, Brokers.
 	if r.soundGroups(Traffic, Records, Segmenting, Timestamps) && r.sound("fetch.batches", "role") {
 		r.checkRefusals(&s)
 		if r.soundGroups(Brokers, Retaining, Tiering, Compacting) && r.sound("horizon", "steps") {
 			s.events = r.checkEvents(&s)
 		}
 	}
-	if h := r.measuredSize(&s); len(r.problems) == 0 { // the history is compared with the worst case of a valid scenario
+	// A measured size (topic.size or partition.size) is always validated. startFrom makes it the data at the start, after comparing it
+	// with the scenario's worst case, which only valid settings have.
+	if h := r.measuredSize(&s); len(r.problems) == 0 {
 		r.startFrom(&s, h)
 	}
 	s.notFollowed = r.notFollowed(&s)

@@ -142,8 +142,8 @@ func NearestKey(key string) string {
 		return "" // a real config is no typing error, however close it is to a setting
 	}
 	misspelled := textfmt.Nearest(key, allKeys())
-	// A name of several words without dots is a phrase. It counts as a misspelling only if its last word resembles a part of the
-	// key.
+	// A name of several words without dots, such as "segment size", is a phrase. Its first word alone can make it close to a key that
+	// means something else, so it counts as a misspelling only if its last word resembles a part of that key too.
 	if words := names.Words(key); !strings.Contains(key, ".") && len(words) > 1 {
 		if textfmt.Nearest(words[len(words)-1], strings.SplitSeq(misspelled, ".")) == "" {
 			misspelled = ""

@@ -122,7 +122,7 @@ func (s Skew) Shares(partitions int) (weights []int64, sum int64, err error) {
 			return nil, 0, bad("", "has weights that add up to more than 2^31").WithHint("use smaller weights")
 		}
 	}
-	if sum == 0 && partitions > 0 { // a share is weight / sum
+	if sum == 0 && partitions > 0 { // a share is weight / sum; without partitions there is no share to calculate
 		return nil, 0, bad("", "has only weights of 0").WithHint("set at least one weight above 0")
 	}
 	return weights, sum, nil

@@ -181,7 +181,7 @@ func parseHeader(part string) (h Header, count int64, err *FieldError) {
 		}
 		h.Value = Bytes(n)
 	}
-	if h.Key > MiB || h.Value > GiB {
+	if h.Key > MiB || h.Value > GiB { // limits of Partsize; Kafka limits only the size of the whole batch
 		return h, 0, bad(part, "is above the maximum of 1 MiB for a header key or 1 GiB for its value")
 	}
 	return h, count, nil
@@ -283,7 +283,7 @@ func parseStep(part string) (stepText, *FieldError) {
 		}
 		step.do = Restart{Down: Millis(n)}
 		return step, err
-	case "high-watermark": // holds it at an offset
+	case "high-watermark": // holds the high watermark at an offset
 		n, err := parseCount(args[0])
 		step.do = HighWatermark{Offset: Offset(n)}
 		return step, err
@@ -294,16 +294,17 @@ func parseStep(part string) (stepText, *FieldError) {
 	case "record-timestamp": // appends one record whose timestamp is this far from the clock
 		step.record = true
 		step.shift, err = parseSigned(args[0])
-		// A scenario starts in 2023, so 50 years in the past is still a positive timestamp.
+		// A scenario starts in 2023, so 50 years in the past is still a positive timestamp. 100 years is the limit of other times too,
+		// such as produce.start.
 		if err == nil && (step.shift > Millis(century) || step.shift < -Millis(century)/2) {
 			err = bad(part, "is more than 100 years in the future or 50 years in the past")
 		}
 		return step, err
-	case "copied-to": // this and copy-every state the uploads, in place of the simulated copy task
+	case "copied-to": // marks the log as uploaded up to an offset; a scenario with this step does not simulate Kafka's copy task
 		n, err := parseCount(args[0])
 		step.do = CopiedTo{Offset: Offset(n)}
 		return step, err
-	case "copy-every":
+	case "copy-every": // marks the rolled segments as uploaded once per period; it replaces the copy task too
 		n, err := parsed(ParseMillis(args[0]))
 		step.do = CopyEvery{Period: Millis(n)}
 		return step, err

@@ -28,6 +28,7 @@ func ValidateTopic(in Input) error {
 //
 // Kafka: LogConfig.validateTopicLogConfigValues.
 func (r *resolver) validateLog(c *LogConfig) {
+	// An invalid setting is replaced by its default and has its error already, so only sound settings are compared.
 	if lag := r.number("min.compaction.lag.ms"); lag > int64(c.MaxCompactionLagMs) && r.sound("min.compaction.lag.ms", "max.compaction.lag.ms") {
 		r.addTo("min.compaction.lag.ms", badNearest("", "is above max.compaction.lag.ms, which Kafka rejects", c.MaxCompactionLagMs.Text()))
 	}
@@ -47,7 +48,7 @@ func (r *resolver) validateLog(c *LogConfig) {
 			WithHint("set remote.log.storage.system.enable=true"))
 	}
 	r.validateLocalRetention(c)
-	if c.RemoteCopyDisable {
+	if c.RemoteCopyDisable { // without uploads, a shorter local retention would delete records that have no remote copy
 		r.validateCopyDisabled("local.retention.ms", "retention.ms")
 		r.validateCopyDisabled("local.retention.bytes", "retention.bytes")
 	}

@@ -70,7 +70,8 @@ func (r *Request) account(rule *Rule) Account {
 	}
 	a.Known, a.Storage = known, calc.Bytes(storage)
 	if other, _, otherwise, ok := OtherReading(r.text(v.Of)); ok && v.Of == "storage" {
-		// A user who wrote 2TB may have 2 TiB, which is 10 % more. The verdict says if that would be enough.
+		// A user who wrote 2TB may have 2 TiB, which is 10 % more. The verdict says if that would be enough. It compares Other with the
+		// reservation of the whole instance, so the size of a single disk would not do.
 		a.Other, a.OtherText = otherwise, other
 	}
 	a.Topics = make([]Reserved, len(r.Topics))
@@ -265,7 +266,7 @@ func (a *Account) shrink(r *Request) []Fix {
 		order[i] = i
 	}
 	slices.SortStableFunc(order, func(x, y int) int { return cmp.Compare(int64(a.Topics[y].Total), int64(a.Topics[x].Total)) })
-	i := order[0]
+	i := order[0] // a fix changes one topic, and the largest can free the most
 	t := &r.Topics[i]
 	if a.Topics[i].Flat {
 		return nil // its reservation does not depend on its settings

@@ -114,7 +114,7 @@ func (a *Account) admit(after Request, t Topic, o operation) Admission {
 	d.Error = a.rule.Error
 	d.Sentence = fmt.Sprintf("%s is rejected with %s. Reserved storage would be %s, and the limit is %d %%.",
 		o.what, d.Error, share, a.rule.Reservation.Percent)
-	if o.config {
+	if o.config { // the service documents the rejection only for new topics and partitions
 		d.Sentence += " " + configDoubt
 	}
 	d.Sentence += fmt.Sprintf(" There is room for %s of this size.", morePartitions(d.Fit))
@@ -147,14 +147,15 @@ func (a *Account) waysFor(r *Request, t *Topic, least int64) []Fix {
 		}
 	}
 	each := a.rule.Reservation.each(r, t)
-	// n partitions fit into the space that the other topics leave, which is none if they alone exceed the limit.
+	// n partitions fit into the space that the other topics leave, which is none if they alone exceed the limit. A count below least
+	// would undo the operation, and the requested count is the one that was rejected.
 	if n := int64(max(a.Limit-others, 0) / max(each, 1)); least > 0 && n >= least && n < t.partitions() {
 		all = append(all, set("partitions", strconv.FormatInt(n, 10)))
 	}
 	room := int64(a.Limit-others) / t.partitions() // per partition
 	now, _ := r.number(t, "retention.bytes")
-	// Search for the largest retention.bytes that fits. With cleanup.policy=compact alone, a size limit has no effect on the log,
-	// so an existing limit is not lowered.
+	// Search for the largest retention.bytes that fits. With cleanup.policy=compact alone, no reservation depends on retention.bytes, so
+	// the search finds nothing. The condition skips it for such a topic with a size limit, and does not change the result.
 	compact, del := r.policy(t)
 	if onlyCompacts := compact && !del; now < 0 || !onlyCompacts {
 		if now < 0 {

@@ -29,6 +29,7 @@ func (r *Request) assumptions() []calc.Assumption {
 		return nil // without rules and without a disk to fill, only Kafka's validation applies
 	}
 	var all []calc.Assumption
+	// With a single plan, there is no choice to assume.
 	if len(r.service().Plans) > 1 && r.text("plan") == "" {
 		all = append(all, calc.Assumption{Key: "plan", Value: r.Plan().ID, Why: "No plan was specified."})
 	}
@@ -52,12 +53,13 @@ func (r *Request) assumptions() []calc.Assumption {
 		case o.Key == "broker.size":
 			a.Why = "No broker size was specified."
 		case o.Key == "edition" && r.Plan().ID == "local-storage":
-			continue // local storage has only one edition
-		case o.Key == "edition" && a.Value == "professional":
+			continue // ApsaraMQ has local storage only on the Professional Edition, so nothing is assumed
+		case o.Key == "edition" && a.Value == "professional": // the default is standard, unless a topic's retention is too long for it
 			a.Why = "Only the Professional Edition retains more than 7 days."
 		case o.Key == "edition":
 			a.Why = "No edition was specified."
-		case o.Key == "copies" && a.Value != "1": // ApsaraMQ counts each record three times towards its disk
+		case o.Key == "copies" && a.Value != "1":
+			// ApsaraMQ can count each record three times towards its disk, which triples the usage. One copy needs no explanation.
 			a.Why = "All replicas count towards the disk, except with cloud storage on the Professional Edition."
 		case o.Assumed != "" && r.timed():
 			// o.Assumed is set for ApsaraMQ's time.zone and cleanup.period, whose defaults are not documented. They matter only if the
@@ -83,7 +85,8 @@ func (r *Request) assumptions() []calc.Assumption {
 // count brokers, depend on the size of a partition, or reserve storage.
 func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves bool) []calc.Assumption {
 	var all []calc.Assumption
-	// add lists a setting once, and only if it is not specified.
+	// add lists a setting once, and only if it is not specified. given covers the topic's own value and one that follows from
+	// daily.volume and keep. IsSet also covers a broker setting, such as log.retention.hours.
 	add := func(key, why string) {
 		if value, given := r.setting(t, key); !given && !t.Config.IsSet(key) &&
 			!slices.ContainsFunc(all, func(a calc.Assumption) bool { return a.Key == key }) {
@@ -100,7 +103,8 @@ func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves boo
 	}
 
 	// The service's defaults count where they decide the size. A retention time does so only with a throughput. The size limits do so if
-	// the size of a replica can be calculated (hasSize), and always in a reservation, which needs no throughput.
+	// the size of a replica can be calculated (hasSize), and always in a reservation, which needs no throughput. The replication
+	// factor decides how much lands on each broker, so it counts only on a plan whose rules count brokers.
 	_, _, hasSize := r.occupied(t)
 	timed := usesSize && t.Traffic != nil
 	sized := (usesSize && hasSize) || reserves
@@ -130,6 +134,7 @@ func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves boo
 					all = append(all, a)
 				}
 			default:
+				// As in add, but with the value that was simulated.
 				if !slices.ContainsFunc(all, func(b calc.Assumption) bool { return a.Key == b.Key }) && !t.Config.IsSet(a.Key) {
 					all = append(all, a)
 				}

@@ -66,14 +66,14 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 		if growing != nil && r.lacksKeys(growing) {
 			v.Missing = []string{"record.keys"} // with the real key count, the topic may stay within the limit
 		}
-	case growing != nil && r.lacksKeys(growing):
+	case growing != nil && r.lacksKeys(growing): // within the limit so far, and only the key count can tell whether it stays there
 		return r.askForKeys(growing, rule.mayBreach())
 	case growing != nil: // it is within the limit only because the simulation has ended
 		v = stating(fmt.Sprintf("%s will exceed the limit of %s on %s.", textfmt.Capital(f.Label), r.quantity(a.kind, b.Most, b.Most), r.who()), r.growth(growing))
 	case n < b.Least:
 		v.Sentence = compare(below, b.Least)
 		nearest = b.Least
-	case b.Step > 1 && n%b.Step != 0:
+	case b.Step > 1 && n%b.Step != 0: // Step is 0 in a bound that allows any value in its range
 		v.Sentence = fmt.Sprintf("%s must be a multiple of %s on %s.", name, show(a.kind, b.Step), r.who())
 		nearest = (n/b.Step + 1) * b.Step // round up: with whole hours, 90 min becomes 2 h
 	default:
@@ -84,7 +84,7 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	switch rule.Effect {
 	case Changed: // Redpanda, for example, raises segment.ms=1min to its minimum of 10 min
 		v.explain("The service silently uses that value instead.")
-	case Noted:
+	case Noted: // Says tells what happens to the excess; for other effects, it would repeat the limit
 		v.explain(rule.Says)
 	}
 	return v
@@ -144,10 +144,11 @@ func (r *Request) words(rule *Rule, t *Topic, a amount, name string) *Verdict {
 		v = stating(fmt.Sprintf("%s is not supported with tiered storage on %s.", name, r.who()), rule.Says)
 	}
 	if rule.When == Tiered {
-		// Changing cleanup.policy instead would let retention delete the latest value of a key.
+		// The rule forbids a compacted topic with tiered storage, so the fix disables tiered storage. Removing compact from cleanup.policy
+		// instead would let retention delete the latest value of a key.
 		v.Fixes = r.withoutTiering(t)
 	}
-	if len(b.OneOf) > 0 {
+	if len(b.OneOf) > 0 { // words have no nearest value, so the first on offer is proposed
 		v.Fixes = append([]Fix{set(b.Key, b.OneOf[0])}, v.Fixes...)
 	}
 	v.Fixes = append(v.Fixes, largerChoices(rule)...)

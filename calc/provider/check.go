@@ -63,7 +63,7 @@ const mostVerdicts = 20
 // Check checks a request against the rules of its service, in order, and then against Kafka's own limits. Call
 // [Request.Measure] first. A rule that needs more input yields an [Unknown] verdict.
 //
-// If there are no findings, the first verdict is a summary, unless no rule at all could be checked. The summary is
+// If there are no findings, the first verdict is a summary, unless there are as many [Unknown] verdicts as rules. The summary is
 // [Accepted] and names the [Assumptions], or it is [Unknown] if an unchecked rule could be violated.
 func Check(r Request) []Verdict {
 	r.prepare()
@@ -113,7 +113,9 @@ const (
 func (r *Request) summarize(all []Verdict) []Verdict {
 	rules := len(r.rules())
 	hasFinding := slices.ContainsFunc(all, func(v Verdict) bool { return v.Effect < Accepted })
-	nothingChecked := len(all) > 0 && len(all) == rules // without a finding, each verdict is an Unknown one
+	// Without a finding, each verdict is an Unknown one, and one per rule is taken to mean that no rule was checked. That is inexact,
+	// because a rule on topics gives one verdict per topic. A service without rules has 0 of both, and still gets a summary.
+	nothingChecked := len(all) > 0 && len(all) == rules
 	if hasFinding || nothingChecked {
 		return all // a finding is the answer itself, and without any checked rule there is nothing to accept
 	}
@@ -142,7 +144,8 @@ func (r *Request) summarize(all []Verdict) []Verdict {
 	if _, known := r.diskSize(); !known && r.service().Fills {
 		summary.explain("Disk usage is not checked without a disk size.")
 	} else if known && r.Limits().Scope == BrokerStorage && !r.service().AlwaysTiered {
-		// The topics fit on the brokers' disks. That may rest on size limits in place of a throughput (limited), and on the placement.
+		// The topics fit on the brokers' disks. That may rest on size limits in place of a throughput (limited), and on the placement of
+		// the replicas. The usage below is that of the fullest broker, so it means nothing for storage that is bought per instance.
 		// An AlwaysTiered service decides itself what stays on its disks, so this usage would not be the real one.
 		u := r.usage(&Ladder{Whose: "broker"})
 		if u.known && u.limited {

@@ -61,11 +61,11 @@ func (r *Request) played() (*Disk, error) {
 // that the peak reaches, or nil if it reaches none. The thresholds are the rungs of the rule's ladder, from low to high.
 func (r *Request) cleaned(rule *Rule) *Verdict {
 	if _, known := r.option("disk"); !known {
-		return r.askForDisk(&rule.Ladder.Rungs[0])
+		return r.askForDisk(&rule.Ladder.Rungs[0]) // the proposed size stays below the lowest threshold
 	}
 	d, err := r.played()
 	if err != nil {
-		return nil // the inputs are complete here, so the simulation was stopped
+		return nil // the caller has checked timed, so the only error left is that Request.Yield stopped the simulation
 	}
 	// Forced counts a topic's segments that were deleted before they expired. Of the topics that have any, the verdict names the one
 	// whose records were deleted at the lowest age (Least).
@@ -79,7 +79,7 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 	}
 	peak := fmt.Sprintf("Disk usage peaks at %s of %s (%s %%)", r.size(d.Peak.Bytes), r.size(d.Size), d.PeakPercent())
 	if d.Size == 0 {
-		return nil // the plan has no thresholds
+		return nil // a precaution: only Serverless has no disk size, and it has no rule with a ladder
 	}
 	rungs := rule.Ladder.Rungs
 	var top *Rung
@@ -93,7 +93,8 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 	}
 	v := &Verdict{Effect: top.Effect, Sentence: fmt.Sprintf("%s, and %s %s.", peak, r.when(top), top.Action)}
 	v.threshold = r.atThreshold(top)
-	// The cleanup lowers the usage, so what it did decides the effect: blocked writes, or else deleted records.
+	// A threshold says only what the service may do. What the simulation did takes precedence, the most severe first: blocked writes, and
+	// then records that were deleted early. Otherwise the effect is that of the threshold.
 	switch {
 	case d.Counts[Protected] > 0: // the number of times that write protection began
 		v.Effect = Blocked
@@ -171,7 +172,7 @@ func (r *Request) cleanedFixes(d *Disk) []Fix {
 	}
 
 	// Find the longest retention, in whole hours, that stays below the first threshold.
-	const leastHours = 24 // the service's minimum
+	const leastHours = 24 // the service rejects a shorter retention
 	now, _ := r.number(&r.Topics[0], "retention.ms")
 	if now < 0 {
 		now = int64(d.Until) // with unlimited retention, the search ends at the simulated time
@@ -186,8 +187,9 @@ func (r *Request) cleanedFixes(d *Disk) []Fix {
 	})
 	if ok && hours < now/int64(calc.Hour) { // only a shorter retention is a fix
 		shorter := set("retention.ms", fmt.Sprintf("%dh", hours))
-		// An unspecified edition follows from the retention. At 7 days or less it would become the Standard Edition, on
-		// which three replicas count towards the disk instead of one.
+		// An unspecified edition follows from the retention. At 7 days or less it would become the Standard Edition, on which three
+		// replicas count towards the disk instead of one. So the fix names the edition, but only if it crosses that limit. Local storage
+		// has only the Professional Edition.
 		editionIsAssumed := r.text("edition") == "" && r.Plan().ID == "cloud-storage"
 		fitsStandardNow := now > standardRetention && hours*int64(calc.Hour) <= standardRetention
 		if editionIsAssumed && fitsStandardNow {

@@ -89,7 +89,7 @@ func TieredUseOf(r Request) (u TieredUse, ok bool) {
 		local, limited := r.kept(t, "local.retention.ms", "local.retention.bytes")
 		whole, also := r.kept(t, "retention.ms", "retention.bytes")
 		if !limited || !also {
-			return TieredUse{}, false
+			return TieredUse{}, false // nothing is known to limit this topic, and a sum without it would be too low
 		}
 		ok = true
 		all := intmath.Mul(t.partitions(), r.replicas(t))

@@ -149,8 +149,8 @@ func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 			retention: calc.Millis(retention), kept: Kept{Topic: t.Name, Configured: calc.Millis(retention), Least: calc.Never},
 		})
 	}
-	d.sizeless = !known && p.plan != "serverless"
-	if !d.sizeless {
+	d.sizeless = !known && p.plan != "serverless" // Serverless has no size that could be missing
+	if !d.sizeless {                              // thresholds are percentages of the size, so without one they would all be at 0 bytes
 		d.lines(r.service(), p.plan)
 	}
 	p.goOn = r.goOn
@@ -176,7 +176,7 @@ func (d *Disk) assume(r *Request, plan string) {
 	for _, key := range []string{"time.zone", "cleanup.period"} {
 		hasDailyCleanup := plan != "serverless" && plan != "local-storage"
 		if key == "time.zone" && !hasDailyCleanup {
-			continue
+			continue // the time zone only decides when the cleanup at 04:00 runs
 		}
 		if o, _ := OptionOf(key); r.text(key) == "" {
 			d.Assumed = append(d.Assumed, fmt.Sprintf("%s=%s: %s", key, o.Default, o.Assumed))
@@ -194,7 +194,7 @@ func (d *Disk) assume(r *Request, plan string) {
 		d.Assumed = append(d.Assumed, "retention.bytes is not applied: the source describes only cleanup by time and by disk usage")
 	}
 	switch {
-	case d.sizeless:
+	case d.sizeless: // no threshold is reached, so the assumptions about them below do not apply
 		d.Assumed = append(d.Assumed, "disk usage stays below the thresholds: no disk size is specified")
 	case plan == "cloud-storage":
 		d.Assumed = append(d.Assumed, "at 85 % usage, segments are deleted one by one until usage is lower: the source does not state how much is deleted")

@@ -114,7 +114,7 @@ func (p *diskSim) sum() bool {
 	for i := range p.d.topics {
 		t := &p.d.topics[i]
 		weight := intmath.Mul(t.parts, t.copies) // a topic's traffic is that of one copy of one partition
-		if !p.goOn() {
+		if !p.goOn() {                           // the caller can stop between topics, each of which costs up to mostPoints lookups
 			return false
 		}
 		for j, at := range instants {
@@ -226,14 +226,16 @@ func (p *diskSim) next() (at calc.Millis, daily bool) {
 	used := p.used(p.now)
 	if !p.protected && used >= hard && p.plan == "cloud-storage" {
 		// Usage is still above the threshold of the forced cleanup, so no rolled segment was left to delete. The next roll provides
-		// one. While writes are blocked, no segment rolls.
+		// one, and is deleted at once. While writes are blocked, no segment rolls. Local storage purges only once per period, which
+		// nextPeriodic covers. A roll that is not in the future is no new event.
 		p.order()
 		if len(p.heads) > 0 && p.heads[0].newest > p.now && p.heads[0].newest < at {
 			at, daily = p.heads[0].newest, false
 		}
 	}
 
-	// Usage rises until then, unless writes are blocked. If it crosses a threshold on the way, stop there.
+	// Usage rises until at, unless writes are blocked. If it crosses a threshold on the way, stop there, because the service reacts at
+	// that moment. A threshold that usage has reached already was handled by the last cleanup.
 	then := p.used(at)
 	for _, line := range [...]int64{soft, hard, stop} {
 		if used < line && !p.protected && then >= line {
@@ -302,7 +304,7 @@ func (p *diskSim) clean(daily bool) {
 			p.expire(Daily, allExpired)
 		}
 		p.periodic(soft, func() { p.expire(Periodic, soft) })
-		if p.used(p.now) >= hard {
+		if p.used(p.now) >= hard { // measured again, so that unexpired segments are deleted only if the expired ones were not enough
 			p.force(hard)
 		}
 	case "local-storage":

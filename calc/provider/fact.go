@@ -118,7 +118,7 @@ func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 		if t.Traffic == nil {
 			return 0, false
 		}
-		return int64(t.Traffic.Busiest), true
+		return int64(t.Traffic.Busiest), true // the hottest partition, in its busiest minute
 	case "stored.partition":
 		b, _, ok := r.occupied(t) // the peak size of one replica
 		return int64(b), ok
@@ -141,7 +141,7 @@ func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 		units, _ := r.option("units")
 		n = intmath.MulDivUp(n, 1, max(units, 1))
 	}
-	return n, len(r.Topics) > 0 || !needsTraffic(key) // without topics, a count is 0, but the traffic is unknown
+	return n, len(r.Topics) > 0 || !needsTraffic(key) // without topics, a count is 0, but a throughput is missing input, not 0 B/s
 }
 
 // share returns one topic's part of a fact that is a sum over all topics.

@@ -79,6 +79,7 @@ func (r *Request) Apply(f Fix) error {
 		if !scoped {
 			name, rest = "", key
 		}
+		// An unnamed topic has no NAME: prefix, so a plain key is the only way to address it. Without such a topic, a plain key is for all.
 		all := !scoped && !slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.Name == "" })
 		for i := range r.Topics {
 			if all || r.Topics[i].Name == name {
@@ -97,7 +98,7 @@ func (r *Request) Apply(f Fix) error {
 			edit(p.Key, func(t *Topic, key string) error { return t.Set(key, p.Value) })
 			continue
 		}
-		// Another plan can have other topic defaults, which changes every topic.
+		// The option may be the plan. Another plan can have other topic defaults, and then every topic must be simulated again.
 		old := r.Plan()
 		errs = append(errs, r.Set(p.Key, p.Value))
 		otherDefaults := !slices.Equal(old.Defaults, r.Plan().Defaults) || !slices.Equal(old.TopicDefaults, r.Plan().TopicDefaults)
@@ -124,7 +125,8 @@ func (r *Request) Apply(f Fix) error {
 func (r *Request) verifyFixes(v *Verdict, all []Verdict) {
 	proposed := v.proposals()
 	if v.Breach() {
-		// A higher plan may have a higher limit.
+		// A higher plan may have a higher limit. It is proposed only if the topic does not work as configured (Breach). Advice and notes get
+		// only fixes within the plan.
 		for _, plan := range r.Plan().Upgrades {
 			proposed = append(proposed, set("plan", plan))
 		}
@@ -198,8 +200,8 @@ func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 	if slices.ContainsFunc(after, t.remains) || len(r.Problems()) > len(t.request.Problems()) {
 		return f, false // it does not help, or it makes the request invalid
 	}
-	// Retaining less is acceptable only as the stated purpose of a fix, never as a side effect.
-	// shortens reports that a retention limit or the cleanup policy deletes records that were kept before.
+	// Retaining less is acceptable only as the stated purpose of a fix, never as a side effect, as when a default changes with
+	// the plan. shortens reports that a retention limit or the cleanup policy deletes records that were kept before.
 	loss, shortens := t.request.lossIn(&r)
 	f.Loses = loss != effect.NoLoss
 	f.OnlyExpired = loss == effect.Expired
@@ -208,7 +210,7 @@ func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 	}
 	i := slices.IndexFunc(after, t.caused)
 	if i < 0 {
-		return f, err == nil && !r.ended // a check that was stopped proves nothing
+		return f, err == nil && !r.ended // a fix that could not be applied, or whose check was stopped, is not proven
 	}
 	if repairs > 0 && after[i].Effect != Unknown { // no fix can supply missing input
 		for _, repair := range after[i].proposals() {

@@ -32,7 +32,7 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 		return v
 	case f.Value != "": // only one value is allowed, such as replication.factor=3
 		if !a.given || a.text == f.Value {
-			return nil
+			return nil // a topic that does not set the key gets the service's value, whatever Kafka's default is
 		}
 		return &Verdict{Sentence: fmt.Sprintf("%s=%s is not allowed on %s, where the value is always %s.", f.Key, a.text, r.who(), f.Value), Fixes: []Fix{set(f.Key, f.Value)}}
 	case r.Before == nil:
@@ -48,8 +48,9 @@ func (r *Request) fixed(rule *Rule, t *Topic) *Verdict {
 	if !was.known || !a.known {
 		return nil // an option without a default, such as disk, is specified on one side only, or on neither
 	}
-	unchanged := sorted(was.text) == sorted(a.text) || (!a.word && was.n == a.n) // 1TiB and 1024GiB are the same number
-	allowedRise := f.May == OnlyUp && a.n > was.n                                // a disk, for example, may grow but not shrink
+	// 1TiB and 1024GiB are the same number. Words are compared only as text, because n is 0 for both delete and compact.
+	unchanged := sorted(was.text) == sorted(a.text) || (!a.word && was.n == a.n)
+	allowedRise := f.May == OnlyUp && a.n > was.n // a disk, for example, may grow but not shrink
 	switch {
 	case unchanged || allowedRise:
 		return nil
@@ -91,9 +92,10 @@ func (r *Request) notEditable(rule *Rule, t *Topic) *Verdict {
 		isOverride := given && !slices.Contains(t.Inherited, key)
 		switch {
 		case !isOverride || slices.Contains(rule.Editable, key) || r.hasFixedRule(key):
-			// The key is not overridden, or may be, or has a rule of its own that reports it.
+			// The key is not overridden, or the service allows the override, or a rule of its own reports it.
 		case rule.Effect == Changed && isDefault(key, value):
-			// Confluent Cloud keeps the default in place of such an override, so an override with the default value loses nothing.
+			// Confluent Cloud keeps the default in place of such an override, so an override with the default value loses nothing. A rule
+			// with another effect is about the key itself, whatever its value is.
 		case slices.Contains(t.MaybeInherited, key): // kafka-topics.sh prints overrides and broker defaults alike
 			unclear = append(unclear, key)
 		default:
@@ -103,6 +105,7 @@ func (r *Request) notEditable(rule *Rule, t *Topic) *Verdict {
 	switch {
 	case len(overridden) > 0:
 		v := stating(fmt.Sprintf("%s cannot be set on %s.", textfmt.And(overridden), r.who()), rule.Says)
+		// The unclear keys are removed too. That is harmless for a broker default, and needed for an override.
 		v.Fixes = []Fix{remove(slices.Concat(overridden, unclear))}
 		return v
 	case len(unclear) > 0:

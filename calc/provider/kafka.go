@@ -33,7 +33,8 @@ func (r *Request) rejectedByKafka(t *Topic) *Verdict {
 		return v
 	}
 	// Kafka places each replica of a partition on another broker. Only a specified broker count can be too low, because an assumed one
-	// is raised to fit. The count is checked on the plans whose customers choose a disk per broker (BrokerStorage).
+	// is raised to fit. The count is checked only on the plans with a disk per broker (BrokerStorage). A service such as Confluent Cloud
+	// chooses its brokers itself, so brokers=2 must not reject a topic there.
 	if brokers, _ := r.option("brokers"); r.text("brokers") != "" && brokers < r.replicas(t) && r.Limits().Scope == BrokerStorage {
 		return &Verdict{
 			Sentence: fmt.Sprintf("replication.factor=%d needs as many brokers, but the cluster has %s.", r.replicas(t), textfmt.Count(brokers, "broker", "brokers")),
